@@ -61,10 +61,12 @@ func browser(t *testing.T, chromium string) context.Context {
 func serve(t *testing.T, pages map[string]string) string {
 	t.Helper()
 	srv := httptest.NewServer(http.HandlerFunc(func(w http.ResponseWriter, r *http.Request) {
-		if r.URL.Path == CSS().Path {
-			w.Header().Set("Content-Type", "text/css; charset=utf-8")
-			w.Write(css)
-			return
+		for _, style := range styles {
+			if r.URL.Path == style.Path {
+				w.Header().Set("Content-Type", "text/css; charset=utf-8")
+				w.Write(style.Bytes)
+				return
+			}
 		}
 		w.Header().Set("Content-Type", "text/html; charset=utf-8")
 		w.Write([]byte(pages[strings.TrimPrefix(r.URL.Path, "/")]))

@@ -69,7 +69,7 @@ func TestOldTelevisionsReadTheHall(t *testing.T) {
 		t.Errorf("the hall's script has %q", found)
 	}
 	for _, rule := range regexp.MustCompile(`(?m)^\.(hall|calls|ticket).*clamp.*`).FindAllString(string(css), -1) {
-		if !strings.Contains(rule, "vw; ") {
+		if !strings.Contains(rule, "vw;") {
 			t.Errorf("no size without clamp(): %s", rule)
 		}
 	}

@@ -13,13 +13,10 @@ package page
 
 import (
 	"bytes"
-	"crypto/sha256"
 	"embed"
-	"encoding/hex"
 	"fmt"
 	"html/template"
 	"io"
-	"regexp"
 	"sync"
 	"time"
 
@@ -28,12 +25,6 @@ import (
 
 //go:embed tmpl/*.html
 var templates embed.FS
-
-//go:embed style.css
-var cssSource []byte
-
-// css is what browsers get: the style sheet without its comments.
-var css = regexp.MustCompile(`(?s)/\*.*?\*/\s*`).ReplaceAll(cssSource, nil)
 
 //go:embed mark.svg
 var mark []byte
@@ -169,18 +160,6 @@ func (s *Set) Render(w io.Writer, f Frame, p Page) error {
 	}
 	_, err = w.Write(b.Bytes())
 	return err
-}
-
-// Style is the style sheet with an address that changes whenever its bytes do, so that it can be kept for ever.
-type Style struct {
-	Path  string
-	Bytes []byte
-}
-
-// CSS returns the style sheet.
-func CSS() Style {
-	sum := sha256.Sum256(css)
-	return Style{"/static/motcua-" + hex.EncodeToString(sum[:6]) + ".css", css}
 }
 
 // Mark returns the sign of the service as an SVG image, also the favicon.

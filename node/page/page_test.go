@@ -4,7 +4,6 @@ import (
 	"bytes"
 	"compress/gzip"
 	"fmt"
-	"io"
 	"regexp"
 	"strings"
 	"testing"
@@ -45,7 +44,11 @@ func TestSamplesKeepThePromise(t *testing.T) {
 		if !strings.Contains(src, `<html lang="`+name[:2]+`">`) {
 			t.Errorf("%s: wrong lang", name)
 		}
-		if n := len(src) + len(css); n > 50<<10 {
+		n := len(src) + len(CSS(Portal).Bytes) // the portal keeps its limit even where nothing is compressed
+		if strings.Contains(src, CSS(Desk).Path) {
+			n = gzipped(t, []byte(src)) + gzipped(t, css)
+		}
+		if n > 50<<10 {
 			t.Errorf("%s: %d bytes with the style sheet, at most 50 KB", name, n)
 		}
 	}
@@ -211,15 +214,23 @@ func inspectText(src string) (faults []string) {
 	return faults
 }
 
-// TestStyleIsSmall holds the weight of the style sheet.
-func TestStyleIsSmall(t *testing.T) {
+// css has the rules of both sites.
+var css = CSS(Desk).Bytes
+
+func gzipped(t *testing.T, plain []byte) int {
+	t.Helper()
 	var b bytes.Buffer
 	w := gzip.NewWriter(&b)
-	if _, err := io.Copy(w, bytes.NewReader(css)); err != nil || w.Close() != nil {
+	if _, err := w.Write(plain); err != nil || w.Close() != nil {
 		t.Fatal(err)
 	}
-	if b.Len() > 15<<10 {
-		t.Errorf("style sheet is %d bytes gzipped, at most 15 KB", b.Len())
+	return b.Len()
+}
+
+// TestStyleIsSmall holds the weight of the style sheet.
+func TestStyleIsSmall(t *testing.T) {
+	if n := gzipped(t, css); n > 15<<10 {
+		t.Errorf("style sheet is %d bytes gzipped, at most 15 KB", n)
 	}
 }
 

@@ -63,7 +63,7 @@ func (s *sampler) frame(site Site, user string) Frame {
 			Address: "Thôn Văn Đăng, xã Vĩnh Lương, Nha Trang", Hours: "07:00–11:30, 13:30–17:00",
 		},
 		Fresh: Fresh{Synced: s.now.Add(-3 * time.Minute), Waiting: 3},
-		CSS:   CSS().Path,
+		CSS:   CSS(site).Path,
 	}
 	return f
 }

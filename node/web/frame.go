@@ -17,14 +17,13 @@ type framer struct {
 		Strip() (view.Strip, error)
 	}
 	store *store.Store
-	style page.Style
 }
 
 // frame is what surrounds the page.
 func (fr *framer) frame(c *call) page.Frame {
 	f := page.Frame{
 		Lang: c.l, Site: c.door, Path: c.other(), Province: c.in(fr.edition.Genesis().Province), User: c.user,
-		Admin: c.admin, Now: c.now(), CSS: fr.style.Path,
+		Admin: c.admin, Now: c.now(), CSS: page.CSS(c.door).Path,
 		Office: fr.lookup.thisOffice(c),
 	}
 	if done := c.done(); done != "" {

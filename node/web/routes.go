@@ -27,7 +27,9 @@ func (s *site) routes() *http.ServeMux {
 	mux.Handle("GET /vi", http.RedirectHandler("/vi/", http.StatusSeeOther))
 	mux.Handle("GET /en", http.RedirectHandler("/en/", http.StatusSeeOther))
 	mux.Handle("GET /desk", http.RedirectHandler("/vi/desk", http.StatusSeeOther))
-	mux.HandleFunc("GET "+s.framer.style.Path, serveKept(s.framer.style, "text/css; charset=utf-8"))
+	for _, style := range []page.Style{page.CSS(page.Portal), page.CSS(page.Desk)} {
+		mux.HandleFunc("GET "+style.Path, serveKept(style, "text/css; charset=utf-8"))
+	}
 	for _, script := range []page.Style{page.Script(), s.hall.script, page.CounterScript(), page.PapersScript()} {
 		mux.HandleFunc("GET "+script.Path, serveKept(script, "text/javascript; charset=utf-8"))
 	}

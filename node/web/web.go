@@ -96,7 +96,6 @@ func newSite(o *office.Office, n Node) *site {
 	s.lookup = &lookup{edition: n.Edition, offices: n.Offices, procedures: n.Procedures}
 	s.framer = &framer{
 		edition: n.Edition, line: n.Line, lookup: s.lookup, sendings: &o.Sendings, store: o.Store,
-		style: page.CSS(),
 	}
 	s.gate = &gate{
 		accounts: &o.Accounts, line: n.Line, rights: &o.Rights, roles: o.Roles, sessions: s.sessions,
