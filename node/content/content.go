@@ -26,6 +26,7 @@ const (
 	KindEnded      Kind = 6 // HandOver of a chain that has ended, with the papers and results that are there
 	KindReply      Kind = 7 // Reply, with the papers
 	KindScans      Kind = 8 // Request that was sent before, with the scans that were added since
+	KindMessage    Kind = 9 // Message, with the files that its body names
 )
 
 // String is the name under which the outbox stores the kind.
@@ -47,6 +48,8 @@ func (k Kind) String() string {
 		return "reply"
 	case KindScans:
 		return "scans"
+	case KindMessage:
+		return "message"
 	}
 	return fmt.Sprintf("kind %d", uint8(k))
 }
@@ -56,6 +59,13 @@ type Envelope struct {
 	Version uint8    `cbor:"1,keyasint"` // 1
 	Kind    Kind     `cbor:"2,keyasint"`
 	Body    wire.Raw `cbor:"3,keyasint"`
+}
+
+// Message is what a room of one office tells the same room of another. A node waits for its upgrade with a topic
+// that it does not know.
+type Message struct {
+	Topic string   `cbor:"1,keyasint"`
+	Body  wire.Raw `cbor:"2,keyasint"`
 }
 
 // Submission brings a submission to the office in charge.
@@ -129,9 +139,9 @@ func Decode(b []byte) (Envelope, error) {
 	if c.Version != 1 || c.Kind < KindSubmission {
 		return c, fmt.Errorf("%w: format %d, kind %d", errContent, c.Version, c.Kind)
 	}
-	if c.Kind > KindScans {
+	if c.Kind > KindMessage {
 		return c, fmt.Errorf("content of kind %d, this version knows kinds 1 to %d: %w",
-			c.Kind, KindScans, wire.ErrNewer)
+			c.Kind, KindMessage, wire.ErrNewer)
 	}
 	return c, nil
 }

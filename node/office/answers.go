@@ -24,6 +24,7 @@ type Answers struct {
 	Ledger   *ledger.Ledger
 	Looks    *ledger.Looks
 	Ratings  *Ratings
+	Topics   peer.Topics // filled while the office is wired
 	Recalls  *result.Recalls
 	Accounts interface {
 		Account(context.Context, directory.AccountID) (directory.Account, error)
@@ -85,6 +86,9 @@ func (an *Answers) serve(
 			"question of format %d, this node reads format 1", q.Version)
 	}
 	switch q.Kind {
+	case peer.AskTopic:
+		a, err := an.Topics.Serve(ctx, string(from), q)
+		return a, nil, err
 	case peer.AskRecalls:
 		a, err := an.Recalls.Serve(q)
 		return a, nil, err

@@ -23,6 +23,8 @@ import (
 // Arrivals decides what the parcels of other offices change here.
 type Arrivals struct {
 	*premises.Premises
+	Topics map[string]ledger.Reader // filled while the office is wired
+
 	Acts     *Acts
 	Drafts   *Drafts
 	Ledger   *ledger.Ledger
@@ -57,6 +59,10 @@ func (ar *Arrivals) judge(ctx context.Context, p replication.Parcel, c replicati
 		return judged(ctx, ar, body, from, c.Files, ar.takeSubmission)
 	case content.KindRequest:
 		return judged(ctx, ar, body, from, c.Files, ar.takeRequest)
+	case content.KindMessage:
+		return judged(ctx, ar, body, from, c.Files, func(from string, m content.Message) (ledger.Change, error) {
+			return ar.takeMessage(ctx, from, m)
+		})
 	case content.KindScans:
 		return judged(ctx, ar, body, from, c.Files, func(from string, b content.Request) (ledger.Change, error) {
 			return ar.takeScans(ctx, from, b, c.Files)

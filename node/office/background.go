@@ -63,6 +63,9 @@ func (o *Office) Background(ctx context.Context) {
 			}
 		case <-sweep.C:
 			o.Drafts.sweepDrafts(ctx)
+			if err := o.Post.sweepMessages(ctx); err != nil {
+				o.Log.Warn("copies of old messages not removed", "err", err)
+			}
 			o.sweepBlobs(ctx, time.Now().Add(-orphanAge))
 		}
 	}

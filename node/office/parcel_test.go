@@ -163,7 +163,7 @@ func TestNotNow(t *testing.T) {
 		t.Errorf("from an office not known yet: %v", err)
 	}
 	p.Book.Add(replication.Name(bien), "", p.Offices[bien].Identity.Public())
-	b, err := wire.Marshal(content.Envelope{Version: 1, Kind: content.KindScans + 1, Body: wire.Raw{0xa0}})
+	b, err := wire.Marshal(content.Envelope{Version: 1, Kind: 255, Body: wire.Raw{0xa0}})
 	must(t, err)
 	later, err := p.Offices[bien].Post.Spool.Pack(draftFor(p, bien, xa), p.Offices[bien].Key(), p.Offices[xa].Identity.Seal.Public(), b, nil)
 	must(t, err)

@@ -93,6 +93,9 @@ func followsDossier(kind string) bool {
 
 // nowTo is whom a parcel that waits is for by now: a report or reply may be for who took over from its addressee.
 func (ps *Post) nowTo(ctx context.Context, w store.Waiting) string {
+	if to := ps.Routes.Addressee(string(w.To)); w.Kind == content.KindMessage.String() && to != string(ps.Code) {
+		return to
+	}
 	if !followsDossier(w.Kind) || !ps.Routes.IsGone(string(w.To)) {
 		return string(w.To)
 	}
@@ -126,6 +129,8 @@ func (ps *Post) packAnew(ctx context.Context, w store.Waiting) (ledger.Outgoing,
 	switch w.Kind {
 	case content.KindSubmission.String():
 		return ps.submissionAnew(ctx, w)
+	case content.KindMessage.String():
+		return ps.messageAnew(ctx, w)
 	case content.KindEnded.String():
 		return ps.Giver.EndedParcel(ctx, string(w.To), w.About)
 	case content.KindReply.String():

@@ -165,6 +165,7 @@ func (o *Office) wireWork(c Config) {
 	o.Arrivals = Arrivals{
 		Premises: o.Premises, Drafts: &o.Drafts, Ledger: &o.Ledger, Looks: &o.Looks, Post: &o.Post,
 		Notifier: &o.Notifier, Regainer: &o.Regainer, Taker: &o.Taker, Acts: &o.Acts,
+		Topics: map[string]ledger.Reader{},
 	}
 	o.Reception = counter.Reception{
 		Premises: o.Premises, Ledger: &o.Ledger, Acts: &o.Acts, Drafts: &o.Drafts, Post: &o.Post, Rights: &o.Rights,
@@ -175,7 +176,7 @@ func (o *Office) wireWork(c Config) {
 		Rights: &o.Rights,
 	}
 	o.Answers = Answers{
-		Links:    &o.Links,
+		Links: &o.Links, Topics: peer.Topics{},
 		Premises: o.Premises, Ledger: &o.Ledger, Looks: &o.Looks, Ratings: &o.Ratings, Accounts: &o.Accounts,
 		Asker: &o.Asker, Keeper: &o.Keeper, Portal: &o.Portal, Prover: &o.Prover, Press: &o.Press,
 	}

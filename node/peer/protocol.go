@@ -42,6 +42,9 @@ const (
 	AskRecalls QuestionKind = 17 // its corrected and recalled results, unless Blob is the digest of that list
 	AskProof   QuestionKind = 18 // the slim proof of the result with a Blob, for its applicant
 
+	// AskTopic is made by [Call]. Its topic is After and its body Behalf.Body, so that the first release can say no.
+	AskTopic QuestionKind = 80
+
 	AskRate QuestionKind = 10 // that an Opinion be kept: proven as AskTrack is
 )
 
@@ -87,6 +90,7 @@ type Answer struct {
 	Chain       []record.Record  `cbor:"9,keyasint,omitempty"`
 	Submission  *record.Record   `cbor:"10,keyasint,omitempty"`
 	Confirmed   *Confirmed       `cbor:"35,keyasint,omitempty"`
+	Body        []byte           `cbor:"80,keyasint,omitempty"` // for AskTopic
 }
 
 // Confirmed is an account whose owner a desk has seen with the identity card.

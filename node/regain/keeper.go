@@ -5,6 +5,7 @@ import (
 	"errors"
 	"io"
 	"slices"
+	"strings"
 	"time"
 
 	"motcua/crypto/digest"
@@ -55,6 +56,9 @@ func (k *Keeper) ServeHeld(
 func (k *Keeper) holding(from string, q peer.Question) (*peer.Holding, error) {
 	h, seen := &inventory{}, map[digest.Digest]bool{}
 	err := k.Store.View(func(t *store.Tx) error {
+		if place, ok := strings.CutPrefix(q.After, inMessages); ok {
+			return h.messages(t, from, place, heldRows)
+		}
 		rows, next, err := t.Rows().Newest(store.Cursor(q.After), heldRows)
 		h.Next = string(next)
 		for _, row := range rows {
@@ -73,9 +77,26 @@ func (k *Keeper) holding(from string, q peer.Question) (*peer.Holding, error) {
 				err = ledger.UnlessDamaged(h.tree(t, from, root))
 			}
 		}
+		if err == nil && h.Next == "" { // messages follow on pages of their own
+			return h.messages(t, from, ledger.MessagePlace(from, q.Since), 0)
+		}
 		return err
 	})
 	return &h.Holding, err
+}
+
+// inMessages begins the place of a page of messages. No cursor of rows begins so.
+const inMessages = "messages:"
+
+// messages lists the next n messages to an office, and says where the list goes on.
+func (h *inventory) messages(t *store.Tx, to, start string, n int) error {
+	return ledger.EachMessage(t, to, start, func(place string, id digest.Digest) (bool, error) {
+		if n--; n < 0 {
+			h.Next = inMessages + place
+			return false, nil
+		}
+		return true, h.sent(t, to, content.KindMessage, id)
+	})
 }
 
 // inventory gathers what is kept of an office.

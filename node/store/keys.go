@@ -71,7 +71,7 @@ const (
 	tRowPlace table = 0x43 // list ‖ kind of work ‖ order ‖ chain: index
 	tRowCount table = 0x44 // list ‖ kind of work ‖ day → how many
 
-	tTill table = 0x50 // book ‖ name → a value of package till
+	tBook table = 0x50 // book ‖ name → a value: see Book
 )
 
 // The tables of printed sheets.

@@ -12,20 +12,20 @@ import (
 
 // The books, with the names of their values. Append only.
 const (
-	setups     store.TillBook[Setup]            = "setup"    // "": the one in force; else when it was made
-	counts     store.TillBook[count]            = "count"    // series
-	gaps       store.TillBook[Gap]              = "gap"      // its first receipt
-	receipts   store.TillBook[ereceipt.Receipt] = "receipt"  // series and number
-	byLookup   store.TillBook[ereceipt.Ref]     = "lookup"   // lookup code
-	byPayment  store.TillBook[ereceipt.Ref]     = "payment"  // ID of the event
-	byDay      store.TillBook[ereceipt.Ref]     = "day"      // day of making or cancelling, receipt
-	unsigned   store.TillBook[ereceipt.Ref]     = "unsigned" // receipt
-	unreported store.TillBook[news]             = "news"     // see news.name
-	reports    store.TillBook[Report]           = "report"   // its name
-	unsent     store.TillBook[string]           = "unsent"   // name of a report
-	files      store.TillBook[[]byte]           = "xml"      // receipt, or name of a report
-	closings   store.TillBook[record.Record]    = "closing"  // its name
-	takeOvers  store.TillBook[record.Record]    = "taken"    // name of the closing
+	setups     store.Book[Setup]            = "setup"    // "": the one in force; else when it was made
+	counts     store.Book[count]            = "count"    // series
+	gaps       store.Book[Gap]              = "gap"      // its first receipt
+	receipts   store.Book[ereceipt.Receipt] = "receipt"  // series and number
+	byLookup   store.Book[ereceipt.Ref]     = "lookup"   // lookup code
+	byPayment  store.Book[ereceipt.Ref]     = "payment"  // ID of the event
+	byDay      store.Book[ereceipt.Ref]     = "day"      // day of making or cancelling, receipt
+	unsigned   store.Book[ereceipt.Ref]     = "unsigned" // receipt
+	unreported store.Book[news]             = "news"     // see news.name
+	reports    store.Book[Report]           = "report"   // its name
+	unsent     store.Book[string]           = "unsent"   // name of a report
+	files      store.Book[[]byte]           = "xml"      // receipt, or name of a report
+	closings   store.Book[record.Record]    = "closing"  // its name
+	takeOvers  store.Book[record.Record]    = "taken"    // name of the closing
 )
 
 // maxListed bounds what is read of a book at once.
@@ -55,7 +55,7 @@ func isLost(err error) bool {
 }
 
 // read returns one value of a book, directory.NotFound if there is none.
-func read[T any](s *store.Store, book store.TillBook[T], name string) (v T, err error) {
+func read[T any](s *store.Store, book store.Book[T], name string) (v T, err error) {
 	var ok bool
 	err = s.View(func(t *store.Tx) (err error) { v, ok, err = book.Get(t, name); return err })
 	if err == nil && !ok {
@@ -64,7 +64,7 @@ func read[T any](s *store.Store, book store.TillBook[T], name string) (v T, err 
 	return v, err
 }
 
-func list[T any](s *store.Store, book store.TillBook[T], prefix string) (all []T, err error) {
+func list[T any](s *store.Store, book store.Book[T], prefix string) (all []T, err error) {
 	err = s.View(func(t *store.Tx) (err error) { all, err = book.List(t, prefix, maxListed); return err })
 	return all, err
 }

@@ -204,7 +204,7 @@ func (in Handing) closing(own []Closing) (Closing, error) {
 	return c, c.Count.check(c.Sum(dossier.Cash))
 }
 
-func (ca *Cash) putSigned(t *store.Tx, book store.TillBook[record.Record], name, label string, v any) error {
+func (ca *Cash) putSigned(t *store.Tx, book store.Book[record.Record], name, label string, v any) error {
 	body, err := wire.Marshal(v)
 	if err != nil {
 		return err

@@ -98,7 +98,7 @@ func (rs *Receipts) LookUp(code string) (ereceipt.Receipt, error) {
 	return rs.find(byLookup, code)
 }
 
-func (rs *Receipts) find(index store.TillBook[ereceipt.Ref], name string) (ereceipt.Receipt, error) {
+func (rs *Receipts) find(index store.Book[ereceipt.Ref], name string) (ereceipt.Receipt, error) {
 	ref, err := read(rs.Store, index, name)
 	if err != nil {
 		return ereceipt.Receipt{}, err

@@ -224,7 +224,7 @@ func undelivered(l text.Lang, r replication.Reason) string {
 
 func parcelWords(l text.Lang, kind string) string {
 	switch kind {
-	case "submission", "request", "report", "status", "hand_over", "ended", "scans":
+	case "submission", "request", "report", "status", "hand_over", "ended", "scans", "message":
 		return l.T("parcel." + kind)
 	}
 	return l.T("parcel.other")

@@ -1,0 +1,96 @@
+package ledger
+
+import (
+	"context"
+	"fmt"
+
+	"motcua/crypto/digest"
+	"motcua/crypto/wire"
+	"motcua/node/content"
+	"motcua/node/dossier"
+	"motcua/node/store"
+)
+
+// Reader judges a message of one topic and returns what it changes, which is committed with the receipt.
+//
+// Messages come in any order, and a second time after a change of keys or a restore: a repeat must change nothing.
+// [content.Refuse] refuses one for good; after any other error it is sent again. The files named in Change.Files are
+// taken out of the parcel, and kept for Change.Chain.
+type Reader func(ctx context.Context, from string, body wire.Raw) (Change, error)
+
+// Reading makes a Reader of bodies of one type.
+func Reading[T any](judge func(ctx context.Context, from string, body T) (Change, error)) Reader {
+	return func(ctx context.Context, from string, raw wire.Raw) (Change, error) {
+		var body T
+		if err := wire.Unmarshal(raw, &body); err != nil {
+			return Change{}, content.Unreadable(err)
+		}
+		return judge(ctx, from, body)
+	}
+}
+
+// SentMessage is the sender's copy of a message, from which its parcel can be packed again.
+type SentMessage struct {
+	To      string               `cbor:"1,keyasint"`
+	At      int64                `cbor:"2,keyasint"` // Unix milliseconds
+	Message content.Message      `cbor:"3,keyasint"`
+	Files   []dossier.Attachment `cbor:"4,keyasint,omitempty"`
+}
+
+const (
+	sentMessages   store.Book[SentMessage]   = "messages"    // by ID
+	messagesByPeer store.Book[digest.Digest] = "messages/to" // by MessagePlace and ID
+)
+
+// MessagePlace is where the messages stand that were sent to an office at a moment, in Unix milliseconds.
+func MessagePlace(to string, at int64) string { return fmt.Sprintf("%s/%015d", to, max(0, at)) }
+
+// ID is what the message's parcels are about.
+func (m SentMessage) ID() digest.Digest {
+	return digest.Of(append([]byte(MessagePlace(m.To, m.At)+m.Message.Topic+"\n"), m.Message.Body...))
+}
+
+// Keep stores the copy.
+func (m SentMessage) Keep(t *store.Tx) error {
+	id := m.ID()
+	for _, f := range m.Files {
+		if err := t.HoldBlob(f.Blob, "message/"+id.String()); err != nil {
+			return err
+		}
+	}
+	if err := sentMessages.Put(t, id.String(), m); err != nil {
+		return err
+	}
+	return messagesByPeer.Put(t, MessagePlace(m.To, m.At)+id.String(), id)
+}
+
+// Forget removes the copy.
+func (m SentMessage) Forget(t *store.Tx) error {
+	id := m.ID()
+	for _, f := range m.Files {
+		if err := t.ReleaseBlob(f.Blob, "message/"+id.String()); err != nil {
+			return err
+		}
+	}
+	if err := sentMessages.Delete(t, id.String()); err != nil {
+		return err
+	}
+	return messagesByPeer.Delete(t, MessagePlace(m.To, m.At)+id.String())
+}
+
+// MessageOf returns the copy of a message, store.ErrNotFound once it is forgotten.
+func MessageOf(t *store.Tx, id digest.Digest) (SentMessage, error) {
+	m, ok, err := sentMessages.Get(t, id.String())
+	if err == nil && !ok {
+		err = fmt.Errorf("message %s: %w", id.Short(), store.ErrNotFound)
+	}
+	return m, err
+}
+
+// EachMessage calls fn with the messages to an office, or to all for "", from a [MessagePlace] on.
+func EachMessage(t *store.Tx, to, start string, fn func(place string, id digest.Digest) (bool, error)) error {
+	if to != "" {
+		to += "/"
+	}
+	return messagesByPeer.Each(t, to, start, fn)
+}

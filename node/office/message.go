@@ -1,0 +1,105 @@
+package office
+
+import (
+	"context"
+	"fmt"
+	"strings"
+	"time"
+
+	"motcua/crypto/digest"
+	"motcua/crypto/wire"
+	"motcua/node/content"
+	"motcua/node/dossier"
+	"motcua/node/ledger"
+	"motcua/node/premises"
+	"motcua/node/store"
+)
+
+const (
+	messageLife   = 90 * 24 * time.Hour // so long a recipient that was restored can ask for a message again
+	sweptMessages = 100                 // in one commit
+)
+
+// Send adds a message for an office to a change: it leaves if the change is committed, and arrives however long the
+// line is cut. A message to this office itself takes effect in that very commit.
+func (ps *Post) Send(
+	ctx context.Context, c *ledger.Change, to, topic string, body any, files ...dossier.Attachment,
+) error {
+	raw, err := wire.Marshal(body)
+	if err != nil {
+		return fmt.Errorf("send %s: %w", topic, err)
+	}
+	m := ledger.SentMessage{
+		To: ps.Routes.Addressee(to), At: ps.Now().UnixMilli(), Files: files,
+		Message: content.Message{Topic: topic, Body: raw},
+	}
+	if m.To == string(ps.Code) {
+		effect, err := ps.Arrivals.takeMessage(ctx, m.To, m.Message)
+		if err == nil {
+			c.Beside(effect)
+		}
+		return err
+	}
+	out, err := ps.Pack(ctx, m.To, m.ID(), content.KindMessage, m.Message, files)
+	if err == nil {
+		c.Sends = append(c.Sends, out)
+		c.Also(m.Keep)
+	}
+	return err
+}
+
+func (ar *Arrivals) takeMessage(ctx context.Context, from string, m content.Message) (ledger.Change, error) {
+	read, known := ar.Topics[m.Topic]
+	if !known {
+		return ledger.Change{}, fmt.Errorf("message about %.40q: %w", m.Topic, wire.ErrNewer)
+	}
+	return read(ctx, from, m.Body)
+}
+
+func (ps *Post) messageAnew(ctx context.Context, w store.Waiting) (ledger.Outgoing, error) {
+	var m ledger.SentMessage
+	err := ps.Store.View(func(t *store.Tx) (err error) { m, err = ledger.MessageOf(t, w.About); return err })
+	if err != nil {
+		return ledger.Outgoing{}, premises.AsNotFound("send again", err)
+	}
+	return ps.Pack(ctx, ps.nowTo(ctx, w), w.About, content.KindMessage, m.Message, m.Files)
+}
+
+// sweepMessages forgets the copies of old messages that have arrived.
+func (ps *Post) sweepMessages(ctx context.Context) error {
+	for {
+		old, err := ps.oldMessages()
+		if err != nil || len(old) == 0 {
+			return err
+		}
+		err = ps.Store.Update(ctx, func(t *store.Tx) error {
+			for _, m := range old {
+				if err := m.Forget(t); err != nil {
+					return err
+				}
+			}
+			return nil
+		})
+		if err != nil {
+			return err
+		}
+	}
+}
+
+func (ps *Post) oldMessages() (old []ledger.SentMessage, err error) {
+	before := ps.Now().Add(-messageLife).UnixMilli()
+	err = ps.Store.View(func(t *store.Tx) error {
+		return ledger.EachMessage(t, "", "", func(place string, id digest.Digest) (bool, error) {
+			if to, _, _ := strings.Cut(place, "/"); place >= ledger.MessagePlace(to, before) {
+				return true, nil
+			}
+			if out, sent := ledger.SentFor(t, content.KindMessage, id); sent && out.Waits() {
+				return true, nil
+			}
+			m, err := ledger.MessageOf(t, id)
+			old = append(old, m)
+			return len(old) < sweptMessages, err
+		})
+	})
+	return old, err
+}

@@ -1,0 +1,58 @@
+package peer
+
+import (
+	"context"
+	"fmt"
+
+	"motcua/crypto/wire"
+	"motcua/directory"
+)
+
+// Server answers the questions of one topic. From is the enrolled node that asks. The asker sees the code and text
+// of a *directory.Error, and of no other error.
+type Server func(ctx context.Context, from string, question wire.Raw) (wire.Raw, error)
+
+// Serving makes a Server of questions of one type.
+func Serving[Q, A any](answer func(ctx context.Context, from string, q Q) (A, error)) Server {
+	return func(ctx context.Context, from string, raw wire.Raw) (wire.Raw, error) {
+		var q Q
+		if err := wire.Unmarshal(raw, &q); err != nil {
+			return nil, directory.Errorf("ask", directory.Newer, "this node cannot read the question: %v", err)
+		}
+		a, err := answer(ctx, from, q)
+		if err != nil {
+			return nil, err
+		}
+		return wire.Marshal(a)
+	}
+}
+
+// Call asks another office a question of a topic, for a short time. A node that does not know the topic answers with
+// the code Newer, or NotFound if it is of the first release.
+func Call[A any](ctx context.Context, k *Asker, office, topic string, question any) (out A, err error) {
+	raw, err := wire.Marshal(question)
+	if err != nil {
+		return out, fmt.Errorf("ask %s about %s: %w", office, topic, err)
+	}
+	a, err := k.Ask(ctx, office, Question{Kind: AskTopic, After: topic, Behalf: &SignedBehalf{Body: raw}})
+	if err != nil {
+		return out, err
+	}
+	if err := wire.UnmarshalKept(a.Body, &out); err != nil {
+		return out, fmt.Errorf("ask %s about %s: %w", office, topic, err)
+	}
+	return out, nil
+}
+
+// Topics are the servers of an office by their topics.
+type Topics map[string]Server
+
+// Serve answers a question of the kind AskTopic.
+func (ts Topics) Serve(ctx context.Context, from string, q Question) (a Answer, err error) {
+	serve, known := ts[q.After]
+	if !known || q.Behalf == nil {
+		return a, directory.Errorf("ask", directory.Newer, "questions about %.40q are not known to this node", q.After)
+	}
+	a.Body, err = serve(ctx, from, q.Behalf.Body)
+	return a, err
+}
