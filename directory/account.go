@@ -87,6 +87,9 @@ type Account struct {
 	Renamed int64 `cbor:"22,keyasint,omitempty" json:"renamed,omitempty"`
 	// Reset is the last reset code that was issued, nil for none since the owner last chose a password with the one before.
 	Reset *Reset `cbor:"23,keyasint,omitempty" json:"reset,omitempty"`
+	// Proofs and Passkeys are of citizens and businesses. A passkey signs in by itself; it holds no secret.
+	Proofs   Proofs   `cbor:"160,keyasint,omitzero" json:"proofs,omitzero"`
+	Passkeys []Factor `cbor:"161,keyasint,omitempty" json:"passkeys,omitempty"`
 }
 
 // Closed is a disabled account's reason, who gave it, and when, Unix seconds.
