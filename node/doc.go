@@ -53,6 +53,7 @@
 //   - [motcua/node/content]: what parcels carry.
 //   - [motcua/node/ledger]: chains in the store, their rows and tracks, and who has looked at them.
 //   - [motcua/node/people]: accounts, sessions and rights.
+//   - [motcua/node/team]: who has which dossier, deputies, and notes that stay in the office.
 //   - [motcua/node/signing]: the certified keys of office and officials, and the record of their uses.
 //   - [motcua/node/apikey]: the keys of programs, which come by [motcua/node/api].
 //   - [motcua/node/till]: the bank account, takings, the day's closing, and electronic receipts

@@ -1,6 +1,11 @@
 package ledger
 
-import "motcua/node/dossier"
+import (
+	"time"
+
+	"motcua/node/dossier"
+	"motcua/node/store"
+)
 
 // Bucket is a list of the desk. Append only.
 type Bucket string
@@ -43,4 +48,24 @@ func (l *Ledger) bucketOf(s dossier.State, pl dossier.Plan) Bucket {
 		return BucketReturn
 	}
 	return BucketWork
+}
+
+// HasDue tells whether the office can be late with what stands in a list: not while it waits for the applicant, nor
+// before it has accepted.
+func (b Bucket) HasDue() bool {
+	return b != BucketNew && b != BucketAsked && b != BucketEnded && b != BucketNone
+}
+
+// Late tells whether the office is late with a row at a moment.
+func Late(r *store.Row, at time.Time) bool {
+	return r.Due > 0 && r.Due < at.Unix() && Bucket(r.Bucket).HasDue()
+}
+
+// InProgress returns the rows of all the desk's lists, as [store.Store.LiveRows] does.
+func (l *Ledger) InProgress() ([]*store.Row, error) {
+	var names []string
+	for _, b := range Buckets() {
+		names = append(names, string(b))
+	}
+	return l.Store.LiveRows(names...)
 }

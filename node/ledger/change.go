@@ -38,6 +38,11 @@ func (c Change) Write(t *store.Tx) error {
 			return err
 		}
 	}
+	for _, e := range c.Events {
+		if err := followNews(t, e.Event); err != nil {
+			return err
+		}
+	}
 	for _, s := range c.Sends {
 		put := t.Parcels().PutOutgoing
 		if s.Kind == content.KindEnded {

@@ -31,6 +31,7 @@ import (
 	"motcua/node/result"
 	"motcua/node/signing"
 	"motcua/node/store"
+	"motcua/node/team"
 	"motcua/node/till"
 	"motcua/node/view"
 	"motcua/replication"
@@ -45,6 +46,7 @@ type Office struct {
 	SignIns  people.SignIns
 	Accounts people.Accounts
 	Staff    people.Staff
+	Team     team.Team
 	Signing  signing.Keys
 	Asker    peer.Asker
 	Keys     apikey.Keys

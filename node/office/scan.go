@@ -109,7 +109,12 @@ func (ar *Arrivals) takeScans(
 		return ledger.Change{}, err
 	}
 	files, err := ar.newFiles(ctx, chain, brought)
-	keep := func(t *store.Tx) error { return ar.Ledger.PutCopy(t, chain) }
+	keep := func(t *store.Tx) error {
+		if err := ar.Ledger.PutCopy(t, chain); err != nil || len(files) == 0 {
+			return err
+		}
+		return ledger.Announce(t, asked.ID, ledger.NewsPaper)
+	}
 	return ledger.Change{Chain: root.Chain, Files: files, Extra: keep}, err
 }
 

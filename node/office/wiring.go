@@ -18,6 +18,7 @@ import (
 	"motcua/node/proof"
 	"motcua/node/regain"
 	"motcua/node/result"
+	"motcua/node/team"
 	"motcua/node/till"
 	"motcua/node/view"
 )
@@ -58,6 +59,7 @@ func (o *Office) wireGround(c Config) {
 		Premises: o.Premises, Rights: &o.Rights, SignIns: &o.SignIns, Servers: c.People, Passwords: c.Passwords,
 	}
 	o.Staff = people.Staff{Premises: o.Premises, Accounts: &o.Accounts, Rights: &o.Rights}
+	o.Team = team.Team{Premises: o.Premises, Ledger: &o.Ledger, Rights: &o.Rights, Staff: &o.Staff}
 	o.Signing.Premises = o.Premises
 	o.Keys = apikey.Keys{Premises: o.Premises, Rights: &o.Rights}
 	o.Asker = peer.Asker{Premises: o.Premises, Peers: c.Peers}

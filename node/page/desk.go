@@ -14,9 +14,8 @@ type Today struct {
 	Receipts []string
 	// Closing says that the office closes, "" where it does not; HandOver is the address of the page about it.
 	Closing, HandOver string
-	Leads             bool // whoever sees it leads the office
-	// Figures tells whether the reader may see the office's figures.
-	Figures bool
+	Attention         []Count // what else waits for the reader
+	Menu              Menu
 }
 
 // Count is a number that links to the list behind it.

@@ -56,11 +56,14 @@ func (s *sampler) bar(status dossier.Status, late bool) Bar {
 func sampleDeskPages(s *sampler) {
 	l := s.l
 	more := Link{"/x", l.T("today.all")}
-	today := Today{Figures: true, Counts: s.counts(true), Lists: []Worklist{
+	today := Today{Counts: s.counts(true), Lists: []Worklist{
 		{Title: l.T("today.new"), Empty: l.T("today.no_new"), More: more, Rows: s.cases(dossier.StatusSubmitted, 2)},
 		{Title: l.T("today.due_first"), Empty: l.T("today.no_due"), More: more, Rows: s.cases(dossier.StatusProcessing, 4)},
 		{Title: l.T("today.requests"), Empty: l.T("today.no_requests"), Rows: nil},
 	}}
+	today.Attention = s.counts(true)[3:5]
+	today.Menu = Menu{{l.T("menu.money"), []Link{{"/x", l.T("takings.title")}, {"/x", l.T("cash.title")}}}}
+	s.addDesk("menu", today.Menu)
 	s.addDesk("today", today)
 	s.addDesk("today-empty", Today{Counts: s.counts(false), Lists: []Worklist{{Title: l.T("today.new"), Empty: l.T("today.no_new")}}})
 	s.cut("today-cut", Desk, today)

@@ -208,6 +208,7 @@ func (b *batch) call(j *job) (own *layer, a answer) {
 func (b *batch) commit() error {
 	b.txn.Discard()
 	err := b.write()
+	b.s.live.note(b.all)
 	if err == nil {
 		b.s.mapped.add(b.all.long)
 		for _, f := range b.all.then {

@@ -24,6 +24,7 @@ type Cursor string
 const (
 	ListAll   = "*"
 	ListTaken = "~taken" // rows with this term
+	ListNews  = "~news"  // rows whose handling has news
 	ofAccount = "@"
 )
 
@@ -76,6 +77,9 @@ func places(r Row) []place {
 	}
 	if r.Account != "" && r.Kind != RowChild {
 		out = append(out, place{ListOf(r.Account), "", late, r.Chain})
+	}
+	if r.Handling.News != "" {
+		out = append(out, place{ListNews, "", late, r.Chain})
 	}
 	if slices.Contains(r.Terms, MarkTaken) {
 		out = append(out, place{ListTaken, seen, late, r.Chain})

@@ -82,6 +82,7 @@ type Store struct {
 	open    sync.RWMutex // held for reading during a View, for writing by Close
 
 	queue    queue
+	live     liveRows
 	feed     *feedRun
 	mapped   *mapped
 	proofs   logIndex

@@ -45,6 +45,9 @@ type Row struct {
 	// Figure is what the figures of the office count the row by, nil for one that they leave out: the caller's own, at most MaxFigure bytes, in
 	// whose order Figures lists the rows.
 	Figure []byte `cbor:"22,keyasint,omitempty"`
+	// Copy marks another office's dossier, which this node holds as its portal or beside a request.
+	Copy     bool     `cbor:"90,keyasint,omitempty"`
+	Handling Handling `cbor:"91,keyasint,omitzero"`
 }
 
 // RowKind tells what a chain is to this node. Append only.
@@ -74,6 +77,16 @@ func (rs Rows) Put(r Row) error {
 	if err := rs.claim(r); err != nil {
 		return rs.tx.fail(err)
 	}
+	old, err := rs.Get(r.Chain)
+	if err != nil && !errors.Is(err, ErrNotFound) {
+		return rs.tx.fail(err)
+	}
+	r.Handling = old.Handling
+	return rs.write(r)
+}
+
+// write stores a row among those that answer, and has a rebuild that is under way make it again.
+func (rs Rows) write(r Row) error {
 	now, err := rs.standing()
 	if err != nil {
 		return rs.tx.fail(err)

@@ -70,6 +70,7 @@ func tables() []map[string]phrase {
 		stamps,
 		links,
 		lists,
+		teamwork,
 		paper,
 		ratings,
 		reasons,

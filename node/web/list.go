@@ -20,9 +20,7 @@ import (
 
 // listPages show the desk its work of today and its lists of dossiers.
 type listPages struct {
-	figures interface {
-		MaySee(directory.Account) bool
-	}
+	menu  *deskMenu
 	giver interface {
 		Closure() (handover.Closure, bool, error)
 	}
@@ -31,7 +29,6 @@ type listPages struct {
 		Today(context.Context, directory.Account) (view.Today, error)
 	}
 	rights interface {
-		Leads(directory.Account) bool
 		SeesOnlyOwn(directory.Account) bool
 	}
 	receipts receiptStanding
@@ -48,7 +45,7 @@ func (h *listPages) today(c *call, a directory.Account) error {
 	if err != nil {
 		return err
 	}
-	out := page.Today{Figures: h.figures.MaySee(a), Leads: h.rights.Leads(a)}
+	out := page.Today{Attention: h.menu.waiting(c, a), Menu: h.menu.of(c, a)}
 	for _, q := range queues {
 		if n := q.count(v); n >= 0 {
 			out.Counts = append(out.Counts, page.Count{

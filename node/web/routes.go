@@ -102,6 +102,7 @@ func (s *site) portalRoutes(add func(string, handler)) {
 func (s *site) deskRoutes(add func(string, handler)) {
 	officer, person := s.gate.officer, s.gate.person
 	add("GET /desk", officer(s.lists.today))
+	add("GET /desk/menu", officer(s.menu.show))
 	add("GET /desk/sign-in", s.signIn.signIn)
 	add("POST /desk/sign-in", s.signIn.signInDo)
 	add("POST /desk/sign-out", s.signIn.signOut)

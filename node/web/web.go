@@ -41,6 +41,7 @@ type site struct {
 	gate     *gate
 	failures *failPages
 	members  *members
+	menu     *deskMenu
 
 	signIn     *signInPages
 	account    *accountPages
@@ -103,6 +104,7 @@ func newSite(o *office.Office, n Node) *site {
 	}
 	s.failures = &failPages{gate: s.gate, lookup: s.lookup}
 	s.members = &members{lookup: s.lookup, repeats: s.repeats, staff: &o.Staff}
+	s.menu = newDeskMenu(o)
 	s.wireAccounts(o, n)
 	s.wirePortal(o, n)
 	s.wireDesk(o, n)
@@ -166,7 +168,7 @@ func (s *site) wirePortal(o *office.Office, n Node) {
 
 func (s *site) wireDesk(o *office.Office, n Node) {
 	s.lists = &listPages{
-		figures: &o.Figures, giver: &o.Giver, lists: &o.Lists, rights: &o.Rights, searches: newRepeats(),
+		menu: s.menu, giver: &o.Giver, lists: &o.Lists, rights: &o.Rights, searches: newRepeats(),
 		taker: &o.Taker, receipts: &o.Reporter,
 	}
 	s.dossiers = &dossierPages{desk: &o.Desk, lookup: s.lookup}

@@ -1,0 +1,54 @@
+package ledger
+
+import (
+	"motcua/crypto/digest"
+	"motcua/node/act"
+	"motcua/node/dossier"
+	"motcua/node/store"
+)
+
+// News is what has come in for a chain. It stands out at the desk until whoever works on the chain has opened it.
+// It is stored, and its words are those of the key "work.news_" and its value.
+type News string
+
+// The kinds of news.
+const (
+	NewsArrived   News = "arrived"   // another counter has received it for this office
+	NewsBack      News = "back"      // another office has done its part
+	NewsAnswer    News = "answer"    // of an office that was consulted, or from outside
+	NewsReply     News = "reply"     // the applicant has completed it
+	NewsPaper     News = "paper"     // a paper was added
+	NewsAmended   News = "amended"   // another office has corrected or recalled its result
+	NewsWithdrawn News = "withdrawn" // nobody needs to work on it any more
+	NewsAssigned  News = "assigned"  // by a colleague
+	NewsNote      News = "note"      // of a colleague
+)
+
+// newsOf has the events that are news: when the node writes them, or a colleague of the assigned officer.
+var newsOf = map[act.Kind]News{
+	act.Received:       NewsArrived,
+	act.Noted:          NewsBack,
+	act.Supplemented:   NewsReply,
+	act.Scanned:        NewsPaper,
+	act.AmendmentNoted: NewsAmended,
+	act.Stopped:        NewsWithdrawn,
+}
+
+// Announce marks the row of a chain with news, if it has a row.
+func Announce(t *store.Tx, chain digest.Digest, n News) error {
+	return UnlessNotFound(t.Rows().Handle(chain, func(h *store.Handling) { h.News = string(n) }))
+}
+
+// followNews sets the news that an event brings. Whoever takes a chain further has seen the news before.
+func followNews(t *store.Tx, e dossier.Event) error {
+	news, by, group := newsOf[e.Kind], e.Actor.Account, act.Of(e.Kind).Group
+	return UnlessNotFound(t.Rows().Handle(e.Chain, func(h *store.Handling) {
+		forAnother := by != h.Officer && (h.Officer != "" || news == NewsReply || news == NewsAnswer)
+		switch {
+		case news != "" && (by == "" || forAnother):
+			h.News = string(news)
+		case by != "" && group != act.Fee && group != act.Papers, e.Kind == act.HandedOver:
+			h.News = ""
+		}
+	}))
+}

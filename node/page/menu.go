@@ -1,0 +1,15 @@
+package page
+
+import "motcua/node/text"
+
+// Menu lists the pages of the desk that the header does not.
+type Menu []MenuGroup
+
+// MenuGroup is a headed part of the menu.
+type MenuGroup struct {
+	Title string
+	Links []Link
+}
+
+func (Menu) file() string             { return "menu" }
+func (Menu) title(l text.Lang) string { return l.T("menu.title") }

@@ -1,0 +1,94 @@
+package web
+
+import (
+	"slices"
+
+	"motcua/directory"
+	"motcua/node/office"
+	"motcua/node/page"
+)
+
+// deskMenu is where a topic makes itself known at the desk, while the site is wired. The header stays as it is.
+type deskMenu struct {
+	entries []menuEntry
+	sources []attention
+}
+
+// menuGroup is the key of a heading in the menu.
+type menuGroup string
+
+const (
+	menuWork   menuGroup = "menu.work"   // work on dossiers, and with the public
+	menuMoney  menuGroup = "menu.money"  // fees and receipts
+	menuLead   menuGroup = "menu.lead"   // figures, reports, orders
+	menuOffice menuGroup = "menu.office" // settings, connections, the machine
+)
+
+type menuEntry struct {
+	group       menuGroup
+	label, path string
+	shownTo     func(directory.Account) bool
+}
+
+// attention counts what waits for an officer. It runs for every first page, so it reads little.
+type attention func(*call, directory.Account) ([]page.Count, error)
+
+// link adds a page to the menu: the key of its name, its path below the language, and who sees it (nil: all staff).
+func (m *deskMenu) link(g menuGroup, label, path string, shownTo func(directory.Account) bool) {
+	m.entries = append(m.entries, menuEntry{g, label, path, shownTo})
+}
+
+// attend adds lines to the top of the first page. A line is shown only while its number is not 0.
+func (m *deskMenu) attend(source attention) { m.sources = append(m.sources, source) }
+
+func newDeskMenu(o *office.Office) *deskMenu {
+	return &deskMenu{entries: []menuEntry{
+		{menuWork, "hall.title", "/desk/hall", nil},
+		{menuWork, "registers.title", "/desk/registers", nil},
+		{menuMoney, "takings.title", "/desk/takings", nil},
+		{menuMoney, "cash.title", "/desk/cash", nil},
+		{menuMoney, "bl.title", "/desk/receipts", nil},
+		{menuLead, "figures.title", "/desk/figures", o.Figures.MaySee},
+		{menuLead, "opinions.title", "/desk/opinions", o.Rights.Leads},
+		{menuOffice, "nav.outbox", "/desk/outbox", nil},
+		{menuOffice, "keys.title", "/desk/keys", o.Rights.Leads},
+		{menuOffice, "data.title", "/desk/data", nil},
+	}}
+}
+
+func (m *deskMenu) show(c *call, a directory.Account) error { return c.show(m.of(c, a)) }
+
+// of is the menu of an officer.
+func (m *deskMenu) of(c *call, a directory.Account) (out page.Menu) {
+	for _, g := range []menuGroup{menuWork, menuMoney, menuLead, menuOffice} {
+		group := page.MenuGroup{Title: c.l.T(string(g))}
+		for _, e := range m.entries {
+			if e.group == g && (e.shownTo == nil || e.shownTo(a)) {
+				group.Links = append(group.Links, page.Link{URL: c.base() + e.path, Label: c.l.T(e.label)})
+			}
+		}
+		if len(group.Links) > 0 {
+			out = append(out, group)
+		}
+	}
+	return out
+}
+
+// waiting are the lines of all sources, alarms first. A source that fails does not take the first page with it.
+func (m *deskMenu) waiting(c *call, a directory.Account) []page.Count {
+	var alarms, others []page.Count
+	for _, source := range m.sources {
+		lines, err := source(c, a)
+		if err != nil {
+			c.log.Error("a count of the first page is not known", "err", err)
+		}
+		for _, l := range lines {
+			if l.N > 0 && l.Alarm {
+				alarms = append(alarms, l)
+			} else if l.N > 0 {
+				others = append(others, l)
+			}
+		}
+	}
+	return slices.Concat(alarms, others)
+}
