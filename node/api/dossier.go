@@ -216,7 +216,7 @@ func (c *call) detailOf(v view.Dossier) dossierDetail {
 	if len(out.Wants) == 0 {
 		out.Wants = each(v.Wished, c.wantOf)
 	}
-	if in := v.Intake; in != nil {
+	if in := v.Filer.Or(v.Intake); in != nil {
 		out.Channel, out.Filer = channels[in.Channel], c.personOf(in.Filer)
 	}
 	return out

@@ -139,7 +139,7 @@ func (s *subject) putDossier(e *entry) {
 		"Phí, lệ phí (đồng); trống khi chưa xác định", "Fees in đồng; null until they are known")
 	e.put("phi_da_thu", number(bill.Received()), "Đã thu, trừ hoàn trả (đồng)", "Paid in đồng, less refunds")
 	e.put("ly_do", words(r.Reason).as(detail), "Lý do quyết định, từ chối hoặc dừng", "Why it was decided or ended so")
-	e.put("nguoi_nop_thay", words(cmp.Or(sub.Intake, &dossier.Intake{}).Filer.Name).as(detail),
+	e.put("nguoi_nop_thay", words(cmp.Or(sub.Handing(), &dossier.Intake{}).Filer.Name).as(detail),
 		"Người nộp thay chủ hồ sơ", "Who filed for the person concerned")
 	e.put("dia_chi", words(sub.Applicant.Address).as(detail), "Địa chỉ chủ hồ sơ", "The person's address")
 	e.put("dien_thoai", words(sub.Applicant.Phone).as(contact), "Số điện thoại chủ hồ sơ", "The person's telephone")

@@ -137,6 +137,9 @@ type Submission struct {
 	Attachments []Attachment `cbor:"11,keyasint"`
 	Lang        string       `cbor:"12,keyasint"`
 	Intake      *Intake      `cbor:"13,keyasint,omitempty"` // of what a counter received
+
+	Filer  *Filer   `cbor:"170,keyasint,omitempty"` // of what is filed online for another
+	Reused []Reused `cbor:"171,keyasint,omitempty"`
 }
 
 // Accepted starts a root chain, or goes on with one that Submitted has started. The chain's id is the ID of the submission record, so a

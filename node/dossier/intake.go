@@ -46,6 +46,8 @@ type Authority struct {
 	Relation string         `cbor:"2,keyasint,omitempty"` // kinship, or the post in the organisation
 	Number   string         `cbor:"3,keyasint,omitempty"` // of the paper of authority
 	Date     directory.Date `cbor:"4,keyasint,omitempty"`
+	// Mandate says that Number is the code of a mandate which was in force, by the directory.
+	Mandate bool `cbor:"5,keyasint,omitempty"`
 }
 
 // AuthorityKind is the ground of an Authority. Append only.
@@ -86,9 +88,9 @@ func (s Submission) ForAnother() string {
 }
 
 // Contact is who gets the notices of a dossier: the person concerned, or who handed it in if that person has neither
-// phone nor e-mail.
+// phone nor e-mail, or cannot reply. In is [Submission.Handing].
 func Contact(a Applicant, in *Intake) Applicant {
-	if in != nil && a.Phone == "" && a.Email == "" {
+	if in.filerAnswers() || in != nil && a.Phone == "" && a.Email == "" {
 		return in.Filer
 	}
 	return a

@@ -16,6 +16,9 @@ type Draft struct {
 	Answers     []byte               `cbor:"6,keyasint,omitempty"`
 	Papers      []dossier.Attachment `cbor:"7,keyasint,omitempty"`
 	Reply       *ReplyTo             `cbor:"8,keyasint,omitempty"` // what it answers, if it is no submission
+
+	For    *Whom            `cbor:"170,keyasint,omitempty"` // nil: for the account itself
+	Reused []dossier.Reused `cbor:"171,keyasint,omitempty"`
 }
 
 // ReplyTo is what a draft answers: a question of the office about a dossier.

@@ -72,7 +72,7 @@ func (ls *Looks) Record(ctx context.Context, chain digest.Digest, a directory.Ac
 
 // RecordApplicant records the look of an applicant at this office's own pages.
 func (ls *Looks) RecordApplicant(ctx context.Context, chain digest.Digest, c premises.Citizen) error {
-	return ls.Record(ctx, chain, c.Account, LookOrigin{
+	return ls.Record(ctx, chain, c.Person(), LookOrigin{
 		Office: string(ls.Code), SignedIn: string(c.SignedInAt), Purpose: LookApplicant,
 	})
 }

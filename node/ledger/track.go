@@ -32,7 +32,7 @@ func SubmittedTrack(s dossier.Submission) directory.Track {
 // checksOf lets the applicant look with the last four digits of phone or identity number, by either code.
 func checksOf(s dossier.Submission, codes ...string) (out []digest.Digest) {
 	for _, code := range codes {
-		for _, n := range dossier.TrackNumbers(s.Applicant, s.Intake) {
+		for _, n := range dossier.TrackNumbers(s.Applicant, s.Handing()) {
 			if code != "" {
 				out = append(out, directory.TrackCheck(code, n[len(n)-4:]))
 			}

@@ -75,7 +75,7 @@ func (nt *Notifier) Notices(before, next dossier.State, pl dossier.Plan, e dossi
 }
 
 func contactOf(s dossier.State) dossier.Applicant {
-	return dossier.Contact(s.Submission.Applicant, s.Submission.Intake)
+	return dossier.Contact(s.Submission.Applicant, s.Submission.Handing())
 }
 
 func addressOf(a dossier.Applicant, c notice.Channel) string {

@@ -154,7 +154,7 @@ func (an *Answers) serveApplicant(
 	if q.Kind == peer.AskLine {
 		return an.Portal.LineAnswer(row), nil, nil
 	}
-	who := directory.Account{ID: b.Account, Name: row.Applicant, Kind: directory.Citizen}
+	who := an.looker(b, row)
 	if err := an.Looks.Record(ctx, row.Chain, who, ledger.LookOrigin{
 		Office: string(from), SignedIn: string(b.SignedInAt), Purpose: ledger.LookApplicant,
 	}); err != nil {
@@ -170,6 +170,21 @@ func (an *Answers) serveApplicant(
 		return peer.Answer{}, nil, err
 	}
 	return peer.Answer{File: &info}, r, nil
+}
+
+// looker is who looks at a dossier through another office: an agent, its filer, or the person concerned.
+func (an *Answers) looker(b peer.Behalf, row store.Row) directory.Account {
+	who := directory.Account{ID: b.Account, Name: row.Applicant, Kind: directory.Citizen}
+	if b.Agent != nil {
+		who.ID, who.Name = b.Agent.Account, b.Agent.Name
+		return who
+	}
+	var s dossier.Submission
+	err := an.Store.View(func(t *store.Tx) (err error) { s, err = ledger.HandedIn(t, row.Chain); return err })
+	if err == nil && s.Filer != nil && s.Filer.Person.Account == s.Applicant.Account {
+		who.Name = s.Filer.Person.Name
+	}
+	return who
 }
 
 // fileFor is the file that an applicant asks for.

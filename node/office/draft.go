@@ -186,6 +186,7 @@ func (dr *Drafts) View(ctx context.Context, c premises.Citizen, id string) (v vi
 			return err
 		}
 		v, err = dr.draftView(d, kept)
+		v.Procedure = c.Agent.Filer().Adjust(v.Procedure)
 		return err
 	})
 	return v, err
@@ -225,6 +226,7 @@ func (dr *Drafts) draftView(d ledger.Draft, kept store.Draft) (view.Draft, error
 	v := view.Draft{
 		ID: kept.ID, Procedure: p, Office: dr.Ref(d.Office, dr.Today()), Answers: d.Answers,
 		Updated: premises.Millis(kept.Updated),
+		For:     d.For,
 		Papers:  view.SafeNames(sheet.Files(d.Papers)),
 	}
 	if err := dr.Mender.Mark(context.Background(), v.Papers); err != nil {
@@ -265,7 +267,7 @@ func (dr *Drafts) formOf(d ledger.Draft) (directory.Procedure, *form.Form, error
 	if d.Reply != nil {
 		f = f.Amending(d.Reply.Before, wantedFields(d.Reply.Wants))
 	}
-	return p, f.On(dr.Today()), nil
+	return d.For.Adjust(p), f.On(dr.Today()), nil
 }
 
 // SaveAnswers keeps the answers of a form if nothing is wrong with them; else it keeps nothing and says what is.

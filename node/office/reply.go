@@ -44,6 +44,9 @@ func (dr *Drafts) StartReply(ctx context.Context, c premises.Citizen, code strin
 			Until: v.Ask.Until.Time().Unix(), Before: v.Answers,
 		},
 	}
+	if v.Filer != nil {
+		d.For = &ledger.Whom{Subject: v.Applicant, Filer: *v.Filer}
+	}
 	return id, dr.Store.Update(ctx, func(t *store.Tx) error {
 		if _, _, err := getDraft(t, c, id); err == nil {
 			return nil

@@ -17,6 +17,9 @@ import (
 // Submit hands a draft in and returns its submission code. The draft's id is the identity of the act: handed in again,
 // the answer is the same.
 func (dr *Drafts) Submit(ctx context.Context, c premises.Citizen, id, lang string) (string, error) {
+	if err := c.May(directory.MaySend); err != nil {
+		return "", err
+	}
 	token := ledger.ActToken("submit", string(c.ID)+"/"+id)
 	code, err := dr.Ledger.OnlyOnce(token, func() (string, error) { return dr.submit(ctx, c, id, lang, token) })
 	return strings.TrimPrefix(code, replied), err
@@ -88,6 +91,9 @@ func sameDraft(t *store.Tx, c premises.Citizen, id string, d ledger.Draft) error
 
 // isComplete tells whether a draft may be handed in. Missing papers do not keep it back: the desk decides.
 func (dr *Drafts) isComplete(d ledger.Draft) error {
+	if d.For.Open() {
+		return directory.Errorf("submit", directory.Invalid, "the draft does not say for whom it is; say so first")
+	}
 	_, f, err := dr.formOf(d)
 	if err != nil {
 		return err
@@ -107,10 +113,9 @@ func (dr *Drafts) signSubmission(
 		Portal: string(dr.Code),
 		At:     dr.Now().UnixMilli(), Edition: dr.Directory.Number(), Answers: d.Answers,
 		Attachments: d.Papers, Lang: lang,
-		Applicant: dossier.Applicant{
-			Account: c.ID, Name: c.Name, Identity: c.Identity, Phone: c.Phone, Email: c.Email, Address: c.Address,
-		},
+		Reused: d.StillReused(),
 	}
+	s.Applicant, s.Filer = d.For.People(c)
 	r, err := dossier.SignSubmission(dr.Key(), s)
 	return r, s, err
 }

@@ -24,6 +24,9 @@ type Behalf struct {
 	// SignedInAt is the office whose node signed the session.
 	SignedInAt directory.OfficeCode `cbor:"5,keyasint"`
 	Expires    int64                `cbor:"6,keyasint"` // Unix seconds
+
+	// Agent acts in the account under a mandate. It has no Identity.
+	Agent *directory.Party `cbor:"170,keyasint,omitempty"`
 }
 
 // SignedBehalf is a Behalf with its signature by the token key of the node that asks.
@@ -40,9 +43,13 @@ const (
 
 // behalf states to another office who asks it for a dossier.
 func (k *Asker) behalf(c premises.Citizen, code, to string) (*SignedBehalf, error) {
+	var agent *directory.Party
+	if c.Agent != nil {
+		agent = &directory.Party{Account: c.Person().ID, Name: c.Person().Name}
+	}
 	body, err := wire.Marshal(Behalf{
 		Version: 1, Account: c.ID, Code: code, To: replication.Name(to), SignedInAt: c.SignedInAt,
-		Expires: k.Now().Add(behalfLife).Unix(),
+		Expires: k.Now().Add(behalfLife).Unix(), Agent: agent,
 	})
 	if err != nil {
 		return nil, err

@@ -10,6 +10,8 @@ import (
 type Citizen struct {
 	directory.Account
 	SignedInAt directory.OfficeCode
+	// Agent is set where somebody else acts in this account, for one draft or dossier: see package mandate.
+	Agent *Agent
 }
 
 // Act is who does something now.

@@ -50,6 +50,7 @@ func (r *Routes) PlanOf(root dossier.State) (dossier.Plan, error) {
 func (r *Routes) begunBy(
 	p directory.Procedure, s dossier.Submission, origin, root string, on directory.Date,
 ) (dossier.Plan, error) {
+	p = s.Filer.Adjust(p)
 	if other := s.ForAnother(); other != "" {
 		return r.placedFor(p, other, root, on)
 	}

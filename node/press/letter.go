@@ -39,8 +39,8 @@ func (p *Press) about(s dossier.State, k letter.Kind, office string, at time.Tim
 		"decided": formset.Moment(premises.Millis(s.DecidedAt)),
 		"channel": text.VI.T("letter.channel_" + strconv.Itoa(int(sub.Channel()))),
 	}
-	if sub.Intake != nil {
-		addIntake(d.values, *sub.Intake)
+	if in := sub.Handing(); in != nil {
+		addIntake(d.values, *in)
 	}
 	return d
 }
@@ -49,7 +49,7 @@ func twoDigits(n uint32) string { return fmt.Sprintf("%02d", n) }
 
 func (p *Press) procedure(s dossier.State) directory.Procedure {
 	procedure, _ := p.Catalogue.Procedure(s.Submission.Procedure, cmp.Or(s.ProcVersion, s.Submission.ProcVersion))
-	return procedure
+	return s.Submission.Filer.Adjust(procedure)
 }
 
 func (p *Press) fieldName(id string) string {

@@ -41,6 +41,9 @@ type Sheet struct {
 	FeeAccount *vietqr.Account `cbor:"29,keyasint,omitempty"`
 	Intake     *dossier.Intake `cbor:"30,keyasint,omitempty"` // of what a counter received
 	Arrived    Millis          `cbor:"31,keyasint,omitempty"` // at the office in charge, where another received it
+
+	Filer  *dossier.Filer   `cbor:"170,keyasint,omitempty"` // of what was filed online for another
+	Reused []dossier.Reused `cbor:"171,keyasint,omitempty"`
 }
 
 // Ask is what the applicant is asked for. The clock stands meanwhile.
@@ -59,6 +62,7 @@ func OfSubmission(id digest.Digest, s dossier.Submission) Sheet {
 		ProcCode: s.Procedure, ProcVersion: s.ProcVersion,
 		Office: RefTo(s.Office), Holder: RefTo(s.Office), Portal: RefTo(s.Portal),
 		Applicant: s.Applicant, Answers: s.Answers, Papers: Files(s.Attachments),
+		Filer: s.Filer, Reused: s.Reused,
 		Submitted: Millis(s.At), Written: Millis(s.At), Intake: s.Intake,
 	}
 }

@@ -81,7 +81,7 @@ func (dk *Desk) Submission(ctx context.Context, actor directory.Account, code st
 	v.Alias, v.Letters = w.Exact, letter.All(w.Chain, nil)
 	v.Freshness = Freshness{AsOf: dk.Now(), Fresh: true, Source: FromHolder}
 	err = dk.Store.View(func(t *store.Tx) (err error) {
-		v.Told, err = dk.Notifier.ToldOf(t, v.Chain, dossier.Contact(v.Applicant, v.Intake))
+		v.Told, err = dk.Notifier.ToldOf(t, v.Chain, dossier.Contact(v.Applicant, v.Filer.Or(v.Intake)))
 		return err
 	})
 	if err != nil {
@@ -165,7 +165,7 @@ func (dk *Desk) addRoot(v *Dossier, d ledger.Tree, row store.Row, actor director
 		for _, c := range d.Root.Children {
 			v.Children = append(v.Children, dk.child(t, c, d.Kids[c.ID]))
 		}
-		told, err := dk.Notifier.ToldOf(t, d.Root.Chain, dossier.Contact(v.Applicant, v.Intake))
+		told, err := dk.Notifier.ToldOf(t, d.Root.Chain, dossier.Contact(v.Applicant, v.Filer.Or(v.Intake)))
 		v.Told = told
 		return errors.Join(err, countForks(t, v, d.Root), dk.waitingFor(t, v, actor, d.Root.Chain))
 	})

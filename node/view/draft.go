@@ -8,6 +8,7 @@ import (
 	"motcua/directory"
 	"motcua/node/calendar"
 	"motcua/node/dossier"
+	"motcua/node/ledger"
 	"motcua/node/sheet"
 )
 
@@ -16,8 +17,9 @@ type Draft struct {
 	ID        string
 	Procedure directory.Procedure
 	Office    sheet.Ref
-	Answers   []byte // JSON object, "" while nothing was saved
-	FormDone  bool   // the answers are valid
+	For       *ledger.Whom // nil: for the account itself
+	Answers   []byte       // JSON object, "" while nothing was saved
+	FormDone  bool         // the answers are valid
 	Papers    []sheet.File
 	Missing   []directory.Requirement // required papers without a file
 	Updated   time.Time

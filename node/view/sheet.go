@@ -68,6 +68,7 @@ func (sh *Sheets) View(s sheet.Sheet) Dossier {
 	if v.Procedure.Code == "" {
 		v.Procedure.Code, v.Procedure.Version, v.Procedure.Name.VI = s.ProcCode, s.ProcVersion, s.ProcCode
 	}
+	v.Procedure = s.Filer.Adjust(v.Procedure)
 	sh.putNames(&v)
 	if s.Bill != nil {
 		v.Giro = till.GiroOf(s.Code, *s.Bill, s.FeeAccount)

@@ -182,7 +182,7 @@ func (pt *Portal) proven(row store.Row, lastFour string) error {
 	if err != nil {
 		return err
 	}
-	for _, n := range dossier.TrackNumbers(s.Applicant, s.Intake) {
+	for _, n := range dossier.TrackNumbers(s.Applicant, s.Filer.Or(s.Intake)) {
 		if n[len(n)-4:] == lastFour {
 			return nil
 		}
