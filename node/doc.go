@@ -67,6 +67,7 @@
 //   - [motcua/node/result]: signed results, which of them were recalled, and the signatures of papers.
 //   - [motcua/node/proof]: evidence for outsiders, and the witness of the log.
 //   - [motcua/node/press]: gives out printed sheets, keeps them, and checks those that people bring.
+//   - [motcua/node/outage]: systems that were down, and the order that their time does not count.
 //   - [motcua/node/figures]: the numbers for the head of the office and for those above.
 //   - [motcua/node/finder]: searches the catalogue and its guides ([motcua/node/guide]); counts what was not found.
 //   - [motcua/node/feed]: signed events for programs ([motcua/node/cloudevent]), as a stream or by webhook.

@@ -30,6 +30,7 @@ const (
 	Arrived      Kind = 21 // root: the office in charge has what another counter received; sets the due date
 	Served       Kind = 22 // root: done on paper at the counter and handed back; ends the chain
 	Linked       Kind = 24 // root: what a counter received goes into the account of the person concerned
+	Interrupted  Kind = 80 // the time in which a system was down does not count, by a head's order
 )
 
 // The kinds of events about papers.
@@ -209,6 +210,11 @@ var table = []Entry{
 	{
 		Kind: Noted, Event: "noted", Place: InProgress, ByNode: true,
 		Needs: []Need{ClockRuns, Admitted, IsRoot, OpenRequest},
+	},
+	{
+		Kind: Interrupted, Event: "interrupted", Place: InProgress, ByNode: true,
+		Needs:  []Need{Admitted, ClockStarted, WorkLeft},
+		Detail: DueDate, Notice: "extended",
 	},
 	{
 		Kind: HandedOver, Event: "handed_over", Place: UntilEnd,

@@ -25,6 +25,7 @@ var bodies = map[act.Kind]bodyType{
 	act.Asked:        foldedBy(State.asked),
 	act.Supplemented: foldedBy(State.supplemented),
 	act.Extended:     foldedBy(State.extended),
+	act.Interrupted:  foldedBy(foldInterrupted),
 	act.Stopped:      foldedBy(State.stopped),
 	act.SentBack:     foldedBy(State.sentBack),
 	act.Scanned:      foldedBy(State.scanned),

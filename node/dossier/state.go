@@ -88,6 +88,8 @@ type State struct {
 	Issues      []Issue    // the same, with what has become of them
 	Steps       []Finished // on this chain, in their order
 
+	Down []Downtime // when a system was down, and time did not count
+
 	// Of a root chain.
 	Code        string
 	Calendar    uint32

@@ -33,7 +33,6 @@ const (
 	censusEvery = 10 * time.Minute
 	censusAgain = 12 * time.Hour
 	monthsEvery = time.Hour // figures of months change with every dossier
-	censusPage  = 500
 )
 
 // lastTold is what the directory was last told.
@@ -87,25 +86,14 @@ func (ct *Counter) tellOpen(ctx context.Context) error {
 // Children are counted where their roots are.
 func (ct *Counter) openCounts() ([]directory.OpenCount, error) {
 	n := map[directory.OpenCount]uint32{}
-	for _, b := range ledger.Buckets() {
-		for from := store.Cursor(""); ; {
-			var rows []store.Row
-			err := ct.Store.View(func(t *store.Tx) (err error) {
-				rows, from, err = t.Rows().ByBucket(string(b), from, censusPage)
-				return err
-			})
-			if err != nil {
-				return nil, err
-			}
-			for _, r := range rows {
-				if r.Kind == store.RowRoot && r.Root == string(ct.Code) && r.ProcVersion > 0 {
-					n[directory.OpenCount{Procedure: r.Procedure, Version: r.ProcVersion}]++
-				}
-			}
-			if from == "" {
-				break
-			}
+	err := ct.Ledger.EachOpen(ledger.Buckets(), func(r store.Row) error {
+		if r.Kind == store.RowRoot && r.Root == string(ct.Code) && r.ProcVersion > 0 {
+			n[directory.OpenCount{Procedure: r.Procedure, Version: r.ProcVersion}]++
 		}
+		return nil
+	})
+	if err != nil {
+		return nil, err
 	}
 	var out []directory.OpenCount
 	for c, open := range n {

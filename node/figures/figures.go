@@ -19,6 +19,7 @@ import (
 // Counter counts what an office has received and settled, for its head and for the directory.
 type Counter struct {
 	*premises.Premises
+	Ledger  *ledger.Ledger
 	Numbers Numbers
 	Lists   interface {
 		Line(store.Row) view.Line

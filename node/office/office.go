@@ -20,6 +20,7 @@ import (
 	"motcua/node/ledger"
 	"motcua/node/lobby"
 	"motcua/node/notify"
+	"motcua/node/outage"
 	"motcua/node/papers"
 	"motcua/node/peer"
 	"motcua/node/people"
@@ -68,6 +69,8 @@ type Office struct {
 	Press    press.Press
 	Checker  press.Checker
 	Figures  figures.Counter
+	Outages  outage.Register
+	Clocks   outage.Clocks
 	Misses   finder.Misses
 	Feed     feed.Feed
 	Webhooks feed.Webhooks

@@ -37,6 +37,7 @@ func assemble(c Config) *Office {
 	o.wirePapers(c)
 	o.wireCustody(c)
 	o.wireWork(c)
+	o.wireOversight(c)
 	o.wireResults(c)
 	o.Accounts.Prepare()
 	o.Till.Prepare()
@@ -98,7 +99,9 @@ func (o *Office) wireViews(c Config) {
 	o.Misses = finder.Misses{Premises: o.Premises, Editor: c.Numbers}
 	o.Feed = feed.Feed{Premises: o.Premises, Ledger: &o.Ledger, Looks: &o.Looks, Keys: &o.Keys, Province: c.Province}
 	o.Webhooks.Feed = &o.Feed
-	o.Figures = figures.Counter{Premises: o.Premises, Lists: &o.Lists, Rights: &o.Rights, Numbers: c.Numbers}
+	o.Figures = figures.Counter{
+		Premises: o.Premises, Ledger: &o.Ledger, Lists: &o.Lists, Rights: &o.Rights, Numbers: c.Numbers,
+	}
 }
 
 // wirePapers makes the room that digitises papers and shows them.

@@ -10,6 +10,7 @@ import (
 // reason.
 type Move struct {
 	At, Since, Was, Due time.Time
+	Outage              bool // Reason names the system that was down
 	Reason              string
 }
 
@@ -22,6 +23,9 @@ func Moves(events []Event) (out []Move) {
 		case e.Child:
 		case e.Kind == act.Accepted, e.Kind == act.Arrived:
 			due = e.Due
+		case e.Kind == act.Interrupted:
+			m := Move{At: e.At.Time(), Was: due.Time(), Due: e.Due.Time(), Outage: true, Reason: e.Note}
+			out, due = append(out, m), e.Due
 		case e.Kind == act.Asked:
 			asked = e.At
 		case (e.Kind == act.Supplemented || e.Kind == act.Extended) && e.Due > due && due > 0:

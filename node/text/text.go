@@ -71,6 +71,7 @@ func tables() []map[string]phrase {
 		links,
 		lists,
 		teamwork,
+		outages,
 		paper,
 		ratings,
 		reasons,

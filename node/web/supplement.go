@@ -56,7 +56,9 @@ func dueMoves(l text.Lang, v view.Dossier) (out []string) {
 		out = append(out, l.T("due.arrived"))
 	}
 	for _, m := range v.Moves {
-		if m.Reason != "" {
+		if m.Outage {
+			out = append(out, l.T("due.interrupted", l.Date(m.At), l.Time(m.Was), l.Time(m.Due), m.Reason))
+		} else if m.Reason != "" {
 			out = append(out, l.T("due.extended", l.Date(m.At), l.Time(m.Was), l.Time(m.Due), m.Reason))
 		} else {
 			out = append(out, l.T("due.paused", l.Time(m.Since), l.Time(m.At), l.Time(m.Was), l.Time(m.Due)))

@@ -78,6 +78,8 @@ type site struct {
 	registers *registerPages
 	stamps    *stampPages
 
+	oversight oversightPages
+
 	handOver *handOverPages
 	fees     *feePages
 	takings  *takingsPages
@@ -203,6 +205,7 @@ func (s *site) wireManagement(o *office.Office, n Node) {
 	s.handOver = &handOverPages{giver: &o.Giver, rights: &o.Rights}
 	s.fees = &feePages{staff: &o.Staff, till: &o.Till}
 	s.wireMoney(o)
+	s.wireOversight(o)
 	s.takings = &takingsPages{lookup: s.lookup, made: s.made, till: &o.Till}
 	s.beneath = &officePages{figures: &o.Figures, lookup: s.lookup, offices: n.Offices}
 	s.figures = &figurePages{figures: &o.Figures, lookup: s.lookup, made: s.made}

@@ -1,0 +1,39 @@
+package dossier
+
+import (
+	"math/rand/v2"
+	"slices"
+	"testing"
+
+	"motcua/crypto/digest"
+	"motcua/node/act"
+)
+
+func init() {
+	sampleBodies[act.Interrupted] = Interrupted{Was: 1798400000, Due: 1798500000, Order: OutageOrder{
+		System: "Điện lưới", From: 1798160000000, To: 1798260000000, Number: "12/TB-UBND", By: "Chủ tịch",
+		Notice: digest.Of([]byte("thông báo")),
+	}}
+}
+
+func TestAStretchWithoutOthersHasEachOtherMomentOnce(t *testing.T) {
+	r := rand.New(rand.NewPCG(1, 2))
+	some := func() Stretch { from := r.Int64N(30); return Stretch{from, from + r.Int64N(20)} }
+	for range 1000 {
+		whole, others := some(), []Stretch{some(), some(), some()}
+		var got, want []int64
+		for _, x := range whole.Without(others...) {
+			for at := x.From; at < x.To; at++ {
+				got = append(got, at)
+			}
+		}
+		for at := whole.From; at < whole.To; at++ {
+			if !slices.ContainsFunc(others, func(x Stretch) bool { return x.From <= at && at < x.To }) {
+				want = append(want, at)
+			}
+		}
+		if !slices.Equal(got, want) {
+			t.Fatalf("%v without %v: %v", whole, others, got)
+		}
+	}
+}

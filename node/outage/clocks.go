@@ -1,0 +1,167 @@
+package outage
+
+import (
+	"cmp"
+	"context"
+	"errors"
+	"fmt"
+	"slices"
+	"sync"
+	"time"
+
+	"motcua/crypto/digest"
+	"motcua/directory"
+	"motcua/node/content"
+	"motcua/node/dossier"
+	"motcua/node/ledger"
+	"motcua/node/premises"
+	"motcua/node/store"
+)
+
+// Topic is that of the message by which the office in charge tells the receiving office of its head's order.
+const Topic = "outage/order"
+
+// Told is the body of that message.
+type Told struct {
+	Root  digest.Digest       `cbor:"1,keyasint"`
+	Order dossier.OutageOrder `cbor:"2,keyasint"`
+}
+
+// Clocks carries out orders.
+type Clocks struct {
+	*premises.Premises
+	Ledger *ledger.Ledger
+	Acts   interface {
+		Add(context.Context, *ledger.Batch, dossier.Event) error
+	}
+	Post interface {
+		Commit(context.Context, ledger.Change) (string, error)
+		Send(ctx context.Context, c *ledger.Change, to, topic string, body any, files ...dossier.Attachment) error
+	}
+
+	working sync.Mutex
+}
+
+// Run carries out orders as their outages end, until ctx ends.
+func (k *Clocks) Run(ctx context.Context) {
+	for ctx.Err() == nil {
+		if err := k.CarryOut(ctx); err != nil && ctx.Err() == nil {
+			k.Log.Warn("an order about an outage is not carried out yet", "err", err)
+		}
+		premises.Wait(ctx, premises.RefreshEvery)
+	}
+}
+
+// CarryOut moves the due dates for all outages that have an order and are over. After a failure or a crash, the next
+// call does the rest.
+func (k *Clocks) CarryOut(ctx context.Context) error {
+	k.working.Lock()
+	defer k.working.Unlock()
+	var all []Outage
+	err := k.Store.View(func(t *store.Tx) (err error) { all, err = unsettled.List(t, "", maxListed); return err })
+	for _, o := range slices.Backward(all) { // the earliest first: it decides what was overdue when the next began
+		if o.To != 0 && o.Order != nil {
+			err = cmp.Or(err, k.carryOut(ctx, o))
+		}
+	}
+	return err
+}
+
+func (k *Clocks) carryOut(ctx context.Context, o Outage) error {
+	var failed error
+	for range 2 { // a dossier that changes its list meanwhile can escape one pass
+		failed = nil
+		err := k.Ledger.EachOpen(ledger.Buckets(), func(r store.Row) error {
+			p, _ := k.Catalogue.Procedure(r.Procedure, r.ProcVersion)
+			if r.Accepted != 0 && (len(o.Order.Fields) == 0 || slices.Contains(o.Order.Fields, p.Field)) {
+				failed = cmp.Or(failed, ledger.UnlessDamaged(k.move(ctx, o, r.Chain)))
+			}
+			return ctx.Err()
+		})
+		if err != nil {
+			return err
+		}
+	}
+	if failed != nil {
+		return failed
+	}
+	return k.Store.Update(ctx, amend(o.ID(), func(o *Order) { o.Done = true }))
+}
+
+func amend(id string, change func(*Order)) func(*store.Tx) error {
+	return func(t *store.Tx) error {
+		o, err := get(t, id)
+		if err != nil {
+			return err
+		}
+		change(o.Order)
+		return put(t, o)
+	}
+}
+
+// move carries out an order on one chain. The clock of what was received for another office is for that office's head.
+func (k *Clocks) move(ctx context.Context, o Outage, chain digest.Digest) error {
+	h, err := k.Ledger.Load("outage", chain)
+	inCharge := h.Root.Submission.ForAnother()
+	if err != nil || inCharge != "" && !h.State.IsChild {
+		return err
+	}
+	order := dossier.OutageOrder{
+		System: o.System, From: o.From, To: o.To, Number: o.Order.Number, By: o.Order.By, Notice: o.Notice.Plain,
+	}
+	c, err := k.change(ctx, h, order)
+	if err != nil || len(c.Events) == 0 {
+		return err
+	}
+	if k.decides(h.Root, string(k.Code)) {
+		if err := k.Post.Send(ctx, &c, h.Root.Answers(), Topic, Told{h.Root.Chain, order}); err != nil {
+			return err
+		}
+	}
+	c.Also(amend(o.ID(), func(o *Order) { o.Moved++ }))
+	_, err = k.Post.Commit(ctx, c)
+	return err
+}
+
+// decides tells whether an office is in charge of a dossier that another received, or has taken over from that one.
+func (k *Clocks) decides(root dossier.State, office string) bool {
+	inCharge := directory.OfficeCode(root.Submission.ForAnother())
+	return inCharge != "" && (office == string(inCharge) || office == string(k.Routes.StandsFor(inCharge)))
+}
+
+// change is what an order does to a chain; nothing where it has lost no time.
+func (k *Clocks) change(ctx context.Context, h ledger.Held, o dossier.OutageOrder) (ledger.Change, error) {
+	days, err := k.Days()
+	if err != nil {
+		return ledger.Change{}, err
+	}
+	due := time.Unix(h.State.Due, 0)
+	for _, x := range dossier.LostTo(h.State, o) {
+		due = days.Resume(h.Plan.Procedure.Limit, due, minute(x.From), minute(x.To))
+	}
+	e, err := dossier.Interrupt(h.State, h.Plan, k.System(), o, due.Unix())
+	if _, refused := errors.AsType[*dossier.Rule](err); refused {
+		return ledger.Change{}, nil
+	}
+	b := ledger.Batch{Held: h}
+	if err == nil {
+		err = k.Acts.Add(ctx, &b, e)
+	}
+	return b.Change, err
+}
+
+func minute(ms int64) time.Time { return time.UnixMilli(ms).Truncate(time.Minute) }
+
+// Take is the [ledger.Reader] of Topic.
+func (k *Clocks) Take(ctx context.Context, from string, m Told) (ledger.Change, error) {
+	h, err := k.Ledger.Load("outage", m.Root)
+	switch {
+	case err != nil:
+		return ledger.Change{}, err
+	case m.Order.Validate() != nil || h.State.IsChild || !k.decides(h.State, from):
+		return ledger.Change{}, content.Refuse("only the office in charge moves a due date by an outage", nil)
+	case h.State.OnItsWay() || m.Order.To > k.Now().UnixMilli():
+		return ledger.Change{}, fmt.Errorf("the order for %s comes too early, and will be sent again", h.State.Code)
+	}
+	return k.change(ctx, h, m.Order)
+}
