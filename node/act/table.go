@@ -33,6 +33,9 @@ const (
 	Interrupted  Kind = 80 // the time in which a system was down does not count, by a head's order
 )
 
+// Revised is the kind by which an applicant corrects a submission that nobody has accepted yet.
+const Revised Kind = 180
+
 // The kinds of events about papers.
 const (
 	Scanned Kind = 25 // root: a paper is digitised, or taken from another dossier of the person
@@ -221,6 +224,7 @@ var table = []Entry{
 		Roles: roles{directory.Admin}, ByNode: true, // once an admin has said so
 		Detail: ToOffice,
 	},
+	{Kind: Revised, Event: "revised", Place: UntilEnd, ByNode: true, Needs: []Need{IsRoot, ClockRuns}, Portal: true},
 	{
 		Kind: Linked, Event: "linked", Place: AnyTime,
 		Roles: roles{desk}, ByNode: true, // where the desk of another office saw the card

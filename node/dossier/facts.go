@@ -61,7 +61,7 @@ func (b Noted) facts() Facts {
 
 func (b Supplemented) facts() Facts {
 	r, _ := ReadReply(b.Reply) // Apply has read it
-	return Facts{Due: b.Due, Note: r.Note}
+	return Facts{Due: b.Due, Note: r.Note, Wants: b.Open}
 }
 
 func (b Paid) facts() Facts {

@@ -24,6 +24,7 @@ var bodies = map[act.Kind]bodyType{
 	act.Submitted:    foldedBy(State.submitted),
 	act.Asked:        foldedBy(State.asked),
 	act.Supplemented: foldedBy(State.supplemented),
+	act.Revised:      foldedBy(foldRevised),
 	act.Extended:     foldedBy(State.extended),
 	act.Interrupted:  foldedBy(foldInterrupted),
 	act.Stopped:      foldedBy(State.stopped),

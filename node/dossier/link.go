@@ -13,6 +13,8 @@ import (
 type Linked struct {
 	Account directory.AccountID `cbor:"1,keyasint"`
 	SeenAt  string              `cbor:"2,keyasint"` // the office whose desk saw the account's owner with the card
+	// Guest is who filed it without an account, and has shown code and phone at the portal of SeenAt.
+	Guest directory.AccountID `cbor:"180,keyasint,omitempty"`
 }
 
 // Validate checks form and bounds.
@@ -26,7 +28,8 @@ func (b Linked) Validate() error {
 func (b Linked) facts() Facts { return Facts{To: b.SeenAt} }
 
 func (s State) linked(_ Signed, b Linked) (State, error) {
-	if s.Submission.Intake == nil {
+	claimed := b.Guest.IsGuest() && b.Guest == s.Submission.Applicant.Account
+	if s.Submission.Intake == nil && !claimed {
 		return s, fmt.Errorf("a dossier that was filed online stays in its account: %w", ErrChain)
 	}
 	s.Submission.Applicant.Account = b.Account

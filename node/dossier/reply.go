@@ -29,6 +29,7 @@ type Reply struct {
 	Attachments []Attachment `cbor:"9,keyasint,omitempty"`
 	Note        string       `cbor:"10,keyasint,omitempty"`
 	Withdraw    bool         `cbor:"11,keyasint,omitempty"`
+	Revision    *Revision    `cbor:"180,keyasint,omitempty"` // of a correction that nobody has asked for
 }
 
 // SignReply encodes and signs a reply.
@@ -74,8 +75,10 @@ func VerifyReply(r record.Record, key KeyOf) (Reply, error) {
 // Validate checks form and bounds.
 func (r Reply) Validate() error {
 	switch {
-	case r.Chain.IsZero() || r.Withdraw != r.Ask.IsZero():
+	case r.Chain.IsZero() || (r.Withdraw || r.Revision != nil) != r.Ask.IsZero():
 		return errors.New("reply: to nothing")
+	case r.Revision != nil && (r.Withdraw || len(r.Revision.Removed) > maxRemoved):
+		return errors.New("reply: a correction that withdraws, or takes back too many papers")
 	case r.Withdraw && (len(r.Answers) > 0 || len(r.Attachments) > 0):
 		return errors.New("reply: a withdrawal brings nothing")
 	case len(r.Answers) > 0 && !json.Valid(r.Answers) || len(r.Answers) > MaxAnswers:

@@ -96,18 +96,19 @@ type State struct {
 	ArrivedAt   int64      // at the office in charge, where another received it; Unix milliseconds
 	Submission  Submission // its answers are those of now: see Supplements
 	Children    []Child
-	Method      string        // of the return
-	Served      bool          // it was finished at the counter, on paper
-	Pause       Pause         // what the applicant is asked for now
-	LastAsk     digest.Digest // ID of the last event that asked him
-	Asks        int           // how often the applicant was asked since the acceptance
-	Supplements []Supplement  // what the applicant has supplied since the submission
-	Scans       []Scan        // what the office has digitised
-	Extended    bool          // the due date was put off
-	PutOff      PutOff        // how, where it was
-	Stood       []Stretch     // when the clock stood for the applicant, and goes on; see Pause for now
-	Cause       Cause         // of the end without a result
-	Bill        Bill          // what officers have said and recorded of the fee; see Plan.Bill
+	Method      string          // of the return
+	Served      bool            // it was finished at the counter, on paper
+	Pause       Pause           // what the applicant is asked for now
+	LastAsk     digest.Digest   // ID of the last event that asked him
+	Partly      []digest.Digest // what LastAsk was before each reply that left something open
+	Asks        int             // how often the applicant was asked since the acceptance
+	Supplements []Supplement    // what the applicant has supplied since the submission
+	Scans       []Scan          // what the office has digitised
+	Extended    bool            // the due date was put off
+	PutOff      PutOff          // how, where it was
+	Stood       []Stretch       // when the clock stood for the applicant, and goes on; see Pause for now
+	Cause       Cause           // of the end without a result
+	Bill        Bill            // what officers have said and recorded of the fee; see Plan.Bill
 
 	// Of a child chain.
 	IsChild bool

@@ -40,6 +40,8 @@ type Supplemented struct {
 	Reply    record.Record `cbor:"1,keyasint"`
 	Due      int64         `cbor:"2,keyasint,omitempty"`
 	Calendar uint32        `cbor:"3,keyasint,omitempty"`
+	// Open is what the reply still lacks. With it the clock goes on standing, and the next reply answers this event.
+	Open []Want `cbor:"180,keyasint,omitempty"`
 }
 
 // Extended gives a later due date, once (form 04).
@@ -100,8 +102,8 @@ func (b Asked) Validate() error {
 	return errors.Join(validWants(b.Wants), validText("note", b.Note, false))
 }
 
-// Validate checks nothing: ReadReply does.
-func (b Supplemented) Validate() error { return nil }
+// Validate checks what stays open; ReadReply checks the reply.
+func (b Supplemented) Validate() error { return validWants(b.Open) }
 
 // Validate checks form and bounds.
 func (b Extended) Validate() error {
@@ -142,6 +144,7 @@ type Supplement struct {
 	At          int64 // Unix milliseconds
 	Note        string
 	Attachments []Attachment
+	Unasked     bool // a correction: see [Revised]
 }
 
 // Paused tells whether the chain waits for its applicant.
@@ -189,6 +192,7 @@ func Ask(s State, pl Plan, a Act, in Asked) (Event, error) {
 type Resumption struct {
 	Due      int64 // Unix seconds
 	Calendar uint32
+	Open     []Want // what the reply lacks; with any, the clock does not go on
 }
 
 // Complete takes in the verified reply to what the applicant was asked for. The clock goes on; before the acceptance there is none. Papers that
@@ -201,11 +205,14 @@ func Complete(s State, pl Plan, reply record.Record, a Act, in Resumption) (Even
 	if err != nil {
 		return Event{}, err
 	}
-	if v.Ask != s.LastAsk {
+	if !answersLast(s, v) {
 		return Event{}, rule(RuleNotAsked)
 	}
 	if s.replied(v) != nil {
 		return Event{}, rule(RuleUnasked)
+	}
+	if s.Paused() && len(in.Open) > 0 {
+		return a.event(s, act.Supplemented, Supplemented{Reply: reply, Due: s.Due, Open: in.Open})
 	}
 	if !s.Paused() {
 		in = Resumption{Due: s.Due}
@@ -285,7 +292,7 @@ func SendBack(s State, pl Plan, a Act, wants []Want, note string) (Event, error)
 // replied checks that a reply answers what was asked last, and changes no other answer of the form. Where that was answered already, only its
 // papers count.
 func (s State) replied(v Reply) error {
-	if v.Chain != s.Chain || v.Ask != s.LastAsk || v.Withdraw {
+	if v.Chain != s.Chain || !answersLast(s, v) || v.Withdraw {
 		return fmt.Errorf("the reply is to something else: %w", ErrChain)
 	}
 	if len(v.Answers) == 0 || !s.Paused() {
@@ -311,6 +318,7 @@ func (s State) asked(e Signed, b Asked) (State, error) {
 		return s, fmt.Errorf("only the root office asks the applicant, one thing after the other: %w", ErrChain)
 	}
 	s.Pause, s.LastAsk, s.Wished = Pause{Ask: e.ID(), At: e.Event.At, Asked: b}, e.ID(), nil
+	s.Partly = nil
 	if s.Status != StatusSubmitted {
 		s.Asks++
 	}
@@ -335,6 +343,9 @@ func (s State) supplemented(e Signed, b Supplemented) (State, error) {
 		s.Submission.Answers = v.Answers
 	}
 	s.Supplements = append(slices.Clip(s.Supplements), Supplement{At: e.Event.At, Note: v.Note, Attachments: v.Attachments})
+	if len(b.Open) > 0 {
+		return keepOpen(s, e, b)
+	}
 	s = s.goesOn(e.Event.At)
 	s.Due = b.Due
 	return s, nil

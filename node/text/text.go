@@ -62,6 +62,7 @@ func tables() []map[string]phrase {
 		tills,
 		moneyReceipts,
 		figures,
+		filing,
 		follow,
 		guides,
 		halls,
