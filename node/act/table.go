@@ -36,6 +36,12 @@ const (
 // Revised is the kind by which an applicant corrects a submission that nobody has accepted yet.
 const Revised Kind = 180
 
+// The kinds of events that take back what was finished in error.
+const (
+	StepUndone     Kind = 100 // the last check step is open again
+	DecisionUndone Kind = 101 // the last decision is open again, and its result is recalled
+)
+
 // The kinds of events about papers.
 const (
 	Scanned Kind = 25 // root: a paper is digitised, or taken from another dossier of the person
@@ -175,6 +181,20 @@ var table = []Entry{
 		Roles:  roles{signatory},
 		Needs:  []Need{Admitted, Recallable},
 		Form:   Form{Fields: []Field{ResultGiven, Reason}, Text: "reason", Lead: true, Danger: true, Factor: true},
+		Notice: "amended",
+	},
+	{
+		Kind: StepUndone, Event: "step_undone", Name: "undo_step", On: Root | Child, Group: Aside, Place: InProgress,
+		Roles: roles{specialist, desk, signatory},
+		Needs: []Need{ClockRuns, Admitted, NoRequest, CheckedLast},
+		Form:  Form{Fields: []Field{LastStep, Reason}, Text: "reason", Lead: true},
+	},
+	{
+		Kind: DecisionUndone, Event: "decision_undone", Name: "undo_decision", On: Root | Child, Group: Aside,
+		Place:  InProgress,
+		Roles:  roles{signatory},
+		Needs:  []Need{ClockRuns, Admitted, NoRequest, DecidedLast},
+		Form:   Form{Fields: []Field{LastStep, Reason}, Text: "reason", Lead: true, Danger: true, Factor: true},
 		Notice: "amended",
 	},
 	{

@@ -40,6 +40,8 @@ func (s *service) addActs() {
 	addAct(s, act.Struck, "strikePaper", (*actCall).strike)
 	addAct(s, act.Corrected, "correctResult", (*actCall).correct)
 	addAct(s, act.Recalled, "recallResult", (*actCall).recall)
+	addAct(s, act.StepUndone, "undoStep", (*actCall).undo)
+	addAct(s, act.DecisionUndone, "undoDecision", (*actCall).undo)
 	addAct(s, act.Charged, "charge", (*actCall).charge)
 	addAct(s, act.Paid, "pay", (*actCall).pay)
 	addAct(s, act.Refunded, "refund", (*actCall).refund)

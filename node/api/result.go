@@ -43,3 +43,12 @@ func (x *actCall) correct(in correctionInput) error {
 	reason, given := input.Text(in.Reason), office.Given{File: file}
 	return x.service.office.Results.Correct(x.ctx, x.actor, x.row.Chain, in.File, reason, given, x.token)
 }
+
+type undoInput struct {
+	Step string `json:"step" doc:"The step that was finished last. If the dossier has moved on, the act is refused."`
+	reasonInput
+}
+
+func (x *actCall) undo(in undoInput) error {
+	return x.service.office.Results.Undo(x.ctx, x.actor, x.kind, x.row.Chain, in.Step, input.Text(in.Reason), x.token)
+}

@@ -32,6 +32,7 @@ type Issue struct {
 	Step    string // that decided
 	Files   []Attachment
 	Amended Amendment
+	Undone  bool // its decision was taken back, so no correction brings it back
 }
 
 // Amendment says since when a result does not hold. It is zero for one that does.
@@ -98,8 +99,10 @@ func (s State) issued(e Signed, step string, files []Attachment) State {
 // Takes tells whether a result in this state can be corrected, or recalled.
 func (a Amendment) Takes(k act.Kind) bool { return a.IsZero() || k == act.Corrected && !a.Corrected }
 
+func (is Issue) takes(k act.Kind) bool { return !is.Undone && is.Amended.Takes(k) }
+
 func (s State) amend(e Signed, ref string, instead []Attachment) (State, error) {
-	i := slices.IndexFunc(s.Issues, func(is Issue) bool { return is.Ref == ref && is.Amended.Takes(e.Event.Kind) })
+	i := slices.IndexFunc(s.Issues, func(is Issue) bool { return is.Ref == ref && is.takes(e.Event.Kind) })
 	if i < 0 {
 		return s, fmt.Errorf("no such result stands: %w", ErrChain)
 	}
@@ -147,7 +150,7 @@ func noResult() *Rule {
 func hasResultFor(k act.Kind) needCheck {
 	return func(t *attempt) *Rule {
 		full := k == act.Corrected && len(t.Issues) >= maxIssues
-		if full || !slices.ContainsFunc(t.Issues, func(is Issue) bool { return is.Amended.Takes(k) }) {
+		if full || !slices.ContainsFunc(t.Issues, func(is Issue) bool { return is.takes(k) }) {
 			return noResult()
 		}
 		return nil
@@ -161,7 +164,7 @@ func Amend(k act.Kind, s State, pl Plan, a Act, blob digest.Digest, in Decision)
 	}
 	is, found := IssueOf(s.Issues, blob)
 	switch reason := strings.TrimSpace(in.Reason); {
-	case !found || !is.Amended.Takes(k):
+	case !found || !is.takes(k):
 		return Event{}, noResult()
 	case reason == "":
 		return Event{}, rule(RuleReason)

@@ -39,6 +39,8 @@ var bodies = map[act.Kind]bodyType{
 
 	act.Corrected:      foldedBy(State.corrected),
 	act.Recalled:       foldedBy(State.recalled),
+	act.StepUndone:     foldedBy(undoLast),
+	act.DecisionUndone: foldedBy(undoLast),
 	act.AmendmentNoted: foldedBy(State.amendmentNoted),
 }
 
@@ -76,7 +78,9 @@ func foldEvent(s State, e Signed) (State, error) {
 	if !ok {
 		return s, newer("event kind", e.Event.Kind)
 	}
-	return t.fold(s, e)
+	next, err := t.fold(s, e)
+	next.Undoable = undoableAfter(s, next, e)
+	return next, err
 }
 
 // BodyOf decodes and validates the body of an event. T is the struct of its kind.

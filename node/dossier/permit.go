@@ -93,6 +93,9 @@ func (a Act) role(e act.Entry, s State) (role string, behalf *Principal, ok bool
 	if again(e, s) {
 		may = e.Again
 	}
+	if a.DeskAside && (e.Group == act.Route || e.Kind.Undoes()) {
+		may = slices.DeleteFunc(slices.Clone(may), func(r directory.Role) bool { return r == directory.DeskOfficer })
+	}
 	for _, r := range may {
 		if slices.Contains(a.Roles, r) {
 			return string(r), nil, true
@@ -147,6 +150,8 @@ var checks = map[act.Need]needCheck{
 
 	act.Correctable: hasResultFor(act.Corrected),
 	act.Recallable:  hasResultFor(act.Recalled),
+	act.CheckedLast: undoableBy(act.StepUndone),
+	act.DecidedLast: undoableBy(act.DecisionUndone),
 
 	act.HasFees:     func(t *attempt) *Rule { return unless(len(t.plan.Procedure.Fees) > 0, RuleFree) },
 	act.FeeSaid:     func(t *attempt) *Rule { return unless(t.plan.Bill(t.State).Said, RuleUncharged) },

@@ -86,6 +86,7 @@ type State struct {
 	DecidedAt   int64  // of the last decision, Unix milliseconds, 0 before
 	Results     []Attachment
 	Issues      []Issue    // the same, with what has become of them
+	Undoable    []Undoable // the last of them is taken back first
 	Steps       []Finished // on this chain, in their order
 
 	Down []Downtime // when a system was down, and time did not count

@@ -6,6 +6,7 @@ package letter
 
 import (
 	"cmp"
+	"slices"
 	"time"
 
 	"motcua/crypto/digest"
@@ -67,6 +68,9 @@ func (r *reader) read(e dossier.Signed) {
 	}
 	for _, k := range KindsOf(e.Event.Kind, f.Outcome, f.Cause) {
 		r.add(k, e, f)
+	}
+	if e.Event.Kind.Undoes() {
+		r.letters = slices.DeleteFunc(r.letters, func(l Letter) bool { return l.Event == f.Undoes })
 	}
 	if f.Due > 0 {
 		r.due = time.Unix(f.Due, 0)

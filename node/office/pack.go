@@ -61,7 +61,8 @@ func (ps *Post) statusChange(
 	ctx context.Context, before, next dossier.State, pl dossier.Plan, chain []dossier.Signed,
 ) ([]ledger.Outgoing, error) {
 	now := pl.StatusIn(next)
-	result := now != pl.StatusIn(before) && (now == dossier.StatusDone || next.Ended())
+	result := now != pl.StatusIn(before) &&
+		(now == dossier.StatusDone || pl.StatusIn(before) == dossier.StatusDone || next.Ended())
 	if !result && next.Code == before.Code && next.Paused() == before.Paused() && next.Due == before.Due &&
 		sameBill(pl.Bill(before), pl.Bill(next)) {
 		return nil, nil

@@ -62,6 +62,9 @@ func (rt *Rights) ActOn(a directory.Account, ws ...directory.Work) dossier.Act {
 			}
 		}
 	}
+	if len(ws) > 0 {
+		addDeskDuty(rt, &out, a, ws[0])
+	}
 	return out
 }
 

@@ -69,6 +69,11 @@ func WorksFor(k act.Kind, pl dossier.Plan, s dossier.State) []directory.Work {
 	if k.OfFee() {
 		return feeWork(pl.Procedure)
 	}
+	for _, st := range pl.Procedure.Route {
+		if k.Undoes() && st.ID == dossier.LastUndoable(s).Step {
+			return []directory.Work{workOn(pl.Procedure, st)}
+		}
+	}
 	if k.Amends() && len(s.Issues) > 0 {
 		return resultWork(pl.Procedure, s)
 	}

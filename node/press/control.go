@@ -104,6 +104,8 @@ func (p *Press) moveOf(t ledger.Tree, e dossier.Event, f dossier.Facts) (m move,
 		m.giver, m.taker = p.officeName(t.Root.Origin, at), by
 	case act.Reported, act.SentBack:
 		m.taker = p.officeName(t.Root.Office, at)
+	case act.StepUndone, act.DecisionUndone:
+		m.remark = f.Note
 	case act.Extended, act.Interrupted:
 		m.remark, m.taker = brief(premises.Millis(f.Due*1000)), applicant
 	case act.StepDone, act.Decided:

@@ -61,7 +61,7 @@ func stepsOf(root dossier.State, pl dossier.Plan, done map[string]Step) []Step {
 func doneSteps(pl dossier.Plan, root []dossier.Signed, kids map[digest.Digest][]dossier.Signed) map[string]Step {
 	out := map[string]Step{}
 	note := func(chain []dossier.Signed) {
-		for _, e := range chain {
+		for _, e := range dossier.WithoutUndone(chain) {
 			v := eventOf(e, false)
 			if v.Kind == act.Returned {
 				v.StepID = pl.Procedure.Route[len(pl.Procedure.Route)-1].ID

@@ -36,7 +36,7 @@ func (rs Recalls) Put(r Recall) error {
 
 // index adds the recall that an event makes.
 func (rs Recalls) index(e dossier.Event) error {
-	if !e.Kind.Amends() {
+	if !e.Kind.Amends() && (!e.Kind.Undoes() || dossier.FactsOf(e).Amends == "") {
 		return nil
 	}
 	return rs.Put(Recall{dossier.FactsOf(e).Amends, e.Office, e.At, e.Kind == act.Corrected})

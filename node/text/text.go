@@ -55,6 +55,7 @@ func tables() []map[string]phrase {
 		draft,
 		evidence,
 		results,
+		undoing,
 		signatures,
 		exports,
 		fault,

@@ -13,7 +13,9 @@ import (
 
 // allowAmending judges the acts on a chain's results by the steps that gave them, not by the step at hand.
 func (dk *Desk) allowAmending(v *Dossier, a directory.Account, s dossier.State, pl dossier.Plan) {
-	if v.Given = SafeNames(sheet.Results(s.Issues)); len(v.Given) == 0 {
+	dk.allowUndoing(v, a, s, pl)
+	given := slices.DeleteFunc(slices.Clone(s.Issues), func(is dossier.Issue) bool { return is.Undone })
+	if v.Given = SafeNames(sheet.Results(given)); len(v.Given) == 0 {
 		return
 	}
 	works := people.WorksFor(act.Recalled, pl, s)

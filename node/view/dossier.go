@@ -40,6 +40,7 @@ type Dossier struct {
 	Children []Child
 	Letters  []letter.Letter
 	Given    []sheet.File      // the results of this very chain
+	Undoable string            // the id of the step that would be taken back
 	Forks    int               // events that contradict the chain: evidence, to be shown
 	Wished   []dossier.Want    // what an asked office misses, until the applicant is asked
 	SentBack bool              // of a child: it ended because something is missing

@@ -1,6 +1,7 @@
 package web
 
 import (
+	"path"
 	"slices"
 
 	"motcua/node/act"
@@ -56,7 +57,8 @@ func (h *dossierPages) acts(c *call, v view.Dossier) []page.Act {
 		return may // amending a result is never the next thing to do
 	}
 	if len(may) > 0 {
-		may[0].Main = may[0].URL != c.base()+actPath(v, act.Corrected)
+		first, _ := act.Named(path.Base(may[0].URL))
+		may[0].Main = !first.Kind.Amends() && !first.Kind.Undoes()
 	}
 	return append(may, not...)
 }

@@ -43,6 +43,7 @@ var actFields = map[act.Field]actField{
 	act.Decision:       {show: decisionFields, read: readOutcome},
 	act.Result:         {show: resultFields, read: readResult, files: true},
 	act.ResultGiven:    {show: givenFields, read: readGiven},
+	act.LastStep:       {show: lastStepFields},
 	act.Delivery:       {show: returnFields, read: readMethod},
 	act.Wants:          {show: askFields, read: readWants},
 	act.ReplyDay:       {show: replyDayFields, read: readDay},

@@ -79,6 +79,8 @@ var actHandlers = map[act.Kind]actHandler{
 		do:   charge,
 		next: afterCharge,
 	},
+	act.StepUndone:     {do: undoLastStep},
+	act.DecisionUndone: {do: undoLastStep},
 	act.Refunded: {
 		do: func(ctx context.Context, x *actCall, token string) error {
 			return x.acts.Refund(ctx, x.actor, x.shown.Chain, x.got.payment, x.got.reason, token)

@@ -334,7 +334,7 @@ func stepOf(c *call, v view.Dossier, s sheet.Step) page.Step {
 
 // outcomeOf is the decision of a step, from the history.
 func outcomeOf(v view.Dossier, s sheet.Step) dossier.Outcome {
-	for _, e := range v.History {
+	for _, e := range slices.Backward(v.History) {
 		if e.Kind == act.Decided && e.Step == s.Step.Name {
 			return e.Outcome
 		}

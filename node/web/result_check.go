@@ -39,7 +39,7 @@ func resultRows(l text.Lang, v view.Dossier, link func(digest.Digest) string) []
 		if rows[i].Worth.Warning = amendedWords(l, f.File); f.Amended.IsZero() {
 			rows[i].Worth.Proof = f.URL + "/proof"
 		} else if e := slices.IndexFunc(v.History, func(e sheet.Event) bool {
-			return e.Kind.Amends() && int64(e.At) == f.Amended.At
+			return (e.Kind.Amends() || e.Kind.Undoes()) && int64(e.At) == f.Amended.At
 		}); e >= 0 {
 			rows[i].Worth.Standing = l.T("label.reason") + ": " + v.History[e].Note
 		}
