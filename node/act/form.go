@@ -14,7 +14,15 @@ type Form struct {
 // Field is one question of a form, or several that belong together. Package web shows and reads it.
 type Field string
 
-// The fields.
+// The fields of stopping, reopening and returning.
+const (
+	StopGround     Field = "stop ground"
+	ReopenFrom     Field = "reopen from"
+	DeliveryChoice Field = "delivery choice" // method, desk and address
+	Collector      Field = "collector"       // who takes a result, and by what right
+)
+
+// The other fields.
 const (
 	Note           Field = "note"            // optional; its control is "note"
 	Reason         Field = "reason"          // the applicant reads it; its control is "reason"

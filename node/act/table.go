@@ -52,6 +52,17 @@ const (
 	AmendmentNoted Kind = 34 // root: a child has done one of these after its report
 )
 
+// The kinds of events that stop and reopen a dossier, and return its result anywhere.
+const (
+	Reopened       Kind = 130 // root: what was stopped, rejected or returned goes on
+	Discontinued   Kind = 131 // root: stopped on the office's own grounds, or after StopAsked; ends the chain
+	StopAsked      Kind = 132 // a stop waits for the offices that have a part
+	CalledOff      Kind = 133 // child: its dossier is being stopped; ends the child chain
+	StopDeclined   Kind = 134 // a decision came before the stop
+	DeliveryChosen Kind = 135 // root: where and how the result is to be returned
+	Collected      Kind = 136 // root: who took the result, where, and by what right
+)
+
 type roles = []directory.Role
 
 const (
@@ -110,7 +121,7 @@ var table = []Entry{
 		Kind: Returned, Event: "returned", Name: "return", On: Root, Group: Route, Place: InProgress,
 		Roles:  roles{desk},
 		Needs:  []Need{ClockRuns, Admitted, IsRoot, NoRequest, SameProcedure, StepHere, ReturnStep},
-		Form:   Form{Fields: []Field{Delivery}, Text: "method", Lead: true},
+		Form:   Form{Fields: []Field{Delivery, Collector}, Text: "method", Lead: true},
 		Notice: "returned",
 	},
 
@@ -151,11 +162,44 @@ var table = []Entry{
 	{
 		Kind: Stopped, Event: "stopped", Name: "stop", On: Submission | Root, Group: Aside, Place: UntilEnd,
 		Roles: roles{desk, signatory}, ByNode: true, // where the applicant withdrew at a portal
-		Needs: []Need{IsRoot, Stoppable},
+		Needs: []Need{IsRoot, Stoppable, NotStopping},
 		Form: Form{
 			Fields: []Field{Cause, Requester, Ground, OptionalReason}, Text: "reason", Lead: true, Danger: true,
 		},
 		Letter: "stop", Notice: "stopped", Portal: true,
+	},
+	{
+		Kind: Discontinued, Event: "discontinued", Name: "discontinue", On: Root, Group: Aside, Place: InProgress,
+		Roles: roles{signatory}, ByNode: true, // where the stop has waited
+		Needs:  []Need{IsRoot, Admitted, WorkLeft, NotStopping},
+		Form:   Form{Fields: []Field{StopGround, Reason}, Text: "reason", Lead: true, Danger: true, Factor: true},
+		Letter: "discontinue", Notice: "stopped",
+	},
+	{Kind: StopAsked, Event: "stop_asked", Place: InProgress, ByNode: true, Letter: "withdraw"},
+	{Kind: StopDeclined, Event: "stop_declined", Place: InProgress, ByNode: true},
+	{
+		Kind: CalledOff, Event: "called_off", Place: InProgress, ByNode: true,
+		Needs: []Need{IsChild, Stoppable, NotStopping},
+	},
+	{
+		Kind: Reopened, Event: "reopened", Name: "reopen", On: Root, Group: Aside, Place: BeyondEnd,
+		Roles:  roles{signatory},
+		Needs:  []Need{IsRoot, HasCode, SameProcedure, WorkEnded},
+		Form:   Form{Fields: []Field{ReopenFrom, Reason}, Text: "reason", Lead: true, Factor: true},
+		Detail: DueDate, Letter: "reopen", Notice: "reopened",
+	},
+	{
+		Kind: DeliveryChosen, Event: "delivery_chosen", Name: "delivery", On: Submission | Root, Group: Aside,
+		Place: UntilEnd,
+		Roles: roles{desk}, ByNode: true, // where it was chosen at a portal or at another desk
+		Needs: []Need{IsRoot},
+		Form:  Form{Fields: []Field{DeliveryChoice}, Text: "address"},
+	},
+	{
+		Kind: Collected, Event: "collected", Place: BeyondEnd,
+		Roles: roles{desk}, ByNode: true, // where another desk handed it out
+		Needs:  []Need{IsRoot, HasCode},
+		Detail: ToOffice,
 	},
 
 	{

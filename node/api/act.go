@@ -36,6 +36,9 @@ func (s *service) addActs() {
 	addAct(s, act.Supplemented, "complete", (*actCall).complete)
 	addAct(s, act.Extended, "extend", (*actCall).extend)
 	addAct(s, act.Stopped, "stop", (*actCall).stop)
+	addAct(s, act.Discontinued, "discontinue", (*actCall).discontinue)
+	addAct(s, act.Reopened, "reopen", (*actCall).reopen)
+	addAct(s, act.DeliveryChosen, "chooseDelivery", (*actCall).chooseDelivery)
 	addAct(s, act.Scanned, "addPaper", (*actCall).scan)
 	addAct(s, act.Struck, "strikePaper", (*actCall).strike)
 	addAct(s, act.Corrected, "correctResult", (*actCall).correct)
@@ -178,15 +181,6 @@ func (x *actCall) decide(in decisionInput) (err error) {
 		outcome := numberOf(outcomes, in.Outcome)
 		return x.acts.Decide(x.ctx, a, x.row.Chain, outcome, input.Text(in.Reason), result, x.token)
 	})
-}
-
-type returnInput struct {
-	Method string `json:"method" enum:"desk,post,electronic"`
-	Reason string `json:"reason,omitempty" doc:"Required where the fee is not settled."`
-}
-
-func (x *actCall) returnResult(in returnInput) error {
-	return x.acts.ReturnUnpaid(x.ctx, x.actor, x.row.Chain, in.Method, input.Text(in.Reason), x.token)
 }
 
 type wantsInput struct {

@@ -104,7 +104,7 @@ func (s Submission) Validate() error {
 	if a.Name == "" {
 		return errors.New("submission: applicant without a name")
 	}
-	return errors.Join(s.validIntake(), s.validFiler(), validFiles(s.Attachments))
+	return errors.Join(s.validIntake(), s.Delivery.Validate(), s.validFiler(), validFiles(s.Attachments))
 }
 
 func validFiles(as []Attachment) error {

@@ -193,7 +193,7 @@ func Note(root, child State, pl Plan, a Act) (Event, error) {
 	if r := pl.completes(root, child); r != nil {
 		return Event{}, r
 	}
-	in := Noted{Child: child.Chain, Head: child.End, Outcome: child.Outcome, Wants: child.Wished}
+	in := Noted{Child: child.Chain, Head: child.End, Outcome: child.Outcome, Wants: child.Wished, CalledOff: child.Cause}
 	if len(in.Wants) > 0 {
 		in.Done = child.Done
 	}

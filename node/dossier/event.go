@@ -137,6 +137,7 @@ type Submission struct {
 	Attachments []Attachment `cbor:"11,keyasint"`
 	Lang        string       `cbor:"12,keyasint"`
 	Intake      *Intake      `cbor:"13,keyasint,omitempty"` // of what a counter received
+	Delivery    Delivery     `cbor:"130,keyasint,omitzero"` // see DeliveryOf
 
 	Filer  *Filer   `cbor:"170,keyasint,omitempty"` // of what is filed online for another
 	Reused []Reused `cbor:"171,keyasint,omitempty"`
@@ -223,6 +224,8 @@ type Noted struct {
 	// Wants is what a child that was sent back misses, and Done the last step that it had done by then, "" for none.
 	Wants []Want `cbor:"4,keyasint,omitempty"`
 	Done  string `cbor:"5,keyasint,omitempty"`
+	// CalledOff is why the child ended before its steps were done, where its dossier is being stopped.
+	CalledOff Cause `cbor:"130,keyasint,omitempty"`
 }
 
 // Returned ends a root chain.

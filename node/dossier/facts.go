@@ -16,6 +16,7 @@ type Facts struct {
 	First    string // id of the first step that another office is asked for
 	To       string // the office that is asked, or takes over
 	Decision string // by which the office closed
+	By       string // who did at another office what the node records
 	Outcome  Outcome
 	Wants    []Want
 	Cause    Cause
@@ -56,7 +57,7 @@ func (b Charged) facts() Facts    { return Facts{Amount: Bill{Charged: b}.Total(
 func (b Refunded) facts() Facts   { return Facts{Undoes: b.Payment, Note: b.Reason} }
 
 func (b Noted) facts() Facts {
-	return Facts{Outcome: b.Outcome, Wants: b.Wants, Child: b.Child, Follows: b.Head}
+	return Facts{Outcome: b.Outcome, Wants: b.Wants, Child: b.Child, Follows: b.Head, Cause: b.CalledOff}
 }
 
 func (b Supplemented) facts() Facts {

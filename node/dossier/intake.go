@@ -27,6 +27,8 @@ type Intake struct {
 	ReturnBy string   `cbor:"11,keyasint,omitempty"` // AtDesk, ByPost or Electronic; "" stands for AtDesk
 	PostItem string   `cbor:"12,keyasint,omitempty"` // the carrier's number, of what came by post
 	Officer  string   `cbor:"13,keyasint"`           // name of who received it, and checked identity and authority
+	// ReturnAt is the office at whose desk the result is collected, where that is another.
+	ReturnAt string `cbor:"130,keyasint,omitempty"`
 }
 
 // Channel is the way by which a dossier came. Append only.
@@ -129,6 +131,9 @@ func (in Intake) Validate() error {
 	}
 	if in.Authority.Date != "" {
 		errs = append(errs, in.Authority.Date.Validate())
+	}
+	if in.ReturnAt != "" {
+		errs = append(errs, Delivery{Method: in.ReturnBy, Desk: in.ReturnAt}.Validate())
 	}
 	if in.ReturnBy != "" {
 		errs = append(errs, Returned{Method: in.ReturnBy}.Validate())

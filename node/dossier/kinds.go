@@ -37,6 +37,14 @@ var bodies = map[act.Kind]bodyType{
 	act.Arrived:      foldedBy(State.arrived),
 	act.Served:       foldedBy(State.served),
 
+	act.Reopened:       foldedBy(foldReopened),
+	act.Discontinued:   foldedBy(State.stopped),
+	act.StopAsked:      foldedBy(foldStopAsked),
+	act.CalledOff:      foldedBy(foldCalledOff),
+	act.StopDeclined:   foldedBy(foldStopDeclined),
+	act.DeliveryChosen: foldedBy(foldDeliveryChosen),
+	act.Collected:      foldedBy(foldCollected),
+
 	act.Corrected:      foldedBy(State.corrected),
 	act.Recalled:       foldedBy(State.recalled),
 	act.StepUndone:     foldedBy(undoLast),

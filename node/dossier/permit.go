@@ -1,7 +1,6 @@
 package dossier
 
 import (
-	"cmp"
 	"slices"
 
 	"motcua/directory"
@@ -44,6 +43,9 @@ type attempt struct {
 
 func (t *attempt) permit(e act.Entry) *Rule {
 	if r := t.writable(e.Place); r != nil {
+		return r
+	}
+	if r := notStopping(t); r != nil && e.Group == act.Route {
 		return r
 	}
 	if r := t.unmet(e.Needs); r != nil {
@@ -136,8 +138,10 @@ var checks = map[act.Need]needCheck{
 		if t.Paused() {
 			return nil
 		}
-		return cmp.Or(unless(!t.concluded() && t.DecidedAt <= 0, RuleConcluded), unless(!t.waits(), RuleWaiting))
+		return unless(!t.concluded() && t.DecidedAt <= 0, RuleConcluded)
 	},
+	act.NotStopping: notStopping,
+	act.WorkEnded:   workEnded,
 
 	act.StepsDone:     func(t *attempt) *Rule { return unless(!t.stepLeft(), RuleStepsLeft) },
 	act.StepLeft:      func(t *attempt) *Rule { return unless(t.stepLeft(), RuleNoStep) },

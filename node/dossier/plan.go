@@ -155,7 +155,7 @@ func (p Plan) completes(root, child State) *Rule {
 			last = i - 1 // nothing may follow
 		}
 	}
-	if i <= last && len(child.Wished) == 0 {
+	if i <= last && len(child.Wished) == 0 && child.Cause == 0 {
 		return rule(RuleStepsLeft)
 	}
 	return nil

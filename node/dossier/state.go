@@ -111,6 +111,11 @@ type State struct {
 	Cause       Cause           // of the end without a result
 	Bill        Bill            // what officers have said and recorded of the fee; see Plan.Bill
 
+	Stopping   Stopping
+	Reopenings int
+	Choices    int       // how often the delivery was changed
+	Collected  Collected // zero where the applicant took the result at the root's desk
+
 	// Of a child chain.
 	IsChild bool
 	Root    digest.Digest
@@ -312,6 +317,9 @@ func (s State) requested(e Signed, b Requested) (State, error) {
 }
 
 func (s State) noted(e Signed, b Noted) (State, error) {
+	if b.CalledOff != 0 {
+		return foldNotedOff(s, e, b)
+	}
 	c, open := s.Open()
 	if !open || c.ID != b.Child {
 		return s, fmt.Errorf("no such request is open: %w", ErrChain)

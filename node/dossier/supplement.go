@@ -68,6 +68,8 @@ type Stopped struct {
 	Reason string         `cbor:"2,keyasint,omitempty"`
 	Reply  *record.Record `cbor:"3,keyasint,omitempty"`
 	By     string         `cbor:"45,keyasint,omitempty"` // who asked at the desk, if not the applicant
+	// AskedAt is when the stop was asked for, where it had to wait; Unix milliseconds.
+	AskedAt int64 `cbor:"130,keyasint,omitempty"`
 }
 
 // SentBack ends a child chain before its steps are done.
@@ -116,7 +118,7 @@ func (b Extended) Validate() error {
 // Validate checks form and bounds.
 func (b Stopped) Validate() error {
 	switch {
-	case b.Cause > Unanswered:
+	case b.Cause > Unpaid:
 		return newer("cause", b.Cause)
 	case b.Cause == 0:
 		return errors.New("no cause")
@@ -253,7 +255,7 @@ func Withdraw(s State, pl Plan, a Act, reason string, reply *record.Record) (Eve
 		}
 		reason = v.Note
 	}
-	return a.event(s, act.Stopped, Stopped{Cause: Withdrawn, Reason: strings.TrimSpace(reason), Reply: reply})
+	return a.stop(s, act.Stopped, Stopped{Cause: Withdrawn, Reason: reason, Reply: reply})
 }
 
 // WithdrawFor is Withdraw at the desk, at the request of somebody who acts for the applicant.
@@ -261,7 +263,7 @@ func WithdrawFor(s State, pl Plan, a Act, by, reason string) (Event, error) {
 	if r := permit(act.Stopped, s, pl, a); r != nil {
 		return Event{}, r
 	}
-	return a.event(s, act.Stopped, Stopped{Cause: Withdrawn, Reason: strings.TrimSpace(reason), By: by})
+	return a.stop(s, act.Stopped, Stopped{Cause: Withdrawn, Reason: reason, By: by})
 }
 
 // GiveUp ends a dossier or submission that its applicant has not completed in time.
@@ -272,7 +274,7 @@ func GiveUp(s State, pl Plan, a Act, reason string) (Event, error) {
 	if !s.Paused() || a.At/1000 <= s.Pause.Until {
 		return Event{}, rule(RuleInTime)
 	}
-	return a.event(s, act.Stopped, Stopped{Cause: Unanswered, Reason: strings.TrimSpace(reason)})
+	return a.stop(s, act.Stopped, Stopped{Cause: Unanswered, Reason: reason})
 }
 
 // SendBack ends a child chain because something is missing that the applicant must be asked for. The root's desk does.
@@ -369,16 +371,14 @@ func (s State) extended(e Signed, b Extended) (State, error) {
 }
 
 func (s State) stopped(e Signed, b Stopped) (State, error) {
-	if s.IsChild || b.Cause == Unanswered && !s.Paused() {
+	if s.IsChild || b.Cause == Unanswered && !s.Paused() && !s.Stopping.Waits() {
 		return s, fmt.Errorf("only a dossier that waits for its applicant ends for want of a reply: %w", ErrChain)
 	}
-	if b.Reply != nil {
-		if v, err := ReadReply(*b.Reply); err != nil || !v.Withdraw || v.Chain != s.Chain {
-			return s, errors.Join(err, fmt.Errorf("the applicant did not withdraw this dossier: %w", ErrChain))
-		}
+	if err := withdrawnBy(s, b.Reply); err != nil {
+		return s, err
 	}
 	s = s.goesOn(e.Event.At)
-	s.Status, s.Cause, s.Reason = StatusStopped, b.Cause, b.Reason
+	s.Status, s.Cause, s.Reason, s.Stopping = StatusStopped, b.Cause, b.Reason, Stopping{}
 	return s, s.free()
 }
 

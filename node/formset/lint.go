@@ -41,6 +41,9 @@ var vocabularies = map[letter.Kind]vocabulary{
 	letter.Cover:    {ofDossier + "outcome result", "row item", "code"},
 	letter.Book:     {ofSheet + "n field from to", ofList, "code"},
 	letter.HandOver: {ofSheet + "n taker reason", ofList, "code"},
+
+	letter.Discontinue: {ofStop, "", "code cause reason"},
+	letter.Reopen:      {ofLetter, "", "code reason"},
 }
 
 // The bounds of a form.

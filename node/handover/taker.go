@@ -24,6 +24,7 @@ type Taker struct {
 	*premises.Premises
 	Ledger   *ledger.Ledger
 	Looks    *ledger.Looks
+	Watches  *ledger.Watches
 	Notifier interface {
 		Notices(dossier.State, dossier.State, dossier.Plan, dossier.Event) []store.Notice
 	}
@@ -160,6 +161,7 @@ func (tk *Taker) takeOver(ctx context.Context, from string, in handedOver, looks
 		}
 	}
 	c.Extra = func(t *store.Tx) error { return tk.storeTaken(t, in, signed, next, pl, from, looks) }
+	c.Also(func(t *store.Tx) error { return tk.Watches.Mark(t, next) })
 	return c, nil
 }
 

@@ -1,8 +1,12 @@
 package ledger
 
 import (
+	"context"
 	"slices"
 
+	"motcua/crypto/digest"
+	"motcua/directory"
+	"motcua/node/act"
 	"motcua/node/dossier"
 	"motcua/node/store"
 )
@@ -54,3 +58,8 @@ func (c *Change) Beside(other Change) {
 	other.Sends, other.Notices = nil, nil
 	c.Also(other.Write)
 }
+
+// Performer does an act of a member of staff, once for its token. Decide returns the act's event, and may add others
+// to the batch before it.
+type Performer func(ctx context.Context, actor directory.Account, k act.Kind, chain digest.Digest, token string,
+	decide func(*Batch, dossier.Act) (dossier.Event, error)) error

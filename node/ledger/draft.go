@@ -16,6 +16,7 @@ type Draft struct {
 	Answers     []byte               `cbor:"6,keyasint,omitempty"`
 	Papers      []dossier.Attachment `cbor:"7,keyasint,omitempty"`
 	Reply       *ReplyTo             `cbor:"8,keyasint,omitempty"` // what it answers, if it is no submission
+	Delivery    dossier.Delivery     `cbor:"130,keyasint,omitzero"`
 
 	For    *Whom            `cbor:"170,keyasint,omitempty"` // nil: for the account itself
 	Reused []dossier.Reused `cbor:"171,keyasint,omitempty"`

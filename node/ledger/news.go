@@ -31,6 +31,8 @@ var newsOf = map[act.Kind]News{
 	act.Supplemented:   NewsReply,
 	act.Scanned:        NewsPaper,
 	act.AmendmentNoted: NewsAmended,
+	act.CalledOff:      NewsWithdrawn,
+	act.Discontinued:   NewsWithdrawn,
 	act.Stopped:        NewsWithdrawn,
 }
 

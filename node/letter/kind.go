@@ -1,6 +1,7 @@
 package letter
 
 import (
+	"cmp"
 	"slices"
 
 	"motcua/directory"
@@ -26,6 +27,12 @@ const (
 	Refunded Kind = "refunded" // the desk has taken a payment back
 )
 
+// The letters of what a signatory orders.
+const (
+	Discontinue Kind = "discontinue" // the dossier ends on the office's own grounds
+	Reopen      Kind = "reopen"
+)
+
 // The sheets of the desk's own work.
 const (
 	Control  Kind = "control"  // through whose hands a dossier went
@@ -35,7 +42,7 @@ const (
 )
 
 func letters() []Kind {
-	return []Kind{Receipt, Appoint, Ask, Refuse, Extend, Withdraw, Stop, Reject, Paid, Refunded}
+	return []Kind{Receipt, Appoint, Ask, Refuse, Extend, Withdraw, Stop, Reject, Paid, Refunded, Discontinue, Reopen}
 }
 
 // Kinds lists all kinds.
@@ -55,6 +62,10 @@ func KindsOf(of act.Kind, outcome dossier.Outcome, cause dossier.Cause) []Kind {
 	switch k := Kind(act.Of(of).Letter); {
 	case k == "" || k == Reject && outcome != dossier.Rejected:
 		return nil
+	case k == Withdraw && cause != dossier.Withdrawn:
+		return nil
+	case k == Discontinue && !slices.Contains(dossier.Grounds(), cause):
+		return []Kind{Stop}
 	case k == Stop && cause == dossier.Withdrawn:
 		return []Kind{Withdraw, Stop}
 	default:
@@ -65,10 +76,11 @@ func KindsOf(of act.Kind, outcome dossier.Outcome, cause dossier.Cause) []Kind {
 // KindOf is the letter that the office gives for an event, "" for none.
 func KindOf(e dossier.Event) Kind {
 	k := Kind(act.Of(e.Kind).Letter)
-	if k == Reject && dossier.FactsOf(e).Outcome != dossier.Rejected {
-		return ""
+	if k != Reject && k != Withdraw && k != Discontinue { // no other depends on the body
+		return k
 	}
-	return k
+	f := dossier.FactsOf(e)
+	return cmp.Or(KindsOf(e.Kind, f.Outcome, f.Cause)...)
 }
 
 // Wanted names each thing that an applicant is asked for: a paper, or a question of the procedure's form.

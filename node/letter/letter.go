@@ -10,6 +10,7 @@ import (
 	"time"
 
 	"motcua/crypto/digest"
+	"motcua/node/act"
 	"motcua/node/dossier"
 )
 
@@ -77,7 +78,9 @@ func (r *reader) read(e dossier.Signed) {
 	}
 	if !f.Child.IsZero() {
 		for _, of := range r.children[f.Child] {
-			r.read(of)
+			if of.Event.Kind != act.StopAsked { // the root has the applicant's request
+				r.read(of)
+			}
 		}
 	}
 }

@@ -63,6 +63,8 @@ const (
 	Arrived   News = 10 // at the office in charge, which gives it its due date
 	Amended   News = 11 // a result was corrected or recalled
 
+	Reopened News = 130
+
 	trial News = 255 // of the settings; never stored
 )
 
@@ -70,6 +72,7 @@ const (
 var names = map[News]string{
 	Accepted: "accepted", Refused: "refused", Asked: "asked", Completed: "completed", Extended: "extended", Ready: "ready", Returned: "returned",
 	Stopped: "stopped", Moved: "moved", Arrived: "arrived", Amended: "amended", trial: "trial",
+	Reopened: "reopened",
 }
 
 // String is the word for it in settings.
@@ -89,6 +92,8 @@ type Notice struct {
 	Desk   string    // where to find and call it, "" if that is not known
 	Until  time.Time // for a reply, or when the result is due; zero for neither
 	Portal string    // the address that people type, "" for none
+	// Pickup says how a result comes, where that is not at the desk of Office.
+	Pickup string
 	// NoAccount tells that the dossier is in no account, so that signing in would not show it.
 	NoAccount bool
 }

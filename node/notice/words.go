@@ -28,6 +28,9 @@ func (n Notice) Text() string {
 		l.T("told.dear"), l.T("told.code", n.Code) + "\n" + l.T("told.news", n.what()), l.T(key + ".means"),
 		n.advice(key + ".do"),
 	}
+	if n.Pickup != "" {
+		parts = append(parts, n.Pickup)
+	}
 	if n.Portal != "" {
 		parts = append(parts, n.advice("told.see", n.page("track")))
 	}
@@ -63,7 +66,7 @@ const maxShort = 160
 
 // Short is the text of one SMS. Where the whole is too long, first the name of the office is left out, then the address.
 func (n Notice) Short() string {
-	what := n.Subject() + "."
+	what := strings.TrimSpace(n.Subject() + ". " + strings.Replace(n.Pickup, "Ủy ban nhân dân", "UBND", 1))
 	who, where := strings.Replace(n.Office, "Ủy ban nhân dân", "UBND", 1)+": ", ""
 	if n.Portal != "" {
 		where = " " + n.Lang.T("told.sms_at") + " " + n.page("track")

@@ -62,7 +62,8 @@ func newsOf(before, next dossier.State, pl dossier.Plan, e dossier.Event) notice
 func (nt *Notifier) Notices(before, next dossier.State, pl dossier.Plan, e dossier.Event) (out []store.Notice) {
 	news := newsOf(before, next, pl, e)
 	// he was there
-	if nt.Carrier == nil || news == notice.None || news == notice.Returned && next.Method == dossier.AtDesk {
+	if nt.Carrier == nil || news == notice.None || news == notice.Returned && next.Method == dossier.AtDesk &&
+		next.Collected.Collector.Authority.Kind == 0 {
 		return nil
 	}
 	for _, c := range notice.Channels() {

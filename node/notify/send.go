@@ -241,6 +241,13 @@ func (nt *Notifier) message(n store.Notice, s dossier.State, now time.Time) noti
 		Desk:   text.Address(f.Address.In(string(l)), f.Phone), Portal: nt.Portal,
 		NoAccount: contactOf(s).Account == "",
 	}
+	switch d := dossier.DeliveryOf(s); {
+	case msg.News != notice.Ready:
+	case d.Desk != "":
+		msg.Pickup = l.T("told.collect_at", nt.Ref(d.Desk, nt.Today()).Name.In(string(l)))
+	case d.Method == dossier.ByPost:
+		msg.Pickup = l.T("told.by_post")
+	}
 	if due := ledger.DueNow(s); due > 0 && !s.Ended() {
 		msg.Until = time.Unix(due, 0)
 	}

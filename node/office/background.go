@@ -40,6 +40,7 @@ func (o *Office) Background(ctx context.Context) {
 	work.Go(func() { o.Ledger.RenewRows(ctx) })
 	work.Go(func() { o.Regainer.Run(ctx) })
 	work.Go(func() { o.Recalls.Run(ctx) })
+	work.Go(func() { o.Post.Watches.Run(ctx) })
 	work.Go(func() { o.Giver.Run(ctx) })
 	work.Go(func() { o.Mender.Run(ctx) })
 	for _, c := range notice.Channels() {

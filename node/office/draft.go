@@ -224,7 +224,8 @@ func (dr *Drafts) draftView(d ledger.Draft, kept store.Draft) (view.Draft, error
 		return view.Draft{}, err
 	}
 	v := view.Draft{
-		ID: kept.ID, Procedure: p, Office: dr.Ref(d.Office, dr.Today()), Answers: d.Answers,
+		Delivery: d.Delivery,
+		ID:       kept.ID, Procedure: p, Office: dr.Ref(d.Office, dr.Today()), Answers: d.Answers,
 		Updated: premises.Millis(kept.Updated),
 		For:     d.For,
 		Papers:  view.SafeNames(sheet.Files(d.Papers)),

@@ -67,6 +67,7 @@ func (in Inbox) take(ctx context.Context, p replication.Parcel, c replication.Co
 	if err == nil {
 		in.arrivals.Reach.Heard()
 		in.arrivals.Post.announce(ch, false)
+		in.arrivals.Post.Watches.Follow(ctx, ch)
 	}
 	return r, err
 }
@@ -98,7 +99,7 @@ func (in Inbox) settle(
 			return err
 		}
 		out = signed
-		if err := ch.Write(t); err != nil {
+		if err := in.arrivals.Post.Watches.Write(t, ch); err != nil {
 			return err
 		}
 		return t.Parcels().PutReceipt(signed, receipt)

@@ -13,6 +13,8 @@ import (
 	"motcua/node/apikey"
 	"motcua/node/blob"
 	"motcua/node/counter"
+	"motcua/node/delivery"
+	"motcua/node/ending"
 	"motcua/node/feed"
 	"motcua/node/figures"
 	"motcua/node/finder"
@@ -90,6 +92,10 @@ type Office struct {
 	Persons   persons.Register
 	Links     persons.Links
 	Reception counter.Reception
+
+	Endings ending.Endings
+	Returns delivery.Returns
+	Shelf   delivery.Shelf
 
 	Issuer     result.Issuer
 	Recalls    result.Recalls

@@ -62,7 +62,8 @@ func (ps *Post) statusChange(
 ) ([]ledger.Outgoing, error) {
 	now := pl.StatusIn(next)
 	result := now != pl.StatusIn(before) &&
-		(now == dossier.StatusDone || pl.StatusIn(before) == dossier.StatusDone || next.Ended())
+		(now == dossier.StatusDone || pl.StatusIn(before) == dossier.StatusDone || next.Ended()) ||
+		next.Reopenings > before.Reopenings
 	if !result && next.Code == before.Code && next.Paused() == before.Paused() && next.Due == before.Due &&
 		sameBill(pl.Bill(before), pl.Bill(next)) {
 		return nil, nil

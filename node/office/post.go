@@ -23,6 +23,7 @@ type Post struct {
 	Drafts   *Drafts
 	Ledger   *ledger.Ledger
 	Looks    *ledger.Looks
+	Watches  *ledger.Watches
 	Spool    Spool
 	Wake     func(replication.Name)
 	Finder   interface {
@@ -74,7 +75,7 @@ func (ps *Post) CommitNow(ctx context.Context, c ledger.Change) (string, error) 
 				return err
 			}
 		}
-		return c.Write(t)
+		return ps.Watches.Write(t, c)
 	})
 	// A crash after this commit leaves the parcels in the outbox, where the courier finds them when it starts.
 	if (err != nil || repeated) && !errors.Is(err, store.ErrUnsure) {
@@ -88,6 +89,7 @@ func (ps *Post) CommitNow(ctx context.Context, c ledger.Change) (string, error) 
 		return "", err
 	}
 	ps.announce(c, repeated)
+	ps.Watches.Follow(ctx, c)
 	return answer, nil
 }
 

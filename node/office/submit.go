@@ -112,7 +112,7 @@ func (dr *Drafts) signSubmission(
 		Version: 1, Code: d.Code, Procedure: d.Procedure, ProcVersion: d.ProcVersion, Office: d.Office,
 		Portal: string(dr.Code),
 		At:     dr.Now().UnixMilli(), Edition: dr.Directory.Number(), Answers: d.Answers,
-		Attachments: d.Papers, Lang: lang,
+		Attachments: d.Papers, Lang: lang, Delivery: d.Delivery,
 		Reused: d.StillReused(),
 	}
 	s.Applicant, s.Filer = d.For.People(c)

@@ -39,6 +39,7 @@ func assemble(c Config) *Office {
 	o.wireWork(c)
 	o.wireOversight(c)
 	o.wireResults(c)
+	o.wireEndings()
 	o.Accounts.Prepare()
 	o.Till.Prepare()
 	o.Notifier.Prepare()

@@ -180,6 +180,9 @@ func (Dossiers) title(l text.Lang) string { return l.T("mine.title") }
 
 // Dossier is everything its applicant may see of a dossier.
 type Dossier struct {
+	News     []string // of a stop or a reopening
+	Delivery []Group
+
 	Code, Alias, Procedure, Root, Holder string // Alias: submission code of an accepted dossier
 	Accepted                             bool
 	Submitted, AcceptedAt                time.Time

@@ -119,6 +119,9 @@ func (p Submission) title(l text.Lang) string { return p.Bar.Heading + " " + p.B
 
 // DeskDossier is a dossier as the desk sees it: the root or a child of it.
 type DeskDossier struct {
+	News     []string // of a stop or a reopening
+	Delivery []Group
+
 	Bar       Bar
 	Acts      []Act
 	Steps     []Step

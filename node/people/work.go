@@ -66,7 +66,10 @@ func WorksFor(k act.Kind, pl dossier.Plan, s dossier.State) []directory.Work {
 	if k.OfPapers() {
 		return append(feeWork(pl.Procedure), WorkAt(pl, s))
 	}
-	if k.OfFee() {
+	if k == act.Reopened || k == act.Discontinued {
+		return routeWork(pl.Procedure)
+	}
+	if k.OfFee() || k == act.DeliveryChosen {
 		return feeWork(pl.Procedure)
 	}
 	for _, st := range pl.Procedure.Route {
@@ -78,6 +81,15 @@ func WorksFor(k act.Kind, pl dossier.Plan, s dossier.State) []directory.Work {
 		return resultWork(pl.Procedure, s)
 	}
 	return []directory.Work{WorkAt(pl, s)}
+}
+
+// routeWork is the work of all steps: a signatory of any of them answers for the dossier as a whole.
+func routeWork(p directory.Procedure) []directory.Work {
+	out := []directory.Work{Accepting(p)}
+	for _, st := range p.Route {
+		out = append(out, workOn(p, st))
+	}
+	return out
 }
 
 // resultWork is the work of the last step that gave a result: who may decide there may correct and recall.

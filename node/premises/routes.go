@@ -140,6 +140,18 @@ func (r *Routes) TookOver(f directory.Office, heir directory.OfficeCode) bool {
 	return false
 }
 
+// SpeaksFor tells whether an office is another one, or has taken over from it.
+func (r *Routes) SpeaksFor(office, other string) bool {
+	f, _ := r.Directory.Office(directory.OfficeCode(other))
+	return office == other || r.TookOver(f, directory.OfficeCode(office))
+}
+
+// Receives tells whether an office is open and has a node to which something can be sent.
+func (r *Routes) Receives(office string) bool {
+	p, err := r.Directory.Resolve(replication.Name(office))
+	return r.IsOpen(directory.OfficeCode(office)) && (office == string(r.Code) || err == nil && p.Keys != nil)
+}
+
 // IsOpen tells whether an office is there today.
 func (r *Routes) IsOpen(code directory.OfficeCode) bool {
 	f, ok := r.Directory.Office(code)

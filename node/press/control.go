@@ -96,17 +96,17 @@ func (p *Press) moveOf(t ledger.Tree, e dossier.Event, f dossier.Facts) (m move,
 		if in := t.Root.Submission.Intake; in != nil && e.Kind == act.Accepted {
 			m.giver = cmp.Or(in.Filer.Name, applicant)
 		}
-	case act.Asked, act.Returned, act.Served, act.Stopped:
+	case act.Asked, act.Returned, act.Served, act.Stopped, act.Discontinued:
 		m.taker = applicant
 	case act.Requested, act.HandedOver:
 		m.taker = p.officeName(f.To, at)
 	case act.Received:
 		m.giver, m.taker = p.officeName(t.Root.Origin, at), by
-	case act.Reported, act.SentBack:
+	case act.Reported, act.SentBack, act.CalledOff:
 		m.taker = p.officeName(t.Root.Office, at)
 	case act.StepUndone, act.DecisionUndone:
 		m.remark = f.Note
-	case act.Extended, act.Interrupted:
+	case act.Reopened, act.Extended, act.Interrupted:
 		m.remark, m.taker = brief(premises.Millis(f.Due*1000)), applicant
 	case act.StepDone, act.Decided:
 		for _, step := range t.Plan.Procedure.Route {

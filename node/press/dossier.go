@@ -177,6 +177,9 @@ func (p *Press) cover(t ledger.Tree) draft {
 		d.rows = append(d.rows, formset.Values{"item": premises.FileName(a.Name, a.MediaType)})
 		files = append(files, a.Plain[:]...)
 	}
+	if n := s.Choices + s.Reopenings; n > 0 {
+		d.name += fmt.Sprintf("%d/", n)
+	}
 	d.name += digest.Of(files).String() // other results get another cover
 	return d
 }

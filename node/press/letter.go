@@ -36,8 +36,9 @@ func (p *Press) about(s dossier.State, k letter.Kind, office string, at time.Tim
 		"limit": text.VI.Limit(procedure.Limit), "in_charge": p.officeName(cmp.Or(sub.ForAnother(), s.Office), at),
 		"elsewhere": sub.ForAnother(), "received": formset.Moment(d.formsOf), "due": formset.Moment(d.due),
 		"arrived": formset.Moment(premises.Millis(s.ArrivedAt)), "sets": twoDigits(1),
-		"decided": formset.Moment(premises.Millis(s.DecidedAt)),
-		"channel": text.VI.T("letter.channel_" + strconv.Itoa(int(sub.Channel()))),
+		"delivery": p.deliveryWords(s, at),
+		"decided":  formset.Moment(premises.Millis(s.DecidedAt)),
+		"channel":  text.VI.T("letter.channel_" + strconv.Itoa(int(sub.Channel()))),
 	}
 	if in := sub.Handing(); in != nil {
 		addIntake(d.values, *in)
@@ -65,9 +66,6 @@ func addIntake(v formset.Values, in dossier.Intake) {
 	vi, f, a := text.VI, in.Filer, in.Authority
 	v["subject"], v["post_item"], v["helper"] = in.Subject, in.PostItem, in.Helper.Name
 	v["sets"] = twoDigits(uint32(max(in.Sets, 1)))
-	if in.ReturnBy != "" && in.ReturnBy != dossier.AtDesk {
-		v["delivery"] = vi.T("method." + in.ReturnBy)
-	}
 	if f.Name == "" {
 		return
 	}
@@ -106,7 +104,7 @@ func (p *Press) letter(t ledger.Tree, l letter.Letter) (draft, error) {
 		}
 	case letter.Extend:
 		v["due"] = formset.Moment(l.Due)
-	case letter.Stop, letter.Withdraw:
+	case letter.Stop, letter.Withdraw, letter.Discontinue:
 		err = addStop(v, t.Chain[l.Length-1].Event)
 	case letter.Paid, letter.Refunded:
 		d.amount = l.Payment.Amount
@@ -153,7 +151,7 @@ func addStop(v formset.Values, e dossier.Event) error {
 	if err != nil || b.Cause != dossier.Withdrawn {
 		return err
 	}
-	v["requester"], v["requested"] = cmp.Or(b.By, v["name"]), formset.Moment(premises.Millis(e.At))
+	v["requester"], v["requested"] = cmp.Or(b.By, v["name"]), formset.Moment(premises.Millis(cmp.Or(b.AskedAt, e.At)))
 	if b.Reply == nil {
 		return nil
 	}

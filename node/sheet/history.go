@@ -60,6 +60,7 @@ func eventOf(e dossier.Signed, child bool) Event {
 		To: RefTo(f.To), Due: Seconds(cmp.Or(f.Due, f.Until)),
 		Method: f.Method, Decision: f.Decision, Wants: f.Wants, Cause: f.Cause, Amount: f.Amount, Receipt: f.Receipt,
 	}
+	out.Actor = cmp.Or(out.Actor, f.By)
 	if p := v.Actor.For; p != nil {
 		out.For, out.Decision = p.Name, cmp.Or(f.Decision, p.Decision)
 	}

@@ -11,6 +11,7 @@ import (
 type Move struct {
 	At, Since, Was, Due time.Time
 	Outage              bool // Reason names the system that was down
+	Reopened            bool
 	Reason              string
 }
 
@@ -28,10 +29,10 @@ func Moves(events []Event) (out []Move) {
 			out, due = append(out, m), e.Due
 		case e.Kind == act.Asked:
 			asked = e.At
-		case (e.Kind == act.Supplemented || e.Kind == act.Extended) && e.Due > due && due > 0:
+		case (e.Kind == act.Supplemented || e.Kind == act.Extended || e.Kind == act.Reopened) && e.Due > due && due > 0:
 			m := Move{At: e.At.Time(), Was: due.Time(), Due: e.Due.Time()}
-			if e.Kind == act.Extended {
-				m.Reason = e.Note
+			if e.Kind != act.Supplemented {
+				m.Reason, m.Reopened = e.Note, e.Kind == act.Reopened
 			} else {
 				m.Since = asked.Time()
 			}

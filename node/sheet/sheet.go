@@ -42,6 +42,8 @@ type Sheet struct {
 	Intake     *dossier.Intake `cbor:"30,keyasint,omitempty"` // of what a counter received
 	Arrived    Millis          `cbor:"31,keyasint,omitempty"` // at the office in charge, where another received it
 
+	Delivery dossier.Delivery `cbor:"130,keyasint,omitzero"` // as chosen; see its method Wished
+
 	Filer  *dossier.Filer   `cbor:"170,keyasint,omitempty"` // of what was filed online for another
 	Reused []dossier.Reused `cbor:"171,keyasint,omitempty"`
 }
@@ -61,7 +63,7 @@ func OfSubmission(id digest.Digest, s dossier.Submission) Sheet {
 		Version: 1, Chain: id, Alias: s.Code, Status: dossier.StatusSubmitted,
 		ProcCode: s.Procedure, ProcVersion: s.ProcVersion,
 		Office: RefTo(s.Office), Holder: RefTo(s.Office), Portal: RefTo(s.Portal),
-		Applicant: s.Applicant, Answers: s.Answers, Papers: Files(s.Attachments),
+		Applicant: s.Applicant, Answers: s.Answers, Papers: Files(s.Attachments), Delivery: s.Delivery,
 		Filer: s.Filer, Reused: s.Reused,
 		Submitted: Millis(s.At), Written: Millis(s.At), Intake: s.Intake,
 	}

@@ -40,7 +40,7 @@ func stepsOf(root dossier.State, pl dossier.Plan, done map[string]Step) []Step {
 	out := make([]Step, len(pl.Places))
 	for i, st := range pl.Procedure.Route {
 		out[i] = Step{Office: RefTo(pl.Places[i]), State: StepAhead}
-		if v, ok := done[st.ID]; ok {
+		if v, ok := done[st.ID]; ok && (root.Reopenings == 0 || !left || i < next) {
 			v.State = StepDone
 			out[i] = v
 			continue
@@ -71,7 +71,7 @@ func doneSteps(pl dossier.Plan, root []dossier.Signed, kids map[digest.Digest][]
 					out[st.ID] = cmp.Or(out[st.ID], Step{Office: v.Office, At: v.At, By: v.Actor, For: v.For})
 				}
 			}
-			if v.StepID != "" && v.Kind != act.Requested {
+			if v.StepID != "" && v.Kind != act.Requested && v.Kind != act.Reopened && v.At >= out[v.StepID].At {
 				out[v.StepID] = Step{Office: v.Office, At: v.At, By: v.Actor, Note: v.Note, For: v.For}
 			}
 		}

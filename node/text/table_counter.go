@@ -151,7 +151,7 @@ var counter = map[string]phrase{
 	"counter.helper":            {"Người hỗ trợ", "Helper"},
 	"counter.officer":           {"Người tiếp nhận", "Received by"},
 	"counter.return":            {"Nhận kết quả", "The result is returned"},
-	"counter.return.desk":       {"Tại quầy này", "At this desk"},
+	"counter.return.desk":       {"Tại quầy", "At a desk"},
 	"counter.return.post":       {"Qua bưu chính", "By post"},
 	"counter.return.electronic": {"Bản điện tử", "Electronically"},
 	"counter.fee":               {"Phí, lệ phí", "Fee"},

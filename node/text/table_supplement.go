@@ -9,7 +9,7 @@ var supplement = map[string]phrase{
 	"state.resubmitted.means": {"Cơ quan đã nhận nội dung bổ sung và đang kiểm tra lại. Thời hạn giải quyết chưa bắt đầu.", "The office has what it asked for and checks it again. The time limit has not begun."},
 	"state.resubmitted.do":    {"Chưa cần làm gì.", "You need not do anything yet."},
 	"state.stopped":           {"Đã dừng giải quyết", "Stopped"},
-	"state.stopped.means":     {"Hồ sơ kết thúc mà không có kết quả: người nộp đã rút, hoặc không bổ sung trong thời hạn.", "It ended without a result: it was withdrawn, or was not completed in time."},
+	"state.stopped.means":     {"Hồ sơ kết thúc mà không có kết quả: do rút hồ sơ, không bổ sung trong thời hạn, hoặc vì lý do ghi trong thông báo.", "It ended without a result: withdrawn, not completed in time, or for the reason in the notice."},
 	"state.stopped.do":        {"Nếu vẫn có nhu cầu, ông/bà nộp hồ sơ mới.", "If you still need it, file again."},
 
 	"act.asked":        {"Yêu cầu người nộp bổ sung", "Applicant asked for more"},
@@ -35,7 +35,7 @@ var supplement = map[string]phrase{
 	"act.extend_text":     {"Hạn trả hiện tại: %s. Chỉ được hẹn lại một lần; người nộp đọc được lý do và nhận phiếu xin lỗi.", "Due now: %s. It can be put off once. The applicant reads the reason and gets a letter of apology."},
 	"act.extend_do":       {"Hẹn lại", "Put it off"},
 	"act.stop":            {"Dừng giải quyết", "Stop the dossier"},
-	"act.stop_text":       {"Hồ sơ kết thúc mà không có kết quả. Việc này không thu hồi được.", "It ends without a result. This cannot be taken back."},
+	"act.stop_text":       {"Hồ sơ kết thúc mà không có kết quả. Chỉ người ký duyệt mới mở lại được.", "It ends without a result. Only a signatory can reopen it."},
 	"act.stop_do":         {"Dừng giải quyết", "Stop it"},
 	"act.until":           {"Hạn cuối để người nộp bổ sung", "Last day for the applicant to reply"},
 	"act.new_due":         {"Ngày hẹn trả mới", "New due date"},

@@ -36,7 +36,7 @@ var told = map[string]phrase{
 	"told.returned.do":    {"Bản điện tử có trong “Hồ sơ của tôi”. Nếu chưa nhận được kết quả, hãy liên hệ ngay với cơ quan.", "An electronic result is under “My dossiers”. If you have not received yours, call the office at once."},
 
 	"told.stopped":       {"đã dừng giải quyết", "is stopped"},
-	"told.stopped.means": {"Hồ sơ kết thúc mà không có kết quả: người nộp đã rút, hoặc không bổ sung trong thời hạn.", "It ended without a result: it was withdrawn, or was not completed in time."},
+	"told.stopped.means": {"Hồ sơ kết thúc mà không có kết quả: do rút hồ sơ, không bổ sung trong thời hạn, hoặc vì lý do ghi trong thông báo.", "It ended without a result: withdrawn, not completed in time, or for the reason in the notice."},
 	"told.stopped.do":    {"Nếu vẫn có nhu cầu, ông/bà nộp hồ sơ mới. Nếu ông/bà không rút hồ sơ, hãy liên hệ ngay với cơ quan.", "If you still need it, file again. If it was withdrawn and not by you, call the office at once."},
 
 	"told.moved":       {"đã chuyển cơ quan giải quyết", "is with another office now"},

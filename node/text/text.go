@@ -53,6 +53,7 @@ func tables() []map[string]phrase {
 		counter,
 		desk,
 		draft,
+		endings,
 		evidence,
 		results,
 		undoing,

@@ -148,6 +148,7 @@ func (dk *Desk) Dossier(ctx context.Context, actor directory.Account, chain dige
 func (dk *Desk) addRoot(v *Dossier, d ledger.Tree, row store.Row, actor directory.Account) error {
 	v.Allowed = dk.allowed(actor, d.Root, d.Plan)
 	dk.allowAmending(v, actor, d.Root, d.Plan)
+	dk.allowEnding(v, actor, d.Root, d.Plan)
 	v.Fees = d.Plan.Propose(d.Root)
 	dk.stepAtHand(v, d.Root, d.Plan)
 	v.Wished, v.Letters = d.Root.Wished, letter.All(d.Chain, d.Kids)
@@ -217,7 +218,7 @@ func (dk *Desk) turnToChild(v *Dossier, d ledger.Tree, row store.Row, actor dire
 			return err
 		}
 		v.Results = append(v.Results, SafeNames(sheet.Results(child.Issues))...)
-		v.SentBack = len(child.Wished) > 0
+		v.SentBack, v.Cause = len(child.Wished) > 0, child.Cause
 		if child.Ended() && row.Holder == string(dk.Code) {
 			v.EndedAt = dk.keptFor(child)
 		}

@@ -1,11 +1,13 @@
 package view
 
 import (
+	"slices"
 	"time"
 
 	"motcua/crypto/digest"
 	"motcua/directory"
 	"motcua/directory/tariff"
+	"motcua/node/act"
 	"motcua/node/calendar"
 	"motcua/node/dossier"
 	"motcua/node/letter"
@@ -45,15 +47,24 @@ type Dossier struct {
 	Wished   []dossier.Want    // what an asked office misses, until the applicant is asked
 	SentBack bool              // of a child: it ended because something is missing
 	Told     []notify.ToldView // what the applicant was told from here, the newest first
+	// Repeatable are the steps from which it could be reopened.
+	Repeatable []directory.Step
 	// EndedAt is the office that has closed since and whose ended dossier this one keeps; zero for none.
 	EndedAt sheet.Ref
 }
 
-// Withdrawable tells whether its applicant may withdraw a dossier: nobody has decided on it, and no other office works
-// on it.
+// Withdrawable tells whether its applicant may withdraw a dossier: nobody has decided on it, and no stop waits.
 func (v Dossier) Withdrawable() bool {
+	for _, e := range slices.Backward(v.History) {
+		if e.Kind == act.Reopened {
+			break
+		}
+		if e.Kind == act.StopAsked {
+			return false
+		}
+	}
 	switch v.Status {
-	case dossier.StatusSubmitted, dossier.StatusResubmitted,
+	case dossier.StatusSubmitted, dossier.StatusResubmitted, dossier.StatusWaiting,
 		dossier.StatusAccepted, dossier.StatusProcessing, dossier.StatusSupplement:
 		return !v.Chain.IsZero() && v.Decided.IsZero()
 	}

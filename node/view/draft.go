@@ -22,6 +22,7 @@ type Draft struct {
 	FormDone  bool         // the answers are valid
 	Papers    []sheet.File
 	Missing   []directory.Requirement // required papers without a file
+	Delivery  dossier.Delivery
 	Updated   time.Time
 	// Ask is what it answers, if it is the reply to a question about the dossier Code and no submission; Changed tells
 	// whether an answer of the form is another than before.

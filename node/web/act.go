@@ -11,7 +11,9 @@ import (
 	"motcua/directory"
 	"motcua/directory/tariff"
 	"motcua/node/act"
+	"motcua/node/delivery"
 	"motcua/node/dossier"
+	"motcua/node/ending"
 	"motcua/node/office"
 	"motcua/node/page"
 	"motcua/node/people"
@@ -23,6 +25,8 @@ import (
 type actPages struct {
 	acts    *office.Acts
 	results *office.Results
+	endings *ending.Endings
+	returns *delivery.Returns
 	desk    interface {
 		Dossier(context.Context, directory.Account, digest.Digest) (view.Dossier, error)
 	}
@@ -194,7 +198,9 @@ var ruleControls = map[dossier.RuleCode]string{
 	dossier.RuleReason: "reason", dossier.RuleRelief: "reason", dossier.RuleExcess: "reason",
 	dossier.RuleOwed: "reason", dossier.RuleResult: "file", dossier.RuleDate: "until",
 	dossier.RuleAmount: "amount", dossier.RuleReceipt: "number", dossier.RuleNoPayment: "payment",
-	dossier.RuleNothing: "", // above the form
+	dossier.RuleReopenStep: "from", dossier.RuleResultHolds: "from", dossier.RuleCollector: "collector",
+	delivery.RuleDelivery: "",
+	dossier.RuleNothing:   "", // above the form
 }
 
 // mendable puts beside its control what a person can mend on the form; any other error stays one.

@@ -58,13 +58,16 @@ func (h *dossierPages) acts(c *call, v view.Dossier) []page.Act {
 	}
 	if len(may) > 0 {
 		first, _ := act.Named(path.Base(may[0].URL))
-		may[0].Main = !first.Kind.Amends() && !first.Kind.Undoes()
+		may[0].Main = !first.Kind.Amends() && !first.Kind.Undoes() && !first.Form.Danger && first.Kind != act.Reopened
 	}
 	return append(may, not...)
 }
 
 // hasButton tells whether an act stands among the buttons of a dossier, with the rule that forbids it or nil.
 func hasButton(e act.Entry, why *dossier.Rule) bool {
+	if e.Kind == act.DeliveryChosen { // its link stands beside the choice
+		return false
+	}
 	if e.Group == act.Aside {
 		return why == nil || why.Code == dossier.RuleAgain || why.Code == dossier.RuleExtended
 	}

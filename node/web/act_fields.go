@@ -25,6 +25,8 @@ type actInput struct {
 	day          directory.Date
 	outcome      dossier.Outcome
 	cause        dossier.Cause
+	delivery     dossier.Delivery
+	collector    dossier.Collector
 	wants        []dossier.Want
 	charges      []dossier.Charge
 	paid         till.Tender
@@ -50,6 +52,10 @@ var actFields = map[act.Field]actField{
 	act.Brought:        {show: completeFields, files: true},
 	act.DueDay:         {show: dueDayFields, read: readDay},
 	act.Cause:          {show: causeFields, read: readCause},
+	act.StopGround:     {show: stopGroundFields, read: readStopGround},
+	act.ReopenFrom:     {show: reopenFields},
+	act.DeliveryChoice: {show: choiceFields, read: readChoice},
+	act.Collector:      {show: collectorFields, read: readCollector},
 	act.Charges:        {show: chargeFields, read: readCharges},
 	act.Payment:        {show: payFields, read: readPaid},
 	act.PaymentMade:    {show: refundFields, read: readPayment},

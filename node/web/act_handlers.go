@@ -35,12 +35,7 @@ var actHandlers = map[act.Kind]actHandler{
 	act.Corrected: withResult(correctResult),
 	act.Recalled:  {do: recallResult},
 	act.Reported:  {lead: leadWithRoot},
-	act.Returned: {
-		lead: returnLead,
-		do: func(ctx context.Context, x *actCall, token string) error {
-			return x.acts.ReturnUnpaid(ctx, x.actor, x.shown.Chain, x.got.method, x.got.reason, token)
-		},
-	},
+	act.Returned:  {lead: returnLead, do: returnResult},
 	act.SentBack: {
 		lead: leadWithRoot,
 		do: func(ctx context.Context, x *actCall, token string) error {
@@ -69,6 +64,9 @@ var actHandlers = map[act.Kind]actHandler{
 			return x.acts.Stop(ctx, x.actor, x.shown.Chain, x.got.cause, x.got.reason, token)
 		},
 	},
+	act.Discontinued:   {lead: stopLead, do: discontinue},
+	act.Reopened:       {do: reopen},
+	act.DeliveryChosen: {do: chooseDelivery},
 	act.Paid: {
 		lead: payLead,
 		do: func(ctx context.Context, x *actCall, token string) error {
@@ -116,10 +114,11 @@ func returnLead(x *actCall, key string) string {
 }
 
 func stopLead(x *actCall, key string) string {
+	lead := x.l.T(key) + stopsElsewhere(x.call, x.shown)
 	if b := x.shown.Bill; b != nil && b.Received() > 0 {
-		return x.l.T(key) + " " + x.l.T("fee.taken", x.l.Money(b.Received()))
+		lead += " " + x.l.T("fee.taken", x.l.Money(b.Received()))
 	}
-	return x.l.T(key)
+	return lead
 }
 
 // afterCharge leads from the fee that was set straight to its payment.

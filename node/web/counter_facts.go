@@ -92,7 +92,6 @@ func intakeGroup(c *call, in *dossier.Intake) page.Group {
 		{Label: l.T("label.office"), Value: inCharge},
 		{Label: l.T("counter.matter"), Value: in.Subject},
 		{Label: l.T("counter.sets"), Value: strconv.Itoa(max(int(in.Sets), 1))},
-		{Label: l.T("counter.return"), Value: l.T("counter.return." + cmp.Or(in.ReturnBy, dossier.AtDesk))},
 	}}
 }
 

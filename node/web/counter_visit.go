@@ -243,6 +243,7 @@ func (f *visitForm) askFacts() {
 	in.Sets = uint8(f.number("sets", "counter.sets", maxCount))
 	in.Helper.Name = f.line("helper", "counter.helper")
 	in.ReturnBy = f.choice("return", "counter.return", dossier.AtDesk, dossier.ByPost, dossier.Electronic)
+	f.askReturnDesk()
 	f.need(in.ReturnBy == dossier.ByPost && f.subject.Address == "", "address", "counter.no_address")
 	if in.ReturnBy == dossier.Electronic {
 		if account, err := f.links.AccountOf(f.visit.Applicant); err == nil && account == "" {

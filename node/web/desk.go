@@ -4,13 +4,13 @@ import (
 	"context"
 	"io"
 	"slices"
-	"strconv"
 	"strings"
 	"time"
 
 	"motcua/crypto/digest"
 	"motcua/directory"
 	"motcua/node/act"
+	"motcua/node/delivery"
 	"motcua/node/dossier"
 	"motcua/node/ledger"
 	"motcua/node/page"
@@ -27,6 +27,7 @@ type dossierPages struct {
 		File(context.Context, directory.Account, digest.Digest, digest.Digest) (peer.File, io.ReadCloser, error)
 	}
 	checker *result.Checker
+	returns *delivery.Returns
 	lookup  *lookup
 }
 
@@ -104,6 +105,9 @@ func dossierBar(c *call, v view.Dossier) page.Bar {
 		if v.Intake == nil || v.Intake.InCharge != string(c.here) {
 			b.Heading = c.l.T("label.request")
 		}
+		if v.Cause != 0 {
+			b.Tag = page.StateTag(c.l, dossier.StatusStopped)
+		}
 		if v.SentBack {
 			b.Tag = page.Tag{Label: c.l.Act(act.SentBack), Tone: text.Quiet}
 		}
@@ -158,7 +162,11 @@ func (h *dossierPages) deskDossier(c *call, a directory.Account) error {
 		out.Wish = &page.Wish{From: wisher(c, v), Items: wantedItems(c, v.Procedure, v.Wished)}
 	}
 	if v.Status == dossier.StatusStopped || v.Status == dossier.StatusRefused || v.Outcome == dossier.Rejected {
-		out.Reason = v.Reason
+		out.Reason = endReason(c.l, v)
+	}
+	out.News = endingNews(c, v)
+	if out.Delivery, err = h.deskDelivery(c, v); err != nil {
+		return err
 	}
 	if v.EndedAt.Code != "" {
 		out.EndedAt = c.l.T("case.ended_at", c.name(v.EndedAt))
@@ -197,7 +205,9 @@ func deskHistory(c *call, v view.Dossier) (out []page.Step) {
 	for _, e := range v.History {
 		s := page.Step{Title: c.l.Act(e.Kind), Where: c.name(e.Office), At: e.At.Time(), By: actorName(c.l, e.Actor, e.For), Note: e.Note}
 		switch detail := act.Of(e.Kind).Detail; {
-		case detail == act.ToOffice:
+		case e.Kind == act.Noted && e.Cause != 0:
+			s.Title = c.l.T("act.noted_off")
+		case detail == act.ToOffice, e.Kind == act.DeliveryChosen && e.To.Code != "":
 			s.Title = c.l.Act(e.Kind) + ": " + c.name(e.To)
 		case e.Outcome != 0:
 			s.Title += ": " + c.l.Outcome(e.Outcome)
@@ -208,7 +218,7 @@ func deskHistory(c *call, v view.Dossier) (out []page.Step) {
 		case detail == act.StepName:
 			s.Title += ": " + c.in(e.Step)
 		case e.Cause != 0:
-			s.Title += ": " + c.l.T("act.cause_"+strconv.Itoa(int(e.Cause)))
+			s.Title += ": " + causeWords(c.l, e.Cause)
 		case detail == act.DueDate:
 			s.Title += ": " + c.l.Time(e.Due.Time())
 		}

@@ -235,6 +235,7 @@ func (dp *draftPages) check(c *call, who premises.Citizen) error {
 	}
 	out.Groups = append([]page.Group{applicant},
 		answerGroups(c, d.Procedure, d.Answers, c.base()+"/drafts/"+d.ID+"/form")...)
+	out.Groups = append(out.Groups, deliveryGroup(c, d.Delivery, d.Office.Code, c.base()+"/drafts/"+d.ID+"/delivery"))
 	for _, m := range d.Missing {
 		out.Warnings = append(out.Warnings, c.l.T("check.missing", c.in(m.Name)))
 	}

@@ -356,17 +356,17 @@ func refundFields(x *actCall) []page.Field {
 // returnFields ask how a result is handed over, and why before the fee is settled.
 func returnFields(x *actCall) []page.Field {
 	l, v, in := x.l, x.shown, x.typed
+	wish := deliveryFormOf(v).now
 	out := []page.Field{page.MethodField(l, in.Get("method"))}
-	if v.Intake != nil {
-		out[0] = page.MethodField(l, cmp.Or(in.Get("method"), v.Intake.ReturnBy))
+	if v.Intake != nil || v.Delivery.Method != "" {
+		out[0] = page.MethodField(l, cmp.Or(in.Get("method"), wish.Method))
+		out[0].Hint = l.T("delivery.wished", deliveryWords(x.call, wish, v.Office.Code)) + "."
 		if v.Applicant.Account == "" {
-			out[0].Hint = l.T("counter.no_account")
+			out[0].Hint += " " + l.T("counter.no_account")
 		}
 	}
 	if v.Bill != nil && !v.Bill.Settled() {
-		out = append(out, page.Field{
-			Name: "reason", Label: l.T("fee.why_unpaid"), Kind: page.TextField, Max: 1000, Value: in.Get("reason"),
-		})
+		out = append(out, unpaidField(l, in))
 	}
 	return out
 }

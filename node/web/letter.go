@@ -12,6 +12,7 @@ import (
 
 	"motcua/crypto/digest"
 	"motcua/directory"
+	"motcua/node/act"
 	"motcua/node/blob"
 	"motcua/node/letter"
 	"motcua/node/page"
@@ -88,6 +89,9 @@ func letterLinks(c *call, v view.Dossier) (out []page.Print) {
 func myLetterLinks(c *call, code string, v view.Dossier) (out []page.Print) {
 	var all []letter.Letter
 	for _, e := range v.History {
+		if e.Child && e.Kind == act.StopAsked {
+			continue
+		}
 		for _, k := range letter.KindsOf(e.Kind, e.Outcome, e.Cause) {
 			last, _ := letter.Find(all, k, 0)
 			all = append(all, letter.Letter{Kind: k, N: last.N + 1, At: e.At.Time()})

@@ -158,8 +158,9 @@ func (h *myPages) dossier(c *call, who premises.Citizen) error {
 		out.Withdraw = c.base() + "/dossiers/" + code + "/withdraw"
 	}
 	if v.Status == dossier.StatusRefused || v.Status == dossier.StatusStopped || v.Outcome == dossier.Rejected {
-		out.Reason = v.Reason
+		out.Reason = endReason(c.l, v)
 	}
+	out.News, out.Delivery = endingNews(c, v), deliveryGroups(c, v, c.base()+"/dossiers/"+code+"/delivery")
 	link := func(d digest.Digest) string { return c.base() + "/dossiers/" + code + "/files/" + d.String() }
 	out.Papers, out.Results = fileRows(c.l, v.Papers, link), resultRows(c.l, v, link)
 	return c.show(out)

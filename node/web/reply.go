@@ -52,7 +52,8 @@ func (h *replyPages) askWithdraw(c *call, who premises.Citizen, reason string, f
 		return &stop{http.StatusConflict, page.NewTrouble(c.l, http.StatusConflict)}
 	}
 	return c.askForm(page.Ask{
-		Heading: c.l.T("withdraw.title") + " " + c.r.PathValue("code"), Text: c.l.T("withdraw.text"), Button: c.l.T("withdraw.do"), Danger: true,
+		Heading: c.l.T("withdraw.title") + " " + c.r.PathValue("code"), Text: c.l.T("withdraw.text") + stopsElsewhere(c, v),
+		Button: c.l.T("withdraw.do"), Danger: true,
 		Back: c.base() + "/dossiers/" + c.r.PathValue("code"), Fields: []page.Field{page.WhyField(c.l, reason, true)},
 	}, faults)
 }

@@ -85,6 +85,10 @@ func (s *site) portalRoutes(add func(string, handler)) {
 	add("GET /dossiers/{code}/sheets/{letter}", citizen(s.letters.mine))
 	add("GET /receipts", s.money.receipts.lookUp)
 	add("GET /receipts/{code}/{format}", s.money.receipts.file)
+	for _, method := range []string{"GET", "POST"} {
+		add(method+" /drafts/{id}/delivery", drafts(s.delivery.ofDraft))
+		add(method+" /dossiers/{code}/delivery", citizen(s.delivery.ofDossier))
+	}
 	add("GET /rate", s.ratings.rate)
 	add("POST /rate", s.ratings.rateDo)
 	add("GET /phone/{$}", phoneFinished)
@@ -152,6 +156,7 @@ func (s *site) deskRoutes(add func(string, handler)) {
 	add("GET /desk/letters/{chain}/{letter}", officer(s.letters.letter))
 	add("GET /desk/sheets/{chain}/{letter}", officer(s.letters.pdf))
 	s.registerRoutes(add)
+	s.shelf.routes(s.gate, add)
 	add("GET /desk/opinions", officer(s.ratings.opinions))
 	add("GET /desk/hall", officer(s.hall.caller))
 	add("POST /desk/hall", officer(s.hall.callerDo))

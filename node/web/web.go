@@ -74,6 +74,9 @@ type site struct {
 	hall     *hallPages
 	outbox   *outboxPages
 
+	delivery *deliveryPages
+	shelf    *shelfPages
+
 	letters   *letterPages
 	registers *registerPages
 	stamps    *stampPages
@@ -114,6 +117,7 @@ func newSite(o *office.Office, n Node) *site {
 	s.wireCounter(o)
 	s.wireManagement(o, n)
 	s.wireScans(o)
+	s.wireDelivery(o)
 	return s
 }
 

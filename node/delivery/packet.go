@@ -1,0 +1,228 @@
+package delivery
+
+import (
+	"bytes"
+	"context"
+	"errors"
+	"fmt"
+	"slices"
+
+	"motcua/crypto/digest"
+	"motcua/crypto/wire"
+	"motcua/directory"
+	"motcua/node/act"
+	"motcua/node/content"
+	"motcua/node/dossier"
+	"motcua/node/ledger"
+	"motcua/node/sheet"
+	"motcua/node/store"
+)
+
+// Packet is what a desk needs to hand out the result of another office's dossier. One without an Offer takes the
+// earlier ones back.
+type Packet struct {
+	Chain  digest.Digest        `cbor:"1,keyasint"`
+	Length uint64               `cbor:"2,keyasint"` // of the root chain: the longest is the latest
+	Offer  Offer                `cbor:"3,keyasint,omitzero"`
+	Sheets []dossier.Attachment `cbor:"4,keyasint,omitempty"` // the cover, and the letter of a rejection
+}
+
+// Offer is a result that waits to be collected.
+type Offer struct {
+	Code        string               `cbor:"1,keyasint"`
+	Procedure   string               `cbor:"2,keyasint"`
+	ProcVersion uint32               `cbor:"3,keyasint"`
+	Applicant   string               `cbor:"4,keyasint"`
+	Entitled    []dossier.Collector  `cbor:"5,keyasint"`
+	Outcome     dossier.Outcome      `cbor:"6,keyasint,omitempty"`
+	Results     []dossier.Attachment `cbor:"7,keyasint,omitempty"`
+	Unsettled   bool                 `cbor:"8,keyasint,omitempty"`  // the fee is
+	Owed        uint64               `cbor:"9,keyasint,omitempty"`  // đồng
+	Reopenings  int                  `cbor:"10,keyasint,omitempty"` // after one, the same result is handed out again
+}
+
+// Files are the results, and then the sheets.
+func (p Packet) Files() []dossier.Attachment { return slices.Concat(p.Offer.Results, p.Sheets) }
+
+// result names the outcome and the files of an offer.
+func (o Offer) result() digest.Digest {
+	b := []byte{byte(o.Outcome)}
+	for _, f := range o.Results {
+		b = append(b, f.Blob[:]...)
+	}
+	return digest.Of(b)
+}
+
+// offerOf is false while there is nothing to collect, as when all results were recalled.
+func offerOf(t ledger.Tree) (Offer, bool) {
+	s, bill := t.Root, t.Plan.Bill(t.Root)
+	o := Offer{
+		Code: s.Code, Procedure: s.Procedure, ProcVersion: s.ProcVersion, Applicant: s.Submission.Applicant.Name,
+		Entitled: s.Submission.Entitled(), Outcome: s.Outcome, Results: t.ValidResults(),
+		Unsettled: !bill.Settled(), Owed: bill.Owed(), Reopenings: s.Reopenings,
+	}
+	recalled := s.Outcome == dossier.Approved && len(o.Results) == 0 && len(t.Issues()) > 0
+	return o, t.Plan.StatusIn(s) == dossier.StatusDone && !recalled
+}
+
+// placed is which desk has which offer of a dossier; zero for none.
+type placed struct {
+	Desk  string        `cbor:"1,keyasint"`
+	Offer digest.Digest `cbor:"2,keyasint"`
+}
+
+const placements store.Book[placed] = "delivery/placed" // by chain
+
+// Watch follows the dossiers whose result is to be collected at another desk.
+func (rs *Returns) Watch() ledger.Watch {
+	return ledger.Watch{
+		Marks: "delivery/elsewhere", After: []act.Kind{act.Accepted, act.DeliveryChosen, act.Reopened}, Step: rs.place,
+		Needs: func(s dossier.State) bool { return s.Code != "" && !s.Ended() && dossier.DeliveryOf(s).Desk != "" },
+	}
+}
+
+// place sees to it that the chosen desk has the present offer, and no other desk has any.
+func (rs *Returns) place(ctx context.Context, chain digest.Digest) (done bool, err error) {
+	var was, next placed
+	err = rs.Store.View(func(t *store.Tx) (err error) { was, _, err = placements.Get(t, chain.String()); return err })
+	if err != nil {
+		return false, err
+	}
+	tree, err := rs.Ledger.ReadTree("delivery", chain)
+	if err != nil {
+		return false, err
+	}
+	desk := rs.deskOf(tree.Root)
+	if offer, ready := offerOf(tree); ready && desk != "" {
+		b, err := wire.Marshal(offer)
+		if err != nil {
+			return false, err
+		}
+		next = placed{desk, digest.Of(b)}
+	}
+	if next != was {
+		err = rs.move(ctx, tree, was, next)
+	}
+	return desk == "" || tree.Root.Ended(), err
+}
+
+// deskOf is the other desk that this office has to send a result to, "" for none.
+func (rs *Returns) deskOf(s dossier.State) string {
+	if dossier.DeliveryOf(s).Desk == "" || !s.Holds(string(rs.Code)) {
+		return ""
+	}
+	if desk := rs.Routes.StandsFor(directory.OfficeCode(dossier.DeliveryOf(s).Desk)); desk != rs.Code {
+		return string(desk)
+	}
+	return ""
+}
+
+func (rs *Returns) move(ctx context.Context, tree ledger.Tree, was, next placed) (err error) {
+	p, name := Packet{Chain: tree.Root.Chain, Length: tree.Root.Length}, tree.Root.Chain.String()
+	c := ledger.Change{Extra: func(t *store.Tx) error {
+		if now, _, err := placements.Get(t, name); err != nil || now != was {
+			return errors.Join(err, store.ErrHeadMoved)
+		}
+		return placements.Put(t, name, next)
+	}}
+	if was.Desk != "" && was.Desk != next.Desk && !rs.Routes.IsGone(was.Desk) {
+		if err := rs.Post.Send(ctx, &c, was.Desk, PacketTopic, p); err != nil {
+			return err
+		}
+	}
+	if next.Desk != "" {
+		p.Offer, _ = offerOf(tree)
+		if p.Sheets, err = rs.sheets(ctx, tree); err != nil {
+			return err
+		}
+		if err := rs.Post.Send(ctx, &c, next.Desk, PacketTopic, p, p.Files()...); err != nil {
+			return err
+		}
+	}
+	_, err = rs.Post.Commit(ctx, c)
+	return err
+}
+
+func (rs *Returns) sheets(ctx context.Context, tree ledger.Tree) (out []dossier.Attachment, err error) {
+	printed, err := rs.Press.ForReturn(ctx, tree)
+	for _, f := range printed {
+		a, err := rs.Blobs.PutPaper(ctx, bytes.NewReader(f.Bytes), dossier.MaxFile)
+		if err != nil {
+			return nil, err
+		}
+		a.Name = f.Name
+		out = append(out, a)
+	}
+	return out, err
+}
+
+// Handed tells the root office that a desk has handed its result out.
+type Handed struct {
+	Chain     digest.Digest     `cbor:"1,keyasint"`
+	Result    digest.Digest     `cbor:"2,keyasint"` // names outcome and files
+	Collected dossier.Collected `cbor:"3,keyasint"`
+	Unpaid    string            `cbor:"4,keyasint,omitempty"`
+	Looks     []sheet.Look      `cbor:"5,keyasint,omitempty"`
+}
+
+// TakeHanded records what another desk has handed out, and ends the dossier if that is the result which holds.
+func (rs *Returns) TakeHanded(ctx context.Context, from string, m Handed) (c ledger.Change, err error) {
+	tree, err := rs.Ledger.ReadTree("delivery", m.Chain)
+	if err != nil {
+		return c, fmt.Errorf("the dossier may still be on its way here: %w", err)
+	}
+	chosen, recorded := rs.past(tree, m.Collected)
+	switch s := tree.Root; {
+	case !chosen || from != m.Collected.Desk && !slices.Contains(s.Former, from):
+		return c, content.Refuse("the applicant has not chosen this desk", nil)
+	case recorded || s.Ended() && (rs.HasClosed() || !s.Holds(string(rs.Code))):
+		return c, nil
+	case !s.Holds(string(rs.Code)):
+		err = rs.passOn(ctx, &c, tree, m)
+		return c, err
+	}
+	c, err = rs.record(ctx, tree, m)
+	if _, refused := errors.AsType[*dossier.Rule](err); refused {
+		return c, content.Refuse("the hand-out is malformed", err)
+	}
+	c.Also(func(t *store.Tx) error { return rs.Looks.Put(t, m.Chain, m.Looks, m.Collected.Desk) })
+	return c, err
+}
+
+// passOn sends a message after a dossier that this office has handed over.
+func (rs *Returns) passOn(ctx context.Context, c *ledger.Change, tree ledger.Tree, m Handed) error {
+	if !ledger.Wrote(tree.Chain, string(rs.Code)) {
+		return errors.New("the dossier has not been handed over to this office yet")
+	}
+	return rs.Post.Send(ctx, c, tree.Root.Answers(), HandedTopic, m)
+}
+
+// past tells whether the desk of a hand-out was ever chosen, and whether the chain has that hand-out.
+func (rs *Returns) past(tree ledger.Tree, c dossier.Collected) (chosen, recorded bool) {
+	var s dossier.State
+	for _, e := range tree.Chain {
+		s, _ = dossier.Apply(s, e) // the tree has replayed it
+		desk := dossier.DeliveryOf(s).Desk
+		chosen = chosen || desk != "" && rs.Routes.SpeaksFor(c.Desk, desk)
+		if e.Event.Kind == act.Collected {
+			b, _ := dossier.BodyOf[dossier.Collected](e.Event)
+			recorded = recorded || b == c
+		}
+	}
+	return chosen, recorded
+}
+
+func (rs *Returns) record(ctx context.Context, tree ledger.Tree, m Handed) (ledger.Change, error) {
+	b := &ledger.Batch{Held: ledger.Held{Chain: tree.Chain, State: tree.Root, Root: tree.Root, Plan: tree.Plan}}
+	e, err := dossier.Collect(b.State, rs.System(), m.Collected)
+	if err == nil {
+		err = rs.Acts.Add(ctx, b, e)
+	}
+	if offer, ready := offerOf(tree); err != nil || !ready || offer.result() != m.Result {
+		return b.Change, err
+	}
+	if e, err = dossier.ReturnElsewhere(b.State, b.Plan, rs.System(), m.Unpaid); err == nil {
+		err = rs.Acts.Add(ctx, b, e)
+	}
+	return b.Change, err
+}

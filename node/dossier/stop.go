@@ -1,0 +1,187 @@
+package dossier
+
+import (
+	"fmt"
+	"slices"
+	"strings"
+
+	"motcua/crypto/digest"
+	"motcua/crypto/record"
+	"motcua/directory"
+	"motcua/node/act"
+)
+
+// A dossier may be withdrawn only while nobody has decided on it, and the stop notice certifies that (Circular
+// 03/2025, art. 7). While another office has the dossier, only that office knows. So the root records the request,
+// the other node ends its part if that is undecided, and the root ends when all parts are back.
+//
+//	root   Requested StopAsked ─────────── Noted Discontinued
+//	child        └ Received … └ CalledOff ┘
+//
+// If the decision was first, StopDeclined takes the place of Discontinued and the dossier goes on.
+
+// The causes for which a signatory ends a dossier.
+const (
+	Moot        Cause = 3 // the person has died, the organisation is dissolved, or the matter has ceased
+	NotInCharge Cause = 4
+	Duplicate   Cause = 5
+	InError     Cause = 6 // it was accepted by mistake
+	Ordered     Cause = 7 // by a court or another authority
+	Unpaid      Cause = 8 // a financial duty was not met in time
+)
+
+// Grounds lists the causes for which a signatory ends a dossier.
+func Grounds() []Cause { return []Cause{Moot, NotInCharge, Duplicate, InError, Ordered, Unpaid} }
+
+// RuleStopping refuses work on a dossier whose stop waits for another office.
+const RuleStopping RuleCode = "stopping"
+
+// Stopping is a stop that waits for the offices which have the dossier. It is zero for none.
+type Stopping struct {
+	Ask digest.Digest // ID of the StopAsked event
+	At  int64         // Unix milliseconds
+	Stopped
+	PartEnded bool // an office has ended its part for it
+}
+
+// Waits tells whether there is such a stop.
+func (p Stopping) Waits() bool { return p.At != 0 }
+
+// StopDeclined records that a decision came before the request to stop.
+type StopDeclined struct {
+	Ask digest.Digest `cbor:"1,keyasint"` // ID of the StopAsked event
+}
+
+// Validate checks nothing: the fold does.
+func (b StopDeclined) Validate() error { return nil }
+
+func (b StopDeclined) facts() Facts { return Facts{Undoes: b.Ask} }
+
+// OpenChildren are the requests of a chain that have no answer.
+func OpenChildren(s State) []Child {
+	return slices.DeleteFunc(slices.Clone(s.Children), func(c Child) bool { return c.Noted })
+}
+
+// stop makes the event of a kind that ends a chain, or the request for that while other offices have a part.
+func (a Act) stop(s State, k act.Kind, b Stopped) (Event, error) {
+	b.Reason = strings.TrimSpace(b.Reason)
+	e, err := a.event(s, k, b)
+	if len(OpenChildren(s)) > 0 {
+		e.Kind = act.StopAsked
+	}
+	return e, err
+}
+
+// Discontinue ends a dossier on one of the [Grounds], with the reason that the applicant is told.
+func Discontinue(s State, pl Plan, a Act, ground Cause, reason string) (Event, error) {
+	if r := permit(act.Discontinued, s, pl, a); r != nil {
+		return Event{}, r
+	}
+	if !slices.Contains(Grounds(), ground) || strings.TrimSpace(reason) == "" {
+		return Event{}, rule(RuleReason)
+	}
+	return a.stop(s, act.Discontinued, Stopped{Cause: ground, Reason: reason})
+}
+
+// ReceiveToCallOff begins the chain of a request that nobody has taken in hand, so that it can end.
+func ReceiveToCallOff(root State, child digest.Digest, a Act) (Event, error) {
+	body, r := receiving(root, child, a)
+	if r != nil {
+		return Event{}, r
+	}
+	return a.event(State{Chain: child}, act.Received, body)
+}
+
+// CallOff ends an undecided child chain because its dossier is being stopped. The node does it by itself.
+func CallOff(s State, pl Plan, a Act, cause Cause, reason string) (Event, error) {
+	if r := permit(act.CalledOff, s, pl, a); r != nil {
+		return Event{}, r
+	}
+	return a.stop(s, act.CalledOff, Stopped{Cause: cause, Reason: reason})
+}
+
+// SettleStop ends a chain whose stop has waited, or declines the stop. Where one office has decided and another has
+// ended its part, the rest of the dossier stops and the result stays. The node does it by itself.
+func SettleStop(s State, pl Plan, a Act) (Event, error) {
+	if r := permit(act.StopDeclined, s, pl, a); r != nil {
+		return Event{}, r
+	}
+	p := s.Stopping
+	late := pl.StatusIn(s) == StatusDone || s.DecidedAt > 0 && (p.Cause == Withdrawn || s.IsChild)
+	switch {
+	case len(OpenChildren(s)) > 0:
+		return Event{}, rule(RuleWaiting)
+	case !p.Waits():
+		return Event{}, rule(RuleNoRequest)
+	case late && !p.PartEnded:
+		return a.event(s, act.StopDeclined, StopDeclined{p.Ask})
+	case s.IsChild:
+		return a.event(s, act.CalledOff, p.Stopped)
+	}
+	p.AskedAt = p.At
+	return a.event(s, act.Discontinued, p.Stopped)
+}
+
+func notStopping(t *attempt) *Rule {
+	if !t.Stopping.Waits() {
+		return nil
+	}
+	return &Rule{RuleStopping, directory.Text{
+		VI: "Hồ sơ đã có yêu cầu dừng, đang chờ cơ quan giữ hồ sơ xác nhận.",
+		EN: "The dossier is being stopped. The office that has it is yet to confirm.",
+	}}
+}
+
+// withdrawnBy checks the applicant's own word, if there is one.
+func withdrawnBy(s State, reply *record.Record) error {
+	if reply == nil {
+		return nil
+	}
+	v, err := ReadReply(*reply)
+	if err != nil {
+		return fmt.Errorf("%w: %w", ErrChain, err)
+	}
+	if !v.Withdraw || v.Chain != s.Chain {
+		return fmt.Errorf("the applicant did not withdraw this dossier: %w", ErrChain)
+	}
+	return nil
+}
+
+func foldStopAsked(s State, e Signed, b Stopped) (State, error) {
+	if s.Stopping.Waits() || len(OpenChildren(s)) == 0 {
+		return s, fmt.Errorf("a stop waits once, and only for another office: %w", ErrChain)
+	}
+	s.Stopping = Stopping{Ask: e.ID(), At: e.Event.At, Stopped: b}
+	return s, withdrawnBy(s, b.Reply)
+}
+
+func foldStopDeclined(s State, _ Signed, b StopDeclined) (State, error) {
+	if !s.Stopping.Waits() || b.Ask != s.Stopping.Ask {
+		return s, fmt.Errorf("no such stop waits: %w", ErrChain)
+	}
+	s.Stopping = Stopping{}
+	return s, nil
+}
+
+func foldCalledOff(s State, _ Signed, b Stopped) (State, error) {
+	if !s.IsChild {
+		return s, fmt.Errorf("only a child is called off: %w", ErrChain)
+	}
+	s.Status, s.Cause, s.Reason, s.Stopping = StatusReported, b.Cause, b.Reason, Stopping{}
+	return s, s.free()
+}
+
+// notedOff takes note of a child that was called off. Its steps remain to be done, should the dossier be reopened.
+func foldNotedOff(s State, e Signed, b Noted) (State, error) {
+	i := slices.IndexFunc(s.Children, func(c Child) bool { return c.ID == b.Child && !c.Noted })
+	if i < 0 {
+		return s, fmt.Errorf("no such request is open: %w", ErrChain)
+	}
+	s.Children = slices.Clone(s.Children)
+	c := &s.Children[i]
+	c.Noted, c.NotedAt, c.Head, c.Outcome = true, e.Event.At, b.Head, b.Outcome
+	if s.Stopping.PartEnded = s.Stopping.Waits(); len(OpenChildren(s)) == 0 {
+		s.Status = StatusProcessing
+	}
+	return s, nil
+}

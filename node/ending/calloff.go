@@ -1,0 +1,135 @@
+package ending
+
+import (
+	"context"
+	"errors"
+	"fmt"
+
+	"motcua/crypto/digest"
+	"motcua/directory"
+	"motcua/node/act"
+	"motcua/node/content"
+	"motcua/node/dossier"
+	"motcua/node/ledger"
+	"motcua/node/store"
+)
+
+// Topic is that of a [CallOff].
+const Topic = "ending/call-off"
+
+// CallOff asks an office to end its part of a dossier.
+type CallOff struct {
+	Parent digest.Digest `cbor:"1,keyasint"` // the chain that asked for the part
+	Child  digest.Digest `cbor:"2,keyasint"`
+	Cause  dossier.Cause `cbor:"3,keyasint"`
+	Reason string        `cbor:"4,keyasint,omitempty"`
+}
+
+// Watch follows the chains whose stop waits.
+func (en *Endings) Watch() ledger.Watch {
+	return ledger.Watch{
+		Marks: "ending/stopping", After: []act.Kind{act.StopAsked}, Step: en.step,
+		Needs: func(s dossier.State) bool { return s.Stopping.Waits() },
+	}
+}
+
+// step tells the offices that have a part, and settles the stop once none has.
+func (en *Endings) step(ctx context.Context, chain digest.Digest) (done bool, err error) {
+	h, err := en.Ledger.Load("stop", chain)
+	if err != nil || !h.State.Stopping.Waits() || !h.State.Holds(string(en.Code)) {
+		return true, err
+	}
+	if open := dossier.OpenChildren(h.State); len(open) > 0 {
+		for _, c := range open {
+			err = errors.Join(err, en.tell(ctx, h.State, c))
+		}
+		return false, err
+	}
+	e, err := dossier.SettleStop(h.State, h.Plan, en.System())
+	if err != nil {
+		return false, err
+	}
+	b := &ledger.Batch{Held: h}
+	if err := en.Acts.Add(ctx, b, e); err != nil {
+		return false, err
+	}
+	_, err = en.Post.Commit(ctx, b.Change)
+	return true, err
+}
+
+// tell calls a part off, once.
+func (en *Endings) tell(ctx context.Context, s dossier.State, part dossier.Child) error {
+	m := CallOff{Parent: s.Chain, Child: part.ID, Cause: s.Stopping.Cause, Reason: s.Stopping.Reason}
+	token := ledger.ActToken("call-off", part.ID.String())
+	_, err := en.Ledger.OnlyOnce(token, func() (string, error) {
+		c, err := en.send(ctx, part.To, m)
+		if err != nil {
+			return "", err
+		}
+		c.Token = token
+		return en.Post.Commit(ctx, c)
+	})
+	return err
+}
+
+func (en *Endings) send(ctx context.Context, to string, m CallOff) (c ledger.Change, err error) {
+	if here := string(en.Code); en.Routes.Addressee(to) == here {
+		return en.Take(ctx, here, m)
+	}
+	err = en.Post.Send(ctx, &c, to, Topic, m)
+	return c, err
+}
+
+// Take ends this office's part of a dossier. A part that is decided or has ended stays as it is.
+func (en *Endings) Take(ctx context.Context, from string, m CallOff) (none ledger.Change, err error) {
+	if err := (dossier.Stopped{Cause: m.Cause, Reason: m.Reason}).Validate(); err != nil {
+		return none, content.Unreadable(err)
+	}
+	b, err := en.part(ctx, from, m)
+	if err != nil {
+		return none, err
+	}
+	if to := b.State.Answers(); to != string(en.Code) && !b.State.Ended() {
+		if !ledger.Wrote(b.Chain, string(en.Code)) {
+			return none, errOvertook
+		}
+		return en.send(ctx, to, m)
+	}
+	e, err := dossier.CallOff(b.State, b.Plan, en.System(), m.Cause, m.Reason)
+	if _, refused := errors.AsType[*dossier.Rule](err); refused {
+		return none, nil
+	}
+	if err == nil {
+		err = en.Acts.Add(ctx, b, e)
+	}
+	return b.Change, err
+}
+
+// errOvertook has a message come again later.
+var errOvertook = errors.New("the part that is called off is still on its way here")
+
+// part loads the chain that a message calls off, and begins it if nobody has.
+func (en *Endings) part(ctx context.Context, from string, m CallOff) (*ledger.Batch, error) {
+	_, parent, err := en.Ledger.ChainHere(m.Parent)
+	asked, known := ledger.ChildOf(parent, m.Child)
+	switch {
+	case err != nil && !errors.Is(err, store.ErrNotFound):
+		return nil, err
+	case !known:
+		return nil, errOvertook
+	case !en.Routes.SpeaksFor(from, parent.Answers()) && !en.Routes.SpeaksFor(from, asked.To):
+		return nil, fmt.Errorf("edition %d does not say that office %s has this dossier", en.Directory.Number(), from)
+	}
+	b := new(ledger.Batch)
+	if b.Held, err = en.Ledger.Load("call off", m.Child); directory.CodeOf(err) != directory.NotFound {
+		return b, err
+	}
+	e, err := dossier.ReceiveToCallOff(parent, m.Child, en.System())
+	if err != nil {
+		return nil, errOvertook // this office takes over from the one that was asked
+	}
+	if b.Plan, err = en.Routes.PlanOf(parent); err != nil {
+		return nil, err
+	}
+	return b, en.Acts.Add(ctx, b, e)
+}

@@ -1,0 +1,73 @@
+package ending
+
+import (
+	"context"
+	"time"
+
+	"motcua/crypto/digest"
+	"motcua/directory"
+	"motcua/node/act"
+	"motcua/node/dossier"
+	"motcua/node/ledger"
+	"motcua/node/premises"
+)
+
+// Endings are the acts that end dossiers early and reopen them. Actor, token and errors are as with office.Acts.
+type Endings struct {
+	*premises.Premises
+	Ledger  *ledger.Ledger
+	Perform ledger.Performer
+	Acts    interface {
+		Add(context.Context, *ledger.Batch, dossier.Event) error
+	}
+	Post interface {
+		Commit(context.Context, ledger.Change) (string, error)
+		Send(ctx context.Context, c *ledger.Change, to, topic string, body any, files ...dossier.Attachment) error
+	}
+}
+
+// Discontinue ends a dossier on one of the [dossier.Grounds].
+func (en *Endings) Discontinue(
+	ctx context.Context, actor directory.Account, chain digest.Digest, ground dossier.Cause, reason, token string,
+) error {
+	return en.Perform(ctx, actor, act.Discontinued, chain, token,
+		func(b *ledger.Batch, by dossier.Act) (dossier.Event, error) {
+			return dossier.Discontinue(b.State, b.Plan, by, ground, premises.Visible(reason))
+		})
+}
+
+// Reopen has a dossier go on from a step, or for "" where it ended.
+func (en *Endings) Reopen(
+	ctx context.Context, actor directory.Account, chain digest.Digest, from, reason, token string,
+) error {
+	return en.Perform(ctx, actor, act.Reopened, chain, token,
+		func(b *ledger.Batch, by dossier.Act) (e dossier.Event, err error) {
+			in := dossier.Reopened{From: from, Reason: premises.Visible(reason)}
+			if in.Due, err = en.dueAgain(b.Held, from); err != nil {
+				return e, err
+			}
+			tree, err := en.Ledger.ReadTree("reopen", b.Root.Chain)
+			if err != nil {
+				return e, err
+			}
+			return dossier.Reopen(b.State, b.Plan, by, in, tree.Issues())
+		})
+}
+
+// dueAgain is the due date of a reopened dossier, Unix seconds. One that is decided again after its return gets the
+// whole time limit; one whose clock stood gets what was left; any other keeps its date.
+func (en *Endings) dueAgain(h ledger.Held, from string) (int64, error) {
+	s, limit, now := h.State, h.Plan.Procedure.Limit, en.Now().Truncate(time.Minute)
+	days, err := en.Days()
+	switch {
+	case err != nil:
+		return 0, err
+	case s.Status == dossier.StatusReturned && from != "":
+		due, _, err := days.Due(now, limit)
+		return max(s.Due, due.Unix()), err
+	case dossier.StoodSince(s) > 0:
+		since := time.UnixMilli(dossier.StoodSince(s)).Truncate(time.Minute)
+		return days.Resume(limit, time.Unix(s.Due, 0), since, now).Unix(), nil
+	}
+	return s.Due, nil
+}

@@ -1,0 +1,151 @@
+package ledger
+
+import (
+	"context"
+	"errors"
+	"math"
+	"slices"
+	"time"
+
+	"motcua/crypto/digest"
+	"motcua/node/act"
+	"motcua/node/dossier"
+	"motcua/node/premises"
+	"motcua/node/store"
+)
+
+// Watch is work that follows the events of some chains until it is done. A chain is marked in the commit of its event,
+// so the next sweep finds work that a crash has cut off.
+type Watch struct {
+	Marks store.Book[Mark]
+	// After are the events behind which a chain is marked, if its state Needs the work.
+	After []act.Kind
+	Needs func(dossier.State) bool
+	// Step does what can be done now. It may run twice, also at once, and from within its own commit.
+	Step func(ctx context.Context, chain digest.Digest) (done bool, err error)
+	Slow bool // Step uses the line, so no act waits for it
+}
+
+// Mark is a chain under watch, and the event that put it there.
+type Mark struct {
+	Chain digest.Digest `cbor:"1,keyasint"`
+	Event digest.Digest `cbor:"2,keyasint"`
+}
+
+// Watches are those of an office.
+type Watches struct {
+	here *premises.Premises
+	all  []Watch
+	wake chan struct{}
+}
+
+// NewWatches makes them. Slow ones need [Watches.Run].
+func NewWatches(here *premises.Premises, all ...Watch) *Watches {
+	return &Watches{here, all, make(chan struct{}, 1)}
+}
+
+// Write writes a change, and marks its chain where its events call for that.
+func (ws *Watches) Write(t *store.Tx, c Change) error {
+	if err := c.Write(t); err != nil {
+		return err
+	}
+	for _, w := range ws.all {
+		if slices.ContainsFunc(c.Events, func(e dossier.Signed) bool { return slices.Contains(w.After, e.Event.Kind) }) {
+			_, s, err := ReadChain(t, c.Chain)
+			return errors.Join(err, ws.Mark(t, s))
+		}
+	}
+	return nil
+}
+
+// Mark puts a chain under the watches that its state needs.
+func (ws *Watches) Mark(t *store.Tx, s dossier.State) (err error) {
+	for _, w := range ws.all {
+		if w.Needs(s) {
+			err = errors.Join(err, w.Marks.Put(t, s.Chain.String(), Mark{s.Chain, s.Head}))
+		}
+	}
+	return err
+}
+
+// Follow takes the steps that a committed change calls for. One that fails is left to the next sweep.
+func (ws *Watches) Follow(ctx context.Context, c Change) {
+	for _, w := range ws.all {
+		for _, row := range c.Rows {
+			for _, m := range ws.marks(w, row.Chain.String()) {
+				if !w.Slow {
+					ws.step(ctx, w, m)
+					continue
+				}
+				select {
+				case ws.wake <- struct{}{}:
+				default:
+				}
+			}
+		}
+	}
+}
+
+// marks returns the mark of a chain, and all for "".
+func (ws *Watches) marks(w Watch, chain string) (all []Mark) {
+	err := ws.here.Store.View(func(t *store.Tx) (err error) {
+		if chain == "" {
+			all, err = w.Marks.List(t, "", math.MaxInt)
+			return err
+		}
+		m, marked, err := w.Marks.Get(t, chain)
+		if marked {
+			all = []Mark{m}
+		}
+		return err
+	})
+	if err != nil {
+		ws.here.Log.Error("watched chains not read", "err", err)
+	}
+	return all
+}
+
+func (ws *Watches) step(ctx context.Context, w Watch, m Mark) {
+	done, err := w.Step(ctx, m.Chain)
+	if err == nil && done {
+		err = ws.here.Store.Update(ctx, func(t *store.Tx) error {
+			if now, _, err := w.Marks.Get(t, m.Chain.String()); err != nil || now != m {
+				return err // a later event has marked it again
+			}
+			return w.Marks.Delete(t, m.Chain.String())
+		})
+	}
+	if err != nil && ctx.Err() == nil {
+		ws.here.Log.Warn("work on a chain put off", "chain", m.Chain.Short(), "err", err)
+	}
+}
+
+// Sweep takes a step on every marked chain.
+func (ws *Watches) Sweep(ctx context.Context) {
+	for _, w := range ws.all {
+		for _, m := range ws.marks(w, "") {
+			if ctx.Err() == nil {
+				ws.step(ctx, w, m)
+			}
+		}
+	}
+}
+
+// The least and the most time between two sweeps.
+const (
+	sweepRest  = 2 * time.Second
+	sweepEvery = time.Minute
+)
+
+// Run sweeps until ctx ends.
+func (ws *Watches) Run(ctx context.Context) {
+	for ctx.Err() == nil {
+		ws.Sweep(ctx)
+		premises.Wait(ctx, sweepRest)
+		select {
+		case <-ctx.Done():
+		case <-ws.wake:
+		case <-time.After(sweepEvery):
+		}
+	}
+}

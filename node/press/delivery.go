@@ -1,0 +1,40 @@
+package press
+
+import (
+	"context"
+	"time"
+
+	"motcua/node/dossier"
+	"motcua/node/ledger"
+	"motcua/node/letter"
+	"motcua/node/printout"
+	"motcua/node/text"
+)
+
+// ForReturn prints what another desk hands out beside the results: the cover, and the letter of a rejection.
+func (p *Press) ForReturn(ctx context.Context, t ledger.Tree) (out []File, err error) {
+	kinds := []letter.Kind{letter.Cover}
+	if t.Root.Outcome == dossier.Rejected {
+		kinds = append(kinds, letter.Reject)
+	}
+	for _, k := range kinds {
+		f, err := p.print(ctx, t.Root.Chain, letter.Which{Kind: k}, printout.A4)
+		if err != nil {
+			return nil, err
+		}
+		f.Name = text.VI.T("letter."+string(k)) + " " + t.Root.Code + ".pdf"
+		out = append(out, f)
+	}
+	return out, nil
+}
+
+// deliveryWords say how a result is returned, "" for the root's own desk.
+func (p *Press) deliveryWords(s dossier.State, at time.Time) string {
+	switch d := dossier.DeliveryOf(s); {
+	case d.Desk != "":
+		return text.VI.T("delivery.at", p.officeName(d.Desk, at))
+	case d.Method != dossier.AtDesk:
+		return text.Address(text.VI.T("method."+d.Method), s.Submission.Delivery.Address)
+	}
+	return ""
+}
