@@ -74,6 +74,7 @@
 //   - [motcua/node/dataset]: the chains as tables, for general and sector databases.
 //   - [motcua/node/regain]: brings back what an old disk or damage has lost.
 //   - [motcua/node/handover]: moves the dossiers of a closed office to its successor.
+//   - [motcua/node/complaint]: feedback and complaints, with their clocks and answers.
 //   - [motcua/node/ending]: stops a dossier wherever it is, and reopens it.
 //   - [motcua/node/delivery]: returns results at any desk, by post or electronically.
 //   - [motcua/node/counter]: receives people who come with paper.

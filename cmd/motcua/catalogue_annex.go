@@ -18,6 +18,7 @@ import (
 	"motcua/directory/search"
 	"motcua/directory/server"
 	"motcua/directory/tariff"
+	"motcua/node/complaint"
 	"motcua/node/counter"
 	"motcua/node/formset"
 	"motcua/node/guide"
@@ -39,6 +40,7 @@ func annexKinds() []annexKind {
 		{name: tariff.Annex, dated: true, builtin: tariff.Builtin, lint: catalogue.LintTariffs},
 		{name: formset.AnnexName, dated: true, builtin: formset.Builtin, lint: formset.Lint},
 		{name: counter.ChannelsAnnex, dated: true, builtin: counter.BuiltinChannels, lint: counter.LintChannels},
+		{name: complaint.Annex, dated: true, builtin: complaint.Builtin, lint: complaint.Lint},
 		{name: guide.Annex, builtin: guide.Builtin, lint: guide.Lint},
 		{name: search.Annex, builtin: search.Builtin, lint: search.Lint},
 	}

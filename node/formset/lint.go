@@ -18,6 +18,7 @@ const (
 		"filer filer_identity filer_address filer_phone filer_email authority authority_number authority_date relation "
 	ofLetter = ofDossier + "n reason until deputy "
 	ofStop   = ofLetter + "cause requester requested online"
+	ofCase   = ofSheet + "code name kind dossier subject received in_charge outcome reason next"
 	ofList   = "row code procedure name address phone in_charge sets received due ended delivery"
 )
 
@@ -42,8 +43,10 @@ var vocabularies = map[letter.Kind]vocabulary{
 	letter.Book:     {ofSheet + "n field from to", ofList, "code"},
 	letter.HandOver: {ofSheet + "n taker reason", ofList, "code"},
 
-	letter.Discontinue: {ofStop, "", "code cause reason"},
-	letter.Reopen:      {ofLetter, "", "code reason"},
+	letter.ComplaintReceipt: {ofCase, "", "code"},
+	letter.ComplaintAnswer:  {ofCase, "", "code outcome reason"},
+	letter.Discontinue:      {ofStop, "", "code cause reason"},
+	letter.Reopen:           {ofLetter, "", "code reason"},
 }
 
 // The bounds of a form.

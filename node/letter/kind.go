@@ -41,12 +41,20 @@ const (
 	HandOver Kind = "handover" // papers go to a unit, an office or a carrier
 )
 
+// The sheets of package complaint.
+const (
+	ComplaintReceipt Kind = "complaint_receipt"
+	ComplaintAnswer  Kind = "complaint_answer"
+)
+
 func letters() []Kind {
 	return []Kind{Receipt, Appoint, Ask, Refuse, Extend, Withdraw, Stop, Reject, Paid, Refunded, Discontinue, Reopen}
 }
 
 // Kinds lists all kinds.
-func Kinds() []Kind { return append(letters(), Control, Cover, Book, HandOver) }
+func Kinds() []Kind {
+	return append(letters(), Control, Cover, Book, HandOver, ComplaintReceipt, ComplaintAnswer)
+}
 
 // ForApplicant tells whether the kind is that of a letter.
 func (k Kind) ForApplicant() bool { return slices.Contains(letters(), k) }

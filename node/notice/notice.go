@@ -63,7 +63,8 @@ const (
 	Arrived   News = 10 // at the office in charge, which gives it its due date
 	Amended   News = 11 // a result was corrected or recalled
 
-	Reopened News = 130
+	Reopened  News = 130
+	Complaint News = 131 // the office has acted on feedback or a complaint
 
 	trial News = 255 // of the settings; never stored
 )
@@ -72,7 +73,7 @@ const (
 var names = map[News]string{
 	Accepted: "accepted", Refused: "refused", Asked: "asked", Completed: "completed", Extended: "extended", Ready: "ready", Returned: "returned",
 	Stopped: "stopped", Moved: "moved", Arrived: "arrived", Amended: "amended", trial: "trial",
-	Reopened: "reopened",
+	Reopened: "reopened", Complaint: "complaint",
 }
 
 // String is the word for it in settings.

@@ -55,6 +55,8 @@ func (s Settings) Takes(c Channel, n News) bool {
 		return false
 	case n == Arrived: // the receipt has no date, and most who come to a counter have no e-mail
 		return true
+	case n == Complaint: // its sender may have no account
+		return true
 	case len(s.SMS.News) == 0:
 		return slices.Contains(DefaultSMS(), n)
 	}

@@ -4,6 +4,7 @@ import (
 	"context"
 	"time"
 
+	"motcua/crypto/digest"
 	"motcua/node/act"
 	"motcua/node/dossier"
 	"motcua/node/ledger"
@@ -21,6 +22,10 @@ type Notifier struct {
 	Ledger  *ledger.Ledger
 	Carrier Carrier // nil: nobody is told
 	Portal  string  // the address that people type
+
+	Complaints interface {
+		Addressee(id digest.Digest) (code string, who dossier.Applicant, lang string, err error)
+	}
 
 	ways [notice.SMS + 1]way // by channel
 }
@@ -66,10 +71,17 @@ func (nt *Notifier) Notices(before, next dossier.State, pl dossier.Plan, e dossi
 		next.Collected.Collector.Authority.Kind == 0 {
 		return nil
 	}
+	return nt.NoticesTo(contactOf(next), next.Chain, next.Head, e.At, news)
+}
+
+// NoticesTo tell somebody of an event of a chain or complaint, by each channel that takes the news.
+func (nt *Notifier) NoticesTo(
+	who dossier.Applicant, about, event digest.Digest, at int64, news notice.News,
+) (out []store.Notice) {
 	for _, c := range notice.Channels() {
-		if nt.Carrier.Takes(c, news) && c.Reachable(addressOf(contactOf(next), c)) {
+		if nt.Carrier != nil && nt.Carrier.Takes(c, news) && c.Reachable(addressOf(who, c)) {
 			out = append(out, store.Notice{
-				Chain: next.Chain, Event: next.Head, Channel: uint8(c), News: uint8(news), At: e.At,
+				Chain: about, Event: event, Channel: uint8(c), News: uint8(news), At: at,
 				State: store.NoticeWaits, When: nt.Now().UnixMilli(),
 			})
 		}

@@ -194,6 +194,11 @@ func putOff(n store.Notice, r *notice.Refusal, now time.Time) store.Notice {
 func (nt *Notifier) written(
 	n store.Notice, now time.Time,
 ) (msg notice.Notice, to string, state store.NoticeState, err error) {
+	if notice.News(n.News) == notice.Complaint {
+		code, who, lang, err := nt.Complaints.Addressee(n.Chain)
+		msg = nt.message(n, dossier.State{Code: code, Submission: dossier.Submission{Lang: lang}}, now)
+		return msg, addressOf(who, notice.Channel(n.Channel)), store.NoticeWaits, err
+	}
 	chain, s, err := nt.Ledger.ChainHere(n.Chain)
 	if err != nil {
 		return msg, "", store.NoticeWaits, err

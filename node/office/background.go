@@ -59,6 +59,7 @@ func (o *Office) Background(ctx context.Context) {
 		case <-staff.C:
 			o.Reach.Poke() // compares the bookmark
 			o.Post.repack(ctx)
+			o.Complaints.HandOver(ctx)
 			o.Accounts.RefreshStaff(ctx)
 			if err := o.Prover.ShowLog(ctx, proof.ShowEvery); err != nil {
 				o.Log.Debug("log not shown to the directory yet", "err", err)

@@ -12,6 +12,7 @@ import (
 	"motcua/directory/client"
 	"motcua/node/apikey"
 	"motcua/node/blob"
+	"motcua/node/complaint"
 	"motcua/node/counter"
 	"motcua/node/delivery"
 	"motcua/node/ending"
@@ -93,9 +94,10 @@ type Office struct {
 	Links     persons.Links
 	Reception counter.Reception
 
-	Endings ending.Endings
-	Returns delivery.Returns
-	Shelf   delivery.Shelf
+	Complaints complaint.Register
+	Endings    ending.Endings
+	Returns    delivery.Returns
+	Shelf      delivery.Shelf
 
 	Issuer     result.Issuer
 	Recalls    result.Recalls

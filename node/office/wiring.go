@@ -40,6 +40,7 @@ func assemble(c Config) *Office {
 	o.wireOversight(c)
 	o.wireResults(c)
 	o.wireEndings()
+	o.wireComplaints()
 	o.Accounts.Prepare()
 	o.Till.Prepare()
 	o.Notifier.Prepare()

@@ -138,6 +138,8 @@ func (Track) title(l text.Lang) string { return l.T("track.title") }
 
 // Tracked is what anyone with the code and the four digits may see. No name, no content.
 type Tracked struct {
+	Complain string // the address
+
 	Code, Procedure, Root, Holder string
 	Standing                      text.StateWords
 	Due                           *Due
@@ -180,6 +182,7 @@ func (Dossiers) title(l text.Lang) string { return l.T("mine.title") }
 
 // Dossier is everything its applicant may see of a dossier.
 type Dossier struct {
+	Complain string   // the address
 	News     []string // of a stop or a reopening
 	Delivery []Group
 

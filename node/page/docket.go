@@ -18,6 +18,7 @@ type Docket struct {
 	Files                           []Download
 	Ask                             *TillForm
 	Links                           []Link
+	Query                           []Field // chooses what the list shows
 	List                            *TillList
 	Pages                           Pager
 	History                         []Step

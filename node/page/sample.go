@@ -42,6 +42,8 @@ func Samples() []Sample {
 		sampleScans(s)
 		sampleHall(s)
 		sampleOpinions(s)
+		sampleComplaints(s)
+		sampleDelivery(s)
 		sampleProgramKeys(s)
 		sampleStoredData(s)
 		sampleFigures(s)

@@ -50,6 +50,7 @@ func tables() []map[string]phrase {
 		citizen,
 		closed,
 		common,
+		complaints,
 		counter,
 		desk,
 		draft,

@@ -24,6 +24,7 @@
 //	/account  /account/profile  …/password  …/login  …/sign-ins  …/history  …/pass  /reset
 //	/dossiers/CODE/sheets/KIND  /verify/{sheet,keys,pocket,pocket.js}
 //	/receipts  /receipts/LOOKUP/{pdf,xml}
+//	/complaints  …/new  /complaints/CODE  …/ACT  …/letters/N  /drafts/ID/delivery  /dossiers/CODE/delivery
 //	/rate  /hall  /hall/take  /hall/numbers/NAME  /phone/TOKEN
 //	/track  /dossiers  /dossiers/CODE  …/files/BLOB  …/evidence  …/evidence/whole  …/reply  …/withdraw  /verify
 //
@@ -41,6 +42,7 @@
 //	/desk/dossiers/CHAIN  /desk/dossiers/CHAIN/ACT  /desk/files/CHAIN/BLOB  /desk/evidence/CHAIN  …/whole
 //	/desk/dossiers/CHAIN/scan  …/scan/PAGE  …/strike/EVENT  /desk/view/CHAIN?file=BLOB  …/BLOB  …/BLOB/whole
 //	/desk/slips/CODE  …/pdf  /desk/letters/CHAIN/KIND?n=N  /desk/sheets/CHAIN/KIND?n=N&paper=80
+//	/desk/complaints  …/new  /desk/complaints/CODE  …/ACT  /desk/returns  /desk/returns/CHAIN  …/BLOB
 //	/desk/registers  /desk/registers/{book,hand-over,phone,ID}
 //	/desk/cash  /desk/cash/NAME  …/pdf  /desk/summaries/NAME  …/{xml,xlsx}
 //	/desk/receipts  /desk/receipts/setup  /desk/receipts/PAYMENT  …/{pdf,xml,replace}

@@ -160,6 +160,7 @@ func (h *myPages) dossier(c *call, who premises.Citizen) error {
 	if v.Status == dossier.StatusRefused || v.Status == dossier.StatusStopped || v.Outcome == dossier.Rejected {
 		out.Reason = endReason(c.l, v)
 	}
+	out.Complain = complainURL(c, code, v.Office.Code)
 	out.News, out.Delivery = endingNews(c, v), deliveryGroups(c, v, c.base()+"/dossiers/"+code+"/delivery")
 	link := func(d digest.Digest) string { return c.base() + "/dossiers/" + code + "/files/" + d.String() }
 	out.Papers, out.Results = fileRows(c.l, v.Papers, link), resultRows(c.l, v, link)

@@ -14,7 +14,7 @@ import (
 
 // notices are the words after a redirect, beside those of the table of acts.
 var notices = []string{
-	"not_ready",
+	"not_ready", "complained", "complaint_word", "complaint_done",
 	"kept", "not_kept", "ended_here", "key_revoked",
 	"welcome", "in_store", "sign_out", "drop", "saved", "attached", "detached",
 	"profile", "login", "password", "reset", "factor_add", "factor_gone", "ended", "ended_all", "delegated", "undelegated", "granted", "ungranted",

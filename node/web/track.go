@@ -6,6 +6,7 @@ import (
 	"net/url"
 
 	"motcua/directory"
+	"motcua/node/complaint"
 	"motcua/node/dossier"
 	"motcua/node/ledger"
 	"motcua/node/page"
@@ -38,6 +39,9 @@ func (h *trackPages) trackDo(c *call) error {
 	if err != nil {
 		return err
 	}
+	if code, _, ok := complaint.ParseCode(stamp.CodeIn(typed(v, "code"))); ok {
+		return c.see(complaintsPath + "/" + code)
+	}
 	code, last, faults := typedProof(c.l, v)
 	if len(faults) == 0 && h.limiter.Ask(c.address()) > 0 {
 		faults = []page.Problem{{Text: c.l.T("fault.too_many")}}
@@ -54,6 +58,7 @@ func (h *trackPages) trackDo(c *call) error {
 		return c.show(page.Track{Form: page.Form{Once: newOnce(), Problems: faults}, Fields: page.Beside(page.TrackFields(c.l, code, last), faults)})
 	}
 	out := h.tracked(c, t)
+	out.Complain = complainURL(c, code, t.Office.Code)
 	if t.Status.Ended() {
 		out.Rate, out.Once = []page.Row{{Label: "code", Value: code}, {Label: "last", Value: last}}, newOnce()
 	}

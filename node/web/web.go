@@ -74,8 +74,9 @@ type site struct {
 	hall     *hallPages
 	outbox   *outboxPages
 
-	delivery *deliveryPages
-	shelf    *shelfPages
+	delivery   *deliveryPages
+	complaints *complaintPages
+	shelf      *shelfPages
 
 	letters   *letterPages
 	registers *registerPages
@@ -118,6 +119,7 @@ func newSite(o *office.Office, n Node) *site {
 	s.wireManagement(o, n)
 	s.wireScans(o)
 	s.wireDelivery(o)
+	s.wireComplaints(o)
 	return s
 }
 

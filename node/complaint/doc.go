@@ -1,0 +1,13 @@
+// Package complaint takes feedback (phản ánh, kiến nghị) and complaints (khiếu nại), keeps their clocks, and brings
+// the answers back.
+//
+// A [Case] is a list of entries that only grows. Any portal or desk writes the first, also with its line cut. From
+// then on the one office that holds the case writes, and sends each version to that portal. The sender's later words
+// go to the holder as messages.
+//
+// The code names the first office and has 60 random bits. It is all that the sender needs, so whoever has it reads
+// the case, but for phone, e-mail and address. In the office, only signatories and admins read cases: they may be
+// about colleagues.
+//
+// A case is no chain: its entries are not signed one by one, and it holds no files. The printed answer has a stamp.
+package complaint

@@ -1,0 +1,117 @@
+package complaint
+
+import (
+	"cmp"
+	"slices"
+	"strings"
+
+	"motcua/directory"
+	"motcua/node/store"
+)
+
+func (r *Register) requireLeader(a directory.Account) error {
+	if r.Rights.Leads(a) {
+		return nil
+	}
+	return directory.Errorf("complaint", directory.Denied, "only who leads office %s may read complaints", r.Code)
+}
+
+// AtDesk shows a case that is or was this office's. One that only passed through its portal is not found.
+func (r *Register) AtDesk(a directory.Account, code string) (Case, error) {
+	if err := r.requireLeader(a); err != nil {
+		return Case{}, err
+	}
+	c, err := r.load(idOf(code))
+	if err == nil && !slices.ContainsFunc(c.Entries, func(e Entry) bool { return e.To == string(r.Code) }) {
+		return Case{}, directory.Errorf("complaint", directory.NotFound, "the case is another office's")
+	}
+	return c, err
+}
+
+// listed reads the cases of an index whose names lie between two prefixes, and keeps some of them.
+func (r *Register) listed(
+	index store.Book[string], first, last string, keep func(name string, c Case) bool,
+) (out []Case, err error) {
+	err = r.Store.View(func(t *store.Tx) error {
+		return index.Each(t, "", first, func(name, code string) (bool, error) {
+			if name > last && !strings.HasPrefix(name, last) {
+				return false, nil
+			}
+			c, known, err := cases.Get(t, idOf(code).String())
+			if known && keep(name, c) {
+				out = append(out, c)
+			}
+			return true, err
+		})
+	})
+	return out, err
+}
+
+// Waiting lists the cases that wait for this office, the earliest due first.
+func (r *Register) Waiting(a directory.Account) ([]Case, error) {
+	if err := r.requireLeader(a); err != nil {
+		return nil, err
+	}
+	return r.waiting()
+}
+
+func (r *Register) waiting() ([]Case, error) {
+	all, err := r.listed(open, "", "", func(_ string, c Case) bool { return r.holds(c) && c.Open() })
+	slices.SortFunc(all, func(a, b Case) int { return a.Due().Compare(b.Due()) })
+	return all, err
+}
+
+// Received lists the cases that [Register.Count] counts, the latest first.
+func (r *Register) Received(a directory.Account, from, to directory.Date) ([]Case, error) {
+	if err := r.requireLeader(a); err != nil {
+		return nil, err
+	}
+	all, err := r.received(from, to)
+	slices.SortFunc(all, func(a, b Case) int { return cmp.Compare(b.Arrival().At, a.Arrival().At) })
+	return all, err
+}
+
+func (r *Register) received(from, to directory.Date) ([]Case, error) {
+	return r.listed(byArrival, string(from), string(to), func(name string, c Case) bool {
+		return r.holds(c) && strings.HasPrefix(name, string(dayOf(c.Arrival())))
+	})
+}
+
+// Mine lists the cases of an account that this node knows, the latest first.
+func (r *Register) Mine(id directory.AccountID) ([]Case, error) {
+	all, err := r.listed(byAccount, string(id)+"/", string(id)+"/", func(string, Case) bool { return true })
+	slices.Reverse(all)
+	return all, err
+}
+
+// Count is what the index of service quality needs.
+type Count struct {
+	Received int
+	Settled  int      // answered, declined or withdrawn
+	InTime   int      // settled, and no act of this office was late
+	Overdue  int      // open and late
+	Good     int      // in time, not disliked, and not a second case about the same matter
+	Dossiers []string // the codes that the cases name, each once
+}
+
+// Count counts the cases that came from one day to another and that this office holds, as they stand now.
+func (r *Register) Count(from, to directory.Date) (n Count, err error) {
+	all, err := r.received(from, to)
+	count := func(to *int, is bool) {
+		if is {
+			*to++
+		}
+	}
+	for _, c := range all {
+		inTime := !c.Open() && !c.WasLate()
+		count(&n.Settled, !c.Open())
+		count(&n.InTime, inTime)
+		count(&n.Overdue, c.Overdue(r.Now()))
+		count(&n.Good, inTime && c.Earlier == "" && c.Last(Dislike).Act == "")
+		if c.Dossier != "" && !slices.Contains(n.Dossiers, c.Dossier) {
+			n.Dossiers = append(n.Dossiers, c.Dossier)
+		}
+	}
+	n.Received = len(all)
+	return n, err
+}

@@ -1,0 +1,141 @@
+package complaint
+
+import (
+	"cmp"
+	"context"
+	"errors"
+	"slices"
+
+	"motcua/directory"
+	"motcua/node/content"
+	"motcua/node/ledger"
+	"motcua/node/peer"
+	"motcua/node/store"
+	"motcua/node/text"
+)
+
+// The topics of messages and of the question.
+const (
+	CaseTopic = "complaint/case"
+	WordTopic = "complaint/word"
+	ShowTopic = "complaint/show"
+)
+
+// TakeCase keeps a version of a case that is for this office, or was sent from here.
+func (r *Register) TakeCase(_ context.Context, from string, c Case) (ledger.Change, error) {
+	if err := c.Validate(); err != nil {
+		return ledger.Change{}, content.Unreadable(err)
+	}
+	if c.Entries[len(c.Entries)-1].Office != from || !r.holds(c) && c.Entries[0].Office != string(r.Code) {
+		return ledger.Change{}, content.Refuse("the case is of another office or for another office", nil)
+	}
+	return ledger.Change{Extra: func(t *store.Tx) error {
+		old, known, err := cases.Get(t, idOf(c.Code).String())
+		if err != nil || !c.extends(old) || known && (r.holds(old) || old.Head != c.Head) {
+			return err
+		}
+		return r.put(t, c)
+	}}, nil
+}
+
+// Show answers another portal, at which somebody has typed the code.
+func (r *Register) Show(_ context.Context, _, code string) (Case, error) {
+	c, err := r.load(idOf(code))
+	return c.public(), err
+}
+
+// Find shows a case to whoever has its code. It follows the case from office to office; fresh is false where the one
+// that holds it did not answer. The error is NotFound, or NoLeader where nobody who may know can be reached.
+func (r *Register) Find(ctx context.Context, typed string) (c Case, fresh bool, err error) {
+	code, at, ok := ParseCode(typed)
+	if c, err = r.load(idOf(code)); !ok || err != nil && directory.CodeOf(err) != directory.NotFound {
+		return c, false, err
+	}
+	for at = cmp.Or(c.Holder(), at); at != string(r.Code); at = c.Holder() {
+		later, fault := peer.Call[Case](ctx, r.Asker, at, ShowTopic, code)
+		switch _, known := r.Directory.Office(directory.OfficeCode(at)); {
+		case err != nil && fault != nil && known && directory.CodeOf(fault) != directory.NotFound:
+			return c, false, directory.Errorf("complaint", directory.NoLeader, "office %s cannot be reached now", at)
+		case fault != nil || later.Code != code || later.Validate() != nil:
+			return c.public(), false, err
+		case !later.extends(c):
+			return c.public(), len(later.Entries) == len(c.Entries), nil
+		case later.Holder() == at:
+			return later.public(), true, nil
+		}
+		c, err = later, nil
+	}
+	return c.public(), true, err
+}
+
+// Word is an act of the sender on its way to the office that holds the case.
+type Word struct {
+	Code string `cbor:"1,keyasint"`
+	Act  Act    `cbor:"2,keyasint"`
+	At   int64  `cbor:"3,keyasint"` // Unix milliseconds
+	Text string `cbor:"4,keyasint,omitempty"`
+}
+
+func (w Word) entry(c Case) Entry {
+	return Entry{Act: w.Act, At: w.At, Text: w.Text, Office: c.Holder()}
+}
+
+// Say does an act of the sender.
+func (r *Register) Say(ctx context.Context, code string, act Act, words, token string) error {
+	token = ledger.ActToken("complaint", token)
+	_, err := r.Ledger.OnlyOnce(token, func() (string, error) {
+		c, _, err := r.Find(ctx, code)
+		if err != nil {
+			return "", err
+		}
+		w, ch := Word{c.Code, act, r.Now().UnixMilli(), words}, ledger.Change{Token: token}
+		if _, err := c.with(w.entry(c)); err != nil {
+			return "", err
+		}
+		if err := r.Post.Send(ctx, &ch, c.Holder(), WordTopic, w); err != nil {
+			return "", err
+		}
+		return r.Post.Commit(ctx, ch)
+	})
+	return err
+}
+
+// TakeWord adds a sender's word to a case, or sends it after the case. One that comes after the answer is dropped.
+func (r *Register) TakeWord(ctx context.Context, _ string, w Word) (ch ledger.Change, err error) {
+	if !slices.Contains(SendersActs(), w.Act) {
+		return ch, content.Refuse("this is no act of a sender", nil)
+	}
+	c, err := r.load(idOf(w.Code)) // where it is missing, the word has overtaken it and comes again
+	same := func(e Entry) bool { return w == Word{w.Code, e.Act, e.At, e.Text} }
+	if err != nil || slices.ContainsFunc(c.Entries, same) {
+		return ch, err
+	}
+	if to := c.Holder(); r.Routes.Addressee(to) != string(r.Code) {
+		err = r.Post.Send(ctx, &ch, to, WordTopic, w)
+		return ch, err
+	}
+	ch, err = r.append(ctx, c, w.entry(c))
+	if _, refused := errors.AsType[*Fault](err); refused {
+		return ledger.Change{}, nil
+	}
+	return ch, err
+}
+
+// HandOver passes the open cases of an office that has closed to its successor. Where it has several, a person must.
+func (r *Register) HandOver(ctx context.Context) {
+	to := string(r.Routes.StandsFor(r.Code))
+	if !r.HasClosed() || !r.Routes.Receives(to) {
+		return
+	}
+	all, err := r.waiting()
+	for _, c := range all {
+		ch, fault := r.append(ctx, c, Entry{Act: PassOn, To: to, Text: text.VI.T("complaint.closed")})
+		if fault == nil {
+			_, fault = r.Post.Commit(ctx, ch)
+		}
+		err = errors.Join(err, fault)
+	}
+	if err != nil {
+		r.Log.Error("complaints not handed over", "err", err)
+	}
+}

@@ -1,0 +1,19 @@
+package press
+
+import (
+	"context"
+	"time"
+
+	"motcua/node/formset"
+	"motcua/node/letter"
+	"motcua/node/printout"
+)
+
+// PrintForm prints a sheet that is about no dossier, as an office gave it at a moment. It is kept under its name.
+func (p *Press) PrintForm(
+	ctx context.Context, name string, k letter.Kind, office string, at time.Time, v formset.Values,
+) (File, error) {
+	d := draft{name: string(k) + "/" + name, kind: k, office: office, at: at, values: v}
+	b, err := p.Keep(ctx, d.name, printout.A4, func() (printout.Sheet, error) { return p.word(d) })
+	return File{fileName(v["code"], k), b}, err
+}

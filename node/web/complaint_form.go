@@ -1,0 +1,148 @@
+package web
+
+import (
+	"cmp"
+	"net/http"
+	"net/url"
+	"slices"
+
+	"motcua/crypto/digest"
+	"motcua/directory"
+	"motcua/node/complaint"
+	"motcua/node/dossier"
+	"motcua/node/page"
+	"motcua/node/stamp"
+	"motcua/node/text"
+)
+
+func (h *complaintPages) writeAtPortal(c *call) error {
+	who, _ := h.gate.who(c)
+	return h.write(c, who.Account, "")
+}
+
+func (h *complaintPages) writeAtDesk(c *call, a directory.Account) error {
+	return h.write(c, directory.Account{}, a.Name)
+}
+
+// write shows the form of a case, or sends it. The sender may have no account; officer is who types it at a desk.
+func (h *complaintPages) write(c *call, sender directory.Account, officer string) error {
+	if c.r.Method != http.MethodPost {
+		return c.askForm(h.form(c, h.proposed(c, sender)), nil)
+	}
+	v, err := c.post()
+	if err != nil {
+		return err
+	}
+	ask := h.form(c, v)
+	in, faults := typedFiling(c.l, v)
+	faults = append(faults, page.Overlong(c.l, ask.Fields...)...)
+	if faults == nil && officer == "" && h.limiter.Join(c.address()) > 0 {
+		faults = []page.Problem{{Text: c.l.T("fault.too_many")}}
+	}
+	if faults != nil {
+		return c.askForm(ask, faults)
+	}
+	in.Sender.Account, in.Officer = sender.ID, officer
+	code, err := h.register.File(c.r.Context(), in, digest.Of([]byte(v.Encode())).String())
+	if faults, err = caseFault(c.l, err); err != nil {
+		return err
+	}
+	if faults != nil {
+		return c.askForm(ask, faults)
+	}
+	return c.seeDone(complaintsPath+"/"+code, "complained")
+}
+
+// proposed fills the form with what the address and the account say.
+func (h *complaintPages) proposed(c *call, who directory.Account) url.Values {
+	q := c.r.URL.Query()
+	v := url.Values{
+		"code": {typed(q, "code")}, "office": {cmp.Or(q.Get("office"), string(c.here))},
+		"name": {who.Name}, "phone": {who.Phone}, "email": {who.Email}, "address": {who.Address},
+	}
+	if code, err := dossier.ParseCode(v.Get("code")); err == nil && !q.Has("office") {
+		v.Set("office", string(h.register.Routes.StandsFor(code.Office)))
+	}
+	if !q.Has("after") || h.limiter.Ask(c.address()) > 0 {
+		return v
+	}
+	if k, _, err := h.register.Find(c.r.Context(), q.Get("after")); err == nil {
+		o, _ := h.lookup.offices.Office(directory.OfficeCode(k.Holder()))
+		v.Set("office", string(o.ParentOn(c.date())))
+		v.Set("after", k.Code)
+		v.Set("code", k.Dossier)
+		v.Set("name", k.Sender.Name)
+		if v.Set("kind", string(k.Kind)); k.Kind == complaint.Complaint {
+			v.Set("kind", string(complaint.Appeal))
+		}
+	}
+	return v
+}
+
+// kindsOffered has the appeal only behind an earlier case.
+func kindsOffered(v url.Values) []complaint.Kind {
+	if _, _, ok := complaint.ParseCode(v.Get("after")); ok {
+		return []complaint.Kind{complaint.Feedback, complaint.Complaint, complaint.Appeal}
+	}
+	return []complaint.Kind{complaint.Feedback, complaint.Complaint}
+}
+
+func (h *complaintPages) form(c *call, v url.Values) page.Ask {
+	l := c.l
+	kind := page.Field{Name: "kind", Label: l.T("complaint.what"), Kind: page.RadioField}
+	for _, k := range kindsOffered(v) {
+		kind.Options = append(kind.Options, page.Option{
+			Value: string(k), Label: caseKind(l, k), Hint: h.kindHint(c, k), Chosen: v.Get("kind") == string(k),
+		})
+	}
+	line := func(name, label, auto string, kind page.FieldKind) page.Field {
+		if c.door == page.Desk {
+			auto = "off"
+		}
+		return page.Field{Name: name, Label: l.T(label), Kind: kind, Value: v.Get(name), Auto: auto, MaxBytes: dossier.MaxName}
+	}
+	words, code := caseWordsField(l, v), line("code", "track.code", "off", page.TextField)
+	name, email := line("name", "register.name", "name", page.TextField), line("email", "register.email", "email", page.EmailField)
+	address := line("address", "register.address", "street-address", page.TextField)
+	words.Hint, address.Hint = l.T("complaint.words_hint"), l.T("complaint.address_hint")
+	name.Section, code.Optional, email.Optional = l.T("complaint.sender"), true, true
+	return page.Ask{
+		Heading: l.T("complaint.write"), Text: l.T("complaint.lead"), Button: l.T("complaint.send"),
+		Help: l.T("complaint.who_reads"), Hidden: []page.Row{{Label: "after", Value: v.Get("after")}},
+		Fields: []page.Field{
+			kind, caseOfficeField(c, "", v), code, words,
+			name, line("phone", "register.phone", "tel", page.TelField), email, address,
+		},
+	}
+}
+
+func typedFiling(l text.Lang, v url.Values) (in complaint.Filing, faults []page.Problem) {
+	unless := func(good bool, field, key string) {
+		if !good {
+			faults = append(faults, page.Problem{Field: field, Text: l.T(key)})
+		}
+	}
+	who := dossier.Applicant{
+		Name: typed(v, "name"), Phone: directory.NormalPhone(typed(v, "phone")),
+		Email: directory.NormalEmail(typed(v, "email")), Address: typed(v, "address"),
+	}
+	in.Kind, in.To, in.Text = complaint.Kind(v.Get("kind")), v.Get("office"), multiline(v, "words")
+	in.Earlier, _, _ = complaint.ParseCode(v.Get("after"))
+	code, isCode := dossier.NormalCode(stamp.CodeIn(typed(v, "code")))
+	in.Sender, in.Dossier, in.Lang = who, code, l
+	unless(slices.Contains(kindsOffered(v), in.Kind), "kind", "complaint.no_kind")
+	unless(in.To != "", "office", "fault.office")
+	unless(isCode || typed(v, "code") == "", "code", "fault.code")
+	unless(in.Text != "", "words", "complaint.no_words")
+	unless(who.Name != "", "name", "fault.name")
+	unless(who.Phone+who.Email+who.Address != "", "phone", "complaint.no_contact")
+	unless(who.Phone == "" || directory.ValidPhone(who.Phone), "phone", "fault.phone")
+	unless(who.Email == "" || directory.ValidEmail(who.Email), "email", "fault.email")
+	unless(who.Address != "" || in.Kind == complaint.Feedback || in.Kind == "", "address", "complaint.no_address")
+	return in, faults
+}
+
+// complainURL is where one complains about a dossier to an office.
+func complainURL(c *call, code string, to directory.OfficeCode) string {
+	return c.base() + complaintsPath + "/new?" + url.Values{"code": {code}, "office": {string(to)}}.Encode()
+}
