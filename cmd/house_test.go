@@ -32,7 +32,7 @@ var pure = []string{
 	"crypto/digest", "crypto/wire", "crypto/record", "crypto/translog", "replication", "replication/line", "directory", "directory/command", "directory/population", "directory/state", "directory/edition",
 	"directory/catalogue", "directory/catalogue/sheet", "directory/holiday", "directory/input", "directory/verdict",
 	"directory/search", "node/guide",
-	"directory/tariff", "node/ereceipt",
+	"directory/course", "directory/tariff", "node/ereceipt",
 	"node/act", "node/pades", "node/pdf",
 	"node/formset", "node/pocket", "node/printout", "node/scan", "node/stamp",
 	"node/calendar", "node/damage", "node/dossier", "node/evidence", "node/form", "node/hall", "node/letter", "node/report", "directory/fold", "node/text", "node/vietqr",

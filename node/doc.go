@@ -77,6 +77,7 @@
 //   - [motcua/node/complaint]: feedback and complaints, with their clocks and answers.
 //   - [motcua/node/ending]: stops a dossier wherever it is, and reopens it.
 //   - [motcua/node/delivery]: returns results at any desk, by post or electronically.
+//   - [motcua/node/liaison]: consults offices, writes to outside bodies, hands out partial results.
 //   - [motcua/node/counter]: receives people who come with paper.
 //   - [motcua/node/office]: acts and post; it wires all rooms.
 package node

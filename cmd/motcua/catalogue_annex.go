@@ -14,6 +14,7 @@ import (
 	"motcua/directory"
 	"motcua/directory/catalogue"
 	"motcua/directory/catalogue/sheet"
+	"motcua/directory/course"
 	"motcua/directory/khanhhoa"
 	"motcua/directory/search"
 	"motcua/directory/server"
@@ -22,6 +23,7 @@ import (
 	"motcua/node/counter"
 	"motcua/node/formset"
 	"motcua/node/guide"
+	"motcua/node/liaison"
 )
 
 // annexKind is what the editor's commands know of the annexes of one name.
@@ -38,6 +40,7 @@ type annexKind struct {
 func annexKinds() []annexKind {
 	return []annexKind{
 		{name: tariff.Annex, dated: true, builtin: tariff.Builtin, lint: catalogue.LintTariffs},
+		{name: course.Annex, dated: true, builtin: course.Builtin, lint: liaison.LintCourses},
 		{name: formset.AnnexName, dated: true, builtin: formset.Builtin, lint: formset.Lint},
 		{name: counter.ChannelsAnnex, dated: true, builtin: counter.BuiltinChannels, lint: counter.LintChannels},
 		{name: complaint.Annex, dated: true, builtin: complaint.Builtin, lint: complaint.Lint},

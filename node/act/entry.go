@@ -53,7 +53,9 @@ type Chains uint8
 const (
 	Submission Chains = 1 << iota // neither accepted nor refused
 	Root
-	Child
+	Child        // asked for steps
+	Nesting      // a Child that asks other offices for some of them
+	Consultation // a child that is asked for an opinion
 )
 
 // Group is the work that an act is part of, and so where its button stands.
@@ -110,6 +112,12 @@ func (k Kind) OfFee() bool { return Of(k).Group == Fee }
 
 // OfPapers tells whether an event adds or strikes out a scan.
 func (k Kind) OfPapers() bool { return Of(k).Group == Papers }
+
+// OfLiaison tells whether an event is about a consultation, an outside body, a partial result or a posting.
+func (k Kind) OfLiaison() bool { return k >= Consulted && k <= Remarked }
+
+// Asks tells whether an event asks another office to begin a child chain.
+func (k Kind) Asks() bool { return k == Requested || k == Consulted }
 
 // Amends tells whether an event corrects or recalls a result.
 func (k Kind) Amends() bool { return k == Corrected || k == Recalled }

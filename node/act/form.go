@@ -42,3 +42,16 @@ const (
 	Payment        Field = "payment" // amount, means and receipt
 	PaymentMade    Field = "payment made"
 )
+
+// The fields of the work with other offices and outside bodies.
+const (
+	Question   Field = "question"   // its control is "note"
+	Consultees Field = "consultees" // offices, each with its day
+	Addressee  Field = "addressee"  // an outside body, and its day
+	Awaited    Field = "awaited"    // one of those whose answer is expected
+	Opinion    Field = "opinion"    // verdict, words and number; of a tax notice the amount
+	Settlement Field = "settlement" // how a financial duty has ended, and what shows it
+	Enclosure  Field = "enclosure"  // a file, optional
+	Part       Field = "part"       // a partial result, how it is handed out, and to whom
+	Remark     Field = "remark"     // its control is "note"
+)

@@ -12,7 +12,7 @@ const (
 	HasCode       Need = "it was accepted"
 	ClockRuns     Need = "it does not wait for the applicant"
 	ReplyAwaited  Need = "it waits for the applicant, or a late reply arrives from a portal"
-	NoRequest     Need = "it waits for no other office"
+	NoRequest     Need = "it waits for no other office or outside body"
 	OpenRequest   Need = "it waits for another office"
 	SameProcedure Need = "the plan is of its procedure and version"
 	WorkLeft      Need = "more than the return is left"
@@ -35,6 +35,24 @@ const (
 	DecideStep    Need = "the step is a decision"
 	ReturnStep    Need = "the step is the return"
 	PostingOver   Need = "the step's public posting has lasted its time"
+)
+
+// Needs of the work with other offices and outside bodies.
+const (
+	RouteFree   Need = "the step at hand waits for nobody"
+	NotAway     Need = "the dossier as a whole is with no other office"
+	MayForward  Need = "it is a root chain, or a child that was asked to pass steps on"
+	IsConsulted Need = "it was asked for an opinion"
+	HasSteps    Need = "it was not asked for an opinion"
+	StepInside  Need = "the step is no outside body's"
+	WorthAsking Need = "it has still to check, decide or give its opinion"
+	FewAsked    Need = "it has room for another question"
+	LetterOut   Need = "a letter to an outside body has no answer"
+	MayLapse    Need = "it waits for an opinion or an outside body"
+	HasDuty     Need = "the tax office may be asked"
+	DutyOpen    Need = "its clock stands for a financial duty"
+	PartWaits   Need = "a partial result is ready and not handed out"
+	IsPosted    Need = "the step is a public posting"
 )
 
 // Needs of the results.

@@ -52,6 +52,20 @@ const (
 	AmendmentNoted Kind = 34 // root: a child has done one of these after its report
 )
 
+// The kinds of events about the work with other offices and outside bodies.
+const (
+	Consulted    Kind = 110 // another office is asked for its opinion: a child
+	Opined       Kind = 111 // child: the opinion goes up; ends the child chain
+	Referred     Kind = 112 // a letter goes to a body outside the federation
+	Answered     Kind = 113 // its answer is typed or scanned in
+	Lapsed       Kind = 114 // an answer is waited for no longer; silence is consent where the law says so
+	DutyAsked    Kind = 115 // a letter asks the tax office to set a financial duty; the clock stands
+	DutySettled  Kind = 116 // the duty is met; the clock goes on
+	Progressed   Kind = 117 // news of a child that is not its report
+	PartReturned Kind = 118 // root: one of several results is handed out early
+	Remarked     Kind = 119 // somebody has objected to what is posted in public
+)
+
 // The kinds of events that stop and reopen a dossier, and return its result anywhere.
 const (
 	Reopened       Kind = 130 // root: what was stopped, rejected or returned goes on
@@ -70,6 +84,9 @@ const (
 	specialist = directory.Specialist
 	signatory  = directory.Signatory
 )
+
+// anyChain is every chain that an office works on.
+const anyChain = Root | Child | Consultation
 
 // table has the acts in the order in which a page offers them.
 var table = []Entry{
@@ -92,29 +109,29 @@ var table = []Entry{
 	{
 		Kind: StepDone, Event: "step_done", Name: "step", On: Root | Child, Group: Route, Place: InProgress,
 		Roles:  roles{specialist, desk, signatory},
-		Needs:  []Need{ClockRuns, Admitted, NoRequest, SameProcedure, StepHere, CheckStep},
+		Needs:  []Need{ClockRuns, Admitted, RouteFree, SameProcedure, StepHere, StepInside, CheckStep},
 		Lastly: []Need{PostingOver},
 		Form:   Form{Fields: []Field{Note}, Text: "note", OfStep: true},
 		Detail: StepName,
 	},
 	{
-		Kind: Requested, Event: "requested", Name: "forward", On: Root, Group: Route, Place: InProgress,
+		Kind: Requested, Event: "requested", Name: "forward", On: Root | Nesting, Group: Route, Place: InProgress,
 		Roles:  roles{specialist, desk, signatory},
-		Needs:  []Need{ClockRuns, Admitted, IsRoot, NoRequest, SameProcedure, StepElsewhere},
+		Needs:  []Need{ClockRuns, Admitted, MayForward, RouteFree, SameProcedure, StepElsewhere},
 		Form:   Form{Fields: []Field{Note}, Text: "note", Lead: true},
 		Detail: ToOffice,
 	},
 	{
 		Kind: Decided, Event: "decided", Name: "decide", On: Root | Child, Group: Route, Place: InProgress,
 		Roles:  roles{signatory},
-		Needs:  []Need{ClockRuns, Admitted, NoRequest, SameProcedure, StepHere, DecideStep},
+		Needs:  []Need{ClockRuns, Admitted, RouteFree, SameProcedure, StepHere, StepInside, DecideStep},
 		Form:   Form{Fields: []Field{Decision, Result}, Text: "reason", OfStep: true, Factor: true},
 		Letter: "reject", // an approval has its result instead
 	},
 	{
 		Kind: Reported, Event: "reported", Name: "report", On: Child, Group: Route, Place: InProgress,
 		Roles: roles{specialist, desk, signatory},
-		Needs: []Need{ClockRuns, Admitted, IsChild, NoRequest, SameProcedure, StepsDone},
+		Needs: []Need{ClockRuns, Admitted, IsChild, HasSteps, NoRequest, SameProcedure, StepsDone},
 		Form:  Form{Fields: []Field{Note}, Text: "note", Lead: true},
 	},
 	{
@@ -125,6 +142,31 @@ var table = []Entry{
 		Notice: "returned",
 	},
 
+	{
+		Kind: Opined, Event: "opined", Name: "opine", On: Consultation, Group: Route, Place: InProgress,
+		Roles: roles{signatory, specialist},
+		Needs: []Need{IsChild, IsConsulted, NoRequest},
+		Form:  Form{Fields: []Field{Opinion, Enclosure}, Text: "reason", Lead: true},
+	},
+	{
+		Kind: PartReturned, Event: "part_returned", Name: "return_part", On: Root, Group: Aside, Place: InProgress,
+		Roles: roles{desk},
+		Needs: []Need{Admitted, IsRoot, SameProcedure, WorkLeft, PartWaits},
+		Form:  Form{Fields: []Field{Part}, Text: "reason", Lead: true},
+	},
+	{
+		Kind: Answered, Event: "answered", Name: "answer", On: anyChain, Group: Aside, Place: InProgress,
+		Roles: roles{specialist, desk, signatory},
+		Needs: []Need{Admitted, SameProcedure, LetterOut},
+		Form:  Form{Fields: []Field{Awaited, Opinion, Enclosure}, Text: "reason", Lead: true},
+	},
+	{
+		Kind: DutySettled, Event: "duty_settled", Name: "settle_duty", On: Root | Child, Group: Aside,
+		Place: InProgress,
+		Roles: roles{desk, specialist, signatory},
+		Needs: []Need{Admitted, SameProcedure, DutyOpen},
+		Form:  Form{Fields: []Field{Settlement, Enclosure}, Text: "reason", Lead: true},
+	},
 	{
 		Kind: Served, Event: "served", Name: "serve", On: Root, Group: Aside, Place: InProgress,
 		Roles: roles{desk},
@@ -140,7 +182,7 @@ var table = []Entry{
 	{
 		Kind: Asked, Event: "asked", Name: "ask", On: Submission | Root, Group: Aside, Place: UntilEnd,
 		Roles: roles{specialist, desk, signatory}, Again: roles{signatory},
-		Needs:  []Need{IsRoot, ClockRuns, WorkLeft, NoRequest},
+		Needs:  []Need{IsRoot, ClockRuns, WorkLeft, NotAway},
 		Form:   Form{Fields: []Field{Wants, ReplyDay, Ground, Note}, Text: "note", Lead: true},
 		Letter: "ask", Notice: "asked", Portal: true,
 	},
@@ -152,6 +194,38 @@ var table = []Entry{
 		Form:   Form{Fields: []Field{Brought}, Text: "note", Lead: true},
 		Notice: "completed", Portal: true,
 	},
+	{
+		Kind: Consulted, Event: "consulted", Name: "consult", On: anyChain, Group: Aside, Place: InProgress,
+		Roles:  roles{specialist, signatory},
+		Needs:  []Need{ClockRuns, Admitted, NotAway, SameProcedure, WorthAsking, FewAsked},
+		Form:   Form{Fields: []Field{Question, Consultees}, Text: "note", Lead: true},
+		Detail: ToOffice,
+	},
+	{
+		Kind: Referred, Event: "referred", Name: "refer", On: anyChain, Group: Aside, Place: InProgress,
+		Roles: roles{specialist, desk, signatory},
+		Needs: []Need{ClockRuns, Admitted, NotAway, SameProcedure, WorthAsking, FewAsked},
+		Form:  Form{Fields: []Field{Addressee, Question}, Text: "note", Lead: true},
+	},
+	{
+		Kind: DutyAsked, Event: "duty_asked", Name: "ask_duty", On: Root | Child, Group: Aside, Place: InProgress,
+		Roles: roles{specialist, signatory},
+		Needs: []Need{ClockRuns, Admitted, RouteFree, SameProcedure, StepHere, WorthAsking, HasDuty, FewAsked},
+		Form:  Form{Fields: []Field{Addressee, Question}, Text: "note", Lead: true},
+	},
+	{
+		Kind: Lapsed, Event: "lapsed", Name: "lapse", On: anyChain, Group: Aside, Place: InProgress,
+		Roles: roles{specialist, signatory}, ByNode: true, // where silence is consent
+		Needs: []Need{Admitted, MayLapse},
+		Form:  Form{Fields: []Field{Awaited, OptionalReason}, Text: "reason", Lead: true},
+	},
+	{
+		Kind: Remarked, Event: "remarked", Name: "remark", On: Root | Child, Group: Aside, Place: InProgress,
+		Roles: roles{desk, specialist, signatory},
+		Needs: []Need{Admitted, SameProcedure, StepHere, IsPosted},
+		Form:  Form{Fields: []Field{Remark}, Text: "note", Lead: true},
+	},
+	{Kind: Progressed, Event: "progressed", Place: BeyondEnd, ByNode: true},
 	{
 		Kind: Extended, Event: "extended", Name: "extend", On: Root, Group: Aside, Place: UntilEnd,
 		Roles:  roles{signatory},
@@ -243,7 +317,6 @@ var table = []Entry{
 	},
 	{
 		Kind: AmendmentNoted, Event: "amendment_noted", Place: BeyondEnd, ByNode: true,
-		Needs:  []Need{IsRoot},
 		Notice: "amended",
 	},
 
@@ -276,7 +349,7 @@ var table = []Entry{
 	},
 	{
 		Kind: Noted, Event: "noted", Place: InProgress, ByNode: true,
-		Needs: []Need{ClockRuns, Admitted, IsRoot, OpenRequest},
+		Needs: []Need{Admitted, OpenRequest},
 	},
 	{
 		Kind: Interrupted, Event: "interrupted", Place: InProgress, ByNode: true,

@@ -60,6 +60,7 @@ func (s *service) addOperations() {
 	s.addSubmit()
 	s.addFiles()
 	s.addActs()
+	s.addLiaison()
 	s.addEvents()
 }
 

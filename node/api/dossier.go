@@ -52,6 +52,9 @@ type dossierDetail struct {
 	ReplyUntil time.Time `json:"reply_until,omitzero"`
 	Bill       *bill     `json:"bill,omitempty"`
 
+	Exchanges []exchange      `json:"exchanges,omitempty" doc:"Consultations, and letters to outside bodies."`
+	Parts     []partialResult `json:"partial_results,omitempty"`
+
 	Steps   []stepState   `json:"steps"`
 	History []historyLine `json:"history"`
 	Allowed []string      `json:"allowed" doc:"The acts that this key may do now: POST /dossiers/{id}/ACT."`
@@ -211,6 +214,7 @@ func (c *call) detailOf(v view.Dossier) dossierDetail {
 		Applicant: c.personOf(v.Applicant), Answers: json.RawMessage(c.private(string(v.Answers))),
 		Papers: each(v.Papers, c.fileOf), Results: each(v.Results, c.fileOf),
 		Wants: each(v.Ask.Wants, c.wantOf), ReplyUntil: local(v.Ask.Until.Time()), Bill: billOf(v.Bill, v.Fees),
+		Exchanges: each(v.Exchanges, c.exchangeOf), Parts: each(v.Parts, partialResultOf),
 		Steps: each(v.Steps, stepOf), History: each(v.History, c.lineOf), Allowed: []string{},
 	}
 	if len(out.Wants) == 0 {

@@ -84,13 +84,19 @@ type Request struct {
 	Root   []record.Record   `cbor:"1,keyasint"`
 	Child  digest.Digest     `cbor:"2,keyasint"`
 	Chains [][]record.Record `cbor:"3,keyasint,omitempty"`
+	// Nested says that children have asked too. The key makes an older node wait for its upgrade.
+	Nested bool `cbor:"110,keyasint,omitempty"`
 }
 
-// Report brings a child chain that has ended to its root office, with the looks at the dossier that the asked office
+// Report brings a child chain to the office that asked for it, with the looks at the dossier that the asked office
 // has recorded, so that the applicant sees them too.
 type Report struct {
 	Child []record.Record `cbor:"1,keyasint"`
 	Looks []sheet.Look    `cbor:"2,keyasint,omitempty"`
+	// Chains are those below the child, each behind its asker.
+	Chains [][]record.Record `cbor:"110,keyasint,omitempty"`
+	// Interim says that the child has not ended: see dossier.Progress. The key makes an older node wait.
+	Interim bool `cbor:"111,keyasint,omitempty"`
 }
 
 // Status tells the portal where a submission was handed in what became of it. Chain is the root chain up to the
@@ -116,7 +122,7 @@ type HandOver struct {
 // The bounds of a chain inside a parcel.
 const (
 	MaxEvents = 4096
-	MaxChains = 64 // as many as a route has steps: one refused has no writer when it was handed over
+	MaxChains = 1024 // ample: one refused has no writer when it was handed over
 )
 
 var errContent = errors.New("malformed content")

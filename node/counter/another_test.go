@@ -127,15 +127,14 @@ func TestAnInterlinkedDossierGoesOnToTheDistrictOfTheOfficeInCharge(t *testing.T
 	s, there, officer := forTheCommune(p, allowance), p.Offices[commune], p.Officer(commune)
 	p.Carry()
 	work := there.Only(ledger.BucketWork)
-	if work.Due.Unix() >= dueFromNow(p, 10) {
-		t.Errorf("the commune has until %s, which leaves the district no time", work.Due)
-	}
+	p.Cut[island] = true // who only received it is not needed
 	must(t, there.Acts.FinishStep(t.Context(), officer, work.Chain, "", ""),
-		there.Acts.Report(t.Context(), officer, work.Chain, "", ""))
-	p.Carry()
-	must(t, p.Offices[island].Acts.Forward(t.Context(), p.Officer(island), s.Chain, "", ""))
+		there.Acts.Forward(t.Context(), officer, work.Chain, "", ""))
 	p.Carry()
 	p.Decided(p.Offices[district].Only(ledger.BucketArrived).Chain)
+	p.Carry()
+	must(t, there.Acts.Report(t.Context(), officer, work.Chain, "", ""))
+	p.Cut[island] = false
 	p.Carry()
 	if p.Offices[island].Only(ledger.BucketReturn).Code != s.Code {
 		t.Error("the result is not where the dossier was handed in")

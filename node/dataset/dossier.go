@@ -42,7 +42,7 @@ func (s *subject) rows() []Table {
 	for _, e := range s.events() {
 		out = append(out, s.eventRow(e))
 	}
-	for _, c := range s.Root.Children {
+	for _, c := range s.Requests() {
 		out = append(out, s.partRow(c))
 	}
 	for _, p := range s.Root.Bill.Payments {

@@ -14,7 +14,7 @@ import (
 // events are those of the root chain, then those of each part.
 func (s *subject) events() []dossier.Signed {
 	out := slices.Clone(s.Chain)
-	for _, c := range s.Root.Children {
+	for _, c := range s.Requests() {
 		out = append(out, s.Kids[c.ID]...)
 	}
 	return out
@@ -103,7 +103,7 @@ func (s *subject) files() (out []file) {
 	for _, issue := range s.Root.Issues {
 		add(file{issue: issue}, issue.Files...)
 	}
-	for _, c := range s.Root.Children {
+	for _, c := range s.Requests() {
 		part, _ := dossier.Replay(s.Kids[c.ID])
 		for _, issue := range part.Issues {
 			add(file{issue: issue, partEvents: int(part.Length)}, issue.Files...)

@@ -29,7 +29,7 @@ const (
 // accountForm is what the directory takes for the id of an account, as a submission's track will name it there.
 var accountForm = regexp.MustCompile(`^[A-Za-z0-9_.@:-]{1,64}$`)
 
-// ChildID is the id of the chain of request number n (from 0) of a root chain.
+// ChildID is the id of the chain of request number n (from 0) of a chain.
 func ChildID(root digest.Digest, n int) digest.Digest {
 	b := append([]byte("motcua child v1\n"), root[:]...)
 	return digest.Of(binary.BigEndian.AppendUint32(b, uint32(n)))
@@ -170,7 +170,7 @@ func (b Received) Validate() error {
 	if b.Root.IsZero() || b.Request.IsZero() || b.Due <= 0 || b.Procedure == "" || len(b.Procedure) > 64 || b.ProcVersion == 0 {
 		return errors.New("no request, due date or procedure")
 	}
-	return validStep(b.First, b.Last)
+	return errors.Join(validStep(b.First, b.Last), validText("question", b.Question, false))
 }
 
 // Validate checks form and bounds.
@@ -198,7 +198,7 @@ func (b Noted) Validate() error {
 	if len(b.Wants) == 0 && b.Done != "" || len(b.Done) > 40 {
 		return errors.New("a step that a child which was not sent back has come to")
 	}
-	return validWants(b.Wants)
+	return errors.Join(validWants(b.Wants), b.Opinion.validIfGiven())
 }
 
 // Validate checks form and bounds.

@@ -1,6 +1,7 @@
 package dossier
 
 import (
+	"cmp"
 	"fmt"
 	"strings"
 
@@ -125,6 +126,9 @@ func Record(k act.Kind, s State, pl Plan, a Act, text string) (Event, error) {
 
 func (b StepDone) fromText(s State, pl Plan, note string) (eventBody, *Rule) {
 	i, _ := pl.Next(s)
+	if note == "" && len(RemarksOn(s, pl.Procedure.Route[i].ID)) > 0 {
+		return nil, rule(RuleRemarks)
+	}
 	return StepDone{Step: pl.Procedure.Route[i].ID, Note: note}, nil
 }
 
@@ -138,17 +142,14 @@ func Forward(s State, pl Plan, a Act, note string, due int64) (Event, error) {
 	if r := permit(act.Requested, s, pl, a); r != nil {
 		return Event{}, r
 	}
-	i, _ := pl.Next(s)
-	route := pl.Procedure.Route
-	return a.event(s, act.Requested, Requested{
-		Child: ChildID(s.Chain, len(s.Children)), To: pl.Places[i],
-		First: route[i].ID, Last: route[pl.Stretch(i)].ID, Note: strings.TrimSpace(note), Due: due,
-	})
+	b := pl.request(s)
+	b.Note, b.Due = strings.TrimSpace(note), due
+	return a.event(s, act.Requested, b)
 }
 
-// Receive begins the child chain that a root chain asks this office for.
-func Receive(root State, child digest.Digest, a Act) (Event, error) {
-	body, r := receiving(root, child, a)
+// Receive begins the child chain that a chain asks this office for.
+func Receive(asker State, child digest.Digest, a Act) (Event, error) {
+	body, r := receiving(asker, child, a)
 	if r != nil {
 		return Event{}, r
 	}
@@ -172,7 +173,7 @@ func Decide(s State, pl Plan, a Act, in Decision) (Event, error) {
 	switch {
 	case in.Outcome == Rejected && in.Reason == "":
 		return Event{}, rule(RuleReason)
-	case in.Outcome == Approved && len(in.Results) == 0 && pl.finalDecision(i):
+	case in.Outcome == Approved && len(in.Results) == 0 && (pl.finalDecision(i) || pl.How(i).Result.VI != ""):
 		return Event{}, rule(RuleResult)
 	}
 	return a.event(s, act.Decided, Decided{
@@ -180,37 +181,41 @@ func Decide(s State, pl Plan, a Act, in Decision) (Event, error) {
 	})
 }
 
-// Note takes note on the root chain of a child that has been verified and has reported. The plan is that of the root: the child
-// must have done all it was asked for, as the route has it, for what it says is a decision of the dossier from here on.
-func Note(root, child State, pl Plan, a Act) (Event, error) {
-	if r := permit(act.Noted, root, Plan{}, a); r != nil {
+// Note takes note of a child that has been verified and has reported. The plan is that of the asker: the child must
+// have done all it was asked for, as the route has it, for what it says is a decision of the dossier from here on.
+func Note(asker, child State, pl Plan, a Act) (Event, error) {
+	if r := permit(act.Noted, asker, Plan{}, a); r != nil {
 		return Event{}, r
 	}
-	c, _ := root.Open()
-	if r := answers(root, c, child); r != nil {
+	i := childIndex(asker, child.Chain)
+	if i < 0 || asker.Children[i].Noted {
+		return Event{}, rule(RuleNoRequest)
+	}
+	c := asker.Children[i]
+	if r := cmp.Or(answers(asker, c, child), unless(child.Status == StatusReported, RuleUnanswered)); r != nil {
 		return Event{}, r
 	}
-	if r := pl.completes(root, child); r != nil {
+	if r := pl.completes(asker, child); r != nil {
 		return Event{}, r
 	}
-	in := Noted{Child: child.Chain, Head: child.End, Outcome: child.Outcome, Wants: child.Wished, CalledOff: child.Cause}
+	in := Noted{Child: c.ID, Head: child.End, Outcome: child.Outcome, Wants: child.Wished, Opinion: child.Opinion}
+	in.CalledOff, in.Apart = child.Cause, c.Parallel && in.Outcome == Rejected && pl.standsApart(asker, c.Last)
 	if len(in.Wants) > 0 {
-		in.Done = child.Done
+		in.Done = pl.reached(child)
 	}
-	return a.event(root, act.Noted, in)
+	return a.event(asker, act.Noted, in)
 }
 
-// answers checks that a child chain is the answer to a request.
-func answers(root State, c Child, child State) *Rule {
+// answers checks that a child chain was begun for a request.
+func answers(asker State, c Child, child State) *Rule {
 	switch {
-	case child.Chain != c.ID || child.Root != root.Chain || child.Request != c.Request:
+	case child.Chain != c.ID || child.Root != RootOf(asker) || child.Request != c.Request:
 		return rule(RuleNoRequest)
-	case child.Origin != c.To || child.First != c.First || child.Last != c.Last:
+	case child.Origin != c.To || child.First != c.First || child.Last != c.Last,
+		child.Nests != c.Nests || child.Question != c.Question:
 		return rule(RuleAddressee)
-	case child.Procedure != root.Procedure || child.ProcVersion != root.ProcVersion:
+	case child.Procedure != asker.Procedure || child.ProcVersion != asker.ProcVersion:
 		return rule(RuleProcedure)
-	case child.Status != StatusReported:
-		return rule(RuleUnanswered)
 	}
 	return nil
 }

@@ -10,6 +10,10 @@
 //	root   Accepted  StepDone …  Requested ───────────────── Noted  …  Decided  Returned
 //	child                            └ Received … Decided  Reported ┘
 //
+// Children run one after the other or in parallel, and have children of their own ([Child]). An office is asked for
+// steps or for its opinion ([Consult]). A body outside the federation gets a letter ([Refer]). What cannot wait for a
+// report rises to the root at once ([Progress]).
+//
 // A chain changes its office only where one closes and another takes over what it has in progress: the former office's last event
 // is HandedOver, the next one's first is Taken. In between nobody may write. So goes also what nobody had accepted yet:
 //
@@ -170,7 +174,7 @@ type StepDone struct {
 }
 
 // Requested asks another office for the steps from First to Last of the route. The child chain's id is chosen here: the digest of
-// "motcua child v1", the root chain's id and the number of the request.
+// "motcua child v1", the asking chain's id and the number of the request.
 type Requested struct {
 	Child digest.Digest `cbor:"1,keyasint"`
 	To    string        `cbor:"2,keyasint"`
@@ -179,6 +183,9 @@ type Requested struct {
 	Note  string        `cbor:"5,keyasint,omitempty"`
 	// Due is when the answer is expected, Unix seconds: the child's own clock, within the root's.
 	Due int64 `cbor:"6,keyasint"`
+
+	Parallel bool `cbor:"110,keyasint,omitempty"` // the route goes on meanwhile
+	Nests    bool `cbor:"111,keyasint,omitempty"` // the office asks others for the steps that are not its own
 }
 
 // Received starts a child chain. Request is the ID of the Requested event of the root chain; steps and procedure are
@@ -191,6 +198,10 @@ type Received struct {
 	Last        string        `cbor:"5,keyasint"`
 	Procedure   string        `cbor:"6,keyasint"`
 	ProcVersion uint32        `cbor:"7,keyasint"`
+
+	Asker    digest.Digest `cbor:"110,keyasint,omitzero"` // the chain with the request, if that is not the root
+	Nests    bool          `cbor:"111,keyasint,omitempty"`
+	Question string        `cbor:"112,keyasint,omitempty"` // of a consultation
 }
 
 // Outcome of a decision. Append only.
@@ -215,7 +226,7 @@ type Reported struct {
 	Note string `cbor:"1,keyasint,omitempty"`
 }
 
-// Noted records on the root chain that the child's chain, up to Head, has arrived and verified.
+// Noted records on the asking chain that the child's chain, up to Head, has arrived and verified.
 type Noted struct {
 	Child digest.Digest `cbor:"1,keyasint"`
 	Head  digest.Digest `cbor:"2,keyasint"` // ID of the child's last event
@@ -226,6 +237,9 @@ type Noted struct {
 	Done  string `cbor:"5,keyasint,omitempty"`
 	// CalledOff is why the child ended before its steps were done, where its dossier is being stopped.
 	CalledOff Cause `cbor:"130,keyasint,omitempty"`
+
+	Opinion Opinion `cbor:"110,keyasint,omitzero"`  // of a consulted office
+	Apart   bool    `cbor:"111,keyasint,omitempty"` // its rejection is of its own partial result alone
 }
 
 // Returned ends a root chain.

@@ -28,6 +28,11 @@ type Facts struct {
 	Undoes   digest.Digest // ID of the event that is taken back
 	Child    digest.Digest // the chain whose report is taken in
 	Follows  digest.Digest // ID of the event of another chain that this one answers
+
+	Body       string // the outside body that is written to, or answers
+	Verdict    Verdict
+	Settlement Settlement
+	Since      int64 // when the clock stopped for the duty that moves Due, Unix milliseconds
 }
 
 // FactsOf reads an event that [Apply] takes. Of a malformed one it may return any part.
@@ -57,7 +62,10 @@ func (b Charged) facts() Facts    { return Facts{Amount: Bill{Charged: b}.Total(
 func (b Refunded) facts() Facts   { return Facts{Undoes: b.Payment, Note: b.Reason} }
 
 func (b Noted) facts() Facts {
-	return Facts{Outcome: b.Outcome, Wants: b.Wants, Child: b.Child, Follows: b.Head, Cause: b.CalledOff}
+	return Facts{
+		Outcome: b.Outcome, Wants: b.Wants, Child: b.Child, Follows: b.Head, Cause: b.CalledOff,
+		Verdict: b.Opinion.Verdict,
+	}
 }
 
 func (b Supplemented) facts() Facts {
@@ -81,6 +89,12 @@ func ChildNamed(e Event) digest.Digest {
 	case act.Requested:
 		b, _ := BodyOf[Requested](e)
 		return b.Child
+	case act.Consulted:
+		b, _ := BodyOf[Consulted](e)
+		return b.Child
+	case act.Progressed:
+		b, _ := BodyOf[Progressed](e)
+		return b.Child
 	case act.Noted:
 		return FactsOf(e).Child
 	case act.AmendmentNoted:
@@ -92,7 +106,7 @@ func ChildNamed(e Event) digest.Digest {
 
 // SentTo is the office that an event asks for work, or hands the chain over to; "" for none.
 func SentTo(e Event) string {
-	if e.Kind != act.Requested && e.Kind != act.HandedOver {
+	if !e.Kind.Asks() && e.Kind != act.HandedOver {
 		return ""
 	}
 	return FactsOf(e).To

@@ -1,7 +1,6 @@
 package dossier
 
 import (
-	"slices"
 	"time"
 
 	"motcua/crypto/digest"
@@ -35,14 +34,14 @@ func HandOver(s State, a Act, c Closing) (Event, error) {
 	return a.event(s, act.HandedOver, HandedOver{To: c.To, Decision: c.Decision, Closed: c.Closed})
 }
 
-// ReceiveForSuccessor begins the child chain that a root chain asks this office for, so that it can be handed over: the office that
+// ReceiveForSuccessor begins the child chain that a chain asks this office for, so that it can be handed over: the office that
 // was asked has closed before anybody took the request in hand. The node does it by itself.
-func ReceiveForSuccessor(root State, child digest.Digest, a Act, c Closing) (Event, error) {
+func ReceiveForSuccessor(asker State, child digest.Digest, a Act, c Closing) (Event, error) {
 	if !c.allows(a) {
 		return Event{}, rule(RuleOpen)
 	}
 	a.Roles, a.Acting = nil, nil
-	body, r := receiving(root, child, a)
+	body, r := receiving(asker, child, a)
 	if r != nil {
 		return Event{}, r
 	}
@@ -61,20 +60,21 @@ func SubmitForSuccessor(sub record.Record, a Act, c Closing) (Event, error) {
 	return a.event(State{Chain: sub.ID()}, act.Submitted, Submitted{sub})
 }
 
-// receiving is the first event of the child chain that a root chain asks this office for.
-func receiving(root State, child digest.Digest, a Act) (Received, *Rule) {
-	i := slices.IndexFunc(root.Children, func(c Child) bool { return c.ID == child })
+// receiving is the first event of the child chain that a chain asks this office for.
+func receiving(asker State, child digest.Digest, a Act) (Received, *Rule) {
+	i := childIndex(asker, child)
 	if i < 0 {
 		return Received{}, rule(RuleNoRequest)
 	}
-	c := root.Children[i]
-	if c.To != a.Office {
-		return Received{}, rule(RuleAddressee)
+	c := asker.Children[i]
+	b := Received{
+		Root: RootOf(asker), Request: c.Request, Due: c.Due, First: c.First, Last: c.Last,
+		Procedure: asker.Procedure, ProcVersion: asker.ProcVersion, Nests: c.Nests, Question: c.Question,
 	}
-	return Received{
-		Root: root.Chain, Request: c.Request, Due: c.Due, First: c.First, Last: c.Last,
-		Procedure: root.Procedure, ProcVersion: root.ProcVersion,
-	}, nil
+	if asker.IsChild {
+		b.Asker = asker.Chain
+	}
+	return b, unless(c.To == a.Office, RuleAddressee)
 }
 
 // Take begins the part of the office that a chain was handed over to. The node does it by itself, when the chain has arrived: from

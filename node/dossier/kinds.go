@@ -45,6 +45,17 @@ var bodies = map[act.Kind]bodyType{
 	act.DeliveryChosen: foldedBy(foldDeliveryChosen),
 	act.Collected:      foldedBy(foldCollected),
 
+	act.Consulted:    foldedBy(foldConsulted),
+	act.Opined:       foldedBy(foldOpined),
+	act.Referred:     foldedBy(foldReferred),
+	act.Answered:     foldedBy(foldAnswered),
+	act.Lapsed:       foldedBy(foldLapsed),
+	act.DutyAsked:    foldedBy(foldReferred),
+	act.DutySettled:  foldedBy(foldDutySettled),
+	act.Progressed:   foldedBy(foldProgressed),
+	act.PartReturned: foldedBy(foldPartReturned),
+	act.Remarked:     foldedBy(foldRemarked),
+
 	act.Corrected:      foldedBy(State.corrected),
 	act.Recalled:       foldedBy(State.recalled),
 	act.StepUndone:     foldedBy(undoLast),

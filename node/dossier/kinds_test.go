@@ -34,7 +34,7 @@ func TestEveryActIsRefusedWhereItIsNotOffered(t *testing.T) {
 		for chains, bars := range map[act.Chains][]act.Need{
 			act.Submission: {act.Admitted, act.HasCode, act.IsChild},
 			act.Root:       {act.IsChild},
-			act.Child:      {act.IsRoot},
+			act.Child:      {act.IsRoot, act.MayForward, act.IsConsulted},
 		} {
 			barred := slices.ContainsFunc(bars, func(n act.Need) bool { return slices.Contains(e.Needs, n) })
 			if e.On&chains == 0 && !barred {

@@ -16,19 +16,27 @@ type Action struct {
 // Allowed lists what can be done to a chain, and why not where it cannot. A zero state stands for a submission that
 // has no chain.
 func Allowed(s State, pl Plan, a Act) (out []Action) {
-	on := act.Root
-	if s.Length == 0 || s.Status == StatusSubmitted {
-		on = act.Submission
-	} else if s.IsChild {
-		on = act.Child
-	}
-	t := attempt{s, pl, a}
+	on, t := sortOf(s), attempt{s, pl, a}
 	for e := range act.All() {
 		if e.On&on != 0 {
 			out = append(out, Action{e.Kind, t.permit(e)})
 		}
 	}
 	return out
+}
+
+func sortOf(s State) act.Chains {
+	switch {
+	case s.Length == 0 || s.Status == StatusSubmitted:
+		return act.Submission
+	case s.Question != "":
+		return act.Consultation
+	case s.Nests:
+		return act.Child | act.Nesting
+	case s.IsChild:
+		return act.Child
+	}
+	return act.Root
 }
 
 // permit is the whole of the rules on who may do what when; what an act says is checked by its own function.
@@ -152,6 +160,21 @@ var checks = map[act.Need]needCheck{
 	act.ReturnStep:    stepIs(directory.StepReturn, RuleStepsLeft),
 	act.PostingOver:   atStep(func(t *attempt, _ int) *Rule { return stillPosted(t.State, t.plan, t.by) }),
 
+	act.RouteFree:   routeFree,
+	act.NotAway:     needing(RuleWaiting, (*attempt).notAway),
+	act.MayForward:  needing(RuleRootOnly, (*attempt).mayForward),
+	act.IsConsulted: needing(RuleOpinion, (*attempt).consulted),
+	act.HasSteps:    needing(RuleOpinion, (*attempt).hasSteps),
+	act.StepInside:  needing(RuleOutside, (*attempt).stepInside),
+	act.WorthAsking: needing(RuleConcluded, (*attempt).worthAsking),
+	act.FewAsked:    needing(RuleMany, (*attempt).fewAsked),
+	act.LetterOut:   needing(RuleNoRequest, (*attempt).letterOut),
+	act.MayLapse:    needing(RuleNoRequest, (*attempt).mayLapse),
+	act.HasDuty:     needing(RuleNoDuty, (*attempt).hasDuty),
+	act.DutyOpen:    needing(RuleNoDuty, (*attempt).dutyOpen),
+	act.PartWaits:   needing(RuleNoPart, (*attempt).partWaits),
+	act.IsPosted:    needing(RuleNoPosting, (*attempt).posted),
+
 	act.Correctable: hasResultFor(act.Corrected),
 	act.Recallable:  hasResultFor(act.Recalled),
 	act.CheckedLast: undoableBy(act.StepUndone),
@@ -195,7 +218,4 @@ func (t *attempt) stepLeft() bool {
 	return left
 }
 
-func (t *attempt) waits() bool {
-	_, open := t.Open()
-	return open
-}
+func (t *attempt) waits() bool { return expectsAnswer(t.State) }

@@ -5,6 +5,7 @@ import (
 	"slices"
 
 	"motcua/directory"
+	"motcua/directory/course"
 	"motcua/directory/tariff"
 	"motcua/node/act"
 )
@@ -12,8 +13,9 @@ import (
 // Plan is a procedure with the office of each step of its route, as it is for one root office.
 type Plan struct {
 	Procedure directory.Procedure
-	Places    []string    // office of step i
-	Tariffs   tariff.Book // of the day of filing
+	Places    []string      // office of step i
+	Tariffs   tariff.Book   // of the day of filing
+	Course    course.Course // of the day of acceptance
 }
 
 // NewPlan places the steps of a procedure for a root office. Ancestor returns the office above the root at a level; a step
@@ -44,48 +46,30 @@ func (p Plan) Asked(s State) Plan {
 			p.Places[i] = s.Office
 		}
 	}
-	if s.IsChild {
-		p.settle(s.First, s.Last, s.Office)
+	if s.IsChild && s.Question == "" {
+		p.settle(Child{First: s.First, Last: s.Last, To: s.Office, Nests: s.Nests})
 	}
 	for _, c := range s.Children {
-		p.settle(c.First, c.Last, c.To)
+		if !c.Consults() {
+			p.settle(c)
+		}
 	}
 	return p
 }
 
-func (p Plan) settle(first, last, office string) {
-	i, j := p.index(first), p.index(last)
-	for ; i >= 0 && i <= j; i++ {
-		p.Places[i] = office
+// settle places the steps of a request, but for those that its office is to ask others for.
+func (p Plan) settle(c Child) {
+	first := p.index(c.First)
+	for i := p.index(c.Last); first >= 0 && i >= first; i-- {
+		if !c.Nests || p.Places[i] == p.Places[first] {
+			p.Places[i] = c.To
+		}
 	}
 }
 
 // index is the place of a step in the route, -1 if it is not there.
 func (p Plan) index(step string) int {
 	return slices.IndexFunc(p.Procedure.Route, func(s directory.Step) bool { return s.ID == step })
-}
-
-// Next is the index of the step that a chain has come to; false when none is left on this chain, or it is no dossier yet. After a rejection only the
-// return is left.
-func (p Plan) Next(s State) (int, bool) {
-	i := 0
-	if s.IsChild {
-		i = p.index(s.First)
-	}
-	if s.Done != "" {
-		i = p.index(s.Done) + 1
-		if i == 0 {
-			return 0, false
-		}
-	}
-	last := len(p.Procedure.Route) - 1
-	switch {
-	case s.IsChild && (s.Outcome == Rejected || i < 0 || i > p.index(s.Last)), s.Ended(), s.Status == StatusSubmitted, i > last:
-		return 0, false
-	case s.Outcome == Rejected:
-		return last, true
-	}
-	return i, true
 }
 
 // StatusIn is the status of a chain with the procedure at hand: supplement, where it waits for its applicant, and resubmitted after that;
@@ -96,6 +80,8 @@ func (p Plan) StatusIn(s State) Status {
 		return StatusSupplement
 	case s.Status == StatusSubmitted && len(s.Supplements) > 0:
 		return StatusResubmitted
+	case p.Waits(s):
+		return StatusWaiting
 	}
 	if i, ok := p.Next(s); ok && !s.IsChild && p.Procedure.Route[i].Kind == directory.StepReturn {
 		return StatusDone
@@ -137,13 +123,20 @@ func (p Plan) fits(s State) bool {
 
 // completes checks that a child chain has done the steps it was asked for, each once, in the order of the route and by the kind
 // of act that the step calls for, up to the last or a rejection, or as far as it came before it was sent back. Where they are done was
-// fixed by the request.
+// fixed by the request. A step counts too that it has had another office or an outside body do.
 func (p Plan) completes(root, child State) *Rule {
 	i, last := p.index(child.First), p.index(child.Last)
 	if !p.fits(root) || i < 0 || last < i {
 		return rule(RuleProcedure)
 	}
+	if child.Question != "" {
+		return unless(len(child.Steps)+len(child.Issues) == 0, RuleOpinion)
+	}
+	marks := p.marks(child, true)
 	for _, f := range child.Steps {
+		for i < p.index(f.Step) && (marks[i] == answered || marks[i] != unasked && !finishedAll(child)) {
+			i++
+		}
 		if i > last || p.Procedure.Route[i].ID != f.Step {
 			return rule(RuleKind)
 		}
@@ -155,10 +148,18 @@ func (p Plan) completes(root, child State) *Rule {
 			last = i - 1 // nothing may follow
 		}
 	}
-	if i <= last && len(child.Wished) == 0 && child.Cause == 0 {
+	for marks[i] == answered {
+		i++
+	}
+	if i <= last && finishedAll(child) {
 		return rule(RuleStepsLeft)
 	}
 	return nil
+}
+
+// finishedAll tells whether a child says that it has come to the end of its steps.
+func finishedAll(child State) bool {
+	return len(child.Wished) == 0 && child.Outcome != Rejected && child.Cause == 0
 }
 
 // finished checks how step i was done.

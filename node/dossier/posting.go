@@ -1,8 +1,11 @@
 package dossier
 
 import (
+	"cmp"
+	"errors"
 	"fmt"
 	"regexp"
+	"slices"
 	"strconv"
 	"strings"
 	"time"
@@ -52,24 +55,31 @@ func Posting(s directory.Step) (directory.Limit, bool) {
 	return directory.Limit{}, false
 }
 
-// stillPosted forbids finishing the step at hand before the last day of its posting has passed. The posting begins
-// when the chain comes to the step; that day does not count (Civil Code 2015, art. 147).
-func stillPosted(s State, pl Plan, a Act) *Rule {
-	i, _ := pl.Next(s)
-	limit, ok := Posting(pl.Procedure.Route[i])
-	if !ok {
-		return nil
+// Posted is the first and the last day of the posting at hand; false at any other step. It begins when the chain
+// comes to the step; that day does not count (Civil Code 2015, art. 147). Of a, it needs the working days.
+func Posted(s State, pl Plan, a Act) (directory.Period, bool) {
+	i, left := pl.Next(s)
+	if !left || pl.Places[i] != s.Office {
+		return directory.Period{}, false
 	}
-	last := directory.DateOf(time.UnixMilli(max(s.Begun, s.DoneAt)))
+	limit, ok := Posting(pl.Procedure.Route[i])
+	first := directory.DateOf(time.UnixMilli(max(s.Begun, s.DoneAt)))
+	last := first
 	for left := limit.Amount; left > 0; {
 		if last = last.AddDays(1); limit.Unit == directory.Day || a.working(last) {
 			left--
 		}
 	}
-	if directory.DateOf(time.UnixMilli(a.At)) > last {
+	return directory.Period{From: first, To: last}, ok
+}
+
+// stillPosted forbids finishing the step at hand before the last day of its posting has passed.
+func stillPosted(s State, pl Plan, a Act) *Rule {
+	days, ok := Posted(s, pl, a)
+	if !ok || directory.DateOf(time.UnixMilli(a.At)) > days.To {
 		return nil
 	}
-	day := last.Time().Format("02/01/2006")
+	day := days.To.Time().Format("02/01/2006")
 	return &Rule{RulePosted, directory.Text{
 		VI: fmt.Sprintf("Đang niêm yết công khai đến hết ngày %s. Chỉ hoàn thành bước này sau ngày đó.", day),
 		EN: fmt.Sprintf("The public posting lasts until the end of %s. Finish this step after that day.", day),
@@ -81,4 +91,43 @@ func (a Act) working(d directory.Date) bool {
 		return !d.Weekend()
 	}
 	return a.Working(d)
+}
+
+func (t *attempt) posted() bool {
+	_, ok := Posted(t.State, t.plan, t.by)
+	return ok
+}
+
+// Remarked records what somebody has said against a posting. Its step ends only with a note on how that was settled.
+type Remarked struct {
+	Step string `cbor:"1,keyasint"`
+	Text string `cbor:"2,keyasint"`
+}
+
+// Validate checks form and bounds.
+func (b Remarked) Validate() error {
+	return errors.Join(validStep(b.Step), validText("remark", b.Text, true))
+}
+
+func (b Remarked) facts() Facts { return Facts{Note: b.Text} }
+
+func (b Remarked) fromText(s State, pl Plan, text string) (eventBody, *Rule) {
+	i, _ := pl.Next(s)
+	return Remarked{pl.Procedure.Route[i].ID, text},
+		cmp.Or(unless(text != "", RuleQuestion), unless(len(s.Remarks) < MaxAsked, RuleMany))
+}
+
+func foldRemarked(s State, _ Signed, b Remarked) (State, error) {
+	s.Remarks = append(slices.Clip(s.Remarks), b)
+	return s, nil
+}
+
+// RemarksOn are the remarks on the posting of a step.
+func RemarksOn(s State, step string) (out []string) {
+	for _, r := range s.Remarks {
+		if r.Step == step {
+			out = append(out, r.Text)
+		}
+	}
+	return out
 }

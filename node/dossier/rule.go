@@ -1,6 +1,10 @@
 package dossier
 
-import "motcua/directory"
+import (
+	"cmp"
+
+	"motcua/directory"
+)
 
 // RuleCode names the rule that forbids an act. Append only.
 type RuleCode string
@@ -65,7 +69,7 @@ func (r *Rule) Error() string { return "forbidden by rule " + string(r.Code) + "
 func Sent() *Rule { return rule(RuleSent) }
 
 // rule returns the Rule of a code.
-func rule(c RuleCode) *Rule { return &Rule{c, ruleText(c)} }
+func rule(c RuleCode) *Rule { return &Rule{c, cmp.Or(liaisonTexts[c], ruleText(c))} }
 
 // ruleText is the wording of every rule: what forbids it, and what to do.
 func ruleText(c RuleCode) directory.Text {

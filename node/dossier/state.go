@@ -33,21 +33,6 @@ const (
 	StatusResubmitted Status = "resubmitted"
 )
 
-// Child is what a root chain knows of a request.
-type Child struct {
-	ID      digest.Digest // child chain
-	Request digest.Digest // ID of the Requested event
-	To      string
-	First   string
-	Last    string
-	Due     int64 // Unix seconds
-	At      int64 // Unix milliseconds
-	Noted   bool
-	NotedAt int64         // Unix milliseconds, 0 before
-	Head    digest.Digest // of the child chain, once noted
-	Outcome Outcome
-}
-
 // Stretch is from one moment to another, Unix milliseconds.
 type Stretch struct{ From, To int64 }
 
@@ -91,12 +76,17 @@ type State struct {
 
 	Down []Downtime // when a system was down, and time did not count
 
+	// Of the work with others.
+	Children      []Child
+	Referrals     []Referral
+	Remarks       []Remarked       // on public postings
+	PartsReturned map[string]int64 // when the result of a step was handed out early, Unix milliseconds
+
 	// Of a root chain.
 	Code        string
 	Calendar    uint32
-	ArrivedAt   int64      // at the office in charge, where another received it; Unix milliseconds
-	Submission  Submission // its answers are those of now: see Supplements
-	Children    []Child
+	ArrivedAt   int64           // at the office in charge, where another received it; Unix milliseconds
+	Submission  Submission      // its answers are those of now: see Supplements
 	Method      string          // of the return
 	Served      bool            // it was finished at the counter, on paper
 	Pause       Pause           // what the applicant is asked for now
@@ -107,7 +97,7 @@ type State struct {
 	Scans       []Scan          // what the office has digitised
 	Extended    bool            // the due date was put off
 	PutOff      PutOff          // how, where it was
-	Stood       []Stretch       // when the clock stood for the applicant, and goes on; see Pause for now
+	Stood       []Stretch       // when the clock stood for the applicant or a duty; see Pause for now
 	Cause       Cause           // of the end without a result
 	Bill        Bill            // what officers have said and recorded of the fee; see Plan.Bill
 
@@ -122,6 +112,11 @@ type State struct {
 	Request digest.Digest
 	First   string
 	Last    string
+
+	Asker    digest.Digest // the chain that asked: Root, or another child
+	Nests    bool          // it asks other offices for some of its steps
+	Question string        // what it is consulted on; it has no steps then
+	Opinion  Opinion       // its answer
 
 	// Wished is what an asked office misses: of a child that was sent back, and of its root until the applicant is asked.
 	Wished []Want
@@ -148,15 +143,6 @@ func (s State) Holds(office string) bool { return s.Office == office && s.Succes
 
 // Answers is the office that has the chain, or is about to: the one to ask and to write to.
 func (s State) Answers() string { return cmp.Or(s.Successor, s.Office) }
-
-// Open is the request that has not been answered, false if there is none.
-func (s State) Open() (Child, bool) {
-	i := slices.IndexFunc(s.Children, func(c Child) bool { return !c.Noted })
-	if i < 0 {
-		return Child{}, false
-	}
-	return s.Children[i], true
-}
 
 // ErrChain is wrapped by every error about an event that does not follow from those before it.
 var ErrChain = errors.New("event does not follow")
@@ -274,16 +260,9 @@ func (s State) refused(e Signed, b Refused) (State, error) {
 func (s State) received(_ Signed, b Received) (State, error) {
 	s.IsChild, s.Root, s.Request, s.Due = true, b.Root, b.Request, b.Due
 	s.First, s.Last, s.Procedure, s.ProcVersion = b.First, b.Last, b.Procedure, b.ProcVersion
+	s.Asker, s.Nests, s.Question = cmp.Or(b.Asker, b.Root), b.Nests, b.Question
 	s.Status = StatusProcessing
 	return s, nil
-}
-
-// free refuses an act while a request is open: the root waits for its child.
-func (s State) free() error {
-	if c, open := s.Open(); open {
-		return fmt.Errorf("the chain waits for %s: %w", c.To, ErrChain)
-	}
-	return nil
 }
 
 func (s State) stepDone(e Signed, b StepDone) (State, error) {
@@ -300,50 +279,12 @@ func (s State) decided(e Signed, b Decided) (State, error) {
 	return s, s.free()
 }
 
-func (s State) requested(e Signed, b Requested) (State, error) {
-	if s.IsChild || b.To == s.Office {
-		return s, fmt.Errorf("a root chain asks another office: %w", ErrChain)
-	}
-	if b.Child != ChildID(s.Chain, len(s.Children)) {
-		return s, fmt.Errorf("the child's id is not that of request %d: %w", len(s.Children), ErrChain)
-	}
-	if err := s.free(); err != nil {
-		return s, err
-	}
-	c := Child{ID: b.Child, Request: e.ID(), To: b.To, First: b.First, Last: b.Last, Due: b.Due, At: e.Event.At}
-	s.Children = append(slices.Clip(s.Children), c)
-	s.Status, s.Wished = StatusWaiting, nil
-	return s, nil
-}
-
-func (s State) noted(e Signed, b Noted) (State, error) {
-	if b.CalledOff != 0 {
-		return foldNotedOff(s, e, b)
-	}
-	c, open := s.Open()
-	if !open || c.ID != b.Child {
-		return s, fmt.Errorf("no such request is open: %w", ErrChain)
-	}
-	c.Noted, c.NotedAt, c.Head, c.Outcome = true, e.Event.At, b.Head, b.Outcome
-	s.Children = append(slices.Clone(s.Children[:len(s.Children)-1]), c) // only the last can be open
-	s.Wished, s.Status, s.DoneAt = b.Wants, StatusProcessing, e.Event.At
-	if len(b.Wants) == 0 {
-		s.Done = c.Last
-	} else if b.Done != "" {
-		s.Done = b.Done
-	}
-	if b.Outcome != 0 {
-		s.Outcome, s.Status, s.DecidedAt = b.Outcome, StatusDecided, e.Event.At
-	}
-	return s, nil
-}
-
 func (s State) reported(_ Signed, _ Reported) (State, error) {
 	if !s.IsChild {
 		return s, fmt.Errorf("only a child reports: %w", ErrChain)
 	}
-	s.Status = StatusReported
-	return s, nil
+	s.Status, s.Wished = StatusReported, nil
+	return s, allAnswered(s)
 }
 
 func (s State) returned(_ Signed, b Returned) (State, error) {
@@ -351,7 +292,7 @@ func (s State) returned(_ Signed, b Returned) (State, error) {
 		return s, fmt.Errorf("only the root office returns a result: %w", ErrChain)
 	}
 	s.Status, s.Method = StatusReturned, b.Method
-	return s, s.free()
+	return s, allAnswered(s)
 }
 
 func (s State) handedOver(_ Signed, b HandedOver) (State, error) {

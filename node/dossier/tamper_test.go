@@ -2,6 +2,7 @@ package dossier
 
 import (
 	"errors"
+	"reflect"
 	"testing"
 
 	"motcua/crypto/record"
@@ -53,7 +54,7 @@ func TestApplyRefusesWhatDoesNotFollow(t *testing.T) {
 		"after the end":    {ended, act.Returned, ret, nil},
 		"a second start":   {free, act.Refused, Refused{Submission: forgedSubmission(t), Reason: "x"}, nil},
 		"while it waits":   {waits, act.Returned, ret, nil},
-		"asked twice":      {waits, act.Requested, Requested{ChildID(waits.Chain, 1), huyen, "appraise", "approve", "", 1}, nil},
+		"asked twice":      {waits, act.Requested, Requested{ChildID(waits.Chain, 1), huyen, "appraise", "approve", "", 1, false, false}, nil},
 		"another's body":   {free, act.Noted, ret, nil},
 		"a foreign child":  {waits, act.Noted, Noted{Child: waits.Chain, Head: waits.Head}, nil},
 		"a report at root": {free, act.Reported, Reported{}, nil},
@@ -160,7 +161,7 @@ func TestStatesShareNoMemory(t *testing.T) {
 	one := s.root.Children[1].Request
 	s.root, s.chain = base, s.chain[:len(s.chain)-1]
 	s.run("xa forward")
-	if s.root.Children[1].Request == one || base.Children[0] != s.root.Children[0] {
+	if s.root.Children[1].Request == one || !reflect.DeepEqual(base.Children[0], s.root.Children[0]) {
 		t.Error("a later act changed an earlier state")
 	}
 }

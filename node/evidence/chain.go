@@ -46,7 +46,7 @@ func (c *checker) chain(i int, rs []record.Record) (s dossier.State, err error) 
 		s = next
 		c.r.Events[first+k].Good = true
 		c.detail(&c.r.Events[first+k], e.Event)
-		c.files(first+k, GivesResults(e.Event.Kind), dossier.AttachmentsOf(e))
+		c.files(first+k, GivesResults(e.Event.Kind) && dossier.Enclosures(e) == nil, dossier.AttachmentsOf(e))
 		if e.Event.Kind == act.Struck { // the scan is no paper of the dossier
 			scan := dossier.FactsOf(e.Event).Undoes
 			at := first + slices.IndexFunc(chain, func(x dossier.Signed) bool { return x.ID() == scan })
@@ -126,19 +126,20 @@ func (c *checker) tree() {
 	if root.IsChild {
 		c.fault(BadChain, 0, nil)
 	}
+	requests := slices.Clone(root.Children) // a chain stands behind its asker
 	for _, s := range c.states[1:] {
-		i := slices.IndexFunc(root.Children, func(k dossier.Child) bool { return k.ID == s.Chain })
-		if i < 0 || known[s.Chain] || s.Root != root.Chain || !answers(s, root.Children[i]) {
+		i := slices.IndexFunc(requests, func(k dossier.Child) bool { return k.ID == s.Chain })
+		if i < 0 || known[s.Chain] || s.Root != root.Chain || !answers(s, requests[i]) {
 			c.fault(BadChain, c.events[s.Head], nil)
 		}
-		known[s.Chain] = true
+		known[s.Chain], requests = true, append(requests, s.Children...)
 	}
 	for _, e := range c.said.Ends {
 		if !slices.ContainsFunc(c.states, func(s dossier.State) bool { return s.Chain == e.Chain }) {
 			c.fault(BadChain, -1, nil)
 		}
 	}
-	for _, k := range root.Children {
+	for _, k := range requests {
 		if !slices.ContainsFunc(c.states, func(s dossier.State) bool { return s.Chain == k.ID }) {
 			o := c.office(k.To, k.At)
 			c.note(Finding{Code: NotePart, Event: c.events[k.Request], Office: &o, At: moment(k.At)})
@@ -150,5 +151,6 @@ func (c *checker) tree() {
 // has taken over from the one that was asked goes on with the chain of that one.
 func answers(child dossier.State, asked dossier.Child) bool {
 	return child.IsChild && child.Request == asked.Request && child.Origin == asked.To && child.First == asked.First && child.Last == asked.Last &&
-		(!asked.Noted || child.End == asked.Head && child.Outcome == asked.Outcome)
+		child.Question == asked.Question && (!asked.Noted || asked.Lapsed ||
+		child.End == asked.Head && child.Outcome == asked.Outcome && child.Opinion == asked.Opinion)
 }

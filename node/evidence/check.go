@@ -12,7 +12,6 @@ import (
 	"motcua/crypto/wire"
 	"motcua/directory"
 	"motcua/directory/edition"
-	"motcua/node/act"
 	"motcua/node/dossier"
 )
 
@@ -245,7 +244,7 @@ func (c *checker) steps(s dossier.Submission) {
 
 // does tells whether a step is done so, by such an office: that of the route, or one that has taken over from such a one.
 func (c *checker) does(e Event, s directory.Step) bool {
-	if (s.Kind == directory.StepDecide) != (e.Kind == act.Decided) {
+	if (s.Kind == directory.StepDecide) != (e.Outcome != 0) {
 		return false
 	}
 	return s.Office == "" && s.Level == "" || slices.ContainsFunc(c.keys.edition.Offices, func(o directory.Office) bool {

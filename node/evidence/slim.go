@@ -21,7 +21,9 @@ type Slim struct {
 }
 
 // GivesResults tells whether the files of an event of a kind are results.
-func GivesResults(k act.Kind) bool { return k == act.Decided || k == act.Corrected }
+func GivesResults(k act.Kind) bool {
+	return k == act.Decided || k == act.Corrected || k == act.Answered
+}
 
 // slim checks the event that gave a result, without its chain.
 func (c *checker) slim() error {

@@ -85,7 +85,8 @@ func (p *page) history(t *store.Tx, chain digest.Digest) (*history, error) {
 	}
 	h := &history{Involvement: d, events: d.Chain, states: statesOf(d.Chain)}
 	if chain != d.Root.Chain {
-		i := slices.IndexFunc(h.states, func(s dossier.State) bool { _, ok := ledger.ChildOf(s, chain); return ok })
+		branch := d.Branch(chain)
+		i := slices.IndexFunc(h.states, func(s dossier.State) bool { _, ok := ledger.ChildOf(s, branch); return ok })
 		if i < d.Since {
 			return nil, nil
 		}

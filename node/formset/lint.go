@@ -27,7 +27,8 @@ type vocabulary struct{ values, row, needed string }
 
 var vocabularies = map[letter.Kind]vocabulary{
 	letter.Receipt: {
-		ofLetter + "explanation", "row item remark originals certified copies files", "code name due limit in_charge",
+		ofLetter + "explanation parts",
+		"row item remark originals certified copies files", "code name due limit in_charge",
 	},
 	letter.Appoint:  {ofLetter, "", "code until"},
 	letter.Ask:      {ofLetter, "row item remark", "code item"},
@@ -38,6 +39,8 @@ var vocabularies = map[letter.Kind]vocabulary{
 	letter.Stop:     {ofStop, "", "code"},
 	letter.Paid:     {ofLetter + "amount means receipt", "", "amount"},
 	letter.Refunded: {ofLetter + "amount means receipt", "", "amount"},
+	letter.Refer:    {ofLetter + "body silence", "", "code body reason until"},
+	letter.Posting:  {ofSheet + "serial name procedure subject from to", "", "from to"},
 	letter.Control:  {ofDossier + "partners", "row item remark giver taker at timely", "code"},
 	letter.Cover:    {ofDossier + "outcome result", "row item", "code"},
 	letter.Book:     {ofSheet + "n field from to", ofList, "code"},

@@ -260,7 +260,10 @@ func (g *Giver) giveOne(ctx context.Context, v order, closing dossier.Closing, r
 	}
 	c.Sends = []ledger.Outgoing{out}
 	if next.IsChild {
-		asked, _ := ledger.ChildOf(h.Root, next.Chain)
+		asked, _, err := g.Ledger.RequestHere(h.Root, next.Chain)
+		if err != nil {
+			return err
+		}
 		c.Rows = []store.Row{g.Ledger.ChildRow(h.Root, asked, next, h.Plan)}
 	} else {
 		c.Rows, c.Tracks = []store.Row{g.Ledger.RootRow(next, h.Plan)},

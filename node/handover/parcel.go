@@ -49,7 +49,10 @@ func (g *Giver) receivedFor(
 	if h.Plan, err = g.Routes.PlanOf(h.Root); err != nil {
 		return h, e, err
 	}
-	e, err = dossier.ReceiveForSuccessor(h.Root, row.Chain, act, closing)
+	_, asker, err := g.Ledger.RequestHere(h.Root, row.Chain)
+	if err == nil {
+		e, err = dossier.ReceiveForSuccessor(asker, row.Chain, act, closing)
+	}
 	return h, e, err
 }
 
@@ -81,7 +84,7 @@ func (g *Giver) withItsDossier(
 			body.Looks, err = ledger.ToCarry(ledger.LooksAt(t, s.Chain))
 		}
 		kids, errKids := ledger.Children(t, root)
-		for _, c := range root.Children {
+		for _, c := range dossier.Requests(root, kids) {
 			if kid, ok := kids[c.ID]; ok && c.ID != s.Chain {
 				body.Chains, all = append(body.Chains, ledger.Records(kid)), append(all, kid)
 			}

@@ -38,6 +38,7 @@ type handedOver struct {
 	chain  []dossier.Signed
 	state  dossier.State
 	root   dossier.State      // state, if it is a root chain
+	asked  dossier.Child      // of a child: its request
 	copies [][]dossier.Signed // of the other chains, the root's first
 }
 
@@ -83,33 +84,24 @@ func (tk *Taker) readHandOver(b content.HandOver) (in handedOver, err error) {
 	if len(b.Chains) > content.MaxChains || in.state.IsChild == (len(b.Root) == 0) {
 		return in, content.Refuse("the chain does not come with its dossier", nil)
 	}
+	chains := b.Chains
 	if in.state.IsChild {
 		var root []dossier.Signed
 		if root, in.root, err = tk.Ledger.VerifyChain(b.Root); err != nil {
 			return in, err
 		}
-		if !belongs(in.root, in.state) {
-			return in, content.Refuse("the chain belongs to another dossier", nil)
-		}
-		in.copies = append(in.copies, root)
+		in.copies, chains = append(in.copies, root), append(slices.Clip(chains), b.Chain)
 	}
-	for _, rs := range b.Chains {
-		kid, s, err := tk.Ledger.VerifyChain(rs)
-		if err != nil {
-			return in, err
-		}
-		if !belongs(in.root, s) {
-			return in, content.Refuse("a chain in the parcel belongs to another dossier", nil)
-		}
-		in.copies = append(in.copies, kid)
+	if in.root.IsChild {
+		return in, content.Refuse("the chain belongs to another dossier", nil)
 	}
+	kids, tree, err := tk.Ledger.VerifyBelow(in.root, chains)
+	if err != nil {
+		return in, err
+	}
+	in.copies = append(in.copies, kids[:len(b.Chains)]...)
+	in.asked, _ = tree.Request(in.state.Chain)
 	return in, nil
-}
-
-// belongs tells whether a chain is that of a child which a root chain asked for.
-func belongs(root, child dossier.State) bool {
-	c, ok := ledger.ChildOf(root, child.Chain)
-	return ok && !root.IsChild && c.To == child.Origin && child.Root == root.Chain
 }
 
 // hasTaken tells whether this office has taken the chain already. What contradicts the copy here is evidence.
@@ -195,10 +187,9 @@ func (tk *Taker) storeTaken(
 	if err != nil {
 		return err
 	}
-	asked, _ := ledger.ChildOf(root, next.Chain)
 	writers := append(next.Former[:len(next.Former):len(next.Former)], from)
 	return errors.Join(t.Rows().Put(tk.Ledger.RootRow(root, pl)),
-		t.Rows().Put(tk.Ledger.ChildRow(root, asked, next, pl.Asked(next))), tk.Looks.Put(t, next.Root,
+		t.Rows().Put(tk.Ledger.ChildRow(root, in.asked, next, pl.Asked(next))), tk.Looks.Put(t, next.Root,
 			looks, writers...))
 }
 
@@ -258,8 +249,7 @@ func (tk *Taker) storeEnded(t *store.Tx, in handedOver, looks []sheet.Look) erro
 		if err != nil {
 			return err
 		}
-		asked, _ := ledger.ChildOf(in.root, in.state.Chain)
-		row = tk.Ledger.ChildRow(in.root, asked, in.state, dossier.Plan{})
+		row = tk.Ledger.ChildRow(in.root, in.asked, in.state, dossier.Plan{})
 		row.Root, row.Holder = root.Root, string(tk.Code)
 	} else {
 		row.Root, row.Holder = string(tk.Code), string(tk.Code)

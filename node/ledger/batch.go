@@ -24,7 +24,10 @@ func (b *Batch) Add(next Change) error {
 	if err != nil {
 		return err
 	}
-	b.State, b.Root, b.Begun, b.Chain = state, state, nil, append(slices.Clip(b.Chain), last)
+	b.State, b.Begun, b.Chain = state, nil, append(slices.Clip(b.Chain), last)
+	if !state.IsChild {
+		b.Root = state
+	}
 	c := &b.Change
 	if len(c.Events) == 0 {
 		c.Chain, c.Expect = next.Chain, next.Expect

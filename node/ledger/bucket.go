@@ -30,7 +30,6 @@ func Buckets() []Bucket {
 
 // bucketOf is the list that a chain of this office stands in.
 func (l *Ledger) bucketOf(s dossier.State, pl dossier.Plan) Bucket {
-	_, open := s.Open()
 	switch {
 	case s.Successor != "":
 		return BucketNone
@@ -42,7 +41,7 @@ func (l *Ledger) bucketOf(s dossier.State, pl dossier.Plan) Bucket {
 		return BucketAsked
 	case s.Status == dossier.StatusSubmitted:
 		return BucketNew
-	case open:
+	case pl.Waits(s):
 		return BucketWait
 	case pl.StatusIn(s) == dossier.StatusDone:
 		return BucketReturn

@@ -43,22 +43,6 @@ func (l *Ledger) HasChain(id digest.Digest) (has bool, err error) {
 	return has, err
 }
 
-// Children reads the chains of a root's children that this node holds.
-func Children(t *store.Tx, root dossier.State) (map[digest.Digest][]dossier.Signed, error) {
-	out := map[digest.Digest][]dossier.Signed{}
-	for _, c := range root.Children {
-		chain, _, err := ReadChain(t, c.ID)
-		if errors.Is(err, store.ErrNotFound) {
-			continue
-		}
-		if err != nil {
-			return nil, err
-		}
-		out[c.ID] = chain
-	}
-	return out, nil
-}
-
 // VerifyChain reads, verifies and folds a chain that came from another office. A signer not known yet means "not now":
 // a newer edition may know it.
 func (l *Ledger) VerifyChain(rs []record.Record) ([]dossier.Signed, dossier.State, error) {
@@ -98,7 +82,7 @@ func (l *Ledger) PutCopy(t *store.Tx, chain []dossier.Signed) error {
 	return err
 }
 
-// ChildOf finds a request of a root chain by the id of its child chain.
+// ChildOf finds a request that a chain itself has made, by the id of its child chain.
 func ChildOf(root dossier.State, id digest.Digest) (dossier.Child, bool) {
 	for _, c := range root.Children {
 		if c.ID == id {

@@ -9,9 +9,13 @@ import (
 // Issues are the [Tree.Results], with what has become of them.
 func (d Tree) Issues() []dossier.Issue {
 	out := slices.Clone(d.Root.Issues)
-	for _, c := range d.Root.Children {
-		if kid, err := dossier.Replay(d.Kids[c.ID]); err == nil && c.Noted {
-			out = append(out, kid.Issues...)
+	for _, c := range d.Requests() {
+		kid, _ := dossier.Replay(d.Kids[c.ID]) // zero where it is not here
+		for _, is := range kid.Issues {
+			early := slices.Contains(c.Progress.Ready, is.Step) || d.Root.PartsReturned[is.Step] != 0
+			if !c.Consults() && (c.Noted || early) {
+				out = append(out, is)
+			}
 		}
 	}
 	return out

@@ -23,6 +23,8 @@ type Held struct {
 	State dossier.State
 	Root  dossier.State // of a child: the copy of its root chain; else State
 	Plan  dossier.Plan
+	// Brought are chains below it that are stored with its next event.
+	Brought [][]dossier.Signed
 }
 
 // Load reads a chain of this node with its row and plan.

@@ -45,10 +45,19 @@ func (l *Ledger) ReadInvolvement(t *store.Tx, id digest.Digest) (d Involvement, 
 	d.Plan.Procedure, _ = l.Catalogue.Procedure(d.Root.Procedure, d.Root.ProcVersion)
 	if !l.isOrSucceeds(d.Root.Submission.Office) {
 		d.Since = slices.IndexFunc(d.Chain, func(e dossier.Signed) bool {
-			return l.isOrSucceeds(e.Event.Office) || l.isOrSucceeds(dossier.SentTo(e.Event))
+			return l.isOrSucceeds(e.Event.Office) || l.isOrSucceeds(dossier.SentTo(e.Event)) ||
+				l.askedBelow(d.Tree, dossier.ChildNamed(e.Event))
 		})
 	}
 	return d, nil
+}
+
+// askedBelow tells whether a child, or a chain below it, has asked this office.
+func (l *Ledger) askedBelow(d Tree, child digest.Digest) bool {
+	kid, _ := dossier.Replay(d.Kids[child]) // zero where it is not here
+	return slices.ContainsFunc(dossier.Requests(kid, d.Kids), func(c dossier.Child) bool {
+		return l.isOrSucceeds(c.To)
+	})
 }
 
 // BeforeChain is the state of a stored submission before its first event.

@@ -103,9 +103,12 @@ func (l *Ledger) figureNow(t *store.Tx, r store.Row) ([]byte, error) {
 }
 
 func (l *Ledger) requestNow(t *store.Tx, root dossier.State, id digest.Digest, err error) ([]byte, error) {
-	asked, ok := ChildOf(root, id)
-	if err != nil || !ok {
+	if err != nil {
 		return nil, err
+	}
+	asked, _, err := RequestOf(t, root, id)
+	if err != nil {
+		return nil, UnlessNotFound(err)
 	}
 	_, child, err := ReadChain(t, id)
 	if errors.Is(err, store.ErrNotFound) {

@@ -54,8 +54,8 @@ func (l *Ledger) ChildRow(root dossier.State, c dossier.Child, child dossier.Sta
 		Figure: l.requestFigure(root, c, child),
 	}
 	if child.Length > 0 {
-		r.Status, r.Step, r.Updated, r.Accepted = string(child.Status), stepID(pl, child), child.At, child.Begun
-		r.Bucket, r.Decided, r.Holder, r.Due = "", child.DecidedAt, child.Answers(), child.Due
+		r.Status, r.Step, r.Updated, r.Accepted = string(pl.StatusIn(child)), stepID(pl, child), child.At, child.Begun
+		r.Bucket, r.Decided, r.Holder, r.Due = "", child.DecidedAt, child.Answers(), DueNow(child)
 		if child.Holds(string(l.Code)) {
 			r.Bucket = string(l.bucketOf(child, pl))
 		}
@@ -82,10 +82,13 @@ func (l *Ledger) SubmissionRow(id digest.Digest, s dossier.Submission) store.Row
 }
 
 // DueNow is the date that counts now, Unix seconds: while the applicant is asked for something, that by which he is to
-// reply.
+// reply. There is none while the clock stands for a financial duty, unless it was overdue before.
 func DueNow(s dossier.State) int64 {
 	if s.Paused() {
 		return s.Pause.Until
+	}
+	if since := dossier.Stands(s); since != 0 && since/1000 < s.Due {
+		return 0
 	}
 	return s.Due
 }
@@ -93,7 +96,7 @@ func DueNow(s dossier.State) int64 {
 // Holder is the office at which a dossier is: the one with an open request, else the one that answers for it.
 func Holder(s dossier.State) string {
 	if c, open := s.Open(); open {
-		return c.To
+		return c.Holder()
 	}
 	return s.Answers()
 }

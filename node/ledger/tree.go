@@ -1,6 +1,8 @@
 package ledger
 
 import (
+	"slices"
+
 	"motcua/crypto/digest"
 	"motcua/crypto/record"
 	"motcua/node/dossier"
@@ -18,22 +20,17 @@ type Tree struct {
 	Looks []sheet.Look
 }
 
-// Results are those of the root chain and of the children it has taken note of.
-func (d Tree) Results() []dossier.Attachment {
-	out := d.Root.Results[:len(d.Root.Results):len(d.Root.Results)]
-	for _, c := range d.Root.Children {
-		for _, a := range Attachments(d.Kids[c.ID]) {
-			if c.Noted {
-				out = append(out, a)
-			}
-		}
+// Results are those of the root chain, of the children that were taken note of, and the partial results of others.
+func (d Tree) Results() (out []dossier.Attachment) {
+	for _, is := range d.Issues() {
+		out = append(out, is.Files...)
 	}
 	return out
 }
 
 // all are the papers and results.
 func (d Tree) all() []dossier.Attachment {
-	return append(d.Root.Papers(), d.Results()...)
+	return slices.Concat(d.Root.Papers(), d.Enclosures(), d.Results())
 }
 
 // ReadTree reads a dossier by its root chain, as far as this node holds it.

@@ -66,11 +66,16 @@ const (
 	Reopened  News = 130
 	Complaint News = 131 // the office has acted on feedback or a complaint
 
+	PartReady News = 110 // one of several results is there
+	DutySet   News = 111 // the tax office has given its notice
+	Resumed   News = 112 // the clock goes on after a financial duty
+
 	trial News = 255 // of the settings; never stored
 )
 
 // names are the words for the news in keys of package text and in settings.
 var names = map[News]string{
+	PartReady: "part", DutySet: "duty", Resumed: "resumed",
 	Accepted: "accepted", Refused: "refused", Asked: "asked", Completed: "completed", Extended: "extended", Ready: "ready", Returned: "returned",
 	Stopped: "stopped", Moved: "moved", Arrived: "arrived", Amended: "amended", trial: "trial",
 	Reopened: "reopened", Complaint: "complaint",

@@ -59,8 +59,23 @@ func newsOf(before, next dossier.State, pl dossier.Plan, e dossier.Event) notice
 		return notice.None // else whoever files under another's address could have him written to without end
 	case news == notice.Moved && next.Paused():
 		return notice.Asked // the reply goes to another desk
+	case news == notice.None && !next.Paused() && !next.Ended():
+		return progressNews(before, next, pl)
 	}
 	return news
+}
+
+// progressNews tells of a financial duty or a partial result, on whichever chain of the dossier it came about.
+func progressNews(before, next dossier.State, pl dossier.Plan) notice.News {
+	switch was, is := dossier.OpenDuty(before), dossier.OpenDuty(next); {
+	case is.NoticeAt > was.NoticeAt:
+		return notice.DutySet
+	case len(pl.Progress(next).Ready) > len(pl.Progress(before).Ready):
+		return notice.PartReady
+	case was.From != 0 && is.From == 0:
+		return notice.Resumed
+	}
+	return notice.None
 }
 
 // Notices are those about the event that has led from one state of a root chain to the next, to be stored with it.

@@ -102,7 +102,7 @@ func (ac *Acts) following(ctx context.Context, h ledger.Held, e dossier.Event) (
 	}
 	chain := append(h.Chain[:len(h.Chain):len(h.Chain)], signed)
 	if next.IsChild {
-		err = ac.followChild(ctx, &c, next, h.Plan, chain)
+		err = ac.followChild(ctx, &c, h, next, chain)
 	} else {
 		err = ac.followRoot(ctx, &c, h.State, next, h.Plan, chain)
 	}
@@ -122,38 +122,41 @@ func (ac *Acts) followRoot(
 	if err := ac.Post.followScan(ctx, c, next, chain); err != nil {
 		return err
 	}
-	if asked, open := next.Open(); open && len(next.Children) > len(before.Children) {
-		out, err := ac.Post.requestParcel(ctx, next, asked, chain)
-		if err != nil {
-			return err
-		}
-		c.Sends = append(c.Sends, out)
+	if err := ac.Post.followRequest(ctx, c, next, chain); err != nil {
+		return err
 	}
 	out, err := ac.Post.statusChange(ctx, before, next, pl, chain)
 	c.Sends = append(c.Sends, out...)
 	return err
 }
 
-// followChild adds row and report of a child chain that has grown.
+// followChild adds row, request and report of a child chain that has grown.
 func (ac *Acts) followChild(
-	ctx context.Context, c *ledger.Change, next dossier.State, pl dossier.Plan, chain []dossier.Signed,
+	ctx context.Context, c *ledger.Change, h ledger.Held, next dossier.State, chain []dossier.Signed,
 ) error {
-	var root dossier.State
-	err := ac.Store.View(func(t *store.Tx) (err error) { _, root, err = ledger.ReadChain(t, next.Root); return err })
+	_, root, err := ac.Ledger.ChainHere(next.Root)
 	if err != nil {
 		return err
 	}
-	asked, _ := ledger.ChildOf(root, next.Chain)
-	c.Rows = append(c.Rows, ac.Ledger.ChildRow(root, asked, next, pl))
-	switch {
-	case next.Status != dossier.StatusReported:
-		return nil
-	case next.Head != next.End && ac.Routes.Addressee(root.Answers()) == string(ac.Code):
-		return nil // a result is amended, and the root chain is here too
-	case root.Holds(string(ac.Code)): // both were handed over to this office
-		return ac.Arrivals.noteHere(ctx, c, next)
+	asked, asker, err := ac.Ledger.RequestHere(root, next.Chain)
+	if err != nil {
+		return err
 	}
-	out, err := ac.Post.reportParcel(ctx, next, chain)
+	c.Rows = append(c.Rows, ac.Ledger.ChildRow(root, asked, next, h.Plan))
+	if err := ac.Post.followRequest(ctx, c, next, chain); err != nil {
+		return err
+	}
+	news, to := h.Plan.HasNews(h.State, next, chain[len(chain)-1].Event.Kind), ac.Routes.Addressee(asker.Answers())
+	h.State, h.Chain = next, chain
+	switch {
+	case !news:
+		return nil
+	case next.Ended() && next.Head != next.End && to == string(ac.Code):
+		return nil // a result is amended, and the asker is here too
+	case asker.Holds(string(ac.Code)):
+		return ac.Arrivals.noteHere(ctx, c, h)
+	}
+	out, err := ac.Post.reportParcel(ctx, h, to)
 	c.Sends = append(c.Sends, out)
 	return err
 }
@@ -175,17 +178,27 @@ func (ac *Acts) FinishStep(
 	return ac.Record(ctx, actor, act.StepDone, chain, note, token)
 }
 
-// Forward asks the office of the step at hand for it; the request is in the outbox when it returns.
+// Forward asks the office of the step at hand for it, and the offices of the steps that run in parallel to it. The
+// requests are in the outbox when it returns.
 func (ac *Acts) Forward(ctx context.Context, actor directory.Account, chain digest.Digest, note, token string) error {
-	return ac.perform(ctx, actor, act.Requested, chain,
-		token, func(h ledger.Held, a dossier.Act) (dossier.Event, []dossier.Attachment, error) {
-			due, err := ac.childDue(h, a.At)
+	return Batches{ac}.Do(ctx, actor, act.Requested, chain, token, func(b *ledger.Batch, a dossier.Act) error {
+		for {
+			due, err := ac.childDue(b.Held, a.At)
 			if err != nil {
-				return dossier.Event{}, nil, err
+				return err
 			}
-			e, err := dossier.Forward(h.State, h.Plan, a, premises.Visible(note), due)
-			return e, nil, err
-		})
+			e, err := dossier.Forward(b.State, b.Plan, a, premises.Visible(note), due)
+			if _, refused := errors.AsType[*dossier.Rule](err); refused && len(b.Change.Events) > 0 {
+				return nil // no other office can be asked yet
+			}
+			if err == nil {
+				err = ac.Add(ctx, b, e)
+			}
+			if err != nil {
+				return err
+			}
+		}
+	})
 }
 
 // childDue is when the answer to a request is expected: its steps' budget from now on, within the root's due date.
@@ -194,7 +207,7 @@ func (ac *Acts) childDue(h ledger.Held, at int64) (int64, error) {
 	if !ok {
 		return h.State.Due, nil
 	}
-	budget := h.Plan.Budget(i, h.Plan.Stretch(i))
+	budget := h.Plan.Budget(i, h.Plan.Reach(h.State, i))
 	if budget == 0 {
 		return h.State.Due, nil
 	}
@@ -235,9 +248,12 @@ func (ac *Acts) receive(ctx context.Context, actor directory.Account, child dige
 	if err := ac.Rights.RequireSight("receive", actor, root.Procedure, root.ProcVersion); err != nil {
 		return err
 	}
-	asked, _ := ledger.ChildOf(root, child)
+	asked, asker, err := ac.Ledger.RequestHere(root, child)
+	if err != nil {
+		return premises.AsNotFound("receive", err)
+	}
 	works := people.Receiving(pl.Procedure, asked.First)
-	e, err := dossier.Receive(root, child, ac.Rights.ActOn(actor, works...))
+	e, err := dossier.Receive(asker, child, ac.Rights.ActOn(actor, works...))
 	if err != nil {
 		return ac.Rights.NameWhoMay(err, act.Received, works...)
 	}

@@ -1,7 +1,6 @@
 package office
 
 import (
-	"cmp"
 	"context"
 	"errors"
 	"fmt"
@@ -15,7 +14,6 @@ import (
 	"motcua/node/dossier"
 	"motcua/node/ledger"
 	"motcua/node/premises"
-	"motcua/node/sheet"
 	"motcua/node/store"
 	"motcua/replication"
 )
@@ -81,7 +79,7 @@ func (ar *Arrivals) judge(ctx context.Context, p replication.Parcel, c replicati
 		})
 	case content.KindReport:
 		return judged(ctx, ar, body, from, c.Files, func(from string, b content.Report) (ledger.Change, error) {
-			return ar.takeReport(ctx, from, b)
+			return ar.takeReport(ctx, from, b, c.Files)
 		})
 	}
 	return judged(ctx, ar, body, from, c.Files, ar.takeStatus)
@@ -170,36 +168,30 @@ func (ar *Arrivals) Arrive(r record.Record, s dossier.Submission) ledger.Change 
 	}
 }
 
-// takeRequest takes in a root chain with a request to this office.
+// takeRequest takes in a dossier in which a chain asks this office.
 func (ar *Arrivals) takeRequest(from string, b content.Request) (ledger.Change, error) {
 	chain, root, err := ar.Ledger.VerifyChain(b.Root)
 	if err != nil {
 		return ledger.Change{}, err
 	}
-	asked, ok := ledger.ChildOf(root, b.Child)
-	if !ok || asked.To != string(ar.Code) || root.Office != from || root.IsChild || len(b.Chains) > content.MaxChains {
+	kids, tree, err := ar.Ledger.VerifyBelow(root, b.Chains)
+	if err != nil {
+		return ledger.Change{}, err
+	}
+	asked, asker := tree.Request(b.Child)
+	if asked.To != string(ar.Code) || asker.Office != from || root.IsChild {
 		return ledger.Change{}, content.Refuse("the request is of another office or for another office", nil)
 	}
 	pl, err := ar.Routes.PlanOf(root)
 	if err != nil {
 		return ledger.Change{}, err // not in our edition yet
 	}
-	copies := [][]dossier.Signed{chain}
-	for _, rs := range b.Chains {
-		kid, s, err := ar.Ledger.VerifyChain(rs)
-		if err != nil {
-			return ledger.Change{}, err
-		}
-		if c, ok := ledger.ChildOf(root, s.Chain); !ok || c.To != s.Origin || s.Root != root.Chain {
-			return ledger.Change{}, content.Refuse("a chain in the parcel belongs to another dossier", nil)
-		}
-		copies = append(copies, kid)
-	}
+	copies := append([][]dossier.Signed{chain}, kids...)
 	c := ledger.Change{
 		Chain: root.Chain, Files: ledger.Attachments(copies...),
 		Extra: func(t *store.Tx) error { return ar.storeRequest(t, root, asked, pl, copies) },
 	}
-	if root.OnItsWay() {
+	if root.OnItsWay() && !asker.IsChild {
 		return ar.beginOnArrival(c, root, asked, pl)
 	}
 	return c, nil
@@ -209,13 +201,11 @@ func (ar *Arrivals) takeRequest(from string, b content.Request) (ledger.Change, 
 func (ar *Arrivals) storeRequest(
 	t *store.Tx, root dossier.State, asked dossier.Child, pl dossier.Plan, copies [][]dossier.Signed,
 ) error {
-	for _, c := range copies {
-		if err := ar.Ledger.PutCopy(t, c); err != nil {
-			return err
-		}
+	if err := ar.Ledger.PutCopies(t, copies); err != nil {
+		return err
 	}
 	if _, current, err := ledger.ReadChain(t, root.Chain); err == nil {
-		if err := t.Rows().Put(ar.Ledger.RootRow(current, pl)); err != nil {
+		if err := t.Rows().Put(ar.Ledger.RootRow(current, pl.Asked(current))); err != nil {
 			return err
 		}
 	}
@@ -227,78 +217,6 @@ func (ar *Arrivals) storeRequest(
 		return err
 	}
 	return t.Rows().Put(ar.Ledger.ChildRow(root, asked, child, pl))
-}
-
-// takeReport takes note of a child chain that has ended.
-func (ar *Arrivals) takeReport(ctx context.Context, from string, b content.Report) (ledger.Change, error) {
-	kid, child, err := ar.Ledger.VerifyChain(b.Child)
-	if err != nil {
-		return ledger.Change{}, err
-	}
-	if child.Office != from || !child.IsChild {
-		return ledger.Change{}, content.Refuse("the report is another office's", nil)
-	}
-	h, err := ar.Ledger.Load("take report", child.Root)
-	if directory.CodeOf(err) == directory.NotFound {
-		return ledger.Change{}, ar.notHere()
-	}
-	if err != nil {
-		return ledger.Change{}, err
-	}
-	asked, ok := ledger.ChildOf(h.State, child.Chain)
-	if !ok {
-		return ledger.Change{}, ar.Ledger.RefuseUnasked("this office has not asked for it")
-	}
-	if asked.Noted && asked.Head == child.End {
-		return ar.takeAmended(h, kid, child)
-	}
-	if !h.State.Holds(string(ar.Code)) {
-		return ledger.Change{}, &content.Unwelcome{Why: replication.HandedOver, Note: h.State.Answers()}
-	}
-	if h.State.OnItsWay() && child.Origin == asked.To { // the report has overtaken the receipt: judge it again
-		return ledger.Change{}, cmp.Or(ar.startClock(ctx, child.Root, child.Begun/1000), store.ErrHeadMoved)
-	}
-	return ar.noteReport(ctx, h, asked, kid, child, b.Looks)
-}
-
-func (ar *Arrivals) noteReport(
-	ctx context.Context, h ledger.Held, asked dossier.Child, kid []dossier.Signed, child dossier.State,
-	looks []sheet.Look,
-) (ledger.Change, error) {
-	e, err := dossier.Note(h.State, child, h.Plan, ar.System())
-	if rule, ok := errors.AsType[*dossier.Rule](err); ok {
-		u := &content.Unwelcome{
-			Why: replication.Unwelcome, Note: "the report does not answer the request: " + rule.Error(),
-		}
-		if asked.Noted { // a second end of a chain that has been noted: both are kept
-			u.Evidence = func(t *store.Tx) error { return ar.Ledger.PutCopy(t, kid) }
-		}
-		return ledger.Change{}, u
-	}
-	if err != nil {
-		return ledger.Change{}, err
-	}
-	signed, next, err := ar.Ledger.Sign(h.State, e)
-	if err != nil {
-		return ledger.Change{}, err
-	}
-	sends, err := ar.Post.statusChange(ctx, h.State, next, h.Plan, append(h.Chain[:len(h.Chain):len(h.Chain)], signed))
-	if err != nil {
-		return ledger.Change{}, err
-	}
-	c := ledger.Change{
-		Chain: next.Chain, Expect: h.State.Head, Events: []dossier.Signed{signed}, Files: ledger.Attachments(kid),
-		Rows: []store.Row{ar.Ledger.RootRow(next, h.Plan)}, Tracks: []directory.Track{ar.Ledger.TrackOf(next, h.Plan)},
-		Sends: sends, Notices: ar.Notifier.Notices(h.State, next, h.Plan, e),
-		Extra: func(t *store.Tx) error {
-			if err := ar.Ledger.PutCopy(t, kid); err != nil {
-				return err
-			}
-			return ar.Looks.Put(t, next.Chain, looks,
-				append(child.Former[:len(child.Former):len(child.Former)], child.Office)...)
-		},
-	}
-	return c, nil
 }
 
 // takeStatus takes in what became of a submission that was handed in here.

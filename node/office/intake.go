@@ -76,7 +76,7 @@ func (ac *Acts) Admit(
 	return ac.Add(ctx, b, e)
 }
 
-// Add signs an event of a root chain, and adds it to a batch with all that follows from it.
+// Add signs an event, and adds it to a batch with all that follows from it.
 func (ac *Acts) Add(ctx context.Context, b *ledger.Batch, e dossier.Event) error {
 	c, err := ac.following(ctx, b.Held, e)
 	if err != nil {

@@ -21,6 +21,7 @@ import (
 	"motcua/node/finder"
 	"motcua/node/handover"
 	"motcua/node/ledger"
+	"motcua/node/liaison"
 	"motcua/node/lobby"
 	"motcua/node/notify"
 	"motcua/node/outage"
@@ -92,6 +93,7 @@ type Office struct {
 
 	Persons   persons.Register
 	Links     persons.Links
+	Liaison   liaison.Liaison
 	Reception counter.Reception
 
 	Complaints complaint.Register

@@ -3,6 +3,7 @@ package office
 import (
 	"context"
 	"errors"
+	"slices"
 	"time"
 
 	"motcua/crypto/digest"
@@ -26,8 +27,8 @@ func arrivalAt(here *premises.Premises, pl dossier.Plan, at time.Time) (dossier.
 	}
 	due, x, err := days.Due(at, pl.Procedure.Limit)
 	in := dossier.Arrived{At: at.Unix(), Due: due.Unix(), Calendar: x.Calendar, PartDue: due.Unix()}
-	last := pl.Stretch(0)
-	if budget := pl.Budget(0, last); budget > 0 && last < len(pl.Places)-2 { // other offices need their time too
+	last := slices.Index(pl.Places, pl.Places[len(pl.Places)-1]) - 1         // before the receiving office's first step
+	if budget := pl.Budget(0, last); budget > 0 && last < len(pl.Places)-2 { // which needs its time too
 		in.PartDue = min(in.Due, days.Add(at, budget).Unix())
 	}
 	return in, err

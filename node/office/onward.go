@@ -8,7 +8,6 @@ import (
 	"motcua/crypto/digest"
 	"motcua/directory"
 	"motcua/node/content"
-	"motcua/node/dossier"
 	"motcua/node/ledger"
 	"motcua/node/store"
 	"motcua/replication"
@@ -20,34 +19,6 @@ func (ar *Arrivals) notHere() error {
 		return errors.New("no such dossier here, but it may yet be handed over by an office that has closed")
 	}
 	return ar.Ledger.RefuseUnasked("no such dossier here")
-}
-
-// noteHere takes note of a child that was done at this office too, as both chains were handed over to it.
-func (ar *Arrivals) noteHere(ctx context.Context, c *ledger.Change, child dossier.State) error {
-	ar.Regainer.AwaitChain(ctx, child.Root)
-	h, err := ar.Ledger.Load("note", child.Root)
-	if err == nil && h.State.OnItsWay() { // it was handed over before the receipt came
-		if err = ar.startClock(ctx, child.Root, child.Begun/1000); err == nil {
-			h, err = ar.Ledger.Load("note", child.Root)
-		}
-	}
-	if err != nil {
-		return err
-	}
-	e, err := dossier.Note(h.State, child, h.Plan, ar.System())
-	if err != nil {
-		return err
-	}
-	signed, next, err := ar.Ledger.Sign(h.State, e)
-	if err != nil {
-		return err
-	}
-	c.Sends, err = ar.Post.statusChange(ctx, h.State, next, h.Plan, append(h.Chain[:len(h.Chain):len(h.Chain)], signed))
-	c.Rows, c.Tracks = append(c.Rows, ar.Ledger.RootRow(next, h.Plan)),
-		append(c.Tracks, ar.Ledger.TrackOf(next, h.Plan))
-	c.Notices = ar.Notifier.Notices(h.State, next, h.Plan, e)
-	c.Extra = func(t *store.Tx) error { return t.Append(next.Chain, h.State.Head, []dossier.Signed{signed}) }
-	return err
 }
 
 // sendOn sends a report or reply that an office has refused because its dossier is another's by now to that one: the
@@ -111,21 +82,21 @@ func (ar *Arrivals) onward(ctx context.Context, w store.Waiting, to string) (c l
 	return ar.Drafts.takeReply(ctx, to, content.Reply{Reply: signed})
 }
 
-// reportTo is the report of a child chain to an office that has its root chain, which may be this one.
+// reportTo is the report of a child chain to an office that has its asker, which may be this one.
 func (ar *Arrivals) reportTo(ctx context.Context, chain digest.Digest, to string) (c ledger.Change, err error) {
 	h, err := ar.Ledger.Load("report", chain)
 	if err != nil {
 		return c, err
 	}
 	if to == string(ar.Code) {
-		if _, root, errRoot := ar.Ledger.ChainHere(h.State.Root); errRoot != nil || !root.Holds(to) {
+		if _, root, errRoot := ar.Ledger.ChainHere(h.State.Asker); errRoot != nil || !root.Holds(to) {
 			return c, errors.Join(errRoot,
 				directory.Errorf("report", directory.Conflict, "the dossier is still on its way here"))
 		}
-		err = ar.noteHere(ctx, &c, h.State)
+		err = ar.noteHere(ctx, &c, h)
 		return c, err
 	}
-	out, err := ar.Post.reportParcelTo(ctx, h.State, h.Chain, to)
+	out, err := ar.Post.reportParcel(ctx, h, to)
 	c.Sends = []ledger.Outgoing{out}
 	return c, err
 }

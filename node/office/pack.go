@@ -4,9 +4,11 @@ import (
 	"context"
 	"fmt"
 	"io"
+	"slices"
 	"time"
 
 	"motcua/crypto/digest"
+	"motcua/crypto/record"
 	"motcua/directory"
 	"motcua/node/content"
 	"motcua/node/dossier"
@@ -65,6 +67,7 @@ func (ps *Post) statusChange(
 		(now == dossier.StatusDone || pl.StatusIn(before) == dossier.StatusDone || next.Ended()) ||
 		next.Reopenings > before.Reopenings
 	if !result && next.Code == before.Code && next.Paused() == before.Paused() && next.Due == before.Due &&
+		dossier.Stands(next) == dossier.Stands(before) &&
 		sameBill(pl.Bill(before), pl.Bill(next)) {
 		return nil, nil
 	}
@@ -96,51 +99,69 @@ func (ps *Post) StatusParcel(
 	return []ledger.Outgoing{out}, nil
 }
 
-// requestParcel carries a root chain, with what earlier children answered, to the office it asks.
+// followRequest sends the request that the last event of a chain has made, if it has made one.
+func (ps *Post) followRequest(ctx context.Context, c *ledger.Change, s dossier.State, chain []dossier.Signed) error {
+	if !chain[len(chain)-1].Event.Kind.Asks() {
+		return nil
+	}
+	out, err := ps.requestParcel(ctx, s, s.Children[len(s.Children)-1], chain)
+	if err == nil {
+		c.Sends = append(c.Sends, out)
+	}
+	return err
+}
+
+// requestParcel carries a dossier, as far as it is here, to an office that one of its chains asks.
 func (ps *Post) requestParcel(
-	ctx context.Context, root dossier.State, asked dossier.Child, chain []dossier.Signed,
+	ctx context.Context, asker dossier.State, asked dossier.Child, chain []dossier.Signed,
 ) (ledger.Outgoing, error) {
-	body := content.Request{Root: ledger.Records(chain), Child: asked.ID}
-	all := [][]dossier.Signed{chain}
-	err := ps.Store.View(func(t *store.Tx) error {
-		kids, err := ledger.Children(t, root)
-		for _, k := range root.Children {
-			if kid, ok := kids[k.ID]; ok {
-				body.Chains = append(body.Chains, ledger.Records(kid))
-				all = append(all, kid)
+	top, root := chain, asker
+	var kids [][]dossier.Signed
+	err := ps.Store.View(func(t *store.Tx) (err error) {
+		if asker.IsChild {
+			if top, root, err = ledger.ReadChain(t, asker.Root); err != nil {
+				return err
 			}
 		}
+		kids, err = ledger.Below(t, root, chain)
 		return err
 	})
 	if err != nil {
 		return ledger.Outgoing{}, err
 	}
-	out, err := ps.Pack(ctx, asked.To, root.Chain, content.KindRequest, body, ledger.Attachments(all...))
+	body := content.Request{Root: ledger.Records(top), Child: asked.ID, Chains: recordsOf(kids)}
+	body.Nested = slices.ContainsFunc(slices.Concat(kids...), func(e dossier.Signed) bool {
+		return e.Event.Kind.Asks()
+	})
+	files := ledger.Attachments(append([][]dossier.Signed{top}, kids...)...)
+	out, err := ps.Pack(ctx, asked.To, asker.Chain, content.KindRequest, body, files)
 	out.Key = asked.ID
 	return out, err
 }
 
-// reportParcel carries a child chain that has ended to its root office, with the looks at the dossier here.
-func (ps *Post) reportParcel(
-	ctx context.Context, child dossier.State, chain []dossier.Signed,
-) (ledger.Outgoing, error) {
-	_, root, err := ps.Ledger.ChainHere(child.Root)
-	if err != nil {
-		return ledger.Outgoing{}, err
+func recordsOf(chains [][]dossier.Signed) (out [][]record.Record) {
+	for _, c := range chains {
+		out = append(out, ledger.Records(c))
 	}
-	return ps.reportParcelTo(ctx, child, chain, ps.Routes.Addressee(root.Answers()))
+	return out
 }
 
-func (ps *Post) reportParcelTo(
-	ctx context.Context, child dossier.State, chain []dossier.Signed, to string,
-) (ledger.Outgoing, error) {
-	body := content.Report{Child: ledger.Records(chain)}
-	err := ps.Store.View(func(t *store.Tx) (err error) {
-		body.Looks, err = ledger.ToCarry(ps.Looks.RecordedHere(t, child.Root, child.Former...))
+// reportParcel carries a child chain to the office of its asker, with the chains below it and the looks at the
+// dossier that their offices have recorded.
+func (ps *Post) reportParcel(ctx context.Context, h ledger.Held, to string) (ledger.Outgoing, error) {
+	body := content.Report{Child: ledger.Records(h.Chain), Interim: !h.State.Ended()}
+	all := [][]dossier.Signed{h.Chain}
+	err := ps.Store.View(func(t *store.Tx) error {
+		below, err := ledger.Below(t, h.State, h.Brought...)
+		if err != nil {
+			return err
+		}
+		body.Chains, all = recordsOf(below), append(all, below...)
+		body.Looks, err = ledger.ToCarry(ps.Looks.RecordedHere(t, h.State.Root, writers(all)...))
 		return err
 	})
 	if err != nil {
 		return ledger.Outgoing{}, err
 	}
-	return ps.Pack(ctx, to, child.Chain, content.KindReport, body, ledger.Attachments(chain))
+	return ps.Pack(ctx, to, h.State.Chain, content.KindReport, body, ledger.Attachments(all...))
 }

@@ -146,7 +146,11 @@ func (ps *Post) packAnew(ctx context.Context, w store.Waiting) (ledger.Outgoing,
 	case content.KindHandOver.String():
 		return ps.Giver.Parcel(ctx, h.State, h.Chain)
 	case content.KindReport.String():
-		return ps.reportParcelTo(ctx, h.State, h.Chain, ps.answersNow(ctx, h.Root))
+		_, asker, err := ps.Ledger.RequestHere(h.Root, h.State.Chain)
+		if err != nil {
+			return ledger.Outgoing{}, err
+		}
+		return ps.reportParcel(ctx, h, ps.answersNow(ctx, asker))
 	case content.KindStatus.String():
 		outs, err := ps.StatusParcel(ctx, h.State, h.Plan, h.Chain)
 		if err == nil && len(outs) == 0 {

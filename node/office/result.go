@@ -4,19 +4,15 @@ import (
 	"bytes"
 	"context"
 	"errors"
-	"slices"
 
 	"motcua/crypto/digest"
 	"motcua/directory"
 	"motcua/node/act"
 	"motcua/node/blob"
-	"motcua/node/content"
 	"motcua/node/dossier"
 	"motcua/node/ledger"
 	"motcua/node/premises"
 	"motcua/node/result"
-	"motcua/node/store"
-	"motcua/replication"
 )
 
 // Results are the acts that sign, correct and recall results. Actor, token and errors are as with [Acts].
@@ -112,39 +108,4 @@ func (rs *Results) keep(
 		g.File = &blob.Upload{Name: g.Draft.FileName(), Body: bytes.NewReader(signed)}
 	}
 	return rs.Acts.seal(ctx, *g.File, "", MaxResult)
-}
-
-// takeAmended takes in a child chain whose report was noted before. If it has grown since, a result was amended.
-func (ar *Arrivals) takeAmended(h ledger.Held, kid []dossier.Signed, child dossier.State) (ledger.Change, error) {
-	c := ledger.Change{Chain: h.State.Chain, Files: ledger.Attachments(kid)}
-	if child.Head == child.End { // another parcel brought it before
-		return c, nil
-	}
-	c.Also(func(t *store.Tx) error { return ar.Ledger.PutCopy(t, kid) })
-	_, known, err := ar.Ledger.ChainHere(child.Chain)
-	if err != nil && !errors.Is(err, store.ErrNotFound) {
-		return c, err
-	}
-	grown := known.Length < child.Length &&
-		slices.ContainsFunc(kid, func(e dossier.Signed) bool { return e.ID() == known.Head })
-	switch {
-	case !grown:
-		return c, nil
-	case !h.State.Holds(string(ar.Code)) && !h.State.Ended():
-		return ledger.Change{}, &content.Unwelcome{Why: replication.HandedOver, Note: h.State.Answers()}
-	case !h.State.Holds(string(ar.Code)) || h.State.Ended() && ar.HasClosed():
-		return c, nil // nobody writes on this root chain any more
-	}
-	e, err := dossier.NoteAmendment(h.State, child, ar.System())
-	if err != nil {
-		return c, err
-	}
-	signed, next, err := ar.Ledger.Sign(h.State, e)
-	if err != nil {
-		return c, err
-	}
-	c.Expect, c.Events = h.State.Head, []dossier.Signed{signed}
-	c.Rows, c.Tracks = []store.Row{ar.Ledger.RootRow(next, h.Plan)}, []directory.Track{ar.Ledger.TrackOf(next, h.Plan)}
-	c.Notices = ar.Notifier.Notices(h.State, next, h.Plan, e)
-	return c, nil
 }

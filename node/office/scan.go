@@ -43,18 +43,28 @@ func (ac *Acts) Strike(
 	return ac.perform(ctx, actor, act.Struck, chain, token, decide)
 }
 
-// followScan tells the office that works on a child chain of a scan that was just added or struck out.
+// followScan tells the offices that work on child chains of papers that were just added or struck out.
 func (ps *Post) followScan(ctx context.Context, c *ledger.Change, root dossier.State, chain []dossier.Signed) error {
-	last := chain[len(chain)-1]
-	asked, open := root.Open()
-	if !open || !last.Event.Kind.OfPapers() {
+	k := chain[len(chain)-1].Event.Kind
+	if !k.OfPapers() && (k != act.Supplemented || root.Status == dossier.StatusWaiting) {
 		return nil
 	}
+	for _, asked := range dossier.Pending(root) {
+		if err := ps.sendScan(ctx, c, asked, chain); err != nil {
+			return err
+		}
+	}
+	return nil
+}
+
+func (ps *Post) sendScan(ctx context.Context, c *ledger.Change, asked dossier.Child, chain []dossier.Signed) error {
+	last := chain[len(chain)-1]
 	to, files := string(ps.Routes.StandsFor(directory.OfficeCode(asked.To))), dossier.AttachmentsOf(last)
 	if to == string(ps.Code) {
 		return nil
 	}
-	if to != asked.To { // earlier scans may have come too late for the hand-over
+	// Earlier scans may have come too late for the hand-over, and a root that works on has gained other files.
+	if to != asked.To || asked.Parallel || asked.Consults() || asked.Asker != last.Event.Chain {
 		files = ledger.Attachments(chain)
 	}
 	out, err := ps.scansParcel(ctx, to, asked, chain, files)
@@ -78,7 +88,11 @@ func (ps *Post) scansParcel(
 
 // scansAnew packs all papers for an office that was sent scans, since nobody knows which of them it still has.
 func (ps *Post) scansAnew(ctx context.Context, to string, h ledger.Held) (ledger.Outgoing, error) {
-	for _, c := range slices.Backward(h.State.Children) {
+	d, err := ps.Ledger.ReadTree("send again", h.State.Chain)
+	if err != nil {
+		return ledger.Outgoing{}, err
+	}
+	for _, c := range slices.Backward(d.Requests()) {
 		if c.To == to || string(ps.Routes.StandsFor(directory.OfficeCode(c.To))) == to {
 			return ps.scansParcel(ctx, to, c, h.Chain, ledger.Attachments(h.Chain))
 		}
@@ -97,25 +111,55 @@ func (ar *Arrivals) takeScans(
 	if err != nil {
 		return ledger.Change{}, err
 	}
-	asked, ok := ledger.ChildOf(root, b.Child)
-	if !ok || !ledger.Wrote(chain, from) || asked.To != string(ar.Code) && !ar.Taker.TookOver() {
-		return ledger.Change{}, content.Refuse("the scans are of another office or for another office", nil)
+	asked, err := ar.scannedFor(from, chain, root, b.Child)
+	if err == nil {
+		err = ar.Store.View(func(t *store.Tx) error { _, err := t.Rows().Get(asked.ID); return err })
 	}
-	err = ar.Store.View(func(t *store.Tx) error { _, err := t.Rows().Get(asked.ID); return err })
 	if errors.Is(err, store.ErrNotFound) {
 		err = errOvertook
 	}
 	if err != nil {
 		return ledger.Change{}, err
 	}
-	files, err := ar.newFiles(ctx, chain, brought)
-	keep := func(t *store.Tx) error {
-		if err := ar.Ledger.PutCopy(t, chain); err != nil || len(files) == 0 {
-			return err
-		}
-		return ledger.Announce(t, asked.ID, ledger.NewsPaper)
+	c := ledger.Change{Chain: root.Chain, Extra: func(t *store.Tx) error { return ar.Ledger.PutCopy(t, chain) }}
+	if c.Files, err = ar.newFiles(ctx, chain, brought); err == nil {
+		err = ar.passScansOn(ctx, &c, asked.ID, chain, brought)
 	}
-	return ledger.Change{Chain: root.Chain, Files: files, Extra: keep}, err
+	return c, err
+}
+
+// scannedFor is the request that scans are sent for, if their sender has made it of this office.
+func (ar *Arrivals) scannedFor(
+	from string, chain []dossier.Signed, root dossier.State, child digest.Digest,
+) (dossier.Child, error) {
+	asked, asker, err := ar.Ledger.RequestHere(root, child)
+	if err != nil && !ledger.Wrote(chain, from) {
+		return asked, err // a nested request, which may still come
+	}
+	byAsker := ledger.Wrote(chain, from) || asker.Office == from ||
+		string(ar.Routes.StandsFor(directory.OfficeCode(asker.Office))) == from
+	forUs := asked.To == string(ar.Code) || ar.Taker.TookOver()
+	if errors.Is(err, store.ErrNotFound) || err == nil && !(byAsker && forUs) {
+		err = content.Refuse("the scans are of another office or for another office", nil)
+	}
+	return asked, err
+}
+
+// passScansOn sends scans to the offices that this office's child chain has asked in its turn.
+func (ar *Arrivals) passScansOn(
+	ctx context.Context, c *ledger.Change, child digest.Digest, root []dossier.Signed, brought []replication.File,
+) error {
+	_, own, err := ar.Ledger.ChainHere(child)
+	if err != nil || !own.Holds(string(ar.Code)) || own.Ended() {
+		return ledger.UnlessNotFound(err)
+	}
+	err = ar.storeFiles(ctx, c.Files, brought)
+	for _, asked := range dossier.Pending(own) {
+		if err == nil {
+			err = ar.Post.sendScan(ctx, c, asked, root)
+		}
+	}
+	return err
 }
 
 // newFiles are the files of the events that the copy of a chain lacks. Each must be here or in the parcel.

@@ -38,6 +38,7 @@ func assemble(c Config) *Office {
 	o.wireCustody(c)
 	o.wireWork(c)
 	o.wireOversight(c)
+	o.wireLiaison()
 	o.wireResults(c)
 	o.wireEndings()
 	o.wireComplaints()

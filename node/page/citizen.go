@@ -182,6 +182,8 @@ func (Dossiers) title(l text.Lang) string { return l.T("mine.title") }
 
 // Dossier is everything its applicant may see of a dossier.
 type Dossier struct {
+	Liaison Liaison
+
 	Complain string   // the address
 	News     []string // of a stop or a reopening
 	Delivery []Group

@@ -33,7 +33,7 @@ func WorkAt(pl dossier.Plan, s dossier.State) directory.Work {
 		return Accepting(p)
 	case !left: // only to be reported
 		return directory.Work{Field: p.Field, Procedure: p.Code, Step: s.Last, Kind: directory.StepCheck}
-	case pl.Places[i] != s.Office:
+	case pl.Places[i] != s.Office, pl.How(i).Outside != "":
 		return asking(p, p.Route[i])
 	}
 	return workOn(p, p.Route[i])
@@ -68,6 +68,11 @@ func WorksFor(k act.Kind, pl dossier.Plan, s dossier.State) []directory.Work {
 	}
 	if k == act.Reopened || k == act.Discontinued {
 		return routeWork(pl.Procedure)
+	}
+	if k.OfLiaison() { // who checks may ask others about a decision too
+		checking := WorkAt(pl, s)
+		checking.Kind = directory.StepCheck
+		return append(feeWork(pl.Procedure), WorkAt(pl, s), checking)
 	}
 	if k.OfFee() || k == act.DeliveryChosen {
 		return feeWork(pl.Procedure)

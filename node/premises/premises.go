@@ -38,6 +38,7 @@ type Premises struct {
 	raw      uint32
 	forms    map[string]*form.Form // by their source
 	tariffs  atomic.Pointer[parsedTariffs]
+	courses  atomic.Pointer[parsedCourses]
 }
 
 // Prepare is called once the fields are set, before any other method.

@@ -75,6 +75,7 @@ func (r *Routes) placed(p directory.Procedure, origin, root string, on directory
 	pl, err := dossier.NewPlan(p, root, func(l directory.LevelID) (string, error) {
 		return r.ancestor(origin, root, l, on)
 	})
+	pl.Course = r.Course(p, on)
 	for i, st := range p.Route {
 		if err == nil && st.Level == "" && st.Office != "" {
 			pl.Places[i] = string(r.StandsFor(st.Office))

@@ -74,7 +74,7 @@ func (p *Press) moves(t ledger.Tree) (out []move) {
 				m.due = due
 			}
 			out = append(out, m)
-			for _, c := range t.Root.Children {
+			for _, c := range t.Requests() {
 				if c.Request == e.ID() {
 					walk(t.Kids[c.ID], premises.Millis(c.Due*1000))
 				}
@@ -98,7 +98,14 @@ func (p *Press) moveOf(t ledger.Tree, e dossier.Event, f dossier.Facts) (m move,
 		}
 	case act.Asked, act.Returned, act.Served, act.Stopped, act.Discontinued:
 		m.taker = applicant
-	case act.Requested, act.HandedOver:
+	case act.Referred, act.DutyAsked:
+		m.taker = f.Body
+	case act.Answered:
+		m.giver, m.taker = f.Body, by
+	case act.Opined, act.Lapsed, act.DutySettled:
+	case act.PartReturned:
+		m.taker = applicant
+	case act.Requested, act.Consulted, act.HandedOver:
 		m.taker = p.officeName(f.To, at)
 	case act.Received:
 		m.giver, m.taker = p.officeName(t.Root.Origin, at), by

@@ -37,11 +37,7 @@ type draft struct {
 // Sheet is a sheet about a dossier or submission, for the desk's screen.
 func (p *Press) Sheet(ctx context.Context, actor directory.Account, chain digest.Digest,
 	w letter.Which) (printout.Sheet, error) {
-	root, err := p.look(ctx, actor, chain)
-	if err != nil {
-		return printout.Sheet{}, err
-	}
-	d, err := p.draft(root, w)
+	d, err := p.forDesk(ctx, actor, chain, w)
 	if err != nil {
 		return printout.Sheet{}, err
 	}
@@ -51,11 +47,11 @@ func (p *Press) Sheet(ctx context.Context, actor directory.Account, chain digest
 // Print is the same sheet as PDF.
 func (p *Press) Print(ctx context.Context, actor directory.Account, chain digest.Digest, w letter.Which,
 	paper printout.Paper) (File, error) {
-	root, err := p.look(ctx, actor, chain)
+	d, err := p.forDesk(ctx, actor, chain, w)
 	if err != nil {
 		return File{}, err
 	}
-	return p.print(ctx, root, w, paper)
+	return p.printDraft(ctx, d, paper)
 }
 
 func (p *Press) print(ctx context.Context, root digest.Digest, w letter.Which, paper printout.Paper) (File, error) {
@@ -63,8 +59,12 @@ func (p *Press) print(ctx context.Context, root digest.Digest, w letter.Which, p
 	if err != nil {
 		return File{}, err
 	}
+	return p.printDraft(ctx, d, paper)
+}
+
+func (p *Press) printDraft(ctx context.Context, d draft, paper printout.Paper) (File, error) {
 	b, err := p.Keep(ctx, d.name, paper, func() (printout.Sheet, error) { return p.word(d) })
-	return File{fileName(d.values["code"], w.Kind), b}, err
+	return File{fileName(d.values["code"], d.kind), b}, err
 }
 
 func fileName(code string, k letter.Kind) string { return code + "-" + string(k) + ".pdf" }

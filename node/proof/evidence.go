@@ -206,7 +206,7 @@ func (pv *Prover) prove(p *proof, root, result digest.Digest) (err error) {
 		p.code = cmp.Or(s.Code, s.Submission.Code)
 		p.chain(chain, pv.Code)
 		kids, err := ledger.Children(t, s)
-		for _, c := range s.Children {
+		for _, c := range dossier.Requests(s, kids) {
 			if len(kids[c.ID]) > 0 {
 				p.chain(kids[c.ID], pv.Code)
 			}

@@ -131,7 +131,11 @@ func (h *inventory) tree(t *store.Tx, from string, root digest.Digest) error {
 		return err
 	}
 	h.keeps(chain, from)
-	for _, c := range s.Children {
+	kids, err := ledger.Children(t, s)
+	if err != nil {
+		return err
+	}
+	for _, c := range dossier.Requests(s, kids) {
 		if err := h.child(t, from, c); err != nil {
 			return err
 		}
@@ -281,7 +285,7 @@ func toldOf(t *store.Tx, office string, root digest.Digest) ([][]dossier.Signed,
 	}
 	tell(&begun, content.KindStatus, root)
 	kids, err := ledger.Children(t, s)
-	for _, c := range s.Children {
+	for _, c := range dossier.Requests(s, kids) {
 		for _, k := range []content.Kind{
 			content.KindRequest, content.KindScans, content.KindReport, content.KindHandOver, content.KindEnded,
 		} {

@@ -254,7 +254,7 @@ func whoDealt(t *store.Tx, root digest.Digest) (code string, offices []replicati
 		add(e.Event.Office)
 	}
 	kids, err := ledger.Children(t, s)
-	for _, c := range s.Children {
+	for _, c := range dossier.Requests(s, kids) {
 		add(c.To)
 		for _, e := range kids[c.ID] {
 			add(e.Event.Office)

@@ -207,8 +207,12 @@ func (rg *Regainer) relist(t *store.Tx, chain []dossier.Signed, s dossier.State)
 	if err != nil {
 		return err
 	}
-	if asked, ok := ledger.ChildOf(root, s.Chain); ok && s.IsChild {
-		return t.Rows().Put(rg.Ledger.ChildRow(root, asked, s, pl))
+	if s.IsChild {
+		asked, _, err := ledger.RequestOf(t, root, s.Chain)
+		if err != nil {
+			return ledger.UnlessNotFound(err)
+		}
+		return t.Rows().Put(rg.Ledger.ChildRow(root, asked, s, pl.Asked(s)))
 	}
 	return errors.Join(ledger.ListRoot(t, chain, rg.Ledger.RootRow(root, pl)),
 		t.Tracks().Queue(rg.Ledger.TrackOf(root, pl)))

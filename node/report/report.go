@@ -105,12 +105,15 @@ func OfRequest(root dossier.State, asked dossier.Child, child dossier.State, c *
 	if child.Length > 0 && root.Submission.ForAnother() != "" && asked.ID == root.Children[0].ID {
 		i.Begun, i.Due = child.Begun, child.Due*1000 // the clock started on arrival
 	}
+	if len(dossier.Duties(child)) > 0 {
+		i.Due = due(child, directory.Limit{}, c) // a child is never extended, so no limit is needed
+	}
 	if child.Ended() {
 		i.Settled = child.EndedAt
 		if len(child.Wished) > 0 || child.Cause != 0 { // sent back for what the applicant lacks, or called off
 			i.Marks |= Stopped
 		}
-		i.Worked = worked(c, i.Begun, i.Settled, nil)
+		i.Worked = worked(c, i.Begun, i.Settled, child.Stood)
 	}
 	return i.judged()
 }
@@ -154,6 +157,11 @@ func due(s dossier.State, limit directory.Limit, c *calendar.Calendar) int64 {
 	}
 	if s.Paused() && at.After(minute(s.Pause.At)) {
 		return Never
+	}
+	for _, d := range dossier.Duties(s) { // still open, or the dossier was stopped meanwhile
+		if d.To == s.EndedAt && at.After(minute(d.From)) {
+			return Never
+		}
 	}
 	return at.UnixMilli()
 }

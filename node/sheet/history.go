@@ -33,32 +33,38 @@ type Event struct {
 	Amount  uint64 `cbor:"17,keyasint,omitempty"` // đồng, charged or paid
 	Receipt string `cbor:"18,keyasint,omitempty"` // of a payment
 
+	Body       string             `cbor:"110,keyasint,omitempty"` // an outside one
+	Verdict    dossier.Verdict    `cbor:"111,keyasint,omitempty"`
+	Settlement dossier.Settlement `cbor:"112,keyasint,omitempty"`
+	Since      Millis             `cbor:"113,keyasint,omitempty"` // when the clock stopped for the duty that moves Due
+
 	Step directory.Text `cbor:"-"` // the name of StepID
 }
 
 // historyOf lists the events of a root chain. Those of an office that was asked follow the request.
 func historyOf(chain []dossier.Signed, kids map[digest.Digest][]dossier.Signed) (out []Event) {
 	for _, e := range chain {
-		out = append(out, eventOf(e, false))
-		if e.Event.Kind != act.Requested {
+		out = append(out, eventOf(e))
+		if !e.Event.Kind.Asks() {
 			continue
 		}
-		b, _ := dossier.BodyOf[dossier.Requested](e.Event)
-		for _, k := range kids[b.Child] {
-			out = append(out, eventOf(k, true))
+		for _, k := range historyOf(kids[dossier.ChildNamed(e.Event)], kids) {
+			k.Child = true
+			out = append(out, k)
 		}
 	}
 	return out
 }
 
 // eventOf makes the line of an event.
-func eventOf(e dossier.Signed, child bool) Event {
+func eventOf(e dossier.Signed) Event {
 	v, f := e.Event, dossier.FactsOf(e.Event)
 	out := Event{
-		At: Millis(v.At), Office: RefTo(v.Office), Actor: v.Actor.Name, Role: v.Actor.Role, Kind: v.Kind, Child: child,
+		At: Millis(v.At), Office: RefTo(v.Office), Actor: v.Actor.Name, Role: v.Actor.Role, Kind: v.Kind,
 		StepID: cmp.Or(f.Step, f.First), Note: f.Note, Outcome: f.Outcome,
 		To: RefTo(f.To), Due: Seconds(cmp.Or(f.Due, f.Until)),
 		Method: f.Method, Decision: f.Decision, Wants: f.Wants, Cause: f.Cause, Amount: f.Amount, Receipt: f.Receipt,
+		Body: f.Body, Verdict: f.Verdict, Settlement: f.Settlement, Since: Millis(f.Since),
 	}
 	out.Actor = cmp.Or(out.Actor, f.By)
 	if p := v.Actor.For; p != nil {

@@ -12,6 +12,7 @@ type Move struct {
 	At, Since, Was, Due time.Time
 	Outage              bool // Reason names the system that was down
 	Reopened            bool
+	Duty                bool // the wait was for a financial duty
 	Reason              string
 }
 
@@ -26,6 +27,9 @@ func Moves(events []Event) (out []Move) {
 			due = e.Due
 		case e.Kind == act.Interrupted:
 			m := Move{At: e.At.Time(), Was: due.Time(), Due: e.Due.Time(), Outage: true, Reason: e.Note}
+			out, due = append(out, m), e.Due
+		case e.Since != 0 && e.Due > due:
+			m := Move{At: e.At.Time(), Since: e.Since.Time(), Was: due.Time(), Due: e.Due.Time(), Duty: true}
 			out, due = append(out, m), e.Due
 		case e.Kind == act.Asked:
 			asked = e.At

@@ -35,6 +35,11 @@ type Sheet struct {
 	Written     Millis            `cbor:"25,keyasint"`           // up to when the sheet is known to be true
 	Ask         Ask               `cbor:"26,keyasint,omitzero"`  // zero for nothing
 	Cause       dossier.Cause     `cbor:"27,keyasint,omitempty"` // of an end without a result
+
+	Exchanges []Exchange   `cbor:"110,keyasint,omitempty"`
+	Parts     []Part       `cbor:"111,keyasint,omitempty"`
+	Duty      dossier.Duty `cbor:"112,keyasint,omitzero"` // for which the clock stands
+
 	// Bill is what it costs, nil where nothing does, and FeeAccount where to transfer it, as the office that answers
 	// for it says.
 	Bill       *dossier.Bill   `cbor:"28,keyasint,omitempty"`
@@ -90,5 +95,8 @@ func Of(s dossier.State, pl dossier.Plan, chain []dossier.Signed, kids map[diges
 	}
 	out.Papers = append(out.Papers, Scans(s)...)
 	out.Steps, out.History = stepsOf(s, pl, doneSteps(pl, chain, kids)), historyOf(chain, kids)
+	states := statesOf(s, kids)
+	out.Exchanges, out.Duty = exchangesOf(states), dossier.OpenDuty(s)
+	markOutside(out.Steps, pl, states)
 	return out
 }

@@ -18,6 +18,9 @@ type Step struct {
 	Note   string    `cbor:"5,keyasint,omitempty"`
 	For    string    `cbor:"6,keyasint,omitempty"` // on whose behalf
 
+	Body string  `cbor:"110,keyasint,omitempty"` // the outside body that was asked for it,
+	Due  Seconds `cbor:"111,keyasint,omitempty"` // and by when
+
 	Step directory.Step `cbor:"-"` // as the catalogue has it
 }
 
@@ -36,7 +39,6 @@ const (
 // stepsOf says where every step of the route stands.
 func stepsOf(root dossier.State, pl dossier.Plan, done map[string]Step) []Step {
 	next, left := pl.Next(root)
-	asked, open := root.Open()
 	out := make([]Step, len(pl.Places))
 	for i, st := range pl.Procedure.Route {
 		out[i] = Step{Office: RefTo(pl.Places[i]), State: StepAhead}
@@ -46,7 +48,7 @@ func stepsOf(root dossier.State, pl dossier.Plan, done map[string]Step) []Step {
 			continue
 		}
 		switch {
-		case open && i >= next && pl.Places[i] == asked.To && i <= pl.Stretch(next):
+		case !root.Ended() && pl.Away(root, i):
 			out[i].State = StepSent
 		case left && i == next:
 			out[i].State = StepCurrent
@@ -62,7 +64,7 @@ func doneSteps(pl dossier.Plan, root []dossier.Signed, kids map[digest.Digest][]
 	out := map[string]Step{}
 	note := func(chain []dossier.Signed) {
 		for _, e := range dossier.WithoutUndone(chain) {
-			v := eventOf(e, false)
+			v := eventOf(e)
 			if v.Kind == act.Returned {
 				v.StepID = pl.Procedure.Route[len(pl.Procedure.Route)-1].ID
 			}
@@ -71,7 +73,7 @@ func doneSteps(pl dossier.Plan, root []dossier.Signed, kids map[digest.Digest][]
 					out[st.ID] = cmp.Or(out[st.ID], Step{Office: v.Office, At: v.At, By: v.Actor, For: v.For})
 				}
 			}
-			if v.StepID != "" && v.Kind != act.Requested && v.Kind != act.Reopened && v.At >= out[v.StepID].At {
+			if v.StepID != "" && v.Kind != act.Requested && v.Kind != act.PartReturned && v.Kind != act.Reopened && v.At >= out[v.StepID].At {
 				out[v.StepID] = Step{Office: v.Office, At: v.At, By: v.Actor, Note: v.Note, For: v.For}
 			}
 		}

@@ -182,7 +182,7 @@ func (u unnumbered) entries() (out []FeedEntry) {
 		}
 		switch children[named[i]] = waiting[n:]; {
 		case slices.Contains(named, e.Chain):
-		case e.Kind == act.Requested:
+		case e.Kind.Asks():
 			out = appendEntries(appendEntries(out, e), waiting[:n]...)
 		default:
 			out = appendEntries(appendEntries(out, waiting[:n]...), e)
@@ -267,7 +267,7 @@ func (f Feed) gather(chain digest.Digest) error {
 	}
 	return f.tx.scan(tEvent.of(chain), nil, func(k key) (bool, error) {
 		e := f.event(chain, seqOf(k))
-		if u.events = append(u.events, e); e.Kind != act.Requested {
+		if u.events = append(u.events, e); !e.Kind.Asks() {
 			return true, nil
 		}
 		return true, f.gather(dossier.ChildNamed(e))

@@ -24,7 +24,6 @@ var arrival = map[string]phrase{
 	},
 
 	"due.from_arrival": {"%s, tính từ khi %s nhận được hồ sơ", "%s, from its arrival at %s"},
-	"due.on_arrival":   {"Có khi %s nhận được hồ sơ", "Set when it arrives at %s"},
 	"due.arrived": {
 		"Thời hạn tính từ khi cơ quan giải quyết nhận được hồ sơ.",
 		"The time counts from the dossier's arrival at the office in charge.",

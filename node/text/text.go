@@ -59,6 +59,7 @@ func tables() []map[string]phrase {
 		results,
 		undoing,
 		signatures,
+		liaison,
 		exports,
 		fault,
 		fees,

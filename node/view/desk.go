@@ -4,6 +4,7 @@ import (
 	"context"
 	"errors"
 	"io"
+	"slices"
 	"time"
 
 	"motcua/crypto/digest"
@@ -151,7 +152,8 @@ func (dk *Desk) addRoot(v *Dossier, d ledger.Tree, row store.Row, actor director
 	dk.allowEnding(v, actor, d.Root, d.Plan)
 	v.Fees = d.Plan.Propose(d.Root)
 	dk.stepAtHand(v, d.Root, d.Plan)
-	v.Wished, v.Letters = d.Root.Wished, letter.All(d.Chain, d.Kids)
+	dk.addLiaison(v, actor, d.Root, d.Plan)
+	v.Letters = letter.All(d.Chain, d.Kids)
 	v.Freshness = Freshness{AsOf: premises.Millis(row.Updated), Source: FromCopy}
 	if row.Root == string(dk.Code) {
 		v.Freshness = Freshness{AsOf: dk.Now(), Fresh: true, Source: FromHolder}
@@ -210,22 +212,27 @@ func (dk *Desk) child(t *store.Tx, c dossier.Child, kid []dossier.Signed) Child 
 func (dk *Desk) turnToChild(v *Dossier, d ledger.Tree, row store.Row, actor directory.Account) error {
 	v.Chain, v.IsChild, v.Status, v.Due = row.Chain, true, dossier.Status(row.Status), sheet.Seconds(row.Due)
 	v.Freshness = Freshness{AsOf: dk.Now(), Fresh: true, Source: FromHolder}
-	asked, _ := ledger.ChildOf(d.Root, row.Chain)
+	asked, asker := d.Request(row.Chain)
+	v.Asker, v.Parts = dk.Ref(asker.Answers(), dk.Today()), nil
 	var child dossier.State
 	if kid, ok := d.Kids[row.Chain]; ok {
 		var err error
 		if child, err = dossier.Replay(kid); err != nil {
 			return err
 		}
+		v.Results = slices.DeleteFunc(v.Results, func(f sheet.File) bool {
+			_, own := dossier.IssueOf(child.Issues, f.Blob)
+			return own
+		})
 		v.Results = append(v.Results, SafeNames(sheet.Results(child.Issues))...)
-		v.SentBack, v.Cause = len(child.Wished) > 0, child.Cause
+		v.SentBack, v.Cause = child.Ended() && len(child.Wished) > 0, child.Cause
 		if child.Ended() && row.Holder == string(dk.Code) {
 			v.EndedAt = dk.keptFor(child)
 		}
 	}
 	if child.Length == 0 {
 		works := people.Receiving(d.Plan.Procedure, asked.First)
-		why, _ := receiveRule(d.Root, asked, dk.Rights.ActOn(actor, works...))
+		why, _ := receiveRule(asker, asked, dk.Rights.ActOn(actor, works...))
 		v.Allowed = dk.named(actor, []dossier.Action{{Kind: act.Received, Why: why}}, works...)
 	} else {
 		pl := d.Plan.Asked(child)
@@ -233,6 +240,7 @@ func (dk *Desk) turnToChild(v *Dossier, d ledger.Tree, row store.Row, actor dire
 		v.Allowed = dk.named(actor, dossier.Allowed(child, pl, dk.Rights.ActOn(actor, work)), work)
 		dk.allowAmending(v, actor, child, pl)
 		dk.stepAtHand(v, child, pl)
+		dk.addLiaison(v, actor, child, pl)
 	}
 	return dk.Store.View(func(t *store.Tx) error {
 		return errors.Join(countForks(t, v, d.Root), dk.waitingFor(t, v, actor, row.Chain))

@@ -34,6 +34,12 @@ type Dossier struct {
 	FeeHelp sheet.Ref
 	Looks   []Look // LookLog with the names of its offices
 
+	// Of the work with others, for the desk alone.
+	Asker      sheet.Ref        // of a child: the office that asked for it
+	OutsideAct act.Kind         // that the step at hand calls for, where an outside body does it
+	Posted     directory.Period // the days of the public posting at hand
+	Remarks    []string         // on it
+
 	// For the desk alone.
 	Allowed  []dossier.Action
 	Next     *sheet.Step // the step at hand, nil if none

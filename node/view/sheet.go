@@ -52,6 +52,10 @@ func (sh *Sheets) sheetOf(d ledger.Tree) sheet.Sheet {
 	out := sheet.Of(d.Root, d.Plan, d.Chain, d.Kids)
 	out.Holder, out.Results, out.LookLog = sheet.RefTo(ledger.Holder(d.Root)), sheet.Results(d.Issues()), d.Looks
 	sh.putBill(&out, d)
+	out.Papers = append(out.Papers, sheet.Files(d.Enclosures())...)
+	if days, err := sh.Days(); err == nil && d.Root.Code != "" {
+		out.Parts = sheet.Parts(d.Root, d.Plan, days)
+	}
 	if d.Root.Office == string(sh.Code) {
 		out.Written = sheet.Millis(sh.Now().UnixMilli())
 	}
@@ -93,6 +97,9 @@ func (sh *Sheets) putNames(v *Dossier) {
 	for i := range v.Steps {
 		v.Steps[i].Step = v.Procedure.Route[i]
 		sh.name(on, &v.Steps[i].Office)
+	}
+	for i := range v.Exchanges {
+		sh.name(directory.DateOf(v.Exchanges[i].Asked.Time()), &v.Exchanges[i].Office)
 	}
 	for i := range v.History {
 		e := &v.History[i]

@@ -14,6 +14,7 @@ import (
 	"motcua/node/delivery"
 	"motcua/node/dossier"
 	"motcua/node/ending"
+	"motcua/node/liaison"
 	"motcua/node/office"
 	"motcua/node/page"
 	"motcua/node/people"
@@ -25,6 +26,7 @@ import (
 type actPages struct {
 	acts    *office.Acts
 	results *office.Results
+	liaison *liaison.Liaison
 	endings *ending.Endings
 	returns *delivery.Returns
 	desk    interface {
@@ -200,7 +202,9 @@ var ruleControls = map[dossier.RuleCode]string{
 	dossier.RuleAmount: "amount", dossier.RuleReceipt: "number", dossier.RuleNoPayment: "payment",
 	dossier.RuleReopenStep: "from", dossier.RuleResultHolds: "from", dossier.RuleCollector: "collector",
 	delivery.RuleDelivery: "",
-	dossier.RuleNothing:   "", // above the form
+	dossier.RuleQuestion:  "note", dossier.RuleRemarks: "note", dossier.RuleSource: "reason",
+	dossier.RuleWhom: "body", dossier.RuleTwice: "office-1",
+	dossier.RuleNothing: "", // above the form
 }
 
 // mendable puts beside its control what a person can mend on the form; any other error stays one.

@@ -42,12 +42,12 @@ func (h *dossierPages) acts(c *call, v view.Dossier) []page.Act {
 			button.Why = text.Upper(c.l.T("act.absent", c.name(v.Forward)))
 			not = append(not, button)
 		default:
-			if e.Detail == act.StepName && v.Next != nil {
+			if (e.Detail == act.StepName || e.Kind == v.OutsideAct) && v.Next != nil {
 				button.Label += ": " + c.in(v.Next.Step.Name)
 			}
 			button.URL = c.base() + actPath(v, e.Kind)
 			at := len(may)
-			if e.Kind == act.Asked && len(v.Wished) > 0 { // the other office waits for this
+			if comesFirst(v, e.Kind) {
 				at = 0
 			}
 			may = slices.Insert(may, at, button)
@@ -61,6 +61,12 @@ func (h *dossierPages) acts(c *call, v view.Dossier) []page.Act {
 		may[0].Main = !first.Kind.Amends() && !first.Kind.Undoes() && !first.Form.Danger && first.Kind != act.Reopened
 	}
 	return append(may, not...)
+}
+
+// comesFirst tells whether an act that belongs to no step is what a dossier waits for.
+func comesFirst(v view.Dossier, k act.Kind) bool {
+	wished := (k == act.Asked || k == act.SentBack) && len(v.Wished) > 0
+	return wished || k == v.OutsideAct || k == act.DutySettled && v.Duty.NoticeAt != 0
 }
 
 // hasButton tells whether an act stands among the buttons of a dossier, with the rule that forbids it or nil.

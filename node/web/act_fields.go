@@ -20,6 +20,7 @@ type actField struct {
 
 // actInput is what the fields of a form have read.
 type actInput struct {
+	liaisonInput
 	note, reason string
 	method       string
 	day          directory.Date
@@ -37,6 +38,16 @@ type actInput struct {
 }
 
 var actFields = map[act.Field]actField{
+	act.Question:   {show: askedWhatFields},
+	act.Consultees: {show: consulteeFields, read: readConsultees},
+	act.Addressee:  {show: addresseeFields, read: readAddressee},
+	act.Awaited:    {show: awaitedFields, read: readAwaited},
+	act.Opinion:    {show: opinionFields, read: readOpinion},
+	act.Settlement: {show: settlementFields, read: readSettlement},
+	act.Enclosure:  {show: enclosureFields, files: true},
+	act.Part:       {show: partFields, read: readPart},
+	act.Remark:     {show: remarkFields},
+
 	act.Note:           {show: noteFields},
 	act.Reason:         {show: reasonFields(false)},
 	act.OptionalReason: {show: reasonFields(true)},

@@ -34,10 +34,20 @@ var actHandlers = map[act.Kind]actHandler{
 	act.Decided:   withResult(decideResult),
 	act.Corrected: withResult(correctResult),
 	act.Recalled:  {do: recallResult},
-	act.Reported:  {lead: leadWithRoot},
+	act.Reported:  {lead: leadWithAsker},
 	act.Returned:  {lead: returnLead, do: returnResult},
+
+	act.Consulted:    {do: consultOffices},
+	act.Opined:       {do: giveOpinion, lead: leadWithQuestion},
+	act.Referred:     {do: writeOutside},
+	act.DutyAsked:    {do: writeOutside},
+	act.Answered:     {do: recordAnswer},
+	act.Lapsed:       {do: stopWaiting},
+	act.DutySettled:  {do: settleDuty},
+	act.PartReturned: {do: returnPart},
+
 	act.SentBack: {
-		lead: leadWithRoot,
+		lead: leadWithAsker,
 		do: func(ctx context.Context, x *actCall, token string) error {
 			return x.acts.SendBack(ctx, x.actor, x.shown.Chain, x.got.wants, x.got.note, token)
 		},
@@ -104,7 +114,7 @@ func recordText(ctx context.Context, x *actCall, token string) error {
 	return x.acts.Record(ctx, x.actor, x.entry.Kind, x.shown.Chain, multiline(x.typed, x.entry.Form.Text), token)
 }
 
-func leadWithRoot(x *actCall, key string) string { return x.l.T(key, x.name(x.shown.Office)) }
+func leadWithAsker(x *actCall, key string) string { return x.l.T(key, x.name(x.shown.Asker)) }
 
 func returnLead(x *actCall, key string) string {
 	if b := x.shown.Bill; b != nil && !b.Settled() {

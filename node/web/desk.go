@@ -174,6 +174,7 @@ func (h *dossierPages) deskDossier(c *call, a directory.Account) error {
 	out.Scan, out.Results = actURL(c, v, act.Scanned), linkViewer(c, v, out.Results)
 	c.viewPapers(v)
 	tellSignatures(c, h.checker, v.Chain, out.Slots, out.Results)
+	out.Liaison, out.Prints = liaisonOf(c, v), append(liaisonPrints(c, v), out.Prints...)
 	out.Told = toldOf(c.l, v.Told)
 	for _, s := range v.Sending {
 		out.Pending = append(out.Pending,
@@ -209,6 +210,8 @@ func deskHistory(c *call, v view.Dossier) (out []page.Step) {
 			s.Title = c.l.T("act.noted_off")
 		case detail == act.ToOffice, e.Kind == act.DeliveryChosen && e.To.Code != "":
 			s.Title = c.l.Act(e.Kind) + ": " + c.name(e.To)
+		case liaisonDetail(c, e) != "":
+			s.Title += ": " + liaisonDetail(c, e)
 		case e.Outcome != 0:
 			s.Title += ": " + c.l.Outcome(e.Outcome)
 		case e.Kind.OfFee() && e.Amount > 0:

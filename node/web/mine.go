@@ -1,6 +1,7 @@
 package web
 
 import (
+	"cmp"
 	"context"
 	"io"
 	"mime"
@@ -163,6 +164,7 @@ func (h *myPages) dossier(c *call, who premises.Citizen) error {
 	out.Complain = complainURL(c, code, v.Office.Code)
 	out.News, out.Delivery = endingNews(c, v), deliveryGroups(c, v, c.base()+"/dossiers/"+code+"/delivery")
 	link := func(d digest.Digest) string { return c.base() + "/dossiers/" + code + "/files/" + d.String() }
+	out.Liaison = liaisonOf(c, v)
 	out.Papers, out.Results = fileRows(c.l, v.Papers, link), resultRows(c.l, v, link)
 	return c.show(out)
 }
@@ -330,14 +332,18 @@ func stepOf(c *call, v view.Dossier, s sheet.Step) page.Step {
 	case sheet.StepSent:
 		out.State = page.StepNow
 		out.Label, out.Due = askedWords(c.l, v, s)
+		if s.Body != "" {
+			out.Label, out.Due = c.l.T("liaison.waits"), s.Due.Time()
+		}
 	}
+	out.Where = cmp.Or(s.Body, out.Where)
 	return out
 }
 
 // outcomeOf is the decision of a step, from the history.
 func outcomeOf(v view.Dossier, s sheet.Step) dossier.Outcome {
 	for _, e := range slices.Backward(v.History) {
-		if e.Kind == act.Decided && e.Step == s.Step.Name {
+		if e.Outcome != 0 && e.Step == s.Step.Name {
 			return e.Outcome
 		}
 	}
@@ -346,7 +352,10 @@ func outcomeOf(v view.Dossier, s sheet.Step) dossier.Outcome {
 
 // askedWords says how far the office is that was asked for a step: the last request of the history, and whether it was received.
 func askedWords(l text.Lang, v view.Dossier, s sheet.Step) (label string, due time.Time) {
-	label = l.State(dossier.StatusRequested).Label
+	label = l.T("step.todo") // of a nested step, until its office is asked
+	if slices.ContainsFunc(v.History, func(e sheet.Event) bool { return e.To.Code == s.Office.Code }) {
+		label = l.State(dossier.StatusRequested).Label
+	}
 	// The date in the first request to the office in charge is no promise: the clock starts on arrival.
 	onArrival := v.Intake != nil && v.Intake.InCharge != ""
 	var first directory.OfficeCode

@@ -60,6 +60,8 @@ func dueMoves(l text.Lang, v view.Dossier) (out []string) {
 			out = append(out, l.T("due.interrupted", l.Date(m.At), l.Time(m.Was), l.Time(m.Due), m.Reason))
 		} else if m.Reopened {
 			out = append(out, l.T("due.reopened", l.Date(m.At), l.Time(m.Was), l.Time(m.Due)))
+		} else if m.Duty {
+			out = append(out, l.T("due.duty", l.Time(m.Since), l.Time(m.Was), l.Time(m.Due)))
 		} else if m.Reason != "" {
 			out = append(out, l.T("due.extended", l.Date(m.At), l.Time(m.Was), l.Time(m.Due), m.Reason))
 		} else {
@@ -74,6 +76,8 @@ func dueOf(c *call, v view.Dossier) *page.Due {
 	switch {
 	case !v.Ask.ID.IsZero():
 		return nil
+	case v.Duty.From != 0:
+		return &page.Due{Promise: c.l.T("due.stands")}
 	case v.Status == dossier.StatusSupplement: // known from elsewhere, without what is asked for
 		return dueIn(c, v.Status, v.Due.Time())
 	case v.Due == 0 && v.Intake != nil && v.Status == dossier.StatusWaiting:

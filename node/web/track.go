@@ -104,7 +104,7 @@ func (h *trackPages) tracked(c *call, t view.Track) page.Tracked {
 	}
 	due := dueIn(c, t.Status, t.Due)
 	if due == nil && t.Status == dossier.StatusWaiting {
-		due = &page.Due{Promise: c.l.T("due.on_arrival", holder)}
+		due = &page.Due{Promise: c.l.T("due.not_running", holder)}
 	}
 	return page.Tracked{
 		Code: t.Code, Procedure: c.in(t.Procedure), Root: c.name(t.Office), Holder: holder, Standing: c.l.State(t.Status),

@@ -1,0 +1,91 @@
+// Package course says how a route runs where it is more than one step after the other: which steps run in parallel,
+// which are done by bodies outside the federation, which give a result of their own, and when silence is consent.
+// It reads the annex "courses" of the catalogue, and is pure.
+//
+// A course is a rule of deciding alone. Events say by themselves what was done, so a chain replays and verifies
+// without it, and two offices with different editions never refuse each other's work because of it.
+package course
+
+import (
+	_ "embed"
+	"encoding/json"
+	"fmt"
+	"slices"
+
+	"motcua/directory"
+)
+
+// Annex is the name of the annex.
+const Annex = "courses"
+
+//go:embed courses.json
+var builtin string
+
+// Builtin is the body that holds while none is published.
+func Builtin() []byte { return []byte(builtin) }
+
+// Book is the body of the annex.
+type Book struct {
+	// DutyFields are the fields of work in which any dossier may go to the tax office while its clock stands.
+	DutyFields []string `json:"duty_fields"`
+	Courses    []Course `json:"courses"`
+}
+
+// Course is how one procedure runs. The zero Course is one step after the other.
+type Course struct {
+	Procedure string `json:"procedure"`
+	// Duty allows to ask the tax office at any step, while the clock stands.
+	Duty    bool    `json:"duty,omitempty"`
+	Consult Consult `json:"consult,omitzero"`
+	// Steps holds for every version of the procedure that has a step of that id.
+	Steps []Step `json:"steps,omitempty"`
+}
+
+// Consult is what the law says of asking for opinions.
+type Consult struct {
+	Limit directory.Limit `json:"limit"` // the time to answer
+	// Silence is the legal basis by which no answer within Limit is consent; "" where it is not.
+	Silence string `json:"silence,omitempty"`
+}
+
+// Step is how one step runs.
+type Step struct {
+	ID string `json:"id"`
+	// Parallel steps begin without waiting for the step before them. The next step that is not waits for all.
+	Parallel bool `json:"parallel,omitempty"`
+	// Nested steps are asked for by the office of the step before them, which answers for them.
+	Nested bool `json:"nested,omitempty"`
+	// Outside names the body outside the federation that does the step. The step's office writes to it.
+	Outside string `json:"outside,omitempty"`
+	// Limit is that body's time; zero: the step's budget.
+	Limit directory.Limit `json:"limit,omitzero"`
+	// Duty says that the body sets a financial duty. The clock stands until the applicant has met it.
+	Duty bool `json:"duty,omitempty"`
+	// Result names what the step's approval gives, if that is handed out before the rest.
+	Result directory.Text `json:"result,omitzero"`
+}
+
+// Parse reads the body of the annex.
+func Parse(body []byte) (b Book, err error) {
+	if err := json.Unmarshal(body, &b); err != nil {
+		return Book{}, fmt.Errorf("annex %s: %w", Annex, err)
+	}
+	return b, nil
+}
+
+// Of is the course of a procedure.
+func (b Book) Of(p directory.Procedure) (c Course) {
+	if i := slices.IndexFunc(b.Courses, func(c Course) bool { return c.Procedure == p.Code }); i >= 0 {
+		c = b.Courses[i]
+	}
+	c.Duty = c.Duty || slices.Contains(b.DutyFields, p.Field)
+	return c
+}
+
+// Step is how the step of an id runs; zero for an ordinary one.
+func (c Course) Step(id string) Step {
+	if i := slices.IndexFunc(c.Steps, func(s Step) bool { return s.ID == id }); i >= 0 {
+		return c.Steps[i]
+	}
+	return Step{}
+}

@@ -1,0 +1,113 @@
+package dossier
+
+import (
+	"errors"
+	"fmt"
+	"maps"
+	"slices"
+	"strings"
+
+	"motcua/directory"
+	"motcua/node/act"
+)
+
+// PartReturned hands the result of one step to the applicant, while the rest of the dossier goes on.
+type PartReturned struct {
+	Step   string `cbor:"1,keyasint"`
+	Method string `cbor:"2,keyasint"`           // as in Returned
+	Note   string `cbor:"3,keyasint,omitempty"` // who took it, and why before the fee is settled
+}
+
+// Validate checks form and bounds.
+func (b PartReturned) Validate() error {
+	return errors.Join(validStep(b.Step), Returned{Method: b.Method, Note: b.Note}.Validate())
+}
+
+func (b PartReturned) facts() Facts { return Facts{First: b.Step, Method: b.Method, Note: b.Note} }
+
+// Part is one of several results of a dossier.
+type Part struct {
+	Step       string         `cbor:"1,keyasint"`
+	Name       directory.Text `cbor:"2,keyasint"`
+	Ready      bool           `cbor:"3,keyasint,omitempty"`
+	ReturnedAt int64          `cbor:"4,keyasint,omitempty"` // Unix milliseconds, where it was handed out early
+}
+
+// Waits tells whether it can be handed out.
+func (p Part) Waits() bool { return p.Ready && p.ReturnedAt == 0 }
+
+// Parts are the results that the course names, in the order of the route.
+func (p Plan) Parts(s State) (out []Part) {
+	for i, st := range p.Procedure.Route {
+		if name := p.How(i).Result; name.VI != "" {
+			out = append(out, Part{st.ID, name, granted(s, st.ID), s.PartsReturned[st.ID]})
+		}
+	}
+	return out
+}
+
+func (p Plan) ready(s State) (steps []string) {
+	for _, part := range p.Parts(s) {
+		if part.Ready {
+			steps = append(steps, part.Step)
+		}
+	}
+	return steps
+}
+
+// granted tells whether a step was approved, on a chain or below it, and its result was not recalled.
+func granted(s State, step string) bool {
+	for _, is := range slices.Backward(s.Issues) {
+		if is.Step == step {
+			if !is.Amended.IsZero() {
+				return false
+			}
+			break
+		}
+	}
+	return slices.ContainsFunc(s.Steps, func(f Finished) bool { return f.Step == step && f.Outcome == Approved }) ||
+		slices.ContainsFunc(s.Children, func(c Child) bool { return slices.Contains(c.Progress.Ready, step) }) ||
+		slices.ContainsFunc(s.Referrals, func(r Referral) bool {
+			return r.Step == step && r.Answer.Outcome == Approved
+		})
+}
+
+// Elapsed is the budget of the longest way from the acceptance to the end of a step, in quarters of a working day.
+func (p Plan) Elapsed(step string) (end int) {
+	group, longest := 0, 0 // when the branches at hand began, and when the slowest so far ends
+	for i, st := range p.Procedure.Route[:p.index(step)+1] {
+		switch {
+		case p.How(i).Parallel:
+			end = group
+		case !p.inBranch(i):
+			group, end = longest, longest
+		}
+		end += int(st.Budget)
+		longest = max(longest, end)
+	}
+	return end
+}
+
+// ReturnPart hands one result to the applicant before the rest. Where the fee is not settled the note says why.
+func ReturnPart(s State, pl Plan, a Act, in PartReturned) (Event, error) {
+	if r := permit(act.PartReturned, s, pl, a); r != nil {
+		return Event{}, r
+	}
+	if !slices.ContainsFunc(pl.Parts(s), func(p Part) bool { return p.Step == in.Step && p.Waits() }) {
+		return Event{}, rule(RuleNoPart)
+	}
+	if in.Note = strings.TrimSpace(in.Note); in.Note == "" && !pl.Bill(s).Settled() {
+		return Event{}, rule(RuleOwed)
+	}
+	return a.event(s, act.PartReturned, in)
+}
+
+func foldPartReturned(s State, e Signed, b PartReturned) (State, error) {
+	if s.IsChild || !granted(s, b.Step) || s.PartsReturned[b.Step] != 0 {
+		return s, fmt.Errorf("the root office hands out a part that is there, once: %w", ErrChain)
+	}
+	returned := map[string]int64{b.Step: e.Event.At}
+	maps.Copy(returned, s.PartsReturned)
+	s.PartsReturned = returned
+	return s, nil
+}

@@ -1,0 +1,152 @@
+package liaison
+
+import (
+	"context"
+	"errors"
+	"fmt"
+
+	"motcua/crypto/digest"
+	"motcua/directory"
+	"motcua/node/act"
+	"motcua/node/blob"
+	"motcua/node/dossier"
+	"motcua/node/ledger"
+	"motcua/node/peer"
+	"motcua/node/premises"
+)
+
+// Liaison does the acts that involve other offices and outside bodies.
+type Liaison struct {
+	*premises.Premises
+	Ledger *ledger.Ledger
+	Asker  *peer.Asker
+	Acts   interface {
+		Do(
+			ctx context.Context, actor directory.Account, k act.Kind, chain digest.Digest, token string,
+			decide func(*ledger.Batch, dossier.Act) error,
+		) error
+		Add(context.Context, *ledger.Batch, dossier.Event) error
+		Seal(context.Context, blob.Upload) (dossier.Attachment, error)
+	}
+	Post interface {
+		Commit(context.Context, ledger.Change) (string, error)
+	}
+}
+
+// On is who acts, on which chain, and with the token of which form.
+type On struct {
+	Actor directory.Account
+	Chain digest.Digest
+	Token string
+}
+
+// decision makes the event of an act, with the files that it encloses.
+type decision func(ledger.Held, dossier.Act, []dossier.Attachment) (dossier.Event, error)
+
+// do does an act of one event. It asks the rules before it reads the file, which is nil for none: a form that is
+// refused keeps it.
+func (l *Liaison) do(ctx context.Context, on On, k act.Kind, file *blob.Upload, decide decision) error {
+	return l.Acts.Do(ctx, on.Actor, k, on.Chain, on.Token, func(b *ledger.Batch, a dossier.Act) error {
+		e, err := decide(b.Held, a, nil)
+		rule, _ := errors.AsType[*dossier.Rule](err)
+		if file != nil && (err == nil || rule != nil && rule.Code == dossier.RuleSource) {
+			var sealed dossier.Attachment
+			if sealed, err = l.Acts.Seal(ctx, *file); err == nil {
+				e, err = decide(b.Held, a, []dossier.Attachment{sealed})
+			}
+		}
+		if err != nil {
+			return err
+		}
+		return l.Acts.Add(ctx, b, e)
+	})
+}
+
+// Consult asks several offices for their opinions: all of them, or none.
+func (l *Liaison) Consult(ctx context.Context, on On, question string, offices ...Addressee) error {
+	if len(offices) == 0 {
+		offices = []Addressee{{}} // which the rules refuse in their words
+	}
+	return l.Acts.Do(ctx, on.Actor, act.Consulted, on.Chain, on.Token, func(b *ledger.Batch, a dossier.Act) error {
+		for _, to := range offices {
+			if err := l.consult(ctx, b, a, to, question); err != nil {
+				return err
+			}
+		}
+		return nil
+	})
+}
+
+func (l *Liaison) consult(ctx context.Context, b *ledger.Batch, a dossier.Act, to Addressee, text string) error {
+	if to.Name != "" && !l.Routes.IsOpen(directory.OfficeCode(to.Name)) {
+		return &dossier.Rule{Code: dossier.RuleWhom, Message: directory.Text{
+			VI: fmt.Sprintf("Không có cơ quan nào đang hoạt động với mã %.40q.", to.Name),
+			EN: fmt.Sprintf("No office with the code %.40q is open.", to.Name),
+		}}
+	}
+	q, err := l.question(act.Consulted, b.Held, to, text)
+	if err != nil {
+		return err
+	}
+	e, err := dossier.Consult(b.State, b.Plan, a, q)
+	if err != nil {
+		return err
+	}
+	return l.Acts.Add(ctx, b, e)
+}
+
+// Opine answers a consultation.
+func (l *Liaison) Opine(ctx context.Context, on On, o dossier.Opinion, file *blob.Upload) error {
+	decide := func(h ledger.Held, a dossier.Act, files []dossier.Attachment) (dossier.Event, error) {
+		return dossier.Opine(h.State, h.Plan, a, dossier.Opined{Opinion: visible(o), Files: files})
+	}
+	return l.do(ctx, on, act.Opined, file, decide)
+}
+
+func visible(o dossier.Opinion) dossier.Opinion {
+	o.Text, o.Number = premises.Visible(o.Text), premises.Visible(o.Number)
+	return o
+}
+
+// Refer records a letter to an outside body. K is act.Referred or act.DutyAsked. What is left empty is as in
+// [Liaison.Propose].
+func (l *Liaison) Refer(ctx context.Context, on On, k act.Kind, to Addressee, question string) error {
+	return l.do(ctx, on, k, nil, func(h ledger.Held, a dossier.Act, _ []dossier.Attachment) (dossier.Event, error) {
+		q, err := l.question(k, h, to, question)
+		if err != nil {
+			return dossier.Event{}, err
+		}
+		return dossier.Refer(k, h.State, h.Plan, a, q)
+	})
+}
+
+// Answer records what an outside body has answered: see [dossier.Answer].
+func (l *Liaison) Answer(ctx context.Context, on On, in dossier.Answered, scan *blob.Upload) error {
+	decide := func(h ledger.Held, a dossier.Act, files []dossier.Attachment) (dossier.Event, error) {
+		in.Opinion, in.Files = visible(in.Opinion), files
+		return dossier.Answer(h.State, h.Plan, a, in)
+	}
+	return l.do(ctx, on, act.Answered, scan, decide)
+}
+
+// Settle ends a financial duty, and moves the due date by as long as the clock stood.
+func (l *Liaison) Settle(ctx context.Context, on On, how dossier.Settlement, proof string, scan *blob.Upload) error {
+	decide := func(h ledger.Held, a dossier.Act, files []dossier.Attachment) (dossier.Event, error) {
+		resume, err := l.Ledger.Resume(h.Plan.Procedure)
+		if err != nil {
+			return dossier.Event{}, err
+		}
+		in := dossier.DutySettled{How: how, Proof: premises.Visible(proof), Files: files}
+		return dossier.Settle(h.State, h.Plan, a, in, resume)
+	}
+	return l.do(ctx, on, act.DutySettled, scan, decide)
+}
+
+// ReturnPart hands one result to the applicant before the rest.
+func (l *Liaison) ReturnPart(ctx context.Context, on On, in dossier.PartReturned) error {
+	in.Note = premises.Visible(in.Note)
+	decide := func(h ledger.Held, a dossier.Act, _ []dossier.Attachment) (dossier.Event, error) {
+		return dossier.ReturnPart(h.State, h.Plan, a, in)
+	}
+	return l.do(ctx, on, act.PartReturned, nil, decide)
+}

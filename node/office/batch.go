@@ -1,0 +1,59 @@
+package office
+
+import (
+	"context"
+
+	"motcua/crypto/digest"
+	"motcua/directory"
+	"motcua/node/act"
+	"motcua/node/blob"
+	"motcua/node/dossier"
+	"motcua/node/ledger"
+	"motcua/node/liaison"
+	"motcua/node/peer"
+	"motcua/node/people"
+)
+
+// Batches does acts that may write several events on one chain. Actor, token and errors are as with [Acts].
+type Batches struct{ Acts *Acts }
+
+// Do loads a chain for an act, lets decide add events with [Batches.Add], and commits all of them or none.
+func (bs Batches) Do(
+	ctx context.Context, actor directory.Account, k act.Kind, chain digest.Digest, token string,
+	decide func(*ledger.Batch, dossier.Act) error,
+) error {
+	ac, op := bs.Acts, act.Of(k).Name
+	token = ledger.ActToken(op, token)
+	_, err := ac.Ledger.OnlyOnce(token, func() (string, error) {
+		h, err := ac.loadFor(actor, op, chain)
+		if err != nil {
+			return "", err
+		}
+		b, works := &ledger.Batch{Held: h}, people.WorksFor(k, h.Plan, h.State)
+		if err := decide(b, ac.Rights.ActOn(actor, works...)); err != nil {
+			ac.Post.drop(b.Change.Sends)
+			return "", ac.Rights.NameWhoMay(err, k, works...)
+		}
+		b.Change.Token, b.Change.Answer = token, "done"
+		return ac.Post.Commit(ctx, b.Change)
+	})
+	return err
+}
+
+// Add is [Acts.Add].
+func (bs Batches) Add(ctx context.Context, b *ledger.Batch, e dossier.Event) error {
+	return bs.Acts.Add(ctx, b, e)
+}
+
+// Seal stores a file that an event is to name. A sweep removes it if none does.
+func (bs Batches) Seal(ctx context.Context, u blob.Upload) (dossier.Attachment, error) {
+	return bs.Acts.seal(ctx, u, "", MaxResult)
+}
+
+// wireLiaison makes the room for the work with other offices and outside bodies.
+func (o *Office) wireLiaison() {
+	o.Liaison = liaison.Liaison{
+		Premises: o.Premises, Ledger: &o.Ledger, Asker: &o.Asker, Acts: Batches{&o.Acts}, Post: &o.Post,
+	}
+	o.Answers.Topics[liaison.SilentTopic] = peer.Serving(o.Liaison.Silent)
+}

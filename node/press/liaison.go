@@ -1,0 +1,88 @@
+package press
+
+import (
+	"cmp"
+	"context"
+	"maps"
+	"slices"
+	"strconv"
+	"strings"
+	"time"
+
+	"motcua/crypto/digest"
+	"motcua/directory"
+	"motcua/node/dossier"
+	"motcua/node/formset"
+	"motcua/node/ledger"
+	"motcua/node/letter"
+	"motcua/node/premises"
+	"motcua/node/sheet"
+	"motcua/node/text"
+)
+
+// ofChain drafts a sheet that is about the work of one chain of this office, which may be a child.
+func (p *Press) ofChain(chain digest.Digest, w letter.Which) (draft, error) {
+	h, err := p.Ledger.Load(op, chain)
+	switch {
+	case err != nil:
+		return draft{}, err
+	case w.Kind == letter.Posting:
+		return p.posting(h)
+	}
+	n := cmp.Or(w.N, len(h.State.Referrals))
+	if n < 1 || n > len(h.State.Referrals) {
+		return draft{}, noSuchSheet()
+	}
+	r := h.State.Referrals[n-1]
+	e := h.Chain[slices.IndexFunc(h.Chain, func(e dossier.Signed) bool { return e.ID() == r.ID })].Event
+	d := p.about(h.Root, letter.Refer, e.Office, premises.Millis(r.At))
+	d.name, d.until = d.name+r.ID.String(), time.Unix(r.Due, 0)
+	maps.Copy(d.values, formset.Values{
+		"n": strconv.Itoa(n), "body": r.Body, "reason": r.Question, "until": formset.Moment(d.until),
+		"silence": r.Silence, "officer": e.Actor.Name,
+	})
+	return d, nil
+}
+
+// posting drafts the notice that hangs in public. Of the applicant it has the name alone.
+func (p *Press) posting(h ledger.Held) (draft, error) {
+	days, err := p.Days()
+	if err != nil {
+		return draft{}, err
+	}
+	posted, ok := dossier.Posted(h.State, h.Plan, dossier.Act{Working: days.Working})
+	if !ok {
+		return draft{}, noSuchSheet()
+	}
+	d := p.about(h.Root, letter.Posting, h.State.Office, premises.Millis(max(h.State.Begun, h.State.DoneAt)))
+	d.name += string(posted.From + "/" + posted.To)
+	d.values["from"], d.values["to"] = text.VI.Day(posted.From), text.VI.Day(posted.To)
+	return d, nil
+}
+
+// partDates gives each of several results its own day, for the receipt.
+func (p *Press) partDates(s dossier.State, pl dossier.Plan) string {
+	days, err := p.Days()
+	if err != nil || s.Due == 0 {
+		return ""
+	}
+	var lines []string
+	for _, part := range sheet.Parts(s, pl, days) {
+		lines = append(lines, text.VI.T("liaison.part_due", part.Part.Name.VI, text.VI.Date(part.Due.Time())))
+	}
+	return strings.Join(lines, " ")
+}
+
+// forDesk drafts a sheet about a chain, or about its dossier, for a member of staff.
+func (p *Press) forDesk(
+	ctx context.Context, actor directory.Account, chain digest.Digest, w letter.Which,
+) (draft, error) {
+	switch root, err := p.look(ctx, actor, chain); {
+	case err != nil:
+		return draft{}, err
+	case w.Kind == letter.Refer, w.Kind == letter.Posting:
+		return p.ofChain(chain, w)
+	default:
+		return p.draft(root, w)
+	}
+}

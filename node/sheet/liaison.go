@@ -1,0 +1,100 @@
+package sheet
+
+import (
+	"cmp"
+	"slices"
+	"time"
+
+	"motcua/crypto/digest"
+	"motcua/directory"
+	"motcua/node/calendar"
+	"motcua/node/dossier"
+)
+
+// Exchange is a question to another office or an outside body, with what became of it.
+type Exchange struct {
+	ID       digest.Digest   `cbor:"1,keyasint"`
+	Asker    digest.Digest   `cbor:"2,keyasint"`           // the chain that asked
+	Office   Ref             `cbor:"3,keyasint,omitzero"`  // who is asked,
+	Body     string          `cbor:"4,keyasint,omitempty"` // or which outside body
+	Question string          `cbor:"5,keyasint"`
+	Asked    Millis          `cbor:"6,keyasint"`
+	Due      Seconds         `cbor:"7,keyasint"`
+	Silence  string          `cbor:"8,keyasint,omitempty"` // the legal basis by which it is consent
+	Closed   Millis          `cbor:"9,keyasint,omitempty"`
+	Opinion  dossier.Opinion `cbor:"10,keyasint,omitzero"`
+	Lapsed   bool            `cbor:"11,keyasint,omitempty"`
+	Consents bool            `cbor:"12,keyasint,omitempty"`
+	Duty     bool            `cbor:"13,keyasint,omitempty"`
+	// Answerable says that the answer of an outside body can be recorded.
+	Answerable bool `cbor:"14,keyasint,omitempty"`
+}
+
+// Part is one of several results, with the day on which the budgets of the steps expect it.
+type Part struct {
+	Part dossier.Part `cbor:"1,keyasint"`
+	Due  Seconds      `cbor:"2,keyasint,omitempty"`
+}
+
+// Parts are the results of a dossier that has several.
+func Parts(s dossier.State, pl dossier.Plan, days *calendar.Calendar) (out []Part) {
+	for _, p := range pl.Parts(s) {
+		due := days.Add(time.UnixMilli(s.ClockFrom()), pl.Elapsed(p.Step))
+		for _, x := range s.Stood {
+			due = days.Resume(pl.Procedure.Limit, due, time.UnixMilli(x.From), time.UnixMilli(x.To))
+		}
+		if pl.Elapsed(p.Step) == 0 || s.Extended {
+			due = time.Unix(s.Due, 0)
+		}
+		out = append(out, Part{p, min(SecondsOf(due), Seconds(s.Due))})
+	}
+	return out
+}
+
+// statesOf folds the chains of a dossier that are at hand, each behind its asker.
+func statesOf(root dossier.State, kids map[digest.Digest][]dossier.Signed) []dossier.State {
+	out := []dossier.State{root}
+	for _, c := range dossier.Requests(root, kids) {
+		if s, err := dossier.Replay(kids[c.ID]); err == nil {
+			out = append(out, s)
+		}
+	}
+	return out
+}
+
+// exchangesOf lists the questions of some chains, the oldest first. The end of a chain closes what it had open.
+func exchangesOf(states []dossier.State) (out []Exchange) {
+	for _, s := range states {
+		for _, c := range s.Children {
+			if c.Consults() {
+				out = append(out, Exchange{
+					ID: c.ID, Asker: s.Chain, Office: RefTo(c.To), Question: c.Question, Asked: Millis(c.At),
+					Due: Seconds(c.Due), Silence: c.Silence, Closed: Millis(cmp.Or(c.NotedAt, s.EndedAt)),
+					Opinion: c.Opinion, Lapsed: c.Lapsed, Consents: c.Consents,
+				})
+			}
+		}
+		for _, r := range s.Referrals {
+			out = append(out, Exchange{
+				ID: r.ID, Asker: s.Chain, Body: r.Body, Question: r.Question, Asked: Millis(r.At),
+				Due: Seconds(r.Due), Silence: r.Silence, Closed: Millis(cmp.Or(r.ClosedAt, s.EndedAt)),
+				Opinion: r.Answer.Opinion, Lapsed: r.Lapsed, Consents: r.Consents, Duty: r.Duty,
+				Answerable: r.Answerable(),
+			})
+		}
+	}
+	slices.SortStableFunc(out, func(a, b Exchange) int { return cmp.Compare(a.Asked, b.Asked) })
+	return out
+}
+
+// markOutside names the outside bodies at the steps that they were asked for.
+func markOutside(steps []Step, pl dossier.Plan, states []dossier.State) {
+	for _, s := range states {
+		for _, r := range s.Referrals {
+			i := slices.IndexFunc(pl.Procedure.Route, func(st directory.Step) bool { return st.ID == r.Step })
+			if i >= 0 {
+				steps[i].Body, steps[i].Due = r.Body, Seconds(r.Due)
+			}
+		}
+	}
+}
