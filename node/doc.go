@@ -78,6 +78,7 @@
 //   - [motcua/node/ending]: stops a dossier wherever it is, and reopens it.
 //   - [motcua/node/delivery]: returns results at any desk, by post or electronically.
 //   - [motcua/node/liaison]: consults offices, writes to outside bodies, hands out partial results.
+//   - [motcua/node/filing]: filing without an account; drafts that move, travel as files, and take papers in pieces.
 //   - [motcua/node/counter]: receives people who come with paper.
 //   - [motcua/node/office]: acts and post; it wires all rooms.
 package node

@@ -18,6 +18,7 @@ import (
 type Problem struct {
 	Field   string
 	Message directory.Text
+	Clash   bool `json:"-"` // another window has saved another answer
 }
 
 // Validate checks answers, whoever made them, and returns the problems in the order of the fields; none means they may be
@@ -51,7 +52,7 @@ func (f *Form) check(members map[string]any) ([]Problem, error) {
 	var out []Problem
 	for _, field := range f.fields {
 		if p, bad := wrong[field.ID]; bad && !f.isFixed(field.ID) {
-			out = append(out, Problem{field.ID, p})
+			out = append(out, Problem{Field: field.ID, Message: p})
 		}
 	}
 	if len(found) > 0 {

@@ -1,8 +1,17 @@
 package ledger
 
 import (
+	"errors"
+	"slices"
+	"time"
+
 	"motcua/crypto/digest"
+	"motcua/crypto/wire"
+	"motcua/directory"
 	"motcua/node/dossier"
+	"motcua/node/premises"
+	"motcua/node/sheet"
+	"motcua/node/store"
 )
 
 // Draft is a submission being written, as the store keeps it. Code is the submission code it will have, so that
@@ -20,6 +29,10 @@ type Draft struct {
 
 	For    *Whom            `cbor:"170,keyasint,omitempty"` // nil: for the account itself
 	Reused []dossier.Reused `cbor:"171,keyasint,omitempty"`
+
+	Person *dossier.Applicant   `cbor:"180,keyasint,omitempty"` // who wrote it, where no account tells
+	Pieces []dossier.Attachment `cbor:"181,keyasint,omitempty"` // of a paper that is being uploaded
+	From   *DraftPlace          `cbor:"182,keyasint,omitempty"` // of a copy that a desk has opened
 }
 
 // ReplyTo is what a draft answers: a question of the office about a dossier.
@@ -30,7 +43,114 @@ type ReplyTo struct {
 	Wants  []dossier.Want `cbor:"4,keyasint"`
 	Until  int64          `cbor:"5,keyasint"` // Unix seconds
 	Before []byte         `cbor:"6,keyasint"` // the answers of the form as they were
+
+	Note string `cbor:"180,keyasint,omitempty"` // why the reply lacks something
+	// Had and Removed are the papers of a submission that a correction keeps, and takes back.
+	Had     []sheet.File    `cbor:"181,keyasint,omitempty"`
+	Removed []digest.Digest `cbor:"182,keyasint,omitempty"`
 }
 
 // DraftOwner names a draft as the holder of sealed files.
 func DraftOwner(id string) string { return "draft/" + id }
+
+// The bounds of drafts.
+const (
+	MaxPaper  = 20 << 20 // bytes of one paper
+	MaxPapers = 40
+	MaxDrafts = 20        // of one account on one node
+	MaxHeld   = 400 << 20 // plain bytes of the papers in all of them
+)
+
+// DraftPlace names one version of a draft at an office.
+type DraftPlace struct {
+	Office string              `cbor:"1,keyasint"`
+	Owner  directory.AccountID `cbor:"2,keyasint"`
+	ID     string              `cbor:"3,keyasint"`
+	Mark   digest.Digest       `cbor:"4,keyasint,omitzero"`
+}
+
+// DraftCodes hold the ids of drafts by the submission codes that they will have.
+const DraftCodes = store.Book[string]("ledger/draft-codes")
+
+// Mark changes with all that would be handed in.
+func (d Draft) Mark() digest.Digest {
+	d.Pieces = nil
+	b, _ := wire.Marshal(d) // it was read from such bytes
+	return digest.Of(b)
+}
+
+// Files are the sealed files that a draft holds.
+func (d Draft) Files() []dossier.Attachment { return slices.Concat(d.Papers, d.Pieces) }
+
+// Without returns the files that are not among some others.
+func Without(files, others []dossier.Attachment) []dossier.Attachment {
+	return slices.DeleteFunc(slices.Clone(files), func(f dossier.Attachment) bool {
+		return slices.ContainsFunc(others, func(o dossier.Attachment) bool { return o.Blob == f.Blob })
+	})
+}
+
+// Corrects tells that nobody has asked for the reply: it corrects a submission. R may be nil.
+func (r *ReplyTo) Corrects() bool { return r != nil && r.Ask.IsZero() }
+
+// TakeBack has a correction remove a paper, if the submission has it. R may be nil.
+func (r *ReplyTo) TakeBack(blob digest.Digest) {
+	if r == nil {
+		return
+	}
+	if i := slices.IndexFunc(r.Had, func(f sheet.File) bool { return f.Blob == blob }); i >= 0 {
+		r.Had, r.Removed = slices.Delete(r.Had, i, i+1), append(r.Removed, blob)
+	}
+}
+
+// GetDraft reads a draft. That of somebody else is NotFound.
+func GetDraft(t *store.Tx, c premises.Citizen, id string) (d Draft, kept store.Draft, err error) {
+	kept, err = t.Drafts().Get(id)
+	if err == nil && !c.Is(directory.AccountID(kept.Account)) {
+		err = store.ErrNotFound
+	}
+	if err != nil {
+		return d, kept, premises.AsNotFound("draft", err)
+	}
+	if err := wire.Unmarshal(kept.Body, &d); err != nil {
+		return d, kept, err
+	}
+	if d.Version != 1 {
+		return d, kept, directory.Errorf("draft", directory.Newer,
+			"the draft is of format %d; upgrade this node", d.Version)
+	}
+	return d, kept, nil
+}
+
+// PutDraft stores a draft for its owner. The caller holds its files.
+func PutDraft(t *store.Tx, c premises.Citizen, id string, d Draft, now time.Time) error {
+	if c.ID.IsGuest() {
+		d.Person = new(premises.Details(c.Account))
+	} else if c.Kind != directory.Staff {
+		d.Person = nil
+	}
+	b, err := wire.Marshal(d)
+	if err == nil && d.Reply == nil {
+		err = DraftCodes.Put(t, d.Code, id)
+	}
+	if err != nil {
+		return err
+	}
+	return t.Drafts().Put(store.Draft{ID: id, Account: string(c.ID), Updated: now.UnixMilli(), Body: b})
+}
+
+// HoldFiles has a draft hold the files that it names after a change, and no others.
+func HoldFiles(t *store.Tx, id string, before, after []dossier.Attachment) error {
+	var errs []error
+	for _, f := range Without(before, after) {
+		errs = append(errs, t.ReleaseBlob(f.Blob, DraftOwner(id)))
+	}
+	for _, f := range Without(after, before) {
+		errs = append(errs, t.HoldBlob(f.Blob, DraftOwner(id)))
+	}
+	return errors.Join(errs...)
+}
+
+// DropDraft throws a draft away with its files.
+func DropDraft(t *store.Tx, id string, d Draft) error {
+	return errors.Join(HoldFiles(t, id, d.Files(), nil), DraftCodes.Delete(t, d.Code), t.Drafts().Delete(id))
+}

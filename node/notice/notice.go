@@ -65,6 +65,7 @@ const (
 
 	Reopened  News = 130
 	Complaint News = 131 // the office has acted on feedback or a complaint
+	Filed     News = 180 // a portal has the submission; it tells of no event, but of the submission itself
 
 	PartReady News = 110 // one of several results is there
 	DutySet   News = 111 // the tax office has given its notice
@@ -76,6 +77,7 @@ const (
 // names are the words for the news in keys of package text and in settings.
 var names = map[News]string{
 	PartReady: "part", DutySet: "duty", Resumed: "resumed",
+	Filed:    "filed",
 	Accepted: "accepted", Refused: "refused", Asked: "asked", Completed: "completed", Extended: "extended", Ready: "ready", Returned: "returned",
 	Stopped: "stopped", Moved: "moved", Arrived: "arrived", Amended: "amended", trial: "trial",
 	Reopened: "reopened", Complaint: "complaint",
@@ -102,6 +104,8 @@ type Notice struct {
 	Pickup string
 	// NoAccount tells that the dossier is in no account, so that signing in would not show it.
 	NoAccount bool
+	Guest     bool   // it was filed online without an account: Code and the telephone number open it
+	Phone     string // of the office, "" if that is not known
 }
 
 // ID is the same for each repeat of a notice, and tells nothing.

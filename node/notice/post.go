@@ -39,6 +39,9 @@ func (p *Post) Settings() Settings {
 // Takes tells whether news goes by a channel.
 func (p *Post) Takes(c Channel, n News) bool { return p.Settings().Takes(c, n) }
 
+// TakesAll is [Settings.TakesAll].
+func (p *Post) TakesAll() bool { return p.Settings().TakesAll() }
+
 // The hours of SMS. What was held up by a cut line would else wake people when it is back.
 const (
 	morning = 7

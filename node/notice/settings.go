@@ -44,7 +44,7 @@ type Gateway struct {
 }
 
 // DefaultSMS is what an SMS is paid for unless the settings say otherwise: what the applicant has to act on.
-func DefaultSMS() []News { return []News{Asked, Ready, Amended, DutySet} }
+func DefaultSMS() []News { return []News{Asked, Ready, Amended, DutySet, Refused} }
 
 // Takes tells whether news goes by a channel.
 func (s Settings) Takes(c Channel, n News) bool {
@@ -53,7 +53,7 @@ func (s Settings) Takes(c Channel, n News) bool {
 		return s.Mail != nil
 	case c != SMS || s.SMS == nil:
 		return false
-	case n == Arrived: // the receipt has no date, and most who come to a counter have no e-mail
+	case n == Arrived, n == Filed: // a counter's receipt had no date; and without the code nothing can be found
 		return true
 	case n == Complaint: // its sender may have no account
 		return true
@@ -62,6 +62,9 @@ func (s Settings) Takes(c Channel, n News) bool {
 	}
 	return slices.Contains(s.SMS.News, n.String())
 }
+
+// TakesAll tells whether somebody without e-mail gets all news by SMS: so it is unless the settings list the news.
+func (s Settings) TakesAll() bool { return s.SMS != nil && len(s.SMS.News) == 0 }
 
 // Validate checks everything that can be checked without a connection.
 func (s Settings) Validate() error {

@@ -46,6 +46,9 @@ func (n Notice) Text() string {
 
 // advice is a phrase, or its wording for people without an account where it has one.
 func (n Notice) advice(key string, args ...any) string {
+	if words, err := n.Lang.Message(key+".guest", args...); n.Guest && err == nil {
+		return words
+	}
 	if words, err := n.Lang.Message(key+".no_account", args...); n.NoAccount && err == nil {
 		return words
 	}
@@ -57,6 +60,9 @@ func (n Notice) ends() bool { return n.News == Refused || n.News == Returned || 
 
 // page is the address of a page that asks for the code and something that only its applicant knows.
 func (n Notice) page(name string) string {
+	if n.Guest && name == "track" {
+		name = "open"
+	}
 	return strings.TrimSuffix(n.Portal, "/") + "/" + string(n.Lang) + "/" + name
 }
 
@@ -64,7 +70,8 @@ func (n Notice) page(name string) string {
 // for; so they are left out, as people and offices do.
 const maxShort = 160
 
-// Short is the text of one SMS. Where the whole is too long, first the name of the office is left out, then the address.
+// Short is the text of one SMS. Where the whole is too long, first the name of the office is left out, then its
+// phone or the address, and last what to do.
 func (n Notice) Short() string {
 	what := strings.TrimSpace(n.Subject() + ". " + strings.Replace(n.Pickup, "Ủy ban nhân dân", "UBND", 1))
 	who, where := strings.Replace(n.Office, "Ủy ban nhân dân", "UBND", 1)+": ", ""
@@ -72,12 +79,26 @@ func (n Notice) Short() string {
 		where = " " + n.Lang.T("told.sms_at") + " " + n.page("track")
 	}
 	s := ""
-	for _, try := range []string{who + what + where, what + where, who + what, what} {
+	do, call := n.shortAdvice()
+	all := what + do + call
+	for _, try := range []string{who + all + where, all + where, what + do + where, who + all, all, what + do, what} {
 		if s = gsm(try); len(s) <= maxShort {
 			return s
 		}
 	}
 	return s[:maxShort]
+}
+
+// shortAdvice says in a few words what to do and whom to call, where there is something to do.
+func (n Notice) shortAdvice() (do, call string) {
+	do, err := n.Lang.Message("told." + n.News.String() + ".sms")
+	if err != nil || n.Pickup != "" {
+		return "", ""
+	}
+	if n.Phone != "" && n.News != Filed {
+		call = " " + n.Lang.T("told.sms_call", strings.ReplaceAll(n.Phone, " ", ""))
+	}
+	return " " + do, call
 }
 
 // gsm writes a text in letters that take one place each in the GSM alphabet (3GPP TS 23.038) and are the same in ASCII.

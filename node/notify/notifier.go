@@ -27,7 +27,8 @@ type Notifier struct {
 		Addressee(id digest.Digest) (code string, who dossier.Applicant, lang string, err error)
 	}
 
-	ways [notice.SMS + 1]way // by channel
+	ways  [notice.SMS + 1]way // by channel
+	codes codeShare
 }
 
 // Prepare is called once the fields are set, before any other method.
@@ -40,6 +41,8 @@ func (nt *Notifier) Prepare() {
 // Carrier brings notices to people. What it takes changes with the settings.
 type Carrier interface {
 	Takes(notice.Channel, notice.News) bool
+	// TakesAll tells whether somebody without e-mail gets all news by SMS.
+	TakesAll() bool
 	// Open fails with notice.ErrOff where a channel is not set up.
 	Open(context.Context, notice.Channel) (notice.Line, error)
 	// Rests tells until when a channel is not to be used, the zero time where it may be now.
@@ -49,7 +52,8 @@ type Carrier interface {
 // newsOf is what an event on a root chain tells its applicant: the notice of its act, unless the state says more.
 func newsOf(before, next dossier.State, pl dossier.Plan, e dossier.Event) notice.News {
 	news := notice.ParseNews(act.Of(e.Kind).Notice)
-	unseen := before.Status == dossier.StatusSubmitted && !before.Paused() && len(before.Supplements) == 0
+	unseen := before.Status == dossier.StatusSubmitted && !before.Paused() &&
+		len(before.Supplements) == dossier.Revisions(before)
 	switch {
 	case pl.StatusIn(next) == dossier.StatusDone && (pl.StatusIn(before) != dossier.StatusDone || news == notice.Moved):
 		return notice.Ready
@@ -57,6 +61,8 @@ func newsOf(before, next dossier.State, pl dossier.Plan, e dossier.Event) notice
 		return notice.None // the applicant has neither heard of that decision nor a file of it
 	case news == notice.Stopped && unseen:
 		return notice.None // else whoever files under another's address could have him written to without end
+	case news == notice.Completed && next.Paused():
+		return notice.Asked // for the rest
 	case news == notice.Moved && next.Paused():
 		return notice.Asked // the reply goes to another desk
 	case news == notice.None && !next.Paused() && !next.Ended():
@@ -94,7 +100,7 @@ func (nt *Notifier) NoticesTo(
 	who dossier.Applicant, about, event digest.Digest, at int64, news notice.News,
 ) (out []store.Notice) {
 	for _, c := range notice.Channels() {
-		if nt.Carrier != nil && nt.Carrier.Takes(c, news) && c.Reachable(addressOf(who, c)) {
+		if nt.Carrier != nil && nt.reaches(who, c, news) {
 			out = append(out, store.Notice{
 				Chain: about, Event: event, Channel: uint8(c), News: uint8(news), At: at,
 				State: store.NoticeWaits, When: nt.Now().UnixMilli(),

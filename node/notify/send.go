@@ -143,7 +143,8 @@ func (w *teller) tell(ctx context.Context, n store.Notice) (store.Notice, error)
 	if state != store.NoticeWaits {
 		return become(n, state, now), nil
 	}
-	if morning := w.notifier.Carrier.Rests(w.channel, now); !morning.IsZero() {
+	awake := msg.News == notice.Filed && now.Sub(premises.Millis(n.At)) < noticeRetry
+	if morning := w.notifier.Carrier.Rests(w.channel, now); !morning.IsZero() && !awake {
 		return become(n, store.NoticeWaits, morning), nil
 	}
 	return w.send(ctx, n, to, msg, now)
@@ -199,6 +200,9 @@ func (nt *Notifier) written(
 		msg = nt.message(n, dossier.State{Code: code, Submission: dossier.Submission{Lang: lang}}, now)
 		return msg, addressOf(who, notice.Channel(n.Channel)), store.NoticeWaits, err
 	}
+	if notice.News(n.News) == notice.Filed {
+		return nt.writtenCode(n, now)
+	}
 	chain, s, err := nt.Ledger.ChainHere(n.Chain)
 	if err != nil {
 		return msg, "", store.NoticeWaits, err
@@ -252,6 +256,10 @@ func (nt *Notifier) message(n store.Notice, s dossier.State, now time.Time) noti
 		msg.Pickup = l.T("told.collect_at", nt.Ref(d.Desk, nt.Today()).Name.In(string(l)))
 	case d.Method == dossier.ByPost:
 		msg.Pickup = l.T("told.by_post")
+	}
+	msg.Phone, msg.Guest = f.Phone, s.Submission.Applicant.Account.IsGuest()
+	if msg.Guest {
+		msg.Code = s.Submission.Code // that of the dossier would not open it
 	}
 	if due := ledger.DueNow(s); due > 0 && !s.Ended() {
 		msg.Until = time.Unix(due, 0)

@@ -9,6 +9,7 @@ import (
 	"motcua/crypto/digest"
 	"motcua/directory"
 	"motcua/node/dossier"
+	"motcua/node/filing"
 	"motcua/node/ledger"
 	"motcua/node/peer"
 	"motcua/node/premises"
@@ -23,6 +24,7 @@ type Answers struct {
 	*premises.Premises
 	Ledger   *ledger.Ledger
 	Looks    *ledger.Looks
+	Mover    *filing.Mover
 	Ratings  *Ratings
 	Topics   peer.Topics // filled while the office is wired
 	Recalls  *result.Recalls
@@ -94,6 +96,8 @@ func (an *Answers) serve(
 		return a, nil, err
 	case peer.AskHeld, peer.AskChain, peer.AskSealed, peer.AskAnew:
 		return an.Keeper.ServeHeld(ctx, from, q)
+	case peer.AskDraftFile:
+		return an.Mover.ServeFile(ctx, from, q)
 	case peer.AskLink, peer.AskConfirmed:
 		a, err := an.Links.Serve(ctx, from, q)
 		return a, nil, err

@@ -7,12 +7,10 @@ import (
 	"encoding/hex"
 	"errors"
 	"io"
-	"net/url"
 	"slices"
 	"time"
 
 	"motcua/crypto/digest"
-	"motcua/crypto/wire"
 	"motcua/directory"
 	"motcua/node/blob"
 	"motcua/node/dossier"
@@ -33,6 +31,10 @@ type Drafts struct {
 	Arrivals *Arrivals
 	Ledger   *ledger.Ledger
 	Post     *Post
+	Pointers interface{ Wake() }
+	Notifier interface {
+		Filed(digest.Digest, dossier.Submission) []store.Notice
+	}
 	Accounts interface {
 		Account(context.Context, directory.AccountID) (directory.Account, error)
 	}
@@ -53,11 +55,7 @@ type Drafts struct {
 
 // The bounds of a draft.
 const (
-	MaxPaper  = 20 << 20 // bytes of one paper
-	maxPapers = 40
-	maxDrafts = 20 // of one account on one node
-	// maxHeld bounds the papers in all the drafts of one account, in plain bytes.
-	maxHeld = 400 << 20
+	MaxPaper = ledger.MaxPaper
 	// draftLife is after how long a draft that nobody touches is thrown away.
 	draftLife = 60 * 24 * time.Hour
 )
@@ -102,11 +100,7 @@ func (dr *Drafts) StartAll(ctx context.Context, c premises.Citizen, all []NewDra
 		ids = append(ids, hex.EncodeToString(random[:]))
 	}
 	return ids, dr.Store.Update(ctx, func(t *store.Tx) error {
-		mine, err := t.Drafts().Of(string(c.ID), maxDrafts)
-		if err == nil && len(mine)+len(all) > maxDrafts {
-			err = directory.Errorf("start", directory.Exhausted,
-				"the account has %d drafts here; hand in or delete one first", len(mine))
-		}
+		err := roomForDrafts(t, c, len(all))
 		for i := 0; err == nil && i < len(ids); i++ {
 			err = dr.putDraft(t, c, ids[i], drafts[i])
 		}
@@ -137,29 +131,8 @@ func (dr *Drafts) newDraft(n NewDraft) (d ledger.Draft, err error) {
 }
 
 func (dr *Drafts) putDraft(t *store.Tx, c premises.Citizen, id string, d ledger.Draft) error {
-	b, err := wire.Marshal(d)
-	if err != nil {
-		return err
-	}
-	return t.Drafts().Put(store.Draft{ID: id, Account: string(c.ID), Updated: dr.Now().UnixMilli(), Body: b})
-}
-
-func getDraft(t *store.Tx, c premises.Citizen, id string) (d ledger.Draft, kept store.Draft, err error) {
-	kept, err = t.Drafts().Get(id)
-	if err == nil && !c.Is(directory.AccountID(kept.Account)) {
-		err = store.ErrNotFound
-	}
-	if err != nil {
-		return d, kept, premises.AsNotFound("draft", err)
-	}
-	if err := wire.Unmarshal(kept.Body, &d); err != nil {
-		return d, kept, err
-	}
-	if d.Version != 1 {
-		return d, kept, directory.Errorf("draft", directory.Newer,
-			"the draft is of format %d; upgrade this node", d.Version)
-	}
-	return d, kept, nil
+	dr.Pointers.Wake()
+	return ledger.PutDraft(t, c, id, d, dr.Now())
 }
 
 // changeDraft changes a draft in one transaction.
@@ -167,7 +140,7 @@ func (dr *Drafts) changeDraft(
 	ctx context.Context, c premises.Citizen, id string, f func(*store.Tx, *ledger.Draft) error,
 ) error {
 	return dr.Store.Update(ctx, func(t *store.Tx) error {
-		d, _, err := getDraft(t, c, id)
+		d, _, err := ledger.GetDraft(t, c, id)
 		if err != nil {
 			return err
 		}
@@ -181,7 +154,7 @@ func (dr *Drafts) changeDraft(
 // View shows a draft.
 func (dr *Drafts) View(ctx context.Context, c premises.Citizen, id string) (v view.Draft, err error) {
 	err = dr.Store.View(func(t *store.Tx) error {
-		d, kept, err := getDraft(t, c, id)
+		d, kept, err := ledger.GetDraft(t, c, id)
 		if err != nil {
 			return err
 		}
@@ -198,12 +171,12 @@ func (dr *Drafts) List(ctx context.Context, c premises.Citizen) (out []view.Draf
 		var kept []store.Draft
 		var err error
 		for _, id := range view.AccountIDs(c) {
-			of, e := t.Drafts().Of(string(id), maxDrafts)
+			of, e := t.Drafts().Of(string(id), ledger.MaxDrafts)
 			kept, err = append(kept, of...), errors.Join(err, e)
 		}
 		slices.SortStableFunc(kept, func(a, b store.Draft) int { return cmp.Compare(b.Updated, a.Updated) })
 		for _, k := range kept {
-			d, _, err := getDraft(t, c, k.ID)
+			d, _, err := ledger.GetDraft(t, c, k.ID)
 			if err != nil {
 				return err
 			}
@@ -228,7 +201,8 @@ func (dr *Drafts) draftView(d ledger.Draft, kept store.Draft) (view.Draft, error
 		ID:       kept.ID, Procedure: p, Office: dr.Ref(d.Office, dr.Today()), Answers: d.Answers,
 		Updated: premises.Millis(kept.Updated),
 		For:     d.For,
-		Papers:  view.SafeNames(sheet.Files(d.Papers)),
+		Alias:   d.Code, Mark: d.Mark().Short(),
+		Papers: view.SafeNames(sheet.Files(d.Papers)),
 	}
 	if err := dr.Mender.Mark(context.Background(), v.Papers); err != nil {
 		return v, err
@@ -240,10 +214,15 @@ func (dr *Drafts) draftView(d ledger.Draft, kept store.Draft) (view.Draft, error
 	if a := d.Reply; a != nil {
 		v.Code, v.Ask = a.Code, sheet.Ask{ID: a.Ask, Until: sheet.Seconds(a.Until), Wants: a.Wants}
 		v.Changed = string(d.Answers) != string(a.Before)
-		return v, nil
+		if v.Corrects = a.Corrects(); !v.Corrects {
+			v.Left, v.Note = lacking(a.Wants, a.Before, d.Answers, titled(a.Wants, d.Papers)), a.Note
+			return v, nil
+		}
+		v.Changed = v.Changed || len(d.Papers)+len(a.Removed) > 0
+		v.Had, v.Papers = a.Had, slices.Concat(a.Had, v.Papers)
 	}
 	for _, r := range p.Requirements {
-		has := slices.ContainsFunc(d.Papers, func(a dossier.Attachment) bool { return a.Requirement == r.ID })
+		has := slices.ContainsFunc(v.Papers, func(a sheet.File) bool { return a.Requirement == r.ID })
 		if !r.Optional && !has {
 			v.Missing = append(v.Missing, r)
 		}
@@ -265,28 +244,10 @@ func (dr *Drafts) formOf(d ledger.Draft) (directory.Procedure, *form.Form, error
 	if err != nil {
 		return p, nil, err
 	}
-	if d.Reply != nil {
+	if d.Reply != nil && !d.Reply.Corrects() {
 		f = f.Amending(d.Reply.Before, wantedFields(d.Reply.Wants))
 	}
 	return d.For.Adjust(p), f.On(dr.Today()), nil
-}
-
-// SaveAnswers keeps the answers of a form if nothing is wrong with them; else it keeps nothing and says what is.
-func (dr *Drafts) SaveAnswers(
-	ctx context.Context, c premises.Citizen, id string, values url.Values,
-) (problems []form.Problem, err error) {
-	err = dr.changeDraft(ctx, c, id, func(_ *store.Tx, d *ledger.Draft) error {
-		_, f, err := dr.formOf(*d)
-		if err != nil {
-			return err
-		}
-		answers, wrong := f.Decode(values)
-		if problems = wrong; len(wrong) == 0 {
-			d.Answers = answers
-		}
-		return nil
-	})
-	return problems, err
 }
 
 // Attach adds a paper to a draft. It is sealed and on disk before the draft names it; a crash in between leaves a file
@@ -299,7 +260,7 @@ func (dr *Drafts) Attach(ctx context.Context, c premises.Citizen, id, requiremen
 	if !v.AsksFor(requirement) {
 		return directory.Errorf("attach", directory.Invalid, "the procedure does not ask for such a paper")
 	}
-	if len(v.Papers) >= maxPapers {
+	if len(v.Papers) >= ledger.MaxPapers {
 		return tooManyPapers()
 	}
 	if err := dr.Store.View(func(t *store.Tx) error { return roomFor(t, c, 0) }); err != nil {
@@ -313,7 +274,7 @@ func (dr *Drafts) Attach(ctx context.Context, c premises.Citizen, id, requiremen
 		if err := roomFor(t, c, f.Size); err != nil {
 			return err
 		}
-		if len(d.Papers) >= maxPapers {
+		if len(d.Papers) >= ledger.MaxPapers {
 			return tooManyPapers()
 		}
 		d.Papers = append(d.Papers, f)
@@ -322,17 +283,18 @@ func (dr *Drafts) Attach(ctx context.Context, c premises.Citizen, id, requiremen
 }
 
 func tooManyPapers() error {
-	return directory.Errorf("attach", directory.Exhausted, "a submission takes %d files; join some into one", maxPapers)
+	return directory.Errorf("attach", directory.Exhausted,
+		"a submission takes %d files; join some into one", ledger.MaxPapers)
 }
 
 // roomFor refuses a paper that an account has no room for in its drafts.
 func roomFor(t *store.Tx, c premises.Citizen, size int64) error {
-	kept, err := t.Drafts().Of(string(c.ID), maxDrafts)
+	kept, err := t.Drafts().Of(string(c.ID), ledger.MaxDrafts)
 	if err != nil {
 		return err
 	}
 	for _, k := range kept {
-		d, _, err := getDraft(t, c, k.ID)
+		d, _, err := ledger.GetDraft(t, c, k.ID)
 		if err != nil {
 			return err
 		}
@@ -340,9 +302,9 @@ func roomFor(t *store.Tx, c premises.Citizen, size int64) error {
 			size += a.Size
 		}
 	}
-	if size > maxHeld {
+	if size > ledger.MaxHeld {
 		return directory.Errorf("attach", directory.Exhausted,
-			"the papers in all your drafts here take over %d MB; hand in or delete a draft first", maxHeld>>20)
+			"the papers in all your drafts here take over %d MB; hand in or delete a draft first", ledger.MaxHeld>>20)
 	}
 	return nil
 }
@@ -351,6 +313,7 @@ func roomFor(t *store.Tx, c premises.Citizen, size int64) error {
 func (dr *Drafts) Detach(ctx context.Context, c premises.Citizen, id string, blob digest.Digest) error {
 	return dr.changeDraft(ctx, c, id, func(t *store.Tx, d *ledger.Draft) error {
 		d.Papers = slices.DeleteFunc(d.Papers, func(a dossier.Attachment) bool { return a.Blob == blob })
+		d.Reply.TakeBack(blob)
 		return t.ReleaseBlob(blob, ledger.DraftOwner(id))
 	})
 }
@@ -358,29 +321,19 @@ func (dr *Drafts) Detach(ctx context.Context, c premises.Citizen, id string, blo
 // Delete throws a draft away with its papers.
 func (dr *Drafts) Delete(ctx context.Context, c premises.Citizen, id string) error {
 	return dr.Store.Update(ctx, func(t *store.Tx) error {
-		d, _, err := getDraft(t, c, id)
+		d, _, err := ledger.GetDraft(t, c, id)
 		if err != nil {
 			return err
 		}
-		return dropDraft(t, id, d)
+		return ledger.DropDraft(t, id, d)
 	})
-}
-
-func dropDraft(t *store.Tx, id string, d ledger.Draft) error {
-	for _, a := range d.Papers {
-		if err := t.ReleaseBlob(a.Blob, "draft/"+id); err != nil {
-			return err
-		}
-	}
-	return t.Drafts().Delete(id)
 }
 
 // File opens a paper of a draft. Close the reader.
 func (dr *Drafts) File(
 	ctx context.Context, c premises.Citizen, id string, blob digest.Digest,
 ) (peer.File, io.ReadCloser, error) {
-	var d ledger.Draft
-	err := dr.Store.View(func(t *store.Tx) (err error) { d, _, err = getDraft(t, c, id); return err })
+	d, err := dr.Load(c, id)
 	if err != nil {
 		return peer.File{}, nil, err
 	}
@@ -402,12 +355,13 @@ func (dr *Drafts) sweepDrafts(ctx context.Context) {
 
 // expire throws away one draft, unless it was touched after all.
 func expire(t *store.Tx, k store.Draft, before int64) error {
-	d, kept, err := getDraft(t, premises.Citizen{Account: directory.Account{ID: directory.AccountID(k.Account)}}, k.ID)
+	owner := premises.Citizen{Account: directory.Account{ID: directory.AccountID(k.Account)}}
+	d, kept, err := ledger.GetDraft(t, owner, k.ID)
 	if directory.CodeOf(err) == directory.NotFound || err == nil && kept.Updated >= before {
 		return nil
 	}
 	if err != nil {
 		return err
 	}
-	return dropDraft(t, k.ID, d)
+	return ledger.DropDraft(t, k.ID, d)
 }

@@ -14,7 +14,7 @@ import (
 
 const (
 	DraftLife   = draftLife
-	MaxHeld     = maxHeld
+	MaxHeld     = ledger.MaxHeld
 	ReportEvery = reportEvery
 	RetellPage  = retellPage
 )

@@ -94,6 +94,7 @@ type Office struct {
 	Persons   persons.Register
 	Links     persons.Links
 	Liaison   liaison.Liaison
+	Filing    Filing
 	Reception counter.Reception
 
 	Complaints complaint.Register

@@ -48,7 +48,7 @@ func (dr *Drafts) StartReply(ctx context.Context, c premises.Citizen, code strin
 		d.For = &ledger.Whom{Subject: v.Applicant, Filer: *v.Filer}
 	}
 	return id, dr.Store.Update(ctx, func(t *store.Tx) error {
-		if _, _, err := getDraft(t, c, id); err == nil {
+		if _, _, err := ledger.GetDraft(t, c, id); err == nil {
 			return nil
 		}
 		return dr.putDraft(t, c, id, d)
@@ -70,19 +70,22 @@ func (dr *Drafts) submitReply(
 	r := dossier.Reply{
 		Version: 1, Chain: d.Reply.Chain, Ask: d.Reply.Ask, Portal: string(dr.Code), At: dr.Now().UnixMilli(),
 		Edition: dr.Directory.Number(),
-		Account: c.ID, Attachments: titled(d.Reply.Wants, d.Papers),
+		Account: c.ID, Attachments: titled(d.Reply.Wants, d.Papers), Note: d.Reply.Note,
 	}
 	if string(d.Answers) != string(d.Reply.Before) {
 		r.Answers = d.Answers
 	}
-	if len(r.Answers) == 0 && len(r.Attachments) == 0 {
+	if d.Reply.Corrects() {
+		r.Revision = &dossier.Revision{Before: digest.Of(d.Reply.Before), Removed: d.Reply.Removed}
+	}
+	if len(r.Answers)+len(r.Attachments)+len(r.Note)+len(d.Reply.Removed) == 0 {
 		return "", directory.Errorf("reply", directory.Invalid, "nothing has been supplied yet")
 	}
 	return dr.sendReply(ctx, r, d.Office, token, replied+d.Reply.Code, func(t *store.Tx) error {
 		if err := sameDraft(t, c, id, d); err != nil {
 			return err
 		}
-		return dropDraft(t, id, d)
+		return ledger.DropDraft(t, id, d)
 	})
 }
 
@@ -214,6 +217,8 @@ func (dr *Drafts) takeReply(ctx context.Context, from string, b content.Reply) (
 	var e dossier.Event
 	if v.Withdraw {
 		e, err = dossier.Withdraw(h.State, h.Plan, dr.System(), "", &b.Reply)
+	} else if v.Revision != nil {
+		e, err = dossier.Revise(h.State, b.Reply, dr.System())
 	} else {
 		e, err = dr.Acts.complete(h, b.Reply, dr.System())
 	}

@@ -2,7 +2,6 @@ package office
 
 import (
 	"context"
-	"reflect"
 	"strings"
 
 	"motcua/crypto/record"
@@ -37,13 +36,17 @@ func (dr *Drafts) Submitted(c premises.Citizen, id string) (code string, reply, 
 }
 
 func (dr *Drafts) submit(ctx context.Context, c premises.Citizen, id, lang, token string) (string, error) {
-	var d ledger.Draft
-	err := dr.Store.View(func(t *store.Tx) (err error) { d, _, err = getDraft(t, c, id); return err })
+	d, err := dr.Load(c, id)
 	if err != nil {
 		return "", err
 	}
 	if err := dr.Mender.AreWhole(ctx, d.Papers); err != nil {
 		return "", err
+	}
+	if d.Reply.Corrects() {
+		if _, err := dr.correctable(ctx, c, d.Reply.Code); err != nil {
+			return "", err
+		}
 	}
 	if d.Reply != nil {
 		return dr.submitReply(ctx, c, id, d, token)
@@ -56,7 +59,7 @@ func (dr *Drafts) submit(ctx context.Context, c premises.Citizen, id, lang, toke
 		return "", err
 	}
 	ch := dr.Arrivals.Arrive(r, s)
-	ch.Token, ch.Answer = token, s.Code
+	ch.Token, ch.Answer, ch.Notices = token, s.Code, dr.Notifier.Filed(r.ID(), s)
 	if s.Office != string(dr.Code) {
 		out, err := dr.Post.Pack(ctx, s.Office, r.ID(), content.KindSubmission,
 			content.Submission{Submission: r}, s.Attachments)
@@ -73,7 +76,7 @@ func (dr *Drafts) submit(ctx context.Context, c premises.Citizen, id, lang, toke
 		if err := arrived(t); err != nil {
 			return err
 		}
-		return dropDraft(t, id, d)
+		return ledger.DropDraft(t, id, d)
 	}
 	return dr.Post.Commit(ctx, ch)
 }
@@ -81,8 +84,8 @@ func (dr *Drafts) submit(ctx context.Context, c premises.Citizen, id, lang, toke
 // sameDraft refuses a draft that has changed since it was signed: a paper or answer that came meanwhile is not dropped
 // unseen.
 func sameDraft(t *store.Tx, c premises.Citizen, id string, d ledger.Draft) error {
-	now, _, err := getDraft(t, c, id)
-	if err == nil && !reflect.DeepEqual(now, d) {
+	now, _, err := ledger.GetDraft(t, c, id)
+	if err == nil && now.Mark() != d.Mark() {
 		err = directory.Errorf("submit", directory.Conflict,
 			"the draft was changed while it was handed in; look at it again and hand it in")
 	}

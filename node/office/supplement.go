@@ -171,7 +171,7 @@ func (ac *Acts) Complete(
 
 // complete is the event that takes a reply in, with the due date from then on.
 func (ac *Acts) complete(h ledger.Held, reply record.Record, a dossier.Act) (dossier.Event, error) {
-	in := dossier.Resumption{Due: h.State.Due}
+	in := dossier.Resumption{Due: h.State.Due, Open: leftOpen(h.State, reply)}
 	if h.State.Due > 0 && h.State.Paused() {
 		days, err := ac.Days()
 		if err != nil {
@@ -192,7 +192,7 @@ func (ac *Acts) sealBrought(
 		if err != nil || b == nil {
 			return out, err
 		}
-		if len(out) >= maxPapers {
+		if len(out) >= ledger.MaxPapers {
 			return nil, tooManyPapers()
 		}
 		f, err := ac.seal(ctx, *b, b.Field, MaxPaper)

@@ -39,6 +39,7 @@ func assemble(c Config) *Office {
 	o.wireWork(c)
 	o.wireOversight(c)
 	o.wireLiaison()
+	o.wireFiling(c)
 	o.wireResults(c)
 	o.wireEndings()
 	o.wireComplaints()

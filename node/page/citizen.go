@@ -78,6 +78,8 @@ type Procedure struct {
 	Ends             directory.Date
 	Ended            bool
 	EndedBy, EndNote string
+
+	Back string // the search or plan that led here, "" for none
 }
 
 // Fee is one charge.
@@ -149,6 +151,9 @@ type Tracked struct {
 	Rate                          []Row // name and value of what opens the form for an opinion; none before the end
 	Once                          string
 	Closed                        *Closed // the office that answers for it, if that has closed
+
+	Contacts []Office
+	Calendar []Row // name and value of what fetches the date; none where there is none
 }
 
 func (Tracked) file() string               { return "tracked" }
@@ -161,6 +166,8 @@ type Dossiers struct {
 	Rows   []Filed
 
 	Pages Pager
+
+	Away []Away
 }
 
 // Begun is a draft that was not sent.
@@ -211,6 +218,9 @@ type Dossier struct {
 	Prints    []Print
 	LookPages Pager
 	Forgotten []string // what an old copy of the data has done to it
+
+	Contacts []Office
+	Onward   Onward
 }
 
 // Look is one look at a dossier.

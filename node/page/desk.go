@@ -112,6 +112,8 @@ type Submission struct {
 	Grounds    []Field // the standard reasons for a refusal
 	Prints     []Print
 	Told       Told
+
+	Revisions int // how often its applicant has corrected it
 }
 
 func (Submission) file() string               { return "submission" }

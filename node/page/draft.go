@@ -7,7 +7,15 @@ import (
 )
 
 // Draft names the filing that a page is part of. Reply is the code of the dossier that it completes, "" for a new one.
-type Draft struct{ ID, Procedure, Office, Reply string }
+type Draft struct {
+	ID, Procedure, Office, Reply string
+	Code                         string // the submission code
+	Corrects                     bool   // nobody has asked for the reply
+	FromCheck                    bool   // the page returns to the check
+}
+
+// Asked tells that the draft answers a request of the office.
+func (d Draft) Asked() bool { return d.Reply != "" && !d.Corrects }
 
 // Start asks which office is in charge.
 type Start struct {
@@ -49,6 +57,8 @@ type Questions struct {
 	Draft   Draft
 	Heading string
 	Fields  []Field
+
+	Seen string // names the answers that are shown
 }
 
 func (Questions) file() string { return "questions" }
@@ -80,6 +90,8 @@ type Slot struct {
 	Optional                     bool
 	OnPaper                      bool // a counter has received it
 	Files                        []Download
+
+	Closed bool // it takes no more files
 }
 
 func (Papers) file() string             { return "papers" }
@@ -94,10 +106,18 @@ type Check struct {
 	Warnings []string // what is missing but may be sent all the same
 	Ready    bool
 	Today    *Due
+
+	Seen string // names what is shown
+	Why  *Field // of a reply that lacks something
 }
 
-func (Check) file() string             { return "check" }
-func (Check) title(l text.Lang) string { return l.T("check.title") }
+func (Check) file() string { return "check" }
+func (p Check) title(l text.Lang) string {
+	if p.Draft.Corrects {
+		return l.T("correct.do")
+	}
+	return l.T("check.title")
+}
 
 // Confirmation says that it is sent, with the code.
 type Confirmation struct {
@@ -105,6 +125,8 @@ type Confirmation struct {
 	At                      time.Time
 	Local                   bool // the office in charge is this one
 	Fee                     bool // there is one to pay, or may be
+
+	Contacts []Office
 }
 
 func (Confirmation) file() string             { return "confirmation" }

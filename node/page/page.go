@@ -50,6 +50,7 @@ type Frame struct {
 	Fresh    Fresh
 	Alarms   []Alarm
 	User     string // who is signed in, "" for nobody
+	Guest    bool   // User has no account
 	Admin    bool   // an admin of the office is signed in
 	Now      time.Time
 	Notice   string // what the act before has done, said once

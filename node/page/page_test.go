@@ -156,7 +156,8 @@ func (in *inspection) element(name string, attr map[string]string) {
 	case "h1":
 		in.h1++
 	case "script":
-		if src := attr["src"]; src != Script().Path && src != HallScript().Path && src != CounterScript().Path { // nothing inside a page
+		if src := attr["src"]; src != Script().Path && src != HallScript().Path && src != CounterScript().Path &&
+			src != UploadScript().Path { // nothing inside a page
 			in.fault("script element")
 		}
 	case "style":

@@ -12,7 +12,10 @@ import (
 )
 
 func (s *sampler) draft() Draft {
-	return Draft{"d5k2m9", s.t("Trợ cấp thờ cúng liệt sĩ", "Worship allowance for martyrs"), s.t("UBND xã Vĩnh Lương", "Vĩnh Lương Commune"), ""}
+	return Draft{
+		ID: "d5k2m9", Procedure: s.t("Trợ cấp thờ cúng liệt sĩ", "Worship allowance for martyrs"),
+		Office: s.t("UBND xã Vĩnh Lương", "Vĩnh Lương Commune"), Code: "N4K7-Q2MX-8RTD",
+	}
 }
 
 func (s *sampler) offices(n int) []Option {
@@ -38,7 +41,7 @@ func sampleFiling(s *sampler) {
 	s.questions(name)
 	s.papers(name)
 	s.checks(name)
-	done := Confirmation{"N4K7-Q2MX-8RTD", s.draft().Procedure, s.draft().Office, s.now, false, true}
+	done := Confirmation{"N4K7-Q2MX-8RTD", s.draft().Procedure, s.draft().Office, s.now, false, true, sampleContacts(s)}
 	s.add("confirmation", name, done)
 	s.cut("confirmation-cut", Portal, done)
 	done.Local = true

@@ -36,6 +36,8 @@ const (
 	AskLink      QuestionKind = 24 // the asker's desk has confirmed somebody, whose hint is After
 	AskConfirmed QuestionKind = 25 // which account the person has whose key is Blob
 
+	AskDraftFile QuestionKind = 180 // a Blob of the draft whose id is After: proven by Behalf
+
 	AskEvidence QuestionKind = 9 // the evidence of a dossier, for its applicant
 
 	AskPrinted QuestionKind = 15 // the PDF of a letter, for its applicant

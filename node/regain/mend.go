@@ -194,7 +194,7 @@ func (m *Mender) findAt(owner string, p *lackingFile) error {
 			if err == nil {
 				err = wire.Unmarshal(kept.Body, &d)
 			}
-			files = d.Papers
+			files = d.Files()
 			return err
 		})
 		if err != nil {

@@ -4,7 +4,7 @@ package text
 var links = map[string]phrase{
 	"look.counter": {"tra thông tin người đến quầy", "to look the person up at the counter"},
 	"act.linked": {
-		"Đưa vào tài khoản của chủ hồ sơ, nơi đã xem thẻ", "Put into the applicant's account; the card was seen at",
+		"Đưa vào tài khoản của chủ hồ sơ, nơi xác nhận", "Put into the applicant's account; confirmed at",
 	},
 
 	"told.refused.do.no_account": {

@@ -77,6 +77,11 @@ func (v Dossier) Withdrawable() bool {
 	return false
 }
 
+// Correctable tells whether its applicant may add to a submission and correct it unasked.
+func (v Dossier) Correctable() bool {
+	return !v.Chain.IsZero() && (v.Status == dossier.StatusSubmitted || v.Status == dossier.StatusResubmitted)
+}
+
 // Child is a request to another office as the root office sees it.
 type Child struct {
 	Chain  digest.Digest

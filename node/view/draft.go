@@ -29,6 +29,13 @@ type Draft struct {
 	Ask     sheet.Ask
 	Code    string
 	Changed bool
+	Left    []dossier.Want // what the reply still lacks
+	Note    string         // why it does
+	// Corrects tells that it corrects the submission Code. Then Papers and Changed cover the papers of that too.
+	Corrects bool
+	Had      []sheet.File // those of Papers that are handed in already
+	Alias    string       // the submission code
+	Mark     string       // changes with all that would be handed in
 	// IfToday is when it would be due if accepted now.
 	IfToday     time.Time
 	Explanation calendar.Explanation

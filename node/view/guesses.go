@@ -5,9 +5,9 @@ import (
 	"time"
 )
 
-// guesses bounds how often the last four digits of one code may be tried here. A try counts before it is checked, so
+// Guesses bounds how often the digits that go with one code may be tried here. A try counts before it is checked, so
 // that many at once are not one; the right one gives it back.
-type guesses struct {
+type Guesses struct {
 	mu    sync.Mutex
 	tried map[string]guess
 }
@@ -24,9 +24,9 @@ const (
 	maxGuessed  = 1 << 16 // codes remembered: some 6 MB
 )
 
-// try takes one of the tries of a code, false where none is left. With too many codes to remember, any one is
+// Try takes one of the tries of a code, false where none is left. With too many codes to remember, any one is
 // forgotten: new tries for one code cost many thousand for others.
-func (g *guesses) try(code string, now time.Time) bool {
+func (g *Guesses) Try(code string, now time.Time) bool {
 	g.mu.Lock()
 	defer g.mu.Unlock()
 	if g.tried == nil {
@@ -50,8 +50,8 @@ func (g *guesses) try(code string, now time.Time) bool {
 	return true
 }
 
-// right gives back the try of digits that were right.
-func (g *guesses) right(code string) {
+// Right gives back the try of digits that were right.
+func (g *Guesses) Right(code string) {
 	g.mu.Lock()
 	defer g.mu.Unlock()
 	if w, ok := g.tried[code]; ok && w.n > 1 {

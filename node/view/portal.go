@@ -34,7 +34,7 @@ type Portal struct {
 		FileFrom(context.Context, premises.Citizen, string, peer.Question) (peer.File, io.ReadCloser, error)
 	}
 
-	guesses guesses
+	guesses Guesses
 }
 
 // OwnRow is a row of this node whose applicant the citizen is.

@@ -23,13 +23,13 @@ func (pt *Portal) Track(ctx context.Context, code, lastFour string) (Track, erro
 	if !ok {
 		return Track{}, directory.Errorf("track", directory.Invalid, "this is no dossier code or submission code")
 	}
-	if !pt.guesses.try(normal, pt.Now()) {
+	if !pt.guesses.Try(normal, pt.Now()) {
 		return Track{}, directory.Errorf("track", directory.Exhausted,
 			"the digits were wrong too often; try again in an hour")
 	}
 	v, err := pt.track(ctx, normal, lastFour)
 	if directory.CodeOf(err) != directory.Denied {
-		pt.guesses.right(normal)
+		pt.guesses.Right(normal)
 	}
 	return v, err
 }
@@ -243,7 +243,7 @@ func (pt *Portal) trackOf(tr directory.Track) Track {
 func (pt *Portal) ServeTrack(from replication.Name, q peer.Question) (peer.Answer, error) {
 	code, _ := dossier.NormalCode(q.Code)
 	tries := string(from) + " " + code
-	if !pt.guesses.try(tries, pt.Now()) {
+	if !pt.guesses.Try(tries, pt.Now()) {
 		return peer.Answer{}, directory.Errorf("track", directory.Exhausted,
 			"the digits were wrong too often; try again in an hour")
 	}
@@ -251,7 +251,7 @@ func (pt *Portal) ServeTrack(from replication.Name, q peer.Question) (peer.Answe
 	if err != nil {
 		return peer.Answer{}, err
 	}
-	pt.guesses.right(tries)
+	pt.guesses.Right(tries)
 	return pt.LineAnswer(row), nil
 }
 

@@ -72,7 +72,7 @@ func (c *call) show(p page.Page) error { return c.showAs(c.code, p) }
 
 func (c *call) showAs(status int, p page.Page) error {
 	f := c.framer.frame(c)
-	f.Viewer = c.viewer
+	f.Viewer, f.Guest = c.viewer, c.guest
 	if c.atWork {
 		f.Alarms = c.framer.alarms(c, p)
 	}
@@ -163,7 +163,8 @@ type call struct {
 	l    text.Lang
 	door page.Site
 	// user is the name of who is signed in, set by citizen and officer.
-	user string
+	user  string
+	guest bool // that is somebody without an account
 	// signed is the session, set by who and officer; admin tells that the office's admin is signed in.
 	signed session.Session
 	admin  bool
@@ -184,6 +185,9 @@ type handler func(*call) error
 
 // next is where to go after signing in: an address of this language on this site, else the first page.
 func (c *call) next(s string) string {
+	if rest, ok := strings.CutPrefix(s, "/"+string(c.l.Other())+"/"); ok { // the language was changed on the way
+		s = c.base() + "/" + rest
+	}
 	u, err := url.Parse(s)
 	local := err == nil && u.Scheme == "" && u.Host == "" && u.User == nil && strings.HasPrefix(s, c.base()+"/")
 	if local && len(s) <= 500 && !strings.ContainsAny(s, "\\\r\n") {

@@ -13,17 +13,20 @@ import (
 	"motcua/node/act"
 	"motcua/node/counter"
 	"motcua/node/dossier"
+	"motcua/node/filing"
 	"motcua/node/letter"
 	"motcua/node/office"
 	"motcua/node/page"
 	"motcua/node/papers"
 	"motcua/node/persons"
+	"motcua/node/premises"
 	"motcua/node/till"
 	"motcua/node/view"
 )
 
 // counterPages receive people who come with paper. counter_form.go says how their forms work.
 type counterPages struct {
+	brought   *broughtPages
 	catalogue *catalogue
 	desk      interface {
 		Dossier(context.Context, directory.Account, digest.Digest) (view.Dossier, error)
@@ -66,6 +69,7 @@ func (s *site) wireCounter(o *office.Office) {
 }
 
 func (s *site) counterRoutes(add func(string, handler)) {
+	s.broughtRoutes(add)
 	for _, method := range []string{"GET", "POST"} {
 		add(method+" /desk/counter", s.gate.officer(s.counter.receive))
 		add(method+" /desk/counter/copies", s.gate.officer(s.counter.copies))
@@ -79,7 +83,11 @@ func (h *counterPages) receive(c *call, a directory.Account) error {
 	if err != nil {
 		return err
 	}
+	if digits := g.values.Get("identity"); g.posts && filing.IsTicket(digits) {
+		return h.brought.scan(c, premises.Citizen{Account: a}, digits)
+	}
 	f := &visitForm{growing: g}
+	f.openBrought()
 	f.ask()
 	blank := f.visit.Applicant == dossier.Applicant{} && typed(g.values, "q") == "" &&
 		f.whom == "self" && f.visit.Intake.Channel == dossier.InPerson
@@ -88,6 +96,7 @@ func (h *counterPages) receive(c *call, a directory.Account) error {
 			err = g.store([]counter.Visit{f.visit}, url.Values{})
 		}
 		if err == nil {
+			f.releaseBrought()
 			return nil
 		}
 		g.refused(err, func(code dossier.RuleCode) string { return visitFields[code] })

@@ -45,6 +45,7 @@ func (f *visitForm) askPapers() {
 	if len(held) > 0 {
 		f.part().Title = f.l.T("counter.other_held", len(held))
 	}
+	f.askBroughtPapers("")
 	f.askOthers()
 	for _, h := range held[:min(len(held), maxHeldShown)] {
 		if f.askHeld(h, "") {
@@ -66,7 +67,8 @@ func (f *visitForm) askRequired(r directory.Requirement, held papers.Held) {
 	if held.ID != "" && (f.another || f.subject.fresh) {
 		f.values.Set("held-"+held.ID, "true")
 		f.values.Del(name)
-	} else if f.another && (!r.Optional || r.ID == formPaper && f.visit.Intake.Channel != dossier.Assisted) {
+	} else if f.another && !f.draft.has(r.ID) &&
+		(!r.Optional || r.ID == formPaper && f.visit.Intake.Channel != dossier.Assisted) {
 		f.values.Set(name, "true")
 	}
 	tick := f.field(name, f.call.in(r.Name), page.CheckField)
@@ -79,6 +81,7 @@ func (f *visitForm) askRequired(r directory.Requirement, held papers.Held) {
 		h = dossier.Handed{}
 	}
 	h.Requirement, h.Held = r.ID, held.ID != "" && f.askHeld(held, r.ID)
+	h.Held = f.askBroughtPapers(r.ID) || h.Held
 	if tick.Value != "" || h.Held {
 		f.visit.Intake.Papers = append(f.visit.Intake.Papers, h)
 	} else if !r.Optional {
@@ -130,5 +133,6 @@ func (f *visitForm) askHeld(h papers.Held, requirement string) bool {
 
 func (f *visitForm) reuseHeld() (err error) {
 	f.visit.Papers, err = f.holdings.Reuse(f.call.r.Context(), f.actor, f.subject.Identity, f.picks)
+	f.visit.Papers = append(f.visit.Papers, f.draft.taken...)
 	return err
 }

@@ -31,6 +31,7 @@ import (
 type visitForm struct {
 	*growing
 	visit counter.Visit
+	draft broughtDraft
 
 	subject    attendee
 	whom       string // for whom it is handed in
@@ -55,6 +56,7 @@ func (f *visitForm) ask() {
 	if !f.askProcedure() {
 		return
 	}
+	f.askBrought()
 	f.askOffice()
 	f.offerHelp()
 	f.askDuplicate()

@@ -5,10 +5,12 @@ import (
 	"errors"
 	"net/http"
 	"net/url"
+	"slices"
 	"strings"
 
 	"motcua/crypto/digest"
 	"motcua/directory"
+	"motcua/node/filing"
 	"motcua/node/form"
 	"motcua/node/page"
 	"motcua/node/premises"
@@ -26,8 +28,10 @@ type draftPages struct {
 		Submit(ctx context.Context, c premises.Citizen, id string, lang string) (string, error)
 		Submitted(c premises.Citizen, id string) (string, bool, bool, error)
 	}
-	gate   *gate
-	lookup *lookup
+	explain func(ctx context.Context, c premises.Citizen, id, why string) error
+	mover   *filing.Mover
+	gate    *gate
+	lookup  *lookup
 }
 
 // maxOffices bounds the radio buttons of one page.
@@ -43,13 +47,15 @@ func rank(later bool) int {
 // orSubmitted is citizen for the pages of a draft. Of one that was handed in meanwhile, as after going back in a browser, it leads to
 // the confirmation.
 func (dp *draftPages) orSubmitted(h func(*call, premises.Citizen) error) handler {
-	return dp.gate.citizen(func(c *call, who premises.Citizen) error {
+	return dp.gate.applicant(func(c *call, who premises.Citizen) error {
 		err := h(c, who)
 		if directory.CodeOf(err) != directory.NotFound {
 			return err
 		}
 		code, reply, sent, e := dp.drafts.Submitted(who, c.r.PathValue("id"))
 		switch {
+		case !sent && dp.mover.Moved(who, c.r.PathValue("id")):
+			return c.seeDone("/dossiers", "draft_moved")
 		case e != nil || !sent:
 			return err
 		case reply:
@@ -64,7 +70,10 @@ func (dp *draftPages) orSubmitted(h func(*call, premises.Citizen) error) handler
 // open reads the draft of the address.
 func (dp *draftPages) openDraft(c *call, who premises.Citizen) (view.Draft, page.Draft, error) {
 	d, err := dp.drafts.View(c.r.Context(), who, c.r.PathValue("id"))
-	return d, page.Draft{ID: d.ID, Procedure: c.in(d.Procedure.Name), Office: c.name(d.Office), Reply: d.Code}, err
+	return d, page.Draft{
+		ID: d.ID, Procedure: c.in(d.Procedure.Name), Office: c.name(d.Office), Reply: d.Code,
+		Code: d.Alias, Corrects: d.Corrects, FromCheck: fromCheck(c),
+	}, err
 }
 
 func (dp *draftPages) draft(c *call, who premises.Citizen) error {
@@ -73,7 +82,7 @@ func (dp *draftPages) draft(c *call, who premises.Citizen) error {
 		return err
 	}
 	at := c.base() + "/drafts/" + d.ID
-	if head.Reply != "" {
+	if head.Asked() {
 		return c.show(page.Tasks{Form: page.Form{Once: newOnce()}, Draft: head, Tasks: replyTasks(c, d, at)})
 	}
 	tasks := []page.Task{
@@ -113,9 +122,9 @@ func (dp *draftPages) questions(c *call, who premises.Citizen) error {
 }
 
 func showQuestions(c *call, f *form.Form, d view.Draft, head page.Draft, values map[string]string, faults []page.Problem) error {
-	out := page.Questions{Form: page.Form{Once: newOnce(), Problems: faults}, Draft: head}
+	out := page.Questions{Form: page.Form{Once: newOnce(), Problems: faults}, Draft: head, Seen: f.Seen(d.Answers)}
 	for _, q := range f.Fields() {
-		field, asked := questionField(c, q, values[q.ID]), head.Reply == ""
+		field, asked := questionField(c, q, values[q.ID]), !head.Asked()
 		for _, w := range d.Ask.Wants {
 			if w.Field == q.ID {
 				asked, field.Section, field.Hint = true, "", strings.TrimSpace(c.l.T("reply.fix", w.Reason)+" "+field.Hint)
@@ -142,12 +151,14 @@ func (dp *draftPages) questionsDo(c *call, who premises.Citizen) error {
 	if err != nil {
 		return err
 	}
+	later := v.Has("_later") && head.Reply == ""
+	if later { // what is not answered yet is no fault
+		problems = slices.DeleteFunc(problems, func(p form.Problem) bool {
+			return p.Field != "" && !p.Clash && typed(v, p.Field) == ""
+		})
+	}
 	if len(problems) == 0 {
-		next := "/papers"
-		if head.Reply != "" {
-			next = "" // there may be no papers to add
-		}
-		return c.seeDone("/drafts/"+c.r.PathValue("id")+next, "saved")
+		return c.seeDone("/drafts/"+d.ID+afterForm(head, later), "saved")
 	}
 	f, err := form.Compile(d.Procedure.Form)
 	if err != nil {
@@ -158,6 +169,19 @@ func (dp *draftPages) questionsDo(c *call, who premises.Citizen) error {
 		faults = append(faults, page.Problem{Field: p.Field, Text: c.in(p.Message)})
 	}
 	return showQuestions(c, f, d, head, typedAll(v), faults)
+}
+
+// afterForm is the page of a draft that follows its form.
+func afterForm(head page.Draft, later bool) string {
+	switch {
+	case later:
+		return "/carry"
+	case head.FromCheck:
+		return "/check"
+	case head.Asked():
+		return "" // there may be no papers to add
+	}
+	return "/papers"
 }
 
 // questionField turns a question of a form into a field of a page.
@@ -221,21 +245,27 @@ func (dp *draftPages) check(c *call, who premises.Citizen) error {
 	if err != nil {
 		return err
 	}
-	if head.Reply != "" {
-		return checkReply(c, d, head)
+	if head.Asked() {
+		return checkReply(c, d, head, nil)
 	}
 	out := page.Check{
-		Form: page.Form{Once: newOnce()}, Draft: head, Ready: d.FormDone,
-		Slots: paperSlots(c, d.Procedure.Requirements, d.Papers, nil),
+		Form: page.Form{Once: newOnce()}, Draft: head, Ready: d.FormDone && (d.Changed || !d.Corrects),
+		Seen:  d.Mark,
+		Slots: draftSlots(c, d),
 		Today: c.due(d.IfToday, explainDue(c.l, d.IfToday, d.Explanation), false),
 	}
 	applicant := page.Group{
 		Title: c.l.T("check.applicant"),
 		Rows:  applicantRows(c.l, who.Name, who.Identity, who.Phone, who.Email, who.Address),
 	}
+	if who.ID.IsGuest() && !d.Corrects {
+		applicant.Change = c.base() + "/guest?next=" + url.QueryEscape(c.r.URL.Path)
+	}
 	out.Groups = append([]page.Group{applicant},
-		answerGroups(c, d.Procedure, d.Answers, c.base()+"/drafts/"+d.ID+"/form")...)
-	out.Groups = append(out.Groups, deliveryGroup(c, d.Delivery, d.Office.Code, c.base()+"/drafts/"+d.ID+"/delivery"))
+		answerGroups(c, d.Procedure, d.Answers, c.base()+"/drafts/"+d.ID+"/form?back=check")...)
+	if change := c.base() + "/drafts/" + d.ID + "/delivery"; !d.Corrects { // else the page of the dossier changes it
+		out.Groups = append(out.Groups, deliveryGroup(c, d.Delivery, d.Office.Code, change))
+	}
 	for _, m := range d.Missing {
 		out.Warnings = append(out.Warnings, c.l.T("check.missing", c.in(m.Name)))
 	}
@@ -244,7 +274,11 @@ func (dp *draftPages) check(c *call, who premises.Citizen) error {
 
 // submit hands the draft in. The draft is the identity of the act: sent twice it is answered with the same code.
 func (dp *draftPages) submit(c *call, who premises.Citizen) error {
-	if _, err := c.post(); err != nil {
+	v, err := c.post()
+	if err != nil {
+		return err
+	}
+	if answered, err := dp.holdBack(c, who, v); answered || err != nil {
 		return err
 	}
 	if !hasDetails(who) {
@@ -258,6 +292,28 @@ func (dp *draftPages) submit(c *call, who premises.Citizen) error {
 		return c.seeDone("/dossiers/"+code, "supplemented")
 	}
 	return c.see("/submissions/" + code)
+}
+
+// holdBack shows the check again where the draft is not the one that was checked. Else it keeps what was typed there.
+func (dp *draftPages) holdBack(c *call, who premises.Citizen, v url.Values) (answered bool, _ error) {
+	d, head, err := dp.openDraft(c, who)
+	if err != nil {
+		return false, nil // it may be handed in already
+	}
+	if v.Has(form.SeenField) && v.Get(form.SeenField) != d.Mark {
+		return true, c.seeDone("/drafts/"+d.ID+"/check", "draft_changed")
+	}
+	if !head.Asked() {
+		return false, nil
+	}
+	d.Note = multiline(v, "why")
+	faults := append(page.Overlong(c.l, page.LackField(c.l, d.Note)),
+		faultIf(d.Note == "" && !d.Changed && len(d.Papers) == 0, "why", c.l.T("reply.nothing"))...)
+	if len(faults) > 0 {
+		c.path = "/drafts/" + d.ID + "/check"
+		return true, checkReply(c, d, head, faults)
+	}
+	return false, dp.explain(c.r.Context(), who, d.ID, d.Note)
 }
 
 // unsent words why a draft could not be handed in, where its office has no node.

@@ -9,6 +9,7 @@ import (
 	"time"
 
 	"motcua/directory"
+	"motcua/node/filing"
 	"motcua/node/page"
 	"motcua/node/people"
 	"motcua/node/premises"
@@ -32,6 +33,7 @@ type gate struct {
 		Account(context.Context, directory.AccountID) (directory.Account, error)
 		MustAddFactor(directory.Account) bool
 	}
+	guests   *filing.Guests
 	line     Line
 	rights   admins
 	roles    func(a directory.Account) (out []directory.Role)
@@ -194,7 +196,9 @@ func (gt *gate) who(c *call) (premises.Citizen, bool) {
 
 // greet fills in the name of who is signed in, for pages that anyone may see.
 func (gt *gate) greet(c *call) {
-	if s, ok := gt.session(c); ok {
+	if who, ok := gt.guest(c); ok {
+		c.user, c.guest = who.Name, true
+	} else if s, ok := gt.session(c); ok {
 		if a, ok := gt.holds(c, s); ok {
 			c.user = a.Name
 		}

@@ -4,6 +4,7 @@ import (
 	"context"
 	"errors"
 	"net/url"
+	"strconv"
 
 	"motcua/crypto/digest"
 	"motcua/directory"
@@ -60,6 +61,9 @@ func (h *intakePages) showSubmission(c *call, v view.Dossier, reason string, fau
 		Slots:  deskSlots(c, v), Today: c.due(v.Due.Time(), explainDue(c.l, v.Due.Time(), v.Explanation), false),
 		Reason: page.ReasonField(c.l, reason).With(faults), Grounds: groundFields(c, act.Refused, v, ""),
 	}
+	if out.Revisions = revisions(v); out.Revisions > 0 {
+		out.Warnings = append(out.Warnings, c.l.T("correct.desk"))
+	}
 	tellSignatures(c, h.checker, v.Chain, out.Slots, nil)
 	for _, s := range out.Slots {
 		if len(s.Files) == 0 && !s.Optional && !s.OnPaper {
@@ -87,6 +91,9 @@ func (h *intakePages) accept(c *call, a directory.Account) error {
 	if err != nil {
 		return err
 	}
+	if h.correctedSince(c, a, v) {
+		return c.seeDone("/desk/submissions/"+url.PathEscape(c.r.PathValue("code")), "corrected_since")
+	}
 	code, err := h.acts.Accept(c.r.Context(), a, c.r.PathValue("code"), c.token(a, v))
 	if err != nil {
 		return err
@@ -102,6 +109,9 @@ func (h *intakePages) refuse(c *call, a directory.Account) error {
 	v, err := c.post()
 	if err != nil {
 		return err
+	}
+	if h.correctedSince(c, a, v) {
+		return c.seeDone("/desk/submissions/"+url.PathEscape(c.r.PathValue("code")), "corrected_since")
 	}
 	reason := withGround(v, multiline(v, "reason"))
 	if reason == "" {
@@ -139,4 +149,19 @@ func (h *intakePages) afterAcceptance(c *call, a directory.Account, chain digest
 		}
 	}
 	return c.seeDone(at, act.Of(act.Accepted).Name)
+}
+
+func revisions(v view.Dossier) (n int) {
+	for _, e := range v.History {
+		if e.Kind == act.Revised {
+			n++
+		}
+	}
+	return n
+}
+
+// correctedSince tells whether the applicant has corrected a submission since the officer's page of it was shown.
+func (h *intakePages) correctedSince(c *call, a directory.Account, v url.Values) bool {
+	s, err := h.desk.Submission(c.r.Context(), a, c.r.PathValue("code"))
+	return err == nil && v.Has("revisions") && v.Get("revisions") != strconv.Itoa(revisions(s))
 }

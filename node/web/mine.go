@@ -7,6 +7,7 @@ import (
 	"mime"
 	"net/http"
 	"slices"
+	"sync"
 	"time"
 
 	"motcua/crypto/digest"
@@ -32,9 +33,10 @@ type myPages struct {
 		LostReply(premises.Citizen, digest.Digest) (ledger.SentReply, bool, error)
 		Replied(premises.Citizen, digest.Digest) (bool, error)
 	}
-	lookup  *lookup
-	offices OfficeTables
-	portal  interface {
+	elsewhere func(*call, premises.Citizen) []page.Away
+	lookup    *lookup
+	offices   OfficeTables
+	portal    interface {
 		File(context.Context, premises.Citizen, string, digest.Digest) (peer.File, io.ReadCloser, error)
 		MyDossier(ctx context.Context, c premises.Citizen, code string) (view.Dossier, error)
 		MyDossiers(context.Context, premises.Citizen) ([]view.Track, bool, error)
@@ -49,18 +51,27 @@ func (h *myPages) confirmation(c *call, who premises.Citizen) error {
 	}
 	return c.show(page.Confirmation{
 		Code: v.Alias, Procedure: c.in(v.Procedure.Name), Office: c.name(v.Office), At: v.Submitted.Time(), Local: v.Office.Code == c.here, Fee: !v.Procedure.Free(),
+		Contacts: h.lookup.contacts(c, v.Office),
 	})
 }
 
-// receipt is a letter: its words are Vietnamese.
 func (h *myPages) receipt(c *call, who premises.Citizen) error {
-	v, err := h.portal.Receipt(c.r.Context(), who, c.r.PathValue("code"))
+	out, err := h.receiptOf(c, who)
 	if err != nil {
 		return err
 	}
+	return c.show(out)
+}
+
+// receiptOf is a letter: its words are Vietnamese.
+func (h *myPages) receiptOf(c *call, who premises.Citizen) (page.Receipt, error) {
+	v, err := h.portal.Receipt(c.r.Context(), who, c.r.PathValue("code"))
+	if err != nil {
+		return page.Receipt{}, err
+	}
 	qr, err := page.NewQR(v.Alias)
 	if err != nil {
-		return err
+		return page.Receipt{}, err
 	}
 	vi := text.VI
 	out := page.Receipt{Code: v.Alias, Portal: letter.HeadAt(v.Portal.Code, v.Submitted.Time(), h.offices.Office).Name, QR: qr}
@@ -73,11 +84,18 @@ func (h *myPages) receipt(c *call, who premises.Citizen) error {
 	for _, f := range v.Papers {
 		out.Files = append(out.Files, f.Name)
 	}
-	return c.show(out)
+	if o, _ := h.offices.Office(v.Office.Code); o.Phone+o.Address.VI != "" {
+		out.Rows = append(out.Rows, page.Row{Label: vi.T("contact.title"), Value: text.Address(o.Address.VI, o.Phone)})
+	}
+	return out, nil
 }
 
 func (h *myPages) dossiers(c *call, who premises.Citizen) error {
+	var out page.Dossiers
+	var asking sync.WaitGroup
+	asking.Go(func() { out.Away = h.elsewhere(c, who) })
 	mine, complete, err := h.portal.MyDossiers(c.r.Context(), who)
+	asking.Wait()
 	if err != nil {
 		return err
 	}
@@ -85,7 +103,6 @@ func (h *myPages) dossiers(c *call, who premises.Citizen) error {
 	if err != nil {
 		return err
 	}
-	var out page.Dossiers
 	if !complete {
 		out.AsOf = c.l.T("mine.asof")
 	}
@@ -131,6 +148,7 @@ func (h *myPages) dossier(c *call, who premises.Citizen) error {
 		AsOf: v.AsOf, Fresh: v.Fresh, Steps: stepsOf(c, v), Groups: filedGroups(c, v),
 		Bill: billOf(c, v), Prints: myLetterLinks(c, code, v),
 	}
+	out.Contacts, out.Onward = h.lookup.contacts(c, v.Office, v.Holder), onward(c, v)
 	out.Forgotten = forgotten(c.l, v)
 	v.Looks, out.LookPages = paged(c, "/dossiers/"+code, "looks", v.Looks)
 	for _, l := range v.Looks {

@@ -8,6 +8,7 @@ import (
 	"motcua/crypto/digest"
 	"motcua/directory"
 	"motcua/node/blob"
+	"motcua/node/filing"
 	"motcua/node/office"
 	"motcua/node/page"
 	"motcua/node/premises"
@@ -24,6 +25,7 @@ type paperPages struct {
 		Detach(ctx context.Context, c premises.Citizen, id string, blob digest.Digest) error
 	}
 	repeats *repeats
+	uploads *filing.Uploads
 }
 
 // The page of a draft's papers is one form, so that every button on it saves every file that was chosen.
@@ -39,6 +41,7 @@ func (h *paperPages) showPapers(c *call, who premises.Citizen, faults []page.Pro
 	out := page.Papers{Form: form, Draft: head, Slots: draftSlots(c, d), Max: office.MaxPaper}
 	for i, s := range out.Slots {
 		out.Slots[i].Error = form.Fault(s.ID)
+		out.Slots[i].Closed = !d.AsksFor(s.ID)
 	}
 	return c.show(out)
 }
@@ -60,20 +63,26 @@ func (h *paperPages) attach(c *call, who premises.Citizen) error {
 	if err == nil && v.Has("remove") {
 		err = h.removePaper(c, who, v.Get("remove"))
 	}
-	at, some := "/drafts/"+c.r.PathValue("id"), len(c.parts.files) > 0
+	at, some := "/drafts/"+c.r.PathValue("id"), len(c.parts.files) > 0 || v.Has("uploaded")
+	here := at + "/papers"
+	if fromCheck(c) {
+		here += "?back=check"
+	}
 	switch {
 	case err != nil:
 		return err
 	case len(faults) > 0:
 		return h.showPapers(c, who, faults)
 	case v.Has("remove"):
-		return c.seeDone(at+"/papers", "detached")
+		return c.seeDone(here, "detached")
+	case v.Has("continue") && v.Has("join") && !h.join(c, who):
+		return c.seeDone(at+"/check", "not_joined")
 	case v.Has("continue") && some:
 		return c.seeDone(at+"/check", "attached")
 	case v.Has("continue"):
 		return c.see(at + "/check")
 	case some:
-		return c.seeDone(at+"/papers", "attached")
+		return c.seeDone(here, "attached")
 	}
 	return h.showPapers(c, who, []page.Problem{{Field: v.Get("requirement"), Text: c.l.T("fault.file")}})
 }
@@ -89,6 +98,11 @@ func (h *paperPages) attachFile(c *call, who premises.Citizen, once string, f *u
 	_, err = h.repeats.once(ctx, key, func() (string, error) {
 		return "", h.drafts.Attach(ctx, who, id, f.slot(), f.upload())
 	})
+	return paperFault(c, err)
+}
+
+// paperFault words why a draft does not take a file; the error is one that is not the file's.
+func paperFault(c *call, err error) (string, error) {
 	if directory.CodeOf(err) == directory.Exhausted {
 		return c.l.T("fault.files_many"), nil
 	}

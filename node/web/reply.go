@@ -6,11 +6,12 @@ import (
 	"net/http"
 	"slices"
 
+	"motcua/crypto/digest"
 	"motcua/node/dossier"
 	"motcua/node/form"
 	"motcua/node/page"
 	"motcua/node/premises"
-	"motcua/node/text"
+	"motcua/node/sheet"
 	"motcua/node/view"
 )
 
@@ -79,8 +80,14 @@ func (h *replyPages) withdrawDo(c *call, who premises.Citizen) error {
 
 // draftSlots are the papers that a draft has places for.
 func draftSlots(c *call, d view.Draft) (out []page.Slot) {
-	if d.Code == "" {
-		return paperSlots(c, d.Procedure.Requirements, d.Papers, nil)
+	link := func(blob digest.Digest) string {
+		if slices.ContainsFunc(d.Had, func(f sheet.File) bool { return f.Blob == blob }) {
+			return c.base() + "/dossiers/" + d.Code + "/files/" + blob.String()
+		}
+		return c.base() + "/drafts/" + d.ID + "/files/" + blob.String()
+	}
+	if d.Ask.ID.IsZero() {
+		return paperSlots(c, d.Procedure.Requirements, d.Papers, link)
 	}
 	for i, it := range wantedItems(c, d.Procedure, d.Ask.Wants) {
 		w := d.Ask.Wants[i]
@@ -90,7 +97,7 @@ func draftSlots(c *call, d view.Draft) (out []page.Slot) {
 		s := page.Slot{ID: view.Slot(i, w), Name: it.Name, Count: c.l.T("reply.fix", it.Reason)}
 		for _, f := range d.Papers {
 			if f.Requirement == s.ID {
-				s.Files = append(s.Files, fileRow(c.l, f, nil))
+				s.Files = append(s.Files, fileRow(c.l, f, link))
 			}
 		}
 		out = append(out, s)
@@ -112,17 +119,13 @@ func replyTasks(c *call, d view.Draft, at string) (out []page.Task) {
 			Name: c.l.T("tasks.papers"), URL: at + "/papers", Tag: progressTag(c.l, full, len(d.Papers) > 0),
 		})
 	}
-	last := page.Task{Name: c.l.T("reply.check"), Tag: tag(c.l, "tasks.later", text.Quiet)}
-	if d.Changed || len(d.Papers) > 0 {
-		last.URL, last.Tag = at+"/check", tag(c.l, "tasks.todo", text.Info)
-	}
-	return append(out, last)
+	return append(out, page.Task{Name: c.l.T("reply.check"), URL: at + "/check", Tag: progressTag(c.l, false, false)})
 }
 
 // checkReply shows a reply before it is sent.
-func checkReply(c *call, d view.Draft, head page.Draft) error {
+func checkReply(c *call, d view.Draft, head page.Draft, faults []page.Problem) error {
 	out := page.Check{
-		Form: page.Form{Once: newOnce()}, Draft: head, Ready: d.FormDone && (d.Changed || len(d.Papers) > 0),
+		Form: page.Form{Once: newOnce(), Problems: faults}, Draft: head, Ready: true, Seen: d.Mark,
 		Slots: draftSlots(c, d),
 	}
 	f, err := form.Compile(d.Procedure.Form)
@@ -136,12 +139,12 @@ func checkReply(c *call, d view.Draft, head page.Draft) error {
 		}
 	}
 	if len(rows) > 0 {
-		out.Groups = []page.Group{{Title: c.l.T("tasks.form"), Change: c.base() + "/drafts/" + d.ID + "/form", Rows: rows}}
+		change := c.base() + "/drafts/" + d.ID + "/form?back=check"
+		out.Groups = []page.Group{{Title: c.l.T("tasks.form"), Change: change, Rows: rows}}
 	}
-	for _, s := range out.Slots {
-		if len(s.Files) == 0 {
-			out.Warnings = append(out.Warnings, c.l.T("reply.left", s.Name))
-		}
+	for _, item := range wantedItems(c, d.Procedure, d.Left) {
+		out.Warnings = append(out.Warnings, c.l.T("reply.left", item.Name))
+		out.Why = new(page.LackField(c.l, d.Note).With(faults))
 	}
 	return c.show(out)
 }

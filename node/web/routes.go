@@ -30,7 +30,9 @@ func (s *site) routes() *http.ServeMux {
 	for _, style := range []page.Style{page.CSS(page.Portal), page.CSS(page.Desk)} {
 		mux.HandleFunc("GET "+style.Path, serveKept(style, "text/css; charset=utf-8"))
 	}
-	for _, script := range []page.Style{page.Script(), s.hall.script, page.CounterScript(), page.PapersScript()} {
+	for _, script := range []page.Style{
+		page.Script(), s.hall.script, page.CounterScript(), page.PapersScript(), page.UploadScript(),
+	} {
 		mux.HandleFunc("GET "+script.Path, serveKept(script, "text/javascript; charset=utf-8"))
 	}
 	mux.HandleFunc("GET /favicon.svg", serveMark)
@@ -40,7 +42,7 @@ func (s *site) routes() *http.ServeMux {
 }
 
 func (s *site) portalRoutes(add func(string, handler)) {
-	citizen, self, drafts := s.gate.citizen, s.gate.self, s.drafts.orSubmitted
+	citizen, self, drafts := s.gate.applicant, s.gate.self, s.drafts.orSubmitted
 	add("GET /{$}", s.portal.home)
 	add("GET /search", s.portal.search)
 	add("GET /procedures/{code}", s.portal.procedure)
@@ -72,9 +74,10 @@ func (s *site) portalRoutes(add func(string, handler)) {
 	add("POST /drafts/{id}/drop", drafts(s.drafts.drop))
 	add("GET /submissions/{code}", citizen(s.mine.confirmation))
 	add("GET /submissions/{code}/receipt", citizen(s.mine.receipt))
+	s.filingRoutes(add)
 	add("GET /track", s.tracking.track)
 	add("POST /track", s.tracking.trackDo)
-	add("GET /account/pass", citizen(accountPass))
+	add("GET /account/pass", s.gate.citizen(accountPass))
 	add("GET /dossiers", citizen(s.mine.dossiers))
 	add("GET /dossiers/{code}", citizen(s.mine.dossier))
 	add("GET /dossiers/{code}/files/{blob}", citizen(s.mine.file))

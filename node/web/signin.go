@@ -1,6 +1,7 @@
 package web
 
 import (
+	"cmp"
 	"context"
 	"errors"
 	"net/http"
@@ -119,8 +120,12 @@ func (h *signInPages) enter(c *call, a directory.Account, next, done string) err
 	if s := h.gate.stage(c, a); s == stageFactor {
 		return c.see("/desk/confirm?next=" + url.QueryEscape(next))
 	}
-	if done == "" {
-		done = signInNotice(c, h.limiter, a)
+	claimed, err := h.gate.claimVisit(c, a)
+	if err != nil {
+		return err
+	}
+	if done == "" || claimed != "" {
+		done = cmp.Or(signInNotice(c, h.limiter, a), claimed)
 	}
 	if next == "" {
 		next = c.base() + map[page.Site]string{page.Portal: "/dossiers", page.Desk: "/desk"}[c.door]
@@ -141,6 +146,9 @@ func device(c *call, limiter *session.Limiter, login string) client.Device {
 
 // signOut ends the session.
 func (h *signInPages) signOut(c *call) error {
+	if err := h.gate.endVisit(c); err != nil {
+		return err
+	}
 	if s, ok := h.gate.session(c); ok {
 		if err := h.sessions.End(c.r.Context(), s); err != nil {
 			return err
@@ -151,7 +159,10 @@ func (h *signInPages) signOut(c *call) error {
 
 func (h *signInPages) register(c *call) error {
 	h.gate.greet(c)
-	return c.show(page.Register{Form: page.Form{Once: newOnce()}, Next: c.next(c.r.URL.Query().Get("next")), Fields: page.RegisterFields(c.l, nil)})
+	return c.show(page.Register{
+		Form: page.Form{Once: newOnce()}, Next: c.next(c.r.URL.Query().Get("next")),
+		Fields: page.RegisterFields(c.l, h.gate.guestValues(c)),
+	})
 }
 
 func (h *signInPages) registerDo(c *call) error {

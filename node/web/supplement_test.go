@@ -40,6 +40,12 @@ func TestMoreIsAskedThroughThePages(t *testing.T) {
 	hai.fill("/papers", "continue", "true").sees("Chưa bổ sung: Giấy chứng tử")
 	hai.fill("/submit").sees("Đã gửi nội dung bổ sung", "đang gửi đến")
 	p.carry()
+	hai.get("/vi/dossiers/"+alias).sees("Cần bổ sung hồ sơ", "Giấy chứng tử").fill("/reply").link("/check")
+	if strings.Count(hai.body, "Chưa bổ sung") != 1 {
+		t.Errorf("more than the rest is open: %s", hai.text())
+	}
+	hai.fill("/submit").says("Chưa có nội dung nào được bổ sung").fill("/submit", "why", "Xã chưa cấp").sees("Đã gửi")
+	p.carry()
 	xa.get("/vi/desk").sees("Đã bổ sung, chờ tiếp nhận")
 	xa.get("/vi/desk/submissions/"+alias).sees("to khai moi.pdf", "bổ sung lúc").fill("/accept").sees("H32.22327-261125-0001")
 	dossier := xa.path

@@ -57,8 +57,14 @@ func (h *trackPages) trackDo(c *call) error {
 	if len(faults) > 0 {
 		return c.show(page.Track{Form: page.Form{Once: newOnce(), Problems: faults}, Fields: page.Beside(page.TrackFields(c.l, code, last), faults)})
 	}
+	if v.Has("calendar") {
+		return sendCalendar(c, t, h.lookup)
+	}
 	out := h.tracked(c, t)
 	out.Complain = complainURL(c, code, t.Office.Code)
+	if out.Contacts = h.lookup.contacts(c, t.Office, t.Holder); hasDate(t) {
+		out.Calendar, out.Once = []page.Row{{Label: "code", Value: code}, {Label: "last", Value: last}}, newOnce()
+	}
 	if t.Status.Ended() {
 		out.Rate, out.Once = []page.Row{{Label: "code", Value: code}, {Label: "last", Value: last}}, newOnce()
 	}

@@ -61,6 +61,7 @@ type site struct {
 	papers   *paperPages
 	replies  *replyPages
 	mine     *myPages
+	filing   filingPages
 
 	counter  *counterPages
 	lists    *listPages
@@ -116,6 +117,7 @@ func newSite(o *office.Office, n Node) *site {
 	s.wireDesk(o, n)
 	s.wirePrinting(o, n)
 	s.wireCounter(o)
+	s.wireFiling(o)
 	s.wireManagement(o, n)
 	s.wireScans(o)
 	s.wireDelivery(o)

@@ -1,0 +1,175 @@
+package filing
+
+import (
+	"archive/tar"
+	"bytes"
+	"cmp"
+	"context"
+	"errors"
+	"fmt"
+	"io"
+
+	"motcua/crypto/digest"
+	"motcua/crypto/wire"
+	"motcua/directory"
+	"motcua/node/blob"
+	"motcua/node/dossier"
+	"motcua/node/ledger"
+	"motcua/node/premises"
+	"motcua/node/view"
+)
+
+// Carrier writes drafts for their applicants to carry, and begins drafts with what people bring.
+type Carrier struct {
+	*premises.Premises
+	Drafts Drafts
+	Guests *Guests
+	Mover  *Mover
+	Portal *view.Portal
+}
+
+// The file of a draft is a tar archive: its Ticket under this name, then the papers in their order.
+const ticketName = "draft.cbor"
+
+// Ticket describes the draft of a submission.
+func (cr *Carrier) Ticket(c premises.Citizen, id string) (Ticket, error) {
+	d, err := cr.Drafts.Load(c, id)
+	if err == nil && d.Reply != nil {
+		err = directory.Errorf("carry draft", directory.Conflict, "a reply is sent from its dossier")
+	}
+	d.Person, d.Pieces, d.Reused = new(premises.Details(c.Account)), nil, nil
+	d.Person.Account = ""
+	for i := range d.Papers {
+		d.Papers[i].Key = []byte{}
+	}
+	return Ticket{string(cr.Code), d}, err
+}
+
+// Write writes the file of a draft.
+func (cr *Carrier) Write(ctx context.Context, w io.Writer, c premises.Citizen, id string, t Ticket) error {
+	archive := tar.NewWriter(w)
+	add := func(name string, size int64, r io.Reader) error {
+		if err := archive.WriteHeader(&tar.Header{Name: name, Size: size, Mode: 0o600}); err != nil {
+			return err
+		}
+		_, err := io.Copy(archive, r)
+		return err
+	}
+	head, err := wire.Marshal(t)
+	if err = cmp.Or(err, add(ticketName, int64(len(head)), bytes.NewReader(head))); err != nil {
+		return err
+	}
+	for i, f := range t.Draft.Papers {
+		info, r, err := cr.Drafts.File(ctx, c, id, f.Blob)
+		if err != nil {
+			return err
+		}
+		if err := errors.Join(add(fmt.Sprintf("%d %s", i+1, info.Name), info.Size, r), r.Close()); err != nil {
+			return err
+		}
+	}
+	return archive.Close()
+}
+
+// Read reads the file of a draft and seals its papers here. Those that no draft comes to name are swept.
+func (cr *Carrier) Read(ctx context.Context, r io.Reader) (ledger.Draft, error) {
+	archive := tar.NewReader(io.LimitReader(r, ledger.MaxHeld+2*maxTicket))
+	if h, err := archive.Next(); err != nil || h.Name != ticketName {
+		return ledger.Draft{}, ErrUnreadable
+	}
+	t, err := decodeTicket(archive)
+	d := t.Draft
+	for i, f := range d.Papers {
+		if h, err := archive.Next(); err != nil || h.Typeflag != tar.TypeReg || sparse(h) {
+			return ledger.Draft{}, ErrUnreadable
+		}
+		if d.Papers[i], err = seal(ctx, cr.Premises, archive, f); errors.Is(err, blob.ErrFull) {
+			return ledger.Draft{}, err
+		} else if err != nil || d.Papers[i].Plain != f.Plain {
+			return ledger.Draft{}, ErrUnreadable
+		}
+	}
+	d.From = nil
+	return d, err
+}
+
+// sparse tells an entry that may unpack to more than was sent. Ours say nothing in PAX records but their names.
+func sparse(h *tar.Header) bool {
+	delete(h.PAXRecords, "path")
+	return len(h.PAXRecords) > 0
+}
+
+// Fetch copies the draft of a proof from the office that holds it. The error's code is Conflict for one that was
+// handed in already, and else as with [Guests.Open].
+func (cr *Carrier) Fetch(ctx context.Context, p Proof, hint string) (ledger.Draft, error) {
+	found, err := cr.Guests.Open(ctx, p, hint)
+	if err == nil && found.Draft == "" {
+		err = directory.Errorf("open draft", directory.Conflict, "it was handed in already, as %s", p.Code)
+	}
+	if err != nil {
+		return ledger.Draft{}, err
+	}
+	d, err := cr.Mover.copyOf(ctx, ledger.DraftPlace{Office: found.Office, Owner: found.Who.Account, ID: found.Draft})
+	d.Person = &found.Who
+	return d, err
+}
+
+// Scan returns the draft of a QR code: as it is today where its office answers, else as the code has it, with neither
+// papers nor From.
+func (cr *Carrier) Scan(ctx context.Context, text string) (ledger.Draft, error) {
+	t, err := ReadTicket(text)
+	if err != nil {
+		return ledger.Draft{}, err
+	}
+	if _, known := cr.Directory.Office(directory.OfficeCode(t.Office)); known {
+		d, err := cr.Fetch(ctx, Proof{t.Draft.Code, t.Draft.Person.Phone}, t.Office)
+		if err == nil || directory.CodeOf(err) == directory.Conflict {
+			return d, err
+		}
+	}
+	t.Draft.Papers, t.Draft.From = nil, nil
+	return t.Draft, nil
+}
+
+// Begin makes a draft for c of one whose papers are sealed here, and returns its id. A token has one draft.
+func (cr *Carrier) Begin(ctx context.Context, c premises.Citizen, old ledger.Draft, token string) (string, error) {
+	d, err := cr.Drafts.Renew(old)
+	if err != nil {
+		return "", err
+	}
+	id := idOf(digest.Of([]byte(string(c.ID) + "/" + token)))
+	return id, cr.Drafts.Add(ctx, c, id, d)
+}
+
+// Again begins a draft with the answers and papers of a dossier that has ended. Whole is false where a paper could not
+// be fetched.
+func (cr *Carrier) Again(ctx context.Context, c premises.Citizen, code, token string) (id string, whole bool, _ error) {
+	v, err := cr.Portal.MyDossier(ctx, c, code)
+	switch {
+	case err != nil:
+		return "", false, err
+	case v.Chain.IsZero():
+		return "", false, premises.NoAnswerFrom("office " + string(v.Office.Code))
+	case !v.Status.Ended():
+		return "", false, directory.Errorf("hand in again", directory.Conflict, "the dossier has not ended")
+	}
+	d := ledger.Draft{Procedure: v.ProcCode, Office: string(v.Office.Code), Answers: v.Answers, Delivery: v.Delivery}
+	if v.Filer != nil && !v.Filer.Authority.Mandate {
+		d.For = &ledger.Whom{Subject: v.Applicant, Filer: *v.Filer}
+	}
+	if v.Intake != nil {
+		d.Office = cmp.Or(v.Intake.InCharge, d.Office)
+	}
+	for _, f := range v.Papers[:min(len(v.Papers), ledger.MaxPapers)] {
+		_, r, err := cr.Portal.File(ctx, c, code, f.Blob)
+		if err != nil {
+			continue
+		}
+		paper, err := seal(ctx, cr.Premises, r, dossier.Attachment{Name: f.Name, Requirement: f.Requirement})
+		if r.Close(); err == nil && paper.Size == f.Size {
+			d.Papers = append(d.Papers, paper)
+		}
+	}
+	id, err = cr.Begin(ctx, c, d, token)
+	return id, len(d.Papers) == len(v.Papers), err
+}

@@ -1,0 +1,191 @@
+package filing
+
+import (
+	"cmp"
+	"context"
+
+	"motcua/directory"
+	"motcua/node/dossier"
+	"motcua/node/ledger"
+	"motcua/node/premises"
+	"motcua/node/store"
+)
+
+const (
+	topicOpen  = "filing/open"
+	topicClaim = "filing/claim"
+)
+
+// Proof opens a draft, or what was filed without an account. The code is the submission code: that of a dossier can
+// be guessed.
+type Proof struct {
+	Code  string `cbor:"1,keyasint"`
+	Phone string `cbor:"2,keyasint"`
+}
+
+// Opened is what a proof leads to.
+type Opened struct {
+	Office string            `cbor:"-"`
+	Who    dossier.Applicant `cbor:"1,keyasint"`           // zero for a dossier that is in an account
+	Draft  string            `cbor:"2,keyasint,omitempty"` // its id; "" once it is handed in
+}
+
+var errNoFit = directory.Errorf("open", directory.Denied, "nothing fits this code and telephone number")
+
+// Open finds the draft or dossier of a proof, at any office. Hint is one to ask first, "" for none. The error's code
+// is Denied where nothing fits, Exhausted after too many tries, NoLeader where an office is out of reach.
+func (g *Guests) Open(ctx context.Context, p Proof, hint string) (Opened, error) {
+	var unreached error
+	for _, offices := range []func() []string{
+		func() []string { return []string{cmp.Or(hint, string(g.Code))} },
+		func() (out []string) {
+			tr, err := g.Portal.Track(ctx, p.Code, p.Phone[max(0, len(p.Phone)-4):])
+			if directory.CodeOf(err) == directory.NoLeader {
+				unreached = err
+			} else if err == nil {
+				out = []string{string(tr.Office.Code)}
+			}
+			return out
+		},
+		func() []string { return append(g.Pointers.where(ctx, p.Code), string(g.Code)) },
+	} {
+		for _, office := range offices() {
+			found, err := ask(ctx, g.Asker, office, topicOpen, p, g.open)
+			switch found.Office = office; directory.CodeOf(err) {
+			case directory.NotFound:
+			case directory.NoLeader:
+				unreached = err
+			default:
+				return found, err
+			}
+		}
+	}
+	return Opened{}, cmp.Or[error](unreached, errNoFit)
+}
+
+// open judges a proof by what this node holds. Each office has tries of its own.
+func (g *Guests) open(ctx context.Context, from string, p Proof) (Opened, error) {
+	found, err := g.draftOf(ctx, p.Code)
+	if err == nil && found.Draft == "" {
+		found.Who, err = g.filerOf(p.Code)
+	}
+	switch tries := from + " " + p.Code; {
+	case err != nil:
+		return Opened{}, err
+	case !g.guesses.Try(tries, g.Now()):
+		return Opened{}, directory.Errorf("open", directory.Exhausted, "the number was wrong too often; wait an hour")
+	case p.Phone == "" || p.Phone != found.Who.Phone:
+		return Opened{}, errNoFit
+	default:
+		g.guesses.Right(tries)
+	}
+	if found.Draft == "" && !found.Who.Account.IsGuest() {
+		return Opened{}, nil
+	}
+	return found, nil
+}
+
+func (g *Guests) draftOf(ctx context.Context, code string) (found Opened, err error) {
+	var kept store.Draft
+	var d ledger.Draft
+	err = g.Store.View(func(t *store.Tx) error {
+		id, ok, err := ledger.DraftCodes.Get(t, code)
+		if !ok {
+			return err
+		}
+		if kept, err = t.Drafts().Get(id); err == nil {
+			d, _, err = ledger.GetDraft(t, owner(directory.AccountID(kept.Account)), id)
+		}
+		return ledger.UnlessNotFound(err)
+	})
+	switch {
+	case err != nil || d.Code != code:
+		return found, err
+	case d.Person != nil:
+		d.Person.Account = directory.AccountID(kept.Account)
+		return Opened{Who: *d.Person, Draft: kept.ID}, nil
+	}
+	a, err := g.Accounts.Account(ctx, directory.AccountID(kept.Account))
+	return Opened{Who: premises.Details(a), Draft: kept.ID}, err
+}
+
+// filerOf is who handed a submission in, with the account that it is in today.
+func (g *Guests) filerOf(code string) (dossier.Applicant, error) {
+	row, err := g.Ledger.RowByCode("open", code, func(r store.Row) bool {
+		return r.Alias == code && r.Kind != store.RowChild
+	})
+	if err != nil {
+		return dossier.Applicant{}, err
+	}
+	s, err := g.Portal.OwnSheet(row)
+	who := s.Applicant
+	if s.Filer != nil {
+		who = s.Filer.Person
+	}
+	who.Account = directory.AccountID(row.Account)
+	return who, err
+}
+
+type claim struct {
+	Code    string              `cbor:"1,keyasint"`
+	Guest   directory.AccountID `cbor:"2,keyasint"`
+	Account directory.AccountID `cbor:"3,keyasint"`
+}
+
+var errOthers = directory.Errorf("claim", directory.Conflict, "the account has another identity number")
+
+// Claim puts a guest's dossiers, and the drafts here, into an account with the same identity number; the error's code
+// is Conflict for another. What an office out of reach holds stays the guest's, and can be claimed later.
+func (g *Guests) Claim(ctx context.Context, guest, into premises.Citizen) error {
+	if guest.Identity != into.Identity {
+		return errOthers
+	}
+	if err := g.PassDrafts(ctx, guest, into); err != nil {
+		return err
+	}
+	all, _, err := g.Portal.MyDossiers(ctx, guest)
+	for _, tr := range all {
+		q := claim{cmp.Or(tr.Alias, tr.Code), guest.ID, into.ID}
+		if _, failed := ask(ctx, g.Asker, string(tr.Office.Code), topicClaim, q, g.claim); failed != nil {
+			err = directory.Errorf("claim", directory.NoLeader, "office %s: %v", tr.Office.Code, failed)
+		} else {
+			err = cmp.Or(err, g.relist(ctx, guest, q))
+		}
+	}
+	return err
+}
+
+// relist moves this portal's copy of a claimed dossier, if it has one, into the list of the account.
+func (g *Guests) relist(ctx context.Context, guest premises.Citizen, q claim) error {
+	own, err := g.Portal.OwnRow("claim", guest, q.Code)
+	if err != nil {
+		return nil
+	}
+	return g.Store.Update(ctx, func(t *store.Tx) error {
+		row, err := t.Rows().Get(own.Chain)
+		if row.Account = string(q.Account); err != nil {
+			return err
+		}
+		return t.Rows().Put(row)
+	})
+}
+
+func (g *Guests) claim(ctx context.Context, from string, q claim) (bool, error) {
+	row, err := g.Ledger.RowByCode("claim", q.Code, func(r store.Row) bool {
+		of := directory.AccountID(r.Account)
+		return g.Ledger.AnswersFor(r) && (of == q.Account || of == q.Guest && of.IsGuest())
+	})
+	if err = cmp.Or(err, admit(g.Asker, from, q.Account)); err != nil || row.Account == string(q.Account) {
+		return err == nil, err
+	}
+	filer, err := g.filerOf(row.Alias)
+	a, unknown := g.Accounts.Account(ctx, q.Account)
+	if err = cmp.Or(err, unknown); err != nil || a.Identity != filer.Identity {
+		return false, cmp.Or[error](err, errOthers)
+	}
+	h, err := g.Ledger.LoadOpen("claim", row.Chain)
+	if err != nil {
+		return false, err
+	}
+	return true, g.Acts.Link(ctx, h, g.System(), dossier.Linked{Account: a.ID, SeenAt: from, Guest: q.Guest})
+}

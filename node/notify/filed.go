@@ -1,0 +1,71 @@
+package notify
+
+import (
+	"slices"
+	"sync"
+	"time"
+
+	"motcua/crypto/digest"
+	"motcua/directory"
+	"motcua/node/dossier"
+	"motcua/node/ledger"
+	"motcua/node/notice"
+	"motcua/node/store"
+)
+
+// Filed are the notices that give an applicant the submission code. The portal sends them, so they come even while the
+// office in charge is out of reach.
+func (nt *Notifier) Filed(id digest.Digest, s dossier.Submission) []store.Notice {
+	who := contactOf(dossier.State{Submission: s})
+	return slices.DeleteFunc(nt.NoticesTo(who, id, id, s.At, notice.Filed), func(n store.Notice) bool {
+		return !nt.codes.take(addressOf(who, notice.Channel(n.Channel)), nt.Today())
+	})
+}
+
+func (nt *Notifier) reaches(who dossier.Applicant, c notice.Channel, news notice.News) bool {
+	phoneAlone := c == notice.SMS && !(nt.Carrier.Takes(notice.Email, news) && notice.Email.Reachable(who.Email))
+	return c.Reachable(addressOf(who, c)) && (nt.Carrier.Takes(c, news) || phoneAlone && nt.Carrier.TakesAll())
+}
+
+// writtenCode is written for [notice.Filed].
+func (nt *Notifier) writtenCode(
+	n store.Notice, now time.Time,
+) (msg notice.Notice, to string, state store.NoticeState, err error) {
+	var s dossier.State
+	var row store.Row
+	err = nt.Store.View(func(t *store.Tx) (err error) {
+		if row, err = t.Rows().Get(n.Chain); err == nil {
+			s.Submission, err = ledger.SubmissionOf(t, n.Chain)
+		}
+		return err
+	})
+	if state = store.NoticeWaits; row.Status != string(dossier.StatusSubmitted) {
+		state = store.NoticeOvertaken
+	}
+	return nt.message(n, s, now), addressOf(contactOf(s), notice.Channel(n.Channel)), state, err
+}
+
+// How many codes go out in a day. Anybody can file under any address, and each SMS is paid for.
+const (
+	codesToOne = 10
+	codesToAll = 2000 // addresses
+)
+
+type codeShare struct {
+	mu   sync.Mutex
+	day  directory.Date
+	sent map[string]int
+}
+
+func (s *codeShare) take(to string, day directory.Date) bool {
+	s.mu.Lock()
+	defer s.mu.Unlock()
+	if s.day != day {
+		s.day, s.sent = day, map[string]int{}
+	}
+	if s.sent[to] >= codesToOne || len(s.sent) >= codesToAll {
+		return false
+	}
+	s.sent[to]++
+	return true
+}

@@ -1,0 +1,223 @@
+package web
+
+import (
+	"cmp"
+	"context"
+	"maps"
+	"net/http"
+	"net/url"
+	"slices"
+	"strconv"
+
+	"motcua/directory"
+	"motcua/node/dossier"
+	"motcua/node/filing"
+	"motcua/node/form"
+	"motcua/node/ledger"
+	"motcua/node/page"
+	"motcua/node/persons"
+	"motcua/node/premises"
+	"motcua/node/view"
+)
+
+// broughtPages open a draft that somebody brings to the counter. The officer holds a copy until it is received.
+type broughtPages struct {
+	carrier *filing.Carrier
+	drafts  interface {
+		Delete(ctx context.Context, c premises.Citizen, id string) error
+		List(context.Context, premises.Citizen) ([]view.Draft, error)
+		Load(c premises.Citizen, id string) (ledger.Draft, error)
+	}
+	mover *filing.Mover
+	roles func(directory.Account) []directory.Role
+}
+
+func (s *site) broughtRoutes(add func(string, handler)) {
+	h := s.filing.brought
+	desk := func(do func(*call, premises.Citizen) error) handler {
+		return s.gate.officer(func(c *call, a directory.Account) error {
+			if !slices.Contains(h.roles(a), directory.DeskOfficer) {
+				return &stop{http.StatusForbidden, page.BrokenRule(c.l, c.l.T("counter.desk_only"))}
+			}
+			return do(c, premises.Citizen{Account: a})
+		})
+	}
+	add("GET /desk/counter/draft", desk(h.ask))
+	add("POST /desk/counter/draft", desk(h.open))
+	add("GET /desk/counter/draft/{id}/{blob}", desk(s.filing.carry.paper))
+}
+
+func (h *broughtPages) ask(c *call, _ premises.Citizen) error {
+	return c.askForm(page.OpenAtDesk(c.l, "", ""), nil)
+}
+
+func (h *broughtPages) open(c *call, officer premises.Citizen) error {
+	v, file, err := c.upload()
+	if err != nil {
+		return err
+	}
+	var d ledger.Draft
+	switch proof, faults := typedCodeAndPhone(c.l, v); {
+	case file != nil:
+		d, err = h.carrier.Read(c.r.Context(), file.Body)
+		c.drain()
+	case filing.IsTicket(v.Get("code")):
+		return h.scan(c, officer, v.Get("code"))
+	case len(faults) > 0:
+		return c.askForm(page.OpenAtDesk(c.l, typed(v, "code"), typed(v, "phone")), faults)
+	default:
+		d, err = h.carrier.Fetch(c.r.Context(), proof, "")
+	}
+	if err != nil {
+		return notOpened(c, v, err)
+	}
+	return h.hold(c, officer, d, "")
+}
+
+func (h *broughtPages) scan(c *call, officer premises.Citizen, digits string) error {
+	d, err := h.carrier.Scan(c.r.Context(), digits)
+	switch {
+	case err != nil:
+		return notOpened(c, nil, err)
+	case d.From == nil:
+		return h.hold(c, officer, d, "from_code")
+	}
+	return h.hold(c, officer, d, "")
+}
+
+func notOpened(c *call, v url.Values, why error) error {
+	faults, err := openFault(c.l, why)
+	if err != nil {
+		return err
+	}
+	return c.askForm(page.OpenAtDesk(c.l, typed(v, "code"), typed(v, "phone")), faults)
+}
+
+// maxBrought is how many copies an officer holds beside the one that is opened.
+const maxBrought = 2
+
+func (h *broughtPages) hold(c *call, officer premises.Citizen, d ledger.Draft, done string) error {
+	older, err := h.drafts.List(c.r.Context(), officer)
+	for i := maxBrought; err == nil && i < len(older); i++ {
+		err = h.drafts.Delete(c.r.Context(), officer, older[i].ID)
+	}
+	if err != nil {
+		return err
+	}
+	id, err := h.carrier.Begin(c.r.Context(), officer, d, newOnce())
+	if err != nil {
+		return err
+	}
+	return c.seeDone("/desk/counter?draft="+id, done)
+}
+
+// broughtDraft is the draft that a form of the counter goes on with; zero for none.
+type broughtDraft struct {
+	ledger.Draft
+	id    string
+	taken []dossier.Attachment
+}
+
+// openBrought reads the draft that the form or its address names. At first, it fills in people and procedure.
+func (f *visitForm) openBrought() {
+	id := cmp.Or(f.values.Get("draft"), f.call.r.URL.Query().Get("draft"))
+	if !draftID.MatchString(id) {
+		return
+	}
+	d, err := f.brought.drafts.Load(premises.Citizen{Account: f.actor}, id)
+	if err != nil || d.Person == nil {
+		f.fault(true, "", "brought.gone")
+		return
+	}
+	if f.draft = (broughtDraft{Draft: d, id: id}); f.values.Has("draft") {
+		return
+	}
+	f.values, f.posts = url.Values{"q": {d.Procedure}, "channel": {"assisted"}, "look": {"1"}}, true
+	if d.For == nil {
+		fillPerson(f.values, "", *d.Person)
+		return
+	}
+	right := d.For.Filer.Authority
+	fillPerson(f.values, "", d.For.Subject)
+	fillPerson(f.values, "filer-", *d.Person)
+	maps.Copy(f.values, url.Values{"for": {"another"}, "relation": {right.Relation}, "right-number": {right.Number}})
+	if right.Date.Validate() == nil {
+		f.values.Set("right-date", f.l.Day(right.Date))
+	}
+	for name, kind := range grounds {
+		if kind == right.Kind {
+			f.values.Set("right", name)
+		}
+	}
+}
+
+func fillPerson(v url.Values, prefix string, who dossier.Applicant) {
+	for name, value := range map[string]string{
+		"identity": who.Identity, "name": who.Name, "phone": who.Phone, "address": who.Address, "email": who.Email,
+	} {
+		v.Set(prefix+name, value)
+	}
+}
+
+// askBrought fills in the draft's answers and offers its papers. Another procedure or person leaves the draft behind.
+func (f *visitForm) askBrought() {
+	d := &f.draft
+	if d.id == "" {
+		return
+	}
+	who := *d.Person
+	if d.For != nil {
+		who = d.For.Subject
+	}
+	other := who.Name != "" && who.Identity != f.subject.Identity && !persons.SameName(who.Name, f.subject.Name)
+	if other || d.Procedure != f.procedure.Code {
+		f.forget(formPrefix)
+		*d, f.grew = broughtDraft{}, true
+		return
+	}
+	f.hidden = append(f.hidden, page.Row{Label: "draft", Value: d.id})
+	if questions, err := form.Compile(f.procedure.Form); err == nil && f.another {
+		f.values.Set("office", d.Office)
+		f.values.Set("return", d.Delivery.Method)
+		for id, value := range savedValues(f.l, questions, d.Answers) {
+			f.values.Set(formPrefix+id, value)
+		}
+	}
+}
+
+// askBroughtPapers offers the draft's files for a requirement, or for "" those that answer none. It tells whether
+// any is taken.
+func (f *visitForm) askBroughtPapers(requirement string) (some bool) {
+	for i, file := range f.draft.Papers {
+		if !(view.Draft{Procedure: f.procedure}).AsksFor(file.Requirement) {
+			file.Requirement = ""
+		}
+		if file.Requirement != requirement {
+			continue
+		}
+		name := "brought-" + strconv.Itoa(i)
+		if f.another {
+			f.values.Set(name, "true")
+		}
+		f.part().Papers = append(f.part().Papers, page.PaperRow{
+			Paper: f.field(name, f.l.T("brought.paper", file.Name), page.CheckField),
+			Held:  f.call.base() + "/desk/counter/draft/" + f.draft.id + "/" + file.Blob.String(),
+		})
+		if f.values.Get(name) != "" {
+			f.draft.taken, some = append(f.draft.taken, file), true
+		}
+	}
+	return some
+}
+
+func (d broughtDraft) has(requirement string) bool {
+	return slices.ContainsFunc(d.Papers, func(a dossier.Attachment) bool { return a.Requirement == requirement })
+}
+
+// releaseBrought takes a draft that was received off its applicant's list. The officer's copy stays for a form that is
+// sent twice.
+func (f *visitForm) releaseBrought() {
+	if from := f.draft.From; from != nil && f.visit.Refusal == "" {
+		f.brought.mover.Release(f.call.r.Context(), *from)
+	}
+}

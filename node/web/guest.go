@@ -1,0 +1,238 @@
+package web
+
+import (
+	"cmp"
+	"errors"
+	"net/http"
+	"net/url"
+	"slices"
+	"strings"
+	"time"
+
+	"motcua/directory"
+	"motcua/node/dossier"
+	"motcua/node/filing"
+	"motcua/node/page"
+	"motcua/node/premises"
+	"motcua/node/session"
+	"motcua/node/text"
+)
+
+// guestPages let people file without an account, and come back with code and phone.
+type guestPages struct {
+	gate    *gate
+	guests  *filing.Guests
+	limiter *session.Limiter
+	mover   *filing.Mover
+}
+
+// guestCookie names its office, as a desk's does: a visit holds at one node.
+func guestCookie(c *call) string { return "motcua-guest-" + string(c.here) }
+
+func setGuestCookie(c *call, token string, life time.Duration) {
+	http.SetCookie(c.w, &http.Cookie{
+		Name: guestCookie(c), Value: token, Path: "/", MaxAge: int(life / time.Second), HttpOnly: true,
+		SameSite: http.SameSiteLaxMode, Secure: c.r.TLS != nil,
+	})
+}
+
+// guest is who uses the portal without an account.
+func (gt *gate) guest(c *call) (premises.Citizen, bool) {
+	if k, err := c.r.Cookie(guestCookie(c)); err == nil && c.door == page.Portal {
+		if who, ok := gt.guests.Visitor(k.Value); ok {
+			return who, true
+		}
+	}
+	return premises.Citizen{}, false
+}
+
+// applicant is citizen for the pages of drafts and dossiers, which let guests in too.
+func (gt *gate) applicant(h func(*call, premises.Citizen) error) handler {
+	return func(c *call) error {
+		who, ok := gt.guest(c)
+		if !ok {
+			return gt.citizen(h)(c)
+		}
+		c.admit(who.Account, session.Session{Account: who.ID})
+		c.guest = true
+		return h(c, who)
+	}
+}
+
+// endVisit ends the visit of a guest, if the browser has one.
+func (gt *gate) endVisit(c *call) error {
+	k, err := c.r.Cookie(guestCookie(c))
+	if err != nil || c.door != page.Portal {
+		return nil
+	}
+	setGuestCookie(c, "", -time.Second)
+	return gt.guests.Leave(c.r.Context(), k.Value)
+}
+
+// claimVisit puts what a guest has filed into the account that signs in, and returns the notice for that. On a shared
+// computer the guest may be somebody else: then the visit just ends.
+func (gt *gate) claimVisit(c *call, a directory.Account) (done string, _ error) {
+	if guest, ok := gt.guest(c); ok {
+		done = claimNotice(gt.guests.Claim(c.r.Context(), guest, premises.Citizen{Account: a}))
+	}
+	return done, gt.endVisit(c)
+}
+
+func claimNotice(err error) string {
+	switch directory.CodeOf(err) {
+	case "":
+		return "claimed"
+	case directory.Conflict:
+		return "unclaimed"
+	}
+	return "claim_later"
+}
+
+// guestValues are the details of the guest, if there is one, as their fields show them.
+func (gt *gate) guestValues(c *call) map[string]string {
+	who, _ := gt.guest(c)
+	v := map[string]string{
+		"name": who.Name, "identity": who.Identity, "phone": who.Phone, "email": who.Email, "address": who.Address,
+	}
+	if country, number, ok := directory.ParsePassport(who.Identity); ok {
+		v["country"], v["identity"] = country, number
+	}
+	return v
+}
+
+func (h *guestPages) details(c *call) error {
+	h.gate.greet(c)
+	return askGuest(c, h.gate.guestValues(c), c.next(c.r.URL.Query().Get("next")), nil)
+}
+
+func askGuest(c *call, values map[string]string, next string, faults []page.Problem) error {
+	out := page.GuestDetails(c.l, values, next)
+	out.Form = page.Form{Once: newOnce(), Problems: faults}
+	out.Fields, c.path = page.Beside(out.Fields, faults), "/guest?next="+url.QueryEscape(next)
+	return c.show(out)
+}
+
+// detailsDo begins a visit. Other details are another guest, who gets the drafts and none of the dossiers: so a
+// helper's next person cannot open those of the one before.
+func (h *guestPages) detailsDo(c *call) error {
+	h.gate.greet(c)
+	v, err := c.post()
+	if err != nil {
+		return err
+	}
+	next := c.next(v.Get("next"))
+	person, faults := typedGuest(c.l, v)
+	before, visiting := h.gate.guest(c)
+	if person.Account = before.ID; person != premises.Details(before.Account) {
+		person.Account = ""
+	}
+	if len(faults) == 0 && person.Account == "" && h.limiter.Join(c.address()) > 0 {
+		faults = []page.Problem{{Text: c.l.T("fault.too_many")}}
+	}
+	if len(faults) > 0 {
+		return askGuest(c, typedAll(v), next, faults)
+	}
+	who, err := h.enter(c, person)
+	if err == nil && visiting && (who.Identity == before.Identity || who.Name == before.Name) {
+		err = h.guests.PassDrafts(c.r.Context(), before, who)
+	}
+	if err != nil {
+		return err
+	}
+	return c.see(cmp.Or(strings.TrimPrefix(next, c.base()), "/dossiers"))
+}
+
+func typedGuest(l text.Lang, v url.Values) (dossier.Applicant, []page.Problem) {
+	identity, badIdentity := typedIdentity(l, v)
+	contact, badContact := typedContact(l, v, true)
+	who := dossier.Applicant{
+		Name: typed(v, "name"), Identity: identity, Phone: contact.Phone, Email: contact.Email,
+		Address: contact.Address,
+	}
+	return who, slices.Concat(page.Overlong(l, page.GuestDetails(l, typedAll(v), "").Fields...),
+		faultIf(who.Name == "", "name", l.T("fault.name")), badIdentity, badContact)
+}
+
+func (h *guestPages) enter(c *call, person dossier.Applicant) (premises.Citizen, error) {
+	who, token, err := h.guests.Enter(c.r.Context(), person)
+	if err == nil {
+		err = h.gate.endVisit(c)
+		setGuestCookie(c, token, filing.VisitLife)
+	}
+	return who, err
+}
+
+func (h *guestPages) open(c *call) error {
+	h.gate.greet(c)
+	return c.askForm(page.OpenByCode(c.l, typed(c.r.URL.Query(), "code"), ""), nil)
+}
+
+func (h *guestPages) openDo(c *call) error {
+	h.gate.greet(c)
+	v, err := c.post()
+	if err != nil {
+		return err
+	}
+	proof, faults := typedCodeAndPhone(c.l, v)
+	if len(faults) == 0 && h.limiter.Ask(c.address()) > 0 {
+		faults = []page.Problem{{Text: c.l.T("fault.too_many")}}
+	}
+	if len(faults) == 0 {
+		if faults, err = openFault(c.l, h.goOn(c, proof)); len(faults) == 0 {
+			return err
+		}
+	}
+	return c.askForm(page.OpenByCode(c.l, typed(v, "code"), typed(v, "phone")), faults)
+}
+
+// goOn leads to what a proof opens. It goes into the account that is signed in, if that is the same person's.
+func (h *guestPages) goOn(c *call, proof filing.Proof) error {
+	ctx, at := c.r.Context(), "/dossiers/"+proof.Code
+	found, err := h.guests.Open(ctx, proof, "")
+	if err != nil {
+		return err
+	}
+	if !found.Who.Account.IsGuest() {
+		return &stop{http.StatusConflict, page.InAnAccount(c.l)}
+	}
+	guest := h.guests.AsCitizen(found.Who)
+	if found.Draft != "" {
+		id, err := h.mover.Bring(ctx, guest, found.Office, found.Draft)
+		if at = "/drafts/" + id; err != nil {
+			return err
+		}
+	}
+	if who, ok := h.gate.who(c); ok && who.Identity == guest.Identity {
+		if err := h.gate.endVisit(c); err != nil {
+			return err
+		}
+		return c.seeDone("/dossiers", claimNotice(h.guests.Claim(ctx, guest, who)))
+	}
+	if _, err := h.enter(c, found.Who); err != nil {
+		return err
+	}
+	return c.see(at)
+}
+
+func typedCodeAndPhone(l text.Lang, v url.Values) (filing.Proof, []page.Problem) {
+	code, _ := dossier.NormalCode(typedCode(v, "code"))
+	code, err := dossier.ParseSubmissionCode(code)
+	p := filing.Proof{Code: code, Phone: directory.NormalPhone(v.Get("phone"))}
+	return p, slices.Concat(faultIf(err != nil, "code", l.T("open.bad_code")),
+		faultIf(!directory.ValidPhone(p.Phone), "phone", l.T("fault.phone")))
+}
+
+// openFault words why a draft or dossier is not opened; the error is one that has no such words.
+func openFault(l text.Lang, err error) ([]page.Problem, error) {
+	key := map[directory.Code]string{
+		directory.Denied: "open.no_fit", directory.NoLeader: "open.cut", directory.Exhausted: "open.too_many",
+		directory.Conflict: "open.sent",
+	}[directory.CodeOf(err)]
+	if errors.Is(err, filing.ErrUnreadable) {
+		key = "open.unreadable"
+	}
+	if key == "" {
+		return nil, err
+	}
+	return []page.Problem{{Text: l.T(key)}}, nil
+}

@@ -1,0 +1,65 @@
+package web
+
+import (
+	"encoding/json"
+	"errors"
+	"fmt"
+	"strconv"
+	"strings"
+
+	"motcua/crypto/digest"
+	"motcua/node/blob"
+	"motcua/node/filing"
+	"motcua/node/premises"
+)
+
+// progress is what the script of uploads is told after each piece.
+type progress struct {
+	Have  int64  `json:"have"` // bytes of the file that are here
+	Done  bool   `json:"done"`
+	Fault string `json:"fault,omitempty"` // why the file is refused
+}
+
+// piece takes a part of a file. The fields name the file and the offset; without a part, the post only asks how much
+// is here.
+func (h *paperPages) piece(c *call, who premises.Citizen) error {
+	v, part, err := c.upload()
+	if err != nil {
+		return err
+	}
+	size, badSize := strconv.ParseInt(v.Get("size"), 10, 64)
+	at, badOffset := strconv.ParseInt(v.Get("at"), 10, 64)
+	if badSize != nil || badOffset != nil || size < 0 {
+		return errMalformed
+	}
+	if part == nil {
+		part, at = &blob.Upload{}, -1
+	}
+	tr := filing.Transfer{Draft: c.r.PathValue("id"), Slot: v.Get("slot"), Name: v.Get("name"), Size: size}
+	tr.Key = digest.Of(fmt.Appendln(nil, tr.Slot, size, v.Get("sum"))).String()[:32]
+	ctx, key := c.r.Context(), strings.Join([]string{"pieces", string(who.ID), tr.Draft, v.Get("once"), tr.Key}, "/")
+	out := progress{Have: size}
+	if _, done := h.repeats.get(key); !done { // else the answer to the last piece was lost
+		out.Have, err = h.uploads.Put(ctx, who, tr, at, part.Body)
+	}
+	if c.drain(); err == nil && out.Have == size {
+		_, err = h.repeats.once(ctx, key, func() (string, error) { return "", h.uploads.Finish(ctx, who, tr) })
+		out.Done = err == nil
+	}
+	if out.Fault, err = paperFault(c, err); err != nil {
+		return err
+	}
+	c.w.Header().Set("Content-Type", "application/json")
+	return json.NewEncoder(c.w).Encode(out)
+}
+
+// join makes one PDF of the pictures of each paper, and tells whether all went well. Others stay as they are.
+func (h *paperPages) join(c *call, who premises.Citizen) bool {
+	d, _, err := h.draftPages.openDraft(c, who)
+	for _, s := range draftSlots(c, d) {
+		words := strings.Fields(strings.ReplaceAll(s.Name, "/", "-"))
+		name := strings.TrimRight(strings.Join(words[:min(len(words), 8)], " "), ",.;:")
+		err = errors.Join(err, h.uploads.Join(c.r.Context(), who, d.ID, s.ID, name+".pdf"))
+	}
+	return err == nil
+}
