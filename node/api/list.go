@@ -158,16 +158,7 @@ func (s *service) find(c *call, id string) (row store.Row, err error) {
 
 // requirePart returns store.ErrNotFound for a dossier that this node holds only as the applicant's portal.
 func (s *service) requirePart(r store.Row) error {
-	if here := string(s.office.Code); r.Root == here || r.Holder == here || r.Kind == store.RowChild {
-		return nil
-	}
-	return s.office.Store.View(func(t *store.Tx) error {
-		d, err := s.office.Ledger.ReadInvolvement(t, r.Chain)
-		if err == nil && d.Since < 0 {
-			return store.ErrNotFound
-		}
-		return err
-	})
+	return s.office.Store.View(func(t *store.Tx) error { return s.office.Ledger.RequirePart(t, r) })
 }
 
 // rowNamed takes a code for what this office was asked under it, if anything, and else for the dossier.

@@ -252,7 +252,7 @@ func (tk *Taker) storeEnded(t *store.Tx, in handedOver, looks []sheet.Look) erro
 		row = tk.Ledger.ChildRow(in.root, in.asked, in.state, dossier.Plan{})
 		row.Root, row.Holder = root.Root, string(tk.Code)
 	} else {
-		row.Root, row.Holder = string(tk.Code), string(tk.Code)
+		row.Root, row.Holder, row.Copy = string(tk.Code), string(tk.Code), false
 	}
 	if !slices.Contains(row.Terms, ledger.TakenTerm) {
 		row.Terms = append(row.Terms, ledger.TakenTerm)

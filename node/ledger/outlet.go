@@ -4,10 +4,12 @@ import (
 	"context"
 	"errors"
 	"slices"
+	"strings"
 
 	"motcua/crypto/digest"
 	"motcua/directory"
 	"motcua/node/dossier"
+	"motcua/node/premises"
 	"motcua/node/sheet"
 	"motcua/node/store"
 )
@@ -58,6 +60,38 @@ func (l *Ledger) askedBelow(d Tree, child digest.Digest) bool {
 	return slices.ContainsFunc(dossier.Requests(kid, d.Kids), func(c dossier.Child) bool {
 		return l.isOrSucceeds(c.To)
 	})
+}
+
+// RequirePart returns store.ErrNotFound for a dossier that this node holds only as the applicant's portal.
+func (l *Ledger) RequirePart(t *store.Tx, r store.Row) error {
+	if here := string(l.Code); r.Root == here || r.Holder == here || r.Kind == store.RowChild || r.Bucket != "" {
+		return nil
+	}
+	if asked, err := RequestsUnder(t, r); err != nil || len(asked) > 0 {
+		return err
+	}
+	d, err := l.ReadInvolvement(t, r.Chain)
+	if err == nil && d.Since < 0 {
+		return store.ErrNotFound
+	}
+	return err
+}
+
+// RequestsUnder are the rows of what this office was asked to do for the dossier of a root row.
+func RequestsUnder(t *store.Tx, root store.Row) ([]store.Row, error) {
+	rows, err := t.Rows().ByTerm(strings.ToLower(root.Code), MaxShared)
+	return slices.DeleteFunc(rows, func(r store.Row) bool { return r.Parent != root.Chain }), err
+}
+
+// PartRow reads the row of a chain in whose dossier this office has a part. Staff and programs open no other.
+func (l *Ledger) PartRow(op string, chain digest.Digest) (r store.Row, err error) {
+	err = l.Store.View(func(t *store.Tx) error {
+		if r, err = t.Rows().Get(chain); err != nil {
+			return err
+		}
+		return l.RequirePart(t, r)
+	})
+	return r, premises.AsNotFound(op, err)
 }
 
 // BeforeChain is the state of a stored submission before its first event.

@@ -1,11 +1,14 @@
 package ledger
 
 import (
+	"cmp"
 	"encoding/hex"
 	"errors"
 	"slices"
+	"strings"
 
 	"motcua/crypto/digest"
+	"motcua/directory"
 	"motcua/directory/fold"
 	"motcua/node/dossier"
 	"motcua/node/store"
@@ -30,6 +33,7 @@ func Hint(named digest.Digest) string { return hex.EncodeToString(named[:3]) }
 const (
 	subjectSign = "~of"
 	filerSign   = "~by"
+	phoneSign   = "~tel"
 	hintSign    = "~hint"
 )
 
@@ -46,7 +50,31 @@ func personTerms(s dossier.Submission) (out []string) {
 	if in := s.Intake; in != nil && in.Filer.Identity != "" {
 		out = append(out, personTerm(filerSign, personKey(in.Filer.Identity)))
 	}
+	for _, who := range []dossier.Applicant{s.Applicant, dossier.Contact(s.Applicant, s.Intake)} {
+		if term := phoneTerm(who.Phone); who.Phone != "" && !slices.Contains(out, term) {
+			out = append(out, term)
+		}
+	}
 	return out
+}
+
+func phoneTerm(phone string) string {
+	return personTerm(phoneSign, personKey(directory.NormalPhone(phone)))
+}
+
+// RowsOfPhone is RowsOf for the phone number of the applicant, or of who has handed in.
+func RowsOfPhone(t *store.Tx, phone string, n int) ([]store.Row, error) {
+	return t.Rows().ByTerm(phoneTerm(phone), n)
+}
+
+// toldApart is what tells applicants of one name apart: year of birth and address. The fourth digit of a personal
+// number stands for century and sex, from 0 for a man of the 20th century, and the next two are the year.
+func toldApart(a dossier.Applicant) (born int, place string) {
+	if len(a.Identity) != 12 || strings.Trim(a.Identity, "0123456789") != "" {
+		return 0, a.Address
+	}
+	digit := func(i int) int { return int(a.Identity[i] - '0') }
+	return 1900 + digit(3)/2*100 + digit(4)*10 + digit(5), a.Address
 }
 
 // RowsOf returns at most n rows of the submissions and root chains that concern a person or organisation, the last
@@ -78,12 +106,12 @@ func HandedIn(t *store.Tx, root digest.Digest) (dossier.Submission, error) {
 // withPersons adds the terms of its persons to a row of the first release. Where there is no room, the first words of
 // the name give way: newer rows are found by the name itself.
 func withPersons(t *store.Tx, r store.Row) (store.Row, error) {
-	if r.Kind == store.RowChild {
-		return r, nil
-	}
-	s, err := HandedIn(t, r.Chain)
+	s, err := HandedIn(t, cmp.Or(r.Parent, r.Chain))
 	if errors.Is(err, store.ErrNotFound) || errors.Is(err, store.ErrDamaged) {
 		return r, nil
+	}
+	if r.Born, r.Place = toldApart(s.Applicant); r.Kind == store.RowChild {
+		return r, err
 	}
 	for _, term := range personTerms(s) {
 		if !slices.Contains(r.Terms, term) {

@@ -48,15 +48,21 @@ func (l *Ledger) RenewAtOnce() {
 }
 
 // renewed is a row with what it lacks from its dossier. Whoever changes how figures are counted raises the store's
-// number of rows, and counts here all that were counted otherwise.
+// number of rows.
 func (l *Ledger) renewed(t *store.Tx, r store.Row) (store.Row, error) {
+	if here := string(l.Code); r.Kind != store.RowChild && r.Root != here {
+		chain, _, _ := ReadChain(t, r.Chain) // none for a submission
+		r.Copy = !Wrote(chain, here)
+	}
 	r, err := withPersons(t, r)
-	if err != nil || len(r.Figure) > 0 {
+	if err != nil {
 		return r, err
 	}
 	f, err := l.figureNow(t, r)
-	r.Figure = f
-	return r, err
+	if len(f) > 0 {
+		r.Figure = f
+	}
+	return r, UnlessDamaged(err) // a damaged chain keeps the figure that it has
 }
 
 // figuresName is the setting in which the first release kept whether all its rows had figures.

@@ -25,6 +25,8 @@ func (l *Ledger) RootRow(s dossier.State, pl dossier.Plan) store.Row {
 	if b := l.BillOf(s, pl); s.Code != "" && (b.Owed() > 0 || BillIsTold(s)) {
 		r.Extra = Extra{Bill: &b}.Pack()
 	}
+	r.Copy = s.Office != string(l.Code) && !slices.Contains(s.Former, string(l.Code))
+	r.Born, r.Place = toldApart(sub.Applicant)
 	r.Accepted, r.Figure = s.AcceptedAt(), l.figureOf(s, pl)
 	if s.Status == dossier.StatusReturned {
 		r.Returned = s.EndedAt
@@ -53,6 +55,7 @@ func (l *Ledger) ChildRow(root dossier.State, c dossier.Child, child dossier.Sta
 		Terms:  terms(sub.Applicant.Name, root.Code, sub.Code), Extra: Extra{Asked: root.Code}.Pack(),
 		Figure: l.requestFigure(root, c, child),
 	}
+	r.Born, r.Place = toldApart(sub.Applicant)
 	if child.Length > 0 {
 		r.Status, r.Step, r.Updated, r.Accepted = string(pl.StatusIn(child)), stepID(pl, child), child.At, child.Begun
 		r.Bucket, r.Decided, r.Holder, r.Due = "", child.DecidedAt, child.Answers(), DueNow(child)
@@ -75,7 +78,8 @@ func (l *Ledger) SubmissionRow(id digest.Digest, s dossier.Submission) store.Row
 		Status:  string(dossier.StatusSubmitted), Updated: s.At,
 		Terms: terms(s.Applicant.Name, append([]string{s.Code}, personTerms(s)...)...),
 	}
-	if s.Office == string(l.Code) {
+	r.Born, r.Place = toldApart(s.Applicant)
+	if r.Copy = s.Office != string(l.Code); !r.Copy {
 		r.Bucket = string(BucketNew)
 	}
 	return r

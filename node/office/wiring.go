@@ -81,6 +81,7 @@ func (o *Office) wireViews(c Config) {
 	o.Sendings = view.Sendings{Premises: o.Premises, Progress: c.Progress}
 	o.Lists = view.Lists{
 		Premises: o.Premises, Ledger: &o.Ledger, Sendings: &o.Sendings, Notifier: &o.Notifier, Rights: &o.Rights,
+		Team: &o.Team,
 	}
 	o.Sheets = view.Sheets{Premises: o.Premises, Ledger: &o.Ledger, Till: &o.Till}
 	o.Desk = view.Desk{

@@ -14,7 +14,8 @@ type Today struct {
 	Receipts []string
 	// Closing says that the office closes, "" where it does not; HandOver is the address of the page about it.
 	Closing, HandOver string
-	Attention         []Count // what else waits for the reader
+	Absences          []string // of the reader, and of those for whom the reader stands in
+	Attention         []Count  // what else waits for the reader
 	Menu              Menu
 }
 
@@ -27,9 +28,9 @@ type Count struct {
 
 // Worklist is a headed table.
 type Worklist struct {
-	Title, Empty string
-	More         Link
-	Rows         []Case
+	Title string
+	More  Link
+	Table WorkTable
 }
 
 // Case is a dossier or submission in a table of the desk.
@@ -41,6 +42,12 @@ type Case struct {
 	Late                                    bool
 	Owed                                    string // what is still to be paid, "" for nothing
 	Who                                     string // what tells the applicant from others of the name, "" where nobody looks for one
+
+	// Only a WorkTable shows the rest.
+	Received                            time.Time
+	Step, Officer, Viewers, News, Notes string
+	Tick                                string // the value of its tick, "" for none
+	Fault                               string // why an act on it was refused
 }
 
 func (Today) file() string             { return "today" }
@@ -58,32 +65,11 @@ type HandOver struct {
 func (HandOver) file() string             { return "handover" }
 func (HandOver) title(l text.Lang) string { return l.T("handover.title") }
 
-// List is one queue, or what was found in it. The words looked for stay out of the URL.
-type List struct {
-	Form
-	View, Query string
-	Views       []View
-	Scopes      []View // what of the queue: one's own work or all one may see; none where both are the same
-	Total       string // how many there are, in words
-	Rows        []Case
-	More        string
-}
-
 // View is one queue of the desk.
 type View struct {
 	Label, URL string
 	N          int // -1 where nobody counts
 	Here       bool
-}
-
-func (List) file() string { return "list" }
-func (p List) title(l text.Lang) string {
-	for _, v := range p.Views {
-		if v.Here {
-			return v.Label
-		}
-	}
-	return l.T("nav.list")
 }
 
 // Bar tells which dossier a page is about.
@@ -99,6 +85,7 @@ type Bar struct {
 type Submission struct {
 	Form
 	OnceRefuse string
+	Team       Teamwork
 	Bar        Bar
 	Groups     []Group
 	Slots      []Slot
@@ -123,6 +110,7 @@ func (p Submission) title(l text.Lang) string { return p.Bar.Heading + " " + p.B
 type DeskDossier struct {
 	Liaison Liaison
 
+	Team     Teamwork
 	News     []string // of a stop or a reopening
 	Delivery []Group
 

@@ -55,23 +55,19 @@ func (s *sampler) bar(status dossier.Status, late bool) Bar {
 
 func sampleDeskPages(s *sampler) {
 	l := s.l
-	more := Link{"/x", l.T("today.all")}
+	more := Link{"/x", l.N("today.all", 9)}
 	today := Today{Counts: s.counts(true), Lists: []Worklist{
-		{Title: l.T("today.new"), Empty: l.T("today.no_new"), More: more, Rows: s.cases(dossier.StatusSubmitted, 2)},
-		{Title: l.T("today.due_first"), Empty: l.T("today.no_due"), More: more, Rows: s.cases(dossier.StatusProcessing, 4)},
-		{Title: l.T("today.requests"), Empty: l.T("today.no_requests"), Rows: nil},
+		{l.T("work.news"), more, s.workTable(dossier.StatusProcessing, 2)},
+		{l.T("today.waiting"), more, s.workTable(dossier.StatusWaiting, 4)},
 	}}
 	today.Attention = s.counts(true)[3:5]
 	today.Menu = Menu{{l.T("menu.money"), []Link{{"/x", l.T("takings.title")}, {"/x", l.T("cash.title")}}}}
 	s.addDesk("menu", today.Menu)
 	s.addDesk("today", today)
-	s.addDesk("today-empty", Today{Counts: s.counts(false), Lists: []Worklist{{Title: l.T("today.new"), Empty: l.T("today.no_new")}}})
+	s.addDesk("today-empty", Today{Counts: s.counts(false)})
 	s.cut("today-cut", Desk, today)
 	s.handOver(today)
-	views := []View{{l.T("today.new"), "/x", 4, false}, {l.T("today.work"), "/x", 27, true}, {l.T("today.waiting"), "/x", 9, false}, {l.T("today.overdue"), "/x", 2, false}, {l.T("list.ended"), "/x", 1204, false}}
-	s.addDesk("list", List{Form: Form{Once: "l1"}, View: "work", Views: views, Total: l.N("list.total", 3000), Rows: s.cases(dossier.StatusWaiting, 8), More: "/x"})
-	s.addDesk("list-scopes", List{Form: Form{Once: "l1"}, View: "work", Views: views, Rows: s.cases(dossier.StatusProcessing, 3), Scopes: []View{{l.T("list.scope_mine"), "/x", -1, true}, {l.T("list.scope_all"), "/x", -1, false}}})
-	s.addDesk("list-none", List{Form: Form{Once: "l1"}, View: "work", Query: "zzz", Views: views})
+	sampleLists(s)
 	s.deskSubmission()
 	s.deskCase()
 	s.acts()
@@ -122,6 +118,7 @@ func (s *sampler) deskCase() {
 	f := s.frame(Desk, "Lê Quang Minh")
 	f.Notice = l.T("notice.step")
 	s.put("case-late", f, p)
+	sampleTeamwork(s, p)
 	sampleSigned(s, p)
 	p.Forgotten = []string{l.T("forgotten.acts"), l.T("forgotten.code", "N4K7-Q2MX-8RTD")}
 	p.Forked, p.EndedAt = true, l.T("case.ended_at", s.t("UBND phường Vĩnh Hòa", "Vĩnh Hòa Ward"))

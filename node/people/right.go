@@ -158,6 +158,13 @@ func (rt *Rights) rowWork(r store.Row, p directory.Procedure) (k act.Kind, ws []
 	return act.StepDone, []directory.Work{workOn(p, p.Route[i])}
 }
 
+// NextAct is the act that a row asks for, 0 for none.
+func (rt *Rights) NextAct(r store.Row) act.Kind {
+	p, _ := rt.Catalogue.Procedure(r.Procedure, r.ProcVersion)
+	k, _ := rt.rowWork(r, p)
+	return k
+}
+
 // WorksOn tells whether a row asks for something that the account may do; one that asks for nothing is shown to
 // whoever sees it.
 func (rt *Rights) WorksOn(a directory.Account, r store.Row) bool {
@@ -187,6 +194,3 @@ func (rt *Rights) Unlimited(a directory.Account) bool {
 	}
 	return !a.Disabled
 }
-
-// SeesOnlyOwn tells whether what an account may look at is what it works on, so that there is no wider list to choose.
-func (rt *Rights) SeesOnlyOwn(a directory.Account) bool { return rt.Unlimited(a) }

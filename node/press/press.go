@@ -126,10 +126,9 @@ func (p *Press) look(ctx context.Context, actor directory.Account, chain digest.
 	if err := p.RequireStaff(op, actor); err != nil {
 		return chain, err
 	}
-	var row store.Row
-	err := p.Store.View(func(t *store.Tx) (err error) { row, err = t.Rows().Get(chain); return err })
+	row, err := p.Ledger.PartRow(op, chain)
 	if err != nil {
-		return chain, premises.AsNotFound(op, err)
+		return chain, err
 	}
 	if err := p.Rights.RequireSight(op, actor, row.Procedure, row.ProcVersion); err != nil {
 		return chain, err

@@ -17,7 +17,8 @@ const (
 	// firstRows has lists of buckets by due date, and words as fold.Words makes them.
 	firstRows generation = 1
 	// countedRows has lists by kind of work, with their numbers, and words as fold.AlikeWords makes them.
-	countedRows generation = 2
+	// No release has written the number 2.
+	countedRows generation = 3
 
 	newestRows = countedRows
 )

@@ -64,11 +64,13 @@ func TestGoldenDerivedRows(t *testing.T) {
 	}
 	var dump bytes.Buffer
 	update(t, s, func(tx *Tx) error {
-		err := tx.Rows().Put(row)
+		row.Copy, row.Born, row.Place = true, 1985, "Thôn 1"
+		handle := func(h *Handling) { *h = Handling{"officer", "back", 2} }
+		err := errors.Join(tx.Rows().Put(row), tx.Rows().Handle(row.Chain, handle))
 		for _, k := range tx.pending(nil, nil) {
 			fmt.Fprintf(&dump, "%x = %x\n", k, tx.own.writes[k])
 		}
 		return err
 	})
-	golden.Check(t, "rows-2", dump.Bytes())
+	golden.Check(t, "rows-3", dump.Bytes())
 }

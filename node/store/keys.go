@@ -69,7 +69,7 @@ const (
 	// tRowFigure and the two that follow.
 	tDerived  table = 0x42
 	tRowPlace table = 0x43 // list ‖ kind of work ‖ order ‖ chain: index
-	tRowCount table = 0x44 // list ‖ kind of work ‖ day → how many
+	tRowCount table = 0x44 // list ‖ kind of work → how many; "~word" ‖ word → in how many names
 
 	tBook table = 0x50 // book ‖ name → a value: see Book
 )

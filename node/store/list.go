@@ -14,8 +14,8 @@ import (
 	"motcua/crypto/digest"
 )
 
-// Lists show a page of rows at a time and say how many there are. Neither takes longer for there being more: within a list rows stand by the kind of
-// work that they ask for, so that what somebody does not work on is not read, and each kind has its numbers by day.
+// Lists show a page of rows at a time and say how many there are. Neither takes longer for there being more: within a
+// long list rows stand by their kind of work, which is a version of a procedure, and each kind is counted.
 
 // Cursor is where a list goes on; "" is its start as an argument and its end as an answer. It is safe to show, and stays good while rows change.
 type Cursor string
@@ -23,8 +23,10 @@ type Cursor string
 // The lists besides those of buckets.
 const (
 	ListAll   = "*"
-	ListTaken = "~taken" // rows with this term
-	ListNews  = "~news"  // rows whose handling has news
+	ListTaken = "~taken"    // rows with this term
+	ListNews  = "~news"     // rows whose handling has news
+	ListOwn   = "~own"      // see Row.Own
+	byReceipt = "~received" // the rows of ListOwn, the first received first
 	ofAccount = "@"
 )
 
@@ -38,10 +40,9 @@ func ListOf(account string) string { return ofAccount + account }
 // the longest unchanged first; all other lists begin with the row that was changed last.
 type List struct {
 	Names []string
-	// Sees tells whether rows of a kind of work are listed. Of the row it is given the bucket, kind, procedure, version and step are good. nil lists all.
+	// Sees selects among the rows of ListOwn and ListTaken. Of the row that it is given, only procedure and version
+	// are set. nil lists all.
 	Sees func(Row) bool
-	// Before leaves out the rows of buckets that are due at that time or later, Unix seconds, or never; 0 leaves out none.
-	Before int64
 }
 
 // place is where a row stands in a list.
@@ -54,10 +55,13 @@ type place struct {
 // placeTail is the length of what follows list and work in a key: order and chain. Rows of the first release have the same.
 const placeTail = 8 + digest.Size
 
-const (
-	undated = int64(1) << 41 // rows without a due date come behind those that have one
-	day     = 24 * 60 * 60
-)
+// Urgency orders the rows of a bucket: by due date, and behind those the rows that have none.
+func (r Row) Urgency() int64 {
+	if r.Due <= 0 {
+		return 1<<41 + r.Updated/1000
+	}
+	return r.Due
+}
 
 func (p place) key(g generation) key {
 	return g.table(tRowPlace).text(p.list).text(p.work).number(p.order).id(p.chain)
@@ -66,14 +70,14 @@ func (p place) key(g generation) key {
 // places are those of a row.
 func places(r Row) []place {
 	late := math.MaxUint64 - (uint64(r.Updated) ^ 1<<63)
-	seen := workOf(Row{Procedure: r.Procedure, ProcVersion: r.ProcVersion})
-	out := []place{{ListAll, seen, late, r.Chain}}
+	seen := workOf(r)
+	out := []place{{ListAll, "", late, r.Chain}}
+	if r.Own() {
+		out = append(out, place{ListOwn, seen, late, r.Chain})
+		out = append(out, place{byReceipt, seen, uint64(r.Received()) ^ 1<<63, r.Chain})
+	}
 	if r.Bucket != "" {
-		due := r.Due
-		if due <= 0 {
-			due = undated + r.Updated/1000
-		}
-		out = append(out, place{r.Bucket, workOf(r), uint64(due) ^ 1<<63, r.Chain})
+		out = append(out, place{r.Bucket, "", uint64(r.Urgency()) ^ 1<<63, r.Chain})
 	}
 	if r.Account != "" && r.Kind != RowChild {
 		out = append(out, place{ListOf(r.Account), "", late, r.Chain})
@@ -88,38 +92,32 @@ func places(r Row) []place {
 }
 
 // workOf names a kind of work.
-func workOf(r Row) string {
-	return strings.Join([]string{strconv.Itoa(int(r.Kind)), r.Procedure, strconv.Itoa(int(r.ProcVersion)), r.Step}, "\x01")
-}
+func workOf(r Row) string { return r.Procedure + "\x01" + strconv.Itoa(int(r.ProcVersion)) }
 
 // workRow is a row of a kind of work.
-func workRow(list, work string) Row {
-	r := Row{Bucket: list}
-	if parts := strings.Split(work, "\x01"); len(parts) == 4 {
-		kind, _ := strconv.Atoi(parts[0])
-		version, _ := strconv.ParseUint(parts[2], 10, 32)
-		r.Kind, r.Procedure, r.ProcVersion, r.Step = RowKind(kind), parts[1], uint32(version), parts[3]
-	}
-	if list == ListAll || list == ListTaken || strings.HasPrefix(list, ofAccount) {
-		r.Bucket = ""
-	}
-	return r
+func workRow(work string) Row {
+	procedure, number, _ := strings.Cut(work, "\x01")
+	version, _ := strconv.ParseUint(number, 10, 32)
+	return Row{Procedure: procedure, ProcVersion: uint32(version)}
 }
 
-// count adds n for each place of a row to the numbers that change.
+// count adds n for each place and word of a row to the numbers that change.
 func (g generation) count(r Row, counts map[string]int, n int) {
 	if g == firstRows {
 		return
 	}
+	add := func(k key) {
+		if counts[string(k)] += n; counts[string(k)] == 0 {
+			delete(counts, string(k))
+		}
+	}
 	for _, p := range places(r) {
-		on := uint64(0)
-		if p.list == r.Bucket {
-			on = (p.order ^ 1<<63) / day
+		if p.list != byReceipt {
+			add(g.table(tRowCount).text(p.list).text(p.work))
 		}
-		k := string(g.table(tRowCount).text(p.list).text(p.work).number(on))
-		if counts[k] += n; counts[k] == 0 {
-			delete(counts, k)
-		}
+	}
+	for _, w := range g.nameOf(r) {
+		add(g.wordCount(w))
 	}
 }
 
@@ -146,31 +144,15 @@ func (rs Rows) number(k key) (int, error) {
 	return int(binary.BigEndian.Uint64(b[1:])), nil
 }
 
-// counted is the number of rows of a kind of work that are due on a day, counted from 1970.
-type counted struct {
-	list, work string
-	day        int64
-	n          int
-}
-
-// counts calls fn with the numbers of what l lists.
-func (rs Rows) counts(g generation, l List, fn func(counted) error) error {
+// kinds calls fn with each kind of work that l lists.
+func (rs Rows) kinds(g generation, l List, fn func(list, work string) error) error {
 	for _, name := range l.Names {
 		prefix := g.table(tRowCount).text(name)
-		work, sees := "\x00", false
 		err := rs.tx.scan(prefix, nil, func(k key) (bool, error) {
-			c := counted{list: name, work: string(k[len(prefix) : len(k)-9]), day: int64(binary.BigEndian.Uint64(k[len(k)-8:]))}
-			if c.work != work {
-				work, sees = c.work, l.Sees == nil || l.Sees(workRow(name, c.work))
+			if work := string(k[len(prefix) : len(k)-1]); l.Sees == nil || l.Sees(workRow(work)) {
+				return true, fn(name, work)
 			}
-			if !sees {
-				return true, nil
-			}
-			n, err := rs.number(k)
-			if c.n = n; err == nil {
-				err = fn(c)
-			}
-			return true, err
+			return true, nil
 		})
 		if err != nil {
 			return err
@@ -179,54 +161,84 @@ func (rs Rows) counts(g generation, l List, fn func(counted) error) error {
 	return nil
 }
 
-// Count is how many rows a list has.
-func (rs Rows) Count(l List) (int, error) {
-	before := l.Before
-	if before == 0 {
-		before = math.MaxInt64
-	}
-	ns, err := rs.CountBefore(l, before)
-	return ns[0], err
-}
-
-// CountBefore is how many rows of a list are due before each of some times, Unix seconds.
-func (rs Rows) CountBefore(l List, times ...int64) ([]int, error) {
-	out := make([]int, len(times))
+// Procedures returns a row for each version of a procedure in ListOwn. Rows of the first release give none.
+func (rs Rows) Procedures() (out []Row, err error) {
 	now, err := rs.standing()
-	if err != nil {
-		return out, err
+	if err != nil || now.Number == firstRows {
+		return nil, err
 	}
-	if now.Number == firstRows {
-		return out, rs.firstCount(l, times, out)
-	}
-	return out, rs.counts(now.Number, l, func(c counted) error {
-		for i, at := range times {
-			switch {
-			case c.day < at/day:
-				out[i] += c.n
-			case c.day == at/day: // a part of them
-				n, err := rs.countPart(now.Number, c, at)
-				if out[i] += n; err != nil {
-					return err
-				}
-			}
-		}
+	err = rs.kinds(now.Number, List{Names: []string{ListOwn}}, func(_, work string) error {
+		out = append(out, workRow(work))
 		return nil
 	})
+	return out, err
 }
 
-// countPart counts the rows of a day that are due before a time.
-func (rs Rows) countPart(g generation, c counted, at int64) (n int, err error) {
-	prefix := g.table(tRowPlace).text(c.list).text(c.work)
-	end := slices.Clone(prefix).time(at)
-	err = rs.tx.scan(prefix, slices.Clone(prefix).time(c.day*day), func(k key) (bool, error) {
-		if bytes.Compare(k, end) >= 0 {
-			return false, nil
-		}
-		n++
-		return true, nil
+// Count is how many rows a list has.
+func (rs Rows) Count(l List) (total int, err error) {
+	now, err := rs.standing()
+	if err != nil {
+		return 0, err
+	}
+	if now.Number == firstRows {
+		err = rs.each(l, func(Row) { total++ })
+		return total, err
+	}
+	err = rs.kinds(now.Number, l, func(list, work string) error {
+		n, err := rs.number(now.Number.table(tRowCount).text(list).text(work))
+		total += n
+		return err
 	})
-	return n, err
+	return total, err
+}
+
+// ErrTooMany is returned instead of a part of what was asked for.
+var ErrTooMany = errors.New("more rows than were asked for")
+
+// ReceivedIn returns the rows of ListOwn that were received from one time until before another, Unix milliseconds, in
+// no order. Sees is that of a List. It fails with ErrTooMany where there are more than most.
+func (rs Rows) ReceivedIn(sees func(Row) bool, from, end int64, most int) (out []Row, err error) {
+	now, err := rs.standing()
+	if err != nil {
+		return nil, err
+	}
+	g, l := now.Number, List{Names: []string{ListOwn}, Sees: sees}
+	if g == firstRows {
+		return rs.firstReceivedIn(l, from, end, most)
+	}
+	var keys []key
+	err = rs.kinds(g, l, func(_, work string) error {
+		way := slices.Clip(g.table(tRowPlace).text(byReceipt).text(work))
+		last := way.time(end)
+		return rs.tx.scan(way, way.time(from), func(k key) (bool, error) {
+			if bytes.Compare(k, last) >= 0 {
+				return false, nil
+			}
+			if keys = append(keys, k); len(keys) > most {
+				return false, ErrTooMany
+			}
+			return true, nil
+		})
+	})
+	for i := 0; err == nil && i < len(keys); i++ {
+		var r Row
+		if r, _, err = load[Row](rs.tx, g.row(tail(keys[i]))); g.has(r, keys[i]) {
+			out = append(out, r)
+		}
+	}
+	return out, err
+}
+
+func (rs Rows) firstReceivedIn(l List, from, end int64, most int) (out []Row, err error) {
+	err = rs.each(l, func(r Row) {
+		if r.Received() >= from && r.Received() < end && len(out) <= most {
+			out = append(out, r)
+		}
+	})
+	if len(out) > most {
+		return nil, ErrTooMany
+	}
+	return out, err
 }
 
 // List returns at most n rows of a list, from a cursor on.
@@ -243,23 +255,18 @@ func (rs Rows) List(l List, from Cursor, n int) (out []Row, next Cursor, err err
 	if err != nil {
 		return nil, "", err
 	}
-	end := []byte(nil)
-	if l.Before != 0 {
-		end = key{}.time(l.Before)
-	}
+	own := slices.Contains(l.Names, ListOwn)
 	err = rs.merge(ways, start, n+1, func(k, tail key) (bool, error) {
-		if end != nil && bytes.Compare(tail, end) >= 0 {
-			return false, nil
+		r, ok, err := load[Row](rs.tx, now.Number.row(digest.Digest(tail[8:placeTail])))
+		if !ok || !now.Number.has(r, k) || own && !r.Own() || l.Sees != nil && !l.Sees(r) {
+			return true, err
 		}
 		if len(out) == n {
 			next = cursorAt(tail)
 			return false, nil
 		}
-		r, ok, err := load[Row](rs.tx, now.Number.row(digest.Digest(tail[8:placeTail])))
-		if ok && now.Number.has(r, k) && (now.Number != firstRows || l.Sees == nil || l.Sees(r)) {
-			out = append(out, r)
-		}
-		return true, err
+		out = append(out, r)
+		return true, nil
 	})
 	return out, next, err
 }
@@ -272,12 +279,8 @@ func (rs Rows) ways(g generation, l List) (out []key, err error) {
 		}
 		return out, nil
 	}
-	last := counted{work: "\x00"}
-	err = rs.counts(g, l, func(c counted) error {
-		if c.list != last.list || c.work != last.work {
-			last = c
-			out = append(out, g.table(tRowPlace).text(c.list).text(c.work))
-		}
+	err = rs.kinds(g, l, func(list, work string) error {
+		out = append(out, g.table(tRowPlace).text(list).text(work))
 		return nil
 	})
 	return out, err
@@ -286,7 +289,7 @@ func (rs Rows) ways(g generation, l List) (out []key, err error) {
 // firstList is where the rows of the first release stand in a list.
 func firstList(name string) key {
 	switch {
-	case name == ListAll:
+	case name == ListAll, name == ListOwn:
 		return tRowNewest.key()
 	case name == ListTaken:
 		return tRowTerm.named(MarkTaken)
@@ -296,19 +299,15 @@ func firstList(name string) key {
 	return tRowBucket.named(name)
 }
 
-// firstCount counts rows of the first release, one by one.
-func (rs Rows) firstCount(l List, times []int64, out []int) error {
+// each reads a list to its end.
+func (rs Rows) each(l List, fn func(Row)) error {
 	for from := Cursor(""); ; {
 		rows, next, err := rs.List(l, from, 500)
 		if err != nil {
 			return err
 		}
 		for _, r := range rows {
-			for i, at := range times {
-				if r.Bucket == "" || r.Due < at && r.Due > 0 || at == math.MaxInt64 {
-					out[i]++
-				}
-			}
+			fn(r)
 		}
 		if from = next; from == "" {
 			return nil
@@ -318,10 +317,11 @@ func (rs Rows) firstCount(l List, times []int64, out []int) error {
 
 // merge calls fn with the keys under several beginnings, and with what follows there, in the order of that, until it returns false. About n are wanted.
 func (rs Rows) merge(ways []key, start key, n int, fn func(k, tail key) (more bool, err error)) error {
-	share := n/max(1, len(ways)) + 1
+	shares := slices.Repeat([]int{n/max(1, len(ways)) + 1}, len(ways))
 	ahead := make([][]key, len(ways))
 	read := func(i int, from key) (err error) {
-		ahead[i], err = rs.some(ways[i], slices.Concat(ways[i], from), share)
+		ahead[i], err = rs.some(ways[i], slices.Concat(ways[i], from), shares[i])
+		shares[i] = max(shares[i], min(shares[i], 512)*4) // a way that is read again is likely to be read far
 		return err
 	}
 	for i := range ways {
@@ -363,6 +363,18 @@ func (rs Rows) some(prefix, start key, n int) (out []key, err error) {
 
 // cursorAt leaves out all but order and chain, so that a cursor tells nobody what was looked for.
 func cursorAt(tail key) Cursor { return Cursor(base64.RawURLEncoding.EncodeToString(tail[:placeTail])) }
+
+// CursorOf is a cursor of a list that the caller sorts.
+func CursorOf(order int64, chain digest.Digest) Cursor { return cursorAt(key{}.time(order).id(chain)) }
+
+// Place returns what CursorOf was given, zeros for the start.
+func (c Cursor) Place() (order int64, chain digest.Digest, err error) {
+	k, err := c.tail()
+	if len(k) == 0 {
+		return 0, chain, err
+	}
+	return int64(binary.BigEndian.Uint64(k) ^ 1<<63), tail(k), nil
+}
 
 // tail is where a cursor stands.
 func (c Cursor) tail() (key, error) {

@@ -53,7 +53,7 @@ func (ps Parcels) putOutgoing(p replication.Parcel, o Outgoing) error {
 	if err := ps.tx.put(tOutgoing.of(id), o); err != nil {
 		return err
 	}
-	ps.tx.then(func(s *Store) { s.queue.put(p, o.Last) })
+	ps.tx.then(func(s *Store) { s.queue.put(p, o) })
 	return ps.tx.set(waitingKey(o, id), mark)
 }
 

@@ -32,6 +32,7 @@ type queued struct {
 	large   bool
 	created int64
 	id      digest.Digest
+	about   digest.Digest
 }
 
 func (q queued) compare(o queued) int {
@@ -49,8 +50,8 @@ func later(a, b bool) int {
 	return 1
 }
 
-func (q *queue) put(p replication.Parcel, last bool) {
-	e := queued{last, !p.Manifest.Small(), p.Manifest.Created, p.ID()}
+func (q *queue) put(p replication.Parcel, o Outgoing) {
+	e := queued{o.Last, !p.Manifest.Small(), p.Manifest.Created, p.ID(), o.About}
 	q.mu.Lock()
 	defer q.mu.Unlock()
 	if q.peers == nil {
@@ -132,7 +133,7 @@ func (s *Store) readQueue() (map[replication.Name][]queued, error) {
 			if err != nil {
 				return false, err
 			}
-			out[o.To] = append(out[o.To], queued{o.Last, !p.Manifest.Small(), o.Created, id})
+			out[o.To] = append(out[o.To], queued{o.Last, !p.Manifest.Small(), o.Created, id, o.About})
 			return true, nil
 		})
 	})
@@ -150,6 +151,26 @@ func (s *Store) Waiting() (n int, err error) {
 		}
 	})
 	return n, err
+}
+
+// WaitingAbout returns the parcels about a chain that have no receipt yet, oldest first. It reads no others.
+func (s *Store) WaitingAbout(chain digest.Digest) (out []Waiting, err error) {
+	err = s.waits(func(peers map[replication.Name][]queued) {
+		for _, list := range peers {
+			for i := range list {
+				if list[i].about == chain {
+					out = append(out, Waiting{ID: list[i].id})
+				}
+			}
+		}
+	})
+	for i := 0; err == nil && i < len(out); i++ {
+		err = s.View(func(t *Tx) (err error) { out[i].Outgoing, err = t.Parcels().Outgoing(out[i].ID); return err })
+	}
+	slices.SortFunc(out, func(a, b Waiting) int {
+		return cmp.Or(cmp.Compare(a.Created, b.Created), bytes.Compare(a.ID[:], b.ID[:]))
+	})
+	return out, err
 }
 
 // Peers returns the names with unsettled parcels.

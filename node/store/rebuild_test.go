@@ -80,7 +80,7 @@ func TestNoDossierIsMissingWhileRowsAreRebuilt(t *testing.T) {
 	})
 	for _, typed := range []string{"mi", "my", "Mĩ", "ly", "lí", "quí"} {
 		view(t, s, func(tx *Tx) error {
-			n, err := tx.Rows().CountFound(Search{Name: typed})
+			n, _, err := tx.Rows().CountFound(Search{Name: typed})
 			if n == 0 {
 				t.Errorf("%q finds nobody", typed)
 			}
@@ -110,7 +110,7 @@ func wholeLists(t *testing.T, tx *Tx, model map[digest.Digest]Row, names []strin
 			want += btoi(r.Applicant == who)
 		}
 		rows, _, err := tx.Rows().Found(Search{Name: who}, "", len(model)+1)
-		n, errCount := tx.Rows().CountFound(Search{Name: who})
+		n, _, errCount := tx.Rows().CountFound(Search{Name: who})
 		if err = errors.Join(err, errCount); err != nil || len(rows) != want || n != want {
 			t.Fatalf("name %d: %d rows, counted %d, want %d: %v", i, len(rows), n, want, err)
 		}
@@ -119,7 +119,7 @@ func wholeLists(t *testing.T, tx *Tx, model map[digest.Digest]Row, names []strin
 
 // TestEverySearchFindsAllOnce compares what is found with a plain model, page by page.
 func TestEverySearchFindsAllOnce(t *testing.T) {
-	for g := firstRows; g <= newestRows; g++ {
+	for _, g := range []generation{firstRows, newestRows} {
 		t.Run(fmt.Sprint("generation ", g), func(t *testing.T) { testSearches(t, g) })
 	}
 }
@@ -155,7 +155,7 @@ func testSearches(t *testing.T, g generation) {
 		}
 		all := len(want)
 		err := s.View(func(tx *Tx) error {
-			if n, err := tx.Rows().CountFound(q); n != all || err != nil {
+			if n, _, err := tx.Rows().CountFound(q); n != all || err != nil {
 				t.Fatalf("%q: counted %d, want %d: %v", q.Name, n, all, err)
 			}
 			for from, last := Cursor(""), ""; ; {

@@ -48,6 +48,9 @@ type Row struct {
 	// Copy marks another office's dossier, which this node holds as its portal or beside a request.
 	Copy     bool     `cbor:"90,keyasint,omitempty"`
 	Handling Handling `cbor:"91,keyasint,omitzero"`
+	// Born and Place tell applicants of one name apart: the year of birth, 0 if unknown, and the address.
+	Born  int    `cbor:"92,keyasint,omitempty"`
+	Place string `cbor:"93,keyasint,omitempty"`
 }
 
 // RowKind tells what a chain is to this node. Append only.

@@ -5,7 +5,6 @@ import (
 	"context"
 	"errors"
 	"fmt"
-	"math"
 	"slices"
 	"strings"
 	"testing"
@@ -158,7 +157,7 @@ func btoi(b bool) int {
 
 // TestListsAgreeWithRows puts rows again and again, and compares every list with a plain model of it.
 func TestListsAgreeWithRows(t *testing.T) {
-	for g := firstRows; g <= newestRows; g++ {
+	for _, g := range []generation{firstRows, newestRows} {
 		t.Run(fmt.Sprint("generation ", g), func(t *testing.T) { testLists(t, g) })
 	}
 }
@@ -170,10 +169,10 @@ func testLists(t *testing.T, g generation) {
 	rapid.Check(t, func(t *rapid.T) {
 		chain := name(rapid.SampledFrom([]string{"a", "b", "c", "d", "e", "f", "g"}).Draw(t, "chain"))
 		r := Row{
-			Chain: chain, Kind: RowRoot, Alias: chain.Short(), Status: "x",
+			Chain: chain, Kind: RowRoot, Alias: chain.Short(), Status: "x", Copy: rapid.Bool().Draw(t, "copy"),
 			Bucket:  rapid.SampledFrom([]string{"", "new", "news", "late"}).Draw(t, "bucket"),
 			Account: rapid.SampledFrom([]string{"", "me", "you"}).Draw(t, "account"),
-			Due:     rapid.Int64Range(1, 3*day).Draw(t, "due"), Updated: rapid.Int64Range(0, 4).Draw(t, "updated"),
+			Due:     rapid.Int64Range(1, 300_000).Draw(t, "due"), Updated: rapid.Int64Range(0, 4).Draw(t, "updated"),
 			Terms: rapid.SliceOfN(rapid.SampledFrom([]string{"an", "anh", "h32-1"}), 0, 2).Draw(t, "terms"),
 		}
 		if err := s.Update(context.Background(), func(tx *Tx) error { return tx.Rows().Put(r) }); err != nil {
@@ -182,21 +181,38 @@ func testLists(t *testing.T, g generation) {
 		model[chain] = r
 		byDue := func(a, b Row) int { return int(a.Due - b.Due) }
 		byNewest := func(a, b Row) int { return int(b.Updated - a.Updated) }
+		anyOrder := func(a, b Row) int { return 0 }
+		sameList(t, model, func(r Row) bool { return r.Bucket == "new" }, anyOrder, 99,
+			func(Cursor, int) (out []Row, _ Cursor, _ error) {
+				live, err := s.LiveRows("new")
+				for _, r := range live {
+					if out = append(out, *r); r.Due != model[r.Chain].Due {
+						t.Fatalf("a stale row in memory: %+v", r)
+					}
+				}
+				return out, "", err
+			})
 		page := rapid.IntRange(1, 3).Draw(t, "page")
 		err := s.View(func(tx *Tx) error {
 			for _, bucket := range []string{"new", "news", "late"} {
 				sameList(t, model, func(r Row) bool { return r.Bucket == bucket }, byDue, page,
 					func(c Cursor, n int) ([]Row, Cursor, error) { return tx.Rows().ByBucket(bucket, c, n) })
-				at, want, all := rapid.Int64Range(1, 3*day).Draw(t, "at"), 0, 0
+				all := 0
 				for _, r := range model {
-					want += btoi(r.Bucket == bucket && r.Due < at)
 					all += btoi(r.Bucket == bucket)
 				}
-				n, err := tx.Rows().CountBefore(List{Names: []string{bucket}}, at, math.MaxInt64)
-				if err != nil || n[0] != want || n[1] != all {
-					t.Fatalf("count of %s: %d, want %d of %d: %v", bucket, n, want, all, err)
+				if n, err := tx.Rows().Count(List{Names: []string{bucket}}); err != nil || n != all {
+					t.Fatalf("count of %s: %d, want %d: %v", bucket, n, all, err)
 				}
 			}
+			sameList(t, model, func(r Row) bool { return r.Own() && r.Updated >= 1 && r.Updated < 3 }, anyOrder, 99,
+				func(Cursor, int) ([]Row, Cursor, error) {
+					rows, err := tx.Rows().ReceivedIn(nil, 1, 3, 99)
+					return rows, "", err
+				})
+			sameList(t, model, Row.Own, byNewest, page, func(c Cursor, n int) ([]Row, Cursor, error) {
+				return tx.Rows().List(List{Names: []string{ListOwn}}, c, n)
+			})
 			sameList(t, model, func(r Row) bool { return r.Account == "me" }, byNewest, page,
 				func(c Cursor, n int) ([]Row, Cursor, error) { return tx.Rows().ByAccount("me", c, n) })
 			sameList(t, model, func(Row) bool { return true }, byNewest, page, tx.Rows().Newest)

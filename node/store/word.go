@@ -2,9 +2,9 @@ package store
 
 import (
 	"bytes"
+	"errors"
 	"fmt"
 	"slices"
-	"strconv"
 	"strings"
 
 	"motcua/crypto/digest"
@@ -33,11 +33,21 @@ func (g generation) wordsOf(s string) (out []string) {
 	return out
 }
 
+// nameOf are the words of a name that find a row. The copy of another office's dossier has none.
+func (g generation) nameOf(r Row) []string {
+	if !r.Own() {
+		return nil
+	}
+	return g.wordsOf(r.Applicant)
+}
+
+func (g generation) wordCount(w string) key { return g.table(tRowCount).text("~word").text(w) }
+
 // wordKeys find a row by the words of its applicant's name and by its codes. Behind the chain stand its procedure and the whole name, so that a search
 // for several words reads no row that it does not show.
 func wordKeys(g generation, r Row) (out []key) {
-	name := g.wordsOf(r.Applicant)
-	about := key(nil).text(r.Procedure).text(strconv.Itoa(int(r.ProcVersion))).text(strings.Join(name, " "))
+	name := g.nameOf(r)
+	about := aboutRow(r, name)
 	for _, w := range name {
 		out = append(out, append(g.table(tRowTerm).text(w).late(r.Updated).id(r.Chain), about...))
 	}
@@ -84,11 +94,12 @@ type Search struct {
 // searching is a search under way. It has two parts: rows with the last word itself, then those in which it only begins one.
 type searching struct {
 	Search
-	t     *Tx
-	g     generation
-	words []string // all but the last, which is in its two spellings in last
-	last  []string
-	sees  map[string]bool
+	t      *Tx
+	g      generation
+	words  []string // all but the last, which is in its two spellings in last
+	last   []string
+	sees   map[string]bool
+	byLast bool // the part at hand goes by the last word
 }
 
 func (rs Rows) searching(s Search) (*searching, error) {
@@ -144,33 +155,32 @@ func (rs Rows) Found(s Search, from Cursor, n int) (out []Row, next Cursor, err 
 	return out, next, err
 }
 
-// MaxFound is up to which CountFound counts: who finds more than that looks for something else.
-const MaxFound = 10_000
+// maxCounted bounds the entries that CountFound reads: who finds so many looks for something else.
+const maxCounted = 10_000
 
-// CountFound is how many rows a search finds, MaxFound for that many or more.
-func (rs Rows) CountFound(s Search) (n int, err error) {
+// CountFound is how many rows a search finds. Where it stopped counting, whole is false and there may be more.
+func (rs Rows) CountFound(s Search) (n int, whole bool, err error) {
 	in, err := rs.searching(s)
 	if err != nil || in == nil {
-		return 0, err
+		return 0, true, err
 	}
+	left := maxCounted
 	for _, part := range []string{called, beginsS} {
 		ways, err := in.ways(part)
-		for _, w := range ways {
-			if err == nil {
-				err = rs.tx.scan(w, nil, func(k key) (bool, error) {
-					fits, err := in.fits(part, w, k[len(w):])
-					if fits {
-						n++
-					}
-					return n < MaxFound, err
-				})
-			}
+		for i := 0; i < len(ways) && err == nil && left > 0; i++ {
+			err = rs.tx.scan(ways[i], nil, func(k key) (bool, error) {
+				fits, err := in.fits(part, ways[i], k[len(ways[i]):])
+				if left--; fits {
+					n++
+				}
+				return left > 0, err
+			})
 		}
-		if err != nil {
-			return n, err
+		if err != nil || left == 0 {
+			return n, false, err
 		}
 	}
-	return min(n, MaxFound), nil
+	return n, true, nil
 }
 
 // each calls fn with the entries of a part in order, each row's once.
@@ -187,8 +197,29 @@ func (s *searching) each(part string, start key, n int, fn func(k, tail key) (bo
 	})
 }
 
-// ways are the words whose rows a part looks through.
-func (s *searching) ways(part string) (out []key, err error) {
+// ways are the words whose rows a part looks through: those of the last word, or an earlier one that fewer names have.
+func (s *searching) ways(part string) ([]key, error) {
+	ways, err := s.lastWays(part)
+	if s.byLast = true; err != nil || s.g == firstRows || len(s.words) == 0 {
+		return ways, err
+	}
+	least := 0
+	for _, way := range ways {
+		n, errCount := s.t.Rows().number(s.g.wordCount(string(s.wordOf(way))))
+		least, err = least+n, errors.Join(err, errCount)
+	}
+	for _, w := range s.words {
+		n, errCount := s.t.Rows().number(s.g.wordCount(w))
+		if err = errors.Join(err, errCount); n < least {
+			least, ways, s.byLast = n, []key{s.g.table(tRowTerm).text(w)}, false
+		}
+	}
+	return ways, err
+}
+
+func (s *searching) wordOf(way key) []byte { return way[len(s.g.table(tRowTerm)) : len(way)-1] }
+
+func (s *searching) lastWays(part string) (out []key, err error) {
 	table := s.g.table(tRowTerm)
 	if part == called {
 		return []key{slices.Clone(table).text(s.last[0])}, nil
@@ -225,45 +256,72 @@ func (s *searching) longer(begin string) (out []key, err error) {
 
 // fits tells whether an entry under a word is of a row that is looked for, and the one of its entries in this part that counts.
 func (s *searching) fits(part string, way, tail key) (bool, error) {
-	r, name, err := s.about(tail)
-	if err != nil || r.Procedure == "" && name == nil {
+	about, err := s.about(tail)
+	if len(about) == 0 {
 		return false, err
 	}
-	key := r.Procedure + "\x00" + strconv.Itoa(int(r.ProcVersion))
-	sees, known := s.sees[key]
-	if !known {
-		sees = s.Sees == nil || s.Sees(r)
-		s.sees[key] = sees
-	}
+	about = about[:len(about)-1]
+	end := bytes.LastIndexByte(about, 0)
+	name := about[end+1:]
 	for _, w := range s.words {
-		sees = sees && slices.Contains(name, w)
-	}
-	if !sees || part == called {
-		return sees, nil
-	}
-	if slices.Contains(name, s.last[0]) {
-		return false, nil // it was in the first part
-	}
-	least := ""
-	for _, w := range name {
-		if (least == "" || w < least) && slices.ContainsFunc(s.last, func(l string) bool { return strings.HasPrefix(w, l) }) {
-			least = w
+		if !hasWord(name, w) {
+			return false, nil
 		}
 	}
-	return least == string(way[len(s.g.table(tRowTerm)):len(way)-1]), nil
+	if end < 0 || hasWord(name, s.last[0]) != (part == called) || !s.seesWork(about[:end]) {
+		return false, nil
+	}
+	if part == called {
+		return true, nil
+	}
+	least := s.leastBegun(name)
+	return least != nil && (!s.byLast || bytes.Equal(least, s.wordOf(way))), nil
 }
 
-// about is what an entry says of its row: procedure, version and the words of the name. Rows of the first release say it themselves.
-func (s *searching) about(tail key) (r Row, name []string, err error) {
-	if s.g == firstRows {
-		r, _, err = load[Row](s.t, s.g.row(digest.Digest(tail[8:placeTail])))
-		return r, s.g.wordsOf(r.Applicant), err
+func hasWord(name []byte, word string) bool {
+	for len(name) > 0 {
+		var w []byte
+		if w, name, _ = bytes.Cut(name, []byte{' '}); string(w) == word {
+			return true
+		}
 	}
-	parts := strings.Split(string(tail[placeTail:]), "\x00")
-	if len(parts) != 4 {
-		return r, nil, nil
+	return false
+}
+
+// leastBegun is the least word of a name that the last word begins, nil for none.
+func (s *searching) leastBegun(name []byte) (least []byte) {
+	for w := range bytes.FieldsSeq(name) {
+		for _, begin := range s.last {
+			if bytes.HasPrefix(w, []byte(begin)) && (least == nil || bytes.Compare(w, least) < 0) {
+				least = w
+			}
+		}
 	}
-	version, _ := strconv.ParseUint(parts[1], 10, 32)
-	r.Procedure, r.ProcVersion = parts[0], uint32(version)
-	return r, strings.Fields(parts[2]), nil
+	return least
+}
+
+func (s *searching) seesWork(work []byte) bool {
+	sees, known := s.sees[string(work)]
+	if !known {
+		sees = s.Sees == nil || s.Sees(workRow(string(work)))
+		s.sees[string(work)] = sees
+	}
+	return sees
+}
+
+// about is what an entry says of its row. Rows of the first release say it themselves.
+func (s *searching) about(tail key) (key, error) {
+	if s.g != firstRows {
+		return tail[placeTail:], nil
+	}
+	r, _, err := load[Row](s.t, s.g.row(digest.Digest(tail[8:placeTail])))
+	if err != nil {
+		return nil, err
+	}
+	return aboutRow(r, s.g.nameOf(r)), nil
+}
+
+// aboutRow is the kind of work of a row and the words of its name.
+func aboutRow(r Row, name []string) key {
+	return key(nil).text(workOf(r)).text(strings.Join(name, " "))
 }

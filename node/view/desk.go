@@ -114,10 +114,9 @@ func (dk *Desk) Dossier(ctx context.Context, actor directory.Account, chain dige
 	if err := dk.RequireStaff("dossier", actor); err != nil {
 		return v, err
 	}
-	var row store.Row
-	err := dk.Store.View(func(t *store.Tx) (err error) { row, err = t.Rows().Get(chain); return err })
+	row, err := dk.Ledger.PartRow("dossier", chain)
 	if err != nil {
-		return v, premises.AsNotFound("dossier", err)
+		return v, err
 	}
 	if row.Kind == store.RowSubmission {
 		return dk.Submission(ctx, actor, ledger.LineCode(row))
@@ -142,7 +141,7 @@ func (dk *Desk) Dossier(ctx context.Context, actor directory.Account, chain dige
 	} else {
 		err = dk.addRoot(&v, d, row, actor)
 	}
-	return v, errors.Join(err, dk.markLost(ctx, &v))
+	return v, errors.Join(err, dk.addWaiting(&v, actor), dk.markLost(ctx, &v))
 }
 
 // addRoot adds what the desk sees of a root chain.
@@ -170,7 +169,7 @@ func (dk *Desk) addRoot(v *Dossier, d ledger.Tree, row store.Row, actor director
 		}
 		told, err := dk.Notifier.ToldOf(t, d.Root.Chain, dossier.Contact(v.Applicant, v.Filer.Or(v.Intake)))
 		v.Told = told
-		return errors.Join(err, countForks(t, v, d.Root), dk.waitingFor(t, v, actor, d.Root.Chain))
+		return errors.Join(err, countForks(t, v, d.Root))
 	})
 }
 
@@ -243,7 +242,7 @@ func (dk *Desk) turnToChild(v *Dossier, d ledger.Tree, row store.Row, actor dire
 		dk.addLiaison(v, actor, child, pl)
 	}
 	return dk.Store.View(func(t *store.Tx) error {
-		return errors.Join(countForks(t, v, d.Root), dk.waitingFor(t, v, actor, row.Chain))
+		return countForks(t, v, d.Root)
 	})
 }
 
@@ -263,17 +262,20 @@ func (dk *Desk) stepAtHand(v *Dossier, s dossier.State, pl dossier.Plan) {
 	}
 }
 
-// waitingFor adds the parcels about a chain that have not been acknowledged. A program is not shown them, so its reads
-// do not slow down as the outbox grows.
-func (dk *Desk) waitingFor(t *store.Tx, v *Dossier, actor directory.Account, chain digest.Digest) error {
+// addWaiting adds the parcels about a chain that have not been acknowledged. A program is not shown them.
+func (dk *Desk) addWaiting(v *Dossier, actor directory.Account) error {
 	if actor.Kind == apikey.Kind {
 		return nil
 	}
-	return t.Parcels().EachWaiting("", func(w store.Waiting) bool {
-		if w.About == chain {
+	waiting, err := dk.Store.WaitingAbout(v.Chain)
+	if err != nil {
+		return err
+	}
+	return dk.Store.View(func(t *store.Tx) error {
+		for _, w := range waiting {
 			v.Sending = append(v.Sending, dk.Sendings.sending(t, w))
 		}
-		return true
+		return nil
 	})
 }
 
@@ -287,10 +289,9 @@ func (dk *Desk) markLost(ctx context.Context, v *Dossier) error {
 
 // SeesChain fails unless the officer may see dossiers of the procedure of a chain.
 func (dk *Desk) SeesChain(op string, a directory.Account, chain digest.Digest) error {
-	var row store.Row
-	err := dk.Store.View(func(t *store.Tx) (err error) { row, err = t.Rows().Get(chain); return err })
+	row, err := dk.Ledger.PartRow(op, chain)
 	if err != nil {
-		return premises.AsNotFound(op, err)
+		return err
 	}
 	return dk.Rights.RequireSight(op, a, row.Procedure, row.ProcVersion)
 }

@@ -6,8 +6,3 @@ const (
 	GuessWindow = guessWindow
 	MaxGuesses  = maxGuesses
 )
-
-var (
-	BornIn = bornIn
-	HasDue = hasDue
-)

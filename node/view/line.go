@@ -10,6 +10,7 @@ import (
 	"motcua/node/premises"
 	"motcua/node/sheet"
 	"motcua/node/store"
+	"motcua/node/team"
 )
 
 // Line is one line of the desk's lists.
@@ -29,10 +30,9 @@ type Line struct {
 	Overdue   bool
 	Updated   time.Time
 	Owed      uint64 // đồng, of a fee that was charged here
-	// Born and Place tell people of one name apart, where they were looked for: the year of birth, 0 where it is not
-	// known, and the address.
-	Born  int
-	Place string
+	// Officer is who holds it in this office, and Viewers are colleagues who have it open. Only lists fill them in.
+	Officer string
+	Viewers []team.Visit
 }
 
 // Line is a row of the store as a list shows it. It does not check who may see it.
@@ -66,6 +66,22 @@ func (ls *Lists) Line(r store.Row) Line {
 func (ls *Lists) lines(rows []store.Row) (out []Line) {
 	for _, r := range rows {
 		out = append(out, ls.Line(r))
+	}
+	return out
+}
+
+func (rd *reading) line(r *store.Row) Line {
+	l := rd.Line(*r)
+	if holder := rd.roster.Holder(r); holder != nil {
+		l.Officer = holder.Name
+	}
+	l.Viewers = rd.Team.Presence.Others(rd.actor.ID, r.Chain, rd.now)
+	return l
+}
+
+func (rd *reading) linesOf(rows []*store.Row) (out []Line) {
+	for _, r := range rows {
+		out = append(out, rd.line(r))
 	}
 	return out
 }

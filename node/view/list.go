@@ -1,7 +1,9 @@
 package view
 
 import (
+	"cmp"
 	"context"
+	"slices"
 	"strings"
 
 	"motcua/directory"
@@ -9,6 +11,7 @@ import (
 	"motcua/node/ledger"
 	"motcua/node/premises"
 	"motcua/node/store"
+	"motcua/node/team"
 )
 
 // Lists shows the desk's lists and searches.
@@ -16,109 +19,154 @@ type Lists struct {
 	*premises.Premises
 	Ledger   *ledger.Ledger
 	Sendings *Sendings
+	Team     *team.Team
 	Notifier interface {
 		FailuresSince() int64
 		Unheard(*store.Tx, store.Notice) (store.Row, bool, error)
 	}
 	Rights interface {
 		SeesRow(directory.Account, store.Row) bool
-		Unlimited(directory.Account) bool
 		WorksOn(directory.Account, store.Row) bool
 	}
 }
 
-// The bounds of one page.
+// The bounds of lists.
 const (
-	MaxPage   = 200
+	MaxPage = 200
+	// MaxWhole bounds a printed or exported list, and the dossiers that are read from the disk to be sorted.
+	MaxWhole  = 10_000
 	someLines = 10
 )
 
-// hasDue tells whether the office can be late with what stands in a list: not while it waits for the applicant, nor
-// before it has accepted.
-func hasDue(b ledger.Bucket) bool {
-	return b != ledger.BucketNew && b != ledger.BucketAsked && b != ledger.BucketEnded && b != ledger.BucketNone
+// Page is a part of a list.
+type Page struct {
+	Lines   []Line
+	Next    store.Cursor // "" at the end
+	Total   int          // of the whole list
+	Over    bool         // there are more than Total: of a search that finds very many
+	Order   Order
+	Choices Choices
+	// Suggested are procedures whose names have the words of a search that has found people.
+	Suggested []Choice
 }
 
-// listOf is the list of the store that a filter asks for, as far as the officer may see it.
-func (ls *Lists) listOf(actor directory.Account, f Filter) store.List {
-	l := store.List{Names: []string{string(f.Bucket)}}
-	l.Sees = func(r store.Row) bool { return ls.Rights.WorksOn(actor, r) }
-	switch {
-	case f.Taken:
-		l.Names = []string{store.ListTaken}
-	case f.Overdue:
-		l.Before = ls.Now().Unix()
-		if f.Bucket == ledger.BucketNone {
-			l.Names = nil
-			for _, b := range ledger.Buckets() {
-				if hasDue(b) {
-					l.Names = append(l.Names, string(b))
-				}
-			}
-		}
-	case f.Bucket == ledger.BucketNone:
-		l.Names, f.All = []string{store.ListAll}, true
-	}
-	if f.All {
-		l.Sees = func(r store.Row) bool { return ls.Rights.SeesRow(actor, r) }
-	}
-	if ls.Rights.Unlimited(actor) {
-		l.Sees = nil
-	}
-	if sees := l.Sees; f.Procedure != "" {
-		l.Sees = func(r store.Row) bool { return r.Procedure == f.Procedure && (sees == nil || sees(r)) }
-	}
-	return l
-}
+var (
+	soonestFirst = Order{By: ByDue}
+	newestFirst  = Order{By: ByChanged, Reversed: true}
+)
 
-// List is a part of a list of the desk.
+// List is a part of a list of the desk. It fails with [store.ErrTooMany] where it would have to sort more than MaxWhole
+// dossiers that are not all in progress.
+//
+// A search takes a code, the number of a receipt, the text of a transfer, or words of a name, the last of which may be
+// a beginning. Staff also search by phone, by identity number, and by the code or words of a procedure.
 func (ls *Lists) List(ctx context.Context, actor directory.Account, f Filter) (p Page, err error) {
-	if err := ls.RequireStaff("list", actor); err != nil {
+	f.Search, f.N = strings.TrimSpace(f.Search), min(cmp.Or(max(f.N, 0), 50), MaxPage)
+	if f.Whole {
+		f.N = MaxWhole
+	}
+	rd, err := ls.read(actor, f)
+	if err != nil {
 		return p, err
 	}
-	if f.N <= 0 {
-		f.N = 50
+	if f.Search == "" && !f.Taken && f.inProgress() {
+		return rd.fromMemory()
 	}
-	f.N = min(f.N, MaxPage)
-	err = ls.Store.View(func(t *store.Tx) (err error) {
-		if f.Search = strings.TrimSpace(f.Search); f.Search != "" {
-			p, err = ls.search(t, actor, f)
-			return err
-		}
-		l := ls.listOf(actor, f)
-		rows, next, err := t.Rows().List(l, f.From, f.N)
-		if err == nil {
-			p.Total, err = t.Rows().Count(l)
-		}
-		p.Lines, p.Next = ls.lines(rows), next
-		return err
-	})
+	err = ls.Store.View(func(t *store.Tx) error { p, err = rd.fromDisk(t); return err })
 	if code, ok := dossier.NormalCode(f.Search); ok && err == nil && p.Total == 0 {
 		err = ls.Ledger.LostHere(code, ledger.AnyTrack)
 	}
 	return p, err
 }
 
-// Filter says which part of which list.
-type Filter struct {
-	Bucket ledger.Bucket
-	Search string // code, or words of the applicant's name; overrides Bucket
-	// Procedure is the code of the only one to list; a search ignores it.
-	Procedure string
-	// Overdue shows what is late; with no Bucket, of all lists.
-	Overdue bool
-	// All shows whatever the officer may look at, not only what asks for something that he may do.
-	All bool
-	// Taken shows what other offices have handed over to this one, whatever its list.
-	Taken bool
-	From  store.Cursor
-	N     int // at most 200, 0 means 50
+// fromMemory answers for work in progress.
+func (rd *reading) fromMemory() (p Page, err error) {
+	var rows []*store.Row
+	order, inScope := soonestFirst, rd.mine
+	switch {
+	case rd.News:
+		rows, err = rd.Store.LiveRows(store.ListNews)
+		order = newestFirst
+	case rd.Bucket != "":
+		rows, err = rd.Store.LiveRows(string(rd.Bucket))
+	default:
+		rows, err = rd.Ledger.InProgress()
+	}
+	if err != nil {
+		return p, err
+	}
+	if rd.All || rd.Holder != "" {
+		inScope = rd.sees
+	}
+	rows = slices.DeleteFunc(rows, func(r *store.Row) bool {
+		return rd.Overdue && !ledger.Late(r, rd.now) || !inScope(r)
+	})
+	choices := rd.choicesOf(rows)
+	err = rd.Store.View(func(t *store.Tx) error { p, err = rd.pageOf(t, rows, order); return err })
+	p.Choices = choices
+	return p, err
 }
 
-// Page is a part of a list.
-type Page struct {
-	Lines []Line
-	Next  store.Cursor // "" at the end
-	Total int          // of the whole list
-	Over  bool         // there are more than Total: of a search that finds very many
+// fromDisk answers for all dossiers that the office ever had.
+func (rd *reading) fromDisk(t *store.Tx) (p Page, err error) {
+	kinds, err := t.Rows().Procedures()
+	if err != nil {
+		return p, err
+	}
+	choices := rd.choicesOf(slices.DeleteFunc(pointers(kinds), func(r *store.Row) bool { return !rd.sees(r) }))
+	if rd.Search != "" {
+		p, err = rd.search(t, choices.Procedures)
+	} else {
+		p, err = rd.stored(t, rd.Taken, func(r store.Row) bool { return rd.ofProcedure(&r) })
+	}
+	p.Choices = choices
+	return p, err
+}
+
+// stored lists the dossiers of some procedures: all, or those that were taken over.
+func (rd *reading) stored(t *store.Tx, taken bool, of func(store.Row) bool) (Page, error) {
+	l := store.List{Names: []string{store.ListOwn}, Sees: of}
+	if taken {
+		l.Names = []string{store.ListTaken}
+	} else if rd.needsAllRows() {
+		rows, err := t.Rows().ReceivedIn(of, rd.since, rd.end, MaxWhole)
+		if err != nil {
+			return Page{}, err
+		}
+		return rd.pageOf(t, pointers(rows), newestFirst)
+	}
+	total, err := t.Rows().Count(l)
+	if err != nil {
+		return Page{}, err
+	}
+	return rd.indexed(t, total, func(from store.Cursor, n int) ([]store.Row, store.Cursor, error) {
+		return t.Rows().List(l, from, n)
+	})
+}
+
+// index reads at most n rows from a cursor on, the last changed first.
+type index func(from store.Cursor, n int) ([]store.Row, store.Cursor, error)
+
+// indexed takes a page from an index with a total of rows. For another order or filter it reads them all.
+func (rd *reading) indexed(t *store.Tx, total int, read index) (Page, error) {
+	if !rd.needsAllRows() {
+		rows, next, err := read(rd.From, rd.N)
+		return Page{Lines: rd.linesOf(pointers(rows)), Next: next, Total: total, Order: newestFirst}, err
+	}
+	if total >= MaxWhole {
+		return Page{}, store.ErrTooMany
+	}
+	rows, next, err := read("", MaxWhole)
+	if err != nil || next != "" {
+		return Page{}, cmp.Or(err, store.ErrTooMany)
+	}
+	return rd.pageOf(t, pointers(rows), newestFirst)
+}
+
+func pointers(rows []store.Row) []*store.Row {
+	out := make([]*store.Row, len(rows))
+	for i := range rows {
+		out[i] = &rows[i]
+	}
+	return out
 }

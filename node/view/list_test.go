@@ -16,6 +16,7 @@ import (
 	"motcua/node/ledger"
 	"motcua/node/notice"
 	"motcua/node/office/officetest"
+	"motcua/node/premises"
 	"motcua/node/store"
 	"motcua/node/view"
 )
@@ -148,7 +149,7 @@ func TestEveryListOfTheDeskIsWholeAndInOrder(t *testing.T) {
 		pages(n, view.Filter{Bucket: b}, rows, order)
 		for chain, r := range rows {
 			all[chain] = r
-			if view.HasDue(b) && r.Due < now.Unix() {
+			if b.HasDue() && r.Due < now.Unix() {
 				late[chain] = r
 			}
 		}
@@ -192,8 +193,10 @@ func TestPeopleOfOneNameAreAllFound(t *testing.T) {
 }
 
 func TestYearOfBirthOfANumber(t *testing.T) {
+	l := ledger.Ledger{Premises: &premises.Premises{}}
 	for id, want := range map[string]int{"056190000001": 1990, "056085000001": 1985, "056201000001": 2001, "056315000001": 2015, "4200123456": 0, "05619000000x": 0, "": 0} {
-		if got := view.BornIn(id); got != want {
+		s := dossier.Submission{Applicant: dossier.Applicant{Identity: id}}
+		if got := l.SubmissionRow(digest.Digest{}, s).Born; got != want {
 			t.Errorf("%s: %d, want %d", id, got, want)
 		}
 	}
@@ -221,8 +224,8 @@ func TestSearchAtTheDesk(t *testing.T) {
 	}
 }
 
-// TestSearchByCodeFindsOwnWork: at the office that was asked, a code leads to the request on its desk before the
-// root's copy.
+// TestSearchByCodeFindsOwnWork: at the office that was asked, a code leads to the request on its desk, and not to
+// the root's copy.
 func TestSearchByCodeFindsOwnWork(t *testing.T) {
 	p := officetest.NewProvince(t)
 	ctx := t.Context()
@@ -232,7 +235,7 @@ func TestSearchByCodeFindsOwnWork(t *testing.T) {
 	must(t, p.Offices[xa].Acts.FinishStep(ctx, p.Officer(xa), chain, "", "a"), p.Offices[xa].Acts.Forward(ctx, p.Officer(xa), chain, "", "b"))
 	p.Carry()
 	kid := p.Offices[huyen].Only(ledger.BucketArrived).Chain
-	for at, want := range map[directory.OfficeCode][]digest.Digest{huyen: {kid, chain}, xa: {chain}} {
+	for at, want := range map[directory.OfficeCode][]digest.Digest{huyen: {kid}, xa: {chain}} {
 		for _, typed := range []string{code, strings.ToLower(alias)} {
 			page, err := p.Offices[at].Lists.List(ctx, p.Officer(at), view.Filter{Search: typed})
 			var got []digest.Digest

@@ -1,45 +1,109 @@
 package view
 
 import (
+	"cmp"
 	"errors"
 	"slices"
 	"strings"
 
 	"motcua/crypto/digest"
 	"motcua/directory"
+	"motcua/directory/fold"
+	"motcua/directory/input"
+	"motcua/node/apikey"
 	"motcua/node/dossier"
 	"motcua/node/ledger"
 	"motcua/node/store"
 	"motcua/node/till"
 )
 
-// search finds rows by code, by receipt or transfer, or by all the words of a name, the last of which may be its
-// beginning.
-func (ls *Lists) search(t *store.Tx, actor directory.Account, f Filter) (p Page, err error) {
-	sees := func(r store.Row) bool { return ls.Rights.SeesRow(actor, r) }
-	unseen := func(r store.Row) bool { return !sees(r) }
-	if code, ok := dossier.NormalCode(f.Search); ok {
-		rows, err := SearchCode(t, code, MaxPage)
-		rows = slices.DeleteFunc(rows, unseen)
-		return Page{Lines: ls.lines(rows), Total: len(rows)}, err
-	}
-	paid, err := ls.searchMoney(t, f.Search)
+// search tries what is exact first, then names, then procedures. Those are the ones that the office has dossiers of.
+func (rd *reading) search(t *store.Tx, procedures map[string]directory.Text) (p Page, err error) {
+	rows, err := rd.searchExact(t)
 	if err != nil {
 		return p, err
 	}
-	paid = slices.DeleteFunc(paid, unseen)
-	q := store.Search{Name: f.Search, Sees: sees}
-	found, next, err := t.Rows().Found(q, f.From, f.N)
-	if err != nil {
+	if len(rows) > 0 {
+		return rd.pageOf(t, rows, newestFirst)
+	}
+	if p, err = rd.searchNames(t); err != nil || rd.actor.Kind == apikey.Kind {
 		return p, err
 	}
-	n, err := t.Rows().CountFound(q)
-	p = Page{Next: next, Total: n + len(paid), Over: n == store.MaxFound}
-	if f.From == "" {
-		p.Lines = ls.lines(paid)
+	named := proceduresNamed(rd.Search, procedures)
+	if p.Total > 0 || len(named) == 0 {
+		p.Suggested = named[:min(len(named), maxSuggested)]
+		return p, nil
 	}
-	p.Lines = append(p.Lines, ls.lines(found)...)
-	return p, errors.Join(err, ls.tellApart(t, p.Lines))
+	return rd.stored(t, false, func(r store.Row) bool {
+		return rd.ofProcedure(&r) && slices.ContainsFunc(named, func(c Choice) bool { return c.Value == r.Procedure })
+	})
+}
+
+const maxSuggested = 3
+
+func (rd *reading) searchNames(t *store.Tx) (Page, error) {
+	q := store.Search{Name: rd.Search, Sees: func(r store.Row) bool { return rd.ofProcedure(&r) }}
+	total, whole, err := t.Rows().CountFound(q)
+	if err != nil || total == 0 && whole {
+		return Page{}, err
+	}
+	p, err := rd.indexed(t, total, func(from store.Cursor, n int) ([]store.Row, store.Cursor, error) {
+		return t.Rows().Found(q, from, n)
+	})
+	if !whole && !rd.needsAllRows() {
+		p.Total, p.Over = max(total, len(p.Lines)), p.Next != "" || rd.From != ""
+	}
+	return p, err
+}
+
+// proceduresNamed are those with a code, or with all of some words in their name. The shortest name comes first.
+func proceduresNamed(typed string, procedures map[string]directory.Text) (out []Choice) {
+	words := fold.AlikeWords(typed)
+	if name, ok := procedures[input.Code(typed)]; ok {
+		return []Choice{{input.Code(typed), name}}
+	}
+	for code, name := range procedures {
+		has := fold.AlikeWords(name.VI + " " + name.EN)
+		if len(words) > 0 && !slices.ContainsFunc(words, func(w string) bool { return !slices.Contains(has, w) }) {
+			out = append(out, Choice{code, name})
+		}
+	}
+	slices.SortFunc(out, func(a, b Choice) int {
+		return cmp.Or(len(a.Name.VI)-len(b.Name.VI), strings.Compare(a.Value, b.Value))
+	})
+	return out
+}
+
+// searchExact finds by a code or number. A request to this office stands for the copy of its dossier.
+func (rd *reading) searchExact(t *store.Tx) (out []*store.Row, err error) {
+	rows, err := rd.rowsNumbered(t)
+	listed := map[digest.Digest]bool{}
+	for i := 0; err == nil && i < len(rows); i++ {
+		if r := rows[i]; !r.Own() {
+			var asked []store.Row
+			asked, err = ledger.RequestsUnder(t, r)
+			rows = append(rows, asked...)
+		} else if !listed[r.Chain] {
+			out, listed[r.Chain] = append(out, &r), true
+		}
+	}
+	return out, err
+}
+
+// rowsNumbered tries every meaning of what was typed: twelve digits may be a submission code or a personal number.
+func (rd *reading) rowsNumbered(t *store.Tx) ([]store.Row, error) {
+	rows, err := rd.searchMoney(t, rd.Search)
+	add := func(more []store.Row, e error) { rows, err = append(rows, more...), errors.Join(err, e) }
+	if code, ok := dossier.NormalCode(rd.Search); ok {
+		add(SearchCode(t, code, MaxPage))
+	}
+	if rd.actor.Kind != apikey.Kind && strings.ContainsAny(rd.Search, "0123456789") {
+		identity := directory.NormalIdentity(rd.Search)
+		add(ledger.RowsOf(t, identity, MaxWhole))
+		add(ledger.RowsFiledBy(t, identity, MaxWhole))
+		add(ledger.RowsOfPhone(t, rd.Search, MaxWhole))
+	}
+	return rows, err
 }
 
 // SearchCode finds what this office was asked under a code first, for that is its own work, and then the dossier
@@ -79,40 +143,4 @@ func (ls *Lists) searchMoney(t *store.Tx, q string) (out []store.Row, err error)
 		out = append(out, r)
 	}
 	return out, err
-}
-
-// tellApart adds to lines what tells people of one name apart.
-func (ls *Lists) tellApart(t *store.Tx, lines []Line) error {
-	for i := range lines {
-		root := lines[i].Chain
-		if lines[i].Kind == store.RowChild {
-			r, err := t.Rows().Get(root)
-			if err != nil {
-				return err
-			}
-			root = r.Parent
-		}
-		a, err := applicantOf(t, root)
-		if err != nil {
-			return err
-		}
-		lines[i].Born, lines[i].Place = bornIn(a.Identity), a.Address
-	}
-	return nil
-}
-
-// applicantOf is who hands a dossier in, nobody where this node has no record of it.
-func applicantOf(t *store.Tx, root digest.Digest) (a dossier.Applicant, err error) {
-	s, err := ledger.HandedIn(t, root)
-	return s.Applicant, ledger.UnlessNotFound(err)
-}
-
-// bornIn is the year of birth that a personal identification number tells, 0 for another number. Its fourth digit
-// stands for century and sex, from 0 for a man of the 20th century, and the next two are the year.
-func bornIn(identity string) int {
-	if len(identity) != 12 || strings.Trim(identity, "0123456789") != "" {
-		return 0
-	}
-	digit := func(i int) int { return int(identity[i] - '0') }
-	return 1900 + digit(3)/2*100 + digit(4)*10 + digit(5)
 }

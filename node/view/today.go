@@ -17,6 +17,8 @@ import (
 // Today is the desk's first page.
 type Today struct {
 	Groups   []Group
+	Tally    Tally
+	News     []Line // the newest few
 	Parcels  int    // that wait or were refused
 	Alarming bool   // one of them is late or was refused
 	Untold   []Line // whose applicants ought to be called
@@ -24,26 +26,28 @@ type Today struct {
 
 // Group is a list with its counts.
 type Group struct {
-	Bucket                  ledger.Bucket
-	Count, Overdue, DueSoon int    // DueSoon: within two working days
-	Lines                   []Line // the first few
+	Bucket         ledger.Bucket
+	Count, Overdue int
+	Lines          []Line // the first few
 }
 
 // Today is the desk's first page: what asks for something that the officer may do, and what waits in his fields of
 // work.
 func (ls *Lists) Today(ctx context.Context, actor directory.Account) (Today, error) {
 	var v Today
-	if err := ls.RequireStaff("today", actor); err != nil {
+	rd, err := ls.read(actor, Filter{})
+	if err != nil {
 		return v, err
 	}
-	for _, b := range ledger.Buckets() {
-		g, err := ls.group(actor, b)
-		if err != nil {
-			return v, err
-		}
-		v.Groups = append(v.Groups, g)
+	rows, news, err := rd.live(rd.mine)
+	if err != nil {
+		return v, err
 	}
-	var err error
+	v.Tally, v.News = rd.tally(rows, news), rd.firstLines(news, newestFirst)
+	for _, b := range ledger.Buckets() {
+		in := slices.DeleteFunc(slices.Clone(rows), func(r *store.Row) bool { return r.Bucket != string(b) })
+		v.Groups = append(v.Groups, Group{b, len(in), rd.tally(in, nil).Overdue, rd.firstLines(in, soonestFirst)})
+	}
 	if v.Parcels, v.Alarming, err = ls.Sendings.outboxSum(); err != nil {
 		return v, err
 	}
@@ -51,27 +55,54 @@ func (ls *Lists) Today(ctx context.Context, actor directory.Account) (Today, err
 	return v, err
 }
 
-func (ls *Lists) group(actor directory.Account, b ledger.Bucket) (g Group, err error) {
-	g.Bucket = b
-	now := ls.Now().Unix()
-	soon := now
-	if days, err := ls.Days(); err == nil {
-		soon = days.Add(ls.Now(), 8).Unix()
+// Tally is how long the lists of work in progress are.
+type Tally struct {
+	Buckets             map[ledger.Bucket]int
+	Open, Overdue, News int
+	Held                int // by the reader
+}
+
+// Tallies counts an officer's own work, and all that he or she may see.
+func (ls *Lists) Tallies(actor directory.Account) (own, all Tally, err error) {
+	rd, err := ls.read(actor, Filter{})
+	if err != nil {
+		return own, all, err
 	}
-	l := ls.listOf(actor, Filter{Bucket: b})
-	err = ls.Store.View(func(t *store.Tx) error {
-		n, err := t.Rows().CountBefore(l, now, soon+1, math.MaxInt64)
-		if err != nil {
-			return err
+	rows, news, err := rd.live(rd.sees)
+	all = rd.tally(rows, news)
+	others := func(r *store.Row) bool { return !rd.mine(r) }
+	return rd.tally(slices.DeleteFunc(rows, others), slices.DeleteFunc(news, others)), all, err
+}
+
+// live returns some of the rows in progress, and of those with news.
+func (rd *reading) live(keep func(*store.Row) bool) (rows, news []*store.Row, err error) {
+	if rows, err = rd.Ledger.InProgress(); err == nil {
+		news, err = rd.Store.LiveRows(store.ListNews)
+	}
+	drop := func(r *store.Row) bool { return !keep(r) }
+	return slices.DeleteFunc(rows, drop), slices.DeleteFunc(news, drop), err
+}
+
+func (rd *reading) tally(rows, news []*store.Row) Tally {
+	out := Tally{Buckets: map[ledger.Bucket]int{}, Open: len(rows), News: len(news)}
+	for _, r := range rows {
+		if out.Buckets[ledger.Bucket(r.Bucket)]++; ledger.Late(r, rd.now) {
+			out.Overdue++
 		}
-		if g.Count = n[2]; hasDue(b) {
-			g.Overdue, g.DueSoon = n[0], n[1]-n[0]
+		if rd.holderOf(r) == rd.actor.ID {
+			out.Held++
 		}
-		rows, _, err := t.Rows().List(l, "", someLines)
-		g.Lines = ls.lines(rows)
-		return err
-	})
-	return g, err
+	}
+	return out
+}
+
+func (rd *reading) firstLines(rows []*store.Row, o Order) (out []Line) {
+	all := rd.rank(rows, o)
+	slices.SortFunc(all, o.compare)
+	for _, r := range all[:min(len(all), someLines)] {
+		out = append(out, rd.line(r.row))
+	}
+	return out
 }
 
 // Untold lists the dossiers whose applicants have something to do and were not reached by any channel. Who has waited

@@ -37,6 +37,7 @@ type actPages struct {
 		unreachable(*call, view.Dossier, act.Entry) bool
 	}
 	lookup *lookup
+	trails *trails
 	till   interface {
 		Offer(directory.Account, directory.Procedure, tariff.Case) till.Offer
 	}
@@ -189,10 +190,10 @@ func (x *actCall) showForm(faults []page.Problem) error {
 
 // seeNext leads to the page that says that the act is done.
 func (x *actCall) seeNext() error {
-	if x.handler.next != nil {
+	if x.handler.next != nil && !goesOnward(x.call) {
 		return x.seeDone(x.handler.next(x), x.entry.Name)
 	}
-	return x.seeDone(deskPath(x.shown), x.entry.Name)
+	return x.trails.seeDone(x.call, x.actor, x.shown, x.entry.Name)
 }
 
 // ruleControls are the rules that a person can satisfy on a form, with the control beside which each is said.

@@ -72,7 +72,7 @@ func (c *call) show(p page.Page) error { return c.showAs(c.code, p) }
 
 func (c *call) showAs(status int, p page.Page) error {
 	f := c.framer.frame(c)
-	f.Viewer, f.Guest = c.viewer, c.guest
+	f.Viewer, f.Guest, f.Around = c.viewer, c.guest, c.around
 	if c.atWork {
 		f.Alarms = c.framer.alarms(c, p)
 	}
@@ -174,6 +174,8 @@ type call struct {
 	path string
 	// viewer is the address of the viewer that stands beside the page, "" for none.
 	viewer string
+	// around stands above the pages of a dossier.
+	around page.Around
 	// code is the status of the page where it is neither 200 nor 422, 0 where it is one of them.
 	code int
 	// parts reads a form with files; again is that form, where it is shown again with a fault.

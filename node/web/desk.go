@@ -12,7 +12,6 @@ import (
 	"motcua/node/act"
 	"motcua/node/delivery"
 	"motcua/node/dossier"
-	"motcua/node/ledger"
 	"motcua/node/page"
 	"motcua/node/peer"
 	"motcua/node/result"
@@ -29,69 +28,8 @@ type dossierPages struct {
 	checker *result.Checker
 	returns *delivery.Returns
 	lookup  *lookup
-}
-
-// queue is a list of the desk: its name in addresses, its words, what it holds.
-type queue struct {
-	name, label string
-	bucket      ledger.Bucket
-	overdue     bool
-	taken       bool // what other offices have handed over
-}
-
-// queues are the lists in the order of the day.
-var queues = []queue{
-	{"new", "today.new", ledger.BucketNew, false, false},
-	{"requests", "today.requests", ledger.BucketArrived, false, false},
-	{"work", "today.work", ledger.BucketWork, false, false},
-	{"overdue", "today.overdue", ledger.BucketNone, true, false},
-	{"asked", "today.asked", ledger.BucketAsked, false, false},
-	{"waiting", "today.waiting", ledger.BucketWait, false, false},
-	{"return", "today.return", ledger.BucketReturn, false, false},
-	{"taken", "list.taken", ledger.BucketNone, false, true},
-	{"all", "list.all", ledger.BucketNone, false, false},
-}
-
-// count is how many dossiers a queue holds; -1 where nobody counts.
-func (q queue) count(v view.Today) (n int) {
-	if q.overdue {
-		for _, g := range v.Groups {
-			n += g.Overdue
-		}
-		return n
-	}
-	for _, g := range v.Groups {
-		if g.Bucket == q.bucket && q.bucket != ledger.BucketNone {
-			return g.Count
-		}
-	}
-	return -1
-}
-
-// shownToday bounds each list of the first page.
-const shownToday = 8
-
-// urgent merges the first lines of buckets, the earliest due first.
-func urgent(v view.Today, buckets []ledger.Bucket) (out []view.Line) {
-	for _, g := range v.Groups {
-		if slices.Contains(buckets, g.Bucket) {
-			out = append(out, g.Lines...)
-		}
-	}
-	byDue(out)
-	return out[:min(shownToday, len(out))]
-}
-
-func byDue(ls []view.Line) {
-	slices.SortStableFunc(ls, func(a, b view.Line) int { return a.Due.Compare(b.Due) })
-}
-
-// queueNamed is the queue of that name, all dossiers for none.
-func queueNamed(name string) int {
-	if i := slices.IndexFunc(queues, func(x queue) bool { return x.name == name }); i >= 0 {
-		return i
-	}
-	return len(queues) - 1
+	team    *teamPages
+	trails  *trails
 }
 
 // dossierBar tells which dossier a page of the desk is about.
@@ -175,7 +113,7 @@ func (h *dossierPages) deskDossier(c *call, a directory.Account) error {
 	c.viewPapers(v)
 	tellSignatures(c, h.checker, v.Chain, out.Slots, out.Results)
 	out.Liaison, out.Prints = liaisonOf(c, v), append(liaisonPrints(c, v), out.Prints...)
-	out.Told = toldOf(c.l, v.Told)
+	out.Told, out.Team = toldOf(c.l, v.Told), h.team.teamwork(c, a, v.Chain)
 	for _, s := range v.Sending {
 		out.Pending = append(out.Pending,
 			c.l.T("case.pending_line", parcelWords(c.l, s.Kind)+" – "+c.name(s.To), c.l.Time(s.Since)))
@@ -199,7 +137,11 @@ func (h *dossierPages) load(c *call, a directory.Account) (view.Dossier, error) 
 	if err != nil {
 		return view.Dossier{}, errNotFound
 	}
-	return h.desk.Dossier(c.r.Context(), a, chain)
+	v, err := h.desk.Dossier(c.r.Context(), a, chain)
+	if err == nil {
+		h.trails.enter(c, a, chain)
+	}
+	return v, err
 }
 
 func deskHistory(c *call, v view.Dossier) (out []page.Step) {

@@ -11,6 +11,7 @@
 //   - What only reads a form or puts a view into words is a plain function.
 //
 // To add a page, give its topic a handler and routes.go a line. To add a topic, also fill its fields in web.go.
+// A topic enters the menu and the first page of the desk through deskMenu.
 //
 // # Addresses
 //
@@ -30,7 +31,9 @@
 //
 // Of the desk, for staff with a role in this office:
 //
-//	/desk  /desk/sign-in  /desk/sign-out  /desk/confirm  /desk/list
+//	/desk  /desk/sign-in  /desk/sign-out  /desk/confirm  /desk/menu
+//	/desk/list  /desk/list/{xlsx,many,many/ID}  /desk/next/CHAIN
+//	/desk/team  /desk/team/ID/back  /desk/work/CHAIN/{claim,assign,note}
 //	/desk/counter  /desk/counter/copies  /desk/counter/account
 //	/desk/outbox  /desk/outbox/{retry,stick,PARCEL/keep}  /desk/hand-over
 //	/desk/submissions/CODE  …/accept  …/refuse
@@ -54,7 +57,7 @@
 // # What is promised
 //
 //   - A GET changes nothing but the record of who looked; codes that are shown once are forgotten with it, and a
-//     sheet is kept as it was first shown.
+//     sheet is kept as it was first shown. News of a dossier counts as seen once its holder has opened it.
 //   - A POST that changes something answers with a redirect; one that finds a fault shows the page again with the
 //     values typed.
 //   - Every POST form bears a token, so that sending it again has no second effect.

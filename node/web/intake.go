@@ -18,6 +18,8 @@ import (
 // intakePages let the desk accept or refuse a submission.
 type intakePages struct {
 	checker *result.Checker
+	team    *teamPages
+	trails  *trails
 	acts    interface {
 		Accept(ctx context.Context, actor directory.Account, code string, token string) (string, error)
 		Refuse(ctx context.Context, actor directory.Account, code string, reason string, token string) error
@@ -42,7 +44,7 @@ func (h *intakePages) submission(c *call, a directory.Account) error {
 	if err != nil {
 		return err
 	}
-	return h.showSubmission(c, v, "", nil)
+	return h.showSubmission(c, a, v, "", nil)
 }
 
 // settled goes from a submission that was accepted or refused meanwhile to its dossier.
@@ -54,11 +56,14 @@ func (h *intakePages) settled(c *call, a directory.Account) error {
 	return c.seeDone("/desk/dossiers/"+p.Lines[0].Chain.String(), c.done())
 }
 
-func (h *intakePages) showSubmission(c *call, v view.Dossier, reason string, faults []page.Problem) error {
+func (h *intakePages) showSubmission(
+	c *call, a directory.Account, v view.Dossier, reason string, faults []page.Problem,
+) error {
+	h.trails.enter(c, a, v.Chain)
 	out := page.Submission{
 		Form: page.Form{Once: newOnce(), Problems: faults}, OnceRefuse: newOnce(), Bar: dossierBar(c, v),
-		Groups: deskGroups(c, v),
-		Slots:  deskSlots(c, v), Today: c.due(v.Due.Time(), explainDue(c.l, v.Due.Time(), v.Explanation), false),
+		Groups: deskGroups(c, v), Team: h.team.teamwork(c, a, v.Chain),
+		Slots: deskSlots(c, v), Today: c.due(v.Due.Time(), explainDue(c.l, v.Due.Time(), v.Explanation), false),
 		Reason: page.ReasonField(c.l, reason).With(faults), Grounds: groundFields(c, act.Refused, v, ""),
 	}
 	if out.Revisions = revisions(v); out.Revisions > 0 {
@@ -127,7 +132,7 @@ func (h *intakePages) refuse(c *call, a directory.Account) error {
 	if err != nil {
 		return err
 	}
-	return c.seeDone("/desk", act.Of(act.Refused).Name)
+	return h.afterRefusal(c, a)
 }
 
 // refuseAgain shows the submission with what is wrong with the reason beside it.
@@ -137,18 +142,32 @@ func (h *intakePages) refuseAgain(c *call, a directory.Account, reason, fault st
 		return err
 	}
 	c.path = "/desk/submissions/" + url.PathEscape(c.r.PathValue("code"))
-	return h.showSubmission(c, s, reason, []page.Problem{{Field: "reason", Text: fault}})
+	return h.showSubmission(c, a, s, reason, []page.Problem{{Field: "reason", Text: fault}})
 }
 
 // afterAcceptance is where an acceptance leads: to the fee where somebody has to say what it is, else to the dossier.
 func (h *intakePages) afterAcceptance(c *call, a directory.Account, chain digest.Digest) error {
-	at := "/desk/dossiers/" + chain.String()
-	if v, err := h.desk.Dossier(c.r.Context(), a, chain); err == nil && v.Bill != nil && !v.Bill.Said {
-		if why, ok := allowed(v, act.Charged); ok && why == nil {
-			at = actPath(v, act.Charged)
-		}
+	done := act.Of(act.Accepted).Name
+	v, err := h.desk.Dossier(c.r.Context(), a, chain)
+	if err != nil {
+		return c.seeDone("/desk/dossiers/"+chain.String(), done)
 	}
-	return c.seeDone(at, act.Of(act.Accepted).Name)
+	if why, ok := allowed(v, act.Charged); ok && why == nil && v.Bill != nil && !v.Bill.Said {
+		return c.seeDone(actPath(v, act.Charged), done)
+	}
+	return h.trails.seeDone(c, a, v, done)
+}
+
+// afterRefusal leads to the first page, or to the next submission where that is asked for.
+func (h *intakePages) afterRefusal(c *call, a directory.Account) error {
+	done := act.Of(act.Refused).Name
+	p, err := h.lists.List(c.r.Context(), a, view.Filter{Search: c.r.PathValue("code")})
+	if err != nil || len(p.Lines) != 1 || !goesOnward(c) {
+		return c.seeDone("/desk", done)
+	}
+	var v view.Dossier
+	v.Chain, v.Alias = p.Lines[0].Chain, p.Lines[0].Code
+	return h.trails.seeDone(c, a, v, done)
 }
 
 func revisions(v view.Dossier) (n int) {

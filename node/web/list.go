@@ -2,15 +2,15 @@ package web
 
 import (
 	"context"
+	"errors"
 	"net/http"
 	"net/url"
+	"slices"
 	"strconv"
 
 	"motcua/directory"
 	"motcua/directory/input"
-	"motcua/node/dossier"
 	"motcua/node/handover"
-	"motcua/node/ledger"
 	"motcua/node/page"
 	"motcua/node/stamp"
 	"motcua/node/store"
@@ -20,190 +20,216 @@ import (
 
 // listPages show the desk its work of today and its lists of dossiers.
 type listPages struct {
-	menu  *deskMenu
 	giver interface {
 		Closure() (handover.Closure, bool, error)
 	}
 	lists interface {
 		List(context.Context, directory.Account, view.Filter) (view.Page, error)
 		Today(context.Context, directory.Account) (view.Today, error)
+		Tallies(directory.Account) (own, all view.Tally, err error)
 	}
-	rights interface {
-		SeesOnlyOwn(directory.Account) bool
-	}
-	receipts receiptStanding
-	searches *repeats
-	taker    interface {
+	taker interface {
 		TookOver() bool
 	}
+	lookup   *lookup
+	made     *madeFiles
+	many     *manyPages
+	menu     *deskMenu
+	receipts receiptStanding
+	searches *repeats
+	team     *teamPages
+	trails   *trails
 }
 
-func listURL(c *call, view string) string { return c.base() + "/desk/list?view=" + view }
-
-func (h *listPages) today(c *call, a directory.Account) error {
-	v, err := h.lists.Today(c.r.Context(), a)
-	if err != nil {
-		return err
-	}
-	out := page.Today{Attention: h.menu.waiting(c, a), Menu: h.menu.of(c, a)}
-	for _, q := range queues {
-		if n := q.count(v); n >= 0 {
-			out.Counts = append(out.Counts, page.Count{
-				Label: c.l.T(q.label), URL: listURL(c, q.name), N: n, Alarm: q.overdue,
-			})
-		}
-	}
-	out.Counts = append(out.Counts, page.Count{Label: c.l.T("today.sync"), URL: c.base() + "/desk/outbox", N: v.Parcels + len(v.Untold), Alarm: len(v.Untold) > 0 || v.Alarming})
-	first := func(label, empty, view string, buckets ...ledger.Bucket) page.Worklist {
-		w := page.Worklist{Title: c.l.T(label), Empty: c.l.T(empty), Rows: caseRows(c, urgent(v, buckets))}
-		if len(w.Rows) > 0 {
-			w.More = page.Link{URL: listURL(c, view), Label: c.l.T("today.all")}
-		}
-		return w
-	}
-	out.Lists = []page.Worklist{
-		first("today.new", "today.no_new", "new", ledger.BucketNew),
-		first("today.requests", "today.no_requests", "requests", ledger.BucketArrived),
-		first("today.due_first", "today.no_due", "work", ledger.BucketWork, ledger.BucketReturn),
-		first("today.waiting", "today.no_waiting", "waiting", ledger.BucketWait),
-	}
-	receipts, err := h.receipts.Standing()
-	if err != nil {
-		return err
-	}
-	out.Receipts = receipts.Warnings(c.l)
-	if err := h.closing(c, &out); err != nil {
-		return err
-	}
-	return c.show(out)
-}
-
-func caseRows(c *call, ls []view.Line) (out []page.Case) {
-	for _, l := range ls {
-		k := page.Case{
-			Code: l.Code, URL: c.base() + "/desk/dossiers/" + l.Chain.String(), Applicant: l.Applicant,
-			Who: apartWords(c, l), Procedure: c.in(l.Procedure),
-			Tag: page.StateTag(c.l, l.Status), Due: l.Due, Late: l.Overdue,
-		}
-		if l.Kind == store.RowSubmission {
-			k.URL = c.base() + "/desk/submissions/" + l.Code
-		}
-		if l.Owed > 0 {
-			k.Owed = c.l.T("fee.owing", c.l.Money(l.Owed))
-		}
-		if l.Holder.Code != c.here {
-			k.Holder = c.name(l.Holder)
-		}
-		if !l.Due.IsZero() && !ended(l.Status) {
-			k.Left = c.l.Left(l.Due, c.now())
-		}
-		if l.Status == dossier.StatusSupplement {
-			k.Left = c.l.T("ask.reply") + ": " + k.Left
-		}
-		out = append(out, k)
-	}
-	return out
-}
-
-// lookFor remembers what an officer looks for under the form's token and goes to the list that shows it: people are looked for
-// by name, and names belong in no address, history or log.
+// lookFor remembers what an officer looks for under the form's token, and goes to the list that shows it. Names and
+// numbers of people belong in no address, history or log.
 func (h *listPages) lookFor(c *call, a directory.Account) error {
 	v, err := c.post()
 	if err != nil {
 		return err
 	}
-	at := listURL(c, queues[queueNamed(v.Get("view"))].name)
-	words := input.Plain(stamp.CodeIn(v.Get("q")))
+	at, words := listAddressOf(url.Values{"view": v["view"]}), input.Plain(stamp.CodeIn(v.Get("q")))
 	if faults := searchFaults(c.l, words); faults != nil {
-		return c.show(page.List{Form: page.Form{Once: newOnce(), Problems: faults}, View: v.Get("view"), Query: words})
+		form := page.Form{Once: newOnce(), Problems: faults}
+		return c.show(page.List{Form: form, Heading: c.l.T("work.found"), View: at.Get("view"), Query: words})
 	}
-	if words == "" {
-		http.Redirect(c.w, c.r, at, http.StatusSeeOther)
-		return nil
+	if words != "" {
+		h.searches.put(c.token(a, v), words)
+		at = at.with("find", v.Get("once"))
 	}
-	h.searches.put(c.token(a, v), words)
-	http.Redirect(c.w, c.r, at+"&find="+url.QueryEscape(v.Get("once")), http.StatusSeeOther)
-	return nil
+	return c.see(at.path())
+}
+
+// listing is the answer to the address of a list.
+type listing struct {
+	view.Page
+	at      listAddress
+	filter  view.Filter
+	faults  []page.Problem
+	warning string // why it is empty, or not whole
+}
+
+func (l listing) title(c *call) string {
+	if l.at.Has("find") {
+		return c.l.T("work.found")
+	}
+	return c.l.T(queueNamed(l.at.Get("view")).label)
+}
+
+func (h *listPages) read(c *call, a directory.Account, whole bool) (l listing, err error) {
+	l.at = listAddressOf(c.r.URL.Query())
+	l.filter, l.faults = l.at.filter(c)
+	l.filter.Search, _ = h.searches.get(string(a.ID) + "/" + l.at.Get("find"))
+	if l.filter.Whole = whole; l.at.Has("find") && l.filter.Search == "" {
+		l.warning = c.l.T("work.search_gone")
+		return l, nil
+	}
+	l.Page, err = h.lists.List(c.r.Context(), a, l.filter)
+	switch {
+	case errors.Is(err, store.ErrNotFound) && l.filter.From != "":
+		err = errNotFound
+	case errors.Is(err, store.ErrTooMany), whole && l.Next != "":
+		l.warning, err = c.l.N("work.too_many", view.MaxWhole), nil
+	}
+	if l.warning != "" || l.faults != nil {
+		l.Page = view.Page{Choices: l.Choices}
+	}
+	return l, err
 }
 
 func (h *listPages) list(c *call, a directory.Account) error {
-	q := c.r.URL.Query()
-	i, all := queueNamed(q.Get("view")), q.Get("scope") == "all"
-	v, err := h.lists.Today(c.r.Context(), a)
+	l, err := h.read(c, a, c.r.URL.Query().Has("print"))
 	if err != nil {
 		return err
 	}
-	find := q.Get("find")
-	words, _ := h.searches.get(string(a.ID) + "/" + find)
-	found, err := h.find(c, a, queues[i], words, all, store.Cursor(q.Get("from")))
-	if err != nil {
-		return err
-	}
+	return h.show(c, a, l)
+}
+
+func (h *listPages) show(c *call, a directory.Account, l listing) error {
 	out := page.List{
-		Form: page.Form{Once: newOnce()}, View: queues[i].name, Query: words, Total: totalWords(c.l, found),
-		Rows: caseRows(c, found.Lines),
+		Form: page.Form{Once: newOnce(), Problems: l.faults}, Heading: l.title(c), View: l.at.Get("view"),
+		Query: l.filter.Search, Warning: l.warning, Total: totalWords(c.l, l.Page), Self: l.at.Encode(),
+		Filters: page.Beside(h.filterFields(c, l.at, l.Choices), l.faults), Table: l.table(c),
+		Whole: l.filter.Whole && len(l.Lines) > 0, Screen: l.at.url(c),
 	}
-	for j, x := range queues {
-		if x.taken && !h.taker.TookOver() {
-			continue
-		}
-		out.Views = append(out.Views, page.View{
-			Label: c.l.T(x.label), URL: listURL(c, x.name), N: x.count(v), Here: i == j,
-		})
+	if l.warning != "" || l.faults != nil {
+		out.Total = c.l.T("nav.list")
 	}
-	if queues[i].bucket != ledger.BucketNone && words == "" && !h.rights.SeesOnlyOwn(a) {
-		at := listURL(c, queues[i].name)
-		out.Scopes = []page.View{{Label: c.l.T("list.scope_mine"), URL: at, N: -1, Here: !all}, {Label: c.l.T("list.scope_all"), URL: at + "&scope=all", N: -1, Here: all}}
+	if err := h.addTabs(c, a, l, &out); err != nil {
+		return err
 	}
-	if found.Next != "" {
-		more := url.Values{"view": {out.View}, "from": {string(found.Next)}}
-		if all {
-			more.Set("scope", "all")
-		}
-		if words != "" {
-			more.Set("find", find)
-		}
-		out.More = c.base() + "/desk/list?" + more.Encode()
+	if !out.Whole {
+		out.Many = h.many.offers(c, a, l.Lines)
+		out.Table.Ticks, out.Table.Ticked = out.Many != nil, c.r.URL.Query().Has("ticked")
+		l.addLinks(c, &out)
+		l.addTools(c, &out)
+		h.trails.remember(a, l)
 	}
 	return c.show(out)
 }
 
-// find is a part of a queue, or what a search finds.
-func (h *listPages) find(
-	c *call, a directory.Account, q queue, search string, whole bool, from store.Cursor,
-) (view.Page, error) {
-	return h.lists.List(c.r.Context(), a, view.Filter{
-		Bucket: q.bucket, Search: search, All: whole, Taken: q.taken, Overdue: q.overdue, From: from,
-	})
+func (h *listPages) addTabs(c *call, a directory.Account, l listing, out *page.List) error {
+	own, all, err := h.lists.Tallies(a)
+	counted, scope := own, ""
+	if l.filter.All || l.filter.Holder != "" {
+		counted, scope = all, "&scope=all"
+	}
+	for _, q := range queues {
+		here, n := q.name == out.View && !l.at.Has("find"), q.count(counted)
+		if !here && (q.Taken && !h.taker.TookOver() || q.News && n == 0) {
+			continue
+		}
+		tab := page.View{Label: c.l.T(q.label), URL: listURL(c, q.name) + scope, N: n, Here: here}
+		if out.Views = append(out.Views, tab); here && q.count(own) != q.count(all) {
+			at := l.at.firstPage().with("holder", "")
+			out.Scopes = []page.View{
+				{Label: c.l.T("list.scope_mine"), URL: at.with("scope", "").url(c), N: q.count(own), Here: scope == ""},
+				{Label: c.l.T("list.scope_all"), URL: at.with("scope", "all").url(c), N: q.count(all), Here: scope != ""},
+			}
+		}
+	}
+	return err
+}
+
+// table has heads that sort the list, and reverse it at the second click.
+func (l listing) table(c *call) page.WorkTable {
+	t := page.NewWorkTable(c.l, caseRows(c, l.Lines))
+	for i := range t.Heads {
+		head := &t.Heads[i]
+		sort, sorted := head.Name, head.Name == string(l.Order.By)
+		if sorted && l.Order.Reversed {
+			head.Sorted = "descending"
+		} else if sorted {
+			head.Sorted, sort = "ascending", "-"+sort
+		}
+		head.URL = l.at.firstPage().with("sort", sort).url(c)
+	}
+	for i := 0; l.filter.Search != "" && i < len(t.Rows); i++ {
+		t.Rows[i].Who = apartWords(c, l.Lines[i].Row)
+	}
+	return t
+}
+
+// addLinks adds the ways to other parts of the list.
+func (l listing) addLinks(c *call, out *page.List) {
+	for _, name := range listParameters {
+		if l.at.Has(name) {
+			out.Kept = append(out.Kept, page.Row{Label: name, Value: l.at.Get(name)})
+		}
+	}
+	if slices.ContainsFunc(filterParameters, l.at.Has) {
+		out.Clear = l.at.unfiltered().url(c)
+	}
+	for _, p := range l.Suggested {
+		at := listAddressOf(url.Values{"procedure": {p.Value}})
+		out.Suggested = append(out.Suggested, page.Link{URL: at.url(c), Label: c.in(p.Name)})
+	}
+	if l.at.Has("from") {
+		out.Pages = append(out.Pages, page.Link{URL: l.at.firstPage().url(c), Label: c.l.T("work.first_page")})
+	}
+	if l.Next != "" {
+		out.More = l.at.with("from", string(l.Next)).url(c)
+	}
+	if l.Next != "" && len(l.Lines) < view.MaxPage {
+		longer := l.at.with("rows", strconv.Itoa(view.MaxPage))
+		out.Pages = append(out.Pages, page.Link{URL: longer.url(c), Label: c.l.N("work.longer", view.MaxPage)})
+	}
+}
+
+func (l listing) addTools(c *call, out *page.List) {
+	add := func(label, url string) { out.Tools = append(out.Tools, page.Link{URL: url, Label: c.l.T(label)}) }
+	if out.Table.Ticks && out.Table.Ticked {
+		add("work.tick_none", l.at.url(c))
+	} else if out.Table.Ticks {
+		add("work.tick_all", l.at.with("ticked", "all").url(c))
+	}
+	if len(l.Lines) > 0 {
+		add("work.print", l.at.firstPage().with("print", "all").url(c))
+		add("work.export", c.base()+"/desk/list/xlsx?"+l.at.firstPage().Encode())
+	}
+}
+
+// export sends a whole list as a workbook. Where that cannot be done, the list's page says why.
+func (h *listPages) export(c *call, a directory.Account) error {
+	l, err := h.read(c, a, true)
+	if err != nil {
+		return err
+	}
+	if l.warning != "" || l.faults != nil {
+		c.code = http.StatusUnprocessableEntity
+		return h.show(c, a, l)
+	}
+	b, err := listWorkbook(c, l.Lines)
+	if err != nil {
+		return err
+	}
+	return h.made.send(c, string(c.here)+" "+l.title(c)+" "+string(c.date())+".xlsx", workbook, b)
 }
 
 // totalWords says how many dossiers a list has.
 func totalWords(l text.Lang, p view.Page) string {
-	switch {
-	case p.Over:
+	if p.Over {
 		return l.N("list.over", p.Total)
-	case p.Total == 0:
-		return ""
 	}
 	return l.N("list.total", p.Total)
-}
-
-// apartWords tells people of one name apart.
-func apartWords(c *call, l view.Line) string {
-	born := ""
-	if l.Born > 0 {
-		born = c.l.T("list.born", strconv.Itoa(l.Born))
-	}
-	return text.Address(born, l.Place)
-}
-
-// closing says on the desk's first page that the office closes.
-func (h *listPages) closing(c *call, out *page.Today) error {
-	v, closes, err := h.giver.Closure()
-	if err != nil || !closes {
-		return err
-	}
-	out.Closing = c.l.T("handover.notice", c.l.Day(v.Closed), c.l.Number(int64(v.Left)))
-	out.HandOver = c.base() + "/desk/hand-over"
-	return nil
 }

@@ -15,6 +15,7 @@ import (
 // notices are the words after a redirect, beside those of the table of acts.
 var notices = []string{
 	"not_ready", "complained", "complaint_word", "complaint_done",
+	"claimed", "assigned", "note_kept", "queue_handed", "queue_back", "many_done", "none_ticked",
 	"kept", "not_kept", "ended_here", "key_revoked",
 	"claimed", "unclaimed", "claim_later", "begun_with", "begun_partly", "correction_waits", "from_code", "not_joined",
 	"draft_moved", "draft_changed", "corrected_since",

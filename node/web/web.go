@@ -65,6 +65,8 @@ type site struct {
 
 	counter  *counterPages
 	lists    *listPages
+	team     *teamPages
+	trails   *trails
 	dossiers *dossierPages
 	intake   *intakePages
 	acts     *actPages
@@ -177,16 +179,14 @@ func (s *site) wirePortal(o *office.Office, n Node) {
 }
 
 func (s *site) wireDesk(o *office.Office, n Node) {
-	s.lists = &listPages{
-		menu: s.menu, giver: &o.Giver, lists: &o.Lists, rights: &o.Rights, searches: newRepeats(),
-		taker: &o.Taker, receipts: &o.Reporter,
-	}
-	s.dossiers = &dossierPages{desk: &o.Desk, lookup: s.lookup}
+	s.wireLists(o)
+	s.dossiers = &dossierPages{desk: &o.Desk, lookup: s.lookup, team: s.team, trails: s.trails}
 	s.intake = &intakePages{acts: &o.Acts, desk: &o.Desk, dossierPages: s.dossiers, lists: &o.Lists}
 	s.acts = &actPages{acts: &o.Acts, desk: &o.Desk, dossierPages: s.dossiers, lookup: s.lookup, till: &o.Till}
 	s.evidence = &evidencePages{edition: n.Edition, gate: s.gate, limiter: s.limiter, made: s.made, prover: &o.Prover}
 	s.acts.results, s.acts.liaison = &o.Results, &o.Liaison
 	s.dossiers.checker, s.intake.checker, s.evidence.checker = &o.Signatures, &o.Signatures, &o.Signatures
+	s.intake.team, s.intake.trails, s.acts.trails = s.team, s.trails, s.trails
 	s.whole = &wholePages{desk: &o.Desk, dossierPages: s.dossiers, made: s.made, portal: &o.Portal, prover: &o.Prover}
 	s.hall = &hallPages{
 		lobby: &o.Lobby, lookup: s.lookup, offices: n.Offices, rights: &o.Rights, script: page.HallScript(),

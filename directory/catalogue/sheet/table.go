@@ -3,12 +3,15 @@ package sheet
 import (
 	"bytes"
 	"fmt"
+	"time"
 
 	"github.com/xuri/excelize/v2"
+
+	"motcua/directory"
 )
 
-// Table writes a workbook of one sheet: headings, and rows of texts and whole numbers, which a spreadsheet can add up. A text that begins like a
-// formula stays a text.
+// Table writes a workbook of one sheet: headings, and rows of texts, numbers and times, with which a spreadsheet can
+// compute. A text that begins like a formula stays a text.
 func Table(name string, headings []string, widths []float64, rows [][]any) ([]byte, error) {
 	f := excelize.NewFile()
 	defer f.Close()
@@ -28,6 +31,10 @@ func table(f *excelize.File, name string, headings []string, widths []float64, r
 		return err
 	}
 	grouped, err := f.NewStyle(&excelize.Style{NumFmt: 3}) // #,##0 as the reader's country writes it
+	if err != nil {
+		return err
+	}
+	dated, err := f.NewStyle(&excelize.Style{CustomNumFmt: new("dd/mm/yyyy hh:mm")})
 	if err != nil {
 		return err
 	}
@@ -55,7 +62,11 @@ func table(f *excelize.File, name string, headings []string, widths []float64, r
 				cells[j] = excelize.Cell{StyleID: w.wrap, Value: writable(v)}
 			case int64:
 				cells[j] = excelize.Cell{StyleID: grouped, Value: v}
-			default: // a heading
+			case time.Time:
+				if !v.IsZero() {
+					cells[j] = excelize.Cell{StyleID: dated, Value: v.In(directory.Zone)}
+				}
+			default: // a heading or a fraction
 				cells[j] = v
 			}
 		}

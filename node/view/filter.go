@@ -1,0 +1,166 @@
+package view
+
+import (
+	"math"
+	"strings"
+	"time"
+
+	"motcua/directory"
+	"motcua/directory/fold"
+	"motcua/node/apikey"
+	"motcua/node/ledger"
+	"motcua/node/sheet"
+	"motcua/node/store"
+	"motcua/node/team"
+)
+
+// Filter says which part of which list. The zero value lists all dossiers of the office, the last changed first.
+type Filter struct {
+	Bucket  ledger.Bucket
+	Open    bool // all buckets together
+	Overdue bool // what is late; with no Bucket, of all buckets
+	News    bool // what has news, in progress or not
+	Taken   bool // what other offices have handed over to this one, in progress or not
+	// Search looks through all dossiers, whatever list is named: see [Lists.List].
+	Search string
+	// All shows whatever the officer may look at, not only his or her own work. A Holder implies it.
+	All bool
+
+	Procedure string           // its code; a program's search ignores it
+	Field     string           // of work
+	Received  directory.Period // either end may be open
+	// The next three select among work in progress.
+	Step   string              // the Value of one of Choices.Steps
+	Holder directory.AccountID // or Nobody
+	DueBy  time.Time           // the office has to finish by then
+
+	Order Order
+	From  store.Cursor
+	N     int  // at most MaxPage, 0 means 50
+	Whole bool // MaxWhole lines instead of N, for a printer or a workbook
+}
+
+// Nobody is the Holder of the common queue.
+const Nobody directory.AccountID = "none"
+
+// inProgress tells whether a filter selects only rows that the store keeps in memory.
+func (f Filter) inProgress() bool {
+	return f.Bucket != "" || f.Open || f.Overdue || f.News || f.byWork()
+}
+
+func (f Filter) byWork() bool { return f.Step != "" || f.Holder != "" || !f.DueBy.IsZero() }
+
+// needsAllRows tells whether no index of the store can answer a page.
+func (f Filter) needsAllRows() bool {
+	return f.Order != Order{} || f.Received != directory.Period{} || f.byWork()
+}
+
+// reading is one officer's look at one list. It remembers what it has looked up.
+type reading struct {
+	*Lists
+	Filter
+	actor      directory.Account
+	now        time.Time
+	roster     *team.Roster
+	sees, mine func(*store.Row) bool
+	since, end int64 // of Received, Unix milliseconds
+	steps      map[stepKey]*stepFacts
+}
+
+func (ls *Lists) read(actor directory.Account, f Filter) (*reading, error) {
+	if err := ls.RequireStaff("list", actor); err != nil {
+		return nil, err
+	}
+	roster, err := ls.Team.Roster()
+	if err != nil {
+		return nil, err
+	}
+	rd := &reading{
+		Lists: ls, Filter: f, actor: actor, now: ls.Now(), roster: roster, mine: roster.Mine(actor),
+		sees:  team.PerTask(func(r store.Row) bool { return ls.Rights.SeesRow(actor, r) }),
+		since: math.MinInt64, end: math.MaxInt64, steps: map[stepKey]*stepFacts{},
+	}
+	if actor.Kind == apikey.Kind { // assignments are among people
+		rd.mine = team.PerTask(func(r store.Row) bool { return ls.Rights.WorksOn(actor, r) })
+		if f.Search != "" {
+			rd.Procedure = ""
+		}
+	}
+	if f.Received.From != "" {
+		rd.since = f.Received.From.Time().UnixMilli()
+	}
+	if f.Received.To != "" {
+		rd.end = f.Received.To.Time().AddDate(0, 0, 1).UnixMilli()
+	}
+	return rd, nil
+}
+
+type stepKey struct {
+	procedure, step string
+	version         uint32
+}
+
+// stepFacts is what the catalogue says of the procedure and step of a row. Steps of one name have one Value.
+type stepFacts struct {
+	procedure, step Choice
+	field           string
+}
+
+func (rd *reading) factsOf(r *store.Row) *stepFacts {
+	k := stepKey{r.Procedure, r.Step, r.ProcVersion}
+	if rd.steps[k] == nil {
+		f := &stepFacts{procedure: Choice{r.Procedure, directory.Text{VI: r.Procedure}}}
+		if p, ok := rd.Catalogue.Procedure(r.Procedure, r.ProcVersion); ok {
+			f.procedure.Name, f.field, f.step.Name = p.Name, p.Field, sheet.StepName(p, r.Step)
+			f.step.Value = strings.Join(fold.Words(f.step.Name.VI), "-")
+		}
+		rd.steps[k] = f
+	}
+	return rd.steps[k]
+}
+
+// ofProcedure tells whether the procedure of a row is asked for, and the officer may see it.
+func (rd *reading) ofProcedure(r *store.Row) bool {
+	return (rd.Procedure == "" || r.Procedure == rd.Procedure) && rd.sees(r) &&
+		(rd.Field == "" || rd.factsOf(r).field == rd.Field)
+}
+
+// passes applies the filters that narrow a list.
+func (rd *reading) passes(r *store.Row) bool {
+	return rd.ofProcedure(r) && r.Received() >= rd.since && r.Received() < rd.end &&
+		(!rd.byWork() || r.Bucket != "") &&
+		(rd.Step == "" || rd.factsOf(r).step.Value == rd.Step) &&
+		(rd.Holder == "" || rd.holderOf(r) == rd.Holder) &&
+		(rd.DueBy.IsZero() || ledger.Late(r, rd.DueBy.Add(time.Second)))
+}
+
+func (rd *reading) holderOf(r *store.Row) directory.AccountID {
+	if holder := rd.roster.Holder(r); holder != nil {
+		return holder.ID
+	}
+	return Nobody
+}
+
+// Choice is a value that a filter can take.
+type Choice struct {
+	Value string
+	Name  directory.Text
+}
+
+// Choices are the values that occur in a list before it is narrowed, in no order.
+type Choices struct {
+	Procedures, Steps map[string]directory.Text // by value
+	Fields            map[string]bool
+	Holders           []directory.Account // all of the staff, by name
+}
+
+func (rd *reading) choicesOf(rows []*store.Row) Choices {
+	c := Choices{map[string]directory.Text{}, map[string]directory.Text{}, map[string]bool{}, rd.roster.Members}
+	for _, r := range rows {
+		f := rd.factsOf(r)
+		c.Procedures[r.Procedure], c.Steps[f.step.Value], c.Fields[f.field] = f.procedure.Name, f.step.Name, true
+	}
+	delete(c.Steps, "")
+	delete(c.Fields, "")
+	return c
+}

@@ -1,0 +1,95 @@
+package web
+
+import (
+	"net/url"
+	"slices"
+
+	"motcua/directory"
+	"motcua/node/ledger"
+	"motcua/node/page"
+	"motcua/node/view"
+)
+
+// shownToday bounds each list of the first page.
+const shownToday = 8
+
+func (h *listPages) today(c *call, a directory.Account) error {
+	v, err := h.lists.Today(c.r.Context(), a)
+	if err != nil {
+		return err
+	}
+	out := page.Today{
+		Attention: h.menu.waiting(c, a), Counts: todayCounts(c, v), Lists: h.worklists(c, a, v), Menu: h.menu.of(c, a),
+	}
+	if v.Tally.Held > 0 {
+		held := page.Count{Label: c.l.T("work.held"), URL: heldURL(c, "open", a.ID), N: v.Tally.Held}
+		out.Attention = append(out.Attention, held)
+	}
+	if out.Absences, err = h.team.standing(c, a); err != nil {
+		return err
+	}
+	receipts, err := h.receipts.Standing()
+	if err != nil {
+		return err
+	}
+	out.Receipts = receipts.Warnings(c.l)
+	if err := h.closing(c, &out); err != nil {
+		return err
+	}
+	return c.show(out)
+}
+
+// heldURL is the address of what somebody holds of a queue.
+func heldURL(c *call, queue string, holder directory.AccountID) string {
+	return listURL(c, queue) + "&holder=" + url.QueryEscape(string(holder))
+}
+
+func todayCounts(c *call, v view.Today) (out []page.Count) {
+	for _, q := range queues {
+		if n := q.count(v.Tally); q.Bucket != "" || q.Overdue {
+			out = append(out, page.Count{Label: c.l.T(q.label), URL: listURL(c, q.name), N: n, Alarm: q.Overdue})
+		}
+	}
+	return append(out, page.Count{
+		Label: c.l.T("today.sync"), URL: c.base() + "/desk/outbox", N: v.Parcels + len(v.Untold),
+		Alarm: len(v.Untold) > 0 || v.Alarming,
+	})
+}
+
+// worklists are the first lines of each queue that has any. What stands among the news is not shown again below.
+func (h *listPages) worklists(c *call, a directory.Account, v view.Today) (out []page.Worklist) {
+	h.trails.presence.Leave(a.ID)
+	news := v.News[:min(shownToday, len(v.News))]
+	isNews := func(l view.Line) bool { return lineIndex(news, l.Chain) >= 0 }
+	for _, q := range queues {
+		lines := news
+		if !q.News {
+			i := slices.IndexFunc(v.Groups, func(g view.Group) bool { return g.Bucket == q.Bucket })
+			if i < 0 || q.Bucket == ledger.BucketAsked {
+				continue
+			}
+			lines = slices.DeleteFunc(v.Groups[i].Lines, isNews)
+		}
+		if len(lines) == 0 {
+			continue
+		}
+		at := listAddressOf(url.Values{"view": {q.name}})
+		h.trails.remember(a, listing{Page: view.Page{Lines: lines}, at: at, filter: q.Filter})
+		out = append(out, page.Worklist{
+			Title: c.l.T(q.label), Table: page.NewWorkTable(c.l, caseRows(c, lines[:min(shownToday, len(lines))])),
+			More: page.Link{URL: at.url(c), Label: c.l.N("today.all", q.count(v.Tally))},
+		})
+	}
+	return out
+}
+
+// closing says on the desk's first page that the office closes.
+func (h *listPages) closing(c *call, out *page.Today) error {
+	v, closes, err := h.giver.Closure()
+	if err != nil || !closes {
+		return err
+	}
+	out.Closing = c.l.T("handover.notice", c.l.Day(v.Closed), c.l.Number(int64(v.Left)))
+	out.HandOver = c.base() + "/desk/hand-over"
+	return nil
+}
