@@ -23,6 +23,8 @@ import (
 	nodeserver "motcua/node/server"
 )
 
+const loneCode = "H32.22693"
+
 // loneOffice is the node of a commune, as a process of its own, with a key for a program. Its directory is gone.
 type loneOffice struct {
 	child.Process
@@ -72,7 +74,7 @@ func (f *fleet) enrolFolder(ctx context.Context, exe, data, addr string) error {
 		return err
 	}
 	var answer server.TokenAnswer
-	if err := tool.Post(ctx, "/token", server.TokenRequest{Office: "H32.22693", Hours: 1}, &answer); err != nil {
+	if err := tool.Post(ctx, "/token", server.TokenRequest{Office: loneCode, Hours: 1}, &answer); err != nil {
 		return err
 	}
 	token, err := directory.ParseToken(answer.Token)

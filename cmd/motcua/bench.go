@@ -10,7 +10,10 @@ import (
 )
 
 func benchCommands() []*command {
-	return []*command{benchDirectoryCommand(), benchInterfaceCommand(), benchParcelsCommand(), benchTransferCommand()}
+	return []*command{
+		benchDeskCommand(), benchDirectoryCommand(), benchInterfaceCommand(), benchParcelsCommand(),
+		benchTransferCommand(),
+	}
 }
 
 func benchDirectoryCommand() *command {

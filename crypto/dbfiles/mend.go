@@ -66,7 +66,18 @@ func (m *mender) openKeys() (err error) {
 // Mend makes a database fit to be opened. A crash on the way leaves files that are as good or better than they were.
 // A changed byte of the secret is set right in place: the caller writes it back.
 func Mend(dir string, secret []byte, log *slog.Logger) ([]Loss, error) {
-	m := newMender(dir, secret, log)
+	return newMender(dir, secret, log).mend()
+}
+
+// MendButTables is Mend without reading the tables. The caller has [Tables.Patrol] check them.
+func MendButTables(dir string, secret []byte, log *slog.Logger) ([]Loss, error) {
+	m, stopped := newMender(dir, secret, log), make(chan struct{})
+	close(stopped)
+	m.stop = stopped
+	return m.mend()
+}
+
+func (m *mender) mend() ([]Loss, error) {
 	if _, err := os.Stat(filepath.Join(m.db, badger.ManifestFilename)); errors.Is(err, os.ErrNotExist) {
 		if tables, _ := fs.Glob(os.DirFS(m.db), "*.sst"); len(tables) > 0 { // Badger would delete them
 			return nil, fmt.Errorf("%s has tables and no %s: %w", m.db, badger.ManifestFilename, ErrDamaged)

@@ -32,7 +32,7 @@
 // Keys are listed in keys.go, append only. A value is one byte of version and the wire encoding of a struct.
 // Signed records are in Badger's value log, drafts never (commit.go and draft.go say why). Lists, words and figures are
 // derived rows of a numbered generation, which is rebuilt in the background (generation.go). Row.Extra begins with a
-// format of its own, which package ledger reads.
+// format of its own, which package ledger reads. Row.Handling is not derived: a rebuild carries it over.
 //
 // The folder holds:
 //
@@ -44,6 +44,7 @@
 //	acknowledged  the version of the last commit, 8 bytes, and their CRC-32
 //	findings      damage of files that is not noted in the database yet, JSON
 //	unsynced      a sync has failed: the next start writes the logs again
+//	sound         a large store was closed in good order: its tables are checked after the next start
 //	damaged/      files as they were found, for technicians
 //	ballast       room for a start on a full disk
 package store

@@ -50,7 +50,11 @@ func (s *Store) closeDatabase() error {
 // mendFiles makes the database fit to be opened, and writes its key back if a byte of that was set right.
 func mendFiles(dir string, secret []byte, log *slog.Logger) error {
 	found := bytes.Clone(secret)
-	_, err := dbfiles.Mend(dir, secret, log)
+	mend := dbfiles.Mend
+	if takeSound(dir) {
+		mend = dbfiles.MendButTables
+	}
+	_, err := mend(dir, secret, log)
 	if err == nil && !bytes.Equal(found, secret) {
 		err = disk.WriteFile(filepath.Join(dir, secretFile), secret)
 	}

@@ -40,6 +40,7 @@ type Options struct {
 	// Free tells how many bytes are free on the disk of a folder; nil asks the operating system. It is for tests.
 	Free     func(dir string) (uint64, error)
 	memtable int64 // for tests: bytes of a memtable
+	large    int64 // for tests: instead of largeTables
 	// threshold is for measuring: from how many bytes on a value goes to the value log.
 	threshold int64
 }
@@ -206,6 +207,7 @@ func (s *Store) Close() error {
 		s.mapped.work.Wait()
 		if err = s.closeDatabase(); err == nil {
 			_ = dbfiles.KeepHeads(s.dir, true) // the older spares serve too
+			s.markSound()
 			retakeBallast(s.dir)
 		}
 		err = errors.Join(err, s.last.Close(), s.lock.Close())
@@ -243,8 +245,10 @@ func checkVersion(dir string) (fresh bool, err error) {
 
 // Place names the folder for as long as it stays where it is: a copy of it has another, so that one that was put back from a backup is
 // told apart.
-func (s *Store) Place() (string, error) {
-	n, err := disk.Number(filepath.Join(s.dir, secretFile))
+func (s *Store) Place() (string, error) { return placeOf(s.dir) }
+
+func placeOf(dir string) (string, error) {
+	n, err := disk.Number(filepath.Join(dir, secretFile))
 	return strconv.FormatUint(n, 10), err
 }
 

@@ -1,0 +1,199 @@
+package bench
+
+import (
+	"bytes"
+	"context"
+	cryptorand "crypto/rand"
+	"errors"
+	"fmt"
+	"io"
+	"math/rand/v2"
+	"net/http"
+	"net/http/cookiejar"
+	"net/url"
+	"os"
+	"path/filepath"
+	"slices"
+	"strings"
+	"time"
+
+	"motcua/cmd/province"
+	"motcua/directory/fold"
+	"motcua/node/api"
+)
+
+// deskRun is one run of the measurements of the desk's pages.
+type deskRun struct {
+	Config
+	archive
+	office   *loneOffice
+	signed   []string // chains of the dossiers that have events
+	password string
+	browser  *http.Client
+	requests int // of each kind of page
+	emit     func(Measure) error
+}
+
+// Desk measures start, lists, searches and dossiers at a node that holds a number of dossiers. One officer asks for one
+// page after the other, and each is timed until its last byte. The dossiers that are opened have signed chains; the
+// others are rows that [motcua/node/store.Plant] has put in.
+func Desk(ctx context.Context, c Config, dossiers int, emit func(Measure) error) (err error) {
+	if c.Progress == nil {
+		c.Progress = func(string) {}
+	}
+	r := &deskRun{Config: c, password: cryptorand.Text(), requests: 100, emit: emit}
+	r.archive = archive{dossiers, min(dossiers/2, 5000), time.Now(), province.Tables().Procedures}
+	if c.Short {
+		r.requests = 3
+	}
+	dir, err := os.MkdirTemp(c.Dir, "motcua-bench-")
+	if err != nil {
+		return fmt.Errorf("bench desk: %w", err)
+	}
+	defer func() { err = errors.Join(err, os.RemoveAll(dir)) }()
+	c.Progress("enrol an office")
+	if r.office, err = openLoneOffice(ctx, c.Exe, dir); err != nil {
+		return fmt.Errorf("bench desk: %w", err)
+	}
+	defer r.office.Stop(stopTime)
+	for _, part := range []func(context.Context) error{r.fill, r.starts, r.signIn, r.pages, r.crash} {
+		if err := part(ctx); err != nil {
+			return fmt.Errorf("bench desk: %w", err)
+		}
+	}
+	return nil
+}
+
+func (r *deskRun) fill(ctx context.Context) error {
+	k := clerk{office: r.office}
+	for range 3 * r.requests {
+		if err := k.write(ctx); err != nil {
+			return err
+		}
+	}
+	r.signed = k.dossiers
+	r.office.Stop(stopTime)
+	return r.plant(ctx, filepath.Join(r.office.Dir, "store"), r.password, r.Progress)
+}
+
+// start returns the seconds until the node answers.
+func (r *deskRun) start() (float64, error) {
+	r.Progress("start the node")
+	began := time.Now()
+	err := r.office.Start(5 * time.Minute)
+	return round(time.Since(began).Seconds()), err
+}
+
+func (r *deskRun) starts(context.Context) (err error) {
+	took := make([]float64, 3)
+	for i := range took {
+		r.office.Stop(time.Minute)
+		if took[i], err = r.start(); err != nil {
+			return err
+		}
+	}
+	name := fmt.Sprintf("start with %d dossiers, %d in progress", r.size, r.open)
+	return r.emit(Measure{Name: name, Unit: "s", Value: median(took)}.atMost(1))
+}
+
+func (r *deskRun) crash(context.Context) error {
+	if err := r.office.Kill(); err != nil {
+		return err
+	}
+	took, err := r.start()
+	if err != nil {
+		return err
+	}
+	return r.emit(Measure{Name: "start after a crash", Unit: "s", Value: took})
+}
+
+func (r *deskRun) signIn(ctx context.Context) error {
+	jar, err := cookiejar.New(nil)
+	if err != nil {
+		return err
+	}
+	r.browser = &http.Client{Jar: jar}
+	return r.load(ctx, deskPage{"/sign-in", url.Values{"login": {string(officerID(0))}, "password": {r.password}}})
+}
+
+// deskPage is a path below the desk, with the form that is sent there, if any.
+type deskPage struct {
+	path string
+	form url.Values
+}
+
+// load fails unless the answer shows a dossier: an empty list or a refusal would be fast.
+func (r *deskRun) load(ctx context.Context, p deskPage) error {
+	method, at := http.MethodGet, strings.TrimSuffix(r.office.base, api.Base)+"/vi/desk"+p.path
+	if p.form != nil {
+		method = http.MethodPost
+		p.form.Set("once", cryptorand.Text())
+	}
+	request, err := http.NewRequestWithContext(ctx, method, at, strings.NewReader(p.form.Encode()))
+	if err != nil {
+		return err
+	}
+	request.Header.Set("Content-Type", "application/x-www-form-urlencoded")
+	answer, err := r.browser.Do(request)
+	if err != nil {
+		return err
+	}
+	defer answer.Body.Close()
+	body, err := io.ReadAll(answer.Body)
+	if err == nil && (answer.StatusCode != http.StatusOK || !bytes.Contains(body, []byte(">"+loneCode+"-"))) {
+		return fmt.Errorf("%s %s: %s, and no dossier on the page", method, at, answer.Status)
+	}
+	return err
+}
+
+// pageKind makes the requests of one measure. Its goal is in milliseconds.
+type pageKind struct {
+	name string
+	goal float64
+	page func(i int) deskPage
+}
+
+func (r *deskRun) kinds() []pageKind {
+	get := func(name, path string, ends ...string) pageKind {
+		return pageKind{name, 50, func(i int) deskPage { return deskPage{path: path + ends[i%len(ends)]} }}
+	}
+	search := func(by string, words func(dossier int) string) pageKind {
+		return pageKind{"search by " + by, 50, func(int) deskPage {
+			return deskPage{"/list", url.Values{"q": {words(rand.IntN(r.size))}}}
+		}}
+	}
+	name := func(i int) string { return fold.Fold(r.applicant(i).Name) }
+	return []pageKind{
+		get("first page", "", ""),
+		get("list of work", "/list?view=work", "", "&scope=all", "&holder="+string(officerID(1))),
+		get("list of work, sorted", "/list?view=open&scope=all&sort=", "applicant", "-received", "holder", "procedure"),
+		get("list of all", "/list?view=all", "", "&procedure="+r.procedures[0].Code),
+		search("code", r.code),
+		search("name", name),
+		search("the beginning of a name", func(i int) string { return name(i)[:strings.LastIndex(name(i), " ")+2] }),
+		search("phone", func(i int) string { return r.applicant(i).Phone }),
+		search("identity number", func(i int) string { return r.applicant(i).Identity }),
+		search("procedure", func(i int) string { return r.procedures[i%3].Name.VI }),
+		{"dossier, first look", 100, func(i int) deskPage { return deskPage{path: "/dossiers/" + r.signed[i]} }},
+	}
+}
+
+func (r *deskRun) pages(ctx context.Context) error {
+	for _, k := range r.kinds() {
+		r.Progress(k.name)
+		took := make([]float64, r.requests)
+		for i := range took {
+			p, began := k.page(i), time.Now()
+			if err := r.load(ctx, p); err != nil {
+				return fmt.Errorf("%s: %w", k.name, err)
+			}
+			took[i] = time.Since(began).Seconds() * 1000
+		}
+		slices.Sort(took)
+		p95 := Measure{Name: k.name + ", p95", Unit: "ms", Value: round(took[(len(took)*95-1)/100])}
+		if err := r.emit(p95.atMost(k.goal)); err != nil {
+			return err
+		}
+	}
+	return nil
+}

@@ -1,0 +1,35 @@
+package main
+
+import (
+	"context"
+	"fmt"
+	"os"
+
+	"motcua/cmd/bench"
+)
+
+func benchDeskCommand() *command {
+	c := newCommand("bench desk", "", "measure start, lists, searches and dossiers at a node with a million dossiers",
+		"motcua bench desk --dossiers 20000\nmotcua bench desk --dir /var/tmp --json > figures.jsonl")
+	asJSON := c.flags.Bool("json", false, "print one JSON object a line: name, unit, value, and any goal, met")
+	short := c.flags.Bool("short", false, "a quick look: 1,000 dossiers, and each page three times")
+	dossiers := c.flags.Int("dossiers", 1_000_000, "`number` of dossiers; a million need 8 GB of disk")
+	dir := c.flags.String("dir", "", "`folder` on whose disk the node keeps its data (default: a temporary one)")
+	c.run = func(ctx context.Context, std stdio, _ []string) error {
+		if *short {
+			*dossiers = 1000
+		}
+		if *dossiers < 1000 || *dossiers > 2_000_000 {
+			return fmt.Errorf("bench desk: --dossiers %d: give a number from 1000 to 2000000", *dossiers)
+		}
+		exe, err := os.Executable()
+		if err != nil {
+			return fmt.Errorf("bench desk: %w", err)
+		}
+		config := bench.Config{Exe: exe, Dir: *dir, Short: *short, Progress: bench.Progress(std.err)}
+		return measured(std, *asJSON, func(emit func(bench.Measure) error) error {
+			return bench.Desk(ctx, config, *dossiers, emit)
+		})
+	}
+	return c
+}
