@@ -4,6 +4,7 @@ import (
 	"bytes"
 	"errors"
 	"fmt"
+	"reflect"
 	"strings"
 	"testing"
 
@@ -295,7 +296,7 @@ func (s *scenario) add(st State, e Event) error {
 		s.root = next
 	}
 	again, err := Replay(*chain)
-	if err != nil || fmt.Sprint(again) != fmt.Sprint(next) {
+	if err != nil || !reflect.DeepEqual(again, next) {
 		s.t.Fatalf("replay differs from what was folded step by step: %v", err)
 	}
 	if err := Verify(*chain, keys); err != nil {
@@ -439,7 +440,7 @@ func TestAllowedAgreesWithTheActs(t *testing.T) {
 		s.run(line)
 	}
 	for _, action := range Allowed(s.root, s.plan, Act{Roles: everyone, Office: xa}) {
-		if action.Why == nil && !action.Kind.OfPapers() {
+		if action.Why == nil && !action.Kind.OfPapers() && action.Kind != act.Reopened {
 			t.Errorf("kind %d is allowed after the end", action.Kind)
 		}
 	}

@@ -197,7 +197,7 @@ func TestAnApplicantWithdraws(t *testing.T) {
 		}
 	}
 	story(t).run(strings.Split(completed, "xa return")[0] + "xa withdraw !concluded\nxa ask !concluded")
-	story(t).run("xa accept\nxa step\nxa forward\nxa withdraw !waiting")
+	story(t).run("xa accept\nxa step\nxa forward\nxa withdraw\nxa withdraw !stopping")
 }
 
 // TestAReplyChangesOnlyWhatWasAsked: not even its own office can put other answers into a dossier by it.

@@ -50,7 +50,7 @@ func TestJourney(t *testing.T) {
 
 	crossToDistrict(t, p, xa, huyen)
 
-	xa.get(dossier).sees("quyết định.pdf").link("/return").fill("/return", "method", "electronic").sees("Đã ghi nhận trả kết quả", "Không còn việc gì")
+	xa.get(dossier).sees("quyết định.pdf").link("/return").fill("/return", "method", "electronic").sees("Đã ghi nhận trả kết quả", "Mở lại hồ sơ")
 	p.carry()
 	third := hai.at(p.nodes[district]).get("/vi/dossiers").sees("H32.22327-261125-0001", "Đã trả kết quả").link("/dossiers/H32")
 	third.sees("Đã đối chiếu bản chính", "quyết định.pdf", "Phê duyệt", "Tiếp nhận lúc 25/11/2026").link("/files/")

@@ -1,0 +1,163 @@
+package complaint_test
+
+import (
+	"bytes"
+	"reflect"
+	"strings"
+	"testing"
+
+	"motcua/directory"
+	"motcua/directory/catalogue"
+	"motcua/node/complaint"
+	"motcua/node/dossier"
+	"motcua/node/office/officetest"
+)
+
+const (
+	commune, district = officetest.Commune, officetest.District
+	island, successor = officetest.Island, officetest.Successor
+)
+
+var must = officetest.Must
+
+// story is a case that was sent to the commune from the island's portal.
+type story struct {
+	*officetest.Province
+	code string
+}
+
+func send(p *officetest.Province, k complaint.Kind) story {
+	in := complaint.Filing{To: string(commune), Text: "Hồ sơ bị chậm"}
+	in.Kind, in.Sender = k, dossier.Applicant{Name: "Lê An", Phone: "0901234567"}
+	code, err := p.Offices[island].Complaints.File(p.T.Context(), in, "")
+	must(p.T, err)
+	p.Carry()
+	return story{p, code}
+}
+
+func (s story) do(at directory.OfficeCode, a complaint.Act) error {
+	e := complaint.Entry{Act: a, Text: "Lý do"}
+	if a == complaint.Answer {
+		e.Finding = complaint.Right
+	}
+	if a == complaint.PassOn {
+		e.To = string(district)
+	}
+	return s.Offices[at].Complaints.Do(s.T.Context(), s.Officer(at), s.code, e, "")
+}
+
+func (s story) seenAt(at directory.OfficeCode) complaint.Case {
+	s.T.Helper()
+	c, _, err := s.Offices[at].Complaints.Find(s.T.Context(), s.code)
+	if err != nil || c.Sender.Phone != "" {
+		s.T.Fatalf("seen at %s: %+v %v", at, c, err)
+	}
+	return c
+}
+
+func (s story) wantDue(day directory.Date) {
+	s.T.Helper()
+	if got := directory.DateOf(s.seenAt(island).Due()); got != day {
+		s.T.Errorf("due on %s, want %s", got, day)
+	}
+}
+
+func TestTheClocksOfAComplaint(t *testing.T) {
+	s := send(officetest.NewProvince(t), complaint.Complaint)
+	s.wantDue("2026-12-07") // the tenth day is a Saturday
+	if s.do(commune, complaint.Answer) == nil || s.do(island, complaint.TakeUp) == nil {
+		t.Error("answered before it was taken up, or taken up by its portal")
+	}
+	s.Now = s.Now.AddDate(0, 0, 5)
+	must(t, s.do(commune, complaint.TakeUp))
+	s.wantDue("2026-12-30")
+	must(t, s.do(commune, complaint.Extend))
+	s.wantDue("2027-01-14")
+	if s.do(commune, complaint.Extend) == nil {
+		t.Error("extended twice")
+	}
+	must(t, s.do(commune, complaint.Answer))
+	s.Carry()
+	s.Cut[island] = true
+	if c := s.seenAt(island); c.End().Finding != complaint.Right || !c.GoesFurther(s.Now) {
+		t.Errorf("at the portal, with its line cut: %+v", c)
+	}
+}
+
+func TestAWordFollowsACaseThatWasPassedOn(t *testing.T) {
+	s := send(officetest.NewProvince(t), complaint.Feedback)
+	s.wantDue("2026-12-16")
+	s.Enrol(successor)
+	s.Now, s.Patient = s.Now.AddDate(0, 0, 1), true
+	must(t, s.Offices[island].Complaints.Say(t.Context(), s.code, complaint.Add, "Thêm", ""),
+		s.do(commune, complaint.PassOn))
+	for range 3 {
+		s.Carry()
+	}
+	s.wantDue("2026-12-17")
+	if c := s.seenAt(successor); c.Holder() != string(district) || c.Last(complaint.Add).Text != "Thêm" {
+		t.Errorf("at a fourth portal: %+v", c)
+	}
+	if s.do(commune, complaint.Answer) == nil {
+		t.Error("answered by the office that passed it on")
+	}
+}
+
+func TestAClosedOfficeHandsItsCasesOver(t *testing.T) {
+	s := send(officetest.NewProvince(t), complaint.Feedback)
+	s.Enrol(successor)
+	s.CloseOffices(map[directory.OfficeCode]directory.OfficeCode{commune: successor})
+	s.Offices[commune].Complaints.HandOver(t.Context())
+	s.Carry()
+	s.wantDue("2026-12-16")
+	must(t, s.do(successor, complaint.Answer))
+}
+
+func TestCount(t *testing.T) {
+	p := officetest.NewProvince(t)
+	var all [6]story
+	for i := range all {
+		all[i] = send(p, complaint.Feedback)
+	}
+	r := &p.Offices[commune].Complaints
+	p.Now = p.Now.AddDate(0, 0, 7)
+	must(t, all[0].do(commune, complaint.Answer), all[1].do(commune, complaint.Answer),
+		r.Say(t.Context(), all[1].code, complaint.Dislike, "", ""),
+		all[2].do(commune, complaint.Decline), all[3].do(commune, complaint.PassOn))
+	p.Now = p.Now.AddDate(0, 1, 0)
+	must(t, all[4].do(commune, complaint.Answer))
+	p.Offices[commune].BackUp()()
+	for day, want := range map[directory.Date]complaint.Count{
+		"2026-11-24": {}, "2026-11-25": {Received: 5, Settled: 4, InTime: 2, Overdue: 1, Good: 1}, "2026-11-26": {},
+	} {
+		if got, err := p.Offices[commune].Complaints.Count(day, day); err != nil || !reflect.DeepEqual(got, want) {
+			t.Errorf("%s: %+v %v, want %+v", day, got, err, want)
+		}
+	}
+}
+
+func TestAProvincePromisesLess(t *testing.T) {
+	with := func(days string) []byte { return bytes.Replace(complaint.Builtin(), []byte("15"), []byte(days), 1) }
+	if len(complaint.Lint(with("10"), catalogue.Tables{})) != 0 || len(complaint.Lint(with("0"), catalogue.Tables{})) != 1 {
+		t.Error("the lint does not tell ten days from none")
+	}
+	p := officetest.NewProvince(t)
+	p.Annexes = []directory.Annex{{Name: complaint.Annex, From: "2026-11-01", Body: with("10")}}
+	send(p, complaint.Feedback).wantDue("2026-12-09")
+}
+
+func FuzzParseCode(f *testing.F) {
+	const written = "PA-H32.568-7K2M-01XD-4B8N"
+	for _, typed := range []string{written, " pa h32.568 7k2m oLxd 4b8n"} {
+		if code, office, _ := complaint.ParseCode(typed); code != written || office != "H32.568" {
+			f.Errorf("%q is read as %q of %q", typed, code, office)
+		}
+		f.Add(typed)
+	}
+	f.Fuzz(func(t *testing.T, typed string) {
+		code, _, _ := complaint.ParseCode(typed)
+		if again, _, _ := complaint.ParseCode(strings.ToLower(code)); again != code {
+			t.Errorf("%q is read as %q, and that as %q", typed, code, again)
+		}
+	})
+}
