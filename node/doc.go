@@ -68,13 +68,14 @@
 //   - [motcua/node/proof]: evidence for outsiders, and the witness of the log.
 //   - [motcua/node/press]: gives out printed sheets, keeps them, and checks those that people bring.
 //   - [motcua/node/outage]: systems that were down, and the order that their time does not count.
-//   - [motcua/node/figures]: the numbers for the head of the office and for those above.
+//   - [motcua/node/watch]: raises what stands still ([motcua/node/stall]).
 //   - [motcua/node/finder]: searches the catalogue and its guides ([motcua/node/guide]); counts what was not found.
 //   - [motcua/node/feed]: signed events for programs ([motcua/node/cloudevent]), as a stream or by webhook.
 //   - [motcua/node/dataset]: the chains as tables, for general and sector databases.
 //   - [motcua/node/regain]: brings back what an old disk or damage has lost.
 //   - [motcua/node/handover]: moves the dossiers of a closed office to its successor.
 //   - [motcua/node/complaint]: feedback and complaints, with their clocks and answers.
+//   - [motcua/node/figures]: the numbers for the head of the office and for those above.
 //   - [motcua/node/ending]: stops a dossier wherever it is, and reopens it.
 //   - [motcua/node/delivery]: returns results at any desk, by post or electronically.
 //   - [motcua/node/liaison]: consults offices, writes to outside bodies, hands out partial results.

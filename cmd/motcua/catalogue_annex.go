@@ -24,6 +24,8 @@ import (
 	"motcua/node/formset"
 	"motcua/node/guide"
 	"motcua/node/liaison"
+	"motcua/node/report"
+	"motcua/node/stall"
 )
 
 // annexKind is what the editor's commands know of the annexes of one name.
@@ -44,6 +46,8 @@ func annexKinds() []annexKind {
 		{name: formset.AnnexName, dated: true, builtin: formset.Builtin, lint: formset.Lint},
 		{name: counter.ChannelsAnnex, dated: true, builtin: counter.BuiltinChannels, lint: counter.LintChannels},
 		{name: complaint.Annex, dated: true, builtin: complaint.Builtin, lint: complaint.Lint},
+		{name: report.Annex, dated: true, builtin: report.Builtin, lint: report.Lint},
+		{name: stall.Annex, dated: true, builtin: stall.Builtin, lint: stall.Lint},
 		{name: guide.Annex, builtin: guide.Builtin, lint: guide.Lint},
 		{name: search.Annex, builtin: search.Builtin, lint: search.Lint},
 	}

@@ -9,7 +9,6 @@ import (
 
 	"motcua/directory"
 	"motcua/directory/client"
-	"motcua/node/ledger"
 	"motcua/node/premises"
 	"motcua/node/store"
 )
@@ -86,12 +85,12 @@ func (ct *Counter) tellOpen(ctx context.Context) error {
 // Children are counted where their roots are.
 func (ct *Counter) openCounts() ([]directory.OpenCount, error) {
 	n := map[directory.OpenCount]uint32{}
-	err := ct.Ledger.EachOpen(ledger.Buckets(), func(r store.Row) error {
+	rows, err := ct.Ledger.InProgress()
+	for _, r := range rows {
 		if r.Kind == store.RowRoot && r.Root == string(ct.Code) && r.ProcVersion > 0 {
 			n[directory.OpenCount{Procedure: r.Procedure, Version: r.ProcVersion}]++
 		}
-		return nil
-	})
+	}
 	if err != nil {
 		return nil, err
 	}

@@ -7,11 +7,10 @@ import (
 	"motcua/crypto/digest"
 	"motcua/directory"
 	"motcua/directory/fold"
-	"motcua/node/calendar"
+	"motcua/node/complaint"
 	"motcua/node/ledger"
 	"motcua/node/premises"
 	"motcua/node/report"
-	"motcua/node/sheet"
 	"motcua/node/store"
 	"motcua/node/view"
 )
@@ -26,6 +25,9 @@ type Counter struct {
 	}
 	Rights interface {
 		Sees(directory.Account, directory.Procedure) bool
+	}
+	Complaints interface {
+		Count(from, to directory.Date) (complaint.Count, error)
 	}
 
 	counts  lastTold[directory.OpenCount]
@@ -103,13 +105,7 @@ type CountedLine struct {
 	report.Item
 	Late bool // in the period
 	// Holds tell who had it how long, of one that is late.
-	Holds []HeldBy
-}
-
-// HeldBy is how long an office has had a dossier in working time; Code is "" for its applicant.
-type HeldBy struct {
-	sheet.Ref
-	Time time.Duration
+	Holds []report.Hold
 }
 
 // Counted are the dossiers that a number of a Table counts: all of them in Total, and n of them after the first skip.
@@ -129,29 +125,15 @@ func (ct *Counter) Counted(
 		}
 		row, err := r.tx.Rows().Get(chain)
 		l := CountedLine{Line: ct.Lists.Line(row), Item: i, Late: s.Has(report.LateHere) || s.Has(report.LateElsewhere)}
-		if err == nil && l.Late && !i.Asked {
-			l.Holds, err = ct.holds(r.tx, chain, r.days)
+		if err == nil && l.Late {
+			var x Course
+			x, err = ct.course(r.tx, chain)
+			l.Holds, _ = report.Holds(x.Legs)
 		}
 		out = append(out, l)
 		return err
 	})
 	return out, total, err
-}
-
-func (ct *Counter) holds(t *store.Tx, chain digest.Digest, days *calendar.Calendar) (out []HeldBy, err error) {
-	_, s, err := ledger.ReadChain(t, chain)
-	if err != nil {
-		return nil, err
-	}
-	pl, err := ct.Routes.PlanOf(s)
-	for _, h := range report.Holds(s, pl, days, ct.Now().UnixMilli()) {
-		by := HeldBy{Time: h.Time}
-		if h.Office != "" {
-			by.Ref = ct.Ref(h.Office, ct.Today())
-		}
-		out = append(out, by)
-	}
-	return out, err
 }
 
 // MaySee tells whether an account may see figures: whoever works on dossiers here sees those of his fields of work.

@@ -35,8 +35,9 @@ type version struct {
 
 // work is what figures need to know of a procedure.
 type work struct {
-	seen bool // by the officer, and asked for
-	line directory.Field
+	seen      bool // by the officer, and asked for
+	line      directory.Field
+	procedure directory.Procedure
 }
 
 func (ct *Counter) readingFor(actor directory.Account, in Query) (*reading, error) {
@@ -107,6 +108,7 @@ func (r *reading) workOf(i report.Item) *work {
 	sees := r.all || r.counter.Rights.Sees(r.actor, p)
 	r.hidden = r.hidden || !sees
 	w := &work{
+		procedure: p,
 		seen: sees && (r.in.Field == "" || r.in.Field == p.Field) &&
 			(r.in.Procedure == "" || r.in.Procedure == i.Procedure),
 	}

@@ -61,15 +61,17 @@ func (l *Liaison) Run(ctx context.Context) {
 // RecordSilences records as consent each silence of an office that the law counts so by now. That of an outside body
 // is left to an officer: its letter may lie in the building, not typed in yet.
 func (l *Liaison) RecordSilences(ctx context.Context) error {
-	var failed error
-	err := l.Ledger.EachOpen([]ledger.Bucket{ledger.BucketWork, ledger.BucketWait}, func(r store.Row) error {
+	rows, failed := l.Store.LiveRows(string(ledger.BucketWork), string(ledger.BucketWait))
+	for _, r := range rows {
 		p, _ := l.Catalogue.Procedure(r.Procedure, r.ProcVersion)
 		if l.Routes.Course(p, directory.DateOf(time.UnixMilli(r.Accepted))).Consult.Silence != "" {
 			failed = cmp.Or(failed, ledger.UnlessDamaged(l.recordSilences(ctx, r.Chain)))
 		}
-		return ctx.Err()
-	})
-	return cmp.Or(err, failed)
+		if ctx.Err() != nil {
+			return ctx.Err()
+		}
+	}
+	return failed
 }
 
 func (l *Liaison) recordSilences(ctx context.Context, chain digest.Digest) error {

@@ -36,6 +36,7 @@ func (o *Office) Background(ctx context.Context) {
 	work.Go(func() { o.Liaison.Run(ctx) })
 	work.Go(func() { o.Misses.Run(ctx) })
 	work.Go(func() { o.Figures.Run(ctx) })
+	work.Go(func() { o.Watch.Run(ctx) })
 	work.Go(func() { o.Clocks.Run(ctx) })
 	work.Go(func() { o.Feed.Run(ctx) })
 	work.Go(func() { o.Webhooks.Run(ctx) })

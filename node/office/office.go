@@ -39,6 +39,7 @@ import (
 	"motcua/node/team"
 	"motcua/node/till"
 	"motcua/node/view"
+	"motcua/node/watch"
 	"motcua/replication"
 )
 
@@ -75,6 +76,7 @@ type Office struct {
 	Figures  figures.Counter
 	Outages  outage.Register
 	Clocks   outage.Clocks
+	Watch    watch.Watch
 	Misses   finder.Misses
 	Feed     feed.Feed
 	Webhooks feed.Webhooks

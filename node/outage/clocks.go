@@ -7,7 +7,6 @@ import (
 	"fmt"
 	"slices"
 	"sync"
-	"time"
 
 	"motcua/crypto/digest"
 	"motcua/directory"
@@ -68,18 +67,14 @@ func (k *Clocks) CarryOut(ctx context.Context) error {
 }
 
 func (k *Clocks) carryOut(ctx context.Context, o Outage) error {
-	var failed error
-	for range 2 { // a dossier that changes its list meanwhile can escape one pass
-		failed = nil
-		err := k.Ledger.EachOpen(ledger.Buckets(), func(r store.Row) error {
-			p, _ := k.Catalogue.Procedure(r.Procedure, r.ProcVersion)
-			if r.Accepted != 0 && (len(o.Order.Fields) == 0 || slices.Contains(o.Order.Fields, p.Field)) {
-				failed = cmp.Or(failed, ledger.UnlessDamaged(k.move(ctx, o, r.Chain)))
-			}
+	rows, failed := k.Ledger.InProgress()
+	for _, r := range rows {
+		p, _ := k.Catalogue.Procedure(r.Procedure, r.ProcVersion)
+		if r.Accepted != 0 && (len(o.Order.Fields) == 0 || slices.Contains(o.Order.Fields, p.Field)) {
+			failed = cmp.Or(failed, ledger.UnlessDamaged(k.move(ctx, o, r.Chain)))
+		}
+		if ctx.Err() != nil {
 			return ctx.Err()
-		})
-		if err != nil {
-			return err
 		}
 	}
 	if failed != nil {
@@ -131,15 +126,15 @@ func (k *Clocks) decides(root dossier.State, office string) bool {
 
 // change is what an order does to a chain; nothing where it has lost no time.
 func (k *Clocks) change(ctx context.Context, h ledger.Held, o dossier.OutageOrder) (ledger.Change, error) {
-	days, err := k.Days()
+	resume, err := k.Ledger.Resume(h.Plan.Procedure)
 	if err != nil {
 		return ledger.Change{}, err
 	}
-	due := time.Unix(h.State.Due, 0)
+	due := h.State.Due
 	for _, x := range dossier.LostTo(h.State, o) {
-		due = days.Resume(h.Plan.Procedure.Limit, due, minute(x.From), minute(x.To))
+		due = resume(due, x)
 	}
-	e, err := dossier.Interrupt(h.State, h.Plan, k.System(), o, due.Unix())
+	e, err := dossier.Interrupt(h.State, h.Plan, k.System(), o, due)
 	if _, refused := errors.AsType[*dossier.Rule](err); refused {
 		return ledger.Change{}, nil
 	}
@@ -149,8 +144,6 @@ func (k *Clocks) change(ctx context.Context, h ledger.Held, o dossier.OutageOrde
 	}
 	return b.Change, err
 }
-
-func minute(ms int64) time.Time { return time.UnixMilli(ms).Truncate(time.Minute) }
 
 // Take is the [ledger.Reader] of Topic.
 func (k *Clocks) Take(ctx context.Context, from string, m Told) (ledger.Change, error) {

@@ -111,11 +111,6 @@ type Register struct {
 	}
 }
 
-// IsHead tells whether somebody may declare outages and give orders.
-func (r *Register) IsHead(a directory.Account) bool {
-	return slices.Contains(r.Roles(a), directory.Signatory)
-}
-
 func (r *Register) requireHead(a directory.Account) error {
 	if r.IsHead(a) {
 		return nil

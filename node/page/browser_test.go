@@ -102,7 +102,7 @@ func TestPagesInABrowser(t *testing.T) {
 		if only := os.Getenv("MOTCUA_SHOT"); !strings.Contains(name, only) {
 			continue
 		}
-		report(t, name, violations(t, ctx, base+"/"+name, axe))
+		reportFound(t, name, violations(t, ctx, base+"/"+name, axe))
 		if err := chromedp.Do(ctx, chromedp.EmulateViewport(320, 800)); err != nil {
 			t.Fatal(err)
 		}
@@ -127,7 +127,7 @@ func violations(t *testing.T, ctx context.Context, url, axe string) string {
 	return found
 }
 
-func report(t *testing.T, name, found string) {
+func reportFound(t *testing.T, name, found string) {
 	t.Helper()
 	var all []violation
 	if err := json.Unmarshal([]byte(found), &all); err != nil {

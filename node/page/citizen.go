@@ -140,7 +140,8 @@ func (Track) title(l text.Lang) string { return l.T("track.title") }
 
 // Tracked is what anyone with the code and the four digits may see. No name, no content.
 type Tracked struct {
-	Complain string // the address
+	Complain string   // the address
+	Raised   []string // what stands still
 
 	Code, Procedure, Root, Holder string
 	Standing                      text.StateWords
@@ -192,6 +193,8 @@ type Dossier struct {
 	Liaison Liaison
 
 	Complain string   // the address
+	Raised   []string // what stands still
+
 	News     []string // of a stop or a reopening
 	Delivery []Group
 

@@ -109,6 +109,8 @@ func (p Submission) title(l text.Lang) string { return p.Bar.Heading + " " + p.B
 // DeskDossier is a dossier as the desk sees it: the root or a child of it.
 type DeskDossier struct {
 	Liaison Liaison
+	Raised  []string // what stands still
+	Time    string   // address of where its time went
 
 	Team     Teamwork
 	News     []string // of a stop or a reopening

@@ -3,6 +3,7 @@ package page
 import (
 	"time"
 
+	"motcua/node/report"
 	"motcua/node/text"
 )
 
@@ -17,12 +18,39 @@ type Figures struct {
 	Notes  []string
 	// Heading names office and period on paper.
 	Heading string
+	// FormTitle, Basis and Heads are those of the statutory form.
+	FormTitle, Basis string
+	Heads            [][]FormHead
+
 	Lines   []FigureLine // the last is the sum
 	Facts   []Fact
 	Index   []Fact
 	Beneath string // address of the figures of offices beneath, "" where there are none
 	XLSX    string // addresses of the same as files
 	CSV     string
+}
+
+// FormHead is a heading that spans some rows and columns.
+type FormHead struct {
+	Text          string
+	Rows, Columns int
+}
+
+// HeadsOf lays the headings of a form out in rows.
+func HeadsOf(l text.Lang, columns []report.Column) (out [][]FormHead) {
+	for left := report.Depth(columns); left > 0; left-- {
+		var row []FormHead
+		var under []report.Column
+		for _, c := range columns {
+			h := FormHead{c.Name.In(string(l)), 1, len(report.CellsOf(c))}
+			if len(c.Under) == 0 {
+				h.Rows = left
+			}
+			row, under = append(row, h), append(under, c.Under...)
+		}
+		out, columns = append(out, row), under
+	}
+	return out
 }
 
 // FigureLine is a row of the table: a number for each column.

@@ -52,6 +52,7 @@ type Frame struct {
 	User     string // who is signed in, "" for nobody
 	Guest    bool   // User has no account
 	Admin    bool   // an admin of the office is signed in
+	Head     bool   // a signatory is
 	Now      time.Time
 	Notice   string // what the act before has done, said once
 	Unsent   Unsent

@@ -48,6 +48,7 @@ func Samples() []Sample {
 		sampleProgramKeys(s)
 		sampleStoredData(s)
 		sampleFigures(s)
+		sampleBoards(s)
 		sampleAccounts(s)
 		sampleTrouble(s)
 		sampleMutes(s)

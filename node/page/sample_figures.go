@@ -1,6 +1,11 @@
 package page
 
-import "time"
+import (
+	"encoding/json"
+	"time"
+
+	"motcua/node/report"
+)
 
 // columns are those of the statutory table.
 var columns = []string{"received", "online", "counter", "carried", "settled", "before", "on-time", "late", "open", "in-time", "overdue"}
@@ -15,6 +20,10 @@ func sampleFigures(s *sampler) {
 		Fields: fields, Terms: terms, Heading: s.t("UBND xã Vĩnh Lương", "Vĩnh Lương Commune") + ", " + l.T("takings.period", "15/09/2026", "14/12/2026"), XLSX: "/x", CSV: "/x",
 		Notes: []string{l.T("figures.until_now", l.Time(s.now)), l.T("takings.part")},
 	}
+	var d report.Definitions
+	json.Unmarshal(report.Builtin(), &d)
+	form := d.FormOn("2026-12-14")
+	p.FormTitle, p.Basis, p.Heads = form.Title.In(string(l)), form.Basis.In(string(l)), HeadsOf(l, form.Columns)
 	names := []string{
 		s.t("Hộ tịch", "Civil status"), s.t("Bảo trợ xã hội", "Social protection"), s.t("Đất đai", "Land"), s.t("Người có công", "Merits"),
 		s.t("Thành lập và hoạt động của hộ kinh doanh", "Household businesses"), s.t("Chứng thực", "Certification"),
@@ -60,7 +69,7 @@ func (s *sampler) numbers(n []int, cells ...string) (out []Figure) {
 func (s *sampler) counted() {
 	l := s.l
 	p := Counted{Heading: l.T("cell.late"), Lead: s.t("Đất đai", "Land") + ": " + l.N("figures.dossiers", 52) + ", " + l.T("takings.period", "15/09/2026", "14/12/2026"), Back: "/x", More: "/x"}
-	held := l.T("figures.held", s.t("UBND xã Vĩnh Lương", "Vĩnh Lương Commune")+" "+l.Worked(51*time.Hour)+"; "+s.t("UBND thành phố Nha Trang", "Nha Trang City")+" "+l.Worked(88*time.Hour)+"; "+l.T("figures.applicant")+" "+l.Worked(16*time.Hour))
+	held := l.T("figures.held", s.t("UBND xã Vĩnh Lương", "Vĩnh Lương Commune")+" "+l.Worked(51*time.Hour)+"; "+s.t("UBND thành phố Nha Trang", "Nha Trang City")+" "+l.Worked(88*time.Hour)+"; "+l.T("why.applicant")+" "+l.Worked(16*time.Hour))
 	for i, c := range s.cases("", 5) {
 		x := CountedCase{Code: c.Code, URL: "/x", Applicant: c.Applicant, Procedure: c.Procedure, Begun: s.now.AddDate(0, 0, -30), Due: s.now.AddDate(0, 0, -9), Done: s.now.AddDate(0, 0, -i), Late: true, Held: held}
 		if i == 3 {

@@ -1,6 +1,8 @@
 package premises
 
 import (
+	"slices"
+
 	"motcua/directory"
 	"motcua/node/dossier"
 )
@@ -43,4 +45,9 @@ func (pr *Premises) RequireStaff(op string, a directory.Account) error {
 		return directory.Errorf(op, directory.Denied, "the account has no role in office %s", pr.Code)
 	}
 	return nil
+}
+
+// IsHead tells whether somebody leads the work of this office: its signatories do.
+func (pr *Premises) IsHead(a directory.Account) bool {
+	return slices.Contains(pr.Roles(a), directory.Signatory)
 }

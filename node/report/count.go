@@ -34,12 +34,22 @@ const (
 	Results       // settled with an approval, which carries its result as a file
 	Timely        // settled before its day or on it
 	Granted       // settled with an approval, its result a file or on paper
+	Decided       // settled with an approval or a rejection
+
+	// These are for the index. They follow what is known of a dossier today, also in a period that is over.
+	Punctual     // timely, or in time and its applicant not asked twice
+	WhollyOnline // of Online, but for results on paper
+	WithFee      // of Begun
+	PaidOnline   // of WithFee
+	Digitised    // of Results, with papers as files
+	Reused       // of Begun, with a paper from another dossier
 	cells
 )
 
 var names = [cells]string{
 	"received", "online", "counter", "carried", "settled", "before", "on-time", "late", "open", "in-time", "overdue",
 	"begun", "late-here", "late-elsewhere", "apologised", "ended", "files", "results", "timely", "granted",
+	"decided", "punctual", "wholly-online", "with-fee", "paid-online", "digitised", "reused",
 }
 
 // String is the name of a cell.
@@ -119,7 +129,26 @@ func (p Period) Cells(i Item) Cells {
 	if late {
 		s |= i.late()
 	}
-	return s
+	return s | i.forIndex(s)
+}
+
+// forIndex are the cells that follow from the others.
+func (i Item) forIndex(s Cells) (more Cells) {
+	is := func(m Mark) bool { return i.Marks&m == m }
+	for cell, counts := range [cells]bool{
+		Decided:      s.Has(Settled) && !s.Has(Ended),
+		Punctual:     s.Has(Timely) || s.Has(InTime) && !is(AskedTwice),
+		WhollyOnline: s.Has(Online) && !is(Served),
+		WithFee:      s.Has(Begun) && is(Chargeable),
+		PaidOnline:   s.Has(Begun) && is(Chargeable|OnlineMoney),
+		Digitised:    s.Has(Results) && is(Scanned),
+		Reused:       s.Has(Begun) && is(KnownPapers),
+	} {
+		if counts {
+			more |= 1 << cell
+		}
+	}
+	return more
 }
 
 func (i Item) settled() Cells {

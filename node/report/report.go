@@ -7,7 +7,7 @@
 // is settled when only the return of its result is left (the status "done processing" of the National Portal): who fetches it late makes
 // no office late. One that its applicant withdraws or does not complete is settled when it ends.
 //
-// The columns are those of the statutory table on the settling of procedures, form II.06a of Circular 01/2020/TT-VPCP:
+// The statutory tables and the index of service quality are dated [Definitions]. They are made of these numbers:
 //
 //	received = in the period + carried over = settled + in progress
 //	settled = before its day + on its day + late        in progress = in time + overdue
@@ -19,7 +19,7 @@
 // settled without a result is never "before its day", for nobody was quick.
 //
 // Where a late dossier lay when its time ran out, at this office or at another that was asked, is a fact of its chain. Whose fault it was is
-// not, and is not said; [Holds] tells who had it how long.
+// not, and is not said; [Legs] tell who had it how long.
 //
 // A period that is over keeps its table, whatever becomes of its dossiers later; that an applicant was told a later date, or has brought papers as
 // files, is counted where his dossier was, whenever it came. Dossiers in progress that are handed over when offices merge count at the successor from
@@ -31,6 +31,7 @@ package report
 
 import (
 	"math"
+	"slices"
 	"time"
 
 	"motcua/directory"
@@ -43,15 +44,19 @@ type Mark uint16
 
 // The marks.
 const (
-	Early     Mark = 1 << iota // settled on a day before it was due, with a result
-	Tardy                      // settled after it was due
-	Elsewhere                  // another office had it when it was due, or has it now if that is to come
-	Excused                    // its due date was put off with an apology
-	Scanned                    // there are papers as files
-	Approved                   // settled with an approval, which carries its result as a file
-	Stopped                    // ended without a result
-	OnPaper                    // handed in at a counter or by post
-	Served                     // finished at the counter, with its result on paper
+	Early       Mark = 1 << iota // settled on a day before it was due, with a result
+	Tardy                        // settled after it was due
+	Elsewhere                    // another office had it when it was due, or has it now if that is to come
+	Excused                      // its due date was put off with an apology
+	Scanned                      // there are papers as files
+	Approved                     // settled with an approval, which carries its result as a file
+	Stopped                      // ended without a result
+	OnPaper                      // handed in at a counter or by post
+	Served                       // finished at the counter, with its result on paper
+	AskedTwice                   // its applicant was asked more than once
+	Chargeable                   // something is to pay, or was
+	OnlineMoney                  // something was paid online
+	KnownPapers                  // a paper was taken from another dossier
 )
 
 // Item is a dossier, or work that another office asked for, as figures count it.
@@ -78,6 +83,7 @@ func OfDossier(s dossier.State, pl dossier.Plan, c *calendar.Calendar) Item {
 	if way := s.Submission.Channel(); way == dossier.InPerson || way == dossier.Postal {
 		i.Marks |= OnPaper
 	}
+	i.Marks |= indexMarks(s, pl)
 	if scanned(s) {
 		i.Marks |= Scanned
 	}
@@ -94,10 +100,30 @@ func OfDossier(s dossier.State, pl dossier.Plan, c *calendar.Calendar) Item {
 		}
 	}
 	if i.Settled != Never {
-		i.Worked = worked(c, s.ClockFrom(), i.Settled, s.Stood)
+		i.Worked = worked(c, s.ClockFrom(), i.Settled, dossier.Uncounted(s))
 	}
 	return i.judged()
 }
+
+// indexMarks are those that only the index of service quality asks for.
+func indexMarks(s dossier.State, pl dossier.Plan) (m Mark) {
+	if s.Asks > 1 {
+		m |= AskedTwice
+	}
+	if b := pl.Bill(s); b.Total() > 0 || !b.Said && !pl.Procedure.Free() {
+		m |= Chargeable
+	}
+	if slices.ContainsFunc(s.Bill.Payments, paidOnline) {
+		m |= OnlineMoney
+	}
+	known := func(x dossier.Scan) bool { return x.Source == dossier.FromDossier }
+	if len(s.Submission.Reused) > 0 || slices.ContainsFunc(s.ValidScans(), known) {
+		m |= KnownPapers
+	}
+	return m
+}
+
+func paidOnline(p dossier.Payment) bool { return p.Means != dossier.Cash && p.Back == 0 }
 
 // OfRequest measures work that a root chain asks of an office; child is the zero State until it is taken in hand there.
 func OfRequest(root dossier.State, asked dossier.Child, child dossier.State, c *calendar.Calendar) Item {
@@ -105,7 +131,7 @@ func OfRequest(root dossier.State, asked dossier.Child, child dossier.State, c *
 	if child.Length > 0 && root.Submission.ForAnother() != "" && asked.ID == root.Children[0].ID {
 		i.Begun, i.Due = child.Begun, child.Due*1000 // the clock started on arrival
 	}
-	if len(dossier.Duties(child)) > 0 {
+	if len(dossier.Duties(child))+len(child.Down) > 0 {
 		i.Due = due(child, directory.Limit{}, c) // a child is never extended, so no limit is needed
 	}
 	if child.Ended() {
@@ -113,7 +139,7 @@ func OfRequest(root dossier.State, asked dossier.Child, child dossier.State, c *
 		if len(child.Wished) > 0 || child.Cause != 0 { // sent back for what the applicant lacks, or called off
 			i.Marks |= Stopped
 		}
-		i.Worked = worked(c, i.Begun, i.Settled, child.Stood)
+		i.Worked = worked(c, i.Begun, i.Settled, dossier.Uncounted(child))
 	}
 	return i.judged()
 }
@@ -155,6 +181,11 @@ func due(s dossier.State, limit directory.Limit, c *calendar.Calendar) int64 {
 			at = c.Resume(limit, at, minute(x.From), minute(x.To))
 		}
 	}
+	for _, d := range s.Down {
+		if s.Extended && d.At >= s.PutOff.At {
+			at = c.Resume(limit, at, minute(d.From), minute(d.To))
+		}
+	}
 	if s.Paused() && at.After(minute(s.Pause.At)) {
 		return Never
 	}
@@ -170,7 +201,7 @@ func due(s dossier.State, limit directory.Limit, c *calendar.Calendar) int64 {
 func minute(ms int64) time.Time { return time.UnixMilli(ms).Truncate(time.Minute) }
 
 func scanned(s dossier.State) bool {
-	n := len(s.Submission.Attachments)
+	n := len(s.Submission.Attachments) + len(s.ValidScans())
 	for _, x := range s.Supplements {
 		n += len(x.Attachments)
 	}
@@ -179,50 +210,13 @@ func scanned(s dossier.State) bool {
 
 // worked is the working time between two moments, without that in which the clock stood.
 func worked(c *calendar.Calendar, from, to int64, stood []dossier.Stretch) time.Duration {
-	d := left(c, from, to)
-	for _, x := range stood {
-		d -= left(c, x.From, x.To)
+	var d time.Duration
+	for _, x := range (dossier.Stretch{From: from, To: to}).Without(stood...) {
+		d += left(c, x.From, x.To)
 	}
-	return max(0, d)
+	return d
 }
 
 func left(c *calendar.Calendar, from, to int64) time.Duration {
 	return c.Left(time.UnixMilli(from), time.UnixMilli(to))
-}
-
-// Hold is how long an office, or the applicant, has had a dossier, in working time.
-type Hold struct {
-	Office string // "" for the applicant, who was asked for something
-	Time   time.Duration
-}
-
-// Holds tells who has had a dossier how long, from its acceptance until it was settled, or now: the office that answers for it first.
-func Holds(s dossier.State, pl dossier.Plan, c *calendar.Calendar, now int64) []Hold {
-	end := min(now, settled(s, pl))
-	out := []Hold{{Office: s.Answers(), Time: left(c, s.AcceptedAt(), end)}}
-	give := func(to string, from, until int64) {
-		d := left(c, from, min(end, until))
-		out[0].Time -= d
-		for i := range out[1:] {
-			if out[i+1].Office == to {
-				out[i+1].Time += d
-				return
-			}
-		}
-		out = append(out, Hold{to, d})
-	}
-	for _, x := range s.Children {
-		until := x.NotedAt
-		if !x.Noted {
-			until = Never
-		}
-		give(x.To, x.At, until)
-	}
-	for _, x := range s.Stood {
-		give("", x.From, x.To)
-	}
-	if s.Paused() {
-		give("", s.Pause.At, Never)
-	}
-	return out
 }

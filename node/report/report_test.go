@@ -50,6 +50,7 @@ type life struct {
 	now    time.Time
 	states []dossier.State
 	child  dossier.State
+	chain  []dossier.Signed // of the root
 }
 
 func accepted(t rapid.TB, at time.Time, limit directory.Limit, papers int) *life {
@@ -115,7 +116,7 @@ func (l *life) add(e dossier.Event, err error) bool {
 	if next.IsChild {
 		l.child = next
 	} else {
-		l.states = append(l.states, next)
+		l.states, l.chain = append(l.states, next), append(l.chain, signed)
 	}
 	return true
 }
@@ -240,7 +241,7 @@ func TestTheTableAddsUp(t *testing.T) {
 				t.Fatalf("%d carried over, %d in progress at the end of the period before", n[Carried], open)
 			}
 			open = n[Open]
-			for c := range cells {
+			for c := range Punctual {
 				if then[c] != n[c] && c != Apologised && c != Files {
 					t.Fatalf("%s from %s: %d at the end of the period, %d when asked later", c, from, then[c], n[c])
 				}
@@ -382,7 +383,7 @@ func TestWhatIsLate(t *testing.T) {
 		p := Days("2026-12-01", "2026-12-31", at("2026-12-30", 10))
 		i, _ := l.asOf(Never)
 		var have []string
-		for c := Settled; c < cells; c++ {
+		for c := Settled; c < Decided; c++ {
 			if p.Cells(i).Has(c) && c != Begun && c != Files && c != Timely {
 				have = append(have, c.String())
 			}
@@ -411,22 +412,6 @@ func TestWorkThatIsSentBack(t *testing.T) {
 		if !n.Has(Settled) || n.Has(Before) != (want == Before) || n.Has(Ended) != (want == Ended) {
 			t.Errorf("%s: counts in %b", want, n)
 		}
-	}
-}
-
-// TestWhoHadIt adds up to the working time since the acceptance.
-func TestWhoHadIt(t *testing.T) {
-	l := accepted(t, at("2026-12-01", 8), directory.Limit{Amount: 3, Unit: directory.WorkingDay}, 1)
-	for _, x := range []struct {
-		act string
-		day int
-	}{{"step", 1}, {"forward", 2}, {"answer", 4}, {"ask", 7}, {"reply", 9}} {
-		l.now = at("2026-12-01", 24*(x.day-1)+8)
-		l.do(x.act)
-	}
-	got := fmt.Sprint(Holds(l.root(), l.plan, l.days, at("2026-12-10", 8).UnixMilli()))
-	if want := fmt.Sprint([]Hold{{xa, 24 * time.Hour}, {huyen, 16 * time.Hour}, {"", 16 * time.Hour}}); got != want {
-		t.Errorf("%s, want %s", got, want)
 	}
 }
 

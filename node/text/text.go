@@ -77,6 +77,7 @@ func tables() []map[string]phrase {
 		lists,
 		teamwork,
 		outages,
+		oversight,
 		paper,
 		ratings,
 		reasons,

@@ -21,6 +21,8 @@ import (
 
 // dossierPages show staff a dossier with its files.
 type dossierPages struct {
+	raised *raisedPages
+
 	desk interface {
 		Dossier(context.Context, directory.Account, digest.Digest) (view.Dossier, error)
 		File(context.Context, directory.Account, digest.Digest, digest.Digest) (peer.File, io.ReadCloser, error)
@@ -114,6 +116,8 @@ func (h *dossierPages) deskDossier(c *call, a directory.Account) error {
 	tellSignatures(c, h.checker, v.Chain, out.Slots, out.Results)
 	out.Liaison, out.Prints = liaisonOf(c, v), append(liaisonPrints(c, v), out.Prints...)
 	out.Told, out.Team = toldOf(c.l, v.Told), h.team.teamwork(c, a, v.Chain)
+	out.Raised, out.Time = h.raised.atDesk(c, v.Code), whyURL(c, v.Chain)
+	out.Told = toldOf(c.l, v.Told)
 	for _, s := range v.Sending {
 		out.Pending = append(out.Pending,
 			c.l.T("case.pending_line", parcelWords(c.l, s.Kind)+" – "+c.name(s.To), c.l.Time(s.Since)))

@@ -20,8 +20,10 @@ type figurePages struct {
 	figures interface {
 		Counted(directory.Account, figures.Query, report.Cell, int, int) ([]figures.CountedLine, int, error)
 		Count(directory.Account, figures.Query) (figures.Table, error)
+		Definitions(directory.Date) report.Definitions
 	}
 	lookup *lookup
+	why    *whyPages
 }
 
 // askedFigures is what the address asks for: the present reporting quarter unless it names days.
@@ -82,8 +84,11 @@ func (fp *figurePages) overview(c *call, a directory.Account) error {
 	}
 	out.Heading, out.Notes = fp.lookup.periodHeading(c, in.From, in.To), figuresNotes(c, in, f)
 	out.Of, out.All = fp.lookup.fieldName(c, in.Field), figuresURL(c, "", figures.Query{From: in.From, To: in.To})
+	form := fp.figures.Definitions(in.To).FormOn(in.To)
+	out.FormTitle, out.Basis, out.Heads = c.in(form.Title), basisOf(c, form), page.HeadsOf(c.l, form.Columns)
 	if f.Total[report.Received] > 0 {
-		out.Lines, out.Facts, out.Index = figureLines(c, in, f), figureFacts(c, in, f), indexFacts(c, in, f.Total)
+		out.Lines, out.Facts = figureLines(c, in, f, form), figureFacts(c, in, f)
+		out.Index = indexFacts(c, in, f.Total)
 	}
 	if r.Total[report.Received] > 0 {
 		out.Facts = append(out.Facts, page.Fact{
@@ -99,19 +104,19 @@ func (fp *figurePages) overview(c *call, a directory.Account) error {
 	return c.show(out)
 }
 
-// termViews are the reporting periods that one asks for: this month, this quarter and the one before, this year.
+// usualTerms are the reporting periods that one asks for: this month, this quarter and the one before, this year.
+func usualTerms(today directory.Date) []report.Term {
+	return []report.Term{
+		report.TermOf(today, report.Month, 0), report.TermOf(today, report.Quarter, 0),
+		report.TermOf(today, report.Quarter, 1), report.TermOf(today, report.Year, 0),
+	}
+}
+
 func termViews(c *call, in figures.Query) (out []page.View) {
-	for _, x := range []struct {
-		span   report.Span
-		before int
-	}{{report.Month, 0}, {report.Quarter, 0}, {report.Quarter, 1}, {report.Year, 0}} {
-		t := report.TermOf(c.date(), x.span, x.before)
-		v := page.View{Here: t.From == in.From && t.To == in.To, N: -1}
+	for _, t := range usualTerms(c.date()) {
 		to := in
 		to.From, to.To = t.From, t.To
-		v.URL = figuresURL(c, "", to)
-		v.Label = termName(c.l, t)
-		out = append(out, v)
+		out = append(out, page.View{Label: termName(c.l, t), URL: figuresURL(c, "", to), Here: to == in, N: -1})
 	}
 	return out
 }
@@ -151,17 +156,18 @@ func line(in figures.Query, l figures.Line) figures.Query {
 	return in
 }
 
-func figureLines(c *call, in figures.Query, f figures.Table) (out []page.FigureLine) {
+func figureLines(c *call, in figures.Query, f figures.Table, form report.Form) (out []page.FigureLine) {
+	cells := report.CellsOf(form.Columns...)
 	for _, l := range f.Lines {
 		of := line(in, l)
-		x := page.FigureLine{Label: c.in(l.Name), Numbers: figureCells(c, of, l.Count, report.Columns()...)}
+		x := page.FigureLine{Label: c.in(l.Name), Numbers: figureCells(c, of, l.Count, cells...)}
 		if in.Field == "" {
 			x.URL = figuresURL(c, "", of)
 		}
 		out = append(out, x)
 	}
 	return append(out, page.FigureLine{
-		Label: c.l.T("figures.sum"), Sum: true, Numbers: figureCells(c, in, f.Total, report.Columns()...),
+		Label: c.l.T("figures.sum"), Sum: true, Numbers: figureCells(c, in, f.Total, cells...),
 	})
 }
 
@@ -242,7 +248,7 @@ func (fp *figurePages) counted(c *call, a directory.Account) error {
 		out.Lead = fp.lookup.fieldName(c, in.Field) + ": " + out.Lead
 	}
 	for _, l := range lines {
-		out.Rows = append(out.Rows, countedCase(c, l))
+		out.Rows = append(out.Rows, fp.countedCase(c, l))
 	}
 	if skip+len(lines) < total {
 		out.More = figuresURL(c, "/list", in, "cell", cell.String(), "skip", strconv.Itoa(skip+len(lines)))
@@ -250,7 +256,7 @@ func (fp *figurePages) counted(c *call, a directory.Account) error {
 	return c.show(out)
 }
 
-func countedCase(c *call, l figures.CountedLine) page.CountedCase {
+func (fp *figurePages) countedCase(c *call, l figures.CountedLine) page.CountedCase {
 	out := page.CountedCase{
 		Code: l.Code, URL: c.base() + "/desk/dossiers/" + l.Chain.String(), Applicant: l.Applicant, Procedure: c.in(l.Line.Procedure),
 		Begun: time.UnixMilli(l.Begun), Late: l.Late,
@@ -263,11 +269,7 @@ func countedCase(c *call, l figures.CountedLine) page.CountedCase {
 	}
 	var held []string
 	for _, h := range l.Holds {
-		who := c.l.T("figures.applicant")
-		if h.Code != "" {
-			who = c.name(h.Ref)
-		}
-		held = append(held, who+" "+c.l.Worked(h.Time))
+		held = append(held, fp.why.keeper(c, h.Keeper)+" "+c.l.Worked(h.Time))
 	}
 	if len(held) > 0 {
 		out.Held = c.l.T("figures.held", strings.Join(held, "; "))
@@ -302,28 +304,34 @@ func (fp *figurePages) figuresTable(c *call, a directory.Account) error {
 	return fp.made.send(c, name+".xlsx", workbook, b)
 }
 
-// statutory is form II.06a of Circular 01/2020/TT-VPCP.
-func (fp *figurePages) statutory(c *call, in figures.Query, f figures.Table) sheet.Form {
-	h := func(key string, under ...sheet.Heading) sheet.Heading {
-		return sheet.Heading{Text: c.l.T(key), Width: 11, Under: under}
+func headings(c *call, columns []report.Column) (out []sheet.Heading) {
+	for _, x := range columns {
+		out = append(out, sheet.Heading{Text: c.in(x.Name), Width: 11, Under: headings(c, x.Under)})
 	}
+	return out
+}
+
+func basisOf(c *call, f report.Form) string {
+	return strings.TrimSpace(c.in(f.Basis) + " " + c.in(f.Unconfirmed))
+}
+
+// statutory fills in the form that holds for the period.
+func (fp *figurePages) statutory(c *call, in figures.Query, f figures.Table) sheet.Form {
+	form := fp.figures.Definitions(in.To).FormOn(in.To)
+	h := func(key string) sheet.Heading { return sheet.Heading{Text: c.l.T(key), Width: 44} }
 	first, about := h("figures.field"), []string{
-		strings.ToUpper(c.l.T("figures.form")), fp.lookup.periodHeading(c, in.From, in.To),
+		strings.ToUpper(c.in(form.Title)), fp.lookup.periodHeading(c, in.From, in.To),
 	}
 	if in.Field != "" {
 		first, about = h("col.procedure"), append(about, c.l.T("figures.field")+": "+fp.lookup.fieldName(c, in.Field))
 	}
-	first.Width = 44
 	out := sheet.Form{
-		Name:  c.l.T("figures.sheet"),
-		Above: append(append(about, c.l.T("figures.unit")), figuresNotes(c, in, f)...),
-		Head: []sheet.Heading{first,
-			h("figures.received", h("figures.all"), h("figures.new", h("figures.online"), h("figures.counter")), h("figures.carried")),
-			h("figures.settled", h("figures.all"), h("figures.before"), h("figures.on_time"), h("figures.late")),
-			h("figures.open", h("figures.all"), h("figures.in_time"), h("figures.late"))},
+		Name:  c.in(form.Name),
+		Above: append(append(about, c.l.T("figures.unit"), basisOf(c, form)), figuresNotes(c, in, f)...),
+		Head:  append([]sheet.Heading{first}, headings(c, form.Columns)...),
 		Below: []string{c.l.T("figures.made_by"), c.l.T("figures.head")},
 	}
-	for _, l := range figureLines(c, in, f) {
+	for _, l := range figureLines(c, in, f, form) {
 		row := []any{l.Label}
 		for _, n := range l.Numbers {
 			row = append(row, int64(n.N))

@@ -23,7 +23,7 @@ type framer struct {
 func (fr *framer) frame(c *call) page.Frame {
 	f := page.Frame{
 		Lang: c.l, Site: c.door, Path: c.other(), Province: c.in(fr.edition.Genesis().Province), User: c.user,
-		Admin: c.admin, Now: c.now(), CSS: page.CSS(c.door).Path,
+		Admin: c.admin, Head: c.head, Now: c.now(), CSS: page.CSS(c.door).Path,
 		Office: fr.lookup.thisOffice(c),
 	}
 	if done := c.done(); done != "" {

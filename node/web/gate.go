@@ -5,6 +5,7 @@ import (
 	"errors"
 	"net/http"
 	"net/url"
+	"slices"
 	"strings"
 	"time"
 
@@ -254,6 +255,7 @@ func (gt *gate) person(at stage, h func(*call, directory.Account) error) handler
 			return c.lead(s)
 		}
 		c.admin, c.atWork = gt.rights.IsAdmin(a), at == stageNone
+		c.head = slices.Contains(gt.roles(a), directory.Signatory)
 		return h(c, a)
 	}
 }

@@ -28,6 +28,8 @@ import (
 
 // myPages show citizens their own dossiers.
 type myPages struct {
+	raised *raisedPages
+
 	drafts interface {
 		List(context.Context, premises.Citizen) ([]view.Draft, error)
 		LostReply(premises.Citizen, digest.Digest) (ledger.SentReply, bool, error)
@@ -150,6 +152,7 @@ func (h *myPages) dossier(c *call, who premises.Citizen) error {
 	}
 	out.Contacts, out.Onward = h.lookup.contacts(c, v.Office, v.Holder), onward(c, v)
 	out.Forgotten = forgotten(c.l, v)
+	out.Raised = h.raised.forApplicant(c, code, v.Status, v.Office, v.Holder)
 	v.Looks, out.LookPages = paged(c, "/dossiers/"+code, "looks", v.Looks)
 	for _, l := range v.Looks {
 		out.Looks = append(out.Looks, page.Look{

@@ -18,6 +18,8 @@ import (
 
 // trackPages tell how far a dossier is to whoever has its code and a proof.
 type trackPages struct {
+	raised *raisedPages
+
 	gate    greeter
 	limiter *session.Limiter
 	lookup  *lookup
@@ -65,6 +67,7 @@ func (h *trackPages) trackDo(c *call) error {
 	if out.Contacts = h.lookup.contacts(c, t.Office, t.Holder); hasDate(t) {
 		out.Calendar, out.Once = []page.Row{{Label: "code", Value: code}, {Label: "last", Value: last}}, newOnce()
 	}
+	out.Raised = h.raised.forApplicant(c, t.Code, t.Status, t.Office, t.Holder)
 	if t.Status.Ended() {
 		out.Rate, out.Once = []page.Row{{Label: "code", Value: code}, {Label: "last", Value: last}}, newOnce()
 	}

@@ -121,6 +121,7 @@ func newSite(o *office.Office, n Node) *site {
 	s.wireCounter(o)
 	s.wireFiling(o)
 	s.wireManagement(o, n)
+	s.wireOversight(o)
 	s.wireScans(o)
 	s.wireDelivery(o)
 	s.wireComplaints(o)
@@ -213,7 +214,6 @@ func (s *site) wireManagement(o *office.Office, n Node) {
 	s.handOver = &handOverPages{giver: &o.Giver, rights: &o.Rights}
 	s.fees = &feePages{staff: &o.Staff, till: &o.Till}
 	s.wireMoney(o)
-	s.wireOversight(o)
 	s.takings = &takingsPages{lookup: s.lookup, made: s.made, till: &o.Till}
 	s.beneath = &officePages{figures: &o.Figures, lookup: s.lookup, offices: n.Offices}
 	s.figures = &figurePages{figures: &o.Figures, lookup: s.lookup, made: s.made}

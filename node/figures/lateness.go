@@ -1,0 +1,100 @@
+package figures
+
+import (
+	"cmp"
+	"errors"
+	"slices"
+	"time"
+
+	"motcua/crypto/digest"
+	"motcua/directory"
+	"motcua/node/dossier"
+	"motcua/node/ledger"
+	"motcua/node/premises"
+	"motcua/node/report"
+	"motcua/node/store"
+)
+
+// Course is how the time of a dossier, or of another office's request, was spent.
+type Course struct {
+	Row       store.Row
+	Procedure directory.Procedure
+	Item      report.Item // zero for what figures leave out
+	Legs      []report.Leg
+	Behind    time.Duration // the working time since it was due, until it was settled or now
+	Late      bool
+}
+
+// CourseOf tells the time of a chain apart. The caller has checked who asks.
+func (ct *Counter) CourseOf(chain digest.Digest) (out Course, err error) {
+	err = ct.Store.View(func(t *store.Tx) error { out, err = ct.course(t, chain); return err })
+	return out, premises.AsNotFound("course", err)
+}
+
+func (ct *Counter) course(t *store.Tx, id digest.Digest) (out Course, err error) {
+	days, err := ct.Days()
+	if err != nil {
+		return out, err
+	}
+	if out.Row, err = t.Rows().Get(id); err != nil {
+		return out, err
+	}
+	chain, pl, err := ct.chainOf(t, out.Row)
+	if err != nil {
+		return out, err
+	}
+	now, asked := ct.Now().UnixMilli(), int64(0)
+	if i, err := report.Unpack(out.Row.Figure); err == nil {
+		if out.Item, out.Late = i, i.Due < min(now, i.Settled); out.Late {
+			out.Behind = days.Left(time.UnixMilli(i.Due), time.UnixMilli(min(now, i.Settled)))
+		}
+		if i.Asked {
+			asked = i.Begun
+		}
+	}
+	out.Procedure = pl.Procedure
+	out.Legs, err = report.Legs(chain, pl, days, asked, now)
+	return out, err
+}
+
+// chainOf reads the chain of a row. A request that nobody has taken in hand has none.
+func (ct *Counter) chainOf(t *store.Tx, r store.Row) ([]dossier.Signed, dossier.Plan, error) {
+	chain, root, err := ledger.ReadChain(t, cmp.Or(r.Parent, r.Chain))
+	if err != nil {
+		return nil, dossier.Plan{}, err
+	}
+	pl, err := ct.Routes.PlanOf(root)
+	if err != nil || r.Kind != store.RowChild {
+		return chain, pl, err
+	}
+	chain, child, err := ledger.ReadChain(t, r.Chain)
+	if errors.Is(err, store.ErrNotFound) {
+		return nil, pl, nil
+	}
+	return chain, pl.Asked(child), err
+}
+
+// Late returns the chains that were late in a period, own dossiers and others' requests alike: first those still in
+// progress, the longest overdue first; then the settled ones, the latest first.
+func (ct *Counter) Late(actor directory.Account, in Query) (out []digest.Digest, err error) {
+	items := map[digest.Digest]report.Item{}
+	for _, in.Requests = range []bool{false, true} {
+		r, err := ct.readingFor(actor, in)
+		if err != nil {
+			return nil, err
+		}
+		err = r.each(func(i report.Item, s report.Cells, _ *work, chain digest.Digest) error {
+			if s.Has(report.Late) || s.Has(report.Overdue) {
+				items[chain], out = i, append(out, chain)
+			}
+			return nil
+		})
+		if err != nil {
+			return nil, err
+		}
+	}
+	slices.SortStableFunc(out, func(a, b digest.Digest) int {
+		return cmp.Or(cmp.Compare(items[b].Settled, items[a].Settled), cmp.Compare(items[a].Due, items[b].Due))
+	})
+	return out, nil
+}

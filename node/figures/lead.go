@@ -1,0 +1,138 @@
+package figures
+
+import (
+	"cmp"
+	"math"
+	"slices"
+	"time"
+
+	"motcua/crypto/digest"
+	"motcua/directory"
+	"motcua/node/peer"
+	"motcua/node/premises"
+	"motcua/node/report"
+	"motcua/node/store"
+)
+
+// Definitions are the forms and the index for a period that ends on a day.
+func (ct *Counter) Definitions(on directory.Date) report.Definitions {
+	return premises.AnnexOn[report.Definitions](ct.Premises, report.Annex, on, report.Builtin())
+}
+
+// Quality is how well an office has served in a period.
+type Quality struct {
+	Numbers report.Numbers // that the index is scored by
+	Paces   []Pace         // by procedure, the slowest against its legal time first
+	Pace    Pace           // of all
+	Whole   bool           // as in Table
+	Ready   bool
+}
+
+// Pace is the working time that some dossiers took until their result, and that the law gave them.
+type Pace struct {
+	Procedure   string
+	Name        directory.Text
+	N           int
+	Took, Legal float64 // minutes, of all together
+}
+
+func (p *Pace) add(took, legal time.Duration) {
+	p.N, p.Took, p.Legal = p.N+1, p.Took+took.Minutes(), p.Legal+legal.Minutes()
+}
+
+// Shorter is by how many percent they were quicker than the law asks; negative where they were slower.
+func (p Pace) Shorter() int { return int(math.Floor(100*(p.Legal-p.Took)/max(1, p.Legal) + 1e-9)) }
+
+// Quality counts what an officer may look at.
+func (ct *Counter) Quality(actor directory.Account, in Query) (out Quality, err error) {
+	r, err := ct.readingFor(actor, in)
+	if err != nil {
+		return out, err
+	}
+	said, err := ct.Complaints.Count(in.From, in.To)
+	if err != nil {
+		return out, err
+	}
+	disliked, err := ct.disliked(r.period, said.Dossiers)
+	if err != nil {
+		return out, err
+	}
+	g := gathered{reading: r, disliked: disliked, paces: map[string]*Pace{}, paidOnline: map[string]bool{}}
+	if err := r.each(g.add); err != nil {
+		return out, err
+	}
+	out = Quality{Numbers: g.numbers(), Pace: g.all, Whole: !r.hidden, Ready: r.ready}
+	for _, p := range g.paces {
+		out.Paces = append(out.Paces, *p)
+	}
+	slices.SortFunc(out.Paces, func(a, b Pace) int {
+		return cmp.Or(cmp.Compare(a.Shorter(), b.Shorter()), cmp.Compare(a.Procedure, b.Procedure))
+	})
+	out.Numbers[report.Feedback] = said.Settled + said.Overdue
+	out.Numbers[report.FeedbackInTime], out.Numbers[report.FeedbackGood] = said.InTime, said.Good
+	return out, nil
+}
+
+// disliked are the dossiers that were complained of, or rated badly in a period, even if the rating was replaced.
+func (ct *Counter) disliked(p report.Period, complainedOf []string) (map[digest.Digest]bool, error) {
+	out := map[digest.Digest]bool{}
+	return out, ct.Store.View(func(t *store.Tx) error {
+		all, err := t.Ratings(p.From, p.Until, math.MaxInt)
+		for _, r := range all {
+			out[r.Chain] = peer.Grade(max(r.Grade, r.Before)) == peer.Dissatisfied
+		}
+		for _, code := range complainedOf {
+			if row, err := t.Rows().ByCode(code); err == nil {
+				out[row.Chain] = true
+			}
+		}
+		return err
+	})
+}
+
+// gathered is a Quality in the making.
+type gathered struct {
+	reading    *reading
+	disliked   map[digest.Digest]bool
+	dislikes   int
+	count      report.Count
+	paidOnline map[string]bool // has the procedures in which something was to pay
+	paces      map[string]*Pace
+	all        Pace
+}
+
+func (g *gathered) add(i report.Item, s report.Cells, of *work, chain digest.Digest) error {
+	g.count.Add(s)
+	if g.disliked[chain] {
+		g.dislikes++
+	}
+	if s.Has(report.WithFee) {
+		g.paidOnline[i.Procedure] = g.paidOnline[i.Procedure] || s.Has(report.PaidOnline)
+	}
+	if !s.Has(report.Decided) {
+		return nil
+	}
+	begun, days := time.UnixMilli(i.Begun), g.reading.days
+	due, _, err := days.Due(begun, of.procedure.Limit)
+	if err != nil {
+		return nil // this node does not know its procedure, and so not its legal time
+	}
+	if g.paces[i.Procedure] == nil {
+		g.paces[i.Procedure] = &Pace{Procedure: i.Procedure, Name: of.procedure.Name}
+	}
+	legal := days.Left(begun, due).Round(time.Minute)
+	g.paces[i.Procedure].add(i.Worked, legal)
+	g.all.add(i.Worked, legal)
+	return nil
+}
+
+func (g *gathered) numbers() report.Numbers {
+	n := g.count.Numbers()
+	n[report.Content] = max(0, g.count[report.Punctual]-g.dislikes)
+	for _, online := range g.paidOnline {
+		if n[report.FeeProcedures]++; online {
+			n[report.OnlineProcedures]++
+		}
+	}
+	return n
+}
