@@ -33,7 +33,7 @@ var pure = []string{
 	"directory/catalogue", "directory/catalogue/sheet", "directory/holiday", "directory/input", "directory/verdict",
 	"directory/search", "node/guide",
 	"directory/course", "directory/tariff", "node/ereceipt",
-	"node/act", "node/pades", "node/pdf",
+	"node/act", "node/docx", "node/pades", "node/pdf",
 	"node/formset", "node/pocket", "node/printout", "node/scan", "node/stamp",
 	"node/calendar", "node/damage", "node/dossier", "node/evidence", "node/form", "node/hall", "node/letter", "node/report", "directory/fold", "node/text", "node/vietqr",
 	"node/sheet",

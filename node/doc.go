@@ -54,6 +54,7 @@
 //   - [motcua/node/ledger]: chains in the store, their rows and tracks, and who has looked at them.
 //   - [motcua/node/people]: accounts, sessions and rights.
 //   - [motcua/node/team]: who has which dossier, deputies, and notes that stay in the office.
+//   - [motcua/node/colleague]: the accounts that the office's admin makes, and their letters.
 //   - [motcua/node/signing]: the certified keys of office and officials, and the record of their uses.
 //   - [motcua/node/apikey]: the keys of programs, which come by [motcua/node/api].
 //   - [motcua/node/till]: the bank account, takings, the day's closing, and electronic receipts
@@ -80,6 +81,7 @@
 //   - [motcua/node/delivery]: returns results at any desk, by post or electronically.
 //   - [motcua/node/liaison]: consults offices, writes to outside bodies, hands out partial results.
 //   - [motcua/node/filing]: filing without an account; drafts that move, travel as files, and take papers in pieces.
+//   - [motcua/node/proposal]: drafts of results ([motcua/node/docx]), proposals, and the signatory's queue.
 //   - [motcua/node/counter]: receives people who come with paper.
 //   - [motcua/node/office]: acts and post; it wires all rooms.
 package node

@@ -19,6 +19,7 @@ import (
 	"motcua/directory/search"
 	"motcua/directory/server"
 	"motcua/directory/tariff"
+	"motcua/node/colleague"
 	"motcua/node/complaint"
 	"motcua/node/counter"
 	"motcua/node/formset"
@@ -48,6 +49,7 @@ func annexKinds() []annexKind {
 		{name: complaint.Annex, dated: true, builtin: complaint.Builtin, lint: complaint.Lint},
 		{name: report.Annex, dated: true, builtin: report.Builtin, lint: report.Lint},
 		{name: stall.Annex, dated: true, builtin: stall.Builtin, lint: stall.Lint},
+		{name: directory.StaffingAnnex, dated: true, builtin: directory.BuiltinStaffing, lint: colleague.Lint},
 		{name: guide.Annex, builtin: guide.Builtin, lint: guide.Lint},
 		{name: search.Annex, builtin: search.Builtin, lint: search.Lint},
 	}

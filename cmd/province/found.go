@@ -19,6 +19,7 @@ import (
 	"motcua/directory"
 	"motcua/directory/khanhhoa"
 	"motcua/directory/server"
+	"motcua/node/people"
 	node "motcua/node/server"
 	"motcua/node/session"
 )
@@ -178,6 +179,9 @@ func (f *founder) accounts(ctx context.Context) ([]server.AccountRequest, error)
 			for _, role := range r.roles {
 				a.Grants = append(a.Grants, directory.Grant{Office: o.Code, Role: role})
 			}
+			if a.Grants[0].Role == directory.DeskOfficer {
+				a.Grants[0].Steps = people.DeskSteps()
+			}
 			out = append(out, server.AccountRequest{Account: a})
 			f.logins = append(f.logins, Login{Login: a.Login, Who: o.Name + ", " + demoRoles[i].who})
 		}
@@ -202,15 +206,8 @@ func (f *founder) accounts(ctx context.Context) ([]server.AccountRequest, error)
 	})
 }
 
-var passwordText = base32.NewEncoding("abcdefghijkmnpqrstuvwxyz23456789").WithPadding(base32.NoPadding)
-
-// NewPassword makes a random password of 60 bits in letters and digits that are told apart on paper.
-func NewPassword() string {
-	b := make([]byte, 8)
-	rand.Read(b)
-	s := passwordText.EncodeToString(b)[:12]
-	return s[:4] + "-" + s[4:8] + "-" + s[8:]
-}
+// NewPassword makes the first password of an account.
+func NewPassword() string { return session.FirstPassword() }
 
 // NewAccountID makes a random account id of 80 bits.
 func NewAccountID() directory.AccountID {

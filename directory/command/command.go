@@ -165,6 +165,7 @@ var kinds = map[Kind]struct {
 	KindChangeFactor:  {"change factor", func() Command { return new(ChangeFactor) }},
 	KindChangeGrants:  {"change grants", func() Command { return new(ChangeGrants) }},
 	KindDelegate:      {"delegate", func() Command { return new(Delegate) }},
+	KindAddColleague:  {"add colleague", func() Command { return new(AddColleague) }},
 	KindEndSessions:   {"end sessions", func() Command { return new(EndSessions) }},
 	KindCloseAccount:  {"close account", func() Command { return new(CloseAccount) }},
 	KindIssueReset:    {"issue reset", func() Command { return new(IssueReset) }},

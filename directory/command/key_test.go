@@ -23,6 +23,10 @@ func TestKeyCommandsKeepTheirForm(t *testing.T) {
 	r.Old.Signature, r.New.Signature, r.TLS = make([]byte, record.SignatureSize), make([]byte, record.SignatureSize), make([]byte, 70)
 	for name, c := range map[string]command.Command{
 		"kind-40": &command.TakeKeys{Office: "H32.22327", Rotation: r},
+		"kind-100": &command.AddColleague{By: by(), Account: directory.Account{
+			ID: "a2", Login: "hoa", Kind: directory.Staff, Name: "Hoa", Verifier: "verifier",
+			Grants: []directory.Grant{{Office: "H32.22693", Role: directory.DeskOfficer}},
+		}},
 		"kind-50": &command.EndSessions{ID: "a1", By: by()},
 		"kind-41": &command.VoidToken{Hash: digest.Of([]byte("token"))},
 

@@ -12,6 +12,7 @@ package command
 //	   refusals are stored as codes: see LevelCodes; reforms are revised: see LevelRevise
 //	   accounts with a passport or a foreign telephone number: see LevelAbroad
 //	   people end their sessions at every office: see EndSessions
+//	   an office's admin makes accounts: see AddColleague
 //	   the catalogue has annexes: see LevelAnnex; offices tell what was sought in vain: see ReportSought
 const Level = 6
 

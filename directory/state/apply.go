@@ -93,6 +93,8 @@ func (t *transition) change(c command.Command) (any, error) {
 		return t.changePublic(c)
 	case command.KindMakeAccount / 10, command.KindEndSessions / 10:
 		return t.changeAccounts(c)
+	case command.KindAddColleague / 10:
+		return t.changeAccounts(c)
 	case command.KindTakeKeys / 10:
 		return t.changeKeys(c)
 	}
@@ -187,6 +189,8 @@ func (t *transition) changeAccounts(c command.Command) (any, error) {
 		return t.changeGrants(c)
 	case *command.Delegate:
 		return t.delegate(c)
+	case *command.AddColleague:
+		return addColleague(t, c)
 	case *command.EndSessions:
 		return endSessions(t, c)
 	case *command.CloseAccount:

@@ -9,6 +9,8 @@ const (
 	AccountTooLarge           Rule = "account_too_large"
 	AccountUnchanged          Rule = "account_unchanged"
 	BadResetCode              Rule = "bad_reset_code"
+	ColleagueDenied           Rule = "colleague_denied"
+	ColleaguesFull            Rule = "colleagues_full"
 	DelegateElsewhere         Rule = "delegate_elsewhere"
 	DelegationBeyondGrant     Rule = "delegation_beyond_grant"
 	DelegationDenied          Rule = "delegation_denied"
@@ -62,6 +64,8 @@ var accountRules = map[Rule]wording{
 	AccountMerged:         {directory.Conflict, "the account has become part of another: change that one"},
 	AccountUnchanged:      {directory.Conflict, "the account is so already"},
 	BadResetCode:          {directory.Denied, "the code does not fit, was used, or has ended: ask for another"},
+	ColleagueDenied:       {directory.Denied, "an admin makes accounts of the own office, in the roles that are allowed"},
+	ColleaguesFull:        {directory.Invalid, "the office has all the accounts that it may make: ask province IT"},
 	DelegateElsewhere:     {directory.Denied, "a delegation goes to somebody who serves in the same office"},
 	DelegationExists:      {directory.Conflict, "there is a delegation of this id"},
 	DelegationNotStaff:    {directory.Conflict, "one of the accounts is disabled or not of staff"},

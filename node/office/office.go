@@ -32,6 +32,7 @@ import (
 	"motcua/node/premises"
 	"motcua/node/press"
 	"motcua/node/proof"
+	"motcua/node/proposal"
 	"motcua/node/regain"
 	"motcua/node/result"
 	"motcua/node/signing"
@@ -108,6 +109,7 @@ type Office struct {
 	Recalls    result.Recalls
 	Signatures result.Checker
 	Results    Results
+	Proposals  proposal.Queue
 
 	Reports Reports
 }

@@ -97,11 +97,7 @@ func (rs *Results) keep(
 	ctx context.Context, actor directory.Account, h ledger.Held, g Given,
 ) (dossier.Attachment, error) {
 	if g.Draft != nil {
-		c := result.Case{
-			Code: h.Root.Code, Applicant: h.Root.Submission.Applicant.Name, Procedure: h.Plan.Procedure.Name.VI,
-			Ref: dossier.RefAfter(h.State.Head),
-		}
-		signed, err := rs.Issuer.Sign(ctx, actor, c, *g.Draft, g.PIN)
+		signed, err := rs.Issuer.Sign(ctx, actor, result.CaseOf(h), *g.Draft, g.PIN)
 		if err != nil {
 			return dossier.Attachment{}, err
 		}

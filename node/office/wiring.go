@@ -43,6 +43,7 @@ func assemble(c Config) *Office {
 	o.wireResults(c)
 	o.wireEndings()
 	o.wireComplaints()
+	o.wireProposals()
 	o.Accounts.Prepare()
 	o.Till.Prepare()
 	o.Notifier.Prepare()

@@ -41,6 +41,8 @@ func Samples() []Sample {
 		sampleLetters(s)
 		sampleMoney(s)
 		sampleScans(s)
+		sampleProposals(s)
+		sampleColleagues(s)
 		sampleHall(s)
 		sampleOpinions(s)
 		sampleComplaints(s)

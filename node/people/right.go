@@ -148,6 +148,8 @@ func (rt *Rights) rowWork(r store.Row, p directory.Procedure) (k act.Kind, ws []
 	switch {
 	case i < 0:
 		return act.Reported, []directory.Work{{Field: p.Field, Procedure: p.Code, Kind: directory.StepCheck}}
+	case r.SentBack():
+		return act.StepDone, []directory.Work{asking(p, p.Route[max(i-1, 0)])}
 	case p.Route[i].Kind == directory.StepReturn:
 		return act.Returned, []directory.Work{workOn(p, p.Route[i])}
 	case r.Kind == store.RowRoot && p.Route[i].Elsewhere():

@@ -66,6 +66,7 @@ type Factors interface {
 
 // Grants are the changes of roles and delegations. The directory judges who may.
 type Grants interface {
+	AddColleague(context.Context, client.By, directory.Account) ([]directory.Account, error)
 	ChangeGrants(
 		ctx context.Context, by client.By, id directory.AccountID, add, remove []directory.Grant, reason string,
 	) ([]directory.Account, error)

@@ -10,5 +10,7 @@
 //     its number, [U+4E2D].
 //   - The font is embedded, has the widths of Times New Roman, and its text copies out as NFC.
 //
+// A [Document] keeps its author's layout instead. It is refused where it does not fit, or the font lacks a character.
+//
 // The font is a cut of Liberation Serif: see font/LICENSE and font/make.py.
 package printout

@@ -186,6 +186,10 @@ func (m *Mender) find(name digest.Digest) (p lackingFile, err error) {
 }
 
 func (m *Mender) findAt(owner string, p *lackingFile) error {
+	if size, ok := ledger.SealedSize(owner); ok {
+		p.sealed = size
+		return nil
+	}
 	var files []dossier.Attachment
 	if id, ok := strings.CutPrefix(owner, ledger.DraftOwner("")); ok {
 		err := m.Store.View(func(t *store.Tx) error {

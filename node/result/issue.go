@@ -1,6 +1,7 @@
 package result
 
 import (
+	"cmp"
 	"context"
 	"crypto/sha256"
 	"errors"
@@ -11,6 +12,8 @@ import (
 
 	"motcua/directory"
 	"motcua/directory/fold"
+	"motcua/node/dossier"
+	"motcua/node/ledger"
 	"motcua/node/letter"
 	"motcua/node/pades"
 	"motcua/node/pdf"
@@ -38,6 +41,8 @@ type Draft struct {
 	Role   string // the signatory's, one or more lines
 	Text   string
 	PDF    []byte
+	// Stamping is shared by the drafts of one batch; nil for a draft that is signed alone.
+	Stamping *Stamping
 }
 
 // FileName names the signed file.
@@ -49,7 +54,8 @@ func (d Draft) FileName() string {
 // result as a draft: checks would go by the recall of the first, and miss that of the second.
 var ErrSignedDraft = errors.New("the draft is a result already, or has a signature that is not valid")
 
-func (d Draft) checkSignatures(now time.Time) error {
+// CheckSignatures refuses a PDF whose signatures would spoil the result.
+func (d Draft) CheckSignatures(now time.Time) error {
 	if !pades.LooksSigned(d.PDF) {
 		return nil
 	}
@@ -71,6 +77,11 @@ func IsUnreadable(err error) bool {
 type Case struct {
 	Code, Applicant, Procedure string
 	Ref                        string // see dossier.RefAfter; "" in a preview
+}
+
+// CaseOf is the case of the result that the next event of a chain gives.
+func CaseOf(h ledger.Held) Case {
+	return Case{h.Root.Code, h.Root.Submission.Applicant.Name, h.Plan.Procedure.Name.VI, dossier.RefAfter(h.State.Head)}
 }
 
 // Role returns the title that goes with the actor's key, or the [signer.Refusal] why the actor cannot sign.
@@ -98,7 +109,7 @@ func (is *Issuer) Preview(actor directory.Account, c Case, d Draft) ([]byte, err
 // Sign returns the result with both signatures. Its error wraps a [signer.Refusal], pades.ErrCertified,
 // [ErrSignedDraft], or an error of package pdf about the draft.
 func (is *Issuer) Sign(ctx context.Context, actor directory.Account, c Case, d Draft, pin string) ([]byte, error) {
-	if err := d.checkSignatures(is.Now()); err != nil {
+	if err := d.CheckSignatures(is.Now()); err != nil {
 		return nil, err
 	}
 	keys, err := is.keys(ctx, signing.Purpose{Actor: actor, What: "result", Subject: c.Code}, pin)
@@ -119,7 +130,7 @@ func (is *Issuer) Sign(ctx context.Context, actor directory.Account, c Case, d D
 	}
 	o := pades.Options{
 		At: now, Reason: text.VI.T("result.sheet_reason", c.Code), Mark: string(is.Code) + " " + c.Ref + " " + word,
-		Stamp: is.stamper(ctx), Page: at.page, Next: keys[1].Chain[0],
+		Stamp: is.stamper(ctx, cmp.Or(d.Stamping, new(Stamping))), Page: at.page, Next: keys[1].Chain[0],
 	}
 	hand, err := signer.ReadPicture(keys[0].Picture)
 	if err != nil {
@@ -150,15 +161,18 @@ func signWith(file []byte, o pades.Options, k signing.Key, picture image.Image, 
 	return pades.Sign(file, o)
 }
 
+// Stamping remembers that the time-stamping service has failed.
+type Stamping struct{ failed error }
+
 // stamper asks for time stamps until one fails. A result does not wait for a service outside the building.
-func (is *Issuer) stamper(ctx context.Context) func([]byte) []byte {
-	var failed error
+func (is *Issuer) stamper(ctx context.Context, s *Stamping) func([]byte) []byte {
 	return func(request []byte) (response []byte) {
-		if failed != nil {
+		if s.failed != nil {
 			return nil
 		}
-		if response, failed = is.Keys.Stamp(ctx, request); failed != nil && !errors.Is(failed, signer.ErrNoStamps) {
-			is.Log.Warn("a result is signed without a time stamp", "err", failed)
+		response, s.failed = is.Keys.Stamp(ctx, request)
+		if s.failed != nil && !errors.Is(s.failed, signer.ErrNoStamps) {
+			is.Log.Warn("a result is signed without a time stamp", "err", s.failed)
 		}
 		return response
 	}
@@ -180,9 +194,7 @@ func (is *Issuer) sheet(actor directory.Account, c Case, d Draft) printout.Sheet
 		Signs: []printout.Sign{{Role: strings.ToUpper(d.Role), Name: actor.Name}},
 		Notes: []string{l.T("result.sheet_note", actor.Name, head.Name, l.Time(now))},
 	}
-	if !strings.HasPrefix(s.Issuer, "UBND") && !strings.HasPrefix(fold.Fold(s.Issuer), "uy ban nhan dan") {
-		s.Above = strings.ToUpper(head.Above) // a People's Committee names no body above it
-	}
+	s.Above = strings.ToUpper(Above(head))
 	if d.PDF != nil {
 		s.Title = l.T("result.sheet_page")
 		d.Text = l.T("result.sheet_belongs", d.Title, d.Number)
@@ -196,4 +208,12 @@ func (is *Issuer) sheet(actor directory.Account, c Case, d Draft) printout.Sheet
 		}
 	}
 	return s
+}
+
+// Above is the body that stands above the issuer of a result. A People's Committee names none.
+func Above(head letter.Head) string {
+	if name := fold.Fold(head.Name); strings.HasPrefix(name, "ubnd") || strings.HasPrefix(name, "uy ban nhan dan") {
+		return ""
+	}
+	return head.Above
 }

@@ -65,7 +65,7 @@ func TestGoldenDerivedRows(t *testing.T) {
 	var dump bytes.Buffer
 	update(t, s, func(tx *Tx) error {
 		row.Copy, row.Born, row.Place = true, 1985, "Thôn 1"
-		handle := func(h *Handling) { *h = Handling{"officer", "back", 2} }
+		handle := func(h *Handling) { *h = Handling{Officer: "officer", News: "back", Notes: 2} }
 		err := errors.Join(tx.Rows().Put(row), tx.Rows().Handle(row.Chain, handle))
 		for _, k := range tx.pending(nil, nil) {
 			fmt.Fprintf(&dump, "%x = %x\n", k, tx.own.writes[k])

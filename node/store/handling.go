@@ -12,6 +12,9 @@ type Handling struct {
 	Officer directory.AccountID `cbor:"1,keyasint,omitempty"` // to whom the chain is assigned
 	News    string              `cbor:"2,keyasint,omitempty"` // what has come in and was not seen yet
 	Notes   int                 `cbor:"3,keyasint,omitempty"` // how many notes colleagues have written
+	// Proposed and Back are the step whose decision was proposed to the signatory, or sent back from there.
+	Proposed string `cbor:"100,keyasint,omitempty"`
+	Back     string `cbor:"101,keyasint,omitempty"`
 }
 
 // Handle changes the handling of a chain. It fails with ErrNotFound where the chain has no row.
@@ -26,6 +29,9 @@ func (rs Rows) Handle(chain digest.Digest, change func(*Handling)) error {
 	}
 	return rs.write(r)
 }
+
+// SentBack tells whether the decision at hand waits for its specialist again.
+func (r Row) SentBack() bool { return r.Step != "" && r.Handling.Back == r.Step }
 
 // Own tells whether a row is this office's work, present or past.
 func (r Row) Own() bool { return !r.Copy || r.Bucket != "" }

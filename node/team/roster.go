@@ -36,10 +36,11 @@ type task struct {
 	bucket, procedure, step string
 	version                 uint32
 	kind                    store.RowKind
+	sentBack                bool
 }
 
 func taskOf(r *store.Row) task {
-	return task{r.Handling.Officer, r.Bucket, r.Procedure, r.Step, r.ProcVersion, r.Kind}
+	return task{r.Handling.Officer, r.Bucket, r.Procedure, r.Step, r.ProcVersion, r.Kind, r.SentBack()}
 }
 
 // Roster reads the roster.

@@ -198,7 +198,7 @@ var account = map[string]phrase{
 
 	"staff.title":         {"Nhân sự và vai trò", "Staff and roles"},
 	"staff.lead":          {"Những người có vai trò tại cơ quan này. Chọn một người để giao vai trò, ủy quyền, cấp mã mật khẩu hoặc khóa tài khoản.", "The people with a role at this office. Choose one to give a role, delegate, issue a password code or disable the account."},
-	"staff.help":          {"Tài khoản mới, vai trò Người ký duyệt và Quản trị hệ thống do bộ phận công nghệ thông tin của tỉnh giao.", "New accounts, signatories and administrators are made by the IT team of the province."},
+	"staff.help":          {"Vai trò Người ký duyệt và Quản trị hệ thống do bộ phận công nghệ thông tin của tỉnh giao.", "Signatories and administrators are made by the IT team of the province."},
 	"staff.acts":          {"Thao tác với tài khoản", "What you can do"},
 	"staff.name":          {"Họ và tên", "Name"},
 	"staff.roles":         {"Vai trò", "Roles"},

@@ -58,6 +58,8 @@ func tables() []map[string]phrase {
 		evidence,
 		results,
 		undoing,
+		proposals,
+		colleagues,
 		signatures,
 		liaison,
 		exports,

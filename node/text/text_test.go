@@ -92,6 +92,8 @@ func TestKeys(t *testing.T) {
 	made = append(made, "stamp.", "work.col_", "work.do_", "work.due_", "work.news_", "work.no_")
 	made = append(made, "counter.for.", "counter.channel.", "counter.ground.", "counter.count.", "counter.return.",
 		"counter.outcome.")
+	made = append(made, "proposal.stage.", "proposal.doubt.", "docx.", "template.field.")
+	made = append(made, "colleague.column.", "colleague.does.")
 	made = append(made, "result.", "signature.", "signer.")
 	used := map[string]bool{}
 	err := filepath.WalkDir("..", func(path string, d fs.DirEntry, err error) error {

@@ -1,6 +1,8 @@
 package web
 
 import (
+	"net/url"
+
 	"motcua/crypto/digest"
 	"motcua/directory"
 	"motcua/node/act"
@@ -106,9 +108,12 @@ func (x *actCall) faultUnless(good bool, control, key string) []page.Problem {
 	return []page.Problem{{Field: control, Text: x.l.T(key)}}
 }
 
+func typedOutcome(v url.Values) dossier.Outcome {
+	return map[string]dossier.Outcome{"approved": dossier.Approved, "rejected": dossier.Rejected}[v.Get("outcome")]
+}
+
 func readOutcome(x *actCall) []page.Problem {
-	outcomes := map[string]dossier.Outcome{"approved": dossier.Approved, "rejected": dossier.Rejected}
-	x.got.outcome = outcomes[x.typed.Get("outcome")]
+	x.got.outcome = typedOutcome(x.typed)
 	return x.faultUnless(x.got.outcome != 0, "outcome", "fault.outcome")
 }
 

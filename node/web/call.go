@@ -97,7 +97,10 @@ func (c *call) showAs(status int, p page.Page) error {
 		h.Set("Content-Security-Policy", renewed)
 		h.Del("Refresh") // the page itself comes again
 	}
-	if c.viewer != "" {
+	if c.embeds {
+		h.Set("Content-Security-Policy", h.Get("Content-Security-Policy")+"; object-src 'self'")
+	}
+	if c.viewer != "" || c.embeds {
 		h.Set("Content-Security-Policy", h.Get("Content-Security-Policy")+withFrames)
 	}
 	h.Set("Content-Type", "text/html; charset=utf-8")
@@ -176,6 +179,8 @@ type call struct {
 	viewer string
 	// around stands above the pages of a dossier.
 	around page.Around
+	// embeds tells that the page shows a PDF of this server in itself.
+	embeds bool
 	// code is the status of the page where it is neither 200 nor 422, 0 where it is one of them.
 	code int
 	// parts reads a form with files; again is that form, where it is shown again with a fault.

@@ -21,6 +21,9 @@ import (
 
 // dossierPages show staff a dossier with its files.
 type dossierPages struct {
+	proposals interface {
+		withButton(*call, directory.Account, view.Dossier, []page.Act) []page.Act
+	}
 	raised *raisedPages
 
 	desk interface {
@@ -112,6 +115,7 @@ func (h *dossierPages) deskDossier(c *call, a directory.Account) error {
 		out.EndedAt = c.l.T("case.ended_at", c.name(v.EndedAt))
 	}
 	out.Scan, out.Results = actURL(c, v, act.Scanned), linkViewer(c, v, out.Results)
+	out.Acts = h.proposals.withButton(c, a, v, out.Acts)
 	c.viewPapers(v)
 	tellSignatures(c, h.checker, v.Chain, out.Slots, out.Results)
 	out.Liaison, out.Prints = liaisonOf(c, v), append(liaisonPrints(c, v), out.Prints...)

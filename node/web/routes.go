@@ -142,6 +142,8 @@ func (s *site) deskRoutes(add func(string, handler)) {
 	add("GET /desk/dossiers/{chain}/{act}", officer(s.acts.act))
 	add("POST /desk/dossiers/{chain}/{act}", officer(s.acts.actDo))
 	s.scanRoutes(add)
+	s.proposalRoutes(add)
+	s.colleagueRoutes(add)
 	add("GET /desk/files/{chain}/{blob}", officer(s.dossiers.officeFile))
 	add("GET /desk/files/{chain}/{blob}/proof", officer(s.whole.deskProof))
 	add("GET /desk/evidence/{chain}", officer(s.evidence.evidence))

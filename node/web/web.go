@@ -80,6 +80,10 @@ type site struct {
 	delivery   *deliveryPages
 	complaints *complaintPages
 	shelf      *shelfPages
+	proposals  *proposalPages
+	signing    *signingPages
+	templates  *templatePages
+	colleagues *colleaguePages
 
 	letters   *letterPages
 	registers *registerPages
@@ -120,6 +124,8 @@ func newSite(o *office.Office, n Node) *site {
 	s.wirePrinting(o, n)
 	s.wireCounter(o)
 	s.wireFiling(o)
+	s.wireProposals(o, n)
+	s.wireColleagues(o, n)
 	s.wireManagement(o, n)
 	s.wireOversight(o)
 	s.wireScans(o)

@@ -1,0 +1,65 @@
+package colleague
+
+import (
+	"errors"
+	"strings"
+
+	"motcua/directory"
+	"motcua/node/letter"
+	"motcua/node/pdf"
+	"motcua/node/printout"
+	"motcua/node/text"
+)
+
+// Letters prints one page for each account that was made. Desk is the address at which staff sign in.
+func (m Maker) Letters(admin directory.Account, all []Entry, desk string) ([]byte, error) {
+	binder := pdf.NewBinder()
+	for _, e := range all {
+		if e.Password == "" {
+			continue
+		}
+		if err := bind(binder, m.letter(admin, e, desk)); err != nil {
+			return nil, err
+		}
+	}
+	return binder.Bytes(), nil
+}
+
+func bind(binder *pdf.Binder, s printout.Sheet) error {
+	b, err := printout.PDF(s, printout.A4)
+	if err != nil {
+		return err
+	}
+	f, err := pdf.Open(b)
+	if err != nil {
+		return err
+	}
+	pages, err := f.Pages()
+	for _, page := range pages {
+		err = errors.Join(err, binder.CopyPage(f, page, 0))
+	}
+	return err
+}
+
+func (m Maker) letter(admin directory.Account, e Entry, desk string) printout.Sheet {
+	l, now := text.VI, m.Staff.Now().In(directory.Zone)
+	head := letter.HeadAt(m.Staff.Code, now, m.Staff.Directory.Office)
+	var roles []string
+	for _, g := range e.Account.Grants {
+		roles = append(roles, l.Role(g.Role))
+	}
+	return printout.Sheet{
+		Issuer: strings.ToUpper(head.Name), Nation: strings.ToUpper(l.T("sheet.nation")), Motto: l.T("sheet.motto"),
+		Place: text.Upper(l.T("sheet.place", head.Place, now.Day(), int(now.Month()), now.Year())),
+		Title: strings.ToUpper(l.T("colleague.letter")), At: now.Unix(),
+		Blocks: []printout.Block{
+			{Label: l.T("colleague.to"), Text: e.Account.Name, Bold: true},
+			{Label: l.T("colleague.column.role"), Text: strings.Join(roles, ", ")},
+			{Text: l.T("colleague.letter_text")},
+			{Label: l.T("colleague.address"), Text: desk},
+			{Label: l.T("colleague.column.login"), Text: e.Account.Login, Bold: true},
+			{Label: l.T("colleague.password"), Text: e.Password, Bold: true},
+		},
+		Signs: []printout.Sign{{Role: strings.ToUpper(l.Role(directory.Admin)), Name: admin.Name}},
+	}
+}

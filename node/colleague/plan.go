@@ -1,0 +1,227 @@
+package colleague
+
+import (
+	"cmp"
+	"context"
+	"fmt"
+	"maps"
+	"slices"
+	"strconv"
+	"strings"
+	"unicode"
+
+	"motcua/directory"
+	"motcua/directory/catalogue"
+	"motcua/directory/fold"
+	"motcua/node/people"
+	"motcua/node/text"
+)
+
+// Maker makes accounts. It is safe for concurrent use.
+type Maker struct{ Staff *people.Staff }
+
+// Allowance is what the province allows this office today.
+type Allowance struct {
+	Roles []directory.Role
+	Room  int
+	staff []directory.Account
+}
+
+// Allowance is for the office's admin.
+func (m Maker) Allowance(actor directory.Account) (Allowance, error) {
+	s := m.Staff
+	staff, err := s.Members(actor)
+	rules := directory.StaffingOf(s.Catalogue.Annex(directory.StaffingAnnex, s.Today()))
+	return Allowance{rules.Roles, rules.Room(s.Code, staff, s.Today()), staff}, err
+}
+
+// Entry is one colleague, and what became of the account.
+type Entry struct {
+	Account  directory.Account
+	Known    bool   // the office has it already
+	Password string // once it is made
+	Err      error  // why it was not
+}
+
+// Plan reads rows as accounts, and lists all that is wrong with them.
+func (m Maker) Plan(may Allowance, rows []Row) (all []Entry, faults []Fault) {
+	places, fresh := map[string]string{}, 0
+	for _, row := range rows {
+		r := rowReader{Row: row, office: m.Staff.Code, fields: m.Staff.Catalogue.Fields(m.Staff.Today())}
+		e := Entry{Account: r.person()}
+		if e.Account, e.Known = r.among(may.staff, e.Account); !e.Known {
+			e.Account.Grants = r.grants(may.Roles)
+			fresh++
+		}
+		if other, twice := places[e.Account.Login]; twice {
+			r.fault("login", "colleague.twice", other)
+		}
+		places[e.Account.Login], all, faults = row.Place, append(all, e), append(faults, r.faults...)
+	}
+	if fresh > may.Room {
+		faults = append(faults, Fault{Key: "colleague.no_room", Detail: strconv.Itoa(may.Room)})
+	}
+	return all, faults
+}
+
+// Make makes the accounts of a plan, in place. A login that is taken stops only its own account.
+func (m Maker) Make(ctx context.Context, actor directory.Account, all []Entry) {
+	var stopped error
+	for i := range all {
+		e := &all[i]
+		if e.Known {
+			continue
+		}
+		if e.Err = stopped; stopped == nil {
+			e.Password, e.Err = m.Staff.Add(ctx, actor, e.Account)
+		}
+		if e.Err != nil {
+			if e.Password = ""; directory.CodeOf(e.Err) != directory.Conflict {
+				stopped = e.Err
+			}
+		}
+	}
+}
+
+type rowReader struct {
+	Row
+	office directory.OfficeCode
+	fields []directory.Field
+	faults []Fault
+}
+
+func (r *rowReader) fault(column, key, detail string) {
+	r.faults = append(r.faults, Fault{r.Place, column, key, fmt.Sprintf("%.80s", detail)})
+}
+
+func (r *rowReader) person() directory.Account {
+	a := directory.Account{
+		Name: strings.Join(strings.Fields(r.Cells["name"]), " "), Login: directory.NormalLogin(r.Cells["login"]),
+		Phone: directory.NormalPhone(r.Cells["phone"]), Email: directory.NormalEmail(r.Cells["email"]),
+	}
+	a.Login = cmp.Or(a.Login, loginFor(a.Name, r.office))
+	if !strings.ContainsFunc(a.Name, unicode.IsLetter) || len(a.Name) > directory.MaxAccountName {
+		r.fault("name", "colleague.need_name", "")
+	} else if !directory.ValidLogin(a.Login) {
+		r.fault("login", "fault.login", "")
+	}
+	if r.Cells["phone"] != "" && !directory.ValidPhone(a.Phone) {
+		r.fault("phone", "fault.phone", "")
+	}
+	if a.Email != "" && !directory.Mailable(a.Email) {
+		r.fault("email", "fault.email", "")
+	}
+	return a
+}
+
+// loginFor makes a login as offices do: Nguyễn Thị Hoa of H32.22693 is hoant.22693.
+func loginFor(name string, office directory.OfficeCode) string {
+	words := fold.Words(name)
+	if len(words) == 0 {
+		return ""
+	}
+	login := words[len(words)-1]
+	for _, w := range words[:len(words)-1] {
+		login += string([]rune(w)[0])
+	}
+	return strings.ToLower(login + "." + string(office)[strings.IndexByte(string(office), '.')+1:])
+}
+
+// among finds a colleague who has an account: by name and login, or by the name alone where no login was typed.
+func (r *rowReader) among(staff []directory.Account, a directory.Account) (directory.Account, bool) {
+	for _, x := range staff {
+		if strings.EqualFold(x.Name, a.Name) && (x.Login == a.Login || r.Cells["login"] == "") {
+			return x, true
+		}
+	}
+	if i := slices.IndexFunc(staff, func(x directory.Account) bool { return x.Login == a.Login }); i >= 0 {
+		r.fault("login", "colleague.login_of", staff[i].Name)
+	}
+	return a, false
+}
+
+func split(s, marks string) (out []string) {
+	for part := range strings.FieldsFuncSeq(s, func(r rune) bool { return strings.ContainsRune(marks, r) }) {
+		if part = strings.TrimSpace(part); part != "" {
+			out = append(out, part)
+		}
+	}
+	return out
+}
+
+// roleWords are what people call the roles, beside their names on the pages.
+var roleWords = map[directory.Role][]string{
+	directory.DeskOfficer: {"mot cua", "can bo mot cua", "cong chuc mot cua", "bo phan mot cua", "tiep nhan"},
+	directory.Specialist:  {"chuyen vien", "cong chuc xu ly", "can bo xu ly"},
+}
+
+func isOneOf(typed string, names ...string) bool {
+	return slices.ContainsFunc(names, func(n string) bool { return n != "" && fold.Fold(n) == fold.Fold(typed) })
+}
+
+func (r *rowReader) grants(allowed []directory.Role) (out []directory.Grant) {
+	typed, fields := split(r.Cells["role"], ",;+/\n"), r.fieldIDs()
+	if len(typed) == 0 {
+		r.fault("role", "colleague.need_role", "")
+	}
+	for _, role := range allowed {
+		before, id := len(typed), string(role)
+		typed = slices.DeleteFunc(typed, func(s string) bool {
+			return isOneOf(s, id, text.VI.Role(role), text.EN.Role(role)) || isOneOf(s, roleWords[role]...)
+		})
+		g := directory.Grant{Office: r.office, Role: role, Fields: fields}
+		if role == directory.DeskOfficer {
+			g.Steps = people.DeskSteps()
+		}
+		if len(typed) < before {
+			out = append(out, g)
+		}
+	}
+	for _, s := range typed {
+		r.fault("role", "colleague.bad_role", s)
+	}
+	return out
+}
+
+// fieldIDs reads fields of work. A comma parts them unless it is part of a name.
+func (r *rowReader) fieldIDs() (out []string) {
+	if isOneOf(r.Cells["field"], "tat ca", "all") {
+		return nil
+	}
+	take := func(s string) bool {
+		i := slices.IndexFunc(r.fields, func(f directory.Field) bool { return isOneOf(s, f.ID, f.Name.VI, f.Name.EN) })
+		if i >= 0 && !slices.Contains(out, r.fields[i].ID) {
+			out = append(out, r.fields[i].ID)
+		}
+		return i >= 0
+	}
+	for _, whole := range slices.DeleteFunc(split(r.Cells["field"], ";\n"), take) {
+		for _, part := range slices.DeleteFunc(split(whole, ","), take) {
+			r.fault("field", "colleague.bad_field", part)
+		}
+	}
+	return out
+}
+
+// Lint checks the body of the annex [directory.StaffingAnnex].
+func Lint(body []byte, t catalogue.Tables) (out []catalogue.Finding) {
+	bad := func(path, why string) {
+		out = append(out, catalogue.Finding{Code: catalogue.BadAnnex, Path: path, Args: []string{why}})
+	}
+	var s directory.Staffing
+	if err := catalogue.DecodeStrictly(body, &s); err != nil {
+		bad("", err.Error())
+	}
+	if slices.ContainsFunc(s.Roles, func(r directory.Role) bool { return roleWords[r] == nil }) {
+		bad("roles", "an admin gives only desk and specialist")
+	}
+	if s.Most < 0 {
+		bad("most", "want 0 or more")
+	}
+	for _, code := range slices.Sorted(maps.Keys(s.Offices)) {
+		if s.Offices[code] < 0 || !slices.ContainsFunc(t.Offices, func(o directory.Office) bool { return o.Code == code }) {
+			bad("offices."+string(code), "want the code of an office, and 0 or more")
+		}
+	}
+	return out
+}

@@ -1,0 +1,15 @@
+// Package docx fills in Word documents (ECMA-376, WordprocessingML) and reads them for printing. It is pure.
+//
+// A field is a name in double braces, {{họ tên}}, wherever a word processor has split it into runs. Accents, capitals
+// and what parts its words do not count.
+//
+// # What is promised
+//
+//   - [File.Fill] changes the fields and nothing else. Values stay text.
+//   - [File.Layout] has all text that Word would print, or fails with a [Fault] that names what it cannot show.
+//     It knows styles, numbering, tabs, tables, horizontal lines, content controls, and the last value of Word's own
+//     fields. Comments and hidden text are left out.
+//   - Nothing is fetched and nothing is run. A file unpacks to at most [MaxXML] bytes.
+//
+// The layout is close to Word's, not the same: there is one font, in black, and pages may break elsewhere.
+package docx

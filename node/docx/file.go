@@ -1,0 +1,215 @@
+package docx
+
+import (
+	"archive/zip"
+	"bytes"
+	"encoding/xml"
+	"errors"
+	"fmt"
+	"io"
+	"io/fs"
+	"path"
+	"slices"
+	"strings"
+
+	"github.com/beevik/etree"
+)
+
+// MaxXML bounds all XML that is read of one file, in bytes. A page of text has some 30 KB.
+const MaxXML = 3 << 20
+
+// Fault is why a document cannot be read or shown. Its value names its words in package text.
+type Fault string
+
+// The faults.
+const (
+	ErrMalformed Fault = "malformed"
+	ErrTooLarge  Fault = "too_large"
+	ErrChanges   Fault = "changes"  // tracked, and neither accepted nor rejected
+	ErrPicture   Fault = "picture"  // also a shape, chart or text box
+	ErrNotes     Fault = "notes"    // footnotes, or text in a header or footer
+	ErrOldFont   Fault = "old_font" // TCVN3, VNI or symbols, whose codes mean other letters
+	ErrFeature   Fault = "feature"  // anything else
+)
+
+func (f Fault) Error() string { return "docx: " + string(f) }
+
+type element = etree.Element
+
+// File is an opened document. It is not safe for concurrent use.
+type File struct {
+	archive *zip.Reader
+	parts   map[string]*etree.Document
+	left    int64 // of MaxXML
+
+	body, styles, numbering *element
+	margins                 []*element // headers and footers
+}
+
+// Open reads a document. Its errors are of type [Fault].
+func Open(b []byte) (*File, error) {
+	archive, err := zip.NewReader(bytes.NewReader(b), int64(len(b)))
+	if err != nil {
+		return nil, ErrMalformed
+	}
+	var packed uint64 // entries that overlap would multiply when they are copied
+	for _, entry := range archive.File {
+		if packed += entry.CompressedSize64; max(packed, entry.CompressedSize64) > uint64(len(b)) {
+			return nil, ErrMalformed
+		}
+	}
+	f := &File{archive: archive, parts: map[string]*etree.Document{}, left: MaxXML}
+	if err := f.follow(""); err != nil {
+		return nil, err
+	}
+	if f.body == nil {
+		return nil, ErrMalformed
+	}
+	return f, nil
+}
+
+// follow reads the parts that one part refers to; "" is the package. Word for the web gives them other names.
+func (f *File) follow(from string) error {
+	dir, name := path.Split(from)
+	relations, err := f.read(dir + "_rels/" + name + ".rels")
+	for _, r := range children(relations, "Relationship") {
+		if err != nil {
+			break
+		}
+		to, absolute := strings.CutPrefix(attr(r, "Target"), "/")
+		if !absolute {
+			to = path.Join(dir, to)
+		}
+		var root *element
+		switch path.Base(attr(r, "Type")) {
+		case "officeDocument":
+			if root, err = f.read(to); root != nil {
+				f.body, err = child(root, "body"), f.follow(to)
+			}
+		case "styles":
+			f.styles, err = f.read(to)
+		case "numbering":
+			f.numbering, err = f.read(to)
+		case "header", "footer":
+			if root, err = f.read(to); root != nil {
+				f.margins = append(f.margins, root)
+			}
+		}
+	}
+	return err
+}
+
+// read returns the root of a part, nil if the file lacks it or it was read before.
+func (f *File) read(name string) (*element, error) {
+	r, err := f.archive.Open(name)
+	if errors.Is(err, fs.ErrNotExist) {
+		return nil, nil
+	} else if err != nil {
+		return nil, ErrMalformed
+	}
+	defer r.Close()
+	if f.parts[name] != nil {
+		return nil, nil
+	}
+	b, err := io.ReadAll(io.LimitReader(r, f.left+1))
+	if f.left -= int64(len(b)); f.left < 0 {
+		return nil, ErrTooLarge
+	}
+	doc := etree.NewDocument()
+	doc.ReadSettings.MaxDepth = 64
+	if err != nil || doc.ReadFromBytes(b) != nil || doc.Root() == nil {
+		return nil, ErrMalformed
+	}
+	f.parts[name] = doc
+	return doc.Root(), nil
+}
+
+// Bytes writes the document.
+func (f *File) Bytes() ([]byte, error) {
+	var out bytes.Buffer
+	w := zip.NewWriter(&out)
+	for _, entry := range f.archive.File {
+		var err error
+		if doc := f.parts[entry.Name]; doc != nil {
+			err = writePart(w, entry.Name, doc)
+		} else if !strings.HasSuffix(entry.Name, "/") {
+			err = w.Copy(entry)
+		}
+		if err != nil {
+			return nil, ErrMalformed
+		}
+	}
+	err := w.Close()
+	return out.Bytes(), err
+}
+
+func writePart(w *zip.Writer, name string, content io.WriterTo) error {
+	part, err := w.Create(name)
+	if err == nil {
+		_, err = content.WriteTo(part)
+	}
+	return err
+}
+
+// Pack makes a document of the XML of its main part and of its styles.
+func Pack(document, styles string) ([]byte, error) {
+	const (
+		schemas   = "http://schemas.openxmlformats.org/"
+		mediaType = "application/vnd.openxmlformats-officedocument.wordprocessingml."
+		relation  = `<Relationships xmlns="` + schemas + `package/2006/relationships"><Relationship Id="rId1" Type="` +
+			schemas + `officeDocument/2006/relationships/%s" Target="%s"/></Relationships>`
+		types = `<Types xmlns="` + schemas + `package/2006/content-types">` +
+			`<Default Extension="rels" ContentType="application/vnd.openxmlformats-package.relationships+xml"/>` +
+			`<Override PartName="/word/document.xml" ContentType="` + mediaType + `document.main+xml"/>` +
+			`<Override PartName="/word/styles.xml" ContentType="` + mediaType + `styles+xml"/></Types>`
+	)
+	var out bytes.Buffer
+	w := zip.NewWriter(&out)
+	for _, part := range [][2]string{
+		{"[Content_Types].xml", types}, {"_rels/.rels", fmt.Sprintf(relation, "officeDocument", "word/document.xml")},
+		{"word/_rels/document.xml.rels", fmt.Sprintf(relation, "styles", "styles.xml")},
+		{"word/document.xml", document}, {"word/styles.xml", styles},
+	} {
+		if err := writePart(w, part[0], strings.NewReader(xml.Header+part[1])); err != nil {
+			return nil, err
+		}
+	}
+	err := w.Close()
+	return out.Bytes(), err
+}
+
+// Elements and attributes go by their local names, which the strict and the transitional form share. Nil has none.
+
+func child(e *element, path ...string) *element {
+	for _, name := range path {
+		if e != nil {
+			e = e.SelectElement(name)
+		}
+	}
+	return e
+}
+
+func children(e *element, name string) []*element {
+	if e == nil {
+		return nil
+	}
+	return e.SelectElements(name)
+}
+
+func attr(e *element, name string) string {
+	if e == nil {
+		return ""
+	}
+	return e.SelectAttrValue(name, "")
+}
+
+// below lists the elements of some names at any depth, in the order of the text.
+func below(e *element, names ...string) (out []*element) {
+	for _, c := range e.ChildElements() {
+		if slices.Contains(names, c.Tag) {
+			out = append(out, c)
+		}
+		out = append(out, below(c, names...)...)
+	}
+	return out
+}

@@ -1,0 +1,90 @@
+package docx
+
+import (
+	"cmp"
+	"slices"
+
+	"motcua/node/printout"
+)
+
+// table reads a table as its rows.
+func (r *reader) table(e *element, width float64) (out []printout.Part) {
+	style := r.style(attr(child(e, "tblPr", "tblStyle"), "val"))
+	ps, rows := slices.Concat(properties{e}, style).in("tblPr"), content(e)
+	edges := edgesOf(e, ps, width)
+	for i, row := range rows {
+		own, cells := properties{child(row, "trPr")}, content(row)
+		part := printout.Part{Least: max(0, own.length("trHeight", "val"))}
+		part.NewPage, r.newPage = r.newPage, false
+		column := number(own.get("gridBefore", "val"))
+		for j, cell := range cells {
+			of := properties{child(cell, "tcPr")}
+			end := column + max(1, number(of.get("gridSpan", "val")))
+			if cell.Tag != "tc" || end >= len(edges) {
+				r.fail(ErrFeature)
+				return nil
+			}
+			c := printout.Cell{X: edges[column], Width: edges[end] - edges[column]}
+			c.Borders = bordersOf(of, ps, [4]bool{i == 0, j == 0, i == len(rows)-1, j == len(cells)-1})
+			if of.in("vMerge") != nil && of.get("vMerge", "val") != "restart" && i > 0 {
+				mergeUp(&c, out[i-1].Cells)
+			} else {
+				c.Parts = r.parts(cell, style, c.Width)
+			}
+			part.Cells, column = append(part.Cells, c), end
+		}
+		out = append(out, part)
+	}
+	return out
+}
+
+// mergeUp takes away the border between a cell and the one above it.
+func mergeUp(c *printout.Cell, above []printout.Cell) {
+	if i := slices.IndexFunc(above, func(a printout.Cell) bool { return a.X == c.X }); i >= 0 {
+		c.Borders[0], above[i].Borders[2] = false, false
+	}
+}
+
+// edgesOf are where the columns begin, and where the last one ends. Without usable widths they share the page.
+func edgesOf(table *element, ps properties, width float64) []float64 {
+	columns := children(child(table, "tblGrid"), "gridCol")
+	if columns == nil {
+		columns = children(child(table, "tr"), "tc")
+	}
+	edges := []float64{0}
+	for i, c := range columns {
+		edges = append(edges, edges[i]+max(0, points(attr(c, "w"), twip)))
+	}
+	whole, shift := edges[len(columns)], ps.length("tblInd", "w")
+	switch aligns[cmp.Or(ps.get("jc", "val"), ps.get("tblpPr", "tblpXSpec"))] {
+	case printout.Centre:
+		shift = (width - whole) / 2
+	case printout.Right:
+		shift = width - whole
+	}
+	for i := range edges {
+		if edges[i] += shift; whole < 10*float64(len(columns)) {
+			edges[i] = width * float64(i) / float64(len(columns))
+		}
+	}
+	return edges
+}
+
+// bordersOf tells which sides of a cell are drawn. Outer are those that lie on the edge of the table.
+func bordersOf(cell, table properties, outer [4]bool) (drawn [4]bool) {
+	own, all := cell.in("tcBorders"), table.in("tblBorders")
+	for i, side := range [4]struct{ name, strict, inner string }{
+		{"top", "top", "insideH"}, {"left", "start", "insideV"}, {"bottom", "bottom", "insideH"},
+		{"right", "end", "insideV"},
+	} {
+		switch {
+		case own.in(side.name) != nil || own.in(side.strict) != nil:
+			drawn[i] = own.on(side.name) || own.on(side.strict)
+		case outer[i]:
+			drawn[i] = all.on(side.name) || all.on(side.strict)
+		default:
+			drawn[i] = all.on(side.inner)
+		}
+	}
+	return drawn
+}

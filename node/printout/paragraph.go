@@ -1,0 +1,218 @@
+package printout
+
+import (
+	"cmp"
+	"math"
+	"slices"
+	"strings"
+	"unicode"
+)
+
+// Paragraph is a paragraph of a [Document].
+type Paragraph struct {
+	Spans              []Span  // may hold "\t" and "\n"
+	Size               float64 // of a line without text
+	Align              Align
+	Justify, NewPage   bool
+	Left, Right, First float64 // indents; First is added to Left, and may be negative
+	Before, After      float64
+	Spacing, Leading   float64 // lines are at least so many single lines high, and so many points
+	Tabs               []Tab   // from left to right
+	Rules              []Rule
+}
+
+// Span is text of one look. Text that is both bold and italic is set bold.
+type Span struct {
+	Text string
+	Look
+}
+
+// Look is how text is set.
+type Look struct {
+	Size, Raise                     float64
+	Bold, Italic, Underline, Strike bool
+}
+
+// Tab is a tab stop.
+type Tab struct {
+	At    float64
+	Align Align
+	Dots  bool
+}
+
+// Rule is a horizontal line below a paragraph, or above it. A width of 0 is that of the paragraph.
+type Rule struct {
+	X, Width       float64
+	Centred, Above bool
+}
+
+const (
+	singleLine = 1.15 // of the size, as word processors set Times New Roman
+	defaultTab = 36
+)
+
+func (l Look) face() face {
+	switch {
+	case l.Bold:
+		return bold
+	case l.Italic:
+		return italic
+	}
+	return regular
+}
+
+// glyph is a character with its width.
+type glyph struct {
+	r     rune
+	look  *Look
+	width float64
+	dots  bool // of a tab
+}
+
+func (p Paragraph) glyphs() (out []glyph) {
+	for _, s := range p.Spans {
+		for _, r := range clean(s.Text) {
+			if unicode.IsSpace(r) && r != '\n' && r != '\t' {
+				r = ' '
+			}
+			out = append(out, glyph{r: r, look: &s.Look, width: s.face().width(string(r), s.Size)})
+		}
+	}
+	return out
+}
+
+func (p Paragraph) lines(x, width float64) []strip {
+	out, rest := []strip{gap(p.Before)}, p.glyphs()
+	for from, more := p.Left+p.First, true; more; from = p.Left {
+		n := p.fit(rest, from, width-p.Right)
+		broken := n > 0 && rest[n-1].r == '\n'
+		out = append(out, p.line(rest[:n], x+from, width-p.Right-from, broken || n == len(rest)))
+		rest, more = rest[n:], broken || n < len(rest)
+	}
+	for _, r := range p.Rules {
+		on := &out[len(out)-1]
+		m := mark{x: x + r.X, y: on.height + 1, w: r.Width, h: hairline}
+		if r.Width == 0 {
+			m.x, m.w = x+p.Left, width-p.Left-p.Right
+		} else if r.Centred {
+			m.x = x + (width-r.Width)/2
+		}
+		if r.Above {
+			on, m.y = &out[1], 1
+		}
+		on.marks = append(on.marks, m)
+	}
+	return append(out, gap(p.After))
+}
+
+// fit counts the glyphs of the next line, and gives its tabs their widths.
+func (p Paragraph) fit(all []glyph, x, end float64) int {
+	lastBreak := 0
+	for i := range all {
+		switch g := &all[i]; {
+		case g.r == '\n':
+			return i + 1
+		case g.r == '\t':
+			stop := p.stopAfter(x)
+			g.width, g.dots, lastBreak = max(0, min(stop.At, end)-x-stop.lead(all[i+1:])), stop.Dots, i+1
+		case g.r == ' ':
+			lastBreak = i + 1
+		case x+g.width > end+0.01 && i > 0:
+			return cmp.Or(lastBreak, i)
+		}
+		x += all[i].width
+	}
+	return len(all)
+}
+
+func (p Paragraph) stopAfter(x float64) Tab {
+	stop := Tab{At: (math.Floor((x+0.01)/defaultTab) + 1) * defaultTab}
+	i := slices.IndexFunc(p.Tabs, func(t Tab) bool { return t.At > x+0.01 })
+	if i >= 0 {
+		stop = p.Tabs[i]
+	}
+	if x+0.01 < p.Left && (i < 0 || p.Left < stop.At) { // a hanging indent is a stop too
+		return Tab{At: p.Left}
+	}
+	return stop
+}
+
+// lead is how much of the text behind a tab stands before its stop.
+func (t Tab) lead(behind []glyph) (width float64) {
+	for _, g := range behind {
+		if t.Align == Left || g.r == '\t' || g.r == '\n' {
+			break
+		}
+		width += g.width
+	}
+	if t.Align == Centre {
+		return width / 2
+	}
+	return width
+}
+
+func (p Paragraph) line(all []glyph, x, room float64, last bool) strip {
+	for len(all) > 0 && (all[len(all)-1].r == ' ' || all[len(all)-1].r == '\n') {
+		all = all[:len(all)-1]
+	}
+	size, blanks, stretch := 0.0, 0.0, 0.0
+	for _, g := range all {
+		if size, room = max(size, g.look.Size), room-g.width; g.r == ' ' {
+			blanks++
+		}
+	}
+	switch {
+	case p.Align == Centre:
+		x += room / 2
+	case p.Align == Right:
+		x += room
+	case p.Justify && !last && blanks > 0:
+		stretch = room / blanks
+	}
+	size = cmp.Or(size, p.Size)
+	s := gap(max(size*singleLine*max(p.Spacing, 1), p.Leading))
+	for len(all) > 0 {
+		var m mark
+		look := all[0].look
+		m, all = nextMark(all, stretch)
+		m.x, m.y = x, size*0.92-look.Raise
+		s.marks, x = append(s.marks, look.marks(m)...), x+m.w
+	}
+	return s
+}
+
+// nextMark takes the glyphs that can be written as one text.
+func nextMark(all []glyph, stretch float64) (m mark, rest []glyph) {
+	first := all[0]
+	m.face, m.size = first.look.face(), first.look.Size
+	if first.r == '\t' {
+		if m.w, m.text = first.width, " "; first.dots {
+			m.text = strings.Repeat(".", int(m.w/m.face.width(".", m.size))) + " "
+		}
+		return m, all[1:]
+	}
+	var text []rune
+	for _, g := range all {
+		if g.look != first.look || g.r == '\t' {
+			break
+		}
+		if text, m.w = append(text, g.r), m.w+g.width; g.r == ' ' && stretch != 0 {
+			m.w += stretch
+			break
+		}
+	}
+	m.text = string(text)
+	return m, all[len(text):]
+}
+
+// marks are a text and its lines.
+func (l Look) marks(m mark) []mark {
+	out := []mark{m}
+	if l.Underline {
+		out = append(out, mark{x: m.x, y: m.y + l.Size/5, w: m.w, h: hairline})
+	}
+	if l.Strike {
+		out = append(out, mark{x: m.x, y: m.y - l.Size/4, w: m.w, h: 2 * hairline})
+	}
+	return out
+}

@@ -1,0 +1,137 @@
+package proposal
+
+import (
+	"slices"
+
+	"motcua/crypto/digest"
+	"motcua/directory"
+	"motcua/node/act"
+	"motcua/node/dossier"
+	"motcua/node/ledger"
+	"motcua/node/people"
+	"motcua/node/store"
+)
+
+// Case is a chain of this office with the decision that lies ahead of it, and the proposal for that.
+type Case struct {
+	ledger.Held
+	Proposal Proposal
+	Decision directory.Step
+	Checks   int  // steps that come before it
+	Final    bool // its approval needs a result
+	// WhyNotDraft and WhyNotDecide are what forbids the actor to; nil for nothing.
+	WhyNotDraft, WhyNotDecide error
+}
+
+// ErrNoDecision refuses a dossier that does not come to a decision of this office next.
+var ErrNoDecision = &dossier.Rule{Code: dossier.RuleKind, Message: directory.Text{
+	VI: "Hồ sơ hiện không chờ quyết định của cơ quan mình. Mở lại hồ sơ để xem.",
+	EN: "The dossier does not wait for a decision of this office. Open it again to see where it is.",
+}}
+
+// Case loads a chain for somebody who may see it. It records no look.
+func (ds *Drafts) Case(actor directory.Account, chain digest.Digest) (*Case, error) {
+	h, err := ds.Ledger.Load("draft", chain)
+	if err == nil {
+		err = ds.Rights.RequireSight("draft", actor, h.State.Procedure, h.State.ProcVersion)
+	}
+	if err != nil {
+		return nil, err
+	}
+	c := &Case{Held: h}
+	if !c.findDecision(string(ds.Code)) {
+		return nil, ErrNoDecision
+	}
+	err = ds.Store.View(func(t *store.Tx) (err error) { c.Proposal, _, err = proposals.Get(t, chain.String()); return err })
+	c.judgeProposal()
+	if !ds.mayDraft(actor, h.Plan.Procedure) {
+		c.WhyNotDraft = errNotSpecialist
+	}
+	for _, a := range dossier.Allowed(h.State, h.Plan, ds.actAt(actor, h)) {
+		if a.Kind == act.Decided && a.Why != nil {
+			c.WhyNotDecide = a.Why
+		}
+	}
+	return c, err
+}
+
+func (ds *Drafts) actAt(actor directory.Account, h ledger.Held) dossier.Act {
+	return ds.Rights.ActOn(actor, people.WorkAt(h.Plan, h.State))
+}
+
+var errNotSpecialist = &dossier.Rule{Code: dossier.RuleRole, Message: directory.Text{
+	VI: "Việc này do chuyên viên hoặc người ký duyệt của lĩnh vực này làm.",
+	EN: "This is for a specialist or signatory of this field of work.",
+}}
+
+// mayDraft tells whether somebody is a specialist or signatory for any step of a procedure.
+func (ds *Drafts) mayDraft(actor directory.Account, p directory.Procedure) bool {
+	return hasRole(ds.Rights, actor, p, p.Route, directory.Specialist, directory.Signatory)
+}
+
+func hasRole(
+	rt *people.Rights, actor directory.Account, p directory.Procedure, at []directory.Step, roles ...directory.Role,
+) bool {
+	var works []directory.Work
+	for _, st := range at {
+		works = append(works, directory.Work{Field: p.Field, Procedure: p.Code, Step: st.ID, Kind: st.Kind})
+	}
+	by := rt.ActOn(actor, works...)
+	for _, a := range by.Acting {
+		by.Roles = append(by.Roles, a.Role)
+	}
+	return slices.ContainsFunc(by.Roles, func(r directory.Role) bool { return slices.Contains(roles, r) })
+}
+
+func decides(s directory.Step) bool { return s.Kind == directory.StepDecide }
+
+// findDecision looks along the route as long as it stays on this chain and in this office.
+func (c *Case) findDecision(office string) bool {
+	next, left := c.Plan.Next(c.State)
+	route := c.Plan.Procedure.Route
+	for i := next; left && c.State.Holds(office) && i < len(route) && c.Plan.Places[i] == office; i++ {
+		if decides(route[i]) {
+			c.Decision, c.Checks, c.Final = route[i], i-next, !slices.ContainsFunc(route[i+1:], decides)
+			return true
+		}
+		left = route[i].ID != c.State.Last
+	}
+	return false
+}
+
+// judgeProposal holds the stored proposal against what has happened to the dossier since.
+func (c *Case) judgeProposal() {
+	p := &c.Proposal
+	if p.Step != c.Decision.ID {
+		*p = Proposal{Version: p.Version, Stage: Missing, Step: c.Decision.ID, Content: Content{
+			Outcome: dossier.Approved, Source: FromTemplate, Title: suggestedTitle(c),
+		}}
+		return
+	}
+	for _, e := range c.Chain[min(p.Length, len(c.Chain)):] {
+		if k := e.Event.Kind; p.Stage != SentBack && (k == act.Supplemented || k == act.Decided || k.Undoes()) {
+			p.Stage = Outdated
+		}
+	}
+	if p.Stage == Proposed && p.Papers != basisOf(c.Held) {
+		p.Doubts = append(p.Doubts, MoreCame)
+	}
+}
+
+// basisOf stands for all that a decision rests on: the chain but for its fee and its due date, and the root's copy.
+func basisOf(h ledger.Held) digest.Digest {
+	var last, root digest.Digest
+	for _, e := range slices.Backward(h.Chain) {
+		if k := e.Event.Kind; !k.OfFee() && k != act.Extended && k != act.Interrupted && k != act.Linked {
+			last = e.ID()
+			break
+		}
+	}
+	if h.State.IsChild {
+		root = h.Root.Head
+	}
+	return digest.Of(slices.Concat(last[:], root[:]))
+}
+
+// Signable tells whether the actor can decide as proposed.
+func (c *Case) Signable() bool { return c.Proposal.Stage == Proposed && c.WhyNotDecide == nil }

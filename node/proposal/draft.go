@@ -1,0 +1,206 @@
+package proposal
+
+import (
+	"cmp"
+	"context"
+	"strings"
+
+	"motcua/crypto/digest"
+	"motcua/directory"
+	"motcua/node/act"
+	"motcua/node/blob"
+	"motcua/node/docx"
+	"motcua/node/dossier"
+	"motcua/node/ledger"
+	"motcua/node/people"
+	"motcua/node/premises"
+	"motcua/node/store"
+	"motcua/node/team"
+	"motcua/node/text"
+)
+
+// Drafts is the specialist's side. It is safe for concurrent use.
+type Drafts struct {
+	*premises.Premises
+	Ledger    *ledger.Ledger
+	Looks     *ledger.Looks
+	Rights    *people.Rights
+	Templates *Templates
+	Acts      interface {
+		Add(context.Context, *ledger.Batch, dossier.Event) error
+	}
+	Post interface {
+		Commit(context.Context, ledger.Change) (string, error)
+	}
+}
+
+// Edit is a change of a proposal.
+type Edit struct {
+	Content
+	Version uint64       // that the actor has changed
+	File    *blob.Upload // a DOCX or PDF that becomes the draft; nil for none
+	Propose bool         // else it is kept, and leaves the signatory's queue
+	Checks  int          // [Case.Checks] as the actor saw it
+	Token   string       // the same token has no second effect
+}
+
+// Save keeps a draft, or proposes it. A proposal also finishes the check before the decision, if that is the step at
+// hand. What the actor can mend is a [Refusal].
+func (ds *Drafts) Save(ctx context.Context, actor directory.Account, chain digest.Digest, e Edit) error {
+	e.Token = ledger.ActToken("draft", e.Token)
+	_, err := ds.Ledger.OnlyOnce(e.Token, func() (string, error) {
+		c, err := ds.Case(actor, chain)
+		if err != nil {
+			return "", err
+		}
+		if err := cmp.Or(c.WhyNotDraft, e.check(c)); err != nil {
+			return "", err
+		}
+		p, err := ds.edited(ctx, c, e)
+		if err != nil {
+			return "", err
+		}
+		return ds.commit(ctx, actor, c, p, e)
+	})
+	return err
+}
+
+func (e *Edit) check(c *Case) error {
+	if e.File != nil {
+		e.Source = FromFile
+	}
+	switch {
+	case e.Version != c.Proposal.Version, e.Propose && e.Checks < c.Checks:
+		return Refusal{Key: "proposal.other_saved"}
+	case e.Outcome != dossier.Approved && e.Outcome != dossier.Rejected:
+		return Refusal{Control: "outcome", Key: "fault.outcome"}
+	case e.Outcome == dossier.Rejected && e.File != nil:
+		return Refusal{Control: "file", Key: "proposal.no_file"}
+	case e.Source == FromFile && (e.File != nil || c.Proposal.Own), e.Source == NoDraft && !c.Final:
+	case e.Source != FromTemplate:
+		return Refusal{Control: "file", Key: "proposal.need_file"}
+	}
+	switch {
+	case !e.Propose:
+	case c.Checks > 1:
+		return Refusal{Key: "proposal.checks_left"}
+	case e.Outcome == dossier.Rejected && e.Reason == "":
+		return Refusal{Control: "reason", Key: "proposal.need_reason"}
+	case e.HasDraft() && e.Title == "":
+		return Refusal{Control: "title", Key: "proposal.need_title"}
+	case e.HasDraft() && e.Number == "":
+		return Refusal{Control: "number", Key: "proposal.need_number"}
+	}
+	return nil
+}
+
+// edited is the proposal with the content and file of an edit.
+func (ds *Drafts) edited(ctx context.Context, c *Case, e Edit) (Proposal, error) {
+	p := c.Proposal
+	if p.Content, p.Doubts = e.Content, nil; p.Text == ds.SuggestedText(c) {
+		p.Text = "" // it goes on following the dossier
+	}
+	if p.Outcome == dossier.Approved {
+		p.Reason = "" // that of a rejection which was proposed before
+	}
+	if !p.HasDraft() {
+		return p, nil
+	}
+	name, draft, err := ds.compose(ctx, c, p, e.File)
+	if p.Own = p.Source == FromFile; err == nil && (e.Propose || p.Own) {
+		p.Doubts, err = ds.Templates.proofread(draft, c.Root, p.Number)
+	}
+	if err == nil {
+		p.File, err = ds.Templates.seal(ctx, name, draft)
+	}
+	return p, err
+}
+
+// compose fills the dossier's data into an upload, the file that was uploaded before, or the template.
+func (ds *Drafts) compose(ctx context.Context, c *Case, p Proposal, u *blob.Upload) (name string, b []byte, err error) {
+	switch {
+	case u != nil:
+		name = u.Name
+		b, err = readUpload(*u)
+	case p.Source == FromFile:
+		name = p.File.Name
+		b, err = ds.Templates.read(ctx, p.File)
+	default:
+		name = "du-thao-" + c.Root.Code + ".docx"
+		b, err = ds.Templates.For(ctx, c.State.Procedure)
+	}
+	if err != nil || isPDF(b) {
+		return name, b, err
+	}
+	p.Text = cmp.Or(p.Text, ds.SuggestedText(c))
+	fields := ds.Templates.dossierFields(c.Root, c.Plan.Procedure, p.Content)
+	err = ds.Templates.filled(b, fields, func(f *docx.File, _ []string) (err error) { b, err = f.Bytes(); return err })
+	return name, b, err
+}
+
+func (ds *Drafts) commit(ctx context.Context, actor directory.Account, c *Case, p Proposal, e Edit) (string, error) {
+	b := &ledger.Batch{Held: c.Held}
+	if e.Propose && c.Checks > 0 {
+		done, err := dossier.Record(act.StepDone, c.State, c.Plan, ds.actAt(actor, c.Held), "")
+		if err == nil {
+			err = ds.Acts.Add(ctx, b, done)
+		}
+		if b.Root = c.Root; err != nil {
+			return "", err
+		}
+	}
+	p.By, p.Length, p.Papers = ds.Templates.hand(actor), len(b.Chain), basisOf(b.Held)
+	if e.Propose {
+		p.Stage = Proposed
+	} else if p.Stage != SentBack {
+		p.Stage = Drafted
+	}
+	b.Change.Token, b.Change.Answer = e.Token, "done"
+	b.Change.Also(func(t *store.Tx) error {
+		p := p // a transaction may run again
+		if e.Propose {
+			if err := cmp.Or(claimNumber(t, c, &p, ds.Today()), noteProposal(t, c, p)); err != nil {
+				return err
+			}
+		}
+		return put(t, c.State.Chain, p)
+	})
+	return ds.Post.Commit(ctx, b.Change)
+}
+
+// noteProposal keeps who proposed what among the notes of the office, where it outlasts the decision.
+func noteProposal(t *store.Tx, c *Case, p Proposal) error {
+	said := text.VI.T("proposal.noted", text.Lower(text.VI.Outcome(p.Outcome)))
+	return team.Write(t, c.State.Chain, team.Entry{
+		At: p.By.At, By: p.By.Account, Text: strings.TrimSpace(said + " " + p.Note),
+	})
+}
+
+// Source returns the draft as it is edited, DOCX or PDF, and records the look. Before a draft was saved, and once
+// it is outdated, it is what saving would give.
+func (ds *Drafts) Source(ctx context.Context, actor directory.Account, c *Case) (name string, b []byte, err error) {
+	if err := ds.Looks.Record(ctx, c.Root.Chain, actor, ds.Looks.AtDesk(ledger.LookFile)); err != nil {
+		return "", nil, err
+	}
+	p := c.Proposal
+	if p.File.Blob.IsZero() || p.Stage == Outdated {
+		return ds.compose(ctx, c, p, nil)
+	}
+	b, err = ds.Templates.read(ctx, p.File)
+	return p.File.Name, b, err
+}
+
+// PDF returns the draft as somebody would sign it, and records the look.
+func (ds *Drafts) PDF(ctx context.Context, actor directory.Account, c *Case, by Signatory) ([]byte, error) {
+	_, b, err := ds.Source(ctx, actor, c)
+	if err != nil {
+		return nil, err
+	}
+	return ds.Templates.print(b, c.Proposal.Number, by)
+}
+
+// LastNumber is the number that was proposed last for a procedure, "" for none.
+func (ds *Drafts) LastNumber(procedure string) (number string, err error) {
+	err = ds.Store.View(func(t *store.Tx) error { number, _, err = latest.Get(t, procedure); return err })
+	return number, err
+}

@@ -1,0 +1,156 @@
+package proposal
+
+import (
+	"bytes"
+	"cmp"
+	"context"
+	"errors"
+	"fmt"
+	"io"
+	"strings"
+
+	"motcua/directory/fold"
+	"motcua/node/blob"
+	"motcua/node/docx"
+	"motcua/node/dossier"
+	"motcua/node/pades"
+	"motcua/node/pdf"
+	"motcua/node/premises"
+	"motcua/node/printout"
+	"motcua/node/result"
+)
+
+func readUpload(u blob.Upload) ([]byte, error) {
+	b, err := io.ReadAll(io.LimitReader(u.Body, MaxFile+1))
+	if len(b) > MaxFile {
+		return nil, blob.ErrTooLarge
+	}
+	return b, err
+}
+
+func isPDF(b []byte) bool { return !bytes.HasPrefix(b, []byte("PK")) && pdf.Is(b) }
+
+// seal stores a PDF or DOCX. Unless a commit holds it, a sweep removes it.
+func (ts *Templates) seal(ctx context.Context, name string, b []byte) (dossier.Attachment, error) {
+	a, err := ts.Blobs.Put(ctx, bytes.NewReader(b), int64(len(b)))
+	if a.MediaType = blob.DOCX; isPDF(b) {
+		a.MediaType = blob.PDF
+	}
+	a.Name = premises.FileName(name, a.MediaType)
+	return a, err
+}
+
+func (ts *Templates) read(ctx context.Context, a dossier.Attachment) ([]byte, error) {
+	r, err := ts.Files.OpenWhole(ctx, a)
+	if err != nil {
+		return nil, err
+	}
+	defer r.Close()
+	return io.ReadAll(r)
+}
+
+// filled opens a DOCX, fills it in, and gives it to use with the names of the fields that are left.
+func (ts *Templates) filled(b []byte, fields []Field, use func(f *docx.File, left []string) error) error {
+	ts.parsing.Lock()
+	defer ts.parsing.Unlock()
+	f, err := docx.Open(b)
+	if err != nil {
+		return refusalOf(err)
+	}
+	left, err := f.Fill(valuesOf(fields))
+	if err == nil {
+		err = use(f, left)
+	}
+	return refusalOf(err)
+}
+
+func unknownFields(names []string) error {
+	if len(names) == 0 {
+		return nil
+	}
+	return Refusal{"file", "proposal.unknown_field", "{{" + strings.Join(names[:min(len(names), 5)], "}}, {{") + "}}"}
+}
+
+// print makes the PDF of a draft. The same arguments give the same bytes.
+func (ts *Templates) print(draft []byte, number string, by Signatory) (out []byte, err error) {
+	if isPDF(draft) {
+		return draft, nil
+	}
+	err = ts.filled(draft, signingFields(number, by), func(f *docx.File, left []string) error {
+		d, err := f.Layout()
+		if err = cmp.Or(err, unknownFields(left)); err == nil {
+			out, err = d.PDF()
+		}
+		return err
+	})
+	return out, err
+}
+
+// refusalOf words what is wrong with a file. Other errors stay as they are.
+func refusalOf(err error) error {
+	r := Refusal{Control: "file"}
+	fault, isFault := errors.AsType[docx.Fault](err)
+	letter, isLetter := errors.AsType[printout.MissingLetter](err)
+	switch {
+	case isFault:
+		r.Key = "docx." + string(fault)
+	case isLetter:
+		r.Key, r.Detail = "proposal.letter", fmt.Sprintf("%#U", rune(letter))
+	case errors.Is(err, printout.ErrNoRoom), errors.Is(err, printout.ErrTooLong):
+		r.Key = "proposal.no_room"
+	case errors.Is(err, pades.ErrCertified):
+		r.Key = "result.certified"
+	case errors.Is(err, result.ErrSignedDraft):
+		r.Key = "result.signed_draft"
+	case result.IsUnreadable(err):
+		r.Key = "result.bad_draft"
+	default:
+		return err
+	}
+	return r
+}
+
+// wordsOf is the text of a PDF, as far as it can be read. A scan has none.
+func wordsOf(file []byte) (string, error) {
+	f, err := pdf.Open(file)
+	if err != nil {
+		return "", err
+	}
+	pages, err := f.Pages()
+	var b strings.Builder
+	for _, page := range pages[:min(len(pages), printout.MaxPages)] {
+		letters, _ := f.Letters(page) // a font that cannot be read leaves its words out
+		for _, l := range letters {
+			b.WriteString(l.Text)
+		}
+	}
+	return b.String(), err
+}
+
+// proofread prints a draft as it would be signed. It finds the file of another dossier, and fields left in a PDF.
+func (ts *Templates) proofread(draft []byte, root dossier.State, number string) (doubts []Doubt, err error) {
+	file, err := ts.print(draft, number, Signatory{Day: ts.Today()})
+	if err != nil {
+		return nil, err
+	}
+	words, err := wordsOf(file)
+	switch err = cmp.Or(err, result.Draft{PDF: file}.CheckSignatures(ts.Now())); {
+	case err != nil:
+		return nil, refusalOf(err)
+	case strings.Contains(words, "{{"):
+		return nil, Refusal{Control: "file", Key: "proposal.field_left"}
+	case words == "" && isPDF(draft):
+		return nil, nil
+	}
+	words = bare(words)
+	has := func(s string) bool { return strings.Contains(words, bare(s)) }
+	if !has(root.Submission.Applicant.Name) && !has(root.Code) {
+		doubts = append(doubts, OtherPerson)
+	}
+	if !has(number) {
+		doubts = append(doubts, OtherNumber)
+	}
+	return doubts, nil
+}
+
+func bare(s string) string { return strings.Join(fold.Words(s), "") }

@@ -1,0 +1,121 @@
+package proposal_test
+
+import (
+	"bytes"
+	"fmt"
+	"io"
+	"math"
+	"strings"
+	"testing"
+
+	"motcua/crypto/digest"
+	"motcua/directory"
+	"motcua/node/blob"
+	"motcua/node/docx"
+	"motcua/node/dossier"
+	"motcua/node/office/officetest"
+	"motcua/node/proposal"
+	"motcua/node/signer/trial"
+)
+
+var must = officetest.Must
+
+// commune decides by itself: a specialist checks, and its head signs.
+type commune struct {
+	*officetest.Node
+	t                *testing.T
+	specialist, head directory.Account
+	numbered         int
+}
+
+func newCommune(t *testing.T) *commune {
+	p := officetest.NewProvince(t)
+	local, _ := p.Tables().Procedure("1.001776", 1)
+	local.Route[1].Level = ""
+	p.Procedures = append(p.Procedures, local)
+	const here = officetest.Commune
+	return &commune{Node: p.Offices[here], t: t, specialist: p.Staff("chuyenvien", here, directory.Specialist), head: p.Officer(here)}
+}
+
+func (c *commune) accepted() digest.Digest {
+	alias := c.Province.Submit(c.Code, officetest.Applicant)
+	c.Province.Carry()
+	code, err := c.Acts.Accept(c.t.Context(), c.head, alias, "")
+	must(c.t, err)
+	return c.ChainOf(code)
+}
+
+func (c *commune) item(chain digest.Digest) proposal.Item {
+	c.t.Helper()
+	it, err := c.Proposals.Item(c.head, chain)
+	must(c.t, err)
+	return it
+}
+
+// propose has the specialist propose what the page suggests, with the next number and some changes.
+func (c *commune) propose(chain digest.Digest, changes ...func(*proposal.Edit)) error {
+	it := c.item(chain)
+	e := proposal.Edit{Content: it.Proposal.Content, Version: it.Proposal.Version, Checks: it.Checks, Propose: true}
+	c.numbered++
+	e.Number = fmt.Sprintf("%d/QĐ-UBND", c.numbered)
+	for _, change := range changes {
+		change(&e)
+	}
+	return c.Proposals.Drafts.Save(c.t.Context(), c.specialist, chain, e)
+}
+
+// read is the head's look at a proposal.
+func (c *commune) read(chain digest.Digest) (proposal.Choice, []byte) {
+	it, by := c.item(chain), c.Proposals.Signatory(c.t.Context(), c.head)
+	seen, err := c.Proposals.Drafts.PDF(c.t.Context(), c.head, it.Case, by)
+	must(c.t, err)
+	return it.Choice(by), seen
+}
+
+func (c *commune) proposed() proposal.Choice {
+	chain := c.accepted()
+	must(c.t, c.propose(chain))
+	choice, _ := c.read(chain)
+	return choice
+}
+
+func (c *commune) signs(want int, all ...proposal.Choice) {
+	c.t.Helper()
+	out, err := c.Proposals.Sign(c.t.Context(), c.head, all, trial.PIN)
+	if err != nil || len(out.Decided) != want || len(out.Left) != len(all)-want {
+		c.t.Fatalf("%d signed, want %d; left %v: %v", len(out.Decided), want, out.Left, err)
+	}
+}
+
+func (c *commune) state(chain digest.Digest) dossier.State {
+	_, s, err := c.Ledger.ChainHere(chain)
+	must(c.t, err)
+	return s
+}
+
+func (c *commune) result(chain digest.Digest) []byte {
+	_, r, err := c.Desk.File(c.t.Context(), c.head, chain, c.state(chain).Results[0].Blob)
+	must(c.t, err)
+	b, err := io.ReadAll(r)
+	must(c.t, err, r.Close())
+	return b
+}
+
+func (c *commune) keyUses() int {
+	uses, err := c.Signing.Uses(math.MaxInt64, 1000)
+	must(c.t, err)
+	return len(uses)
+}
+
+func wordFile(t *testing.T, text string) *blob.Upload {
+	b, err := docx.Pack("<document><body><p><r><t>"+text+"</t></r></p></body></document>", "<styles/>")
+	must(t, err)
+	return &blob.Upload{Name: "a.docx", Body: bytes.NewReader(b)}
+}
+
+func refused(t *testing.T, err error, want string) {
+	t.Helper()
+	if err == nil || !strings.Contains(err.Error(), want) {
+		t.Errorf("%v, want %s", err, want)
+	}
+}

@@ -1,0 +1,153 @@
+package proposal
+
+import (
+	"cmp"
+	"errors"
+	"strings"
+
+	"motcua/crypto/digest"
+	"motcua/directory"
+	"motcua/directory/fold"
+	"motcua/node/dossier"
+	"motcua/node/ledger"
+	"motcua/node/store"
+)
+
+// Stage is how far a proposal is. It is stored, and names its words in package text.
+type Stage string
+
+// The stages.
+const (
+	Missing  Stage = "missing"
+	Drafted  Stage = "drafted"
+	Proposed Stage = "proposed"
+	SentBack Stage = "back"
+	Outdated Stage = "outdated" // the dossier has changed in substance, or has been decided by it
+)
+
+// Source is what the draft of an approval is made of. A rejection has none: its letter is made from its reason.
+type Source string
+
+// The sources.
+const (
+	FromTemplate Source = "template"
+	FromFile     Source = "file"
+	NoDraft      Source = "none" // of a decision that is not the last of its route
+)
+
+// Content is what the specialist says. Keys are append only.
+type Content struct {
+	Outcome dossier.Outcome `cbor:"1,keyasint"`
+	Reason  string          `cbor:"2,keyasint"` // for the applicant
+	Note    string          `cbor:"3,keyasint"` // for the signatory
+	Source  Source          `cbor:"4,keyasint"`
+	Title   string          `cbor:"5,keyasint"`
+	Number  string          `cbor:"6,keyasint"`
+	Text    string          `cbor:"7,keyasint"` // for the template; "" is the text that the dossier suggests
+}
+
+// HasDraft tells whether a file is to be signed.
+func (c Content) HasDraft() bool { return c.Outcome == dossier.Approved && c.Source != NoDraft }
+
+// Hand is who did something, and when.
+type Hand struct {
+	Account directory.AccountID `cbor:"1,keyasint"`
+	Name    string              `cbor:"2,keyasint"`
+	At      int64               `cbor:"3,keyasint"` // Unix milliseconds
+}
+
+// Proposal is the one proposal of a chain. Keys are append only.
+type Proposal struct {
+	Content `cbor:"1,keyasint"`
+	Version uint64             `cbor:"2,keyasint"` // grows with each change
+	Stage   Stage              `cbor:"3,keyasint"`
+	Step    string             `cbor:"4,keyasint"` // that decides
+	File    dossier.Attachment `cbor:"5,keyasint,omitzero"`
+	Own     bool               `cbor:"6,keyasint"` // File was uploaded
+	By      Hand               `cbor:"7,keyasint"`
+	Length  int                `cbor:"8,keyasint"` // of the chain, when it was saved
+	Doubts  []Doubt            `cbor:"9,keyasint"`
+	BackBy  Hand               `cbor:"10,keyasint"` // who sent it back last
+	BackFor string             `cbor:"11,keyasint"`
+	Claim   string             `cbor:"12,keyasint"` // its entry among the numbers
+	Papers  digest.Digest      `cbor:"13,keyasint"` // see basisOf
+}
+
+// Doubt is something that specialist and signatory should look at. It names its words in package text.
+type Doubt string
+
+// The doubts.
+const (
+	OtherPerson Doubt = "person"  // the draft has neither the applicant's name nor the dossier's code
+	OtherNumber Doubt = "number"  // the draft lacks the number that was typed
+	MoreCame    Doubt = "more"    // something was added to the dossier since the proposal
+	SinceRead   Doubt = "changed" // it differs from what this signatory has ticked
+)
+
+// Refusal is why something was not saved or signed. Key names its words in package text, which take Detail if it is
+// not empty.
+type Refusal struct{ Control, Key, Detail string }
+
+func (r Refusal) Error() string { return "refused: " + r.Key }
+
+// ErrChanged refuses an act on a proposal that is not as the actor saw it.
+var ErrChanged = Refusal{Key: "proposal.changed"}
+
+const (
+	proposals = store.Book[Proposal]("proposal/proposals")  // by chain
+	ticks     = store.Book[digest.Digest]("proposal/ticks") // by chain and signatory
+	numbers   = store.Book[claim]("proposal/numbers")       // by year, title and number
+	latest    = store.Book[string]("proposal/latest")       // the last number, by procedure
+)
+
+// claim says which dossier has a number.
+type claim struct {
+	Chain digest.Digest `cbor:"1,keyasint"`
+	Code  string        `cbor:"2,keyasint"`
+}
+
+// put stores the next version of a proposal, if the stored one is still that which it was made from.
+func put(t *store.Tx, chain digest.Digest, p Proposal) error {
+	name := chain.String()
+	old, _, err := proposals.Get(t, name)
+	if err != nil || old.Version != p.Version {
+		return cmp.Or(err, error(ErrChanged))
+	}
+	p.Version++
+	mark := func(h *store.Handling) {
+		at := map[Stage]string{p.Stage: p.Step}
+		h.Proposed, h.Back = at[Proposed], at[SentBack]
+	}
+	return errors.Join(swapFile(t, old.File, p.File), proposals.Put(t, name, p), t.Rows().Handle(chain, mark))
+}
+
+// swapFile keeps one file in the place of another. Either may be zero.
+func swapFile(t *store.Tx, old, next dossier.Attachment) (err error) {
+	if !old.Blob.IsZero() && old.Blob != next.Blob {
+		err = t.ReleaseBlob(old.Blob, ledger.RoomOwner("proposal", old))
+	}
+	if err != nil || next.Blob.IsZero() {
+		return err
+	}
+	return t.HoldBlob(next.Blob, ledger.RoomOwner("proposal", next))
+}
+
+// claimNumber gives a proposal its number, unless another dossier has it this year.
+func claimNumber(t *store.Tx, c *Case, p *Proposal, today directory.Date) error {
+	if p.Claim != "" {
+		if err := numbers.Delete(t, p.Claim); err != nil {
+			return err
+		}
+	}
+	if p.Claim = ""; !p.HasDraft() {
+		return nil
+	}
+	number := strings.TrimLeft(fold.Fold(p.Number), "0")
+	p.Claim = string(today[:4]) + digest.Of([]byte(fold.Fold(p.Title)+"/"+number)).String()
+	other, taken, err := numbers.Get(t, p.Claim)
+	if err != nil || taken && other.Chain != c.State.Chain {
+		return cmp.Or(err, error(Refusal{"number", "proposal.number_taken", other.Code}))
+	}
+	mine := claim{c.State.Chain, c.Root.Code}
+	return errors.Join(numbers.Put(t, p.Claim, mine), latest.Put(t, c.State.Procedure, p.Number))
+}

@@ -1,0 +1,236 @@
+package proposal
+
+import (
+	"bytes"
+	"cmp"
+	"context"
+	"errors"
+	"fmt"
+	"slices"
+	"strings"
+
+	"motcua/crypto/digest"
+	"motcua/directory"
+	"motcua/directory/input"
+	"motcua/node/act"
+	"motcua/node/dossier"
+	"motcua/node/ledger"
+	"motcua/node/result"
+	"motcua/node/signer"
+	"motcua/node/store"
+	"motcua/node/team"
+	"motcua/node/text"
+)
+
+// Queue is the signatory's side. It is safe for concurrent use.
+type Queue struct {
+	Drafts *Drafts
+	Issuer *result.Issuer
+}
+
+// Signatory is who would sign, and on which day.
+type Signatory struct {
+	Name, Title string
+	Day         directory.Date
+	Refusal     signer.Refusal // why no certified key signs; "" if one does
+}
+
+// Keyless tells that the signatory has no certified key here. Results are then given as they are, to be signed by
+// hand. A key that only fails is no such case: nothing is given until it works.
+func (s Signatory) Keyless() bool {
+	return s.Refusal == signer.ErrNotSetUp || s.Refusal == signer.ErrNoKey
+}
+
+// Signatory asks the signing program about somebody.
+func (q *Queue) Signatory(ctx context.Context, actor directory.Account) Signatory {
+	title, err := q.Issuer.Role(ctx, actor)
+	s := Signatory{Name: actor.Name, Title: title, Day: q.Drafts.Today()}
+	if err != nil {
+		s.Refusal = signer.RefusalOf(err)
+	}
+	return s
+}
+
+// Choice names a proposal exactly as it was shown.
+type Choice struct{ Chain, Seen digest.Digest }
+
+// String is the choice in a form or an address.
+func (c Choice) String() string { return c.Chain.String() + "." + c.Seen.String() }
+
+// ParseChoice reads what [Choice.String] wrote.
+func ParseChoice(s string) (c Choice, err error) {
+	chain, seen, _ := strings.Cut(s, ".")
+	if c.Chain, err = digest.Parse(chain); err == nil {
+		c.Seen, err = digest.Parse(seen)
+	}
+	return c, err
+}
+
+// substance stands for the proposal and its dossier, whoever reads them and on whichever day.
+func (c *Case) substance() digest.Digest {
+	p := c.Proposal
+	return digest.Of(fmt.Appendf(nil, "%d %#v %s %s", p.Version, p.Content, p.File.Plain, basisOf(c.Held)))
+}
+
+// Choice is the case as a signatory is shown it.
+func (c *Case) Choice(by Signatory) Choice {
+	seen := fmt.Appendf(nil, "%s %q %q %s %t", c.substance(), by.Name, by.Title, by.Day, by.Keyless())
+	return Choice{c.State.Chain, digest.Of(seen)}
+}
+
+// Waiting is a dossier that has come to a decision of this office.
+type Waiting struct {
+	Row     *store.Row
+	Decides bool // the actor has the role to
+}
+
+// Waiting lists the dossiers at a decision for which somebody drafts or decides: first what he or she can sign, then
+// what was sent back, and each by its due date.
+func (q *Queue) Waiting(actor directory.Account) (out []Waiting, err error) {
+	rows, err := q.Drafts.Store.LiveRows(string(ledger.BucketWork))
+	if err != nil {
+		return nil, err
+	}
+	listed, mayDecide := q.rowTests(actor)
+	for _, r := range rows {
+		if listed(r) {
+			out = append(out, Waiting{Row: r, Decides: mayDecide(r)})
+		}
+	}
+	slices.SortFunc(out, func(a, b Waiting) int {
+		x, y := a.Row, b.Row
+		return cmp.Or(a.rank()-b.rank(), cmp.Compare(x.Due, y.Due), cmp.Compare(x.Code, y.Code),
+			bytes.Compare(x.Chain[:], y.Chain[:]))
+	})
+	return out, err
+}
+
+// Signable tells whether it was proposed, and the actor decides. Only its [Case] knows whether it is outdated.
+func (w Waiting) Signable() bool { return w.Decides && w.proposed() }
+
+func (w Waiting) proposed() bool { return w.Row.Handling.Proposed == w.Row.Step }
+
+func (w Waiting) rank() int {
+	return slices.Index([]bool{w.Signable(), w.Row.SentBack(), !w.proposed(), true}, true)
+}
+
+func (q *Queue) rowTests(actor directory.Account) (listed, mayDecide func(*store.Row) bool) {
+	ds := q.Drafts
+	test := func(may func(directory.Procedure, []directory.Step) bool) func(*store.Row) bool {
+		return team.PerTask(func(r store.Row) bool {
+			p, _ := ds.Catalogue.Procedure(r.Procedure, r.ProcVersion)
+			i := slices.IndexFunc(p.Route, func(s directory.Step) bool { return s.ID == r.Step })
+			return i >= 0 && decides(p.Route[i]) && may(p, p.Route[i:i+1])
+		})
+	}
+	listed = test(func(p directory.Procedure, _ []directory.Step) bool { return ds.mayDraft(actor, p) })
+	return listed, test(func(p directory.Procedure, at []directory.Step) bool {
+		return hasRole(ds.Rights, actor, p, at, directory.Signatory)
+	})
+}
+
+// Item is a case in the queue.
+type Item struct {
+	*Case
+	Ticked bool // the signatory has read it as it is, and agrees
+}
+
+// Item loads a case with the actor's tick.
+func (q *Queue) Item(actor directory.Account, chain digest.Digest) (it Item, err error) {
+	if it.Case, err = q.Drafts.Case(actor, chain); err != nil {
+		return it, err
+	}
+	err = q.Drafts.Store.View(func(t *store.Tx) error {
+		read, ticked, err := ticks.Get(t, tickName(chain, actor))
+		if it.Ticked = read == it.substance(); ticked && !it.Ticked && it.Signable() {
+			it.Proposal.Doubts = append(it.Proposal.Doubts, SinceRead)
+		}
+		return err
+	})
+	return it, err
+}
+
+func tickName(chain digest.Digest, a directory.Account) string { return chain.String() + string(a.ID) }
+
+// MaxBatch bounds what is listed and signed at once.
+const MaxBatch = 100
+
+// Items loads the cases of a part of the list. It leaves out what has moved on, and what another office decides.
+func (q *Queue) Items(actor directory.Account, some []Waiting) (out []Item, err error) {
+	for _, w := range some {
+		switch it, err := q.Item(actor, w.Row.Chain); {
+		case err == nil:
+			out = append(out, it)
+		case !errors.Is(err, ErrNoDecision) && ledger.UnlessDamaged(err) != nil:
+			return nil, err
+		}
+	}
+	return out, nil
+}
+
+// Next is the first proposal that a signatory has not ticked, behind a chain of the list; zero for none.
+func (q *Queue) Next(actor directory.Account, after digest.Digest) (none digest.Digest, err error) {
+	all, err := q.Waiting(actor)
+	from := slices.IndexFunc(all, func(w Waiting) bool { return w.Row.Chain == after && w.Signable() }) + 1
+	for i := from; err == nil && i < len(all) && all[i].Signable(); i++ {
+		var one []Item
+		if one, err = q.Items(actor, all[i:i+1]); len(one) > 0 && one[0].Signable() && !one[0].Ticked {
+			return all[i].Row.Chain, nil
+		}
+	}
+	return none, err
+}
+
+// chosen loads the case of a choice, if the actor may decide it and it is as it was shown.
+func (q *Queue) chosen(actor directory.Account, by Signatory, choice Choice) (*Case, error) {
+	c, err := q.Drafts.Case(actor, choice.Chain)
+	if err != nil {
+		return nil, err
+	}
+	if c.WhyNotDecide == nil && c.Choice(by) != choice {
+		return c, ErrChanged
+	}
+	return c, c.WhyNotDecide
+}
+
+// Tick notes that a signatory has read a proposal and agrees. It decides nothing.
+func (q *Queue) Tick(ctx context.Context, actor directory.Account, choice Choice) error {
+	c, err := q.chosen(actor, q.Signatory(ctx, actor), choice)
+	if err != nil {
+		return err
+	}
+	return q.Drafts.Store.Update(ctx, func(t *store.Tx) error {
+		return ticks.Put(t, tickName(choice.Chain, actor), c.substance())
+	})
+}
+
+// SendBack gives a dossier back to who drafted its result, or else to who checked it last. The clock runs on, and
+// the applicant sees nothing of it.
+func (q *Queue) SendBack(ctx context.Context, actor directory.Account, choice Choice, reason, token string) error {
+	if reason = input.Text(reason); reason == "" || len(reason) > dossier.MaxNote {
+		return Refusal{Control: "reason", Key: "proposal.need_back"}
+	}
+	token = ledger.ActToken("draft-back", token)
+	_, err := q.Drafts.Ledger.OnlyOnce(token, func() (string, error) {
+		c, err := q.chosen(actor, q.Signatory(ctx, actor), choice)
+		if err != nil {
+			return "", err
+		}
+		p := c.Proposal
+		p.Stage, p.BackBy, p.BackFor, p.Doubts = SentBack, q.Drafts.Templates.hand(actor), reason, nil
+		for _, e := range slices.Backward(c.Chain) {
+			if v := e.Event; p.By.Account == "" && v.Kind == act.StepDone && v.Office == c.State.Office {
+				p.By = Hand{v.Actor.Account, v.Actor.Name, v.At}
+			}
+		}
+		note := team.Entry{
+			At: p.BackBy.At, By: actor.ID, Assigns: p.By.Account != "", To: p.By.Account,
+			Text: text.VI.T("proposal.noted_back", reason),
+		}
+		return q.Drafts.Post.Commit(ctx, ledger.Change{Token: token, Answer: "done", Extra: func(t *store.Tx) error {
+			chain := choice.Chain
+			return cmp.Or(put(t, chain, p), ticks.Delete(t, tickName(chain, actor)), team.Write(t, chain, note))
+		}})
+	})
+	return err
+}

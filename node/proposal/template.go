@@ -1,0 +1,123 @@
+package proposal
+
+import (
+	"context"
+	_ "embed"
+	"errors"
+	"io"
+	"math"
+	"sync"
+
+	"motcua/directory"
+	"motcua/node/blob"
+	"motcua/node/docx"
+	"motcua/node/dossier"
+	"motcua/node/people"
+	"motcua/node/premises"
+	"motcua/node/store"
+)
+
+// The built-in template has the layout of Decree 30/2020, annex I.
+var (
+	//go:embed template/document.xml
+	builtinDocument string
+	//go:embed template/styles.xml
+	builtinStyles string
+)
+
+// MaxFile bounds a template or draft, in bytes.
+const MaxFile = 20 << 20
+
+// Templates keeps the templates of an office, and the files of drafts. It is safe for concurrent use.
+type Templates struct {
+	*premises.Premises
+	Rights *people.Rights
+	Files  interface {
+		OpenWhole(context.Context, dossier.Attachment) (io.ReadCloser, error)
+	}
+
+	parsing sync.Mutex // an opened DOCX takes many times its size
+}
+
+// Template is the office's template for one procedure or, with the code "", for all that have none.
+type Template struct {
+	Procedure string             `cbor:"1,keyasint"`
+	File      dossier.Attachment `cbor:"2,keyasint"`
+	By        Hand               `cbor:"3,keyasint"`
+	Fault     docx.Fault         `cbor:"4,keyasint"` // why its drafts must come back as PDF; "" for no reason
+}
+
+const templates = store.Book[Template]("proposal/templates")
+
+func templateName(procedure string) string { return "/" + procedure }
+
+// List returns the office's own templates.
+func (ts *Templates) List() (all []Template, err error) {
+	err = ts.Store.View(func(t *store.Tx) error { all, err = templates.List(t, "", math.MaxInt); return err })
+	return all, err
+}
+
+// For returns the template that holds for a procedure.
+func (ts *Templates) For(ctx context.Context, procedure string) ([]byte, error) {
+	var own Template
+	var found bool
+	err := ts.Store.View(func(t *store.Tx) (err error) {
+		if own, found, err = templates.Get(t, templateName(procedure)); err == nil && !found {
+			own, found, err = templates.Get(t, templateName(""))
+		}
+		return err
+	})
+	switch {
+	case err != nil:
+		return nil, err
+	case found:
+		return ts.read(ctx, own.File)
+	}
+	return docx.Pack(builtinDocument, builtinStyles)
+}
+
+// MayChange tells whether somebody leads the office, or is a specialist of the procedure.
+func (ts *Templates) MayChange(actor directory.Account, p directory.Procedure) bool {
+	return ts.Rights.Leads(actor) || hasRole(ts.Rights, actor, p, p.Route, directory.Specialist)
+}
+
+// Put sets the template of a procedure, and the general one for the zero Procedure. A nil file removes it. Drafts
+// that were saved stay as they are.
+func (ts *Templates) Put(ctx context.Context, actor directory.Account, p directory.Procedure, u *blob.Upload) (err error) {
+	if !ts.MayChange(actor, p) {
+		return errNotSpecialist
+	}
+	next, name := Template{Procedure: p.Code, By: ts.hand(actor)}, templateName(p.Code)
+	if u != nil {
+		if next.File, next.Fault, err = ts.take(ctx, p, *u); err != nil {
+			return err
+		}
+	}
+	return ts.Store.Update(ctx, func(t *store.Tx) error {
+		old, _, err := templates.Get(t, name)
+		if err = errors.Join(err, swapFile(t, old.File, next.File)); u == nil {
+			return errors.Join(err, templates.Delete(t, name))
+		}
+		return errors.Join(err, templates.Put(t, name, next))
+	})
+}
+
+func (ts *Templates) take(
+	ctx context.Context, p directory.Procedure, u blob.Upload,
+) (file dossier.Attachment, fault docx.Fault, err error) {
+	b, err := readUpload(u)
+	if err != nil {
+		return file, "", err
+	}
+	err = ts.filled(b, ts.Fields(p), func(f *docx.File, left []string) error {
+		_, err := f.Layout()
+		fault, _ = errors.AsType[docx.Fault](err)
+		return unknownFields(left)
+	})
+	if err == nil {
+		file, err = ts.seal(ctx, u.Name, b)
+	}
+	return file, fault, err
+}
+
+func (ts *Templates) hand(a directory.Account) Hand { return Hand{a.ID, a.Name, ts.Now().UnixMilli()} }

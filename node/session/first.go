@@ -1,0 +1,14 @@
+package session
+
+import (
+	"crypto/rand"
+	"encoding/base32"
+)
+
+// FirstPassword makes a random password of 60 bits in letters and digits that are told apart on paper.
+func FirstPassword() string {
+	b := make([]byte, 8)
+	rand.Read(b)
+	s := base32.NewEncoding("abcdefghijkmnpqrstuvwxyz23456789").EncodeToString(b)[:12]
+	return s[:4] + "-" + s[4:8] + "-" + s[8:]
+}

@@ -1,0 +1,281 @@
+package web
+
+import (
+	"cmp"
+	"context"
+	"errors"
+	"fmt"
+	"io"
+	"net/url"
+	"slices"
+	"strings"
+	"sync"
+	"time"
+
+	"motcua/crypto/digest"
+	"motcua/directory"
+	"motcua/node/colleague"
+	"motcua/node/office"
+	"motcua/node/page"
+	"motcua/node/text"
+)
+
+// colleaguePages let the office's admin make accounts, and print their first passwords.
+type colleaguePages struct {
+	maker   colleague.Maker
+	lookup  *lookup
+	made    *madeFiles
+	offices OfficeTables
+	repeats *repeats
+
+	mu     sync.Mutex
+	recent []madeAccount // in memory alone
+}
+
+// madeAccount is what became of one account that an admin asked for.
+type madeAccount struct {
+	colleague.Entry
+	by directory.AccountID
+	at time.Time
+}
+
+const (
+	colleaguesPath = "/desk/colleagues"
+	// lettersLast is how long first passwords can be printed: a printer may jam.
+	lettersLast = 30 * time.Minute
+)
+
+func (s *site) wireColleagues(o *office.Office, n Node) {
+	s.colleagues = &colleaguePages{
+		maker: colleague.Maker{Staff: &o.Staff}, lookup: s.lookup, made: s.made, offices: n.Offices, repeats: s.repeats,
+	}
+	s.menu.link(menuOffice, "colleague.title", colleaguesPath, o.Rights.IsAdmin)
+}
+
+func (s *site) colleagueRoutes(add func(string, handler)) {
+	h := s.colleagues
+	route := func(method, below string, do func(*call, directory.Account) error) {
+		add(method+" "+colleaguesPath+below, s.gate.officer(func(c *call, a directory.Account) error {
+			if err := h.maker.Staff.Rights.RequireAdmin("staff", a); err != nil {
+				return err
+			}
+			return fresh(do)(c, a)
+		}))
+	}
+	for _, below := range []string{"", "/workbook"} {
+		route("GET", below, func(c *call, a directory.Account) error { return h.showForm(c, a, nil, nil) })
+	}
+	route("POST", "", h.addOne)
+	route("POST", "/workbook", h.addMany)
+	route("GET", "/workbook/blank", h.blank)
+	route("GET", "/letters", h.outcome)
+	route("POST", "/letters", h.forget)
+	route("GET", "/letters/pdf", h.letters)
+	route("GET", "/roles", func(c *call, a directory.Account) error { return h.showRoles(c, a, nil) })
+	route("POST", "/roles", h.narrow)
+}
+
+func (h *colleaguePages) showForm(c *call, a directory.Account, v url.Values, faults []page.Problem) error {
+	may, err := h.maker.Allowance(a)
+	if err != nil {
+		return err
+	}
+	fields := h.lookup.fieldOptions(c, nil, v.Get("field"))
+	out := page.AddColleague(c.l, v, may.Roles, fields, may.Room)
+	if strings.HasSuffix(pathOf(c), "/workbook") {
+		out = page.AddColleagues(c.l, may.Roles, fields, may.Room)
+	}
+	out.Form, out.Ask.Fields = page.Form{Once: newOnce(), Problems: faults}, page.Beside(out.Ask.Fields, faults)
+	if may.Room == 0 || len(may.Roles) == 0 {
+		out.Ask, out.Text = nil, c.l.T("colleague.no_room", "0")
+	}
+	if len(h.of(c, a)) > 0 {
+		out.Links = append(out.Links, page.Link{URL: c.base() + colleaguesPath + "/letters", Label: c.l.T("colleague.done")})
+	}
+	return c.show(out)
+}
+
+func (h *colleaguePages) addOne(c *call, a directory.Account) error {
+	v, err := c.post()
+	if err != nil {
+		return err
+	}
+	return h.add(c, a, v, []colleague.Row{{Cells: typedAll(v)}})
+}
+
+func (h *colleaguePages) addMany(c *call, a directory.Account) error {
+	v, file, err := c.upload()
+	var b []byte
+	if file != nil {
+		b, err = io.ReadAll(io.LimitReader(file.Body, colleague.MaxFile+1))
+	}
+	if c.drain(); err != nil {
+		return err
+	}
+	rows, err := colleague.Read(b)
+	if fault, ok := errors.AsType[colleague.Fault](err); ok {
+		return h.showForm(c, a, v, colleagueFaults(c.l, fault))
+	}
+	return h.add(c, a, v, rows)
+}
+
+func colleagueFaults(l text.Lang, all ...colleague.Fault) (out []page.Problem) {
+	for _, f := range all {
+		p := page.Problem{Field: f.Column, Text: l.T(f.Key)}
+		if f.Detail != "" {
+			p.Text = l.T(f.Key, f.Detail)
+		}
+		if f.Place != "" {
+			p = page.Problem{Text: l.T("colleague.row", f.Place, p.Text)}
+		}
+		out = append(out, p)
+	}
+	return out
+}
+
+func (h *colleaguePages) add(c *call, a directory.Account, v url.Values, rows []colleague.Row) error {
+	may, err := h.maker.Allowance(a)
+	if err != nil {
+		return err
+	}
+	all, faults := h.maker.Plan(may, rows)
+	if len(faults) > 0 {
+		return h.showForm(c, a, v, colleagueFaults(c.l, faults...))
+	}
+	_, err = h.repeats.once(c.r.Context(), fmt.Sprint(c.token(a, v), digest.Of(fmt.Append(nil, rows))), func() (string, error) {
+		// If the browser goes away, no account is left without its letter.
+		if h.maker.Make(context.WithoutCancel(c.r.Context()), a, all); len(all) == 1 && all[0].Err != nil {
+			return "", all[0].Err
+		}
+		h.keep(c, a, all)
+		return "", nil
+	})
+	if err != nil {
+		return h.showForm(c, a, v, []page.Problem{{Text: unmadeWords(c, err)}})
+	}
+	return c.see(colleaguesPath + "/letters")
+}
+
+func unmadeWords(c *call, err error) string {
+	if faults, _ := changeFault(c.l, "", err); len(faults) > 0 {
+		return faults[0].Text
+	}
+	return c.l.T("fault.refused", plain(err))
+}
+
+// keep adds to the letters that wait for the printer. Of earlier tries, only the accounts that were made stay.
+func (h *colleaguePages) keep(c *call, a directory.Account, all []colleague.Entry) {
+	h.mu.Lock()
+	defer h.mu.Unlock()
+	h.recent = slices.DeleteFunc(h.recent, func(m madeAccount) bool { return m.by == a.ID && m.Password == "" })
+	for _, e := range all {
+		waits := func(m madeAccount) bool { return m.by == a.ID && m.Account.Login == e.Account.Login }
+		if !slices.ContainsFunc(h.recent, waits) {
+			h.recent = append(h.recent, madeAccount{e, a.ID, c.now()})
+		}
+	}
+}
+
+// of are the accounts that an admin has asked for lately.
+func (h *colleaguePages) of(c *call, a directory.Account) (out []colleague.Entry) {
+	h.mu.Lock()
+	defer h.mu.Unlock()
+	h.recent = slices.DeleteFunc(h.recent, func(m madeAccount) bool { return c.now().Sub(m.at) > lettersLast })
+	for _, m := range h.recent {
+		if m.by == a.ID {
+			out = append(out, m.Entry)
+		}
+	}
+	return out
+}
+
+func (h *colleaguePages) forget(c *call, a directory.Account) error {
+	if _, err := c.post(); err != nil {
+		return err
+	}
+	h.mu.Lock()
+	defer h.mu.Unlock()
+	h.recent = slices.DeleteFunc(h.recent, func(m madeAccount) bool { return m.by == a.ID })
+	return c.see("/desk/staff")
+}
+
+func (h *colleaguePages) outcome(c *call, a directory.Account) error {
+	var rows [][]page.TillCell
+	var made, failed int
+	for _, e := range h.of(c, a) {
+		said := page.TillCell{Text: c.l.T("colleague.known")}
+		if e.Err != nil {
+			said, failed = page.TillCell{Text: c.l.T("colleague.unmade"), Small: unmadeWords(c, e.Err)}, failed+1
+		} else if !e.Known {
+			said.Text, made = c.l.T("colleague.made"), made+1
+		}
+		rows = append(rows, []page.TillCell{
+			{Text: e.Account.Name, Small: e.Account.Login}, {Text: h.lookup.grants(c, grantsHere(c, e.Account))}, said,
+		})
+	}
+	out := page.AddedColleagues(c.l, rows, made, failed)
+	out.Once = newOnce()
+	return c.show(out)
+}
+
+func (h *colleaguePages) letters(c *call, a directory.Account) error {
+	all := h.of(c, a)
+	if !slices.ContainsFunc(all, func(e colleague.Entry) bool { return e.Password != "" }) {
+		return c.see(colleaguesPath + "/letters")
+	}
+	own, _ := h.offices.Node(c.here)
+	b, err := h.maker.Letters(a, all, cmp.Or(strings.TrimSuffix(own.Portal, "/"), c.r.Host)+"/vi/desk")
+	if err != nil {
+		return err
+	}
+	return sendPDF(c, "thu-cap-tai-khoan.pdf", b)
+}
+
+func (h *colleaguePages) blank(c *call, _ directory.Account) error {
+	b, err := colleague.Blank(c.l)
+	if err != nil {
+		return err
+	}
+	return h.made.send(c, "danh-sach-can-bo.xlsx", "application/vnd.openxmlformats-officedocument.spreadsheetml.sheet", b)
+}
+
+// wide are the colleagues whose role of the desk reaches beyond what the manual gives it.
+func (h *colleaguePages) wide(a directory.Account) ([]directory.Account, error) {
+	all, err := h.maker.Staff.Members(a)
+	narrow := func(x directory.Account) bool { return x.ID == a.ID || len(h.maker.Staff.WideDesk(x)) == 0 }
+	return slices.DeleteFunc(all, narrow), err
+}
+
+func (h *colleaguePages) showRoles(c *call, a directory.Account, faults []page.Problem) error {
+	all, err := h.wide(a)
+	if err != nil {
+		return err
+	}
+	var ticks []page.Field
+	for _, x := range all {
+		ticks = append(ticks, page.Field{
+			Name: "of-" + string(x.ID), Label: x.Name, Hint: h.lookup.grants(c, grantsHere(c, x)), Kind: page.CheckField,
+			Value: "true",
+		})
+	}
+	out := page.NarrowRoles(c.l, ticks)
+	out.Form = page.Form{Once: newOnce(), Problems: faults}
+	return c.show(out)
+}
+
+func (h *colleaguePages) narrow(c *call, a directory.Account) error {
+	v, err := c.post()
+	if err != nil {
+		return err
+	}
+	all, err := h.wide(a)
+	for _, x := range all {
+		if err == nil && v.Has("of-"+string(x.ID)) {
+			err = h.maker.Staff.NarrowDesk(c.r.Context(), a, x, text.VI.T("colleague.roles"))
+		}
+	}
+	if err != nil {
+		return h.showRoles(c, a, []page.Problem{{Text: unmadeWords(c, err)}})
+	}
+	return c.seeDone("/desk/staff", "granted")
+}

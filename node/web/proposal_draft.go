@@ -1,0 +1,112 @@
+package web
+
+import (
+	"bytes"
+	"cmp"
+	"fmt"
+	"net/url"
+
+	"motcua/node/blob"
+	"motcua/node/dossier"
+	"motcua/node/page"
+	"motcua/node/proposal"
+)
+
+func (x *proposalCall) draft() error {
+	p, outcome := x.item.Proposal, "approved"
+	if p.Outcome == dossier.Rejected {
+		outcome = "rejected"
+	}
+	return x.showDraft(url.Values{
+		"outcome": {outcome}, "reason": {p.Reason}, "note": {p.Note}, "title": {p.Title}, "number": {p.Number},
+		"source": {string(p.Source)}, "content": {cmp.Or(p.Text, x.drafts.SuggestedText(x.item.Case))},
+	}, nil)
+}
+
+func (x *proposalCall) draftFields(v url.Values) []page.Field {
+	sources := []page.Option{{Value: string(proposal.FromTemplate), Label: x.l.T("proposal.from_template")}}
+	if p := x.item.Proposal; p.Own {
+		sources = append(sources, page.Option{Value: string(proposal.FromFile), Label: p.File.Name})
+	}
+	if !x.item.Final {
+		sources = append(sources, page.Option{Value: string(proposal.NoDraft), Label: x.l.T("proposal.from_none")})
+	}
+	return page.ProposalFields(x.l, v, sources)
+}
+
+func (x *proposalCall) showDraft(v url.Values, faults []page.Problem) error {
+	k := x.item.Case
+	last, err := x.drafts.LastNumber(k.State.Procedure)
+	if err = cmp.Or(k.WhyNotDraft, err); err != nil {
+		return err
+	}
+	form := page.ProposalForm{
+		Action: x.url("/draft"), Fields: page.Beside(x.draftFields(v), faults),
+		Hidden: []page.Row{{Label: "version", Value: fmt.Sprintf("%d.%d", k.Proposal.Version, k.Checks)}},
+		Buttons: []page.ProposalButton{
+			{Label: x.l.T("proposal.save")},
+			{Label: x.l.T("proposal.propose"), Action: x.url("/draft?propose"), Main: true},
+		},
+	}
+	if last != "" {
+		page.Named(form.Fields, "number").Hint = x.l.T("proposal.last_number", last)
+	}
+	switch {
+	case k.Checks > 1:
+		form.Text, form.Buttons = x.l.T("proposal.checks_left"), form.Buttons[:1]
+	case k.Checks == 1 && x.shown.Next != nil:
+		form.Text = x.l.T("proposal.finishes", x.in(x.shown.Next.Step.Name))
+	case k.Proposal.Stage == proposal.Proposed:
+		form.Text = x.l.T("proposal.takes_back")
+	}
+	template := x.base() + templatesPath + templateQuery(k.State.Procedure)
+	return x.showBeside(page.Proposal{
+		Heading: x.l.T("proposal.draft"), Back: x.url(""), Forms: []page.ProposalForm{form},
+		Links: []page.Link{{URL: template, Label: x.l.T("template.title")}},
+	}, x.url("/draft/pdf"), faults)
+}
+
+func (x *proposalCall) save() error {
+	v, file, err := x.upload()
+	if err != nil {
+		return err
+	}
+	e := proposal.Edit{File: file, Propose: x.r.URL.Query().Has("propose"), Token: x.token(x.actor, v)}
+	e.Content = proposal.Content{
+		Outcome: typedOutcome(v), Reason: multiline(v, "reason"), Note: multiline(v, "note"),
+		Source: cmp.Or(proposal.Source(v.Get("source")), proposal.FromTemplate),
+		Title:  typed(v, "title"), Number: typed(v, "number"), Text: multiline(v, "content"),
+	}
+	if _, err := fmt.Sscanf(v.Get("version"), "%d.%d", &e.Version, &e.Checks); err != nil {
+		return errMalformed
+	}
+	faults := page.Overlong(x.l, x.draftFields(v)...)
+	if len(faults) == 0 {
+		faults, err = proposalFault(x.call, x.saveEdit(e))
+	}
+	x.kept.endUpload(x.call, err == nil && len(faults) > 0 && faults[0].Field != "file")
+	switch {
+	case err != nil:
+		return err
+	case len(faults) > 0:
+		return x.showDraft(v, faults)
+	case !e.Propose:
+		return x.seeDone(deskPath(x.shown)+"/draft", "draft_saved")
+	}
+	if k, err := x.drafts.Case(x.actor, x.shown.Chain); err == nil && len(k.Proposal.Doubts) > 0 {
+		return x.seeDone(deskPath(x.shown)+"/draft", "proposed") // the specialist sees them first
+	}
+	return x.seeDone(deskPath(x.shown), "proposed")
+}
+
+// saveEdit leaves the form's file unread, so that it stays chosen if something else is wrong.
+func (x *proposalCall) saveEdit(e proposal.Edit) error {
+	if e.File != nil {
+		b, err := x.parts.files[0].peek(proposal.MaxFile)
+		if err != nil {
+			return err
+		}
+		e.File = &blob.Upload{Name: e.File.Name, Body: bytes.NewReader(b)}
+	}
+	return x.drafts.Save(x.r.Context(), x.actor, x.shown.Chain, e)
+}

@@ -1,0 +1,194 @@
+package web
+
+import (
+	"cmp"
+	"slices"
+	"strconv"
+	"strings"
+	"time"
+
+	"motcua/crypto/digest"
+	"motcua/directory"
+	"motcua/node/dossier"
+	"motcua/node/ledger"
+	"motcua/node/page"
+	"motcua/node/people"
+	"motcua/node/proposal"
+	"motcua/node/store"
+	"motcua/node/text"
+)
+
+// signingPages list what waits for a decision, and sign many proposals at once.
+type signingPages struct {
+	queue *proposal.Queue
+	team  interface {
+		Row(directory.Account, digest.Digest) (store.Row, error)
+	}
+	batches *repeats // the chains that each signatory decided last, for the page that follows
+}
+
+func (h *signingPages) counts(c *call, a directory.Account) ([]page.Count, error) {
+	sign := page.Count{Label: c.l.T("proposal.to_sign"), URL: c.base() + signingPath}
+	back := page.Count{Label: c.l.T("proposal.to_mend"), URL: sign.URL, Alarm: true}
+	all, err := h.queue.Waiting(a)
+	for _, w := range all {
+		if w.Signable() {
+			sign.N++
+		} else if w.Row.SentBack() && cmp.Or(w.Row.Handling.Officer, a.ID) == a.ID {
+			back.N++
+		}
+	}
+	return []page.Count{sign, back}, err
+}
+
+// signForm asks for what a signatory signs with.
+func signForm(c *call, by proposal.Signatory, button string) page.ProposalForm {
+	f := page.ProposalForm{
+		Action: c.base() + signingPath, Text: c.l.T("proposal.sign_how"), Fields: []page.Field{page.PINField(c.l)},
+		Buttons: []page.ProposalButton{{Label: c.l.T(button)}},
+	}
+	if f.Fields[0].Hint = ""; by.Keyless() {
+		f.Text, f.Fields = c.l.T("proposal.keyless"), nil
+	} else if by.Refusal != "" {
+		f.Text = c.l.T("signer." + string(by.Refusal))
+	}
+	return f
+}
+
+func (h *signingPages) list(c *call, a directory.Account) error {
+	q := c.r.URL.Query()
+	out, err := h.queueOf(c, a, func(it proposal.Item, _ string) bool {
+		return !q.Has("none") && (it.Ticked || q.Has("all") && len(it.Proposal.Doubts) == 0)
+	})
+	if err != nil {
+		return err
+	}
+	if len(out.Ready) > 0 && a.SecondFactor() { // before the PIN is typed, which no kept form holds
+		if sent, err := c.sure(a, people.SignFresh); sent {
+			return err
+		}
+	}
+	if chains, _ := h.batches.get(string(a.ID)); q.Has("signed") {
+		out.Decided = h.links(c, a, strings.Fields(chains))
+	}
+	return c.show(out)
+}
+
+// links name the dossiers of chains, as far as the actor may see them.
+func (h *signingPages) links(c *call, a directory.Account, chains []string) (out []page.Link) {
+	for _, s := range chains {
+		chain, _ := digest.Parse(s)
+		link := page.Link{URL: c.base() + "/desk/dossiers/" + s, Label: chain.Short()}
+		if row, err := h.team.Row(a, chain); err == nil {
+			link.Label = ledger.LineCode(row) + ", " + row.Applicant
+		}
+		out = append(out, link)
+	}
+	return out
+}
+
+func (h *signingPages) queueOf(
+	c *call, a directory.Account, ticked func(it proposal.Item, choice string) bool,
+) (page.SignQueue, error) {
+	all, err := h.queue.Waiting(a)
+	if err != nil {
+		return page.SignQueue{}, err
+	}
+	from, _ := strconv.Atoi(c.r.URL.Query().Get("from"))
+	from = max(0, min(from, len(all)))
+	to, by := min(from+proposal.MaxBatch, len(all)), h.queue.Signatory(c.r.Context(), a)
+	at := func(from int) string { return c.base() + signingPath + "?from=" + strconv.Itoa(from) }
+	out := page.SignQueue{Sign: signForm(c, by, "proposal.sign"), All: at(from) + "&all", None: at(from) + "&none"}
+	if out.Once = newOnce(); to < len(all) {
+		out.More = at(to)
+	}
+	if from > 0 {
+		out.Sign.Action = at(from)
+	}
+	items, err := h.queue.Items(a, all[from:to])
+	for _, it := range items {
+		line := queueLine(c, it.Case, by)
+		if !it.Signable() {
+			out.Others = append(out.Others, line)
+			continue
+		}
+		if line.Ticked = ticked(it, line.Choice); !it.Ticked {
+			out.First = cmp.Or(out.First, line.URL)
+		}
+		out.Ready = append(out.Ready, line)
+	}
+	return out, err
+}
+
+func queueLine(c *call, k *proposal.Case, by proposal.Signatory) page.QueueLine {
+	p, due := k.Proposal, time.Unix(k.State.Due, 0)
+	line := page.QueueLine{
+		URL: c.base() + proposalPath(k), Code: k.Root.Code, Applicant: k.Root.Submission.Applicant.Name,
+		Procedure: c.in(k.Plan.Procedure.Name), Tag: stageTag(c.l, p.Stage), Warnings: proposalWarnings(c.l, p),
+		Note: p.By.Name, Left: c.l.Left(due, c.now()), Late: c.now().After(due),
+	}
+	if !k.Signable() {
+		return line
+	}
+	choice := k.Choice(by)
+	line.Choice, line.Tag = choice.String(), page.Tag{Label: text.Upper(c.l.Outcome(p.Outcome)), Tone: text.Good}
+	line.Note = strings.TrimSuffix(p.By.Name+": "+p.Note, ": ")
+	if p.Outcome == dossier.Rejected {
+		line.Tag.Tone, line.Note = text.Bad, c.l.T("label.reason")+": "+p.Reason+"\n"+line.Note
+	} else if p.HasDraft() {
+		line.Draft = page.Link{URL: seenURL(c, choice), Label: draftName(p)}
+	}
+	return line
+}
+
+func (h *signingPages) sign(c *call, a directory.Account) error {
+	if a.SecondFactor() {
+		if sent, err := c.sure(a, people.SignFresh); sent {
+			return err
+		}
+	}
+	v, err := c.post()
+	if err != nil {
+		return err
+	}
+	choices := make([]proposal.Choice, len(v["pick"]))
+	for i, s := range v["pick"] {
+		if choices[i], err = proposal.ParseChoice(s); err != nil {
+			return errMalformed
+		}
+	}
+	done, stopped := h.queue.Sign(c.r.Context(), a, choices, strings.TrimSpace(v.Get(pinControl)))
+	var chains []string
+	for _, choice := range done.Decided {
+		chains = append(chains, choice.Chain.String())
+	}
+	if stopped == nil && len(done.Left) == 0 {
+		h.batches.put(string(a.ID), strings.Join(chains, " "))
+		return c.see(signingPath + "?signed")
+	}
+	faults, err := proposalFault(c, stopped)
+	if err != nil {
+		return err
+	}
+	out, err := h.queueOf(c, a, func(_ proposal.Item, choice string) bool { return slices.Contains(v["pick"], choice) })
+	if err != nil {
+		return err
+	}
+	out.Problems, out.Decided = append(faults, h.leftWords(c, a, done.Left)...), h.links(c, a, chains)
+	out.Sign.Fields = page.Beside(out.Sign.Fields, faults)
+	return c.show(out)
+}
+
+// leftWords say of each dossier why it was not signed.
+func (h *signingPages) leftWords(c *call, a directory.Account, all []proposal.Left) (out []page.Problem) {
+	for _, left := range all {
+		why, err := proposalFault(c, left.Why)
+		if err != nil {
+			c.log.Warn("a proposal was not signed", "chain", left.Chain.Short(), "err", err)
+			why[0].Text = page.NewTrouble(c.l, status(err)).Heading
+		}
+		name := h.links(c, a, []string{left.Chain.String()})[0].Label
+		out = append(out, page.Problem{Text: c.l.T("proposal.left", name, why[0].Text)})
+	}
+	return out
+}

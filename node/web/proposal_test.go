@@ -1,0 +1,89 @@
+package web
+
+import (
+	"strings"
+	"testing"
+	"time"
+
+	"motcua/node/printout/printtest"
+	"motcua/node/signer/trial"
+)
+
+// atDistrict brings dossiers to the district's last check, and returns their addresses.
+func (p *province) atDistrict(t *testing.T, n int) (citizen, huyen *browser, paths []string) {
+	p.staff("xa", commune)
+	p.staff("huyen", district)
+	p.signing(t)
+	citizen = p.nodes[island].registered(t, "hai.nguyen")
+	xa, huyen := p.nodes[commune].officer(t, "xa"), p.nodes[district].officer(t, "huyen")
+	for range n {
+		code := file(t, citizen, "Vĩnh Hòa")
+		p.carry()
+		xa.get("/vi/desk/submissions/" + code).fill("/accept").link("/step").fill("/step").link("/forward").fill("/forward")
+		p.carry()
+		huyen.get("/vi/desk/list?view=requests").link("/desk/dossiers/").link("/receive").fill("/receive")
+		paths = append(paths, strings.Split(huyen.path, "?")[0])
+	}
+	return citizen, huyen, paths
+}
+
+func (b *browser) proposes(name string, file []byte, typed ...string) *browser {
+	f := b.form("/draft")
+	f.action += "?propose"
+	return b.attach(f, name, file, typed...)
+}
+
+func TestADraftIsProposedSentBackSignedAndTakenBack(t *testing.T) {
+	const queue = "/vi" + signingPath
+	p := newProvince(t)
+	hai, b, paths := p.atDistrict(t, 1)
+	at := paths[0]
+	template := []byte(b.get("/vi" + templatesPath + "?procedure=" + funeral).sees("{{tờ khai.").link("/file").body)
+	b.attach(b.get("/vi"+templatesPath).form("procedure="), "a.doc", pdf).says("Không đọc được tệp")
+	b.attach(b.form("procedure="), "mau.docx", template).sees("mau.docx")
+
+	word := []byte(b.get(at).link("/draft").sees("Nguyễn Văn Hải").link("/draft/source").body)
+	printtest.Save(t, "draft.docx", word)
+	b.get(at+"/draft").proposes("da sua.docx", word).says("Nhập số, ký hiệu", "da sua.docx")
+	b.proposes("", nil, "number", "7/QĐ-UBND", "note", "Ý kiến nội bộ").sees("Đã trình ký")
+	stale := b.get("/vi/desk").sees("Chờ tôi ký").get(queue + "?all").sees("1 hồ sơ chờ ký").form(queue)
+	b.link("/review").sees("Ý kiến nội bộ").fill("/back").says("Nhập lý do trả lại")
+	b.fill("/back", "reason", "Sai nội bộ").sees("Đã trả lại").get("/vi/desk").sees("Dự thảo bị trả lại")
+	b.get(at+"/draft").sees("Sai nội bộ", "da sua.docx").proposes("", nil)
+	b.send(stale, "", nil, "pin", trial.PIN).says("Chưa ký H32.", "đã thay đổi")
+
+	seen := b.get(at + "/review").link("/draft/pdf").body
+	secret, _ := p.nodes[district].enrol(b)
+	form := b.get(at + "/review").fill("/tick").form(queue)
+	p.later(2 * time.Hour)
+	b.send(form, "", nil, "pin", trial.PIN).fill("/desk/confirm", "code", p.code(secret, 0)).sees("1 hồ sơ chờ ký")
+	b.fill(queue).says("Nhập mã PIN").fill(queue, "pin", "sai").says("Mã PIN không đúng")
+	b.fill(queue, "pin", trial.PIN).sees("Đã ký 1 quyết định")
+	slim := b.get(at).sees("Chữ ký số hợp lệ").link("/proof").body
+	signed := unzipped(t, slim)["ket-qua/01 Quyết định 7-QĐ-UBND.pdf"]
+	if printtest.Save(t, "signed.pdf", []byte(signed)); !strings.HasPrefix(signed, seen) {
+		t.Error("what was signed is not what was seen")
+	}
+
+	b.get(at).link("/undo_decision").fill("/undo_decision", "reason", "Ký nhầm").sees("đã bị thu hồi", "cần trình lại")
+	check(t, p.nodes[island].browser(t), signed, "", nil).sees("đã bị thu hồi")
+	b.link("/draft").proposes("", nil, "number", "8/QĐ-UBND").link("/review").fill(queue, "pin", trial.PIN)
+	b.get(at).link("/report").fill("/report")
+	p.carry()
+	const mine = "/vi/dossiers/H32.22327-261125-0001"
+	if strings.Contains(hai.get(mine).sees("8-QĐ-UBND", "Ký nhầm").text(), "nội bộ") {
+		t.Error("the applicant reads what stays in the office")
+	}
+	check(t, p.nodes[island].browser(t), hai.get(mine+"/evidence").body, "", nil).sees("Hợp lệ", "Hủy quyết định")
+}
+
+func TestABrowserSignsAllWithOnePIN(t *testing.T) {
+	p := newProvince(t)
+	_, b, paths := p.atDistrict(t, 2)
+	b.get(paths[0]+"/draft").proposes("", nil, "outcome", "rejected", "reason", "Đã nhận hỗ trợ ở nơi khác")
+	k := p.nodes[district].keyboard(t, "huyen").open(paths[1] + "/draft").shot("proposal-draft")
+	k.tabTo("number").press("7/QD-UBND").reach("[formaction$=propose]").types("\n").sees("Đã trình ký")
+	k.open(paths[1] + "/review").shot("proposal-review")
+	k.open("/vi" + signingPath).reach("[href$='&all']").types("\n").shot("sign-queue")
+	k.tabTo("pin").types(trial.PIN + "\n").sees("Đã ký 2 quyết định")
+}
