@@ -34,6 +34,13 @@ const (
 	ActEnabled      Act = "enabled"
 	ActSignedOut    Act = "signed_out" // at every office, by its owner
 	ActMerged       Act = "merged"     // in both histories
+
+	ActProved       Act = "proved"    // Is is the Way
+	ActRecovered    Act = "recovered" // likewise
+	ActNumberLost   Act = "number_lost"
+	ActConfirmed    Act = "confirmed"       // Fields name what
+	ActPasskeyAdded Act = "passkey_added"   // Is is its label
+	ActPasskeyGone  Act = "passkey_removed" // likewise
 )
 
 // Change is one line of an account's history. It holds no secret, and of a person's particulars only which have changed.

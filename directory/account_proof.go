@@ -70,3 +70,10 @@ func Alias(typed string) string {
 
 // MaxSharing bounds the accounts that sign in by one telephone number or e-mail address, as a family does.
 const MaxSharing = 5
+
+// MaxNamed bounds the accounts that one typed name may mean: it may also be a login and a tax code.
+const MaxNamed = MaxSharing + 2
+
+// MaxRecoveries bounds the passwords that one office sets in a day for people who have shown a code or their national
+// identity.
+const MaxRecoveries = 100

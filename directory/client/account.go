@@ -35,6 +35,8 @@ type Device struct {
 type Entry struct {
 	SignIn SignIn `cbor:"1,keyasint"`
 	Device Device `cbor:"2,keyasint,omitzero"`
+	// Others are the verifiers for the further parameters that OpAllParams has named.
+	Others []string `cbor:"3,keyasint,omitempty"`
 }
 
 // Roster is what an office must know of its staff to go on with the line cut.
@@ -73,19 +75,21 @@ func (b By) asks() command.By {
 	return command.By{Actor: directory.Actor{Account: b.Account}, Proof: b.Verifier}
 }
 
-// Enter is SignIn from a device.
+// Enter is SignIn from a device. The login may be a directory.Alias; one that opens several accounts is a Conflict.
 func (c *Client) Enter(ctx context.Context, login string, from Device, derive func(ctx context.Context, params string) (verifier string, err error)) (directory.Account, error) {
 	login = directory.NormalLogin(login)
-	var params string
-	if err := c.ask(ctx, "sign in", OpParams, login, &params); err != nil {
-		return directory.Account{}, err
-	}
-	verifier, err := derive(ctx, params)
+	params, err := allParams(ctx, c, login)
 	if err != nil {
 		return directory.Account{}, err
 	}
+	shown := make([]string, len(params))
+	for i, p := range params {
+		if shown[i], err = derive(ctx, p); err != nil {
+			return directory.Account{}, err
+		}
+	}
 	var out directory.Account
-	err = c.ask(ctx, "sign in", OpEnter, Entry{SignIn{login, verifier}, from}, &out)
+	err = askWhole(ctx, c, "sign in", opEnterWhole, Entry{SignIn{login, shown[0]}, from, shown[1:]}, &out)
 	return out, err
 }
 
@@ -109,7 +113,7 @@ func (c *Client) changeAccount(ctx context.Context, cmd command.Asked) ([]direct
 		return nil, err
 	}
 	var out []directory.Account
-	err = c.ask(ctx, cmd.Kind().String(), OpChangeAccount, AccountChange{cmd.Kind(), body}, &out)
+	err = askWhole(ctx, c, cmd.Kind().String(), opChangeWhole, AccountChange{cmd.Kind(), body}, &out)
 	return out, err
 }
 
@@ -183,7 +187,8 @@ func (c *Client) IssueReset(ctx context.Context, by By, id directory.AccountID, 
 // Reset sets the password of a login with a code typed at a device; the code is used up. Whatever does not fit is Denied.
 func (c *Client) Reset(ctx context.Context, login string, from Device, code, verifier string) (directory.Account, error) {
 	var out directory.Account
-	err := c.ask(ctx, "reset password", OpReset, Reset{directory.NormalLogin(login), code, verifier, from}, &out)
+	err := askWhole(ctx, c, "reset password", opResetWhole,
+		Reset{directory.NormalLogin(login), code, verifier, from}, &out)
 	return out, err
 }
 

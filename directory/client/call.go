@@ -141,7 +141,7 @@ func (r *race) run(ctx context.Context) (attempt, bool) {
 		if a.raw != nil {
 			a.response, a.err = a.raw.response()
 		}
-		if a.conclusive() {
+		if a.conclusive() || r.q.Op.WithProofs() && directory.CodeOf(a.err) == directory.Newer {
 			return a, true
 		}
 		r.running--

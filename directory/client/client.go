@@ -93,7 +93,7 @@ func (c *Client) ask(ctx context.Context, name string, op Op, body, out any) err
 // an identity number that has an account already is Known; the same account again is neither.
 func (c *Client) Register(ctx context.Context, a directory.Account) (directory.Account, error) {
 	var out directory.Account
-	err := c.ask(ctx, "register account", OpJoin, a, &out)
+	err := askWhole(ctx, c, "register account", opJoinWhole, a, &out)
 	return out, err
 }
 
@@ -109,7 +109,7 @@ func (c *Client) SignIn(ctx context.Context, login string, derive func(ctx conte
 // caller's office. One that has become part of another is disabled and names the other as Merged.
 func (c *Client) AccountByID(ctx context.Context, id directory.AccountID) (directory.Account, error) {
 	var out directory.Account
-	err := c.ask(ctx, "account", OpPerson, id, &out)
+	err := askWhole(ctx, c, "account", opPersonWhole, id, &out)
 	return out, err
 }
 

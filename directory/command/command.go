@@ -172,6 +172,12 @@ var kinds = map[Kind]struct {
 	KindMergeAccounts: {"merge accounts", func() Command { return new(MergeAccounts) }},
 	KindAccountRules:  {"account rules", func() Command { return new(AccountRules) }},
 
+	// Proofs.
+	KindProveIdentity: {"prove identity", func() Command { return new(ProveIdentity) }},
+	KindChangeAccess:  {"change access", func() Command { return new(ChangeAccess) }},
+	KindRecover:       {"recover account", func() Command { return new(Recover) }},
+	KindIndexContacts: {"index contacts", func() Command { return new(IndexContacts) }},
+
 	// Keys.
 	KindTakeKeys:  {"take new keys", func() Command { return new(TakeKeys) }},
 	KindVoidToken: {"void token", func() Command { return new(VoidToken) }},

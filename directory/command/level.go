@@ -11,8 +11,8 @@ package command
 //	6  servers change their address: see LevelRelocate; tokens say whether they may replace a machine that runs
 //	   refusals are stored as codes: see LevelCodes; reforms are revised: see LevelRevise
 //	   accounts with a passport or a foreign telephone number: see LevelAbroad
-//	   people end their sessions at every office: see EndSessions
 //	   an office's admin makes accounts: see AddColleague
+//	   people end their sessions at every office: see EndSessions; accounts have proofs: see LevelProofs
 //	   the catalogue has annexes: see LevelAnnex; offices tell what was sought in vain: see ReportSought
 const Level = 6
 
@@ -44,6 +44,8 @@ func LevelOf(c Command) uint32 {
 	switch k := c.Kind(); {
 	case k == KindSetLevel, k <= KindCosignEdition:
 		return 1
+	case k.OfProofs():
+		return LevelProofs
 	case k == KindRelocate:
 		return LevelRelocate
 	}

@@ -1,7 +1,7 @@
 package server
 
 import (
-	"crypto/subtle"
+	"cmp"
 	"slices"
 
 	"motcua/directory"
@@ -11,17 +11,26 @@ import (
 )
 
 // readAccount answers questions about people. No node has an account for the asking: it shows that its visitor knows the
-// password, or names an id, slowly and without getting the verifier. What was asked for is logged.
+// password, or names an id or a number, slowly and without getting the verifier. What was asked for is logged.
 func (s *Server) readAccount(t state.Reader, c caller) (any, error) {
 	pace := s.limits.signs
-	if c.q.Op == client.OpSelf || c.q.Op == client.OpPerson || c.q.Op == client.OpHistory {
+	switch c.q.Op.Older() {
+	case client.OpSelf, client.OpPerson, client.OpHistory:
 		pace = s.limits.reads
+	case client.OpFind:
+		pace = s.limits.finds
 	}
 	if !pace.take(string(c.office), s.limits.now()) {
 		s.log.Warn("office asks for too many accounts", "office", c.office, "op", c.q.Op)
 		return nil, directory.Errorf("account", directory.Exhausted, "%s asks for accounts too often: wait a moment", c.office)
 	}
-	switch c.q.Op {
+	switch c.q.Op.Older() {
+	case client.OpAllParams:
+		return find(c, "sign in", "", func(name string) ([]string, bool, error) { return allParams(t, name) })
+	case client.OpFind:
+		return find(c, "find account", "", func(name string) ([]directory.Account, bool, error) {
+			return findAccounts(s, t, c, name)
+		})
 	case client.OpParams:
 		return find(c, "sign in", "", func(login string) (string, bool, error) { return params(t, login) })
 	case client.OpSignIn:
@@ -89,7 +98,7 @@ func params(t state.Reader, login string) (string, bool, error) {
 
 // signIn hands an account to the office where somebody has shown the password.
 func (s *Server) signIn(t state.Reader, c caller, e client.Entry) (directory.Account, bool, error) {
-	q, login := e.SignIn, directory.NormalLogin(e.SignIn.Login)
+	q, login := e.SignIn, cmp.Or(directory.Alias(e.SignIn.Login), directory.NormalLogin(e.SignIn.Login))
 	if len(q.Login) > client.MaxLogin || len(q.Verifier) > client.MaxVerifier {
 		return directory.Account{}, false, directory.Errorf("sign in", directory.Invalid, "login or verifier is too long")
 	}
@@ -97,17 +106,21 @@ func (s *Server) signIn(t state.Reader, c caller, e client.Entry) (directory.Acc
 		s.log.Warn("too many wrong passwords", "office", c.office)
 		return directory.Account{}, false, directory.Errorf("sign in", directory.Exhausted, "too many wrong passwords for this login: try again in %s", wait)
 	}
-	a, known, err := state.AccountByLogin(t, login)
+	right, err := opened(t, e)
 	if err != nil {
 		return directory.Account{}, false, err
 	}
-	_, checked := directory.VerifierParams(a.Verifier)
-	right := subtle.ConstantTimeCompare([]byte(a.Verifier), []byte(q.Verifier)) == 1
-	if !known || !checked || !right {
+	if len(right) == 0 {
+		a, _, _ := state.AccountByLogin(t, q.Login) // for the log alone
 		s.log.Info("sign-in refused", "office", c.office, "account", a)
 		return directory.Account{}, false, directory.Errorf("sign in", directory.Denied, "the login or the password is wrong")
 	}
 	s.limits.guesses.right(c.office, login, e.Device)
+	if len(right) > 1 {
+		err := directory.Errorf("sign in", directory.Conflict, "several accounts fit: sign in by identity number")
+		return directory.Account{}, false, err
+	}
+	a := c.readable(right[0])
 	if !mayHave(c.office, a) {
 		s.log.Info("sign-in without a role refused", "office", c.office, "account", a)
 		err := directory.Errorf(client.NoRoleOp, directory.Denied, "the account has no role in office %s", c.office)
@@ -124,7 +137,7 @@ func (s *Server) person(t state.Reader, c caller, id directory.AccountID) (direc
 		return directory.Account{}, false, err
 	}
 	s.log.Info("account read", "office", c.office, "account", a)
-	return a.WithoutVerifier(), true, nil
+	return c.readable(a.WithoutVerifier()), true, nil
 }
 
 // mayHave: who works for other offices is nothing to this one.

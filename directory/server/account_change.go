@@ -16,13 +16,16 @@ import (
 
 // answerAccount has accounts made and changed on behalf of the caller. Who may what is judged where the change is applied.
 func (s *Server) answerAccount(ctx context.Context, c caller) (client.Response, error) {
-	if c.q.Op == client.OpReset {
+	if c.q.Op.Older() == client.OpReset {
 		return s.resetPassword(ctx, c)
 	}
 	if err := s.mayChange(c); err != nil {
 		return client.Response{}, err
 	}
-	if c.q.Op == client.OpChangeAccount {
+	switch c.q.Op.Older() {
+	case client.OpRecover:
+		return recoverAccount(ctx, s, c)
+	case client.OpChangeAccount:
 		return s.changeAccount(ctx, c)
 	}
 	return s.join(ctx, c)
@@ -161,13 +164,13 @@ func (s *Server) resetPassword(ctx context.Context, c caller) (client.Response, 
 func (s *Server) holderOf(ctx context.Context, q client.Reset) (id directory.AccountID, err error) {
 	fits := false
 	err = s.cluster.Read(ctx, cluster.Leader, func(r state.Reader, _ uint64) error {
-		a, known, err := state.AccountByLogin(r, directory.NormalLogin(q.Login))
-		if err != nil || !known {
-			return err
+		all, err := state.AccountsByName(r, q.Login)
+		for _, a := range all {
+			issued, errIssued := state.ResetIssued(r, a.ID, directory.ResetHash(q.Code))
+			if err = errors.Join(err, errIssued); issued || a.Verifier == q.Verifier {
+				id, fits = a.ID, true
+			}
 		}
-		id = a.ID
-		issued, err := state.ResetIssued(r, a.ID, directory.ResetHash(q.Code))
-		fits = issued || a.Verifier == q.Verifier
 		return err
 	})
 	if err == nil && !fits {
@@ -178,12 +181,16 @@ func (s *Server) holderOf(ctx context.Context, q client.Reset) (id directory.Acc
 
 // proposeAccount makes a change and reads the accounts as they then stand, at least one.
 func (s *Server) proposeAccount(ctx context.Context, c caller, cmd command.Command) ([]directory.Account, uint64, error) {
+	if err := refuseProofs(cmd, s.cluster.Level()); err != nil {
+		return nil, 0, err
+	}
 	list, index, err := s.amend(ctx, c.q.ID, cmd)
 	if err != nil {
 		s.log.Info("account not changed", "office", c.office, "op", cmd.Kind().String(), "code", directory.CodeOf(err))
 		return nil, 0, err
 	}
-	for _, a := range list {
+	for i, a := range list {
+		list[i] = c.readable(a)
 		s.log.Info("account changed", "office", c.office, "op", cmd.Kind().String(), "account", a)
 	}
 	return list, index, nil

@@ -13,6 +13,7 @@ var (
 	asking   = rate{burst: 500, every: time.Second / 50} // requests of an office
 	signing  = rate{burst: 300, every: time.Second / 2}  // people who sign in at an office: two questions each
 	reading  = rate{burst: 300, every: time.Second}      // accounts that an office reads without a password
+	finding  = rate{burst: 300, every: 10 * time.Second} // accounts that it looks for by a number
 	moving   = rate{burst: 5, every: time.Minute}        // new addresses of an office: each makes an edition
 	changing = rate{burst: 120, every: time.Second}      // changes of accounts that an office asks for
 	resets   = rate{burst: 10, every: 6 * time.Minute}   // reset codes tried for a login from one device of an office
@@ -31,7 +32,7 @@ type limits struct {
 	now                       func() time.Time
 	asks, signs, reads, moves *meter
 	changes, codes, resets    *meter
-	scans                     *meter
+	scans, finds              *meter
 	guesses                   *guesses
 }
 
@@ -48,7 +49,7 @@ func newLimits(now func() time.Time, perSecond int) *limits {
 	return &limits{
 		now: now, asks: byOffice(pace(perSecond)), signs: byOffice(signing), reads: byOffice(reading), moves: byOffice(moving),
 		changes: byOffice(changing), codes: byGuess(tryCode), resets: byGuess(resets), guesses: newGuesses(now),
-		scans: byOffice(scanning),
+		scans: byOffice(scanning), finds: byOffice(finding),
 	}
 }
 

@@ -80,10 +80,10 @@ func (s *Server) respond(ctx context.Context, c caller) (client.Response, error)
 	}
 	ctx, cancel := context.WithTimeout(ctx, requestTime)
 	defer cancel()
-	switch c.q.Op {
+	switch c.q.Op.Older() {
 	case client.OpSee:
 		return s.see(c)
-	case client.OpRegister, client.OpJoin, client.OpChangeAccount, client.OpReset:
+	case client.OpRegister, client.OpJoin, client.OpChangeAccount, client.OpReset, client.OpRecover:
 		return s.answerAccount(ctx, c)
 	case client.OpReport, client.OpAnnounce, client.OpReportOpen, client.OpReportFigures, client.OpRotate,
 		client.OpReportSought:
@@ -171,8 +171,9 @@ func (s *Server) answerRead(ctx context.Context, c caller) (r client.Response, e
 }
 
 func (s *Server) read(t state.Reader, c caller) (any, error) {
-	switch c.q.Op {
-	case client.OpParams, client.OpSignIn, client.OpSelf, client.OpEnter, client.OpPerson, client.OpHistory:
+	switch c.q.Op.Older() {
+	case client.OpParams, client.OpSignIn, client.OpSelf, client.OpEnter, client.OpPerson, client.OpHistory,
+		client.OpAllParams, client.OpFind:
 		return s.readAccount(t, c)
 	case client.OpVersion:
 		return find(c, "account version", "no such account", func(id directory.AccountID) (uint64, bool, error) {

@@ -34,6 +34,7 @@ type duty struct {
 	changed  bool // since cut
 	signed   bool // this server has signed cut
 	indexed  bool // every account is entered by its identity number
+	contacts bool // and by telephone number and e-mail address
 	retired  bool // cut will get no more signatures: the members who would give them have been succeeded
 	held     bool // a publication is under way: no edition is cut between its parts
 }
@@ -66,6 +67,9 @@ func (s *Server) duty() (d duty, err error) {
 			return err
 		}
 		if d.held, err = state.Held(r, s.cfg.Now().UnixMilli()); err != nil {
+			return err
+		}
+		if d.contacts, err = state.ContactsIndexed(r); err != nil {
 			return err
 		}
 		if d.indexed, err = state.Indexed(r); err != nil {
@@ -167,6 +171,8 @@ func (s *Server) tendOnce(ctx context.Context, c *calm) (time.Duration, error) {
 		return s.cut(ctx, c, d)
 	case !d.indexed && self && s.cluster.Level() >= accountLevel():
 		err = s.propose(ctx, &command.AccountRules{Index: command.MaxIndex})
+	case !d.contacts && self && s.cluster.Level() >= command.LevelProofs:
+		err = s.propose(ctx, &command.IndexContacts{})
 	}
 	if !d.changed {
 		*c = calm{}

@@ -214,7 +214,7 @@ func (s *sheet) identityOpen(a directory.Account) error {
 	if err != nil {
 		return err
 	}
-	if d := s.of[owner]; d != nil && d.now.Merged != "" {
+	if d := s.of[owner]; d != nil && !identified(d.now) {
 		taken = false
 	}
 	taken = taken && owner != "" && owner != a.ID
@@ -239,7 +239,8 @@ func (s *sheet) identifiedLater(a directory.Account) (found bool, err error) {
 		}
 		other, err := decodeRow[directory.Account](key, b)
 		d := s.of[other.ID]
-		found = err == nil && other.ID != a.ID && identified(other) && other.Identity == a.Identity && (d == nil || d.now.Merged == "")
+		found = err == nil && other.ID != a.ID && identified(other) && other.Identity == a.Identity &&
+			(d == nil || identified(d.now))
 		return err
 	})
 	return found, err
@@ -268,21 +269,26 @@ func (t *transition) accountRules(c *command.AccountRules) (any, error) {
 	if c.Policy != nil {
 		return nil, put(t, "meta/factors", c.Policy)
 	}
-	x, _, err := get[indexed](t, "meta/identities")
+	return nil, indexAccounts(t, "meta/identities", int(c.Index), t.enter)
+}
+
+// indexAccounts enters the next n accounts into an index, and notes under a key how far it has come.
+func indexAccounts(t *transition, key string, n int, enter func(directory.Account) error) error {
+	x, _, err := get[indexed](t, key)
 	if err != nil || x.Done {
-		return nil, err
+		return err
 	}
-	next, err := t.accountsAfter(x.After, int(c.Index))
+	next, err := t.accountsAfter(x.After, n)
 	if err != nil {
-		return nil, err
+		return err
 	}
 	var errs []error
 	for _, a := range next {
-		errs = append(errs, t.enter(a))
+		errs = append(errs, enter(a))
 		x.After = a.ID
 	}
-	x.Done = len(next) < int(c.Index)
-	return nil, errors.Join(append(errs, put(t, "meta/identities", x))...)
+	x.Done = len(next) < n
+	return errors.Join(append(errs, put(t, key, x))...)
 }
 
 func (t *transition) enter(a directory.Account) error {

@@ -33,7 +33,13 @@ func (t *transition) setPassword(c *command.SetPassword) (any, error) {
 		return nil, err
 	}
 	d.now.Verifier, d.now.Since, d.now.MustChange = c.Verifier, t.seconds(), act == directory.ActPasswordSet
+	if t.level >= command.LevelProofs {
+		d.now.Since = max(d.now.Since, d.old.Since+1) // offices tell by its growth
+	}
 	d.now.Reset = resetAfter(d.now.Reset, act, t.seconds())
+	if act != directory.ActPassword {
+		d.now.Passkeys = nil // whoever had the account meanwhile may have added one
+	}
 	s.note(d, directory.Change{Act: act})
 	out, err := s.finish()
 	if err != nil {
@@ -101,9 +107,15 @@ func (t *transition) issueReset(c *command.IssueReset) (any, error) {
 		c.ID = a.ID
 	}
 	s, d, r, err := t.about(c.ID, c.By)
-	if err == nil {
-		err = s.mayIssue(c, r, d.now)
+	if err != nil {
+		return nil, err
 	}
+	return s.finishWithReset(d, c, r)
+}
+
+// finishWithReset is finish for a change that issues a reset code.
+func (s *sheet) finishWithReset(d *draft, c *command.IssueReset, r relation) (any, error) {
+	t, err := s.transition, s.mayIssue(c, r, d.now)
 	if err != nil {
 		return nil, err
 	}

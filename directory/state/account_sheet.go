@@ -33,6 +33,7 @@ type draft struct {
 	old, now directory.Account
 	made     bool // it was not there before
 	changed  bool
+	proved   bool // its number and name, by this change
 	lines    []directory.Change
 }
 
@@ -104,6 +105,7 @@ func (s *sheet) finish() (any, error) {
 
 // check holds the bounds and what must be unique.
 func (s *sheet) check(d *draft) error {
+	d.endProofs()
 	var err error
 	if d.now.Version, err = s.nextVersion(d.old.Version); err != nil {
 		return err
@@ -140,7 +142,8 @@ func (s *sheet) write(d *draft) error {
 	if !d.made && d.old.Login != d.now.Login {
 		errs = append(errs, s.retireLogin(d.old.Login, d.now.ID))
 	}
-	return errors.Join(append(errs, s.writeAccount(d.now, d.old, !d.made))...)
+	errs = append(errs, s.writeAccount(d.now, d.old, !d.made), writeContacts(s.transition, d.old, d.now))
+	return errors.Join(errs...)
 }
 
 // actor returns who asks, as an account: the zero account for province IT. The proof must be the verifier of now.
@@ -163,7 +166,8 @@ func (s *sheet) actor(by command.By) (directory.Account, error) {
 
 // Proven tells whether an office that asks for somebody holds the account's verifier of now, and the account may act there.
 func Proven(a directory.Account, by command.By) bool {
-	return by.Actor.Account == a.ID && by.Proof != "" && by.Proof == a.Verifier && !a.Disabled && a.Merged == "" && atHome(by.Actor.Office, a)
+	return by.Actor.Account == a.ID && by.Proof != "" && by.Proof != noPassword && by.Proof == a.Verifier &&
+		!a.Disabled && a.Merged == "" && atHome(by.Actor.Office, a)
 }
 
 // atHome: citizens are at home in every office, staff where they have a role.

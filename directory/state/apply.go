@@ -97,6 +97,8 @@ func (t *transition) change(c command.Command) (any, error) {
 		return t.changeAccounts(c)
 	case command.KindTakeKeys / 10:
 		return t.changeKeys(c)
+	case command.KindProveIdentity / 10:
+		return changeProofs(t, c)
 	}
 	return nil, without(c)
 }

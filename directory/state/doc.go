@@ -39,6 +39,8 @@
 //	identity/NUMBER  twin/NUMBER/ID  citizens and businesses; accounts of one number from before there was the rule
 //	retired/LOGIN  reset/ID        logins given up; codes to set a password with
 //	desk-resets/OFFICE/DATE        reset codes that an office issued to citizens on a day
+//	contact/VALUE  meta/contacts   who has a telephone number or e-mail address; how far accounts of before are entered
+//	recoveries/OFFICE              how many lost passwords it has set on one day
 //	history/ID/VERSION             what was changed
 //	meta/accounts  thread/ID/VERSION  below all versions since a recovery; the version before the first of them
 //	meta/factors  meta/identities  who must have a second factor; how far accounts of before are entered by number

@@ -45,6 +45,7 @@ const (
 	NoLogin                   Rule = "no_login"
 	NoRecoveryCode            Rule = "no_recovery_code"
 	PasswordDenied            Rule = "password_denied"
+	ProofDenied               Rule = "proof_denied"
 	RecoveryWithoutFactor     Rule = "recovery_without_factor"
 	ResetDenied               Rule = "reset_denied"
 	ResetDisabled             Rule = "reset_disabled"
@@ -124,6 +125,8 @@ var accountRules = map[Rule]wording{
 		"the account that stays is disabled: enable it, or let the other stay"},
 	MergeKinds: {directory.Invalid,
 		"two citizens' or two businesses' accounts can be merged; of staff, disable one and grant the other"},
+	ProofDenied: {directory.Denied,
+		"a number is proved by a desk officer or the national identity, for an account of its kind"},
 	ResetDenied: {directory.Denied,
 		"a reset code is issued by province IT or by the admin of the only office where the account serves"},
 	SignatoryDelegationDenied: {directory.Denied,

@@ -1,0 +1,93 @@
+package server
+
+import (
+	"context"
+	"crypto/subtle"
+
+	"motcua/crypto/wire"
+	"motcua/directory"
+	"motcua/directory/client"
+	"motcua/directory/command"
+	"motcua/directory/state"
+)
+
+// readable is an account as the caller's version reads it.
+func (c caller) readable(a directory.Account) directory.Account {
+	if c.q.Op.WithProofs() {
+		return a
+	}
+	return a.WithoutProofs()
+}
+
+// refuseProofs refuses proofs below their upgrade level, in a way that has the office try again later.
+func refuseProofs(c command.Command, level uint32) error {
+	if level >= command.LevelProofs || !c.Kind().OfProofs() {
+		return nil
+	}
+	return directory.Errorf("account", directory.NoLeader, "proofs and passkeys: not before every server is upgraded")
+}
+
+// allParams names the parameters of each verifier that a name may mean, made-up ones if it means none.
+func allParams(t state.Reader, name string) (out []string, _ bool, _ error) {
+	if len(name) > client.MaxLogin {
+		return nil, false, directory.Errorf("sign in", directory.Invalid, "the name is too long")
+	}
+	all, err := state.AccountsByName(t, name)
+	for _, a := range all {
+		if p, ok := directory.VerifierParams(a.Verifier); ok {
+			out = append(out, p)
+		}
+	}
+	if err != nil || len(out) > 0 {
+		return out, true, err
+	}
+	decoy, _, err := params(t, directory.Alias(name))
+	return []string{decoy}, true, err
+}
+
+// opened returns the accounts whose password was shown. One whose login was typed stands alone.
+func opened(t state.Reader, e client.Entry) (out []directory.Account, _ error) {
+	all, err := state.AccountsByName(t, e.SignIn.Login)
+	shown := append([]string{e.SignIn.Verifier}, e.Others...)
+	for _, a := range all {
+		if _, ok := directory.VerifierParams(a.Verifier); !ok || len(shown) == 0 {
+			continue
+		}
+		// They come in the order of allParams, so a try is one guess at each account.
+		right := subtle.ConstantTimeCompare([]byte(a.Verifier), []byte(shown[0])) == 1
+		if shown = shown[1:]; right && a.Login == directory.NormalLogin(e.SignIn.Login) {
+			return []directory.Account{a}, err
+		} else if right {
+			out = append(out, a)
+		}
+	}
+	return out, err
+}
+
+// findAccounts serves desks, lost passwords and the national identity. Its pace is slow, and each find is logged.
+func findAccounts(s *Server, t state.Reader, c caller, name string) (out []directory.Account, _ bool, _ error) {
+	if len(name) > client.MaxLogin {
+		return nil, true, nil
+	}
+	all, err := state.AccountsByName(t, name)
+	for _, a := range all {
+		if a.Kind != directory.Staff {
+			s.log.Info("account found", "office", c.office, "account", a)
+			out = append(out, a.WithoutVerifier())
+		}
+	}
+	return out, true, err
+}
+
+func recoverAccount(ctx context.Context, s *Server, c caller) (client.Response, error) {
+	var cmd command.Recover
+	if err := wire.Unmarshal(c.q.Body, &cmd); err != nil {
+		return client.Response{}, err
+	}
+	cmd.Office = c.office
+	list, index, err := s.proposeAccount(ctx, c, &cmd)
+	if err != nil {
+		return client.Response{}, err
+	}
+	return respond(list[0], index)
+}
