@@ -55,6 +55,8 @@
 //   - [motcua/node/people]: accounts, sessions and rights.
 //   - [motcua/node/team]: who has which dossier, deputies, and notes that stay in the office.
 //   - [motcua/node/colleague]: the accounts that the office's admin makes, and their letters.
+//   - [motcua/node/sso]: the national identity and the office's other tools ([motcua/node/openid]). The province's one
+//     address is [motcua/node/front].
 //   - [motcua/node/signing]: the certified keys of office and officials, and the record of their uses.
 //   - [motcua/node/apikey]: the keys of programs, which come by [motcua/node/api].
 //   - [motcua/node/till]: the bank account, takings, the day's closing, and electronic receipts

@@ -23,6 +23,7 @@ import (
 	"motcua/node/complaint"
 	"motcua/node/counter"
 	"motcua/node/formset"
+	"motcua/node/front"
 	"motcua/node/guide"
 	"motcua/node/liaison"
 	"motcua/node/report"
@@ -52,6 +53,7 @@ func annexKinds() []annexKind {
 		{name: directory.StaffingAnnex, dated: true, builtin: directory.BuiltinStaffing, lint: colleague.Lint},
 		{name: guide.Annex, builtin: guide.Builtin, lint: guide.Lint},
 		{name: search.Annex, builtin: search.Builtin, lint: search.Lint},
+		{name: front.Annex, builtin: front.Builtin, lint: front.Lint},
 	}
 }
 

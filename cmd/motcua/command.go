@@ -55,6 +55,7 @@ func commands() []*command {
 		keyCommands(),
 		bundleCommands(),
 		relayCommands(),
+		[]*command{frontCommand()},
 		guardianCommands(),
 		recoveryCommands(),
 		benchCommands(),

@@ -26,7 +26,7 @@ func nodeCommands() []*command {
 		nodeEnrolCommand(), nodeServeCommand(), nodeStatusCommand(), nodeDoctorCommand(), nodeRetryCommand(), nodeLimitsCommand(), nodeNoticesCommand(), nodeNoticesTryCommand(), nodeEditionCommand(), nodeEditionInstallCommand(), nodeRestoreCommand(), nodeHandOverCommand(),
 		nodeProgramKeyCommand(),
 		nodeReceiptsCommand(), nodeSigningCommand(), nodeSigningUsesCommand(),
-		nodeCheckCommand(), nodeSettleCommand(), nodeExportCommand(),
+		nodeCheckCommand(), nodeSettleCommand(), nodeExportCommand(), nodeIdentityCommand(),
 	}
 }
 

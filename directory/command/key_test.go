@@ -30,6 +30,16 @@ func TestKeyCommandsKeepTheirForm(t *testing.T) {
 		"kind-50": &command.EndSessions{ID: "a1", By: by()},
 		"kind-41": &command.VoidToken{Hash: digest.Of([]byte("token"))},
 
+		"kind-160": &command.ProveIdentity{
+			ID: "a1", By: by(), Way: directory.ByDesk, Identity: "056090000001", Name: "A", Seen: 1,
+			Reset: digest.Of(nil), Expires: 2,
+		},
+		"kind-161": &command.ChangeAccess{ID: "a1", By: by(), Confirm: "0905000123"},
+		"kind-162": &command.Recover{
+			ID: "a1", Office: "H32.22327", Way: directory.ByPhone, Shown: "0905000123", Verifier: "$argon2id$v$m$s$x",
+		},
+		"kind-163": &command.IndexContacts{},
+
 		"kind-5-replace": &command.IssueToken{Hash: digest.Of([]byte("token")), Office: "H32.22327", Expires: 1_800_000_000, Replace: true},
 	} {
 		b, err := command.Encode(command.RequestID{1}, 1_795_000_000_000, c)

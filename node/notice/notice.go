@@ -91,6 +91,9 @@ func (n News) In(l text.Lang) string { return l.T("told." + names[n]) }
 
 // Notice is one message to one applicant.
 type Notice struct {
+	// Words are those of a message that is about no dossier, such as a code. It then has no News and no Code.
+	Words Wording
+
 	Event  digest.Digest // that it tells of
 	At     time.Time     // when it is written, which may be long after
 	News   News
@@ -107,6 +110,9 @@ type Notice struct {
 	Guest     bool   // it was filed online without an account: Code and the telephone number open it
 	Phone     string // of the office, "" if that is not known
 }
+
+// Wording is a message that its sender has worded. The text should fit one SMS.
+type Wording struct{ Subject, Text string }
 
 // ID is the same for each repeat of a notice, and tells nothing.
 func (n Notice) ID() string {

@@ -1,6 +1,7 @@
 package notice
 
 import (
+	"cmp"
 	"strings"
 	"time"
 
@@ -10,7 +11,9 @@ import (
 )
 
 // Subject says it in one line.
-func (n Notice) Subject() string { return n.Lang.T("told.about", n.Code, n.what()) }
+func (n Notice) Subject() string {
+	return cmp.Or(n.Words.Subject, n.Lang.T("told.about", n.Code, n.what()))
+}
 
 // what is the news with its date, if it has one.
 func (n Notice) what() string {
@@ -23,6 +26,9 @@ func (n Notice) what() string {
 
 // Text is the body of an e-mail.
 func (n Notice) Text() string {
+	if n.Words.Text != "" {
+		return n.Lang.T("told.dear") + "\n\n" + n.Words.Text + "\n\n" + n.Office + "\n"
+	}
 	l, key := n.Lang, "told."+n.News.String()
 	parts := []string{
 		l.T("told.dear"), l.T("told.code", n.Code) + "\n" + l.T("told.news", n.what()), l.T(key + ".means"),
@@ -73,6 +79,9 @@ const maxShort = 160
 // Short is the text of one SMS. Where the whole is too long, first the name of the office is left out, then its
 // phone or the address, and last what to do.
 func (n Notice) Short() string {
+	if s := gsm(n.Words.Text); s != "" {
+		return s[:min(len(s), maxShort)]
+	}
 	what := strings.TrimSpace(n.Subject() + ". " + strings.Replace(n.Pickup, "Ủy ban nhân dân", "UBND", 1))
 	who, where := strings.Replace(n.Office, "Ủy ban nhân dân", "UBND", 1)+": ", ""
 	if n.Portal != "" {

@@ -64,6 +64,7 @@ func (o *Office) Background(ctx context.Context) {
 			o.Post.repack(ctx)
 			o.Complaints.HandOver(ctx)
 			o.Accounts.RefreshStaff(ctx)
+			o.Proofs.Report(ctx)
 			if err := o.Prover.ShowLog(ctx, proof.ShowEvery); err != nil {
 				o.Log.Debug("log not shown to the directory yet", "err", err)
 			}

@@ -22,9 +22,10 @@ func (o *Office) wirePersons(c Config) {
 	o.Persons = persons.Register{
 		Premises: o.Premises, Ledger: &o.Ledger, Looks: &o.Looks, Lists: &o.Lists, Rights: &o.Rights,
 	}
+	o.Proofs.Accounts = &o.Accounts
 	o.Links = persons.Links{
 		Premises: o.Premises, Ledger: &o.Ledger, Peers: c.Peers, Offices: c.Offices, Accounts: &o.Accounts,
-		Acts: &o.Acts, Asker: &o.Asker,
+		Acts: &o.Acts, Asker: &o.Asker, Proofs: &o.Proofs,
 	}
 	o.Links.Prepare()
 }

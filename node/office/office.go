@@ -53,6 +53,7 @@ type Office struct {
 	SignIns  people.SignIns
 	Accounts people.Accounts
 	Staff    people.Staff
+	Proofs   people.Proofs
 	Team     team.Team
 	Signing  signing.Keys
 	Asker    peer.Asker
@@ -194,5 +195,5 @@ type Calls struct {
 
 // CallsOf has a client of the directory answer all calls.
 func CallsOf(c *client.Client) Calls {
-	return Calls{people.Servers{Logins: c, Doors: c, Own: c, Factors: c, Grants: c, Access: c}, c, c, c}
+	return Calls{people.Servers{Logins: c, Doors: c, Own: c, Factors: c, Grants: c, Access: c, Proofs: c}, c, c, c}
 }

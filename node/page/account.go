@@ -16,6 +16,7 @@ func Scripted(p Page) bool {
 type KeyAsk struct {
 	Options, Ceremony string
 	Make              bool // a new key
+	Passkey           bool // a citizen's, in the place of the password
 	Src               string
 	Label             *Field // of a new key
 	Once              string
@@ -112,6 +113,7 @@ type Account struct {
 	Form
 	Base      string // address of the account below the language's
 	Profile   []Row
+	Access    []Way // of a citizen: see Entrance.Access
 	Conflict  bool
 	Reset     string // that a reset code was issued, "" for nothing to say
 	Staff     bool

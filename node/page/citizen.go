@@ -122,6 +122,9 @@ func (Register) title(l text.Lang) string { return l.T("register.title") }
 // SignIn asks who it is; the frame's site says for which door.
 type SignIn struct {
 	Form
+	National bool    // the national identity is offered
+	Key      *KeyAsk // nil where no passkey can be used
+
 	Next   string
 	Fields []Field
 }

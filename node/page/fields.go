@@ -9,7 +9,8 @@ import (
 // SignInFields ask for user name and password.
 func SignInFields(l text.Lang, login string) []Field {
 	return []Field{
-		{Name: "login", Label: l.T("sign_in.login"), Kind: TextField, Value: login, Max: 64, Auto: "username", Width: "m"},
+		{Name: "login", Label: l.T("sign_in.login"), Hint: l.T("sign_in.login_hint"), Kind: TextField,
+			Value: login, Max: 64, Auto: "username", Width: "m"},
 		{Name: "password", Label: l.T("sign_in.password"), Kind: PassField, Auto: "current-password", Width: "m"},
 	}
 }

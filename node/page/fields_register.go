@@ -23,6 +23,7 @@ func RegisterFields(l text.Lang, v map[string]string) []Field {
 		{Name: "password", Label: l.T("register.password"), Hint: l.T("register.password_hint"), Kind: PassField,
 			Auto: "new-password", Width: "m"},
 	}
+	access[0].Optional, access[0].Hint = true, l.T("register.login_free")+" "+access[0].Hint
 	return slices.Concat(who, ContactFields(l, v["phone"], v["email"], v["address"]), access)
 }
 

@@ -52,6 +52,7 @@ func Samples() []Sample {
 		sampleFigures(s)
 		sampleBoards(s)
 		sampleAccounts(s)
+		sampleWays(s)
 		sampleTrouble(s)
 		sampleMutes(s)
 		sampleClosed(s)

@@ -1,6 +1,7 @@
 package people
 
 import (
+	"cmp"
 	"context"
 	"crypto/rand"
 	"encoding/hex"
@@ -64,14 +65,14 @@ func (ac *Accounts) Register(ctx context.Context, in Registration) (a directory.
 	})
 	if err == nil {
 		return confirmed, false, ac.Store.UpdateEvenIfFull(ctx, func(t *store.Tx) error {
-			return t.Accounts().Put(confirmed)
+			return keep(t, confirmed)
 		})
 	}
 	if !premises.OutOfReach(err) {
 		return a, false, err
 	}
 	err = ac.Store.Update(ctx, func(t *store.Tx) error {
-		if err := t.Accounts().PutProvisional(a); err != nil {
+		if err := cmp.Or(t.Accounts().PutProvisional(a), listAliases(t, a)); err != nil {
 			return err
 		}
 		return t.Set(ownName(a.Login), []byte(a.ID)) // the login itself may come to be another's
@@ -140,7 +141,7 @@ func (ac *Accounts) ConfirmProvisional(ctx context.Context) error {
 				ac.Log.Warn("provisional account not confirmed", "account", a, "code", directory.CodeOf(err))
 				return t.Accounts().RefuseProvisional(a.ID)
 			}
-			return t.Accounts().Put(confirmed)
+			return keep(t, confirmed)
 		})
 		if err != nil {
 			return err
@@ -154,7 +155,11 @@ const confirmBatch = 100
 // knownAccounts are those that this node knows a login by: its copy of the directory's, and one that was registered
 // here out of the directory's reach and is not confirmed. Both stand side by side where the login turned out to be
 // taken: then the password tells who it is. Either is the zero account where there is none.
-type knownAccounts struct{ copy, own directory.Account }
+type knownAccounts struct {
+	copy, own directory.Account
+	// copies and owns are the same for the accounts whose alias was typed.
+	copies, owns []directory.Account
+}
 
 // maxLogin bounds a login that is looked up, in bytes.
 const maxLogin = 256
@@ -166,6 +171,9 @@ func (ac *Accounts) accountsHere(login string) (out knownAccounts, err error) {
 		return out, nil
 	}
 	err = ac.Store.View(func(t *store.Tx) error {
+		if out.copies, out.owns, err = copiesByAlias(t, login); err != nil {
+			return err
+		}
 		a, ours, err := t.Accounts().ByLogin(login)
 		switch {
 		case err != nil && !errors.Is(err, store.ErrNotFound):
@@ -213,12 +221,13 @@ func (ac *Accounts) Account(ctx context.Context, id directory.AccountID) (a dire
 }
 
 // fetchAccount brings the copy of an account up to date. It comes without a verifier: with a version that is new here
-// nobody signs in with the line cut until they have signed in once with it up.
+// nobody signs in with the line cut until they have signed in once with it up, unless the store can tell that the
+// password is the same.
 func (ac *Accounts) fetchAccount(ctx context.Context, id directory.AccountID) (directory.Account, error) {
 	a, err := ac.Servers.Logins.AccountByID(ctx, id)
 	if err != nil {
 		return a, err
 	}
 	ac.Reach.Heard()
-	return a, ac.Store.UpdateEvenIfFull(ctx, func(t *store.Tx) error { return t.Accounts().Put(a) })
+	return a, ac.Store.UpdateEvenIfFull(ctx, func(t *store.Tx) error { return keep(t, a) })
 }

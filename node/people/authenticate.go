@@ -4,6 +4,7 @@ import (
 	"context"
 	"errors"
 	"fmt"
+	"slices"
 
 	"motcua/directory"
 	"motcua/directory/client"
@@ -23,8 +24,9 @@ func errWrong() error {
 	return directory.Errorf("sign in", directory.Denied, "the login or the password is wrong")
 }
 
-// Authenticate checks a login and password. Staff and whoever signed in or registered here before can sign in with the
-// line cut. A citizen's account that was registered here goes on here, also when the login turned out to be another's.
+// Authenticate checks a login or alias, and a password. Staff and whoever signed in or registered here before can sign
+// in with the line cut.
+// A citizen's account that was registered here goes on here, also when the login turned out to be another's.
 // The error is Denied for a wrong login or password, NoLeader where only the directory could tell, Exhausted after too
 // many tries.
 func (ac *Accounts) Authenticate(ctx context.Context, login, password string, staff bool) (directory.Account, error) {
@@ -37,11 +39,15 @@ func (ac *Accounts) AuthenticateFrom(
 ) (directory.Account, error) {
 	login = directory.NormalLogin(login)
 	known, err := ac.accountsHere(login)
+	if staff && known.copy.Kind != directory.Staff {
+		login = ac.Rights.staffLogin(login)
+		known, err = ac.accountsHere(login)
+	}
 	if err != nil {
 		return directory.Account{}, err
 	}
 	if staff {
-		known.own = directory.Account{} // staff are made by the province
+		known = knownAccounts{copy: known.copy} // staff are made by the province
 	}
 	if staff && known.copy.Kind == directory.Staff && known.copy.Verifier != "" {
 		if ok, err := ac.Passwords.Check(ctx, known.copy.Verifier, password); err != nil || ok {
@@ -53,14 +59,16 @@ func (ac *Accounts) AuthenticateFrom(
 	case busy != nil:
 		return directory.Account{}, busy
 	case err == nil:
-		err = ac.Store.UpdateEvenIfFull(ctx, func(t *store.Tx) error { return t.Accounts().Put(remote) })
+		err = ac.Store.UpdateEvenIfFull(ctx, func(t *store.Tx) error { return keep(t, remote) })
 		return ac.admitted(remote, staff, err)
+	case directory.CodeOf(err) == directory.Conflict:
+		return directory.Account{}, ErrSeveral
 	case client.IsNoRole(err) && staff:
 		return directory.Account{}, fmt.Errorf("%w: %w", ErrNoRole, err)
 	case client.IsNoRole(err) && known.own.ID == "":
 		return directory.Account{}, fmt.Errorf("%w: %w", ErrOtherDoor, err)
 	case !premises.OutOfReach(err):
-		known.copy = directory.Account{} // its word on its own account is the last
+		known.copy, known.copies = directory.Account{}, nil // its word on its own account is the last
 	}
 	return ac.authenticateHere(ctx, known, password, staff, err)
 }
@@ -70,16 +78,24 @@ func (ac *Accounts) authenticateHere(
 	ctx context.Context, known knownAccounts, password string, staff bool, said error,
 ) (directory.Account, error) {
 	tried := false
-	for _, a := range []directory.Account{known.copy, known.own} {
+	var right []directory.Account
+	for i, a := range slices.Concat([]directory.Account{known.copy, known.own}, known.copies, known.owns) {
 		if a.Verifier == "" {
 			continue
 		}
 		tried = true
-		if ok, err := ac.Passwords.Check(ctx, a.Verifier, password); err != nil || ok {
+		ok, err := ac.Passwords.Check(ctx, a.Verifier, password)
+		if byLogin := i < 2; err != nil || ok && byLogin {
 			return ac.admitted(a, staff, err)
+		} else if ok {
+			right = append(right, a)
 		}
 	}
 	switch {
+	case len(right) == 1:
+		return ac.admitted(right[0], staff, nil)
+	case len(right) > 1:
+		return directory.Account{}, ErrSeveral
 	case tried || !premises.OutOfReach(said):
 		return directory.Account{}, errWrong()
 	case directory.CodeOf(said) == directory.Exhausted:

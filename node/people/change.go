@@ -41,7 +41,7 @@ func (ac *Accounts) change(
 	// A crash here leaves older copies, which the next roster or sign-in replaces.
 	return ac.Store.UpdateEvenIfFull(ctx, func(t *store.Tx) error {
 		for _, a := range changed {
-			if err := t.Accounts().Put(a); err != nil {
+			if err := keep(t, a); err != nil {
 				return err
 			}
 		}
@@ -98,7 +98,7 @@ func (ac *Accounts) ResetPassword(ctx context.Context, login string, from client
 	if err != nil {
 		return err
 	}
-	return ac.Store.UpdateEvenIfFull(ctx, func(t *store.Tx) error { return t.Accounts().Put(a) })
+	return ac.Store.UpdateEvenIfFull(ctx, func(t *store.Tx) error { return keep(t, a) })
 }
 
 // Contact is what people may change of themselves.

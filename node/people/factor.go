@@ -71,14 +71,15 @@ func (si *SignIns) ShowCode(ctx context.Context, a directory.Account, code strin
 // ShowKey takes what a security key has signed: the factor, and how many signatures it has counted. False: the key has
 // been copied, or is not the account's.
 func (si *SignIns) ShowKey(ctx context.Context, a directory.Account, factor string, count uint32) (bool, error) {
-	i := slices.IndexFunc(a.Factors, func(f directory.Factor) bool {
+	keys := slices.Concat(a.Factors, a.Passkeys)
+	i := slices.IndexFunc(keys, func(f directory.Factor) bool {
 		return f.ID == factor && f.Kind == directory.WebAuthn
 	})
 	if i < 0 {
 		return false, nil
 	}
 	return si.changeStanding(ctx, a.ID, func(st *standing) bool {
-		if session.Copied(max(a.Factors[i].SignCount, st.Counts[factor]), count) {
+		if session.Copied(max(keys[i].SignCount, st.Counts[factor]), count) {
 			si.Log.Warn("security key refused: its count has not grown", "account", a.ID)
 			return false
 		}

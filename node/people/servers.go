@@ -18,6 +18,14 @@ type Servers struct {
 	Factors Factors
 	Grants  Grants
 	Access  Access
+	Proofs  ProofKeeper
+}
+
+// ProofKeeper finds people by their numbers, and notes what they have proved.
+type ProofKeeper interface {
+	Find(ctx context.Context, name string) ([]directory.Account, error)
+	Change(context.Context, client.By, command.Asked) ([]directory.Account, error)
+	Recover(context.Context, command.Recover) (directory.Account, error)
 }
 
 // Logins makes accounts and looks them up.

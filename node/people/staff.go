@@ -159,6 +159,12 @@ type ResetCode struct {
 	For   directory.Account // to be compared with the identity card
 }
 
+func newResetCode(now time.Time) ResetCode {
+	var random [10]byte
+	rand.Read(random[:])
+	return ResetCode{Code: directory.OneTimeCode(random), Until: now.Add(resetLife).Truncate(time.Minute)}
+}
+
 // IssueReset makes a code for this office's staff by id, or for a citizen at the desk by login.
 func (s *Staff) IssueReset(
 	ctx context.Context, actor directory.Account, id directory.AccountID, login string,
@@ -166,9 +172,7 @@ func (s *Staff) IssueReset(
 	if err := s.Rights.RequireAdmin("reset", actor); err != nil {
 		return ResetCode{}, err
 	}
-	var random [10]byte
-	rand.Read(random[:])
-	r := ResetCode{Code: directory.OneTimeCode(random), Until: s.Now().Add(resetLife).Truncate(time.Minute)}
+	r := newResetCode(s.Now())
 	err := s.Accounts.change(ctx, actor, func(ctx context.Context, by client.By) ([]directory.Account, error) {
 		changed, err := s.Accounts.Servers.Access.IssueReset(ctx, by, id, login, r.Code, r.Until.Unix())
 		if len(changed) > 0 {

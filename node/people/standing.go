@@ -148,6 +148,12 @@ func (si *SignIns) Over(a directory.Account, s session.Session) bool {
 	return a.Disabled || !st.of(s).holds(a, si.Now())
 }
 
+// Ended tells whether a session was ended here by its owner. One that is merely too old here may hold elsewhere.
+func (si *SignIns) Ended(s session.Session) bool {
+	st, err := si.standing(s.Account)
+	return err == nil && st.of(s).Ended
+}
+
 // SignInView is one sign-in at this node that has not ended.
 type SignInView struct {
 	ID           string // of the session

@@ -30,6 +30,9 @@ type Links struct {
 	Acts interface {
 		Link(context.Context, ledger.Held, dossier.Act, dossier.Linked) error
 	}
+	Proofs interface {
+		SawCard(ctx context.Context, officer, a directory.Account) error
+	}
 	Asker interface {
 		Admit(replication.Name, directory.AccountID) bool
 	}
@@ -73,12 +76,24 @@ func (lk *Links) Confirm(ctx context.Context, actor directory.Account, identity,
 	if err != nil {
 		return Confirmed{}, err
 	}
-	person := ledger.NamedKey(identity, a.Name)
-	if !belongsTo(a, person) {
+	if !belongsTo(a, ledger.NamedKey(identity, a.Name)) {
 		return Confirmed{}, ErrNoAccount
 	}
+	if err := lk.Proofs.SawCard(ctx, actor, a); err != nil {
+		return Confirmed{}, err
+	}
+	return lk.Adopt(ctx, actor, a)
+}
+
+// Adopt puts the dossiers of counters into an account whose number was proved here: before an officer, or by the owner
+// through the national identity.
+func (lk *Links) Adopt(ctx context.Context, actor, a directory.Account) (Confirmed, error) {
+	person, by := ledger.NamedKey(a.Identity, a.Name), lk.System()
+	if actor.Kind == directory.Staff {
+		by = lk.Act(actor)
+	}
 	c := confirmation{person, a.ID, string(lk.Code), actor.ID, lk.Now().UnixMilli()}
-	err = lk.Store.Update(ctx, func(t *store.Tx) error {
+	err := lk.Store.Update(ctx, func(t *store.Tx) error {
 		return errors.Join(put(t, confirmationName(person), c), enqueue(t, c))
 	})
 	if err != nil {
@@ -86,7 +101,7 @@ func (lk *Links) Confirm(ctx context.Context, actor directory.Account, identity,
 	}
 	signal(lk.toTell)
 	// A crash here leaves some dossiers outside the account. The officer has had no answer, and confirms again.
-	return lk.link(ctx, a, c.Office, lk.Act(actor))
+	return lk.link(ctx, a, c.Office, by)
 }
 
 func belongsTo(a directory.Account, person digest.Digest) bool {

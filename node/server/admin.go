@@ -110,6 +110,7 @@ func (n *Server) Admin() http.Handler {
 	mux.HandleFunc("POST /export", n.tools.adminExport)
 	mux.HandleFunc("POST /export/terms", n.tools.adminExportTerms)
 	mux.HandleFunc("POST /limits", n.settings.adminLimits)
+	mux.HandleFunc("POST /identity", n.settings.adminIdentity)
 	mux.HandleFunc("POST /receipts", n.settings.adminReceipts)
 	mux.HandleFunc("GET /signing", n.settings.adminShowSigning)
 	mux.HandleFunc("POST /signing", n.settings.adminSigning)

@@ -9,6 +9,8 @@
 // Staff show a second factor beside the password: a code of an authenticator (RFC 6238), the signature of a security key
 // (WebAuthn) or a recovery code. What is right is decided here; that each is good once, by whoever keeps what was used.
 //
+// Citizens may sign in by a passkey alone: a WebAuthn key that names and checks its owner.
+//
 // Passwords are kept as argon2id verifiers (RFC 9106) in the PHC string form. Checking one costs a bounded share of
 // the machine, of which the desk has a part of its own. Guessing is slowed by login and place, soon and long, and more
 // loosely by place alone and by login alone; a place where a login was right before is not slowed by what others guess. A

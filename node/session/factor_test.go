@@ -160,11 +160,11 @@ func TestCeremoniesAreGoodOnce(t *testing.T) {
 		if all.Take(name, "a1") != nil {
 			t.Error("it never ends")
 		}
-		for range maxCeremonies + 100 {
+		for range maxTraced + 100 {
 			all.Keep(c)
 		}
-		if len(all.open) > maxCeremonies {
-			t.Errorf("%d are kept", len(all.open))
+		if len(all.open.kept) > maxTraced {
+			t.Errorf("%d are kept", len(all.open.kept))
 		}
 	})
 }

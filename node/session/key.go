@@ -5,6 +5,7 @@ import (
 	"errors"
 	"fmt"
 	"net/netip"
+	"slices"
 	"strings"
 
 	"github.com/go-webauthn/webauthn/protocol"
@@ -30,6 +31,8 @@ type Site struct {
 	Host   string // without port: the relying party's id
 	Origin string // scheme, host and port, as a browser says it
 	Name   string // of the office, shown by the browser
+
+	passkeys bool // see ForPasskeys
 }
 
 // Usable tells whether a browser can use keys at the site: WebAuthn needs a name, not an address, and a safe connection
@@ -44,10 +47,7 @@ func (s Site) Usable() bool {
 func (s Site) party() (*webauthn.WebAuthn, error) {
 	return webauthn.New(&webauthn.Config{
 		RPID: s.Host, RPDisplayName: s.Name, RPOrigins: []string{s.Origin}, AttestationPreference: protocol.PreferNoAttestation,
-		AuthenticatorSelection: protocol.AuthenticatorSelection{
-			// The password was shown before, so the key need not ask for another one.
-			UserVerification: protocol.VerificationPreferred, ResidentKey: protocol.ResidentKeyRequirementDiscouraged,
-		},
+		AuthenticatorSelection: s.selection(),
 	})
 }
 
@@ -76,9 +76,9 @@ func (u keyUser) WebAuthnCredentials() (out []webauthn.Credential) {
 	return out
 }
 
-// KeysAt are an account's security keys that were made for a site.
+// KeysAt are an account's security keys or passkeys that were made for a site.
 func KeysAt(a directory.Account, s Site) (out []directory.Factor) {
-	for _, f := range a.Factors {
+	for _, f := range slices.Concat(a.Factors, a.Passkeys) {
 		if f.Kind == directory.WebAuthn && f.RP == s.Host && len(f.PublicKey) > 0 {
 			out = append(out, f)
 		}

@@ -30,6 +30,7 @@ var (
 	codePace  = pace{free: 5, first: 5 * time.Second, max: 15 * time.Minute, ease: 12 * time.Minute}
 	codesPace = pace{free: 20, first: 30 * time.Second, max: 15 * time.Minute, ease: time.Hour}
 	askPace   = pace{free: 60, first: time.Second, max: time.Minute, ease: 5 * time.Second}
+	writePace = pace{free: 4, first: time.Minute, max: 2 * time.Hour, ease: 2 * time.Hour}
 	joinPace  = pace{free: 30, first: 10 * time.Second, max: 5 * time.Minute, ease: 2 * time.Minute}
 )
 
@@ -47,6 +48,7 @@ type Limiter struct {
 	mu                                 sync.Mutex
 	pairs, places, logins, joins, asks tallies
 	codes, codesAll                    tallies              // second factors, by account and place, and by account
+	writes                             tallies              // codes, by where they were sent
 	homes                              map[string]time.Time // login (or account) and place that were right together, and when
 	failures                           map[string]Failures  // by login, since it was last told
 	secret                             [32]byte
@@ -63,7 +65,7 @@ func NewLimiter(now func() time.Time) *Limiter {
 	l := &Limiter{
 		now: now, pairs: newTallies(pairPace), places: newTallies(placePace), logins: newTallies(loginPace), joins: newTallies(joinPace),
 		asks: newTallies(askPace), codes: newTallies(codePace), codesAll: newTallies(codesPace), homes: map[string]time.Time{},
-		failures: map[string]Failures{},
+		failures: map[string]Failures{}, writes: newTallies(writePace),
 	}
 	rand.Read(l.secret[:])
 	return l
@@ -209,6 +211,9 @@ func (l *Limiter) Join(address string) time.Duration { return l.once(&l.joins, a
 
 // Ask asks to have a question of somebody unknown answered, and counts it. It returns how long to wait; 0: go on.
 func (l *Limiter) Ask(address string) time.Duration { return l.once(&l.asks, address) }
+
+// Write asks to send a code to somebody, and counts it. It returns how long to wait; 0: go on.
+func (l *Limiter) Write(to string) time.Duration { return l.once(&l.writes, to) }
 
 func (l *Limiter) once(in *tallies, address string) time.Duration {
 	l.mu.Lock()

@@ -14,15 +14,21 @@ type accountRow struct {
 }
 
 // Put keeps a copy of an account as the directory has it. A version no newer than the one held changes nothing, but
-// for a verifier where none is held. A login that the directory has given to another account than the provisional one here goes
+// for a verifier or proofs where none are held.
+// A login that the directory has given to another account than the provisional one here goes
 // to the directory's.
 func (as Accounts) Put(a directory.Account) error {
 	old, ok, err := load[accountRow](as.tx, tAccount.named(string(a.ID)))
 	if err != nil {
 		return as.tx.fail(err)
 	}
-	completes := old.Account.Version == a.Version && old.Account.Verifier == "" && a.Verifier != ""
-	if ok && !old.Waits && old.Account.Version >= a.Version && !completes {
+	held := old.Account
+	if a.Verifier == "" && a.HasProofs() && a.Since == held.Since {
+		a.Verifier = held.Verifier // a directory that keeps proofs raises Since with every password
+	}
+	completes := held.Version == a.Version &&
+		(held.Verifier == "" && a.Verifier != "" || !held.HasProofs() && a.HasProofs())
+	if ok && !old.Waits && held.Version >= a.Version && !completes {
 		return nil
 	}
 	return as.setAccount(old, accountRow{Account: a})

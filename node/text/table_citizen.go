@@ -72,7 +72,7 @@ var citizen = map[string]phrase{
 
 	"sign_in.title":     {"Đăng nhập", "Sign in"},
 	"sign_in.lead":      {"Dùng tài khoản đã tạo ở bất kỳ cơ quan nào trong tỉnh.", "Use the account you created at any office of the province."},
-	"sign_in.login":     {"Tên đăng nhập", "User name"},
+	"sign_in.login":     {"Tên đăng nhập, số điện thoại hoặc số định danh", "User name, phone or identity number"},
 	"sign_in.password":  {"Mật khẩu", "Password"},
 	"sign_in.do":        {"Đăng nhập", "Sign in"},
 	"sign_in.none":      {"Chưa có tài khoản?", "No account yet?"},

@@ -55,6 +55,8 @@ func tables() []map[string]phrase {
 		desk,
 		draft,
 		endings,
+		entrance,
+		entranceDesk,
 		evidence,
 		results,
 		undoing,

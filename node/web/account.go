@@ -1,6 +1,7 @@
 package web
 
 import (
+	"cmp"
 	"context"
 	"errors"
 	"time"
@@ -21,6 +22,7 @@ type accountPages struct {
 		EditSelf(context.Context, directory.Account, people.Contact) error
 		NeedsFactor(directory.Account) directory.Date
 	}
+	door     *doorPages
 	limiter  *session.Limiter
 	lookup   *lookup
 	members  *members
@@ -51,6 +53,8 @@ func (h *accountPages) overview(c *call, a directory.Account) error {
 		if err := h.staffSelf(c, a, &out); err != nil {
 			return err
 		}
+	} else {
+		out.Access = entranceOf(c).Access(a, people.Reaches)
 	}
 	list, err := h.signIns.List(a)
 	if err != nil {
@@ -187,6 +191,7 @@ func (h *accountPages) password(c *call, a directory.Account) error { return ask
 
 func askPassword(c *call, a directory.Account, faults []page.Problem) error {
 	p := page.Ask{Heading: c.l.T("password.title"), Button: c.l.T("password.do"), Back: c.base() + c.account(), Fields: page.PasswordFields(c.l)}
+	p.Action = entranceOf(c).To(pathOf(c))
 	if a.MustChange {
 		p.Back, p.Warning = "", c.l.T("password.must")
 	}
@@ -256,7 +261,9 @@ func (h *accountPages) renewSession(c *call, a directory.Account, done string) e
 		return err
 	}
 	c.setSession(token, s)
-	return c.seeDone(c.account(), done)
+	next := cmp.Or(entranceOf(c).Next, c.base()+c.account())
+	c.tell(next, done)
+	return h.door.passBy(c, next)
 }
 
 // endSignIns ends one sign-in at this node, or all of them at every office.

@@ -103,6 +103,10 @@ func (c *call) showAs(status int, p page.Page) error {
 	if c.viewer != "" || c.embeds {
 		h.Set("Content-Security-Policy", h.Get("Content-Security-Policy")+withFrames)
 	}
+	if door := c.framer.door(); door != "" && c.door == page.Portal { // a form's redirect may pass by it
+		const forms = "form-action 'self'"
+		h.Set("Content-Security-Policy", strings.Replace(h.Get("Content-Security-Policy"), forms, forms+" "+door, 1))
+	}
 	h.Set("Content-Type", "text/html; charset=utf-8")
 	h.Set("Content-Language", string(c.l))
 	h.Set("Vary", "Accept-Encoding")

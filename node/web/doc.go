@@ -19,7 +19,8 @@
 //
 //	/  /search  /procedures/CODE  /procedures/CODE/start  …/fit  …/fit/result
 //	/life/EVENT  …/plan  …/start
-//	/register  /sign-in  /sign-out
+//	/register  /sign-in  /sign-out  /sign-in/{key,national,front}/…  /forgot  …/code/TICKET  …/national
+//	/account/{identity,key}  /account/confirm/{phone,email}  /account/passkeys/ID/remove  /tools/open/TICKET
 //	/drafts/ID  /drafts/ID/form  …/papers  …/papers/remove  …/check  …/submit  …/drop
 //	/submissions/CODE  /submissions/CODE/receipt
 //	/account  /account/profile  …/password  …/login  …/sign-ins  …/history  …/pass  /reset
@@ -34,6 +35,7 @@
 //	/desk  /desk/sign-in  /desk/sign-out  /desk/confirm  /desk/menu
 //	/desk/list  /desk/list/{xlsx,many,many/ID}  /desk/next/CHAIN
 //	/desk/team  /desk/team/ID/back  /desk/work/CHAIN/{claim,assign,note}
+//	/desk/sign-in/national  /desk/identity  /desk/tools  …/open/TICKET  …/remove/ID
 //	/desk/counter  /desk/counter/copies  /desk/counter/account
 //	/desk/outbox  /desk/outbox/{retry,stick,PARCEL/keep}  /desk/hand-over
 //	/desk/submissions/CODE  …/accept  …/refuse
@@ -54,12 +56,16 @@
 //	/desk/takings  /desk/takings/table  /desk/figures  /desk/figures/{list,table,offices}
 //	/desk/hall  /desk/hall/kiosk  /desk/hall/lines  /desk/opinions  /desk/data  /desk/data/KIND
 //
+// Programs ask below /oidc ([motcua/node/openid]) and /front ([motcua/node/front]).
+//
 // Below the address of a result's file, /proof is that file with its slim proof.
 //
 // # What is promised
 //
 //   - A GET changes nothing but the record of who looked; codes that are shown once are forgotten with it, and a
 //     sheet is kept as it was first shown. News of a dossier counts as seen once its holder has opened it.
+//     The return from the national identity or the province's address signs in
+//     the browser that set out for it.
 //   - A POST that changes something answers with a redirect; one that finds a fault shows the page again with the
 //     values typed.
 //   - Every POST form bears a token, so that sending it again has no second effect.

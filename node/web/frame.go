@@ -10,6 +10,7 @@ import (
 
 // framer makes what surrounds every page: the office, the state of the line, and alarms.
 type framer struct {
+	door     func() string // the province's address
 	edition  Edition
 	line     Line
 	lookup   *lookup

@@ -93,6 +93,9 @@ func (c *call) lead(s stage) error {
 	case stageFactor:
 		return c.askWho("/desk/confirm")
 	case stagePassword:
+		if at := pathOf(c); c.r.Method == http.MethodGet && at != "/desk" && at != "/dossiers" {
+			return c.askWho(c.account() + "/password")
+		}
 		return c.seeDone(c.account()+"/password", c.kept.keep(c))
 	}
 	return c.seeDone(c.account()+"/factors/add", c.kept.keep(c))

@@ -26,7 +26,7 @@ type historyPages struct {
 func (h *historyPages) changes(c *call, a directory.Account) error {
 	list, err := h.accounts.History(c.r.Context(), a)
 	if directory.CodeOf(err) == directory.Denied {
-		return c.askWho(strings.TrimSuffix(c.account(), "account") + "sign-in")
+		return c.askWho(signInPath(c))
 	}
 	if err != nil {
 		return err
@@ -36,21 +36,32 @@ func (h *historyPages) changes(c *call, a directory.Account) error {
 	list, out.Pages = paged(c, c.account()+"/history", "page", list)
 	for _, x := range list {
 		out.Lines = append(out.Lines, page.HistoryLine{
-			At: time.UnixMilli(x.At), What: h.changed(c, x), By: h.members.changedBy(c, a, x.By), Why: x.Reason,
+			At: time.UnixMilli(x.At), What: h.changed(c, x), By: h.by(c, a, x), Why: x.Reason,
 		})
 	}
 	return c.show(out)
+}
+
+// by says who made a change. One that rests on an office's word names that office.
+func (h *historyPages) by(c *call, a directory.Account, x directory.Change) string {
+	switch x.Act {
+	case directory.ActProved, directory.ActRecovered, directory.ActNumberLost:
+		return h.lookup.officeName(c, x.By.Office)
+	}
+	return h.members.changedBy(c, a, x.By)
 }
 
 // changed says one change.
 func (h *historyPages) changed(c *call, x directory.Change) string {
 	key := "history." + string(x.Act)
 	switch x.Act {
-	case directory.ActEdited:
+	case directory.ActProved, directory.ActRecovered:
+		return c.l.T(key, c.l.T("proof.by."+x.Is))
+	case directory.ActEdited, directory.ActConfirmed:
 		return c.l.T(key, fieldNames(c.l, x.Fields))
 	case directory.ActRenamed:
 		return c.l.T(key, x.Was, x.Is)
-	case directory.ActFactorAdded:
+	case directory.ActFactorAdded, directory.ActPasskeyAdded, directory.ActPasskeyGone:
 		return c.l.T(key, x.Is)
 	case directory.ActFactorGone:
 		return c.l.T(key, x.Was)

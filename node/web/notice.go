@@ -20,6 +20,7 @@ var notices = []string{
 	"claimed", "unclaimed", "claim_later", "begun_with", "begun_partly", "correction_waits", "from_code", "not_joined",
 	"draft_moved", "draft_changed", "corrected_since",
 	"draft_saved", "proposed", "draft_back", "template",
+	"ask_password", "sign_out_here", "recovered", "contact", "proved", "passkey", "passkey_gone", "tool_gone",
 	"welcome", "in_store", "sign_out", "drop", "saved", "attached", "detached",
 	"profile", "login", "password", "reset", "factor_add", "factor_gone", "ended", "ended_all", "delegated", "undelegated", "granted", "ungranted",
 	"disabled", "enabled", "failures", "recovery", "code_issued", "retry", "keep", "hand_over", "stick_taken", "stick_known",

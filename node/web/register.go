@@ -1,6 +1,7 @@
 package web
 
 import (
+	"cmp"
 	"net/url"
 	"slices"
 	"strings"
@@ -21,7 +22,8 @@ func typedRegistration(l text.Lang, v url.Values) (people.Registration, []page.P
 	in := people.Registration{
 		Kind: directory.KindOf(identity), Name: typed(v, "name"), Identity: identity,
 		Phone: contact.Phone, Email: contact.Email, Address: contact.Address,
-		Login: directory.NormalLogin(v.Get("login")), Password: v.Get("password"),
+		Login:    cmp.Or(directory.NormalLogin(v.Get("login")), people.MadeUpLogin(v.Get("once")+identity)),
+		Password: v.Get("password"),
 	}
 	length := utf8.RuneCountInString(in.Password)
 	return in, slices.Concat(

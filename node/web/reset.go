@@ -24,7 +24,8 @@ func (h *resetPages) reset(c *call) error { return h.askReset(c, "", nil) }
 func (h *resetPages) askReset(c *call, login string, faults []page.Problem) error {
 	h.gate.greet(c)
 	return c.askForm(page.Ask{
-		Heading: c.l.T("reset.title"), Text: c.l.T("reset.lead"), Button: c.l.T("reset.do"), Back: c.base() + strings.TrimSuffix(c.account(), "account") + "sign-in",
+		Heading: c.l.T("reset.title"), Text: c.l.T("reset.lead"), Button: c.l.T("reset.do"),
+		Back: entranceOf(c).To(signInPath(c)), Action: entranceOf(c).To(pathOf(c)),
 		Fields: page.ResetFields(c.l, login), Help: c.l.T("reset.none"),
 	}, faults)
 }
@@ -50,7 +51,7 @@ func (h *resetPages) resetDo(c *call) error {
 	switch directory.CodeOf(err) {
 	case "":
 		h.limiter.VoidReset(login, c.address())
-		return c.seeDone(strings.TrimSuffix(c.account(), "account")+"sign-in", "reset")
+		return c.seeDone(strings.TrimPrefix(entranceOf(c).To(signInPath(c)), c.base()), "reset")
 	case directory.Denied, directory.NotFound, directory.Invalid:
 		return h.askReset(c, login, []page.Problem{{Field: "code", Text: c.l.T("fault.reset")}})
 	}

@@ -59,6 +59,7 @@ func (s *site) portalRoutes(add func(string, handler)) {
 	add("GET /sign-in", s.signIn.signIn)
 	add("POST /sign-in", s.signIn.signInDo)
 	add("POST /sign-out", s.signIn.signOut)
+	s.entrance.portalRoutes(s.gate, add)
 	add("GET /reset", s.reset.reset)
 	add("POST /reset", s.reset.resetDo)
 	s.selfRoutes("/account", self, add)
@@ -114,6 +115,7 @@ func (s *site) deskRoutes(add func(string, handler)) {
 	add("GET /desk/sign-in", s.signIn.signIn)
 	add("POST /desk/sign-in", s.signIn.signInDo)
 	add("POST /desk/sign-out", s.signIn.signOut)
+	s.entrance.deskRoutes(s.gate, add)
 	add("GET /desk/reset", s.reset.reset)
 	add("POST /desk/reset", s.reset.resetDo)
 	add("GET /desk/confirm", person(stageFactor, s.factors.confirm))
@@ -214,14 +216,14 @@ func (s *site) selfRoutes(
 	at string, self func(stage, func(*call, directory.Account) error) handler, add func(string, handler),
 ) {
 	add("GET "+at, self(stageNone, s.account.overview))
-	add("GET "+at+"/profile", self(stageNone, s.account.profile))
+	add("GET "+at+"/profile", self(stageNone, withPassword(s.account.profile)))
 	add("POST "+at+"/profile", self(stageNone, s.account.profileDo))
-	add("GET "+at+"/password", self(stagePassword, s.account.password))
+	add("GET "+at+"/password", self(stagePassword, withPassword(s.account.password)))
 	add("POST "+at+"/password", self(stagePassword, s.account.passwordDo))
 	add("POST "+at+"/sign-ins", self(stageNone, s.account.endSignIns))
-	add("GET "+at+"/history", self(stageNone, s.history.changes))
+	add("GET "+at+"/history", self(stageNone, withPassword(s.history.changes)))
 	if at == "/account" {
-		add("GET "+at+"/login", self(stageNone, s.account.login))
+		add("GET "+at+"/login", self(stageNone, withPassword(s.account.login)))
 		add("POST "+at+"/login", self(stageNone, s.account.loginDo))
 	}
 }

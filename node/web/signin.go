@@ -4,8 +4,8 @@ import (
 	"cmp"
 	"context"
 	"errors"
-	"net/http"
 	"net/url"
+	"strings"
 
 	"motcua/directory"
 	"motcua/directory/client"
@@ -29,13 +29,30 @@ type signInPages struct {
 		SignedIn(context.Context, directory.Account, session.Session, people.Origin) error
 	}
 	signer Signer
+
+	door     *doorPages
+	national *nationalIdentityPages
+	passkeys *passkeyPages
 }
 
 func (h *signInPages) signIn(c *call) error {
 	if c.door == page.Portal {
 		h.gate.greet(c)
 	}
-	return c.show(page.SignIn{Form: page.Form{Once: newOnce()}, Next: c.next(c.r.URL.Query().Get("next")), Fields: page.SignInFields(c.l, "")})
+	next := entranceOf(c).Next
+	if h.door.ask(c, next) {
+		return nil
+	}
+	return h.show(c, "", next)
+}
+
+// show offers every way of signing in that this office has.
+func (h *signInPages) show(c *call, login, next string, faults ...page.Problem) error {
+	c.path = strings.TrimPrefix(page.Entrance{Lang: c.l, Next: next}.To(signInPath(c)), c.base())
+	return c.show(page.SignIn{
+		Form: page.Form{Once: newOnce(), Problems: faults}, Next: next, Key: h.passkeys.ask(c, next),
+		Fields: page.Beside(page.SignInFields(c.l, login), faults), National: h.national.entrance(c).National,
+	})
 }
 
 func (h *signInPages) signInDo(c *call) error {
@@ -49,25 +66,25 @@ func (h *signInPages) signInDo(c *call) error {
 		return err
 	}
 	if fault != "" {
-		faults := []page.Problem{{Field: "login", Text: c.l.T(fault)}}
-		return c.show(page.SignIn{Form: page.Form{Once: newOnce(), Problems: faults}, Next: next, Fields: page.Beside(page.SignInFields(c.l, login), faults)})
+		return h.show(c, login, next, page.Problem{Field: "login", Text: c.l.T(fault)})
 	}
 	return h.enter(c, a, next, "")
 }
 
 // prove checks a login and password within the bounds of guessing. The fault is the words for a no, "" for a yes.
-func (h *signInPages) prove(c *call, login, password string) (a directory.Account, fault string, err error) {
+func (h *signInPages) prove(c *call, name, password string) (a directory.Account, fault string, err error) {
 	ctx, desk := c.r.Context(), c.door == page.Desk
 	if desk {
 		ctx = session.AtDesk(ctx)
 	}
-	if len(login) > client.MaxLogin { // nobody has it, and the limiter must not keep it
+	login := cmp.Or(directory.Alias(name), name) // a number is counted as one, however it is written
+	if len(name) > client.MaxLogin {             // nobody has it, and the limiter must not keep it
 		return a, "fault.sign_in", nil
 	}
 	if h.limiter.Try(login, c.address()) > 0 {
 		return a, "fault.too_many", nil
 	}
-	a, err = h.accounts.AuthenticateFrom(ctx, login, password, desk, device(c, h.limiter, login))
+	a, err = h.accounts.AuthenticateFrom(ctx, name, password, desk, device(c, h.limiter, login))
 	switch directory.CodeOf(err) {
 	case "":
 		h.limiter.Right(login, c.address())
@@ -77,6 +94,8 @@ func (h *signInPages) prove(c *call, login, password string) (a directory.Accoun
 	}
 	h.limiter.Void(login, c.address())
 	switch directory.CodeOf(err) {
+	case directory.Conflict:
+		return a, "fault.several", nil
 	case directory.NoLeader:
 		return a, "fault.sign_in_cut", nil
 	case directory.Exhausted:
@@ -133,8 +152,7 @@ func (h *signInPages) enter(c *call, a directory.Account, next, done string) err
 	if done != "" {
 		c.tell(next, done)
 	}
-	http.Redirect(c.w, c.r, next, http.StatusSeeOther)
-	return nil
+	return h.door.passBy(c, next)
 }
 
 // device is where a sign-in comes from, for the directory to tell its owner's devices from strangers': a keyed name of the
@@ -154,7 +172,7 @@ func (h *signInPages) signOut(c *call) error {
 			return err
 		}
 	}
-	return c.signedOut("/", "sign_out")
+	return h.door.leave(c)
 }
 
 func (h *signInPages) register(c *call) error {
@@ -222,6 +240,9 @@ func (h *signInPages) own(c *call, in people.Registration) (a directory.Account,
 // or that they have tried; "" for nothing to say.
 func signInNotice(c *call, limiter *session.Limiter, a directory.Account) string {
 	failures := limiter.Told(a.Login).N
+	for _, alias := range a.Aliases() {
+		failures += limiter.Told(alias).N
+	}
 	switch {
 	case resetShown(c, a):
 		return "code_issued"

@@ -21,7 +21,7 @@ func New(o *office.Office, n Node) (http.Handler, error) {
 	if s.kept, err = newKeeper(o, routes); err != nil {
 		return nil, err
 	}
-	return s.guard(routes), nil
+	return s.entrance.before(s.guard(routes)), nil
 }
 
 // site is the topics of one node's pages. Only the routes see it. It is safe for concurrent use.
@@ -46,6 +46,7 @@ type site struct {
 	signIn     *signInPages
 	account    *accountPages
 	reset      *resetPages
+	entrance   *entrancePages
 	factors    *factorPages
 	history    *historyPages
 	delegation *delegatePages
@@ -119,6 +120,7 @@ func newSite(o *office.Office, n Node) *site {
 	s.members = &members{lookup: s.lookup, repeats: s.repeats, staff: &o.Staff}
 	s.menu = newDeskMenu(o)
 	s.wireAccounts(o, n)
+	s.entrance = wireEntrance(s, o, n)
 	s.wirePortal(o, n)
 	s.wireDesk(o, n)
 	s.wirePrinting(o, n)

@@ -1,0 +1,182 @@
+package front
+
+import (
+	"cmp"
+	"context"
+	"errors"
+	"fmt"
+	"log/slog"
+	"net"
+	"net/http"
+	"net/url"
+	"slices"
+	"strings"
+	"sync"
+	"sync/atomic"
+	"time"
+
+	"motcua/directory"
+	"motcua/node/text"
+)
+
+const (
+	listLife    = time.Minute // of the list of offices
+	askedAtOnce = 16          // offices, when the first does not answer
+)
+
+// Door serves the province's address. It is safe for concurrent use.
+type Door struct {
+	mux   *http.ServeMux
+	from  []string
+	pulse pulse
+	log   *slog.Logger
+
+	portals atomic.Pointer[[]Portal]
+	listing sync.Mutex
+	next    time.Time // when the list is fetched again
+}
+
+// NewDoor makes a door. It learns the offices from the portals that are named, and leads to those first.
+func NewDoor(from []string, now func() time.Time, log *slog.Logger) (*Door, error) {
+	d := &Door{mux: http.NewServeMux(), pulse: pulse{now: now}, log: log}
+	for _, address := range from {
+		origin, err := Origin(address)
+		if err != nil {
+			return nil, err
+		}
+		d.from = append(d.from, origin)
+	}
+	d.portals.Store(new([]Portal))
+	d.mux.HandleFunc("GET /", d.lead)
+	d.mux.HandleFunc("GET /front/ask", d.forOffice(d.ask))
+	d.mux.HandleFunc("GET /front/keep", d.forOffice(d.keep))
+	d.mux.Handle("GET /front/health", answering(func(r *http.Request) Health {
+		return Health{Open: len(d.offices(r.Context())) > 0}
+	}))
+	return d, nil
+}
+
+// Serve serves browsers until the listener is closed.
+func (d *Door) Serve(l net.Listener) error {
+	s := &http.Server{Handler: d, ReadTimeout: time.Minute, WriteTimeout: time.Minute, MaxHeaderBytes: 16 << 10}
+	defer s.Close()
+	if err := s.Serve(l); !errors.Is(err, net.ErrClosed) {
+		return fmt.Errorf("serve the province's address: %w", err)
+	}
+	return nil
+}
+
+func (d *Door) ServeHTTP(w http.ResponseWriter, r *http.Request) {
+	w.Header().Set("Cache-Control", "no-store")
+	d.mux.ServeHTTP(w, r)
+}
+
+// offices returns the list as it was last fetched. Only the visitor who finds it old waits for the next.
+func (d *Door) offices(ctx context.Context) []Portal {
+	if known := *d.portals.Load(); len(known) == 0 {
+		d.listing.Lock()
+	} else if !d.listing.TryLock() {
+		return known
+	}
+	defer d.listing.Unlock()
+	if !d.pulse.now().Before(d.next) {
+		wait := d.fetch(context.WithoutCancel(ctx))
+		d.next = d.pulse.now().Add(wait)
+	}
+	return *d.portals.Load()
+}
+
+func (d *Door) fetch(ctx context.Context) (wait time.Duration) {
+	for _, from := range d.from {
+		all, err := call[[]Portal](ctx, from+"/front/offices", nil)
+		if err != nil || len(all) == 0 {
+			d.log.Warn("a portal has named no office with an HTTPS address", "portal", from, "err", err)
+			continue
+		}
+		for _, address := range slices.Backward(d.from) {
+			all = putFirst(all, func(p Portal) bool { return p.Address == address })
+		}
+		d.portals.Store(&all)
+		return listLife
+	}
+	return downFor
+}
+
+func putFirst(all []Portal, is func(Portal) bool) []Portal {
+	if i := slices.IndexFunc(all, is); i > 0 {
+		return slices.Concat(all[i:i+1], all[:i], all[i+1:])
+	}
+	return all
+}
+
+// each asks some offices at the same time.
+func each[T any](all []Portal, ask func(Portal) T) []T {
+	out := make([]T, len(all))
+	var group sync.WaitGroup
+	for i, p := range all {
+		group.Go(func() { out[i] = ask(p) })
+	}
+	group.Wait()
+	return out
+}
+
+// living returns the first office that answers at this moment. One that is cut off from the directory is the last
+// choice: only people whom it knows can sign in there.
+func (d *Door) living(ctx context.Context, all []Portal) (found Portal) {
+	for n := 1; len(all) > 0; all, n = all[n:], min(askedAtOnce, len(all)-n) {
+		for i, h := range each(all[:n], func(p Portal) Health { return d.pulse.of(ctx, p.Address) }) {
+			if open := h.Open && h.Office == all[i].Office; open && h.Joined {
+				return all[i]
+			} else if open {
+				found = cmp.Or(found, all[i])
+			}
+		}
+	}
+	return found
+}
+
+// lead sends a browser to the same page at a living office: at the one where it was last signed in, if that answers.
+func (d *Door) lead(w http.ResponseWriter, r *http.Request) {
+	v := visitorOf(r)
+	to := d.living(r.Context(), putFirst(d.offices(r.Context()), func(p Portal) bool {
+		return slices.Index(v.offices, string(p.Office)) == 0
+	}))
+	if to.Address == "" {
+		w.Header().Set("Retry-After", "60")
+		say(w, http.StatusServiceUnavailable, "front.none")
+		return
+	}
+	path := r.URL.RequestURI()
+	if r.URL.Path == "/" {
+		path = "/vi/"
+	}
+	first, _, _ := strings.Cut(path[1:], "/")
+	if _, isPage := text.ParseLang(first); isPage && v.token != "" && !v.hasBeenAt(to) {
+		path = "/" + first + EnterPath + "?next=" + url.QueryEscape(path)
+	}
+	http.Redirect(w, r, to.Address+path, http.StatusSeeOther)
+}
+
+// say shows the only kind of page that a door has.
+func say(w http.ResponseWriter, status int, key string) {
+	w.Header().Set("Content-Type", "text/html; charset=utf-8")
+	w.WriteHeader(status)
+	fmt.Fprintf(w, `<!doctype html><html lang="vi"><meta name="viewport" content="width=device-width, initial-scale=1">`+
+		`<title>%[1]s</title><main><h1>%[1]s</h1><p>%s</p><p lang="en">%s</p></main></html>`,
+		text.VI.T("brand"), text.VI.T(key), text.EN.T(key))
+}
+
+// forOffice serves a step of a trip for an office of the list. The step returns a path at that office.
+func (d *Door) forOffice(step func(*http.Request, *visitor, Portal) string) http.HandlerFunc {
+	return func(w http.ResponseWriter, r *http.Request) {
+		all, v := d.offices(r.Context()), visitorOf(r)
+		i := slices.IndexFunc(all, func(p Portal) bool { return p.Office == directory.OfficeCode(r.FormValue("office")) })
+		if i < 0 {
+			say(w, http.StatusNotFound, "front.unknown")
+			return
+		}
+		path := step(r, &v, all[i])
+		http.SetCookie(w, v.cookie(strings.HasPrefix(all[i].Address, "https:")))
+		http.Redirect(w, r, all[i].Address+"/"+strings.TrimPrefix(path, "/"), http.StatusSeeOther)
+	}
+}

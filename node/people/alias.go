@@ -1,0 +1,84 @@
+package people
+
+import (
+	"errors"
+	"slices"
+	"strings"
+
+	"motcua/crypto/digest"
+	"motcua/directory"
+	"motcua/node/ledger"
+	"motcua/node/store"
+)
+
+// aliases lists who has signed in here, by alias and id, so that they sign in by it with the line cut too. An entry may
+// be outdated: the copy of the account decides.
+const aliases = store.Book[directory.AccountID]("people/aliases")
+
+// ErrSeveral says that name and password fit more than one account. Its code is Conflict.
+var ErrSeveral = directory.Errorf("sign in", directory.Conflict, "several accounts fit: sign in by identity number")
+
+// keep stores the copy of an account and lists it under its aliases.
+func keep(t *store.Tx, a directory.Account) error {
+	return errors.Join(t.Accounts().Put(a), listAliases(t, a))
+}
+
+func listAliases(t *store.Tx, a directory.Account) error {
+	for _, alias := range a.Aliases() {
+		name := alias + " " + string(a.ID)
+		_, listed, err := aliases.Get(t, name)
+		if ledger.UnlessDamaged(err) == nil && !listed {
+			err = aliases.Put(t, name, a.ID)
+		}
+		if err != nil {
+			return err
+		}
+	}
+	return nil
+}
+
+// copiesByAlias returns the citizens and businesses known here by a typed alias. Own are those that the directory has
+// not confirmed.
+func copiesByAlias(t *store.Tx, typed string) (copies, own []directory.Account, err error) {
+	alias := directory.Alias(typed)
+	if alias == "" {
+		return nil, nil, nil
+	}
+	err = aliases.Each(t, alias+" ", alias+" ", func(_ string, id directory.AccountID) (bool, error) {
+		a, ours, err := t.Accounts().ByID(id)
+		switch {
+		case a.Kind == directory.Staff || a.Merged != "" || !slices.Contains(a.Aliases(), alias):
+		case ours:
+			own = append(own, a)
+		default:
+			copies = append(copies, a)
+		}
+		return len(copies)+len(own) < directory.MaxNamed, ledger.UnlessNotFound(err)
+	})
+	return copies, own, ledger.UnlessDamaged(err)
+}
+
+// staffByAlias returns this office's staff with a typed alias.
+func (rt *Rights) staffByAlias(typed string) ([]directory.Account, error) {
+	alias := directory.Alias(typed)
+	if alias == "" {
+		return nil, nil
+	}
+	all, err := rt.staffHere()
+	return slices.DeleteFunc(all, func(a directory.Account) bool { return !slices.Contains(a.Aliases(), alias) }), err
+}
+
+// staffLogin returns the login of the one officer whom an alias means, else what was typed.
+func (rt *Rights) staffLogin(typed string) string {
+	if all, err := rt.staffByAlias(typed); err == nil && len(all) == 1 {
+		return all[0].Login
+	}
+	return typed
+}
+
+// MadeUpLogin is the login of somebody who chose none. The same seed gives the same login, so that a form which is sent
+// twice makes one account.
+func MadeUpLogin(seed string) string {
+	sum := digest.Of([]byte("motcua login v1\n" + seed))
+	return "cd-" + strings.ToLower(directory.OneTimeCode([10]byte(sum[:]))[:9])
+}

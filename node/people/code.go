@@ -1,0 +1,197 @@
+package people
+
+import (
+	"cmp"
+	"context"
+	"crypto/rand"
+	"crypto/subtle"
+	"encoding/binary"
+	"errors"
+	"fmt"
+	"slices"
+	"sync/atomic"
+	"time"
+
+	"motcua/crypto/digest"
+	"motcua/directory"
+	"motcua/directory/command"
+	"motcua/node/notice"
+	"motcua/node/session"
+	"motcua/node/text"
+)
+
+// A code has eight digits. With these bounds and session.Limiter.Write, a guesser has some 60 tries a day at an office.
+const (
+	codeLife  = 15 * time.Minute
+	codeTries = 5
+	sendTime  = 20 * time.Second
+)
+
+// Why a code was not sent or not taken.
+var (
+	ErrNotSent   = errors.New("the code could not be sent")
+	ErrManyCodes = errors.New("too many codes were sent there")
+	ErrWrongCode = errors.New("the code is not right")
+	ErrOldCode   = errors.New("the code has ended, or was tried too often")
+)
+
+// Carrier opens the way to telephones or mailboxes.
+type Carrier interface {
+	Open(context.Context, notice.Channel) (notice.Line, error)
+}
+
+// Codes sends codes to telephones and mailboxes: to confirm one, and to set a lost password. A code goes at once or not
+// at all, also at night, and is never stored.
+type Codes struct {
+	proofs  *Proofs
+	carrier Carrier
+	limiter *session.Limiter
+	sent    *session.Shelf[*sending]
+}
+
+// sending is the codes of one request. A family's telephone gets one for each account.
+type sending struct {
+	purpose string // the key of its words
+	way     directory.Way
+	codes   map[string]directory.Account
+	tries   atomic.Int32
+}
+
+const (
+	toConfirm = "code.to_confirm"
+	toRecover = "code.to_recover"
+)
+
+// NewCodes makes the codes of an office. Without a carrier none is sent.
+func NewCodes(pf *Proofs, c Carrier, l *session.Limiter) *Codes {
+	return &Codes{pf, c, l, session.NewShelf[*sending](pf.Accounts.Now, codeLife)}
+}
+
+func channelOf(w directory.Way) notice.Channel {
+	if w == directory.ByPhone {
+		return notice.SMS
+	}
+	return notice.Email
+}
+
+// Reaches tells whether a code can go to an account's telephone or mailbox.
+func Reaches(a directory.Account, w directory.Way) bool {
+	to, _ := a.Contact(w)
+	return channelOf(w).Reachable(to)
+}
+
+// AskToConfirm sends a code to somebody's own contact. The ticket names the request.
+func (cd *Codes) AskToConfirm(
+	ctx context.Context, l text.Lang, a directory.Account, w directory.Way,
+) (ticket string, _ error) {
+	if !Reaches(a, w) {
+		return "", ErrNotSent
+	}
+	if to, _ := a.Contact(w); cd.limiter.Write(toConfirm+to) > 0 {
+		return "", ErrManyCodes
+	}
+	return cd.send(ctx, l, &sending{purpose: toConfirm, way: w}, a)
+}
+
+// AskToRecover sends a code to the confirmed contact of each account that a name means. Its answer is the same where
+// there is none.
+func (cd *Codes) AskToRecover(ctx context.Context, l text.Lang, name string, w directory.Way) (ticket string, _ error) {
+	if cd.limiter.Write(string(w)+cmp.Or(directory.Alias(name), name)) > 0 {
+		return "", ErrManyCodes
+	}
+	all, err := cd.proofs.find(ctx, name)
+	if err != nil {
+		return "", err
+	}
+	all = slices.DeleteFunc(all, func(a directory.Account) bool {
+		_, confirmed := a.Contact(w)
+		return !confirmed || a.Disabled || cd.limiter.Write(toRecover+string(w)+string(a.ID)) > 0
+	})
+	return cd.send(ctx, l, &sending{purpose: toRecover, way: w}, all...)
+}
+
+func (cd *Codes) send(ctx context.Context, l text.Lang, s *sending, all ...directory.Account) (string, error) {
+	if cd.carrier == nil {
+		return "", ErrNotSent
+	}
+	ctx, cancel := context.WithTimeout(ctx, sendTime)
+	defer cancel()
+	line, err := cd.carrier.Open(ctx, channelOf(s.way))
+	if err != nil {
+		return "", cd.notSent(err)
+	}
+	defer line.Close()
+	s.codes = map[string]directory.Account{}
+	for _, a := range all {
+		to, _ := a.Contact(s.way)
+		code := newCode()
+		if err := line.Send(ctx, to, cd.message(l, s.purpose, code, a)); err != nil {
+			return "", cd.notSent(err)
+		}
+		s.codes[code] = a
+	}
+	return cd.sent.Put(s), nil
+}
+
+func (cd *Codes) notSent(err error) error {
+	cd.proofs.Accounts.Log.Warn("code not sent", "err", err)
+	return ErrNotSent
+}
+
+func newCode() string {
+	var b [8]byte
+	rand.Read(b[:])
+	return fmt.Sprintf("%08d", binary.BigEndian.Uint64(b[:])%1e8)
+}
+
+// message names the account by the end of its number, which is enough within a family.
+func (cd *Codes) message(l text.Lang, purpose, code string, a directory.Account) notice.Notice {
+	ac, whose := cd.proofs.Accounts, cmp.Or(a.Identity, a.Login)
+	return notice.Notice{
+		Event: digest.Of([]byte(rand.Text())), At: ac.Now(), Lang: l,
+		Office: ac.Ref(string(ac.Code), ac.Today()).Name.In(string(l)),
+		Words:  notice.Wording{Subject: l.T("code.subject"), Text: l.T(purpose, code, whose[len(whose)-3:])},
+	}
+}
+
+// use does something for the account whose code was typed. The code stays good if that fails.
+func (cd *Codes) use(ticket, purpose, typed string, do func(directory.AccountID, directory.Way, string) error) error {
+	s, ok := cd.sent.Get(ticket)
+	if !ok || s.purpose != purpose || s.tries.Add(1) > codeTries {
+		return ErrOldCode
+	}
+	for code, a := range s.codes {
+		if subtle.ConstantTimeCompare([]byte(code), []byte(directory.NormalCode(typed))) != 1 {
+			continue
+		}
+		to, _ := a.Contact(s.way)
+		if err := do(a.ID, s.way, to); err != nil {
+			s.tries.Add(-1)
+			return err
+		}
+		cd.sent.Take(ticket)
+		return nil
+	}
+	return ErrWrongCode
+}
+
+// Confirm takes the code of AskToConfirm.
+func (cd *Codes) Confirm(ctx context.Context, a directory.Account, ticket, code string) error {
+	return cd.use(ticket, toConfirm, code, func(id directory.AccountID, w directory.Way, to string) error {
+		if now, _ := a.Contact(w); id != a.ID || to != now {
+			return ErrOldCode
+		}
+		return cd.proofs.change(ctx, a, &command.ChangeAccess{ID: id, Confirm: to})
+	})
+}
+
+// Recover takes the code of AskToRecover, and sets the password.
+func (cd *Codes) Recover(ctx context.Context, ticket, code, password string) (a directory.Account, err error) {
+	err = cd.use(ticket, toRecover, code, func(id directory.AccountID, w directory.Way, to string) error {
+		if a, err = cd.proofs.Recover(ctx, id, w, to, password); directory.CodeOf(err) == directory.Denied {
+			return ErrOldCode // the contact was changed meanwhile
+		}
+		return err
+	})
+	return a, err
+}

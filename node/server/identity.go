@@ -1,0 +1,47 @@
+package server
+
+import (
+	"encoding/json"
+	"net/http"
+	"strings"
+
+	"motcua/node/openid"
+	"motcua/node/sso"
+)
+
+// IdentityChange sets the national identity of a node. Nil changes nothing; a service without an issuer is none.
+type IdentityChange struct {
+	Service *openid.Service `json:"service,omitempty"`
+}
+
+// IdentityStatus is how the national identity stands at a node.
+type IdentityStatus struct {
+	Service  openid.Service `json:"service,omitzero"`
+	Callback string         `json:"callback"`          // to be registered with the service
+	Problem  string         `json:"problem,omitempty"` // why nobody could sign in at this moment
+}
+
+func (st *settings) adminIdentity(w http.ResponseWriter, r *http.Request) {
+	var in IdentityChange
+	if err := json.NewDecoder(http.MaxBytesReader(w, r.Body, 16<<10)).Decode(&in); err != nil {
+		http.Error(w, "national identity: malformed request", http.StatusBadRequest)
+		return
+	}
+	national := sso.National{Premises: st.office.Premises}
+	if in.Service != nil {
+		if err := national.Set(r.Context(), *in.Service); err != nil {
+			answer(w, nil, err)
+			return
+		}
+	}
+	service, ok := national.Service()
+	out := IdentityStatus{Service: service, Callback: strings.TrimSuffix(st.enrolment.Portal, "/") + sso.Callback}
+	if st.enrolment.Portal == "" {
+		out.Problem = "the node has no address; give it one with motcua node serve --portal"
+	} else if ok {
+		if _, err := service.Begin(r.Context(), openid.Attempt{Callback: out.Callback}, "vi"); err != nil {
+			out.Problem = err.Error()
+		}
+	}
+	answer(w, out, nil)
+}

@@ -1,0 +1,257 @@
+package web
+
+import (
+	"bytes"
+	"context"
+	"encoding/json"
+	"fmt"
+	"log/slog"
+	"net"
+	"net/http"
+	"net/http/httptest"
+	"os"
+	"path/filepath"
+	"regexp"
+	"slices"
+	"strings"
+	"sync"
+	"sync/atomic"
+	"testing"
+	"time"
+
+	"motcua/crypto/identity"
+	"motcua/directory"
+	"motcua/directory/khanhhoa"
+	dirserver "motcua/directory/server"
+	"motcua/node/finder"
+	"motcua/node/front"
+	"motcua/node/notice"
+	"motcua/node/notice/mailbox"
+	"motcua/node/office"
+	"motcua/node/openid"
+	"motcua/node/openid/mock"
+	nodeserver "motcua/node/server"
+	"motcua/node/session"
+)
+
+// entranceWorld is a real directory server, two real nodes, the province's door and the national identity. Each site
+// has a loopback address of its own, so that none gets another's cookies.
+type entranceWorld struct {
+	t             *testing.T
+	directory     http.Handler
+	a, b          *realNode
+	door, nation  string
+	doorOff, dark atomic.Bool
+	letters       chan mailbox.Message
+	notices       notice.Settings
+}
+
+type realNode struct {
+	*nodeserver.Server
+	url  string
+	stop func()
+}
+
+const (
+	deskIdentity = "056080000001"
+	ownerName    = "Trần Thị Bích Ngọc"
+)
+
+func (w *entranceWorld) tcp(host int) (net.Listener, string) {
+	l, err := net.Listen("tcp", fmt.Sprintf("127.0.0.%d:0", host))
+	must(w.t, err)
+	w.t.Cleanup(func() { l.Close() })
+	return l, "http://" + l.Addr().String()
+}
+
+func (w *entranceWorld) udp() net.PacketConn {
+	c, err := net.ListenPacket("udp", "127.0.0.1:0")
+	must(w.t, err)
+	return c
+}
+
+func (w *entranceWorld) run(run func(context.Context) error, ready <-chan struct{}) (stop func()) {
+	ctx, cancel := context.WithCancel(context.Background())
+	done := make(chan error, 1)
+	go func() { done <- run(ctx) }()
+	select {
+	case <-ready:
+	case err := <-done:
+		w.t.Error(err)
+		close(done)
+	}
+	stop = sync.OnceFunc(func() { cancel(); <-done })
+	w.t.Cleanup(stop)
+	return stop
+}
+
+func (w *entranceWorld) order(admin http.Handler, path string, in any) []byte {
+	w.t.Helper()
+	body, err := json.Marshal(in)
+	must(w.t, err)
+	rec := httptest.NewRecorder()
+	if admin.ServeHTTP(rec, httptest.NewRequest("POST", path, bytes.NewReader(body))); rec.Code != http.StatusOK {
+		w.t.Fatalf("%s: %s", path, rec.Body)
+	}
+	return rec.Body.Bytes()
+}
+
+func serveUnless(off *atomic.Bool, l net.Listener, h http.Handler) {
+	go http.Serve(l, http.HandlerFunc(func(w http.ResponseWriter, r *http.Request) {
+		if off.Load() {
+			http.Error(w, "down", http.StatusBadGateway)
+		} else {
+			h.ServeHTTP(w, r)
+		}
+	}))
+}
+
+func newEntranceWorld(t *testing.T) *entranceWorld {
+	w := &entranceWorld{t: t, letters: make(chan mailbox.Message, 100)}
+	doorListener, doorURL := w.tcp(2)
+	w.door = doorURL
+	w.found()
+	box := &mailbox.Box{Take: func(m mailbox.Message) error { w.letters <- m; return nil }}
+	sms, smsURL := w.tcp(1)
+	mail, _ := w.tcp(1)
+	go http.Serve(sms, box)
+	go box.Serve(mail)
+	w.notices = notice.Settings{
+		SMS:  &notice.Gateway{URL: smsURL},
+		Mail: &notice.MailServer{Server: "smtp://" + mail.Addr().String(), From: "office@example.vn"},
+	}
+	w.a, w.b = w.node(commune, 3), w.node(district, 4)
+	door, err := front.NewDoor([]string{w.b.url}, time.Now, slog.New(slog.DiscardHandler))
+	must(t, err)
+	serveUnless(&w.doorOff, doorListener, door)
+	w.openNation()
+	return w
+}
+
+func (w *entranceWorld) found() {
+	id, errID := identity.Generate()
+	conn := w.udp()
+	members := []directory.Member{{Name: "dir-1", Identity: id.Public(), Addr: conn.LocalAddr().String()}}
+	genesis, errGenesis := dirserver.Found(directory.Text{VI: "tỉnh Khánh Hòa"}, "H32", members, time.Now())
+	s, errServer := dirserver.New(dirserver.Config{Dir: w.t.TempDir(), Conn: conn, Genesis: genesis, Identity: id})
+	verifier, err := session.NewPasswords(1).Hash(w.t.Context(), password)
+	must(w.t, errID, errGenesis, errServer, err)
+	w.run(s.Run, s.Ready())
+	w.directory = s.Admin()
+	w.order(w.directory, "/publish", dirserver.Publication{
+		Levels: khanhhoa.Levels(), Offices: khanhhoa.Offices(), Calendar: new(khanhhoa.Calendar()),
+		Annexes: []directory.Annex{{Name: front.Annex, Body: []byte(`{"address": "` + w.door + `"}`)}},
+	})
+	for i, role := range []directory.Role{directory.DeskOfficer, directory.Admin} {
+		w.order(w.directory, "/account", dirserver.AccountRequest{Verifier: verifier, Account: directory.Account{
+			ID: directory.AccountID(role), Login: string(role), Kind: directory.Staff, Name: "Cán bộ " + string(role),
+			Identity: fmt.Sprint(deskIdentity[:11], i+1), Grants: []directory.Grant{{Office: commune, Role: role}},
+		}})
+	}
+}
+
+func (w *entranceWorld) node(code directory.OfficeCode, host int) *realNode {
+	var answer dirserver.TokenAnswer
+	must(w.t, json.Unmarshal(w.order(w.directory, "/token", dirserver.TokenRequest{Office: code, Hours: 1}), &answer))
+	token, err := directory.ParseToken(answer.Token)
+	pages, portal := w.tcp(host)
+	conn, dir := w.udp(), filepath.Join(w.t.TempDir(), "node")
+	must(w.t, err, nodeserver.Enrol(w.t.Context(), nodeserver.Enrolment{
+		Dir: dir, Conn: w.udp(), Token: token, Addr: conn.LocalAddr().String(), Portal: portal,
+	}), nodeserver.KeepNotices(dir, w.notices))
+	n, err := nodeserver.Open(nodeserver.Config{
+		Dir: dir, Conn: conn, HTTP: pages, Pages: func(o *office.Office, n *nodeserver.Server) (http.Handler, error) {
+			r := n.Replica()
+			return New(o, Node{
+				Edition: r, Offices: r, Procedures: r, Finder: finder.New(r, o.Log), Signer: n, Line: n, Sticks: n,
+			})
+		},
+	})
+	must(w.t, err)
+	out := &realNode{n, portal, w.run(n.Run, n.Ready())}
+	n.Office().Accounts.RefreshStaff(w.t.Context())
+	return out
+}
+
+func (w *entranceWorld) openNation() {
+	l, at := w.tcp(5)
+	w.nation = at + "/identity"
+	h, err := mock.New(w.nation, "secret", nil)
+	secret := filepath.Join(w.t.TempDir(), "secret")
+	must(w.t, err, os.WriteFile(secret, []byte("secret\n"), 0o600))
+	serveUnless(&w.dark, l, h)
+	for _, n := range []*realNode{w.a, w.b} {
+		w.order(n.Admin(), "/identity", nodeserver.IdentityChange{Service: &openid.Service{
+			Issuer: w.nation, Client: mock.Client, Secret: secret, Levels: []string{mock.Level},
+		}})
+	}
+}
+
+// asBrowser asks for pages as browsers do.
+type asBrowser struct{}
+
+func (asBrowser) RoundTrip(r *http.Request) (*http.Response, error) {
+	r = r.Clone(r.Context())
+	r.Header.Set("Accept", "text/html")
+	return http.DefaultTransport.RoundTrip(r)
+}
+
+func (n *realNode) browser(t *testing.T) *browser {
+	b := (&node{url: n.url}).browser(t)
+	b.client.Transport = asBrowser{}
+	return b
+}
+
+func (b *browser) atSite(address string) *browser { return b.at(&node{url: address}) }
+
+func (n *realNode) register(t *testing.T, name, number, phone string, more ...string) *browser {
+	t.Helper()
+	return n.browser(t).get("/en/register").fill("/register", append([]string{
+		"name", name, "identity", number, "phone", phone, "password", password,
+	}, more...)...).sees("Your account is ready")
+}
+
+func (n *realNode) signIn(t *testing.T, name, password string) *browser {
+	t.Helper()
+	return n.browser(t).get("/en/sign-in").fill("/sign-in", "login", name, "password", password)
+}
+
+func (n *realNode) desk(t *testing.T, name string) *browser {
+	t.Helper()
+	return n.browser(t).get("/en/desk/sign-in").fill("/sign-in", "login", name, "password", password).sees()
+}
+
+// submit sends the form that has a field.
+func (b *browser) submit(typed ...string) *browser {
+	b.t.Helper()
+	i := slices.IndexFunc(b.forms, func(f formSeen) bool { return f.values.Has(typed[0]) })
+	if i < 0 {
+		b.t.Fatalf("%s has no field %s: %s", b.path, typed[0], b.text())
+	}
+	if base := b.base; strings.HasPrefix(b.forms[i].action, "http") {
+		b.base = ""
+		defer func() { b.base = base }()
+	}
+	return b.send(b.forms[i], "", nil, typed...)
+}
+
+func (b *browser) isAt(path string) *browser {
+	b.t.Helper()
+	if !strings.HasPrefix(b.path, path) {
+		b.t.Fatalf("at %s, want %s: %s", b.path, path, b.text())
+	}
+	return b
+}
+
+// code is that of the one message that was sent.
+func (w *entranceWorld) code(t *testing.T, to string) string {
+	t.Helper()
+	if len(w.letters) != 1 {
+		t.Fatalf("%d messages were sent, want 1", len(w.letters))
+	}
+	m := <-w.letters
+	if m.To != to {
+		t.Fatalf("the code went to %s, want %s", m.To, to)
+	}
+	return regexp.MustCompile(`\d{8}`).FindString(m.Text)
+}
