@@ -165,6 +165,7 @@ func (p Tracked) title(l text.Lang) string { return l.T("label.dossier") + " " +
 
 // Dossiers lists what one person has begun and filed.
 type Dossiers struct {
+	Advice Link   // what the account lacks; zero for nothing
 	AsOf   string // said when the list may not be complete, "" when it is
 	Drafts []Begun
 	Rows   []Filed

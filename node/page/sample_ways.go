@@ -57,4 +57,5 @@ func sampleAccess(s *sampler, e Entrance, a directory.Account) {
 	put("proved")
 	a.Identity, a.Proofs, a.Passkeys = "", directory.Proofs{Lost: s.now.Unix()}, nil
 	put("lost")
+	s.put("ways-advice", s.frame(Portal, a.Name), Dossiers{Advice: e.Advice(a)})
 }

@@ -149,6 +149,17 @@ func (e Entrance) Identity(a directory.Account) Ways {
 	return p
 }
 
+// Advice leads to what an account lacks most: its number, or a way back after a lost password.
+func (e Entrance) Advice(a directory.Account) Link {
+	switch {
+	case a.Identity == "" && a.Proofs.Lost != 0:
+		return Link{URL: e.To("/account/identity"), Label: ProofWords(e.Lang, a)}
+	case !a.Proofs.Phone && !a.Proofs.Email:
+		return Link{URL: e.To("/account"), Label: e.T("code.nudge")}
+	}
+	return Link{}
+}
+
 // Access are the parts of a citizen's account page about number, contacts and passkeys.
 func (e Entrance) Access(a directory.Account, reaches func(directory.Account, directory.Way) bool) []Way {
 	number := Way{Title: e.T("proof.title"), Text: ProofWords(e.Lang, a)}

@@ -93,7 +93,7 @@ func (c *call) lead(s stage) error {
 	case stageFactor:
 		return c.askWho("/desk/confirm")
 	case stagePassword:
-		if at := pathOf(c); c.r.Method == http.MethodGet && at != "/desk" && at != "/dossiers" {
+		if c.door == page.Portal && c.r.Method == http.MethodGet && pathOf(c) != "/dossiers" {
 			return c.askWho(c.account() + "/password")
 		}
 		return c.seeDone(c.account()+"/password", c.kept.keep(c))

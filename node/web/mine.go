@@ -93,7 +93,7 @@ func (h *myPages) receiptOf(c *call, who premises.Citizen) (page.Receipt, error)
 }
 
 func (h *myPages) dossiers(c *call, who premises.Citizen) error {
-	var out page.Dossiers
+	out := page.Dossiers{Advice: entranceOf(c).Advice(who.Account)}
 	var asking sync.WaitGroup
 	asking.Go(func() { out.Away = h.elsewhere(c, who) })
 	mine, complete, err := h.portal.MyDossiers(c.r.Context(), who)
