@@ -34,6 +34,7 @@ var pure = []string{
 	"directory/search", "node/guide",
 	"directory/course", "directory/tariff", "node/ereceipt",
 	"node/act", "node/docx", "node/pades", "node/pdf",
+	"node/paperkind",
 	"node/formset", "node/pocket", "node/printout", "node/scan", "node/stamp",
 	"node/calendar", "node/damage", "node/dossier", "node/evidence", "node/form", "node/hall", "node/letter", "node/report", "directory/fold", "node/text", "node/vietqr",
 	"node/sheet",

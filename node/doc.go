@@ -67,6 +67,8 @@
 //   - [motcua/node/view]: dossiers and lists as desk and portal show them ([motcua/node/sheet]).
 //   - [motcua/node/persons]: who is known at the counter ([motcua/node/idcard]), and whose account is confirmed.
 //   - [motcua/node/papers]: scanning ([motcua/node/scan]), what the office holds of a person, and the viewer.
+//   - [motcua/node/mandate]: who acts for whom, at every office.
+//   - [motcua/node/reuse]: what any office holds of a person, offered for the next filing ([motcua/node/paperkind]).
 //   - [motcua/node/result]: signed results, which of them were recalled, and the signatures of papers.
 //   - [motcua/node/proof]: evidence for outsiders, and the witness of the log.
 //   - [motcua/node/press]: gives out printed sheets, keeps them, and checks those that people bring.

@@ -26,6 +26,7 @@ import (
 	"motcua/node/front"
 	"motcua/node/guide"
 	"motcua/node/liaison"
+	"motcua/node/paperkind"
 	"motcua/node/report"
 	"motcua/node/stall"
 )
@@ -52,6 +53,7 @@ func annexKinds() []annexKind {
 		{name: stall.Annex, dated: true, builtin: stall.Builtin, lint: stall.Lint},
 		{name: directory.StaffingAnnex, dated: true, builtin: directory.BuiltinStaffing, lint: colleague.Lint},
 		{name: guide.Annex, builtin: guide.Builtin, lint: guide.Lint},
+		{name: paperkind.Annex, dated: true, builtin: paperkind.Builtin, lint: paperkind.Lint},
 		{name: search.Annex, builtin: search.Builtin, lint: search.Lint},
 		{name: front.Annex, builtin: front.Builtin, lint: front.Lint},
 	}

@@ -154,6 +154,11 @@ var kinds = map[Kind]struct {
 	KindReportFigures: {"report figures", func() Command { return new(ReportFigures) }},
 	KindReportSought:  {"report words sought", func() Command { return new(ReportSought) }},
 
+	// Mandates and pointers.
+	KindGiveMandate:   {"give mandate", func() Command { return new(GiveMandate) }},
+	KindChangeMandate: {"change mandate", func() Command { return new(ChangeMandate) }},
+	KindPoint:         {"point", func() Command { return new(Point) }},
+
 	// Offices and calendars.
 	KindChangeOffices:   {"change offices", func() Command { return new(ChangeOffices) }},
 	KindPublishCalendar: {"publish calendar", func() Command { return new(PublishCalendar) }},

@@ -10,6 +10,7 @@ package command
 //	5  offices tell what they have received and settled in a month
 //	6  servers change their address: see LevelRelocate; tokens say whether they may replace a machine that runs
 //	   refusals are stored as codes: see LevelCodes; reforms are revised: see LevelRevise
+//	   mandates, and pointers to who holds dossiers of a person: see GiveMandate and Point
 //	   accounts with a passport or a foreign telephone number: see LevelAbroad
 //	   an office's admin makes accounts: see AddColleague
 //	   people end their sessions at every office: see EndSessions; accounts have proofs: see LevelProofs

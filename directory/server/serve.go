@@ -81,12 +81,17 @@ func (s *Server) respond(ctx context.Context, c caller) (client.Response, error)
 	ctx, cancel := context.WithTimeout(ctx, requestTime)
 	defer cancel()
 	switch c.q.Op.Older() {
+	case client.OpGiveMandate:
+		if err := s.mayChange(c); err != nil {
+			return client.Response{}, err
+		}
+		return s.answerChange(ctx, c)
 	case client.OpSee:
 		return s.see(c)
 	case client.OpRegister, client.OpJoin, client.OpChangeAccount, client.OpReset, client.OpRecover:
 		return s.answerAccount(ctx, c)
 	case client.OpReport, client.OpAnnounce, client.OpReportOpen, client.OpReportFigures, client.OpRotate,
-		client.OpReportSought:
+		client.OpChangeMandate, client.OpPoint, client.OpReportSought:
 		return s.answerChange(ctx, c)
 	}
 	return s.answerRead(ctx, c)
@@ -119,6 +124,8 @@ func (c caller) change() (command.Command, error) {
 	case client.OpReport:
 		cmd := &command.Report{From: c.office}
 		return cmd, wire.Unmarshal(c.q.Body, &cmd.Tracks)
+	case client.OpGiveMandate, client.OpChangeMandate, client.OpPoint:
+		return c.personsChange()
 	case client.OpReportOpen:
 		cmd := &command.ReportOpen{Office: c.office}
 		return cmd, wire.Unmarshal(c.q.Body, &cmd.Counts)
@@ -180,6 +187,8 @@ func (s *Server) read(t state.Reader, c caller) (any, error) {
 			a, ok, err := state.AccountByID(t, id)
 			return a.Version, ok, err
 		})
+	case client.OpMandates, client.OpFollow:
+		return readPersons(t, c)
 	case client.OpLookup:
 		return find(c, "lookup", "no dossier has this code, or it was not reported yet", func(code string) (directory.Track, bool, error) {
 			return openTrack(t, code)

@@ -87,6 +87,8 @@ func (t *transition) change(c command.Command) (any, error) {
 	switch c.Kind() / 10 { // kinds are numbered in tens by what belongs together
 	case command.KindFound / 10:
 		return t.changeFirst(c)
+	case command.KindGiveMandate / 10:
+		return nil, changeMandates(t, c)
 	case command.KindAdmit / 10:
 		return t.changeServers(c)
 	case command.KindWithdraw / 10:

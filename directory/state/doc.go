@@ -61,6 +61,8 @@
 //	open/OFFICE                    how many dossiers are in progress there, by procedure
 //	sought/OFFICE                  the words that were sought there in vain
 //	figures/OFFICE                 what it has received and settled in the last months
+//	mandate/CODE  mandates/NUMBER  mandates; the codes of those given by or to an identity number
+//	pointing/OFFICE  pointer/OFFICE/TAG  the name of its secret; the persons of whom it holds dossiers
 //
 // The table is append-only. Each value is the wire encoding of one type.
 package state

@@ -2,6 +2,13 @@ package verdict
 
 import "motcua/directory"
 
+// The rules of mandates and pointers.
+const (
+	NoMandate       Rule = "no_mandate"
+	TooManyMandates Rule = "too_many_mandates"
+	TooManyPointers Rule = "too_many_pointers"
+)
+
 // The rules of accounts.
 const (
 	AccountIDTaken            Rule = "account_id_taken"
@@ -61,6 +68,10 @@ const (
 )
 
 var accountRules = map[Rule]wording{
+	NoMandate:       {directory.NotFound, "no such mandate waits for this account"},
+	TooManyMandates: {directory.Exhausted, "one of the two has %s mandates already: end one first"},
+	TooManyPointers: {directory.Exhausted, "the office has %s pointers, and may have no more"},
+
 	AccountIDTaken:        {directory.Conflict, "the account's id is taken"},
 	AccountMerged:         {directory.Conflict, "the account has become part of another: change that one"},
 	AccountUnchanged:      {directory.Conflict, "the account is so already"},

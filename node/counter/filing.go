@@ -94,6 +94,7 @@ func (r *Reception) submission(f *filing, p directory.Procedure) dossier.Submiss
 		Version: 1, Code: dossier.SubmissionCode([8]byte(f.name[:])), Procedure: p.Code, ProcVersion: p.Version,
 		Office: string(r.Code), Portal: string(r.Code), At: f.by.At, Edition: f.by.Edition,
 		Applicant: f.Applicant, Answers: f.Answers, Attachments: f.Papers, Lang: cmp.Or(f.Lang, "vi"), Intake: &in,
+		Reused: f.Reused,
 	}
 }
 

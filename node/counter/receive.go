@@ -116,7 +116,7 @@ func (r *Reception) Used(actor directory.Account, token string) (bool, error) {
 func fingerprint(visits []Visit) (string, error) {
 	typed := make([]Visit, len(visits))
 	for i, v := range visits {
-		v.Applicant.Account, v.Papers = "", nil
+		v.Applicant.Account, v.Papers, v.Reused = "", nil, nil
 		typed[i] = v
 	}
 	b, err := json.Marshal(typed)

@@ -21,6 +21,7 @@ type Visit struct {
 	// Answers are a JSON object for the procedure's form. Any may be left out where the form is on paper.
 	Answers []byte
 	Papers  []dossier.Attachment // that this office holds already
+	Reused  []dossier.Reused     // which of them came from other offices
 	Lang    string
 	Fee     till.Choice
 

@@ -56,7 +56,7 @@ func (b Taken) facts() Facts      { return Facts{} }
 func (b Submitted) facts() Facts  { return Facts{} }
 func (b Asked) facts() Facts      { return Facts{Note: b.Note, Wants: b.Wants, Until: b.Until} }
 func (b Extended) facts() Facts   { return Facts{Due: b.Due, Note: b.Reason} }
-func (b Stopped) facts() Facts    { return Facts{Cause: b.Cause, Note: b.Reason} }
+func (b Stopped) facts() Facts    { return Facts{Cause: b.Cause, Note: b.Reason, By: agentOf(b.Reply)} }
 func (b SentBack) facts() Facts   { return Facts{Note: b.Note, Wants: b.Wants} }
 func (b Charged) facts() Facts    { return Facts{Amount: Bill{Charged: b}.Total(), Note: b.Reason} }
 func (b Refunded) facts() Facts   { return Facts{Undoes: b.Payment, Note: b.Reason} }
@@ -70,7 +70,7 @@ func (b Noted) facts() Facts {
 
 func (b Supplemented) facts() Facts {
 	r, _ := ReadReply(b.Reply) // Apply has read it
-	return Facts{Due: b.Due, Note: r.Note, Wants: b.Open}
+	return Facts{Due: b.Due, Note: r.Note, Wants: b.Open, By: r.Agent}
 }
 
 func (b Paid) facts() Facts {

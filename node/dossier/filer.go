@@ -6,6 +6,7 @@ import (
 	"slices"
 
 	"motcua/crypto/digest"
+	"motcua/crypto/record"
 	"motcua/directory"
 )
 
@@ -55,6 +56,15 @@ func (f *Filer) Or(in *Intake) *Intake {
 
 // Handing says who handed the submission in, at a counter or online. It is nil where the applicant filed online.
 func (s Submission) Handing() *Intake { return s.Filer.Or(s.Intake) }
+
+// agentOf is who sent a reply under a mandate, "" if nobody did or there is no reply.
+func agentOf(reply *record.Record) string {
+	if reply == nil {
+		return ""
+	}
+	r, _ := ReadReply(*reply) // Apply has read it
+	return r.Agent
+}
 
 // filerAnswers tells that the dossier lies in the filer's account, so that nobody else can reply online.
 func (in *Intake) filerAnswers() bool {

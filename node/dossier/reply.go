@@ -30,6 +30,8 @@ type Reply struct {
 	Note        string       `cbor:"10,keyasint,omitempty"`
 	Withdraw    bool         `cbor:"11,keyasint,omitempty"`
 	Revision    *Revision    `cbor:"180,keyasint,omitempty"` // of a correction that nobody has asked for
+
+	Agent string `cbor:"170,keyasint,omitempty"` // who sent it under a mandate, with its code
 }
 
 // SignReply encodes and signs a reply.
@@ -79,6 +81,8 @@ func (r Reply) Validate() error {
 		return errors.New("reply: to nothing")
 	case r.Revision != nil && (r.Withdraw || len(r.Revision.Removed) > maxRemoved):
 		return errors.New("reply: a correction that withdraws, or takes back too many papers")
+	case validNames(r.Agent) != nil:
+		return fmt.Errorf("reply: its agent is no text, or over %d bytes", MaxName)
 	case r.Withdraw && (len(r.Answers) > 0 || len(r.Attachments) > 0):
 		return errors.New("reply: a withdrawal brings nothing")
 	case len(r.Answers) > 0 && !json.Valid(r.Answers) || len(r.Answers) > MaxAnswers:

@@ -32,7 +32,7 @@ func (b Revised) Validate() error { return nil }
 
 func (b Revised) reply() *record.Record { return &b.Reply }
 func (b Revised) files() []Attachment   { return Supplemented{Reply: b.Reply}.files() }
-func (b Revised) facts() Facts          { return Facts{} }
+func (b Revised) facts() Facts          { return Facts{By: agentOf(&b.Reply)} }
 
 // Revisions counts the corrections of a submission.
 func Revisions(s State) (n int) {

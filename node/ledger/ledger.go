@@ -64,6 +64,7 @@ func (l *Ledger) LoadOpen(op string, id digest.Digest) (h Held, err error) {
 		return h, err
 	}
 	h.Plan.Procedure, _ = l.Catalogue.Procedure(h.State.Procedure, h.State.ProcVersion)
+	h.Plan.Procedure = h.State.Submission.Filer.Adjust(h.Plan.Procedure)
 	return h, nil
 }
 

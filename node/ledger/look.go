@@ -28,11 +28,16 @@ const (
 	LookApplicant = "applicant" // by its applicant, here or through another office's node
 	LookEvidence  = "evidence"  // to give it to an outsider
 	LookCounter   = "counter"   // its person was looked up at the counter
+	LookOffer     = "offer"     // its papers were listed for another filing
+	LookReuse     = "reuse"     // papers or answers were taken into another filing, with consent
 )
 
 // LookOrigin says through which office's node a look is made, and why. Where an applicant looks, SignedIn is the
 // office that signed the session.
-type LookOrigin struct{ Office, SignedIn, Purpose string }
+type LookOrigin struct {
+	Office, SignedIn, Purpose string
+	Role                      string // of the staff of another office
+}
 
 // AtDesk is a look of this office's staff.
 func (ls *Looks) AtDesk(purpose string) LookOrigin {
@@ -46,7 +51,7 @@ const lookAgain = 10 * time.Minute
 // elsewhere, is another look, however soon it follows.
 func (ls *Looks) Record(ctx context.Context, chain digest.Digest, a directory.Account, from LookOrigin) error {
 	now := ls.Now().UnixMilli()
-	role := string(a.Kind)
+	role := cmp.Or(from.Role, string(a.Kind))
 	if rs := ls.Roles(a); len(rs) > 0 && from.Office == string(ls.Code) && a.Kind == directory.Staff {
 		role = string(rs[0])
 	}

@@ -39,10 +39,21 @@ const (
 
 func personTerm(sign string, key digest.Digest) string { return sign + hex.EncodeToString(key[:16]) }
 
+// SubjectTerm finds the rows that concern a person or organisation.
+func SubjectTerm(identity string) string { return personTerm(subjectSign, personKey(identity)) }
+
+// SubjectOf is the [SubjectTerm] of a row, "" where its person has no number.
+func SubjectOf(r store.Row) string {
+	if i := slices.IndexFunc(r.Terms, func(t string) bool { return strings.HasPrefix(t, subjectSign) }); i >= 0 {
+		return r.Terms[i]
+	}
+	return ""
+}
+
 // personTerms find the row of a submission or root chain by the persons in it.
 func personTerms(s dossier.Submission) (out []string) {
 	if id := s.Applicant.Identity; id != "" {
-		out = append(out, personTerm(subjectSign, personKey(id)))
+		out = append(out, SubjectTerm(id))
 		if s.Intake != nil {
 			out = append(out, hintSign+Hint(NamedKey(id, s.Applicant.Name)))
 		}
@@ -80,7 +91,7 @@ func toldApart(a dossier.Applicant) (born int, place string) {
 // RowsOf returns at most n rows of the submissions and root chains that concern a person or organisation, the last
 // changed first. Copies of other offices' dossiers are among them.
 func RowsOf(t *store.Tx, identity string, n int) ([]store.Row, error) {
-	return t.Rows().ByTerm(personTerm(subjectSign, personKey(identity)), n)
+	return t.Rows().ByTerm(SubjectTerm(identity), n)
 }
 
 // RowsOfHint is RowsOf for what counters received of the persons with a [Hint].

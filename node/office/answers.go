@@ -14,6 +14,7 @@ import (
 	"motcua/node/peer"
 	"motcua/node/premises"
 	"motcua/node/result"
+	"motcua/node/reuse"
 	"motcua/node/sheet"
 	"motcua/node/store"
 	"motcua/replication"
@@ -35,6 +36,7 @@ type Answers struct {
 		Admit(replication.Name, directory.AccountID) bool
 		VerifyBehalf(from replication.Name, code string, s *peer.SignedBehalf) (peer.Behalf, error)
 	}
+	Holder *reuse.Holder
 	Keeper interface {
 		ServeHeld(context.Context, replication.Name, peer.Question) (peer.Answer, io.ReadCloser, error)
 	}
@@ -98,6 +100,8 @@ func (an *Answers) serve(
 		return an.Keeper.ServeHeld(ctx, from, q)
 	case peer.AskDraftFile:
 		return an.Mover.ServeFile(ctx, from, q)
+	case peer.AskReused:
+		return an.Holder.ServeFile(ctx, string(from), q)
 	case peer.AskLink, peer.AskConfirmed:
 		a, err := an.Links.Serve(ctx, from, q)
 		return a, nil, err

@@ -32,6 +32,7 @@ func (o *Office) Background(ctx context.Context) {
 	work.Go(func() { o.Accounts.Run(ctx) })
 	work.Go(func() { o.Links.Run(ctx) })
 	work.Go(func() { o.Filing.Pointers.Run(ctx) })
+	work.Go(func() { o.Whom.Pointers.Run(ctx) })
 	work.Go(func() { o.Reporter.Run(ctx) })
 	work.Go(func() { o.Liaison.Run(ctx) })
 	work.Go(func() { o.Misses.Run(ctx) })

@@ -51,6 +51,8 @@ type Drafts struct {
 	Portal interface {
 		MyDossier(ctx context.Context, c premises.Citizen, code string) (view.Dossier, error)
 	}
+
+	whom *Whom
 }
 
 // The bounds of a draft.

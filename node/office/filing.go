@@ -104,7 +104,7 @@ func (dr *Drafts) Renew(old ledger.Draft) (ledger.Draft, error) {
 			EN: "This procedure has ended, or has gone to another office. Search for it and begin anew.",
 		}}
 	}
-	d.For, d.Person, d.From = old.For, old.Person, old.From
+	d.For, d.Person, d.From = dr.whom.renewed(old.For, p), old.Person, old.From
 	desk := directory.OfficeCode(old.Delivery.Desk)
 	if old.Delivery.Validate() == nil && (desk == "" || dr.Routes.IsOpen(desk) && !dr.Routes.IsGone(string(desk))) {
 		d.Delivery = old.Delivery.At(d.Office)

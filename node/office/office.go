@@ -23,6 +23,7 @@ import (
 	"motcua/node/ledger"
 	"motcua/node/liaison"
 	"motcua/node/lobby"
+	"motcua/node/mandate"
 	"motcua/node/notify"
 	"motcua/node/outage"
 	"motcua/node/papers"
@@ -35,6 +36,7 @@ import (
 	"motcua/node/proposal"
 	"motcua/node/regain"
 	"motcua/node/result"
+	"motcua/node/reuse"
 	"motcua/node/signing"
 	"motcua/node/store"
 	"motcua/node/team"
@@ -99,6 +101,7 @@ type Office struct {
 	Links     persons.Links
 	Liaison   liaison.Liaison
 	Filing    Filing
+	Whom      Whom
 	Reception counter.Reception
 
 	Complaints complaint.Register
@@ -191,9 +194,17 @@ type Calls struct {
 	Tracks  view.Tracks
 	Reports Reports
 	Numbers figures.Numbers
+
+	// Mandates and Pointers may be nil in a simulation.
+	Mandates mandate.Servers
+	Pointers reuse.Servers
 }
 
 // CallsOf has a client of the directory answer all calls.
 func CallsOf(c *client.Client) Calls {
-	return Calls{people.Servers{Logins: c, Doors: c, Own: c, Factors: c, Grants: c, Access: c, Proofs: c}, c, c, c}
+	return Calls{
+		People: people.Servers{Logins: c, Doors: c, Own: c, Factors: c, Grants: c, Access: c, Proofs: c},
+		Tracks: c, Reports: c, Numbers: c,
+		Mandates: client.Persons{Client: c}, Pointers: client.Persons{Client: c},
+	}
 }

@@ -70,7 +70,7 @@ func (dr *Drafts) submitReply(
 	r := dossier.Reply{
 		Version: 1, Chain: d.Reply.Chain, Ask: d.Reply.Ask, Portal: string(dr.Code), At: dr.Now().UnixMilli(),
 		Edition: dr.Directory.Number(),
-		Account: c.ID, Attachments: titled(d.Reply.Wants, d.Papers), Note: d.Reply.Note,
+		Account: c.ID, Agent: c.Agent.Signature(), Attachments: titled(d.Reply.Wants, d.Papers), Note: d.Reply.Note,
 	}
 	if string(d.Answers) != string(d.Reply.Before) {
 		r.Answers = d.Answers
@@ -112,7 +112,7 @@ func (dr *Drafts) Withdraw(ctx context.Context, c premises.Citizen, code, reason
 		}
 		r := dossier.Reply{
 			Version: 1, Chain: v.Chain, Portal: string(dr.Code), At: dr.Now().UnixMilli(),
-			Edition: dr.Directory.Number(), Account: c.ID,
+			Edition: dr.Directory.Number(), Account: c.ID, Agent: c.Agent.Signature(),
 			Note: premises.Visible(reason), Withdraw: true,
 		}
 		return dr.sendReply(ctx, r, string(v.Office.Code), token, "done", nil)

@@ -37,6 +37,7 @@ func assemble(c Config) *Office {
 	o.wirePapers(c)
 	o.wireCustody(c)
 	o.wireWork(c)
+	o.wireWhom(c)
 	o.wireOversight(c)
 	o.wireLiaison()
 	o.wireFiling(c)

@@ -173,6 +173,8 @@ type Dossiers struct {
 	Pages Pager
 
 	Away []Away
+
+	Givers []Link // to the dossiers of those for whom the citizen acts
 }
 
 // Begun is a draft that was not sent.

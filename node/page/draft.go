@@ -12,6 +12,9 @@ type Draft struct {
 	Code                         string // the submission code
 	Corrects                     bool   // nobody has asked for the reply
 	FromCheck                    bool   // the page returns to the check
+
+	For   string // the person concerned, if that is another
+	Offer bool   // the offices hold something that the page asks for
 }
 
 // Asked tells that the draft answers a request of the office.
@@ -24,7 +27,8 @@ type Start struct {
 	Query, Place string
 	Places       []Option // areas to narrow the list by
 	Offices      Field    // one radio button an office
-	More         int      // offices that match but are not shown
+	For          Field
+	More         int // offices that match but are not shown
 }
 
 func (Start) file() string             { return "start" }
@@ -105,6 +109,7 @@ type Check struct {
 	Slots    []Slot
 	Warnings []string // what is missing but may be sent all the same
 	Ready    bool
+	NotReady string // why, if not for the form
 	Today    *Due
 
 	Seen string // names what is shown

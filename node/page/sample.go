@@ -32,6 +32,7 @@ func Samples() []Sample {
 		sampleGuides(s)
 		sampleFiling(s)
 		sampleCarrying(s)
+		sampleWhom(s)
 		sampleUnsent(s)
 		sampleFollowing(s)
 		sampleEvidence(s)

@@ -12,6 +12,7 @@ import (
 	"motcua/directory/fold"
 	"motcua/node/dossier"
 	"motcua/node/ledger"
+	"motcua/node/paperkind"
 	"motcua/node/premises"
 	"motcua/node/sheet"
 	"motcua/node/store"
@@ -22,6 +23,7 @@ type Holdings struct {
 	*premises.Premises
 	Ledger *ledger.Ledger
 	Looks  *ledger.Looks
+	Kinds  *Kinds
 	Mender interface {
 		AreWhole(context.Context, []dossier.Attachment) error
 	}
@@ -40,8 +42,9 @@ type Held struct {
 	File   sheet.File
 	Result bool
 	Fits   string // id of the requirement that asks for a paper of this kind, "" for none
+	Maybe  bool   // it is of that kind, but may be about another person or thing
 
-	sealed dossier.Attachment
+	Sealed dossier.Attachment // has the key: never show or send it
 	pages  int
 }
 
@@ -64,33 +67,35 @@ func (h *Holdings) Offer(
 	if err != nil {
 		return nil, err
 	}
-	var all, others []Held
+	var all, likely, others []Held
 	for _, d := range trees {
-		all = append(all, heldIn(d)...)
+		all = append(all, HeldIn(d)...)
 	}
 	slices.SortStableFunc(all, func(a, b Held) int { return a.At.Compare(b.At) })
-	seen := voidResults(trees) // also where a later dossier has one among its papers
+	seen := VoidResults(trees) // also where a later dossier has one among its papers
 	for _, v := range all {    // the first of the same bytes has the particulars
 		here, err := h.Blobs.Has(ctx, v.File.Blob)
 		if err != nil {
 			return nil, err
 		}
-		if !here || seen[v.sealed.Plain] {
+		if !here || seen[v.Sealed.Plain] {
 			continue
 		}
-		seen[v.sealed.Plain] = true
+		seen[v.Sealed.Plain] = true
 		if v.OwnerID == identity {
-			v.Fits = fitting(v.Title, p)
+			v.Fits, v.Maybe = h.fit(v, p)
 		}
 		switch {
 		case v.Until != "" && v.Until < h.Today():
+		case v.Maybe:
+			likely = append(likely, v)
 		case v.Fits != "":
 			out = append(out, v)
 		default:
 			others = append(others, v)
 		}
 	}
-	out = append(others, out...)
+	out = slices.Concat(others, likely, out)
 	slices.Reverse(out)
 	return out, nil
 }
@@ -117,8 +122,8 @@ func (h *Holdings) dossiersOf(actor directory.Account, identity string) (out []l
 	return out, err
 }
 
-// voidResults are the digests of the results that were corrected or recalled.
-func voidResults(trees []ledger.Tree) map[digest.Digest]bool {
+// VoidResults are the digests of the results that were corrected or recalled.
+func VoidResults(trees []ledger.Tree) map[digest.Digest]bool {
 	out := map[digest.Digest]bool{}
 	for _, d := range trees {
 		valid := d.ValidResults()
@@ -131,28 +136,38 @@ func voidResults(trees []ledger.Tree) map[digest.Digest]bool {
 	return out
 }
 
-// heldIn lists the papers of a dossier, and its results once it is approved in the end.
-func heldIn(d ledger.Tree) (out []Held) {
+// HeldIn lists the papers of a dossier, and its results once it is approved in the end.
+func HeldIn(d ledger.Tree) (out []Held) {
 	s, p := d.Root, d.Plan.Procedure
 	held := func(a dossier.Attachment, title string, at int64) Held {
 		who, f := s.Submission.Applicant, sheet.Files([]dossier.Attachment{a})[0]
+		if filer := s.Submission.Filer; filer != nil && a.Requirement == paperkind.FilersCard {
+			who = filer.Person
+		}
 		f.Name = premises.FileName(f.Name, f.MediaType)
 		title = Title(cmp.Or(title, f.Name))
 		return Held{
 			Particulars: dossier.Particulars{Title: title, Owner: who.Name, OwnerID: who.Identity},
-			ID:          a.Blob.String(), Chain: s.Chain, Code: s.Code, At: premises.Millis(at), File: f, sealed: a,
+			ID:          a.Blob.String(), Chain: s.Chain, Code: s.Code, At: premises.Millis(at), File: f, Sealed: a,
 		}
 	}
 	scans := s.ValidScans()
 	for _, a := range s.Papers() {
 		v := held(a, Requirement(p, a.Requirement).Name.VI, s.Begun)
+		for _, later := range s.Supplements {
+			if slices.ContainsFunc(later.Attachments, func(x dossier.Attachment) bool { return x.Blob == a.Blob }) {
+				v.At = premises.Millis(later.At)
+			}
+		}
 		if i := slices.IndexFunc(scans, func(x dossier.Scan) bool { return x.File.Blob == a.Blob }); i >= 0 {
 			v.Particulars, v.At, v.pages = scans[i].Paper, premises.Millis(scans[i].At), scans[i].Pages
 		}
 		out = append(out, v)
 	}
-	status := d.Plan.StatusIn(s)
-	if s.Outcome != dossier.Approved || status != dossier.StatusDone && status != dossier.StatusReturned {
+	if s.Outcome != dossier.Approved {
+		return out
+	}
+	if status := d.Plan.StatusIn(s); status != dossier.StatusDone && status != dossier.StatusReturned {
 		return out
 	}
 	for _, a := range d.ValidResults() {
@@ -202,13 +217,29 @@ func fitting(title string, p directory.Procedure) string {
 	return ""
 }
 
+// fit is the requirement that a held paper answers best: by its very title, or else by its kind.
+func (h *Holdings) fit(v Held, p directory.Procedure) (id string, maybe bool) {
+	if id = fitting(v.Title, p); id != "" {
+		return id, false
+	}
+	book := h.Kinds.Book()
+	held, best := book.Name(v.Title), paperkind.None
+	for _, r := range p.Requirements {
+		want := book.Name(r.Name.VI)
+		if fit := want.Fit(held, true); fit > best && !want.TooOld(v.At, h.Now()) {
+			id, best = r.ID, fit
+		}
+	}
+	return id, best == paperkind.Maybe
+}
+
 // Reuse returns held papers as attachments of another dossier of the same person. They share their sealed files.
 func (h *Holdings) Reuse(
 	ctx context.Context, actor directory.Account, identity string, picks []Pick,
 ) (out []dossier.Attachment, err error) {
 	taken, err := h.take(ctx, actor, identity, picks)
 	for _, v := range taken {
-		out = append(out, v.sealed)
+		out = append(out, v.Sealed)
 	}
 	return out, err
 }
@@ -230,8 +261,8 @@ func (h *Holdings) take(
 			return nil, ErrNotHeld
 		}
 		v := offer[i]
-		v.sealed.Requirement = p.Requirement
-		if err := h.Mender.AreWhole(ctx, []dossier.Attachment{v.sealed}); err != nil {
+		v.Sealed.Requirement = p.Requirement
+		if err := h.Mender.AreWhole(ctx, []dossier.Attachment{v.Sealed}); err != nil {
 			return nil, err
 		}
 		if err := h.Looks.Record(ctx, v.Chain, actor, h.Looks.AtDesk(ledger.LookFile)); err != nil {

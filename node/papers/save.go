@@ -148,7 +148,7 @@ func (t *Tray) Reuse(ctx context.Context, actor directory.Account, p Pick, token
 	}
 	v := taken[0]
 	in := dossier.Scanned{
-		File: v.sealed, Paper: v.Particulars, Source: dossier.FromDossier, Pages: v.pages, Origin: v.Code,
+		File: v.Sealed, Paper: v.Particulars, Source: dossier.FromDossier, Pages: v.pages, Origin: v.Code,
 	}
 	return t.room.Acts.AddScan(ctx, actor, t.chain, in, token)
 }

@@ -37,6 +37,7 @@ const (
 	AskConfirmed QuestionKind = 25 // which account the person has whose key is Blob
 
 	AskDraftFile QuestionKind = 180 // a Blob of the draft whose id is After: proven by Behalf
+	AskReused    QuestionKind = 170 // a file of an earlier dossier: the Body of Behalf is a reuse.Wish
 
 	AskEvidence QuestionKind = 9 // the evidence of a dossier, for its applicant
 

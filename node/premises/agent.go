@@ -32,6 +32,14 @@ func (c Citizen) May(p directory.Power) error {
 	}}
 }
 
+// Signature is the agent as a reply records one, "" if a is nil.
+func (a *Agent) Signature() string {
+	if a == nil {
+		return ""
+	}
+	return a.Account.Name + " (" + a.Mandate.Code + ")"
+}
+
 // Filer is the agent as a submission records one. A may be nil.
 func (a *Agent) Filer() *dossier.Filer {
 	if a == nil {

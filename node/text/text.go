@@ -71,6 +71,7 @@ func tables() []map[string]phrase {
 		moneyReceipts,
 		figures,
 		filing,
+		forWhom,
 		follow,
 		guides,
 		halls,

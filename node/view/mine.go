@@ -116,7 +116,7 @@ func (pt *Portal) mineRow(r store.Row) Track {
 	l := pt.Lists.Line(r)
 	m := Track{
 		Freshness: Freshness{AsOf: l.Updated, Source: FromCopy}, Code: l.Code, Alias: r.Alias, Procedure: l.Procedure,
-		Status: l.Status, Office: l.Root, Holder: l.Holder, Due: l.Due,
+		Status: l.Status, Office: l.Root, Holder: l.Holder, Due: l.Due, Subject: r.Applicant,
 	}
 	if r.Root == string(pt.Code) {
 		m.Fresh, m.Source = true, FromHolder
@@ -134,7 +134,7 @@ func (pt *Portal) mergeTrack(out []Track, tr directory.Track) []Track {
 	case i < 0:
 		return append(out, m)
 	case !out[i].Fresh && !out[i].AsOf.After(m.AsOf):
-		m.Procedure = out[i].Procedure
+		m.Procedure, m.Subject = out[i].Procedure, out[i].Subject
 		if m.Alias == "" {
 			m.Alias = out[i].Alias
 		}

@@ -221,6 +221,8 @@ type Track struct {
 	Due    time.Time // zero before acceptance
 	// Procedure is known where this node holds the dossier or its holder answered.
 	Procedure directory.Text
+
+	Subject string // the person concerned; only in a citizen's own list, and where this node has the dossier
 }
 
 func (pt *Portal) trackOf(tr directory.Track) Track {

@@ -40,6 +40,7 @@ type counterPages struct {
 		Confirm(ctx context.Context, actor directory.Account, identity, account string) (persons.Confirmed, error)
 	}
 	lookup    *lookup
+	province  counterWhom
 	reception interface {
 		OfficeFor(directory.Procedure) directory.OfficeCode
 		OnlineOnly(procedure string) (basis string)
@@ -70,6 +71,7 @@ func (s *site) wireCounter(o *office.Office) {
 
 func (s *site) counterRoutes(add func(string, handler)) {
 	s.broughtRoutes(add)
+	s.mandateDeskRoutes(add)
 	for _, method := range []string{"GET", "POST"} {
 		add(method+" /desk/counter", s.gate.officer(s.counter.receive))
 		add(method+" /desk/counter/copies", s.gate.officer(s.counter.copies))
@@ -123,6 +125,9 @@ var visitFields = map[dossier.RuleCode]string{
 // store receives visits, and leads to an empty form below their codes.
 func (g *growing) store(visits []counter.Visit, query url.Values) (err error) {
 	for i := range visits {
+		if visits[i].Intake.Authority.Mandate { // it names the account
+			continue
+		}
 		if visits[i].Applicant.Account, err = g.links.AccountOf(visits[i].Applicant); err != nil {
 			return err
 		}

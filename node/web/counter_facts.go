@@ -21,7 +21,7 @@ import (
 func filedGroups(c *call, v view.Dossier) []page.Group {
 	in := v.Intake
 	if in == nil {
-		return answerGroups(c, v.Procedure, v.Answers, "")
+		return append(whomGroups(c, v), answerGroups(c, v.Procedure, v.Answers, "")...)
 	}
 	out := []page.Group{{Title: c.l.T("counter.filer"), Rows: filerRows(c.l, in)}, intakeGroup(c, in)}
 	handed := page.Group{Title: c.l.T("counter.papers")}
@@ -30,6 +30,7 @@ func filedGroups(c *call, v view.Dossier) []page.Group {
 		handed.Rows = append(handed.Rows, page.Row{Label: name, Value: handedWords(c.l, h)})
 	}
 	out = append(out, handed, typedAnswers(c, v))
+	out = append(out, whomGroups(c, v)...)
 	for i := range out {
 		out[i].Rows = slices.DeleteFunc(out[i].Rows, func(r page.Row) bool { return r.Value == "" })
 	}
@@ -66,11 +67,15 @@ func filerRows(l text.Lang, in *dossier.Intake) []page.Row {
 	if who.Name == "" {
 		return nil
 	}
+	ground := l.T("counter.ground." + nameIn(grounds, right.Kind))
+	if right.Mandate {
+		ground = l.T("mandate.ground")
+	}
 	if right.Date != "" {
 		date = l.Day(right.Date)
 	}
 	return append(applicantRows(l, who.Name, who.Identity, who.Phone, who.Email, who.Address), []page.Row{
-		{Label: l.T("counter.ground"), Value: l.T("counter.ground." + nameIn(grounds, right.Kind))},
+		{Label: l.T("counter.ground"), Value: ground},
 		{Label: l.T("counter.ground_number"), Value: right.Number}, {Label: l.T("counter.ground_date"), Value: date},
 		{Label: l.T("counter.relation"), Value: right.Relation},
 	}...)

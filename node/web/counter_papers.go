@@ -30,6 +30,7 @@ var countNames = [3]string{"originals", "certified", "plain"}
 func (f *visitForm) askPapers() {
 	held, err := f.holdings.Offer(f.call.r.Context(), f.actor, f.subject.Identity, f.procedure)
 	f.err = cmp.Or(f.err, err)
+	findElsewhere(f)
 	if len(f.procedure.Requirements) > 0 {
 		f.begin(f.l.T("counter.papers"))
 	}
@@ -41,6 +42,7 @@ func (f *visitForm) askPapers() {
 		}
 		f.askRequired(r, has)
 	}
+	askConsent(f)
 	f.begin(f.l.T("counter.other_papers"))
 	if len(held) > 0 {
 		f.part().Title = f.l.T("counter.other_held", len(held))
@@ -64,10 +66,10 @@ func (f *visitForm) askRequired(r directory.Requirement, held papers.Held) {
 			f.values.Set(name+"-"+countNames[i], strconv.Itoa(int(n)))
 		}
 	}
-	if held.ID != "" && (f.another || f.subject.fresh) {
+	if held.ID != "" && !held.Maybe && (f.another || f.subject.fresh) {
 		f.values.Set("held-"+held.ID, "true")
 		f.values.Del(name)
-	} else if f.another && !f.draft.has(r.ID) &&
+	} else if f.another && !f.draft.has(r.ID) && !f.elsewhere.proposes(r) &&
 		(!r.Optional || r.ID == formPaper && f.visit.Intake.Channel != dossier.Assisted) {
 		f.values.Set(name, "true")
 	}
@@ -82,6 +84,7 @@ func (f *visitForm) askRequired(r directory.Requirement, held papers.Held) {
 	}
 	h.Requirement, h.Held = r.ID, held.ID != "" && f.askHeld(held, r.ID)
 	h.Held = f.askBroughtPapers(r.ID) || h.Held
+	h.Held = askElsewhere(f, r) || h.Held
 	if tick.Value != "" || h.Held {
 		f.visit.Intake.Papers = append(f.visit.Intake.Papers, h)
 	} else if !r.Optional {
@@ -134,5 +137,8 @@ func (f *visitForm) askHeld(h papers.Held, requirement string) bool {
 func (f *visitForm) reuseHeld() (err error) {
 	f.visit.Papers, err = f.holdings.Reuse(f.call.r.Context(), f.actor, f.subject.Identity, f.picks)
 	f.visit.Papers = append(f.visit.Papers, f.draft.taken...)
-	return err
+	if err != nil {
+		return err
+	}
+	return takeElsewhere(f)
 }

@@ -177,6 +177,7 @@ func (f *visitForm) askFiler() attendee {
 	f.contact(&who, "filer-", "phone")
 	f.fault(who.Identity != "" && who.Identity == f.subject.Identity && !in.Organisation,
 		"filer-identity", "counter.filer_same")
+	findMandates(f, who)
 	rights := []string{"authorised", "related"}
 	if in.Organisation {
 		rights = []string{"representing", "authorised"}
@@ -197,7 +198,8 @@ func (f *visitForm) askFiler() attendee {
 	}
 	f.need(who.Name == "" && who.Identity == "", "filer-identity", "counter.no_filer")
 	f.need(who.Name == "" && who.Identity != "", "filer-name", "counter.no_filer")
-	f.need(right.Kind == dossier.Authorised && right.Number == "" && right.Date == "",
+	f.need(right.Kind == dossier.Authorised && right.Number == "" && right.Date == "" &&
+		len(f.elsewhere.mandates) == 0,
 		"right-number", "counter.no_authorisation")
 	f.need(right.Kind == dossier.Related && right.Relation == "", "relation", "counter.no_relation")
 	in.Filer, in.Authority = who.Applicant, right

@@ -38,6 +38,7 @@ type visitForm struct {
 	procedure  directory.Procedure
 	another    bool // the procedure is not that of the form before
 	picks      []papers.Pick
+	elsewhere  fromElsewhere
 	missing    []directory.Requirement
 	counts     []page.Field // questions of the procedure's form that the fee depends on
 	outcome    string       // "" until there is a procedure
@@ -57,6 +58,7 @@ func (f *visitForm) ask() {
 		return
 	}
 	f.askBrought()
+	useMandate(f)
 	f.askOffice()
 	f.offerHelp()
 	f.askDuplicate()

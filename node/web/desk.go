@@ -39,9 +39,11 @@ type dossierPages struct {
 
 // dossierBar tells which dossier a page of the desk is about.
 func dossierBar(c *call, v view.Dossier) page.Bar {
+	phone := dossier.Contact(v.Applicant, v.Filer.Or(nil)).Phone
 	b := page.Bar{
-		Heading: c.l.T("label.dossier"), Code: v.Code, Procedure: c.in(v.Procedure.Name), Applicant: v.Applicant.Name, Detail: v.Applicant.Phone,
-		Tag: page.StateTag(c.l, v.Status), Due: v.Due.Time(),
+		Heading: c.l.T("label.dossier"), Code: v.Code, Procedure: c.in(v.Procedure.Name), Applicant: v.Applicant.Name,
+		Detail: phone,
+		Tag:    page.StateTag(c.l, v.Status), Due: v.Due.Time(),
 	}
 	switch {
 	case v.IsChild:
@@ -54,10 +56,10 @@ func dossierBar(c *call, v view.Dossier) page.Bar {
 		if v.SentBack {
 			b.Tag = page.Tag{Label: c.l.Act(act.SentBack), Tone: text.Quiet}
 		}
-		b.Detail = text.Address(v.Applicant.Phone, c.l.T("label.root")+": "+c.name(v.Office))
+		b.Detail = text.Address(phone, c.l.T("label.root")+": "+c.name(v.Office))
 	case v.Accepted.IsZero():
 		b.Heading, b.Code, b.Due = c.l.T("label.submission"), v.Alias, time.Time{}
-		b.Detail = text.Address(v.Applicant.Phone, c.l.T("submission.from", c.name(v.Portal), c.l.Time(v.Submitted.Time())))
+		b.Detail = text.Address(phone, c.l.T("submission.from", c.name(v.Portal), c.l.Time(v.Submitted.Time())))
 	}
 	if !v.Ask.ID.IsZero() {
 		b.Due = time.Time{} // the clock stands
@@ -74,7 +76,7 @@ func deskGroups(c *call, v view.Dossier) []page.Group {
 		Title: c.l.T("check.applicant"),
 		Rows:  applicantRows(c.l, who.Name, who.Identity, who.Phone, who.Email, who.Address),
 	}
-	if v.Intake != nil {
+	if v.Intake != nil || v.Filer != nil {
 		applicant.Title = c.l.T("counter.subject")
 	}
 	return append([]page.Group{applicant}, filedGroups(c, v)...)

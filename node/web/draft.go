@@ -1,6 +1,7 @@
 package web
 
 import (
+	"cmp"
 	"context"
 	"errors"
 	"net/http"
@@ -32,6 +33,7 @@ type draftPages struct {
 	mover   *filing.Mover
 	gate    *gate
 	lookup  *lookup
+	whom    *whomPages
 }
 
 // maxOffices bounds the radio buttons of one page.
@@ -72,7 +74,7 @@ func (dp *draftPages) openDraft(c *call, who premises.Citizen) (view.Draft, page
 	d, err := dp.drafts.View(c.r.Context(), who, c.r.PathValue("id"))
 	return d, page.Draft{
 		ID: d.ID, Procedure: c.in(d.Procedure.Name), Office: c.name(d.Office), Reply: d.Code,
-		Code: d.Alias, Corrects: d.Corrects, FromCheck: fromCheck(c),
+		Code: d.Alias, Corrects: d.Corrects, FromCheck: fromCheck(c), For: subjectOf(who, d),
 	}, err
 }
 
@@ -82,6 +84,7 @@ func (dp *draftPages) draft(c *call, who premises.Citizen) error {
 		return err
 	}
 	at := c.base() + "/drafts/" + d.ID
+	head.Offer = cmp.Or(dp.whom.offered(c, who, d))
 	if head.Asked() {
 		return c.show(page.Tasks{Form: page.Form{Once: newOnce()}, Draft: head, Tasks: replyTasks(c, d, at)})
 	}
@@ -96,6 +99,7 @@ func (dp *draftPages) draft(c *call, who premises.Citizen) error {
 	if d.FormDone {
 		tasks[2].URL, tasks[2].Tag = at+"/check", tag(c.l, "tasks.todo", text.Info)
 	}
+	tasks = append(whomTasks(c, who, d), tasks...)
 	return c.show(page.Tasks{Form: page.Form{Once: newOnce()}, Draft: head, Tasks: tasks})
 }
 
@@ -118,7 +122,8 @@ func (dp *draftPages) questions(c *call, who premises.Citizen) error {
 	if err != nil {
 		return err
 	}
-	return showQuestions(c, f, d, head, savedValues(c.l, f, d.Answers), nil)
+	_, head.Offer = dp.whom.offered(c, who, d)
+	return showQuestions(c, f, d, head, dp.whom.fillIn(who, d, f, savedValues(c.l, f, d.Answers)), nil)
 }
 
 func showQuestions(c *call, f *form.Form, d view.Draft, head page.Draft, values map[string]string, faults []page.Problem) error {
@@ -266,6 +271,7 @@ func (dp *draftPages) check(c *call, who premises.Citizen) error {
 	if change := c.base() + "/drafts/" + d.ID + "/delivery"; !d.Corrects { // else the page of the dossier changes it
 		out.Groups = append(out.Groups, deliveryGroup(c, d.Delivery, d.Office.Code, change))
 	}
+	checkPeople(c, who, d, &out)
 	for _, m := range d.Missing {
 		out.Warnings = append(out.Warnings, c.l.T("check.missing", c.in(m.Name)))
 	}

@@ -47,6 +47,9 @@ type gate struct {
 		Over(directory.Account, session.Session) bool
 	}
 	signer Signer
+
+	// acting puts an agent into the account of the draft or dossier that an address names.
+	acting func(*call, premises.Citizen) (premises.Citizen, error)
 }
 
 // signedOut takes the session away and goes on: at the desk to its door, in the portal to a page.
@@ -218,6 +221,10 @@ func (gt *gate) citizen(h func(*call, premises.Citizen) error) handler {
 		}
 		if s := gt.stage(c, who.Account); s != stageNone {
 			return c.lead(s)
+		}
+		who, err := gt.acting(c, who)
+		if err != nil {
+			return err
 		}
 		return h(c, who)
 	}

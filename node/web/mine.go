@@ -44,6 +44,8 @@ type myPages struct {
 		MyDossiers(context.Context, premises.Citizen) ([]view.Track, bool, error)
 		Receipt(ctx context.Context, c premises.Citizen, code string) (view.Receipt, error)
 	}
+
+	givers func(*call, premises.Citizen) []page.Link
 }
 
 func (h *myPages) confirmation(c *call, who premises.Citizen) error {
@@ -77,12 +79,16 @@ func (h *myPages) receiptOf(c *call, who premises.Citizen) (page.Receipt, error)
 	}
 	vi := text.VI
 	out := page.Receipt{Code: v.Alias, Portal: letter.HeadAt(v.Portal.Code, v.Submitted.Time(), h.offices.Office).Name, QR: qr}
+	sender := v.Applicant
+	if v.Filer != nil {
+		sender, out.Rows = v.Filer.Person, []page.Row{{Label: vi.T("counter.subject"), Value: v.Applicant.Name}}
+	}
 	out.Rows = append(out.Rows,
 		page.Row{Label: vi.T("label.procedure"), Value: v.Procedure.Name.VI},
 		page.Row{Label: vi.T("label.office"), Value: letter.HeadAt(v.Office.Code, v.Submitted.Time(), h.offices.Office).Name},
 		page.Row{Label: vi.T("label.submitted"), Value: vi.Time(v.Submitted.Time())},
-		page.Row{Label: vi.T("check.applicant"), Value: v.Applicant.Name},
-		page.Row{Label: vi.T("register.phone"), Value: v.Applicant.Phone})
+		page.Row{Label: vi.T("check.applicant"), Value: sender.Name},
+		page.Row{Label: vi.T("register.phone"), Value: sender.Phone})
 	for _, f := range v.Papers {
 		out.Files = append(out.Files, f.Name)
 	}
@@ -96,6 +102,7 @@ func (h *myPages) dossiers(c *call, who premises.Citizen) error {
 	out := page.Dossiers{Advice: entranceOf(c).Advice(who.Account)}
 	var asking sync.WaitGroup
 	asking.Go(func() { out.Away = h.elsewhere(c, who) })
+	asking.Go(func() { out.Givers = h.givers(c, who) })
 	mine, complete, err := h.portal.MyDossiers(c.r.Context(), who)
 	asking.Wait()
 	if err != nil {
@@ -109,7 +116,10 @@ func (h *myPages) dossiers(c *call, who premises.Citizen) error {
 		out.AsOf = c.l.T("mine.asof")
 	}
 	for _, d := range drafts {
-		out.Drafts = append(out.Drafts, page.Begun{ID: d.ID, Procedure: c.in(d.Procedure.Name), Office: c.name(d.Office), At: d.Updated})
+		out.Drafts = append(out.Drafts, page.Begun{
+			ID: d.ID, Office: c.name(d.Office), At: d.Updated,
+			Procedure: withSubject(c.in(d.Procedure.Name), subjectOf(who, d), who),
+		})
 	}
 	if complete && len(mine) >= directory.MaxMine {
 		out.AsOf = c.l.T("mine.newest", c.l.Number(directory.MaxMine))
@@ -120,6 +130,7 @@ func (h *myPages) dossiers(c *call, who premises.Citizen) error {
 		if name == "" {
 			name = c.l.T("label.dossier") + " " + m.Code
 		}
+		name = withSubject(name, m.Subject, who)
 		f := page.Filed{Code: m.Code, Procedure: name, Holder: c.name(m.Holder), Tag: page.StateTag(c.l, m.Status), Due: m.Due}
 		if m.Status == dossier.StatusSupplement {
 			f.DueLabel = c.l.T("ask.until")
@@ -151,6 +162,7 @@ func (h *myPages) dossier(c *call, who premises.Citizen) error {
 		Bill: billOf(c, v), Prints: myLetterLinks(c, code, v),
 	}
 	out.Contacts, out.Onward = h.lookup.contacts(c, v.Office, v.Holder), onward(c, v)
+	out.Procedure = withSubject(out.Procedure, v.Applicant.Name, who)
 	out.Forgotten = forgotten(c.l, v)
 	out.Raised = h.raised.forApplicant(c, code, v.Status, v.Office, v.Holder)
 	v.Looks, out.LookPages = paged(c, "/dossiers/"+code, "looks", v.Looks)
@@ -176,7 +188,7 @@ func (h *myPages) dossier(c *call, who premises.Citizen) error {
 	if v.Status != "" && len(v.Steps)+len(v.Papers) > 0 { // more than where it is was found
 		out.Evidence = c.base() + "/dossiers/" + code + "/evidence"
 	}
-	if v.Withdrawable() {
+	if v.Withdrawable() && who.May(directory.MaySend) == nil {
 		out.Withdraw = c.base() + "/dossiers/" + code + "/withdraw"
 	}
 	if v.Status == dossier.StatusRefused || v.Status == dossier.StatusStopped || v.Outcome == dossier.Rejected {
@@ -210,7 +222,7 @@ func whyLooked(c *call, l view.Look) string {
 
 func purposeWords(l text.Lang, p string) string {
 	switch p {
-	case "intake", "work", "file", "evidence", "applicant", "counter":
+	case "intake", "work", "file", "evidence", "applicant", "counter", "offer", "reuse":
 		return l.T("look." + p)
 	case "events", "export_statistics", "export_register", "export_survey":
 		return l.T("look." + p)

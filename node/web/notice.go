@@ -24,6 +24,7 @@ var notices = []string{
 	"welcome", "in_store", "sign_out", "drop", "saved", "attached", "detached",
 	"profile", "login", "password", "reset", "factor_add", "factor_gone", "ended", "ended_all", "delegated", "undelegated", "granted", "ungranted",
 	"disabled", "enabled", "failures", "recovery", "code_issued", "retry", "keep", "hand_over", "stick_taken", "stick_known",
+	"mandate_given", "mandate_taken", "mandate_ended", "reused",
 	"supplemented", "withdrawn", "account", "rated",
 }
 

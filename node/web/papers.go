@@ -25,6 +25,7 @@ type paperPages struct {
 		Detach(ctx context.Context, c premises.Citizen, id string, blob digest.Digest) error
 	}
 	repeats *repeats
+	whom    *whomPages
 	uploads *filing.Uploads
 }
 
@@ -37,6 +38,7 @@ func (h *paperPages) showPapers(c *call, who premises.Citizen, faults []page.Pro
 	if err != nil {
 		return err
 	}
+	head.Offer, _ = h.whom.offered(c, who, d)
 	form := page.Form{Once: newOnce(), Problems: faults}
 	out := page.Papers{Form: form, Draft: head, Slots: draftSlots(c, d), Max: office.MaxPaper}
 	for i, s := range out.Slots {

@@ -19,6 +19,7 @@ import (
 	"motcua/node/blob"
 	"motcua/node/finder"
 	"motcua/node/office"
+	"motcua/node/office/officetest"
 	"motcua/node/peer"
 	"motcua/node/people"
 	"motcua/node/session"
@@ -41,6 +42,7 @@ const (
 type province struct {
 	annexes []directory.Annex
 	sought  []directory.Sought
+	persons officetest.PersonTables
 
 	*replicationtest.Book
 	t     *testing.T
@@ -110,6 +112,10 @@ func (p *province) open(c directory.OfficeCode, id *identity.Private) *node {
 		Calls: office.Calls{People: servers, Tracks: a, Reports: a, Numbers: a}, Peers: peers{p, c}, Province: p,
 		Passwords: session.NewPasswords(2), Now: p.clock, Log: slog.New(slog.NewTextHandler(&p.log, &slog.HandlerOptions{Level: slog.LevelDebug})),
 	})
+	persons := officetest.Persons{
+		Tables: &p.persons, From: c, Now: p.clock, Line: func() error { return a.locked(func() error { return nil }) },
+	}
+	n.Whom.Mandates.Servers, n.Whom.Pointers.Servers = persons, persons
 	h, err := p.pagesOf(n)
 	must(t, err)
 	srv := httptest.NewServer(h)

@@ -86,6 +86,7 @@ func (s *site) portalRoutes(add func(string, handler)) {
 	add("GET /dossiers/{code}/evidence", citizen(s.evidence.myEvidence))
 	add("GET /dossiers/{code}/evidence/whole", citizen(s.whole.myWhole))
 	s.verifyRoutes(add)
+	s.whomRoutes(add)
 	s.complaints.portalRoutes(add)
 	add("GET /dossiers/{code}/sheets/{letter}", citizen(s.letters.mine))
 	add("GET /receipts", s.money.receipts.lookUp)

@@ -9,6 +9,7 @@ import (
 
 	"motcua/directory"
 	"motcua/directory/fold"
+	"motcua/node/ledger"
 	"motcua/node/page"
 	"motcua/node/premises"
 )
@@ -26,6 +27,7 @@ type startPages struct {
 		service(*call, directory.Procedure) page.Service
 	}
 	repeats *repeats
+	whom    *whomPages
 }
 
 // hasDetails tells whether this node has the account's details, which a submission must carry. A session of another node alone
@@ -36,10 +38,10 @@ func (h *startPages) start(c *call, who premises.Citizen) error {
 	if !hasDetails(who) {
 		return c.askWho("/sign-in")
 	}
-	return h.showStart(c, nil)
+	return h.showStart(c, who, "", nil)
 }
 
-func (h *startPages) showStart(c *call, faults []page.Problem) error {
+func (h *startPages) showStart(c *call, who premises.Citizen, whom string, faults []page.Problem) error {
 	p, err := h.portalPages.current(c)
 	if err != nil {
 		return err
@@ -51,6 +53,7 @@ func (h *startPages) showStart(c *call, faults []page.Problem) error {
 		Form: page.Form{Once: newOnce(), Problems: faults}, Procedure: h.portalPages.service(c, p), Query: query,
 		Place: place,
 	}
+	out.For = h.whom.question(c, who, p, whom).With(faults)
 	out.Places = h.places(c, all, place)
 	found := h.narrow(c, all, query, place)
 	out.More = max(0, len(found)-maxOffices)
@@ -138,17 +141,33 @@ func (h *startPages) startDo(c *call, who premises.Citizen) error {
 	}
 	code := directory.OfficeCode(v.Get("office"))
 	if code == "" || code.Validate() != nil {
-		return h.showStart(c, []page.Problem{{Field: "office", Text: c.l.T("fault.office")}})
+		return h.showStart(c, who, v.Get("for"), []page.Problem{{Field: "office", Text: c.l.T("fault.office")}})
 	}
 	if o, ok := h.offices.Office(code); ok && !h.lookup.enrolled(c, code) {
 		return &stop{http.StatusConflict, page.Absent(c.l, c.in(o.NameOn(c.date())))}
 	}
-	key := "start/" + string(who.ID) + "/" + v.Get("once")
+	p, err := h.portalPages.current(c)
+	if err != nil {
+		return err
+	}
+	whom := v.Get("for")
+	owner, ok := h.whom.owner(c, who, p, whom)
+	if !ok {
+		return h.showStart(c, who, whom, []page.Problem{{Field: "for", Text: c.l.T("whom.no_choice")}})
+	}
+	key := "start/" + string(who.ID) + "/" + v.Get("once") + "/" + whom
 	id, err := h.repeats.once(c.r.Context(), key, func() (string, error) {
-		return h.drafts.Start(c.r.Context(), who, c.r.PathValue("code"), code)
+		id, err := h.drafts.Start(c.r.Context(), owner, p.Code, code)
+		if err == nil && whom == forAnother {
+			err = h.whom.drafts.Name(c.r.Context(), owner, id, &ledger.Whom{})
+		}
+		return id, err
 	})
 	if err != nil {
 		return err
+	}
+	if whom == forAnother {
+		id += "/for"
 	}
 	return c.see("/drafts/" + id)
 }

@@ -63,6 +63,8 @@ type site struct {
 	replies  *replyPages
 	mine     *myPages
 	filing   filingPages
+	whom     *whomPages
+	mandates *mandatePages
 
 	counter  *counterPages
 	lists    *listPages
@@ -128,6 +130,7 @@ func newSite(o *office.Office, n Node) *site {
 	s.wireFiling(o)
 	s.wireProposals(o, n)
 	s.wireColleagues(o, n)
+	s.wireWhom(o)
 	s.wireManagement(o, n)
 	s.wireOversight(o)
 	s.wireScans(o)

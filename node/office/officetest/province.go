@@ -37,6 +37,7 @@ type Province struct {
 	Procedures   []directory.Procedure // more of them
 
 	Annexes []directory.Annex
+	Persons PersonTables
 
 	Patient bool // a parcel that is not taken now is left with its sender
 

@@ -1,0 +1,96 @@
+package state
+
+import (
+	"errors"
+	"slices"
+	"time"
+
+	"motcua/directory"
+	"motcua/directory/command"
+	"motcua/directory/verdict"
+)
+
+// changeMandates makes the changes of mandates and pointers, for an office whose node is in use.
+func changeMandates(t *transition, c command.Command) error {
+	from := func(office directory.OfficeCode, change func() error) error {
+		if _, err := t.activeNode(office); err != nil {
+			return err
+		}
+		return change()
+	}
+	switch c := c.(type) {
+	case *command.GiveMandate:
+		return from(c.Mandate.Given.Office, func() error { return GiveMandate(t, t.at, c.Mandate) })
+	case *command.ChangeMandate:
+		return from(c.By.Office, func() error { return ChangeMandate(t, t.at, *c) })
+	case *command.Point:
+		return from(c.Office, func() error { return Point(t, c.Office, c.Pointers) })
+	}
+	return without(c)
+}
+
+// GiveMandate applies [command.GiveMandate] at a time, Unix milliseconds.
+func GiveMandate(s Store, at int64, m directory.Mandate) error {
+	if known, err := has(s, "mandate/"+m.Code); err != nil || known {
+		return err
+	}
+	today := directory.DateOf(time.UnixMilli(at))
+	given, err := listWithRoom(s, m.Giver.Identity, today)
+	if err != nil {
+		return err
+	}
+	held, err := listWithRoom(s, m.Agent.Identity, today)
+	if err != nil {
+		return err
+	}
+	m.Given.At = at
+	return errors.Join(put(s, "mandate/"+m.Code, m),
+		put(s, "mandates/"+m.Giver.Identity, append(given, m.Code)),
+		put(s, "mandates/"+m.Agent.Identity, append(held, m.Code)))
+}
+
+// listWithRoom returns the codes under an identity number. Of a full list it drops the oldest mandate that is over.
+func listWithRoom(r Reader, identity string, today directory.Date) ([]string, error) {
+	codes, _, err := get[[]string](r, "mandates/"+identity)
+	if err != nil || len(codes) < directory.MaxMandates {
+		return codes, err
+	}
+	all, err := Mandates(r, identity)
+	if err != nil {
+		return nil, err
+	}
+	i := slices.IndexFunc(all, func(m directory.Mandate) bool { return m.Over(today) })
+	if i < 0 {
+		return nil, verdict.TooManyMandates.Refuse(directory.MaxMandates)
+	}
+	return slices.Delete(codes, i, i+1), nil
+}
+
+// ChangeMandate applies [command.ChangeMandate] at a time, Unix milliseconds.
+func ChangeMandate(s Store, at int64, c command.ChangeMandate) error {
+	m, known, err := get[directory.Mandate](s, "mandate/"+c.Code)
+	switch {
+	case err != nil:
+		return err
+	case !known, !c.End && m.Agent.Account != "" && m.Agent.Account != c.By.Account:
+		return verdict.NoMandate.Refuse()
+	case m.Ended.At != 0:
+		return nil
+	case c.End:
+		m.Ended = c.By
+		m.Ended.At = at
+	default:
+		m.Agent.Account = c.By.Account
+	}
+	return put(s, "mandate/"+c.Code, m)
+}
+
+// Mandates returns the mandates that are given by or to an identity number, the oldest first.
+func Mandates(r Reader, identity string) ([]directory.Mandate, error) {
+	codes, _, err := get[[]string](r, "mandates/"+identity)
+	out := make([]directory.Mandate, len(codes))
+	for i := 0; err == nil && i < len(codes); i++ {
+		out[i], _, err = get[directory.Mandate](r, "mandate/"+codes[i])
+	}
+	return out, err
+}

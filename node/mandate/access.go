@@ -1,0 +1,147 @@
+package mandate
+
+import (
+	"cmp"
+	"context"
+	"slices"
+
+	"motcua/directory"
+	"motcua/node/filing"
+	"motcua/node/papers"
+	"motcua/node/premises"
+	"motcua/node/view"
+)
+
+// Access opens a giver's drafts and dossiers to an agent. A role is the giver's [premises.Citizen] with its Agent set.
+type Access struct {
+	Register *Register
+	Kinds    *papers.Kinds
+	Mover    *filing.Mover
+	Drafts   interface {
+		View(ctx context.Context, c premises.Citizen, id string) (view.Draft, error)
+		List(context.Context, premises.Citizen) ([]view.Draft, error)
+		Submitted(c premises.Citizen, id string) (code string, reply, ok bool, err error)
+	}
+	Portal interface {
+		MyDossiers(context.Context, premises.Citizen) ([]view.Track, bool, error)
+		ProcedureOf(ctx context.Context, c premises.Citizen, code string, ask bool) (directory.Procedure, bool)
+	}
+}
+
+// Roles lists as whom a citizen may act today, the greatest power first. Among them is, without an Agent, the
+// stand-in of the citizen's own account.
+func (ac *Access) Roles(ctx context.Context, c premises.Citizen) (out []premises.Citizen) {
+	r := ac.Register
+	all := r.under(ctx, c.Identity).All
+	slices.SortStableFunc(all, func(a, b directory.Mandate) int { return cmp.Compare(b.Power, a.Power) })
+	for _, m := range all {
+		role := premises.Citizen{Account: c.Account, SignedInAt: c.SignedInAt}
+		listed := func(o premises.Citizen) bool { return o.ID == m.Giver.Account }
+		switch {
+		case hasStandIn(m) && Is(c.Account, m.Giver) && !slices.ContainsFunc(out, listed):
+			role.ID, role.Former = m.Giver.Account, nil
+			out = append(out, role)
+		case Is(c.Account, m.Agent) && m.InForce(r.Today()):
+			if giver, proved, ok := r.giver(ctx, m); ok {
+				role.Account, role.Agent = giver, &premises.Agent{Account: c.Account, Mandate: m, GiverProved: proved}
+				out = append(out, role)
+			}
+		}
+	}
+	return out
+}
+
+func covers(role premises.Citizen, p directory.Procedure) bool {
+	return role.Agent == nil || role.Agent.Mandate.Covers(p)
+}
+
+// writes tells whether a role may open a draft of a procedure.
+func (ac *Access) writes(role premises.Citizen, p directory.Procedure) bool {
+	return role.Agent == nil || covers(role, p) && role.May(directory.MayPrepare) == nil && ac.Kinds.Book().ForOthers(p)
+}
+
+// Filing lists for whom a citizen may begin a procedure under a mandate, each giver once.
+func (ac *Access) Filing(ctx context.Context, c premises.Citizen, p directory.Procedure) (out []premises.Citizen) {
+	for _, role := range ac.Roles(ctx, c) {
+		listed := slices.ContainsFunc(out, func(o premises.Citizen) bool { return o.ID == role.ID })
+		if role.Agent != nil && !listed && ac.writes(role, p) {
+			out = append(out, role)
+		}
+	}
+	return out
+}
+
+// Draft returns as whom a citizen opens a draft: in a role if the draft is a giver's, else as before.
+func (ac *Access) Draft(ctx context.Context, c premises.Citizen, id string) premises.Citizen {
+	if _, err := ac.Drafts.View(ctx, c, id); directory.CodeOf(err) != directory.NotFound {
+		return c
+	}
+	for _, role := range ac.Roles(ctx, c) {
+		if d, err := ac.Drafts.View(ctx, role, id); err == nil && ac.writes(role, d.Procedure) {
+			if role.Agent != nil {
+				role.Agent.Waived = ac.Kinds.Book().Waived(d.Procedure)
+			}
+			return role
+		}
+		if code, _, sent, _ := ac.Drafts.Submitted(role, id); sent {
+			return ac.Dossier(ctx, c, code)
+		}
+	}
+	return c
+}
+
+// Dossier is [Access.Draft] for a dossier or submission.
+func (ac *Access) Dossier(ctx context.Context, c premises.Citizen, code string) premises.Citizen {
+	if _, own := ac.Portal.ProcedureOf(ctx, c, code, false); own {
+		return c
+	}
+	roles := ac.Roles(ctx, c)
+	for _, ask := range []bool{false, true} {
+		for _, role := range roles {
+			if p, ok := ac.Portal.ProcedureOf(ctx, role, code, ask); ok && covers(role, p) {
+				return role
+			}
+		}
+	}
+	return c
+}
+
+// Shelf is what a citizen sees of a giver's account.
+type Shelf struct {
+	Giver    string
+	Drafts   []view.Draft
+	Away     []filing.Listed // drafts at other offices
+	Dossiers []view.Track
+	Complete bool // the directory and all offices have answered
+}
+
+// Shelf lists the drafts and dossiers of a giver's account that the citizen's mandates cover.
+func (ac *Access) Shelf(ctx context.Context, c premises.Citizen, giver directory.AccountID) (s Shelf, err error) {
+	roles, err := ac.rolesFor(ctx, c, giver)
+	if err != nil {
+		return s, err
+	}
+	s.Giver = roles[0].Name
+	if s.Dossiers, s.Complete, err = ac.Portal.MyDossiers(ctx, roles[0]); err != nil {
+		return s, err
+	}
+	covered := func(p directory.Procedure) bool {
+		return slices.ContainsFunc(roles, func(role premises.Citizen) bool { return covers(role, p) })
+	}
+	if everything := covered(directory.Procedure{}); !everything {
+		asked, cancel := context.WithTimeout(ctx, premises.AskTime)
+		defer cancel()
+		s.Dossiers = slices.DeleteFunc(s.Dossiers, func(t view.Track) bool {
+			p, _ := ac.Portal.ProcedureOf(asked, roles[0], t.Code, asked.Err() == nil)
+			s.Complete = s.Complete && p.Code != ""
+			return !covered(p)
+		})
+	}
+	away, complete := ac.elsewhere(ctx, roles)
+	s.Away, s.Complete = away, s.Complete && complete
+	s.Drafts, err = ac.Drafts.List(ctx, roles[0])
+	s.Drafts = slices.DeleteFunc(s.Drafts, func(d view.Draft) bool {
+		return !slices.ContainsFunc(roles, func(role premises.Citizen) bool { return ac.writes(role, d.Procedure) })
+	})
+	return s, err
+}

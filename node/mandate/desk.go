@@ -1,0 +1,70 @@
+package mandate
+
+import (
+	"context"
+	"crypto/rand"
+	"slices"
+	"strings"
+
+	"motcua/directory"
+	"motcua/node/dossier"
+)
+
+// Desk is the register for desk officers, who see the person with the identity card.
+type Desk struct{ Register *Register }
+
+// Of lists the mandates by or to an identity number.
+func (d Desk) Of(ctx context.Context, officer directory.Account, identity string) (List, error) {
+	if !slices.Contains(d.Register.Roles(officer), directory.DeskOfficer) {
+		return List{}, directory.Errorf("mandates", directory.Denied, "only a desk officer may")
+	}
+	return d.Register.under(ctx, identity), nil
+}
+
+// Give records the mandate of a giver who stands at the desk, and needs no account.
+func (d Desk) Give(ctx context.Context, officer directory.Account, m directory.Mandate, token string) error {
+	l, err := d.Of(ctx, officer, m.Giver.Identity)
+	if err != nil {
+		return err
+	}
+	if m.Agent.Identity == officer.Identity {
+		return refusal(RuleAgent, "Ủy quyền cho chính cán bộ phải do một cán bộ khác ghi nhận.",
+			"A mandate to yourself must be recorded by another officer.")
+	}
+	m.Giver.Account = directory.AccountID(standIn + strings.ToLower(rand.Text()))
+	for _, earlier := range l.All { // a renewed mandate opens the same dossiers
+		if hasStandIn(earlier) && names(earlier.Giver, m.Giver.Identity, m.Giver.Name) {
+			m.Giver.Account = earlier.Giver.Account
+		}
+	}
+	return d.Register.give(ctx, officer, m, token)
+}
+
+// End ends a mandate at the wish of a party.
+func (d Desk) End(ctx context.Context, officer directory.Account, identity, code string) error {
+	l, err := d.Of(ctx, officer, identity)
+	if err != nil {
+		return err
+	}
+	m, err := l.Find(code)
+	if err != nil {
+		return err
+	}
+	return d.Register.change(ctx, officer, m, true)
+}
+
+// Between lists the mandates by which a filer may hand in for a person today. Unproved tells that another was left
+// out, because nobody has checked who owns the account that gave it.
+func (d Desk) Between(ctx context.Context, subject, filer dossier.Applicant) (l List, unproved bool) {
+	r := d.Register
+	l = r.under(ctx, filer.Identity).keep(func(m directory.Mandate) bool {
+		if !names(m.Giver, subject.Identity, subject.Name) || !names(m.Agent, filer.Identity, filer.Name) ||
+			!m.InForce(r.Today()) || m.Power < directory.MaySend {
+			return false
+		}
+		_, proved, ok := r.giver(ctx, m)
+		unproved = unproved || ok && !proved
+		return ok && proved
+	})
+	return l, unproved
+}

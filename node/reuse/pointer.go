@@ -1,0 +1,237 @@
+package reuse
+
+import (
+	"context"
+	"crypto/hmac"
+	"crypto/rand"
+	"crypto/sha256"
+	"errors"
+	"slices"
+	"sync"
+	"time"
+
+	"motcua/directory"
+	"motcua/node/ledger"
+	"motcua/node/peer"
+	"motcua/node/premises"
+	"motcua/node/store"
+	"motcua/replication"
+)
+
+// Servers is the directory, which keeps the pointers.
+type Servers interface {
+	Point(context.Context, directory.Pointers) error
+	Follow(context.Context, []directory.Probe) (directory.Pointed, error)
+}
+
+// Pointers tell the directory of whom this office holds dossiers, and find the offices that hold a person's.
+type Pointers struct {
+	*premises.Premises
+	Ledger  *ledger.Ledger
+	Asker   *peer.Asker
+	Servers Servers // nil in a simulation without pointers
+}
+
+// Secret keys the tags of one office.
+type Secret [32]byte
+
+func (s Secret) tag(term string) directory.Tag {
+	mac := hmac.New(sha256.New, s[:])
+	mac.Write([]byte("motcua pointer v1\n" + term))
+	return directory.Tag(mac.Sum(nil))
+}
+
+func (s Secret) name() directory.Tag { return s.tag("") }
+
+// progress is how far the directory has been told.
+type progress struct {
+	Secret   directory.Tag `cbor:"1,keyasint"`
+	Recovery uint64        `cbor:"2,keyasint"` // of the directory, which may have lost pointers in it
+	Until    int64         `cbor:"3,keyasint"` // Unix milliseconds: all rows that changed before
+	Whole    int64         `cbor:"4,keyasint"` // when all rows were last gone through
+}
+
+const (
+	secrets = store.Book[Secret]("reuse/secrets") // by office, this one too
+	told    = store.Book[progress]("reuse/told")
+
+	tellEvery  = 15 * time.Second
+	overlap    = 10 * time.Second   // a row is dated before its commit
+	wholeEvery = 7 * 24 * time.Hour // for rows that came back with an old date
+	learnEvery = time.Hour
+	atOnce     = 16 // offices that are asked at the same time
+)
+
+// own is this office's secret. One that was lost is replaced.
+func (p *Pointers) own(ctx context.Context) (s Secret, err error) {
+	if s, ok := p.secretOf(p.Code); ok {
+		return s, nil
+	}
+	err = p.Store.Update(ctx, func(t *store.Tx) (err error) {
+		var ok bool
+		if s, ok, err = secrets.Get(t, string(p.Code)); ok || ledger.UnlessDamaged(err) != nil {
+			return err
+		}
+		rand.Read(s[:])
+		return secrets.Put(t, string(p.Code), s)
+	})
+	return s, err
+}
+
+func (p *Pointers) secretOf(office directory.OfficeCode) (s Secret, ok bool) {
+	err := p.Store.View(func(t *store.Tx) (err error) { s, ok, err = secrets.Get(t, string(office)); return err })
+	return s, ok && err == nil
+}
+
+// ServeSecret gives this office's secret to another office.
+func (p *Pointers) ServeSecret(ctx context.Context, from string, _ struct{}) (Secret, error) {
+	if err := requireOffice(p.Premises, from); err != nil {
+		return Secret{}, err
+	}
+	return p.own(ctx)
+}
+
+// requireOffice refuses the directory's servers, which the link knows as well, and revoked nodes.
+func requireOffice(pr *premises.Premises, from string) error {
+	node, err := pr.Directory.Resolve(replication.Name(from))
+	if _, ok := pr.Directory.Office(directory.OfficeCode(from)); !ok || err != nil || !node.Revoked.IsZero() {
+		return directory.Errorf("reuse", directory.Denied, "this is for offices")
+	}
+	return nil
+}
+
+// Run tells the directory of further persons, and learns the secrets of other offices, until ctx ends.
+func (p *Pointers) Run(ctx context.Context) {
+	learnt := p.Now()
+	for p.Servers != nil && ctx.Err() == nil {
+		wait := tellEvery
+		if err := p.Tell(ctx); err != nil {
+			p.Log.Debug("pointers not told yet", "err", err)
+			wait = premises.RefreshEvery
+		} else if p.Now().Sub(learnt) > learnEvery {
+			p.holders(ctx, "")
+			learnt = p.Now()
+		}
+		premises.Wait(ctx, wait)
+	}
+}
+
+// Tell brings the directory the tags of the dossiers that have changed since it was last told.
+func (p *Pointers) Tell(ctx context.Context) error {
+	secret, err := p.own(ctx)
+	var was progress
+	errRead := p.Store.View(func(t *store.Tx) (err error) { was, _, err = told.Get(t, ""); return err })
+	if err = errors.Join(err, ledger.UnlessDamaged(errRead)); err != nil {
+		return err
+	}
+	now := progress{secret.name(), p.Reach.Recovery(), p.Now().Add(-overlap).UnixMilli(), was.Whole}
+	if now.Secret != was.Secret || now.Recovery != was.Recovery || now.Until-was.Whole > wholeEvery.Milliseconds() {
+		was.Until, now.Whole = 0, now.Until
+	}
+	tags, err := p.tagsSince(secret, min(was.Until, now.Until))
+	if err != nil || len(tags) == 0 && was.Until != 0 {
+		return err
+	}
+	for first := true; first || len(tags) > 0; first = false {
+		n := min(len(tags), directory.MaxPointerBatch)
+		call, cancel := context.WithTimeout(ctx, premises.CallTime)
+		err = p.Servers.Point(call, directory.Pointers{Secret: now.Secret, Tags: tags[:n]})
+		if cancel(); err != nil {
+			return err
+		}
+		if tags = tags[n:]; len(tags) > 0 {
+			premises.Wait(ctx, time.Second) // leaves the office's share of requests to people
+		}
+	}
+	// A crash before this commit has them told again, which changes nothing.
+	return p.Store.Update(ctx, func(t *store.Tx) error { return told.Put(t, "", now) })
+}
+
+func (p *Pointers) tagsSince(secret Secret, since int64) (tags []directory.Tag, err error) {
+	const page = 50
+	seen := map[string]bool{"": true}
+	for from, more := store.Cursor(""), true; more && err == nil; {
+		var rows []store.Row
+		err = p.Store.View(func(t *store.Tx) (err error) { rows, from, err = t.Rows().Newest(from, page); return err })
+		more = from != "" && len(rows) > 0 && rows[len(rows)-1].Updated >= since
+		for _, r := range rows {
+			term := ledger.SubjectOf(r)
+			if r.Updated >= since && r.Code != "" && !seen[term] && p.Ledger.AnswersFor(r) {
+				seen[term], tags = true, append(tags, secret.tag(term))
+			}
+		}
+	}
+	return tags, err
+}
+
+// holders lists the offices with dossiers of a person. It is not complete if the directory did not answer, or an office
+// whose secret is not known here.
+func (p *Pointers) holders(ctx context.Context, identity string) (offices []directory.OfficeCode, complete bool) {
+	if p.Servers == nil {
+		return nil, true
+	}
+	found, err := p.follow(ctx, identity)
+	if err == nil && len(found.Unasked) > 0 {
+		brief, cancel := context.WithCancel(ctx)
+		defer cancel()
+		if identity != "" { // somebody waits
+			defer time.AfterFunc(premises.HurriedTime, cancel).Stop()
+		}
+		each(found.Unasked, func(_ int, office directory.OfficeCode) { p.learn(brief, office) })
+		found, err = p.follow(ctx, identity)
+	}
+	return found.Holders, err == nil && len(found.Unasked) == 0
+}
+
+func (p *Pointers) follow(ctx context.Context, identity string) (found directory.Pointed, err error) {
+	var probes []directory.Probe
+	term := ledger.SubjectTerm(identity)
+	err = p.Store.View(func(t *store.Tx) error {
+		return secrets.Each(t, "", "", func(code string, s Secret) (bool, error) {
+			office := directory.OfficeCode(code)
+			probes = append(probes, directory.Probe{Office: office, Secret: s.name(), Tag: s.tag(term)})
+			return true, nil
+		})
+	})
+	err = errors.Join(ledger.UnlessDamaged(err), p.Reach.Consult(ctx, func(ctx context.Context) (err error) {
+		found, err = p.Servers.Follow(ctx, probes)
+		return err
+	}))
+	found.Unasked = slices.DeleteFunc(found.Unasked, func(o directory.OfficeCode) bool {
+		return o == p.Code || p.Routes.IsGone(string(o))
+	})
+	return found, err
+}
+
+// learn asks an office for its secret, and tells whether it is kept.
+func (p *Pointers) learn(ctx context.Context, office directory.OfficeCode) bool {
+	s, err := peer.Call[Secret](ctx, p.Asker, string(office), SecretTopic, struct{}{})
+	if err == nil {
+		err = p.Store.Update(ctx, func(t *store.Tx) error { return secrets.Put(t, string(office), s) })
+	}
+	if err != nil {
+		p.Log.Debug("secret of pointers not learnt yet", "peer", office, "err", err)
+	}
+	return err == nil
+}
+
+// TakesPart tells whether an office is known to run this package. A node of the first release does not, and would
+// leave a submission waiting that says where its papers come from.
+func (p *Pointers) TakesPart(ctx context.Context, office directory.OfficeCode) bool {
+	_, known := p.secretOf(office)
+	return known || office == p.Code || p.learn(ctx, office)
+}
+
+// each calls f for the offices, some at a time.
+func each(offices []directory.OfficeCode, f func(int, directory.OfficeCode)) {
+	var group sync.WaitGroup
+	defer group.Wait()
+	turns := make(chan struct{}, atOnce)
+	for i, office := range offices {
+		turns <- struct{}{}
+		group.Go(func() {
+			defer func() { <-turns }()
+			f(i, office)
+		})
+	}
+}

@@ -1,0 +1,31 @@
+package view
+
+import (
+	"context"
+
+	"motcua/directory"
+	"motcua/node/dossier"
+	"motcua/node/peer"
+	"motcua/node/premises"
+)
+
+// ProcedureOf tells whether a dossier is a citizen's, and of which procedure. It records no look. Other offices are
+// asked only with ask; the procedure is zero where the one that has the dossier does not answer.
+func (pt *Portal) ProcedureOf(
+	ctx context.Context, c premises.Citizen, code string, ask bool,
+) (p directory.Procedure, own bool) {
+	code, valid := dossier.NormalCode(code)
+	row, err := pt.OwnRow("dossier", c, code)
+	if err == nil || !ask || !valid {
+		p, _ = pt.Catalogue.Procedure(row.Procedure, row.ProcVersion)
+		return p, err == nil
+	}
+	root, _, _, err := pt.WhereIs(ctx, c, code, row, false)
+	if err != nil {
+		return p, false
+	}
+	if a, err := pt.Asker.AskFor(ctx, c, root, peer.Question{Kind: peer.AskLine, Code: code}); err == nil {
+		p, _ = pt.Catalogue.Procedure(a.Procedure, a.ProcVersion)
+	}
+	return p, true
+}
