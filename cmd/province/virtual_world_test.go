@@ -170,6 +170,11 @@ func tables() server.Publication {
 		return o.Code != "H32" && !slices.Contains(offices, o.Code)
 	})
 	p.Procedures = slices.DeleteFunc(p.Procedures, func(q directory.Procedure) bool { return q.Code != funeral && q.Code != worship })
+	for _, q := range p.Procedures {
+		if q.Code == worship {
+			q.Route[2].ID = "province_check" // which no course nests: the commune asks both offices
+		}
+	}
 	return p
 }
 

@@ -5,6 +5,7 @@ import (
 	"strconv"
 
 	"motcua/directory"
+	"motcua/directory/course"
 )
 
 // route checks the steps: their form, that somebody decides, and that every place is there and can be reached.
@@ -101,9 +102,9 @@ func (l *linter) budget() {
 	if l.e.Limit.Amount == 0 {
 		limit = 4
 	}
-	sum := 0
-	for _, s := range l.e.Route {
-		sum += int(s.Budget)
+	sum := course.Course{}.Elapsed(l.e.Route)
+	if sum > limit { // some of the steps may run in parallel
+		sum = course.On(l.t.Annexes, l.day()).Of(l.e.Procedure).Elapsed(l.e.Route)
 	}
 	if sum > limit {
 		l.add(BudgetOverLimit, "route", quarters(sum)+" ngày", quarters(limit)+" ngày")

@@ -89,3 +89,36 @@ func (c Course) Step(id string) Step {
 	}
 	return Step{}
 }
+
+// InBranch tells whether step i of a route goes on with the branch of the step before it: at the same other office,
+// or nested.
+func (c Course) InBranch(route []directory.Step, i int) bool {
+	st, before := route[i], route[max(0, i-1)]
+	return st.Elsewhere() && st.Level == before.Level && st.Office == before.Office || c.Step(st.ID).Nested
+}
+
+// Elapsed is the budget of the longest way to the end of the last step of a route, in quarters of a working day.
+func (c Course) Elapsed(route []directory.Step) (end int) {
+	group, longest := 0, 0 // when the branches at hand began, and when the slowest so far ends
+	for i, st := range route {
+		switch {
+		case c.Step(st.ID).Parallel:
+			end = group
+		case !c.InBranch(route, i):
+			group, end = longest, longest
+		}
+		end += int(st.Budget)
+		longest = max(longest, end)
+	}
+	return end
+}
+
+// On is the book that holds on a day, among the published annexes. One that cannot be read is empty.
+func On(annexes []directory.Annex, day directory.Date) Book {
+	body := Builtin()
+	if a, published := directory.AnnexOn(annexes, Annex, day); published {
+		body = a.Body
+	}
+	b, _ := Parse(body)
+	return b
+}

@@ -8,6 +8,7 @@ import (
 	"golang.org/x/text/unicode/norm"
 
 	"motcua/directory"
+	"motcua/directory/course"
 )
 
 // today is a date under the three-level organisation these tables describe.
@@ -192,7 +193,7 @@ func checkBudget(t *testing.T, p directory.Procedure) {
 	case p.Limit.Unit == directory.Day:
 		limit = limit * 5 / 7
 	}
-	sum, decides := 0, 0
+	sum, decides := course.On(nil, today).Of(p).Elapsed(p.Route), 0
 	for _, s := range p.Route {
 		if s.Budget == 0 {
 			t.Errorf("%s: step %s has no budget", p.Code, s.ID)
@@ -200,7 +201,6 @@ func checkBudget(t *testing.T, p directory.Procedure) {
 		if s.Kind == directory.StepDecide {
 			decides++
 		}
-		sum += int(s.Budget)
 	}
 	if sum > limit || decides == 0 {
 		t.Errorf("%s: the steps take %d quarters of a day of %d, and %d decide", p.Code, sum, limit, decides)

@@ -197,14 +197,14 @@ var table = []Entry{
 	{
 		Kind: Consulted, Event: "consulted", Name: "consult", On: anyChain, Group: Aside, Place: InProgress,
 		Roles:  roles{specialist, signatory},
-		Needs:  []Need{ClockRuns, Admitted, NotAway, SameProcedure, WorthAsking, FewAsked},
+		Needs:  []Need{ClockRuns, Admitted, NotAway, NotStopping, SameProcedure, WorthAsking, FewAsked},
 		Form:   Form{Fields: []Field{Question, Consultees}, Text: "note", Lead: true},
 		Detail: ToOffice,
 	},
 	{
 		Kind: Referred, Event: "referred", Name: "refer", On: anyChain, Group: Aside, Place: InProgress,
 		Roles: roles{specialist, desk, signatory},
-		Needs: []Need{ClockRuns, Admitted, NotAway, SameProcedure, WorthAsking, FewAsked},
+		Needs: []Need{ClockRuns, Admitted, NotAway, NotStopping, SameProcedure, WorthAsking, FewAsked},
 		Form:  Form{Fields: []Field{Addressee, Question}, Text: "note", Lead: true},
 	},
 	{

@@ -35,15 +35,16 @@ type Child struct {
 	Progress Progress // what it has told before its report
 	Heard    uint64   // the length of its chain when it did
 
-	Noted    bool          // it is closed: by its report, or it has Lapsed
-	NotedAt  int64         // Unix milliseconds, 0 before
-	Head     digest.Digest // of the child chain, once its report is noted
-	Outcome  Outcome
-	Opinion  Opinion
-	Lapsed   bool   // it was closed without an answer; an Opinion may have come later
-	Consents bool   // by its silence
-	SentBack bool   // it misses something
-	Done     string // the last step that it had done by then
+	Noted      bool          // it is closed: by its report, or it has Lapsed
+	NotedAt    int64         // Unix milliseconds, 0 before
+	Head       digest.Digest // of the child chain, once its report is noted
+	Outcome    Outcome
+	Opinion    Opinion
+	Lapsed     bool   // it was closed without an answer; an Opinion may have come later
+	Consents   bool   // by its silence
+	Unfinished bool   // it was sent back or called off
+	Done       string // the last step that it had done by then
+	Void       bool   // the dossier was reopened, and its steps are done again
 }
 
 // Consults tells whether the office is asked for an opinion, and not for steps.
@@ -151,11 +152,11 @@ func (s State) noted(e Signed, b Noted) (State, error) {
 	if c.Consults() {
 		return s, nil
 	}
-	c.SentBack, c.Done = len(b.Wants) > 0, b.Done
+	c.Unfinished, c.Done = len(b.Wants) > 0, b.Done
 	s.Wished, s.Status, s.DoneAt = slices.Concat(s.Wished, b.Wants), StatusProcessing, e.Event.At
 	switch {
 	case c.Parallel: // see Plan.marks
-	case c.SentBack:
+	case c.Unfinished:
 		s.Done = cmp.Or(b.Done, s.Done)
 	default:
 		s.Done = c.Last

@@ -1,6 +1,7 @@
 package dossier
 
 import (
+	"maps"
 	"slices"
 
 	"motcua/directory"
@@ -28,17 +29,19 @@ func (p Plan) marks(s State, serial bool) map[int]mark {
 	}
 	out := map[int]mark{}
 	for _, r := range s.Referrals {
-		out[p.index(r.Step)] = r.mark()
+		if !r.Void {
+			out[p.index(r.Step)] = r.mark()
+		}
 	}
 	for _, c := range s.Children {
-		if c.Consults() || c.Noted && !c.Parallel && !serial {
+		if c.Consults() || c.Void || c.Noted && !c.Parallel && !serial {
 			continue
 		}
 		for i, last := p.index(c.First), p.index(c.Last); i <= last; i++ {
 			switch {
 			case !c.Noted:
 				out[i] = away
-			case c.SentBack && i > p.index(c.Done):
+			case c.Unfinished && i > p.index(c.Done):
 				out[i] = undone
 			default:
 				out[i] = answered
@@ -96,17 +99,11 @@ func (p Plan) Next(s State) (int, bool) {
 // the same group.
 func (p Plan) together(i, j int) bool {
 	for k := i + 1; k < j; k++ {
-		if !p.How(k).Parallel && !p.inBranch(k) {
+		if !p.How(k).Parallel && !p.Course.InBranch(p.Procedure.Route, k) {
 			return false
 		}
 	}
 	return p.How(j).Parallel
-}
-
-// inBranch tells whether step i goes on with the branch of the step before it: at the same other office, or nested.
-func (p Plan) inBranch(i int) bool {
-	st, before := p.Procedure.Route[i], p.Procedure.Route[max(0, i-1)]
-	return st.Elsewhere() && st.Level == before.Level && st.Office == before.Office || p.How(i).Nested
 }
 
 // Away tells whether another office or an outside body has step i.
@@ -167,4 +164,41 @@ func (p Plan) standsApart(s State, step string) bool {
 	others := slices.ContainsFunc(Pending(s), func(c Child) bool { return !c.Consults() && c.Last != step }) ||
 		slices.ContainsFunc(s.Referrals, func(r Referral) bool { return r.Open() && r.Step != "" && r.Step != step })
 	return p.Course.Step(step).Result.VI != "" && (s.Outcome == Approved || others)
+}
+
+// passed is the last step that a chain has done, or has had done; -1 for none.
+func (p Plan) passed(s State) int {
+	last := p.index(s.Done)
+	for i, m := range p.marks(s, false) {
+		if m == answered {
+			last = max(last, i)
+		}
+	}
+	return last
+}
+
+// markedFrom are the steps from i on that moving the cursor back does not undo.
+func (p Plan) markedFrom(s State, i int) (steps []string) {
+	for marks := p.marks(s, false); i >= 0 && i < len(p.Procedure.Route); i++ {
+		if id := p.Procedure.Route[i].ID; marks[i] != unasked || s.PartsReturned[id] != 0 {
+			steps = append(steps, id)
+		}
+	}
+	return steps
+}
+
+// withoutMarks has steps be asked for, and their results handed out, again.
+func withoutMarks(s State, steps []string) State {
+	s.Children, s.Referrals = slices.Clone(s.Children), slices.Clone(s.Referrals)
+	for i, c := range s.Children {
+		s.Children[i].Void = c.Void || c.Noted && slices.Contains(steps, c.Last)
+	}
+	for i, r := range s.Referrals {
+		s.Referrals[i].Void = r.Void || !r.Open() && slices.Contains(steps, r.Step)
+	}
+	s.PartsReturned = maps.Clone(s.PartsReturned)
+	for _, step := range steps {
+		delete(s.PartsReturned, step)
+	}
+	return s
 }

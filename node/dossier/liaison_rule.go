@@ -1,6 +1,7 @@
 package dossier
 
 import (
+	"cmp"
 	"slices"
 
 	"motcua/directory"
@@ -69,7 +70,7 @@ func routeFree(t *attempt) *Rule {
 	if owesDuty(t.State) {
 		return rule(RuleDuty)
 	}
-	return unless(!t.plan.Waits(t.State), RuleWaiting)
+	return cmp.Or(unless(!t.plan.Waits(t.State), RuleWaiting), notStopping(t))
 }
 
 func (t *attempt) notAway() bool     { return t.free() == nil }

@@ -57,36 +57,15 @@ func (p Plan) ready(s State) (steps []string) {
 
 // granted tells whether a step was approved, on a chain or below it, and its result was not recalled.
 func granted(s State, step string) bool {
-	for _, is := range slices.Backward(s.Issues) {
-		if is.Step == step {
-			if !is.Amended.IsZero() {
-				return false
-			}
-			break
-		}
-	}
-	return slices.ContainsFunc(s.Steps, func(f Finished) bool { return f.Step == step && f.Outcome == Approved }) ||
+	return slices.ContainsFunc(s.Issues, func(is Issue) bool { return is.Step == step && is.Amended.IsZero() }) ||
 		slices.ContainsFunc(s.Children, func(c Child) bool { return slices.Contains(c.Progress.Ready, step) }) ||
 		slices.ContainsFunc(s.Referrals, func(r Referral) bool {
-			return r.Step == step && r.Answer.Outcome == Approved
+			return r.Step == step && !r.Void && r.Answer.Outcome == Approved && len(r.Answer.Files) == 0 // on paper
 		})
 }
 
-// Elapsed is the budget of the longest way from the acceptance to the end of a step, in quarters of a working day.
-func (p Plan) Elapsed(step string) (end int) {
-	group, longest := 0, 0 // when the branches at hand began, and when the slowest so far ends
-	for i, st := range p.Procedure.Route[:p.index(step)+1] {
-		switch {
-		case p.How(i).Parallel:
-			end = group
-		case !p.inBranch(i):
-			group, end = longest, longest
-		}
-		end += int(st.Budget)
-		longest = max(longest, end)
-	}
-	return end
-}
+// Elapsed is the budget from the acceptance to the end of a step, in quarters of a working day.
+func (p Plan) Elapsed(step string) int { return p.Course.Elapsed(p.Procedure.Route[:p.index(step)+1]) }
 
 // ReturnPart hands one result to the applicant before the rest. Where the fee is not settled the note says why.
 func ReturnPart(s State, pl Plan, a Act, in PartReturned) (Event, error) {

@@ -46,6 +46,7 @@ type Referral struct {
 	Answer     Answered
 	Lapsed     bool // it was closed without an answer, which may have come later
 	Consents   bool // by its silence
+	Void       bool // the dossier was reopened, and its step is done again
 }
 
 // Open tells whether the chain waits for it.

@@ -25,6 +25,8 @@ type Reopened struct {
 	// From is the first step that is done again, and Done the one before it. Without From it goes on where it ended.
 	From string `cbor:"3,keyasint,omitempty"`
 	Done string `cbor:"4,keyasint,omitempty"`
+	// Again are those of the repeated steps that were done in parallel or outside, or handed out early.
+	Again []string `cbor:"110,keyasint,omitempty"`
 }
 
 // Validate checks form and bounds.
@@ -38,7 +40,7 @@ func (b Reopened) Validate() error {
 func (b Reopened) facts() Facts { return Facts{Note: b.Reason, Due: b.Due, First: b.From} }
 
 // Repeatable are the steps from which a dossier can be worked again: those that it has passed.
-func (p Plan) Repeatable(s State) []directory.Step { return p.Procedure.Route[:p.index(s.Done)+1] }
+func (p Plan) Repeatable(s State) []directory.Step { return p.Procedure.Route[:p.passed(s)+1] }
 
 // Reopen has a dossier go on. Issues are the results of all its chains: those of the steps that are done again must
 // have been recalled, so that no two decisions hold at once.
@@ -63,6 +65,7 @@ func Reopen(s State, pl Plan, a Act, in Reopened, issues []Issue) (Event, error)
 	case from > 0:
 		in.Done = pl.Procedure.Route[from-1].ID
 	}
+	in.Again = pl.markedFrom(s, from)
 	return a.event(s, act.Reopened, in)
 }
 
@@ -96,6 +99,7 @@ func foldReopened(s State, e Signed, b Reopened) (State, error) {
 	}
 	if b.From != "" {
 		s.Done, s.DoneAt = b.Done, e.Event.At
+		s = withoutMarks(s, b.Again)
 	}
 	if b.From != "" || s.Served {
 		s.Outcome, s.DecidedAt = 0, 0

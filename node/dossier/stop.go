@@ -57,16 +57,11 @@ func (b StopDeclined) Validate() error { return nil }
 
 func (b StopDeclined) facts() Facts { return Facts{Undoes: b.Ask} }
 
-// OpenChildren are the requests of a chain that have no answer.
-func OpenChildren(s State) []Child {
-	return slices.DeleteFunc(slices.Clone(s.Children), func(c Child) bool { return c.Noted })
-}
-
 // stop makes the event of a kind that ends a chain, or the request for that while other offices have a part.
 func (a Act) stop(s State, k act.Kind, b Stopped) (Event, error) {
 	b.Reason = strings.TrimSpace(b.Reason)
 	e, err := a.event(s, k, b)
-	if len(OpenChildren(s)) > 0 {
+	if len(Pending(s)) > 0 {
 		e.Kind = act.StopAsked
 	}
 	return e, err
@@ -109,7 +104,7 @@ func SettleStop(s State, pl Plan, a Act) (Event, error) {
 	p := s.Stopping
 	late := pl.StatusIn(s) == StatusDone || s.DecidedAt > 0 && (p.Cause == Withdrawn || s.IsChild)
 	switch {
-	case len(OpenChildren(s)) > 0:
+	case len(Pending(s)) > 0:
 		return Event{}, rule(RuleWaiting)
 	case !p.Waits():
 		return Event{}, rule(RuleNoRequest)
@@ -148,7 +143,7 @@ func withdrawnBy(s State, reply *record.Record) error {
 }
 
 func foldStopAsked(s State, e Signed, b Stopped) (State, error) {
-	if s.Stopping.Waits() || len(OpenChildren(s)) == 0 {
+	if s.Stopping.Waits() || len(Pending(s)) == 0 {
 		return s, fmt.Errorf("a stop waits once, and only for another office: %w", ErrChain)
 	}
 	s.Stopping = Stopping{Ask: e.ID(), At: e.Event.At, Stopped: b}
@@ -180,7 +175,8 @@ func foldNotedOff(s State, e Signed, b Noted) (State, error) {
 	s.Children = slices.Clone(s.Children)
 	c := &s.Children[i]
 	c.Noted, c.NotedAt, c.Head, c.Outcome = true, e.Event.At, b.Head, b.Outcome
-	if s.Stopping.PartEnded = s.Stopping.Waits(); len(OpenChildren(s)) == 0 {
+	c.Unfinished = true
+	if s.Stopping.PartEnded = s.Stopping.Waits(); len(Pending(s)) == 0 {
 		s.Status = StatusProcessing
 	}
 	return s, nil

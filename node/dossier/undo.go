@@ -60,7 +60,8 @@ func undoableAfter(s, next State, e Signed) []Undoable {
 	case k == act.Decided:
 		by = act.DecisionUndone
 	case k == act.StepDone:
-	case !k.Undoes() && (next.Done != s.Done || len(next.Children) != len(s.Children)):
+	case !k.Undoes() && (next.Done != s.Done || len(next.Children) != len(s.Children)),
+		!k.Undoes() && next.DoneAt != s.DoneAt, len(next.Referrals) != len(s.Referrals), k == act.PartReturned:
 		return nil
 	default:
 		return next.Undoable

@@ -39,7 +39,7 @@ func (en *Endings) step(ctx context.Context, chain digest.Digest) (done bool, er
 	if err != nil || !h.State.Stopping.Waits() || !h.State.Holds(string(en.Code)) {
 		return true, err
 	}
-	if open := dossier.OpenChildren(h.State); len(open) > 0 {
+	if open := dossier.Pending(h.State); len(open) > 0 {
 		for _, c := range open {
 			err = errors.Join(err, en.tell(ctx, h.State, c))
 		}
@@ -128,7 +128,10 @@ func (en *Endings) part(ctx context.Context, from string, m CallOff) (*ledger.Ba
 	if err != nil {
 		return nil, errOvertook // this office takes over from the one that was asked
 	}
-	if b.Plan, err = en.Routes.PlanOf(parent); err != nil {
+	if _, b.Root, err = en.Ledger.ChainHere(dossier.RootOf(parent)); err != nil {
+		return nil, err
+	}
+	if b.Plan, err = en.Routes.PlanOf(b.Root); err != nil {
 		return nil, err
 	}
 	return b, en.Acts.Add(ctx, b, e)

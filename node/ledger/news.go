@@ -16,6 +16,7 @@ const (
 	NewsArrived   News = "arrived"   // another counter has received it for this office
 	NewsBack      News = "back"      // another office has done its part
 	NewsAnswer    News = "answer"    // of an office that was consulted, or from outside
+	NewsProgress  News = "progress"  // another office has a partial result, or has stopped or restarted the clock
 	NewsReply     News = "reply"     // the applicant has completed it
 	NewsPaper     News = "paper"     // a paper was added
 	NewsAmended   News = "amended"   // another office has corrected or recalled its result
@@ -29,6 +30,10 @@ var newsOf = map[act.Kind]News{
 	act.Received:       NewsArrived,
 	act.Noted:          NewsBack,
 	act.Supplemented:   NewsReply,
+	act.Answered:       NewsAnswer,
+	act.Lapsed:         NewsAnswer,
+	act.Progressed:     NewsProgress,
+	act.DutySettled:    NewsReply,
 	act.Scanned:        NewsPaper,
 	act.AmendmentNoted: NewsAmended,
 	act.CalledOff:      NewsWithdrawn,
@@ -44,6 +49,9 @@ func Announce(t *store.Tx, chain digest.Digest, n News) error {
 // followNews sets the news that an event brings. Whoever takes a chain further has seen the news before.
 func followNews(t *store.Tx, e dossier.Event) error {
 	news, by, group := newsOf[e.Kind], e.Actor.Account, act.Of(e.Kind).Group
+	if news != "" && dossier.FactsOf(e).Verdict != 0 {
+		news = NewsAnswer
+	}
 	return UnlessNotFound(t.Rows().Handle(e.Chain, func(h *store.Handling) {
 		forAnother := by != h.Officer && (h.Officer != "" || news == NewsReply || news == NewsAnswer)
 		switch {

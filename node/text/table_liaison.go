@@ -166,6 +166,8 @@ var liaison = map[string]phrase{
 	"letter.refer":   {"Văn bản đề nghị phối hợp", "Letter to an outside body"},
 	"letter.posting": {"Thông báo niêm yết công khai", "Notice of public posting"},
 
+	"work.news_progress": {"Có tin từ cơ quan phối hợp", "News from another office"},
+
 	"told.part": {"đã có một kết quả", "has one result ready"},
 	"told.part.means": {
 		"Một trong các kết quả của hồ sơ đã có. Phần còn lại đang được giải quyết.",

@@ -62,7 +62,7 @@ func OverWire[T any](t *testing.T, v T, limit int) (out T) {
 // arrived.
 func (p *Province) Carry() (arrived int) {
 	p.T.Helper()
-	for _, from := range []directory.OfficeCode{Island, District, Commune, Successor} {
+	for _, from := range []directory.OfficeCode{Island, District, Commune, Successor, Labour, Land} {
 		if p.Offices[from] != nil {
 			arrived += p.CarryFrom(from)
 		}

@@ -19,6 +19,9 @@ const (
 	Island    directory.OfficeCode = "H32.22736" // another commune, where the citizen hands in
 	Successor directory.OfficeCode = "H32.22333" // takes over from others; only in tests of that
 
+	Labour directory.OfficeCode = "H32.03" // departments; they have nodes only where a test enrols them
+	Land   directory.OfficeCode = "H32.05"
+
 	LastOpen directory.Date = "2026-11-30" // the last day of an office that closes
 )
 

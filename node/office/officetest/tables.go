@@ -34,6 +34,8 @@ func (d Tables) Office(c directory.OfficeCode) (directory.Office, bool) {
 		{Code: "H32", Level: "province", Names: name("UBND tỉnh Khánh Hòa")},
 		{Code: District, Level: "district", Parent: "H32", Names: name("UBND thành phố Nha Trang")},
 		{Code: Commune, Level: "commune", Parent: District, Names: name("UBND phường Vĩnh Hòa")},
+		{Code: Labour, Level: "department", Parent: "H32", Names: name("Sở Lao động - Thương binh và Xã hội")},
+		{Code: Land, Level: "department", Parent: "H32", Names: name("Sở Tài nguyên và Môi trường")},
 		{Code: Successor, Level: "commune", Parent: "H32", Names: name("UBND phường Bắc Nha Trang")},
 		{Code: Island, Level: "commune", Parent: "H32.576", Names: name("UBND xã Song Tử Tây")},
 	} {
