@@ -91,12 +91,15 @@ func TestWhatIsNotThereGetsTheNearestThree(t *testing.T) {
 func TestAnotherAuthoritysMatterSaysWhoseItIs(t *testing.T) {
 	for q, want := range map[string]string{
 		"ly hôn": "divorce", "li di": "divorce", "làm căn cước": "identity", "mất cccd": "identity",
-		"hộ khẩu": "residence", "đăng ký tạm trú": "residence", "passport": "passport",
+		"đăng ký tạm trú": "residence", "passport": "passport",
 	} {
 		r := province().Search(q, "")
 		if !r.Near || len(r.Matters) != 1 || r.Matters[0].ID != want || slices.Contains(offered(r), marriage) {
 			t.Errorf("%q finds %v (near: %v), want %s", q, offered(r), r.Near, want)
 		}
+	}
+	if r := province().Search("hộ khẩu", ""); len(r.Matters) != 1 || !slices.Contains(offered(r), "2.000986") {
+		t.Errorf("residence is the police's matter, and part of the bundle for a birth: %v", offered(r))
 	}
 	if r := province().Search("photo công chứng căn cước", ""); r.Near || len(r.Matters) > 0 {
 		t.Errorf("a copy of the card is the office's matter: %v", offered(r))

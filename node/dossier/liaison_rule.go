@@ -73,22 +73,22 @@ func routeFree(t *attempt) *Rule {
 	return cmp.Or(unless(!t.plan.Waits(t.State), RuleWaiting), notStopping(t))
 }
 
-func (t *attempt) notAway() bool     { return t.free() == nil }
-func (t *attempt) mayForward() bool  { return !t.IsChild || t.Nests }
-func (t *attempt) consulted() bool   { return t.Question != "" }
-func (t *attempt) hasSteps() bool    { return t.Question == "" }
-func (t *attempt) stepInside() bool  { return t.plan.OutsideAct(t.State) == 0 }
-func (t *attempt) fewAsked() bool    { return len(t.Children)+len(t.Referrals) < MaxAsked }
-func (t *attempt) letterOut() bool   { return slices.ContainsFunc(t.Referrals, Referral.Answerable) }
-func (t *attempt) mayLapse() bool    { return len(Lapsable(t.State)) > 0 }
-func (t *attempt) dutyOpen() bool    { return owesDuty(t.State) }
-func (t *attempt) partWaits() bool   { return slices.ContainsFunc(t.plan.Parts(t.State), Part.Waits) }
-func (t *attempt) worthAsking() bool { return t.consulted() || t.stepLeft() && !t.atReturn() }
+func notAway(t *attempt) bool     { return t.free() == nil }
+func mayForward(t *attempt) bool  { return !t.IsChild || t.Nests }
+func consulted(t *attempt) bool   { return t.Question != "" }
+func hasSteps(t *attempt) bool    { return t.Question == "" }
+func stepInside(t *attempt) bool  { return t.plan.OutsideAct(t.State) == 0 }
+func fewAsked(t *attempt) bool    { return len(t.Children)+len(t.Referrals) < MaxAsked }
+func letterOut(t *attempt) bool   { return slices.ContainsFunc(t.Referrals, Referral.Answerable) }
+func mayLapse(t *attempt) bool    { return len(Lapsable(t.State)) > 0 }
+func dutyOpen(t *attempt) bool    { return owesDuty(t.State) }
+func partWaits(t *attempt) bool   { return slices.ContainsFunc(t.plan.Parts(t.State), Part.Waits) }
+func worthAsking(t *attempt) bool { return consulted(t) || t.stepLeft() && !atReturn(t) }
 
-func (t *attempt) atReturn() bool { return stepIs(directory.StepReturn, RuleKind)(t) == nil }
+func atReturn(t *attempt) bool { return stepIs(directory.StepReturn, RuleKind)(t) == nil }
 
 // hasDuty allows a duty at its step. Only a route without such a step leaves the moment to the officer.
-func (t *attempt) hasDuty() bool {
+func hasDuty(t *attempt) bool {
 	for i := range t.plan.Procedure.Route {
 		if t.plan.How(i).Duty {
 			return t.plan.OutsideAct(t.State) == act.DutyAsked

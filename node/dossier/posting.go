@@ -93,7 +93,7 @@ func (a Act) working(d directory.Date) bool {
 	return a.Working(d)
 }
 
-func (t *attempt) posted() bool {
+func posted(t *attempt) bool {
 	_, ok := Posted(t.State, t.plan, t.by)
 	return ok
 }

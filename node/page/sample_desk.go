@@ -113,6 +113,9 @@ func (s *sampler) deskCase() {
 		},
 	}
 	s.addDesk("case-waiting", p)
+	shared := p
+	shared.Liaison = sampleLiaison(s)
+	s.addDesk("case-liaison", shared)
 	p.Bar, p.Acts = s.bar(dossier.StatusProcessing, true), []Act{{l.T("act.forward"), "/x/forward", "", true}, {l.T("act.step"), "", s.t("Bước này do cơ quan khác thực hiện. Hãy chuyển hồ sơ.", "This step belongs to another office. Forward the dossier."), false}}
 	p.Due, p.Pending = s.due(true), nil
 	f := s.frame(Desk, "Lê Quang Minh")

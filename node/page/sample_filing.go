@@ -151,6 +151,9 @@ func sampleFollowing(s *sampler) {
 	d := Dossier{Code: "H32.22327-261120-0007", Alias: "N4K7-Q2MX-8RTD", Procedure: s.draft().Procedure, Root: root, Holder: district, Accepted: true, Submitted: s.now.Add(-60 * time.Hour), AcceptedAt: s.now.Add(-50 * time.Hour), Standing: l.State(dossier.StatusWaiting), Due: s.due(false), AsOf: s.now, Fresh: true, Steps: s.steps(), Groups: []Group{{Title: l.T("dossier.form"), Rows: s.groups()[1].Rows}}, Papers: s.slots(true)[0].Files, Looks: []Look{{s.now.Add(-26 * time.Hour), root, text.Address("Lê Quang Minh", l.Role(directory.Specialist)), l.T("look.work")}, {s.now.Add(-50 * time.Hour), root, "Trần Thị Bích Ngọc", l.T("look.intake")}}}
 	d.Evidence = "/vi/dossiers/H32.22327-261120-0007/evidence"
 	s.add("dossier", name, d)
+	shared := d
+	shared.Liaison = sampleLiaison(s)
+	s.add("dossier-liaison", name, shared)
 	d.Standing, d.Results = l.State(dossier.StatusDone), []Download{{
 		File: sheet.File{Name: "quyet-dinh-1234.pdf", Size: 91_000},
 		URL:  "/x/r1", Type: "PDF", From: district,

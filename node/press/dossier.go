@@ -37,7 +37,7 @@ type draft struct {
 // Sheet is a sheet about a dossier or submission, for the desk's screen.
 func (p *Press) Sheet(ctx context.Context, actor directory.Account, chain digest.Digest,
 	w letter.Which) (printout.Sheet, error) {
-	d, err := p.forDesk(ctx, actor, chain, w)
+	d, err := draftForDesk(ctx, p, actor, chain, w)
 	if err != nil {
 		return printout.Sheet{}, err
 	}
@@ -47,11 +47,11 @@ func (p *Press) Sheet(ctx context.Context, actor directory.Account, chain digest
 // Print is the same sheet as PDF.
 func (p *Press) Print(ctx context.Context, actor directory.Account, chain digest.Digest, w letter.Which,
 	paper printout.Paper) (File, error) {
-	d, err := p.forDesk(ctx, actor, chain, w)
+	d, err := draftForDesk(ctx, p, actor, chain, w)
 	if err != nil {
 		return File{}, err
 	}
-	return p.printDraft(ctx, d, paper)
+	return printDraft(ctx, p, d, paper)
 }
 
 func (p *Press) print(ctx context.Context, root digest.Digest, w letter.Which, paper printout.Paper) (File, error) {
@@ -59,10 +59,10 @@ func (p *Press) print(ctx context.Context, root digest.Digest, w letter.Which, p
 	if err != nil {
 		return File{}, err
 	}
-	return p.printDraft(ctx, d, paper)
+	return printDraft(ctx, p, d, paper)
 }
 
-func (p *Press) printDraft(ctx context.Context, d draft, paper printout.Paper) (File, error) {
+func printDraft(ctx context.Context, p *Press, d draft, paper printout.Paper) (File, error) {
 	b, err := p.Keep(ctx, d.name, paper, func() (printout.Sheet, error) { return p.word(d) })
 	return File{fileName(d.values["code"], d.kind), b}, err
 }

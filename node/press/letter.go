@@ -96,7 +96,7 @@ func (p *Press) letter(t ledger.Tree, l letter.Letter) (draft, error) {
 	}
 	switch l.Kind {
 	case letter.Receipt:
-		d.rows, v["parts"] = paperRows(p.procedure(then), then), p.partDates(then, t.Plan)
+		d.rows, v["parts"] = paperRows(p.procedure(then), then), partDates(p, then, t.Plan)
 		v["explanation"], err = p.explanation(t, d.due)
 	case letter.Ask:
 		for i, name := range letter.Wanted(p.procedure(then), l.Wants) {

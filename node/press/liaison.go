@@ -20,14 +20,14 @@ import (
 	"motcua/node/text"
 )
 
-// ofChain drafts a sheet that is about the work of one chain of this office, which may be a child.
-func (p *Press) ofChain(chain digest.Digest, w letter.Which) (draft, error) {
+// draftOfChain drafts a sheet that is about the work of one chain of this office, which may be a child.
+func draftOfChain(p *Press, chain digest.Digest, w letter.Which) (draft, error) {
 	h, err := p.Ledger.Load(op, chain)
 	switch {
 	case err != nil:
 		return draft{}, err
 	case w.Kind == letter.Posting:
-		return p.posting(h)
+		return draftPosting(p, h)
 	}
 	n := cmp.Or(w.N, len(h.State.Referrals))
 	if n < 1 || n > len(h.State.Referrals) {
@@ -44,8 +44,8 @@ func (p *Press) ofChain(chain digest.Digest, w letter.Which) (draft, error) {
 	return d, nil
 }
 
-// posting drafts the notice that hangs in public. Of the applicant it has the name alone.
-func (p *Press) posting(h ledger.Held) (draft, error) {
+// draftPosting drafts the notice that hangs in public. Of the applicant it has the name alone.
+func draftPosting(p *Press, h ledger.Held) (draft, error) {
 	days, err := p.Days()
 	if err != nil {
 		return draft{}, err
@@ -61,7 +61,7 @@ func (p *Press) posting(h ledger.Held) (draft, error) {
 }
 
 // partDates gives each of several results its own day, for the receipt.
-func (p *Press) partDates(s dossier.State, pl dossier.Plan) string {
+func partDates(p *Press, s dossier.State, pl dossier.Plan) string {
 	days, err := p.Days()
 	if err != nil || s.Due == 0 {
 		return ""
@@ -73,15 +73,15 @@ func (p *Press) partDates(s dossier.State, pl dossier.Plan) string {
 	return strings.Join(lines, " ")
 }
 
-// forDesk drafts a sheet about a chain, or about its dossier, for a member of staff.
-func (p *Press) forDesk(
-	ctx context.Context, actor directory.Account, chain digest.Digest, w letter.Which,
+// draftForDesk drafts a sheet about a chain, or about its dossier, for a member of staff.
+func draftForDesk(
+	ctx context.Context, p *Press, actor directory.Account, chain digest.Digest, w letter.Which,
 ) (draft, error) {
 	switch root, err := p.look(ctx, actor, chain); {
 	case err != nil:
 		return draft{}, err
 	case w.Kind == letter.Refer, w.Kind == letter.Posting:
-		return p.ofChain(chain, w)
+		return draftOfChain(p, chain, w)
 	default:
 		return p.draft(root, w)
 	}

@@ -95,7 +95,7 @@ func TestKeys(t *testing.T) {
 	made = append(made, "proposal.stage.", "proposal.doubt.", "docx.", "template.field.")
 	made = append(made, "colleague.column.", "colleague.does.")
 	made = append(made, "proof.by.", "code.title.", "card.do.", "card.hint.", "card.seen.")
-	made = append(made, "result.", "signature.", "signer.")
+	made = append(made, "result.", "signature.", "signer.", "liaison.how", "liaison.verdict")
 	used := map[string]bool{}
 	err := filepath.WalkDir("..", func(path string, d fs.DirEntry, err error) error {
 		if err != nil || d.IsDir() {

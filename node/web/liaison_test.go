@@ -1,0 +1,80 @@
+package web
+
+import (
+	"path"
+	"strings"
+	"testing"
+	"time"
+
+	"motcua/crypto/digest"
+	"motcua/directory"
+	"motcua/node/counter"
+	"motcua/node/dossier"
+)
+
+// receivedAt has a counter receive a dossier of its own office, and opens its page.
+func receivedAt(t *testing.T, p *province, at directory.OfficeCode, procedure string) *browser {
+	p.staff("chu", at)
+	who := dossier.Applicant{Name: "Trần Thị Sáu", Identity: "056150000123"}
+	visit := counter.Visit{Procedure: procedure, Applicant: who}
+	s, err := p.nodes[at].Reception.Receive(t.Context(), p.accounts["chu"], visit, "")
+	must(t, err)
+	return p.nodes[at].officer(t, "chu").get("/vi/desk/dossiers/" + s.Chain.String())
+}
+
+// doesAct follows the link to an act and sends its form.
+func doesAct(b *browser, name string, typed ...string) *browser {
+	b.t.Helper()
+	return b.link(name).fill(name, typed...)
+}
+
+func doesWithFile(b *browser, name string, typed ...string) *browser {
+	b.t.Helper()
+	return b.attach(b.link(name).form(name), "van-ban.pdf", pdf, typed...)
+}
+
+func TestLiaisonPagesOfABirth(t *testing.T) {
+	p := newProvince(t)
+	b := receivedAt(t, p, commune, "2.000986").sees("Từng kết quả", "Thẻ bảo hiểm y tế")
+	at := b.path
+	doesWithFile(doesAct(b, "/step"), "/decide", "outcome", "approved").sees("Đã có, có thể nhận ngay")
+	doesAct(b, "/return_part", "method", "desk", "reason", "Hẹn nộp sau").sees("Đã trả trước một kết quả")
+	doesAct(doesAct(b, "/refer"), "/refer").sees("Công an cấp xã", "Bảo hiểm xã hội cơ sở", "Đang chờ trả lời")
+	b.get(strings.Replace(at, "/dossiers/", "/sheets/", 1)+"/refer?n=1").printed("Công an cấp xã", "10/12/2026")
+	police := b.get(at + "/answer").first(`name="of" value="([^"]+)"`)
+	b.attach(b.form("/answer"), "ct08.pdf", pdf, "of", police, "verdict", "2").says("Nhập lý do")
+	b.attach(b.form("/answer"), "", nil, "verdict", "1").sees("Đã ghi nhận trả lời", "ct08.pdf")
+	doesWithFile(b, "/answer", "verdict", "2", "reason", "Đã có thẻ").sees("Không được cấp", "Đã có thẻ")
+	doesAct(b, "/return", "method", "desk", "reason", "Được miễn")
+}
+
+func TestLiaisonPagesOfAConsultation(t *testing.T) {
+	p := newProvince(t)
+	p.staff("xa", commune)
+	b := receivedAt(t, p, district, "1.009994")
+	at := b.path
+	doesAct(b, "/consult", "note", "Có lấn hẻm?", "office-1", string(commune), "office-2", string(island),
+		"until-2", "29/11/2026").says("Chọn một ngày làm việc")
+	b.fill("/consult", "until-2", "8/12/2026").sees("bên kia chưa nhận được", "07/12/2026", "08/12/2026")
+	p.carry()
+	chain, err := digest.Parse(path.Base(at))
+	must(t, err)
+	xa := p.nodes[commune].officer(t, "xa").get("/vi/desk/dossiers/" + dossier.ChildID(chain, 0).String())
+	doesAct(xa.sees("đề nghị cho ý kiến", "Có lấn hẻm?"), "/receive")
+	doesWithFile(xa, "/opine", "verdict", "2", "reason", "Lấn 0,5 m").sees("Không đồng ý")
+	p.carry()
+	p.later(14 * 24 * time.Hour)
+	b = p.nodes[district].officer(t, "chu").get(at).sees("Lấn 0,5 m", "van-ban.pdf", "Quá hạn trả lời")
+	doesAct(b, "/lapse").sees("coi như đồng ý")
+}
+
+func TestLiaisonPagesOfAFinancialDuty(t *testing.T) {
+	p := newProvince(t)
+	b := receivedAt(t, p, district, "1.012817") // its route has no step for it
+	at := b.path
+	doesAct(b, "/ask_duty").sees("Thời hạn tạm dừng từ", "Cơ quan thuế đang xác định")
+	doesWithFile(b, "/answer", "verdict", "1", "amount", "5.000.000").sees("5.000.000")
+	p.later(48 * time.Hour)
+	b = p.nodes[district].officer(t, "chu").get(at)
+	doesWithFile(b, "/settle_duty", "how", "1").sees("Đã nộp đủ", "hạn trả lùi từ", "25/12/2026")
+}
