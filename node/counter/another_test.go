@@ -82,6 +82,9 @@ func TestTheClockStartsWhenTheOfficeInChargeHasTheDossier(t *testing.T) {
 	if v := officetest.MustOf(here.Desk.Dossier(t.Context(), officer, s.Chain)); v.Explanation.Due.Unix() != due {
 		t.Errorf("the date does not explain itself: %+v", v.Explanation)
 	}
+	if news := work.Row.Handling.News; news != string(ledger.NewsArrived) {
+		t.Errorf("it is not marked as just arrived: %q", news)
+	}
 	decideAtTheCommune(p, work.Chain)
 	p.Carry()
 	must(t, here.Acts.ReturnUnpaid(t.Context(), officer, here.Only(ledger.BucketReturn).Chain, dossier.AtDesk, "x", ""))

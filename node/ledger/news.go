@@ -1,6 +1,8 @@
 package ledger
 
 import (
+	"time"
+
 	"motcua/crypto/digest"
 	"motcua/node/act"
 	"motcua/node/dossier"
@@ -38,6 +40,7 @@ var newsOf = map[act.Kind]News{
 	act.AmendmentNoted: NewsAmended,
 	act.CalledOff:      NewsWithdrawn,
 	act.Discontinued:   NewsWithdrawn,
+	act.Revised:        NewsReply,
 	act.Stopped:        NewsWithdrawn,
 }
 
@@ -53,7 +56,8 @@ func followNews(t *store.Tx, e dossier.Event) error {
 		news = NewsAnswer
 	}
 	return UnlessNotFound(t.Rows().Handle(e.Chain, func(h *store.Handling) {
-		forAnother := by != h.Officer && (h.Officer != "" || news == NewsReply || news == NewsAnswer)
+		anybodys := news == NewsReply || news == NewsAnswer || news == NewsPaper && afterIntake(t, e)
+		forAnother := by != h.Officer && (h.Officer != "" || anybodys)
 		switch {
 		case news != "" && (by == "" || forAnother):
 			h.News = string(news)
@@ -61,4 +65,12 @@ func followNews(t *store.Tx, e dossier.Event) error {
 			h.News = ""
 		}
 	}))
+}
+
+// intakeTime is for how long after the acceptance the papers that are scanned count as those that were handed in.
+const intakeTime = time.Hour
+
+func afterIntake(t *store.Tx, e dossier.Event) bool {
+	r, err := t.Rows().Get(e.Chain)
+	return err == nil && r.Bucket != "" && e.At-r.Accepted > intakeTime.Milliseconds()
 }

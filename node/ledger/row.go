@@ -61,6 +61,8 @@ func (l *Ledger) ChildRow(root dossier.State, c dossier.Child, child dossier.Sta
 		r.Bucket, r.Decided, r.Holder, r.Due = "", child.DecidedAt, child.Answers(), DueNow(child)
 		if child.Holds(string(l.Code)) {
 			r.Bucket = string(l.bucketOf(child, pl))
+			i, left := pl.Next(child)
+			r.Elsewhere = left && i < len(pl.Places) && pl.Places[i] != child.Office
 		}
 	}
 	if len(child.Former) > 0 {

@@ -34,6 +34,7 @@ type ProposalForm struct {
 type ProposalButton struct {
 	Label, Action string
 	Main          bool
+	Key           string // its access key, "" for none
 }
 
 // Upload tells whether the form takes a file.

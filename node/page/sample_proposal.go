@@ -19,7 +19,7 @@ func sampleProposals(s *sampler) {
 		PDF: at + "/pdf", Source: at + "/source", Links: []Link{{at, l.T("proposal.queue")}},
 		Forms: []ProposalForm{{
 			Action: at, Fields: Beside(ProposalFields(l, typed, sources), faults),
-			Buttons: []ProposalButton{{Label: l.T("proposal.save")}, {l.T("proposal.propose"), at, true}},
+			Buttons: []ProposalButton{{Label: l.T("proposal.save")}, {l.T("proposal.propose"), at, true, "S"}},
 		}},
 	}
 	s.addDesk("proposal-draft-errors", p)

@@ -101,7 +101,7 @@ func (p Many) title(text.Lang) string { return p.Heading }
 // T and Z. The templates use G, H, J, L, M, S and X.
 var actKeys = map[string]string{
 	"receive": "A", "step": "B", "forward": "C", "report": "O", "decide": "Q", "return": "K", "ask": "Y", "pay": "V",
-	"draft": "U", "review": "I",
+	"draft": "U", "review": "U",
 }
 
 // Key is the access key of an act, "" for none.

@@ -152,7 +152,7 @@ func (rt *Rights) rowWork(r store.Row, p directory.Procedure) (k act.Kind, ws []
 		return act.StepDone, []directory.Work{asking(p, p.Route[max(i-1, 0)])}
 	case p.Route[i].Kind == directory.StepReturn:
 		return act.Returned, []directory.Work{workOn(p, p.Route[i])}
-	case r.Kind == store.RowRoot && p.Route[i].Elsewhere():
+	case r.Kind == store.RowRoot && p.Route[i].Elsewhere(), r.Elsewhere:
 		return act.Requested, []directory.Work{asking(p, p.Route[i]), workOn(p, p.Route[i])}
 	case p.Route[i].Kind == directory.StepDecide:
 		return act.Decided, []directory.Work{workOn(p, p.Route[i])}

@@ -51,6 +51,8 @@ type Row struct {
 	// Born and Place tell applicants of one name apart: the year of birth, 0 if unknown, and the address.
 	Born  int    `cbor:"92,keyasint,omitempty"`
 	Place string `cbor:"93,keyasint,omitempty"`
+	// Elsewhere tells of a child that its Step is done by yet another office.
+	Elsewhere bool `cbor:"94,keyasint,omitempty"`
 }
 
 // RowKind tells what a chain is to this node. Append only.

@@ -27,20 +27,13 @@ type Roster struct {
 
 	today   directory.Date
 	rights  *people.Rights
-	holders map[task]*directory.Account
+	holders map[directory.AccountID]standIn // by the assigned officer
 }
 
-// task is all of a row that decides who may work on it, and who does.
-type task struct {
-	officer                 directory.AccountID
-	bucket, procedure, step string
-	version                 uint32
-	kind                    store.RowKind
-	sentBack                bool
-}
-
-func taskOf(r *store.Row) task {
-	return task{r.Handling.Officer, r.Bucket, r.Procedure, r.Step, r.ProcVersion, r.Kind, r.SentBack()}
+// standIn is who works an officer's queue today, nil for nobody, and on which rows he or she may.
+type standIn struct {
+	*directory.Account
+	may func(*store.Row) bool
 }
 
 // Roster reads the roster.
@@ -49,7 +42,7 @@ func (tm *Team) Roster() (*Roster, error) {
 	if err != nil {
 		return nil, err
 	}
-	ro := &Roster{Members: members, today: tm.Today(), rights: tm.Rights, holders: map[task]*directory.Account{}}
+	ro := &Roster{Members: members, today: tm.Today(), rights: tm.Rights, holders: map[directory.AccountID]standIn{}}
 	err = tm.Store.View(func(t *store.Tx) error { ro.Absences, err = absences.List(t, "", math.MaxInt); return err })
 	ro.Absences = slices.DeleteFunc(ro.Absences, func(a Absence) bool { return a.Days.To < ro.today })
 	return ro, err
@@ -71,18 +64,30 @@ func (ro *Roster) Holder(r *store.Row) *directory.Account {
 	if r.Handling.Officer == "" {
 		return nil
 	}
-	holder, known := ro.holders[taskOf(r)]
-	if !known {
-		if holder = ro.standIn(r.Handling.Officer); holder != nil && !ro.rights.WorksOn(*holder, *r) {
-			holder = nil
-		}
-		ro.holders[taskOf(r)] = holder
+	if s := ro.standIn(r.Handling.Officer); s.Account != nil && s.may(r) {
+		return s.Account
 	}
-	return holder
+	return nil
 }
 
-// standIn follows deputies to the first who is here today, nil if none is.
-func (ro *Roster) standIn(id directory.AccountID) *directory.Account {
+// Holds tells whether somebody is the Holder of a row.
+func (ro *Roster) Holds(id directory.AccountID, r *store.Row) bool {
+	s := ro.standIn(r.Handling.Officer)
+	return s.Account != nil && s.ID == id && s.may(r)
+}
+
+func (ro *Roster) standIn(officer directory.AccountID) standIn {
+	s, known := ro.holders[officer]
+	if !known {
+		a := ro.present(officer)
+		s = standIn{a, PerTask(func(r store.Row) bool { return ro.rights.WorksOn(*a, r) })}
+		ro.holders[officer] = s
+	}
+	return s
+}
+
+// present follows deputies to the first who is here today, nil if none is.
+func (ro *Roster) present(id directory.AccountID) *directory.Account {
 	for range len(ro.Absences) + 1 {
 		a, planned := ro.AbsenceOf(id)
 		if !planned || !a.Days.Contains(ro.today) {
@@ -105,24 +110,34 @@ func (ro *Roster) AbsenceOf(id directory.AccountID) (Absence, bool) {
 func (ro *Roster) Mine(a directory.Account) func(*store.Row) bool {
 	may := PerTask(func(r store.Row) bool { return ro.rights.WorksOn(a, r) })
 	return func(r *store.Row) bool {
-		if holder := ro.Holder(r); holder != nil {
-			return holder.ID == a.ID
-		}
-		return may(r)
+		return may(r) && (ro.Holds(a.ID, r) || ro.Holder(r) == nil)
 	}
+}
+
+// task is what decides, beside its procedure, who may work on a row.
+type task struct {
+	version             uint32
+	kind                store.RowKind
+	sentBack, elsewhere bool
+	bucket, step        string
 }
 
 // PerTask asks a question about rights only once for rows that are at the same step of one procedure.
 func PerTask(ask func(store.Row) bool) func(*store.Row) bool {
-	answers := map[task]bool{}
+	type answer struct {
+		task
+		yes bool
+	}
+	answers := map[string][]answer{} // a procedure has few tasks: comparing them is faster than hashing them
 	return func(r *store.Row) bool {
-		k := taskOf(r)
-		k.officer = ""
-		yes, known := answers[k]
-		if !known {
-			yes = ask(*r)
-			answers[k] = yes
+		k, known := task{r.ProcVersion, r.Kind, r.SentBack(), r.Elsewhere, r.Bucket, r.Step}, answers[r.Procedure]
+		for i := range known {
+			if known[i].task == k {
+				return known[i].yes
+			}
 		}
+		yes := ask(*r)
+		answers[r.Procedure] = append(known, answer{k, yes})
 		return yes
 	}
 }

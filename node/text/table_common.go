@@ -13,7 +13,7 @@ var common = map[string]phrase{
 	"nav.sign_out":    {"Đăng xuất", "Sign out"},
 	"nav.today":       {"Hôm nay", "Today"},
 	"nav.list":        {"Hồ sơ", "Dossiers"},
-	"nav.outbox":      {"Hộp gửi và kết nối", "Outbox and connection"},
+	"nav.outbox":      {"Hộp gửi", "Outbox"},
 	"fresh.label":     {"Tình trạng kết nối", "Connection"},
 	"fresh.node":      {"Máy chủ %s", "Server of %s"},
 	"fresh.synced":    {"đồng bộ lần cuối %s", "last synced %s"},

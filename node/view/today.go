@@ -89,7 +89,7 @@ func (rd *reading) tally(rows, news []*store.Row) Tally {
 		if out.Buckets[ledger.Bucket(r.Bucket)]++; ledger.Late(r, rd.now) {
 			out.Overdue++
 		}
-		if rd.holderOf(r) == rd.actor.ID {
+		if rd.roster.Holds(rd.actor.ID, r) {
 			out.Held++
 		}
 	}

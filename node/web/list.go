@@ -139,7 +139,7 @@ func (h *listPages) addTabs(c *call, a directory.Account, l listing, out *page.L
 		if !here && (q.Taken && !h.taker.TookOver() || q.News && n == 0) {
 			continue
 		}
-		tab := page.View{Label: c.l.T(q.label), URL: listURL(c, q.name) + scope, N: n, Here: here}
+		tab := page.View{Label: c.l.T("work.tab_" + q.name), URL: listURL(c, q.name) + scope, N: n, Here: here}
 		if out.Views = append(out.Views, tab); here && q.count(own) != q.count(all) {
 			at := l.at.firstPage().with("holder", "")
 			out.Scopes = []page.View{

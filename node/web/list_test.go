@@ -78,6 +78,9 @@ func TestColleaguesShareAList(t *testing.T) {
 	binh.get("/vi/desk").sees("Hồ sơ tôi đang xử lý: 3", "Vắng từ 25/11/2026", "Mới được phân công")
 	an.link("/back").fill("/back").link("view=open&holder=id-an").sees("3 hồ sơ")
 	an.get(first).link("/assign").fill("/assign", "to", "none").sees("Người xử lý: Chưa ai nhận")
+	binh.get(first).sees("đang mở")
+	an.fill("/sign-out")
+	binh.get(first).omits("đang mở")
 }
 
 func TestWorkingThroughAList(t *testing.T) {

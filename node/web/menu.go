@@ -50,7 +50,7 @@ func newDeskMenu(o *office.Office) *deskMenu {
 		{menuMoney, "bl.title", "/desk/receipts", nil},
 		{menuLead, "figures.title", "/desk/figures", o.Figures.MaySee},
 		{menuLead, "opinions.title", "/desk/opinions", o.Rights.Leads},
-		{menuOffice, "nav.outbox", "/desk/outbox", nil},
+		{menuOffice, "outbox.title", "/desk/outbox", nil},
 		{menuOffice, "keys.title", "/desk/keys", o.Rights.Leads},
 		{menuOffice, "data.title", "/desk/data", nil},
 	}}

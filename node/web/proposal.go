@@ -26,6 +26,7 @@ type proposalPages struct {
 	drafts       *proposal.Drafts
 	queue        *proposal.Queue
 	made         *madeFiles
+	trails       *trails
 	dossierPages interface {
 		load(*call, directory.Account) (view.Dossier, error)
 	}
@@ -38,7 +39,7 @@ const (
 
 func (s *site) wireProposals(o *office.Office, n Node) {
 	q := &o.Proposals
-	s.proposals = &proposalPages{drafts: q.Drafts, queue: q, made: s.made, dossierPages: s.dossiers}
+	s.proposals = &proposalPages{drafts: q.Drafts, queue: q, made: s.made, dossierPages: s.dossiers, trails: s.trails}
 	s.signing = &signingPages{queue: q, team: &o.Team, batches: newRepeats()}
 	s.templates = &templatePages{templates: q.Drafts.Templates, made: s.made, procedures: n.Procedures}
 	s.dossiers.proposals = s.proposals

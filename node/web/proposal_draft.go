@@ -45,8 +45,12 @@ func (x *proposalCall) showDraft(v url.Values, faults []page.Problem) error {
 		Hidden: []page.Row{{Label: "version", Value: fmt.Sprintf("%d.%d", k.Proposal.Version, k.Checks)}},
 		Buttons: []page.ProposalButton{
 			{Label: x.l.T("proposal.save")},
-			{Label: x.l.T("proposal.propose"), Action: x.url("/draft?propose"), Main: true},
+			{Label: x.l.T("proposal.propose"), Action: x.url("/draft?propose"), Main: true, Key: "S"},
 		},
+	}
+	if x.around.Next != "" {
+		next := page.ProposalButton{Label: x.l.T("work.propose_next"), Action: x.url("/draft?propose&onward"), Key: "X"}
+		form.Buttons = append(form.Buttons, next)
 	}
 	if last != "" {
 		page.Named(form.Fields, "number").Hint = x.l.T("proposal.last_number", last)
@@ -96,7 +100,7 @@ func (x *proposalCall) save() error {
 	if k, err := x.drafts.Case(x.actor, x.shown.Chain); err == nil && len(k.Proposal.Doubts) > 0 {
 		return x.seeDone(deskPath(x.shown)+"/draft", "proposed") // the specialist sees them first
 	}
-	return x.seeDone(deskPath(x.shown), "proposed")
+	return x.trails.seeDone(x.call, x.actor, x.shown, "proposed")
 }
 
 // saveEdit leaves the form's file unread, so that it stays chosen if something else is wrong.

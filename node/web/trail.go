@@ -152,3 +152,13 @@ func (ts *trails) seeDone(c *call, a directory.Account, v view.Dossier, done str
 
 // goesOnward tells whether a form was sent by its button for the next dossier.
 func goesOnward(c *call) bool { return c.r.URL.Query().Has("onward") }
+
+// leaving notes that who signs out has no dossier open.
+func (ts *trails) leaving(gt *gate, signOut handler) handler {
+	return func(c *call) error {
+		if s, ok := gt.session(c); ok {
+			ts.presence.Leave(s.Account)
+		}
+		return signOut(c)
+	}
+}
