@@ -10,7 +10,10 @@ import (
 
 // Directory judges a server of the directory, and what it knows of the others and of the offices.
 func Directory(s server.Status, now time.Time) []Finding {
-	return []Finding{running(s.Version, s.Started, now), tables(s), address(s), Servers(s), upgrades(s), Edition(s), calendar(s.Calendar), logs(s.Nodes, now), offices(s.Nodes)}
+	return append([]Finding{
+		running(s.Version, s.Started, now), tables(s), address(s), Servers(s), upgrades(s), Edition(s),
+		calendar(s.Calendar), logs(s.Nodes, now), offices(s.Nodes),
+	}, contacts(s.NoContact)...)
 }
 
 func tables(s server.Status) Finding {

@@ -183,7 +183,7 @@ func (e *editor) lintAnnexes(ctx context.Context, std stdio, paths []string) err
 	if err != nil {
 		return err
 	}
-	return e.printLint(std, len(files), annexFindings(files, t))
+	return e.printLint(std, t, len(files), annexFindings(files, t))
 }
 
 func (e *editor) diffAnnexes(ctx context.Context, std stdio, paths []string, against, from string) error {

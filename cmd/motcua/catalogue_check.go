@@ -7,6 +7,7 @@ import (
 	"slices"
 	"strings"
 
+	"motcua/directory"
 	"motcua/directory/catalogue"
 	"motcua/directory/search"
 )
@@ -33,7 +34,7 @@ func catalogueLintCommand() *command {
 		bar := newBar(std, e.say("kiểm tra", "checking"), len(cat.Entries))
 		found := catalogue.Lint(cat, t, checkForm, bar.at)
 		bar.end()
-		return e.printLint(std, len(cat.Entries), append(found, search.LintSynonyms(cat, t)...))
+		return e.printLint(std, t, len(cat.Entries), append(found, search.LintSynonyms(cat, t)...))
 	}
 	return c
 }
@@ -45,11 +46,13 @@ func orUsage(err error, c *command) error {
 	return usagef("%s: name a file, as in: %s", c.name, strings.Split(c.example, "\n")[0])
 }
 
-func (e *editor) printLint(std stdio, records int, found []catalogue.Finding) error {
+func (e *editor) printLint(std stdio, t catalogue.Tables, records int, found []catalogue.Finding) error {
+	lacking := directory.WithoutContact(t.On, t.Offices...)
 	errs, warnings, marks := catalogue.Count(found, catalogue.Error), catalogue.Count(found, catalogue.Warning), catalogue.Count(found, catalogue.Check)
 	if *e.json {
 		err := printJSON(std.out, map[string]any{
 			"records": records, "errors": errs, "warnings": warnings, "to_check": marks, "findings": e.jsonFindings(found), "summary": catalogue.TallyOf(found),
+			"offices_without_contact": append([]directory.OfficeCode{}, lacking...),
 		})
 		if err != nil {
 			return err
@@ -60,6 +63,7 @@ func (e *editor) printLint(std stdio, records int, found []catalogue.Finding) er
 		}
 		fmt.Fprintf(std.out, e.say("%d bản ghi: %d lỗi, %d cảnh báo, %d mục cần kiểm tra\n", "%d records: %d errors, %d warnings, %d marks to check\n"), records, errs, warnings, marks)
 		e.printTally(std.out, found)
+		e.printWithoutContact(std, lacking)
 	}
 	if errs > 0 {
 		return fmt.Errorf("lint: %d errors: each is named above with its place; mend them and lint again", errs)

@@ -13,6 +13,7 @@ type planner func(codes []directory.OfficeCode) (changes.ChangeOffices, error)
 func officeChangeCommands() []*command {
 	return append([]*command{
 		officeOpenCommand(), officeRenameCommand(), officeMoveCommand(), officeCloseCommand(), officeMergeCommand(), officeSplitCommand(),
+		officeContactCommand(),
 		officeListCommand(), officeShowCommand(), levelAddCommand(), levelCloseCommand(), levelListCommand(),
 	}, reviseCommands()...)
 }

@@ -261,6 +261,7 @@ func officeShowCommand() *command {
 func printOffice(w io.Writer, chart server.Chart, o directory.Office) {
 	t := tabwriter.NewWriter(w, 0, 0, 2, ' ', 0)
 	fmt.Fprintf(t, "office\t%s\nlevel\t%s\nunit\t%s\nthere\t%s\n", o.Code, o.Level, dash(o.Unit), period(o.Valid))
+	fmt.Fprintf(t, "phone\t%s\naddress\t%s\n", dash(o.Phone), dash(o.Address.VI))
 	for _, n := range o.Names {
 		fmt.Fprintf(t, "name\t%s\t%s\n", n.Text.VI, period(n.Valid))
 	}

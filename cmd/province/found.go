@@ -223,11 +223,14 @@ func demoName(i int) string {
 	return family[i%len(family)] + " " + given[i%len(given)]
 }
 
-// withPhones gives the offices a number for their pages and sheets. Nobody has it: no local number begins with 0.
+// withPhones gives the offices a number and an address. Nobody has that number: no local one begins with 0.
 func withPhones(offices []directory.Office) []directory.Office {
 	offices = slices.Clone(offices)
 	for i := range offices {
 		offices[i].Phone = "0258 000 0000"
+		if name := offices[i].Names[0].Text; offices[i].Address.VI == "" {
+			offices[i].Address = directory.Text{VI: "Trụ sở " + name.VI, EN: "At the seat of the " + name.In("en")}
+		}
 	}
 	return offices
 }

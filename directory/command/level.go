@@ -14,6 +14,7 @@ package command
 //	   accounts with a passport or a foreign telephone number: see LevelAbroad
 //	   an office's admin makes accounts: see AddColleague
 //	   people end their sessions at every office: see EndSessions; accounts have proofs: see LevelProofs
+//	   offices get another telephone number or address: see LevelContact
 //	   the catalogue has annexes: see LevelAnnex; offices tell what was sought in vain: see ReportSought
 const Level = 6
 

@@ -38,6 +38,9 @@ type OfficeChange struct {
 	Parent directory.OfficeCode `cbor:"6,keyasint,omitempty" json:"parent,omitempty"`
 	// Others are the successors of an office that closes.
 	Others []directory.OfficeCode `cbor:"7,keyasint,omitempty" json:"others,omitempty"`
+	// Phone and Address are how the office is reached; one that is empty stays as it is.
+	Phone   string         `cbor:"180,keyasint,omitempty" json:"phone,omitempty"`
+	Address directory.Text `cbor:"181,keyasint,omitzero" json:"address,omitzero"`
 }
 
 // LevelChange opens a level, which is given, or closes or revises the one of the id.
@@ -103,6 +106,8 @@ func (o OfficeChange) validate() error {
 		if o.Name.VI == "" || len(o.Name.VI) > maxName || len(o.Name.EN) > maxName || len(o.Place.VI) > maxName || len(o.Place.EN) > maxName {
 			return fmt.Errorf("office %s: no Vietnamese name, or one of over %d bytes", o.Office, maxName)
 		}
+	case directory.ActContact:
+		return o.validateContact()
 	case directory.ActMove:
 		if o.Parent != "" {
 			return o.Parent.Validate()

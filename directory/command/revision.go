@@ -39,6 +39,9 @@ func (c *ChangeOffices) Revision() directory.ActKind {
 
 // Level is LevelRevise for every revision but the cancelling of named offices.
 func (c *ChangeOffices) Level() uint32 {
+	if slices.ContainsFunc(c.Offices, OfficeChange.setsContact) {
+		return LevelContact
+	}
 	ofLevel := slices.ContainsFunc(c.Levels, func(l LevelChange) bool { return l.Kind.Revises() })
 	if k := c.Revision(); c.All != "" || ofLevel || k != "" && k != directory.ActCancel {
 		return LevelRevise

@@ -41,6 +41,8 @@ type Status struct {
 	Nodes       []NodeStatus   `json:"nodes"`
 	// Calendar tells how far the calendar of working days reaches.
 	Calendar directory.CalendarReach `json:"calendar"`
+	// NoContact are the open offices without a telephone number or an address.
+	NoContact []directory.OfficeCode `json:"noContact,omitempty"`
 	// Fingerprint is what the province publishes, so that outsiders can check evidence.
 	Fingerprint directory.Fingerprint `json:"fingerprint"`
 }
@@ -210,6 +212,9 @@ func (s *Server) Status() (Status, error) {
 			return err
 		}
 		out.Calendar = c.Reach(directory.DateOf(s.cfg.Now()))
+		if out.NoContact, err = state.WithoutContact(r, directory.DateOf(s.cfg.Now())); err != nil {
+			return err
+		}
 		nodes, err = state.Nodes(r)
 		return err
 	})

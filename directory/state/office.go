@@ -29,6 +29,12 @@ func ChartOf(r Reader) (Chart, error) {
 	return c, errors.Join(errO, errL)
 }
 
+// WithoutContact is [directory.WithoutContact] for all offices.
+func WithoutContact(r Reader, on directory.Date) ([]directory.OfficeCode, error) {
+	offices, err := list[directory.Office](r, "office/")
+	return directory.WithoutContact(on, offices...), err
+}
+
 // Find returns an office by its code.
 func (c Chart) Find(code directory.OfficeCode) (directory.Office, bool) {
 	o, ok := c.Offices[code]

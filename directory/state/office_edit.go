@@ -1,6 +1,7 @@
 package state
 
 import (
+	"cmp"
 	"slices"
 	"time"
 
@@ -74,6 +75,10 @@ func (e *editor) office(c command.OfficeChange) error {
 	}
 	var err error
 	switch c.Kind {
+	case directory.ActContact:
+		o.Phone, o.Address = cmp.Or(c.Phone, o.Phone), cmp.Or(c.Address, o.Address)
+		e.chart.Offices[o.Code] = o
+		return nil
 	case directory.ActRename:
 		err = e.rename(&o, c)
 	case directory.ActMove:

@@ -104,7 +104,7 @@ func PreviewOffices(r Reader, cmd *command.ChangeOffices, at int64) (OfficePrevi
 
 // opensOnly tells whether nothing changes that was there: what is entered late is no rewriting of what was.
 func opensOnly(cmd *command.ChangeOffices) bool {
-	other := func(k directory.ActKind) bool { return k != directory.ActOpen }
+	other := func(k directory.ActKind) bool { return k != directory.ActOpen && k != directory.ActContact }
 	return !slices.ContainsFunc(cmd.Offices, func(o command.OfficeChange) bool { return other(o.Kind) }) &&
 		!slices.ContainsFunc(cmd.Levels, func(l command.LevelChange) bool { return other(l.Kind) })
 }

@@ -51,6 +51,8 @@ type Status struct {
 	Data upkeep.Report `json:"data"`
 	// Calendar tells how far the calendar of working days reaches that this node has.
 	Calendar directory.CalendarReach `json:"calendar"`
+	// NoContact names this office if the directory has no telephone number or address of it.
+	NoContact []directory.OfficeCode `json:"noContact,omitempty"`
 	// Unsent is all that waits, oldest first; Refused all that its recipients will never take, newest first.
 	Unsent  []Unsent  `json:"unsent"`
 	Refused []Refused `json:"refused"`
@@ -76,6 +78,8 @@ func (n *Server) Status() (Status, error) {
 	}
 	s.Signing = n.office.Signing.Status(context.Background())
 	s.Keys.Revoked = n.Revoked()
+	here, _ := n.replica.Office(n.office.Code)
+	s.NoContact = directory.WithoutContact(n.office.Today(), here)
 	days, _ := n.replica.Calendar()
 	s.Calendar = days.Reach(directory.DateOf(n.cfg.Now()))
 	for _, name := range n.link.Connected() {
