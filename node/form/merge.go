@@ -78,7 +78,7 @@ func (f *Form) Sound(answers, before []byte, problems []Problem) []byte {
 	}
 	known, _ := parse(before)
 	for _, p := range problems {
-		if old, ok := known[p.Field]; ok && out[p.Field] != nil {
+		if old, ok := known[p.Field]; ok && answered(out[p.Field]) {
 			out[p.Field] = old
 		} else {
 			delete(out, p.Field)

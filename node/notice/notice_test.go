@@ -361,7 +361,8 @@ func TestWordsOfEveryNews(t *testing.T) {
 			}
 		}
 	}
-	if got, want := asked.Short(), "UBND xa Dien An: Ho so H32.22693-261118-0001 can bo sung, cham nhat ngay 04/12/2026. Xem: https://dien-an.example.vn/vi/track"; got != want {
+	if got, want := asked.Short(), "UBND xa Dien An: Ho so H32.22693-261118-0001 can bo sung, cham nhat ngay 04/12/2026. "+
+		"Gui qua mang hoac tai quay. Xem: https://dien-an.example.vn/vi/track"; got != want {
 		t.Errorf("%q, want %q", got, want)
 	}
 	if notice.SMS.Reachable("02583850123") || !notice.SMS.Reachable("0905123456") || notice.Email.Reachable("") {

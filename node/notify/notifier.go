@@ -2,6 +2,7 @@ package notify
 
 import (
 	"context"
+	"slices"
 	"time"
 
 	"motcua/crypto/digest"
@@ -92,7 +93,12 @@ func (nt *Notifier) Notices(before, next dossier.State, pl dossier.Plan, e dossi
 		next.Collected.Collector.Authority.Kind == 0 {
 		return nil
 	}
-	return nt.NoticesTo(contactOf(next), next.Chain, next.Head, e.At, news)
+	in := next.Submission.Intake
+	hasSlip := news == notice.Accepted && in != nil && in.Channel != dossier.Postal
+	out = nt.NoticesTo(contactOf(next), next.Chain, next.Head, e.At, news)
+	return slices.DeleteFunc(out, func(n store.Notice) bool {
+		return hasSlip && !nt.Carrier.Takes(notice.Channel(n.Channel), news)
+	})
 }
 
 // NoticesTo tell somebody of an event of a chain or complaint, by each channel that takes the news.

@@ -168,7 +168,7 @@ func TestWhatWaitedIsStillTrueWhenItGoes(t *testing.T) {
 	b := tells(p)
 	b.settle(nil)
 	ctx, root, officer, c := t.Context(), p.Offices[xa], p.Officer(xa), addressed(p)
-	first, second, third := p.Submit(xa, c), p.Submit(xa, c), p.Submit(xa, c)
+	first, second, third := untold(p, c), untold(p, c), untold(p, c)
 	b.die()
 	must(t, root.Acts.Ask(ctx, officer, root.ChainOf(first), officetest.Demand(officetest.NoForm), "a"), root.Acts.Ask(ctx, officer, root.ChainOf(second), officetest.Demand(officetest.NoForm), "b"))
 	tellAll(root, ctx)
@@ -390,10 +390,10 @@ func TestOneMessageHoldsUpNoOther(t *testing.T) {
 		}
 		return nil
 	}
-	code, err := root.Acts.Accept(ctx, officer, p.Submit(xa, trap), "a")
+	code, err := root.Acts.Accept(ctx, officer, untold(p, trap), "a")
 	must(t, err)
 	p.Now = p.Now.Add(time.Minute)
-	_, err = root.Acts.Accept(ctx, officer, p.Submit(xa, c), "b")
+	_, err = root.Acts.Accept(ctx, officer, untold(p, c), "b")
 	must(t, err)
 	tellAll(root, ctx)
 	b.says()

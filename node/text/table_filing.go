@@ -237,6 +237,7 @@ var filing = map[string]phrase{
 	"told.ready.sms":   {"Nhận theo cách đã chọn.", "Get it the way you chose."},
 	"told.stopped.sms": {"Nếu còn cần, hãy nộp lại.", "File again if you need it."},
 	"told.amended.sms": {"Không dùng bản cũ.", "Do not use the earlier one."},
+	"told.duty.sms":    {"Nộp theo thông báo thuế.", "Pay as the tax notice says."},
 	"told.sms_call":    {"ĐT %s.", "Tel. %s."},
 	"told.see.guest": {
 		"Mở hồ sơ bằng mã và số điện thoại: %s",

@@ -22,8 +22,10 @@
 //	/register  /sign-in  /sign-out  /sign-in/{key,national,front}/…  /forgot  …/code/TICKET  …/national
 //	/account/{identity,key}  /account/confirm/{phone,email}  /account/passkeys/ID/remove  /tools/open/TICKET
 //	/drafts/ID  /drafts/ID/form  …/papers  …/papers/remove  …/check  …/submit  …/drop
-//	/submissions/CODE  /submissions/CODE/receipt
 //	/drafts/ID/for  …/for/RELATION  …/reuse  /papers  /mandates  /mandates/{give,take,CODE/end}  /for/ACCOUNT
+//	/drafts/ID/{carry,file,files/BLOB,papers/piece}  /guest  /open  /open/file
+//	/dossiers/bring  /dossiers/CODE/{correct,again,calendar.ics}
+//	/submissions/CODE  /submissions/CODE/receipt  …/receipt.pdf
 //	/account  /account/profile  …/password  …/login  …/sign-ins  …/history  …/pass  /reset
 //	/dossiers/CODE/sheets/KIND  /verify/{sheet,keys,pocket,pocket.js}
 //	/receipts  /receipts/LOOKUP/{pdf,xml}
@@ -37,8 +39,8 @@
 //	/desk/list  /desk/list/{xlsx,many,many/ID}  /desk/next/CHAIN
 //	/desk/team  /desk/team/ID/back  /desk/work/CHAIN/{claim,assign,note}
 //	/desk/sign-in/national  /desk/identity  /desk/tools  …/open/TICKET  …/remove/ID
-//	/desk/counter  /desk/counter/copies  /desk/counter/account
 //	/desk/mandates  /desk/mandates/VISIT  …/give  …/CODE/end
+//	/desk/counter  /desk/counter/copies  /desk/counter/account  /desk/counter/draft  …/ID/BLOB
 //	/desk/outbox  /desk/outbox/{retry,stick,PARCEL/keep}  /desk/hand-over
 //	/desk/submissions/CODE  …/accept  …/refuse
 //	/desk/account  (as at the portal, but for …/login)  …/factors/…  …/recovery  …/codes

@@ -133,7 +133,8 @@ func (h *guestPages) detailsDo(c *call) error {
 		return askGuest(c, typedAll(v), next, faults)
 	}
 	who, err := h.enter(c, person)
-	if err == nil && visiting && (who.Identity == before.Identity || who.Name == before.Name) {
+	mended := who.Identity == before.Identity || strings.HasPrefix(next, c.base()+"/drafts/")
+	if err == nil && visiting && mended {
 		err = h.guests.PassDrafts(c.r.Context(), before, who)
 	}
 	if err != nil {

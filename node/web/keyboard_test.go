@@ -31,6 +31,11 @@ type keyboard struct {
 
 // keyboard signs an officer in and opens the counter.
 func (n *node) keyboard(t *testing.T, login string) *keyboard {
+	return n.inChromium(t).open(counterPath).signIn(login)
+}
+
+// inChromium starts a browser for the pages of a node.
+func (n *node) inChromium(t *testing.T) *keyboard {
 	names := []string{"chromium", "chromium-browser", "google-chrome", "chrome"}
 	i := slices.IndexFunc(names, func(name string) bool { _, err := exec.LookPath(name); return err == nil })
 	if i < 0 && os.Getenv("CI") != "" {
@@ -47,7 +52,7 @@ func (n *node) keyboard(t *testing.T, login string) *keyboard {
 	must(t, chromedp.Do(ctx)) // the browser lives as long as the context of its first action
 	k := &keyboard{t: t, ctx: ctx, base: n.url}
 	k.do(chromedp.EmulateViewport(1366, 768))
-	return k.open(counterPath).signIn(login)
+	return k
 }
 
 func (k *keyboard) signIn(login string) *keyboard {

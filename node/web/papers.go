@@ -2,7 +2,6 @@ package web
 
 import (
 	"context"
-	"slices"
 	"strings"
 
 	"motcua/crypto/digest"
@@ -93,9 +92,10 @@ func (h *paperPages) attach(c *call, who premises.Citizen) error {
 func (h *paperPages) attachFile(c *call, who premises.Citizen, once string, f *uploadReader) (fault string, err error) {
 	ctx, id := c.r.Context(), c.r.PathValue("id")
 	key := strings.Join([]string{"attach", string(who.ID), id, once, f.slot(), f.Name}, "/")
-	namesake := func(x *uploadReader) bool { return x != f && x.Field == f.Field && x.Name == f.Name }
-	if slices.ContainsFunc(c.parts.files, namesake) { // a phone calls every photo image.jpg
-		key += "/" + f.Kept.String()
+	for _, x := range c.parts.files {
+		if x != f && x.Field == f.Field && x.Name == f.Name { // a phone calls every photo image.jpg
+			key = digest.Of([]byte(key + f.Kept.String())).String()
+		}
 	}
 	_, err = h.repeats.once(ctx, key, func() (string, error) {
 		return "", h.drafts.Attach(ctx, who, id, f.slot(), f.upload())

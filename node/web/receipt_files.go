@@ -5,6 +5,7 @@ import (
 	"cmp"
 	"context"
 	"strings"
+	"time"
 
 	ics "github.com/arran4/golang-ical"
 
@@ -73,7 +74,7 @@ func sendCalendar(c *call, t view.Track, offices *lookup) error {
 	e := cal.AddEvent(digest.Of([]byte(key + t.Code)).String()[:32] + "@motcua")
 	e.SetDtStampTime(c.now())
 	e.SetSequence(int(c.now().Unix() / 60))
-	e.SetStartAt(t.Due)
+	e.SetStartAt(t.Due.Truncate(time.Minute))
 	e.SetSummary(c.l.T(key, code))
 	e.SetLocation(place)
 	e.SetDescription(words)
