@@ -55,12 +55,26 @@ func (g *Guests) Open(ctx context.Context, p Proof, hint string) (Opened, error)
 			case directory.NotFound:
 			case directory.NoLeader:
 				unreached = err
+			case "":
+				return g.confirmed(ctx, p, found), nil
 			default:
 				return found, err
 			}
 		}
 	}
 	return Opened{}, cmp.Or[error](unreached, errNoFit)
+}
+
+// confirmed asks the office that answers for a dossier of which this portal has a copy: an account may have claimed
+// it elsewhere. Without an answer, the copy holds.
+func (g *Guests) confirmed(ctx context.Context, p Proof, found Opened) Opened {
+	row, err := g.Portal.OwnRow("open", g.AsCitizen(found.Who), p.Code)
+	if err == nil && row.Root != found.Office {
+		if latest, err := ask(ctx, g.Asker, row.Root, topicOpen, p, g.open); err == nil {
+			found.Who = latest.Who
+		}
+	}
+	return found
 }
 
 // open judges a proof by what this node holds. Each office has tries of its own.

@@ -132,6 +132,7 @@ type Confirmation struct {
 	Fee                     bool // there is one to pay, or may be
 
 	Contacts []Office
+	Complain string // address of the form
 }
 
 func (Confirmation) file() string             { return "confirmation" }

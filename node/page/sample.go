@@ -114,7 +114,8 @@ func (s *sampler) mute(name string, p Page) {
 func sampleMutes(s *sampler) {
 	s.mute("track", Track{Form: Form{Once: "k1"}, Fields: TrackFields(s.l, "", "")})
 	s.mute("search-none", Search{Query: "xyz"})
-	s.mute("confirmation", Confirmation{"N4K7-Q2MX-8RTD", s.draft().Procedure, s.draft().Office, s.now, true, false, nil})
+	s.mute("confirmation",
+		Confirmation{"N4K7-Q2MX-8RTD", s.draft().Procedure, s.draft().Office, s.now, true, false, nil, ""})
 	s.mute("trouble", NewTrouble(s.l, 500))
 }
 

@@ -41,7 +41,9 @@ func sampleFiling(s *sampler) {
 	s.questions(name)
 	s.papers(name)
 	s.checks(name)
-	done := Confirmation{"N4K7-Q2MX-8RTD", s.draft().Procedure, s.draft().Office, s.now, false, true, sampleContacts(s)}
+	done := Confirmation{
+		"N4K7-Q2MX-8RTD", s.draft().Procedure, s.draft().Office, s.now, false, true, sampleContacts(s), "/x",
+	}
 	s.add("confirmation", name, done)
 	s.cut("confirmation-cut", Portal, done)
 	done.Local = true

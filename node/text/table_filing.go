@@ -29,7 +29,7 @@ var filing = map[string]phrase{
 		"Muốn xem mọi hồ sơ mà không cần nhớ mã? Khi ông/bà đăng nhập, hồ sơ sẽ được đưa vào tài khoản.",
 		"Want all your dossiers without their codes? They go into your account when you sign in.",
 	},
-	"notice.claimed": {
+	"notice.in_account": {
 		"Hồ sơ của ông/bà đã được đưa vào tài khoản.",
 		"What you began or filed is in your account.",
 	},

@@ -133,12 +133,12 @@ func (f *visitForm) openBrought() {
 		return
 	}
 	f.values, f.posts = url.Values{"q": {d.Procedure}, "channel": {"assisted"}, "look": {"1"}}, true
-	if d.For == nil {
-		fillPerson(f.values, "", *d.Person)
+	subject := f.draft.subject()
+	subject.Address = cmp.Or(d.Delivery.Address, subject.Address) // a counter posts to the one address that it has
+	if fillPerson(f.values, "", subject); d.For == nil {
 		return
 	}
 	right := d.For.Filer.Authority
-	fillPerson(f.values, "", d.For.Subject)
 	fillPerson(f.values, "filer-", *d.Person)
 	maps.Copy(f.values, url.Values{"for": {"another"}, "relation": {right.Relation}, "right-number": {right.Number}})
 	if right.Date.Validate() == nil {
@@ -165,10 +165,7 @@ func (f *visitForm) askBrought() {
 	if d.id == "" {
 		return
 	}
-	who := *d.Person
-	if d.For != nil {
-		who = d.For.Subject
-	}
+	who := d.subject()
 	other := who.Name != "" && who.Identity != f.subject.Identity && !persons.SameName(who.Name, f.subject.Name)
 	if other || d.Procedure != f.procedure.Code {
 		f.forget(formPrefix)
@@ -179,6 +176,9 @@ func (f *visitForm) askBrought() {
 	if questions, err := form.Compile(f.procedure.Form); err == nil && f.another {
 		f.values.Set("office", d.Office)
 		f.values.Set("return", d.Delivery.Method)
+		if d.Delivery.Desk != string(f.call.here) {
+			f.values.Set("return_at", d.Delivery.Desk)
+		}
 		for id, value := range savedValues(f.l, questions, d.Answers) {
 			f.values.Set(formPrefix+id, value)
 		}
@@ -208,6 +208,13 @@ func (f *visitForm) askBroughtPapers(requirement string) (some bool) {
 		}
 	}
 	return some
+}
+
+func (d broughtDraft) subject() dossier.Applicant {
+	if d.For != nil {
+		return d.For.Subject
+	}
+	return *d.Person
 }
 
 func (d broughtDraft) has(requirement string) bool {

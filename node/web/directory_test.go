@@ -1,6 +1,7 @@
 package web
 
 import (
+	"cmp"
 	"context"
 	"errors"
 	"maps"
@@ -69,6 +70,7 @@ var allOffices, allProcedures = sync.OnceValue(khanhhoa.Offices), sync.OnceValue
 func (p *province) Office(c directory.OfficeCode) (directory.Office, bool) {
 	for _, o := range allOffices() {
 		if o.Code == c {
+			o.Phone = cmp.Or(p.phones[c], o.Phone)
 			return p.closing(o), true
 		}
 	}

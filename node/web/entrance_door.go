@@ -162,14 +162,22 @@ func (d *doorPages) back(c *call) error {
 		}
 		return goTo(c, trip.In)
 	}
+	var a directory.Account
 	s, ok := d.citizenSession(lent)
 	if ok {
 		_, _ = d.gate.accounts.Account(c.r.Context(), s.Account) // as gate.who does
-		_, ok = d.gate.holds(c, s)
+		a, ok = d.gate.holds(c, s)
 	}
 	if !ok {
 		return goTo(c, trip.Out)
 	}
 	c.setSession(lent, s)
+	done, err := d.gate.claimVisit(c, a)
+	if err != nil {
+		return err
+	}
+	if done != "" {
+		c.tell(trip.In, done)
+	}
 	return goTo(c, trip.In)
 }

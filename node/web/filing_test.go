@@ -8,6 +8,7 @@ import (
 	"strings"
 	"testing"
 
+	"motcua/directory"
 	"motcua/node/filing"
 	"motcua/node/office/officetest"
 	"motcua/replication"
@@ -24,6 +25,7 @@ var submissionCode = regexp.MustCompile(`[0-9A-Z]{4}-[0-9A-Z]{4}-[0-9A-Z]{4}`)
 func filingProvince(t *testing.T) *province {
 	p := newProvince(t)
 	p.staff("xa", commune)
+	p.phones = map[directory.OfficeCode]string{commune: "0258 000 0001"}
 	for _, n := range p.nodes {
 		n.Filing.Pointers.Offices = func() []replication.Name {
 			return []replication.Name{p.nodes[commune].Self(), p.nodes[district].Self(), p.nodes[island].Self()}
@@ -59,14 +61,6 @@ func (b *browser) opens(code, phone string) *browser {
 	return b.get("/vi/track").link("/open").fill("/open", "code", code, "phone", phone)
 }
 
-func (b *browser) omits(words string) *browser {
-	b.t.Helper()
-	if strings.Contains(b.text(), words) {
-		b.t.Fatalf("%s says %q: %s", b.path, words, b.text())
-	}
-	return b
-}
-
 // hasThePaper fails unless the first file of the page is the one that was uploaded.
 func (b *browser) hasThePaper() *browser {
 	b.t.Helper()
@@ -81,7 +75,7 @@ func TestFilingWithoutAnAccount(t *testing.T) {
 	at, code := p.nodes[district].asGuest(t).drafts()
 	must(t, p.nodes[district].Filing.Pointers.Announce(t.Context()))
 	hai := p.nodes[island].browser(t).opens(strings.ToLower(code), "+84 905.123.456").sees(code)
-	hai.get(at + "/check").hasThePaper().fill("/submit").sees(code)
+	hai.get(at+"/check").hasThePaper().fill("/submit").sees(code, p.phones[commune])
 	if !strings.HasPrefix(hai.link("receipt.pdf").body, "%PDF") {
 		t.Errorf("the receipt is no PDF: %d", hai.status)
 	}
@@ -93,7 +87,7 @@ func TestFilingWithoutAnAccount(t *testing.T) {
 	}
 	third := p.nodes[district].browser(t)
 	third.opens(code, "0915123456").says("Không có hồ sơ nào khớp").opens(firstCode, haiPhone).says("12 chữ và số. ")
-	third.opens(code, haiPhone).sees(firstCode, "Nguyễn Thị Tư").hasThePaper()
+	third.opens(code, haiPhone).sees(firstCode, "Nguyễn Thị Tư", p.phones[commune]).hasThePaper()
 	if tab := *third; !strings.HasPrefix(tab.link("/sheets/").body, "%PDF") {
 		t.Errorf("the official receipt is no PDF: %d", tab.status)
 	}
@@ -102,6 +96,10 @@ func TestFilingWithoutAnAccount(t *testing.T) {
 	}
 	third.get("/vi/").fill("/sign-out").get("/vi/dossiers/" + code).omits("Nguyễn")
 
+	third.get("/vi/track").fill("/track", "code", firstCode, "last", "3456").sees(p.phones[commune]).omits(code)
+	third.fill("/track", "calendar", "true").says("DTSTART:20261202T020000Z")
+
+	hai = p.nodes[commune].browser(t).opens(code, haiPhone)
 	hai.get("/vi/dossiers").link("/register").fill("/register", "login", "hai.nguyen", "password", password)
 	hai.sees("đã được đưa vào tài khoản", firstCode)
 	p.carry()

@@ -81,7 +81,7 @@ func (gt *gate) claimVisit(c *call, a directory.Account) (done string, _ error) 
 func claimNotice(err error) string {
 	switch directory.CodeOf(err) {
 	case "":
-		return "claimed"
+		return "in_account"
 	case directory.Conflict:
 		return "unclaimed"
 	}

@@ -55,7 +55,7 @@ func (h *myPages) confirmation(c *call, who premises.Citizen) error {
 	}
 	return c.show(page.Confirmation{
 		Code: v.Alias, Procedure: c.in(v.Procedure.Name), Office: c.name(v.Office), At: v.Submitted.Time(), Local: v.Office.Code == c.here, Fee: !v.Procedure.Free(),
-		Contacts: h.lookup.contacts(c, v.Office),
+		Contacts: h.lookup.contacts(c, v.Office), Complain: complainURL(c, v.Alias, v.Office.Code),
 	})
 }
 

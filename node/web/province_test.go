@@ -42,6 +42,7 @@ const (
 type province struct {
 	annexes []directory.Annex
 	sought  []directory.Sought
+	phones  map[directory.OfficeCode]string
 	persons officetest.PersonTables
 
 	*replicationtest.Book
