@@ -18,7 +18,7 @@ func accountMessages(t testing.TB) map[string][]byte {
 	phone := "0905000001"
 	body := marshal(t, &command.EditAccount{ID: "a1", By: command.By{Actor: directory.Actor{Account: "a1"}, Proof: "v"}, Profile: command.Profile{Phone: &phone}})
 	return map[string][]byte{
-		"entry":        marshal(t, Entry{SignIn{Login: "an.nguyen", Verifier: "v"}, device}),
+		"entry":        marshal(t, Entry{SignIn{Login: "an.nguyen", Verifier: "v"}, device, nil}),
 		"entry-old":    marshal(t, Entry{SignIn: SignIn{Login: "an.nguyen", Verifier: "v"}}),
 		"change":       marshal(t, AccountChange{command.KindEditAccount, body}),
 		"reset":        marshal(t, Reset{Login: "an.nguyen", Code: "ABCD-EFGH-JKMN-PQRS", Verifier: "v"}),

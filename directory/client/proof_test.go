@@ -1,0 +1,37 @@
+package client
+
+import (
+	"context"
+	"testing"
+	"testing/synctest"
+
+	"motcua/crypto/wire"
+	"motcua/directory"
+	"motcua/directory/directorytest"
+	"motcua/replication/link"
+)
+
+func TestPeopleSignInAtServersThatKnowNoProofs(t *testing.T) {
+	synctest.Test(t, func(t *testing.T) {
+		node, server, _ := pairOf(t)
+		server.Handle(Protocol, link.Known, func(_ context.Context, _ link.Caller, s *link.Stream) {
+			var q Request
+			var entry struct {
+				SignIn SignIn `cbor:"1,keyasint"`
+			}
+			switch s.Receive(&q, MaxRequest); {
+			case q.Op == OpParams:
+				s.Send(Response{Body: marshal(t, "params")})
+			case q.Op == OpEnter && wire.Unmarshal(q.Body, &entry) == nil:
+				s.Send(Response{Body: marshal(t, directory.Account{Login: entry.SignIn.Login})})
+			default:
+				s.Send(Response{Failure: directory.Errorf("answer", directory.Newer, "upgrade this server")})
+			}
+		})
+		derive := func(context.Context, string) (string, error) { return "verifier", nil }
+		a, err := New(node, members{directorytest.Member(1)}).SignIn(t.Context(), "0905000123", derive)
+		if err != nil || a.Login != "0905000123" {
+			t.Errorf("a login that looks like a telephone number: %q, %v", a.Login, err)
+		}
+	})
+}
