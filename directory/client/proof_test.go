@@ -14,6 +14,8 @@ import (
 func TestPeopleSignInAtServersThatKnowNoProofs(t *testing.T) {
 	synctest.Test(t, func(t *testing.T) {
 		node, server, _ := pairOf(t)
+		defer server.Close()
+		defer node.Close()
 		server.Handle(Protocol, link.Known, func(_ context.Context, _ link.Caller, s *link.Stream) {
 			var q Request
 			var entry struct {
