@@ -32,7 +32,6 @@ var newsOf = map[act.Kind]News{
 	act.Received:       NewsArrived,
 	act.Noted:          NewsBack,
 	act.Supplemented:   NewsReply,
-	act.Revised:        NewsReply,
 	act.Answered:       NewsAnswer,
 	act.Lapsed:         NewsAnswer,
 	act.Progressed:     NewsProgress,
