@@ -145,6 +145,11 @@ func TestWhatIsMissingIsAskedForAndBrought(t *testing.T) {
 	g.post(at+"/complete", `{"answers": {"reason": "khác"}}`).is(400, "errors.0.pointer", "/answers/reason")
 	g.post(at+"/stop", `{"cause": "unanswered"}`).is(409, "rule", string(dossier.RuleInTime))
 	g.post(at+"/stop", `{"cause": "withdrawn", "reason": "xin rút"}`).is(200, "status", "stopped")
+	g.post(at+"/reopen", `{"reason": "dừng nhầm"}`).is(200, "status", "processing")
+	g.post(at+"/delivery", `{"method": "post"}`).is(409, "rule", "delivery")
+	g.post(at+"/delivery", `{"method": "post", "address": "12 Trần Phú"}`).is(200)
+	g.get(at).is(200, "delivery.address", "12 Trần Phú")
+	g.post(at+"/discontinue", `{"ground": "duplicate", "reason": "trùng"}`).is(200, "status", "stopped")
 }
 
 func TestAFeeIsChargedPaidAndRefunded(t *testing.T) {

@@ -42,6 +42,8 @@ type dossierDetail struct {
 	Outcome        string    `json:"outcome,omitempty" doc:"approved or rejected."`
 	Reason         string    `json:"reason,omitempty" doc:"Of the decision or refusal."`
 
+	Delivery deliveryChoice `json:"delivery,omitzero" doc:"How the result is to be returned."`
+
 	Applicant person          `json:"applicant,omitzero" doc:"The person concerned."`
 	Filer     person          `json:"filer,omitzero" doc:"Who handed it in for that person."`
 	Answers   json.RawMessage `json:"answers,omitempty" doc:"By the procedure's form. A form on paper may have none."`
@@ -212,7 +214,8 @@ func (c *call) detailOf(v view.Dossier) dossierDetail {
 		Submitted: local(v.Submitted.Time()), Accepted: local(v.Accepted.Time()), Decided: local(v.Decided.Time()),
 		Returned: local(v.Returned.Time()), Outcome: outcomes[v.Outcome], Reason: c.private(v.Reason),
 		Applicant: c.personOf(v.Applicant), Answers: json.RawMessage(c.private(string(v.Answers))),
-		Papers: each(v.Papers, c.fileOf), Results: each(v.Results, c.fileOf),
+		Delivery: c.deliveryOf(v),
+		Papers:   each(v.Papers, c.fileOf), Results: each(v.Results, c.fileOf),
 		Wants: each(v.Ask.Wants, c.wantOf), ReplyUntil: local(v.Ask.Until.Time()), Bill: billOf(v.Bill, v.Fees),
 		Exchanges: each(v.Exchanges, c.exchangeOf), Parts: each(v.Parts, partialResultOf),
 		Steps: each(v.Steps, stepOf), History: each(v.History, c.lineOf), Allowed: []string{},

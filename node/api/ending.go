@@ -5,6 +5,7 @@ import (
 	"motcua/directory/input"
 	"motcua/node/delivery"
 	"motcua/node/dossier"
+	"motcua/node/view"
 )
 
 var stopGrounds = map[dossier.Cause]string{
@@ -31,13 +32,18 @@ func (x *actCall) reopen(in reopenInput) error {
 	return x.service.office.Endings.Reopen(x.ctx, x.actor, x.row.Chain, in.From, input.Text(in.Reason), x.token)
 }
 
-type deliveryInput struct {
+type deliveryChoice struct {
 	Method  string `json:"method" enum:"desk,post,electronic"`
 	Desk    string `json:"desk,omitempty" doc:"The code of the office, where it is collected at another."`
 	Address string `json:"address,omitempty" doc:"Required for the post."`
 }
 
-func (x *actCall) chooseDelivery(in deliveryInput) error {
+func (c *call) deliveryOf(v view.Dossier) deliveryChoice {
+	d := v.Delivery.Wished(v.Applicant, v.Intake)
+	return deliveryChoice{d.Method, d.Desk, c.private(d.Address)}
+}
+
+func (x *actCall) chooseDelivery(in deliveryChoice) error {
 	d := dossier.Delivery{Method: in.Method, Desk: input.Code(in.Desk), Address: input.Line(in.Address)}
 	return x.service.office.Returns.Choose(x.ctx, x.actor, x.row.Chain, d, x.token)
 }

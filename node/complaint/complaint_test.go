@@ -138,7 +138,8 @@ func TestCount(t *testing.T) {
 
 func TestAProvincePromisesLess(t *testing.T) {
 	with := func(days string) []byte { return bytes.Replace(complaint.Builtin(), []byte("15"), []byte(days), 1) }
-	if len(complaint.Lint(with("10"), catalogue.Tables{})) != 0 || len(complaint.Lint(with("0"), catalogue.Tables{})) != 1 {
+	if len(complaint.Lint(with("10"), catalogue.Tables{})) != 0 ||
+		len(complaint.Lint(with("0"), catalogue.Tables{})) != 1 {
 		t.Error("the lint does not tell ten days from none")
 	}
 	p := officetest.NewProvince(t)

@@ -2,6 +2,7 @@ package delivery
 
 import (
 	"bytes"
+	"cmp"
 	"context"
 	"errors"
 	"fmt"
@@ -39,6 +40,9 @@ type Offer struct {
 	Unsettled   bool                 `cbor:"8,keyasint,omitempty"`  // the fee is
 	Owed        uint64               `cbor:"9,keyasint,omitempty"`  // đồng
 	Reopenings  int                  `cbor:"10,keyasint,omitempty"` // after one, the same result is handed out again
+	// Parts are the steps whose results these are, while the rest of the dossier goes on.
+	Parts   []string         `cbor:"11,keyasint,omitempty"`
+	OnPaper []directory.Text `cbor:"12,keyasint,omitempty"` // results that have no file, such as a card
 }
 
 // Files are the results, and then the sheets.
@@ -61,8 +65,31 @@ func offerOf(t ledger.Tree) (Offer, bool) {
 		Entitled: s.Submission.Entitled(), Outcome: s.Outcome, Results: t.ValidResults(),
 		Unsettled: !bill.Settled(), Owed: bill.Owed(), Reopenings: s.Reopenings,
 	}
-	recalled := s.Outcome == dossier.Approved && len(o.Results) == 0 && len(t.Issues()) > 0
-	return o, t.Plan.StatusIn(s) == dossier.StatusDone && !recalled
+	for _, p := range t.Plan.Parts(s) {
+		if p.Waits() && len(partsOf(t, p.Step).Results) > 0 {
+			o.Parts = append(o.Parts, p.Step)
+		} else if p.Waits() {
+			o.OnPaper = append(o.OnPaper, p.Name)
+		}
+	}
+	if t.Plan.StatusIn(s) != dossier.StatusDone {
+		o.Outcome, o.Results = dossier.Approved, partsOf(t, o.Parts...).Results
+		return o, len(o.Parts) > 0
+	}
+	o.Parts = nil
+	return o, s.Outcome != dossier.Approved || len(o.Results)+len(o.OnPaper) > 0 || len(t.Issues()) == 0
+}
+
+// partsOf has the files of some steps' results that hold and can be handed out early.
+func partsOf(t ledger.Tree, steps ...string) Offer {
+	o := Offer{Outcome: dossier.Approved}
+	for _, is := range t.Issues() {
+		waits := is.Amended.IsZero() && t.Root.PartsReturned[is.Step] == 0 && !t.Root.Ended()
+		if waits && slices.Contains(steps, is.Step) {
+			o.Results = append(o.Results, is.Files...)
+		}
+	}
+	return o
 }
 
 // placed is which desk has which offer of a dossier; zero for none.
@@ -163,6 +190,7 @@ type Handed struct {
 	Collected dossier.Collected `cbor:"3,keyasint"`
 	Unpaid    string            `cbor:"4,keyasint,omitempty"`
 	Looks     []sheet.Look      `cbor:"5,keyasint,omitempty"`
+	Parts     []string          `cbor:"6,keyasint,omitempty"` // as in the offer
 }
 
 // TakeHanded records what another desk has handed out, and ends the dossier if that is the result which holds.
@@ -212,17 +240,21 @@ func (rs *Returns) past(tree ledger.Tree, c dossier.Collected) (chosen, recorded
 	return chosen, recorded
 }
 
-func (rs *Returns) record(ctx context.Context, tree ledger.Tree, m Handed) (ledger.Change, error) {
+func (rs *Returns) record(ctx context.Context, tree ledger.Tree, m Handed) (_ ledger.Change, err error) {
 	b := &ledger.Batch{Held: ledger.Held{Chain: tree.Chain, State: tree.Root, Root: tree.Root, Plan: tree.Plan}}
-	e, err := dossier.Collect(b.State, rs.System(), m.Collected)
-	if err == nil {
-		err = rs.Acts.Add(ctx, b, e)
+	add := func(e dossier.Event, fault error) {
+		if err = cmp.Or(err, fault); err == nil {
+			err = rs.Acts.Add(ctx, b, e)
+		}
 	}
-	if offer, ready := offerOf(tree); err != nil || !ready || offer.result() != m.Result {
-		return b.Change, err
-	}
-	if e, err = dossier.ReturnElsewhere(b.State, b.Plan, rs.System(), m.Unpaid); err == nil {
-		err = rs.Acts.Add(ctx, b, e)
+	add(dossier.Collect(b.State, rs.System(), m.Collected))
+	switch offer, ready := offerOf(tree); {
+	case len(m.Parts) > 0 && partsOf(tree, m.Parts...).result() == m.Result:
+		for _, step := range m.Parts {
+			add(dossier.ReturnPartElsewhere(b.State, rs.System(), step, m.Unpaid))
+		}
+	case ready && len(m.Parts)+len(offer.Parts) == 0 && offer.result() == m.Result:
+		add(dossier.ReturnElsewhere(b.State, b.Plan, rs.System(), m.Unpaid))
 	}
 	return b.Change, err
 }

@@ -83,7 +83,8 @@ func (sh *Shelf) Take(_ context.Context, from string, p Packet) (ledger.Change, 
 		if err != nil || known && (old.Length > p.Length || !sh.Routes.SpeaksFor(from, old.Root)) {
 			return err
 		}
-		same := p.Offer.Reopenings == old.Offer.Reopenings && p.Offer.result() == old.Offer.result()
+		same := p.Offer.Reopenings == old.Offer.Reopenings && p.Offer.result() == old.Offer.result() &&
+			slices.Equal(p.Offer.Parts, old.Offer.Parts)
 		if old.Collected.At > 0 && (p.Offer.Code == "" || same) {
 			old.Length = p.Length
 			return old.put(t)
@@ -200,7 +201,7 @@ func (sh *Shelf) HandOut(
 func (sh *Shelf) handed(a directory.Account, i Item, in Handing) (Handed, error) {
 	who, err := in.Collector.Checked(i.Offer.Entitled)
 	m := Handed{
-		Chain: i.Chain, Result: i.Offer.result(), Unpaid: input.Text(in.Unpaid),
+		Chain: i.Chain, Result: i.Offer.result(), Unpaid: input.Text(in.Unpaid), Parts: i.Offer.Parts,
 		Collected: dossier.Collected{Desk: string(sh.Code), Officer: a.Name, At: sh.Now().UnixMilli(), Collector: who},
 	}
 	switch {

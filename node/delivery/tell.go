@@ -29,8 +29,8 @@ const returned store.Book[Returned] = "delivery/returned" // by chain
 const tellFor = 90 * 24 * time.Hour
 
 // deciders are the other offices that have decided on a dossier.
-func deciders(s dossier.State) (out []string) {
-	for _, c := range s.Children {
+func deciders(requests []dossier.Child) (out []string) {
+	for _, c := range requests {
 		if c.Outcome != 0 && !slices.Contains(out, c.To) {
 			out = append(out, c.To)
 		}
@@ -42,18 +42,19 @@ func deciders(s dossier.State) (out []string) {
 func (rs *Returns) Telling() ledger.Watch {
 	return ledger.Watch{
 		Marks: "delivery/telling", After: []act.Kind{act.Returned, act.Reopened}, Step: rs.tell, Slow: true,
-		Needs: func(s dossier.State) bool { return (s.Ended() || s.Reopenings > 0) && len(deciders(s)) > 0 },
+		Needs: func(s dossier.State) bool { return (s.Ended() || s.Reopenings > 0) && len(deciders(s.Children)) > 0 },
 	}
 }
 
 func (rs *Returns) tell(ctx context.Context, chain digest.Digest) (done bool, err error) {
-	_, s, err := rs.Ledger.ChainHere(chain)
+	tree, err := rs.Ledger.ReadTree("delivery", chain)
 	if err != nil {
 		return false, err
 	}
+	s := tree.Root
 	m := Returned{chain, s.Method, cmp.Or(s.Collected, dossier.Collected{Desk: s.Office, At: s.EndedAt})}
 	done = true
-	for _, office := range deciders(s) {
+	for _, office := range deciders(tree.Requests()) {
 		if office = rs.Routes.Addressee(office); office != string(rs.Code) {
 			_, err := peer.Call[bool](ctx, rs.Asker, office, ReturnedTopic, m)
 			c := directory.CodeOf(err)

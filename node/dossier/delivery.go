@@ -178,7 +178,7 @@ func (b Collected) facts() Facts {
 	c := b.Collector
 	said := []string{c.Name, c.Authority.Relation, c.Authority.Number, b.PostItem}
 	said = slices.DeleteFunc(said, func(s string) bool { return s == "" })
-	return Facts{To: b.Desk, By: b.Officer, Note: strings.Join(said, ", ")}
+	return Facts{To: b.Desk, By: b.Officer, Note: strings.Join(said, " · ")}
 }
 
 // Collect records who took the result. It is allowed in any state: a desk whose line was cut may have handed out a
@@ -198,12 +198,17 @@ func ReturnElsewhere(s State, pl Plan, a Act, note string) (Event, error) {
 	return a.event(s, act.Returned, Returned{Method: AtDesk, Note: note})
 }
 
-func foldCollected(s State, _ Signed, b Collected) (State, error) {
+// ReturnPartElsewhere is ReturnElsewhere for the result of one step. The dossier goes on.
+func ReturnPartElsewhere(s State, a Act, step, note string) (Event, error) {
+	return a.event(s, act.PartReturned, PartReturned{Step: step, Method: AtDesk, Note: note})
+}
+
+func foldCollected(s State, e Signed, b Collected) (State, error) {
 	if s.IsChild {
 		return s, fmt.Errorf("only the root office returns a result: %w", ErrChain)
 	}
 	if !s.Ended() {
-		s.Collected = b
+		s.Collected, s.CollectedIn = b, e.ID()
 	}
 	return s, nil
 }

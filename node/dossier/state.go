@@ -101,10 +101,11 @@ type State struct {
 	Cause       Cause           // of the end without a result
 	Bill        Bill            // what officers have said and recorded of the fee; see Plan.Bill
 
-	Stopping   Stopping
-	Reopenings int
-	Choices    int       // how often the delivery was changed
-	Collected  Collected // zero where the applicant took the result at the root's desk
+	Stopping    Stopping
+	Reopenings  int
+	Choices     int           // how often the delivery was changed
+	Collected   Collected     // zero where the applicant took the result at the root's desk
+	CollectedIn digest.Digest // ID of that event
 
 	// Of a child chain.
 	IsChild bool
@@ -290,6 +291,9 @@ func (s State) reported(_ Signed, _ Reported) (State, error) {
 func (s State) returned(_ Signed, b Returned) (State, error) {
 	if s.IsChild {
 		return s, fmt.Errorf("only the root office returns a result: %w", ErrChain)
+	}
+	if s.Head != s.CollectedIn { // that was of a part, or of another result
+		s.Collected = Collected{}
 	}
 	s.Status, s.Method = StatusReturned, b.Method
 	return s, allAnswered(s)

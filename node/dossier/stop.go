@@ -61,7 +61,7 @@ func (b StopDeclined) facts() Facts { return Facts{Undoes: b.Ask} }
 func (a Act) stop(s State, k act.Kind, b Stopped) (Event, error) {
 	b.Reason = strings.TrimSpace(b.Reason)
 	e, err := a.event(s, k, b)
-	if len(Pending(s)) > 0 {
+	if _, away := s.Open(); away {
 		e.Kind = act.StopAsked
 	}
 	return e, err
@@ -103,8 +103,8 @@ func SettleStop(s State, pl Plan, a Act) (Event, error) {
 	}
 	p := s.Stopping
 	late := pl.StatusIn(s) == StatusDone || s.DecidedAt > 0 && (p.Cause == Withdrawn || s.IsChild)
-	switch {
-	case len(Pending(s)) > 0:
+	switch _, away := s.Open(); {
+	case away:
 		return Event{}, rule(RuleWaiting)
 	case !p.Waits():
 		return Event{}, rule(RuleNoRequest)
@@ -115,6 +115,28 @@ func SettleStop(s State, pl Plan, a Act) (Event, error) {
 	}
 	p.AskedAt = p.At
 	return a.event(s, act.Discontinued, p.Stopped)
+}
+
+// dropQuestions closes the consultations of a chain that stops. A consulted office decides nothing, so no stop waits
+// for it; and its silence must not count as consent if the dossier is reopened.
+func dropQuestions(s State, at int64) State {
+	s.Children = slices.Clone(s.Children)
+	for i := range s.Children {
+		if c := &s.Children[i]; c.Consults() && !c.Noted {
+			c.Noted, c.NotedAt, c.Lapsed = true, at, true
+		}
+	}
+	return s
+}
+
+// ToCallOff are the requests that a stop ends: those for steps while it waits, and then the consultations.
+func ToCallOff(s State) (out []Child) {
+	for _, c := range s.Children {
+		if s.Stopping.Waits() && !c.Noted && !c.Consults() || s.Cause != 0 && c.Lapsed && c.NotedAt == s.EndedAt {
+			out = append(out, c)
+		}
+	}
+	return out
 }
 
 func notStopping(t *attempt) *Rule {
@@ -158,15 +180,15 @@ func foldStopDeclined(s State, _ Signed, b StopDeclined) (State, error) {
 	return s, nil
 }
 
-func foldCalledOff(s State, _ Signed, b Stopped) (State, error) {
+func foldCalledOff(s State, e Signed, b Stopped) (State, error) {
 	if !s.IsChild {
 		return s, fmt.Errorf("only a child is called off: %w", ErrChain)
 	}
 	s.Status, s.Cause, s.Reason, s.Stopping = StatusReported, b.Cause, b.Reason, Stopping{}
-	return s, s.free()
+	return dropQuestions(s, e.Event.At), s.free()
 }
 
-// notedOff takes note of a child that was called off. Its steps remain to be done, should the dossier be reopened.
+// foldNotedOff takes note of a child that was called off. Its steps remain to be done, should the dossier be reopened.
 func foldNotedOff(s State, e Signed, b Noted) (State, error) {
 	i := slices.IndexFunc(s.Children, func(c Child) bool { return c.ID == b.Child && !c.Noted })
 	if i < 0 {
@@ -176,7 +198,8 @@ func foldNotedOff(s State, e Signed, b Noted) (State, error) {
 	c := &s.Children[i]
 	c.Noted, c.NotedAt, c.Head, c.Outcome = true, e.Event.At, b.Head, b.Outcome
 	c.Unfinished = true
-	if s.Stopping.PartEnded = s.Stopping.Waits(); len(Pending(s)) == 0 {
+	s.Stopping.PartEnded = s.Stopping.Waits()
+	if _, away := s.Open(); !away {
 		s.Status = StatusProcessing
 	}
 	return s, nil

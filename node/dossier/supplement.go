@@ -379,7 +379,7 @@ func (s State) stopped(e Signed, b Stopped) (State, error) {
 	}
 	s = s.goesOn(e.Event.At)
 	s.Status, s.Cause, s.Reason, s.Stopping = StatusStopped, b.Cause, b.Reason, Stopping{}
-	return s, s.free()
+	return dropQuestions(s, e.Event.At), s.free()
 }
 
 func (s State) sentBack(_ Signed, b SentBack) (State, error) {

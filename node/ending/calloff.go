@@ -25,25 +25,26 @@ type CallOff struct {
 	Reason string        `cbor:"4,keyasint,omitempty"`
 }
 
-// Watch follows the chains whose stop waits.
+// Watch follows the chains whose stop concerns other offices.
 func (en *Endings) Watch() ledger.Watch {
 	return ledger.Watch{
-		Marks: "ending/stopping", After: []act.Kind{act.StopAsked}, Step: en.step,
-		Needs: func(s dossier.State) bool { return s.Stopping.Waits() },
+		Marks: "ending/stopping", Step: en.step,
+		After: []act.Kind{act.StopAsked, act.Noted, act.Stopped, act.Discontinued, act.CalledOff},
+		Needs: func(s dossier.State) bool { return s.Stopping.Waits() || len(dossier.ToCallOff(s)) > 0 },
 	}
 }
 
 // step tells the offices that have a part, and settles the stop once none has.
 func (en *Endings) step(ctx context.Context, chain digest.Digest) (done bool, err error) {
 	h, err := en.Ledger.Load("stop", chain)
-	if err != nil || !h.State.Stopping.Waits() || !h.State.Holds(string(en.Code)) {
+	if err != nil || !h.State.Holds(string(en.Code)) {
 		return true, err
 	}
-	if open := dossier.Pending(h.State); len(open) > 0 {
-		for _, c := range open {
-			err = errors.Join(err, en.tell(ctx, h.State, c))
-		}
-		return false, err
+	for _, c := range dossier.ToCallOff(h.State) {
+		err = errors.Join(err, en.tell(ctx, h.State, c))
+	}
+	if _, away := h.State.Open(); err != nil || away || !h.State.Stopping.Waits() {
+		return !h.State.Stopping.Waits(), err
 	}
 	e, err := dossier.SettleStop(h.State, h.Plan, en.System())
 	if err != nil {
@@ -60,6 +61,9 @@ func (en *Endings) step(ctx context.Context, chain digest.Digest) (done bool, er
 // tell calls a part off, once.
 func (en *Endings) tell(ctx context.Context, s dossier.State, part dossier.Child) error {
 	m := CallOff{Parent: s.Chain, Child: part.ID, Cause: s.Stopping.Cause, Reason: s.Stopping.Reason}
+	if s.Ended() {
+		m.Cause, m.Reason = s.Cause, s.Reason
+	}
 	token := ledger.ActToken("call-off", part.ID.String())
 	_, err := en.Ledger.OnlyOnce(token, func() (string, error) {
 		c, err := en.send(ctx, part.To, m)

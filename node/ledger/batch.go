@@ -35,6 +35,7 @@ func (b *Batch) Add(next Change) error {
 	c.Rows, c.Tracks = next.Rows, next.Tracks
 	c.Events, c.Sends = append(c.Events, next.Events...), append(c.Sends, next.Sends...)
 	c.Files, c.Notices = append(c.Files, next.Files...), append(c.Notices, next.Notices...)
+	c.besides = append(c.besides, next.besides...)
 	c.Also(next.Extra)
 	return nil
 }
@@ -57,6 +58,7 @@ func (c *Change) Also(write func(*store.Tx) error) {
 // Beside has the transaction of a change also write that of another chain.
 func (c *Change) Beside(other Change) {
 	c.Sends, c.Notices = append(c.Sends, other.Sends...), append(c.Notices, other.Notices...)
+	c.besides = append(c.besides, other)
 	c.Reports = c.Reports || len(other.Tracks) > 0
 	other.Sends, other.Notices = nil, nil
 	c.Also(other.Write)

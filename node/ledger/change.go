@@ -24,6 +24,8 @@ type Change struct {
 	Reports       bool                // Extra queues a track
 	Outcome       replication.Outcome // of the receipt, where it is another than delivered
 	TakenAt       int64               // the time of the receipt, Unix seconds, where a clock starts with it
+
+	besides []Change // of other chains, which Extra writes
 }
 
 // Write stores all of a change. It fails if it has events and the head of the chain is not Expect.

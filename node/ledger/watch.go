@@ -49,8 +49,18 @@ func (ws *Watches) Write(t *store.Tx, c Change) error {
 	if err := c.Write(t); err != nil {
 		return err
 	}
+	return ws.markAfter(t, c)
+}
+
+func (ws *Watches) markAfter(t *store.Tx, c Change) error {
+	for _, other := range c.besides {
+		if err := ws.markAfter(t, other); err != nil {
+			return err
+		}
+	}
 	for _, w := range ws.all {
-		if slices.ContainsFunc(c.Events, func(e dossier.Signed) bool { return slices.Contains(w.After, e.Event.Kind) }) {
+		begins := func(e dossier.Signed) bool { return slices.Contains(w.After, e.Event.Kind) }
+		if slices.ContainsFunc(c.Events, begins) {
 			_, s, err := ReadChain(t, c.Chain)
 			return errors.Join(err, ws.Mark(t, s))
 		}
@@ -70,6 +80,9 @@ func (ws *Watches) Mark(t *store.Tx, s dossier.State) (err error) {
 
 // Follow takes the steps that a committed change calls for. One that fails is left to the next sweep.
 func (ws *Watches) Follow(ctx context.Context, c Change) {
+	for _, other := range c.besides {
+		ws.Follow(ctx, other)
+	}
 	for _, w := range ws.all {
 		for _, row := range c.Rows {
 			for _, m := range ws.marks(w, row.Chain.String()) {

@@ -11,7 +11,6 @@ import (
 	"motcua/node/ending"
 	"motcua/node/ledger"
 	"motcua/node/peer"
-	"motcua/node/people"
 	"motcua/node/premises"
 	"motcua/node/store"
 )
@@ -36,31 +35,20 @@ func (o *Office) wireEndings() {
 	o.Taker.Watches = o.Post.Watches
 }
 
-// performer lets other rooms do acts.
+// performer is [Batches.Do] for acts that a closed office may not do on what has ended.
 func performer(ac *Acts) ledger.Performer {
 	return func(ctx context.Context, actor directory.Account, k act.Kind, chain digest.Digest, token string,
 		decide func(*ledger.Batch, dossier.Act) (dossier.Event, error)) error {
-		token = ledger.ActToken(act.Of(k).Name, token)
-		_, err := ac.Ledger.OnlyOnce(token, func() (string, error) {
-			h, err := ac.loadFor(actor, act.Of(k).Name, chain)
+		return Batches{ac}.Do(ctx, actor, k, chain, token, func(b *ledger.Batch, by dossier.Act) error {
+			if closed := ac.Desk.FeeClosed(k, b.State); closed != nil {
+				return closed
+			}
+			e, err := decide(b, by)
 			if err != nil {
-				return "", err
+				return err
 			}
-			if closed := ac.Desk.FeeClosed(k, h.State); closed != nil {
-				return "", closed
-			}
-			b, works := &ledger.Batch{Held: h}, people.WorksFor(k, h.Plan, h.State)
-			e, err := decide(b, ac.Rights.ActOn(actor, works...))
-			if err != nil {
-				return "", ac.Rights.NameWhoMay(err, k, works...)
-			}
-			if err := ac.Add(ctx, b, e); err != nil {
-				return "", err
-			}
-			b.Change.Token, b.Change.Answer = token, "done"
-			return ac.Post.Commit(ctx, b.Change)
+			return ac.Add(ctx, b, e)
 		})
-		return err
 	}
 }
 

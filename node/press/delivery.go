@@ -13,6 +13,9 @@ import (
 
 // ForReturn prints what another desk hands out beside the results: the cover, and the letter of a rejection.
 func (p *Press) ForReturn(ctx context.Context, t ledger.Tree) (out []File, err error) {
+	if !HasCover(t.Plan.StatusIn(t.Root)) { // a part goes out early
+		return nil, nil
+	}
 	kinds := []letter.Kind{letter.Cover}
 	if t.Root.Outcome == dossier.Rejected {
 		kinds = append(kinds, letter.Reject)

@@ -2,8 +2,9 @@ package text
 
 // endings are the words of stopping, reopening, and returning a result anywhere.
 var endings = map[string]phrase{
-	"act.discontinued":   {"Dừng giải quyết", "Stopped"},
-	"act.discontinue":    {"Dừng vì lý do khác, hoặc tiếp nhận nhầm", "Stop on other grounds, or as accepted in error"},
+	"act.discontinued": {"Dừng giải quyết", "Stopped"},
+	"act.discontinue": {"Dừng vì lý do khác, hoặc tiếp nhận nhầm",
+		"Stop on other grounds, or as accepted in error"},
 	"act.discontinue_do": {"Dừng và lập thông báo", "Stop it and make the notice"},
 	"act.discontinue_text": {"Hồ sơ kết thúc mà không có kết quả. Người nộp nhận thông báo nêu căn cứ và lý do.",
 		"It ends without a result. The applicant gets a notice with the ground and the reason."},
@@ -29,7 +30,8 @@ var endings = map[string]phrase{
 		"This part has ended: %s. No further work is needed."},
 	"ending.elsewhere": {"Hồ sơ đang ở %s và chỉ dừng nếu nơi đó chưa có quyết định.",
 		"The dossier is at %s. It stops only if that office has not decided."},
-	"due.reopened":    {"Mở lại ngày %s: hạn trả đổi từ %s sang %s.", "Reopened on %s: the due date moved from %s to %s."},
+	"due.reopened": {"Mở lại ngày %s: hạn trả đổi từ %s sang %s.",
+		"Reopened on %s: the due date moved from %s to %s."},
 	"ending.reopened": {"Hồ sơ được mở lại lúc %s. Lý do: %s", "The dossier was reopened at %s. Reason: %s"},
 
 	"act.reopened":  {"Mở lại hồ sơ, hẹn trả", "Reopened; due"},
@@ -37,7 +39,7 @@ var endings = map[string]phrase{
 	"act.reopen_do": {"Mở lại", "Reopen it"},
 	"act.reopen_text": {
 		"Dùng khi dừng nhầm, ghi trả kết quả nhầm, người nộp muốn tiếp tục hoặc khiếu nại đúng. Mã hồ sơ không đổi.",
-		"For a stop or return in error, an applicant who wants to go on, or a complaint that was right. The code stays.",
+		"For a stop or return in error, an applicant who wants to go on, or an upheld complaint. The code stays.",
 	},
 	"notice.reopen":       {"Đã mở lại hồ sơ.", "The dossier is reopened."},
 	"letter.reopen":       {"Thông báo tiếp tục giải quyết", "Notice that it is reopened"},
@@ -81,7 +83,8 @@ var endings = map[string]phrase{
 
 	"delivery.collector": {"Người đến nhận", "Who collects"},
 	"delivery.identity":  {"Số giấy tờ tùy thân của người nhận", "Identity number of who collects"},
-	"delivery.scan":      {"Quét mã QR trên thẻ căn cước, hoặc gõ số.", "Scan the card's QR code, or type the number."},
+	"delivery.scan": {"Quét mã QR trên thẻ căn cước, hoặc gõ số.",
+		"Scan the card's QR code, or type the number."},
 	"delivery.in_person": {"Để trống nếu đã đối chiếu đúng là chủ hồ sơ.",
 		"Leave it empty if you have seen that it is the applicant."},
 	"delivery.no_identity": {"Nhập số căn cước hoặc hộ chiếu của người nhận.",
@@ -105,7 +108,11 @@ var endings = map[string]phrase{
 	"delivery.absent": {"Kết quả không có tại quầy này: đang được chuyển đến, hoặc cơ quan tiếp nhận đã rút lại.",
 		"The result is not at this desk: it is on its way, or its office has taken it back."},
 	"delivery.desk_only": {"Chỉ công chức Một cửa được trả kết quả này.", "Only the desk may hand out this result."},
-	"delivery.again":     {"Xem lại", "Look again"},
+	"delivery.part": {"Đây là một phần kết quả. Phần còn lại sẽ đến sau.",
+		"This is a part. The rest comes later."},
+	"delivery.on_paper": {"%s không có bản điện tử. Liên hệ %s để chuyển bản gốc.",
+		"%s has no file. Ask %s to send the original."},
+	"delivery.again": {"Xem lại", "Look again"},
 	"notice.not_ready": {"Hồ sơ chưa có kết quả. Khi có, kết quả sẽ được chuyển về quầy này.",
 		"There is no result yet. It will come to this desk once there is."},
 	"delivery.print":  {"In để trao cho người nhận", "Print for who collects"},

@@ -144,7 +144,8 @@ func (h *complaintPages) show(c *call, k complaint.Case, fresh bool) error {
 		}
 	}
 	if k.GoesFurther(c.now()) {
-		out.Buttons = append(out.Buttons, page.Link{URL: at + "/new?after=" + k.Code, Label: c.l.T("complaint.go_above")})
+		out.Buttons = append(out.Buttons,
+			page.Link{URL: at + "/new?after=" + k.Code, Label: c.l.T("complaint.go_above")})
 	}
 	return c.show(out)
 }
@@ -195,7 +196,8 @@ func (h *complaintPages) docket(c *call, k complaint.Case) page.Docket {
 			if n == 0 {
 				label = l.T("letter.complaint_receipt")
 			}
-			out.Links = append(out.Links, page.Link{URL: at + k.Code + "/letters/" + strconv.Itoa(n), Label: label + " (PDF)"})
+			out.Links = append(out.Links,
+				page.Link{URL: at + k.Code + "/letters/" + strconv.Itoa(n), Label: label + " (PDF)"})
 		}
 	}
 	if k.Earlier != "" {
@@ -290,7 +292,8 @@ func caseWordsField(l text.Lang, v url.Values) page.Field {
 
 func caseOfficeField(c *call, but directory.OfficeCode, v url.Values) page.Field {
 	return page.Field{
-		Name: "office", Label: c.l.T("complaint.to"), Kind: page.SelectField, Options: deskOptions(c, but, v.Get("office")),
+		Name: "office", Label: c.l.T("complaint.to"), Kind: page.SelectField,
+		Options: deskOptions(c, but, v.Get("office")),
 	}
 }
 
@@ -306,7 +309,8 @@ func caseActFields(c *call, k complaint.Case, a complaint.Act, v url.Values) []p
 		f := page.Field{Name: "finding", Label: c.l.T("complaint.finding"), Kind: page.RadioField}
 		for _, x := range k.Kind.Findings() {
 			label := text.Upper(c.l.T("complaint.finding." + string(x)))
-			f.Options = append(f.Options, page.Option{Value: string(x), Label: label, Chosen: v.Get("finding") == string(x)})
+			f.Options = append(f.Options,
+				page.Option{Value: string(x), Label: label, Chosen: v.Get("finding") == string(x)})
 		}
 		return []page.Field{f, words}
 	}

@@ -99,10 +99,13 @@ func (h *complaintPages) form(c *call, v url.Values) page.Ask {
 		if c.door == page.Desk {
 			auto = "off"
 		}
-		return page.Field{Name: name, Label: l.T(label), Kind: kind, Value: v.Get(name), Auto: auto, MaxBytes: dossier.MaxName}
+		return page.Field{
+			Name: name, Label: l.T(label), Kind: kind, Value: v.Get(name), Auto: auto, MaxBytes: dossier.MaxName,
+		}
 	}
 	words, code := caseWordsField(l, v), line("code", "track.code", "off", page.TextField)
-	name, email := line("name", "register.name", "name", page.TextField), line("email", "register.email", "email", page.EmailField)
+	name := line("name", "register.name", "name", page.TextField)
+	email := line("email", "register.email", "email", page.EmailField)
 	address := line("address", "register.address", "street-address", page.TextField)
 	words.Hint, address.Hint = l.T("complaint.words_hint"), l.T("complaint.address_hint")
 	name.Section, code.Optional, email.Optional = l.T("complaint.sender"), true, true

@@ -65,7 +65,8 @@ func (f deliveryForm) fields(c *call, v url.Values) []page.Field {
 			method = anotherDesk
 		}
 	}
-	return page.DeliveryFields(c.l, c.framer.lookup.officeName(c, f.root), method, address, deskOptions(c, f.root, desk))
+	root := c.framer.lookup.officeName(c, f.root)
+	return page.DeliveryFields(c.l, root, method, address, deskOptions(c, f.root, desk))
 }
 
 func (f deliveryForm) read(l text.Lang, v url.Values) (d dossier.Delivery, faults []page.Problem) {
@@ -126,6 +127,9 @@ func (h *deliveryPages) ofDraft(c *call, who premises.Citizen) error {
 	if err != nil {
 		return err
 	}
+	if d.Code != "" { // a reply or a correction
+		return c.see("/dossiers/" + d.Code + "/delivery")
+	}
 	save := func(to dossier.Delivery) error { return h.drafts.ChooseDelivery(c.r.Context(), who, d.ID, to) }
 	return deliveryForm{d.Office.Code, d.Delivery, who.Address}.serve(c, "/drafts/"+d.ID+"/check", save)
 }
@@ -181,11 +185,11 @@ func deliveryGroups(c *call, v view.Dossier, change string) []page.Group {
 }
 
 func returnedGroup(c *call, method string, in dossier.Collected) page.Group {
-	who := in.Collector
+	who := text.Address(in.Collector.Name, in.Collector.Authority.Relation, in.Collector.Authority.Number)
 	rows := []page.Row{
 		{Label: c.l.T("takings.at"), Value: c.l.Time(premises.Millis(in.At))},
 		{Label: c.l.T("delivery.how"), Value: deliveryWords(c, dossier.Delivery{Method: method, Desk: in.Desk}, "")},
-		{Label: c.l.T("delivery.collector"), Value: text.Address(who.Name, who.Authority.Relation, who.Authority.Number)},
+		{Label: c.l.T("delivery.collector"), Value: who},
 		{Label: c.l.T("counter.item"), Value: in.PostItem},
 		{Label: c.l.T("delivery.officer"), Value: in.Officer},
 	}

@@ -72,6 +72,8 @@ func endingNews(c *call, v view.Dossier) []string {
 			return []string{c.l.T("ending.declined")}
 		case e.Kind == act.Reopened:
 			return []string{c.l.T("ending.reopened", at, e.Note)}
+		case e.Kind == act.PartReturned:
+			return nil
 		case e.Kind == act.Collected && e.To.Code != e.Office.Code:
 			return []string{c.l.T("delivery.stale", c.name(e.To))}
 		}

@@ -7,6 +7,7 @@ import (
 	"testing"
 
 	"motcua/directory"
+	"motcua/node/dossier"
 )
 
 // endStory is a dossier that was filed at the island, and that the commune has accepted and checked.
@@ -68,9 +69,7 @@ func TestEndingWithdrawnReopenedAndStoppedAgain(t *testing.T) {
 	s.xa.link("/discontinue").fill("/discontinue", "cause", "5", "reason", "Đã có hồ sơ số 7")
 	s.settle()
 	s.hai.get(endMine).sees("Trùng với hồ sơ khác. Đã có hồ sơ số 7").link("/sheets/discontinue").showsPDF()
-	s.xa.link("/desk/evidence/")
-	proof := []byte(s.xa.body)
-	s.hai.get("/vi/verify").attach(s.hai.form("/verify"), "a.motcua", proof).sees("Mở lại hồ sơ", "Dừng phần việc")
+	check(t, s.hai, s.xa.link("/desk/evidence/").body, "", nil).sees("Hợp lệ", "Mở lại hồ sơ", "Dừng phần việc")
 }
 
 func TestEndingCollectedAtTheChosenDesk(t *testing.T) {
@@ -86,7 +85,8 @@ func TestEndingCollectedAtTheChosenDesk(t *testing.T) {
 	crossToDistrict(t, s.province, s.xa, s.huyen)
 	s.settle()
 	s.setLine(island, false)
-	at := s.dao.get("/vi/desk").link("/desk/returns").fill("/returns", "code", endCode).sees("quyết định.pdf", "Bìa").path
+	at := s.dao.get("/vi/desk").link("/desk/returns").fill("/returns", "code", endCode).
+		sees("quyết định.pdf", "Bìa").path
 	s.dao.link(at + "/").showsPDF()
 	s.dao.get(at).fill(at, "collector", "056190000777").says("không phải của chủ hồ sơ")
 	s.dao.fill(at, "collector_name", "Lê An", "right", "authorised", "proof", "12/UQ").sees("Đã ghi nhận trả kết quả")
@@ -94,16 +94,17 @@ func TestEndingCollectedAtTheChosenDesk(t *testing.T) {
 	s.settle()
 	s.nodes[commune].Office.Post.Watches.Sweep(t.Context())
 	for _, b := range []*browser{s.hai.get(endMine), s.xa.get(s.atDesk), s.huyen.get(s.huyen.path)} {
-		b.sees("Đã trả kết quả", "Lê An, 12/UQ", "Trường Sa")
+		b.sees("Đã trả kết quả", "Lê An · 12/UQ", "Trường Sa")
 	}
 }
 
 func TestEndingAtADeskThatWasNotChosen(t *testing.T) {
 	s := beginEndStory(t, filedPlainly)
-	s.hai.get(endMine).link("/delivery").fill("/delivery", "method", "post", "address", "12 Trần Phú").sees("12 Trần Phú")
+	s.hai.get(endMine).link("/delivery").fill("/delivery", "method", "post", "address", "12 Trần Phú").
+		sees("12 Trần Phú")
 	s.settle()
 	crossToDistrict(t, s.province, s.xa, s.huyen)
-	s.xa.get(s.atDesk + "/return").sees("Người nộp đã chọn: Qua bưu chính, 12 Trần Phú")
+	s.xa.get(s.atDesk + "/return").sees("Người nộp đã chọn: Qua bưu chính · 12 Trần Phú")
 	s.dao.get("/vi/desk/returns").fill("/returns", "code", endCode, "number", "056185000999").says("Không có hồ sơ nào")
 	at := s.dao.fill("/returns", "number", "056 185 000 123").sees("đang được chuyển đến").path
 	s.settle()
@@ -137,7 +138,8 @@ func TestEndingAComplaintThatWasRight(t *testing.T) {
 	s.settle()
 	s.dao.get("/vi/desk/complaints/" + path.Base(at)).stuck(http.StatusNotFound)
 
-	s.xa.get("/vi/desk").link("/desk/complaints").link("/complaints/PA").sees("Thôn 1").link("/take_up").fill("/take_up")
+	s.xa.get("/vi/desk").link("/desk/complaints").link("/complaints/PA").sees("Thôn 1")
+	s.xa.link("/take_up").fill("/take_up")
 	s.xa.link("/answer").fill("/answer", "words", "Sẽ giải quyết lại").says("Chọn kết luận")
 	s.xa.fill("/answer", "finding", "right", "words", "Sẽ giải quyết lại").link("/desk/dossiers/").link("/reopen")
 	s.xa.fill("/reopen", "from", firstOptions(s.xa.body)["from"], "reason", "Khiếu nại đúng").link("/step")
@@ -148,4 +150,13 @@ func TestEndingAComplaintThatWasRight(t *testing.T) {
 	who.link("/letters/2").showsPDF()
 	who.get(at).link("?after=").sees("Khiếu nại lần hai")
 	who.get(at[:len(at)-4] + "0000").stuck(http.StatusNotFound)
+}
+
+func TestEndingTheCounterNotesAnotherDesk(t *testing.T) {
+	p, b := atCounter(t)
+	b.enter("name", "Lê Ba", "q", funeral).enter("return_at", string(island), "return", "post")
+	b.says("cách nhận không khớp").enter("return", "desk")
+	if all := p.nodes[commune].roots(); len(all) != 1 || dossier.DeliveryOf(all[0]).Desk != string(island) {
+		t.Errorf("received %+v: %s", all, b.text())
+	}
 }

@@ -168,15 +168,28 @@ func (h *shelfPages) item(c *call, a directory.Account, v url.Values, faults []p
 		Fields: fields[:1:1], MoreTitle: c.l.T("delivery.proxy"), More: fields[1:],
 		Hidden: []page.Row{{Label: "seen", Value: strconv.FormatUint(i.Length, 10)}},
 	}
-	if i.Offer.Unsettled {
-		out.Warnings = []string{c.l.T("delivery.unpaid", h.lookup.officeName(c, directory.OfficeCode(i.Root)))}
+	if out.Warnings = h.warnings(c, i); i.Offer.Unsettled {
 		out.Ask.Fields = append(out.Ask.Fields, page.Beside([]page.Field{unpaidField(c.l, v)}, faults)...)
 	}
 	return c.show(out)
 }
 
+func (h *shelfPages) warnings(c *call, i delivery.Item) (out []string) {
+	root := h.lookup.officeName(c, directory.OfficeCode(i.Root))
+	if i.Offer.Unsettled {
+		out = append(out, c.l.T("delivery.unpaid", root))
+	}
+	if len(i.Offer.Parts) > 0 {
+		out = append(out, c.l.T("delivery.part"))
+	}
+	for _, name := range i.Offer.OnPaper {
+		out = append(out, c.l.T("delivery.on_paper", c.in(name), root))
+	}
+	return out
+}
+
 func unpaidField(l text.Lang, v url.Values) page.Field {
-	return page.Field{Name: "reason", Label: l.T("fee.why_unpaid"), Kind: page.TextField, Max: 1000, Value: v.Get("reason")}
+	return page.Field{Name: "reason", Label: l.T("fee.why_unpaid"), Max: 1000, Value: v.Get("reason")}
 }
 
 func (h *shelfPages) rows(c *call, i delivery.Item) []page.Row {
