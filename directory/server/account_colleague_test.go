@@ -45,7 +45,8 @@ func TestAnAdminMakesColleaguesWithinWhatTheProvinceAllows(t *testing.T) {
 		must[server.Published](w, "dir-1", http.MethodPost, "/publish", server.Publication{
 			Annexes: []directory.Annex{{Name: directory.StaffingAnnex, Body: body}},
 		})
-		denied(t, "a role held back", directory.Denied, add(a, chief, "x", "hoa", grantOf(commune, directory.Specialist)))
+		denied(t, "a role held back", directory.Denied,
+			add(a, chief, "x", "hoa", grantOf(commune, directory.Specialist)))
 		if err := errors.Join(add(a, chief, "x", "hoa", desk), add(a, chief, "x", "hoa", desk)); err != nil {
 			t.Fatal(err)
 		}

@@ -219,7 +219,8 @@ func Lint(body []byte, t catalogue.Tables) (out []catalogue.Finding) {
 		bad("most", "want 0 or more")
 	}
 	for _, code := range slices.Sorted(maps.Keys(s.Offices)) {
-		if s.Offices[code] < 0 || !slices.ContainsFunc(t.Offices, func(o directory.Office) bool { return o.Code == code }) {
+		if s.Offices[code] < 0 ||
+			!slices.ContainsFunc(t.Offices, func(o directory.Office) bool { return o.Code == code }) {
 			bad("offices."+string(code), "want the code of an office, and 0 or more")
 		}
 	}

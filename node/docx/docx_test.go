@@ -25,7 +25,9 @@ func printed(b []byte) ([]byte, error) {
 	if err != nil {
 		return nil, err
 	}
-	_, err = f.Fill(map[string]string{"ho ten": "Ánh <&>", "co quan": "xã Diên An", "noi dung": "một\nhai", "trong": ""})
+	_, err = f.Fill(map[string]string{
+		"ho ten": "Ánh <&>", "co quan": "xã Diên An", "noi dung": "một\nhai", "trong": "",
+	})
 	if err != nil {
 		return nil, err
 	}
@@ -100,7 +102,8 @@ func TestAFileOfLibreOffice(t *testing.T) {
 		t.Fatal("not printed the same twice:", err)
 	}
 	printtest.Save(t, "libreoffice.pdf", b)
-	pages := printtest.Says(t, b, "XÃ DIÊN AN", "Cấp cho Ánh <&> thửa", "1. Đất ở a. nông thôn b. đô thị 2. Đất vườn", "tờ 4")
+	pages := printtest.Says(t, b, "XÃ DIÊN AN", "Cấp cho Ánh <&> thửa",
+		"1. Đất ở a. nông thôn b. đô thị 2. Đất vườn", "tờ 4")
 	if len(pages) != 2 {
 		t.Errorf("pages: %q", pages)
 	}
@@ -110,7 +113,8 @@ func FuzzPrint(f *testing.F) {
 	for _, runs := range shown {
 		f.Add("<w:p>" + runs + "</w:p>")
 	}
-	f.Add(`<tbl><tblGrid><gridCol w="900"/></tblGrid><tr><tc><tcPr><vMerge/></tcPr><p><r><tab/></r></p></tc></tr></tbl>`)
+	f.Add(`<tbl><tblGrid><gridCol w="900"/></tblGrid>` +
+		`<tr><tc><tcPr><vMerge/></tcPr><p><r><tab/></r></p></tc></tr></tbl>`)
 	f.Fuzz(func(t *testing.T, body string) {
 		if b, err := printed(packed(t, body)); err == nil && !bytes.HasPrefix(b, []byte("%PDF")) {
 			t.Errorf("neither an error nor a PDF: %.40q", b)

@@ -22,7 +22,7 @@ type Act struct {
 	Acting  []Acting
 	Office  string
 	Edition uint64
-	// DeskAside says that the role of the desk is not for the step at hand, only for what belongs to no step.
+	// DeskAside says that the role of the desk is for all its acts but finishing a check, and taking one back.
 	DeskAside bool
 	// Working tells the working days of the published calendar; nil: Monday to Friday.
 	Working func(directory.Date) bool

@@ -103,7 +103,7 @@ func (a Act) role(e act.Entry, s State) (role string, behalf *Principal, ok bool
 	if again(e, s) {
 		may = e.Again
 	}
-	if a.DeskAside && (e.Group == act.Route || e.Kind.Undoes()) {
+	if a.DeskAside && (e.Kind == act.StepDone || e.Kind == act.StepUndone) {
 		may = slices.DeleteFunc(slices.Clone(may), func(r directory.Role) bool { return r == directory.DeskOfficer })
 	}
 	for _, r := range may {

@@ -74,7 +74,7 @@ func (p Plan) Progress(s State) (out Progress) {
 // HasNews tells whether a child is to send its chain to its asker after an event of a kind.
 func (p Plan) HasNews(before, next State, k act.Kind) bool {
 	now := p.Progress(next)
-	amends := k.Amends() || k == act.AmendmentNoted
+	amends := k.Amends() || k.Undoes() || k == act.AmendmentNoted
 	return next.Ended() || !now.Equal(p.Progress(before)) || amends && len(now.Ready) > 0
 }
 

@@ -3,6 +3,7 @@ package dossier
 import (
 	"errors"
 	"fmt"
+	"maps"
 	"slices"
 	"strings"
 
@@ -94,6 +95,8 @@ func undoLast(s State, e Signed, b Undone) (_ State, err error) {
 	for i, is := range s.Issues {
 		s.Issues[i].Undone = is.Undone || is.Seq >= u.seq && is.Step == u.Step
 	}
+	s.PartsReturned = maps.Clone(s.PartsReturned)
+	delete(s.PartsReturned, u.Step) // the result that follows is handed out again
 	s.Undoable, s.Steps = s.Undoable[:len(s.Undoable)-1], s.Steps[:u.steps]
 	s.Done, s.DoneAt, s.Status = u.done, u.doneAt, u.status
 	s.Outcome, s.Reason, s.DecidedAt = u.outcome, u.reason, u.decidedAt
@@ -143,7 +146,7 @@ func Undo(k act.Kind, s State, pl Plan, a Act, step, reason string) (Event, erro
 	return a.event(s, k, Undone{Event: u.Event, Reason: reason, Ref: u.result(s)})
 }
 
-// WithoutUndone is a chain without the steps and decisions that were taken back. It is for reading, and does not replay.
+// WithoutUndone is a chain without the steps and decisions that were taken back. It does not replay.
 func WithoutUndone(chain []Signed) []Signed {
 	out := chain
 	for _, e := range chain {

@@ -4,6 +4,7 @@ import (
 	"net/url"
 	"slices"
 
+	"motcua/node/printout"
 	"motcua/node/text"
 )
 
@@ -16,9 +17,11 @@ type Proposal struct {
 	Warnings      []string
 	Rows          []Row
 	Forms         []ProposalForm
-	Groups        []Group // what the applicant has said
-	PDF, Source   string  // addresses of the draft, "" for none
-	NoDraft       string  // why none is shown
+	Groups        []Group            // what the applicant has said
+	PDF, Source   string             // addresses of the draft, "" for none
+	NoDraft       string             // why none is shown
+	Pages         []printout.Drawing // of the PDF; without them the browser shows it
+	Liaison       Liaison            // what other offices have said
 	Links         []Link
 }
 

@@ -4,6 +4,7 @@ import (
 	"net/url"
 
 	"motcua/node/dossier"
+	"motcua/node/printout"
 	"motcua/node/text"
 )
 
@@ -23,6 +24,11 @@ func sampleProposals(s *sampler) {
 		}},
 	}
 	s.addDesk("proposal-draft-errors", p)
+	p.Pages = []printout.Drawing{{Width: 595, Height: 842, Shapes: []printout.Shape{
+		{X: 250, Y: 140, W: 92, H: 14, Text: "QUYẾT ĐỊNH", Bold: true}, {X: 266, Y: 148, W: 60, H: 0.5},
+	}}}
+	s.addDesk("proposal-drawn-errors", p)
+	p.Pages = nil
 
 	sign := ProposalForm{
 		Title: l.T("proposal.sign_one"), Action: at, Fields: []Field{PINField(l)}, Text: l.T("proposal.sign_how"),

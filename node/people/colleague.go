@@ -18,9 +18,10 @@ func (s *Staff) Add(ctx context.Context, actor, a directory.Account) (password s
 	if a.Verifier, err = s.Accounts.newVerifier(ctx, password); err != nil {
 		return "", err
 	}
-	return password, s.Accounts.change(ctx, actor, func(ctx context.Context, by client.By) ([]directory.Account, error) {
+	err = s.Accounts.change(ctx, actor, func(ctx context.Context, by client.By) ([]directory.Account, error) {
 		return s.Accounts.Servers.Grants.AddColleague(ctx, by, a)
 	})
+	return password, err
 }
 
 // WideDesk are the grants by which the desk's role lets somebody finish checks too.

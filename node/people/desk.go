@@ -8,12 +8,12 @@ import (
 )
 
 // DeskSteps limit the role of the desk to what the manual gives it: it receives and returns. Who has both also serves
-// applicants in between, and moves no dossier along its route.
+// applicants in between, and finishes no check.
 func DeskSteps() []string {
 	return []string{string(directory.StepAccept), string(directory.StepReturn)}
 }
 
-// addDeskDuty gives the role of the desk, beside the route, to whoever receives and returns the dossiers of some work.
+// addDeskDuty gives the role of the desk, but for checks, to whoever receives and returns the dossiers of some work.
 func addDeskDuty(rt *Rights, out *dossier.Act, a directory.Account, w directory.Work) {
 	const desk = directory.DeskOfficer
 	acting := func(x dossier.Acting) bool { return x.Role == desk }

@@ -48,26 +48,38 @@ var ErrTooLong = errors.New("print document: too many pages")
 
 // PDF writes the document, with numbers on its pages from the second on. The same document gives the same bytes.
 func (d Document) PDF() ([]byte, error) {
-	pages, err := d.pages()
+	pages, err := d.finished()
 	if err != nil {
 		return nil, err
 	}
 	var w writer
 	w.pdf.Start(gopdf.Config{PageSize: gopdf.Rect{W: d.Width, H: d.Height}})
-	for i, page := range pages {
-		if w.pdf.AddPage(); i > 0 {
-			page.marks = append(page.marks, mark{x: d.Width / 2, y: max(d.Top-14, 14), text: strconv.Itoa(i + 1), size: 13})
-		}
+	for _, page := range pages {
+		w.pdf.AddPage()
 		for _, m := range page.marks {
-			if err := d.check(m); err != nil {
-				return nil, err
-			}
 			if err := w.draw(m); err != nil {
 				return nil, fmt.Errorf("print document: %w", err)
 			}
 		}
 	}
 	return w.pdf.GetBytesPdfReturnErr()
+}
+
+// finished are the pages, numbered and checked.
+func (d Document) finished() ([]strip, error) {
+	pages, err := d.pages()
+	for i, page := range pages {
+		for _, m := range page.marks {
+			if err := d.check(m); err != nil {
+				return nil, err
+			}
+		}
+		if i > 0 {
+			number := mark{x: d.Width / 2, y: max(d.Top-14, 14), text: strconv.Itoa(i + 1), size: 13}
+			pages[i].marks = append(page.marks, number)
+		}
+	}
+	return pages, err
 }
 
 // check refuses a mark that nobody could read.

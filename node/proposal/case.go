@@ -17,8 +17,9 @@ type Case struct {
 	ledger.Held
 	Proposal Proposal
 	Decision directory.Step
-	Checks   int  // steps that come before it
-	Final    bool // its approval needs a result
+	Checks   int    // steps that come before it
+	Final    bool   // its approval needs a result
+	Result   string // the name of that, where the dossier has several
 	// WhyNotDraft and WhyNotDecide are what forbids the actor to; nil for nothing.
 	WhyNotDraft, WhyNotDecide error
 }
@@ -42,7 +43,7 @@ func (ds *Drafts) Case(actor directory.Account, chain digest.Digest) (*Case, err
 	if !c.findDecision(string(ds.Code)) {
 		return nil, ErrNoDecision
 	}
-	err = ds.Store.View(func(t *store.Tx) (err error) { c.Proposal, _, err = proposals.Get(t, chain.String()); return err })
+	err = ds.Store.View(func(t *store.Tx) error { c.Proposal, _, err = proposals.Get(t, chain.String()); return err })
 	c.judgeProposal()
 	if !ds.mayDraft(actor, h.Plan.Procedure) {
 		c.WhyNotDraft = errNotSpecialist
@@ -91,8 +92,9 @@ func (c *Case) findDecision(office string) bool {
 	route := c.Plan.Procedure.Route
 	for i := next; left && c.State.Holds(office) && i < len(route) && c.Plan.Places[i] == office; i++ {
 		if decides(route[i]) {
-			c.Decision, c.Checks, c.Final = route[i], i-next, !slices.ContainsFunc(route[i+1:], decides)
-			return true
+			c.Decision, c.Checks, c.Result = route[i], i-next, c.Plan.How(i).Result.VI
+			c.Final = c.Result != "" || !slices.ContainsFunc(route[i+1:], decides)
+			return c.Plan.How(i).Outside == ""
 		}
 		left = route[i].ID != c.State.Last
 	}
@@ -118,11 +120,14 @@ func (c *Case) judgeProposal() {
 	}
 }
 
-// basisOf stands for all that a decision rests on: the chain but for its fee and its due date, and the root's copy.
+// immaterial are the events that no decision rests on, beside those of the fee.
+var immaterial = []act.Kind{act.Extended, act.Interrupted, act.Linked, act.DeliveryChosen, act.PartReturned}
+
+// basisOf stands for all that a decision rests on: its chain, and the copy of the root.
 func basisOf(h ledger.Held) digest.Digest {
 	var last, root digest.Digest
 	for _, e := range slices.Backward(h.Chain) {
-		if k := e.Event.Kind; !k.OfFee() && k != act.Extended && k != act.Interrupted && k != act.Linked {
+		if k := e.Event.Kind; !k.OfFee() && !slices.Contains(immaterial, k) {
 			last = e.ID()
 			break
 		}

@@ -14,6 +14,7 @@ import (
 	"motcua/node/ledger"
 	"motcua/node/people"
 	"motcua/node/premises"
+	"motcua/node/printout"
 	"motcua/node/store"
 	"motcua/node/team"
 	"motcua/node/text"
@@ -197,6 +198,19 @@ func (ds *Drafts) PDF(ctx context.Context, actor directory.Account, c *Case, by 
 		return nil, err
 	}
 	return ds.Templates.print(b, c.Proposal.Number, by)
+}
+
+// Drawings is [Drafts.PDF] for the screen. A draft that came as a PDF has none.
+func (ds *Drafts) Drawings(
+	ctx context.Context, actor directory.Account, c *Case, by Signatory,
+) (pages []printout.Drawing, err error) {
+	_, b, err := ds.Source(ctx, actor, c)
+	if err != nil || isPDF(b) {
+		return nil, err
+	}
+	draw := func(d printout.Document) error { pages, err = d.Drawings(); return err }
+	err = ds.Templates.laidOut(b, c.Proposal.Number, by, draw)
+	return pages, err
 }
 
 // LastNumber is the number that was proposed last for a procedure, "" for none.

@@ -11,6 +11,7 @@ import (
 	"motcua/directory/input"
 	"motcua/node/docx"
 	"motcua/node/dossier"
+	"motcua/node/form"
 	"motcua/node/letter"
 	"motcua/node/result"
 	"motcua/node/text"
@@ -21,6 +22,8 @@ type Field struct {
 	Name  string
 	Label directory.Text // of a question of the form
 	Value string
+
+	section string // of the form: it tells whose day of birth an answer is
 }
 
 // signingFields stay in a draft until it is shown for signing.
@@ -43,24 +46,20 @@ const blank = "…………"
 // dossierFields are filled when a draft is made.
 func (ts *Templates) dossierFields(root dossier.State, p directory.Procedure, in Content) []Field {
 	head, who := letter.HeadAt(ts.Code, ts.Now(), ts.Directory.Office), root.Submission.Applicant
-	var basis, answered []string
+	var basis []string
 	for _, law := range p.LegalBasis {
 		basis = append(basis, text.VI.T("proposal.basis", law))
 	}
 	answers := ts.answers(root, p)
-	for _, a := range answers {
-		if a.Value != "" {
-			answered = append(answered, a.Label.VI+": "+a.Value)
-		}
-	}
 	var out []Field
 	for _, f := range [][2]string{
-		{"cơ quan", head.Name}, {"cơ quan chủ quản", result.Above(head)}, {"địa danh", text.Upper(head.Place)},
+		{"cơ quan", head.Name}, {"cơ quan ban hành", strings.Replace(head.Name, "ban nhân dân ", "ban nhân dân\n", 1)},
+		{"cơ quan chủ quản", result.Above(head)}, {"địa danh", text.Upper(head.Place)},
 		{"tên văn bản", in.Title}, {"nội dung", in.Text}, {"thủ tục", p.Name.VI}, {"mã thủ tục", p.Code},
 		{"căn cứ", strings.Join(basis, "\n")}, {"mã hồ sơ", root.Code},
 		{"ngày tiếp nhận", text.VI.Date(time.UnixMilli(root.Begun))}, {"họ tên", who.Name},
 		{"số định danh", text.VI.Identity(who.Identity)}, {"địa chỉ", who.Address}, {"điện thoại", who.Phone},
-		{"thư điện tử", who.Email}, {"tờ khai", strings.Join(answered, "\n")},
+		{"thư điện tử", who.Email}, {"tờ khai", answered(answers)},
 	} {
 		out = append(out, Field{Name: f[0], Value: f[1]})
 	}
@@ -72,10 +71,31 @@ func (ts *Templates) answers(root dossier.State, p directory.Procedure) (out []F
 	if err != nil {
 		return nil // a template that asks for an answer is refused for its unknown field
 	}
+	section := ""
 	for _, row := range f.Show(root.Submission.Answers) {
-		out = append(out, Field{"tờ khai." + row.ID, row.Label, row.Value.VI})
+		section = cmp.Or(row.Section.VI, section)
+		if q, _ := f.Field(row.ID); q.Kind == form.Boolean && q.Required {
+			continue // the applicant's pledge is no fact of a result
+		}
+		out = append(out, Field{"tờ khai." + row.ID, row.Label, row.Value.VI, section})
 	}
 	return out
+}
+
+// answered lists the answers that were given, below the headings of the form.
+func answered(all []Field) string {
+	var lines []string
+	section := ""
+	for _, a := range all {
+		if a.Value == "" {
+			continue
+		}
+		if a.section != section {
+			lines, section = append(lines, a.section+":"), a.section
+		}
+		lines = append(lines, "- "+a.Label.VI+": "+a.Value)
+	}
+	return strings.Join(lines, "\n")
 }
 
 // Fields are all that a template of a procedure may have.
@@ -96,7 +116,7 @@ func valuesOf(fields []Field) map[string]string {
 const MaxTitle = 80
 
 func suggestedTitle(c *Case) string {
-	named, decision := c.Plan.Procedure.Result.VI, text.VI.T("proposal.decision")
+	named, decision := cmp.Or(c.Result, c.Plan.Procedure.Result.VI), text.VI.T("proposal.decision")
 	if named == "" || strings.HasPrefix(named, decision) {
 		return decision
 	}

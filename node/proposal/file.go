@@ -76,14 +76,18 @@ func (ts *Templates) print(draft []byte, number string, by Signatory) (out []byt
 	if isPDF(draft) {
 		return draft, nil
 	}
-	err = ts.filled(draft, signingFields(number, by), func(f *docx.File, left []string) error {
-		d, err := f.Layout()
-		if err = cmp.Or(err, unknownFields(left)); err == nil {
-			out, err = d.PDF()
-		}
-		return err
-	})
+	err = ts.laidOut(draft, number, by, func(d printout.Document) error { out, err = d.PDF(); return err })
 	return out, err
+}
+
+func (ts *Templates) laidOut(draft []byte, number string, by Signatory, use func(printout.Document) error) error {
+	return ts.filled(draft, signingFields(number, by), func(f *docx.File, left []string) error {
+		d, err := f.Layout()
+		if err = cmp.Or(err, unknownFields(left)); err != nil {
+			return err
+		}
+		return use(d)
+	})
 }
 
 // refusalOf words what is wrong with a file. Other errors stay as they are.

@@ -34,7 +34,9 @@ func newCommune(t *testing.T) *commune {
 	local.Route[1].Level = ""
 	p.Procedures = append(p.Procedures, local)
 	const here = officetest.Commune
-	return &commune{Node: p.Offices[here], t: t, specialist: p.Staff("chuyenvien", here, directory.Specialist), head: p.Officer(here)}
+	return &commune{
+		Node: p.Offices[here], t: t, specialist: p.Staff("chuyenvien", here, directory.Specialist), head: p.Officer(here),
+	}
 }
 
 func (c *commune) accepted() digest.Digest {

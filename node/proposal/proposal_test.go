@@ -39,7 +39,8 @@ func TestAnEvening(t *testing.T) {
 	}
 	printtest.Says(t, seen[0], "Số: 1/QĐ-UBND", "ngày 25 tháng 11", "Nguyễn Thị Ánh", "Người cao tuổi", c.head.Name)
 	c.Province.Cut[c.Code] = true
-	if _, err := c.Proposals.Sign(t.Context(), c.head, all, "wrong"); !errors.Is(err, signer.ErrPIN) || c.keyUses() != 2 {
+	_, err := c.Proposals.Sign(t.Context(), c.head, all, "wrong")
+	if !errors.Is(err, signer.ErrPIN) || c.keyUses() != 2 {
 		t.Fatalf("a wrong PIN: %v, with %d records for one try and its refusal", err, c.keyUses())
 	}
 	c.signs(1, all[0]) // and then the power fails
@@ -173,5 +174,6 @@ func TestTheDeskReceivesAndReturns(t *testing.T) {
 	refused(t, c.Proposals.Drafts.Save(ctx, desk, chain, proposal.Edit{}), "rule role")
 	refused(t, c.Results.Undo(ctx, desk, act.StepUndone, decided.Chain, "check", "Nhầm", ""), "rule role")
 	c.signs(1, decided)
-	must(t, c.Acts.Stop(ctx, desk, chain, dossier.Withdrawn, "", ""), c.Acts.Return(ctx, desk, decided.Chain, "desk", ""))
+	must(t, c.Acts.Stop(ctx, desk, chain, dossier.Withdrawn, "", ""),
+		c.Acts.Return(ctx, desk, decided.Chain, "desk", ""))
 }

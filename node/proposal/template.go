@@ -83,7 +83,9 @@ func (ts *Templates) MayChange(actor directory.Account, p directory.Procedure) b
 
 // Put sets the template of a procedure, and the general one for the zero Procedure. A nil file removes it. Drafts
 // that were saved stay as they are.
-func (ts *Templates) Put(ctx context.Context, actor directory.Account, p directory.Procedure, u *blob.Upload) (err error) {
+func (ts *Templates) Put(
+	ctx context.Context, actor directory.Account, p directory.Procedure, u *blob.Upload,
+) (err error) {
 	if !ts.MayChange(actor, p) {
 		return errNotSpecialist
 	}

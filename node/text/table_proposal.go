@@ -229,6 +229,7 @@ var proposals = map[string]phrase{
 	"template.field.nguoi_ky":         {"Họ tên người ký (khi ký)", "Signatory's name (at signing)"},
 	"template.field.co_quan":          {"Cơ quan ban hành", "This office"},
 	"template.field.co_quan_chu_quan": {"Cơ quan chủ quản, nếu có", "The body above it, if any"},
+	"template.field.co_quan_ban_hanh": {"Tên cơ quan, ngắt dòng cho đầu văn bản", "This office, as a letterhead"},
 	"template.field.dia_danh":         {"Địa danh", "Place"},
 	"template.field.ten_van_ban":      {"Tên loại văn bản", "Kind of document"},
 	"template.field.noi_dung":         {"Nội dung do chuyên viên soạn", "The specialist's text"},

@@ -90,7 +90,8 @@ func (h *colleaguePages) showForm(c *call, a directory.Account, v url.Values, fa
 		out.Ask, out.Text = nil, c.l.T("colleague.no_room", "0")
 	}
 	if len(h.of(c, a)) > 0 {
-		out.Links = append(out.Links, page.Link{URL: c.base() + colleaguesPath + "/letters", Label: c.l.T("colleague.done")})
+		out.Links = append(out.Links,
+			page.Link{URL: c.base() + colleaguesPath + "/letters", Label: c.l.T("colleague.done")})
 	}
 	return c.show(out)
 }
@@ -142,7 +143,8 @@ func (h *colleaguePages) add(c *call, a directory.Account, v url.Values, rows []
 	if len(faults) > 0 {
 		return h.showForm(c, a, v, colleagueFaults(c.l, faults...))
 	}
-	_, err = h.repeats.once(c.r.Context(), fmt.Sprint(c.token(a, v), digest.Of(fmt.Append(nil, rows))), func() (string, error) {
+	token := c.token(a, v) + digest.Of(fmt.Append(nil, rows)).String()
+	_, err = h.repeats.once(c.r.Context(), token, func() (string, error) {
 		// If the browser goes away, no account is left without its letter.
 		if h.maker.Make(context.WithoutCancel(c.r.Context()), a, all); len(all) == 1 && all[0].Err != nil {
 			return "", all[0].Err
@@ -236,7 +238,8 @@ func (h *colleaguePages) blank(c *call, _ directory.Account) error {
 	if err != nil {
 		return err
 	}
-	return h.made.send(c, "danh-sach-can-bo.xlsx", "application/vnd.openxmlformats-officedocument.spreadsheetml.sheet", b)
+	return h.made.send(c, "danh-sach-can-bo.xlsx",
+		"application/vnd.openxmlformats-officedocument.spreadsheetml.sheet", b)
 }
 
 // wide are the colleagues whose role of the desk reaches beyond what the manual gives it.
@@ -254,8 +257,8 @@ func (h *colleaguePages) showRoles(c *call, a directory.Account, faults []page.P
 	var ticks []page.Field
 	for _, x := range all {
 		ticks = append(ticks, page.Field{
-			Name: "of-" + string(x.ID), Label: x.Name, Hint: h.lookup.grants(c, grantsHere(c, x)), Kind: page.CheckField,
-			Value: "true",
+			Name: "of-" + string(x.ID), Label: x.Name, Hint: h.lookup.grants(c, grantsHere(c, x)),
+			Kind: page.CheckField, Value: "true",
 		})
 	}
 	out := page.NarrowRoles(c.l, ticks)

@@ -179,8 +179,12 @@ func proposalFault(c *call, err error) ([]page.Problem, error) {
 	return []page.Problem{{Field: "file", Text: fault}}, err
 }
 
-// showBeside shows a page between the draft and the papers. Seen is the address of the draft.
-func (x *proposalCall) showBeside(out page.Proposal, seen string, faults []page.Problem) error {
+// maxDrawn bounds the pages of a draft that are part of the page. A longer one is left to the browser's PDF viewer.
+const maxDrawn = 6
+
+// showBeside shows a page between the draft and the papers. The draft is shown as by would sign it, and seen is
+// the address of that PDF; "" shows none.
+func (x *proposalCall) showBeside(out page.Proposal, by proposal.Signatory, seen string, faults []page.Problem) error {
 	p := x.item.Proposal
 	out.Form, out.Bar = page.Form{Once: newOnce(), Problems: faults}, dossierBar(x.call, x.shown)
 	out.Stage, out.Warnings, out.Groups = stageTag(x.l, p.Stage), proposalWarnings(x.l, p), deskGroups(x.call, x.shown)
@@ -190,7 +194,10 @@ func (x *proposalCall) showBeside(out page.Proposal, seen string, faults []page.
 	case !p.HasDraft() || seen == "":
 		out.NoDraft = x.l.T("proposal.no_draft")
 	default:
-		_, err := x.drafts.PDF(x.r.Context(), x.actor, x.item.Case, proposal.Signatory{Day: x.date()})
+		pages, err := x.drafts.Drawings(x.r.Context(), x.actor, x.item.Case, by)
+		if len(pages) <= maxDrawn {
+			out.Pages = pages
+		}
 		unprintable, err := proposalFault(x.call, err)
 		if err != nil {
 			return err
@@ -200,7 +207,7 @@ func (x *proposalCall) showBeside(out page.Proposal, seen string, faults []page.
 		}
 	}
 	x.viewPapers(x.shown)
-	x.embeds = true
+	out.Liaison, x.embeds = liaisonOf(x.call, x.shown), out.Pages == nil
 	return x.show(out)
 }
 

@@ -67,7 +67,7 @@ func (x *proposalCall) showDraft(v url.Values, faults []page.Problem) error {
 	return x.showBeside(page.Proposal{
 		Heading: x.l.T("proposal.draft"), Back: x.url(""), Forms: []page.ProposalForm{form},
 		Links: []page.Link{{URL: template, Label: x.l.T("template.title")}},
-	}, x.url("/draft/pdf"), faults)
+	}, proposal.Signatory{Day: x.date()}, x.url("/draft/pdf"), faults)
 }
 
 func (x *proposalCall) save() error {

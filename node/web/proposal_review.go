@@ -18,7 +18,8 @@ func (x *proposalCall) showReview(reason string, faults []page.Problem) error {
 	by := x.queue.Signatory(x.r.Context(), x.actor)
 	choice, seen := k.Choice(by), ""
 	out := page.Proposal{Heading: x.l.T("proposal.review"), Back: x.base() + signingPath, Links: []page.Link{
-		{URL: x.url("/draft"), Label: x.l.T("proposal.edit")}, {URL: x.url("/decide"), Label: x.l.T("proposal.otherwise")},
+		{URL: x.url("/draft"), Label: x.l.T("proposal.edit")},
+		{URL: x.url("/decide"), Label: x.l.T("proposal.otherwise")},
 		{URL: x.url(""), Label: x.l.T("proposal.dossier")},
 	}}
 	if k.Signable() {
@@ -35,8 +36,8 @@ func (x *proposalCall) showReview(reason string, faults []page.Problem) error {
 	for i := range out.Forms {
 		out.Forms[i].Hidden = []page.Row{{Label: "pick", Value: choice.String()}}
 	}
-	x.path = reviewPath(choice.Chain)
-	return x.showBeside(out, seen, faults)
+	x.path, x.around.List, x.around.Next = reviewPath(choice.Chain), page.Link{}, "" // its list is the queue
+	return x.showBeside(out, by, seen, faults)
 }
 
 func proposalRows(l text.Lang, p proposal.Proposal) (out []page.Row) {

@@ -45,7 +45,8 @@ func (h *templatePages) show(c *call, a directory.Account, faults []page.Problem
 	names := map[string]string{"": c.l.T("template.general")}
 	for _, x := range h.procedures.Procedures(c.date()) {
 		names[x.Code] = c.in(x.Name) + " (" + x.Code + ")"
-		choose.Options = append(choose.Options, page.Option{Value: x.Code, Label: names[x.Code], Chosen: x.Code == p.Code})
+		choose.Options = append(choose.Options,
+			page.Option{Value: x.Code, Label: names[x.Code], Chosen: x.Code == p.Code})
 	}
 	fold.Sort(choose.Options, func(o page.Option) string { return o.Label })
 	out := page.TillPage{
@@ -56,7 +57,8 @@ func (h *templatePages) show(c *call, a directory.Account, faults []page.Problem
 	}
 	fields := []page.Field{{Name: "file", Label: c.l.T("template.file"), Kind: page.FileField}}
 	if slices.ContainsFunc(all, func(t proposal.Template) bool { return t.Procedure == p.Code }) {
-		fields = slices.Insert(fields, 0, page.Field{Name: "remove", Label: c.l.T("template.remove"), Kind: page.CheckField})
+		fields = slices.Insert(fields, 0,
+			page.Field{Name: "remove", Label: c.l.T("template.remove"), Kind: page.CheckField})
 	}
 	if h.templates.MayChange(a, p) {
 		out.Ask = &page.TillForm{

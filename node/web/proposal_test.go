@@ -19,7 +19,8 @@ func (p *province) atDistrict(t *testing.T, n int) (citizen, huyen *browser, pat
 	for range n {
 		code := file(t, citizen, "Vĩnh Hòa")
 		p.carry()
-		xa.get("/vi/desk/submissions/" + code).fill("/accept").link("/step").fill("/step").link("/forward").fill("/forward")
+		xa.get("/vi/desk/submissions/" + code).fill("/accept").
+			link("/step").fill("/step").link("/forward").fill("/forward")
 		p.carry()
 		huyen.get("/vi/desk/list?view=requests").link("/desk/dossiers/").link("/receive").fill("/receive")
 		paths = append(paths, strings.Split(huyen.path, "?")[0])
@@ -47,7 +48,7 @@ func TestADraftIsProposedSentBackSignedAndTakenBack(t *testing.T) {
 	b.get(at+"/draft").proposes("da sua.docx", word).says("Nhập số, ký hiệu", "da sua.docx")
 	b.proposes("", nil, "number", "7/QĐ-UBND", "note", "Ý kiến nội bộ").sees("Đã trình ký")
 	stale := b.get("/vi/desk").sees("Chờ tôi ký").get(queue + "?all").sees("1 hồ sơ chờ ký").form(queue)
-	b.link("/review").sees("Ý kiến nội bộ").fill("/back").says("Nhập lý do trả lại")
+	b.link("/review").sees("Ý kiến nội bộ", "Số: 7/QĐ-UBND", "CHỦ TỊCH").fill("/back").says("Nhập lý do trả lại")
 	b.fill("/back", "reason", "Sai nội bộ").sees("Đã trả lại").get("/vi/desk").sees("Dự thảo bị trả lại")
 	b.get(at+"/draft").sees("Sai nội bộ", "da sua.docx").proposes("", nil)
 	b.send(stale, "", nil, "pin", trial.PIN).says("Chưa ký H32.", "đã thay đổi")

@@ -6,7 +6,7 @@
 <w:p><w:pPr><w:jc w:val="center"/></w:pPr>
   <w:r><w:rPr><w:sz w:val="24"/></w:rPr><w:t>{{CƠ QUAN CHỦ QUẢN}}</w:t></w:r></w:p>
 <w:p><w:pPr><w:jc w:val="center"/></w:pPr>
-  <w:r><w:rPr><w:b/><w:sz w:val="24"/></w:rPr><w:t>{{CƠ QUAN}}</w:t></w:r></w:p>
+  <w:r><w:rPr><w:b/><w:sz w:val="24"/></w:rPr><w:t>{{CƠ QUAN BAN HÀNH}}</w:t></w:r></w:p>
 <w:p><w:pPr><w:pBdr><w:bottom w:val="single" w:sz="4" w:space="0" w:color="auto"/></w:pBdr>
   <w:spacing w:after="120"/><w:ind w:left="1300" w:right="1300"/><w:rPr><w:sz w:val="4"/></w:rPr></w:pPr></w:p>
 </w:tc>

@@ -1,0 +1,36 @@
+package printout
+
+import "math"
+
+// Drawing is a page of a [Document] for the screen: all that its PDF has, at the same places.
+type Drawing struct {
+	Width, Height float32
+	Shapes        []Shape
+}
+
+// Shape is a text on its baseline, or else a black box. H is the size of a text.
+type Shape struct {
+	X, Y, W, H   float32
+	Text         string
+	Bold, Italic bool
+}
+
+// Drawings are the pages of the document. It fails where [Document.PDF] does.
+func (d Document) Drawings() (out []Drawing, err error) {
+	pages, err := d.finished()
+	for _, page := range pages {
+		drawing := Drawing{Width: tenths(d.Width), Height: tenths(d.Height)}
+		for _, m := range page.marks {
+			if m.text != "" {
+				m.w, m.h = m.face.width(m.text, m.size), m.size
+			}
+			drawing.Shapes = append(drawing.Shapes, Shape{
+				tenths(m.x), tenths(m.y), tenths(m.w), tenths(m.h), m.text, m.face == bold, m.face == italic,
+			})
+		}
+		out = append(out, drawing)
+	}
+	return out, err
+}
+
+func tenths(v float64) float32 { return float32(math.Round(v*10) / 10) }
