@@ -42,7 +42,7 @@ func sampleProposals(s *sampler) {
 	}}
 	s.addDesk("proposal-review", p)
 
-	s.addDesk("sign-queue-empty", SignQueue{})
+	s.addDesk("proposal-queue-empty", SignQueue{})
 	q := SignQueue{Form: Form{Once: "once"}, Sign: sign, First: at, All: at, None: at, More: at}
 	for i, c := range s.cases(dossier.StatusProcessing, 3) {
 		line := QueueLine{URL: c.URL, Code: c.Code, Applicant: c.Applicant, Procedure: c.Procedure, Tag: back}
@@ -51,5 +51,5 @@ func sampleProposals(s *sampler) {
 		q.Ready = append(q.Ready, line)
 	}
 	q.Ready[0].Warnings = []string{l.T("proposal.doubt.changed")}
-	s.addDesk("sign-queue", q)
+	s.addDesk("proposal-queue", q)
 }
