@@ -3,7 +3,6 @@ package dossier
 import (
 	"errors"
 	"fmt"
-	"maps"
 	"slices"
 	"strings"
 
@@ -95,8 +94,6 @@ func undoLast(s State, e Signed, b Undone) (_ State, err error) {
 	for i, is := range s.Issues {
 		s.Issues[i].Undone = is.Undone || is.Seq >= u.seq && is.Step == u.Step
 	}
-	s.PartsReturned = maps.Clone(s.PartsReturned)
-	delete(s.PartsReturned, u.Step) // the result that follows is handed out again
 	s.Undoable, s.Steps = s.Undoable[:len(s.Undoable)-1], s.Steps[:u.steps]
 	s.Done, s.DoneAt, s.Status = u.done, u.doneAt, u.status
 	s.Outcome, s.Reason, s.DecidedAt = u.outcome, u.reason, u.decidedAt
