@@ -14,12 +14,14 @@ import (
 func nodeIdentityCommand() *command {
 	c := newCommand("node identity", "",
 		"let people sign in by the national identity (OpenID Connect); without flags, show and try the settings",
-		"motcua node identity --data /var/lib/motcua/node --issuer https://sso.example.vn --client motcua --secret vneid")
+		"motcua node identity --data /var/lib/motcua/node --issuer https://sso.example.vn "+
+			"--client motcua --secret vneid")
 	node := addNodeFlags(c)
 	var s openid.Service
 	c.flags.StringVar(&s.Issuer, "issuer", "", "`URL` of the service, or none")
 	c.flags.StringVar(&s.Client, "client", "", "`id` under which it knows this office")
-	c.flags.StringVar(&s.Secret, "secret", "", "`file` with the secret; a name without a folder is a credential of systemd")
+	c.flags.StringVar(&s.Secret, "secret", "",
+		"`file` with the secret; a name without a folder is a credential of systemd")
 	c.flags.StringVar(&s.Claim, "claim", "", "`claim` with the identity number (default "+openid.NumberClaim+")")
 	levels := c.flags.String("levels", "", "`list` of the values of acr that prove an identity (default: any)")
 	scopes := c.flags.String("scopes", "", "`list` of scopes to ask for beside openid and profile")

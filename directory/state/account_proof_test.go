@@ -86,7 +86,8 @@ func TestAnOfficeRecoversOnlyWhatIsConfirmedAndOnlySoOften(t *testing.T) {
 	c := &command.Recover{ID: "a", Office: commune, Way: directory.ByPhone, Shown: aPhone, Verifier: verifier("x")}
 	s.fails(directory.Denied, c)
 	s.fails(directory.Denied, &command.Recover{
-		ID: s.join("b", anIdentity), Office: commune, Way: directory.ByNational, Shown: anIdentity, Verifier: c.Verifier,
+		ID: s.join("b", anIdentity), Office: commune, Way: directory.ByNational, Shown: anIdentity,
+		Verifier: c.Verifier,
 	})
 	s.fine(&command.ChangeAccess{ID: "a", By: s.as("a", commune), Confirm: aPhone})
 	for range directory.MaxRecoveries {

@@ -15,7 +15,6 @@ import (
 	"sync/atomic"
 	"time"
 
-	"motcua/directory"
 	"motcua/node/text"
 )
 
@@ -161,7 +160,8 @@ func (d *Door) lead(w http.ResponseWriter, r *http.Request) {
 func say(w http.ResponseWriter, status int, key string) {
 	w.Header().Set("Content-Type", "text/html; charset=utf-8")
 	w.WriteHeader(status)
-	fmt.Fprintf(w, `<!doctype html><html lang="vi"><meta name="viewport" content="width=device-width, initial-scale=1">`+
+	fmt.Fprintf(w, `<!doctype html><html lang="vi">`+
+		`<meta name="viewport" content="width=device-width, initial-scale=1">`+
 		`<title>%[1]s</title><main><h1>%[1]s</h1><p>%s</p><p lang="en">%s</p></main></html>`,
 		text.VI.T("brand"), text.VI.T(key), text.EN.T(key))
 }
@@ -170,7 +170,7 @@ func say(w http.ResponseWriter, status int, key string) {
 func (d *Door) forOffice(step func(*http.Request, *visitor, Portal) string) http.HandlerFunc {
 	return func(w http.ResponseWriter, r *http.Request) {
 		all, v := d.offices(r.Context()), visitorOf(r)
-		i := slices.IndexFunc(all, func(p Portal) bool { return p.Office == directory.OfficeCode(r.FormValue("office")) })
+		i := slices.IndexFunc(all, func(p Portal) bool { return string(p.Office) == r.FormValue("office") })
 		if i < 0 {
 			say(w, http.StatusNotFound, "front.unknown")
 			return

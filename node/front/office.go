@@ -82,7 +82,8 @@ func (o *Office) Begin(ctx context.Context, door string, t Trip) (name, to strin
 		return "", "", false
 	}
 	name = o.trips.Put(t)
-	return name, door + "/front/ask?" + url.Values{"office": {string(o.node.Health().Office)}, "trip": {name}}.Encode(), true
+	query := url.Values{"office": {string(o.node.Health().Office)}, "trip": {name}}
+	return name, door + "/front/ask?" + query.Encode(), true
 }
 
 // Back ends the trip that a browser's cookie names. The token is what the door has lent, not verified; "" for none.

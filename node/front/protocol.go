@@ -21,7 +21,8 @@ const (
 	BackPath  = "/sign-in/front/back"
 )
 
-// The bounds of a call between door and node, and of its answer in bytes. Who has not answered is not asked for a while.
+// The bounds of a call between door and node, and of its answer in bytes.
+// Who has not answered is not asked for a while.
 const (
 	callTime  = 2 * time.Second
 	maxAnswer = 256 << 10

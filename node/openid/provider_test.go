@@ -100,7 +100,8 @@ func TestWrongRequestsAreNamed(t *testing.T) {
 		"client_id=other": "", "redirect_uri=/elsewhere": "", // nobody is sent anywhere
 	} {
 		form, _ := url.ParseQuery(change)
-		if back, page := r.post(r.AuthCodeURL("s"), form); back.Get("error") != want || strings.Contains(page, "ticket") {
+		back, page := r.post(r.AuthCodeURL("s"), form)
+		if back.Get("error") != want || strings.Contains(page, "ticket") {
 			t.Errorf("%s: %v %s", change, back, page)
 		}
 	}

@@ -16,9 +16,10 @@ func sampleWays(s *sampler) {
 	put := func(name string, p Ways, faults ...Problem) {
 		s.put("ways-"+name, f, p.Sent("/sample", Form{Once: "sample", Problems: faults}))
 	}
-	key := KeyAsk{Options: "{}", Ceremony: "sample", Src: Script().Path, Once: "sample", Action: "/sample", Passkey: true}
-	key.Button = l.T("passkey.sign_in")
-	s.put("ways-sign-in", f, SignIn{Form: Form{Once: "sample"}, Fields: SignInFields(l, ""), National: true, Key: new(key)})
+	key := KeyAsk{Options: "{}", Ceremony: "sample", Src: Script().Path, Once: "sample", Action: "/sample"}
+	key.Passkey, key.Button = true, l.T("passkey.sign_in")
+	s.put("ways-sign-in", f,
+		SignIn{Form: Form{Once: "sample"}, Fields: SignInFields(l, ""), National: true, Key: new(key)})
 	put("forgot", e.Forgot("", ""))
 	put("forgot-wrong", e.Forgot(a.Phone, directory.ByPhone), Problem{"way", l.T("code.not_sent")})
 	put("forgot-code-wrong", e.ForgotCode(), Problem{"code", l.T("code.wrong")})

@@ -110,7 +110,8 @@ func (ts *Tools) Get(id string) (tool Tool, ok bool) {
 	if len(id) > 64 {
 		return tool, false
 	}
-	if err := ts.Store.View(func(t *store.Tx) (err error) { tool, ok, err = tools.Get(t, id); return err }); err != nil {
+	err := ts.Store.View(func(t *store.Tx) (err error) { tool, ok, err = tools.Get(t, id); return err })
+	if err != nil {
 		ts.Log.Error("tool not read", "err", err)
 	}
 	return tool, ok

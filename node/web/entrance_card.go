@@ -134,7 +134,8 @@ func (h *cardPages) code(c *call, _ directory.Account) error {
 		Heading: c.l.T("reset.for_title"), Text: c.l.T("card.hand_over"), Codes: []string{r.Code},
 		Next: page.Link{URL: c.base() + "/desk/identity", Label: c.l.T("card.next")},
 		Rows: []page.Row{
-			{Label: c.l.T("register.name"), Value: r.For.Name}, {Label: c.l.T("card.sign_in_by"), Value: r.For.Identity},
+			{Label: c.l.T("register.name"), Value: r.For.Name},
+			{Label: c.l.T("card.sign_in_by"), Value: r.For.Identity},
 			{Label: c.l.T("reset.where"), Value: cmp.Or(h.door.address(), h.door.portal()) + c.base() + "/reset"},
 			{Label: c.l.T("reset.until"), Value: c.l.Time(r.Until)},
 		},

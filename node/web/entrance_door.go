@@ -96,7 +96,8 @@ func (d *doorPages) shares(c *call) bool {
 	door := d.address()
 	own, _ := front.Origin(d.portal())
 	return c.door == page.Portal && door != "" && hostOf(door) != hostOf(own) && d.Health().Open &&
-		strings.HasSuffix(own, "//"+strings.ToLower(c.r.Host)) && strings.Contains(c.r.Header.Get("Accept"), "text/html")
+		strings.HasSuffix(own, "//"+strings.ToLower(c.r.Host)) &&
+		strings.Contains(c.r.Header.Get("Accept"), "text/html")
 }
 
 // visit sends the browser to the door, and tells whether it has. One that has not come back from its last trip cannot

@@ -187,7 +187,8 @@ func (tool *stockTool) claims(b *browser) (claims map[string]any, _ oauth2.Token
 	back, _ := url.Parse(b.isAt("/back?code=").path)
 	token, err := tool.Exchange(b.t.Context(), back.Query().Get("code"))
 	must(b.t, err)
-	id, err := tool.Verifier(&oidc.Config{ClientID: tool.ClientID}).Verify(b.t.Context(), token.Extra("id_token").(string))
+	id, err := tool.Verifier(&oidc.Config{ClientID: tool.ClientID}).
+		Verify(b.t.Context(), token.Extra("id_token").(string))
 	must(b.t, err)
 	must(b.t, id.Claims(&claims))
 	return claims, oauth2.StaticTokenSource(token)

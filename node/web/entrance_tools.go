@@ -160,7 +160,8 @@ func (h *toolPages) page(c *call, admin directory.Account, v url.Values) (page.W
 		}
 		list = append(list, page.WayItem{
 			Name: t.Name, Do: page.Link{URL: c.base() + "/desk/tools/remove/" + t.ID, Label: c.l.T("remove.do")},
-			Note: c.l.T("tools.line", audience, t.ID, strings.Join(t.Addresses, ", "), t.By, c.l.Date(time.Unix(t.At, 0))),
+			Note: c.l.T("tools.line", audience, t.ID, strings.Join(t.Addresses, ", "), t.By,
+				c.l.Date(time.Unix(t.At, 0))),
 		})
 	}
 	made, _ := h.made.Take(c.r.URL.Query().Get("made"))
@@ -185,7 +186,8 @@ func (h *toolPages) list(c *call, admin directory.Account) (err error) {
 		Name: typed(v, "name"), Addresses: strings.Fields(multiline(v, "addresses")), Public: v.Get("for") == "public",
 	}
 	if faults := slices.Concat(
-		faultIf(t.Name == "" || utf8.RuneCountInString(t.Name) > sso.MaxName, "name", c.l.T("tools.bad_name", sso.MaxName)),
+		faultIf(t.Name == "" || utf8.RuneCountInString(t.Name) > sso.MaxName, "name",
+			c.l.T("tools.bad_name", sso.MaxName)),
 		faultIf(!sso.ValidAddresses(t.Addresses), "addresses", c.l.T("tools.bad_addresses", sso.MaxAddresses)),
 	); len(faults) > 0 {
 		return showWays(c, p, faults...)
