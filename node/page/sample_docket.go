@@ -50,6 +50,7 @@ func sampleDelivery(s *sampler) {
 	})
 	wrong := []Problem{{"collector", l.T("delivery.no_identity")}}
 	who := Beside(CollectorFields(l, func(string) string { return "" }), wrong)
+	who[1].Section = ""
 	s.addDesk("hand-out-wrong", Docket{
 		Form: Form{Once: "x", Problems: wrong}, Heading: l.T("act.return"), Code: office.Code + "-261123-0001",
 		Warnings: []string{l.T("delivery.unpaid", office.Name)}, Rows: []Row{{l.T("label.root"), office.Name}},

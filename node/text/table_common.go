@@ -174,7 +174,7 @@ var words = map[string]phrase{
 	"label.state":      {"Tình trạng", "State"},
 	"label.procedure":  {"Thủ tục", "Procedure"},
 	"label.office":     {"Cơ quan giải quyết", "Office in charge"},
-	"label.root":       {"Nơi tiếp nhận và trả kết quả", "Office that receives and returns it"},
+	"label.root":       {"Nơi tiếp nhận", "Receiving office"},
 	"label.holder":     {"Nơi đang giải quyết", "Now being worked on at"},
 	"label.submitted":  {"Nộp lúc", "Submitted"},
 	"label.accepted":   {"Tiếp nhận lúc", "Accepted"},
