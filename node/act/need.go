@@ -50,6 +50,7 @@ const (
 	LetterOut   Need = "a letter to an outside body has no answer"
 	MayLapse    Need = "it waits for an opinion or an outside body"
 	HasDuty     Need = "the tax office may be asked"
+	NoDuty      Need = "the clock stands for no financial duty, here or below"
 	DutyOpen    Need = "its clock stands for a financial duty"
 	PartWaits   Need = "a partial result is ready and not handed out"
 	IsPosted    Need = "the step is a public posting"

@@ -229,7 +229,7 @@ var table = []Entry{
 	{
 		Kind: Extended, Event: "extended", Name: "extend", On: Root, Group: Aside, Place: UntilEnd,
 		Roles:  roles{signatory},
-		Needs:  []Need{IsRoot, ClockRuns, Admitted, ClockStarted, WorkLeft, NotExtended},
+		Needs:  []Need{IsRoot, ClockRuns, Admitted, ClockStarted, WorkLeft, NoDuty, NotExtended},
 		Form:   Form{Fields: []Field{DueDay, Ground, Reason}, Text: "reason", Lead: true},
 		Detail: DueDate, Letter: "extend", Notice: "extended",
 	},

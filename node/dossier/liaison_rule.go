@@ -81,6 +81,7 @@ func stepInside(t *attempt) bool  { return t.plan.OutsideAct(t.State) == 0 }
 func fewAsked(t *attempt) bool    { return len(t.Children)+len(t.Referrals) < MaxAsked }
 func letterOut(t *attempt) bool   { return slices.ContainsFunc(t.Referrals, Referral.Answerable) }
 func mayLapse(t *attempt) bool    { return len(Lapsable(t.State)) > 0 }
+func noDuty(t *attempt) bool      { return Stands(t.State) == 0 }
 func dutyOpen(t *attempt) bool    { return owesDuty(t.State) }
 func partWaits(t *attempt) bool   { return slices.ContainsFunc(t.plan.Parts(t.State), Part.Waits) }
 func worthAsking(t *attempt) bool { return consulted(t) || t.stepLeft() && !atReturn(t) }

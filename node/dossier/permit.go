@@ -171,6 +171,7 @@ var checks = map[act.Need]needCheck{
 	act.LetterOut:   needing(RuleNoRequest, letterOut),
 	act.MayLapse:    needing(RuleNoRequest, mayLapse),
 	act.HasDuty:     needing(RuleNoDuty, hasDuty),
+	act.NoDuty:      needing(RuleDuty, noDuty),
 	act.DutyOpen:    needing(RuleNoDuty, dutyOpen),
 	act.PartWaits:   needing(RuleNoPart, partWaits),
 	act.IsPosted:    needing(RuleNoPosting, posted),

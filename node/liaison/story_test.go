@@ -81,6 +81,8 @@ func TestStoryOfAFirstLandCertificate(t *testing.T) {
 	s.on("2026-12-15").at(district).scansAnswer(tax, dossier.Agrees).inVain(dossier.RuleDuty).approves()
 	ward.expects("to pay", ward.sees().Duty.Amount, 5_000_000)
 
+	ward.inVain(dossier.RuleDuty).did(ward.n.Acts.Extend(t.Context(), ward.Actor, s.root, "2027-03-01", "Chờ thuế", ""))
+
 	// She pays after a week, and so the certificate is due a week later.
 	s.on("2026-12-18").at(district).settles(dossier.DutyPaid)
 	ward.isDue(promised.AddDays(7))

@@ -48,21 +48,14 @@ type Acts struct {
 // perform is the shape of every act on a chain of this office.
 func (ac *Acts) perform(ctx context.Context, actor directory.Account, k act.Kind, chain digest.Digest, token string,
 	decide func(ledger.Held, dossier.Act) (dossier.Event, []dossier.Attachment, error)) error {
-	op := act.Of(k).Name
-	token = ledger.ActToken(op, token)
-	_, err := ac.Ledger.OnlyOnce(token, func() (string, error) {
-		h, err := ac.loadFor(actor, op, chain)
-		if err != nil {
-			return "", err
+	return Batches{ac}.Do(ctx, actor, k, chain, token, func(b *ledger.Batch, a dossier.Act) error {
+		e, files, err := decide(b.Held, a)
+		if err == nil {
+			b.Change, err = ac.following(ctx, b.Held, e)
 		}
-		works := people.WorksFor(k, h.Plan, h.State)
-		e, files, err := decide(h, ac.Rights.ActOn(actor, works...))
-		if err != nil {
-			return "", ac.Rights.NameWhoMay(err, k, works...)
-		}
-		return "", ac.append(ctx, h, e, files, token)
+		b.Change.Files = files
+		return err
 	})
-	return err
 }
 
 // loadFor loads a chain for a member of staff who may look at it.

@@ -61,7 +61,7 @@ func dossierBar(c *call, v view.Dossier) page.Bar {
 		b.Heading, b.Code, b.Due = c.l.T("label.submission"), v.Alias, time.Time{}
 		b.Detail = text.Address(phone, c.l.T("submission.from", c.name(v.Portal), c.l.Time(v.Submitted.Time())))
 	}
-	if !v.Ask.ID.IsZero() {
+	if !v.Ask.ID.IsZero() || v.Duty.From != 0 {
 		b.Due = time.Time{} // the clock stands
 	}
 	if !b.Due.IsZero() && !ended(v.Status) {

@@ -40,6 +40,18 @@ func liaisonOf(c *call, v view.Dossier) (out page.Liaison) {
 	return out
 }
 
+// liaisonAdvice tells the applicant of a tax notice or a partial result, in the place of the usual advice.
+func liaisonAdvice(l text.Lang, v view.Dossier, usual string) string {
+	switch {
+	case v.Status != dossier.StatusWaiting:
+	case v.Duty.NoticeAt != 0:
+		return l.T("told.duty.do")
+	case slices.ContainsFunc(v.Parts, func(p sheet.Part) bool { return p.Part.Waits() }):
+		return l.T("told.part.means") + " " + l.T("told.part.do")
+	}
+	return usual
+}
+
 func dutyNotice(l text.Lang, d dossier.Duty) page.LiaisonNotice {
 	lines := []string{l.T("liaison.with_tax", d.Body)}
 	if d.NoticeAt != 0 {

@@ -40,6 +40,7 @@ func TestLiaisonPagesOfABirth(t *testing.T) {
 	doesWithFile(doesAct(b, "/step"), "/decide", "outcome", "approved").sees("Đã có, có thể nhận ngay")
 	doesAct(b, "/return_part", "method", "desk", "reason", "Hẹn nộp sau").sees("Đã trả trước một kết quả")
 	doesAct(doesAct(b, "/refer"), "/refer").sees("Công an cấp xã", "Bảo hiểm xã hội cơ sở", "Đang chờ trả lời")
+	b.lacks("Soạn dự thảo")
 	b.get(strings.Replace(at, "/dossiers/", "/sheets/", 1)+"/refer?n=1").printed("Công an cấp xã", "10/12/2026")
 	police := b.get(at + "/answer").first(`name="of" value="([^"]+)"`)
 	b.attach(b.form("/answer"), "ct08.pdf", pdf, "of", police, "verdict", "2").says("Nhập lý do")
@@ -73,7 +74,7 @@ func TestLiaisonPagesOfAFinancialDuty(t *testing.T) {
 	b := receivedAt(t, p, district, "1.012817") // its route has no step for it
 	at := b.path
 	doesAct(b, "/ask_duty").sees("Thời hạn tạm dừng từ", "Cơ quan thuế đang xác định")
-	doesWithFile(b, "/answer", "verdict", "1", "amount", "5.000.000").sees("5.000.000")
+	doesWithFile(b, "/answer", "verdict", "1", "amount", "5.000.000").sees("5.000.000").lacks("Hẹn lại ngày")
 	p.later(48 * time.Hour)
 	b = p.nodes[district].officer(t, "chu").get(at)
 	doesWithFile(b, "/settle_duty", "how", "1").sees("Đã nộp đủ", "hạn trả lùi từ", "25/12/2026")

@@ -172,7 +172,7 @@ func (h *myPages) dossier(c *call, who premises.Citizen) error {
 		})
 	}
 	out.Closed = h.lookup.closedElsewhere(c, v.Office.Code)
-	out.Standing.Do = feeAdvice(c.l, v, out.Standing.Do)
+	out.Standing.Do = feeAdvice(c.l, v, liaisonAdvice(c.l, v, out.Standing.Do))
 	if out.Accepted {
 		out.Alias = v.Alias
 	}
