@@ -57,6 +57,9 @@ func newTangle(t *testing.T, seed uint64) *tangle {
 		if g.IntN(4) == 0 {
 			how.Outside, how.Duty = "Thuế", st.Kind == directory.StepCheck && g.IntN(2) == 0
 		}
+		if seed%5 == 0 && st.Kind == directory.StepCheck { // stops of the clock that overlap
+			how.Parallel, how.Nested, how.Outside, how.Duty = true, false, "Thuế", true
+		}
 		p.Route, c.Steps = append(p.Route, st), append(c.Steps, how)
 	}
 	p.Route = append(p.Route, directory.Step{ID: "return", Kind: directory.StepReturn})
