@@ -1,6 +1,10 @@
 package directory
 
-import "motcua/crypto/digest"
+import (
+	"encoding/hex"
+
+	"motcua/crypto/digest"
+)
 
 // Track is what the directory knows of a dossier: where it is, in which state, and when it is due. No content.
 type Track struct {
@@ -38,3 +42,9 @@ const MaxTrackBatch = 500
 
 // MaxMine bounds the tracks that the directory lists for one applicant.
 const MaxMine = 1000
+
+// Trace is the id under which all machines log the dossier of a submission code. Unlike a code, it opens nothing.
+func Trace(submission string) string {
+	sum := digest.Of([]byte("motcua trace v1\n" + submission))
+	return hex.EncodeToString(sum[:8])
+}

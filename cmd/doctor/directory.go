@@ -46,23 +46,9 @@ func address(s server.Status) Finding {
 	return Finding{Check: "address", Grade: Fine, Words: known}
 }
 
-// votes counts the servers that vote, and those of them that answer.
-func votes(s server.Status) (all, up int) {
-	for _, m := range s.Servers {
-		if m.Role != "leader" && m.Role != "voter" {
-			continue
-		}
-		all++
-		if m.Alive || m.Name == s.Name {
-			up++
-		}
-	}
-	return all, up
-}
-
 // Servers judges whether changes are possible, and how many servers may still fail.
 func Servers(s server.Status) Finding {
-	all, up := votes(s)
+	all, up := s.Votes()
 	words := fmt.Sprintf("%d of %d answer", up, all)
 	switch needed := all/2 + 1; {
 	case up < needed:
@@ -117,20 +103,24 @@ func logs(nodes []server.NodeStatus, now time.Time) Finding {
 const longWait = 24 * time.Hour
 
 func offices(nodes []server.NodeStatus) Finding {
-	all, away, oldest := 0, 0, server.NodeStatus{}
+	all, away, oldest := 0, []string(nil), server.NodeStatus{}
 	for _, n := range nodes {
-		if n.Revoked != nil || n.Retired != nil {
+		if n.Revoked != nil || n.Retired != nil || n.Closed {
 			continue
 		}
 		all++
 		if !n.Connected {
-			away++
+			away = append(away, string(n.Office))
 		}
 		if n.Oldest > oldest.Oldest {
 			oldest = n
 		}
 	}
-	words := fmt.Sprintf("%d of %d connected here", all-away, all)
+	words := fmt.Sprintf("%d of %d connected here", all-len(away), all)
+	if len(away) > 0 {
+		return Finding{"offices", Wrong, words + "; away: " + someOf(away),
+			"motcua province status tells since when; after a start of this server, give them a minute"}
+	}
 	if wait := time.Duration(oldest.Oldest) * time.Second; wait > longWait {
 		return Finding{"offices", Doubt, fmt.Sprintf("%s; a parcel of %s has waited for %s", words, oldest.Office, age(wait)), "ask that office for: motcua node doctor"}
 	}

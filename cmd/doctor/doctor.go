@@ -10,16 +10,17 @@ import (
 	"time"
 
 	"motcua/directory"
+	"motcua/directory/health"
 )
 
 // Grade is how bad a finding is.
-type Grade string
+type Grade = health.Grade
 
-// The grades. What is wrong stops work, or will if nobody acts; what is in doubt ought to be looked at.
+// The grades.
 const (
-	Fine  Grade = "ok"
-	Doubt Grade = "doubt"
-	Wrong Grade = "wrong"
+	Fine  = health.Fine
+	Doubt = health.Doubt
+	Wrong = health.Wrong
 )
 
 // Finding is what one check found, for the people who look after the machine.

@@ -126,10 +126,11 @@ func TestWhatIsWrongWithTheDirectoryIsNamed(t *testing.T) {
 		"half an upgrade":    {harmed(func(s *directorysrv.Status) { s.Servers[1].Version = "2" }), "program", Doubt},
 		"a full edition":     {harmed(func(s *directorysrv.Status) { s.EditionSize = s.EditionMost - 1 }), "edition", Doubt},
 		"too large for one":  {harmed(func(s *directorysrv.Status) { s.EditionSize, s.Pending = s.EditionMost+1, true }), "edition", Wrong},
-		"a rewritten log":    {node(directorysrv.NodeStatus{Office: "H32.1", LogAnew: &since}), "offices' logs", Doubt},
+		"a rewritten log":    {node(directorysrv.NodeStatus{Connected: true, LogAnew: &since}), "offices' logs", Doubt},
 		"it has moved":       {harmed(func(s *directorysrv.Status) { s.Astray = true }), "address", Doubt},
 		"not entered yet":    {harmed(func(s *directorysrv.Status) { s.Addr, s.Servers[0].Addr = "10.0.0.2:1", "10.0.0.1:1" }), "address", Doubt},
-		"an old parcel":      {node(directorysrv.NodeStatus{Office: "H32.1", Oldest: 90_000}), "offices", Doubt},
+		"an office is away":  {node(directorysrv.NodeStatus{Office: "H32.1"}), "offices", Wrong},
+		"an old parcel":      {node(directorysrv.NodeStatus{Connected: true, Oldest: 90_000}), "offices", Doubt},
 	} {
 		only(t, name, Directory(c.s, now), c.check, c.grade)
 	}
@@ -137,10 +138,10 @@ func TestWhatIsWrongWithTheDirectoryIsNamed(t *testing.T) {
 		t.Errorf("two servers, and neither is dead: %s", do)
 	}
 	long := ago(40 * 24 * time.Hour)
-	if got := Directory(node(directorysrv.NodeStatus{Office: "H32.1", LogAnew: &long}), now); Worst(got) != Fine {
+	if got := Directory(node(directorysrv.NodeStatus{Connected: true, LogAnew: &long}), now); Worst(got) != Fine {
 		t.Errorf("an office that was restored long ago: %+v", got)
 	}
-	gone := node(directorysrv.NodeStatus{Office: "H32.1", Oldest: 90_000, LogAnew: &since, Revoked: &since})
+	gone := node(directorysrv.NodeStatus{Connected: true, Oldest: 90_000, LogAnew: &since, Revoked: &since})
 	if got := Directory(gone, now); Worst(got) != Fine {
 		t.Errorf("of a node that is revoked: %+v", got)
 	}

@@ -48,6 +48,7 @@ func commands() []*command {
 		demoCommands(),
 		nodeCommands(),
 		directoryCommands(),
+		monitoringCommands(),
 		catalogueCommands(),
 		officeCommands(),
 		calendarCommands(),

@@ -162,6 +162,7 @@ func directoryServeCommand() *command {
 	addr := c.flags.String("addr", "", "`host:port` at which other machines reach it from now on, where that has changed")
 	rate := c.flags.Int("office-rate", 50, "how many requests a second an office may make of this server, a `number`")
 	key := c.flags.String("key-file", "", dataKeyHelp)
+	metricsAt := c.flags.String("metrics", "", "`host:port` at which Prometheus reads /metrics of all offices")
 	syncFirst := c.flags.Bool("sync-first", false, "as leader, sync each change before it is sent to others: slower")
 	debug := c.flags.Bool("debug", false, "log more")
 	untilEOF := c.flags.Bool("until-eof", false, "stop when standard input closes, for a parent process")
@@ -173,11 +174,17 @@ func directoryServeCommand() *command {
 			return usagef("directory serve: --office-rate is %d, want 1 to %d", *rate, maxOfficeRate)
 		}
 		cfg := server.Config{Dir: *dir, Addr: *addr, OfficeRate: *rate, KeyFile: *key, SyncFirst: *syncFirst}
+		var metrics metricsServer
+		if err := metrics.listen(std, *metricsAt); err != nil {
+			return err
+		}
+		defer metrics.Close()
 		for {
 			s, err := openDirectory(std, cfg, *listen, *genesis, *debug)
 			if err != nil {
 				return err
 			}
+			metrics.of.Store(s)
 			if err = serve(ctx, std, *dir, s, *untilEOF, *listen); !errors.Is(err, server.ErrRotated) {
 				return err
 			}

@@ -5,6 +5,7 @@ import (
 	"context"
 	"encoding/json"
 	"fmt"
+	"io"
 	"log/slog"
 	"net"
 	"net/http"
@@ -51,11 +52,12 @@ var (
 
 // machine is a computer with its data folder; it may be switched off.
 type machine struct {
-	name string
-	addr string
-	dir  string
-	stop context.CancelFunc // nil while it is off
-	done chan error
+	name  string
+	addr  string
+	dir   string
+	stop  context.CancelFunc // nil while it is off
+	done  chan error
+	ahead time.Duration // of a node's clock, from its next start
 
 	node   *node.Server   // of an office
 	server *server.Server // of the directory
@@ -75,6 +77,7 @@ type world struct {
 	staff    map[directory.OfficeCode]directory.Account
 	citizens []directory.Account
 	said     promises
+	log      io.Writer // of the machines that start from then on; it may be nil
 }
 
 // The bounds of a test. Virtual time ends no test that hangs: it waits, or runs on with whatever still ticks.
@@ -220,14 +223,21 @@ func (w *world) start(m *machine) {
 }
 
 func (w *world) open(m *machine, conn net.PacketConn) (run func(context.Context) error, err error) {
+	log, ahead := testLog(m.name), m.ahead
+	if w.log != nil {
+		log = slog.New(slog.NewTextHandler(w.log, nil)).With("machine", m.name)
+	}
 	if id, ok := w.ids[m.name]; ok {
-		m.server, err = server.New(server.Config{Dir: m.dir, Conn: conn, Genesis: w.genesis, Identity: id, Log: testLog(m.name)})
+		m.server, err = server.New(server.Config{Dir: m.dir, Conn: conn, Genesis: w.genesis, Identity: id, Log: log})
 		if err != nil {
 			return nil, err
 		}
 		return m.server.Run, nil
 	}
-	m.node, err = node.Open(node.Config{Dir: m.dir, Conn: conn, Store: store.Options{NoMerging: true}, Log: testLog(m.name)})
+	m.node, err = node.Open(node.Config{
+		Dir: m.dir, Conn: conn, Store: store.Options{NoMerging: true}, Log: log,
+		Now: func() time.Time { return time.Now().Add(ahead) },
+	})
 	if err != nil {
 		return nil, err
 	}

@@ -12,6 +12,7 @@ import (
 	"motcua/directory/cluster"
 	"motcua/directory/command"
 	"motcua/directory/edition"
+	"motcua/directory/health"
 	"motcua/directory/state"
 	"motcua/replication/gossip"
 )
@@ -27,13 +28,14 @@ type Status struct {
 	Listen string `json:"listen"`
 	Astray bool   `json:"astray,omitempty"`
 
-	Line    bool      `json:"line"`
-	Started time.Time `json:"started"`
-	Version string    `json:"version,omitempty"`
-	Level   uint32    `json:"level"`   // upgrade level of the directory
-	Epoch   uint64    `json:"epoch"`   // of the members who sign
-	Edition uint64    `json:"edition"` // newest complete
-	Pending bool      `json:"pending"` // a newer one is under way
+	Line       bool      `json:"line"`
+	Started    time.Time `json:"started"`
+	Version    string    `json:"version,omitempty"`
+	Level      uint32    `json:"level"`   // upgrade level of the directory
+	Epoch      uint64    `json:"epoch"`   // of the members who sign
+	Edition    uint64    `json:"edition"` // newest complete
+	Pending    bool      `json:"pending"` // a newer one is under way
+	EditionCut time.Time `json:"editionCut,omitzero"`
 	// EditionSize is how many bytes the next edition will have at most, of EditionMost; with more none is cut.
 	EditionSize int            `json:"editionSize"`
 	EditionMost int            `json:"editionMost"`
@@ -66,6 +68,7 @@ type NodeStatus struct {
 	Retired   *time.Time `json:"retired,omitempty"`
 	Rotated   *time.Time `json:"rotated,omitempty"`
 	Connected bool       `json:"connected"`
+	Closed    bool       `json:"closed,omitempty"` // its office is not open today
 	// What the node says of itself, where it is in reach: a hint. Oldest is the age of its oldest parcel without a receipt in
 	// seconds, 0 for none; Log the size of its log in events; both roughly.
 	Edition uint64 `json:"edition,omitempty"`
@@ -122,6 +125,9 @@ func (s *Server) Admin() http.Handler {
 
 func (s *Server) adminMembers(mux *http.ServeMux) {
 	mux.HandleFunc("GET /status", answer(func(ctx context.Context, _ struct{}) (Status, error) { return s.Status() }))
+	mux.HandleFunc("GET /health", answer(func(ctx context.Context, _ struct{}) (health.Province, error) {
+		return s.Health(ctx)
+	}))
 	mux.HandleFunc("POST /join", answer(s.letJoin))
 	mux.HandleFunc("POST /leave", answer(s.letLeave))
 	mux.HandleFunc("POST /transfer", answer(s.transfer))
@@ -197,7 +203,6 @@ func (s *Server) Status() (Status, error) {
 		out.Servers = append(out.Servers, ServerStatus{m, here[m.Name]})
 	}
 	out.Level = s.cluster.Level()
-	var nodes []directory.Node
 	err := s.look(func(r state.Reader) (err error) {
 		at, err := state.StandingOf(r)
 		if err != nil {
@@ -215,12 +220,14 @@ func (s *Server) Status() (Status, error) {
 		if out.NoContact, err = state.WithoutContact(r, directory.DateOf(s.cfg.Now())); err != nil {
 			return err
 		}
-		nodes, err = state.Nodes(r)
-		return err
+		nodes, err := state.Nodes(r)
+		out.Nodes = s.nodesSeen(nodes, here)
+		return errors.Join(err, markClosed(r, out.Nodes, directory.DateOf(s.cfg.Now())))
 	})
-	out.Nodes = s.nodesSeen(nodes, here)
 	d, errDuty := s.duty()
-	out.Edition = d.complete.Number
+	if out.Edition = d.complete.Number; out.Edition > 0 {
+		out.EditionCut = time.UnixMilli(d.complete.Cut)
+	}
 	out.Pending = d.changed || d.cut.Number > d.complete.Number
 	return out, errors.Join(err, errDuty)
 }

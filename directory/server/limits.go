@@ -18,6 +18,7 @@ var (
 	changing = rate{burst: 120, every: time.Second}      // changes of accounts that an office asks for
 	resets   = rate{burst: 10, every: 6 * time.Minute}   // reset codes tried for a login from one device of an office
 	scanning = rate{burst: 500, every: 10 * time.Second} // pages of an office's own tracks
+	tracing  = rate{burst: 500, every: time.Second / 5}  // lines in the log about an office's dossiers
 	tryCode  = rate{burst: 10, every: 6 * time.Minute}   // wrong numbers for a code
 )
 
@@ -33,6 +34,7 @@ type limits struct {
 	asks, signs, reads, moves *meter
 	changes, codes, resets    *meter
 	scans, finds              *meter
+	traces                    *meter
 	guesses                   *guesses
 }
 
@@ -50,6 +52,7 @@ func newLimits(now func() time.Time, perSecond int) *limits {
 		now: now, asks: byOffice(pace(perSecond)), signs: byOffice(signing), reads: byOffice(reading), moves: byOffice(moving),
 		changes: byOffice(changing), codes: byGuess(tryCode), resets: byGuess(resets), guesses: newGuesses(now),
 		scans: byOffice(scanning), finds: byOffice(finding),
+		traces: byOffice(tracing),
 	}
 }
 

@@ -108,6 +108,9 @@ func (s *Server) answerChange(ctx context.Context, c caller) (client.Response, e
 	if err != nil {
 		return client.Response{}, err
 	}
+	if r, ok := cmd.(*command.Report); ok {
+		logTracks(s, r)
+	}
 	if c.q.Op == client.OpAnnounce && !s.limits.moves.take(string(c.office), s.limits.now()) {
 		return client.Response{}, directory.Errorf("announce", directory.Exhausted, "%s moves too often, and every move makes an edition: wait a minute", c.office)
 	}

@@ -20,6 +20,7 @@ import (
 	"motcua/directory/client"
 	"motcua/directory/cluster"
 	"motcua/directory/folder"
+	"motcua/directory/monitor"
 	"motcua/replication"
 	"motcua/replication/gossip"
 	"motcua/replication/guardian"
@@ -71,6 +72,7 @@ type Server struct {
 	backupKey *guardian.KeyFile
 	guardian  *guardian.Guardian
 	gossip    *gossip.Gossip
+	monitor   *monitor.Monitor
 	limits    *limits
 	sessions  sessionCount
 	shelf     *shelf
@@ -173,6 +175,9 @@ func (s *Server) open() (err error) {
 		Name: name, Link: s.link, Key: s.cfg.Genesis.GossipKey, Advertise: s.self.Addr, Seeds: s.seeds, Log: s.log,
 		OnPeer: func(name replication.Name, _ gossip.Meta) { s.relay.Seen(name) },
 	}, gossip.Meta{Version: s.cfg.Version})
+	s.monitor = &monitor.Monitor{
+		File: filepath.Join(s.cfg.Dir, sightingsFile), Link: s.link, Gossip: s.gossip, Now: s.cfg.Now, Log: s.log,
+	}
 	return err
 }
 
@@ -240,6 +245,7 @@ func (s *Server) Run(ctx context.Context) error {
 	work.Go(func() { s.tend(ctx) })
 	work.Go(func() { s.keepParcels(ctx) })
 	work.Go(func() { s.guardian.Run(ctx) })
+	work.Go(func() { s.monitor.Run(ctx) })
 	full := make(chan error, 1)
 	work.Go(func() { full <- s.watchRoom(ctx) })
 	var err error

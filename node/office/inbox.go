@@ -66,6 +66,8 @@ func (in Inbox) take(ctx context.Context, p replication.Parcel, c replication.Co
 	r, err := in.settle(ctx, p, "", "", ch)
 	if err == nil {
 		in.arrivals.Reach.Heard()
+		in.arrivals.Log.Info("parcel taken", "trace", in.arrivals.Post.traceOf(ch.Chain, ch.Rows...),
+			"parcel", p.ID().Short(), "from", p.Manifest.From)
 		in.arrivals.Post.announce(ch, false)
 		in.arrivals.Post.Watches.Follow(ctx, ch)
 	}

@@ -98,6 +98,7 @@ func (ps *Post) announce(c ledger.Change, repeated bool) {
 	if repeated {
 		return
 	}
+	ps.logChange(c)
 	for _, s := range c.Sends {
 		ps.Wake(s.Parcel.Manifest.To)
 	}

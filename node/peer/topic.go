@@ -38,7 +38,7 @@ func Call[A any](ctx context.Context, k *Asker, office, topic string, question a
 	if err != nil {
 		return out, err
 	}
-	if err := wire.UnmarshalKept(a.Body, &out); err != nil {
+	if err := wire.Unmarshal(a.Body, &out); err != nil {
 		return out, fmt.Errorf("ask %s about %s: %w", office, topic, err)
 	}
 	return out, nil

@@ -17,6 +17,7 @@ import (
 	"motcua/crypto/identity"
 	"motcua/directory"
 	"motcua/directory/client"
+	"motcua/directory/health"
 	"motcua/directory/replica"
 	"motcua/node/blob"
 	"motcua/node/guardian"
@@ -252,6 +253,7 @@ func (n *Server) connect() (err error) {
 	n.link.OnContact(n.follower.sight)
 	n.link.Stay(n.keeps)
 	n.link.Splice()
+	n.link.Handle(health.Protocol, link.Known, n.servePulse)
 	n.link.Handle(peer.Protocol, link.Known, n.answer)
 	n.follower.editions = client.NewEditions(n.replica, handsAtOnce)
 	n.link.Handle(editionProtocol, link.Known, n.follower.serveEdition)

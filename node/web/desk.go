@@ -123,7 +123,6 @@ func (h *dossierPages) deskDossier(c *call, a directory.Account) error {
 	out.Liaison, out.Prints = liaisonOf(c, v), append(liaisonPrints(c, v), out.Prints...)
 	out.Told, out.Team = toldOf(c.l, v.Told), h.team.teamwork(c, a, v.Chain)
 	out.Raised, out.Time = h.raised.atDesk(c, v.Code), whyURL(c, v.Chain)
-	out.Told = toldOf(c.l, v.Told)
 	for _, s := range v.Sending {
 		out.Pending = append(out.Pending,
 			c.l.T("case.pending_line", parcelWords(c.l, s.Kind)+" – "+c.name(s.To), c.l.Time(s.Since)))

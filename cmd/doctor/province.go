@@ -1,0 +1,37 @@
+package doctor
+
+import (
+	"fmt"
+	"slices"
+	"strings"
+
+	"motcua/directory/health"
+)
+
+// Province has a finding for each trouble of a province, with the offices that have it.
+func Province(p health.Province) (out []Finding) {
+	for _, r := range health.Rules {
+		same := func(o health.Rule) bool { return o.Name == r.Name }
+		var who []string
+		if slices.ContainsFunc(p.Directory.Troubles, same) {
+			who = append(who, p.Directory.Server)
+		}
+		for _, o := range p.Offices {
+			if slices.ContainsFunc(o.Troubles, same) {
+				who = append(who, string(o.Code))
+			}
+		}
+		if len(who) > 0 {
+			out = append(out, Finding{r.Name, r.Grade, someOf(who) + ": " + r.Words.EN, r.Do.EN})
+		}
+	}
+	return out
+}
+
+func someOf(names []string) string {
+	const most = 5
+	if len(names) > most {
+		return fmt.Sprintf("%s and %d more", strings.Join(names[:most], ", "), len(names)-most)
+	}
+	return strings.Join(names, ", ")
+}

@@ -1,0 +1,186 @@
+# Made by: motcua province alerts
+groups:
+  - name: motcua
+    rules:
+      - alert: MotcuaNotScraped
+        expr: up{job="motcua"} == 0
+        for: 5m
+        labels: {severity: critical}
+        annotations:
+          summary: "{{ $labels.instance }}: a server of the directory tells no metrics"
+          description: "start it, with --metrics"
+      - alert: MotcuaNoMajority
+        expr: motcua_directory_servers_spare < 0
+        for: 1m
+        labels: {severity: critical}
+        annotations:
+          summary: "{{ $labels.instance }}: the directory has no majority"
+          description: "start the other servers; if they are lost: motcua directory recover"
+      - alert: MotcuaNoLeader
+        expr: motcua_directory_has_leader < 1
+        for: 1m
+        labels: {severity: critical}
+        annotations:
+          summary: "{{ $labels.instance }}: no server leads"
+          description: "run motcua directory doctor on each server"
+      - alert: MotcuaOfficeRevoked
+        expr: min by (office, name) (motcua_office_revoked) > 0
+        for: 15m
+        labels: {severity: critical}
+        annotations:
+          summary: "{{ $labels.name }}: its key is revoked"
+          description: "enrol another machine for the office"
+      - alert: MotcuaOfficeAway
+        expr: max by (office, name) (motcua_office_up) < 1
+        for: 5m
+        labels: {severity: critical}
+        annotations:
+          summary: "{{ $labels.name }}: its node is away"
+          description: "call the office: check power, machine and line"
+      - alert: MotcuaDataDamaged
+        expr: min by (office, name) (motcua_office_damages) > 0
+        for: 15m
+        labels: {severity: critical}
+        annotations:
+          summary: "{{ $labels.name }}: data are damaged or lost"
+          description: "run motcua node doctor there"
+      - alert: MotcuaDiskFull
+        expr: max by (office, name) (motcua_office_disk_free_bytes) < 536870912
+        for: 5m
+        labels: {severity: critical}
+        annotations:
+          summary: "{{ $labels.name }}: its disk is full"
+          description: "free or enlarge the disk: the node refuses papers"
+      - alert: MotcuaClockWrong
+        expr: min by (office, name) (motcua_office_clock_error_seconds) > 600
+        for: 5m
+        labels: {severity: critical}
+        annotations:
+          summary: "{{ $labels.name }}: its clock is over 10 minutes off"
+          description: "have a time service keep it: timedatectl set-ntp true"
+      - alert: MotcuaCertificateEnded
+        expr: max by (office, name) (motcua_office_certificate_left_seconds) < 0
+        for: 5m
+        labels: {severity: critical}
+        annotations:
+          summary: "{{ $labels.name }}: a certificate has ended"
+          description: "ask its issuer for another"
+      - alert: MotcuaCannotSign
+        expr: min by (office, name) (motcua_office_cannot_sign) > 0
+        for: 30m
+        labels: {severity: critical}
+        annotations:
+          summary: "{{ $labels.name }}: it cannot sign"
+          description: "check the token, and run motcua node doctor there"
+      - alert: MotcuaBackupLost
+        expr: min by (office, name) (motcua_office_backup_age_seconds) > 604800
+        for: 15m
+        labels: {severity: critical}
+        annotations:
+          summary: "{{ $labels.name }}: its backup is over a week old"
+          description: "run motcua node doctor there"
+      - alert: MotcuaServerAway
+        expr: motcua_directory_servers_away > 0
+        for: 5m
+        labels: {severity: warning}
+        annotations:
+          summary: "{{ $labels.instance }}: a server of the directory is away"
+          description: "start or replace it; motcua directory status names it"
+      - alert: MotcuaServerDiskLow
+        expr: motcua_directory_disk_free_bytes < 2147483648
+        for: 15m
+        labels: {severity: warning}
+        annotations:
+          summary: "{{ $labels.instance }}: the server has under 2 GiB of disk"
+          description: "free or enlarge the disk"
+      - alert: MotcuaEditionFull
+        expr: motcua_directory_edition_fill_ratio > 0.875
+        for: 15m
+        labels: {severity: warning}
+        annotations:
+          summary: "{{ $labels.instance }}: editions are nearly full"
+          description: "withdraw procedures that no office needs"
+      - alert: MotcuaCalendarEnds
+        expr: motcua_directory_calendar_left_seconds < 5184000
+        for: 15m
+        labels: {severity: warning}
+        annotations:
+          summary: "{{ $labels.instance }}: the calendar ends within 60 days"
+          description: "publish the next year: motcua calendar --help"
+      - alert: MotcuaOfficeMute
+        expr: min by (office, name) (motcua_office_pulse_age_seconds) > 900
+        for: 5m
+        labels: {severity: warning}
+        annotations:
+          summary: "{{ $labels.name }}: it is in reach and does not answer"
+          description: "run motcua node doctor there"
+      - alert: MotcuaParcelWaits
+        expr: min by (office, name) (motcua_office_oldest_unsent_seconds) > 86400
+        for: 15m
+        labels: {severity: warning}
+        annotations:
+          summary: "{{ $labels.name }}: a parcel has waited over a day"
+          description: "see the office's outbox; a stick can carry it"
+      - alert: MotcuaNoBackup
+        expr: max by (office, name) (motcua_office_has_backup) < 1
+        for: 60m
+        labels: {severity: warning}
+        annotations:
+          summary: "{{ $labels.name }}: it has no backup"
+          description: "if no office has one: motcua recovery init"
+      - alert: MotcuaBackupOld
+        expr: min by (office, name) (motcua_office_backup_age_seconds) > 86400
+        for: 15m
+        labels: {severity: warning}
+        annotations:
+          summary: "{{ $labels.name }}: its backup is over a day old"
+          description: "check the node above it, which keeps the backup"
+      - alert: MotcuaDiskLow
+        expr: max by (office, name) (motcua_office_disk_free_bytes) < 2147483648
+        for: 15m
+        labels: {severity: warning}
+        annotations:
+          summary: "{{ $labels.name }}: it has under 2 GiB of disk"
+          description: "free or enlarge the disk"
+      - alert: MotcuaClockOff
+        expr: min by (office, name) (motcua_office_clock_error_seconds) > 60
+        for: 15m
+        labels: {severity: warning}
+        annotations:
+          summary: "{{ $labels.name }}: its clock is over a minute off"
+          description: "have a time service keep it: timedatectl set-ntp true"
+      - alert: MotcuaEditionBehind
+        expr: min by (office, name) (motcua_office_edition_lag_seconds) > 3600
+        for: 15m
+        labels: {severity: warning}
+        annotations:
+          summary: "{{ $labels.name }}: it lacks the newest edition"
+          description: "run motcua node doctor there"
+      - alert: MotcuaCertificateEnds
+        expr: max by (office, name) (motcua_office_certificate_left_seconds) < 5184000
+        for: 60m
+        labels: {severity: warning}
+        annotations:
+          summary: "{{ $labels.name }}: a certificate ends within 60 days"
+          description: "ask its issuer for another: that takes weeks"
+      - alert: MotcuaKeyOld
+        expr: min by (office, name) (motcua_office_key_age_seconds) > 94608000
+        for: 60m
+        labels: {severity: warning}
+        annotations:
+          summary: "{{ $labels.name }}: its keys are over three years old"
+          description: "run motcua key rotate there"
+      - alert: MotcuaWorkOverdue
+        expr: min by (office, name) (motcua_office_dossiers_overdue) > 0
+        for: 60m
+        labels: {severity: warning}
+        annotations:
+          summary: "{{ $labels.name }}: it has overdue work"
+          description: "its head finds the causes on the page Leading"
+      - alert: MotcuaOtherVersion
+        expr: min by (office, name) (motcua_office_other_version) > 0
+        for: 60m
+        labels: {severity: warning}
+        annotations:
+          summary: "{{ $labels.name }}: it runs another version than the directory"
+          description: "finish the upgrade"

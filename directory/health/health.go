@@ -1,0 +1,137 @@
+package health
+
+import (
+	"cmp"
+	"slices"
+	"time"
+
+	"motcua/directory"
+)
+
+// Protocol is that by which a server of the directory asks a node: the node sends one Pulse.
+const Protocol = "health/1"
+
+// MaxPulse bounds a Pulse, in bytes.
+const MaxPulse = 2 << 10
+
+// Pulse is what a node says of itself. Ages are seconds by its own clock, so a wrong clock does not change them.
+type Pulse struct {
+	Clock        int64   `cbor:"1,keyasint" json:"-"` // Unix milliseconds
+	Version      string  `cbor:"2,keyasint" json:"-"`
+	Edition      uint64  `cbor:"3,keyasint" json:"-"`
+	Running      int64   `cbor:"4,keyasint" json:"running_seconds"`
+	Signed       uint64  `cbor:"5,keyasint" json:"signed"` // records in its log
+	Unsent       int     `cbor:"6,keyasint" json:"unsent"`
+	OldestUnsent int64   `cbor:"7,keyasint" json:"oldest_unsent_seconds"`
+	Refused      int     `cbor:"8,keyasint" json:"refused"`
+	BackupAge    *int64  `cbor:"9,keyasint,omitempty" json:"backup_age_seconds"` // nil: there is no backup
+	DiskFree     *uint64 `cbor:"10,keyasint,omitempty" json:"disk_free_bytes"`   // nil: the system does not tell
+	Damaged      int     `cbor:"11,keyasint" json:"damaged"`
+	Open         int     `cbor:"12,keyasint" json:"open"`
+	Overdue      int     `cbor:"13,keyasint" json:"overdue"`
+	// CertificateEnds is when the first of its certificates for signing does, Unix seconds; 0 where it has none.
+	CertificateEnds int64 `cbor:"14,keyasint,omitempty" json:"certificate_ends,omitempty"`
+	CannotSign      bool  `cbor:"15,keyasint,omitempty" json:"cannot_sign"`
+}
+
+// Sighting is what a server has last seen and heard of a node.
+type Sighting struct {
+	Up      bool      `json:"up"`
+	Seen    time.Time `json:"last_seen,omitzero"` // zero: not by this server
+	Version string    `json:"version"`
+	Edition uint64    `json:"edition"`
+	// Pulse is nil for a node that has never told one, as those of the first release do not.
+	Pulse *Pulse    `json:"pulse"`
+	Told  time.Time `json:"told,omitzero"`
+	// Ahead is how far its clock was at least ahead of this server's; negative where it was behind.
+	Ahead float64 `json:"clock_ahead_seconds"`
+}
+
+// Office is an open office that has a node.
+type Office struct {
+	Code  directory.OfficeCode `json:"office"`
+	Name  directory.Text       `json:"name"`
+	Phone string               `json:"phone,omitempty"`
+	Verdict
+	Sighting
+	KeySince time.Time `json:"key_since"`
+	Revoked  bool      `json:"revoked,omitempty"`
+}
+
+// Directory is how the directory is, as one server sees it.
+type Directory struct {
+	Verdict
+	Server      string    `json:"server"`
+	Version     string    `json:"version"`
+	Leader      string    `json:"leader"`
+	Voters      int       `json:"voters"`
+	VotersUp    int       `json:"voters_up"`
+	Applied     uint64    `json:"applied"`
+	Edition     uint64    `json:"edition"`
+	EditionCut  time.Time `json:"edition_cut,omitzero"`
+	EditionFull float64   `json:"edition_full"` // of the size that an edition may have
+	DiskFree    *uint64   `json:"disk_free_bytes"`
+	// CalendarUntil is the last day of the published calendar; "" for none.
+	CalendarUntil directory.Date `json:"calendar_until"`
+}
+
+// Province is all of it at one moment.
+type Province struct {
+	At          time.Time              `json:"at"`
+	Grade       Grade                  `json:"grade"`
+	Directory   Directory              `json:"directory"`
+	Offices     []Office               `json:"offices"`
+	WithoutNode []directory.OfficeCode `json:"without_node"`
+}
+
+// Grade is how bad something is. What is wrong stops work, or will if nobody acts; a doubt ought to be looked at.
+type Grade string
+
+// The grades.
+const (
+	Fine  Grade = "ok"
+	Doubt Grade = "doubt"
+	Wrong Grade = "wrong"
+)
+
+// Verdict is what the rules have found, the worst first.
+type Verdict struct {
+	Grade    Grade  `json:"grade"`
+	Troubles []Rule `json:"troubles"`
+
+	rank int // the place of the first trouble in Rules
+}
+
+// Judged returns a province with its verdicts, and its offices in order: worst first, and the longest away before
+// the others.
+func (p Province) Judged() Province {
+	p.Directory.Verdict, p.Offices = p.judge(nil), slices.Clone(p.Offices)
+	worst := p.Directory.Verdict
+	for i := range p.Offices {
+		o := &p.Offices[i]
+		if o.Verdict = p.judge(o); o.rank < worst.rank {
+			worst = o.Verdict
+		}
+	}
+	p.Grade = worst.Grade
+	slices.SortFunc(p.Offices, func(a, b Office) int {
+		return cmp.Or(cmp.Compare(a.rank, b.rank), a.Seen.Compare(b.Seen),
+			cmp.Compare(len(b.Troubles), len(a.Troubles)), cmp.Compare(a.Code, b.Code))
+	})
+	return p
+}
+
+// judge judges an office, or the directory for nil. Of several rules about one measure, the worst speaks.
+func (p Province) judge(o *Office) Verdict {
+	v := Verdict{Grade: Fine, Troubles: []Rule{}, rank: len(Rules)}
+	for i, r := range Rules {
+		value, known := measure(r.Measure).of(p, o)
+		if !known || !r.brokenBy(value) || slices.ContainsFunc(v.Troubles, r.sameMeasure) {
+			continue
+		}
+		if v.Troubles = append(v.Troubles, r); i < v.rank {
+			v.Grade, v.rank = r.Grade, i
+		}
+	}
+	return v
+}

@@ -1,0 +1,163 @@
+package health
+
+import (
+	"bytes"
+	"encoding/json"
+	"fmt"
+	"os"
+	"os/exec"
+	"path/filepath"
+	"slices"
+	"strings"
+	"testing"
+	"time"
+
+	"motcua/directory"
+)
+
+var now = time.Date(2026, 11, 24, 8, 0, 0, 0, directory.Zone)
+
+func sound() Province {
+	room := new(uint64(50 << 30))
+	return Province{
+		At: now,
+		Directory: Directory{
+			Version: "2", Leader: "dir-1", Voters: 3, VotersUp: 3, Edition: 9, EditionCut: now.Add(-2 * time.Hour),
+			DiskFree: room, CalendarUntil: "2027-12-31",
+		},
+		Offices: []Office{{Code: "H32.1", Name: both("xã \"Vĩnh\\\nLương\"", ""), KeySince: now, Sighting: Sighting{
+			Up: true, Seen: now, Told: now, Version: "2", Edition: 9,
+			Pulse: &Pulse{DiskFree: room, BackupAge: new(int64(60)), CertificateEnds: now.AddDate(1, 0, 0).Unix()},
+		}}},
+	}
+}
+
+// broken is a sound province with one trouble.
+func broken(trouble string) Province {
+	p := sound()
+	d, o, x := &p.Directory, &p.Offices[0], p.Offices[0].Pulse
+	map[string]func(){
+		"NoMajority":       func() { d.VotersUp = 1 },
+		"NoLeader":         func() { d.Leader = "" },
+		"ServerAway":       func() { d.VotersUp = 2 },
+		"ServerDiskLow":    func() { d.DiskFree = new(uint64(1 << 30)) },
+		"EditionFull":      func() { d.EditionFull = 0.9 },
+		"CalendarEnds":     func() { d.CalendarUntil = "2026-12-31" },
+		"OfficeRevoked":    func() { o.Revoked = true },
+		"OfficeAway":       func() { o.Sighting = Sighting{} },
+		"OfficeMute":       func() { o.Told = now.Add(-time.Hour) },
+		"ClockWrong":       func() { o.Ahead = -700 },
+		"ClockOff":         func() { o.Ahead = 70 },
+		"EditionBehind":    func() { o.Edition = 8 },
+		"KeyOld":           func() { o.KeySince = now.AddDate(-4, 0, 0) },
+		"OtherVersion":     func() { o.Version, o.Pulse, o.Told = "1", nil, time.Time{} },
+		"DataDamaged":      func() { x.Damaged = 1 },
+		"DiskFull":         func() { x.DiskFree = new(uint64) },
+		"DiskLow":          func() { x.DiskFree = new(uint64(1 << 30)) },
+		"CertificateEnded": func() { x.CertificateEnds = now.Unix() - 1 },
+		"CertificateEnds":  func() { x.CertificateEnds = now.AddDate(0, 1, 0).Unix() },
+		"CannotSign":       func() { x.CannotSign = true },
+		"BackupLost":       func() { *x.BackupAge = 8 * day },
+		"BackupOld":        func() { *x.BackupAge = 2 * day },
+		"NoBackup":         func() { x.BackupAge = nil },
+		"ParcelWaits":      func() { x.OldestUnsent = 2 * day },
+		"WorkOverdue":      func() { x.Overdue = 1 },
+	}[trouble]()
+	return p
+}
+
+func TestEachTroubleIsNamedAndTheWorstIsOnTop(t *testing.T) {
+	all := sound()
+	if got := all.Judged(); got.Grade != Fine {
+		t.Fatalf("%+v", got)
+	}
+	for _, r := range slices.Backward(Rules) {
+		p := broken(r.Name).Judged()
+		if got := slices.Concat(p.Directory.Troubles, p.Offices[0].Troubles); p.Grade != r.Grade || got[0] != r {
+			t.Errorf("%s: %s, %v", r.Name, p.Grade, got)
+		}
+		all.Offices = append(all.Offices, p.Offices...)
+	}
+	var grades []Grade
+	for _, o := range all.Judged().Offices {
+		grades = append(grades, o.Grade)
+	}
+	if got := slices.Compact(grades); !slices.Equal(got, []Grade{Wrong, Doubt, Fine}) {
+		t.Errorf("%v", got)
+	}
+}
+
+func deployed(t *testing.T, name string) []byte {
+	t.Helper()
+	b, err := os.ReadFile("../../deploy/" + name)
+	if err != nil {
+		t.Fatal(err)
+	}
+	return b
+}
+
+func TestWhatIsDeployedIsWhatThisVersionHas(t *testing.T) {
+	if !bytes.Equal(deployed(t, "prometheus/alerts.yml"), Alerts()) {
+		t.Error("run: go run ./cmd/motcua province alerts > deploy/prometheus/alerts.yml")
+	}
+	for _, m := range Measures {
+		line := fmt.Sprintf("| `motcua_%s` | %s |", m.Name, m.Help)
+		if !bytes.Contains(deployed(t, "monitoring.md"), []byte(line)) {
+			t.Errorf("deploy/monitoring.md lacks: %s", line)
+		}
+	}
+}
+
+func promtool(t *testing.T, in []byte, args ...string) {
+	t.Helper()
+	if _, err := exec.LookPath("promtool"); err != nil && os.Getenv("CI") == "" {
+		t.Skip("needs the package prometheus")
+	}
+	cmd := exec.Command("promtool", args...)
+	cmd.Stdin = bytes.NewReader(in)
+	if out, err := cmd.CombinedOutput(); err != nil {
+		t.Errorf("promtool %v: %v\n%s", args, err, out)
+	}
+}
+
+type object = map[string]any
+
+// trial has Prometheus see some metrics for an hour, and expects a query to find so many series then.
+func trial(metrics []byte, query string, want int) object {
+	var series []object
+	for line := range strings.Lines(string(metrics)) {
+		if i := strings.LastIndexByte(line, ' '); line[0] != '#' {
+			series = append(series, object{"series": line[:i], "values": strings.TrimSpace(line[i:]) + "+0x13"})
+		}
+	}
+	return object{"interval": "5m", "input_series": series, "promql_expr_test": []object{{
+		"expr": "count(" + query + ") or vector(0)", "eval_time": "65m",
+		"exp_samples": []object{{"labels": "{}", "value": want}},
+	}}}
+}
+
+func TestPrometheusFiresEveryAlert(t *testing.T) {
+	promtool(t, sound().Metrics(), "check", "metrics")
+	promtool(t, nil, "check", "config", "../../deploy/prometheus/prometheus.yml")
+	firing := func(name string) string { return `ALERTS{alertstate="firing", alertname="Motcua` + name + `"}` }
+	trials := []object{trial(sound().Metrics(), "ALERTS", 0), trial([]byte(`up{job="motcua"} 0`), firing("NotScraped"), 1)}
+	for _, r := range Rules {
+		trials = append(trials, trial(broken(r.Name).Metrics(), firing(r.Name), 1))
+	}
+	var dashboard struct {
+		Panels []struct{ Targets []struct{ Expr string } }
+	}
+	if err := json.Unmarshal(deployed(t, "prometheus/dashboard.json"), &dashboard); err != nil {
+		t.Fatal(err)
+	}
+	for _, panel := range dashboard.Panels {
+		trials = append(trials, trial(broken("WorkOverdue").Metrics(), panel.Targets[0].Expr, 1))
+	}
+	rules, _ := filepath.Abs("../../deploy/prometheus/alerts.yml")
+	b, _ := json.Marshal(object{"rule_files": []string{rules}, "evaluation_interval": "5m", "tests": trials})
+	file := filepath.Join(t.TempDir(), "trials.yml")
+	if err := os.WriteFile(file, b, 0o600); err != nil {
+		t.Fatal(err)
+	}
+	promtool(t, nil, "test", "rules", file)
+}

@@ -1,0 +1,113 @@
+package health
+
+import "motcua/directory"
+
+// Rule is a trouble: a measure beyond a bound.
+type Rule struct {
+	Name    string         `json:"name"` // that of its alert without "Motcua"
+	Measure string         `json:"measure"`
+	Beyond  string         `json:"-"` // "<" or ">"
+	Bound   float64        `json:"-"`
+	Grade   Grade          `json:"grade"`
+	Minutes int            `json:"-"` // for which it must last before its alert fires
+	Words   directory.Text `json:"words"`
+	Do      directory.Text `json:"do"`
+}
+
+func (r Rule) brokenBy(v float64) bool {
+	return r.Beyond == "<" && v < r.Bound || r.Beyond == ">" && v > r.Bound
+}
+
+func (r Rule) sameMeasure(o Rule) bool { return r.Measure == o.Measure }
+
+func both(vi, en string) directory.Text { return directory.Text{VI: vi, EN: en} }
+
+// Bounds of time are seconds.
+const (
+	minute = 60
+	day    = 24 * 60 * minute
+)
+
+// Rules are all there are, the worst first.
+var Rules = []Rule{
+	{"NoMajority", "directory_servers_spare", "<", 0, Wrong, 1,
+		both("Danh bạ mất đa số máy chủ", "the directory has no majority"),
+		both("Bật các máy chủ còn lại; nếu đã mất hẳn: motcua directory recover",
+			"start the other servers; if they are lost: motcua directory recover")},
+	{"NoLeader", "directory_has_leader", "<", 1, Wrong, 1,
+		both("Không máy chủ nào dẫn đầu", "no server leads"),
+		both("Chạy motcua directory doctor ở từng máy chủ", "run motcua directory doctor on each server")},
+	{"OfficeRevoked", "office_revoked", ">", 0, Wrong, 15,
+		both("Khóa của máy đã bị thu hồi", "its key is revoked"),
+		both("Đăng ký máy khác cho cơ quan", "enrol another machine for the office")},
+	{"OfficeAway", "office_up", "<", 1, Wrong, 5,
+		both("Mất liên lạc", "its node is away"),
+		both("Gọi cơ quan: kiểm tra điện, máy và đường truyền", "call the office: check power, machine and line")},
+	{"DataDamaged", "office_damages", ">", 0, Wrong, 15,
+		both("Dữ liệu hỏng hoặc thiếu", "data are damaged or lost"),
+		both("Chạy motcua node doctor tại cơ quan", "run motcua node doctor there")},
+	{"DiskFull", "office_disk_free_bytes", "<", 512 << 20, Wrong, 5,
+		both("Ổ đĩa đầy", "its disk is full"),
+		both("Dọn hoặc thay ổ đĩa: máy không nhận giấy tờ nữa",
+			"free or enlarge the disk: the node refuses papers")},
+	{"ClockWrong", "office_clock_error_seconds", ">", 10 * minute, Wrong, 5,
+		both("Đồng hồ lệch hơn 10 phút", "its clock is over 10 minutes off"),
+		both("Bật đồng bộ giờ: timedatectl set-ntp true", "have a time service keep it: timedatectl set-ntp true")},
+	{"CertificateEnded", "office_certificate_left_seconds", "<", 0, Wrong, 5,
+		both("Chứng thư số đã hết hạn", "a certificate has ended"),
+		both("Xin cấp lại chứng thư số", "ask its issuer for another")},
+	{"CannotSign", "office_cannot_sign", ">", 0, Wrong, 30,
+		both("Không ký số được", "it cannot sign"),
+		both("Kiểm tra thiết bị ký; chạy motcua node doctor tại cơ quan",
+			"check the token, and run motcua node doctor there")},
+	{"BackupLost", "office_backup_age_seconds", ">", 7 * day, Wrong, 15,
+		both("Bản sao lưu cũ hơn 7 ngày", "its backup is over a week old"),
+		both("Chạy motcua node doctor tại cơ quan", "run motcua node doctor there")},
+	{"ServerAway", "directory_servers_away", ">", 0, Doubt, 5,
+		both("Có máy chủ danh bạ không trả lời", "a server of the directory is away"),
+		both("Bật hoặc thay máy đó; xem motcua directory status",
+			"start or replace it; motcua directory status names it")},
+	{"ServerDiskLow", "directory_disk_free_bytes", "<", 2 << 30, Doubt, 15,
+		both("Máy chủ còn dưới 2 GiB", "the server has under 2 GiB of disk"),
+		both("Dọn hoặc thay ổ đĩa", "free or enlarge the disk")},
+	{"EditionFull", "directory_edition_fill_ratio", ">", 0.875, Doubt, 15,
+		both("Ấn bản sắp đầy", "editions are nearly full"),
+		both("Bãi bỏ các thủ tục không còn dùng", "withdraw procedures that no office needs")},
+	{"CalendarEnds", "directory_calendar_left_seconds", "<", 60 * day, Doubt, 15,
+		both("Lịch làm việc còn dưới 60 ngày", "the calendar ends within 60 days"),
+		both("Công bố lịch năm sau", "publish the next year: motcua calendar --help")},
+	{"OfficeMute", "office_pulse_age_seconds", ">", 15 * minute, Doubt, 5,
+		both("Có kết nối nhưng không trả lời", "it is in reach and does not answer"),
+		both("Chạy motcua node doctor tại cơ quan", "run motcua node doctor there")},
+	{"ParcelWaits", "office_oldest_unsent_seconds", ">", day, Doubt, 15,
+		both("Có gói chuyển chờ hơn một ngày", "a parcel has waited over a day"),
+		both("Xem Hộp gửi của cơ quan; có thể chuyển bằng USB", "see the office's outbox; a stick can carry it")},
+	{"NoBackup", "office_has_backup", "<", 1, Doubt, 60,
+		both("Chưa có bản sao lưu", "it has no backup"),
+		both("Nếu mọi cơ quan đều vậy: motcua recovery init", "if no office has one: motcua recovery init")},
+	{"BackupOld", "office_backup_age_seconds", ">", day, Doubt, 15,
+		both("Bản sao lưu cũ hơn một ngày", "its backup is over a day old"),
+		both("Kiểm tra máy của cơ quan cấp trên, nơi giữ bản sao lưu",
+			"check the node above it, which keeps the backup")},
+	{"DiskLow", "office_disk_free_bytes", "<", 2 << 30, Doubt, 15,
+		both("Ổ đĩa còn dưới 2 GiB", "it has under 2 GiB of disk"),
+		both("Dọn hoặc thay ổ đĩa", "free or enlarge the disk")},
+	{"ClockOff", "office_clock_error_seconds", ">", minute, Doubt, 15,
+		both("Đồng hồ lệch hơn 1 phút", "its clock is over a minute off"),
+		both("Bật đồng bộ giờ: timedatectl set-ntp true", "have a time service keep it: timedatectl set-ntp true")},
+	{"EditionBehind", "office_edition_lag_seconds", ">", 60 * minute, Doubt, 15,
+		both("Chưa nhận ấn bản mới nhất", "it lacks the newest edition"),
+		both("Chạy motcua node doctor tại cơ quan", "run motcua node doctor there")},
+	{"CertificateEnds", "office_certificate_left_seconds", "<", 60 * day, Doubt, 60,
+		both("Chứng thư số còn dưới 60 ngày", "a certificate ends within 60 days"),
+		both("Xin gia hạn ngay: thủ tục mất vài tuần", "ask its issuer for another: that takes weeks")},
+	{"KeyOld", "office_key_age_seconds", ">", 3 * 365 * day, Doubt, 60,
+		both("Khóa của máy đã dùng hơn 3 năm", "its keys are over three years old"),
+		both("Chạy motcua key rotate tại cơ quan", "run motcua key rotate there")},
+	{"WorkOverdue", "office_dossiers_overdue", ">", 0, Doubt, 60,
+		both("Có hồ sơ quá hạn", "it has overdue work"),
+		both("Lãnh đạo cơ quan xem trang Điều hành", "its head finds the causes on the page Leading")},
+	{"OtherVersion", "office_other_version", ">", 0, Doubt, 60,
+		both("Chạy phiên bản khác danh bạ", "it runs another version than the directory"),
+		both("Hoàn tất việc nâng cấp", "finish the upgrade")},
+}

@@ -1,0 +1,180 @@
+// Package monitor is how one server of the directory knows which nodes are there, and how they are.
+//
+// It asks over the connections that nodes keep, so no office opens a port. Nothing of it goes through Raft: it works
+// without a majority, which is when it is needed most. What it has seen is kept in one file, so "away since" outlasts
+// a restart; the file may be lost without harm.
+package monitor
+
+import (
+	"cmp"
+	"context"
+	"encoding/json"
+	"errors"
+	"io/fs"
+	"log/slog"
+	"maps"
+	"os"
+	"sync"
+	"time"
+
+	"motcua/crypto/disk"
+	"motcua/directory"
+	"motcua/directory/health"
+	"motcua/directory/input"
+	"motcua/replication"
+	"motcua/replication/gossip"
+	"motcua/replication/link"
+)
+
+const (
+	lookEvery = 30 * time.Second // who is there; it costs no traffic
+	askEvery  = 5 * time.Minute  // while nobody wants to know
+	freshFor  = 10 * time.Second // however many want to know
+	askTime   = 4 * time.Second
+)
+
+// Monitor is safe for concurrent use once its fields are set.
+type Monitor struct {
+	File   string
+	Link   *link.Link
+	Gossip *gossip.Gossip
+	Now    func() time.Time
+	Log    *slog.Logger
+
+	mu    sync.Mutex // held while nodes are asked, so that those who want to know share one round
+	nodes map[directory.OfficeCode]health.Sighting
+	asked time.Time
+}
+
+// Run looks until ctx ends.
+func (m *Monitor) Run(ctx context.Context) {
+	look, keep := time.NewTicker(lookEvery), time.NewTicker(askEvery)
+	defer look.Stop()
+	defer keep.Stop()
+	for {
+		select {
+		case <-look.C:
+			m.sightings(ctx, askEvery)
+		case <-keep.C:
+			m.keep()
+		case <-ctx.Done():
+			m.keep()
+			return
+		}
+	}
+}
+
+// Sightings asks all nodes in reach, and returns what is known of each node that was ever seen.
+func (m *Monitor) Sightings(ctx context.Context) map[directory.OfficeCode]health.Sighting {
+	return m.sightings(ctx, freshFor)
+}
+
+func (m *Monitor) sightings(ctx context.Context, fresh time.Duration) map[directory.OfficeCode]health.Sighting {
+	m.mu.Lock()
+	defer m.mu.Unlock()
+	if m.nodes == nil {
+		m.load()
+	}
+	m.look()
+	if m.Now().Sub(m.asked).Abs() >= fresh {
+		m.askAll(ctx)
+		m.asked = m.Now()
+	}
+	return maps.Clone(m.nodes)
+}
+
+// look notes who is there. A node that gossip sees is, whomever it has its line to.
+func (m *Monitor) look() {
+	there := map[replication.Name]gossip.Meta{}
+	for _, name := range m.Link.Connected() {
+		there[name] = gossip.Meta{}
+	}
+	for _, member := range m.Gossip.Members() {
+		there[member.Name] = member.Meta
+	}
+	for code, s := range m.nodes {
+		s.Up = false
+		m.nodes[code] = s
+	}
+	now := m.Now()
+	for name, says := range there {
+		code := directory.OfficeCode(name)
+		if code.Validate() != nil { // a server
+			continue
+		}
+		s := m.nodes[code]
+		s.Up, s.Seen = true, now
+		if s.Pulse == nil || now.Sub(s.Told) > 2*askEvery { // else its own word is fresher than gossip
+			s.Version, s.Edition = cmp.Or(input.Line(says.Version), s.Version), cmp.Or(says.Edition, s.Edition)
+		}
+		m.nodes[code] = s
+	}
+}
+
+func (m *Monitor) askAll(ctx context.Context) {
+	ctx, cancel := context.WithTimeout(ctx, askTime)
+	defer cancel()
+	var asking sync.WaitGroup
+	var noting sync.Mutex
+	for code, s := range maps.Clone(m.nodes) {
+		if !s.Up {
+			continue
+		}
+		asking.Go(func() {
+			if err := m.ask(ctx, code, &s); err != nil {
+				m.Log.Debug("a node has not told how it is", "peer", code, "err", err)
+				return
+			}
+			noting.Lock()
+			defer noting.Unlock()
+			m.nodes[code] = s
+		})
+	}
+	asking.Wait()
+}
+
+func (m *Monitor) ask(ctx context.Context, code directory.OfficeCode, s *health.Sighting) error {
+	before := m.Now()
+	st, err := m.Link.Dial(ctx, replication.Name(code), health.Protocol)
+	if err != nil {
+		return err
+	}
+	defer st.Close()
+	defer context.AfterFunc(ctx, st.Cancel)()
+	var p health.Pulse
+	if err := st.Receive(&p, health.MaxPulse); err != nil {
+		return err
+	}
+	s.Pulse, s.Told, s.Version, s.Edition = &p, m.Now(), input.Line(p.Version), p.Edition
+	// Its clock was read somewhere between the question and the answer, so a slow line makes no clock wrong.
+	s.Ahead = float64(p.Clock-min(max(p.Clock, before.UnixMilli()), s.Told.UnixMilli())) / 1000
+	return nil
+}
+
+func (m *Monitor) load() {
+	b, err := os.ReadFile(m.File)
+	if err == nil {
+		err = json.Unmarshal(b, &m.nodes)
+	}
+	if err != nil && !errors.Is(err, fs.ErrNotExist) {
+		m.Log.Warn("when nodes were last seen is forgotten", "err", err)
+	}
+	if m.nodes == nil {
+		m.nodes = map[directory.OfficeCode]health.Sighting{}
+	}
+}
+
+func (m *Monitor) keep() {
+	m.mu.Lock()
+	defer m.mu.Unlock()
+	if len(m.nodes) == 0 {
+		return
+	}
+	b, err := json.Marshal(m.nodes)
+	if err == nil {
+		err = disk.WriteFile(m.File, b)
+	}
+	if err != nil {
+		m.Log.Warn("when nodes were last seen is not kept", "err", err)
+	}
+}

@@ -1,0 +1,114 @@
+package server
+
+import (
+	"cmp"
+	"context"
+	"math"
+	"net/http"
+	"slices"
+
+	"motcua/crypto/disk"
+	"motcua/directory"
+	"motcua/directory/command"
+	"motcua/directory/health"
+	"motcua/directory/state"
+)
+
+const sightingsFile = "sightings.json"
+
+// Votes counts the servers that vote, and those of them that answer.
+func (s Status) Votes() (all, up int) {
+	for _, m := range s.Servers {
+		if m.Role != "leader" && m.Role != "voter" {
+			continue
+		}
+		if all++; m.Alive || m.Name == s.Name {
+			up++
+		}
+	}
+	return all, up
+}
+
+// Health asks all nodes in reach how they are, and judges them and the directory. It needs no majority.
+func (s *Server) Health(ctx context.Context) (health.Province, error) {
+	seen := s.monitor.Sightings(ctx)
+	st, err := s.Status()
+	if err != nil {
+		return health.Province{}, err
+	}
+	p := health.Province{
+		At: s.cfg.Now(), Directory: directoryHealth(st, s.cfg), Offices: []health.Office{},
+		WithoutNode: []directory.OfficeCode{},
+	}
+	var chart state.Chart
+	err = s.look(func(r state.Reader) (err error) { chart, err = state.ChartOf(r); return err })
+	nodes, today := map[directory.OfficeCode]NodeStatus{}, directory.DateOf(p.At)
+	for _, n := range slices.Backward(st.Nodes) { // the node in use comes before those that it replaced
+		nodes[n.Office] = n
+	}
+	for _, o := range chart.Open(today) {
+		if n, enrolled := nodes[o.Code]; !enrolled {
+			p.WithoutNode = append(p.WithoutNode, o.Code)
+		} else {
+			p.Offices = append(p.Offices, health.Office{
+				Code: o.Code, Name: o.NameOn(today), Phone: o.Phone, Sighting: seen[o.Code],
+				KeySince: *cmp.Or(n.Rotated, &n.Enrolled), Revoked: n.Revoked != nil,
+			})
+		}
+	}
+	return p.Judged(), err
+}
+
+func directoryHealth(st Status, cfg Config) health.Directory {
+	d := health.Directory{
+		Server: st.Name, Version: st.Version, Leader: st.Leader, Applied: st.Applied, Edition: st.Edition,
+		EditionCut: st.EditionCut, EditionFull: float64(st.EditionSize) / float64(st.EditionMost),
+		CalendarUntil: st.Calendar.Until,
+	}
+	d.Voters, d.VotersUp = st.Votes()
+	if cfg.Free == nil {
+		cfg.Free = disk.Free
+	}
+	if free, err := cfg.Free(cfg.Dir); err == nil && free != math.MaxUint64 {
+		d.DiskFree = &free
+	}
+	return d
+}
+
+// Metrics serves GET /metrics for Prometheus, and nothing else.
+func Metrics(s *Server) http.Handler {
+	mux := http.NewServeMux()
+	mux.HandleFunc("GET /metrics", func(w http.ResponseWriter, r *http.Request) {
+		p, err := s.Health(r.Context())
+		if err != nil {
+			fail(w, err)
+			return
+		}
+		w.Header().Set("Content-Type", health.MetricsType)
+		w.Write(p.Metrics())
+	})
+	return mux
+}
+
+// logTracks notes under its trace that an office has told of a dossier. A flood is left out.
+func logTracks(s *Server, r *command.Report) {
+	for _, t := range r.Tracks {
+		if t.IsReservation() { // its state holds a code
+			continue
+		}
+		if !s.limits.traces.take(string(r.From), s.limits.now()) {
+			return
+		}
+		s.log.Info("dossier reported", "trace", directory.Trace(t.Submission()), "peer", r.From,
+			"state", t.State[:min(len(t.State), 32)])
+	}
+}
+
+// markClosed marks the nodes that nobody misses.
+func markClosed(r state.Reader, nodes []NodeStatus, today directory.Date) error {
+	chart, err := state.ChartOf(r)
+	for i, n := range nodes {
+		nodes[i].Closed = !chart.Offices[n.Office].Valid.Contains(today)
+	}
+	return err
+}

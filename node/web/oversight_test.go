@@ -1,0 +1,88 @@
+package web
+
+import (
+	"bytes"
+	"testing"
+	"time"
+
+	"motcua/directory"
+	"motcua/node/office/officetest"
+	"motcua/node/report"
+)
+
+// sweepAfter lets time pass, and has all nodes raise what stands still.
+func (p *province) sweepAfter(t *testing.T, d time.Duration) {
+	p.later(d)
+	for _, n := range p.nodes {
+		officetest.Must(t, n.Watch.Sweep(t.Context()))
+	}
+	p.carry()
+}
+
+func TestAllReadTheSameWordsOfWhatStandsStill(t *testing.T) {
+	p := newProvince(t)
+	p.staff("xa", commune)
+	p.staff("huyen", district)
+	hai := p.nodes[commune].registered(t, "hai.nguyen")
+	alias := file(t, hai, "Vĩnh Hòa")
+	p.sweepAfter(t, 6*24*time.Hour)
+	words := []string{
+		"phường Vĩnh Hòa chưa trả lời về việc tiếp nhận hồ sơ; hạn là 26/11/2026",
+		"Đã báo lên Ủy ban nhân dân thành phố Nha Trang lúc 01/12/2026",
+	}
+	p.nodes[district].officer(t, "huyen").get("/vi/desk").link("/desk/raised").sees(words...).lacks("Nguyễn Văn Hải")
+	hai.get("/vi/sign-in").signInAs("hai.nguyen").get("/vi/dossiers/" + alias).sees(words...)
+	xa := p.nodes[commune].officer(t, "xa")
+	xa.get("/vi/desk").link("/desk/raised").sees(words...).link("/desk/submissions/").fill("/accept")
+	xa.get("/vi/desk/raised").sees("Không có việc nào bị chậm")
+	hai.get("/vi/dossiers/" + alias).lacks("Đã báo lên")
+}
+
+func TestAHeadLearnsWhyInTwoClicks(t *testing.T) {
+	p := newProvince(t)
+	p.staff("xa", commune)
+	alias := file(t, p.nodes[commune].registered(t, "hai.nguyen"), "Vĩnh Hòa")
+	xa := p.nodes[commune].officer(t, "xa").get("/vi/desk/submissions/" + alias).fill("/accept")
+	xa.link("/step").fill("/step").link("/forward").fill("/forward")
+	p.sweepAfter(t, 48*time.Hour)
+
+	xa = p.nodes[commune].officer(t, "xa").get("/vi/desk/outages")
+	xa.attach(xa.form("/outages"), "tb.pdf", officetest.PDF, "from", "hôm qua").says("phải có ngày và giờ")
+	xa.attach(xa.form("/outages"), "tb.pdf", officetest.PDF, "other", "Điện lưới", "from", "8h 26/11/2026").
+		sees("Từ 26/11/2026 08:00, chưa khôi phục").fill("/order", "number", "12/TB", "field", "*").sees("sẽ được lùi").
+		fill("/end", "to", "26/11/2026 10:00").sees("Đã lùi hạn trả của 1 hồ sơ")
+	if xa.link("/notice"); xa.body != string(officetest.PDF) {
+		t.Errorf("the announcement is %.40q", xa.body)
+	}
+
+	p.sweepAfter(t, 17*24*time.Hour)
+	p.setLine(commune, false)
+	const cause = "thành phố Nha Trang: mất 12 ngày 6 giờ, trong khi quy định là"
+	xa = p.nodes[commune].officer(t, "xa").get("/vi/desk")
+	xa.link("/desk/lead").sees(cause, "Tiến độ giải quyết 0 / 20", "Tổng cộng 12 / 40 100")
+	xa.link("/desk/time/").sees(cause, "Gián đoạn: Điện lưới 2 giờ", "Tổng cộng 13 ngày", "hạn trả được lùi từ")
+}
+
+func TestAPublishedFormTakesThePlaceOfTheBuiltInOne(t *testing.T) {
+	p := newProvince(t)
+	p.staff("xa", commune)
+	alias := file(t, p.nodes[commune].registered(t, "hai.nguyen"), "Vĩnh Hòa")
+	xa := p.nodes[commune].officer(t, "xa").get("/vi/desk/submissions/" + alias).fill("/accept")
+	body := bytes.ReplaceAll(report.Builtin(), []byte("Từ kỳ trước"), []byte("Cột khác"))
+	body = bytes.ReplaceAll(body, []byte(`"carried"`), []byte(`"begun"`))
+	p.annexes = []directory.Annex{{Name: report.Annex, From: "2026-12-01", Body: body}}
+	xa.get("/vi/desk/figures?to=30/11/2026").sees("09/2026/TT-BTP", "Chưa đối chiếu", "Tổng cộng 1 1 0 0")
+	xa.get("/vi/desk/figures").sees("Cột khác", "Tổng cộng 1 1 0 1").link("as=csv").says("Cột khác")
+}
+
+func TestMomentsAsPeopleTypeThem(t *testing.T) {
+	want := time.Date(2026, 11, 5, 8, 30, 0, 0, directory.Zone).UnixMilli()
+	for s, want := range map[string]int64{
+		"05/11/2026 08:30": want, "8h30, 5/11/2026": want, "2026-11-05 8 giờ 30": want, " ": 0,
+		"5/11/2026": -1, "8:30": -1, "5/11/2026 25:00": -1, "5/11/2026 8:30 PM": -1, "5/11/2026 8:3": -1,
+	} {
+		if got := typedMoment(s); got != want {
+			t.Errorf("%q is %d, want %d", s, got, want)
+		}
+	}
+}
