@@ -63,18 +63,26 @@ func openLoneOffice(ctx context.Context, exe, dir string) (*loneOffice, error) {
 
 // enrolFolder starts a directory with the province's tables, and makes a folder the node of a commune.
 func (f *fleet) enrolFolder(ctx context.Context, exe, data, addr string) error {
+	if err := f.openProvince(ctx, exe); err != nil {
+		return err
+	}
+	return f.enrolOffice(ctx, loneCode, data, addr)
+}
+
+func (f *fleet) openProvince(ctx context.Context, exe string) error {
 	if err := f.found(exe); err != nil {
 		return err
 	}
 	if err := f.launch(ctx); err != nil {
 		return err
 	}
+	return f.servers[0].tool.Post(ctx, "/publish", province.Tables(), nil)
+}
+
+func (f *fleet) enrolOffice(ctx context.Context, office directory.OfficeCode, data, addr string) error {
 	tool := f.servers[0].tool
-	if err := tool.Post(ctx, "/publish", province.Tables(), nil); err != nil {
-		return err
-	}
 	var answer server.TokenAnswer
-	if err := tool.Post(ctx, "/token", server.TokenRequest{Office: loneCode, Hours: 1}, &answer); err != nil {
+	if err := tool.Post(ctx, "/token", server.TokenRequest{Office: office, Hours: 1}, &answer); err != nil {
 		return err
 	}
 	token, err := directory.ParseToken(answer.Token)

@@ -11,7 +11,8 @@ import (
 
 func benchCommands() []*command {
 	return []*command{
-		benchDeskCommand(), benchDirectoryCommand(), benchInterfaceCommand(), benchParcelsCommand(),
+		benchDeskCommand(), benchBridgeCommand(),
+		benchDirectoryCommand(), benchInterfaceCommand(), benchParcelsCommand(),
 		benchTransferCommand(),
 	}
 }

@@ -19,6 +19,7 @@ import (
 	"motcua/directory/search"
 	"motcua/directory/server"
 	"motcua/directory/tariff"
+	"motcua/node/bridge"
 	"motcua/node/colleague"
 	"motcua/node/complaint"
 	"motcua/node/counter"
@@ -52,6 +53,7 @@ func annexKinds() []annexKind {
 		{name: report.Annex, dated: true, builtin: report.Builtin, lint: report.Lint},
 		{name: stall.Annex, dated: true, builtin: stall.Builtin, lint: stall.Lint},
 		{name: directory.StaffingAnnex, dated: true, builtin: directory.BuiltinStaffing, lint: colleague.Lint},
+		{name: bridge.Annex, dated: true, builtin: bridge.Builtin, lint: bridge.Lint},
 		{name: guide.Annex, builtin: guide.Builtin, lint: guide.Lint},
 		{name: paperkind.Annex, dated: true, builtin: paperkind.Builtin, lint: paperkind.Lint},
 		{name: search.Annex, builtin: search.Builtin, lint: search.Lint},

@@ -60,7 +60,7 @@ func commands() []*command {
 		guardianCommands(),
 		recoveryCommands(),
 		benchCommands(),
-		[]*command{eventsReceiveCommand(), verifyCommand(), versionCommand()},
+		[]*command{mockNationalCommand(), eventsReceiveCommand(), verifyCommand(), versionCommand()},
 	)
 }
 

@@ -24,7 +24,7 @@ import (
 func nodeCommands() []*command {
 	return []*command{
 		nodeEnrolCommand(), nodeServeCommand(), nodeStatusCommand(), nodeDoctorCommand(), nodeRetryCommand(), nodeLimitsCommand(), nodeNoticesCommand(), nodeNoticesTryCommand(), nodeEditionCommand(), nodeEditionInstallCommand(), nodeRestoreCommand(), nodeHandOverCommand(),
-		nodeProgramKeyCommand(),
+		nodeProgramKeyCommand(), nodeBridgeCommand(), nodeBankCommand(),
 		nodeReceiptsCommand(), nodeSigningCommand(), nodeSigningUsesCommand(),
 		nodeCheckCommand(), nodeSettleCommand(), nodeExportCommand(), nodeIdentityCommand(),
 	}

@@ -1,6 +1,7 @@
 package province
 
 import (
+	"cmp"
 	"context"
 	"encoding/json"
 	"errors"
@@ -48,6 +49,7 @@ type Demo struct {
 	Plan Plan
 	// Accounts are those made at the founding, with their passwords; empty when the demo resumes.
 	Accounts []Login
+	Nation   *Nation
 
 	dir       string
 	temporary bool
@@ -121,13 +123,13 @@ func (d *Demo) start(ctx context.Context, o Options) error {
 	if err := d.openSigners(f.made); err != nil {
 		return err
 	}
-	if err := d.openLetterbox(); err != nil {
+	if err := cmp.Or(d.openNation(), d.openLetterbox()); err != nil {
 		return err
 	}
 	if err := d.startAll(d.officeNames()); err != nil {
 		return err
 	}
-	if err := d.openTaxOffice(ctx); err != nil {
+	if err := cmp.Or(d.openTaxOffice(ctx), d.joinNation(ctx)); err != nil {
 		return err
 	}
 	if !fresh {
@@ -301,6 +303,9 @@ func (d *Demo) Close() {
 	}
 	for _, l := range append(d.letterbox, d.signers...) {
 		l.Close()
+	}
+	if d.Nation != nil {
+		d.Nation.Close()
 	}
 	if d.temporary {
 		os.RemoveAll(d.dir)

@@ -322,7 +322,7 @@ var table = []Entry{
 
 	{
 		Kind: Paid, Event: "paid", Name: "pay", On: Root, Group: Fee, Place: BeyondEnd,
-		Roles:  roles{desk},
+		Roles: roles{desk}, ByNode: true, // where a bank or the payment platform has given notice
 		Needs:  []Need{IsRoot, HasCode, SameProcedure, FeeSaid, FeeLeft, FewPayments},
 		Form:   Form{Fields: []Field{Payment}, Text: "number", Lead: true},
 		Letter: "paid",

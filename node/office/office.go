@@ -12,8 +12,10 @@ import (
 	"motcua/directory/client"
 	"motcua/node/apikey"
 	"motcua/node/blob"
+	"motcua/node/bridge"
 	"motcua/node/complaint"
 	"motcua/node/counter"
+	"motcua/node/credit"
 	"motcua/node/delivery"
 	"motcua/node/ending"
 	"motcua/node/feed"
@@ -115,6 +117,11 @@ type Office struct {
 	Results    Results
 	Proposals  proposal.Queue
 
+	Credits credit.Credits
+	Mirrors bridge.Mirrors
+	Branch  bridge.Branch
+	Bridge  bridge.Bridge
+
 	Reports Reports
 }
 
@@ -167,6 +174,8 @@ type Config struct {
 	// Offices are those that have a node. Some of them are asked after the start what they keep of this one; nil:
 	// nobody is.
 	Offices func() []replication.Name
+	// Procedures lists those in force on a day. Like Offices, it is required of a bridge.
+	Procedures func(directory.Date) []directory.Procedure
 	// Nodes gives the addresses of portals, for printed sheets; it may be nil.
 	Nodes press.Nodes
 	// Carrier brings notices to applicants; nil: they are told nothing. Portal is the address in them that people

@@ -45,6 +45,7 @@ func assemble(c Config) *Office {
 	o.wireEndings()
 	o.wireComplaints()
 	o.wireProposals()
+	o.wireNation(c)
 	o.Accounts.Prepare()
 	o.Till.Prepare()
 	o.Notifier.Prepare()

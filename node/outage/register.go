@@ -124,6 +124,11 @@ func Note(t *store.Tx, system string, from, to int64) error {
 	return merge(t, Outage{System: system, From: from, To: to})
 }
 
+// Learn is Note for an outage that the head of another office may have declared.
+func Learn(t *store.Tx, o Outage) error {
+	return merge(t, Outage{System: o.System, From: o.From, To: o.To, By: o.By})
+}
+
 func merge(t *store.Tx, o Outage) error {
 	old, _, err := outages.Get(t, o.ID())
 	if err != nil {

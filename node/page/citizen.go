@@ -58,6 +58,8 @@ func (p Search) title(l text.Lang) string {
 
 // Procedure is all there is to know before filing.
 type Procedure struct {
+	Elsewhere Link // the system that handles it, if that is not the province's
+
 	Code, Name, Field, Where string // Where: which office decides
 	Limit                    directory.Limit
 	Today                    *Due   // the due date if filed now; nil when unknown

@@ -15,6 +15,7 @@ type Bill struct {
 	Note     string // what to know where nobody has said what is owed, or the form gives another amount
 	Giro     *Giro  // how to pay by transfer; nil where that cannot be done
 	Acts     []Act  // of the desk
+	Online   string // where the applicant pays on the national platform; "" for nowhere
 }
 
 // Payment is money received, against an official receipt. Back says when and why it was taken back, "" where it stands.

@@ -49,6 +49,7 @@ type Frame struct {
 	Office   Office
 	Fresh    Fresh
 	Alarms   []Alarm
+	Down     []DownLine
 	User     string // who is signed in, "" for nobody
 	Guest    bool   // User has no account
 	Admin    bool   // an admin of the office is signed in

@@ -36,6 +36,7 @@ func sampleMoney(s *sampler) {
 	s.moneyForms()
 	s.takings()
 	s.till()
+	s.national()
 }
 
 func (s *sampler) giro(l text.Lang) *Giro {

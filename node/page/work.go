@@ -10,6 +10,8 @@ import (
 // List is one queue, or what a search has found. The words looked for stay out of the address.
 type List struct {
 	Form
+	Ministries []Link // dossiers of their systems that the search finds
+
 	Heading, View, Query string
 	Views                []View
 	Scopes               []View // one's own work, or all that one may see

@@ -1,11 +1,13 @@
 package peer
 
 import (
+	"cmp"
 	"context"
 	"fmt"
 
 	"motcua/crypto/wire"
 	"motcua/directory"
+	"motcua/replication"
 )
 
 // Server answers the questions of one topic. From is the enrolled node that asks. The asker sees the code and text
@@ -29,12 +31,28 @@ func Serving[Q, A any](answer func(ctx context.Context, from string, q Q) (A, er
 
 // Call asks another office a question of a topic, for a short time. A node that does not know the topic answers with
 // the code Newer, or NotFound if it is of the first release.
-func Call[A any](ctx context.Context, k *Asker, office, topic string, question any) (out A, err error) {
+func Call[A any](ctx context.Context, k *Asker, office, topic string, question any) (A, error) {
+	return call[A](office, topic, question, func(q Question) (Answer, error) { return k.Ask(ctx, office, q) })
+}
+
+// CallPatiently is Call for as long as ctx and the line allow. A failure does not mark the office as silent.
+func CallPatiently[A any](ctx context.Context, k *Asker, office, topic string, question any) (A, error) {
+	return call[A](office, topic, question, func(q Question) (Answer, error) {
+		q.Version = 1
+		a, r, err := k.Peers.Ask(ctx, replication.Name(office), q)
+		if r != nil {
+			r.Close()
+		}
+		return a, cmp.Or(err, a.Fault())
+	})
+}
+
+func call[A any](office, topic string, question any, ask func(Question) (Answer, error)) (out A, err error) {
 	raw, err := wire.Marshal(question)
 	if err != nil {
 		return out, fmt.Errorf("ask %s about %s: %w", office, topic, err)
 	}
-	a, err := k.Ask(ctx, office, Question{Kind: AskTopic, After: topic, Behalf: &SignedBehalf{Body: raw}})
+	a, err := ask(Question{Kind: AskTopic, After: topic, Behalf: &SignedBehalf{Body: raw}})
 	if err != nil {
 		return out, err
 	}

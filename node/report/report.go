@@ -102,7 +102,7 @@ func OfDossier(s dossier.State, pl dossier.Plan, c *calendar.Calendar) Item {
 	if i.Settled != Never {
 		i.Worked = worked(c, s.ClockFrom(), i.Settled, dossier.Uncounted(s))
 	}
-	return i.judged()
+	return i.Judged()
 }
 
 // indexMarks are those that only the index of service quality asks for.
@@ -141,11 +141,12 @@ func OfRequest(root dossier.State, asked dossier.Child, child dossier.State, c *
 		}
 		i.Worked = worked(c, i.Begun, i.Settled, dossier.Uncounted(child))
 	}
-	return i.judged()
+	return i.Judged()
 }
 
 // judged marks how an item was settled.
-func (i Item) judged() Item {
+// Judged marks an item that was settled early or late.
+func (i Item) Judged() Item {
 	switch {
 	case i.Settled == Never:
 	case i.Settled > i.Due:

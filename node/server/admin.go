@@ -115,6 +115,7 @@ func (n *Server) Admin() http.Handler {
 	mux.HandleFunc("POST /export/terms", n.tools.adminExportTerms)
 	mux.HandleFunc("POST /limits", n.settings.adminLimits)
 	mux.HandleFunc("POST /identity", n.settings.adminIdentity)
+	outside{n.parts}.routes(mux)
 	mux.HandleFunc("POST /receipts", n.settings.adminReceipts)
 	mux.HandleFunc("GET /signing", n.settings.adminShowSigning)
 	mux.HandleFunc("POST /signing", n.settings.adminSigning)

@@ -223,7 +223,7 @@ func (n *Server) connect() (err error) {
 	n.office = office.New(office.Config{
 		Code: n.enrolment.Office, Identity: n.ring.Now(), Ring: n.ring, Store: n.store, Blobs: n.blobs, Spool: n.spool, Directory: n.replica,
 		Catalogue: n.replica, Calls: office.CallsOf(n.calls),
-		Nodes:    n.replica,
+		Nodes: n.replica, Procedures: n.replica.Procedures,
 		Province: n.replica, Witness: n.calls, Peers: peers{n.link}, Offices: n.offices, Passwords: session.NewPasswords(checksAtOnce), Carrier: &n.post, Portal: n.enrolment.Portal,
 		Backup: func(ctx context.Context, blob digest.Digest, size int64, w io.Writer) error {
 			return n.backup.File(ctx, blob, size, w)
@@ -248,6 +248,7 @@ func (n *Server) connect() (err error) {
 		return fmt.Errorf("open node: limits of the line: %w; set them anew with motcua node limits, or remove %s", err, n.path(limitsFile))
 	}
 	n.settings.loadTaxGateway()
+	outside{n.parts}.connect()
 	n.settings.loadSigning()
 	n.settings.loadNotices()
 	n.link.OnContact(n.follower.sight)

@@ -64,7 +64,7 @@ var fees = map[string]phrase{
 	"giro.purpose":       {"Nội dung chuyển khoản", "Purpose of the transfer"},
 	"giro.slip":          {"Quét để nộp phí", "Scan to pay"},
 	"giro.line":          {"chuyển khoản %s %s, nội dung %s", "by transfer to %s %s, purpose %s"},
-	"giro.after":         {"Khoản nộp được ghi nhận sau khi cán bộ thấy tiền trong tài khoản của cơ quan; biên lai được lập sau đó.", "The payment counts once an officer has seen it on the office’s account. The official receipt is written then."},
+	"giro.after":         {"Khoản nộp được ghi nhận sau khi cơ quan nhận được báo có của ngân hàng; biên lai được lập sau đó.", "The payment counts once the office has the bank’s notice of it. The official receipt is written then."},
 	"giro.account":       {"Tài khoản thu phí, lệ phí", "Account for fees"},
 	"giro.lead":          {"Người nộp thấy tài khoản này cùng mã VietQR khi còn khoản phải nộp. Để trống cả ba mục nếu cơ quan không thu bằng chuyển khoản.", "Applicants see this account with a VietQR code as long as something is to be paid. Leave all three empty if the office takes no transfers."},
 	"giro.set_by":        {"%s đặt lúc %s.", "Set by %s, %s."},

@@ -83,6 +83,7 @@ func tables() []map[string]phrase {
 		teamwork,
 		outages,
 		oversight,
+		nation,
 		paper,
 		ratings,
 		reasons,

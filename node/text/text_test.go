@@ -90,6 +90,7 @@ func TestKeys(t *testing.T) {
 	made := []string{"weekday.", "limit.", "state.", "act.", "role.", "subject.", "method.", "notice.", "problem.", "parcel.", "letter.", "outcome.", "look.", "history.", "grant.", "evidence.bad.", "evidence.note.", "evidence.doubt.", "account.kind.", "cell.", "told."}
 	made = append(made, "complaint.kind.", "complaint.did.", "complaint.do.", "complaint.finding.", "complaint.further.")
 	made = append(made, "stamp.", "work.col_", "work.do_", "work.due_", "work.news_", "work.no_", "work.tab_")
+	made = append(made, "national.state.", "national.cause.", "national.field.", "national.kind.")
 	made = append(made, "counter.for.", "counter.channel.", "counter.ground.", "counter.count.", "counter.return.",
 		"counter.outcome.")
 	made = append(made, "proposal.stage.", "proposal.doubt.", "docx.", "template.field.")

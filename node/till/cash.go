@@ -135,7 +135,7 @@ func unclosed(day directory.Date, all []Taking, closed []Closing) (open []Closin
 		}
 	}
 	for _, t := range all {
-		if done[t.Event] {
+		if done[t.Event] || t.Cashier == "" { // no cashier answers for what the node has booked
 			continue
 		}
 		i := slices.IndexFunc(open, func(c Closing) bool { return c.Cashier == t.Cashier })

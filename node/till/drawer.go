@@ -214,7 +214,7 @@ func (p payment) receipt(issuer ereceipt.Party) ereceipt.Receipt {
 		Ref: p.ref, At: paid.At, Issuer: issuer, Payer: ereceipt.PayerOf(p.after.Submission.Applicant, p.payer),
 		Items:  ereceipt.ItemsOf(bill.Items, bill.Received()-paid.Amount, paid.Amount),
 		Amount: paid.Amount, Means: paid.Means, Code: p.after.Code, Chain: p.after.Chain, Payment: paid.ID,
-		Cashier: p.by.Name, Lookup: rand.Text()[:ereceipt.LookupLength],
+		Cashier: cashierName(p.by), Lookup: rand.Text()[:ereceipt.LookupLength],
 	}
 }
 

@@ -12,6 +12,7 @@ import (
 	"motcua/node/ledger"
 	"motcua/node/premises"
 	"motcua/node/store"
+	"motcua/node/text"
 )
 
 // Taking is a line of what the desk has taken: a payment, or one taken back, whose Sum is below 0.
@@ -89,7 +90,7 @@ func (tl *Till) takingsOf(t *store.Tx, r store.Row, first, last int64) (out []Ta
 		}
 		line := Taking{
 			At: premises.Millis(v.At), Chain: r.Chain, Code: s.Code, Applicant: r.Applicant, Procedure: p.Name,
-			By: v.Actor.Name, Cashier: v.Actor.Account, Event: e.ID(),
+			By: cashierName(v.Actor), Cashier: v.Actor.Account, Event: e.ID(),
 		}
 		id, sign := e.ID(), int64(1)
 		if v.Kind == act.Refunded {
@@ -106,3 +107,6 @@ func (tl *Till) takingsOf(t *store.Tx, r store.Row, first, last int64) (out []Ta
 	}
 	return out, nil
 }
+
+// cashierName names who took a payment, which may be the node.
+func cashierName(a dossier.Actor) string { return cmp.Or(a.Name, text.VI.T("national.by_system")) }

@@ -102,6 +102,9 @@ func (f *visitForm) askProcedure() bool {
 	if f.need(f.visit.Procedure == "", "procedure", "counter.no_procedure"); f.visit.Procedure == "" {
 		return false
 	}
+	if e := f.call.framer.nation.elsewhere(f.call, f.procedure.Code); e.Label != "" {
+		f.note(page.Tag{Label: e.Label, Tone: text.Wait})
+	}
 	if f.another = f.changed("procedure", fmt.Sprint(f.procedure.Code, "/", f.procedure.Version)); f.another {
 		f.forget("office", "twice", "waived", "outcome", "paper-", "has-", "held-", feePrefix, formPrefix)
 		if len(hits) > 1 {

@@ -76,6 +76,7 @@ func deskGroups(c *call, v view.Dossier) []page.Group {
 		Title: c.l.T("check.applicant"),
 		Rows:  applicantRows(c.l, who.Name, who.Identity, who.Phone, who.Email, who.Address),
 	}
+	applicant.Rows = append(applicant.Rows, filledRows(c.l, "national.origin", c.framer.nation.Origin(v.Alias))...)
 	if v.Intake != nil || v.Filer != nil {
 		applicant.Title = c.l.T("counter.subject")
 	}

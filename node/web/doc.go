@@ -28,7 +28,7 @@
 //	/submissions/CODE  /submissions/CODE/receipt  …/receipt.pdf
 //	/account  /account/profile  …/password  …/login  …/sign-ins  …/history  …/pass  /reset
 //	/dossiers/CODE/sheets/KIND  /verify/{sheet,keys,pocket,pocket.js}
-//	/receipts  /receipts/LOOKUP/{pdf,xml}
+//	/receipts  /receipts/LOOKUP/{pdf,xml}  /dossiers/CODE/pay  /national/results/CODE/TOKEN
 //	/complaints  …/new  /complaints/CODE  …/ACT  …/letters/N  /drafts/ID/delivery  /dossiers/CODE/delivery
 //	/rate  /hall  /hall/take  /hall/numbers/NAME  /phone/TOKEN
 //	/track  /dossiers  /dossiers/CODE  …/files/BLOB  …/evidence  …/evidence/whole  …/reply  …/withdraw  /verify
@@ -55,6 +55,7 @@
 //	/desk/slips/CODE  …/pdf  /desk/letters/CHAIN/KIND?n=N  /desk/sheets/CHAIN/KIND?n=N&paper=80
 //	/desk/complaints  …/new  /desk/complaints/CODE  …/ACT  /desk/returns  /desk/returns/CHAIN  …/BLOB
 //	/desk/registers  /desk/registers/{book,hand-over,phone,ID}
+//	/desk/national  …/names  …/strays/ID  /desk/ministries  …/CODE  /desk/credits  …/NAME
 //	/desk/cash  /desk/cash/NAME  …/pdf  /desk/summaries/NAME  …/{xml,xlsx}
 //	/desk/receipts  /desk/receipts/setup  /desk/receipts/PAYMENT  …/{pdf,xml,replace}
 //	/desk/takings  /desk/takings/table  /desk/figures  /desk/figures/{list,table,offices}

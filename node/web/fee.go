@@ -43,6 +43,9 @@ func billOf(c *call, v view.Dossier) *page.Bill {
 	}
 	b := *v.Bill
 	out := &page.Bill{State: billTag(c.l, b), Relief: b.Reason, Giro: giroOf(c.l, v.Giro)}
+	if b.Owed() > 0 && c.door == page.Portal && c.framer.nation.Joined() {
+		out.Online = c.base() + "/dossiers/" + v.Code + "/pay"
+	}
 	switch {
 	case b.Over && b.Left() > 0 && v.Status != dossier.StatusStopped:
 		out.Note = c.l.T("fee.closed", c.l.Money(b.Left()), c.name(v.FeeHelp))

@@ -16,8 +16,9 @@ import (
 
 // figurePages show the figures of this office and the dossiers behind them.
 type figurePages struct {
-	made    *madeFiles
-	figures interface {
+	made       *madeFiles
+	ministries *ministryPages
+	figures    interface {
 		Counted(directory.Account, figures.Query, report.Cell, int, int) ([]figures.CountedLine, int, error)
 		Count(directory.Account, figures.Query) (figures.Table, error)
 		Definitions(directory.Date) report.Definitions
@@ -97,6 +98,11 @@ func (fp *figurePages) overview(c *call, a directory.Account) error {
 				report.Overdue),
 		})
 	}
+	apart, err := fp.ministries.facts(c, a, in)
+	if err != nil {
+		return err
+	}
+	out.Facts = append(out.Facts, apart...)
 	if len(fp.lookup.officesBeneath(c)) > 0 {
 		out.Beneath = c.base() + "/desk/figures/offices"
 	}

@@ -14,6 +14,7 @@ type framer struct {
 	edition  Edition
 	line     Line
 	lookup   *lookup
+	nation   *nationFacts
 	sendings interface {
 		Strip() (view.Strip, error)
 	}
@@ -25,7 +26,7 @@ func (fr *framer) frame(c *call) page.Frame {
 	f := page.Frame{
 		Lang: c.l, Site: c.door, Path: c.other(), Province: c.in(fr.edition.Genesis().Province), User: c.user,
 		Admin: c.admin, Head: c.head, Now: c.now(), CSS: page.CSS(c.door).Path,
-		Office: fr.lookup.thisOffice(c),
+		Office: fr.lookup.thisOffice(c), Down: fr.nation.lines(c),
 	}
 	if done := c.done(); done != "" {
 		f.Notice = c.l.T("notice." + done)

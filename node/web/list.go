@@ -1,6 +1,7 @@
 package web
 
 import (
+	"cmp"
 	"context"
 	"errors"
 	"net/http"
@@ -20,6 +21,8 @@ import (
 
 // listPages show the desk its work of today and its lists of dossiers.
 type listPages struct {
+	ministries *ministryPages
+
 	giver interface {
 		Closure() (handover.Closure, bool, error)
 	}
@@ -54,7 +57,7 @@ func (h *listPages) lookFor(c *call, a directory.Account) error {
 		return c.show(page.List{Form: form, Heading: c.l.T("work.found"), View: at.Get("view"), Query: words})
 	}
 	if words != "" {
-		h.searches.put(c.token(a, v), words)
+		h.searches.put(c.token(a, v), cmp.Or(c.framer.nation.FiledAs(input.Code(words)), words))
 		at = at.with("find", v.Get("once"))
 	}
 	return c.see(at.path())
@@ -121,6 +124,7 @@ func (h *listPages) show(c *call, a directory.Account, l listing) error {
 	if !out.Whole {
 		out.Many = h.many.offers(c, a, l.Lines)
 		out.Table.Ticks, out.Table.Ticked = out.Many != nil, c.r.URL.Query().Has("ticked")
+		out.Ministries = h.ministries.found(c, a, l.filter.Search)
 		l.addLinks(c, &out)
 		l.addTools(c, &out)
 		h.trails.remember(a, l)

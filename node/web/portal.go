@@ -118,6 +118,7 @@ func (h *portalPages) procedure(c *call) error {
 	if byRule || len(p.Fees) > 1 { // alternatives or a rule: no sum to promise
 		out.Total = 0
 	}
+	out.Elsewhere = c.framer.nation.elsewhere(c, p.Code)
 	putTariffs(c, &out, p, h.tariffs(c.date()))
 	for _, s := range p.Route {
 		out.Route = append(out.Route, page.RouteStep{Name: c.in(s.Name), Where: h.place(c, s), Budget: int(s.Budget)})

@@ -98,6 +98,7 @@ type site struct {
 	fees     *feePages
 	takings  *takingsPages
 	money    moneyPages
+	nation   nationPages
 	beneath  *officePages
 	figures  *figurePages
 	ratings  *ratingPages
@@ -134,6 +135,7 @@ func newSite(o *office.Office, n Node) *site {
 	s.wireManagement(o, n)
 	s.wireOversight(o)
 	s.wireScans(o)
+	s.wireNation(o)
 	s.wireDelivery(o)
 	s.wireComplaints(o)
 	return s

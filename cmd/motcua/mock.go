@@ -1,0 +1,46 @@
+package main
+
+import (
+	"context"
+	"fmt"
+	"os"
+
+	"motcua/cmd/province"
+	"motcua/node/national/nationmock"
+)
+
+func mockNationalCommand() *command {
+	c := newCommand("mock national", "",
+		"stand in for the National Portal, its payment platform and a bank, on a bad day",
+		"motcua mock national\nmotcua mock national --faults bad-day,renamed --dark 24h")
+	port := c.flags.Int("port", 8700, "`port` on 127.0.0.1; 0 for any")
+	dir := c.flags.String("data", "", "keep the secret and the dossiers in this `folder` (default: a temporary one)")
+	names := c.flags.String("faults", "bad-day", fmt.Sprintf("`list` of bad-day, none or %v", nationmock.Faults()))
+	dark := c.flags.Duration("dark", 0, "answer nothing for this `time` from the start")
+	seed := c.flags.Uint64("seed", 1, "`number` from which the faults are drawn")
+	c.run = func(ctx context.Context, std stdio, _ []string) error {
+		faults, err := nationmock.ParseFaults(*names)
+		if err != nil {
+			return usagef("mock national: --faults: %v", err)
+		}
+		if *dir == "" {
+			if *dir, err = os.MkdirTemp("", "motcua-nation-"); err != nil {
+				return fmt.Errorf("mock national: %w", err)
+			}
+			defer os.RemoveAll(*dir)
+		}
+		n, err := province.OpenNation(*dir, *port, nationmock.Config{Seed: *seed})
+		if err != nil {
+			return fmt.Errorf("mock national: %w", err)
+		}
+		n.SetFaults(faults...)
+		n.Darken(*dark)
+		fmt.Fprintf(std.out, "The nation is at %[1]s. Its page there sets faults, files dossiers and pays.\n\n"+
+			"  motcua node bridge --data FOLDER --url %[1]s --secret %[2]s\n"+
+			"  motcua node bank --data FOLDER --url %[1]s%[3]s --secret %[2]s\n\nStop it with Ctrl-C.\n",
+			n.URL, n.SecretFile, nationmock.BankPath)
+		<-ctx.Done()
+		return n.Close()
+	}
+	return c
+}

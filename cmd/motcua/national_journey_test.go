@@ -1,0 +1,77 @@
+package main
+
+import (
+	"strings"
+	"testing"
+	"time"
+)
+
+// TestTheNationsBadDayInABrowser plays the mock's bad day in the demo, with scripts off.
+func TestTheNationsBadDayInABrowser(t *testing.T) {
+	if testing.Short() {
+		t.Skip("NOT TESTED in short mode: the browser journey")
+	}
+	b := newBrowser(t)
+	j := &journey{t: t, demo: startProvince(t, ""), pdf: writePDF(t), citizen: b.person(), desk: b.person()}
+	nation, desk, differences := j.citizen, j.desk, j.url(commune, "/vi/desk/national")
+	desk.open(j.url(commune, "/vi/desk"))
+	desk.fill("Tên đăng nhập", "mc.dien-an")
+	desk.fill("Mật khẩu", j.password("mc.dien-an"))
+	desk.press("Đăng nhập")
+	j.eventually(desk, differences, "Hai bên khớp nhau")
+
+	nation.open(j.demo.Nation.URL)
+	nation.press("Một ngày xấu")
+	nation.attach("Giấy tờ", j.pdf)
+	nation.press("Nộp hồ sơ")
+	nation.press("Ngừng 24 giờ")
+	code := j.workInTheDark()
+	j.eventually(desk, differences, code)
+	desk.shot("61-differences")
+
+	nation.open(j.demo.Nation.URL)
+	nation.press("Hoạt động lại")
+	j.eventually(desk, j.url(commune, "/vi/desk/list?view=new"), "Đăng ký khai sinh")
+	j.eventually(nation, j.demo.Nation.URL, "Đã trả kết quả")
+	j.eventually(desk, differences, "Hai bên khớp nhau")
+	desk.shot("62-no-difference")
+	if strings.Contains(desk.text(), "gián đoạn từ") {
+		t.Error("the line about the outage has stayed")
+	}
+	nation.open(j.demo.Nation.URL)
+	nation.sees("4 hồ sơ", code, "Được tiếp nhận")
+	nation.shot("63-nation")
+}
+
+// workInTheDark receives a dossier, whose code it returns, and hands over a ministry's result.
+func (j *journey) workInTheDark() string {
+	b := j.desk
+	j.eventually(j.citizen, j.url(third, "/vi/"), "Vẫn nộp được hồ sơ tại đây")
+	j.eventually(b, j.url(commune, "/vi/desk/counter"), "Được yêu cầu giấy tờ")
+	b.fill("Quét thẻ", "056190000123||Người Đến Quầy|01011990|Nữ|Diên An, Khánh Hòa|01012022")
+	b.fill("Mã hoặc tên thủ tục", "chung thuc di chuc")
+	b.press("Tiếp tục")
+	b.press("Tiếp nhận")
+	b.sees("In giấy tiếp nhận")
+	code := dossierCode.FindString(b.text())
+
+	b.open(j.url(commune, "/vi/desk"))
+	b.press("Kết quả của bộ chờ trả")
+	b.shot("60-ministries")
+	b.press("H32.22693-")
+	b.press("Trả kết quả giấy")
+	b.sees("Cán bộ trả")
+	return code
+}
+
+// eventually is again for what takes the bridge several of its pauses.
+func (j *journey) eventually(b *browser, url, phrase string) {
+	j.t.Helper()
+	for range 90 {
+		if b.open(url); strings.Contains(b.text(), phrase) {
+			return
+		}
+		<-time.After(time.Second)
+	}
+	b.sees(phrase)
+}

@@ -1,0 +1,155 @@
+package main
+
+import (
+	"bytes"
+	"context"
+	"encoding/json"
+	"fmt"
+	"io"
+	"os"
+	"strings"
+
+	"motcua/cmd/admin"
+	"motcua/node/bridge"
+	"motcua/node/credit"
+	"motcua/node/national"
+	"motcua/node/server"
+	"motcua/node/text"
+)
+
+const secretUsage = "`file` with the secret; a name without a folder is a credential of systemd"
+
+func nodeBridgeCommand() *command {
+	c := newCommand("node bridge", "",
+		"connect the province to the National Portal; without flags, list the differences",
+		"motcua node bridge --data /var/lib/motcua/node --url https://lgsp.example.vn/adapter --secret national\n"+
+			"motcua node bridge --data /var/lib/motcua/node --mend")
+	node, s := addNodeFlags(c), addBridgeFlags(c)
+	mend := c.flags.Bool("mend", false, "have every dossier compared and mended")
+	page := c.flags.Int("page", 1, "`number` of the page of differences")
+	catalogue := c.flags.String("catalogue", "",
+		"write the nation's procedures that differ to a `file`, for catalogue import")
+	asJSON := c.flags.Bool("json", false, "print JSON, for programs")
+	c.run = func(ctx context.Context, std stdio, _ []string) error {
+		in := server.BridgeOrder{Mend: *mend, Page: *page - 1}
+		switch {
+		case s.URL == "none":
+			in.Connect = &server.BridgeSettings{}
+		case s.URL != "" && s.Secret != "":
+			in.Connect = s
+		case *s != server.BridgeSettings{}:
+			return usagef("node bridge: settings are given all at once, with --url and --secret")
+		}
+		tool, err := node.client(ctx, c.name)
+		if err != nil {
+			return err
+		}
+		var d bridge.Differences
+		switch err := tool.Post(ctx, "/bridge", in, &d); {
+		case err != nil:
+			return err
+		case *catalogue != "":
+			return fetchCatalogue(ctx, std, c, tool, *catalogue)
+		case *asJSON:
+			return printJSON(std.out, d)
+		case d.Connected && (in.Connect != nil || in.Mend):
+			fmt.Fprintln(std.out, "Every dossier is being compared. Run motcua node bridge again to see how it stands.")
+		default:
+			printDifferences(std.out, d)
+		}
+		return nil
+	}
+	return c
+}
+
+func addBridgeFlags(c *command) *server.BridgeSettings {
+	s, f := new(server.BridgeSettings), c.flags
+	f.StringVar(&s.URL, "url", "", "`address` of the adapter, or none")
+	f.StringVar(&s.Secret, "secret", "", secretUsage)
+	f.StringVar(&s.Unit, "unit", "", "`code` of the province at the nation, madonvi (default: as in the office's code)")
+	f.StringVar(&s.User, "user", "", "`name` that goes with the secret (default: the unit)")
+	f.StringVar(&s.Destination, "dstcode", "", "`value` of the header dstcode")
+	f.StringVar(&s.Auth, "auth-path", "", "`path` of the sign-in (default "+national.AuthPath+")")
+	f.StringVar(&s.Integration, "integration-path", "", "`path` for dossiers (default "+national.IntegrationPath+")")
+	f.StringVar(&s.Share, "share-path", "", "`path` for the catalogue (default "+national.SharePath+")")
+	f.DurationVar(&s.Patience, "patience", 0, "`time` of silence after which the nation counts as down (default 2m)")
+	return s
+}
+
+func printDifferences(w io.Writer, d bridge.Differences) {
+	fmt.Fprintln(w, strings.TrimSpace(d.Words(text.EN)+"\n"+d.Fault))
+	for _, x := range d.Dossiers {
+		fmt.Fprintln(w, x.Code, x.Words(text.EN), x.Fault)
+	}
+	for _, x := range d.Strays {
+		fmt.Fprintln(w, x.Code, x.Words(text.EN))
+	}
+	for _, x := range d.Unheard {
+		fmt.Fprintln(w, x.Office, "has not been heard.", x.Fault)
+	}
+	for _, x := range d.Catalogue {
+		fmt.Fprintf(w, "%s is %q here and %q at the nation.\n", x.Code, x.Ours, x.Theirs)
+	}
+	if d.More {
+		fmt.Fprintln(w, "There are more: use --page.")
+	}
+}
+
+func fetchCatalogue(ctx context.Context, std stdio, c *command, tool *admin.Client, path string) error {
+	if err := wantNew(c, path); err != nil {
+		return err
+	}
+	var all []national.Procedure
+	if err := tool.Get(ctx, "/bridge/catalogue", &all); err != nil {
+		return err
+	}
+	if len(all) == 0 {
+		fmt.Fprintln(std.out, "The province has every procedure of the nation's list. Nothing was written.")
+		return nil
+	}
+	var out bytes.Buffer
+	for _, p := range all {
+		if err := json.NewEncoder(&out).Encode(p.Record()); err != nil {
+			return err
+		}
+	}
+	if err := os.WriteFile(path, out.Bytes(), 0o644); err != nil {
+		return fmt.Errorf("write the nation's procedures: %w", err)
+	}
+	fmt.Fprintf(std.out, "Procedures written to %s: %d. Go on with motcua catalogue import.\n", path, len(all))
+	return nil
+}
+
+func nodeBankCommand() *command {
+	c := newCommand("node bank", "", "have the bank's notices find their fees; without flags, show whether it answers",
+		"motcua node bank --data /var/lib/motcua/node --url https://bank.example.vn/transactions --secret bank")
+	node := addNodeFlags(c)
+	address := c.flags.String("url", "", "`address` of the bank's gateway, or none")
+	secret := c.flags.String("secret", "", secretUsage)
+	asJSON := c.flags.Bool("json", false, "print JSON, for programs")
+	c.run = func(ctx context.Context, std stdio, _ []string) error {
+		var in *credit.Gateway
+		switch {
+		case *address == "none":
+			in = &credit.Gateway{}
+		case *address != "" && *secret != "":
+			in = &credit.Gateway{URL: *address, Secret: *secret}
+		case *address != "" || *secret != "":
+			return usagef("node bank: give --url and --secret together")
+		}
+		tool, err := node.client(ctx, c.name)
+		if err != nil {
+			return err
+		}
+		var contact credit.Contact
+		if err := tool.Post(ctx, "/bank", in, &contact); err != nil {
+			return err
+		}
+		if *asJSON {
+			return printJSON(std.out, contact)
+		}
+		fmt.Fprintln(std.out, contact.Words(text.EN))
+		return nil
+	}
+	return c
+}

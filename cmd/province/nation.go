@@ -1,0 +1,110 @@
+package province
+
+import (
+	"cmp"
+	"context"
+	"crypto/rand"
+	"errors"
+	"fmt"
+	"io/fs"
+	"net"
+	"net/http"
+	"net/netip"
+	"os"
+	"path/filepath"
+	"slices"
+	"time"
+
+	"motcua/cmd/admin"
+	"motcua/directory/khanhhoa"
+	"motcua/node/bridge"
+	"motcua/node/credit"
+	"motcua/node/national"
+	"motcua/node/national/nationmock"
+	"motcua/node/notice"
+	"motcua/node/server"
+)
+
+// Nation is a mock of the nation that serves on the loopback address.
+type Nation struct {
+	*nationmock.Nation
+	URL, SecretFile string
+
+	server *http.Server
+	kept   string
+}
+
+// OpenNation starts a mock with the province's catalogue. A folder keeps its secret, and its dossiers after Close.
+func OpenNation(dir string, port int, c nationmock.Config) (_ *Nation, err error) {
+	if dir, err = filepath.Abs(dir); err != nil {
+		return nil, err
+	}
+	n := &Nation{SecretFile: filepath.Join(dir, "secret"), kept: filepath.Join(dir, "nation.json")}
+	if c.Secret, err = notice.ReadSecret(n.SecretFile); errors.Is(err, fs.ErrNotExist) {
+		c.Secret = rand.Text()
+		err = cmp.Or(os.MkdirAll(dir, 0o700), os.WriteFile(n.SecretFile, []byte(c.Secret+"\n"), 0o600))
+	}
+	if c.Procedures, c.Fields = khanhhoa.Procedures(), khanhhoa.Fields(); c.Offices == nil {
+		c.Offices = khanhhoa.Offices()
+	}
+	n.Nation = nationmock.New(c)
+	if err = cmp.Or(err, n.Load(n.kept)); err != nil {
+		return nil, err
+	}
+	l, err := net.Listen("tcp", address(port))
+	if err != nil {
+		return nil, err
+	}
+	n.URL, n.server = "http://"+l.Addr().String(), &http.Server{Handler: n, ReadHeaderTimeout: 10 * time.Second}
+	go n.server.Serve(l) // until Close
+	return n, nil
+}
+
+// Close stops the mock and keeps what it holds.
+func (n *Nation) Close() error { return errors.Join(n.server.Close(), n.Save(n.kept)) }
+
+// firstChoice is the office that the mock's page offers first, and that has dossiers of a ministry from the start.
+const firstChoice = "H32.22693"
+
+// openNation opens the mock on the port before the first office's, or on any if that is taken.
+func (d *Demo) openNation() (err error) {
+	var c nationmock.Config
+	for _, o := range khanhhoa.Offices() {
+		if o.Code == firstChoice {
+			c.Offices = slices.Insert(c.Offices, 0, o)
+		} else if d.procs[string(o.Code)] != nil {
+			c.Offices = append(c.Offices, o)
+		}
+	}
+	first, _ := netip.ParseAddrPort(d.Plan.Offices[0].Addr)
+	if d.Nation, err = OpenNation(d.folder("nation"), int(first.Port())-1, c); err != nil {
+		d.Nation, err = OpenNation(d.folder("nation"), 0, c)
+	}
+	if err != nil {
+		return fmt.Errorf("nation of the demo: %w", err)
+	}
+	if d.founding {
+		d.Nation.Ministry(firstChoice, national.Dossier{Applicant: "Người nộp thử 1", State: national.Processing})
+		d.Nation.Ministry(firstChoice, national.Dossier{Applicant: "Người nộp thử 2", State: national.Done})
+	}
+	return nil
+}
+
+// joinNation connects every office to the bank, and the one that has the role to the nation.
+func (d *Demo) joinNation(ctx context.Context) error {
+	n := d.Nation
+	s := server.BridgeSettings{Settings: national.Settings{URL: n.URL, Secret: n.SecretFile}, Patience: 5 * time.Second}
+	return each(d.officeNames(), func(office string) error {
+		tool, err := admin.NewClient(d.folder(office))
+		if err != nil {
+			return err
+		}
+		var now bridge.Differences
+		err = cmp.Or(tool.Post(ctx, "/bridge", server.BridgeOrder{}, &now),
+			tool.Post(ctx, "/bank", credit.Gateway{URL: n.URL + nationmock.BankPath, Secret: n.SecretFile}, nil))
+		if err != nil || now.Bridge != office {
+			return err
+		}
+		return tool.Post(ctx, "/bridge", server.BridgeOrder{Connect: &s}, nil)
+	})
+}

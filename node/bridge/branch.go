@@ -1,0 +1,176 @@
+package bridge
+
+import (
+	"cmp"
+	"context"
+	"fmt"
+	"io"
+	"time"
+
+	"motcua/crypto/digest"
+	signed "motcua/crypto/record"
+	"motcua/node/credit"
+	"motcua/node/dossier"
+	"motcua/node/ledger"
+	"motcua/node/national"
+	"motcua/node/outage"
+	"motcua/node/peer"
+	"motcua/node/premises"
+	"motcua/node/sheet"
+	"motcua/node/store"
+	"motcua/node/text"
+)
+
+// Branch is one office's end of the bridge. It does nothing until the bridge has visited it.
+type Branch struct {
+	*Line
+	Ledger   *ledger.Ledger
+	Looks    *ledger.Looks
+	Credits  *credit.Credits
+	Outages  Outages
+	Arrivals interface {
+		Arrive(signed.Record, dossier.Submission) ledger.Change
+	}
+	Replies interface {
+		// Take is the effect of a reply whose applicant the nation has identified. A refusal is a *dossier.Rule.
+		Take(context.Context, ledger.Held, dossier.Reply) (ledger.Change, error)
+	}
+	Files interface {
+		OpenWhole(context.Context, dossier.Attachment) (io.ReadCloser, error)
+	}
+}
+
+const (
+	visitors store.Book[int64]  = "bridge/visitors" // by office: when it last came, to the hour
+	origins  store.Book[string] = "bridge/origins"  // by submission code: the nation's code
+)
+
+// Prepare is called once the fields are set, before any other method.
+func (br *Branch) Prepare() {
+	br.Questions[topicVisit], br.Questions[topicFile] = peer.Serving(br.serveVisit), peer.Serving(br.serveFile)
+	br.Messages[topicFiling] = fromBridge(br.Line, br.takeFiling)
+	br.Messages[topicWish] = fromBridge(br.Line, br.takeWish)
+	br.Messages[topicPayment] = fromBridge(br.Line, br.Credits.Arrive)
+}
+
+// Joined tells whether a bridge has been at work within the last week.
+func (br *Branch) Joined() bool { return br.wasBridge(br.bridge()) }
+
+// Run rings the bridge when something has happened, until ctx ends. A ring that is lost only delays the visit.
+func (br *Branch) Run(ctx context.Context) {
+	for ctx.Err() == nil {
+		grown := br.Store.FeedGrown()
+		if br.Joined() {
+			if _, err := ask[nothing](ctx, br.Line, br.bridge(), topicRing, nothing{}); err != nil {
+				premises.Wait(ctx, premises.Silence)
+				continue
+			}
+		}
+		select {
+		case <-grown:
+			premises.Wait(ctx, time.Second)
+		case <-ctx.Done():
+		}
+	}
+}
+
+// visit asks an office what has happened, and tells it of the nation's outages.
+type visit struct {
+	After   store.Position  `cbor:"1,keyasint,omitzero"`
+	Most    int             `cbor:"2,keyasint,omitzero"` // entries of the feed
+	Outages []outage.Outage `cbor:"3,keyasint,omitzero"`
+	First   bool            `cbor:"4,keyasint,omitzero"` // only the first page has the outages
+}
+
+// news answers a visit.
+type news struct {
+	Records []record       `cbor:"1,keyasint,omitzero"`
+	Last    store.Position `cbor:"2,keyasint,omitzero"`
+	More    bool           `cbor:"3,keyasint,omitzero"`
+}
+
+// maxVisit bounds the entries of one visit, so that its records fit one commit.
+const maxVisit = 128
+
+func (br *Branch) serveVisit(ctx context.Context, from string, v visit) (n news, err error) {
+	if err := br.requireBridge(from); err != nil {
+		return n, err
+	}
+	if err := cmp.Or(br.noteVisitor(ctx, from), br.learnOutages(ctx, from, v)); err != nil {
+		return n, err
+	}
+	if err := br.Store.View(func(t *store.Tx) (err error) { n, err = br.newsAfter(t, v); return err }); err != nil {
+		return n, err
+	}
+	changed := map[digest.Digest]int64{}
+	for _, r := range n.Records {
+		changed[r.Chain] = r.Changed
+	}
+	return n, br.Looks.RecordCopies(ctx, nationsLook("national"), changed)
+}
+
+func nationsLook(purpose string) sheet.Look {
+	return sheet.Look{Account: "national", Name: text.VI.T("national.portal"), Purpose: purpose}
+}
+
+func (br *Branch) noteVisitor(ctx context.Context, from string) error {
+	last, err := get(br.Line, visitors, from)
+	if err != nil || br.Now().Sub(time.UnixMilli(last)) < time.Hour {
+		return err
+	}
+	return put(ctx, br.Line, visitors, from, br.Now().UnixMilli())
+}
+
+func (br *Branch) newsAfter(t *store.Tx, v visit) (n news, err error) {
+	if n.Last, err = t.Feed().Resume(v.After); err != nil {
+		return n, err
+	}
+	most, seen := min(max(v.Most, 1), maxVisit), map[digest.Digest]bool{}
+	entries, err := t.Feed().After(n.Last.Number, most)
+	for _, e := range entries {
+		if n.Last = e.Position; seen[e.Chain] {
+			continue
+		}
+		seen[e.Chain] = true
+		r, ours, err := br.read(t, e.Chain)
+		if err != nil { // it must not hold up the others
+			br.Log.Warn("a dossier cannot be reported to the nation", "chain", e.Chain.Short(), "err", err)
+			r, ours = record{Chain: e.Chain, Unreadable: true}, true
+			r.Dossier.Code = cmp.Or(ledger.CodeOf(t, e.Chain), e.Chain.Short())
+		}
+		if ours {
+			n.Records = append(n.Records, r)
+		}
+	}
+	n.More = len(entries) == most
+	return n, err
+}
+
+// read returns the record of a chain, false if this office has nothing to tell of it.
+func (br *Branch) read(t *store.Tx, chain digest.Digest) (r record, ours bool, err error) {
+	d, err := br.Ledger.ReadInvolvement(t, chain)
+	if err != nil || !d.Root.Holds(string(br.Code)) {
+		return r, false, ledger.UnlessNotFound(err)
+	}
+	origin, _, err := origins.Get(t, d.Root.Submission.Code)
+	// The origin of what was handed over is known to the bridge only.
+	if err != nil || origin == "" && d.Root.Code == "" && len(d.Root.Former) == 0 {
+		return r, false, err
+	}
+	if d.Root.Code != "" {
+		if d.Plan, err = br.Routes.PlanOf(d.Root); err != nil {
+			return r, false, err
+		}
+	}
+	r, err = br.recordOf(d.Tree)
+	r.Dossier.Code = cmp.Or(origin, r.Dossier.Code)
+	return r, true, err
+}
+
+// Checkout returns the page of the payment platform on which a bill is paid. The payer comes back to an address.
+func (br *Branch) Checkout(ctx context.Context, code, office string, b dossier.Bill, back string) (string, error) {
+	return ask[string](ctx, br.Line, br.bridge(), topicCheckout, national.Order{
+		Reference: fmt.Sprintf("%s-%d-%d", code, len(b.Payments), b.Owed()),
+		Code:      code, Office: office, Amount: b.Owed(), Back: back,
+	})
+}

@@ -1,0 +1,156 @@
+package bridge
+
+import (
+	"context"
+	"errors"
+	"sync"
+	"sync/atomic"
+	"time"
+
+	"motcua/directory"
+	"motcua/node/ledger"
+	"motcua/node/national"
+	"motcua/node/peer"
+	"motcua/node/premises"
+	"motcua/node/store"
+	"motcua/replication"
+)
+
+// Nation is what the bridge needs of the nation. [national.Client] is all of it.
+type Nation struct {
+	Dossiers interface {
+		Find(ctx context.Context, code string) (national.Held, bool, error)
+		Put(ctx context.Context, d national.Dossier, exists bool) error
+		AddSteps(context.Context, []national.Step) error
+	}
+	Mail interface {
+		Letters(ctx context.Context, after int64, n int) ([]national.Letter, error)
+		File(ctx context.Context, id string) ([]byte, error)
+	}
+	Catalogue interface {
+		Procedures(context.Context) ([]national.Procedure, error)
+		Procedure(ctx context.Context, code string) (national.Procedure, error)
+	}
+	Platform interface {
+		Checkout(context.Context, national.Order) (address string, err error)
+	}
+	// Patience is how long the nation may be silent before that is an outage.
+	Patience time.Duration
+}
+
+// Bridge speaks with the nation for all offices. It rests unless it is connected and the annex names its office.
+type Bridge struct {
+	*Line
+	Outages Outages
+	// Portal is the address under which the nation reaches this node.
+	Portal string
+	// Offices are those with a node, and Procedures those in force on a day.
+	Offices    func() []replication.Name
+	Procedures func(directory.Date) []directory.Procedure
+	InCharge   func(directory.Procedure, directory.OfficeCode) bool
+	Leads      func(directory.Account) bool
+
+	nation atomic.Pointer[Nation]
+	health health
+	visits visits
+	queue  queue
+	mail   mail
+	shelf  shelf
+}
+
+const renamed store.Book[national.Names] = "bridge/names"
+
+// Prepare is called once the fields are set, before any other method.
+func (b *Bridge) Prepare() {
+	b.health.Bridge, b.visits.Bridge, b.queue.Bridge, b.mail.Bridge, b.shelf.Bridge = b, b, b, b, b
+	b.visits.bell, b.queue.bell, b.mail.bell = make(bell, 1), make(bell, 1), make(bell, 1)
+	b.visits.offices, b.shelf.fields = map[string]*visited{}, map[string]national.Field{}
+	b.Questions[topicRing] = peer.Serving(b.visits.serveRing)
+	b.Questions[topicCheckout] = peer.Serving(b.serveCheckout)
+	b.Questions[topicDifferences] = peer.Serving(b.serveDifferences)
+	b.Questions[topicMend] = peer.Serving(b.serveMend)
+	b.Messages[topicHanded], b.Messages[topicStray] = ledger.Reading(b.takeHanded), ledger.Reading(b.takeStray)
+}
+
+// Connect has the bridge use a client from now on, none for nil.
+func (b *Bridge) Connect(c *national.Client, patience time.Duration) {
+	if c == nil {
+		b.nation.Store(nil)
+		return
+	}
+	c.Names = func() national.Names {
+		names, _ := get(b.Line, renamed, "") // without them the nation refuses, and that is shown
+		return names
+	}
+	b.nation.Store(&Nation{c, c, c, c, patience})
+	b.visits.ringAll()
+	b.mail.hurry()
+	b.queue.bell.ring()
+}
+
+// connected returns the nation, or why this node does not speak with it.
+func (b *Bridge) connected() (*Nation, error) {
+	if n := b.nation.Load(); n != nil && b.IsBridge() {
+		return n, nil
+	}
+	return nil, directory.Errorf("bridge", directory.NotFound,
+		"office %s is not connected to the nation; see motcua node bridge --help", b.Code)
+}
+
+// Run works until ctx ends.
+func (b *Bridge) Run(ctx context.Context) {
+	var loops sync.WaitGroup
+	visitors := newCrew(national.AtOnce)
+	visit := func(ctx context.Context, _ *Nation) error { return b.visits.start(ctx, visitors) }
+	loops.Go(func() { b.repeat(ctx, b.visits.bell, 5*time.Second, visit) })
+	loops.Go(func() { b.repeat(ctx, b.queue.bell, 2*time.Second, b.queue.work) })
+	loops.Go(func() { b.repeat(ctx, b.mail.bell, 3*time.Second, b.listen) })
+	loops.Wait()
+	visitors.wait() // a visit keeps its own error
+}
+
+func (b *Bridge) repeat(ctx context.Context, on bell, every time.Duration, do func(context.Context, *Nation) error) {
+	for ctx.Err() == nil {
+		n, err := b.connected()
+		if err != nil {
+			on.wait(ctx, time.Minute)
+			continue
+		}
+		if err := do(ctx, n); err != nil && ctx.Err() == nil {
+			b.Log.Error("the bridge cannot use its store", "err", err)
+			premises.Wait(ctx, premises.Silence)
+		}
+		on.wait(ctx, every)
+	}
+}
+
+// listen takes in what the nation has. While the nation is down, this is the one call that goes on.
+func (b *Bridge) listen(ctx context.Context, n *Nation) error {
+	defer b.shelf.refresh(ctx, n)
+	return errors.Join(b.mail.fetch(ctx, n), b.health.judge(ctx, n))
+}
+
+// Turn does once what Run does again and again.
+func (b *Bridge) Turn(ctx context.Context) error {
+	n, err := b.connected()
+	if err != nil {
+		return err
+	}
+	visitors := newCrew(1)
+	b.visits.ringAll()
+	return errors.Join(b.listen(ctx, n), b.visits.start(ctx, visitors), visitors.wait(), b.queue.work(ctx, n))
+}
+
+func (b *Bridge) serveCheckout(ctx context.Context, _ string, o national.Order) (string, error) {
+	n, err := b.connected()
+	if err != nil {
+		return "", err
+	}
+	ctx, cancel := context.WithTimeout(ctx, premises.CallTime)
+	defer cancel()
+	address, err := n.Platform.Checkout(ctx, o)
+	if err != nil {
+		return "", directory.Errorf("pay", directory.NoLeader, "the payment platform gives no page: %v", err)
+	}
+	return address, nil
+}

@@ -1,0 +1,127 @@
+package bridge
+
+import (
+	"context"
+	"errors"
+	"maps"
+	"slices"
+	"sync"
+	"time"
+
+	"motcua/directory/fold"
+	"motcua/node/national"
+)
+
+// shelf holds the nation's catalogue, as of the last day. It is fetched again after a start.
+type shelf struct {
+	*Bridge
+
+	mu     sync.Mutex
+	next   time.Time
+	list   []national.Procedure
+	fields map[string]national.Field // by procedure
+}
+
+// Mismatch is a procedure that one side lacks or names otherwise.
+type Mismatch struct {
+	Code   string `cbor:"1,keyasint,omitzero" json:"code"`
+	Ours   string `cbor:"2,keyasint,omitzero" json:"ours"`
+	Theirs string `cbor:"3,keyasint,omitzero" json:"theirs"`
+}
+
+func (s *shelf) refreshAt(at time.Time) {
+	s.mu.Lock()
+	defer s.mu.Unlock()
+	s.next = at
+}
+
+func (s *shelf) refresh(ctx context.Context, n *Nation) {
+	s.mu.Lock()
+	next := s.next
+	s.mu.Unlock()
+	if s.Now().Before(next) || s.health.failing() {
+		return
+	}
+	list, err := n.Catalogue.Procedures(ctx)
+	if s.health.note(err) != nil {
+		s.refreshAt(s.Now().Add(time.Minute))
+		return
+	}
+	s.mu.Lock()
+	defer s.mu.Unlock()
+	s.list, s.next = list, s.Now().Add(day)
+	clear(s.fields)
+}
+
+// fieldOf is the nation's field of work for a procedure, zero if it names none.
+func (s *shelf) fieldOf(ctx context.Context, n *Nation, code string) (national.Field, error) {
+	s.mu.Lock()
+	f, known := s.fields[code]
+	s.mu.Unlock()
+	if known {
+		return f, nil
+	}
+	p, err := n.Catalogue.Procedure(ctx, code)
+	if s.health.note(err) != nil && !national.IsRefusal(err) {
+		return f, err
+	}
+	if len(p.Fields) > 0 {
+		f = p.Fields[0]
+	}
+	s.mu.Lock()
+	defer s.mu.Unlock()
+	s.fields[code] = f
+	return f, nil
+}
+
+// mismatches compares the two catalogues. It is false while the nation's has not come.
+func (s *shelf) mismatches() (out []Mismatch, compared bool) {
+	s.mu.Lock()
+	list := s.list
+	s.mu.Unlock()
+	if len(list) == 0 {
+		return nil, false
+	}
+	theirs := map[string]string{}
+	for _, p := range list {
+		theirs[p.Code] = p.Name
+	}
+	for _, p := range s.Procedures(s.Today()) {
+		if name := theirs[p.Code]; name != p.Name.VI && fold.Fold(name) != fold.Fold(p.Name.VI) {
+			out = append(out, Mismatch{p.Code, national.Short(p.Name.VI), national.Short(name)})
+		}
+		delete(theirs, p.Code)
+	}
+	for _, code := range slices.Sorted(maps.Keys(theirs)) {
+		out = append(out, Mismatch{Code: national.Short(code), Theirs: national.Short(theirs[code])})
+	}
+	return out, true
+}
+
+// Lacking fetches the nation's entries of the procedures that the province lacks or names otherwise.
+func (b *Bridge) Lacking(ctx context.Context) ([]national.Procedure, error) {
+	n, err := b.connected()
+	if err != nil {
+		return nil, err
+	}
+	b.shelf.refreshAt(time.Time{})
+	b.shelf.refresh(ctx, n)
+	all, compared := b.shelf.mismatches()
+	if !compared {
+		return nil, errors.New("the nation has not given its catalogue; motcua node bridge shows whether it answers")
+	}
+	all = slices.DeleteFunc(all, func(m Mismatch) bool { return m.Theirs == "" })
+	out, c := make([]national.Procedure, len(all)), newCrew(national.AtOnce)
+	for i, m := range all {
+		c.run(func() (err error) {
+			for range 4 {
+				if out[i], err = n.Catalogue.Procedure(ctx, m.Code); !errors.Is(err, national.ErrSilent) {
+					break
+				}
+			}
+			out[i].Code = m.Code
+			return err
+		})
+	}
+	return out, c.wait()
+}

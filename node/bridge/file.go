@@ -1,0 +1,103 @@
+package bridge
+
+import (
+	"cmp"
+	"context"
+	"crypto/subtle"
+	"io"
+	"slices"
+
+	"motcua/crypto/digest"
+	"motcua/directory"
+	"motcua/node/dossier"
+	"motcua/node/national"
+	"motcua/node/peer"
+)
+
+// ResultPath is where the nation fetches a result from the bridge: the dossier's code and a token follow. The bridge
+// keeps no file. It asks the office, which records the look and gives no result that was recalled.
+const ResultPath = "/vi/national/results/"
+
+const pieceSize = 256 << 10
+
+type pieceWanted struct {
+	Chain digest.Digest `cbor:"1,keyasint,omitzero"`
+	Token string        `cbor:"2,keyasint,omitzero"`
+	From  int64         `cbor:"3,keyasint,omitzero"`
+}
+
+type piece struct {
+	File  peer.File `cbor:"1,keyasint,omitzero"`
+	Bytes []byte    `cbor:"2,keyasint,omitzero"`
+}
+
+func noResult() error { return directory.Errorf("result", directory.NotFound, "no such result holds") }
+
+func sameToken(a, b string) bool { return subtle.ConstantTimeCompare([]byte(a), []byte(b)) == 1 }
+
+func (br *Branch) serveFile(ctx context.Context, from string, q pieceWanted) (p piece, err error) {
+	if err := br.requireBridge(from); err != nil {
+		return p, err
+	}
+	d, err := br.Ledger.ReadTree("result", q.Chain)
+	if err != nil {
+		return p, err
+	}
+	files := standingResults(d)
+	i := slices.IndexFunc(files, func(f dossier.Attachment) bool { return sameToken(tokenOf(f), q.Token) })
+	if i < 0 {
+		return p, noResult()
+	}
+	looked := map[digest.Digest]int64{q.Chain: br.Now().UnixMilli()}
+	if err := br.Looks.RecordCopies(ctx, nationsLook("file"), looked); err != nil {
+		return p, err
+	}
+	r, err := br.Files.OpenWhole(ctx, files[i])
+	if err != nil {
+		return p, err
+	}
+	defer r.Close()
+	p.File = peer.File{Name: files[i].Name, MediaType: files[i].MediaType, Size: files[i].Size}
+	if _, err = io.CopyN(io.Discard, r, q.From); err == nil {
+		p.Bytes, err = io.ReadAll(io.LimitReader(r, pieceSize))
+	}
+	return p, err
+}
+
+// Result opens a result whose address the nation was given.
+func (b *Bridge) Result(ctx context.Context, code, token string) (peer.File, io.Reader, error) {
+	r, err := get(b.Line, records, code)
+	if err != nil {
+		return peer.File{}, nil, err
+	}
+	if !slices.ContainsFunc(r.Dossier.Results, func(x national.Result) bool { return sameToken(x.URL, token) }) {
+		return peer.File{}, nil, noResult()
+	}
+	in := &pieces{fetch: func(from int64) (piece, error) {
+		return ask[piece](ctx, b.Line, b.Routes.Addressee(r.Office), topicFile, pieceWanted{r.Chain, token, from})
+	}}
+	in.piece, err = in.fetch(0)
+	return in.File, in, err
+}
+
+// pieces reads a file that comes piece by piece.
+type pieces struct {
+	piece
+	at    int64
+	fetch func(from int64) (piece, error)
+}
+
+func (p *pieces) Read(b []byte) (n int, err error) {
+	if p.at >= p.File.Size {
+		return 0, io.EOF
+	}
+	if len(p.Bytes) == 0 {
+		next, err := p.fetch(p.at)
+		if p.Bytes = next.Bytes; len(p.Bytes) == 0 {
+			return 0, cmp.Or(err, io.ErrUnexpectedEOF)
+		}
+	}
+	n = copy(b, p.Bytes)
+	p.Bytes, p.at = p.Bytes[n:], p.at+int64(n)
+	return n, nil
+}

@@ -1,0 +1,149 @@
+package bridge
+
+import (
+	"context"
+	"sync"
+	"time"
+
+	"motcua/crypto/wire"
+	"motcua/directory"
+	"motcua/node/dossier"
+	"motcua/node/ledger"
+	"motcua/node/peer"
+	"motcua/node/premises"
+	"motcua/node/store"
+)
+
+// The topics of questions.
+const (
+	topicVisit       = "national/visit"
+	topicFile        = "national/file"
+	topicRing        = "national/ring"
+	topicCheckout    = "national/checkout"
+	topicDifferences = "national/differences"
+	topicMend        = "national/mend"
+)
+
+// The topics of messages.
+const (
+	topicFiling  = "national/filing"
+	topicWish    = "national/wish"
+	topicPayment = "national/payment"
+	topicMirror  = "national/mirror"
+	topicHanded  = "national/handed"
+	topicStray   = "national/stray"
+)
+
+// Line joins the bridge and the branches.
+type Line struct {
+	*premises.Premises
+	Asker *peer.Asker
+	// The rooms enter their topics here.
+	Questions peer.Topics
+	Messages  map[string]ledger.Reader
+	Post      interface {
+		Send(ctx context.Context, c *ledger.Change, to, topic string, body any, files ...dossier.Attachment) error
+		Commit(context.Context, ledger.Change) (string, error)
+	}
+}
+
+func (l *Line) bridge() string { return string(TermsAt(l.Premises).Bridge) }
+
+// IsBridge tells whether the annex names this office.
+func (l *Line) IsBridge() bool { return l.bridge() == string(l.Code) }
+
+// requireBridge refuses any other office. A message is not refused for good: this node's edition may be old.
+func (l *Line) requireBridge(from string) error {
+	if from != l.bridge() {
+		return directory.Errorf("bridge", directory.Denied, "office %s is not the bridge in edition %d of office %s",
+			from, l.Directory.Number(), l.Code)
+	}
+	return nil
+}
+
+// fromBridge reads the messages of the bridge, and of one that had the role when they may have been sent.
+func fromBridge[T any](l *Line, judge func(context.Context, T) (ledger.Change, error)) ledger.Reader {
+	return ledger.Reading(func(ctx context.Context, from string, body T) (ledger.Change, error) {
+		if err := l.requireBridge(from); err != nil && !l.wasBridge(from) {
+			return ledger.Change{}, err
+		}
+		return judge(ctx, body)
+	})
+}
+
+func (l *Line) wasBridge(office string) bool {
+	last, _ := get(l, visitors, office)
+	return l.Now().Sub(time.UnixMilli(last)) < 7*day
+}
+
+// ask asks an office, which may be this one.
+func ask[A any](ctx context.Context, l *Line, office, topic string, question any) (out A, err error) {
+	if office != string(l.Code) {
+		return peer.CallPatiently[A](ctx, l.Asker, office, topic, question)
+	}
+	raw, err := wire.Marshal(question)
+	if err == nil {
+		raw, err = l.Questions[topic](ctx, office, raw)
+	}
+	if err == nil {
+		err = wire.UnmarshalKept(raw, &out)
+	}
+	return out, err
+}
+
+type nothing struct{}
+
+const day = 24 * time.Hour
+
+// get returns a value of a book, the zero value if there is none.
+func get[T any](l *Line, b store.Book[T], name string) (v T, err error) {
+	err = l.Store.View(func(t *store.Tx) (err error) { v, _, err = b.Get(t, name); return err })
+	return v, err
+}
+
+func put[T any](ctx context.Context, l *Line, b store.Book[T], name string, v T) error {
+	return l.Store.Update(ctx, func(t *store.Tx) error { return b.Put(t, name, v) })
+}
+
+// bell wakes one loop. Ringing never waits.
+type bell chan struct{}
+
+func (b bell) ring() {
+	select {
+	case b <- struct{}{}:
+	default:
+	}
+}
+
+func (b bell) wait(ctx context.Context, most time.Duration) {
+	select {
+	case <-b:
+	case <-time.After(most):
+	case <-ctx.Done():
+	}
+}
+
+// crew runs a bounded number of jobs at once, and keeps the first error.
+type crew struct {
+	places chan struct{}
+	jobs   sync.WaitGroup
+	once   sync.Once
+	err    error
+}
+
+func newCrew(n int) *crew { return &crew{places: make(chan struct{}, n)} }
+
+func (c *crew) run(job func() error) {
+	c.places <- struct{}{}
+	c.jobs.Go(func() {
+		defer func() { <-c.places }()
+		if err := job(); err != nil {
+			c.once.Do(func() { c.err = err })
+		}
+	})
+}
+
+func (c *crew) wait() error {
+	c.jobs.Wait()
+	return c.err
+}

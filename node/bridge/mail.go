@@ -1,0 +1,142 @@
+package bridge
+
+import (
+	"cmp"
+	"context"
+	"errors"
+	"slices"
+	"sync"
+	"sync/atomic"
+	"time"
+
+	"motcua/node/national"
+	"motcua/node/store"
+)
+
+// mail reads the nation's letters and passes them on.
+type mail struct {
+	*Bridge
+	bell      bell
+	notBefore atomic.Int64           // Unix milliseconds
+	retryAll  atomic.Bool            // every stray letter is to be tried again
+	refusal   atomic.Pointer[string] // why the nation gives no letters
+	retried   time.Time
+	misses    int // calls for letters in a row that have failed
+
+	placing sync.Mutex // a letter is placed by one at a time
+}
+
+const (
+	lastLetter    store.Book[int64] = "bridge/letter"
+	lettersAtOnce                   = 50
+)
+
+func (m *mail) hurry() {
+	m.notBefore.Store(0)
+	m.retryAll.Store(true)
+	m.bell.ring()
+}
+
+// BeginAnew is called when the address has changed. Another adapter numbers its letters in its own way.
+func (b *Bridge) BeginAnew(ctx context.Context) error {
+	b.health.mu.Lock()
+	b.health.answered = 0
+	b.health.mu.Unlock()
+	return errors.Join(put(ctx, b.Line, lastLetter, "", 0), put(ctx, b.Line, everAnswered, "", false))
+}
+
+func (m *mail) fetch(ctx context.Context, n *Nation) error {
+	last, err := get(m.Line, lastLetter, "")
+	if err != nil || m.Now().UnixMilli() < m.notBefore.Load() {
+		return err
+	}
+	letters, err := n.Mail.Letters(ctx, last, lettersAtOnce)
+	if m.health.note(err) != nil {
+		m.missed(ctx, n, err)
+		return nil
+	}
+	m.misses = 0
+	m.refusal.Store(nil)
+	slices.SortFunc(letters, func(a, b national.Letter) int { return cmp.Compare(a.Number, b.Number) })
+	for _, l := range letters {
+		if l.Number <= last {
+			continue
+		}
+		if _, err := m.place(ctx, &placing{Letter: l, nation: n, fresh: true}); err != nil {
+			return err
+		}
+		last = l.Number
+		m.bell.ring()
+	}
+	return m.retryStrays(ctx, n)
+}
+
+// missed takes note of a call for letters that has failed.
+func (m *mail) missed(ctx context.Context, n *Nation, err error) {
+	if m.misses++; national.IsRefusal(err) || m.misses >= minFailures {
+		m.refusal.Store(new(national.Short(err.Error())))
+	}
+	switch {
+	case errors.Is(err, national.ErrSilent): // one silent service is no outage
+		_, _, err = n.Dossiers.Find(ctx, string(m.Code)+"-000000-0000")
+		m.health.note(err)
+	case national.IsRefusal(err) || errors.Is(err, national.ErrSignIn): // asking again soon may lock the account
+		m.notBefore.Store(m.Now().Add(time.Minute).UnixMilli())
+	}
+}
+
+// place passes a letter on, or keeps it as a stray and returns that. The cursor moves in the same commit.
+func (m *mail) place(ctx context.Context, p *placing) (*Stray, error) {
+	m.placing.Lock()
+	defer m.placing.Unlock()
+	p.Bridge = m.Bridge
+	err := p.read(ctx)
+	stray, isStray := errors.AsType[*Stray](err)
+	switch {
+	case isStray:
+		p.change.Also(stray.put)
+	case err != nil:
+		return nil, err
+	case !p.fresh: // before the letter's own effect, which may be a stray again
+		effect := p.change.Extra
+		p.change.Extra = func(t *store.Tx) error { return dropStray(t, p.id) }
+		if effect != nil {
+			p.change.Also(effect)
+		}
+	}
+	if p.fresh {
+		p.change.Also(func(t *store.Tx) error { return lastLetter.Put(t, "", p.Number) })
+	}
+	_, err = m.Post.Commit(ctx, p.change)
+	return stray, err
+}
+
+// again fetches the letter of a stray, which is not kept here.
+func (m *mail) again(ctx context.Context, n *Nation, s Stray) (*placing, error) {
+	letters, err := n.Mail.Letters(ctx, s.Letter-1, 1)
+	i := slices.IndexFunc(letters, func(l national.Letter) bool { return l.Number == s.Letter })
+	if m.health.note(err) != nil || i < 0 {
+		return nil, refusal("national.no_letter")
+	}
+	return &placing{Letter: letters[i], nation: n, id: s.ID}, nil
+}
+
+// retryStrays tries those again that time may mend, and all after somebody has asked for it.
+func (m *mail) retryStrays(ctx context.Context, n *Nation) error {
+	every := m.retryAll.Swap(false)
+	if !every && m.Now().Sub(m.retried).Abs() < 15*time.Second {
+		return nil
+	}
+	m.retried = m.Now()
+	all, err := m.strays("")
+	for _, s := range all {
+		passing := s.Cause == NotFetched || s.Cause == NoDossier && m.Now().Sub(time.UnixMilli(s.Since)) < day
+		if err != nil || s.Letter == 0 || s.Cause == NotAllowed || !every && !passing || m.health.failing() {
+			continue
+		}
+		if p, unfetched := m.again(ctx, n, s); unfetched == nil {
+			_, err = m.place(ctx, p)
+		}
+	}
+	return err
+}

@@ -1,0 +1,255 @@
+package bridge
+
+import (
+	"cmp"
+	"context"
+	"errors"
+	"slices"
+	"strconv"
+	"strings"
+
+	"motcua/crypto/digest"
+	"motcua/directory"
+	"motcua/directory/fold"
+	"motcua/node/ledger"
+	"motcua/node/national"
+	"motcua/node/premises"
+	"motcua/node/report"
+	"motcua/node/store"
+	"motcua/node/text"
+)
+
+// Mirror is a dossier that a ministry's system handles for this office. Nothing of it can be changed here.
+// Times are Unix milliseconds, 0 for none.
+type Mirror struct {
+	Code      string         `cbor:"1,keyasint,omitzero"`
+	System    string         `cbor:"2,keyasint,omitzero"`
+	Procedure string         `cbor:"3,keyasint,omitzero"`
+	Title     string         `cbor:"4,keyasint,omitzero"`
+	Applicant string         `cbor:"5,keyasint,omitzero"`
+	Identity  string         `cbor:"6,keyasint,omitzero"`
+	Phone     string         `cbor:"7,keyasint,omitzero"`
+	OnPaper   bool           `cbor:"8,keyasint,omitzero"` // it was handed in at a counter or by post
+	State     national.State `cbor:"9,keyasint,omitzero"` // as the ministry says
+	Changed   int64          `cbor:"10,keyasint,omitzero"`
+	Accepted  int64          `cbor:"11,keyasint,omitzero"`
+	Due       int64          `cbor:"12,keyasint,omitzero"`
+	Settled   int64          `cbor:"13,keyasint,omitzero"`
+	Note      string         `cbor:"14,keyasint,omitzero"`
+	Handed    Handed         `cbor:"15,keyasint,omitzero"`
+}
+
+// Handed says that the desk has given out the paper result.
+type Handed struct {
+	At      int64               `cbor:"1,keyasint,omitzero"`
+	Account directory.AccountID `cbor:"2,keyasint,omitzero"`
+	By      string              `cbor:"3,keyasint,omitzero"`
+	To      string              `cbor:"4,keyasint,omitzero"` // who took it
+}
+
+func mirrorOf(code string, f national.Foreign) Mirror {
+	m := Mirror{
+		Code: code, System: national.Short(f.System), Procedure: national.Short(f.Procedure),
+		Title: national.Short(f.Title), Applicant: national.Short(f.Applicant), Identity: national.Short(f.Identity),
+		Phone: national.Short(f.Phone), OnPaper: f.Channel != "2", State: f.State, Note: national.Cut(f.Note, 1000),
+		Changed: f.Changed.Millis(), Accepted: f.Accepted.Millis(), Due: f.Due.Millis(),
+	}
+	if f.State == national.Done || f.State.Ended() {
+		m.Settled = cmp.Or(f.Settled.Millis(), f.Returned.Millis(), m.Changed)
+	}
+	return m
+}
+
+// Standing is the state with what the desk has done.
+func (m Mirror) Standing() national.State {
+	if m.Handed.At > 0 && m.State == national.Done {
+		return national.Returned
+	}
+	return m.State
+}
+
+// olderThan orders two words about a dossier. Within one second the further state counts.
+func (m Mirror) olderThan(o Mirror) bool {
+	mine, _ := strconv.Atoi(string(m.State))
+	other, _ := strconv.Atoi(string(o.State))
+	return cmp.Or(cmp.Compare(m.Changed, o.Changed), cmp.Compare(mine, other)) < 0
+}
+
+// Cells are those of the statutory table that count the dossier in a period.
+func (m Mirror) Cells(p report.Period) report.Cells {
+	if m.Accepted == 0 {
+		return 0
+	}
+	i := report.Item{Begun: m.Accepted, Settled: cmp.Or(m.Settled, report.Never), Due: m.Due}
+	if (m.State == national.Supplement || m.State == national.Paying) && m.Changed <= m.Due {
+		i.Due = report.Never
+	}
+	if m.OnPaper {
+		i.Marks |= report.OnPaper
+	}
+	if m.State == national.Withdrawn || m.State == national.Stopped {
+		i.Marks |= report.Stopped
+	}
+	return p.Cells(i.Judged())
+}
+
+// words are what a search finds it by.
+func (m Mirror) words() []string {
+	return fold.Words(strings.Join([]string{m.Code, m.Applicant, m.Identity, m.Phone}, " "))
+}
+
+// Mirrors keeps an office's dossiers of ministries' systems.
+type Mirrors struct {
+	*Line
+	Looks  *ledger.Looks
+	Rights interface {
+		Sees(directory.Account, directory.Procedure) bool
+	}
+}
+
+const (
+	mirrors store.Book[Mirror] = "bridge/mirrors" // by code
+	ready   store.Book[Mirror] = "bridge/ready"   // those of them whose results wait to be handed over
+	byWord  store.Book[string] = "bridge/words"   // codes, by word and code
+)
+
+func (m Mirror) put(t *store.Tx) error {
+	for _, w := range m.words() {
+		if err := byWord.Put(t, national.Cut(w, 50)+" "+m.Code, m.Code); err != nil {
+			return err
+		}
+	}
+	if m.Standing() == national.Done {
+		return errors.Join(mirrors.Put(t, m.Code, m), ready.Put(t, m.Code, m))
+	}
+	return errors.Join(mirrors.Put(t, m.Code, m), ready.Delete(t, m.Code))
+}
+
+// Prepare is called once the fields are set, before any other method.
+func (ms *Mirrors) Prepare() { ms.Messages[topicMirror] = fromBridge(ms.Line, takeMirror) }
+
+func takeMirror(_ context.Context, m Mirror) (ledger.Change, error) {
+	return ledger.Change{Extra: func(t *store.Tx) error {
+		old, _, err := mirrors.Get(t, m.Code)
+		if m.Handed = old.Handed; err != nil || m.olderThan(old) {
+			return err
+		}
+		return m.put(t)
+	}}, nil
+}
+
+// sees goes by the field of work. A procedure that the province's catalogue lacks has none, and the whole desk sees it.
+func (ms *Mirrors) sees(a directory.Account, m Mirror) bool {
+	p, known := ms.Catalogue.Current(m.Procedure, ms.Today())
+	return ms.Rights.Sees(a, p) || !known && ms.MayHand(a)
+}
+
+// MayHand tells whether somebody gives out results.
+func (ms *Mirrors) MayHand(a directory.Account) bool {
+	return a.Has(ms.Code, directory.DeskOfficer, ms.Today())
+}
+
+func (ms *Mirrors) each(b store.Book[Mirror], a directory.Account, f func(Mirror)) error {
+	return ms.Store.View(func(t *store.Tx) error {
+		return b.Each(t, "", "", func(_ string, m Mirror) (bool, error) {
+			if ms.sees(a, m) {
+				f(m)
+			}
+			return true, nil
+		})
+	})
+}
+
+// List returns those that somebody sees and that fit: results to hand over first, then the last changed.
+func (ms *Mirrors) List(a directory.Account, fits func(Mirror) bool) (out []Mirror, err error) {
+	err = ms.each(mirrors, a, func(m Mirror) {
+		if fits(m) {
+			out = append(out, m)
+		}
+	})
+	rank := map[national.State]int{national.Done: -1}
+	slices.SortStableFunc(out, func(x, y Mirror) int {
+		return cmp.Or(rank[x.Standing()]-rank[y.Standing()], cmp.Compare(y.Changed, x.Changed))
+	})
+	return out, err
+}
+
+// Search returns at most n that have every word in code, name or numbers.
+func (ms *Mirrors) Search(a directory.Account, search string, n int) (out []Mirror, err error) {
+	words := fold.Words(search)
+	if len(words) == 0 {
+		return nil, nil
+	}
+	rarest := national.Cut(words[len(words)-1], 50) // the given name, or the running number
+	err = ms.Store.View(func(t *store.Tx) error {
+		return byWord.Each(t, rarest+" ", "", func(_, code string) (bool, error) {
+			m, _, err := mirrors.Get(t, code)
+			own := m.words()
+			if ms.sees(a, m) && !slices.ContainsFunc(words, func(w string) bool { return !slices.Contains(own, w) }) {
+				out = append(out, m)
+			}
+			return len(out) < n, err
+		})
+	})
+	return out, err
+}
+
+// Ready counts the results that wait to be handed over, of those that somebody sees.
+func (ms *Mirrors) Ready(a directory.Account) (n int, err error) {
+	err = ms.each(ready, a, func(Mirror) { n++ })
+	return n, err
+}
+
+// Count is the row of the statutory table for those that somebody sees.
+func (ms *Mirrors) Count(a directory.Account, p report.Period) (n report.Count, err error) {
+	err = ms.each(mirrors, a, func(m Mirror) { n.Add(m.Cells(p)) })
+	return n, err
+}
+
+// Open returns one, and records the look.
+func (ms *Mirrors) Open(ctx context.Context, a directory.Account, code string) (Mirror, error) {
+	m, err := get(ms.Line, mirrors, code)
+	if err != nil || m.Code == "" || !ms.sees(a, m) {
+		return Mirror{}, premises.AsNotFound("open", cmp.Or(err, store.ErrNotFound))
+	}
+	return m, ms.Looks.Record(ctx, digest.Of([]byte(string(mirrors)+code)), a, ms.Looks.AtDesk(ledger.LookWork))
+}
+
+// Hand records that somebody has taken the paper result, and tells the nation. It needs no line.
+func (ms *Mirrors) Hand(ctx context.Context, a directory.Account, code, to, token string) error {
+	m, err := ms.Open(ctx, a, code)
+	handed := Handed{ms.Now().UnixMilli(), a.ID, a.Name, national.Short(to)}
+	switch {
+	case err != nil:
+		return err
+	case !ms.MayHand(a):
+		return directory.Errorf("hand over", directory.Denied, "results are given out by the desk")
+	case handed.To == "":
+		return refusal("ministry.no_taker")
+	}
+	c := ledger.Change{Token: ledger.ActToken("ministry/"+code, token), Extra: func(t *store.Tx) error {
+		now, _, err := mirrors.Get(t, code)
+		if err != nil || now.Standing() != national.Done {
+			return cmp.Or(err, refusal("ministry.not_ready"))
+		}
+		now.Handed = handed
+		return now.put(t)
+	}}
+	if err := ms.Post.Send(ctx, &c, ms.bridge(), topicHanded, Mirror{Code: m.Code, Handed: handed}); err != nil {
+		return err
+	}
+	_, err = ms.Post.Commit(ctx, c)
+	return err
+}
+
+func (b *Bridge) takeHanded(_ context.Context, from string, m Mirror) (ledger.Change, error) {
+	r := record{
+		Office: from, Changed: m.Handed.At, StepsOnly: true,
+		Dossier: national.Dossier{Code: m.Code, State: national.Returned},
+		Steps: []national.Step{{
+			By: m.Handed.By, At: national.TimeOf(m.Handed.At), What: text.VI.T("ministry.handed_to", m.Handed.To),
+			State: national.Returned,
+		}},
+	}
+	return ledger.Change{Extra: func(t *store.Tx) error { return b.keep(t, r) }}, nil
+}

@@ -1,0 +1,252 @@
+package bridge
+
+import (
+	"bytes"
+	"cmp"
+	"context"
+	"encoding/json"
+	"errors"
+	"maps"
+	"net/url"
+	"regexp"
+	"slices"
+	"strings"
+
+	"motcua/crypto/digest"
+	"motcua/directory"
+	"motcua/directory/input"
+	"motcua/node/blob"
+	"motcua/node/credit"
+	"motcua/node/dossier"
+	"motcua/node/form"
+	"motcua/node/ledger"
+	"motcua/node/national"
+	"motcua/node/premises"
+	"motcua/node/store"
+	"motcua/replication"
+)
+
+// placing is one letter on its way to an office. Its methods fail with a *Stray where the letter is at fault.
+type placing struct {
+	*Bridge
+	national.Letter
+	nation *Nation
+	fresh  bool   // it is read for the first time
+	id     string // of its stray
+	// forced is the office that somebody has chosen. A filing then goes without the parts that cannot be taken.
+	forced string
+	change ledger.Change
+}
+
+// passed has the nation's code of each filing that was passed on or refused, by its submission code.
+const passed store.Book[string] = "bridge/passed"
+
+const maxPaper = 20 << 20
+
+var codeForm = regexp.MustCompile(`^[0-9A-Za-z][0-9A-Za-z._-]{3,49}$`)
+
+// aliasOf is the submission code of a filing. It follows from the nation's code, so a repeat is known anywhere.
+func aliasOf(code string) string {
+	d := digest.Of([]byte("motcua national filing v1\n" + code))
+	return dossier.SubmissionCode([8]byte(d[:8]))
+}
+
+func (p *placing) stray(why Cause, detail string) *Stray {
+	id := digest.Of(slices.Concat([]byte(p.Kind+p.Letter.Code+p.Office), p.Body)).String() // the same for a double
+	return Stray{
+		ID: cmp.Or(p.id, id), Letter: p.Number, Kind: national.Short(p.Kind), Code: national.Short(p.Letter.Code),
+		Office: national.Short(p.Office), Since: p.Now().UnixMilli(),
+	}.because(why, detail)
+}
+
+func (p *placing) read(ctx context.Context) error {
+	if !codeForm.MatchString(p.Letter.Code) {
+		return p.stray(BadField, "MaHoSo")
+	}
+	switch p.Kind {
+	case national.KindFiling:
+		return readAs(ctx, p, p.filing)
+	case national.KindWish:
+		return readAs(ctx, p, p.wish)
+	case national.KindForeign:
+		return readAs(ctx, p, p.foreign)
+	case national.KindPayment:
+		return readAs(ctx, p, p.payment)
+	}
+	return p.stray(BadField, "LoaiBanTin")
+}
+
+func readAs[T any](ctx context.Context, p *placing, pass func(context.Context, T) error) error {
+	var body T
+	if err := json.Unmarshal(p.Body, &body); err != nil {
+		return p.stray(BadField, "NoiDung: "+err.Error())
+	}
+	return pass(ctx, body)
+}
+
+// require names the fields that do not hold.
+func (p *placing) require(holds map[string]bool) error {
+	maps.DeleteFunc(holds, func(_ string, ok bool) bool { return ok })
+	if len(holds) > 0 {
+		return p.stray(BadField, strings.Join(slices.Sorted(maps.Keys(holds)), ", "))
+	}
+	return nil
+}
+
+// addressee is the office that stands for the letter's today.
+func (p *placing) addressee() (string, error) {
+	to := p.Routes.StandsFor(directory.OfficeCode(input.Code(cmp.Or(p.forced, p.Office))))
+	if !slices.Contains(p.Offices(), replication.Name(to)) || p.IsClosed(to) {
+		return "", p.stray(NoOffice, string(to))
+	}
+	return string(to), nil
+}
+
+func (p *placing) filing(ctx context.Context, f national.Filing) error {
+	alias := aliasOf(p.Letter.Code)
+	if code, err := get(p.Line, passed, alias); err != nil || code != "" {
+		return err
+	}
+	s, err := p.submission(ctx, f)
+	if err != nil {
+		return err
+	}
+	if s.Code = alias; s.Validate() != nil {
+		return p.stray(BadField, s.Validate().Error())
+	}
+	p.change.Also(func(t *store.Tx) error { return passed.Put(t, alias, p.Letter.Code) })
+	return p.Post.Send(ctx, &p.change, s.Office, topicFiling, filing{p.Letter.Code, s}, s.Attachments...)
+}
+
+func (p *placing) submission(ctx context.Context, f national.Filing) (s dossier.Submission, err error) {
+	to, err := p.addressee()
+	err = cmp.Or(err, p.require(map[string]bool{"ChuHoSo": f.Applicant != "", "NgayNopHoSo": f.Filed.Millis() > 0}))
+	proc, inForce := p.Catalogue.Current(input.Code(f.Procedure), p.Today())
+	switch {
+	case err != nil:
+		return s, err
+	case !inForce:
+		return s, p.stray(NoProcedure, f.Procedure)
+	case !p.InCharge(proc, directory.OfficeCode(to)):
+		return s, p.stray(NotInCharge, proc.Code)
+	}
+	s = dossier.Submission{
+		Version: 1, Procedure: proc.Code, ProcVersion: proc.Version, Office: to, Portal: to, Lang: "vi",
+		At: f.Filed.Millis(), Applicant: dossier.Applicant{
+			Name: input.Line(f.Applicant), Identity: directory.NormalIdentity(f.Identity),
+			Phone: directory.NormalPhone(f.Phone), Email: directory.NormalEmail(f.Email),
+			Address: input.Line(f.Address),
+		},
+	}
+	questions, err := p.FormOf(proc)
+	if err != nil {
+		return s, p.stray(NoProcedure, proc.Code)
+	}
+	var bad []string
+	if s.Answers, bad = readAnswers(questions, f.Answers); len(bad) > 0 && p.forced == "" {
+		return s, p.stray(BadField, "ToKhai: "+strings.Join(bad, ", "))
+	}
+	s.Attachments, err = p.papers(ctx, f.Papers, proc)
+	return s, err
+}
+
+// readAnswers returns the answers that fit a form, and names the others. What is missing, the desk asks for.
+func readAnswers(f *form.Form, given map[string]string) (answers []byte, bad []string) {
+	values := url.Values{}
+	for id, v := range given {
+		values.Set(id, v)
+	}
+	_, problems := f.Decode(values)
+	for _, id := range slices.Sorted(maps.Keys(given)) {
+		_, asked := f.Field(id)
+		wrong := slices.ContainsFunc(problems, func(p form.Problem) bool { return p.Field == id })
+		if given[id] != "" && (!asked || wrong) {
+			bad = append(bad, id)
+			values.Del(id)
+		}
+	}
+	answers, _ = f.Decode(values)
+	return answers, bad
+}
+
+func (p *placing) papers(
+	ctx context.Context, named []national.Paper, proc directory.Procedure,
+) (out []dossier.Attachment, _ error) {
+	if len(named) > dossier.MaxAttachments {
+		return nil, p.stray(BadField, "TaiLieuNop")
+	}
+	for _, paper := range named {
+		var f dossier.Attachment
+		b, err := p.nation.Mail.File(ctx, paper.ID)
+		if p.health.note(err) == nil {
+			f, err = p.Blobs.PutPaper(ctx, bytes.NewReader(b), maxPaper)
+		}
+		switch bad := national.IsRefusal(err) || errors.Is(err, blob.ErrKind) || errors.Is(err, blob.ErrTooLarge); {
+		case bad && p.forced != "":
+			continue
+		case bad:
+			return nil, p.stray(BadPaper, paper.Name+": "+err.Error())
+		case err != nil:
+			return nil, p.stray(NotFetched, paper.Name+": "+err.Error())
+		}
+		meant := func(r directory.Requirement) bool { return r.ID == paper.Requirement }
+		if slices.ContainsFunc(proc.Requirements, meant) {
+			f.Requirement = paper.Requirement
+		}
+		f.Name = premises.FileName(paper.Name, f.MediaType)
+		out = append(out, f)
+	}
+	return out, nil
+}
+
+func (p *placing) wish(ctx context.Context, w national.Wish) error {
+	r, err := get(p.Line, records, p.Letter.Code)
+	if err = cmp.Or(err, p.require(map[string]bool{"MaYeuCau": codeForm.MatchString(w.ID)})); err != nil {
+		return err
+	}
+	if r.Chain.IsZero() {
+		return p.stray(NoDossier, "")
+	}
+	proc, _ := p.Catalogue.Current(r.Dossier.Procedure, p.Today())
+	out := wish{ID: w.ID, Answers: w.Answers, Stray: *p.stray(NotAllowed, "")}
+	out.Reply = dossier.Reply{Version: 1, Chain: r.Chain, Note: national.Cut(w.Note, 500), Withdraw: w.Withdraw}
+	if out.Reply.Attachments, err = p.papers(ctx, w.Papers, proc); err != nil {
+		return err
+	}
+	return p.Post.Send(ctx, &p.change, r.Office, topicWish, out, out.Reply.Attachments...)
+}
+
+func (p *placing) foreign(ctx context.Context, f national.Foreign) error {
+	to, err := p.addressee()
+	begun := f.Accepted != "" || f.State == national.Accepted || f.State == national.Processing ||
+		f.State == national.Done || f.State == national.Returned
+	err = cmp.Or(err, p.require(map[string]bool{
+		"ChuHoSo": f.Applicant != "", "TrangThaiHoSo": f.State.Known(), "NgayCapNhat": f.Changed.Millis() > 0,
+		"NgayTiepNhan": !begun || f.Accepted.Millis() > 0, "NgayHenTra": !begun || f.Due.Millis() > 0,
+		"NgayKetThucXuLy": f.Settled == "" || f.Settled.Millis() > 0,
+	}))
+	if err != nil {
+		return err
+	}
+	return p.Post.Send(ctx, &p.change, to, topicMirror, mirrorOf(p.Letter.Code, f))
+}
+
+func (p *placing) payment(ctx context.Context, m national.Payment) error {
+	if m.Outcome != "" && strings.TrimLeft(m.Outcome, "0") != "" {
+		return nil // it failed, or the payer gave up
+	}
+	r, err := get(p.Line, records, p.Letter.Code)
+	p.Office = cmp.Or(r.Office, p.Office)
+	to, errTo := p.addressee()
+	err = cmp.Or(err, errTo, p.require(map[string]bool{
+		"MaGiaoDich": codeForm.MatchString(m.ID), "SoTien": m.Amount > 0 && m.Amount <= dossier.MaxMoney,
+		"ThoiGianGD": m.At.Millis() > 0, "MaLoi": m.Outcome != "",
+	}))
+	if err != nil {
+		return err
+	}
+	return p.Post.Send(ctx, &p.change, to, topicPayment, credit.Notice{
+		Source: credit.Platform, ID: m.ID, Amount: m.Amount, At: m.At.Millis(),
+		Text: cmp.Or(r.Dossier.Slip, p.Letter.Code),
+	})
+}

@@ -1,0 +1,187 @@
+package bridge
+
+import (
+	"cmp"
+	"slices"
+	"strconv"
+	"strings"
+
+	"motcua/crypto/digest"
+	"motcua/directory"
+	"motcua/node/act"
+	"motcua/node/dossier"
+	"motcua/node/ledger"
+	"motcua/node/national"
+	"motcua/node/premises"
+	"motcua/node/text"
+)
+
+// record is all that the nation is told of a dossier. It has no answer of a form, no paper and no officer's note.
+type record struct {
+	Chain   digest.Digest `cbor:"1,keyasint,omitzero"` // zero for what has no chain in the province
+	Office  string        `cbor:"2,keyasint,omitzero"`
+	Alias   string        `cbor:"3,keyasint,omitzero"` // the submission code
+	Changed int64         `cbor:"4,keyasint,omitzero"` // Unix milliseconds
+	// Dossier has no Code while the nation cannot know it. The URL of a result is only its token.
+	Dossier    national.Dossier `cbor:"5,keyasint,omitzero"`
+	Steps      []national.Step  `cbor:"6,keyasint,omitzero"`
+	StepsOnly  bool             `cbor:"7,keyasint,omitzero"` // the dossier is a ministry's
+	Unreadable bool             `cbor:"8,keyasint,omitzero"` // the office cannot read its chain
+}
+
+// stateOf maps a chain to the Portal's states. A rejection is a decision: it is done, and then returned.
+func stateOf(s dossier.State, pl dossier.Plan) national.State {
+	switch {
+	case s.Status == dossier.StatusRefused:
+		return national.Refused
+	case s.Status == dossier.StatusReturned:
+		return national.Returned
+	case s.Status == dossier.StatusStopped && s.Cause == dossier.Withdrawn:
+		return national.Withdrawn
+	case s.Status == dossier.StatusStopped:
+		return national.Stopped
+	case s.Paused():
+		return national.Supplement
+	case dossier.Stands(s) != 0:
+		return national.Paying
+	case s.Code == "":
+		return national.Filed
+	case pl.StatusIn(s) == dossier.StatusDone:
+		return national.Done
+	case s.Status == dossier.StatusAccepted:
+		return national.Accepted
+	}
+	return national.Processing
+}
+
+// recordOf describes a dossier whose root this office holds.
+func (br *Branch) recordOf(d ledger.Tree) (record, error) {
+	s := d.Root
+	r := record{Chain: s.Chain, Office: s.Office, Alias: s.Submission.Code, Changed: s.At}
+	r.Dossier = br.describe(s, d.Plan.Procedure)
+	addOutcome(&r.Dossier, d)
+	if s.OnItsWay() { // the nation requires a date: until the arrival sets one, count from the counter
+		due, _, err := br.Due(premises.Millis(s.Begun), d.Plan.Procedure.Limit)
+		if err != nil {
+			return r, err
+		}
+		r.Dossier.Due = national.TimeOf(due.UnixMilli())
+	}
+	err := r.addHistory(d)
+	return r, err
+}
+
+func (br *Branch) describe(s dossier.State, p directory.Procedure) national.Dossier {
+	sub, on := s.Submission, directory.DateOf(premises.Millis(s.At))
+	who, contact := sub.Applicant, dossier.Contact(sub.Applicant, sub.Intake)
+	d := national.Dossier{
+		Code: s.Code, Slip: s.Code, Procedure: s.Procedure, Title: p.Name.VI, Field: p.Field, FieldName: p.Field,
+		Applicant: who.Name, Identity: who.Identity, Email: contact.Email, Phone: contact.Phone,
+		Subject: "1", Channel: "2", Delivery: "0", Summary: national.Cut(p.Name.VI, 1000),
+		Filed: national.TimeOf(sub.At), Accepted: national.TimeOf(s.AcceptedAt()), Due: national.TimeOf(s.Due * 1000),
+		Office: br.Ref(cmp.Or(sub.ForAnother(), s.Office), on).Name.VI,
+	}
+	for _, f := range br.Catalogue.Fields(on) {
+		if f.ID == p.Field {
+			d.FieldName = f.Name.VI
+		}
+	}
+	if in := sub.Intake; in != nil {
+		d.Channel = cmp.Or(map[dossier.Channel]string{dossier.InPerson: "1", dossier.Postal: "3"}[in.Channel], "2")
+		if in.Organisation {
+			d.Subject = "2"
+		}
+	}
+	if cmp.Or(s.Method, dossier.DeliveryOf(s).Method) == dossier.ByPost {
+		d.Delivery = "1"
+	}
+	return d
+}
+
+// addOutcome adds the state with its dates, and papers, fees and results.
+func addOutcome(out *national.Dossier, d ledger.Tree) {
+	s := d.Root
+	switch out.State = stateOf(s, d.Plan); out.State {
+	case national.Refused:
+		out.Refused, out.Note = national.TimeOf(s.EndedAt), national.Cut(s.Reason, 1000)
+	case national.Withdrawn, national.Stopped:
+		out.Settled = national.TimeOf(s.EndedAt)
+	case national.Done, national.Returned:
+		out.Settled, out.Returned = national.TimeOf(max(s.DoneAt, s.Begun)), national.TimeOf(s.EndedAt)
+		if s.Outcome == dossier.Rejected {
+			out.Note = national.Cut(s.Reason, 1000)
+		}
+	}
+	for _, f := range standingResults(d) {
+		out.Results = append(out.Results, national.Result{ID: f.Blob.String()[:32], Name: f.Name, URL: tokenOf(f)})
+	}
+	for _, f := range s.Papers() {
+		paper := national.Paper{ID: f.Blob.String()[:32], Name: f.Name, Requirement: f.Requirement}
+		out.Papers, out.Scanned = append(out.Papers, paper), "1"
+	}
+	for _, c := range d.Plan.Bill(s).Items {
+		out.Fees = append(out.Fees, national.Fee{Name: c.Name, Amount: strconv.FormatUint(c.Amount, 10)})
+	}
+}
+
+// standingResults are those that hold: all once the work is done, and before that the parts that were handed out.
+func standingResults(d ledger.Tree) (files []dossier.Attachment) {
+	done := d.Root.Status == dossier.StatusReturned || stateOf(d.Root, d.Plan) == national.Done
+	for _, is := range d.Issues() {
+		if is.Amended.IsZero() && (done || d.Root.PartsReturned[is.Step] != 0) {
+			files = append(files, is.Files...)
+		}
+	}
+	return files
+}
+
+// tokenOf opens one result. Nobody can make it who lacks the file's key.
+func tokenOf(f dossier.Attachment) string {
+	return digest.Of(slices.Concat([]byte("motcua national result v1\n"), f.Key, f.Blob[:])).String()
+}
+
+// addHistory adds a step for each event of the root chain, and the requests for supplements.
+func (r *record) addHistory(d ledger.Tree) error {
+	var before dossier.State
+	for _, e := range d.Chain {
+		s, err := dossier.Apply(before, e)
+		if err != nil {
+			return err
+		}
+		step := national.Step{
+			By: cmp.Or(e.Event.Actor.Name, text.VI.T("national.by_system")), At: national.TimeOf(s.At),
+			What: stepWords(e.Event, d.Plan.Procedure), State: stateOf(s, d.Plan),
+		}
+		if !slices.Contains(r.Steps, step) {
+			r.Steps = append(r.Steps, step)
+		}
+		r.Dossier.Asks, before = withAsk(r.Dossier.Asks, before, s, step), s
+	}
+	return nil
+}
+
+func stepWords(e dossier.Event, p directory.Procedure) string {
+	words, id := text.VI.T(act.Of(e.Kind).Words().Event), dossier.FactsOf(e).Step
+	if i := slices.IndexFunc(p.Route, func(s directory.Step) bool { return s.ID == id }); i >= 0 {
+		words += ": " + p.Route[i].Name.VI
+	}
+	return words
+}
+
+func withAsk(asks []national.Ask, before, s dossier.State, step national.Step) []national.Ask {
+	due := national.TimeOf(s.Due * 1000)
+	switch {
+	case s.Paused() && !before.Paused():
+		var wants []string
+		for _, w := range s.Pause.Wants {
+			wants = append(wants, strings.TrimPrefix(w.Title+": "+w.Reason, ": "))
+		}
+		return append(asks, national.Ask{
+			ID: s.Head.String()[:32], By: step.By, At: step.At, DueBefore: due,
+			What: national.Cut(strings.Join(wants, "; "), 4000),
+		})
+	case before.Paused() && !s.Paused() && !s.Ended():
+		asks[len(asks)-1].Answered, asks[len(asks)-1].DueAfter = step.At, due
+	}
+	return asks
+}

@@ -1,0 +1,71 @@
+package bridge
+
+import (
+	"encoding/json"
+	"fmt"
+	"slices"
+
+	"motcua/directory"
+	"motcua/directory/catalogue"
+	"motcua/node/national"
+	"motcua/node/premises"
+)
+
+// Annex is the name of the annex that holds the [Terms].
+const Annex = "national"
+
+// Terms are what the province has published about its bridge.
+type Terms struct {
+	Bridge    directory.OfficeCode `json:"bridge"`
+	Elsewhere []Elsewhere          `json:"elsewhere"`
+}
+
+// Elsewhere is a procedure that a ministry's system or the Portal handles (Decree 224/2026, art. 15).
+type Elsewhere struct {
+	Procedure string `json:"procedure"`
+	System    string `json:"system"`
+	URL       string `json:"url"`
+}
+
+// Builtin is the annex that holds while none is published: the provincial centre is the bridge.
+func Builtin() []byte { return []byte(`{"bridge": "H32.01", "elsewhere": []}`) }
+
+// Lint lists the faults of an annex.
+func Lint(body []byte, t catalogue.Tables) (out []catalogue.Finding) {
+	found := func(code catalogue.Fault, path string, args ...string) {
+		out = append(out, catalogue.Finding{Code: code, Path: path, Args: args})
+	}
+	var terms Terms
+	if err := catalogue.DecodeStrictly(body, &terms); err != nil {
+		return []catalogue.Finding{{Code: catalogue.BadAnnex, Args: []string{err.Error()}}}
+	}
+	if !slices.ContainsFunc(t.Offices, func(o directory.Office) bool { return o.Code == terms.Bridge }) {
+		found(catalogue.BadAnnex, "bridge", fmt.Sprintf("no office has the code %q", terms.Bridge))
+	}
+	for i, e := range terms.Elsewhere {
+		at := fmt.Sprintf("elsewhere[%d].", i)
+		if !slices.ContainsFunc(t.Procedures, func(p directory.Procedure) bool { return p.Code == e.Procedure }) {
+			found(catalogue.NotInCatalogue, at+"procedure", e.Procedure)
+		}
+		if e.System == "" {
+			found(catalogue.AnnexText, at+"system")
+		}
+		if err := national.CheckURL(e.URL); err != nil {
+			found(catalogue.BadAnnex, at+"url", err.Error())
+		}
+	}
+	return out
+}
+
+// TermsAt returns the terms that hold today. An annex that cannot be read names no bridge.
+func TermsAt(pr *premises.Premises) (t Terms) {
+	a, published := pr.Catalogue.Annex(Annex, pr.Today())
+	if !published {
+		a.Body = Builtin()
+	}
+	if json.Unmarshal(a.Body, &t) != nil {
+		return Terms{}
+	}
+	t.Bridge = pr.Routes.StandsFor(t.Bridge)
+	return t
+}

@@ -1,0 +1,192 @@
+package credit
+
+import (
+	"cmp"
+	"context"
+	"errors"
+	"fmt"
+	"io"
+	"net/http"
+	"net/url"
+	"strconv"
+	"strings"
+	"time"
+
+	"motcua/node/dossier"
+	"motcua/node/national"
+	"motcua/node/notice"
+	"motcua/node/store"
+	"motcua/node/text"
+	"motcua/node/till"
+)
+
+// Bank gives notice of the money that has come to an account.
+type Bank interface {
+	// Notices returns those after a cursor, "" at first, and the next cursor. A notice may come more than once.
+	Notices(ctx context.Context, account, after string) (_ []Notice, next string, _ error)
+}
+
+// Contact is how the node stands with its bank.
+type Contact struct {
+	Connected bool      `json:"connected"`
+	Answered  time.Time `json:"answered,omitzero"`
+	Fault     string    `json:"fault,omitempty"` // of the last call
+}
+
+// Words says how it stands.
+func (c Contact) Words(l text.Lang) string {
+	switch {
+	case !c.Connected:
+		return l.T("credit.no_bank")
+	case c.Fault != "":
+		return l.T("credit.bank_fails", c.Fault)
+	case c.Answered.IsZero():
+		return l.T("credit.bank_waits")
+	}
+	return l.T("credit.bank_answered", l.Time(c.Answered))
+}
+
+const cursors store.Book[string] = "credit/cursors" // by bank and account
+
+// Connect has a bank asked from now on, none for nil.
+func (cs *Credits) Connect(b Bank) {
+	cs.bank.Store(&b)
+	cs.contact.Store(&Contact{Connected: b != nil})
+	cs.ring()
+}
+
+// Contact tells how the last call to the bank went.
+func (cs *Credits) Contact() Contact {
+	if c := cs.contact.Load(); c != nil {
+		return *c
+	}
+	return Contact{}
+}
+
+func (cs *Credits) askBank(ctx context.Context) {
+	b, before := cs.bank.Load(), cs.contact.Load()
+	if b == nil || *b == nil {
+		return
+	}
+	if accounts, _, err := cs.Till.FeeAccounts(); err == nil && len(accounts) == 0 {
+		return
+	}
+	c := Contact{Connected: true, Answered: cs.Now()}
+	if err := cs.fetch(ctx, *b); err != nil {
+		c.Answered, c.Fault = cs.Contact().Answered, national.Short(err.Error())
+	}
+	cs.contact.CompareAndSwap(before, &c)
+}
+
+// fetch asks about the office's account, and about those of the last month: slips with their numbers are still about.
+func (cs *Credits) fetch(ctx context.Context, b Bank) error {
+	accounts, _, err := cs.Till.FeeAccounts()
+	for i, a := range accounts {
+		if a.Number != "" {
+			if failed := cs.fetchAccount(ctx, b, a); i == 0 { // a former account may be closed
+				err = failed
+			}
+		}
+		if cs.Now().Sub(time.UnixMilli(a.At)) > 31*24*time.Hour {
+			break
+		}
+	}
+	return err
+}
+
+func (cs *Credits) fetchAccount(ctx context.Context, b Bank, a till.AccountSet) error {
+	var after string
+	err := cs.Store.View(func(t *store.Tx) (err error) { after, _, err = cursors.Get(t, a.Bank+a.Number); return err })
+	if err != nil {
+		return err
+	}
+	notices, next, err := b.Notices(ctx, a.Number, after)
+	if err != nil || next == after && len(notices) == 0 {
+		return err
+	}
+	if next != after && len(notices) > 0 {
+		defer cs.ring()
+	}
+	return cs.Store.Update(ctx, func(t *store.Tx) error {
+		for _, n := range notices {
+			if err := keep(t, n); err != nil {
+				return err
+			}
+		}
+		return cursors.Put(t, a.Bank+a.Number, next)
+	})
+}
+
+// Gateway is a [Bank] behind an address. deploy/payments.md describes the exchange.
+type Gateway struct {
+	URL    string      `json:"url"`
+	Secret string      `json:"secret"` // the file with the bearer token
+	Up     func() bool `json:"-"`      // false during a drill with the line cut; it may be nil
+}
+
+// Statement is a gateway's answer.
+type Statement struct {
+	Lines []Line `json:"transactions"`
+	Next  string `json:"next"`
+}
+
+// Line is one transaction. Money that left the account has a negative amount.
+type Line struct {
+	ID     string    `json:"id"`
+	Amount int64     `json:"amount,string"`
+	At     time.Time `json:"time"`
+	Text   string    `json:"text"`
+}
+
+// MaxLines is how many transactions a gateway is asked for.
+const MaxLines = 200
+
+// Validate checks the address, and that the token can be read.
+func (g Gateway) Validate() error { return national.Settings{URL: g.URL, Secret: g.Secret}.Validate() }
+
+// Notices implements [Bank]. One line that cannot be read fails the call, so that no money is passed over.
+func (g Gateway) Notices(ctx context.Context, account, after string) (out []Notice, next string, _ error) {
+	b, err := g.get(ctx, url.Values{"account": {account}, "after": {after}, "limit": {strconv.Itoa(MaxLines)}})
+	if err != nil {
+		return nil, "", err
+	}
+	var s Statement
+	if err := (national.Names{}).Read(b, &s); err != nil || s.Lines == nil {
+		return nil, "", errors.Join(errors.New("the bank's answer is no list of transactions"), err)
+	}
+	for _, l := range s.Lines {
+		if l.ID == "" || len(l.ID) > 100 || l.Amount == 0 || l.Amount > dossier.MaxMoney || l.At.Unix() <= 0 {
+			return nil, "", fmt.Errorf("the bank's transaction %.40q lacks a proper id, amount or time", l.ID)
+		}
+		if l.Amount > 0 {
+			out = append(out, Notice{account, l.ID, uint64(l.Amount), l.At.UnixMilli(), national.Cut(l.Text, 500)})
+		}
+	}
+	return out, cmp.Or(s.Next, after), nil
+}
+
+func (g Gateway) get(ctx context.Context, query url.Values) ([]byte, error) {
+	if g.Up != nil && !g.Up() {
+		return nil, errors.New("the line is cut")
+	}
+	token, errToken := notice.ReadSecret(g.Secret)
+	req, err := http.NewRequestWithContext(ctx, http.MethodGet, g.URL, nil)
+	if err = cmp.Or(err, errToken); err != nil {
+		return nil, err
+	}
+	req.URL.RawQuery = strings.TrimPrefix(req.URL.RawQuery+"&"+query.Encode(), "&")
+	req.Header.Set("Authorization", "Bearer "+token)
+	client := http.Client{
+		Timeout:       30 * time.Second,
+		CheckRedirect: func(*http.Request, []*http.Request) error { return http.ErrUseLastResponse },
+	}
+	res, err := client.Do(req)
+	if err != nil {
+		return nil, err
+	}
+	defer res.Body.Close()
+	if res.StatusCode != http.StatusOK {
+		return nil, fmt.Errorf("the bank answers with HTTP status %d", res.StatusCode)
+	}
+	return io.ReadAll(io.LimitReader(res.Body, 1<<20))
+}

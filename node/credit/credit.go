@@ -1,0 +1,285 @@
+package credit
+
+import (
+	"context"
+	"errors"
+	"fmt"
+	"slices"
+	"sync"
+	"sync/atomic"
+	"time"
+
+	"motcua/crypto/digest"
+	"motcua/directory"
+	"motcua/node/dossier"
+	"motcua/node/ledger"
+	"motcua/node/premises"
+	"motcua/node/store"
+	"motcua/node/text"
+	"motcua/node/till"
+)
+
+// Notice says that money has come.
+type Notice struct {
+	Source string `cbor:"1,keyasint,omitzero"` // Platform, or the number of the account
+	ID     string `cbor:"2,keyasint,omitzero"` // of the transaction, unique at its source
+	Amount uint64 `cbor:"3,keyasint,omitzero"` // đồng
+	At     int64  `cbor:"4,keyasint,omitzero"` // Unix milliseconds
+	Text   string `cbor:"5,keyasint,omitzero"` // what the payer wrote, with what banks add
+}
+
+// Platform is the source of payments on the national platform.
+const Platform = "platform"
+
+// Name is what a notice is kept under.
+func (n Notice) Name() string { return digest.Of([]byte(n.Source + "\n" + n.ID)).String()[:32] }
+
+// Credit is a notice with what has become of it.
+type Credit struct {
+	Notice    Notice         `cbor:"1,keyasint,omitzero"`
+	Uses      []Use          `cbor:"2,keyasint,omitzero"`
+	Why       directory.Text `cbor:"3,keyasint,omitzero"` // the rest is not booked
+	SettledBy string         `cbor:"4,keyasint,omitzero"` // who took the rest off the list
+	Reason    string         `cbor:"5,keyasint,omitzero"` // and why
+}
+
+// Use is a part of a credit that has paid a fee.
+type Use struct {
+	Chain   digest.Digest `cbor:"1,keyasint,omitzero"`
+	Code    string        `cbor:"2,keyasint,omitzero"`
+	Amount  uint64        `cbor:"3,keyasint,omitzero"`
+	Receipt string        `cbor:"4,keyasint,omitzero"`
+}
+
+// Rest is what has paid no fee, in đồng.
+func (c Credit) Rest() uint64 {
+	rest := c.Notice.Amount
+	for _, u := range c.Uses {
+		rest -= u.Amount
+	}
+	return rest
+}
+
+// Open tells whether something is left to do.
+func (c Credit) Open() bool { return c.Rest() > 0 && c.SettledBy == "" }
+
+const (
+	credits store.Book[Credit] = "credit/all"      // by name
+	open    store.Book[string] = "credit/open"     // names, by time and name
+	byDay   store.Book[string] = "credit/days"     // the same
+	covered store.Book[string] = "credit/payments" // names, by the ID of a payment that they made or explain
+)
+
+func (c Credit) put(t *store.Tx) error {
+	name := c.Notice.Name()
+	place := fmt.Sprint(directory.DateOf(time.UnixMilli(c.Notice.At)), "/", c.Notice.At, name)
+	err := errors.Join(credits.Put(t, name, c), byDay.Put(t, place, name))
+	if c.Open() {
+		return errors.Join(err, open.Put(t, place, name))
+	}
+	return errors.Join(err, open.Delete(t, place))
+}
+
+// Credits keeps an office's credits.
+type Credits struct {
+	*premises.Premises
+	Ledger *ledger.Ledger
+	Till   *till.Till
+	Payer  interface {
+		// Pay records a transfer, as an officer or, for the zero account, as the node. It calls note in that commit.
+		Pay(ctx context.Context, by directory.Account, h ledger.Held, amount uint64,
+			note func(*store.Tx, dossier.Payment) error) error
+	}
+
+	booking sync.Mutex // held while a stored credit is changed
+	wake    chan struct{}
+	bank    atomic.Pointer[Bank]
+	contact atomic.Pointer[Contact]
+}
+
+// Prepare is called once the fields are set, before any other method.
+func (cs *Credits) Prepare() { cs.wake = make(chan struct{}, 1) }
+
+func (cs *Credits) ring() {
+	select {
+	case cs.wake <- struct{}{}:
+	default:
+	}
+}
+
+// Arrive is what a notice changes: nothing, if it has come before.
+func (cs *Credits) Arrive(_ context.Context, n Notice) (ledger.Change, error) {
+	return ledger.Change{Extra: func(t *store.Tx) error { cs.ring(); return keep(t, n) }}, nil
+}
+
+func keep(t *store.Tx, n Notice) error {
+	if _, known, err := credits.Get(t, n.Name()); known || err != nil {
+		return err
+	}
+	return Credit{Notice: n}.put(t)
+}
+
+// Run asks the bank and books what is open, until ctx ends.
+func (cs *Credits) Run(ctx context.Context) {
+	for ctx.Err() == nil {
+		if err := cs.Turn(ctx); err != nil && ctx.Err() == nil {
+			cs.Log.Warn("a transfer is not booked yet", "err", err)
+		}
+		pause := time.Minute
+		if cs.Contact().Connected {
+			pause = 10 * time.Second
+		}
+		select {
+		case <-cs.wake:
+			premises.Wait(ctx, 200*time.Millisecond) // for the commit that rang
+		case <-time.After(pause):
+		case <-ctx.Done():
+		}
+	}
+}
+
+// Turn does once what Run does again and again. A credit is tried for a month: its fee may be charged after it came.
+func (cs *Credits) Turn(ctx context.Context) error {
+	cs.askBank(ctx)
+	all, err := cs.list(open, "")
+	for _, c := range all {
+		if c.Why.VI == "" || len(c.Uses) == 0 && cs.Now().Sub(time.UnixMilli(c.Notice.At)) < 31*24*time.Hour {
+			err = errors.Join(err, cs.change(c.Notice.Name(), func(c Credit) error { return cs.match(ctx, c) }))
+		}
+	}
+	return err
+}
+
+func (cs *Credits) list(index store.Book[string], prefix string) (out []Credit, err error) {
+	err = cs.Store.View(func(t *store.Tx) error {
+		return index.Each(t, prefix, "", func(_, name string) (bool, error) {
+			c, _, err := credits.Get(t, name)
+			out = append(out, c)
+			return true, err
+		})
+	})
+	return out, err
+}
+
+func (cs *Credits) get(name string) (c Credit, err error) {
+	err = cs.Store.View(func(t *store.Tx) (err error) { c, _, err = credits.Get(t, name); return err })
+	if err == nil && c.Notice.ID == "" {
+		err = directory.Errorf("credit", directory.NotFound, "no such transfer")
+	}
+	return c, err
+}
+
+// change calls f with a credit, if it is open.
+func (cs *Credits) change(name string, f func(Credit) error) error {
+	cs.booking.Lock()
+	defer cs.booking.Unlock()
+	c, err := cs.get(name)
+	if err != nil || !c.Open() {
+		return err
+	}
+	return f(c)
+}
+
+// match books a credit for the one dossier that it names, or notes why not.
+func (cs *Credits) match(ctx context.Context, c Credit) error {
+	err := error(refusal("credit.no_dossier"))
+	if codes := cs.named(c.Notice); len(codes) == 1 {
+		err = cs.book(ctx, directory.Account{}, c, codes[0])
+	} else if len(codes) > 1 {
+		err = refusal("credit.several")
+	}
+	rule, refused := errors.AsType[*dossier.Rule](err)
+	switch {
+	case !refused:
+		return err
+	case rule.Message == c.Why:
+		return nil
+	}
+	c.Why = rule.Message
+	return cs.Store.Update(ctx, c.put)
+}
+
+// named lists the codes in a notice: of this office, and of those whose dossiers it has taken over.
+func (cs *Credits) named(n Notice) (codes []string) {
+	if n.Source == Platform {
+		return []string{n.Text}
+	}
+	offices := []directory.OfficeCode{cs.Code}
+	for i := 0; i < len(offices); i++ {
+		o, _ := cs.Directory.Office(offices[i])
+		for _, a := range o.Acts {
+			for _, other := range a.Others {
+				if cs.IsClosed(other) && !slices.Contains(offices, other) {
+					offices = append(offices, other)
+				}
+			}
+		}
+		codes = append(codes, codesIn(n.Text, offices[i])...)
+	}
+	return codes
+}
+
+// book pays what a dossier owes, as far as the credit goes.
+func (cs *Credits) book(ctx context.Context, by directory.Account, c Credit, code string) error {
+	h, err := cs.load(code)
+	if err != nil {
+		return err
+	}
+	use := func(t *store.Tx, p dossier.Payment) error {
+		c.Uses = append(c.Uses, Use{h.State.Chain, h.State.Code, p.Amount, p.Receipt()})
+		c.Why = refusal("credit.too_much").Message
+		return errors.Join(c.put(t), covered.Put(t, p.ID.String(), c.Notice.Name()))
+	}
+	bill := cs.Ledger.BillOf(h.State, h.Plan)
+	seen, err := cs.recorded(bill, c)
+	switch {
+	case err != nil:
+		return err
+	case seen != nil:
+		return cs.Store.Update(ctx, func(t *store.Tx) error { return use(t, *seen) })
+	case !bill.Said:
+		return refusal("credit.uncharged", code)
+	case bill.Owed() == 0:
+		return refusal("credit.nothing_owed", code)
+	}
+	err = cs.Payer.Pay(ctx, by, h, min(c.Rest(), bill.Owed()), use)
+	if rule, ok := errors.AsType[*dossier.Rule](err); ok && rule.Code == dossier.RuleReceipt {
+		return refusal("credit.no_receipt", code)
+	}
+	return err
+}
+
+func (cs *Credits) load(code string) (ledger.Held, error) {
+	row, err := cs.Ledger.RowByCode("pay", code, cs.Ledger.AnswersFor)
+	if c := directory.CodeOf(err); c == directory.NotFound || c == directory.Invalid || err == nil && row.Code == "" {
+		err = refusal("credit.no_dossier")
+	}
+	if err != nil {
+		return ledger.Held{}, err
+	}
+	return cs.Ledger.Load("pay", row.Chain)
+}
+
+// recorded finds the payment that is this very money: a transfer of the same amount, not recorded before the money
+// came, for which no other credit stands. The desk has seen it first, or this node has lost its note in a restore.
+func (cs *Credits) recorded(b dossier.Bill, c Credit) (found *dossier.Payment, err error) {
+	const clocksDiffer = 2 * 60 * 1000
+	err = cs.Store.View(func(t *store.Tx) error {
+		for _, p := range b.Payments {
+			if p.Back > 0 || p.Means != dossier.Transfer || p.Amount != c.Rest() || p.At < c.Notice.At-clocksDiffer {
+				continue
+			}
+			if _, taken, err := covered.Get(t, p.ID.String()); !taken {
+				found = &p
+				return err
+			}
+		}
+		return nil
+	})
+	return found, err
+}
+
+func refusal(key string, args ...any) *dossier.Rule {
+	words := directory.Text{VI: text.VI.T(key, args...), EN: text.EN.T(key, args...)}
+	return &dossier.Rule{Code: dossier.RuleText, Message: words}
+}

@@ -1,0 +1,71 @@
+package credit
+
+import (
+	"cmp"
+	"context"
+	"slices"
+
+	"motcua/directory"
+	"motcua/directory/input"
+)
+
+// MaySee tells whether somebody takes money, or answers for it.
+func (cs *Credits) MaySee(a directory.Account) bool {
+	roles := cs.Roles(a)
+	return slices.Contains(roles, directory.DeskOfficer) || slices.Contains(roles, directory.Signatory)
+}
+
+func (cs *Credits) require(a directory.Account) error {
+	if cs.MaySee(a) {
+		return nil
+	}
+	return directory.Errorf("credit", directory.Denied, "transfers are for the desk and the signatories")
+}
+
+// Unbooked lists the open credits, the oldest first.
+func (cs *Credits) Unbooked(a directory.Account) ([]Credit, error) {
+	if err := cs.require(a); err != nil {
+		return nil, err
+	}
+	return cs.list(open, "")
+}
+
+// OfDay lists all credits of a day.
+func (cs *Credits) OfDay(a directory.Account, day directory.Date) ([]Credit, error) {
+	if err := cs.require(a); err != nil {
+		return nil, err
+	}
+	return cs.list(byDay, string(day))
+}
+
+// Get returns a credit by the name of its notice.
+func (cs *Credits) Get(a directory.Account, name string) (Credit, error) {
+	if err := cs.require(a); err != nil {
+		return Credit{}, err
+	}
+	return cs.get(name)
+}
+
+// Assign books a credit for a dossier, named by its code or reference. A refusal is a *dossier.Rule.
+func (cs *Credits) Assign(ctx context.Context, a directory.Account, name, code string) error {
+	if err := cs.require(a); err != nil {
+		return err
+	}
+	if codes := cs.named(Notice{Text: code}); len(codes) == 1 {
+		code = codes[0]
+	}
+	return cs.change(name, func(c Credit) error { return cs.book(ctx, a, c, code) })
+}
+
+// Settle takes the rest of a credit off the list: it was given back, or is no fee.
+func (cs *Credits) Settle(ctx context.Context, a directory.Account, name, reason string) error {
+	if err := cs.require(a); err != nil {
+		return err
+	}
+	return cs.change(name, func(c Credit) error {
+		if c.SettledBy, c.Reason = cmp.Or(a.Name, string(a.ID)), input.Line(reason); c.Reason == "" {
+			return refusal("credit.choose")
+		}
+		return cs.Store.Update(ctx, c.put)
+	})
+}

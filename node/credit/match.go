@@ -1,0 +1,34 @@
+package credit
+
+import (
+	"regexp"
+	"slices"
+	"strings"
+
+	"motcua/directory"
+	"motcua/directory/input"
+)
+
+// gap is what banks and people put anywhere into a reference.
+const gap = `[ ._-]?`
+
+func loosely(s string) string {
+	return strings.Join(strings.Split(strings.ReplaceAll(s, ".", ""), ""), gap)
+}
+
+// codesIn lists the dossier codes of an office that a text may name, as a reference or as the code itself.
+func codesIn(text string, office directory.OfficeCode) (codes []string) {
+	name := string(office)
+	prefix := loosely("HS"+name[strings.LastIndex(name, ".")+1:]) + "|" + loosely(name)
+	form, err := regexp.Compile(`(?:` + prefix + `)((?:` + gap + `\d){10}\d*)`)
+	if err != nil {
+		return nil // no office's code
+	}
+	for _, m := range form.FindAllStringSubmatch(strings.ToUpper(input.Plain(text)), -1) {
+		digits := strings.NewReplacer(" ", "", ".", "", "_", "", "-", "").Replace(m[1])
+		if code := name + "-" + digits[:6] + "-" + digits[6:]; !slices.Contains(codes, code) {
+			codes = append(codes, code)
+		}
+	}
+	return codes
+}

@@ -1,0 +1,32 @@
+package credit
+
+import (
+	"slices"
+	"strings"
+	"testing"
+)
+
+func FuzzAReferenceIsFoundInWhatBanksWrite(f *testing.F) {
+	const one = "H32.22327-261125-0001"
+	for text, want := range map[string]string{
+		"HS223272611250001": one,
+		"MBVCB.7712.hs223272611250001.CT tu 0123 toi 4567": one,
+		"nop phi HS2232726112 50001 0905111222":            one,
+		"IBFTHS223272611250001FT26329":                     one,
+		"lệ phí H32.22327-261125-0001 (HS223272611250001)": one,
+		"H32223272611250001":                               one,
+		"HS2232726112500012":                               one + "2",
+		"HS223272611250001 HS223272611250002":              one + " H32.22327-261125-0002",
+		"HS22327261125000":                                 "",
+		"HS223332611250001":                                "",
+	} {
+		if f.Add(text); strings.Join(codesIn(text, "H32.22327"), " ") != want {
+			f.Errorf("%q names %q, want %q", text, codesIn(text, "H32.22327"), want)
+		}
+	}
+	f.Fuzz(func(t *testing.T, text string) {
+		if !slices.Contains(codesIn(text+" HS223272611250001,"+text, "H32.22327"), one) {
+			t.Error("the text hides the reference")
+		}
+	})
+}

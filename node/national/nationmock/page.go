@@ -1,0 +1,115 @@
+package nationmock
+
+import (
+	"cmp"
+	"crypto/rand"
+	_ "embed"
+	"errors"
+	"html/template"
+	"io"
+	"maps"
+	"net/http"
+	"net/url"
+	"slices"
+	"strings"
+	"time"
+
+	"motcua/directory"
+	"motcua/directory/input"
+	"motcua/node/dossier"
+	"motcua/node/national"
+	"motcua/node/text"
+)
+
+//go:embed page.tmpl
+var source string
+
+var pages = template.Must(template.New("").Funcs(template.FuncMap{
+	"state": func(s national.State) string { return s.Words(text.VI) },
+	"money": text.VI.Money,
+	"has":   slices.Contains[[]Fault],
+}).Parse(source))
+
+func (n *Nation) showPage(w http.ResponseWriter, r *http.Request) {
+	all := slices.SortedFunc(maps.Values(n.Dossiers()), func(a, b national.Held) int {
+		return cmp.Or(cmp.Compare(max(b.Filed, b.Accepted), max(a.Filed, a.Accepted)), cmp.Compare(b.Code, a.Code))
+	})
+	v := map[string]any{
+		"Count": len(all), "Dossiers": all[:min(len(all), 100)], "Dark": n.isDark(), "Faults": Faults(),
+		"Done": r.FormValue("done"), "Offices": n.config.Offices, "Procedures": n.config.Procedures,
+		"Today": directory.DateOf(n.config.Now()),
+	}
+	n.mu.Lock()
+	v["On"], v["Until"] = n.faults, text.VI.Time(n.dark)
+	n.mu.Unlock()
+	pages.ExecuteTemplate(w, "page", v)
+}
+
+func (n *Nation) serveAct(w http.ResponseWriter, r *http.Request) {
+	done, err := n.act(r)
+	if err != nil {
+		http.Error(w, err.Error(), http.StatusUnprocessableEntity)
+		return
+	}
+	http.Redirect(w, r, "/?"+url.Values{"done": {done}}.Encode(), http.StatusSeeOther)
+}
+
+// act does what a form of the page asks for, and names what it has made.
+func (n *Nation) act(r *http.Request) (string, error) {
+	typed := func(name string) string { return input.Line(r.FormValue(name)) }
+	d := national.Dossier{
+		Code: typed("code"), Procedure: typed("procedure"), Applicant: typed("name"), Identity: typed("identity"),
+		Phone: typed("phone"), State: national.State(typed("state")),
+	}
+	switch r.PathValue("act") {
+	case "dark":
+		long, err := time.ParseDuration(typed("for"))
+		if err == nil {
+			n.Darken(long)
+		}
+		return "", err
+	case "faults":
+		faults, err := ParseFaults(strings.Join(r.Form["faults"], ","))
+		if err == nil {
+			n.SetFaults(faults...)
+		}
+		return "", err
+	case "file":
+		d.Papers = n.uploaded(r, d.Procedure)
+		return n.File(typed("office"), national.Filing{Dossier: d}), nil
+	case "wish":
+		wish := national.Wish{ID: rand.Text(), Withdraw: typed("withdraw") != "", Note: typed("note")}
+		wish.Papers = n.uploaded(r, n.Dossiers()[d.Code].Procedure)
+		n.Post(national.KindWish, "", d.Code, wish)
+		return d.Code, nil
+	case "ministry":
+		return n.Ministry(typed("office"), d), nil
+	case "spoil":
+		return d.Code, n.Spoil(d.Code, d.State)
+	case "transfer":
+		amount, ok := input.Money(typed("amount"))
+		if !ok || amount == 0 || amount > dossier.MaxMoney {
+			return "", errors.New("amount: want a number of đồng")
+		}
+		n.Transfer(input.Code(typed("account")), int64(amount), typed("text"))
+		return text.VI.Money(amount), nil
+	}
+	return "", errors.New("no such act")
+}
+
+// uploaded keeps the file of a form as the first paper that a procedure requires.
+func (n *Nation) uploaded(r *http.Request, procedure string) []national.Paper {
+	f, head, err := r.FormFile("paper")
+	if err != nil {
+		return nil
+	}
+	defer f.Close()
+	b, _ := io.ReadAll(f) // it is in memory
+	requirement := ""
+	for _, p := range n.config.Procedures {
+		if p.Code == procedure && len(p.Requirements) > 0 {
+			requirement = p.Requirements[0].ID
+		}
+	}
+	return []national.Paper{n.Paper(head.Filename, requirement, b)}
+}

@@ -1,0 +1,67 @@
+package national
+
+import (
+	"bytes"
+	"cmp"
+	"encoding/json"
+	"strconv"
+	"strings"
+)
+
+// Names maps the name of a field to the name that the nation has given it since.
+type Names map[string]string
+
+// Write encodes a value with the nation's names.
+func (n Names) Write(v any) ([]byte, error) {
+	b, err := json.Marshal(v)
+	if err != nil || len(n) == 0 {
+		return b, err
+	}
+	return rewrite(b, n)
+}
+
+// Read decodes what has the nation's names.
+func (n Names) Read(b []byte, v any) error {
+	back := Names{}
+	for ours, theirs := range n {
+		back[theirs] = ours
+	}
+	b, err := rewrite(bytes.TrimPrefix(b, []byte("\ufeff")), back)
+	if err != nil {
+		return err
+	}
+	return json.Unmarshal(b, v)
+}
+
+func rewrite(b []byte, names Names) ([]byte, error) {
+	var v any
+	d := json.NewDecoder(bytes.NewReader(b))
+	d.UseNumber()
+	if err := d.Decode(&v); err != nil {
+		return nil, err
+	}
+	return json.Marshal(names.asText(v))
+}
+
+// asText renames the members of objects, and turns numbers and truth values into text.
+func (n Names) asText(v any) any {
+	switch v := v.(type) {
+	case json.Number:
+		return v.String()
+	case bool:
+		return strconv.FormatBool(v)
+	case string:
+		return strings.TrimSpace(v)
+	case []any:
+		for i := range v {
+			v[i] = n.asText(v[i])
+		}
+	case map[string]any:
+		out := make(map[string]any, len(v))
+		for name, member := range v {
+			out[cmp.Or(n[name], name)] = n.asText(member)
+		}
+		return out
+	}
+	return v
+}

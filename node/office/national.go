@@ -1,0 +1,81 @@
+package office
+
+import (
+	"context"
+
+	"motcua/directory"
+	"motcua/node/act"
+	"motcua/node/bridge"
+	"motcua/node/credit"
+	"motcua/node/dossier"
+	"motcua/node/ledger"
+	"motcua/node/people"
+	"motcua/node/store"
+	"motcua/node/till"
+)
+
+// wireNation makes the rooms that face the nation and the bank.
+func (o *Office) wireNation(c Config) {
+	line := &bridge.Line{
+		Premises: o.Premises, Asker: &o.Asker, Post: &o.Post, Questions: o.Answers.Topics, Messages: o.Arrivals.Topics,
+	}
+	o.Credits = credit.Credits{Premises: o.Premises, Ledger: &o.Ledger, Till: &o.Till, Payer: outsideActs{&o.Acts}}
+	o.Mirrors = bridge.Mirrors{Line: line, Looks: &o.Looks, Rights: &o.Rights}
+	o.Branch = bridge.Branch{
+		Line: line, Ledger: &o.Ledger, Looks: &o.Looks, Credits: &o.Credits, Outages: &o.Outages,
+		Arrivals: &o.Arrivals, Replies: outsideActs{&o.Acts}, Files: &o.Mender,
+	}
+	o.Bridge = bridge.Bridge{
+		Line: line, Outages: &o.Outages, Portal: c.Portal, Offices: c.Offices, Procedures: c.Procedures,
+		InCharge: o.Drafts.InCharge, Leads: o.Rights.Leads,
+	}
+	o.Credits.Prepare()
+	o.Mirrors.Prepare()
+	o.Branch.Prepare()
+	o.Bridge.Prepare()
+}
+
+// outsideActs are the acts that a word from outside the province brings about.
+type outsideActs struct{ acts *Acts }
+
+// Take is the effect of a supplement or withdrawal whose applicant the nation has identified.
+func (oa outsideActs) Take(ctx context.Context, h ledger.Held, r dossier.Reply) (c ledger.Change, err error) {
+	ac := oa.acts
+	signed, err := dossier.SignReply(ac.Key(), r)
+	if err != nil {
+		return c, err
+	}
+	var e dossier.Event
+	if r.Withdraw {
+		e, err = dossier.Withdraw(h.State, h.Plan, ac.System(), "", &signed)
+	} else {
+		e, err = ac.complete(h, signed, ac.System())
+	}
+	if err != nil {
+		return c, err
+	}
+	c, err = ac.following(ctx, h, e)
+	c.Files = append(ledger.Attachments(h.Begun), r.Attachments...)
+	return c, err
+}
+
+// Pay records a transfer with its receipt, as an officer or, for the zero account, as the node.
+func (oa outsideActs) Pay(ctx context.Context, by directory.Account, h ledger.Held, amount uint64,
+	note func(*store.Tx, dossier.Payment) error) error {
+	ac := oa.acts
+	works := people.WorksFor(act.Paid, h.Plan, h.State)
+	f := feeAct{Held: h, act: ac.Rights.ActOn(by, works...), drawer: ac.Till.Drawer()}
+	defer f.drawer.Close()
+	var after dossier.State
+	c, err := f.change(ctx, ac, func(f feeAct) (err error) {
+		in := till.Tender{Paid: dossier.Paid{Amount: amount, Means: dossier.Transfer}}
+		after, err = f.drawer.Pay(ctx, f.State, f.Plan, f.act, in, f.add)
+		return err
+	})
+	if err != nil {
+		return err
+	}
+	c.Also(func(t *store.Tx) error { return note(t, after.Bill.Payments[len(after.Bill.Payments)-1]) })
+	_, err = ac.Post.Commit(ctx, c)
+	return err
+}

@@ -1,0 +1,31 @@
+package page
+
+func (s *sampler) national() {
+	l, at := s.l, s.l.Time(s.now)
+	down := l.T("national.line", l.T("national.portal"), at)
+	desk, portal := s.frame(Desk, "Trần Thị Bích Ngọc"), s.frame(Portal, "Nguyễn Văn Hải")
+	desk.Down = []DownLine{{down, l.T("national.line_desk"), "/x"}}
+	portal.Down = []DownLine{{What: down, Advice: l.T("national.line_portal")}}
+	board := Board{
+		Form: Form{Once: "x1"}, Heading: l.T("national.title"), Over: l.T("national.of_all"), Back: "/x",
+		Answer: l.T("national.agree"),
+		Sections: []BoardSection{
+			{Rows: []Row{{l.T("national.answered"), at}}, Action: "/x", Button: l.T("national.mend")},
+		},
+	}
+	s.addDesk("national-agree", board)
+	board.Answer = l.T("national.down", at)
+	board.Sections = append(board.Sections, BoardSection{
+		Title: l.T("national.dossiers"), Heads: []string{l.T("col.code"), l.T("national.difference")},
+		Lines: []BoardLine{{Cells: []BoardCell{
+			{Text: "H32.22327-261120-0007", URL: "/x", Code: true},
+			{Text: l.T("national.missing"), Small: l.T("national.retrying")},
+		}}},
+	})
+	s.put("national-down", desk, board)
+	s.put("pay-platform-down", portal, TillPage{
+		Form: Form{Once: "x1"}, Heading: l.T("credit.pay"), Back: "/x", Text: l.T("credit.pay_text"),
+		Warnings: []string{l.T("credit.platform_down")}, Rows: []Row{{l.T("credit.amount"), l.Money(24_000)}},
+		Ask: &TillForm{Action: "/x", Button: l.T("credit.go")},
+	})
+}

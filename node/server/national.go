@@ -1,0 +1,134 @@
+package server
+
+import (
+	"cmp"
+	"context"
+	"encoding/json"
+	"errors"
+	"fmt"
+	"io/fs"
+	"net/http"
+	"os"
+	"strings"
+	"time"
+
+	"motcua/crypto/disk"
+	"motcua/node/bridge"
+	"motcua/node/credit"
+	"motcua/node/national"
+)
+
+// The files that say where the nation and the bank are.
+const (
+	bridgeFile = "national.json"
+	bankFile   = "bank.json"
+)
+
+// BridgeSettings connect a node to the nation. Without a URL it is not connected.
+type BridgeSettings struct {
+	national.Settings
+	Patience time.Duration `json:"patience,omitempty"` // before silence is an outage; two minutes by default
+}
+
+// BridgeOrder is what the tool asks of the bridge. The zero order only asks how it stands.
+type BridgeOrder struct {
+	Connect *BridgeSettings `json:"connect,omitempty"`
+	Mend    bool            `json:"mend,omitempty"`
+	Page    int             `json:"page,omitempty"`
+}
+
+// outside keeps a node's connections to the nation and to its bank.
+type outside struct{ *parts }
+
+func (o outside) routes(mux *http.ServeMux) {
+	mux.HandleFunc("POST /bridge", o.adminBridge)
+	mux.HandleFunc("POST /bank", o.adminBank)
+	mux.HandleFunc("GET /bridge/catalogue", func(w http.ResponseWriter, r *http.Request) {
+		all, err := o.office.Bridge.Lacking(r.Context())
+		answer(w, all, err)
+	})
+}
+
+func (o outside) read(file string, v any) {
+	b, err := os.ReadFile(o.path(file))
+	if err == nil {
+		err = json.Unmarshal(b, v)
+	}
+	if err != nil && !errors.Is(err, fs.ErrNotExist) {
+		o.log.Error(file+" cannot be read: connect anew with motcua node bridge or motcua node bank", "err", err)
+	}
+}
+
+// keep stores settings and puts them to work.
+func (o outside) keep(file string, v any) error {
+	b, err := json.Marshal(v)
+	if err != nil {
+		return err
+	}
+	defer o.connect()
+	return disk.WriteFile(o.path(file), b)
+}
+
+func (o outside) connect() {
+	var s BridgeSettings
+	var client *national.Client
+	if o.read(bridgeFile, &s); s.URL != "" {
+		province, _, _ := strings.Cut(string(o.office.Code), ".")
+		s.Unit = cmp.Or(s.Unit, province)
+		client = national.NewClient(s.Settings)
+		client.Up = o.link.Line
+	}
+	o.office.Bridge.Connect(client, cmp.Or(s.Patience, 2*time.Minute))
+	var bank credit.Bank
+	g := credit.Gateway{Up: o.link.Line}
+	if o.read(bankFile, &g); g.URL != "" {
+		bank = g
+	}
+	o.office.Credits.Connect(bank)
+}
+
+func (o outside) adminBridge(w http.ResponseWriter, r *http.Request) {
+	var in BridgeOrder
+	err := json.NewDecoder(http.MaxBytesReader(w, r.Body, 16<<10)).Decode(&in)
+	if err == nil && in.Connect != nil {
+		err = o.changeBridge(r.Context(), *in.Connect)
+	}
+	if err == nil && (in.Mend || in.Connect != nil) {
+		err = o.office.Bridge.Mend(r.Context(), "")
+	}
+	d, errRead := o.office.Bridge.Differences("", in.Page)
+	answer(w, d, cmp.Or(err, errRead))
+}
+
+func (o outside) changeBridge(ctx context.Context, s BridgeSettings) error {
+	if s.URL == "" {
+		return o.keep(bridgeFile, s)
+	}
+	if err := s.Validate(); err != nil {
+		return fmt.Errorf("bridge: %w", err)
+	}
+	if !o.office.Bridge.IsBridge() {
+		return fmt.Errorf(`bridge: offices give their dossiers to %s only. To give the role to this office, write `+
+			`{"annex": %q, "body": {"bridge": %q}} to a file and run motcua catalogue publish with it`,
+			bridge.TermsAt(o.office.Premises).Bridge, bridge.Annex, o.office.Code)
+	}
+	var old BridgeSettings
+	o.read(bridgeFile, &old)
+	if err := o.keep(bridgeFile, s); err != nil || old.URL == s.URL {
+		return err
+	}
+	return o.office.Bridge.BeginAnew(ctx)
+}
+
+// adminBank sets the gateway, unless the request is null.
+func (o outside) adminBank(w http.ResponseWriter, r *http.Request) {
+	var g *credit.Gateway
+	err := json.NewDecoder(http.MaxBytesReader(w, r.Body, 16<<10)).Decode(&g)
+	if err == nil && g != nil && g.URL != "" {
+		err = g.Validate()
+	}
+	if err == nil && g != nil {
+		err = o.keep(bankFile, g)
+	}
+	answer(w, o.office.Credits.Contact(), err)
+}
