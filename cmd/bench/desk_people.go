@@ -109,7 +109,8 @@ func (a archive) plant(ctx context.Context, dir, password string, progress func(
 		for i := range deskStaff {
 			err = errors.Join(err, t.Accounts().Put(directory.Account{
 				ID: officerID(i), Login: string(officerID(i)), Kind: directory.Staff, Name: fmt.Sprint("Cán bộ ", i),
-				Verifier: verifier, Version: 1, Grants: []directory.Grant{{Office: loneCode, Role: directory.Specialist}},
+				Verifier: verifier, Version: 1,
+				Grants: []directory.Grant{{Office: loneCode, Role: directory.Specialist}},
 			}))
 		}
 		return err

@@ -145,10 +145,10 @@ func (h *listPages) addTabs(c *call, a directory.Account, l listing, out *page.L
 		}
 		tab := page.View{Label: c.l.T("work.tab_" + q.name), URL: listURL(c, q.name) + scope, N: n, Here: here}
 		if out.Views = append(out.Views, tab); here && q.count(own) != q.count(all) {
-			at := l.at.firstPage().with("holder", "")
+			at, wide := l.at.firstPage().with("holder", ""), scope != ""
 			out.Scopes = []page.View{
-				{Label: c.l.T("list.scope_mine"), URL: at.with("scope", "").url(c), N: q.count(own), Here: scope == ""},
-				{Label: c.l.T("list.scope_all"), URL: at.with("scope", "all").url(c), N: q.count(all), Here: scope != ""},
+				{Label: c.l.T("list.scope_mine"), URL: at.with("scope", "").url(c), N: q.count(own), Here: !wide},
+				{Label: c.l.T("list.scope_all"), URL: at.with("scope", "all").url(c), N: q.count(all), Here: wide},
 			}
 		}
 	}
