@@ -275,7 +275,7 @@ func (ac *Acts) Decide(
 				if rule, ok := errors.AsType[*dossier.Rule](err); ok && rule.Code == dossier.RuleReason {
 					return dossier.Event{}, nil, err
 				}
-				f, err := ac.seal(ctx, *result, "", MaxResult)
+				f, err := sealUpload(ctx, ac.Blobs, *result, "", MaxResult)
 				if err != nil {
 					return dossier.Event{}, nil, err
 				}
@@ -295,9 +295,11 @@ func reasonAgainst(as []dossier.Action, k act.Kind) error {
 	return nil
 }
 
-// seal stores a file from a person as a sealed one.
-func (ac *Acts) seal(ctx context.Context, u blob.Upload, requirement string, limit int64) (dossier.Attachment, error) {
-	f, err := ac.Blobs.PutPaper(ctx, u.Body, limit)
+// sealUpload stores a file from a person as a sealed one.
+func sealUpload(
+	ctx context.Context, blobs *blob.Store, u blob.Upload, requirement string, limit int64,
+) (dossier.Attachment, error) {
+	f, err := blobs.PutPaper(ctx, u.Body, limit)
 	if err != nil {
 		return dossier.Attachment{}, err
 	}

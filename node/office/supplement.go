@@ -195,7 +195,7 @@ func (ac *Acts) sealBrought(
 		if len(out) >= ledger.MaxPapers {
 			return nil, tooManyPapers()
 		}
-		f, err := ac.seal(ctx, *b, b.Field, MaxPaper)
+		f, err := sealUpload(ctx, ac.Blobs, *b, b.Field, MaxPaper)
 		if err != nil {
 			return nil, err
 		}

@@ -95,6 +95,7 @@ func TestKeys(t *testing.T) {
 		"counter.outcome.")
 	made = append(made, "proposal.stage.", "proposal.doubt.", "docx.", "template.field.")
 	made = append(made, "colleague.column.", "colleague.does.")
+	made = append(made, "outage.fault.", "raised.un", "why.")
 	made = append(made, "proof.by.", "code.title.", "card.do.", "card.hint.", "card.seen.")
 	made = append(made, "result.", "signature.", "signer.", "liaison.how", "liaison.verdict")
 	used := map[string]bool{}
