@@ -3,6 +3,7 @@ package page
 import (
 	"context"
 	"errors"
+	"os"
 	"slices"
 	"strconv"
 	"strings"
@@ -22,7 +23,8 @@ func TestThePortalIsReadInOrder(t *testing.T) {
 		t.Errorf("of four faults, these are found: %q", faults)
 	}
 	for name, src := range pages {
-		if name[:2] == "vi" && strings.Contains(src, `<body class="portal"`) { // both languages share their templates
+		chosen := name[:2] == "vi" && strings.Contains(name, os.Getenv("MOTCUA_SHOT")) // English has the same templates
+		if chosen && strings.Contains(src, `<body class="portal"`) {
 			for _, fault := range misread(t, ctx, base+"/"+name) {
 				t.Errorf("%s: %s", name, fault)
 			}
