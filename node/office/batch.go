@@ -47,7 +47,7 @@ func (bs Batches) Add(ctx context.Context, b *ledger.Batch, e dossier.Event) err
 
 // Seal stores a file that an event is to name. A sweep removes it if none does.
 func (bs Batches) Seal(ctx context.Context, u blob.Upload) (dossier.Attachment, error) {
-	return bs.Acts.seal(ctx, u, "", MaxResult)
+	return sealUpload(ctx, bs.Acts.Blobs, u, "", MaxResult)
 }
 
 // wireLiaison makes the room for the work with other offices and outside bodies.

@@ -268,7 +268,7 @@ func (dr *Drafts) Attach(ctx context.Context, c premises.Citizen, id, requiremen
 	if err := dr.Store.View(func(t *store.Tx) error { return roomFor(t, c, 0) }); err != nil {
 		return err
 	}
-	f, err := dr.Acts.seal(ctx, u, requirement, MaxPaper)
+	f, err := sealUpload(ctx, dr.Blobs, u, requirement, MaxPaper)
 	if err != nil {
 		return err
 	}

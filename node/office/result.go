@@ -103,5 +103,5 @@ func (rs *Results) keep(
 		}
 		g.File = &blob.Upload{Name: g.Draft.FileName(), Body: bytes.NewReader(signed)}
 	}
-	return rs.Acts.seal(ctx, *g.File, "", MaxResult)
+	return sealUpload(ctx, rs.Acts.Blobs, *g.File, "", MaxResult)
 }
