@@ -23,8 +23,7 @@ var mandateCode = regexp.MustCompile(`UQ(-\w{4}){3}`)
 
 // family has a desk officer, Hải who has only claimed his number, and Sáu, Lan and a company, who have proved theirs.
 func family(t *testing.T) *province {
-	p := newProvince(t)
-	p.staff("xa", commune)
+	p := filingProvince(t)
 	for login, who := range map[string][2]string{
 		"hai": {"Nguyễn Văn Hải", haiNumber}, "sau": {sauName, sauNumber}, "lan": {lanName, lanNumber},
 		"cty": {firmName, firmNumber},
