@@ -2,7 +2,7 @@ package text
 
 // forWhom are the words of filing for others, of mandates, and of using again what the offices hold.
 var forWhom = map[string]phrase{
-	"whom.title":   {"Hồ sơ này nộp cho ai?", "For whom is this?"},
+	"whom.title":   {"Làm thủ tục cho ai?", "For whom is this?"},
 	"whom.me":      {"Cho chính tôi", "For me"},
 	"whom.another": {"Cho người khác hoặc một tổ chức", "For another person or an organisation"},
 	"whom.another_hint": {
@@ -15,7 +15,7 @@ var forWhom = map[string]phrase{
 		"Nobody can file this service for another person.",
 	},
 	"whom.choose":    {"Chủ hồ sơ là", "The person concerned is"},
-	"whom.no_choice": {"Hãy chọn hồ sơ này nộp cho ai.", "Choose for whom this is."},
+	"whom.no_choice": {"Hãy chọn làm thủ tục cho ai.", "Choose for whom this is."},
 	"whom.settled": {
 		"Không đổi được chủ hồ sơ của bản nháp này. Hãy lập hồ sơ mới.",
 		"It is settled for whom this draft is. Begin another.",
@@ -55,7 +55,7 @@ var forWhom = map[string]phrase{
 		"Vì nộp thay, ông/bà cần thêm: %s.",
 		"As you file for another, you will also need: %s.",
 	},
-	"whom.for": {"Nộp cho: %s", "For: %s"},
+	"whom.for": {"Làm thay cho: %s", "For: %s"},
 	"whom.colleague": {
 		"Bản nháp đã được lưu. Ông/bà được soạn nhưng không được nộp. Người có quyền nộp sẽ thấy bản nháp trong " +
 			"danh sách hồ sơ của bên ủy quyền.",
@@ -167,7 +167,7 @@ var forWhom = map[string]phrase{
 	"mandate.shelf":  {"Hồ sơ của %s", "Dossiers of %s"},
 	"mandate.for_me": {"Hồ sơ do người được tôi ủy quyền nộp", "Dossiers filed for me under a mandate"},
 	"mandate.shelf_lead": {
-		"Các bản nháp và hồ sơ trong phạm vi ủy quyền. Để nộp hồ sơ mới, hãy tìm thủ tục rồi chọn nộp cho ai.",
+		"Các bản nháp và hồ sơ trong phạm vi ủy quyền. Để nộp hồ sơ mới, hãy tìm thủ tục rồi chọn làm cho ai.",
 		"The drafts and dossiers that the mandate covers. To file another, find the service and choose for whom " +
 			"it is.",
 	},

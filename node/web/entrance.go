@@ -52,6 +52,7 @@ func wireEntrance(s *site, o *office.Office, n Node) *entrancePages {
 	s.signIn.door, s.signIn.national, s.signIn.passkeys = e.door, e.national, e.passkeys
 	s.account.door, s.framer.door = e.door, e.door.address
 	s.menu.link(menuWork, "card.title", "/desk/identity", e.cards.atDesk)
+	s.menu.link(menuWork, "mandate.title", deskMandates, e.cards.atDesk)
 	s.menu.link(menuOffice, "tools.title", "/desk/tools", o.Rights.IsAdmin)
 	return e
 }

@@ -146,7 +146,8 @@ func (h *mandatePages) card(c *call, m directory.Mandate, below string) page.Car
 		Title: c.l.T("mandate.between", m.Agent.Name, m.Giver.Name), Code: m.Code,
 		Tag: tag(c.l, "mandate.in_force", text.Good), Advice: deed("mandate.given_by", m.Given),
 		Lines: []string{
-			text.Address(c.l.Identity(m.Agent.Identity), m.Post), c.l.T("mandate.matter") + ": " + h.matter(c, m),
+			c.l.T("mandate.agent") + ": " + text.Address(m.Agent.Name, c.l.Identity(m.Agent.Identity), m.Post),
+			c.l.T("mandate.matter") + ": " + h.matter(c, m),
 			c.l.T(powerWords[min(m.Power, directory.MayManage)-1]),
 			c.l.T("mandate.period", c.l.Day(m.Valid.From), c.l.Day(m.Valid.To)),
 		},

@@ -71,7 +71,7 @@ func TestForAnotherPersonInABrowser(t *testing.T) {
 	h.scripts(false)
 	h.becomes("hai", p.nodes[commune], "/vi/procedures/"+oldAgePension+"/start").meetsBar().ticks(forAnother)
 	h.goes(sendButton).ticks("grandparent").goes(sendButton).goes(sendButton, "Nhập tên").meetsBar()
-	h.writes("name", sauName, "identity", sauNumber).goes(sendButton, "Nộp cho: "+sauName).goes("[href$=form]")
+	h.writes("name", sauName, "identity", sauNumber).goes(sendButton, "Làm thay cho: "+sauName).goes("[href$=form]")
 	h.writes("born", "02031950").ticks("female", "none", "cash", "true").goes(sendButton, "chứng minh quan hệ")
 	h.attaches("identity", "by_kinship", "by_identity").goes("[name=continue]", sauNumber, "Cháu").goes(sendButton)
 	p.nodes[commune].officer(t, "xa").link("/desk/submissions/").sees("Cháu", "by_kinship.pdf").fill("/accept")
