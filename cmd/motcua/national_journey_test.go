@@ -31,7 +31,7 @@ func TestTheNationsBadDayInABrowser(t *testing.T) {
 
 	nation.open(j.demo.Nation.URL)
 	nation.press("Hoạt động lại")
-	j.eventually(desk, j.url(commune, "/vi/desk/list?view=new"), "Đăng ký khai sinh")
+	j.eventually(desk, j.url(commune, "/vi/desk/list?view=new"), "Người nộp thử")
 	j.eventually(nation, j.demo.Nation.URL, "Đã trả kết quả")
 	j.eventually(desk, differences, "Hai bên khớp nhau")
 	desk.shot("62-no-difference")
@@ -41,6 +41,8 @@ func TestTheNationsBadDayInABrowser(t *testing.T) {
 	nation.open(j.demo.Nation.URL)
 	nation.sees("4 hồ sơ", code, "Được tiếp nhận")
 	nation.shot("63-nation")
+	j.demo.Nation.SetFaults()
+	j.bridgeCommands()
 }
 
 // workInTheDark receives a dossier, whose code it returns, and hands over a ministry's result.
