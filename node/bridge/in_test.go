@@ -87,7 +87,11 @@ func TestAMinistrysResultIsHandedOverWithTheLineCut(t *testing.T) {
 		national.Dossier{Applicant: "Người nộp thử", State: national.Processing})
 	w.agree()
 	says(t, mirrors.Hand(ctx, w.officer, code, "Người nhận", "a"), "not ready")
-	w.nation.Ministry(string(ot.Commune), national.Dossier{Code: code, State: national.Done}) // the older one follows
+	older := w.nation.Dossiers()[code].Dossier
+	w.nation.Ministry(string(ot.Commune), national.Dossier{Code: code, State: national.Done})
+	w.agree()
+	w.nation.Post(national.KindForeign, string(ot.Commune), code,
+		national.Foreign{Dossier: older, Changed: older.Accepted})
 	w.agree()
 	n, err := mirrors.Count(w.officer, report.Days("2026-11-01", "2026-11-30", w.Now))
 	equal(t, "figures", fmt.Sprint(n[report.Received], n[report.Before], n[report.Open], err), "1 1 0 <nil>")

@@ -73,7 +73,7 @@ func (br *Branch) recordOf(d ledger.Tree) (record, error) {
 
 func (br *Branch) describe(s dossier.State, p directory.Procedure) national.Dossier {
 	sub, on := s.Submission, directory.DateOf(premises.Millis(s.At))
-	who, contact := sub.Applicant, dossier.Contact(sub.Applicant, sub.Intake)
+	who, contact := sub.Applicant, dossier.Contact(sub.Applicant, sub.Handing())
 	d := national.Dossier{
 		Code: s.Code, Slip: s.Code, Procedure: s.Procedure, Title: p.Name.VI, Field: p.Field, FieldName: p.Field,
 		Applicant: who.Name, Identity: who.Identity, Email: contact.Email, Phone: contact.Phone,
@@ -86,9 +86,9 @@ func (br *Branch) describe(s dossier.State, p directory.Procedure) national.Doss
 			d.FieldName = f.Name.VI
 		}
 	}
-	if in := sub.Intake; in != nil {
+	if in := sub.Handing(); in != nil {
 		d.Channel = cmp.Or(map[dossier.Channel]string{dossier.InPerson: "1", dossier.Postal: "3"}[in.Channel], "2")
-		if in.Organisation {
+		if in.Organisation || in.Authority.Kind == dossier.Representing {
 			d.Subject = "2"
 		}
 	}
