@@ -131,7 +131,7 @@ func (j *journey) byRecovery(b *browser, codes []string) {
 // byKey adds a security key and signs in with it.
 func (j *journey) byKey(b *browser) {
 	b.open(j.local("/vi/desk/account/factors/add"))
-	j.plugIn(b)
+	j.plugIn(b, webauthn.VirtualAuthenticatorOptions{})
 	b.press("Dùng khóa bảo mật")
 	b.press("Thêm khóa")
 	b.sees("Đã thêm cách xác thực bước hai", "Khóa bảo mật")
@@ -142,8 +142,10 @@ func (j *journey) byKey(b *browser) {
 }
 
 // plugIn gives the browser a security key, and lets it run scripts.
-func (j *journey) plugIn(b *browser) {
+func (j *journey) plugIn(b *browser, key webauthn.VirtualAuthenticatorOptions) {
 	j.t.Helper()
+	key.Protocol, key.Transport = webauthn.AuthenticatorProtocolCtap2, webauthn.AuthenticatorTransportUsb
+	key.AutomaticPresenceSimulation = true
 	b.do("plug in a security key", chromedp.Func(func(ctx context.Context, _ *chromedp.Target) error {
 		if err := scripts(ctx, true); err != nil {
 			return err
@@ -151,9 +153,8 @@ func (j *journey) plugIn(b *browser) {
 		if _, err := chromedp.Call(ctx, webauthn.Enable, webauthn.EnableParams{}); err != nil {
 			return err
 		}
-		_, err := chromedp.Call(ctx, webauthn.AddVirtualAuthenticator, webauthn.AddVirtualAuthenticatorParams{Options: &webauthn.VirtualAuthenticatorOptions{
-			Protocol: webauthn.AuthenticatorProtocolCtap2, Transport: webauthn.AuthenticatorTransportUsb, AutomaticPresenceSimulation: true,
-		}})
+		_, err := chromedp.Call(ctx, webauthn.AddVirtualAuthenticator,
+			webauthn.AddVirtualAuthenticatorParams{Options: &key})
 		return err
 	}))
 }

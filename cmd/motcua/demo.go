@@ -85,7 +85,8 @@ func printProvince(w io.Writer, d *province.Demo, took time.Duration) {
 		trial.PIN, d.RootsFolder())
 	fmt.Fprintf(w, "\nWhat applicants are told by e-mail and SMS comes here, and goes no further: %s\n", d.LetterFolder())
 	fmt.Fprintf(w, "The summaries of fee receipts come to a mock of the tax office: %s\n", d.TaxFolder())
-	fmt.Fprintf(w, "A mock of the National Portal and a bank, with a switch for an outage: %s\n", d.Nation.URL)
+	fmt.Fprintf(w, "The province's one address leads to an office that runs: %s\n", d.Address)
+	fmt.Fprintf(w, "A mock of the National Portal, VNeID and a bank, with a switch for an outage: %s\n", d.Nation.URL)
 	fmt.Fprint(w, "\nFrom another terminal:\n  motcua demo status\n  motcua demo cut dien-an      # then submit, accept, forward: both sides go on\n  motcua demo heal dien-an     # what waited arrives, once\n  motcua demo stop dir-1       # a directory server dies; nobody notices\nStop everything with Ctrl-C.\n")
 }
 

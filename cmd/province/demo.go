@@ -50,6 +50,7 @@ type Demo struct {
 	// Accounts are those made at the founding, with their passwords; empty when the demo resumes.
 	Accounts []Login
 	Nation   *Nation
+	Address  string // of the province: it leads to an office that runs
 
 	dir       string
 	temporary bool
@@ -129,7 +130,7 @@ func (d *Demo) start(ctx context.Context, o Options) error {
 	if err := d.startAll(d.officeNames()); err != nil {
 		return err
 	}
-	if err := cmp.Or(d.openTaxOffice(ctx), d.joinNation(ctx)); err != nil {
+	if err := cmp.Or(d.openTaxOffice(ctx), d.joinNation(ctx), d.openEntrance(ctx)); err != nil {
 		return err
 	}
 	if !fresh {

@@ -175,6 +175,7 @@ func (f *founder) accounts(ctx context.Context) ([]server.AccountRequest, error)
 		for i, r := range demoRoles {
 			a := directory.Account{
 				ID: NewAccountID(), Login: r.prefix + o.Slug, Kind: directory.Staff, Name: demoName(2*n + r.name),
+				Identity: staffIdentity(n, i),
 			}
 			for _, role := range r.roles {
 				a.Grants = append(a.Grants, directory.Grant{Office: o.Code, Role: role})
@@ -187,8 +188,8 @@ func (f *founder) accounts(ctx context.Context) ([]server.AccountRequest, error)
 		}
 	}
 	out = append(out, server.AccountRequest{Account: directory.Account{
-		ID: NewAccountID(), Login: "congdan", Kind: directory.Citizen, Name: "Trần Thị Bích Ngọc",
-		Identity: "056190000123", Phone: "0905000123", Email: "bich.ngoc@demo.invalid", Address: "Thôn An Ninh, xã Diên An",
+		ID: NewAccountID(), Login: "congdan", Kind: directory.Citizen, Name: citizenName,
+		Identity: citizenIdentity, Phone: "0905000123", Email: "bich.ngoc@demo.invalid", Address: "Thôn An Ninh, xã Diên An",
 	}})
 	f.logins = append(f.logins, Login{Login: "congdan", Who: "người dân (citizen), or register your own"})
 	turns := make(chan struct{}, 2) // Passwords refuses when too many wait for it

@@ -49,9 +49,13 @@ func (h *signInPages) signIn(c *call) error {
 // show offers every way of signing in that this office has.
 func (h *signInPages) show(c *call, login, next string, faults ...page.Problem) error {
 	c.path = strings.TrimPrefix(page.Entrance{Lang: c.l, Next: next}.To(signInPath(c)), c.base())
+	fields := page.SignInFields(c.l, login)
+	if c.door == page.Desk {
+		fields[0].Hint = "" // it speaks of tax codes and passports
+	}
 	return c.show(page.SignIn{
 		Form: page.Form{Once: newOnce(), Problems: faults}, Next: next, Key: h.passkeys.ask(c, next),
-		Fields: page.Beside(page.SignInFields(c.l, login), faults), National: h.national.entrance(c).National,
+		Fields: page.Beside(fields, faults), National: h.national.entrance(c).National,
 	})
 }
 

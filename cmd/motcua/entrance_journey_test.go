@@ -1,0 +1,102 @@
+package main
+
+import (
+	"context"
+	"fmt"
+	"net/http"
+	"net/http/httptest"
+	"path/filepath"
+	"regexp"
+	"strings"
+	"testing"
+
+	"github.com/chromedp/cdproto/network"
+	"github.com/chromedp/cdproto/webauthn"
+	"github.com/chromedp/chromedp"
+
+	"motcua/cmd/admin"
+	"motcua/directory"
+	"motcua/directory/server"
+	"motcua/node/front"
+)
+
+// TestTheWaysInInABrowser shows what only a browser can: that its rules on cookies, redirects and keys let people pass.
+func TestTheWaysInInABrowser(t *testing.T) {
+	if testing.Short() {
+		t.Skip("NOT TESTED in short mode: signing in in a browser")
+	}
+	b, dir := newBrowser(t), shortTemp(t)
+	j := &journey{t: t, demo: startProvince(t, dir)}
+	door := strings.Replace(j.demo.Address, "127.0.0.1", "localhost", 1) // a host with cookies of its own
+	tool, err := admin.NewClient(filepath.Join(dir, "dir-1"))
+	noError(t, err)
+	noError(t, tool.Post(t.Context(), "/publish", server.Publication{
+		Annexes: []directory.Annex{{Name: front.Annex, Body: []byte(`{"address": "` + door + `"}`)}},
+	}, nil))
+	byPasskey(j, b.person())
+	intoATool(j, b.person())
+	byTheNationAndTheDoor(j, b.person(), door)
+}
+
+func byPasskey(j *journey, b *browser) {
+	b.open(j.local("/vi/account"))
+	b.fill("số điện thoại", "0905 000 123")
+	b.fill("Mật khẩu", j.password("congdan"))
+	b.press("Đăng nhập")
+	j.plugIn(b, webauthn.VirtualAuthenticatorOptions{HasResidentKey: true, HasUserVerification: true, IsUserVerified: true})
+	b.press("Thêm khóa truy cập")
+	b.press("Thêm khóa truy cập")
+	b.sees("Đã thêm khóa truy cập")
+	b.press("Đăng xuất")
+	b.open(strings.Replace(j.demo.Plan.Offices[1].Portal(), "127.0.0.1", "localhost", 1) + "/vi/account")
+	b.press("Đăng nhập bằng khóa truy cập")
+	b.sees("056190000123")
+	b.open(j.local("/vi/account"))
+	b.open(b.eval(`document.querySelector('a[href*="/passkeys/"]').href`))
+	b.press("Gỡ khóa truy cập")
+	b.press("Đăng xuất")
+	b.open(j.local("/vi/account"))
+	b.press("Đăng nhập bằng khóa truy cập")
+	b.sees("không mở được tài khoản nào")
+}
+
+func intoATool(j *journey, b *browser) {
+	tool := httptest.NewServer(http.HandlerFunc(func(w http.ResponseWriter, r *http.Request) {
+		fmt.Fprintf(w, `<html><p id="tool">has a code: %t`, r.URL.Query().Has("code"))
+	}))
+	defer tool.Close()
+	b.open(j.url(commune, "/vi/desk/tools"))
+	b.press("Đăng nhập bằng VNeID")
+	b.press("quantri.dien-an")
+	b.fill("Tên phần mềm", "Văn bản")
+	b.fill("Địa chỉ quay lại", tool.URL)
+	b.press("Thêm phần mềm")
+	id := regexp.MustCompile(`client_id\s+(\w+)`).FindStringSubmatch(b.text())[1]
+	b.press("Đăng xuất")
+	b.open(j.url(commune, "/oidc/authorize?response_type=code&scope=openid&client_id="+id+"&redirect_uri="+tool.URL))
+	b.fill("Tên đăng nhập", "mc.dien-an")
+	b.fill("Mật khẩu", j.password("mc.dien-an"))
+	b.press("Đăng nhập")
+	b.do("reach the tool", chromedp.WaitVisible(chromedp.CSS("#tool")))
+	b.sees("has a code: true")
+}
+
+func byTheNationAndTheDoor(j *journey, b *browser, door string) {
+	b.open(door + "/vi/account")
+	b.press("Đăng nhập bằng VNeID")
+	b.press("congdan")
+	b.fill("Mật khẩu", j.password("congdan"))
+	b.press("Đăng nhập")
+	b.sees("Đã xác thực bằng VNeID")
+	b.do("forget the offices' cookie", chromedp.Func(func(ctx context.Context, _ *chromedp.Target) error {
+		_, err := chromedp.Call(ctx, network.DeleteCookies,
+			network.DeleteCookiesParams{Name: "motcua-citizen", Domain: "127.0.0.1"})
+		return err
+	}))
+	j.order("stop", "trung-tam")
+	b.open(door + "/vi/")
+	b.sees("Trần Thị Bích Ngọc", "Tư pháp")
+	b.press("Đăng xuất")
+	b.open(j.url(commune, "/vi/account"))
+	b.sees("Quên mật khẩu")
+}

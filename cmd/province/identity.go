@@ -1,0 +1,82 @@
+package province
+
+import (
+	"context"
+	"fmt"
+	"log/slog"
+	"net"
+	"net/netip"
+	"time"
+
+	"motcua/cmd/admin"
+	"motcua/node/front"
+	"motcua/node/openid"
+	"motcua/node/openid/mock"
+	"motcua/node/server"
+)
+
+// The citizen of the demo.
+const (
+	citizenIdentity = "056190000123"
+	citizenName     = "Trần Thị Bích Ngọc"
+)
+
+// staffIdentity is the number of the officer with a role at an office, both by their places in the demo's lists.
+func staffIdentity(office, role int) string { return fmt.Sprintf("056080900%02d%d", office, role) }
+
+// demoPeople are those whom the mock of the national identity offers.
+func demoPeople() []mock.Person {
+	out := []mock.Person{{Identity: citizenIdentity, Name: citizenName, Note: "congdan"}}
+	for n, o := range demoOffices {
+		for i, r := range demoRoles {
+			name := demoName(2*n + r.name)
+			out = append(out, mock.Person{Identity: staffIdentity(n, i), Name: name, Note: r.prefix + o.slug})
+		}
+	}
+	return out
+}
+
+// Identity is how a node signs people in by this mock.
+func (n *Nation) Identity() openid.Service {
+	return openid.Service{
+		Issuer: n.URL + "/identity", Client: mock.Client, Secret: n.SecretFile, Levels: []string{mock.Level},
+	}
+}
+
+func (n *Nation) mountIdentity(secret string) error {
+	h, err := mock.New(n.Identity().Issuer, secret, demoPeople())
+	if err == nil {
+		n.Mount("/identity/", h)
+	}
+	return err
+}
+
+// openEntrance connects every office to the national identity, and opens the province's one address: two ports before
+// the first office's, or on any if that is taken. The demo's sites share a host, and with it the citizen's session.
+func (d *Demo) openEntrance(ctx context.Context) error {
+	var portals []string
+	for _, o := range d.Plan.Offices {
+		portals = append(portals, o.Portal())
+	}
+	door, err := front.NewDoor(portals, time.Now, slog.New(slog.DiscardHandler))
+	if err != nil {
+		return err
+	}
+	first, _ := netip.ParseAddrPort(d.Plan.Offices[0].Addr)
+	l, err := net.Listen("tcp", address(int(first.Port())-2))
+	if err != nil {
+		l, err = net.Listen("tcp", address(0))
+	}
+	if err != nil {
+		return fmt.Errorf("address of the demo: %w", err)
+	}
+	d.Address, d.letterbox = "http://"+l.Addr().String(), append(d.letterbox, l)
+	go door.Serve(l) // it ends with its listener
+	return each(d.officeNames(), func(office string) error {
+		tool, err := admin.NewClient(d.folder(office))
+		if err != nil {
+			return err
+		}
+		return tool.Post(ctx, "/identity", server.IdentityChange{Service: new(d.Nation.Identity())}, nil)
+	})
+}
