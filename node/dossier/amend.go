@@ -114,10 +114,12 @@ func (s State) amend(e Signed, ref string, instead []Attachment) (State, error) 
 	return s.issued(e, s.Issues[i].Step, instead), nil
 }
 
-func (s State) corrected(e Signed, b Corrected) (State, error) { return s.amend(e, b.Ref, b.Results) }
-func (s State) recalled(e Signed, b Recalled) (State, error)   { return s.amend(e, b.Ref, nil) }
+func foldCorrected(s State, e Signed, b Corrected) (State, error) {
+	return s.amend(e, b.Ref, b.Results)
+}
+func foldRecalled(s State, e Signed, b Recalled) (State, error) { return s.amend(e, b.Ref, nil) }
 
-func (s State) amendmentNoted(_ Signed, b AmendmentNoted) (State, error) {
+func foldAmendmentNoted(s State, _ Signed, b AmendmentNoted) (State, error) {
 	if !slices.ContainsFunc(s.Children, func(c Child) bool { return c.ID == b.Child && c.Noted }) {
 		return s, fmt.Errorf("no such child has reported: %w", ErrChain)
 	}

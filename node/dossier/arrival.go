@@ -65,7 +65,7 @@ func ReceiveOnArrival(root State, a Act, due int64) (Event, error) {
 	return a.event(State{Chain: c.ID}, act.Received, body)
 }
 
-func (s State) arrived(e Signed, b Arrived) (State, error) {
+func foldArrived(s State, e Signed, b Arrived) (State, error) {
 	if _, open := s.Open(); !open || !s.OnItsWay() {
 		return s, fmt.Errorf("only a dossier that is on its way arrives: %w", ErrChain)
 	}

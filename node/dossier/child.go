@@ -125,7 +125,7 @@ func addChild(s State, e Signed, c Child) (State, error) {
 	return s, nil
 }
 
-func (s State) requested(e Signed, b Requested) (State, error) {
+func foldRequested(s State, e Signed, b Requested) (State, error) {
 	if s.IsChild && !s.Nests {
 		return s, fmt.Errorf("a child passes steps on only if it was asked to: %w", ErrChain)
 	}
@@ -138,7 +138,7 @@ func (s State) requested(e Signed, b Requested) (State, error) {
 	})
 }
 
-func (s State) noted(e Signed, b Noted) (State, error) {
+func foldNoted(s State, e Signed, b Noted) (State, error) {
 	if b.CalledOff != 0 {
 		return foldNotedOff(s, e, b)
 	}

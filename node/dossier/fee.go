@@ -291,17 +291,17 @@ func (s State) charges() error {
 	return nil
 }
 
-func (s State) charged(_ Signed, b Charged) (State, error) {
+func foldCharged(s State, _ Signed, b Charged) (State, error) {
 	s.Bill.Charged, s.Bill.Said = b, true
 	return s, s.charges()
 }
 
-func (s State) paid(e Signed, b Paid) (State, error) {
+func foldPaid(s State, e Signed, b Paid) (State, error) {
 	s.Bill.Payments = append(slices.Clip(s.Bill.Payments), Payment{Paid: b, ID: e.ID(), At: e.Event.At, Office: e.Event.Office})
 	return s, s.charges()
 }
 
-func (s State) refunded(e Signed, b Refunded) (State, error) {
+func foldRefunded(s State, e Signed, b Refunded) (State, error) {
 	i := s.standing(b.Payment)
 	if i < 0 {
 		return s, fmt.Errorf("no such payment stands: %w", ErrChain)

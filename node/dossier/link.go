@@ -27,7 +27,7 @@ func (b Linked) Validate() error {
 
 func (b Linked) facts() Facts { return Facts{To: b.SeenAt} }
 
-func (s State) linked(_ Signed, b Linked) (State, error) {
+func foldLinked(s State, _ Signed, b Linked) (State, error) {
 	claimed := b.Guest.IsGuest() && b.Guest == s.Submission.Applicant.Account
 	if s.Submission.Intake == nil && !claimed {
 		return s, fmt.Errorf("a dossier that was filed online stays in its account: %w", ErrChain)

@@ -113,7 +113,7 @@ func (s State) ValidScans() []Scan {
 	return slices.DeleteFunc(slices.Clone(s.Scans), func(v Scan) bool { return v.Struck })
 }
 
-func (s State) scanned(e Signed, b Scanned) (State, error) {
+func foldScanned(s State, e Signed, b Scanned) (State, error) {
 	if s.Code == "" || len(s.Scans) >= MaxScans {
 		return s, fmt.Errorf("only an accepted root chain has scans, at most %d: %w", MaxScans, ErrChain)
 	}
@@ -122,7 +122,7 @@ func (s State) scanned(e Signed, b Scanned) (State, error) {
 	return s, nil
 }
 
-func (s State) struck(_ Signed, b Struck) (State, error) {
+func foldStruck(s State, _ Signed, b Struck) (State, error) {
 	i := slices.IndexFunc(s.Scans, func(v Scan) bool { return v.ID == b.Scan && !v.Struck })
 	if i < 0 {
 		return s, fmt.Errorf("no such scan stands: %w", ErrChain)

@@ -56,7 +56,7 @@ func doneAtOnce(t *attempt) *Rule {
 	}}
 }
 
-func (s State) served(e Signed, _ Served) (State, error) {
+func foldServed(s State, e Signed, _ Served) (State, error) {
 	if !s.atCounter() {
 		return s, fmt.Errorf("only what was received at this counter ends there: %w", ErrChain)
 	}

@@ -236,7 +236,7 @@ func (s State) take(e Signed, r record.Record) (State, error) {
 	return s, nil
 }
 
-func (s State) accepted(e Signed, b Accepted) (State, error) {
+func foldAccepted(s State, e Signed, b Accepted) (State, error) {
 	c, err := ParseCode(b.Code)
 	if err != nil || string(c.Office) != e.Event.Office || c.String() != b.Code {
 		return s, fmt.Errorf("code %q is not the office's: %w", b.Code, ErrChain)
@@ -248,17 +248,17 @@ func (s State) accepted(e Signed, b Accepted) (State, error) {
 	return s, err
 }
 
-func (s State) submitted(e Signed, b Submitted) (State, error) {
+func foldSubmitted(s State, e Signed, b Submitted) (State, error) {
 	s.Status = StatusSubmitted
 	return s.take(e, b.Submission)
 }
 
-func (s State) refused(e Signed, b Refused) (State, error) {
+func foldRefused(s State, e Signed, b Refused) (State, error) {
 	s.Reason, s.Status, s.Pause = b.Reason, StatusRefused, Pause{}
 	return s.take(e, b.Submission)
 }
 
-func (s State) received(_ Signed, b Received) (State, error) {
+func foldReceived(s State, _ Signed, b Received) (State, error) {
 	s.IsChild, s.Root, s.Request, s.Due = true, b.Root, b.Request, b.Due
 	s.First, s.Last, s.Procedure, s.ProcVersion = b.First, b.Last, b.Procedure, b.ProcVersion
 	s.Asker, s.Nests, s.Question = cmp.Or(b.Asker, b.Root), b.Nests, b.Question
@@ -266,13 +266,13 @@ func (s State) received(_ Signed, b Received) (State, error) {
 	return s, nil
 }
 
-func (s State) stepDone(e Signed, b StepDone) (State, error) {
+func foldStepDone(s State, e Signed, b StepDone) (State, error) {
 	s.Done, s.DoneAt, s.Status = b.Step, e.Event.At, StatusProcessing
 	s.Steps = append(slices.Clip(s.Steps), Finished{Step: b.Step, Kind: act.StepDone})
 	return s, s.free()
 }
 
-func (s State) decided(e Signed, b Decided) (State, error) {
+func foldDecided(s State, e Signed, b Decided) (State, error) {
 	s.DecidedAt, s.DoneAt = e.Event.At, e.Event.At
 	s.Done, s.Status, s.Outcome, s.Reason = b.Step, StatusDecided, b.Outcome, b.Reason
 	s = s.issued(e, b.Step, b.Results)
@@ -280,7 +280,7 @@ func (s State) decided(e Signed, b Decided) (State, error) {
 	return s, s.free()
 }
 
-func (s State) reported(_ Signed, _ Reported) (State, error) {
+func foldReported(s State, _ Signed, _ Reported) (State, error) {
 	if !s.IsChild {
 		return s, fmt.Errorf("only a child reports: %w", ErrChain)
 	}
@@ -288,7 +288,7 @@ func (s State) reported(_ Signed, _ Reported) (State, error) {
 	return s, allAnswered(s)
 }
 
-func (s State) returned(_ Signed, b Returned) (State, error) {
+func foldReturned(s State, _ Signed, b Returned) (State, error) {
 	if s.IsChild {
 		return s, fmt.Errorf("only the root office returns a result: %w", ErrChain)
 	}
@@ -299,7 +299,7 @@ func (s State) returned(_ Signed, b Returned) (State, error) {
 	return s, allAnswered(s)
 }
 
-func (s State) handedOver(_ Signed, b HandedOver) (State, error) {
+func foldHandedOver(s State, _ Signed, b HandedOver) (State, error) {
 	if b.To == s.Office {
 		return s, fmt.Errorf("handed over to the office that has it: %w", ErrChain)
 	}
@@ -307,7 +307,7 @@ func (s State) handedOver(_ Signed, b HandedOver) (State, error) {
 	return s, nil
 }
 
-func (s State) taken(e Signed, b Taken) (State, error) {
+func foldTaken(s State, e Signed, b Taken) (State, error) {
 	if b.From != s.Office {
 		return s, fmt.Errorf("taken from %q, the chain is %q's: %w", b.From, s.Office, ErrChain)
 	}

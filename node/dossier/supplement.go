@@ -315,7 +315,7 @@ func (s State) replied(v Reply) error {
 	return nil
 }
 
-func (s State) asked(e Signed, b Asked) (State, error) {
+func foldAsked(s State, e Signed, b Asked) (State, error) {
 	if s.IsChild || s.Paused() {
 		return s, fmt.Errorf("only the root office asks the applicant, one thing after the other: %w", ErrChain)
 	}
@@ -327,7 +327,7 @@ func (s State) asked(e Signed, b Asked) (State, error) {
 	return s, s.free()
 }
 
-func (s State) supplemented(e Signed, b Supplemented) (State, error) {
+func foldSupplemented(s State, e Signed, b Supplemented) (State, error) {
 	v, err := ReadReply(b.Reply)
 	if err != nil {
 		return s, err
@@ -362,7 +362,7 @@ func (s State) goesOn(at int64) State {
 	return s
 }
 
-func (s State) extended(e Signed, b Extended) (State, error) {
+func foldExtended(s State, e Signed, b Extended) (State, error) {
 	if s.IsChild || s.Status == StatusSubmitted || s.Paused() || s.Extended || b.Due <= s.Due {
 		return s, fmt.Errorf("the due date of a dossier is put off once, by its root office: %w", ErrChain)
 	}
@@ -370,7 +370,7 @@ func (s State) extended(e Signed, b Extended) (State, error) {
 	return s, nil
 }
 
-func (s State) stopped(e Signed, b Stopped) (State, error) {
+func foldStopped(s State, e Signed, b Stopped) (State, error) {
 	if s.IsChild || b.Cause == Unanswered && !s.Paused() && !s.Stopping.Waits() {
 		return s, fmt.Errorf("only a dossier that waits for its applicant ends for want of a reply: %w", ErrChain)
 	}
@@ -382,7 +382,7 @@ func (s State) stopped(e Signed, b Stopped) (State, error) {
 	return dropQuestions(s, e.Event.At), s.free()
 }
 
-func (s State) sentBack(_ Signed, b SentBack) (State, error) {
+func foldSentBack(s State, _ Signed, b SentBack) (State, error) {
 	if !s.IsChild {
 		return s, fmt.Errorf("only a child is sent back: %w", ErrChain)
 	}
