@@ -253,7 +253,7 @@ var table = []Entry{
 	{Kind: StopDeclined, Event: "stop_declined", Place: InProgress, ByNode: true},
 	{
 		Kind: CalledOff, Event: "called_off", Place: InProgress, ByNode: true,
-		Needs: []Need{IsChild, Stoppable, NotStopping},
+		Needs: []Need{IsChild, NotStopping},
 	},
 	{
 		Kind: Reopened, Event: "reopened", Name: "reopen", On: Root, Group: Aside, Place: BeyondEnd,

@@ -101,7 +101,7 @@ type Case struct {
 	Entries []Entry `cbor:"2,keyasint"` // the first is of File
 }
 
-// maxEntries is the length from which a case can only be brought to its end.
+// maxEntries is the length from which a case can only be passed on, or brought to its end.
 const maxEntries = 20
 
 // Last is the last entry of one of some acts; its Act is "" if there is none.
@@ -150,7 +150,9 @@ func (c Case) Takes(a Act) bool {
 	switch a {
 	case Like, Dislike:
 		return c.End().Act == Answer && c.Last(Like, Dislike).Act == ""
-	case Add, AskMore, PassOn:
+	case PassOn: // however much the sender has added
+		return c.Open() && len(c.Entries) < 2*maxEntries
+	case Add, AskMore:
 		return c.Open() && len(c.Entries) < maxEntries
 	case Withdraw:
 		return c.Open()

@@ -162,3 +162,11 @@ func FuzzParseCode(f *testing.F) {
 		}
 	})
 }
+
+func TestAFullCaseIsStillPassedOn(t *testing.T) {
+	s := send(officetest.NewProvince(t), complaint.Feedback)
+	for s.seenAt(commune).Takes(complaint.AskMore) {
+		must(t, s.do(commune, complaint.AskMore))
+	}
+	must(t, s.do(commune, complaint.PassOn))
+}

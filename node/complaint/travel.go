@@ -52,7 +52,7 @@ func (r *Register) Find(ctx context.Context, typed string) (c Case, fresh bool, 
 		return c, false, err
 	}
 	for at = cmp.Or(c.Holder(), at); at != string(r.Code); at = c.Holder() {
-		later, fault := peer.Call[Case](ctx, r.Asker, at, ShowTopic, code)
+		later, fault := peer.Call[Case](ctx, r.Asker, r.Routes.Addressee(at), ShowTopic, code)
 		switch _, known := r.Directory.Office(directory.OfficeCode(at)); {
 		case err != nil && fault != nil && known && directory.CodeOf(fault) != directory.NotFound:
 			return c, false, directory.Errorf("complaint", directory.NoLeader, "office %s cannot be reached now", at)

@@ -32,7 +32,7 @@ type Issue struct {
 	Step    string // that decided
 	Files   []Attachment
 	Amended Amendment
-	Undone  bool // its decision was taken back, so no correction brings it back
+	Undone  bool // its decision was taken back or is made again, so no correction brings it back
 }
 
 // Amendment says since when a result does not hold. It is zero for one that does.
@@ -120,9 +120,12 @@ func foldCorrected(s State, e Signed, b Corrected) (State, error) {
 func foldRecalled(s State, e Signed, b Recalled) (State, error) { return s.amend(e, b.Ref, nil) }
 
 func foldAmendmentNoted(s State, _ Signed, b AmendmentNoted) (State, error) {
-	if !slices.ContainsFunc(s.Children, func(c Child) bool { return c.ID == b.Child && c.Noted }) {
+	i := childIndex(s, b.Child)
+	if i < 0 || !s.Children[i].Noted {
 		return s, fmt.Errorf("no such child has reported: %w", ErrChain)
 	}
+	s.Children = slices.Clone(s.Children)
+	s.Children[i].Amendment = b.Head
 	return s, nil
 }
 

@@ -170,7 +170,7 @@ func (b Received) Validate() error {
 	if b.Root.IsZero() || b.Request.IsZero() || b.Due <= 0 || b.Procedure == "" || len(b.Procedure) > 64 || b.ProcVersion == 0 {
 		return errors.New("no request, due date or procedure")
 	}
-	return errors.Join(validStep(b.First, b.Last), validText("question", b.Question, false))
+	return errors.Join(validStep(b.First, b.Last), validStep(b.Granted...), validText("question", b.Question, false))
 }
 
 // Validate checks form and bounds.
@@ -195,7 +195,7 @@ func (b Noted) Validate() error {
 	if b.Outcome > Rejected {
 		return newer("outcome", b.Outcome)
 	}
-	if len(b.Wants) == 0 && b.Done != "" || len(b.Done) > 40 {
+	if len(b.Wants) == 0 && b.CalledOff == 0 && b.Done != "" || len(b.Done) > 40 {
 		return errors.New("a step that a child which was not sent back has come to")
 	}
 	return errors.Join(validWants(b.Wants), b.Opinion.validIfGiven())

@@ -31,6 +31,8 @@ type Child struct {
 	Nests    bool   // it asks other offices for some of the steps
 	Question string // of a consultation
 	Silence  string // the legal basis by which no answer is consent
+	// Granted are the steps whose partial results earlier requests have given. They are not done a second time.
+	Granted []string
 
 	Progress Progress // what it has told before its report
 	Heard    uint64   // the length of its chain when it did
@@ -45,6 +47,9 @@ type Child struct {
 	Unfinished bool   // it was sent back or called off
 	Done       string // the last step that it had done by then
 	Void       bool   // the dossier was reopened, and its steps are done again
+
+	Repeated  []string      // the steps that are done again since: what it has given for them does not count
+	Amendment digest.Digest // head of the child chain at the last [AmendmentNoted]
 }
 
 // Consults tells whether the office is asked for an opinion, and not for steps.
@@ -135,13 +140,11 @@ func foldRequested(s State, e Signed, b Requested) (State, error) {
 	}
 	return addChild(s, e, Child{
 		ID: b.Child, To: b.To, First: b.First, Last: b.Last, Due: b.Due, Parallel: b.Parallel, Nests: b.Nests,
+		Granted: slices.Concat(s.Granted, readyBelow(s)),
 	})
 }
 
 func foldNoted(s State, e Signed, b Noted) (State, error) {
-	if b.CalledOff != 0 {
-		return foldNotedOff(s, e, b)
-	}
 	i := childIndex(s, b.Child)
 	if i < 0 || s.Children[i].Noted {
 		return s, fmt.Errorf("no such request is open: %w", ErrChain)
@@ -152,7 +155,10 @@ func foldNoted(s State, e Signed, b Noted) (State, error) {
 	if c.Consults() {
 		return s, nil
 	}
-	c.Unfinished, c.Done = len(b.Wants) > 0, b.Done
+	c.Unfinished, c.Done = len(b.Wants) > 0 || b.CalledOff != 0, b.Done
+	if b.CalledOff != 0 {
+		s.Stopping.PartEnded = s.Stopping.Waits()
+	}
 	s.Wished, s.Status, s.DoneAt = slices.Concat(s.Wished, b.Wants), StatusProcessing, e.Event.At
 	switch {
 	case c.Parallel: // see Plan.marks

@@ -24,7 +24,7 @@ const (
 // marks has the mark of each step, by its index. Serial says whether requests that move the cursor count when they
 // are closed.
 func (p Plan) marks(s State, serial bool) map[int]mark {
-	if len(s.Children)+len(s.Referrals) == 0 {
+	if len(s.Children)+len(s.Referrals)+len(s.Granted) == 0 {
 		return nil
 	}
 	out := map[int]mark{}
@@ -51,6 +51,11 @@ func (p Plan) marks(s State, serial bool) map[int]mark {
 	for _, f := range s.Steps { // after a merger, an office does itself what came back undone
 		if i := p.index(f.Step); out[i] == undone {
 			delete(out, i)
+		}
+	}
+	for _, step := range s.Granted {
+		if i := p.index(step); out[i] != away {
+			out[i] = answered
 		}
 	}
 	return out
@@ -163,7 +168,7 @@ func (p Plan) reached(child State) (step string) {
 func (p Plan) standsApart(s State, step string) bool {
 	others := slices.ContainsFunc(Pending(s), func(c Child) bool { return !c.Consults() && c.Last != step }) ||
 		slices.ContainsFunc(s.Referrals, func(r Referral) bool { return r.Open() && r.Step != "" && r.Step != step })
-	return p.Course.Step(step).Result.VI != "" && (s.Outcome == Approved || others)
+	return p.Course.Step(step).Result.VI != "" && (s.Outcome == Approved || len(s.Granted) > 0 || others)
 }
 
 // passed is the last step that a chain has done, or has had done; -1 for none.
@@ -177,21 +182,16 @@ func (p Plan) passed(s State) int {
 	return last
 }
 
-// markedFrom are the steps from i on that moving the cursor back does not undo.
-func (p Plan) markedFrom(s State, i int) (steps []string) {
-	for marks := p.marks(s, false); i >= 0 && i < len(p.Procedure.Route); i++ {
-		if id := p.Procedure.Route[i].ID; marks[i] != unasked || s.PartsReturned[id] != 0 {
-			steps = append(steps, id)
-		}
-	}
-	return steps
-}
-
-// withoutMarks has steps be asked for, and their results handed out, again.
-func withoutMarks(s State, steps []string) State {
+// repeating has steps be asked for, and their results given and handed out, again.
+func repeating(s State, steps []string) State {
 	s.Children, s.Referrals = slices.Clone(s.Children), slices.Clone(s.Referrals)
 	for i, c := range s.Children {
-		s.Children[i].Void = c.Void || c.Noted && slices.Contains(steps, c.Last)
+		s.Children[i].Void = c.Void || c.Noted && !c.Consults() && slices.Contains(steps, c.Last)
+		s.Children[i].Repeated = slices.Concat(c.Repeated, steps)
+	}
+	s.Issues = slices.Clone(s.Issues)
+	for i, is := range s.Issues {
+		s.Issues[i].Undone = is.Undone || slices.Contains(steps, is.Step)
 	}
 	for i, r := range s.Referrals {
 		s.Referrals[i].Void = r.Void || !r.Open() && slices.Contains(steps, r.Step)

@@ -20,7 +20,7 @@ func init() {
 	one, two := digest.Of([]byte("1")), digest.Of([]byte("2"))
 	files := []Attachment{{Blob: one, Plain: two, Size: 3, Sealed: 40, Name: "cv.pdf", Key: make([]byte, 32)}}
 	opinion, letter := Opinion{Objects, "Vượt chỉ giới", "12/CV"}, Letter{"Công an xã", "police", "Xác minh", 9, "Luật"}
-	progress := Progress{"H32.03", []Duty{{one, "Thuế", 1, 2, 3, 4}}, []string{"birth"}}
+	progress := Progress{"H32.03", []Duty{{one, "Thuế", 1, 2, 3, 4}}, []string{"birth"}, 0}
 	sampleBodies[act.Consulted] = Consulted{one, "H32.05", "check", "Có phù hợp?", 9, "Luật"}
 	sampleBodies[act.Opined] = Opined{opinion, files}
 	sampleBodies[act.Referred], sampleBodies[act.DutyAsked] = letter, letter

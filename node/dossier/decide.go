@@ -3,6 +3,7 @@ package dossier
 import (
 	"cmp"
 	"fmt"
+	"slices"
 	"strings"
 
 	"motcua/crypto/digest"
@@ -200,7 +201,7 @@ func Note(asker, child State, pl Plan, a Act) (Event, error) {
 	}
 	in := Noted{Child: c.ID, Head: child.End, Outcome: child.Outcome, Wants: child.Wished, Opinion: child.Opinion}
 	in.CalledOff, in.Apart = child.Cause, c.Parallel && in.Outcome == Rejected && pl.standsApart(asker, c.Last)
-	if len(in.Wants) > 0 {
+	if len(in.Wants) > 0 || in.CalledOff != 0 {
 		in.Done = pl.reached(child)
 	}
 	return a.event(asker, act.Noted, in)
@@ -212,7 +213,7 @@ func answers(asker State, c Child, child State) *Rule {
 	case child.Chain != c.ID || child.Root != RootOf(asker) || child.Request != c.Request:
 		return rule(RuleNoRequest)
 	case child.Origin != c.To || child.First != c.First || child.Last != c.Last,
-		child.Nests != c.Nests || child.Question != c.Question:
+		child.Nests != c.Nests || child.Question != c.Question || !slices.Equal(child.Granted, c.Granted):
 		return rule(RuleAddressee)
 	case child.Procedure != asker.Procedure || child.ProcVersion != asker.ProcVersion:
 		return rule(RuleProcedure)

@@ -202,6 +202,7 @@ type Received struct {
 	Asker    digest.Digest `cbor:"110,keyasint,omitzero"` // the chain with the request, if that is not the root
 	Nests    bool          `cbor:"111,keyasint,omitempty"`
 	Question string        `cbor:"112,keyasint,omitempty"` // of a consultation
+	Granted  []string      `cbor:"230,keyasint,omitempty"` // as in [Child]
 }
 
 // Outcome of a decision. Append only.
@@ -232,7 +233,8 @@ type Noted struct {
 	Head  digest.Digest `cbor:"2,keyasint"` // ID of the child's last event
 	// Outcome is that of the child's last decision, 0 if it had none to make.
 	Outcome Outcome `cbor:"3,keyasint,omitempty"`
-	// Wants is what a child that was sent back misses, and Done the last step that it had done by then, "" for none.
+	// Wants is what a child that was sent back misses. Done is the last step that it, or one that was called off, had
+	// done by then; "" for none.
 	Wants []Want `cbor:"4,keyasint,omitempty"`
 	Done  string `cbor:"5,keyasint,omitempty"`
 	// CalledOff is why the child ended before its steps were done, where its dossier is being stopped.

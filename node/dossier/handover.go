@@ -70,6 +70,7 @@ func receiving(asker State, child digest.Digest, a Act) (Received, *Rule) {
 	b := Received{
 		Root: RootOf(asker), Request: c.Request, Due: c.Due, First: c.First, Last: c.Last,
 		Procedure: asker.Procedure, ProcVersion: asker.ProcVersion, Nests: c.Nests, Question: c.Question,
+		Granted: c.Granted,
 	}
 	if asker.IsChild {
 		b.Asker = asker.Chain

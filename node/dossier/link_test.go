@@ -11,7 +11,7 @@ func init() { sampleBodies[act.Linked] = Linked{Account: "anh", SeenAt: "H32.223
 
 func TestNoEventMovesAnOnlineDossierToAnotherAccount(t *testing.T) {
 	s := State{Submission: Submission{Applicant: Applicant{Account: "anh"}}}
-	if _, err := s.linked(Signed{}, Linked{Account: "ba"}); !errors.Is(err, ErrChain) {
+	if _, err := foldLinked(s, Signed{}, Linked{Account: "ba"}); !errors.Is(err, ErrChain) {
 		t.Errorf("got %v, want %v", err, ErrChain)
 	}
 }

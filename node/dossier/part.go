@@ -55,10 +55,22 @@ func (p Plan) ready(s State) (steps []string) {
 	return steps
 }
 
+// readyBelow are the steps whose partial results the children of a chain have told it of.
+func readyBelow(s State) (steps []string) {
+	for _, c := range s.Children {
+		for _, step := range c.Progress.Ready {
+			if !slices.Contains(c.Repeated, step) {
+				steps = append(steps, step)
+			}
+		}
+	}
+	return steps
+}
+
 // granted tells whether a step was approved, on a chain or below it, and its result was not recalled.
 func granted(s State, step string) bool {
 	return slices.ContainsFunc(s.Issues, func(is Issue) bool { return is.Step == step && is.Amended.IsZero() }) ||
-		slices.ContainsFunc(s.Children, func(c Child) bool { return slices.Contains(c.Progress.Ready, step) }) ||
+		slices.Contains(readyBelow(s), step) ||
 		slices.ContainsFunc(s.Referrals, func(r Referral) bool {
 			return r.Step == step && !r.Void && r.Answer.Outcome == Approved && len(r.Answer.Files) == 0 // on paper
 		})

@@ -18,11 +18,14 @@ type Progress struct {
 	Holder string   `cbor:"1,keyasint,omitempty"` // the office that the child has passed the dossier on to
 	Duties []Duty   `cbor:"2,keyasint,omitempty"`
 	Ready  []string `cbor:"3,keyasint,omitempty"` // the steps whose partial results are there
+	// Amended counts the results that were corrected or recalled while any is Ready, so that other files are news.
+	Amended uint32 `cbor:"230,keyasint,omitempty"`
 }
 
 // Equal tells whether both say the same.
 func (p Progress) Equal(q Progress) bool {
-	return p.Holder == q.Holder && slices.Equal(p.Duties, q.Duties) && slices.Equal(p.Ready, q.Ready)
+	return p.Holder == q.Holder && slices.Equal(p.Duties, q.Duties) && slices.Equal(p.Ready, q.Ready) &&
+		p.Amended == q.Amended
 }
 
 // Progressed records news of a child: its Progress, or an opinion that comes after it has lapsed.
@@ -68,14 +71,27 @@ func (p Plan) Progress(s State) (out Progress) {
 		out.Holder = c.Holder()
 	}
 	out.Duties, out.Ready = Duties(s), p.ready(s)
+	if len(out.Ready) > 0 {
+		out.Amended = amendments(s)
+	}
 	return out
+}
+
+func amendments(s State) (n uint32) {
+	for _, is := range s.Issues {
+		if !is.Amended.IsZero() {
+			n++
+		}
+	}
+	for _, c := range s.Children {
+		n += c.Progress.Amended
+	}
+	return n
 }
 
 // HasNews tells whether a child is to send its chain to its asker after an event of a kind.
 func (p Plan) HasNews(before, next State, k act.Kind) bool {
-	now := p.Progress(next)
-	amends := k.Amends() || k.Undoes() || k == act.AmendmentNoted
-	return next.Ended() || !now.Equal(p.Progress(before)) || amends && len(now.Ready) > 0
+	return next.Ended() || k == act.AmendmentNoted || !p.Progress(next).Equal(p.Progress(before))
 }
 
 // NoteProgress takes note of what is new in a verified child chain, which need not have ended. It is false where

@@ -25,8 +25,10 @@ type Reopened struct {
 	// From is the first step that is done again, and Done the one before it. Without From it goes on where it ended.
 	From string `cbor:"3,keyasint,omitempty"`
 	Done string `cbor:"4,keyasint,omitempty"`
-	// Again are those of the repeated steps that were done in parallel or outside, or handed out early.
+	// Again are the steps from there on.
 	Again []string `cbor:"110,keyasint,omitempty"`
+	// Approved says that an approval before them stands.
+	Approved bool `cbor:"230,keyasint,omitempty"`
 }
 
 // Validate checks form and bounds.
@@ -34,7 +36,7 @@ func (b Reopened) Validate() error {
 	if b.Due < 0 || b.From == "" && b.Done != "" {
 		return errors.New("no due date or no step")
 	}
-	return errors.Join(validText("reason", b.Reason, true), validNames(b.From, b.Done))
+	return errors.Join(validText("reason", b.Reason, true), validNames(b.From, b.Done), validStep(b.Again...))
 }
 
 func (b Reopened) facts() Facts { return Facts{Note: b.Reason, Due: b.Due, First: b.From} }
@@ -42,20 +44,26 @@ func (b Reopened) facts() Facts { return Facts{Note: b.Reason, Due: b.Due, First
 // Repeatable are the steps from which a dossier can be worked again: those that it has passed.
 func (p Plan) Repeatable(s State) []directory.Step { return p.Procedure.Route[:p.passed(s)+1] }
 
-// Reopen has a dossier go on. Issues are the results of all its chains: those of the steps that are done again must
-// have been recalled, so that no two decisions hold at once.
-func Reopen(s State, pl Plan, a Act, in Reopened, issues []Issue) (Event, error) {
+// Reopen has a dossier go on. Kids are the chains below it, and issues the results of all. Those of the steps that are
+// done again must have been recalled, so that no two decisions hold at once.
+func Reopen(s State, pl Plan, a Act, in Reopened, kids map[digest.Digest][]Signed, issues []Issue) (Event, error) {
 	if r := permit(act.Reopened, s, pl, a); r != nil {
 		return Event{}, r
 	}
 	from := slices.IndexFunc(pl.Repeatable(s), func(st directory.Step) bool { return st.ID == in.From })
 	holds := func(is Issue) bool { return is.Amended.IsZero() && pl.index(is.Step) >= from }
+	skipped := func(step string) bool { return pl.index(step) < from }
 	switch in.Reason, in.Done = strings.TrimSpace(in.Reason), ""; {
 	case in.Reason == "":
 		return Event{}, rule(RuleReason)
 	case from < 0 && (in.From != "" || !s.Ended()):
 		return Event{}, &Rule{RuleReopenStep, directory.Text{
 			VI: "Chọn một bước đã qua để giải quyết lại.", EN: "Choose a step that the dossier has passed.",
+		}}
+	case from >= 0 && slices.ContainsFunc(rejections(s, kids), skipped):
+		return Event{}, &Rule{RuleReopenStep, directory.Text{
+			VI: "Hồ sơ bị từ chối ở một bước trước đó. Chọn bước đã từ chối hoặc bước sớm hơn.",
+			EN: "The dossier was rejected at an earlier step. Choose that step, or one before it.",
 		}}
 	case from >= 0 && slices.ContainsFunc(issues, holds):
 		return Event{}, &Rule{RuleResultHolds, directory.Text{
@@ -65,8 +73,42 @@ func Reopen(s State, pl Plan, a Act, in Reopened, issues []Issue) (Event, error)
 	case from > 0:
 		in.Done = pl.Procedure.Route[from-1].ID
 	}
-	in.Again = pl.markedFrom(s, from)
+	if from >= 0 {
+		in.Approved = pl.approvedBefore(s, from)
+		for _, st := range pl.Procedure.Route[from:] {
+			in.Again = append(in.Again, st.ID)
+		}
+	}
 	return a.event(s, act.Reopened, in)
+}
+
+// rejections are the steps at which a rejected chain was rejected, by its office or by those that it asked.
+func rejections(s State, kids map[digest.Digest][]Signed) (steps []string) {
+	if s.Outcome != Rejected {
+		return nil
+	}
+	if n := len(s.Steps) - 1; n >= 0 && s.Steps[n].Outcome == Rejected && s.Steps[n].Step == s.Done {
+		steps = append(steps, s.Done)
+	}
+	for _, r := range s.Referrals {
+		if !r.Void && r.Answer.Outcome == Rejected && !r.Answer.Apart {
+			steps = append(steps, r.Step)
+		}
+	}
+	for _, c := range s.Children {
+		if !c.Void && c.Outcome == Rejected {
+			kid, _ := Replay(kids[c.ID]) // zero where it is not here
+			steps = append(steps, rejections(kid, kids)...)
+		}
+	}
+	return steps
+}
+
+// approvedBefore tells whether a step before step i was approved. None of them is among the [rejections].
+func (p Plan) approvedBefore(s State, i int) bool {
+	return s.DecidedAt > 0 && slices.ContainsFunc(p.Procedure.Route[:i], func(st directory.Step) bool {
+		return st.Kind == directory.StepDecide
+	})
 }
 
 func workEnded(t *attempt) *Rule {
@@ -79,13 +121,15 @@ func workEnded(t *attempt) *Rule {
 }
 
 // StoodSince is since when the clock of a stopped dossier stands, Unix milliseconds. It is 0 where the office itself
-// stopped it: else stopping and reopening would buy time.
+// stopped it: else stopping and reopening would buy time. It is 0 too while a duty is open, whose end gives back all.
 func StoodSince(s State) int64 {
 	switch n := len(s.Stood); {
 	case s.Cause != Withdrawn && s.Cause != Unanswered && s.Cause != Ordered && s.Cause != Unpaid:
 		return 0
 	case n > 0 && s.Stood[n-1].To == s.EndedAt:
 		return s.Stood[n-1].From
+	case owesDuty(s):
+		return 0
 	}
 	return s.EndedAt
 }
@@ -99,9 +143,11 @@ func foldReopened(s State, e Signed, b Reopened) (State, error) {
 	}
 	if b.From != "" {
 		s.Done, s.DoneAt = b.Done, e.Event.At
-		s = withoutMarks(s, b.Again)
+		s = repeating(s, b.Again)
 	}
-	if b.From != "" || s.Served {
+	if b.Approved {
+		s.Outcome = Approved
+	} else if b.From != "" || s.Served {
 		s.Outcome, s.DecidedAt = 0, 0
 	}
 	if s.Outcome != Rejected {

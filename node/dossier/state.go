@@ -118,6 +118,7 @@ type State struct {
 	Nests    bool          // it asks other offices for some of its steps
 	Question string        // what it is consulted on; it has no steps then
 	Opinion  Opinion       // its answer
+	Granted  []string      // as in [Child]
 
 	// Wished is what an asked office misses: of a child that was sent back, and of its root until the applicant is asked.
 	Wished []Want
@@ -262,7 +263,7 @@ func foldReceived(s State, _ Signed, b Received) (State, error) {
 	s.IsChild, s.Root, s.Request, s.Due = true, b.Root, b.Request, b.Due
 	s.First, s.Last, s.Procedure, s.ProcVersion = b.First, b.Last, b.Procedure, b.ProcVersion
 	s.Asker, s.Nests, s.Question = cmp.Or(b.Asker, b.Root), b.Nests, b.Question
-	s.Status = StatusProcessing
+	s.Status, s.Granted = StatusProcessing, b.Granted
 	return s, nil
 }
 

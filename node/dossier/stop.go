@@ -87,10 +87,20 @@ func ReceiveToCallOff(root State, child digest.Digest, a Act) (Event, error) {
 	return a.event(State{Chain: child}, act.Received, body)
 }
 
-// CallOff ends an undecided child chain because its dossier is being stopped. The node does it by itself.
+// tooLate tells whether a chain goes on in spite of a stop. Any decision bars a withdrawal. The office's own grounds
+// hold as long as a step is left, such as a financial duty after the decision.
+func tooLate(s State, pl Plan, cause Cause) bool {
+	_, left := pl.Next(s)
+	return pl.StatusIn(s) == StatusDone || s.DecidedAt > 0 && (cause == Withdrawn || !left)
+}
+
+// CallOff ends a child chain because its dossier is being stopped. The node does it by itself.
 func CallOff(s State, pl Plan, a Act, cause Cause, reason string) (Event, error) {
 	if r := permit(act.CalledOff, s, pl, a); r != nil {
 		return Event{}, r
+	}
+	if tooLate(s, pl, cause) {
+		return Event{}, rule(RuleConcluded)
 	}
 	return a.stop(s, act.CalledOff, Stopped{Cause: cause, Reason: reason})
 }
@@ -102,13 +112,12 @@ func SettleStop(s State, pl Plan, a Act) (Event, error) {
 		return Event{}, r
 	}
 	p := s.Stopping
-	late := pl.StatusIn(s) == StatusDone || s.DecidedAt > 0 && (p.Cause == Withdrawn || s.IsChild)
 	switch _, away := s.Open(); {
 	case away:
 		return Event{}, rule(RuleWaiting)
 	case !p.Waits():
 		return Event{}, rule(RuleNoRequest)
-	case late && !p.PartEnded:
+	case tooLate(s, pl, p.Cause) && !p.PartEnded:
 		return a.event(s, act.StopDeclined, StopDeclined{p.Ask})
 	case s.IsChild:
 		return a.event(s, act.CalledOff, p.Stopped)
@@ -186,21 +195,4 @@ func foldCalledOff(s State, e Signed, b Stopped) (State, error) {
 	}
 	s.Status, s.Cause, s.Reason, s.Stopping = StatusReported, b.Cause, b.Reason, Stopping{}
 	return dropQuestions(s, e.Event.At), s.free()
-}
-
-// foldNotedOff takes note of a child that was called off. Its steps remain to be done, should the dossier be reopened.
-func foldNotedOff(s State, e Signed, b Noted) (State, error) {
-	i := slices.IndexFunc(s.Children, func(c Child) bool { return c.ID == b.Child && !c.Noted })
-	if i < 0 {
-		return s, fmt.Errorf("no such request is open: %w", ErrChain)
-	}
-	s.Children = slices.Clone(s.Children)
-	c := &s.Children[i]
-	c.Noted, c.NotedAt, c.Head, c.Outcome = true, e.Event.At, b.Head, b.Outcome
-	c.Unfinished = true
-	s.Stopping.PartEnded = s.Stopping.Waits()
-	if _, away := s.Open(); !away {
-		s.Status = StatusProcessing
-	}
-	return s, nil
 }

@@ -84,7 +84,7 @@ func (en *Endings) send(ctx context.Context, to string, m CallOff) (c ledger.Cha
 	return c, err
 }
 
-// Take ends this office's part of a dossier. A part that is decided or has ended stays as it is.
+// Take ends this office's part of a dossier. A part for which the stop comes too late stays as it is.
 func (en *Endings) Take(ctx context.Context, from string, m CallOff) (none ledger.Change, err error) {
 	if err := (dossier.Stopped{Cause: m.Cause, Reason: m.Reason}).Validate(); err != nil {
 		return none, content.Unreadable(err)

@@ -50,7 +50,7 @@ func (en *Endings) Reopen(
 			if err != nil {
 				return e, err
 			}
-			return dossier.Reopen(b.State, b.Plan, by, in, tree.Issues())
+			return dossier.Reopen(b.State, b.Plan, by, in, tree.Kids, tree.Issues())
 		})
 }
 

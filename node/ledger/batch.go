@@ -1,6 +1,7 @@
 package ledger
 
 import (
+	"cmp"
 	"context"
 	"slices"
 
@@ -25,6 +26,7 @@ func (b *Batch) Add(next Change) error {
 		return err
 	}
 	b.State, b.Begun, b.Chain = state, nil, append(slices.Clip(b.Chain), last)
+	b.Asker = cmp.Or(next.Asker, b.Asker)
 	if !state.IsChild {
 		b.Root = state
 	}
@@ -36,6 +38,7 @@ func (b *Batch) Add(next Change) error {
 	c.Events, c.Sends = append(c.Events, next.Events...), append(c.Sends, next.Sends...)
 	c.Files, c.Notices = append(c.Files, next.Files...), append(c.Notices, next.Notices...)
 	c.besides = append(c.besides, next.besides...)
+	c.Reports = c.Reports || next.Reports
 	c.Also(next.Extra)
 	return nil
 }

@@ -24,6 +24,7 @@ type Change struct {
 	Reports       bool                // Extra queues a track
 	Outcome       replication.Outcome // of the receipt, where it is another than delivered
 	TakenAt       int64               // the time of the receipt, Unix seconds, where a clock starts with it
+	Asker         *Held               // as in Held, after this change
 
 	besides []Change // of other chains, which Extra writes
 }

@@ -12,6 +12,10 @@ func (d Tree) Issues() []dossier.Issue {
 	for _, c := range d.Requests() {
 		kid, _ := dossier.Replay(d.Kids[c.ID]) // zero where it is not here
 		for _, is := range kid.Issues {
+			if branch, _ := ChildOf(d.Root, d.Branch(c.ID)); is.Amended.IsZero() &&
+				slices.Contains(branch.Repeated, is.Step) {
+				continue // a recalled result that its office corrected, not knowing that the step is done again
+			}
 			early := slices.Contains(c.Progress.Ready, is.Step) || d.Root.PartsReturned[is.Step] != 0
 			if !c.Consults() && (c.Noted || early) {
 				out = append(out, is)

@@ -25,6 +25,8 @@ type Held struct {
 	Plan  dossier.Plan
 	// Brought are chains below it that are stored with its next event.
 	Brought [][]dossier.Signed
+	// Asker is the chain that asked for it, where that is here too and the same commit writes on it.
+	Asker *Held
 }
 
 // Load reads a chain of this node with its row and plan.

@@ -144,10 +144,10 @@ func (ac *Acts) followChild(
 	switch {
 	case !news:
 		return nil
-	case next.Ended() && next.Head != next.End && to == string(ac.Code):
-		return nil // a result is amended, and the asker is here too
 	case asker.Holds(string(ac.Code)):
 		return ac.Arrivals.noteHere(ctx, c, h)
+	case next.Ended() && next.Head != next.End && to == string(ac.Code):
+		return nil // a result is amended, and the asker is only kept here
 	}
 	out, err := ac.Post.reportParcel(ctx, h, to)
 	c.Sends = append(c.Sends, out)

@@ -32,7 +32,7 @@ func (o *Office) wireEndings() {
 	o.Answers.Topics[delivery.WishTopic] = peer.Serving(o.Returns.Grant)
 	o.Answers.Topics[delivery.ReturnedTopic] = peer.Serving(o.Returns.Hear)
 	o.Post.Watches = ledger.NewWatches(o.Premises, o.Endings.Watch(), o.Returns.Watch(), o.Returns.Telling())
-	o.Taker.Watches = o.Post.Watches
+	o.Taker.Watches, o.Regainer.Watches = o.Post.Watches, o.Post.Watches
 }
 
 // performer is [Batches.Do] for acts that a closed office may not do on what has ended.

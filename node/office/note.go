@@ -1,6 +1,7 @@
 package office
 
 import (
+	"cmp"
 	"context"
 	"errors"
 	"slices"
@@ -42,7 +43,9 @@ func (ar *Arrivals) takeReport(
 			return ledger.Change{}, err
 		}
 	}
-	c, err := ar.note(ctx, h, child)
+	noted := &ledger.Batch{Held: h}
+	err = ar.note(ctx, noted, child)
+	c := noted.Change
 	if rule, ok := errors.AsType[*dossier.Rule](err); ok {
 		return c, ar.refuseReport(h, kid, rule)
 	}
@@ -102,37 +105,41 @@ func (ar *Arrivals) noteHere(ctx context.Context, c *ledger.Change, child ledger
 	if err != nil {
 		return err
 	}
-	h.Brought = append([][]dossier.Signed{child.Chain}, child.Brought...)
-	noted, err := ar.note(ctx, h, child.State)
-	c.Beside(noted)
+	b := &ledger.Batch{Held: *cmp.Or(child.Asker, &h)}
+	b.Brought = append([][]dossier.Signed{child.Chain}, child.Brought...)
+	err = ar.note(ctx, b, child.State)
+	c.Beside(b.Change)
+	c.Asker = &b.Held
 	return err
 }
 
-// note is what a child, whose chain is the first of h.Brought, changes on the chain that asked for it.
-func (ar *Arrivals) note(ctx context.Context, h ledger.Held, child dossier.State) (ledger.Change, error) {
-	asked, _ := ledger.ChildOf(h.State, child.Chain)
+// note adds what a child, whose chain is the first of b.Brought, changes on the chain that asked for it.
+func (ar *Arrivals) note(ctx context.Context, b *ledger.Batch, child dossier.State) error {
+	s := b.State
+	asked, _ := ledger.ChildOf(s, child.Chain)
 	reported := asked.Noted && !asked.Lapsed && (asked.Head == child.End || !child.Ended())
-	if reported {
-		if grown, err := ar.amended(h.Brought[0], child); err != nil || !grown {
-			return ledger.Change{}, err
+	switch holds := s.Holds(string(ar.Code)); {
+	case reported && !amended(b.Brought[0], asked):
+		if holds && s.IsChild && len(b.Brought) > 1 { // it may have been passed up
+			return ar.passUp(ctx, b)
 		}
+		return nil
+	case !holds && !s.Ended():
+		return &content.Unwelcome{Why: replication.HandedOver, Note: s.Answers()}
+	case s.Ended() && s.IsChild && holds && ar.HasClosed() && reported:
+		return ar.passUp(ctx, b)
+	case s.Ended() && (!holds || ar.HasClosed() || !asked.Noted):
+		return nil // nobody writes on this chain any more, or waits for the answer
 	}
-	switch holds := h.State.Holds(string(ar.Code)); {
-	case !holds && !h.State.Ended():
-		return ledger.Change{}, &content.Unwelcome{Why: replication.HandedOver, Note: h.State.Answers()}
-	case h.State.Ended() && (!holds || ar.HasClosed() || !asked.Noted):
-		return ledger.Change{}, nil // nobody writes on this chain any more, or waits for the answer
-	}
-	b := &ledger.Batch{Held: h}
 	err := ar.noteProgress(ctx, b, child)
 	if err == nil && child.Ended() && !asked.Lapsed {
 		err = ar.noteEnd(ctx, b, child, reported)
 	}
 	if err != nil {
 		ar.Post.drop(b.Change.Sends)
-		return ledger.Change{}, err
+		b.Change = ledger.Change{}
 	}
-	return b.Change, nil
+	return err
 }
 
 func (ar *Arrivals) noteProgress(ctx context.Context, b *ledger.Batch, child dossier.State) error {
@@ -161,13 +168,26 @@ func (ar *Arrivals) noteEnd(ctx context.Context, b *ledger.Batch, child dossier.
 	return ar.Acts.Add(ctx, b, e)
 }
 
-// amended tells whether a child whose report was noted has amended a result since its copy here was made.
-func (ar *Arrivals) amended(kid []dossier.Signed, child dossier.State) (bool, error) {
-	if !child.Ended() || child.Head == child.End { // another parcel has overtaken this one
-		return false, nil
-	}
-	_, known, err := ar.Ledger.ChainHere(child.Chain)
-	i := slices.IndexFunc(kid, func(e dossier.Signed) bool { return e.ID() == known.Head })
+// amended tells whether a child whose report was noted has amended a result since its asker last took note.
+func amended(kid []dossier.Signed, asked dossier.Child) bool {
+	known := cmp.Or(asked.Amendment, asked.Head)
+	i := slices.IndexFunc(kid, func(e dossier.Signed) bool { return e.ID() == known }) // -1: it was overtaken
 	amends := func(e dossier.Signed) bool { return e.Event.Kind != act.Progressed }
-	return i >= 0 && slices.ContainsFunc(kid[i+1:], amends), ledger.UnlessNotFound(err)
+	return i >= 0 && slices.ContainsFunc(kid[i+1:], amends)
+}
+
+// passUp sends on what came from below a child, without an event. Nobody writes on a chain that has ended at an
+// office which has closed, but a recall from below it must reach the desk that hands the result out.
+func (ar *Arrivals) passUp(ctx context.Context, b *ledger.Batch) error {
+	_, asker, err := ar.Ledger.ChainHere(b.State.Asker)
+	if err != nil {
+		return err
+	}
+	to := ar.Routes.StandsFor(directory.OfficeCode(asker.Answers()))
+	if to == ar.Code {
+		return ar.noteHere(ctx, &b.Change, b.Held)
+	}
+	out, err := ar.Post.reportParcel(ctx, b.Held, string(to))
+	b.Change.Sends = []ledger.Outgoing{out}
+	return err
 }

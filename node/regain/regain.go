@@ -24,6 +24,7 @@ type Regainer struct {
 	*premises.Premises
 	Auditor  *Auditor
 	Ledger   *ledger.Ledger
+	Watches  *ledger.Watches
 	Peers    peer.Peers
 	Offices  func() []replication.Name // that have a node; nil: nobody is asked
 	Arrivals interface {

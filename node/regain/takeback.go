@@ -185,7 +185,7 @@ func (rg *Regainer) regainChain(rs []record.Record) (ledger.Change, error) {
 		if h, err := t.Head(s.Chain); err != nil || h.ID != s.Head {
 			return err // it goes on here, or is forked
 		}
-		return rg.relist(t, chain, s)
+		return errors.Join(rg.relist(t, chain, s), rg.Watches.Mark(t, s))
 	}
 	return c, nil
 }

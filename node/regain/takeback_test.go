@@ -136,3 +136,21 @@ func TestALostReplyComesAgain(t *testing.T) {
 		p.SameEverywhere(chain)
 	}
 }
+
+func TestAChainThatIsTakenBackStillGoesToTheChosenDesk(t *testing.T) {
+	p, ctx := officetest.NewProvince(t), t.Context()
+	root, officer := p.Offices[xa], p.Officer(xa)
+	chain := root.ChainOf(officetest.MustOf(root.Acts.Accept(ctx, officer, p.Submit(xa, p.Citizen("anh")), "")))
+	early, there := backup(root), dossier.Delivery{Method: dossier.AtDesk, Desk: string(bien)}
+	officetest.Must(t, root.Returns.Choose(ctx, officer, chain, there, ""),
+		root.Acts.FinishStep(ctx, officer, chain, "", ""), root.Acts.Forward(ctx, officer, chain, "", ""))
+	p.Carry()
+	restore(root, early)
+	root.Regainer.SetRemaining(map[replication.Name]int64{replication.Name(officetest.District): 0})
+	asksAround(root)
+	p.Decided(dossier.ChildID(chain, 0))
+	p.Carry()
+	if waiting := officetest.MustOf(p.Offices[bien].Shelf.Waiting(p.Officer(bien))); len(waiting) != 1 {
+		t.Errorf("%d results on the shelf", len(waiting))
+	}
+}
