@@ -104,6 +104,10 @@ func ownDuty(s State) int {
 
 func owesDuty(s State) bool { return ownDuty(s) >= 0 }
 
+// pausedInDuty tells whether the applicant was asked while the clock stood for a duty that is still open. The end of
+// the duty gives that time back. The end of the pause could not: the due date may have passed meanwhile.
+func pausedInDuty(s State) bool { return owesDuty(s) && s.Referrals[ownDuty(s)].At < s.Pause.At }
+
 // Resume gives the due date (Unix seconds) of a clock that stood for a while, by the published calendar.
 type Resume func(due int64, stood Stretch) int64
 

@@ -216,7 +216,7 @@ func Complete(s State, pl Plan, reply record.Record, a Act, in Resumption) (Even
 	if s.Paused() && len(in.Open) > 0 {
 		return a.event(s, act.Supplemented, Supplemented{Reply: reply, Due: s.Due, Open: in.Open})
 	}
-	if !s.Paused() {
+	if !s.Paused() || pausedInDuty(s) {
 		in = Resumption{Due: s.Due}
 	}
 	if s.Status == StatusSubmitted {
@@ -355,7 +355,7 @@ func foldSupplemented(s State, e Signed, b Supplemented) (State, error) {
 
 // goesOn ends the pause of a clock, if it stands.
 func (s State) goesOn(at int64) State {
-	if s.Paused() && s.Status != StatusSubmitted {
+	if s.Paused() && s.Status != StatusSubmitted && !pausedInDuty(s) {
 		s.Stood = append(slices.Clip(s.Stood), Stretch{s.Pause.At, at})
 	}
 	s.Pause = Pause{}

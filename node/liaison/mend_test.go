@@ -1,12 +1,15 @@
 package liaison_test
 
 import (
+	"slices"
 	"testing"
 
 	"motcua/directory"
 	"motcua/node/dossier"
 	"motcua/node/office"
 	ot "motcua/node/office/officetest"
+	"motcua/replication"
+	"motcua/replication/replicationtest"
 )
 
 func (d desk) state() dossier.State { return ot.MustOf(d.n.Ledger.Load("test", d.Chain)).State }
@@ -101,4 +104,34 @@ func TestEndingUnpaidAndGoingOnMonthsLater(t *testing.T) {
 			root.isDue("2027-06-23")
 		})
 	}
+}
+
+func TestMendingThePapersDuringADutyCostsNoTime(t *testing.T) {
+	s := open(t, land).handsIn("1.013949", district, district)
+	d := s.at(district).checks().forwards()
+	s.at(land).receives().checks().reports()
+	d.approves().asksTax().on("2027-03-03")
+	in := office.Demand{Wants: []dossier.Want{ot.NoPlan}, Until: "2027-03-10"}
+	d.did(d.n.Acts.Ask(d.ctx, d.Actor, d.Chain, in, ""))
+	s.on("2027-06-02")
+	d.did(d.takePaper()).settles(dossier.DutyPaid).isDue("2027-06-23")
+}
+
+// The report makes two events in the middle, and each is news for the root in the same commit.
+func TestAReportRisesThroughOfficesThatHaveMerged(t *testing.T) {
+	s := open(t).handsIn("2.002622", island, commune)
+	ward := s.at(commune).checks().approves().writesOut().scansAnswer(police, dossier.Agrees).forwards()
+	s.merge(island, commune)
+	town := s.at(district).receives()
+	s.Cut[district] = true
+	town.approves().reports()
+	for _, to := range []directory.OfficeCode{commune, ot.Successor} {
+		waiting := replicationtest.Waiting(t, town.n.Post.Outbox(), replication.Name(to), 20)
+		for _, p := range slices.Backward(waiting) {
+			s.Deliver(town.n, s.Offices[to], p)
+		}
+	}
+	heir := s.at(ot.Successor)
+	heir.Chain, s.counter = ward.Chain, ot.Successor
+	heir.reports().returns(3)
 }

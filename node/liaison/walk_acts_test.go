@@ -54,9 +54,7 @@ func (w *walk) do(p part, k act.Kind, wild bool) error {
 	case act.Received:
 		return n.Acts.Receive(p.ctx, p.Actor, p.Chain, "")
 	case act.Supplemented:
-		papers := []*blob.Upload{scan(), nil}
-		next := func() (u *blob.Upload, _ error) { u, papers = papers[0], papers[1:]; return u, nil }
-		return n.Acts.Complete(p.ctx, p.Actor, p.Chain, nil, next, "")
+		return p.takePaper()
 	case act.DutySettled:
 		return n.Liaison.Settle(p.ctx, p.On, settlement, words, nil)
 	case act.StepDone, act.Reported:
@@ -146,4 +144,11 @@ func (w *walk) handOut() {
 			w.done("hand out at "+string(c), d.n.Shelf.HandOut(d.ctx, d.Actor, i.Chain, i.Length, in, ""))
 		}
 	}
+}
+
+// takePaper records at the desk what the applicant was asked for.
+func (d desk) takePaper() error {
+	papers := []*blob.Upload{scan(), nil}
+	next := func() (u *blob.Upload, _ error) { u, papers = papers[0], papers[1:]; return u, nil }
+	return d.n.Acts.Complete(d.ctx, d.Actor, d.Chain, nil, next, "")
 }
