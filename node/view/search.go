@@ -44,7 +44,7 @@ const maxSuggested = 3
 func (rd *reading) searchNames(t *store.Tx) (Page, error) {
 	q := store.Search{Name: rd.Search, Sees: func(r store.Row) bool { return rd.ofProcedure(&r) }}
 	total, whole, err := t.Rows().CountFound(q)
-	if err != nil || total == 0 && whole {
+	if err != nil || total == 0 && whole && rd.From == "" { // a wrong cursor is named in any case
 		return Page{}, err
 	}
 	p, err := rd.indexed(t, total, func(from store.Cursor, n int) ([]store.Row, store.Cursor, error) {
