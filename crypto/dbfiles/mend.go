@@ -69,7 +69,7 @@ func Mend(dir string, secret []byte, log *slog.Logger) ([]Loss, error) {
 	return newMender(dir, secret, log).mend()
 }
 
-// MendButTables is Mend without reading the tables. The caller has [Tables.Patrol] check them.
+// MendButTables is Mend without reading the tables. The caller does that with [Tables.Check].
 func MendButTables(dir string, secret []byte, log *slog.Logger) ([]Loss, error) {
 	m, stopped := newMender(dir, secret, log), make(chan struct{})
 	close(stopped)

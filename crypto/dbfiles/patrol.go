@@ -20,6 +20,9 @@ type Tables struct {
 	Log    *slog.Logger
 }
 
+// Check reads all tables at once, or until stop is closed. Damage is an error that wraps ErrDamaged.
+func (t Tables) Check(stop <-chan struct{}) error { return t.check(stop, func(int) {}) }
+
 // check reads all tables, or until stop is closed. It calls pause after each with its size.
 func (t Tables) check(stop <-chan struct{}, pause func(bytes int)) error {
 	m := newMender(t.Dir, t.Secret, t.Log)
@@ -101,7 +104,7 @@ func (g *mergeGuard) Debugf(format string, _ ...any) {
 	if begun.Before(g.holds) {
 		return
 	}
-	if err := g.tables.check(nil, func(int) {}); errors.Is(err, ErrDamaged) {
+	if err := g.tables.Check(nil); errors.Is(err, ErrDamaged) {
 		g.failure.Set(err)
 		select {}
 	}

@@ -230,6 +230,11 @@ func (b *batch) write() error {
 	if err := b.s.failure.Err(); err != nil {
 		return fmt.Errorf("store: %w", err)
 	}
+	if b.all.binds() {
+		if err := b.s.awaitCheck(); err != nil {
+			return fmt.Errorf("store: %w", err)
+		}
+	}
 	if b.full != nil && !b.s.HasRoom(b.s.options.Reserve/2) {
 		b.s.held.Store(b.all.clone())
 		return nil

@@ -37,6 +37,9 @@ func (s *Store) Dump(ctx context.Context, w io.Writer, since uint64) (until uint
 	if s.db.IsClosed() {
 		return 0, 0, ErrClosed
 	}
+	if err := s.awaitCheck(); err != nil {
+		return 0, 0, fmt.Errorf("dump store: %w", err)
+	}
 	out := bufio.NewWriter(w)
 	out.WriteString(dumpHead)
 	err = s.db.View(func(txn *badger.Txn) error {

@@ -48,10 +48,10 @@ func (s *Store) closeDatabase() error {
 }
 
 // mendFiles makes the database fit to be opened, and writes its key back if a byte of that was set right.
-func mendFiles(dir string, secret []byte, log *slog.Logger) error {
+func mendFiles(dir string, secret []byte, log *slog.Logger, butTables bool) error {
 	found := bytes.Clone(secret)
 	mend := dbfiles.Mend
-	if takeSound(dir) {
+	if butTables {
 		mend = dbfiles.MendButTables
 	}
 	_, err := mend(dir, secret, log)

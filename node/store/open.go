@@ -82,17 +82,19 @@ type Store struct {
 	once    sync.Once
 	open    sync.RWMutex // held for reading during a View, for writing by Close
 
-	queue    queue
-	live     liveRows
-	feed     *feedRun
-	mapped   *mapped
-	proofs   logIndex
-	noted    notedDamage
-	last     *dbfiles.Mark
-	suspects *suspects
-	held     atomic.Pointer[layer] // what a full disk has not taken; replaced, never changed
-	failure  *dbfiles.Failure
-	files    dbfiles.Tables
+	queue     queue
+	live      liveRows
+	feed      *feedRun
+	mapped    *mapped
+	proofs    logIndex
+	noted     notedDamage
+	last      *dbfiles.Mark
+	suspects  *suspects
+	held      atomic.Pointer[layer] // what a full disk has not taken; replaced, never changed
+	failure   *dbfiles.Failure
+	files     dbfiles.Tables
+	checking  sync.WaitGroup // the tables, after a quick start
+	unchecked error          // why that check has not passed; read it after checking
 
 	attemptsBusy sync.Mutex // one at a time writes the file
 	mu           sync.Mutex
@@ -156,7 +158,8 @@ func openLocked(dir string, o Options) (*Store, error) {
 			return nil, fmt.Errorf("open store: %w", err)
 		}
 	}
-	if err := mendFiles(dir, secret, o.Log); err != nil {
+	quick := takeSound(dir)
+	if err := mendFiles(dir, secret, o.Log, quick); err != nil {
 		return nil, fmt.Errorf("open store: %w: if store.key is another folder's, put the right one back; else restore from the guardian"+
 			" (motcua node restore)", err)
 	}
@@ -170,12 +173,16 @@ func openLocked(dir string, o Options) (*Store, error) {
 	if err != nil {
 		return nil, errors.Join(fmt.Errorf("open store: %w", err), db.Close(), last.Close())
 	}
-	return &Store{
+	s := &Store{
 		dir: dir, db: db, options: o, mapped: m, last: last, failure: failed, files: tables,
 		suspects: &suspects{all: map[Subject]bool{}, wake: make(chan struct{}, 1)},
 		jobs:     make(chan *job), closing: make(chan struct{}), stopped: make(chan struct{}),
 		attempts: make(map[digest.Digest]Attempt), feed: newFeedRun(),
-	}, nil
+	}
+	if quick {
+		s.checking.Go(s.checkTables)
+	}
+	return s, nil
 }
 
 // settings keep memory small: measured at 80–190 MB with these, 669 MB and more with Badger's own.
@@ -198,6 +205,7 @@ func (s *Store) Close() error {
 	s.once.Do(func() {
 		close(s.closing)
 		<-s.stopped
+		s.checking.Wait()
 		if err := s.writeHeld(); err != nil {
 			s.options.Log.Error("what was held in memory on the full disk is not stored", "err", err)
 		}
