@@ -45,11 +45,21 @@ type Entry struct {
 
 // Plan reads rows as accounts, and lists all that is wrong with them.
 func (m Maker) Plan(may Allowance, rows []Row) (all []Entry, faults []Fault) {
-	places, fresh := map[string]string{}, 0
+	return plan(m.Staff.Code, m.Staff.Catalogue.Fields(m.Staff.Today()), may, rows)
+}
+
+func plan(
+	office directory.OfficeCode, fields []directory.Field, may Allowance, rows []Row,
+) (all []Entry, faults []Fault) {
+	places, fresh, everybody := map[string]string{}, 0, slices.Clone(may.staff)
 	for _, row := range rows {
-		r := rowReader{Row: row, office: m.Staff.Code, fields: m.Staff.Catalogue.Fields(m.Staff.Today())}
+		r := rowReader{Row: row, office: office, fields: fields}
 		e := Entry{Account: r.person()}
+		if row.Cells["login"] == "" {
+			e.Account.Login = freeLogin(e.Account, everybody)
+		}
 		if e.Account, e.Known = r.among(may.staff, e.Account); !e.Known {
+			everybody = append(everybody, e.Account)
 			e.Account.Grants = r.grants(may.Roles)
 			fresh++
 		}
@@ -127,10 +137,30 @@ func loginFor(name string, office directory.OfficeCode) string {
 	return strings.ToLower(login + "." + string(office)[strings.IndexByte(string(office), '.')+1:])
 }
 
-// among finds a colleague who has an account: by name and login, or by the name alone where no login was typed.
+// samePerson tells whether two have one name, and neither phone nor e-mail tells them apart.
+func samePerson(a, b directory.Account) bool {
+	differ := func(x, y string) bool { return x != "" && y != "" && x != y }
+	return sameName(a, b) && !differ(a.Phone, b.Phone) && !differ(a.Email, b.Email)
+}
+
+func sameName(a, b directory.Account) bool { return fold.Key(a.Name) == fold.Key(b.Name) }
+
+// freeLogin is the login that a person has among others. For a newcomer it gets a number if it is taken: hoant2.22693.
+func freeLogin(a directory.Account, others []directory.Account) string {
+	if i := slices.IndexFunc(others, func(x directory.Account) bool { return samePerson(x, a) }); i >= 0 {
+		return others[i].Login
+	}
+	name, office, _ := strings.Cut(a.Login, ".")
+	for n := 2; slices.ContainsFunc(others, func(x directory.Account) bool { return x.Login == a.Login }); n++ {
+		a.Login = name + strconv.Itoa(n) + "." + office
+	}
+	return a.Login
+}
+
+// among finds a colleague who has an account, by name and login.
 func (r *rowReader) among(staff []directory.Account, a directory.Account) (directory.Account, bool) {
 	for _, x := range staff {
-		if strings.EqualFold(x.Name, a.Name) && (x.Login == a.Login || r.Cells["login"] == "") {
+		if sameName(x, a) && x.Login == a.Login {
 			return x, true
 		}
 	}

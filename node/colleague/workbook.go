@@ -3,7 +3,8 @@ package colleague
 import (
 	"archive/zip"
 	"bytes"
-	"slices"
+	"fmt"
+	"regexp"
 	"strconv"
 	"strings"
 
@@ -18,15 +19,24 @@ import (
 // Columns name what is asked of a colleague, as controls of a form and in the keys of their words.
 func Columns() []string { return []string{"name", "login", "role", "field", "phone", "email"} }
 
-// headings are what people write above each column, folded.
-var headings = map[string][]string{
-	"name":  {"ho va ten", "ho ten", "ho ten can bo", "name", "full name"},
-	"login": {"ten dang nhap", "tai khoan", "ten tai khoan", "login", "user name", "username"},
-	"role":  {"vai tro", "role", "roles"},
-	"field": {"linh vuc", "linh vuc phu trach", "field", "fields", "field of work", "fields of work"},
-	"phone": {"dien thoai", "so dien thoai", "sdt", "phone", "telephone"},
-	"email": {"thu dien tu", "email", "e mail"},
+// headings match what people write above each column, folded. A column of fields that is overlooked would give every
+// field, so any heading that speaks of them counts.
+var headings = map[string]*regexp.Regexp{
+	"name":  regexp.MustCompile(`^(ho (va )?(ten|dem|lot|chu)\b|ten (can bo|cong chuc)$|(ho|name|full ?name)$)`),
+	"login": regexp.MustCompile(`dang nhap$|^((ten )?tai khoan|login|user ?name)$`),
+	"role":  regexp.MustCompile(`^(vai tro|roles?)\b`),
+	"field": regexp.MustCompile(`\b(linh ?vuc|fields?)\b`),
+	"phone": regexp.MustCompile(`^((so )?(dien thoai|dt|di dong)( di dong| lien he)?|sdt|phone|telephone)$`),
+	"email": regexp.MustCompile(`^(dia chi )?(thu dien tu|e ?mail)( cong vu)?$`),
 }
+
+// givenName is the column behind that of the name, where a list has the given name apart for sorting.
+const givenName = "given"
+
+var oneWord = regexp.MustCompile(`^[\pL'’-]+$`)
+
+// columnNumbers matches the row below the headings of an official table: (1) (2) (3).
+var columnNumbers = regexp.MustCompile(`^(\s*[(-]?(\d\d?|[A-C])\)?\s+)+$`)
 
 // Row is one colleague as typed.
 type Row struct {
@@ -64,7 +74,11 @@ func Read(b []byte) (out []Row, err error) {
 		if len(book.Sheets) == 1 {
 			s.Name = ""
 		}
-		out = append(out, rowsOf(s)...)
+		rows, err := rowsOf(s)
+		if err != nil {
+			return nil, err
+		}
+		out = append(out, rows...)
 	}
 	switch {
 	case len(out) == 0:
@@ -84,11 +98,16 @@ func unpacked(b []byte) (size uint64) {
 	return size
 }
 
-func rowsOf(s catalogue.Sheet) (out []Row) {
+func rowsOf(s catalogue.Sheet) (out []Row, err error) {
 	var columns map[string]int
 	for i, cells := range s.Rows {
-		if found := columnsOf(cells); found != nil {
+		switch found, twice := columnsOf(cells); {
+		case twice != "":
+			return nil, Fault{Column: "file", Key: "colleague.two_columns", Detail: twice}
+		case found != nil:
 			columns = found
+			continue
+		case columnNumbers.MatchString(strings.Join(cells, " ") + " "):
 			continue
 		}
 		row := Row{Place: text.Address(strconv.Itoa(i+1), s.Name), Cells: map[string]string{}}
@@ -97,6 +116,10 @@ func rowsOf(s catalogue.Sheet) (out []Row) {
 				row.Cells[name] = v
 			}
 		}
+		if given := row.Cells[givenName]; oneWord.MatchString(given) {
+			row.Cells["name"] += " " + given
+		}
+		delete(row.Cells, givenName)
 		if phone := row.Cells["phone"]; len(phone) == 9 && phone[0] != '0' { // a spreadsheet took it for a number
 			row.Cells["phone"] = "0" + phone
 		}
@@ -104,7 +127,7 @@ func rowsOf(s catalogue.Sheet) (out []Row) {
 			out = append(out, row)
 		}
 	}
-	return out
+	return out, nil
 }
 
 // cellAt reads a cell. One that is merged with those above it says what they say.
@@ -120,21 +143,34 @@ func cellAt(s catalogue.Sheet, row, column int) string {
 	return input.Text(s.Rows[row][column])
 }
 
-// columnsOf reads a row of headings, nil for any other row.
-func columnsOf(cells []string) map[string]int {
-	found := map[string]int{}
+// columnsOf reads a row of headings, nil for any other row. Twice is a heading that means the same as an earlier one.
+func columnsOf(cells []string) (found map[string]int, twice string) {
+	found = map[string]int{}
 	for i, cell := range cells {
 		cell, _, _ = strings.Cut(cell, "(")
-		for name, words := range headings {
-			if slices.Contains(words, fold.Fold(cell)) {
-				found[name] = i
+		folded := fold.Fold(cell)
+		for name, heading := range headings {
+			if !heading.MatchString(folded) {
+				continue
 			}
+			if _, taken := found[name]; taken {
+				twice = fmt.Sprintf("%.80s", cell)
+			}
+			found[name] = i
 		}
 	}
-	if _, named := found["name"]; !named || len(found) < 2 {
-		return nil
+	at, named := found["name"]
+	if _, roles := found["role"]; !named || !roles {
+		return nil, ""
 	}
-	return found
+	if at+1 < len(cells) {
+		// Beside a whole name, a column "Tên" only repeats its last word.
+		own, next := fold.Fold(cells[at]), fold.Fold(cells[at+1])
+		if next == "" || next == "ten" && !strings.HasSuffix(own, "ten") {
+			found[givenName] = at + 1
+		}
+	}
+	return found, twice
 }
 
 // Blank is a workbook to be filled in.

@@ -56,6 +56,10 @@ var colleagues = map[string]phrase{
 		"Không có lĩnh vực “%s”. Ghi đúng tên như trên trang này.",
 		"There is no field of work “%s”. Name it as this page does.",
 	},
+	"colleague.two_columns": {
+		"Cột “%s” trùng nội dung với một cột khác. Hãy chỉ giữ lại một cột.",
+		"The column “%s” means the same as another. Keep one of them.",
+	},
 	"colleague.twice": {
 		"Trùng tên đăng nhập với dòng %s. Nhập tên đăng nhập khác.",
 		"The user name is that of row %s. Enter another.",

@@ -51,7 +51,7 @@ func TestTheAdminMakesColleaguesAndPrintsTheirLetters(t *testing.T) {
 		return b.attach(b.get(at+"/workbook").form("/workbook"), "ds.xlsx", file)
 	}
 	good := []any{1, "chuyen vien; Một cửa", norm.NFD.String(" Đỗ  Văn Đức"), "hộ tịch, Đất đai", 905000123}
-	give(good, []any{2, "Chủ tịch", "Lê An", "Vũ trụ"}, []any{3, "desk", "Đinh Việt Đức"}).
+	give(good, []any{2, "Chủ tịch", "Lê An", "Vũ trụ"}, []any{3, "desk", "Đinh Việt Đức", "", "", "ducdv.22327"}).
 		says("Dòng 5", "Chủ tịch", "Vũ trụ", "Dòng 6", "dòng 4")
 	b.get(at + "/letters").sees("In 1 thư")
 	give([]any{1, "desk", "Lê An", "", "", "Huyen"}, good, []any{3, "", "Cán bộ lan"}).

@@ -1,0 +1,58 @@
+package colleague
+
+import (
+	"errors"
+	"maps"
+	"slices"
+	"testing"
+
+	"motcua/directory"
+)
+
+func TestListsAsOfficesKeepThem(t *testing.T) {
+	want := map[string]string{"name": "Lê Thị Hoa", "role": "Một cửa", "field": "Hộ tịch"}
+	for _, file := range []string{
+		"Họ và tên công chức,Vai trò trên hệ thống,Lĩnh vực được phân công\nLê Thị Hoa,Một cửa,Hộ tịch",
+		"Họ và tên,Vai trò,Phụ trách lĩnh vực\nLê Thị Hoa,Một cửa,Hộ tịch",
+		"Họ và tên,,Vai trò,Lĩnh vực\nLê Thị,Hoa,Một cửa,Hộ tịch",
+		"Họ và tên đệm,Tên,Vai trò,Lĩnh vực\nLê Thị,Hoa,Một cửa,Hộ tịch",
+		"STT,Họ tên,Vai trò,Lĩnh vực\n(1),(2),(3),(4)\n1,Lê Thị Hoa,Một cửa,Hộ tịch",
+		"Họ tên,Vai trò,Lĩnh vực,Tài khoản ngân hàng\nLê Thị Hoa,Một cửa,Hộ tịch,0061001",
+	} {
+		if rows, err := Read([]byte(file)); err != nil || len(rows) != 1 || !maps.Equal(rows[0].Cells, want) {
+			t.Errorf("%q: %v, %v", file, rows, err)
+		}
+	}
+	_, err := Read([]byte("Họ tên,Vai trò,Lĩnh vực,Lĩnh vực cũ\nLê Thị Hoa,Một cửa,Hộ tịch,"))
+	if f, _ := errors.AsType[Fault](err); f.Key != "colleague.two_columns" {
+		t.Errorf("two columns of fields: %v", err)
+	}
+}
+
+func TestColleaguesOfLikeNamesGetAnAccountEach(t *testing.T) {
+	rows, err := Read([]byte("Họ tên,Vai trò,SĐT\nNguyễn Thị Hòa,Một cửa\nNgô Thị Hoa,Một cửa\n" +
+		"Nguyễn Thị Hòa,Một cửa,0905000002"))
+	if err != nil {
+		t.Fatal(err)
+	}
+	may := Allowance{Roles: []directory.Role{directory.DeskOfficer}, Room: 2}
+	may.staff = []directory.Account{
+		{Name: "Nguyễn Thị Hoà", Login: "hoant.1", Phone: directory.NormalPhone("0905000001")},
+	}
+	for range 2 { // the same file again makes nobody
+		all, faults := plan("H32.1", nil, may, rows)
+		var logins []string
+		for _, e := range all {
+			if logins = append(logins, e.Account.Login); !e.Known {
+				may.staff, may.Room = append(may.staff, e.Account), may.Room-1
+			}
+		}
+		if faults != nil || !slices.Equal(logins, []string{"hoant.1", "hoant2.1", "hoant3.1"}) {
+			t.Errorf("%v, %v", logins, faults)
+		}
+	}
+	may.staff, may.Room = nil, 2
+	if _, faults := plan("H32.1", nil, may, []Row{rows[0], rows[0]}); len(faults) != 1 {
+		t.Errorf("one person twice: %v", faults)
+	}
+}
