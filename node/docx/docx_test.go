@@ -59,8 +59,12 @@ var shown = map[string]string{
 		run("25/11") + mark("end"),
 	"thấy": `<w:sdt><w:sdtPr/><w:sdtContent><w:hyperlink>` + run("thấy") + `</w:hyperlink></w:sdtContent></w:sdt>` +
 		piece(`<w:rPr><w:vanish/></w:rPr><w:t>ẩn</w:t>`) + piece(`<w:commentReference/>`),
-	"Hạnh phúc": run("Hạnh phúc") + piece(`<w:pict><v:line from="0,16pt" to="150pt,16pt"/></w:pict>`) + piece(
-		`<mc:AlternateContent><w:drawing><wp:extent cx="1905000" cy="0"/></w:drawing></mc:AlternateContent>`),
+	"Hạnh phúc": run("Hạnh phúc") + piece(`<w:pict><v:line from="0,16pt" to="150pt,16pt"/></w:pict>`) +
+		anchored("paragraph", 0, 16, 150, 0, "None", outlined("straightConnector1", "")),
+	"BẢN SAO": piece(`<w:pict><v:shapetype/><v:shape style="position:absolute;width:1in;height:9pt"><v:textbox>` +
+		boxed("BẢN SAO") + `</v:textbox></v:shape></w:pict>`),
+	"[x] Nam □": piece(`<w:sym w:font="Wingdings" w:char="F0FE"/>`) + run(" Nam ") +
+		piece(`<w:rPr><w:rFonts w:ascii="Wingdings"/></w:rPr><w:t>o</w:t>`),
 }
 
 func TestFieldsAreFilledAndAllTextIsPrinted(t *testing.T) {
@@ -79,7 +83,6 @@ func TestWhatCannotBeShownIsNamed(t *testing.T) {
 	for want, runs := range map[error]string{
 		ErrChanges:   `<w:ins>` + run("không") + `</w:ins>`,
 		ErrPicture:   piece(`<w:drawing><wp:extent cx="900000" cy="900000"/></w:drawing>`),
-		ErrNotes:     piece(`<w:footnoteReference/>`),
 		ErrOldFont:   piece(`<w:rPr><w:rFonts w:ascii=".VnTime"/></w:rPr><w:t>ViÖt</w:t>`),
 		ErrFeature:   `<m:oMath/>`,
 		ErrMalformed: mark("begin") + run("mất"),

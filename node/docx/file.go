@@ -26,8 +26,8 @@ const (
 	ErrMalformed Fault = "malformed"
 	ErrTooLarge  Fault = "too_large"
 	ErrChanges   Fault = "changes"  // tracked, and neither accepted nor rejected
-	ErrPicture   Fault = "picture"  // also a shape, chart or text box
-	ErrNotes     Fault = "notes"    // footnotes, or text in a header or footer
+	ErrPicture   Fault = "picture"  // a figure that is no upright picture, box or straight line
+	ErrMargins   Fault = "margins"  // headers or footers differ among the later pages
 	ErrOldFont   Fault = "old_font" // TCVN3, VNI or symbols, whose codes mean other letters
 	ErrFeature   Fault = "feature"  // anything else
 )
@@ -42,8 +42,12 @@ type File struct {
 	parts   map[string]*etree.Document
 	left    int64 // of MaxXML
 
-	body, styles, numbering *element
-	margins                 []*element // headers and footers
+	main  string                       // the part of the body
+	links map[string]map[string]string // the parts that each part refers to, by id
+
+	body, styles, numbering, settings *element
+	footnotes, endnotes               *element
+	margins                           []*element // headers and footers
 }
 
 // Open reads a document. Its errors are of type [Fault].
@@ -59,6 +63,7 @@ func Open(b []byte) (*File, error) {
 		}
 	}
 	f := &File{archive: archive, parts: map[string]*etree.Document{}, left: MaxXML}
+	f.links = map[string]map[string]string{}
 	if err := f.follow(""); err != nil {
 		return nil, err
 	}
@@ -72,6 +77,7 @@ func Open(b []byte) (*File, error) {
 func (f *File) follow(from string) error {
 	dir, name := path.Split(from)
 	relations, err := f.read(dir + "_rels/" + name + ".rels")
+	f.links[from] = map[string]string{}
 	for _, r := range children(relations, "Relationship") {
 		if err != nil {
 			break
@@ -80,19 +86,27 @@ func (f *File) follow(from string) error {
 		if !absolute {
 			to = path.Join(dir, to)
 		}
+		f.links[from][attr(r, "Id")] = to
 		var root *element
 		switch path.Base(attr(r, "Type")) {
 		case "officeDocument":
 			if root, err = f.read(to); root != nil {
-				f.body, err = child(root, "body"), f.follow(to)
+				f.main, f.body, err = to, child(root, "body"), f.follow(to)
 			}
 		case "styles":
 			f.styles, err = f.read(to)
+		case "settings":
+			f.settings, err = f.read(to)
+		case "footnotes":
+			f.footnotes, err = f.read(to)
+		case "endnotes":
+			f.endnotes, err = f.read(to)
 		case "numbering":
 			f.numbering, err = f.read(to)
 		case "header", "footer":
 			if root, err = f.read(to); root != nil {
 				f.margins = append(f.margins, root)
+				err = f.follow(to)
 			}
 		}
 	}
@@ -122,6 +136,12 @@ func (f *File) read(name string) (*element, error) {
 	}
 	f.parts[name] = doc
 	return doc.Root(), nil
+}
+
+// stories are the parts that have text.
+func (f *File) stories() []*element {
+	all := append([]*element{f.body, f.footnotes, f.endnotes}, f.margins...)
+	return slices.DeleteFunc(all, func(e *element) bool { return e == nil })
 }
 
 // Bytes writes the document.
@@ -202,6 +222,16 @@ func attr(e *element, name string) string {
 	}
 	return e.SelectAttrValue(name, "")
 }
+
+func textOf(e *element) string {
+	if e == nil {
+		return ""
+	}
+	return e.Text()
+}
+
+// first is the first element of a name at any depth.
+func first(e *element, name string) *element { return append(below(e, name), nil)[0] }
 
 // below lists the elements of some names at any depth, in the order of the text.
 func below(e *element, names ...string) (out []*element) {

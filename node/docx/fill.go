@@ -23,7 +23,7 @@ const maxFields = 1000
 // A name in capitals gives its value in capitals. A field that is a whole paragraph gives a paragraph for each line.
 func (f *File) Fill(values map[string]string) (left []string, err error) {
 	fl := filler{values: values}
-	for _, root := range append([]*element{f.body}, f.margins...) {
+	for _, root := range f.stories() {
 		for _, p := range below(root, "p") {
 			if err := fl.paragraph(p); err != nil {
 				return nil, err

@@ -5,6 +5,7 @@ import (
 	"math"
 	"regexp"
 	"slices"
+	"strconv"
 	"strings"
 
 	"motcua/node/printout"
@@ -19,6 +20,10 @@ type reader struct {
 	fields   []bool // Word's own fields that are open: true until their result begins
 	newPage  bool   // before the next part
 	read     int    // paragraphs
+	notes    notes
+	figures  int
+	pictures pictures
+	links    map[string]string // of the part that is read
 	err      error
 }
 
@@ -27,22 +32,17 @@ const maxParagraphs = 10_000
 
 func (r *reader) fail(err error) { r.err = cmp.Or(r.err, err) }
 
-// pageNumber is all that a header or footer may say. Pages are numbered in any case.
-var pageNumber = regexp.MustCompile(`^(?i:trang|page|of|[\d\s/–|-])*$`)
-
 // Layout reads the document for printing. Its errors are of type [Fault].
 func (f *File) Layout() (d printout.Document, err error) {
-	if below(f.body, "ins", "del", "moveFrom", "moveTo", "cellIns", "cellDel") != nil {
-		return d, ErrChanges
-	}
-	for _, m := range f.margins {
-		if !pageNumber.MatchString(joined(below(m, "t"))) || below(m, "blip", "imagedata", "textpath") != nil {
-			return d, ErrNotes
+	for _, story := range f.stories() {
+		if below(story, "ins", "del", "moveFrom", "moveTo", "cellIns", "cellDel") != nil {
+			return d, ErrChanges
 		}
 	}
 	all, defaults := children(f.styles, "style"), child(f.styles, "docDefaults")
 	r := reader{
 		styles: byAttr(all, "styleId"), lists: newLists(f.numbering),
+		pictures: pictures{archive: f.archive}, links: f.links[f.main], notes: newNotes(f),
 		defaults: properties{child(defaults, "pPrDefault"), child(defaults, "rPrDefault")},
 	}
 	for _, s := range all {
@@ -56,7 +56,9 @@ func (f *File) Layout() (d printout.Document, err error) {
 			return d, ErrFeature
 		}
 	}
-	if d.Parts = r.parts(f.body, nil, d.Width-d.Left-d.Right); slices.Contains(r.fields, true) {
+	d.Parts = r.parts(f.body, nil, d.Width-d.Left-d.Right)
+	d.Parts = append(d.Parts, r.citedNotes(d.Width-d.Left-d.Right)...)
+	if r.margins(f, &d); slices.Contains(r.fields, true) {
 		r.fail(ErrMalformed)
 	}
 	return d, r.err
@@ -68,6 +70,8 @@ func pageOf(section *element) printout.Document {
 	return printout.Document{
 		Width: max(200, cmp.Or(s.length("pgSz", "w"), 595.3)), Height: max(200, cmp.Or(s.length("pgSz", "h"), 841.9)),
 		Left: margin("left"), Right: margin("right"), Top: margin("top"), Bottom: margin("bottom"),
+		Header: printout.Margin{Distance: s.length("pgMar", "header")},
+		Footer: printout.Margin{Distance: s.length("pgMar", "footer")}, Framed: s.in("pgBorders").on("top"),
 	}
 }
 
@@ -123,7 +127,7 @@ func (r *reader) paragraph(e *element, table properties) []printout.Part {
 		ps := slices.Concat(properties{run}, r.style(attr(child(run, "rPr", "rStyle"), "val")), styles).in("rPr")
 		for _, c := range content(run) {
 			if c.Tag == "br" && attr(c, "type") == "page" {
-				p.Spans, p.Rules, p.NewPage = nil, nil, true
+				p.Spans, p.RuleAbove, p.RuleBelow, p.NewPage = nil, false, false, true
 				out = append(out, printout.Part{Paragraph: p})
 			} else {
 				r.add(&out[len(out)-1].Paragraph, c, ps)
@@ -150,21 +154,22 @@ func (r *reader) add(p *printout.Paragraph, e *element, ps properties) {
 	case "t":
 		text = r.text(e, ps)
 	case "drawing", "pict", "AlternateContent", "object":
-		rule, ok := ruleOf(e)
-		if p.Rules = append(p.Rules, rule); !ok {
-			r.fail(ErrPicture)
-		}
+		r.figure(p, e, look)
+		return
 	case "footnoteReference", "endnoteReference":
-		r.fail(ErrNotes)
+		text = r.cite(e)
+	case "footnoteRef", "endnoteRef":
+		text = r.notes.reading
 	case "sym":
-		r.fail(ErrOldFont)
+		code, _ := strconv.ParseUint(attr(e, "char"), 16, 16)
+		text = r.symbols(attr(e, "font"), string(rune(code)))
 	default:
 		if text == "" {
 			r.fail(ErrFeature)
 		}
 	}
-	if n := len(p.Spans); n > 0 && p.Spans[n-1].Look == look { // Word gives an accent a run of its own
-		p.Spans[n-1].Text += text
+	if n := len(p.Spans); n > 0 && p.Spans[n-1].Look == look && p.Spans[n-1].Figure == nil {
+		p.Spans[n-1].Text += text // Word gives an accent a run of its own
 	} else {
 		p.Spans = append(p.Spans, printout.Span{Text: text, Look: look})
 	}
@@ -192,8 +197,11 @@ var (
 func (r *reader) text(e *element, ps properties) string {
 	text, font := plain.Replace(e.Text()), ps.get("rFonts", "hAnsiTheme", "hAnsi", "ascii")
 	recoded := strings.ContainsFunc(text, func(r rune) bool { return r > 0xa0 && r <= 0xff })
-	if recoded && oldFont.MatchString(font) || strings.TrimSpace(text) != "" && symbolFont.MatchString(font) {
+	if recoded && oldFont.MatchString(font) {
 		r.fail(ErrOldFont)
+	}
+	if symbolFont.MatchString(font) {
+		return r.symbols(font, e.Text())
 	}
 	if ps.on("caps") || ps.on("smallCaps") {
 		return strings.ToUpper(text)
@@ -201,27 +209,26 @@ func (r *reader) text(e *element, ps properties) string {
 	return text
 }
 
-var shapeSize = regexp.MustCompile(`\bwidth:([^;]+);height:([^;]+)`)
+// formSymbols are the boxes and signs that forms take from fonts of symbols, by their codes there.
+var formSymbols = map[string]map[byte]string{
+	"wingdings": {
+		0x6f: "□", 0x70: "□", 0x71: "□", 0x72: "□", 0xa8: "□", 0x78: "[x]", 0xfd: "[x]", 0xfe: "[x]",
+		0x9f: "•", 0xe0: "→",
+	},
+	"wingdings 2": {0x2a: "□", 0xa3: "□", 0x51: "[x]", 0x52: "[x]", 0x53: "[x]", 0x54: "[x]"},
+	"symbol":      {0x2b: "+", 0x2d: "-", 0xa3: "≤", 0xb0: "°", 0xb1: "±", 0xb3: "≥", 0xb4: "×", 0xb7: "•", 0xbe: "—"},
+}
 
-// ruleOf reads a drawing that is one horizontal line, as under the name of an office and under the motto.
-func ruleOf(e *element) (rule printout.Rule, ok bool) {
-	first := func(names ...string) *element { return append(below(e, names...), nil)[0] }
-	height := 0.0
-	rule.Centred = true
-	if extent := first("extent"); extent != nil {
-		rule.Width, height = points(attr(extent, "cx"), emu), points(attr(extent, "cy"), emu)
-		if x := child(first("positionH"), "posOffset"); x != nil && attr(x.Parent(), "relativeFrom") == "column" {
-			rule.X, rule.Centred = points(x.Text(), emu), false
+// symbols reads text in a font of symbols. Word may add 0xF000 to its codes.
+func (r *reader) symbols(font, codes string) string {
+	var b strings.Builder
+	for _, code := range codes {
+		code &^= 0xf000
+		sign := formSymbols[strings.ToLower(font)][byte(code)]
+		if code > 0xff || sign == "" && code != ' ' {
+			r.fail(ErrOldFont)
 		}
-		y := child(first("positionV"), "posOffset")
-		rule.Above = y != nil && points(y.Text(), emu) < 8
-	} else if line := first("line"); line != nil {
-		x0, y0, _ := strings.Cut(attr(line, "from"), ",")
-		x1, y1, _ := strings.Cut(attr(line, "to"), ",")
-		rule = printout.Rule{X: points(x0, 1), Width: points(x1, 1) - points(x0, 1), Above: points(y0, 1) < 8}
-		height = points(y1, 1) - points(y0, 1)
-	} else if size := shapeSize.FindStringSubmatch(attr(first("shape", "rect"), "style")); size != nil {
-		rule.Width, height = points(size[1], 1), points(size[2], 1)
+		b.WriteString(cmp.Or(sign, " "))
 	}
-	return rule, rule.Width > 0 && math.Abs(height) < 3 && first("t", "textpath") == nil
+	return b.String()
 }

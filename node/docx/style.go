@@ -101,6 +101,7 @@ func lookOf(ps properties) printout.Look {
 	case "subscript":
 		l.Size, l.Raise = l.Size*0.65, l.Size*-0.1
 	}
+	l.Pitch = max(ps.length("spacing", "val"), -l.Size/6)
 	return l
 }
 
@@ -123,11 +124,7 @@ func paragraphOf(ps properties) printout.Paragraph {
 	if cmp.Or(ps.get("spacing", "lineRule"), "auto") == "auto" {
 		p.Spacing, p.Leading = p.Leading/12, 0
 	}
-	for _, side := range []string{"top", "bottom"} {
-		if ps.in("pBdr").on(side) {
-			p.Rules = append(p.Rules, printout.Rule{Above: side == "top"})
-		}
-	}
+	p.RuleAbove, p.RuleBelow = ps.in("pBdr").on("top"), ps.in("pBdr").on("bottom")
 	return p
 }
 

@@ -25,6 +25,8 @@ func (r *reader) table(e *element, width float64) (out []printout.Part) {
 				return nil
 			}
 			c := printout.Cell{X: edges[column], Width: edges[end] - edges[column]}
+			margins := slices.Concat(of.in("tcMar"), ps.in("tblCellMar"))
+			c.Left, c.Right = cellMargin(margins, "left", "start"), cellMargin(margins, "right", "end")
 			c.Borders = bordersOf(of, ps, [4]bool{i == 0, j == 0, i == len(rows)-1, j == len(cells)-1})
 			if of.in("vMerge") != nil && of.get("vMerge", "val") != "restart" && i > 0 {
 				mergeUp(&c, out[i-1].Cells)
@@ -36,6 +38,11 @@ func (r *reader) table(e *element, width float64) (out []printout.Part) {
 		out = append(out, part)
 	}
 	return out
+}
+
+// cellMargin is what is left free on one side of the text of a cell.
+func cellMargin(margins properties, side, strict string) float64 {
+	return max(0, points(cmp.Or(margins.get(side, "w"), margins.get(strict, "w"), "5.4pt"), twip))
 }
 
 // mergeUp takes away the border between a cell and the one above it.

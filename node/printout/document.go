@@ -3,6 +3,7 @@ package printout
 import (
 	"errors"
 	"fmt"
+	"slices"
 	"strconv"
 	"strings"
 
@@ -14,7 +15,21 @@ type Document struct {
 	Width, Height            float64
 	Left, Right, Top, Bottom float64 // margins
 	Parts                    []Part
+	Header, Footer           Margin // without any, pages are numbered from the second on
+	Framed                   bool   // a line runs around each page
 }
+
+// Margin is the header or footer of the first page and of later ones. A high one takes room from the text.
+type Margin struct {
+	First, Later []Part
+	Distance     float64 // from the edge of the page
+}
+
+// These stand for numbers in the text of a [Margin].
+const (
+	PageNumber = "\ufdd0"
+	PageCount  = "\ufdd1"
+)
 
 // Part is a paragraph or, if it has cells, one row of a table.
 type Part struct {
@@ -25,9 +40,10 @@ type Part struct {
 
 // Cell is a cell of a table. X is its distance from the left margin.
 type Cell struct {
-	X, Width float64
-	Borders  [4]bool // top, left, bottom, right
-	Parts    []Part
+	X, Width    float64
+	Left, Right float64 // beside its text
+	Borders     [4]bool // top, left, bottom, right
+	Parts       []Part
 }
 
 // ErrNoRoom refuses a document with a row higher than its page, or with text that would lie off its page.
@@ -46,7 +62,7 @@ const MaxPages = 100
 // ErrTooLong refuses a document of more than [MaxPages].
 var ErrTooLong = errors.New("print document: too many pages")
 
-// PDF writes the document, with numbers on its pages from the second on. The same document gives the same bytes.
+// PDF writes the document. The same document gives the same bytes.
 func (d Document) PDF() ([]byte, error) {
 	pages, err := d.finished()
 	if err != nil {
@@ -69,17 +85,63 @@ func (d Document) PDF() ([]byte, error) {
 func (d Document) finished() ([]strip, error) {
 	pages, err := d.pages()
 	for i, page := range pages {
-		for _, m := range page.marks {
+		around, _ := d.margins(i, len(pages))
+		if len(around) > maxMarginMarks {
+			return nil, ErrNoRoom
+		}
+		var pictures, others []mark
+		for _, m := range slices.Concat(around, page.marks) {
 			if err := d.check(m); err != nil {
 				return nil, err
 			}
+			if m.picture != nil {
+				pictures = append(pictures, m)
+			} else {
+				others = append(others, m)
+			}
 		}
-		if i > 0 {
-			number := mark{x: d.Width / 2, y: max(d.Top-14, 14), text: strconv.Itoa(i + 1), size: 13}
-			pages[i].marks = append(page.marks, number)
-		}
+		pages[i].marks = append(pictures, others...)
 	}
 	return pages, err
+}
+
+const (
+	frameInset     = 24   // from the edge of the page
+	maxMarginMarks = 2000 // they are repeated on every page
+)
+
+// margins draws what stands around the text of a page, counted from 0, and tells what height is left for that text.
+func (d Document) margins(page, of int) (marks []mark, text extent) {
+	number := strconv.Itoa(page + 1)
+	set := func(m Margin, y float64) strip {
+		f := d.flowAt(y)
+		if f.numbers = strings.NewReplacer(PageNumber, number, PageCount, strconv.Itoa(of)); page == 0 {
+			return f.set(m.First)
+		}
+		return f.set(m.Later)
+	}
+	head, foot := set(d.Header, d.Header.Distance), set(d.Footer, d.Height-d.Footer.Distance)
+	footTop := d.Height - d.Footer.Distance - foot.height
+	marks = append(moved(head.marks, 0, d.Header.Distance), moved(foot.marks, 0, footTop)...)
+	if page > 0 && len(marks) == 0 {
+		marks = []mark{{x: d.Width / 2, y: max(d.Top-14, 14), text: number, size: 13}}
+	}
+	if d.Framed {
+		frame := Figure{Width: d.Width - 2*frameInset, Height: d.Height - 2*frameInset, Framed: true}
+		marks = append(marks, moved(frame.strip(d.flowAt(0)).marks, frameInset, frameInset)...)
+	}
+	text = extent{d.Top, d.Height - d.Bottom}
+	if len(head.marks) > 0 {
+		text.from = max(text.from, d.Header.Distance+head.height)
+	}
+	if len(foot.marks) > 0 {
+		text.to = min(text.to, footTop)
+	}
+	return marks, text
+}
+
+func (d Document) flowAt(y float64) *flow {
+	return &flow{x: d.Left, width: d.Width - d.Left - d.Right, top: y, y: y, page: &d}
 }
 
 // check refuses a mark that nobody could read.
@@ -89,22 +151,31 @@ func (d Document) check(m mark) error {
 			return MissingLetter(r)
 		}
 	}
-	if text := strings.TrimRight(m.text, " "); text != "" && (m.x < 0 || m.x+m.face.width(text, m.size) > d.Width) {
+	text := strings.TrimRight(m.text, " ")
+	if text != "" && (m.x < 0 || m.x+m.widthOf(text) > d.Width || m.y < m.size/2 || m.y > d.Height) {
 		return ErrNoRoom
 	}
 	return nil
 }
 
 func (d Document) pages() ([]strip, error) {
-	pages, end, turn := []strip{gap(d.Top)}, d.Height-d.Bottom, false
+	_, text := d.margins(0, MaxPages)
+	_, later := d.margins(1, MaxPages)
+	pages, f, turn := []strip{gap(text.from)}, d.flowAt(text.from), false
 	for _, part := range d.Parts {
-		turn = turn || part.NewPage && len(pages[len(pages)-1].marks) > 0
-		for _, s := range part.strips(d.Left, d.Width-d.Left-d.Right) {
-			if d.Top+s.height > end {
+		f.y = pages[len(pages)-1].height
+		if turn = turn || part.NewPage && len(pages[len(pages)-1].marks) > 0; turn {
+			f = d.flowAt(later.from)
+		}
+		begunAbove := !turn
+		for _, s := range part.strips(f) {
+			if s.height > later.length() {
 				return nil, ErrNoRoom
 			}
-			if turn = turn || pages[len(pages)-1].height+s.height > end; turn && len(s.marks) > 0 {
-				pages, turn = append(pages, gap(d.Top)), false
+			if turn = turn || pages[len(pages)-1].height+s.height > text.to; turn && len(s.marks) > 0 {
+				if pages, text, turn = append(pages, gap(later.from)), later, false; begunAbove {
+					f.taken = nil
+				}
 			}
 			if pages[len(pages)-1].add(s); len(pages) > MaxPages {
 				return nil, ErrTooLong
@@ -114,30 +185,20 @@ func (d Document) pages() ([]strip, error) {
 	return pages, nil
 }
 
-// cellMargin is what word processors leave to the left and right of the text of a cell.
-const cellMargin = 5.4
-
-func (p Part) strips(x, width float64) []strip {
-	if p.Cells == nil {
-		return p.lines(x, width)
+func (p Part) strips(f *flow) []strip {
+	if len(p.Cells) == 0 {
+		return p.lines(f)
 	}
-	row := gap(p.Least)
+	last := p.Cells[len(p.Cells)-1]
+	whole := extent{f.x + p.Cells[0].X, f.x + last.X + last.Width}
+	skip, _ := f.room(whole, max(p.Least, 1), whole.length())
+	above, row := f.pass(gap(skip)), gap(p.Least)
 	for _, c := range p.Cells {
-		var content strip
-		for _, part := range c.Parts {
-			content.add(part.strips(x+c.X+cellMargin, c.Width-2*cellMargin)...)
-		}
-		row.put(0, content)
+		row.put(0, f.inner(f.x+c.X+c.Left, c.Width-c.Left-c.Right).set(c.Parts))
 	}
 	for _, c := range p.Cells {
-		for side, m := range [4]mark{
-			{w: c.Width, h: hairline}, {w: hairline, h: row.height},
-			{y: row.height, w: c.Width, h: hairline}, {x: c.Width, w: hairline, h: row.height},
-		} {
-			if m.x += x + c.X; c.Borders[side] {
-				row.marks = append(row.marks, m)
-			}
-		}
+		row.marks = append(row.marks, borders(f.x+c.X, c.Width, row.height, c.Borders)...)
 	}
-	return []strip{row}
+	f.after = 0
+	return []strip{above, f.pass(row)}
 }

@@ -1,6 +1,9 @@
 package printout
 
-import "math"
+import (
+	"encoding/base64"
+	"math"
+)
 
 // Drawing is a page of a [Document] for the screen: all that its PDF has, at the same places.
 type Drawing struct {
@@ -8,12 +11,16 @@ type Drawing struct {
 	Shapes        []Shape
 }
 
-// Shape is a text on its baseline, or else a black box. H is the size of a text.
+// Shape is a text on its baseline, a picture, or else a black box. H is the size of a text.
 type Shape struct {
 	X, Y, W, H   float32
 	Text         string
 	Bold, Italic bool
+	Picture      *Picture
 }
+
+// Base64 is the file as a data URL has it.
+func (p *Picture) Base64() string { return base64.StdEncoding.EncodeToString(p.File) }
 
 // Drawings are the pages of the document. It fails where [Document.PDF] does.
 func (d Document) Drawings() (out []Drawing, err error) {
@@ -22,10 +29,10 @@ func (d Document) Drawings() (out []Drawing, err error) {
 		drawing := Drawing{Width: tenths(d.Width), Height: tenths(d.Height)}
 		for _, m := range page.marks {
 			if m.text != "" {
-				m.w, m.h = m.face.width(m.text, m.size), m.size
+				m.w, m.h = m.widthOf(m.text), m.size
 			}
 			drawing.Shapes = append(drawing.Shapes, Shape{
-				tenths(m.x), tenths(m.y), tenths(m.w), tenths(m.h), m.text, m.face == bold, m.face == italic,
+				tenths(m.x), tenths(m.y), tenths(m.w), tenths(m.h), m.text, m.face == bold, m.face == italic, m.picture,
 			})
 		}
 		out = append(out, drawing)

@@ -19,7 +19,14 @@ type mark struct {
 	text       string
 	face       face
 	size       float64
+	pitch      float64 // added to the width of each character
 	code       *qr.Code
+	picture    *Picture
+	fixed      bool // y is measured from the top of the page, wherever its strip goes
+}
+
+func (m mark) widthOf(text string) float64 {
+	return m.face.width(text, m.size) + m.pitch*float64(len([]rune(text)))
 }
 
 // strip is a part of the sheet that no page break divides.
@@ -32,10 +39,7 @@ type strip struct {
 
 // put lays another strip over this one, y below its top.
 func (s *strip) put(y float64, other strip) {
-	for _, m := range other.marks {
-		m.y += y
-		s.marks = append(s.marks, m)
-	}
+	s.marks = append(s.marks, moved(other.marks, 0, y)...)
 	s.height = max(s.height, y+other.height)
 }
 

@@ -10,26 +10,29 @@ import (
 
 // Paragraph is a paragraph of a [Document].
 type Paragraph struct {
-	Spans              []Span  // may hold "\t" and "\n"
-	Size               float64 // of a line without text
-	Align              Align
-	Justify, NewPage   bool
-	Left, Right, First float64 // indents; First is added to Left, and may be negative
-	Before, After      float64
-	Spacing, Leading   float64 // lines are at least so many single lines high, and so many points
-	Tabs               []Tab   // from left to right
-	Rules              []Rule
+	Spans                []Span  // may hold "\t" and "\n"
+	Size                 float64 // of a line without text
+	Align                Align
+	Justify, NewPage     bool
+	Left, Right, First   float64 // indents; First is added to Left, and may be negative
+	Before, After        float64
+	Spacing, Leading     float64 // lines are at least so many single lines high, and so many points
+	Tabs                 []Tab   // from left to right
+	RuleAbove, RuleBelow bool
+	Floats               []Figure
 }
 
-// Span is text of one look. Text that is both bold and italic is set bold.
+// Span is text of one look, or a figure in the line. Text that is both bold and italic is set bold.
 type Span struct {
-	Text string
+	Text   string
+	Figure *Figure
 	Look
 }
 
 // Look is how text is set.
 type Look struct {
 	Size, Raise                     float64
+	Pitch                           float64 // added to the width of each character; negative for condensed text
 	Bold, Italic, Underline, Strike bool
 }
 
@@ -40,14 +43,9 @@ type Tab struct {
 	Dots  bool
 }
 
-// Rule is a horizontal line below a paragraph, or above it. A width of 0 is that of the paragraph.
-type Rule struct {
-	X, Width       float64
-	Centred, Above bool
-}
-
 const (
 	singleLine = 1.15 // of the size, as word processors set Times New Roman
+	ascent     = 0.92 // of the size
 	defaultTab = 36
 )
 
@@ -63,46 +61,57 @@ func (l Look) face() face {
 
 // glyph is a character with its width.
 type glyph struct {
-	r     rune
-	look  *Look
-	width float64
-	dots  bool // of a tab
+	r      rune
+	look   *Look
+	width  float64
+	dots   bool   // of a tab
+	figure *strip // in the place of a character
 }
 
-func (p Paragraph) glyphs() (out []glyph) {
+func (p Paragraph) glyphs(f *flow) (out []glyph) {
 	for _, s := range p.Spans {
+		if s.Figure != nil {
+			out = append(out, glyph{look: &s.Look, width: s.Figure.Width, figure: new(s.Figure.strip(f))})
+			continue
+		}
+		if f.numbers != nil {
+			s.Text = f.numbers.Replace(s.Text)
+		}
 		for _, r := range clean(s.Text) {
 			if unicode.IsSpace(r) && r != '\n' && r != '\t' {
 				r = ' '
 			}
-			out = append(out, glyph{r: r, look: &s.Look, width: s.face().width(string(r), s.Size)})
+			out = append(out, glyph{r: r, look: &s.Look, width: s.face().width(string(r), s.Size) + s.Pitch})
 		}
 	}
 	return out
 }
 
-func (p Paragraph) lines(x, width float64) []strip {
-	out, rest := []strip{gap(p.Before)}, p.glyphs()
+func (p Paragraph) lines(f *flow) []strip {
+	var floats []mark
+	for _, fig := range p.Floats {
+		floats = append(floats, f.float(fig)...)
+	}
+	out, rest := []strip{f.pass(gap(max(0, p.Before-f.after)))}, p.glyphs(f)
 	for from, more := p.Left+p.First, true; more; from = p.Left {
-		n := p.fit(rest, from, width-p.Right)
+		skip, room := f.room(extent{f.x + from, f.x + f.width - p.Right}, p.Size*singleLine, leastRoom)
+		n := p.fit(rest, room.from-f.x, room.to-f.x)
 		broken := n > 0 && rest[n-1].r == '\n'
-		out = append(out, p.line(rest[:n], x+from, width-p.Right-from, broken || n == len(rest)))
+		line := p.line(rest[:n], room.from, room.length(), broken || n == len(rest))
+		out = append(out, f.pass(stack(gap(skip), line)))
 		rest, more = rest[n:], broken || n < len(rest)
 	}
-	for _, r := range p.Rules {
-		on := &out[len(out)-1]
-		m := mark{x: x + r.X, y: on.height + 1, w: r.Width, h: hairline}
-		if r.Width == 0 {
-			m.x, m.w = x+p.Left, width-p.Left-p.Right
-		} else if r.Centred {
-			m.x = x + (width-r.Width)/2
-		}
-		if r.Above {
-			on, m.y = &out[1], 1
-		}
-		on.marks = append(on.marks, m)
+	first, last := &out[1], &out[len(out)-1]
+	first.marks = append(first.marks, moved(floats, 0, -out[0].height)...)
+	rule := mark{x: f.x + p.Left, y: 1, w: f.width - p.Left - p.Right, h: hairline}
+	if p.RuleAbove {
+		first.marks = append(first.marks, rule)
 	}
-	return append(out, gap(p.After))
+	if rule.y += last.height; p.RuleBelow {
+		last.marks = append(last.marks, rule)
+	}
+	f.after = p.After
+	return append(out, f.pass(gap(p.After)))
 }
 
 // fit counts the glyphs of the next line, and gives its tabs their widths.
@@ -114,6 +123,9 @@ func (p Paragraph) fit(all []glyph, x, end float64) int {
 			return i + 1
 		case g.r == '\t':
 			stop := p.stopAfter(x)
+			if sign := (Tab{Align: Right}).lead(all[i+1:]); stop.Align == Left && sign < g.look.Size {
+				stop.At = min(stop.At, end-sign) // the semicolon that ends a dotted line stays on it
+			}
 			g.width, g.dots, lastBreak = max(0, min(stop.At, end)-x-stop.lead(all[i+1:])), stop.Dots, i+1
 		case g.r == ' ':
 			lastBreak = i + 1
@@ -170,12 +182,22 @@ func (p Paragraph) line(all []glyph, x, room float64, last bool) strip {
 		stretch = room / blanks
 	}
 	size = cmp.Or(size, p.Size)
-	s := gap(max(size*singleLine*max(p.Spacing, 1), p.Leading))
+	baseline := size * ascent
+	for _, g := range all {
+		if g.figure != nil {
+			baseline = max(baseline, g.figure.height)
+		}
+	}
+	s := gap(max(size*singleLine*max(p.Spacing, 1), p.Leading) + baseline - size*ascent)
 	for len(all) > 0 {
+		if g := all[0]; g.figure != nil {
+			s.marks, x, all = append(s.marks, moved(g.figure.marks, x, baseline-g.figure.height)...), x+g.width, all[1:]
+			continue
+		}
 		var m mark
 		look := all[0].look
 		m, all = nextMark(all, stretch)
-		m.x, m.y = x, size*0.92-look.Raise
+		m.x, m.y = x, baseline-look.Raise
 		s.marks, x = append(s.marks, look.marks(m)...), x+m.w
 	}
 	return s
@@ -201,7 +223,7 @@ func nextMark(all []glyph, stretch float64) (m mark, rest []glyph) {
 			break
 		}
 	}
-	m.text = string(text)
+	m.text, m.pitch = string(text), first.look.Pitch
 	return m, all[len(text):]
 }
 

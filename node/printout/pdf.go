@@ -51,6 +51,13 @@ func (w *writer) draw(m mark) error {
 	if m.code != nil {
 		return w.pdf.ImageFrom(picture(m.code), m.x, m.y, &gopdf.Rect{W: m.w, H: m.h})
 	}
+	if m.picture != nil {
+		held, err := gopdf.ImageHolderByBytes(m.picture.File)
+		if err != nil {
+			return err
+		}
+		return w.pdf.ImageByHolder(held, m.x, m.y, &gopdf.Rect{W: m.w, H: m.h})
+	}
 	if m.text == "" {
 		w.pdf.RectFromUpperLeftWithStyle(m.x, m.y, m.w, m.h, "F")
 		return nil
@@ -62,6 +69,9 @@ func (w *writer) draw(m mark) error {
 		w.embedded[m.face] = true
 	}
 	if err := w.pdf.SetFont(m.face.name(), "", m.size); err != nil {
+		return err
+	}
+	if err := w.pdf.SetCharSpacing(m.pitch); err != nil {
 		return err
 	}
 	w.pdf.SetXY(m.x, m.y)

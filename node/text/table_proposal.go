@@ -92,6 +92,10 @@ var proposals = map[string]phrase{
 		"Trong dự thảo không có số văn bản đã nhập.",
 		"The draft does not bear the number that was typed.",
 	},
+	"proposal.doubt.note": {
+		"Có ghi chú nội bộ mới sau khi trình ký. Mở hồ sơ để đọc trước khi ký.",
+		"An internal note was written after the proposal. Open the dossier and read it before signing.",
+	},
 	"proposal.doubt.more": {
 		"Hồ sơ có diễn biến mới sau khi trình.",
 		"Something was added to the dossier after the proposal.",
@@ -167,24 +171,23 @@ var proposals = map[string]phrase{
 			"password.",
 	},
 	"docx.too_large": {
-		"Văn bản quá lớn. Hãy lưu thành PDF rồi tải lên.",
-		"The document is too large. Save it as PDF and upload that.",
+		"Văn bản hoặc ảnh trong đó quá lớn. Hãy nén ảnh (Compress Pictures), hoặc lưu thành PDF rồi tải lên.",
+		"The document or its pictures are too large. Compress the pictures, or save it as PDF and upload that.",
 	},
 	"docx.changes": {
 		"Tệp còn sửa đổi đang theo dõi (Track Changes). Chấp nhận hoặc từ chối tất cả rồi tải lên lại.",
 		"The file has tracked changes. Accept or reject them all, and upload it again.",
 	},
 	"docx.picture": {
-		"Tệp có hình ảnh hoặc khung chữ mà hệ thống không dàn trang được. Hãy bỏ phần đó, hoặc lưu dự thảo " +
-			"thành PDF rồi tải lên.",
-		"The file has a picture or text box, which cannot be laid out here. Remove that, or save the draft " +
-			"as PDF and upload it.",
+		"Tệp có hình mà hệ thống không dàn trang được: hình xoay, hình gộp nhóm, hình tròn, WordArt, biểu đồ hoặc " +
+			"ảnh WMF, EMF. Hãy thay bằng ảnh PNG, JPEG, hoặc lưu dự thảo thành PDF rồi tải lên.",
+		"The file has a figure that cannot be laid out here: a turned, grouped or round shape, WordArt, a chart, " +
+			"or a WMF or EMF picture. Replace it with a PNG or JPEG picture, or upload the draft as PDF.",
 	},
-	"docx.notes": {
-		"Tệp có chú thích cuối trang, hình mờ, hoặc chữ ở đầu, chân trang. Hãy bỏ phần đó, hoặc lưu dự thảo " +
+	"docx.margins": {
+		"Từ trang 2 trở đi, đầu trang hoặc chân trang không giống nhau. Hãy dùng chung một kiểu, hoặc lưu dự thảo " +
 			"thành PDF rồi tải lên.",
-		"The file has a footnote, a watermark, or text in a header or footer. Remove that, or save the " +
-			"draft as PDF and upload it.",
+		"Headers or footers differ among the pages after the first. Make them the same, or upload the draft as PDF.",
 	},
 	"docx.old_font": {
 		"Tệp dùng phông chữ cũ (.VnTime, VNI) hoặc phông ký hiệu. Chuyển sang Unicode, hoặc lưu thành PDF " +

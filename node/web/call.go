@@ -97,6 +97,10 @@ func (c *call) showAs(status int, p page.Page) error {
 		h.Set("Content-Security-Policy", renewed)
 		h.Del("Refresh") // the page itself comes again
 	}
+	if draft, ok := p.(page.Proposal); ok && draft.Pages != nil { // their pictures are part of the page
+		const own = "img-src 'self'"
+		h.Set("Content-Security-Policy", strings.Replace(h.Get("Content-Security-Policy"), own, own+" data:", 1))
+	}
 	if c.embeds {
 		h.Set("Content-Security-Policy", h.Get("Content-Security-Policy")+"; object-src 'self'")
 	}

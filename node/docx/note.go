@@ -1,0 +1,52 @@
+package docx
+
+import (
+	"strconv"
+
+	"motcua/node/printout"
+)
+
+// notes are the footnotes and endnotes of a document. All are numbered in one row, and printed after the text.
+type notes struct {
+	byKind  map[string]map[string]*element // by the name of their reference, and by id
+	cited   []*element
+	labels  []string // of those cited; "" where the author has typed a sign
+	counted int
+	reading string // the label of the note that is read
+}
+
+func newNotes(f *File) notes {
+	return notes{byKind: map[string]map[string]*element{
+		"footnoteReference": byAttr(children(f.footnotes, "footnote"), "id"),
+		"endnoteReference":  byAttr(children(f.endnotes, "endnote"), "id"),
+	}}
+}
+
+// cite returns the label of a reference. Each note is cited once.
+func (r *reader) cite(e *element) (label string) {
+	n, id := &r.notes, attr(e, "id")
+	note := n.byKind[e.Tag][id]
+	if note == nil {
+		r.fail(ErrMalformed)
+		return ""
+	}
+	if delete(n.byKind[e.Tag], id); !isTrue(attr(e, "customMarkFollows")) {
+		n.counted++
+		label = strconv.Itoa(n.counted)
+	}
+	n.cited, n.labels = append(n.cited, note), append(n.labels, label)
+	return label
+}
+
+// citedNotes reads the notes, below a short line.
+func (r *reader) citedNotes(width float64) (out []printout.Part) {
+	r.links, r.notes.byKind = nil, nil // a note has neither pictures nor notes
+	for i, note := range r.notes.cited {
+		if r.notes.reading = r.notes.labels[i]; i == 0 {
+			line := printout.Paragraph{Size: 12, After: 4, Right: width * 2 / 3, RuleBelow: true}
+			out = append(out, printout.Part{Paragraph: line})
+		}
+		out = append(out, r.parts(note, nil, width)...)
+	}
+	return out
+}
