@@ -118,6 +118,9 @@ func (c *Case) judgeProposal() {
 	if p.Stage == Proposed && p.Papers != basisOf(c.Held) {
 		p.Doubts = append(p.Doubts, MoreCame)
 	}
+	if p.Stage == Proposed && c.Row.Handling.Notes > p.Notes {
+		p.Doubts = append(p.Doubts, NoteCame)
+	}
 }
 
 // immaterial are the events that no decision rests on, beside those of the fee.

@@ -152,7 +152,7 @@ func (ds *Drafts) commit(ctx context.Context, actor directory.Account, c *Case, 
 	}
 	p.By, p.Length, p.Papers = ds.Templates.hand(actor), len(b.Chain), basisOf(b.Held)
 	if e.Propose {
-		p.Stage = Proposed
+		p.Stage, p.Notes = Proposed, c.Row.Handling.Notes+1
 	} else if p.Stage != SentBack {
 		p.Stage = Drafted
 	}

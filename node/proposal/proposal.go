@@ -71,6 +71,7 @@ type Proposal struct {
 	BackFor string             `cbor:"11,keyasint"`
 	Claim   string             `cbor:"12,keyasint"` // its entry among the numbers
 	Papers  digest.Digest      `cbor:"13,keyasint"` // see basisOf
+	Notes   int                `cbor:"14,keyasint"` // of colleagues, with that of the proposal itself
 }
 
 // Doubt is something that specialist and signatory should look at. It names its words in package text.
@@ -81,6 +82,7 @@ const (
 	OtherPerson Doubt = "person"  // the draft has neither the applicant's name nor the dossier's code
 	OtherNumber Doubt = "number"  // the draft lacks the number that was typed
 	MoreCame    Doubt = "more"    // something was added to the dossier since the proposal
+	NoteCame    Doubt = "note"    // a colleague has written a note since the proposal
 	SinceRead   Doubt = "changed" // it differs from what this signatory has ticked
 )
 

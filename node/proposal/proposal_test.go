@@ -88,6 +88,18 @@ func TestWhatHasChangedIsNotSigned(t *testing.T) {
 	}
 }
 
+func TestALaterNoteIsNotSignedOver(t *testing.T) {
+	c, ctx := newCommune(t), t.Context()
+	choice := c.proposed()
+	must(t, c.Proposals.Tick(ctx, c.head, choice), c.Team.Note(ctx, c.specialist, choice.Chain, "Xin khoan ký", ""))
+	c.signs(0, choice)
+	if it := c.item(choice.Chain); it.Ticked || !slices.Contains(it.Proposal.Doubts, proposal.NoteCame) {
+		t.Errorf("the signatory is not told of the note: %+v", it.Proposal)
+	}
+	choice, _ = c.read(choice.Chain)
+	c.signs(1, choice)
+}
+
 func TestTemplatesAndUploads(t *testing.T) {
 	c, ctx := newCommune(t), t.Context()
 	ts, p, first := c.Proposals.Drafts.Templates, c.Province.Procedures[0], c.proposed()

@@ -68,8 +68,8 @@ func ParseChoice(s string) (c Choice, err error) {
 
 // substance stands for the proposal and its dossier, whoever reads them and on whichever day.
 func (c *Case) substance() digest.Digest {
-	p := c.Proposal
-	return digest.Of(fmt.Appendf(nil, "%d %#v %s %s", p.Version, p.Content, p.File.Plain, basisOf(c.Held)))
+	p, notes := c.Proposal, c.Row.Handling.Notes
+	return digest.Of(fmt.Appendf(nil, "%d %#v %s %s %d", p.Version, p.Content, p.File.Plain, basisOf(c.Held), notes))
 }
 
 // Choice is the case as a signatory is shown it.

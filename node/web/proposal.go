@@ -123,7 +123,8 @@ func (h *proposalPages) withButton(c *call, a directory.Account, v view.Dossier,
 
 // proposalPath is the page on which the actor of a case goes on with it.
 func proposalPath(k *proposal.Case) string {
-	if k.Signable() || k.WhyNotDecide == nil && k.Proposal.Stage == proposal.Missing {
+	s := k.Proposal.Stage
+	if k.Signable() || k.WhyNotDecide == nil && (s == proposal.Missing || s == proposal.Outdated) {
 		return reviewPath(k.State.Chain)
 	}
 	return "/desk/dossiers/" + k.State.Chain.String() + "/draft"
