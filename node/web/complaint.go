@@ -22,6 +22,7 @@ import (
 
 // complaintPages take feedback and complaints from anybody, and let those who lead an office answer.
 type complaintPages struct {
+	made     *madeFiles
 	gate     *gate
 	ledger   *ledger.Ledger
 	limiter  *session.Limiter
@@ -35,7 +36,7 @@ const (
 )
 
 func (s *site) wireComplaints(o *office.Office) {
-	s.complaints = &complaintPages{s.gate, &o.Ledger, s.limiter, s.lookup, &o.Complaints}
+	s.complaints = &complaintPages{s.made, s.gate, &o.Ledger, s.limiter, s.lookup, &o.Complaints}
 	s.menu.link(menuLead, "complaint.title", deskComplaintsPath, o.Rights.Leads)
 	s.menu.link(menuWork, "complaint.enter", deskComplaintsPath+"/new", nil)
 	s.menu.attend(s.complaints.counts)

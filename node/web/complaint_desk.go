@@ -48,7 +48,7 @@ func (h *complaintPages) list(c *call, a directory.Account) error {
 	}
 	if !q.Has("from") {
 		out.List, out.Pages = caseList(c, "complaint.waiting", deskComplaintsPath, all)
-		return c.show(out)
+		return h.made.showOrExport(c, out)
 	}
 	in, faults := askedFigures(c, q)
 	if out.Problems, out.Query = faults, periodFields(c.l, q, in.From, in.To, faults); faults != nil {
@@ -63,7 +63,7 @@ func (h *complaintPages) list(c *call, a directory.Account) error {
 	}
 	out.Text = c.l.T("complaint.sums", n.Received, n.Settled, n.InTime, n.Overdue)
 	out.List, out.Pages = caseList(c, "complaint.all", deskComplaintsPath, all)
-	return c.show(out)
+	return h.made.showOrExport(c, out)
 }
 
 // shownOfCase is how many characters of a case a list shows.
@@ -74,7 +74,7 @@ func caseList(c *call, title, below string, all []complaint.Case) (*page.TillLis
 	list := &page.TillList{Title: l.T(title), Empty: l.T("complaint.none"), Heads: []string{
 		l.T("complaint.code"), l.T("complaint.matter"), l.T("complaint.sent"), l.T("col.state"), l.T("complaint.due"),
 	}}
-	all, pages := paged(c, below, "page", all)
+	all, pages := pagedOrWhole(c, below, all)
 	for _, k := range all {
 		words, due := []rune(k.Entries[0].Text), page.TillCell{Text: l.Date(k.Due())}
 		if len(words) > shownOfCase {

@@ -85,6 +85,7 @@ func TestEndingCollectedAtTheChosenDesk(t *testing.T) {
 	crossToDistrict(t, s.province, s.xa, s.huyen)
 	s.settle()
 	s.setLine(island, false)
+	exports(t, s.dao.get("/vi/desk/returns"), endCode)
 	at := s.dao.get("/vi/desk").link("/desk/returns").fill("/returns", "code", endCode).
 		sees("quyết định.pdf", "Bìa").path
 	s.dao.link(at + "/").showsPDF()
@@ -144,6 +145,7 @@ func TestEndingAComplaintThatWasRight(t *testing.T) {
 	s.xa.fill("/answer", "finding", "right", "words", "Sẽ giải quyết lại").link("/desk/dossiers/").link("/reopen")
 	s.xa.fill("/reopen", "from", firstOptions(s.xa.body)["from"], "reason", "Khiếu nại đúng").link("/step")
 	s.xa.get("/vi/desk/complaints?from=").sees("Đã nhận 1, đã xử lý 1 (đúng hạn 1)")
+	exports(t, s.xa, "PA")
 
 	who = s.nodes[district].browser(t).get("/en/").link("/complaints")
 	who.fill("/complaints", "code", strings.ToLower(path.Base(at))).sees("Answered: it is right", "Sẽ giải quyết lại")

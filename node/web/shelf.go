@@ -25,6 +25,7 @@ import (
 // shelfPages hand out the results of other offices' dossiers.
 type shelfPages struct {
 	lookup *lookup
+	made   *madeFiles
 	shelf  *delivery.Shelf
 }
 
@@ -33,7 +34,7 @@ const shelfPath = "/desk/returns"
 func (s *site) wireDelivery(o *office.Office) {
 	s.acts.endings, s.acts.returns, s.dossiers.returns = &o.Endings, &o.Returns, &o.Returns
 	s.delivery = &deliveryPages{drafts: &o.Drafts, portal: &o.Portal, returns: &o.Returns}
-	s.shelf = &shelfPages{lookup: s.lookup, shelf: &o.Shelf}
+	s.shelf = &shelfPages{lookup: s.lookup, made: s.made, shelf: &o.Shelf}
 	s.menu.link(menuWork, "delivery.shelf", shelfPath, nil)
 	s.menu.attend(func(c *call, a directory.Account) ([]page.Count, error) {
 		all, err := o.Shelf.Waiting(a)
@@ -74,7 +75,7 @@ func (h *shelfPages) list(c *call, a directory.Account, v url.Values, faults []p
 			l.T("col.code"), l.T("col.applicant"), l.T("col.procedure"), l.T("delivery.arrived"),
 		}},
 	}
-	all, out.Pages = paged(c, shelfPath, "page", all)
+	all, out.Pages = pagedOrWhole(c, shelfPath, all)
 	for _, i := range all {
 		out.List.Rows = append(out.List.Rows, []page.TillCell{
 			{Text: i.Offer.Code, URL: c.base() + shelfPath + "/" + i.Chain.String()}, {Text: i.Offer.Applicant},
@@ -82,7 +83,7 @@ func (h *shelfPages) list(c *call, a directory.Account, v url.Values, faults []p
 			{Text: l.Time(premises.Millis(i.Arrived))},
 		})
 	}
-	return c.show(out)
+	return h.made.showOrExport(c, out)
 }
 
 // find leads to the result of a code, and has it brought here if it is elsewhere.

@@ -25,6 +25,17 @@ func Table(name string, headings []string, widths []float64, rows [][]any) ([]by
 	return out.Bytes(), nil
 }
 
+// fitPageWidth prints all columns on one A4 page, sideways.
+func fitPageWidth(f *excelize.File, name string) error {
+	const a4 = 9
+	if err := f.SetSheetProps(name, &excelize.SheetPropsOptions{FitToPage: new(true)}); err != nil {
+		return err
+	}
+	return f.SetPageLayout(name, &excelize.PageLayoutOptions{
+		Size: new(a4), Orientation: new("landscape"), FitToWidth: new(1), FitToHeight: new(0),
+	})
+}
+
 func table(f *excelize.File, name string, headings []string, widths []float64, rows [][]any) error {
 	w := &writer{f: f}
 	if err := w.styles(); err != nil {
@@ -41,6 +52,9 @@ func table(f *excelize.File, name string, headings []string, widths []float64, r
 	if err := f.SetSheetName("Sheet1", name); err != nil {
 		return err
 	}
+	if err := fitPageWidth(f, name); err != nil {
+		return err
+	}
 	out, err := f.NewStreamWriter(name)
 	if err != nil {
 		return err
@@ -49,6 +63,10 @@ func table(f *excelize.File, name string, headings []string, widths []float64, r
 		if err := out.SetColWidth(i+1, i+1, width); err != nil {
 			return err
 		}
+	}
+	frozen := &excelize.Panes{Freeze: true, YSplit: 1, TopLeftCell: "A2", ActivePane: "bottomLeft"}
+	if err := out.SetPanes(frozen); err != nil {
+		return err
 	}
 	head := make([]any, len(headings))
 	for i, h := range headings {
