@@ -77,23 +77,13 @@ func (s *Server) history(t state.Reader, c caller, by command.By) ([]directory.C
 	return lines, true, err
 }
 
-// params names the parameters of a login's verifier, made-up ones if nobody has the login.
-func params(t state.Reader, login string) (string, bool, error) {
-	secret, err := state.Secret(t)
-	if err == nil && len(secret) == 0 {
-		err = directory.Errorf("sign in", directory.NoLeader, "the directory is not ready yet: try again shortly")
-	}
-	if err == nil && len(login) > client.MaxLogin {
-		err = directory.Errorf("sign in", directory.Invalid, "login of %d bytes, at most %d", len(login), client.MaxLogin)
-	}
+// params is the first of allParams. So a node that knows only logins lets people in by their numbers too.
+func params(t state.Reader, name string) (string, bool, error) {
+	all, _, err := allParams(t, name)
 	if err != nil {
 		return "", false, err
 	}
-	a, _, err := state.AccountByLogin(t, login)
-	if p, ok := directory.VerifierParams(a.Verifier); ok {
-		return p, true, err
-	}
-	return directory.DecoyParams(secret, login), true, err
+	return all[0], true, nil
 }
 
 // signIn hands an account to the office where somebody has shown the password.
@@ -106,7 +96,7 @@ func (s *Server) signIn(t state.Reader, c caller, e client.Entry) (directory.Acc
 		s.log.Warn("too many wrong passwords", "office", c.office)
 		return directory.Account{}, false, directory.Errorf("sign in", directory.Exhausted, "too many wrong passwords for this login: try again in %s", wait)
 	}
-	right, err := opened(t, e)
+	right, shared, err := opened(t, e)
 	if err != nil {
 		return directory.Account{}, false, err
 	}
@@ -115,7 +105,9 @@ func (s *Server) signIn(t state.Reader, c caller, e client.Entry) (directory.Acc
 		s.log.Info("sign-in refused", "office", c.office, "account", a)
 		return directory.Account{}, false, directory.Errorf("sign in", directory.Denied, "the login or the password is wrong")
 	}
-	s.limits.guesses.right(c.office, login, e.Device)
+	if !shared { // anybody can name another's telephone, and try passwords there by making each their own
+		s.limits.guesses.right(c.office, login, e.Device)
+	}
 	if len(right) > 1 {
 		err := directory.Errorf("sign in", directory.Conflict, "several accounts fit: sign in by identity number")
 		return directory.Account{}, false, err

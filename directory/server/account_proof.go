@@ -1,6 +1,7 @@
 package server
 
 import (
+	"cmp"
 	"context"
 	"crypto/subtle"
 
@@ -29,8 +30,15 @@ func refuseProofs(c command.Command, level uint32) error {
 
 // allParams names the parameters of each verifier that a name may mean, made-up ones if it means none.
 func allParams(t state.Reader, name string) (out []string, _ bool, _ error) {
-	if len(name) > client.MaxLogin {
-		return nil, false, directory.Errorf("sign in", directory.Invalid, "the name is too long")
+	secret, err := state.Secret(t)
+	if err == nil && len(secret) == 0 {
+		err = directory.Errorf("sign in", directory.NoLeader, "the directory is not ready yet: try again shortly")
+	}
+	if n := len(name); err == nil && n > client.MaxLogin {
+		err = directory.Errorf("sign in", directory.Invalid, "login of %d bytes, at most %d", n, client.MaxLogin)
+	}
+	if err != nil {
+		return nil, false, err
 	}
 	all, err := state.AccountsByName(t, name)
 	for _, a := range all {
@@ -41,12 +49,12 @@ func allParams(t state.Reader, name string) (out []string, _ bool, _ error) {
 	if err != nil || len(out) > 0 {
 		return out, true, err
 	}
-	decoy, _, err := params(t, directory.Alias(name))
-	return []string{decoy}, true, err
+	return []string{directory.DecoyParams(secret, cmp.Or(directory.Alias(name), name))}, true, nil
 }
 
-// opened returns the accounts whose password was shown. One whose login was typed stands alone.
-func opened(t state.Reader, e client.Entry) (out []directory.Account, _ error) {
+// opened returns the accounts whose password was shown. One whose login was typed stands alone. Shared tells that
+// the try was a guess at several accounts.
+func opened(t state.Reader, e client.Entry) (out []directory.Account, shared bool, _ error) {
 	all, err := state.AccountsByName(t, e.SignIn.Login)
 	shown := append([]string{e.SignIn.Verifier}, e.Others...)
 	for _, a := range all {
@@ -56,12 +64,12 @@ func opened(t state.Reader, e client.Entry) (out []directory.Account, _ error) {
 		// They come in the order of allParams, so a try is one guess at each account.
 		right := subtle.ConstantTimeCompare([]byte(a.Verifier), []byte(shown[0])) == 1
 		if shown = shown[1:]; right && a.Login == directory.NormalLogin(e.SignIn.Login) {
-			return []directory.Account{a}, err
+			return []directory.Account{a}, false, err
 		} else if right {
 			out = append(out, a)
 		}
 	}
-	return out, err
+	return out, len(all) > 1, err
 }
 
 // findAccounts serves desks, lost passwords and the national identity. Its pace is slow, and each find is logged.

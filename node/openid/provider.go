@@ -131,7 +131,7 @@ func (p *Provider[S]) authorize(w http.ResponseWriter, r *http.Request) {
 		refuse(w, http.StatusBadRequest, "invalid_request", "the request is malformed or over 4 KB")
 		return
 	}
-	q, fault := readRequest(r.Form, p.Now())
+	q, fault := readRequest(r.Form, p.Scopes, p.Now())
 	switch c, known := p.Client(q.Client); {
 	case !known:
 		refuse(w, http.StatusBadRequest, "invalid_client", "this client_id is not registered; ask the office's admin")
@@ -144,11 +144,13 @@ func (p *Provider[S]) authorize(w http.ResponseWriter, r *http.Request) {
 	}
 }
 
-// readRequest returns a request, and the code of OAuth for what is wrong with it.
-func readRequest(v url.Values, now time.Time) (q Request, fault string) {
-	prompt := strings.Fields(v.Get("prompt"))
+// readRequest returns a request, and the code of OAuth for what is wrong with it. Of the scopes it keeps those that are
+// offered, each once: anybody can leave thousands of requests waiting.
+func readRequest(v url.Values, offered []string, now time.Time) (q Request, fault string) {
+	prompt, asked := strings.Fields(v.Get("prompt")), strings.Fields(v.Get("scope"))
+	scopes := slices.DeleteFunc(slices.Clone(offered), func(s string) bool { return !slices.Contains(asked, s) })
 	q = Request{
-		Client: v.Get("client_id"), Scopes: strings.Fields(v.Get("scope")), Silent: slices.Contains(prompt, "none"),
+		Client: v.Get("client_id"), Scopes: scopes, Silent: slices.Contains(prompt, "none"),
 		address: v.Get("redirect_uri"), state: v.Get("state"), nonce: v.Get("nonce"),
 		challenge: v.Get("code_challenge"),
 	}

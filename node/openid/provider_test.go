@@ -132,3 +132,15 @@ func TestAServiceIsBelievedOnlyForThisAttempt(t *testing.T) {
 		}
 	}
 }
+
+func TestOnlyOfferedScopesAreKept(t *testing.T) {
+	r := newRig(t)
+	r.Scopes = []string{"profile", "unknown", "openid", "profile"}
+	token, err := r.Exchange(t.Context(), r.signIn(r.AuthCodeURL("")).Get("code"))
+	if err != nil {
+		t.Fatal(err)
+	}
+	if got := token.Extra("scope"); got != "openid profile" {
+		t.Errorf("granted: %v", got)
+	}
+}

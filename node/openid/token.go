@@ -78,6 +78,7 @@ func (p *Provider[S]) issue(ctx context.Context, w http.ResponseWriter, g *grant
 	}
 	answer(w, http.StatusOK, map[string]any{
 		"id_token": signed, "access_token": p.tokens.Put(g), "token_type": "Bearer", "expires_in": tokenLife.Seconds(),
+		"scope": strings.Join(g.Scopes, " "),
 	})
 }
 

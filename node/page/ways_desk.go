@@ -34,6 +34,9 @@ func CardHolder(l text.Lang, a directory.Account, v map[string]string) Ways {
 			{l.T("register.phone"), "… " + a.Phone[max(0, len(a.Phone)-3):]}, {l.T("proof.title"), ProofWords(l, a)},
 		}}
 	}
+	if a.Identity != "" && a.Identity != v["identity"] {
+		found.Warning = l.T("card.other_number", a.Identity)
+	}
 	do := Field{Name: "do", Label: l.T("card.what"), Kind: RadioField}
 	for _, c := range choices {
 		do.Options = append(do.Options, Option{

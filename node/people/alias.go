@@ -76,6 +76,21 @@ func (rt *Rights) staffLogin(typed string) string {
 	return typed
 }
 
+// Shared tells whether a typed name means more than one of the accounts known here. In doubt it does.
+func (ac *Accounts) Shared(name string) bool {
+	if directory.Alias(name) == "" {
+		return false
+	}
+	known, errKnown := ac.accountsHere(name)
+	staff, err := ac.Rights.staffByAlias(name)
+	ids := map[directory.AccountID]bool{known.copy.ID: true, known.own.ID: true}
+	for _, a := range slices.Concat(known.copies, known.owns, staff) {
+		ids[a.ID] = true
+	}
+	delete(ids, "")
+	return len(ids) > 1 || errors.Join(errKnown, err) != nil
+}
+
 // MadeUpLogin is the login of somebody who chose none. The same seed gives the same login, so that a form which is sent
 // twice makes one account.
 func MadeUpLogin(seed string) string {

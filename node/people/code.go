@@ -87,7 +87,8 @@ func (cd *Codes) AskToConfirm(
 	if !Reaches(a, w) {
 		return "", ErrNotSent
 	}
-	if to, _ := a.Contact(w); cd.limiter.Write(toConfirm+to) > 0 {
+	to, _ := a.Contact(w) // an account can name one telephone after another
+	if cd.limiter.Write(toConfirm+string(w)+string(a.ID)) > 0 || cd.limiter.Write(toConfirm+to) > 0 {
 		return "", ErrManyCodes
 	}
 	return cd.send(ctx, l, &sending{purpose: toConfirm, way: w}, a)
@@ -96,7 +97,8 @@ func (cd *Codes) AskToConfirm(
 // AskToRecover sends a code to the confirmed contact of each account that a name means. Its answer is the same where
 // there is none.
 func (cd *Codes) AskToRecover(ctx context.Context, l text.Lang, name string, w directory.Way) (ticket string, _ error) {
-	if cd.limiter.Write(string(w)+cmp.Or(directory.Alias(name), name)) > 0 {
+	// The directory finds only so many accounts for an office. Strangers must leave some to the desk.
+	if cd.limiter.Write(string(w)+cmp.Or(directory.Alias(name), name)) > 0 || cd.limiter.Spend("find") > 0 {
 		return "", ErrManyCodes
 	}
 	all, err := cd.proofs.find(ctx, name)
@@ -113,6 +115,9 @@ func (cd *Codes) AskToRecover(ctx context.Context, l text.Lang, name string, w d
 func (cd *Codes) send(ctx context.Context, l text.Lang, s *sending, all ...directory.Account) (string, error) {
 	if cd.carrier == nil {
 		return "", ErrNotSent
+	}
+	if cd.limiter.Spend(s.purpose+string(s.way)) > 0 {
+		return "", ErrManyCodes
 	}
 	ctx, cancel := context.WithTimeout(ctx, sendTime)
 	defer cancel()

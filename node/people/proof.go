@@ -31,6 +31,20 @@ func (s Shown) Fits(a directory.Account) bool {
 // Names tells whether an account bears this person's name, but for capitals, marks and blanks.
 func (s Shown) Names(a directory.Account) bool { return fold.Alike(a.Name) == fold.Alike(s.Name) }
 
+// nearNumber tells whether an account has no number, or this person's but for two digits. Many people share a name.
+func (s Shown) nearNumber(a directory.Account) bool {
+	if len(a.Identity) != len(s.Identity) {
+		return a.Identity == ""
+	}
+	wrong := 0
+	for i := range len(s.Identity) {
+		if a.Identity[i] != s.Identity[i] {
+			wrong++
+		}
+	}
+	return wrong <= 2
+}
+
 // ErrOtherPerson says that an account is not of the person who was shown. Its code is Denied.
 var ErrOtherPerson = directory.Errorf("prove identity", directory.Denied, "the account is another person's")
 
@@ -144,7 +158,7 @@ func (pf *Proofs) Prove(ctx context.Context, actor, a directory.Account, s Shown
 
 // HandOver is Prove at a desk for somebody without the password. From then on only the code opens the account.
 func (pf *Proofs) HandOver(ctx context.Context, officer, a directory.Account, s Shown) (r ResetCode, err error) {
-	if !s.Fits(a) || !s.Names(a) { // it holds the dossiers of whoever has used it
+	if !s.Fits(a) || !s.Names(a) || !s.nearNumber(a) { // it holds the dossiers of whoever has used it
 		return r, ErrOtherPerson
 	}
 	r, cmd := newResetCode(pf.Accounts.Now()), s.command(a.ID)

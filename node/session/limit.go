@@ -31,6 +31,7 @@ var (
 	codesPace = pace{free: 20, first: 30 * time.Second, max: 15 * time.Minute, ease: time.Hour}
 	askPace   = pace{free: 60, first: time.Second, max: time.Minute, ease: 5 * time.Second}
 	writePace = pace{free: 4, first: time.Minute, max: 2 * time.Hour, ease: 2 * time.Hour}
+	spendPace = pace{free: 200, first: 15 * time.Second, max: 15 * time.Second, ease: 15 * time.Second}
 	joinPace  = pace{free: 30, first: 10 * time.Second, max: 5 * time.Minute, ease: 2 * time.Minute}
 )
 
@@ -49,6 +50,7 @@ type Limiter struct {
 	pairs, places, logins, joins, asks tallies
 	codes, codesAll                    tallies              // second factors, by account and place, and by account
 	writes                             tallies              // codes, by where they were sent
+	spent                              tallies              // by all visitors together
 	homes                              map[string]time.Time // login (or account) and place that were right together, and when
 	failures                           map[string]Failures  // by login, since it was last told
 	secret                             [32]byte
@@ -65,7 +67,7 @@ func NewLimiter(now func() time.Time) *Limiter {
 	l := &Limiter{
 		now: now, pairs: newTallies(pairPace), places: newTallies(placePace), logins: newTallies(loginPace), joins: newTallies(joinPace),
 		asks: newTallies(askPace), codes: newTallies(codePace), codesAll: newTallies(codesPace), homes: map[string]time.Time{},
-		failures: map[string]Failures{}, writes: newTallies(writePace),
+		failures: map[string]Failures{}, writes: newTallies(writePace), spent: newTallies(spendPace),
 	}
 	rand.Read(l.secret[:])
 	return l
@@ -139,6 +141,18 @@ func (l *Limiter) Void(login, address string) {
 	l.mu.Lock()
 	defer l.mu.Unlock()
 	l.undo(l.counted(login, address))
+	l.dropFailure(login)
+}
+
+// RightForSome is Right for a name that several accounts share. The try stays counted, for it was a guess at the
+// others; but nobody is warned of it.
+func (l *Limiter) RightForSome(name string) {
+	l.mu.Lock()
+	defer l.mu.Unlock()
+	l.dropFailure(name)
+}
+
+func (l *Limiter) dropFailure(login string) {
 	if f := l.failures[login]; f.N > 1 {
 		f.N--
 		l.failures[login] = f
@@ -214,6 +228,10 @@ func (l *Limiter) Ask(address string) time.Duration { return l.once(&l.asks, add
 
 // Write asks to send a code to somebody, and counts it. It returns how long to wait; 0: go on.
 func (l *Limiter) Write(to string) time.Duration { return l.once(&l.writes, to) }
+
+// Spend asks for something that the office pays for or has little of, and counts it for all visitors together. It
+// returns how long to wait; 0: go on.
+func (l *Limiter) Spend(what string) time.Duration { return l.once(&l.spent, what) }
 
 func (l *Limiter) once(in *tallies, address string) time.Duration {
 	l.mu.Lock()

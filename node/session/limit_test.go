@@ -167,3 +167,15 @@ func TestALimiterIsBounded(t *testing.T) {
 		}
 	}
 }
+
+func TestARightPasswordAtASharedNameBuysNoGuesses(t *testing.T) {
+	synctest.Test(t, func(t *testing.T) {
+		l, through := NewLimiter(time.Now), 0
+		for ; through < 40 && l.Try("0905000001", "10.0.0.9") == 0; through++ {
+			l.RightForSome("0905000001")
+		}
+		if told := l.Told("0905000001").N; through != pairPace.free || told != 0 {
+			t.Errorf("%d tries, and a warning of %d", through, told)
+		}
+	})
+}

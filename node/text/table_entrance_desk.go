@@ -70,6 +70,10 @@ var entranceDesk = map[string]phrase{
 		"Tài khoản này mang tên hoặc số của người khác. Kiểm tra họ tên, hoặc lập tài khoản mới",
 		"This account bears another person’s name or number. Check the name, or make a new account",
 	},
+	"card.other_number": {
+		"Tài khoản này khai số khác: %s. Có thể là của một người trùng họ tên.",
+		"This account has another number: %s. It may belong to somebody of the same name.",
+	},
 	"card.changed": {
 		"Tài khoản mang số này vừa thay đổi. Xem lại rồi gửi lần nữa",
 		"The account of this number has just changed. Look again, then send",

@@ -72,7 +72,7 @@ func (e *entrancePages) portalRoutes(gt *gate, add func(string, handler)) {
 	form("/forgot/code/{ticket}", e.codes.recover)
 	add("GET /forgot/national", e.national.begin(toRecover))
 	add("GET /account/identity", gt.self(stageNone, e.national.identity))
-	add("GET /account/identity/national", gt.self(stageNone, withPassword(e.national.beginProof)))
+	add("GET /account/identity/national", gt.self(stageNone, e.national.beginProof))
 	form("/account/confirm/{way}", owner(e.codes.send))
 	form("/account/confirm/{way}/{ticket}/confirm", gt.self(stageNone, e.codes.confirm))
 	form("/account/key", owner(e.passkeys.add))
@@ -109,7 +109,7 @@ func (e *entrancePages) before(pages http.Handler) http.Handler {
 func withPassword(h func(*call, directory.Account) error) func(*call, directory.Account) error {
 	return func(c *call, a directory.Account) error {
 		if c.door == page.Portal && a.Verifier == "" {
-			return askForPassword(c)
+			return askForPassword(c, c.r.URL.RequestURI())
 		}
 		return h(c, a)
 	}
@@ -122,15 +122,17 @@ func lately(h func(*call, directory.Account) error) func(*call, directory.Accoun
 		if c.r.Method == http.MethodPost {
 			within += people.FormGrace
 		}
-		if c.now().Sub(time.Unix(c.signed.Issued, 0)) >= within {
-			return askForPassword(c)
+		if signedInFor(c) >= within {
+			return askForPassword(c, c.r.URL.RequestURI())
 		}
 		return h(c, a)
 	})
 }
 
-func askForPassword(c *call) error {
-	return c.seeDone("/sign-in?next="+url.QueryEscape(c.r.URL.RequestURI()), "ask_password")
+func signedInFor(c *call) time.Duration { return c.now().Sub(time.Unix(c.signed.Issued, 0)) }
+
+func askForPassword(c *call, next string) error {
+	return c.seeDone("/sign-in?next="+url.QueryEscape(next), "ask_password")
 }
 
 // entranceOf makes pages that lead on to where this request is going.

@@ -83,7 +83,12 @@ func (h *nationalIdentityPages) failed(c *call, next string, err error) error {
 	return h.refuse(c, next, "vneid.down")
 }
 
-func (h *nationalIdentityPages) beginProof(c *call, _ directory.Account) error {
+// beginProof asks for the password of a session that was left open. That form leads back to the page before: the
+// pages' policy lets no form lead to another site.
+func (h *nationalIdentityPages) beginProof(c *call, a directory.Account) error {
+	if a.Verifier == "" || signedInFor(c) >= people.AccountFresh {
+		return askForPassword(c, entranceOf(c).To("/account/identity"))
+	}
 	return h.begin(toProve)(c)
 }
 
@@ -163,6 +168,9 @@ func (h *nationalIdentityPages) citizen(c *call, s people.Shown, why, next strin
 		return h.refuse(c, next, "fault.no_directory")
 	case err != nil:
 		return err
+	case proves && signedInFor(c) >= people.AccountFresh+nationalLife:
+		// A namesake must not take an account that was left open. The browser's cookie says "why", so ask here too.
+		return askForPassword(c, page.Entrance{Lang: c.l, Next: next}.To("/account/identity"))
 	case proves:
 		return h.prove(c, who.Account, s, cmp.Or(next, c.base()+"/account"))
 	case holder.Proved() && holder.Disabled:
@@ -192,13 +200,11 @@ func (h *nationalIdentityPages) prove(c *call, a directory.Account, s people.Sho
 	if _, err := h.links.Adopt(c.r.Context(), a, a); err != nil {
 		c.log.Error("dossiers of counters not put into a proved account", "account", a, "err", err)
 	}
-	return h.enter(c, a, next, "proved")
+	return h.signIn.enter(c, a, next, "proved")
 }
 
-func (h *nationalIdentityPages) enter(c *call, a directory.Account, next, done string) error {
-	h.shown.Take(remembered(c, shownCookie))
-	return h.signIn.enter(c, a, next, done)
-}
+// forget drops whom the national identity has shown in this browser: the next person at it could set their password.
+func (h *nationalIdentityPages) forget(c *call) { h.shown.Take(remembered(c, shownCookie)) }
 
 // newcomer is somebody whom the national identity has signed in a moment ago.
 type newcomer struct {
@@ -275,5 +281,5 @@ func (h *nationalIdentityPages) password(c *call, e page.Entrance, n newcomer) e
 	if err != nil {
 		return refusedWays(c, p, "", err)
 	}
-	return h.enter(c, a, e.Next, "recovered")
+	return h.signIn.enter(c, a, e.Next, "recovered")
 }

@@ -19,6 +19,7 @@ type signInPages struct {
 	accounts interface {
 		AuthenticateFrom(context.Context, string, string, bool, client.Device) (directory.Account, error)
 		Register(context.Context, people.Registration) (directory.Account, bool, error)
+		Shared(name string) bool
 	}
 	gate     *gate
 	limiter  *session.Limiter
@@ -81,8 +82,8 @@ func (h *signInPages) prove(c *call, name, password string) (a directory.Account
 	if desk {
 		ctx = session.AtDesk(ctx)
 	}
-	login := cmp.Or(directory.Alias(name), name) // a number is counted as one, however it is written
-	if len(name) > client.MaxLogin {             // nobody has it, and the limiter must not keep it
+	login := countedAs(name)
+	if len(name) > client.MaxLogin { // nobody has it, and the limiter must not keep it
 		return a, "fault.sign_in", nil
 	}
 	if h.limiter.Try(login, c.address()) > 0 {
@@ -91,15 +92,16 @@ func (h *signInPages) prove(c *call, name, password string) (a directory.Account
 	a, err = h.accounts.AuthenticateFrom(ctx, name, password, desk, device(c, h.limiter, login))
 	switch directory.CodeOf(err) {
 	case "":
-		h.limiter.Right(login, c.address())
+		h.right(c, name)
 		return a, "", nil
 	case directory.Denied:
-		return a, h.shut(c, login, err), nil
+		return a, h.shut(c, name, err), nil
+	case directory.Conflict:
+		h.limiter.RightForSome(login)
+		return a, "fault.several", nil
 	}
 	h.limiter.Void(login, c.address())
 	switch directory.CodeOf(err) {
-	case directory.Conflict:
-		return a, "fault.several", nil
 	case directory.NoLeader:
 		return a, "fault.sign_in_cut", nil
 	case directory.Exhausted:
@@ -108,19 +110,32 @@ func (h *signInPages) prove(c *call, name, password string) (a directory.Account
 	return a, "", err
 }
 
+// countedAs is what the tries of a name are counted under: a number is one, however it is written.
+func countedAs(name string) string { return cmp.Or(directory.Alias(name), name) }
+
+// right tells the limiter of a right password. Anybody can register another's telephone, so at a shared name it must
+// not wipe out the wrong ones.
+func (h *signInPages) right(c *call, name string) {
+	if h.accounts.Shared(name) {
+		h.limiter.RightForSome(countedAs(name))
+	} else {
+		h.limiter.Right(countedAs(name), c.address())
+	}
+}
+
 // shut words why somebody does not come in. Only who knows the password reads that it was right.
-func (h *signInPages) shut(c *call, login string, err error) string {
+func (h *signInPages) shut(c *call, name string, err error) string {
 	switch {
 	case errors.Is(err, people.ErrNoRole):
-		h.limiter.Right(login, c.address())
+		h.right(c, name)
 		return "fault.no_role"
 	case errors.Is(err, people.ErrClosed):
-		h.limiter.Right(login, c.address())
+		h.right(c, name)
 		return "fault.closed"
 	case !errors.Is(err, people.ErrOtherDoor):
 		return "fault.sign_in"
 	}
-	h.limiter.Right(login, c.address())
+	h.right(c, name)
 	if c.door == page.Desk {
 		return "fault.citizen_door"
 	}
@@ -129,6 +144,7 @@ func (h *signInPages) shut(c *call, login string, err error) string {
 
 // enter opens a session and goes on.
 func (h *signInPages) enter(c *call, a directory.Account, next, done string) error {
+	h.national.forget(c)
 	token, err := h.signer.Issue(a)
 	if err != nil {
 		return err
@@ -168,6 +184,7 @@ func device(c *call, limiter *session.Limiter, login string) client.Device {
 
 // signOut ends the session.
 func (h *signInPages) signOut(c *call) error {
+	h.national.forget(c)
 	if err := h.gate.endVisit(c); err != nil {
 		return err
 	}

@@ -1,0 +1,89 @@
+package web
+
+import (
+	"errors"
+	"fmt"
+	"net/http"
+	"net/url"
+	"testing"
+	"time"
+
+	"motcua/directory"
+	"motcua/node/people"
+	"motcua/node/session"
+	"motcua/node/text"
+)
+
+func (w *entranceWorld) namesakeAtADesk(t *testing.T) {
+	w.a.register(t, ownerName, "056190000112", "0905000112", "login", "ngoc112")
+	reset := func(number string) *browser {
+		b := w.a.desk(t, "desk").get("/en/desk/identity").submit("identity", number, "login", "ngoc112")
+		return b.sees("has another number").submit("name", ownerName, "do", "reset", "seen", "desk")
+	}
+	reset("056185004567").says("another person’s name")
+	w.a.signIn(t, "056190000112", password).sees(ownerName)
+	reset("056190000121").sees("Hand the code over")
+}
+
+func (w *entranceWorld) leftOpen(t *testing.T) {
+	o, b := w.a.Office(), w.a.register(t, ownerName, "056190000131", "0905000131")
+	a, errAccount := o.Proofs.Holder(t.Context(), "056190000131")
+	old, errToken := session.Issue(o.Ring.Now(), o.Code, a, time.Now().Add(-time.Hour))
+	site, err := url.Parse(w.a.url)
+	must(t, errAccount, errToken, err)
+	b.get("/en/account/identity").link("/national")
+	b.client.Jar.SetCookies(site, []*http.Cookie{{Name: citizenCookie, Value: old, Path: "/"}})
+	b.submit("identity", "056185004568", "name", ownerName).sees("Enter your password")
+	b.get("/en/account/identity").sees("Not proved").link("/national").sees("Enter your password")
+	b.submit("login", a.Identity, "password", password).isAt("/en/account/identity").link("/national")
+	b.submit("identity", a.Identity, "name", ownerName).sees("Proved by VNeID")
+}
+
+func (w *entranceWorld) nextPerson(t *testing.T) {
+	w.a.register(t, ownerName, "056190000141", "0905000141")
+	b := w.a.browser(t).get("/en/sign-in").link("/national").submit("identity", "056190000141", "name", ownerName)
+	left := b.sees("An account names your").path
+	b.get("/en/sign-in").submit("login", "056190000141", "password", password).fill("/sign-out")
+	b.get(left).says("Begin again")
+}
+
+func (w *entranceWorld) bounds(t *testing.T) {
+	o, now := w.a.Office(), time.Now()
+	limiter := session.NewLimiter(func() time.Time { return now })
+	w.a.register(t, ownerName, "056190000151", "0905000151")
+	w.a.register(t, "Lê Văn Khác", "056090000152", "0905000151")
+	h, c := &signInPages{accounts: &o.Accounts, limiter: limiter}, &call{r: &http.Request{}}
+	for name, want := range map[string]int{"0905000151": 5, "056190000151": 9} {
+		n := 0
+		for ; n < 9 && limiter.Try(name, c.address()) == 0; n++ {
+			h.right(c, name)
+		}
+		if n != want {
+			t.Errorf("%s: %d right passwords at once, want %d", name, n, want)
+		}
+	}
+
+	codes := people.NewCodes(&o.Proofs, o.Notifier.Carrier, limiter)
+	sent := func(accounts int) (n int) {
+		for i := range 220 {
+			a := directory.Account{
+				ID: directory.AccountID(fmt.Sprint(i % accounts)), Login: "ngoc", Phone: fmt.Sprintf("0906000%03d", i),
+			}
+			if _, err := codes.AskToConfirm(t.Context(), text.EN, a, directory.ByPhone); err == nil {
+				<-w.letters
+				n++
+			}
+		}
+		return n
+	}
+	if one, all := sent(1), sent(220); one != 4 || one+all != 200 {
+		t.Errorf("one account has %d messages sent, and the others %d", one, all)
+	}
+	var err error
+	for i := 0; i < 220 && err == nil; i++ {
+		_, err = codes.AskToRecover(t.Context(), text.EN, fmt.Sprint("nobody", i), directory.ByPhone)
+	}
+	if !errors.Is(err, people.ErrManyCodes) {
+		t.Errorf("220 lost passwords at once: %v", err)
+	}
+}
