@@ -141,7 +141,7 @@ func comesTrue(ctx context.Context, within time.Duration, holds func() bool) boo
 
 func (r *bridgeRun) agreed() bool {
 	d, err := r.bridge().Differences("", 0)
-	return err == nil && d.Count == 0 && !d.Comparing && d.Down == 0 && d.Answered > 0
+	return err == nil && d.Count == 0 && !d.Comparing && d.Down == 0 && d.Fault == "" && d.Answered > 0
 }
 
 // dark takes in the dossiers, and then waits until every office knows of the outage.
@@ -224,12 +224,7 @@ func (r *bridgeRun) tally() (notOnce, unequal, disordered int) {
 	held, filed := r.nation.Dossiers(), 0
 	for code, w := range r.want {
 		h := held[code]
-		var steps []national.Step
-		for _, s := range h.Steps {
-			if !slices.Contains(steps, s) {
-				steps = append(steps, s)
-			}
-		}
+		steps := distinct(h.Steps)
 		inOrder := slices.IsSortedFunc(steps, func(a, b national.Step) int { return cmp.Compare(a.At, b.At) })
 		notOnce, unequal = notOnce+oneIf(h.Office == ""), unequal+oneIf(h.State != w.state)
 		disordered, filed = disordered+oneIf(!inOrder || len(steps) != w.steps), filed+oneIf(w.state == national.Filed)
@@ -240,6 +235,23 @@ func (r *bridgeRun) tally() (notOnce, unequal, disordered int) {
 		filed -= len(rows)
 	}
 	return notOnce + len(held) + max(filed, -filed), unequal, disordered
+}
+
+func distinct(steps []national.Step) (out []national.Step) {
+	for _, s := range steps {
+		if !slices.Contains(out, s) {
+			out = append(out, s)
+		}
+	}
+	return out
+}
+
+// repeatedSteps counts those that the nation lists again. It has no goal: the adapter cannot take a step back.
+func (r *bridgeRun) repeatedSteps() (n int) {
+	for _, h := range r.nation.Dossiers() {
+		n += len(h.Steps) - len(distinct(h.Steps))
+	}
+	return n
 }
 
 func oneIf(b bool) int {
@@ -272,7 +284,7 @@ func (r *bridgeRun) catchUp(ctx context.Context, emit func(Measure) error) error
 	for _, m := range []Measure{
 		count("dossiers", len(r.want)),
 		{Name: "bridge/dark-simulated", Unit: "h", Value: round(time.Duration(r.ahead.Load()).Hours())},
-		count("faults", faults),
+		count("faults", faults), count("repeated-steps", r.repeatedSteps()),
 		count("lost-or-doubled", notOnce).atMost(0), count("unequal-states", unequal).atMost(0),
 		count("wrong-histories", disordered).atMost(0), count("differences", d.Count).atMost(0),
 		Measure{Name: "bridge/catch-up", Unit: "s", Value: round(took.Seconds())}.atMost(catchUpGoal.Seconds()),

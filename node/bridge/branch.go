@@ -51,6 +51,7 @@ func (br *Branch) Prepare() {
 	br.Messages[topicFiling] = fromBridge(br.Line, br.takeFiling)
 	br.Messages[topicWish] = fromBridge(br.Line, br.takeWish)
 	br.Messages[topicPayment] = fromBridge(br.Line, br.Credits.Arrive)
+	br.Messages[topicLegacy] = ledger.Reading(br.takeLegacy)
 }
 
 // Joined tells whether a bridge has been at work within the last week.
@@ -87,6 +88,7 @@ type news struct {
 	Records []record       `cbor:"1,keyasint,omitzero"`
 	Last    store.Position `cbor:"2,keyasint,omitzero"`
 	More    bool           `cbor:"3,keyasint,omitzero"`
+	Lost    bool           `cbor:"4,keyasint,omitzero"` // the office lacks entries that the bridge has read
 }
 
 // maxVisit bounds the entries of one visit, so that its records fit one commit.
@@ -106,11 +108,13 @@ func (br *Branch) serveVisit(ctx context.Context, from string, v visit) (n news,
 	for _, r := range n.Records {
 		changed[r.Chain] = r.Changed
 	}
-	return n, br.Looks.RecordCopies(ctx, nationsLook("national"), changed)
+	return n, br.Looks.RecordCopies(ctx, br.nationsLook("national"), changed)
 }
 
-func nationsLook(purpose string) sheet.Look {
-	return sheet.Look{Account: "national", Name: text.VI.T("national.portal"), Purpose: purpose}
+// nationsLook also names the bridge's office, which can read all that passes it.
+func (br *Branch) nationsLook(purpose string) sheet.Look {
+	name := text.VI.T("national.portal", br.Ref(br.bridge(), br.Today()).Name.VI)
+	return sheet.Look{Account: "national", Name: name, Purpose: purpose}
 }
 
 func (br *Branch) noteVisitor(ctx context.Context, from string) error {
@@ -122,12 +126,13 @@ func (br *Branch) noteVisitor(ctx context.Context, from string) error {
 }
 
 func (br *Branch) newsAfter(t *store.Tx, v visit) (n news, err error) {
-	if n.Last, err = t.Feed().Resume(v.After); err != nil {
-		return n, err
+	if n.Last, err = t.Feed().Resume(v.After); err != nil || n.Last != v.After {
+		return news{Lost: true}, err
 	}
 	most, seen := min(max(v.Most, 1), maxVisit), map[digest.Digest]bool{}
 	entries, err := t.Feed().After(n.Last.Number, most)
 	for _, e := range entries {
+		e.Chain = t.Feed().RootOf(e.Chain) // an asked office may correct or recall its result
 		if n.Last = e.Position; seen[e.Chain] {
 			continue
 		}
@@ -153,7 +158,7 @@ func (br *Branch) read(t *store.Tx, chain digest.Digest) (r record, ours bool, e
 		return r, false, ledger.UnlessNotFound(err)
 	}
 	origin, _, err := origins.Get(t, d.Root.Submission.Code)
-	// The origin of what was handed over is known to the bridge only.
+	// The origin of what was handed over may be known to the bridge only.
 	if err != nil || origin == "" && d.Root.Code == "" && len(d.Root.Former) == 0 {
 		return r, false, err
 	}
@@ -164,7 +169,11 @@ func (br *Branch) read(t *store.Tx, chain digest.Digest) (r record, ours bool, e
 	}
 	r, err = br.recordOf(d.Tree)
 	r.Dossier.Code = cmp.Or(origin, r.Dossier.Code)
-	return r, true, err
+	online, errCredit := credit.PaidOnPlatform(t, d.Root.Bill)
+	if online {
+		r.Dossier.PaidOnline = "1"
+	}
+	return r, true, cmp.Or(err, errCredit)
 }
 
 // Checkout returns the page of the payment platform on which a bill is paid. The payer comes back to an address.

@@ -6,6 +6,7 @@ import (
 	"maps"
 	"slices"
 	"sync"
+	"sync/atomic"
 	"time"
 
 	"motcua/directory/fold"
@@ -15,6 +16,7 @@ import (
 // shelf holds the nation's catalogue, as of the last day. It is fetched again after a start.
 type shelf struct {
 	*Bridge
+	refusal atomic.Pointer[string] // why the nation does not give it
 
 	mu     sync.Mutex
 	next   time.Time
@@ -43,6 +45,9 @@ func (s *shelf) refresh(ctx context.Context, n *Nation) {
 		return
 	}
 	list, err := n.Catalogue.Procedures(ctx)
+	if national.IsRefusal(err) {
+		s.refusal.Store(new(national.Short(err.Error())))
+	}
 	if s.health.note(err) != nil {
 		s.refreshAt(s.Now().Add(time.Minute))
 		return
@@ -50,6 +55,7 @@ func (s *shelf) refresh(ctx context.Context, n *Nation) {
 	s.mu.Lock()
 	defer s.mu.Unlock()
 	s.list, s.next = list, s.Now().Add(day)
+	s.refusal.Store(nil)
 	clear(s.fields)
 }
 

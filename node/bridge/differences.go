@@ -56,6 +56,9 @@ func (b *Bridge) Differences(office string, page int) (d Differences, err error)
 	}
 	if office == "" {
 		d.Catalogue, d.CatalogueCompared = b.shelf.mismatches()
+		if why := b.shelf.refusal.Load(); why != nil {
+			d.Fault = cmp.Or(d.Fault, *why)
+		}
 	}
 	d.Strays, err = b.strays(office)
 	err = cmp.Or(err, b.Store.View(func(t *store.Tx) error { return d.read(t, office, b.Now()) }))
@@ -86,6 +89,12 @@ func (d *Differences) read(t *store.Tx, office string, now time.Time) (err error
 		}
 		return true, nil
 	}))
+	err = cmp.Or(err, inbound.Each(t, "", "", func(_ string, w Waiting) (bool, error) {
+		if office == "" || w.Office == office {
+			d.Dossiers = append(d.Dossiers, w)
+		}
+		return true, nil
+	}))
 	slices.SortStableFunc(d.Dossiers, func(x, y Waiting) int { return cmp.Compare(x.Since, y.Since) })
 	return cmp.Or(err, mended.Each(t, "", "", func(_ string, w Waiting) (bool, error) {
 		recent := now.Sub(time.UnixMilli(w.Since)) < 7*day
@@ -101,7 +110,7 @@ func (d *Differences) read(t *store.Tx, office string, now time.Time) (err error
 func (b *Bridge) Mend(ctx context.Context, office string) error {
 	strays, err := b.strays(office)
 	for _, s := range strays {
-		if s.Cause == Unreadable {
+		if s.Cause == Unreadable || s.Cause == Behind {
 			b.visits.change(s.Office, func(o *visited) { o.again = true })
 		}
 	}

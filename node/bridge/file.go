@@ -49,7 +49,7 @@ func (br *Branch) serveFile(ctx context.Context, from string, q pieceWanted) (p 
 		return p, noResult()
 	}
 	looked := map[digest.Digest]int64{q.Chain: br.Now().UnixMilli()}
-	if err := br.Looks.RecordCopies(ctx, nationsLook("file"), looked); err != nil {
+	if err := br.Looks.RecordCopies(ctx, br.nationsLook("file"), looked); err != nil {
 		return p, err
 	}
 	r, err := br.Files.OpenWhole(ctx, files[i])

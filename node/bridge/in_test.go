@@ -14,6 +14,7 @@ import (
 	ot "motcua/node/office/officetest"
 	"motcua/node/report"
 	"motcua/node/text"
+	"motcua/replication"
 )
 
 func TestAFilingStaysOneDossierThroughDoublesANewBridgeAndAMerger(t *testing.T) {
@@ -59,6 +60,8 @@ func TestALetterThatCannotBePlacedIsNamedAndHoldsUpNoOther(t *testing.T) {
 	w.nation.Post(national.KindPayment, commune, "PAY-1", map[string]any{"MaGiaoDich": "GD01", "SoTien": "8.000"})
 	w.nation.Post("Khac", commune, "NEW-1", nil)
 	want := map[string]string{lost: "H99.1", unknown: "9.999999", "PAY-1": "8.000", "NEW-1": "LoaiBanTin"}
+	w.nation.Post(national.KindPayment, commune, "PAY-2", national.Payment{ID: "GD02", Amount: 1, Outcome: "OK"})
+	want["PAY-2"] = "MaLoi"
 	want[file(func(f *national.Filing) { f.Applicant = " " })] = "ChuHoSo"
 	want[file(func(f *national.Filing) { f.Answers["LyDo"] = "x" })] = "LyDo"
 	want[file(func(f *national.Filing) { f.Papers[0] = w.nation.Paper("a.txt", "", []byte("text")) })] = "a.txt"
@@ -77,6 +80,8 @@ func TestALetterThatCannotBePlacedIsNamedAndHoldsUpNoOther(t *testing.T) {
 	}
 	equal(t, "reason", w.shows(unknown, national.Refused).Note, "Hãy nộp lại")
 	equal(t, "submissions", len(w.commune.Rows()), 2)
+	w.giveRole(ot.Island)
+	equal(t, "the assigned filing is a stray again", strings.Contains(fmt.Sprint(w.pass(3).Strays), lost), false)
 }
 
 func TestAMinistrysResultIsHandedOverWithTheLineCut(t *testing.T) {
@@ -103,7 +108,14 @@ func TestAMinistrysResultIsHandedOverWithTheLineCut(t *testing.T) {
 		mirrors.Hand(ctx, w.officer, code, "Người nhận", "b"))
 	says(t, mirrors.Hand(ctx, w.officer, code, "Người khác", "c"), "handed over before")
 	w.Cut[ot.Commune] = false
+	w.giveRole(ot.Island) // the message goes to the former bridge
 	says(t, w.shows(code, national.Returned).Steps, "Người nhận")
+
+	for _, state := range []national.State{national.Processing, national.Done} { // a corrected result
+		w.nation.Ministry(string(ot.Commune), national.Dossier{Code: code, State: state})
+		w.pass(1)
+	}
+	ot.Must(t, mirrors.Hand(ctx, w.officer, code, "Người nhận", "d"))
 }
 
 func TestAPaymentOnThePlatformIsBookedOnce(t *testing.T) {
@@ -132,4 +144,58 @@ func TestAPaymentOnThePlatformIsBookedOnce(t *testing.T) {
 	all, _ := w.commune.Credits.OfDay(w.officer, "2026-11-25")
 	equal(t, "credits", len(all), 1)
 	says(t, all[0].Uses, "26TAA")
+}
+
+func TestWhatIsPaidWithAFilingIsBookedAtItsAcceptance(t *testing.T) {
+	w, ctx := newWorld(t), t.Context()
+	w.Fees = []directory.Fee{{Name: directory.Text{VI: "Lệ phí"}, Amount: 8000}}
+	w.commune.SetUpReceipts()
+	origin := w.nation.File(string(ot.Commune), w.filing())
+	w.nation.Post(national.KindPayment, string(ot.Commune), origin,
+		national.Payment{ID: "GD01", Amount: 8000, At: national.TimeOf(w.Now.UnixMilli()), Outcome: national.Paid})
+	says(t, w.pass(1).Dossiers, origin) // its office has not reported it yet
+	ot.Must(t, w.commune.Credits.Turn(ctx))
+	_, err := w.commune.Acts.Accept(ctx, w.officer, w.commune.Branch.FiledAs(origin), "")
+	ot.Must(t, err, w.commune.Credits.Turn(ctx))
+	h := w.shows(origin, national.Accepted)
+	equal(t, "for the index", fmt.Sprint(h.PaidOnline, h.Numbers), "1[{1 056190000002}]")
+}
+
+func TestALetterForAnOfficeWithoutKeysHoldsUpNoOther(t *testing.T) {
+	w := newWorld(t)
+	offices := append(w.bridge.Offices(), "H32.999")
+	w.bridge.Offices = func() []replication.Name { return offices }
+	w.Cut["H32.999"] = true
+	w.nation.Ministry("H32.999", national.Dossier{Applicant: "Người nộp thử", State: national.Done})
+	w.nation.File(string(ot.Commune), w.filing())
+	says(t, w.pass(1).Strays, "not_passed")
+	w.commune.Only(ledger.BucketNew)
+}
+
+func TestABridgeThatComesAfterAMergerRepeatsNothing(t *testing.T) {
+	w, ctx := newWorld(t), t.Context()
+	origin := w.nation.File(string(ot.Commune), w.filing())
+	foreign := w.nation.Ministry(string(ot.Commune), national.Dossier{Applicant: "Người khác", State: national.Done})
+	w.agree()
+	code, err := w.commune.Acts.Accept(ctx, w.officer, w.commune.Branch.FiledAs(origin), "")
+	w.nation.Post(national.KindWish, "", origin, national.Wish{ID: "RUT1", Withdraw: true})
+	w.shows(origin, national.Withdrawn)
+	ot.Must(t, err, w.commune.Endings.Reopen(ctx, w.officer, w.commune.ChainOf(code), "", "Rút nhầm", ""))
+	late := w.nation.File(string(ot.Commune), w.filing()) // no bridge reads it before the office closes
+
+	w.CloseOffices(map[directory.OfficeCode]directory.OfficeCode{ot.Commune: ot.Successor})
+	heir := w.Offices[ot.Successor]
+	w.commune.Branch.HandOver(ctx)
+	w.Carry()
+	ot.Must(t, heir.Mirrors.Hand(ctx, w.Officer(ot.Successor), foreign, "Người khác", ""))
+	w.giveRole(ot.Island) // before the chains are handed over
+	w.agree()
+	w.commune.Branch.HandOver(ctx)
+	w.HandOver(ot.Commune, ot.Successor)
+	says(t, w.shows(late, national.Filed).Office, "Bắc Nha Trang")
+	equal(t, "rows at the successor", len(heir.Rows()), 2)
+	equal(t, "found by the nation's code", heir.Branch.FiledAs(origin) != "", true)
+	w.giveRole(ot.Successor) // and after
+	w.shows(origin, national.Processing)
+	equal(t, "dossiers at the nation", len(w.nation.Dossiers()), 3)
 }

@@ -32,6 +32,7 @@ const (
 	topicMirror  = "national/mirror"
 	topicHanded  = "national/handed"
 	topicStray   = "national/stray"
+	topicLegacy  = "national/legacy"
 )
 
 // Line joins the bridge and the branches.

@@ -9,6 +9,7 @@ import (
 	"sync/atomic"
 	"time"
 
+	"motcua/node/ledger"
 	"motcua/node/national"
 	"motcua/node/store"
 )
@@ -95,8 +96,11 @@ func (m *mail) place(ctx context.Context, p *placing) (*Stray, error) {
 	switch {
 	case isStray:
 		p.change.Also(stray.put)
-	case err != nil:
-		return nil, err
+	case ctx.Err() != nil:
+		return nil, ctx.Err()
+	case err != nil: // one office's trouble must not hold up the letters of all
+		stray = p.stray(NotPassed, err.Error())
+		p.change = ledger.Change{Extra: stray.put}
 	case !p.fresh: // before the letter's own effect, which may be a stray again
 		effect := p.change.Extra
 		p.change.Extra = func(t *store.Tx) error { return dropStray(t, p.id) }
@@ -130,8 +134,7 @@ func (m *mail) retryStrays(ctx context.Context, n *Nation) error {
 	m.retried = m.Now()
 	all, err := m.strays("")
 	for _, s := range all {
-		passing := s.Cause == NotFetched || s.Cause == NoDossier && m.Now().Sub(time.UnixMilli(s.Since)) < day
-		if err != nil || s.Letter == 0 || s.Cause == NotAllowed || !every && !passing || m.health.failing() {
+		if err != nil || s.Letter == 0 || s.Cause == NotAllowed || !every && !m.mayPass(s) || m.health.failing() {
 			continue
 		}
 		if p, unfetched := m.again(ctx, n, s); unfetched == nil {
@@ -139,4 +142,13 @@ func (m *mail) retryStrays(ctx context.Context, n *Nation) error {
 		}
 	}
 	return err
+}
+
+// mayPass tells whether time may have mended a stray, or an office has reported that it has the filing.
+func (m *mail) mayPass(s Stray) bool {
+	if s.Cause == NoDossier || s.Cause == NotPassed {
+		return m.Now().Sub(time.UnixMilli(s.Since)) < day
+	}
+	code, _ := get(m.Line, passed, aliasOf(s.Code)) // it is read again at the next turn
+	return s.Cause == NotFetched || s.Kind == national.KindFiling && code != ""
 }

@@ -37,6 +37,7 @@ type Mirror struct {
 	Settled   int64          `cbor:"13,keyasint,omitzero"`
 	Note      string         `cbor:"14,keyasint,omitzero"`
 	Handed    Handed         `cbor:"15,keyasint,omitzero"`
+	Worked    int64          `cbor:"16,keyasint,omitzero"` // when it was last said to be in progress
 }
 
 // Handed says that the desk has given out the paper result.
@@ -56,13 +57,15 @@ func mirrorOf(code string, f national.Foreign) Mirror {
 	}
 	if f.State == national.Done || f.State.Ended() {
 		m.Settled = cmp.Or(f.Settled.Millis(), f.Returned.Millis(), m.Changed)
+	} else {
+		m.Worked = m.Changed
 	}
 	return m
 }
 
-// Standing is the state with what the desk has done.
+// Standing is the state with what the desk has done. Work after a hand-over gives another result.
 func (m Mirror) Standing() national.State {
-	if m.Handed.At > 0 && m.State == national.Done {
+	if m.Handed.At > m.Worked && m.State == national.Done {
 		return national.Returned
 	}
 	return m.State
@@ -126,16 +129,29 @@ func (m Mirror) put(t *store.Tx) error {
 }
 
 // Prepare is called once the fields are set, before any other method.
-func (ms *Mirrors) Prepare() { ms.Messages[topicMirror] = fromBridge(ms.Line, takeMirror) }
+func (ms *Mirrors) Prepare() { ms.Messages[topicMirror] = fromBridge(ms.Line, ms.take) }
 
-func takeMirror(_ context.Context, m Mirror) (ledger.Change, error) {
-	return ledger.Change{Extra: func(t *store.Tx) error {
-		old, _, err := mirrors.Get(t, m.Code)
-		if m.Handed = old.Handed; err != nil || m.olderThan(old) {
-			return err
-		}
-		return m.put(t)
-	}}, nil
+// take stores a ministry's word. If the ministry does not know of a hand-over, the bridge is told again: it may have
+// been moved or restored before it had sent it.
+func (ms *Mirrors) take(ctx context.Context, m Mirror) (ledger.Change, error) {
+	c := ledger.Change{Extra: m.merge}
+	old, err := get(ms.Line, mirrors, m.Code)
+	if err == nil && m.State == national.Done && old.Standing() != old.State {
+		err = ms.Post.Send(ctx, &c, ms.bridge(), topicHanded, Mirror{Code: m.Code, Handed: old.Handed})
+	}
+	return c, err
+}
+
+// merge stores the newer word, with the later hand-over.
+func (m Mirror) merge(t *store.Tx) error {
+	other, _, err := mirrors.Get(t, m.Code)
+	if m.olderThan(other) {
+		m, other = other, m
+	}
+	if m.Worked = max(m.Worked, other.Worked); other.Handed.At > m.Handed.At {
+		m.Handed = other.Handed
+	}
+	return cmp.Or(err, m.put(t))
 }
 
 // sees goes by the field of work. A procedure that the province's catalogue lacks has none, and the whole desk sees it.
@@ -218,7 +234,7 @@ func (ms *Mirrors) Open(ctx context.Context, a directory.Account, code string) (
 // Hand records that somebody has taken the paper result, and tells the nation. It needs no line.
 func (ms *Mirrors) Hand(ctx context.Context, a directory.Account, code, to, token string) error {
 	m, err := ms.Open(ctx, a, code)
-	handed := Handed{ms.Now().UnixMilli(), a.ID, a.Name, national.Short(to)}
+	handed := Handed{max(ms.Now().UnixMilli(), m.Worked+1), a.ID, a.Name, national.Short(to)}
 	switch {
 	case err != nil:
 		return err

@@ -46,7 +46,19 @@ func TestStatesAndResultsReachTheNation(t *testing.T) {
 	says(t, states, "[2 4 4 9 10]")
 	equal(t, "dossiers, though three offices hold the chain", len(w.nation.Dossiers()), 1)
 	tree, _ := w.commune.Ledger.ReadTree("test", held.State.Chain)
-	says(t, tree.Looks, "Cổng Dịch vụ công quốc gia")
+	through := district.Ref(string(ot.District), district.Today()).Name.VI
+	says(t, tree.Looks, "Cổng Dịch vụ công quốc gia, qua "+through)
+
+	w.giveRole(ot.Island)
+	w.bridge.Portal = "https://island.example"
+	address := w.shows(code, national.Returned).Results[0].URL
+	says(t, address, w.bridge.Portal)
+	w.Recalls(asked.ID)
+	_, _, err = w.bridge.Result(ctx, code, path.Base(address))
+	equal(t, "after the recall", directory.CodeOf(err), directory.NotFound)
+	equal(t, "results after the recall", len(w.shows(code, national.Returned).Results), 0)
+	ot.Must(t, w.commune.Endings.Reopen(ctx, w.officer, held.State.Chain, asked.First, "Cấp nhầm", ""))
+	equal(t, "the return of a reopened dossier", w.shows(code, national.Processing).Returned, "")
 }
 
 func TestADarkDayWithEveryFaultAndARestart(t *testing.T) {
@@ -180,8 +192,64 @@ func TestOnlyTheBridgeIsAnswered(t *testing.T) {
 		_, err := peer.Call[struct{}](t.Context(), &w.Offices[ot.Island].Asker, string(ot.Commune), topic, struct{}{})
 		equal(t, topic, directory.CodeOf(err), directory.Denied)
 	}
-	for _, topic := range []string{"national/filing", "national/wish", "national/payment", "national/mirror"} {
-		_, err := w.commune.Arrivals.Topics[topic](t.Context(), string(ot.Island), []byte{0xa0})
+	for _, topic := range []string{"filing", "wish", "payment", "mirror", "legacy"} {
+		_, err := w.commune.Arrivals.Topics["national/"+topic](t.Context(), string(ot.Island), []byte{0xa0})
 		equal(t, topic, directory.CodeOf(err), directory.Denied)
 	}
+}
+
+func TestARejectionIsNoResultAtTheNation(t *testing.T) {
+	w, ctx := newWorld(t), t.Context()
+	_, code, _, asked := w.UnderWay()
+	w.Carry()
+	acts := &w.Offices[ot.District].Acts
+	ot.Must(t, acts.Receive(ctx, w.leader, asked.ID, ""),
+		acts.Decide(ctx, w.leader, asked.ID, dossier.Rejected, "Chưa đủ tuổi", nil, ""),
+		acts.Report(ctx, w.leader, asked.ID, "", ""))
+	h := w.shows(code, national.Stopped)
+	equal(t, "reason and end of work", fmt.Sprint(h.Note, h.Settled != ""), "Chưa đủ tuổitrue")
+}
+
+func TestAnothersDossierUnderTheSameCodeIsNotOverwritten(t *testing.T) {
+	w := newWorld(t)
+	s := w.receive(ot.Commune)
+	w.nation.Ministry(string(ot.Commune),
+		national.Dossier{Code: s.Code, Applicant: "Người khác", Accepted: "20261125070000", State: national.Done})
+	d := w.pass(2)
+	equal(t, "at the nation", w.nation.Dossiers()[s.Code].Applicant, "Người khác")
+	says(t, d.Dossiers[0].Words(text.EN), "another dossier")
+}
+
+func TestWhatARestoredOfficeLacksIsADifference(t *testing.T) {
+	w := newWorld(t)
+	s := w.receive(ot.Commune)
+	restore := w.commune.BackUp()
+	finish := func() { ot.Must(t, w.commune.Acts.FinishStep(t.Context(), w.officer, s.Chain, "", "")) }
+	finish()
+	lost := w.receive(ot.Commune)
+	w.agree()
+	restore()
+	equal(t, "strays", len(w.pass(2).Strays), 2)
+	finish()
+	d := w.pass(2)
+	equal(t, "differences", d.Count, 1)
+	says(t, d.Strays[0].Words(text.EN), "lacks dossier "+lost.Code)
+}
+
+type noCatalogue struct{ *world }
+
+func (n noCatalogue) RoundTrip(r *http.Request) (*http.Response, error) {
+	if r.URL.Path == national.SharePath {
+		r.URL.Path = "/nowhere"
+	}
+	return n.world.RoundTrip(r)
+}
+
+func TestACatalogueThatIsRefusedIsNoAgreement(t *testing.T) {
+	w := newWorld(t)
+	c := national.NewClient(national.Settings{Secret: w.secret, Unit: "H32"})
+	c.HTTP.Transport = noCatalogue{w}
+	w.bridge.Connect(c, time.Hour)
+	ot.Must(t, w.bridge.Mend(t.Context(), ""))
+	says(t, w.pass(1).Fault, "LayDanhSachTTHC")
 }

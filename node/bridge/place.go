@@ -10,6 +10,7 @@ import (
 	"net/url"
 	"regexp"
 	"slices"
+	"strconv"
 	"strings"
 
 	"motcua/crypto/digest"
@@ -114,8 +115,28 @@ func (p *placing) filing(ctx context.Context, f national.Filing) error {
 	if s.Code = alias; s.Validate() != nil {
 		return p.stray(BadField, s.Validate().Error())
 	}
-	p.change.Also(func(t *store.Tx) error { return passed.Put(t, alias, p.Letter.Code) })
-	return p.Post.Send(ctx, &p.change, s.Office, topicFiling, filing{p.Letter.Code, s}, s.Attachments...)
+	to := p.firstTaker(s)
+	w := Waiting{Code: p.Letter.Code, Office: to, Since: p.Now().UnixMilli(), State: national.Filed, Inbound: true}
+	closed := p.IsClosed(directory.OfficeCode(input.Code(p.Office))) // then what has ended may never be reported
+	p.change.Also(func(t *store.Tx) error {
+		_, reported, err := passed.Get(t, alias)
+		if err == nil && !reported && !closed {
+			err = inbound.Put(t, w.Code, w)
+		}
+		return cmp.Or(err, passed.Put(t, alias, w.Code))
+	})
+	return p.Post.Send(ctx, &p.change, to, topicFiling, filing{w.Code, s}, s.Attachments...)
+}
+
+// firstTaker is the office that the letter names, if that has closed only since the filing. It may have the filing
+// from a former bridge, and hands over what it has. Its successor would make a second dossier.
+func (p *placing) firstTaker(s dossier.Submission) string {
+	named, _ := p.Directory.Office(directory.OfficeCode(input.Code(p.Office)))
+	wasOpen := directory.DateOf(premises.Millis(s.At)) <= named.Valid.To
+	if p.forced == "" && wasOpen && slices.Contains(p.Offices(), replication.Name(named.Code)) {
+		return string(named.Code)
+	}
+	return s.Office
 }
 
 func (p *placing) submission(ctx context.Context, f national.Filing) (s dossier.Submission, err error) {
@@ -232,7 +253,8 @@ func (p *placing) foreign(ctx context.Context, f national.Foreign) error {
 }
 
 func (p *placing) payment(ctx context.Context, m national.Payment) error {
-	if m.Outcome != "" && strings.TrimLeft(m.Outcome, "0") != "" {
+	outcome, notNumber := strconv.Atoi(m.Outcome)
+	if notNumber == nil && outcome != 0 {
 		return nil // it failed, or the payer gave up
 	}
 	r, err := get(p.Line, records, p.Letter.Code)
@@ -240,13 +262,13 @@ func (p *placing) payment(ctx context.Context, m national.Payment) error {
 	to, errTo := p.addressee()
 	err = cmp.Or(err, errTo, p.require(map[string]bool{
 		"MaGiaoDich": codeForm.MatchString(m.ID), "SoTien": m.Amount > 0 && m.Amount <= dossier.MaxMoney,
-		"ThoiGianGD": m.At.Millis() > 0, "MaLoi": m.Outcome != "",
+		"ThoiGianGD": m.At.Millis() > 0, "MaLoi": notNumber == nil,
 	}))
 	if err != nil {
 		return err
 	}
 	return p.Post.Send(ctx, &p.change, to, topicPayment, credit.Notice{
 		Source: credit.Platform, ID: m.ID, Amount: m.Amount, At: m.At.Millis(),
-		Text: cmp.Or(r.Dossier.Slip, p.Letter.Code),
+		Text: cmp.Or(r.Dossier.Slip, p.Letter.Code), Submission: aliasOf(p.Letter.Code),
 	})
 }

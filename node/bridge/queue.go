@@ -33,14 +33,17 @@ type Waiting struct {
 	Doubts  int            `cbor:"10,keyasint,omitzero" json:"-"`       // doubtWaits still to come
 	State   national.State `cbor:"11,keyasint,omitzero" json:"state"`   // at the office
 	Refused bool           `cbor:"12,keyasint,omitzero" json:"refused"` // the Fault is the nation's no
+	// Inbound marks a filing from the Portal that its office has not reported yet. It is not in the queue.
+	Inbound bool `cbor:"13,keyasint,omitzero" json:"inbound,omitempty"`
 }
 
 func (w Waiting) differs() bool { return w.Unsent || w.Found.any() || w.Fault != "" && w.Tries >= 3 }
 
 const (
-	waiting store.Book[Waiting] = "bridge/queue"  // by the nation's code
-	mended  store.Book[Waiting] = "bridge/mended" // the newest first
-	rounds  store.Book[round]   = "bridge/rounds" // by office, "" for all
+	waiting store.Book[Waiting] = "bridge/queue"   // by the nation's code
+	inbound store.Book[Waiting] = "bridge/inbound" // the same
+	mended  store.Book[Waiting] = "bridge/mended"  // the newest first
+	rounds  store.Book[round]   = "bridge/rounds"  // by office, "" for all
 
 	queuePage = 256
 )

@@ -2,6 +2,7 @@ package bridge
 
 import (
 	"cmp"
+	"maps"
 	"slices"
 	"strconv"
 	"strings"
@@ -29,11 +30,13 @@ type record struct {
 	Unreadable bool             `cbor:"8,keyasint,omitzero"` // the office cannot read its chain
 }
 
-// stateOf maps a chain to the Portal's states. A rejection is a decision: it is done, and then returned.
+// stateOf maps a chain to the Portal's states. A rejection is "stopped": the last two states promise a result.
 func stateOf(s dossier.State, pl dossier.Plan) national.State {
 	switch {
 	case s.Status == dossier.StatusRefused:
 		return national.Refused
+	case s.Outcome == dossier.Rejected && concluded(s, pl):
+		return national.Stopped
 	case s.Status == dossier.StatusReturned:
 		return national.Returned
 	case s.Status == dossier.StatusStopped && s.Cause == dossier.Withdrawn:
@@ -52,6 +55,11 @@ func stateOf(s dossier.State, pl dossier.Plan) national.State {
 		return national.Accepted
 	}
 	return national.Processing
+}
+
+// concluded tells whether the work is done, with a result or a rejection.
+func concluded(s dossier.State, pl dossier.Plan) bool {
+	return s.Status == dossier.StatusReturned || s.Code != "" && pl.StatusIn(s) == dossier.StatusDone
 }
 
 // recordOf describes a dossier whose root this office holds.
@@ -92,6 +100,9 @@ func (br *Branch) describe(s dossier.State, p directory.Procedure) national.Doss
 			d.Subject = "2"
 		}
 	}
+	if kind := map[int]string{12: "1", 9: "2"}[len(who.Identity)]; kind != "" && d.Subject == "1" {
+		d.Numbers = []national.Number{{Kind: kind, Value: who.Identity}}
+	}
 	if cmp.Or(s.Method, dossier.DeliveryOf(s).Method) == dossier.ByPost {
 		d.Delivery = "1"
 	}
@@ -101,22 +112,25 @@ func (br *Branch) describe(s dossier.State, p directory.Procedure) national.Doss
 // addOutcome adds the state with its dates, and papers, fees and results.
 func addOutcome(out *national.Dossier, d ledger.Tree) {
 	s := d.Root
-	switch out.State = stateOf(s, d.Plan); out.State {
-	case national.Refused:
+	switch out.State = stateOf(s, d.Plan); {
+	case out.State == national.Refused:
 		out.Refused, out.Note = national.TimeOf(s.EndedAt), national.Cut(s.Reason, 1000)
-	case national.Withdrawn, national.Stopped:
+	case s.Status == dossier.StatusStopped:
 		out.Settled = national.TimeOf(s.EndedAt)
-	case national.Done, national.Returned:
+	case concluded(s, d.Plan):
 		out.Settled, out.Returned = national.TimeOf(max(s.DoneAt, s.Begun)), national.TimeOf(s.EndedAt)
 		if s.Outcome == dossier.Rejected {
-			out.Note = national.Cut(s.Reason, 1000)
+			out.Note = national.Cut(whyRejected(d), 1000)
 		}
 	}
 	for _, f := range standingResults(d) {
 		out.Results = append(out.Results, national.Result{ID: f.Blob.String()[:32], Name: f.Name, URL: tokenOf(f)})
 	}
 	for _, f := range s.Papers() {
-		paper := national.Paper{ID: f.Blob.String()[:32], Name: f.Name, Requirement: f.Requirement}
+		paper := national.Paper{ID: f.Blob.String()[:32], Name: f.Name, Requirement: f.Requirement, Scanned: "1"}
+		if slices.ContainsFunc(s.Submission.Reused, func(r dossier.Reused) bool { return r.Blob == f.Blob }) {
+			paper.Reused = "1"
+		}
 		out.Papers, out.Scanned = append(out.Papers, paper), "1"
 	}
 	for _, c := range d.Plan.Bill(s).Items {
@@ -124,9 +138,23 @@ func addOutcome(out *national.Dossier, d ledger.Tree) {
 	}
 }
 
+// whyRejected is the reason of the last rejection. It stands on the chain of the office that decided.
+func whyRejected(d ledger.Tree) (reason string) {
+	var last int64
+	for _, e := range slices.Concat(append(slices.Collect(maps.Values(d.Kids)), d.Chain)...) {
+		if e.Event.Kind != act.Decided || e.Event.At < last {
+			continue
+		}
+		if b, err := dossier.BodyOf[dossier.Decided](e.Event); err == nil && b.Outcome == dossier.Rejected {
+			reason, last = b.Reason, e.Event.At
+		}
+	}
+	return cmp.Or(reason, d.Root.Reason)
+}
+
 // standingResults are those that hold: all once the work is done, and before that the parts that were handed out.
 func standingResults(d ledger.Tree) (files []dossier.Attachment) {
-	done := d.Root.Status == dossier.StatusReturned || stateOf(d.Root, d.Plan) == national.Done
+	done := concluded(d.Root, d.Plan)
 	for _, is := range d.Issues() {
 		if is.Amended.IsZero() && (done || d.Root.PartsReturned[is.Step] != 0) {
 			files = append(files, is.Files...)

@@ -15,9 +15,11 @@ type Found struct {
 	Missing bool                  `cbor:"1,keyasint,omitzero" json:"missing,omitempty"`
 	Fields  []national.Difference `cbor:"2,keyasint,omitzero" json:"fields,omitempty"`
 	Steps   int                   `cbor:"3,keyasint,omitzero" json:"missing_steps,omitempty"`
+	// Another says that the nation has another dossier under the code. That one is not overwritten.
+	Another bool `cbor:"4,keyasint,omitzero" json:"another,omitempty"`
 }
 
-func (f Found) any() bool { return f.Missing || len(f.Fields) > 0 || f.Steps > 0 }
+func (f Found) any() bool { return f.Missing || f.Another || len(f.Fields) > 0 || f.Steps > 0 }
 
 // sentSteps counts, by code, the steps that the nation has acknowledged. It is kept where the nation lists none.
 const sentSteps store.Book[int] = "bridge/steps"
@@ -80,6 +82,9 @@ func (s *sending) compare(ctx context.Context) error {
 	s.found, s.lacking, s.listed = Found{Missing: !exists}, theirs.Lacks(s.Steps), theirs.Steps != nil
 	if !exists {
 		return nil
+	}
+	if s.found.Another = theirs.IsAnother(s.Dossier); s.found.Another {
+		return &national.Refusal{Service: "TraCuuHoSo", Message: "the code is that of another dossier"}
 	}
 	if !s.StepsOnly {
 		s.found.Fields = national.Compare(s.Dossier, theirs)

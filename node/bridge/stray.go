@@ -43,6 +43,8 @@ const (
 	NotAllowed  Cause = "not_allowed" // by the state of the dossier
 	Unreadable  Cause = "unreadable"  // at its office
 	Doubled     Cause = "doubled"     // two dossiers have the code
+	Behind      Cause = "behind"      // its office has lost what it had reported
+	NotPassed   Cause = "not_passed"  // the message to its office could not be made
 )
 
 // settledStray says who has settled a stray by hand, and how.

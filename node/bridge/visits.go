@@ -9,6 +9,7 @@ import (
 	"sync"
 	"time"
 
+	"motcua/crypto/digest"
 	"motcua/directory"
 	"motcua/node/national"
 	"motcua/node/outage"
@@ -109,18 +110,25 @@ func (v *visits) claimDue() map[string]bool {
 }
 
 // visit reads an office's feed to its end. It begins with small pages, which also pass a slow line in time.
+// An office that has lost entries is read again from the beginning, to find what it lacks.
 func (v *visits) visit(ctx context.Context, office string, again bool, outages []outage.Outage) (err error) {
-	q := visit{Most: 8, First: true, Outages: outages}
-	if !again {
+	q, reported := visit{Most: 8, First: true, Outages: outages}, map[digest.Digest]bool{}
+	if again {
+		err = put(ctx, v.Line, cursors, office, store.Position{})
+	} else {
 		q.After, err = get(v.Line, cursors, office)
 	}
 	for n := (news{More: true}); err == nil && n.More; q = (visit{After: n.Last, Most: min(2*q.Most, maxVisit)}) {
-		if n, err = ask[news](ctx, v.Line, office, topicVisit, q); err != nil || n.Last == q.After {
-			return err
+		if n, err = ask[news](ctx, v.Line, office, topicVisit, q); n.Lost {
+			v.change(office, func(o *visited) { o.again = true })
+			return errors.New("the office was restored; all its dossiers are read again")
+		}
+		if err != nil || n.Last == q.After {
+			break
 		}
 		err = v.Store.Update(ctx, func(t *store.Tx) error {
 			for _, r := range n.Records {
-				r.Office = office
+				r.Office, reported[r.Chain] = office, true
 				if err := v.keep(t, r); err != nil {
 					return err
 				}
@@ -129,7 +137,43 @@ func (v *visits) visit(ctx context.Context, office string, again bool, outages [
 		})
 		v.queue.bell.ring()
 	}
+	if err != nil || !again || v.IsClosed(directory.OfficeCode(office)) {
+		return err
+	}
+	return v.noteLost(ctx, office, reported)
+}
+
+// noteLost makes strays of the dossiers that an office has reported before, but not in a reading of its whole feed.
+func (v *visits) noteLost(ctx context.Context, office string, reported map[digest.Digest]bool) error {
+	var lost []*Stray
+	err := v.Store.View(func(t *store.Tx) error {
+		return records.Each(t, "", "", func(_ string, r record) (bool, error) {
+			if r.Office == office && !r.Chain.IsZero() && !reported[r.Chain] {
+				lost = append(lost, r.stray(v.Now()).because(Behind, ""))
+			}
+			return true, nil
+		})
+	})
+	for _, s := range lost {
+		err = cmp.Or(err, v.Store.Update(ctx, s.put))
+	}
 	return err
+}
+
+func (r record) stray(now time.Time) Stray {
+	s := Stray{ID: r.Chain.String(), Code: r.Dossier.Code, Office: r.Office, Since: now.UnixMilli()}
+	if r.Chain.IsZero() {
+		s.ID = digest.Of([]byte(s.Code)).String()
+	}
+	return s
+}
+
+// noteFiling notes that an office has a filing from the Portal. A former bridge may have passed it on.
+func noteFiling(t *store.Tx, r record) error {
+	if r.Alias != aliasOf(r.Dossier.Code) {
+		return nil
+	}
+	return errors.Join(passed.Put(t, r.Alias, r.Dossier.Code), inbound.Delete(t, r.Dossier.Code))
 }
 
 // keep stores a record and queues it, unless it is no news.
@@ -138,14 +182,17 @@ func (b *Bridge) keep(t *store.Tx, r record) error {
 	r.Dossier.Code = cmp.Or(origin, r.Dossier.Code)
 	code := r.Dossier.Code
 	old, known, errOld := records.Get(t, code)
-	stray := Stray{ID: r.Chain.String(), Code: code, Office: r.Office, Since: b.Now().UnixMilli()}
+	stray := r.stray(b.Now())
 	moved := old.Office != r.Office && !b.IsClosed(directory.OfficeCode(old.Office))
-	switch err = cmp.Or(err, errOld); {
+	switch err = cmp.Or(err, errOld, noteFiling(t, r)); {
 	case err != nil || code == "":
 		return err
 	case r.Unreadable:
 		return stray.because(Unreadable, "").put(t)
 	case known && r.Chain == old.Chain && r.Changed < old.Changed:
+		if old.Office == r.Office && !r.Chain.IsZero() {
+			return stray.because(Behind, "").put(t)
+		}
 		return nil
 	case known && (r.Chain != old.Chain || moved):
 		return stray.because(Doubled, old.Office).put(t)

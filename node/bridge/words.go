@@ -37,6 +37,10 @@ func (w Waiting) Words(l text.Lang) string {
 		out = append(out, fieldWords(l, f))
 	}
 	switch {
+	case w.Inbound:
+		return l.T("national.inbound")
+	case w.Found.Another:
+		return l.T("national.another")
 	case w.Found.Missing:
 		return l.T("national.missing")
 	case w.Found.Steps > 0:
@@ -66,7 +70,7 @@ func fieldWords(l text.Lang, f national.Difference) string {
 // FaultWords says why the last attempt failed, "" if it did not.
 func (w Waiting) FaultWords(l text.Lang) string {
 	switch {
-	case w.Fault == "":
+	case w.Fault == "" || w.Found.Another:
 		return ""
 	case w.Refused:
 		return l.T("national.refused", w.Fault)

@@ -159,7 +159,10 @@ func (g Gateway) Notices(ctx context.Context, account, after string) (out []Noti
 			return nil, "", fmt.Errorf("the bank's transaction %.40q lacks a proper id, amount or time", l.ID)
 		}
 		if l.Amount > 0 {
-			out = append(out, Notice{account, l.ID, uint64(l.Amount), l.At.UnixMilli(), national.Cut(l.Text, 500)})
+			out = append(out, Notice{
+				Source: account, ID: l.ID, Amount: uint64(l.Amount), At: l.At.UnixMilli(),
+				Text: national.Cut(l.Text, 500),
+			})
 		}
 	}
 	return out, cmp.Or(s.Next, after), nil
@@ -182,7 +185,7 @@ func (g Gateway) get(ctx context.Context, query url.Values) ([]byte, error) {
 	}
 	res, err := client.Do(req)
 	if err != nil {
-		return nil, err
+		return nil, cmp.Or(errors.Unwrap(err), err) // without the address: the desk reads this, and it may hold a key
 	}
 	defer res.Body.Close()
 	if res.StatusCode != http.StatusOK {

@@ -26,6 +26,8 @@ type Notice struct {
 	Amount uint64 `cbor:"3,keyasint,omitzero"` // đồng
 	At     int64  `cbor:"4,keyasint,omitzero"` // Unix milliseconds
 	Text   string `cbor:"5,keyasint,omitzero"` // what the payer wrote, with what banks add
+	// Submission is the submission code that the dossier has if Text is the Portal's code of a filing.
+	Submission string `cbor:"6,keyasint,omitzero"`
 }
 
 // Platform is the source of payments on the national platform.
@@ -202,6 +204,9 @@ func (cs *Credits) match(ctx context.Context, c Credit) error {
 // named lists the codes in a notice: of this office, and of those whose dossiers it has taken over.
 func (cs *Credits) named(n Notice) (codes []string) {
 	if n.Source == Platform {
+		if _, err := cs.Ledger.RowByCode("pay", n.Submission, cs.Ledger.AnswersFor); err == nil {
+			return []string{n.Submission}
+		}
 		return []string{n.Text}
 	}
 	offices := []directory.OfficeCode{cs.Code}
@@ -231,7 +236,8 @@ func (cs *Credits) book(ctx context.Context, by directory.Account, c Credit, cod
 		return errors.Join(c.put(t), covered.Put(t, p.ID.String(), c.Notice.Name()))
 	}
 	bill := cs.Ledger.BillOf(h.State, h.Plan)
-	seen, err := cs.recorded(bill, c)
+	code = h.State.Code
+	seen, err := cs.recorded(h, bill, c, by.ID != "")
 	switch {
 	case err != nil:
 		return err
@@ -258,25 +264,6 @@ func (cs *Credits) load(code string) (ledger.Held, error) {
 		return ledger.Held{}, err
 	}
 	return cs.Ledger.Load("pay", row.Chain)
-}
-
-// recorded finds the payment that is this very money: a transfer of the same amount, not recorded before the money
-// came, for which no other credit stands. The desk has seen it first, or this node has lost its note in a restore.
-func (cs *Credits) recorded(b dossier.Bill, c Credit) (found *dossier.Payment, err error) {
-	const clocksDiffer = 2 * 60 * 1000
-	err = cs.Store.View(func(t *store.Tx) error {
-		for _, p := range b.Payments {
-			if p.Back > 0 || p.Means != dossier.Transfer || p.Amount != c.Rest() || p.At < c.Notice.At-clocksDiffer {
-				continue
-			}
-			if _, taken, err := covered.Get(t, p.ID.String()); !taken {
-				found = &p
-				return err
-			}
-		}
-		return nil
-	})
-	return found, err
 }
 
 func refusal(key string, args ...any) *dossier.Rule {

@@ -15,8 +15,11 @@ import (
 	"motcua/node/counter"
 	"motcua/node/credit"
 	"motcua/node/dossier"
+	"motcua/node/ledger"
 	"motcua/node/national/nationmock"
 	ot "motcua/node/office/officetest"
+	"motcua/node/store"
+	"motcua/node/till"
 	"motcua/node/vietqr"
 )
 
@@ -111,4 +114,51 @@ func TestAStatementThatCannotBeReadPassesNoMoneyOver(t *testing.T) {
 			t.Errorf("%s is read as %v", body, got)
 		}
 	}
+}
+
+func TestMoneyThatMayBeBookedAlreadyWaitsForAPerson(t *testing.T) {
+	d, ctx := newDesk(t), t.Context()
+	d.SetUpReceipts()
+	transfer := func(n uint64) dossier.Paid { return dossier.Paid{Amount: n, Means: dossier.Transfer} }
+	settle := func(name string) { ot.Must(t, d.Credits.Settle(ctx, d.officer, name, "Đã kiểm tra")) }
+
+	s := d.receive() // the desk has recorded another amount
+	d.bank.Transfer(account, 3000, s.Code)
+	ot.Must(t, d.Acts.Pay(ctx, d.officer, s.Chain, transfer(5000), ""))
+	settle(d.stands(s, 5000, "Check whether that is this money"))
+
+	s = d.receive() // the desk has recorded the fee out of a larger sum
+	d.bank.Transfer(account, 10000, s.Code)
+	ot.Must(t, d.Acts.Pay(ctx, d.officer, s.Chain, transfer(8000), ""))
+	settle(d.stands(s, 8000, "More came"))
+
+	s = d.receive() // paid on the platform and by transfer
+	n := credit.Notice{Source: credit.Platform, ID: "1", Amount: 8000, At: d.Now().UnixMilli(), Text: s.Code}
+	c, err := d.Credits.Arrive(ctx, n)
+	ot.Must(t, err, d.Store.Update(ctx, c.Extra), d.Acts.Pay(ctx, d.officer, s.Chain, transfer(8000), ""))
+	settle(d.stands(s, 8000, "Check whether that is this money"))
+
+	s = d.receive() // paid twice, and the receipt is replaced
+	d.bank.Transfer(account, 8000, s.Code)
+	d.bank.Transfer(account, 8000, s.Code)
+	d.stands(s, 8000, "Nothing is owed")
+	_, s, _ = d.Ledger.ChainHere(s.Chain)
+	wrong := dossier.Refunded{Payment: s.Bill.Payments[0].ID, Reason: "Sai tên"}
+	ot.Must(t, d.Acts.ReplaceReceipt(ctx, d.officer, s.Chain, wrong, till.Tender{Paid: transfer(8000)}, ""))
+	settle(d.stands(s, 8000, "Nothing is owed"))
+}
+
+func TestARestoreGivesNoSecondReceiptByItself(t *testing.T) {
+	d, ctx := newDesk(t), t.Context()
+	d.SetUpReceipts()
+	s := d.receive()
+	restore := d.BackUp()
+	d.bank.Transfer(account, 8000, s.Code)
+	d.stands(s, 8000, "")
+	restore()
+	d.Province.Now = d.Province.Now.Add(time.Hour)
+	ot.Must(t, d.Store.Update(ctx, func(tx *store.Tx) error { return ledger.SetRestored(tx, d.Now()) }))
+	d.Credits.Connect(gateway(t, d.bank))
+	ot.Must(t, d.Credits.Assign(ctx, d.officer, d.stands(s, 0, "before a restore"), s.Code))
+	d.stands(s, 8000, "")
 }

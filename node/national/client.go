@@ -130,6 +130,9 @@ type answer struct {
 	Result  json.RawMessage `json:"result"`
 }
 
+// done tells whether the code is zero. The adapter writes that as 0, "0" or "00".
+func (a answer) done() bool { return a.Code != "" && strings.Trim(a.Code, "0") == "" }
+
 func (c *Client) post(ctx context.Context, path string, in object) (a answer, err error) {
 	if !c.Up() {
 		return a, errors.New("the line is cut")
@@ -183,7 +186,7 @@ func (c *Client) signIn(ctx context.Context) (string, error) {
 		return "", err
 	}
 	a, err := c.post(ctx, c.settings.Auth, object{"username": c.settings.User, "password": secret})
-	if err == nil && (a.Code != "0" || a.Session == "") {
+	if err == nil && (!a.done() || a.Session == "") {
 		return "", fmt.Errorf("%w (%s): check address, user and secret with motcua node bridge", ErrSignIn,
 			Short(strings.ReplaceAll(a.Message, secret, "…")))
 	}
@@ -200,7 +203,7 @@ func (c *Client) call(ctx context.Context, path, service string, in object, out 
 		if a, err = c.post(ctx, path, in); err != nil {
 			break
 		}
-		if a.Code == "0" {
+		if a.done() {
 			return a.read(service, out)
 		}
 		no, age := &Refusal{service, Short(cmp.Or(a.Message, "error_code "+a.Code))}, signInEvery

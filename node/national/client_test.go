@@ -24,8 +24,9 @@ func TestTheClientSpeaksAsTheAdapterIsDescribed(t *testing.T) {
 			`{"error_code":-2,"message":"Session hết hạn"}`},
 		{`/mapi/login`, "\ufeff" + `{"session":"b","error_code":"0"}`},
 		{`/mapi/g{"data":[{"MaHoSo":"X-1"`, `{"error_code":"-1","message":"Mã hồ sơ ĐÃ TỒN TẠI"}`},
-		{`"isUpdating":"True"`, `{"error_code":"0"}`},
+		{`"isUpdating":"True"`, `{"error_code":"00"}`},
 		{`"mahoso":"X-1","service":"TraCuuHoSo"`, `{"error_code":0,"result":[{"MAHOSO":"X-1 ","TrangThaiHoSo":4}]}`},
+		{`"mahoso":"X-2"`, `{"error_code":-1,"message":"Không tìm thấy hồ sơ"}`},
 		{`CapNhatTienDoHoSoMC`, `{"status":"ok"}`},
 	}
 	var calls atomic.Int32
@@ -44,6 +45,9 @@ func TestTheClientSpeaksAsTheAdapterIsDescribed(t *testing.T) {
 		c.Put(t.Context(), Dossier{Code: "X-1"}, false))
 	if h, _, errFind := c.Find(t.Context(), "X-1"); err != nil || h.State != Processing {
 		t.Errorf("found %+v: %v, %v", h, err, errFind)
+	}
+	if _, exists, err := c.Find(t.Context(), "X-2"); exists || err != nil {
+		t.Errorf("a dossier that is not found: %v, %v", exists, err)
 	}
 	if err := c.AddSteps(t.Context(), nil); !errors.Is(err, ErrSilent) {
 		t.Errorf("an answer without error_code: %v", err)

@@ -1,9 +1,11 @@
 package national
 
 import (
+	"path"
 	"slices"
 	"strings"
 
+	"motcua/directory/fold"
 	"motcua/directory/input"
 )
 
@@ -63,7 +65,26 @@ func Compare(ours Dossier, theirs Held) (out []Difference) {
 			out = append(out, Difference{f.name, Short(f.value), Short(v)})
 		}
 	}
+	if slices.ContainsFunc(ours.Results, theirs.hasOldAddress) {
+		out = append(out, Difference{Field: "DuongDanTepTinKetQua"})
+	}
 	return out
+}
+
+// hasOldAddress tells whether the nation would fetch a result from a former bridge. An address that the nation has
+// replaced by one of its own is no difference.
+func (h Held) hasOldAddress(r Result) bool {
+	return slices.ContainsFunc(h.Results, func(x Result) bool {
+		return x.ID == r.ID && x.URL != r.URL && path.Base(x.URL) == path.Base(r.URL)
+	})
+}
+
+// IsAnother tells whether the nation has somebody else's dossier under the code of d. Ministries' systems and the
+// province's former system make codes of the same form.
+func (h Held) IsAnother(d Dossier) bool {
+	differs := func(a, b string) bool { return a != "" && b != "" && fold.Fold(a) != fold.Fold(b) }
+	other := differs(h.Applicant, d.Applicant) || differs(h.Procedure, d.Procedure)
+	return other && differs(string(h.Accepted), string(d.Accepted))
 }
 
 // Lacks returns those of the steps that the nation does not list, in their order.

@@ -94,6 +94,15 @@ type Dossier struct {
 	Fees      []Fee    `cbor:"26,keyasint,omitzero" json:"DanhSachLePhi,omitempty"`
 	Asks      []Ask    `cbor:"27,keyasint,omitzero" json:"DanhSachHoSoBoSung,omitempty"`
 	Results   []Result `cbor:"28,keyasint,omitzero" json:"DanhSachGiayToKetQua,omitempty"`
+
+	PaidOnline string   `cbor:"29,keyasint,omitzero" json:"DuocThanhToanTrucTuyen,omitempty"` // 1 on the platform
+	Numbers    []Number `cbor:"30,keyasint,omitzero" json:"DinhDanhCHS,omitempty"`
+}
+
+// Number identifies the applicant.
+type Number struct {
+	Kind  string `cbor:"1,keyasint,omitzero" json:"LoaiDinhDanh"` // 1 for twelve digits, 2 for nine
+	Value string `cbor:"2,keyasint,omitzero" json:"SoDinhDanh"`
 }
 
 // Paper names a file of the applicant.
@@ -101,6 +110,8 @@ type Paper struct {
 	ID          string `cbor:"1,keyasint,omitzero" json:"TepDinhKemId"`
 	Name        string `cbor:"2,keyasint,omitzero" json:"TenTepDinhKem"`
 	Requirement string `cbor:"3,keyasint,omitzero" json:"MaThanhPhanHoSo"`
+	Scanned     string `cbor:"4,keyasint,omitzero" json:"DuocSoHoa,omitempty"`
+	Reused      string `cbor:"5,keyasint,omitzero" json:"DuocTaiSuDung,omitempty"`
 }
 
 // Fee is a charge, in đồng.

@@ -10,7 +10,11 @@ import (
 // Find returns what the nation has under a code, false for nothing.
 func (c *Client) Find(ctx context.Context, code string) (Held, bool, error) {
 	var all []Held
-	if err := c.call(ctx, c.settings.Integration, "TraCuuHoSo", object{"mahoso": code}, &all); err != nil {
+	err := c.call(ctx, c.settings.Integration, "TraCuuHoSo", object{"mahoso": code}, &all)
+	if no, ok := errors.AsType[*Refusal](err); ok && (no.says("khong ton tai") || no.says("khong tim thay")) {
+		return Held{}, false, nil
+	}
+	if err != nil {
 		return Held{}, false, err
 	}
 	if i := slices.IndexFunc(all, func(h Held) bool { return h.Code == code || h.Code == "" }); i >= 0 {

@@ -67,6 +67,7 @@ func (o *Office) Background(ctx context.Context) {
 			o.Reach.Poke() // compares the bookmark
 			o.Post.repack(ctx)
 			o.Complaints.HandOver(ctx)
+			o.Branch.HandOver(ctx)
 			o.Accounts.RefreshStaff(ctx)
 			o.Proofs.Report(ctx)
 			if err := o.Prover.ShowLog(ctx, proof.ShowEvery); err != nil {

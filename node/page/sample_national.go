@@ -2,7 +2,7 @@ package page
 
 func (s *sampler) national() {
 	l, at := s.l, s.l.Time(s.now)
-	down := l.T("national.line", l.T("national.portal"), at)
+	down := l.T("national.line", l.T("outage.national"), at)
 	desk, portal := s.frame(Desk, "Trần Thị Bích Ngọc"), s.frame(Portal, "Nguyễn Văn Hải")
 	desk.Down = []DownLine{{down, l.T("national.line_desk"), "/x"}}
 	portal.Down = []DownLine{{What: down, Advice: l.T("national.line_portal")}}

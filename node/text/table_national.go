@@ -3,7 +3,7 @@ package text
 // nation are the words of the bridge, of ministries' dossiers, and of money that comes by itself.
 var nation = map[string]phrase{
 	"national.title":     {"Đối soát với Cổng quốc gia", "Differences with the National Portal"},
-	"national.portal":    {"Cổng Dịch vụ công quốc gia", "National Public Service Portal"},
+	"national.portal":    {"Cổng Dịch vụ công quốc gia, qua %s", "National Public Service Portal, through %s"},
 	"national.by_system": {"Hệ thống một cửa", "The one-stop system"},
 	"national.origin":    {"Mã trên Cổng quốc gia", "Code at the National Portal"},
 	"look.national":      {"nhận thông tin và tiến độ hồ sơ", "to get its details and progress"},
@@ -47,6 +47,10 @@ var nation = map[string]phrase{
 	"national.dossiers":   {"Hồ sơ chưa khớp", "Dossiers that differ"},
 	"national.mended":     {"Vừa phát hiện và đã sửa", "Lately found and mended"},
 	"national.missing":    {"Cổng chưa có hồ sơ này.", "The Portal lacks this dossier."},
+	"national.inbound":    {"Đã nộp trên Cổng, chưa đến cơ quan.", "Filed at the Portal; not at its office yet."},
+	"national.another": {
+		"Trên Cổng, mã này thuộc một hồ sơ khác nên hệ thống không ghi đè. Báo đơn vị vận hành Cổng.",
+		"At the Portal this code belongs to another dossier, which is not overwritten. Tell the Portal’s operator."},
 	"national.steps": {"Cổng thiếu %s bước xử lý.",
 		"The Portal lacks %s step.|The Portal lacks %s steps."},
 	"national.unsent":     {"Chờ gửi: %s.", "Waits to be sent: %s."},
@@ -123,6 +127,10 @@ var nation = map[string]phrase{
 		"The dossier does not allow it; tell the applicant. %s"},
 	"national.cause.unreadable": {"Cơ quan không đọc được hồ sơ %s. Kiểm tra dữ liệu tại đó, rồi đối soát lại.",
 		"The office cannot read dossier %s. Check its stored data, then compare again."},
+	"national.cause.behind": {
+		"Sau khi khôi phục dữ liệu, cơ quan thiếu hồ sơ %s hoặc các bước cuối đã gửi lên Cổng. Báo cơ quan nhập lại.",
+		"After a restore the office lacks dossier %s, or its last reported steps. Have it record them again."},
+	"national.cause.not_passed": {"Chưa chuyển được cho cơ quan: %s.", "It could not be passed to its office: %s."},
 	"national.cause.doubled": {"Mã này đã được gửi cho một hồ sơ khác, của cơ quan %s.",
 		"This code was sent for another dossier, of office %s."},
 	"national.field.trangthaihoso":   {"Trạng thái", "State"},
@@ -197,6 +205,12 @@ var nation = map[string]phrase{
 	"credit.uncharged": {"Hồ sơ %s chưa được tính phí. Tính phí trước.",
 		"Dossier %s has not been charged. Charge it first."},
 	"credit.nothing_owed": {"Hồ sơ %s không còn khoản phải nộp.", "Nothing is owed for dossier %s."},
+	"credit.perhaps_recorded": {
+		"Hồ sơ %s đã có khoản chuyển khoản theo biên lai %s. Kiểm tra xem có trùng khoản này không.",
+		"A transfer was recorded for dossier %s with receipt %s. Check whether that is this money."},
+	"credit.restored": {
+		"Tiền về trước khi khôi phục dữ liệu. Kiểm tra hồ sơ %s đã được cấp biên lai chưa, rồi mới ghi thu.",
+		"The money came before a restore. Check whether dossier %s was given a receipt before you book it."},
 	"credit.no_receipt": {"Chưa lập được biên lai điện tử. Báo quản trị viên, hoặc ghi thu tại hồ sơ %s.",
 		"No electronic receipt can be made. Tell the admin, or record the payment at dossier %s."},
 	"credit.no_bank": {"Chưa kết nối ngân hàng: cán bộ ghi thu tiền chuyển khoản tại từng hồ sơ.",

@@ -115,7 +115,7 @@ func (n *Nation) encode(name string, v any, no error) []byte {
 	}
 	changed := n.strikes(Changed, 1)
 	if changed {
-		out["error_code"] = fmt.Sprint(out["error_code"])
+		out["error_code"] = fmt.Sprintf("%02d", out["error_code"])
 	}
 	b, _ := json.Marshal(out) // it holds texts and numbers
 	if changed {

@@ -1,0 +1,90 @@
+package credit
+
+import (
+	"cmp"
+	"errors"
+	"slices"
+
+	"motcua/node/dossier"
+	"motcua/node/ledger"
+	"motcua/node/store"
+)
+
+// clocksDiffer is by how many milliseconds the bank's clock may be ahead.
+const clocksDiffer = 2 * 60 * 1000
+
+// recorded finds the payment that is this very money: the desk has seen it first, or the note of it was lost.
+// Where the money may be booked already but nothing proves it, it refuses, unless a person has checked.
+func (cs *Credits) recorded(h ledger.Held, b dossier.Bill, c Credit, checked bool) (*dossier.Payment, error) {
+	var all []dossier.Payment
+	var loss int64
+	err := cs.Store.View(func(t *store.Tx) (err error) {
+		if all, err = unexplained(t, b, c.Notice.At-clocksDiffer); err == nil {
+			loss, err = ledger.LastLoss(t)
+		}
+		return err
+	})
+	if err != nil {
+		return nil, err
+	}
+	slices.SortStableFunc(all, func(p, q dossier.Payment) int { return cmp.Compare(q.Amount, p.Amount) })
+	// The desk sees the bank's account. It records the platform's money only when the list has asked it to.
+	deskKnew := c.Notice.Source != Platform || c.Why == refusal("credit.no_receipt", h.State.Code).Message
+	for _, p := range all {
+		fits := p.Amount == c.Rest() || p.Amount < c.Rest() && b.Left() == 0
+		if p.Back == 0 && fits && (checked || deskKnew || byNode(h, p)) {
+			return &p, nil
+		}
+	}
+	switch {
+	case checked:
+	case len(all) > 0:
+		return nil, refusal("credit.perhaps_recorded", h.State.Code, all[0].Receipt())
+	case c.Notice.At < loss && b.Owed() > 0:
+		return nil, refusal("credit.restored", h.State.Code)
+	}
+	return nil, nil
+}
+
+func byNode(h ledger.Held, p dossier.Payment) bool {
+	return slices.ContainsFunc(h.Chain, func(e dossier.Signed) bool {
+		return e.ID() == p.ID && e.Event.Actor.Account == ""
+	})
+}
+
+// unexplained lists the transfers from a time on for which no credit stands, also those that were taken back.
+func unexplained(t *store.Tx, b dossier.Bill, since int64) (out []dossier.Payment, _ error) {
+	names, err := creditsOf(t, b)
+	for i, p := range b.Payments {
+		if p.Means == dossier.Transfer && p.At >= since && names[i] == "" {
+			out = append(out, p)
+		}
+	}
+	return out, err
+}
+
+// creditsOf names the credit of each payment, "" for none. When a receipt is replaced, its payment is taken back and
+// recorded again in the next millisecond: that is the same money.
+func creditsOf(t *store.Tx, b dossier.Bill) (names []string, _ error) {
+	for i, p := range b.Payments {
+		name, _, err := covered.Get(t, p.ID.String())
+		if err != nil {
+			return make([]string, len(b.Payments)), err
+		}
+		if j := slices.IndexFunc(b.Payments[:i], func(q dossier.Payment) bool { return q.Back+1 == p.At }); j >= 0 {
+			name = cmp.Or(name, names[j])
+		}
+		names = append(names, name)
+	}
+	return names, nil
+}
+
+// PaidOnPlatform tells whether a payment of a bill that stands was made on the national platform.
+func PaidOnPlatform(t *store.Tx, b dossier.Bill) (paid bool, _ error) {
+	names, err := creditsOf(t, b)
+	for i, name := range names {
+		c, _, errCredit := credits.Get(t, name)
+		paid, err = paid || c.Notice.Source == Platform && b.Payments[i].Back == 0, errors.Join(err, errCredit)
+	}
+	return paid, err
+}
