@@ -69,6 +69,7 @@ func (b *Bridge) Prepare() {
 	b.Questions[topicCheckout] = peer.Serving(b.serveCheckout)
 	b.Questions[topicDifferences] = peer.Serving(b.serveDifferences)
 	b.Questions[topicMend] = peer.Serving(b.serveMend)
+	b.Questions[topicLag] = peer.Serving(b.serveLag)
 	b.Messages[topicHanded], b.Messages[topicStray] = ledger.Reading(b.takeHanded), ledger.Reading(b.takeStray)
 }
 

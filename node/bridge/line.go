@@ -22,6 +22,7 @@ const (
 	topicCheckout    = "national/checkout"
 	topicDifferences = "national/differences"
 	topicMend        = "national/mend"
+	topicLag         = "national/lag"
 )
 
 // The topics of messages.

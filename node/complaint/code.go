@@ -41,3 +41,9 @@ func ParseCode(typed string) (code, office string, ok bool) {
 
 // idOf names a case in the store and in logs, without giving its code away.
 func idOf(code string) digest.Digest { return digest.Of([]byte("motcua complaint v1\n" + code)) }
+
+// ID names a case without giving its code away.
+func (h Head) ID() digest.Digest { return idOf(h.Code) }
+
+// Reference is the short form of ID, for those who may know that there is a case but may not read it.
+func (h Head) Reference() string { return "PA#" + h.ID().Short() }

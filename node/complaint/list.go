@@ -61,6 +61,11 @@ func (r *Register) waiting() ([]Case, error) {
 	return all, err
 }
 
+// Overdue lists the cases with which this office is late. The caller shows their contents to nobody.
+func (r *Register) Overdue() ([]Case, error) {
+	return r.listed(open, "", "", func(_ string, c Case) bool { return r.holds(c) && c.Overdue(r.Now()) })
+}
+
 // Received lists the cases that [Register.Count] counts, the latest first.
 func (r *Register) Received(a directory.Account, from, to directory.Date) ([]Case, error) {
 	if err := r.requireLeader(a); err != nil {

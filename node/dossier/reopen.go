@@ -155,6 +155,6 @@ func foldReopened(s State, e Signed, b Reopened) (State, error) {
 	}
 	s.End, s.EndedAt, s.Cause, s.Method, s.Served = digest.Digest{}, 0, 0, "", false
 	s.Status, s.Due, s.Collected = StatusProcessing, b.Due, Collected{}
-	s.Reopenings++
+	s.Reopenings, s.ResumedAt = s.Reopenings+1, e.Event.At
 	return s, s.free()
 }

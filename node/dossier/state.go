@@ -103,6 +103,7 @@ type State struct {
 
 	Stopping    Stopping
 	Reopenings  int
+	ResumedAt   int64         // when it was last reopened, or a step taken back; Unix milliseconds
 	Choices     int           // how often the delivery was changed
 	Collected   Collected     // zero where the applicant took the result at the root's desk
 	CollectedIn digest.Digest // ID of that event

@@ -95,7 +95,7 @@ func undoLast(s State, e Signed, b Undone) (_ State, err error) {
 		s.Issues[i].Undone = is.Undone || is.Seq >= u.seq && is.Step == u.Step
 	}
 	s.Undoable, s.Steps = s.Undoable[:len(s.Undoable)-1], s.Steps[:u.steps]
-	s.Done, s.DoneAt, s.Status = u.done, u.doneAt, u.status
+	s.Done, s.DoneAt, s.Status, s.ResumedAt = u.done, u.doneAt, u.status, e.Event.At
 	s.Outcome, s.Reason, s.DecidedAt = u.outcome, u.reason, u.decidedAt
 	return s, err
 }

@@ -1,6 +1,7 @@
 package figures
 
 import (
+	"context"
 	"slices"
 	"time"
 
@@ -28,6 +29,10 @@ type Counter struct {
 	}
 	Complaints interface {
 		Count(from, to directory.Date) (complaint.Count, error)
+	}
+	Nation interface {
+		// Synced is nil where it is not known what the National Portal has.
+		Synced(context.Context) func(chain digest.Digest, accepted int64) bool
 	}
 
 	counts  lastTold[directory.OpenCount]

@@ -2,6 +2,7 @@ package figures
 
 import (
 	"cmp"
+	"context"
 	"math"
 	"slices"
 	"time"
@@ -44,7 +45,7 @@ func (p *Pace) add(took, legal time.Duration) {
 func (p Pace) Shorter() int { return int(math.Floor(100*(p.Legal-p.Took)/max(1, p.Legal) + 1e-9)) }
 
 // Quality counts what an officer may look at.
-func (ct *Counter) Quality(actor directory.Account, in Query) (out Quality, err error) {
+func (ct *Counter) Quality(ctx context.Context, actor directory.Account, in Query) (out Quality, err error) {
 	r, err := ct.readingFor(actor, in)
 	if err != nil {
 		return out, err
@@ -58,6 +59,7 @@ func (ct *Counter) Quality(actor directory.Account, in Query) (out Quality, err 
 		return out, err
 	}
 	g := gathered{reading: r, disliked: disliked, paces: map[string]*Pace{}, paidOnline: map[string]bool{}}
+	g.isSynced = ct.Nation.Synced(ctx)
 	if err := r.each(g.add); err != nil {
 		return out, err
 	}
@@ -95,6 +97,8 @@ type gathered struct {
 	reading    *reading
 	disliked   map[digest.Digest]bool
 	dislikes   int
+	isSynced   func(digest.Digest, int64) bool // may be nil
+	synced     int
 	count      report.Count
 	paidOnline map[string]bool // has the procedures in which something was to pay
 	paces      map[string]*Pace
@@ -105,6 +109,9 @@ func (g *gathered) add(i report.Item, s report.Cells, of *work, chain digest.Dig
 	g.count.Add(s)
 	if g.disliked[chain] {
 		g.dislikes++
+	}
+	if s.Has(report.Begun) && g.isSynced != nil && g.isSynced(chain, i.Begun) {
+		g.synced++
 	}
 	if s.Has(report.WithFee) {
 		g.paidOnline[i.Procedure] = g.paidOnline[i.Procedure] || s.Has(report.PaidOnline)
@@ -129,6 +136,9 @@ func (g *gathered) add(i report.Item, s report.Cells, of *work, chain digest.Dig
 func (g *gathered) numbers() report.Numbers {
 	n := g.count.Numbers()
 	n[report.Content] = max(0, g.count[report.Punctual]-g.dislikes)
+	if g.isSynced != nil {
+		n[report.ToSync], n[report.Synced] = g.count[report.Begun], g.synced
+	}
 	for _, online := range g.paidOnline {
 		if n[report.FeeProcedures]++; online {
 			n[report.OnlineProcedures]++

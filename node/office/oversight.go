@@ -14,7 +14,7 @@ func (o *Office) wireOversight(c Config) {
 	o.Arrivals.Topics[outage.Topic] = ledger.Reading(o.Clocks.Take)
 	o.Watch = watch.Watch{
 		Premises: o.Premises, Ledger: &o.Ledger, Asker: &o.Asker, Post: &o.Post, Team: &o.Team, Rights: &o.Rights,
-		Offices: c.Offices,
+		Offices: c.Offices, Complaints: &o.Complaints,
 	}
 	o.Arrivals.Topics[watch.Topic] = ledger.Reading(o.Watch.Take)
 	o.Answers.Topics[watch.Topic] = peer.Serving(o.Watch.Serve)

@@ -109,7 +109,7 @@ func (o *Office) wireViews(c Config) {
 	o.Webhooks.Feed = &o.Feed
 	o.Figures = figures.Counter{
 		Premises: o.Premises, Ledger: &o.Ledger, Lists: &o.Lists, Rights: &o.Rights, Numbers: c.Numbers,
-		Complaints: &o.Complaints,
+		Complaints: &o.Complaints, Nation: &o.Branch,
 	}
 }
 

@@ -41,11 +41,13 @@ const (
 	FeedbackInTime   = "feedback-in-time"  // … and settled in time
 	FeedbackGood     = "feedback-good"     // … and neither disliked nor appealed
 	Content          = "content"           // dossiers received, less those late, rated badly or complained of
+	ToSync           = "to-sync"           // dossiers begun; missing where the bridge cannot be asked
+	Synced           = "synced"            // … that the National Portal shows as the office has them
 )
 
 func isNumber(name string) bool {
 	_, cell := ParseCell(name)
-	others := []string{FeeProcedures, OnlineProcedures, Feedback, FeedbackInTime, FeedbackGood, Content}
+	others := []string{FeeProcedures, OnlineProcedures, Feedback, FeedbackInTime, FeedbackGood, Content, ToSync, Synced}
 	return cell || slices.Contains(others, name)
 }
 

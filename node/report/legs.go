@@ -117,7 +117,7 @@ func (w walk) legFrom(at int64) Leg {
 	}
 	l := Leg{Keeper: Keeper{Party: Here}, Counts: true}
 	if n > 0 && (s.Ended() || w.plan.StatusIn(s) == dossier.StatusDone) {
-		l.Party = Closed
+		l.Party, l.Counts = Closed, dossier.StoodSince(s) == 0
 		return l
 	}
 	if n < len(w.chain) {

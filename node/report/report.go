@@ -24,6 +24,7 @@
 // A period that is over keeps its table, whatever becomes of its dossiers later; that an applicant was told a later date, or has brought papers as
 // files, is counted where his dossier was, whenever it came. Dossiers in progress that are handed over when offices merge count at the successor from
 // their acceptance on; what had ended before stays in the figures of the office where it ended.
+// The exception is a dossier that is reopened, or whose decision is taken back: it counts as never settled before.
 //
 // Work that other offices ask for has the same columns and is counted apart: its dossier counts at its root. So does a dossier that
 // one counter received for another office: it is not late while on its way, and its time counts from its arrival.
@@ -46,7 +47,7 @@ type Mark uint16
 const (
 	Early       Mark = 1 << iota // settled on a day before it was due, with a result
 	Tardy                        // settled after it was due
-	Elsewhere                    // another office had it when it was due, or has it now if that is to come
+	Elsewhere                    // another office or a body had it when it was due, or has it until then
 	Excused                      // its due date was put off with an apology
 	Scanned                      // there are papers as files
 	Approved                     // settled with an approval, which carries its result as a file
@@ -99,6 +100,11 @@ func OfDossier(s dossier.State, pl dossier.Plan, c *calendar.Calendar) Item {
 			i.Marks |= Elsewhere
 		}
 	}
+	for _, x := range s.Referrals {
+		if x.Step != "" && i.Due != Never && x.At <= i.Due && (x.Open() || x.ClosedAt > i.Due) {
+			i.Marks |= Elsewhere
+		}
+	}
 	if i.Settled != Never {
 		i.Worked = worked(c, s.ClockFrom(), i.Settled, dossier.Uncounted(s))
 	}
@@ -144,7 +150,6 @@ func OfRequest(root dossier.State, asked dossier.Child, child dossier.State, c *
 	return i.Judged()
 }
 
-// judged marks how an item was settled.
 // Judged marks an item that was settled early or late.
 func (i Item) Judged() Item {
 	switch {

@@ -22,6 +22,8 @@ const (
 	Unfinished Kind = "unfinished" // a step is past its budget, or the dossier past its date
 	Unsent     Kind = "unsent"     // what is done here has not gone on
 	Unanswered Kind = "unanswered" // a request, or a letter to an outside body, is past its date
+	Unstopped  Kind = "unstopped"  // an asked office has not answered a request to stop
+	Unheeded   Kind = "unheeded"   // feedback or a complaint is past its date
 )
 
 // Level is who hears of a stall.
@@ -81,6 +83,11 @@ func (l Ladder) OfRequest(id digest.Digest, office string, at int64) Stall {
 	return l.dueAt(l.after(at, l.Receive), Stall{Kind: Unreceived, Chain: id, Office: office, Since: at})
 }
 
+// OfComplaint is the wait of feedback or a complaint. No officer may read those, so it begins with the head.
+func (l Ladder) OfComplaint(id digest.Digest, office string, since, due int64) Stall {
+	return Stall{Kind: Unheeded, Chain: id, Office: office, Since: since, Due: Moments{due, due, l.after(due, l.ToAbove)}}
+}
+
 // OfChain are the waits of a chain. Delivered tells whether the node of an asked office has acknowledged a request:
 // from then on that node watches who takes it in hand.
 func (l Ladder) OfChain(s dossier.State, pl dossier.Plan, delivered func(child digest.Digest) bool) []Stall {
@@ -90,15 +97,27 @@ func (l Ladder) OfChain(s dossier.State, pl dossier.Plan, delivered func(child d
 	case s.Status == dossier.StatusSubmitted:
 		since := s.Submission.At
 		for _, x := range s.Supplements {
-			since = x.At
+			if !x.Unasked { // the applicant's own correction gives the office no more time
+				since = x.At
+			}
 		}
 		return []Stall{l.OfSubmission(s.Chain, s.Office, since)}
 	}
 	out := slices.Concat(l.ofRequests(s, delivered), l.ofLetters(s))
-	if pl.Waits(s) || pl.StatusIn(s) == dossier.StatusDone || dossier.Stands(s) != 0 {
+	if pl.Waits(s) || s.Stopping.Waits() || pl.StatusIn(s) == dossier.StatusDone || dossier.Stands(s) != 0 {
 		return out
 	}
-	return append(out, l.ofStep(s, pl))
+	return append(out, l.resumed(s, l.ofStep(s, pl)))
+}
+
+// resumed gives the officer a little time for a step that came back by a reopening or an undo, but no second budget.
+func (l Ladder) resumed(s dossier.State, wait Stall) Stall {
+	if s.ResumedAt <= wait.Since {
+		return wait
+	}
+	wait.Since = s.ResumedAt
+	soon := l.putOff(wait.Since, l.after(wait.Since, l.PassOn), dossier.Uncounted(s))
+	return l.dueAt(max(wait.Due[Officer], soon), wait)
 }
 
 func (l Ladder) ofRequests(s dossier.State, delivered func(digest.Digest) bool) (out []Stall) {
@@ -107,11 +126,14 @@ func (l Ladder) ofRequests(s dossier.State, delivered func(digest.Digest) bool) 
 		down = append(down, d.Stretch)
 	}
 	for _, c := range dossier.Pending(s) {
-		switch {
+		due := max(l.putOff(c.At, c.Due*1000, down), l.after(c.At, l.Receive))
+		switch stop, runs := s.Stopping, dossier.Stands(s) == 0; {
 		case !delivered(c.ID):
 			out = append(out, l.OfRequest(c.ID, c.To, c.At))
-		case c.Silence == "" && dossier.Stands(s) == 0: // silence that is consent holds nothing up
-			due := max(l.putOff(c.At, c.Due*1000, down), l.after(c.At, l.Receive))
+		case stop.Waits() && !c.Consults() && (!runs || l.after(stop.At, l.Receive) < due):
+			wait := Stall{Kind: Unstopped, Chain: c.ID, Office: c.To, Since: stop.At}
+			out = append(out, l.dueAt(l.after(stop.At, l.Receive), wait))
+		case c.Silence == "" && runs: // silence that is consent holds nothing up
 			out = append(out, l.dueAt(due, Stall{Kind: Unanswered, Chain: c.ID, Office: c.To, Since: c.At}))
 		}
 	}
@@ -130,7 +152,7 @@ func (l Ladder) ofLetters(s dossier.State) (out []Stall) {
 
 // ofStep is the wait for what the chain's own office has to do.
 func (l Ladder) ofStep(s dossier.State, pl dossier.Plan) Stall {
-	wait := Stall{Kind: Unsent, Chain: s.Chain, Office: s.Office, Since: cameUp(s)}
+	wait := Stall{Kind: Unsent, Chain: s.Chain, Office: s.Office, Since: cameUp(s, pl)}
 	pauses := dossier.Uncounted(s)
 	soon := l.putOff(wait.Since, l.after(wait.Since, l.PassOn), pauses)
 	i, left := pl.Next(s)
@@ -157,14 +179,20 @@ func (l Ladder) ofStep(s dossier.State, pl dossier.Plan) Stall {
 	return l.dueAt(due, wait)
 }
 
-// cameUp is since when the office can do the step at hand.
-func cameUp(s dossier.State) int64 {
+// cameUp is since when the office can do the step at hand. A check does not wait for opinions.
+func cameUp(s dossier.State, pl dossier.Plan) int64 {
+	i, left := pl.Next(s)
+	checks := left && pl.Procedure.Route[i].Kind == directory.StepCheck && pl.Places[i] == s.Office
 	at := max(s.Begun, s.ClockFrom(), s.DoneAt)
 	for _, c := range s.Children {
-		at = max(at, c.NotedAt)
+		if !checks || !c.Consults() {
+			at = max(at, c.NotedAt)
+		}
 	}
 	for _, r := range s.Referrals {
-		at = max(at, r.ClosedAt)
+		if !checks || r.Step != "" || r.Duty {
+			at = max(at, r.ClosedAt)
+		}
 	}
 	return at
 }

@@ -37,11 +37,21 @@ var oversight = map[string]phrase{
 		"%s chưa chuyển hồ sơ đi tiếp; hạn là %s.",
 		"%s has not passed the dossier on; that was due by %s.",
 	},
+	"raised.unstopped": {
+		"%s chưa trả lời yêu cầu dừng giải quyết; hạn là %s.",
+		"%s has not answered the request to stop; that was due by %s.",
+	},
+	"raised.unheeded": {
+		"%s chưa xử lý phản ánh, khiếu nại; hạn là %s.",
+		"%s has not dealt with feedback or a complaint; that was due by %s.",
+	},
 	"raised.unanswered": {"%s chưa trả lời; hạn là %s.", "%s has not answered; that was due by %s."},
 	"raised.officer":    {"Đã nhắc cán bộ xử lý lúc %s.", "Raised to its officer on %s."},
 	"raised.head":       {"Đã báo lãnh đạo cơ quan lúc %s.", "Raised to the head of the office on %s."},
 	"raised.above":      {"Đã báo lên %s lúc %s.", "Raised to %s on %s."},
 	"raised.noticed":    {"%s đã ghi nhận lúc %s.", "%s noted this on %s."},
+
+	"acts.more": {"Việc khác", "Other acts"},
 
 	"why.link":       {"Thời gian ở từng khâu", "Where the time went"},
 	"why.title":      {"Thời gian của hồ sơ %s", "The time of dossier %s"},
@@ -102,6 +112,7 @@ var oversight = map[string]phrase{
 	"lead.points":  {"Điểm đạt / tính được", "Points / countable"},
 	"lead.most":    {"Tối đa", "At most"},
 	"lead.unknown": {"Do Cổng quốc gia tính", "Known to the National Portal only"},
+	"lead.unasked": {"Chưa hỏi được đầu mối kết nối", "The bridge cannot be asked"},
 	"lead.nothing": {"Không phát sinh", "Nothing to count"},
 	"lead.full_at": {"đủ điểm từ %s %%", "all points from %s %%"},
 	"lead.index_how": {

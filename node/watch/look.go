@@ -48,16 +48,21 @@ func (w *Watch) look(r *store.Row, before *watched) (*watched, error) {
 	return x, nil
 }
 
+func (w *Watch) ladder() (stall.Ladder, error) {
+	days, err := w.Days()
+	hours := premises.AnnexOn[stall.Hours](w.Premises, stall.Annex, w.Today(), stall.Builtin())
+	return stall.Ladder{Days: days, Hours: hours}, err
+}
+
 func (w *Watch) findWaits(x *watched) error {
 	r := x.row
 	if b := ledger.Bucket(r.Bucket); b == ledger.BucketReturn || b == ledger.BucketAsked {
 		return nil
 	}
-	days, err := w.Days()
+	l, err := w.ladder()
 	if err != nil {
 		return err
 	}
-	l := stall.Ladder{Days: days, Hours: premises.AnnexOn[stall.Hours](w.Premises, stall.Annex, w.Today(), stall.Builtin())}
 	begun, err := w.Ledger.HasChain(r.Chain)
 	switch {
 	case err != nil:

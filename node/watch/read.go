@@ -24,7 +24,7 @@ type Raised struct {
 
 func (w *Watch) sees(a directory.Account, c stall.Case) bool {
 	p, _ := w.Catalogue.Procedure(c.Procedure, c.Version)
-	return w.Rights.Sees(a, p)
+	return c.Stall.Kind == stall.Unheeded || w.Rights.Sees(a, p)
 }
 
 // To returns what is raised to somebody, the oldest first: one's own work, and for a head all that has reached
@@ -43,6 +43,9 @@ func (w *Watch) To(a directory.Account) (out []Raised, err error) {
 		return nil, err
 	}
 	mine, head := roster.Mine(a), w.IsHead(a)
+	if head {
+		out, err = w.raisedComplaints()
+	}
 	for _, r := range rows {
 		for _, c := range w.standing(r, s.rows[r.Chain]) {
 			if !mine(r) && !(head && c.Level() >= stall.Head && w.sees(a, c)) {
@@ -55,7 +58,7 @@ func (w *Watch) To(a directory.Account) (out []Raised, err error) {
 		}
 	}
 	slices.SortFunc(out, func(a, b Raised) int { return stall.Oldest(a.Case, b.Case) })
-	return out, nil
+	return out, err
 }
 
 // standing are the cases of the last sweep that a row still has.
@@ -70,9 +73,12 @@ func (w *Watch) standing(r *store.Row, before *watched) []stall.Case {
 	return x.cases
 }
 
-// Here returns the cases that this office has raised of the dossier with a code.
+// Here returns the cases that this office has raised of the dossier with a code, or the complaint with a reference.
 func (w *Watch) Here(code string) (out []stall.Case) {
 	for _, before := range w.survey().byCode[code] {
+		if before.cases[0].Stall.Kind == stall.Unheeded {
+			return before.cases
+		}
 		var r store.Row
 		err := w.Store.View(func(t *store.Tx) (err error) { r, err = t.Rows().Get(before.row.Chain); return err })
 		if err == nil && (r.Bucket != "" || unanswered(r)) {

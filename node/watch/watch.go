@@ -10,6 +10,7 @@ import (
 
 	"motcua/crypto/digest"
 	"motcua/directory"
+	"motcua/node/complaint"
 	"motcua/node/dossier"
 	"motcua/node/ledger"
 	"motcua/node/peer"
@@ -40,6 +41,9 @@ type Watch struct {
 	Team   interface{ Roster() (*team.Roster, error) }
 	Rights interface {
 		Sees(directory.Account, directory.Procedure) bool
+	}
+	Complaints interface {
+		Overdue() ([]complaint.Case, error)
 	}
 	// Offices are those that have a node; it may be nil.
 	Offices func() []replication.Name
@@ -97,12 +101,17 @@ func (w *Watch) Sweep(ctx context.Context) error {
 	before := w.survey()
 	next := survey{map[digest.Digest]*watched{}, map[string][]*watched{}}
 	round := climb{Watch: w, now: w.Now().UnixMilli(), above: map[string]string{}, changed: map[string]stall.Case{}}
+	all, err := w.lateComplaints()
+	failed = cmp.Or(failed, err)
 	for _, r := range append(rows, sent...) {
 		x, err := w.look(r, before.rows[r.Chain])
-		if failed = cmp.Or(failed, err, round.raise(x)); ctx.Err() != nil {
+		if all, failed = append(all, x), cmp.Or(failed, err); ctx.Err() != nil {
 			return ctx.Err()
 		}
-		if next.rows[r.Chain] = x; len(x.cases) > 0 {
+	}
+	for _, x := range all {
+		failed = cmp.Or(failed, round.raise(x))
+		if next.rows[x.row.Chain] = x; len(x.cases) > 0 {
 			next.byCode[x.cases[0].Code] = append(next.byCode[x.cases[0].Code], x)
 		}
 	}

@@ -28,6 +28,7 @@ type complaintPages struct {
 	limiter  *session.Limiter
 	lookup   *lookup
 	register *complaint.Register
+	raised   *raisedPages
 }
 
 const (
@@ -36,7 +37,7 @@ const (
 )
 
 func (s *site) wireComplaints(o *office.Office) {
-	s.complaints = &complaintPages{s.made, s.gate, &o.Ledger, s.limiter, s.lookup, &o.Complaints}
+	s.complaints = &complaintPages{s.made, s.gate, &o.Ledger, s.limiter, s.lookup, &o.Complaints, s.oversight.raised}
 	s.menu.link(menuLead, "complaint.title", deskComplaintsPath, o.Rights.Leads)
 	s.menu.link(menuWork, "complaint.enter", deskComplaintsPath+"/new", nil)
 	s.menu.attend(s.complaints.counts)
@@ -139,6 +140,7 @@ func (h *complaintPages) show(c *call, k complaint.Case, fresh bool) error {
 	if !fresh && k.Open() {
 		out.Warnings = []string{c.l.T("complaint.stale", h.name(c, k.Holder()))}
 	}
+	out.Warnings = append(out.Warnings, h.raised.ofComplaint(c, k)...)
 	for _, a := range complaint.SendersActs() {
 		if k.Takes(a) {
 			out.Buttons = append(out.Buttons, caseButton(c, complaintsPath, k, a))

@@ -2,6 +2,7 @@ package web
 
 import (
 	"cmp"
+	"context"
 	"net/url"
 	"time"
 
@@ -21,7 +22,7 @@ type leadPages struct {
 	figures interface {
 		Definitions(directory.Date) report.Definitions
 		Late(directory.Account, figures.Query) ([]digest.Digest, error)
-		Quality(directory.Account, figures.Query) (figures.Quality, error)
+		Quality(context.Context, directory.Account, figures.Query) (figures.Quality, error)
 	}
 	team interface {
 		Roster() (*team.Roster, error)
@@ -164,7 +165,7 @@ func (h *leadPages) addLoads(c *call, out *page.Board) error {
 }
 
 func (h *leadPages) addQuality(c *call, a directory.Account, in figures.Query, out *page.Board) error {
-	q, err := h.figures.Quality(a, in)
+	q, err := h.figures.Quality(c.r.Context(), a, in)
 	d := h.figures.Definitions(in.To)
 	if q.Pace.N > 0 {
 		out.Tiles = append(out.Tiles, page.Tile{
@@ -233,7 +234,9 @@ func indexSection(c *call, in figures.Query, x report.Index, n report.Numbers) p
 }
 
 func shareCell(c *call, in figures.Query, p report.Part, n report.Numbers) page.BoardCell {
-	switch {
+	switch _, counted := n[p.Of]; {
+	case p.Of == report.ToSync && !counted:
+		return page.BoardCell{Text: c.l.T("lead.unasked")}
 	case p.Of == "":
 		return page.BoardCell{Text: c.l.T("lead.unknown")}
 	case n[p.Of] == 0:

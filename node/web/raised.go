@@ -7,6 +7,7 @@ import (
 
 	"motcua/crypto/digest"
 	"motcua/directory"
+	"motcua/node/complaint"
 	"motcua/node/dossier"
 	"motcua/node/page"
 	"motcua/node/premises"
@@ -80,6 +81,22 @@ func (h *raisedPages) forApplicant(c *call, code string, s dossier.Status, root,
 	return h.words(c, h.watch.Of(c.r.Context(), code, root.Code, holder.Code))
 }
 
+// ofComplaint are the words for somebody who has the code of a complaint.
+func (h *raisedPages) ofComplaint(c *call, k complaint.Case) []string {
+	if !k.Overdue(c.now()) {
+		return nil
+	}
+	return h.words(c, h.watch.Of(c.r.Context(), k.Reference(), directory.OfficeCode(k.Holder())))
+}
+
+// raisedName heads the line of a case. The reference of a complaint tells a reader nothing.
+func raisedName(c *call, x stall.Case) string {
+	if x.Stall.Kind == stall.Unheeded {
+		return c.l.T("complaint.title")
+	}
+	return x.Code
+}
+
 func (h *raisedPages) counts(c *call, a directory.Account) ([]page.Count, error) {
 	own, err := h.watch.To(a)
 	below, errBelow := h.watch.FromBelow(a)
@@ -115,11 +132,14 @@ func (h *raisedPages) ownSection(c *call, all []watch.Raised) page.BoardSection 
 	}
 	for _, x := range all {
 		at := "/desk/dossiers/" + x.Row.Chain.String()
-		if x.Stall.Kind == stall.Unaccepted {
+		switch x.Stall.Kind {
+		case stall.Unaccepted:
 			at = "/desk/submissions/" + x.Code
+		case stall.Unheeded:
+			at, x.Holder = deskComplaintsPath, c.l.Role(directory.Signatory)
 		}
 		s.Lines = append(s.Lines, page.BoardLine{Cells: []page.BoardCell{
-			{Text: x.Code, Code: true, URL: c.base() + at, Small: x.Row.Applicant},
+			{Text: raisedName(c, x.Case), Code: true, URL: c.base() + at, Small: x.Row.Applicant},
 			{Text: h.what(c, x.Case), Small: h.whom(c, x.Case)}, {Text: cmp.Or(x.Holder, c.l.T("lead.nobody"))},
 		}})
 	}
@@ -139,7 +159,7 @@ func (h *raisedPages) belowSection(c *call, all []stall.Case) page.BoardSection 
 		}
 		o, _ := h.here.Directory.Office(directory.OfficeCode(x.Stall.Office))
 		s.Lines = append(s.Lines, page.BoardLine{Cells: []page.BoardCell{
-			{Text: x.Code, Code: true, Small: c.in(h.procedure(x).Name)},
+			{Text: raisedName(c, x), Code: true, Small: c.in(h.procedure(x).Name)},
 			{Text: h.what(c, x), Small: whom}, {Text: cmp.Or(o.Phone, "–")},
 		}})
 	}

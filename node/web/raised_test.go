@@ -1,0 +1,68 @@
+package web
+
+import (
+	"fmt"
+	"path"
+	"strings"
+	"testing"
+	"time"
+
+	"motcua/node/dossier"
+	"motcua/node/national/nationmock"
+)
+
+func TestALateComplaintRisesWithoutItsCode(t *testing.T) {
+	p := newProvince(t)
+	p.staff("xa", commune)
+	p.staff("huyen", district)
+	sender := p.nodes[island].browser(t).get("/vi/complaints/new").fill("/new",
+		"kind", "complaint", "office", string(commune), "words", "Bị từ chối sai", "name", "Hải", "address", "Thôn 1")
+	at, _, _ := strings.Cut(sender.path, "?")
+	p.carry()
+	p.sweepAfter(t, 20*24*time.Hour)
+	words := []string{"Vĩnh Hòa chưa xử lý phản ánh, khiếu nại", "Đã báo lên Ủy ban nhân dân thành phố Nha Trang"}
+	huyen := p.nodes[district].officer(t, "huyen").link("/desk/raised").sees(words...).omits("Hải")
+	huyen.lacks(path.Base(at))
+	sender.get(at).sees(words...)
+	xa := p.nodes[commune].officer(t, "xa").get("/vi/desk/raised").sees(words...)
+	doesAct(xa.link("/desk/complaints").link("/complaints/PA"), "/take_up").get("/vi/desk/raised").omits(words[0])
+	sender.get(at).omits(words[0])
+	p.sweepAfter(t, time.Minute)
+	huyen.get("/vi/desk/raised").omits(words[0])
+}
+
+func TestTheIndexCountsWhatTheNationHas(t *testing.T) {
+	const part = "Hồ sơ đồng bộ lên Cổng quốc gia "
+	j := joinNation(t)
+	receive := func(name string) *browser {
+		return j.desk.get(counterPath).enter("name", name, "q", funeral).enter().get("/vi/desk/lead")
+	}
+	receive("Lê Ba").sees(part + "0")
+	j.pass()
+	j.desk.get("/vi/desk/lead").sees(part + "100")
+	j.nation.SetFaults(nationmock.Renamed)
+	receive("Lê Tư")
+	j.pass()
+	j.desk.get("/vi/desk/lead").sees(part + "50")
+	j.setLine(commune, false)
+	j.desk.get("/vi/desk/lead").sees(part + "Chưa hỏi được")
+}
+
+func TestAReopenedDossierGetsTimeAndItsRestDoesNotCount(t *testing.T) {
+	p := newProvince(t)
+	b := receivedAt(t, p, commune, "1.014027")
+	at := b.path
+	doesAct(b, "/discontinue", "cause", fmt.Sprint(int(dossier.Ordered)), "reason", "Theo quyết định của tòa án")
+	p.later(28 * 24 * time.Hour)
+	b = doesAct(p.nodes[commune].officer(t, "chu").get(at), "/reopen", "reason", "Được tiếp tục")
+	p.sweepAfter(t, time.Hour)
+	b.get(at).omits("Đã báo").link("/desk/time/").sees("mở lại 20 ngày không tính vào thời hạn")
+}
+
+func TestWhatThePoliceKeepsIsNotLateHere(t *testing.T) {
+	p := newProvince(t)
+	b := doesAct(receivedAt(t, p, commune, "2.000986"), "/step")
+	doesAct(doesAct(doesWithFile(b, "/decide", "outcome", "approved"), "/refer"), "/refer")
+	p.later(40 * 24 * time.Hour)
+	p.nodes[commune].officer(t, "chu").get("/vi/desk/figures/list?cell=late-elsewhere").sees(firstCode)
+}
