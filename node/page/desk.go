@@ -1,6 +1,7 @@
 package page
 
 import (
+	"slices"
 	"time"
 
 	"motcua/node/text"
@@ -147,6 +148,12 @@ type Told struct{ Lines, Failed []string }
 type Act struct {
 	Label, URL, Why string
 	Main            bool
+	Rare            bool // it is folded away
+}
+
+// ActsThatAre are the rare acts, or the others.
+func (p DeskDossier) ActsThatAre(rare bool) []Act {
+	return slices.DeleteFunc(slices.Clone(p.Acts), func(a Act) bool { return a.Rare != rare })
 }
 
 func (DeskDossier) file() string               { return "case" }

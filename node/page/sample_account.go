@@ -139,7 +139,7 @@ func (s *sampler) admin() {
 	m := Member{
 		Name: "Lê Quang Minh", URL: "/x", Back: "/x", Rows: []Row{{l.T("register.login"), "minh.le"}, {l.T("register.phone"), "0905123456"}},
 		Grants: []GrantRow{{0, land, true}, {1, l.Role("signatory"), false}}, Given: given, Acting: acting,
-		Acts: []Act{{l.T("staff.grant"), "/x", "", true}, {l.T("staff.delegate"), "/x", "", false}, {l.T("reset.issue"), "/x", "", false}, {l.T("staff.disable"), "", l.T("staff.elsewhere"), false}},
+		Acts: []Act{{l.T("staff.grant"), "/x", "", true, false}, {l.T("staff.delegate"), "/x", "", false, false}, {l.T("reset.issue"), "/x", "", false, false}, {l.T("staff.disable"), "", l.T("staff.elsewhere"), false, false}},
 	}
 	s.put("member", s.adminFrame(), m)
 	m.Closed, m.Given, m.Acting, m.Grants, m.Acts = l.T("staff.closed_why", s.t("Nghỉ hưu", "Retired"), l.Time(s.now)), nil, nil, nil, []Act{{Label: l.T("staff.enable"), URL: "/x"}}

@@ -116,7 +116,7 @@ func (s *sampler) deskCase() {
 	shared := p
 	shared.Liaison = sampleLiaison(s)
 	s.addDesk("case-liaison", shared)
-	p.Bar, p.Acts = s.bar(dossier.StatusProcessing, true), []Act{{l.T("act.forward"), "/x/forward", "", true}, {l.T("act.step"), "", s.t("Bước này do cơ quan khác thực hiện. Hãy chuyển hồ sơ.", "This step belongs to another office. Forward the dossier."), false}}
+	p.Bar, p.Acts = s.bar(dossier.StatusProcessing, true), []Act{{l.T("act.forward"), "/x/forward", "", true, false}, {l.T("act.step"), "", s.t("Bước này do cơ quan khác thực hiện. Hãy chuyển hồ sơ.", "This step belongs to another office. Forward the dossier."), false, false}}
 	p.Due, p.Pending = s.due(true), nil
 	f := s.frame(Desk, "Lê Quang Minh")
 	f.Notice = l.T("notice.step")

@@ -29,7 +29,7 @@ func sampleMoney(s *sampler) {
 	s.add("dossier-fee-unsaid", "Nguyễn Văn Hải", d)
 	desk := owed
 	desk.Acts = []Act{{Label: l.T("act.pay"), URL: "/x", Main: true}, {Label: l.T("act.charge"), URL: "/x"}, {Label: l.T("act.refund"), URL: "/x"}}
-	page := DeskDossier{Bar: s.bar(dossier.StatusProcessing, false), Steps: s.steps(), Slots: s.slots(true), Chain: "9f31c0a2", Bill: &desk, Acts: []Act{{l.T("act.step"), "/x", "", true}}, Due: s.due(false)}
+	page := DeskDossier{Bar: s.bar(dossier.StatusProcessing, false), Steps: s.steps(), Slots: s.slots(true), Chain: "9f31c0a2", Bill: &desk, Acts: []Act{{l.T("act.step"), "/x", "", true, false}}, Due: s.due(false)}
 	s.addDesk("case-owed", page)
 	page.Bill = &Bill{State: Tag{l.T("fee.exempt"), text.Good}, Relief: s.long(s.t("Hộ nghèo", "Poor household")), Acts: desk.Acts[1:2]}
 	s.addDesk("case-exempt", page)

@@ -36,7 +36,7 @@ func sampleSupplements(s *sampler) {
 	deskAsked.Begin = ""
 	s.addDesk("case-asked", DeskDossier{
 		Bar: bar, Ask: &deskAsked, Wish: &Wish{root, items[:1]}, Steps: s.steps(), Slots: s.slots(true), Chain: "9f31c0a2",
-		Acts:   []Act{{l.T("act.complete"), "/x", "", true}, {l.T("act.stop"), "/x", "", false}},
+		Acts:   []Act{{l.T("act.complete"), "/x", "", true, false}, {l.T("act.stop"), "/x", "", false, true}},
 		Prints: []Print{s.print(letter.Receipt), s.print(letter.Ask)}, Told: s.told(),
 	})
 	s.askForms(bar)

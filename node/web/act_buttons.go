@@ -3,6 +3,7 @@ package web
 import (
 	"path"
 	"slices"
+	"time"
 
 	"motcua/node/act"
 	"motcua/node/dossier"
@@ -32,11 +33,13 @@ func (h *dossierPages) acts(c *call, v view.Dossier) []page.Act {
 	var may, not []page.Act
 	for _, a := range v.Allowed {
 		e := act.Of(a.Kind)
-		button := page.Act{Label: c.l.T(e.Words().Label)}
+		button := page.Act{Label: c.l.T(e.Words().Label), Rare: isRare(v, e.Kind, c.now())}
 		switch {
 		case !hasButton(e, a.Why):
 		case a.Why != nil:
 			button.Why = c.in(a.Why.Message)
+			said := slices.ContainsFunc(not, func(x page.Act) bool { return x.Why == button.Why })
+			button.Rare = button.Rare || said || isOutOfTurn(a.Why)
 			not = append(not, button)
 		case h.unreachable(c, v, e):
 			button.Why = text.Upper(c.l.T("act.absent", c.name(v.Forward)))
@@ -58,9 +61,36 @@ func (h *dossierPages) acts(c *call, v view.Dossier) []page.Act {
 	}
 	if len(may) > 0 {
 		first, _ := act.Named(path.Base(may[0].URL))
-		may[0].Main = !first.Kind.Amends() && !first.Kind.Undoes() && !first.Form.Danger && first.Kind != act.Reopened
+		may[0].Main = !may[0].Rare && !first.Form.Danger && (comesFirst(v, first.Kind) || !holdsUp(first.Kind))
 	}
-	return append(may, not...)
+	all := append(may, not...)
+	if len(not) > 0 && !slices.ContainsFunc(all, func(a page.Act) bool { return !a.Rare }) {
+		all[len(may)].Rare = false // else the page says that nothing is left to do
+	}
+	return all
+}
+
+// isOutOfTurn tells whether a rule says only that another step is at hand, which the page shows anyway.
+func isOutOfTurn(why *dossier.Rule) bool {
+	return slices.Contains([]dossier.RuleCode{
+		dossier.RuleHere, dossier.RuleElsewhere, dossier.RuleKind, dossier.RuleStepsLeft, dossier.RuleNoStep,
+	}, why.Code)
+}
+
+// holdsUp tells whether an act makes the applicant wait. A page does not suggest one for want of anything else.
+func holdsUp(k act.Kind) bool { return k == act.Asked || k == act.SentBack }
+
+// isRare tells whether the button of an act is folded away: few dossiers need it, and this one does not call for it.
+func isRare(v view.Dossier, k act.Kind, now time.Time) bool {
+	switch k {
+	case act.Consulted, act.Referred, act.DutyAsked:
+		return !comesFirst(v, k)
+	case act.Extended:
+		return v.Due.Time().Sub(now) > 24*time.Hour
+	case act.Stopped, act.Discontinued, act.Reopened:
+		return true
+	}
+	return k.Amends() || k.Undoes()
 }
 
 // comesFirst tells whether an act that belongs to no step is what a dossier waits for.
