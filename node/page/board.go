@@ -29,6 +29,7 @@ type BoardSection struct {
 	Rows                   []Row
 	Heads                  []string
 	Lines                  []BoardLine
+	Narrow                 bool // the table fits a phone as it is
 	Notes                  []string
 	More                   Link
 	Pages                  *Pager

@@ -57,9 +57,12 @@ type Frame struct {
 	Now      time.Time
 	Notice   string // what the act before has done, said once
 	Unsent   Unsent
-	Around   Around
-	Viewer   string // address of the viewer of papers beside the page, "" for none
-	CSS      string // address of the style sheet, [Style.Path]
+
+	NoCounter bool // User may not receive dossiers
+
+	Around Around
+	Viewer string // address of the viewer of papers beside the page, "" for none
+	CSS    string // address of the style sheet, [Style.Path]
 }
 
 // Office is the office whose node serves the page.

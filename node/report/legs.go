@@ -117,7 +117,8 @@ func (w walk) legFrom(at int64) Leg {
 	}
 	l := Leg{Keeper: Keeper{Party: Here}, Counts: true}
 	if n > 0 && (s.Ended() || w.plan.StatusIn(s) == dossier.StatusDone) {
-		l.Party, l.Counts = Closed, dossier.StoodSince(s) == 0
+		anew := s.Status != dossier.StatusStopped && w.last.Due > s.Due // the reopening gave it the whole limit
+		l.Party, l.Counts = Closed, dossier.StoodSince(s) == 0 && !anew
 		return l
 	}
 	if n < len(w.chain) {

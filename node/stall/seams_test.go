@@ -44,7 +44,7 @@ func TestAReopenedDossierGetsALittleTime(t *testing.T) {
 	l := past(t, 1)
 	l.add(dossier.Discontinue(l.root, l.plan, l.by(commune), dossier.Duplicate, "Trùng"))
 	l.now = 9000
-	l.add(dossier.Reopen(l.root, l.plan, l.by(commune), dossier.Reopened{Reason: "Nhầm", Due: l.root.Due}, nil))
+	l.add(dossier.Reopen(l.root, l.plan, l.by(commune), dossier.Reopened{Reason: "Nhầm", Due: l.root.Due}, nil, nil))
 	l.wantWait(t, Unfinished, 9000+240)
 }
 

@@ -12,7 +12,7 @@ var oversight = map[string]phrase{
 		"Work that is past its time is raised to its officer, then to the head, then to the office above. The" +
 			" applicant reads the same words.",
 	},
-	"raised.none":  {"Không có việc nào bị chậm.", "Nothing stands still."},
+	"raised.none":  {"Không có việc nào bị chậm ở cơ quan này.", "Nothing stands still at this office."},
 	"raised.what":  {"Việc chưa làm", "What is not done"},
 	"raised.below": {"Chậm ở cấp dưới", "Raised from below"},
 	"raised.below_lead": {
@@ -77,6 +77,7 @@ var oversight = map[string]phrase{
 	"why.from":      {"Từ lúc", "From"},
 	"why.step":      {"Bước", "Step"},
 	"why.between":   {"Chờ nhận, chờ chuyển", "To be received or passed on"},
+	"why.opinion":   {"Cho ý kiến", "An opinion"},
 	"why.allowed":   {"quy định: %s", "allowed: %s"},
 	"why.uncounted": {"không tính vào thời hạn", "does not count"},
 	"why.raised":    {"Các lần nhắc việc", "What was raised"},
@@ -89,6 +90,7 @@ var oversight = map[string]phrase{
 	"lead.title":     {"Điều hành", "Leading"},
 	"lead.all":       {"Xem cả %s hồ sơ", "Show %s dossier|Show all %s dossiers"},
 	"lead.late":      {"Quá hạn trong kỳ", "Late in the period"},
+	"lead.overdue":   {"Trễ hạn toàn cơ quan", "Overdue in the whole office"},
 	"lead.none_late": {"Không có hồ sơ nào quá hạn.", "Nothing was late."},
 	"lead.cause":     {"Nguyên nhân chính", "Main cause"},
 	"lead.unread":    {"Không đọc được hồ sơ này.", "This dossier cannot be read."},

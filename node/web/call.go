@@ -179,6 +179,7 @@ type call struct {
 	// signed is the session, set by who and officer; admin tells that the office's admin is signed in.
 	signed      session.Session
 	admin, head bool
+	noCounter   bool
 	// atWork tells that a member of staff has passed every stage of signing in.
 	atWork bool
 	// path replaces the address offered in the other language where the request's own has no page.

@@ -26,7 +26,7 @@ func (fr *framer) frame(c *call) page.Frame {
 	f := page.Frame{
 		Lang: c.l, Site: c.door, Path: c.other(), Province: c.in(fr.edition.Genesis().Province), User: c.user,
 		Admin: c.admin, Head: c.head, Now: c.now(), CSS: page.CSS(c.door).Path,
-		Office: fr.lookup.thisOffice(c), Down: fr.nation.lines(c),
+		Office: fr.lookup.thisOffice(c), Down: fr.nation.lines(c), NoCounter: c.noCounter,
 	}
 	if done := c.done(); done != "" {
 		f.Notice = c.l.T("notice." + done)

@@ -266,6 +266,7 @@ func (gt *gate) person(at stage, h func(*call, directory.Account) error) handler
 		}
 		c.admin, c.atWork = gt.rights.IsAdmin(a), at == stageNone
 		c.head = slices.Contains(gt.roles(a), directory.Signatory)
+		c.noCounter = !slices.Contains(gt.roles(a), directory.DeskOfficer)
 		return h(c, a)
 	}
 }

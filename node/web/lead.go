@@ -18,6 +18,7 @@ import (
 // leadPages are the head's page: what stands still, what is late and why, who has how much, and the office's score.
 type leadPages struct {
 	why     *whyPages
+	ledger  *ledger.Ledger
 	raised  *raisedPages
 	figures interface {
 		Definitions(directory.Date) report.Definitions
@@ -68,6 +69,21 @@ func (h *leadPages) board(c *call, a directory.Account) error {
 		return err
 	}
 	return c.show(out)
+}
+
+// counts tells a head what is overdue with anybody. The first page counts one's own work only.
+func (h *leadPages) counts(c *call, a directory.Account) ([]page.Count, error) {
+	if !h.raised.here.IsHead(a) {
+		return nil, nil
+	}
+	rows, err := h.ledger.InProgress()
+	late, now := page.Count{Label: c.l.T("lead.overdue"), URL: c.base() + "/desk/lead#late", Alarm: true}, c.now()
+	for _, r := range rows {
+		if ledger.Late(r, now) {
+			late.N++
+		}
+	}
+	return []page.Count{late}, err
 }
 
 func countTile(c *call, label, at string, n int) page.Tile {
@@ -151,7 +167,7 @@ func (h *leadPages) addLoads(c *call, out *page.Board) error {
 	}
 	s := page.BoardSection{
 		Title: c.l.T("lead.load"), Heads: []string{c.l.T("lead.officer"), c.l.T("figures.open"), c.l.T("figures.late")},
-		More: page.Link{URL: c.base() + "/desk/team", Label: c.l.T("lead.team")},
+		More: page.Link{URL: c.base() + "/desk/team", Label: c.l.T("lead.team")}, Narrow: true,
 	}
 	for _, m := range append([]directory.Account{{Name: c.l.T("lead.nobody")}}, roster.Members...) {
 		l, at := loads[m.ID], c.base()+"/desk/list?holder="+url.QueryEscape(cmp.Or(string(m.ID), "none"))
@@ -190,7 +206,9 @@ func paceSection(c *call, in figures.Query, q figures.Quality, goal int) page.Bo
 		return s
 	}
 	paces, pages := paged(c, "/desk/lead", "pace", q.Paces)
-	s.Pages = &pages
+	if len(paces) < len(q.Paces) { // else its count would be read as that of the dossiers
+		s.Pages = &pages
+	}
 	for _, p := range append([]figures.Pace{q.Pace}, paces...) {
 		mean := func(minutes float64) string { return c.l.Spent(time.Duration(minutes / float64(p.N) * 60e9)) }
 		shorter := page.BoardCell{Text: c.l.T("lead.percent", p.Shorter())}
@@ -216,7 +234,8 @@ func pointsOf(c *call, s report.Score) string {
 func indexSection(c *call, in figures.Query, x report.Index, n report.Numbers) page.BoardSection {
 	s := page.BoardSection{
 		ID: "index", Title: c.in(x.Name), Text: c.in(x.Unconfirmed), Notes: []string{c.l.T("lead.index_how")},
-		Heads: []string{c.l.T("lead.part"), c.l.T("lead.share"), c.l.T("lead.points"), c.l.T("lead.most")},
+		Heads:  []string{c.l.T("lead.part"), c.l.T("lead.share"), c.l.T("lead.points"), c.l.T("lead.most")},
+		Narrow: true,
 	}
 	add := func(name string, share page.BoardCell, score report.Score) {
 		s.Lines = append(s.Lines, page.BoardLine{Sum: share.Text == "", Cells: []page.BoardCell{

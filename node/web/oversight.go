@@ -15,9 +15,10 @@ func (s *site) wireOversight(o *office.Office) {
 	h.outages = &outagePages{outages: &o.Outages, clocks: &o.Clocks, lookup: s.lookup}
 	h.raised = &raisedPages{here: o.Premises, watch: &o.Watch}
 	h.why = &whyPages{dossiers: s.dossiers, raised: h.raised, figures: &o.Figures}
-	h.lead = &leadPages{why: h.why, raised: h.raised, figures: &o.Figures, team: &o.Team}
+	h.lead = &leadPages{why: h.why, raised: h.raised, figures: &o.Figures, team: &o.Team, ledger: &o.Ledger}
 	s.dossiers.raised, s.mine.raised, s.tracking.raised, s.figures.why = h.raised, h.raised, h.raised, h.why
 	s.menu.attend(h.raised.counts)
+	s.menu.attend(h.lead.counts)
 	s.menu.link(menuWork, "raised.title", "/desk/raised", o.Figures.MaySee)
 	s.menu.link(menuLead, "lead.title", "/desk/lead", o.IsHead)
 	s.menu.link(menuLead, "outage.title", "/desk/outages", nil)

@@ -86,8 +86,10 @@ func (h *whyPages) show(c *call, a directory.Account) error {
 	if x.Late {
 		out.Answer = behind(c, x) + ". " + h.cause(c, x)
 	}
-	if apology := actURL(c, v, act.Extended); apology != "" {
-		out.Links = append(out.Links, page.Link{URL: apology, Label: c.l.T("act.extend")})
+	for _, remedy := range []act.Kind{act.Lapsed, act.Extended} {
+		if form := actURL(c, v, remedy); form != "" {
+			out.Links = append(out.Links, page.Link{URL: form, Label: c.l.T(act.Of(remedy).Words().Label)})
+		}
 	}
 	if len(ever) > 0 {
 		out.Sections = append(out.Sections, page.BoardSection{Title: c.l.T("why.raised"), Notes: h.raised.words(c, ever)})
@@ -98,7 +100,7 @@ func (h *whyPages) show(c *call, a directory.Account) error {
 func (h *whyPages) parts(c *call, x figures.Course) page.BoardSection {
 	s := page.BoardSection{
 		Title: c.l.T("why.parts"), Heads: []string{c.l.T("why.who"), c.l.T("why.time")},
-		Notes: []string{c.l.T("why.how")},
+		Notes: []string{c.l.T("why.how")}, Narrow: true,
 	}
 	holds, whole := report.Holds(x.Legs)
 	for _, part := range holds {
@@ -130,6 +132,8 @@ func (h *whyPages) legs(c *call, x figures.Course) page.BoardSection {
 		step := c.in(sheet.StepName(x.Procedure, l.Step))
 		if l.Party == report.Here {
 			step = cmp.Or(step, c.l.T("why.between"))
+		} else if l.Party == report.Another {
+			step = cmp.Or(step, c.l.T("why.opinion"))
 		}
 		s.Lines = append(s.Lines, page.BoardLine{Cells: []page.BoardCell{
 			{Text: c.l.Time(time.UnixMilli(l.From))}, {Text: h.keeper(c, l.Keeper), Small: l.By}, {Text: step}, took,
