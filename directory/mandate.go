@@ -24,7 +24,7 @@ type Mandate struct {
 	Papers bool   `cbor:"8,keyasint,omitempty"`
 	Valid  Period `cbor:"9,keyasint"`
 	Given  Deed   `cbor:"10,keyasint"`
-	Ended  Deed   `cbor:"11,keyasint,omitzero"`
+	Ended  Deed   `cbor:"11,keyasint,omitzero"` // has only At where a proof of the giver's number has ended it
 }
 
 // Party is one side of a mandate.

@@ -55,7 +55,7 @@ func proveIdentity(t *transition, c *command.ProveIdentity) (any, error) {
 	for _, id := range s.ids {
 		s.Delete("twin/" + s.of[id].old.Identity + "/" + string(id))
 	}
-	return out, put(t, identityKey(c.Identity), c.ID)
+	return out, errors.Join(put(t, identityKey(c.Identity), c.ID), endClaimersMandates(t, s, c))
 }
 
 func finishProof(s *sheet, d *draft, c *command.ProveIdentity) (any, error) {

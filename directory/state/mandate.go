@@ -94,3 +94,22 @@ func Mandates(r Reader, identity string) ([]directory.Mandate, error) {
 	}
 	return out, err
 }
+
+// endClaimersMandates ends the mandates that a stranger may have given under a number that is proved: those of the
+// accounts that lose it, and those of an unproved account that a desk hands to somebody without its password.
+func endClaimersMandates(t *transition, s *sheet, c *command.ProveIdentity) error {
+	all, err := Mandates(t, c.Identity)
+	for _, id := range s.ids {
+		was := s.of[id].old
+		if id == c.ID && (was.Proved() || c.Reset.IsZero()) {
+			continue
+		}
+		for _, m := range all {
+			if err == nil && was.Is(m.Giver.Account) && !m.Over(t.today()) {
+				m.Ended = directory.Deed{At: t.at}
+				err = put(t, "mandate/"+m.Code, m)
+			}
+		}
+	}
+	return err
+}

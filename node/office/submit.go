@@ -51,6 +51,12 @@ func (dr *Drafts) submit(ctx context.Context, c premises.Citizen, id, lang, toke
 	if d.Reply != nil {
 		return dr.submitReply(ctx, c, id, d, token)
 	}
+	if c.Agent != nil && d.For != nil { // the dossier would call the agent that person's relative
+		return "", &dossier.Rule{Code: "mandate", Message: directory.Text{
+			VI: "Đây là hồ sơ " + c.Name + " làm thay cho người khác, nên phải do chính " + c.Name + " nộp.",
+			EN: c.Name + " has written this for another person, and must be the one who hands it in.",
+		}}
+	}
 	if err := dr.isComplete(d); err != nil {
 		return "", err
 	}

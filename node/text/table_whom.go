@@ -10,6 +10,11 @@ var forWhom = map[string]phrase{
 		"Such as a child, a parent, or by a written authorisation",
 	},
 	"whom.under": {"Theo ủy quyền, đến ngày %s", "Under a mandate, until %s"},
+	"whom.stranger": {
+		"Hồ sơ sẽ nằm trong một tài khoản chưa xác minh danh tính. Chỉ chọn nếu chính người này đã gửi ông/bà mã %s.",
+		"The dossier will lie in an account whose identity is not proved. Choose it only if this person gave you " +
+			"the code %s.",
+	},
 	"whom.in_person": {
 		"Thủ tục này phải do chính người yêu cầu thực hiện, không nộp thay được.",
 		"Nobody can file this service for another person.",
@@ -151,6 +156,10 @@ var forWhom = map[string]phrase{
 	"mandate.end_lead": {
 		"%s sẽ không còn xem hay nộp được hồ sơ của %s theo ủy quyền này (%s). Hồ sơ đã nộp vẫn được giải quyết.",
 		"%s will not see or file dossiers of %s under this mandate any more (%s). What was filed goes on.",
+	},
+	"mandate.lapsed": {
+		"Đã tự chấm dứt khi chủ số định danh xác minh danh tính, vì không rõ ai đã lập. Nếu còn cần, hãy lập lại.",
+		"It ended when the owner of the number proved it, for it is not known who gave it. Give it again if needed.",
 	},
 	"mandate.end_help": {
 		"Có hiệu lực ngay. Cơ quan đang mất kết nối sẽ ngừng áp dụng ủy quyền chậm nhất sau 3 ngày.",

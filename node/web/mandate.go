@@ -156,6 +156,8 @@ func (h *mandatePages) card(c *call, m directory.Mandate, below string) page.Car
 		out.Lines = slices.Insert(out.Lines, 3, c.l.T("mandate.papers"))
 	}
 	switch {
+	case m.Ended.At != 0 && m.Ended.Account == "":
+		out.Tag, out.Advice = tag(c.l, "mandate.ended", text.Quiet), out.Advice+" "+c.l.T("mandate.lapsed")
 	case m.Ended.At != 0:
 		out.Tag, out.Advice = tag(c.l, "mandate.ended", text.Quiet), out.Advice+" "+deed("mandate.ended_by", m.Ended)
 	case m.Over(c.date()):

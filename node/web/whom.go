@@ -107,10 +107,11 @@ func (h *whomPages) mandateOptions(
 ) (out []page.Option) {
 	for _, role := range h.filing(c.r.Context(), who, p) {
 		m := role.Agent.Mandate
-		out = append(out, page.Option{
-			Value: m.Code, Label: role.Name, Hint: " " + c.l.T("whom.under", c.l.Day(m.Valid.To)),
-			Chosen: m.Code == chosen,
-		})
+		hint := " " + c.l.T("whom.under", c.l.Day(m.Valid.To))
+		if !role.Agent.GiverProved && m.Agent.Account == "" { // anybody may have given it, under any name
+			hint += ". " + c.l.T("whom.stranger", m.Code)
+		}
+		out = append(out, page.Option{Value: m.Code, Label: role.Name, Hint: hint, Chosen: m.Code == chosen})
 	}
 	return out
 }
