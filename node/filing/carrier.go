@@ -37,8 +37,9 @@ func (cr *Carrier) Ticket(c premises.Citizen, id string) (Ticket, error) {
 	if err == nil && d.Reply != nil {
 		err = directory.Errorf("carry draft", directory.Conflict, "a reply is sent from its dossier")
 	}
-	d.Person, d.Pieces, d.Reused = new(premises.Details(c.Account)), nil, nil
-	d.Person.Account = ""
+	if d.Pieces, d.Reused = nil, nil; d.Giver == nil { // else the phone of who wrote last opens it
+		d.WrittenBy(premises.Citizen{Account: c.Account})
+	}
 	for i := range d.Papers {
 		d.Papers[i].Key = []byte{}
 	}

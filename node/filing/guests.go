@@ -29,6 +29,7 @@ type Guests struct {
 	Acts interface {
 		Link(context.Context, ledger.Held, dossier.Act, dossier.Linked) error
 	}
+	Notifier interface{ SendsCodes(dossier.Applicant) bool }
 
 	guesses view.Guesses
 }

@@ -28,6 +28,8 @@ type Opened struct {
 	Office string            `cbor:"-"`
 	Who    dossier.Applicant `cbor:"1,keyasint"`           // zero for a dossier that is in an account
 	Draft  string            `cbor:"2,keyasint,omitempty"` // its id; "" once it is handed in
+	// Reached tells that the office can send Who a code. So a portal that cannot is no way around one.
+	Reached bool `cbor:"3,keyasint,omitempty"`
 }
 
 var errNoFit = directory.Errorf("open", directory.Denied, "nothing fits this code and telephone number")
@@ -71,7 +73,7 @@ func (g *Guests) confirmed(ctx context.Context, p Proof, found Opened) Opened {
 	row, err := g.Portal.OwnRow("open", g.AsCitizen(found.Who), p.Code)
 	if err == nil && row.Root != found.Office {
 		if latest, err := ask(ctx, g.Asker, row.Root, topicOpen, p, g.open); err == nil {
-			found.Who = latest.Who
+			found.Who, found.Reached = latest.Who, found.Reached || latest.Reached
 		}
 	}
 	return found
@@ -96,7 +98,18 @@ func (g *Guests) open(ctx context.Context, from string, p Proof) (Opened, error)
 	if found.Draft == "" && !found.Who.Account.IsGuest() {
 		return Opened{}, nil
 	}
+	found.Reached = g.Notifier.SendsCodes(found.Who)
 	return found, nil
+}
+
+// NeedsCode tells whether a guest must type a one-time code beside the proof. Staff see code and phone of what was
+// handed in, and the bearer of a draft's file has those of the draft.
+func (g *Guests) NeedsCode(ctx context.Context, found Opened) bool {
+	if reached := found.Reached || g.Notifier.SendsCodes(found.Who); !reached || found.Draft == "" {
+		return reached
+	}
+	filed, _, err := g.Portal.MyDossiers(ctx, g.AsCitizen(found.Who))
+	return err != nil || len(filed) > 0
 }
 
 func (g *Guests) draftOf(ctx context.Context, code string) (found Opened, err error) {

@@ -33,6 +33,7 @@ type Draft struct {
 	Person *dossier.Applicant   `cbor:"180,keyasint,omitempty"` // who wrote it, where no account tells
 	Pieces []dossier.Attachment `cbor:"181,keyasint,omitempty"` // of a paper that is being uploaded
 	From   *DraftPlace          `cbor:"182,keyasint,omitempty"` // of a copy that a desk has opened
+	Giver  *dossier.Applicant   `cbor:"260,keyasint,omitempty"` // under whose mandate Person wrote it last
 }
 
 // ReplyTo is what a draft answers: a question of the office about a dossier.
@@ -123,10 +124,11 @@ func GetDraft(t *store.Tx, c premises.Citizen, id string) (d Draft, kept store.D
 
 // PutDraft stores a draft for its owner. The caller holds its files.
 func PutDraft(t *store.Tx, c premises.Citizen, id string, d Draft, now time.Time) error {
-	if c.ID.IsGuest() {
-		d.Person = new(premises.Details(c.Account))
-	} else if c.Kind != directory.Staff {
-		d.Person = nil
+	switch {
+	case c.ID.IsGuest() || c.Agent != nil:
+		d.WrittenBy(c)
+	case c.Kind != directory.Staff:
+		d.Person, d.Giver = nil, nil
 	}
 	b, err := wire.Marshal(d)
 	if err == nil && d.Reply == nil {

@@ -48,3 +48,37 @@ func (d Draft) StillReused() (out []dossier.Reused) {
 	}
 	return out
 }
+
+// WrittenBy sets Person and Giver, without their accounts.
+func (d *Draft) WrittenBy(c premises.Citizen) {
+	person, giver := premises.Details(c.Person()), premises.Details(c.Account)
+	person.Account, giver.Account = "", ""
+	if d.Person, d.Giver = &person, nil; c.Agent != nil {
+		d.Giver = &giver
+	}
+}
+
+// AtDesk is for whom the Person of a draft comes to a desk, nil for nobody else. The desk finds a mandate by itself.
+func (d Draft) AtDesk() *Whom {
+	if d.For != nil || d.Giver == nil {
+		return d.For
+	}
+	return &Whom{Subject: *d.Giver, Filer: dossier.Filer{Authority: dossier.Authority{Kind: dossier.Authorised}}}
+}
+
+// OpenedBy is for whom the draft of a file is in a citizen's hands. A relation holds for the Person alone. Where it is
+// not plain, the citizen is asked again.
+func (d Draft) OpenedBy(c premises.Citizen) *Whom {
+	subject := *d.Person
+	if w := d.AtDesk(); w != nil {
+		subject = w.Subject
+	}
+	switch {
+	case subject.Identity != "" && !directory.ValidIdentity(subject.Identity):
+	case d.For != nil && d.Giver == nil && d.Person.Identity == c.Identity:
+		return d.For
+	case subject.Identity == c.Identity:
+		return nil
+	}
+	return &Whom{}
+}

@@ -22,6 +22,12 @@ func (nt *Notifier) Filed(id digest.Digest, s dossier.Submission) []store.Notice
 	})
 }
 
+// SendsCodes tells whether this office has a way to bring somebody a code.
+func (nt *Notifier) SendsCodes(who dossier.Applicant) bool {
+	return nt.Carrier != nil &&
+		slices.ContainsFunc(notice.Channels(), func(c notice.Channel) bool { return nt.reaches(who, c, notice.Filed) })
+}
+
 func (nt *Notifier) reaches(who dossier.Applicant, c notice.Channel, news notice.News) bool {
 	phoneAlone := c == notice.SMS && !(nt.Carrier.Takes(notice.Email, news) && notice.Email.Reachable(who.Email))
 	return c.Reachable(addressOf(who, c)) && (nt.Carrier.Takes(c, news) || phoneAlone && nt.Carrier.TakesAll())

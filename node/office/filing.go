@@ -32,7 +32,7 @@ func (o *Office) wireFiling(c Config) {
 	f.Mover = filing.Mover{Premises: o.Premises, Asker: &o.Asker, Pointers: &f.Pointers, Drafts: &o.Drafts}
 	f.Guests = filing.Guests{
 		Premises: o.Premises, Asker: &o.Asker, Ledger: &o.Ledger, Pointers: &f.Pointers, Portal: &o.Portal,
-		Accounts: &o.Accounts, Acts: &o.Acts,
+		Accounts: &o.Accounts, Acts: &o.Acts, Notifier: &o.Notifier,
 	}
 	f.Carrier = filing.Carrier{
 		Premises: o.Premises, Drafts: &o.Drafts, Guests: &f.Guests, Mover: &f.Mover, Portal: &o.Portal,
@@ -104,7 +104,7 @@ func (dr *Drafts) Renew(old ledger.Draft) (ledger.Draft, error) {
 			EN: "This procedure has ended, or has gone to another office. Search for it and begin anew.",
 		}}
 	}
-	d.For, d.Person, d.From = dr.whom.renewed(old.For, p), old.Person, old.From
+	d.For, d.Person, d.Giver, d.From = dr.whom.renewed(old.For, p), old.Person, old.Giver, old.From
 	desk := directory.OfficeCode(old.Delivery.Desk)
 	if old.Delivery.Validate() == nil && (desk == "" || dr.Routes.IsOpen(desk) && !dr.Routes.IsGone(string(desk))) {
 		d.Delivery = old.Delivery.At(d.Office)

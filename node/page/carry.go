@@ -75,6 +75,20 @@ func OpenByCode(l text.Lang, code, phone string) Ask {
 	}
 }
 
+// OpenConfirm asks for the one-time code that follows [OpenByCode], and for the end of the identity number.
+func OpenConfirm(l text.Lang, submission string, values map[string]string) Ask {
+	code := CodeField(l, "code.label", "")
+	code.Value = values["code"]
+	return Ask{
+		Heading: l.T("open.confirm"), Text: l.T("open.confirm_text"), Button: l.T("open.do"),
+		Help: l.T("open.no_code"), Back: "/" + string(l) + "/open?code=" + submission,
+		Fields: []Field{code, {
+			Name: "last", Label: l.T("open.last"), Hint: l.T("open.last_hint"), Kind: TextField, Value: values["last"],
+			Width: "s", Auto: "off",
+		}},
+	}
+}
+
 // OpenFile asks for the file of a draft.
 func OpenFile(l text.Lang) Ask {
 	return Ask{

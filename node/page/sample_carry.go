@@ -22,6 +22,7 @@ func sampleCarrying(s *sampler) {
 	}
 	ask("guest", s.frame(Portal, ""), GuestDetails(l, nil, "/x"), Problem{"phone", l.T("fault.phone")})
 	ask("open", s.frame(Portal, ""), OpenByCode(l, "", ""), Problem{"code", l.T("open.bad_code")})
+	ask("confirm", s.frame(Portal, ""), OpenConfirm(l, d.Code, nil), Problem{"", l.T("open.wrong")})
 	ask("file", guest, OpenFile(l), Problem{"file", l.T("open.unreadable")})
 	ask("desk", s.frame(Desk, "Trần Thị Hoa"), OpenAtDesk(l, "", ""), Problem{"", l.T("open.cut")})
 	s.add("carry-sign-in", "", SignIn{Form: Form{Once: "g2"}, Next: "/x/start", Fields: SignInFields(l, "")})

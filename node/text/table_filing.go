@@ -22,7 +22,7 @@ var filing = map[string]phrase{
 		"Each page is saved when you continue. To come back later, write down this code:",
 	},
 	"guest.sent": {
-		"Ai có mã và số điện thoại của ông/bà đều mở được hồ sơ, nên hãy giữ kín.",
+		"Ông/bà mở lại hồ sơ bằng mã này và số điện thoại, nên hãy giữ kín.",
 		"With your phone number it opens the dossier, so keep it to yourself.",
 	},
 	"guest.later": {
@@ -77,6 +77,31 @@ var filing = map[string]phrase{
 	"open.unreadable": {
 		"Đây không phải bản nháp, hoặc bị thiếu một phần. Hãy tải lại tệp hoặc quét lại mã.",
 		"This is no draft, or a part of it is missing. Save the file again, or scan again.",
+	},
+	"code.to_open": {
+		"%s là mã mở hồ sơ Một cửa ...%s, dùng trong 15 phút. Không đưa mã cho bất kỳ ai, kể cả cán bộ.",
+		"%s opens your dossier ...%s for 15 minutes. Give this code to nobody, not even to an officer.",
+	},
+	"open.confirm": {"Nhập mã xác nhận", "Enter the code that we sent"},
+	"open.confirm_text": {
+		"Mã vừa được gửi đến điện thoại hoặc thư điện tử của ông/bà, dùng được trong 15 phút.",
+		"It went to your phone, or else to your e-mail. It holds for 15 minutes.",
+	},
+	"open.last":      {"4 số cuối của căn cước hoặc hộ chiếu", "Last 4 characters of your identity or passport number"},
+	"open.last_hint": {"Của chính ông/bà, kể cả khi nộp thay", "Your own, even if you filed for another person"},
+	"open.no_code": {
+		"Chưa nhận được mã? Quay lại để xin mã khác, hoặc mang giấy tờ tùy thân đến cơ quan giải quyết.",
+		"No code has come? Go back to ask for another, or take your identity document to the office in charge.",
+	},
+	"open.wrong": {
+		"Mã xác nhận hoặc 4 số cuối không đúng. Hãy kiểm tra cả hai.",
+		"The code or the last 4 characters are not right. Check both.",
+	},
+	"open.not_sent": {
+		"Trang này hiện chưa gửi được mã xác nhận. Hãy thử lại sau, hoặc ở trang của cơ quan giải quyết. " +
+			"Ông/bà vẫn tra cứu được tình trạng hồ sơ.",
+		"This portal cannot send you a one-time code at the moment. Try later, or at the portal of the office in " +
+			"charge. You can still track the dossier.",
 	},
 	"open.in_account": {"Hồ sơ này nằm trong một tài khoản", "This dossier is in an account"},
 	"open.in_account_text": {

@@ -48,7 +48,7 @@ func (h *carryPages) carry(c *call, who premises.Citizen) error {
 	if err != nil {
 		return err
 	}
-	return c.show(page.Carry{Draft: head, Code: d.Alias, Phone: who.Phone, QR: qr, Whole: whole})
+	return c.show(page.Carry{Draft: head, Code: d.Alias, Phone: ticket.Draft.Person.Phone, QR: qr, Whole: whole})
 }
 
 func (h *carryPages) file(c *call, who premises.Citizen) error {
@@ -95,9 +95,13 @@ func (h *carryPages) takeFile(c *call, who premises.Citizen) error {
 	} else if err != nil {
 		return err
 	}
+	d.For = d.OpenedBy(who)
 	id, err := h.carrier.Begin(c.r.Context(), who, d, v.Get("once")+d.Code)
 	if err != nil {
 		return err
+	}
+	if d.For.Open() {
+		id += "/for"
 	}
 	return c.seeDone("/drafts/"+id, "begun_with")
 }

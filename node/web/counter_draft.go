@@ -129,6 +129,7 @@ func (f *visitForm) openBrought() {
 		f.fault(true, "", "brought.gone")
 		return
 	}
+	d.For = d.AtDesk()
 	if f.draft = (broughtDraft{Draft: d, id: id}); f.values.Has("draft") {
 		return
 	}

@@ -4,9 +4,11 @@ import (
 	"net/url"
 	"slices"
 	"strings"
+	"time"
 
 	"motcua/node/office"
 	"motcua/node/page"
+	"motcua/node/session"
 	"motcua/node/sheet"
 )
 
@@ -23,7 +25,10 @@ func (s *site) wireFiling(o *office.Office) {
 	s.gate.guests, s.papers.uploads, s.drafts.mover = &f.Guests, &f.Uploads, &f.Mover
 	s.drafts.explain = o.Drafts.Explain
 	s.filing = filingPages{
-		guests: &guestPages{gate: s.gate, guests: &f.Guests, limiter: s.limiter, mover: &f.Mover},
+		guests: &guestPages{
+			gate: s.gate, guests: &f.Guests, limiter: s.limiter, mover: &f.Mover, codes: s.entrance.codes,
+			openings: session.NewShelf[opening](o.Now, time.Hour),
+		},
 		carry: &carryPages{
 			carrier: &f.Carrier, catalogue: o.Catalogue, draftPages: s.drafts, drafts: &o.Drafts, lookup: s.lookup,
 			mover: &f.Mover,
@@ -40,6 +45,8 @@ func (s *site) filingRoutes(add func(string, handler)) {
 	add("POST /guest", f.guests.detailsDo)
 	add("GET /open", f.guests.open)
 	add("POST /open", f.guests.openDo)
+	add("GET /open/code/{ticket}", f.guests.confirm)
+	add("POST /open/code/{ticket}", f.guests.confirm)
 	add("GET /open/file", applicant(f.carry.askFile))
 	add("POST /open/file", applicant(f.carry.takeFile))
 	add("POST /dossiers/bring", applicant(f.carry.bring))

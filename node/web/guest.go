@@ -2,6 +2,7 @@ package web
 
 import (
 	"cmp"
+	"context"
 	"errors"
 	"net/http"
 	"net/url"
@@ -13,6 +14,7 @@ import (
 	"motcua/node/dossier"
 	"motcua/node/filing"
 	"motcua/node/page"
+	"motcua/node/people"
 	"motcua/node/premises"
 	"motcua/node/session"
 	"motcua/node/text"
@@ -24,6 +26,9 @@ type guestPages struct {
 	guests  *filing.Guests
 	limiter *session.Limiter
 	mover   *filing.Mover
+
+	codes    *codePages
+	openings *session.Shelf[opening]
 }
 
 // guestCookie names its office, as a desk's does: a visit holds at one node.
@@ -179,24 +184,88 @@ func (h *guestPages) openDo(c *call) error {
 		faults = []page.Problem{{Text: c.l.T("fault.too_many")}}
 	}
 	if len(faults) == 0 {
-		if faults, err = openFault(c.l, h.goOn(c, proof)); len(faults) == 0 {
+		if faults, err = openFault(c.l, h.find(c, proof, v.Get("once"))); len(faults) == 0 {
 			return err
 		}
 	}
 	return c.askForm(page.OpenByCode(c.l, typed(v, "code"), typed(v, "phone")), faults)
 }
 
-// goOn leads to what a proof opens. It goes into the account that is signed in, if that is the same person's.
-func (h *guestPages) goOn(c *call, proof filing.Proof) error {
-	ctx, at := c.r.Context(), "/dossiers/"+proof.Code
-	found, err := h.guests.Open(ctx, proof, "")
+// opening is a proof that waits for its one-time code.
+type opening struct {
+	proof  filing.Proof
+	guest  directory.Account
+	ticket string
+}
+
+// opened is what a proof opens of a guest.
+func (h *guestPages) opened(c *call, proof filing.Proof) (filing.Opened, error) {
+	found, err := h.guests.Open(c.r.Context(), proof, "")
+	if err == nil && !found.Who.Account.IsGuest() {
+		err = &stop{http.StatusConflict, page.InAnAccount(c.l)}
+	}
+	return found, err
+}
+
+// find judges a proof, and sends a one-time code unless the browser is known to be that person's.
+func (h *guestPages) find(c *call, proof filing.Proof, once string) error {
+	found, err := h.opened(c, proof)
 	if err != nil {
 		return err
 	}
-	if !found.Who.Account.IsGuest() {
-		return &stop{http.StatusConflict, page.InAnAccount(c.l)}
+	guest := h.guests.AsCitizen(found.Who).Account
+	visitor, _ := h.gate.guest(c)
+	who, signedIn := h.gate.who(c)
+	known := visitor.ID == guest.ID || signedIn && who.Proved() && who.Identity == guest.Identity
+	if known || !h.guests.NeedsCode(c.r.Context(), found) {
+		return h.goOn(c, proof, found)
 	}
-	guest := h.guests.AsCitizen(found.Who)
+	ticket, err := h.codes.once(c, once+proof.Code, func(ctx context.Context) (string, error) {
+		return h.codes.codes.AskToOpen(ctx, c.l, guest, proof.Code)
+	})
+	if err != nil {
+		return err
+	}
+	return c.see("/open/code/" + h.openings.Put(opening{proof, guest, ticket}))
+}
+
+// confirm asks for the one-time code.
+func (h *guestPages) confirm(c *call) error {
+	h.gate.greet(c)
+	v, err := postedForm(c)
+	if err != nil {
+		return err
+	}
+	o, ok := h.openings.Get(c.r.PathValue("ticket"))
+	if !ok {
+		return c.see("/open")
+	}
+	var faults []page.Problem
+	if v != nil {
+		if faults, err = openFault(c.l, h.takeCode(c, o, v)); len(faults) == 0 {
+			return err
+		}
+	}
+	return c.askForm(page.OpenConfirm(c.l, o.proof.Code, typedAll(v)), faults)
+}
+
+func (h *guestPages) takeCode(c *call, o opening, v url.Values) error {
+	_, err := h.codes.repeats.once(c.r.Context(), "open/"+o.ticket+v.Get("once"), func() (string, error) {
+		return "", h.codes.codes.Open(o.guest, o.ticket, v.Get("code"), typed(v, "last"))
+	})
+	if err != nil {
+		return err
+	}
+	found, err := h.opened(c, o.proof) // it may have moved meanwhile
+	if err != nil {
+		return err
+	}
+	return h.goOn(c, o.proof, found)
+}
+
+// goOn leads to what a proof opens. It goes into the account that is signed in, if that is the same person's.
+func (h *guestPages) goOn(c *call, proof filing.Proof, found filing.Opened) error {
+	ctx, at, guest := c.r.Context(), "/dossiers/"+proof.Code, h.guests.AsCitizen(found.Who)
 	if found.Draft != "" {
 		id, err := h.mover.Bring(ctx, guest, found.Office, found.Draft)
 		if at = "/drafts/" + id; err != nil {
@@ -229,8 +298,13 @@ func openFault(l text.Lang, err error) ([]page.Problem, error) {
 		directory.Denied: "open.no_fit", directory.NoLeader: "open.cut", directory.Exhausted: "open.too_many",
 		directory.Conflict: "open.sent",
 	}[directory.CodeOf(err)]
-	if errors.Is(err, filing.ErrUnreadable) {
-		key = "open.unreadable"
+	for cause, words := range map[error]string{
+		filing.ErrUnreadable: "open.unreadable", people.ErrNotSent: "open.not_sent", people.ErrManyCodes: "code.many",
+		people.ErrWrongCode: "open.wrong", people.ErrOldCode: "code.old",
+	} {
+		if errors.Is(err, cause) {
+			key = words
+		}
 	}
 	if key == "" {
 		return nil, err
