@@ -6,8 +6,8 @@ var filing = map[string]phrase{
 
 	"guest.title": {"Nộp không cần tài khoản", "File without an account"},
 	"guest.offer": {
-		"Chỉ cần số điện thoại. Có thể tạo tài khoản sau.",
-		"A phone number is enough. The account can come later.",
+		"Chưa có tài khoản vẫn nộp được, bằng số căn cước và số điện thoại. Có thể tạo tài khoản sau.",
+		"You can file with just your identity or passport number and a phone. The account can come later.",
 	},
 	"guest.text": {
 		"Ghi thông tin của chính ông/bà. Sau này, ông/bà mở lại hồ sơ bằng mã và số điện thoại này.",
@@ -30,8 +30,8 @@ var filing = map[string]phrase{
 		"Want all your dossiers without their codes? They go into your account when you sign in.",
 	},
 	"notice.in_account": {
-		"Hồ sơ của ông/bà đã được đưa vào tài khoản.",
-		"What you began or filed is in your account.",
+		"Hồ sơ của ông/bà đã được đưa vào tài khoản. Nếu chưa thấy trong danh sách, lát nữa hãy tải lại trang.",
+		"What you began or filed is in your account. If it is not listed yet, reload the page in a moment.",
 	},
 	"notice.unclaimed": {
 		"Hồ sơ nộp không cần tài khoản mang số giấy tờ khác, nên vẫn mở bằng mã và số điện thoại.",
@@ -80,7 +80,7 @@ var filing = map[string]phrase{
 	},
 	"code.to_open": {
 		"%s là mã mở hồ sơ Một cửa ...%s, dùng trong 15 phút. Không đưa mã cho bất kỳ ai, kể cả cán bộ.",
-		"%s opens your dossier ...%s for 15 minutes. Give this code to nobody, not even to an officer.",
+		"%s opens your dossier ...%s. Use it within 15 minutes. Give it to nobody, not even to an officer.",
 	},
 	"open.confirm": {"Nhập mã xác nhận", "Enter the code that we sent"},
 	"open.confirm_text": {

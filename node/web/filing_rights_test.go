@@ -101,3 +101,11 @@ func TestAnAgentIsWarnedOfAnUnprovedGiverAndIsNoRelative(t *testing.T) {
 		"declaration", "true")
 	lan.get(draft + "/check").fill("/submit").says("phải do chính Nguyễn Văn Hải nộp")
 }
+
+func TestFilingFollowsASignInAtAnotherPortal(t *testing.T) {
+	p := family(t)
+	hai := p.nodes[commune].asGuest(t)
+	at, _ := hai.drafts()
+	hai.at(p.nodes[district]).get("/vi/sign-in").signInAs("hai")
+	hai.get("/vi/dossiers").sees("Giấy tờ của tôi").link(at)
+}

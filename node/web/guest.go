@@ -58,6 +58,12 @@ func (gt *gate) applicant(h func(*call, premises.Citizen) error) handler {
 		if !ok {
 			return gt.citizen(h)(c)
 		}
+		if owner, ok := gt.who(c); ok && owner.Identity == who.Identity { // has signed in at another portal
+			if _, err := gt.claimVisit(c, owner.Account); err != nil {
+				return err
+			}
+			return gt.citizen(h)(c)
+		}
 		c.admit(who.Account, session.Session{Account: who.ID})
 		c.guest = true
 		return h(c, who)

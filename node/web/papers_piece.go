@@ -58,7 +58,7 @@ func (h *paperPages) join(c *call, who premises.Citizen) bool {
 	d, _, err := h.draftPages.openDraft(c, who)
 	for _, s := range draftSlots(c, d) {
 		words := strings.Fields(strings.ReplaceAll(s.Name, "/", "-"))
-		name := strings.TrimRight(strings.Join(words[:min(len(words), 8)], " "), ",.;:")
+		name := strings.TrimRight(strings.Join(words[:min(len(words), 12)], " "), ",.;:")
 		err = errors.Join(err, h.uploads.Join(c.r.Context(), who, d.ID, s.ID, name+".pdf"))
 	}
 	return err == nil
