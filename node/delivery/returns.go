@@ -69,10 +69,21 @@ func Check(here *premises.Premises, d dossier.Delivery) error {
 	return nil
 }
 
+// CheckDesk refuses a desk whose node could not read the result that is sent to it.
+func CheckDesk(ctx context.Context, k peer.Releases, d dossier.Delivery) error {
+	if k.NeedsUpgrade(ctx, d.Desk) {
+		return refusal(RuleDelivery, "older.desk")
+	}
+	return nil
+}
+
 // Choose records at the root's desk how the applicant wants the result.
 func (rs *Returns) Choose(
 	ctx context.Context, actor directory.Account, chain digest.Digest, d dossier.Delivery, token string,
 ) error {
+	if err := CheckDesk(ctx, rs.Asker, d); err != nil {
+		return err
+	}
 	return rs.Perform(ctx, actor, act.DeliveryChosen, chain, token,
 		func(b *ledger.Batch, by dossier.Act) (dossier.Event, error) {
 			return rs.choosing(b, by, dossier.DeliveryChosen{Delivery: d})
@@ -118,10 +129,16 @@ func (rs *Returns) ChooseMine(ctx context.Context, c premises.Citizen, code stri
 }
 
 func (rs *Returns) wish(ctx context.Context, root directory.OfficeCode, w Wish) (g Granted, err error) {
+	if err := CheckDesk(ctx, rs.Asker, w.Delivery.At(string(root))); err != nil {
+		return g, err
+	}
 	if root == rs.Code {
 		g, err = rs.Grant(ctx, string(root), w)
 	} else if g, err = peer.Call[Granted](ctx, rs.Asker, string(root), WishTopic, w); err != nil {
-		if c := directory.CodeOf(err); c != directory.Denied && c != directory.Exhausted {
+		switch c := directory.CodeOf(err); {
+		case c == directory.NotFound && rs.Asker.NeedsUpgrade(ctx, string(root)):
+			err = refusal(RuleDelivery, "older.delivery")
+		case c != directory.Denied && c != directory.Exhausted:
 			err = refusal(RuleDelivery, "delivery.cut")
 		}
 	}

@@ -235,11 +235,15 @@ func (p *Pointers) index(ctx context.Context, id string) (string, error) {
 	return d.Code, err
 }
 
-// point tells whether more than half of the keepers have taken a pointer.
+// point tells whether more than half of the keepers have taken a pointer. Those of the first release count as such:
+// else each stored draft would have all drafts announced again.
 func (p *Pointers) point(ctx context.Context, name string) bool {
 	key := keyOf(name)
 	errs := atOnce(p.keepersOf(key), func(keeper string) error {
 		_, err := ask(ctx, p.Asker, keeper, topicPoint, key, p.keep)
+		if directory.CodeOf(err) == directory.NotFound {
+			return nil
+		}
 		return err
 	})
 	asked := len(errs)

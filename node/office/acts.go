@@ -11,6 +11,7 @@ import (
 	"motcua/node/blob"
 	"motcua/node/dossier"
 	"motcua/node/ledger"
+	"motcua/node/peer"
 	"motcua/node/people"
 	"motcua/node/premises"
 	"motcua/node/store"
@@ -23,6 +24,7 @@ type Acts struct {
 	Arrivals *Arrivals
 	Ledger   *ledger.Ledger
 	Post     *Post
+	Asker    peer.Releases
 	Auditor  interface {
 		CodeFor(ctx context.Context, id digest.Digest, submission string) (string, error)
 	}
@@ -85,6 +87,9 @@ func (ac *Acts) append(
 
 // following signs an event and returns all that follows from it.
 func (ac *Acts) following(ctx context.Context, h ledger.Held, e dossier.Event) (ledger.Change, error) {
+	if err := reportable(ctx, ac.Asker, h, e.Kind); err != nil {
+		return ledger.Change{}, err
+	}
 	signed, next, err := ac.Ledger.Sign(h.State, e)
 	if err != nil {
 		return ledger.Change{}, err

@@ -41,6 +41,8 @@ func (dr *Drafts) StartCorrection(ctx context.Context, c premises.Citizen, code 
 func (dr *Drafts) correctable(ctx context.Context, c premises.Citizen, code string) (view.Dossier, error) {
 	v, err := dr.Portal.MyDossier(ctx, c, code)
 	switch {
+	case err == nil && v.Correctable() && dr.Asker.NeedsUpgrade(ctx, string(v.Office.Code)):
+		return v, notUpgraded("older.correction")
 	case err != nil || v.Correctable():
 		return v, err
 	case v.Chain.IsZero():

@@ -39,6 +39,7 @@ type Drafts struct {
 		Account(context.Context, directory.AccountID) (directory.Account, error)
 	}
 	Asker interface {
+		peer.Releases
 		Admit(replication.Name, directory.AccountID) bool
 	}
 	Desk interface {

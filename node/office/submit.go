@@ -64,6 +64,9 @@ func (dr *Drafts) submit(ctx context.Context, c premises.Citizen, id, lang, toke
 	if err != nil {
 		return "", err
 	}
+	if err := readableThere(ctx, dr.Asker, s); err != nil {
+		return "", err
+	}
 	ch := dr.Arrivals.Arrive(r, s)
 	ch.Token, ch.Answer, ch.Notices = token, s.Code, dr.Notifier.Filed(r.ID(), s)
 	if s.Office != string(dr.Code) {

@@ -170,7 +170,7 @@ func (o *Office) wireWork(c Config) {
 	}
 	o.Acts = Acts{
 		Premises: o.Premises, Arrivals: &o.Arrivals, Ledger: &o.Ledger, Post: &o.Post, Auditor: &o.Auditor,
-		Desk: &o.Desk, Notifier: &o.Notifier, Rights: &o.Rights, Till: &o.Till,
+		Desk: &o.Desk, Notifier: &o.Notifier, Rights: &o.Rights, Till: &o.Till, Asker: &o.Asker,
 	}
 	o.Drafts = Drafts{
 		Premises: o.Premises, Acts: &o.Acts, Arrivals: &o.Arrivals, Ledger: &o.Ledger, Post: &o.Post,

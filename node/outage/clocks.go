@@ -135,12 +135,12 @@ func (k *Clocks) change(ctx context.Context, h ledger.Held, o dossier.OutageOrde
 		due = resume(due, x)
 	}
 	e, err := dossier.Interrupt(h.State, h.Plan, k.System(), o, due)
-	if _, refused := errors.AsType[*dossier.Rule](err); refused {
-		return ledger.Change{}, nil
-	}
 	b := ledger.Batch{Held: h}
 	if err == nil {
 		err = k.Acts.Add(ctx, &b, e)
+	}
+	if _, refused := errors.AsType[*dossier.Rule](err); refused {
+		return ledger.Change{}, nil
 	}
 	return b.Change, err
 }

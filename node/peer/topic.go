@@ -29,6 +29,10 @@ func Serving[Q, A any](answer func(ctx context.Context, from string, q Q) (A, er
 	}
 }
 
+// noDossier is a well-formed code. The first release looks for a dossier before it looks at the kind of a question,
+// and without a code it would call the question Invalid.
+const noDossier = "0000-0000-0000"
+
 // Call asks another office a question of a topic, for a short time. A node that does not know the topic answers with
 // the code Newer, or NotFound if it is of the first release.
 func Call[A any](ctx context.Context, k *Asker, office, topic string, question any) (A, error) {
@@ -47,12 +51,27 @@ func CallPatiently[A any](ctx context.Context, k *Asker, office, topic string, q
 	})
 }
 
+// Releases tells the nodes of the first release from later ones. An [Asker] does.
+type Releases interface {
+	NeedsUpgrade(ctx context.Context, office string) bool
+}
+
+// NeedsUpgrade tells whether an office answers as a node of the first release, where a parcel with anything later
+// would wait unread. It is false for one that does not answer: a cut line keeps nobody from sending.
+func (k *Asker) NeedsUpgrade(ctx context.Context, office string) bool {
+	if office == "" || office == string(k.Code) {
+		return false
+	}
+	a, _ := k.Ask(ctx, office, Question{Kind: AskTopic, Code: noDossier}) // no topic: every node says no
+	return a.Error != nil && a.Error.Code == directory.NotFound
+}
+
 func call[A any](office, topic string, question any, ask func(Question) (Answer, error)) (out A, err error) {
 	raw, err := wire.Marshal(question)
 	if err != nil {
 		return out, fmt.Errorf("ask %s about %s: %w", office, topic, err)
 	}
-	a, err := ask(Question{Kind: AskTopic, After: topic, Behalf: &SignedBehalf{Body: raw}})
+	a, err := ask(Question{Kind: AskTopic, Code: noDossier, After: topic, Behalf: &SignedBehalf{Body: raw}})
 	if err != nil {
 		return out, err
 	}

@@ -4,6 +4,34 @@ package text
 var filing = map[string]phrase{
 	"act.revised": {"Người nộp sửa, bổ sung hồ sơ", "Corrected by the applicant"},
 
+	"older.filer": {
+		"Cơ quan này chưa nhận hồ sơ nộp thay qua mạng. Hãy nộp tại quầy của cơ quan, hoặc để người đó tự nộp.",
+		"This office cannot yet take online what is filed for another. File at its counter, or let that person file.",
+	},
+	"older.delivery": {
+		"Cơ quan này chưa cho chọn cách nhận kết quả qua mạng. Hãy chọn nhận tại quầy của cơ quan; " +
+			"nếu cần cách khác, hãy gọi cho cơ quan.",
+		"This office cannot yet take a way of return online. Choose its own counter, and call it for another way.",
+	},
+	"older.desk": {
+		"Quầy đã chọn chưa trả được kết quả của cơ quan khác. Hãy chọn nơi nhận khác.",
+		"The chosen counter cannot yet hand out other offices' results. Choose another.",
+	},
+	"older.correction": {
+		"Cơ quan này chưa nhận sửa hồ sơ qua mạng. Hãy gọi cho cơ quan, hoặc rút hồ sơ rồi nộp lại.",
+		"This office cannot yet take corrections online. Call it, or withdraw and file again.",
+	},
+	"older.complaint": {
+		"Cơ quan này chưa nhận phản ánh, khiếu nại qua mạng. Hãy gửi tại trụ sở, hoặc chọn cơ quan cấp trên.",
+		"This office cannot yet take feedback or complaints online. Go to it, or choose the office above it.",
+	},
+	"older.asker": {
+		"Máy chủ của cơ quan gửi hồ sơ chưa nâng cấp: nếu ghi nhận việc này, họ sẽ không nhận được kết quả. " +
+			"Hãy xử lý bằng văn bản, hoặc đề nghị họ nâng cấp trước.",
+		"The node of the office that sent the dossier is not upgraded: with this act, it could not read the report. " +
+			"Do it on paper, or ask them to upgrade first.",
+	},
+
 	"guest.title": {"Nộp không cần tài khoản", "File without an account"},
 	"guest.offer": {
 		"Chưa có tài khoản vẫn nộp được, bằng số căn cước và số điện thoại. Có thể tạo tài khoản sau.",

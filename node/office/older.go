@@ -1,0 +1,44 @@
+package office
+
+import (
+	"context"
+
+	"motcua/directory"
+	"motcua/node/act"
+	"motcua/node/delivery"
+	"motcua/node/dossier"
+	"motcua/node/ledger"
+	"motcua/node/peer"
+	"motcua/node/text"
+)
+
+const ruleUpgrade dossier.RuleCode = "upgrade"
+
+func notUpgraded(key string) *dossier.Rule {
+	return &dossier.Rule{Code: ruleUpgrade, Message: directory.Text{VI: text.VI.T(key), EN: text.EN.T(key)}}
+}
+
+// readableThere refuses a submission that would wait for the upgrade of a node while its applicant takes it for
+// handed in.
+func readableThere(ctx context.Context, k peer.Releases, s dossier.Submission) error {
+	switch {
+	case s.Filer == nil && s.Delivery == (dossier.Delivery{}):
+		return nil
+	case !k.NeedsUpgrade(ctx, s.Office):
+		return delivery.CheckDesk(ctx, k, s.Delivery)
+	case s.Filer != nil:
+		return notUpgraded("older.filer")
+	}
+	return notUpgraded("older.delivery")
+}
+
+// reportable refuses an act on a child chain after which its report would wait for the upgrade of the root's node.
+func reportable(ctx context.Context, k peer.Releases, h ledger.Held, kind act.Kind) error {
+	switch kind {
+	case act.Consulted, act.Referred, act.DutyAsked, act.Remarked, act.StepUndone, act.DecisionUndone, act.Interrupted:
+		if h.State.IsChild && k.NeedsUpgrade(ctx, h.Root.Answers()) {
+			return notUpgraded("older.asker")
+		}
+	}
+	return nil
+}
