@@ -137,7 +137,7 @@ var (
 
 // Validate checks a grant by itself.
 func (g Grant) Validate() error {
-	if g.Role != DeskOfficer && g.Role != Specialist && g.Role != Signatory && g.Role != Admin {
+	if g.Role != DeskOfficer && g.Role != Specialist && g.Role != Signatory && g.Role != Admin && !g.OfProvince() {
 		return fmt.Errorf("grant: unknown role %.40q", g.Role)
 	}
 	if err := errors.Join(g.Office.Validate(), g.Valid.Validate()); err != nil {
@@ -145,6 +145,9 @@ func (g Grant) Validate() error {
 	}
 	if len(g.Fields) > MaxLimits || len(g.Steps) > MaxLimits {
 		return fmt.Errorf("grant: more than %d fields or steps", MaxLimits)
+	}
+	if g.OfProvince() && len(g.Fields)+len(g.Steps) > 0 {
+		return errors.New("grant: a role of the province has no fields or steps")
 	}
 	if g.Role == Admin && len(g.Fields)+len(g.Steps) > 0 {
 		return errors.New("grant: the office's own admin has no fields or steps")
@@ -171,6 +174,8 @@ func (d Delegation) Validate() error {
 	switch {
 	case d.ID == "" || len(d.ID) > 64 || d.From == "" || d.To == "" || d.From == d.To:
 		return errors.New("delegation: want an id and two different accounts")
+	case d.Grant.OfProvince():
+		return errors.New("delegation: a role of the province is granted, not delegated")
 	case d.Grant.Role == Admin:
 		return errors.New("delegation: the admin's role is not delegated; the province grants it")
 	case v.From == "" || v.To == "" || v.To.Time().Sub(v.From.Time()).Hours() >= MaxDelegated*24:

@@ -89,5 +89,6 @@
 //   - [motcua/node/counter]: receives people who come with paper.
 //   - [motcua/node/credit]: money from the bank and the payment platform finds its fee.
 //   - [motcua/node/bridge]: keeps province and nation ([motcua/node/national]) in agreement; ministries' dossiers.
+//   - [motcua/node/centre]: drafts of catalogue, offices and calendar, for the people of the province.
 //   - [motcua/node/office]: acts and post; it wires all rooms.
 package node

@@ -18,6 +18,8 @@ import (
 	"strings"
 	"syscall"
 	"time"
+
+	"motcua/cmd/engineer"
 )
 
 // socketName is the name of the socket in the data folder.
@@ -67,10 +69,15 @@ func Serve(ctx context.Context, dir string, h http.Handler) error {
 type Client struct {
 	dir  string
 	http *http.Client
+	// Remote tells that the folder is an engineer's: the directory is asked over the network, in that person's name.
+	Remote bool
 }
 
 // NewClient returns a client of the server of dir. It does not connect yet.
 func NewClient(dir string) (*Client, error) {
+	if f := engineer.Folder(dir); f.Exists() {
+		return &Client{dir: dir, http: &http.Client{Transport: f}, Remote: true}, nil
+	}
 	path, err := socketPath(dir)
 	if err != nil {
 		return nil, err
@@ -79,7 +86,7 @@ func NewClient(dir string) (*Client, error) {
 		var d net.Dialer
 		return d.DialContext(ctx, "unix", path)
 	}
-	return &Client{dir, &http.Client{Transport: &http.Transport{DialContext: dial}}}, nil
+	return &Client{dir: dir, http: &http.Client{Transport: &http.Transport{DialContext: dial}}}, nil
 }
 
 // ErrNotRunning is returned when nothing answers in the data folder.

@@ -60,7 +60,7 @@ func accountAddCommand() *command {
 			return addAccount(ctx, std, tool, directory.Account{Login: args[0], Name: *name, Grants: grants})
 		})
 	office = c.flags.String("office", "", "`code` of the office")
-	roles = c.flags.String("role", "", "`roles`, separated by commas: desk, specialist, signatory, admin")
+	roles = c.flags.String("role", "", "`roles`, separated by commas: "+roleNames)
 	name = c.flags.String("name", "", "`name` of the person")
 	fields, steps = limitFlags(c)
 	return c

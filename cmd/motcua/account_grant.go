@@ -13,6 +13,8 @@ import (
 	"motcua/directory/server"
 )
 
+const roleNames = "desk, specialist, signatory and admin; for the province editor, registrar, calendar and operator"
+
 // grantWords are a grant as it is typed.
 type grantWords struct{ office, roles, fields, steps, from, to string }
 
@@ -24,7 +26,7 @@ func grantsOf(name string, w grantWords) (out []directory.Grant, err error) {
 			Valid: directory.Period{From: directory.Date(w.from), To: directory.Date(w.to)},
 		}
 		if err := g.Validate(); err != nil {
-			return nil, usagef("%s: %v; roles are desk, specialist, signatory and admin", name, err)
+			return nil, usagef("%s: %v; roles are %s", name, err, roleNames)
 		}
 		out = append(out, g)
 	}
@@ -49,7 +51,7 @@ func limitFlags(c *command) (fields, steps *string) {
 // grantFlags are the flags that name a grant.
 func grantFlags(c *command) func() grantWords {
 	office := c.flags.String("office", "", "`code` of the office")
-	role := c.flags.String("role", "", "`role`: desk, specialist, signatory or admin")
+	role := c.flags.String("role", "", "`role`: "+roleNames)
 	fields, steps := limitFlags(c)
 	from, to := c.flags.String("from", "", "first `day`, yyyy-mm-dd"), c.flags.String("to", "", "last `day`, yyyy-mm-dd")
 	return func() grantWords { return grantWords{*office, *role, *fields, *steps, *from, *to} }

@@ -17,6 +17,7 @@ import (
 	"motcua/directory"
 	"motcua/directory/catalogue"
 	"motcua/directory/holiday"
+	"motcua/node/centre"
 )
 
 // calendarCommands are the tools of province IT for the calendar of working days. A change is drafted in a file, looked at, and
@@ -60,10 +61,6 @@ func readCalendar(ctx context.Context, name, dir string, version uint) (c direct
 	return c, err
 }
 
-var weekdays = [...]string{"Chủ nhật", "Thứ Hai", "Thứ Ba", "Thứ Tư", "Thứ Năm", "Thứ Sáu", "Thứ Bảy"}
-
-func weekday(d directory.Date) string { return weekdays[d.Time().Weekday()] }
-
 func printCalendar(w io.Writer, c directory.Calendar, only int) {
 	t := tabwriter.NewWriter(w, 0, 0, 2, ' ', 0)
 	fmt.Fprintf(t, "version\t%d\t%s\n", c.Version, c.Decision)
@@ -80,10 +77,10 @@ func printCalendar(w io.Writer, c directory.Calendar, only int) {
 		}
 		fmt.Fprintf(t, "\n%d\t%s\t%s\n", y.Year, state, y.Decision)
 		for _, d := range y.Off {
-			fmt.Fprintf(t, "off\t%s %s\t%s\n", weekday(d.Date), day(d.Date), d.Name.VI)
+			fmt.Fprintf(t, "off\t%s %s\t%s\n", centre.Weekday(d.Date), day(d.Date), d.Name.VI)
 		}
 		for _, d := range y.Worked {
-			fmt.Fprintf(t, "worked\t%s %s\n", weekday(d), day(d))
+			fmt.Fprintf(t, "worked\t%s %s\n", centre.Weekday(d), day(d))
 		}
 	}
 	t.Flush()
@@ -150,27 +147,6 @@ func writeDraft(file string, c directory.Calendar) error {
 	return disk.WriteFile(file, append(b, '\n'))
 }
 
-// yearOf returns the year of a date in the draft, which must be there.
-func yearOf(name string, c *directory.Calendar, d directory.Date) (*directory.CalendarYear, error) {
-	i := slices.IndexFunc(c.Years, func(y directory.CalendarYear) bool { return int(y.Year) == d.Time().Year() })
-	if i < 0 {
-		return nil, fmt.Errorf("%s: the calendar has no year %d: add it with motcua calendar add-year", name, d.Time().Year())
-	}
-	return &c.Years[i], nil
-}
-
-// decide notes one more decision behind a year.
-func decide(y *directory.CalendarYear, decision string) {
-	if decision != "" && !strings.Contains(y.Decision, decision) {
-		y.Decision = strings.Trim(y.Decision+"; "+decision, "; ")
-	}
-}
-
-func sortYear(y *directory.CalendarYear) {
-	slices.SortFunc(y.Off, func(a, b directory.DayOff) int { return strings.Compare(string(a.Date), string(b.Date)) })
-	slices.Sort(y.Worked)
-}
-
 // repeated is a flag that may be given more than once.
 type repeated []string
 
@@ -223,7 +199,7 @@ func fillYear(y *directory.CalendarYear, off, worked []string) error {
 		}
 		y.Worked = append(y.Worked, d)
 	}
-	sortYear(y)
+	centre.SortYear(y)
 	return nil
 }
 
@@ -239,21 +215,8 @@ func calendarHolidayCommand() *command {
 				if err != nil || *decision == "" || *name == "" && !*remove {
 					return usagef("calendar holiday: give --on, --name and --decision, as in: %s", c.example)
 				}
-				y, err := yearOf(c.name, cal, d)
-				if err != nil {
-					return err
-				}
-				n := len(y.Off)
-				y.Off = slices.DeleteFunc(y.Off, func(o directory.DayOff) bool { return o.Date == d })
-				if *remove && len(y.Off) == n {
-					return fmt.Errorf("calendar holiday: %s is not off in the draft", day(d))
-				}
-				if !*remove {
-					y.Off = append(y.Off, directory.DayOff{Date: d, Name: directory.Text{VI: *name, EN: *nameEN}})
-				}
-				sortYear(y)
-				decide(y, *decision)
-				return checkRemoved(*y, d)
+				off := directory.DayOff{Date: d, Name: directory.Text{VI: *name, EN: *nameEN}}
+				return centre.SetDayOff(cal, off, *remove, *decision)
 			}
 		})
 }
@@ -272,25 +235,9 @@ func calendarSwapCommand() *command {
 					return usagef("calendar swap: give --off, --worked and --decision, as in: %s", c.example)
 				}
 				if *remove {
-					return removeSwap(cal, free, work, *decision)
+					return centre.RemoveSwap(cal, free, work, *decision)
 				}
-				y, err := yearOf(c.name, cal, free)
-				if err != nil {
-					return err
-				}
-				y.Off = append(y.Off, directory.DayOff{Date: free, Name: directory.Text{
-					VI: fmt.Sprintf("Nghỉ hoán đổi với %s %s", weekday(work), day(work)[:5]), EN: "Swapped with " + work.Time().Format("Monday 2 January"),
-				}})
-				decide(y, *decision)
-				sortYear(y)
-				z, err := yearOf(c.name, cal, work)
-				if err != nil {
-					return err
-				}
-				z.Worked = append(z.Worked, work)
-				decide(z, *decision)
-				sortYear(z)
-				return nil
+				return centre.Swap(cal, free, work, *decision)
 			}
 		})
 }

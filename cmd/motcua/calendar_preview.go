@@ -1,48 +1,17 @@
 package main
 
 import (
-	"cmp"
 	"context"
 	"fmt"
 	"io"
-	"slices"
 	"text/tabwriter"
 	"time"
 
 	"motcua/directory"
-	"motcua/directory/server"
 	"motcua/directory/state"
-	"motcua/node/calendar"
-	"motcua/node/dossier"
+	"motcua/directory/steward"
+	"motcua/node/centre"
 )
-
-// calendarPreview is what a draft would move. No due date that was given moves by itself: Later counts the dossiers that would need an
-// extension, Earlier those that may be finished early, OnDayOff those that are due on a day that becomes one off.
-type calendarPreview struct {
-	Version uint32                  `json:"version"`
-	From    directory.Date          `json:"from"`
-	Days    []calendar.ChangedDay   `json:"days"`
-	Limits  []calendar.ChangedLimit `json:"limits"`
-	Dates   []movedDate             `json:"dates"`
-	Offices []movedOffice           `json:"offices"`
-}
-
-// movedDate is a due date with the one that would be computed instead.
-type movedDate struct {
-	Due   directory.Date `json:"due"`
-	Will  directory.Date `json:"will"`
-	Count int            `json:"count"`
-}
-
-type movedOffice struct {
-	Office   directory.OfficeCode `json:"office"`
-	Later    int                  `json:"later"`
-	Earlier  int                  `json:"earlier"`
-	OnDayOff int                  `json:"on_day_off"`
-}
-
-// triedLimits are the limits that a preview tries, in working days.
-const triedLimits = 30
 
 func calendarPreviewCommand() *command {
 	c := newCommand("calendar preview", "", "show what a draft of the calendar moves, before it is published", "motcua calendar preview --data /var/lib/motcua/directory --file calendar.json")
@@ -61,7 +30,7 @@ func calendarPreviewCommand() *command {
 		if err != nil {
 			return err
 		}
-		p, err := previewCalendar(force, draft, open, time.Now())
+		p, err := centre.PreviewCalendar(force, draft, open, time.Now())
 		if err != nil {
 			return fmt.Errorf("calendar preview: %w", err)
 		}
@@ -85,12 +54,14 @@ func openDossiers(ctx context.Context, std stdio, name, dir string) (all []state
 	if err != nil {
 		return nil, err
 	}
-	idle := append(slices.Clone(endedStates), string(dossier.StatusSupplement)) // the clock of these stands
+	if tool.Remote {
+		return centre.Running(ctx, tool, "")
+	}
 	b := newBar(std, "counting dossiers, office", len(chart.Offices))
 	defer b.end()
 	for i, o := range chart.Offices {
-		var open []state.OpenTracks
-		if err := tool.Post(ctx, "/tracks/open", server.TracksRequest{Ended: idle, Root: o.Code}, &open); err != nil {
+		open, err := centre.Running(ctx, tool, o.Code)
+		if err != nil {
 			return nil, err
 		}
 		all = append(all, open...)
@@ -99,78 +70,7 @@ func openDossiers(ctx context.Context, std stdio, name, dir string) (all []state
 	return all, nil
 }
 
-func previewCalendar(force, draft directory.Calendar, open []state.OpenTracks, now time.Time) (p calendarPreview, err error) {
-	if err := draft.Check(); err != nil {
-		return p, err
-	}
-	old, err := calendar.New(force)
-	if err != nil {
-		return p, err
-	}
-	next, err := calendar.New(draft)
-	if err != nil {
-		return p, err
-	}
-	p.Version, p.From = draft.Version, directory.DateOf(now)
-	p.Days = calendar.Changed(old, next, p.From, lastDay(force, draft))
-	if p.Limits, err = calendar.ChangedLimits(old, next, now, triedLimits); err != nil {
-		return p, err
-	}
-	p.dossiers(old, next, open)
-	return p, nil
-}
-
-// lastDay is the end of the last year of either calendar.
-func lastDay(calendars ...directory.Calendar) directory.Date {
-	last := directory.Date("")
-	for _, c := range calendars {
-		for _, y := range c.Years {
-			last = max(last, directory.Date(fmt.Sprintf("%04d-12-31", y.Year)))
-		}
-	}
-	return last
-}
-
-func (p *calendarPreview) dossiers(old, next *calendar.Calendar, open []state.OpenTracks) {
-	will, moved := map[directory.Date]directory.Date{}, map[directory.Date]int{}
-	offices := map[directory.OfficeCode]*movedOffice{}
-	for _, t := range open {
-		to, known := will[t.Due]
-		if !known {
-			to = calendar.Shifted(old, next, p.From, t.Due)
-			will[t.Due] = to
-		}
-		o := offices[t.Root]
-		if o == nil {
-			o = &movedOffice{Office: t.Root}
-			offices[t.Root] = o
-		}
-		if t.Due > p.From && !next.Working(t.Due) {
-			o.OnDayOff += t.Count
-		}
-		switch {
-		case to > t.Due:
-			o.Later += t.Count
-		case to < t.Due:
-			o.Earlier += t.Count
-		default:
-			continue
-		}
-		moved[t.Due] += t.Count
-	}
-	for d, n := range moved {
-		p.Dates = append(p.Dates, movedDate{d, will[d], n})
-	}
-	for _, o := range offices {
-		if o.Later+o.Earlier+o.OnDayOff > 0 {
-			p.Offices = append(p.Offices, *o)
-		}
-	}
-	slices.SortFunc(p.Dates, func(a, b movedDate) int { return cmp.Compare(a.Due, b.Due) })
-	slices.SortFunc(p.Offices, func(a, b movedOffice) int { return cmp.Compare(a.Office, b.Office) })
-}
-
-func printCalendarPreview(w io.Writer, p calendarPreview) {
+func printCalendarPreview(w io.Writer, p centre.CalendarPreview) {
 	t := tabwriter.NewWriter(w, 0, 0, 2, ' ', 0)
 	fmt.Fprintf(t, "version %d, compared with the one in force, from %s on\n", p.Version, day(p.From))
 	for _, d := range p.Days {
@@ -178,7 +78,7 @@ func printCalendarPreview(w io.Writer, p calendarPreview) {
 		if d.Worked {
 			word = "worked"
 		}
-		fmt.Fprintf(t, "becomes %s\t%s %s\t%s\n", word, weekday(d.Date), day(d.Date), d.Name.VI)
+		fmt.Fprintf(t, "becomes %s\t%s %s\t%s\n", word, centre.Weekday(d.Date), day(d.Date), d.Name.VI)
 	}
 	if len(p.Days) == 0 {
 		fmt.Fprintln(t, "no day from today on changes")
@@ -188,7 +88,7 @@ func printCalendarPreview(w io.Writer, p calendarPreview) {
 		fmt.Fprintf(t, "%d working days\tdue %s\tinstead of %s\n", l.Days, dayAndTime(l.Will), dayAndTime(l.Was))
 	}
 	if len(p.Limits) == 0 {
-		fmt.Fprintf(t, "no limit of 1 to %d working days changes\n", triedLimits)
+		fmt.Fprintf(t, "no limit of 1 to %d working days changes\n", centre.TriedLimits)
 	}
 	fmt.Fprintln(t, "\nDossiers that are not finished. What was promised stays; where a day is lost, an extension must be decided:")
 	for _, d := range p.Dates {
@@ -222,6 +122,10 @@ func calendarPublishCommand() *command {
 		tool, err := directoryTool(c.name, *dir)
 		if err != nil {
 			return err
+		}
+		if tool.Remote {
+			order := steward.Order{Terms: directory.Terms{Decision: *decision}, Calendar: &draft}
+			return propose(ctx, std, tool, order, false)
 		}
 		var reach directory.CalendarReach
 		if err := tool.Post(ctx, "/calendar", draft, &reach); err != nil {

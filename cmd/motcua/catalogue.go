@@ -19,7 +19,7 @@ import (
 	"motcua/directory/catalogue"
 	"motcua/directory/catalogue/sheet"
 	"motcua/directory/khanhhoa"
-	"motcua/directory/server"
+	"motcua/node/centre"
 	"motcua/node/form"
 )
 
@@ -79,13 +79,8 @@ func (e *editor) tables(ctx context.Context) (t catalogue.Tables, err error) {
 	if e.tool, err = directoryTool(e.c.name, *e.data); err != nil {
 		return t, err
 	}
-	var c server.Catalogue
-	if err := e.tool.Get(ctx, "/catalogue", &c); err != nil {
-		return t, err
-	}
-	e.nodes, t.Annexes = c.Nodes, c.Annexes
-	t.Levels, t.Offices, t.Fields, t.Procedures, t.Withdrawn, t.Open = c.Levels, c.Offices, c.Fields, c.Procedures, c.Withdrawn, c.Open
-	return t, nil
+	t, e.nodes, err = centre.Tables(ctx, e.tool, t.On)
+	return t, err
 }
 
 // read reads files as one catalogue, with the fields that they bring.
@@ -131,19 +126,7 @@ func (e *editor) readFile(std stdio, path string, m *catalogue.Map) (catalogue.C
 	name := filepath.Base(path)
 	bar := newBar(std, e.say("đọc ", "reading ")+name, 0)
 	defer bar.end()
-	var book catalogue.Book
-	switch {
-	case sheet.Workbook(b):
-		book, err = sheet.ReadXLSX(name, b)
-	case strings.EqualFold(filepath.Ext(path), ".csv"):
-		book, err = sheet.ReadCSV(name, b)
-	default:
-		return catalogue.Read(name, b, m, bar.at)
-	}
-	if err != nil {
-		return catalogue.Catalogue{}, err
-	}
-	return catalogue.ReadBook(name, book, m, bar.at)
+	return centre.ReadCatalogue(name, b, m, bar.at)
 }
 
 // checkForm is the rule of forms, which the nodes have.

@@ -11,6 +11,7 @@ import (
 	"motcua/directory/catalogue"
 	"motcua/directory/fold"
 	"motcua/directory/server"
+	"motcua/node/centre"
 )
 
 func catalogueDiffCommand() *command {
@@ -83,7 +84,7 @@ func catalogueExportCommand() *command {
 	date := c.flags.String("date", "", "`date` on which it stands so (default today)")
 	field := c.flags.String("field", "", "only procedures of a `field`, by its name or id")
 	office := c.flags.String("office", "", "only procedures that an office, by its `code`, is in charge of")
-	annex := c.flags.String("annex", "", "write the annex of this `name` in place of procedures: "+annexNames())
+	annex := c.flags.String("annex", "", "write the annex of this `name` in place of procedures: "+centre.AnnexNames())
 	xlsx := c.flags.Bool("xlsx", false, "write a workbook, whatever the name of the file")
 	c.run = func(ctx context.Context, std stdio, _ []string) error {
 		if err := e.check(); err != nil {

@@ -9,12 +9,14 @@ import (
 	"strings"
 	"time"
 
+	"motcua/cmd/engineer"
 	"motcua/cmd/province"
 	"motcua/crypto/wire"
 	"motcua/directory"
 	"motcua/directory/catalogue"
 	"motcua/directory/edition"
 	"motcua/directory/server"
+	"motcua/node/centre"
 )
 
 // publishing is what is said with a publication.
@@ -25,7 +27,7 @@ type publishing struct {
 
 func newPublishing(c *command) publishing {
 	return publishing{
-		author:   c.flags.String("author", "", "`name` of the editor, kept with the publication"),
+		author:   c.flags.String("author", "", "`name` of the editor, kept with the publication; on a server alone"),
 		decision: c.flags.String("decision", "", "`decision` that it rests on, as in \"Quyết định 1234/QĐ-UBND ngày 20/11/2026\""),
 		note:     c.flags.String("note", "", "`note` kept with the publication"),
 		from:     c.flags.String("from", "", "`date` from which it holds, dd/mm/yyyy or yyyy-mm-dd (default today)"),
@@ -46,6 +48,9 @@ func (p publishing) terms(c *command) (directory.Terms, error) {
 	t := directory.Terms{Author: *p.author, Decision: *p.decision, Note: *p.note, From: from}
 	if *p.dry {
 		return t, nil
+	}
+	if engineer.Folder(c.flags.Lookup("data").Value.String()).Exists() {
+		t.Author = "-" // the directory knows whose machine this is
 	}
 	if t.Author == "" || t.Decision == "" {
 		return t, usagef("%s: give --author and --decision: both are kept with the publication", c.name)
@@ -198,6 +203,10 @@ func (e *editor) publishPlan(ctx context.Context, std stdio, p publishing, terms
 	}
 	if err := e.confirm(std, *p.yes, fmt.Sprintf(e.say("Công bố %d thay đổi, áp dụng từ %s theo “%s”?", "Publish %d changes, from %s, under “%s”?"), len(plan.Changes), catalogue.DateWords(terms.From), terms.Decision)); err != nil {
 		return err
+	}
+	if e.tool.Remote {
+		order, err := centre.OrderOf(plan, ended, terms)
+		return firstError(err, func() error { return propose(ctx, std, e.tool, order, *e.json) })
 	}
 	var out server.Published
 	if len(plan.Procedures())+len(plan.Fields)+len(plan.Levels)+len(plan.Offices) > 0 {

@@ -52,6 +52,8 @@ func commands() []*command {
 		catalogueCommands(),
 		officeCommands(),
 		calendarCommands(),
+		proposalCommands(),
+		engineerCommands(),
 		accountCommands(),
 		keyCommands(),
 		bundleCommands(),

@@ -54,7 +54,9 @@ func doctorCommand[T any](name, short, example string, judge func(T, time.Time) 
 		} else {
 			found, ahead = judge(s, time.Now())
 		}
-		found = append(found, machine.Check(ahead)...)
+		if !tool.Remote { // an engineer's machine says nothing of the server's
+			found = append(found, machine.Check(ahead)...)
+		}
 		if *asJSON {
 			err = printJSON(std.out, found)
 		} else {

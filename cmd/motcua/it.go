@@ -11,4 +11,4 @@ func directoryTool(name, dir string) (*admin.Client, error) {
 	return admin.NewClient(dir)
 }
 
-const directoryFolder = "`folder` of a running directory server"
+const directoryFolder = "`folder` of a running directory server, or your own (motcua engineer)"

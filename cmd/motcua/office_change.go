@@ -10,13 +10,8 @@ import (
 	"motcua/directory"
 	changes "motcua/directory/command"
 	"motcua/directory/server"
-	"motcua/node/dossier"
+	"motcua/node/centre"
 )
-
-// endedStates are the states of dossiers that no office works on any more, or that only wait to be handed over.
-var endedStates = []string{
-	string(dossier.StatusReturned), string(dossier.StatusRefused), string(dossier.StatusDone), string(dossier.StatusStopped),
-}
 
 // changeFlags are the flags of every command that carries out a decision on offices.
 type changeFlags struct {
@@ -72,9 +67,12 @@ func (f changeFlags) carryOut(ctx context.Context, std stdio, name string, chang
 	if err != nil {
 		return err
 	}
+	if tool.Remote {
+		return f.propose(ctx, std, tool, change)
+	}
 	q := server.OfficeRequest{ChangeOffices: change, DryRun: *f.dryRun, Anyway: *f.anyway}
 	if q.DryRun {
-		q.Ended = endedStates
+		q.Ended = centre.EndedStates()
 	}
 	var a server.OfficeAnswer
 	if err := tool.Post(ctx, "/offices", q, &a); err != nil {

@@ -187,6 +187,7 @@ func (f *founder) accounts(ctx context.Context) ([]server.AccountRequest, error)
 			f.logins = append(f.logins, Login{Login: a.Login, Who: o.Name + ", " + demoRoles[i].who})
 		}
 	}
+	out = append(out, f.stewards()...)
 	out = append(out, server.AccountRequest{Account: directory.Account{
 		ID: NewAccountID(), Login: "congdan", Kind: directory.Citizen, Name: citizenName,
 		Identity: citizenIdentity, Phone: "0905000123", Email: "bich.ngoc@demo.invalid", Address: "Thôn An Ninh, xã Diên An",

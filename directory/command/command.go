@@ -177,6 +177,14 @@ var kinds = map[Kind]struct {
 	KindMergeAccounts: {"merge accounts", func() Command { return new(MergeAccounts) }},
 	KindAccountRules:  {"account rules", func() Command { return new(AccountRules) }},
 
+	// Stewards.
+	KindPropose:       {"propose", func() Command { return new(Propose) }},
+	KindApprove:       {"approve", func() Command { return new(Approve) }},
+	KindReturn:        {"return proposal", func() Command { return new(Return) }},
+	KindOperate:       {"operate", func() Command { return new(Operate) }},
+	KindAdmitMachine:  {"admit machine", func() Command { return new(AdmitMachine) }},
+	KindRevokeMachine: {"revoke machine", func() Command { return new(RevokeMachine) }},
+
 	// Proofs.
 	KindProveIdentity: {"prove identity", func() Command { return new(ProveIdentity) }},
 	KindChangeAccess:  {"change access", func() Command { return new(ChangeAccess) }},

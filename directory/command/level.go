@@ -16,6 +16,7 @@ package command
 //	   people end their sessions at every office: see EndSessions; accounts have proofs: see LevelProofs
 //	   offices get another telephone number or address: see LevelContact
 //	   the catalogue has annexes: see LevelAnnex; offices tell what was sought in vain: see ReportSought
+//	   people of the province have roles, and propose to each other: see LevelStewards
 const Level = 6
 
 // LevelAnnex is from which level on annexes are published.
@@ -37,6 +38,9 @@ type leveled interface{ Level() uint32 }
 
 // LevelOf returns the upgrade level that a command needs. SetLevel needs none: it is proposed when all understand it.
 func LevelOf(c Command) uint32 {
+	if ofStewards(c) {
+		return LevelStewards
+	}
 	if Abroad(c) {
 		return LevelAbroad
 	}

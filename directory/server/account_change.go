@@ -198,6 +198,9 @@ func (s *Server) proposeAccount(ctx context.Context, c caller, cmd command.Comma
 
 // amend proposes a change of accounts and reads them as they then stand. A change that changed nothing has its target alone.
 func (s *Server) amend(ctx context.Context, id command.RequestID, cmd command.Command) (list []directory.Account, index uint64, err error) {
+	if cmd, err = attributed(ctx, cmd); err != nil {
+		return nil, 0, err
+	}
 	r, err := s.cluster.Propose(ctx, id, cmd)
 	if err == nil {
 		err = r.Err()

@@ -120,6 +120,7 @@ func (s *Server) Admin() http.Handler {
 	s.adminKeys(mux)
 	s.adminRelay(mux)
 	s.adminGuardian(mux)
+	stewardAdmin{s}.routes(mux)
 	return mux
 }
 
@@ -177,6 +178,10 @@ func answer[Q, A any](f func(context.Context, Q) (A, error)) http.HandlerFunc {
 }
 
 func fail(w http.ResponseWriter, err error) {
+	if reply, ok := w.(*replyWriter); ok {
+		reply.Failure = asFailure(err)
+		return
+	}
 	status := map[directory.Code]int{
 		directory.Invalid: http.StatusBadRequest, directory.NotFound: http.StatusNotFound, directory.Conflict: http.StatusConflict,
 		directory.Denied: http.StatusForbidden, directory.NoLeader: http.StatusServiceUnavailable,
@@ -257,6 +262,10 @@ func (s *Server) nodesSeen(nodes []directory.Node, here map[string]bool) (out []
 func (s *Server) change(ctx context.Context, c command.Command) (state.Result, error) {
 	ctx, cancel := context.WithTimeout(ctx, proposeTime)
 	defer cancel()
+	c, err := attributed(ctx, c)
+	if err != nil {
+		return state.Result{}, err
+	}
 	r, err := s.cluster.Propose(ctx, cluster.NewRequest(), c)
 	if err == nil {
 		err = r.Err()

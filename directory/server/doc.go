@@ -7,6 +7,7 @@
 // has an account when its visitor has shown the password, or by an id it was given, then without the verifier; it has the
 // staff of its own office alone. Every account that leaves is logged by its id. A stranger may enrol with a token and nothing
 // else. Province IT uses the admin handler, which is served on a socket in the data folder that its owner alone opens.
+// People with a role of the province reach a part of that handler over the link: see package steward.
 //
 // A change of an account names who asks and shows the verifier that the office holds of them; the tables judge it where it
 // is applied, by the verifier and the roles of then. So an office acts for whoever signed in there, and no longer once they

@@ -21,6 +21,7 @@ import (
 	"motcua/directory/cluster"
 	"motcua/directory/folder"
 	"motcua/directory/monitor"
+	"motcua/directory/steward"
 	"motcua/replication"
 	"motcua/replication/gossip"
 	"motcua/replication/guardian"
@@ -177,6 +178,9 @@ func (s *Server) open() (err error) {
 	}, gossip.Meta{Version: s.cfg.Version})
 	s.monitor = &monitor.Monitor{
 		File: filepath.Join(s.cfg.Dir, sightingsFile), Link: s.link, Gossip: s.gossip, Now: s.cfg.Now, Log: s.log,
+	}
+	if err == nil {
+		s.link.Handle(steward.Protocol, link.Anyone, stewardDoor{s, s.Admin()}.serve)
 	}
 	return err
 }

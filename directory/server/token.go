@@ -51,9 +51,7 @@ func (s *Server) issueToken(ctx context.Context, q TokenRequest) (out TokenAnswe
 	}
 	t := directory.Token{Office: q.Office, Genesis: s.cfg.Genesis.Digest()}
 	rand.Read(t.Secret[:])
-	for _, m := range s.members() {
-		t.Servers = append(t.Servers, directory.TokenServer{Addr: m.Addr, TLSID: m.TLSID()})
-	}
+	t.Servers = serversOf(s)
 	out.Expires = s.cfg.Now().Add(time.Duration(q.Hours) * time.Hour).Truncate(time.Second)
 	_, err = s.change(ctx, &command.IssueToken{
 		Hash: t.Hash(), Office: q.Office, Expires: out.Expires.Unix(), Replace: q.Replace && s.marksTokens(),

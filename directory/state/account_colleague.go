@@ -42,7 +42,7 @@ func withinStaffing(t *transition, office directory.OfficeCode, grants []directo
 	}
 	rules := directory.StaffingOf(directory.AnnexOn(annexes, directory.StaffingAnnex, t.today()))
 	for _, g := range grants {
-		if g.Office != office || !slices.Contains(rules.Roles, g.Role) {
+		if g.Office != office || g.OfProvince() || !slices.Contains(rules.Roles, g.Role) {
 			return verdict.ColleagueDenied.Refuse()
 		}
 	}

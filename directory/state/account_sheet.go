@@ -1,6 +1,7 @@
 package state
 
 import (
+	"cmp"
 	"errors"
 	"slices"
 	"time"
@@ -74,7 +75,7 @@ func (s *sheet) add(a directory.Account, made bool) *draft {
 
 // note marks an account as changed, with a line of its history.
 func (s *sheet) note(d *draft, c directory.Change) {
-	c.At, c.Account, c.By = s.at, d.now.ID, s.by
+	c.At, c.Account, c.By = s.at, d.now.ID, cmp.Or(s.operator, s.by)
 	d.changed = true
 	d.lines = append(d.lines, c)
 }
@@ -105,6 +106,9 @@ func (s *sheet) finish() (any, error) {
 
 // check holds the bounds and what must be unique.
 func (s *sheet) check(d *draft) error {
+	if s.operator.Account != "" && (d.old.IsSteward() || d.now.IsSteward()) {
+		return verdict.StewardsAccount.Refuse()
+	}
 	d.endProofs()
 	var err error
 	if d.now.Version, err = s.nextVersion(d.old.Version); err != nil {
@@ -195,7 +199,7 @@ func (s *sheet) relate(by command.By, target directory.Account) (r relation, err
 	if r.province || r.own || a.MustChange || !a.HasOwn(by.Actor.Office, directory.Admin, s.today()) {
 		return r, nil
 	}
-	elsewhere := func(g directory.Grant) bool { return g.Office != by.Actor.Office }
+	elsewhere := func(g directory.Grant) bool { return g.Office != by.Actor.Office || g.OfProvince() }
 	r.admin = target.Kind == directory.Staff && len(target.Grants) > 0 && !slices.ContainsFunc(target.Grants, elsewhere)
 	r.desk = target.Kind != directory.Staff
 	return r, nil

@@ -18,6 +18,8 @@ type transition struct {
 	// level is the row meta/level before the entry. It is good for comparing with levels from 6 on: a lower one may
 	// stand in the genesis alone, which is too large to read for each entry.
 	level uint32
+	// operator is in whose name province IT makes this change; zero on a server itself.
+	operator directory.Actor
 }
 
 // begin starts the transition of an entry that was proposed at a time. Last is the time of the tables before it.
@@ -89,6 +91,8 @@ func (t *transition) change(c command.Command) (any, error) {
 		return t.changeFirst(c)
 	case command.KindGiveMandate / 10:
 		return nil, changeMandates(t, c)
+	case command.KindPropose / 10:
+		return changeAsSteward(t, c)
 	case command.KindAdmit / 10:
 		return t.changeServers(c)
 	case command.KindWithdraw / 10:

@@ -61,6 +61,8 @@
 //	open/OFFICE                    how many dossiers are in progress there, by procedure
 //	sought/OFFICE                  the words that were sought there in vain
 //	figures/OFFICE                 what it has received and settled in the last months
+//	proposal/ID  proposed/ID/PART  what stewards have proposed; its commands, while they wait
+//	machine/KEY  operation/TIME/INDEX  stewards' own machines; what they did without a second person
 //	mandate/CODE  mandates/NUMBER  mandates; the codes of those given by or to an identity number
 //	pointing/OFFICE  pointer/OFFICE/TAG  the name of its secret; the persons of whom it holds dossiers
 //

@@ -30,7 +30,9 @@ type wording struct {
 }
 
 // wording is zero for a rule that this version does not know.
-func (r Rule) wording() wording { return cmp.Or(accountRules[r], machineRules[r], publicRules[r]) }
+func (r Rule) wording() wording {
+	return cmp.Or(accountRules[r], machineRules[r], publicRules[r], stewardRules[r])
+}
 
 // Verdict is the refusal of a change.
 type Verdict struct {

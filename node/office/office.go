@@ -10,9 +10,11 @@ import (
 	"motcua/crypto/identity"
 	"motcua/directory"
 	"motcua/directory/client"
+	"motcua/directory/steward"
 	"motcua/node/apikey"
 	"motcua/node/blob"
 	"motcua/node/bridge"
+	"motcua/node/centre"
 	"motcua/node/complaint"
 	"motcua/node/counter"
 	"motcua/node/credit"
@@ -99,6 +101,7 @@ type Office struct {
 	Ratings  Ratings
 	Answers  Answers
 
+	Centre    centre.Centre
 	Persons   persons.Register
 	Links     persons.Links
 	Liaison   liaison.Liaison
@@ -207,13 +210,15 @@ type Calls struct {
 	// Mandates and Pointers may be nil in a simulation.
 	Mandates mandate.Servers
 	Pointers reuse.Servers
+	// Steward asks for the people of the province; nil in a simulation that has none.
+	Steward func(directory.Account) steward.Tool
 }
 
 // CallsOf has a client of the directory answer all calls.
 func CallsOf(c *client.Client) Calls {
 	return Calls{
 		People: people.Servers{Logins: c, Doors: c, Own: c, Factors: c, Grants: c, Access: c, Proofs: c},
-		Tracks: c, Reports: c, Numbers: c,
+		Tracks: c, Reports: c, Numbers: c, Steward: c.AsSteward,
 		Mandates: client.Persons{Client: c}, Pointers: client.Persons{Client: c},
 	}
 }

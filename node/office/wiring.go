@@ -2,6 +2,7 @@ package office
 
 import (
 	"motcua/node/apikey"
+	"motcua/node/centre"
 	"motcua/node/counter"
 	"motcua/node/feed"
 	"motcua/node/figures"
@@ -68,6 +69,7 @@ func (o *Office) wireGround(c Config) {
 	}
 	o.Staff = people.Staff{Premises: o.Premises, Accounts: &o.Accounts, Rights: &o.Rights}
 	o.Team = team.Team{Premises: o.Premises, Ledger: &o.Ledger, Rights: &o.Rights, Staff: &o.Staff}
+	o.Centre = centre.Centre{Premises: o.Premises, As: c.Steward}
 	o.Signing.Premises = o.Premises
 	o.Keys = apikey.Keys{Premises: o.Premises, Rights: &o.Rights}
 	o.Asker = peer.Asker{Premises: o.Premises, Peers: c.Peers}

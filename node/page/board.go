@@ -29,7 +29,8 @@ type BoardSection struct {
 	Rows                   []Row
 	Heads                  []string
 	Lines                  []BoardLine
-	Narrow                 bool // the table fits a phone as it is
+	Narrow                 bool   // the table fits a phone as it is
+	Links                  []Link // what can be done here
 	Notes                  []string
 	More                   Link
 	Pages                  *Pager

@@ -40,6 +40,9 @@ const (
 
 // Frame is what surrounds every page.
 type Frame struct {
+	// Steward: who is signed in has a role of the province. StewardOnly: and none of the office.
+	Steward, StewardOnly bool
+
 	Lang text.Lang
 	Site Site
 	// Path is the address below the language with its query, "/track"; the other language is offered at the same path.

@@ -26,6 +26,9 @@ func sampleBoards(s *sampler) {
 		Tiles:    []Tile{{"3", l.T("raised.title"), "#raised", true}, {l.Hundredths(5125) + " / 66", l.T("lead.index"), "/x", false}},
 		Sections: []BoardSection{raised, parts},
 	})
+	s.addDesk("province-draft", Board{Heading: l.T("centre.draft"), Back: "/x", Sections: []BoardSection{{
+		Text: l.T("centre.no_change"), Links: []Link{{"/x", l.T("centre.act.edit")}, {"/y", l.T("centre.act.file")}},
+	}}})
 	wrong := []Problem{{"file", l.T("outage.fault.file")}}
 	s.addDesk("outage-wrong", Board{
 		Form: Form{Once: "once", Problems: wrong}, Heading: l.T("outage.title"), Back: "/x",

@@ -136,7 +136,7 @@ func (ac *Accounts) admitted(a directory.Account, staff bool, err error) (direct
 		return directory.Account{}, fmt.Errorf("%w: %w", ErrClosed, errWrong())
 	case staff != (a.Kind == directory.Staff):
 		return directory.Account{}, fmt.Errorf("%w: %w", ErrOtherDoor, errWrong())
-	case staff && len(ac.Roles(a)) == 0:
+	case staff && len(ac.Roles(a))+len(a.StewardRoles(ac.Code, ac.Today())) == 0:
 		return directory.Account{}, fmt.Errorf("%w: %w", ErrNoRole,
 			directory.Errorf("sign in", directory.Denied, "the account has no role in office %s", ac.Code))
 	}

@@ -30,6 +30,9 @@ func (ac *Accounts) NeedsFactor(a directory.Account) (from directory.Date) {
 	if a.Kind != directory.Staff || a.SecondFactor() {
 		return ""
 	}
+	if len(a.StewardRoles(ac.Code, ac.Today())) > 0 {
+		return ac.Today()
+	}
 	for _, n := range ac.policy().Needs {
 		if a.Has(ac.Code, n.Role, ac.Today()) && (from == "" || n.From < from) {
 			from = n.From

@@ -75,7 +75,7 @@ func (s *Staff) NameOf(id directory.AccountID) string {
 // OwnGrants are the roles of an account here that it may delegate.
 func (s *Staff) OwnGrants(a directory.Account) (out []directory.Grant) {
 	for _, g := range a.Grants {
-		if g.Office == s.Code && g.Role != directory.Admin &&
+		if !g.OfProvince() && g.Office == s.Code && g.Role != directory.Admin &&
 			(g.Valid.To == "" || g.Valid.To >= s.Today()) && !a.Disabled {
 			out = append(out, g)
 		}

@@ -82,6 +82,7 @@ func tables() []map[string]phrase {
 		lists,
 		teamwork,
 		outages,
+		centre,
 		oversight,
 		nation,
 		paper,

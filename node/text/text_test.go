@@ -98,6 +98,8 @@ func TestKeys(t *testing.T) {
 	made = append(made, "outage.fault.", "raised.un", "why.")
 	made = append(made, "proof.by.", "code.title.", "card.do.", "card.hint.", "card.seen.")
 	made = append(made, "result.", "signature.", "signer.", "liaison.how", "liaison.verdict")
+	made = append(made, "centre.act.", "centre.f.", "centre.h.", "centre.of.", "centre.sheet.", "centre.state.",
+		"centre.kind.", "centre.did.", "centre.annex.")
 	used := map[string]bool{}
 	err := filepath.WalkDir("..", func(path string, d fs.DirEntry, err error) error {
 		if err != nil || d.IsDir() {

@@ -73,6 +73,7 @@ func (c *call) show(p page.Page) error { return c.showAs(c.code, p) }
 func (c *call) showAs(status int, p page.Page) error {
 	f := c.framer.frame(c)
 	f.Viewer, f.Guest, f.Around = c.viewer, c.guest, c.around
+	f.Steward, f.StewardOnly = c.steward, c.stewardOnly
 	if c.atWork {
 		f.Alarms = c.framer.alarms(c, p)
 	}
@@ -180,6 +181,8 @@ type call struct {
 	signed      session.Session
 	admin, head bool
 	noCounter   bool
+	// steward tells that they have a role of the province; stewardOnly, that they have none of the office.
+	steward, stewardOnly bool
 	// atWork tells that a member of staff has passed every stage of signing in.
 	atWork bool
 	// path replaces the address offered in the other language where the request's own has no page.

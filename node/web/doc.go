@@ -61,6 +61,12 @@
 //	/desk/takings  /desk/takings/table  /desk/figures  /desk/figures/{list,table,offices}
 //	/desk/hall  /desk/hall/kiosk  /desk/hall/lines  /desk/opinions  /desk/data  /desk/data/KIND
 //
+// For the people of the province, below /desk/province:
+//
+//	/health  /history  /machines  /export  /drafts/ID  …/{check,drop,add/ACT,file,remove/CODE}
+//	/begin/ROLE  /proposals/ID  …/{approve,return}
+//	/drafts/ID/procedures/CODE  …/SHEET/ROW  …/question/ID  …/schema  /{drafts,proposals}/ID/try/CODE
+//
 // Programs ask below /oidc ([motcua/node/openid]) and /front ([motcua/node/front]).
 //
 // Below the address of a result's file, /proof is that file with its slim proof.

@@ -257,14 +257,18 @@ func (gt *gate) person(at stage, h func(*call, directory.Account) error) handler
 			return c.askWho("/desk/sign-in")
 		}
 		a, ok := gt.holds(c, s)
-		if !ok || len(gt.roles(a)) == 0 {
+		c.steward, c.stewardOnly = ok && len(a.StewardRoles(c.here, c.date())) > 0, ok && len(gt.roles(a)) == 0
+		if !ok || c.stewardOnly && !c.steward {
 			return c.askWho("/desk/sign-in")
 		}
 		c.admit(a, s)
 		if s := gt.stage(c, a); s != stageNone && s != at {
 			return c.lead(s)
 		}
-		c.admin, c.atWork = gt.rights.IsAdmin(a), at == stageNone
+		if c.stewardOnly && !openToStewards(c) {
+			return c.see(provincePath)
+		}
+		c.admin, c.atWork = gt.rights.IsAdmin(a), at == stageNone && !c.stewardOnly
 		c.head = slices.Contains(gt.roles(a), directory.Signatory)
 		c.noCounter = !slices.Contains(gt.roles(a), directory.DeskOfficer)
 		return h(c, a)

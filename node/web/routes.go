@@ -159,6 +159,7 @@ func (s *site) deskRoutes(add func(string, handler)) {
 	add("GET /desk/takings", officer(s.takings.takings))
 	add("GET /desk/takings/table", officer(s.takings.takingsTable))
 	s.oversightRoutes(add)
+	s.centre.routes(s.gate, add)
 	add("GET /desk/figures", officer(s.figures.overview))
 	add("GET /desk/figures/list", officer(s.figures.counted))
 	add("GET /desk/figures/offices", officer(s.beneath.compare))

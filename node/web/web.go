@@ -93,6 +93,7 @@ type site struct {
 	stamps    *stampPages
 
 	oversight oversightPages
+	centre    *centrePages
 
 	handOver *handOverPages
 	fees     *feePages
@@ -134,6 +135,7 @@ func newSite(o *office.Office, n Node) *site {
 	s.wireWhom(o)
 	s.wireManagement(o, n)
 	s.wireOversight(o)
+	s.centre = &centrePages{centre: &o.Centre, offices: n.Offices, made: s.made}
 	s.wireScans(o)
 	s.wireNation(o)
 	s.wireDelivery(o)

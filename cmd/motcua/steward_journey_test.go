@@ -1,0 +1,189 @@
+package main
+
+import (
+	"fmt"
+	"os"
+	"path/filepath"
+	"regexp"
+	"strings"
+	"testing"
+)
+
+const centreSlug = "trung-tam"
+
+// TestTwoPeoplePublishInABrowser is the work of the province's own people, with the accounts of the demo.
+func TestTwoPeoplePublishInABrowser(t *testing.T) {
+	if testing.Short() {
+		t.Skip("NOT TESTED in short mode: the province's pages in a browser")
+	}
+	b := newBrowser(t)
+	j := stewardJourney{&journey{t: t, demo: startProvince(t, ""), shots: true}}
+	editor, second := j.signIn(b, "bientap.tinh"), j.signIn(b, "duyet.tinh")
+	j.drafts(editor)
+	j.publishes(editor, second)
+	j.bringsFiles(editor, second)
+	j.closesAnOffice(j.signIn(b, "coquan.tinh"), second)
+	j.addsADayOff(j.signIn(b, "lich.tinh"), second)
+	j.operates(j.signIn(b, "vanhanh.tinh"))
+}
+
+type stewardJourney struct{ *journey }
+
+// signIn is a first one: nothing opens before there is a second factor, and no dossier after it.
+func (j stewardJourney) signIn(first *browser, login string) *browser {
+	b := first.person()
+	b.open(j.url(centreSlug, "/vi/desk/province"))
+	b.enters("Đăng nhập", "Tên đăng nhập", login, "Mật khẩu", j.password(login))
+	b.press("Dùng điện thoại")
+	b.enters("Hoàn tất", "Mã xác thực", j.code(strings.ReplaceAll(secretText.FindString(b.text()), " ", ""), 0))
+	b.press("Tôi đã cất các mã")
+	b.open(j.url(centreSlug, "/vi/desk/account"))
+	b.sees(login)
+	b.open(j.url(centreSlug, "/vi/desk/list"))
+	b.sees("Máy cá nhân")
+	return b
+}
+
+// enters fills in fields, given as label and value, and presses a button. Of a list it takes the option named.
+func (b *browser) enters(button string, fields ...string) {
+	b.t.Helper()
+	for i := 0; i < len(fields); i += 2 {
+		b.eval(fmt.Sprintf(`((e, v) => e.value = e.options ? [...e.options].find(o => o.text.includes(v)).value : v)(
+			document.querySelector('%s'), %q)`, b.mark("field "+fields[i], byLabel, fields[i]), fields[i+1]))
+	}
+	if b.press(button); strings.Contains(b.text(), "⟦") || strings.Contains(b.text(), "%!") {
+		b.t.Errorf("words are missing:\n%s", b.text())
+	}
+}
+
+func (j stewardJourney) drafts(b *browser) {
+	const save = "Lưu vào bản nháp"
+	b.press("Soạn bản nháp")
+	b.press("Thêm thủ tục")
+	b.enters(save, "Mã", "1.001193", "Tên", "Xác nhận nuôi chim yến", "Lĩnh vực", "Hộ tịch", "Cấp", "xã",
+		"Thời hạn giải quyết", "3", "Đơn vị thời hạn", "ngày làm việc", "Kết quả", "Giấy xác nhận",
+		"Căn cứ pháp lý", "Luật Chăn nuôi 32/2018/QH14")
+	b.sees("Mã này đã có")
+	b.enters(save, "Mã", "1.099001")
+	b.press("Thêm giấy tờ")
+	b.enters(save, "Tên", "Sơ đồ nhà yến")
+	b.press("Thêm khoản thu")
+	b.enters(save, "Tên", "Lệ phí", "Mức thu", "50.000")
+	b.press("Thêm câu hỏi")
+	b.choose("Bắt buộc trả lời")
+	b.enters(save, "Câu hỏi", "Số nhà yến", "Kiểu trả lời", "Số nguyên")
+	j.shot(b, "190-procedure-draft")
+	b.press("Khai thử như người dân")
+	b.choose("Tôi cam đoan")
+	if b.enters("Kiểm tra tờ khai", "Nội dung đề nghị", "Xin xác nhận"); strings.Contains(b.text(), "Tờ khai hợp lệ") {
+		j.t.Error("the trial takes a form without a required answer")
+	}
+	b.enters("Kiểm tra tờ khai", "Số nhà yến", "2")
+	b.sees("Tờ khai hợp lệ", "Sơ đồ nhà yến")
+	b.press("Quay lại")
+	b.press("Sửa thủ tục")
+	b.enters(save, "Thủ tục", "1.001193")
+	b.press("Sửa thông tin chung")
+	b.enters(save, "Thời hạn giải quyết", "9")
+	b.press("So với bản đang áp dụng")
+	b.sees("thêm mới", "9 ngày làm việc", "hồ sơ đang giải quyết", "Số cơ quan giải quyết")
+	j.shot(b, "191-draft")
+}
+
+func (j stewardJourney) proposes(b *browser, decree string) {
+	b.enters("Xem lại trước khi trình", "Quyết định", decree)
+	if strings.Contains(b.text(), "Tôi đã xem") {
+		b.choose("Tôi đã xem")
+	}
+	b.enters("Gửi duyệt")
+	b.sees("Đang chờ người thứ hai", "cần một người khác")
+}
+
+func (j stewardJourney) approves(b *browser, title string, sees ...string) {
+	b.press("Toàn tỉnh")
+	b.open(b.eval(fmt.Sprintf(`[...document.links].find(a => a.text.startsWith(%q)).href`, title)))
+	b.sees(sees...)
+	b.enters("Duyệt và công bố")
+	b.sees("Đã công bố")
+}
+
+func (j stewardJourney) publishes(editor, second *browser) {
+	j.proposes(editor, "Quyết định 12/QĐ-UBND")
+	second.press("Toàn tỉnh")
+	second.press("1.099001")
+	j.shot(second, "192-proposal")
+	second.press("Khai thử như người dân")
+	second.sees("Số nhà yến")
+	second.press("Quay lại")
+	second.enters("Trả lại người soạn", "Lý do", "Sai số quyết định")
+	editor.press("Toàn tỉnh")
+	editor.press("1.099001")
+	editor.sees("Sai số quyết định")
+	j.proposes(editor, "Quyết định 21/QĐ-UBND")
+	j.approves(second, "Danh mục thủ tục:", "21/QĐ-UBND")
+	second.open(j.url(centreSlug, "/en/desk/province/history"))
+	second.sees("Published", "Returned", editor.eval(`document.querySelector('.who a').firstChild.data`))
+	citizen := editor.person()
+	j.again(citizen, j.url(commune, "/vi/procedures/1.099001"), "Xác nhận nuôi chim yến")
+	citizen.sees("Sơ đồ nhà yến", "50.000", "21/QĐ-UBND")
+}
+
+func (j stewardJourney) bringsFiles(b, second *browser) {
+	b.press("Toàn tỉnh")
+	b.press("Soạn bản nháp")
+	bring := func(link, name string, edit func(string) string) {
+		b.press("Nhập từ Excel")
+		file := filepath.Join(j.t.TempDir(), name)
+		noError(j.t, os.WriteFile(file, []byte(edit(b.download(link, "Tải bản đang áp dụng để sửa"))), 0o600))
+		b.attach("Tệp", file)
+		b.enters("Lưu vào bản nháp")
+	}
+	bring("Các thủ tục", "a.xlsx", strings.Clone)
+	b.sees("chưa khác gì")
+	bring("Cấp tài khoản", "a.json", func(s string) string {
+		return regexp.MustCompile(`\d+`).ReplaceAllString(s, "77")
+	})
+	b.press("Bãi bỏ thủ tục")
+	b.enters("Lưu vào bản nháp", "Thủ tục", "1.099001")
+	j.proposes(b, "Quyết định 22/QĐ-UBND")
+	j.approves(second, "Danh mục thủ tục:", "→ 77", "bãi bỏ từ")
+}
+
+func (j stewardJourney) closesAnOffice(b, second *browser) {
+	b.press("Soạn bản nháp")
+	b.press("Điện thoại, địa chỉ")
+	b.enters("Lưu vào bản nháp", "Cơ quan", "H32.22693", "Điện thoại", "0258 000 0001")
+	b.press("Giải thể")
+	b.enters("Lưu vào bản nháp", "Cơ quan", "H32.22672", "Cơ quan tiếp quản", "H32.22693")
+	b.fill("Áp dụng từ", day(comingDay()))
+	j.proposes(b, "Nghị quyết 23/NQ-HĐND")
+	j.shot(b, "193-offices")
+	j.approves(second, "Cơ quan:", "Tài khoản cần vai trò ở nơi khác: 3", "→ 0258 000 0001")
+}
+
+func (j stewardJourney) addsADayOff(b, second *browser) {
+	b.press("Soạn bản nháp")
+	b.sees("chưa khác gì")
+	b.press("Hoán đổi")
+	b.enters("Lưu vào bản nháp", "Ngày nghỉ", day(comingDay()), "Ngày làm bù", day(comingDay().AddDays(1)))
+	b.sees("phải là thứ Bảy")
+	b.enters("Lưu vào bản nháp", "Ngày làm bù", day(comingDay().AddDays(3)))
+	j.proposes(b, "Thông báo 24/TB-UBND")
+	j.approves(second, "Lịch làm việc:", day(comingDay()), "Làm bù")
+	if b.open(j.url(centreSlug, "/vi/desk/province/health")); strings.Contains(b.text(), "H32.22693") {
+		j.t.Error("the calendar keeper sees the operator's screen")
+	}
+}
+
+func (j stewardJourney) operates(b *browser) {
+	b.sees("Tình trạng các cơ quan", "H32.22736", "Đang kết nối")
+	j.shot(b, "194-health")
+	own := newTerminal(j.t)
+	b.press("Máy cá nhân")
+	b.enters("Cho phép máy của tôi", "Khóa của máy", own.key, "Tên máy", "laptop")
+	own.says(0, "", "engineer join "+regexp.MustCompile(`motcua-servers1\.\S+`).FindString(b.text()))
+	own.says(0, "H32.22736", "province status")
+	b.press("Thu hồi")
+	b.press("Thu hồi")
+	own.says(1, "revoked", "proposal list")
+}

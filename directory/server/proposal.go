@@ -1,0 +1,178 @@
+package server
+
+import (
+	"cmp"
+	"context"
+	"encoding/json"
+	"net/http"
+	"slices"
+
+	"motcua/crypto/digest"
+	"motcua/directory"
+	"motcua/directory/cluster"
+	"motcua/directory/command"
+	"motcua/directory/state"
+	"motcua/directory/steward"
+)
+
+// stewardAdmin has the requests about proposals and stewards' machines.
+type stewardAdmin struct{ s *Server }
+
+func (h stewardAdmin) routes(mux *http.ServeMux) {
+	mux.HandleFunc("GET /proposals", answer(h.list))
+	mux.HandleFunc("POST /proposals", answer(h.propose))
+	mux.HandleFunc("GET /proposal", func(w http.ResponseWriter, r *http.Request) {
+		answer(func(ctx context.Context, _ struct{}) (steward.Case, error) {
+			return h.one(ctx, r.FormValue("id"))
+		})(w, r)
+	})
+	mux.HandleFunc("POST /proposal/approve", answer(h.approve))
+	mux.HandleFunc("POST /proposal/return", answer(h.giveBack))
+	mux.HandleFunc("GET /operations", answer(h.operations))
+	mux.HandleFunc("GET /machines", answer(h.machines))
+	mux.HandleFunc("POST /machines", answer(h.admit))
+	mux.HandleFunc("POST /machines/revoke", answer(h.revoke))
+	mux.HandleFunc("POST /offices/preview", answer(func(ctx context.Context, q OfficeRequest) (OfficeAnswer, error) {
+		q.DryRun = true
+		return h.s.changeOffices(ctx, q)
+	}))
+}
+
+func readFresh[T any](ctx context.Context, s *Server, read func(state.Reader) (T, error)) (out T, err error) {
+	err = s.consult(ctx, cluster.Linearizable, func(r state.Reader, _ uint64) (err error) {
+		out, err = read(r)
+		return err
+	})
+	return out, err
+}
+
+// list and operations answer newest first.
+func (h stewardAdmin) list(ctx context.Context, _ struct{}) ([]directory.Proposal, error) {
+	all, err := readFresh(ctx, h.s, state.Proposals)
+	slices.SortFunc(all, func(a, b directory.Proposal) int { return cmp.Compare(b.Author.At, a.Author.At) })
+	return append([]directory.Proposal{}, all...), err
+}
+
+func (h stewardAdmin) operations(ctx context.Context, _ struct{}) ([]directory.Operation, error) {
+	all, err := readFresh(ctx, h.s, state.Operations)
+	slices.Reverse(all)
+	return all, err
+}
+
+func (h stewardAdmin) one(ctx context.Context, id string) (steward.Case, error) {
+	return readFresh(ctx, h.s, func(r state.Reader) (c steward.Case, _ error) {
+		p, ok, err := state.ProposalOf(r, id)
+		if err == nil && !ok {
+			err = directory.Errorf("proposal", directory.NotFound, "none has this id: motcua proposal list names them")
+		}
+		if err != nil {
+			return c, err
+		}
+		parts, err := state.Proposed(r, id)
+		if err != nil {
+			return c, err
+		}
+		return steward.CaseOf(p, parts)
+	})
+}
+
+func (h stewardAdmin) head(ctx context.Context, id string) (directory.Proposal, error) {
+	c, err := h.one(ctx, id)
+	return c.Proposal, err
+}
+
+// propose stores an order. If it is cut off, the same order again completes the same proposal.
+func (h stewardAdmin) propose(ctx context.Context, o steward.Order) (p directory.Proposal, _ error) {
+	a, today := askerOf(ctx), directory.DateOf(h.s.cfg.Now())
+	o.Terms.Author = a.Name
+	b, err := json.Marshal(o)
+	if err != nil {
+		return p, err
+	}
+	p.ID = digest.Of(append(b, a.Account...)).String()[:12]
+	changes, err := o.Commands(p.ID)
+	if err = cmp.Or(o.Terms.Validate(), err); err != nil {
+		return p, directory.Errorf("propose", directory.Invalid, "%v", err)
+	}
+	p.Role, p.Parts = command.RoleFor(changes[0]), uint32(len(changes))
+	p.Title, p.Terms, p.Until = o.Title(), o.Terms, o.Until(today)
+	if p.Lapsed(today) {
+		return p, directory.Errorf("propose", directory.Invalid, "its day has passed: name today or a later day")
+	}
+	parts := make([]command.Inner, len(changes))
+	for i, c := range changes {
+		if parts[i], err = command.Wrap(c); err != nil {
+			return p, err
+		}
+	}
+	if err := h.check(ctx, o, changes[0]); err != nil {
+		return p, err
+	}
+	for i, part := range parts {
+		c := &command.Propose{Who: a.credential, Proposal: p, Part: uint32(i), Change: part}
+		if _, err := h.s.change(ctx, c); err != nil {
+			return p, err
+		}
+	}
+	return h.head(ctx, p.ID)
+}
+
+// check spares the second person an order that the tables would refuse.
+func (h stewardAdmin) check(ctx context.Context, o steward.Order, first command.Command) error {
+	return h.s.consult(ctx, cluster.Linearizable, func(r state.Reader, _ uint64) error {
+		return cmp.Or(state.FitsEdition(r, o.Rows()), state.Would(r, h.s.cfg.Now().UnixMilli(), first))
+	})
+}
+
+// approve puts all parts in force. If it is cut off the proposal still waits, and approving it again does the rest.
+func (h stewardAdmin) approve(ctx context.Context, q steward.Decision) (directory.Proposal, error) {
+	c, err := h.one(ctx, q.ID)
+	if err == nil && c.Parts > 1 { // or some parts would be in, and the others not
+		err = h.check(ctx, c.Order, c.Order.Rows())
+	}
+	for part := min(c.Done, c.Parts-1); err == nil && part < c.Parts; part++ {
+		_, err = h.s.change(ctx, &command.Approve{Who: askerOf(ctx).credential, ID: q.ID, Part: part})
+	}
+	if err != nil {
+		return c.Proposal, err
+	}
+	return h.head(ctx, q.ID)
+}
+
+func (h stewardAdmin) giveBack(ctx context.Context, q steward.Decision) (p directory.Proposal, _ error) {
+	c := &command.Return{Who: askerOf(ctx).credential, ID: q.ID, Reason: q.Reason}
+	if _, err := h.s.change(ctx, c); err != nil {
+		return p, err
+	}
+	return h.head(ctx, q.ID)
+}
+
+func (h stewardAdmin) machines(ctx context.Context, _ struct{}) (steward.Machines, error) {
+	all, err := readFresh(ctx, h.s, state.Machines)
+	if a := askerOf(ctx); a.Account != "" && !slices.Contains(a.Roles, directory.Operator) {
+		all = slices.DeleteFunc(all, func(m directory.Machine) bool { return m.Account != a.Account })
+	}
+	slices.SortStableFunc(all, func(a, b directory.Machine) int { return cmp.Compare(a.Login, b.Login) })
+	return steward.Machines{Machines: all, Servers: serversOf(h.s).String()}, err
+}
+
+func (h stewardAdmin) admit(ctx context.Context, q steward.MachineRequest) (out steward.Machines, _ error) {
+	a := askerOf(ctx)
+	c := &command.AdmitMachine{Who: a.credential, Key: q.Key, Account: a.Account, Label: q.Label}
+	if a.Account == "" {
+		owner, err := h.s.who(ctx, q.Who)
+		if err != nil {
+			return out, err
+		}
+		c.Account = owner.ID
+	}
+	if _, err := h.s.change(ctx, c); err != nil {
+		return out, err
+	}
+	return h.machines(ctx, struct{}{})
+}
+
+func (h stewardAdmin) revoke(ctx context.Context, q steward.MachineRequest) (struct{}, error) {
+	_, err := h.s.change(ctx, &command.RevokeMachine{Who: askerOf(ctx).credential, Key: q.Key})
+	return struct{}{}, err
+}

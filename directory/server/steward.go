@@ -1,0 +1,161 @@
+package server
+
+import (
+	"bytes"
+	"context"
+	"errors"
+	"io"
+	"net/http"
+	"slices"
+	"strings"
+	"time"
+
+	"motcua/crypto/identity"
+	"motcua/directory"
+	"motcua/directory/cluster"
+	"motcua/directory/command"
+	"motcua/directory/state"
+	"motcua/directory/steward"
+	"motcua/replication/link"
+)
+
+// rolesFor are the roles that may put a request of the admin handler. Any other is for the server's keeper.
+// What a request changes is judged once more where it is applied.
+func rolesFor(route string) []directory.Role {
+	switch route {
+	case "GET /catalogue", "GET /publications", "GET /offices", "GET /calendar", "GET /edition", "POST /tracks/open",
+		"POST /offices/preview", "GET /proposals", "GET /proposal", "POST /proposals", "POST /proposal/approve",
+		"POST /proposal/return", "GET /machines", "POST /machines", "POST /machines/revoke", "GET /operations":
+		return directory.ProvinceRoles()
+	case "GET /sought":
+		return []directory.Role{directory.Editor}
+	case "GET /status", "GET /health", "GET /lookup", "GET /relay", "GET /guardian", "POST /transfer",
+		"GET /tokens", "POST /token", "POST /void", "POST /revoke",
+		"GET /account", "GET /accounts", "GET /account/history", "GET /account/policy", "POST /account",
+		"POST /account/edit", "POST /account/grants", "POST /account/delegate", "POST /account/close",
+		"POST /account/reset", "POST /account/merge", "POST /account/factor/remove":
+		return []directory.Role{directory.Operator}
+	}
+	return nil
+}
+
+// asker is the steward behind a request of the admin handler, zero on the server's own socket. It travels in the
+// request's context, so that no handler can propose a change without it.
+type asker struct {
+	state.Steward
+	credential command.Credential
+}
+
+type askerKey struct{}
+
+func askerOf(ctx context.Context) asker {
+	a, _ := ctx.Value(askerKey{}).(asker)
+	return a
+}
+
+// attributed puts a change into the name of the steward who asks for it, if one does.
+func attributed(ctx context.Context, c command.Command) (command.Command, error) {
+	a := askerOf(ctx)
+	if a.Account == "" || c.Kind()/10 == command.KindPropose/10 {
+		return c, nil
+	}
+	inner, err := command.Wrap(c)
+	return &command.Operate{Who: a.credential, Change: inner}, err
+}
+
+// stewardDoor serves [steward.Protocol].
+type stewardDoor struct {
+	s     *Server
+	admin http.Handler
+}
+
+func (d stewardDoor) serve(ctx context.Context, from link.Caller, st *link.Stream) {
+	var call steward.Call
+	st.SetDeadline(time.Now().Add(requestTime))
+	if st.Receive(&call, steward.MaxCall) != nil {
+		return
+	}
+	st.SetStall(requestTime)
+	r, err := d.admit(ctx, from, call)
+	if err != nil {
+		st.Send(steward.Reply{Failure: asFailure(err)})
+		return
+	}
+	var body []byte
+	if st.Send(steward.Reply{}) != nil || st.Receive(&body, steward.MaxBody) != nil {
+		return
+	}
+	r.Body = io.NopCloser(bytes.NewReader(body))
+	w := &replyWriter{Reply: steward.Reply{Servers: serversOf(d.s)}}
+	d.admin.ServeHTTP(w, r)
+	d.s.log.Info("steward asked", "account", askerOf(r.Context()).Account, "op", r.Pattern, "done", w.Failure == nil)
+	st.Send(w.Reply)
+}
+
+func (d stewardDoor) admit(ctx context.Context, from link.Caller, call steward.Call) (*http.Request, error) {
+	path, _, _ := strings.Cut(call.Path, "?")
+	route := call.Method + " " + path
+	a, err := d.identify(ctx, from, call, route == "GET /status" || route == "GET /health")
+	if err != nil {
+		return nil, err
+	}
+	switch roles := rolesFor(route); {
+	case roles == nil:
+		return nil, directory.Errorf("directory", directory.Denied, "no role may do this: run it on a server itself")
+	case !slices.ContainsFunc(roles, func(r directory.Role) bool { return slices.Contains(a.Roles, r) }):
+		return nil, directory.Errorf("directory", directory.Denied,
+			"this is for the role %s, which your account does not have", roles[0])
+	}
+	return http.NewRequestWithContext(context.WithValue(ctx, askerKey{}, a), call.Method, call.Path, nil)
+}
+
+// identify asks the leader, so that a revocation holds at once. How things stand is told without a majority too.
+func (d stewardDoor) identify(ctx context.Context, from link.Caller, call steward.Call, local bool) (asker, error) {
+	a := asker{credential: command.Credential{Machine: identity.TLSID(from.TLSPoint)}}
+	if from.Peer.Name != "" {
+		actor := directory.Actor{Office: directory.OfficeCode(from.Peer.Name), Account: call.Account}
+		a.credential = command.Credential{By: command.By{Actor: actor, Proof: call.Proof}}
+	}
+	fresh := cluster.Leader
+	if local {
+		fresh = cluster.Local
+	}
+	err := d.s.consult(ctx, fresh, func(r state.Reader, _ uint64) (err error) {
+		a.Steward, err = state.StewardOf(r, d.s.cfg.Now().UnixMilli(), a.credential)
+		return err
+	})
+	if err == nil && !d.s.limits.asks.take("steward/"+string(a.Account), d.s.limits.now()) {
+		err = directory.Errorf("directory", directory.Exhausted, "you ask too often: wait a moment")
+	}
+	return a, err
+}
+
+func serversOf(s *Server) (out steward.Servers) {
+	for _, m := range s.members() {
+		out = append(out, directory.TokenServer{Addr: m.Addr, TLSID: m.TLSID()})
+	}
+	return out
+}
+
+func asFailure(err error) *directory.Error {
+	if f, ok := errors.AsType[*directory.Error](err); ok {
+		return f
+	}
+	return directory.Errorf("directory", directory.NoLeader, "this server cannot answer: %v", err)
+}
+
+// replyWriter collects what the admin handler answers. See [fail] for its errors.
+type replyWriter struct{ steward.Reply }
+
+func (*replyWriter) Header() http.Header { return http.Header{} }
+
+func (w *replyWriter) WriteHeader(status int) {
+	if status != http.StatusOK {
+		w.Failure = directory.Errorf("read request", directory.Invalid, "%s", http.StatusText(status))
+	}
+}
+
+func (w *replyWriter) Write(b []byte) (int, error) {
+	w.Body = append(w.Body, b...)
+	return len(b), nil
+}

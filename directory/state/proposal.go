@@ -1,0 +1,166 @@
+package state
+
+import (
+	"fmt"
+	"slices"
+
+	"motcua/directory"
+	"motcua/directory/command"
+	"motcua/directory/verdict"
+)
+
+func proposedKey(id string, part uint32) string { return fmt.Sprintf("proposed/%s/%06d", id, part) }
+
+// Proposals returns all proposals, in the order of their ids.
+func Proposals(r Reader) ([]directory.Proposal, error) {
+	return list[directory.Proposal](r, "proposal/")
+}
+
+// ProposalOf returns one, false if there is none.
+func ProposalOf(r Reader, id string) (directory.Proposal, bool, error) {
+	return get[directory.Proposal](r, "proposal/"+id)
+}
+
+// Proposed returns the parts of a proposal that still wait.
+func Proposed(r Reader, id string) ([]command.Inner, error) {
+	return list[command.Inner](r, "proposed/"+id+"/")
+}
+
+func propose(t *transition, c *command.Propose) error {
+	s, err := stewardOf(t, c.Who)
+	if err != nil {
+		return err
+	}
+	change, err := c.Change.Open()
+	if err != nil {
+		return err
+	}
+	p, begun, err := ProposalOf(t, c.Proposal.ID)
+	if err == nil && !begun {
+		p, err = newProposal(t, s, c.Proposal)
+	}
+	switch role := command.RoleFor(change); {
+	case err != nil:
+		return err
+	case role != p.Role || role == directory.Operator || s.require(role) != nil:
+		return verdict.StewardRole.Refuse(role)
+	case p.Author.Account != s.Account || c.Part > p.Stored || c.Part >= p.Parts:
+		return verdict.ProposalPartial.Refuse()
+	case c.Part < p.Stored:
+		return nil
+	case p.State != directory.ProposalWaits:
+		return verdict.ProposalEnded.Refuse(p.State)
+	}
+	if err := put(t, proposedKey(p.ID, c.Part), c.Change); err != nil {
+		return err
+	}
+	p.Stored++
+	return put(t, "proposal/"+p.ID, p)
+}
+
+func newProposal(t *transition, s Steward, p directory.Proposal) (directory.Proposal, error) {
+	all, err := Proposals(t)
+	waiting := slices.DeleteFunc(all, func(o directory.Proposal) bool {
+		return o.State != directory.ProposalWaits || o.Author.Account != s.Account
+	})
+	if err == nil && len(waiting) >= directory.MaxProposals {
+		err = verdict.TooManyProposals.Refuse(len(waiting))
+	}
+	return directory.Proposal{
+		ID: p.ID, Role: p.Role, Title: p.Title, Terms: p.Terms, Until: p.Until, Parts: p.Parts,
+		State: directory.ProposalWaits, Author: s.Signoff,
+	}, err
+}
+
+func proposalFor(t *transition, s Steward, id string) (directory.Proposal, error) {
+	p, ok, err := ProposalOf(t, id)
+	if err := there(ok, err, verdict.NoProposal); err != nil {
+		return p, err
+	}
+	return p, s.require(p.Role)
+}
+
+// approve applies the very bytes that were proposed, and notes that in the same entry.
+func approve(t *transition, c *command.Approve) error {
+	s, err := stewardOf(t, c.Who)
+	if err != nil {
+		return err
+	}
+	p, err := proposalFor(t, s, c.ID)
+	if err == nil {
+		err = mayApprove(t, s, p, c.Part)
+	}
+	if err != nil || c.Part < p.Done {
+		return err
+	}
+	if p.Done == 0 {
+		p.Second = s.Signoff
+	}
+	if err := enact(t, p); err != nil {
+		return err
+	}
+	t.Delete(proposedKey(p.ID, p.Done))
+	if p.Done++; p.Done == p.Parts {
+		p.State = directory.ProposalPublished
+	}
+	return put(t, "proposal/"+p.ID, p)
+}
+
+func mayApprove(t *transition, s Steward, p directory.Proposal, part uint32) error {
+	author, _, err := AccountByID(t, p.Author.Account)
+	switch {
+	case err != nil:
+		return err
+	case s.Account == author.ID:
+		return verdict.OwnProposal.Refuse()
+	case p.State == directory.ProposalReturned:
+		return verdict.ProposalEnded.Refuse(p.State)
+	case p.Stored < p.Parts || part > p.Done || part >= p.Parts:
+		return verdict.ProposalPartial.Refuse()
+	case p.Lapsed(t.today()):
+		return verdict.ProposalLapsed.Refuse(p.Until)
+	case p.Done == 0 && !slices.Contains(author.StewardRoles("", t.today()), p.Role):
+		return verdict.AuthorGone.Refuse()
+	}
+	return nil
+}
+
+// enact applies the next part. The record of a publication names both persons.
+func enact(t *transition, p directory.Proposal) error {
+	inner, _, err := get[command.Inner](t, proposedKey(p.ID, p.Done))
+	if err != nil {
+		return err
+	}
+	change, err := inner.Open()
+	if err != nil {
+		return err
+	}
+	both := p.Author.Name + " + " + p.Second.Name
+	switch c := change.(type) {
+	case *command.Publish:
+		c.Publication.Terms.Author = both
+	case *command.Withdraw:
+		c.Publication.Terms.Author = both
+	}
+	_, err = t.change(change)
+	return err
+}
+
+func returnProposal(t *transition, c *command.Return) error {
+	s, err := stewardOrKeeper(t, c.Who)
+	if err != nil {
+		return err
+	}
+	p, err := proposalFor(t, s, c.ID)
+	if err != nil || p.State == directory.ProposalReturned {
+		return err
+	}
+	if p.State != directory.ProposalWaits {
+		return verdict.ProposalEnded.Refuse(p.State)
+	}
+	for part := p.Done; part < p.Stored; part++ {
+		t.Delete(proposedKey(p.ID, part))
+	}
+	p.State, p.Second, p.Reason = directory.ProposalReturned, s.Signoff, c.Reason
+	return put(t, "proposal/"+p.ID, p)
+}

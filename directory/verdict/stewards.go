@@ -1,0 +1,44 @@
+package verdict
+
+import "motcua/directory"
+
+// The rules of stewards.
+const (
+	NoSteward        Rule = "no_steward"
+	StewardFactor    Rule = "steward_factor"
+	StewardRole      Rule = "steward_role"
+	StewardsAccount  Rule = "stewards_account"
+	StewardsOffice   Rule = "stewards_office"
+	MachineUntrusted Rule = "machine_untrusted"
+	MachineDenied    Rule = "machine_denied"
+	MachineTaken     Rule = "machine_taken"
+	NoMachine        Rule = "no_machine"
+	TooManyMachines  Rule = "too_many_machines"
+	NoProposal       Rule = "no_proposal"
+	OwnProposal      Rule = "own_proposal"
+	ProposalEnded    Rule = "proposal_ended"
+	ProposalLapsed   Rule = "proposal_lapsed"
+	ProposalPartial  Rule = "proposal_partial"
+	AuthorGone       Rule = "author_gone"
+	TooManyProposals Rule = "too_many_proposals"
+)
+
+var stewardRules = map[Rule]wording{
+	NoSteward:        {directory.Denied, "this needs a role of the province: see motcua engineer --help"},
+	StewardFactor:    {directory.Denied, "choose a password of your own and add a second factor first"},
+	StewardRole:      {directory.Denied, "this is for the role %s, which your account does not have"},
+	StewardsAccount:  {directory.Denied, "accounts with a role of the province are changed on a server itself"},
+	StewardsOffice:   {directory.Denied, "people of the province sign in at %s: issue its token on a server itself"},
+	MachineUntrusted: {directory.Denied, "this machine is not admitted, is revoked, or its year is over"},
+	MachineDenied:    {directory.Denied, "a machine is admitted by its owner on the pages, or on a server itself"},
+	MachineTaken:     {directory.Conflict, "this key is revoked or somebody else's: make another in an empty folder"},
+	NoMachine:        {directory.NotFound, "no machine has this key: motcua engineer list names them"},
+	TooManyMachines:  {directory.Exhausted, "the account has %s machines: revoke one first"},
+	NoProposal:       {directory.NotFound, "no such proposal: motcua proposal list names them"},
+	OwnProposal:      {directory.Denied, "you have proposed this: a second person must approve it"},
+	ProposalEnded:    {directory.Conflict, "the proposal is %s already"},
+	ProposalLapsed:   {directory.Conflict, "it had to be approved by %s: return it, to be proposed for a later day"},
+	ProposalPartial:  {directory.Conflict, "the proposal has not come whole: return it, to be proposed again"},
+	AuthorGone:       {directory.Conflict, "its author does not have the role any more: return it"},
+	TooManyProposals: {directory.Exhausted, "%s of your proposals wait: have one approved or take one back first"},
+}

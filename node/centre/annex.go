@@ -1,0 +1,129 @@
+package centre
+
+import (
+	"cmp"
+	"fmt"
+	"path/filepath"
+	"slices"
+	"strings"
+
+	"motcua/directory"
+	"motcua/directory/catalogue"
+	"motcua/directory/catalogue/sheet"
+	"motcua/directory/course"
+	"motcua/directory/search"
+	"motcua/directory/tariff"
+	"motcua/node/bridge"
+	"motcua/node/colleague"
+	"motcua/node/complaint"
+	"motcua/node/counter"
+	"motcua/node/formset"
+	"motcua/node/front"
+	"motcua/node/guide"
+	"motcua/node/liaison"
+	"motcua/node/paperkind"
+	"motcua/node/report"
+	"motcua/node/stall"
+)
+
+// AnnexKind is what editors know of the annexes of one name.
+type AnnexKind struct {
+	Name string
+	// Dated is set where earlier days keep the annex that they had. Any other annex holds as soon as it is published,
+	// and takes the room of the one before in editions.
+	Dated bool
+	// builtin returns the body that holds while none is published.
+	builtin func() []byte
+	lint    func(body []byte, t catalogue.Tables) []catalogue.Finding
+}
+
+// AnnexKinds are all there are.
+func AnnexKinds() []AnnexKind {
+	return []AnnexKind{
+		{Name: tariff.Annex, Dated: true, builtin: tariff.Builtin, lint: catalogue.LintTariffs},
+		{Name: course.Annex, Dated: true, builtin: course.Builtin, lint: liaison.LintCourses},
+		{Name: formset.AnnexName, Dated: true, builtin: formset.Builtin, lint: formset.Lint},
+		{Name: counter.ChannelsAnnex, Dated: true, builtin: counter.BuiltinChannels, lint: counter.LintChannels},
+		{Name: complaint.Annex, Dated: true, builtin: complaint.Builtin, lint: complaint.Lint},
+		{Name: report.Annex, Dated: true, builtin: report.Builtin, lint: report.Lint},
+		{Name: stall.Annex, Dated: true, builtin: stall.Builtin, lint: stall.Lint},
+		{Name: directory.StaffingAnnex, Dated: true, builtin: directory.BuiltinStaffing, lint: colleague.Lint},
+		{Name: bridge.Annex, Dated: true, builtin: bridge.Builtin, lint: bridge.Lint},
+		{Name: guide.Annex, builtin: guide.Builtin, lint: guide.Lint},
+		{Name: paperkind.Annex, Dated: true, builtin: paperkind.Builtin, lint: paperkind.Lint},
+		{Name: search.Annex, builtin: search.Builtin, lint: search.Lint},
+		{Name: front.Annex, builtin: front.Builtin, lint: front.Lint},
+	}
+}
+
+// AnnexNames lists their names.
+func AnnexNames() string {
+	var names []string
+	for _, k := range AnnexKinds() {
+		names = append(names, k.Name)
+	}
+	return strings.Join(names, ", ")
+}
+
+// AnnexKindOf finds one by its name.
+func AnnexKindOf(name string) (AnnexKind, error) {
+	for _, k := range AnnexKinds() {
+		if k.Name == name {
+			return k, nil
+		}
+	}
+	return AnnexKind{}, fmt.Errorf("no annex is named %q; there are: %s", name, AnnexNames())
+}
+
+// BodyOn returns the body that holds on a date.
+func (k AnnexKind) BodyOn(t catalogue.Tables, on directory.Date) []byte {
+	if a, ok := directory.AnnexOn(t.Annexes, k.Name, on); ok {
+		return a.Body
+	}
+	return k.builtin()
+}
+
+// AnnexFile is an annex as an editor has written it.
+type AnnexFile struct {
+	directory.Annex
+	Kind AnnexKind
+	Path string
+	rows map[string]catalogue.Place // of a workbook, by the path of a finding
+}
+
+// AnnexFindings lints each file as if all were published.
+func AnnexFindings(files []AnnexFile, t catalogue.Tables) (found []catalogue.Finding) {
+	t.Annexes = slices.Clone(t.Annexes)
+	for _, f := range files {
+		t.Annexes = append(t.Annexes, f.Annex)
+	}
+	for _, f := range files {
+		t.On = f.From
+		for _, x := range f.Kind.lint(f.Body, t) {
+			x.Place = cmp.Or(f.rows[x.Path], x.Place)
+			x.Place.File = filepath.Base(f.Path)
+			found = append(found, x)
+		}
+	}
+	return found
+}
+
+// ReadAnnex reads the bytes of an annex, JSON or a workbook of tariffs.
+func ReadAnnex(path string, b []byte) (f AnnexFile, err error) {
+	if sheet.HasTariffs(b) {
+		if b, f.rows, err = sheet.ReadTariffs(path, b); err != nil {
+			return f, err
+		}
+	}
+	if !catalogue.IsAnnex(b) {
+		return f, fmt.Errorf("%s is no annex: give annexes and files of procedures in separate commands", path)
+	}
+	f.Path = path
+	if f.Annex, err = catalogue.ReadAnnex(b); err == nil {
+		f.Kind, err = AnnexKindOf(f.Name)
+	}
+	if err != nil {
+		return f, fmt.Errorf("%s: %w", path, err)
+	}
+	return f, nil
+}

@@ -1,0 +1,224 @@
+package centre
+
+import (
+	"cmp"
+	"context"
+	"fmt"
+	"reflect"
+	"slices"
+	"time"
+
+	"motcua/directory"
+	"motcua/directory/catalogue"
+	"motcua/directory/catalogue/sheet"
+	"motcua/directory/command"
+	"motcua/directory/holiday"
+	"motcua/directory/steward"
+	"motcua/node/form"
+)
+
+// Draft is a change that one steward prepares. Its role says which parts it has.
+type Draft struct {
+	Head      `json:"-"`
+	Terms     directory.Terms     `json:"terms"`
+	Catalogue catalogue.Catalogue `json:"catalogue"`
+	// Warnings are what the reading of files has mended or passed over.
+	Warnings []catalogue.Finding   `json:"warnings,omitempty"`
+	Ended    []string              `json:"ended,omitempty"` // codes of procedures to withdraw
+	Annexes  []directory.Annex     `json:"annexes,omitempty"`
+	Offices  command.ChangeOffices `json:"offices"`
+	Calendar *directory.Calendar   `json:"calendar,omitempty"`
+}
+
+// Findings are the errors for which a file or a form was not taken into a draft.
+type Findings []catalogue.Finding
+
+func (f Findings) Error() string {
+	return fmt.Sprintf("%d errors, such as: %s", len(f), f[0].Words("en"))
+}
+
+func ofSeverity(all []catalogue.Finding, s catalogue.Severity) []catalogue.Finding {
+	return slices.DeleteFunc(slices.Clone(all), func(f catalogue.Finding) bool { return f.Code.Severity() != s })
+}
+
+func errorsAmong(all []catalogue.Finding) error {
+	if errs := ofSeverity(all, catalogue.Error); len(errs) > 0 {
+		return Findings(errs)
+	}
+	return nil
+}
+
+// Entry is the procedure of a code in the draft, nil for none.
+func (d *Draft) Entry(code string) *catalogue.Entry {
+	if i := slices.IndexFunc(d.Catalogue.Entries, func(e catalogue.Entry) bool { return e.Code == code }); i >= 0 {
+		return &d.Catalogue.Entries[i]
+	}
+	return nil
+}
+
+// Put takes a procedure in, in place of all that the draft says about its code.
+func (d *Draft) Put(e catalogue.Entry) {
+	d.Remove(e.Code)
+	d.Catalogue.Entries = append(d.Catalogue.Entries, e)
+}
+
+// Remove takes out all that is said about a procedure, an annex, an office or a level.
+func (d *Draft) Remove(code string) {
+	c, o := &d.Catalogue, &d.Offices
+	c.Entries = slices.DeleteFunc(c.Entries, func(e catalogue.Entry) bool { return e.Code == code })
+	d.Warnings = slices.DeleteFunc(d.Warnings, func(f catalogue.Finding) bool { return f.Procedure == code })
+	d.Ended = slices.DeleteFunc(d.Ended, func(s string) bool { return s == code })
+	d.Annexes = slices.DeleteFunc(d.Annexes, func(a directory.Annex) bool { return a.Name == code })
+	o.Offices = slices.DeleteFunc(o.Offices, func(x command.OfficeChange) bool { return string(x.Office) == code })
+	o.Levels = slices.DeleteFunc(o.Levels, func(x command.LevelChange) bool { return string(x.Level.ID) == code })
+	if len(o.Offices)+len(o.Levels) == 0 {
+		o.To = ""
+	}
+}
+
+// AddFile takes in an annex, or the procedures of a file that differ from those in force. A file with errors is
+// refused whole, with [Findings].
+func (d *Draft) AddFile(name string, b []byte, t catalogue.Tables) error {
+	if catalogue.IsAnnex(b) || sheet.HasTariffs(b) {
+		return d.addAnnex(name, b, t)
+	}
+	t = t.With(d.Catalogue)
+	m := catalogue.NewMap(t)
+	c, err := ReadCatalogue(name, b, m, func(int) {})
+	if err != nil {
+		return err
+	}
+	c.Fields = append(c.Fields, m.Fresh()...)
+	found := catalogue.Lint(c, t, form.Lint, nil)
+	if err := errorsAmong(found); err != nil {
+		return err
+	}
+	plan := catalogue.PlanOf(c, t, nil, d.Terms.From, "")
+	if _, err := OrderOf(plan, nil, d.Terms); err != nil {
+		return err
+	}
+	d.Catalogue.Fields = append(d.Catalogue.Fields, plan.Fields...)
+	for _, e := range c.Entries {
+		d.Remove(e.Code)
+		if slices.ContainsFunc(plan.Changes, func(x catalogue.Change) bool { return x.Code == e.Code }) {
+			d.Put(e)
+		}
+	}
+	for _, f := range ofSeverity(found, catalogue.Warning) {
+		if f.Procedure == "" || d.Entry(f.Procedure) != nil {
+			d.Warnings = append(d.Warnings, f)
+		}
+	}
+	return nil
+}
+
+func (d *Draft) addAnnex(name string, b []byte, t catalogue.Tables) error {
+	f, err := ReadAnnex(name, b)
+	if err != nil {
+		return err
+	}
+	d.Remove(f.Name)
+	d.Annexes = append(d.Annexes, f.Annex)
+	for _, e := range d.Catalogue.Entries {
+		t.Procedures = append(slices.Clip(t.Procedures), e.Procedure)
+	}
+	f.From = max(f.From, d.Terms.From, t.On)
+	return errorsAmong(AnnexFindings([]AnnexFile{f}, t))
+}
+
+// Prepared is a draft as it would be proposed at this moment.
+type Prepared struct {
+	Order steward.Order
+	Review
+}
+
+// Doubtful tells whether there is something that a person must say they have looked at.
+func (r Review) Doubtful() bool {
+	return r.Plan.Undoing() > 0 || catalogue.Count(r.Findings, catalogue.Check) > 0 ||
+		r.Offices != nil && r.Offices.Preview.Blocked()
+}
+
+// Prepare numbers and dates what the draft changes, and examines that.
+func (d *Draft) Prepare(ctx context.Context, t steward.Tool, now time.Time) (p Prepared, err error) {
+	var plan catalogue.Plan
+	p.Order.Terms = d.Terms
+	p.Order.Terms.Decision = cmp.Or(d.Terms.Decision, "…") // a draft is looked at before its decree is signed
+	switch {
+	case d.Role == directory.Editor:
+		p.Order, plan, err = d.catalogueOrder(ctx, t, p.Order.Terms, directory.DateOf(now))
+	case d.Calendar != nil:
+		p.Order.Calendar, err = d.decidedCalendar(ctx, t)
+	case len(d.Offices.Offices)+len(d.Offices.Levels) > 0:
+		p.Order.Offices = new(d.Offices)
+		p.Order.Offices.On, p.Order.Offices.Decision = d.Terms.From, p.Order.Terms.Decision
+	}
+	if err != nil {
+		return p, err
+	}
+	p.Order.Once = fmt.Sprint(d.ID, "/", d.Revision)
+	p.Review, err = Examine(ctx, t, p.Order, now)
+	copy(p.Plan.Changes, plan.Changes) // these also know from which version they were edited
+	p.Findings = append(p.Findings, d.Warnings...)
+	for _, e := range d.Catalogue.Entries {
+		for _, m := range e.Check {
+			mark := catalogue.Finding{Code: catalogue.ToCheck, Procedure: e.Code, Args: []string{string(m)}}
+			p.Findings = append(p.Findings, mark)
+		}
+	}
+	return p, err
+}
+
+func (d *Draft) catalogueOrder(
+	ctx context.Context, tool steward.Tool, terms directory.Terms, today directory.Date,
+) (o steward.Order, plan catalogue.Plan, _ error) {
+	t, nodes, err := Tables(ctx, tool, today)
+	if err != nil {
+		return o, plan, err
+	}
+	terms.From = max(terms.From, today)
+	plan = catalogue.PlanOf(d.Catalogue, t, nodes, terms.From, terms.Decision)
+	plan.Fields = slices.DeleteFunc(plan.Fields, func(f directory.Field) bool {
+		return !slices.ContainsFunc(d.Catalogue.Entries, func(e catalogue.Entry) bool { return e.Field == f.ID })
+	})
+	plan.Missing = slices.DeleteFunc(plan.Missing, func(c catalogue.Change) bool {
+		return !slices.Contains(d.Ended, c.Code)
+	})
+	ended := plan.Whole(terms.From, terms.Decision)
+	o, err = OrderOf(plan, ended, terms)
+	for _, a := range d.Annexes {
+		a.From = max(a.From, terms.From)
+		if kind, _ := AnnexKindOf(a.Name); !kind.Dated {
+			a.From = ""
+		}
+		o.Annexes = append(o.Annexes, a)
+	}
+	return o, plan, err
+}
+
+// decidedCalendar notes the decree behind each year that differs. It is nil where none does.
+func (d *Draft) decidedCalendar(ctx context.Context, t steward.Tool) (changed *directory.Calendar, _ error) {
+	var old directory.Calendar
+	if err := t.Get(ctx, "/calendar", &old); err != nil {
+		return nil, err
+	}
+	next, before := *d.Calendar, holiday.Complete(old).Years
+	next.Years = slices.Clone(next.Years)
+	for i, y := range next.Years {
+		if !slices.ContainsFunc(before, func(o directory.CalendarYear) bool { return reflect.DeepEqual(o, y) }) {
+			decide(&next.Years[i], d.Terms.Decision)
+			changed = &next
+		}
+	}
+	return changed, nil
+}
+
+func (d *Draft) title() string {
+	o := steward.Order{Annexes: d.Annexes, Offices: &d.Offices, Calendar: d.Calendar}
+	for _, e := range d.Catalogue.Entries {
+		o.Procedures = append(o.Procedures, e.Procedure)
+	}
+	for _, code := range d.Ended {
+		o.Withdrawals = append(o.Withdrawals, directory.Withdrawal{Code: code})
+	}
+	return o.Title()
+}

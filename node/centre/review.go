@@ -1,0 +1,156 @@
+package centre
+
+import (
+	"cmp"
+	"context"
+	"errors"
+	"path/filepath"
+	"slices"
+	"strings"
+	"time"
+
+	"motcua/directory"
+	"motcua/directory/catalogue"
+	"motcua/directory/catalogue/sheet"
+	"motcua/directory/server"
+	"motcua/directory/state"
+	"motcua/directory/steward"
+	"motcua/node/dossier"
+	"motcua/node/form"
+)
+
+// Tables reads what is published, and which offices have a node.
+func Tables(ctx context.Context, t steward.Tool, on directory.Date) (catalogue.Tables, []directory.OfficeCode, error) {
+	var c server.Catalogue
+	err := t.Get(ctx, "/catalogue", &c)
+	return catalogue.Tables{
+		Levels: c.Levels, Offices: c.Offices, Fields: c.Fields, Procedures: c.Procedures, Withdrawn: c.Withdrawn,
+		Annexes: c.Annexes, Open: c.Open, On: on,
+	}, c.Nodes, err
+}
+
+// ReadCatalogue reads procedures from a workbook, CSV or JSON.
+func ReadCatalogue(name string, b []byte, m *catalogue.Map, progress func(int)) (c catalogue.Catalogue, err error) {
+	var book catalogue.Book
+	switch {
+	case sheet.Workbook(b):
+		book, err = sheet.ReadXLSX(name, b)
+	case strings.EqualFold(filepath.Ext(name), ".csv"):
+		book, err = sheet.ReadCSV(name, b)
+	default:
+		return catalogue.Read(name, b, m, progress)
+	}
+	if err != nil {
+		return c, err
+	}
+	return catalogue.ReadBook(name, book, m, progress)
+}
+
+// EndedStates are those of dossiers that no office works on any more, or that only wait to be handed over.
+func EndedStates() []string {
+	return []string{
+		string(dossier.StatusReturned), string(dossier.StatusRefused), string(dossier.StatusDone),
+		string(dossier.StatusStopped),
+	}
+}
+
+// Running counts the dossiers of an office whose clock runs; for "" those of all.
+func Running(ctx context.Context, t steward.Tool, root directory.OfficeCode) (open []state.OpenTracks, err error) {
+	idle := append(EndedStates(), string(dossier.StatusSupplement))
+	err = t.Post(ctx, "/tracks/open", server.TracksRequest{Ended: idle, Root: root}, &open)
+	return open, err
+}
+
+// OrderOf is the order that carries out a plan.
+func OrderOf(p catalogue.Plan, ended []directory.Withdrawal, terms directory.Terms) (steward.Order, error) {
+	if len(p.Levels)+len(p.Offices) > 0 {
+		return steward.Order{}, errors.New("the file changes levels or offices, which the registrar does: remove them")
+	}
+	return steward.Order{Terms: terms, Fields: p.Fields, Procedures: p.Procedures(), Withdrawals: ended}, nil
+}
+
+// Review is what an order changes, and whom it affects.
+type Review struct {
+	Plan     catalogue.Plan          `json:"-"`
+	Annexes  []catalogue.AnnexChange `json:"annexes,omitempty"`
+	Findings []catalogue.Finding     `json:"-"`
+	Offices  *server.OfficeAnswer    `json:"offices,omitempty"`
+	Calendar *CalendarPreview        `json:"calendar,omitempty"`
+	// Stale tells that somebody has published the same thing since the order was made.
+	Stale bool `json:"stale"`
+	// Refusal is why the directory would not take the order.
+	Refusal string `json:"refusal,omitempty"`
+
+	// What it was compared with.
+	Tables  catalogue.Tables   `json:"-"`
+	InForce directory.Calendar `json:"-"`
+}
+
+// Sound tells whether the order can be published.
+func (r Review) Sound() bool {
+	return !r.Stale && r.Refusal == "" && catalogue.Count(r.Findings, catalogue.Error) == 0
+}
+
+// Examine compares an order with what is in force.
+func Examine(ctx context.Context, t steward.Tool, o steward.Order, now time.Time) (r Review, err error) {
+	switch {
+	case o.Empty():
+	case o.Offices != nil:
+		q := server.OfficeRequest{ChangeOffices: *o.Offices, Ended: EndedStates()}
+		err = t.Post(ctx, "/offices/preview", q, &r.Offices)
+		refusals := []directory.Code{directory.Invalid, directory.Conflict, directory.NotFound}
+		if f, ok := errors.AsType[*directory.Error](err); ok && slices.Contains(refusals, f.Code) {
+			r.Refusal, err = f.Message, nil
+		}
+	case o.Calendar != nil:
+		err = r.calendar(ctx, t, *o.Calendar, now)
+	default:
+		err = r.catalogue(ctx, t, o, directory.DateOf(now))
+	}
+	return r, err
+}
+
+func (r *Review) calendar(ctx context.Context, t steward.Tool, draft directory.Calendar, now time.Time) error {
+	if err := t.Get(ctx, "/calendar", &r.InForce); err != nil {
+		return err
+	}
+	open, err := Running(ctx, t, "")
+	if err != nil {
+		return err
+	}
+	p, err := PreviewCalendar(r.InForce, draft, open, now)
+	r.Calendar, r.Stale = &p, draft.Version != r.InForce.Version+1
+	return err
+}
+
+func (r *Review) catalogue(ctx context.Context, tool steward.Tool, o steward.Order, today directory.Date) error {
+	t, nodes, err := Tables(ctx, tool, today)
+	if err != nil {
+		return err
+	}
+	c := catalogue.Catalogue{Fields: o.Fields}
+	for _, p := range o.Procedures {
+		c.Entries = append(c.Entries, catalogue.Entry{Procedure: p})
+	}
+	r.Tables, r.Findings = t.With(c), catalogue.Lint(c, t, form.Lint, nil)
+	r.Plan, r.Stale = catalogue.PlanOfVersions(o.Procedures, o.Withdrawals, r.Tables, nodes)
+	r.Plan.Fields = o.Fields
+	var files []AnnexFile
+	for _, a := range o.Annexes {
+		kind, err := AnnexKindOf(a.Name)
+		if err != nil {
+			r.Refusal = err.Error()
+			return nil
+		}
+		a.From = cmp.Or(a.From, today)
+		changes, err := catalogue.DiffAnnex(kind.BodyOn(t, a.From), a)
+		if err != nil {
+			return err
+		}
+		r.Annexes, files = append(r.Annexes, changes...), append(files, AnnexFile{Annex: a, Kind: kind, Path: a.Name})
+	}
+	t = r.Tables
+	t.Procedures = slices.Concat(t.Procedures, o.Procedures)
+	r.Findings = append(r.Findings, AnnexFindings(files, t)...)
+	return nil
+}

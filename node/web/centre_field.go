@@ -1,0 +1,77 @@
+package web
+
+import (
+	"net/url"
+	"slices"
+	"strings"
+
+	"motcua/directory"
+	"motcua/directory/input"
+	"motcua/node/page"
+)
+
+// optionLists are the options of fields, by the fields' names.
+type optionLists map[string][]page.Option
+
+// fields makes the fields of a form from their names. A name that ends in "?" is optional.
+func (s stewardCall) fields(names string, v url.Values, lists optionLists) (out []page.Field) {
+	for name := range strings.FieldsSeq(names) {
+		name, optional := strings.CutSuffix(name, "?")
+		f := page.Field{
+			Name: name, Label: s.l.T("centre.f." + name), Kind: page.TextField, Value: multiline(v, name),
+			Optional: optional,
+		}
+		f.Hint, _ = s.l.Message("centre.h." + name) // most have none
+		switch name {
+		case "from", "day", "worked", "decided", "later":
+			f.Kind, f.Width, f.Hint = page.DateField, "m", strings.TrimSpace(f.Hint+" "+s.l.T("date.hint"))
+		case "subjects", "legal", "conditions", "conditions_en", "synonyms", "options", "schema", "note", "note_en":
+			f.Kind = page.AreaField
+		case "remove", "must", "final", "looked":
+			f.Kind = page.CheckField
+		case "limit", "originals", "copies", "days", "acknowledge", "amount", "order", "year", "rank", "code":
+			f.Width = "m"
+		case "decision", "reason":
+			f.MaxBytes = directory.MaxDecision
+		case "label":
+			f.MaxBytes = directory.MaxFactorLabel
+		}
+		for _, o := range lists[name] {
+			o.Chosen = o.Value == f.Value
+			f.Kind, f.Options = page.SelectField, append(f.Options, o)
+		}
+		out = append(out, f)
+	}
+	return out
+}
+
+// checkFields finds what is missing, too long, no date, or none of the options.
+func (s stewardCall) checkFields(fields []page.Field) error {
+	var faults formFaults
+	for _, f := range fields {
+		_, isDate := input.Date(f.Value)
+		chosen := slices.ContainsFunc(f.Options, func(o page.Option) bool { return o.Chosen })
+		switch {
+		case f.Value == "" && f.Optional:
+		case f.Value == "" || f.Kind == page.SelectField && !chosen:
+			faults = append(faults, page.Problem{Field: f.Name, Text: s.l.T("centre.missing", f.Label)})
+		case f.Kind == page.DateField && !isDate:
+			faults = append(faults, page.Problem{Field: f.Name, Text: s.l.T("centre.no_date", f.Label)})
+		default:
+			faults = append(faults, page.Overlong(s.l, f)...)
+		}
+	}
+	if faults == nil {
+		return nil
+	}
+	return faults
+}
+
+func checkedDate(v url.Values, name string) directory.Date {
+	d, _ := input.Date(v.Get(name))
+	return directory.Date(d)
+}
+
+func typedPair(v url.Values, name string) directory.Text {
+	return directory.Text{VI: typed(v, name), EN: typed(v, name+"_en")}
+}

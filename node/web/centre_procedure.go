@@ -1,0 +1,323 @@
+package web
+
+import (
+	"bytes"
+	"cmp"
+	"encoding/json"
+	"maps"
+	"net/url"
+	"slices"
+	"strconv"
+	"strings"
+
+	"motcua/directory"
+	editing "motcua/directory/catalogue"
+	"motcua/directory/input"
+	"motcua/node/centre"
+	"motcua/node/form"
+	"motcua/node/page"
+)
+
+// newItem stands in an address for a procedure or question that is not there yet.
+const newItem = "-"
+
+// entryCall is a request about one procedure of a draft.
+type entryCall struct {
+	draftCall
+	entry *editing.Entry
+	below string // its path below the draft
+}
+
+func withEntry(serve func(entryCall) error) func(draftCall) error {
+	return func(d draftCall) error {
+		code := d.r.PathValue("procedure")
+		if e := d.draft.Entry(code); e != nil {
+			return serve(entryCall{d, e, "/procedures/" + code})
+		}
+		if code != newItem || d.r.PathValue("sheet") != string(editing.Procedures) {
+			return errNotFound
+		}
+		return serve(entryCall{draftCall: d, entry: &editing.Entry{Procedure: directory.Procedure{
+			Subjects: []string{"citizen"}, Version: 1,
+		}}})
+	}
+}
+
+func (e entryCall) heading(key string) page.Board {
+	over := strings.TrimSpace(e.entry.Code + " " + e.in(e.entry.Name))
+	return page.Board{Over: over, Heading: e.l.T(key), Back: e.url(e.at + e.below)}
+}
+
+// sheetFields are the columns that the form of a row asks for.
+func sheetFields(kind editing.SheetKind) string {
+	return map[editing.SheetKind]string{
+		editing.Procedures: "name name_en? field level office? limit unit subjects result result_en? conditions? " +
+			"conditions_en? legal synonyms?",
+		editing.Requirements: "name name_en? originals copies required note? note_en?",
+		editing.Steps:        "name name_en? kind level? office? days? acknowledge?",
+		editing.Fees:         "name name_en? amount? by_rule? note? note_en?",
+	}[kind]
+}
+
+// procedureSections show a procedure whole. With an address its parts lead to their forms.
+func procedureSections(s stewardCall, p directory.Procedure, t editing.Tables, at string) (out []page.BoardSection) {
+	sheets := centre.SheetsOf(p, t)
+	for _, kind := range []editing.SheetKind{editing.Procedures, editing.Requirements, editing.Fees, editing.Steps} {
+		name := "centre.sheet." + string(kind)
+		section := page.BoardSection{Title: s.l.T(name), Heads: s.heads("centre.f.name", "centre.details")}
+		link := func(row int) string {
+			if at == "" {
+				return ""
+			}
+			return s.url(at + "/" + string(kind) + "/" + strconv.Itoa(row))
+		}
+		for i, cells := range sheets[kind] {
+			var details []string
+			for _, f := range s.fields(sheetFields(kind), nil, nil) {
+				value := strings.ReplaceAll(cells[f.Name], "\n", "; ")
+				if value != "" && kind == editing.Procedures {
+					section.Rows = append(section.Rows, page.Row{Label: f.Label, Value: value})
+				} else if value != "" && f.Name != "name" {
+					details = append(details, f.Label+": "+value)
+				}
+			}
+			if kind != editing.Procedures {
+				section.Lines = append(section.Lines, lineOfCells(page.BoardCell{Text: cells["name"], URL: link(i)},
+					page.BoardCell{Text: strings.Join(details, " · ")}))
+			}
+		}
+		if section.More = (page.Link{Label: s.l.T(name + "_do"), URL: link(len(section.Lines))}); section.Rows == nil {
+			section.Empty = s.l.T("centre.none")
+		}
+		out = append(out, section)
+	}
+	return out
+}
+
+func (e entryCall) parts() error {
+	t, err := e.tables()
+	if err != nil {
+		return err
+	}
+	at := e.at + e.below
+	questions := page.BoardSection{
+		Title: e.l.T("centre.form"), Heads: e.heads("centre.f.question", "centre.details"),
+		Links: []page.Link{
+			e.link("centre.add_question", at+"/question/"+newItem), e.link("centre.f.schema", at+"/schema"),
+			e.link("centre.try", e.at+"/try/"+e.entry.Code),
+		},
+	}
+	if f, err := form.Compile(e.entry.Form); err == nil { // else the draft names the fault
+		for _, q := range f.Fields() {
+			label, must := page.BoardCell{Text: e.in(q.Label), URL: e.url(at + "/question/" + q.ID)}, page.BoardCell{}
+			if q.Required {
+				must.Text = e.l.T("centre.f.must")
+			}
+			questions.Lines = append(questions.Lines, lineOfCells(label, must))
+		}
+	}
+	return e.board(page.Board{
+		Over: e.l.T("centre.draft"), Heading: e.entry.Code + " " + e.in(e.entry.Name), Back: e.url(e.at),
+		Terms: []page.View{{Label: e.l.T("centre.compare"), URL: e.url(e.at)}},
+		Sections: append(procedureSections(e.stewardCall, e.entry.Procedure, t.With(e.draft.Catalogue), at),
+			questions),
+	}, "catalogue export", nil)
+}
+
+// row is the form of one row of the procedure's workbook. The row after the last is one to be added.
+func (e entryCall) row() error {
+	t, err := e.tables()
+	if err != nil {
+		return err
+	}
+	t = t.With(e.draft.Catalogue)
+	kind, sheets := editing.SheetKind(e.r.PathValue("sheet")), centre.SheetsOf(e.entry.Procedure, t)
+	f := draftForm{Board: e.heading("centre.sheet." + string(kind)), names: sheetFields(kind), exact: true}
+	n, err := strconv.Atoi(e.r.PathValue("row"))
+	if err != nil || f.names == "" || n < 0 || n > len(sheets[kind]) || kind == editing.Procedures && n > 0 {
+		return errNotFound
+	}
+	cells := centre.Cells{"order": strconv.Itoa(n + 1), "originals": "1", "copies": "0", "required": "Có"}
+	if kind != editing.Procedures {
+		f.names += " order"
+	} else if e.entry.Code == "" {
+		f.names = "code " + f.names
+	}
+	if n < len(sheets[kind]) {
+		cells = sheets[kind][n]
+		if sheets[kind] = slices.Delete(sheets[kind], n, n+1); kind != editing.Procedures {
+			f.names += " remove?"
+		}
+	} else if kind == editing.Steps {
+		cells["order"] = strconv.Itoa(n) // before the return of the result
+	}
+	f.values, f.lists = rowValues(kind, cells, t)
+	f.apply = func(v url.Values) (string, error) {
+		for _, field := range e.fields(f.names, v, nil) {
+			if was := input.Text(cells[field.Name]); field.Value != was &&
+				field.Value != strings.ReplaceAll(was, "\n", "") {
+				cells[field.Name] = field.Value // what was left alone keeps its bytes
+			}
+		}
+		return e.putRow(sheets, kind, cells, t)
+	}
+	return e.ask(f)
+}
+
+func rowValues(kind editing.SheetKind, cells centre.Cells, t editing.Tables) (url.Values, optionLists) {
+	v, lists, all := url.Values{}, optionLists{}, editing.Lists(t)
+	for _, c := range editing.Columns(kind) {
+		v.Set(c.ID, cells[c.ID])
+		i := slices.IndexFunc(all, func(l editing.List) bool { return l.Name == c.List })
+		if i < 0 {
+			continue
+		}
+		values := all[i].Values
+		if has := cells[c.ID]; has != "" && !slices.Contains(values, has) {
+			values = append([]string{has}, values...)
+		}
+		for _, value := range values {
+			lists[c.ID] = append(lists[c.ID], page.Option{Value: value, Label: value})
+		}
+	}
+	return v, lists
+}
+
+// place reads where among n others something is to stand, from 0.
+func (e entryCall) place(typed string, n int) (int, error) {
+	i, err := strconv.Atoi(typed)
+	if err != nil || i < 1 || i > n+1 {
+		return 0, e.fault("order", "centre.range", 1, n+1)
+	}
+	return i - 1, nil
+}
+
+func (e entryCall) putRow(
+	s centre.Sheets, kind editing.SheetKind, cells centre.Cells, t editing.Tables,
+) (string, error) {
+	place, err := e.place(cmp.Or(cells["order"], "1"), len(s[kind]))
+	if err != nil {
+		return "", err
+	}
+	if cells["remove"] == "" {
+		cells = maps.Clone(cells)
+		if cells["currency"] = ""; cells["amount"] != "" {
+			cells["currency"] = "VND"
+		}
+		s[kind] = slices.Insert(s[kind], place, cells)
+	}
+	next, err := s.Read(t)
+	if err != nil {
+		return "", err
+	}
+	if _, taken := t.Newest()[next.Code]; e.entry.Code == "" && (taken || e.draft.Entry(next.Code) != nil) {
+		return "", e.fault("code", "centre.code_taken")
+	}
+	next.Check = slices.Compact(slices.Sorted(slices.Values(append(next.Check, e.entry.Check...))))
+	e.draft.Put(next)
+	return "/procedures/" + next.Code, nil
+}
+
+func (e entryCall) question() error {
+	compiled, err := form.Compile(e.entry.Form)
+	if err != nil {
+		return err
+	}
+	all, id := compiled.Fields(), e.r.PathValue("question")
+	f := draftForm{Board: e.heading("centre.form"), values: url.Values{}, lists: optionLists{}}
+	i := slices.IndexFunc(all, func(q form.Field) bool { return q.ID == id })
+	switch {
+	case i >= 0:
+		f.names = "question question_en? must? order remove?"
+		if f.values = (url.Values{"question": {all[i].Label.VI}, "question_en": {all[i].Label.EN}}); all[i].Required {
+			f.values.Set("must", "true")
+		}
+	case id == newItem:
+		f.names, i = "question question_en? answer options? must? order", len(all)-1
+		id = "q" + e.draft.ID[:6] + "_" + strconv.Itoa(e.draft.Revision)
+		for _, k := range centre.QuestionKinds() {
+			f.lists["answer"] = append(f.lists["answer"], page.Option{Value: k, Label: e.l.T("centre.kind." + k)})
+		}
+	default:
+		return errNotFound
+	}
+	f.values.Set("order", strconv.Itoa(i+1))
+	f.apply = func(v url.Values) (_ string, err error) {
+		q := centre.Question{
+			ID: id, Label: typedPair(v, "question"), Required: v.Has("must"), Remove: v.Has("remove"),
+			Kind:    v.Get("answer"),
+			Options: strings.FieldsFunc(multiline(v, "options"), func(r rune) bool { return r == '\n' }),
+		}
+		if q.Kind == "choice" && len(q.Options) == 0 {
+			return "", e.fault("options", "centre.missing", e.l.T("centre.f.options"))
+		}
+		if q.Place, err = e.place(typed(v, "order"), len(all)); err == nil {
+			e.entry.Form, err = q.Into(e.entry.Form)
+		}
+		return e.below, err
+	}
+	return e.ask(f)
+}
+
+func (e entryCall) schema() error {
+	var shown, sent bytes.Buffer
+	if err := json.Indent(&shown, e.entry.Form, "", " "); err != nil {
+		return err
+	}
+	return e.ask(draftForm{
+		Board: e.heading("centre.form"), names: "schema", values: url.Values{"schema": {shown.String()}}, exact: true,
+		apply: func(v url.Values) (string, error) {
+			err := json.Compact(&sent, []byte(multiline(v, "schema")))
+			e.entry.Form = sent.Bytes()
+			return e.below, cmp.Or(err, form.Lint(e.entry.Form))
+		},
+	})
+}
+
+func (e entryCall) try() error {
+	return tryForm(e.stewardCall, e.entry.Procedure, e.at, e.draft.Catalogue.Fields)
+}
+
+func (s stewardCall) tryProposed() error {
+	c, err := s.openCase(s.r.PathValue("id"))
+	for _, p := range slices.Backward(c.Order.Procedures) {
+		if p.Code == s.r.PathValue("procedure") {
+			return tryForm(s, p, "/proposals/"+c.ID, c.Order.Fields)
+		}
+	}
+	return cmp.Or[error](err, errNotFound)
+}
+
+// tryForm asks and checks a procedure's form with the portal's own code, and keeps nothing.
+func tryForm(s stewardCall, p directory.Procedure, back string, fields []directory.Field) error {
+	f, err := form.Compile(p.Form)
+	t, errTables := s.tables()
+	if err = cmp.Or(err, errTables); err != nil {
+		return err
+	}
+	b := page.Board{Over: s.l.T("centre.try"), Heading: s.in(p.Name), Back: s.url(back), Answer: s.l.T("centre.trial")}
+	var v url.Values
+	var faults []page.Problem
+	if s.posted() {
+		if v, err = s.post(); err != nil {
+			return err
+		}
+		answers, problems := f.On(s.date()).Decode(v)
+		for _, x := range problems {
+			faults = append(faults, page.Problem{Field: x.Field, Text: s.in(x.Message)})
+		}
+		if faults == nil {
+			b.Answer = s.l.T("centre.trial_good")
+			for _, g := range answerGroups(s.call, p, answers, "") {
+				b.Sections = append(b.Sections, page.BoardSection{Title: g.Title, Rows: g.Rows})
+			}
+		}
+	}
+	asked := page.BoardSection{Action: s.r.URL.EscapedPath(), Button: s.l.T("centre.trial_do")}
+	for _, q := range f.Fields() {
+		asked.Fields = append(asked.Fields, questionField(s.call, q, multiline(v, q.ID)))
+	}
+	whole := procedureSections(s, p, t.With(editing.Catalogue{Fields: fields}), "")
+	b.Sections = append(append(b.Sections, asked), whole...)
+	return s.board(b, "catalogue lint", faults)
+}

@@ -1,0 +1,267 @@
+package web
+
+import (
+	"cmp"
+	"maps"
+	"slices"
+	"strings"
+
+	"motcua/directory"
+	editing "motcua/directory/catalogue"
+	"motcua/directory/holiday"
+	"motcua/directory/steward"
+	"motcua/node/centre"
+	"motcua/node/page"
+)
+
+// reviewWords puts a review into three tables: what to look at, what changes, and who is affected.
+type reviewWords struct {
+	stewardCall
+	doubts, changes, affected reviewTable
+}
+
+type reviewTable []page.BoardLine
+
+func (t *reviewTable) add(subject, words string) {
+	*t = append(*t, lineOfCells(page.BoardCell{Text: subject}, page.BoardCell{Text: words}))
+}
+
+func reviewSections(s stewardCall, at string, o steward.Order, r centre.Review) (out []page.BoardSection) {
+	w := &reviewWords{stewardCall: s}
+	w.findings(r)
+	switch {
+	case r.Offices != nil:
+		w.officeChanges(o, r)
+		w.officeEffects(r)
+	case r.Calendar != nil:
+		w.calendar(*o.Calendar, r)
+	default:
+		w.procedures(at, r)
+		w.annexes(o, r)
+	}
+	section := func(title string, lines reviewTable) page.BoardSection {
+		return page.BoardSection{
+			Title: s.l.T(title), Heads: s.heads("centre.what", "centre.details"), Lines: lines,
+			Empty: s.l.T("centre.none"),
+		}
+	}
+	if len(w.doubts) > 0 {
+		out = append(out, section("centre.doubts", w.doubts))
+	}
+	if o.Empty() {
+		return out
+	}
+	return append(out, section("centre.compare", w.changes), section("centre.affected", w.affected))
+}
+
+func findingPlace(f editing.Finding) string {
+	if f.Place.File == "" {
+		return cmp.Or(f.Procedure, f.Path)
+	}
+	return strings.TrimSpace(f.Place.String() + " " + f.Procedure)
+}
+
+func (w *reviewWords) findings(r centre.Review) {
+	fault := w.l.T("centre.error")
+	if r.Stale {
+		w.doubts.add(fault, w.l.T("centre.stale"))
+	}
+	if r.Refusal != "" {
+		w.doubts.add(fault, w.l.T("centre.refused", r.Refusal))
+	}
+	said := map[string]bool{}
+	for i, label := range w.heads("centre.error", "centre.to_look", "centre.warning") {
+		severity := []editing.Severity{editing.Error, editing.Check, editing.Warning}[i]
+		for _, f := range r.Findings {
+			if words := f.Words(string(w.l)); f.Code.Severity() == severity && !said[f.Procedure+words] {
+				said[f.Procedure+words] = true
+				w.doubts.add(label+": "+findingPlace(f), words)
+			}
+		}
+	}
+}
+
+func (w *reviewWords) procedures(at string, r centre.Review) {
+	for _, f := range r.Plan.Fields {
+		w.changes.add(w.l.T("centre.f.field"), "+ "+w.in(f.Name))
+	}
+	for _, c := range r.Plan.Changes {
+		words := c.Words(string(w.l))
+		if c.Old > 0 { // the last line is about dossiers in progress
+			words = words[:len(words)-1]
+			w.affected.add(c.Code, c.Touches.Words(string(w.l)))
+		}
+		head := lineOfCells(page.BoardCell{Text: words[0][2:]}, page.BoardCell{})
+		if head.Sum = true; c.Kind != editing.Ended {
+			head.Cells[1] = page.BoardCell{Text: w.l.T("centre.try"), URL: w.url(at + "/try/" + c.Code)}
+		}
+		w.changes = append(w.changes, head)
+		for _, line := range words[1:] {
+			w.changes.add("", strings.TrimSpace(line))
+		}
+	}
+	for _, p := range r.Plan.Procedures() {
+		n := 0
+		for _, o := range r.Tables.Offices {
+			if o.Valid.Contains(p.Valid.From) && (o.Code == p.Office || p.Office == "" && o.Level == p.Level) {
+				n++
+			}
+		}
+		w.affected.add(p.Code, w.l.T("centre.in_charge", n))
+	}
+}
+
+func (w *reviewWords) annexes(o steward.Order, r centre.Review) {
+	for _, c := range r.Annexes {
+		w.changes.add(c.Path, cmp.Or(c.Old, "–")+" → "+cmp.Or(c.New, "–"))
+	}
+	for _, a := range o.Annexes {
+		w.affected.add(w.annexName(a.Name), w.l.T("centre.all_offices", w.from(directory.Terms{From: a.From})))
+	}
+}
+
+func (w *reviewWords) period(p directory.Period) string {
+	day := func(d directory.Date) string {
+		if d == "" {
+			return "…"
+		}
+		return w.l.Day(d)
+	}
+	if p.Empty() {
+		return "–"
+	}
+	return day(p.From) + " – " + day(p.To)
+}
+
+// officeFacts are what is compared of an office, in the order of the labels in officeChanges.
+func (w *reviewWords) officeFacts(o directory.Office, on directory.Date) (out [8]string) {
+	if o.Code == "" {
+		return out
+	}
+	if o.Valid.To != "" {
+		on = min(on, o.Valid.To)
+	}
+	var successors []string
+	for _, code := range o.Successors {
+		successors = append(successors, w.officeName(code))
+	}
+	return [8]string{
+		o.NameOn(on).VI, o.NameOn(on).EN, string(o.Level), w.officeName(o.ParentOn(on)), w.period(o.Valid),
+		strings.Join(successors, ", "), o.Phone, o.Address.VI,
+	}
+}
+
+func (w *reviewWords) officeChanges(o steward.Order, r centre.Review) {
+	p := r.Offices.Preview
+	labels := w.heads("centre.f.name", "centre.f.name_en", "centre.f.level", "centre.f.parent", "centre.period",
+		"centre.f.successor", "centre.f.phone", "centre.f.address")
+	differ := func(before, after directory.Office) {
+		was := w.officeFacts(before, p.On)
+		for i, is := range w.officeFacts(after, p.On) {
+			if is != was[i] {
+				w.changes.add(w.officeName(after.Code), labels[i]+": "+cmp.Or(was[i], "–")+" → "+cmp.Or(is, "–"))
+			}
+		}
+	}
+	if p.Revision != "" {
+		days := directory.Period{From: o.Offices.On, To: o.Offices.To}
+		w.changes.add(w.l.T("centre.act."+string(p.Revision)), w.period(days))
+	}
+	for _, after := range p.After {
+		var before directory.Office
+		if i := slices.IndexFunc(p.Before, func(b directory.Office) bool { return b.Code == after.Code }); i >= 0 {
+			before = p.Before[i]
+		}
+		differ(before, after)
+	}
+	for _, c := range o.Offices.Offices { // a contact has no dates, so the preview leaves it out
+		if before, _ := w.offices.Office(c.Office); c.Kind == directory.ActContact {
+			after := before
+			after.Phone, after.Address = cmp.Or(c.Phone, before.Phone), cmp.Or(c.Address, before.Address)
+			differ(before, after)
+		}
+	}
+	for _, l := range p.Levels {
+		w.changes.add(w.in(l.Name), w.l.T("centre.period")+": "+w.period(l.Valid))
+	}
+}
+
+func (w *reviewWords) officeEffects(r centre.Review) {
+	p := r.Offices.Preview
+	if p.Past {
+		w.doubts.add(w.l.Day(p.On), w.l.T("centre.day_come"))
+	}
+	for _, n := range p.Named {
+		w.doubts.add(n.Procedure+" "+w.in(n.Name), w.l.T("centre.names_ended", w.officeName(n.Office)+string(n.Level)))
+	}
+	for _, e := range p.Routes {
+		if e.Lost > 0 {
+			w.doubts.add(e.Procedure+" "+w.in(e.Name), w.l.T("centre.step_lost", w.in(e.Step), e.Lost))
+		}
+		if e.Moved > 0 {
+			w.affected.add(e.Procedure+" "+w.in(e.Name), w.l.T("centre.step_moved", w.in(e.Step), e.Moved))
+		}
+	}
+	open := map[directory.OfficeCode]int{}
+	for _, t := range r.Offices.Dossiers {
+		if open[t.Root] += t.Count; t.Holder != t.Root && t.Holder != "" {
+			open[t.Holder] += t.Count
+		}
+	}
+	for _, o := range slices.Sorted(maps.Keys(open)) {
+		w.affected.add(w.officeName(o), w.l.T("centre.open_dossiers", open[o]))
+	}
+	for _, o := range slices.Sorted(maps.Keys(p.Staff)) {
+		w.affected.add(w.officeName(o), w.l.T("centre.staff_left", p.Staff[o]))
+	}
+	for _, n := range p.Nodes {
+		w.affected.add(w.officeName(n.Office), w.l.T("centre.node_left"))
+	}
+	if s := p.SameDay; len(s.Procedures)+s.Roles > 0 {
+		w.affected.add(w.l.Day(p.On), w.l.T("centre.same_day", len(s.Procedures), s.Roles))
+	}
+}
+
+func (w *reviewWords) dayOfWeek(d directory.Date) string { return w.l.Weekday(d.Time()) }
+
+// calendarFacts are all that a calendar says, past days too, a line each.
+func (w *reviewWords) calendarFacts(c directory.Calendar) []string {
+	out := []string{w.l.Hours(c.Sessions)}
+	for _, y := range holiday.Complete(c).Years {
+		if y.Final {
+			out = append(out, w.l.T("centre.year_final", y.Year))
+		}
+		for _, d := range y.Off {
+			out = append(out, w.l.T("centre.day_off", w.dayOfWeek(d.Date), w.in(d.Name)))
+		}
+		for _, d := range y.Worked {
+			out = append(out, w.l.T("centre.day_worked", w.dayOfWeek(d)))
+		}
+	}
+	return out
+}
+
+func (w *reviewWords) calendar(next directory.Calendar, r centre.Review) {
+	was, is := w.calendarFacts(r.InForce), w.calendarFacts(next)
+	for _, fact := range slices.Concat(was, is) {
+		if !slices.Contains(is, fact) {
+			w.changes.add(w.l.T("centre.removed"), fact)
+		} else if !slices.Contains(was, fact) {
+			w.changes.add(w.l.T("centre.added"), fact)
+		}
+	}
+	for _, y := range next.Years {
+		for _, d := range holiday.Missing(y) {
+			if d.Date >= w.date() {
+				w.doubts.add(w.dayOfWeek(d.Date), w.l.T("centre.by_law", w.in(d.Name)))
+			}
+		}
+	}
+	for _, o := range r.Calendar.Offices {
+		w.affected.add(w.officeName(o.Office), w.l.T("centre.due_moved", o.Later, o.Earlier, o.OnDayOff))
+	}
+	const examples = 3
+	for _, l := range r.Calendar.Limits[:min(examples, len(r.Calendar.Limits))] {
+		w.affected.add(w.l.T("centre.accepted_now", l.Days), w.l.Time(l.Was)+" → "+w.l.Time(l.Will))
+	}
+}
