@@ -85,7 +85,8 @@ func (l Ladder) OfRequest(id digest.Digest, office string, at int64) Stall {
 
 // OfComplaint is the wait of feedback or a complaint. No officer may read those, so it begins with the head.
 func (l Ladder) OfComplaint(id digest.Digest, office string, since, due int64) Stall {
-	return Stall{Kind: Unheeded, Chain: id, Office: office, Since: since, Due: Moments{due, due, l.after(due, l.ToAbove)}}
+	above := l.after(due, l.ToAbove)
+	return Stall{Kind: Unheeded, Chain: id, Office: office, Since: since, Due: Moments{due, due, above}}
 }
 
 // OfChain are the waits of a chain. Delivered tells whether the node of an asked office has acknowledged a request:
