@@ -100,7 +100,7 @@ func (j stewardJourney) proposes(b *browser, decree string) {
 }
 
 func (j stewardJourney) approves(b *browser, title string, sees ...string) {
-	b.press("Toàn tỉnh")
+	b.open(j.url(centreSlug, "/vi/desk/province"))
 	b.open(b.eval(fmt.Sprintf(`[...document.links].find(a => a.text.startsWith(%q)).href`, title)))
 	b.sees(sees...)
 	b.enters("Duyệt và công bố")

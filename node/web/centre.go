@@ -52,27 +52,27 @@ func (h *centrePages) routes(gt *gate, add func(string, handler)) {
 	draft := func(methods, path string, serve func(draftCall) error) {
 		route(methods, "/drafts/{id}"+path, h.admit(withDraft(serve)))
 	}
-	route("GET", "", h.admit(stewardCall.home))
-	route("GET", "/health", h.admit(stewardCall.health))
-	route("GET", "/history", h.admit(stewardCall.history))
-	route("GET", "/export", h.admit(stewardCall.export))
-	route("GET POST", "/machines", fresh(h.admit(stewardCall.machines)))
-	route("GET POST", "/machines/{key}", fresh(h.admit(stewardCall.revokeMachine)))
-	route("POST", "/begin/{role}", h.admit(stewardCall.begin))
-	route("GET", "/proposals/{id}", h.admit(func(s stewardCall) error { return s.proposal(nil, nil) }))
-	route("POST", "/proposals/{id}/{how}", fresh(h.admit(stewardCall.decide)))
-	route("GET POST", "/proposals/{id}/try/{procedure}", h.admit(stewardCall.tryProposed))
-	draft("GET POST", "", draftCall.overview)
-	draft("GET POST", "/check", draftCall.check)
-	draft("GET POST", "/drop", draftCall.drop)
-	draft("GET POST", "/add/{act}", draftCall.add)
-	draft("GET POST", "/file", draftCall.file)
-	draft("GET POST", "/remove/{item}", draftCall.remove)
-	draft("GET POST", "/try/{procedure}", withEntry(entryCall.try))
-	draft("GET", "/procedures/{procedure}", withEntry(entryCall.parts))
-	draft("GET POST", "/procedures/{procedure}/schema", withEntry(entryCall.schema))
-	draft("GET POST", "/procedures/{procedure}/question/{question}", withEntry(entryCall.question))
-	draft("GET POST", "/procedures/{procedure}/{sheet}/{row}", withEntry(entryCall.row))
+	route("GET", "", h.admit(provinceHome))
+	route("GET", "/health", h.admit(provinceHealth))
+	route("GET", "/history", h.admit(provinceHistory))
+	route("GET", "/export", h.admit(exportInForce))
+	route("GET POST", "/machines", fresh(h.admit(ownMachines)))
+	route("GET POST", "/machines/{key}", fresh(h.admit(revokeMachine)))
+	route("POST", "/begin/{role}", h.admit(beginChange))
+	route("GET", "/proposals/{id}", h.admit(func(s stewardCall) error { return showProposed(s, nil, nil) }))
+	route("POST", "/proposals/{id}/{how}", fresh(h.admit(decideProposed)))
+	route("GET POST", "/proposals/{id}/try/{procedure}", h.admit(tryProposed))
+	draft("GET POST", "", showChange)
+	draft("GET POST", "/check", checkChange)
+	draft("GET POST", "/drop", dropChange)
+	draft("GET POST", "/add/{act}", addToChange)
+	draft("GET POST", "/file", fileForChange)
+	draft("GET POST", "/remove/{item}", removeFromChange)
+	draft("GET POST", "/try/{procedure}", withEntry(tryEntry))
+	draft("GET", "/procedures/{procedure}", withEntry(entryParts))
+	draft("GET POST", "/procedures/{procedure}/schema", withEntry(editSchema))
+	draft("GET POST", "/procedures/{procedure}/question/{question}", withEntry(editQuestion))
+	draft("GET POST", "/procedures/{procedure}/{sheet}/{row}", withEntry(editRow))
 }
 
 func (h *centrePages) admit(serve func(stewardCall) error) func(*call, directory.Account) error {
@@ -156,13 +156,15 @@ func (s stewardCall) faults(err error) (out []page.Problem) {
 	return []page.Problem{{Text: words}}
 }
 
-func (s stewardCall) home() error {
+func provinceHome(s stewardCall) error {
 	if slices.Equal(s.roles, []directory.Role{directory.Operator}) {
-		return s.health()
+		return provinceHealth(s)
 	}
 	var all []directory.Proposal
 	if err := s.tool.Get(s.ctx, "/proposals", &all); directory.CodeOf(err) == directory.NoLeader {
-		b := page.Board{Heading: s.l.T("centre.title"), Answer: s.l.T("centre.no_directory"), Terms: s.tabs("")}
+		b := page.Board{
+			Heading: s.l.T("centre.title"), Answer: s.l.T("centre.no_directory"), Terms: provinceTabs(s, ""),
+		}
 		return s.board(b, "", nil)
 	} else if err != nil {
 		return err
@@ -171,19 +173,19 @@ func (s stewardCall) home() error {
 	if err != nil {
 		return err
 	}
-	waiting := s.proposalTable("centre.waiting", slices.DeleteFunc(all, func(p directory.Proposal) bool {
+	waiting := proposalTable(s, "centre.waiting", slices.DeleteFunc(all, func(p directory.Proposal) bool {
 		return p.State != directory.ProposalWaits || !s.has(p.Role)
 	}))
-	b := page.Board{Heading: s.l.T("centre.title"), Terms: s.tabs(""), Sections: []page.BoardSection{waiting}}
+	b := page.Board{Heading: s.l.T("centre.title"), Terms: provinceTabs(s, ""), Sections: []page.BoardSection{waiting}}
 	for _, role := range s.roles {
 		if role != directory.Operator {
-			b.Sections = append(b.Sections, s.draftTable(role, drafts))
+			b.Sections = append(b.Sections, draftTable(s, role, drafts))
 		}
 	}
 	return s.board(b, "proposal list", nil)
 }
 
-func (s stewardCall) tabs(here string) (out []page.View) {
+func provinceTabs(s stewardCall, here string) (out []page.View) {
 	tab := func(key, path string) {
 		out = append(out, page.View{Label: s.l.T(key), URL: s.url(path), Here: path == here})
 	}
@@ -198,7 +200,7 @@ func (s stewardCall) tabs(here string) (out []page.View) {
 	return out
 }
 
-func (s stewardCall) draftTable(role directory.Role, drafts []centre.Head) page.BoardSection {
+func draftTable(s stewardCall, role directory.Role, drafts []centre.Head) page.BoardSection {
 	out := page.BoardSection{
 		Title: s.of(role), Heads: s.heads("centre.draft", "centre.saved"),
 		Action: s.url("/begin/" + string(role)), Button: s.l.T("centre.begin", s.of(role)),
@@ -215,7 +217,7 @@ func (s stewardCall) draftTable(role directory.Role, drafts []centre.Head) page.
 	return out
 }
 
-func (s stewardCall) begin() error {
+func beginChange(s stewardCall) error {
 	v, err := s.post()
 	if err != nil {
 		return err
@@ -233,7 +235,7 @@ func (s stewardCall) begin() error {
 	return s.see(provincePath + "/drafts/" + id)
 }
 
-func (s stewardCall) signoff(by directory.Signoff) page.BoardCell {
+func signoffCell(s stewardCall, by directory.Signoff) page.BoardCell {
 	if by.At == 0 {
 		return page.BoardCell{}
 	}
@@ -242,7 +244,7 @@ func (s stewardCall) signoff(by directory.Signoff) page.BoardCell {
 	}
 }
 
-func (s stewardCall) proposalTable(title string, all []directory.Proposal) page.BoardSection {
+func proposalTable(s stewardCall, title string, all []directory.Proposal) page.BoardSection {
 	out := page.BoardSection{
 		Title: s.l.T(title), Empty: s.l.T("centre.none"),
 		Heads: s.heads("centre.what", "centre.f.decision", "centre.author", "centre.second"),
@@ -253,7 +255,7 @@ func (s stewardCall) proposalTable(title string, all []directory.Proposal) page.
 			Small: s.l.T("centre.state." + string(p.State)),
 		}
 		decree := page.BoardCell{Text: p.Terms.Decision, Small: s.from(p.Terms)}
-		out.Lines = append(out.Lines, lineOfCells(what, decree, s.signoff(p.Author), s.signoff(p.Second)))
+		out.Lines = append(out.Lines, lineOfCells(what, decree, signoffCell(s, p.Author), signoffCell(s, p.Second)))
 	}
 	return out
 }
@@ -265,7 +267,7 @@ func (s stewardCall) from(t directory.Terms) string {
 	return s.l.Day(t.From)
 }
 
-func (s stewardCall) history() error {
+func provinceHistory(s stewardCall) error {
 	h, err := centre.HistoryOf(s.ctx, s.tool)
 	if err != nil {
 		return err
@@ -279,23 +281,23 @@ func (s stewardCall) history() error {
 	for _, o := range h.Operations[min(skip, len(h.Operations)):min(end, len(h.Operations))] {
 		did, _ := s.l.Message("centre.did." + strconv.Itoa(int(o.Kind)))
 		what := page.BoardCell{Text: cmp.Or(did, s.l.T("centre.did.account")), Small: o.About}
-		journal.Lines = append(journal.Lines, lineOfCells(what, s.signoff(o.By)))
+		journal.Lines = append(journal.Lines, lineOfCells(what, signoffCell(s, o.By)))
 	}
 	if end < max(len(h.Proposals), len(h.Operations)) {
 		journal.More = s.link("centre.older", "/history?skip="+strconv.Itoa(end))
 	}
 	return s.board(page.Board{
-		Heading: s.l.T("centre.history"), Terms: s.tabs("/history"),
-		Sections: []page.BoardSection{s.proposalTable("centre.proposals", proposals), journal},
+		Heading: s.l.T("centre.history"), Terms: provinceTabs(s, "/history"),
+		Sections: []page.BoardSection{proposalTable(s, "centre.proposals", proposals), journal},
 	}, "province history", nil)
 }
 
-func (s stewardCall) openCase(id string) (c steward.Case, err error) {
+func openProposed(s stewardCall, id string) (c steward.Case, err error) {
 	err = s.tool.Get(s.ctx, "/proposal?id="+url.QueryEscape(id), &c)
 	return c, err
 }
 
-func (s stewardCall) termRows(t directory.Terms) []page.Row {
+func decreeRows(s stewardCall, t directory.Terms) []page.Row {
 	rows := []page.Row{
 		{Label: s.l.T("centre.f.decision"), Value: t.Decision}, {Label: s.l.T("centre.f.from"), Value: s.from(t)},
 	}
@@ -305,10 +307,10 @@ func (s stewardCall) termRows(t directory.Terms) []page.Row {
 	return rows
 }
 
-func (s stewardCall) proposalFacts(p directory.Proposal) (out page.BoardSection) {
-	out.Rows = s.termRows(p.Terms)
+func proposalFacts(s stewardCall, p directory.Proposal) (out page.BoardSection) {
+	out.Rows = decreeRows(s, p.Terms)
 	for i, label := range s.heads("centre.author", "centre.second") {
-		if by := s.signoff([]directory.Signoff{p.Author, p.Second}[i]); by.Text != "" {
+		if by := signoffCell(s, []directory.Signoff{p.Author, p.Second}[i]); by.Text != "" {
 			out.Rows = append(out.Rows, page.Row{Label: label, Value: by.Text + ", " + by.Small})
 		}
 	}
@@ -324,8 +326,8 @@ func (s stewardCall) proposalFacts(p directory.Proposal) (out page.BoardSection)
 	return out
 }
 
-func (s stewardCall) proposal(v url.Values, faults []page.Problem) error {
-	c, err := s.openCase(s.r.PathValue("id"))
+func showProposed(s stewardCall, v url.Values, faults []page.Problem) error {
+	c, err := openProposed(s, s.r.PathValue("id"))
 	if err != nil {
 		return err
 	}
@@ -338,7 +340,7 @@ func (s stewardCall) proposal(v url.Values, faults []page.Problem) error {
 	b := page.Board{
 		Over: s.of(c.Role), Heading: cmp.Or(c.Title, c.ID), Back: s.url(""),
 		Answer:   s.l.T("centre.state." + string(c.State)),
-		Sections: append([]page.BoardSection{s.proposalFacts(c.Proposal)}, reviewSections(s, at, c.Order, r)...),
+		Sections: append([]page.BoardSection{proposalFacts(s, c.Proposal)}, reviewSections(s, at, c.Order, r)...),
 	}
 	if c.State == directory.ProposalWaits && s.has(c.Role) {
 		approve := page.BoardSection{Title: s.l.T("centre.approve")}
@@ -362,14 +364,14 @@ func (s stewardCall) proposal(v url.Values, faults []page.Problem) error {
 	return s.board(b, "proposal show "+c.ID, faults)
 }
 
-func (s stewardCall) decide() error {
+func decideProposed(s stewardCall) error {
 	v, err := s.post()
 	if err != nil {
 		return err
 	}
 	how, d := s.r.PathValue("how"), steward.Decision{ID: s.r.PathValue("id"), Reason: typed(v, "reason")}
 	if how == "return" {
-		err = s.checkFields(s.fields("reason", v, nil))
+		err = checkFilled(s, s.fields("reason", v, nil))
 	} else if how != "approve" {
 		return errNotFound
 	}
@@ -377,7 +379,7 @@ func (s stewardCall) decide() error {
 		err = s.tool.Post(s.ctx, "/proposal/"+how, d, nil)
 	}
 	if err != nil {
-		return s.proposal(v, s.faults(err))
+		return showProposed(s, v, s.faults(err))
 	}
 	return s.see(provincePath + "/proposals/" + d.ID)
 }

@@ -46,7 +46,7 @@ func draftActs(role directory.Role) []draftAct {
 	}
 }
 
-func (d draftCall) add() error {
+func addToChange(d draftCall) error {
 	acts := draftActs(d.draft.Role)
 	i := slices.IndexFunc(acts, func(a draftAct) bool { return a.name == d.r.PathValue("act") })
 	if i < 0 {
@@ -55,24 +55,24 @@ func (d draftCall) add() error {
 	a := acts[i]
 	f := draftForm{Board: page.Board{Heading: d.l.T("centre.act." + a.name)}, names: a.fields, command: a.command}
 	if d.draft.Calendar != nil {
-		f.Sections = []page.BoardSection{d.comingDays()}
-		f.apply = func(v url.Values) (string, error) { return "", d.changeCalendar(a.name, v) }
+		f.Sections = []page.BoardSection{comingDays(d)}
+		f.apply = func(v url.Values) (string, error) { return "", changeCalendar(d, a.name, v) }
 		return d.ask(f)
 	}
-	t, err := d.tables()
+	t, err := tablesInForce(d.stewardCall)
 	if err != nil {
 		return err
 	}
-	f.lists, f.apply = d.actChoices(t), func(v url.Values) (string, error) {
+	f.lists, f.apply = actChoices(d, t), func(v url.Values) (string, error) {
 		if d.draft.Role == directory.Editor {
-			return d.pickProcedure(a.name, typed(v, "procedure"), t)
+			return pickProcedure(d, a.name, typed(v, "procedure"), t)
 		}
-		return "", d.changeOffices(a.name, v)
+		return "", changeOffices(d, a.name, v)
 	}
 	return d.ask(f)
 }
 
-func (d draftCall) actChoices(t editing.Tables) optionLists {
+func actChoices(d draftCall, t editing.Tables) optionLists {
 	var procedures, offices, levels []page.Option
 	for _, p := range t.Newest() {
 		procedures = append(procedures,
@@ -101,7 +101,7 @@ func (d draftCall) actChoices(t editing.Tables) optionLists {
 	}
 }
 
-func (d draftCall) pickProcedure(act, code string, t editing.Tables) (next string, _ error) {
+func pickProcedure(d draftCall, act, code string, t editing.Tables) (next string, _ error) {
 	p, current := t.Newest()[code], t.Current(t.On)
 	i := slices.IndexFunc(current, func(p directory.Procedure) bool { return p.Code == code })
 	if i >= 0 {
@@ -121,7 +121,7 @@ func (d draftCall) pickProcedure(act, code string, t editing.Tables) (next strin
 	return "", nil
 }
 
-func (d draftCall) changeOffices(act string, v url.Values) error {
+func changeOffices(d draftCall, act string, v url.Values) error {
 	all := &d.draft.Offices
 	switch act {
 	case "level_open":
@@ -169,10 +169,10 @@ func typedOfficeChange(kind directory.ActKind, v url.Values) command.OfficeChang
 	}}
 }
 
-func (d draftCall) changeCalendar(act string, v url.Values) (err error) {
+func changeCalendar(d draftCall, act string, v url.Values) (err error) {
 	cal, day, worked := d.draft.Calendar, checkedDate(v, "day"), checkedDate(v, "worked")
 	if act == "year" {
-		return d.setYear(v)
+		return setYear(d, v)
 	}
 	*cal = holiday.Complete(*cal, day.Time().Year(), cmp.Or(worked, day).Time().Year())
 	switch act {
@@ -189,7 +189,7 @@ func (d draftCall) changeCalendar(act string, v url.Values) (err error) {
 	return nil
 }
 
-func (d draftCall) setYear(v url.Values) error {
+func setYear(d draftCall, v url.Values) error {
 	const ahead = 10
 	cal, now := d.draft.Calendar, d.date().Time().Year()
 	year, _ := strconv.Atoi(typed(v, "year"))
@@ -203,7 +203,7 @@ func (d draftCall) setYear(v url.Values) error {
 }
 
 // comingDays are the days off of the draft within a year.
-func (d draftCall) comingDays() (out page.BoardSection) {
+func comingDays(d draftCall) (out page.BoardSection) {
 	days := ""
 	for _, y := range d.draft.Calendar.Years {
 		for _, off := range y.Off {

@@ -33,7 +33,7 @@ func withDraft(serve func(draftCall) error) func(stewardCall) error {
 		}
 		d := draftCall{stewardCall: s, draft: draft, at: "/drafts/" + draft.ID}
 		if draft.Proposal != "" {
-			c, err := s.openCase(draft.Proposal)
+			c, err := openProposed(s, draft.Proposal)
 			if err != nil && directory.CodeOf(err) != directory.NotFound { // the directory may be from a backup
 				return err
 			}
@@ -79,7 +79,7 @@ func (d draftCall) ask(f draftForm) (err error) {
 			return centre.ErrChanged
 		}
 		var next string
-		if next, err = d.take(f); err == nil {
+		if next, err = takeChange(d, f); err == nil {
 			return d.see(provincePath + d.at + next)
 		}
 	}
@@ -91,8 +91,8 @@ func (d draftCall) ask(f draftForm) (err error) {
 	return d.board(f.Board, f.command, d.faults(err))
 }
 
-func (d draftCall) take(f draftForm) (next string, err error) {
-	if err := d.checkFields(d.fields(f.names, f.values, f.lists)); err != nil {
+func takeChange(d draftCall, f draftForm) (next string, err error) {
+	if err := checkFilled(d.stewardCall, d.fields(f.names, f.values, f.lists)); err != nil {
 		return "", err
 	}
 	if next, err = f.apply(f.values); err != nil {
@@ -102,21 +102,22 @@ func (d draftCall) take(f draftForm) (next string, err error) {
 	return next, d.centre.Save(d.ctx, d.who, d.draft)
 }
 
-func (d draftCall) command() string {
+func commandOfChange(d draftCall) string {
 	return map[directory.Role]string{
 		directory.Editor: "catalogue diff | publish", directory.Registrar: "office --help",
 		directory.CalendarKeeper: "calendar preview | publish",
 	}[d.draft.Role]
 }
 
-func (d draftCall) overview() error {
+func showChange(d draftCall) error {
 	p, err := d.draft.Prepare(d.ctx, d.tool, d.now())
 	if err != nil {
 		return err
 	}
 	t := d.draft.Terms
 	f := draftForm{
-		title: d.l.T("centre.terms"), button: d.l.T("centre.to_check"), command: d.command(), apply: d.setTerms,
+		title: d.l.T("centre.terms"), button: d.l.T("centre.to_check"), command: commandOfChange(d),
+		apply: func(v url.Values) (string, error) { return setDecree(d, v) },
 		names: "decision note?", values: url.Values{"decision": {t.Decision}, "note": {t.Note}},
 	}
 	if t.From != "" {
@@ -124,10 +125,11 @@ func (d draftCall) overview() error {
 	}
 	f.Board = page.Board{
 		Heading: d.l.T("centre.draft"), Back: d.url(""), Links: []page.Link{d.link("centre.drop", d.at+"/drop")},
-		Sections: append([]page.BoardSection{d.contents()}, reviewSections(d.stewardCall, d.at, p.Order, p.Review)...),
+		Sections: append([]page.BoardSection{changeContents(d)},
+			reviewSections(d.stewardCall, d.at, p.Order, p.Review)...),
 	}
 	if r := d.returned; r.ID != "" {
-		f.Answer = d.l.T("centre.returned_by", d.signoff(r.Second).Text, r.Reason)
+		f.Answer = d.l.T("centre.returned_by", signoffCell(d.stewardCall, r.Second).Text, r.Reason)
 	}
 	if p.Order.Empty() {
 		f.Over, f.Sections[0].Text = d.of(d.draft.Role), d.l.T("centre.no_change")
@@ -136,7 +138,7 @@ func (d draftCall) overview() error {
 	return d.ask(f)
 }
 
-func (d draftCall) setTerms(v url.Values) (string, error) {
+func setDecree(d draftCall, v url.Values) (string, error) {
 	t := directory.Terms{Decision: typed(v, "decision"), Note: multiline(v, "note"), From: checkedDate(v, "from")}
 	if d.draft.Role == directory.Editor && t.From < d.date() {
 		return "", d.fault("from", "centre.past")
@@ -144,11 +146,11 @@ func (d draftCall) setTerms(v url.Values) (string, error) {
 	d.draft.Terms = t
 	note := page.Field{Name: "note", Label: d.l.T("centre.f.note"), Value: t.Note, Optional: true}
 	note.MaxBytes = directory.MaxNote
-	return "/check", d.checkFields([]page.Field{note})
+	return "/check", checkFilled(d.stewardCall, []page.Field{note})
 }
 
-// contents lists what the draft holds, and what can be added.
-func (d draftCall) contents() page.BoardSection {
+// changeContents lists what the draft holds, and what can be added.
+func changeContents(d draftCall) page.BoardSection {
 	out := page.BoardSection{Title: d.l.T("centre.what"), Heads: d.heads("centre.what", "centre.do")}
 	item := func(code, name, act, link string) {
 		remove := page.BoardCell{Text: d.l.T("centre.remove"), URL: d.url(d.at + "/remove/" + url.PathEscape(code))}
@@ -162,7 +164,7 @@ func (d draftCall) contents() page.BoardSection {
 		item(code, code, "withdraw", "")
 	}
 	for _, a := range d.draft.Annexes {
-		item(a.Name, d.annexName(a.Name), "annex", "")
+		item(a.Name, annexName(d.stewardCall, a.Name), "annex", "")
 	}
 	for _, o := range d.draft.Offices.Offices {
 		item(string(o.Office), d.officeName(o.Office), string(o.Kind), "")
@@ -180,8 +182,8 @@ func (d draftCall) contents() page.BoardSection {
 	return out
 }
 
-// check shows the draft as the second person will see it, and proposes it.
-func (d draftCall) check() error {
+// checkChange shows the draft as the second person will see it, and proposes it.
+func checkChange(d draftCall) error {
 	p, err := d.draft.Prepare(d.ctx, d.tool, d.now())
 	if err != nil {
 		return err
@@ -197,18 +199,18 @@ func (d draftCall) check() error {
 		send.Fields = d.fields("looked", nil, nil)
 	}
 	if d.posted() && p.Sound() {
-		if err = d.propose(p); err == nil {
+		if err = proposeChange(d, p); err == nil {
 			return d.see(provincePath + "/proposals/" + d.draft.Proposal)
 		}
 	}
 	return d.board(page.Board{
 		Over: d.of(d.draft.Role), Heading: d.l.T("centre.to_check"), Back: d.url(d.at),
-		Sections: slices.Concat([]page.BoardSection{{Rows: d.termRows(p.Order.Terms)}},
+		Sections: slices.Concat([]page.BoardSection{{Rows: decreeRows(d.stewardCall, p.Order.Terms)}},
 			reviewSections(d.stewardCall, d.at, p.Order, p.Review), []page.BoardSection{send}),
-	}, d.command(), d.faults(err))
+	}, commandOfChange(d), d.faults(err))
 }
 
-func (d draftCall) propose(p centre.Prepared) error {
+func proposeChange(d draftCall, p centre.Prepared) error {
 	switch v, err := d.post(); {
 	case err != nil:
 		return err
@@ -220,7 +222,7 @@ func (d draftCall) propose(p centre.Prepared) error {
 	return d.centre.Propose(d.ctx, d.who, d.draft, p.Order)
 }
 
-func (d draftCall) remove() error {
+func removeFromChange(d draftCall) error {
 	item := d.r.PathValue("item")
 	return d.ask(draftForm{
 		Board: page.Board{Heading: d.l.T("centre.remove") + ": " + item}, button: d.l.T("centre.remove"),
@@ -228,7 +230,7 @@ func (d draftCall) remove() error {
 	})
 }
 
-func (d draftCall) drop() error {
+func dropChange(d draftCall) error {
 	if !d.posted() {
 		drop := d.l.T("centre.drop")
 		return d.ask(draftForm{Board: page.Board{Heading: drop, Answer: d.draft.Title}, button: drop})
@@ -245,9 +247,9 @@ func (d draftCall) drop() error {
 // maxCatalogueUpload bounds a file for a draft, in bytes.
 const maxCatalogueUpload = 8 << 20
 
-func (d draftCall) file() (err error) {
+func fileForChange(d draftCall) (err error) {
 	if d.posted() {
-		if err = d.takeFile(); err == nil {
+		if err = takeCatalogueFile(d); err == nil {
 			return d.see(provincePath + d.at)
 		}
 		d.drain()
@@ -257,7 +259,7 @@ func (d draftCall) file() (err error) {
 	}
 	for _, k := range centre.AnnexKinds() {
 		current.Links = append(current.Links,
-			page.Link{Label: d.annexName(k.Name), URL: d.url("/export?annex=" + k.Name)})
+			page.Link{Label: annexName(d.stewardCall, k.Name), URL: d.url("/export?annex=" + k.Name)})
 	}
 	control := d.fields(fileControl, nil, nil)
 	control[0].Kind = page.FileField
@@ -267,7 +269,7 @@ func (d draftCall) file() (err error) {
 	}, "catalogue export | import | lint", d.faults(err))
 }
 
-func (d draftCall) takeFile() error {
+func takeCatalogueFile(d draftCall) error {
 	_, f, err := d.upload()
 	if err != nil || f == nil {
 		return cmp.Or(err, d.fault(fileControl, "centre.missing", d.l.T("centre.f.file")))
@@ -276,7 +278,7 @@ func (d draftCall) takeFile() error {
 	if err != nil || len(b) > maxCatalogueUpload {
 		return cmp.Or(err, centre.ErrTooLarge)
 	}
-	t, err := d.tables()
+	t, err := tablesInForce(d.stewardCall)
 	if err == nil {
 		err = d.draft.AddFile(f.Name, b, t)
 	}
@@ -286,19 +288,19 @@ func (d draftCall) takeFile() error {
 	return d.centre.Save(d.ctx, d.who, d.draft)
 }
 
-func (s stewardCall) tables() (editing.Tables, error) {
+func tablesInForce(s stewardCall) (editing.Tables, error) {
 	t, _, err := centre.Tables(s.ctx, s.tool, s.date())
 	return t, err
 }
 
-func (s stewardCall) annexName(name string) string {
+func annexName(s stewardCall, name string) string {
 	words, _ := s.l.Message("centre.annex." + name)
 	return cmp.Or(words, name)
 }
 
-// export sends the procedures or an annex as they are in force, to be edited and brought back.
-func (s stewardCall) export() error {
-	t, err := s.tables()
+// exportInForce sends the procedures or an annex as they are in force, to be edited and brought back.
+func exportInForce(s stewardCall) error {
+	t, err := tablesInForce(s)
 	if err != nil {
 		return err
 	}

@@ -45,8 +45,8 @@ func (s stewardCall) fields(names string, v url.Values, lists optionLists) (out 
 	return out
 }
 
-// checkFields finds what is missing, too long, no date, or none of the options.
-func (s stewardCall) checkFields(fields []page.Field) error {
+// checkFilled finds what is missing, too long, no date, or none of the options.
+func checkFilled(s stewardCall, fields []page.Field) error {
 	var faults formFaults
 	for _, f := range fields {
 		_, isDate := input.Date(f.Value)

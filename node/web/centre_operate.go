@@ -15,10 +15,12 @@ import (
 	"motcua/node/page"
 )
 
-// health is the one screen: all offices, worst first.
-func (s stewardCall) health() error {
+// provinceHealth is the one screen: all offices, worst first.
+func provinceHealth(s stewardCall) error {
 	var p health.Province
-	b := page.Board{Heading: s.l.T("centre.health"), Terms: s.tabs("/health"), Answer: s.l.T("centre.no_directory")}
+	b := page.Board{
+		Heading: s.l.T("centre.health"), Terms: provinceTabs(s, "/health"), Answer: s.l.T("centre.no_directory"),
+	}
 	if err := s.tool.Get(s.ctx, "/health", &p); directory.CodeOf(err) == directory.NoLeader {
 		return s.board(b, "directory doctor", nil)
 	} else if err != nil {
@@ -114,13 +116,13 @@ func healthLine(s stewardCall, o health.Office) page.BoardLine {
 	return lineOfCells(name, standing, runs, unsent, backup, disk, overdue, keys)
 }
 
-func (s stewardCall) machines() (err error) {
+func ownMachines(s stewardCall) (err error) {
 	var v url.Values
 	if s.posted() {
 		if v, err = s.post(); err != nil {
 			return err
 		}
-		if err = s.admitMachine(v); err == nil {
+		if err = admitMachine(s, v); err == nil {
 			return s.see(provincePath + "/machines")
 		}
 	}
@@ -148,13 +150,14 @@ func (s stewardCall) machines() (err error) {
 		Button: s.l.T("centre.admit"), Fields: s.fields("key label", v, nil),
 	}
 	b := page.Board{
-		Heading: s.l.T("centre.machines"), Terms: s.tabs("/machines"), Sections: []page.BoardSection{list, add},
+		Heading: s.l.T("centre.machines"), Terms: provinceTabs(s, "/machines"),
+		Sections: []page.BoardSection{list, add},
 	}
 	return s.board(b, "engineer list | admit | revoke", s.faults(err))
 }
 
-func (s stewardCall) admitMachine(v url.Values) error {
-	if err := s.checkFields(s.fields("key label", v, nil)); err != nil {
+func admitMachine(s stewardCall, v url.Values) error {
+	if err := checkFilled(s, s.fields("key label", v, nil)); err != nil {
 		return err
 	}
 	key, err := digest.Parse(strings.ToLower(typedCode(v, "key")))
@@ -164,7 +167,7 @@ func (s stewardCall) admitMachine(v url.Values) error {
 	return s.tool.Post(s.ctx, "/machines", steward.MachineRequest{Key: key, Label: typed(v, "label")}, nil)
 }
 
-func (s stewardCall) revokeMachine() error {
+func revokeMachine(s stewardCall) error {
 	key, err := digest.Parse(s.r.PathValue("key"))
 	if err != nil {
 		return errNotFound

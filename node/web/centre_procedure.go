@@ -94,8 +94,8 @@ func procedureSections(s stewardCall, p directory.Procedure, t editing.Tables, a
 	return out
 }
 
-func (e entryCall) parts() error {
-	t, err := e.tables()
+func entryParts(e entryCall) error {
+	t, err := tablesInForce(e.stewardCall)
 	if err != nil {
 		return err
 	}
@@ -124,9 +124,9 @@ func (e entryCall) parts() error {
 	}, "catalogue export", nil)
 }
 
-// row is the form of one row of the procedure's workbook. The row after the last is one to be added.
-func (e entryCall) row() error {
-	t, err := e.tables()
+// editRow is the form of one row of the procedure's workbook. The row after the last is one to be added.
+func editRow(e entryCall) error {
+	t, err := tablesInForce(e.stewardCall)
 	if err != nil {
 		return err
 	}
@@ -159,7 +159,7 @@ func (e entryCall) row() error {
 				cells[field.Name] = field.Value // what was left alone keeps its bytes
 			}
 		}
-		return e.putRow(sheets, kind, cells, t)
+		return putRow(e, sheets, kind, cells, t)
 	}
 	return e.ask(f)
 }
@@ -192,8 +192,8 @@ func (e entryCall) place(typed string, n int) (int, error) {
 	return i - 1, nil
 }
 
-func (e entryCall) putRow(
-	s centre.Sheets, kind editing.SheetKind, cells centre.Cells, t editing.Tables,
+func putRow(
+	e entryCall, s centre.Sheets, kind editing.SheetKind, cells centre.Cells, t editing.Tables,
 ) (string, error) {
 	place, err := e.place(cmp.Or(cells["order"], "1"), len(s[kind]))
 	if err != nil {
@@ -218,7 +218,7 @@ func (e entryCall) putRow(
 	return "/procedures/" + next.Code, nil
 }
 
-func (e entryCall) question() error {
+func editQuestion(e entryCall) error {
 	compiled, err := form.Compile(e.entry.Form)
 	if err != nil {
 		return err
@@ -259,7 +259,7 @@ func (e entryCall) question() error {
 	return e.ask(f)
 }
 
-func (e entryCall) schema() error {
+func editSchema(e entryCall) error {
 	var shown, sent bytes.Buffer
 	if err := json.Indent(&shown, e.entry.Form, "", " "); err != nil {
 		return err
@@ -274,12 +274,12 @@ func (e entryCall) schema() error {
 	})
 }
 
-func (e entryCall) try() error {
+func tryEntry(e entryCall) error {
 	return tryForm(e.stewardCall, e.entry.Procedure, e.at, e.draft.Catalogue.Fields)
 }
 
-func (s stewardCall) tryProposed() error {
-	c, err := s.openCase(s.r.PathValue("id"))
+func tryProposed(s stewardCall) error {
+	c, err := openProposed(s, s.r.PathValue("id"))
 	for _, p := range slices.Backward(c.Order.Procedures) {
 		if p.Code == s.r.PathValue("procedure") {
 			return tryForm(s, p, "/proposals/"+c.ID, c.Order.Fields)
@@ -291,7 +291,7 @@ func (s stewardCall) tryProposed() error {
 // tryForm asks and checks a procedure's form with the portal's own code, and keeps nothing.
 func tryForm(s stewardCall, p directory.Procedure, back string, fields []directory.Field) error {
 	f, err := form.Compile(p.Form)
-	t, errTables := s.tables()
+	t, errTables := tablesInForce(s)
 	if err = cmp.Or(err, errTables); err != nil {
 		return err
 	}

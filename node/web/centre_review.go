@@ -28,16 +28,16 @@ func (t *reviewTable) add(subject, words string) {
 
 func reviewSections(s stewardCall, at string, o steward.Order, r centre.Review) (out []page.BoardSection) {
 	w := &reviewWords{stewardCall: s}
-	w.findings(r)
+	reviewFindings(w, r)
 	switch {
 	case r.Offices != nil:
-		w.officeChanges(o, r)
-		w.officeEffects(r)
+		officeChanges(w, o, r)
+		officeEffects(w, r)
 	case r.Calendar != nil:
-		w.calendar(*o.Calendar, r)
+		reviewCalendar(w, *o.Calendar, r)
 	default:
-		w.procedures(at, r)
-		w.annexes(o, r)
+		reviewProcedures(w, at, r)
+		reviewAnnexes(w, o, r)
 	}
 	section := func(title string, lines reviewTable) page.BoardSection {
 		return page.BoardSection{
@@ -61,7 +61,7 @@ func findingPlace(f editing.Finding) string {
 	return strings.TrimSpace(f.Place.String() + " " + f.Procedure)
 }
 
-func (w *reviewWords) findings(r centre.Review) {
+func reviewFindings(w *reviewWords, r centre.Review) {
 	fault := w.l.T("centre.error")
 	if r.Stale {
 		w.doubts.add(fault, w.l.T("centre.stale"))
@@ -81,7 +81,7 @@ func (w *reviewWords) findings(r centre.Review) {
 	}
 }
 
-func (w *reviewWords) procedures(at string, r centre.Review) {
+func reviewProcedures(w *reviewWords, at string, r centre.Review) {
 	for _, f := range r.Plan.Fields {
 		w.changes.add(w.l.T("centre.f.field"), "+ "+w.in(f.Name))
 	}
@@ -111,12 +111,13 @@ func (w *reviewWords) procedures(at string, r centre.Review) {
 	}
 }
 
-func (w *reviewWords) annexes(o steward.Order, r centre.Review) {
+func reviewAnnexes(w *reviewWords, o steward.Order, r centre.Review) {
 	for _, c := range r.Annexes {
 		w.changes.add(c.Path, cmp.Or(c.Old, "–")+" → "+cmp.Or(c.New, "–"))
 	}
 	for _, a := range o.Annexes {
-		w.affected.add(w.annexName(a.Name), w.l.T("centre.all_offices", w.from(directory.Terms{From: a.From})))
+		w.affected.add(annexName(w.stewardCall, a.Name),
+			w.l.T("centre.all_offices", w.from(directory.Terms{From: a.From})))
 	}
 }
 
@@ -151,7 +152,7 @@ func (w *reviewWords) officeFacts(o directory.Office, on directory.Date) (out [8
 	}
 }
 
-func (w *reviewWords) officeChanges(o steward.Order, r centre.Review) {
+func officeChanges(w *reviewWords, o steward.Order, r centre.Review) {
 	p := r.Offices.Preview
 	labels := w.heads("centre.f.name", "centre.f.name_en", "centre.f.level", "centre.f.parent", "centre.period",
 		"centre.f.successor", "centre.f.phone", "centre.f.address")
@@ -186,7 +187,7 @@ func (w *reviewWords) officeChanges(o steward.Order, r centre.Review) {
 	}
 }
 
-func (w *reviewWords) officeEffects(r centre.Review) {
+func officeEffects(w *reviewWords, r centre.Review) {
 	p := r.Offices.Preview
 	if p.Past {
 		w.doubts.add(w.l.Day(p.On), w.l.T("centre.day_come"))
@@ -241,7 +242,7 @@ func (w *reviewWords) calendarFacts(c directory.Calendar) []string {
 	return out
 }
 
-func (w *reviewWords) calendar(next directory.Calendar, r centre.Review) {
+func reviewCalendar(w *reviewWords, next directory.Calendar, r centre.Review) {
 	was, is := w.calendarFacts(r.InForce), w.calendarFacts(next)
 	for _, fact := range slices.Concat(was, is) {
 		if !slices.Contains(is, fact) {
