@@ -204,7 +204,7 @@ func figureFacts(c *call, in figures.Query, f figures.Table) (out []page.Fact) {
 	return out
 }
 
-// indexFacts are the parts of the index of Decision 766/QĐ-TTg that dossiers tell: shares, each with what it is a share of.
+// indexFacts are shares of the table, each with what it is a share of.
 func indexFacts(c *call, in figures.Query, n report.Count) (out []page.Fact) {
 	for _, x := range []struct {
 		label, text string
