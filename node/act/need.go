@@ -47,6 +47,8 @@ const (
 	StepInside  Need = "the step is no outside body's"
 	WorthAsking Need = "it has still to check, decide or give its opinion"
 	FewAsked    Need = "it has room for another question"
+	FewLetters  Need = "it has room for another letter, or the route calls for one"
+	FewDuties   Need = "it has room for another duty, or the route calls for one"
 	LetterOut   Need = "a letter to an outside body has no answer"
 	MayLapse    Need = "it waits for an opinion or an outside body"
 	HasDuty     Need = "the tax office may be asked"

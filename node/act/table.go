@@ -204,13 +204,13 @@ var table = []Entry{
 	{
 		Kind: Referred, Event: "referred", Name: "refer", On: anyChain, Group: Aside, Place: InProgress,
 		Roles: roles{specialist, desk, signatory},
-		Needs: []Need{ClockRuns, Admitted, NotAway, NotStopping, SameProcedure, WorthAsking, FewAsked},
+		Needs: []Need{ClockRuns, Admitted, NotAway, NotStopping, SameProcedure, WorthAsking, FewLetters},
 		Form:  Form{Fields: []Field{Addressee, Question}, Text: "note", Lead: true},
 	},
 	{
 		Kind: DutyAsked, Event: "duty_asked", Name: "ask_duty", On: Root | Child, Group: Aside, Place: InProgress,
 		Roles: roles{specialist, signatory},
-		Needs: []Need{ClockRuns, Admitted, RouteFree, SameProcedure, StepHere, WorthAsking, HasDuty, FewAsked},
+		Needs: []Need{ClockRuns, Admitted, RouteFree, SameProcedure, StepHere, WorthAsking, HasDuty, FewDuties},
 		Form:  Form{Fields: []Field{Addressee, Question}, Text: "note", Lead: true},
 	},
 	{

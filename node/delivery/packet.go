@@ -62,7 +62,7 @@ func offerOf(t ledger.Tree) (Offer, bool) {
 	s, bill := t.Root, t.Plan.Bill(t.Root)
 	o := Offer{
 		Code: s.Code, Procedure: s.Procedure, ProcVersion: s.ProcVersion, Applicant: s.Submission.Applicant.Name,
-		Entitled: s.Submission.Entitled(), Outcome: s.Outcome, Results: t.ValidResults(),
+		Entitled: s.Submission.Entitled(), Outcome: s.Outcome, Results: stillToHand(t),
 		Unsettled: !bill.Settled(), Owed: bill.Owed(), Reopenings: s.Reopenings,
 	}
 	for _, p := range t.Plan.Parts(s) {
@@ -77,7 +77,20 @@ func offerOf(t ledger.Tree) (Offer, bool) {
 		return o, len(o.Parts) > 0
 	}
 	o.Parts = nil
-	return o, s.Outcome != dossier.Approved || len(o.Results)+len(o.OnPaper) > 0 || len(t.Issues()) == 0
+	return o, !t.AllRecalled()
+}
+
+// stillToHand are the valid results, without the parts that were handed out early. A part that was ever corrected
+// stays: the applicant may hold the older one.
+func stillToHand(t ledger.Tree) (out []dossier.Attachment) {
+	all := t.Issues()
+	for _, is := range all {
+		replaced := func(old dossier.Issue) bool { return old.Step == is.Step && !old.Amended.IsZero() }
+		if is.Amended.IsZero() && (t.Root.PartsReturned[is.Step] == 0 || slices.ContainsFunc(all, replaced)) {
+			out = append(out, is.Files...)
+		}
+	}
+	return out
 }
 
 // partsOf has the files of some steps' results that hold and can be handed out early.
@@ -248,12 +261,14 @@ func (rs *Returns) record(ctx context.Context, tree ledger.Tree, m Handed) (_ le
 		}
 	}
 	add(dossier.Collect(b.State, rs.System(), m.Collected))
+	// A packet that left before this office heard of an early hand-out has that part too.
+	whole := Offer{Outcome: tree.Root.Outcome, Results: tree.ValidResults()}
 	switch offer, ready := offerOf(tree); {
 	case len(m.Parts) > 0 && partsOf(tree, m.Parts...).result() == m.Result:
 		for _, step := range m.Parts {
 			add(dossier.ReturnPartElsewhere(b.State, rs.System(), step, m.Unpaid))
 		}
-	case ready && len(m.Parts)+len(offer.Parts) == 0 && offer.result() == m.Result:
+	case ready && len(m.Parts)+len(offer.Parts) == 0 && (offer.result() == m.Result || whole.result() == m.Result):
 		add(dossier.ReturnElsewhere(b.State, b.Plan, rs.System(), m.Unpaid))
 	}
 	return b.Change, err

@@ -209,6 +209,9 @@ func (rs *Returns) Return(
 			if _, err := dossier.Return(b.State, b.Plan, by, in.Method, in.Unpaid); err != nil {
 				return dossier.Event{}, err
 			}
+			if err := ledger.CheckReturn(rs.Ledger, chain); err != nil {
+				return dossier.Event{}, err
+			}
 			if err := rs.addCollector(ctx, b, by, in); err != nil {
 				return dossier.Event{}, err
 			}

@@ -12,7 +12,8 @@ import (
 	"motcua/node/act"
 )
 
-// MaxAsked bounds how often one chain consults offices and writes to outside bodies.
+// MaxAsked bounds how often one chain consults offices and writes to outside bodies. The route's own letters go
+// beyond it.
 const MaxAsked = 48
 
 // Verdict is what an answer comes to. Append only.

@@ -97,3 +97,8 @@ func hasDuty(t *attempt) bool {
 	}
 	return t.plan.Course.Duty
 }
+
+// roomToWrite bounds the letters of a kind, but for the one without which the route cannot go on.
+func roomToWrite(k act.Kind) needCheck {
+	return func(t *attempt) *Rule { return unless(fewAsked(t) || t.plan.OutsideAct(t.State) == k, RuleMany) }
+}

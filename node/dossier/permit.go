@@ -168,6 +168,8 @@ var checks = map[act.Need]needCheck{
 	act.StepInside:  needing(RuleOutside, stepInside),
 	act.WorthAsking: needing(RuleConcluded, worthAsking),
 	act.FewAsked:    needing(RuleMany, fewAsked),
+	act.FewLetters:  roomToWrite(act.Referred),
+	act.FewDuties:   roomToWrite(act.DutyAsked),
 	act.LetterOut:   needing(RuleNoRequest, letterOut),
 	act.MayLapse:    needing(RuleNoRequest, mayLapse),
 	act.HasDuty:     needing(RuleNoDuty, hasDuty),

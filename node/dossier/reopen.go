@@ -16,7 +16,18 @@ const (
 	RuleNotEnded    RuleCode = "not_ended"    // work on the dossier has not ended
 	RuleReopenStep  RuleCode = "reopen_step"  // the route cannot go back to that step
 	RuleResultHolds RuleCode = "result_holds" // a step to be done again has given a result that holds
+	RuleAllRecalled RuleCode = "all_recalled" // no result is left to return
 )
+
+// NothingToReturn is the refusal for [RuleAllRecalled].
+func NothingToReturn() *Rule {
+	return &Rule{RuleAllRecalled, directory.Text{
+		VI: "Mọi kết quả đã bị thu hồi nên không có gì để trả. Cơ quan đã cấp cần đính chính kết quả, " +
+			"hoặc người ký duyệt mở lại hồ sơ để quyết định lại hay dừng giải quyết.",
+		EN: "All results were recalled, so there is nothing to return. Their office gives a corrected one, " +
+			"or a signatory reopens the dossier to decide again or to stop it.",
+	}}
+}
 
 // Reopened has a dossier go on that was stopped, rejected or returned. It keeps its code and its history.
 type Reopened struct {

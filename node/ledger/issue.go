@@ -3,6 +3,7 @@ package ledger
 import (
 	"slices"
 
+	"motcua/crypto/digest"
 	"motcua/node/dossier"
 )
 
@@ -33,4 +34,19 @@ func (d Tree) ValidResults() (out []dossier.Attachment) {
 		}
 	}
 	return out
+}
+
+// AllRecalled tells whether a dossier is approved, and none of the results that were given holds.
+func (d Tree) AllRecalled() bool {
+	return d.Root.Outcome == dossier.Approved && len(d.Issues()) > 0 && len(d.ValidResults()) == 0 &&
+		!slices.ContainsFunc(d.Plan.Parts(d.Root), func(p dossier.Part) bool { return p.Ready }) // on paper
+}
+
+// CheckReturn refuses the return of a dossier whose results are all recalled. The root chain alone cannot tell.
+func CheckReturn(l *Ledger, chain digest.Digest) error {
+	d, err := l.ReadTree("return", chain)
+	if err == nil && d.AllRecalled() {
+		return dossier.NothingToReturn()
+	}
+	return err
 }

@@ -5,6 +5,7 @@ import (
 	"testing"
 
 	"motcua/directory"
+	"motcua/node/act"
 	"motcua/node/dossier"
 	"motcua/node/office"
 	ot "motcua/node/office/officetest"
@@ -134,4 +135,21 @@ func TestAReportRisesThroughOfficesThatHaveMerged(t *testing.T) {
 	heir := s.at(ot.Successor)
 	heir.Chain, s.counter = ward.Chain, ot.Successor
 	heir.reports().returns(3)
+}
+
+func TestTheLetterOfTheRouteGoesBeyondTheBound(t *testing.T) {
+	d := open(t).handsIn("2.001023", commune, commune).at(commune).checks().approves()
+	h := ot.MustOf(d.n.Ledger.Load("test", d.Chain))
+	h.State.Referrals = slices.Repeat([]dossier.Referral{{ClosedAt: 1}}, dossier.MaxAsked)
+	bounded := func() (out []act.Kind) {
+		for _, a := range dossier.Allowed(h.State, h.Plan, d.n.System()) {
+			if a.Why != nil && a.Why.Code == dossier.RuleMany {
+				out = append(out, a.Kind)
+			}
+		}
+		return out
+	}
+	d.expects("bounded", bounded(), []act.Kind{act.Consulted})
+	h.State.Referrals = append(h.State.Referrals, d.writesOut().state().Referrals...)
+	d.expects("bounded once it is out", bounded(), []act.Kind{act.Consulted, act.Referred})
 }

@@ -10,6 +10,7 @@ import (
 	"motcua/node/blob"
 	"motcua/node/delivery"
 	"motcua/node/dossier"
+	"motcua/node/ledger"
 	"motcua/node/liaison"
 	"motcua/node/office"
 	ot "motcua/node/office/officetest"
@@ -69,6 +70,9 @@ func (w *walk) do(p part, k act.Kind, wild bool) error {
 	case act.Opined:
 		return n.Liaison.Opine(p.ctx, p.On, opinion, nil)
 	case act.Returned:
+		if ot.Forbidden(ledger.CheckReturn(&n.Ledger, p.Chain), dossier.RuleAllRecalled) {
+			return n.Endings.Reopen(p.ctx, p.Actor, p.Chain, p.held.Plan.Procedure.Route[0].ID, words, "")
+		}
 		return n.Returns.Return(p.ctx, p.Actor, p.Chain, delivery.Handing{Method: dossier.AtDesk, Unpaid: words}, "")
 	case act.Answered:
 		out := slices.DeleteFunc(slices.Clone(s.Referrals), func(r dossier.Referral) bool { return !r.Answerable() })

@@ -329,6 +329,9 @@ func (ac *Acts) ReturnUnpaid(
 	return ac.perform(ctx, actor, act.Returned, chain,
 		token, func(h ledger.Held, a dossier.Act) (dossier.Event, []dossier.Attachment, error) {
 			e, err := dossier.Return(h.State, h.Plan, a, method, premises.Visible(reason))
+			if err == nil {
+				err = ledger.CheckReturn(ac.Ledger, chain)
+			}
 			return e, nil, err
 		})
 }

@@ -7,6 +7,7 @@ import (
 	"motcua/directory"
 	"motcua/node/act"
 	"motcua/node/dossier"
+	"motcua/node/ledger"
 	"motcua/node/people"
 	"motcua/node/sheet"
 )
@@ -35,6 +36,15 @@ func (dk *Desk) allowEnding(v *Dossier, a directory.Account, s dossier.State, pl
 		i := slices.IndexFunc(v.Allowed, func(y dossier.Action) bool { return y.Kind == x.Kind })
 		if i >= 0 && x.Why == nil && (x.Kind == act.Reopened || x.Kind == act.Discontinued) {
 			v.Allowed[i].Why = dk.FeeClosed(x.Kind, s)
+		}
+	}
+}
+
+// forbidEmptyReturn says why a dossier whose results are all recalled is not returned.
+func forbidEmptyReturn(v *Dossier, d ledger.Tree) {
+	for i, x := range v.Allowed {
+		if x.Kind == act.Returned && x.Why == nil && d.AllRecalled() {
+			v.Allowed[i].Why = dossier.NothingToReturn()
 		}
 	}
 }

@@ -149,6 +149,7 @@ func (dk *Desk) addRoot(v *Dossier, d ledger.Tree, row store.Row, actor director
 	v.Allowed = dk.allowed(actor, d.Root, d.Plan)
 	dk.allowAmending(v, actor, d.Root, d.Plan)
 	dk.allowEnding(v, actor, d.Root, d.Plan)
+	forbidEmptyReturn(v, d)
 	v.Fees = d.Plan.Propose(d.Root)
 	dk.stepAtHand(v, d.Root, d.Plan)
 	dk.addLiaison(v, actor, d.Root, d.Plan)

@@ -8,6 +8,7 @@ import (
 
 	"motcua/directory"
 	"motcua/node/dossier"
+	"motcua/node/signer/trial"
 )
 
 // endStory is a dossier that was filed at the island, and that the commune has accepted and checked.
@@ -161,4 +162,17 @@ func TestEndingTheCounterNotesAnotherDesk(t *testing.T) {
 	if all := p.nodes[commune].roots(); len(all) != 1 || dossier.DeliveryOf(all[0]).Desk != string(island) {
 		t.Errorf("received %+v: %s", all, b.text())
 	}
+}
+
+func TestEndingWithAllRecalledSaysWhatToDo(t *testing.T) {
+	p := newProvince(t)
+	_, b, paths := p.atDistrict(t, 1)
+	b.get(paths[0]+"/draft").proposes("", nil, "number", "7/QĐ-UBND")
+	b.get(paths[0]+"/review").fill(signingPath, "pin", trial.PIN)
+	doesAct(b.get(paths[0]), "/report")
+	p.carry()
+	xa := p.nodes[commune].officer(t, "xa").link("/desk/dossiers/").omits("không có gì để trả")
+	doesAct(b.get(paths[0]), "/recall", "reason", "Cấp nhầm")
+	p.carry()
+	xa.get(xa.path).sees("không có gì để trả").link("/reopen")
 }
