@@ -13,8 +13,10 @@ import (
 	"motcua/directory/command"
 	"motcua/directory/input"
 	"motcua/node/dossier"
+	"motcua/node/notify"
 	"motcua/node/persons"
 	"motcua/node/premises"
+	"motcua/node/session"
 	"motcua/node/store"
 )
 
@@ -32,6 +34,11 @@ type Register struct {
 	Accounts interface {
 		Account(context.Context, directory.AccountID) (directory.Account, error)
 	}
+	Proofs interface {
+		Holder(ctx context.Context, identity string) (directory.Account, error)
+	}
+	Notifier *notify.Notifier
+	Limiter  *session.Limiter // of the messages to givers
 }
 
 // The times of mandates.
@@ -213,13 +220,22 @@ func (r *Register) give(ctx context.Context, by directory.Account, m directory.M
 	if err := m.Validate(); err != nil {
 		return directory.Errorf("give mandate", directory.Invalid, "%v", err)
 	}
-	return r.write(ctx, m, func(ctx context.Context) error { return r.Servers.GiveMandate(ctx, m) })
+	_, unknown := r.under(ctx, m.Giver.Identity).Find(m.Code)
+	err := r.write(ctx, m, func(ctx context.Context) error { return r.Servers.GiveMandate(ctx, m) })
+	if err == nil && unknown != nil {
+		r.tell(ctx, m, "mandate.told_given")
+	}
+	return err
 }
 
 func (r *Register) change(ctx context.Context, by directory.Account, m directory.Mandate, end bool) error {
-	return r.write(ctx, m, func(ctx context.Context) error {
+	err := r.write(ctx, m, func(ctx context.Context) error {
 		return r.Servers.ChangeMandate(ctx, command.ChangeMandate{Code: m.Code, By: r.deed(by), End: end})
 	})
+	if err == nil && end && m.Ended.At == 0 {
+		r.tell(ctx, m, "mandate.told_ended")
+	}
+	return err
 }
 
 // write has the directory make a change, and renews this office's copies for both parties.

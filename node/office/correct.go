@@ -64,7 +64,7 @@ func (dr *Drafts) Explain(ctx context.Context, c premises.Citizen, id, why strin
 	})
 }
 
-// leftOpen is what a reply from a portal neither brings nor explains. At the desk, the officer judges.
+// leftOpen is what a reply from a portal neither brings nor explains. For the desk see [KeepRest].
 func leftOpen(s dossier.State, reply record.Record) []dossier.Want {
 	r, err := dossier.ReadReply(reply)
 	if err != nil || r.Account == "" || r.Note != "" {

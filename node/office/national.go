@@ -49,7 +49,7 @@ func (oa outsideActs) Take(ctx context.Context, h ledger.Held, r dossier.Reply) 
 	if r.Withdraw {
 		e, err = dossier.Withdraw(h.State, h.Plan, ac.System(), "", &signed)
 	} else {
-		e, err = ac.complete(h, signed, ac.System())
+		e, err = ac.complete(h, signed, ac.System(), leftOpen(h.State, signed))
 	}
 	if err != nil {
 		return c, err

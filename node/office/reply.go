@@ -220,7 +220,7 @@ func (dr *Drafts) takeReply(ctx context.Context, from string, b content.Reply) (
 	} else if v.Revision != nil {
 		e, err = dossier.Revise(h.State, b.Reply, dr.System())
 	} else {
-		e, err = dr.Acts.complete(h, b.Reply, dr.System())
+		e, err = dr.Acts.complete(h, b.Reply, dr.System(), leftOpen(h.State, b.Reply))
 	}
 	if rule, ok := errors.AsType[*dossier.Rule](err); ok { // the office has moved on since
 		return ledger.Change{}, &content.Unwelcome{Why: replication.Unwelcome, Note: rule.Error(), Rule: rule}

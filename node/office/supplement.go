@@ -132,6 +132,9 @@ func (ac *Acts) Stop(
 		})
 }
 
+// KeepRest is set among the answers of [Acts.Complete] to go on waiting for what was not brought.
+const KeepRest = "keep-rest"
+
 // Complete records what an applicant has brought to the desk. Papers are read one after the other until there is none.
 // A note alone ends the wait as well: what was asked for is not needed after all.
 func (ac *Acts) Complete(
@@ -164,14 +167,20 @@ func (ac *Acts) Complete(
 			if err != nil {
 				return dossier.Event{}, nil, err
 			}
-			e, err := ac.complete(h, signed, a)
+			var open []dossier.Want
+			if answers.Get(KeepRest) != "" && len(r.Answers)+len(r.Attachments) > 0 {
+				open = lacking(p.Wants, h.State.Submission.Answers, r.Answers, r.Attachments)
+			}
+			e, err := ac.complete(h, signed, a, open)
 			return e, r.Attachments, err
 		})
 }
 
-// complete is the event that takes a reply in, with the due date from then on.
-func (ac *Acts) complete(h ledger.Held, reply record.Record, a dossier.Act) (dossier.Event, error) {
-	in := dossier.Resumption{Due: h.State.Due, Open: leftOpen(h.State, reply)}
+// complete is the event that takes a reply in, with the due date from then on. Open is what it still lacks.
+func (ac *Acts) complete(
+	h ledger.Held, reply record.Record, a dossier.Act, open []dossier.Want,
+) (dossier.Event, error) {
+	in := dossier.Resumption{Due: h.State.Due, Open: open}
 	if h.State.Due > 0 && h.State.Paused() {
 		days, err := ac.Days()
 		if err != nil {

@@ -15,6 +15,7 @@ import (
 	"motcua/node/peer"
 	"motcua/node/premises"
 	"motcua/node/reuse"
+	"motcua/node/session"
 	"motcua/node/store"
 	"motcua/node/view"
 )
@@ -34,7 +35,10 @@ type Whom struct {
 func (o *Office) wireWhom(c Config) {
 	w := &o.Whom
 	w.Kinds.Premises, w.drafts = o.Premises, &o.Drafts
-	w.Mandates = mandate.Register{Premises: o.Premises, Servers: c.Mandates, Accounts: &o.Accounts}
+	w.Mandates = mandate.Register{
+		Premises: o.Premises, Servers: c.Mandates, Accounts: &o.Accounts, Proofs: &o.Proofs, Notifier: &o.Notifier,
+		Limiter: session.NewLimiter(o.Now),
+	}
 	w.Access = mandate.Access{
 		Register: &w.Mandates, Kinds: &w.Kinds, Drafts: &o.Drafts, Mover: &o.Filing.Mover, Portal: &o.Portal,
 	}

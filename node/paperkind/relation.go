@@ -2,6 +2,7 @@ package paperkind
 
 import (
 	"slices"
+	"strings"
 
 	"motcua/directory"
 	"motcua/directory/fold"
@@ -47,6 +48,25 @@ func (b *Book) RelationsFor(p directory.Procedure) []Relation {
 		open := slices.ContainsFunc(p.Subjects, func(s string) bool { return (s != "citizen") == r.Organisation })
 		return !b.ForOthers(p) || len(p.Subjects) > 0 && !open
 	})
+}
+
+// RelationsMeant lists the relations that an authority typed at a counter may stand for: those that its words begin
+// with, or else all of its ground.
+func (b *Book) RelationsMeant(p directory.Procedure, a dossier.Authority, organisation bool) []Relation {
+	var all, named []Relation
+	begins := func(as string) bool { return strings.HasPrefix(fold.Alike(a.Relation)+" ", fold.Alike(as)+" ") }
+	for _, r := range b.RelationsFor(p) {
+		if r.Kind() != a.Kind || r.Organisation != organisation {
+			continue
+		}
+		if all = append(all, r); slices.ContainsFunc(strings.Split(r.As.VI, ","), begins) {
+			named = append(named, r)
+		}
+	}
+	if len(named) > 0 {
+		return named
+	}
+	return all
 }
 
 // Waived lists the procedure's own papers of authority.

@@ -168,6 +168,18 @@ func (q *Queue) Items(actor directory.Account, some []Waiting) (out []Item, err 
 	return out, nil
 }
 
+// maxJudged bounds the chains that are loaded for a count.
+const maxJudged = 3 * MaxBatch
+
+// ToSign counts the proposals of a list that the actor can sign. Beyond maxJudged of them, outdated ones count too.
+func (q *Queue) ToSign(actor directory.Account, all []Waiting) (int, error) {
+	all = slices.DeleteFunc(slices.Clone(all), func(w Waiting) bool { return !w.Signable() })
+	judged := min(len(all), maxJudged)
+	items, err := q.Items(actor, all[:judged])
+	items = slices.DeleteFunc(items, func(it Item) bool { return !it.Signable() })
+	return len(items) + len(all) - judged, err
+}
+
 // Next is the first proposal that a signatory has not ticked, behind a chain of the list; zero for none.
 func (q *Queue) Next(actor directory.Account, after digest.Digest) (none digest.Digest, err error) {
 	all, err := q.Waiting(actor)

@@ -28,7 +28,7 @@ var supplement = map[string]phrase{
 	"act.send_back_text":  {"Phần việc được trả về %s; cơ quan đó yêu cầu người nộp bổ sung rồi chuyển lại. Ghi lý do bên cạnh từng nội dung còn thiếu hoặc chưa đúng.", "The request goes back to %s, which asks the applicant and forwards it again. Write a reason beside each thing that is missing or wrong."},
 	"act.send_back_do":    {"Trả lại", "Send back"},
 	"act.complete":        {"Ghi nhận bổ sung tại quầy", "Record what was brought to the desk"},
-	"act.complete_text":   {"Quét hoặc chụp giấy tờ người nộp mang đến. Ghi nhận xong, cơ quan giải quyết tiếp hồ sơ.", "Scan or photograph what the applicant has brought. The office then goes on with the dossier."},
+	"act.complete_text":   {"Quét hoặc chụp giấy tờ người nộp mang đến. Khi đã đủ, cơ quan giải quyết tiếp hồ sơ.", "Scan or photograph what the applicant has brought. The office goes on once all is there."},
 	"act.complete_note":   {"Nếu không cần bổ sung nữa, ghi rõ lý do tại đây và để trống các mục khác. Người nộp có thể đọc.", "If it is not needed after all, say why here and leave the rest empty. The applicant may read it."},
 	"act.complete_do":     {"Ghi nhận", "Record"},
 	"act.extend":          {"Hẹn lại ngày trả kết quả", "Put off the due date"},

@@ -212,6 +212,22 @@ var forWhom = map[string]phrase{
 		"Không có ủy quyền còn hiệu lực cho thủ tục này. Nhập số hoặc ngày của giấy ủy quyền.",
 		"No mandate in force covers this procedure. Enter the number or date of an authorisation on paper.",
 	},
+	"counter.relation_papers": {
+		"%s nộp thay cần có: %s",
+		"%s, filing for another, needs: %s",
+	},
+	"mandate.told_given": {
+		"Đã lập ủy quyền của số ...%s cho số ...%s. Nếu không đúng ý ông/bà, hãy chấm dứt tại cổng hoặc quầy một cửa.",
+		"A mandate was given by number ...%s to number ...%s. If it is not your wish, end it at a portal or desk.",
+	},
+	"mandate.told_ended": {
+		"Ủy quyền của số ...%s cho số ...%s đã chấm dứt. Xem tại mục Ủy quyền trên cổng dịch vụ công.",
+		"The mandate of number ...%s to number ...%s has ended. See Mandates at the portal.",
+	},
+	"mandate.review": {
+		"Mật khẩu mới không chấm dứt ủy quyền. Hãy xem lại và chấm dứt ủy quyền nào không do ông/bà lập.",
+		"A new password ends no mandate. Look through them, and end any that you did not give.",
+	},
 	"notice.mandate_given": {"Đã lập ủy quyền.", "The mandate is given."},
 	"notice.mandate_taken": {"Ông/bà đã nhận ủy quyền.", "You hold the mandate."},
 	"notice.mandate_ended": {"Đã chấm dứt ủy quyền.", "The mandate is ended."},

@@ -68,6 +68,18 @@ var teamwork = map[string]phrase{
 		"Nội dung tìm kiếm không được lưu trong đường dẫn. Hãy gõ lại để tìm.",
 		"What was sought is not kept in the address. Type it again.",
 	},
+	"work.export_long": {
+		"Chỉ tải được danh sách có tối đa %s dòng. Hãy xem từng trang, hoặc chọn kỳ ngắn hơn nếu có.",
+		"At most %s lines can be downloaded. Read the list page by page, or choose a shorter period if it has one.",
+	},
+	"reply.keep_rest": {
+		"Tiếp tục chờ những nội dung chưa mang đến",
+		"Go on waiting for what was not brought",
+	},
+	"reply.keep_rest_hint": {
+		"Bỏ chọn nếu hồ sơ đã đủ, ví dụ khi một tệp có tất cả giấy tờ.",
+		"Untick it if nothing more is needed, as when one file has all the papers.",
+	},
 	"work.too_many": {
 		"Chỉ sắp xếp, in hoặc tải được tối đa %s hồ sơ. Hãy chọn một thủ tục hoặc khoảng ngày nhận ngắn hơn.",
 		"At most %s dossiers can be sorted, printed or downloaded. Choose a procedure or a shorter period.",

@@ -74,7 +74,7 @@ func caseList(c *call, title, below string, all []complaint.Case) (*page.TillLis
 	list := &page.TillList{Title: l.T(title), Empty: l.T("complaint.none"), Heads: []string{
 		l.T("complaint.code"), l.T("complaint.matter"), l.T("complaint.sent"), l.T("col.state"), l.T("complaint.due"),
 	}}
-	all, pages := pagedOrWhole(c, below, all)
+	all, pages := pagedOrWhole(c, below, "page", all)
 	for _, k := range all {
 		words, due := []rune(k.Entries[0].Text), page.TillCell{Text: l.Date(k.Due())}
 		if len(words) > shownOfCase {

@@ -34,6 +34,7 @@ func (f *visitForm) askPapers() {
 	if len(f.procedure.Requirements) > 0 {
 		f.begin(f.l.T("counter.papers"))
 	}
+	nameRelationPapers(f)
 	for _, r := range f.procedure.Requirements {
 		var has papers.Held
 		if i := slices.IndexFunc(held, func(h papers.Held) bool { return h.Fits == r.ID }); i >= 0 {

@@ -1,6 +1,7 @@
 package web
 
 import (
+	"cmp"
 	"context"
 	"fmt"
 	"slices"
@@ -72,6 +73,28 @@ func useMandate(f *visitForm) {
 		return
 	}
 	*right, f.visit.Applicant.Account, f.elsewhere.mandate = premises.AuthorityOf(all[i]), all[i].Giver.Account, all[i]
+}
+
+// nameRelationPapers says which papers show that the filer may hand in. A mandate needs none.
+func nameRelationPapers(f *visitForm) {
+	if f.elsewhere.mandate.Code != "" {
+		return
+	}
+	book, in := f.province.pages.book(), f.visit.Intake
+	for _, r := range book.RelationsMeant(f.procedure, in.Authority, in.Organisation) {
+		var names []string
+		for _, paper := range book.Filer(r, f.procedure, false).Papers {
+			name := f.call.in(paper.Name)
+			if paper.Optional {
+				name += " (" + text.Lower(cmp.Or(f.call.in(paper.Note), f.l.T("optional"))) + ")"
+			}
+			names = append(names, name)
+		}
+		if len(names) > 0 {
+			words := f.l.T("counter.relation_papers", f.call.in(r.As), strings.Join(names, "; "))
+			f.note(page.Tag{Label: words, Tone: text.Quiet})
+		}
+	}
 }
 
 // mayConsent tells whether who stands at the counter can agree that other offices are asked.

@@ -5,6 +5,7 @@ import (
 	"fmt"
 	"net/http"
 	"net/url"
+	"regexp"
 	"testing"
 	"time"
 
@@ -86,4 +87,33 @@ func (w *entranceWorld) bounds(t *testing.T) {
 	if !errors.Is(err, people.ErrManyCodes) {
 		t.Errorf("220 lost passwords at once: %v", err)
 	}
+}
+
+func (w *entranceWorld) mandatesAfterRecovery(t *testing.T) {
+	const number, phone, warning = "056190000250", "84905000250", "A new password ends no mandate"
+	owner := w.a.register(t, ownerName, number, "0905000250")
+	owner.get("/en/account").link("/confirm/phone").fill("phone").submit("code", w.code(t, phone))
+	atDesk := func(do string) *browser {
+		return w.a.desk(t, "desk").get("/en/desk/identity").submit("identity", number).
+			submit("name", ownerName, "do", do, "seen", "desk")
+	}
+	atDesk("prove").sees("is proved")
+	form := owner.get("/en/mandates/give").form("/give")
+	for range 2 { // it is told once
+		owner.send(form, "", nil, "name", lanName, "identity", lanNumber, "matter", "*", "power", "send").sees()
+	}
+	w.code(t, phone)
+
+	b := w.b.browser(t).get("/en/account").link("/forgot").submit("login", number, "way", "phone")
+	b.submit("code", w.code(t, phone), "new", nextPassword, "again", nextPassword).sees(warning, lanName)
+
+	code := regexp.MustCompile(`\w{4}(-\w{4}){3}`).FindString(atDesk("reset").text())
+	b = w.b.browser(t).get("/en/reset").submit("login", number, "code", code, "new", password, "again", password)
+	b.submit("login", number, "password", password).sees(warning).link("/end").fill("/end").sees("is ended")
+	w.code(t, phone)
+	w.b.signIn(t, number, password).isAt("/en/dossiers")
+
+	desk := w.a.desk(t, "desk").get("/en/desk/mandates").submit("identity", number, "seen", "true").link("/give")
+	desk.submit("giver", ownerName, "name", lanName, "identity", lanNumber, "matter", "*", "power", "send").sees()
+	w.code(t, phone)
 }

@@ -22,6 +22,7 @@ func TestTheWaysIn(t *testing.T) {
 	t.Run("lost password by code", w.lostPasswordByCode)
 	t.Run("lost password at a desk", w.lostPasswordAtADesk)
 	t.Run("a desk takes the number from a claimer", w.deskAgainstClaimer)
+	t.Run("mandates are told and reviewed", w.mandatesAfterRecovery)
 	t.Run("national identity", w.nationalIdentity)
 	t.Run("national identity takes the number from a claimer", w.nationAgainstClaimer)
 	t.Run("national identity for officers and on a bad day", w.nationForOfficers)

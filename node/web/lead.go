@@ -109,6 +109,8 @@ func (h *leadPages) addLate(c *call, a directory.Account, in figures.Query, out 
 	s := h.lateSection(c, late[:min(len(late), leadRows)])
 	if s.Title = c.l.T("lead.late"); len(late) > leadRows {
 		s.More = page.Link{URL: leadURL(c, "/late", in.From, in.To), Label: c.l.N("lead.all", len(late))}
+	} else if len(late) > 0 {
+		s.More = page.Link{URL: leadURL(c, "/late", in.From, in.To) + "&xlsx=all", Label: c.l.T("work.export")}
 	}
 	out.Sections, out.Tiles = append(out.Sections, s), append(out.Tiles, countTile(c, "lead.late", "#late", len(late)))
 	return err
@@ -121,13 +123,13 @@ func (h *leadPages) late(c *call, a directory.Account) error {
 		return err
 	}
 	all, err := h.figures.Late(a, in)
-	if err != nil {
+	if err = cmp.Or(err, fitsWorkbook(c, len(all))); err != nil {
 		return err
 	}
-	all, pages := paged(c, "/desk/lead/late", "late", all)
+	all, pages := pagedOrWhole(c, "/desk/lead/late", "late", all)
 	s := h.lateSection(c, all)
 	s.Pages = &pages
-	return c.show(page.Board{
+	return h.raised.made.showOrExportBoard(c, c.l.T("lead.late"), page.Board{
 		Heading: c.l.T("lead.late") + ", " + c.l.T("takings.period", c.l.Day(in.From), c.l.Day(in.To)),
 		Back:    leadURL(c, "", in.From, in.To), Sections: []page.BoardSection{s},
 	})

@@ -230,7 +230,20 @@ func (h *mandatePages) list(c *call, who premises.Citizen) error {
 		{URL: c.base() + "/mandates/give", Label: c.l.T("mandate.give")},
 		{URL: c.base() + "/mandates/take", Label: c.l.T("mandate.take")},
 	}
+	if next := entranceOf(c).Next; next != "" {
+		out.Warnings = append(out.Warnings, c.l.T("mandate.review"))
+		out.Buttons = []page.Link{{URL: next, Label: c.l.T("continue")}}
+	}
 	return c.show(out)
+}
+
+// reviewBefore leads the owner of a recovered account past its mandates, which a thief may have given.
+func (h *mandatePages) reviewBefore(c *call, a directory.Account, next string) string {
+	given := func(m directory.Mandate) bool { return !m.Over(c.date()) && !mandate.Is(a, m.Agent) }
+	if !slices.ContainsFunc(h.register.Of(c.r.Context(), a).All, given) {
+		return next
+	}
+	return page.Entrance{Lang: c.l, Next: next}.To("/mandates")
 }
 
 // besideField shows a form again with the rule that refused it. Any other error ends the request.

@@ -13,7 +13,7 @@ type oversightPages struct {
 func (s *site) wireOversight(o *office.Office) {
 	h := &s.oversight
 	h.outages = &outagePages{outages: &o.Outages, clocks: &o.Clocks, lookup: s.lookup}
-	h.raised = &raisedPages{here: o.Premises, watch: &o.Watch}
+	h.raised = &raisedPages{here: o.Premises, made: s.made, watch: &o.Watch}
 	h.why = &whyPages{dossiers: s.dossiers, raised: h.raised, figures: &o.Figures}
 	h.lead = &leadPages{why: h.why, raised: h.raised, figures: &o.Figures, team: &o.Team, ledger: &o.Ledger}
 	s.dossiers.raised, s.mine.raised, s.tracking.raised, s.figures.why = h.raised, h.raised, h.raised, h.why

@@ -61,6 +61,8 @@ func TestAHeadLearnsWhyInTwoClicks(t *testing.T) {
 	xa = p.nodes[commune].officer(t, "xa").get("/vi/desk")
 	xa.link("/desk/lead").sees(cause, "Tiến độ giải quyết 0 / 20", "Tổng cộng 12 / 40 100")
 	xa.link("/desk/time/").sees(cause, "Gián đoạn: Điện lưới 2 giờ", "Tổng cộng 13 ngày", "hạn trả được lùi từ")
+	exports(t, xa.get("/vi/desk/lead"), cause)
+	exports(t, xa.get("/vi/desk/lead/late"), cause)
 }
 
 func TestAPublishedFormTakesThePlaceOfTheBuiltInOne(t *testing.T) {

@@ -40,7 +40,7 @@ const (
 func (s *site) wireProposals(o *office.Office, n Node) {
 	q := &o.Proposals
 	s.proposals = &proposalPages{drafts: q.Drafts, queue: q, made: s.made, dossierPages: s.dossiers, trails: s.trails}
-	s.signing = &signingPages{queue: q, team: &o.Team, batches: newRepeats()}
+	s.signing = &signingPages{queue: q, made: s.made, team: &o.Team, batches: newRepeats()}
 	s.templates = &templatePages{templates: q.Drafts.Templates, made: s.made, procedures: n.Procedures}
 	s.dossiers.proposals = s.proposals
 	beyondDesk := func(a directory.Account) bool {

@@ -21,6 +21,7 @@ import (
 // signingPages list what waits for a decision, and sign many proposals at once.
 type signingPages struct {
 	queue *proposal.Queue
+	made  *madeFiles
 	team  interface {
 		Row(directory.Account, digest.Digest) (store.Row, error)
 	}
@@ -32,11 +33,12 @@ func (h *signingPages) counts(c *call, a directory.Account) ([]page.Count, error
 	back := page.Count{Label: c.l.T("proposal.to_mend"), URL: sign.URL, Alarm: true}
 	all, err := h.queue.Waiting(a)
 	for _, w := range all {
-		if w.Signable() {
-			sign.N++
-		} else if w.Row.SentBack() && cmp.Or(w.Row.Handling.Officer, a.ID) == a.ID {
+		if w.Row.SentBack() && cmp.Or(w.Row.Handling.Officer, a.ID) == a.ID {
 			back.N++
 		}
+	}
+	if err == nil {
+		sign.N, err = h.queue.ToSign(a, all)
 	}
 	return []page.Count{sign, back}, err
 }
@@ -56,6 +58,9 @@ func signForm(c *call, by proposal.Signatory, button string) page.ProposalForm {
 }
 
 func (h *signingPages) list(c *call, a directory.Account) error {
+	if wantsWorkbook(c) {
+		return h.export(c, a)
+	}
 	q := c.r.URL.Query()
 	out, err := h.queueOf(c, a, func(it proposal.Item, _ string) bool {
 		return !q.Has("none") && (it.Ticked || q.Has("all") && len(it.Proposal.Doubts) == 0)
@@ -72,6 +77,33 @@ func (h *signingPages) list(c *call, a directory.Account) error {
 		out.Decided = h.links(c, a, strings.Fields(chains))
 	}
 	return c.show(out)
+}
+
+// export sends the whole queue as a workbook.
+func (h *signingPages) export(c *call, a directory.Account) error {
+	all, err := h.queue.Waiting(a)
+	if err = cmp.Or(err, fitsWorkbook(c, len(all))); err != nil {
+		return err
+	}
+	var rows [][]any
+	for some := range slices.Chunk(all, proposal.MaxBatch) {
+		items, err := h.queue.Items(a, some)
+		if err != nil {
+			return err
+		}
+		for _, it := range items {
+			line := queueLine(c, it.Case, proposal.Signatory{})
+			what := append([]string{line.Draft.Label, line.Note}, line.Warnings...)
+			rows = append(rows, []any{
+				line.Code, line.Applicant, line.Procedure, c.l.Time(time.Unix(it.State.Due, 0)),
+				stageTag(c.l, it.Proposal.Stage).Label, strings.TrimSpace(strings.Join(what, "\n")),
+			})
+		}
+	}
+	return h.made.sendTable(c, c.l.T("proposal.queue"), []string{
+		c.l.T("col.code"), c.l.T("col.applicant"), c.l.T("col.procedure"), c.l.T("col.due"), c.l.T("col.state"),
+		c.l.T("col.what"),
+	}, rows)
 }
 
 // links name the dossiers of chains, as far as the actor may see them.

@@ -19,6 +19,7 @@ import (
 // raisedPages say what stands still. Officer, head, the office above and the applicant read the same words.
 type raisedPages struct {
 	here  *premises.Premises
+	made  *madeFiles
 	watch interface {
 		To(directory.Account) ([]watch.Raised, error)
 		FromBelow(directory.Account) ([]stall.Case, error)
@@ -112,17 +113,17 @@ func (h *raisedPages) list(c *call, a directory.Account) error {
 		return err
 	}
 	below, err := h.watch.FromBelow(a)
-	if err != nil {
+	if err = cmp.Or(err, fitsWorkbook(c, max(len(own), len(below)))); err != nil {
 		return err
 	}
-	own, pages := paged(c, "/desk/raised", "raised", own)
+	own, pages := pagedOrWhole(c, "/desk/raised", "raised", own)
 	first := h.ownSection(c, own)
 	first.Pages, first.Text = &pages, c.l.T("raised.lead")
 	out := page.Board{Heading: c.l.T("raised.title"), Back: c.base() + "/desk", Sections: []page.BoardSection{first}}
 	if len(below) > 0 {
 		out.Sections = append(out.Sections, h.belowSection(c, below))
 	}
-	return c.show(out)
+	return h.made.showOrExportBoard(c, out.Heading, out)
 }
 
 func (h *raisedPages) ownSection(c *call, all []watch.Raised) page.BoardSection {
@@ -147,7 +148,7 @@ func (h *raisedPages) ownSection(c *call, all []watch.Raised) page.BoardSection 
 }
 
 func (h *raisedPages) belowSection(c *call, all []stall.Case) page.BoardSection {
-	all, pages := paged(c, "/desk/raised", "below", all)
+	all, pages := pagedOrWhole(c, "/desk/raised", "below", all)
 	s := page.BoardSection{
 		ID: "below", Title: c.l.T("raised.below"), Text: c.l.T("raised.below_lead"), Pages: &pages,
 		Heads: []string{c.l.T("col.code"), c.l.T("raised.what"), c.l.T("raised.phone")},

@@ -23,8 +23,11 @@ func TestALateComplaintRisesWithoutItsCode(t *testing.T) {
 	words := []string{"Vĩnh Hòa chưa xử lý phản ánh, khiếu nại", "Đã báo lên Ủy ban nhân dân thành phố Nha Trang"}
 	huyen := p.nodes[district].officer(t, "huyen").link("/desk/raised").sees(words...).omits("Hải")
 	huyen.lacks(path.Base(at))
+	exports(t, huyen, words[0])
 	sender.get(at).sees(words...)
 	xa := p.nodes[commune].officer(t, "xa").get("/vi/desk/raised").sees(words...)
+	exports(t, xa, words[0])
+	xa.get("/vi/desk/raised")
 	doesAct(xa.link("/desk/complaints").link("/complaints/PA"), "/take_up").get("/vi/desk/raised").omits(words[0])
 	sender.get(at).omits(words[0])
 	p.sweepAfter(t, time.Minute)

@@ -75,7 +75,7 @@ func (h *shelfPages) list(c *call, a directory.Account, v url.Values, faults []p
 			l.T("col.code"), l.T("col.applicant"), l.T("col.procedure"), l.T("delivery.arrived"),
 		}},
 	}
-	all, out.Pages = pagedOrWhole(c, shelfPath, all)
+	all, out.Pages = pagedOrWhole(c, shelfPath, "page", all)
 	for _, i := range all {
 		out.List.Rows = append(out.List.Rows, []page.TillCell{
 			{Text: i.Offer.Code, URL: c.base() + shelfPath + "/" + i.Chain.String()}, {Text: i.Offer.Applicant},

@@ -6,6 +6,7 @@ import (
 	"errors"
 	"net/url"
 	"strings"
+	"time"
 
 	"motcua/directory"
 	"motcua/directory/client"
@@ -32,6 +33,7 @@ type signInPages struct {
 	signer Signer
 
 	door     *doorPages
+	mandates *mandatePages
 	national *nationalIdentityPages
 	passkeys *passkeyPages
 }
@@ -163,11 +165,15 @@ func (h *signInPages) enter(c *call, a directory.Account, next, done string) err
 	if err != nil {
 		return err
 	}
+	recovered := done == "recovered" || a.Reset != nil && c.now().Sub(time.Unix(a.Reset.Used, 0)) < time.Hour
 	if done == "" || claimed != "" {
 		done = cmp.Or(signInNotice(c, h.limiter, a), claimed)
 	}
 	if next == "" {
 		next = c.base() + map[page.Site]string{page.Portal: "/dossiers", page.Desk: "/desk"}[c.door]
+	}
+	if recovered && c.door == page.Portal {
+		next = h.mandates.reviewBefore(c, a, next)
 	}
 	if done != "" {
 		c.tell(next, done)

@@ -211,6 +211,16 @@ func completeFields(x *actCall) (out []page.Field) {
 			files = append(files, page.Field{Name: "file-" + view.Slot(i, w), Label: it.Name, Hint: it.Reason, Kind: page.FileField, Optional: true})
 		}
 	}
+	if len(v.Ask.Wants) > 1 {
+		keep := page.Field{
+			Name: office.KeepRest, Label: c.l.T("reply.keep_rest"), Hint: " " + c.l.T("reply.keep_rest_hint"),
+			Kind: page.CheckField, Value: in.Get(office.KeepRest),
+		}
+		if len(in) == 0 {
+			keep.Value = "true"
+		}
+		out = append(out, keep)
+	}
 	note := page.NoteField(c.l, in.Get("note"))
 	note.Hint = c.l.T("act.complete_note")
 	return append(append(out, note), files...) // files last, as they are read

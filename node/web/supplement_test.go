@@ -101,3 +101,19 @@ func TestADistrictSendsBackThroughThePages(t *testing.T) {
 		t.Errorf("what the district misses is to be typed again: %v", f.values)
 	}
 }
+
+func TestTheDeskKeepsOpenWhatWasNotBrought(t *testing.T) {
+	const stands = "Thời hạn giải quyết tạm dừng"
+	b := receivedAt(t, newProvince(t), commune, funeral)
+	asks := func() formSeen {
+		b.link("/ask").fill("/ask", "title-0", "Bản vẽ", "other-0", "Mờ", "title-1", "Ảnh", "other-1", "Thiếu")
+		return b.sees(stands).link("/complete").form("/complete")
+	}
+	b.attach(asks(), "a.pdf", pdf, "note", "Mai nộp nốt").sees(stands).link("/complete")
+	b.attach(b.form("/complete"), "b.pdf", pdf).sees("Bản vẽ.pdf", "Ảnh.pdf").omits(stands)
+
+	released := asks() // the form of f54de65 has no such tick
+	released.values.Del("keep-rest")
+	b.attach(released, "c.pdf", pdf).sees().omits(stands)
+	b.attach(asks(), "", nil, "note", "Không cần nữa").sees().omits(stands)
+}

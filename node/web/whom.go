@@ -54,6 +54,7 @@ func (s *site) wireWhom(o *office.Office) {
 		visits: newRepeats(),
 	}
 	s.start.whom, s.drafts.whom, s.papers.whom = s.whom, s.whom, s.whom
+	s.signIn.mandates = s.mandates
 	s.gate.acting, s.mine.givers = s.mandates.acting, s.mandates.givers
 	s.counter.province = counterWhom{between: desk.Between, finder: &w.Finder, pages: s.whom, matter: s.mandates.matter}
 }

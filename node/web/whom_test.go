@@ -173,3 +173,15 @@ func TestTheCounterTakesAPaperOfAnotherOfficeAfterConsent(t *testing.T) {
 	}
 	sau.get("/vi/dossiers/"+filed).sees("Cán bộ xa", "có sự đồng ý")
 }
+
+func TestTheCounterNamesThePapersOfTheRelation(t *testing.T) {
+	const spouse, child = "Vợ, chồng nộp thay cần có: Giấy chứng nhận kết hôn", "Con nộp thay cần có"
+	desk := family(t).nodes[commune].officer(t, "xa")
+	comes := func(as string) *browser {
+		return desk.get(counterPath).enter("identity", sauCard, "for", "another").enter("filer-identity", haiCard).
+			enter("right", "related", "relation", as, "q", oldAgePension)
+	}
+	comes("chong").sees(spouse).omits(child)
+	comes("Con trai").sees(child).omits(spouse)
+	comes("Ông xã").sees(spouse, child)
+}
