@@ -50,6 +50,8 @@ type Machine struct {
 	Label   string        `cbor:"4,keyasint" json:"label"`
 	Until   Date          `cbor:"5,keyasint" json:"until"`
 	Revoked bool          `cbor:"6,keyasint,omitempty" json:"revoked,omitempty"`
+	// Through is the office on whose node's word it was admitted, "" for a server.
+	Through OfficeCode `cbor:"7,keyasint,omitempty" json:"through,omitempty"`
 }
 
 // Trusted tells whether the machine may ask on a day.

@@ -99,15 +99,15 @@ func (s *sheet) finish() (any, error) {
 	}
 	var errs []error
 	for _, id := range out.IDs {
-		errs = append(errs, s.write(s.of[id]))
+		errs = append(errs, s.write(s.of[id]), endOtherAccess(s.transition, s.of[id]))
 	}
 	return out, errors.Join(errs...)
 }
 
 // check holds the bounds and what must be unique.
 func (s *sheet) check(d *draft) error {
-	if s.operator.Account != "" && (d.old.IsSteward() || d.now.IsSteward()) {
-		return verdict.StewardsAccount.Refuse()
+	if err := checkSteward(s.transition, d); err != nil {
+		return err
 	}
 	d.endProofs()
 	var err error

@@ -106,7 +106,7 @@ func (t *transition) revokeRetired(c *command.Revoke) error {
 		return nil
 	}
 	n.Revoked, n.Reason = t.at/1000, c.Reason
-	return errors.Join(put(t, key, n), t.touch())
+	return errors.Join(put(t, key, n), expireAdmittedAt(t, c.Office), t.touch())
 }
 
 func (t *transition) voidToken(c *command.VoidToken) error {

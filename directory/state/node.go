@@ -67,6 +67,7 @@ func (t *transition) enrol(c *command.Enrol) (any, error) {
 	}
 	return Enrolled{n}, errors.Join(
 		t.retire(k.Office, storedReason(t.level, verdict.Reenrolled)),
+		expireAdmittedAt(t, k.Office),
 		put(t, "token/"+c.Hash.String(), k),
 		put(t, "node/"+string(k.Office), n),
 		t.touch(),
@@ -138,7 +139,8 @@ func (t *transition) revoke(c *command.Revoke) error {
 		return nil
 	}
 	n.Revoked, n.Reason = t.at/1000, c.Reason
-	return errors.Join(put(t, "node/"+string(c.Office), n), t.revokeFormer(c.Office, c.Reason), t.touch())
+	return errors.Join(put(t, "node/"+string(c.Office), n), t.revokeFormer(c.Office, c.Reason),
+		expireAdmittedAt(t, c.Office), t.touch())
 }
 
 func (t *transition) announce(c *command.Announce) error {

@@ -115,7 +115,7 @@ func operate(t *transition, c *command.Operate) (any, error) {
 }
 
 // mayOperate keeps an operator from becoming a second person: the node at which stewards sign in can speak for them.
-// Their accounts are guarded by [sheet.check].
+// Their accounts are guarded by [checkSteward].
 func mayOperate(t *transition, s Steward, c command.Command) error {
 	if command.RoleFor(c) != directory.Operator {
 		return verdict.OwnProposal.Refuse()
@@ -184,6 +184,7 @@ func admitMachine(t *transition, c *command.AdmitMachine) error {
 	}
 	until := t.today().AddDays(directory.MachineDays)
 	m := directory.Machine{Key: c.Key, Account: a.ID, Login: a.Login, Label: c.Label, Until: until}
+	m.Through = c.Who.By.Actor.Office
 	if slices.Contains(all, m) {
 		return nil
 	}

@@ -9,6 +9,7 @@ const (
 	StewardRole      Rule = "steward_role"
 	StewardsAccount  Rule = "stewards_account"
 	StewardsOffice   Rule = "stewards_office"
+	StewardElsewhere Rule = "steward_elsewhere"
 	MachineUntrusted Rule = "machine_untrusted"
 	MachineDenied    Rule = "machine_denied"
 	MachineTaken     Rule = "machine_taken"
@@ -29,7 +30,8 @@ var stewardRules = map[Rule]wording{
 	StewardRole:      {directory.Denied, "this is for the role %s, which your account does not have"},
 	StewardsAccount:  {directory.Denied, "accounts with a role of the province are changed on a server itself"},
 	StewardsOffice:   {directory.Denied, "people of the province sign in at %s: issue its token on a server itself"},
-	MachineUntrusted: {directory.Denied, "this machine is not admitted, is revoked, or its year is over"},
+	StewardElsewhere: {directory.Conflict, "an account with a role of the province serves one office: make another"},
+	MachineUntrusted: {directory.Denied, "this machine is not admitted, is revoked, or must be admitted again"},
 	MachineDenied:    {directory.Denied, "a machine is admitted by its owner on the pages, or on a server itself"},
 	MachineTaken:     {directory.Conflict, "this key is revoked or somebody else's: make another in an empty folder"},
 	NoMachine:        {directory.NotFound, "no machine has this key: motcua engineer list names them"},
