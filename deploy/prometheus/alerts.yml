@@ -108,8 +108,8 @@ groups:
           summary: "{{ $labels.instance }}: the calendar ends within 60 days"
           description: "publish the next year: motcua calendar --help"
       - alert: MotcuaOfficeMute
-        expr: min by (office, name) (motcua_office_pulse_age_seconds) > 900
-        for: 5m
+        expr: min by (office, name) (motcua_office_pulse_age_seconds) > 20
+        for: 15m
         labels: {severity: warning}
         annotations:
           summary: "{{ $labels.name }}: it is in reach and does not answer"

@@ -45,7 +45,7 @@ func broken(trouble string) Province {
 		"CalendarEnds":     func() { d.CalendarUntil = "2026-12-31" },
 		"OfficeRevoked":    func() { o.Revoked = true },
 		"OfficeAway":       func() { o.Sighting = Sighting{} },
-		"OfficeMute":       func() { o.Told = now.Add(-time.Hour) },
+		"OfficeMute":       func() { o.Told = now.Add(-30 * time.Second) },
 		"ClockWrong":       func() { o.Ahead = -700 },
 		"ClockOff":         func() { o.Ahead = 70 },
 		"EditionBehind":    func() { o.Edition = 8 },

@@ -76,7 +76,8 @@ var Rules = []Rule{
 	{"CalendarEnds", "directory_calendar_left_seconds", "<", 60 * day, Doubt, 15,
 		both("Lịch làm việc còn dưới 60 ngày", "the calendar ends within 60 days"),
 		both("Công bố lịch năm sau", "publish the next year: motcua calendar --help")},
-	{"OfficeMute", "office_pulse_age_seconds", ">", 15 * minute, Doubt, 5,
+	// Whoever looks has the nodes asked, so an older pulse is a question without an answer.
+	{"OfficeMute", "office_pulse_age_seconds", ">", 20, Doubt, 15,
 		both("Có kết nối nhưng không trả lời", "it is in reach and does not answer"),
 		both("Chạy motcua node doctor tại cơ quan", "run motcua node doctor there")},
 	{"ParcelWaits", "office_oldest_unsent_seconds", ">", day, Doubt, 15,
