@@ -9,11 +9,13 @@ import (
 	"io"
 	"net/url"
 	"slices"
+	"strings"
 	"time"
 
 	"motcua/cmd/admin"
 	"motcua/directory"
 	changes "motcua/directory/command"
+	"motcua/directory/holiday"
 	"motcua/directory/input"
 	"motcua/directory/steward"
 	"motcua/node/centre"
@@ -128,6 +130,7 @@ func (e *editor) showProposal(ctx context.Context, std stdio, tool *admin.Client
 		}
 		printOfficeAnswer(std.out, *r.Offices, true)
 	case r.Calendar != nil:
+		printCalendarChanges(std.out, r.InForce, *c.Order.Calendar)
 		printCalendarPreview(std.out, *r.Calendar)
 		warnOfMissingDays(std.out, *c.Order.Calendar, r.Calendar.From)
 	case len(r.Plan.Changes)+len(r.Plan.Fields) > 0:
@@ -141,6 +144,26 @@ func (e *editor) showProposal(ctx context.Context, std stdio, tool *admin.Client
 		fmt.Fprintln(std.out, "!", cmp.Or(r.Refusal, "somebody has published another version since this was proposed"))
 	}
 	return r, nil
+}
+
+// printCalendarChanges prints the lines in which two calendars differ: also hours and past days, which no preview has.
+func printCalendarChanges(w io.Writer, old, next directory.Calendar) {
+	lines := func(c directory.Calendar) (out []string) {
+		var b strings.Builder
+		printCalendar(&b, holiday.Complete(c), 0)
+		for line := range strings.Lines(b.String()) {
+			out = append(out, strings.Join(strings.Fields(line), " "))
+		}
+		return out
+	}
+	was, is := lines(old), lines(next)
+	for _, line := range slices.Concat(was, is) {
+		if !slices.Contains(is, line) {
+			fmt.Fprintln(w, "-", line)
+		} else if !slices.Contains(was, line) {
+			fmt.Fprintln(w, "+", line)
+		}
+	}
 }
 
 const langUsage = "`language` of what is told of procedures: vi or en"

@@ -73,7 +73,7 @@ func TestStewardsWorkFromTheirOwnMachines(t *testing.T) {
 	hoa.says(1, "revoked", "proposal list")
 	root.says(1, "revoked", "engineer admit hoa "+hoa.key)
 	root.says(0, "", "account disable --reason left nam")
-	nam.says(1, "role of the province", "proposal list")
+	nam.says(1, "admitted again", "proposal list")
 	servers, err := os.ReadFile(filepath.Join(bao.dir, "servers"))
 	noError(t, err)
 	newTerminal(t).says(1, "not admitted", "engineer join "+string(servers))
@@ -148,5 +148,16 @@ func anOperatorIsBounded(hoa, bao terminal) {
 		"account reset hoa", "office token H32.01", "directory leave dir-3", "engineer admit hoa " + bao.key,
 	} {
 		bao.says(1, "on a server itself", line)
+	}
+}
+
+func TestAProposedCalendarShowsItsHours(t *testing.T) {
+	until := func(hour uint16) directory.Calendar {
+		return directory.Calendar{Sessions: []directory.Session{{From: 7 * 60, To: hour * 60}}}
+	}
+	var b strings.Builder
+	printCalendarChanges(&b, until(17), until(15))
+	if b.String() != "- worked 07:00 to 17:00\n+ worked 07:00 to 15:00\n" {
+		t.Error(b.String())
 	}
 }

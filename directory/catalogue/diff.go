@@ -88,6 +88,7 @@ const (
 	DiffForm        DifferenceKind = "form"
 	DiffSynonyms    DifferenceKind = "synonyms"
 	DiffTranslation DifferenceKind = "translation"
+	DiffInFull      DifferenceKind = "in_full" // what the others shorten or leave out
 )
 
 // Touched is how many dossiers in progress are on earlier versions of a procedure. They stay on them.

@@ -157,7 +157,10 @@ func (d *Draft) Prepare(ctx context.Context, t steward.Tool, now time.Time) (p P
 	}
 	p.Order.Once = fmt.Sprint(d.ID, "/", d.Revision)
 	p.Review, err = Examine(ctx, t, p.Order, now)
-	copy(p.Plan.Changes, plan.Changes) // these also know from which version they were edited
+	for i := range min(len(p.Plan.Changes), len(plan.Changes)) { // the draft's know from which version they were edited
+		plan.Changes[i].Differs = p.Plan.Changes[i].Differs
+		p.Plan.Changes[i] = plan.Changes[i]
+	}
 	p.Findings = append(p.Findings, d.Warnings...)
 	for _, e := range d.Catalogue.Entries {
 		for _, m := range e.Check {
