@@ -85,8 +85,8 @@ func readAs[T any](ctx context.Context, p *placing, pass func(context.Context, T
 	return pass(ctx, body)
 }
 
-// require names the fields that do not hold.
-func (p *placing) require(holds map[string]bool) error {
+// requireFields names the fields that do not hold.
+func requireFields(p *placing, holds map[string]bool) error {
 	maps.DeleteFunc(holds, func(_ string, ok bool) bool { return ok })
 	if len(holds) > 0 {
 		return p.stray(BadField, strings.Join(slices.Sorted(maps.Keys(holds)), ", "))
@@ -115,7 +115,7 @@ func (p *placing) filing(ctx context.Context, f national.Filing) error {
 	if s.Code = alias; s.Validate() != nil {
 		return p.stray(BadField, s.Validate().Error())
 	}
-	to := p.firstTaker(s)
+	to := firstTaker(p, s)
 	w := Waiting{Code: p.Letter.Code, Office: to, Since: p.Now().UnixMilli(), State: national.Filed, Inbound: true}
 	closed := p.IsClosed(directory.OfficeCode(input.Code(p.Office))) // then what has ended may never be reported
 	p.change.Also(func(t *store.Tx) error {
@@ -130,7 +130,7 @@ func (p *placing) filing(ctx context.Context, f national.Filing) error {
 
 // firstTaker is the office that the letter names, if that has closed only since the filing. It may have the filing
 // from a former bridge, and hands over what it has. Its successor would make a second dossier.
-func (p *placing) firstTaker(s dossier.Submission) string {
+func firstTaker(p *placing, s dossier.Submission) string {
 	named, _ := p.Directory.Office(directory.OfficeCode(input.Code(p.Office)))
 	wasOpen := directory.DateOf(premises.Millis(s.At)) <= named.Valid.To
 	if p.forced == "" && wasOpen && slices.Contains(p.Offices(), replication.Name(named.Code)) {
@@ -141,7 +141,7 @@ func (p *placing) firstTaker(s dossier.Submission) string {
 
 func (p *placing) submission(ctx context.Context, f national.Filing) (s dossier.Submission, err error) {
 	to, err := p.addressee()
-	err = cmp.Or(err, p.require(map[string]bool{"ChuHoSo": f.Applicant != "", "NgayNopHoSo": f.Filed.Millis() > 0}))
+	err = cmp.Or(err, requireFields(p, map[string]bool{"ChuHoSo": f.Applicant != "", "NgayNopHoSo": f.Filed.Millis() > 0}))
 	proc, inForce := p.Catalogue.Current(input.Code(f.Procedure), p.Today())
 	switch {
 	case err != nil:
@@ -222,7 +222,7 @@ func (p *placing) papers(
 
 func (p *placing) wish(ctx context.Context, w national.Wish) error {
 	r, err := get(p.Line, records, p.Letter.Code)
-	if err = cmp.Or(err, p.require(map[string]bool{"MaYeuCau": codeForm.MatchString(w.ID)})); err != nil {
+	if err = cmp.Or(err, requireFields(p, map[string]bool{"MaYeuCau": codeForm.MatchString(w.ID)})); err != nil {
 		return err
 	}
 	if r.Chain.IsZero() {
@@ -241,7 +241,7 @@ func (p *placing) foreign(ctx context.Context, f national.Foreign) error {
 	to, err := p.addressee()
 	begun := f.Accepted != "" || f.State == national.Accepted || f.State == national.Processing ||
 		f.State == national.Done || f.State == national.Returned
-	err = cmp.Or(err, p.require(map[string]bool{
+	err = cmp.Or(err, requireFields(p, map[string]bool{
 		"ChuHoSo": f.Applicant != "", "TrangThaiHoSo": f.State.Known(), "NgayCapNhat": f.Changed.Millis() > 0,
 		"NgayTiepNhan": !begun || f.Accepted.Millis() > 0, "NgayHenTra": !begun || f.Due.Millis() > 0,
 		"NgayKetThucXuLy": f.Settled == "" || f.Settled.Millis() > 0,
@@ -260,7 +260,7 @@ func (p *placing) payment(ctx context.Context, m national.Payment) error {
 	r, err := get(p.Line, records, p.Letter.Code)
 	p.Office = cmp.Or(r.Office, p.Office)
 	to, errTo := p.addressee()
-	err = cmp.Or(err, errTo, p.require(map[string]bool{
+	err = cmp.Or(err, errTo, requireFields(p, map[string]bool{
 		"MaGiaoDich": codeForm.MatchString(m.ID), "SoTien": m.Amount > 0 && m.Amount <= dossier.MaxMoney,
 		"ThoiGianGD": m.At.Millis() > 0, "MaLoi": notNumber == nil,
 	}))

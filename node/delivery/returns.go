@@ -70,7 +70,7 @@ func Check(here *premises.Premises, d dossier.Delivery) error {
 }
 
 // CheckDesk refuses a desk whose node could not read the result that is sent to it.
-func CheckDesk(ctx context.Context, k peer.Releases, d dossier.Delivery) error {
+func CheckDesk(ctx context.Context, k Releases, d dossier.Delivery) error {
 	if k.NeedsUpgrade(ctx, d.Desk) {
 		return refusal(RuleDelivery, "older.desk")
 	}
@@ -233,4 +233,9 @@ func (rs *Returns) addCollector(ctx context.Context, b *ledger.Batch, by dossier
 		return err
 	}
 	return rs.Acts.Add(ctx, b, e)
+}
+
+// Releases tells the nodes of the first release from later ones.
+type Releases interface {
+	NeedsUpgrade(ctx context.Context, office string) bool
 }

@@ -11,7 +11,6 @@ import (
 	"motcua/node/blob"
 	"motcua/node/dossier"
 	"motcua/node/ledger"
-	"motcua/node/peer"
 	"motcua/node/people"
 	"motcua/node/premises"
 	"motcua/node/store"
@@ -24,7 +23,7 @@ type Acts struct {
 	Arrivals *Arrivals
 	Ledger   *ledger.Ledger
 	Post     *Post
-	Asker    peer.Releases
+	Asker    Releases
 	Auditor  interface {
 		CodeFor(ctx context.Context, id digest.Digest, submission string) (string, error)
 	}

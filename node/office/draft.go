@@ -39,7 +39,7 @@ type Drafts struct {
 		Account(context.Context, directory.AccountID) (directory.Account, error)
 	}
 	Asker interface {
-		peer.Releases
+		Releases
 		Admit(replication.Name, directory.AccountID) bool
 	}
 	Desk interface {

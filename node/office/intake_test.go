@@ -125,7 +125,8 @@ func TestWhoMay(t *testing.T) {
 		elsewhere); directory.CodeOf(err) != directory.Denied {
 		t.Errorf("the portal's desk reads what was handed in for another office: %v", err)
 	}
-	if _, err := p.Offices[bien].Desk.Dossier(ctx, p.Officer(bien), p.Offices[bien].ChainOf(elsewhere)); directory.CodeOf(err) != directory.Denied {
+	if _, err := p.Offices[bien].Desk.Dossier(ctx, p.Officer(bien),
+		p.Offices[bien].ChainOf(elsewhere)); directory.CodeOf(err) != directory.NotFound {
 		t.Errorf("the portal's desk reads what was handed in for another office: %v", err)
 	}
 	if _, err := n.Acts.Accept(ctx, clerk, alias, "q"); !officetest.Forbidden(err, dossier.RuleRole) {

@@ -8,7 +8,6 @@ import (
 	"motcua/node/delivery"
 	"motcua/node/dossier"
 	"motcua/node/ledger"
-	"motcua/node/peer"
 	"motcua/node/text"
 )
 
@@ -20,7 +19,7 @@ func notUpgraded(key string) *dossier.Rule {
 
 // readableThere refuses a submission that would wait for the upgrade of a node while its applicant takes it for
 // handed in.
-func readableThere(ctx context.Context, k peer.Releases, s dossier.Submission) error {
+func readableThere(ctx context.Context, k Releases, s dossier.Submission) error {
 	switch {
 	case s.Filer == nil && s.Delivery == (dossier.Delivery{}):
 		return nil
@@ -33,7 +32,7 @@ func readableThere(ctx context.Context, k peer.Releases, s dossier.Submission) e
 }
 
 // reportable refuses an act on a child chain after which its report would wait for the upgrade of the root's node.
-func reportable(ctx context.Context, k peer.Releases, h ledger.Held, kind act.Kind) error {
+func reportable(ctx context.Context, k Releases, h ledger.Held, kind act.Kind) error {
 	switch kind {
 	case act.Consulted, act.Referred, act.DutyAsked, act.Remarked, act.StepUndone, act.DecisionUndone, act.Interrupted:
 		if h.State.IsChild && k.NeedsUpgrade(ctx, h.Root.Answers()) {
@@ -41,4 +40,9 @@ func reportable(ctx context.Context, k peer.Releases, h ledger.Held, kind act.Ki
 		}
 	}
 	return nil
+}
+
+// Releases tells the nodes of the first release from later ones.
+type Releases interface {
+	NeedsUpgrade(ctx context.Context, office string) bool
 }

@@ -51,11 +51,6 @@ func CallPatiently[A any](ctx context.Context, k *Asker, office, topic string, q
 	})
 }
 
-// Releases tells the nodes of the first release from later ones. An [Asker] does.
-type Releases interface {
-	NeedsUpgrade(ctx context.Context, office string) bool
-}
-
 // NeedsUpgrade tells whether an office answers as a node of the first release, where a parcel with anything later
 // would wait unread. It is false for one that does not answer: a cut line keeps nobody from sending.
 func (k *Asker) NeedsUpgrade(ctx context.Context, office string) bool {
