@@ -89,8 +89,8 @@ func (w *world) directoryRests() error {
 		if err != nil {
 			return err
 		}
-		if s.Pending {
-			return fmt.Errorf("%s: an edition is under way", name)
+		if s.Pending || s.LastLog != s.Committed {
+			return fmt.Errorf("%s: an edition or a change is under way", name)
 		}
 		numbers[s.Edition], applied[s.Applied] = true, true
 	}
@@ -130,6 +130,12 @@ func (w *world) census() *census {
 	}
 	for code, digits := range w.said.codes() {
 		c.tracks[code] = w.tracks(code, digits)
+	}
+	// Nodes tell the directory things by themselves, so all servers must hear their last at one quiet moment.
+	w.fatal(eventually(time.Minute, "the directory comes to rest", w.directoryRests))
+	for _, name := range servers {
+		w.cut(name)
+		defer w.heal(name)
 	}
 	for _, name := range servers {
 		w.off(w.machines[name])
