@@ -27,10 +27,9 @@ type mail struct {
 	placing sync.Mutex // a letter is placed by one at a time
 }
 
-const (
-	lastLetter    store.Book[int64] = "bridge/letter"
-	lettersAtOnce                   = 50
-)
+const lastLetter store.Book[int64] = "bridge/letter"
+
+const lettersAtOnce = 50
 
 func (m *mail) hurry() {
 	m.notBefore.Store(0)

@@ -236,7 +236,7 @@ func TestOldNewsIsNoNews(t *testing.T) {
 	}
 	b.settle(nil)
 	b.die()
-	code, err = root.Acts.Accept(ctx, officer, p.Submit(xa, c), "e")
+	code, err = root.Acts.Accept(ctx, officer, untold(p, c), "e")
 	must(t, err)
 	p.Now = p.Now.Add(notify.NoticeLife)
 	tellAll(root, ctx)
