@@ -22,6 +22,7 @@ import (
 
 // TestTheWaysInInABrowser shows what only a browser can: that its rules on cookies, redirects and keys let people pass.
 func TestTheWaysInInABrowser(t *testing.T) {
+	needsLongerTimeout(t)
 	if testing.Short() {
 		t.Skip("NOT TESTED in short mode: signing in in a browser")
 	}

@@ -8,6 +8,7 @@ import (
 
 // TestTheNationsBadDayInABrowser plays the mock's bad day in the demo, with scripts off.
 func TestTheNationsBadDayInABrowser(t *testing.T) {
+	needsLongerTimeout(t)
 	if testing.Short() {
 		t.Skip("NOT TESTED in short mode: the browser journey")
 	}

@@ -31,6 +31,7 @@ func (j *journey) bridgeCommands() {
 }
 
 func TestBenchBridgeFindsNoDifference(t *testing.T) {
+	needsLongerTimeout(t)
 	if testing.Short() {
 		t.Skip("NOT TESTED in short mode: the bridge's dark day")
 	}

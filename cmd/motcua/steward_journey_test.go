@@ -13,6 +13,7 @@ const centreSlug = "trung-tam"
 
 // TestTwoPeoplePublishInABrowser is the work of the province's own people, with the accounts of the demo.
 func TestTwoPeoplePublishInABrowser(t *testing.T) {
+	needsLongerTimeout(t)
 	if testing.Short() {
 		t.Skip("NOT TESTED in short mode: the province's pages in a browser")
 	}

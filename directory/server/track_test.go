@@ -90,6 +90,7 @@ func TestAWeekIsReportedInOneExchange(t *testing.T) {
 				t.Errorf("%s at any server: %+v, %v", code, v, err)
 			}
 		}
+		time.Sleep(10 * time.Second) // dir-1 counts its own tables, and may be a follower
 		open := must[[]state.OpenTracks](w, "dir-1", http.MethodPost, "/tracks/open", server.TracksRequest{Ended: []string{"returned"}})
 		if none := must[[]state.OpenTracks](w, "dir-1", http.MethodPost, "/tracks/open", server.TracksRequest{Root: other}); len(none) != 0 {
 			t.Errorf("another office has %+v", none)
