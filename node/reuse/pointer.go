@@ -1,11 +1,14 @@
 package reuse
 
 import (
+	"cmp"
 	"context"
 	"crypto/hmac"
 	"crypto/rand"
 	"crypto/sha256"
 	"errors"
+	"maps"
+	"math"
 	"slices"
 	"sync"
 	"time"
@@ -46,9 +49,10 @@ func (s Secret) name() directory.Tag { return s.tag("") }
 // progress is how far the directory has been told.
 type progress struct {
 	Secret   directory.Tag `cbor:"1,keyasint"`
-	Recovery uint64        `cbor:"2,keyasint"` // of the directory, which may have lost pointers in it
-	Until    int64         `cbor:"3,keyasint"` // Unix milliseconds: all rows that changed before
-	Whole    int64         `cbor:"4,keyasint"` // when all rows were last gone through
+	Recovery uint64        `cbor:"2,keyasint"`           // of the directory, which may have lost pointers in it
+	Until    int64         `cbor:"3,keyasint"`           // Unix milliseconds: all rows that changed before
+	Whole    int64         `cbor:"4,keyasint"`           // when the last walk through all rows began
+	Rest     store.Cursor  `cbor:"5,keyasint,omitempty"` // where that walk goes on; "" when it is over
 }
 
 const (
@@ -58,6 +62,7 @@ const (
 	tellEvery  = 15 * time.Second
 	overlap    = 10 * time.Second   // a row is dated before its commit
 	wholeEvery = 7 * 24 * time.Hour // for rows that came back with an old date
+	wholePages = 20                 // of that walk at a time, so that it never holds the desk up
 	learnEvery = time.Hour
 	atOnce     = 16 // offices that are asked at the same time
 )
@@ -116,7 +121,8 @@ func (p *Pointers) Run(ctx context.Context) {
 	}
 }
 
-// Tell brings the directory the tags of the dossiers that have changed since it was last told.
+// Tell brings the directory the tags of the dossiers that have changed since it was last told, and those of a
+// further part of all.
 func (p *Pointers) Tell(ctx context.Context) error {
 	secret, err := p.own(ctx)
 	var was progress
@@ -124,14 +130,22 @@ func (p *Pointers) Tell(ctx context.Context) error {
 	if err = errors.Join(err, ledger.UnlessDamaged(errRead)); err != nil {
 		return err
 	}
-	now := progress{secret.name(), p.Reach.Recovery(), p.Now().Add(-overlap).UnixMilli(), was.Whole}
-	if now.Secret != was.Secret || now.Recovery != was.Recovery || now.Until-was.Whole > wholeEvery.Milliseconds() {
-		was.Until, now.Whole = 0, now.Until
+	now := progress{secret.name(), p.Reach.Recovery(), p.Now().Add(-overlap).UnixMilli(), was.Whole, was.Rest}
+	again := now.Secret != was.Secret || now.Recovery != was.Recovery ||
+		was.Rest == "" && now.Until-was.Whole > wholeEvery.Milliseconds()
+	if again {
+		now.Whole, now.Rest = now.Until, ""
 	}
-	tags, err := p.tagsSince(secret, min(was.Until, now.Until))
-	if err != nil || len(tags) == 0 && was.Until != 0 {
+	found := map[directory.Tag]bool{}
+	_, err = p.gather(ctx, secret, found, "", min(cmp.Or(was.Until, now.Until), now.Until), math.MaxInt)
+	walking := again || now.Rest != ""
+	if err == nil && walking {
+		now.Rest, err = p.gather(ctx, secret, found, now.Rest, 0, wholePages)
+	}
+	if err != nil || len(found) == 0 && !walking {
 		return err
 	}
+	tags := slices.Collect(maps.Keys(found))
 	for first := true; first || len(tags) > 0; first = false {
 		n := min(len(tags), directory.MaxPointerBatch)
 		call, cancel := context.WithTimeout(ctx, premises.CallTime)
@@ -147,21 +161,25 @@ func (p *Pointers) Tell(ctx context.Context) error {
 	return p.Store.Update(ctx, func(t *store.Tx) error { return told.Put(t, "", now) })
 }
 
-func (p *Pointers) tagsSince(secret Secret, since int64) (tags []directory.Tag, err error) {
+// gather adds the tags of the rows that changed since a time, reading at most some pages from a cursor on. It returns
+// where to go on, "" at the end.
+func (p *Pointers) gather(
+	ctx context.Context, secret Secret, found map[directory.Tag]bool, from store.Cursor, since int64, pages int,
+) (_ store.Cursor, err error) {
 	const page = 50
-	seen := map[string]bool{"": true}
-	for from, more := store.Cursor(""), true; more && err == nil; {
+	for range pages {
 		var rows []store.Row
 		err = p.Store.View(func(t *store.Tx) (err error) { rows, from, err = t.Rows().Newest(from, page); return err })
-		more = from != "" && len(rows) > 0 && rows[len(rows)-1].Updated >= since
 		for _, r := range rows {
-			term := ledger.SubjectOf(r)
-			if r.Updated >= since && r.Code != "" && !seen[term] && p.Ledger.AnswersFor(r) {
-				seen[term], tags = true, append(tags, secret.tag(term))
+			if term := ledger.SubjectOf(r); r.Updated >= since && r.Code != "" && term != "" && p.Ledger.AnswersFor(r) {
+				found[secret.tag(term)] = true
 			}
 		}
+		if err = cmp.Or(err, ctx.Err()); err != nil || from == "" || len(rows) == 0 || rows[len(rows)-1].Updated < since {
+			return "", err
+		}
 	}
-	return tags, err
+	return from, nil
 }
 
 // holders lists the offices with dossiers of a person. It is not complete if the directory did not answer, or an office
