@@ -20,6 +20,7 @@ import (
 	"motcua/cmd/province"
 	"motcua/directory/fold"
 	"motcua/node/api"
+	"motcua/node/premises"
 )
 
 // deskRun is one run of the measurements of the desk's pages.
@@ -179,6 +180,8 @@ func (r *deskRun) kinds() []pageKind {
 }
 
 func (r *deskRun) pages(ctx context.Context) error {
+	r.Progress("wait while the node checks its tables")
+	premises.Wait(ctx, time.Duration(r.size)*20*time.Microsecond)
 	for _, k := range r.kinds() {
 		r.Progress(k.name)
 		took := make([]float64, r.requests)
