@@ -181,7 +181,7 @@ func (r *deskRun) kinds() []pageKind {
 
 func (r *deskRun) pages(ctx context.Context) error {
 	r.Progress("wait while the node checks its tables")
-	premises.Wait(ctx, time.Duration(r.size)*20*time.Microsecond)
+	premises.Wait(ctx, time.Duration(r.size)*30*time.Microsecond)
 	for _, k := range r.kinds() {
 		r.Progress(k.name)
 		took := make([]float64, r.requests)

@@ -156,7 +156,7 @@ func (rs Rows) Found(s Search, from Cursor, n int) (out []Row, next Cursor, err 
 }
 
 // maxCounted bounds the entries that CountFound reads: who finds so many looks for something else.
-const maxCounted = 10_000
+const maxCounted = 4000
 
 // CountFound is how many rows a search finds. Where it stopped counting, whole is false and there may be more.
 func (rs Rows) CountFound(s Search) (n int, whole bool, err error) {

@@ -2,6 +2,7 @@ package team
 
 import (
 	"math"
+	"reflect"
 	"slices"
 
 	"motcua/directory"
@@ -81,9 +82,19 @@ func (ro *Roster) standIn(officer directory.AccountID) standIn {
 	if !known {
 		a := ro.present(officer)
 		s = standIn{a, PerTask(func(r store.Row) bool { return ro.rights.WorksOn(*a, r) })}
+		for _, other := range ro.holders {
+			if sameRights(a, other.Account) {
+				s.may = other.may // with the answers that it has
+			}
+		}
 		ro.holders[officer] = s
 	}
 	return s
+}
+
+func sameRights(a, b *directory.Account) bool {
+	return a != nil && b != nil && a.Disabled == b.Disabled && len(a.Acting)+len(b.Acting) == 0 &&
+		reflect.DeepEqual(a.Grants, b.Grants)
 }
 
 // present follows deputies to the first who is here today, nil if none is.
