@@ -26,7 +26,7 @@ import (
 	"motcua/directory"
 )
 
-//go:embed *.json procedures/*.json
+//go:embed *.json procedures/*.json 2025
 var files embed.FS
 
 // Levels are the levels of administration, nearest to the citizen first.
