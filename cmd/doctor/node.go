@@ -102,7 +102,7 @@ func notices(all []server.NoticeStatus, now time.Time) Finding {
 const (
 	oldBackup     = 24 * time.Hour
 	tooOldBackup  = 7 * 24 * time.Hour
-	backupCommand = "see Backups in the manual; the last attempt: "
+	backupCommand = "see deploy/recovery.md; the last attempt: "
 )
 
 func backup(b guardian.Status, now time.Time) Finding {

@@ -267,7 +267,7 @@ func token(t *testing.T, d *province.Demo) string {
 	return strings.TrimSpace(out)
 }
 
-// TestAProvinceFromTheManual follows deploy/README.md: init, found, serve, publish, token, enrol, serve, account.
+// TestAProvinceFromTheManual follows deploy/directory.md: init, found, serve, publish, token, enrol, serve, account.
 func TestAProvinceFromTheManual(t *testing.T) {
 	dir := shortTemp(t)
 	base := freePorts(t)

@@ -30,7 +30,7 @@ func refused(t *testing.T, why string, line ...string) {
 	}
 }
 
-// TestKeysFromTheManual follows the parts of deploy/README.md on tokens, keys and editions, with real processes.
+// TestKeysFromTheManual follows the parts of the manual on tokens, keys and editions, with real processes.
 func TestKeysFromTheManual(t *testing.T) {
 	dir := shortTemp(t)
 	base := freePorts(t)

@@ -12,7 +12,7 @@ import (
 	node "motcua/node/server"
 )
 
-// TestRestoreFromTheManual follows the runbooks of deploy/README.md on backups, with real processes: the ceremony, and an office
+// TestRestoreFromTheManual follows the runbooks of deploy/recovery.md on backups, with real processes: the ceremony, and an office
 // whose machine is lost.
 func TestRestoreFromTheManual(t *testing.T) {
 	dir := shortTemp(t)
