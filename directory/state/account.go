@@ -12,7 +12,7 @@ import (
 )
 
 // putAccount answers with the account as it now stands.
-func (t *transition) putAccount(c *command.PutAccount) (any, error) {
+func (t accountTable) putAccount(c *command.PutAccount) (any, error) {
 	a := c.Account
 	old, known, err := get[directory.Account](t, "account/"+string(a.ID))
 	if err != nil {
@@ -36,9 +36,9 @@ func keepNewer(a, old directory.Account) directory.Account {
 }
 
 // register answers with the account as it now stands.
-func (t *transition) register(c *command.RegisterAccount) (any, error) {
+func (t accountTable) register(c *command.RegisterAccount) (any, error) {
 	a := c.Account
-	if _, err := t.activeNode(c.From); err != nil {
+	if _, err := t.nodes().activeNode(c.From); err != nil {
 		return nil, err
 	}
 	old, known, err := get[directory.Account](t, "account/"+string(a.ID))
@@ -70,7 +70,7 @@ func equal(a, b any) (bool, error) {
 	return bytes.Equal(x, y), errors.Join(errX, errY)
 }
 
-func (t *transition) loginFree(a directory.Account) error {
+func (t accountTable) loginFree(a directory.Account) error {
 	owner, taken, err := get[directory.AccountID](t, "login/"+a.Login)
 	if err == nil && taken && owner != "" && owner != a.ID {
 		return verdict.LoginTaken.Refuse()
@@ -79,7 +79,7 @@ func (t *transition) loginFree(a directory.Account) error {
 }
 
 // writeAccount writes the row and its indexes. Index rows that no longer hold are overwritten, not deleted.
-func (t *transition) writeAccount(a, old directory.Account, known bool) error {
+func (t accountTable) writeAccount(a, old directory.Account, known bool) error {
 	errs := []error{t.keepThread(a)}
 	if known && old.Login != a.Login {
 		errs = append(errs, put(t, "login/"+old.Login, directory.AccountID("")))
@@ -120,4 +120,34 @@ func StaffOf(r Reader, office directory.OfficeCode) ([]directory.Account, error)
 		return err
 	})
 	return out, err
+}
+
+func (t accountTable) changeAccounts(c command.Command) (any, error) {
+	switch c := c.(type) {
+	case *command.MakeAccount:
+		return t.makeAccount(c)
+	case *command.EditAccount:
+		return t.editAccount(c)
+	case *command.SetPassword:
+		return t.setPassword(c)
+	case *command.ChangeFactor:
+		return t.changeFactor(c)
+	case *command.ChangeGrants:
+		return t.changeGrants(c)
+	case *command.Delegate:
+		return t.delegate(c)
+	case *command.AddColleague:
+		return t.addColleague(c)
+	case *command.EndSessions:
+		return t.endSessions(c)
+	case *command.CloseAccount:
+		return t.closeAccount(c)
+	case *command.IssueReset:
+		return t.issueReset(c)
+	case *command.MergeAccounts:
+		return t.mergeAccounts(c)
+	case *command.AccountRules:
+		return t.accountRules(c)
+	}
+	return nil, without(c)
 }

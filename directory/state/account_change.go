@@ -10,7 +10,7 @@ import (
 )
 
 // changeFactor is the owner's, who has shown the password and a factor at the office; province IT may take one away.
-func (t *transition) changeFactor(c *command.ChangeFactor) (any, error) {
+func (t accountTable) changeFactor(c *command.ChangeFactor) (any, error) {
 	s, d, r, err := t.about(c.ID, c.By)
 	switch {
 	case err != nil:
@@ -76,7 +76,7 @@ func (s *sheet) addFactor(d *draft, f directory.Factor, recovery []digest.Digest
 }
 
 // closeAccount is for province IT, and for the admin of the only office where a member of staff serves.
-func (t *transition) closeAccount(c *command.CloseAccount) (any, error) {
+func (t accountTable) closeAccount(c *command.CloseAccount) (any, error) {
 	s, d, r, err := t.about(c.ID, c.By)
 	switch {
 	case err != nil:

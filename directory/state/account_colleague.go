@@ -9,7 +9,7 @@ import (
 )
 
 // addColleague is for the admin of an office. The same account again, as when an answer was lost, is no conflict.
-func addColleague(t *transition, c *command.AddColleague) (any, error) {
+func (t accountTable) addColleague(c *command.AddColleague) (any, error) {
 	s, office := t.sheet(c.By.Actor), c.By.Actor.Office
 	by, err := s.actor(c.By)
 	if err != nil {
@@ -28,14 +28,14 @@ func addColleague(t *transition, c *command.AddColleague) (any, error) {
 	case known:
 		return nil, verdict.AccountIDTaken.Refuse()
 	}
-	if err := withinStaffing(t, office, a.Grants); err != nil {
+	if err := t.withinStaffing(office, a.Grants); err != nil {
 		return nil, err
 	}
 	s.note(s.add(a, true), directory.Change{Act: directory.ActMade, Grants: a.Grants})
 	return s.finish()
 }
 
-func withinStaffing(t *transition, office directory.OfficeCode, grants []directory.Grant) error {
+func (t accountTable) withinStaffing(office directory.OfficeCode, grants []directory.Grant) error {
 	annexes, err := Annexes(t)
 	if err != nil {
 		return err

@@ -20,7 +20,7 @@ func ContactsIndexed(r Reader) (bool, error) {
 
 // writeContacts lists an account under its telephone number and its e-mail address. It is called after the account is
 // written.
-func writeContacts(t *transition, old, now directory.Account) error {
+func (t accountTable) writeContacts(old, now directory.Account) error {
 	if t.level < command.LevelProofs || now.Kind == directory.Staff {
 		return nil
 	}
@@ -30,7 +30,7 @@ func writeContacts(t *transition, old, now directory.Account) error {
 		is, _ := now.Contact(way)
 		for _, value := range slices.Compact([]string{was, is}) {
 			if value != "" {
-				errs = append(errs, relist(t, way, value, now.ID))
+				errs = append(errs, t.relist(way, value, now.ID))
 			}
 		}
 	}
@@ -39,7 +39,7 @@ func writeContacts(t *transition, old, now directory.Account) error {
 
 // relist brings the list of a contact up to date with one account. Those that have confirmed it come first, so that
 // strangers cannot crowd them out.
-func relist(t *transition, way directory.Way, value string, id directory.AccountID) error {
+func (t accountTable) relist(way directory.Way, value string, id directory.AccountID) error {
 	ids, _, errList := get[[]directory.AccountID](t, contactKey(value))
 	all, err := bearers(t, append(ids, id), value)
 	var confirmed, claimed []directory.AccountID

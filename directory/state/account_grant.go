@@ -10,7 +10,7 @@ import (
 
 // changeGrants is for province IT. An office's admin may give and take the work of desk and specialists in this office, of
 // others: who signs and who is admin is for the province to say.
-func (t *transition) changeGrants(c *command.ChangeGrants) (any, error) {
+func (t accountTable) changeGrants(c *command.ChangeGrants) (any, error) {
 	s := t.sheet(c.By.Actor)
 	d, err := s.account(c.ID)
 	if err != nil {
@@ -67,7 +67,7 @@ func (s *sheet) mayGrant(c *command.ChangeGrants, a directory.Account) error {
 
 // delegate makes or ends a delegation: by the delegator, by the admin of the office (not to itself, and not who signs), or by
 // province IT.
-func (t *transition) delegate(c *command.Delegate) (any, error) {
+func (t accountTable) delegate(c *command.Delegate) (any, error) {
 	s := t.sheet(c.By.Actor)
 	from, err := s.account(c.Delegation.From)
 	if err != nil {
@@ -149,7 +149,7 @@ func (s *sheet) live(all []directory.Delegation) (n int) {
 }
 
 // endDelegation is for the delegator, for the admin of the office, and for province IT.
-func (t *transition) endDelegation(s *sheet, from *draft, c *command.Delegate) (any, error) {
+func (t accountTable) endDelegation(s *sheet, from *draft, c *command.Delegate) (any, error) {
 	i := slices.IndexFunc(from.now.Given, func(o directory.Delegation) bool { return o.ID == c.Delegation.ID })
 	if i < 0 {
 		return nil, verdict.NoDelegation.Refuse()

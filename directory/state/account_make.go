@@ -22,9 +22,9 @@ type retired struct {
 }
 
 // makeAccount answers with the account as it now stands. The same account again, as when an answer was lost, is no conflict.
-func (t *transition) makeAccount(c *command.MakeAccount) (any, error) {
+func (t accountTable) makeAccount(c *command.MakeAccount) (any, error) {
 	if !c.By.Province() {
-		if _, err := t.activeNode(c.By.Office); err != nil {
+		if _, err := t.nodes().activeNode(c.By.Office); err != nil {
 			return nil, err
 		}
 	}
@@ -51,7 +51,7 @@ func (t *transition) makeAccount(c *command.MakeAccount) (any, error) {
 }
 
 // replaceAccount puts particulars, grants and verifier; what has come since stays.
-func (t *transition) replaceAccount(c *command.MakeAccount) (any, error) {
+func (t accountTable) replaceAccount(c *command.MakeAccount) (any, error) {
 	s := t.sheet(c.By)
 	d, err := s.account(c.Account.ID)
 	if err == nil {
@@ -75,7 +75,7 @@ func (t *transition) replaceAccount(c *command.MakeAccount) (any, error) {
 }
 
 // grantable checks that offices and fields are known.
-func (t *transition) grantable(all []directory.Grant) error {
+func (t accountTable) grantable(all []directory.Grant) error {
 	for _, g := range all {
 		_, ok, err := get[directory.Office](t, "office/"+string(g.Office))
 		if err := there(ok, err, verdict.NoOffice, string(g.Office)); err != nil {
@@ -101,7 +101,7 @@ func there(ok bool, err error, missing verdict.Rule, args ...any) error {
 
 // editAccount lets province IT change all particulars, and owners their own: staff not their name, nobody an identity
 // number that is there, and a login once a month.
-func (t *transition) editAccount(c *command.EditAccount) (any, error) {
+func (t accountTable) editAccount(c *command.EditAccount) (any, error) {
 	s, d, r, err := t.about(c.ID, c.By)
 	if err != nil {
 		return nil, err
@@ -174,7 +174,7 @@ func (s *sheet) edit(d *draft, p command.Profile, own bool) {
 
 // loginOpen checks that a login is nobody else's, and was not within the last year.
 func (s *sheet) loginOpen(a directory.Account) error {
-	if err := s.loginFree(a); err != nil {
+	if err := s.accounts().loginFree(a); err != nil {
 		return err
 	}
 	r, once, err := get[retired](s, "retired/"+a.Login)
@@ -184,7 +184,7 @@ func (s *sheet) loginOpen(a directory.Account) error {
 	return err
 }
 
-func (t *transition) retireLogin(login string, owner directory.AccountID) error {
+func (t accountTable) retireLogin(login string, owner directory.AccountID) error {
 	return errors.Join(put(t, "login/"+login, directory.AccountID("")),
 		put(t, "retired/"+login, retired{owner, t.at + loginYear.Milliseconds()}))
 }
@@ -265,15 +265,15 @@ func (s *sheet) writeIdentity(old, now directory.Account) error {
 }
 
 // accountRules sets the policy, or enters the next accounts of before. Two accounts of one number stay, and are listed.
-func (t *transition) accountRules(c *command.AccountRules) (any, error) {
+func (t accountTable) accountRules(c *command.AccountRules) (any, error) {
 	if c.Policy != nil {
 		return nil, put(t, "meta/factors", c.Policy)
 	}
-	return nil, indexAccounts(t, "meta/identities", int(c.Index), t.enter)
+	return nil, t.indexAccounts("meta/identities", int(c.Index), t.enter)
 }
 
 // indexAccounts enters the next n accounts into an index, and notes under a key how far it has come.
-func indexAccounts(t *transition, key string, n int, enter func(directory.Account) error) error {
+func (t accountTable) indexAccounts(key string, n int, enter func(directory.Account) error) error {
 	x, _, err := get[indexed](t, key)
 	if err != nil || x.Done {
 		return err
@@ -291,7 +291,7 @@ func indexAccounts(t *transition, key string, n int, enter func(directory.Accoun
 	return errors.Join(append(errs, put(t, key, x))...)
 }
 
-func (t *transition) enter(a directory.Account) error {
+func (t accountTable) enter(a directory.Account) error {
 	if !identified(a) {
 		return nil
 	}
@@ -312,7 +312,7 @@ var errEnough = errors.New("enough")
 
 // accountsAfter returns the next accounts in the order of their ids. Tables are read from a prefix on, so it reads by the
 // prefixes of what comes after the id: passing over what comes before would, for a million accounts, take hours.
-func (t *transition) accountsAfter(id directory.AccountID, n int) (out []directory.Account, err error) {
+func (t accountTable) accountsAfter(id directory.AccountID, n int) (out []directory.Account, err error) {
 	take := func(key string, b []byte) error {
 		if key == "account/"+string(id) {
 			return nil

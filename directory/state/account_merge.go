@@ -16,7 +16,7 @@ import (
 const maxFormer = 16
 
 // mergeAccounts makes one account part of another. The row of the one that goes stays, disabled, and says which took it.
-func (t *transition) mergeAccounts(c *command.MergeAccounts) (any, error) {
+func (t accountTable) mergeAccounts(c *command.MergeAccounts) (any, error) {
 	s := t.sheet(directory.Actor{})
 	into, err := s.account(c.Survivor)
 	if err != nil {

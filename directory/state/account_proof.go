@@ -13,24 +13,24 @@ import (
 // noPassword stands in the place of the verifier while only a reset code opens an account.
 const noPassword = "none"
 
-func changeProofs(t *transition, c command.Command) (any, error) {
+func (t accountTable) changeProofs(c command.Command) (any, error) {
 	switch c := c.(type) {
 	case *command.ProveIdentity:
-		return proveIdentity(t, c)
+		return t.proveIdentity(c)
 	case *command.ChangeAccess:
-		return changeAccess(t, c)
+		return t.changeAccess(c)
 	case *command.Recover:
-		return recoverAccount(t, c)
+		return t.recoverAccount(c)
 	case *command.IndexContacts:
-		return nil, indexAccounts(t, contactsKey, command.MaxIndex, func(a directory.Account) error {
-			return writeContacts(t, a, a)
+		return nil, t.indexAccounts(contactsKey, command.MaxIndex, func(a directory.Account) error {
+			return t.writeContacts(a, a)
 		})
 	}
 	return nil, without(c)
 }
 
 // proveIdentity answers with the account that has the number, then with those that have lost it.
-func proveIdentity(t *transition, c *command.ProveIdentity) (any, error) {
+func (t accountTable) proveIdentity(c *command.ProveIdentity) (any, error) {
 	s, d, r, err := t.about(c.ID, c.By)
 	if err == nil {
 		err = mayProve(s, c, r, d.now)
@@ -55,7 +55,7 @@ func proveIdentity(t *transition, c *command.ProveIdentity) (any, error) {
 	for _, id := range s.ids {
 		s.Delete("twin/" + s.of[id].old.Identity + "/" + string(id))
 	}
-	return out, errors.Join(put(t, identityKey(c.Identity), c.ID), endClaimersMandates(t, s, c))
+	return out, errors.Join(put(t, identityKey(c.Identity), c.ID), t.mandates().endClaimersMandates(s, c))
 }
 
 func finishProof(s *sheet, d *draft, c *command.ProveIdentity) (any, error) {
@@ -131,7 +131,7 @@ func (d *draft) endProofs() {
 	}
 }
 
-func changeAccess(t *transition, c *command.ChangeAccess) (any, error) {
+func (t accountTable) changeAccess(c *command.ChangeAccess) (any, error) {
 	s, d, r, err := t.about(c.ID, c.By)
 	if err != nil {
 		return nil, err
@@ -191,8 +191,8 @@ type recoveries struct {
 
 // recoverAccount takes the office's word, for the directory sends no codes. So the number a day is bounded, and the
 // owner's history names the office.
-func recoverAccount(t *transition, c *command.Recover) (any, error) {
-	if _, err := t.activeNode(c.Office); err != nil {
+func (t accountTable) recoverAccount(c *command.Recover) (any, error) {
+	if _, err := t.nodes().activeNode(c.Office); err != nil {
 		return nil, err
 	}
 	s, key := t.sheet(directory.Actor{Office: c.Office}), "recoveries/"+string(c.Office)

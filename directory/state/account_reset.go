@@ -22,7 +22,7 @@ type reset struct {
 func resetKey(id directory.AccountID) string { return "reset/" + string(id) }
 
 // setPassword ends the sessions of before, and any code that was issued.
-func (t *transition) setPassword(c *command.SetPassword) (any, error) {
+func (t accountTable) setPassword(c *command.SetPassword) (any, error) {
 	s := t.sheet(c.By.Actor)
 	d, err := s.account(c.ID)
 	if err != nil {
@@ -75,7 +75,7 @@ func resetAfter(r *directory.Reset, act directory.Act, now int64) *directory.Res
 
 // codeFits says the same of a wrong code, an old one, and an account that may not come in.
 func (s *sheet) codeFits(c *command.SetPassword, a directory.Account) error {
-	if _, err := s.activeNode(c.By.Actor.Office); err != nil {
+	if _, err := s.nodes().activeNode(c.By.Actor.Office); err != nil {
 		return err
 	}
 	r, ok, err := get[reset](s, resetKey(a.ID))
@@ -98,7 +98,7 @@ func ResetIssued(r Reader, id directory.AccountID, code digest.Digest) (bool, er
 // citizen who stands at its desk. Nobody issues one to themselves. Whether a citizen stands there the directory cannot see, so
 // an office's node that is in wrong hands could have any citizen's password set: an office may do it a few times a day, the
 // owner is told, and province IT has the list.
-func (t *transition) issueReset(c *command.IssueReset) (any, error) {
+func (t accountTable) issueReset(c *command.IssueReset) (any, error) {
 	if c.Login != "" {
 		a, ok, err := AccountByLogin(t, c.Login)
 		if err := there(ok, err, verdict.NoLogin); err != nil {

@@ -7,7 +7,7 @@ import (
 )
 
 // endSessions is for the owner of the account.
-func endSessions(t *transition, c *command.EndSessions) (any, error) {
+func (t accountTable) endSessions(c *command.EndSessions) (any, error) {
 	s, d, r, err := t.about(c.ID, c.By)
 	if err != nil {
 		return nil, err

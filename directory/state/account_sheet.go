@@ -4,7 +4,6 @@ import (
 	"cmp"
 	"errors"
 	"slices"
-	"time"
 
 	"motcua/crypto/wire"
 	"motcua/directory"
@@ -38,14 +37,9 @@ type draft struct {
 	lines    []directory.Change
 }
 
-func (t *transition) sheet(by directory.Actor) *sheet {
-	return &sheet{transition: t, by: by, of: map[directory.AccountID]*draft{}}
+func (t accountTable) sheet(by directory.Actor) *sheet {
+	return &sheet{transition: t.transition, by: by, of: map[directory.AccountID]*draft{}}
 }
-
-// today is the civil date of the change.
-func (t *transition) today() directory.Date { return directory.DateOf(time.UnixMilli(t.at)) }
-
-func (t *transition) seconds() int64 { return t.at / 1000 }
 
 // account returns the draft of an account, NotFound if there is none, Conflict if it has become part of another.
 func (s *sheet) account(id directory.AccountID) (*draft, error) {
@@ -99,19 +93,19 @@ func (s *sheet) finish() (any, error) {
 	}
 	var errs []error
 	for _, id := range out.IDs {
-		errs = append(errs, s.write(s.of[id]), endOtherAccess(s.transition, s.of[id]))
+		errs = append(errs, s.write(s.of[id]), s.stewards().endOtherAccess(s.of[id]))
 	}
 	return out, errors.Join(errs...)
 }
 
 // check holds the bounds and what must be unique.
 func (s *sheet) check(d *draft) error {
-	if err := checkSteward(s.transition, d); err != nil {
+	if err := s.stewards().checkSteward(d); err != nil {
 		return err
 	}
 	d.endProofs()
 	var err error
-	if d.now.Version, err = s.nextVersion(d.old.Version); err != nil {
+	if d.now.Version, err = s.accounts().nextVersion(d.old.Version); err != nil {
 		return err
 	}
 	for i := range d.lines {
@@ -140,13 +134,13 @@ func (s *sheet) check(d *draft) error {
 func (s *sheet) write(d *draft) error {
 	errs := []error{s.writeIdentity(d.old, d.now), put(s, historyKey(d.now.ID, d.now.Version), d.lines)}
 	if d.now.Merged != "" {
-		errs = append(errs, s.retireLogin(d.now.Login, d.now.ID), s.keepThread(d.now), put(s, "account/"+string(d.now.ID), d.now))
+		errs = append(errs, s.accounts().retireLogin(d.now.Login, d.now.ID), s.accounts().keepThread(d.now), put(s, "account/"+string(d.now.ID), d.now))
 		return errors.Join(errs...)
 	}
 	if !d.made && d.old.Login != d.now.Login {
-		errs = append(errs, s.retireLogin(d.old.Login, d.now.ID))
+		errs = append(errs, s.accounts().retireLogin(d.old.Login, d.now.ID))
 	}
-	errs = append(errs, s.writeAccount(d.now, d.old, !d.made), writeContacts(s.transition, d.old, d.now))
+	errs = append(errs, s.accounts().writeAccount(d.now, d.old, !d.made), s.accounts().writeContacts(d.old, d.now))
 	return errors.Join(errs...)
 }
 
@@ -155,7 +149,7 @@ func (s *sheet) actor(by command.By) (directory.Account, error) {
 	if by.Actor.Province() {
 		return directory.Account{}, nil
 	}
-	if _, err := s.activeNode(by.Actor.Office); err != nil {
+	if _, err := s.nodes().activeNode(by.Actor.Office); err != nil {
 		return directory.Account{}, err
 	}
 	a, ok, err := AccountByID(s, by.Actor.Account)
@@ -206,7 +200,7 @@ func (s *sheet) relate(by command.By, target directory.Account) (r relation, err
 }
 
 // about begins a change of one account: its sheet, its draft, and what the actor is to it.
-func (t *transition) about(id directory.AccountID, by command.By) (s *sheet, d *draft, r relation, err error) {
+func (t accountTable) about(id directory.AccountID, by command.By) (s *sheet, d *draft, r relation, err error) {
 	s = t.sheet(by.Actor)
 	if d, err = s.account(id); err == nil {
 		r, err = s.relate(by, d.now)

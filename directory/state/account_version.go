@@ -24,7 +24,7 @@ func versionBase(r Reader) (uint64, error) {
 }
 
 // liftVersions sets the base of a recovery.
-func (t *transition) liftVersions(v *edition.Succession) error {
+func (t accountTable) liftVersions(v *edition.Succession) error {
 	old, err := versionBase(t)
 	if err != nil {
 		return err
@@ -33,14 +33,14 @@ func (t *transition) liftVersions(v *edition.Succession) error {
 }
 
 // nextVersion is the version after old.
-func (t *transition) nextVersion(old uint64) (uint64, error) {
+func (t accountTable) nextVersion(old uint64) (uint64, error) {
 	base, err := versionBase(t)
 	return max(old, base) + 1, err
 }
 
 // keepThread notes, where a version is the first since a recovery, after which version it comes: a history goes back over the
 // gap. It is called before the account is written.
-func (t *transition) keepThread(a directory.Account) error {
+func (t accountTable) keepThread(a directory.Account) error {
 	base, err := versionBase(t)
 	if err != nil || base == 0 || a.Version != base+1 {
 		return err

@@ -64,7 +64,7 @@ func answered(s Store, id command.RequestID, index uint64) (answer, bool, error)
 }
 
 // remember keeps an answer, and forgets what is old: from the second upgrade level on in a queue, before in a ring.
-func (t *transition) remember(id command.RequestID, r answer) error {
+func (t answerTable) remember(id command.RequestID, r answer) error {
 	q, begun, err := get[queue](t, queueKey)
 	if err == nil && !begun {
 		q = queue{Ring: t.index - min(t.index, Window), RingEnd: t.index}
@@ -83,7 +83,7 @@ func (t *transition) remember(id command.RequestID, r answer) error {
 }
 
 // letGo forgets answers whose turn it is, the oldest first.
-func (t *transition) letGo(q *queue) error {
+func (t answerTable) letGo(q *queue) error {
 	now, err := Time(t)
 	for n := 0; err == nil && n < letGoAtOnce && q.First < q.Next; n++ {
 		var x turn
@@ -102,7 +102,7 @@ func (t *transition) letGo(q *queue) error {
 }
 
 // letGoOfRing forgets what was remembered in the ring, before there was the queue.
-func (t *transition) letGoOfRing(q *queue) (err error) {
+func (t answerTable) letGoOfRing(q *queue) (err error) {
 	for n := 0; err == nil && n < letGoAtOnce && q.Ring < q.RingEnd && q.Ring+Window <= t.index; n++ {
 		err = t.letGoOfSlot(ringKey(q.Ring))
 		q.Ring++
@@ -110,7 +110,7 @@ func (t *transition) letGoOfRing(q *queue) (err error) {
 	return err
 }
 
-func (t *transition) letGoOfSlot(slot string) error {
+func (t answerTable) letGoOfSlot(slot string) error {
 	key, ok, err := get[string](t, slot)
 	if err != nil || !ok {
 		return err
@@ -123,7 +123,7 @@ func (t *transition) letGoOfSlot(slot string) error {
 	return err
 }
 
-func (t *transition) rememberInRing(key string, r answer) error {
+func (t answerTable) rememberInRing(key string, r answer) error {
 	slot := ringKey(t.index)
 	old, ok, err := get[string](t, slot)
 	if err != nil {

@@ -10,25 +10,6 @@ import (
 	"motcua/directory/verdict"
 )
 
-// transition is one entry being applied.
-type transition struct {
-	Store
-	index uint64
-	at    int64 // Unix milliseconds, see Time
-	// level is the row meta/level before the entry. It is good for comparing with levels from 6 on: a lower one may
-	// stand in the genesis alone, which is too large to read for each entry.
-	level uint32
-	// operator is in whose name province IT makes this change; zero on a server itself.
-	operator directory.Actor
-}
-
-// begin starts the transition of an entry that was proposed at a time. Last is the time of the tables before it.
-func begin(s Store, index uint64, at int64) (t *transition, last int64, err error) {
-	last, errTime := Time(s)
-	level, _, errLevel := get[uint32](s, "meta/level")
-	return &transition{Store: s, index: index, at: max(at, last), level: level}, last, errors.Join(errTime, errLevel)
-}
-
 // Apply applies the entry of the log at index. Entries must come in order, each once, and must have passed
 // [command.Check]. An error means "stop".
 func Apply(s Store, index uint64, entry []byte) (Result, error) {
@@ -51,7 +32,7 @@ func Apply(s Store, index uint64, entry []byte) (Result, error) {
 	if r.Failure == nil && t.at > last {
 		err = put(t, "meta/time", t.at)
 	}
-	return r, errors.Join(err, t.remember(e.Request, a))
+	return r, errors.Join(err, t.answers().remember(e.Request, a))
 }
 
 // Time is the time of the last change, Unix milliseconds, 0 before the first. It is that of the leader's clock, and does not
@@ -90,21 +71,21 @@ func (t *transition) change(c command.Command) (any, error) {
 	case command.KindFound / 10:
 		return t.changeFirst(c)
 	case command.KindGiveMandate / 10:
-		return nil, changeMandates(t, c)
+		return nil, t.mandates().changeMandates(c)
 	case command.KindPropose / 10:
-		return changeAsSteward(t, c)
+		return t.stewards().changeAsSteward(c)
 	case command.KindAdmit / 10:
 		return t.changeServers(c)
 	case command.KindWithdraw / 10:
 		return t.changePublic(c)
 	case command.KindMakeAccount / 10, command.KindEndSessions / 10:
-		return t.changeAccounts(c)
+		return t.accounts().changeAccounts(c)
 	case command.KindAddColleague / 10:
-		return t.changeAccounts(c)
+		return t.accounts().changeAccounts(c)
 	case command.KindTakeKeys / 10:
-		return t.changeKeys(c)
+		return t.nodes().changeKeys(c)
 	case command.KindProveIdentity / 10:
-		return changeProofs(t, c)
+		return t.accounts().changeProofs(c)
 	}
 	return nil, without(c)
 }
@@ -118,21 +99,21 @@ func (t *transition) changeFirst(c command.Command) (any, error) {
 	case *command.Found:
 		return nil, t.found(c)
 	case *command.Publish:
-		return t.publish(c)
+		return t.public().publish(c)
 	case *command.PutAccount:
-		return t.putAccount(c)
+		return t.accounts().putAccount(c)
 	case *command.RegisterAccount:
-		return t.register(c)
+		return t.accounts().register(c)
 	case *command.IssueToken:
-		return nil, t.issueToken(c)
+		return nil, t.nodes().issueToken(c)
 	case *command.Enrol:
-		return t.enrol(c)
+		return t.nodes().enrol(c)
 	case *command.Revoke:
-		return nil, t.revoke(c)
+		return nil, t.nodes().revoke(c)
 	case *command.Announce:
-		return nil, t.announce(c)
+		return nil, t.nodes().announce(c)
 	case *command.Report:
-		return t.report(c)
+		return t.reports().report(c)
 	}
 	return nil, without(c)
 }
@@ -141,25 +122,25 @@ func (t *transition) changeFirst(c command.Command) (any, error) {
 func (t *transition) changeServers(c command.Command) (any, error) {
 	switch c := c.(type) {
 	case *command.CutEdition:
-		return nil, t.cut(c)
+		return nil, t.editions().cut(c)
 	case *command.CosignEdition:
-		return nil, t.cosign(c)
+		return nil, t.editions().cosign(c)
 	case *command.Admit:
-		return nil, t.admit(c)
+		return nil, t.members().admit(c)
 	case *command.Dismiss:
-		return nil, t.dismiss(c)
+		return nil, t.members().dismiss(c)
 	case *command.Succeed:
-		return nil, t.succeed(c)
+		return nil, t.members().succeed(c)
 	case *command.CosignSuccession:
-		return nil, t.cosignSuccession(c)
+		return nil, t.members().cosignSuccession(c)
 	case *command.Forget:
-		return nil, t.forget(c)
+		return nil, t.members().forget(c)
 	case *command.SetLevel:
-		return nil, t.setLevel(c)
+		return nil, t.members().setLevel(c)
 	case *command.Rotate:
-		return nil, t.rotate(c)
+		return nil, t.members().rotate(c)
 	case *command.Relocate:
-		return nil, t.relocate(c)
+		return nil, t.members().relocate(c)
 	}
 	return nil, without(c)
 }
@@ -168,63 +149,20 @@ func (t *transition) changeServers(c command.Command) (any, error) {
 func (t *transition) changePublic(c command.Command) (any, error) {
 	switch c := c.(type) {
 	case *command.Withdraw:
-		return t.withdraw(c)
+		return t.public().withdraw(c)
 	case *command.ReportOpen:
-		return nil, t.reportOpen(c)
+		return nil, t.reports().reportOpen(c)
 	case *command.ReportSought:
-		return nil, t.reportSought(c)
+		return nil, t.reports().reportSought(c)
 	case *command.ReportFigures:
-		return nil, t.reportFigures(c)
+		return nil, t.reports().reportFigures(c)
 	case *command.ChangeOffices:
-		return t.changeOffices(c)
+		return t.public().changeOffices(c)
 	case *command.PublishCalendar:
-		return nil, t.publishCalendar(c)
+		return nil, t.public().publishCalendar(c)
 	}
 	return nil, without(c)
 }
-
-func (t *transition) changeAccounts(c command.Command) (any, error) {
-	switch c := c.(type) {
-	case *command.MakeAccount:
-		return t.makeAccount(c)
-	case *command.EditAccount:
-		return t.editAccount(c)
-	case *command.SetPassword:
-		return t.setPassword(c)
-	case *command.ChangeFactor:
-		return t.changeFactor(c)
-	case *command.ChangeGrants:
-		return t.changeGrants(c)
-	case *command.Delegate:
-		return t.delegate(c)
-	case *command.AddColleague:
-		return addColleague(t, c)
-	case *command.EndSessions:
-		return endSessions(t, c)
-	case *command.CloseAccount:
-		return t.closeAccount(c)
-	case *command.IssueReset:
-		return t.issueReset(c)
-	case *command.MergeAccounts:
-		return t.mergeAccounts(c)
-	case *command.AccountRules:
-		return t.accountRules(c)
-	}
-	return nil, without(c)
-}
-
-func (t *transition) changeKeys(c command.Command) (any, error) {
-	switch c := c.(type) {
-	case *command.TakeKeys:
-		return t.takeKeys(c)
-	case *command.VoidToken:
-		return nil, t.voidToken(c)
-	}
-	return nil, without(c)
-}
-
-// touch notes that a public table has changed, so that an edition is due.
-func (t *transition) touch() error { return put(t, "meta/public", t.index) }
 
 func (t *transition) found(c *command.Found) error {
 	g, ok, err := get[directory.Genesis](t, "meta/genesis")
@@ -256,13 +194,4 @@ func (t *transition) keepSecret(secret []byte) error {
 func Secret(r Reader) ([]byte, error) {
 	b, _, err := get[[]byte](r, "meta/secret")
 	return b, err
-}
-
-// genesis returns the genesis, or the failure of a province that has none.
-func (t *transition) genesis() (directory.Genesis, error) {
-	g, ok, err := get[directory.Genesis](t, "meta/genesis")
-	if err == nil && !ok {
-		err = verdict.NotFounded.Refuse()
-	}
-	return g, err
 }

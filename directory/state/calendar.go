@@ -12,7 +12,7 @@ import (
 func calendarKey(version uint32) string { return fmt.Sprintf("calendars/%010d", version) }
 
 // publishCalendar keeps the version in force and puts the next one in its place.
-func (t *transition) publishCalendar(c *command.PublishCalendar) error {
+func (t publicTable) publishCalendar(c *command.PublishCalendar) error {
 	old, ok, err := get[directory.Calendar](t, "calendar")
 	if err != nil {
 		return err
@@ -31,7 +31,7 @@ func (t *transition) publishCalendar(c *command.PublishCalendar) error {
 
 // replaced returns the calendar that one replaces, to be kept; nil for none. Servers of the first upgrade level did not keep it, and
 // all servers must write the same.
-func (t *transition) replaced(next *directory.Calendar) (*directory.Calendar, error) {
+func (t publicTable) replaced(next *directory.Calendar) (*directory.Calendar, error) {
 	if next == nil {
 		return nil, nil
 	}

@@ -26,7 +26,7 @@ func stepPieceKey(number uint64, i int) string {
 
 // keepStep keeps what the edition cut now has changed. Where that cannot be told, or is too much, nothing is kept: readers of
 // earlier editions then take the whole.
-func (t *transition) keepStep(prev, now Head, body []byte) error {
+func (t editionTable) keepStep(prev, now Head, body []byte) error {
 	if prev.Number == 0 {
 		return nil
 	}

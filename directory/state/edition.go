@@ -44,7 +44,7 @@ func pieceKey(number uint64, i int) string {
 	return fmt.Sprintf("%sedition/%d/%05d", BulkPrefix, number%slots, i)
 }
 
-func (t *transition) cut(c *command.CutEdition) error {
+func (t editionTable) cut(c *command.CutEdition) error {
 	g, err := t.genesis()
 	if err != nil {
 		return err
@@ -88,7 +88,7 @@ func (t *transition) cut(c *command.CutEdition) error {
 	return errors.Join(put(t, headKey(c.Number), h), put(t, "meta/cut", h))
 }
 
-func (t *transition) build(g directory.Genesis, number uint64, prev digest.Digest) (*edition.Edition, error) {
+func (t editionTable) build(g directory.Genesis, number uint64, prev digest.Digest) (*edition.Edition, error) {
 	at, err := StandingOf(t)
 	if err != nil {
 		return nil, err
@@ -114,7 +114,7 @@ func (t *transition) build(g directory.Genesis, number uint64, prev digest.Diges
 	return e, errors.Join(errs[:]...)
 }
 
-func (t *transition) cosign(c *command.CosignEdition) error {
+func (t editionTable) cosign(c *command.CosignEdition) error {
 	at, err := StandingOf(t)
 	if err != nil {
 		return err
@@ -141,7 +141,7 @@ func (t *transition) cosign(c *command.CosignEdition) error {
 }
 
 // complete notes that an edition has a majority of signatures.
-func (t *transition) complete(h Head, members []directory.Member) error {
+func (t editionTable) complete(h Head, members []directory.Member) error {
 	signs, err := signatures(t, h.Number, members)
 	if err != nil || len(signs) < edition.Majority(len(members)) {
 		return err

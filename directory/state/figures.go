@@ -8,8 +8,8 @@ import (
 	"motcua/directory/command"
 )
 
-func (t *transition) reportFigures(c *command.ReportFigures) error {
-	if _, err := t.activeNode(c.Office); err != nil {
+func (t reportTable) reportFigures(c *command.ReportFigures) error {
+	if _, err := t.nodes().activeNode(c.Office); err != nil {
 		return err
 	}
 	return put(t, "figures/"+string(c.Office), directory.OfficeFigures{Office: c.Office, At: t.at, Months: c.Months})

@@ -19,7 +19,7 @@ const (
 
 // takeKeys puts the keys that a node names in the place of those it has, which are kept as retired: it has asked for it with both.
 // Done again it changes nothing.
-func (t *transition) takeKeys(c *command.TakeKeys) (any, error) {
+func (t nodeTable) takeKeys(c *command.TakeKeys) (any, error) {
 	n, err := t.activeNode(c.Office)
 	if err != nil {
 		return nil, err
@@ -51,7 +51,7 @@ func revokedKey(office directory.OfficeCode, id digest.Digest) string {
 	return "revoked/" + string(office) + "/" + id.String()
 }
 
-func (t *transition) checkRotation(c *command.TakeKeys, r directory.Rotation, n directory.Node) error {
+func (t nodeTable) checkRotation(c *command.TakeKeys, r directory.Rotation, n directory.Node) error {
 	g, err := t.genesis()
 	if err != nil {
 		return err
@@ -82,7 +82,7 @@ func (t *transition) checkRotation(c *command.TakeKeys, r directory.Rotation, n 
 }
 
 // revokeFormer ends the trust in the keys that a machine had before, too: who has the machine has them.
-func (t *transition) revokeFormer(office directory.OfficeCode, reason string) error {
+func (t nodeTable) revokeFormer(office directory.OfficeCode, reason string) error {
 	former, err := list[directory.Node](t, "revoked/"+string(office)+"/")
 	for _, f := range former {
 		if f.Revoked == 0 {
@@ -94,7 +94,7 @@ func (t *transition) revokeFormer(office directory.OfficeCode, reason string) er
 }
 
 // revokeRetired ends the trust in one key that a node had before, and in no other.
-func (t *transition) revokeRetired(c *command.Revoke) error {
+func (t nodeTable) revokeRetired(c *command.Revoke) error {
 	key := revokedKey(c.Office, c.Key)
 	n, ok, err := get[directory.Node](t, key)
 	switch {
@@ -106,10 +106,10 @@ func (t *transition) revokeRetired(c *command.Revoke) error {
 		return nil
 	}
 	n.Revoked, n.Reason = t.at/1000, c.Reason
-	return errors.Join(put(t, key, n), expireAdmittedAt(t, c.Office), t.touch())
+	return errors.Join(put(t, key, n), t.stewards().expireAdmittedAt(c.Office), t.touch())
 }
 
-func (t *transition) voidToken(c *command.VoidToken) error {
+func (t nodeTable) voidToken(c *command.VoidToken) error {
 	key := "token/" + c.Hash.String()
 	k, ok, err := get[token](t, key)
 	switch {
@@ -154,4 +154,14 @@ func Tokens(r Reader) ([]Token, error) {
 func TokenOf(r Reader, hash digest.Digest) (Token, error) {
 	k, _, err := get[token](r, "token/"+hash.String())
 	return Token{hash, k.Office, k.Expires, k.Node, k.Void, k.Replace}, err
+}
+
+func (t nodeTable) changeKeys(c command.Command) (any, error) {
+	switch c := c.(type) {
+	case *command.TakeKeys:
+		return t.takeKeys(c)
+	case *command.VoidToken:
+		return nil, t.voidToken(c)
+	}
+	return nil, without(c)
 }

@@ -11,9 +11,9 @@ import (
 )
 
 // changeMandates makes the changes of mandates and pointers, for an office whose node is in use.
-func changeMandates(t *transition, c command.Command) error {
+func (t mandateTable) changeMandates(c command.Command) error {
 	from := func(office directory.OfficeCode, change func() error) error {
-		if _, err := t.activeNode(office); err != nil {
+		if _, err := t.nodes().activeNode(office); err != nil {
 			return err
 		}
 		return change()
@@ -97,7 +97,7 @@ func Mandates(r Reader, identity string) ([]directory.Mandate, error) {
 
 // endClaimersMandates ends the mandates that a stranger may have given under a number that is proved: those of the
 // accounts that lose it, and those of an unproved account that a desk hands to somebody without its password.
-func endClaimersMandates(t *transition, s *sheet, c *command.ProveIdentity) error {
+func (t mandateTable) endClaimersMandates(s *sheet, c *command.ProveIdentity) error {
 	all, err := Mandates(t, c.Identity)
 	for _, id := range s.ids {
 		was := s.of[id].old

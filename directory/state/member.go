@@ -75,7 +75,7 @@ func Level(r Reader) (uint32, error) {
 }
 
 // servers returns the rows of the servers, and writes those of the genesis the first time that one is to change.
-func (t *transition) servers() ([]directory.Server, error) {
+func (t memberTable) servers() ([]directory.Server, error) {
 	if _, err := t.genesis(); err != nil {
 		return nil, err
 	}
@@ -100,7 +100,7 @@ func cmpString(a, b string) int {
 }
 
 // putServers writes all rows: the first change makes rows of what was only in the genesis.
-func (t *transition) putServers(all []directory.Server) error {
+func (t memberTable) putServers(all []directory.Server) error {
 	errs := []error{put(t, "meta/members", t.index)}
 	for _, s := range all {
 		errs = append(errs, put(t, "member/"+s.Member.Name, s))
@@ -109,7 +109,7 @@ func (t *transition) putServers(all []directory.Server) error {
 }
 
 // depart notes keys that may not come back.
-func (t *transition) depart(name string, id identity.Public, epoch uint64, reason string) error {
+func (t memberTable) depart(name string, id identity.Public, epoch uint64, reason string) error {
 	return put(t, "departed/"+id.ID().String(), directory.Departed{Name: name, Identity: id, Epoch: epoch, Reason: reason})
 }
 
@@ -117,7 +117,7 @@ func find(all []directory.Server, name string) int {
 	return slices.IndexFunc(all, func(s directory.Server) bool { return s.Member.Name == name })
 }
 
-func (t *transition) admit(c *command.Admit) error {
+func (t memberTable) admit(c *command.Admit) error {
 	all, err := t.servers()
 	if err != nil {
 		return err
@@ -131,13 +131,13 @@ func (t *transition) admit(c *command.Admit) error {
 	if len(all) >= directory.MaxMembers {
 		return verdict.TooManyServers.Refuse(len(all), directory.MaxMembers)
 	}
-	if err := t.keyFree(c.Member.Identity); err != nil {
+	if err := t.nodes().keyFree(c.Member.Identity); err != nil {
 		return err
 	}
 	return t.putServers(append(all, directory.Server{Member: c.Member, State: directory.Joining}))
 }
 
-func (t *transition) dismiss(c *command.Dismiss) error {
+func (t memberTable) dismiss(c *command.Dismiss) error {
 	all, err := t.servers()
 	if err != nil {
 		return err
@@ -166,7 +166,7 @@ func (t *transition) dismiss(c *command.Dismiss) error {
 }
 
 // drop takes a row off the list at once.
-func (t *transition) drop(all []directory.Server, i int, reason string) error {
+func (t memberTable) drop(all []directory.Server, i int, reason string) error {
 	at, err := StandingOf(t)
 	if err != nil {
 		return err
@@ -176,7 +176,7 @@ func (t *transition) drop(all []directory.Server, i int, reason string) error {
 	return errors.Join(t.putServers(slices.Delete(all, i, i+1)), t.depart(m.Name, m.Identity, at.Epoch, reason))
 }
 
-func (t *transition) forget(c *command.Forget) error {
+func (t memberTable) forget(c *command.Forget) error {
 	all, err := t.servers()
 	if err != nil {
 		return err
@@ -190,7 +190,7 @@ func (t *transition) forget(c *command.Forget) error {
 	return t.putServers(slices.Delete(all, i, i+1))
 }
 
-func (t *transition) setLevel(c *command.SetLevel) error {
+func (t memberTable) setLevel(c *command.SetLevel) error {
 	have, err := Level(t)
 	switch {
 	case err != nil:
@@ -203,7 +203,7 @@ func (t *transition) setLevel(c *command.SetLevel) error {
 	return put(t, "meta/level", c.Level)
 }
 
-func (t *transition) rotate(c *command.Rotate) error {
+func (t memberTable) rotate(c *command.Rotate) error {
 	all, err := t.servers()
 	if err != nil {
 		return err
@@ -215,7 +215,7 @@ func (t *transition) rotate(c *command.Rotate) error {
 	if next := all[i].Next; next != nil && next.ID() == c.Next.ID() {
 		return nil
 	}
-	if err := t.keyFree(c.Next); err != nil {
+	if err := t.nodes().keyFree(c.Next); err != nil {
 		return err
 	}
 	all[i].Next = &c.Next
@@ -223,7 +223,7 @@ func (t *transition) rotate(c *command.Rotate) error {
 }
 
 // relocate has a server be reached at another address. Those who follow the members learn of it by the next succession.
-func (t *transition) relocate(c *command.Relocate) error {
+func (t memberTable) relocate(c *command.Relocate) error {
 	all, err := t.servers()
 	if err != nil {
 		return err
@@ -243,7 +243,7 @@ func (t *transition) relocate(c *command.Relocate) error {
 }
 
 // memberKeys are the keys that servers have, will have, and once had.
-func (t *transition) memberKeys() (keys []identity.Public, err error) {
+func (t memberTable) memberKeys() (keys []identity.Public, err error) {
 	all, err := Servers(t)
 	if err != nil {
 		return nil, err

@@ -66,7 +66,7 @@ func Recover(s Store, index uint64, signed edition.SignedSuccession) error {
 	if t.at, err = Time(s); err != nil {
 		return err
 	}
-	if err := t.replaceServers(v); err != nil {
+	if err := t.members().replaceServers(v); err != nil {
 		return err
 	}
 	cut, _, err := Due(s)
@@ -74,7 +74,7 @@ func Recover(s Store, index uint64, signed edition.SignedSuccession) error {
 		return err
 	}
 	cut.Number, cut.Size = v.Floor, 0
-	if err := errors.Join(t.beginChain(), t.liftVersions(v)); err != nil {
+	if err := errors.Join(t.members().beginChain(), t.accounts().liftVersions(v)); err != nil {
 		return err
 	}
 	next := Standing{Epoch: v.Epoch, Head: signed.Digest(), Members: v.Members, Floor: v.Floor, Recovered: signed.Digest()}
@@ -89,7 +89,7 @@ func Recover(s Store, index uint64, signed edition.SignedSuccession) error {
 
 // beginChain forgets the successions before: a recovery follows whatever a reader has. What they had signed is handed out no
 // more; the next edition is.
-func (t *transition) beginChain() error {
+func (t memberTable) beginChain() error {
 	var before []string
 	err := t.Scan("succession/", func(key string, _ []byte) error {
 		before = append(before, key)
@@ -102,7 +102,7 @@ func (t *transition) beginChain() error {
 }
 
 // replaceServers has all servers leave that are not among the new members.
-func (t *transition) replaceServers(v *edition.Succession) error {
+func (t memberTable) replaceServers(v *edition.Succession) error {
 	all, err := t.servers()
 	if err != nil {
 		return err

@@ -114,7 +114,7 @@ func SuccessionDue(r Reader, ready []string) (due bool, epoch uint64, err error)
 	return len(next) > 0 && !sameMembers(next, s.Members), s.Epoch + 1, err
 }
 
-func (t *transition) succeed(c *command.Succeed) error {
+func (t memberTable) succeed(c *command.Succeed) error {
 	p, waiting, err := PendingSuccession(t)
 	if err != nil {
 		return err
@@ -138,7 +138,7 @@ func (t *transition) succeed(c *command.Succeed) error {
 	return t.drawUp(epoch, c.Ready)
 }
 
-func (t *transition) drawUp(epoch uint64, ready []string) error {
+func (t memberTable) drawUp(epoch uint64, ready []string) error {
 	g, err := t.genesis()
 	if err != nil {
 		return err
@@ -166,7 +166,7 @@ func (t *transition) drawUp(epoch uint64, ready []string) error {
 }
 
 // putPending writes the succession that waits. It concerns the members: who looks after them looks again.
-func (t *transition) putPending(p Pending) error {
+func (t memberTable) putPending(p Pending) error {
 	return errors.Join(put(t, pendingKey, p), put(t, "meta/members", t.index))
 }
 
@@ -175,7 +175,7 @@ func signers(at Standing, s *edition.Succession) []directory.Member {
 	return append(slices.Clone(at.Members), s.Members...)
 }
 
-func (t *transition) cosignSuccession(c *command.CosignSuccession) error {
+func (t memberTable) cosignSuccession(c *command.CosignSuccession) error {
 	p, ok, err := PendingSuccession(t)
 	if err != nil {
 		return err
@@ -208,7 +208,7 @@ func (t *transition) cosignSuccession(c *command.CosignSuccession) error {
 	return t.install(p.Signed, s, at)
 }
 
-func (t *transition) checkSigner(r record.Record, who []directory.Member, epoch uint64, body digest.Digest) error {
+func (t memberTable) checkSigner(r record.Record, who []directory.Member, epoch uint64, body digest.Digest) error {
 	for _, m := range who {
 		keys, err := m.Identity.Keys()
 		if err != nil {
@@ -226,7 +226,7 @@ func (t *transition) checkSigner(r record.Record, who []directory.Member, epoch 
 }
 
 // install makes the members of a succession those who sign from now on.
-func (t *transition) install(signed edition.SignedSuccession, s *edition.Succession, before Standing) error {
+func (t memberTable) install(signed edition.SignedSuccession, s *edition.Succession, before Standing) error {
 	all, err := t.servers()
 	if err != nil {
 		return err
@@ -246,7 +246,7 @@ func (t *transition) install(signed edition.SignedSuccession, s *edition.Success
 }
 
 // promote brings one server's row to where a succession puts it.
-func (t *transition) promote(row *directory.Server, s *edition.Succession) error {
+func (t memberTable) promote(row *directory.Server, s *edition.Succession) error {
 	m, in := directory.MemberNamed(s.Members, row.Member.Name)
 	was := row.Member.Identity
 	switch {

@@ -24,7 +24,7 @@ type Enrolled struct {
 	Node directory.Node `cbor:"1,keyasint"`
 }
 
-func (t *transition) issueToken(c *command.IssueToken) error {
+func (t nodeTable) issueToken(c *command.IssueToken) error {
 	_, ok, err := get[directory.Office](t, "office/"+string(c.Office))
 	if err != nil {
 		return err
@@ -38,7 +38,7 @@ func (t *transition) issueToken(c *command.IssueToken) error {
 	return put(t, "token/"+c.Hash.String(), token{Office: c.Office, Expires: c.Expires, Replace: c.Replace})
 }
 
-func (t *transition) enrol(c *command.Enrol) (any, error) {
+func (t nodeTable) enrol(c *command.Enrol) (any, error) {
 	k, ok, err := get[token](t, "token/"+c.Hash.String())
 	if err != nil {
 		return nil, err
@@ -67,7 +67,7 @@ func (t *transition) enrol(c *command.Enrol) (any, error) {
 	}
 	return Enrolled{n}, errors.Join(
 		t.retire(k.Office, storedReason(t.level, verdict.Reenrolled)),
-		expireAdmittedAt(t, k.Office),
+		t.stewards().expireAdmittedAt(k.Office),
 		put(t, "token/"+c.Hash.String(), k),
 		put(t, "node/"+string(k.Office), n),
 		t.touch(),
@@ -76,8 +76,8 @@ func (t *transition) enrol(c *command.Enrol) (any, error) {
 
 // keyFree refuses keys of which another office, a revoked node or a server has or had one: whoever signs, opens or connects
 // with a key must be one and the same.
-func (t *transition) keyFree(p identity.Public) error {
-	members, err := t.memberKeys()
+func (t nodeTable) keyFree(p identity.Public) error {
+	members, err := t.members().memberKeys()
 	if err != nil {
 		return err
 	}
@@ -102,7 +102,7 @@ func (t *transition) keyFree(p identity.Public) error {
 }
 
 // retire moves the node an office has, if any, to the revoked keys.
-func (t *transition) retire(office directory.OfficeCode, reason string) error {
+func (t nodeTable) retire(office directory.OfficeCode, reason string) error {
 	n, ok, err := get[directory.Node](t, "node/"+string(office))
 	if err != nil || !ok {
 		return err
@@ -114,7 +114,7 @@ func (t *transition) retire(office directory.OfficeCode, reason string) error {
 }
 
 // activeNode returns the office's node, or the failure of one that has none in use.
-func (t *transition) activeNode(office directory.OfficeCode) (directory.Node, error) {
+func (t nodeTable) activeNode(office directory.OfficeCode) (directory.Node, error) {
 	n, ok, err := get[directory.Node](t, "node/"+string(office))
 	switch {
 	case err != nil:
@@ -128,7 +128,7 @@ func (t *transition) activeNode(office directory.OfficeCode) (directory.Node, er
 }
 
 // revoke keeps the row of the node in place, marked, so that the office's name still resolves to a revoked key.
-func (t *transition) revoke(c *command.Revoke) error {
+func (t nodeTable) revoke(c *command.Revoke) error {
 	n, ok, err := get[directory.Node](t, "node/"+string(c.Office))
 	switch {
 	case err != nil:
@@ -140,10 +140,10 @@ func (t *transition) revoke(c *command.Revoke) error {
 	}
 	n.Revoked, n.Reason = t.at/1000, c.Reason
 	return errors.Join(put(t, "node/"+string(c.Office), n), t.revokeFormer(c.Office, c.Reason),
-		expireAdmittedAt(t, c.Office), t.touch())
+		t.stewards().expireAdmittedAt(c.Office), t.touch())
 }
 
-func (t *transition) announce(c *command.Announce) error {
+func (t nodeTable) announce(c *command.Announce) error {
 	n, err := t.activeNode(c.Office)
 	if err != nil || n.Addr == c.Addr && n.Portal == c.Portal {
 		return err

@@ -53,7 +53,7 @@ func (c Chart) Open(on directory.Date) (out []directory.Office) {
 }
 
 // changeOffices answers with how many rows have changed.
-func (t *transition) changeOffices(c *command.ChangeOffices) (any, error) {
+func (t publicTable) changeOffices(c *command.ChangeOffices) (any, error) {
 	g, err := t.genesis()
 	if err != nil {
 		return nil, err

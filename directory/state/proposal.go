@@ -26,8 +26,8 @@ func Proposed(r Reader, id string) ([]command.Inner, error) {
 	return list[command.Inner](r, "proposed/"+id+"/")
 }
 
-func propose(t *transition, c *command.Propose) error {
-	s, err := stewardOf(t, c.Who)
+func (t stewardTable) propose(c *command.Propose) error {
+	s, err := t.stewardOf(c.Who)
 	if err != nil {
 		return err
 	}
@@ -37,7 +37,7 @@ func propose(t *transition, c *command.Propose) error {
 	}
 	p, begun, err := ProposalOf(t, c.Proposal.ID)
 	if err == nil && !begun {
-		p, err = newProposal(t, s, c.Proposal)
+		p, err = t.newProposal(s, c.Proposal)
 	}
 	switch role := command.RoleFor(change); {
 	case err != nil:
@@ -58,7 +58,7 @@ func propose(t *transition, c *command.Propose) error {
 	return put(t, "proposal/"+p.ID, p)
 }
 
-func newProposal(t *transition, s Steward, p directory.Proposal) (directory.Proposal, error) {
+func (t stewardTable) newProposal(s Steward, p directory.Proposal) (directory.Proposal, error) {
 	all, err := Proposals(t)
 	waiting := slices.DeleteFunc(all, func(o directory.Proposal) bool {
 		return o.State != directory.ProposalWaits || o.Author.Account != s.Account
@@ -72,7 +72,7 @@ func newProposal(t *transition, s Steward, p directory.Proposal) (directory.Prop
 	}, err
 }
 
-func proposalFor(t *transition, s Steward, id string) (directory.Proposal, error) {
+func (t stewardTable) proposalFor(s Steward, id string) (directory.Proposal, error) {
 	p, ok, err := ProposalOf(t, id)
 	if err := there(ok, err, verdict.NoProposal); err != nil {
 		return p, err
@@ -81,14 +81,14 @@ func proposalFor(t *transition, s Steward, id string) (directory.Proposal, error
 }
 
 // approve applies the very bytes that were proposed, and notes that in the same entry.
-func approve(t *transition, c *command.Approve) error {
-	s, err := stewardOf(t, c.Who)
+func (t stewardTable) approve(c *command.Approve) error {
+	s, err := t.stewardOf(c.Who)
 	if err != nil {
 		return err
 	}
-	p, err := proposalFor(t, s, c.ID)
+	p, err := t.proposalFor(s, c.ID)
 	if err == nil {
-		err = mayApprove(t, s, p, c.Part)
+		err = t.mayApprove(s, p, c.Part)
 	}
 	if err != nil || c.Part < p.Done {
 		return err
@@ -96,7 +96,7 @@ func approve(t *transition, c *command.Approve) error {
 	if p.Done == 0 {
 		p.Second = s.Signoff
 	}
-	if err := enact(t, p); err != nil {
+	if err := t.enact(p); err != nil {
 		return err
 	}
 	t.Delete(proposedKey(p.ID, p.Done))
@@ -106,7 +106,7 @@ func approve(t *transition, c *command.Approve) error {
 	return put(t, "proposal/"+p.ID, p)
 }
 
-func mayApprove(t *transition, s Steward, p directory.Proposal, part uint32) error {
+func (t stewardTable) mayApprove(s Steward, p directory.Proposal, part uint32) error {
 	author, _, err := AccountByID(t, p.Author.Account)
 	switch {
 	case err != nil:
@@ -126,7 +126,7 @@ func mayApprove(t *transition, s Steward, p directory.Proposal, part uint32) err
 }
 
 // enact applies the next part. The record of a publication names both persons.
-func enact(t *transition, p directory.Proposal) error {
+func (t stewardTable) enact(p directory.Proposal) error {
 	inner, _, err := get[command.Inner](t, proposedKey(p.ID, p.Done))
 	if err != nil {
 		return err
@@ -146,12 +146,12 @@ func enact(t *transition, p directory.Proposal) error {
 	return err
 }
 
-func returnProposal(t *transition, c *command.Return) error {
-	s, err := stewardOrKeeper(t, c.Who)
+func (t stewardTable) returnProposal(c *command.Return) error {
+	s, err := t.stewardOrKeeper(c.Who)
 	if err != nil {
 		return err
 	}
-	p, err := proposalFor(t, s, c.ID)
+	p, err := t.proposalFor(s, c.ID)
 	if err != nil || p.State == directory.ProposalReturned {
 		return err
 	}

@@ -43,7 +43,7 @@ func lastPublication(r Reader) (uint64, error) {
 
 // publication returns the record that a part belongs to, a new one for the first, and whether the part has come already;
 // zero where nothing is recorded.
-func (t *transition) publication(part *command.Part) (p directory.Publication, came bool, err error) {
+func (t publicTable) publication(part *command.Part) (p directory.Publication, came bool, err error) {
 	if part == nil {
 		return p, false, nil
 	}
@@ -67,7 +67,7 @@ func (t *transition) publication(part *command.Part) (p directory.Publication, c
 }
 
 // record notes that a part has come, and what it changed.
-func (t *transition) record(p directory.Publication, part *command.Part, changed []string) error {
+func (t publicTable) record(p directory.Publication, part *command.Part, changed []string) error {
 	if part == nil {
 		return nil
 	}
@@ -86,7 +86,7 @@ func (t *transition) record(p directory.Publication, part *command.Part, changed
 }
 
 // release lets editions be cut again, unless another publication is under way.
-func (t *transition) release(number uint64) error {
+func (t publicTable) release(number uint64) error {
 	h, ok, err := get[hold](t, "publishing")
 	if ok && h.Publication == number {
 		t.Delete("publishing")
@@ -100,7 +100,7 @@ func withdrawnKey(w directory.Withdrawal) string {
 
 // withdraw ends procedures. What is withdrawn already can be given another date while that is still to come: an editor who
 // slipped must be able to mend it.
-func (t *transition) withdraw(c *command.Withdraw) (any, error) {
+func (t publicTable) withdraw(c *command.Withdraw) (any, error) {
 	today := directory.DateOf(time.UnixMilli(t.at))
 	var rows []row
 	for _, w := range c.Withdrawals {
@@ -126,8 +126,8 @@ func (t *transition) withdraw(c *command.Withdraw) (any, error) {
 	return t.writePublic(rows, &c.Publication)
 }
 
-func (t *transition) reportOpen(c *command.ReportOpen) error {
-	if _, err := t.activeNode(c.Office); err != nil {
+func (t reportTable) reportOpen(c *command.ReportOpen) error {
+	if _, err := t.nodes().activeNode(c.Office); err != nil {
 		return err
 	}
 	return put(t, "open/"+string(c.Office), directory.OpenDossiers{Office: c.Office, At: t.at, Counts: c.Counts})

@@ -28,7 +28,7 @@ func procedureKey(code string, version uint32) string {
 	return fmt.Sprintf("procedure/%s/%010d", code, version)
 }
 
-func (t *transition) publish(c *command.Publish) (any, error) {
+func (t publicTable) publish(c *command.Publish) (any, error) {
 	g, err := t.genesis()
 	if err != nil {
 		return nil, err
@@ -76,7 +76,7 @@ func publishedRows(c *command.Publish) []row {
 }
 
 // writePublic writes public rows, and records it where it is part of a publication.
-func (t *transition) writePublic(rows []row, part *command.Part) (any, error) {
+func (t publicTable) writePublic(rows []row, part *command.Part) (any, error) {
 	p, came, err := t.publication(part)
 	if err != nil || came {
 		return Published{Publication: p.Number}, err
@@ -92,7 +92,7 @@ func (t *transition) writePublic(rows []row, part *command.Part) (any, error) {
 }
 
 // write writes the rows that differ from what is there and returns their keys.
-func (t *transition) write(rows []row) (changed []string, err error) {
+func (t publicTable) write(rows []row) (changed []string, err error) {
 	for _, r := range rows {
 		b, err := wire.Marshal(r.value)
 		if err != nil {
@@ -111,8 +111,8 @@ func (t *transition) write(rows []row) (changed []string, err error) {
 }
 
 // checkPublication checks what refers to other rows, in the tables or in the publication itself.
-func (t *transition) checkPublication(c *command.Publish, g directory.Genesis) error {
-	k := newKnown(t, c)
+func (t publicTable) checkPublication(c *command.Publish, g directory.Genesis) error {
+	k := newKnown(t.transition, c)
 	for _, l := range c.Levels {
 		if err := t.checkLevel(l); err != nil {
 			return err
@@ -134,7 +134,7 @@ func (t *transition) checkPublication(c *command.Publish, g directory.Genesis) e
 	return k.err
 }
 
-func (t *transition) checkLevel(l directory.Level) error {
+func (t publicTable) checkLevel(l directory.Level) error {
 	old, _, err := get[directory.Level](t, "level/"+string(l.ID))
 	if err == nil && len(l.Acts) < len(old.Acts) {
 		err = verdict.LevelHasActs.Refuse(l.ID)
@@ -142,7 +142,7 @@ func (t *transition) checkLevel(l directory.Level) error {
 	return err
 }
 
-func (t *transition) checkOffice(o directory.Office, g directory.Genesis, k *known) error {
+func (t publicTable) checkOffice(o directory.Office, g directory.Genesis, k *known) error {
 	switch {
 	case !g.Below(o.Code):
 		return verdict.ForeignOffice.Refuse(o.Code, g.Prefix)
@@ -176,7 +176,7 @@ func bears(o directory.Office, n directory.Named) bool {
 	return false
 }
 
-func (t *transition) checkCalendar(c *directory.Calendar) error {
+func (t publicTable) checkCalendar(c *directory.Calendar) error {
 	if c == nil {
 		return nil
 	}
@@ -192,7 +192,7 @@ func (t *transition) checkCalendar(c *directory.Calendar) error {
 	return verdict.CalendarInForce.Refuse(old.Version, old.Version+1)
 }
 
-func (t *transition) checkProcedure(p directory.Procedure, k *known) error {
+func (t publicTable) checkProcedure(p directory.Procedure, k *known) error {
 	if !k.has("field/" + p.Field) {
 		return verdict.ProcedureWithoutField.Refuse(p.Code, p.Field)
 	}

@@ -7,8 +7,8 @@ import (
 	"motcua/directory/command"
 )
 
-func (t *transition) reportSought(c *command.ReportSought) error {
-	if _, err := t.activeNode(c.Office); err != nil {
+func (t reportTable) reportSought(c *command.ReportSought) error {
+	if _, err := t.nodes().activeNode(c.Office); err != nil {
 		return err
 	}
 	return put(t, "sought/"+string(c.Office), c.Sought)

@@ -31,19 +31,19 @@ func StewardOf(r Reader, now int64, who command.Credential) (Steward, error) {
 	if err != nil {
 		return Steward{}, err
 	}
-	s, err := stewardOf(t, who)
+	s, err := t.stewards().stewardOf(who)
 	if v, ok := errors.AsType[*verdict.Verdict](err); ok {
 		return s, v.Failure("directory")
 	}
 	return s, err
 }
 
-func stewardOf(t *transition, who command.Credential) (s Steward, err error) {
+func (t stewardTable) stewardOf(who command.Credential) (s Steward, err error) {
 	var a directory.Account
 	if who.Machine.IsZero() {
-		a, err = t.sheet(who.By.Actor).actor(who.By)
+		a, err = t.accounts().sheet(who.By.Actor).actor(who.By)
 	} else {
-		a, s.Machine, err = machinesOwner(t, who.Machine)
+		a, s.Machine, err = t.machinesOwner(who.Machine)
 	}
 	s.Account, s.Name, s.At, s.Roles = a.ID, a.Name, t.at, a.StewardRoles(who.By.Actor.Office, t.today())
 	switch {
@@ -60,7 +60,7 @@ func stewardOf(t *transition, who command.Credential) (s Steward, err error) {
 
 func machineKey(key digest.Digest) string { return "machine/" + key.String() }
 
-func machinesOwner(t *transition, key digest.Digest) (a directory.Account, label string, err error) {
+func (t stewardTable) machinesOwner(key digest.Digest) (a directory.Account, label string, err error) {
 	m, ok, err := get[directory.Machine](t, machineKey(key))
 	if err = there(ok && m.Trusted(t.today()), err, verdict.MachineUntrusted); err == nil {
 		a, _, err = AccountByID(t, m.Account)
@@ -69,33 +69,33 @@ func machinesOwner(t *transition, key digest.Digest) (a directory.Account, label
 }
 
 // stewardOrKeeper also admits the keeper of a server, who has no account.
-func stewardOrKeeper(t *transition, who command.Credential) (Steward, error) {
+func (t stewardTable) stewardOrKeeper(who command.Credential) (Steward, error) {
 	if who == (command.Credential{}) {
 		return Steward{Signoff: directory.Signoff{At: t.at}, Roles: directory.ProvinceRoles()}, nil
 	}
-	return stewardOf(t, who)
+	return t.stewardOf(who)
 }
 
-func changeAsSteward(t *transition, c command.Command) (any, error) {
+func (t stewardTable) changeAsSteward(c command.Command) (any, error) {
 	switch c := c.(type) {
 	case *command.Propose:
-		return nil, propose(t, c)
+		return nil, t.propose(c)
 	case *command.Approve:
-		return nil, approve(t, c)
+		return nil, t.approve(c)
 	case *command.Return:
-		return nil, returnProposal(t, c)
+		return nil, t.returnProposal(c)
 	case *command.Operate:
-		return operate(t, c)
+		return t.operate(c)
 	case *command.AdmitMachine:
-		return nil, admitMachine(t, c)
+		return nil, t.admitMachine(c)
 	case *command.RevokeMachine:
-		return nil, revokeMachine(t, c)
+		return nil, t.revokeMachine(c)
 	}
 	return nil, without(c)
 }
 
-func operate(t *transition, c *command.Operate) (any, error) {
-	s, err := stewardOf(t, c.Who)
+func (t stewardTable) operate(c *command.Operate) (any, error) {
+	s, err := t.stewardOf(c.Who)
 	if err != nil {
 		return nil, err
 	}
@@ -103,7 +103,7 @@ func operate(t *transition, c *command.Operate) (any, error) {
 	if err != nil {
 		return nil, err
 	}
-	if err := mayOperate(t, s, change); err != nil {
+	if err := t.mayOperate(s, change); err != nil {
 		return nil, err
 	}
 	t.operator = directory.Actor{Office: s.seat, Account: s.Account}
@@ -111,12 +111,12 @@ func operate(t *transition, c *command.Operate) (any, error) {
 	if err != nil {
 		return nil, err
 	}
-	return v, journal(t, s, change.Kind(), subjectOf(change, v))
+	return v, t.journal(s, change.Kind(), subjectOf(change, v))
 }
 
 // mayOperate keeps an operator from becoming a second person: the node at which stewards sign in can speak for them.
 // Their accounts are guarded by [checkSteward].
-func mayOperate(t *transition, s Steward, c command.Command) error {
+func (t stewardTable) mayOperate(s Steward, c command.Command) error {
 	if command.RoleFor(c) != directory.Operator {
 		return verdict.OwnProposal.Refuse()
 	}
@@ -148,14 +148,14 @@ func subjectOf(c command.Command, result any) string {
 }
 
 // journal orders its lines by time: places in the log begin anew after a recovery.
-func journal(t *transition, s Steward, kind command.Kind, about string) error {
+func (t stewardTable) journal(s Steward, kind command.Kind, about string) error {
 	line := directory.Operation{By: s.Signoff, Kind: uint16(kind), About: about}
 	return put(t, fmt.Sprintf("operation/%015d/%020d", t.at, t.index), line)
 }
 
 // admitMachine is not open to machines, or a stolen one could outlive its revocation.
-func admitMachine(t *transition, c *command.AdmitMachine) error {
-	s, err := stewardOrKeeper(t, c.Who)
+func (t stewardTable) admitMachine(c *command.AdmitMachine) error {
+	s, err := t.stewardOrKeeper(c.Who)
 	if err != nil {
 		return err
 	}
@@ -188,11 +188,11 @@ func admitMachine(t *transition, c *command.AdmitMachine) error {
 	if slices.Contains(all, m) {
 		return nil
 	}
-	return errors.Join(put(t, machineKey(m.Key), m), journal(t, s, c.Kind(), m.Login+"/"+m.Label))
+	return errors.Join(put(t, machineKey(m.Key), m), t.journal(s, c.Kind(), m.Login+"/"+m.Label))
 }
 
-func revokeMachine(t *transition, c *command.RevokeMachine) error {
-	s, err := stewardOrKeeper(t, c.Who)
+func (t stewardTable) revokeMachine(c *command.RevokeMachine) error {
+	s, err := t.stewardOrKeeper(c.Who)
 	if err != nil {
 		return err
 	}
@@ -204,7 +204,7 @@ func revokeMachine(t *transition, c *command.RevokeMachine) error {
 		return err
 	}
 	m.Revoked = true
-	return errors.Join(put(t, machineKey(m.Key), m), journal(t, s, c.Kind(), m.Login+"/"+m.Label))
+	return errors.Join(put(t, machineKey(m.Key), m), t.journal(s, c.Kind(), m.Login+"/"+m.Label))
 }
 
 // Machines returns all machines that were ever admitted.

@@ -10,7 +10,7 @@ import (
 
 // checkSteward keeps a steward's account from operators, and to one office: the node of every office where an account
 // serves holds its second factor, and can set its password.
-func checkSteward(t *transition, d *draft) error {
+func (t stewardTable) checkSteward(d *draft) error {
 	if t.operator.Account != "" && (d.old.IsSteward() || d.now.IsSteward()) {
 		return verdict.StewardsAccount.Refuse()
 	}
@@ -23,7 +23,7 @@ func checkSteward(t *transition, d *draft) error {
 
 // endOtherAccess ends the ways into a steward's account that somebody else may have kept: a reset code from before the
 // appointment, and the machines of an account that is closed, dismissed or given back to its owner.
-func endOtherAccess(t *transition, d *draft) error {
+func (t stewardTable) endOtherAccess(d *draft) error {
 	givenBack := slices.ContainsFunc(d.lines, func(c directory.Change) bool {
 		return c.Act == directory.ActResetUsed || c.Act == directory.ActPasswordSet
 	})
@@ -31,18 +31,18 @@ func endOtherAccess(t *transition, d *draft) error {
 	case is && !was:
 		return put(t, resetKey(d.now.ID), reset{})
 	case was && (!is || d.now.Disabled || givenBack):
-		return expireMachines(t, func(m directory.Machine) bool { return m.Account == d.now.ID })
+		return t.expireMachines(func(m directory.Machine) bool { return m.Account == d.now.ID })
 	}
 	return nil
 }
 
 // expireAdmittedAt follows the revocation of an office's key, or its thief would keep the machines admitted with it.
-func expireAdmittedAt(t *transition, office directory.OfficeCode) error {
-	return expireMachines(t, func(m directory.Machine) bool { return m.Through == office })
+func (t stewardTable) expireAdmittedAt(office directory.OfficeCode) error {
+	return t.expireMachines(func(m directory.Machine) bool { return m.Through == office })
 }
 
 // expireMachines ends the year of some machines early. Unlike revoked ones, they can be admitted again.
-func expireMachines(t *transition, which func(directory.Machine) bool) error {
+func (t stewardTable) expireMachines(which func(directory.Machine) bool) error {
 	all, err := Machines(t)
 	for _, m := range all {
 		if which(m) && m.Trusted(t.today()) {

@@ -18,8 +18,8 @@ type Reported struct {
 	Refused []string `cbor:"2,keyasint,omitempty"` // codes
 }
 
-func (t *transition) report(c *command.Report) (any, error) {
-	if _, err := t.activeNode(c.From); err != nil {
+func (t reportTable) report(c *command.Report) (any, error) {
+	if _, err := t.nodes().activeNode(c.From); err != nil {
 		return nil, err
 	}
 	var out Reported
@@ -53,7 +53,7 @@ var dossierCode = regexp.MustCompile(`^([A-Z0-9.]+)-([0-9]{2})([0-9]{2})([0-9]{2
 // mayReport holds the rule of who speaks for a dossier. The root office does, for codes that begin with its own and for
 // submissions made to it, and who took over from it when it closed. The portal where a submission was made may report it while nobody has taken it (no root); only
 // the office that it names as the holder can take it then. Old is the track under the code as it was, nil for none.
-func (t *transition) mayReport(from directory.OfficeCode, n directory.Track) (old *directory.Track, may bool, err error) {
+func (t reportTable) mayReport(from directory.OfficeCode, n directory.Track) (old *directory.Track, may bool, err error) {
 	if command.ValidTrack(n) != nil || n.Root != "" && n.Root != from || n.Alias == n.Code || n.Root == "" && n.Alias != "" {
 		return nil, false, nil
 	}
@@ -79,7 +79,7 @@ func (t *transition) mayReport(from directory.OfficeCode, n directory.Track) (ol
 }
 
 // follows returns the track under a code, nil for none, and whether n may follow it.
-func (t *transition) follows(code string, n directory.Track, from directory.OfficeCode) (*directory.Track, bool, error) {
+func (t reportTable) follows(code string, n directory.Track, from directory.OfficeCode) (*directory.Track, bool, error) {
 	old, ok, err := get[directory.Track](t, "track/"+code)
 	if err != nil || !ok {
 		return nil, true, err
@@ -89,7 +89,7 @@ func (t *transition) follows(code string, n directory.Track, from directory.Offi
 }
 
 // mayFollow tells whether an office may report n where old was reported before.
-func (t *transition) mayFollow(old, n directory.Track, from directory.OfficeCode) (bool, error) {
+func (t reportTable) mayFollow(old, n directory.Track, from directory.OfficeCode) (bool, error) {
 	switch {
 	case old.Root != "":
 		return t.speaksFor(from, old.Root, "")
@@ -101,7 +101,7 @@ func (t *transition) mayFollow(old, n directory.Track, from directory.OfficeCode
 
 // speaksFor tells whether an office reports the dossiers of another: it is that office, or has taken over from it.
 // Given is the day of the dossier's code, "" for any.
-func (t *transition) speaksFor(from, office directory.OfficeCode, given directory.Date) (bool, error) {
+func (t reportTable) speaksFor(from, office directory.OfficeCode, given directory.Date) (bool, error) {
 	if from == office {
 		return true, nil
 	}
@@ -118,7 +118,7 @@ func (t *transition) speaksFor(from, office directory.OfficeCode, given director
 }
 
 // aliasFree: a submission becomes one dossier.
-func (t *transition) aliasFree(from directory.OfficeCode, n directory.Track) (bool, error) {
+func (t reportTable) aliasFree(from directory.OfficeCode, n directory.Track) (bool, error) {
 	if n.Alias == "" {
 		taken, err := has(t, "alias/"+n.Code)
 		return !taken || n.Root != "", err
@@ -128,7 +128,7 @@ func (t *transition) aliasFree(from directory.OfficeCode, n directory.Track) (bo
 }
 
 // keep writes a track unless what is there is further on or newer.
-func (t *transition) keep(from directory.OfficeCode, n directory.Track, old *directory.Track) error {
+func (t reportTable) keep(from directory.OfficeCode, n directory.Track, old *directory.Track) error {
 	n.AsOf = min(n.AsOf, max(t.at, 1))
 	if old != nil && (progress(n) < progress(*old) || progress(n) == progress(*old) && n.AsOf < old.AsOf) {
 		return nil
@@ -151,7 +151,7 @@ func (t *transition) keep(from directory.OfficeCode, n directory.Track, old *dir
 
 // enlist puts a track on its applicant's list, where each office has MaxMine places. On the next one its oldest gives way,
 // if that is not another's by now.
-func (t *transition) enlist(from directory.OfficeCode, n directory.Track) error {
+func (t reportTable) enlist(from directory.OfficeCode, n directory.Track) error {
 	list := "mine/" + string(n.Applicant) + "/"
 	if listed, err := has(t, list+n.Code); err != nil || listed {
 		return err
