@@ -320,3 +320,9 @@ func (r *Replica) Calendar() (directory.Calendar, bool) {
 func (r *Replica) Annex(name string, on directory.Date) (directory.Annex, bool) {
 	return directory.AnnexOn(r.now.Load().annexes, name, on)
 }
+
+// IsMember tells whether a name is that of a directory server.
+func (r *Replica) IsMember(name replication.Name) bool {
+	_, ok := directory.MemberNamed(r.Members(), string(name))
+	return ok
+}

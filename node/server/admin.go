@@ -25,7 +25,6 @@ import (
 // tools answers the commands that only pass a request on to one part of the node.
 type tools struct {
 	*parts
-	follower *follower
 }
 
 // Status is what a node says of itself.
@@ -74,7 +73,7 @@ type Status struct {
 func (n *Server) Status() (Status, error) {
 	s := Status{
 		Office: string(n.enrolment.Office), Portal: n.enrolment.Portal, Fingerprint: n.genesis.Charter().Fingerprint(), Version: n.cfg.Version, Started: n.started.Unix(),
-		Line: n.link.Line(), Edition: n.replica.Number(), Connected: []string{}, Seen: len(n.gossip.Members()), Directory: n.DirectoryInReach(), Ahead: n.office.Prover.ClockAhead(), Forks: n.follower.forks(), Keys: n.rotation.keyStatus(), Backup: n.backup.Status(),
+		Line: n.link.Line(), Edition: n.replica.Number(), Connected: []string{}, Seen: len(n.gossip.Members()), Directory: n.DirectoryInReach(), Ahead: n.office.Prover.ClockAhead(), Forks: n.follower.Forks(), Keys: n.rotation.keyStatus(), Backup: n.backup.Status(),
 	}
 	s.Signing = n.office.Signing.Status(context.Background())
 	s.Keys.Revoked = n.Revoked()
@@ -127,8 +126,8 @@ func (n *Server) Admin() http.Handler {
 	mux.HandleFunc("POST /hand-over", n.tools.adminOrderHandOver)
 	mux.HandleFunc("POST /program-key", n.tools.adminProgramKey)
 	mux.HandleFunc("POST /rotate", n.rotation.adminRotate)
-	mux.HandleFunc("GET /edition", n.follower.adminWriteEdition)
-	mux.HandleFunc("POST /edition", n.follower.adminInstallEdition)
+	mux.HandleFunc("GET /edition", n.tools.adminWriteEdition)
+	mux.HandleFunc("POST /edition", n.tools.adminInstallEdition)
 	mux.HandleFunc("GET /bundle", n.adminWriteBundle)
 	mux.HandleFunc("POST /bundle", n.adminReadBundle)
 	mux.HandleFunc("GET /relay", n.tools.adminRelay)
@@ -152,7 +151,7 @@ func (tl *tools) adminLine(w http.ResponseWriter, r *http.Request) {
 	}
 	tl.link.SetLine(in.Up)
 	if in.Up {
-		tl.follower.hope()
+		tl.follower.Retry()
 		tl.office.Notifier.Wake()
 		tl.courier.WakeAll(r.Context())
 	}

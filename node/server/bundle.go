@@ -44,7 +44,7 @@ func (n *Server) TakeBundle(ctx context.Context, r io.Reader) (taken int, err er
 
 // Edition takes a newer edition.
 func (s sink) Edition(_ context.Context, b []byte) error {
-	err := s.n.follower.install(b)
+	_, err := s.n.follower.Install(b)
 	if errors.Is(err, edition.ErrOld) {
 		return nil
 	}

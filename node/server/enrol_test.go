@@ -8,7 +8,6 @@ import (
 
 	"motcua/crypto/golden"
 	"motcua/crypto/wire"
-	"motcua/directory/edition"
 )
 
 func TestEnrolmentIsKeptInOneForm(t *testing.T) {
@@ -51,34 +50,4 @@ func TestFoldersThatAreNoNode(t *testing.T) {
 	if _, _, err := loadEnrolment(dir); err == nil {
 		t.Error("a damaged enrolment is read")
 	}
-}
-
-// TestEditionMessages holds the bytes that nodes of two versions exchange.
-func TestEditionMessages(t *testing.T) {
-	for name, v := range map[string]any{
-		"edition-question": editionQuestion{Have: 7},
-		"edition-answer":   editionAnswer{Edition: []byte("edition")},
-	} {
-		b, err := wire.Marshal(v)
-		if err != nil {
-			t.Fatal(err)
-		}
-		golden.Check(t, name, b)
-	}
-}
-
-// FuzzEditionAnswer: whatever a peer answers, it is refused or passed over, and what is at hand stays.
-func FuzzEditionAnswer(f *testing.F) {
-	f.Add([]byte{0xa1, 0x01, 0x40})
-	f.Fuzz(func(t *testing.T, b []byte) {
-		var a editionAnswer
-		if wire.Unmarshal(b, &a) != nil {
-			return
-		}
-		if s, err := edition.Read(a.Edition); err == nil {
-			if _, err := s.Verify(edition.Trust{}); err == nil {
-				t.Fatal("an edition that nobody signed is believed")
-			}
-		}
-	})
 }

@@ -151,7 +151,7 @@ func (ro *rotation) pending() *identity.Private {
 // keepKeys has the directory put the next keys in the place of the present ones, whenever there are some, and forgets former keys
 // that nothing needs any more.
 func (ro *rotation) keepKeys(ctx context.Context) {
-	retry := editionRetry
+	retry := firstRetry
 	for ctx.Err() == nil {
 		ro.prune()
 		var pause <-chan time.Time = time.After(pruneEvery)
@@ -160,7 +160,7 @@ func (ro *rotation) keepKeys(ctx context.Context) {
 				ro.log.Warn("the directory has not put new keys in the place of the old ones yet", "err", err)
 				pause, retry = time.After(retry), min(2*retry, longestRetry)
 			} else {
-				pause, retry = time.After(longestRetry), editionRetry
+				pause, retry = time.After(longestRetry), firstRetry
 			}
 		}
 		select {
@@ -295,3 +295,9 @@ func (n *Server) Session(token string) (s session.Session, err error) {
 
 // learning is how long a node may go on to sign sessions under keys that it has replaced.
 const learning = time.Hour
+
+// The pauses between attempts to tell the directory of the next keys.
+const (
+	firstRetry   = 5 * time.Second
+	longestRetry = time.Minute
+)

@@ -8,7 +8,6 @@ import (
 	"testing"
 	"time"
 
-	"motcua/crypto/digest"
 	"motcua/crypto/identity"
 	"motcua/directory"
 	"motcua/directory/directorytest"
@@ -187,58 +186,5 @@ func TestPeopleStaySignedInWhenANodeTakesNewKeys(t *testing.T) {
 		if _, err := n.Session(issue(key, other)); !errors.Is(err, want) {
 			t.Errorf("after a revocation, signed by key %d: %v, want %v", key, err, want)
 		}
-	}
-}
-
-// TestForksAreSeenThroughDeltas: what came as a delta is compared with what was held as one that came whole is.
-func TestForksAreSeenThroughDeltas(t *testing.T) {
-	n := offline(t, time.Now())
-	n.log = slog.New(slog.DiscardHandler)
-	base, err := edition.Read(n.replica.Bytes())
-	if err != nil {
-		t.Fatal(err)
-	}
-	delta := func(prev digest.Digest) []byte {
-		s, err := edition.Read(signedEdition(t, 2, func(e *edition.Edition) { e.Prev = prev }))
-		if err != nil {
-			t.Fatal(err)
-		}
-		b, err := s.Delta(edition.NewStep(1, base.Body, 2, s.Body)).Encode()
-		if err != nil {
-			t.Fatal(err)
-		}
-		return b
-	}
-	if newer, err := n.follower.take(delta(digest.Of([]byte("another")))); err != nil || !newer || n.follower.forks() != 2 {
-		t.Errorf("one that goes on from another: %v %v, %d kept", newer, err, n.follower.forks())
-	}
-	n = offline(t, time.Now())
-	n.log = slog.New(slog.DiscardHandler)
-	if newer, err := n.follower.take(delta(base.Digest())); err != nil || !newer || n.follower.forks() != 0 {
-		t.Errorf("one that goes on: %v %v, %d kept", newer, err, n.follower.forks())
-	}
-	if newer, err := n.follower.take(delta(base.Digest())); err != nil || newer {
-		t.Errorf("again: %v %v", newer, err)
-	}
-}
-
-// TestADeltaThatDoesNotFitIsAskedForWhole, once.
-func TestADeltaThatDoesNotFitIsAskedForWhole(t *testing.T) {
-	n := offline(t, time.Now())
-	var asked []edition.Held
-	ask := func(h edition.Held) ([]byte, error) {
-		asked = append(asked, h)
-		two, err := edition.Read(signedEdition(t, 2, nil))
-		if err != nil {
-			t.Fatal(err)
-		}
-		b, err := two.Delta(edition.NewStep(1, []byte("another base"), 2, two.Body)).Encode()
-		return b, err
-	}
-	if err := n.follower.takeFrom(ask); !errors.Is(err, edition.ErrBase) {
-		t.Errorf("a peer that only ever has another base: %v", err)
-	}
-	if len(asked) != 2 || asked[0] != n.replica.Held() || !asked[1].Body.IsZero() || asked[1].Number != 1 {
-		t.Errorf("asked with %+v", asked)
 	}
 }

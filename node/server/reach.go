@@ -10,7 +10,7 @@ import (
 // machine that is turned away gets no edition that would say so.
 func (n *Server) Revoked() bool {
 	me, err := n.replica.Identify(identity.TLSID(n.ring.Now().Public().TLS))
-	return err == nil && !me.Revoked.IsZero() || slices.ContainsFunc(n.link.TurnedAway(), n.isMember)
+	return err == nil && !me.Revoked.IsZero() || slices.ContainsFunc(n.link.TurnedAway(), n.replica.IsMember)
 }
 
 // Reach tells how many peers answer at present and how many the directory names, this node left out of both.
@@ -25,7 +25,7 @@ func (n *Server) Reach() (up, known int) {
 // DirectoryInReach tells whether a server of the directory answers at present.
 func (n *Server) DirectoryInReach() bool {
 	for _, m := range n.gossip.Members() {
-		if n.isMember(m.Name) {
+		if n.replica.IsMember(m.Name) {
 			return true
 		}
 	}

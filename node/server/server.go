@@ -17,6 +17,7 @@ import (
 	"motcua/crypto/identity"
 	"motcua/directory"
 	"motcua/directory/client"
+	"motcua/directory/follow"
 	"motcua/directory/health"
 	"motcua/directory/replica"
 	"motcua/node/blob"
@@ -72,15 +73,16 @@ type parts struct {
 	genesis   directory.Genesis
 	ring      *identity.Ring
 
-	replica *replica.Replica
-	store   *store.Store
-	blobs   *blob.Store
-	spool   *spool.Spool
-	link    *link.Link
-	calls   *client.Client
-	courier *courier.Courier
-	relays  *relay.Client
-	relay   *relay.Relay
+	replica  *replica.Replica
+	store    *store.Store
+	blobs    *blob.Store
+	spool    *spool.Spool
+	link     *link.Link
+	calls    *client.Client
+	follower *follow.Follower
+	courier  *courier.Courier
+	relays   *relay.Client
+	relay    *relay.Relay
 
 	backupKey *keeping.KeyFile
 	guardian  *keeping.Guardian // of others
@@ -95,7 +97,6 @@ type parts struct {
 type Server struct {
 	*parts
 	rotation rotation
-	follower follower
 	settings settings
 	tools    tools
 
@@ -107,10 +108,7 @@ type Server struct {
 func newServer(p *parts) *Server {
 	n := &Server{parts: p, settings: settings{p}, ready: make(chan struct{})}
 	n.rotation = rotation{parts: p, rotated: make(chan struct{}), rotate: make(chan struct{}, 1)}
-	n.follower = follower{
-		parts: p, rotation: &n.rotation, newer: make(chan struct{}, 1), sighted: make(chan struct{}, 1),
-	}
-	n.tools = tools{p, &n.follower}
+	n.tools = tools{p}
 	return n
 }
 
@@ -251,16 +249,13 @@ func (n *Server) connect() (err error) {
 	outside{n.parts}.connect()
 	n.settings.loadSigning()
 	n.settings.loadNotices()
-	n.link.OnContact(n.follower.sight)
+	n.openFollower()
 	n.link.Stay(n.keeps)
 	n.link.Splice()
 	n.link.Handle(health.Protocol, link.Known, n.servePulse)
 	n.link.Handle(peer.Protocol, link.Known, n.answer)
-	n.follower.editions = client.NewEditions(n.replica, handsAtOnce)
-	n.link.Handle(editionProtocol, link.Known, n.follower.serveEdition)
-	n.link.Handle(client.EditionProtocol, link.Known, n.follower.handOut)
 	n.gossip, err = gossip.New(gossip.Config{
-		Name: self, Link: n.link, Key: n.genesis.GossipKey, Advertise: n.enrolment.Addr, Seeds: n.seeds, OnPeer: n.follower.seen, Log: n.log,
+		Name: self, Link: n.link, Key: n.genesis.GossipKey, Advertise: n.enrolment.Addr, Seeds: n.seeds, OnPeer: n.seen, Log: n.log,
 	}, n.meta())
 	if err != nil {
 		return fmt.Errorf("open node: %w", err)
@@ -342,10 +337,12 @@ func (n *Server) Run(ctx context.Context) error {
 	work.Go(func() { errs <- n.keepSeat(ctx, claim) })
 	work.Go(func() { n.upkeep.Run(ctx) })
 	work.Go(func() { n.upkeep.AwaitRefill(ctx); n.office.Background(ctx) }) // acts wait for Background
-	work.Go(func() { n.follower.keepUp(ctx) })
+	work.Go(func() { n.follower.Run(ctx, n.gossip) })
 	work.Go(func() { n.tell(ctx) })
-	work.Go(func() { claim.Await(ctx); n.follower.keepPlace(ctx) }) // a second machine must not draw the post to itself
-	work.Go(func() { n.follower.takeFromPeers(ctx) })
+	work.Go(func() {
+		claim.Await(ctx) // a second machine must not draw the post to itself
+		n.follower.KeepPlace(ctx, n.enrolment.Office, n.enrolment.Addr, n.enrolment.Portal)
+	})
 	work.Go(func() { n.rotation.keepKeys(ctx) })
 	work.Go(func() { n.relays.Run(ctx) })
 	work.Go(func() { n.keepParcels(ctx) })

@@ -1,4 +1,4 @@
-package server
+package follow
 
 import (
 	"bytes"
@@ -7,15 +7,12 @@ import (
 	"errors"
 	"io"
 	"log/slog"
-	"os"
-	"strings"
 	"testing"
 	"testing/synctest"
 	"time"
 
-	"motcua/crypto/digest"
+	"motcua/crypto/golden"
 	"motcua/crypto/wire"
-	"motcua/directory"
 	"motcua/directory/directorytest"
 	"motcua/directory/edition"
 	"motcua/replication"
@@ -197,66 +194,32 @@ func TestTheDirectoryIsTriedAtAPace(t *testing.T) {
 	})
 }
 
-// TestForksAreKept: two editions of one number, and one that does not go on from the one at hand, are evidence. Both sides of
-// each are kept as they are, and it is said aloud; an edition that goes on from the one before leaves nothing.
-func TestForksAreKept(t *testing.T) {
-	var log bytes.Buffer
-	n := offline(t, time.Now())
-	n.log = slog.New(slog.NewTextHandler(&log, nil))
-	one := n.replica.Bytes()
-	first, err := openEdition(one)
-	if err != nil {
-		t.Fatal(err)
-	}
-	two := signedEdition(t, 2, func(e *edition.Edition) { e.Prev = first.body })
-	if newer, err := n.follower.take(two); err != nil || !newer || n.follower.forks() != 0 || log.Len() != 0 {
-		t.Fatalf("a good edition: %v %v, %d forks: %s", newer, err, n.follower.forks(), &log)
-	}
-	if newer, err := n.follower.take(one); err != nil || newer || n.follower.forks() != 0 {
-		t.Errorf("an old edition: %v %v, %d forks", newer, err, n.follower.forks())
-	}
-	split := signedEdition(t, 2, func(e *edition.Edition) { e.Prefix = "H33" })
-	for range 2 { // said twice, kept once
-		if newer, err := n.follower.take(split); !errors.Is(err, edition.ErrFork) || newer {
-			t.Errorf("another edition of the same number: %v %v", newer, err)
-		}
-	}
-	kept(t, n, two, split)
-	three := signedEdition(t, 3, func(e *edition.Edition) { e.Prev = digest.Of(split) })
-	if newer, err := n.follower.take(three); err != nil || !newer {
-		t.Errorf("an edition that goes on from another: %v %v", newer, err)
-	}
-	kept(t, n, two, split, three)
-	if c := strings.Count(log.String(), "level=ERROR"); c != 3 || n.replica.Number() != 3 {
-		t.Errorf("said %d times at edition %d: %s", c, n.replica.Number(), &log)
-	}
-}
-
-// kept fails unless the node holds these editions as evidence, and no others.
-func kept(t *testing.T, n *Server, want ...[]byte) {
-	t.Helper()
-	if n.follower.forks() != len(want) {
-		t.Errorf("%d editions are kept, want %d", n.follower.forks(), len(want))
-	}
-	for _, b := range want {
-		path, err := n.follower.keepEvidence(b) // finds it
+// TestEditionMessages holds the bytes that nodes of two versions exchange.
+func TestEditionMessages(t *testing.T) {
+	for name, v := range map[string]any{
+		"edition-question": editionQuestion{Have: 7},
+		"edition-answer":   editionAnswer{Edition: []byte("edition")},
+	} {
+		b, err := wire.Marshal(v)
 		if err != nil {
 			t.Fatal(err)
 		}
-		if got, err := os.ReadFile(path); err != nil || !bytes.Equal(got, b) {
-			t.Errorf("%s: %d bytes, %v", path, len(got), err)
-		}
+		golden.Check(t, name, b)
 	}
 }
 
-// TestEvidenceIsBounded: a directory gone mad does not fill the disk.
-func TestEvidenceIsBounded(t *testing.T) {
-	n := offline(t, time.Now())
-	n.log = slog.New(slog.DiscardHandler)
-	for i := range maxForks + 5 {
-		n.follower.take(signedEdition(t, 1, func(e *edition.Edition) { e.Cut += int64(i + 1); e.Prefix = directory.OfficeCode("H33") }))
-	}
-	if n.follower.forks() != maxForks {
-		t.Errorf("%d editions are kept", n.follower.forks())
-	}
+// FuzzEditionAnswer: whatever a peer answers, it is refused or passed over, and what is at hand stays.
+func FuzzEditionAnswer(f *testing.F) {
+	f.Add([]byte{0xa1, 0x01, 0x40})
+	f.Fuzz(func(t *testing.T, b []byte) {
+		var a editionAnswer
+		if wire.Unmarshal(b, &a) != nil {
+			return
+		}
+		if s, err := edition.Read(a.Edition); err == nil {
+			if _, err := s.Verify(edition.Trust{}); err == nil {
+				t.Fatal("an edition that nobody signed is believed")
+			}
+		}
+	})
 }

@@ -1,4 +1,4 @@
-package server
+package follow
 
 import (
 	"fmt"
@@ -35,8 +35,8 @@ func openEdition(b []byte) (o opened, err error) {
 
 // follows tells whether the edition that was just installed goes on from the one held before. One that comes several numbers later
 // cannot be compared.
-func (f *follower) follows(held edition.Held) bool {
-	return held.Number == 0 || f.replica.Number() != held.Number+1 || f.replica.Prev() == held.Body
+func (f *Follower) follows(held edition.Held) bool {
+	return held.Number == 0 || f.cfg.Replica.Number() != held.Number+1 || f.cfg.Replica.Prev() == held.Body
 }
 
 // wholeOf are the bytes of an edition that came whole, packed or not.
@@ -53,27 +53,27 @@ func wholeOf(b []byte) []byte {
 }
 
 // keepFork keeps two editions that contradict each other, and says so loudly.
-func (f *follower) keepFork(before, other []byte) {
+func (f *Follower) keepFork(before, other []byte) {
 	var kept []string
 	for _, b := range [][]byte{before, other} {
 		name, err := f.keepEvidence(b)
 		if err != nil {
-			f.log.Error("evidence not kept", "err", err)
+			f.cfg.Log.Error("evidence not kept", "err", err)
 			continue
 		}
 		kept = append(kept, name)
 	}
-	f.log.Error("the directory has signed two editions that contradict each other: one is forged, or it has split; report this to the province",
-		"edition", f.replica.Number(), "files", kept)
+	f.cfg.Log.Error("the directory has signed two editions that contradict each other: one is forged, or it has split; report this to the province",
+		"edition", f.cfg.Replica.Number(), "files", kept)
 }
 
 // keepEvidence writes an edition to a file of its own, once.
-func (f *follower) keepEvidence(b []byte) (path string, err error) {
+func (f *Follower) keepEvidence(b []byte) (path string, err error) {
 	o, err := openEdition(b)
 	if err != nil {
 		return "", err
 	}
-	dir := f.path(forkFolder)
+	dir := filepath.Join(f.cfg.Dir, forkFolder)
 	if err := os.MkdirAll(dir, 0o700); err != nil {
 		return "", err
 	}
@@ -81,15 +81,15 @@ func (f *follower) keepEvidence(b []byte) (path string, err error) {
 	if _, err := os.Stat(path); err == nil {
 		return path, nil
 	}
-	if f.forks() >= maxForks {
+	if f.Forks() >= maxForks {
 		return "", fmt.Errorf("keep edition %d: %s holds %d already; move them away once the province has them", o.Number, dir, maxForks)
 	}
 	return path, disk.WriteFile(path, b)
 }
 
-// forks counts the editions kept as evidence.
-func (f *follower) forks() int {
-	files, err := os.ReadDir(f.path(forkFolder))
+// Forks counts the editions kept as evidence.
+func (f *Follower) Forks() int {
+	files, err := os.ReadDir(filepath.Join(f.cfg.Dir, forkFolder))
 	if err != nil {
 		return 0
 	}

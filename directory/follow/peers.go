@@ -1,0 +1,122 @@
+package follow
+
+import (
+	"context"
+	"math/rand/v2"
+	"slices"
+	"sync"
+	"time"
+
+	"motcua/replication"
+	"motcua/replication/gossip"
+)
+
+// Gossip is what the follower knows of other machines, see [gossip.Gossip].
+type Gossip interface {
+	Members() []gossip.Member
+	Answering() []replication.Name
+}
+
+// The measures of taking editions from peers. The directory is left time to bring one first, so that it does not come twice.
+const (
+	peerPause   = time.Second
+	lookAtPeers = 30 * time.Second
+	peersAsked  = 8 // one after the other, for one edition
+)
+
+// takeFromPeers takes newer editions from the peers that gossip names, and now and then from any that is ahead: those that were
+// asked may have been busy.
+func (f *Follower) takeFromPeers(ctx context.Context, peers Gossip) {
+	for ctx.Err() == nil {
+		select {
+		case <-ctx.Done():
+			return
+		case <-f.newer:
+			wait(ctx, peerPause/2+rand.N(peerPause))
+		case <-time.After(lookAtPeers/2 + rand.N(lookAtPeers)):
+			f.askWhoAnswers(ctx, peers)
+		}
+		f.takeFromAny(ctx, peers)
+	}
+}
+
+// askWhoAnswers asks one of the peers that can be reached, whatever gossip says of its edition, where no server of the directory can:
+// the others may think that this office is gone, and tell it nothing.
+func (f *Follower) askWhoAnswers(ctx context.Context, peers Gossip) {
+	if slices.ContainsFunc(f.cfg.Link.Connected(), f.cfg.Replica.IsMember) {
+		return
+	}
+	if answering := peers.Answering(); len(answering) > 0 {
+		f.takeFromPeer(ctx, answering[rand.N(len(answering))], make(chan struct{}, 1))
+	}
+}
+
+// takeFromAny asks peers that are ahead, the next whenever none has begun to answer within a moment, until one has brought an
+// edition.
+func (f *Follower) takeFromAny(ctx context.Context, peers Gossip) {
+	var running sync.WaitGroup
+	defer running.Wait()
+	ctx, stop := context.WithCancel(ctx)
+	defer stop()
+	done, coming := make(chan bool, peersAsked), make(chan struct{}, 1)
+	asked, left, slow := map[replication.Name]bool{}, 0, false
+	for ctx.Err() == nil {
+		var moment <-chan time.Time
+		if name, ok := f.ahead(peers, asked); ok && !slow && len(asked) < peersAsked {
+			asked[name], left = true, left+1
+			running.Go(func() { done <- f.takeFromPeer(ctx, name, coming) })
+			moment = time.After(peerPause)
+		} else if left == 0 {
+			return
+		}
+		select {
+		case <-moment:
+		case <-f.newer: // another has it
+		case <-coming:
+			slow = true // or it would come twice over a slow line
+		case good := <-done:
+			if left--; good {
+				return
+			}
+		case <-ctx.Done():
+		}
+	}
+}
+
+func (f *Follower) takeFromPeer(ctx context.Context, name replication.Name, coming chan<- struct{}) bool {
+	before := f.cfg.Replica.Number()
+	err := f.askEdition(ctx, name, func() { signal(coming) })
+	if err != nil && ctx.Err() == nil {
+		f.cfg.Log.Debug("no edition from a peer", "peer", name, "err", err)
+	}
+	return err == nil && f.cfg.Replica.Number() > before
+}
+
+func wait(ctx context.Context, d time.Duration) {
+	select {
+	case <-ctx.Done():
+	case <-time.After(d):
+	}
+}
+
+// ahead returns a peer with a newer edition, as far as gossip knows, that was not asked yet; one of the directory's servers, which
+// Run asks anyway, only where there is no other.
+func (f *Follower) ahead(peers Gossip, asked map[replication.Name]bool) (replication.Name, bool) {
+	var nodes, servers []replication.Name
+	for _, m := range peers.Members() {
+		switch {
+		case m.Meta.Edition <= f.cfg.Replica.Number() || asked[m.Name]:
+		case f.cfg.Replica.IsMember(m.Name):
+			servers = append(servers, m.Name)
+		default:
+			nodes = append(nodes, m.Name)
+		}
+	}
+	if len(nodes) == 0 {
+		nodes = servers
+	}
+	if len(nodes) == 0 {
+		return "", false
+	}
+	return nodes[rand.N(len(nodes))], true
+}
