@@ -2,6 +2,7 @@ package server
 
 import (
 	"cmp"
+	"log/slog"
 	"slices"
 
 	"motcua/directory"
@@ -10,9 +11,16 @@ import (
 	"motcua/directory/state"
 )
 
+// accountService answers the nodes' requests about accounts.
+type accountService struct {
+	store  *store
+	limits *limits
+	log    *slog.Logger
+}
+
 // readAccount answers questions about people. No node has an account for the asking: it shows that its visitor knows the
 // password, or names an id or a number, slowly and without getting the verifier. What was asked for is logged.
-func (s *Server) readAccount(t state.Reader, c caller) (any, error) {
+func (s *accountService) readAccount(t state.Reader, c caller) (any, error) {
 	pace := s.limits.signs
 	switch c.q.Op.Older() {
 	case client.OpSelf, client.OpPerson, client.OpHistory:
@@ -29,7 +37,7 @@ func (s *Server) readAccount(t state.Reader, c caller) (any, error) {
 		return find(c, "sign in", "", func(name string) ([]string, bool, error) { return allParams(t, name) })
 	case client.OpFind:
 		return find(c, "find account", "", func(name string) ([]directory.Account, bool, error) {
-			return findAccounts(s, t, c, name)
+			return s.findAccounts(t, c, name)
 		})
 	case client.OpParams:
 		return find(c, "sign in", "", func(login string) (string, bool, error) { return params(t, login) })
@@ -64,7 +72,7 @@ func older(a directory.Account) directory.Account {
 }
 
 // history is for the person alone, who signed in at the office that asks.
-func (s *Server) history(t state.Reader, c caller, by command.By) ([]directory.Change, bool, error) {
+func (s *accountService) history(t state.Reader, c caller, by command.By) ([]directory.Change, bool, error) {
 	by.Actor.Office = c.office
 	a, _, err := state.AccountByID(t, by.Actor.Account)
 	if err == nil && !state.Proven(a, by) {
@@ -87,7 +95,7 @@ func params(t state.Reader, name string) (string, bool, error) {
 }
 
 // signIn hands an account to the office where somebody has shown the password.
-func (s *Server) signIn(t state.Reader, c caller, e client.Entry) (directory.Account, bool, error) {
+func (s *accountService) signIn(t state.Reader, c caller, e client.Entry) (directory.Account, bool, error) {
 	q, login := e.SignIn, cmp.Or(directory.Alias(e.SignIn.Login), directory.NormalLogin(e.SignIn.Login))
 	if len(q.Login) > client.MaxLogin || len(q.Verifier) > client.MaxVerifier {
 		return directory.Account{}, false, directory.Errorf("sign in", directory.Invalid, "login or verifier is too long")
@@ -123,7 +131,7 @@ func (s *Server) signIn(t state.Reader, c caller, e client.Entry) (directory.Acc
 }
 
 // person returns an account by its id, as for somebody who signed in at another office.
-func (s *Server) person(t state.Reader, c caller, id directory.AccountID) (directory.Account, bool, error) {
+func (s *accountService) person(t state.Reader, c caller, id directory.AccountID) (directory.Account, bool, error) {
 	a, ok, err := state.AccountByID(t, id)
 	if err != nil || !ok || !mayHave(c.office, a) {
 		return directory.Account{}, false, err

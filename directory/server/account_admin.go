@@ -3,6 +3,7 @@ package server
 import (
 	"context"
 	"crypto/rand"
+	"log/slog"
 	"net/http"
 	"time"
 
@@ -82,7 +83,14 @@ type AccountList struct {
 
 const resetHours = 24
 
-func (s *Server) adminAccounts(mux *http.ServeMux) {
+// accountAdmin serves province IT's commands about accounts.
+type accountAdmin struct {
+	store *store
+	log   *slog.Logger
+	now   func() time.Time
+}
+
+func (s *accountAdmin) routes(mux *http.ServeMux) {
 	mux.HandleFunc("POST /account", answer(s.putAccount))
 	mux.HandleFunc("GET /account", s.getAccount)
 	mux.HandleFunc("GET /accounts", s.listAccounts)
@@ -99,13 +107,13 @@ func (s *Server) adminAccounts(mux *http.ServeMux) {
 }
 
 // decree makes a change by province IT and returns the account it was about.
-func (s *Server) decree(ctx context.Context, c command.Command) (directory.Account, error) {
+func (s *accountAdmin) decree(ctx context.Context, c command.Command) (directory.Account, error) {
 	ctx, cancel := context.WithTimeout(ctx, proposeTime)
 	defer cancel()
 	if err := c.Validate(); err != nil {
 		return directory.Account{}, directory.Errorf(c.Kind().String(), directory.Invalid, "%v", err)
 	}
-	list, _, err := s.amend(ctx, cluster.NewRequest(), c)
+	list, _, err := s.store.amend(ctx, cluster.NewRequest(), c)
 	if err != nil || len(list) == 0 {
 		return directory.Account{}, err
 	}
@@ -113,11 +121,11 @@ func (s *Server) decree(ctx context.Context, c command.Command) (directory.Accou
 	return list[0], nil
 }
 
-func (s *Server) putAccount(ctx context.Context, q AccountRequest) (directory.Account, error) {
+func (s *accountAdmin) putAccount(ctx context.Context, q AccountRequest) (directory.Account, error) {
 	a := normal(q.Account)
 	a.Verifier = q.Verifier
-	if s.cluster.Level() < accountLevel() {
-		r, err := s.change(ctx, &command.PutAccount{Account: older(a)})
+	if s.store.cluster.Level() < accountLevel() {
+		r, err := s.store.change(ctx, &command.PutAccount{Account: older(a)})
 		if err != nil {
 			return a, err
 		}
@@ -126,38 +134,15 @@ func (s *Server) putAccount(ctx context.Context, q AccountRequest) (directory.Ac
 	return s.decree(ctx, &command.MakeAccount{Account: a, Replace: true})
 }
 
-// who finds an account by what province IT calls it.
-func (s *Server) who(ctx context.Context, name string) (a directory.Account, err error) {
-	err = s.consult(ctx, cluster.Leader, func(r state.Reader, _ uint64) error {
-		for _, find := range []func(state.Reader) (directory.Account, bool, error){
-			func(r state.Reader) (directory.Account, bool, error) { return state.AccountByLogin(r, name) },
-			func(r state.Reader) (directory.Account, bool, error) {
-				return state.AccountByID(r, directory.AccountID(name))
-			},
-			func(r state.Reader) (directory.Account, bool, error) {
-				return state.AccountByIdentity(r, directory.NormalIdentity(name))
-			},
-		} {
-			found, ok, err := find(r)
-			if err != nil || ok {
-				a = found
-				return err
-			}
-		}
-		return directory.Errorf("account", directory.NotFound, "no account has this login, id or identity number")
-	})
-	return a, err
-}
-
-func (s *Server) getAccount(w http.ResponseWriter, r *http.Request) {
+func (s *accountAdmin) getAccount(w http.ResponseWriter, r *http.Request) {
 	answer(func(ctx context.Context, _ struct{}) (directory.Account, error) {
-		return s.who(ctx, r.FormValue("who"))
+		return s.store.who(ctx, r.FormValue("who"))
 	})(w, r)
 }
 
-func (s *Server) listAccounts(w http.ResponseWriter, r *http.Request) {
+func (s *accountAdmin) listAccounts(w http.ResponseWriter, r *http.Request) {
 	answer(func(ctx context.Context, _ struct{}) (out AccountList, err error) {
-		err = s.consult(ctx, cluster.Leader, func(t state.Reader, _ uint64) (err error) {
+		err = s.store.consult(ctx, cluster.Leader, func(t state.Reader, _ uint64) (err error) {
 			office := directory.OfficeCode(r.FormValue("office"))
 			switch {
 			case r.FormValue("twins") != "":
@@ -173,13 +158,13 @@ func (s *Server) listAccounts(w http.ResponseWriter, r *http.Request) {
 	})(w, r)
 }
 
-func (s *Server) getHistory(w http.ResponseWriter, r *http.Request) {
+func (s *accountAdmin) getHistory(w http.ResponseWriter, r *http.Request) {
 	answer(func(ctx context.Context, _ struct{}) (lines []directory.Change, err error) {
-		a, err := s.who(ctx, r.FormValue("who"))
+		a, err := s.store.who(ctx, r.FormValue("who"))
 		if err != nil {
 			return nil, err
 		}
-		err = s.consult(ctx, cluster.Leader, func(t state.Reader, _ uint64) (err error) {
+		err = s.store.consult(ctx, cluster.Leader, func(t state.Reader, _ uint64) (err error) {
 			lines, err = state.HistoryOf(t, a)
 			return err
 		})
@@ -187,8 +172,8 @@ func (s *Server) getHistory(w http.ResponseWriter, r *http.Request) {
 	})(w, r)
 }
 
-func (s *Server) editAccount(ctx context.Context, q EditRequest) (directory.Account, error) {
-	a, err := s.who(ctx, q.Who)
+func (s *accountAdmin) editAccount(ctx context.Context, q EditRequest) (directory.Account, error) {
+	a, err := s.store.who(ctx, q.Who)
 	if err != nil {
 		return a, err
 	}
@@ -210,16 +195,16 @@ func (s *Server) editAccount(ctx context.Context, q EditRequest) (directory.Acco
 	return s.decree(ctx, &command.EditAccount{ID: a.ID, Profile: q.Profile})
 }
 
-func (s *Server) changeGrants(ctx context.Context, q GrantsRequest) (directory.Account, error) {
-	a, err := s.who(ctx, q.Who)
+func (s *accountAdmin) changeGrants(ctx context.Context, q GrantsRequest) (directory.Account, error) {
+	a, err := s.store.who(ctx, q.Who)
 	if err != nil {
 		return a, err
 	}
 	return s.decree(ctx, &command.ChangeGrants{ID: a.ID, Add: q.Add, Remove: q.Remove, Reason: q.Reason})
 }
 
-func (s *Server) delegate(ctx context.Context, q DelegateRequest) (directory.Account, error) {
-	from, err := s.who(ctx, q.From)
+func (s *accountAdmin) delegate(ctx context.Context, q DelegateRequest) (directory.Account, error) {
+	from, err := s.store.who(ctx, q.From)
 	if err != nil {
 		return from, err
 	}
@@ -227,7 +212,7 @@ func (s *Server) delegate(ctx context.Context, q DelegateRequest) (directory.Acc
 	if q.End != "" {
 		return s.decree(ctx, &command.Delegate{Delegation: d, End: q.End})
 	}
-	to, err := s.who(ctx, q.To)
+	to, err := s.store.who(ctx, q.To)
 	if err != nil {
 		return to, err
 	}
@@ -235,63 +220,63 @@ func (s *Server) delegate(ctx context.Context, q DelegateRequest) (directory.Acc
 	return s.decree(ctx, &command.Delegate{Delegation: d})
 }
 
-func (s *Server) closeAccount(ctx context.Context, q CloseRequest) (directory.Account, error) {
-	a, err := s.who(ctx, q.Who)
+func (s *accountAdmin) closeAccount(ctx context.Context, q CloseRequest) (directory.Account, error) {
+	a, err := s.store.who(ctx, q.Who)
 	if err != nil {
 		return a, err
 	}
 	return s.decree(ctx, &command.CloseAccount{ID: a.ID, Open: q.Open, Reason: q.Reason})
 }
 
-func (s *Server) issueReset(ctx context.Context, q ResetRequest) (out ResetAnswer, err error) {
+func (s *accountAdmin) issueReset(ctx context.Context, q ResetRequest) (out ResetAnswer, err error) {
 	if q.Hours == 0 {
 		q.Hours = resetHours
 	}
 	if q.Hours < 0 || q.Hours > directory.MaxResetHours {
 		return out, directory.Errorf("issue reset", directory.Invalid, "%d hours: want 1 to %d", q.Hours, directory.MaxResetHours)
 	}
-	a, err := s.who(ctx, q.Who)
+	a, err := s.store.who(ctx, q.Who)
 	if err != nil {
 		return out, err
 	}
 	var random [10]byte
 	rand.Read(random[:])
 	out.Code = directory.OneTimeCode(random)
-	out.Expires = s.cfg.Now().Add(time.Duration(q.Hours) * time.Hour).Truncate(time.Second)
+	out.Expires = s.now().Add(time.Duration(q.Hours) * time.Hour).Truncate(time.Second)
 	out.Account, err = s.decree(ctx, &command.IssueReset{ID: a.ID, Hash: directory.ResetHash(out.Code), Expires: out.Expires.Unix()})
 	return out, err
 }
 
-func (s *Server) mergeAccounts(ctx context.Context, q MergeRequest) (directory.Account, error) {
-	into, err := s.who(ctx, q.Survivor)
+func (s *accountAdmin) mergeAccounts(ctx context.Context, q MergeRequest) (directory.Account, error) {
+	into, err := s.store.who(ctx, q.Survivor)
 	if err != nil {
 		return into, err
 	}
-	gone, err := s.who(ctx, q.Merged)
+	gone, err := s.store.who(ctx, q.Merged)
 	if err != nil {
 		return gone, err
 	}
 	return s.decree(ctx, &command.MergeAccounts{Survivor: into.ID, Merged: gone.ID, Reason: q.Reason})
 }
 
-func (s *Server) removeFactor(ctx context.Context, q FactorRequest) (directory.Account, error) {
-	a, err := s.who(ctx, q.Who)
+func (s *accountAdmin) removeFactor(ctx context.Context, q FactorRequest) (directory.Account, error) {
+	a, err := s.store.who(ctx, q.Who)
 	if err != nil {
 		return a, err
 	}
 	return s.decree(ctx, &command.ChangeFactor{ID: a.ID, Remove: q.Factor})
 }
 
-func (s *Server) factorPolicy(ctx context.Context, _ struct{}) (p directory.FactorPolicy, err error) {
-	err = s.consult(ctx, cluster.Leader, func(r state.Reader, _ uint64) (err error) {
+func (s *accountAdmin) factorPolicy(ctx context.Context, _ struct{}) (p directory.FactorPolicy, err error) {
+	err = s.store.consult(ctx, cluster.Leader, func(r state.Reader, _ uint64) (err error) {
 		p, err = state.FactorPolicy(r)
 		return err
 	})
 	return p, err
 }
 
-func (s *Server) setFactorPolicy(ctx context.Context, p directory.FactorPolicy) (directory.FactorPolicy, error) {
-	if _, err := s.change(ctx, &command.AccountRules{Policy: &p}); err != nil {
+func (s *accountAdmin) setFactorPolicy(ctx context.Context, p directory.FactorPolicy) (directory.FactorPolicy, error) {
+	if _, err := s.store.change(ctx, &command.AccountRules{Policy: &p}); err != nil {
 		return p, err
 	}
 	return s.factorPolicy(ctx, struct{}{})

@@ -15,7 +15,7 @@ import (
 )
 
 // answerAccount has accounts made and changed on behalf of the caller. Who may what is judged where the change is applied.
-func (s *Server) answerAccount(ctx context.Context, c caller) (client.Response, error) {
+func (s *accountService) answerAccount(ctx context.Context, c caller) (client.Response, error) {
 	if c.q.Op.Older() == client.OpReset {
 		return s.resetPassword(ctx, c)
 	}
@@ -24,7 +24,7 @@ func (s *Server) answerAccount(ctx context.Context, c caller) (client.Response, 
 	}
 	switch c.q.Op.Older() {
 	case client.OpRecover:
-		return recoverAccount(ctx, s, c)
+		return s.recoverAccount(ctx, c)
 	case client.OpChangeAccount:
 		return s.changeAccount(ctx, c)
 	}
@@ -32,7 +32,7 @@ func (s *Server) answerAccount(ctx context.Context, c caller) (client.Response, 
 }
 
 // mayChange takes one of the changes that an office may ask for.
-func (s *Server) mayChange(c caller) error {
+func (s *accountService) mayChange(c caller) error {
 	if s.limits.changes.take(string(c.office), s.limits.now()) {
 		return nil
 	}
@@ -49,7 +49,7 @@ func normal(a directory.Account) directory.Account {
 
 // join makes a citizen's or business's account. An older office is told of a known identity number as of a taken login, which is
 // what it can tell people.
-func (s *Server) join(ctx context.Context, c caller) (client.Response, error) {
+func (s *accountService) join(ctx context.Context, c caller) (client.Response, error) {
 	var a directory.Account
 	if err := wire.Unmarshal(c.q.Body, &a); err != nil {
 		return client.Response{}, err
@@ -59,10 +59,10 @@ func (s *Server) join(ctx context.Context, c caller) (client.Response, error) {
 		a.Email = "" // which was not looked at when it was typed, maybe with the line cut
 	}
 	a.Version = 0
-	if err := refuseAbroad(&command.MakeAccount{Account: a}, s.cluster.Level()); err != nil {
+	if err := refuseAbroad(&command.MakeAccount{Account: a}, s.store.cluster.Level()); err != nil {
 		return client.Response{}, err
 	}
-	if s.cluster.Level() < accountLevel() {
+	if s.store.cluster.Level() < accountLevel() {
 		return s.joinAsBefore(ctx, c, a)
 	}
 	cmd := &command.MakeAccount{Account: a, By: directory.Actor{Office: c.office}}
@@ -84,11 +84,11 @@ func (s *Server) join(ctx context.Context, c caller) (client.Response, error) {
 func accountLevel() uint32 { return command.LevelOf(&command.MakeAccount{}) }
 
 // joinAsBefore makes an account while some servers are not upgraded yet: people go on registering meanwhile.
-func (s *Server) joinAsBefore(ctx context.Context, c caller, a directory.Account) (client.Response, error) {
+func (s *accountService) joinAsBefore(ctx context.Context, c caller, a directory.Account) (client.Response, error) {
 	if a.Email != "" && !directory.ValidEmail(a.Email) {
 		return client.Response{}, directory.Errorf("make account", directory.Invalid, "account: e-mail address has the wrong form")
 	}
-	r, err := s.cluster.Propose(ctx, c.q.ID, &command.RegisterAccount{Account: a, From: c.office})
+	r, err := s.store.cluster.Propose(ctx, c.q.ID, &command.RegisterAccount{Account: a, From: c.office})
 	if err != nil {
 		return client.Response{}, err
 	}
@@ -96,7 +96,7 @@ func (s *Server) joinAsBefore(ctx context.Context, c caller, a directory.Account
 }
 
 // changeAccount makes one of the changes that somebody who signed in at an office may ask for.
-func (s *Server) changeAccount(ctx context.Context, c caller) (client.Response, error) {
+func (s *accountService) changeAccount(ctx context.Context, c caller) (client.Response, error) {
 	var q client.AccountChange
 	if err := wire.Unmarshal(c.q.Body, &q); err != nil {
 		return client.Response{}, err
@@ -109,7 +109,7 @@ func (s *Server) changeAccount(ctx context.Context, c caller) (client.Response, 
 	if reset, is := cmd.(*command.SetPassword); !ok || asked.Asker().Actor.Account == "" || is && !reset.Code.IsZero() {
 		return client.Response{}, directory.Errorf("change account", directory.Denied, "this is for somebody who signed in, or for province IT")
 	}
-	if err := refuseAbroad(cmd, s.cluster.Level()); err != nil {
+	if err := refuseAbroad(cmd, s.store.cluster.Level()); err != nil {
 		return client.Response{}, err
 	}
 	asked.Asker().Actor.Office = c.office
@@ -129,7 +129,7 @@ func (s *Server) changeAccount(ctx context.Context, c caller) (client.Response, 
 // resetPassword sets a new password for whoever has a code. A code has 80 random bits, which nobody guesses: tries slow the
 // device that makes them and no other, so that whoever holds the code is never kept out by strangers. What does not fit comes
 // neither into the log nor among the changes of the office.
-func (s *Server) resetPassword(ctx context.Context, c caller) (client.Response, error) {
+func (s *accountService) resetPassword(ctx context.Context, c caller) (client.Response, error) {
 	var q client.Reset
 	if err := wire.Unmarshal(c.q.Body, &q); err != nil {
 		return client.Response{}, err
@@ -161,9 +161,9 @@ func (s *Server) resetPassword(ctx context.Context, c caller) (client.Response, 
 
 // holderOf returns the account that a reset is for, Denied where its code is none that was issued. One whose verifier is set
 // already may be asked for again: its answer was lost.
-func (s *Server) holderOf(ctx context.Context, q client.Reset) (id directory.AccountID, err error) {
+func (s *accountService) holderOf(ctx context.Context, q client.Reset) (id directory.AccountID, err error) {
 	fits := false
-	err = s.cluster.Read(ctx, cluster.Leader, func(r state.Reader, _ uint64) error {
+	err = s.store.cluster.Read(ctx, cluster.Leader, func(r state.Reader, _ uint64) error {
 		all, err := state.AccountsByName(r, q.Login)
 		for _, a := range all {
 			issued, errIssued := state.ResetIssued(r, a.ID, directory.ResetHash(q.Code))
@@ -180,11 +180,11 @@ func (s *Server) holderOf(ctx context.Context, q client.Reset) (id directory.Acc
 }
 
 // proposeAccount makes a change and reads the accounts as they then stand, at least one.
-func (s *Server) proposeAccount(ctx context.Context, c caller, cmd command.Command) ([]directory.Account, uint64, error) {
-	if err := refuseProofs(cmd, s.cluster.Level()); err != nil {
+func (s *accountService) proposeAccount(ctx context.Context, c caller, cmd command.Command) ([]directory.Account, uint64, error) {
+	if err := refuseProofs(cmd, s.store.cluster.Level()); err != nil {
 		return nil, 0, err
 	}
-	list, index, err := s.amend(ctx, c.q.ID, cmd)
+	list, index, err := s.store.amend(ctx, c.q.ID, cmd)
 	if err != nil {
 		s.log.Info("account not changed", "office", c.office, "op", cmd.Kind().String(), "code", directory.CodeOf(err))
 		return nil, 0, err
@@ -194,35 +194,6 @@ func (s *Server) proposeAccount(ctx context.Context, c caller, cmd command.Comma
 		s.log.Info("account changed", "office", c.office, "op", cmd.Kind().String(), "account", a)
 	}
 	return list, index, nil
-}
-
-// amend proposes a change of accounts and reads them as they then stand. A change that changed nothing has its target alone.
-func (s *Server) amend(ctx context.Context, id command.RequestID, cmd command.Command) (list []directory.Account, index uint64, err error) {
-	if cmd, err = attributed(ctx, cmd); err != nil {
-		return nil, 0, err
-	}
-	r, err := s.cluster.Propose(ctx, id, cmd)
-	if err == nil {
-		err = r.Err()
-	}
-	if err != nil {
-		return nil, 0, err
-	}
-	v, err := decodeValue[state.Amended](r)
-	if err != nil {
-		return nil, 0, err
-	}
-	err = s.cluster.Read(ctx, cluster.AtLeast(r.Index), func(t state.Reader, _ uint64) error {
-		for _, id := range v.IDs {
-			a, _, err := state.AccountByID(t, id)
-			if err != nil {
-				return err
-			}
-			list = append(list, a)
-		}
-		return nil
-	})
-	return list, r.Index, err
 }
 
 // roll answers who works in an office, as the caller's version can read it.

@@ -73,7 +73,7 @@ func opened(t state.Reader, e client.Entry) (out []directory.Account, shared boo
 }
 
 // findAccounts serves desks, lost passwords and the national identity. Its pace is slow, and each find is logged.
-func findAccounts(s *Server, t state.Reader, c caller, name string) (out []directory.Account, _ bool, _ error) {
+func (s *accountService) findAccounts(t state.Reader, c caller, name string) (out []directory.Account, _ bool, _ error) {
 	if len(name) > client.MaxLogin {
 		return nil, true, nil
 	}
@@ -87,7 +87,7 @@ func findAccounts(s *Server, t state.Reader, c caller, name string) (out []direc
 	return out, true, err
 }
 
-func recoverAccount(ctx context.Context, s *Server, c caller) (client.Response, error) {
+func (s *accountService) recoverAccount(ctx context.Context, c caller) (client.Response, error) {
 	var cmd command.Recover
 	if err := wire.Unmarshal(c.q.Body, &cmd); err != nil {
 		return client.Response{}, err

@@ -10,7 +10,6 @@ import (
 
 	"motcua/directory"
 	"motcua/directory/cluster"
-	"motcua/directory/command"
 	"motcua/directory/edition"
 	"motcua/directory/health"
 	"motcua/directory/state"
@@ -114,13 +113,12 @@ const maxAdminBody = 64 << 20
 func (s *Server) Admin() http.Handler {
 	mux := http.NewServeMux()
 	s.adminMembers(mux)
-	s.adminCatalogue(mux)
-	s.adminOffices(mux)
-	s.adminAccounts(mux)
-	s.adminKeys(mux)
-	s.adminRelay(mux)
-	s.adminGuardian(mux)
-	stewardAdmin{s}.routes(mux)
+	s.publicAdmin.routes(mux)
+	s.accountAdmin.routes(mux)
+	s.keyAdmin.routes(mux)
+	s.custody.adminRelay(mux)
+	s.custody.adminGuardian(mux)
+	stewardAdmin{s.store, s.member, s.publicAdmin, s.cfg.Now}.routes(mux)
 	return mux
 }
 
@@ -134,27 +132,12 @@ func (s *Server) adminMembers(mux *http.ServeMux) {
 	mux.HandleFunc("POST /transfer", answer(s.transfer))
 	mux.HandleFunc("GET /backup", s.sendBackup)
 	mux.HandleFunc("POST /rotate", answer(func(ctx context.Context, _ struct{}) (struct{}, error) {
-		return struct{}{}, s.Rotate(ctx)
+		return struct{}{}, s.member.Rotate(ctx)
 	}))
 	mux.HandleFunc("POST /line", answer(func(_ context.Context, q LineRequest) (struct{}, error) {
 		s.SetLine(q.Up)
 		return struct{}{}, nil
 	}))
-}
-
-func (s *Server) adminCatalogue(mux *http.ServeMux) {
-	mux.HandleFunc("POST /publish", answer(s.publish))
-	mux.HandleFunc("POST /withdraw", answer(s.withdraw))
-	mux.HandleFunc("GET /catalogue", answer(s.catalogue))
-	mux.HandleFunc("GET /sought", answer(s.sought))
-	mux.HandleFunc("GET /publications", answer(s.publications))
-	mux.HandleFunc("GET /edition", s.sendEdition)
-}
-
-func (s *Server) adminOffices(mux *http.ServeMux) {
-	mux.HandleFunc("POST /token", answer(s.issueToken))
-	mux.HandleFunc("GET /lookup", s.lookup)
-	s.handleOffices(mux)
 }
 
 // answer makes a handler of a function: JSON in, JSON out.
@@ -196,19 +179,19 @@ func fail(w http.ResponseWriter, err error) {
 // Status tells how this server is and what it knows.
 func (s *Server) Status() (Status, error) {
 	out := Status{
-		Status: s.cluster.Status(), Province: s.cfg.Genesis.Province.VI, Prefix: s.cfg.Genesis.Prefix,
-		Fingerprint: s.cfg.Genesis.Charter().Fingerprint(), Addr: s.self.Addr, Listen: s.link.Addr().String(), Astray: s.astray(),
+		Status: s.store.cluster.Status(), Province: s.cfg.Genesis.Province.VI, Prefix: s.cfg.Genesis.Prefix,
+		Fingerprint: s.cfg.Genesis.Charter().Fingerprint(), Addr: s.member.self.Addr, Listen: s.link.Addr().String(), Astray: s.astray(),
 		Line: s.link.Line(), Started: s.started, Version: s.cfg.Version,
 	}
-	here := map[string]bool{s.self.Name: true}
+	here := map[string]bool{s.member.self.Name: true}
 	for _, n := range s.link.Connected() {
 		here[string(n)] = true
 	}
-	for _, m := range s.cluster.Servers() {
+	for _, m := range s.store.cluster.Servers() {
 		out.Servers = append(out.Servers, ServerStatus{m, here[m.Name]})
 	}
-	out.Level = s.cluster.Level()
-	err := s.look(func(r state.Reader) (err error) {
+	out.Level = s.store.cluster.Level()
+	err := s.store.look(func(r state.Reader) (err error) {
 		at, err := state.StandingOf(r)
 		if err != nil {
 			return err
@@ -229,7 +212,7 @@ func (s *Server) Status() (Status, error) {
 		out.Nodes = s.nodesSeen(nodes, here)
 		return errors.Join(err, markClosed(r, out.Nodes, directory.DateOf(s.cfg.Now())))
 	})
-	d, errDuty := s.duty()
+	d, errDuty := s.duties.duty()
 	if out.Edition = d.complete.Number; out.Edition > 0 {
 		out.EditionCut = time.UnixMilli(d.complete.Cut)
 	}
@@ -249,60 +232,11 @@ func (s *Server) nodesSeen(nodes []directory.Node, here map[string]bool) (out []
 		if m := says[string(n.Office)]; st.Connected {
 			st.Edition, st.Oldest, st.Log = m.Edition, m.Oldest, m.Log
 		}
-		if v, ok := s.sights.of(n.Office); ok && v.Broken && n.Revoked == 0 && n.Retired == 0 {
+		if v, ok := s.nodes.sights.of(n.Office); ok && v.Broken && n.Revoked == 0 && n.Retired == 0 {
 			anew := time.UnixMilli(v.Since)
 			st.LogAnew = &anew
 		}
 		out = append(out, st)
 	}
 	return out
-}
-
-// change proposes and reads a failure as an error.
-func (s *Server) change(ctx context.Context, c command.Command) (state.Result, error) {
-	ctx, cancel := context.WithTimeout(ctx, proposeTime)
-	defer cancel()
-	c, err := attributed(ctx, c)
-	if err != nil {
-		return state.Result{}, err
-	}
-	r, err := s.cluster.Propose(ctx, cluster.NewRequest(), c)
-	if err == nil {
-		err = r.Err()
-	}
-	return r, err
-}
-
-// consult reads for a tool, which sets no time of its own: without a majority nothing would ever end the wait.
-func (s *Server) consult(ctx context.Context, f cluster.Freshness, read func(r state.Reader, index uint64) error) error {
-	ctx, cancel := context.WithTimeout(ctx, proposeTime)
-	defer cancel()
-	return s.cluster.Read(ctx, f, read)
-}
-
-func (s *Server) lookup(w http.ResponseWriter, r *http.Request) {
-	code := r.FormValue("code")
-	answer(func(context.Context, struct{}) (t directory.Track, err error) {
-		err = s.look(func(r state.Reader) error {
-			var ok bool
-			if t, ok, err = openTrack(r, code); err == nil && !ok {
-				err = directory.Errorf("lookup", directory.NotFound, "no dossier has this code, or it was not reported yet")
-			}
-			return err
-		})
-		return t, err
-	})(w, r)
-}
-
-func (s *Server) sendEdition(w http.ResponseWriter, _ *http.Request) {
-	b, number, err := s.newestBytes(0)
-	if err == nil && number == 0 {
-		err = directory.Errorf("edition", directory.NotFound, "no edition is complete yet")
-	}
-	if err != nil {
-		fail(w, err)
-		return
-	}
-	w.Header().Set("Content-Type", "application/octet-stream")
-	w.Write(b)
 }

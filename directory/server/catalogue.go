@@ -2,6 +2,8 @@ package server
 
 import (
 	"context"
+	"net/http"
+	"time"
 
 	"motcua/directory"
 	"motcua/directory/cluster"
@@ -36,8 +38,26 @@ type PublicationRows struct {
 	Rows []string `json:"rows"`
 }
 
+// publicAdmin serves province IT's commands about the catalogue, the offices and the calendar.
+type publicAdmin struct {
+	store  *store
+	limits *limits
+	now    func() time.Time
+}
+
+func (s *publicAdmin) routes(mux *http.ServeMux) {
+	mux.HandleFunc("POST /publish", answer(s.publish))
+	mux.HandleFunc("POST /withdraw", answer(s.withdraw))
+	mux.HandleFunc("GET /catalogue", answer(s.catalogue))
+	mux.HandleFunc("GET /sought", answer(s.sought))
+	mux.HandleFunc("GET /publications", answer(s.publications))
+	mux.HandleFunc("GET /edition", s.sendEdition)
+	mux.HandleFunc("GET /lookup", s.lookup)
+	s.handleOffices(mux)
+}
+
 // publish has tables published, in as many commands as it takes. With terms they are the parts of one recorded publication.
-func (s *Server) publish(ctx context.Context, p Publication) (out Published, err error) {
+func (s *publicAdmin) publish(ctx context.Context, p Publication) (out Published, err error) {
 	all := command.Publish{Levels: p.Levels, Offices: p.Offices, Fields: p.Fields, Calendar: p.Calendar, Procedures: p.Procedures}
 	all.Annexes = p.Annexes
 	if err := all.Validate(); err != nil {
@@ -48,7 +68,7 @@ func (s *Server) publish(ctx context.Context, p Publication) (out Published, err
 		return out, directory.Errorf("publish", directory.Invalid, "%v", err)
 	}
 	fits := func(r state.Reader, _ uint64) error { return state.FitsEdition(r, &all) } // or some parts would be in, and the others not
-	if err := s.consult(ctx, cluster.Linearizable, fits); err != nil {
+	if err := s.store.consult(ctx, cluster.Linearizable, fits); err != nil {
 		return out, err
 	}
 	id := cluster.NewRequest()
@@ -66,15 +86,15 @@ func (s *Server) publish(ctx context.Context, p Publication) (out Published, err
 	return out, nil
 }
 
-func (s *Server) publishPart(ctx context.Context, c command.Command) (state.Published, error) {
-	r, err := s.change(ctx, c)
+func (s *publicAdmin) publishPart(ctx context.Context, c command.Command) (state.Published, error) {
+	r, err := s.store.change(ctx, c)
 	if err != nil {
 		return state.Published{}, err
 	}
 	return decodeValue[state.Published](r)
 }
 
-func (s *Server) withdraw(ctx context.Context, q WithdrawRequest) (out Published, err error) {
+func (s *publicAdmin) withdraw(ctx context.Context, q WithdrawRequest) (out Published, err error) {
 	v, err := s.publishPart(ctx, &command.Withdraw{
 		Withdrawals: q.Withdrawals,
 		Publication: command.Part{ID: cluster.NewRequest(), Part: 1, Parts: 1, Terms: q.Terms},
@@ -82,8 +102,8 @@ func (s *Server) withdraw(ctx context.Context, q WithdrawRequest) (out Published
 	return Published{Changed: int(v.Changed), Publication: v.Publication}, err
 }
 
-func (s *Server) catalogue(ctx context.Context, _ struct{}) (out Catalogue, err error) {
-	err = s.consult(ctx, cluster.Linearizable, func(r state.Reader, _ uint64) error {
+func (s *publicAdmin) catalogue(ctx context.Context, _ struct{}) (out Catalogue, err error) {
+	err = s.store.consult(ctx, cluster.Linearizable, func(r state.Reader, _ uint64) error {
 		c, err := state.CatalogueOf(r)
 		if err != nil {
 			return err
@@ -108,8 +128,8 @@ func (s *Server) catalogue(ctx context.Context, _ struct{}) (out Catalogue, err 
 	return out, err
 }
 
-func (s *Server) publications(ctx context.Context, _ struct{}) (out []PublicationRows, err error) {
-	err = s.consult(ctx, cluster.Linearizable, func(r state.Reader, _ uint64) error {
+func (s *publicAdmin) publications(ctx context.Context, _ struct{}) (out []PublicationRows, err error) {
+	err = s.store.consult(ctx, cluster.Linearizable, func(r state.Reader, _ uint64) error {
 		all, err := state.Publications(r)
 		for _, p := range all {
 			rows, err := state.PublishedRows(r, p.Number)
@@ -124,10 +144,37 @@ func (s *Server) publications(ctx context.Context, _ struct{}) (out []Publicatio
 }
 
 // sought answers GET /sought with sums over all offices. No tool is told where something was sought.
-func (s *Server) sought(ctx context.Context, _ struct{}) (out []directory.Sought, err error) {
-	err = s.consult(ctx, cluster.Linearizable, func(r state.Reader, _ uint64) error {
+func (s *publicAdmin) sought(ctx context.Context, _ struct{}) (out []directory.Sought, err error) {
+	err = s.store.consult(ctx, cluster.Linearizable, func(r state.Reader, _ uint64) error {
 		out, err = state.Sought(r, directory.DateOf(s.limits.now()))
 		return err
 	})
 	return out, err
+}
+
+func (s *publicAdmin) lookup(w http.ResponseWriter, r *http.Request) {
+	code := r.FormValue("code")
+	answer(func(context.Context, struct{}) (t directory.Track, err error) {
+		err = s.store.look(func(r state.Reader) error {
+			var ok bool
+			if t, ok, err = openTrack(r, code); err == nil && !ok {
+				err = directory.Errorf("lookup", directory.NotFound, "no dossier has this code, or it was not reported yet")
+			}
+			return err
+		})
+		return t, err
+	})(w, r)
+}
+
+func (s *publicAdmin) sendEdition(w http.ResponseWriter, _ *http.Request) {
+	b, number, err := s.store.newestBytes(0)
+	if err == nil && number == 0 {
+		err = directory.Errorf("edition", directory.NotFound, "no edition is complete yet")
+	}
+	if err != nil {
+		fail(w, err)
+		return
+	}
+	w.Header().Set("Content-Type", "application/octet-stream")
+	w.Write(b)
 }

@@ -1,6 +1,20 @@
 // Package server is one of the province's three or five directory servers. It answers nodes and people of province IT,
 // keeps itself equal with the others through package cluster, and has editions cut and signed.
 //
+// # Parts
+//
+// [Server] opens and runs these parts. Each holds its own state and names in its fields what it uses.
+//
+//	store                                  reads and changes the tables
+//	membership                             this server's name, address and keys
+//	duties                                 founds the province; cuts and signs editions
+//	shelf                                  hands out editions
+//	custody                                keeps parcels and backups for offices
+//	nodeService, accountService            answer enrolled nodes
+//	enrolService                           answers machines that come with a token
+//	accountAdmin, publicAdmin, keyAdmin    answer province IT
+//	stewardDoor, stewardAdmin              answer stewards
+//
 // # Who may what
 //
 // An enrolled node registers accounts, reports the dossiers it answers for, and reads tracks by code, at a bounded pace. It

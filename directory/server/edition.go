@@ -45,29 +45,6 @@ func (n *news) tell(h state.Head) bool {
 	return true
 }
 
-// newest reads the newest complete edition; number 0 if there is none.
-func (s *Server) newest() (signed edition.Signed, number uint64, err error) {
-	err = s.look(func(r state.Reader) error {
-		h, err := state.Complete(r)
-		if err != nil || h.Number == 0 {
-			return err
-		}
-		number = h.Number
-		signed, _, err = state.SignedEdition(r, h.Number)
-		return err
-	})
-	return signed, number, err
-}
-
-// newestBytes are those of the newest complete edition, whole, for a reader that trusts the members of an epoch.
-func (s *Server) newestBytes(epoch uint64) (b []byte, number uint64, err error) {
-	signed, number, err := s.newest()
-	if err == nil && number > 0 {
-		b, err = lacking(signed, epoch).Encode()
-	}
-	return b, number, err
-}
-
 // lacking spares a reader the successions that it has.
 func lacking(s edition.Signed, epoch uint64) edition.Signed {
 	s.Chain = edition.After(s.Chain, epoch, s.Epoch)
@@ -75,14 +52,14 @@ func lacking(s edition.Signed, epoch uint64) edition.Signed {
 }
 
 // handOut serves questions for editions.
-func (s *Server) handOut(ctx context.Context, from link.Caller, st *link.Stream) {
-	if err := s.editions.Serve(ctx, from, st); err != nil {
-		s.log.Debug("edition not handed out", "peer", from.Peer.Name, "error", err)
+func (k *shelf) handOut(ctx context.Context, from link.Caller, st *link.Stream) {
+	if err := k.editions.Serve(ctx, from, st); err != nil {
+		k.log.Debug("edition not handed out", "peer", from.Peer.Name, "error", err)
 	}
 }
 
 // answerEdition hands out whole editions to nodes of an earlier version.
-func (s *Server) answerEdition(ctx context.Context, c caller) (client.Response, error) {
+func (k *shelf) answerEdition(ctx context.Context, c caller) (client.Response, error) {
 	var wish client.EditionWish
 	if err := wire.Unmarshal(c.q.Body, &wish); err != nil {
 		return client.Response{}, err
@@ -90,9 +67,9 @@ func (s *Server) answerEdition(ctx context.Context, c caller) (client.Response, 
 	ctx, cancel := context.WithTimeout(ctx, time.Duration(min(wish.Wait, client.MaxWait))*time.Millisecond)
 	defer cancel()
 	for {
-		changed := s.news.next()
-		if s.complete().Number > wish.Have {
-			b, _, err := s.newestBytes(wish.Epoch)
+		changed := k.news.next()
+		if k.store.complete().Number > wish.Have {
+			b, _, err := k.store.newestBytes(wish.Epoch)
 			if err != nil {
 				return client.Response{}, err
 			}

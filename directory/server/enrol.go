@@ -3,6 +3,7 @@ package server
 import (
 	"bytes"
 	"context"
+	"log/slog"
 	"time"
 
 	"motcua/crypto/wire"
@@ -24,9 +25,18 @@ const (
 // maxHeld bounds what a machine says of the edition that it has kept, in bytes.
 const maxHeld = 64
 
+// enrolService answers machines that come with a token.
+type enrolService struct {
+	store    *store
+	member   *membership
+	keyAdmin *keyAdmin
+	shelf    *shelf
+	log      *slog.Logger
+}
+
 // enrol serves whoever holds a token. The machine is given what it will work with, and says that it has verified and kept it; only then
 // does it become the office's, and the key of the one before is revoked.
-func (s *Server) enrol(ctx context.Context, from link.Caller, st *link.Stream) {
+func (s *enrolService) enrol(ctx context.Context, from link.Caller, st *link.Stream) {
 	defer context.AfterFunc(ctx, st.Cancel)()
 	a, err := s.hear(ctx, from, st)
 	if err != nil {
@@ -47,7 +57,7 @@ func (s *Server) enrol(ctx context.Context, from link.Caller, st *link.Stream) {
 
 // enrolAtOnce serves machines of an earlier version, which say nothing before they are the office's. They do not know the recovery key, and could not
 // use what they get.
-func (s *Server) enrolAtOnce(ctx context.Context, from link.Caller, st *link.Stream) {
+func (s *enrolService) enrolAtOnce(ctx context.Context, from link.Caller, st *link.Stream) {
 	a, err := s.hear(ctx, from, st)
 	if err == nil {
 		err = s.neverRecovered()
@@ -60,8 +70,8 @@ func (s *Server) enrolAtOnce(ctx context.Context, from link.Caller, st *link.Str
 	s.admit(ctx, from, st, a, nil)
 }
 
-func (s *Server) neverRecovered() error {
-	return s.look(func(r state.Reader) error {
+func (s *enrolService) neverRecovered() error {
+	return s.store.look(func(r state.Reader) error {
 		at, err := state.StandingOf(r)
 		if err == nil && !at.Recovered.IsZero() {
 			err = directory.Errorf("enrol", directory.Newer, "this directory was recovered, which the program on this machine cannot follow: upgrade it, and use the token again")
@@ -71,7 +81,7 @@ func (s *Server) neverRecovered() error {
 }
 
 // hear takes an application in and judges it. Nothing changes.
-func (s *Server) hear(ctx context.Context, from link.Caller, st *link.Stream) (a client.Application, err error) {
+func (s *enrolService) hear(ctx context.Context, from link.Caller, st *link.Stream) (a client.Application, err error) {
 	var q client.EnrolRequest
 	st.SetDeadline(time.Now().Add(enrolTime))
 	if err := st.Receive(&q, client.MaxEnrol); err != nil {
@@ -80,19 +90,19 @@ func (s *Server) hear(ctx context.Context, from link.Caller, st *link.Stream) (a
 	if a, err = s.checkApplication(from, q); err != nil {
 		return a, err
 	}
-	return a, s.mayEnrol(ctx, a)
+	return a, s.keyAdmin.mayEnrol(ctx, a)
 }
 
 // refuse tells the applicant why nothing came of it.
-func (s *Server) refuse(from link.Caller, st *link.Stream, err error) {
+func (s *enrolService) refuse(from link.Caller, st *link.Stream, err error) {
 	s.log.Warn("enrolment refused", "addr", from.Addr, "error", err)
 	st.SetStall(enrolTime)
-	st.Send(client.EnrolResponse{Failure: s.failure(client.Request{}, from, err)})
+	st.Send(client.EnrolResponse{Failure: failure(s.log, client.Request{}, from, err)})
 }
 
 // admit makes the applicant the office's machine, and answers with an edition that knows it.
-func (s *Server) admit(ctx context.Context, from link.Caller, st *link.Stream, a client.Application, held *edition.Held) {
-	done, err := s.change(ctx, enrolment(a))
+func (s *enrolService) admit(ctx context.Context, from link.Caller, st *link.Stream, a client.Application, held *edition.Held) {
+	done, err := s.store.change(ctx, enrolment(a))
 	if err != nil {
 		s.refuse(from, st, err)
 		return
@@ -107,7 +117,7 @@ func enrolment(a client.Application) *command.Enrol {
 
 // give sends the genesis, and an edition of the tables as they were at the index, or later. A machine of an earlier
 // version has nil for held: it reads only a whole edition that is not packed.
-func (s *Server) give(ctx context.Context, from link.Caller, st *link.Stream, index uint64, held *edition.Held) error {
+func (s *enrolService) give(ctx context.Context, from link.Caller, st *link.Stream, index uint64, held *edition.Held) error {
 	r, err := s.gift(ctx, index, held)
 	if err != nil {
 		s.refuse(from, st, err)
@@ -119,25 +129,25 @@ func (s *Server) give(ctx context.Context, from link.Caller, st *link.Stream, in
 	return err
 }
 
-func (s *Server) gift(ctx context.Context, index uint64, held *edition.Held) (r client.EnrolResponse, err error) {
+func (s *enrolService) gift(ctx context.Context, index uint64, held *edition.Held) (r client.EnrolResponse, err error) {
 	ctx, cancel := context.WithTimeout(ctx, enrolTime)
 	defer cancel()
 	if err = s.awaitEdition(ctx, index); err != nil {
 		return r, err
 	}
 	if held == nil {
-		r.Edition, _, err = s.newestBytes(0)
+		r.Edition, _, err = s.store.newestBytes(0)
 	} else if r.Edition, err = s.shelf.Update(*held); err == nil && len(r.Edition) == 0 { // it holds the newest
 		r.Edition, err = s.shelf.Update(edition.Held{})
 	}
 	if err == nil {
-		r.Genesis, err = s.cfg.Genesis.Bytes()
+		r.Genesis, err = s.member.genesis.Bytes()
 	}
 	return r, err
 }
 
 // checkApplication checks that the applicant holds the token, the TLS key of the connection and the signing key.
-func (s *Server) checkApplication(from link.Caller, q client.EnrolRequest) (a client.Application, err error) {
+func (s *enrolService) checkApplication(from link.Caller, q client.EnrolRequest) (a client.Application, err error) {
 	deny := func(format string, v ...any) error { return directory.Errorf("enrol", directory.Denied, format, v...) }
 	if err := wire.Unmarshal(q.Application.Body, &a); err != nil {
 		return a, err
@@ -146,7 +156,7 @@ func (s *Server) checkApplication(from link.Caller, q client.EnrolRequest) (a cl
 	switch {
 	case a.Version != 1:
 		return a, directory.Errorf("enrol", directory.Newer, "application of format %d, this server reads 1: upgrade the server", a.Version)
-	case a.Genesis != s.cfg.Genesis.Digest():
+	case a.Genesis != s.member.genesis.Digest():
 		return a, deny("this token is of another province")
 	case token.Hash() != a.Token:
 		return a, deny("the application is not for this token")
@@ -164,15 +174,15 @@ func (s *Server) checkApplication(from link.Caller, q client.EnrolRequest) (a cl
 }
 
 // awaitEdition waits for a complete edition of the public tables as they were at the index, or later.
-func (s *Server) awaitEdition(ctx context.Context, index uint64) error {
+func (s *enrolService) awaitEdition(ctx context.Context, index uint64) error {
 	var public uint64
-	err := s.cluster.Read(ctx, cluster.AtLeast(index), func(r state.Reader, _ uint64) (err error) {
+	err := s.store.cluster.Read(ctx, cluster.AtLeast(index), func(r state.Reader, _ uint64) (err error) {
 		public, err = state.PublicIndex(r)
 		return err
 	})
 	for err == nil {
-		changed := s.news.next()
-		if h := s.complete(); h.Number > 0 && h.Index >= public {
+		changed := s.shelf.news.next()
+		if h := s.store.complete(); h.Number > 0 && h.Index >= public {
 			return nil
 		}
 		select {

@@ -2,6 +2,7 @@ package server
 
 import (
 	"context"
+	"log/slog"
 	"net/http"
 	"path/filepath"
 
@@ -10,6 +11,7 @@ import (
 	"motcua/directory/state"
 	"motcua/replication"
 	"motcua/replication/guardian"
+	"motcua/replication/relay"
 )
 
 // The names in the data folder of the backups that are kept, and of the province's key for them.
@@ -18,13 +20,32 @@ const (
 	backupKeyFile  = "backup.key"
 )
 
-// openGuardian keeps backups of every office.
-func (s *Server) openGuardian() (err error) {
-	if s.backupKey, err = guardian.OpenKeyFile(filepath.Join(s.cfg.Dir, backupKeyFile), s.cfg.Genesis.Recovery); err != nil {
+// custody keeps what offices leave with this server, all of it sealed: parcels and backups.
+type custody struct {
+	store     *store
+	log       *slog.Logger
+	relay     *relay.Relay
+	guardian  *guardian.Guardian
+	backupKey *guardian.KeyFile
+}
+
+func (s *Server) openCustody() (err error) {
+	c := &custody{store: s.store, log: s.log}
+	s.custody = c
+	c.relay, err = relay.Open(relay.Config{
+		Dir: filepath.Join(s.cfg.Dir, relayFolder), Self: replication.Name(s.Name()), Identity: s.member.identity,
+		Link: s.link, Resolver: s.roster, Serves: c.keepsFor, Now: s.cfg.Now, Free: s.cfg.Free, Log: s.log,
+	})
+	if err != nil {
 		return err
 	}
-	s.guardian, err = guardian.Open(guardian.Config{
-		Dir: filepath.Join(s.cfg.Dir, guardianFolder), Link: s.link, Resolver: s.roster, Key: s.backupKey, Free: s.cfg.Free, Log: s.log,
+	c.backupKey, err = guardian.OpenKeyFile(filepath.Join(s.cfg.Dir, backupKeyFile), s.cfg.Genesis.Recovery)
+	if err != nil {
+		return err
+	}
+	c.guardian, err = guardian.Open(guardian.Config{
+		Dir: filepath.Join(s.cfg.Dir, guardianFolder), Link: s.link, Resolver: s.roster, Key: c.backupKey,
+		Free: s.cfg.Free, Log: s.log,
 		Serves: func(name replication.Name) bool { return directory.OfficeCode(name).Validate() == nil },
 	})
 	return err
@@ -45,9 +66,9 @@ type Guarding struct {
 	Kept []guardian.Kept `json:"kept"`
 }
 
-func (s *Server) guarding(context.Context, struct{}) (g Guarding, err error) {
+func (s *custody) guarding(context.Context, struct{}) (g Guarding, err error) {
 	var names []replication.Name
-	err = s.look(func(r state.Reader) error {
+	err = s.store.look(func(r state.Reader) error {
 		nodes, err := state.Nodes(r)
 		seen := map[directory.OfficeCode]bool{}
 		for _, n := range nodes {
@@ -66,7 +87,7 @@ func (s *Server) guarding(context.Context, struct{}) (g Guarding, err error) {
 	return Guarding{key.Number, append([]guardian.Kept{}, kept...)}, err
 }
 
-func (s *Server) adminGuardian(mux *http.ServeMux) {
+func (s *custody) adminGuardian(mux *http.ServeMux) {
 	mux.HandleFunc("GET /guardian", answer(s.guarding))
 	mux.HandleFunc("POST /backup-key", answer(func(_ context.Context, q BackupKeyRequest) (BackupKeyAnswer, error) {
 		newer, err := s.backupKey.TakeBytes(q.Record)

@@ -9,7 +9,6 @@ import (
 
 	"motcua/crypto/disk"
 	"motcua/directory"
-	"motcua/directory/command"
 	"motcua/directory/health"
 	"motcua/directory/state"
 )
@@ -41,7 +40,7 @@ func (s *Server) Health(ctx context.Context) (health.Province, error) {
 		WithoutNode: []directory.OfficeCode{},
 	}
 	var chart state.Chart
-	err = s.look(func(r state.Reader) (err error) { chart, err = state.ChartOf(r); return err })
+	err = s.store.look(func(r state.Reader) (err error) { chart, err = state.ChartOf(r); return err })
 	nodes, today := map[directory.OfficeCode]NodeStatus{}, directory.DateOf(p.At)
 	for _, n := range slices.Backward(st.Nodes) { // the node in use comes before those that it replaced
 		nodes[n.Office] = n
@@ -88,20 +87,6 @@ func Metrics(s *Server) http.Handler {
 		w.Write(p.Metrics())
 	})
 	return mux
-}
-
-// logTracks notes under its trace that an office has told of a dossier. A flood is left out.
-func logTracks(s *Server, r *command.Report) {
-	for _, t := range r.Tracks {
-		if t.IsReservation() { // its state holds a code
-			continue
-		}
-		if !s.limits.traces.take(string(r.From), s.limits.now()) {
-			return
-		}
-		s.log.Info("dossier reported", "trace", directory.Trace(t.Submission()), "peer", r.From,
-			"state", t.State[:min(len(t.State), 32)])
-	}
 }
 
 // markClosed marks the nodes that nobody misses.

@@ -12,6 +12,8 @@ import (
 	"motcua/directory/command"
 	"motcua/directory/state"
 	"motcua/directory/verdict"
+	"motcua/replication/gossip"
+	"motcua/replication/link"
 )
 
 // RevokeRequest is what POST /revoke takes: the key that the office has now is no longer trusted, nor those that its machine had
@@ -46,7 +48,17 @@ type VoidRequest struct {
 // minKeyDigits is how much of a key or token must be given: four bytes meet by chance in one of four billion.
 const minKeyDigits = 8
 
-func (s *Server) adminKeys(mux *http.ServeMux) {
+// keyAdmin serves province IT's commands about tokens and the keys of nodes.
+type keyAdmin struct {
+	store  *store
+	member *membership
+	link   *link.Link
+	gossip *gossip.Gossip
+	now    func() time.Time
+}
+
+func (s *keyAdmin) routes(mux *http.ServeMux) {
+	mux.HandleFunc("POST /token", answer(s.issueToken))
 	mux.HandleFunc("POST /revoke", answer(s.revoke))
 	mux.HandleFunc("GET /tokens", answer(func(ctx context.Context, _ struct{}) ([]TokenStatus, error) { return s.tokens(ctx) }))
 	mux.HandleFunc("POST /void", answer(s.voidToken))
@@ -68,21 +80,21 @@ func nodeStatus(n directory.Node, here map[string]bool) NodeStatus {
 	}
 }
 
-func (s *Server) revoke(ctx context.Context, q RevokeRequest) (NodeStatus, error) {
+func (s *keyAdmin) revoke(ctx context.Context, q RevokeRequest) (NodeStatus, error) {
 	var n directory.Node
 	read := func(r state.Reader, _ uint64) (err error) {
 		n, err = keyOf(r, q)
 		return err
 	}
-	if err := s.consult(ctx, cluster.Linearizable, read); err != nil {
+	if err := s.store.consult(ctx, cluster.Linearizable, read); err != nil {
 		return NodeStatus{}, err
 	}
-	r, err := s.change(ctx, &command.Revoke{Office: q.Office, Key: n.Identity.ID(), Reason: q.Reason})
+	r, err := s.store.change(ctx, &command.Revoke{Office: q.Office, Key: n.Identity.ID(), Reason: q.Reason})
 	if err != nil {
 		return NodeStatus{}, err
 	}
 	q.Key = n.Identity.ID().String()
-	if err := s.consult(ctx, cluster.AtLeast(r.Index), read); err != nil {
+	if err := s.store.consult(ctx, cluster.AtLeast(r.Index), read); err != nil {
 		return NodeStatus{}, err
 	}
 	return nodeStatus(n, nil), nil
@@ -108,9 +120,9 @@ func keyOf(r state.Reader, q RevokeRequest) (directory.Node, error) {
 }
 
 // tokens lists the enrolment tokens, those that expire last first.
-func (s *Server) tokens(ctx context.Context) (out []TokenStatus, err error) {
+func (s *keyAdmin) tokens(ctx context.Context) (out []TokenStatus, err error) {
 	var all []state.Token
-	err = s.consult(ctx, cluster.Leader, func(r state.Reader, _ uint64) (err error) {
+	err = s.store.consult(ctx, cluster.Leader, func(r state.Reader, _ uint64) (err error) {
 		all, err = state.Tokens(r)
 		return err
 	})
@@ -121,21 +133,21 @@ func (s *Server) tokens(ctx context.Context) (out []TokenStatus, err error) {
 	return out, err
 }
 
-func (s *Server) tokenState(t state.Token) string {
+func (s *keyAdmin) tokenState(t state.Token) string {
 	switch {
 	case !t.Node.IsZero():
 		return TokenUsed
 	case t.Void:
 		return TokenVoid
-	case t.Expires <= s.cfg.Now().Unix():
+	case t.Expires <= s.now().Unix():
 		return TokenExpired
 	}
 	return TokenOpen
 }
 
-func (s *Server) voidToken(ctx context.Context, q VoidRequest) (TokenStatus, error) {
+func (s *keyAdmin) voidToken(ctx context.Context, q VoidRequest) (TokenStatus, error) {
 	var found []state.Token
-	err := s.consult(ctx, cluster.Linearizable, func(r state.Reader, _ uint64) (err error) {
+	err := s.store.consult(ctx, cluster.Linearizable, func(r state.Reader, _ uint64) (err error) {
 		found, err = state.Tokens(r)
 		return err
 	})
@@ -147,7 +159,7 @@ func (s *Server) voidToken(ctx context.Context, q VoidRequest) (TokenStatus, err
 		return TokenStatus{}, directory.Errorf("void token", directory.NotFound, "%d tokens begin with %q: name one by at least %d digits, see motcua office token --list", len(found), q.ID, minKeyDigits)
 	}
 	t := found[0]
-	if _, err := s.change(ctx, &command.VoidToken{Hash: t.Hash}); err != nil {
+	if _, err := s.store.change(ctx, &command.VoidToken{Hash: t.Hash}); err != nil {
 		return TokenStatus{}, err
 	}
 	t.Void = true

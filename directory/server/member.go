@@ -4,11 +4,13 @@ import (
 	"encoding/pem"
 	"errors"
 	"fmt"
+	"log/slog"
 	"net"
 	"os"
 	"path/filepath"
 	"strconv"
 	"strings"
+	"sync"
 
 	"motcua/crypto/disk"
 	"motcua/crypto/identity"
@@ -16,6 +18,7 @@ import (
 	"motcua/directory"
 	"motcua/directory/edition"
 	"motcua/directory/state"
+	"motcua/directory/steward"
 )
 
 // The names in a server's data folder of what makes it a member.
@@ -72,9 +75,28 @@ func ReadWelcome(text []byte) (directory.Genesis, *Welcome, error) {
 	return g, w, err
 }
 
+// membership is who this server is among the members: its name, address and keys, and the files that keep them.
+type membership struct {
+	store   *store
+	log     *slog.Logger
+	dir     string
+	genesis directory.Genesis
+	addr    string // as in Config
+
+	self        directory.Member
+	identity    *identity.Private
+	welcome     *Welcome
+	next        nextKeys
+	placed      bool          // the tables have the address that this server was started with
+	tended      uint64        // state.MembersIndex up to which nothing about the members is to be done
+	keptEpoch   uint64        // of the successions kept in the folder
+	rotated     chan struct{} // closed when the keys were replaced
+	rotatedOnce sync.Once
+}
+
 // readWelcome takes the welcome that was given, or the one that is kept in the folder.
-func (s *Server) readWelcome() error {
-	path := filepath.Join(s.cfg.Dir, WelcomeFile)
+func (s *membership) readWelcome() error {
+	path := filepath.Join(s.dir, WelcomeFile)
 	text, err := os.ReadFile(path)
 	switch {
 	case err == nil:
@@ -82,39 +104,39 @@ func (s *Server) readWelcome() error {
 		if err != nil {
 			return fmt.Errorf("%s: %w", path, err)
 		}
-		s.cfg.Welcome = kept // it has gone on since the one that was carried here
+		s.welcome = kept // it has gone on since the one that was carried here
 	case !errors.Is(err, os.ErrNotExist):
 		return err
-	case s.cfg.Welcome != nil:
-		return s.keepWelcome(*s.cfg.Welcome)
+	case s.welcome != nil:
+		return s.keepWelcome(*s.welcome)
 	}
 	return nil
 }
 
-func (s *Server) keepWelcome(w Welcome) error {
+func (s *membership) keepWelcome(w Welcome) error {
 	text, err := w.Encode()
 	if err != nil {
 		return err
 	}
-	return disk.WriteFile(filepath.Join(s.cfg.Dir, WelcomeFile), text)
+	return disk.WriteFile(filepath.Join(s.dir, WelcomeFile), text)
 }
 
 // base is the members known before there are tables.
-func (s *Server) base() []directory.Member {
-	if s.cfg.Welcome == nil {
-		return s.cfg.Genesis.Members
+func (s *membership) base() []directory.Member {
+	if s.welcome == nil {
+		return s.genesis.Members
 	}
-	t, err := edition.TrustOf(s.cfg.Genesis).Follow(s.cfg.Welcome.Chain)
+	t, err := edition.TrustOf(s.genesis).Follow(s.welcome.Chain)
 	if err != nil {
-		return s.cfg.Genesis.Members // readWelcome has followed it
+		return s.genesis.Members // readWelcome has followed it
 	}
 	return t.Members
 }
 
 // whoAmI finds which member this server's identity is. A server that stopped in the middle of changing its keys has two: if the
 // members go by the next one already, it is taken into use.
-func (s *Server) whoAmI() (directory.Member, error) {
-	if err := s.cfg.Genesis.Validate(); err != nil {
+func (s *membership) whoAmI() (directory.Member, error) {
+	if err := s.genesis.Validate(); err != nil {
 		return directory.Member{}, err
 	}
 	if err := s.readWelcome(); err != nil {
@@ -123,24 +145,24 @@ func (s *Server) whoAmI() (directory.Member, error) {
 	if err := s.loadNext(); err != nil {
 		return directory.Member{}, err
 	}
-	me := s.cfg.Identity.Public().ID()
+	me := s.identity.Public().ID()
 	if m, ok := directory.MemberOf(s.base(), me); ok {
 		return m, nil
 	}
 	if m, ok, err := s.whoIsNext(); ok || err != nil {
 		return m, err
 	}
-	if m, ok := directory.MemberOf(s.cfg.Genesis.Members, me); ok {
+	if m, ok := directory.MemberOf(s.genesis.Members, me); ok {
 		return m, nil
 	}
-	if w := s.cfg.Welcome; w != nil && w.Self.Identity.ID() == me {
+	if w := s.welcome; w != nil && w.Self.Identity.ID() == me {
 		return w.Self, nil
 	}
 	return directory.Member{}, errors.New("this identity is none of the genesis' members, and no welcome is for it: use the identity whose card went into the genesis, or was let join")
 }
 
 // whoIsNext finds which member the next identity is, and has it take the place of the present one.
-func (s *Server) whoIsNext() (m directory.Member, ok bool, err error) {
+func (s *membership) whoIsNext() (m directory.Member, ok bool, err error) {
 	s.next.Lock()
 	defer s.next.Unlock()
 	if s.next.id == nil {
@@ -149,16 +171,16 @@ func (s *Server) whoIsNext() (m directory.Member, ok bool, err error) {
 	if m, ok = directory.MemberOf(s.base(), s.next.id.Public().ID()); !ok {
 		return m, false, nil
 	}
-	if err := TakeNextIdentity(s.cfg.Dir); err != nil {
+	if err := TakeNextIdentity(s.dir); err != nil {
 		return m, false, err
 	}
-	s.cfg.Identity, s.next.id = s.next.id, nil
+	s.identity, s.next.id = s.next.id, nil
 	return m, true, nil
 }
 
 // members are the directory's servers that sign, as the tables have them.
-func (s *Server) members() (all []directory.Member) {
-	s.look(func(r state.Reader) error {
+func (s *membership) members() (all []directory.Member) {
+	s.store.look(func(r state.Reader) error {
 		at, err := state.StandingOf(r)
 		all = at.Members
 		return err
@@ -170,7 +192,7 @@ func (s *Server) members() (all []directory.Member) {
 }
 
 // servers are all of the directory's servers: those that join and leave, too.
-func (s *Server) servers(r state.Reader) ([]directory.Server, error) {
+func (s *membership) servers(r state.Reader) ([]directory.Server, error) {
 	all, err := state.Servers(r)
 	if err == nil && len(all) == 0 {
 		all = s.firstServers()
@@ -179,7 +201,7 @@ func (s *Server) servers(r state.Reader) ([]directory.Server, error) {
 }
 
 // firstServers are the servers known before there are tables, this one included.
-func (s *Server) firstServers() (all []directory.Server) {
+func (s *membership) firstServers() (all []directory.Server) {
 	for _, m := range append(s.base(), s.self) {
 		if _, twice := directory.MemberNamed(membersOf(all), m.Name); !twice {
 			all = append(all, directory.Server{Member: m, State: directory.Voting})
@@ -229,12 +251,19 @@ func membersOf(all []directory.Server) (out []directory.Member) {
 }
 
 // keys are the identities that this server signs with: its own, and the one that will replace it.
-func (s *Server) keys() []*identity.Private {
+func (s *membership) keys() []*identity.Private {
 	s.next.Lock()
 	defer s.next.Unlock()
-	keys := []*identity.Private{s.cfg.Identity}
+	keys := []*identity.Private{s.identity}
 	if s.next.id != nil {
 		keys = append(keys, s.next.id)
 	}
 	return keys
+}
+
+func (s *membership) addresses() (out steward.Servers) {
+	for _, m := range s.members() {
+		out = append(out, directory.TokenServer{Addr: m.Addr, TLSID: m.TLSID()})
+	}
+	return out
 }

@@ -37,7 +37,7 @@ func (s *Server) letJoin(ctx context.Context, q JoinRequest) (out JoinAnswer, er
 	if err != nil {
 		return out, directory.Errorf("join", directory.Invalid, "%v", err)
 	}
-	r, err := s.change(ctx, &command.Admit{Member: m})
+	r, err := s.store.change(ctx, &command.Admit{Member: m})
 	if err != nil {
 		return out, err
 	}
@@ -45,7 +45,7 @@ func (s *Server) letJoin(ctx context.Context, q JoinRequest) (out JoinAnswer, er
 	if w.Genesis, err = s.cfg.Genesis.Bytes(); err != nil {
 		return out, err
 	}
-	err = s.consult(ctx, cluster.AtLeast(r.Index), func(r state.Reader, _ uint64) (err error) {
+	err = s.store.consult(ctx, cluster.AtLeast(r.Index), func(r state.Reader, _ uint64) (err error) {
 		w.Chain, err = state.Chain(r)
 		return err
 	})
@@ -61,24 +61,24 @@ func (s *Server) letLeave(ctx context.Context, q LeaveRequest) (struct{}, error)
 	if q.Reason == "" {
 		q.Reason = "left"
 	}
-	if err := s.cluster.MayLeave(q.Name); err != nil {
+	if err := s.store.cluster.MayLeave(q.Name); err != nil {
 		return struct{}{}, err
 	}
-	_, err := s.change(ctx, &command.Dismiss{Name: q.Name, Reason: q.Reason})
+	_, err := s.store.change(ctx, &command.Dismiss{Name: q.Name, Reason: q.Reason})
 	return struct{}{}, err
 }
 
 func (s *Server) transfer(ctx context.Context, q TransferRequest) (struct{}, error) {
 	ctx, cancel := context.WithTimeout(ctx, proposeTime)
 	defer cancel()
-	return struct{}{}, s.cluster.Transfer(ctx, q.To)
+	return struct{}{}, s.store.cluster.Transfer(ctx, q.To)
 }
 
 // AwaitServer waits until a server is in the state that is wished for, "" for gone.
 func (s *Server) AwaitServer(ctx context.Context, name, wish string) error {
 	for {
 		have := ""
-		for _, v := range s.cluster.Servers() {
+		for _, v := range s.store.cluster.Servers() {
 			if v.Name == name {
 				have = v.State
 				if v.Role == "non-voter" && have == directory.Voting.String() {

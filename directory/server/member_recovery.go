@@ -99,22 +99,22 @@ func (q Recovery) drawUp(m directory.Member, to *edition.SignedSuccession) clust
 // Recover makes the stopped server of a data folder the only member of its directory, when the majority is lost for good.
 // What only the lost servers had is lost; they can never come back.
 func Recover(q Recovery) error {
-	s := &Server{cfg: Config{Dir: q.Dir, Identity: q.Identity}}
+	s := &membership{dir: q.Dir, identity: q.Identity}
 	b, err := os.ReadFile(filepath.Join(q.Dir, GenesisFile))
 	if err != nil {
 		return fmt.Errorf("recover: %w: name the data folder of a server that survived", err)
 	}
-	if s.cfg.Genesis, err = directory.ReadGenesis(b); err != nil {
+	if s.genesis, err = directory.ReadGenesis(b); err != nil {
 		return err
 	}
-	if err := CheckRecoveryKey(s.cfg.Genesis, q.Key); err != nil {
+	if err := CheckRecoveryKey(s.genesis, q.Key); err != nil {
 		return fmt.Errorf("recover: %w", err)
 	}
 	m, err := s.whoAmI()
 	if err != nil {
 		return fmt.Errorf("recover: %w", err)
 	}
-	q.Identity = s.cfg.Identity // or the one that was to follow it
+	q.Identity = s.identity // or the one that was to follow it
 	var signed edition.SignedSuccession
 	if err := cluster.Recover(q.folder(), m.Name, q.drawUp(m, &signed)); err != nil {
 		return err
@@ -123,8 +123,8 @@ func Recover(q Recovery) error {
 }
 
 // keepRecovery notes in the folder who the members are now, for the next start.
-func (s *Server) keepRecovery(m directory.Member, signed edition.SignedSuccession) error {
-	g, err := s.cfg.Genesis.Bytes()
+func (s *membership) keepRecovery(m directory.Member, signed edition.SignedSuccession) error {
+	g, err := s.genesis.Bytes()
 	if err != nil {
 		return err
 	}
@@ -153,7 +153,7 @@ func Restore(q Recovery, m directory.Member, b *cluster.Backup) error {
 	if err := restoreBackupKey(q.Dir, g, b.Head.OfficesKey); err != nil {
 		return fmt.Errorf("restore: %w", err)
 	}
-	s := &Server{cfg: Config{Dir: q.Dir, Genesis: g, Identity: q.Identity}}
+	s := &membership{dir: q.Dir, genesis: g, identity: q.Identity}
 	if err := s.keepRecovery(m, signed); err != nil {
 		return err
 	}
@@ -181,7 +181,7 @@ func neverHad(r state.Reader, name string) error {
 // sendBackup answers with a backup.
 func (s *Server) sendBackup(w http.ResponseWriter, _ *http.Request) {
 	begun := false
-	err := s.cluster.Backup(s.backupKey.Record(), func(n int64) {
+	err := s.store.cluster.Backup(s.custody.backupKey.Record(), func(n int64) {
 		begun = true
 		w.Header().Set("Content-Type", "application/octet-stream")
 		w.Header().Set("Content-Length", strconv.FormatInt(n, 10))

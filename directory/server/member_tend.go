@@ -39,8 +39,8 @@ type memberDuty struct {
 	at      uint64           // state.MembersIndex
 }
 
-func (s *Server) memberDuty() (d memberDuty, err error) {
-	err = s.look(func(r state.Reader) (err error) {
+func (s *membership) memberDuty() (d memberDuty, err error) {
+	err = s.store.look(func(r state.Reader) (err error) {
 		if d.at, err = state.MembersIndex(r); err != nil || d.at == s.tended {
 			return err
 		}
@@ -72,7 +72,7 @@ func (s *Server) memberDuty() (d memberDuty, err error) {
 }
 
 // tendMembers signs the succession that waits, keeps the chain for the next start, and takes new keys into use.
-func (s *Server) tendMembers(ctx context.Context) error {
+func (s *membership) tendMembers(ctx context.Context) error {
 	d, err := s.memberDuty()
 	if err != nil || d.at == s.tended {
 		return err
@@ -95,7 +95,7 @@ func (s *Server) tendMembers(ctx context.Context) error {
 }
 
 // cosignPending signs the succession that waits with every key of this server whose signature counts.
-func (s *Server) cosignPending(ctx context.Context, d memberDuty) error {
+func (s *membership) cosignPending(ctx context.Context, d memberDuty) error {
 	body, err := edition.ReadSuccession(d.pending.Signed.Body)
 	if err != nil {
 		return err
@@ -114,17 +114,17 @@ func (s *Server) cosignPending(ctx context.Context, d memberDuty) error {
 	return nil
 }
 
-func (s *Server) cosignSuccession(ctx context.Context, k *record.Key, p state.Pending) error {
+func (s *membership) cosignSuccession(ctx context.Context, k *record.Key, p state.Pending) error {
 	r, err := edition.SignSuccession(k, p.Epoch, p.Signed.Digest())
 	if err != nil {
 		return err
 	}
-	return s.propose(ctx, &command.CosignSuccession{Epoch: p.Epoch, Record: r})
+	return s.store.propose(ctx, &command.CosignSuccession{Epoch: p.Epoch, Record: r})
 }
 
 // keepChain keeps what the next start needs to know of the members before it has opened its tables.
-func (s *Server) keepChain(d memberDuty) error {
-	g, err := s.cfg.Genesis.Bytes()
+func (s *membership) keepChain(d memberDuty) error {
+	g, err := s.genesis.Bytes()
 	if err != nil {
 		return err
 	}
@@ -137,8 +137,8 @@ func (s *Server) keepChain(d memberDuty) error {
 }
 
 // takeNext puts the next identity in the place of the present one and has the server end.
-func (s *Server) takeNext() error {
-	if err := TakeNextIdentity(s.cfg.Dir); err != nil {
+func (s *membership) takeNext() error {
+	if err := TakeNextIdentity(s.dir); err != nil {
 		return err
 	}
 	s.rotatedOnce.Do(func() { close(s.rotated) })
@@ -147,7 +147,7 @@ func (s *Server) takeNext() error {
 
 // takeReplacement takes the next identity into use if it is the one that this server was told it is known by. The tables here do
 // not say so yet: the welcome does until they have caught up.
-func (s *Server) takeReplacement(r *cluster.Replaced) error {
+func (s *membership) takeReplacement(r *cluster.Replaced) error {
 	select {
 	case <-s.rotated: // the tables had it, too
 		return ErrRotated
@@ -170,16 +170,16 @@ func (s *Server) takeReplacement(r *cluster.Replaced) error {
 }
 
 // keepSelf keeps under which identity the next start finds this server.
-func (s *Server) keepSelf(id identity.Public) error {
+func (s *membership) keepSelf(id identity.Public) error {
 	if err := s.readWelcome(); err != nil {
 		return err
 	}
 	w := Welcome{Version: 1}
-	if s.cfg.Welcome != nil {
-		w = *s.cfg.Welcome
+	if s.welcome != nil {
+		w = *s.welcome
 	}
 	var err error
-	if w.Genesis, err = s.cfg.Genesis.Bytes(); err != nil {
+	if w.Genesis, err = s.genesis.Bytes(); err != nil {
 		return err
 	}
 	w.Self = s.self
@@ -202,16 +202,16 @@ func TakeNextIdentity(dir string) error {
 
 // Rotate gives this server new keys under its own name. They are used once a majority has signed the succession; the server
 // then ends with ErrRotated.
-func (s *Server) Rotate(ctx context.Context) error {
+func (s *membership) Rotate(ctx context.Context) error {
 	next, err := s.nextIdentity()
 	if err != nil {
 		return err
 	}
-	_, err = s.change(ctx, &command.Rotate{Name: s.self.Name, Next: next.Public()})
+	_, err = s.store.change(ctx, &command.Rotate{Name: s.self.Name, Next: next.Public()})
 	return err
 }
 
-func (s *Server) nextIdentity() (id *identity.Private, err error) {
+func (s *membership) nextIdentity() (id *identity.Private, err error) {
 	s.next.Lock()
 	defer s.next.Unlock()
 	if s.next.id == nil {
@@ -221,10 +221,10 @@ func (s *Server) nextIdentity() (id *identity.Private, err error) {
 }
 
 // loadNext loads the next identity if one was made before this start: the others may have taken it into use meanwhile.
-func (s *Server) loadNext() error {
+func (s *membership) loadNext() error {
 	s.next.Lock()
 	defer s.next.Unlock()
-	id, err := identity.Load(filepath.Join(s.cfg.Dir, NextIdentityFile))
+	id, err := identity.Load(filepath.Join(s.dir, NextIdentityFile))
 	if errors.Is(err, os.ErrNotExist) {
 		return nil
 	}
@@ -233,8 +233,8 @@ func (s *Server) loadNext() error {
 }
 
 // makeNext makes the next identity, or takes one that was made before a crash.
-func (s *Server) makeNext() (*identity.Private, error) {
-	path := filepath.Join(s.cfg.Dir, NextIdentityFile)
+func (s *membership) makeNext() (*identity.Private, error) {
+	path := filepath.Join(s.dir, NextIdentityFile)
 	id, err := identity.Load(path)
 	if !errors.Is(err, os.ErrNotExist) {
 		return id, err

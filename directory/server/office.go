@@ -46,7 +46,7 @@ type TracksRequest struct {
 	Root  directory.OfficeCode `json:"root,omitempty"`
 }
 
-func (s *Server) handleOffices(mux *http.ServeMux) {
+func (s *publicAdmin) handleOffices(mux *http.ServeMux) {
 	mux.HandleFunc("GET /offices", answer(func(context.Context, struct{}) (Chart, error) { return s.chart() }))
 	mux.HandleFunc("POST /offices", answer(s.changeOffices))
 	mux.HandleFunc("GET /calendar", s.sendCalendar)
@@ -54,9 +54,9 @@ func (s *Server) handleOffices(mux *http.ServeMux) {
 	mux.HandleFunc("POST /tracks/open", answer(s.openTracks))
 }
 
-func (s *Server) chart() (out Chart, err error) {
+func (s *publicAdmin) chart() (out Chart, err error) {
 	var nodes []directory.Node
-	err = s.look(func(r state.Reader) error {
+	err = s.store.look(func(r state.Reader) error {
 		c, err := state.ChartOf(r)
 		if err != nil {
 			return err
@@ -80,9 +80,9 @@ func (s *Server) chart() (out Chart, err error) {
 	return out, err
 }
 
-func (s *Server) changeOffices(ctx context.Context, q OfficeRequest) (out OfficeAnswer, err error) {
-	err = s.consult(ctx, cluster.Linearizable, func(r state.Reader, _ uint64) (err error) {
-		if out.Preview, err = state.PreviewOffices(r, &q.ChangeOffices, s.cfg.Now().UnixMilli()); err != nil || len(q.Ended) == 0 {
+func (s *publicAdmin) changeOffices(ctx context.Context, q OfficeRequest) (out OfficeAnswer, err error) {
+	err = s.store.consult(ctx, cluster.Linearizable, func(r state.Reader, _ uint64) (err error) {
+		if out.Preview, err = state.PreviewOffices(r, &q.ChangeOffices, s.now().UnixMilli()); err != nil || len(q.Ended) == 0 {
 			return err
 		}
 		closing := map[directory.OfficeCode]bool{}
@@ -99,7 +99,7 @@ func (s *Server) changeOffices(ctx context.Context, q OfficeRequest) (out Office
 	if out.Blocked = out.Preview.Blocked() && !q.Anyway; out.Blocked {
 		return out, nil
 	}
-	r, err := s.change(ctx, &q.ChangeOffices)
+	r, err := s.store.change(ctx, &q.ChangeOffices)
 	if err != nil {
 		return out, err
 	}
@@ -108,14 +108,14 @@ func (s *Server) changeOffices(ctx context.Context, q OfficeRequest) (out Office
 	return out, err
 }
 
-func (s *Server) sendCalendar(w http.ResponseWriter, r *http.Request) {
+func (s *publicAdmin) sendCalendar(w http.ResponseWriter, r *http.Request) {
 	version, err := strconv.ParseUint(cmp.Or(r.FormValue("version"), "0"), 10, 32)
 	if err != nil {
 		fail(w, directory.Errorf("calendar", directory.Invalid, "malformed version: want a number"))
 		return
 	}
 	answer(func(context.Context, struct{}) (c directory.Calendar, err error) {
-		err = s.look(func(r state.Reader) error {
+		err = s.store.look(func(r state.Reader) error {
 			var ok bool
 			if c, ok, err = state.Calendar(r, uint32(version)); err == nil && !ok {
 				err = directory.Errorf("calendar", directory.NotFound, "version %d of the calendar is not kept here, or none is published yet", version)
@@ -126,18 +126,18 @@ func (s *Server) sendCalendar(w http.ResponseWriter, r *http.Request) {
 	})(w, r)
 }
 
-func (s *Server) publishCalendar(ctx context.Context, c directory.Calendar) (directory.CalendarReach, error) {
+func (s *publicAdmin) publishCalendar(ctx context.Context, c directory.Calendar) (directory.CalendarReach, error) {
 	if c.Decision == "" {
 		return directory.CalendarReach{}, directory.Errorf("publish calendar", directory.Invalid, "no decision: say which notice it follows")
 	}
-	if _, err := s.change(ctx, &command.PublishCalendar{Calendar: c}); err != nil {
+	if _, err := s.store.change(ctx, &command.PublishCalendar{Calendar: c}); err != nil {
 		return directory.CalendarReach{}, err
 	}
-	return c.Reach(directory.DateOf(s.cfg.Now())), nil
+	return c.Reach(directory.DateOf(s.now())), nil
 }
 
-func (s *Server) openTracks(ctx context.Context, q TracksRequest) (out []state.OpenTracks, err error) {
-	err = s.look(func(r state.Reader) error {
+func (s *publicAdmin) openTracks(ctx context.Context, q TracksRequest) (out []state.OpenTracks, err error) {
+	err = s.store.look(func(r state.Reader) error {
 		out, err = state.CountOpen(ctx, r, q.Ended, q.Root)
 		return err
 	})

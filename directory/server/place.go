@@ -15,12 +15,12 @@ import (
 )
 
 // move has the server be reached at the address that it was started with.
-func (s *Server) move() error {
-	if s.cfg.Addr == "" {
+func (s *membership) move() error {
+	if s.addr == "" {
 		return nil
 	}
 	moved := s.self
-	moved.Addr = s.cfg.Addr
+	moved.Addr = s.addr
 	if err := validCard(moved); err != nil {
 		return err
 	}
@@ -29,23 +29,23 @@ func (s *Server) move() error {
 }
 
 // tellPlace has the tables say where this server is, once all servers are upgraded.
-func (s *Server) tellPlace(ctx context.Context) error {
-	if s.cfg.Addr == "" || s.placed || s.cluster.Level() < command.LevelRelocate {
+func (s *membership) tellPlace(ctx context.Context) error {
+	if s.addr == "" || s.placed || s.store.cluster.Level() < command.LevelRelocate {
 		return nil
 	}
 	var all []directory.Server
-	err := s.look(func(r state.Reader) (err error) {
+	err := s.store.look(func(r state.Reader) (err error) {
 		all, err = s.servers(r)
 		return err
 	})
 	if err != nil {
 		return err
 	}
-	if m, ok := directory.MemberNamed(membersOf(all), s.self.Name); ok && m.Addr != s.cfg.Addr {
-		_, err = s.change(ctx, &command.Relocate{Name: s.self.Name, Addr: s.cfg.Addr})
+	if m, ok := directory.MemberNamed(membersOf(all), s.self.Name); ok && m.Addr != s.addr {
+		_, err = s.store.change(ctx, &command.Relocate{Name: s.self.Name, Addr: s.addr})
 	}
 	if directory.CodeOf(err) == directory.Conflict {
-		s.log.Error("this server's address is not entered: start it with another --addr", "addr", s.cfg.Addr, "error", err)
+		s.log.Error("this server's address is not entered: start it with another --addr", "addr", s.addr, "error", err)
 		err = nil
 	}
 	s.placed = err == nil
@@ -56,7 +56,7 @@ func (s *Server) tellPlace(ctx context.Context) error {
 // right, as a router may pass on what comes there; a name is looked up by others, who may see another network.
 func (s *Server) astray() bool {
 	local, ok := s.link.Addr().(*net.UDPAddr)
-	host, port, err := net.SplitHostPort(s.self.Addr)
+	host, port, err := net.SplitHostPort(s.member.self.Addr)
 	if s.cfg.Addr != "" || !ok || err != nil {
 		return false
 	}
@@ -80,9 +80,9 @@ func (s *Server) astray() bool {
 // seeds are the peers that ought to be there: the other servers, and where no office has come, the offices. They may all be looking for
 // a server that has moved.
 func (s *Server) seeds() (out []gossip.Seed) {
-	servers := s.members()
+	servers := s.member.members()
 	for _, m := range servers {
-		if m.Name != s.self.Name {
+		if m.Name != s.member.self.Name {
 			out = append(out, gossip.Seed{Name: replication.Name(m.Name), Addr: m.Addr})
 		}
 	}

@@ -6,6 +6,7 @@ import (
 	"encoding/json"
 	"net/http"
 	"slices"
+	"time"
 
 	"motcua/crypto/digest"
 	"motcua/directory"
@@ -16,7 +17,12 @@ import (
 )
 
 // stewardAdmin has the requests about proposals and stewards' machines.
-type stewardAdmin struct{ s *Server }
+type stewardAdmin struct {
+	store       *store
+	member      *membership
+	publicAdmin *publicAdmin
+	now         func() time.Time
+}
 
 func (h stewardAdmin) routes(mux *http.ServeMux) {
 	mux.HandleFunc("GET /proposals", answer(h.list))
@@ -34,33 +40,25 @@ func (h stewardAdmin) routes(mux *http.ServeMux) {
 	mux.HandleFunc("POST /machines/revoke", answer(h.revoke))
 	mux.HandleFunc("POST /offices/preview", answer(func(ctx context.Context, q OfficeRequest) (OfficeAnswer, error) {
 		q.DryRun = true
-		return h.s.changeOffices(ctx, q)
+		return h.publicAdmin.changeOffices(ctx, q)
 	}))
-}
-
-func readFresh[T any](ctx context.Context, s *Server, read func(state.Reader) (T, error)) (out T, err error) {
-	err = s.consult(ctx, cluster.Linearizable, func(r state.Reader, _ uint64) (err error) {
-		out, err = read(r)
-		return err
-	})
-	return out, err
 }
 
 // list and operations answer newest first.
 func (h stewardAdmin) list(ctx context.Context, _ struct{}) ([]directory.Proposal, error) {
-	all, err := readFresh(ctx, h.s, state.Proposals)
+	all, err := readFresh(ctx, h.store, state.Proposals)
 	slices.SortFunc(all, func(a, b directory.Proposal) int { return cmp.Compare(b.Author.At, a.Author.At) })
 	return append([]directory.Proposal{}, all...), err
 }
 
 func (h stewardAdmin) operations(ctx context.Context, _ struct{}) ([]directory.Operation, error) {
-	all, err := readFresh(ctx, h.s, state.Operations)
+	all, err := readFresh(ctx, h.store, state.Operations)
 	slices.Reverse(all)
 	return all, err
 }
 
 func (h stewardAdmin) one(ctx context.Context, id string) (steward.Case, error) {
-	return readFresh(ctx, h.s, func(r state.Reader) (c steward.Case, _ error) {
+	return readFresh(ctx, h.store, func(r state.Reader) (c steward.Case, _ error) {
 		p, ok, err := state.ProposalOf(r, id)
 		if err == nil && !ok {
 			err = directory.Errorf("proposal", directory.NotFound, "none has this id: motcua proposal list names them")
@@ -83,7 +81,7 @@ func (h stewardAdmin) head(ctx context.Context, id string) (directory.Proposal, 
 
 // propose stores an order. If it is cut off, the same order again completes the same proposal.
 func (h stewardAdmin) propose(ctx context.Context, o steward.Order) (p directory.Proposal, _ error) {
-	a, today := askerOf(ctx), directory.DateOf(h.s.cfg.Now())
+	a, today := askerOf(ctx), directory.DateOf(h.now())
 	o.Terms.Author = a.Name
 	b, err := json.Marshal(o)
 	if err != nil {
@@ -110,7 +108,7 @@ func (h stewardAdmin) propose(ctx context.Context, o steward.Order) (p directory
 	}
 	for i, part := range parts {
 		c := &command.Propose{Who: a.credential, Proposal: p, Part: uint32(i), Change: part}
-		if _, err := h.s.change(ctx, c); err != nil {
+		if _, err := h.store.change(ctx, c); err != nil {
 			return p, err
 		}
 	}
@@ -119,8 +117,8 @@ func (h stewardAdmin) propose(ctx context.Context, o steward.Order) (p directory
 
 // check spares the second person an order that the tables would refuse.
 func (h stewardAdmin) check(ctx context.Context, o steward.Order, first command.Command) error {
-	return h.s.consult(ctx, cluster.Linearizable, func(r state.Reader, _ uint64) error {
-		return cmp.Or(state.FitsEdition(r, o.Rows()), state.Would(r, h.s.cfg.Now().UnixMilli(), first))
+	return h.store.consult(ctx, cluster.Linearizable, func(r state.Reader, _ uint64) error {
+		return cmp.Or(state.FitsEdition(r, o.Rows()), state.Would(r, h.now().UnixMilli(), first))
 	})
 }
 
@@ -131,7 +129,7 @@ func (h stewardAdmin) approve(ctx context.Context, q steward.Decision) (director
 		err = h.check(ctx, c.Order, c.Order.Rows())
 	}
 	for part := min(c.Done, c.Parts-1); err == nil && part < c.Parts; part++ {
-		_, err = h.s.change(ctx, &command.Approve{Who: askerOf(ctx).credential, ID: q.ID, Part: part})
+		_, err = h.store.change(ctx, &command.Approve{Who: askerOf(ctx).credential, ID: q.ID, Part: part})
 	}
 	if err != nil {
 		return c.Proposal, err
@@ -141,38 +139,38 @@ func (h stewardAdmin) approve(ctx context.Context, q steward.Decision) (director
 
 func (h stewardAdmin) giveBack(ctx context.Context, q steward.Decision) (p directory.Proposal, _ error) {
 	c := &command.Return{Who: askerOf(ctx).credential, ID: q.ID, Reason: q.Reason}
-	if _, err := h.s.change(ctx, c); err != nil {
+	if _, err := h.store.change(ctx, c); err != nil {
 		return p, err
 	}
 	return h.head(ctx, q.ID)
 }
 
 func (h stewardAdmin) machines(ctx context.Context, _ struct{}) (steward.Machines, error) {
-	all, err := readFresh(ctx, h.s, state.Machines)
+	all, err := readFresh(ctx, h.store, state.Machines)
 	if a := askerOf(ctx); a.Account != "" && !slices.Contains(a.Roles, directory.Operator) {
 		all = slices.DeleteFunc(all, func(m directory.Machine) bool { return m.Account != a.Account })
 	}
 	slices.SortStableFunc(all, func(a, b directory.Machine) int { return cmp.Compare(a.Login, b.Login) })
-	return steward.Machines{Machines: all, Servers: serversOf(h.s).String()}, err
+	return steward.Machines{Machines: all, Servers: h.member.addresses().String()}, err
 }
 
 func (h stewardAdmin) admit(ctx context.Context, q steward.MachineRequest) (out steward.Machines, _ error) {
 	a := askerOf(ctx)
 	c := &command.AdmitMachine{Who: a.credential, Key: q.Key, Account: a.Account, Label: q.Label}
 	if a.Account == "" {
-		owner, err := h.s.who(ctx, q.Who)
+		owner, err := h.store.who(ctx, q.Who)
 		if err != nil {
 			return out, err
 		}
 		c.Account = owner.ID
 	}
-	if _, err := h.s.change(ctx, c); err != nil {
+	if _, err := h.store.change(ctx, c); err != nil {
 		return out, err
 	}
 	return h.machines(ctx, struct{}{})
 }
 
 func (h stewardAdmin) revoke(ctx context.Context, q steward.MachineRequest) (struct{}, error) {
-	_, err := h.s.change(ctx, &command.RevokeMachine{Who: askerOf(ctx).credential, Key: q.Key})
+	_, err := h.store.change(ctx, &command.RevokeMachine{Who: askerOf(ctx).credential, Key: q.Key})
 	return struct{}{}, err
 }

@@ -13,11 +13,11 @@ import (
 const relayFolder = "relay"
 
 // keepsFor tells whether parcels from one to another are kept here: all between offices.
-func (s *Server) keepsFor(from, to replication.Name) bool {
+func (s *custody) keepsFor(from, to replication.Name) bool {
 	return directory.OfficeCode(from).Validate() == nil && directory.OfficeCode(to).Validate() == nil
 }
 
-func (s *Server) keepParcels(ctx context.Context) {
+func (s *custody) keepParcels(ctx context.Context) {
 	if err := s.relay.Run(ctx); err != nil {
 		s.log.Error("the relay has stopped", "error", err)
 	}
@@ -29,7 +29,7 @@ type DropRequest struct {
 	Reason string `json:"reason"`
 }
 
-func (s *Server) adminRelay(mux *http.ServeMux) {
+func (s *custody) adminRelay(mux *http.ServeMux) {
 	mux.HandleFunc("GET /relay", answer(func(context.Context, struct{}) (relay.List, error) { return s.relay.List(), nil }))
 	mux.HandleFunc("POST /relay/drop", answer(func(_ context.Context, q DropRequest) (relay.Item, error) {
 		i, err := s.relay.Drop(q.Parcel, q.Reason)

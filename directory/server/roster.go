@@ -119,11 +119,11 @@ func (r *roster) Signer(key digest.Digest) (replication.Peer, bool) {
 // follow keeps the roster and what the server says of its editions as the tables are, until ctx ends.
 func (s *Server) follow(ctx context.Context) {
 	for {
-		_, moved := s.cluster.Applied()
+		_, moved := s.store.cluster.Applied()
 		if err := s.refresh(); err != nil && ctx.Err() == nil {
 			s.log.Error("the list of nodes could not be read", "error", err)
 		}
-		if h := s.complete(); s.news.tell(h) {
+		if h := s.store.complete(); s.shelf.news.tell(h) {
 			s.gossip.SetMeta(gossip.Meta{Edition: h.Number, Version: s.cfg.Version})
 		}
 		select {
@@ -140,14 +140,14 @@ func (s *Server) refresh() error {
 	var servers []directory.Server
 	var public, members uint64
 	same := func() bool { return public == s.roster.public && members == s.roster.members }
-	err := s.look(func(r state.Reader) (err error) {
+	err := s.store.look(func(r state.Reader) (err error) {
 		if public, err = state.PublicIndex(r); err != nil {
 			return err
 		}
 		if members, err = state.MembersIndex(r); err != nil || same() {
 			return err
 		}
-		if servers, err = s.servers(r); err != nil {
+		if servers, err = s.member.servers(r); err != nil {
 			return err
 		}
 		nodes, err = state.Nodes(r)

@@ -97,7 +97,7 @@ func (s *sights) take(office directory.OfficeCode, machine int64, q client.Showi
 // see gives the word of this server that it was shown the head of the caller's log now. A log that does not go on from where it was gets
 // the word too: an office that was put back from a backup must go on. Nobody else is asked, so the word can be had from any
 // server that is up.
-func (s *Server) see(c caller) (client.Response, error) {
+func (s *nodeService) see(c caller) (client.Response, error) {
 	var q client.Showing
 	if err := wire.Unmarshal(c.q.Body, &q); err != nil {
 		return client.Response{}, err
@@ -106,11 +106,11 @@ func (s *Server) see(c caller) (client.Response, error) {
 		return client.Response{}, directory.Errorf("see the log", directory.Invalid, "it is empty")
 	}
 	var node directory.Node
-	if err := s.look(func(r state.Reader) (err error) { node, _, err = state.NodeOf(r, c.office); return err }); err != nil {
+	if err := s.store.look(func(r state.Reader) (err error) { node, _, err = state.NodeOf(r, c.office); return err }); err != nil {
 		return client.Response{}, err
 	}
 	before, _ := s.sights.of(c.office)
-	now := s.cfg.Now().UnixMilli()
+	now := s.now().UnixMilli()
 	v, from, err := s.sights.take(c.office, node.Enrolled, q, now)
 	if err != nil || from != 0 {
 		return respondTo(client.Sight{From: from}, err)
@@ -119,8 +119,8 @@ func (s *Server) see(c caller) (client.Response, error) {
 		s.log.Warn("the log of an office does not go on from where it was: its machine was put back from a backup, or somebody has rewritten it",
 			"peer", c.office, "before", before.Log.Size, "now", q.Log.Size)
 	}
-	word, err := directory.SignSeen(s.cfg.Identity.Sign, directory.Seen{
-		Version: 1, Genesis: s.cfg.Genesis.Digest(), Office: c.office, Log: q.Log, At: now,
+	word, err := directory.SignSeen(s.member.identity.Sign, directory.Seen{
+		Version: 1, Genesis: s.member.genesis.Digest(), Office: c.office, Log: q.Log, At: now,
 	})
 	return respondTo(client.Sight{Word: &word}, err)
 }

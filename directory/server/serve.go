@@ -3,6 +3,7 @@ package server
 import (
 	"context"
 	"errors"
+	"log/slog"
 	"time"
 
 	"motcua/crypto/digest"
@@ -24,8 +25,22 @@ type caller struct {
 	q      client.Request
 }
 
+// nodeService answers the requests of enrolled nodes.
+type nodeService struct {
+	store    *store
+	member   *membership
+	accounts *accountService
+	shelf    *shelf
+	limits   *limits
+	log      *slog.Logger
+	now      func() time.Time
+
+	sights   *sights
+	sessions sessionCount
+}
+
 // serve answers one request of an enrolled node.
-func (s *Server) serve(ctx context.Context, from link.Caller, st *link.Stream) {
+func (s *nodeService) serve(ctx context.Context, from link.Caller, st *link.Stream) {
 	var q client.Request
 	st.SetDeadline(time.Now().Add(requestTime))
 	if err := st.Receive(&q, client.MaxRequest); err != nil {
@@ -34,7 +49,7 @@ func (s *Server) serve(ctx context.Context, from link.Caller, st *link.Stream) {
 	st.SetDeadline(time.Time{})
 	r, err := s.respond(ctx, caller{directory.OfficeCode(from.Peer.Name), q})
 	if err != nil {
-		r = client.Response{Failure: s.failure(q, from, err)}
+		r = client.Response{Failure: failure(s.log, q, from, err)}
 	}
 	st.SetStall(requestTime)
 	if err := st.Send(r); err != nil {
@@ -43,7 +58,7 @@ func (s *Server) serve(ctx context.Context, from link.Caller, st *link.Stream) {
 }
 
 // failure tells the caller what it may know of an error.
-func (s *Server) failure(q client.Request, from link.Caller, err error) *directory.Error {
+func failure(log *slog.Logger, q client.Request, from link.Caller, err error) *directory.Error {
 	if f, ok := errors.AsType[*directory.Error](err); ok {
 		return f
 	}
@@ -56,12 +71,12 @@ func (s *Server) failure(q client.Request, from link.Caller, err error) *directo
 	if errors.Is(err, cluster.ErrClosed) || errors.Is(err, context.Canceled) {
 		return directory.Errorf("answer", directory.NoLeader, "this server stops: ask another")
 	}
-	s.log.Error("request failed", "peer", from.Peer.Name, "op", q.Op, "error", err)
+	log.Error("request failed", "peer", from.Peer.Name, "op", q.Op, "error", err)
 	return directory.Errorf("answer", directory.Internal, "this server failed: its log says why")
 }
 
 // allow tells whether the caller may ask now.
-func (s *Server) allow(c caller) error {
+func (s *nodeService) allow(c caller) error {
 	if c.office.Validate() != nil { // a server
 		return directory.Errorf("answer", directory.Denied, "this is for offices")
 	}
@@ -71,25 +86,25 @@ func (s *Server) allow(c caller) error {
 	return nil
 }
 
-func (s *Server) respond(ctx context.Context, c caller) (client.Response, error) {
+func (s *nodeService) respond(ctx context.Context, c caller) (client.Response, error) {
 	if err := s.allow(c); err != nil {
 		return client.Response{}, err
 	}
 	if c.q.Op == client.OpEdition {
-		return s.answerEdition(ctx, c)
+		return s.shelf.answerEdition(ctx, c)
 	}
 	ctx, cancel := context.WithTimeout(ctx, requestTime)
 	defer cancel()
 	switch c.q.Op.Older() {
 	case client.OpGiveMandate:
-		if err := s.mayChange(c); err != nil {
+		if err := s.accounts.mayChange(c); err != nil {
 			return client.Response{}, err
 		}
 		return s.answerChange(ctx, c)
 	case client.OpSee:
 		return s.see(c)
 	case client.OpRegister, client.OpJoin, client.OpChangeAccount, client.OpReset, client.OpRecover:
-		return s.answerAccount(ctx, c)
+		return s.accounts.answerAccount(ctx, c)
 	case client.OpReport, client.OpAnnounce, client.OpReportOpen, client.OpReportFigures, client.OpRotate,
 		client.OpChangeMandate, client.OpPoint, client.OpReportSought:
 		return s.answerChange(ctx, c)
@@ -103,18 +118,18 @@ func respond(body any, index uint64) (client.Response, error) {
 }
 
 // answerChange has a change made on behalf of the caller. The tables judge it: what counts is how they stand then.
-func (s *Server) answerChange(ctx context.Context, c caller) (client.Response, error) {
+func (s *nodeService) answerChange(ctx context.Context, c caller) (client.Response, error) {
 	cmd, err := c.change()
 	if err != nil {
 		return client.Response{}, err
 	}
 	if r, ok := cmd.(*command.Report); ok {
-		logTracks(s, r)
+		s.logTracks(r)
 	}
 	if c.q.Op == client.OpAnnounce && !s.limits.moves.take(string(c.office), s.limits.now()) {
 		return client.Response{}, directory.Errorf("announce", directory.Exhausted, "%s moves too often, and every move makes an edition: wait a minute", c.office)
 	}
-	r, err := s.cluster.Propose(ctx, c.q.ID, cmd)
+	r, err := s.store.cluster.Propose(ctx, c.q.ID, cmd)
 	if err != nil {
 		return client.Response{}, err
 	}
@@ -149,14 +164,14 @@ func (c caller) change() (command.Command, error) {
 }
 
 // freshness reads how fresh an answer the caller wants. What it has written itself it sees at every level but Local.
-func (s *Server) freshness(ctx context.Context, c caller) (cluster.Freshness, error) {
+func (s *nodeService) freshness(ctx context.Context, c caller) (cluster.Freshness, error) {
 	switch c.q.Fresh {
 	case client.OwnWrites:
 		return cluster.AtLeast(c.q.AtLeast), nil
 	case client.Local:
 		return cluster.Local, nil
 	case client.Leader: // who may have been deposed before our own write
-		return cluster.Leader, s.await(ctx, c.q.AtLeast)
+		return cluster.Leader, s.store.await(ctx, c.q.AtLeast)
 	case client.Linearizable:
 		return cluster.Linearizable, nil
 	}
@@ -164,12 +179,12 @@ func (s *Server) freshness(ctx context.Context, c caller) (cluster.Freshness, er
 }
 
 // answerRead answers a question from this server's tables, as fresh as the caller wants them.
-func (s *Server) answerRead(ctx context.Context, c caller) (r client.Response, err error) {
+func (s *nodeService) answerRead(ctx context.Context, c caller) (r client.Response, err error) {
 	fresh, err := s.freshness(ctx, c)
 	if err != nil {
 		return r, err
 	}
-	err = s.cluster.Read(ctx, fresh, func(t state.Reader, _ uint64) error {
+	err = s.store.cluster.Read(ctx, fresh, func(t state.Reader, _ uint64) error {
 		v, err := s.read(t, c)
 		if err != nil {
 			return err
@@ -180,11 +195,11 @@ func (s *Server) answerRead(ctx context.Context, c caller) (r client.Response, e
 	return r, err
 }
 
-func (s *Server) read(t state.Reader, c caller) (any, error) {
+func (s *nodeService) read(t state.Reader, c caller) (any, error) {
 	switch c.q.Op.Older() {
 	case client.OpParams, client.OpSignIn, client.OpSelf, client.OpEnter, client.OpPerson, client.OpHistory,
 		client.OpAllParams, client.OpFind:
-		return s.readAccount(t, c)
+		return s.accounts.readAccount(t, c)
 	case client.OpVersion:
 		return find(c, "account version", "no such account", func(id directory.AccountID) (uint64, bool, error) {
 			a, ok, err := state.AccountByID(t, id)
@@ -258,7 +273,7 @@ func openTrack(t state.Reader, code string) (directory.Track, bool, error) {
 
 // prove compares what somebody typed with the checks of a code. Wrong guesses are counted by code: ten thousand numbers
 // are soon tried.
-func (s *Server) prove(t state.Reader, p client.Proof) (right, found bool, err error) {
+func (s *nodeService) prove(t state.Reader, p client.Proof) (right, found bool, err error) {
 	v, ok, err := state.TrackOf(t, p.Code)
 	if err != nil || !ok {
 		return false, ok, err
@@ -279,4 +294,18 @@ func (s *Server) prove(t state.Reader, p client.Proof) (right, found bool, err e
 func decodeValue[T any](r state.Result) (v T, err error) {
 	err = wire.Unmarshal(r.Value, &v)
 	return v, err
+}
+
+// logTracks notes under its trace that an office has told of a dossier. A flood is left out.
+func (s *nodeService) logTracks(r *command.Report) {
+	for _, t := range r.Tracks {
+		if t.IsReservation() { // its state holds a code
+			continue
+		}
+		if !s.limits.traces.take(string(r.From), s.limits.now()) {
+			return
+		}
+		s.log.Info("dossier reported", "trace", directory.Trace(t.Submission()), "peer", r.From,
+			"state", t.State[:min(len(t.State), 32)])
+	}
 }

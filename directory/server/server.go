@@ -10,7 +10,6 @@ import (
 	"os"
 	"path/filepath"
 	"sync"
-	"sync/atomic"
 	"time"
 
 	"motcua/crypto/dbfiles"
@@ -24,9 +23,7 @@ import (
 	"motcua/directory/steward"
 	"motcua/replication"
 	"motcua/replication/gossip"
-	"motcua/replication/guardian"
 	"motcua/replication/link"
-	"motcua/replication/relay"
 	"motcua/replication/seat"
 )
 
@@ -60,38 +57,47 @@ type Config struct {
 // GenesisFile is the name in the data folder under which a server keeps its genesis.
 const GenesisFile = "genesis.kept"
 
-// Server is a directory server. Make it with New, then Run it.
+// Server is a directory server. Make it with New, then Run it. It opens, connects and runs the parts; no part knows it.
 type Server struct {
-	cfg       Config
-	log       *slog.Logger
-	self      directory.Member
-	roster    *roster
-	link      *link.Link
-	cluster   *cluster.Cluster
-	relay     *relay.Relay
-	sights    *sights
-	backupKey *guardian.KeyFile
-	guardian  *guardian.Guardian
-	gossip    *gossip.Gossip
-	monitor   *monitor.Monitor
-	limits    *limits
-	sessions  sessionCount
-	shelf     *shelf
-	editions  *client.Editions
-	news      *news
-	started   time.Time
+	cfg     Config
+	log     *slog.Logger
+	started time.Time
 
-	ready     chan struct{}
-	readyOnce sync.Once
+	roster  *roster
+	link    *link.Link
+	gossip  *gossip.Gossip
+	monitor *monitor.Monitor
+	limits  *limits
 
-	founded     atomic.Bool // the tables have a genesis, which does not change any more
-	full        time.Time   // when an edition was found too large to be cut
-	tended      uint64      // state.MembersIndex up to which nothing about the members is to be done
-	placed      bool        // the tables have the address that this server was started with
-	next        nextKeys
-	keptEpoch   uint64        // of the successions kept in the folder
-	rotated     chan struct{} // closed when the keys were replaced
-	rotatedOnce sync.Once
+	store        *store
+	member       *membership
+	duties       *duties
+	shelf        *shelf
+	custody      *custody
+	nodes        *nodeService
+	accountAdmin *accountAdmin
+	publicAdmin  *publicAdmin
+	keyAdmin     *keyAdmin
+}
+
+// newServer makes the parts that need neither disk nor network.
+func newServer(cfg Config) *Server {
+	s := &Server{cfg: cfg, log: cfg.Log, started: cfg.Now(), limits: newLimits(cfg.Now, cfg.OfficeRate)}
+	s.store = &store{log: s.log}
+	s.member = &membership{
+		store: s.store, log: s.log, dir: cfg.Dir, genesis: cfg.Genesis, addr: cfg.Addr,
+		identity: cfg.Identity, welcome: cfg.Welcome, rotated: make(chan struct{}),
+	}
+	s.duties = &duties{store: s.store, member: s.member, log: s.log, now: cfg.Now, ready: make(chan struct{})}
+	s.shelf = newShelf(s.store, s.log)
+	s.nodes = &nodeService{
+		store: s.store, member: s.member, shelf: s.shelf, limits: s.limits, log: s.log, now: cfg.Now,
+		accounts: &accountService{store: s.store, limits: s.limits, log: s.log},
+		sessions: sessionCount{open: map[directory.OfficeCode]int{}},
+	}
+	s.accountAdmin = &accountAdmin{store: s.store, log: s.log, now: cfg.Now}
+	s.publicAdmin = &publicAdmin{store: s.store, limits: s.limits, now: cfg.Now}
+	return s
 }
 
 // New opens the data folder and starts to take part; peers are answered at once. Run does the rest and must follow. On
@@ -103,7 +109,7 @@ func New(cfg Config) (*Server, error) {
 	if cfg.Now == nil {
 		cfg.Now = time.Now
 	}
-	s := &Server{cfg: cfg, log: cfg.Log, limits: newLimits(cfg.Now, cfg.OfficeRate), news: newNews(), sessions: sessionCount{open: map[directory.OfficeCode]int{}}, ready: make(chan struct{}), rotated: make(chan struct{}), started: cfg.Now()}
+	s := newServer(cfg)
 	err := s.open()
 	if err == nil {
 		return s, nil
@@ -121,29 +127,32 @@ func (s *Server) open() (err error) {
 	if err := s.prepareFolder(); err != nil {
 		return err
 	}
-	if s.self, err = s.whoAmI(); err != nil {
+	if s.member.self, err = s.member.whoAmI(); err != nil {
 		return err
 	}
-	if err := s.move(); err != nil {
+	if err := s.member.move(); err != nil {
 		return err
 	}
 	if err := s.room(); err != nil {
 		return err
 	}
-	if s.sights, err = openSights(s.cfg.Dir); err != nil {
+	if s.nodes.sights, err = openSights(s.cfg.Dir); err != nil {
 		return err
 	}
-	if s.roster, err = newRoster(s.firstServers()); err != nil {
+	if s.roster, err = newRoster(s.member.firstServers()); err != nil {
 		return err
 	}
-	name := replication.Name(s.self.Name)
-	s.link, err = link.New(link.Config{Name: name, Identity: s.cfg.Identity, Resolver: s.roster, Conn: s.cfg.Conn, Listener: s.cfg.TCP, Log: s.log})
+	name := replication.Name(s.member.self.Name)
+	s.link, err = link.New(link.Config{
+		Name: name, Identity: s.member.identity, Resolver: s.roster,
+		Conn: s.cfg.Conn, Listener: s.cfg.TCP, Log: s.log,
+	})
 	if err != nil {
 		return err
 	}
-	s.cluster, err = cluster.Open(cluster.Config{
-		Dir: s.cfg.Dir, Self: s.self.Name, Genesis: s.cfg.Genesis, Link: s.link, Log: s.log, Now: s.cfg.Now,
-		Base: s.base(), Join: s.cfg.Welcome != nil, Version: s.cfg.Version, Level: s.cfg.Level,
+	s.store.cluster, err = cluster.Open(cluster.Config{
+		Dir: s.cfg.Dir, Self: s.member.self.Name, Genesis: s.cfg.Genesis, Link: s.link, Log: s.log, Now: s.cfg.Now,
+		Base: s.member.base(), Join: s.member.welcome != nil, Version: s.cfg.Version, Level: s.cfg.Level,
 		KeyFile: s.cfg.KeyFile, SyncFirst: s.cfg.SyncFirst,
 	})
 	if err != nil {
@@ -153,36 +162,36 @@ func (s *Server) open() (err error) {
 	if err := s.refresh(); err != nil {
 		return err
 	}
-	s.shelf = &shelf{s: s}
-	s.editions = client.NewEditions(s.shelf, editionsAtOnce)
-	s.link.Handle(client.Protocol, link.Known, s.serve)
-	s.link.Handle(client.SessionProtocol, link.Known, s.converse)
-	s.link.Handle(client.EnrolProtocol, link.Anyone, s.enrol)
-	s.link.Handle(client.OldEnrolProtocol, link.Anyone, s.enrolAtOnce)
-	s.link.Handle(client.EditionProtocol, link.Known, s.handOut)
+	return s.serve()
+}
+
+// serve starts to answer nodes, machines that enrol, and stewards.
+func (s *Server) serve() (err error) {
+	s.link.Handle(client.Protocol, link.Known, s.nodes.serve)
+	s.link.Handle(client.SessionProtocol, link.Known, s.nodes.converse)
+	s.link.Handle(client.EditionProtocol, link.Known, s.shelf.handOut)
 	seat.Serve(s.link, s.log)
 	s.link.Splice()
-	s.relay, err = relay.Open(relay.Config{
-		Dir: filepath.Join(s.cfg.Dir, relayFolder), Self: name, Identity: s.cfg.Identity, Link: s.link, Resolver: s.roster,
-		Serves: s.keepsFor, Now: s.cfg.Now, Free: s.cfg.Free, Log: s.log,
-	})
-	if err != nil {
-		return err
-	}
-	if err := s.openGuardian(); err != nil {
+	if err := s.openCustody(); err != nil {
 		return err
 	}
 	s.gossip, err = gossip.New(gossip.Config{
-		Name: name, Link: s.link, Key: s.cfg.Genesis.GossipKey, Advertise: s.self.Addr, Seeds: s.seeds, Log: s.log,
-		OnPeer: func(name replication.Name, _ gossip.Meta) { s.relay.Seen(name) },
+		Name: replication.Name(s.Name()), Link: s.link, Key: s.cfg.Genesis.GossipKey, Advertise: s.member.self.Addr,
+		Seeds: s.seeds, Log: s.log, OnPeer: func(name replication.Name, _ gossip.Meta) { s.custody.relay.Seen(name) },
 	}, gossip.Meta{Version: s.cfg.Version})
+	if err != nil {
+		return err
+	}
 	s.monitor = &monitor.Monitor{
 		File: filepath.Join(s.cfg.Dir, sightingsFile), Link: s.link, Gossip: s.gossip, Now: s.cfg.Now, Log: s.log,
 	}
-	if err == nil {
-		s.link.Handle(steward.Protocol, link.Anyone, stewardDoor{s, s.Admin()}.serve)
-	}
-	return err
+	s.keyAdmin = &keyAdmin{store: s.store, member: s.member, link: s.link, gossip: s.gossip, now: s.cfg.Now}
+	enrolments := &enrolService{store: s.store, member: s.member, keyAdmin: s.keyAdmin, shelf: s.shelf, log: s.log}
+	s.link.Handle(client.EnrolProtocol, link.Anyone, enrolments.enrol)
+	s.link.Handle(client.OldEnrolProtocol, link.Anyone, enrolments.enrolAtOnce)
+	door := stewardDoor{s.store, s.member, s.limits, s.log, s.cfg.Now, s.Admin()}
+	s.link.Handle(steward.Protocol, link.Anyone, door.serve)
+	return nil
 }
 
 // prepareFolder checks that the folder is a server's, and of this province.
@@ -223,8 +232,8 @@ func (s *Server) close() error {
 	} else {
 		left <- nil
 	}
-	if s.cluster != nil {
-		errs = append(errs, s.cluster.Close())
+	if s.store.cluster != nil {
+		errs = append(errs, s.store.cluster.Close())
 	}
 	if s.link != nil {
 		errs = append(errs, s.link.Close())
@@ -233,10 +242,10 @@ func (s *Server) close() error {
 }
 
 // Ready is closed when the province is founded and this server knows a leader.
-func (s *Server) Ready() <-chan struct{} { return s.ready }
+func (s *Server) Ready() <-chan struct{} { return s.duties.ready }
 
 // Name is the server's name on the network.
-func (s *Server) Name() string { return s.self.Name }
+func (s *Server) Name() string { return s.member.self.Name }
 
 // Run serves until ctx ends, or until this server can go on no longer, then closes everything. Call it once.
 func (s *Server) Run(ctx context.Context) error {
@@ -246,27 +255,27 @@ func (s *Server) Run(ctx context.Context) error {
 	defer synced.Watch(s.cfg.Dir)()
 	var work sync.WaitGroup
 	work.Go(func() { s.follow(ctx) })
-	work.Go(func() { s.tend(ctx) })
-	work.Go(func() { s.keepParcels(ctx) })
-	work.Go(func() { s.guardian.Run(ctx) })
+	work.Go(func() { s.duties.tend(ctx) })
+	work.Go(func() { s.custody.keepParcels(ctx) })
+	work.Go(func() { s.custody.guardian.Run(ctx) })
 	work.Go(func() { s.monitor.Run(ctx) })
 	full := make(chan error, 1)
 	work.Go(func() { full <- s.watchRoom(ctx) })
 	var err error
 	select {
 	case <-ctx.Done():
-	case <-s.cluster.Failed():
-		err = s.cluster.Err()
+	case <-s.store.cluster.Failed():
+		err = s.store.cluster.Err()
 	case <-synced.Done():
 		err = synced.Err()
 	case err = <-full:
-	case <-s.rotated:
+	case <-s.member.rotated:
 		err = ErrRotated
 	}
 	stop()
 	work.Wait()
 	if r, ok := errors.AsType[*cluster.Replaced](err); ok {
-		err = s.takeReplacement(r)
+		err = s.member.takeReplacement(r)
 	}
 	return errors.Join(err, s.close())
 }

@@ -22,7 +22,7 @@ const workerIdle = 2 * time.Second
 
 // session is one stream of a node's calls.
 type session struct {
-	s      *Server
+	s      *nodeService
 	from   link.Caller
 	office directory.OfficeCode
 	wake   chan struct{} // there is something to send, or calls begin to wait
@@ -43,7 +43,7 @@ type numbered struct {
 }
 
 // converse serves a session until its stream breaks.
-func (s *Server) converse(ctx context.Context, from link.Caller, st *link.Stream) {
+func (s *nodeService) converse(ctx context.Context, from link.Caller, st *link.Stream) {
 	office := directory.OfficeCode(from.Peer.Name)
 	if !s.sessions.enter(office) {
 		s.log.Warn("office has too many sessions", "office", office)
@@ -150,7 +150,7 @@ func (v *session) readTogether(ctx context.Context, group []numbered) {
 	fresh, err := v.s.freshness(ctx, strictest)
 	done := 0
 	if err == nil {
-		err = v.s.cluster.Read(ctx, fresh, func(t state.Reader, _ uint64) error {
+		err = v.s.store.cluster.Read(ctx, fresh, func(t state.Reader, _ uint64) error {
 			for _, n := range group {
 				r, err := v.s.readOne(t, n.caller)
 				v.answer(n, r, err)
@@ -165,7 +165,7 @@ func (v *session) readTogether(ctx context.Context, group []numbered) {
 }
 
 // readOne answers one of several questions.
-func (s *Server) readOne(t state.Reader, c caller) (client.Response, error) {
+func (s *nodeService) readOne(t state.Reader, c caller) (client.Response, error) {
 	if err := s.allow(c); err != nil {
 		return client.Response{}, err
 	}
@@ -179,7 +179,7 @@ func (s *Server) readOne(t state.Reader, c caller) (client.Response, error) {
 // answer queues the answer to a call.
 func (v *session) answer(n numbered, r client.Response, err error) {
 	if err != nil {
-		r = client.Response{Failure: v.s.failure(n.q, v.from, err)}
+		r = client.Response{Failure: failure(v.s.log, n.q, v.from, err)}
 	}
 	b, err := wire.Marshal(r)
 	if err != nil || len(b) > client.MaxSessionItem {
@@ -218,7 +218,7 @@ func (v *session) send(ctx context.Context, st *link.Stream) {
 		}
 		answers, open := v.due()
 		for silent || len(answers) > 0 {
-			leader, _ := v.s.cluster.Leader()
+			leader, _ := v.s.store.cluster.Leader()
 			st.SetWriteDeadline(time.Now().Add(requestTime))
 			if st.Send(client.Answers{Answers: answers, Leader: leader}) != nil {
 				return

@@ -3,8 +3,10 @@ package server
 import (
 	"cmp"
 	"fmt"
+	"log/slog"
 	"sync"
 
+	"motcua/directory/client"
 	"motcua/directory/edition"
 	"motcua/directory/state"
 )
@@ -15,9 +17,19 @@ const maxDeltas = 64
 // shelf keeps what nodes ask for: the newest complete edition as each of them needs it. Most hold the one before and take a
 // delta of a few hundred bytes. What many want at once is made once, and who wants something else does not wait for it.
 type shelf struct {
-	s   *Server
+	store    *store
+	log      *slog.Logger
+	news     *news
+	editions *client.Editions
+
 	mu  sync.Mutex
 	now *stock
+}
+
+func newShelf(s *store, log *slog.Logger) *shelf {
+	k := &shelf{store: s, log: log, news: newNews()}
+	k.editions = client.NewEditions(k, editionsAtOnce)
+	return k
 }
 
 // stock is what there is of one edition.
@@ -38,7 +50,7 @@ type whole struct {
 type delta func() ([]byte, error)
 
 // Changed implements client.Shelf.
-func (k *shelf) Changed() <-chan struct{} { return k.s.news.next() }
+func (k *shelf) Changed() <-chan struct{} { return k.news.next() }
 
 // Update implements client.Shelf.
 func (k *shelf) Update(held edition.Held) ([]byte, error) {
@@ -68,7 +80,7 @@ func (k *shelf) newest(than uint64) (*stock, error) {
 	k.mu.Lock()
 	defer k.mu.Unlock()
 	var h state.Head
-	err := k.s.look(func(r state.Reader) (err error) {
+	err := k.store.look(func(r state.Reader) (err error) {
 		h, err = state.Complete(r)
 		return err
 	})
@@ -77,7 +89,7 @@ func (k *shelf) newest(than uint64) (*stock, error) {
 	}
 	if k.now == nil || k.now.head != h {
 		k.now = &stock{
-			head: h, whole: sync.OnceValues(func() (whole, error) { return k.s.wholeOf(h.Number) }),
+			head: h, whole: sync.OnceValues(func() (whole, error) { return k.wholeOf(h.Number) }),
 			deltas: map[edition.Held]delta{}, making: map[edition.Held]delta{},
 		}
 	}
@@ -102,7 +114,7 @@ func (k *shelf) delta(t *stock, held edition.Held) delta {
 			return d
 		}
 	}
-	d := sync.OnceValues(func() ([]byte, error) { return k.s.deltaFor(t, held) })
+	d := sync.OnceValues(func() ([]byte, error) { return k.deltaFor(t, held) })
 	t.making[held] = d
 	return d
 }
@@ -143,8 +155,8 @@ func heldAs(held edition.Held, chain []edition.SignedSuccession) edition.Held {
 	return held
 }
 
-func (s *Server) wholeOf(number uint64) (w whole, err error) {
-	err = s.look(func(r state.Reader) error {
+func (k *shelf) wholeOf(number uint64) (w whole, err error) {
+	err = k.store.look(func(r state.Reader) error {
 		signed, ok, err := state.SignedEdition(r, number)
 		if err == nil && !ok {
 			err = fmt.Errorf("edition %d is not kept any more: ask for the newest", number)
@@ -161,14 +173,14 @@ func (s *Server) wholeOf(number uint64) (w whole, err error) {
 
 // deltaFor makes the delta from what a reader holds to an edition, or the whole where that is shorter; nil if it is not known what
 // the reader holds.
-func (s *Server) deltaFor(t *stock, held edition.Held) ([]byte, error) {
+func (k *shelf) deltaFor(t *stock, held edition.Held) ([]byte, error) {
 	w, err := t.whole()
 	if err != nil {
 		return nil, err
 	}
 	var step edition.Step
 	known := false
-	err = s.look(func(r state.Reader) (err error) {
+	err = k.store.look(func(r state.Reader) (err error) {
 		step, known, err = state.StepFrom(r, held, t.head)
 		return err
 	})

@@ -5,6 +5,7 @@ import (
 	"context"
 	"errors"
 	"io"
+	"log/slog"
 	"net/http"
 	"slices"
 	"strings"
@@ -65,8 +66,12 @@ func attributed(ctx context.Context, c command.Command) (command.Command, error)
 
 // stewardDoor serves [steward.Protocol].
 type stewardDoor struct {
-	s     *Server
-	admin http.Handler
+	store  *store
+	member *membership
+	limits *limits
+	log    *slog.Logger
+	now    func() time.Time
+	admin  http.Handler
 }
 
 func (d stewardDoor) serve(ctx context.Context, from link.Caller, st *link.Stream) {
@@ -86,9 +91,9 @@ func (d stewardDoor) serve(ctx context.Context, from link.Caller, st *link.Strea
 		return
 	}
 	r.Body = io.NopCloser(bytes.NewReader(body))
-	w := &replyWriter{Reply: steward.Reply{Servers: serversOf(d.s)}}
+	w := &replyWriter{Reply: steward.Reply{Servers: d.member.addresses()}}
 	d.admin.ServeHTTP(w, r)
-	d.s.log.Info("steward asked", "account", askerOf(r.Context()).Account, "op", r.Pattern, "done", w.Failure == nil)
+	d.log.Info("steward asked", "account", askerOf(r.Context()).Account, "op", r.Pattern, "done", w.Failure == nil)
 	st.Send(w.Reply)
 }
 
@@ -120,21 +125,14 @@ func (d stewardDoor) identify(ctx context.Context, from link.Caller, call stewar
 	if local {
 		fresh = cluster.Local
 	}
-	err := d.s.consult(ctx, fresh, func(r state.Reader, _ uint64) (err error) {
-		a.Steward, err = state.StewardOf(r, d.s.cfg.Now().UnixMilli(), a.credential)
+	err := d.store.consult(ctx, fresh, func(r state.Reader, _ uint64) (err error) {
+		a.Steward, err = state.StewardOf(r, d.now().UnixMilli(), a.credential)
 		return err
 	})
-	if err == nil && !d.s.limits.asks.take("steward/"+string(a.Account), d.s.limits.now()) {
+	if err == nil && !d.limits.asks.take("steward/"+string(a.Account), d.limits.now()) {
 		err = directory.Errorf("directory", directory.Exhausted, "you ask too often: wait a moment")
 	}
 	return a, err
-}
-
-func serversOf(s *Server) (out steward.Servers) {
-	for _, m := range s.members() {
-		out = append(out, directory.TokenServer{Addr: m.Addr, TLSID: m.TLSID()})
-	}
-	return out
 }
 
 func asFailure(err error) *directory.Error {

@@ -4,10 +4,12 @@ import (
 	"context"
 	"crypto/rand"
 	"errors"
+	"log/slog"
+	"sync"
+	"sync/atomic"
 	"time"
 
 	"motcua/directory"
-	"motcua/directory/cluster"
 	"motcua/directory/command"
 	"motcua/directory/edition"
 	"motcua/directory/state"
@@ -24,6 +26,19 @@ const (
 	signTime    = 10 * time.Second // after which a next edition no longer waits for the signatures of the last
 )
 
+// duties does what no request asks for: it founds the province, signs editions and, as leader, has them cut.
+type duties struct {
+	store  *store
+	member *membership
+	log    *slog.Logger
+	now    func() time.Time
+
+	founded   atomic.Bool // the tables have a genesis, which does not change any more
+	full      time.Time   // when an edition was found too large to be cut
+	ready     chan struct{}
+	readyOnce sync.Once
+}
+
 // duty is what the tables say is to be done.
 type duty struct {
 	founded  bool
@@ -39,13 +54,8 @@ type duty struct {
 	held     bool // a publication is under way: no edition is cut between its parts
 }
 
-// look reads the tables as this server has them.
-func (s *Server) look(f func(r state.Reader) error) error {
-	return s.cluster.Read(context.Background(), cluster.Local, func(r state.Reader, _ uint64) error { return f(r) })
-}
-
-func (s *Server) duty() (d duty, err error) {
-	err = s.look(func(r state.Reader) (err error) {
+func (s *duties) duty() (d duty, err error) {
+	err = s.store.look(func(r state.Reader) (err error) {
 		if d.founded = s.founded.Load(); !d.founded {
 			if _, d.founded, err = state.Genesis(r); err != nil {
 				return err
@@ -66,7 +76,7 @@ func (s *Server) duty() (d duty, err error) {
 		if d.public, err = state.PublicIndex(r); err != nil {
 			return err
 		}
-		if d.held, err = state.Held(r, s.cfg.Now().UnixMilli()); err != nil {
+		if d.held, err = state.Held(r, s.now().UnixMilli()); err != nil {
 			return err
 		}
 		if d.contacts, err = state.ContactsIndexed(r); err != nil {
@@ -75,7 +85,7 @@ func (s *Server) duty() (d duty, err error) {
 		if d.indexed, err = state.Indexed(r); err != nil {
 			return err
 		}
-		if d.signed, err = state.Signed(r, d.cut.Number, s.self.Name); err != nil || d.signed && d.complete.Number >= d.cut.Number {
+		if d.signed, err = state.Signed(r, d.cut.Number, s.member.self.Name); err != nil || d.signed && d.complete.Number >= d.cut.Number {
 			return err
 		}
 		return s.judgeCut(r, &d)
@@ -84,24 +94,15 @@ func (s *Server) duty() (d duty, err error) {
 }
 
 // judgeCut finds out whether this server's signature under the edition cut last is wanted.
-func (s *Server) judgeCut(r state.Reader, d *duty) error {
+func (s *duties) judgeCut(r state.Reader, d *duty) error {
 	at, err := state.StandingOf(r)
 	if err != nil {
 		return err
 	}
-	me, mine := directory.MemberNamed(at.Members, s.self.Name)
+	me, mine := directory.MemberNamed(at.Members, s.member.self.Name)
 	d.retired = d.cut.Size == 0 || d.cut.Epoch != at.Epoch
-	d.signed = d.signed || d.retired || !mine || me.Identity.ID() != s.cfg.Identity.Public().ID()
+	d.signed = d.signed || d.retired || !mine || me.Identity.ID() != s.member.identity.Public().ID()
 	return nil
-}
-
-// complete is the newest edition that may be handed out, zero if there is none.
-func (s *Server) complete() (h state.Head) {
-	s.look(func(r state.Reader) (err error) {
-		h, err = state.Complete(r)
-		return err
-	})
-	return h
 }
 
 // calm watches the public tables come to rest.
@@ -122,11 +123,11 @@ func (c *calm) reached(public uint64, now time.Time) (bool, time.Duration) {
 	return wait <= 0, wait
 }
 
-// tend does what no request asks for: founds the province, signs editions, and as leader has them cut.
-func (s *Server) tend(ctx context.Context) {
+// tend does the duties until ctx ends.
+func (s *duties) tend(ctx context.Context) {
 	var c calm
 	for ctx.Err() == nil {
-		_, moved := s.cluster.Applied()
+		_, moved := s.store.cluster.Applied()
 		wait, err := s.tendOnce(ctx, &c)
 		if err != nil && ctx.Err() == nil {
 			s.log.Warn("directory duty not done; tried again", "error", err)
@@ -148,15 +149,15 @@ func pause(ctx context.Context, moved <-chan struct{}, d time.Duration) {
 }
 
 // tendOnce does what is to be done now and returns after how long to look again at the latest.
-func (s *Server) tendOnce(ctx context.Context, c *calm) (time.Duration, error) {
+func (s *duties) tendOnce(ctx context.Context, c *calm) (time.Duration, error) {
 	d, err := s.duty()
 	if err != nil {
 		return tendEvery, err
 	}
-	leader, self := s.cluster.Leader()
+	leader, self := s.store.cluster.Leader()
 	if d.founded && leader != "" {
 		s.readyOnce.Do(func() { close(s.ready) })
-		if err := errors.Join(s.tellPlace(ctx), s.tendMembers(ctx)); err != nil {
+		if err := errors.Join(s.member.tellPlace(ctx), s.member.tendMembers(ctx)); err != nil {
 			return tendEvery, err
 		}
 	}
@@ -169,10 +170,10 @@ func (s *Server) tendOnce(ctx context.Context, c *calm) (time.Duration, error) {
 		err = s.cosign(ctx, d.cut)
 	case d.changed && self && !d.held && time.Since(s.full) >= fullPause:
 		return s.cut(ctx, c, d)
-	case !d.indexed && self && s.cluster.Level() >= accountLevel():
-		err = s.propose(ctx, &command.AccountRules{Index: command.MaxIndex})
-	case !d.contacts && self && s.cluster.Level() >= command.LevelProofs:
-		err = s.propose(ctx, &command.IndexContacts{})
+	case !d.indexed && self && s.store.cluster.Level() >= accountLevel():
+		err = s.store.propose(ctx, &command.AccountRules{Index: command.MaxIndex})
+	case !d.contacts && self && s.store.cluster.Level() >= command.LevelProofs:
+		err = s.store.propose(ctx, &command.IndexContacts{})
 	}
 	if !d.changed {
 		*c = calm{}
@@ -180,56 +181,35 @@ func (s *Server) tendOnce(ctx context.Context, c *calm) (time.Duration, error) {
 	return tendEvery, err
 }
 
-func (s *Server) found(ctx context.Context) error {
+func (s *duties) found(ctx context.Context) error {
 	secret := make([]byte, command.SecretSize)
 	rand.Read(secret)
-	return s.propose(ctx, &command.Found{Genesis: s.cfg.Genesis, Secret: secret})
+	return s.store.propose(ctx, &command.Found{Genesis: s.member.genesis, Secret: secret})
 }
 
-func (s *Server) cosign(ctx context.Context, h state.Head) error {
-	r, err := edition.Sign(s.cfg.Identity.Sign, h.Number, h.Digest)
+func (s *duties) cosign(ctx context.Context, h state.Head) error {
+	r, err := edition.Sign(s.member.identity.Sign, h.Number, h.Digest)
 	if err != nil {
 		return err
 	}
-	return s.propose(ctx, &command.CosignEdition{Number: h.Number, Member: s.self.Name, Record: r})
+	return s.store.propose(ctx, &command.CosignEdition{Number: h.Number, Member: s.member.self.Name, Record: r})
 }
 
 // cut has an edition cut once the tables are calm and the last one is complete.
-func (s *Server) cut(ctx context.Context, c *calm, d duty) (time.Duration, error) {
+func (s *duties) cut(ctx context.Context, c *calm, d duty) (time.Duration, error) {
 	now := time.Now()
 	due, wait := c.reached(d.public, now)
 	if !due {
 		return wait, nil
 	}
-	if old := s.cfg.Now().UnixMilli()-d.cut.Cut > signTime.Milliseconds(); d.complete.Number < d.cut.Number && !d.retired && !old {
+	if old := s.now().UnixMilli()-d.cut.Cut > signTime.Milliseconds(); d.complete.Number < d.cut.Number && !d.retired && !old {
 		return tendEvery, nil
 	}
-	err := s.propose(ctx, &command.CutEdition{Number: d.cut.Number + 1})
+	err := s.store.propose(ctx, &command.CutEdition{Number: d.cut.Number + 1})
 	if directory.CodeOf(err) == directory.Exhausted {
 		s.full = time.Now()
 		s.log.Error("no edition is cut: nodes learn of no change, not of revocations either; see motcua directory status", "error", err)
 		return tendEvery, nil
 	}
 	return tendEvery, err
-}
-
-// propose makes a change of the server's own. That another did it first is no error; that there is no room is.
-func (s *Server) propose(ctx context.Context, c command.Command) error {
-	ctx, cancel := context.WithTimeout(ctx, proposeTime)
-	defer cancel()
-	r, err := s.cluster.Propose(ctx, cluster.NewRequest(), c)
-	switch {
-	case err != nil:
-		return err
-	case r.Failure != nil && r.Failure.Code == directory.Exhausted:
-		return r.Failure
-	case r.Failure != nil:
-		s.log.Debug("duty was done already", "op", c.Kind().String(), "error", r.Failure)
-	}
-	return s.await(ctx, r.Index)
-}
-
-// await waits until this server's tables include a change.
-func (s *Server) await(ctx context.Context, index uint64) error {
-	return s.cluster.Read(ctx, cluster.AtLeast(index), func(state.Reader, uint64) error { return nil })
 }

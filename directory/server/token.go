@@ -36,7 +36,7 @@ const (
 	maxHours     = 24 * 7
 )
 
-func (s *Server) issueToken(ctx context.Context, q TokenRequest) (out TokenAnswer, err error) {
+func (s *keyAdmin) issueToken(ctx context.Context, q TokenRequest) (out TokenAnswer, err error) {
 	if q.Hours == 0 {
 		q.Hours = defaultHours
 	}
@@ -49,11 +49,11 @@ func (s *Server) issueToken(ctx context.Context, q TokenRequest) (out TokenAnswe
 	if out.Replaces != nil && out.Replaces.Connected && !q.Replace {
 		return out, inUse("issue token", *out.Replaces)
 	}
-	t := directory.Token{Office: q.Office, Genesis: s.cfg.Genesis.Digest()}
+	t := directory.Token{Office: q.Office, Genesis: s.member.genesis.Digest()}
 	rand.Read(t.Secret[:])
-	t.Servers = serversOf(s)
-	out.Expires = s.cfg.Now().Add(time.Duration(q.Hours) * time.Hour).Truncate(time.Second)
-	_, err = s.change(ctx, &command.IssueToken{
+	t.Servers = s.member.addresses()
+	out.Expires = s.now().Add(time.Duration(q.Hours) * time.Hour).Truncate(time.Second)
+	_, err = s.store.change(ctx, &command.IssueToken{
 		Hash: t.Hash(), Office: q.Office, Expires: out.Expires.Unix(), Replace: q.Replace && s.marksTokens(),
 	})
 	out.Token = t.String()
@@ -61,14 +61,14 @@ func (s *Server) issueToken(ctx context.Context, q TokenRequest) (out TokenAnswe
 }
 
 // marksTokens tells whether every server knows which tokens may replace a machine that runs.
-func (s *Server) marksTokens() bool {
-	return s.cluster.Level() >= command.LevelOf(&command.IssueToken{Replace: true})
+func (s *keyAdmin) marksTokens() bool {
+	return s.store.cluster.Level() >= command.LevelOf(&command.IssueToken{Replace: true})
 }
 
 // machineOf returns the machine that an office has, nil if it has none whose key is trusted.
-func (s *Server) machineOf(ctx context.Context, office directory.OfficeCode) (*NodeStatus, error) {
+func (s *keyAdmin) machineOf(ctx context.Context, office directory.OfficeCode) (*NodeStatus, error) {
 	var n directory.Node
-	err := s.consult(ctx, cluster.Linearizable, func(r state.Reader, _ uint64) (err error) {
+	err := s.store.consult(ctx, cluster.Linearizable, func(r state.Reader, _ uint64) (err error) {
 		n, _, err = state.NodeOf(r, office)
 		return err
 	})
@@ -80,7 +80,7 @@ func (s *Server) machineOf(ctx context.Context, office directory.OfficeCode) (*N
 }
 
 // inReach tells whether a node answers at present, here or to somebody who says so.
-func (s *Server) inReach(name replication.Name) bool {
+func (s *keyAdmin) inReach(name replication.Name) bool {
 	return slices.Contains(s.link.Connected(), name) ||
 		slices.ContainsFunc(s.gossip.Members(), func(m gossip.Member) bool { return m.Name == name })
 }
@@ -92,10 +92,10 @@ func inUse(op string, n NodeStatus) error {
 }
 
 // mayEnrol judges an application before anything changes: by the tables, and by whether the office's machine runs and the token was not meant to replace it.
-func (s *Server) mayEnrol(ctx context.Context, a client.Application) error {
+func (s *keyAdmin) mayEnrol(ctx context.Context, a client.Application) error {
 	var t state.Token
-	err := s.consult(ctx, cluster.Linearizable, func(r state.Reader, _ uint64) (err error) {
-		if err = state.Would(r, s.cfg.Now().UnixMilli(), enrolment(a)); err == nil {
+	err := s.store.consult(ctx, cluster.Linearizable, func(r state.Reader, _ uint64) (err error) {
+		if err = state.Would(r, s.now().UnixMilli(), enrolment(a)); err == nil {
 			t, err = state.TokenOf(r, a.Token)
 		}
 		return err

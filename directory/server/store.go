@@ -1,0 +1,158 @@
+package server
+
+import (
+	"context"
+	"log/slog"
+
+	"motcua/directory"
+	"motcua/directory/cluster"
+	"motcua/directory/command"
+	"motcua/directory/edition"
+	"motcua/directory/state"
+)
+
+// store reads and changes the tables through the cluster. All parts of the server share it.
+type store struct {
+	cluster *cluster.Cluster
+	log     *slog.Logger
+}
+
+// look reads the tables as this server has them.
+func (s *store) look(f func(r state.Reader) error) error {
+	return s.cluster.Read(context.Background(), cluster.Local, func(r state.Reader, _ uint64) error { return f(r) })
+}
+
+// complete is the newest edition that may be handed out, zero if there is none.
+func (s *store) complete() (h state.Head) {
+	s.look(func(r state.Reader) (err error) {
+		h, err = state.Complete(r)
+		return err
+	})
+	return h
+}
+
+// propose makes a change of the server's own. That another did it first is no error; that there is no room is.
+func (s *store) propose(ctx context.Context, c command.Command) error {
+	ctx, cancel := context.WithTimeout(ctx, proposeTime)
+	defer cancel()
+	r, err := s.cluster.Propose(ctx, cluster.NewRequest(), c)
+	switch {
+	case err != nil:
+		return err
+	case r.Failure != nil && r.Failure.Code == directory.Exhausted:
+		return r.Failure
+	case r.Failure != nil:
+		s.log.Debug("duty was done already", "op", c.Kind().String(), "error", r.Failure)
+	}
+	return s.await(ctx, r.Index)
+}
+
+// await waits until this server's tables include a change.
+func (s *store) await(ctx context.Context, index uint64) error {
+	return s.cluster.Read(ctx, cluster.AtLeast(index), func(state.Reader, uint64) error { return nil })
+}
+
+// change proposes and reads a failure as an error.
+func (s *store) change(ctx context.Context, c command.Command) (state.Result, error) {
+	ctx, cancel := context.WithTimeout(ctx, proposeTime)
+	defer cancel()
+	c, err := attributed(ctx, c)
+	if err != nil {
+		return state.Result{}, err
+	}
+	r, err := s.cluster.Propose(ctx, cluster.NewRequest(), c)
+	if err == nil {
+		err = r.Err()
+	}
+	return r, err
+}
+
+// consult reads for a tool, which sets no time of its own: without a majority nothing would ever end the wait.
+func (s *store) consult(ctx context.Context, f cluster.Freshness, read func(r state.Reader, index uint64) error) error {
+	ctx, cancel := context.WithTimeout(ctx, proposeTime)
+	defer cancel()
+	return s.cluster.Read(ctx, f, read)
+}
+
+func readFresh[T any](ctx context.Context, s *store, read func(state.Reader) (T, error)) (out T, err error) {
+	err = s.consult(ctx, cluster.Linearizable, func(r state.Reader, _ uint64) (err error) {
+		out, err = read(r)
+		return err
+	})
+	return out, err
+}
+
+// newest reads the newest complete edition; number 0 if there is none.
+func (s *store) newest() (signed edition.Signed, number uint64, err error) {
+	err = s.look(func(r state.Reader) error {
+		h, err := state.Complete(r)
+		if err != nil || h.Number == 0 {
+			return err
+		}
+		number = h.Number
+		signed, _, err = state.SignedEdition(r, h.Number)
+		return err
+	})
+	return signed, number, err
+}
+
+// newestBytes are those of the newest complete edition, whole, for a reader that trusts the members of an epoch.
+func (s *store) newestBytes(epoch uint64) (b []byte, number uint64, err error) {
+	signed, number, err := s.newest()
+	if err == nil && number > 0 {
+		b, err = lacking(signed, epoch).Encode()
+	}
+	return b, number, err
+}
+
+// amend proposes a change of accounts and reads them as they then stand. A change that changed nothing has its target alone.
+func (s *store) amend(ctx context.Context, id command.RequestID, cmd command.Command) (list []directory.Account, index uint64, err error) {
+	if cmd, err = attributed(ctx, cmd); err != nil {
+		return nil, 0, err
+	}
+	r, err := s.cluster.Propose(ctx, id, cmd)
+	if err == nil {
+		err = r.Err()
+	}
+	if err != nil {
+		return nil, 0, err
+	}
+	v, err := decodeValue[state.Amended](r)
+	if err != nil {
+		return nil, 0, err
+	}
+	err = s.cluster.Read(ctx, cluster.AtLeast(r.Index), func(t state.Reader, _ uint64) error {
+		for _, id := range v.IDs {
+			a, _, err := state.AccountByID(t, id)
+			if err != nil {
+				return err
+			}
+			list = append(list, a)
+		}
+		return nil
+	})
+	return list, r.Index, err
+}
+
+// who finds an account by what province IT calls it.
+func (s *store) who(ctx context.Context, name string) (a directory.Account, err error) {
+	err = s.consult(ctx, cluster.Leader, func(r state.Reader, _ uint64) error {
+		for _, find := range []func(state.Reader) (directory.Account, bool, error){
+			func(r state.Reader) (directory.Account, bool, error) { return state.AccountByLogin(r, name) },
+			func(r state.Reader) (directory.Account, bool, error) {
+				return state.AccountByID(r, directory.AccountID(name))
+			},
+			func(r state.Reader) (directory.Account, bool, error) {
+				return state.AccountByIdentity(r, directory.NormalIdentity(name))
+			},
+		} {
+			found, ok, err := find(r)
+			if err != nil || ok {
+				a = found
+				return err
+			}
+		}
+		return directory.Errorf("account", directory.NotFound, "no account has this login, id or identity number")
+	})
+	return a, err
+}
