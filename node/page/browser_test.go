@@ -1,4 +1,4 @@
-package page
+package page_test
 
 import (
 	"context"
@@ -14,6 +14,8 @@ import (
 	"time"
 
 	"github.com/chromedp/chromedp"
+
+	"motcua/node/page"
 )
 
 // tools returns Chromium and the source of axe-core. Where CI is set their absence is a failure; elsewhere the test is
@@ -61,7 +63,7 @@ func browser(t *testing.T, chromium string) context.Context {
 func serve(t *testing.T, pages map[string]string) string {
 	t.Helper()
 	srv := httptest.NewServer(http.HandlerFunc(func(w http.ResponseWriter, r *http.Request) {
-		for _, style := range styles {
+		for _, style := range []page.Style{page.CSS(page.Portal), page.CSS(page.Desk)} {
 			if r.URL.Path == style.Path {
 				w.Header().Set("Content-Type", "text/css; charset=utf-8")
 				w.Write(style.Bytes)

@@ -1,4 +1,4 @@
-package page
+package page_test
 
 import (
 	"net/http"
@@ -9,19 +9,21 @@ import (
 	"testing"
 
 	"github.com/chromedp/chromedp"
+
+	"motcua/node/page"
 )
 
 // TestAScreenOutlivesItsServer: while the node starts anew, a television in the hall shows what it did, and then goes on by itself.
 func TestAScreenOutlivesItsServer(t *testing.T) {
 	chromium, _ := tools(t)
-	page := strings.NewReplacer(`data-renew="4"`, `data-renew="1"`, `data-to="/x"`, `data-to="/hall"`).Replace(render(t)["vi-numbers"])
+	screen := strings.NewReplacer(`data-renew="4"`, `data-renew="1"`, `data-to="/x"`, `data-to="/hall"`).Replace(render(t)["vi-numbers"])
 	var away atomic.Bool
 	asked, shown := make(chan struct{}), make(chan struct{}, 100)
 	srv := httptest.NewServer(http.HandlerFunc(func(w http.ResponseWriter, r *http.Request) {
 		switch {
-		case r.URL.Path == HallScript().Path:
+		case r.URL.Path == page.HallScript().Path:
 			w.Header().Set("Content-Type", "text/javascript; charset=utf-8")
-			w.Write(HallScript().Bytes)
+			w.Write(page.HallScript().Bytes)
 		case r.URL.Path != "/hall":
 		case away.Load():
 			select {
@@ -31,7 +33,7 @@ func TestAScreenOutlivesItsServer(t *testing.T) {
 			panic(http.ErrAbortHandler) // the line breaks
 		case r.Method == http.MethodGet:
 			w.Header().Set("Content-Type", "text/html; charset=utf-8")
-			w.Write([]byte(page))
+			w.Write([]byte(screen))
 			shown <- struct{}{}
 		}
 	}))
@@ -65,7 +67,7 @@ func TestAScreenOutlivesItsServer(t *testing.T) {
 // that is given by clamp() alone leaves the numbers as small as running text.
 func TestOldTelevisionsReadTheHall(t *testing.T) {
 	modern := regexp.MustCompile(`=>|\x60|\.\.\.|\?[.?]|\*\*|catch *\{|fetch\(|\b(let|const|class|async|await)\b`)
-	if found := modern.Find(hallScript); found != nil || !modern.Match(keyScript) {
+	if found := modern.Find(page.HallScript().Bytes); found != nil || !modern.Match(page.Script().Bytes) {
 		t.Errorf("the hall's script has %q", found)
 	}
 	for _, rule := range regexp.MustCompile(`(?m)^\.(hall|calls|ticket).*clamp.*`).FindAllString(string(css), -1) {

@@ -4,27 +4,22 @@
 // A page holds plain data, ready to show. Who may see it, where the data comes from and where a form is sent are the
 // business of package web; the addresses below a language ("/vi") that templates link to are listed in package web.
 //
-// It promises, and its tests hold for every page of [Samples] in both languages: well-formed HTML with one h1 and
-// unique ids, a label for every control, no inline style or script, a title that begins with "Lỗi:" or "Error:" while
-// something on the form is wrong, every value typed kept, at most 50 KB with the style sheet.
+// It promises, and its tests hold for every page of [motcua/node/page/sample] in both languages: well-formed HTML with
+// one h1 and unique ids, a label for every control, no inline style or script, a title that begins with "Lỗi:" or
+// "Error:" while something on the form is wrong, every value typed kept, at most 50 KB with the style sheet.
+//
+// The file of a page, tmpl/NAME.html, defines "main", and may define "top", "script" and a "layout" of its own. Every
+// other name of a template is common to all pages. Parts that several pages use are in tmpl/_*.html.
 //
 // Rendering is all or nothing: a template that fails writes no byte.
 package page
 
 import (
-	"bytes"
-	"embed"
-	"fmt"
-	"html/template"
-	"io"
-	"sync"
+	_ "embed"
 	"time"
 
 	"motcua/node/text"
 )
-
-//go:embed tmpl/*.html
-var templates embed.FS
 
 //go:embed mark.svg
 var mark []byte
@@ -89,87 +84,6 @@ type Fresh struct {
 type Page interface {
 	file() string // template, without .html
 	title(text.Lang) string
-}
-
-// Set is every template in every language. It is safe for concurrent use.
-type Set struct {
-	byLang map[text.Lang]map[string]lazyPage
-}
-
-// lazyPage is parsed when it is first shown. Each page needs its own copy of layout and parts, and a node shows few.
-type lazyPage func() (*template.Template, error)
-
-// New returns the templates. All callers share them.
-func New() (*Set, error) { return sharedSet() }
-
-var sharedSet = sync.OnceValues(newSet)
-
-func newSet() (*Set, error) {
-	s := &Set{map[text.Lang]map[string]lazyPage{}}
-	for _, l := range text.Langs() {
-		set, err := parse(l)
-		if err != nil {
-			return nil, fmt.Errorf("parse pages in %s: %w", l, err)
-		}
-		s.byLang[l] = set
-	}
-	return s, nil
-}
-
-// parse reads layout and parts, and lists the pages.
-func parse(l text.Lang) (map[string]lazyPage, error) {
-	base, err := template.New("layout").Funcs(funcs(l)).ParseFS(templates, "tmpl/_*.html")
-	if err != nil {
-		return nil, err
-	}
-	entries, err := templates.ReadDir("tmpl")
-	if err != nil {
-		return nil, err
-	}
-	set := map[string]lazyPage{}
-	for _, e := range entries {
-		if e.Name()[0] == '_' {
-			continue
-		}
-		set[e.Name()] = sync.OnceValues(func() (*template.Template, error) {
-			t, err := base.Clone()
-			if err != nil {
-				return nil, err
-			}
-			return t.ParseFS(templates, "tmpl/"+e.Name())
-		})
-	}
-	return set, nil
-}
-
-// view is what a template sees as its dot.
-type view struct {
-	Frame
-	P      Page
-	Title  string
-	Faults []Problem
-}
-
-// Render writes a page. Nothing is written when it fails.
-func (s *Set) Render(w io.Writer, f Frame, p Page) error {
-	parsed := s.byLang[f.Lang][p.file()+".html"]
-	if parsed == nil {
-		return fmt.Errorf("render page %s in %q: no such template or language", p.file(), f.Lang)
-	}
-	t, err := parsed()
-	if err != nil {
-		return fmt.Errorf("parse page %s: %w", p.file(), err)
-	}
-	v := view{Frame: f, P: p, Title: p.title(f.Lang)}
-	if form, ok := p.(interface{ faults() []Problem }); ok {
-		v.Faults = form.faults()
-	}
-	var b bytes.Buffer
-	if err := t.ExecuteTemplate(&b, "layout", v); err != nil {
-		return fmt.Errorf("render page %s: %w", p.file(), err)
-	}
-	_, err = w.Write(b.Bytes())
-	return err
 }
 
 // Mark returns the sign of the service as an SVG image, also the favicon.

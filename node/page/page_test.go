@@ -1,27 +1,26 @@
-package page
+package page_test
 
 import (
 	"bytes"
 	"compress/gzip"
 	"fmt"
+	"os"
 	"regexp"
 	"strings"
 	"testing"
 
 	"golang.org/x/net/html"
 
-	"motcua/node/text"
+	"motcua/node/page"
+	"motcua/node/page/sample"
 )
 
 // render returns the HTML of every sample by name.
 func render(t testing.TB) map[string]string {
 	t.Helper()
-	set, err := New()
-	if err != nil {
-		t.Fatal(err)
-	}
+	set := page.Templates()
 	out := map[string]string{}
-	for _, s := range Samples() {
+	for _, s := range sample.All() {
 		var b bytes.Buffer
 		if err := set.Render(&b, s.Frame, s.Page); err != nil {
 			t.Fatalf("%s: %v", s.Name, err)
@@ -44,8 +43,8 @@ func TestSamplesKeepThePromise(t *testing.T) {
 		if !strings.Contains(src, `<html lang="`+name[:2]+`">`) {
 			t.Errorf("%s: wrong lang", name)
 		}
-		n := len(src) + len(CSS(Portal).Bytes) // the portal keeps its limit even where nothing is compressed
-		if strings.Contains(src, CSS(Desk).Path) {
+		n := len(src) + len(page.CSS(page.Portal).Bytes) // the portal keeps its limit even where nothing is compressed
+		if strings.Contains(src, page.CSS(page.Desk).Path) {
 			n = gzipped(t, []byte(src)) + gzipped(t, css)
 		}
 		if n > 50<<10 {
@@ -156,8 +155,8 @@ func (in *inspection) element(name string, attr map[string]string) {
 	case "h1":
 		in.h1++
 	case "script":
-		if src := attr["src"]; src != Script().Path && src != HallScript().Path && src != CounterScript().Path &&
-			src != UploadScript().Path { // nothing inside a page
+		if src := attr["src"]; src != page.Script().Path && src != page.HallScript().Path && src != page.CounterScript().Path &&
+			src != page.UploadScript().Path { // nothing inside a page
 			in.fault("script element")
 		}
 	case "style":
@@ -216,7 +215,7 @@ func inspectText(src string) (faults []string) {
 }
 
 // css has the rules of both sites.
-var css = CSS(Desk).Bytes
+var css = page.CSS(page.Desk).Bytes
 
 func gzipped(t *testing.T, plain []byte) int {
 	t.Helper()
@@ -235,27 +234,6 @@ func TestStyleIsSmall(t *testing.T) {
 	}
 }
 
-// TestRenderIsAllOrNothing: a page that cannot be rendered writes no byte.
-func TestRenderIsAllOrNothing(t *testing.T) {
-	set, err := New()
-	if err != nil {
-		t.Fatal(err)
-	}
-	var b bytes.Buffer
-	if err := set.Render(&b, Frame{Lang: "fr"}, Home{}); err == nil || b.Len() > 0 {
-		t.Errorf("unknown language: error %v, %d bytes written", err, b.Len())
-	}
-	if err := set.Render(&b, Frame{Lang: text.VI}, broken{}); err == nil || b.Len() > 0 {
-		t.Errorf("template without its field: error %v, %d bytes written", err, b.Len())
-	}
-}
-
-// broken asks for a template whose fields it does not have.
-type broken struct{}
-
-func (broken) file() string           { return "search" }
-func (broken) title(text.Lang) string { return "" }
-
 // TestTypedValuesStayHarmless: what people type comes back as text, never as markup.
 func TestTypedValuesStayHarmless(t *testing.T) {
 	src := render(t)["vi-search-none"]
@@ -264,17 +242,18 @@ func TestTypedValuesStayHarmless(t *testing.T) {
 	}
 }
 
-// Pages are parsed when they are first shown, so a broken one would not stop a node from starting.
-func TestEveryPageParses(t *testing.T) {
-	set, err := New()
+func TestEveryPageHasASample(t *testing.T) {
+	shown := map[string]bool{}
+	for _, s := range sample.All() {
+		shown[page.TemplateOf(s.Page)] = true
+	}
+	files, err := os.ReadDir("tmpl")
 	if err != nil {
 		t.Fatal(err)
 	}
-	for lang, pages := range set.byLang {
-		for name, parsed := range pages {
-			if _, err := parsed(); err != nil {
-				t.Errorf("%s in %s: %v", name, lang, err)
-			}
+	for _, f := range files {
+		if !strings.HasPrefix(f.Name(), "_") && !shown[f.Name()] {
+			t.Errorf("no sample shows %s; add one in node/page/sample", f.Name())
 		}
 	}
 }

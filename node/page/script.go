@@ -25,3 +25,8 @@ func script(name string, source []byte) Style {
 	sum := sha256.Sum256(source)
 	return Style{"/static/" + name + "-" + hex.EncodeToString(sum[:6]) + ".js", source}
 }
+
+// Scripts are the scripts of all pages.
+func Scripts() []Style {
+	return []Style{Script(), HallScript(), CounterScript(), PapersScript(), UploadScript()}
+}

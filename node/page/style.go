@@ -6,6 +6,7 @@ import (
 	"encoding/hex"
 	"io/fs"
 	"regexp"
+	"sync"
 )
 
 //go:embed style.css css/*.css
@@ -18,13 +19,15 @@ type Style struct {
 }
 
 // styles has one sheet for each site: a citizen's phone loads none of the rules that only the desk needs.
-var styles = [...]Style{
-	Portal: joinStyles("style.css", "css/portal-*.css"),
-	Desk:   joinStyles("style.css", "css/portal-*.css", "css/desk-*.css"),
-}
+var styles = sync.OnceValue(func() []Style {
+	return []Style{
+		Portal: joinStyles("style.css", "css/portal-*.css"),
+		Desk:   joinStyles("style.css", "css/portal-*.css", "css/desk-*.css"),
+	}
+})
 
 // CSS returns the style sheet of a site.
-func CSS(s Site) Style { return styles[s] }
+func CSS(s Site) Style { return styles()[s] }
 
 // joinStyles joins the files of some patterns, without comments and needless spaces.
 func joinStyles(patterns ...string) Style {

@@ -1,9 +1,10 @@
-package page
+package page_test
 
 import (
 	"strings"
 	"testing"
 
+	"motcua/node/page"
 	"motcua/node/text"
 )
 
@@ -56,20 +57,20 @@ func TestEnglishPagesSayInEnglishThatNoDecisionIsMade(t *testing.T) {
 func TestTroubleSaysWhatItIs(t *testing.T) {
 	for _, l := range text.Langs() {
 		seen := map[string]bool{}
-		for _, p := range []Trouble{
-			NewTrouble(l, 409), NewTrouble(l, 500), NewTrouble(l, 503), NewTrouble(l, 507), BrokenRule(l, "x"), Absent(l, "x"), Submitted(l, "N4K7-Q2MX-8RTD"),
-			Unreached(l), NoRole(l, "x"),
+		for _, p := range []page.Trouble{
+			page.NewTrouble(l, 409), page.NewTrouble(l, 500), page.NewTrouble(l, 503), page.NewTrouble(l, 507), page.BrokenRule(l, "x"), page.Absent(l, "x"), page.Submitted(l, "N4K7-Q2MX-8RTD"),
+			page.Unreached(l), page.NoRole(l, "x"),
 		} {
 			if p.What == "" || p.Do == "" || p.Link.URL == "" || seen[p.Heading] {
 				t.Errorf("%s: %+v says too little, or the same as another", l, p)
 			}
 			seen[p.Heading] = true
 		}
-		if p := Submitted(l, "N4K7-Q2MX-8RTD"); p.Link.URL != "/"+string(l)+"/submissions/N4K7-Q2MX-8RTD" {
+		if p := page.Submitted(l, "N4K7-Q2MX-8RTD"); p.Link.URL != "/"+string(l)+"/submissions/N4K7-Q2MX-8RTD" {
 			t.Errorf("%s: a draft that was sent leads to %q", l, p.Link.URL)
 		}
 	}
-	if p := TooMany(text.VI, 0); p.Do != "Đợi một lúc rồi thử lại." || TooMany(text.VI, 1).Do != "Đợi 1 phút rồi thử lại." {
-		t.Errorf("waits are worded %q and %q", p.Do, TooMany(text.VI, 1).Do)
+	if p := page.TooMany(text.VI, 0); p.Do != "Đợi một lúc rồi thử lại." || page.TooMany(text.VI, 1).Do != "Đợi 1 phút rồi thử lại." {
+		t.Errorf("waits are worded %q and %q", p.Do, page.TooMany(text.VI, 1).Do)
 	}
 }

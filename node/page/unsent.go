@@ -17,7 +17,7 @@ type Unsent struct {
 // stands for it. Its label is the name of the file; its value is "" where the file has to be chosen again.
 func (s *Set) KeptFile(l text.Lang, tick Field) (string, error) {
 	var b strings.Builder
-	t, err := s.byLang[l]["papers.html"]()
+	t, err := s.in(l)
 	if err == nil {
 		err = t.ExecuteTemplate(&b, "kept-file", tick)
 	}
@@ -41,17 +41,4 @@ func DropDraft(l text.Lang, d Draft, files int) Ask {
 		p.Warning = l.N("drop.files", files)
 	}
 	return p
-}
-
-func sampleUnsent(s *sampler) {
-	const name = "Nguyễn Văn Hải"
-	drop := DropDraft(s.l, s.draft(), 2)
-	drop.Once = "d1"
-	s.add("unsent-drop", name, drop)
-	s.add("unsent-others", name, OthersForm(s.l))
-	f := s.frame(Portal, name)
-	f.Unsent = Unsent{Waits: true}
-	s.put("unsent-waits", f, Papers{Form: Form{Once: "p1"}, Draft: s.draft(), Slots: s.slots(false), Max: 20_000_000})
-	f.Unsent = Unsent{Texts: []string{"Gia đình đã nộp hồ sơ ở nơi khác.\nXin rút hồ sơ này."}}
-	s.put("unsent-too-late", f, NewTrouble(s.l, 409))
 }

@@ -30,9 +30,7 @@ func (s *site) routes() *http.ServeMux {
 	for _, style := range []page.Style{page.CSS(page.Portal), page.CSS(page.Desk)} {
 		mux.HandleFunc("GET "+style.Path, serveKept(style, "text/css; charset=utf-8"))
 	}
-	for _, script := range []page.Style{
-		page.Script(), s.hall.script, page.CounterScript(), page.PapersScript(), page.UploadScript(),
-	} {
+	for _, script := range page.Scripts() {
 		mux.HandleFunc("GET "+script.Path, serveKept(script, "text/javascript; charset=utf-8"))
 	}
 	mux.HandleFunc("GET /favicon.svg", serveMark)

@@ -30,12 +30,8 @@ func newKeeper(o *office.Office, routes *http.ServeMux) (*keeper, error) {
 	if err != nil {
 		return nil, fmt.Errorf("make the secret of forms: %w", err)
 	}
-	pages, err := page.New()
-	if err != nil {
-		return nil, fmt.Errorf("make pages: %w", err)
-	}
 	stamps := unsent.Stamps{Secret: secret}
-	return &keeper{stamps: stamps, files: unsent.Files{Blobs: o.Blobs}, routes: routes, pages: pages}, nil
+	return &keeper{stamps: stamps, files: unsent.Files{Blobs: o.Blobs}, routes: routes, pages: page.Templates()}, nil
 }
 
 // pathOf is the path of a request below its language.

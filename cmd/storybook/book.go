@@ -1,0 +1,107 @@
+package main
+
+import (
+	"cmp"
+	_ "embed"
+	"html/template"
+	"net/http"
+	"slices"
+	"strings"
+
+	"motcua/directory/fold"
+	"motcua/node/page"
+	"motcua/node/page/sample"
+	"motcua/node/text"
+)
+
+//go:embed index.html
+var indexSource string
+
+// state is a sample without its language.
+type state struct{ Name, Template string }
+
+// book serves an index at /, and each sample alone at its name: /vi-search-none.
+type book struct {
+	samples map[string]sample.Sample
+	states  []state
+	index   *template.Template
+}
+
+func newBook(all []sample.Sample) *book {
+	b := &book{samples: map[string]sample.Sample{}, index: template.Must(template.New("").Parse(indexSource))}
+	for _, s := range all {
+		name := strings.TrimPrefix(s.Name, string(s.Frame.Lang)+"-")
+		s.Frame.Path = "/sample/" + name // where the page's own link to the other language leads
+		b.samples[s.Name] = s
+		if s.Frame.Lang == text.VI {
+			b.states = append(b.states, state{name, page.TemplateOf(s.Page)})
+		}
+	}
+	return b
+}
+
+// chapters lists the states that match a query, by template.
+func (b *book) chapters(query string) map[string][]string {
+	found := map[string][]string{}
+	for _, s := range b.states {
+		if strings.Contains(fold.Fold(s.Template+" "+s.Name), fold.Fold(query)) {
+			found[s.Template] = append(found[s.Template], s.Name)
+		}
+	}
+	return found
+}
+
+func (b *book) routes() http.Handler {
+	mux := http.NewServeMux()
+	file := func(f page.Style, mediaType string) {
+		mux.HandleFunc("GET "+f.Path, func(w http.ResponseWriter, _ *http.Request) {
+			w.Header().Set("Content-Type", mediaType+"; charset=utf-8")
+			w.Write(f.Bytes)
+		})
+	}
+	file(page.CSS(page.Portal), "text/css")
+	file(page.CSS(page.Desk), "text/css")
+	file(page.Style{Path: "/favicon.svg", Bytes: page.Mark()}, "image/svg+xml")
+	for _, script := range page.Scripts() {
+		file(script, "text/javascript")
+	}
+	mux.HandleFunc("GET /{$}", b.showIndex)
+	mux.HandleFunc("GET /{name}", b.showSample)
+	mux.HandleFunc("GET /{lang}/sample/{state}", func(w http.ResponseWriter, r *http.Request) {
+		r.SetPathValue("name", r.PathValue("lang")+"-"+r.PathValue("state"))
+		b.showSample(w, r)
+	})
+	mux.HandleFunc("/", notFound)
+	return mux
+}
+
+func notFound(w http.ResponseWriter, _ *http.Request) {
+	http.Error(w, "No sample has this address. The links and forms of samples lead nowhere: go back, or to /.",
+		http.StatusNotFound)
+}
+
+func (b *book) showSample(w http.ResponseWriter, r *http.Request) {
+	s, ok := b.samples[r.PathValue("name")]
+	if !ok {
+		notFound(w, r)
+	} else if err := page.Templates().Render(w, s.Frame, s.Page); err != nil {
+		http.Error(w, err.Error(), http.StatusInternalServerError)
+	}
+}
+
+func (b *book) showIndex(w http.ResponseWriter, r *http.Request) {
+	q := r.URL.Query()
+	name := cmp.Or(q.Get("state"), b.states[0].Name)
+	i := slices.IndexFunc(b.states, func(s state) bool { return s.Name == name })
+	if i < 0 {
+		notFound(w, r)
+		return
+	}
+	err := b.index.Execute(w, map[string]any{
+		"Chapters": b.chapters(q.Get("q")), "Query": q.Get("q"), "State": b.states[i],
+		"Langs": text.Langs(), "Width": cmp.Or(q.Get("width"), "phone"), "Widths": []string{"phone", "desktop"},
+	})
+	if err != nil {
+		http.Error(w, err.Error(), http.StatusInternalServerError)
+	}
+}

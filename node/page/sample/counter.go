@@ -1,0 +1,94 @@
+package sample
+
+import (
+	"strconv"
+
+	"motcua/node/dossier"
+	"motcua/node/page"
+	"motcua/node/text"
+)
+
+const sampleCounterCode = "H32.22327-261123-0007"
+
+func (s *sampler) typedLine(name, label, value string) page.Field {
+	return page.Field{Name: name, Label: s.l.T(label), Kind: page.TextField, Value: value}
+}
+
+func (s *sampler) counterChoice(name string, values ...string) page.Field {
+	f := page.Field{Name: name, Label: s.l.T("counter." + name), Kind: page.RadioField}
+	for i, v := range values {
+		f.Options = append(f.Options, page.Option{Value: v, Label: s.l.T("counter." + name + "." + v), Chosen: i == 0})
+	}
+	return f
+}
+
+func (s *sampler) counterTop(identity, name, words string, notes ...page.Tag) []page.Part {
+	return []page.Part{
+		{Title: s.l.T("counter.subject"), Notes: notes, Fields: []page.Field{
+			s.typedLine("identity", "counter.identity", identity), s.typedLine("name", "counter.name", name),
+			s.typedLine("phone", "register.phone", ""), s.typedLine("address", "register.address", ""),
+		}},
+		{Fields: []page.Field{
+			s.counterChoice("for", "self", "another", "organisation"),
+			s.counterChoice("channel", "counter", "post", "assisted"),
+		}},
+		{Title: s.l.T("label.procedure"), Fields: []page.Field{s.typedLine("q", "counter.search", words)}},
+	}
+}
+
+func sampleCounter(s *sampler) {
+	form := page.Growing{Form: page.Form{Once: "sample"}, Button: s.l.T("counter.next")}
+	s.addDesk("counter-empty", page.Counter{Growing: form, Parts: s.counterTop("", "", "")})
+	s.addDesk("counter-garbled", page.Counter{Growing: form, Known: true,
+		Parts: s.counterTop("056090123456", "Nguyn Vn Hi", "", page.Tag{Label: s.l.T("counter.scan_garbled"), Tone: text.Wait})})
+	sampleCounterFilled(s, form)
+	form.Given = []page.Given{{
+		Heading: s.l.T("counter.received"), Code: sampleCounterCode, URL: "/x",
+		Facts:  []string{"Nguyễn Văn Hải", s.l.T("counter.paid", s.l.Money(8000))},
+		Sheets: []page.Print{{Label: s.l.T("counter.print_receipt"), A4: "/x", Roll: "/x"}},
+	}}
+	s.addDesk("counter-received", page.Counter{Growing: form, Parts: s.counterTop("", "", "")})
+	copies := page.Copies{Growing: form}
+	for i := range 3 {
+		n := strconv.Itoa(i)
+		copies.Parts = append(copies.Parts, page.Part{Title: s.l.T("copies.person", i+1), Fields: []page.Field{
+			s.typedLine("identity"+n, "copies.identity", ""), s.typedLine("name"+n, "register.name", ""),
+			{Name: "pages" + n, Label: s.l.T("copies.pages"), Kind: page.NumberField},
+		}})
+	}
+	s.addDesk("counter-copies", copies)
+	s.addDesk("counter-copies-none", page.Copies{})
+	s.addDesk("counter-account", page.Ask{
+		Form: form.Form, Heading: s.l.T("link.title"), Done: s.l.T("link.done", "Nguyễn Văn Hải", 2), Action: "/x",
+		Button: s.l.T("link.title"), Fields: []page.Field{s.typedLine("account", "link.account", "")},
+	})
+	const id = "tk:8f14e45fceea167a5a36dedd4bea2543"
+	qr, _ := page.NewQR(id) // it is short enough
+	s.add("account-pass", "Nguyễn Văn Hải", page.AccountPass{Login: "hai", Code: id, QR: qr})
+}
+
+func sampleCounterFilled(s *sampler, form page.Growing) {
+	l, title := s.l, s.t("Giấy chứng sinh", "Birth notice")
+	paper := page.PaperRow{Paper: page.Field{Name: "has", Label: title, Kind: page.CheckField, Value: "true"}}
+	for _, kind := range []string{"originals", "certified", "plain"} {
+		paper.Counts = append(paper.Counts, s.typedLine(kind, "counter.count."+kind, "1"))
+	}
+	held := page.PaperRow{Paper: page.Field{Name: "held", Label: l.T("counter.held", title), Kind: page.CheckField}, Held: "/x"}
+	form.Button, form.Ready = l.T("counter.outcome.accept"), true
+	form.Sums = []page.Row{{Label: l.T("due.title"), Value: l.Time(s.now)}, {Label: l.T("counter.fee"), Value: l.T("fee.free")}}
+	p := page.Counter{Growing: form, Known: true, Parts: append(
+		s.counterTop("056090123456", "Nguyễn Văn Hải", "khai sinh", page.Tag{Label: l.T("counter.known"), Tone: text.Good}),
+		page.Part{Title: l.T("counter.papers"), Papers: []page.PaperRow{paper, held}},
+		page.Part{Title: l.T("counter.more"), Folded: true, Fields: []page.Field{s.typedLine("helper", "counter.helper", "")}},
+		page.Part{Fields: []page.Field{s.counterChoice("outcome", "accept", "ask", "refuse")}},
+	)}
+	s.addDesk("counter-ready", p)
+	p.Ready, p.Problems = false, []page.Problem{{Field: "twice", Text: l.T("counter.duplicate", sampleCounterCode)}}
+	twice := page.Field{Name: "twice", Label: l.T("counter.twice"), Kind: page.CheckField}
+	p.Parts = append(p.Parts, page.Part{Fields: []page.Field{twice.With(p.Problems)}})
+	p.Open = []page.OpenDossier{{
+		Link: page.Link{URL: "/x", Label: sampleCounterCode}, Procedure: s.t("Đăng ký khai sinh", "Registering a birth"),
+		Tag: page.StateTag(l, dossier.StatusAccepted), Same: true,
+	}}
+	s.addDesk("counter-duplicate", p)
+}

@@ -1,0 +1,56 @@
+package sample
+
+import (
+	"net/url"
+
+	"motcua/node/dossier"
+	"motcua/node/page"
+	"motcua/node/printout"
+	"motcua/node/text"
+)
+
+func sampleProposals(s *sampler) {
+	l, at := s.l, "/"+string(s.l)+"/desk/signing"
+	good, back := page.Tag{Label: l.Outcome(dossier.Approved), Tone: text.Good}, page.Tag{Label: l.T("proposal.stage.back"), Tone: text.Bad}
+	sources := []page.Option{{Value: "template", Label: l.T("proposal.from_template")}, {Value: "file", Label: "qd.docx"}}
+	typed := url.Values{"outcome": {"approved"}, "title": {"Quyết định"}, "source": {"template"}}
+	faults := []page.Problem{{Field: "number", Text: l.T("proposal.need_number")}}
+	p := page.Proposal{
+		Form: page.Form{Once: "once", Problems: faults}, Bar: s.bar(dossier.StatusProcessing, false), Heading: l.T("proposal.draft"),
+		Back: at, Stage: back, Groups: s.groups(), Warnings: []string{l.T("proposal.doubt.person")},
+		PDF: at + "/pdf", Source: at + "/source", Links: []page.Link{{URL: at, Label: l.T("proposal.queue")}},
+		Forms: []page.ProposalForm{{
+			Action: at, Fields: page.Beside(page.ProposalFields(l, typed, sources), faults),
+			Buttons: []page.ProposalButton{{Label: l.T("proposal.save")}, {Label: l.T("proposal.propose"), Action: at, Main: true, Key: "S"}},
+		}},
+	}
+	s.addDesk("proposal-draft-errors", p)
+	p.Pages = []printout.Drawing{{Width: 595, Height: 842, Shapes: []printout.Shape{
+		{X: 250, Y: 140, W: 92, H: 14, Text: "QUYẾT ĐỊNH", Bold: true}, {X: 266, Y: 148, W: 60, H: 0.5},
+	}}}
+	s.addDesk("proposal-drawn-errors", p)
+	p.Pages = nil
+
+	sign := page.ProposalForm{
+		Title: l.T("proposal.sign_one"), Action: at, Fields: []page.Field{page.PINField(l)}, Text: l.T("proposal.sign_how"),
+		Buttons: []page.ProposalButton{{Label: l.T("proposal.sign")}},
+	}
+	p.Problems, p.Warnings, p.PDF, p.Source, p.NoDraft = nil, nil, "", "", l.T("proposal.no_file")
+	p.Heading, p.Rows = l.T("proposal.review"), []page.Row{{Label: l.T("proposal.outcome"), Value: l.Outcome(dossier.Rejected)}}
+	p.Forms = []page.ProposalForm{sign, {
+		Title: l.T("proposal.back"), Action: at, Fields: []page.Field{page.BackField(l, "")},
+		Buttons: []page.ProposalButton{{Label: l.T("proposal.back")}},
+	}}
+	s.addDesk("proposal-review", p)
+
+	s.addDesk("proposal-queue-empty", page.SignQueue{})
+	q := page.SignQueue{Form: page.Form{Once: "once"}, Sign: sign, First: at, All: at, None: at, More: at}
+	for i, c := range s.cases(dossier.StatusProcessing, 3) {
+		line := page.QueueLine{URL: c.URL, Code: c.Code, Applicant: c.Applicant, Procedure: c.Procedure, Tag: back}
+		q.Others, q.Decided = append(q.Others, line), append(q.Decided, page.Link{URL: c.URL, Label: c.Code})
+		line.Choice, line.Ticked, line.Tag, line.Draft = c.Code, i > 0, good, page.Link{URL: at, Label: "Quyết định 125/QĐ-UBND"}
+		q.Ready = append(q.Ready, line)
+	}
+	q.Ready[0].Warnings = []string{l.T("proposal.doubt.changed")}
+	s.addDesk("proposal-queue", q)
+}
