@@ -10,6 +10,8 @@ import (
 	"errors"
 	"fmt"
 	"math/big"
+	"sync"
+	"weak"
 
 	"github.com/cloudflare/circl/sign/mldsa/mldsa65"
 
@@ -38,8 +40,10 @@ type PublicKey struct {
 	id      digest.Digest
 	bytes   []byte
 	classic *ecdsa.PublicKey
-	lattice *mldsa65.PublicKey
 	good    recent
+
+	mu       sync.Mutex
+	expanded weak.Pointer[mldsa65.PublicKey]
 }
 
 // ParsePublicKey reads the bytes that Bytes returns.
@@ -51,12 +55,22 @@ func ParsePublicKey(b []byte) (*PublicKey, error) {
 	if err != nil {
 		return nil, fmt.Errorf("%w: %v", ErrKey, err)
 	}
-	lattice := new(mldsa65.PublicKey)
-	if err := lattice.UnmarshalBinary(b[pointSize:]); err != nil {
-		return nil, fmt.Errorf("%w: %v", ErrKey, err)
-	}
 	own := append([]byte(nil), b...)
-	return &PublicKey{id: digest.Of(own), bytes: own, classic: classic, lattice: lattice}, nil
+	return &PublicKey{id: digest.Of(own), bytes: own, classic: classic}, nil
+}
+
+// lattice expands the ML-DSA key; any bytes of the right length are one. The result is twenty times as large, and a
+// node knows the keys of all offices, so it is kept only until the next garbage collection.
+func (k *PublicKey) lattice() *mldsa65.PublicKey {
+	k.mu.Lock()
+	defer k.mu.Unlock()
+	key := k.expanded.Value()
+	if key == nil {
+		key = new(mldsa65.PublicKey)
+		key.Unpack((*[mldsa65.PublicKeySize]byte)(k.bytes[pointSize:]))
+		k.expanded = weak.Make(key)
+	}
+	return key
 }
 
 // Bytes returns the encoding of the key, PublicKeySize bytes; do not modify it.
@@ -76,7 +90,7 @@ func (k *PublicKey) verify(label string, msg, sig []byte) error {
 	}
 	d := signedString(label, msg)
 	ok := ecdsa.VerifyASN1(k.classic, digest32(d), der)
-	if !mldsa65.Verify(k.lattice, d, []byte(context), sig[ecdsaSize:]) || !ok {
+	if !mldsa65.Verify(k.lattice(), d, []byte(context), sig[ecdsaSize:]) || !ok {
 		return ErrSignature
 	}
 	return nil

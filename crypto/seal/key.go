@@ -41,17 +41,16 @@ var (
 type PublicKey struct {
 	id       digest.Digest
 	bytes    []byte
-	k        kem.PublicKey
 	exchange exchange
 }
 
 // ParsePublicKey reads the bytes that Bytes returns.
 func ParsePublicKey(b []byte) (*PublicKey, error) {
-	k, err := xwing.UnmarshalBinaryPublicKey(b)
-	if err != nil {
+	// The expanded key is not kept: it takes 8 KB for each office, and an exchange needs it once.
+	if _, err := xwing.UnmarshalBinaryPublicKey(b); err != nil {
 		return nil, fmt.Errorf("%w: %v", ErrKey, err)
 	}
-	return &PublicKey{id: digest.Of(b), bytes: slices.Clone(b), k: k}, nil
+	return &PublicKey{id: digest.Of(b), bytes: slices.Clone(b)}, nil
 }
 
 // Bytes returns the encoding of the key.
@@ -129,7 +128,11 @@ func SealKey(to *PublicKey, purpose string, k Key) ([]byte, error) {
 
 // begin begins an exchange; sent is what its recipient needs of it.
 func begin(to *PublicKey, info []byte) (sent []byte, s hpke.Sealer, err error) {
-	sender, err := cross.NewSender(to.k, info)
+	k, err := xwing.UnmarshalBinaryPublicKey(to.bytes)
+	if err != nil {
+		return nil, nil, err
+	}
+	sender, err := cross.NewSender(k, info)
 	if err != nil {
 		return nil, nil, err
 	}
