@@ -4,6 +4,8 @@ import (
 	"bytes"
 	"errors"
 	"fmt"
+	"sync"
+	"weak"
 
 	"github.com/klauspost/compress/zstd"
 
@@ -17,12 +19,32 @@ var packedMark = []byte{0x28, 0xb5, 0x2f, 0xfd}
 // packFrom is the size in bytes from which packing is worth it.
 const packFrom = 1 << 10
 
+// packWindow is how far back the encoder looks for repeats, in bytes.
+const packWindow = 1 << 20
+
+// packer holds the one encoder, until a garbage collection finds it unused. Callers take turns at it.
+var packer struct {
+	sync.Mutex
+	last weak.Pointer[zstd.Encoder]
+}
+
+func encoder() (w *zstd.Encoder, err error) {
+	packer.Lock()
+	defer packer.Unlock()
+	if w = packer.last.Value(); w == nil {
+		w, err = zstd.NewWriter(nil,
+			zstd.WithEncoderConcurrency(1), zstd.WithWindowSize(packWindow), zstd.WithLowerEncoderMem(true))
+		packer.last = weak.Make(w)
+	}
+	return w, err
+}
+
 // Pack makes the bytes of an edition or delta shorter for a line or a stick, if it can.
 func Pack(b []byte) ([]byte, error) {
 	if len(b) < packFrom {
 		return b, nil
 	}
-	w, err := zstd.NewWriter(nil, zstd.WithEncoderConcurrency(1), zstd.WithEncoderLevel(zstd.SpeedDefault))
+	w, err := encoder()
 	if err != nil {
 		return nil, fmt.Errorf("pack edition: %w", err)
 	}
@@ -30,7 +52,7 @@ func Pack(b []byte) ([]byte, error) {
 	if len(packed) >= len(b) {
 		return b, nil
 	}
-	return packed, w.Close()
+	return packed, nil
 }
 
 // unpack undoes Pack, for at most MaxSigned bytes; what is not packed it returns as it is.

@@ -19,6 +19,7 @@ const stepsFile = "steps"
 const (
 	maxSteps      = 64
 	maxStepsBytes = 256 << 10
+	maxPacked     = 4 // deltas; nearly all readers hold the edition before
 )
 
 // steps is the content of the file.
@@ -38,19 +39,42 @@ func (v *view) held() edition.Held {
 }
 
 // Update returns the edition in use for a reader that holds another, as edition.Receive reads it; nil if it is not newer.
+// Readers that hold the same edition get the same bytes, which must not be changed.
 func (r *Replica) Update(held edition.Held) ([]byte, error) {
 	v := r.now.Load()
 	if v.e.Number <= held.Number {
 		return nil, nil
 	}
-	if b, ok := r.delta(v, held); ok {
-		return edition.Pack(b)
+	if b, err := r.packedDelta(v, held); b != nil || err != nil {
+		return b, err
 	}
 	b, err := r.whole(held.Epoch)
 	if err != nil {
 		return nil, err
 	}
 	return edition.Pack(b)
+}
+
+// packedDelta packs a delta once for all who ask for it. It returns nil where there is none.
+func (r *Replica) packedDelta(v *view, held edition.Held) ([]byte, error) {
+	v.packing.Lock()
+	defer v.packing.Unlock()
+	if b, ok := v.packed[held]; ok {
+		return b, nil
+	}
+	b, ok := r.delta(v, held)
+	if !ok {
+		return nil, nil
+	}
+	b, err := edition.Pack(b)
+	if err != nil {
+		return nil, err
+	}
+	if v.packed == nil || len(v.packed) == maxPacked {
+		v.packed = map[edition.Held][]byte{}
+	}
+	v.packed[held] = b
+	return b, nil
 }
 
 // Changed is closed when the next edition is installed.

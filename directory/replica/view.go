@@ -14,7 +14,7 @@ import (
 	"motcua/replication"
 )
 
-// view is one edition with its indexes. It never changes.
+// view is one edition with its indexes. Only its cache of deltas changes.
 type view struct {
 	e      *edition.Edition
 	digest digest.Digest  // of the body; zero for none
@@ -29,6 +29,9 @@ type view struct {
 	peers      map[replication.Name]replication.Peer
 	byTLS      map[digest.Digest]replication.Peer
 	bySign     map[digest.Digest]replication.Peer
+
+	packing sync.Mutex
+	packed  map[edition.Held][]byte // deltas to this edition
 }
 
 // keyring keeps parsed keys from one edition to the next: parsing is the costly part of a new edition.
@@ -189,7 +192,7 @@ func (r *Replica) Predecessors(office directory.OfficeCode, on directory.Date) (
 // Nodes returns the nodes in use, in the order of their offices.
 func (r *Replica) Nodes() []directory.Node {
 	v := r.now.Load()
-	var out []directory.Node
+	out := make([]directory.Node, 0, len(v.e.Nodes))
 	for _, n := range v.e.Nodes {
 		if n.Revoked == 0 && n.Retired == 0 {
 			out = append(out, n)
@@ -240,7 +243,7 @@ func (r *Replica) Fields(directory.Date) []directory.Field {
 // Procedures returns the version of each procedure that is in force on a date, in the order of their codes.
 func (r *Replica) Procedures(on directory.Date) []directory.Procedure {
 	v := r.now.Load()
-	var out []directory.Procedure
+	out := make([]directory.Procedure, 0, len(v.procedures))
 	for code := range v.procedures {
 		if p, ok := v.inForce(code, on); ok {
 			out = append(out, p)
