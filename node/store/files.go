@@ -33,7 +33,7 @@ const failedCloseTime = 10 * time.Second
 // closeDatabase closes Badger. That tries for ever to write its last table, and must not keep the process from ending.
 func (s *Store) closeDatabase() error {
 	closed := make(chan error, 1)
-	go func() { closed <- s.db.Close() }()
+	go func() { s.merges.Close(); closed <- s.db.Close() }()
 	select {
 	case err := <-closed:
 		return err

@@ -31,8 +31,8 @@ type Options struct {
 	Reserve uint64
 	// Ballast keeps 32 MiB of the disk in a file, so that the store opens even where no byte is left.
 	Ballast bool
-	// NoMerging leaves tables as they are written. It is for tests in virtual time: the merging goroutines wake
-	// every 50 ms, and over days that is all a test would do. Never for a node: after some 100 MB writes stop.
+	// NoMerging leaves tables as they are written. It is for tests, and for tools that only read.
+	// Never for a node: after some 100 MB writes stop.
 	NoMerging bool
 
 	// FirstRows keeps a new folder's lists as the first release had them. It is for tests.
@@ -93,6 +93,7 @@ type Store struct {
 	held      atomic.Pointer[layer] // what a full disk has not taken; replaced, never changed
 	failure   *dbfiles.Failure
 	files     dbfiles.Tables
+	merges    *dbfiles.Merges
 	checking  sync.WaitGroup // the tables, after a quick start
 	unchecked error          // why that check has not passed; read it after checking
 
@@ -164,7 +165,8 @@ func openLocked(dir string, o Options) (*Store, error) {
 			" (motcua node restore)", err)
 	}
 	failed, tables := dbfiles.NewFailure(dir), dbfiles.Tables{Dir: dir, Secret: secret, Log: o.Log}
-	b := settings(dir, secret, o).WithLogger(tables.GuardMerges(failed))
+	merges := dbfiles.NewMerges(tables.GuardMerges(failed))
+	b := settings(dir, secret, o).WithLogger(merges)
 	db, last, err := dbfiles.OpenMarked(dir, b, badger.NewEntry(tFiller.key(), mark))
 	if err != nil {
 		return nil, fmt.Errorf("open store: %s: %w: if store.key is another folder's, put the right one back; else restore from the backup", dir, err)
@@ -178,6 +180,10 @@ func openLocked(dir string, o Options) (*Store, error) {
 		suspects: &suspects{all: map[Subject]bool{}, wake: make(chan struct{}, 1)},
 		jobs:     make(chan *job), closing: make(chan struct{}), stopped: make(chan struct{}),
 		attempts: make(map[digest.Digest]Attempt), feed: newFeedRun(),
+	}
+	s.merges = merges
+	if !o.NoMerging {
+		merges.Start(db)
 	}
 	if quick {
 		s.checking.Go(s.checkTables)

@@ -13,6 +13,7 @@ import (
 //   - table/builder.go and table/table.go: blocks, index and checksums (MendTable, table.replace);
 //   - manifest.go and key_registry.go: heads and records (MendManifest, MendRegistry);
 //   - iterator.go (yieldItemValue): a value that cannot be read is returned as none, without an error (dbfiles.Unreadable);
+//   - db.go (stopCompactions, startCompactions): neither takes an argument or needs a lock (dbfiles.Merges);
 //   - each call of Errorf and Warningf: which of them tell of a failed write (dbfiles: logger).
 //
 // Then run the tests of node/store and directory/cluster, and write the version here.
