@@ -12,6 +12,7 @@ import (
 	"syscall"
 
 	"motcua/cmd/admin"
+	"motcua/cmd/rest"
 )
 
 // identityFile and genesisFile are kept in every data folder that needs them.
@@ -52,6 +53,7 @@ func serve(ctx context.Context, std stdio, dir string, s daemon, untilEOF bool, 
 		select {
 		case <-s.Ready():
 			fmt.Fprintln(std.out, "ready "+address)
+			rest.Run(ctx)
 		case <-ctx.Done():
 		}
 	}()

@@ -1,0 +1,73 @@
+package rest
+
+import (
+	"context"
+	"runtime"
+	"runtime/debug"
+	"runtime/metrics"
+	"time"
+)
+
+const (
+	// A process is idle when it allocates less than quietBytes in quietTime.
+	quietTime  = 5 * time.Second
+	quietBytes = 512 << 10
+	// worthBytes must have been allocated since the last release: a release costs two collections.
+	worthBytes = 4 << 20
+)
+
+// process is what [Run] needs of the runtime.
+type process struct {
+	allocated func() uint64          // bytes since the start
+	collected func() <-chan struct{} // closed after the next garbage collection
+	release   func()
+}
+
+// Run releases memory each time the process has become idle, until ctx ends.
+func Run(ctx context.Context) { process{allocated, nextCollection, release}.run(ctx) }
+
+func (p process) run(ctx context.Context) {
+	for released := uint64(0); p.awaitIdle(ctx); {
+		if p.allocated()-released >= worthBytes {
+			p.release()
+			released = p.allocated()
+		}
+		select {
+		case <-p.collected():
+		case <-ctx.Done():
+		}
+	}
+}
+
+// awaitIdle returns false when ctx ends.
+func (p process) awaitIdle(ctx context.Context) bool {
+	for {
+		before := p.allocated()
+		select {
+		case <-ctx.Done():
+			return false
+		case <-time.After(quietTime):
+		}
+		if p.allocated()-before < quietBytes {
+			return true
+		}
+	}
+}
+
+func allocated() uint64 {
+	s := []metrics.Sample{{Name: "/gc/heap/allocs:bytes"}}
+	metrics.Read(s)
+	return s[0].Value.Uint64()
+}
+
+func nextCollection() <-chan struct{} {
+	done := make(chan struct{})
+	runtime.AddCleanup(new(*int), func(done chan struct{}) { close(done) }, done)
+	return done
+}
+
+func release() {
+	runtime.GC() // a sync.Pool keeps its buffers through one collection
+	debug.FreeOSMemory()
+	releaseProgram()
+}
