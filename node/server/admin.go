@@ -39,6 +39,8 @@ type Status struct {
 	Connected []string `json:"connected"`
 	Seen      int      `json:"seen"`      // peers that gossip knows
 	Directory bool     `json:"directory"` // a server of the directory answers
+	// Sent counts the bytes that went to other machines of the province since the start.
+	Sent int64 `json:"sent"`
 	// Ahead is by how many nanoseconds this clock was ahead of the directory's when they were last compared, within some seconds.
 	Ahead *time.Duration `json:"ahead,omitempty"`
 	// Forks counts the editions kept as evidence that the directory contradicts itself; 0 where all is well.
@@ -76,7 +78,7 @@ func (n *Server) Status() (Status, error) {
 		Line: n.link.Line(), Edition: n.replica.Number(), Connected: []string{}, Seen: len(n.gossip.Members()), Directory: n.DirectoryInReach(), Ahead: n.office.Prover.ClockAhead(), Forks: n.follower.Forks(), Keys: n.rotation.keyStatus(), Backup: n.backup.Status(),
 	}
 	s.Signing = n.office.Signing.Status(context.Background())
-	s.Keys.Revoked = n.Revoked()
+	s.Keys.Revoked, s.Sent = n.Revoked(), n.link.Sent()
 	here, _ := n.replica.Office(n.office.Code)
 	s.NoContact = directory.WithoutContact(n.office.Today(), here)
 	days, _ := n.replica.Calendar()

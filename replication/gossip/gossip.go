@@ -32,8 +32,9 @@ const KeySize = 32
 const (
 	probeInterval  = 5 * time.Second
 	probeTimeout   = 3 * time.Second
-	gossipInterval = 500 * time.Millisecond
-	pushPull       = 60 * time.Second
+	gossipInterval = time.Second
+	gossipNodes    = 8               // that are told each time
+	pushPull       = 3 * time.Minute // memberlist makes it four times as long among 170 members
 	rejoinInterval = 20 * time.Second
 	settleInterval = 8 * time.Second // while the members that are seen become more
 	settleRounds   = 4               // after they have
@@ -133,6 +134,8 @@ func (g *Gossip) config(t memberlist.NodeAwareTransport) *memberlist.Config {
 	c.RequireNodeNames = true
 	c.ProbeInterval, c.ProbeTimeout = probeInterval, probeTimeout
 	c.GossipInterval, c.PushPullInterval = gossipInterval, pushPull
+	c.GossipNodes = gossipNodes
+	c.EnableCompression = false // it allocates 70 KB for each packet; compressed ones are still read
 	c.AwarenessMaxMultiplier = maxAwareness
 	c.DeadNodeReclaimTime = reclaimTime
 	c.UDPBufferSize = packetSize

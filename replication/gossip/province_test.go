@@ -81,3 +81,18 @@ func (h *hamlet) split() {
 		}
 	}
 }
+
+func TestAStarvedMemberMakesOneRoundInFour(t *testing.T) {
+	for late, want := range map[time.Duration]int{time.Millisecond: 12, time.Second: 3} {
+		var load shedding
+		rounds := 0
+		for range 12 {
+			if !load.skips(late) {
+				rounds++
+			}
+		}
+		if rounds != want {
+			t.Errorf("timers are %v late: %d rounds of 12, want %d", late, rounds, want)
+		}
+	}
+}

@@ -10,16 +10,37 @@ import (
 	"motcua/replication/link"
 )
 
+const (
+	starvedFrom = 250 * time.Millisecond // by which a timer is late
+	maxSkipped  = 3                      // rounds in a row
+)
+
+// shedding leaves out rounds, and their handshakes, while the process is short of processor time.
+type shedding struct{ skipped int }
+
+// skips tells whether to leave out a round whose timer was so late.
+func (s *shedding) skips(late time.Duration) bool {
+	if s.skipped++; late < starvedFrom || s.skipped > maxSkipped {
+		s.skipped = 0
+	}
+	return s.skipped > 0
+}
+
 // run joins those who are missing and passes on changes of our Meta.
 func (g *Gossip) run() {
 	next := time.NewTimer(0)
 	defer next.Stop()
+	var load shedding
 	settling, seen := settleRounds, 0
 	for {
 		select {
 		case <-g.ctx.Done():
 			return
-		case <-next.C:
+		case due := <-next.C:
+			if load.skips(time.Since(due)) {
+				next.Reset(settleInterval)
+				continue
+			}
 			there := g.Members()
 			if len(there) > seen+seen/10 { // many are back, and what one of them is told may be lost
 				settling = settleRounds

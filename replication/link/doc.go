@@ -18,7 +18,8 @@
 // # Where UDP does not pass
 //
 // The same streams run over TLS 1.3 over TCP at the same port number, under the same keys, multiplexed by yamux. A dial begins by
-// UDP, and half a second later by TCP beside it; the way that opens first is taken and remembered. While a connection runs over
+// UDP, and half a second later by TCP beside it; it waits up to two seconds while handshakes are slow. If TCP opens
+// first, UDP gets as long again as TCP took. The way that is taken is remembered. While a connection runs over
 // TCP, UDP is tried again every few minutes, and once it passes, new streams go there.
 //
 // # Where a peer cannot be dialled

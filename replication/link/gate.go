@@ -12,6 +12,7 @@ import (
 type gate struct {
 	net.PacketConn
 	down atomic.Bool
+	sent atomic.Int64 // bytes
 }
 
 // conn is the socket as quic-go gets it: with what a real UDP socket can do beyond one packet a call.
@@ -37,6 +38,7 @@ func (g *gate) WriteTo(p []byte, to net.Addr) (int, error) {
 	if g.down.Load() {
 		return len(p), nil
 	}
+	g.sent.Add(int64(len(p)))
 	return g.PacketConn.WriteTo(p, to)
 }
 
@@ -72,6 +74,7 @@ func (g *batchGate) WriteMsgUDP(p, oob []byte, to *net.UDPAddr) (int, int, error
 	if g.gate.down.Load() {
 		return len(p), len(oob), nil
 	}
+	g.gate.sent.Add(int64(len(p)))
 	return g.UDPConn.WriteMsgUDP(p, oob, to)
 }
 

@@ -86,8 +86,9 @@ type Link struct {
 	stop      context.CancelFunc
 	work      sync.WaitGroup
 	incoming  atomic.Int64
-	porch     porch // handshakes under way
-	strangers porch // strangers who are served
+	lastShake atomic.Int64 // nanoseconds that the last handshake by UDP took
+	porch     porch        // handshakes under way
+	strangers porch        // strangers who are served
 	packets   chan Packet
 	gones     sparing // belongs to the reader of packets
 
@@ -246,6 +247,9 @@ func (l *Link) SetLine(up bool) {
 
 // Line tells whether the line is up, as far as SetLine goes.
 func (l *Link) Line() bool { return !l.gate.down.Load() }
+
+// Sent counts the bytes that went to other machines, without the headers of IP, UDP and TCP.
+func (l *Link) Sent() int64 { return l.gate.sent.Load() }
 
 // background runs something that Close waits for. It tells whether the link is still open: otherwise nothing is run.
 func (l *Link) background(f func()) bool {

@@ -15,10 +15,12 @@ import (
 
 // The times by which TCP is chosen and left again.
 const (
-	headStart  = 500 * time.Millisecond // of UDP before TCP is tried beside it
-	firstProbe = time.Minute            // after which UDP is tried again, then twice as long each time
-	lastProbe  = 8 * time.Minute
-	probeTime  = 3 * time.Second // how long a probe waits for an answer: some four packets
+	headStart    = 500 * time.Millisecond // of UDP before TCP is tried beside it
+	longestStart = 2 * time.Second        // of that, where handshakes are slow
+	longestGrace = time.Second            // that UDP still has once TCP is open
+	firstProbe   = time.Minute            // after which UDP is tried again, then twice as long each time
+	lastProbe    = 8 * time.Minute
+	probeTime    = 3 * time.Second // how long a probe waits for an answer: some four packets
 )
 
 // attempt is the outcome of dialling one way.
@@ -28,7 +30,7 @@ type attempt struct {
 	udp bool
 }
 
-// race dials by UDP and, if no answer comes in some hundred milliseconds, by TCP beside it. The first to open is taken.
+// race dials by UDP and, if no answer comes in some hundred milliseconds, by TCP beside it. UDP is preferred.
 func (l *Link) race(ctx context.Context, t target, to *net.UDPAddr) (*conn, error) {
 	if l.cfg.DialTCP == nil {
 		return l.dialUDP(ctx, t, to)
@@ -39,16 +41,20 @@ func (l *Link) race(ctx context.Context, t target, to *net.UDPAddr) (*conn, erro
 	l.work.Go(func() { c, err := l.dialUDP(ctx, t, to); out <- attempt{c, err, true} })
 	start := time.NewTimer(l.waitForUDP(t.id))
 	defer start.Stop()
-	var failed error // by UDP
-	for running, begun := 1, false; ; {
+	var failed error    // by UDP
+	var begun time.Time // by TCP
+	for running := 1; ; {
 		select {
 		case <-start.C:
-			begun = true
+			begun = time.Now()
 			running++
 			l.work.Go(func() { c, err := l.dialTCP(ctx, t, to); out <- attempt{c, err, false} })
 			continue
 		case a := <-out:
 			running--
+			if a.err == nil && !a.udp && running > 0 && l.waitForUDP(t.id) > 0 {
+				a, running = preferUDP(a, out, min(time.Since(begun), longestGrace))
+			}
 			if a.err == nil || decided(a.err) {
 				l.work.Go(func() { abandon(out, running) })
 				l.remember(t.id, a.err == nil && !a.udp)
@@ -58,11 +64,26 @@ func (l *Link) race(ctx context.Context, t target, to *net.UDPAddr) (*conn, erro
 				failed = a.err
 			}
 		}
-		if !begun {
+		if begun.IsZero() {
 			start.Reset(0) // no route, for instance
 		} else if running == 0 {
 			return nil, failed
 		}
+	}
+}
+
+// preferUDP gives UDP some more time after TCP has opened. A machine that is short of processor time answers both ways
+// late, in any order, and TCP would cost it more. It returns the attempt to use, and how many still run.
+func preferUDP(tcp attempt, out <-chan attempt, grace time.Duration) (_ attempt, running int) {
+	select {
+	case udp := <-out:
+		if udp.err != nil {
+			return tcp, 0
+		}
+		tcp.c.s.Close(codeClosed, "")
+		return udp, 0
+	case <-time.After(grace):
+		return tcp, 1
 	}
 }
 
@@ -82,10 +103,12 @@ func abandon(out <-chan attempt, n int) {
 }
 
 func (l *Link) dialUDP(ctx context.Context, t target, to *net.UDPAddr) (*conn, error) {
+	begun := time.Now()
 	q, err := l.quic.Dial(ctx, to, dialTLS(l.certs, t.id), quicConfig())
 	if err != nil {
 		return nil, err
 	}
+	l.lastShake.Store(int64(time.Since(begun)))
 	return newConn(quicSession{q})
 }
 
@@ -117,14 +140,15 @@ func (l *Link) enter(ctx context.Context, raw net.Conn, t target) (*conn, error)
 	return newConn(s)
 }
 
-// waitForUDP is how long UDP has the line for itself: not at all where TCP has worked last.
+// waitForUDP is how long UDP has the line for itself: not at all where TCP has worked last, and longer
+// while handshakes are slow, so that a busy machine does not make each one twice.
 func (l *Link) waitForUDP(id digest.Digest) time.Duration {
 	l.mu.Lock()
 	defer l.mu.Unlock()
 	if l.byTCP[id] {
 		return 0
 	}
-	return headStart
+	return min(max(headStart, 2*time.Duration(l.lastShake.Load())), longestStart)
 }
 
 // remember notes which way a peer was reached.

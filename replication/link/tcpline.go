@@ -35,6 +35,9 @@ func (c *tcpConn) Write(b []byte) (int, error) {
 	if c.gate.down.Load() {
 		return 0, os.ErrDeadlineExceeded
 	}
+	if _, inner := c.Conn.(*Stream); !inner { // that is counted by its own connection
+		c.gate.sent.Add(int64(len(b)))
+	}
 	return c.Conn.Write(b)
 }
 
