@@ -252,7 +252,7 @@ func TestEventsComeBackFromNeighbours(t *testing.T) {
 		alone := w.tell(funeral).submits(dienAn, dienAn).does(dienAn, accepts, finishes).
 			cut(dienAn).does(dienAn, forwards)
 		w.fatal(errors.Join(sent.err, fresh.err, alone.err))
-		lost := w.said.appended[len(w.said.appended)-1].chain
+		lost := w.said.Appended[len(w.said.Appended)-1].Chain
 		w.off(m)
 		w.spoil(m, ".vlog", func(b []byte) { clear(b) })
 		w.start(m)
@@ -314,7 +314,7 @@ func TestReadingThroughFindsWhatNobodyOpens(t *testing.T) {
 		s := w.tell(funeral).submits(dienAn, dienAn).does(dienAn, accepts, finishes, forwards).waiting(dienAn, 0)
 		s.end()
 		w.fatal(w.node(dienAn).Store.View(func(tx *store.Tx) error {
-			events, err := tx.Chain(w.said.appended[0].chain)
+			events, err := tx.Chain(w.said.Appended[0].Chain)
 			w.fatal(err)
 			whole := store.EntriesOf(events)[0]
 			events[len(events)-1].Signature[100] ^= 1

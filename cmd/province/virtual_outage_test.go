@@ -10,6 +10,7 @@ import (
 	"testing"
 	"time"
 
+	"motcua/cmd/bench/census"
 	"motcua/directory"
 	"motcua/directory/server"
 	"motcua/node/dossier"
@@ -157,7 +158,7 @@ func TestRevokedNode(t *testing.T) {
 			sees(centre, dossier.StatusReturned, true).
 			downloads(centre).
 			end()
-		if err := checkSignatures(w.census()); err != nil {
+		if err := census.Checks()["all signatures verify"](w.census()); err != nil {
 			w.t.Error(err)
 		}
 	})

@@ -9,6 +9,7 @@ import (
 	"net/url"
 	"slices"
 
+	"motcua/cmd/bench/census"
 	"motcua/crypto/digest"
 	"motcua/directory"
 	"motcua/node/act"
@@ -20,41 +21,6 @@ import (
 	"motcua/node/store"
 	"motcua/node/view"
 )
-
-// promises is every "yes" that a person was given. It is kept on paper: no power cut touches it.
-type promises struct {
-	handed   []handed
-	accepted map[string]string // submission code → dossier code
-	appended []appended
-}
-
-// handed is a submission that somebody has a code for.
-type handed struct {
-	alias   string
-	digits  string // last four of the applicant's telephone number
-	citizen directory.AccountID
-	portal  directory.OfficeCode
-	office  directory.OfficeCode
-}
-
-// appended is an act that an officer was told is done: the chain at their office ended with this event then.
-type appended struct {
-	office directory.OfficeCode
-	chain  digest.Digest
-	head   store.Head
-}
-
-// codes are all codes that people hold, with the digits to look them up.
-func (l *promises) codes() map[string]string {
-	out := map[string]string{}
-	for _, h := range l.handed {
-		out[h.alias] = h.digits
-		if code := l.accepted[h.alias]; code != "" {
-			out[code] = h.digits
-		}
-	}
-	return out
-}
 
 // answersTo are forms as people fill them in.
 var answersTo = map[string]url.Values{
@@ -102,7 +68,9 @@ func (w *world) submit(ctx context.Context, i int, portal, to directory.OfficeCo
 	if err != nil {
 		return "", err
 	}
-	w.said.handed = append(w.said.handed, handed{alias, c.Phone[len(c.Phone)-4:], c.ID, portal, to})
+	w.said.Handed = append(w.said.Handed, census.Handed{
+		Alias: alias, Digits: c.Phone[len(c.Phone)-4:], Citizen: c.ID, Portal: portal, Office: to,
+	})
 	if again, err := o.Drafts.Submit(ctx, c, id, "vi"); err != nil || again != alias {
 		return "", fmt.Errorf("handed in again: %q, the first time %q: %w", again, alias, err)
 	}
@@ -113,7 +81,7 @@ func (w *world) submit(ctx context.Context, i int, portal, to directory.OfficeCo
 func (w *world) did(code directory.OfficeCode, chain digest.Digest) error {
 	var h store.Head
 	err := w.node(code).Store.View(func(t *store.Tx) (err error) { h, err = t.Head(chain); return err })
-	w.said.appended = append(w.said.appended, appended{code, chain, h})
+	w.said.Appended = append(w.said.Appended, census.Appended{Office: code, Chain: chain, Head: h})
 	return err
 }
 
@@ -124,13 +92,13 @@ func (w *world) accept(ctx context.Context, code directory.OfficeCode, line view
 	if err != nil {
 		return err
 	}
-	if w.said.accepted == nil {
-		w.said.accepted = map[string]string{}
+	if w.said.Accepted == nil {
+		w.said.Accepted = map[string]string{}
 	}
-	if old := w.said.accepted[line.Code]; old != "" && old != given {
+	if old := w.said.Accepted[line.Code]; old != "" && old != given {
 		return fmt.Errorf("%s was accepted as %s and as %s", line.Code, old, given)
 	}
-	w.said.accepted[line.Code] = given
+	w.said.Accepted[line.Code] = given
 	if again, err := o.Acts.Accept(ctx, actor, line.Code, "a/"+line.Code); err != nil || again != given {
 		return fmt.Errorf("accepted again as %q, the first time as %q: %w", again, given, err)
 	}

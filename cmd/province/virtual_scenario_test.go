@@ -4,6 +4,7 @@ import (
 	"testing"
 	"time"
 
+	"motcua/cmd/bench/census"
 	"motcua/node/act"
 	"motcua/node/dossier"
 )
@@ -30,16 +31,20 @@ func TestMainJob(t *testing.T) {
 			sees(centre, dossier.StatusReturned, true).
 			downloads(centre).
 			end()
-		w.lawsHold().see(w.t, faults)
+		see(w.t, w.lawsHold(), faults)
 	})
 }
 
 // lawsHold waits for the province to come to rest and asserts every law.
-func (w *world) lawsHold() *census {
+func (w *world) lawsHold() *census.Census {
 	w.t.Helper()
 	w.fatal(w.rest(time.Hour))
 	c := w.census()
-	c.check(w.t)
+	for law, check := range census.Checks() {
+		if err := check(c); err != nil {
+			w.t.Errorf("%s: %v", law, err)
+		}
+	}
 	w.nothingIsDamaged()
 	return c
 }

@@ -89,7 +89,7 @@ func (s *story) does(code directory.OfficeCode, kinds ...act.Kind) *story {
 			if err == nil && kind != want {
 				err = fmt.Errorf("the desk offers %q", verbs[kind])
 			}
-			s.code = s.w.said.accepted[s.alias]
+			s.code = s.w.said.Accepted[s.alias]
 			return err
 		})
 	}

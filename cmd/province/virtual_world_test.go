@@ -18,6 +18,7 @@ import (
 	"testing/synctest"
 	"time"
 
+	"motcua/cmd/bench/census"
 	"motcua/cmd/province"
 	"motcua/crypto/identity"
 	"motcua/crypto/record"
@@ -76,7 +77,7 @@ type world struct {
 	copies   int
 	staff    map[directory.OfficeCode]directory.Account
 	citizens []directory.Account
-	said     promises
+	said     census.Promises
 	log      io.Writer // of the machines that start from then on; it may be nil
 }
 

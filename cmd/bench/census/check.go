@@ -1,12 +1,10 @@
-package province_test
+package census
 
 import (
 	"bytes"
 	"errors"
 	"fmt"
-	"maps"
 	"slices"
-	"testing"
 
 	"motcua/crypto/digest"
 	"motcua/crypto/wire"
@@ -17,40 +15,32 @@ import (
 	"motcua/node/store"
 )
 
-// checks are the laws, as assertions over a census of the province at rest.
-var checks = map[string]func(*census) error{
-	"one writer per chain":          checkOneWriter,
-	"nothing acknowledged is lost":  checkKept,
-	"exactly once":                  checkOnce,
-	"copies are equal":              checkCopies,
-	"all signatures verify":         checkSignatures,
-	"the directory is one":          checkDirectory,
-	"everybody gives one answer":    checkTracks,
-	"nothing is left to carry":      checkCarried,
-	"what was sent has been taken":  checkSent,
-	"lists tell what the chains do": checkRows,
-	"figures count every dossier":   checkFigures,
-}
-
-// check counts the province and asserts every law.
-func (c *census) check(t *testing.T) {
-	t.Helper()
-	for _, name := range slices.Sorted(maps.Keys(checks)) {
-		if err := checks[name](c); err != nil {
-			t.Errorf("%s: %v", name, err)
-		}
+// Checks are the laws, as assertions over a census of the province at rest.
+func Checks() map[string]func(*Census) error {
+	return map[string]func(*Census) error{
+		"one writer per chain":          checkOneWriter,
+		"nothing acknowledged is lost":  checkKept,
+		"exactly once":                  checkOnce,
+		"copies are equal":              checkCopies,
+		"all signatures verify":         checkSignatures,
+		"the directory is one":          checkDirectory,
+		"everybody gives one answer":    checkTracks,
+		"nothing is left to carry":      checkCarried,
+		"what was sent has been taken":  checkSent,
+		"lists tell what the chains do": checkRows,
+		"figures count every dossier":   checkFigures,
 	}
 }
 
 // checkOneWriter: every event of a chain was written by the one office whose chain it is, from the hand-over on by the one that took
 // it, and nobody has seen a fork.
-func checkOneWriter(c *census) error {
+func checkOneWriter(c *Census) error {
 	var errs []error
-	for code, h := range c.offices {
-		if h.forks > 0 {
-			errs = append(errs, fmt.Errorf("%s holds %d events that contradict a chain", code, h.forks))
+	for code, h := range c.Offices {
+		if h.Forks > 0 {
+			errs = append(errs, fmt.Errorf("%s holds %d events that contradict a chain", code, h.Forks))
 		}
-		for id, chain := range h.chains {
+		for id, chain := range h.Chains {
 			want := c.writer(id)
 			for _, e := range chain {
 				if e.Event.Office != want {
@@ -66,12 +56,12 @@ func checkOneWriter(c *census) error {
 }
 
 // writer is who began a chain: the office that a submission is for, or that a request asks.
-func (c *census) writer(id digest.Digest) string {
-	s := c.stateOf(id)
+func (c *Census) writer(id digest.Digest) string {
+	s := c.StateOf(id)
 	if !s.IsChild {
 		return s.Submission.Office
 	}
-	for _, kid := range c.stateOf(s.Root).Children {
+	for _, kid := range c.StateOf(s.Root).Children {
 		if kid.ID == id {
 			return kid.To
 		}
@@ -80,42 +70,48 @@ func (c *census) writer(id digest.Digest) string {
 }
 
 // checkKept: everything that people were told is done is in the stores.
-func checkKept(c *census) error {
+func checkKept(c *Census) error {
 	var errs []error
 	lost := func(format string, a ...any) { errs = append(errs, fmt.Errorf(format, a...)) }
-	for _, v := range c.said.handed {
-		for _, at := range []directory.OfficeCode{v.portal, v.office} {
-			h := c.offices[at]
-			if h != nil && !slices.ContainsFunc(h.rows, func(r store.Row) bool { return r.Alias == v.alias }) {
-				lost("submission %s is not at %s", v.alias, at)
+	for _, v := range c.Said.Handed {
+		for _, at := range []directory.OfficeCode{v.Portal, v.Office} {
+			h := c.Offices[at]
+			if h != nil && !slices.ContainsFunc(h.Rows, func(r store.Row) bool { return r.Alias == v.Alias }) {
+				lost("submission %s is not at %s", v.Alias, at)
 			}
 		}
-		code, accepted := c.said.accepted[v.alias]
+		code, accepted := c.Said.Accepted[v.Alias]
 		by, _ := dossier.ParseCode(code) // another than it was for, where that has closed
-		h := c.offices[by.Office]
-		if accepted && h != nil && !slices.ContainsFunc(h.rows, func(r store.Row) bool { return r.Alias == v.alias && r.Code == code }) {
+		h := c.Offices[by.Office]
+		if accepted && h != nil && !slices.ContainsFunc(h.Rows, func(r store.Row) bool { return r.Alias == v.Alias && r.Code == code }) {
 			lost("dossier %s is not at %s", code, by.Office)
 		}
 	}
-	for _, a := range c.said.appended {
-		h := c.offices[a.office]
+	for _, a := range c.Said.Acts {
+		is := func(e dossier.Signed) bool { return e.Event.Kind == a.Kind }
+		if h := c.Offices[a.Office]; h == nil || !slices.ContainsFunc(h.Chains[a.Chain], is) {
+			lost("chain %s at %s lacks the act %q", a.Chain.Short(), a.Office, act.Of(a.Kind).Name)
+		}
+	}
+	for _, a := range c.Said.Appended {
+		h := c.Offices[a.Office]
 		if h == nil {
 			continue // the office has another machine now
 		}
-		chain := h.chains[a.chain]
-		if uint64(len(chain)) < a.head.Length || chain[a.head.Length-1].ID() != a.head.ID {
-			lost("%s was told of %d events of chain %s, the store has %d", a.office, a.head.Length, a.chain.Short(), len(chain))
+		chain := h.Chains[a.Chain]
+		if uint64(len(chain)) < a.Head.Length || chain[a.Head.Length-1].ID() != a.Head.ID {
+			lost("%s was told of %d events of chain %s, the store has %d", a.Office, a.Head.Length, a.Chain.Short(), len(chain))
 		}
 	}
 	return errors.Join(errs...)
 }
 
 // checkOnce: one chain for a submission, one child chain for a request, one note for a report, one dossier for a code.
-func checkOnce(c *census) error {
+func checkOnce(c *Census) error {
 	var errs []error
 	byAlias, byCode, kids := map[string]int{}, map[string]int{}, map[digest.Digest]int{}
-	for id := range c.chains() {
-		s := c.stateOf(id)
+	for id := range c.chainIDs() {
+		s := c.StateOf(id)
 		if s.IsChild {
 			kids[s.Request]++
 			continue
@@ -124,13 +120,13 @@ func checkOnce(c *census) error {
 		byCode[s.Code]++
 		errs = append(errs, notedOnce(c, id))
 	}
-	for _, v := range c.said.handed {
-		if want := len(c.said.accepted[v.alias]); byAlias[v.alias] != min(want, 1) {
-			errs = append(errs, fmt.Errorf("%d chains for submission %s, accepted as %q", byAlias[v.alias], v.alias, c.said.accepted[v.alias]))
+	for _, v := range c.Said.Handed {
+		if want := len(c.Said.Accepted[v.Alias]); byAlias[v.Alias] != min(want, 1) {
+			errs = append(errs, fmt.Errorf("%d chains for submission %s, accepted as %q", byAlias[v.Alias], v.Alias, c.Said.Accepted[v.Alias]))
 		}
 	}
-	for id := range c.chains() {
-		for _, kid := range c.stateOf(id).Children {
+	for id := range c.chainIDs() {
+		for _, kid := range c.StateOf(id).Children {
 			if kids[kid.Request] != 1 {
 				errs = append(errs, fmt.Errorf("%d chains for request %s", kids[kid.Request], kid.Request.Short()))
 			}
@@ -141,16 +137,16 @@ func checkOnce(c *census) error {
 			errs = append(errs, fmt.Errorf("%d dossiers have the code %s", n, code))
 		}
 	}
-	if len(byAlias) != len(c.said.handed) {
-		errs = append(errs, fmt.Errorf("%d dossiers of %d submissions", len(byAlias), len(c.said.handed)))
+	if len(byAlias) != len(c.Said.Handed) {
+		errs = append(errs, fmt.Errorf("%d dossiers of %d submissions", len(byAlias), len(c.Said.Handed)))
 	}
 	return errors.Join(errs...)
 }
 
 // notedOnce checks that each request of a root chain was answered once.
-func notedOnce(c *census, id digest.Digest) error {
+func notedOnce(c *Census, id digest.Digest) error {
 	asked, noted := map[digest.Digest]int{}, map[digest.Digest]int{}
-	for _, e := range c.longest(id) {
+	for _, e := range c.Longest(id) {
 		if b, err := dossier.BodyOf[dossier.Requested](e.Event); e.Event.Kind == act.Requested && err == nil {
 			asked[b.Child]++
 		}
@@ -166,11 +162,11 @@ func notedOnce(c *census, id digest.Digest) error {
 	return nil
 }
 
-// longest is the longest copy of a chain.
-func (c *census) longest(id digest.Digest) (out []dossier.Signed) {
-	for _, h := range c.offices {
-		if len(h.chains[id]) > len(out) {
-			out = h.chains[id]
+// Longest is the longest copy of a chain.
+func (c *Census) Longest(id digest.Digest) (out []dossier.Signed) {
+	for _, h := range c.Offices {
+		if len(h.Chains[id]) > len(out) {
+			out = h.Chains[id]
 		}
 	}
 	return out
@@ -178,17 +174,17 @@ func (c *census) longest(id digest.Digest) (out []dossier.Signed) {
 
 // checkCopies: a copy is, byte for byte, the beginning of its writer's chain, and reaches as far as the last parcel brought
 // it.
-func checkCopies(c *census) error {
+func checkCopies(c *Census) error {
 	var errs []error
-	for id := range c.chains() {
-		writer := c.offices[directory.OfficeCode(c.stateOf(id).Office)]
+	for id := range c.chainIDs() {
+		writer := c.Offices[directory.OfficeCode(c.StateOf(id).Office)]
 		if writer == nil {
 			errs = append(errs, fmt.Errorf("chain %s has no writer", id.Short()))
 			continue
 		}
-		own := writer.chains[id]
-		for code, h := range c.offices {
-			held := h.chains[id]
+		own, reach := writer.Chains[id], c.reach(id)
+		for code, h := range c.Offices {
+			held := h.Chains[id]
 			if len(held) > len(own) {
 				errs = append(errs, fmt.Errorf("%s holds %d events of chain %s, its writer %d", code, len(held), id.Short(), len(own)))
 				continue
@@ -196,7 +192,7 @@ func checkCopies(c *census) error {
 			if i := slices.IndexFunc(held, func(e dossier.Signed) bool { return !same(e, own[e.Event.Seq]) }); i >= 0 {
 				errs = append(errs, fmt.Errorf("%s holds another event %d of chain %s than its writer", code, i, id.Short()))
 			}
-			if want := c.reach(code, id); len(held) < want {
+			if want := reach[string(code)]; len(held) < want {
 				errs = append(errs, fmt.Errorf("%s holds %d events of chain %s, the last parcel had %d", code, len(held), id.Short(), want))
 			}
 		}
@@ -210,33 +206,12 @@ func same(a, b dossier.Signed) bool {
 	return errX == nil && errY == nil && bytes.Equal(x, y)
 }
 
-// reach is how many events of a chain an office must hold, by the parcels that it was sent.
-func (c *census) reach(code directory.OfficeCode, id digest.Digest) int {
-	s, chain := c.stateOf(id), c.longest(id)
-	if s.IsChild {
-		if c.stateOf(s.Root).Office == string(code) && s.Status == dossier.StatusReported {
-			return len(chain)
-		}
-		return 0
-	}
-	want := 0
-	if s.Submission.Portal == string(code) {
-		want = 1
-	}
-	for i, e := range chain {
-		if b, err := dossier.BodyOf[dossier.Requested](e.Event); e.Event.Kind == act.Requested && err == nil && b.To == string(code) {
-			want = i + 1
-		}
-	}
-	return want
-}
-
 // checkSignatures: every chain verifies by the keys that the office holding it knows.
-func checkSignatures(c *census) error {
+func checkSignatures(c *Census) error {
 	var errs []error
-	for code, h := range c.offices {
-		for _, chain := range h.chains {
-			if err := dossier.Verify(chain, h.key); err != nil {
+	for code, h := range c.Offices {
+		for _, chain := range h.Chains {
+			if err := dossier.Verify(chain, h.Key); err != nil {
 				errs = append(errs, fmt.Errorf("at %s: %w", code, err))
 			}
 		}
@@ -245,40 +220,40 @@ func checkSignatures(c *census) error {
 }
 
 // checkDirectory: the servers' tables are equal, and so are all editions.
-func checkDirectory(c *census) error {
+func checkDirectory(c *Census) error {
 	var errs []error
-	first := c.tables[servers[0]]
-	for name, t := range c.tables {
+	first := c.Tables[c.Servers[0]]
+	for name, t := range c.Tables {
 		if len(t) == 0 {
 			errs = append(errs, fmt.Errorf("%s has no tables", name))
 		}
 		for key := range first {
 			if t[key] != first[key] {
-				errs = append(errs, fmt.Errorf("%s and %s differ in %s", servers[0], name, key))
+				errs = append(errs, fmt.Errorf("%s and %s differ in %s", c.Servers[0], name, key))
 			}
 		}
 		if len(t) != len(first) {
-			errs = append(errs, fmt.Errorf("%s has %d rows, %s %d", servers[0], len(first), name, len(t)))
+			errs = append(errs, fmt.Errorf("%s has %d rows, %s %d", c.Servers[0], len(first), name, len(t)))
 		}
 	}
-	for name, b := range c.editions {
-		if !bytes.Equal(b, c.editions[servers[0]]) {
-			errs = append(errs, fmt.Errorf("%s has another edition than %s", name, servers[0]))
+	for name, b := range c.Editions {
+		if !bytes.Equal(b, c.Editions[c.Servers[0]]) {
+			errs = append(errs, fmt.Errorf("%s has another edition than %s", name, c.Servers[0]))
 		}
 	}
 	return errors.Join(errs...)
 }
 
 // checkTracks: by either code, every node and every directory server tells the same of a dossier, and that is where it is.
-func checkTracks(c *census) error {
+func checkTracks(c *Census) error {
 	var errs []error
-	for code, answers := range c.tracks {
+	for code, answers := range c.Tracks {
 		for who, a := range answers {
-			if a != answers[servers[0]] {
-				errs = append(errs, fmt.Errorf("of %s, %s says %q and %s says %q", code, servers[0], answers[servers[0]], who, a))
+			if a != answers[c.Servers[0]] {
+				errs = append(errs, fmt.Errorf("of %s, %s says %q and %s says %q", code, c.Servers[0], answers[c.Servers[0]], who, a))
 			}
 		}
-		if len(answers) < len(servers)+len(c.offices) {
+		if len(answers) < c.Asked {
 			errs = append(errs, fmt.Errorf("of %s only %d were asked", code, len(answers)))
 		}
 	}
@@ -286,23 +261,23 @@ func checkTracks(c *census) error {
 }
 
 // checkCarried: no parcel waits, and none was refused.
-func checkCarried(c *census) error {
+func checkCarried(c *Census) error {
 	var errs []error
-	for code, h := range c.offices {
-		if h.waiting > 0 || h.troubles > 0 {
-			errs = append(errs, fmt.Errorf("%s: %d parcels wait, %d were refused", code, h.waiting, h.troubles))
+	for code, h := range c.Offices {
+		if h.Waiting > 0 || h.Troubles > 0 {
+			errs = append(errs, fmt.Errorf("%s: %d parcels wait, %d were refused", code, h.Waiting, h.Troubles))
 		}
 	}
 	return errors.Join(errs...)
 }
 
 // checkSent: every parcel that an act sends was sent, and its recipient still has the receipt that its sender was given.
-func checkSent(c *census) error {
+func checkSent(c *Census) error {
 	var errs []error
-	for code, h := range c.offices {
-		for _, p := range h.sent {
-			if !p.found || !p.settled || !p.taken {
-				errs = append(errs, fmt.Errorf("%s: %s: found %v, settled %v, taken %v", code, p.what, p.found, p.settled, p.taken))
+	for code, h := range c.Offices {
+		for _, p := range h.Sent {
+			if !p.Found || !p.Settled || !p.Taken {
+				errs = append(errs, fmt.Errorf("%s: %s: found %v, settled %v, taken %v", code, p.What, p.Found, p.Settled, p.Taken))
 			}
 		}
 	}
@@ -310,17 +285,17 @@ func checkSent(c *census) error {
 }
 
 // keeps tells whether an office answers for a chain by its own lists: where it ended, or for one that has closed since.
-func (c *census) keeps(code string, chain digest.Digest) bool {
-	h := c.offices[directory.OfficeCode(code)]
-	return h != nil && slices.ContainsFunc(h.rows, func(r store.Row) bool { return r.Chain == chain && r.Root == code })
+func (c *Census) keeps(code string, chain digest.Digest) bool {
+	h := c.Offices[directory.OfficeCode(code)]
+	return h != nil && slices.ContainsFunc(h.Rows, func(r store.Row) bool { return r.Chain == chain && r.Root == code })
 }
 
 // checkRows: what an office's lists say of a dossier is what the longest chain says.
-func checkRows(c *census) error {
+func checkRows(c *Census) error {
 	var errs []error
-	for code, h := range c.offices {
-		for _, r := range h.rows {
-			s := c.stateOf(r.Chain)
+	for code, h := range c.Offices {
+		for _, r := range h.Rows {
+			s := c.StateOf(r.Chain)
 			if r.Code == "" && s.Submission.Office == string(code) && s.Origin != string(code) {
 				continue // handed over before anybody had accepted it
 			}
@@ -342,11 +317,11 @@ func checkRows(c *census) error {
 }
 
 // checkFigures: a dossier counts at the office that answers for it, and nowhere else; so does work that one office asks of another.
-func checkFigures(c *census) error {
+func checkFigures(c *Census) error {
 	var errs []error
 	counted := map[digest.Digest]string{}
-	for code, h := range c.offices {
-		for _, r := range h.rows {
+	for code, h := range c.Offices {
+		for _, r := range h.Rows {
 			if len(r.Figure) == 0 {
 				continue
 			}
@@ -357,9 +332,9 @@ func checkFigures(c *census) error {
 			counted[r.Chain] = string(code)
 		}
 	}
-	for id := range c.chains() {
-		s, want := c.stateOf(id), ""
-		if _, on := c.offices[directory.OfficeCode(s.Office)]; on && s.Successor == "" && (s.IsChild || s.Code != "") {
+	for id := range c.chainIDs() {
+		s, want := c.StateOf(id), ""
+		if _, on := c.Offices[directory.OfficeCode(s.Office)]; on && s.Successor == "" && (s.IsChild || s.Code != "") {
 			want = s.Office
 		}
 		if counted[id] != want {
@@ -367,4 +342,22 @@ func checkFigures(c *census) error {
 		}
 	}
 	return errors.Join(errs...)
+}
+
+// reach is how many events of a chain each office must hold, by the parcels that it was sent.
+func (c *Census) reach(id digest.Digest) map[string]int {
+	s, chain := c.StateOf(id), c.Longest(id)
+	if s.IsChild {
+		if s.Status != dossier.StatusReported {
+			return nil
+		}
+		return map[string]int{c.StateOf(s.Root).Office: len(chain)}
+	}
+	want := map[string]int{s.Submission.Portal: 1}
+	for i, e := range chain {
+		if b, err := dossier.BodyOf[dossier.Requested](e.Event); e.Event.Kind == act.Requested && err == nil {
+			want[b.To] = i + 1
+		}
+	}
+	return want
 }

@@ -1,0 +1,172 @@
+package census
+
+import (
+	"errors"
+	"fmt"
+	"math"
+
+	"motcua/crypto/digest"
+	"motcua/crypto/record"
+	"motcua/directory"
+	"motcua/directory/cluster"
+	"motcua/directory/edition"
+	"motcua/directory/replica"
+	"motcua/node/act"
+	"motcua/node/dossier"
+	"motcua/node/ledger"
+	"motcua/node/store"
+	"motcua/replication"
+)
+
+// Node is what is read of one office.
+type Node struct {
+	Store   *store.Store
+	Replica *replica.Replica
+}
+
+// Nodes are those that are counted.
+type Nodes map[directory.OfficeCode]Node
+
+// Take reads the nodes. The caller adds what the directory has: its tables, editions and tracks.
+func Take(nodes Nodes, said Promises) (*Census, error) {
+	c := &Census{
+		Said: said, Offices: map[directory.OfficeCode]*Holdings{}, Tracks: map[string]map[string]string{},
+		Tables: map[string]map[string]digest.Digest{}, Editions: map[string][]byte{},
+	}
+	for code, n := range nodes {
+		h, errStore := n.holdings()
+		s, err := edition.Read(n.Replica.Bytes())
+		if err = errors.Join(errStore, err); err != nil {
+			return nil, fmt.Errorf("census of %s: %w", code, err)
+		}
+		c.Offices[code], c.Editions[string(code)] = h, s.Body
+	}
+	for code, h := range c.Offices {
+		if err := nodes.sentBy(code, h, c); err != nil {
+			return nil, fmt.Errorf("parcels of %s: %w", code, err)
+		}
+	}
+	return c, nil
+}
+
+// holdings reads the store of an office.
+func (n Node) holdings() (*Holdings, error) {
+	h := &Holdings{Chains: map[digest.Digest][]dossier.Signed{}, Key: keyOf(n.Replica)}
+	err := n.Store.View(func(t *store.Tx) (err error) {
+		ws, err := t.Parcels().WaitingFor("", 1000)
+		if err != nil {
+			return err
+		}
+		troubles, err := ledger.Troubles(t)
+		if err != nil {
+			return err
+		}
+		h.Waiting, h.Troubles = len(ws), len(troubles)
+		if h.Rows, _, err = t.Rows().Newest("", math.MaxInt32); err != nil {
+			return err
+		}
+		for _, r := range h.Rows {
+			if err := h.readChains(t, r.Chain); err != nil {
+				return err
+			}
+		}
+		return nil
+	})
+	return h, err
+}
+
+// readChains reads a chain and those of its children.
+func (h *Holdings) readChains(t *store.Tx, id digest.Digest) error {
+	records, err := t.Chain(id)
+	if errors.Is(err, store.ErrNotFound) {
+		return nil
+	}
+	if err != nil {
+		return err
+	}
+	chain, err := dossier.ReadChain(records)
+	if err != nil {
+		return err
+	}
+	h.Chains[id] = chain
+	s, err := dossier.Replay(chain)
+	if err != nil {
+		return fmt.Errorf("chain %s: %w", id.Short(), err)
+	}
+	forks, err := t.Forks(id, 10)
+	h.Forks += len(forks)
+	for _, c := range s.Children {
+		err = errors.Join(err, h.readChains(t, c.ID))
+	}
+	return err
+}
+
+// sentBy finds what both ends know of the parcels that an office must have sent.
+func (nodes Nodes) sentBy(code directory.OfficeCode, h *Holdings, c *Census) error {
+	return nodes[code].Store.View(func(t *store.Tx) error {
+		for _, handed := range c.Said.Handed {
+			if handed.Portal == code && handed.Office != code {
+				row, err := t.Rows().ByCode(handed.Alias)
+				if err != nil {
+					return err
+				}
+				h.Sent = append(h.Sent, nodes.parcel(t, "submission", row.Chain, handed.Office))
+			}
+		}
+		for id, chain := range h.Chains {
+			for _, e := range chain {
+				b, err := dossier.BodyOf[dossier.Requested](e.Event)
+				if e.Event.Kind == act.Requested && err == nil && e.Event.Office == string(code) {
+					h.Sent = append(h.Sent, nodes.parcel(t, "request", b.Child, directory.OfficeCode(b.To)))
+				}
+			}
+			s, err := dossier.Replay(chain)
+			if err == nil && s.Office == string(code) && s.Status == dossier.StatusReported {
+				root := c.StateOf(s.Root)
+				h.Sent = append(h.Sent, nodes.parcel(t, "report", id, directory.OfficeCode(root.Office)))
+			}
+		}
+		return nil
+	})
+}
+
+// parcel looks one up by what it carries, at the sender and at the recipient.
+func (nodes Nodes) parcel(t *store.Tx, kind string, about digest.Digest, to directory.OfficeCode) SentParcel {
+	p := SentParcel{What: fmt.Sprintf("%s %s to %s", kind, about.Short(), to)}
+	b, ok, err := t.Get("sent/" + kind + "/" + about.String())
+	if err != nil || !ok {
+		return p
+	}
+	id := digest.Digest(b)
+	out, err := t.Parcels().Outgoing(id)
+	p.Found, p.Settled = err == nil, out.Outcome == replication.Delivered
+	if n, ok := nodes[to]; ok {
+		n.Store.View(func(t *store.Tx) error {
+			_, p.Taken, _ = t.Parcels().Receipt(id)
+			return nil
+		})
+	}
+	return p
+}
+
+// keyOf finds keys in an office's replica.
+func keyOf(r *replica.Replica) dossier.KeyOf {
+	return func(code string, _ int64, signer digest.Digest) (*record.PublicKey, error) {
+		p, ok := r.Signer(signer)
+		if !ok || string(p.Name) != code {
+			return nil, fmt.Errorf("key %s is not one of %s's", signer.Short(), code)
+		}
+		return p.Keys.Sign, nil
+	}
+}
+
+// ReadTables reads the tables of a directory server that is off.
+func ReadTables(dir string) (map[string]digest.Digest, error) {
+	out := map[string]digest.Digest{}
+	index, err := cluster.Folder{Dir: dir}.Rows(func(key string, value []byte) error {
+		out["s/"+key] = digest.Of(value)
+		return nil
+	})
+	out["c/applied"] = digest.Of(fmt.Append(nil, index))
+	return out, err
+}
