@@ -51,19 +51,19 @@ var forbiddenCalls = map[string][]string{
 	"time": {"Now", "Since", "Until", "Sleep", "After", "AfterFunc", "Tick", "NewTimer", "NewTicker"},
 }
 
-// only are the dependencies that one package alone may import, so that they can be replaced in one place.
-var only = map[string]string{
-	"github.com/quic-go/quic-go":            "replication/link",
-	"github.com/libp2p/go-yamux/v5":         "replication/link",
-	"github.com/hashicorp/raft":             "directory/cluster",
-	"github.com/hashicorp/memberlist":       "replication/gossip",
-	"github.com/cloudflare/circl/sign":      "crypto/record",
-	"github.com/cloudflare/circl/hpke":      "crypto/seal",
-	"github.com/cloudflare/circl/kem":       "crypto/seal",
-	"github.com/fxamacker/cbor/v2":          "crypto/wire",
-	"golang.org/x/mod/sumdb/tlog":           "crypto/translog",
-	"github.com/santhosh-tekuri/jsonschema": "node/form",
-	"github.com/xuri/excelize/v2":           "directory/catalogue/sheet",
+// only are the dependencies that only the named packages may import, so that they can be replaced in one place.
+var only = map[string][]string{
+	"github.com/quic-go/quic-go":            {"replication/link"},
+	"github.com/libp2p/go-yamux/v5":         {"replication/link"},
+	"github.com/hashicorp/raft":             {"directory/cluster", "directory/raftlog"},
+	"github.com/hashicorp/memberlist":       {"replication/gossip"},
+	"github.com/cloudflare/circl/sign":      {"crypto/record"},
+	"github.com/cloudflare/circl/hpke":      {"crypto/seal"},
+	"github.com/cloudflare/circl/kem":       {"crypto/seal"},
+	"github.com/fxamacker/cbor/v2":          {"crypto/wire"},
+	"golang.org/x/mod/sumdb/tlog":           {"crypto/translog"},
+	"github.com/santhosh-tekuri/jsonschema": {"node/form"},
+	"github.com/xuri/excelize/v2":           {"directory/catalogue/sheet"},
 }
 
 // workshop stands beside the house, a module of its own: it measures the product beside its peers, and imports both.
@@ -144,12 +144,20 @@ func checkImport(s source, own int, imp string) error {
 	if s.dir == workshop {
 		return nil // it measures these libraries themselves, too
 	}
-	for dep, owner := range only {
-		if !s.test && !strings.HasSuffix(s.dir, "test") && (imp == dep || strings.HasPrefix(imp, dep+"/")) && s.dir != owner && !strings.HasPrefix(s.dir, owner+"/") {
-			return fmt.Errorf("imports %s: only %s may, so that it can be replaced in one place", imp, owner)
+	if s.test || strings.HasSuffix(s.dir, "test") {
+		return nil
+	}
+	for dep, owners := range only {
+		if within(imp, dep) && !within(s.dir, owners...) {
+			return fmt.Errorf("imports %s: only %s may, so that it can be replaced in one place", imp, owners)
 		}
 	}
 	return nil
+}
+
+// within tells whether a path is one of some folders, or lies beneath one.
+func within(path string, folders ...string) bool {
+	return slices.ContainsFunc(folders, func(f string) bool { return strings.HasPrefix(path+"/", f+"/") })
 }
 
 func TestPurePackagesArePure(t *testing.T) {

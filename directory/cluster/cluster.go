@@ -16,7 +16,9 @@ import (
 	"motcua/crypto/digest"
 	"motcua/directory"
 	"motcua/directory/command"
+	"motcua/directory/raftlog"
 	"motcua/directory/state"
+	"motcua/directory/tables"
 	"motcua/replication/link"
 )
 
@@ -55,12 +57,11 @@ type Config struct {
 // The times of Raft, tuned so that a killed leader is replaced in about 0.4 s and a loaded machine does not lose its
 // leadership for nothing.
 const (
-	heartbeat   = 250 * time.Millisecond
-	lease       = 200 * time.Millisecond
-	rpcTimeout  = 2 * time.Second
-	maxPool     = 8
-	maxAppend   = 256
-	segmentSize = 8 << 20
+	heartbeat  = 250 * time.Millisecond
+	lease      = 200 * time.Millisecond
+	rpcTimeout = 2 * time.Second
+	maxPool    = 8
+	maxAppend  = raftlog.MaxBatch
 	// maxInFlight is how many requests to a follower may be under way: one, which turns pipelining off. In raft 1.8.0 a
 	// pipeline whose follower refuses while further requests are under way blocks for ever: the sender waits for the
 	// decoder, the decoder for a consumer that has left, and what would free them is the sender's own return. The
@@ -80,8 +81,8 @@ type Cluster struct {
 	ctx    context.Context // ends with Close
 	stop   context.CancelFunc
 	folder *unlocked
-	db     *database
-	wal    *sealedLog
+	db     *tables.DB
+	wal    *raftlog.Log
 	logs   *logStore // the same, as Raft writes it
 	layer  *layer
 	trans  transport
@@ -122,7 +123,7 @@ func Open(cfg Config) (*Cluster, error) {
 		cfg.Now = time.Now
 	}
 	if cfg.files == nil {
-		cfg.files = newLogFiles()
+		cfg.files = raftlog.DiskFiles()
 	}
 	if cfg.Level == 0 {
 		cfg.Level = command.Level
@@ -146,7 +147,7 @@ func (c *Cluster) open() (err error) {
 	if c.folder, err = f.unlock(c.cfg.Genesis.Recovery, nil); err != nil {
 		return err
 	}
-	logs, hlog := f.path(logFolder), newRaftLog(c.log)
+	logs, hlog := f.path(logFolder), raftlog.NewLogger(c.log)
 	if c.places, err = openPlaces(logs, c.folder.key); err != nil {
 		return err
 	}
@@ -201,7 +202,7 @@ func (c *Cluster) open() (err error) {
 
 // openLog opens the log in a folder.
 func (c *Cluster) openLog(dir string, log hclog.Logger) (err error) {
-	if c.wal, err = openSealedLog(dir, c.folder.key, c.cfg.files, log); err != nil {
+	if c.wal, err = raftlog.Open(dir, c.folder.key, c.cfg.files, log); err != nil {
 		return err
 	}
 	c.logs = newLogStore(c.wal, c.places, c.m.stop)

@@ -64,7 +64,7 @@
 // A server notes its founding beside its tables (file witness), and takes no others' in their place that are of another.
 package cluster
 
-import "errors"
+import "motcua/directory/tables"
 
 // Level is how fresh a read is.
 type level uint8
@@ -99,4 +99,4 @@ var (
 func AtLeast(index uint64) Freshness { return Freshness{level: atLeast, index: index} }
 
 // ErrClosed is returned once the cluster is closed.
-var ErrClosed = errors.New("directory server is closed")
+var ErrClosed = tables.ErrClosed

@@ -17,6 +17,7 @@ import (
 	"motcua/directory/command"
 	"motcua/directory/directorytest"
 	"motcua/directory/state"
+	"motcua/directory/tables"
 )
 
 // flat is the simplest store: what the tables ought to hold.
@@ -82,7 +83,7 @@ type frozen struct {
 	step []string
 }
 
-func (f *frozen) after(t *testing.T, dir string) steps {
+func (f *frozen) after(t *testing.T, dir string) tables.Steps {
 	return func(step string) {
 		f.mu.Lock()
 		defer f.mu.Unlock()
@@ -104,11 +105,11 @@ func TestACrashBehindAnyWriteOfTheTablesLosesNothing(t *testing.T) {
 	}
 	dir, f := t.TempDir(), frozen{}
 	m, shut := openMachine(t, openDB(t, dir))
-	m.t.after = f.after(t, dir)
+	m.t.AfterWrite = f.after(t, dir)
 	for some := range slices.Chunk(logs, 9) {
 		m.ApplyBatch(some)
 		if some[0].Index%7 == 0 {
-			if err := m.t.flush(some[0].Index); err != nil {
+			if err := m.t.Flush(some[0].Index); err != nil {
 				t.Fatal(err)
 			}
 		}
@@ -128,7 +129,7 @@ func TestACrashBehindAnyWriteOfTheTablesLosesNothing(t *testing.T) {
 			t.Errorf("crash %d, behind %s: with the rest of the log the rows are others", i+1, f.step[i])
 		}
 		shut()
-		if err := db.audit(nil); err != nil {
+		if err := db.Audit(nil); err != nil {
 			t.Errorf("crash %d, behind %s: %v", i+1, f.step[i], err)
 		}
 		if got := rows(t, db); !maps.Equal(got, want.text(true)) {
@@ -145,10 +146,9 @@ func TestACrashBehindAnyWriteOfTheTablesLosesNothing(t *testing.T) {
 func TestACrashWhileTablesAreTakenOverLosesNothing(t *testing.T) {
 	sent, want := writtenOut(t)
 	dir, f := t.TempDir(), frozen{}
-	logs, tables := filepath.Join(dir, "raft"), filepath.Join(dir, "tables")
-	s, m, shut := openBoth(t, logs, tables)
+	s, m, shut := openBoth(t, filepath.Join(dir, "raft"), openDB(t, filepath.Join(dir, "tables")))
 	m.ApplyBatch([]*raft.Log{entry(t, 1, &command.Found{Genesis: directorytest.Genesis(1)}), entry(t, 2, publish(77))})
-	s.after, m.t.after = f.after(t, dir), f.after(t, dir)
+	s.after, m.t.AfterWrite = f.after(t, dir), f.after(t, dir)
 	take(t, s, 2, func(k *sink) error { return (&snapshot{m.t, m.applied}).Persist(k) })
 	take(t, s, 3, func(k *sink) error {
 		_, err := io.Copy(k, bytes.NewReader(sent))
@@ -166,7 +166,7 @@ func TestACrashWhileTablesAreTakenOverLosesNothing(t *testing.T) {
 		t.Fatalf("%d crashes: %v", kept, f.step)
 	}
 	for i, left := range f.dirs {
-		s, m, shut := openBoth(t, filepath.Join(left, "raft"), filepath.Join(left, "tables"))
+		s, m, shut := openBoth(t, filepath.Join(left, "raft"), openDB(t, filepath.Join(left, "tables")))
 		place, filed := s.stands()
 		if m.applied < place {
 			if !filed {
@@ -188,13 +188,12 @@ func TestACrashWhileTablesAreTakenOverLosesNothing(t *testing.T) {
 }
 
 // openBoth opens tables and the place that the log begins behind.
-func openBoth(t *testing.T, logs, tables string) (*places, *machine, func()) {
+func openBoth(t *testing.T, logs string, db *tables.DB) (*places, *machine, func()) {
 	t.Helper()
 	s, err := openPlaces(logs, testKey)
 	if err != nil {
 		t.Fatal(err)
 	}
-	db := openDB(t, tables)
 	m, shut := openMachine(t, db)
 	s.tables, m.restored = m.t, s.inUse
 	return s, m, func() { shut(); db.Close() }

@@ -14,6 +14,7 @@ import (
 	"motcua/crypto/disk"
 	"motcua/crypto/record"
 	"motcua/directory/folder"
+	"motcua/directory/tables"
 	"motcua/directory/vault"
 )
 
@@ -42,18 +43,18 @@ type unlocked struct {
 	province []byte // the public half of the recovery key
 	lock     *os.File
 	key      vault.Key
-	after    steps
+	after    tables.Steps
 }
 
 // unlock takes the folder, finds or makes its key, and encrypts what an earlier version has left in clear.
-func (f Folder) unlock(province []byte, after steps) (*unlocked, error) {
+func (f Folder) unlock(province []byte, after tables.Steps) (*unlocked, error) {
 	f.Log = cmp.Or(f.Log, slog.New(slog.DiscardHandler))
 	if err := folder.Prepare(f.Dir, folder.Server, folder.ClearServer); err != nil {
 		return nil, err
 	}
 	lock, err := disk.Lock(f.Dir)
 	if errors.Is(err, disk.ErrInUse) {
-		return nil, fmt.Errorf("%s: %w", f.Dir, errBusy)
+		return nil, fmt.Errorf("%s: %w", f.Dir, tables.ErrBusy)
 	}
 	if err != nil {
 		return nil, err
@@ -71,7 +72,7 @@ func (f Folder) path(names ...string) string { return filepath.Join(f.Dir, filep
 
 // encrypted tells whether the folder is bound to a key.
 func (f Folder) encrypted() bool {
-	return exists(f.path(logFolder, spareFile)) || exists(f.path(tablesFolder, badgerFolder))
+	return exists(f.path(logFolder, spareFile)) || exists(f.path(tablesFolder, tables.BadgerFolder))
 }
 
 // findKey takes no key but the folder's own: under another the tables would pass for damaged.
@@ -106,7 +107,7 @@ func (u *unlocked) firstKey(unread error) error {
 		return fmt.Errorf("read the data key: %w: mount its disk, or make one with openssl rand -hex 32", unread)
 	}
 	u.key = vault.NewKey()
-	defer u.after.done("key") // a crash here leaves a key that the next start takes
+	defer u.after.Done("key") // a crash here leaves a key that the next start takes
 	return u.key.Save(u.path(KeyFile))
 }
 
@@ -115,7 +116,7 @@ func (u *unlocked) fits() bool {
 	if s, err := u.spare(); err == nil {
 		return s.IsOf(u.key)
 	}
-	db := u.path(tablesFolder, badgerFolder)
+	db := u.path(tablesFolder, tables.BadgerFolder)
 	_, err := badger.OpenKeyRegistry(badger.KeyRegistryOptions{Dir: db, ReadOnly: true, EncryptionKey: u.key.Tables()})
 	return err == nil && exists(filepath.Join(db, badger.KeyRegistryFileName))
 }
@@ -171,4 +172,10 @@ func (u *unlocked) bind(dir string) error {
 		return err
 	}
 	return disk.WriteFile(filepath.Join(logs, spareFile), b)
+}
+
+// exists is true also where the system cannot tell: whoever then uses the file learns why.
+func exists(path string) bool {
+	_, err := os.Lstat(path)
+	return !errors.Is(err, fs.ErrNotExist)
 }

@@ -13,6 +13,7 @@ import (
 
 	"motcua/crypto/digest"
 	"motcua/crypto/disk"
+	"motcua/directory/tables"
 	"motcua/replication"
 	"motcua/replication/link"
 )
@@ -48,24 +49,24 @@ func (c *Cluster) openTables() (err error) {
 
 // openTables opens the tables, or empty ones in the place of damaged ones. Tables that were damaged while in use are
 // mended only where no other server has any: entries may have been applied to rows that were misread.
-func (u *unlocked) openTables(others bool) (*database, error) {
+func (u *unlocked) openTables(others bool) (*tables.DB, error) {
 	dir, why := u.path(tablesFolder), errors.New("damage was found while they were in use")
-	if !others || !exists(u.path(tablesFolder, suspectFile)) {
-		var db *database
-		if db, why = openRows(dir, u.key, u.Log); why == nil {
+	if !others || !tables.Suspect(dir) {
+		var db *tables.DB
+		if db, why = tables.OpenDB(dir, u.key, u.Log); why == nil {
 			return db, nil
 		}
 	}
 	if err := u.setAside(why); err != nil {
 		return nil, err
 	}
-	return openRows(dir, u.key, u.Log)
+	return tables.OpenDB(dir, u.key, u.Log)
 }
 
 // setAside moves away tables that did not open, unless the reason is not in them.
 func (u *unlocked) setAside(why error) error {
 	for _, e := range []error{
-		errBusy, fs.ErrPermission, syscall.ENOSPC, syscall.EDQUOT, syscall.EMFILE, syscall.ENFILE, syscall.ENOMEM,
+		tables.ErrBusy, fs.ErrPermission, syscall.ENOSPC, syscall.EDQUOT, syscall.EMFILE, syscall.ENFILE, syscall.ENOMEM,
 	} {
 		if strings.Contains(why.Error(), e.Error()) { // Badger keeps only the words of an error
 			return why
@@ -84,7 +85,7 @@ func (u *unlocked) setAside(why error) error {
 // catchUp makes sure that the tables stand where the log can go on from.
 func (c *Cluster) catchUp() error {
 	want, filed := c.places.stands()
-	have, err := c.db.applied()
+	have, err := c.db.Applied()
 	if err != nil {
 		return err
 	}
@@ -114,7 +115,7 @@ func (c *Cluster) heal(want uint64) error {
 				c.log.Warn("the tables were fetched from another server", "peer", m.Name, "tables", index)
 				return nil
 			}
-			if failed := c.db.failure.Err(); failed != nil {
+			if failed := c.db.Err(); failed != nil {
 				return failed
 			}
 			all = append(all, err)
@@ -150,7 +151,7 @@ func (c *Cluster) fetchTables(ctx context.Context, name string, want uint64) (ui
 		return 0, fmt.Errorf("%s: %w", name, err)
 	}
 	c.log.Warn("fetching the tables", "peer", name, "bytes", r.Size, "tables", r.Index)
-	index, err := restore(c.db, io.LimitReader(s, r.Size), nil)
+	index, err := c.db.Restore(io.LimitReader(s, r.Size), nil)
 	if err == nil && index < want {
 		err = fmt.Errorf("they stand at %d, before %d", index, want)
 	}

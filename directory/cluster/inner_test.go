@@ -2,20 +2,16 @@ package cluster
 
 import (
 	"bytes"
-	"encoding/hex"
+	"errors"
 	"fmt"
+	"io"
 	"log/slog"
 	"maps"
-	"os"
-	"path/filepath"
-	"slices"
 	"strings"
 	"sync"
 	"testing"
 
-	"github.com/dgraph-io/badger/v4"
 	"github.com/hashicorp/raft"
-	"pgregory.net/rapid"
 
 	"motcua/crypto/digest"
 	"motcua/crypto/wire"
@@ -23,32 +19,20 @@ import (
 	"motcua/directory/command"
 	"motcua/directory/directorytest"
 	"motcua/directory/state"
+	"motcua/directory/tables"
 	"motcua/directory/vault"
 )
 
 var testKey = vault.Key{1, 2, 3}
 
-func openDB(t testing.TB, dir string) *database {
+func openDB(t testing.TB, dir string) *tables.DB {
 	t.Helper()
-	db, err := openRows(dir, testKey, slog.New(slog.DiscardHandler))
+	db, err := tables.OpenDB(dir, testKey, slog.New(slog.DiscardHandler))
 	if err != nil {
 		t.Fatal(err)
 	}
 	t.Cleanup(func() { db.Close() })
 	return db
-}
-
-// TestALogWithoutAByteDamagesNoTables: a process may be killed between the making of a file and its first byte.
-func TestALogWithoutAByteDamagesNoTables(t *testing.T) {
-	for _, name := range []string{"00099.mem", "000099.vlog"} {
-		dir := t.TempDir()
-		noError(t, openDB(t, dir).Close(), os.WriteFile(filepath.Join(dir, badgerFolder, name), nil, 0o600))
-		if db, err := openRows(dir, testKey, slog.New(slog.DiscardHandler)); err != nil {
-			t.Errorf("with an empty %s: %v", name, err)
-		} else if err := db.Close(); err != nil {
-			t.Error(err)
-		}
-	}
 }
 
 func entry(t testing.TB, index uint64, c command.Command) *raft.Log {
@@ -64,19 +48,17 @@ func publish(i int) *command.Publish {
 	return &command.Publish{Fields: []directory.Field{{ID: fmt.Sprint("f", i), Name: directory.Text{VI: strings.Repeat("x", 1000)}}}}
 }
 
-func rows(t testing.TB, db *database) map[string]string {
+func rows(t testing.TB, db *tables.DB) map[string]string {
 	t.Helper()
 	out := map[string]string{}
-	v := &view{base: newBase(db, 0, newRowCache(0))}
-	defer v.base.give()
-	if err := v.Scan("", func(k string, v []byte) error { out[k] = string(v); return nil }); err != nil {
+	if err := db.Scan("", func(k string, v []byte) error { out[k] = string(v); return nil }); err != nil {
 		t.Fatal(err)
 	}
 	return out
 }
 
 // openMachine is a machine whose tables are closed with the test, or by the test before.
-func openMachine(t testing.TB, db *database) (m *machine, shut func()) {
+func openMachine(t testing.TB, db *tables.DB) (m *machine, shut func()) {
 	t.Helper()
 	m, err := newMachine(db)
 	if err != nil {
@@ -98,7 +80,7 @@ func openMachine(t testing.TB, db *database) (m *machine, shut func()) {
 func seen(t testing.TB, m *machine) map[string]string {
 	t.Helper()
 	out := map[string]string{}
-	err := m.t.read(func(r state.Reader, _ uint64) error {
+	err := m.t.Read(func(r state.Reader, _ uint64) error {
 		return r.Scan("", func(k string, v []byte) error { out[k] = string(v); return nil })
 	})
 	if err != nil {
@@ -174,59 +156,6 @@ func TestAnEntryThatCannotBeReadStopsTheServerThere(t *testing.T) {
 	}
 }
 
-// TestOverlayIsAMap compares an overlay with a plain map under random changes.
-func TestOverlayIsAMap(t *testing.T) {
-	db := openDB(t, t.TempDir())
-	err := db.Update(func(txn *badger.Txn) error {
-		for i := range 20 {
-			if err := txn.Set(fmt.Appendf(nil, "%sk/%02d", tablePrefix, i*2), []byte("under")); err != nil {
-				return err
-			}
-		}
-		return nil
-	})
-	if err != nil {
-		t.Fatal(err)
-	}
-	start := rows(t, db)
-	rapid.Check(t, func(t *rapid.T) {
-		v := &view{base: newBase(db, 0, newRowCache(0))}
-		defer v.base.give()
-		o, model := newOverlay(v), maps.Clone(start)
-		for range rapid.IntRange(0, 30).Draw(t, "changes") {
-			key := fmt.Sprintf("k/%02d", rapid.IntRange(0, 45).Draw(t, "key"))
-			if rapid.Bool().Draw(t, "delete") {
-				o.Delete(key)
-				delete(model, key)
-			} else {
-				v := rapid.StringN(0, 3, -1).Draw(t, "value")
-				o.Set(key, []byte(v))
-				model[key] = v
-			}
-		}
-		var keys []string
-		if err := o.Scan("k/", func(k string, v []byte) error {
-			keys = append(keys, k)
-			if model[k] != string(v) {
-				t.Errorf("%s is %q, want %q", k, v, model[k])
-			}
-			return nil
-		}); err != nil {
-			t.Fatal(err)
-		}
-		if want := slices.Sorted(maps.Keys(model)); !slices.Equal(keys, want) {
-			t.Errorf("keys %v, want %v", keys, want)
-		}
-		for i := range 46 {
-			key := fmt.Sprintf("k/%02d", i)
-			v, err := o.Get(key)
-			if want, ok := model[key]; err != nil || ok != (v != nil) || want != string(v) {
-				t.Errorf("get %s: %q, %v", key, v, err)
-			}
-		}
-	})
-}
-
 // writtenOut is the snapshot of a small province.
 func writtenOut(t testing.TB) ([]byte, map[string]string) {
 	t.Helper()
@@ -234,49 +163,12 @@ func writtenOut(t testing.TB) ([]byte, map[string]string) {
 	m, shut := openMachine(t, db)
 	m.ApplyBatch([]*raft.Log{entry(t, 2, &command.Found{Genesis: directorytest.Genesis(1)}), entry(t, 3, &command.CutEdition{Number: 1})})
 	var b bytes.Buffer
-	v, err := m.t.pin()
-	if err != nil {
-		t.Fatal(err)
-	}
-	if _, err := writeSnapshot(&b, v); err != nil {
-		t.Fatal(err)
-	}
-	v.base.give()
+	noError(t, m.t.Read(func(r state.Reader, index uint64) error {
+		_, err := tables.WriteSnapshot(&b, r, index)
+		return err
+	}))
 	shut()
 	return b.Bytes(), rows(t, db)
-}
-
-func TestASnapshotIsRestoredWholeOrNotAtAll(t *testing.T) {
-	b, want := writtenOut(t)
-	db := openDB(t, t.TempDir())
-	if err := db.Update(func(txn *badger.Txn) error { return txn.Set([]byte(tablePrefix+"old"), []byte("row")) }); err != nil {
-		t.Fatal(err)
-	}
-	stands := func() (n uint64) {
-		n, err := db.applied()
-		if err != nil {
-			t.Fatal(err)
-		}
-		return n
-	}
-	for _, cut := range []int{len(b) - 1, len(b) - 40, len(b) / 2} {
-		if _, err := restore(db, bytes.NewReader(b[:cut]), nil); err == nil || stands() != 0 {
-			t.Errorf("cut after %d bytes: %v, tables stand at %d", cut, err, stands())
-		}
-	}
-	altered := slices.Clone(b)
-	altered[len(b)/2]++
-	if _, err := restore(db, bytes.NewReader(altered), nil); err == nil || stands() != 0 {
-		t.Errorf("altered: %v, tables stand at %d", err, stands())
-	}
-	if at, err := restore(db, bytes.NewReader(b), nil); err != nil || at != 3 || stands() != 3 || !maps.Equal(rows(t, db), want) {
-		t.Errorf("restored: %v, tables stand at %d", err, stands())
-	}
-	later := slices.Clone(b)
-	later[len(snapshotMagic)-2] = '2'
-	if _, err := restore(db, bytes.NewReader(later), nil); directory.CodeOf(err) != directory.Newer || stands() != 3 {
-		t.Errorf("a snapshot of a later format: %v, tables stand at %d", err, stands())
-	}
 }
 
 func TestFormatsStay(t *testing.T) {
@@ -293,7 +185,7 @@ func TestFormatsStay(t *testing.T) {
 	}
 	directorytest.Golden(t, []directorytest.Format{
 		{Name: "snapshot-digest", Bytes: sum[:]},
-		{Name: "snapshot-head", Bytes: b[:len(snapshotMagic)+8]},
+		{Name: "snapshot-head", Bytes: b[:len(tables.SnapshotMagic)+8]},
 		{Name: "hello", Bytes: marshal(hello{Genesis: sum})},
 		{Name: "ask-change", Bytes: marshal(ask{Kind: command.KindCutEdition, Request: command.RequestID{1}, Body: body})},
 		{Name: "ask-index", Bytes: marshal(ask{Read: linearizable})},
@@ -305,20 +197,84 @@ func TestFormatsStay(t *testing.T) {
 	})
 }
 
-func FuzzReadSnapshot(f *testing.F) {
-	f.Add([]byte(snapshotMagic))
-	whole, _ := hex.DecodeString(hex.EncodeToString([]byte(snapshotMagic)) + "0000000000000003" + "00000000" + strings.Repeat("00", 32))
-	f.Add(whole)
-	f.Fuzz(func(t *testing.T, b []byte) {
-		s, _, err := openSnapshot(bytes.NewReader(b))
-		if err != nil {
-			return
-		}
-		for s.err == nil {
-			if key := s.sized(maxKey); len(key) == 0 {
-				return
+// TestAReaderSeesWholeEntries, all of them up to one place and none beyond, while entries are applied and written to disk.
+func TestAReaderSeesWholeEntries(t *testing.T) {
+	m, _ := openMachine(t, openDB(t, t.TempDir()))
+	const n = 3000
+	done := make(chan struct{})
+	var readers sync.WaitGroup
+	for range 3 {
+		readers.Go(func() {
+			for last := uint64(0); ; {
+				select {
+				case <-done:
+					return
+				default:
+				}
+				if err := m.view(func(r state.Reader, index uint64) error {
+					if index < last {
+						t.Errorf("the tables go back from %d to %d", last, index)
+					}
+					last = index
+					return wholeUpTo(t, r, index)
+				}); err != nil {
+					t.Error(err)
+					return
+				}
 			}
-			s.sized(maxValue)
-		}
-	})
+		})
+	}
+	m.ApplyBatch([]*raft.Log{entry(t, 1, &command.Found{Genesis: directorytest.Genesis(1)})})
+	for i := uint64(2); i <= n; i += 3 {
+		m.ApplyBatch([]*raft.Log{entry(t, i, publish(int(i))), entry(t, i+1, publish(int(i+1))), entry(t, i+2, publish(int(i+2)))})
+	}
+	close(done)
+	readers.Wait()
+	if err := m.view(func(r state.Reader, index uint64) error { return wholeUpTo(t, r, index) }); err != nil {
+		t.Error(err)
+	}
 }
+
+// wholeUpTo checks that there is an answer for each of the last entries, and none beyond.
+func wholeUpTo(t *testing.T, r state.Reader, index uint64) error {
+	for i := max(index, 5) - 4; i <= index+3; i++ {
+		b, err := r.Get(fmt.Sprintf("recent/%05x", i))
+		if err != nil {
+			return err
+		}
+		if (b != nil) != (i <= index) {
+			t.Errorf("at %d: entry %d is there: %v", index, i, b != nil)
+		}
+	}
+	return nil
+}
+
+// TestARestoreThatFailsStopsTheServer, and one after it finds nothing to replace.
+func TestARestoreThatFailsStopsTheServer(t *testing.T) {
+	m, _ := openMachine(t, openDB(t, t.TempDir()))
+	m.ApplyBatch([]*raft.Log{entry(t, 1, &command.Found{Genesis: directorytest.Genesis(1)})})
+	for range 2 {
+		if err := m.Restore(io.NopCloser(strings.NewReader(tables.SnapshotMagic + "12345678 and no more"))); err == nil {
+			t.Error("a snapshot that ends in the middle is restored")
+		}
+	}
+	if err := m.view(func(state.Reader, uint64) error { return nil }); err == nil {
+		t.Error("it goes on answering")
+	}
+}
+
+func must[T any](v T, err error) T {
+	if err != nil {
+		panic(err)
+	}
+	return v
+}
+
+func noError(t testing.TB, errs ...error) {
+	t.Helper()
+	if err := errors.Join(errs...); err != nil {
+		t.Fatal(err)
+	}
+}
+
+var quiet = slog.New(slog.DiscardHandler)

@@ -11,6 +11,7 @@ import (
 	wal "github.com/hashicorp/raft-wal"
 
 	"motcua/crypto/disk"
+	"motcua/directory/raftlog"
 )
 
 // diskPatience is how long a write of the log may take before this server is no leader to rely on.
@@ -29,7 +30,7 @@ const maxBehind = 8 << 20
 //
 // Raft's contract does not allow this. TestRaftIsTheOneThatWasRead lists what it relies on in Raft and raft-wal.
 type logStore struct {
-	*sealedLog
+	*raftlog.Log
 	places *places
 	stop   func(error)
 	raft   atomic.Pointer[raft.Raft] // nil before it runs, and with Config.SyncFirst: then nothing is written behind
@@ -47,8 +48,8 @@ type logStore struct {
 
 var _ raft.MonotonicLogStore = (*logStore)(nil)
 
-func newLogStore(w *sealedLog, p *places, stop func(error)) *logStore {
-	return &logStore{sealedLog: w, places: p, stop: stop, moved: make(chan struct{})}
+func newLogStore(w *raftlog.Log, p *places, stop func(error)) *logStore {
+	return &logStore{Log: w, places: p, stop: stop, moved: make(chan struct{})}
 }
 
 // StoreLog implements raft.LogStore.
@@ -63,7 +64,7 @@ func (s *logStore) StoreLogs(l []*raft.Log) error {
 	if err := s.settle(); err != nil {
 		return err
 	}
-	return s.write(func() error { return s.sealedLog.StoreLogs(l) })
+	return s.write(func() error { return s.Log.StoreLogs(l) })
 }
 
 func changesOnly(l []*raft.Log) bool {
@@ -84,7 +85,7 @@ func (s *logStore) DeleteRange(first, last uint64) error {
 	if end, err := s.LastIndex(); err == nil && last >= end && s.places.arrived.Swap(false) {
 		return s.write(s.refit)
 	}
-	return s.write(func() error { return s.sealedLog.DeleteRange(first, last) })
+	return s.write(func() error { return s.Log.DeleteRange(first, last) })
 }
 
 var (
@@ -97,10 +98,10 @@ var (
 // refit is fit while Raft runs. Raft 1.8 goes back to the servers as of the place, and reads those behind it only when it starts.
 func (s *logStore) refit() error {
 	err := s.fit()
-	last, errLast := s.sealedLog.LastIndex()
+	last, errLast := s.Log.LastIndex()
 	for i := s.places.last().Index + 1; err == nil && i <= last; i++ {
 		var l raft.Log
-		if err = s.sealedLog.GetLog(i, &l); err == nil && l.Type == raft.LogConfiguration {
+		if err = s.Log.GetLog(i, &l); err == nil && l.Type == raft.LogConfiguration {
 			err = errForgotten
 		}
 	}
@@ -110,21 +111,21 @@ func (s *logStore) refit() error {
 // fit drops the log unless it goes on from the newest place: unless the entry there is the same (Ongaro and Ousterhout, section 7).
 func (s *logStore) fit() error {
 	p := s.places.last()
-	first, errFirst := s.sealedLog.FirstIndex()
-	last, errLast := s.sealedLog.LastIndex()
+	first, errFirst := s.Log.FirstIndex()
+	last, errLast := s.Log.LastIndex()
 	if err := errors.Join(errFirst, errLast); err != nil || p == nil || last == 0 || first == p.Index+1 {
 		return err
 	}
 	if first > p.Index {
-		return fmt.Errorf("%w: the tables' place is %d and it begins at %d; set the data folder aside and let this server join anew", errDamaged, p.Index, first)
+		return fmt.Errorf("%w: the tables' place is %d and it begins at %d; set the data folder aside and let this server join anew", raftlog.ErrDamaged, p.Index, first)
 	}
 	if last >= p.Index {
 		var l raft.Log
-		if err := s.sealedLog.GetLog(p.Index, &l); err != nil || l.Term == p.Term {
+		if err := s.Log.GetLog(p.Index, &l); err != nil || l.Term == p.Term {
 			return err
 		}
 	}
-	err := s.sealedLog.DeleteRange(first, last)
+	err := s.Log.DeleteRange(first, last)
 	if err == nil && last >= p.Index {
 		err = errBegun
 	}
@@ -146,8 +147,8 @@ func (s *logStore) GetLog(index uint64, l *raft.Log) error {
 		return nil
 	}
 	s.mu.Unlock()
-	err := s.sealedLog.GetLog(index, l)
-	if errors.Is(err, errDamaged) {
+	err := s.Log.GetLog(index, l)
+	if errors.Is(err, raftlog.ErrDamaged) {
 		s.stop(err)
 	}
 	if err == nil || index == 1 { // a leader asks for the first entry alone to send it, and must hear that it is gone
@@ -166,7 +167,7 @@ func (s *logStore) LastIndex() (uint64, error) {
 	if n := len(s.behind); n > 0 {
 		return s.behind[n-1].Index, nil
 	}
-	return s.sealedLog.LastIndex()
+	return s.Log.LastIndex()
 }
 
 // storeBehind takes entries that are written soon.
@@ -197,7 +198,7 @@ func (s *logStore) writeBehind() {
 		if len(batch) == 0 {
 			return
 		}
-		if !s.written(batch, s.write(func() error { return s.sealedLog.StoreLogs(batch) })) {
+		if !s.written(batch, s.write(func() error { return s.Log.StoreLogs(batch) })) {
 			return
 		}
 	}

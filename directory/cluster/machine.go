@@ -10,14 +10,12 @@ import (
 
 	"motcua/directory"
 	"motcua/directory/state"
+	"motcua/directory/tables"
 )
-
-// batchSize is how many bytes of changes are gathered before they are seen.
-const batchSize = 256 << 10
 
 // machine applies the log to the tables. Raft calls it from one goroutine.
 type machine struct {
-	t *tables
+	t *tables.Tables
 	// restored is told when the tables were replaced; a place that waited for it is reached.
 	restored func() error
 	// durable waits until the log is on disk up to an entry.
@@ -32,13 +30,15 @@ type machine struct {
 
 var _ raft.BatchingFSM = (*machine)(nil)
 
-func newMachine(db *database) (*machine, error) {
+func newMachine(db *tables.DB) (*machine, error) {
 	m := &machine{restored: func() error { return nil }, durable: func(uint64) error { return nil }, changed: make(chan struct{}), stopped: make(chan struct{})}
 	var err error
-	if m.t, err = newTables(db, m.stop); err != nil {
+	if m.applied, err = db.Applied(); err != nil {
 		return nil, err
 	}
-	m.applied = m.t.onDisk
+	if m.t, err = tables.New(db, m.stop); err != nil {
+		return nil, err
+	}
 	return m, nil
 }
 
@@ -46,11 +46,11 @@ func newMachine(db *database) (*machine, error) {
 func (m *machine) close() error {
 	applied, _, err := m.state()
 	if err == nil {
-		err = m.t.flush(applied)
+		err = m.t.Flush(applied)
 	} else {
 		err = nil // told by Err
 	}
-	m.t.close()
+	m.t.Close()
 	return err
 }
 
@@ -113,33 +113,25 @@ func (m *machine) ApplyBatch(logs []*raft.Log) []any {
 
 // applySome applies a first part of the logs, lets it be seen, and tells how many that were.
 func (m *machine) applySome(logs []*raft.Log, out []any) (n int, err error) {
-	v, err := m.t.pin()
-	if err != nil {
-		return 0, err
-	}
-	defer v.base.give()
-	o := newOverlay(v)
-	last := v.index
-	for n < len(logs) && o.size < batchSize && !o.bulk {
-		l := logs[n]
-		n++
-		if l.Type != raft.LogCommand || l.Index <= v.index {
-			continue // not ours, or already in the tables: Raft replays what it cannot know we kept
+	var last uint64
+	err = m.t.Update(func(b *tables.Batch, before uint64) (uint64, error) {
+		for ; n < len(logs) && !b.Full(); n++ {
+			l := logs[n]
+			if l.Type != raft.LogCommand || l.Index <= before {
+				continue // not ours, or already in the tables: Raft replays what it cannot know we kept
+			}
+			r, err := state.Apply(b, l.Index, l.Data)
+			if err != nil {
+				return 0, err
+			}
+			out[n], last = r, l.Index
 		}
-		r, err := state.Apply(o, l.Index, l.Data)
-		if err != nil {
-			return n, err
-		}
-		out[n-1], last = r, l.Index
+		return max(last, before), nil
+	})
+	if err == nil && last > 0 {
+		m.advance(last)
 	}
-	if last == v.index {
-		return n, nil
-	}
-	if err := m.t.add(o, last); err != nil {
-		return n, err
-	}
-	m.advance(last)
-	return n, nil
+	return n, err
 }
 
 // Snapshot implements raft.FSM. The tables are their own snapshot once they are on disk.
@@ -153,7 +145,7 @@ func (m *machine) Snapshot() (raft.FSMSnapshot, error) {
 
 // Restore implements raft.FSM.
 func (m *machine) Restore(r io.ReadCloser) error {
-	applied, err := m.t.replace(func(db *database) (uint64, error) { return restore(db, r, m.t.after) })
+	applied, err := m.t.Restore(r)
 	if err = errors.Join(err, r.Close()); err == nil {
 		err = m.restored()
 	}
@@ -172,7 +164,7 @@ func (m *machine) view(f func(r state.Reader, index uint64) error) error {
 		_, _, err := m.state()
 		return err
 	default:
-		return m.t.read(f)
+		return m.t.Read(f)
 	}
 }
 

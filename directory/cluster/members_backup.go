@@ -11,6 +11,7 @@ import (
 	"motcua/crypto/seal"
 	"motcua/directory"
 	"motcua/directory/state"
+	"motcua/directory/tables"
 	"motcua/directory/vault"
 )
 
@@ -140,12 +141,8 @@ func (b *Backup) Genesis() (directory.Genesis, error) { return directory.ReadGen
 func (b *Backup) tables() io.ReadCloser { return io.NopCloser(b.r) }
 
 // Check reads all tables of the backup and counts their rows, without keeping them. The backup cannot be read again.
-func (b *Backup) Check() error {
-	s, _, err := openSnapshot(b.r)
-	if err == nil {
-		err = s.each(func(_, _ []byte) error { b.Rows++; return nil })
-	}
-	if err != nil {
+func (b *Backup) Check() (err error) {
+	if b.Rows, err = tables.CheckSnapshot(b.r); err != nil {
 		return backupError(err)
 	}
 	if _, err := b.r.ReadByte(); !errors.Is(err, io.EOF) {

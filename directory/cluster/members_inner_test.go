@@ -18,6 +18,7 @@ import (
 	"motcua/directory"
 	"motcua/directory/directorytest"
 	"motcua/directory/edition"
+	"motcua/directory/tables"
 	"motcua/replication/link"
 )
 
@@ -204,7 +205,7 @@ func FuzzReadBackup(f *testing.F) {
 		f.Fatal(err)
 	}
 	key := directorytest.RecoveryKey(200)
-	f.Add(append(head, snapshotMagic...))
+	f.Add(append(head, tables.SnapshotMagic...))
 	f.Fuzz(func(t *testing.T, b []byte) {
 		if k, err := ReadBackup(bytes.NewReader(b), key); err == nil {
 			k.Check()

@@ -9,7 +9,9 @@ import (
 
 	"motcua/directory"
 	"motcua/directory/edition"
+	"motcua/directory/raftlog"
 	"motcua/directory/state"
+	"motcua/directory/tables"
 )
 
 // DrawUp draws up and signs the succession of a recovery from the tables.
@@ -31,14 +33,14 @@ func openOffline(f Folder) (o *offline, err error) {
 	if err != nil {
 		return nil, err
 	}
-	c := &Cluster{cfg: Config{Dir: f.Dir, files: newLogFiles()}, log: u.Log, folder: u}
+	c := &Cluster{cfg: Config{Dir: f.Dir, files: raftlog.DiskFiles()}, log: u.Log, folder: u}
 	o = &offline{c: c}
 	defer func() {
 		if err != nil {
 			err = errors.Join(err, o.close())
 		}
 	}()
-	logs, hlog := f.path(logFolder), newRaftLog(u.Log)
+	logs, hlog := f.path(logFolder), raftlog.NewLogger(u.Log)
 	if c.places, err = openPlaces(logs, u.key); err != nil {
 		return o, err
 	}
@@ -61,7 +63,7 @@ func (f Folder) Rows(row func(key string, value []byte) error) (index uint64, er
 		return 0, err
 	}
 	err = o.c.m.view(func(r state.Reader, _ uint64) error { return r.Scan("", row) })
-	return o.c.m.applied, errors.Join(err, o.c.m.t.audit(), o.close())
+	return o.c.m.applied, errors.Join(err, o.c.m.t.Audit(), o.close())
 }
 
 // Recover makes the stopped server of a folder the only member of its directory: everything that its log holds is applied,
@@ -110,7 +112,7 @@ func (o *offline) replay() error {
 	}
 	last, errLast := c.wal.LastIndex()
 	first, errFirst := c.wal.FirstIndex()
-	if err := errors.Join(errLast, errFirst, c.m.t.audit()); err != nil {
+	if err := errors.Join(errLast, errFirst, c.m.t.Audit()); err != nil {
 		return err
 	}
 	for i := max(first, 1); i <= last; i++ {
@@ -177,25 +179,18 @@ func (o *offline) keepPlace(self string, index uint64) error {
 }
 
 func (o *offline) recoverTables(index uint64, draw DrawUp) error {
-	m := o.c.m
-	v, err := m.t.pin()
+	err := o.c.m.t.Update(func(b *tables.Batch, _ uint64) (uint64, error) {
+		signed, err := draw(b)
+		if err != nil {
+			return 0, err
+		}
+		return index, state.Recover(b, index, signed)
+	})
 	if err != nil {
 		return err
 	}
-	defer v.base.give()
-	signed, err := draw(v)
-	if err != nil {
-		return err
-	}
-	over := newOverlay(v)
-	if err := state.Recover(over, index, signed); err != nil {
-		return err
-	}
-	if err := m.t.add(over, index); err != nil {
-		return err
-	}
-	m.advance(index)
-	return m.t.flush(index)
+	o.c.m.advance(index)
+	return o.c.m.t.Flush(index)
 }
 
 // Restore makes the folder of a new server, the only member of a directory, from the tables of a backup.

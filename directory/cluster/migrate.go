@@ -9,10 +9,11 @@ import (
 	"path/filepath"
 
 	"github.com/hashicorp/raft"
-	wal "github.com/hashicorp/raft-wal"
 
 	"motcua/crypto/disk"
 	"motcua/directory/folder"
+	"motcua/directory/raftlog"
+	"motcua/directory/tables"
 )
 
 // A folder of format 1 holds log and tables in clear. Encrypted copies are made in draftFolder, and one rename to
@@ -51,18 +52,18 @@ func (u *unlocked) finishMigration() error {
 		if err := os.RemoveAll(u.path(name)); err != nil {
 			return err
 		}
-		u.after.done("removed " + name)
+		u.after.Done("removed " + name)
 		if err := os.Rename(u.path(readyFolder, name), u.path(name)); err != nil {
 			return err
 		}
-		u.after.done("moved " + name)
+		u.after.Done("moved " + name)
 	}
 	return errors.Join(os.Remove(u.path(readyFolder)), disk.SyncDir(u.Dir))
 }
 
 // dropClearDamage removes damaged tables of format 1 that were set aside. Call it once the server has whole ones.
 func (f Folder) dropClearDamage() error {
-	if exists(f.path(damagedFolder, badgerFolder)) {
+	if exists(f.path(damagedFolder, tables.BadgerFolder)) {
 		return nil
 	}
 	return os.RemoveAll(f.path(damagedFolder))
@@ -89,7 +90,7 @@ func (m migration) run() error {
 		if err := step.do(); err != nil {
 			return err
 		}
-		m.after.done(step.name)
+		m.after.Done(step.name)
 	}
 	return nil
 }
@@ -118,99 +119,39 @@ func (m migration) begin() error {
 
 // copyTables sets damaged tables aside and copies none of them: the server then fetches them, as after any damage.
 func (m migration) copyTables() (err error) {
-	from, err := m.openClearTables()
+	from, err := tables.OpenClear(m.path(tablesFolder), m.Log)
 	if err != nil {
 		return m.setAside(err)
 	}
 	defer func() { err = errors.Join(err, from.Close()) }()
-	stands, err := from.applied()
+	stands, err := from.Applied()
 	if err != nil || stands == 0 {
 		return err
 	}
-	to, err := openRows(filepath.Join(m.draft, tablesFolder), m.key, m.Log)
+	to, err := tables.OpenDB(filepath.Join(m.draft, tablesFolder), m.key, m.Log)
 	if err != nil {
 		return err
 	}
-	if err = fill(to, from.each, stands, m.after); err == nil {
-		err = to.audit(nil)
-	}
-	return errors.Join(err, to.Close(), to.failure.Err())
+	return errors.Join(from.CopyTo(to, m.after), to.Close(), to.Err())
 }
 
-// openClearTables opens the tables of format 1, and reads them through.
-func (m migration) openClearTables() (*database, error) {
-	dir := m.path(tablesFolder)
-	db, err := openBadger(dir, settings(dir).WithNumCompactors(0), m.Log) // merging would hide damage
-	if err != nil {
-		return nil, err
-	}
-	err = errors.Join(db.VerifyChecksum(), db.each(func(_, _ []byte) error { return nil }), db.failure.Err())
-	if err != nil {
-		return nil, errors.Join(err, db.Close())
-	}
-	return db, nil
-}
-
-// copyLog copies the entries, the term and the vote. A server that forgot its vote could give it twice.
-func (m migration) copyLog() (err error) {
-	from, err := openWAL(m.path(logFolder), newLogFiles(), segmentSize, newRaftLog(m.Log))
-	if err != nil {
-		return err
-	}
-	defer func() { err = errors.Join(err, from.Close()) }()
-	to, err := openSealedLog(filepath.Join(m.draft, logFolder), m.key, newLogFiles(), newRaftLog(m.Log))
-	if err != nil {
-		return err
-	}
-	defer func() { err = errors.Join(err, to.Close()) }()
-	for _, name := range []string{"CurrentTerm", "LastVoteTerm", "LastVoteCand"} {
-		value, err := from.Get([]byte(name))
-		if err == nil && len(value) > 0 {
-			err = to.Set([]byte(name), value)
-		}
-		if err != nil {
-			return err
-		}
-	}
-	return copyEntries(to, from)
-}
-
-func copyEntries(to *sealedLog, from *wal.WAL) error {
-	first, errFirst := from.FirstIndex()
-	last, errLast := from.LastIndex()
-	if err := errors.Join(errFirst, errLast); err != nil {
-		return err
-	}
-	var batch []*raft.Log
-	for i, size := max(first, 1), 0; i <= last; i++ {
-		l := new(raft.Log)
-		if err := from.GetLog(i, l); err != nil {
-			return err
-		}
-		if batch, size = append(batch, l), size+len(l.Data); size < maxAppendBytes && i < last {
-			continue
-		}
-		if err := to.StoreLogs(batch); err != nil {
-			return err
-		}
-		batch, size = nil, 0
-	}
-	return nil
+func (m migration) copyLog() error {
+	return raftlog.Encrypt(filepath.Join(m.draft, logFolder), m.path(logFolder), m.key, raftlog.NewLogger(m.Log))
 }
 
 // copyPlace copies where the log begins, with the file of tables that belongs to it.
 func (m migration) copyPlace() error {
-	p, tables, err := m.clearPlace()
+	p, file, err := m.clearPlace()
 	if err != nil || p == nil {
 		return err
 	}
-	defer tables.Close()
+	defer file.Close()
 	to, err := openPlaces(filepath.Join(m.draft, logFolder), m.key)
 	if err != nil {
 		return err
 	}
 	k := &sink{s: to, p: p, own: p.Received == 0}
-	if _, err := io.Copy(k, tables); err != nil {
+	if _, err := io.Copy(k, file); err != nil {
 		return errors.Join(err, k.Cancel())
 	}
 	return k.Close()
@@ -233,7 +174,7 @@ func (m migration) clearPlace() (*place, io.ReadCloser, error) {
 
 // wholeCopy is clearPlace for a folder that still has a snapshot in Raft's own format.
 func (m migration) wholeCopy() (*place, io.ReadCloser, error) {
-	s, err := raft.NewFileSnapshotStoreWithLogger(m.path(logFolder), 1, newRaftLog(m.Log))
+	s, err := raft.NewFileSnapshotStoreWithLogger(m.path(logFolder), 1, raftlog.NewLogger(m.Log))
 	if err != nil {
 		return nil, nil, err
 	}

@@ -12,12 +12,14 @@ import (
 
 	"github.com/dgraph-io/badger/v4"
 	"github.com/hashicorp/raft"
+	wal "github.com/hashicorp/raft-wal"
 
 	"motcua/directory"
 	"motcua/directory/command"
 	"motcua/directory/directorytest"
 	"motcua/directory/folder"
 	"motcua/directory/state"
+	"motcua/directory/tables"
 )
 
 const secretLogin = "login-that-nobody-may-read"
@@ -38,27 +40,25 @@ func clearFolder(t *testing.T) (dir string, want flat) {
 	for _, l := range logs[:2] {
 		noError(t, must(state.Apply(want, l.Index, l.Data)).Err())
 	}
-	tables, snapshots := filepath.Join(dir, tablesFolder), filepath.Join(dir, logFolder, "snapshots")
-	db := must(openBadger(tables, settings(tables), quiet))
+	rows, snapshots := filepath.Join(dir, tablesFolder), filepath.Join(dir, logFolder, "snapshots")
+	db := must(tables.OpenClear(rows, quiet))
 	noError(t, db.Update(func(txn *badger.Txn) error {
 		return errors.Join(
-			want.Scan("", func(k string, v []byte) error { return txn.Set([]byte(tablePrefix+k), v) }),
-			setStanding(txn, 2, 0), txn.Delete([]byte(sumKey)))
+			want.Scan("", func(k string, v []byte) error { return txn.Set([]byte("s/"+k), v) }),
+			txn.Set([]byte("c/applied"), []byte{7: 2}))
 	}))
 	var file bytes.Buffer
-	v := &view{index: 2, base: newBase(db, 2, nil)}
-	must(writeSnapshot(&file, v))
-	v.base.give()
+	must(tables.WriteSnapshot(&file, want, 2))
 	p := place{Version: 1, Index: 2, Term: 1, Stands: 2, Received: int64(file.Len()), ServersIndex: 1}
 	p.Servers = raft.EncodeConfiguration(founders(directorytest.Genesis(1)))
 	noError(t, db.Close(), os.MkdirAll(snapshots, 0o700), folder.Mark(dir, folder.ClearServer),
 		os.WriteFile(filepath.Join(snapshots, placeFile), must(p.bytes()), 0o600),
 		os.WriteFile(filepath.Join(snapshots, receivedFile), file.Bytes(), 0o600),
 		os.WriteFile(filepath.Join(snapshots, "sending-1.part"), file.Bytes(), 0o600))
-	w, shut, err := openLog(filepath.Join(dir, logFolder), 64<<10)
+	w, err := wal.Open(filepath.Join(dir, logFolder), wal.WithSegmentSize(64<<10))
 	noError(t, err)
 	noError(t, w.StoreLogs(logs[1:]), w.SetUint64([]byte("CurrentTerm"), 5), w.SetUint64([]byte("LastVoteTerm"), 4),
-		w.Set([]byte("LastVoteCand"), []byte("dir-2")), shut())
+		w.Set([]byte("LastVoteCand"), []byte("dir-2")), w.Close())
 	if found := directorytest.InClear(t, dir, secretLogin); len(found) != 4 {
 		t.Fatalf("the account is to be in four files, and is in %v", found)
 	}
@@ -114,7 +114,7 @@ func TestACrashBehindAnyStepOfTheMigrationLosesNothing(t *testing.T) {
 
 func TestTheMigrationTakesNoDamagedRows(t *testing.T) {
 	dir, want := clearFolder(t)
-	alter(t, directorytest.InClear(t, filepath.Join(dir, tablesFolder), secretLogin)[0], func(b []byte) {
+	directorytest.Alter(t, directorytest.InClear(t, filepath.Join(dir, tablesFolder), secretLogin)[0], func(b []byte) {
 		b[bytes.Index(b, []byte(secretLogin))] ^= 1
 	})
 	migrated(t, dir, want)
@@ -122,9 +122,9 @@ func TestTheMigrationTakesNoDamagedRows(t *testing.T) {
 
 func TestTheMigrationLeavesAFolderAloneThatAnEarlierVersionRunsIn(t *testing.T) {
 	dir, want := clearFolder(t)
-	tables := filepath.Join(dir, tablesFolder)
-	running := must(openBadger(tables, settings(tables), quiet))
-	if _, err := openOffline(Folder{Dir: dir}); !errors.Is(err, errBusy) {
+	rows := filepath.Join(dir, tablesFolder)
+	running := must(tables.OpenClear(rows, quiet))
+	if _, err := openOffline(Folder{Dir: dir}); !errors.Is(err, tables.ErrBusy) {
 		t.Fatal(err)
 	}
 	noError(t, running.Close(), folder.Prepare(dir, folder.ClearServer))
@@ -150,7 +150,7 @@ func TestOnlyTheFoldersKeyOpensIt(t *testing.T) {
 	}
 	opens(Folder{KeyFile: apart}, "mount its disk")
 	opens(Folder{Recovery: recovery}, "")
-	alter(t, inside, func(b []byte) { b[3] ^= 0x80 })
+	directorytest.Alter(t, inside, func(b []byte) { b[3] ^= 0x80 })
 	opens(Folder{}, "holds no key")
 	opens(Folder{Recovery: recovery}, "")
 	noError(t, os.Rename(inside, apart), testKey.Save(wrong))
@@ -164,7 +164,7 @@ func TestOnlyTheFoldersKeyOpensIt(t *testing.T) {
 	opens(Folder{Recovery: recovery}, "")
 	opens(Folder{Recovery: recovery, KeyFile: apart}, "")
 
-	alter(t, spare, func(b []byte) { b[50] ^= 1 })
+	directorytest.Alter(t, spare, func(b []byte) { b[50] ^= 1 })
 	opens(Folder{KeyFile: wrong}, "another key")
 	opens(Folder{KeyFile: apart}, "")
 	if _, err := (Folder{Dir: dir}).spare(); err != nil || exists(inside) {

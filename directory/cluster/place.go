@@ -15,6 +15,8 @@ import (
 	"motcua/crypto/disk"
 	"motcua/crypto/wire"
 	"motcua/directory"
+	"motcua/directory/state"
+	"motcua/directory/tables"
 	"motcua/directory/vault"
 )
 
@@ -75,8 +77,8 @@ func readPlace(b []byte) (*place, error) {
 // that is so far behind that the log no longer reaches back to it are they written out and sent, as they then are.
 type places struct {
 	dir    string
-	tables *tables // set before Raft begins
-	after  steps
+	tables *tables.Tables // set before Raft begins
+	after  tables.Steps
 	key    vault.Key
 
 	arrived atomic.Bool // the newest came from another server, and the log has not been written since
@@ -169,18 +171,18 @@ func (s *places) writeOut() (f *tableFile, size int64, stands uint64, err error)
 	if f, err = createTableFile(s.dir, s.key); err != nil {
 		return nil, 0, 0, disk.Full(err)
 	}
-	v, err := s.tables.pin()
+	err = s.tables.Read(func(r state.Reader, index uint64) (err error) {
+		stands = index
+		f.rows, err = tables.WriteSnapshot(f, r, index)
+		return err
+	})
 	if err == nil {
-		f.rows, err = writeSnapshot(f, v)
-		v.base.give()
-	}
-	if err == nil {
-		err = errors.Join(f.rewind(), s.tables.audit())
+		err = errors.Join(f.rewind(), s.tables.Audit())
 	}
 	if err != nil {
 		return nil, 0, 0, errors.Join(fmt.Errorf("write out the tables: %w", disk.Full(err)), f.Close())
 	}
-	return f, f.size, v.index, nil
+	return f, f.size, stands, nil
 }
 
 // keep makes a place the newest, and removes what it replaces; keeping is held. Raft takes snapshots while it is sent one, which may be
@@ -196,7 +198,7 @@ func (s *places) keep(p *place) error {
 	if err := disk.WriteFile(filepath.Join(s.dir, placeFile), b); err != nil {
 		return err
 	}
-	s.after.done("place")
+	s.after.Done("place")
 	// A crash from here on leaves files that the next place removes.
 	s.mu.Lock()
 	s.newest = p
@@ -274,7 +276,7 @@ func (k *sink) Close() error {
 
 func (k *sink) keepFile() (err error) {
 	if err = k.file.rewind(); err == nil {
-		_, k.p.Stands, err = openSnapshot(k.file)
+		k.p.Stands, err = tables.SnapshotIndex(k.file)
 	}
 	if err == nil {
 		err = k.file.keepAs(filepath.Join(k.s.dir, receivedFile))
@@ -284,7 +286,7 @@ func (k *sink) keepFile() (err error) {
 	}
 	// A crash here leaves the file without its place: it is written again, or stands further on than a place wants.
 	err = disk.SyncDir(k.s.dir)
-	k.s.after.done("received")
+	k.s.after.Done("received")
 	return err
 }
 
@@ -297,3 +299,25 @@ func (k *sink) Cancel() error {
 	k.done = true
 	return k.file.Close()
 }
+
+// snapshot is the tables as they stand: they are on disk already, or soon will be.
+type snapshot struct {
+	t       *tables.Tables
+	applied uint64
+}
+
+// Persist implements raft.FSMSnapshot.
+func (s *snapshot) Persist(to raft.SnapshotSink) error {
+	p, ok := to.(*sink)
+	if !ok {
+		return fmt.Errorf("snapshot: a %T cannot take it", to)
+	}
+	if err := s.t.Flush(s.applied); err != nil {
+		return errors.Join(fmt.Errorf("snapshot: %w", err), to.Cancel())
+	}
+	p.ours(s.applied)
+	return to.Close()
+}
+
+// Release implements raft.FSMSnapshot.
+func (s *snapshot) Release() {}

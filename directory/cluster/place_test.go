@@ -13,6 +13,7 @@ import (
 
 	"motcua/directory/command"
 	"motcua/directory/directorytest"
+	"motcua/directory/raftlog"
 )
 
 // follower is Raft on the folder of a server, and a leader's end of the line to it.
@@ -31,15 +32,15 @@ type follower struct {
 func openFollower(t *testing.T, dir string) *follower {
 	t.Helper()
 	logs := filepath.Join(dir, "raft")
-	s, m, shut := openBoth(t, logs, filepath.Join(dir, "tables"))
+	s, m, shut := openBoth(t, logs, openDB(t, filepath.Join(dir, "tables")))
 	if s.last() == nil {
 		m.ApplyBatch([]*raft.Log{entry(t, 1, &command.Found{Genesis: directorytest.Genesis(1)}), entry(t, 2, publish(2)), entry(t, 3, publish(3))})
 		take(t, s, 3, func(k *sink) error { return (&snapshot{m.t, m.applied}).Persist(k) })
 	}
 	conf := raft.DefaultConfig()
-	conf.LocalID, conf.Logger, conf.NoSnapshotRestoreOnStart = "dir-2", newRaftLog(slog.New(slog.DiscardHandler)), true
+	conf.LocalID, conf.Logger, conf.NoSnapshotRestoreOnStart = "dir-2", raftlog.NewLogger(slog.New(slog.DiscardHandler)), true
 	conf.TrailingLogs = 2
-	w, err := openSealedLog(logs, testKey, newLogFiles(), conf.Logger)
+	w, err := raftlog.Open(logs, testKey, raftlog.DiskFiles(), conf.Logger)
 	if err != nil {
 		t.Fatal(err)
 	}
@@ -315,7 +316,7 @@ func TestARecoveryHoldsToTheTablesThatCame(t *testing.T) {
 		}
 		f.holds(4, last)
 		f.close()
-		s, _, shut := openBoth(t, filepath.Join(dir, "raft"), filepath.Join(dir, "tables"))
+		s, _, shut := openBoth(t, filepath.Join(dir, "raft"), openDB(t, filepath.Join(dir, "tables")))
 		sent, _ := writtenOut(t)
 		take(t, s, 9, func(k *sink) error {
 			_, err := k.Write(sent)

@@ -8,6 +8,7 @@ import (
 
 	"motcua/directory"
 	"motcua/directory/command"
+	"motcua/directory/raftlog"
 )
 
 // plantBatch is how many changes are applied at a time.
@@ -79,7 +80,7 @@ func (p *planter) apply() error {
 
 // plantLog makes a log that begins behind a place, in term 1.
 func plantLog(u *unlocked, g directory.Genesis, index uint64) error {
-	w, err := openSealedLog(u.path(logFolder), u.key, newLogFiles(), newRaftLog(u.Log))
+	w, err := raftlog.Open(u.path(logFolder), u.key, raftlog.DiskFiles(), raftlog.NewLogger(u.Log))
 	if err != nil {
 		return err
 	}

@@ -40,11 +40,12 @@ func BenchmarkTracks(b *testing.B) {
 	if err != nil {
 		b.Fatal(err)
 	}
-	m, err := newMachine(openDB(b, dir+"/tables"))
+	o, err := openOffline(Folder{Dir: dir})
 	if err != nil {
 		b.Fatal(err)
 	}
-	defer m.close()
+	defer o.close()
+	m := o.c.m
 	r := rand.New(rand.NewPCG(1, 2))
 	each := func(name string, read func(r state.Reader) error) {
 		b.Run(name, func(b *testing.B) {

@@ -27,3 +27,16 @@ func InClear(t testing.TB, root string, words ...string) (files []string) {
 	}
 	return files
 }
+
+// Alter changes the bytes of a file in place.
+func Alter(t testing.TB, path string, f func(b []byte)) {
+	t.Helper()
+	b, err := os.ReadFile(path)
+	if err != nil {
+		t.Fatal(err)
+	}
+	f(b)
+	if err := os.WriteFile(path, b, 0o600); err != nil {
+		t.Fatal(err)
+	}
+}

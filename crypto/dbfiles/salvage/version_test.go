@@ -16,7 +16,7 @@ import (
 //   - db.go (stopCompactions, startCompactions): neither takes an argument or needs a lock (dbfiles.Merges);
 //   - each call of Errorf and Warningf: which of them tell of a failed write (dbfiles: logger).
 //
-// Then run the tests of node/store and directory/cluster, and write the version here.
+// Then run the tests of node/store and directory/tables, and write the version here.
 func TestTheFormatsAreThoseOfThisBadger(t *testing.T) {
 	const read = "github.com/dgraph-io/badger/v4 v4.9.6\n"
 	mod, err := os.ReadFile("../../../go.mod")

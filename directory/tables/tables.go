@@ -1,8 +1,9 @@
-package cluster
+package tables
 
 import (
 	"errors"
 	"fmt"
+	"io"
 	"slices"
 	"sync"
 	"sync/atomic"
@@ -23,13 +24,16 @@ const (
 	flushAge = time.Second
 )
 
-// tables is the rows of the directory: on disk as of one place in the log, and above it, in memory, what was applied since.
+// Tables is the rows of the directory: on disk as of one place in the log, and above it, in memory, what was applied since.
 //
 // The log is durable already and the rows follow from it, so applying waits for no disk. What was applied is written
 // behind, oldest first, each part in one transaction together with the place in the log that the rows on disk then
 // stand at. A crash at any moment leaves the rows of some place in the log; the entries behind it are applied again.
-type tables struct {
-	db    *database
+type Tables struct {
+	// AfterWrite is for tests, and nil otherwise. Set it before the first Update.
+	AfterWrite Steps
+
+	db    *DB
 	now   atomic.Pointer[view] // nil while all rows are replaced, and after closing
 	cache *rowCache
 
@@ -42,19 +46,19 @@ type tables struct {
 	moved  chan struct{} // closed and replaced when onDisk has moved, or the tables have failed
 	err    error         // why nothing more goes to disk
 
-	after  steps
 	kick   chan struct{}
 	closed chan struct{}
 	writer sync.WaitGroup
 	stop   func(error) // told why nothing more goes to disk
 }
 
-func newTables(db *database, stop func(error)) (*tables, error) {
-	t := &tables{
+// New puts tables on top of a database. They call stop when they can write no more. Close them before the database.
+func New(db *DB, stop func(error)) (*Tables, error) {
+	t := &Tables{
 		db: db, active: newMemtable(), moved: make(chan struct{}), kick: make(chan struct{}, 1), closed: make(chan struct{}), stop: stop,
 	}
 	var err error
-	if t.onDisk, err = db.applied(); err != nil {
+	if t.onDisk, err = db.Applied(); err != nil {
 		return nil, err
 	}
 	t.cache = newRowCache(t.onDisk)
@@ -65,8 +69,8 @@ func newTables(db *database, stop func(error)) (*tables, error) {
 	return t, nil
 }
 
-// close ends the writing. What is not on disk yet is in the log.
-func (t *tables) close() {
+// Close ends the writing. What is not on disk yet is in the log.
+func (t *Tables) Close() {
 	close(t.closed)
 	t.writer.Wait()
 	if v := t.now.Swap(nil); v != nil {
@@ -79,7 +83,7 @@ func (t *tables) close() {
 var errReplaced = directory.Errorf("read", directory.NoLeader, "this server is fetching its tables anew from another: ask another server, or try again shortly")
 
 // pin returns the tables as they are. Who has it gives its base back.
-func (t *tables) pin() (*view, error) {
+func (t *Tables) pin() (*view, error) {
 	for {
 		v := t.now.Load()
 		if v == nil {
@@ -91,8 +95,8 @@ func (t *tables) pin() (*view, error) {
 	}
 }
 
-// read calls f with the tables as they are, and with where they stand.
-func (t *tables) read(f func(r state.Reader, index uint64) error) error {
+// Read calls f with the tables as they are, and with where they stand.
+func (t *Tables) Read(f func(r state.Reader, index uint64) error) error {
 	v, err := t.pin()
 	if err != nil {
 		return err
@@ -101,8 +105,25 @@ func (t *tables) read(f func(r state.Reader, index uint64) error) error {
 	return f(v, v.index)
 }
 
+// Update calls f with a batch on top of the tables, and with the index of their last entry. f returns the index of the
+// last entry that it applied. Readers then see all its changes at once; if f fails, or applied nothing, they see none.
+// Only one goroutine at a time may call Update or Restore.
+func (t *Tables) Update(f func(b *Batch, index uint64) (uint64, error)) error {
+	v, err := t.pin()
+	if err != nil {
+		return err
+	}
+	defer v.base.give()
+	b := newBatch(v)
+	last, err := f(b, v.index)
+	if err != nil || last == v.index {
+		return err
+	}
+	return t.add(b, last)
+}
+
 // add puts applied changes into the tables, which then stand at index, and waits where too much is not on disk yet.
-func (t *tables) add(o *overlay, index uint64) error {
+func (t *Tables) add(o *Batch, index uint64) error {
 	t.mu.Lock()
 	if t.active.last == 0 {
 		t.active.born = time.Now()
@@ -124,7 +145,7 @@ func (t *tables) add(o *overlay, index uint64) error {
 }
 
 // freeze closes the active part, so that it can go to disk. The lock is held.
-func (t *tables) freeze() {
+func (t *Tables) freeze() {
 	t.frozen = append(t.frozen, t.active)
 	t.active = newMemtable()
 	v := *t.now.Load()
@@ -133,14 +154,14 @@ func (t *tables) freeze() {
 	t.wake()
 }
 
-func (t *tables) wake() {
+func (t *Tables) wake() {
 	select {
 	case t.kick <- struct{}{}:
 	default:
 	}
 }
 
-func (t *tables) waiting() (size int) {
+func (t *Tables) waiting() (size int) {
 	for _, m := range t.frozen {
 		size += m.size
 	}
@@ -148,7 +169,7 @@ func (t *tables) waiting() (size int) {
 }
 
 // await waits until a condition holds, which is asked for under the lock.
-func (t *tables) await(holds func() bool) error {
+func (t *Tables) await(holds func() bool) error {
 	for {
 		t.mu.Lock()
 		ok, moved, err := holds(), t.moved, t.err
@@ -164,8 +185,8 @@ func (t *tables) await(holds func() bool) error {
 	}
 }
 
-// flush waits until all that was applied up to a place in the log is on disk.
-func (t *tables) flush(index uint64) error {
+// Flush waits until all that was applied up to a place in the log is on disk.
+func (t *Tables) Flush(index uint64) error {
 	t.mu.Lock()
 	if t.active.last > 0 && t.onDisk < index {
 		t.freeze()
@@ -175,7 +196,7 @@ func (t *tables) flush(index uint64) error {
 }
 
 // write brings to disk what is frozen, and freezes what has waited long.
-func (t *tables) write() {
+func (t *Tables) write() {
 	for {
 		m, wait := t.due()
 		if m != nil {
@@ -202,7 +223,7 @@ func (t *tables) write() {
 }
 
 // due returns what is to be written next, or how long to wait for it; 0: until told.
-func (t *tables) due() (*memtable, time.Duration) {
+func (t *Tables) due() (*memtable, time.Duration) {
 	t.mu.Lock()
 	defer t.mu.Unlock()
 	if len(t.frozen) == 0 && t.active.last > 0 {
@@ -218,11 +239,11 @@ func (t *tables) due() (*memtable, time.Duration) {
 }
 
 // place writes the oldest frozen part, and lets readers look for its rows on disk.
-func (t *tables) place(m *memtable) error {
-	if err := writeRows(t.now.Load().base, m, t.after); err != nil {
+func (t *Tables) place(m *memtable) error {
+	if err := writeRows(t.now.Load().base, m, t.AfterWrite); err != nil {
 		return fmt.Errorf("write the tables up to entry %d: %w", m.last, err)
 	}
-	t.after.done("rows")
+	t.AfterWrite.Done("rows")
 	// A crash from here on loses nothing: these rows are on disk, and those above them in the log.
 	t.mu.Lock()
 	defer t.mu.Unlock()
@@ -235,12 +256,12 @@ func (t *tables) place(m *memtable) error {
 	return nil
 }
 
-func (t *tables) signal() {
+func (t *Tables) signal() {
 	close(t.moved)
 	t.moved = make(chan struct{})
 }
 
-func (t *tables) fail(err error) {
+func (t *Tables) fail(err error) {
 	t.mu.Lock()
 	t.err = err
 	t.signal()
@@ -248,14 +269,14 @@ func (t *tables) fail(err error) {
 	t.stop(err)
 }
 
-// replace has f put other rows into the place of all, and returns where they stand. Readers are told to come again.
-func (t *tables) replace(f func(db *database) (uint64, error)) (uint64, error) {
+// Restore replaces all rows by those of a snapshot, and returns their index. Meanwhile readers are told to try again.
+func (t *Tables) Restore(snapshot io.Reader) (uint64, error) {
 	v, err := t.pin()
 	if err != nil {
 		return 0, err // a replacement that failed has left no tables to replace
 	}
 	v.base.give()
-	if err := t.flush(v.index); err != nil {
+	if err := t.Flush(v.index); err != nil {
 		return 0, err
 	}
 	t.auditing.Lock()
@@ -265,7 +286,7 @@ func (t *tables) replace(f func(db *database) (uint64, error)) (uint64, error) {
 	old := t.now.Swap(nil)
 	old.base.give()
 	<-old.base.gone
-	index, err := f(t.db)
+	index, err := t.db.Restore(snapshot, t.AfterWrite)
 	if err != nil {
 		t.err = err
 		return 0, err
@@ -275,5 +296,9 @@ func (t *tables) replace(f func(db *database) (uint64, error)) (uint64, error) {
 	return index, nil
 }
 
-// errBusy: Badger says no more than that.
-var errBusy = errors.New("another process has this folder: stop it, or give this server its own folder")
+var (
+	// ErrBusy means that another process has the database open.
+	ErrBusy = errors.New("another process has this folder: stop it, or give this server its own folder")
+	// ErrClosed is returned once the tables are closed.
+	ErrClosed = errors.New("directory server is closed")
+)

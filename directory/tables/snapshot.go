@@ -1,4 +1,4 @@
-package cluster
+package tables
 
 import (
 	"bufio"
@@ -11,43 +11,21 @@ import (
 	"io"
 
 	"github.com/dgraph-io/badger/v4"
-	"github.com/hashicorp/raft"
 
 	"motcua/directory"
+	"motcua/directory/state"
 )
 
-// snapshotMagic begins a snapshot; its number is the version of the format. After it come the place in the log (8
+// SnapshotMagic begins a snapshot; its number is the version of the format. After it come the place in the log (8
 // bytes), then pairs of key and value, each behind its length (4 bytes), then a zero length and the SHA-256 of all
 // before it.
-const snapshotMagic = "motcua directory tables 1\n"
+const SnapshotMagic = "motcua directory tables 1\n"
 
 // Bounds of a pair.
 const (
 	maxKey   = 1 << 10
 	maxValue = 1 << 20
 )
-
-// snapshot is the tables as they stand: they are on disk already, or soon will be.
-type snapshot struct {
-	t       *tables
-	applied uint64
-}
-
-// Persist implements raft.FSMSnapshot.
-func (s *snapshot) Persist(to raft.SnapshotSink) error {
-	p, ok := to.(*sink)
-	if !ok {
-		return fmt.Errorf("snapshot: a %T cannot take it", to)
-	}
-	if err := s.t.flush(s.applied); err != nil {
-		return errors.Join(fmt.Errorf("snapshot: %w", err), to.Cancel())
-	}
-	p.ours(s.applied)
-	return to.Close()
-}
-
-// Release implements raft.FSMSnapshot.
-func (s *snapshot) Release() {}
 
 // hashed writes to both, and keeps the first error.
 type hashed struct {
@@ -68,11 +46,12 @@ func (w *hashed) sized(b []byte) {
 	w.put(b)
 }
 
-func writeSnapshot(to io.Writer, v *view) (rows uint64, err error) {
+// WriteSnapshot writes all rows of tables that stand at an index, and counts them.
+func WriteSnapshot(to io.Writer, r state.Reader, index uint64) (rows uint64, err error) {
 	w := &hashed{w: bufio.NewWriterSize(to, 1<<20), h: sha256.New()}
-	w.put([]byte(snapshotMagic))
-	w.put(binary.BigEndian.AppendUint64(nil, v.index))
-	err = v.Scan("", func(key string, value []byte) error {
+	w.put([]byte(SnapshotMagic))
+	w.put(binary.BigEndian.AppendUint64(nil, index))
+	err = r.Scan("", func(key string, value []byte) error {
 		rows++
 		w.sized([]byte(tablePrefix + key))
 		w.sized(value)
@@ -86,11 +65,26 @@ func writeSnapshot(to io.Writer, v *view) (rows uint64, err error) {
 	return rows, cmp.Or(w.err, w.w.Flush())
 }
 
+// SnapshotIndex reads the beginning of a snapshot and returns the index of its last entry.
+func SnapshotIndex(r io.Reader) (uint64, error) {
+	_, index, err := openSnapshot(r)
+	return index, err
+}
+
+// CheckSnapshot reads a snapshot through, checks its checksum and counts its rows.
+func CheckSnapshot(r io.Reader) (rows uint64, err error) {
+	s, _, err := openSnapshot(r)
+	if err == nil {
+		err = s.each(func(_, _ []byte) error { rows++; return nil })
+	}
+	return rows, err
+}
+
 // openSnapshot reads the beginning of a snapshot, and where its tables stand in the log.
 func openSnapshot(r io.Reader) (*snapshotReader, uint64, error) {
 	s := &snapshotReader{r: bufio.NewReaderSize(r, 1<<20), h: sha256.New()}
-	if magic := s.take(len(snapshotMagic)); s.err == nil && string(magic) != snapshotMagic {
-		return nil, 0, directory.Errorf("read snapshot", directory.Newer, "it is of another format than %q: upgrade this server", snapshotMagic[:len(snapshotMagic)-1])
+	if magic := s.take(len(SnapshotMagic)); s.err == nil && string(magic) != SnapshotMagic {
+		return nil, 0, directory.Errorf("read snapshot", directory.Newer, "it is of another format than %q: upgrade this server", SnapshotMagic[:len(SnapshotMagic)-1])
 	}
 	stands := binary.BigEndian.Uint64(s.take(8))
 	if s.err != nil {
@@ -99,8 +93,8 @@ func openSnapshot(r io.Reader) (*snapshotReader, uint64, error) {
 	return s, stands, nil
 }
 
-// restore replaces all tables by those of a snapshot and returns where they stand.
-func restore(db *database, r io.Reader, after steps) (uint64, error) {
+// Restore replaces all tables by those of a snapshot and returns where they stand.
+func (db *DB) Restore(r io.Reader, after Steps) (uint64, error) {
 	s, stands, err := openSnapshot(r)
 	if err != nil {
 		return 0, err
@@ -108,17 +102,17 @@ func restore(db *database, r io.Reader, after steps) (uint64, error) {
 	if err := clearTables(db); err != nil {
 		return 0, fmt.Errorf("restore snapshot: %w", err)
 	}
-	after.done("cleared")
+	after.Done("cleared")
 	// A crash from here on leaves tables that stand at 0, before every snapshot: the next start restores again.
 	if err := fill(db, s.each, stands, after); err != nil {
 		return 0, fmt.Errorf("restore snapshot: %w", err)
 	}
-	after.done("restored")
+	after.Done("restored")
 	return stands, nil
 }
 
 // clearTables takes the place in the log back to 0 before anything is dropped.
-func clearTables(db *database) error {
+func clearTables(db *DB) error {
 	if err := db.update(func(txn *badger.Txn) error { return setStanding(txn, 0, 0) }); err != nil {
 		return err
 	}

@@ -1,4 +1,4 @@
-package cluster
+package raftlog
 
 import (
 	"bytes"
@@ -42,7 +42,7 @@ func TestAFileOfTheLogReadsTheSame(t *testing.T) {
 		}
 		return out
 	}
-	if !bytes.Equal(read(newLogFiles()), read(fs.New())) {
+	if !bytes.Equal(read(DiskFiles()), read(fs.New())) {
 		t.Error("a file that is written ahead does not read as one that is not")
 	}
 }

@@ -1,4 +1,4 @@
-package cluster
+package raftlog
 
 import (
 	"encoding/binary"
@@ -9,29 +9,40 @@ import (
 	wal "github.com/hashicorp/raft-wal"
 	"github.com/hashicorp/raft-wal/types"
 
+	"motcua/directory/command"
 	"motcua/directory/vault"
 )
 
-// sealedLog is the log with the data of each entry encrypted. A codec cannot do that: raft-wal 0.4.1 marks every file
+// MaxBatch is the most entries that one call of StoreLogs should take.
+const MaxBatch = 256
+
+// Sizes in bytes.
+const (
+	segmentSize = 8 << 20 // of one file
+	maxEntry    = command.MaxBytes + 1024
+)
+
+// Log is the log with the data of each entry encrypted. A codec cannot do that: raft-wal 0.4.1 marks every file
 // with its own codec, and then refuses to open it with another.
-type sealedLog struct {
+type Log struct {
 	*wal.WAL
 	entries vault.Entries
 }
 
-func openSealedLog(dir string, key vault.Key, files types.VFS, log hclog.Logger) (*sealedLog, error) {
+// Open opens the log in a folder and reads it through. The error wraps ErrDamaged if synced entries were lost.
+func Open(dir string, key vault.Key, files types.VFS, log hclog.Logger) (*Log, error) {
 	w, err := openWAL(dir, files, segmentSize, log)
 	if err != nil {
 		return nil, err
 	}
-	return &sealedLog{w, key.Entries()}, nil
+	return &Log{w, key.Entries()}, nil
 }
 
 // StoreLog implements raft.LogStore.
-func (s *sealedLog) StoreLog(l *raft.Log) error { return s.StoreLogs([]*raft.Log{l}) }
+func (s *Log) StoreLog(l *raft.Log) error { return s.StoreLogs([]*raft.Log{l}) }
 
 // StoreLogs implements raft.LogStore. The entries stay as they are: Raft goes on reading them.
-func (s *sealedLog) StoreLogs(logs []*raft.Log) error {
+func (s *Log) StoreLogs(logs []*raft.Log) error {
 	sealed := make([]*raft.Log, len(logs))
 	for i, l := range logs {
 		e := *l
@@ -42,12 +53,12 @@ func (s *sealedLog) StoreLogs(logs []*raft.Log) error {
 }
 
 // GetLog implements raft.LogStore. For an entry that was altered the error wraps errDamaged.
-func (s *sealedLog) GetLog(index uint64, l *raft.Log) (err error) {
+func (s *Log) GetLog(index uint64, l *raft.Log) (err error) {
 	if err := s.WAL.GetLog(index, l); err != nil {
 		return err
 	}
 	if l.Data, err = s.entries.Open(entryHead(l), l.Data); err != nil {
-		return fmt.Errorf("%w at entry %d: %w", errDamaged, index, err)
+		return fmt.Errorf("%w at entry %d: %w", ErrDamaged, index, err)
 	}
 	return nil
 }

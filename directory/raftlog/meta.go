@@ -1,4 +1,4 @@
-package cluster
+package raftlog
 
 import (
 	"errors"
@@ -69,7 +69,7 @@ func (m *logMeta) seal(last types.SegmentInfo) (types.SegmentInfo, error) {
 	if err = errors.Join(err, f.Close(), m.files.rewrite(last)); err != nil || !sealed {
 		return last, err
 	}
-	if err = m.files.check(last, true); errors.Is(err, errDamaged) {
+	if err = m.files.check(last, true); errors.Is(err, ErrDamaged) {
 		index, err = 0, nil // its index was being written when the power went: see segments
 	}
 	last.MaxIndex, last.IndexStart, last.SealTime = end, index, time.Now()

@@ -1,4 +1,4 @@
-package cluster
+package raftlog
 
 import (
 	"bytes"
@@ -14,11 +14,13 @@ import (
 	"github.com/hashicorp/raft"
 	wal "github.com/hashicorp/raft-wal"
 	"github.com/hashicorp/raft-wal/metadb"
+
+	"motcua/directory/directorytest"
 )
 
 // openLog opens a log and returns it with what closes it.
 func openLog(dir string, size int) (*wal.WAL, func() error, error) {
-	w, err := openWAL(dir, newLogFiles(), size, hclog.NewNullLogger())
+	w, err := openWAL(dir, DiskFiles(), size, hclog.NewNullLogger())
 	if err != nil {
 		return nil, nil, err
 	}
@@ -58,18 +60,6 @@ func files(t testing.TB, dir string) []string {
 	}
 	slices.Sort(all)
 	return all
-}
-
-func alter(t testing.TB, path string, f func(b []byte)) {
-	t.Helper()
-	b, err := os.ReadFile(path)
-	if err != nil {
-		t.Fatal(err)
-	}
-	f(b)
-	if err := os.WriteFile(path, b, 0o600); err != nil {
-		t.Fatal(err)
-	}
 }
 
 // ends are the places of the frames that end batches.
@@ -129,7 +119,7 @@ func TestATornEndOfTheLogIsDropped(t *testing.T) {
 		dir := batches(t, segmentSize, n)
 		path := files(t, dir)[0]
 		at := ends(t, path)
-		alter(t, path, func(b []byte) { tear(b, at[n-2]+frameHead, at[n-1]+frameHead) })
+		directorytest.Alter(t, path, func(b []byte) { tear(b, at[n-2]+frameHead, at[n-1]+frameHead) })
 		goesOn(t, what, dir, segmentSize, 3*(n-1))
 	}
 }
@@ -172,7 +162,7 @@ func TestTheLogGoesOnBehindAFullFile(t *testing.T) {
 						from = at[len(at)-2] + frameHead
 					}
 				}
-				alter(t, files(t, dir)[full-1], func(b []byte) { tear(b, from, to) })
+				directorytest.Alter(t, files(t, dir)[full-1], func(b []byte) { tear(b, from, to) })
 				if what != "all of it" {
 					entries -= 3
 				}
@@ -198,7 +188,7 @@ func TestTheLogGoesOnWhereItsEndWasBeingDropped(t *testing.T) {
 		unlist(t, dir, 1)
 		path := files(t, dir)[0]
 		at := ends(t, path)
-		alter(t, path, func(b []byte) { tear(b, at[n-1]+frameHead, at[n]+frameHead) })
+		directorytest.Alter(t, path, func(b []byte) { tear(b, at[n-1]+frameHead, at[n]+frameHead) })
 		goesOn(t, what, dir, segmentSize, 3*n)
 		goesOn(t, what, dir, segmentSize, 3*n+1)
 	}
@@ -218,9 +208,9 @@ func TestADamagedLogIsRefused(t *testing.T) {
 			if i == n-2 && place == at[i]+4 {
 				continue // the end of the last batch but one: what follows has lost its beginning, and is taken for torn
 			}
-			alter(t, path, func(b []byte) { copy(b, whole); b[place] ^= 0x40 })
+			directorytest.Alter(t, path, func(b []byte) { copy(b, whole); b[place] ^= 0x40 })
 			_, shut, err := openLog(dir, segmentSize)
-			if !errors.Is(err, errDamaged) {
+			if !errors.Is(err, ErrDamaged) {
 				t.Errorf("byte %d of batch %d of %d is altered: %v", place-from, i+1, n, err)
 			}
 			if err == nil {
@@ -241,15 +231,15 @@ func TestADamagedOldFileOfTheLogIsRefused(t *testing.T) {
 		whole := must(os.ReadFile(path))
 		at := ends(t, path)
 		for _, place := range []int{40, at[len(at)/2] - 5, at[len(at)-1] - 5, at[len(at)-1] + 5} {
-			alter(t, path, func(b []byte) { b[place] ^= 1 })
+			directorytest.Alter(t, path, func(b []byte) { b[place] ^= 1 })
 			_, shut, err := openLog(dir, size)
-			if !errors.Is(err, errDamaged) {
+			if !errors.Is(err, ErrDamaged) {
 				t.Errorf("%s, byte %d: %v", filepath.Base(path), place, err)
 			}
 			if err == nil {
 				shut()
 			}
-			alter(t, path, func(b []byte) { copy(b, whole) })
+			directorytest.Alter(t, path, func(b []byte) { copy(b, whole) })
 		}
 	}
 	w, shut, err := openLog(dir, size)

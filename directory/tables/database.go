@@ -1,4 +1,4 @@
-package cluster
+package tables
 
 import (
 	"context"
@@ -20,20 +20,20 @@ import (
 
 // Names in the folder of the tables.
 const (
-	badgerFolder = "db"
+	BadgerFolder = "db"
 	suspectFile  = "suspect" // is there once damage was found while the tables were in use
 )
 
-// database is the Badger that holds the tables. The first failed write or damaged row ends its use.
-type database struct {
+// DB is the Badger that holds the tables. The first failed write or damaged row ends its use.
+type DB struct {
 	*badger.DB
 	dir     string
 	failure *dbfiles.Failure
 	files   dbfiles.Tables
 }
 
-// openRows opens the database of the tables. Single changed bytes are set right first; worse damage is an error.
-func openRows(dir string, key vault.Key, log *slog.Logger) (*database, error) {
+// OpenDB opens the database of the tables. Single changed bytes are set right first; worse damage is an error.
+func OpenDB(dir string, key vault.Key, log *slog.Logger) (*DB, error) {
 	lost, err := dbfiles.Mend(dir, key.Tables(), log)
 	if err == nil && len(lost) > 0 {
 		err = fmt.Errorf("%s: %w: %s", lost[0].File, dbfiles.ErrDamaged, lost[0].Detail)
@@ -41,7 +41,7 @@ func openRows(dir string, key vault.Key, log *slog.Logger) (*database, error) {
 	if err != nil {
 		return nil, fmt.Errorf("open tables in %s: %w", dir, err)
 	}
-	db, err := openBadger(dir, settings(filepath.Join(dir, badgerFolder)).WithEncryptionKey(key.Tables()), log)
+	db, err := openBadger(dir, settings(filepath.Join(dir, BadgerFolder)).WithEncryptionKey(key.Tables()), log)
 	if err != nil {
 		return nil, err
 	}
@@ -66,22 +66,22 @@ func settings(dir string) badger.Options {
 	return b.WithBlockCacheSize(8 << 20).WithIndexCacheSize(128 << 20).WithCompression(options.None)
 }
 
-func openBadger(dir string, b badger.Options, log *slog.Logger) (db *database, err error) {
+func openBadger(dir string, b badger.Options, log *slog.Logger) (db *DB, err error) {
 	// A process may have been killed between making a log and giving it its size, which the first attempt does.
 	for range 2 {
-		db = &database{dir: dir, failure: dbfiles.NewFailure(dir)}
+		db = &DB{dir: dir, failure: dbfiles.NewFailure(dir)}
 		if db.DB, err = badger.Open(b.WithLogger(db.failure.Logger(log))); err == nil {
 			return db, nil
 		}
 		if strings.Contains(err.Error(), "Cannot acquire directory lock") {
-			err = errBusy
+			err = ErrBusy
 		}
 	}
 	return nil, fmt.Errorf("open tables in %s: %w", dir, err)
 }
 
 // update is one durable transaction. It fails also where Badger only logs that a sync has failed.
-func (db *database) update(f func(txn *badger.Txn) error) error {
+func (db *DB) update(f func(txn *badger.Txn) error) error {
 	if err := db.failure.Err(); err != nil {
 		return err
 	}
@@ -92,7 +92,7 @@ func (db *database) update(f func(txn *badger.Txn) error) error {
 }
 
 // value appends the value of a row to b[:0].
-func (db *database) value(item *badger.Item, b []byte) ([]byte, error) {
+func (db *DB) value(item *badger.Item, b []byte) ([]byte, error) {
 	b, err := item.ValueCopy(b)
 	if err == nil && dbfiles.Unreadable(item, b) {
 		return nil, db.damaged("a row cannot be read")
@@ -101,29 +101,31 @@ func (db *database) value(item *badger.Item, b []byte) ([]byte, error) {
 }
 
 // damaged ends the use of the database, and leaves word for the next start.
-func (db *database) damaged(what string) error {
+func (db *DB) damaged(what string) error {
 	err := fmt.Errorf("the tables are %w: %s", dbfiles.ErrDamaged, what)
 	db.failure.Set(errors.Join(err, disk.WriteFile(filepath.Join(db.dir, suspectFile), nil)))
 	return err
 }
 
 // clearSuspicion mends the older value logs, too, of tables that were found damaged, and audits them.
-func (db *database) clearSuspicion(key vault.Key, log *slog.Logger) error {
-	path := filepath.Join(db.dir, suspectFile)
-	if !exists(path) {
+func (db *DB) clearSuspicion(key vault.Key, log *slog.Logger) error {
+	if !Suspect(db.dir) {
 		return nil
 	}
 	if err := dbfiles.Check(context.Background(), db.dir, key.Tables(), log, db.failure); err != nil {
 		return err
 	}
-	if err := db.audit(nil); err != nil {
+	if err := db.Audit(nil); err != nil {
 		return err
 	}
-	return os.Remove(path)
+	return os.Remove(filepath.Join(db.dir, suspectFile))
 }
 
-// exists is true also where the system cannot tell: whoever then uses the file learns why.
-func exists(path string) bool {
-	_, err := os.Lstat(path)
+// Err returns the failed write or the damage that ended the use of the database, nil if there was none.
+func (db *DB) Err() error { return db.failure.Err() }
+
+// Suspect tells whether damage was found in the tables of a folder while they were in use.
+func Suspect(dir string) bool {
+	_, err := os.Lstat(filepath.Join(dir, suspectFile))
 	return !errors.Is(err, fs.ErrNotExist)
 }

@@ -1,4 +1,4 @@
-package cluster
+package tables
 
 import (
 	"errors"
@@ -16,6 +16,8 @@ const (
 	auditEvery = time.Hour
 )
 
+var castagnoli = crc32.MakeTable(crc32.Castagnoli)
+
 // rowSum is what a row adds to the sum; a nil value is no row. The key is Badger's.
 func rowSum(key, value []byte) uint64 {
 	if value == nil {
@@ -24,9 +26,9 @@ func rowSum(key, value []byte) uint64 {
 	return 1<<32 | uint64(crc32.Update(crc32.Checksum(key, castagnoli), castagnoli, value))
 }
 
-// audit reads all rows on disk. If they are not those that were written, the database fails. It gives up with
+// Audit reads all rows on disk. If they are not those that were written, the database fails. It gives up with
 // ErrClosed when stop is closed.
-func (db *database) audit(stop <-chan struct{}) error {
+func (db *DB) Audit(stop <-chan struct{}) error {
 	return db.View(func(txn *badger.Txn) error {
 		rest, err := readNumber(txn, sumKey)
 		if err != nil {
@@ -53,8 +55,8 @@ func (db *database) audit(stop <-chan struct{}) error {
 	})
 }
 
-// audit audits the rows on disk, which are not replaced meanwhile.
-func (t *tables) audit() error {
+// Audit checks that the rows on disk are those that were written.
+func (t *Tables) Audit() error {
 	t.auditing.RLock()
 	defer t.auditing.RUnlock()
 	v, err := t.pin()
@@ -63,21 +65,21 @@ func (t *tables) audit() error {
 	}
 	defer v.base.give()
 	// The sum may be lost with the rows that it counts. The place in the log lies beside it, and is known here.
-	if stands, err := t.db.applied(); err != nil || stands < v.base.index {
+	if stands, err := t.db.Applied(); err != nil || stands < v.base.index {
 		return errors.Join(err, t.db.damaged("they have lost their place in the log"))
 	}
-	return t.db.audit(t.closed)
+	return t.db.Audit(t.closed)
 }
 
 // keepAuditing audits from time to time, until the tables are closed or have failed.
-func (t *tables) keepAuditing() {
+func (t *Tables) keepAuditing() {
 	for wait := firstAudit; ; wait = auditEvery {
 		select {
 		case <-t.closed:
 			return
 		case <-time.After(wait):
 		}
-		if err := t.audit(); err != nil && !errors.Is(err, ErrClosed) {
+		if err := t.Audit(); err != nil && !errors.Is(err, ErrClosed) {
 			t.fail(err)
 			return
 		}
@@ -85,7 +87,7 @@ func (t *tables) keepAuditing() {
 }
 
 // patrol ends the use of the tables soon after a reader has met a damaged file, long before the next audit.
-func (t *tables) patrol() {
+func (t *Tables) patrol() {
 	if err := t.db.files.Patrol(t.closed, t.db.DB); err != nil {
 		t.fail(t.db.damaged(err.Error()))
 	}

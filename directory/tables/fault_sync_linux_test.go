@@ -1,4 +1,4 @@
-package cluster
+package tables
 
 import (
 	"errors"
@@ -14,14 +14,14 @@ import (
 func TestAFailedSyncOfTheTablesIsTheLast(t *testing.T) {
 	for _, kind := range []string{".mem", ".vlog"} {
 		dir, left := t.TempDir(), t.TempDir()
-		m, _ := openMachine(t, openDB(t, dir))
-		noError(t, putRows(m, 1))
-		dbfilestest.BreakSync(t, filepath.Join(dir, badgerFolder), kind)
-		if err := putRows(m, 2); !errors.Is(err, dbfiles.ErrFailed) {
+		tab, _, stopped := openTables(t, openDB(t, dir))
+		noError(t, putRows(tab, 1))
+		dbfilestest.BreakSync(t, filepath.Join(dir, BadgerFolder), kind)
+		if err := putRows(tab, 2); !errors.Is(err, dbfiles.ErrFailed) {
 			t.Fatalf("%s: %v", kind, err)
 		}
-		if <-m.stopped; m.t.onDisk != 1 {
-			t.Errorf("%s: the rows count as written up to %d", kind, m.t.onDisk)
+		if <-stopped; tab.onDisk != 1 {
+			t.Errorf("%s: the rows count as written up to %d", kind, tab.onDisk)
 		}
 		directorytest.CopyFolder(t, left, dir)
 		if got, err := auditedRows(t, left); err != nil || got["long/1"] == "" {

@@ -1,4 +1,4 @@
-package cluster
+package tables
 
 import (
 	"bytes"
@@ -22,10 +22,11 @@ const (
 // bulkSize is how many bytes of bulk rows go into a transaction: below the 15 % of a memtable that Badger allows.
 const bulkSize = 1 << 20
 
-// steps is told of every durable write: tests look at what a crash behind it leaves.
-type steps func(step string)
+// Steps is told of every durable write: tests look at what a crash behind it leaves.
+type Steps func(step string)
 
-func (s steps) done(step string) {
+// Done reports a step, unless s is nil.
+func (s Steps) Done(step string) {
 	if s != nil {
 		s(step)
 	}
@@ -33,7 +34,7 @@ func (s steps) done(step string) {
 
 // writeRows makes the newest versions of a memtable durable, and the rows on disk stand at its end. The base is the
 // rows on disk before that.
-func writeRows(b *base, m *memtable, after steps) error {
+func writeRows(b *base, m *memtable, after Steps) error {
 	bulk, others := splitRows(m)
 	for _, rows := range bulk {
 		if err := commitRows(b, rows, b.index); err != nil {
@@ -41,7 +42,7 @@ func writeRows(b *base, m *memtable, after steps) error {
 		}
 	}
 	// A crash here leaves bulk rows without their head; the entry is applied again and writes the same.
-	after.done("bulk")
+	after.Done("bulk")
 	return commitRows(b, others, m.last)
 }
 
@@ -89,7 +90,7 @@ func writeRow(txn *badger.Txn, key, value []byte) error {
 }
 
 // fill writes the rows that each gives into an empty database, and only then where they stand.
-func fill(db *database, each func(func(key, value []byte) error) error, stands uint64, after steps) error {
+func fill(db *DB, each func(func(key, value []byte) error) error, stands uint64, after Steps) error {
 	batch, sum := db.NewWriteBatch(), uint64(0)
 	defer batch.Cancel()
 	err := each(func(key, value []byte) error {
@@ -102,19 +103,24 @@ func fill(db *database, each func(func(key, value []byte) error) error, stands u
 	if err != nil {
 		return err
 	}
-	after.done("loaded")
+	after.Done("loaded")
 	return db.update(func(txn *badger.Txn) error { return setStanding(txn, stands, sum) })
 }
 
-// each calls f with a copy of each row of the tables, under its key in Badger.
-func (db *database) each(f func(key, value []byte) error) error {
+// Scan calls f with the rows on disk whose keys have a prefix, in order, until f fails.
+func (db *DB) Scan(prefix string, f func(key string, value []byte) error) error {
 	v := &view{base: newBase(db, 0, nil)}
 	defer v.base.give()
-	return v.Scan("", func(key string, value []byte) error { return f([]byte(tablePrefix+key), value) })
+	return v.Scan(prefix, f)
 }
 
-// applied returns where the rows stand in the log, 0 if they are new or a restore was cut off.
-func (db *database) applied() (index uint64, err error) {
+// each calls f with a copy of each row of the tables, under its key in Badger.
+func (db *DB) each(f func(key, value []byte) error) error {
+	return db.Scan("", func(key string, value []byte) error { return f([]byte(tablePrefix+key), value) })
+}
+
+// Applied returns where the rows stand in the log, 0 if they are new or a restore was cut off.
+func (db *DB) Applied() (index uint64, err error) {
 	err = db.View(func(txn *badger.Txn) (err error) {
 		index, err = readNumber(txn, appliedKey)
 		return err
@@ -122,7 +128,7 @@ func (db *database) applied() (index uint64, err error) {
 	return index, err
 }
 
-// readNumber returns one of the cluster's own rows, 0 if it is not there.
+// readNumber returns one of this package's own rows, 0 if it is not there.
 func readNumber(txn *badger.Txn, key string) (uint64, error) {
 	item, err := txn.Get([]byte(key))
 	if errors.Is(err, badger.ErrKeyNotFound) {
@@ -148,5 +154,5 @@ func setStanding(txn *badger.Txn, index, sum uint64) error {
 	)
 }
 
-// isTableKey tells the tables' rows from the cluster's own.
+// isTableKey tells the tables' rows from this package's own.
 func isTableKey(key []byte) bool { return bytes.HasPrefix(key, []byte(tablePrefix)) }

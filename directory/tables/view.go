@@ -1,4 +1,4 @@
-package cluster
+package tables
 
 import (
 	"errors"
@@ -23,7 +23,7 @@ var _ state.Reader = (*view)(nil)
 
 // base is the tables on disk as of one moment, shared by all that read them.
 type base struct {
-	db    *database
+	db    *DB
 	txn   *badger.Txn
 	index uint64 // where it stands
 	cache *rowCache
@@ -31,7 +31,7 @@ type base struct {
 	gone  chan struct{} // closed when nobody uses it any more
 }
 
-func newBase(db *database, index uint64, cache *rowCache) *base {
+func newBase(db *DB, index uint64, cache *rowCache) *base {
 	b := &base{db: db, txn: db.NewTransaction(false), index: index, cache: cache, gone: make(chan struct{})}
 	b.users.Store(1)
 	return b

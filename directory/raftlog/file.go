@@ -1,4 +1,4 @@
-package cluster
+package raftlog
 
 import (
 	"os"
@@ -17,7 +17,8 @@ const writtenAhead = 256 << 10
 // the same: zeros.
 type logFiles struct{ types.VFS }
 
-func newLogFiles() types.VFS { return logFiles{fs.New()} }
+// DiskFiles returns the real file system. Tests give Open another.
+func DiskFiles() types.VFS { return logFiles{fs.New()} }
 
 // Create implements types.VFS.
 func (v logFiles) Create(dir, name string, size uint64) (types.WritableFile, error) {

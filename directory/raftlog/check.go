@@ -1,4 +1,4 @@
-package cluster
+package raftlog
 
 import (
 	"encoding/binary"
@@ -26,7 +26,7 @@ const (
 const maxScan = 64
 
 // errDamaged: the log has lost something in its middle.
-var errDamaged = directory.Final(errors.New("the log is damaged"))
+var ErrDamaged = directory.Final(errors.New("the log is damaged"))
 
 var castagnoli = crc32.MakeTable(crc32.Castagnoli)
 
@@ -54,7 +54,7 @@ func checkLog(b []byte, sealed bool) error {
 	}
 }
 
-func damage(at int) error { return fmt.Errorf("%w at byte %d", errDamaged, at) }
+func damage(at int) error { return fmt.Errorf("%w at byte %d", ErrDamaged, at) }
 
 // frame returns the size of the frame at a place, 0 if there is none, and whether it ends a batch.
 func frame(b []byte, at int) (end bool, size int) {
@@ -131,4 +131,4 @@ func checkSegment(f types.VFS, dir, name string, sealed bool) error {
 }
 
 // maxSegment bounds a file of the log in bytes: one ends with the batch that fills it.
-const maxSegment = segmentSize + int64(maxAppend)*(maxAsk+frameHead)
+const maxSegment = segmentSize + int64(MaxBatch)*(maxEntry+frameHead)

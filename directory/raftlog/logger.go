@@ -1,4 +1,4 @@
-package cluster
+package raftlog
 
 import (
 	"context"
@@ -9,17 +9,18 @@ import (
 	"github.com/hashicorp/go-hclog"
 )
 
-// raftLog passes Raft's own log on. That a peer cannot be reached is its daily bread and goes to debug; errors that have
+// logger passes Raft's own log on. That a peer cannot be reached is its daily bread and goes to debug; errors that have
 // no peer are about this server and are warnings.
-type raftLog struct {
+type logger struct {
 	hclog.Logger
 	log *slog.Logger
 }
 
-func newRaftLog(l *slog.Logger) hclog.Logger { return &raftLog{hclog.NewNullLogger(), l} }
+// NewLogger returns a logger for hashicorp's libraries that writes to l.
+func NewLogger(l *slog.Logger) hclog.Logger { return &logger{hclog.NewNullLogger(), l} }
 
 // Log implements hclog.Logger.
-func (l *raftLog) Log(level hclog.Level, msg string, args ...any) {
+func (l *logger) Log(level hclog.Level, msg string, args ...any) {
 	to := slog.LevelDebug
 	if level >= hclog.Error && !aboutPeer(args) && !strings.Contains(msg, "incoming command") {
 		to = slog.LevelWarn
@@ -42,22 +43,22 @@ func aboutPeer(args []any) bool {
 }
 
 // Debug implements hclog.Logger.
-func (l *raftLog) Debug(msg string, args ...any) { l.Log(hclog.Debug, msg, args...) }
+func (l *logger) Debug(msg string, args ...any) { l.Log(hclog.Debug, msg, args...) }
 
 // Info implements hclog.Logger.
-func (l *raftLog) Info(msg string, args ...any) { l.Log(hclog.Info, msg, args...) }
+func (l *logger) Info(msg string, args ...any) { l.Log(hclog.Info, msg, args...) }
 
 // Warn implements hclog.Logger.
-func (l *raftLog) Warn(msg string, args ...any) { l.Log(hclog.Warn, msg, args...) }
+func (l *logger) Warn(msg string, args ...any) { l.Log(hclog.Warn, msg, args...) }
 
 // Error implements hclog.Logger.
-func (l *raftLog) Error(msg string, args ...any) { l.Log(hclog.Error, msg, args...) }
+func (l *logger) Error(msg string, args ...any) { l.Log(hclog.Error, msg, args...) }
 
 // With implements hclog.Logger.
-func (l *raftLog) With(...any) hclog.Logger { return l }
+func (l *logger) With(...any) hclog.Logger { return l }
 
 // Named implements hclog.Logger.
-func (l *raftLog) Named(string) hclog.Logger { return l }
+func (l *logger) Named(string) hclog.Logger { return l }
 
 // ResetNamed implements hclog.Logger.
-func (l *raftLog) ResetNamed(string) hclog.Logger { return l }
+func (l *logger) ResetNamed(string) hclog.Logger { return l }
