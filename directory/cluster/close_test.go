@@ -3,7 +3,6 @@ package cluster
 import (
 	"context"
 	"io"
-	"log/slog"
 	"sync"
 	"sync/atomic"
 	"testing"
@@ -37,13 +36,12 @@ func newPair(t *testing.T, before ...func(*pair)) *pair {
 	for _, m := range p.genesis.Members {
 		p.book.Add(replication.Name(m.Name), m.Addr, m.Identity)
 	}
-	p.other = &Cluster{cfg: Config{Self: "dir-2", Genesis: p.genesis, Link: p.link(2)}, log: slog.New(slog.DiscardHandler), genesis: p.genesis.Digest()}
-	p.other.ctx, p.other.stop = t.Context(), func() {}
+	p.other = newCluster(Config{Self: "dir-2", Genesis: p.genesis, Link: p.link(2), Log: quiet})
+	p.other.ctx = t.Context()
 	p.other.m = &machine{err: ErrClosed, stopped: make(chan struct{})}
 	close(p.other.m.stopped)
-	p.other.gate.opened, p.other.peers.met = make(chan struct{}), map[string]error{"dir-1": nil}
-	close(p.other.gate.opened)
-	p.other.layer = newLayer(p.other)
+	p.other.contacts.gate.opened, p.other.contacts.peers.met = make(chan struct{}), map[string]error{"dir-1": nil}
+	close(p.other.contacts.gate.opened)
 	p.other.trans = transport{fit: func() error { return nil }, NetworkTransport: raft.NewNetworkTransportWithConfig(&raft.NetworkTransportConfig{Stream: p.other.layer, Logger: raftlog.NewLogger(p.other.log)})}
 	p.other.cfg.Link.Handle(raftProtocol, link.Known, p.other.layer.serve)
 	p.other.cfg.Link.Handle(askProtocol, link.Known, func(context.Context, link.Caller, *link.Stream) {}) // as before members/1

@@ -6,19 +6,14 @@ import (
 	"fmt"
 	"log/slog"
 	"sync"
-	"sync/atomic"
 	"time"
 
-	"github.com/hashicorp/go-hclog"
 	"github.com/hashicorp/raft"
 	"github.com/hashicorp/raft-wal/types"
 
-	"motcua/crypto/digest"
 	"motcua/directory"
 	"motcua/directory/command"
 	"motcua/directory/raftlog"
-	"motcua/directory/state"
-	"motcua/directory/tables"
 	"motcua/replication/link"
 )
 
@@ -74,44 +69,38 @@ const closePatience = 15 * time.Second
 
 // Cluster is this server's part in the directory.
 type Cluster struct {
-	cfg     Config
-	log     *slog.Logger
-	genesis digest.Digest
+	*member
+	roster     *roster
+	contacts   *contacts
+	healer     *healer
+	leadership *leadership
+	forwarder  *forwarder
+	reconciler *reconciler
+	layer      *layer
 
-	ctx    context.Context // ends with Close
-	stop   context.CancelFunc
-	folder *unlocked
-	db     *tables.DB
-	wal    *raftlog.Log
-	logs   *logStore // the same, as Raft writes it
-	layer  *layer
-	trans  transport
-	raft   *raft.Raft
-	m      *machine
-
-	places  *places
-	restore bool       // at the start: the tables are in a file that came from another server
-	sending sync.Mutex // held while the tables are sent to another server
-
-	news      news
-	sessions  *sessions
-	confirmer *confirmer
-	proposer  *proposer
+	stop      context.CancelFunc
 	proposing sync.WaitGroup
+	once      sync.Once
+}
 
-	once sync.Once
-	// clockGood is when this server's clock was last found to agree with a majority's.
-	clockGood atomic.Pointer[time.Time]
-
-	members   atomic.Pointer[serverRows]
-	founded   atomic.Pointer[founded]
-	levelSeen atomic.Uint32
-	witness   *witness
-	gate      gate
-	peers     peers
-	busy      busy
-	started   chan struct{} // closed when Raft runs
-	work      sync.WaitGroup
+// newCluster connects the parts. It opens nothing.
+func newCluster(cfg Config) *Cluster {
+	m := &member{cfg: cfg, log: cfg.Log, genesis: cfg.Genesis.Digest()}
+	c := &Cluster{member: m, roster: &roster{member: m}}
+	m.ctx, c.stop = context.WithCancel(context.Background())
+	c.contacts = &contacts{
+		member: m, roster: c.roster, started: make(chan struct{}), gate: gate{opened: make(chan struct{})},
+		peers: peers{met: map[string]error{}}, busy: busy{names: map[string]bool{}},
+	}
+	c.healer = &healer{member: m, roster: c.roster}
+	apply := func(entry []byte) raft.ApplyFuture { return m.raft.Apply(entry, rpcTimeout) }
+	c.leadership = &leadership{
+		member: m, roster: c.roster, confirmer: &confirmer{member: m}, proposer: newProposer(m.ctx.Done(), apply),
+	}
+	c.forwarder = &forwarder{member: m, leadership: c.leadership, sessions: newSessions(cfg.Link)}
+	c.reconciler = &reconciler{member: m, roster: c.roster, contacts: c.contacts, leadership: c.leadership}
+	c.layer = newLayer(c.contacts)
+	return c
 }
 
 // Open starts the server's part. The link must already be open; its handlers are set here. Close it before the link.
@@ -131,11 +120,7 @@ func Open(cfg Config) (*Cluster, error) {
 	if _, ok := cfg.Genesis.Member(cfg.Self); !ok && !cfg.Join {
 		return nil, fmt.Errorf("open cluster: %s is not a member of the genesis", cfg.Self)
 	}
-	c := &Cluster{cfg: cfg, log: cfg.Log, genesis: cfg.Genesis.Digest(), started: make(chan struct{})}
-	c.gate.opened, c.peers.met, c.busy.names = make(chan struct{}), map[string]error{}, map[string]bool{}
-	c.ctx, c.stop = context.WithCancel(context.Background())
-	c.sessions, c.confirmer = newSessions(cfg.Link), &confirmer{c: c}
-	c.proposer = newProposer(c.ctx.Done(), func(entry []byte) raft.ApplyFuture { return c.raft.Apply(entry, rpcTimeout) })
+	c := newCluster(cfg)
 	if err := c.open(); err != nil {
 		return nil, errors.Join(fmt.Errorf("open cluster: %w", err), c.Close())
 	}
@@ -151,24 +136,24 @@ func (c *Cluster) open() (err error) {
 	if c.places, err = openPlaces(logs, c.folder.key); err != nil {
 		return err
 	}
-	if c.witness, err = openWitness(c.cfg.Dir); err != nil {
+	if c.contacts.witness, err = openWitness(c.cfg.Dir); err != nil {
 		return err
 	}
-	if err := c.openTables(); err != nil {
+	c.healer.witness = c.contacts.witness
+	if err := c.healer.openTables(); err != nil {
 		return err
 	}
-	c.witness.know(c.founding())
-	if l := c.level(); l > c.cfg.Level {
+	c.contacts.witness.know(c.roster.founding())
+	if l := c.roster.level(); l > c.cfg.Level {
 		return directory.Errorf("open tables", directory.Newer, "the directory is at upgrade level %d, this version understands %d: upgrade this server", l, c.cfg.Level)
 	}
-	if err := c.openLog(logs, hlog); err != nil {
+	if err := c.openLog(logs, c.cfg.files, hlog); err != nil {
 		return err
 	}
 	cache, err := raft.NewLogCache(2*maxAppend, c.logs)
 	if err != nil {
 		return err
 	}
-	c.layer = newLayer(c)
 	c.trans = transport{fit: c.fit, onDisk: c.logs.onDisk, NetworkTransport: raft.NewNetworkTransportWithConfig(&raft.NetworkTransportConfig{
 		Stream: c.layer, MaxPool: maxPool, MaxRPCsInFlight: maxInFlight, Timeout: rpcTimeout, Logger: hlog,
 	})}
@@ -177,11 +162,11 @@ func (c *Cluster) open() (err error) {
 	if err := c.bootstrap(conf, cache, c.places); err != nil {
 		return err
 	}
-	mine, err := c.standing(cache, c.wal, c.places)
+	mine, err := standing(cache, c.wal, c.places)
 	if err != nil {
 		return err
 	}
-	c.cfg.Link.Handle(membersProtocol, link.Anyone, c.answerTell)
+	c.cfg.Link.Handle(membersProtocol, link.Anyone, c.contacts.answerTell)
 	c.cfg.Link.Handle(raftProtocol, link.Known, c.layer.serve)
 	if c.raft, err = raft.NewRaft(conf, c.m, cache, c.wal, c.places, c.trans); err != nil {
 		return err
@@ -190,26 +175,13 @@ func (c *Cluster) open() (err error) {
 		c.logs.raft.Store(c.raft)
 	}
 	c.cfg.Link.Handle(askProtocol, link.Known, c.answer)
-	c.cfg.Link.Handle(sessionProtocol, link.Known, c.serveSession)
-	go c.watchLeader()
-	c.proposing.Go(c.proposer.run)
+	c.cfg.Link.Handle(sessionProtocol, link.Known, c.leadership.serveSession)
+	go c.forwarder.watchLeader()
+	c.proposing.Go(c.leadership.proposer.run)
 	go c.watchSilence()
-	close(c.started)
-	c.work.Go(func() { c.passGate(mine) })
+	close(c.contacts.started)
+	c.work.Go(func() { c.contacts.passGate(mine) })
 	c.work.Go(c.tend)
-	return nil
-}
-
-// openLog opens the log in a folder.
-func (c *Cluster) openLog(dir string, log hclog.Logger) (err error) {
-	if c.wal, err = raftlog.Open(dir, c.folder.key, c.cfg.files, log); err != nil {
-		return err
-	}
-	c.logs = newLogStore(c.wal, c.places, c.m.stop)
-	c.m.durable = c.logs.awaitDisk
-	if err := c.logs.fit(); err != nil && !errors.Is(err, errBegun) {
-		return fmt.Errorf("log in %s: %w", dir, err)
-	}
 	return nil
 }
 
@@ -226,7 +198,7 @@ func (c *Cluster) raftConfig() *raft.Config {
 	conf.NoLegacyTelemetry = true
 	// The tables persist, so a snapshot is not loaded at every start, but only when one came from another server and is
 	// not in the tables yet.
-	conf.NoSnapshotRestoreOnStart = !c.restore
+	conf.NoSnapshotRestoreOnStart = !c.healer.restore
 	return conf
 }
 
@@ -279,23 +251,11 @@ func (c *Cluster) closeAll() (err error) {
 		stopped := c.raft.Shutdown()
 		err = c.trans.Close() // first: Raft may be in the middle of reading a snapshot from a peer that is away
 		c.work.Wait()
-		err = errors.Join(err, stopped.Error(), c.witness.save())
+		err = errors.Join(err, stopped.Error(), c.contacts.witness.save())
 	} else if c.trans.NetworkTransport != nil {
 		err = c.trans.Close()
 	}
-	if c.wal != nil {
-		err = errors.Join(err, c.wal.Close())
-	}
-	if c.m != nil {
-		err = errors.Join(err, c.m.close())
-	}
-	if c.db != nil {
-		err = errors.Join(err, c.db.Close())
-	}
-	if c.folder != nil {
-		err = errors.Join(err, c.folder.lock.Close())
-	}
-	return err
+	return errors.Join(err, c.closeFiles())
 }
 
 // finish lets what is committed be applied.
@@ -317,27 +277,6 @@ func (c *Cluster) finish() {
 			return
 		}
 	}
-}
-
-// Failed is closed when this server can apply the log no further: [Cluster.Err] says why. It must then be stopped.
-func (c *Cluster) Failed() <-chan struct{} { return c.m.stopped }
-
-// Err is why the server failed, nil while it has not.
-func (c *Cluster) Err() error {
-	_, _, err := c.m.state()
-	return err
-}
-
-// Applied is where this server's tables stand in the log, and a channel that is closed when they move on.
-func (c *Cluster) Applied() (index uint64, moved <-chan struct{}) {
-	index, moved, _ = c.m.state()
-	return index, moved
-}
-
-// Leader returns the name of the leader, "" if none is known, and whether it is this server.
-func (c *Cluster) Leader() (name string, self bool) {
-	_, id := c.raft.LeaderWithID()
-	return string(id), string(id) == c.cfg.Self && c.raft.State() == raft.Leader
 }
 
 // Status is what a person who looks after the server wants to see.
@@ -376,12 +315,4 @@ func (c *Cluster) Snapshot() error {
 		return fmt.Errorf("snapshot: %w", err)
 	}
 	return nil
-}
-
-// Local reads this server's tables as they are, whatever their age.
-func (c *Cluster) local(f func(r state.Reader, index uint64) error) error {
-	if c.ctx.Err() != nil {
-		return ErrClosed
-	}
-	return c.m.view(f)
 }

@@ -16,7 +16,7 @@ import (
 // one of them: it counts answers to requests that were sent before it was called. A leader that was paused finds such
 // answers when it wakes, while another has long been elected.
 type confirmer struct {
-	c *Cluster
+	*member
 
 	mu      sync.Mutex
 	next    *round // takes readers: it has not begun
@@ -76,16 +76,16 @@ func (f *confirmer) run() {
 }
 
 func (f *confirmer) confirm() (uint64, error) {
-	ctx, cancel := context.WithTimeout(f.c.ctx, rpcTimeout)
+	ctx, cancel := context.WithTimeout(f.ctx, rpcTimeout)
 	defer cancel()
-	term, ok := f.c.ledTerm()
+	term, ok := f.ledTerm()
 	if !ok {
 		return 0, errNotLeader
 	}
 	if f.term.Load() != term {
 		// A new leader knows how far its predecessors committed only once it has committed an entry of its own term.
 		settled := make(chan error, 1) // Raft's futures know no contexts
-		go func() { settled <- f.c.raft.Barrier(rpcTimeout).Error() }()
+		go func() { settled <- f.raft.Barrier(rpcTimeout).Error() }()
 		select {
 		case err := <-settled:
 			if err != nil {
@@ -95,19 +95,12 @@ func (f *confirmer) confirm() (uint64, error) {
 			return 0, errNotLeader
 		}
 	}
-	commit := f.c.raft.CommitIndex()
-	if !f.heard(ctx, term) || f.c.raft.CurrentTerm() != term {
+	commit := f.raft.CommitIndex()
+	if !f.heard(ctx, term) || f.raft.CurrentTerm() != term {
 		return 0, errNotLeader
 	}
 	f.term.Store(term)
-	return f.c.lastCommand(commit)
-}
-
-// ledTerm returns the term that this server leads in. Terms only rise, so it did lead in a term that was the same before
-// and after it was seen to lead.
-func (c *Cluster) ledTerm() (uint64, bool) {
-	term := c.raft.CurrentTerm()
-	return term, c.raft.State() == raft.Leader && c.raft.CurrentTerm() == term
+	return f.lastCommand(commit)
 }
 
 // heard sends heartbeats and tells whether a majority of the voters answers that it knows no later term. It asks as many as are needed
@@ -155,11 +148,11 @@ const hurry = 20 * time.Millisecond
 // voters are the other servers that vote, those who answered the last question first, and how many of them make a majority with this one.
 func (f *confirmer) voters() (others []raft.Server, missing int) {
 	all, self := 0, 0
-	for _, s := range f.c.raft.GetConfiguration().Configuration().Servers {
+	for _, s := range f.raft.GetConfiguration().Configuration().Servers {
 		switch {
 		case s.Suffrage != raft.Voter:
 			continue
-		case s.ID == raft.ServerID(f.c.cfg.Self):
+		case s.ID == raft.ServerID(f.cfg.Self):
 			self = 1
 		default:
 			others = append(others, s)
@@ -180,11 +173,11 @@ func (f *confirmer) heartbeat(to raft.Server, term uint64) bool {
 		return false
 	}
 	defer under.Add(-1)
-	self := []byte(f.c.cfg.Self)
+	self := []byte(f.cfg.Self)
 	req := &raft.AppendEntriesRequest{
 		RPCHeader: raft.RPCHeader{ProtocolVersion: raft.ProtocolVersionMax, ID: self, Addr: self}, Term: term,
 	}
 	var r raft.AppendEntriesResponse
-	err := f.c.trans.AppendEntries(to.ID, to.Address, req, &r)
+	err := f.trans.AppendEntries(to.ID, to.Address, req, &r)
 	return err == nil && r.Success && r.Term == term
 }

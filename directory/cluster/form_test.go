@@ -11,10 +11,10 @@ import (
 // Apply takes form for granted, so the leader checks what another server sends.
 func TestTheLeaderKeepsWhatIsMalformedOutOfTheLog(t *testing.T) {
 	var c Cluster
-	c.levelSeen.Store(command.Level)
+	c.roster.levelSeen.Store(command.Level)
 	for number, want := range map[uint64]directory.Code{0: directory.Invalid, 1: ""} {
 		body, _ := wire.Marshal(&command.CutEdition{Number: number})
-		if err := c.mayEnter(ask{Kind: command.KindCutEdition, Body: body}); directory.CodeOf(err) != want {
+		if err := c.leadership.mayEnter(ask{Kind: command.KindCutEdition, Body: body}); directory.CodeOf(err) != want {
 			t.Errorf("edition %d: %v, want %q", number, err, want)
 		}
 	}

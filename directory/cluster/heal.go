@@ -8,6 +8,7 @@ import (
 	"io/fs"
 	"os"
 	"strings"
+	"sync"
 	"syscall"
 	"time"
 
@@ -26,25 +27,34 @@ const (
 	maxTables    = int64(64) << 30 // bytes
 )
 
+// healer opens the tables. It fetches lost ones from another server, and sends its own to a server that asks.
+type healer struct {
+	*member
+	roster  *roster
+	witness *witness
+	restore bool       // at the start: the tables are in a file that came from another server
+	sending sync.Mutex // held while the tables are sent to another server
+}
+
 // openTables opens the tables, or those of another server if they are damaged or lost.
-func (c *Cluster) openTables() (err error) {
-	if c.db, err = c.folder.openTables(len(c.base()) > 1); err != nil {
+func (h *healer) openTables() (err error) {
+	if h.db, err = h.folder.openTables(len(h.roster.base()) > 1); err != nil {
 		return err
 	}
-	if err := c.catchUp(); err != nil {
+	if err := h.catchUp(); err != nil {
 		return err
 	}
-	if err := c.folder.dropClearDamage(); err != nil {
+	if err := h.folder.dropClearDamage(); err != nil {
 		return err
 	}
-	if c.m, err = newMachine(c.db); err != nil {
+	if h.m, err = newMachine(h.db); err != nil {
 		return err
 	}
-	c.places.tables, c.m.restored = c.m.t, c.places.inUse
-	if c.restore {
+	h.places.tables, h.m.restored = h.m.t, h.places.inUse
+	if h.restore {
 		return nil
 	}
-	return c.places.inUse()
+	return h.places.inUse()
 }
 
 // openTables opens the tables, or empty ones in the place of damaged ones. Tables that were damaged while in use are
@@ -83,9 +93,9 @@ func (u *unlocked) setAside(why error) error {
 }
 
 // catchUp makes sure that the tables stand where the log can go on from.
-func (c *Cluster) catchUp() error {
-	want, filed := c.places.stands()
-	have, err := c.db.Applied()
+func (h *healer) catchUp() error {
+	want, filed := h.places.stands()
+	have, err := h.db.Applied()
 	if err != nil {
 		return err
 	}
@@ -93,29 +103,29 @@ func (c *Cluster) catchUp() error {
 	case have >= want:
 		return nil
 	case filed:
-		c.log.Warn("tables stand before the newest snapshot and are made anew from it", "tables", have, "snapshot", want)
-		c.restore = true
+		h.log.Warn("tables stand before the newest snapshot and are made anew from it", "tables", have, "snapshot", want)
+		h.restore = true
 		return nil
 	}
-	c.log.Error("the tables were lost: they are fetched from another server, and this one takes no part until then", "tables", have, "log_begins", want)
-	return c.heal(want)
+	h.log.Error("the tables were lost: they are fetched from another server, and this one takes no part until then", "tables", have, "log_begins", want)
+	return h.heal(want)
 }
 
 // heal fetches tables that stand at a place or beyond from whichever server has them.
-func (c *Cluster) heal(want uint64) error {
+func (h *healer) heal(want uint64) error {
 	patience := time.After(healPatience)
 	for {
 		var all []error
-		for _, m := range c.base() {
-			if m.Name == c.cfg.Self {
+		for _, m := range h.roster.base() {
+			if m.Name == h.cfg.Self {
 				continue
 			}
-			index, err := c.fetchTables(c.ctx, m.Name, want)
+			index, err := h.fetchTables(h.ctx, m.Name, want)
 			if err == nil {
-				c.log.Warn("the tables were fetched from another server", "peer", m.Name, "tables", index)
+				h.log.Warn("the tables were fetched from another server", "peer", m.Name, "tables", index)
 				return nil
 			}
-			if failed := c.db.Err(); failed != nil {
+			if failed := h.db.Err(); failed != nil {
 				return failed
 			}
 			all = append(all, err)
@@ -129,8 +139,8 @@ func (c *Cluster) heal(want uint64) error {
 }
 
 // fetchTables takes the tables of one server into the place of this server's.
-func (c *Cluster) fetchTables(ctx context.Context, name string, want uint64) (uint64, error) {
-	s, err := c.cfg.Link.Dial(ctx, replication.Name(name), askProtocol)
+func (h *healer) fetchTables(ctx context.Context, name string, want uint64) (uint64, error) {
+	s, err := h.cfg.Link.Dial(ctx, replication.Name(name), askProtocol)
 	if err != nil {
 		return 0, err
 	}
@@ -147,11 +157,11 @@ func (c *Cluster) fetchTables(ctx context.Context, name string, want uint64) (ui
 	if r.Size <= 0 || r.Size > maxTables || r.Index < want {
 		return 0, fmt.Errorf("%s has no tables to give that stand at %d", name, want)
 	}
-	if err := c.mayTake(r.Origin); err != nil {
+	if err := h.mayTake(r.Origin); err != nil {
 		return 0, fmt.Errorf("%s: %w", name, err)
 	}
-	c.log.Warn("fetching the tables", "peer", name, "bytes", r.Size, "tables", r.Index)
-	index, err := c.db.Restore(io.LimitReader(s, r.Size), nil)
+	h.log.Warn("fetching the tables", "peer", name, "bytes", r.Size, "tables", r.Index)
+	index, err := h.db.Restore(io.LimitReader(s, r.Size), nil)
 	if err == nil && index < want {
 		err = fmt.Errorf("they stand at %d, before %d", index, want)
 	}
@@ -162,12 +172,12 @@ func (c *Cluster) fetchTables(ctx context.Context, name string, want uint64) (ui
 }
 
 // mayTake judges whose tables another server offers. This server's own are lost: what it knows of its founding, it noted beside them.
-func (c *Cluster) mayTake(o *origin) error {
-	known := c.witness.known()
+func (h *healer) mayTake(o *origin) error {
+	known := h.witness.known()
 	switch {
 	case o == nil:
 		return errors.New("it does not say whose its tables are: upgrade it")
-	case o.Genesis != c.genesis:
+	case o.Genesis != h.genesis:
 		return errors.New("its tables are of another genesis: give every server the same genesis file")
 	case known != (digest.Digest{}) && o.Founding != known:
 		return errors.New("its tables are of another founding or recovery of the same province, whose data must not mix with this server's")
@@ -176,22 +186,22 @@ func (c *Cluster) mayTake(o *origin) error {
 }
 
 // sendTables answers who has lost the tables, one at a time.
-func (c *Cluster) sendTables(s *link.Stream, from link.Caller) {
-	if !c.sending.TryLock() {
+func (h *healer) sendTables(s *link.Stream, from link.Caller) {
+	if !h.sending.TryLock() {
 		s.Send(reply{})
 		return
 	}
-	defer c.sending.Unlock()
-	f, size, index, err := c.places.writeOut()
+	defer h.sending.Unlock()
+	f, size, index, err := h.places.writeOut()
 	if err != nil {
-		c.log.Error("the tables cannot be sent to a server that has lost its own", "peer", from.Peer.Name, "error", err)
+		h.log.Error("the tables cannot be sent to a server that has lost its own", "peer", from.Peer.Name, "error", err)
 		s.Send(reply{})
 		return
 	}
 	defer f.Close()
 	s.SetStall(healStall)
-	if err = s.Send(reply{Index: index, Size: size, Origin: &origin{c.genesis, c.founding()}}); err == nil {
+	if err = s.Send(reply{Index: index, Size: size, Origin: &origin{h.genesis, h.roster.founding()}}); err == nil {
 		_, err = io.Copy(s, f)
 	}
-	c.log.Warn("tables sent to a server that has lost its own", "peer", from.Peer.Name, "bytes", size, "error", err)
+	h.log.Warn("tables sent to a server that has lost its own", "peer", from.Peer.Name, "bytes", size, "error", err)
 }

@@ -25,7 +25,7 @@ const maxBehind = 8 << 20
 //
 // A leader writes its changes behind, so that its disk and those of the others write at the same time (Ongaro's thesis, section
 // 10.2.1): Raft goes on as if they were written, and nothing that follows from it leaves this server or is applied before they are.
-// See [Cluster.committed], transport and machine.ApplyBatch. All that is not a leader's change is written at once, behind what waits: a
+// See member.committed, transport and machine.ApplyBatch. All that is not a leader's change is written at once, behind what waits: a
 // follower's answer means that it is on its disk, and so does the first entry of a leader's term, before which it commits nothing.
 //
 // Raft's contract does not allow this. TestRaftIsTheOneThatWasRead lists what it relies on in Raft and raft-wal.
@@ -268,18 +268,3 @@ func (s *logStore) hangs() bool {
 	begun := s.begun.Load()
 	return begun != nil && time.Since(*begun) > diskPatience
 }
-
-// errUnfit: this server must not lead.
-var errUnfit = errors.New("this server's disk hangs or has failed: it tells others nothing as a leader")
-
-// fit returns nil while this server may lead and stand for election.
-func (c *Cluster) fit() error {
-	if c.logs.hangs() || c.Err() != nil {
-		return errUnfit
-	}
-	return nil
-}
-
-// committed is up to where the log is committed, as far as this server may rely on it: Raft counts a leader's own entries before they
-// are on its disk.
-func (c *Cluster) committed() uint64 { return c.logs.onDisk(c.raft.CommitIndex()) }

@@ -140,7 +140,6 @@ func TestEnoughIsAMajority(t *testing.T) {
 }
 
 func TestJudge(t *testing.T) {
-	c := &Cluster{}
 	mine := stands{term: 5, index: 100}
 	for _, r := range []struct {
 		t    told
@@ -152,7 +151,7 @@ func TestJudge(t *testing.T) {
 		{told{Known: true, Term: 5, Index: 101}, false},
 		{told{Left: 3, Reason: "x"}, false},
 	} {
-		if err := c.judge("dir-2", r.t, mine); (err == nil) != r.fine {
+		if err := judge("dir-2", r.t, mine); (err == nil) != r.fine {
 			t.Errorf("%+v: %v", r.t, err)
 		}
 	}

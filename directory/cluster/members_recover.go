@@ -19,8 +19,8 @@ type DrawUp func(r state.Reader) (edition.SignedSuccession, error)
 
 // offline is the data of a server that does not run.
 type offline struct {
-	c     *Cluster // its files, and nothing that runs
-	stood uint64   // the last entry of its log
+	storage
+	stood uint64 // the last entry of its log
 	term  uint64
 }
 
@@ -33,28 +33,27 @@ func openOffline(f Folder) (o *offline, err error) {
 	if err != nil {
 		return nil, err
 	}
-	c := &Cluster{cfg: Config{Dir: f.Dir, files: raftlog.DiskFiles()}, log: u.Log, folder: u}
-	o = &offline{c: c}
+	o = &offline{storage: storage{folder: u}}
 	defer func() {
 		if err != nil {
 			err = errors.Join(err, o.close())
 		}
 	}()
 	logs, hlog := f.path(logFolder), raftlog.NewLogger(u.Log)
-	if c.places, err = openPlaces(logs, u.key); err != nil {
+	if o.places, err = openPlaces(logs, u.key); err != nil {
 		return o, err
 	}
-	if c.db, err = u.openTables(false); err != nil {
+	if o.db, err = u.openTables(false); err != nil {
 		return o, err
 	}
-	if c.m, err = newMachine(c.db); err != nil {
+	if o.m, err = newMachine(o.db); err != nil {
 		return o, err
 	}
-	c.places.tables, c.m.restored = c.m.t, c.places.inUse
-	return o, c.openLog(logs, hlog)
+	o.places.tables, o.m.restored = o.m.t, o.places.inUse
+	return o, o.openLog(logs, raftlog.DiskFiles(), hlog)
 }
 
-func (o *offline) close() error { return o.c.closeAll() }
+func (o *offline) close() error { return o.closeFiles() }
 
 // Rows calls row with each row of the tables as they are on disk, and returns where they stand in the log.
 func (f Folder) Rows(row func(key string, value []byte) error) (index uint64, err error) {
@@ -62,8 +61,8 @@ func (f Folder) Rows(row func(key string, value []byte) error) (index uint64, er
 	if err != nil {
 		return 0, err
 	}
-	err = o.c.m.view(func(r state.Reader, _ uint64) error { return r.Scan("", row) })
-	return o.c.m.applied, errors.Join(err, o.c.m.t.Audit(), o.close())
+	err = o.m.view(func(r state.Reader, _ uint64) error { return r.Scan("", row) })
+	return o.m.applied, errors.Join(err, o.m.t.Audit(), o.close())
 }
 
 // Recover makes the stopped server of a folder the only member of its directory: everything that its log holds is applied,
@@ -89,43 +88,42 @@ func Recover(f Folder, self string, draw DrawUp) error {
 
 // replay applies what the log holds beyond the tables.
 func (o *offline) replay() error {
-	c := o.c
-	kept, err := c.places.List()
+	kept, err := o.places.List()
 	if err != nil {
 		return err
 	}
 	if len(kept) > 0 {
 		o.stood, o.term = kept[0].Index, kept[0].Term
 	}
-	if want, filed := c.places.stands(); c.m.applied < want {
+	if want, filed := o.places.stands(); o.m.applied < want {
 		if !filed {
 			return errors.New("its tables are lost: choose another server that survived, or restore a backup")
 		}
-		_, r, err := c.places.Open(kept[0].ID)
+		_, r, err := o.places.Open(kept[0].ID)
 		if err != nil {
 			return err
 		}
-		err = c.m.Restore(r)
+		err = o.m.Restore(r)
 		if err != nil {
 			return err
 		}
 	}
-	last, errLast := c.wal.LastIndex()
-	first, errFirst := c.wal.FirstIndex()
-	if err := errors.Join(errLast, errFirst, c.m.t.Audit()); err != nil {
+	last, errLast := o.wal.LastIndex()
+	first, errFirst := o.wal.FirstIndex()
+	if err := errors.Join(errLast, errFirst, o.m.t.Audit()); err != nil {
 		return err
 	}
 	for i := max(first, 1); i <= last; i++ {
 		var l raft.Log
-		if err := c.wal.GetLog(i, &l); err != nil {
+		if err := o.wal.GetLog(i, &l); err != nil {
 			return err
 		}
-		if r, ok := c.m.Apply(&l).(error); ok {
+		if r, ok := o.m.Apply(&l).(error); ok {
 			return r
 		}
 		o.stood, o.term = max(o.stood, l.Index), max(o.term, l.Term)
 	}
-	term, err := c.wal.GetUint64([]byte("CurrentTerm"))
+	term, err := o.wal.GetUint64([]byte("CurrentTerm"))
 	if err != nil {
 		return err
 	}
@@ -144,10 +142,10 @@ func (o *offline) begin(self string, draw DrawUp) error {
 
 // steps are the durable steps of a recovery. A crash between any two leaves a folder that can be recovered again.
 func (o *offline) steps(self string, draw DrawUp) (steps []func() error, err error) {
-	c, index := o.c, max(o.stood, o.c.m.applied)+1
+	index := max(o.stood, o.m.applied) + 1
 	var first uint64
 	if o.stood > 0 {
-		if first, err = c.wal.FirstIndex(); err != nil {
+		if first, err = o.wal.FirstIndex(); err != nil {
 			return nil, err
 		}
 	}
@@ -155,22 +153,22 @@ func (o *offline) steps(self string, draw DrawUp) (steps []func() error, err err
 		// An entry of its own keeps the log without a gap. It comes before the tables: recovered again, the log goes on where it
 		// ends, which must not be behind them.
 		steps = append(steps, func() error {
-			return c.wal.StoreLog(&raft.Log{Index: index, Term: o.term, Type: raft.LogNoop, AppendedAt: time.Now()})
+			return o.wal.StoreLog(&raft.Log{Index: index, Term: o.term, Type: raft.LogNoop, AppendedAt: time.Now()})
 		})
 	}
 	steps = append(steps,
 		func() error { return o.recoverTables(index, draw) },
 		func() error { return o.keepPlace(self, index) })
 	if first > 0 {
-		steps = append(steps, func() error { return c.wal.DeleteRange(first, index) })
+		steps = append(steps, func() error { return o.wal.DeleteRange(first, index) })
 	}
-	return append(steps, func() error { return c.wal.SetUint64([]byte("CurrentTerm"), o.term) }), nil
+	return append(steps, func() error { return o.wal.SetUint64([]byte("CurrentTerm"), o.term) }), nil
 }
 
 // keepPlace has Raft begin at an index with one server.
 func (o *offline) keepPlace(self string, index uint64) error {
 	servers := raft.Configuration{Servers: []raft.Server{{Suffrage: raft.Voter, ID: raft.ServerID(self), Address: raft.ServerAddress(self)}}}
-	to, err := o.c.places.Create(raft.SnapshotVersionMax, index, o.term, servers, 1, nil)
+	to, err := o.places.Create(raft.SnapshotVersionMax, index, o.term, servers, 1, nil)
 	if err != nil {
 		return err
 	}
@@ -179,7 +177,7 @@ func (o *offline) keepPlace(self string, index uint64) error {
 }
 
 func (o *offline) recoverTables(index uint64, draw DrawUp) error {
-	err := o.c.m.t.Update(func(b *tables.Batch, _ uint64) (uint64, error) {
+	err := o.m.t.Update(func(b *tables.Batch, _ uint64) (uint64, error) {
 		signed, err := draw(b)
 		if err != nil {
 			return 0, err
@@ -189,8 +187,8 @@ func (o *offline) recoverTables(index uint64, draw DrawUp) error {
 	if err != nil {
 		return err
 	}
-	o.c.m.advance(index)
-	return o.c.m.t.Flush(index)
+	o.m.advance(index)
+	return o.m.t.Flush(index)
 }
 
 // Restore makes the folder of a new server, the only member of a directory, from the tables of a backup.
@@ -205,7 +203,7 @@ func Restore(f Folder, self string, b *Backup, draw DrawUp) error {
 	if err != nil {
 		return fmt.Errorf("restore into %s: %w", dir, err)
 	}
-	if err = o.c.m.Restore(b.tables()); err == nil {
+	if err = o.m.Restore(b.tables()); err == nil {
 		o.term = 1
 		err = o.begin(self, draw)
 	}

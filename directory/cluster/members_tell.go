@@ -73,18 +73,30 @@ const (
 // tellTime bounds one exchange.
 const tellTime = 3 * time.Second
 
+// contacts exchanges reports with the other servers. From them it knows who is alive, who belongs to this directory,
+// and whether this server may take part.
+type contacts struct {
+	*member
+	roster  *roster
+	witness *witness
+	gate    gate
+	peers   peers
+	busy    busy
+	started chan struct{} // closed when Raft runs
+}
+
 // report is how this server is.
-func (c *Cluster) report() tell {
+func (c *contacts) report() tell {
 	return tell{
-		Version: 1, Genesis: c.genesis, Founding: c.founding(), Term: c.raft.CurrentTerm(), Index: c.committed(),
+		Version: 1, Genesis: c.genesis, Founding: c.roster.founding(), Term: c.raft.CurrentTerm(), Index: c.committed(),
 		Level: c.cfg.Level, Program: c.cfg.Version, Starting: !c.gate.open(),
 	}
 }
 
 // tellAll tells every other server, each in its own time: one that is away does not hold up the rest.
-func (c *Cluster) tellAll() {
+func (c *contacts) tellAll() {
 	mine := c.report()
-	for _, s := range c.servers() {
+	for _, s := range c.roster.servers() {
 		name := s.Member.Name
 		if name == c.cfg.Self || !c.busy.take(name) {
 			continue
@@ -124,7 +136,7 @@ func (b *busy) done(name string) {
 
 // exchange tells one server and hears it. A server of an older version does not speak the protocol: the error is then
 // errOlder.
-func (c *Cluster) exchange(ctx context.Context, name string, mine tell) (told, error) {
+func (c *contacts) exchange(ctx context.Context, name string, mine tell) (told, error) {
 	answer, err := c.exchangeOnce(ctx, name, mine)
 	if !unspoken(err) {
 		return answer, err
@@ -148,7 +160,7 @@ func unspoken(err error) bool {
 	return ok && refused.Why == link.UnknownProtocol
 }
 
-func (c *Cluster) exchangeOnce(ctx context.Context, name string, mine tell) (told, error) {
+func (c *contacts) exchangeOnce(ctx context.Context, name string, mine tell) (told, error) {
 	var answer told
 	s, err := c.cfg.Link.Dial(ctx, replication.Name(name), membersProtocol)
 	if err != nil {
@@ -179,40 +191,21 @@ var errNotBound = errors.New("the server speaks of leaving a directory that is n
 
 // binds tells whether an answer about leaving is of this server's own directory: of its founding, or of a recovery of it that the
 // recovery key has signed and that this server does not know yet. A server that has no tables has nothing to lose by it.
-func (c *Cluster) binds(t told) bool {
+func (c *contacts) binds(t told) bool {
 	if t.Self.Genesis != c.genesis {
 		return false
 	}
-	mine := c.founding()
-	return mine == (digest.Digest{}) || mine == t.Self.Founding || t.Recovery != nil && c.recovers(*t.Recovery)
-}
-
-// recovers tells whether a succession is a recovery that follows what this server's tables stand at.
-func (c *Cluster) recovers(signed edition.SignedSuccession) bool {
-	s, err := edition.ReadSuccession(signed.Body)
-	if err != nil || !s.Recovery {
-		return false
-	}
-	follows := false
-	err = c.local(func(r state.Reader, _ uint64) error {
-		before, err := state.TrustOf(r)
-		if err != nil {
-			return err
-		}
-		after, err := before.Follow([]edition.SignedSuccession{signed})
-		follows = after.Epoch > before.Epoch
-		return err
-	})
-	return err == nil && follows
+	mine := c.roster.founding()
+	return mine == (digest.Digest{}) || mine == t.Self.Founding || t.Recovery != nil && c.roster.recovers(*t.Recovery)
 }
 
 // errOlder: the peer runs a version that has no memory of others.
 var errOlder = errors.New("the server runs an older version")
 
 // greet judges whether a server is of this directory, and says loudly where it is not.
-func (c *Cluster) greet(name string, t tell) error {
+func (c *contacts) greet(name string, t tell) error {
 	var err error
-	switch mine := c.founding(); {
+	switch mine := c.roster.founding(); {
 	case t.Genesis != c.genesis:
 		err = errors.New("it has another genesis: give every server the same genesis file")
 	case mine != (digest.Digest{}) && t.Founding != (digest.Digest{}) && mine != t.Founding:
@@ -225,7 +218,7 @@ func (c *Cluster) greet(name string, t tell) error {
 }
 
 // hear takes in what a server has answered.
-func (c *Cluster) hear(name string, t told) {
+func (c *contacts) hear(name string, t told) {
 	if t.Left > 0 {
 		c.m.stop(directory.Final(t.leave()))
 		return
@@ -242,15 +235,15 @@ func (t told) leave() error {
 }
 
 // remember keeps what a server has said of itself.
-func (c *Cluster) remember(name string, t tell) {
-	for _, row := range c.servers() {
+func (c *contacts) remember(name string, t tell) {
+	for _, row := range c.roster.servers() {
 		if row.Member.Name == name {
 			c.rememberKey(row.Member.TLSID(), name, t)
 		}
 	}
 }
 
-func (c *Cluster) rememberKey(key digest.Digest, name string, t tell) {
+func (c *contacts) rememberKey(key digest.Digest, name string, t tell) {
 	m := memory{Key: key, Name: name, Term: t.Term, Index: t.Index}
 	if t.Starting {
 		m.Term, m.Index = 0, 0
@@ -259,7 +252,7 @@ func (c *Cluster) rememberKey(key digest.Digest, name string, t tell) {
 }
 
 // answerTell serves what other servers tell. Whom the link does not know is told no more than that it has left.
-func (c *Cluster) answerTell(_ context.Context, from link.Caller, s *link.Stream) {
+func (c *contacts) answerTell(_ context.Context, from link.Caller, s *link.Stream) {
 	select {
 	case <-c.started:
 	case <-c.ctx.Done():
@@ -272,8 +265,8 @@ func (c *Cluster) answerTell(_ context.Context, from link.Caller, s *link.Stream
 	}
 	key := identity.TLSID(from.TLSPoint)
 	name := string(from.Peer.Name)
-	if name == "" || !c.isServer(name) {
-		if d, ok := c.departed(key); ok {
+	if name == "" || !c.roster.isServer(name) {
+		if d, ok := c.roster.departed(key); ok {
 			s.Send(c.farewell(d))
 		}
 		return
@@ -293,8 +286,8 @@ func (c *Cluster) answerTell(_ context.Context, from link.Caller, s *link.Stream
 }
 
 // farewell is what the holder of keys is told that are none of the members' any more.
-func (c *Cluster) farewell(d directory.Departed) told {
-	t := told{Self: tell{Version: 1, Genesis: c.genesis, Founding: c.founding()}, Left: d.Epoch, Reason: d.Reason}
+func (c *contacts) farewell(d directory.Departed) told {
+	t := told{Self: tell{Version: 1, Genesis: c.genesis, Founding: c.roster.founding()}, Left: d.Epoch, Reason: d.Reason}
 	c.local(func(r state.Reader, _ uint64) error {
 		s, ok, err := state.LastRecovery(r)
 		if ok {
@@ -302,7 +295,7 @@ func (c *Cluster) farewell(d directory.Departed) told {
 		}
 		return err
 	})
-	for _, row := range c.servers() {
+	for _, row := range c.roster.servers() {
 		if row.Member.Name == d.Name && row.State != directory.Left {
 			now := row.Member.Identity.ID()
 			t.Now = &now
@@ -321,22 +314,8 @@ func failureOf(err error) *directory.Error {
 	return directory.Errorf("transfer leadership", directory.Internal, "%v", err)
 }
 
-// departed finds the keys of a server that has left.
-func (c *Cluster) departed(key digest.Digest) (d directory.Departed, ok bool) {
-	c.local(func(r state.Reader, _ uint64) error {
-		all, err := state.DepartedServers(r)
-		for _, one := range all {
-			if identity.TLSID(one.Identity.TLS) == key {
-				d, ok = one, true
-			}
-		}
-		return err
-	})
-	return d, ok
-}
-
 // askTransfer asks the leader to have another lead.
-func (c *Cluster) askTransfer(leader, to string) error {
+func (c *contacts) askTransfer(leader, to string) error {
 	ctx, cancel := context.WithTimeout(c.ctx, dialPatience)
 	defer cancel()
 	t := c.report()
@@ -381,7 +360,7 @@ type stands struct {
 
 // standing reads how far this server's disk is, before Raft starts. Its log counts, and the place that the log begins behind. The
 // tables do not: they may be another server's, fetched because the own ones were lost, and say nothing of what this one kept.
-func (c *Cluster) standing(logs raft.LogStore, stable raft.StableStore, snaps raft.SnapshotStore) (s stands, err error) {
+func standing(logs raft.LogStore, stable raft.StableStore, snaps raft.SnapshotStore) (s stands, err error) {
 	term, errTerm := stable.GetUint64([]byte("CurrentTerm"))
 	if errTerm != nil && errTerm.Error() != "not found" {
 		return s, errTerm

@@ -71,15 +71,15 @@ func migrated(t *testing.T, dir string, want flat) {
 	t.Helper()
 	o, err := openOffline(Folder{Dir: dir})
 	noError(t, err)
-	noError(t, o.replay(), o.c.folder.dropClearDamage())
-	if !maps.Equal(seen(t, o.c.m), want.text(true)) {
+	noError(t, o.replay(), o.folder.dropClearDamage())
+	if !maps.Equal(seen(t, o.m), want.text(true)) {
 		t.Error("the rows are others")
 	}
-	term, vote := must(o.c.wal.GetUint64([]byte("LastVoteTerm"))), must(o.c.wal.Get([]byte("LastVoteCand")))
-	if o.term != 5 || term != 4 || string(vote) != "dir-2" || o.c.places.last().Index != 2 {
-		t.Errorf("term %d, voted for %s in %d, place %+v", o.term, vote, term, o.c.places.last())
+	term, vote := must(o.wal.GetUint64([]byte("LastVoteTerm"))), must(o.wal.Get([]byte("LastVoteCand")))
+	if o.term != 5 || term != 4 || string(vote) != "dir-2" || o.places.last().Index != 2 {
+		t.Errorf("term %d, voted for %s in %d, place %+v", o.term, vote, term, o.places.last())
 	}
-	sending, _, _, err := o.c.places.writeOut()
+	sending, _, _, err := o.places.writeOut()
 	noError(t, err)
 	if found := directorytest.InClear(t, dir, secretLogin); len(found) > 0 {
 		t.Errorf("in clear: %v", found)

@@ -283,7 +283,7 @@ func TestAReaderWaitsForTheLastCommandBeforeTheLog(t *testing.T) {
 	f := openFollower(t, t.TempDir())
 	defer f.close()
 	take(t, f.places, 6, func(k *sink) error { k.ours(3); return nil })
-	c := &Cluster{m: f.m, places: f.places, logs: f.log}
+	c := &storage{m: f.m, places: f.places, logs: f.log}
 	for commit := uint64(3); commit < 7; commit++ {
 		if index, err := c.lastCommand(commit); err != nil || index != 3 {
 			t.Errorf("committed up to %d, a reader waits for %d: %v", commit, index, err)
@@ -331,7 +331,7 @@ func TestARecoveryHoldsToTheTablesThatCame(t *testing.T) {
 		if err := o.replay(); err != nil {
 			t.Error(err)
 		}
-		if end, err := o.c.wal.LastIndex(); err != nil || end != 0 || o.stood != 9 {
+		if end, err := o.wal.LastIndex(); err != nil || end != 0 || o.stood != 9 {
 			t.Errorf("the log ended at %d; the recovery finds it to end at %d, and stands at %d: %v", last, end, o.stood, err)
 		}
 		if err := o.close(); err != nil {

@@ -230,15 +230,15 @@ func (s *session) receive() {
 }
 
 // serveSession answers the questions of another server as they are decided, in any order.
-func (c *Cluster) serveSession(ctx context.Context, from link.Caller, s *link.Stream) {
-	if !c.isServer(string(from.Peer.Name)) {
+func (ld *leadership) serveSession(ctx context.Context, from link.Caller, s *link.Stream) {
+	if !ld.roster.isServer(string(from.Peer.Name)) {
 		return
 	}
 	ctx, cancel := context.WithCancel(ctx)
 	defer cancel()
-	defer context.AfterFunc(c.ctx, s.Cancel)()
+	defer context.AfterFunc(ld.ctx, s.Cancel)()
 	out, under := make(chan answered, batchCount), make(chan struct{}, maxUnderWay)
-	go c.sendAnswers(ctx, s, out)
+	go ld.sendAnswers(ctx, s, out)
 	for {
 		var m questions
 		if s.Receive(&m, maxMessage) != nil {
@@ -253,7 +253,7 @@ func (c *Cluster) serveSession(ctx context.Context, from link.Caller, s *link.St
 			go func() {
 				defer func() { <-under }()
 				select {
-				case out <- answered{ID: q.ID, Reply: c.leadOrNot(ctx, q.Ask)}:
+				case out <- answered{ID: q.ID, Reply: ld.leadOrNot(ctx, q.Ask)}:
 				case <-ctx.Done():
 				}
 			}()
@@ -262,17 +262,17 @@ func (c *Cluster) serveSession(ctx context.Context, from link.Caller, s *link.St
 }
 
 // leadOrNot does as leader what was asked; every error says that another is to be asked, or this one again.
-func (c *Cluster) leadOrNot(ctx context.Context, a ask) reply {
+func (ld *leadership) leadOrNot(ctx context.Context, a ask) reply {
 	ctx, cancel := context.WithTimeout(ctx, dialPatience)
 	defer cancel()
-	r, err := c.lead(ctx, a)
+	r, err := ld.lead(ctx, a)
 	if err != nil {
 		return reply{NotLeader: true}
 	}
 	return r
 }
 
-func (c *Cluster) sendAnswers(ctx context.Context, s *link.Stream, out <-chan answered) {
+func (ld *leadership) sendAnswers(ctx context.Context, s *link.Stream, out <-chan answered) {
 	for {
 		var m answers
 		select {

@@ -28,7 +28,7 @@ const maxHello = 64
 
 // layer carries Raft's streams over the link. A server's address in Raft is its name.
 type layer struct {
-	c       *Cluster
+	c       *contacts
 	streams chan net.Conn
 	closed  chan struct{}
 	once    sync.Once
@@ -36,13 +36,13 @@ type layer struct {
 
 var _ raft.StreamLayer = (*layer)(nil)
 
-func newLayer(c *Cluster) *layer {
+func newLayer(c *contacts) *layer {
 	return &layer{c: c, streams: make(chan net.Conn), closed: make(chan struct{})}
 }
 
 // serve gives an incoming stream to Raft and stays until Raft is done with it.
 func (l *layer) serve(ctx context.Context, from link.Caller, s *link.Stream) {
-	if name := string(from.Peer.Name); !l.c.isServer(name) || !l.c.mayStream(name) {
+	if name := string(from.Peer.Name); !l.c.roster.isServer(name) || !l.c.mayStream(name) {
 		s.Cancel()
 		return
 	}

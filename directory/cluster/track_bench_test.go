@@ -45,7 +45,7 @@ func BenchmarkTracks(b *testing.B) {
 		b.Fatal(err)
 	}
 	defer o.close()
-	m := o.c.m
+	m := o.m
 	r := rand.New(rand.NewPCG(1, 2))
 	each := func(name string, read func(r state.Reader) error) {
 		b.Run(name, func(b *testing.B) {

@@ -31,7 +31,7 @@ const complainEvery = 30 * time.Second
 
 // passGate asks the others until enough have answered that some majority, this server included, knows of nothing that it
 // lacks. It ends with the server stopped if it lacks anything.
-func (c *Cluster) passGate(mine stands) {
+func (c *contacts) passGate(mine stands) {
 	answered := map[string]bool{}
 	said := time.Now()
 	for {
@@ -64,10 +64,10 @@ type gateReply struct {
 }
 
 // askRound asks those that have not answered yet, and tells whether enough have.
-func (c *Cluster) askRound(mine stands, answered map[string]bool) (bool, error) {
+func (c *contacts) askRound(mine stands, answered map[string]bool) (bool, error) {
 	ctx, cancel := context.WithTimeout(c.ctx, tellTime)
 	defer cancel()
-	members := c.electors()
+	members := c.roster.electors()
 	if enough(c.cfg.Self, members, answered) {
 		return true, nil
 	}
@@ -92,7 +92,7 @@ func (c *Cluster) askRound(mine stands, answered map[string]bool) (bool, error) 
 		case r.err != nil && known != nil:
 			strange++
 		case r.err == nil:
-			if err := c.judge(r.name, r.answer, mine); err != nil {
+			if err := judge(r.name, r.answer, mine); err != nil {
 				return false, err
 			}
 			answered[r.name] = true
@@ -109,7 +109,7 @@ func (c *Cluster) askRound(mine stands, answered map[string]bool) (bool, error) 
 }
 
 // starting is how a server presents itself that takes no part yet.
-func (c *Cluster) starting(mine stands) tell {
+func (c *contacts) starting(mine stands) tell {
 	t := c.report()
 	t.Term, t.Index, t.Starting = mine.term, mine.index, true
 	return t
@@ -127,7 +127,7 @@ func enough(self string, members []directory.Member, answered map[string]bool) b
 }
 
 // judge compares what a server remembers of this one with what this one has.
-func (c *Cluster) judge(name string, t told, mine stands) error {
+func judge(name string, t told, mine stands) error {
 	switch {
 	case t.Left > 0:
 		return t.leave()
@@ -151,4 +151,4 @@ var errNotMet = errors.New("this server or the other takes no part yet")
 
 // mayStream tells whether Raft may talk to a server: this one has all that the others remember of it, and the other is of
 // the same founding.
-func (c *Cluster) mayStream(name string) bool { return c.gate.open() && c.peers.good(name) }
+func (c *contacts) mayStream(name string) bool { return c.gate.open() && c.peers.good(name) }

@@ -1,0 +1,81 @@
+package cluster
+
+import (
+	"context"
+	"errors"
+	"sync/atomic"
+	"time"
+
+	"github.com/hashicorp/raft"
+
+	"motcua/directory"
+	"motcua/directory/command"
+	"motcua/directory/state"
+)
+
+// leadership does what the leader is asked for: it has changes decided, and confirms reads.
+type leadership struct {
+	*member
+	roster    *roster
+	confirmer *confirmer
+	proposer  *proposer
+	// clockGood is when this server's clock was last found to agree with a majority's.
+	clockGood atomic.Pointer[time.Time]
+}
+
+// lead does as leader what was asked. The error is errNotLeader when this server is not, or may no longer be.
+func (ld *leadership) lead(ctx context.Context, a ask) (reply, error) {
+	if ld.ctx.Err() != nil || ld.fit() != nil {
+		return reply{}, errNotLeader
+	}
+	if a.Kind == 0 {
+		index, err := ld.readIndex(ctx, a.Read)
+		return reply{Index: index}, err
+	}
+	at, err := ld.entryTime(ctx)
+	if err != nil {
+		return reply{}, err
+	}
+	if err := ld.mayEnter(a); err != nil {
+		f, ok := errors.AsType[*directory.Error](err)
+		if !ok {
+			f = directory.Errorf("propose", directory.Invalid, "%v", err)
+		}
+		return reply{Result: state.Result{Failure: f}}, nil
+	}
+	entry, err := command.Seal(a.Request, at, a.Kind, a.Body)
+	if err != nil {
+		return reply{}, err
+	}
+	response, err := ld.proposer.propose(ctx, entry)
+	if err != nil {
+		return reply{}, err
+	}
+	r, err := resultOf(response)
+	return reply{Result: r}, err
+}
+
+// mayEnter keeps out of the log what this server cannot read, which would stop every server, and what is malformed.
+func (ld *leadership) mayEnter(a ask) (err error) {
+	if a.cmd == nil {
+		if a.cmd, err = command.Open(a.Kind, a.Body); err != nil {
+			return err
+		}
+		if err := command.Check(a.cmd); err != nil {
+			return err
+		}
+	}
+	return ld.roster.mayPropose(a.cmd)
+}
+
+// readIndex returns the index that a reader must wait for, as leader.
+func (ld *leadership) readIndex(ctx context.Context, l level) (uint64, error) {
+	if ld.raft.State() != raft.Leader {
+		return 0, errNotLeader
+	}
+	if l != linearizable {
+		applied, _ := ld.Applied()
+		return applied, nil
+	}
+	return ld.confirmer.index(ctx)
+}
