@@ -2,6 +2,10 @@ package link
 
 import (
 	"context"
+	"errors"
+	"net"
+	"sync"
+	"sync/atomic"
 	"time"
 
 	"github.com/quic-go/quic-go"
@@ -27,60 +31,103 @@ const (
 	maxAnswer  = 64
 )
 
-func (l *Link) accept(listener *quic.Listener) {
+// acceptor admits incoming connections, and hands the streams that peers open to their handlers.
+type acceptor struct {
+	*endpoint
+	pool  *pool
+	lanes *laneTable
+
+	incoming  atomic.Int64
+	porch     porch // handshakes under way
+	strangers porch // strangers who are served
+
+	mu       sync.Mutex
+	handlers map[string]handler
+	contacts []func(replication.Name)
+}
+
+type handler struct {
+	access Access
+	serve  Handler
+}
+
+// doubt tells whether a caller has to show that it can be reached at the address that it comes from.
+func (a *acceptor) doubt(from net.Addr) bool {
+	return a.incoming.Load() > calmIncoming || a.porch.crowded(from)
+}
+
+// admit counts incoming connections from their first packet on, and turns away what is over the bounds.
+func (a *acceptor) admit(ctx context.Context, who *quic.ClientInfo) (context.Context, error) {
+	if a.incoming.Add(1) > maxIncoming {
+		a.incoming.Add(-1)
+		return nil, errors.New("too many connections")
+	}
+	leave, ok := a.porch.enter(who.RemoteAddr)
+	if !ok {
+		a.incoming.Add(-1)
+		return nil, errors.New("too many handshakes")
+	}
+	context.AfterFunc(ctx, func() {
+		leave()
+		a.incoming.Add(-1)
+	})
+	return context.WithValue(ctx, leaveKey{}, leave), nil
+}
+
+func (a *acceptor) accept(listener *quic.Listener) {
 	for {
-		q, err := listener.Accept(l.ctx)
+		q, err := listener.Accept(a.ctx)
 		if err != nil {
 			return
 		}
 		leavePorch(q.Context())
-		l.work.Go(func() { l.welcome(quicSession{q}) })
+		a.work.Go(func() { a.welcome(quicSession{q}) })
 	}
 }
 
 // welcome finds out who has connected and serves its streams until it leaves.
-func (l *Link) welcome(s session) {
+func (a *acceptor) welcome(s session) {
 	c, err := newConn(s)
 	if err != nil {
 		s.Close(codeClosed, "")
 		return
 	}
-	p, err := l.cfg.Resolver.Identify(c.id)
+	p, err := a.cfg.Resolver.Identify(c.id)
 	switch {
 	case err != nil:
-		l.entertain(c)
+		a.entertain(c)
 		return
 	case !p.Trusted(time.Now()):
-		l.log.Warn("revoked key turned away", "peer", p.Name, "addr", s.RemoteAddr().String())
+		a.log.Warn("revoked key turned away", "peer", p.Name, "addr", s.RemoteAddr().String())
 		c.refuse(Revoked)
 		return
 	}
 	c.known.Store(true)
-	l.lay(c, false)
-	if !l.keep(c) {
+	a.lanes.lay(c, false)
+	if !a.pool.keep(c) {
 		s.Close(codeClosed, "")
 		return
 	}
-	l.contact(p.Name)
-	l.serve(c)
+	a.contact(p.Name)
+	a.serve(c)
 }
 
-func (l *Link) contact(name replication.Name) {
-	l.mu.Lock()
-	fs := l.contacts
-	l.mu.Unlock()
+func (a *acceptor) contact(name replication.Name) {
+	a.mu.Lock()
+	fs := a.contacts
+	a.mu.Unlock()
 	for _, f := range fs {
 		f(name)
 	}
 }
 
 // entertain serves a stranger: few of them, and for a short time. Where nothing is open to strangers it shows them out at once.
-func (l *Link) entertain(c *conn) {
-	if !l.openToAnyone() {
+func (a *acceptor) entertain(c *conn) {
+	if !a.openToAnyone() {
 		c.refuse(NotAllowed)
 		return
 	}
-	leave, ok := l.strangers.enter(c.s.RemoteAddr())
+	leave, ok := a.strangers.enter(c.s.RemoteAddr())
 	if !ok {
 		c.refuse(Busy)
 		return
@@ -88,13 +135,13 @@ func (l *Link) entertain(c *conn) {
 	defer leave()
 	timer := time.AfterFunc(strangerTime, func() { c.s.Close(codeClosed, "") })
 	defer timer.Stop()
-	l.serve(c)
+	a.serve(c)
 }
 
-func (l *Link) openToAnyone() bool {
-	l.mu.Lock()
-	defer l.mu.Unlock()
-	for _, h := range l.handlers {
+func (a *acceptor) openToAnyone() bool {
+	a.mu.Lock()
+	defer a.mu.Unlock()
+	for _, h := range a.handlers {
 		if h.access == Anyone {
 			return true
 		}
@@ -103,13 +150,13 @@ func (l *Link) openToAnyone() bool {
 }
 
 // serve takes the streams of a connection until it ends.
-func (l *Link) serve(c *conn) {
+func (a *acceptor) serve(c *conn) {
 	room := make(chan struct{}, maxStreams)
 	if !c.known.Load() {
 		room = make(chan struct{}, strangerStreams)
 	}
 	for {
-		q, err := c.s.AcceptStream(l.ctx)
+		q, err := c.s.AcceptStream(a.ctx)
 		if err != nil {
 			return
 		}
@@ -122,15 +169,15 @@ func (l *Link) serve(c *conn) {
 			s.deny(Busy)
 			continue
 		}
-		l.work.Go(func() {
-			WithRoom(func() { l.take(c, s) })
+		a.work.Go(func() {
+			WithRoom(func() { a.take(c, s) })
 			<-room
 		})
 	}
 }
 
 // take reads the opening of a stream, judges it, and runs its handler.
-func (l *Link) take(c *conn, s *Stream) {
+func (a *acceptor) take(c *conn, s *Stream) {
 	defer s.Close()
 	s.SetDeadline(time.Now().Add(openingTimeout))
 	var o opening
@@ -139,7 +186,7 @@ func (l *Link) take(c *conn, s *Stream) {
 		return
 	}
 	from := Caller{TLSPoint: c.point, Addr: c.s.RemoteAddr().String()}
-	p, err := l.cfg.Resolver.Identify(c.id)
+	p, err := a.cfg.Resolver.Identify(c.id)
 	switch {
 	case err == nil && !p.Trusted(time.Now()):
 		c.refuse(Revoked)
@@ -148,9 +195,9 @@ func (l *Link) take(c *conn, s *Stream) {
 		from.Peer = p
 		c.known.Store(true)
 	}
-	l.mu.Lock()
-	h, ok := l.handlers[o.Protocol]
-	l.mu.Unlock()
+	a.mu.Lock()
+	h, ok := a.handlers[o.Protocol]
+	a.mu.Unlock()
 	switch {
 	case err != nil && !(ok && h.access == Anyone): // a stranger does not learn either what there is
 		s.deny(NotAllowed)
@@ -163,7 +210,7 @@ func (l *Link) take(c *conn, s *Stream) {
 		return
 	}
 	s.SetDeadline(time.Time{})
-	ctx, cancel := context.WithCancel(l.ctx)
+	ctx, cancel := context.WithCancel(a.ctx)
 	defer cancel()
 	defer context.AfterFunc(c.s.Context(), cancel)()
 	h.serve(ctx, from, s)

@@ -22,12 +22,12 @@ const (
 
 // SetCeilings puts other bounds in force, also for what is under way.
 func (l *Link) SetCeilings(c Ceilings) {
-	l.roof.mu.Lock()
-	defer l.roof.mu.Unlock()
-	l.roof.all = bucket{rate: c.All}
-	l.roof.to = map[replication.Name]*bucket{}
+	l.lanes.roof.mu.Lock()
+	defer l.lanes.roof.mu.Unlock()
+	l.lanes.roof.all = bucket{rate: c.All}
+	l.lanes.roof.to = map[replication.Name]*bucket{}
 	for name, rate := range c.To {
-		l.roof.to[name] = &bucket{rate: rate}
+		l.lanes.roof.to[name] = &bucket{rate: rate}
 	}
 }
 

@@ -1,7 +1,6 @@
 package link
 
 import (
-	"slices"
 	"sync/atomic"
 	"time"
 
@@ -83,55 +82,4 @@ func (c *conn) idle() time.Duration {
 		return 0
 	}
 	return time.Since(time.UnixMilli(c.used.Load()))
-}
-
-// keep puts an open connection among those of its peer, and takes it out when it ends. A peer that opens too many loses the oldest.
-// It tells whether the link is still open.
-func (l *Link) keep(c *conn) bool {
-	l.mu.Lock()
-	defer l.mu.Unlock()
-	if l.closed {
-		return false
-	}
-	c.used.Store(time.Now().UnixMilli())
-	conns := append(slices.Clone(l.conns[c.id]), c)
-	if len(conns) > maxConns {
-		go conns[0].s.Close(codeClosed, "")
-		conns = conns[1:]
-	}
-	l.conns[c.id] = conns
-	l.work.Go(func() { l.watch(c) })
-	return true
-}
-
-func (l *Link) forget(c *conn) {
-	l.mu.Lock()
-	defer l.mu.Unlock()
-	rest := slices.DeleteFunc(slices.Clone(l.conns[c.id]), func(o *conn) bool { return o == c })
-	if len(rest) == 0 {
-		delete(l.conns, c.id)
-		return
-	}
-	l.conns[c.id] = rest
-}
-
-// retire stops using a connection that did not answer. Its other streams go on to their own end.
-func (l *Link) retire(c *conn) {
-	l.forget(c)
-	c.retired.Store(true)
-	if c.streams.Load() == 0 {
-		c.s.Close(codeClosed, "")
-	}
-}
-
-// open returns the newest open connection to a key, nil if there is none: whoever dials again has a reason.
-func (l *Link) open(id digest.Digest) *conn {
-	l.mu.Lock()
-	defer l.mu.Unlock()
-	for _, c := range slices.Backward(l.conns[id]) {
-		if c.s.Context().Err() == nil {
-			return c
-		}
-	}
-	return nil
 }

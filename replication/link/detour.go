@@ -14,8 +14,8 @@ const (
 
 // detour leaves a lane, and the connection beside it, when it is dark while TCP passes. Its streams end, to go on over TCP: a lane alone
 // would wait for the line to come back, which it never does where UDP is blocked.
-func (l *Link) detour(n *lane) {
-	if l.cfg.DialTCP == nil {
+func (d *dialer) detour(n *lane) {
+	if d.cfg.DialTCP == nil {
 		return
 	}
 	for wait := firstDetour; ; {
@@ -29,20 +29,20 @@ func (l *Link) detour(n *lane) {
 			continue
 		}
 		wait = min(2*wait, lastProbe)
-		if l.detourBy(n) {
+		if d.detourBy(n) {
 			return
 		}
 	}
 }
 
-func (l *Link) detourBy(n *lane) bool {
+func (d *dialer) detourBy(n *lane) bool {
 	ctx, cancel := context.WithTimeout(n.ctx, dialTimeout+sureTime)
 	defer cancel()
-	p, err := l.cfg.Resolver.Identify(n.c.id)
+	p, err := d.cfg.Resolver.Identify(n.c.id)
 	if err != nil {
 		return false
 	}
-	t, err := l.target(p.Name)
+	t, err := d.target(p.Name)
 	if err != nil || t.id != n.c.id {
 		return false
 	}
@@ -51,7 +51,7 @@ func (l *Link) detourBy(n *lane) bool {
 		if err != nil {
 			continue
 		}
-		c, err := l.dialTCP(ctx, t, to)
+		c, err := d.dialTCP(ctx, t, to)
 		if err != nil {
 			continue
 		}
@@ -59,14 +59,14 @@ func (l *Link) detourBy(n *lane) bool {
 		case <-time.After(sureTime):
 		case <-ctx.Done():
 		}
-		if !n.dark() || l.begun(c, t) != nil {
+		if !n.dark() || d.begun(c, t) != nil {
 			c.s.Close(codeClosed, "")
 			return false
 		}
-		l.log.Info("peer reached by TCP, because UDP no longer passes", "peer", t.name, "addr", addr)
-		l.remember(t.id, true)
-		l.work.Go(func() { l.returnToUDP(c, t, to) })
-		l.retire(n.base)
+		d.log.Info("peer reached by TCP, because UDP no longer passes", "peer", t.name, "addr", addr)
+		d.remember(t.id, true)
+		d.work.Go(func() { d.returnToUDP(c, t, to) })
+		d.pool.retire(n.base)
 		n.fail(fmt.Errorf("%w: UDP no longer passes", ErrUnreachable))
 		return true
 	}

@@ -7,10 +7,28 @@ import (
 	"net"
 	"net/netip"
 	"slices"
+	"sync"
+	"sync/atomic"
 
 	"motcua/crypto/digest"
 	"motcua/replication"
 )
+
+// dialer finds a way to a peer: by UDP, by TCP or through a third machine.
+type dialer struct {
+	*endpoint
+	pool  *pool
+	lanes *laneTable
+	serve func(*conn) // takes the streams that the peer opens
+
+	lastShake atomic.Int64 // nanoseconds that the last handshake by UDP took
+
+	mu      sync.Mutex
+	dials   map[digest.Digest]*dialling
+	byTCP   map[digest.Digest]bool // keys that were reached by TCP last
+	hints   map[replication.Name]string
+	shunned map[digest.Digest]bool // keys of peers that said last that ours is revoked
+}
 
 // target is whom to dial: a key, and where it may be found.
 type target struct {
@@ -30,7 +48,7 @@ type dialling struct {
 // one; if it turns out dead, a fresh one is tried, once. The error is or wraps [Refused], [ErrUnreachable],
 // [ErrImpostor], [ErrRevoked], replication.ErrUnknown or the context's.
 func (l *Link) Dial(ctx context.Context, to replication.Name, proto string) (*Stream, error) {
-	s, err := l.dial(ctx, to, proto, asked)
+	s, err := l.dialer.dial(ctx, to, proto, asked)
 	if err != nil {
 		return nil, fmt.Errorf("dial %s for %s: %w", to, proto, err)
 	}
@@ -41,75 +59,75 @@ func (l *Link) Dial(ctx context.Context, to replication.Name, proto string) (*St
 // shows at the first Receive. It does wait if nothing was heard from the peer for some seconds, so that a dead
 // connection is noticed and replaced.
 func (l *Link) Begin(ctx context.Context, to replication.Name, proto string) (*Stream, error) {
-	s, err := l.dial(ctx, to, proto, quick)
+	s, err := l.dialer.dial(ctx, to, proto, quick)
 	if err != nil {
 		return nil, fmt.Errorf("dial %s for %s: %w", to, proto, err)
 	}
 	return s, nil
 }
 
-func (l *Link) dial(ctx context.Context, to replication.Name, proto string, w way) (*Stream, error) {
-	t, err := l.target(to)
+func (d *dialer) dial(ctx context.Context, to replication.Name, proto string, w way) (*Stream, error) {
+	t, err := d.target(to)
 	if err != nil {
 		return nil, err
 	}
-	return l.stream(ctx, t, proto, w)
+	return d.stream(ctx, t, proto, w)
 }
 
 // DialPinned is Dial by address and key (identity.TLSID), for before any edition is known.
 func (l *Link) DialPinned(ctx context.Context, addr string, tlsID digest.Digest, proto string) (*Stream, error) {
-	s, err := l.stream(ctx, target{id: tlsID, addrs: []string{addr}}, proto, asked)
+	s, err := l.dialer.stream(ctx, target{id: tlsID, addrs: []string{addr}}, proto, asked)
 	if err != nil {
 		return nil, fmt.Errorf("dial %s for %s: %w", addr, proto, err)
 	}
 	return s, nil
 }
 
-func (l *Link) stream(ctx context.Context, t target, proto string, w way) (*Stream, error) {
+func (d *dialer) stream(ctx context.Context, t target, proto string, w way) (*Stream, error) {
 	for {
-		c := l.open(t.id)
+		c := d.pool.open(t.id)
 		fresh := c == nil
 		if fresh {
 			var err error
-			if c, err = l.connect(ctx, t); err != nil {
+			if c, err = d.connect(ctx, t); err != nil {
 				return nil, err
 			}
 		}
-		s, err := l.begin(ctx, c.fit(w), proto, w == asked || !c.lively())
+		s, err := c.fit(w).begin(ctx, proto, w == asked || !c.lively())
 		if err == nil {
 			if s.answered {
-				l.shun(t, false)
+				d.shun(t, false)
 			}
 			return s, nil
 		}
 		r, refused := errors.AsType[*Refused](err)
 		if refused {
-			l.shun(t, r.Why == Revoked)
+			d.shun(t, r.Why == Revoked)
 		}
 		if refused || fresh || ctx.Err() != nil {
 			return nil, err
 		}
-		l.retire(c) // it was open when we looked, but nobody answers on it: once more, on a fresh one
+		d.pool.retire(c) // it was open when we looked, but nobody answers on it: once more, on a fresh one
 	}
 }
 
 // shun notes whether a peer says that this machine's key is revoked. Whoever runs the machine is told, once.
-func (l *Link) shun(t target, revoked bool) {
-	l.mu.Lock()
-	first := revoked && len(l.shunned) == 0
+func (d *dialer) shun(t target, revoked bool) {
+	d.mu.Lock()
+	first := revoked && len(d.shunned) == 0
 	if revoked {
-		l.shunned[t.id] = true
+		d.shunned[t.id] = true
 	} else {
-		delete(l.shunned, t.id)
+		delete(d.shunned, t.id)
 	}
-	l.mu.Unlock()
+	d.mu.Unlock()
 	if first {
-		l.log.Error("a peer says that this machine's key is revoked, and refuses what it sends", "peer", t.name)
+		d.log.Error("a peer says that this machine's key is revoked, and refuses what it sends", "peer", t.name)
 	}
 }
 
 // begin opens a stream on a connection and says which protocol it is for.
-func (l *Link) begin(ctx context.Context, c *conn, proto string, wait bool) (*Stream, error) {
+func (c *conn) begin(ctx context.Context, proto string, wait bool) (*Stream, error) {
 	ctx, cancel := context.WithTimeoutCause(ctx, dialTimeout, fmt.Errorf("%w: no answer within %s", ErrUnreachable, dialTimeout))
 	defer cancel()
 	q, err := c.s.OpenStream(ctx)
@@ -140,41 +158,52 @@ func cause(ctx context.Context, err error) error {
 }
 
 // connect makes a connection, or waits for one that is being made to the same key.
-func (l *Link) connect(ctx context.Context, t target) (*conn, error) {
-	l.mu.Lock()
-	if l.closed {
-		l.mu.Unlock()
+func (d *dialer) connect(ctx context.Context, t target) (*conn, error) {
+	u := d.start(t)
+	if u == nil {
 		return nil, ErrClosed
 	}
-	d := l.dials[t.id]
-	if d == nil {
-		d = &dialling{done: make(chan struct{})}
-		l.dials[t.id] = d
-		l.work.Go(func() {
-			d.conn, d.err = l.handshake(t)
-			l.mu.Lock()
-			delete(l.dials, t.id)
-			l.mu.Unlock()
-			close(d.done)
-		})
-	}
-	l.mu.Unlock()
 	select {
-	case <-d.done:
-		return d.conn, d.err
+	case <-u.done:
+		return u.conn, u.err
 	case <-ctx.Done():
 		return nil, context.Cause(ctx)
 	}
 }
 
+// start returns the dial to a key, and starts it if none is under way. It returns nil once the link is closed.
+func (d *dialer) start(t target) *dialling {
+	d.mu.Lock()
+	defer d.mu.Unlock()
+	if d.ctx.Err() != nil {
+		return nil
+	}
+	if u := d.dials[t.id]; u != nil {
+		return u
+	}
+	u := &dialling{done: make(chan struct{})}
+	dial := func() {
+		u.conn, u.err = d.handshake(t)
+		d.mu.Lock()
+		delete(d.dials, t.id)
+		d.mu.Unlock()
+		close(u.done)
+	}
+	if !d.background(dial) {
+		return nil
+	}
+	d.dials[t.id] = u
+	return u
+}
+
 // handshake tries the addresses one after the other, and then the way through a third machine.
-func (l *Link) handshake(t target) (*conn, error) {
+func (d *dialer) handshake(t target) (*conn, error) {
 	err := fmt.Errorf("%w: no address known", ErrUnreachable)
 	for i, addr := range t.addrs {
 		var c *conn
-		if c, err = l.handshakeAt(t, addr); err == nil {
+		if c, err = d.handshakeAt(t, addr); err == nil {
 			if i > 0 {
-				l.log.Info("peer found at another address than its own", "peer", t.name, "addr", addr)
+				d.log.Info("peer found at another address than its own", "peer", t.name, "addr", addr)
 			}
 			return c, nil
 		}
@@ -182,43 +211,43 @@ func (l *Link) handshake(t target) (*conn, error) {
 	if t.name == "" || decided(err) {
 		return nil, err
 	}
-	if c := l.handshakeThrough(t); c != nil {
+	if c := d.handshakeThrough(t); c != nil {
 		return c, nil
 	}
 	return nil, err
 }
 
-func (l *Link) handshakeAt(t target, addr string) (*conn, error) {
-	ctx, cancel := context.WithTimeoutCause(l.ctx, dialTimeout, fmt.Errorf("%w: no answer from %s within %s", ErrUnreachable, addr, dialTimeout))
+func (d *dialer) handshakeAt(t target, addr string) (*conn, error) {
+	ctx, cancel := context.WithTimeoutCause(d.ctx, dialTimeout, fmt.Errorf("%w: no answer from %s within %s", ErrUnreachable, addr, dialTimeout))
 	defer cancel()
 	to, err := Lookup(ctx, addr)
 	if err != nil {
 		return nil, err
 	}
-	c, err := l.race(ctx, t, to)
+	c, err := d.race(ctx, t, to)
 	if err != nil {
 		return nil, cause(ctx, err)
 	}
-	if err := l.begun(c, t); err != nil {
+	if err := d.begun(c, t); err != nil {
 		return nil, err
 	}
 	if c.udp() == nil {
-		l.log.Info("peer reached by TCP, because UDP does not pass", "peer", t.name, "addr", addr)
-		l.work.Go(func() { l.returnToUDP(c, t, to) })
+		d.log.Info("peer reached by TCP, because UDP does not pass", "peer", t.name, "addr", addr)
+		d.work.Go(func() { d.returnToUDP(c, t, to) })
 	}
 	return c, nil
 }
 
 // begun takes a connection that was dialled into use.
-func (l *Link) begun(c *conn, t target) error {
+func (d *dialer) begun(c *conn, t target) error {
 	c.known.Store(t.name != "")
 	c.dialled = true
-	l.lay(c, true)
-	if !l.keep(c) {
+	d.lanes.lay(c, true)
+	if !d.pool.keep(c) {
 		c.s.Close(codeClosed, "")
 		return ErrClosed
 	}
-	l.work.Go(func() { l.serve(c) })
+	d.work.Go(func() { d.serve(c) })
 	return nil
 }
 

@@ -32,7 +32,7 @@ func TestStrangersLearnNothing(t *testing.T) {
 		_, err := x.Dial(t.Context(), "B", "copy/1")
 		wantWhy(t, err, NotAllowed)
 		time.Sleep(2 * lingerTime)
-		if len(x.all()) != 0 {
+		if len(x.pool.all()) != 0 {
 			t.Error("a stranger stays where nothing is for strangers")
 		}
 		b.Handle("enrol/1", Anyone, func(ctx context.Context, _ Caller, s *Stream) { <-ctx.Done() })
@@ -73,7 +73,7 @@ func TestAnOpeningThatNeverEnds(t *testing.T) {
 		if _, err := copied(t, a, "B", nil); err != nil {
 			t.Fatal(err)
 		}
-		p, err := a.all()[0].s.OpenStream(t.Context())
+		p, err := a.pool.all()[0].s.OpenStream(t.Context())
 		if err != nil {
 			t.Fatal(err)
 		}
@@ -97,7 +97,7 @@ func TestStreamsOfAStrangerByTCP(t *testing.T) {
 		b, x := w.open("B", addrB, true), w.open("X", addrC, false)
 		b.Handle("enrol/1", Anyone, func(ctx context.Context, _ Caller, s *Stream) { <-ctx.Done() })
 		to := net.UDPAddrFromAddrPort(netip.MustParseAddrPort(addrB))
-		c, err := x.dialTCP(t.Context(), target{id: identity.TLSID(w.ids["B"].Public().TLS)}, to)
+		c, err := x.dialer.dialTCP(t.Context(), target{id: identity.TLSID(w.ids["B"].Public().TLS)}, to)
 		if err != nil {
 			t.Fatal(err)
 		}

@@ -43,11 +43,11 @@ const (
 // in a way that suits long and lossy lines (package line). It outlives a connection that has timed out for as long as it has
 // streams.
 type lane struct {
-	link *Link
-	c    *conn // of the lane itself, for its streams
-	base *conn // whose handshake the keys are from
-	out  *line.Keys
-	in   *line.Keys
+	table *laneTable
+	c     *conn // of the lane itself, for its streams
+	base  *conn // whose handshake the keys are from
+	out   *line.Keys
+	in    *line.Keys
 
 	mu       sync.Mutex
 	line     *line.Line // nil until the first stream
@@ -66,37 +66,6 @@ type lane struct {
 }
 
 var _ session = (*lane)(nil)
-
-// lay readies the lane of a connection that is about to be kept, if the peer knows lanes too.
-func (l *Link) lay(c *conn, dialled bool) {
-	q := c.udp()
-	state := c.s.TLS()
-	if q == nil || state.NegotiatedProtocol != alpnLanes && state.NegotiatedProtocol != alpnPaths {
-		return
-	}
-	secret, err := state.ExportKeyingMaterial(laneLabel, nil, 2*line.Secret)
-	if err != nil {
-		l.log.Error("no lane", "err", err)
-		return
-	}
-	n := &lane{link: l, base: c, dialled: dialled, addr: q.RemoteAddr(), changed: make(chan struct{})}
-	n.paths.known = state.NegotiatedProtocol == alpnPaths
-	if n.out, n.in, err = laneKeys(secret, dialled); err != nil {
-		l.log.Error("no lane", "err", err)
-		return
-	}
-	n.ctx, n.end = context.WithCancelCause(l.ctx)
-	n.c = &conn{s: n, id: c.id, point: c.point, base: c}
-	n.c.known.Store(c.known.Load())
-	c.lane = n
-	l.mu.Lock()
-	defer l.mu.Unlock()
-	if !l.closed {
-		l.lanes[n.in.Tag()] = n
-		l.lanes[n.out.Tag()] = n
-		l.work.Go(n.watch)
-	}
-}
 
 // laneKeys splits the key material: the first half seals what the dialler sends.
 func laneKeys(secret []byte, dialled bool) (out, in *line.Keys, err error) {
@@ -130,13 +99,7 @@ func (n *lane) watch() {
 	n.mu.Lock()
 	used := n.line != nil
 	n.mu.Unlock()
-	n.link.mu.Lock()
-	delete(n.link.lanes, n.in.Tag())
-	delete(n.link.lanes, n.out.Tag())
-	if used {
-		n.link.share.leave(n.c.id)
-	}
-	n.link.mu.Unlock()
+	n.table.remove(n, used)
 }
 
 // settle ends a lane that nothing needs any more. The caller holds the lock.
@@ -170,27 +133,15 @@ func (n *lane) begin() {
 	}
 	rtt, _ := n.measured()
 	n.received = n.base.udp().ConnectionStats().PacketsReceived
-	config, room := n.link.lineConfig(n.base, rtt, n.dialled)
+	config, room := n.table.lineConfig(n.base, rtt, n.dialled)
 	n.line = line.New(config, time.Now())
-	if p, err := n.link.cfg.Resolver.Identify(n.c.id); err == nil {
+	if p, err := n.table.cfg.Resolver.Identify(n.c.id); err == nil {
 		n.peer = p.Name
 	}
 	n.line.Bound(room)
-	n.link.log.Info("lane in use", "addr", n.addr.String())
-	n.link.work.Go(func() { n.link.serve(n.c) })
-	n.link.work.Go(func() { n.link.detour(n) })
-}
-
-// lineConfig is what is known of the line to a peer, and the room that a lane has which begins now.
-func (l *Link) lineConfig(c *conn, rtt time.Duration, dialled bool) (config line.Config, room int) {
-	l.mu.Lock()
-	defer l.mu.Unlock()
-	l.share.enter(c.id)
-	config = line.Config{Dialler: dialled, RTT: rtt}
-	if rtt > 0 {
-		config.Window = l.windows[c.id] * 3 / 4
-	}
-	return config, l.share.of(c.id)
+	n.table.log.Info("lane in use", "addr", n.addr.String())
+	n.table.work.Go(func() { n.table.serve(n.c) })
+	n.table.work.Go(func() { n.table.detour(n) })
 }
 
 // receive takes in a packet that bears the lane's tag; room is what the lane has now.
@@ -217,7 +168,7 @@ func (n *lane) receive(from net.Addr, packet []byte, room int) {
 		n.base.hears()
 	}
 	if err := n.line.Take(time.Now(), number, b); err != nil {
-		n.link.log.Warn("lane ended", "addr", from.String(), "err", err)
+		n.table.log.Warn("lane ended", "addr", from.String(), "err", err)
 	}
 	n.pump()
 }
@@ -233,7 +184,7 @@ func (n *lane) pump() {
 		if !ok {
 			break
 		}
-		n.link.quic.WriteTo(n.out.Seal(make([]byte, 0, len(b)+line.Overhead), number, b), n.addr) // lost packets are sent again
+		n.table.quic.WriteTo(n.out.Seal(make([]byte, 0, len(b)+line.Overhead), number, b), n.addr) // lost packets are sent again
 		n.spend(now, len(b)+line.Overhead)
 	}
 	n.announce()
@@ -254,7 +205,7 @@ func (n *lane) pump() {
 // spend counts a packet against the ceilings, and has the line wait for them. The caller holds the lock.
 func (n *lane) spend(now time.Time, bytes int) {
 	for n.allowed -= bytes; n.allowed < 0; n.allowed += ceilingStep {
-		n.line.Hold(n.link.roof.take(now, n.peer, ceilingStep))
+		n.line.Hold(n.table.roof.take(now, n.peer, ceilingStep))
 	}
 }
 
@@ -287,7 +238,7 @@ func (n *lane) doubt() {
 	if n.base.s.Context().Err() != nil || n.base.udp().ConnectionStats().PacketsReceived < n.received+2 {
 		return
 	}
-	n.link.log.Warn("packets of a lane do not pass, plain streams do", "addr", n.addr.String())
+	n.table.log.Warn("packets of a lane do not pass, plain streams do", "addr", n.addr.String())
 	n.end(fmt.Errorf("%w: packets of a lane do not pass", ErrUnreachable))
 	n.announce()
 }
@@ -298,7 +249,7 @@ func (n *lane) gone() {
 	stale := n.line != nil && n.ctx.Err() == nil && time.Since(n.line.Heard()) > goneAfter
 	n.mu.Unlock()
 	if stale {
-		n.link.retire(n.base)
+		n.table.pool.retire(n.base)
 		n.fail(fmt.Errorf("%w: the peer has forgotten the lane", ErrUnreachable))
 	}
 }
@@ -312,11 +263,7 @@ func (n *lane) remember() {
 	if s.Sent < telling || s.Dark || s.Company {
 		return
 	}
-	n.link.mu.Lock()
-	defer n.link.mu.Unlock()
-	if _, ok := n.link.windows[n.c.id]; ok || len(n.link.windows) < maxIncoming {
-		n.link.windows[n.c.id] = s.Window
-	}
+	n.table.keepWindow(n.c.id, s.Window)
 }
 
 // OpenStream waits while too many streams are open.

@@ -36,7 +36,7 @@ func TestAPeerThatKnowsNoLanes(t *testing.T) {
 				t.Fatal(err)
 			}
 			time.Sleep(time.Second)
-			if n := len(b.laneConns()); n != c.lanes {
+			if n := len(b.lanes.laneConns()); n != c.lanes {
 				t.Errorf("%v: %d lanes, want %d", c.speaks, n, c.lanes)
 			}
 			q.CloseWithError(0, "")

@@ -63,7 +63,7 @@ func (n *lane) takePath(from net.Addr, number uint32, b []byte) {
 	case b[0] == pathAsk:
 		n.sendPath(pathAnswer, b[1:], from)
 	case b[0] == pathAnswer && p.at != nil && [pathToken]byte(b[1:]) == p.token:
-		n.link.log.Info("lane follows its peer", "addr", p.at.String())
+		n.table.log.Info("lane follows its peer", "addr", p.at.String())
 		n.addr, p.at = p.at, nil
 		if n.line != nil {
 			n.pump()
@@ -77,7 +77,7 @@ func (n *lane) sendPath(kind byte, token []byte, to net.Addr) {
 	}
 	n.paths.sent++
 	b := pathPacket(kind, token)
-	n.link.quic.WriteTo(n.out.Seal(make([]byte, 0, len(b)+line.Overhead), line.Reserved+n.paths.sent, b), to) // it is asked again
+	n.table.quic.WriteTo(n.out.Seal(make([]byte, 0, len(b)+line.Overhead), line.Reserved+n.paths.sent, b), to) // it is asked again
 }
 
 func pathPacket(kind byte, token []byte) []byte { return append([]byte{kind}, token...) }

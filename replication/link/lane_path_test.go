@@ -119,13 +119,13 @@ func TestALaneOfAnOlderPeerFollowsItsConnection(t *testing.T) {
 		b := w.openBoth(w.net.Listen(addrB), nil, "B", addrB, true) // by TCP it would go sooner
 		bulky(t, a, 8)
 		for _, l := range []*Link{a, b} {
-			for _, c := range l.laneConns() {
+			for _, c := range l.lanes.laneConns() {
 				c.s.(*lane).paths.known = false
 			}
 		}
 		time.AfterFunc(2*time.Second, func() { w.net.Move(addrA, "10.0.0.9:1024") })
 		bulky(t, a, 24<<20)
-		if c := b.laneConns(); len(c) != 1 || c[0].s.RemoteAddr().String() != "10.0.0.9:1024" {
+		if c := b.lanes.laneConns(); len(c) != 1 || c[0].s.RemoteAddr().String() != "10.0.0.9:1024" {
 			t.Errorf("%d lanes, or not where the peer is", len(c))
 		}
 	})
@@ -138,7 +138,7 @@ func TestPathsAreAskedSparingly(t *testing.T) {
 		w.net.SetWeather(replicationtest.Weather{Latency: 50 * time.Millisecond})
 		a, b := w.open("A", addrA, true), w.open("B", addrB, true)
 		bulky(t, a, 8)
-		n := a.laneConns()[0].s.(*lane)
+		n := a.lanes.laneConns()[0].s.(*lane)
 		elsewhere := net.UDPAddrFromAddrPort(addrPortOf(w.net.Listen(addrC).LocalAddr()))
 		n.mu.Lock()
 		for range 1000 {
@@ -159,7 +159,7 @@ func TestPathsAreAskedSparingly(t *testing.T) {
 			t.Error("a guess was taken for the answer")
 		}
 		n.mu.Unlock()
-		if got := b.laneConns(); len(got) != 1 {
+		if got := b.lanes.laneConns(); len(got) != 1 {
 			t.Errorf("%d lanes", len(got))
 		}
 	})

@@ -15,12 +15,12 @@ import (
 // how, the stream goes in packets of its own beside QUIC (package line); where plain streams fill the line, it is one. Both keep
 // to the [Ceilings].
 func (l *Link) BeginBulk(ctx context.Context, to replication.Name, proto string) (*Stream, error) {
-	s, err := l.dial(ctx, to, proto, bulk)
+	s, err := l.dialer.dial(ctx, to, proto, bulk)
 	if err != nil {
 		return nil, fmt.Errorf("dial %s for %s: %w", to, proto, err)
 	}
 	if s.c.base == nil {
-		s.ceiling = func(bytes int) error { return l.roof.pace(s, to, bytes) }
+		s.ceiling = func(bytes int) error { return l.lanes.roof.pace(s, to, bytes) }
 	}
 	return s, nil
 }
@@ -61,19 +61,6 @@ func (n *lane) measured() (time.Duration, bool) {
 	return s.MinRTT, true
 }
 
-// laneConns lists the lanes, which may have outlived the connections beside them.
-func (l *Link) laneConns() []*conn {
-	l.mu.Lock()
-	defer l.mu.Unlock()
-	var all []*conn
-	for tag, n := range l.lanes {
-		if tag == n.in.Tag() {
-			all = append(all, n.c)
-		}
-	}
-	return all
-}
-
 // Lane is the way of bulk to a peer, as it is now.
 type Lane struct {
 	Peer  replication.Name
@@ -83,7 +70,7 @@ type Lane struct {
 // Lanes lists the lanes that have been used, in order of the peers' names.
 func (l *Link) Lanes() []Lane {
 	var out []Lane
-	for _, c := range l.laneConns() {
+	for _, c := range l.lanes.laneConns() {
 		n := c.s.(*lane)
 		n.mu.Lock()
 		used := n.line != nil

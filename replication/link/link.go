@@ -9,7 +9,6 @@ import (
 	"net"
 	"slices"
 	"sync"
-	"sync/atomic"
 	"time"
 
 	"github.com/quic-go/quic-go"
@@ -76,41 +75,50 @@ const (
 
 // Link is one socket's worth of peers. Make it with New; it is safe for concurrent use.
 type Link struct {
+	*endpoint
+	pool     *pool
+	lanes    *laneTable
+	acceptor *acceptor
+	dialer   *dialer
+	packets  chan Packet
+	stop     context.CancelFunc
+}
+
+// endpoint is what the parts of a link share: the socket, the keys and the link's lifetime. Each part has its own lock,
+// and takes no other part's while it holds it.
+type endpoint struct {
 	cfg   Config
 	log   *slog.Logger
 	gate  *gate
 	quic  *quic.Transport
 	certs *certificates
 
-	ctx       context.Context
-	stop      context.CancelFunc
-	work      sync.WaitGroup
-	incoming  atomic.Int64
-	lastShake atomic.Int64 // nanoseconds that the last handshake by UDP took
-	porch     porch        // handshakes under way
-	strangers porch        // strangers who are served
-	packets   chan Packet
-	gones     sparing // belongs to the reader of packets
-
-	mu       sync.Mutex
-	closed   bool
-	handlers map[string]handler
-	conns    map[digest.Digest][]*conn // by TLS id, newest last
-	dials    map[digest.Digest]*dialling
-	byTCP    map[digest.Digest]bool // keys that were reached by TCP last
-	stays    map[digest.Digest]bool // keys to which a connection is kept
-	hints    map[replication.Name]string
-	shunned  map[digest.Digest]bool // keys of peers that said last that ours is revoked
-	lanes    map[line.Tag]*lane
-	windows  map[digest.Digest]int // of the last lane to a key
-	share    share
-	roof     roof
-	contacts []func(replication.Name)
+	ctx     context.Context
+	work    sync.WaitGroup
+	closing sync.Mutex
+	closed  bool
 }
 
-type handler struct {
-	access Access
-	serve  Handler
+// newLink connects the parts. It starts nothing.
+func newLink(cfg Config) *Link {
+	e := &endpoint{
+		cfg: cfg, log: cfg.Log, gate: &gate{PacketConn: cfg.Conn}, certs: &certificates{ring: cfg.Ring, now: time.Now},
+	}
+	l := &Link{endpoint: e, packets: make(chan Packet, packetQueue)}
+	e.ctx, l.stop = context.WithCancel(context.Background())
+	l.pool = &pool{endpoint: e, conns: map[digest.Digest][]*conn{}}
+	l.lanes = &laneTable{endpoint: e, pool: l.pool, byTag: map[line.Tag]*lane{}, windows: map[digest.Digest]int{}}
+	l.acceptor = &acceptor{
+		endpoint: e, pool: l.pool, lanes: l.lanes, handlers: map[string]handler{},
+		porch:     porch{most: maxHandshakes, mostFrom: maxHandshakesFrom},
+		strangers: porch{most: maxStrangers, mostFrom: maxStrangersFrom},
+	}
+	l.dialer = &dialer{
+		endpoint: e, pool: l.pool, lanes: l.lanes, serve: l.acceptor.serve, dials: map[digest.Digest]*dialling{},
+		byTCP: map[digest.Digest]bool{}, hints: map[replication.Name]string{}, shunned: map[digest.Digest]bool{},
+	}
+	l.lanes.serve, l.lanes.detour = l.acceptor.serve, l.dialer.detour
+	return l
 }
 
 // New listens on the socket at once.
@@ -129,27 +137,12 @@ func New(cfg Config) (*Link, error) {
 	if err != nil {
 		return nil, fmt.Errorf("open link: %w", err)
 	}
-	l := &Link{
-		cfg: cfg, log: cfg.Log,
-		gate:    &gate{PacketConn: cfg.Conn},
-		certs:   &certificates{ring: cfg.Ring, now: time.Now},
-		packets: make(chan Packet, packetQueue),
-		porch:   porch{most: maxHandshakes, mostFrom: maxHandshakesFrom}, strangers: porch{most: maxStrangers, mostFrom: maxStrangersFrom},
-		handlers: map[string]handler{},
-		conns:    map[digest.Digest][]*conn{},
-		dials:    map[digest.Digest]*dialling{},
-		byTCP:    map[digest.Digest]bool{},
-		hints:    map[replication.Name]string{},
-		shunned:  map[digest.Digest]bool{},
-		lanes:    map[line.Tag]*lane{},
-		windows:  map[digest.Digest]int{},
-	}
-	l.ctx, l.stop = context.WithCancel(context.Background())
+	l := newLink(cfg)
 	l.quic = &quic.Transport{
 		Conn:                l.gate.conn(),
 		StatelessResetKey:   key,
-		VerifySourceAddress: l.doubt,
-		ConnContext:         l.admit,
+		VerifySourceAddress: l.acceptor.doubt,
+		ConnContext:         l.acceptor.admit,
 	}
 	listener, err := l.quic.Listen(listenTLS(l.certs), quicConfig())
 	if err != nil {
@@ -157,11 +150,11 @@ func New(cfg Config) (*Link, error) {
 		return nil, fmt.Errorf("open link on %s: %w", cfg.Conn.LocalAddr(), err)
 	}
 	l.Handle(packetProtocol, Known, l.takePackets)
-	l.Handle(jointProtocol, Known, l.takeJoint)
-	l.work.Go(func() { l.accept(listener) })
+	l.Handle(jointProtocol, Known, l.acceptor.takeJoint)
+	l.work.Go(func() { l.acceptor.accept(listener) })
 	l.work.Go(l.readPackets)
 	if cfg.Listener != nil {
-		l.work.Go(l.acceptTCP)
+		l.work.Go(l.acceptor.acceptTCP)
 	}
 	return l, nil
 }
@@ -181,57 +174,34 @@ func quicConfig() *quic.Config {
 	}
 }
 
-// doubt tells whether a caller has to show that it can be reached at the address that it comes from.
-func (l *Link) doubt(from net.Addr) bool {
-	return l.incoming.Load() > calmIncoming || l.porch.crowded(from)
-}
-
-// admit counts incoming connections from their first packet on, and turns away what is over the bounds.
-func (l *Link) admit(ctx context.Context, who *quic.ClientInfo) (context.Context, error) {
-	if l.incoming.Add(1) > maxIncoming {
-		l.incoming.Add(-1)
-		return nil, errors.New("too many connections")
-	}
-	leave, ok := l.porch.enter(who.RemoteAddr)
-	if !ok {
-		l.incoming.Add(-1)
-		return nil, errors.New("too many handshakes")
-	}
-	context.AfterFunc(ctx, func() {
-		leave()
-		l.incoming.Add(-1)
-	})
-	return context.WithValue(ctx, leaveKey{}, leave), nil
-}
-
 // Handle serves a protocol, named with its version as in "parcel/1". Call it before peers are expected to ask for it;
 // handling a name again replaces its handler, and none takes the protocol away.
 func (l *Link) Handle(proto string, a Access, h Handler) {
 	if proto == "" || len(proto) > maxProtocol {
 		panic("link: protocol name " + proto)
 	}
-	l.mu.Lock()
-	defer l.mu.Unlock()
+	l.acceptor.mu.Lock()
+	defer l.acceptor.mu.Unlock()
 	if h == nil {
-		delete(l.handlers, proto)
+		delete(l.acceptor.handlers, proto)
 		return
 	}
-	l.handlers[proto] = handler{a, h}
+	l.acceptor.handlers[proto] = handler{a, h}
 }
 
 // OnContact has f called with the name of every known peer that connects to us. It must not block.
 func (l *Link) OnContact(f func(replication.Name)) {
-	l.mu.Lock()
-	defer l.mu.Unlock()
-	l.contacts = append(l.contacts, f)
+	l.acceptor.mu.Lock()
+	defer l.acceptor.mu.Unlock()
+	l.acceptor.contacts = append(l.acceptor.contacts, f)
 }
 
 // Hint notes an address at which a name was seen, to be tried beside the resolver's. A wrong hint costs time, not trust.
 func (l *Link) Hint(name replication.Name, addr string) {
-	l.mu.Lock()
-	defer l.mu.Unlock()
-	if _, ok := l.hints[name]; ok || len(l.hints) < maxIncoming {
-		l.hints[name] = addr
+	l.dialer.mu.Lock()
+	defer l.dialer.mu.Unlock()
+	if _, ok := l.dialer.hints[name]; ok || len(l.dialer.hints) < maxIncoming {
+		l.dialer.hints[name] = addr
 	}
 }
 
@@ -252,30 +222,19 @@ func (l *Link) Line() bool { return !l.gate.down.Load() }
 func (l *Link) Sent() int64 { return l.gate.sent.Load() }
 
 // background runs something that Close waits for. It tells whether the link is still open: otherwise nothing is run.
-func (l *Link) background(f func()) bool {
-	l.mu.Lock()
-	defer l.mu.Unlock()
-	if !l.closed {
-		l.work.Go(f)
+func (e *endpoint) background(f func()) bool {
+	e.closing.Lock()
+	defer e.closing.Unlock()
+	if !e.closed {
+		e.work.Go(f)
 	}
-	return !l.closed
-}
-
-// all lists the open connections.
-func (l *Link) all() []*conn {
-	l.mu.Lock()
-	defer l.mu.Unlock()
-	var all []*conn
-	for _, cs := range l.conns {
-		all = append(all, cs...)
-	}
-	return all
+	return !e.closed
 }
 
 // Recheck closes the connections of keys that the resolver no longer knows or says are revoked. Call it when an
 // edition has come.
 func (l *Link) Recheck() {
-	for _, c := range append(l.all(), l.laneConns()...) {
+	for _, c := range append(l.pool.all(), l.lanes.laneConns()...) {
 		p, err := l.cfg.Resolver.Identify(c.id)
 		switch {
 		case err == nil && !p.Trusted(time.Now()):
@@ -287,21 +246,13 @@ func (l *Link) Recheck() {
 }
 
 // Connected lists the known peers with an open connection, in order.
-func (l *Link) Connected() []replication.Name {
-	l.mu.Lock()
-	ids := make([]digest.Digest, 0, len(l.conns))
-	for id := range l.conns {
-		ids = append(ids, id)
-	}
-	l.mu.Unlock()
-	return l.namesOf(ids)
-}
+func (l *Link) Connected() []replication.Name { return l.namesOf(l.pool.keys()) }
 
 // TurnedAway returns the peers that said, when they were last dialled, that this machine's key is revoked.
 func (l *Link) TurnedAway() []replication.Name {
-	l.mu.Lock()
-	ids := slices.Collect(maps.Keys(l.shunned))
-	l.mu.Unlock()
+	l.dialer.mu.Lock()
+	ids := slices.Collect(maps.Keys(l.dialer.shunned))
+	l.dialer.mu.Unlock()
 	return l.namesOf(ids)
 }
 
@@ -318,14 +269,14 @@ func (l *Link) namesOf(ids []digest.Digest) []replication.Name {
 
 // Close tells every peer goodbye, closes the socket and waits for the handlers to return.
 func (l *Link) Close() error {
-	l.mu.Lock()
+	l.closing.Lock()
 	if l.closed {
-		l.mu.Unlock()
+		l.closing.Unlock()
 		return nil
 	}
 	l.closed = true
-	l.mu.Unlock()
-	for _, c := range l.all() {
+	l.closing.Unlock()
+	for _, c := range l.pool.all() {
 		c.s.Close(codeClosed, "")
 	}
 	l.stop()

@@ -4,8 +4,6 @@ import (
 	"fmt"
 	"net"
 	"time"
-
-	"motcua/replication/line"
 )
 
 // packetMark is the first byte of a bare packet: its two top bits are zero, which no QUIC packet's are (RFC 9443).
@@ -53,9 +51,9 @@ func (l *Link) readPackets() {
 		}
 		switch buf[0] {
 		case laneMark:
-			l.toLane(from, buf[:n])
+			l.lanes.toLane(from, buf[:n])
 		case goneMark:
-			l.laneGone(buf[:n])
+			l.lanes.laneGone(buf[:n])
 		case packetMark:
 			l.queuePacket(Packet{from, append([]byte(nil), buf[1:n]...)})
 		}
@@ -66,41 +64,6 @@ func (l *Link) queuePacket(p Packet) {
 	select {
 	case l.packets <- p:
 	default:
-	}
-}
-
-// toLane hands a packet to the lane whose tag it bears.
-func (l *Link) toLane(from net.Addr, packet []byte) {
-	tag, ok := line.TagOf(packet)
-	if !ok {
-		return
-	}
-	l.mu.Lock()
-	n, room := l.lanes[tag], 0
-	if n != nil {
-		room = l.share.of(n.c.id)
-	}
-	l.mu.Unlock()
-	switch {
-	case n != nil:
-		n.receive(from, packet, room)
-	case l.gones.allow(time.Now()):
-		l.quic.WriteTo(append([]byte{goneMark}, tag[:]...), from) // smaller than what it answers
-	}
-}
-
-// laneGone takes a peer's word that it has no lane to which our packets belong.
-func (l *Link) laneGone(packet []byte) {
-	var tag line.Tag
-	if len(packet) != 1+len(tag) {
-		return
-	}
-	copy(tag[:], packet[1:])
-	l.mu.Lock()
-	n := l.lanes[tag]
-	l.mu.Unlock()
-	if n != nil && n.out.Tag() == tag {
-		n.gone()
 	}
 }
 

@@ -33,11 +33,11 @@ type packetsOut struct {
 // SendPacketTo sends a bare packet to a name, without any promise that it arrives: inside the connection to it where that runs over
 // TCP, and otherwise by UDP to host:port.
 func (l *Link) SendPacketTo(to replication.Name, addr string, b []byte) error {
-	t, err := l.target(to)
+	t, err := l.dialer.target(to)
 	if err != nil {
 		return l.SendPacket(addr, b)
 	}
-	c := l.open(t.id)
+	c := l.pool.open(t.id)
 	if c == nil || c.udp() != nil {
 		return l.SendPacket(addr, b)
 	}
@@ -72,7 +72,7 @@ func (l *Link) carry(c *conn, queue <-chan []byte) {
 		c.packets.queue = nil
 		c.packets.mu.Unlock()
 	}()
-	s, err := l.begin(l.ctx, c, packetProtocol, false)
+	s, err := c.begin(l.ctx, packetProtocol, false)
 	if err != nil {
 		return
 	}

@@ -51,10 +51,10 @@ func TestUnendedHandshakesByTCP(t *testing.T) {
 func porchEmpties(t *testing.T, l *Link) {
 	t.Helper()
 	synctest.Wait()
-	l.porch.mu.Lock()
-	defer l.porch.mu.Unlock()
-	if l.porch.all != 0 || len(l.porch.from) != 0 {
-		t.Errorf("%d handshakes from %d addresses are still counted", l.porch.all, len(l.porch.from))
+	l.acceptor.porch.mu.Lock()
+	defer l.acceptor.porch.mu.Unlock()
+	if l.acceptor.porch.all != 0 || len(l.acceptor.porch.from) != 0 {
+		t.Errorf("%d handshakes from %d addresses are still counted", l.acceptor.porch.all, len(l.acceptor.porch.from))
 	}
 }
 
@@ -80,9 +80,9 @@ func TestUnendedHandshakesByUDP(t *testing.T) {
 			}()
 		}
 		time.Sleep(5 * time.Second)
-		b.porch.mu.Lock()
-		n := b.porch.all
-		b.porch.mu.Unlock()
+		b.acceptor.porch.mu.Lock()
+		n := b.acceptor.porch.all
+		b.acceptor.porch.mu.Unlock()
 		if n == 0 || n > maxHandshakesFrom {
 			t.Errorf("%d handshakes from one address are under way, want at most %d", n, maxHandshakesFrom)
 		}

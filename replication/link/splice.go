@@ -64,15 +64,15 @@ func (l *Link) splice(ctx context.Context, from replication.Name, s *Stream, joi
 	if s.Receive(&to, maxSpliceTo) != nil {
 		return
 	}
-	t, err := l.target(to.Name)
+	t, err := l.dialer.target(to.Name)
 	if err != nil {
 		return
 	}
-	c := l.open(t.id)
+	c := l.pool.open(t.id)
 	if c == nil || c.joined() {
 		return
 	}
-	far, err := l.begin(ctx, c, jointProtocol, false)
+	far, err := c.begin(ctx, jointProtocol, false)
 	if err != nil {
 		return
 	}
@@ -105,9 +105,9 @@ func pour(to, from *Stream) {
 }
 
 // takeJoint takes a peer that another has brought here as one that has come by TCP.
-func (l *Link) takeJoint(_ context.Context, _ Caller, s *Stream) {
-	if leave, ok := l.admitTCP(s); ok {
-		l.greet(s, leave)
+func (a *acceptor) takeJoint(_ context.Context, _ Caller, s *Stream) {
+	if leave, ok := a.admitTCP(s); ok {
+		a.greet(s, leave)
 	}
 }
 
@@ -122,44 +122,36 @@ func (c *conn) joined() bool {
 }
 
 // handshakeThrough opens a connection through a third machine; nil: none leads there.
-func (l *Link) handshakeThrough(t target) *conn {
-	ctx, cancel := context.WithTimeout(l.ctx, dialTimeout)
+func (d *dialer) handshakeThrough(t target) *conn {
+	ctx, cancel := context.WithTimeout(d.ctx, dialTimeout)
 	defer cancel()
-	c, err := l.dialThrough(ctx, t)
-	if err != nil || l.begun(c, t) != nil {
+	c, err := d.dialThrough(ctx, t)
+	if err != nil || d.begun(c, t) != nil {
 		return nil
 	}
-	l.log.Info("peer reached through another machine", "peer", t.name)
+	d.log.Info("peer reached through another machine", "peer", t.name)
 	if len(t.addrs) > 0 {
 		if to, err := Lookup(ctx, t.addrs[0]); err == nil {
-			l.work.Go(func() { l.returnToUDP(c, t, to) })
+			d.work.Go(func() { d.returnToUDP(c, t, to) })
 		}
 	}
 	return c
 }
 
 // dialThrough reaches a peer through one of the machines to which this one keeps a connection, the peer perhaps too.
-func (l *Link) dialThrough(ctx context.Context, t target) (*conn, error) {
+func (d *dialer) dialThrough(ctx context.Context, t target) (*conn, error) {
 	err := fmt.Errorf("%w: no address known", ErrUnreachable)
-	l.mu.Lock()
-	var ways []*conn
-	for id := range l.stays {
-		if cs := l.conns[id]; id != t.id && len(cs) > 0 && !cs[len(cs)-1].joined() {
-			ways = append(ways, cs[len(cs)-1])
-		}
-	}
-	l.mu.Unlock()
-	for _, w := range ways {
+	for _, w := range d.pool.waysTo(t.id) {
 		var c *conn
-		if c, err = l.joinThrough(ctx, w, t); err == nil || decided(err) {
+		if c, err = d.joinThrough(ctx, w, t); err == nil || decided(err) {
 			return c, err
 		}
 	}
 	return nil, err
 }
 
-func (l *Link) joinThrough(ctx context.Context, w *conn, t target) (*conn, error) {
-	s, err := l.begin(ctx, w, spliceProtocol, true)
+func (d *dialer) joinThrough(ctx context.Context, w *conn, t target) (*conn, error) {
+	s, err := w.begin(ctx, spliceProtocol, true)
 	if err != nil {
 		return nil, fmt.Errorf("%w: %v", ErrUnreachable, err) // its refusal is not the peer's
 	}
@@ -167,5 +159,5 @@ func (l *Link) joinThrough(ctx context.Context, w *conn, t target) (*conn, error
 		s.Cancel()
 		return nil, fmt.Errorf("%w: %v", ErrUnreachable, err)
 	}
-	return l.enter(ctx, s, t)
+	return d.enter(ctx, s, t)
 }

@@ -114,12 +114,12 @@ func TestAThirdMachineIsNotThePeer(t *testing.T) {
 		w := newTown(t)
 		a, d := w.open("A", addrA, true), w.open("D", addrC, true)
 		w.open("B", addrB, true).Close()
-		d.Handle(spliceProtocol, Known, d.takeJoint) // it answers in the other's place
+		d.Handle(spliceProtocol, Known, d.acceptor.takeJoint) // it answers in the other's place
 		stays(a)
 		if _, err := copied(t, a, "B", nil); !errors.Is(err, ErrUnreachable) {
 			t.Errorf("got %v, want ErrUnreachable", err)
 		}
-		if cs := a.all(); len(cs) != 1 {
+		if cs := a.pool.all(); len(cs) != 1 {
 			t.Errorf("A has %d connections, want the one to D", len(cs))
 		}
 	})

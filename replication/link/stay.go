@@ -2,7 +2,6 @@ package link
 
 import (
 	"math/rand/v2"
-	"slices"
 	"time"
 
 	"motcua/crypto/digest"
@@ -23,7 +22,7 @@ func (l *Link) Stay(names func() []replication.Name) {
 	l.work.Go(func() {
 		wait := stayFirst
 		for {
-			if l.tend(names()) {
+			if l.dialer.tend(names()) {
 				wait = stayFirst
 			} else {
 				wait = min(2*wait, stayLast)
@@ -38,32 +37,30 @@ func (l *Link) Stay(names func() []replication.Name) {
 }
 
 // tend dials the names to which no connection is open. It tells whether all are connected now.
-func (l *Link) tend(names []replication.Name) bool {
+func (d *dialer) tend(names []replication.Name) bool {
 	all := true
 	ids := map[digest.Digest]bool{}
 	for _, name := range names {
-		t, err := l.target(name)
+		t, err := d.target(name)
 		if err != nil {
 			continue // not known yet, or no more
 		}
 		ids[t.id] = true
-		if l.open(t.id) != nil {
+		if d.pool.open(t.id) != nil {
 			continue
 		}
-		if _, err := l.connect(l.ctx, t); err != nil {
-			l.log.Debug("kept connection cannot be had", "peer", name, "err", err)
+		if _, err := d.connect(d.ctx, t); err != nil {
+			d.log.Debug("kept connection cannot be had", "peer", name, "err", err)
 			all = false
 		}
 	}
-	l.mu.Lock()
-	defer l.mu.Unlock()
-	l.stays = ids
+	d.pool.setStays(ids)
 	return all
 }
 
 // target finds out whom to dial for a name.
-func (l *Link) target(to replication.Name) (target, error) {
-	p, err := l.cfg.Resolver.Resolve(to)
+func (d *dialer) target(to replication.Name) (target, error) {
+	p, err := d.cfg.Resolver.Resolve(to)
 	if err != nil {
 		return target{}, err
 	}
@@ -78,33 +75,10 @@ func (l *Link) target(to replication.Name) (target, error) {
 	if p.Addr != "" {
 		t.addrs = append(t.addrs, p.Addr)
 	}
-	l.mu.Lock()
-	defer l.mu.Unlock()
-	if h := l.hints[to]; h != "" && h != p.Addr {
+	d.mu.Lock()
+	defer d.mu.Unlock()
+	if h := d.hints[to]; h != "" && h != p.Addr {
 		t.addrs = append(t.addrs, h)
 	}
 	return t, nil
-}
-
-// watch waits for the end of a connection, and brings it about if this side dialled and needs it no more: keeping a hundred
-// connections alive would cost a line more than what they carry.
-func (l *Link) watch(c *conn) {
-	defer l.forget(c)
-	if !c.dialled {
-		<-c.s.Context().Done()
-		return
-	}
-	for idle := time.Duration(0); ; {
-		select {
-		case <-c.s.Context().Done():
-			return
-		case <-time.After(unusedTime - min(idle, unusedTime-time.Second)):
-		}
-		l.mu.Lock()
-		kept := l.stays[c.id] && slices.Index(l.conns[c.id], c) == len(l.conns[c.id])-1
-		l.mu.Unlock()
-		if idle = c.idle(); idle >= unusedTime && !kept {
-			c.s.Close(codeClosed, "")
-		}
-	}
 }

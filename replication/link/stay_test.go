@@ -19,13 +19,13 @@ func TestUnusedConnectionsAreClosed(t *testing.T) {
 			t.Fatal(err)
 		}
 		time.Sleep(10 * unusedTime)
-		if len(a.all()) != 1 || len(b.all()) != 1 {
+		if len(a.pool.all()) != 1 || len(b.pool.all()) != 1 {
 			t.Error("a connection with a stream on it was closed")
 		}
 		s.Close()
 		over(t, b, "A", true, time.Second)
 		time.Sleep(2*unusedTime + time.Second)
-		if len(a.all()) != 0 || len(b.all()) != 0 {
+		if len(a.pool.all()) != 0 || len(b.pool.all()) != 0 {
 			t.Error("an unused connection is still open")
 		}
 		over(t, b, "A", true, time.Second)
@@ -70,7 +70,7 @@ func TestConnectionsOfOnePeerAreBounded(t *testing.T) {
 			over(t, w.open("A", fmt.Sprintf("10.0.1.%d:7400", i+1), false), "B", true, time.Second)
 		}
 		synctest.Wait()
-		if n := len(b.all()); n != maxConns {
+		if n := len(b.pool.all()); n != maxConns {
 			t.Errorf("one peer has %d connections, want %d", n, maxConns)
 		}
 		over(t, b, "A", true, time.Second)

@@ -32,7 +32,7 @@ const (
 // tcpSession is a session over TLS over TCP.
 type tcpSession struct {
 	*yamux.Session
-	link    *Link
+	link    *endpoint
 	conn    *tls.Conn
 	ctx     context.Context
 	closing atomic.Bool
@@ -43,7 +43,7 @@ type tcpSession struct {
 var _ session = (*tcpSession)(nil)
 
 // newTCPSession begins a session on a connection whose handshake is done. It ends with the link.
-func (l *Link) newTCPSession(c *tls.Conn, client, known bool) (*tcpSession, error) {
+func (e *endpoint) newTCPSession(c *tls.Conn, client, known bool) (*tcpSession, error) {
 	begin := yamux.Server
 	if client {
 		begin = yamux.Client
@@ -53,14 +53,14 @@ func (l *Link) newTCPSession(c *tls.Conn, client, known bool) (*tcpSession, erro
 	if err != nil {
 		return nil, err
 	}
-	ctx, end := context.WithCancel(l.ctx)
-	s := &tcpSession{Session: y, link: l, conn: c, ctx: ctx, ended: make(chan struct{}), room: make(chan struct{}, tcpStreams)}
-	l.work.Go(func() {
+	ctx, end := context.WithCancel(e.ctx)
+	s := &tcpSession{Session: y, link: e, conn: c, ctx: ctx, ended: make(chan struct{}), room: make(chan struct{}, tcpStreams)}
+	e.work.Go(func() {
 		defer close(s.ended)
 		defer end()
 		select {
 		case <-y.CloseChan():
-		case <-l.ctx.Done():
+		case <-e.ctx.Done():
 			s.Close(codeClosed, "")
 		}
 	})

@@ -115,7 +115,7 @@ func TestTCPIsChosenWhereUDPDoesNotPassAndLeftAgain(t *testing.T) {
 		time.Sleep(lastProbe * 5 / 4)
 		over(t, a, "B", true, 2*time.Second)
 		over(t, b, "A", true, 2*time.Second)
-		if n := len(b.all()); n != 1 {
+		if n := len(b.pool.all()); n != 1 {
 			t.Errorf("%d connections are left, want the one over UDP", n)
 		}
 	})
@@ -252,7 +252,7 @@ func TestRefusalsByTCP(t *testing.T) {
 		_, err = x.Dial(t.Context(), "B", "enrol/1")
 		wantWhy(t, err, Busy)
 		time.Sleep(strangerTime)
-		if n := len(x.all()); n != 0 {
+		if n := len(x.pool.all()); n != 0 {
 			t.Error("a stranger may stay")
 		}
 
@@ -391,7 +391,7 @@ func TestPacketsGoInsideAConnectionByTCP(t *testing.T) {
 			}
 		}
 		time.Sleep(packetPause + 2*unusedTime + time.Minute)
-		if n := len(a.all()) + len(b.all()); n != 0 {
+		if n := len(a.pool.all()) + len(b.pool.all()); n != 0 {
 			t.Errorf("%d connections are kept for packets that do not come", n)
 		}
 	})

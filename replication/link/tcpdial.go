@@ -31,15 +31,15 @@ type attempt struct {
 }
 
 // race dials by UDP and, if no answer comes in some hundred milliseconds, by TCP beside it. UDP is preferred.
-func (l *Link) race(ctx context.Context, t target, to *net.UDPAddr) (*conn, error) {
-	if l.cfg.DialTCP == nil {
-		return l.dialUDP(ctx, t, to)
+func (d *dialer) race(ctx context.Context, t target, to *net.UDPAddr) (*conn, error) {
+	if d.cfg.DialTCP == nil {
+		return d.dialUDP(ctx, t, to)
 	}
 	ctx, cancel := context.WithCancel(ctx)
 	defer cancel()
 	out := make(chan attempt, 2)
-	l.work.Go(func() { c, err := l.dialUDP(ctx, t, to); out <- attempt{c, err, true} })
-	start := time.NewTimer(l.waitForUDP(t.id))
+	d.work.Go(func() { c, err := d.dialUDP(ctx, t, to); out <- attempt{c, err, true} })
+	start := time.NewTimer(d.waitForUDP(t.id))
 	defer start.Stop()
 	var failed error    // by UDP
 	var begun time.Time // by TCP
@@ -48,16 +48,16 @@ func (l *Link) race(ctx context.Context, t target, to *net.UDPAddr) (*conn, erro
 		case <-start.C:
 			begun = time.Now()
 			running++
-			l.work.Go(func() { c, err := l.dialTCP(ctx, t, to); out <- attempt{c, err, false} })
+			d.work.Go(func() { c, err := d.dialTCP(ctx, t, to); out <- attempt{c, err, false} })
 			continue
 		case a := <-out:
 			running--
-			if a.err == nil && !a.udp && running > 0 && l.waitForUDP(t.id) > 0 {
+			if a.err == nil && !a.udp && running > 0 && d.waitForUDP(t.id) > 0 {
 				a, running = preferUDP(a, out, min(time.Since(begun), longestGrace))
 			}
 			if a.err == nil || decided(a.err) {
-				l.work.Go(func() { abandon(out, running) })
-				l.remember(t.id, a.err == nil && !a.udp)
+				d.work.Go(func() { abandon(out, running) })
+				d.remember(t.id, a.err == nil && !a.udp)
 				return a.c, a.err
 			}
 			if a.udp {
@@ -102,37 +102,37 @@ func abandon(out <-chan attempt, n int) {
 	}
 }
 
-func (l *Link) dialUDP(ctx context.Context, t target, to *net.UDPAddr) (*conn, error) {
+func (d *dialer) dialUDP(ctx context.Context, t target, to *net.UDPAddr) (*conn, error) {
 	begun := time.Now()
-	q, err := l.quic.Dial(ctx, to, dialTLS(l.certs, t.id), quicConfig())
+	q, err := d.quic.Dial(ctx, to, dialTLS(d.certs, t.id), quicConfig())
 	if err != nil {
 		return nil, err
 	}
-	l.lastShake.Store(int64(time.Since(begun)))
+	d.lastShake.Store(int64(time.Since(begun)))
 	return newConn(quicSession{q})
 }
 
-func (l *Link) dialTCP(ctx context.Context, t target, to *net.UDPAddr) (*conn, error) {
-	raw, err := l.cfg.DialTCP(ctx, to.String())
+func (d *dialer) dialTCP(ctx context.Context, t target, to *net.UDPAddr) (*conn, error) {
+	raw, err := d.cfg.DialTCP(ctx, to.String())
 	if err != nil {
 		return nil, fmt.Errorf("%w: %v", ErrUnreachable, err)
 	}
-	return l.enter(ctx, raw, t)
+	return d.enter(ctx, raw, t)
 }
 
 // enter does the dialler's handshake over TCP, or what carries bytes alike.
-func (l *Link) enter(ctx context.Context, raw net.Conn, t target) (*conn, error) {
-	cfg := dialTLS(l.certs, t.id)
+func (d *dialer) enter(ctx context.Context, raw net.Conn, t target) (*conn, error) {
+	cfg := dialTLS(d.certs, t.id)
 	cfg.NextProtos = []string{alpnTCP}
-	c := tls.Client(l.newTCPConn(raw), cfg)
-	if err := l.shake(ctx, c); err != nil {
+	c := tls.Client(d.newTCPConn(raw), cfg)
+	if err := shake(ctx, c); err != nil {
 		raw.Close()
 		if errors.Is(err, ErrImpostor) {
 			return nil, err
 		}
 		return nil, fmt.Errorf("%w: %v", ErrUnreachable, err)
 	}
-	s, err := l.newTCPSession(c, true, t.name != "")
+	s, err := d.newTCPSession(c, true, t.name != "")
 	if err != nil {
 		raw.Close()
 		return nil, err
@@ -142,58 +142,58 @@ func (l *Link) enter(ctx context.Context, raw net.Conn, t target) (*conn, error)
 
 // waitForUDP is how long UDP has the line for itself: not at all where TCP has worked last, and longer
 // while handshakes are slow, so that a busy machine does not make each one twice.
-func (l *Link) waitForUDP(id digest.Digest) time.Duration {
-	l.mu.Lock()
-	defer l.mu.Unlock()
-	if l.byTCP[id] {
+func (d *dialer) waitForUDP(id digest.Digest) time.Duration {
+	d.mu.Lock()
+	defer d.mu.Unlock()
+	if d.byTCP[id] {
 		return 0
 	}
-	return min(max(headStart, 2*time.Duration(l.lastShake.Load())), longestStart)
+	return min(max(headStart, 2*time.Duration(d.lastShake.Load())), longestStart)
 }
 
 // remember notes which way a peer was reached.
-func (l *Link) remember(id digest.Digest, tcp bool) {
-	l.mu.Lock()
-	defer l.mu.Unlock()
+func (d *dialer) remember(id digest.Digest, tcp bool) {
+	d.mu.Lock()
+	defer d.mu.Unlock()
 	if !tcp {
-		delete(l.byTCP, id)
-	} else if len(l.byTCP) < maxIncoming {
-		l.byTCP[id] = true
+		delete(d.byTCP, id)
+	} else if len(d.byTCP) < maxIncoming {
+		d.byTCP[id] = true
 	}
 }
 
 // ByTCP tells whether a name is or was last reached by TCP.
 func (l *Link) ByTCP(name replication.Name) bool {
-	t, err := l.target(name)
+	t, err := l.dialer.target(name)
 	if err != nil {
 		return false
 	}
-	if c := l.open(t.id); c != nil {
+	if c := l.pool.open(t.id); c != nil {
 		return c.udp() == nil
 	}
-	return l.waitForUDP(t.id) == 0
+	return l.dialer.waitForUDP(t.id) == 0
 }
 
 // returnToUDP tries, ever more seldom, whether UDP passes by now, for as long as a connection runs over TCP. When it does, new
 // streams go there, and the connection over TCP ends with the last that it has.
-func (l *Link) returnToUDP(c *conn, t target, to *net.UDPAddr) {
+func (d *dialer) returnToUDP(c *conn, t target, to *net.UDPAddr) {
 	for wait := firstProbe; ; wait = min(2*wait, lastProbe) {
 		select {
 		case <-time.After(wait*3/4 + rand.N(wait/2)):
 		case <-c.s.Context().Done():
 			return
 		}
-		if o := l.open(t.id); o != nil && o.udp() != nil {
-			l.retire(c)
+		if o := d.pool.open(t.id); o != nil && o.udp() != nil {
+			d.pool.retire(c)
 			return
 		}
-		ctx, cancel := context.WithTimeout(l.ctx, probeTime)
-		n, err := l.dialUDP(ctx, t, to)
+		ctx, cancel := context.WithTimeout(d.ctx, probeTime)
+		n, err := d.dialUDP(ctx, t, to)
 		cancel()
-		if err == nil && l.begun(n, t) == nil {
-			l.log.Info("UDP passes again", "peer", t.name)
-			l.remember(t.id, false)
-			l.retire(c)
+		if err == nil && d.begun(n, t) == nil {
+			d.log.Info("UDP passes again", "peer", t.name)
+			d.remember(t.id, false)
+			d.pool.retire(c)
 			return
 		}
 	}

@@ -14,11 +14,11 @@ type tcpConn struct {
 	linger atomic.Bool // Close ends the sending half only
 }
 
-func (l *Link) newTCPConn(c net.Conn) *tcpConn {
+func (e *endpoint) newTCPConn(c net.Conn) *tcpConn {
 	if t, ok := c.(buffered); ok {
 		t.SetWriteBuffer(tcpBuffer)
 	}
-	return &tcpConn{Conn: c, gate: l.gate}
+	return &tcpConn{Conn: c, gate: e.gate}
 }
 
 // Read reads while the line is up.
