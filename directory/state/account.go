@@ -129,9 +129,9 @@ func (t accountTable) changeAccounts(c command.Command) (any, error) {
 	case *command.EditAccount:
 		return t.editAccount(c)
 	case *command.SetPassword:
-		return t.setPassword(c)
+		return t.access().setPassword(c)
 	case *command.ChangeFactor:
-		return t.changeFactor(c)
+		return t.access().changeFactor(c)
 	case *command.ChangeGrants:
 		return t.changeGrants(c)
 	case *command.Delegate:
@@ -139,11 +139,11 @@ func (t accountTable) changeAccounts(c command.Command) (any, error) {
 	case *command.AddColleague:
 		return t.addColleague(c)
 	case *command.EndSessions:
-		return t.endSessions(c)
+		return t.access().endSessions(c)
 	case *command.CloseAccount:
 		return t.closeAccount(c)
 	case *command.IssueReset:
-		return t.issueReset(c)
+		return t.access().issueReset(c)
 	case *command.MergeAccounts:
 		return t.mergeAccounts(c)
 	case *command.AccountRules:

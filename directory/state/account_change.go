@@ -10,8 +10,8 @@ import (
 )
 
 // changeFactor is the owner's, who has shown the password and a factor at the office; province IT may take one away.
-func (t accountTable) changeFactor(c *command.ChangeFactor) (any, error) {
-	s, d, r, err := t.about(c.ID, c.By)
+func (t accessTable) changeFactor(c *command.ChangeFactor) (any, error) {
+	s, d, r, err := t.accounts().about(c.ID, c.By)
 	switch {
 	case err != nil:
 		return nil, err

@@ -13,7 +13,7 @@ import (
 // noPassword stands in the place of the verifier while only a reset code opens an account.
 const noPassword = "none"
 
-func (t accountTable) changeProofs(c command.Command) (any, error) {
+func (t accessTable) changeProofs(c command.Command) (any, error) {
 	switch c := c.(type) {
 	case *command.ProveIdentity:
 		return t.proveIdentity(c)
@@ -22,16 +22,16 @@ func (t accountTable) changeProofs(c command.Command) (any, error) {
 	case *command.Recover:
 		return t.recoverAccount(c)
 	case *command.IndexContacts:
-		return nil, t.indexAccounts(contactsKey, command.MaxIndex, func(a directory.Account) error {
-			return t.writeContacts(a, a)
+		return nil, t.accounts().indexAccounts(contactsKey, command.MaxIndex, func(a directory.Account) error {
+			return t.accounts().writeContacts(a, a)
 		})
 	}
 	return nil, without(c)
 }
 
 // proveIdentity answers with the account that has the number, then with those that have lost it.
-func (t accountTable) proveIdentity(c *command.ProveIdentity) (any, error) {
-	s, d, r, err := t.about(c.ID, c.By)
+func (t accessTable) proveIdentity(c *command.ProveIdentity) (any, error) {
+	s, d, r, err := t.accounts().about(c.ID, c.By)
 	if err == nil {
 		err = mayProve(s, c, r, d.now)
 	}
@@ -131,8 +131,8 @@ func (d *draft) endProofs() {
 	}
 }
 
-func (t accountTable) changeAccess(c *command.ChangeAccess) (any, error) {
-	s, d, r, err := t.about(c.ID, c.By)
+func (t accessTable) changeAccess(c *command.ChangeAccess) (any, error) {
+	s, d, r, err := t.accounts().about(c.ID, c.By)
 	if err != nil {
 		return nil, err
 	}
@@ -191,11 +191,11 @@ type recoveries struct {
 
 // recoverAccount takes the office's word, for the directory sends no codes. So the number a day is bounded, and the
 // owner's history names the office.
-func (t accountTable) recoverAccount(c *command.Recover) (any, error) {
+func (t accessTable) recoverAccount(c *command.Recover) (any, error) {
 	if _, err := t.nodes().activeNode(c.Office); err != nil {
 		return nil, err
 	}
-	s, key := t.sheet(directory.Actor{Office: c.Office}), "recoveries/"+string(c.Office)
+	s, key := t.accounts().sheet(directory.Actor{Office: c.Office}), "recoveries/"+string(c.Office)
 	d, err := s.account(c.ID)
 	if err != nil {
 		return nil, err

@@ -22,8 +22,8 @@ type reset struct {
 func resetKey(id directory.AccountID) string { return "reset/" + string(id) }
 
 // setPassword ends the sessions of before, and any code that was issued.
-func (t accountTable) setPassword(c *command.SetPassword) (any, error) {
-	s := t.sheet(c.By.Actor)
+func (t accessTable) setPassword(c *command.SetPassword) (any, error) {
+	s := t.accounts().sheet(c.By.Actor)
 	d, err := s.account(c.ID)
 	if err != nil {
 		return nil, err
@@ -98,7 +98,7 @@ func ResetIssued(r Reader, id directory.AccountID, code digest.Digest) (bool, er
 // citizen who stands at its desk. Nobody issues one to themselves. Whether a citizen stands there the directory cannot see, so
 // an office's node that is in wrong hands could have any citizen's password set: an office may do it a few times a day, the
 // owner is told, and province IT has the list.
-func (t accountTable) issueReset(c *command.IssueReset) (any, error) {
+func (t accessTable) issueReset(c *command.IssueReset) (any, error) {
 	if c.Login != "" {
 		a, ok, err := AccountByLogin(t, c.Login)
 		if err := there(ok, err, verdict.NoLogin); err != nil {
@@ -106,7 +106,7 @@ func (t accountTable) issueReset(c *command.IssueReset) (any, error) {
 		}
 		c.ID = a.ID
 	}
-	s, d, r, err := t.about(c.ID, c.By)
+	s, d, r, err := t.accounts().about(c.ID, c.By)
 	if err != nil {
 		return nil, err
 	}

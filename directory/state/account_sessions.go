@@ -7,8 +7,8 @@ import (
 )
 
 // endSessions is for the owner of the account.
-func (t accountTable) endSessions(c *command.EndSessions) (any, error) {
-	s, d, r, err := t.about(c.ID, c.By)
+func (t accessTable) endSessions(c *command.EndSessions) (any, error) {
+	s, d, r, err := t.accounts().about(c.ID, c.By)
 	if err != nil {
 		return nil, err
 	}

@@ -85,7 +85,7 @@ func (t *transition) change(c command.Command) (any, error) {
 	case command.KindTakeKeys / 10:
 		return t.nodes().changeKeys(c)
 	case command.KindProveIdentity / 10:
-		return t.accounts().changeProofs(c)
+		return t.access().changeProofs(c)
 	}
 	return nil, without(c)
 }

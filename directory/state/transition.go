@@ -49,8 +49,10 @@ func (t *transition) seconds() int64 { return t.at / 1000 }
 type (
 	// answerTable remembers the answer to each request: request/, answer/, recent/.
 	answerTable struct{ *transition }
-	// accountTable keeps accounts and their indexes: account/, login/, identity/, contact/, reset/, history/.
+	// accountTable keeps accounts and their indexes: account/, login/, identity/, contact/, history/.
 	accountTable struct{ *transition }
+	// accessTable keeps how people prove who they are: passwords, factors, identities, reset/, recoveries/.
+	accessTable struct{ *transition }
 	// nodeTable keeps the offices' nodes and the tokens that enrol them: node/, revoked/, token/.
 	nodeTable struct{ *transition }
 	// memberTable keeps the directory's own servers: member/, departed/, succession/, meta/level.
@@ -69,6 +71,7 @@ type (
 
 func (t *transition) answers() answerTable   { return answerTable{t} }
 func (t *transition) accounts() accountTable { return accountTable{t} }
+func (t *transition) access() accessTable    { return accessTable{t} }
 func (t *transition) nodes() nodeTable       { return nodeTable{t} }
 func (t *transition) members() memberTable   { return memberTable{t} }
 func (t *transition) editions() editionTable { return editionTable{t} }
