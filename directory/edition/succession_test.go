@@ -127,6 +127,8 @@ func TestASuccessionThatIsNotEarnedIsRefused(t *testing.T) {
 	asRecovery := directorytest.Sign(t, edition.Succession{
 		Version: 1, Genesis: g.Digest(), Epoch: 1, Members: directorytest.Members(2), Recovery: true,
 	}, 2)
+	sideways := next
+	sideways.Head[0]++
 	elsewhere := from
 	elsewhere.Genesis = digest.Of([]byte("another"))
 	none := edition.TrustOf(directorytest.Genesis(3))
@@ -145,6 +147,7 @@ func TestASuccessionThatIsNotEarnedIsRefused(t *testing.T) {
 		{"forged", from, forged, edition.ErrForged},
 		{"altered", from, altered, edition.ErrForged},
 		{"skipped", from, second, edition.ErrSkipped},
+		{"after another predecessor", sideways, second, edition.ErrSkipped},
 		{"another of the same epoch", next, directorytest.Succeed(t, from, []byte{1, 2, 5}, 1, 2), edition.ErrSkipped},
 		{"of another province", from, directorytest.Succeed(t, elsewhere, []byte{1, 2, 4}, 1, 2), edition.ErrForeign},
 		{"recovered", from, recovered(t, g, 900, 2, 200), nil},

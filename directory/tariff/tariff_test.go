@@ -24,3 +24,12 @@ func TestThePriceOfACopyOfFivePages(t *testing.T) {
 		}
 	}
 }
+
+func TestTheLowerRateBeginsOnItsPage(t *testing.T) {
+	tariff := Tariff{ByPage: true, rate: 2000, from: 3, later: 1000}
+	for pages, want := range map[uint64]uint64{2: 4000, 3: 5000, 4: 6000} {
+		if got := tariff.Price(pages); got != want {
+			t.Errorf("%d pages cost %d, want %d", pages, got, want)
+		}
+	}
+}

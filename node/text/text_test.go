@@ -195,9 +195,9 @@ func TestEveryStateHasWords(t *testing.T) {
 				t.Errorf("%s %s has the words of an unknown state, or the other way round", l, s)
 			}
 		}
-		for k := act.Accepted; k.Known(); k++ {
-			if a := l.Act(k); a == l.T("act.unknown") || strings.Contains(a, "⟦") {
-				t.Errorf("%s: event kind %d has no words", l, k)
+		for e := range act.All() {
+			if a := l.Act(e.Kind); a == l.T("act.unknown") || strings.Contains(a, "⟦") {
+				t.Errorf("%s: event kind %d has no words", l, e.Kind)
 			}
 		}
 	}

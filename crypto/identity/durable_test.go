@@ -1,0 +1,15 @@
+package identity
+
+import (
+	"path/filepath"
+	"testing"
+
+	"motcua/crypto/disk/disktest"
+)
+
+func TestSaveWaitsForTheDisk(t *testing.T) {
+	dir := t.TempDir()
+	save := func() error { return fixed(t).Save(filepath.Join(dir, "identity.pem")) }
+	disktest.NeedsFileSync(t, dir, save)
+	disktest.NeedsFolderSync(t, dir, save)
+}
