@@ -14,14 +14,12 @@ import (
 	"motcua/directory/server"
 )
 
-// records are the gathered ones where they lie beside the repository, else the samples of package catalogue.
+// records are the samples of package catalogue, or with MOTCUA_LONG=1 all that lie beside the repository.
 func records(t *testing.T) (path string, n int) {
 	t.Helper()
 	path = "../../directory/catalogue/testdata/records.jsonl"
-	for up, i := "../..", 0; i < lookAbove; up, i = filepath.Join("..", up), i+1 {
-		if p := filepath.Join(up, "shared", "data", "procedures.jsonl"); fileExists(p) {
-			path = p
-		}
+	if all := "../../../shared/data/procedures.jsonl"; os.Getenv("MOTCUA_LONG") != "" && fileExists(all) {
+		path = all
 	}
 	b, err := os.ReadFile(path)
 	if err != nil {

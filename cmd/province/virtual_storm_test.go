@@ -6,6 +6,7 @@ import (
 	"maps"
 	"math/rand/v2"
 	"net/http"
+	"os"
 	"slices"
 	"testing"
 	"time"
@@ -244,4 +245,14 @@ func (s *storm) allReturned() bool {
 		}
 	}
 	return n == dossiers
+}
+
+var seeds, dossiers, shifts = stormSize()
+
+// stormSize is one small storm, or three large ones with MOTCUA_LONG=1.
+func stormSize() (seeds, dossiers, shifts int) {
+	if os.Getenv("MOTCUA_LONG") != "" {
+		return 3, 30, 5
+	}
+	return 1, 18, 3
 }

@@ -3,11 +3,13 @@ package page_test
 import (
 	"context"
 	"encoding/json"
+	"maps"
 	"net/http"
 	"net/http/httptest"
 	"os"
 	"os/exec"
 	"path/filepath"
+	"regexp"
 	"slices"
 	"strings"
 	"testing"
@@ -89,21 +91,13 @@ type violation struct {
 const runAxe = `axe.run(document, {resultTypes: ["violations"], runOnly: ["wcag2a", "wcag2aa", "wcag21a", "wcag21aa", "wcag22aa"]})
 	.then(r => JSON.stringify(r.violations.map(v => ({ID: v.id, Help: v.help, Nodes: v.nodes.map(n => ({HTML: n.html, FailureSummary: n.failureSummary}))}))))`
 
-// TestPagesInABrowser runs axe on every sample at 360 pixels and finds what is wider than 320: 400 % zoom. With
+// TestPagesInABrowser runs axe on the samples at 360 pixels and finds what is wider than 320: 400 % zoom. With
 // MOTCUA_SHOTS set to a folder it keeps a picture of every page, phone and desktop.
 func TestPagesInABrowser(t *testing.T) {
 	chromium, axe := tools(t)
 	pages := render(t)
 	base, ctx := serve(t, pages), browser(t, chromium)
-	names := make([]string, 0, len(pages))
-	for n := range pages {
-		names = append(names, n)
-	}
-	slices.Sort(names)
-	for _, name := range names {
-		if only := os.Getenv("MOTCUA_SHOT"); !strings.Contains(name, only) {
-			continue
-		}
+	for _, name := range forBrowser(t, pages) {
 		reportFound(t, name, violations(t, ctx, base+"/"+name, axe))
 		if err := chromedp.Do(ctx, chromedp.EmulateViewport(320, 800)); err != nil {
 			t.Fatal(err)
@@ -174,6 +168,36 @@ func TestAxeSeesFaults(t *testing.T) {
 	for _, rule := range []string{"image-alt", "html-has-lang", "label"} {
 		if !strings.Contains(found, `"`+rule+`"`) {
 			t.Errorf("axe did not find %s in %s", rule, found)
+		}
+	}
+}
+
+// forBrowser names the samples to open: all with MOTCUA_LONG or MOTCUA_SHOTS, or those that MOTCUA_SHOT matches.
+// Otherwise it picks few that together have every element with every class: contrast and width depend on these.
+func forBrowser(t *testing.T, pages map[string]string) (chosen []string) {
+	names := slices.Sorted(maps.Keys(pages))
+	if only := os.Getenv("MOTCUA_SHOT"); only+os.Getenv("MOTCUA_SHOTS")+os.Getenv("MOTCUA_LONG") != "" {
+		return slices.DeleteFunc(names, func(name string) bool { return !strings.Contains(name, only) })
+	}
+	slices.Reverse(names) // Vietnamese first
+	element, unseen := regexp.MustCompile(`<(\w+)(?:[^>]*?( class="[^"]*"))?`), map[string]map[string]bool{}
+	for name, src := range pages {
+		unseen[name] = map[string]bool{}
+		for _, m := range element.FindAllStringSubmatch(src, -1) {
+			unseen[name][m[1]+m[2]] = true
+		}
+	}
+	for {
+		best := slices.MaxFunc(names, func(a, b string) int { return len(unseen[a]) - len(unseen[b]) })
+		if len(unseen[best]) == 0 {
+			t.Logf("%d of %d samples", len(chosen), len(names))
+			return chosen
+		}
+		chosen = append(chosen, best)
+		for kind := range unseen[best] {
+			for _, kinds := range unseen {
+				delete(kinds, kind)
+			}
 		}
 	}
 }
