@@ -3,7 +3,7 @@
 //
 // # The key
 //
-// A key that opens (X-Wing) is made once, and split into n shares of which any k give it back (Shamir 1979, over GF(2⁸)); the whole
+// A key that opens (X-Wing) is made once, and split into n shares of which any k give it back (Shamir 1979, by circl); the whole
 // is never written down. The key that seals is public: a [Key], signed by the province's recovery key, which is in the genesis of
 // every machine. So nobody on the way can put another in its place. A later one, with a higher number, replaces it.
 //

@@ -3,6 +3,8 @@ package recovery
 import (
 	"bytes"
 	"errors"
+	"math/bits"
+	"os"
 	"strings"
 	"testing"
 	"time"
@@ -50,11 +52,9 @@ func TestField(t *testing.T) {
 
 func TestAnyThresholdOfSharesGiveTheSecretBack(t *testing.T) {
 	rapid.Check(t, func(t *rapid.T) {
-		secret := rapid.SliceOfN(rapid.Byte(), 1, 40).Draw(t, "secret")
 		k := rapid.IntRange(2, 8).Draw(t, "k")
 		n := rapid.IntRange(k, 12).Draw(t, "n")
-		random := rapid.SliceOfN(rapid.Byte(), len(secret)*(k-1), len(secret)*(k-1)).Draw(t, "random")
-		ys, err := split(secret, n, k, bytes.NewReader(random))
+		secret, ys, err := deal(n, k)
 		if err != nil {
 			t.Fatal(err)
 		}
@@ -63,8 +63,11 @@ func TestAnyThresholdOfSharesGiveTheSecretBack(t *testing.T) {
 		for _, i := range rapid.Permutation(numbers(n)).Draw(t, "who")[:k] {
 			xs, some = append(xs, byte(i+1)), append(some, ys[i])
 		}
-		if !bytes.Equal(combine(xs, some), secret) {
-			t.Fatal("another secret")
+		if got, err := combine(shareVersion, xs, some); err != nil || !bytes.Equal(got, secret) {
+			t.Fatal("another secret", err)
+		}
+		if got, _ := combine(shareVersion, xs[1:], some[1:]); bytes.Equal(got, secret) {
+			t.Fatal("one share fewer opens, too")
 		}
 	})
 }
@@ -76,31 +79,44 @@ func numbers(n int) (out []int) {
 	return out
 }
 
-// TestFewerSharesTellNothing: with one share missing, every value of a byte of the secret fits as well as any other.
-func TestFewerSharesTellNothing(t *testing.T) {
-	seen := map[byte]bool{}
-	ys, err := split([]byte{42}, 3, 3, bytes.NewReader([]byte{7, 99}))
-	if err != nil {
-		t.Fatal(err)
-	}
-	for third := range 256 {
-		seen[combine([]byte{1, 2, 3}, [][]byte{ys[0], ys[1], {byte(third)}})[0]] = true
-	}
-	if len(seen) != 256 {
-		t.Errorf("two of three shares leave %d values", len(seen))
+// Each file has five shares of which three open. Combine checks the key against the one that they name.
+func TestSharesThatOfficialsHoldOpen(t *testing.T) {
+	for _, file := range []string{"testdata/shares-f54de65.txt", "testdata/shares-2.txt"} {
+		text, err := os.ReadFile(file)
+		if err != nil {
+			t.Fatal(err)
+		}
+		for present := range 1 << 5 {
+			var shares []Share
+			for i, line := range strings.Fields(string(text)) {
+				s, err := ParseShare(line)
+				if err != nil || s.String() != line {
+					t.Fatalf("%s is read as %s: %v", line, s, err)
+				}
+				if present>>i&1 == 1 {
+					shares = append(shares, s)
+				}
+			}
+			if _, err := Combine(shares); (err == nil) != (bits.OnesCount(uint(present)) >= 3) {
+				t.Errorf("%s, shares %05b: %v", file, present, err)
+			}
+		}
 	}
 }
 
 func TestSplitIntoTooMany(t *testing.T) {
 	for _, v := range [][2]int{{1, 1}, {5, 1}, {2, 3}, {51, 3}} {
-		if _, err := split([]byte{1}, v[0], v[1], bytes.NewReader(make([]byte, 100))); err == nil {
+		if _, _, err := deal(v[0], v[1]); err == nil {
 			t.Errorf("%d of %d", v[1], v[0])
 		}
 	}
 }
 
 func sampleShare() Share {
-	return Share{Key: [8]byte{1, 2, 3, 4, 5, 6, 7, 8}, Shares: 5, Threshold: 3, X: 4, Y: bytes.Repeat([]byte{0xa5}, secretSize)}
+	return Share{
+		Format: 1, Key: [8]byte{1, 2, 3, 4, 5, 6, 7, 8}, Shares: 5, Threshold: 3,
+		X: 4, Y: bytes.Repeat([]byte{0xa5}, secretSize),
+	}
 }
 
 func TestShareInWriting(t *testing.T) {

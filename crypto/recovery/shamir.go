@@ -1,72 +1,50 @@
 package recovery
 
 import (
+	"crypto/rand"
 	"fmt"
-	"io"
+
+	"github.com/cloudflare/circl/group"
+	"github.com/cloudflare/circl/secretsharing"
 )
 
 // MaxShares is how many shares a secret is split into at most.
 const MaxShares = 50
 
-// split makes n shares of a secret, any k of which give it back; share i is that at x = i+1. Every byte is the constant term of a
-// polynomial of degree k-1 of its own, over GF(2⁸).
-func split(secret []byte, n, k int, random io.Reader) ([][]byte, error) {
+// deal draws a secret and makes n shares, any k of which give it back; share i is that at x = i+1. Secret and shares
+// are scalars of ristretto255 (RFC 9496): 252 bits in 32 bytes.
+func deal(n, k int) (secret []byte, ys [][]byte, err error) {
 	if k < 2 || n < k || n > MaxShares {
-		return nil, fmt.Errorf("split into %d shares of which %d open: want at least 2, and at most %d shares", n, k, MaxShares)
+		return nil, nil, fmt.Errorf("split into %d shares of which %d open: want at least 2, and at most %d shares",
+			n, k, MaxShares)
 	}
-	coefficients := make([]byte, len(secret)*(k-1))
-	if _, err := io.ReadFull(random, coefficients); err != nil {
-		return nil, err
-	}
-	out := make([][]byte, n)
-	for i := range out {
-		out[i] = make([]byte, len(secret))
-		for b := range secret {
-			y := byte(0)
-			for _, c := range coefficients[b*(k-1) : (b+1)*(k-1)] { // Horner's scheme, the highest term first
-				y = multiply(y, byte(i+1)) ^ c
-			}
-			out[i][b] = multiply(y, byte(i+1)) ^ secret[b]
+	drawn := group.Ristretto255.RandomScalar(rand.Reader)
+	for _, share := range secretsharing.New(rand.Reader, uint(k-1), drawn).Share(uint(n)) {
+		y, err := share.Value.MarshalBinary()
+		if err != nil {
+			return nil, nil, err
 		}
+		ys = append(ys, y)
 	}
-	return out, nil
+	secret, err = drawn.MarshalBinary()
+	return secret, ys, err
 }
 
-// combine is the value at 0 of the polynomials through the points: the secret, if there are enough of them. The xs differ, and
-// none is 0.
-func combine(xs []byte, ys [][]byte) []byte {
-	out := make([]byte, len(ys[0]))
+// combine returns the secret, if there are enough shares. All of them count. The xs differ, and none is 0.
+func combine(format uint8, xs []byte, ys [][]byte) ([]byte, error) {
+	if format == 1 {
+		return combineBytes(xs, ys), nil
+	}
+	g, shares := group.Ristretto255, make([]secretsharing.Share, len(xs))
 	for i, x := range xs {
-		weight := byte(1)
-		for j, other := range xs {
-			if i != j {
-				weight = multiply(weight, multiply(other, invert(other^x)))
-			}
-		}
-		for b := range out {
-			out[b] ^= multiply(weight, ys[i][b])
+		shares[i] = secretsharing.Share{ID: g.NewScalar().SetUint64(uint64(x)), Value: g.NewScalar()}
+		if shares[i].Value.UnmarshalBinary(ys[i]) != nil {
+			return nil, fmt.Errorf("%w: number %d was altered; try other officials", ErrShare, x)
 		}
 	}
-	return out
-}
-
-// multiply in GF(2⁸) modulo x⁸+x⁴+x³+x+1 (FIPS 197, section 4.2), in the same steps whatever the bytes are.
-func multiply(a, b byte) byte {
-	p := byte(0)
-	for range 8 {
-		p ^= a & -(b & 1)
-		a = a<<1 ^ 0x1b&-(a>>7)
-		b >>= 1
+	secret, err := secretsharing.Recover(uint(len(shares)-1), shares)
+	if err != nil {
+		return nil, fmt.Errorf("%w: %w", ErrShare, err)
 	}
-	return p
-}
-
-// invert returns a²⁵⁴, which is 1/a.
-func invert(a byte) byte {
-	out := byte(1)
-	for range 7 {
-		a = multiply(a, a)
-		out = multiply(out, a)
-	}
-	return out
+	return secret.MarshalBinary()
 }

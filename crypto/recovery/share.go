@@ -2,7 +2,6 @@ package recovery
 
 import (
 	"bytes"
-	"crypto/rand"
 	"crypto/sha256"
 	"encoding/base32"
 	"errors"
@@ -15,6 +14,7 @@ import (
 
 // Share is one official's part of the key.
 type Share struct {
+	Format    uint8   // 2, or 1 if release f54de65 made it
 	Key       [8]byte // the first bytes of the ID of the key that seals
 	Shares    uint8   // that there are
 	Threshold uint8   // that open together
@@ -30,7 +30,7 @@ var ErrFew = errors.New("bring more officials")
 
 // A share in writing is version ‖ key ‖ shares ‖ threshold ‖ x ‖ y ‖ checksum, in letters and digits that are not taken for one another.
 const (
-	shareVersion = 1
+	shareVersion = 2
 	shareHead    = 1 + 8 + 3
 	shareCheck   = 4
 	secretSize   = 32
@@ -50,7 +50,7 @@ func clean(text string) string { return misread.Replace(strings.ToUpper(text)) }
 func (s Share) String() string { return hyphened(s.letters(), groupSize) }
 
 func (s Share) letters() string {
-	b := append([]byte{shareVersion}, s.Key[:]...)
+	b := append([]byte{s.Format}, s.Key[:]...)
 	b = append(append(b, s.Shares, s.Threshold, s.X), s.Y...)
 	sum := sha256.Sum256(b)
 	return letters.EncodeToString(append(b, sum[:shareCheck]...))
@@ -89,14 +89,17 @@ func parseLetters(code string) (Share, error) {
 	if err != nil || len(b) == 0 {
 		return Share{}, fmt.Errorf("%w: it has a character that is in no share, or none at all", ErrShare)
 	}
-	if b[0] != shareVersion && len(b) == shareSize {
-		return Share{}, fmt.Errorf("%w: it is of format %d, this version reads format %d; upgrade", ErrShare, b[0], shareVersion)
+	if (b[0] == 0 || b[0] > shareVersion) && len(b) == shareSize {
+		return Share{}, fmt.Errorf("%w: it is of format %d, this version reads up to %d; upgrade", ErrShare, b[0], shareVersion)
 	}
 	sum := sha256.Sum256(b[:max(0, len(b)-shareCheck)])
 	if len(b) != shareSize || !bytes.Equal(sum[:shareCheck], b[len(b)-shareCheck:]) {
 		return Share{}, fmt.Errorf("%w: it is mistyped; compare it with the paper", ErrShare)
 	}
-	s := Share{Key: [8]byte(b[1:9]), Shares: b[9], Threshold: b[10], X: b[11], Y: b[shareHead : shareHead+secretSize]}
+	s := Share{
+		Format: b[0], Key: [8]byte(b[1:9]), Shares: b[9], Threshold: b[10],
+		X: b[11], Y: b[shareHead : shareHead+secretSize],
+	}
 	if s.X == 0 || s.X > s.Shares || s.Threshold < 2 || s.Threshold > s.Shares {
 		return Share{}, fmt.Errorf("%w: number %d of %d, of which %d open", ErrShare, s.X, s.Shares, s.Threshold)
 	}
@@ -105,22 +108,21 @@ func parseLetters(code string) (Share, error) {
 
 // generate makes a key and its shares.
 func generate(n, k int) (*seal.PublicKey, []Share, error) {
-	private, err := seal.GeneratePrivateKey()
+	secret, ys, err := deal(n, k)
 	if err != nil {
 		return nil, nil, err
 	}
-	secret, err := private.Bytes()
-	if err != nil {
-		return nil, nil, err
-	}
-	ys, err := split(secret, n, k, rand.Reader)
-	clear(secret)
+	private, err := seal.ParsePrivateKey(secret)
+	defer clear(secret)
 	if err != nil {
 		return nil, nil, err
 	}
 	out := make([]Share, n)
 	for i, y := range ys {
-		out[i] = Share{Key: short(private.Public().ID()), Shares: uint8(n), Threshold: uint8(k), X: uint8(i + 1), Y: y}
+		out[i] = Share{
+			Format: shareVersion, Key: short(private.Public().ID()), Shares: uint8(n), Threshold: uint8(k),
+			X: uint8(i + 1), Y: y,
+		}
 	}
 	return private.Public(), out, nil
 }
@@ -146,7 +148,11 @@ func Combine(shares []Share) (*seal.PrivateKey, error) {
 	if len(xs) == 0 || len(xs) < int(shares[0].Threshold) {
 		return nil, fmt.Errorf("%w: %d different ones are here; %w", ErrShare, len(xs), ErrFew)
 	}
-	private, err := seal.ParsePrivateKey(combine(xs, ys))
+	secret, err := combine(shares[0].Format, xs, ys)
+	if err != nil {
+		return nil, err
+	}
+	private, err := seal.ParsePrivateKey(secret)
 	if err != nil {
 		return nil, err
 	}
