@@ -21,7 +21,7 @@
 //
 // A [Folder] keeps
 //
-//	ab/cd/NAME        a file of more than one chunk, or one that an earlier version kept
+//	ab/cd/NAME        a file of more than one chunk, or one whose name begins like that of a packed one
 //	packs/N           many files of one chunk, with a head before each; written to by the process that made it
 //	packs/N.index     what is in a pack; without it a start reads the pack
 //	damaged/NAME      a damaged file, until a whole one is there

@@ -16,6 +16,7 @@ import (
 	"motcua/crypto/digest"
 	"motcua/crypto/disk"
 	"motcua/crypto/golden"
+	"motcua/crypto/packs"
 )
 
 // keep puts a small file under a name.
@@ -49,6 +50,10 @@ func text(t testing.TB, f *Folder, name digest.Digest) string {
 	}
 	return string(b)
 }
+
+const indexSuffix = ".index"
+
+func firstPack(f *Folder) string { return filepath.Join(f.dir, "packs", "00000001") }
 
 func named(i int) digest.Digest { return digest.Of(fmt.Appendf(nil, "%d", i)) }
 
@@ -86,7 +91,7 @@ func TestSmallFilesSurvive(t *testing.T) {
 	f = folder(t, dir)
 	check("after an end")
 	f.Close()
-	index := filepath.Join(f.packs.path(1) + indexSuffix)
+	index := filepath.Join(firstPack(f) + indexSuffix)
 	b, err := os.ReadFile(index)
 	if err != nil {
 		t.Fatal(err)
@@ -108,9 +113,10 @@ func TestCutPacks(t *testing.T) {
 		if err := keep(t, f, named(i), strings.Repeat(fmt.Sprint(i), 20)); err != nil {
 			t.Fatal(err)
 		}
-		ends = append(ends, f.packs.size)
+		b, _ := os.ReadFile(firstPack(f))
+		ends = append(ends, int64(len(b)))
 	}
-	path := f.packs.path(1)
+	path := firstPack(f)
 	whole, err := os.ReadFile(path)
 	if err != nil {
 		t.Fatal(err)
@@ -154,7 +160,7 @@ func TestRemovedFilesAreGone(t *testing.T) {
 	if err := f.Remove(ctx, named(1)); err != nil || text(t, f, named(1)) != "" {
 		t.Errorf("removed: %v", err)
 	}
-	if b, err := os.ReadFile(f.packs.path(1)); err != nil || bytes.Contains(b, []byte("gone")) {
+	if b, err := os.ReadFile(firstPack(f)); err != nil || bytes.Contains(b, []byte("gone")) {
 		t.Errorf("its bytes are there yet: %v", err)
 	}
 	f.lock.Close()
@@ -206,23 +212,23 @@ func TestAfterAFaultAnotherPackIsWritten(t *testing.T) {
 	if err := keep(t, f, named(1), "before"); err != nil {
 		t.Fatal(err)
 	}
-	f.packs.file.Close()
+	stop := disk.Watch(f.dir, func(string, error) error { return io.ErrShortWrite })
 	if err := keep(t, f, named(2), "at the fault"); err == nil || text(t, f, named(2)) != "" {
 		t.Errorf("a write that failed: %v", err)
 	}
+	stop()
 	if err := keep(t, f, named(2), "after"); err != nil || text(t, f, named(2)) != "after" || text(t, f, named(1)) != "before" {
 		t.Errorf("after a fault: %v", err)
 	}
 }
 
-// TestAFileOfAnEarlierVersionStays: small files were kept by themselves.
-func TestAFileOfAnEarlierVersionStays(t *testing.T) {
+func TestASmallFileOutsideThePacksStays(t *testing.T) {
 	f := folder(t, t.TempDir())
 	path := f.path(named(1))
 	if err := errors.Join(os.MkdirAll(filepath.Dir(path), 0o700), os.WriteFile(path, []byte("earlier"), 0o600)); err != nil {
 		t.Fatal(err)
 	}
-	if err := keep(t, f, named(1), "later"); err != nil || text(t, f, named(1)) != "earlier" || f.packs.file != nil {
+	if err := keep(t, f, named(1), "later"); err != nil || text(t, f, named(1)) != "earlier" {
 		t.Errorf("%q: %v", text(t, f, named(1)), err)
 	}
 }
@@ -270,7 +276,7 @@ func TestAPackOfALaterFormatIsRefused(t *testing.T) {
 	if err := errors.Join(keep(t, f, named(1), "one"), f.Close()); err != nil {
 		t.Fatal(err)
 	}
-	path := f.packs.path(1)
+	path := firstPack(f)
 	b, err := os.ReadFile(path)
 	if err != nil {
 		t.Fatal(err)
@@ -301,7 +307,7 @@ func TestAChangedByteCostsOneFile(t *testing.T) {
 	if err := errors.Join(f.Remove(t.Context(), named(1)), f.Close()); err != nil {
 		t.Fatal(err)
 	}
-	path := f.packs.path(1)
+	path := firstPack(f)
 	whole, err := os.ReadFile(path)
 	if err != nil {
 		t.Fatal(err)
@@ -312,9 +318,14 @@ func TestAChangedByteCostsOneFile(t *testing.T) {
 		if err := os.WriteFile(path, b, 0o600); err != nil {
 			t.Fatal(err)
 		}
-		keys, err := scanPack(path)
-		if lost := 3 - len(keys); err != nil || lost > 1 || lost < 0 {
-			t.Errorf("byte %d: %d of 3 files are found: %v", i, len(keys), err)
+		os.Remove(path + indexSuffix)
+		p, err := openPacks(filepath.Dir(path))
+		found := 0
+		if err == nil {
+			err = p.Each(func(packs.Head) error { found++; return nil })
+		}
+		if lost := 3 - found; err != nil || lost > 1 || lost < 0 {
+			t.Errorf("byte %d: %d of 3 files are found: %v", i, found, err)
 		}
 	}
 }

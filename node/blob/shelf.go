@@ -12,6 +12,7 @@ import (
 
 	"motcua/crypto/digest"
 	"motcua/crypto/disk"
+	"motcua/crypto/packs"
 )
 
 // Shelf holds files that are written once, named by a digest it does not check. It is safe for concurrent use.
@@ -62,7 +63,7 @@ const Reserve = 512 << 20
 type Folder struct {
 	dir   string
 	lock  *os.File
-	packs *packs
+	packs *packs.Store
 	free  func(string) (uint64, error) // nil asks the operating system
 	now   func() time.Time
 }
@@ -92,7 +93,7 @@ func OpenFolder(dir string) (*Folder, error) {
 
 // Close gives the folder free for another process.
 func (f *Folder) Close() error {
-	f.packs.close()
+	f.packs.Close()
 	return f.lock.Close()
 }
 
@@ -158,8 +159,9 @@ func (p *pendingFile) Keep(name digest.Digest) error {
 
 func (p *pendingFile) place(name digest.Digest) error {
 	if p.file == nil {
-		if _, err := os.Stat(p.folder.path(name)); err != nil { // an earlier version may have kept it so
-			if err := p.folder.packs.put(name, p.small, p.folder.now()); !errors.Is(err, errOtherName) {
+		if _, err := os.Stat(p.folder.path(name)); err != nil { // it is there if its name once began like another
+			err := p.folder.packs.Put(packs.File{Name: name, Parts: [][]byte{p.small}, At: p.folder.now()})
+			if !errors.Is(err, packs.ErrOtherName) {
 				return err
 			}
 		}
@@ -212,9 +214,9 @@ func (p *pendingFile) Drop() {
 
 // Open returns a file.
 func (f *Folder) Open(_ context.Context, name digest.Digest) (io.ReadSeekCloser, error) {
-	if file, err := f.packs.find(name); err == nil {
+	if file, err := f.packs.Open(name); err == nil {
 		return file, nil
-	} else if !errors.Is(err, ErrNotFound) && !errors.Is(err, errOtherName) {
+	} else if !errors.Is(err, packs.ErrNotFound) {
 		return nil, fmt.Errorf("attachment %s: %w", name.Short(), err)
 	}
 	file, err := os.Open(f.path(name))
@@ -229,7 +231,7 @@ func (f *Folder) Open(_ context.Context, name digest.Digest) (io.ReadSeekCloser,
 
 // Remove removes a file.
 func (f *Folder) Remove(_ context.Context, name digest.Digest) error {
-	return errors.Join(f.packs.remove(name), removeFile(f.path(name)), removeFile(f.aside(name)))
+	return errors.Join(f.packs.Erase(name), removeFile(f.path(name)), removeFile(f.aside(name)))
 }
 
 func (f *Folder) aside(name digest.Digest) string {
@@ -241,13 +243,13 @@ func (f *Folder) SetAside(_ context.Context, name digest.Digest) error {
 	if err := makeFolder(filepath.Dir(f.aside(name))); err != nil {
 		return disk.Full(err)
 	}
-	if file, err := f.packs.find(name); err == nil {
+	if file, err := f.packs.Open(name); err == nil {
 		b, _ := io.ReadAll(file)
 		file.Close()
 		if err := disk.WriteFile(f.aside(name), b); err != nil {
 			return err
 		}
-		return f.packs.remove(name) // after a crash before this it is found damaged again
+		return f.packs.Erase(name) // after a crash before this it is found damaged again
 	}
 	if err := os.Rename(f.path(name), f.aside(name)); err != nil {
 		return err
@@ -257,7 +259,8 @@ func (f *Folder) SetAside(_ context.Context, name digest.Digest) error {
 
 // Each calls fn for every file.
 func (f *Folder) Each(ctx context.Context, fn func(Entry) error) error {
-	if err := f.packs.each(func(e Entry) error { return errors.Join(ctx.Err(), fn(e)) }); err != nil {
+	err := f.packs.Each(func(h packs.Head) error { return errors.Join(ctx.Err(), fn(Entry{h.Name, h.Size, h.At})) })
+	if err != nil {
 		return err
 	}
 	return filepath.WalkDir(f.dir, func(path string, d fs.DirEntry, err error) error {
@@ -280,4 +283,19 @@ func (f *Folder) Each(ctx context.Context, fn func(Entry) error) error {
 		}
 		return fn(Entry{name, info.Size(), info.ModTime()})
 	})
+}
+
+func makeFolder(dir string) error {
+	err := os.Mkdir(dir, 0o700)
+	if errors.Is(err, fs.ErrExist) {
+		return nil
+	}
+	return errors.Join(err, disk.SyncDir(filepath.Dir(dir)))
+}
+
+func removeFile(path string) error {
+	if err := os.Remove(path); !errors.Is(err, fs.ErrNotExist) {
+		return err
+	}
+	return nil
 }

@@ -16,9 +16,9 @@ import (
 func spoil(t *testing.T, f *Folder, s dossier.Attachment) {
 	t.Helper()
 	path, at := f.path(s.Blob), s.Sealed/2
-	if packed, err := f.packs.find(s.Blob); err == nil {
-		place := f.packs.places[packKey(s.Blob)]
-		path, at = f.packs.path(place.pack), int64(place.at)+packHeadSize+s.Sealed/2
+	if packed, err := f.packs.Open(s.Blob); err == nil {
+		_, start, _ := packed.Outer()
+		path, at = firstPack(f), start+at
 		packed.Close()
 	}
 	file, err := os.OpenFile(path, os.O_RDWR, 0)

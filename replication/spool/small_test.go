@@ -4,6 +4,7 @@ import (
 	"bytes"
 	"errors"
 	"fmt"
+	"io"
 	"os"
 	"path/filepath"
 	"strings"
@@ -13,10 +14,13 @@ import (
 	"motcua/crypto/digest"
 	"motcua/crypto/disk"
 	"motcua/crypto/golden"
+	"motcua/crypto/packs"
 	"motcua/crypto/seal"
 	"motcua/replication"
 	"motcua/replication/replicationtest"
 )
+
+const firstPack = "small-00000001"
 
 // sealedBody is a body and the parcel it was packed into.
 type sealedBody struct {
@@ -103,9 +107,10 @@ func TestASmallFileCutOffKeepsWhatWasAcknowledged(t *testing.T) {
 	var ends []int64
 	for i := range 4 {
 		all = append(all, packMany(t, s, key, 1, 1000*(i+1))...)
-		ends = append(ends, s.smalls.size)
+		b, _ := os.ReadFile(filepath.Join(s.outDir(), firstPack))
+		ends = append(ends, int64(len(b)))
 	}
-	name := s.smalls.open
+	name := firstPack
 	whole, err := os.ReadFile(filepath.Join(s.outDir(), name))
 	if err != nil {
 		t.Fatal(err)
@@ -161,7 +166,7 @@ func TestFormatsOfSmallFiles(t *testing.T) {
 			t.Fatal(err)
 		}
 	}
-	now, err := os.ReadFile(filepath.Join(s.outDir(), s.smalls.open))
+	now, err := os.ReadFile(filepath.Join(s.outDir(), firstPack))
 	if err != nil {
 		t.Fatal(err)
 	}
@@ -193,7 +198,7 @@ func TestAChangedByteCostsOneParcel(t *testing.T) {
 		if err != nil {
 			t.Fatalf("byte %d: %v", i, err)
 		}
-		if n := len(s.smalls.ids()); n < 1 {
+		if n, _ := s.Sweep(func(digest.Digest) bool { return false }); n < 1 {
 			t.Errorf("byte %d: no parcel is found", i)
 		}
 	}
@@ -204,10 +209,11 @@ func TestAFailingDiskIsNotWrittenOn(t *testing.T) {
 	key := sealing(t)
 	s := open(t, t.TempDir())
 	first := packMany(t, s, key, 1, 100)
-	s.smalls.current.Close() // every write fails from now on
+	stop := disk.Watch(s.outDir(), func(string, error) error { return io.ErrShortWrite })
 	if _, err := s.Pack(draft(), replicationtest.Key(t, "sender"), key.Public(), []byte("lost"), nil); err == nil {
 		t.Fatal("packed on a disk that fails")
 	}
+	stop()
 	after := packMany(t, s, key, 3, 100)
 	readable(t, s, key, append(after, first...)...)
 	left(t, s.outDir(), 2)
@@ -234,23 +240,20 @@ func BenchmarkPackSmall(b *testing.B) {
 
 // TestWhatIsWrittenTogetherIsSignedOnce: one signature for the manifests of a batch, and each verifies.
 func TestWhatIsWrittenTogetherIsSignedOnce(t *testing.T) {
-	s, signer := open(t, t.TempDir()), replicationtest.Key(t, "sender")
-	var batch []*smallCall
-	for i := range smallCalls {
-		body := fmt.Appendf(nil, "manifest %d", i)
-		batch = append(batch, &smallCall{id: digest.Of(body), body: body, signer: signer, chunks: [][]byte{[]byte("chunks")}})
+	signer := replicationtest.Key(t, "sender")
+	batch := []*packs.File{{}} // the first is kept for another, and signed already
+	for i := range packs.BatchFiles - 1 {
+		batch = append(batch, &packs.File{Note: &signing{key: signer, body: fmt.Appendf(nil, "manifest %d", i)}})
 	}
-	batch = append(batch, &smallCall{id: digest.Of([]byte("kept for another")), chunks: [][]byte{[]byte("chunks")}})
-	s.smalls.queue = batch
-	for !batch[smallCalls].done {
-		s.smalls.write()
+	if err := signTogether(batch); err != nil {
+		t.Fatal(err)
 	}
-	for i, c := range batch[:smallCalls] {
-		if err := c.record.Verify(signer.Public(), replication.ManifestLabel); err != nil || c.err != nil || !bytes.Equal(c.record.Signature, batch[0].record.Signature) {
-			t.Errorf("%d: %v, %v", i, err, c.err)
-		}
-		if b, small, err := s.smalls.chunk(c.id, 0); !small || err != nil || string(b) != "chunks" {
-			t.Errorf("%d: %q, %v", i, b, err)
+	shared := batch[1].Note.(*signing).record.Signature
+	for i, f := range batch[1:] {
+		m := f.Note.(*signing)
+		err := m.record.Verify(signer.Public(), replication.ManifestLabel)
+		if err != nil || !bytes.Equal(m.record.Body, m.body) || !bytes.Equal(m.record.Signature, shared) {
+			t.Errorf("%d: %v", i, err)
 		}
 	}
 }

@@ -40,7 +40,7 @@ var ErrUnreadable = errors.New("parcel cannot be read")
 type Spool struct {
 	dir    string
 	free   func(dir string) (uint64, error)
-	smalls *smalls
+	smalls smalls
 
 	mu       sync.Mutex
 	partials map[digest.Digest]*Partial // in memory

@@ -166,7 +166,7 @@ func TestNothingIsInClear(t *testing.T) {
 	s := open(t, t.TempDir())
 	secret := bytes.Repeat([]byte("Nguyen Van A "), 50)
 	p := pack(t, s, sealing(t), secret, secret)
-	b, err := os.ReadFile(filepath.Join(s.outDir(), s.smalls.open))
+	b, err := os.ReadFile(filepath.Join(s.outDir(), firstPack))
 	if err != nil || len(b) < len(secret) || bytes.Contains(b, []byte("Nguyen")) || bytes.Contains(p.Record.Body, []byte("Nguyen")) {
 		t.Errorf("content is readable on disk or in the manifest, %v", err)
 	}
@@ -402,7 +402,7 @@ func TestUnpackTellsTheUnreadableFromTheDamaged(t *testing.T) {
 	if _, err := unpack(s, p, other); !errors.Is(err, ErrOtherKey) || errors.Is(err, ErrUnreadable) {
 		t.Errorf("with another key: %v", err)
 	}
-	path := filepath.Join(s.outDir(), s.smalls.open)
+	path := filepath.Join(s.outDir(), firstPack)
 	b, _ := os.ReadFile(path)
 	b[len(b)-10] ^= 1
 	os.WriteFile(path, b, 0o600)
