@@ -1,22 +1,21 @@
 package notice
 
 import (
-	"bytes"
 	"cmp"
 	"context"
 	"crypto/tls"
 	"errors"
 	"fmt"
-	"mime"
-	"mime/quotedprintable"
 	"net"
-	"net/mail"
-	"net/smtp"
+	netmail "net/mail"
 	"net/textproto"
 	"net/url"
 	"regexp"
 	"strings"
 	"time"
+
+	"github.com/wneessen/go-mail"
+	"github.com/wneessen/go-mail/smtp"
 
 	"motcua/directory"
 )
@@ -39,6 +38,9 @@ type mailLine struct {
 
 // open connects, encrypts and signs in.
 func (m MailServer) open(ctx context.Context) (Line, error) {
+	if dir, ok := strings.CutPrefix(m.Server, InFolder); ok {
+		return folderLine{dir, Email}, nil
+	}
 	u, err := url.Parse(m.Server)
 	if err != nil {
 		return nil, fmt.Errorf("mail server: %w", err)
@@ -146,49 +148,31 @@ func literal(a net.Addr) string {
 	return "[" + host + "]"
 }
 
-// proof chooses how to sign in: PLAIN, unless the server knows LOGIN alone.
+// proof chooses how to sign in: PLAIN, unless the server knows LOGIN alone. Both refuse a line in clear.
 func (l *mailLine) proof(user, secret, host string) smtp.Auth {
 	_, offered := l.client.Extension("AUTH")
 	if words := " " + offered + " "; strings.Contains(words, " LOGIN ") && !strings.Contains(words, " PLAIN ") {
-		return loginAuth{smtp.PlainAuth("", user, secret, host), user, secret}
+		return smtp.LoginAuth(user, secret, host, false)
 	}
-	return smtp.PlainAuth("", user, secret, host)
-}
-
-// loginAuth is the mechanism LOGIN, which no standard describes and some widespread servers have alone. Its guard knows when a password may be sent.
-type loginAuth struct {
-	guard        smtp.Auth
-	user, secret string
-}
-
-func (a loginAuth) Start(s *smtp.ServerInfo) (string, []byte, error) {
-	_, _, err := a.guard.Start(s)
-	return "LOGIN", nil, err
-}
-
-func (a loginAuth) Next(asked []byte, more bool) ([]byte, error) {
-	switch {
-	case !more:
-		return nil, nil
-	case strings.HasPrefix(strings.ToLower(string(asked)), "user"):
-		return []byte(a.user), nil
-	}
-	return []byte(a.secret), nil
+	return smtp.PlainAuth("", user, secret, host, false)
 }
 
 // Send implements Line.
 func (l *mailLine) Send(_ context.Context, to string, n Notice) error {
+	message, err := compose(l.from, to, n)
+	if err != nil {
+		return err
+	}
 	l.allow(sendTime)
-	if err := l.client.Mail(l.from); err != nil {
+	if err := l.client.Mail("<" + l.from + ">"); err != nil {
 		return fmt.Errorf("mail server: write from %s: %w", l.from, err)
 	}
-	err := l.client.Rcpt(to)
-	if err != nil {
+	if err := l.client.Rcpt("<" + to + ">"); err != nil {
 		return l.refused(err, true)
 	}
 	w, err := l.client.Data()
 	if err == nil {
-		if _, err = w.Write(compose(l.from, to, n)); err == nil {
+		if _, err = message.WriteTo(w); err == nil {
 			err = w.Close()
 		}
 	}
@@ -236,38 +220,19 @@ func unknown(code int, detail string) bool {
 // enhanced is the second code of an answer (RFC 3463).
 var enhanced = regexp.MustCompile(`^[245]\.\d{1,3}\.\d{1,3}\b`)
 
-// compose writes a message of one part (RFC 5322 and 2045), in lines of ASCII. It is marked so that nothing answers it by itself (RFC 3834).
-func compose(from, to string, n Notice) []byte {
-	var b bytes.Buffer
+// compose makes a message of one part. It is marked so that nothing answers it by itself (RFC 3834).
+func compose(from, to string, n Notice) (*mail.Msg, error) {
+	m := mail.NewMsg(mail.WithNoDefaultUserAgent())
+	if m.To(to) != nil {
+		return nil, &Refusal{Code: "553 5.1.3", Final: true} // as a server says that an address is malformed
+	}
 	_, domain, _ := strings.Cut(from, "@")
-	for _, h := range [][2]string{
-		{"Date", n.at().Format(time.RFC1123Z)},
-		{"From", folded((&mail.Address{Name: n.Office, Address: from}).String())},
-		{"To", "<" + to + ">"},
-		{"Subject", folded(mime.QEncoding.Encode("utf-8", n.Subject()))},
-		{"Message-ID", "<" + n.ID() + "@" + domain + ">"},
-		{"Auto-Submitted", "auto-generated"},
-		{"MIME-Version", "1.0"},
-		{"Content-Type", "text/plain; charset=utf-8"},
-		{"Content-Transfer-Encoding", "quoted-printable"},
-		{"Content-Language", string(n.Lang)},
-	} {
-		b.WriteString(h[0] + ": " + h[1] + "\r\n")
-	}
-	b.WriteString("\r\n")
-	w := quotedprintable.NewWriter(&b)
-	w.Write([]byte(n.Text()))
-	w.Close()
-	return b.Bytes()
-}
-
-// at is the date of the message.
-func (n Notice) at() time.Time { return n.At.In(directory.Zone) }
-
-// folded gives each encoded word of a header a line of its own: such a line has at most 76 characters (RFC 2047, section 2).
-func folded(s string) string {
-	if !strings.HasPrefix(s, "=?") {
-		return s
-	}
-	return "\r\n " + strings.NewReplacer("?= =?", "?=\r\n =?", "?= <", "?=\r\n <").Replace(s)
+	m.FromMailAddress(&netmail.Address{Name: n.Office, Address: from})
+	m.Subject(n.Subject())
+	m.SetDateWithValue(n.At.In(directory.Zone))
+	m.SetMessageIDWithValue(n.ID() + "@" + domain)
+	m.SetGenHeader("Auto-Submitted", "auto-generated")
+	m.SetGenHeader(mail.HeaderContentLang, string(n.Lang))
+	m.SetBodyString(mail.TypeTextPlain, n.Text())
+	return m, nil
 }

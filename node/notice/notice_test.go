@@ -369,3 +369,45 @@ func TestWordsOfEveryNews(t *testing.T) {
 		t.Error("a telephone on a desk gets no SMS, a mobile one does")
 	}
 }
+
+func TestNoticesIntoAFolder(t *testing.T) {
+	dir := t.TempDir()
+	s := notice.Settings{Mail: &notice.MailServer{Server: "file://" + dir}, SMS: &notice.Gateway{URL: "file://" + dir}}
+	for c, v := range map[notice.Channel]struct{ to, want string }{
+		notice.Email: {"an@vidu.vn", "To: an@vidu.vn\nSubject: " + asked.Subject() + "\n\n" + asked.Text()},
+		notice.SMS:   {"0905000123", "To: 84905000123\n\n" + asked.Short() + "\n"},
+	} {
+		line, err := open(t, s, c)
+		if err == nil {
+			err = line.Send(t.Context(), v.to, asked)
+		}
+		files, _ := filepath.Glob(filepath.Join(dir, "*-"+c.String()+"-*.txt"))
+		if err != nil || len(files) != 1 {
+			t.Fatalf("%s: files %q, %v", c, files, err)
+		}
+		if b, _ := os.ReadFile(files[0]); string(b) != v.want {
+			t.Errorf("%s: %q, want %q", c, b, v.want)
+		}
+	}
+	for _, s.SMS.URL = range []string{"file://", "file://.", "file://" + dir + "/missing"} {
+		if s.Validate() == nil {
+			t.Errorf("%s is taken for a folder", s.SMS.URL)
+		}
+	}
+}
+
+func TestAMalformedAddressHoldsUpNobodyElse(t *testing.T) {
+	l := listen(t)
+	got := taken(t, &mailbox.Box{}, l)
+	server := notice.MailServer{Server: "smtp://" + l.Addr().String(), From: "a@b.vn"}
+	line, err := open(t, notice.Settings{Mail: &server}, notice.Email)
+	if err != nil {
+		t.Fatal(err)
+	}
+	if r, ok := errors.AsType[*notice.Refusal](line.Send(t.Context(), "an@\r\nvidu.vn", asked)); !ok || !r.Final {
+		t.Errorf("refusal: %v", r)
+	}
+	if err := line.Send(t.Context(), "an@vidu.vn", asked); err != nil || len(*got) != 1 {
+		t.Errorf("%d messages, %v", len(*got), err)
+	}
+}

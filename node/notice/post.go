@@ -5,6 +5,8 @@ import (
 	"sync"
 	"time"
 
+	"golang.org/x/time/rate"
+
 	"motcua/directory"
 )
 
@@ -79,23 +81,18 @@ func (p *Post) Open(ctx context.Context, c Channel) (Line, error) {
 	if err != nil || p.Hasty {
 		return l, err
 	}
-	return &paced{Line: l}, nil
+	return &paced{l, rate.NewLimiter(rate.Every(pace), 1)}, nil
 }
 
 // paced is a line with a pause before every notice but the first.
 type paced struct {
 	Line
-	last time.Time
+	turns *rate.Limiter
 }
 
 func (l *paced) Send(ctx context.Context, to string, n Notice) error {
-	t := time.NewTimer(time.Until(l.last.Add(pace)))
-	defer t.Stop()
-	select {
-	case <-t.C:
-	case <-ctx.Done():
-		return ctx.Err()
+	if err := l.turns.Wait(ctx); err != nil {
+		return err
 	}
-	defer func() { l.last = time.Now() }()
 	return l.Line.Send(ctx, to, n)
 }

@@ -79,6 +79,9 @@ func (s Settings) Validate() error {
 }
 
 func (m MailServer) validate() error {
+	if dir, ok := strings.CutPrefix(m.Server, InFolder); ok {
+		return checkFolder(dir)
+	}
 	u, err := url.Parse(m.Server)
 	if err != nil || u.Scheme != "smtp" && u.Scheme != "smtps" || u.Hostname() == "" || u.User != nil || strings.Trim(u.Path, "/") != "" {
 		return fmt.Errorf("mail server %q: want smtps://HOST:465 or smtp://HOST:587", m.Server)
@@ -93,14 +96,17 @@ func (m MailServer) validate() error {
 }
 
 func (g Gateway) validate() error {
-	u, err := url.Parse(g.URL)
-	if err != nil || u.Hostname() == "" || u.User != nil || u.Scheme != "https" && (u.Scheme != "http" || !local(u.Hostname())) {
-		return fmt.Errorf("SMS gateway %q: want https://HOST/PATH", g.URL)
-	}
 	for _, word := range g.News {
 		if n := ParseNews(word); n == None {
 			return fmt.Errorf("news %q: want some of %s", word, strings.Join(Words(), ", "))
 		}
+	}
+	if dir, ok := strings.CutPrefix(g.URL, InFolder); ok {
+		return checkFolder(dir)
+	}
+	u, err := url.Parse(g.URL)
+	if err != nil || u.Hostname() == "" || u.User != nil || u.Scheme != "https" && (u.Scheme != "http" || !local(u.Hostname())) {
+		return fmt.Errorf("SMS gateway %q: want https://HOST/PATH", g.URL)
 	}
 	return readable(g.Secret, g.Roots)
 }

@@ -23,6 +23,9 @@ type smsLine struct {
 }
 
 func (g Gateway) open(context.Context) (Line, error) {
+	if dir, ok := strings.CutPrefix(g.URL, InFolder); ok {
+		return folderLine{dir, SMS}, nil
+	}
 	token, err := ReadSecret(g.Secret)
 	if err != nil {
 		return nil, fmt.Errorf("SMS gateway: %w", err)
@@ -44,12 +47,14 @@ type Text struct {
 	Text string `json:"text"`
 }
 
+func international(phone string) string { return "84" + strings.TrimPrefix(phone, "0") }
+
 // maxWords bounds what is read of a gateway's answer, in bytes.
 const maxWords = 1 << 10
 
 // Send implements Line.
 func (l *smsLine) Send(ctx context.Context, to string, n Notice) error {
-	body, err := json.Marshal(Text{n.ID(), "84" + strings.TrimPrefix(to, "0"), n.Short()})
+	body, err := json.Marshal(Text{n.ID(), international(to), n.Short()})
 	if err != nil {
 		return err
 	}

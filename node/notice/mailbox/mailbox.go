@@ -1,14 +1,15 @@
-// Package mailbox takes notices as a mail server and an SMS gateway do, for demonstrations and tests. It passes nothing on, asks nobody who
-// they are unless told to, and listens to this machine alone.
+// Package mailbox takes notices as a mail server and an SMS gateway do, for tests. It passes nothing on, and asks
+// nobody who they are unless told to.
 package mailbox
 
 import (
+	"cmp"
 	"crypto/tls"
-	"encoding/base64"
 	"encoding/json"
 	"errors"
 	"fmt"
 	"io"
+	"log"
 	"mime"
 	"mime/quotedprintable"
 	"net"
@@ -17,6 +18,9 @@ import (
 	"net/textproto"
 	"strings"
 	"sync"
+
+	"github.com/emersion/go-sasl"
+	"github.com/emersion/go-smtp"
 
 	"motcua/node/notice"
 )
@@ -38,7 +42,7 @@ type Box struct {
 	User, Secret, Mechanism string
 
 	mu    sync.Mutex
-	conns map[net.Conn]bool
+	conns []net.Conn
 }
 
 // maxMail bounds a message, in bytes.
@@ -46,192 +50,106 @@ const maxMail = 256 << 10
 
 // Serve takes mail until the listener is closed.
 func (b *Box) Serve(l net.Listener) error {
-	for {
-		c, err := l.Accept()
-		if errors.Is(err, net.ErrClosed) {
-			return nil
-		}
-		if err != nil {
-			return err
-		}
-		b.track(c, true)
-		go func() {
-			defer b.track(c, false)
-			defer c.Close()
-			b.converse(c)
-		}()
+	s := smtp.NewServer(smtp.BackendFunc(func(c *smtp.Conn) (smtp.Session, error) {
+		b.mu.Lock()
+		defer b.mu.Unlock()
+		b.conns = append(b.conns, c.Conn())
+		return &session{box: b}, nil
+	}))
+	s.TLSConfig, s.AllowInsecureAuth, s.MaxMessageBytes, s.ErrorLog = b.TLS, true, maxMail, log.New(io.Discard, "", 0)
+	if err := s.Serve(l); !errors.Is(err, net.ErrClosed) {
+		return err
 	}
-}
-
-func (b *Box) track(c net.Conn, open bool) {
-	b.mu.Lock()
-	defer b.mu.Unlock()
-	if b.conns == nil {
-		b.conns = map[net.Conn]bool{}
-	}
-	if open {
-		b.conns[c] = true
-	} else {
-		delete(b.conns, c)
-	}
+	return nil
 }
 
 // Cut ends every conversation in the middle.
 func (b *Box) Cut() {
 	b.mu.Lock()
 	defer b.mu.Unlock()
-	for c := range b.conns {
+	for _, c := range b.conns {
 		c.Close()
 	}
+	b.conns = nil
 }
 
-// session is one conversation.
+// session is one conversation. It implements smtp.AuthSession.
 type session struct {
-	*Box
-	conn     net.Conn
-	text     *textproto.Conn
-	in       bool // signed in
+	box      *Box
+	signedIn bool
 	from, to string
 }
 
-func (b *Box) converse(c net.Conn) {
-	s := &session{Box: b, conn: c, text: textproto.NewConn(c)}
-	s.say(220, "motcua mailbox")
-	for {
-		line, err := s.text.ReadLine()
-		if err != nil {
-			return
-		}
-		verb, rest, _ := strings.Cut(line, " ")
-		if strings.EqualFold(verb, "QUIT") {
-			s.say(221, "bye")
-			return
-		}
-		if err := s.obey(strings.ToUpper(verb), rest); err != nil {
-			return
-		}
+func (s *session) Reset()        {}
+func (s *session) Logout() error { return nil }
+
+func (s *session) AuthMechanisms() []string { return []string{cmp.Or(s.box.Mechanism, sasl.Plain)} }
+
+func (s *session) Auth(mechanism string) (sasl.Server, error) {
+	switch {
+	case mechanism != s.AuthMechanisms()[0]:
+		return nil, smtp.ErrAuthUnknownMechanism
+	case mechanism == sasl.Login:
+		return &login{session: s}, nil
 	}
+	return sasl.NewPlainServer(func(_, user, secret string) error { return s.signIn(user, secret) }), nil
 }
 
-func (s *session) say(code int, words string) error { return s.text.PrintfLine("%d %s", code, words) }
+func (s *session) signIn(user, secret string) error {
+	if s.signedIn = user == s.box.User && secret == s.box.Secret; !s.signedIn {
+		return smtp.ErrAuthFailed
+	}
+	return nil
+}
 
-func (s *session) obey(verb, rest string) error {
-	switch verb {
-	case "EHLO", "HELO":
-		return s.greet()
-	case "STARTTLS":
-		if err := s.say(220, "go on"); err != nil {
-			return err
-		}
-		s.conn = tls.Server(s.conn, s.TLS)
-		s.text = textproto.NewConn(s.conn)
+// login is the server's side of the mechanism LOGIN, which go-sasl lacks.
+type login struct {
+	session *session
+	user    []byte
+}
+
+func (l *login) Next(answer []byte) (question []byte, done bool, err error) {
+	if l.user != nil {
+		return nil, true, l.session.signIn(string(l.user), string(answer))
+	}
+	if l.user = answer; answer == nil {
+		return []byte("Username:"), false, nil
+	}
+	return []byte("Password:"), false, nil
+}
+
+func (s *session) Mail(from string, _ *smtp.MailOptions) error {
+	if s.from = from; s.box.User != "" && !s.signedIn {
+		return smtp.ErrAuthRequired
+	}
+	return nil
+}
+
+func (s *session) Rcpt(to string, _ *smtp.RcptOptions) error {
+	if s.to = to; s.box.Refuse == nil {
 		return nil
-	case "AUTH":
-		return s.signIn(rest)
-	case "MAIL":
-		if s.User != "" && !s.in {
-			return s.say(530, "5.7.0 sign in first")
-		}
-		if s.from != "" {
-			return s.say(503, "5.5.1 one message after the other")
-		}
-		s.from = address(rest)
-	case "RSET":
-		s.from, s.to = "", ""
-	case "RCPT":
-		to := address(rest)
-		if s.Refuse != nil {
-			if err := s.Refuse(to); err != nil {
-				return s.answer(err)
-			}
-		}
-		s.to = to
-	case "DATA":
-		return s.take()
 	}
-	return s.say(250, "ok")
+	return reply(s.box.Refuse(to))
 }
 
-func (s *session) greet() error {
-	lines := []string{"motcua mailbox"}
-	if _, encrypted := s.conn.(*tls.Conn); s.TLS != nil && !encrypted {
-		lines = append(lines, "STARTTLS")
-	}
-	if s.User != "" {
-		lines = append(lines, "AUTH "+s.mechanism())
-	}
-	for _, l := range lines {
-		if err := s.text.PrintfLine("250-%s", l); err != nil {
-			return err
-		}
-	}
-	return s.say(250, "ENHANCEDSTATUSCODES")
-}
-
-func (s *session) mechanism() string {
-	if s.Mechanism == "" {
-		return "PLAIN"
-	}
-	return s.Mechanism
-}
-
-func (s *session) signIn(rest string) error {
-	mechanism, first, _ := strings.Cut(rest, " ")
-	given := decoded(first)
-	if mechanism == "LOGIN" {
-		for _, ask := range []string{"Username:", "Password:"} {
-			if err := s.say(334, base64.StdEncoding.EncodeToString([]byte(ask))); err != nil {
-				return err
-			}
-			line, err := s.text.ReadLine()
-			if err != nil {
-				return err
-			}
-			given += "\x00" + decoded(line)
-		}
-	}
-	if s.in = mechanism == s.mechanism() && given == "\x00"+s.User+"\x00"+s.Secret; !s.in {
-		return s.say(535, "5.7.8 wrong user or password")
-	}
-	return s.say(235, "welcome")
-}
-
-func decoded(s string) string {
-	b, _ := base64.StdEncoding.DecodeString(s)
-	return string(b)
-}
-
-// address is what stands between the angle brackets of a command.
-func address(rest string) string {
-	_, rest, _ = strings.Cut(rest, "<")
-	a, _, _ := strings.Cut(rest, ">")
-	return a
-}
-
-func (s *session) take() error {
-	if s.to == "" {
-		return s.say(503, "5.5.1 nobody to send it to")
-	}
-	if err := s.say(354, "go on"); err != nil {
-		return err
-	}
-	m, err := read(io.LimitReader(s.text.DotReader(), maxMail))
+func (s *session) Data(r io.Reader) error {
+	m, err := read(r)
 	if err != nil {
 		return err
 	}
-	m.From, m.To = s.from, s.to
-	s.from, s.to = "", ""
-	return s.answer(s.deliver(m))
+	m.From, m.To, m.Text = s.from, s.to, strings.ReplaceAll(m.Text, "\r\n", "\n")
+	return reply(s.box.deliver(m))
 }
 
-func (s *session) answer(err error) error {
+// reply turns an error of Take or Refuse into the server's answer.
+func reply(err error) error {
 	if e, ok := errors.AsType[*textproto.Error](err); ok {
-		return s.say(e.Code, e.Msg)
+		return &smtp.SMTPError{Code: e.Code, EnhancedCode: smtp.NoEnhancedCode, Message: e.Msg}
 	}
 	if err != nil {
-		return s.say(451, "4.3.0 "+err.Error())
+		return &smtp.SMTPError{Code: 451, EnhancedCode: smtp.EnhancedCode{4, 3, 0}, Message: err.Error()}
 	}
-	return s.say(250, "ok")
+	return nil
 }
 
 func (b *Box) deliver(m Message) error {
