@@ -21,14 +21,14 @@ type accountService struct {
 // readAccount answers questions about people. No node has an account for the asking: it shows that its visitor knows the
 // password, or names an id or a number, slowly and without getting the verifier. What was asked for is logged.
 func (s *accountService) readAccount(t state.Reader, c caller) (any, error) {
-	pace := s.limits.signs
+	pace := signing
 	switch c.q.Op.Older() {
 	case client.OpSelf, client.OpPerson, client.OpHistory:
-		pace = s.limits.reads
+		pace = reading
 	case client.OpFind:
-		pace = s.limits.finds
+		pace = finding
 	}
-	if !pace.take(string(c.office), s.limits.now()) {
+	if !s.limits.take(pace, string(c.office)) {
 		s.log.Warn("office asks for too many accounts", "office", c.office, "op", c.q.Op)
 		return nil, directory.Errorf("account", directory.Exhausted, "%s asks for accounts too often: wait a moment", c.office)
 	}

@@ -33,7 +33,7 @@ func (s *accountService) answerAccount(ctx context.Context, c caller) (client.Re
 
 // mayChange takes one of the changes that an office may ask for.
 func (s *accountService) mayChange(c caller) error {
-	if s.limits.changes.take(string(c.office), s.limits.now()) {
+	if s.limits.take(changing, string(c.office)) {
 		return nil
 	}
 	s.log.Warn("office changes too many accounts", "office", c.office, "op", c.q.Op)
@@ -138,7 +138,7 @@ func (s *accountService) resetPassword(ctx context.Context, c caller) (client.Re
 		return client.Response{}, directory.Errorf("reset password", directory.Invalid, "login or code is too long")
 	}
 	device := string(c.office) + "\n" + directory.NormalLogin(q.Login) + "\n" + string(q.Device.Source[:])
-	if !s.limits.resets.take(device, s.limits.now()) {
+	if !s.limits.tries.Allow(s.limits.now(), resets.Of(device)) {
 		return client.Response{}, directory.Errorf("reset password", directory.Exhausted, "too many wrong codes: try again in an hour")
 	}
 	id, err := s.holderOf(ctx, q)
@@ -155,7 +155,7 @@ func (s *accountService) resetPassword(ctx context.Context, c caller) (client.Re
 	if err != nil {
 		return client.Response{}, err
 	}
-	s.limits.resets.giveBack(device)
+	s.limits.tries.Undo(s.limits.now(), resets.Of(device))
 	return respond(list[0], index)
 }
 

@@ -5,26 +5,20 @@ import (
 	"sync"
 	"time"
 
+	"motcua/crypto/limit"
 	"motcua/directory"
 	"motcua/directory/client"
 )
-
-// delays is how tries of one kind are slowed: after free of them each must wait twice as long as the one before, from first up
-// to most. One is forgotten every ease.
-type delays struct {
-	free              int
-	first, most, ease time.Duration
-}
 
 // The bounds of guessing at a login. What a device tries slows that device. What strangers try at one office slows strangers
 // there, and only past a few tries counts among what strangers try everywhere: to keep the owner from signing in on a new
 // device, somebody would have to guess at every office without end. Devices that the login was signed in to from before are
 // counted apart, so that strangers never slow them; an office that says so of too many is bounded itself.
 var (
-	deviceDelays   = delays{free: 5, first: 2 * time.Second, most: 5 * time.Minute, ease: 6 * time.Minute}
-	knownDelays    = delays{free: 30, first: 2 * time.Second, most: 2 * time.Minute, ease: 2 * time.Minute}
-	strangerDelays = delays{free: 10, first: 4 * time.Second, most: 5 * time.Minute, ease: time.Hour}
-	anywhereDelays = delays{free: 40, first: 2 * time.Second, most: 30 * time.Second, ease: time.Minute}
+	deviceDelays   = &limit.Backoff{Free: 5, First: 2 * time.Second, Most: 5 * time.Minute, Ease: 6 * time.Minute}
+	knownDelays    = &limit.Backoff{Free: 30, First: 2 * time.Second, Most: 2 * time.Minute, Ease: 2 * time.Minute}
+	strangerDelays = &limit.Backoff{Free: 10, First: 4 * time.Second, Most: 5 * time.Minute, Ease: time.Hour}
+	anywhereDelays = &limit.Backoff{Free: 40, First: 2 * time.Second, Most: 30 * time.Second, Ease: time.Minute}
 )
 
 // ownTries is how many strangers' tries at a login an office has that count at this office alone.
@@ -38,63 +32,44 @@ const homeFor = 30 * 24 * time.Hour
 type guesses struct {
 	now func() time.Time
 
-	mu                                  sync.Mutex
-	devices, known, strangers, anywhere []guess
-	homes                               []home
-	seed                                maphash.Seed
-}
-
-type guess struct {
-	n           int
-	last, until int64 // Unix nanoseconds
+	mu     sync.Mutex
+	counts limit.Limiter
+	homes  map[uint64]home // by slot
+	seed   maphash.Seed
 }
 
 // home is a login that was right at an office; sum tells it from others of its slot.
 type home struct {
 	sum uint64
-	at  int64
+	at  time.Time
 }
 
 func newGuesses(now func() time.Time) *guesses {
-	slots := func() []guess { return make([]guess, sharedSlots) }
-	return &guesses{
-		now: now, devices: slots(), known: slots(), strangers: slots(), anywhere: slots(),
-		homes: make([]home, sharedSlots), seed: maphash.MakeSeed(),
-	}
-}
-
-// counted is a tally that a try is counted in.
-type counted struct {
-	*guess
-	delays
-}
-
-func (g *guesses) in(slots []guess, name string, d delays) counted {
-	return counted{&slots[maphash.String(g.seed, name)%sharedSlots], d}
+	return &guesses{now: now, counts: limit.Limiter{Strict: true}, homes: map[uint64]home{}, seed: maphash.MakeSeed()}
 }
 
 // tallies are those of a try. A try from a device without a name, as an older office says, is a stranger's.
-func (g *guesses) tallies(o directory.OfficeCode, login string, from client.Device, now int64) []counted {
+func (g *guesses) tallies(o directory.OfficeCode, login string, from client.Device, now time.Time) []limit.Use {
 	at := string(o) + "\n" + login
-	var out []counted
+	var out []limit.Use
 	if from.Source != [16]byte{} {
-		out = append(out, g.in(g.devices, at+"\n"+string(from.Source[:]), deviceDelays))
+		out = append(out, deviceDelays.Of(at+"\n"+string(from.Source[:])))
 		if from.Known {
-			return append(out, g.in(g.known, at, knownDelays))
+			return append(out, knownDelays.Of(at))
 		}
 	}
-	here := g.in(g.strangers, at, strangerDelays)
+	here := strangerDelays.Of(at)
 	out = append(out, here)
-	if here.count(now) >= ownTries && !g.home(at, now) {
-		out = append(out, g.in(g.anywhere, login, anywhereDelays))
+	if g.counts.Used(now, here) >= ownTries && !g.home(at, now) {
+		out = append(out, anywhereDelays.Of(login))
 	}
 	return out
 }
 
-func (g *guesses) home(at string, now int64) bool {
+func (g *guesses) home(at string, now time.Time) bool {
 	sum := maphash.String(g.seed, at)
-	h := g.homes[sum%sharedSlots]
-	return h.sum == sum && now-h.at < int64(homeFor)
+	h := g.homes[sum%limit.MaxNames]
+	return h.sum == sum && now.Sub(h.at) < homeFor
 }
 
 // try asks to try a password, before it is known whether it is right: tries that run side by side count. It returns how long
@@ -102,16 +77,9 @@ func (g *guesses) home(at string, now int64) bool {
 func (g *guesses) try(o directory.OfficeCode, login string, from client.Device) (wait time.Duration) {
 	g.mu.Lock()
 	defer g.mu.Unlock()
-	now := g.now().UnixNano()
-	all := g.tallies(o, login, from, now)
-	for _, c := range all {
-		wait = max(wait, time.Duration(c.until-now))
-	}
-	if wait > 0 {
+	now := g.now()
+	if wait = g.counts.Take(now, g.tallies(o, login, from, now)...); wait > 0 {
 		return min(wait, time.Hour).Round(time.Second) + time.Second
-	}
-	for _, c := range all {
-		c.take(now)
 	}
 	return 0
 }
@@ -120,22 +88,8 @@ func (g *guesses) try(o directory.OfficeCode, login string, from client.Device) 
 func (g *guesses) right(o directory.OfficeCode, login string, from client.Device) {
 	g.mu.Lock()
 	defer g.mu.Unlock()
-	now := g.now().UnixNano()
-	for _, c := range g.tallies(o, login, from, now) {
-		if c.n = max(0, c.n-1); c.n < c.free {
-			c.until = 0
-		}
-	}
+	now := g.now()
+	g.counts.Undo(now, g.tallies(o, login, from, now)...)
 	sum := maphash.String(g.seed, string(o)+"\n"+login)
-	g.homes[sum%sharedSlots] = home{sum, now}
-}
-
-// count is how many tries are not forgotten yet.
-func (c counted) count(now int64) int { return max(0, c.n-int((now-c.last)/int64(c.ease))) }
-
-func (c counted) take(now int64) {
-	c.n, c.last = c.count(now)+1, now
-	if c.n >= c.free {
-		c.until = now + int64(min(c.most, c.first<<min(c.n-c.free, 16)))
-	}
+	g.homes[sum%limit.MaxNames] = home{sum, now}
 }

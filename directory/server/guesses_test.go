@@ -53,13 +53,13 @@ func TestGuessesAreSlowedMoreAndMore(t *testing.T) {
 			tried++
 			continue
 		}
-		if wait < last && last < deviceDelays.most {
+		if wait < last && last < deviceDelays.Most {
 			t.Errorf("a wait of %v after one of %v", wait, last)
 		}
 		last = wait
 		now = now.Add(wait)
 	}
-	if last < 3*time.Minute || last > deviceDelays.most+2*time.Second || tried < 10 {
+	if last < 3*time.Minute || last > deviceDelays.Most+2*time.Second || tried < 10 {
 		t.Errorf("after %d tries the wait is %v", tried, last)
 	}
 	now = now.Add(24 * time.Hour)

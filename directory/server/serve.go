@@ -126,7 +126,7 @@ func (s *nodeService) answerChange(ctx context.Context, c caller) (client.Respon
 	if r, ok := cmd.(*command.Report); ok {
 		s.logTracks(r)
 	}
-	if c.q.Op == client.OpAnnounce && !s.limits.moves.take(string(c.office), s.limits.now()) {
+	if c.q.Op == client.OpAnnounce && !s.limits.take(moving, string(c.office)) {
 		return client.Response{}, directory.Errorf("announce", directory.Exhausted, "%s moves too often, and every move makes an edition: wait a minute", c.office)
 	}
 	r, err := s.store.cluster.Propose(ctx, c.q.ID, cmd)
@@ -220,7 +220,7 @@ func (s *nodeService) read(t state.Reader, c caller) (any, error) {
 			return all, true, err
 		})
 	case client.OpOwnTracks:
-		if !s.limits.scans.take(string(c.office), s.limits.now()) {
+		if !s.limits.take(scanning, string(c.office)) {
 			return nil, directory.Errorf("own tracks", directory.Exhausted, "asked for too often: wait a minute")
 		}
 		return find(c, "own tracks", "", func(q client.OwnTracks) (directory.TrackPage, bool, error) {
@@ -278,12 +278,12 @@ func (s *nodeService) prove(t state.Reader, p client.Proof) (right, found bool, 
 	if err != nil || !ok {
 		return false, ok, err
 	}
-	if !s.limits.codes.take(v.Code, s.limits.now()) {
+	if !s.limits.tries.Allow(s.limits.now(), tryCode.Of(v.Code)) {
 		return false, true, directory.Errorf("prove", directory.Exhausted, "too many wrong numbers for this code: try again in an hour, or sign in")
 	}
 	for _, d := range v.Checks {
 		if d == p.Check && d != (digest.Digest{}) {
-			s.limits.codes.giveBack(v.Code)
+			s.limits.tries.Undo(s.limits.now(), tryCode.Of(v.Code))
 			return true, true, nil
 		}
 	}
@@ -302,7 +302,7 @@ func (s *nodeService) logTracks(r *command.Report) {
 		if t.IsReservation() { // its state holds a code
 			continue
 		}
-		if !s.limits.traces.take(string(r.From), s.limits.now()) {
+		if !s.limits.take(tracing, string(r.From)) {
 			return
 		}
 		s.log.Info("dossier reported", "trace", directory.Trace(t.Submission()), "peer", r.From,

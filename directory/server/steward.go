@@ -129,7 +129,7 @@ func (d stewardDoor) identify(ctx context.Context, from link.Caller, call stewar
 		a.Steward, err = state.StewardOf(r, d.now().UnixMilli(), a.credential)
 		return err
 	})
-	if err == nil && !d.limits.asks.take("steward/"+string(a.Account), d.limits.now()) {
+	if err == nil && !d.limits.take(d.limits.asking, "steward/"+string(a.Account)) {
 		err = directory.Errorf("directory", directory.Exhausted, "you ask too often: wait a moment")
 	}
 	return a, err

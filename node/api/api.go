@@ -7,6 +7,7 @@ import (
 	"strings"
 	"sync"
 
+	"motcua/crypto/limit"
 	"motcua/node/api/schema"
 	"motcua/node/apikey"
 	"motcua/node/office"
@@ -27,7 +28,7 @@ type service struct {
 	paths    map[string]map[string]any // of the OpenAPI document
 	repeats  repeats
 	search   Search
-	uploaded quota
+	uploaded limit.Limiter
 
 	mu      sync.Mutex
 	running map[string]int // by key

@@ -7,10 +7,10 @@ import (
 	"mime"
 	"net/http"
 	"strconv"
-	"sync"
 	"time"
 
 	"motcua/crypto/digest"
+	"motcua/crypto/limit"
 	"motcua/crypto/wire"
 	"motcua/node/apikey"
 	"motcua/node/blob"
@@ -67,22 +67,11 @@ const maxHourly = 4 << 30
 var errQuota = refuse(http.StatusTooManyRequests, "exhausted",
 	"the key has sent and used %d GiB of files in this hour; go on in the next", maxHourly>>30)
 
-// quota counts the bytes of this hour, by key.
-type quota struct {
-	mu    sync.Mutex
-	hour  time.Time
-	bytes map[string]int64
-}
+var hourlyBytes = &limit.Quota{Most: maxHourly, Per: time.Hour}
 
-// add counts bytes and tells whether the key is within its bound.
-func (q *quota) add(key string, now time.Time, n int64) bool {
-	q.mu.Lock()
-	defer q.mu.Unlock()
-	if hour := now.Truncate(time.Hour); !hour.Equal(q.hour) {
-		q.hour, q.bytes = hour, map[string]int64{}
-	}
-	q.bytes[key] += n
-	return q.bytes[key] < maxHourly
+// spend counts bytes of this hour, and tells whether the key is within its bound.
+func (s *service) spend(k apikey.Key, bytes int64) bool {
+	return s.uploaded.Spend(s.office.Now().Truncate(time.Hour), hourlyBytes, k.ID, bytes)
 }
 
 func uploadName(k apikey.Key, id digest.Digest) string {
@@ -111,14 +100,14 @@ func (s *service) uploadFile(c *call, _ none) (upload, error) {
 			"send the file itself as the body, not a form: curl --data-binary @FILE")
 	case c.r.ContentLength > office.MaxResult:
 		return upload{}, blob.ErrTooLarge
-	case !s.uploaded.add(c.key.ID, o.Now(), 0):
+	case !s.spend(c.key, 0):
 		return upload{}, errQuota
 	}
 	f, err := o.Blobs.PutPaper(c.ctx, wholeBody{c.r.Body}, office.MaxResult)
 	if err != nil {
 		return upload{}, err
 	}
-	s.uploaded.add(c.key.ID, o.Now(), f.Sealed)
+	s.spend(c.key, f.Sealed)
 	kept, err := wire.Marshal(f)
 	if err != nil {
 		return upload{}, err
@@ -155,7 +144,7 @@ func (s *service) open(c *call, u namedUpload) (*blob.Upload, error) {
 	if err != nil {
 		return nil, err
 	}
-	if !s.uploaded.add(c.key.ID, s.office.Now(), f.Sealed) {
+	if !s.spend(c.key, f.Sealed) {
 		return nil, errQuota
 	}
 	r, err := s.office.Blobs.Open(c.ctx, f.Blob, f.Key)

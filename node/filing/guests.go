@@ -7,6 +7,7 @@ import (
 	"time"
 
 	"motcua/crypto/digest"
+	"motcua/crypto/limit"
 	"motcua/directory"
 	"motcua/node/dossier"
 	"motcua/node/ledger"
@@ -31,7 +32,7 @@ type Guests struct {
 	}
 	Notifier interface{ SendsCodes(dossier.Applicant) bool }
 
-	guesses view.Guesses
+	guesses limit.Limiter
 }
 
 // Prepare is called once the fields are set, before any other method.

@@ -9,6 +9,7 @@ import (
 	"motcua/node/ledger"
 	"motcua/node/premises"
 	"motcua/node/store"
+	"motcua/node/view"
 )
 
 const (
@@ -88,12 +89,12 @@ func (g *Guests) open(ctx context.Context, from string, p Proof) (Opened, error)
 	switch tries := from + " " + p.Code; {
 	case err != nil:
 		return Opened{}, err
-	case !g.guesses.Try(tries, g.Now()):
+	case !g.guesses.Allow(g.Now(), view.Guessing.Of(tries)):
 		return Opened{}, directory.Errorf("open", directory.Exhausted, "the number was wrong too often; wait an hour")
 	case p.Phone == "" || p.Phone != found.Who.Phone:
 		return Opened{}, errNoFit
 	default:
-		g.guesses.Right(tries)
+		g.guesses.Undo(g.Now(), view.Guessing.Of(tries))
 	}
 	if found.Draft == "" && !found.Who.Account.IsGuest() {
 		return Opened{}, nil

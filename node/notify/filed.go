@@ -2,11 +2,10 @@ package notify
 
 import (
 	"slices"
-	"sync"
 	"time"
 
 	"motcua/crypto/digest"
-	"motcua/directory"
+	"motcua/crypto/limit"
 	"motcua/node/dossier"
 	"motcua/node/ledger"
 	"motcua/node/notice"
@@ -18,7 +17,7 @@ import (
 func (nt *Notifier) Filed(id digest.Digest, s dossier.Submission) []store.Notice {
 	who := contactOf(dossier.State{Submission: s})
 	return slices.DeleteFunc(nt.NoticesTo(who, id, id, s.At, notice.Filed), func(n store.Notice) bool {
-		return !nt.codes.take(addressOf(who, notice.Channel(n.Channel)), nt.Today())
+		return !nt.allowCode(addressOf(who, notice.Channel(n.Channel)))
 	})
 }
 
@@ -52,26 +51,17 @@ func (nt *Notifier) writtenCode(
 }
 
 // How many codes go out in a day. Anybody can file under any address, and each SMS is paid for.
-const (
-	codesToOne = 10
-	codesToAll = 2000 // addresses
+var (
+	codesToOne = &limit.Quota{Most: 10, Per: 24 * time.Hour}
+	codesToAll = &limit.Quota{Most: 2000, Per: 24 * time.Hour} // addresses
 )
 
-type codeShare struct {
-	mu   sync.Mutex
-	day  directory.Date
-	sent map[string]int
-}
-
-func (s *codeShare) take(to string, day directory.Date) bool {
-	s.mu.Lock()
-	defer s.mu.Unlock()
-	if s.day != day {
-		s.day, s.sent = day, map[string]int{}
+// allowCode counts a code to an address, if one more may go today.
+func (nt *Notifier) allowCode(to string) bool {
+	now, day := nt.Now(), string(nt.Today())
+	one := codesToOne.Of(day + to)
+	if nt.codes.Used(now, one) > 0 {
+		return nt.codes.Allow(now, one)
 	}
-	if s.sent[to] >= codesToOne || len(s.sent) >= codesToAll {
-		return false
-	}
-	s.sent[to]++
-	return true
+	return nt.codes.Allow(now, one, codesToAll.Of(day))
 }

@@ -6,6 +6,7 @@ import (
 	"time"
 
 	"motcua/crypto/digest"
+	"motcua/crypto/limit"
 	"motcua/node/act"
 	"motcua/node/dossier"
 	"motcua/node/ledger"
@@ -29,7 +30,7 @@ type Notifier struct {
 	}
 
 	ways  [notice.SMS + 1]way // by channel
-	codes codeShare
+	codes limit.Limiter
 }
 
 // Prepare is called once the fields are set, before any other method.

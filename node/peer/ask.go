@@ -5,6 +5,7 @@ import (
 	"fmt"
 	"io"
 
+	"motcua/crypto/limit"
 	"motcua/directory"
 	"motcua/node/ledger"
 	"motcua/node/premises"
@@ -16,7 +17,7 @@ type Asker struct {
 	*premises.Premises
 	Peers Peers
 
-	askers askers
+	askers limit.Limiter
 }
 
 // Peers asks another office's node about a dossier it answers for. Package office has the side that answers.

@@ -12,7 +12,6 @@ const (
 	CheckEvery   = checkEvery
 	ConfirmBatch = confirmBatch
 	MaxSignIns   = maxSignIns
-	VersionBurst = versionBurst
 )
 
 func (ac *Accounts) DueChecks() <-chan directory.AccountID { return ac.checks.due }
@@ -33,3 +32,5 @@ func (si *SignIns) EndAll(ctx context.Context, id directory.AccountID) error {
 }
 
 func (si *SignIns) Standing(id directory.AccountID) (s standing, err error) { return si.standing(id) }
+
+var VersionBurst = versionPace.Burst

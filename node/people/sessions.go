@@ -5,6 +5,7 @@ import (
 	"sync"
 	"time"
 
+	"motcua/crypto/limit"
 	"motcua/directory"
 	"motcua/directory/client"
 	"motcua/node/premises"
@@ -15,9 +16,9 @@ import (
 // concurrent use.
 type Sessions struct {
 	accounts *Accounts
+	asked    limit.Limiter
 
 	mu    sync.Mutex
-	spent time.Time // when the questions so far would have been asked at an even pace
 	pause time.Time // until when no page waits for the directory
 	slow  time.Time // until when no page of the desk does
 	late  int       // answers in a row that took more than deskTime
@@ -34,12 +35,12 @@ const (
 	deskTime  = 50 * time.Millisecond
 	slowAfter = 3
 	slowFor   = 10 * time.Minute
-	// The pace of these questions leaves an office more than half of what it may ask the directory.
-	versionEvery = 50 * time.Millisecond
-	versionBurst = 200
 	// prolongEvery bounds how often a session in use costs a write.
 	prolongEvery = 10 * time.Minute
 )
+
+// versionPace leaves an office more than half of what it may ask the directory.
+var versionPace = &limit.Rate{Burst: 200, Every: 50 * time.Millisecond}
 
 // Refresh brings this node's copy of an account up to date before a page is served, so that a change of the password or
 // a disabling at another office holds here at once. Where the directory does not answer in time, or too many pages ask,
@@ -63,15 +64,8 @@ func (s *Sessions) mayAsk(desk bool) bool {
 	if desk && now.Before(s.slow) {
 		return false
 	}
-	if s.spent.Before(now) {
-		s.spent = now
-	}
-	if now.Before(s.pause) || s.spent.Sub(now) >= versionBurst*versionEvery ||
-		s.accounts.Reach.IsSilent(premises.TheDirectory) {
-		return false
-	}
-	s.spent = s.spent.Add(versionEvery)
-	return true
+	return !now.Before(s.pause) && !s.accounts.Reach.IsSilent(premises.TheDirectory) &&
+		s.asked.Allow(now, versionPace.Of(""))
 }
 
 // compare fetches an account if the directory has a newer version, and tells whether the directory has answered.

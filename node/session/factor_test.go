@@ -196,7 +196,7 @@ func TestCodesAreTriedAtAPace(t *testing.T) {
 				n++
 			}
 		}
-		if n != codePace.free {
+		if n != codePace.Free {
 			t.Errorf("%d at once from one place", n)
 		}
 	})

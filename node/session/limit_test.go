@@ -22,11 +22,11 @@ func wrong(l *Limiter, login, address string, n int) (through int) {
 func TestGuessingIsSlowedForTheGuesserAlone(t *testing.T) {
 	synctest.Test(t, func(t *testing.T) {
 		l := NewLimiter(time.Now)
-		if n := wrong(l, "hoa", "10.0.0.9", 40); n != pairPace.free {
-			t.Errorf("%d tries, want %d", n, pairPace.free)
+		if n := wrong(l, "hoa", "10.0.0.9", 40); n != pairPace.Free {
+			t.Errorf("%d tries, want %d", n, pairPace.Free)
 		}
-		if w := l.Try("hoa", "10.0.0.9"); w != pairPace.first {
-			t.Errorf("wait %v, want %v", w, pairPace.first)
+		if w := l.Try("hoa", "10.0.0.9"); w != pairPace.First {
+			t.Errorf("wait %v, want %v", w, pairPace.First)
 		}
 		if w := l.Try("hoa", "10.0.0.1"); w != 0 {
 			t.Errorf("her own machine must wait %v", w)
@@ -34,20 +34,20 @@ func TestGuessingIsSlowedForTheGuesserAlone(t *testing.T) {
 		for range 20 {
 			time.Sleep(l.Try("hoa", "10.0.0.9"))
 		}
-		if w := l.Try("hoa", "10.0.0.9"); w > pairPace.max {
-			t.Errorf("wait %v, want at most %v", w, pairPace.max)
+		if w := l.Try("hoa", "10.0.0.9"); w > pairPace.Most {
+			t.Errorf("wait %v, want at most %v", w, pairPace.Most)
 		}
-		time.Sleep(pairPace.max)
+		time.Sleep(pairPace.Most)
 		if w := l.Try("hoa", "10.0.0.9"); w != 0 {
 			t.Errorf("still waits %v", w)
 		}
 		l.Right("hoa", "10.0.0.9")
-		if n := wrong(l, "hoa", "10.0.0.9", 10); n != pairPace.free {
-			t.Errorf("%d slips after a right password, want %d", n, pairPace.free)
+		if n := wrong(l, "hoa", "10.0.0.9", 10); n != pairPace.Free {
+			t.Errorf("%d slips after a right password, want %d", n, pairPace.Free)
 		}
 		time.Sleep(24 * time.Hour)
-		if n := wrong(l, "hoa", "10.0.0.9", 10); n != pairPace.free {
-			t.Errorf("%d slips a day later, want %d", n, pairPace.free)
+		if n := wrong(l, "hoa", "10.0.0.9", 10); n != pairPace.Free {
+			t.Errorf("%d slips a day later, want %d", n, pairPace.Free)
 		}
 	})
 }
@@ -61,8 +61,8 @@ func TestTriesAtOnceCount(t *testing.T) {
 		group.Go(func() { through.Add(int32(wrong(l, "hoa", "10.0.0.9", 1))) })
 	}
 	group.Wait()
-	if n := int(through.Load()); n != pairPace.free {
-		t.Errorf("%d of 200 were checked, want %d", n, pairPace.free)
+	if n := int(through.Load()); n != pairPace.Free {
+		t.Errorf("%d of 200 were checked, want %d", n, pairPace.Free)
 	}
 }
 
@@ -81,8 +81,8 @@ func TestManyAddressesAreOneGuesser(t *testing.T) {
 		for i := range 300 {
 			spread += wrong(l, "lan", fmt.Sprintf("10.0.1.%d", i), 1)
 		}
-		if rotated != pairPace.free || sprayed != placePace.free || spread != loginPace.free {
-			t.Errorf("%d, %d and %d were checked; want %d, %d and %d", rotated, sprayed, spread, pairPace.free, placePace.free, loginPace.free)
+		if rotated != pairPace.Free || sprayed != placePace.Free || spread != loginPace.Free {
+			t.Errorf("%d, %d and %d were checked; want %d, %d and %d", rotated, sprayed, spread, pairPace.Free, placePace.Free, loginPace.Free)
 		}
 		if l.Try("lan", "10.0.2.1") == 0 {
 			t.Error("one more address tries at once")
@@ -105,7 +105,7 @@ func TestUnjudgedTriesCountForNothing(t *testing.T) {
 		}
 		l.Void("hoa", "10.0.0.9")
 	}
-	if len(l.pairs.of)+len(l.places.of)+len(l.logins.of) != 0 {
+	if wrong(l, "hoa", "10.0.0.9", 10) != pairPace.Free {
 		t.Error("something is still counted")
 	}
 }
@@ -119,10 +119,10 @@ func TestAccountsAreMadeAtAPace(t *testing.T) {
 				made++
 			}
 		}
-		if made != joinPace.free || l.Join("10.0.0.1") != 0 {
-			t.Errorf("%d accounts at once, want %d, and others' unhindered", made, joinPace.free)
+		if made != joinPace.Free || l.Join("10.0.0.1") != 0 {
+			t.Errorf("%d accounts at once, want %d, and others' unhindered", made, joinPace.Free)
 		}
-		time.Sleep(joinPace.first)
+		time.Sleep(joinPace.First)
 		if w := l.Join("10.0.0.9"); w != 0 {
 			t.Errorf("the counter's computer still waits %v", w)
 		}
@@ -152,15 +152,13 @@ func TestALimiterIsBounded(t *testing.T) {
 	l := NewLimiter(time.Now)
 	for i := range 3 * maxTraced {
 		a, login := fmt.Sprintf("10.%d.%d.%d", i>>16, i>>8&255, i&255), fmt.Sprint(i)
-		l.Join(a)
-		l.Ask(a)
 		l.Try(login, a)
 		if i%2 == 0 {
 			l.Right(login, a)
 		}
 	}
 	for what, n := range map[string]int{
-		"pairs": len(l.pairs.of), "places": len(l.places.of), "logins": len(l.logins.of), "joins": len(l.joins.of), "asks": len(l.asks.of), "homes": len(l.homes),
+		"failures": len(l.failures), "homes": len(l.homes),
 	} {
 		if n == 0 || n > maxTraced {
 			t.Errorf("%d %s are remembered", n, what)
@@ -174,7 +172,7 @@ func TestARightPasswordAtASharedNameBuysNoGuesses(t *testing.T) {
 		for ; through < 40 && l.Try("0905000001", "10.0.0.9") == 0; through++ {
 			l.RightForSome("0905000001")
 		}
-		if told := l.Told("0905000001").N; through != pairPace.free || told != 0 {
+		if told := l.Told("0905000001").N; through != pairPace.Free || told != 0 {
 			t.Errorf("%d tries, and a warning of %d", through, told)
 		}
 	})

@@ -1,8 +1,3 @@
 package view
 
 // The tests stand outside the package, because officetest imports it. This is what they need from inside.
-
-const (
-	GuessWindow = guessWindow
-	MaxGuesses  = maxGuesses
-)

@@ -6,6 +6,7 @@ import (
 	"io"
 
 	"motcua/crypto/digest"
+	"motcua/crypto/limit"
 	"motcua/crypto/record"
 	"motcua/directory"
 	"motcua/node/dossier"
@@ -34,7 +35,7 @@ type Portal struct {
 		FileFrom(context.Context, premises.Citizen, string, peer.Question) (peer.File, io.ReadCloser, error)
 	}
 
-	guesses Guesses
+	guesses limit.Limiter
 }
 
 // OwnRow is a row of this node whose applicant the citizen is.

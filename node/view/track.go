@@ -23,13 +23,13 @@ func (pt *Portal) Track(ctx context.Context, code, lastFour string) (Track, erro
 	if !ok {
 		return Track{}, directory.Errorf("track", directory.Invalid, "this is no dossier code or submission code")
 	}
-	if !pt.guesses.Try(normal, pt.Now()) {
+	if !pt.guesses.Allow(pt.Now(), Guessing.Of(normal)) {
 		return Track{}, directory.Errorf("track", directory.Exhausted,
 			"the digits were wrong too often; try again in an hour")
 	}
 	v, err := pt.track(ctx, normal, lastFour)
 	if directory.CodeOf(err) != directory.Denied {
-		pt.guesses.Right(normal)
+		pt.guesses.Undo(pt.Now(), Guessing.Of(normal))
 	}
 	return v, err
 }
@@ -245,7 +245,7 @@ func (pt *Portal) trackOf(tr directory.Track) Track {
 func (pt *Portal) ServeTrack(from replication.Name, q peer.Question) (peer.Answer, error) {
 	code, _ := dossier.NormalCode(q.Code)
 	tries := string(from) + " " + code
-	if !pt.guesses.Try(tries, pt.Now()) {
+	if !pt.guesses.Allow(pt.Now(), Guessing.Of(tries)) {
 		return peer.Answer{}, directory.Errorf("track", directory.Exhausted,
 			"the digits were wrong too often; try again in an hour")
 	}
@@ -253,7 +253,7 @@ func (pt *Portal) ServeTrack(from replication.Name, q peer.Question) (peer.Answe
 	if err != nil {
 		return peer.Answer{}, err
 	}
-	pt.guesses.Right(tries)
+	pt.guesses.Undo(pt.Now(), Guessing.Of(tries))
 	return pt.LineAnswer(row), nil
 }
 

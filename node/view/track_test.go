@@ -17,15 +17,15 @@ import (
 func TestGuessing(t *testing.T) {
 	p := officetest.NewProvince(t)
 	alias := p.Submit(xa, p.Citizen("anh"))
-	for i := range view.MaxGuesses {
+	for i := range view.Guessing.Most {
 		if _, err := p.Offices[xa].Portal.Track(t.Context(), alias, fmt.Sprintf("9%03d", i)); directory.CodeOf(err) != directory.Denied {
 			t.Fatal(err)
 		}
 	}
 	if _, err := p.Offices[xa].Portal.Track(t.Context(), alias, "4567"); directory.CodeOf(err) != directory.Exhausted {
-		t.Errorf("after %d wrong guesses: %v", view.MaxGuesses, err)
+		t.Errorf("after %d wrong guesses: %v", view.Guessing.Most, err)
 	}
-	p.Now = p.Now.Add(2 * view.GuessWindow)
+	p.Now = p.Now.Add(2 * view.Guessing.Per)
 	if v, err := p.Offices[xa].Portal.Track(t.Context(), alias, "4567"); err != nil ||
 		v.Status != dossier.StatusSubmitted {
 		t.Errorf("two hours later: %+v %v", v, err)
@@ -43,7 +43,7 @@ func TestGuessingElsewhere(t *testing.T) {
 		}
 		return a.Error.Code
 	}
-	for range view.MaxGuesses {
+	for range view.Guessing.Most {
 		ask(huyen, "0000")
 	}
 	if got := ask(huyen, "4567"); got != directory.Exhausted {

@@ -4,6 +4,8 @@ import (
 	"sync"
 	"time"
 
+	"golang.org/x/time/rate"
+
 	"motcua/replication"
 )
 
@@ -24,27 +26,29 @@ const (
 func (l *Link) SetCeilings(c Ceilings) {
 	l.lanes.roof.mu.Lock()
 	defer l.lanes.roof.mu.Unlock()
-	l.lanes.roof.all = bucket{rate: c.All}
-	l.lanes.roof.to = map[replication.Name]*bucket{}
-	for name, rate := range c.To {
-		l.lanes.roof.to[name] = &bucket{rate: rate}
+	l.lanes.roof.all = ceiling(c.All)
+	l.lanes.roof.to = map[replication.Name]*rate.Limiter{}
+	for name, perSecond := range c.To {
+		l.lanes.roof.to[name] = ceiling(perSecond)
 	}
 }
 
 // roof keeps bulk under the ceilings.
 type roof struct {
 	mu  sync.Mutex
-	all bucket
-	to  map[replication.Name]*bucket
+	all *rate.Limiter
+	to  map[replication.Name]*rate.Limiter
 }
 
-// take counts bytes for a peer and returns when the next may go; the past: now.
-func (r *roof) take(now time.Time, to replication.Name, bytes int) time.Time {
+// take counts at most ceilingStep bytes for a peer and returns when the next may go; the past: now.
+func (r *roof) take(now time.Time, to replication.Name, bytes int) (next time.Time) {
 	r.mu.Lock()
 	defer r.mu.Unlock()
-	next := r.all.take(now, bytes)
-	if b := r.to[to]; b != nil {
-		if at := b.take(now, bytes); at.After(next) {
+	for _, c := range [...]*rate.Limiter{r.all, r.to[to]} {
+		if c == nil {
+			continue
+		}
+		if at := now.Add(c.ReserveN(now, bytes).DelayFrom(now)); at.After(next) {
 			next = at
 		}
 	}
@@ -67,19 +71,10 @@ func (r *roof) pace(s *Stream, to replication.Name, bytes int) error {
 	return nil
 }
 
-// bucket counts what is sent against a rate in bytes per second; 0 is no bound.
-type bucket struct {
-	rate int64
-	free time.Time // when everything counted so far will have been allowed
-}
-
-func (b *bucket) take(now time.Time, bytes int) time.Time {
-	if b.rate == 0 {
-		return time.Time{}
+// ceiling allows so many bytes a second. For 0 it is nil: no bound.
+func ceiling(perSecond int64) *rate.Limiter {
+	if perSecond <= 0 {
+		return nil
 	}
-	if early := now.Add(-ceilingSlack); b.free.Before(early) {
-		b.free = early
-	}
-	b.free = b.free.Add(time.Duration(float64(bytes) / float64(b.rate) * float64(time.Second)))
-	return b.free
+	return rate.NewLimiter(rate.Limit(perSecond), max(ceilingStep, int(ceilingSlack.Seconds()*float64(perSecond))))
 }

@@ -11,6 +11,7 @@ import (
 
 	"github.com/quic-go/quic-go"
 
+	"motcua/crypto/limit"
 	"motcua/replication"
 	"motcua/replication/line"
 )
@@ -25,8 +26,8 @@ const goneMark = 0x03
 // goneAfter is for how long nothing must have come by a lane before such an answer is believed.
 const goneAfter = 2 * time.Second
 
-// maxGone bounds the answers per second.
-const maxGone = 64
+// goneAnswers bounds the answers per second.
+var goneAnswers = &limit.Quota{Most: 64, Per: time.Second}
 
 // laneLabel names the key material of a lane, exported from the handshake of the connection beside it (RFC 8446, section 7.5).
 const laneLabel = "EXPORTER-motcua-lane-1"

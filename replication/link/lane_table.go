@@ -7,6 +7,7 @@ import (
 	"time"
 
 	"motcua/crypto/digest"
+	"motcua/crypto/limit"
 	"motcua/replication/line"
 )
 
@@ -18,7 +19,7 @@ type laneTable struct {
 	serve  func(*conn)
 	detour func(*lane)
 	roof   roof
-	gones  sparing // belongs to the reader of packets
+	gones  limit.Limiter
 
 	mu      sync.Mutex
 	byTag   map[line.Tag]*lane
@@ -116,7 +117,7 @@ func (lt *laneTable) toLane(from net.Addr, packet []byte) {
 	switch {
 	case n != nil:
 		n.receive(from, packet, room)
-	case lt.gones.allow(time.Now()):
+	case lt.gones.Allow(time.Now(), goneAnswers.Of("")):
 		lt.quic.WriteTo(append([]byte{goneMark}, tag[:]...), from) // smaller than what it answers
 	}
 }

@@ -3,7 +3,6 @@ package link
 import (
 	"fmt"
 	"net"
-	"time"
 )
 
 // packetMark is the first byte of a bare packet: its two top bits are zero, which no QUIC packet's are (RFC 9443).
@@ -65,18 +64,4 @@ func (l *Link) queuePacket(p Packet) {
 	case l.packets <- p:
 	default:
 	}
-}
-
-// sparing lets few things happen per second. Only one goroutine uses it.
-type sparing struct {
-	since time.Time
-	count int
-}
-
-func (s *sparing) allow(now time.Time) bool {
-	if now.Sub(s.since) >= time.Second {
-		s.since, s.count = now, 0
-	}
-	s.count++
-	return s.count <= maxGone
 }
