@@ -4,7 +4,6 @@ import (
 	"context"
 	"crypto/rand"
 	"errors"
-	"slices"
 	"time"
 
 	"motcua/crypto/wire"
@@ -22,57 +21,6 @@ const (
 // transferTime bounds the transfer of an edition: that of a whole province takes more than two minutes at 512 kbit/s. It may
 // take long, but not stand still for longer than patience.
 const transferTime = 20 * time.Minute
-
-// anybodys are the questions that any server answers from its own tables.
-var anybodys = []Op{OpEdition, OpStaff, OpLookup, OpMine, OpProve, OpSelf, OpParams, OpSignIn, OpSee, OpOwnTracks}
-
-// order returns the servers' names, the last good one first.
-func (c *core) order() []string {
-	c.mu.Lock()
-	good := c.good
-	c.mu.Unlock()
-	return c.from(good)
-}
-
-// orderFor returns the servers' names in the order in which they are asked: what needs the leader goes to it.
-func (c *core) orderFor(q Request) []string {
-	c.mu.Lock()
-	leader := c.leader
-	c.mu.Unlock()
-	if leader != "" && (q.Fresh >= Leader || !slices.Contains(anybodys, q.Op)) {
-		return c.from(leader)
-	}
-	return c.order()
-}
-
-func (c *core) from(first string) (out []string) {
-	for _, m := range c.replica.Members() {
-		if m.Name == first {
-			out = append([]string{m.Name}, out...)
-		} else {
-			out = append(out, m.Name)
-		}
-	}
-	return out
-}
-
-// led notes who leads, as a server has told; missed, that a server does not answer.
-func (c *core) led(leader string) {
-	c.mu.Lock()
-	defer c.mu.Unlock()
-	c.leader = leader
-}
-
-func (c *core) missed(server string) {
-	c.mu.Lock()
-	defer c.mu.Unlock()
-	if c.leader == server {
-		c.leader = ""
-	}
-	if c.good == server {
-		c.good = ""
-	}
-}
 
 // attempt is what came of asking one server, or is on the way: neither silent nor alone ends it.
 type attempt struct {
@@ -113,7 +61,7 @@ func (c *Client) call(ctx context.Context, name string, q Request, wait time.Dur
 	c.mu.Lock()
 	q.AtLeast, q.Fresh = c.seen, c.fresh
 	c.mu.Unlock()
-	left := c.orderFor(q)
+	left := c.servers.orderFor(q)
 	r := &race{c: c, name: name, q: q, wait: wait, left: left, results: make(chan attempt, 3*len(left))}
 	a, ok := r.run(ctx)
 	if !ok {
@@ -131,7 +79,7 @@ func (r *race) run(ctx context.Context) (attempt, bool) {
 			r.ask(ctx)
 			continue
 		case a.silent:
-			r.c.missed(a.server)
+			r.c.servers.missed(a.server)
 			r.ask(ctx)
 			continue
 		case a.alone:
@@ -145,7 +93,7 @@ func (r *race) run(ctx context.Context) (attempt, bool) {
 			return a, true
 		}
 		r.running--
-		r.c.missed(a.server)
+		r.c.servers.missed(a.server)
 		r.c.log.Debug("directory server did not answer", "peer", a.server, "op", r.name, "error", a.err)
 		r.ask(ctx)
 	}
@@ -160,7 +108,7 @@ func (r *race) ask(ctx context.Context) {
 	server := r.left[0]
 	r.left = r.left[1:]
 	r.running++
-	if r.q.Op == OpEdition || !r.c.join(server, r.q, r.results) {
+	if r.q.Op == OpEdition || !r.c.sessions.join(server, r.q, r.results) {
 		r.askAlone(ctx, server)
 	}
 }
@@ -193,8 +141,8 @@ func (c *Client) conclude(a attempt, out any) error {
 	if a.err != nil {
 		return a.err
 	}
+	c.servers.answered(a.server)
 	c.mu.Lock()
-	c.good = a.server
 	c.seen = max(c.seen, a.response.Index)
 	c.mu.Unlock()
 	return decode(a.response.Body, out)

@@ -1,8 +1,11 @@
 package client
 
 import (
+	"time"
+
 	"motcua/crypto/wire"
 	"motcua/directory"
+	"motcua/replication/calls"
 )
 
 // SessionProtocol is for enrolled nodes with many questions: one long-lived stream carries them and their answers, batched as
@@ -45,8 +48,10 @@ const (
 	MaxFrame        = maxFrameItems + MaxSessionItem + MaxSessionCalls*24 + 1024
 )
 
-// FitsFrame tells whether an item may still be put into a frame that holds size bytes in n items.
-func FitsFrame(n, size int) bool { return n < MaxSessionCalls && size < maxFrameItems }
+// FrameLimits bound a frame in either direction, which must be written within timeout.
+func FrameLimits(timeout time.Duration) calls.Limits {
+	return calls.Limits{Items: MaxSessionCalls, Bytes: maxFrameItems, Timeout: timeout}
+}
 
 // Validate checks the bounds.
 func (c Calls) Validate() error {

@@ -17,11 +17,12 @@ func TestFramesStay(t *testing.T) {
 	golden.Check(t, "answers-beat", marshal(t, Answers{}))
 }
 
-// TestAFullFrameIsRead: what FitsFrame lets into a frame is never more than its reader takes.
+// TestAFullFrameIsRead: what FrameLimits let into a frame is never more than its reader takes.
 func TestAFullFrameIsRead(t *testing.T) {
+	l := FrameLimits(patience)
 	for _, size := range []int{1, 100, maxFrameItems - 1, MaxSessionItem} {
 		var c Calls
-		for total := 0; FitsFrame(len(c.Calls), total); total += size {
+		for total := 0; len(c.Calls) < l.Items && total < l.Bytes; total += size {
 			c.Calls = append(c.Calls, Call{1<<63 + uint64(len(c.Calls)), bytes.Repeat([]byte{1}, size)})
 		}
 		if err := c.Validate(); err != nil {

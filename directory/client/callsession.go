@@ -4,12 +4,12 @@ import (
 	"context"
 	"errors"
 	"io"
-	"runtime"
 	"sync"
 	"time"
 
 	"motcua/crypto/wire"
 	"motcua/replication"
+	"motcua/replication/calls"
 	"motcua/replication/link"
 )
 
@@ -26,27 +26,28 @@ const (
 
 // sessions are those of one client, by server.
 type sessions struct {
+	link    *link.Link
+	servers *serverOrder
+
 	mu    sync.Mutex
 	open  map[string]*session
 	alone map[string]time.Time // servers without sessions, and until when that is believed
 }
 
-func newSessions() sessions {
-	return sessions{open: map[string]*session{}, alone: map[string]time.Time{}}
+func newSessions(l *link.Link, servers *serverOrder) *sessions {
+	return &sessions{link: l, servers: servers, open: map[string]*session{}, alone: map[string]time.Time{}}
 }
 
 // session is a long-lived stream to one server. It takes calls from the moment it is made.
 type session struct {
-	c      *core
+	all    *sessions
 	server string
-	wake   chan struct{} // there is something to send, or to watch over
-	done   chan struct{} // closed with the session
+	sender *calls.Sender[Call]
 
 	mu      sync.Mutex
 	ended   bool
-	queue   []Call
-	calls   map[uint64]waiting // without an answer
-	size    int                // of their requests
+	calls   calls.Pending[*waiting]
+	size    int // of their requests
 	last    uint64
 	heard   time.Time // while calls wait: when a frame last came, or since when one could
 	quiet   time.Duration
@@ -62,18 +63,17 @@ type waiting struct {
 
 // join puts a request on the session with a server. What becomes of it comes through out: at most a silent attempt and then a
 // last one. It is false where the request must be put by itself.
-func (c *core) join(server string, q Request, out chan<- attempt) bool {
+func (all *sessions) join(server string, q Request, out chan<- attempt) bool {
 	b, err := wire.Marshal(q)
 	if err != nil || len(b) > MaxSessionItem {
 		return false
 	}
-	s := c.sessionWith(server)
+	s := all.with(server)
 	return s != nil && s.put(b, out)
 }
 
-// sessionWith returns the session with a server, a new one if there is none; nil if the server has none.
-func (c *core) sessionWith(server string) *session {
-	all := &c.sessions
+// with returns the session with a server, a new one if there is none; nil if the server has none.
+func (all *sessions) with(server string) *session {
 	all.mu.Lock()
 	defer all.mu.Unlock()
 	if s := all.open[server]; s != nil {
@@ -82,9 +82,9 @@ func (c *core) sessionWith(server string) *session {
 	if time.Now().Before(all.alone[server]) {
 		return nil
 	}
-	s := &session{
-		c: c, server: server, wake: make(chan struct{}, 1), done: make(chan struct{}), calls: map[uint64]waiting{}, quiet: hurry,
-	}
+	s := &session{all: all, server: server, quiet: hurry}
+	s.sender = calls.NewSender(FrameLimits(patience),
+		func(c Call) int { return len(c.Request) }, func(c []Call) any { return Calls{c} })
 	all.open[server] = s
 	go s.run()
 	return s
@@ -94,38 +94,27 @@ func (c *core) sessionWith(server string) *session {
 func (s *session) put(request []byte, out chan<- attempt) bool {
 	s.mu.Lock()
 	defer s.mu.Unlock()
-	if s.ended || len(s.calls) >= MaxSessionCalls || s.size+len(request) > MaxSessionOpen {
+	if s.ended || s.calls.Len() >= MaxSessionCalls || s.size+len(request) > MaxSessionOpen {
 		return false
 	}
 	now := time.Now()
-	if len(s.calls) == 0 {
+	if s.calls.Len() == 0 {
 		s.heard = now
 	}
-	s.last++
 	silent := now.Sub(s.heard) > s.quiet
 	if silent {
 		out <- attempt{server: s.server, silent: true}
 	}
-	s.calls[s.last] = waiting{out, len(request), silent}
+	number := s.calls.Add(&waiting{out, len(request), silent})
 	s.size += len(request)
-	s.queue = append(s.queue, Call{s.last, request})
-	s.rouse()
+	s.sender.Put(Call{number, request})
 	return true
-}
-
-// rouse wakes who sends and watches.
-func (s *session) rouse() {
-	select {
-	case s.wake <- struct{}{}:
-	default:
-	}
 }
 
 // run carries calls until the session breaks or has none for long.
 func (s *session) run() {
 	err := s.carry()
-	close(s.done)
-	all := &s.c.sessions
+	all := s.all
 	all.mu.Lock()
 	delete(all.open, s.server)
 	without := !s.started && refusesSessions(err)
@@ -136,11 +125,10 @@ func (s *session) run() {
 	s.mu.Lock()
 	defer s.mu.Unlock()
 	s.ended = true
-	for _, w := range s.calls {
+	for w := range s.calls.All() {
 		// Once the session has begun, the server may have got the call: the same request is put once more, by itself.
 		w.out <- attempt{server: s.server, err: err, alone: s.started || without}
 	}
-	s.calls, s.queue = nil, nil
 }
 
 // refusesSessions: the server is of a version that has no sessions, or it wants no more of them from this office.
@@ -154,28 +142,25 @@ func (s *session) carry() error {
 	ctx, cancel := context.WithTimeout(context.Background(), patience)
 	defer cancel()
 	begin := time.Now()
-	st, err := s.c.link.Dial(ctx, replication.Name(s.server), SessionProtocol)
+	st, err := s.all.link.Dial(ctx, replication.Name(s.server), SessionProtocol)
 	if err != nil {
 		return err
 	}
 	defer st.Cancel()
 	st.SetReadDeadline(begin.Add(patience))
-	if err := s.receive(st); err != nil {
+	var welcome Answers
+	if err := st.Receive(&welcome, MaxFrame); err != nil {
 		return err
 	}
+	s.receive(welcome)
 	st.SetReadDeadline(time.Time{})
 	s.begin(time.Since(begin))
 	var work sync.WaitGroup
 	defer work.Wait()
-	defer st.Cancel()
 	over := make(chan struct{})
 	defer close(over)
-	work.Go(func() { s.send(st, over) })
-	for {
-		if err := s.receive(st); err != nil {
-			return err
-		}
-	}
+	work.Go(func() { s.sender.Run(over, st, s.watch) })
+	return calls.Receive(st, MaxFrame, func(a Answers) error { s.receive(a); return nil })
 }
 
 // begin notes that the server has agreed, and how long that took.
@@ -183,94 +168,40 @@ func (s *session) begin(took time.Duration) {
 	s.mu.Lock()
 	defer s.mu.Unlock()
 	s.started, s.heard, s.quiet = true, time.Now(), min(quietAtLeast+2*took, hurry)
-	s.rouse()
 }
 
 // receive takes one frame in.
-func (s *session) receive(st *link.Stream) error {
-	var a Answers
-	if err := st.Receive(&a, MaxFrame); err != nil {
-		return err
-	}
-	s.c.led(a.Leader)
+func (s *session) receive(a Answers) {
+	s.all.servers.led(a.Leader)
 	s.mu.Lock()
 	defer s.mu.Unlock()
-	if len(s.calls) > 0 {
+	if s.calls.Len() > 0 {
 		s.heard = time.Now()
 	}
-	for i := range a.Answers {
-		w, ok := s.calls[a.Answers[i].Number]
-		if !ok {
-			continue
+	for i, answer := range a.Answers {
+		if w, ok := s.calls.Take(answer.Number); ok {
+			s.size -= w.size
+			w.out <- attempt{server: s.server, raw: &a.Answers[i], alone: answer.Alone}
 		}
-		delete(s.calls, a.Answers[i].Number)
-		s.size -= w.size
-		w.out <- attempt{server: s.server, raw: &a.Answers[i], alone: a.Answers[i].Alone}
 	}
-	return nil
-}
-
-// send sends what is queued and watches over the session until it is over, and ends it when the server is dead or nothing
-// is asked for long.
-func (s *session) send(st *link.Stream, over <-chan struct{}) {
-	defer st.Cancel()
-	timer := time.NewTimer(0)
-	defer timer.Stop()
-	for {
-		select {
-		case <-s.wake:
-			runtime.Gosched() // who is about to ask joins the frame
-		case <-timer.C:
-		case <-over:
-			return
-		}
-		for calls := s.take(); len(calls) > 0; calls = s.take() {
-			st.SetWriteDeadline(time.Now().Add(patience))
-			if st.Send(Calls{calls}) != nil {
-				return
-			}
-		}
-		again, ok := s.watch()
-		if !ok {
-			return
-		}
-		timer.Reset(again)
-	}
-}
-
-// take takes one frame's worth of what is queued.
-func (s *session) take() []Call {
-	s.mu.Lock()
-	defer s.mu.Unlock()
-	n, size := 0, 0
-	for n < len(s.queue) && FitsFrame(n, size) {
-		size += len(s.queue[n].Request)
-		n++
-	}
-	calls := s.queue[:n:n]
-	if s.queue = s.queue[n:]; len(s.queue) == 0 {
-		s.queue = nil
-	}
-	return calls
 }
 
 // watch tells the calls when the server has become silent. It is false when the session is to end, else it returns when to
 // look again.
-func (s *session) watch() (time.Duration, bool) {
+func (s *session) watch(bool) (time.Duration, bool) {
 	s.mu.Lock()
 	defer s.mu.Unlock()
 	silence := time.Since(s.heard)
 	switch {
-	case len(s.calls) == 0:
+	case s.calls.Len() == 0:
 		s.ended = silence >= idleAfter // whoever comes now has a session of his own
 		return idleAfter - silence, !s.ended
 	case silence < s.quiet:
 		return s.quiet - silence, true
 	}
-	for n, w := range s.calls {
+	for w := range s.calls.All() {
 		if !w.told {
 			w.told = true
-			s.calls[n] = w
 			w.out <- attempt{server: s.server, silent: true}
 		}
 	}

@@ -45,19 +45,19 @@ type core struct {
 	replica Replica
 	log     *slog.Logger
 
-	mu     sync.Mutex
-	good   string // server that answered last
-	leader string // server that leads, as far as one has told
-	seen   uint64 // place in the log of our last change
+	mu   sync.Mutex
+	seen uint64 // place in the log of our last change
 
-	sessions sessions
+	servers  *serverOrder
+	sessions *sessions
 	reports  reports
 	salt     [16]byte // of the ids of reports
 }
 
 // New makes a client, whose calls go over the link to the members that the replica knows.
 func New(l *link.Link, r Replica) *Client {
-	c := &core{link: l, replica: r, log: slog.New(slog.DiscardHandler), sessions: newSessions()}
+	c := &core{link: l, replica: r, log: slog.New(slog.DiscardHandler), servers: &serverOrder{replica: r}}
+	c.sessions = newSessions(l, c.servers)
 	rand.Read(c.salt[:])
 	return &Client{core: c}
 }

@@ -189,15 +189,13 @@ func (c *Client) FetchEdition(ctx context.Context, held edition.Held) ([]byte, e
 }
 
 func (c *Client) askEditions(ctx context.Context, held edition.Held, wait time.Duration) ([]byte, error) {
-	for _, server := range c.order() {
+	for _, server := range c.servers.order() {
 		b, err := AskEdition(ctx, c.link, replication.Name(server), held, wait, nil)
 		if r, ok := errors.AsType[*link.Refused](err); ok && r.Why == link.UnknownProtocol {
 			b, err = c.askWhole(ctx, server, held, wait)
 		}
 		if err == nil {
-			c.mu.Lock()
-			c.good = server
-			c.mu.Unlock()
+			c.servers.answered(server)
 			return b, nil
 		}
 		if ctx.Err() != nil {

@@ -205,3 +205,13 @@ func (p *proposer) propose(ctx context.Context, entry []byte) (any, error) {
 		return nil, errNotLeader
 	}
 }
+
+// more takes what is there already.
+func more[T any](from <-chan T) (v T, ok bool) {
+	select {
+	case v = <-from:
+		return v, true
+	default:
+		return v, false
+	}
+}

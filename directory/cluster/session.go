@@ -4,9 +4,9 @@ import (
 	"context"
 	"errors"
 	"sync"
-	"time"
 
 	"motcua/replication"
+	"motcua/replication/calls"
 	"motcua/replication/link"
 )
 
@@ -43,21 +43,18 @@ const (
 	maxMessage  = batchBytes + maxAsk + maxReply + batchCount*64
 )
 
+func frameLimits() calls.Limits {
+	return calls.Limits{Items: batchCount, Bytes: batchBytes, Timeout: dialPatience}
+}
+
 // session is a stream to the leader. Make it with sessions.to.
 type session struct {
 	stream *link.Stream
-	out    chan *question
+	sender *calls.Sender[numbered]
 	gone   chan struct{} // closed when the stream has ended: what is not answered will not be
-	once   sync.Once
 
 	mu      sync.Mutex
-	last    uint64
-	waiting map[uint64]*question
-}
-
-type question struct {
-	n    numbered
-	done chan reply // takes one
+	waiting calls.Pending[chan<- reply]
 }
 
 // sessions is the streams to other servers, one each at most.
@@ -91,7 +88,9 @@ func (ss *sessions) to(ctx context.Context, name string) (*session, error) {
 	if err != nil {
 		return nil, err
 	}
-	s := &session{stream: stream, out: make(chan *question, batchCount), gone: make(chan struct{}), waiting: map[uint64]*question{}}
+	s := &session{stream: stream, gone: make(chan struct{})}
+	s.sender = calls.NewSender(frameLimits(),
+		func(q numbered) int { return len(q.Ask.Body) }, func(all []numbered) any { return questions{all} })
 	ss.mu.Lock()
 	defer ss.mu.Unlock()
 	if first := ss.all[name]; first != nil {
@@ -99,9 +98,10 @@ func (ss *sessions) to(ctx context.Context, name string) (*session, error) {
 		return first, nil
 	}
 	ss.all[name] = s
-	go s.send()
+	go s.sender.Run(s.gone, stream, nil)
 	go func() {
-		s.receive()
+		calls.Receive(stream, maxMessage, s.receive)
+		close(s.gone)
 		ss.forget(name, s)
 	}()
 	return s, nil
@@ -129,104 +129,42 @@ func (ss *sessions) leave(leader string) {
 	clear(ss.old)
 	for name, s := range ss.all {
 		if name != leader {
-			s.end()
+			s.stream.Cancel()
 		}
 	}
 }
 
-func (s *session) end() {
-	s.once.Do(func() {
-		s.stream.Cancel()
-		close(s.gone)
-	})
-}
-
-// ask puts a question and waits for the answer, as long as the leader stays. The error is errNotLeader when there will be
-// none.
+// ask puts a question and waits for the answer, as long as the leader stays. The error is errNotLeader when there will
+// be none.
 func (s *session) ask(ctx context.Context, a ask, moved <-chan struct{}) (reply, error) {
-	q := &question{n: numbered{Ask: a}, done: make(chan reply, 1)}
+	done := make(chan reply, 1)
 	s.mu.Lock()
-	s.last++
-	q.n.ID = s.last
-	s.waiting[q.n.ID] = q
+	id := s.waiting.Add(done)
 	s.mu.Unlock()
-	defer s.drop(q.n.ID)
-	out := s.out
-	for {
-		select {
-		case out <- q:
-			out = nil
-		case r := <-q.done:
-			return r, nil
-		case <-s.gone:
-			return reply{}, errNotLeader
-		case <-moved:
-			return reply{}, errNotLeader
-		case <-ctx.Done():
-			return reply{}, errNotLeader
-		}
+	s.sender.Put(numbered{id, a})
+	select {
+	case r := <-done:
+		return r, nil
+	case <-s.gone:
+	case <-moved:
+	case <-ctx.Done():
 	}
-}
-
-func (s *session) drop(id uint64) {
+	s.sender.Withdraw(func(q numbered) bool { return q.ID == id }) // so no more questions wait than callers
 	s.mu.Lock()
 	defer s.mu.Unlock()
-	delete(s.waiting, id)
+	s.waiting.Take(id)
+	return reply{}, errNotLeader
 }
 
-// send puts as many questions into a message as there are.
-func (s *session) send() {
-	defer s.end()
-	for {
-		var m questions
-		select {
-		case q := <-s.out:
-			m.All = append(m.All, q.n)
-		case <-s.gone:
-			return
-		}
-		for size := len(m.All[0].Ask.Body); size < batchBytes && len(m.All) < batchCount; {
-			q, ok := more(s.out)
-			if !ok {
-				break
-			}
-			m.All = append(m.All, q.n)
-			size += len(q.n.Ask.Body)
-		}
-		s.stream.SetWriteDeadline(time.Now().Add(dialPatience))
-		if s.stream.Send(m) != nil {
-			return
+func (s *session) receive(m answers) error {
+	s.mu.Lock()
+	defer s.mu.Unlock()
+	for _, a := range m.All {
+		if done, ok := s.waiting.Take(a.ID); ok {
+			done <- a.Reply
 		}
 	}
-}
-
-// more takes what is there already.
-func more[T any](from <-chan T) (v T, ok bool) {
-	select {
-	case v = <-from:
-		return v, true
-	default:
-		return v, false
-	}
-}
-
-func (s *session) receive() {
-	defer s.end()
-	for {
-		var m answers
-		if s.stream.Receive(&m, maxMessage) != nil {
-			return
-		}
-		for _, a := range m.All {
-			s.mu.Lock()
-			q := s.waiting[a.ID]
-			delete(s.waiting, a.ID)
-			s.mu.Unlock()
-			if q != nil {
-				q.done <- a.Reply
-			}
-		}
-	}
+	return nil
 }
 
 // serveSession answers the questions of another server as they are decided, in any order.
@@ -237,28 +175,29 @@ func (ld *leadership) serveSession(ctx context.Context, from link.Caller, s *lin
 	ctx, cancel := context.WithCancel(ctx)
 	defer cancel()
 	defer context.AfterFunc(ld.ctx, s.Cancel)()
-	out, under := make(chan answered, batchCount), make(chan struct{}, maxUnderWay)
-	go ld.sendAnswers(ctx, s, out)
-	for {
-		var m questions
-		if s.Receive(&m, maxMessage) != nil {
-			return
+	under := make(chan struct{}, maxUnderWay) // a question counts until its answer goes out
+	size := func(a answered) int { return len(a.Reply.Result.Value) }
+	sender := calls.NewSender(frameLimits(), size, func(all []answered) any {
+		for range all {
+			<-under
 		}
+		return answers{all}
+	})
+	go func() {
+		defer cancel()
+		sender.Run(ctx.Done(), s, nil)
+	}()
+	calls.Receive(s, maxMessage, func(m questions) error {
 		for _, q := range m.All {
 			select {
 			case under <- struct{}{}:
+				go func() { sender.Put(answered{ID: q.ID, Reply: ld.leadOrNot(ctx, q.Ask)}) }()
 			case <-ctx.Done():
-				return
+				return ctx.Err()
 			}
-			go func() {
-				defer func() { <-under }()
-				select {
-				case out <- answered{ID: q.ID, Reply: ld.leadOrNot(ctx, q.Ask)}:
-				case <-ctx.Done():
-				}
-			}()
 		}
-	}
+		return nil
+	})
 }
 
 // leadOrNot does as leader what was asked; every error says that another is to be asked, or this one again.
@@ -270,29 +209,4 @@ func (ld *leadership) leadOrNot(ctx context.Context, a ask) reply {
 		return reply{NotLeader: true}
 	}
 	return r
-}
-
-func (ld *leadership) sendAnswers(ctx context.Context, s *link.Stream, out <-chan answered) {
-	for {
-		var m answers
-		select {
-		case a := <-out:
-			m.All = append(m.All, a)
-		case <-ctx.Done():
-			return
-		}
-		for size := len(m.All[0].Reply.Result.Value); size < batchBytes && len(m.All) < batchCount; {
-			a, ok := more(out)
-			if !ok {
-				break
-			}
-			m.All = append(m.All, a)
-			size += len(a.Reply.Result.Value)
-		}
-		s.SetWriteDeadline(time.Now().Add(dialPatience))
-		if s.Send(m) != nil {
-			s.Cancel()
-			return
-		}
-	}
 }

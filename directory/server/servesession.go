@@ -2,7 +2,7 @@ package server
 
 import (
 	"context"
-	"runtime"
+	"errors"
 	"sync"
 	"time"
 
@@ -10,6 +10,7 @@ import (
 	"motcua/directory"
 	"motcua/directory/client"
 	"motcua/directory/state"
+	"motcua/replication/calls"
 	"motcua/replication/link"
 )
 
@@ -25,14 +26,13 @@ type session struct {
 	s      *nodeService
 	from   link.Caller
 	office directory.OfficeCode
-	wake   chan struct{} // there is something to send, or calls begin to wait
+	sender *calls.Sender[client.Answer]
 	work   sync.WaitGroup
 	jobs   chan numbered // for a worker that has nothing to do
 
-	mu      sync.Mutex
-	open    int // calls without an answer
-	size    int // bytes of their requests
-	answers []client.Answer
+	mu   sync.Mutex
+	open int // calls without an answer
+	size int // bytes of their requests
 }
 
 // numbered is a call that is being answered.
@@ -51,34 +51,31 @@ func (s *nodeService) converse(ctx context.Context, from link.Caller, st *link.S
 	}
 	defer s.sessions.leave(office)
 	ctx, cancel := context.WithCancel(ctx)
-	v := &session{s: s, from: from, office: office, wake: make(chan struct{}, 1), jobs: make(chan numbered)}
+	v := &session{s: s, from: from, office: office, jobs: make(chan numbered)}
+	size := func(a client.Answer) int { return len(a.Response) }
+	v.sender = calls.NewSender(client.FrameLimits(requestTime), size, v.frame)
 	defer v.work.Wait()
 	defer cancel()
-	defer st.Cancel()
-	v.work.Go(func() { v.send(ctx, st) })
-	for {
-		var calls client.Calls
-		if err := st.Receive(&calls, client.MaxFrame); err != nil {
-			return
-		}
-		if !v.take(ctx, calls) {
-			s.log.Warn("office does not keep to the bounds of a session", "office", office)
-			return
-		}
+	v.work.Go(func() { v.sender.Run(ctx.Done(), st, v.beat(st)) })
+	err := calls.Receive(st, client.MaxFrame, func(frame client.Calls) error { return v.take(ctx, frame) })
+	if errors.Is(err, errTooManyCalls) {
+		s.log.Warn("office does not keep to the bounds of a session", "office", office)
 	}
 }
 
-// take starts to answer the calls of a frame. It is false if they are too many.
-func (v *session) take(ctx context.Context, calls client.Calls) bool {
+var errTooManyCalls = errors.New("too many calls, or too large ones")
+
+// take starts to answer the calls of a frame.
+func (v *session) take(ctx context.Context, frame client.Calls) error {
 	size := 0
-	for _, c := range calls.Calls {
+	for _, c := range frame.Calls {
 		size += len(c.Request)
 	}
-	if calls.Validate() != nil || !v.begin(len(calls.Calls), size) {
-		return false
+	if frame.Validate() != nil || !v.begin(len(frame.Calls), size) {
+		return errTooManyCalls
 	}
 	together := map[client.Freshness][]numbered{}
-	for _, c := range calls.Calls {
+	for _, c := range frame.Calls {
 		n := numbered{caller: caller{office: v.office}, number: c.Number, size: len(c.Request)}
 		err := wire.Unmarshal(c.Request, &n.q)
 		switch {
@@ -95,7 +92,7 @@ func (v *session) take(ctx context.Context, calls client.Calls) bool {
 	for _, group := range together {
 		v.work.Go(func() { v.readTogether(ctx, group) })
 	}
-	return true
+	return nil
 }
 
 // respond has a worker answer a call. Workers stay: the stack of a new goroutine has to grow first, which takes as long as the call.
@@ -128,15 +125,8 @@ func (v *session) begin(n, size int) bool {
 		return false
 	}
 	v.open, v.size = v.open+n, v.size+size
-	v.rouse()
+	v.sender.Wake()
 	return true
-}
-
-func (v *session) rouse() {
-	select {
-	case v.wake <- struct{}{}:
-	default:
-	}
 }
 
 // readTogether answers questions that want the same freshness from one view of the tables, after one check.
@@ -196,61 +186,35 @@ func (v *session) queue(n numbered, a client.Answer) {
 	v.mu.Lock()
 	defer v.mu.Unlock()
 	v.open, v.size = v.open-1, v.size-n.size
-	v.answers = append(v.answers, a)
-	v.rouse()
+	v.sender.Put(a)
 }
 
-// send sends the answers as they come, and while calls wait a beat.
-func (v *session) send(ctx context.Context, st *link.Stream) {
-	defer st.Cancel()
-	beat := time.NewTimer(0) // the first tells the node that it is welcome
-	defer beat.Stop()
-	armed := true
-	for {
-		silent := false
-		select {
-		case <-v.wake:
-			runtime.Gosched() // answers of one batch of the log go together
-		case <-beat.C:
-			silent, armed = true, false
-		case <-ctx.Done():
-			return
-		}
-		answers, open := v.due()
-		for silent || len(answers) > 0 {
-			leader, _ := v.s.store.cluster.Leader()
-			st.SetWriteDeadline(time.Now().Add(requestTime))
-			if st.Send(client.Answers{Answers: answers, Leader: leader}) != nil {
-				return
+// frame packs answers, and tells the node who leads.
+func (v *session) frame(answers []client.Answer) any {
+	leader, _ := v.s.store.cluster.Leader()
+	return client.Answers{Answers: answers, Leader: leader}
+}
+
+// beat sends signs of life while calls wait and no answer goes out.
+func (v *session) beat(st *link.Stream) calls.Watch {
+	due := time.Now() // zero: none is due. The first tells the node that it is welcome.
+	return func(sent bool) (time.Duration, bool) {
+		if !sent && !due.IsZero() && time.Until(due) <= 0 {
+			if sent = v.sender.Beat(st) == nil; !sent {
+				return 0, false
 			}
-			silent, armed = false, false
-			answers, open = v.due()
 		}
-		switch {
-		case open == 0:
-			armed = false
-			beat.Stop()
-		case !armed: // a call that comes does not put the beat off
-			armed = true
-			beat.Reset(client.Beat)
+		v.mu.Lock()
+		defer v.mu.Unlock()
+		if v.open == 0 {
+			due = time.Time{}
+			return calls.Never, true
 		}
+		if sent || due.IsZero() { // a call that comes does not put the beat off
+			due = time.Now().Add(client.Beat)
+		}
+		return time.Until(due), true
 	}
-}
-
-// due takes one frame's worth of answers, and tells how many calls still wait.
-func (v *session) due() ([]client.Answer, int) {
-	v.mu.Lock()
-	defer v.mu.Unlock()
-	n, size := 0, 0
-	for n < len(v.answers) && client.FitsFrame(n, size) {
-		size += len(v.answers[n].Response)
-		n++
-	}
-	answers := v.answers[:n:n]
-	if v.answers = v.answers[n:]; len(v.answers) == 0 {
-		v.answers = nil
-	}
-	return answers, v.open
 }
 
 // sessionCount counts the sessions of each office.
