@@ -18,10 +18,6 @@ const (
 	hurry    = 700 * time.Millisecond
 )
 
-// transferTime bounds the transfer of an edition: that of a whole province takes more than two minutes at 512 kbit/s. It may
-// take long, but not stand still for longer than patience.
-const transferTime = 20 * time.Minute
-
 // attempt is what came of asking one server, or is on the way: neither silent nor alone ends it.
 type attempt struct {
 	server   string
@@ -44,15 +40,13 @@ type race struct {
 	c       *Client
 	name    string
 	q       Request
-	wait    time.Duration
 	left    []string // servers not asked yet
 	running int
 	results chan attempt // has room for all that may come
 }
 
-// call asks servers until one answers. The next is asked when one fails, is silent, or, unless the answer may take its time
-// (an edition), is slow.
-func (c *Client) call(ctx context.Context, name string, q Request, wait time.Duration, out any) error {
+// call asks servers until one answers. The next is asked when one fails, is silent or is slow.
+func (c *Client) call(ctx context.Context, name string, q Request, out any) error {
 	ctx, cancel := context.WithCancel(ctx)
 	defer cancel()
 	if q.ID == (command.RequestID{}) {
@@ -62,7 +56,7 @@ func (c *Client) call(ctx context.Context, name string, q Request, wait time.Dur
 	q.AtLeast, q.Fresh = c.seen, c.fresh
 	c.mu.Unlock()
 	left := c.servers.orderFor(q)
-	r := &race{c: c, name: name, q: q, wait: wait, left: left, results: make(chan attempt, 3*len(left))}
+	r := &race{c: c, name: name, q: q, left: left, results: make(chan attempt, 3*len(left))}
 	a, ok := r.run(ctx)
 	if !ok {
 		return directory.Errorf(name, directory.NoLeader, "no server of the directory can be reached just now: try again later")
@@ -108,14 +102,14 @@ func (r *race) ask(ctx context.Context) {
 	server := r.left[0]
 	r.left = r.left[1:]
 	r.running++
-	if r.q.Op == OpEdition || !r.c.sessions.join(server, r.q, r.results) {
+	if !r.c.sessions.join(server, r.q, r.results) {
 		r.askAlone(ctx, server)
 	}
 }
 
 func (r *race) askAlone(ctx context.Context, server string) {
 	go func() {
-		response, err := r.c.askOne(ctx, server, r.q, r.wait)
+		response, err := r.c.askOne(ctx, server, r.q)
 		r.results <- attempt{server: server, response: response, err: err}
 	}()
 }
@@ -123,7 +117,7 @@ func (r *race) askAlone(ctx context.Context, server string) {
 // next waits for something to come; while another server could be asked, only for a moment.
 func (r *race) next(ctx context.Context) (attempt, bool) {
 	var moment <-chan time.Time
-	if r.q.Op != OpEdition && len(r.left) > 0 {
+	if len(r.left) > 0 {
 		timer := time.NewTimer(hurry)
 		defer timer.Stop()
 		moment = timer.C
@@ -156,12 +150,8 @@ func decode(body []byte, out any) error {
 }
 
 // askOne puts a request to a server on a stream of its own.
-func (c *Client) askOne(ctx context.Context, server string, q Request, wait time.Duration) (r Response, err error) {
-	most := patience
-	if q.Op == OpEdition {
-		most = transferTime
-	}
-	ctx, cancel := context.WithTimeout(ctx, most)
+func (c *Client) askOne(ctx context.Context, server string, q Request) (r Response, err error) {
+	ctx, cancel := context.WithTimeout(ctx, patience)
 	defer cancel()
 	s, err := c.link.Dial(ctx, replication.Name(server), Protocol)
 	if err != nil {
@@ -169,7 +159,7 @@ func (c *Client) askOne(ctx context.Context, server string, q Request, wait time
 	}
 	defer s.Close()
 	defer context.AfterFunc(ctx, s.Cancel)()
-	s.SetStall(patience + wait)
+	s.SetStall(patience)
 	if err := s.Send(q); err != nil {
 		return r, err
 	}

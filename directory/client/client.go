@@ -41,9 +41,8 @@ type Client struct {
 
 // core is what clients of every freshness share.
 type core struct {
-	link    *link.Link
-	replica Replica
-	log     *slog.Logger
+	link *link.Link
+	log  *slog.Logger
 
 	mu   sync.Mutex
 	seen uint64 // place in the log of our last change
@@ -56,7 +55,7 @@ type core struct {
 
 // New makes a client, whose calls go over the link to the members that the replica knows.
 func New(l *link.Link, r Replica) *Client {
-	c := &core{link: l, replica: r, log: slog.New(slog.DiscardHandler), servers: &serverOrder{replica: r}}
+	c := &core{link: l, log: slog.New(slog.DiscardHandler), servers: &serverOrder{replica: r}}
 	c.sessions = newSessions(l, c.servers)
 	rand.Read(c.salt[:])
 	return &Client{core: c}
@@ -86,7 +85,7 @@ func (c *Client) ask(ctx context.Context, name string, op Op, body, out any) err
 	if err != nil {
 		return err
 	}
-	return c.call(ctx, name, q, 0, out)
+	return c.call(ctx, name, q, out)
 }
 
 // Register makes a citizen's or business's account and returns it as it now stands. A login that is taken is a Conflict,

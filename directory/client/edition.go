@@ -191,9 +191,6 @@ func (c *Client) FetchEdition(ctx context.Context, held edition.Held) ([]byte, e
 func (c *Client) askEditions(ctx context.Context, held edition.Held, wait time.Duration) ([]byte, error) {
 	for _, server := range c.servers.order() {
 		b, err := AskEdition(ctx, c.link, replication.Name(server), held, wait, nil)
-		if r, ok := errors.AsType[*link.Refused](err); ok && r.Why == link.UnknownProtocol {
-			b, err = c.askWhole(ctx, server, held, wait)
-		}
 		if err == nil {
 			c.servers.answered(server)
 			return b, nil
@@ -206,15 +203,6 @@ func (c *Client) askEditions(ctx context.Context, held edition.Held, wait time.D
 	return nil, directory.Errorf("fetch edition", directory.NoLeader, "no server of the directory can be reached just now: try again later")
 }
 
-// askWhole asks a server that is not upgraded yet.
-func (c *Client) askWhole(ctx context.Context, server string, held edition.Held, wait time.Duration) (b []byte, err error) {
-	q, err := request(OpEdition, EditionWish{Have: held.Number, Wait: uint32(wait.Milliseconds()), Epoch: held.Epoch})
-	if err != nil {
-		return nil, err
-	}
-	r, err := c.askOne(ctx, server, q, wait)
-	if err != nil {
-		return nil, err
-	}
-	return b, decode(r.Body, &b)
-}
+// transferTime bounds the transfer of an edition: that of a whole province takes more than two minutes at 512 kbit/s. It may
+// take long, but not stand still for longer than patience.
+const transferTime = 20 * time.Minute

@@ -12,6 +12,7 @@ import (
 	"motcua/crypto/digest"
 	"motcua/crypto/golden"
 	"motcua/crypto/wire"
+	"motcua/directory"
 	"motcua/directory/directorytest"
 	"motcua/directory/edition"
 	"motcua/replication"
@@ -160,3 +161,10 @@ func TestSomeAreServedAtOnce(t *testing.T) {
 		}
 	})
 }
+
+// members is a replica that knows some servers.
+type members []directory.Member
+
+func (m members) Members() []directory.Member { return m }
+
+func (m members) Epoch() uint64 { return 0 }

@@ -25,7 +25,7 @@ type Op uint8
 
 // The operations.
 const (
-	OpEdition  Op = 1  // EditionWish → bytes of an edition, empty if there is no newer one
+	_          Op = 1  // retired; editions come by EditionProtocol
 	OpRegister Op = 2  // directory.Account → the same as it now stands
 	OpAccount  Op = 3  // was: login → directory.Account; not answered any more
 	OpStaff    Op = 4  // nothing → []directory.Account of the caller's office
@@ -92,14 +92,6 @@ const (
 	MaxRequest  = command.MaxBytes + 1024
 	MaxResponse = edition.MaxSigned + 1024
 )
-
-// EditionWish asks for an edition newer than Have, and if there is none, to wait for it at most Wait milliseconds.
-type EditionWish struct {
-	Have uint64 `cbor:"1,keyasint"`
-	Wait uint32 `cbor:"2,keyasint,omitempty"`
-	// Epoch is that of the members whom the asker trusts: it is given the successions after it.
-	Epoch uint64 `cbor:"3,keyasint,omitempty"`
-}
 
 // Months are from one to another, both among them, as directory.MonthFigures name them.
 type Months struct {

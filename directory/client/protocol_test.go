@@ -37,7 +37,6 @@ func messages(t testing.TB) []directorytest.Format {
 		{Name: "request", Bytes: marshal(t, Request{Op: OpLookup, ID: [16]byte{9}, Body: marshal(t, "H32.1-1"), AtLeast: 4})},
 		{Name: "response", Bytes: marshal(t, Response{Body: []byte{1}, Index: 4})},
 		{Name: "response-failure", Bytes: marshal(t, Response{Failure: directory.Errorf("lookup", directory.NotFound, "none")})},
-		{Name: "edition-wish", Bytes: marshal(t, EditionWish{Have: 3, Wait: 500})},
 		{Name: "place", Bytes: marshal(t, Place{Addr: "10.0.0.1:1", Portal: "https://x"})},
 		{Name: "proof", Bytes: marshal(t, Proof{Code: "N4K7", Check: directory.TrackCheck("N4K7", "1234")})},
 		{Name: "enrol-request", Bytes: marshal(t, enrolment(t))},
@@ -80,7 +79,7 @@ func FuzzMessages(f *testing.F) {
 		f.Add(m.Bytes)
 	}
 	f.Fuzz(func(t *testing.T, b []byte) {
-		for _, v := range []any{new(Request), new(Response), new(EditionWish), new(Place), new(Proof), new(EnrolRequest), new(EnrolResponse), new(SignIn)} {
+		for _, v := range []any{new(Request), new(Response), new(Place), new(Proof), new(EnrolRequest), new(EnrolResponse), new(SignIn)} {
 			_ = wire.Unmarshal(b, v)
 		}
 		var q EnrolRequest

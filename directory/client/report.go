@@ -106,7 +106,7 @@ func (c *Client) reportAlone(ctx context.Context, tracks []directory.Track) erro
 	}
 	q.ID = c.idOf(q.Body)
 	var out state.Reported
-	if err := c.call(ctx, "report", q, 0, &out); err != nil {
+	if err := c.call(ctx, "report", q, &out); err != nil {
 		if directory.CodeOf(err) != directory.NoLeader {
 			c.resalt() // the refusal is remembered with the id: it must not be the answer when the reason is gone
 		}

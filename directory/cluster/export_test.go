@@ -12,9 +12,6 @@ func OnFiles(c Config, f types.VFS) Config {
 	return c
 }
 
-// AskAlone has a server ask another as one of the first version must be asked.
-func AskAlone(c *Cluster, name string) { c.forwarder.sessions.askAlone(name) }
-
 // RecoverUpTo is Recover cut off by a crash after some of its durable steps. It tells how many there are.
 func RecoverUpTo(dir, self string, draw DrawUp, steps int) (of int, err error) {
 	o, err := openOffline(Folder{Dir: dir})

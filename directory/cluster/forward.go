@@ -53,9 +53,6 @@ func (f *forwarder) askPeer(ctx context.Context, name string, a ask, moved <-cha
 	if err != nil {
 		return r, err
 	}
-	if s == nil {
-		return f.askMember(ctx, name, a)
-	}
 	return s.ask(ctx, a, moved)
 }
 
@@ -107,9 +104,9 @@ func (f *forwarder) ask(ctx context.Context, op string, a ask) (reply, error) {
 	}
 }
 
-// sessionTo returns the session with the leader, nil if that one knows none.
+// sessionTo returns the session with the leader, and opens it if need be.
 func (f *forwarder) sessionTo(ctx context.Context, name string, moved <-chan struct{}) (*session, error) {
-	if s, known := f.sessions.open(name); known {
+	if s := f.sessions.open(name); s != nil {
 		return s, nil
 	}
 	ctx, cancel := context.WithCancel(ctx)

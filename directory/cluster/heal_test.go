@@ -118,24 +118,6 @@ func TestTablesOfAnotherFoundingAreNotFetched(t *testing.T) {
 	})
 }
 
-// TestAnOldLeaderIsAskedInItsWay: one stream for each question, as the first version answers them.
-func TestAnOldLeaderIsAskedInItsWay(t *testing.T) {
-	synctest.Test(t, func(t *testing.T) {
-		p := newProvince(t, 3)
-		p.startAll()
-		p.found()
-		l := p.leader()
-		from := p.other(l)
-		cluster.AskAlone(p.up[from].Cluster, l)
-		for range 5 {
-			p.propose(from, p.account())
-		}
-		if v := p.version(from, cluster.Linearizable); v != 5 {
-			t.Errorf("version %d after 5 changes", v)
-		}
-	})
-}
-
 // TestManyAskTheLeaderAtOnce through followers, large questions among them, and all are answered.
 func TestManyAskTheLeaderAtOnce(t *testing.T) {
 	synctest.Test(t, func(t *testing.T) {

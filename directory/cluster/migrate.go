@@ -8,8 +8,6 @@ import (
 	"os"
 	"path/filepath"
 
-	"github.com/hashicorp/raft"
-
 	"motcua/crypto/disk"
 	"motcua/directory/folder"
 	"motcua/directory/raftlog"
@@ -161,31 +159,11 @@ func (m migration) copyPlace() error {
 func (m migration) clearPlace() (*place, io.ReadCloser, error) {
 	s, err := openPlaces(m.path(logFolder), m.key)
 	switch {
-	case err != nil:
+	case err != nil || s.newest == nil:
 		return nil, nil, err
-	case s.newest == nil:
-		return m.wholeCopy()
 	case s.newest.Received == 0:
 		return s.newest, io.NopCloser(io.MultiReader()), nil
 	}
 	f, err := os.Open(filepath.Join(s.dir, receivedFile))
 	return s.newest, f, err
-}
-
-// wholeCopy is clearPlace for a folder that still has a snapshot in Raft's own format.
-func (m migration) wholeCopy() (*place, io.ReadCloser, error) {
-	s, err := raft.NewFileSnapshotStoreWithLogger(m.path(logFolder), 1, raftlog.NewLogger(m.Log))
-	if err != nil {
-		return nil, nil, err
-	}
-	kept, err := s.List()
-	if err != nil || len(kept) == 0 {
-		return nil, nil, err
-	}
-	k := kept[0]
-	_, tables, err := s.Open(k.ID)
-	return &place{
-		Version: placeVersion, Index: k.Index, Term: k.Term, Received: k.Size,
-		Servers: raft.EncodeConfiguration(k.Configuration), ServersIndex: k.ConfigurationIndex,
-	}, tables, err
 }

@@ -2,7 +2,6 @@ package cluster
 
 import (
 	"context"
-	"errors"
 	"sync"
 
 	"motcua/replication"
@@ -63,28 +62,22 @@ type sessions struct {
 
 	mu  sync.Mutex
 	all map[string]*session
-	old map[string]bool // servers of an earlier version: each question is a stream of its own
 }
 
 func newSessions(l *link.Link) *sessions {
-	return &sessions{link: l, all: map[string]*session{}, old: map[string]bool{}}
+	return &sessions{link: l, all: map[string]*session{}}
 }
 
-// open returns the session with a server if there is one, or if it is known that there can be none.
-func (ss *sessions) open(name string) (s *session, known bool) {
+// open returns the session with a server, nil if there is none.
+func (ss *sessions) open(name string) *session {
 	ss.mu.Lock()
 	defer ss.mu.Unlock()
-	s = ss.all[name]
-	return s, s != nil || ss.old[name]
+	return ss.all[name]
 }
 
-// to opens the session with a server, nil if the server knows no sessions.
+// to opens the session with a server.
 func (ss *sessions) to(ctx context.Context, name string) (*session, error) {
 	stream, err := ss.link.Dial(ctx, replication.Name(name), sessionProtocol)
-	if refused, ok := errors.AsType[*link.Refused](err); ok && refused.Why == link.UnknownProtocol {
-		ss.askAlone(name)
-		return nil, nil
-	}
 	if err != nil {
 		return nil, err
 	}
@@ -107,13 +100,6 @@ func (ss *sessions) to(ctx context.Context, name string) (*session, error) {
 	return s, nil
 }
 
-// askAlone notes that a server knows no sessions, until the leader changes.
-func (ss *sessions) askAlone(name string) {
-	ss.mu.Lock()
-	defer ss.mu.Unlock()
-	ss.old[name] = true
-}
-
 func (ss *sessions) forget(name string, s *session) {
 	ss.mu.Lock()
 	defer ss.mu.Unlock()
@@ -126,7 +112,6 @@ func (ss *sessions) forget(name string, s *session) {
 func (ss *sessions) leave(leader string) {
 	ss.mu.Lock()
 	defer ss.mu.Unlock()
-	clear(ss.old)
 	for name, s := range ss.all {
 		if name != leader {
 			s.stream.Cancel()

@@ -46,7 +46,6 @@ func New(cfg Config) *Follower {
 		newer: make(chan struct{}, 1), sighted: make(chan struct{}, 1),
 	}
 	cfg.Link.OnContact(f.sight)
-	cfg.Link.Handle(editionProtocol, link.Known, f.serveEdition)
 	cfg.Link.Handle(client.EditionProtocol, link.Known, f.handOut)
 	return f
 }
@@ -93,16 +92,13 @@ func signal(c chan<- struct{}) {
 	}
 }
 
-// The measures of keeping up. The edition of a whole province takes more than two minutes at 512 kbit/s: a transfer may
-// take long, but not stand still.
+// The measures of keeping up. The edition of a whole province takes more than two minutes at 512 kbit/s.
 const (
 	editionRetry  = 5 * time.Second // after the directory was out of reach; longer each time
 	longestRetry  = time.Minute
 	editionTime   = 20 * time.Minute // for one transfer
-	editionStall  = 30 * time.Second
 	announcePause = time.Minute
-	maxQuestion   = 64 // bytes
-	handsAtOnce   = 4  // editions handed to other nodes at once
+	handsAtOnce   = 4 // editions handed to other nodes at once
 )
 
 // takeFrom asks for what is newer than the edition at hand and installs it. A delta that does not fit is asked for again, whole.

@@ -1,126 +1,21 @@
 package follow
 
 import (
-	"bytes"
 	"context"
-	"encoding/binary"
 	"errors"
-	"io"
 	"log/slog"
+	"sync/atomic"
 	"testing"
 	"testing/synctest"
 	"time"
 
-	"motcua/crypto/golden"
-	"motcua/crypto/wire"
+	"motcua/directory/client"
 	"motcua/directory/directorytest"
-	"motcua/directory/edition"
 	"motcua/replication"
+	"motcua/replication/gossip"
 	"motcua/replication/link"
 	"motcua/replication/replicationtest"
 )
-
-// shelf is an edition at hand whose bytes say nothing.
-type shelf []byte
-
-func (shelf) Number() uint64           { return 2 }
-func (s shelf) BytesFor(uint64) []byte { return s }
-
-// piece and pieceTime are those of a line of 256 kbit/s.
-const (
-	piece     = 32 << 10
-	pieceTime = time.Second
-)
-
-// distant is a link in a simulated network.
-func distant(t *testing.T, net *replicationtest.Network, book *replicationtest.Book, name replication.Name, addr string, key byte) *link.Link {
-	t.Helper()
-	id := directorytest.Identity(key)
-	book.Add(name, addr, id.Public())
-	l, err := link.New(link.Config{Name: name, Identity: id, Resolver: book, Conn: net.Listen(addr)})
-	if err != nil {
-		t.Fatal(err)
-	}
-	return l
-}
-
-// TestASlowLineTakesAnEdition: the edition of a whole province takes minutes to come over a slow line, and comes. A peer that
-// stands still is given up.
-func TestASlowLineTakesAnEdition(t *testing.T) {
-	big := bytes.Repeat([]byte("thủ tục "), 800_000)
-	synctest.Test(t, func(t *testing.T) {
-		net, book := replicationtest.NewNetwork(), replicationtest.NewBook()
-		asking, answering := distant(t, net, book, "H32.1", "10.0.0.1:7400", 100), distant(t, net, book, "H32.2", "10.0.0.2:7400", 110)
-		defer answering.Close()
-		defer asking.Close()
-		stuck := 0
-		answering.Handle(editionProtocol, link.Known, func(_ context.Context, _ link.Caller, s *link.Stream) {
-			var q editionQuestion
-			s.Receive(&q, maxQuestion)
-			dribble(t, s, editionAnswer{Edition: big}, stuck)
-		})
-		start := time.Now()
-		got, err := receiveEdition(t.Context(), asking, "H32.2", editionQuestion{Have: 1})
-		if err != nil || !bytes.Equal(got, big) || time.Since(start) < 2*time.Minute {
-			t.Errorf("%d bytes after %v, error %v", len(got), time.Since(start), err)
-		}
-		stuck, start = 5, time.Now()
-		if got, err := receiveEdition(t.Context(), asking, "H32.2", editionQuestion{Have: 1}); err == nil || time.Since(start) > 2*time.Minute {
-			t.Errorf("a peer that stands still: %d bytes after %v, error %v", len(got), time.Since(start), err)
-		}
-	})
-}
-
-// dribble sends a message at the pace of a slow line; it stands still after some pieces, unless that is 0.
-func dribble(t *testing.T, s *link.Stream, v any, still int) {
-	b, err := wire.Marshal(v)
-	if err != nil {
-		t.Error(err)
-	}
-	b = append(binary.BigEndian.AppendUint32(nil, uint32(len(b))), b...)
-	for i := 0; len(b) > 0; i++ {
-		if still > 0 && i == still {
-			time.Sleep(10 * time.Minute)
-		}
-		n, err := s.Write(b[:min(piece, len(b))])
-		if err != nil {
-			return
-		}
-		b = b[n:]
-		time.Sleep(pieceTime)
-	}
-}
-
-// TestASlowLineIsGivenAnEdition is the same seen from the node that has the edition.
-func TestASlowLineIsGivenAnEdition(t *testing.T) {
-	big := shelf(bytes.Repeat([]byte("thủ tục "), 800_000))
-	synctest.Test(t, func(t *testing.T) {
-		net, book := replicationtest.NewNetwork(), replicationtest.NewBook()
-		asking, answering := distant(t, net, book, "H32.1", "10.0.0.1:7400", 100), distant(t, net, book, "H32.2", "10.0.0.2:7400", 110)
-		defer answering.Close()
-		defer asking.Close()
-		answering.Handle(editionProtocol, link.Known, func(ctx context.Context, _ link.Caller, s *link.Stream) {
-			if err := sendEdition(ctx, s, big); err != nil {
-				t.Errorf("not sent: %v", err)
-			}
-		})
-		s, err := asking.Dial(t.Context(), "H32.2", editionProtocol)
-		if err != nil || s.Send(editionQuestion{Have: 1}) != nil {
-			t.Fatal(err)
-		}
-		total, buf := 0, make([]byte, piece)
-		for err == nil {
-			var n int
-			n, err = io.ReadFull(s, buf)
-			total += n
-			time.Sleep(pieceTime)
-		}
-		if total < len(big) {
-			t.Errorf("%d bytes of %d: %v", total, len(big), err)
-		}
-		s.Close()
-	})
-}
 
 // TestAPlaceIsToldAtAPace: what the directory says wrongly is told at once, again when telling failed, and at most once a
 // minute however often somebody says the contrary.
@@ -194,31 +89,41 @@ func TestTheDirectoryIsTriedAtAPace(t *testing.T) {
 	})
 }
 
-// TestEditionMessages holds the bytes that nodes of two versions exchange.
-func TestEditionMessages(t *testing.T) {
-	for name, v := range map[string]any{
-		"edition-question": editionQuestion{Have: 7},
-		"edition-answer":   editionAnswer{Edition: []byte("edition")},
-	} {
-		b, err := wire.Marshal(v)
-		if err != nil {
-			t.Fatal(err)
-		}
-		golden.Check(t, name, b)
-	}
-}
+// rumour is gossip that knows one peer.
+type rumour gossip.Member
 
-// FuzzEditionAnswer: whatever a peer answers, it is refused or passed over, and what is at hand stays.
-func FuzzEditionAnswer(f *testing.F) {
-	f.Add([]byte{0xa1, 0x01, 0x40})
-	f.Fuzz(func(t *testing.T, b []byte) {
-		var a editionAnswer
-		if wire.Unmarshal(b, &a) != nil {
-			return
+func (r rumour) Members() []gossip.Member      { return []gossip.Member{gossip.Member(r)} }
+func (r rumour) Answering() []replication.Name { return []replication.Name{r.Name} }
+
+// TestEditionsComeFromPeersWhileTheDirectoryIsAway: at once if gossip tells of them, and within a minute if not.
+func TestEditionsComeFromPeersWhileTheDirectoryIsAway(t *testing.T) {
+	synctest.Test(t, func(t *testing.T) {
+		net, book := replicationtest.NewNetwork(), replicationtest.NewBook()
+		var installed atomic.Uint64
+		open := func(name replication.Name, addr string, key byte) *Follower {
+			id, cfg := directorytest.Identity(key), offline(t).cfg
+			book.Add(name, addr, id.Public())
+			l, err := link.New(link.Config{Name: name, Identity: id, Resolver: book, Conn: net.Listen(addr)})
+			if err != nil {
+				t.Fatal(err)
+			}
+			t.Cleanup(func() { l.Close() })
+			cfg.Link, cfg.Client = l, client.New(l, cfg.Replica)
+			cfg.Installed = func() error { installed.Add(1); return nil }
+			cfg.Answered = func() { t.Error("the directory is said to have answered") }
+			return New(cfg)
 		}
-		if s, err := edition.Read(a.Edition); err == nil {
-			if _, err := s.Verify(edition.Trust{}); err == nil {
-				t.Fatal("an edition that nobody signed is believed")
+		behind, ahead := open("H32.1", "10.1.0.1:7400", 100), open("H32.2", "10.1.0.2:7400", 110)
+		go behind.Run(t.Context(), rumour{Name: "H32.2", Meta: gossip.Meta{Edition: 10}})
+		for i, within := range []time.Duration{3 * time.Second, time.Minute} {
+			n := uint64(i + 1)
+			if err := ahead.cfg.Replica.Install(signedEdition(t, 10*n, nil)); err != nil {
+				t.Fatal(err)
+			}
+			behind.Seen("H32.2", 10)
+			time.Sleep(within)
+			if have := behind.cfg.Replica.Number(); have != 10*n || installed.Load() != n {
+				t.Fatalf("edition %d, want %d; the node was told %d times", have, 10*n, installed.Load())
 			}
 		}
 	})

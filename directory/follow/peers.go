@@ -7,8 +7,11 @@ import (
 	"sync"
 	"time"
 
+	"motcua/directory/client"
+	"motcua/directory/edition"
 	"motcua/replication"
 	"motcua/replication/gossip"
+	"motcua/replication/link"
 )
 
 // Gossip is what the follower knows of other machines, see [gossip.Gossip].
@@ -85,7 +88,9 @@ func (f *Follower) takeFromAny(ctx context.Context, peers Gossip) {
 
 func (f *Follower) takeFromPeer(ctx context.Context, name replication.Name, coming chan<- struct{}) bool {
 	before := f.cfg.Replica.Number()
-	err := f.askEdition(ctx, name, func() { signal(coming) })
+	err := f.takeFrom(func(held edition.Held) ([]byte, error) {
+		return client.AskEdition(ctx, f.cfg.Link, name, held, 0, func() { signal(coming) })
+	})
 	if err != nil && ctx.Err() == nil {
 		f.cfg.Log.Debug("no edition from a peer", "peer", name, "err", err)
 	}
@@ -119,4 +124,11 @@ func (f *Follower) ahead(peers Gossip, asked map[replication.Name]bool) (replica
 		return "", false
 	}
 	return nodes[rand.N(len(nodes))], true
+}
+
+// handOut answers a peer that asks for an edition.
+func (f *Follower) handOut(ctx context.Context, from link.Caller, s *link.Stream) {
+	if err := f.editions.Serve(ctx, from, s); err != nil {
+		f.cfg.Log.Debug("edition not handed out", "peer", from.Peer.Name, "err", err)
+	}
 }

@@ -167,7 +167,7 @@ func (s *publicAdmin) lookup(w http.ResponseWriter, r *http.Request) {
 }
 
 func (s *publicAdmin) sendEdition(w http.ResponseWriter, _ *http.Request) {
-	b, number, err := s.store.newestBytes(0)
+	b, number, err := s.store.newestBytes()
 	if err == nil && number == 0 {
 		err = directory.Errorf("edition", directory.NotFound, "no edition is complete yet")
 	}

@@ -3,10 +3,7 @@ package server
 import (
 	"context"
 	"sync"
-	"time"
 
-	"motcua/crypto/wire"
-	"motcua/directory/client"
 	"motcua/directory/edition"
 	"motcua/directory/state"
 	"motcua/replication/link"
@@ -55,30 +52,5 @@ func lacking(s edition.Signed, epoch uint64) edition.Signed {
 func (k *shelf) handOut(ctx context.Context, from link.Caller, st *link.Stream) {
 	if err := k.editions.Serve(ctx, from, st); err != nil {
 		k.log.Debug("edition not handed out", "peer", from.Peer.Name, "error", err)
-	}
-}
-
-// answerEdition hands out whole editions to nodes of an earlier version.
-func (k *shelf) answerEdition(ctx context.Context, c caller) (client.Response, error) {
-	var wish client.EditionWish
-	if err := wire.Unmarshal(c.q.Body, &wish); err != nil {
-		return client.Response{}, err
-	}
-	ctx, cancel := context.WithTimeout(ctx, time.Duration(min(wish.Wait, client.MaxWait))*time.Millisecond)
-	defer cancel()
-	for {
-		changed := k.news.next()
-		if k.store.complete().Number > wish.Have {
-			b, _, err := k.store.newestBytes(wish.Epoch)
-			if err != nil {
-				return client.Response{}, err
-			}
-			return respond(b, 0)
-		}
-		select {
-		case <-changed:
-		case <-ctx.Done():
-			return respond([]byte{}, 0)
-		}
 	}
 }

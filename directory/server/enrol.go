@@ -136,7 +136,7 @@ func (s *enrolService) gift(ctx context.Context, index uint64, held *edition.Hel
 		return r, err
 	}
 	if held == nil {
-		r.Edition, _, err = s.store.newestBytes(0)
+		r.Edition, _, err = s.store.newestBytes()
 	} else if r.Edition, err = s.shelf.Update(*held); err == nil && len(r.Edition) == 0 { // it holds the newest
 		r.Edition, err = s.shelf.Update(edition.Held{})
 	}

@@ -16,7 +16,7 @@ import (
 	"motcua/replication/link"
 )
 
-// requestTime bounds one request, without the time that a node lets an edition take.
+// requestTime bounds one request.
 const requestTime = 10 * time.Second
 
 // caller is an enrolled node with a question.
@@ -30,7 +30,6 @@ type nodeService struct {
 	store    *store
 	member   *membership
 	accounts *accountService
-	shelf    *shelf
 	limits   *limits
 	log      *slog.Logger
 	now      func() time.Time
@@ -89,9 +88,6 @@ func (s *nodeService) allow(c caller) error {
 func (s *nodeService) respond(ctx context.Context, c caller) (client.Response, error) {
 	if err := s.allow(c); err != nil {
 		return client.Response{}, err
-	}
-	if c.q.Op == client.OpEdition {
-		return s.shelf.answerEdition(ctx, c)
 	}
 	ctx, cancel := context.WithTimeout(ctx, requestTime)
 	defer cancel()

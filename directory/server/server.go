@@ -91,7 +91,7 @@ func newServer(cfg Config) *Server {
 	s.duties = &duties{store: s.store, member: s.member, log: s.log, now: cfg.Now, ready: make(chan struct{})}
 	s.shelf = newShelf(s.store, s.log)
 	s.nodes = &nodeService{
-		store: s.store, member: s.member, shelf: s.shelf, limits: s.limits, log: s.log, now: cfg.Now,
+		store: s.store, member: s.member, limits: s.limits, log: s.log, now: cfg.Now,
 		accounts: &accountService{store: s.store, limits: s.limits, log: s.log},
 		sessions: sessionCount{open: map[directory.OfficeCode]int{}},
 	}

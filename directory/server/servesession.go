@@ -81,8 +81,6 @@ func (v *session) take(ctx context.Context, frame client.Calls) error {
 		switch {
 		case err != nil:
 			v.answer(n, client.Response{}, err)
-		case n.q.Op == client.OpEdition:
-			v.alone(n)
 		case n.q.Op == client.OpLookup || n.q.Op == client.OpProve: // which take microseconds each
 			together[n.q.Fresh] = append(together[n.q.Fresh], n)
 		default:

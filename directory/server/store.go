@@ -96,11 +96,11 @@ func (s *store) newest() (signed edition.Signed, number uint64, err error) {
 	return signed, number, err
 }
 
-// newestBytes are those of the newest complete edition, whole, for a reader that trusts the members of an epoch.
-func (s *store) newestBytes(epoch uint64) (b []byte, number uint64, err error) {
+// newestBytes are those of the newest complete edition, whole, for a reader that knows only the genesis.
+func (s *store) newestBytes() (b []byte, number uint64, err error) {
 	signed, number, err := s.newest()
 	if err == nil && number > 0 {
-		b, err = lacking(signed, epoch).Encode()
+		b, err = lacking(signed, 0).Encode()
 	}
 	return b, number, err
 }
