@@ -230,11 +230,20 @@ func TestTopLevel(t *testing.T) {
 	}
 }
 
-// How large a room of the node may grow.
+// How large a room may grow.
 const (
 	maxMethods   = 60
 	maxInterface = 5
 )
+
+// standIns are interfaces whose methods a library dictates: through them TCP and lanes stand in for quic-go's
+// connection and stream.
+var standIns = []string{"replication/link.session", "replication/link.pipe"}
+
+// contracts are interfaces that several packages share. They stand with the vocabulary, and not with one user.
+var contracts = []string{
+	"replication.Inbox", "replication.Outbox", "directory/command.Asked", "directory/steward.Tool",
+}
 
 // shape is a type as its source shows it. Types are named like "node/office.Office".
 type shape struct {
@@ -329,7 +338,7 @@ func (all shapes) read(s source) {
 	})
 }
 
-func TestNoRoomOfTheNodeIsAHall(t *testing.T) {
+func TestNoRoomIsAHall(t *testing.T) {
 	all := shapes{}
 	for _, s := range house(t) {
 		if !s.test {
@@ -341,11 +350,11 @@ func TestNoRoomOfTheNodeIsAHall(t *testing.T) {
 	}
 	for _, name := range slices.Sorted(maps.Keys(all)) {
 		switch s, n := all[name], all.count(name); {
-		case !strings.HasPrefix(name, "node/"):
+		case slices.Contains(standIns, name):
 		case s.isInterface && n > maxInterface:
 			t.Errorf("%s asks for %d methods, at most %d: who needs more does more than one job, and no test "+
 				"can stand in for the other side; give each job its own interface", name, n, maxInterface)
-		case s.isInterface && s.mentions == 0:
+		case s.isInterface && s.mentions == 0 && !slices.Contains(contracts, name):
 			t.Errorf("%s is not used in its package: an interface says what its user needs; declare it there", name)
 		case n > maxMethods:
 			t.Errorf("%s has %d methods, at most %d: each may touch all that the others keep, so nobody can "+

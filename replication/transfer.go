@@ -10,7 +10,8 @@ import (
 
 // TransferProtocol is how a parcel crosses a stream: the sender offers, the receiver wants chunks, gets them, and gives
 // the receipt. Who speaks it opens data keys that were sealed together (suite 2 of package seal). SecondProtocol is the same of those who do
-// not, and FormerProtocol is without Offer.Chunks and Receipt.Log, too.
+// not, and FormerProtocol is without Offer.Chunks and Receipt.Log, too. A released node falls back to these two when it
+// dials a peer that is just starting, and stays with them: both must be served.
 const (
 	TransferProtocol = "parcel/3"
 	SecondProtocol   = "parcel/2"

@@ -10,9 +10,14 @@ import (
 	"motcua/directory/population"
 )
 
-// Target is a replicated store of three processes under measurement. Client numbers share connections: client c uses the
-// one of number c modulo Connections.
-type Target interface {
+// Target is a replicated store of three processes under measurement.
+type Target struct {
+	Store
+	Processes
+}
+
+// Store is a target as its clients see it. They share connections: client c uses number c modulo Connections.
+type Store interface {
 	Name() string
 	// Write stores a record of about ValueSize bytes under a key of its connection and returns once it is on the disks of a majority.
 	Write(ctx context.Context, client int, n uint64) error
@@ -22,6 +27,10 @@ type Target interface {
 	WriteSoon(ctx context.Context, client int, n uint64) error
 	// Read reads a record and sees every write that was acknowledged to anybody before it began.
 	Read(ctx context.Context, client int, n uint64) error
+}
+
+// Processes are the servers of a target.
+type Processes interface {
 	// KillLeader ends the leading process at once and returns when it did; Revive starts it again and returns once it
 	// has caught up.
 	KillLeader(ctx context.Context) (time.Time, error)
@@ -126,7 +135,8 @@ func (r *run) compare(ctx context.Context) (err error) {
 
 func (r *run) openTargets(ctx context.Context) error {
 	ours := func(ctx context.Context, dir string) (Target, error) {
-		return openFleet(ctx, r.Exe, dir)
+		f, err := openFleet(ctx, r.Exe, dir)
+		return Target{f, f}, err
 	}
 	for i, open := range append([]Opener{ours}, r.Peers...) {
 		r.Progress(fmt.Sprintf("start %d of %d", i+1, len(r.Peers)+1))

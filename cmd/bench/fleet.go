@@ -176,7 +176,7 @@ func (f *fleet) leader(ctx context.Context) (*machine, server.Status, error) {
 	return nil, server.Status{}, fmt.Errorf("the directory has no leader within %v", catchUpTime)
 }
 
-// KillLeader implements Target.
+// KillLeader implements Processes.
 func (f *fleet) KillLeader(ctx context.Context) (time.Time, error) {
 	m, _, err := f.leader(ctx)
 	if err != nil {
@@ -187,7 +187,7 @@ func (f *fleet) KillLeader(ctx context.Context) (time.Time, error) {
 	return at, m.Kill()
 }
 
-// Revive implements Target.
+// Revive implements Processes.
 func (f *fleet) Revive(ctx context.Context) error {
 	m := f.killed
 	if err := m.Start(startTime); err != nil {
@@ -200,7 +200,7 @@ func (f *fleet) Revive(ctx context.Context) error {
 	return m.await(ctx, func(now server.Status) bool { return now.Leader == s.Leader && now.Applied >= s.Applied })
 }
 
-// PIDs implements Target.
+// PIDs implements Processes.
 func (f *fleet) PIDs() (out []int) {
 	for _, m := range f.servers {
 		out = append(out, m.PID())
@@ -208,7 +208,7 @@ func (f *fleet) PIDs() (out []int) {
 	return out
 }
 
-// Close implements Target.
+// Close implements Processes.
 func (f *fleet) Close() error {
 	var errs []error
 	for _, n := range f.nodes {

@@ -107,16 +107,16 @@ func openLink(office directory.OfficeCode, id *identity.Private, r replication.R
 // at is the node whose clients the client is among.
 func (f *fleet) at(client int) *node { return f.nodes[client%len(f.nodes)] }
 
-// Name implements Target.
+// Name implements Store.
 func (f *fleet) Name() string { return "motcua" }
 
-// Write implements Target: an office reports where one of its dossiers is. What it reports at the same time goes together.
+// Write implements Store: an office reports where one of its dossiers is. What it reports at the same time goes together.
 func (f *fleet) Write(ctx context.Context, client int, n uint64) error {
 	at := f.at(client)
 	return at.client.Report(ctx, []directory.Track{at.track(Key(client, n), n)})
 }
 
-// Single implements Target: an office tells how many dossiers it has in progress, which is a change of its own.
+// Single implements Store: an office tells how many dossiers it has in progress, which is a change of its own.
 func (f *fleet) Single(ctx context.Context, client int, n uint64) error {
 	var counts []directory.OpenCount
 	for i := range uint32(ValueSize / 24) {
@@ -125,12 +125,12 @@ func (f *fleet) Single(ctx context.Context, client int, n uint64) error {
 	return f.at(client).client.ReportOpen(ctx, counts)
 }
 
-// WriteSoon implements Target: the client looks for a living server by itself.
+// WriteSoon implements Store: the client looks for a living server by itself.
 func (f *fleet) WriteSoon(ctx context.Context, client int, n uint64) error {
 	return f.Write(ctx, client, n)
 }
 
-// Read implements Target: an office looks a dossier up and wants to see whatever anybody was told before.
+// Read implements Store: an office looks a dossier up and wants to see whatever anybody was told before.
 func (f *fleet) Read(ctx context.Context, client int, n uint64) error {
 	at := f.at(client)
 	t, err := at.sure.Lookup(ctx, at.code(Key(client, n)))

@@ -50,14 +50,14 @@ func openBare(sealed bool) (bench.Opener, error) {
 		b := &bare{trio: trio{exe: exe, dir: dir}}
 		if sealed {
 			if _, b.keys, err = etcdKeys(dir); err != nil {
-				return nil, err
+				return bench.Target{}, err
 			}
 			b.keys.NextProtos = []string{bareWord}
 		}
 		if err := b.open(ctx); err != nil {
-			return nil, errors.Join(fmt.Errorf("open bare raft: %w", err), b.Close())
+			return bench.Target{}, errors.Join(fmt.Errorf("open bare raft: %w", err), b.Close())
 		}
-		return b, nil
+		return bench.Target{Store: b, Processes: b}, nil
 	}, err
 }
 
@@ -121,7 +121,7 @@ func (b *bare) call(client int, method string, r Row) error {
 	return b.clients[b.leads.Load()][client%bench.Connections].Call(method, r, &done)
 }
 
-// Name implements bench.Target.
+// Name implements bench.Store.
 func (b *bare) Name() string {
 	if b.keys == nil {
 		return "bare raft in clear"
@@ -129,17 +129,17 @@ func (b *bare) Name() string {
 	return "bare raft"
 }
 
-// Write implements bench.Target.
+// Write implements bench.Store.
 func (b *bare) Write(ctx context.Context, client int, n uint64) error {
 	return b.ask(ctx, client, "Rows.Write", Row{etcdKey(client, bench.Key(client, n)), value(n)})
 }
 
-// Single implements bench.Target.
+// Single implements bench.Store.
 func (b *bare) Single(ctx context.Context, client int, n uint64) error {
 	return b.Write(ctx, client, n)
 }
 
-// WriteSoon implements bench.Target: the next server is asked when one does not lead.
+// WriteSoon implements bench.Store: the next server is asked when one does not lead.
 func (b *bare) WriteSoon(ctx context.Context, client int, n uint64) error {
 	err := b.call(client, "Rows.Write", Row{etcdKey(client, bench.Key(client, n)), value(n)})
 	if err != nil {
@@ -160,12 +160,12 @@ func (b *bare) ask(ctx context.Context, client int, method string, r Row) error 
 	return b.call(client, method, r)
 }
 
-// Read implements bench.Target.
+// Read implements bench.Store.
 func (b *bare) Read(ctx context.Context, client int, n uint64) error {
 	return b.ask(ctx, client, "Rows.Read", Row{Key: etcdKey(client, bench.Key(client, n))})
 }
 
-// KillLeader implements bench.Target.
+// KillLeader implements bench.Processes.
 func (b *bare) KillLeader(ctx context.Context) (time.Time, error) {
 	i, err := b.leader(ctx)
 	if err != nil {
@@ -175,7 +175,7 @@ func (b *bare) KillLeader(ctx context.Context) (time.Time, error) {
 	return at, b.kill(i)
 }
 
-// Revive implements bench.Target.
+// Revive implements bench.Processes.
 func (b *bare) Revive(ctx context.Context) error {
 	if err := b.start(b.killed); err != nil {
 		return err
@@ -183,7 +183,7 @@ func (b *bare) Revive(ctx context.Context) error {
 	return b.connect(ctx, b.killed)
 }
 
-// Close implements bench.Target.
+// Close implements bench.Processes.
 func (b *bare) Close() error {
 	for _, c := range slices.Concat(b.clients[:]...) {
 		c.Close()

@@ -37,9 +37,9 @@ func buildEtcdAs(ctx context.Context, bin string, clear bool) (bench.Opener, err
 	return func(ctx context.Context, dir string) (bench.Target, error) {
 		e := &etcd{trio: trio{exe: exe, dir: dir}, clear: clear}
 		if err := e.open(ctx); err != nil {
-			return nil, errors.Join(fmt.Errorf("open etcd: %w", err), e.Close())
+			return bench.Target{}, errors.Join(fmt.Errorf("open etcd: %w", err), e.Close())
 		}
-		return e, nil
+		return bench.Target{Store: e, Processes: e}, nil
 	}, err
 }
 
@@ -117,7 +117,7 @@ func value(n uint64) string {
 	return s + strings.Repeat("x", bench.ValueSize-len(s)-len(etcdKey(0, 0)))
 }
 
-// Name implements bench.Target.
+// Name implements bench.Store.
 func (e *etcd) Name() string {
 	if e.clear {
 		return "etcd in clear"
@@ -130,24 +130,24 @@ func (e *etcd) put(ctx context.Context, client, key int) error {
 	return err
 }
 
-// Write implements bench.Target.
+// Write implements bench.Store.
 func (e *etcd) Write(ctx context.Context, client int, n uint64) error {
 	return e.put(ctx, client, bench.Key(client, n))
 }
 
-// Single implements bench.Target.
+// Single implements bench.Store.
 func (e *etcd) Single(ctx context.Context, client int, n uint64) error {
 	return e.Write(ctx, client, n)
 }
 
-// WriteSoon implements bench.Target: etcd's client waits for a dead server, so a write is given up and put again.
+// WriteSoon implements bench.Store: etcd's client waits for a dead server, so a write is given up and put again.
 func (e *etcd) WriteSoon(ctx context.Context, client int, n uint64) error {
 	ctx, cancel := context.WithTimeout(ctx, 100*time.Millisecond)
 	defer cancel()
 	return e.Write(ctx, client, n)
 }
 
-// Read implements bench.Target: etcd's reads are linearizable unless asked otherwise.
+// Read implements bench.Store: etcd's reads are linearizable unless asked otherwise.
 func (e *etcd) Read(ctx context.Context, client int, n uint64) error {
 	r, err := e.clients[client%bench.Connections].Get(ctx, etcdKey(client, bench.Key(client, n)))
 	if err == nil && len(r.Kvs) != 1 {
@@ -169,7 +169,7 @@ func (e *etcd) leader(ctx context.Context) (i int, err error) {
 	return i, err
 }
 
-// KillLeader implements bench.Target.
+// KillLeader implements bench.Processes.
 func (e *etcd) KillLeader(ctx context.Context) (time.Time, error) {
 	i, err := e.leader(ctx)
 	if err != nil {
@@ -179,7 +179,7 @@ func (e *etcd) KillLeader(ctx context.Context) (time.Time, error) {
 	return at, e.kill(i)
 }
 
-// Revive implements bench.Target.
+// Revive implements bench.Processes.
 func (e *etcd) Revive(ctx context.Context) error {
 	if err := e.start(e.killed); err != nil {
 		return err
@@ -201,7 +201,7 @@ func (e *etcd) Revive(ctx context.Context) error {
 	})
 }
 
-// Close implements bench.Target.
+// Close implements bench.Processes.
 func (e *etcd) Close() error {
 	var errs []error
 	for _, c := range e.clients {

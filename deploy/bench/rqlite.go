@@ -35,9 +35,9 @@ func buildRqlite(ctx context.Context, bin string) (bench.Opener, error) {
 func openRqlite(ctx context.Context, exe, dir string) (bench.Target, error) {
 	q := &rqlite{trio: trio{exe: exe, dir: dir}, http: &http.Client{Transport: &http.Transport{MaxIdleConnsPerHost: 256}}}
 	if err := q.open(ctx); err != nil {
-		return nil, errors.Join(fmt.Errorf("open rqlite: %w", err), q.Close())
+		return bench.Target{}, errors.Join(fmt.Errorf("open rqlite: %w", err), q.Close())
 	}
-	return q, nil
+	return bench.Target{Store: q, Processes: q}, nil
 }
 
 func (q *rqlite) open(ctx context.Context) error {
@@ -134,20 +134,20 @@ func (q *rqlite) post(ctx context.Context, path string, body any) error {
 	return err
 }
 
-// Name implements bench.Target.
+// Name implements bench.Store.
 func (q *rqlite) Name() string { return "rqlite" }
 
-// Write implements bench.Target.
+// Write implements bench.Store.
 func (q *rqlite) Write(ctx context.Context, client int, n uint64) error {
 	return q.post(ctx, "/db/execute", []any{insert(etcdKey(client, bench.Key(client, n)), n)})
 }
 
-// Single implements bench.Target.
+// Single implements bench.Store.
 func (q *rqlite) Single(ctx context.Context, client int, n uint64) error {
 	return q.Write(ctx, client, n)
 }
 
-// WriteSoon implements bench.Target: the next server is asked when one does not answer soon.
+// WriteSoon implements bench.Store: the next server is asked when one does not answer soon.
 func (q *rqlite) WriteSoon(ctx context.Context, client int, n uint64) error {
 	ctx, cancel := context.WithTimeout(ctx, 100*time.Millisecond)
 	defer cancel()
@@ -158,7 +158,7 @@ func (q *rqlite) WriteSoon(ctx context.Context, client int, n uint64) error {
 	return err
 }
 
-// Read implements bench.Target.
+// Read implements bench.Store.
 func (q *rqlite) Read(ctx context.Context, client int, n uint64) error {
 	key := etcdKey(client, bench.Key(client, n))
 	return q.post(ctx, "/db/query?level=linearizable", []any{[]any{"SELECT row FROM track WHERE code = ?", key}})
@@ -189,7 +189,7 @@ func (q *rqlite) leader(ctx context.Context) (i int, err error) {
 	return i, err
 }
 
-// KillLeader implements bench.Target.
+// KillLeader implements bench.Processes.
 func (q *rqlite) KillLeader(ctx context.Context) (time.Time, error) {
 	i, err := q.leader(ctx)
 	if err != nil {
@@ -199,7 +199,7 @@ func (q *rqlite) KillLeader(ctx context.Context) (time.Time, error) {
 	return at, q.kill(i)
 }
 
-// Revive implements bench.Target.
+// Revive implements bench.Processes.
 func (q *rqlite) Revive(ctx context.Context) error {
 	if err := q.start(q.killed); err != nil {
 		return err
@@ -211,7 +211,7 @@ func (q *rqlite) Revive(ctx context.Context) error {
 	return err
 }
 
-// Close implements bench.Target.
+// Close implements bench.Processes.
 func (q *rqlite) Close() error {
 	q.http.CloseIdleConnections()
 	return q.close()

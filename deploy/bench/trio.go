@@ -62,7 +62,7 @@ func (t *trio) kill(i int) error {
 	return nil
 }
 
-// PIDs implements bench.Target.
+// PIDs implements bench.Processes.
 func (t *trio) PIDs() (out []int) {
 	for _, p := range t.procs {
 		out = append(out, p.cmd.Process.Pid)
