@@ -28,15 +28,24 @@ var packer struct {
 	last weak.Pointer[zstd.Encoder]
 }
 
-func encoder() (w *zstd.Encoder, err error) {
+// compress uses the encoder as a stream. Its EncodeAll keeps a channel, which tests in virtual time cannot share.
+func compress(b []byte) (_ []byte, err error) {
 	packer.Lock()
 	defer packer.Unlock()
-	if w = packer.last.Value(); w == nil {
+	w := packer.last.Value()
+	if w == nil {
 		w, err = zstd.NewWriter(nil,
 			zstd.WithEncoderConcurrency(1), zstd.WithWindowSize(packWindow), zstd.WithLowerEncoderMem(true))
+		if err != nil {
+			return nil, err
+		}
 		packer.last = weak.Make(w)
 	}
-	return w, err
+	var out bytes.Buffer
+	w.ResetContentSize(&out, int64(len(b)))
+	_, err = w.Write(b)
+	err = errors.Join(err, w.Close())
+	return out.Bytes(), err
 }
 
 // Pack makes the bytes of an edition or delta shorter for a line or a stick, if it can.
@@ -44,11 +53,10 @@ func Pack(b []byte) ([]byte, error) {
 	if len(b) < packFrom {
 		return b, nil
 	}
-	w, err := encoder()
+	packed, err := compress(b)
 	if err != nil {
 		return nil, fmt.Errorf("pack edition: %w", err)
 	}
-	packed := w.EncodeAll(b, nil)
 	if len(packed) >= len(b) {
 		return b, nil
 	}
