@@ -1,10 +1,16 @@
 package text
 
 import (
+	"fmt"
 	"regexp"
 	"slices"
+	"strings"
 	"testing"
 
+	"golang.org/x/text/language"
+	"golang.org/x/text/language/display"
+
+	"motcua/crypto/golden"
 	"motcua/directory"
 )
 
@@ -39,4 +45,19 @@ func TestAmountsFollowTheLanguage(t *testing.T) {
 			}
 		}
 	}
+}
+
+// noPassports are regions that package language counts as countries: states that have ended, and places without
+// inhabitants.
+const noPassports = "AC AN AQ BV CP CS DG EA EZ GS HM IC NT SU TA TF UM UN YU"
+
+func TestCountriesAreThoseOfUnicode(t *testing.T) {
+	var table []byte
+	for _, r := range language.Supported.Regions() {
+		vi, en := display.Vietnamese.Regions().Name(r), display.English.Regions().Name(r)
+		if r.IsCountry() && r.Canonicalize() == r && !strings.Contains(noPassports, r.String()) && en != "" {
+			table = fmt.Appendf(table, "%s\t%s\t%s\n", r.ISO3(), vi, en)
+		}
+	}
+	golden.Generated(t, "countries.tsv", table)
 }

@@ -110,14 +110,6 @@ func (l Lang) Wait(d time.Duration) string {
 	return l.N("wait.hours", int((d+time.Hour-1)/time.Hour))
 }
 
-// TooMany is what to say to somebody who has tried too often; wait is 0 where nobody knows how long it takes.
-func (l Lang) TooMany(wait time.Duration) string {
-	if wait <= 0 {
-		return l.T("fault.too_many")
-	}
-	return l.T("fault.too_many_wait", l.Wait(wait))
-}
-
 // Limit writes a time limit: "15 ngày làm việc".
 func (l Lang) Limit(m directory.Limit) string {
 	if m.Amount == 0 {

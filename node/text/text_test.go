@@ -229,8 +229,6 @@ func TestFormats(t *testing.T) {
 		EN.Wait(time.Minute):                 "1 minute",
 		VI.Wait(59*time.Minute + 1):          "1 giờ",
 		EN.Wait(61 * time.Minute):            "2 hours",
-		VI.TooMany(15 * time.Minute):         "Quá nhiều lần thử. Đợi 15 phút rồi thử lại",
-		VI.TooMany(0):                        "Quá nhiều lần thử. Đợi một lúc rồi thử lại",
 		VI.Quarters(6):                       "1 ngày 4 giờ làm việc",
 		EN.Quarters(4):                       "1 working day",
 		VI.Limit(directory.Limit{Amount: 0}): "Trong ngày làm việc",
