@@ -4,6 +4,7 @@ import (
 	"strings"
 	"testing"
 
+	"motcua/crypto/golden"
 	"motcua/crypto/wire"
 	"motcua/directory"
 	"motcua/directory/directorytest"
@@ -33,7 +34,7 @@ func TestFormatsStay(t *testing.T) {
 	if err != nil {
 		t.Fatal(err)
 	}
-	directorytest.Golden(t, []directorytest.Format{
+	golden.List(t, []golden.Format{
 		{Name: "genesis", Bytes: genesisBytes(t)},
 		{Name: "token", Bytes: []byte(token().String())},
 		{Name: "token-hash", Bytes: hash[:]},

@@ -15,11 +15,8 @@ import (
 	"motcua/cmd/rest"
 )
 
-// identityFile and genesisFile are kept in every data folder that needs them.
-const (
-	identityFile = "identity.pem"
-	genesisFile  = "genesis"
-)
+// identityFile is kept in every data folder.
+const identityFile = "identity.pem"
 
 // daemon is what node and directory servers have in common.
 type daemon interface {

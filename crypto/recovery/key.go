@@ -25,12 +25,8 @@ type Key struct {
 	Made      int64  `cbor:"6,keyasint"` // Unix seconds
 }
 
-// Bounds in bytes.
-const (
-	MaxKey     = 16 << 10 // an encoded record of a Key
-	MaxRequest = 32 << 10
-	MaxAnswer  = 8 << 10
-)
+// MaxKey bounds an encoded record of a Key, in bytes.
+const MaxKey = 16 << 10
 
 // ErrKey is wrapped by errors about a key that is not the province's, or of an unknown form.
 var ErrKey = errors.New("recovery key of backups does not hold")

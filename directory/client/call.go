@@ -88,7 +88,7 @@ func (r *race) run(ctx context.Context) (attempt, bool) {
 		}
 		r.running--
 		r.c.servers.missed(a.server)
-		r.c.log.Debug("directory server did not answer", "peer", a.server, "op", r.name, "error", a.err)
+		r.c.log.Debug("directory server did not answer", "peer", a.server, "op", r.name, "err", a.err)
 		r.ask(ctx)
 	}
 	return attempt{}, false

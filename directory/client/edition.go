@@ -198,7 +198,7 @@ func (c *Client) askEditions(ctx context.Context, held edition.Held, wait time.D
 		if ctx.Err() != nil {
 			break
 		}
-		c.log.Debug("directory server gave no edition", "peer", server, "error", err)
+		c.log.Debug("directory server gave no edition", "peer", server, "err", err)
 	}
 	return nil, directory.Errorf("fetch edition", directory.NoLeader, "no server of the directory can be reached just now: try again later")
 }

@@ -3,6 +3,7 @@ package client
 import (
 	"testing"
 
+	"motcua/crypto/golden"
 	"motcua/crypto/wire"
 	"motcua/directory"
 	"motcua/directory/directorytest"
@@ -32,8 +33,8 @@ func enrolment(t testing.TB) EnrolRequest {
 }
 
 // messages are one of each that crosses the wire.
-func messages(t testing.TB) []directorytest.Format {
-	return []directorytest.Format{
+func messages(t testing.TB) []golden.Format {
+	return []golden.Format{
 		{Name: "request", Bytes: marshal(t, Request{Op: OpLookup, ID: [16]byte{9}, Body: marshal(t, "H32.1-1"), AtLeast: 4})},
 		{Name: "response", Bytes: marshal(t, Response{Body: []byte{1}, Index: 4})},
 		{Name: "response-failure", Bytes: marshal(t, Response{Failure: directory.Errorf("lookup", directory.NotFound, "none")})},
@@ -45,7 +46,7 @@ func messages(t testing.TB) []directorytest.Format {
 	}
 }
 
-func TestFormatsStay(t *testing.T) { directorytest.Golden(t, messages(t)) }
+func TestFormatsStay(t *testing.T) { golden.List(t, messages(t)) }
 
 func TestAServerThatLiesAtEnrolmentIsNotBelieved(t *testing.T) {
 	other := directorytest.Genesis(3)

@@ -88,7 +88,7 @@ func (u *unlocked) setAside(why error) error {
 		return errors.Join(why, err)
 	}
 	u.Log.Error("the tables are damaged: they are set aside and made anew from the log or from another server",
-		"folder", aside, "error", why)
+		"folder", aside, "err", why)
 	return nil
 }
 
@@ -194,7 +194,7 @@ func (h *healer) sendTables(s *link.Stream, from link.Caller) {
 	defer h.sending.Unlock()
 	f, size, index, err := h.places.writeOut()
 	if err != nil {
-		h.log.Error("the tables cannot be sent to a server that has lost its own", "peer", from.Peer.Name, "error", err)
+		h.log.Error("the tables cannot be sent to a server that has lost its own", "peer", from.Peer.Name, "err", err)
 		s.Send(reply{})
 		return
 	}
@@ -203,5 +203,5 @@ func (h *healer) sendTables(s *link.Stream, from link.Caller) {
 	if err = s.Send(reply{Index: index, Size: size, Origin: &origin{h.genesis, h.roster.founding()}}); err == nil {
 		_, err = io.Copy(s, f)
 	}
-	h.log.Warn("tables sent to a server that has lost its own", "peer", from.Peer.Name, "bytes", size, "error", err)
+	h.log.Warn("tables sent to a server that has lost its own", "peer", from.Peer.Name, "bytes", size, "err", err)
 }

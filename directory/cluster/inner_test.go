@@ -14,6 +14,7 @@ import (
 	"github.com/hashicorp/raft"
 
 	"motcua/crypto/digest"
+	"motcua/crypto/golden"
 	"motcua/crypto/wire"
 	"motcua/directory"
 	"motcua/directory/command"
@@ -183,7 +184,7 @@ func TestFormatsStay(t *testing.T) {
 		}
 		return b
 	}
-	directorytest.Golden(t, []directorytest.Format{
+	golden.List(t, []golden.Format{
 		{Name: "snapshot-digest", Bytes: sum[:]},
 		{Name: "snapshot-head", Bytes: b[:len(tables.SnapshotMagic)+8]},
 		{Name: "hello", Bytes: marshal(hello{Genesis: sum})},

@@ -34,12 +34,12 @@ func (c *Cluster) tend() {
 		if round%2 == 1 {
 			c.contacts.witness.know(c.roster.founding())
 			if err := c.contacts.witness.save(); err != nil {
-				c.log.Warn("what this server remembers of the others was not written", "error", err)
+				c.log.Warn("what this server remembers of the others was not written", "err", err)
 			}
 		}
 		if _, self := c.Leader(); self {
 			if err := c.reconciler.reconcile(); err != nil && c.ctx.Err() == nil {
-				c.log.Debug("a change of the servers was not made; tried again", "error", err)
+				c.log.Debug("a change of the servers was not made; tried again", "err", err)
 			}
 		}
 		select {

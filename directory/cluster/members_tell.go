@@ -212,7 +212,7 @@ func (c *contacts) greet(name string, t tell) error {
 		err = errors.New("it is of another founding or recovery of the same province, whose data must not mix with this one's: stop the one that is wrong")
 	}
 	if c.peers.meet(name, err) {
-		c.log.Error("a server is not of this directory and is turned away", "peer", name, "error", err)
+		c.log.Error("a server is not of this directory and is turned away", "peer", name, "err", err)
 	}
 	return err
 }

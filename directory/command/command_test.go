@@ -8,6 +8,7 @@ import (
 	"testing"
 
 	"motcua/crypto/digest"
+	"motcua/crypto/golden"
 	"motcua/directory"
 	"motcua/directory/command"
 	"motcua/directory/directorytest"
@@ -66,13 +67,13 @@ func commands(t testing.TB) []command.Command {
 	}
 }
 
-func encoded(t testing.TB) (out []directorytest.Format) {
+func encoded(t testing.TB) (out []golden.Format) {
 	for i, c := range commands(t) {
 		b, err := command.Encode(command.RequestID{byte(i), 2, 3}, 1_795_000_000_000+int64(i), c)
 		if err != nil {
 			t.Fatalf("%s: %v", c.Kind(), err)
 		}
-		out = append(out, directorytest.Format{Name: fmt.Sprintf("kind-%d", c.Kind()), Bytes: b})
+		out = append(out, golden.Format{Name: fmt.Sprintf("kind-%d", c.Kind()), Bytes: b})
 	}
 	return out
 }
@@ -85,7 +86,7 @@ func TestFormatsStayAndEveryKindHasOne(t *testing.T) {
 	if err != nil {
 		t.Fatal(err)
 	}
-	directorytest.Golden(t, append(slices.Clone(all), directorytest.Format{Name: "kind-1-secret", Bytes: secret}))
+	golden.List(t, append(slices.Clone(all), golden.Format{Name: "kind-1-secret", Bytes: secret}))
 	for i, f := range all {
 		if want := fmt.Sprintf("kind-%d", i+1); f.Name != want {
 			t.Errorf("no golden bytes of %s", want)

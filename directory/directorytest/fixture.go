@@ -4,16 +4,13 @@ package directorytest
 
 import (
 	"bytes"
-	"encoding/hex"
 	"encoding/pem"
 	"errors"
-	"flag"
 	"fmt"
 	"io"
 	"io/fs"
 	"os"
 	"path/filepath"
-	"strings"
 	"testing"
 
 	"motcua/crypto/identity"
@@ -56,48 +53,6 @@ func Genesis(n byte) directory.Genesis {
 		g.Members = append(g.Members, Member(i))
 	}
 	return g
-}
-
-var update = flag.Bool("update", false, "write the golden files anew: only for a new format")
-
-// Updating tells whether the test was called with -update, to write golden files anew.
-func Updating() bool { return *update }
-
-// Format is the bytes of one format under a name.
-type Format struct {
-	Name  string
-	Bytes []byte
-}
-
-// Golden compares formats with testdata/formats.golden: lines of a name and the bytes in hexadecimal digits.
-func Golden(t *testing.T, formats []Format) {
-	t.Helper()
-	var b strings.Builder
-	for _, f := range formats {
-		fmt.Fprintf(&b, "%s %s\n", f.Name, hex.EncodeToString(f.Bytes))
-	}
-	const path = "testdata/formats.golden"
-	if *update {
-		if err := os.MkdirAll("testdata", 0o755); err != nil {
-			t.Fatal(err)
-		}
-		if err := os.WriteFile(path, []byte(b.String()), 0o644); err != nil {
-			t.Fatal(err)
-		}
-	}
-	want, err := os.ReadFile(path)
-	if err != nil {
-		t.Fatal(err)
-	}
-	have, lines := strings.Split(b.String(), "\n"), strings.Split(string(want), "\n")
-	if len(have) != len(lines) {
-		t.Errorf("%d formats, the golden file has %d", len(have)-1, len(lines)-1)
-	}
-	for i := range min(len(have), len(lines)) {
-		if have[i] != lines[i] {
-			t.Errorf("the bytes of a format have changed; what was written before could not be read:\nhave %.300s\nwant %.300s", have[i], lines[i])
-		}
-	}
 }
 
 // CopyFolder copies a folder, holes in files as holes: a database keeps files that are large and nearly empty. Nobody may

@@ -6,6 +6,7 @@ import (
 	"testing"
 
 	"motcua/crypto/digest"
+	"motcua/crypto/golden"
 	"motcua/crypto/record"
 	"motcua/crypto/wire"
 	"motcua/directory"
@@ -59,7 +60,7 @@ func TestFormatsStay(t *testing.T) {
 	if err != nil {
 		t.Fatal(err)
 	}
-	directorytest.Golden(t, []directorytest.Format{{Name: "body", Bytes: b}, {Name: "signed", Bytes: s}})
+	golden.List(t, []golden.Format{{Name: "body", Bytes: b}, {Name: "signed", Bytes: s}})
 }
 
 func TestOnlyANewerEditionOfAMajorityIsAccepted(t *testing.T) {

@@ -51,6 +51,6 @@ func lacking(s edition.Signed, epoch uint64) edition.Signed {
 // handOut serves questions for editions.
 func (k *shelf) handOut(ctx context.Context, from link.Caller, st *link.Stream) {
 	if err := k.editions.Serve(ctx, from, st); err != nil {
-		k.log.Debug("edition not handed out", "peer", from.Peer.Name, "error", err)
+		k.log.Debug("edition not handed out", "peer", from.Peer.Name, "err", err)
 	}
 }

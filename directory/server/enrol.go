@@ -49,7 +49,7 @@ func (s *enrolService) enrol(ctx context.Context, from link.Caller, st *link.Str
 	}
 	var held edition.Held
 	if err := st.Receive(&held, maxHeld); err != nil {
-		s.log.Warn("enrolment broken off: nothing has changed", "office", a.Office, "addr", from.Addr, "error", err)
+		s.log.Warn("enrolment broken off: nothing has changed", "office", a.Office, "addr", from.Addr, "err", err)
 		return
 	}
 	s.admit(ctx, from, st, a, &held)
@@ -95,7 +95,7 @@ func (s *enrolService) hear(ctx context.Context, from link.Caller, st *link.Stre
 
 // refuse tells the applicant why nothing came of it.
 func (s *enrolService) refuse(from link.Caller, st *link.Stream, err error) {
-	s.log.Warn("enrolment refused", "addr", from.Addr, "error", err)
+	s.log.Warn("enrolment refused", "addr", from.Addr, "err", err)
 	st.SetStall(enrolTime)
 	st.Send(client.EnrolResponse{Failure: failure(s.log, client.Request{}, from, err)})
 }
@@ -124,7 +124,7 @@ func (s *enrolService) give(ctx context.Context, from link.Caller, st *link.Stre
 		return err
 	}
 	if err = st.Send(r); err != nil {
-		s.log.Debug("answer not sent", "addr", from.Addr, "error", err)
+		s.log.Debug("answer not sent", "addr", from.Addr, "err", err)
 	}
 	return err
 }

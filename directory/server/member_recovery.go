@@ -189,6 +189,6 @@ func (s *Server) sendBackup(w http.ResponseWriter, _ *http.Request) {
 	if err != nil && !begun {
 		fail(w, err)
 	} else if err != nil {
-		s.log.Error("a backup was cut short", "error", err)
+		s.log.Error("a backup was cut short", "err", err)
 	}
 }

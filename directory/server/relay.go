@@ -19,7 +19,7 @@ func (s *custody) keepsFor(from, to replication.Name) bool {
 
 func (s *custody) keepParcels(ctx context.Context) {
 	if err := s.relay.Run(ctx); err != nil {
-		s.log.Error("the relay has stopped", "error", err)
+		s.log.Error("the relay has stopped", "err", err)
 	}
 }
 

@@ -121,7 +121,7 @@ func (s *Server) follow(ctx context.Context) {
 	for {
 		_, moved := s.store.cluster.Applied()
 		if err := s.refresh(); err != nil && ctx.Err() == nil {
-			s.log.Error("the list of nodes could not be read", "error", err)
+			s.log.Error("the list of nodes could not be read", "err", err)
 		}
 		if h := s.store.complete(); s.shelf.news.tell(h) {
 			s.gossip.SetMeta(gossip.Meta{Edition: h.Number, Version: s.cfg.Version})

@@ -52,7 +52,7 @@ func (s *nodeService) serve(ctx context.Context, from link.Caller, st *link.Stre
 	}
 	st.SetStall(requestTime)
 	if err := st.Send(r); err != nil {
-		s.log.Debug("answer not sent", "peer", from.Peer.Name, "error", err)
+		s.log.Debug("answer not sent", "peer", from.Peer.Name, "err", err)
 	}
 }
 
@@ -70,7 +70,7 @@ func failure(log *slog.Logger, q client.Request, from link.Caller, err error) *d
 	if errors.Is(err, cluster.ErrClosed) || errors.Is(err, context.Canceled) {
 		return directory.Errorf("answer", directory.NoLeader, "this server stops: ask another")
 	}
-	log.Error("request failed", "peer", from.Peer.Name, "op", q.Op, "error", err)
+	log.Error("request failed", "peer", from.Peer.Name, "op", q.Op, "err", err)
 	return directory.Errorf("answer", directory.Internal, "this server failed: its log says why")
 }
 

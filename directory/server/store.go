@@ -42,7 +42,7 @@ func (s *store) propose(ctx context.Context, c command.Command) error {
 	case r.Failure != nil && r.Failure.Code == directory.Exhausted:
 		return r.Failure
 	case r.Failure != nil:
-		s.log.Debug("duty was done already", "op", c.Kind().String(), "error", r.Failure)
+		s.log.Debug("duty was done already", "op", c.Kind().String(), "err", r.Failure)
 	}
 	return s.await(ctx, r.Index)
 }

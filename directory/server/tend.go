@@ -130,7 +130,7 @@ func (s *duties) tend(ctx context.Context) {
 		_, moved := s.store.cluster.Applied()
 		wait, err := s.tendOnce(ctx, &c)
 		if err != nil && ctx.Err() == nil {
-			s.log.Warn("directory duty not done; tried again", "error", err)
+			s.log.Warn("directory duty not done; tried again", "err", err)
 		}
 		pause(ctx, nil, tendRest)
 		pause(ctx, moved, wait-tendRest)
@@ -208,7 +208,7 @@ func (s *duties) cut(ctx context.Context, c *calm, d duty) (time.Duration, error
 	err := s.store.propose(ctx, &command.CutEdition{Number: d.cut.Number + 1})
 	if directory.CodeOf(err) == directory.Exhausted {
 		s.full = time.Now()
-		s.log.Error("no edition is cut: nodes learn of no change, not of revocations either; see motcua directory status", "error", err)
+		s.log.Error("no edition is cut: nodes learn of no change, not of revocations either; see motcua directory status", "err", err)
 		return tendEvery, nil
 	}
 	return tendEvery, err

@@ -7,7 +7,7 @@
 // or are named Body. From these types come the route, the checks of the input and the OpenAPI document
 // ([motcua/node/api/schema]). Then renew the document that integrators read:
 //
-//	go test ./node/api -run Document -update
+//	MOTCUA_GOLDEN=new go test ./node/api -run Document
 //
 // # What is promised
 //

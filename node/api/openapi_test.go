@@ -2,7 +2,6 @@ package api
 
 import (
 	"bytes"
-	"flag"
 	"net/http/httptest"
 	"os"
 	"os/exec"
@@ -10,6 +9,7 @@ import (
 	"strings"
 	"testing"
 
+	"motcua/crypto/golden"
 	ot "motcua/node/office/officetest"
 )
 
@@ -17,12 +17,7 @@ func TestTheDocumentIsThatOfTheCode(t *testing.T) {
 	const path = "../../deploy/openapi.json"
 	g := newProgram(ot.NewProvince(t), ot.Commune)
 	served := g.raw("GET", "/openapi.json", "", "Authorization", "").is(200, "openapi", "3.1.0").Body.Bytes()
-	if flag.Lookup("update").Value.String() == "true" { // the flag of all golden files
-		ot.Must(t, os.WriteFile(path, served, 0o644))
-	}
-	if !bytes.Equal(served, ot.MustOf(os.ReadFile(path))) {
-		t.Error("deploy/openapi.json is out of date. Run this test with -update, and check that the change only adds.")
-	}
+	golden.Generated(t, path, served) // a change may only add
 }
 
 // tool finds a program that a test needs. Only outside the gate may it be missing.

@@ -2,16 +2,14 @@ package dossier
 
 import (
 	"bytes"
-	"encoding/hex"
 	"errors"
-	"flag"
 	"fmt"
-	"os"
 	"strings"
 	"testing"
 
 	"pgregory.net/rapid"
 
+	"motcua/crypto/golden"
 	"motcua/crypto/record"
 	"motcua/crypto/wire"
 	"motcua/directory"
@@ -19,12 +17,10 @@ import (
 	"motcua/node/act"
 )
 
-var update = flag.Bool("update", false, "write the golden files anew: only for a new format")
-
 // formats are the bytes that are signed and kept for ever, of a life that meets the kinds of the first release.
-func formats(t testing.TB) (out [][2]string) {
+func formats(t testing.TB) (out []golden.Format) {
 	s := story(t).run(wholeLife)
-	out = append(out, [2]string{"submission", hex.EncodeToString(s.sub.Body)})
+	out = append(out, golden.Format{Name: "submission", Bytes: s.sub.Body})
 	chains := [][]Signed{s.chain, s.chains[s.root.Children[0].ID], story(t).run("xa refuse").chain, story(t).run("xa accept\nxa hand over\nmoi take").chain,
 		story(t).run("xa submit for successor\nxa hand over\nmoi take\nmoi accept").chain}
 	back := story(t).run(completed)
@@ -32,30 +28,18 @@ func formats(t testing.TB) (out [][2]string) {
 	chains = append(chains, paying(t, fees...).run(paid).chain)
 	for i, chain := range chains {
 		for _, e := range chain {
-			out = append(out, [2]string{fmt.Sprintf("chain-%d-event-%d-kind-%d", i, e.Event.Seq, e.Event.Kind), hex.EncodeToString(e.Record.Body)})
+			name := fmt.Sprintf("chain-%d-event-%d-kind-%d", i, e.Event.Seq, e.Event.Kind)
+			out = append(out, golden.Format{Name: name, Bytes: e.Record.Body})
 		}
 	}
 	return out
 }
 
 func TestGoldenFormats(t *testing.T) {
-	var b strings.Builder
-	kinds := map[string]bool{}
-	for _, f := range formats(t) {
-		fmt.Fprintf(&b, "%s %s\n", f[0], f[1])
-		kinds[f[0][strings.LastIndex(f[0], "-")+1:]] = true
-	}
-	if *update {
-		if err := os.WriteFile("testdata/formats.golden", []byte(b.String()), 0o644); err != nil {
-			t.Fatal(err)
-		}
-	}
-	want, err := os.ReadFile("testdata/formats.golden")
-	if err != nil {
-		t.Fatal(err)
-	}
-	if b.String() != string(want) {
-		t.Error("the bytes of a signed format have changed: every record signed before would be lost")
+	all, kinds := formats(t), map[string]bool{}
+	golden.List(t, all)
+	for _, f := range all {
+		kinds[f.Name[strings.LastIndex(f.Name, "-")+1:]] = true
 	}
 	for k := range bodies {
 		if !kinds[fmt.Sprint(k)] && sampleBodies[k] == nil {
@@ -80,21 +64,12 @@ func goldenValue(t *testing.T, name string, v interface{ Validate() error }) {
 	if err = errors.Join(err, v.Validate()); err != nil {
 		t.Fatalf("%s: %v", name, err)
 	}
-	file, got := "testdata/"+name+".golden", hex.EncodeToString(b)+"\n"
-	if *update {
-		if err := os.WriteFile(file, []byte(got), 0o644); err != nil {
-			t.Fatal(err)
-		}
-	}
-	if want, err := os.ReadFile(file); string(want) != got {
-		t.Errorf("the signed bytes of %s have changed: every record signed before would be lost (%v)", name, err)
-	}
+	golden.Check(t, name, b)
 }
 
 func FuzzReadEvent(f *testing.F) {
 	for _, g := range formats(f) {
-		b, _ := hex.DecodeString(g[1])
-		f.Add(b)
+		f.Add(g.Bytes)
 	}
 	f.Fuzz(func(t *testing.T, b []byte) {
 		e, err := ReadEvent(record.Record{Body: b, Size: 1})

@@ -1,20 +1,16 @@
 package office_test
 
 import (
-	"encoding/hex"
-	"fmt"
-	"os"
-	"strings"
 	"sync"
 	"testing"
 	"time"
 
 	"motcua/crypto/digest"
+	"motcua/crypto/golden"
 	"motcua/crypto/identity"
 	"motcua/crypto/record"
 	"motcua/crypto/wire"
 	"motcua/directory"
-	"motcua/directory/directorytest"
 	"motcua/node/content"
 	"motcua/node/dossier"
 	"motcua/node/ledger"
@@ -29,7 +25,7 @@ import (
 )
 
 // formats are the bodies of every kind of parcel, and the messages between nodes.
-func formats(t testing.TB) (out [][2]string) {
+func formats(t testing.TB) (out []golden.Format) {
 	sub, ev := officetest.FixedRecord(t, dossier.SubmissionLabel, "submission"),
 		officetest.FixedRecord(t, dossier.EventLabel, "event")
 	tr := directory.Track{Code: "H32.22327-261125-0001", Alias: "0G30-G2GC-1R8B", Root: xa, Holder: huyen, State: "waiting", Due: 5, AsOf: 6, Applicant: "a1"}
@@ -54,7 +50,7 @@ func formats(t testing.TB) (out [][2]string) {
 		if err != nil {
 			t.Fatal(err)
 		}
-		out = append(out, [2]string{c.kind.String(), hex.EncodeToString(b)})
+		out = append(out, golden.Format{Name: c.kind.String(), Bytes: b})
 	}
 	file := sheet.File{
 		Blob: digest.Of([]byte("f")), Name: "đơn.pdf", MediaType: "application/pdf", Size: 9, Requirement: "form",
@@ -101,44 +97,17 @@ func formats(t testing.TB) (out [][2]string) {
 		if err != nil {
 			t.Fatal(err)
 		}
-		out = append(out, [2]string{name, hex.EncodeToString(b)})
+		out = append(out, golden.Format{Name: name, Bytes: b})
 	}
 	return out
 }
 
-func TestGoldenFormats(t *testing.T) {
-	lines := map[string]bool{}
-	var b strings.Builder
-	for _, f := range formats(t) {
-		fmt.Fprintf(&b, "%s %s\n", f[0], f[1])
-		lines[f[0]+" "+f[1]] = true
-	}
-	if directorytest.Updating() {
-		if err := os.WriteFile("testdata/formats.golden", []byte(b.String()), 0o644); err != nil {
-			t.Fatal(err)
-		}
-	}
-	want, err := os.ReadFile("testdata/formats.golden")
-	if err != nil {
-		t.Fatal(err)
-	}
-	held := strings.Split(strings.TrimSpace(string(want)), "\n")
-	for _, l := range held {
-		if !lines[l] {
-			t.Errorf("the bytes of %q have changed: parcels under way and files kept could not be read",
-				strings.Fields(l)[0])
-		}
-	}
-	if len(held) != len(lines) {
-		t.Errorf("%d formats, %d golden", len(lines), len(held))
-	}
-}
+func TestGoldenFormats(t *testing.T) { golden.List(t, formats(t)) }
 
 // FuzzContent: whatever a peer puts in a parcel, judging it refuses or fails, and neither panics nor stores.
 func FuzzContent(f *testing.F) {
 	for _, g := range formats(f) {
-		b, _ := hex.DecodeString(g[1])
-		f.Add(b)
+		f.Add(g.Bytes)
 	}
 	f.Fuzz(func(t *testing.T, b []byte) {
 		c, err := content.Decode(b)
@@ -169,8 +138,7 @@ var fuzzIdentity = sync.OnceValue(func() *identity.Private {
 
 func FuzzQuestion(f *testing.F) {
 	for _, g := range formats(f) {
-		b, _ := hex.DecodeString(g[1])
-		f.Add(b)
+		f.Add(g.Bytes)
 	}
 	f.Fuzz(func(t *testing.T, b []byte) {
 		var q peer.Question
