@@ -138,7 +138,7 @@ type Receipt struct {
 	Refusal Refusal       `cbor:"6,keyasint,omitempty"`
 	Note    string        `cbor:"7,keyasint,omitempty"` // plain reason, no personal data
 	At      int64         `cbor:"8,keyasint"`           // Unix seconds of the recipient's clock
-	Log     *LogHead      `cbor:"9,keyasint,omitempty"` // of the recipient when it signed; not to senders of FormerProtocol
+	Log     *LogHead      `cbor:"9,keyasint,omitempty"` // of the recipient when it signed
 }
 
 // LogHead is the head of a node's append-only log, a Merkle tree (RFC 6962) over what it has signed. Whoever holds two heads of one

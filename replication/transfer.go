@@ -9,9 +9,10 @@ import (
 )
 
 // TransferProtocol is how a parcel crosses a stream: the sender offers, the receiver wants chunks, gets them, and gives
-// the receipt. Who speaks it opens data keys that were sealed together (suite 2 of package seal). SecondProtocol is the same of those who do
-// not, and FormerProtocol is without Offer.Chunks and Receipt.Log, too. A released node falls back to these two when it
-// dials a peer that is just starting, and stays with them: both must be served.
+// the receipt. Who speaks it opens data keys that were sealed together (suite 2 of package seal).
+//
+// SecondProtocol and FormerProtocol are answered in the same way, and never asked for. A node of f54de65 falls back to
+// them until its next start if it is once told that the protocol is unknown, as by a peer that is still starting.
 const (
 	TransferProtocol = "parcel/3"
 	SecondProtocol   = "parcel/2"
@@ -21,7 +22,6 @@ const (
 // Bounds of the messages of a transfer, in bytes.
 const (
 	MaxSmall   = ChunkSize + 64<<10        // of ciphertext: the chunks of a parcel up to this size travel with its offer
-	MaxEager   = 64<<10 + 16               // the same in FormerProtocol, of a lone chunk
 	MaxOffer   = MaxRecord + MaxSmall + 64 // of an encoded Offer
 	MaxReply   = MaxChunks/8 + 32<<10      // of an encoded Reply
 	MaxPiece   = ChunkSize + 16 + 64       // of an encoded Piece
@@ -159,13 +159,6 @@ func (p Parcel) Answer(why Refusal, note string, at int64) Receipt {
 		v.Outcome = Refused
 	}
 	return v
-}
-
-// Former is the receipt as an earlier version reads it, false if it is so already.
-func (v Receipt) Former() (Receipt, bool) {
-	newer := v.Log != nil
-	v.Log = nil
-	return v, newer
 }
 
 // NewReceipt signs the answer to a parcel, without the head of a log.

@@ -42,13 +42,6 @@ func (p *PublicKey) MayShare(may bool) {
 	p.exchange.may = may
 }
 
-// Opens tells whether the program that holds the private key is known to open a sealed key of this suite.
-func (p *PublicKey) Opens(sealed []byte) bool {
-	p.exchange.mu.Lock()
-	defer p.exchange.mu.Unlock()
-	return p.exchange.may || len(sealed) > 0 && sealed[0] == suite
-}
-
 // share returns the exchange for the next key, nil if the recipient may not open it.
 func (p *PublicKey) share() (c hpke.Context, sent []byte, err error) {
 	e := &p.exchange

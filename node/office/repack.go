@@ -107,8 +107,7 @@ func (ps *Post) nowTo(ctx context.Context, w store.Waiting) string {
 }
 
 // stranded tells whether a parcel cannot arrive as it is, and might if it were packed anew: under our keys of now,
-// with what a newer edition says of the recipient's, or as an earlier version of this program opens it, to which the
-// recipient has gone back.
+// or with what a newer edition says of the recipient's.
 func (ps *Post) stranded(p replication.Parcel) bool {
 	ours := slices.ContainsFunc(ps.Ring.All(), func(id *identity.Private) bool {
 		return id.Sign.Public().ID() == p.Record.Signer
@@ -119,9 +118,7 @@ func (ps *Post) stranded(p replication.Parcel) bool {
 	a, ok := ps.Store.Attempt(p.ID())
 	told := ok && (a.Reason == replication.Reason(replication.OtherKey) ||
 		a.Reason == replication.Reason(replication.SenderRevoked))
-	peer, err := ps.Directory.Resolve(p.Manifest.To)
-	return told && (p.Manifest.Edition < ps.Directory.Number() ||
-		err == nil && peer.Keys != nil && !peer.Keys.Seal.Opens(p.Manifest.Key))
+	return told && p.Manifest.Edition < ps.Directory.Number()
 }
 
 // packAnew packs what a parcel carries, as it is now.

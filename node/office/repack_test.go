@@ -114,27 +114,6 @@ func TestSealedToKeysThatAreGone(t *testing.T) {
 	}
 }
 
-// TestSealedForALaterVersion: the recipient went back to the version before, which does not open keys that were sealed
-// together.
-func TestSealedForALaterVersion(t *testing.T) {
-	p := officetest.NewProvince(t)
-	n := p.Offices[xa]
-	to, err := n.Directory.Resolve(replication.Name(huyen))
-	must(t, err)
-	to.Keys.Seal.MayShare(true)
-	p.UnderWay()
-	old := replicationtest.Waiting(t, n.Post.Outbox(), replication.Name(huyen), 10)[0]
-	n.Post.Outbox().Attempted(t.Context(), old.ID(), p.Now, replication.Reason(replication.OtherKey))
-	if n.Post.Stranded(old) {
-		t.Error("packed anew for a recipient that opens it")
-	}
-	to.Keys.Seal.MayShare(false)
-	n.Post.Repack(t.Context())
-	if anew := replicationtest.Waiting(t, n.Post.Outbox(), replication.Name(huyen), 10)[0]; anew.ID() == old.ID() || n.Post.Stranded(anew) {
-		t.Error("it would wait until the next edition")
-	}
-}
-
 // TestUnaskedAfterARestore: an office that was brought back may have forgotten what it asked for. The answer waits;
 // elsewhere it is refused.
 func TestUnaskedAfterARestore(t *testing.T) {

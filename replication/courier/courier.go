@@ -62,7 +62,6 @@ type Courier struct {
 	mu      sync.Mutex
 	running context.Context // nil unless Run is running
 	workers map[replication.Name]*worker
-	older   map[replication.Name]string // what peers speak that did not know TransferProtocol
 	work    sync.WaitGroup
 	busy    map[digest.Digest]chan struct{} // parcels being delivered, closed when done
 }
@@ -77,13 +76,13 @@ func New(cfg Config) *Courier {
 	}
 	c := &Courier{
 		cfg: cfg, log: cfg.Log,
-		workers: map[replication.Name]*worker{}, older: map[replication.Name]string{}, traffic: newTraffic(), board: newBoard(), busy: map[digest.Digest]chan struct{}{},
+		workers: map[replication.Name]*worker{}, traffic: newTraffic(), board: newBoard(), busy: map[digest.Digest]chan struct{}{},
 		aside: aside{dark: map[replication.Name]time.Time{}, given: map[digest.Digest]gift{}},
 	}
 	if cfg.Inbox != nil {
 		cfg.Link.Handle(replication.TransferProtocol, link.Known, c.answer)
 		cfg.Link.Handle(replication.SecondProtocol, link.Known, c.answer)
-		cfg.Link.Handle(replication.FormerProtocol, link.Known, c.answerFormer)
+		cfg.Link.Handle(replication.FormerProtocol, link.Known, c.answer)
 	}
 	cfg.Link.OnContact(c.Wake)
 	return c

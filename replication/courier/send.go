@@ -1,7 +1,6 @@
 package courier
 
 import (
-	"cmp"
 	"context"
 	"errors"
 	"os"
@@ -18,54 +17,18 @@ func (c *Courier) send(ctx context.Context, p replication.Parcel) error {
 	if p.Manifest.Small() {
 		defer c.traffic.begin(p.Manifest.To)()
 	}
-	for {
-		proto := c.protocol(p.Manifest.To)
-		err := c.sendBy(ctx, p, proto)
-		if refused, ok := errors.AsType[*link.Refused](err); !ok || refused.Why != link.UnknownProtocol || proto == replication.FormerProtocol {
-			return err
-		}
-		c.unknown(p.Manifest.To, proto)
-	}
-}
-
-// before names the protocol that came before another.
-var before = map[string]string{replication.TransferProtocol: replication.SecondProtocol, replication.SecondProtocol: replication.FormerProtocol}
-
-// protocol is the newest that a peer is thought to know. It is asked again for the newest when we start anew.
-func (c *Courier) protocol(to replication.Name) string {
-	c.mu.Lock()
-	defer c.mu.Unlock()
-	return cmp.Or(c.older[to], replication.TransferProtocol)
-}
-
-// unknown notes that a peer does not know a protocol.
-func (c *Courier) unknown(to replication.Name, proto string) {
-	c.mayShare(to, false)
-	c.mu.Lock()
-	defer c.mu.Unlock()
-	c.older[to] = before[proto]
-}
-
-// mayShare notes whether a peer opens keys that were sealed together.
-func (c *Courier) mayShare(to replication.Name, may bool) {
-	if peer, err := c.cfg.Resolver.Resolve(to); err == nil && peer.Keys != nil {
-		peer.Keys.Seal.MayShare(may)
-	}
-}
-
-func (c *Courier) sendBy(ctx context.Context, p replication.Parcel, proto string) error {
-	s, err := c.cfg.Link.BeginBulk(ctx, p.Manifest.To, proto)
+	s, err := c.cfg.Link.BeginBulk(ctx, p.Manifest.To, replication.TransferProtocol)
 	if err != nil {
 		return err
 	}
 	defer s.Close()
 	defer context.AfterFunc(ctx, s.Cancel)()
-	reply, err := c.offer(s, p, proto)
+	reply, err := c.offer(s, p)
 	if err != nil {
 		return err
 	}
-	if proto == replication.TransferProtocol {
-		c.mayShare(p.Manifest.To, true)
+	if peer, err := c.cfg.Resolver.Resolve(p.Manifest.To); err == nil && peer.Keys != nil {
+		peer.Keys.Seal.MayShare(true) // who has answered opens keys that were sealed together
 	}
 	if reply.Want != nil {
 		if reply, err = c.supply(ctx, s, p, reply.Want.Have); err != nil {
@@ -90,8 +53,8 @@ func (c *Courier) sendSelf(ctx context.Context, p replication.Parcel) error {
 	return c.settle(ctx, p, r, true)
 }
 
-func (c *Courier) offer(s *link.Stream, p replication.Parcel, proto string) (replication.Reply, error) {
-	o, err := c.eager(p, proto)
+func (c *Courier) offer(s *link.Stream, p replication.Parcel) (replication.Reply, error) {
+	o, err := c.eager(p)
 	if err != nil {
 		return replication.Reply{}, err
 	}
@@ -102,14 +65,11 @@ func (c *Courier) offer(s *link.Stream, p replication.Parcel, proto string) (rep
 	return c.reply(s, p)
 }
 
-// eager makes the offer of a parcel, with the chunks that the protocol lets travel along.
-func (c *Courier) eager(p replication.Parcel, proto string) (o replication.Offer, err error) {
+// eager makes the offer of a parcel, with its chunks if it is small.
+func (c *Courier) eager(p replication.Parcel) (o replication.Offer, err error) {
 	o.Record = p.Record
 	m := p.Manifest
-	switch {
-	case proto == replication.FormerProtocol && len(m.Chunks) == 1 && m.Chunks[0].Size <= replication.MaxEager:
-		o.Eager, err = c.cfg.Spool.Chunk(p.ID(), 0)
-	case proto != replication.FormerProtocol && m.Small():
+	if m.Small() {
 		o.Chunks = make([][]byte, len(m.Chunks))
 		for i := 0; i < len(o.Chunks) && err == nil; i++ {
 			o.Chunks[i], err = c.cfg.Spool.Chunk(p.ID(), i)

@@ -99,29 +99,21 @@ func TestLargeParcelsKeepTheirHours(t *testing.T) {
 	})
 }
 
-// TestAPeerThatDoesNotKnowTheNewProtocolIsServed by the newest that it knows, with keys that it opens, and a receiver serves a sender of
-// the former.
-func TestAPeerThatDoesNotKnowTheNewProtocolIsServed(t *testing.T) {
-	for _, unknown := range [][]string{nil, {replication.TransferProtocol}, {replication.TransferProtocol, replication.SecondProtocol}} {
-		in(t, func(t *testing.T, p *province) {
-			a, b := p.office("A"), p.office("B")
-			for _, proto := range unknown {
-				b.link.Handle(proto, link.Known, nil)
-			}
-			a.delivered(a.send(b, "small", noise(20<<10)), b, "small", time.Minute)
-			second := a.send(b, "two chunks", noise(256<<10))
-			a.delivered(second, b, "two chunks", time.Minute)
-			third := a.send(b, "large", noise(900<<10))
-			a.delivered(third, b, "large", time.Minute)
-			if together := bytes.Equal(second.Manifest.Key[:1000], third.Manifest.Key[:1000]); together != (unknown == nil) {
-				t.Errorf("to a peer that does not know %v: keys sealed together: %v", unknown, together)
-			}
-		})
-	}
+func TestKeysToAPeerThatHasAnsweredAreSealedTogether(t *testing.T) {
+	in(t, func(t *testing.T, p *province) {
+		a, b := p.office("A"), p.office("B")
+		a.delivered(a.send(b, "small", noise(20<<10)), b, "small", time.Minute)
+		second := a.send(b, "two chunks", noise(256<<10))
+		a.delivered(second, b, "two chunks", time.Minute)
+		third := a.send(b, "large", noise(900<<10))
+		a.delivered(third, b, "large", time.Minute)
+		if !bytes.Equal(second.Manifest.Key[:1000], third.Manifest.Key[:1000]) {
+			t.Error("the keys are sealed one by one")
+		}
+	})
 }
 
-// TestReceiptsTellTheLogToWhoReadsIt: the head goes with the protocol that knows it, and the former gets the same answer without.
-func TestReceiptsTellTheLogToWhoReadsIt(t *testing.T) {
+func TestReceiptsTellTheLogUnderEveryNameOfTheProtocol(t *testing.T) {
 	in(t, func(t *testing.T, p *province) {
 		a, b := p.office("A"), p.office("B")
 		q := a.send(b, "bound")
@@ -138,7 +130,7 @@ func TestReceiptsTellTheLogToWhoReadsIt(t *testing.T) {
 			t.Fatalf("%+v, %v", reply, err)
 		}
 		recipient, _ := p.book.Resolve("B")
-		if v, err := replication.VerifyReceipt(q, *reply.Receipt, recipient); err != nil || v.Log != nil || v.Outcome != replication.Delivered {
+		if v, err := replication.VerifyReceipt(q, *reply.Receipt, recipient); err != nil || v.Log == nil || v.Outcome != replication.Delivered {
 			t.Errorf("%+v, %v", v, err)
 		}
 	})
