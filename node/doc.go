@@ -39,6 +39,7 @@
 // whose keys signed them, and that nobody dated them back.
 //
 // What is stored is read through every week, and what the disk has damaged is brought back ([motcua/node/upkeep]).
+// The backup is restored each month as a drill ([motcua/node/drill]).
 //
 // One table ([motcua/node/act]) says of each act who may do it and when, and names its event, form, words and letter.
 //

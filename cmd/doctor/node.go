@@ -13,7 +13,8 @@ import (
 func Node(s server.Status, now time.Time) []Finding {
 	return append([]Finding{
 		running(s.Version, time.Unix(s.Started, 0), now), keys(s.Keys), reach(s), edition(s), calendar(s.Calendar), parcels(s, now), refused(s.Refused), notices(s.Notices, now), backup(s.Backup, now),
-	}, slices.Concat(contacts(s.NoContact), receipts(s.Receipts), Signing(s.Signing, now), Data(s.Data, now))...)
+	}, slices.Concat(contacts(s.NoContact), receipts(s.Receipts), Signing(s.Signing, now), Data(s.Data, now),
+		Drills(s.Drills, now))...)
 }
 
 func keys(k server.KeyStatus) Finding {

@@ -108,6 +108,7 @@ wrote %s: the recovery key. Whoever has it can open the directory's backups and 
 without it, no backup opens, and a directory that lost a majority of its servers for good cannot be recovered unless
 every node is enrolled anew. Put it on two USB sticks or print it, lock them in two safes, try to read one back, and
 delete it here. Never keep it on a server.
+Before you lock it away, run motcua recovery init with it: until then no office is backed up.
 The fingerprint of the province, by which anybody checks evidence. Publish it, on paper too:
 %s
 `
@@ -163,6 +164,7 @@ func directoryServeCommand() *command {
 	rate := c.flags.Int("office-rate", 50, "how many requests a second an office may make of this server, a `number`")
 	key := c.flags.String("key-file", "", dataKeyHelp)
 	metricsAt := c.flags.String("metrics", "", "`host:port` at which Prometheus reads /metrics of all offices")
+	backups := c.flags.String("backups", "", "`folder` into which a backup is written each day; 14 are kept")
 	syncFirst := c.flags.Bool("sync-first", false, "as leader, sync each change before it is sent to others: slower")
 	debug := c.flags.Bool("debug", false, "log more")
 	untilEOF := c.flags.Bool("until-eof", false, "stop when standard input closes, for a parent process")
@@ -179,6 +181,12 @@ func directoryServeCommand() *command {
 			return err
 		}
 		defer metrics.Close()
+		if *backups != "" {
+			if err := os.MkdirAll(*backups, 0o700); err != nil {
+				return fmt.Errorf("--backups: %w", err)
+			}
+			go backUpDaily(ctx, *dir, *backups, newLog(std, false))
+		}
 		for {
 			s, err := openDirectory(std, cfg, *listen, *genesis, *debug)
 			if err != nil {

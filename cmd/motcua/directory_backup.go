@@ -137,7 +137,11 @@ func directoryRestoreCommand() *command {
 	from := c.flags.String("from", "", "`file` that directory backup wrote")
 	name := c.flags.String("name", "", "`name` of the new server, one that no server of the province has had")
 	addr := c.flags.String("addr", "", "`host:port` (UDP) at which other machines reach it")
+	verify := c.flags.Bool("verify", false, "only open the backup with the key and read it through; nothing is made")
 	c.run = func(_ context.Context, std stdio, _ []string) error {
+		if *verify {
+			return verifyServerBackup(std, *f.key, *from)
+		}
 		if err := requireData(c.name, *f.dir); err != nil {
 			return err
 		}
@@ -153,6 +157,17 @@ func directoryRestoreCommand() *command {
 		return nil
 	}
 	return c
+}
+
+func verifyServerBackup(std stdio, keyFile, from string) error {
+	if keyFile == "" || from == "" {
+		return usagef("directory restore --verify: give --from and --recovery-key")
+	}
+	if err := mayRestore(std, keyFile, from); err != nil {
+		return fmt.Errorf("verify backup: %w", err)
+	}
+	fmt.Fprintln(std.out, "The backup is whole, and this key opens it.")
+	return nil
 }
 
 // restoreServer leaves the folder empty when it fails, as it has found it.

@@ -194,7 +194,7 @@ func printNodeStatus(w io.Writer, s server.Status) {
 	}
 	fmt.Fprintf(t, "calendar\t%s\n", reachWords(s.Calendar))
 	fmt.Fprintf(t, "backup\t%s\n", backupWords(s.Backup))
-	for _, f := range doctor.Data(s.Data, time.Now()) {
+	for _, f := range append(doctor.Drills(s.Drills, time.Now()), doctor.Data(s.Data, time.Now())...) {
 		fmt.Fprintf(t, "%s\t%s\n", f.Check, warning(f))
 	}
 	if words := roomWords[s.Data.Room]; words != "" {

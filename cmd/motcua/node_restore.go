@@ -8,8 +8,10 @@ import (
 	"os"
 	"path/filepath"
 	"text/tabwriter"
+	"time"
 
 	"motcua/directory"
+	"motcua/node/drill"
 	"motcua/node/server"
 	"motcua/node/store"
 )
@@ -17,29 +19,46 @@ import (
 func nodeRestoreCommand() *command {
 	c := newCommand("node restore", "[TOKEN]", "bring a lost office back on this new machine, from its guardian: fetch with a token, then open with the officials' answer",
 		"motcua node restore --data /var/lib/motcua/node --from-guardian --addr node.dien-an.example.vn:8600 --portal https://dien-an.example.vn TOKEN\n"+
-			"motcua node restore --data /var/lib/motcua/node --answer answer")
+			"motcua node restore --data /var/lib/motcua/node --answer answer\n"+
+			"motcua node restore --data /var/lib/motcua/node --verify")
 	dir := c.flags.String("data", "", "`folder` for the node's data (made if missing)")
 	from := c.flags.Bool("from-guardian", false, "fetch the backup, still sealed; again after a failure: it goes on")
 	answer := c.flags.String("answer", "", "`file` of the officials' answer: open what was fetched")
 	addr := c.flags.String("addr", "", "`host:port` (UDP) at which other machines reach this node")
 	portal := c.flags.String("portal", "", "`URL` that people type")
 	listen := c.flags.String("listen", ":0", "UDP `host:port` used for the restoring itself")
+	verify := c.flags.Bool("verify", false,
+		"restore into a scratch folder, check all and report: on a running node, or with --answer")
+	allPapers := c.flags.Bool("all-papers", false, "with --verify: fetch every paper, not a sample")
+	when := c.flags.String("at", "", "restore to this `time`, as in \"24/11/2026 16:30\" (default: the newest)")
 	asJSON := c.flags.Bool("json", false, "print JSON, for programs")
 	c.run = func(ctx context.Context, std stdio, args []string) error {
 		if err := requireData(c.name, *dir); err != nil {
 			return err
 		}
+		at, err := parsePastTime(*when, time.Now())
 		switch {
+		case err != nil:
+			return usagef("node restore: --at: %v", err)
+		case *answer != "" && *when != "":
+			return usagef("node restore: give --at with --from-guardian; --answer opens what was fetched")
+		case *verify && (*from || len(args) > 0):
+			return usagef("node restore: fetch first, then give --verify with --answer")
+		case *verify && *answer != "":
+			return verifyFetched(ctx, std, *dir, *answer, *asJSON)
+		case *verify:
+			return verifyRunning(ctx, std, *dir, drill.Order{At: at, AllPapers: *allPapers}, *asJSON)
 		case *answer != "" && !*from && len(args) == 0:
 			return finishRestore(ctx, std, *dir, *answer, *asJSON)
 		case *from && *answer == "" && len(args) <= 1:
 			r := server.Restoration{
-				Dir: *dir, Addr: *addr, Portal: *portal, Listen: func() (net.PacketConn, error) { return listenUDP(*listen) },
-				Log: func(err error) { fmt.Fprintf(std.err, "motcua: %v; trying again\n", err) },
+				Dir: *dir, Addr: *addr, Portal: *portal, At: at,
+				Listen: func() (net.PacketConn, error) { return listenUDP(*listen) },
+				Log:    func(err error) { fmt.Fprintf(std.err, "motcua: %v; trying again\n", err) },
 			}
 			return fetchRestore(ctx, std, r, args, *asJSON)
 		}
-		return usagef("node restore: give --from-guardian with a token, or --answer, as in: %s", c.example)
+		return usagef("node restore: give --from-guardian with a token, --answer or --verify, as in: %s", c.example)
 	}
 	return c
 }

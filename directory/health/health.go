@@ -32,6 +32,18 @@ type Pulse struct {
 	// CertificateEnds is when the first of its certificates for signing does, Unix seconds; 0 where it has none.
 	CertificateEnds int64 `cbor:"14,keyasint,omitempty" json:"certificate_ends,omitempty"`
 	CannotSign      bool  `cbor:"15,keyasint,omitempty" json:"cannot_sign"`
+
+	// DrillAge counts from its last restore drill, or from its first backup before any; nil without a backup.
+	DrillAge    *int64 `cbor:"232,keyasint,omitempty" json:"drill_age_seconds,omitempty"`
+	DrillFailed bool   `cbor:"233,keyasint,omitempty" json:"drill_failed,omitempty"`
+	// HTTPS is nil where the node does not serve it itself.
+	HTTPS *HTTPS `cbor:"234,keyasint,omitempty" json:"https,omitempty"`
+}
+
+// HTTPS is how the certificate of a node's pages stands.
+type HTTPS struct {
+	Ends int64 `cbor:"1,keyasint" json:"ends"` // Unix seconds; 0 where it has none that browsers accept
+	Late bool  `cbor:"2,keyasint" json:"late"` // it should have been renewed by now
 }
 
 // Sighting is what a server has last seen and heard of a node.

@@ -61,6 +61,10 @@ func broken(trouble string) Province {
 		"BackupOld":        func() { *x.BackupAge = 2 * day },
 		"NoBackup":         func() { x.BackupAge = nil },
 		"ParcelWaits":      func() { x.OldestUnsent = 2 * day },
+		"DrillFailed":      func() { x.DrillFailed = true },
+		"DrillOverdue":     func() { x.DrillAge = new(int64(41 * day)) },
+		"NoHTTPS":          func() { x.HTTPS = &HTTPS{Ends: now.Unix() - 1} },
+		"HTTPSLate":        func() { x.HTTPS = &HTTPS{Ends: now.Unix() + day, Late: true} },
 		"WorkOverdue":      func() { x.Overdue = 1 },
 	}[trouble]()
 	return p

@@ -83,6 +83,13 @@ var Measures = []Measure{
 	{"office_cannot_sign", "1 where its signing program or one of its keys fails.",
 		told(func(x Pulse) float64 { return one(x.CannotSign) })},
 	{"office_certificate_left_seconds", "Until the first of its certificates for signing ends.", certificateLeft},
+	{"office_drill_age_seconds", "Since its last restore drill; before the first, since it has had a backup.",
+		told(func(x Pulse) float64 { return ifKnown(x.DrillAge) })},
+	{"office_drill_failed", "1 where its last restore drill has found the backup broken.",
+		told(func(x Pulse) float64 { return one(x.DrillFailed) })},
+	{"office_https_left_seconds", "Until the certificate of its pages ends; 0 where it has none.", httpsLeft},
+	{"office_https_late", "1 where that certificate should have been renewed by now.",
+		told(func(x Pulse) float64 { return one(x.HTTPS != nil && x.HTTPS.Late) })},
 }
 
 type number interface {
@@ -143,4 +150,11 @@ func certificateLeft(p Province, o *Office) float64 {
 		return math.NaN()
 	}
 	return float64(o.Pulse.CertificateEnds - p.At.Unix())
+}
+
+func httpsLeft(p Province, o *Office) float64 {
+	if o.Pulse == nil || o.Pulse.HTTPS == nil {
+		return math.NaN()
+	}
+	return float64(max(0, o.Pulse.HTTPS.Ends-p.At.Unix()))
 }

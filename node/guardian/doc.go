@@ -18,6 +18,7 @@
 // copy, or the guardian has lost something), a new stream begins, and the old one is kept.
 //
 // A running node reads its own backup for what its disk has damaged: see [Streamer.Search] and [Streamer.Replay].
+// It also restores all of it as a drill: see [Streamer.Rehearse].
 //
 // # What is not
 //

@@ -26,7 +26,7 @@ import (
 	"motcua/replication/link"
 )
 
-// Source is where a backup is fetched from, and to. All fields but Progress are required.
+// Source is where a backup is fetched from, and to. All fields but At and Progress are required.
 type Source struct {
 	Dir       string // of what is fetched; its files may be there already in part
 	Self      replication.Name
@@ -35,6 +35,8 @@ type Source struct {
 	Guardians []replication.Name
 	Resolver  replication.Resolver
 	Blobs     *blob.Store
+	// At is the point in time to restore to; zero for the newest.
+	At time.Time
 	// Progress is told how many bytes of how many are here.
 	Progress func(done, total int64)
 }
@@ -57,7 +59,7 @@ const askedAgain = 2
 // ErrNoBackup is returned where no guardian has anything of this office.
 var ErrNoBackup = errors.New("no guardian in reach has a backup of this office")
 
-// Fetch fetches the newest backup of this office, still sealed. It goes on where an earlier call broke off.
+// Fetch fetches the backup of this office, still sealed. It goes on where an earlier call broke off.
 func (s Source) Fetch(ctx context.Context) (f Found, err error) {
 	var best guardian.Head
 	errs := []error{ErrNoBackup}
@@ -74,6 +76,9 @@ func (s Source) Fetch(ctx context.Context) (f Found, err error) {
 			f.Guardian, best = name, h
 		}
 	}
+	if f.Guardian == "" && !s.At.IsZero() && len(f.Silent) < len(s.Guardians) {
+		errs[0] = ErrTooEarly
+	}
 	if f.Guardian == "" {
 		return f, fmt.Errorf("fetch backup: %w", errors.Join(errs...))
 	}
@@ -86,20 +91,14 @@ func (s Source) Fetch(ctx context.Context) (f Found, err error) {
 	return f, nil
 }
 
-// newest is the newest stream with anything in it that a guardian has.
+// newest asks a guardian for the segment to restore to.
 func (s Source) newest(ctx context.Context, name replication.Name) (h guardian.Head, err error) {
 	c, err := guardian.Dial(ctx, s.Link, name)
 	if err != nil {
 		return h, err
 	}
 	defer c.Close()
-	heads, _, err := c.Heads(nil)
-	for _, o := range heads {
-		if o.Number > 0 {
-			return o, err
-		}
-	}
-	return h, err
+	return s.choose(c)
 }
 
 func (s Source) fetch(ctx context.Context, f *Found, best guardian.Head) error {
@@ -203,7 +202,7 @@ func (s Source) records(c *guardian.Session, best guardian.Head) (*backup, error
 	}
 	b.Records = b.Records[:best.Number+1]
 	if err := b.verify(s.Self, s.Resolver); err != nil {
-		return nil, err
+		return nil, fmt.Errorf("%w: %w", guardian.ErrMalformed, err)
 	}
 	kept, err := wire.Marshal(b)
 	if err != nil {
@@ -294,20 +293,19 @@ type Opening struct {
 
 // Open makes the store of a backup that was fetched, with the officials' answer. Until it returns nil there is no store.
 func (o Opening) Open(ctx context.Context, answer []byte) (until time.Time, err error) {
-	until, err = o.open(ctx, answer)
+	key, err := recovery.OpenAnswer(answer, o.Identity)
+	if err == nil {
+		until, err = o.open(ctx, key)
+	}
 	if err != nil {
 		err = fmt.Errorf("open backup: %w", err)
 	}
 	return until, err
 }
 
-func (o Opening) open(ctx context.Context, answer []byte) (until time.Time, err error) {
+func (o Opening) open(ctx context.Context, key seal.Key) (until time.Time, err error) {
 	if store.Exists(o.Store) {
 		return until, fmt.Errorf("%s is there already: this node has begun to work; restore into the folder of a new one", o.Store)
-	}
-	key, err := recovery.OpenAnswer(answer, o.Identity)
-	if err != nil {
-		return until, err
 	}
 	kept, err := os.ReadFile(filepath.Join(o.Dir, recordsFile))
 	if err != nil {

@@ -1,6 +1,7 @@
 package guardian
 
 import (
+	"cmp"
 	"context"
 	"errors"
 	"fmt"
@@ -70,6 +71,7 @@ type Streamer struct {
 
 	visiting chan struct{} // full during a conversation with the guardian
 	urgent   atomic.Int32  // files that somebody waits for
+	anew     atomic.Bool   // another stream is to begin
 
 	mu     sync.Mutex
 	status Status
@@ -98,6 +100,10 @@ func New(cfg Config) (*Streamer, error) {
 	st, err := s.loadState()
 	if err != nil {
 		return nil, err
+	}
+	// A machine that is switched off each evening must lose patience too, but not before it has tried for a while.
+	if last := cmp.Or(st.Files, st.Head.Made); last > 0 {
+		s.well = s.well.Add(-min(max(0, s.well.Sub(time.Unix(last, 0))), patience-time.Hour))
 	}
 	s.note(st, nil)
 	return s, nil
@@ -264,7 +270,7 @@ func (s *Streamer) dial(ctx context.Context, st *state) (*guardian.Session, erro
 		if s.cfg.Now().Sub(s.well) < patience {
 			names = names[i : i+1]
 		} else {
-			names = slices.Delete(names, i, i+1)
+			names = append(slices.Delete(names, i, i+1), st.Guardian) // it may be the only one
 		}
 	}
 	if len(names) == 0 {
@@ -292,7 +298,8 @@ func (s *Streamer) agree(c *guardian.Session, st *state, heads []guardian.Head) 
 	if !ok {
 		return ErrNoKey
 	}
-	if st.Start != nil && st.Head.Number < compactAt && st.Recovery == sealing.ID() && st.Signer == s.cfg.Ring.Now().Sign.Public().ID() {
+	if !s.anew.Swap(false) && st.Start != nil && st.Head.Number < compactAt &&
+		st.Recovery == sealing.ID() && st.Signer == s.cfg.Ring.Now().Sign.Public().ID() {
 		i := slices.IndexFunc(heads, func(h guardian.Head) bool { return h.Stream == st.Head.Stream })
 		switch {
 		case i >= 0 && heads[i].ID == st.Head.ID:

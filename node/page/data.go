@@ -11,6 +11,14 @@ import (
 type StoredData struct {
 	Damage []DamageCard
 	Read   time.Time // when everything was last read through; zero for never
+	Drills []Drill   // newest first
+}
+
+// Drill is a trial restore of the office's backup.
+type Drill struct {
+	At               time.Time
+	Passed           bool
+	Dossiers, Papers int
 }
 
 func (StoredData) file() string             { return "data" }

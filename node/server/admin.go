@@ -12,6 +12,7 @@ import (
 	"time"
 
 	"motcua/directory"
+	"motcua/node/drill"
 	"motcua/node/guardian"
 	"motcua/node/signing"
 	"motcua/node/store"
@@ -48,6 +49,8 @@ type Status struct {
 	Keys  KeyStatus `json:"keys"`
 	// Backup tells how far the guardian has this node's backup.
 	Backup guardian.Status `json:"backup"`
+	// Drills tell whether that backup restores.
+	Drills drill.Record `json:"drills"`
 	// Data tells what is lost or damaged, and when everything was last read through.
 	Data upkeep.Report `json:"data"`
 	// Calendar tells how far the calendar of working days reaches that this node has.
@@ -99,6 +102,7 @@ func (n *Server) Status() (Status, error) {
 		s.Notices, err = n.settings.noticeStatus()
 	}
 	if err == nil {
+		s.Drills, _ = drill.RecordOf(n.store) // damage to it is told by Data
 		s.Data, err = upkeep.ReportOf(n.store, n.cfg.Now())
 	}
 	return s, err
@@ -111,6 +115,7 @@ func (n *Server) Admin() http.Handler {
 	mux.HandleFunc("POST /line", n.tools.adminLine)
 	mux.HandleFunc("POST /retry", n.settings.adminRetry)
 	mux.HandleFunc("POST /check", n.tools.adminCheck)
+	mux.HandleFunc("POST /drill", n.tools.adminDrill)
 	mux.HandleFunc("POST /settle", n.tools.adminSettle)
 	mux.HandleFunc("POST /export", n.tools.adminExport)
 	mux.HandleFunc("POST /export/terms", n.tools.adminExportTerms)

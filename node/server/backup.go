@@ -119,6 +119,7 @@ type Restoration struct {
 	Token  directory.Token // zero where the folder is enrolled already, by an attempt before
 	Addr   string
 	Portal string
+	At     time.Time // the point in time to restore to; zero for the newest
 	// Progress is told how many bytes of how many are here.
 	Progress func(done, total int64)
 	// Retry is how long it waits after a failure; 0 for 10 seconds. It gives up with the context.
@@ -147,6 +148,9 @@ func (r Restoration) Fetch(ctx context.Context) (f guardian.Found, err error) {
 	for {
 		if f, err = r.fetch(ctx, e, g); err == nil {
 			return f, disk.WriteFile(filepath.Join(r.Dir, restoreFolder, requestFile), f.Request)
+		}
+		if errors.Is(err, guardian.ErrTooEarly) {
+			return f, err
 		}
 		if r.Log != nil {
 			r.Log(err)
@@ -200,7 +204,7 @@ func (r Restoration) fetch(ctx context.Context, e enrolment, g directory.Genesis
 	places := newServer(&parts{enrolment: e, replica: known, cfg: Config{Now: time.Now}})
 	return guardian.Source{
 		Dir: filepath.Join(r.Dir, restoreFolder), Self: self, Identity: id, Link: l, Guardians: places.guardians(), Resolver: known, Blobs: blobs,
-		Progress: r.Progress,
+		At: r.At, Progress: r.Progress,
 	}.Fetch(ctx)
 }
 
@@ -213,36 +217,43 @@ type Restored struct {
 
 // FinishRestore opens a backup that was fetched with the officials' answer. Then the node can be served.
 func FinishRestore(ctx context.Context, dir string, answer []byte, o store.Options) (out Restored, err error) {
+	err = withOpening(dir, o, func(into guardian.Opening, _ *replica.Replica) (err error) {
+		out.Office = directory.OfficeCode(into.Self)
+		if out.Until, err = into.Open(ctx, answer); err != nil {
+			return err
+		}
+		if out.Missing, err = afterRestore(ctx, dir, o); err != nil {
+			return err
+		}
+		// A crash before this leaves what was fetched, which does no harm beside the store.
+		return os.RemoveAll(into.Dir)
+	})
+	return out, err
+}
+
+// withOpening locks a folder into which a backup was fetched, and calls f with what opens it.
+func withOpening(dir string, o store.Options, f func(guardian.Opening, *replica.Replica) error) error {
 	e, g, err := loadEnrolment(dir)
 	if err != nil {
-		return out, err
+		return err
 	}
 	lock, err := disk.Lock(dir)
 	if err != nil {
-		return out, fmt.Errorf("restore: %w", err)
+		return fmt.Errorf("restore: %w", err)
 	}
 	defer lock.Close()
 	id, err := identity.Load(filepath.Join(dir, identityFile))
 	if err != nil {
-		return out, err
+		return err
 	}
 	known, err := replica.Open(filepath.Join(dir, replicaFolder), g)
 	if err != nil {
-		return out, err
+		return err
 	}
-	from := filepath.Join(dir, restoreFolder)
-	out.Office = e.Office
-	out.Until, err = guardian.Opening{
-		Dir: from, Store: filepath.Join(dir, storeFolder), Self: replication.Name(e.Office), Identity: id, Resolver: known, Options: o,
-	}.Open(ctx, answer)
-	if err != nil {
-		return out, err
-	}
-	if out.Missing, err = afterRestore(ctx, dir, o); err != nil {
-		return out, err
-	}
-	// A crash before this leaves what was fetched, which does no harm beside the store.
-	return out, os.RemoveAll(from)
+	return f(guardian.Opening{
+		Dir: filepath.Join(dir, restoreFolder), Store: filepath.Join(dir, storeFolder),
+		Self: replication.Name(e.Office), Identity: id, Resolver: known, Options: o,
+	}, known)
 }
 
 // afterRestore notes in the store that it was brought back, and counts the attachments that it names and that are not there.

@@ -30,7 +30,8 @@ func (n *Server) servePulse(ctx context.Context, from link.Caller, st *link.Stre
 	p := health.Pulse{
 		Version: n.cfg.Version, Edition: n.replica.Number(), Running: int64(n.cfg.Now().Sub(n.started).Seconds()),
 	}
-	if err := cmp.Or(n.pulseOfPost(&p), n.pulseOfWork(&p), n.pulseOfData(&p)); err != nil {
+	err := cmp.Or(n.pulseOfPost(&p), n.pulseOfWork(&p), n.pulseOfData(&p), pulseOfDrills(n.parts, &p))
+	if err != nil {
 		n.log.Error("the node's numbers could not all be read", "err", err)
 		p.Damaged++
 	}

@@ -21,6 +21,7 @@ import (
 	"motcua/directory/health"
 	"motcua/directory/replica"
 	"motcua/node/blob"
+	"motcua/node/drill"
 	"motcua/node/guardian"
 	"motcua/node/notice"
 	"motcua/node/office"
@@ -90,6 +91,7 @@ type parts struct {
 	gossip    *gossip.Gossip
 	office    *office.Office
 	upkeep    *upkeep.Keeper
+	drills    *drill.Driller
 	post      notice.Post // to applicants
 }
 
@@ -347,6 +349,7 @@ func (n *Server) Run(ctx context.Context) error {
 	work.Go(func() { n.relays.Run(ctx) })
 	work.Go(func() { n.keepParcels(ctx) })
 	work.Go(func() { n.backup.Run(ctx) })
+	work.Go(func() { n.drills.Run(ctx) })
 	work.Go(func() { n.guardian.Run(ctx) })
 	work.Go(func() { errs <- n.courier.Run(ctx) })
 	work.Go(func() { errs <- n.servePages(ctx) })

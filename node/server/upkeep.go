@@ -10,6 +10,7 @@ import (
 )
 
 func (n *Server) openUpkeep() (err error) {
+	n.drills = newDriller(n.parts)
 	n.upkeep, err = upkeep.New(context.Background(), upkeep.Config{
 		Store: n.store, Blobs: n.blobs, Office: regain.RepairsOf(&n.office.Regainer), Backup: n.backup,
 		Now: n.cfg.Now, Log: n.log,

@@ -38,6 +38,17 @@ var storedData = map[string]phrase{
 		"Leave it empty for all dossiers with this damage.",
 	},
 	"data.reason": {"Cách cơ quan đã xử lý", "What the office has done"},
+	"drill.title": {"Diễn tập khôi phục từ bản sao lưu", "Restore drills"},
+	"drill.lead": {
+		"Mỗi tháng, máy tự khôi phục thử bản sao lưu và kiểm tra lại.",
+		"Each month this machine restores its backup as a trial and checks it.",
+	},
+	"drill.none":   {"Chưa có lần diễn tập nào.", "No drill has been held yet."},
+	"drill.passed": {"Đạt. Hồ sơ: %s; giấy tờ: %s.", "Passed. Dossiers: %s; papers: %s."},
+	"drill.failed": {
+		"Không đạt. Máy tự sao lưu lại; nếu lần sau vẫn không đạt, hãy báo cho tỉnh.",
+		"Failed. A whole backup is sent again; if the next drill fails too, call the province.",
+	},
 	"data.no_reason": {
 		"Ghi cách cơ quan đã xử lý, tối đa %s ký tự.",
 		"Say what the office has done, in at most %s characters.",

@@ -7,6 +7,7 @@ import (
 	"time"
 
 	"motcua/crypto/digest"
+	"motcua/crypto/record"
 	"motcua/node/blob"
 	"motcua/node/store"
 )
@@ -153,7 +154,18 @@ const (
 	broken
 )
 
-func (k *Keeper) judge(e store.Entry) verdict {
+// Keys finds the signing key of an id, false where it is not known.
+type Keys func(id digest.Digest) (*record.PublicKey, bool)
+
+// Check tells whether an entry has a signature that verifies, or is damaged. It may be neither.
+func Check(e store.Entry, keys Keys) (verified, damaged bool) {
+	v := judge(e, keys)
+	return v == whole && e.Label() != "", v == broken
+}
+
+func (k *Keeper) judge(e store.Entry) verdict { return judge(e, k.cfg.Office.Key) }
+
+func judge(e store.Entry, keys Keys) verdict {
 	if e.Value == nil {
 		return broken
 	}
@@ -161,7 +173,7 @@ func (k *Keeper) judge(e store.Entry) verdict {
 		return whole
 	}
 	r, err := e.Record()
-	key, known := k.cfg.Office.Key(r.Signer)
+	key, known := keys(r.Signer)
 	switch {
 	case errors.Is(err, store.ErrNewer), err == nil && !known:
 		return unproven

@@ -7,6 +7,7 @@ import (
 
 	"motcua/directory"
 	"motcua/node/damage"
+	"motcua/node/drill"
 	"motcua/node/page"
 	"motcua/node/store"
 	"motcua/node/upkeep"
@@ -23,7 +24,12 @@ func (h *dataPages) showStoredData(c *call, _ directory.Account) error {
 	if err != nil {
 		return err
 	}
-	return c.show(page.NewStoredData(c.l, r.Damage, r.Read))
+	p := page.NewStoredData(c.l, r.Damage, r.Read)
+	drills, _ := drill.RecordOf(h.store) // damage to it is listed like any other
+	for _, d := range drills.Reports {
+		p.Drills = append(p.Drills, page.Drill{At: d.At, Passed: d.Passed, Dossiers: d.Dossiers, Papers: d.Papers})
+	}
+	return c.show(p)
 }
 
 // decisionOf begins an admin's decision about the kind of damage that the address names.

@@ -1,0 +1,55 @@
+package main
+
+import (
+	"context"
+	"errors"
+	"io"
+	"log/slog"
+	"os"
+	"path/filepath"
+	"regexp"
+	"slices"
+	"time"
+
+	"motcua/cmd/admin"
+	"motcua/directory"
+)
+
+// dailyBackups is how many of them are kept.
+const dailyBackups = 14
+
+// backUpDaily writes a backup of the server of a data folder each day, until ctx ends.
+func backUpDaily(ctx context.Context, data, folder string, log *slog.Logger) {
+	for wait := 5 * time.Minute; ; wait = time.Hour {
+		select {
+		case <-ctx.Done():
+			return
+		case <-time.After(wait):
+		}
+		if err := backUpDay(ctx, data, folder, directory.DateOf(time.Now())); err != nil && ctx.Err() == nil {
+			log.Error("the daily backup was not written", "path", folder, "err", err)
+		}
+	}
+}
+
+// backUpDay writes the backup of a day unless it is there. Only then does it remove the oldest.
+func backUpDay(ctx context.Context, data, folder string, on directory.Date) error {
+	path := filepath.Join(folder, "daily-"+string(on)+".backup")
+	if _, err := os.Stat(path); err == nil {
+		return nil
+	}
+	tool, err := admin.NewClient(data)
+	if err != nil {
+		return err
+	}
+	if _, _, err := backUp(ctx, stdio{out: io.Discard, err: io.Discard}, tool, path); err != nil {
+		return err
+	}
+	all, err := os.ReadDir(folder)
+	daily := regexp.MustCompile(`^daily-\d{4}-\d\d-\d\d\.backup$`)
+	all = slices.DeleteFunc(all, func(e os.DirEntry) bool { return !daily.MatchString(e.Name()) })
+	for _, e := range all[:max(0, len(all)-dailyBackups)] {
+		err = errors.Join(err, os.Remove(filepath.Join(folder, e.Name())))
+	}
+	return err
+}

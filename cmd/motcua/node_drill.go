@@ -1,0 +1,85 @@
+package main
+
+import (
+	"context"
+	"fmt"
+	"os"
+	"strings"
+	"text/tabwriter"
+	"time"
+
+	"motcua/cmd/admin"
+	"motcua/directory"
+	"motcua/node/drill"
+	"motcua/node/server"
+	"motcua/node/store"
+)
+
+// parsePastTime reads --at, in the time of Việt Nam unless it names a zone. "" is the zero time.
+func parsePastTime(s string, now time.Time) (time.Time, error) {
+	if s == "" {
+		return time.Time{}, nil
+	}
+	for _, layout := range []string{
+		"2/1/2006 15:04", "2/1/2006 15:04:05", "2006-01-02 15:04", time.DateTime, "2006-01-02T15:04", time.RFC3339,
+	} {
+		at, err := time.ParseInLocation(layout, strings.Join(strings.Fields(s), " "), directory.Zone)
+		if err == nil && at.After(now) {
+			return at, fmt.Errorf("%s has not come yet; leave --at out for the newest backup", s)
+		}
+		if err == nil {
+			return at, nil
+		}
+	}
+	return time.Time{}, fmt.Errorf(`%q: want day and time, as in "24/11/2026 16:30"`, s)
+}
+
+// verifyRunning has a running node hold a drill.
+func verifyRunning(ctx context.Context, std stdio, dir string, o drill.Order, asJSON bool) error {
+	tool, err := admin.NewClient(dir)
+	if err != nil {
+		return err
+	}
+	if !asJSON {
+		fmt.Fprintln(std.out, "Restoring the backup into a scratch folder. The office works on meanwhile.")
+	}
+	var r drill.Report
+	if err := tool.Post(ctx, "/drill", o, &r); err != nil {
+		return err
+	}
+	return printDrill(std, r, asJSON)
+}
+
+// verifyFetched examines what a new machine has fetched.
+func verifyFetched(ctx context.Context, std stdio, dir, answer string, asJSON bool) error {
+	b, err := os.ReadFile(answer)
+	if err != nil {
+		return fmt.Errorf("restore: %w", err)
+	}
+	r, err := server.VerifyRestore(ctx, dir, b, store.Options{Log: newLog(std, false)})
+	if err != nil {
+		return err
+	}
+	return printDrill(std, r, asJSON)
+}
+
+func printDrill(std stdio, r drill.Report, asJSON bool) (err error) {
+	switch {
+	case asJSON:
+		err = printJSON(std.out, r)
+	case !r.Until.IsZero():
+		t := tabwriter.NewWriter(std.out, 0, 0, 2, ' ', 0)
+		fmt.Fprintf(t, "backup up to\t%s\nrows read\t%d\nsignatures verified\t%d\ndossiers replayed\t%d\n",
+			shortTime(r.Until), r.Rows, r.Signed, r.Dossiers)
+		fmt.Fprintf(t, "papers\t%d: %d read, %d missing, %d not streamed yet\ntook\t%s\n",
+			r.Papers, r.Fetched, r.Missing, r.Pending, time.Duration(r.Seconds)*time.Second)
+		if r.Passed {
+			fmt.Fprintln(t, "The backup restores. The office's data were not changed.")
+		}
+		err = t.Flush()
+	}
+	if !r.Passed {
+		return fmt.Errorf("verify backup: %s", r.Problem)
+	}
+	return err
+}

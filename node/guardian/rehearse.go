@@ -1,0 +1,156 @@
+package guardian
+
+import (
+	"context"
+	"crypto/sha256"
+	"errors"
+	"fmt"
+	"slices"
+	"time"
+
+	"motcua/crypto/digest"
+	"motcua/crypto/seal"
+	"motcua/node/store"
+	"motcua/replication/guardian"
+)
+
+// ErrBroken is wrapped by errors for which the backup is to blame, and not the line or this machine.
+var ErrBroken = errors.New("the backup does not restore")
+
+func blame(err error) error {
+	denied, _ := errors.AsType[*guardian.Denied](err)
+	if denied != nil && denied.Why == guardian.NotHere || errors.Is(err, errAltered) ||
+		errors.Is(err, guardian.ErrMalformed) || errors.Is(err, seal.ErrOpen) || errors.Is(err, store.ErrDump) {
+		return fmt.Errorf("%w: %w", ErrBroken, err)
+	}
+	return err
+}
+
+// Rehearse restores this node's backup as a new machine would, but with the node's own key in place of the officials'
+// answer. It restores the state at a time, or the newest for the zero time. Streaming goes on between its questions.
+func (s *Streamer) Rehearse(ctx context.Context, o Opening, at time.Time) (Found, error) {
+	r := &recall{s: s}
+	b, key, err := r.fetch(ctx, Source{Dir: o.Dir, Self: o.Self, Resolver: o.Resolver, At: at})
+	r.hangUp()
+	f := Found{Guardian: r.st.Guardian}
+	if err == nil {
+		f.Segments = len(b.segments)
+		f.Until, err = o.open(ctx, key)
+	}
+	return f, blame(err)
+}
+
+// fetch brings records and segments into the folder of a source, and returns the key that opens them.
+func (r *recall) fetch(ctx context.Context, from Source) (b *backup, key seal.Key, err error) {
+	if r.st, err = r.s.loadState(); err != nil {
+		return nil, key, err
+	}
+	if r.st.Head.Number == 0 {
+		return nil, key, ErrNoBackup
+	}
+	if err := r.connect(ctx); err != nil {
+		return nil, key, err
+	}
+	head, err := from.choose(r.c)
+	switch {
+	case err != nil:
+		return nil, key, err
+	case from.At.IsZero() && head.Made < r.st.Head.Made:
+		return nil, key, fmt.Errorf("%w: the guardian has lost what was streamed last", ErrBroken)
+	case head.Number == 0:
+		return nil, key, ErrTooEarly
+	}
+	key, ours, err := r.keyOf(head)
+	if err == nil && !ours {
+		err = errors.New("an earlier machine has made the backup of that time: only the officials can open it")
+	}
+	if err == nil {
+		b, err = from.records(r.c, head)
+	}
+	if err != nil {
+		return nil, key, err
+	}
+	// The files and the store made of them lie side by side, and must leave the counter its room.
+	need := uint64(reserve)
+	for _, file := range b.files() {
+		need += 3 * uint64(file.Size)
+	}
+	if !r.s.cfg.Store.HasRoom(need) {
+		return nil, key, fmt.Errorf("it needs %d MiB of the disk: free some space", need>>20)
+	}
+	for _, file := range b.files() {
+		if err := r.connect(ctx); err != nil {
+			return nil, key, err
+		}
+		if err := from.download(ctx, r.c, file); err != nil {
+			return nil, key, err
+		}
+	}
+	return b, key, nil
+}
+
+// Papers lists the sealed files that the guardian keeps for this office.
+func (s *Streamer) Papers(ctx context.Context) (_ []guardian.File, err error) {
+	r := &recall{s: s}
+	defer r.hangUp()
+	if r.st, err = s.loadState(); err == nil {
+		err = r.connect(ctx)
+	}
+	if err != nil {
+		return nil, err
+	}
+	return attachments(r.c)
+}
+
+// CheckPaper fetches a sealed file. The error wraps ErrBroken if it is not the one that was streamed.
+func (s *Streamer) CheckPaper(ctx context.Context, f guardian.File) error {
+	sum := sha256.New()
+	err := s.File(ctx, f.Name, f.Size, sum)
+	if err == nil && digest.Digest(sum.Sum(nil)) != f.Name {
+		err = fmt.Errorf("file %s %w", f.Name.Short(), errAltered)
+	}
+	return blame(err)
+}
+
+// BeginAnew has the next round begin another stream, with the whole store, and offer all papers again.
+func (s *Streamer) BeginAnew() { s.anew.Store(true) }
+
+// ErrTooEarly is returned for a point in time before the oldest backup that is kept.
+var ErrTooEarly = errors.New("no backup that is kept goes back to that time; name a later one")
+
+// choose returns the last segment that a guardian has, or the last that was cut by s.At. Number is 0 for none.
+func (s Source) choose(c *guardian.Session) (best guardian.Head, err error) {
+	heads, _, err := c.Heads(nil)
+	for _, h := range slices.Backward(heads) {
+		if !s.At.IsZero() && h.Made > s.At.Unix() {
+			if h, err = headAt(c, h, s.At); err != nil {
+				return best, err
+			}
+		}
+		if h.Number > 0 && h.Made >= best.Made {
+			best = h
+		}
+	}
+	return best, err
+}
+
+// headAt finds by halving where a stream stood at a time. The records are verified when they are fetched.
+func headAt(c *guardian.Session, last guardian.Head, at time.Time) (h guardian.Head, _ error) {
+	for low, high := uint64(0), last.Number; high-low > 1; {
+		middle := low + (high-low)/2
+		records, err := c.Read(guardian.Place{Stream: last.Stream, Number: middle})
+		if err != nil {
+			return h, err
+		}
+		seg, err := guardian.ReadSegment(records[0])
+		if err != nil {
+			return h, err
+		}
+		if seg.Made > at.Unix() {
+			high = middle
+		} else {
+			low, h = middle, seg.After(records[0].ID())
+		}
+	}
+	return h, nil
+}

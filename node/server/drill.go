@@ -1,0 +1,95 @@
+package server
+
+import (
+	"context"
+	"encoding/json"
+	"errors"
+	"fmt"
+	"net/http"
+	"os"
+	"path/filepath"
+	"time"
+
+	"motcua/crypto/digest"
+	"motcua/crypto/record"
+	"motcua/directory/health"
+	"motcua/directory/replica"
+	"motcua/node/blob"
+	"motcua/node/drill"
+	"motcua/node/guardian"
+	"motcua/node/regain"
+	"motcua/node/store"
+	"motcua/replication"
+)
+
+// drillFolder is scratch.
+const drillFolder = "drill"
+
+func newDriller(n *parts) *drill.Driller {
+	return &drill.Driller{
+		Dir: n.path(drillFolder), Self: replication.Name(n.enrolment.Office), Resolver: n.replica,
+		Keys: regain.RepairsOf(&n.office.Regainer).Key, Backup: n.backup, Store: n.store, Blobs: n.blobs,
+		Options: n.cfg.Store, Now: n.cfg.Now, Log: n.log,
+	}
+}
+
+// adminDrill takes a drill.Order, and answers with the report when the drill has ended.
+func (tl *tools) adminDrill(w http.ResponseWriter, r *http.Request) {
+	var o drill.Order
+	if err := json.NewDecoder(http.MaxBytesReader(w, r.Body, 1024)).Decode(&o); err != nil {
+		http.Error(w, "verify backup: malformed request", http.StatusBadRequest)
+		return
+	}
+	report, err := tl.drills.Hold(r.Context(), o)
+	if errors.Is(err, guardian.ErrNoBackup) && tl.backup.Status().Key == 0 {
+		err = guardian.ErrNoKey
+	}
+	if err != nil {
+		err = fmt.Errorf("the backup could not be tried: %w", err)
+	}
+	answer(w, report, err)
+}
+
+func pulseOfDrills(n *parts, p *health.Pulse) error {
+	r, err := drill.RecordOf(n.store)
+	if p.DrillFailed = r.Failed(); !r.Last().IsZero() {
+		p.DrillAge = new(max(0, n.cfg.Now().Unix()-r.Last().Unix()))
+	}
+	return err
+}
+
+// VerifyRestore opens a fetched backup into a scratch folder and examines it. FinishRestore can follow.
+func VerifyRestore(ctx context.Context, dir string, answer []byte, o store.Options) (r drill.Report, err error) {
+	r.At = time.Now()
+	err = withOpening(dir, o, func(into guardian.Opening, known *replica.Replica) (err error) {
+		scratch := filepath.Join(dir, drillFolder)
+		if err := errors.Join(os.RemoveAll(scratch), os.Mkdir(scratch, 0o700)); err != nil {
+			return err
+		}
+		defer os.RemoveAll(scratch)
+		into.Store = filepath.Join(scratch, storeFolder)
+		if r.Until, err = into.Open(ctx, answer); err != nil {
+			return err
+		}
+		missing, err := r.Examine(ctx, into.Store, o, func(id digest.Digest) (*record.PublicKey, bool) {
+			if p, ok := known.Signer(id); ok && p.Keys != nil {
+				return p.Keys.Sign, true
+			}
+			return nil, false
+		})
+		if err != nil {
+			return err
+		}
+		blobs, err := blob.Open(filepath.Join(dir, blobFolder))
+		if err != nil {
+			return err
+		}
+		defer blobs.Close()
+		err = blobs.Each(ctx, func(e blob.Entry) error { delete(missing, e.Name); return nil })
+		r.Missing, r.Fetched = len(missing), r.Papers-len(missing) // each was checked when it was fetched
+		return err
+	})
+	r.Seconds = int64(time.Since(r.At).Seconds())
+	r.Conclude()
+	return r, err
+}
