@@ -39,7 +39,8 @@
 // whose keys signed them, and that nobody dated them back.
 //
 // What is stored is read through every week, and what the disk has damaged is brought back ([motcua/node/upkeep]).
-// The backup is restored each month as a drill ([motcua/node/drill]).
+// The backup is restored each month as a drill ([motcua/node/drill]). A node gets its own certificates
+// ([motcua/node/https]), and takes the province's settings unless the office has its own ([motcua/node/setup]).
 //
 // One table ([motcua/node/act]) says of each act who may do it and when, and names its event, form, words and letter.
 //

@@ -14,7 +14,12 @@ func Node(s server.Status, now time.Time) []Finding {
 	return append([]Finding{
 		running(s.Version, time.Unix(s.Started, 0), now), keys(s.Keys), reach(s), edition(s), calendar(s.Calendar), parcels(s, now), refused(s.Refused), notices(s.Notices, now), backup(s.Backup, now),
 	}, slices.Concat(contacts(s.NoContact), receipts(s.Receipts), Signing(s.Signing, now), Data(s.Data, now),
-		Drills(s.Drills, now))...)
+		Upkeep(s, now))...)
+}
+
+// Upkeep judges what a node keeps up by itself.
+func Upkeep(s server.Status, now time.Time) []Finding {
+	return slices.Concat(Drills(s.Drills, now), HTTPS(s.HTTPS, now), Settings(s.Settings))
 }
 
 func keys(k server.KeyStatus) Finding {

@@ -52,6 +52,7 @@ func commands() []*command {
 		catalogueCommands(),
 		officeCommands(),
 		calendarCommands(),
+		settingsCommands(),
 		proposalCommands(),
 		engineerCommands(),
 		accountCommands(),

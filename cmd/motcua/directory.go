@@ -164,7 +164,8 @@ func directoryServeCommand() *command {
 	rate := c.flags.Int("office-rate", 50, "how many requests a second an office may make of this server, a `number`")
 	key := c.flags.String("key-file", "", dataKeyHelp)
 	metricsAt := c.flags.String("metrics", "", "`host:port` at which Prometheus reads /metrics of all offices")
-	backups := c.flags.String("backups", "", "`folder` into which a backup is written each day; 14 are kept")
+	backups := envFlag(c, "backups", "MOTCUA_BACKUPS", "`folder` for a backup each day, of which 14 are kept")
+	browsers := envFlag(c, "https", "MOTCUA_HTTPS", "TCP `host:port` at which browsers are passed on to offices")
 	syncFirst := c.flags.Bool("sync-first", false, "as leader, sync each change before it is sent to others: slower")
 	debug := c.flags.Bool("debug", false, "log more")
 	untilEOF := c.flags.Bool("until-eof", false, "stop when standard input closes, for a parent process")
@@ -188,6 +189,7 @@ func directoryServeCommand() *command {
 			go backUpDaily(ctx, *dir, *backups, newLog(std, false))
 		}
 		for {
+			cfg.Browsers, _ = listenForBrowsers(*browsers, newLog(std, false))
 			s, err := openDirectory(std, cfg, *listen, *genesis, *debug)
 			if err != nil {
 				return err

@@ -83,6 +83,7 @@ func nodeServeCommand() *command {
 	addr := c.flags.String("addr", "", "new `host:port` (UDP) at which other machines reach this node (default: as before)")
 	portal := c.flags.String("portal", "", "new `URL` that people type (default: as before)")
 	proxied := c.flags.Bool("behind-proxy", false, "a reverse proxy on this machine says where requests come from (X-Forwarded-For, -Proto)")
+	secure := addHTTPSFlags(c)
 	scans := c.flags.String("scans", "", "`folder` into which the scanner writes; scans that were saved are deleted from it")
 	phones := c.flags.String("phones", "", "TCP `host:port` on the office's network for phones that scan papers (plain HTTP)")
 	debug := c.flags.Bool("debug", false, "log more")
@@ -92,10 +93,14 @@ func nodeServeCommand() *command {
 			return err
 		}
 		cfg := server.Config{Dir: *dir, Addr: *addr, Portal: *portal, Pages: pagesOf(*proxied)}
-		cfg.Store.Ballast = true
+		https, closePorts, err := secure.open(newLog(std, false))
+		if err != nil {
+			return err
+		}
+		defer closePorts()
+		cfg.HTTPS, cfg.Store.Ballast = https, true
 		cfg.Scans, cfg.PhonePages = *scans, web.PhonesOnly
 		if *phones != "" {
-			var err error
 			if cfg.Phones, err = listenTCP(*phones); err != nil {
 				return fmt.Errorf("--phones: %w", err)
 			}
@@ -194,7 +199,7 @@ func printNodeStatus(w io.Writer, s server.Status) {
 	}
 	fmt.Fprintf(t, "calendar\t%s\n", reachWords(s.Calendar))
 	fmt.Fprintf(t, "backup\t%s\n", backupWords(s.Backup))
-	for _, f := range append(doctor.Drills(s.Drills, time.Now()), doctor.Data(s.Data, time.Now())...) {
+	for _, f := range append(doctor.Upkeep(s, time.Now()), doctor.Data(s.Data, time.Now())...) {
 		fmt.Fprintf(t, "%s\t%s\n", f.Check, warning(f))
 	}
 	if words := roomWords[s.Data.Room]; words != "" {

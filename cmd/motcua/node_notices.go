@@ -8,6 +8,7 @@ import (
 
 	"motcua/node/notice"
 	"motcua/node/server"
+	"motcua/node/setup"
 )
 
 // noticeFlags are the settings as they are typed: "" leaves one as it was, "none" takes it away.
@@ -19,12 +20,12 @@ func nodeNoticesCommand() *command {
 			"motcua node notices --data /var/lib/motcua/node --sms https://lgsp.example.vn/sms --sms-secret sms --sms-news asked,ready\nmotcua node notices --data /var/lib/motcua/node --sms none")
 	node := addNodeFlags(c)
 	var in noticeFlags
-	c.flags.StringVar(&in.mail, "mail", "", "mail server, smtps://`HOST:465` or smtp://HOST:587, or none (default: as before, as with all these)")
+	c.flags.StringVar(&in.mail, "mail", "", "mail server, smtps://`HOST:465` or smtp://HOST:587, province or none (default: as before, as with all these)")
 	c.flags.StringVar(&in.from, "from", "", "`address` that is written from; what cannot be delivered comes back to it")
 	c.flags.StringVar(&in.user, "user", "", "`name` to sign in with, or none")
 	c.flags.StringVar(&in.secret, "secret", "", "`file` with the password; a name without a folder is a credential of systemd")
 	c.flags.StringVar(&in.roots, "roots", "", "PEM `file` with the authorities that vouch for both servers, or none for those of this machine")
-	c.flags.StringVar(&in.sms, "sms", "", "`URL` of the SMS gateway, or none")
+	c.flags.StringVar(&in.sms, "sms", "", "`URL` of the SMS gateway, province or none")
 	c.flags.StringVar(&in.smsSecret, "sms-secret", "", "`file` with the gateway's token, or none")
 	c.flags.StringVar(&in.smsNews, "sms-news", "", "`news` worth an SMS, separated by commas: "+strings.Join(notice.Words(), " "))
 	asJSON := c.flags.Bool("json", false, "print JSON, for programs")
@@ -41,7 +42,9 @@ func nodeNoticesCommand() *command {
 			if s, err = in.change(s); err != nil {
 				return err
 			}
-			if err := tool.Post(ctx, "/notices", s, &s); err != nil {
+			change := setup.Change{Settings: s, MailFlag: in.mail, SMSFlag: in.sms}
+			s = notice.Settings{}
+			if err := tool.Post(ctx, "/notices", change, &s); err != nil {
 				return err
 			}
 		}
@@ -56,6 +59,10 @@ func nodeNoticesCommand() *command {
 
 // change changes settings as the flags say.
 func (f noticeFlags) change(s notice.Settings) (notice.Settings, error) {
+	if f.mail == setup.Province && f.from+f.user+f.secret != "" ||
+		f.sms == setup.Province && f.smsSecret+f.smsNews != "" {
+		return s, usagef("node notices: return to the province's server first, and change the rest after that")
+	}
 	var m notice.MailServer
 	var g notice.Gateway
 	if s.Mail != nil {
@@ -67,11 +74,7 @@ func (f noticeFlags) change(s notice.Settings) (notice.Settings, error) {
 	for at, typed := range map[*string]string{
 		&m.Server: f.mail, &m.From: f.from, &m.User: f.user, &m.Secret: f.secret, &m.Roots: f.roots, &g.URL: f.sms, &g.Secret: f.smsSecret, &g.Roots: f.roots,
 	} {
-		if typed == "none" {
-			*at = ""
-		} else if typed != "" {
-			*at = typed
-		}
+		retype(at, typed)
 	}
 	if f.smsNews != "" {
 		g.News = strings.FieldsFunc(f.smsNews, func(r rune) bool { return r == ',' || r == ' ' })

@@ -49,11 +49,17 @@ func nodeLimitsCommand() *command {
 	rate := c.flags.Int64("rate", -1, "`kbit/s` to all offices together, 0 for no limit (default: as before)")
 	to := c.flags.String("to", "", "`OFFICE=kbit/s` for single offices, separated by commas; 0 takes a limit away")
 	hours := c.flags.String("hours", "", "`HH:MM-HH:MM` at which large parcels go, or any (default: as before)")
+	province := c.flags.Bool("province", false, "drop the office's own limits, and take those of the province")
 	asJSON := c.flags.Bool("json", false, "print JSON, for programs")
 	c.run = func(ctx context.Context, std stdio, _ []string) error {
 		tool, err := node.client(ctx, c.name)
 		if err != nil {
 			return err
+		}
+		if *province {
+			if err := tool.Post(ctx, "/limits/province", struct{}{}, nil); err != nil {
+				return err
+			}
 		}
 		var s server.Status
 		if err := tool.Get(ctx, "/status", &s); err != nil {

@@ -33,6 +33,10 @@ func TestRestoreFromTheManual(t *testing.T) {
 	t.Run("until it burns", func(t *testing.T) {
 		background(t, "node", "serve", "--data", machine, "--listen", at(1), "--http", at(1))
 		awaitBackup(t, data, machine)
+		verify := []string{"node", "restore", "--data", machine, "--verify"}
+		awaitWords(t, "The backup restores", verify...)
+		awaitWords(t, "passed", "node", "doctor", "--data", machine)
+		refused(t, "goes back to that time", append(verify, "--at", "1/1/2020 8:00")...)
 	})
 	if err := os.RemoveAll(machine); err != nil {
 		t.Fatal(err)
@@ -42,6 +46,7 @@ func TestRestoreFromTheManual(t *testing.T) {
 	if out := fine(t, append(fetch, token())...); !strings.Contains(out, "All of it is sealed") {
 		t.Error(out)
 	}
+	refused(t, "goes back to that time", append(fetch, "--at", "2020-01-01 08:00")...)
 	fine(t, fetch...) // again: nothing is fetched twice, and no token is needed
 	refused(t, "is being restored", "node", "serve", "--data", machine, "--listen", at(1), "--http", at(1))
 	open := []string{"recovery", "open", "--request", filepath.Join(machine, "restore", "request"), "--answer", filepath.Join(dir, "answer"), "--machine"}
@@ -49,6 +54,8 @@ func TestRestoreFromTheManual(t *testing.T) {
 	refused(t, "do not open it for somebody else", append(append(open, "0000000000"), shares[:3]...)...)
 	refused(t, "bring more officials", append(append(open, key), shares[:2]...)...)
 	fine(t, append(append(open, key), shares[2:]...)...)
+	awaitWords(t, "The backup restores",
+		"node", "restore", "--data", machine, "--verify", "--answer", filepath.Join(dir, "answer"))
 	if out := fine(t, "node", "restore", "--data", machine, "--answer", filepath.Join(dir, "answer")); !strings.Contains(out, "H32.22736 is back as of") {
 		t.Error(out)
 	}

@@ -63,6 +63,11 @@ func (w *world) burn(code directory.OfficeCode) {
 // restore brings an office back on its new machine, by the steps of province IT and of the officials.
 func (w *world) restore(code directory.OfficeCode, shares []recovery.Share) node.Restored {
 	w.t.Helper()
+	return w.restoreTo(time.Time{}, code, shares)
+}
+
+func (w *world) restoreTo(at time.Time, code directory.OfficeCode, shares []recovery.Share) node.Restored {
+	w.t.Helper()
 	m := w.machines[string(code)]
 	admin[server.NodeStatus](w, "dir-1", "/revoke", server.RevokeRequest{Office: code, Reason: "burnt down"})
 	answer := admin[server.TokenAnswer](w, "dir-1", "/token", server.TokenRequest{Office: code, Hours: 1})
@@ -70,6 +75,7 @@ func (w *world) restore(code directory.OfficeCode, shares []recovery.Share) node
 	w.fatal(err)
 	f, err := node.Restoration{
 		Dir: m.dir, Listen: func() (net.PacketConn, error) { return w.net.Listen(m.addr), nil }, Token: token, Addr: m.addr, Portal: "http://" + m.addr,
+		At: at,
 	}.Fetch(w.t.Context())
 	w.fatal(err)
 	if _, err := w.open(m, w.net.Listen(m.addr)); !errors.Is(err, node.ErrRestoring) {

@@ -79,6 +79,20 @@ groups:
         annotations:
           summary: "{{ $labels.name }}: its backup is over a week old"
           description: "run motcua node doctor there"
+      - alert: MotcuaDrillFailed
+        expr: min by (office, name) (motcua_office_drill_failed) > 0
+        for: 15m
+        labels: {severity: critical}
+        annotations:
+          summary: "{{ $labels.name }}: its backup has failed the restore drill"
+          description: "run motcua node doctor there"
+      - alert: MotcuaNoHTTPS
+        expr: max by (office, name) (motcua_office_https_left_seconds) < 1
+        for: 15m
+        labels: {severity: critical}
+        annotations:
+          summary: "{{ $labels.name }}: its pages have no valid certificate"
+          description: "run motcua node doctor there"
       - alert: MotcuaServerAway
         expr: motcua_directory_servers_away > 0
         for: 5m
@@ -135,6 +149,20 @@ groups:
         annotations:
           summary: "{{ $labels.name }}: its backup is over a day old"
           description: "check the node above it, which keeps the backup"
+      - alert: MotcuaDrillOverdue
+        expr: min by (office, name) (motcua_office_drill_age_seconds) > 3456000
+        for: 60m
+        labels: {severity: warning}
+        annotations:
+          summary: "{{ $labels.name }}: it has held no restore drill for 40 days"
+          description: "run motcua node doctor there"
+      - alert: MotcuaHTTPSLate
+        expr: min by (office, name) (motcua_office_https_late) > 0
+        for: 60m
+        labels: {severity: warning}
+        annotations:
+          summary: "{{ $labels.name }}: the certificate of its pages is not being renewed"
+          description: "run motcua node doctor there"
       - alert: MotcuaDiskLow
         expr: max by (office, name) (motcua_office_disk_free_bytes) < 2147483648
         for: 15m

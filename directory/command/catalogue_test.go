@@ -29,7 +29,8 @@ func catalogueCommands() map[string]command.Command {
 		"report-open": &command.ReportOpen{Office: "H32.22327", Counts: []directory.OpenCount{
 			{Procedure: "1.004873", Version: 1, Open: 3}, {Procedure: "1.004873", Version: 2, Open: 700},
 		}},
-		"annex": &command.Publish{Annexes: []directory.Annex{{Name: "words", From: "2027-01-01", Body: []byte("{}")}}},
+		"annex":   &command.Publish{Annexes: []directory.Annex{{Name: "words", From: "2027-01-01", Body: []byte("{}")}}},
+		"deposit": &command.Deposit{Name: "host/dien-an.example.vn", Value: []byte("H32.22327")},
 		"report-sought": &command.ReportSought{Office: "H32.22327", Sought: []directory.Sought{
 			{Words: "nuôi chó", Month: 202612, Times: 3},
 		}},
@@ -49,7 +50,7 @@ func TestTheFormatsOfTheCatalogueStay(t *testing.T) {
 		if _, back, err := command.Decode(b); err != nil || back.Kind() != c.Kind() {
 			t.Errorf("%s is not read back: %v", name, err)
 		}
-		want := map[string]uint32{"report-figures": 5, "annex": 6, "report-sought": 6}[name]
+		want := map[string]uint32{"report-figures": 5, "annex": 6, "report-sought": 6, "deposit": 6}[name]
 		if l := command.LevelOf(c); l != max(want, 2) {
 			t.Errorf("%s needs level %d: a server that does not know it would stop", name, l)
 		}

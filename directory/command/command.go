@@ -177,6 +177,8 @@ var kinds = map[Kind]struct {
 	KindMergeAccounts: {"merge accounts", func() Command { return new(MergeAccounts) }},
 	KindAccountRules:  {"account rules", func() Command { return new(AccountRules) }},
 
+	KindDeposit: {"deposit", func() Command { return new(Deposit) }},
+
 	// Stewards.
 	KindPropose:       {"propose", func() Command { return new(Propose) }},
 	KindApprove:       {"approve", func() Command { return new(Approve) }},

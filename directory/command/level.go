@@ -17,6 +17,7 @@ package command
 //	   offices get another telephone number or address: see LevelContact
 //	   the catalogue has annexes: see LevelAnnex; offices tell what was sought in vain: see ReportSought
 //	   people of the province have roles, and propose to each other: see LevelStewards
+//	   secrets and names of portals are kept beside the annexes: see Deposit
 const Level = 6
 
 // LevelAnnex is from which level on annexes are published.

@@ -118,6 +118,8 @@ func (s *Server) Admin() http.Handler {
 	s.keyAdmin.routes(mux)
 	s.custody.adminRelay(mux)
 	s.custody.adminGuardian(mux)
+	mux.HandleFunc("POST /secret", answer(s.gateway.Deposit))
+	mux.HandleFunc("POST /authority", answer(s.gateway.NewAuthority))
 	stewardAdmin{s.store, s.member, s.publicAdmin, s.cfg.Now}.routes(mux)
 	return mux
 }

@@ -19,6 +19,7 @@ import (
 	"motcua/directory/client"
 	"motcua/directory/cluster"
 	"motcua/directory/folder"
+	"motcua/directory/gateway"
 	"motcua/directory/monitor"
 	"motcua/directory/steward"
 	"motcua/replication"
@@ -33,6 +34,8 @@ type Config struct {
 	Conn net.PacketConn // the one socket for other machines; the server closes it
 	// TCP is for those of them for which UDP does not pass, at the port number of Conn; the server closes it. It may be nil.
 	TCP net.Listener
+	// Browsers come here to be passed on to offices; Run closes it. It may be nil.
+	Browsers net.Listener
 	// Genesis of the province; Identity is that of one of its members, or of one whom Welcome lets join.
 	Genesis  directory.Genesis
 	Identity *identity.Private
@@ -67,6 +70,7 @@ type Server struct {
 	link    *link.Link
 	gossip  *gossip.Gossip
 	monitor *monitor.Monitor
+	gateway *gateway.Gateway
 	limits  *limits
 
 	store        *store
@@ -172,6 +176,7 @@ func (s *Server) serve() (err error) {
 	s.link.Handle(client.EditionProtocol, link.Known, s.shelf.handOut)
 	seat.Serve(s.link, s.log)
 	s.link.Splice()
+	openGateway(s)
 	if err := s.openCustody(); err != nil {
 		return err
 	}
@@ -259,6 +264,9 @@ func (s *Server) Run(ctx context.Context) error {
 	work.Go(func() { s.custody.keepParcels(ctx) })
 	work.Go(func() { s.custody.guardian.Run(ctx) })
 	work.Go(func() { s.monitor.Run(ctx) })
+	if s.cfg.Browsers != nil {
+		work.Go(func() { s.gateway.Pass(ctx, s.cfg.Browsers) })
+	}
 	full := make(chan error, 1)
 	work.Go(func() { full <- s.watchRoom(ctx) })
 	var err error

@@ -74,6 +74,8 @@ func (t *transition) change(c command.Command) (any, error) {
 		return nil, t.mandates().changeMandates(c)
 	case command.KindPropose / 10:
 		return t.stewards().changeAsSteward(c)
+	case command.KindDeposit / 10:
+		return nil, deposit(t, c)
 	case command.KindAdmit / 10:
 		return t.changeServers(c)
 	case command.KindWithdraw / 10:

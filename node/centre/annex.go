@@ -10,6 +10,7 @@ import (
 	"motcua/directory"
 	"motcua/directory/catalogue"
 	"motcua/directory/catalogue/sheet"
+	"motcua/directory/common"
 	"motcua/directory/course"
 	"motcua/directory/search"
 	"motcua/directory/tariff"
@@ -23,6 +24,7 @@ import (
 	"motcua/node/liaison"
 	"motcua/node/paperkind"
 	"motcua/node/report"
+	"motcua/node/setup"
 	"motcua/node/stall"
 )
 
@@ -49,6 +51,7 @@ func AnnexKinds() []AnnexKind {
 		{Name: stall.Annex, Dated: true, builtin: stall.Builtin, lint: stall.Lint},
 		{Name: directory.StaffingAnnex, Dated: true, builtin: directory.BuiltinStaffing, lint: colleague.Lint},
 		{Name: bridge.Annex, Dated: true, builtin: bridge.Builtin, lint: bridge.Lint},
+		{Name: common.Annex, builtin: common.Builtin, lint: setup.Lint},
 		{Name: guide.Annex, builtin: guide.Builtin, lint: guide.Lint},
 		{Name: paperkind.Annex, Dated: true, builtin: paperkind.Builtin, lint: paperkind.Lint},
 		{Name: search.Annex, builtin: search.Builtin, lint: search.Lint},

@@ -14,6 +14,8 @@ import (
 	"motcua/directory"
 	"motcua/node/drill"
 	"motcua/node/guardian"
+	"motcua/node/https"
+	"motcua/node/setup"
 	"motcua/node/signing"
 	"motcua/node/store"
 	"motcua/node/till"
@@ -48,7 +50,9 @@ type Status struct {
 	Forks int       `json:"forks,omitempty"`
 	Keys  KeyStatus `json:"keys"`
 	// Backup tells how far the guardian has this node's backup.
-	Backup guardian.Status `json:"backup"`
+	Backup   guardian.Status `json:"backup"`
+	HTTPS    *https.Status   `json:"https,omitempty"`
+	Settings setup.Status    `json:"settings"`
 	// Drills tell whether that backup restores.
 	Drills drill.Record `json:"drills"`
 	// Data tells what is lost or damaged, and when everything was last read through.
@@ -80,6 +84,7 @@ func (n *Server) Status() (Status, error) {
 		Office: string(n.enrolment.Office), Portal: n.enrolment.Portal, Fingerprint: n.genesis.Charter().Fingerprint(), Version: n.cfg.Version, Started: n.started.Unix(),
 		Line: n.link.Line(), Edition: n.replica.Number(), Connected: []string{}, Seen: len(n.gossip.Members()), Directory: n.DirectoryInReach(), Ahead: n.office.Prover.ClockAhead(), Forks: n.follower.Forks(), Keys: n.rotation.keyStatus(), Backup: n.backup.Status(),
 	}
+	s.HTTPS, s.Settings = httpsStatus(n.parts), n.setup.Status()
 	s.Signing = n.office.Signing.Status(context.Background())
 	s.Keys.Revoked, s.Sent = n.Revoked(), n.link.Sent()
 	here, _ := n.replica.Office(n.office.Code)
@@ -120,6 +125,7 @@ func (n *Server) Admin() http.Handler {
 	mux.HandleFunc("POST /export", n.tools.adminExport)
 	mux.HandleFunc("POST /export/terms", n.tools.adminExportTerms)
 	mux.HandleFunc("POST /limits", n.settings.adminLimits)
+	mux.HandleFunc("POST /limits/province", n.settings.adminProvinceLimits)
 	mux.HandleFunc("POST /identity", n.settings.adminIdentity)
 	outside{n.parts}.routes(mux)
 	mux.HandleFunc("POST /receipts", n.settings.adminReceipts)

@@ -12,7 +12,10 @@
 //	spool/         chunks of parcels on their way (package spool)
 //	tax.json       where the summaries of receipts are sent, absent where people deliver them
 //	signing.json   where the signing program and the trusted roots are, absent where there are none
-//	notices.json   by which ways applicants are told, absent where they are not; it names the files with the secrets
+//	notices.json   the office's own ways to applicants; it names the files with the secrets
+//	common/        the secrets of the province's ways (package setup)
+//	https/         keys and certificates of the pages (package https)
+//	drill/         scratch, while a restore drill runs (package drill)
 //	forks/         editions that contradict each other: evidence against the directory, absent where there is none
 //
 // # Order

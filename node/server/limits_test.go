@@ -1,6 +1,7 @@
 package server
 
 import (
+	"log/slog"
 	"net/http/httptest"
 	"reflect"
 	"strings"
@@ -9,6 +10,7 @@ import (
 
 	"motcua/crypto/identity"
 	"motcua/directory"
+	"motcua/node/office"
 	"motcua/replication"
 	"motcua/replication/courier"
 	"motcua/replication/replicationtest"
@@ -17,21 +19,9 @@ import (
 // TestLimitsOutliveARestart, and what is no limit is neither put in force nor kept.
 func TestLimitsOutliveARestart(t *testing.T) {
 	dir := t.TempDir()
-	id, err := identity.Generate()
-	if err != nil {
-		t.Fatal(err)
-	}
-	known := offline(t, time.Now()).replica
-	start := func() *Server {
-		l, _ := pair(t)
-		n := newServer(&parts{cfg: Config{Dir: dir}, replica: known, courier: courier.New(courier.Config{Self: "H32.1", Identity: id, Link: l, Outbox: replicationtest.NewOutbox()})})
-		if err := n.settings.loadLimits(); err != nil {
-			t.Fatal(err)
-		}
-		return n
-	}
+	start := func() *Server { return setUp(t, dir) }
 	n := start()
-	if !reflect.DeepEqual(n.courier.Limits(), courier.Limits{}) {
+	if !reflect.DeepEqual(n.courier.Limits(), courier.Limits{Zone: directory.Zone}) {
 		t.Errorf("limits of a new node: %+v", n.courier.Limits())
 	}
 	set := func(body string) int {
@@ -54,4 +44,22 @@ func TestLimitsOutliveARestart(t *testing.T) {
 			t.Errorf("%+v, want %+v", got, want)
 		}
 	}
+}
+
+// setUp opens no more of a node than its settings.
+func setUp(t *testing.T, dir string) *Server {
+	id, err := identity.Generate()
+	if err != nil {
+		t.Fatal(err)
+	}
+	l, _ := pair(t)
+	n := newServer(&parts{
+		cfg: Config{Dir: dir, Now: time.Now}, log: slog.New(slog.DiscardHandler), link: l, office: &office.Office{},
+		replica: offline(t, time.Now()).replica,
+		courier: courier.New(courier.Config{Self: "H32.1", Identity: id, Link: l, Outbox: replicationtest.NewOutbox()}),
+	})
+	if err := openSetup(n); err != nil {
+		t.Fatal(err)
+	}
+	return n
 }

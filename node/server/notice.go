@@ -5,16 +5,13 @@ import (
 	"encoding/json"
 	"errors"
 	"fmt"
-	"io/fs"
 	"net/http"
-	"os"
-	"path/filepath"
 	"strings"
 	"time"
 
-	"motcua/crypto/disk"
 	"motcua/directory"
 	"motcua/node/notice"
+	"motcua/node/setup"
 	"motcua/node/text"
 )
 
@@ -38,34 +35,9 @@ func (st *settings) noticeStatus() (out []NoticeStatus, err error) {
 	return out, err
 }
 
-// noticeFile keeps by which ways applicants are told.
-const noticeFile = "notices.json"
-
 // KeepNotices writes the settings into the folder of a node that does not run; it takes them at its start.
 func KeepNotices(dir string, s notice.Settings) error {
-	b, err := json.MarshalIndent(s, "", "  ")
-	if err != nil {
-		return err
-	}
-	return disk.WriteFile(filepath.Join(dir, noticeFile), b)
-}
-
-// loadNotices puts the settings in force that were kept. What is wrong with them is no reason to close the counter.
-func (st *settings) loadNotices() {
-	st.post.Up = st.link.Line
-	b, err := os.ReadFile(st.path(noticeFile))
-	if errors.Is(err, fs.ErrNotExist) {
-		return
-	}
-	var s notice.Settings
-	if err == nil {
-		err = json.Unmarshal(b, &s)
-	}
-	if err != nil {
-		st.log.Error("applicants are told nothing: set it up anew with motcua node notices", "file", noticeFile, "err", err)
-		return
-	}
-	st.post.Set(s)
+	return setup.KeepNotices(dir, setup.Own{Settings: s})
 }
 
 // maxNoticeRequest bounds settings, in bytes.
@@ -77,22 +49,16 @@ func (st *settings) adminShowNotices(w http.ResponseWriter, _ *http.Request) {
 
 // adminNotices puts settings in force and keeps them.
 func (st *settings) adminNotices(w http.ResponseWriter, r *http.Request) {
-	var s notice.Settings
+	var s setup.Change
 	if err := json.NewDecoder(http.MaxBytesReader(w, r.Body, maxNoticeRequest)).Decode(&s); err != nil {
 		http.Error(w, "notices: malformed request", http.StatusBadRequest)
 		return
 	}
-	err := s.Validate()
-	if err == nil {
-		err = KeepNotices(st.cfg.Dir, s)
-	}
-	if err != nil {
+	if err := st.setup.ChangeNotices(s); err != nil {
 		answer(w, nil, fmt.Errorf("notices: %w", err))
 		return
 	}
-	st.post.Set(s)
-	st.office.Notifier.Wake()
-	answer(w, s, nil)
+	answer(w, st.post.Settings(), nil)
 }
 
 // tryTime bounds the attempt that somebody waits for.

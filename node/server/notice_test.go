@@ -1,7 +1,6 @@
 package server
 
 import (
-	"log/slog"
 	"net/http/httptest"
 	"os"
 	"path/filepath"
@@ -9,18 +8,12 @@ import (
 	"testing"
 
 	"motcua/node/notice"
-	"motcua/node/office"
 )
 
 // TestNoticesAreSetForGood: they outlive a restart, what cannot work is refused with its reason, and a spoilt file does not keep the counter closed.
 func TestNoticesAreSetForGood(t *testing.T) {
 	dir := t.TempDir()
-	start := func() *Server {
-		l, _ := pair(t)
-		n := newServer(&parts{cfg: Config{Dir: dir}, log: slog.New(slog.DiscardHandler), link: l, office: &office.Office{}})
-		n.settings.loadNotices()
-		return n
-	}
+	start := func() *Server { return setUp(t, dir) }
 	n := start()
 	set := func(body string) (int, string) {
 		w := httptest.NewRecorder()
@@ -38,7 +31,7 @@ func TestNoticesAreSetForGood(t *testing.T) {
 			t.Errorf("%+v", n.post.Settings())
 		}
 	}
-	if err := os.WriteFile(filepath.Join(dir, noticeFile), []byte("{"), 0o600); err != nil {
+	if err := os.WriteFile(filepath.Join(dir, "notices.json"), []byte("{"), 0o600); err != nil {
 		t.Fatal(err)
 	}
 	if n := start(); n.post.Takes(notice.Email, notice.Accepted) {

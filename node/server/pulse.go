@@ -36,6 +36,7 @@ func (n *Server) servePulse(ctx context.Context, from link.Caller, st *link.Stre
 		p.Damaged++
 	}
 	n.pulseOfSigning(ctx, &p)
+	pulseOfHTTPS(n.parts, &p)
 	p.Clock = n.cfg.Now().UnixMilli()
 	st.SetDeadline(time.Now().Add(pulseTime))
 	if err := st.Send(p); err != nil {

@@ -23,11 +23,13 @@ import (
 	"motcua/node/blob"
 	"motcua/node/drill"
 	"motcua/node/guardian"
+	"motcua/node/https"
 	"motcua/node/notice"
 	"motcua/node/office"
 	"motcua/node/papers"
 	"motcua/node/peer"
 	"motcua/node/session"
+	"motcua/node/setup"
 	"motcua/node/store"
 	"motcua/node/upkeep"
 	"motcua/node/visitor"
@@ -49,6 +51,8 @@ type Config struct {
 	TCP net.Listener
 	// HTTP is where browsers connect; nil: no pages are served (a simulation).
 	HTTP net.Listener
+	// HTTPS is nil where a proxy serves it, or nobody.
+	HTTPS *HTTPS
 	// Pages makes the handler of the pages. It may be nil where HTTP is.
 	Pages func(*office.Office, *Server) (http.Handler, error)
 	// Phones is where phones connect that take pictures of papers; it may be nil. PhonePages narrows the pages for it.
@@ -92,7 +96,9 @@ type parts struct {
 	office    *office.Office
 	upkeep    *upkeep.Keeper
 	drills    *drill.Driller
-	post      notice.Post // to applicants
+	setup     *setup.Setup
+	https     *https.Keeper // nil where the node does not serve it
+	post      notice.Post   // to applicants
 }
 
 // Server is a node.
@@ -244,13 +250,12 @@ func (n *Server) connect() (err error) {
 	if err := errors.Join(n.openRelay(), n.openBackup()); err != nil {
 		return fmt.Errorf("open node: %w", err)
 	}
-	if err := n.settings.loadLimits(); err != nil {
-		return fmt.Errorf("open node: limits of the line: %w; set them anew with motcua node limits, or remove %s", err, n.path(limitsFile))
+	if err := openSetup(n); err != nil {
+		return fmt.Errorf("open node: %w", err)
 	}
 	n.settings.loadTaxGateway()
 	outside{n.parts}.connect()
 	n.settings.loadSigning()
-	n.settings.loadNotices()
 	n.openFollower()
 	n.link.Stay(n.keeps)
 	n.link.Splice()
@@ -350,6 +355,7 @@ func (n *Server) Run(ctx context.Context) error {
 	work.Go(func() { n.keepParcels(ctx) })
 	work.Go(func() { n.backup.Run(ctx) })
 	work.Go(func() { n.drills.Run(ctx) })
+	work.Go(func() { n.setup.Run(ctx) })
 	work.Go(func() { n.guardian.Run(ctx) })
 	work.Go(func() { errs <- n.courier.Run(ctx) })
 	work.Go(func() { errs <- n.servePages(ctx) })
@@ -385,17 +391,20 @@ func (n *Server) servePages(ctx context.Context) error {
 	if err != nil {
 		return fmt.Errorf("serve pages: %w", err)
 	}
+	all := entrances(n, h)
 	close(n.ready)
-	if n.cfg.Phones == nil {
-		return n.serveHTTP(ctx, n.cfg.HTTP, h)
-	}
+	var work sync.WaitGroup
+	defer work.Wait()
 	ctx, stop := context.WithCancel(ctx)
-	ended := make(chan error)
-	go func() { ended <- n.serveHTTP(ctx, n.cfg.HTTP, h) }()
-	go func() { ended <- n.serveHTTP(ctx, n.cfg.Phones, n.cfg.PhonePages(h)) }()
-	err = <-ended
-	stop()
-	return errors.Join(err, <-ended)
+	defer stop()
+	ended := make(chan error, len(all))
+	for l, h := range all {
+		work.Go(func() { ended <- n.serveHTTP(ctx, l, h) })
+	}
+	if n.https != nil {
+		work.Go(func() { n.https.Run(ctx) })
+	}
+	return <-ended
 }
 
 func (n *parts) serveHTTP(ctx context.Context, l net.Listener, h http.Handler) error {

@@ -4,12 +4,9 @@ import (
 	"encoding/json"
 	"errors"
 	"fmt"
-	"io/fs"
 	"net/http"
-	"os"
 	"time"
 
-	"motcua/crypto/disk"
 	"motcua/directory"
 	"motcua/replication/courier"
 )
@@ -95,10 +92,7 @@ func (st *settings) adminLimits(w http.ResponseWriter, r *http.Request) {
 	l.Zone = directory.Zone
 	err := errors.Join(l.Validate(), st.knowsLimited(l))
 	if err == nil {
-		err = st.keepLimits(l)
-	}
-	if err == nil {
-		err = st.courier.SetLimits(l)
+		err = st.setup.ChangeLimits(&l)
 	}
 	answer(w, st.courier.Limits(), err)
 }
@@ -117,30 +111,8 @@ func (st *settings) knowsLimited(l courier.Limits) error {
 	return nil
 }
 
-// limitsFile keeps the limits of what goes to other offices.
-const limitsFile = "limits.json"
-
-func (st *settings) keepLimits(l courier.Limits) error {
-	b, err := json.MarshalIndent(l, "", "  ")
-	if err != nil {
-		return err
-	}
-	return disk.WriteFile(st.path(limitsFile), b)
-}
-
-// loadLimits puts the limits in force that were kept.
-func (st *settings) loadLimits() error {
-	b, err := os.ReadFile(st.path(limitsFile))
-	if errors.Is(err, fs.ErrNotExist) {
-		return nil
-	}
-	var l courier.Limits
-	if err == nil {
-		err = json.Unmarshal(b, &l)
-	}
-	if err != nil {
-		return err
-	}
-	l.Zone = directory.Zone
-	return st.courier.SetLimits(l)
+// adminProvinceLimits returns to the limits of the province.
+func (st *settings) adminProvinceLimits(w http.ResponseWriter, _ *http.Request) {
+	err := st.setup.ChangeLimits(nil)
+	answer(w, st.courier.Limits(), err)
 }

@@ -26,6 +26,9 @@ func sampleStoredData(s *sampler) {
 	f := s.frame(page.Desk, "Trần Thị Bích Ngọc")
 	f.Admin = true
 	s.put("data-damaged", f, page.NewStoredData(s.l, groups, found))
+	drilled := page.NewStoredData(s.l, nil, found)
+	drilled.Drills = []page.Drill{{At: s.now, Passed: true, Dossiers: 412, Papers: 977}, {At: s.now.AddDate(0, 0, -1)}}
+	s.put("data-drills", f, drilled)
 	ask := page.SettleDamage(s.l, groups[2], "", "")
 	ask.Action, ask.Once = ask.Back+"/events", "sample"
 	s.put("data-settle", f, ask)

@@ -1,0 +1,69 @@
+package main
+
+import (
+	"log/slog"
+	"net"
+	"os"
+
+	"motcua/directory/common"
+	"motcua/node/server"
+	"motcua/node/setup"
+)
+
+// envFlag is a flag whose default is a variable of the environment. A unit sets that: an earlier version, which it may
+// have to run again, would refuse the flag.
+func envFlag(c *command, name, variable, usage string) *string {
+	return c.flags.String(name, os.Getenv(variable), usage+"; or $"+variable)
+}
+
+type httpsFlags struct{ at, redirect, acme, certificate *string }
+
+func addHTTPSFlags(c *command) httpsFlags {
+	return httpsFlags{
+		envFlag(c, "https", "MOTCUA_HTTPS", "TCP `host:port` for HTTPS, with certificates that the node gets itself"),
+		envFlag(c, "redirect", "MOTCUA_REDIRECT", "TCP `host:port` at which plain HTTP leads to the portal"),
+		envFlag(c, "acme", "MOTCUA_ACME", "`URL` of an ACME authority in place of the province's choice, or none"),
+		envFlag(c, "certificate", "MOTCUA_CERTIFICATE", "PEM `file` with the office's own certificate and its key"),
+	}
+}
+
+// open opens the ports; it returns nil without --https. A port that is taken is no reason to close the counter.
+func (f httpsFlags) open(log *slog.Logger) (h *server.HTTPS, closeAll func(), err error) {
+	switch {
+	case *f.at == "" && *f.redirect+*f.acme+*f.certificate != "":
+		return nil, nil, usagef("node serve: --redirect, --acme and --certificate need --https")
+	case *f.at == "":
+		return nil, func() {}, nil
+	case *f.acme != "" && *f.acme != setup.None && common.Host(*f.acme) == "":
+		return nil, nil, usagef("node serve: --acme: want the https address of the authority's directory, or none")
+	}
+	h = &server.HTTPS{ACME: *f.acme, Certificate: *f.certificate}
+	var open []net.Listener
+	listen := func(addr string) net.Listener {
+		l, err := listenForBrowsers(addr, log)
+		if err != nil {
+			h.Problems = append(h.Problems, err.Error())
+		} else if l != nil {
+			open = append(open, l)
+		}
+		return l
+	}
+	h.TLS, h.Redirect = listen(*f.at), listen(*f.redirect)
+	return h, func() {
+		for _, l := range open {
+			l.Close()
+		}
+	}, nil
+}
+
+// listenForBrowsers opens a port that a server can do without, and logs why it cannot. No address gives nil.
+func listenForBrowsers(addr string, log *slog.Logger) (net.Listener, error) {
+	if addr == "" {
+		return nil, nil
+	}
+	l, err := listenTCP(addr)
+	if err != nil {
+		log.Error("browsers cannot come to this port", "err", err)
+	}
+	return l, err
+}

@@ -1,0 +1,248 @@
+package main
+
+import (
+	"cmp"
+	"context"
+	"crypto/sha1"
+	"crypto/sha256"
+	"encoding/json"
+	"fmt"
+	"io"
+	"reflect"
+	"strings"
+	"text/tabwriter"
+	"time"
+
+	"motcua/cmd/admin"
+	"motcua/crypto/authority"
+	"motcua/directory"
+	"motcua/directory/common"
+	"motcua/directory/gateway"
+	"motcua/directory/server"
+	"motcua/directory/steward"
+	"motcua/node/centre"
+	"motcua/node/notice"
+	"motcua/node/setup"
+)
+
+func settingsCommands() []*command { return []*command{settingsShowCommand(), settingsSetCommand()} }
+
+func publishedSettings(ctx context.Context, name, dir string) (*admin.Client, common.Settings, error) {
+	tool, err := directoryTool(name, dir)
+	if err != nil {
+		return nil, common.Settings{}, err
+	}
+	today := directory.DateOf(time.Now())
+	t, _, err := centre.Tables(ctx, tool, today)
+	return tool, common.In(directory.AnnexOn(t.Annexes, common.Annex, today)), err
+}
+
+func settingsShowCommand() *command {
+	c := newCommand("settings show", "", "show what the province has set for all offices",
+		"motcua settings show --data /var/lib/motcua/directory")
+	dir := c.flags.String("data", "", directoryFolder)
+	root := c.flags.Bool("authority", false, "print the certificate of the province's authority, for PCs to trust")
+	asJSON := c.flags.Bool("json", false, "print JSON, for programs")
+	c.run = func(ctx context.Context, std stdio, _ []string) error {
+		_, s, err := publishedSettings(ctx, c.name, *dir)
+		switch {
+		case err != nil:
+			return err
+		case *root:
+			fmt.Fprint(std.out, s.Authority)
+			_, err = authority.ParseRoot(s.Authority)
+			return err
+		case *asJSON:
+			return printJSON(std.out, s)
+		}
+		return printSettings(std.out, s)
+	}
+	return c
+}
+
+func printSettings(w io.Writer, s common.Settings) error {
+	t := tabwriter.NewWriter(w, 0, 0, 2, ' ', 0)
+	line := func(name string, words ...string) {
+		fmt.Fprintf(t, "%s\t%s\n", name, dash(strings.Join(strings.Fields(strings.Join(words, " ")), " ")))
+	}
+	line("ACME", s.ACME.URL, s.ACME.Contact)
+	if root, err := authority.ParseRoot(s.Authority); err == nil {
+		fmt.Fprintf(t, "authority\tfor %s, until %s\n\tSHA-256 %x\n\tSHA-1 %x, as Windows shows it\n",
+			root.Domain(), day(directory.DateOf(root.NotAfter)), sha256.Sum256(root.Raw), sha1.Sum(root.Raw))
+	} else {
+		line("authority")
+	}
+	line("mail", s.Mail.Server, s.Mail.From, s.Mail.User, s.Mail.Secret)
+	line("SMS", s.SMS.Server, strings.Join(s.SMS.News, ","), s.SMS.Secret)
+	fmt.Fprintln(t, limitWords(setup.LimitsOf(s)))
+	return t.Flush()
+}
+
+// settingsFlags are the province's settings as they are typed: "" leaves one as it was, "none" takes it away.
+type settingsFlags struct {
+	noticeFlags
+	acme, contact, acmeRoots, domain, hours string
+	rate                                    int64
+}
+
+func addSettingsFlags(c *command) *settingsFlags {
+	f, text := &settingsFlags{}, c.flags.StringVar
+	text(&f.acme, "acme", "", "`URL` of an ACME authority's directory, whose terms you accept; or none, as with all")
+	text(&f.contact, "acme-contact", "", "e-mail `address` that the authority may write to")
+	text(&f.acmeRoots, "acme-roots", "", "PEM `file` that vouches for a private ACME server")
+	text(&f.domain, "authority", "", "make the province's own authority, for the names below this `domain`")
+	text(&f.mail, "mail", "", "mail server, smtps://`HOST:465` or smtp://HOST:587")
+	text(&f.from, "from", "", "`address` that is written from; {office} stands for the office's code")
+	text(&f.user, "user", "", "`name` to sign in with")
+	text(&f.secret, "secret", "", "`file` with the password; it is deposited with the directory, not published")
+	text(&f.roots, "roots", "", "PEM `file` with the authorities that vouch for mail server and SMS gateway")
+	text(&f.sms, "sms", "", "`URL` of the SMS gateway")
+	text(&f.smsSecret, "sms-secret", "", "`file` with the gateway's token")
+	text(&f.smsNews, "sms-news", "", "`news` worth an SMS, separated by commas: "+strings.Join(notice.Words(), " "))
+	text(&f.hours, "hours", "", "`HH:MM-HH:MM` at which large parcels go, or any")
+	c.flags.Int64Var(&f.rate, "rate", -1, "`kbit/s` that each office may send, 0 for no limit (default: as before)")
+	return f
+}
+
+func settingsSetCommand() *command {
+	c := newCommand("settings set", "", "set HTTPS, mail, SMS and limits once for all offices; an office's own win",
+		`motcua settings set --data /var/lib/motcua/directory --author NAME --decision "Kế hoạch 12/KH" `+
+			"--authority motcua.example.vn")
+	dir := c.flags.String("data", "", directoryFolder)
+	f := addSettingsFlags(c)
+	p := publishing{
+		author:   c.flags.String("author", "", "your `name`, kept with the publication; on a server alone"),
+		decision: c.flags.String("decision", "", "`decision` that it rests on"),
+		note:     new(""), from: new(""), dry: new(false),
+	}
+	c.run = func(ctx context.Context, std stdio, _ []string) error {
+		terms, err := p.terms(c)
+		if err != nil {
+			return err
+		}
+		tool, before, err := publishedSettings(ctx, c.name, *dir)
+		if err != nil {
+			return err
+		}
+		s, err := f.apply(before)
+		if err != nil {
+			return usagef("settings set: %s", strings.TrimPrefix(err.Error(), "node "))
+		}
+		if err := f.deposit(ctx, tool, &s); err != nil {
+			return err
+		}
+		if err := printSettings(std.out, s); err != nil || reflect.DeepEqual(s, before) {
+			fmt.Fprintln(std.out, "Nothing has changed.")
+			return err
+		}
+		return publishSettings(ctx, std, tool, terms, s)
+	}
+	return c
+}
+
+// apply changes settings as the flags say, and checks them. A secret that is given has an empty reference so far.
+func (f settingsFlags) apply(s common.Settings) (common.Settings, error) {
+	retype(&s.ACME.URL, f.acme)
+	retype(&s.ACME.Contact, f.contact)
+	retype(&s.Mail.From, f.from)
+	retype(&s.Mail.User, f.user)
+	news := strings.Join(s.SMS.News, ",")
+	if retype(&news, f.smsNews); f.smsNews != "" {
+		s.SMS.News = strings.FieldsFunc(news, func(r rune) bool { return r == ',' || r == ' ' })
+	}
+	l, err := newLimits(setup.LimitsOf(s), f.rate, "", f.hours)
+	s.Limits = common.Limits{Rate: l.Rate, From: l.From, Until: l.Until}
+	err = cmp.Or(err, readRoots(&s.ACME.Roots, f.acmeRoots), changeService(&s.Mail.Service, f.mail, f.secret, f.roots),
+		changeService(&s.SMS.Service, f.sms, f.smsSecret, f.roots))
+	if f.acme == setup.None {
+		s.ACME = common.ACME{}
+	}
+	if f.mail == setup.None {
+		s.Mail = common.Mail{}
+	}
+	if f.sms == setup.None {
+		s.SMS = common.SMS{}
+	}
+	return s, cmp.Or(err, setup.Validate(s))
+}
+
+func retype(value *string, typed string) {
+	if typed = strings.TrimSpace(typed); typed == setup.None {
+		*value = ""
+	} else if typed != "" {
+		*value = typed
+	}
+}
+
+func readRoots(roots *string, file string) error {
+	if retype(roots, file); file == "" || file == setup.None {
+		return nil
+	}
+	b, err := fileStart(file, directory.MaxAnnex)
+	*roots = strings.TrimPrefix(string(b), "\ufeff")
+	return err
+}
+
+func changeService(s *common.Service, server, secret, roots string) error {
+	before := s.Server
+	retype(&s.Server, server)
+	switch {
+	case secret == setup.None:
+		s.Secret = ""
+	case secret != "":
+		s.Secret = common.ReferencePrefix
+	case s.Secret != "" && s.Server != "" && s.Server != before:
+		return fmt.Errorf("the secret was deposited for %s; give it again for another server", before)
+	}
+	if s.Server == "" {
+		return nil
+	}
+	return readRoots(&s.Roots, roots)
+}
+
+// deposit brings secrets to the directory, and has it make the authority. All that is idle until it is published.
+func (f settingsFlags) deposit(ctx context.Context, tool *admin.Client, s *common.Settings) error {
+	for service, file := range map[*common.Service]string{&s.Mail.Service: f.secret, &s.SMS.Service: f.smsSecret} {
+		if service.Secret != common.ReferencePrefix {
+			continue
+		}
+		value, err := notice.ReadSecret(file)
+		if err != nil {
+			return err
+		}
+		q := gateway.Secret{Server: service.Server, Value: []byte(strings.TrimPrefix(value, "\ufeff"))}
+		if err := tool.Post(ctx, "/secret", q, &service.Secret); err != nil {
+			return err
+		}
+	}
+	domain := strings.Trim(strings.ToLower(f.domain), "*. ")
+	switch root, missing := authority.ParseRoot(s.Authority); {
+	case f.domain == "":
+	case domain == setup.None:
+		s.Authority = ""
+	case missing != nil:
+		return tool.Post(ctx, "/authority", domain, &s.Authority)
+	case root.Domain() != domain:
+		return fmt.Errorf("settings set: the province has an authority for %s, and every PC would have to trust "+
+			"another; if you mean that, give --authority none first", root.Domain())
+	}
+	return nil
+}
+
+func publishSettings(
+	ctx context.Context, std stdio, tool *admin.Client, terms directory.Terms, s common.Settings,
+) error {
+	body, err := json.Marshal(s)
+	if err != nil {
+		return err
+	}
+	annexes := []directory.Annex{{Name: common.Annex, Body: body}}
+	if tool.Remote {
+		return propose(ctx, std, tool, steward.Order{Terms: terms, Annexes: annexes}, false)
+	}
+	if err := tool.Post(ctx, "/publish", server.Publication{Terms: &terms, Annexes: annexes}, nil); err != nil {
+		return err
+	}
+	fmt.Fprintln(std.out, "Published. Each office takes it with the next edition.")
+	return nil
+}

@@ -1,0 +1,200 @@
+package main
+
+import (
+	"bytes"
+	"context"
+	"io"
+	"net"
+	"net/http"
+	"net/http/httptest"
+	"os"
+	"path/filepath"
+	"slices"
+	"strings"
+	"testing"
+	"time"
+
+	"motcua/cmd/admin"
+	"motcua/directory"
+	"motcua/node/https/acmetest"
+)
+
+// awaitWords repeats a command until it says something, whatever its exit code.
+func awaitWords(t *testing.T, want string, line ...string) {
+	t.Helper()
+	for deadline := time.Now().Add(time.Minute); ; <-time.After(200 * time.Millisecond) {
+		var out bytes.Buffer
+		if run(t.Context(), stdio{out: &out, err: &out}, line); strings.Contains(out.String(), want) {
+			return
+		}
+		if time.Now().After(deadline) {
+			t.Fatalf("motcua %s never says %q:\n%s", strings.Join(line, " "), want, &out)
+		}
+	}
+}
+
+// keptProvince is a server that passes browsers on at port 1, and an office with HTTPS at 3 and plain HTTP at 4.
+type keptProvince struct {
+	dir, data, node string
+	base            int
+}
+
+const keptPortal = "https://dien-an.motcua.test"
+
+func (p keptProvince) at(i int) string { return "127.0.0.1:" + itoa(p.base+i) }
+
+func (p keptProvince) set(flags ...string) []string {
+	return slices.Concat([]string{"settings", "set", "--data", p.data, "--author", "IT", "--decision", "12/KH"}, flags)
+}
+
+func (p keptProvince) onNode(line ...string) []string { return append(line, "--data", p.node) }
+
+func (p keptProvince) file(t *testing.T, text string) string {
+	path := filepath.Join(t.TempDir(), "file")
+	if err := os.WriteFile(path, []byte(text), 0o600); err != nil {
+		t.Fatal(err)
+	}
+	return path
+}
+
+func (p keptProvince) office(t *testing.T, code string, port int) string {
+	dir := filepath.Join(p.dir, code)
+	token, _, _ := strings.Cut(fine(t, "office", "token", "--data", p.data, code), "\n")
+	fine(t, "node", "enrol", "--data", dir, "--addr", p.at(port), "--portal", keptPortal, token)
+	background(t, "node", "serve", "--data", dir, "--listen", p.at(port), "--http", p.at(port),
+		"--https", p.at(port+1), "--redirect", p.at(port+2))
+	return dir
+}
+
+// browse fetches a page twice on one connection to a port, with each version of HTTP.
+func (p keptProvince) browse(t *testing.T, url string, port int, roots string) {
+	t.Helper()
+	for _, version := range []int{1, 2} {
+		dials := 0
+		c := http.Client{Transport: &http.Transport{
+			TLSClientConfig: acmetest.Trusting(roots), ForceAttemptHTTP2: version == 2,
+			DialContext: func(_ context.Context, _, addr string) (net.Conn, error) {
+				if strings.HasSuffix(addr, ":80") {
+					return net.Dial("tcp", p.at(4))
+				}
+				dials++
+				return net.Dial("tcp", p.at(port))
+			},
+		}}
+		for range 2 {
+			r, err := c.Get(url)
+			if err != nil {
+				t.Fatal(err)
+			}
+			page, _ := io.ReadAll(r.Body)
+			if r.Body.Close(); !bytes.Contains(page, []byte("</html>")) || r.ProtoMajor != version || dials != 1 ||
+				r.StatusCode != http.StatusOK || r.Header.Get("Strict-Transport-Security") == "" {
+				t.Errorf("%s at port %d: %s %s after %d connections", url, port, r.Proto, r.Status, dials)
+			}
+		}
+		c.CloseIdleConnections()
+	}
+}
+
+func TestWhatTheProvinceSetsOnceEachOfficeTakes(t *testing.T) {
+	p := keptProvince{dir: shortTemp(t), base: freePorts(t)}
+	p.data = filepath.Join(p.dir, "directory")
+	genesis := filepath.Join(p.dir, "genesis")
+	fine(t, "directory", "init", "--data", p.data, "--name", "dir-1", "--addr", p.at(0))
+	fine(t, "directory", "found", "--out", genesis, "--province", "Khánh Hòa", "--prefix", "H32", p.data+"/dir-1.card")
+	background(t, "directory", "serve", "--data", p.data, "--listen", p.at(0), "--genesis", genesis, "--https", p.at(1))
+	fine(t, "catalogue", "publish", "--data", p.data)
+	p.node = p.office(t, "H32.22736", 2)
+	t.Run("authority", p.authority)
+	t.Run("ACME through the province", p.acme)
+	t.Run("mail, SMS and limits", p.notices)
+	t.Run("line cut", p.lineCut)
+	t.Run("daily backups", p.dailyBackups)
+}
+
+func (p keptProvince) authority(t *testing.T) {
+	awaitWords(t, "has no certificate yet", p.onNode("node", "doctor")...)
+	awaitWords(t, "NoHTTPS", "province", "status", "--data", p.data, "--json")
+	refused(t, "for the offices alone", p.set("--authority", "vn")...)
+	fine(t, p.set("--authority", "Motcua.test")...)
+	awaitWords(t, "Nothing has changed", p.set("--authority", "motcua.test")...)
+	refused(t, "every PC", p.set("--authority", "other.test")...)
+	awaitWords(t, "from the province's authority", p.onNode("node", "doctor")...)
+	root := fine(t, "settings", "show", "--data", p.data, "--authority")
+	p.browse(t, "http://dien-an.motcua.test/vi/", 3, root)
+	awaitWords(t, "is the portal of H32.22736", "node", "doctor", "--data", p.office(t, "H32.22327", 5))
+	p.browse(t, keptPortal+"/vi/", 1, root)
+}
+
+func (p keptProvince) acme(t *testing.T) {
+	pebble := acmetest.Start(t, p.base+1)
+	fine(t, p.set("--acme", pebble.URL, "--acme-roots", p.file(t, pebble.Roots))...)
+	awaitWords(t, "from ACME", p.onNode("node", "doctor")...)
+	p.browse(t, keptPortal+"/vi/", 1, pebble.Issuer)
+}
+
+func (p keptProvince) notices(t *testing.T) {
+	const secret = "mật-khẩu-của-tỉnh"
+	gateway := httptest.NewServer(http.HandlerFunc(func(w http.ResponseWriter, r *http.Request) {
+		if (r.Header.Get("Authorization") == "Bearer "+secret) != (r.URL.Path == "/province") {
+			w.WriteHeader(http.StatusUnauthorized)
+		}
+	}))
+	defer gateway.Close()
+	try := []string{"node", "notices", "try", "--data", p.node, "0901234567"}
+	fine(t, p.set("--sms", gateway.URL+"/province", "--sms-secret", p.file(t, "\ufeff"+secret+"\r\n"),
+		"--mail", "smtp://"+p.at(5), "--from", "{office}@example.vn", "--rate", "2000")...)
+	awaitWords(t, "has taken it", try...)
+	if annex := fine(t, "settings", "show", "--data", p.data, "--json"); strings.Contains(annex, secret) {
+		t.Errorf("the secret is public: %s", annex)
+	}
+	awaitWords(t, "give it again", p.set("--sms", gateway.URL+"/other")...)
+	awaitWords(t, "a folder cannot", p.set("--mail", "file://"+p.dir)...)
+	awaitWords(t, "no key among them", p.set("--roots", filepath.Join(p.node, "https", "self.pem"))...)
+	awaitWords(t, "h32.22736@example.vn", p.onNode("node", "notices")...)
+	awaitWords(t, "2000 kbit/s", p.onNode("node", "limits")...)
+
+	fine(t, p.onNode("node", "notices", "--from", "xa@example.vn", "--sms", gateway.URL+"/own")...)
+	fine(t, p.onNode("node", "limits", "--rate", "500")...)
+	fine(t, try...)
+	fine(t, p.set("--mail", "smtp://"+p.at(6), "--rate", "3000")...)
+	awaitWords(t, p.at(6)+", from xa@example.vn", p.onNode("node", "notices")...)
+	awaitWords(t, "/own", p.onNode("node", "notices")...)
+	awaitWords(t, "500 kbit/s", p.onNode("node", "limits")...)
+	awaitWords(t, "3000 kbit/s", p.onNode("node", "limits", "--province")...)
+	fine(t, p.onNode("node", "notices", "--sms", "province", "--mail", "none")...)
+	awaitWords(t, "the province's: sms, limits; the office's own: mail", p.onNode("node", "doctor")...)
+	fine(t, try...)
+}
+
+func (p keptProvince) lineCut(t *testing.T) {
+	tool, err := admin.NewClient(p.node)
+	if err == nil {
+		err = tool.Post(t.Context(), "/line", map[string]bool{"up": false}, nil)
+	}
+	if err != nil {
+		t.Fatal(err)
+	}
+	r, err := http.Get("http://" + p.at(4) + "/authority.crt")
+	if err != nil {
+		t.Fatal(err)
+	}
+	defer r.Body.Close()
+	root, _ := io.ReadAll(r.Body)
+	p.browse(t, "http://127.0.0.1/vi/", 3, string(root))
+}
+
+func (p keptProvince) dailyBackups(t *testing.T) {
+	folder, today := filepath.Dir(p.file(t, "somebody's")), directory.Date("2027-01-20")
+	of := func(days int) string { return filepath.Join(folder, "daily-"+string(today.AddDays(days))+".backup") }
+	for i := range dailyBackups {
+		os.WriteFile(of(-1-i), nil, 0o600)
+	}
+	err := backUpDay(t.Context(), p.data, folder, today)
+	if left, _ := filepath.Glob(folder + "/*"); err != nil || len(left) != dailyBackups+1 || left[0] != of(-13) {
+		t.Fatalf("%v: %v", left, err)
+	}
+	verify := []string{"directory", "restore", "--verify", "--recovery-key", p.dir + "/genesis.recovery", "--from"}
+	fine(t, append(verify, of(0))...)
+	refused(t, "verify backup", append(verify, of(-1))...)
+}

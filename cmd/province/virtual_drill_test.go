@@ -1,0 +1,67 @@
+package province_test
+
+import (
+	"os"
+	"path/filepath"
+	"testing"
+	"time"
+
+	"motcua/cmd/bench/census"
+	"motcua/cmd/doctor"
+	"motcua/node/drill"
+)
+
+// TestADrillReportsAndAnEarlierTimeComesBack: the guardian loses papers, which office and province learn. Then the
+// office is restored to a time before it dealt with another, and nothing forks.
+func TestADrillReportsAndAnEarlierTimeComesBack(t *testing.T) {
+	inProvince(t, func(w *world) {
+		shares := w.ceremony()
+		w.tell(funeral).submits(dienAn, dienAn).does(dienAn, accepts, finishes, forwards).
+			does(dienKhanh, receives, decides, reports).does(dienAn, returns).end()
+		open := w.tell(funeral).submits(dienAn, dienAn).does(dienAn, accepts)
+		hold := func() drill.Report {
+			w.touch(dienAn)
+			w.streamed(dienAn)
+			return admin[drill.Report](w, string(dienAn), "/drill", drill.Order{})
+		}
+		if r := hold(); !r.Passed || r.Dossiers < 2 || r.Signed < 8 || r.Papers == 0 || r.Fetched != r.Papers {
+			t.Fatalf("%+v", r)
+		}
+		papers, _ := filepath.Glob(w.machines[string(dienKhanh)].dir + "/guardian/*/files/*/*")
+		for _, path := range papers {
+			w.fatal(os.Remove(path))
+		}
+		// Files bear the real time.
+		w.fatal(filepath.WalkDir(w.machines[string(dienAn)].dir+"/blobs", func(p string, _ os.DirEntry, _ error) error {
+			return os.Chtimes(p, time.Time{}, time.Now().Add(-2*time.Hour))
+		}))
+		r := admin[drill.Report](w, string(dienAn), "/drill", drill.Order{})
+		s, err := w.machines[string(dienAn)].node.Status()
+		w.fatal(err)
+		if worst := w.health().Offices[0]; r.Missing != r.Papers || worst.Code != dienAn ||
+			worst.Troubles[0].Name != "DrillFailed" || doctor.Worst(doctor.Upkeep(s, time.Now())) != doctor.Wrong {
+			t.Errorf("without papers: %+v; the province sees %+v", r, worst)
+		}
+		if r := hold(); !r.Passed || r.Fetched != r.Papers {
+			t.Errorf("not mended: %+v", r)
+		}
+
+		then := time.Now()
+		open.passes(time.Second).does(dienAn, finishes, forwards).does(dienKhanh, receives).end()
+		w.touch(dienAn)
+		w.streamed(dienAn)
+		w.burn(dienAn)
+		if out := w.restoreTo(then, dienAn, shares); out.Until.After(then) {
+			t.Errorf("restored %+v, want %v", out, then)
+		}
+		open.passes(time.Minute).does(dienKhanh, decides, reports).does(dienAn, returns).end()
+		w.fatal(w.rest(time.Hour))
+		all, laws := w.census(), census.Checks()
+		delete(laws, "what was sent has been taken") // the act has come back, but not the outbox's note of its parcel
+		for law, check := range laws {
+			if err := check(all); err != nil {
+				t.Errorf("%s: %v", law, err)
+			}
+		}
+	})
+}

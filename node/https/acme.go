@@ -1,0 +1,134 @@
+package https
+
+import (
+	"context"
+	"crypto/ecdsa"
+	"crypto/tls"
+	"crypto/x509"
+	"errors"
+	"fmt"
+	"net"
+	"net/http"
+	"os"
+	"path/filepath"
+	"slices"
+	"time"
+
+	"golang.org/x/crypto/acme"
+
+	"motcua/crypto/authority"
+	"motcua/directory/common"
+)
+
+const orderTime = 3 * time.Minute
+
+func (k *Keeper) wantsACME(a common.ACME) bool {
+	return a.URL != "" && k.cfg.File == "" && net.ParseIP(k.cfg.Host) == nil
+}
+
+func (k *Keeper) renewACME(ctx context.Context, a common.ACME) error {
+	order := a.URL + " " + k.cfg.Host
+	if !k.wantsACME(a) || k.fresh(FromACME, order, renewACMEAt) {
+		return nil
+	}
+	ctx, cancel := context.WithTimeout(ctx, orderTime)
+	defer cancel()
+	c, err := k.register(ctx, a)
+	if err != nil {
+		return err
+	}
+	key, request, err := newRequest(k.cfg.Host)
+	if err != nil {
+		return err
+	}
+	chain, err := k.order(ctx, c, request)
+	if err == nil {
+		err = k.keep(FromACME, order, key, chain...)
+	}
+	if err == nil && !k.fresh(FromACME, order, renewACMEAt) {
+		err = errors.New("the certificate is due as soon as it has come: check this machine's clock")
+	}
+	return err
+}
+
+// register opens this node's account. Whoever has named the authority has agreed to its terms.
+func (k *Keeper) register(ctx context.Context, a common.ACME) (*acme.Client, error) {
+	key, err := k.accountKey()
+	if err != nil {
+		return nil, err
+	}
+	transport := &http.Transport{Proxy: http.ProxyFromEnvironment, DisableKeepAlives: true}
+	if a.Roots != "" {
+		transport.TLSClientConfig = &tls.Config{RootCAs: x509.NewCertPool()}
+		transport.TLSClientConfig.RootCAs.AppendCertsFromPEM([]byte(a.Roots))
+	}
+	c := &acme.Client{Key: key, DirectoryURL: a.URL, HTTPClient: &http.Client{Transport: transport}}
+	var account acme.Account
+	if a.Contact != "" {
+		account.Contact = []string{"mailto:" + a.Contact}
+	}
+	if _, err = c.Register(ctx, &account, acme.AcceptTOS); errors.Is(err, acme.ErrAccountAlreadyExists) {
+		err = nil
+	}
+	return c, err
+}
+
+// accountKey reads the key of the account. In place of a missing or damaged one it makes another.
+func (k *Keeper) accountKey() (*ecdsa.PrivateKey, error) {
+	path := filepath.Join(k.cfg.Dir, "account.key")
+	der, _ := os.ReadFile(path)
+	if key, err := x509.ParseECPrivateKey(der); err == nil {
+		return key, nil
+	}
+	key, err := authority.NewKey()
+	if err == nil {
+		der, err = x509.MarshalECPrivateKey(key)
+	}
+	if err == nil {
+		err = k.write(path, der)
+	}
+	return key, err
+}
+
+func (k *Keeper) order(ctx context.Context, c *acme.Client, request []byte) ([][]byte, error) {
+	o, err := c.AuthorizeOrder(ctx, acme.DomainIDs(k.cfg.Host))
+	if err != nil {
+		return nil, err
+	}
+	for _, url := range o.AuthzURLs {
+		if err := k.prove(ctx, c, url); err != nil {
+			return nil, fmt.Errorf("%w; the name must lead to port 443 of this node or of the directory", err)
+		}
+	}
+	if _, err := c.WaitOrder(ctx, o.URI); err != nil {
+		return nil, err
+	}
+	chain, _, err := c.CreateOrderCert(ctx, o.FinalizeURL, request, true)
+	if err != nil { // the library waits at the answer's Location, which RFC 8555 does not promise
+		if done, again := c.WaitOrder(ctx, o.URI); again == nil && done.CertURL != "" {
+			return c.FetchCert(ctx, done.CertURL, true)
+		}
+	}
+	return chain, err
+}
+
+func (k *Keeper) prove(ctx context.Context, c *acme.Client, url string) error {
+	z, err := c.GetAuthorization(ctx, url)
+	if err != nil || z.Status == acme.StatusValid {
+		return err
+	}
+	i := slices.IndexFunc(z.Challenges, func(c *acme.Challenge) bool { return c.Type == "tls-alpn-01" })
+	if i < 0 {
+		return errors.New("the authority does not offer the proof tls-alpn-01")
+	}
+	proof, err := c.TLSALPN01ChallengeCert(z.Challenges[i].Token, k.cfg.Host)
+	if err != nil {
+		return err
+	}
+	k.challenge.Store(&proof)
+	defer k.challenge.Store(nil)
+	if _, err = c.Accept(ctx, z.Challenges[i]); err == nil {
+		_, err = c.WaitAuthorization(ctx, url)
+	}
+	return err
+}

@@ -1,0 +1,115 @@
+package acmetest
+
+import (
+	"crypto/tls"
+	"crypto/x509"
+	"encoding/pem"
+	"fmt"
+	"io"
+	"net"
+	"net/http"
+	"os"
+	"os/exec"
+	"path/filepath"
+	"testing"
+	"time"
+
+	"github.com/miekg/dns"
+
+	"motcua/crypto/authority"
+)
+
+// Pebble is a running server.
+type Pebble struct {
+	URL    string
+	Roots  string // PEM that vouches for URL
+	Issuer string // PEM that vouches for what it issues
+	Stop   func()
+}
+
+func must(t *testing.T, err error) {
+	t.Helper()
+	if err != nil {
+		t.Fatal(err)
+	}
+}
+
+// Start runs a server for which every name leads to a port of 127.0.0.1.
+func Start(t *testing.T, port int) Pebble {
+	t.Helper()
+	if _, err := exec.LookPath("pebble"); err != nil && os.Getenv("CI") == "" {
+		t.Skip("needs the package pebble")
+	}
+	dir, at, management := t.TempDir(), freeAddress(t), freeAddress(t)
+	p := Pebble{URL: "https://" + at + "/dir", Roots: writeCertificate(t, filepath.Join(dir, "pem"))}
+	must(t, os.WriteFile(filepath.Join(dir, "config"), fmt.Appendf(nil, `{"pebble": {"listenAddress": %q,
+		"managementListenAddress": %q, "certificate": "pem", "privateKey": "pem", "httpPort": %d, "tlsPort": %[3]d,
+		"certificateValidityPeriod": 7776000}}`, at, management, port), 0o600))
+	cmd := exec.Command("pebble", "-config", "config", "-dnsserver", serveNames(t))
+	cmd.Dir, cmd.Env = dir, []string{"PEBBLE_VA_NOSLEEP=1", "PEBBLE_WFE_NONCEREJECT=0", "PEBBLE_AUTHZREUSE=0"}
+	must(t, cmd.Start())
+	p.Stop = func() { cmd.Process.Kill(); cmd.Wait() }
+	t.Cleanup(p.Stop)
+	p.await(t, p.URL)
+	p.Issuer = p.await(t, "https://"+management+"/roots/0")
+	return p
+}
+
+// Trusting trusts these roots alone.
+func Trusting(roots string) *tls.Config {
+	c := &tls.Config{RootCAs: x509.NewCertPool()}
+	c.RootCAs.AppendCertsFromPEM([]byte(roots))
+	return c
+}
+
+func (p Pebble) await(t *testing.T, url string) string {
+	c := http.Client{Transport: &http.Transport{TLSClientConfig: Trusting(p.Roots), DisableKeepAlives: true}}
+	r, err := c.Get(url)
+	for begun := time.Now(); err != nil && time.Since(begun) < time.Minute; r, err = c.Get(url) {
+		<-time.After(50 * time.Millisecond)
+	}
+	must(t, err)
+	defer r.Body.Close()
+	b, err := io.ReadAll(r.Body)
+	must(t, err)
+	return string(b)
+}
+
+func freeAddress(t *testing.T) string {
+	l, err := net.Listen("tcp", "127.0.0.1:0")
+	must(t, err)
+	defer l.Close()
+	return l.Addr().String()
+}
+
+func writeCertificate(t *testing.T, path string) string {
+	key, err := authority.NewKey()
+	must(t, err)
+	der, err := authority.SelfSigned(key, "127.0.0.1", time.Now())
+	must(t, err)
+	secret, err := x509.MarshalPKCS8PrivateKey(key)
+	must(t, err)
+	public := pem.EncodeToMemory(&pem.Block{Type: "CERTIFICATE", Bytes: der})
+	both := append(pem.EncodeToMemory(&pem.Block{Type: "PRIVATE KEY", Bytes: secret}), public...)
+	must(t, os.WriteFile(path, both, 0o600))
+	return string(public)
+}
+
+// serveNames answers by UDP and TCP, since versions of Pebble differ.
+func serveNames(t *testing.T) string {
+	tcp, err := net.Listen("tcp", "127.0.0.1:0")
+	must(t, err)
+	udp, err := net.ListenPacket("udp", tcp.Addr().String())
+	must(t, err)
+	t.Cleanup(func() { tcp.Close(); udp.Close() })
+	answer := dns.HandlerFunc(func(w dns.ResponseWriter, q *dns.Msg) {
+		m := new(dns.Msg).SetReply(q)
+		if rr, err := dns.NewRR(q.Question[0].Name + " A 127.0.0.1"); err == nil && q.Question[0].Qtype == dns.TypeA {
+			m.Answer = []dns.RR{rr}
+		}
+		w.WriteMsg(m)
+	})
+	go dns.ActivateAndServe(tcp, nil, answer)
+	go dns.ActivateAndServe(nil, udp, answer)
+	return tcp.Addr().String()
+}

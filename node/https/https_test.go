@@ -1,0 +1,153 @@
+package https
+
+import (
+	"context"
+	"crypto/tls"
+	"crypto/x509"
+	"errors"
+	"log/slog"
+	"net"
+	"net/http"
+	"os"
+	"sync/atomic"
+	"testing"
+	"time"
+
+	"motcua/crypto/authority"
+	"motcua/directory/common"
+	"motcua/directory/gateway"
+	"motcua/node/https/acmetest"
+)
+
+const host = "dien-an.motcua.test"
+
+// site is a portal on loopback with a clock that can be put forward, in a province that has an authority.
+type site struct {
+	*Keeper
+	t        *testing.T
+	port     net.Listener
+	settings common.Settings
+	days     atomic.Int64
+	cut      bool
+	asked    int
+}
+
+func (s *site) must(err error) {
+	s.t.Helper()
+	if err != nil {
+		s.t.Fatal(err)
+	}
+}
+
+func newSite(t *testing.T) *site {
+	text, key, err := authority.NewRoot("motcua.test", time.Now())
+	s := &site{t: t, settings: common.Settings{Authority: text}}
+	s.must(err)
+	root, err := authority.ParseRoot(text)
+	s.must(err)
+	s.start(Config{
+		Dir: t.TempDir(), Host: host, Log: slog.New(slog.DiscardHandler),
+		Now:      func() time.Time { return time.Now().AddDate(0, 0, int(s.days.Load())) },
+		Settings: func() (common.Settings, <-chan struct{}) { return s.settings, nil },
+		Addresses: func() ([]net.Addr, error) {
+			return []net.Addr{&net.IPNet{IP: net.IPv4(127, 0, 0, 1)}, &net.IPNet{IP: net.IPv4(203, 0, 113, 1)}}, nil
+		},
+		Province: func(_ context.Context, q gateway.Request) ([]byte, error) {
+			if s.asked++; s.cut {
+				return nil, errors.New("the line is cut")
+			} else if q.Key == nil {
+				return nil, nil
+			}
+			return root.Issue(key, q.Key, "H32.1", q.Hosts, s.cfg.Now())
+		},
+	})
+	return s
+}
+
+func (s *site) start(cfg Config) {
+	var err error
+	s.Keeper, err = Open(cfg)
+	s.must(err)
+	s.port, err = net.Listen("tcp", "127.0.0.1:0")
+	s.must(err)
+	server := &http.Server{ErrorLog: slog.NewLogLogger(slog.DiscardHandler, 0)}
+	go server.Serve(s.Listener(s.port))
+	s.t.Cleanup(func() { server.Close() })
+}
+
+// on tends the site on a day, and expects a status.
+func (s *site) on(day int64, source string, late bool) {
+	s.t.Helper()
+	s.days.Store(day)
+	s.tend(s.t.Context(), s.settings)
+	if got := s.Status(); got.Source != source || got.Late != late {
+		s.t.Fatalf("day %d: %+v", day, got)
+	}
+}
+
+// shown is the certificate that a browser accepts.
+func (s *site) shown(name, roots string) *x509.Certificate {
+	s.t.Helper()
+	trust := acmetest.Trusting(roots)
+	trust.ServerName, trust.Time = name, s.cfg.Now
+	c, err := tls.Dial("tcp", s.port.Addr().String(), trust)
+	s.must(err)
+	defer c.Close()
+	return c.ConnectionState().PeerCertificates[0]
+}
+
+func TestACMERenewsAndTheProvinceStandsInWhileTheLineIsCut(t *testing.T) {
+	s := newSite(t)
+	p := acmetest.Start(t, s.port.Addr().(*net.TCPAddr).Port)
+	s.settings.ACME = common.ACME{URL: p.URL, Roots: p.Roots, Contact: "it@example.vn"}
+	s.on(0, FromACME, false)
+	first := s.shown(host, p.Issuer)
+	if s.on(59, FromACME, false); !s.shown(host, p.Issuer).Equal(first) {
+		t.Error("renewed before its time")
+	}
+	if s.on(61, FromACME, false); s.shown(host, p.Issuer).Equal(first) {
+		t.Errorf("not renewed: %+v", s.Status())
+	}
+	p.Stop()
+	s.cut = true
+	s.start(s.cfg)
+	s.on(80, FromACME, true) // Pebble's clock has stayed at day 0
+	s.shown(host, p.Issuer)
+	s.shown("127.0.0.1", s.settings.Authority)
+	s.on(91, FromProvince, true)
+	s.shown(host, s.settings.Authority)
+}
+
+func TestTheProvincesCertificateIsRenewedAndMended(t *testing.T) {
+	s := newSite(t)
+	s.cut = true
+	s.on(0, "", false)
+	s.cut = false
+	s.on(1, FromProvince, false)
+	asked := s.asked
+	if s.on(1, FromProvince, false); s.asked != asked {
+		t.Error("the province is asked without need")
+	}
+	s.on(100, FromProvince, false)
+	s.cut = true
+	s.on(440, FromProvince, true)
+	s.shown(host, s.settings.Authority)
+	s.must(os.Truncate(s.path(FromProvince), 400))
+	s.start(s.cfg)
+	s.on(440, "", false)
+	s.cut = false
+	s.on(441, FromProvince, false)
+}
+
+func TestAnOfficesOwnCertificateWins(t *testing.T) {
+	s, seller := newSite(t), newSite(t)
+	cfg := s.cfg
+	cfg.File = seller.path(FromProvince)
+	s.start(cfg)
+	if s.on(0, FromProvince, false); len(s.Status().Problems) != 1 {
+		t.Errorf("a missing file: %+v", s.Status())
+	}
+	seller.on(0, FromProvince, false)
+	s.on(1, FromFile, false)
+	s.shown(host, seller.settings.Authority)
+}

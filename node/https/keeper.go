@@ -1,0 +1,141 @@
+package https
+
+import (
+	"context"
+	"crypto/tls"
+	"log/slog"
+	"net"
+	"sync"
+	"sync/atomic"
+	"time"
+
+	"motcua/directory/common"
+	"motcua/directory/gateway"
+)
+
+// Config is what a keeper works with. All fields but File are required.
+type Config struct {
+	Dir  string // for keys and certificates
+	Host string // of the portal: a name or an IP address
+	File string // PEM with a key and its chain, which somebody else renews
+	// Settings returns those in force, and a channel that is closed when they may have changed.
+	Settings  func() (common.Settings, <-chan struct{})
+	Province  func(context.Context, gateway.Request) ([]byte, error)
+	Addresses func() ([]net.Addr, error) // of this machine
+	Now       func() time.Time
+	Log       *slog.Logger
+}
+
+// The sources of certificates, as a Status names them.
+const (
+	FromFile     = "file"
+	FromACME     = "acme"
+	FromProvince = "province"
+	fromSelf     = "self"
+)
+
+// Keeper keeps the certificates of one portal. It is safe for concurrent use.
+type Keeper struct {
+	cfg       Config
+	challenge atomic.Pointer[tls.Certificate] // while ACME checks the name
+
+	// These belong to Run.
+	claimed time.Time
+	setting string
+	retries map[string]retry
+
+	mu       sync.Mutex
+	held     map[string]*certificate // by source
+	problems []string
+}
+
+// Open reads the certificates that are kept. It asks nobody; a damaged one is replaced by Run.
+func Open(cfg Config) (*Keeper, error) {
+	k := &Keeper{cfg: cfg, held: map[string]*certificate{}, retries: map[string]retry{}}
+	for _, source := range []string{FromACME, FromProvince, fromSelf} {
+		k.held[source], _ = readCertificate(k.path(source))
+	}
+	k.readFile() // Run reports what is wrong with it
+	return k, k.signSelf()
+}
+
+// The times of trying. Let's Encrypt allows five failed proofs an hour.
+const (
+	lookEvery     = 15 * time.Minute
+	firstRetry    = 5 * time.Second
+	firstACMETry  = 3 * time.Minute
+	retryAtLatest = time.Hour
+)
+
+type retry struct {
+	at   time.Time
+	wait time.Duration
+	err  error
+}
+
+// Run renews until ctx ends. Call it once.
+func (k *Keeper) Run(ctx context.Context) {
+	for ctx.Err() == nil {
+		s, changed := k.cfg.Settings()
+		select {
+		case <-time.After(k.tend(ctx, s)):
+		case <-changed:
+		case <-ctx.Done():
+		}
+	}
+}
+
+// tend does what is due, and returns when to look again.
+func (k *Keeper) tend(ctx context.Context, s common.Settings) time.Duration {
+	if setting := s.Authority + s.ACME.URL + s.ACME.Contact + s.ACME.Roots; setting != k.setting {
+		k.setting = setting
+		clear(k.retries)
+	}
+	next, problems := lookEvery, []string(nil)
+	try := func(what string, first time.Duration, do func() error) {
+		r := k.retries[what]
+		if k.cfg.Now().Sub(r.at).Abs() >= r.wait {
+			if r.err = do(); r.err == nil || ctx.Err() != nil {
+				delete(k.retries, what)
+				return
+			}
+			r.at, r.wait = k.cfg.Now(), min(max(first, 2*r.wait), retryAtLatest)
+			k.retries[what] = r
+			k.cfg.Log.Warn("HTTPS is not in order", "op", what, "err", r.err)
+		}
+		next, problems = min(next, r.wait), append(problems, what+": "+r.err.Error())
+	}
+	try("--certificate", firstRetry, k.readFile)
+	try("claim the name", firstRetry, func() error { return k.claim(ctx) })
+	try("the province's authority", firstRetry, func() error { return k.renewProvince(ctx, s.Authority) })
+	try("ACME", firstACMETry, func() error { return k.renewACME(ctx, s.ACME) })
+	k.mu.Lock()
+	defer k.mu.Unlock()
+	k.problems = problems
+	return next
+}
+
+// Status is how HTTPS stands.
+type Status struct {
+	Host string `json:"host"`
+	// Source and Ends are of the certificate that is shown for Host; zero while that is self-signed.
+	Source string    `json:"source"`
+	Ends   time.Time `json:"ends,omitzero"`
+	// Late tells that a certificate should have been had or renewed by now.
+	Late     bool     `json:"late"`
+	Problems []string `json:"problems,omitempty"`
+}
+
+// Status tells how HTTPS stands.
+func (k *Keeper) Status() Status {
+	s := Status{Host: k.cfg.Host}
+	if source, c := k.best(k.cfg.Host); source != fromSelf {
+		settings, _ := k.cfg.Settings()
+		s.Source, s.Ends = source, c.Leaf.NotAfter
+		s.Late = c.spent(k.cfg.Now()) > lateAt || source == FromProvince && k.wantsACME(settings.ACME)
+	}
+	k.mu.Lock()
+	defer k.mu.Unlock()
+	s.Problems = append(s.Problems, k.problems...)
+	return s
+}

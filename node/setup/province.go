@@ -1,0 +1,109 @@
+package setup
+
+import (
+	"cmp"
+	"context"
+	"os"
+	"path/filepath"
+	"strings"
+	"time"
+
+	"motcua/crypto/digest"
+	"motcua/crypto/disk"
+	"motcua/directory"
+	"motcua/directory/common"
+	"motcua/directory/gateway"
+	"motcua/node/notice"
+	"motcua/replication/courier"
+)
+
+// The waits for a secret that has not come.
+const (
+	firstRetry = 5 * time.Second
+	lastRetry  = 10 * time.Minute
+)
+
+// Run follows the province's settings until ctx ends.
+func (s *Setup) Run(ctx context.Context) {
+	for wait := firstRetry; ctx.Err() == nil; {
+		province, changed := s.Common()
+		problem, again := "", (<-chan time.Time)(nil)
+		if err := s.fetch(ctx, province); err != nil {
+			problem, again, wait = err.Error(), time.After(wait), min(2*wait, lastRetry)
+		} else {
+			wait = firstRetry
+		}
+		if err := s.adopt(province, problem); err != nil {
+			s.Log.Error("the province's settings are not in force", "err", err)
+		}
+		select {
+		case <-changed:
+		case <-again:
+		case <-ctx.Done():
+		}
+	}
+}
+
+// fetch makes the files that settings refer to, and removes those of earlier settings.
+func (s *Setup) fetch(ctx context.Context, province common.Settings) (err error) {
+	wanted := map[string]bool{}
+	for _, v := range []common.Service{province.Mail.Service, province.SMS.Service} {
+		roots, secret := s.file(v.Roots), s.file(deposit(v))
+		wanted[roots], wanted[secret] = true, true
+		err = cmp.Or(err, ensure(roots, func() ([]byte, error) { return []byte(v.Roots), nil }),
+			ensure(secret, func() ([]byte, error) { return s.Ask(ctx, gateway.Request{Secret: v.Deposit()}) }))
+	}
+	kept, _ := os.ReadDir(filepath.Join(s.Dir, commonFolder))
+	for _, e := range kept {
+		if path := filepath.Join(s.Dir, commonFolder, e.Name()); !wanted[path] {
+			err = cmp.Or(err, os.Remove(path))
+		}
+	}
+	return err
+}
+
+func ensure(path string, content func() ([]byte, error)) error {
+	if info, err := os.Stat(path); path == "" || err == nil && info.Size() > 0 {
+		return nil
+	}
+	b, err := content()
+	if err != nil {
+		return err
+	}
+	return cmp.Or(os.MkdirAll(filepath.Dir(path), 0o700), disk.WriteFile(path, b))
+}
+
+// file is where roots or a deposit are kept; "" for none.
+func (s *Setup) file(of string) string {
+	if of == "" {
+		return ""
+	}
+	return filepath.Join(s.Dir, commonFolder, digest.Of([]byte(of)).String()[:32])
+}
+
+func deposit(v common.Service) string {
+	if v.Secret == "" {
+		return ""
+	}
+	return v.Deposit()
+}
+
+func (s *Setup) provinceNotices() notice.Settings { return noticesOf(s.province, s.Office, s.file) }
+
+func noticesOf(s common.Settings, office directory.OfficeCode, file func(of string) string) (out notice.Settings) {
+	if m := s.Mail; m.Server != "" {
+		out.Mail = &notice.MailServer{
+			Server: m.Server, From: strings.ReplaceAll(m.From, "{office}", strings.ToLower(string(office))),
+			User: m.User, Secret: file(deposit(m.Service)), Roots: file(m.Roots),
+		}
+	}
+	if g := s.SMS; g.Server != "" {
+		out.SMS = &notice.Gateway{URL: g.Server, Secret: file(deposit(g.Service)), Roots: file(g.Roots), News: g.News}
+	}
+	return out
+}
+
+// LimitsOf returns the limits among settings.
+func LimitsOf(s common.Settings) courier.Limits {
+	return courier.Limits{Rate: s.Limits.Rate, From: s.Limits.From, Until: s.Limits.Until}
+}

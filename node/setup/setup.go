@@ -1,0 +1,166 @@
+package setup
+
+import (
+	"cmp"
+	"context"
+	"encoding/json"
+	"errors"
+	"fmt"
+	"io/fs"
+	"log/slog"
+	"os"
+	"path/filepath"
+	"reflect"
+	"sync"
+
+	"motcua/crypto/disk"
+	"motcua/directory"
+	"motcua/directory/common"
+	"motcua/directory/gateway"
+	"motcua/node/notice"
+	"motcua/replication/courier"
+)
+
+// The names in the data folder.
+const (
+	noticeFile   = "notices.json"
+	limitsFile   = "limits.json"
+	commonFolder = "common"
+)
+
+// Setup holds the settings of a node. All fields are required; call Load first. It is safe for concurrent use.
+type Setup struct {
+	Dir    string // the data folder
+	Office directory.OfficeCode
+	// Common returns the province's settings, and a channel that is closed when they may have changed.
+	Common     func() (common.Settings, <-chan struct{})
+	Ask        func(context.Context, gateway.Request) ([]byte, error)
+	UseNotices func(notice.Settings)
+	UseLimits  func(courier.Limits) error
+	Log        *slog.Logger
+
+	mu       sync.Mutex
+	province common.Settings
+	own      Own
+	limits   *courier.Limits // nil: the province's
+	problem  string
+}
+
+// Load puts in force what is kept. It asks nobody.
+func (s *Setup) Load() error {
+	s.mu.Lock()
+	defer s.mu.Unlock()
+	s.province, _ = s.Common()
+	if err := readJSON(filepath.Join(s.Dir, noticeFile), &s.own); err != nil { // no reason to close the counter
+		s.own = Own{NoMail: true, NoSMS: true}
+		s.Log.Error("applicants are told nothing: set it up anew with motcua node notices",
+			"file", noticeFile, "err", err)
+	}
+	path := filepath.Join(s.Dir, limitsFile)
+	if err := cmp.Or(readJSON(path, &s.limits), s.apply()); err != nil {
+		return fmt.Errorf("limits of the line: %w; set them anew with motcua node limits, or remove %s", err, path)
+	}
+	return nil
+}
+
+func (s *Setup) apply() error {
+	s.UseNotices(s.own.over(s.provinceNotices()))
+	l := LimitsOf(s.province)
+	if s.limits != nil {
+		l = *s.limits
+	} else if l.Validate() != nil { // of a later version: no edition may stop a node
+		l = courier.Limits{}
+	}
+	l.Zone = directory.Zone
+	return s.UseLimits(l)
+}
+
+// adopt puts the province's settings in force if they have changed, or a secret has come that was missing.
+func (s *Setup) adopt(province common.Settings, problem string) error {
+	s.mu.Lock()
+	defer s.mu.Unlock()
+	if reflect.DeepEqual(province, s.province) && problem == s.problem {
+		return nil
+	}
+	s.province, s.problem = province, problem
+	return s.apply()
+}
+
+// ChangeNotices keeps what an admin has said, and puts it in force.
+func (s *Setup) ChangeNotices(c Change) error {
+	s.mu.Lock()
+	defer s.mu.Unlock()
+	own := s.own
+	own.takeMail(c, s.provinceNotices())
+	own.takeSMS(c, s.provinceNotices())
+	if now := own.over(s.provinceNotices()); own.Settings == (notice.Settings{}) && c.MailFlag+c.SMSFlag == "" &&
+		rootsOf(c.Settings) != rootsOf(now) {
+		return errors.New("--roots is for servers of the office's own; the province sets those of its servers")
+	}
+	bare := s.province // its secrets may not have come yet
+	bare.Mail.User = ""
+	if err := own.over(noticesOf(bare, s.Office, func(string) string { return "" })).Validate(); err != nil {
+		return err
+	}
+	if err := KeepNotices(s.Dir, own); err != nil {
+		return err
+	}
+	s.own = own
+	return s.apply()
+}
+
+// KeepNotices writes an office's own settings into a data folder. A node reads them at its start.
+func KeepNotices(dir string, own Own) error { return writeJSON(filepath.Join(dir, noticeFile), own) }
+
+// ChangeLimits keeps the office's own limits and puts them in force; nil returns to those of the province.
+func (s *Setup) ChangeLimits(l *courier.Limits) error {
+	s.mu.Lock()
+	defer s.mu.Unlock()
+	if err := writeJSON(filepath.Join(s.Dir, limitsFile), l); err != nil {
+		return err
+	}
+	s.limits = l
+	return s.apply()
+}
+
+// Status tells whose settings hold.
+type Status struct {
+	Province []string `json:"province,omitempty"` // of "mail", "sms" and "limits"
+	Own      []string `json:"own,omitempty"`
+	Problem  string   `json:"problem,omitempty"` // why a secret of the province has not come
+}
+
+// Status tells whose settings hold.
+func (s *Setup) Status() (out Status) {
+	s.mu.Lock()
+	defer s.mu.Unlock()
+	note := func(name string, own, province bool) {
+		if own {
+			out.Own = append(out.Own, name)
+		} else if province {
+			out.Province = append(out.Province, name)
+		}
+	}
+	note("mail", s.own.Mail != nil || s.own.NoMail, s.province.Mail.Server != "")
+	note("sms", s.own.SMS != nil || s.own.NoSMS, s.province.SMS.Server != "")
+	note("limits", s.limits != nil, s.province.Limits != common.Limits{})
+	out.Problem = s.problem
+	return out
+}
+
+// readJSON leaves v as it is where there is no file.
+func readJSON(path string, v any) error {
+	b, err := os.ReadFile(path)
+	if errors.Is(err, fs.ErrNotExist) {
+		return nil
+	}
+	return cmp.Or(err, json.Unmarshal(b, v))
+}
+
+func writeJSON(path string, v any) error {
+	b, err := json.MarshalIndent(v, "", "  ")
+	if err != nil {
+		return err
+	}
+	return disk.WriteFile(path, b)
+}
