@@ -13,7 +13,7 @@ func benchCommands() []*command {
 	return []*command{
 		benchDeskCommand(), benchBridgeCommand(),
 		benchDirectoryCommand(), benchInterfaceCommand(), benchParcelsCommand(),
-		benchTransferCommand(),
+		benchProvinceCommand(), benchTransferCommand(),
 	}
 }
 
