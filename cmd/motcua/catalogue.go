@@ -39,6 +39,7 @@ type editor struct {
 	mapping *string
 	lang    *string
 	json    *bool
+	state   *khanhhoa.State
 
 	tool  *admin.Client
 	nodes []directory.OfficeCode
@@ -51,7 +52,14 @@ func newEditor(c *command) *editor {
 		mapping: c.flags.String("map", "", "CSV `file` that says what a source's words for levels, fields, agencies and units mean"),
 		lang:    c.flags.String("lang", "vi", "`language` of what is told: vi or en"),
 		json:    c.flags.Bool("json", false, "print JSON"),
+		state:   stateFlag(c),
 	}
+}
+
+func stateFlag(c *command) *khanhhoa.State {
+	s := new(khanhhoa.State)
+	c.flags.Var(s, "state", "`year` of the embedded State: 2025 (two tiers) or 2019 (three tiers, the default)")
+	return s
 }
 
 // say returns the phrase of the chosen language.
@@ -73,7 +81,8 @@ func (e *editor) check() error {
 func (e *editor) tables(ctx context.Context) (t catalogue.Tables, err error) {
 	t.On = directory.DateOf(time.Now())
 	if *e.data == "" {
-		t.Levels, t.Offices, t.Fields = khanhhoa.Levels(), khanhhoa.Offices(), khanhhoa.Fields()
+		t.Levels, t.Offices, t.Fields = e.state.Levels(), e.state.Offices(), e.state.Fields()
+		t.Annexes = e.state.Annexes()
 		return t, nil
 	}
 	if e.tool, err = directoryTool(e.c.name, *e.data); err != nil {

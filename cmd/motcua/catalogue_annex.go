@@ -14,7 +14,6 @@ import (
 	"motcua/directory"
 	"motcua/directory/catalogue"
 	"motcua/directory/catalogue/sheet"
-	"motcua/directory/khanhhoa"
 	"motcua/directory/server"
 	"motcua/directory/steward"
 	"motcua/directory/tariff"
@@ -59,7 +58,7 @@ func (e *editor) readAnnexes(
 		return nil, t, err
 	}
 	if *e.data == "" {
-		t.Procedures = khanhhoa.Procedures()
+		t.Procedures = e.state.Procedures()
 	}
 	for _, path := range paths {
 		f, err := readAnnexFile(path)

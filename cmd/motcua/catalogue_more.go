@@ -93,7 +93,7 @@ func catalogueExportCommand() *command {
 		if *annex != "" {
 			return e.exportAnnex(ctx, std, *annex, *date, *out)
 		}
-		if err := requireData(c.name, *e.data); err != nil {
+		if err := requireData(c.name, *e.data); err != nil && *e.state == "" {
 			return err
 		}
 		if *out == "" {
@@ -111,6 +111,9 @@ func catalogueExportCommand() *command {
 		}
 		if t.On, err = parseDate(*date, t.On); err != nil {
 			return usagef("catalogue export: --date: %v", err)
+		}
+		if *e.data == "" {
+			t.Procedures = e.state.Procedures()
 		}
 		cat, err := exported(t, *field, directory.OfficeCode(*office))
 		if err != nil {
@@ -149,12 +152,13 @@ func exported(t catalogue.Tables, field string, office directory.OfficeCode) (ou
 	if field != "" && id == "" {
 		return out, fmt.Errorf("export: no field %q; give its name or id as published", field)
 	}
+	marks := t.OpenMarks()
 	for _, p := range t.Current(t.On) {
 		switch {
 		case id != "" && p.Field != id:
 		case office != "" && p.Office != office && (p.Office != "" || p.Level != t.Offices[i].Level):
 		default:
-			out.Entries = append(out.Entries, catalogue.Entry{Procedure: p})
+			out.Entries = append(out.Entries, catalogue.Entry{Procedure: p, Check: marks.Of(p)})
 			fields[p.Field] = true
 		}
 	}

@@ -76,7 +76,7 @@ func parseDate(s string, otherwise directory.Date) (directory.Date, error) {
 
 func cataloguePublishCommand() *command {
 	c := newCommand("catalogue publish", "[FILE…]", "put the procedures or annexes of files in force; without a file the embedded tables of Khánh Hòa",
-		"motcua catalogue publish --data /var/lib/motcua/directory\n"+
+		"motcua catalogue publish --data /var/lib/motcua/directory --state 2025\n"+
 			"motcua catalogue publish --data /var/lib/motcua/directory --author \"Trần Thị Bình\" --decision \"Quyết định 1234/QĐ-UBND\" --from 01/01/2027 nhap.xlsx")
 	e, p := newEditor(c), newPublishing(c)
 	accept := c.flags.Bool("accept-marks", false, "publish drafts with marks that nobody has removed")
@@ -91,6 +91,9 @@ func cataloguePublishCommand() *command {
 		}
 		if len(args) == 0 {
 			return e.publishEmbedded(ctx, std, p)
+		}
+		if *e.state != "" {
+			return usagef("%s: give either --state or files", c.name)
 		}
 		terms, err := p.terms(c)
 		if err != nil {
@@ -122,33 +125,43 @@ func (e *editor) publishEmbedded(ctx context.Context, std stdio, p publishing) e
 	if err != nil {
 		return err
 	}
-	tables := province.Tables()
-	if *p.dry {
-		fmt.Fprintf(std.out, "would publish %d offices, %d fields, %d procedures\n", len(tables.Offices), len(tables.Fields), len(tables.Procedures))
-		return nil
-	}
-	if *p.author != "" || *p.decision != "" {
-		terms, err := p.terms(e.c)
-		if err != nil {
-			return err
-		}
-		tables.Terms = &terms
-	}
 	published, err := e.tables(ctx)
 	if err != nil {
 		return err
 	}
-	from := published.On
-	if tables.Terms != nil {
-		from = tables.Terms.From
+	terms, recorded := directory.Terms{From: published.On}, *p.author != "" || *p.decision != ""
+	if recorded {
+		if terms, err = p.terms(e.c); err != nil {
+			return err
+		}
 	}
-	tables.Procedures = catalogue.Renew(tables.Procedures, published, from)
+	tables, err := province.ToPublish(*e.state, published, terms.From)
+	if err != nil {
+		return err
+	}
+	if *p.dry {
+		fmt.Fprintf(std.out, "would publish %d offices, %d fields, %d procedures\n", len(tables.Offices), len(tables.Fields), len(tables.Procedures))
+		e.printState(std)
+		return nil
+	}
+	if recorded {
+		tables.Terms = &terms
+	}
 	var out server.Published
 	if err := tool.Post(ctx, "/publish", tables, &out); err != nil {
 		return err
 	}
 	fmt.Fprintf(std.out, "published; rows new or changed: %d\n", out.Changed)
+	e.printState(std)
 	return nil
+}
+
+// printState says which State was taken. It leaves the standard output to what scripts read.
+func (e *editor) printState(std stdio) {
+	fmt.Fprintf(std.err, "State: %s.\n", e.state.Title())
+	if n := len(catalogue.Tables{Annexes: e.state.Annexes()}.OpenMarks().Marks); n > 0 {
+		fmt.Fprintf(std.err, "%d of its procedures have marks for the editor; motcua catalogue export shows them.\n", n)
+	}
 }
 
 // plan lints files and compares them with what is published. Errors refuse it, and marks unless they are accepted.
@@ -168,10 +181,10 @@ func (e *editor) plan(ctx context.Context, std stdio, files []string, terms dire
 		e.printTally(std.err, found)
 		return plan, fmt.Errorf("publish: %d errors; motcua catalogue lint names each with its place: mend them first", n)
 	}
-	if n := catalogue.Count(found, catalogue.Check); n > 0 && !accept {
+	plan = catalogue.PlanOf(cat, t, e.nodes, terms.From, terms.Decision)
+	if n := plan.MarksAmong(found); n > 0 && !accept {
 		return plan, fmt.Errorf("publish: %d marks of what a person must check are left; look at each and remove it (column “Cần kiểm tra”, or member \"check\"), or give --accept-marks", n)
 	}
-	plan = catalogue.PlanOf(cat, t, e.nodes, terms.From, terms.Decision)
 	return plan, fits(t, plan)
 }
 

@@ -28,6 +28,7 @@ func demoCommand() *command {
 	dir := c.flags.String("data", "", "keep the province's data in this `folder` and resume from it (default: a temporary one)")
 	port := c.flags.Int("port", province.DefaultPort, "first of the `ports` used on 127.0.0.1 (UDP and TCP)")
 	phones := c.flags.String("phones", "", "this machine's `IP` address on your network, for a phone to scan papers")
+	state := stateFlag(c)
 	c.run = func(ctx context.Context, std stdio, _ []string) error {
 		if *port < 1024 || *port > 65000 {
 			return usagef("demo: --port %d: want 1024 to 65000", *port)
@@ -35,7 +36,7 @@ func demoCommand() *command {
 		if *phones != "" && net.ParseIP(*phones) == nil {
 			return usagef("demo: --phones %q: want an address without a port, such as 192.168.1.10", *phones)
 		}
-		return runDemo(ctx, std, province.Options{Dir: *dir, Port: *port, Phones: *phones})
+		return runDemo(ctx, std, province.Options{Dir: *dir, Port: *port, Phones: *phones, State: *state})
 	}
 	return c
 }
@@ -60,7 +61,9 @@ func runDemo(ctx context.Context, std stdio, o province.Options) error {
 
 func printProvince(w io.Writer, d *province.Demo, took time.Duration) {
 	p := d.Plan
-	fmt.Fprintf(w, "A small province is ready (%.1f s): %d directory servers, %d offices.\n\n", took.Seconds(), len(p.Servers), len(p.Offices))
+	fmt.Fprintf(w, "A small province is ready (%.1f s): %d directory servers, %d offices.\n",
+		took.Seconds(), len(p.Servers), len(p.Offices))
+	fmt.Fprintf(w, "State: %s.\n\n", p.State.Title())
 	t := tabwriter.NewWriter(w, 0, 0, 2, ' ', 0)
 	fmt.Fprintln(t, "OFFICE\tPORTAL (desk: /vi/desk)\tNAME FOR COMMANDS")
 	for _, o := range p.Offices {
@@ -87,7 +90,12 @@ func printProvince(w io.Writer, d *province.Demo, took time.Duration) {
 	fmt.Fprintf(w, "The summaries of fee receipts come to a mock of the tax office: %s\n", d.TaxFolder())
 	fmt.Fprintf(w, "The province's one address leads to an office that runs: %s\n", d.Address)
 	fmt.Fprintf(w, "A mock of the National Portal, VNeID and a bank, with a switch for an outage: %s\n", d.Nation.URL)
-	fmt.Fprint(w, "\nFrom another terminal:\n  motcua demo status\n  motcua demo cut dien-an      # then submit, accept, forward: both sides go on\n  motcua demo heal dien-an     # what waited arrives, once\n  motcua demo stop dir-1       # a directory server dies; nobody notices\nStop everything with Ctrl-C.\n")
+	_, home, _ := p.Home()
+	fmt.Fprintf(w, "\nFrom another terminal:\n  motcua demo status\n"+
+		"  motcua demo cut %-12s # then submit, accept, forward: both sides go on\n"+
+		"  motcua demo heal %-11s # what waited arrives, once\n"+
+		"  motcua demo stop dir-1       # a directory server dies; nobody notices\n"+
+		"Stop everything with Ctrl-C.\n", home, home)
 }
 
 func demoStatusCommand() *command {

@@ -55,7 +55,7 @@ func TestTheIntegratorsFirstPageWorksAgainstTheDemo(t *testing.T) {
 	}
 	d := startProvince(t, shortTemp(t))
 	i := slices.IndexFunc(d.Plan.Offices, func(o province.OfficePlan) bool { return o.Slug == "dien-an" })
-	usual, err := province.NewPlan(province.DefaultPort, d.Plan.Founded)
+	usual, err := province.NewPlan(d.Plan.State, province.DefaultPort, d.Plan.Founded)
 	if err != nil || !strings.Contains(string(manual), "MOTCUA_API="+usual.Offices[i].Portal()) {
 		t.Errorf("the page does not name the demo's address of Diên An (%v)", err)
 	}

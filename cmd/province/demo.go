@@ -17,6 +17,7 @@ import (
 	"motcua/cmd/admin"
 	"motcua/cmd/child"
 	"motcua/directory"
+	"motcua/directory/khanhhoa"
 )
 
 // DefaultPort is where the ports of a demo begin: directory servers from it, offices from ten above it.
@@ -42,6 +43,8 @@ type Options struct {
 	Exe string
 	// Phones is the IP address at which the offices take pictures from phones; empty: nothing listens beyond loopback.
 	Phones string
+	// State is that of a province that is founded; a resumed demo keeps its own.
+	State khanhhoa.State
 }
 
 // Demo is a running province.
@@ -159,7 +162,7 @@ func (d *Demo) openFolder(o Options) (fresh bool, err error) {
 	}
 	b, err := os.ReadFile(filepath.Join(d.dir, planFile))
 	if errors.Is(err, fs.ErrNotExist) {
-		d.Plan, err = NewPlan(o.Port, directory.DateOf(time.Now()))
+		d.Plan, err = NewPlan(o.State, o.Port, directory.DateOf(time.Now()))
 		return true, errors.Join(err, mustBeEmpty(d.dir))
 	}
 	if err != nil {
@@ -168,6 +171,10 @@ func (d *Demo) openFolder(o Options) (fresh bool, err error) {
 	if err := json.Unmarshal(b, &d.Plan); err != nil || d.Plan.Version != planVersion {
 		return false, fmt.Errorf("demo folder %s: %s is of format %d, this program reads format %d; use the program that made it, or another --data",
 			d.dir, planFile, d.Plan.Version, planVersion)
+	}
+	if founded := cmp.Or(d.Plan.State, khanhhoa.ThreeTiers); o.State != "" && o.State != founded {
+		return false, fmt.Errorf("demo folder %s: this province was founded with the State of %s; "+
+			"leave --state out, or choose another --data", d.dir, founded)
 	}
 	if o.Port != 0 && o.Port != DefaultPort && d.Plan.Servers[0].Addr != address(o.Port) {
 		return false, fmt.Errorf("demo folder %s: this province was founded on the ports from %s on, which its directory knows; leave --port out, or choose another --data",

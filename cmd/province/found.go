@@ -113,7 +113,9 @@ func (f *founder) province(ctx context.Context) error {
 	if err != nil {
 		return err
 	}
-	if err := tool.Post(ctx, "/publish", Tables(), nil); err != nil {
+	tables := TablesOf(f.demo.Plan.State)
+	tables.Offices = withPhones(tables.Offices)
+	if err := tool.Post(ctx, "/publish", tables, nil); err != nil {
 		return fmt.Errorf("publish the province's tables: %w", err)
 	}
 	if err := f.backupKey(ctx); err != nil {
@@ -132,7 +134,7 @@ func (f *founder) province(ctx context.Context) error {
 	return each(f.demo.Plan.Offices, func(o OfficePlan) error { return f.enrol(ctx, tool, o) })
 }
 
-// Tables are the embedded public tables of the province.
+// Tables are the embedded public tables of 2019.
 func Tables() server.Publication {
 	calendar := khanhhoa.Calendar()
 	return server.Publication{
@@ -188,9 +190,11 @@ func (f *founder) accounts(ctx context.Context) ([]server.AccountRequest, error)
 		}
 	}
 	out = append(out, f.stewards()...)
+	_, _, home := f.demo.Plan.Home()
 	out = append(out, server.AccountRequest{Account: directory.Account{
 		ID: NewAccountID(), Login: "congdan", Kind: directory.Citizen, Name: citizenName,
-		Identity: citizenIdentity, Phone: "0905000123", Email: "bich.ngoc@demo.invalid", Address: "Thôn An Ninh, xã Diên An",
+		Identity: citizenIdentity, Phone: "0905000123", Email: "bich.ngoc@demo.invalid",
+		Address: "Thôn An Ninh, " + home,
 	}})
 	f.logins = append(f.logins, Login{Login: "congdan", Who: "người dân (citizen), or register your own"})
 	turns := make(chan struct{}, 2) // Passwords refuses when too many wait for it

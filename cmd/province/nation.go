@@ -44,8 +44,8 @@ func OpenNation(dir string, port int, c nationmock.Config) (_ *Nation, err error
 		c.Secret = rand.Text()
 		err = cmp.Or(os.MkdirAll(dir, 0o700), os.WriteFile(n.SecretFile, []byte(c.Secret+"\n"), 0o600))
 	}
-	if c.Procedures, c.Fields = khanhhoa.Procedures(), khanhhoa.Fields(); c.Offices == nil {
-		c.Offices = khanhhoa.Offices()
+	if c.Offices == nil {
+		c.Offices, c.Procedures, c.Fields = khanhhoa.Offices(), khanhhoa.Procedures(), khanhhoa.Fields()
 	}
 	n.Nation = nationmock.New(c)
 	if err = cmp.Or(err, n.Load(n.kept)); err != nil {
@@ -66,14 +66,12 @@ func OpenNation(dir string, port int, c nationmock.Config) (_ *Nation, err error
 // Close stops the mock and keeps what it holds.
 func (n *Nation) Close() error { return errors.Join(n.server.Close(), n.Save(n.kept)) }
 
-// firstChoice is the office that the mock's page offers first, and that has dossiers of a ministry from the start.
-const firstChoice = "H32.22693"
-
 // openNation opens the mock on the port before the first office's, or on any if that is taken.
 func (d *Demo) openNation() (err error) {
-	var c nationmock.Config
-	for _, o := range khanhhoa.Offices() {
-		if o.Code == firstChoice {
+	c := nationmock.Config{Procedures: d.Plan.State.Procedures(), Fields: d.Plan.State.Fields()}
+	home, _, _ := d.Plan.Home() // the mock's page offers it first, and it has dossiers of a ministry from the start
+	for _, o := range d.Plan.State.Offices() {
+		if o.Code == home {
 			c.Offices = slices.Insert(c.Offices, 0, o)
 		} else if d.procs[string(o.Code)] != nil {
 			c.Offices = append(c.Offices, o)
@@ -87,8 +85,8 @@ func (d *Demo) openNation() (err error) {
 		return fmt.Errorf("nation of the demo: %w", err)
 	}
 	if d.founding {
-		d.Nation.Ministry(firstChoice, national.Dossier{Applicant: "Người nộp thử 1", State: national.Processing})
-		d.Nation.Ministry(firstChoice, national.Dossier{Applicant: "Người nộp thử 2", State: national.Done})
+		d.Nation.Ministry(string(home), national.Dossier{Applicant: "Người nộp thử 1", State: national.Processing})
+		d.Nation.Ministry(string(home), national.Dossier{Applicant: "Người nộp thử 2", State: national.Done})
 	}
 	return nil
 }

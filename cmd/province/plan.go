@@ -16,6 +16,7 @@ type Plan struct {
 	Founded directory.Date `json:"founded"`
 	Servers []ServerPlan   `json:"servers"`
 	Offices []OfficePlan   `json:"offices"`
+	State   khanhhoa.State `json:"state,omitempty"`
 }
 
 // planVersion is the format of a Plan this program writes and reads.
@@ -38,12 +39,14 @@ type OfficePlan struct {
 // Portal is the base URL of the office's pages.
 func (o OfficePlan) Portal() string { return "http://" + o.Addr }
 
-// demoOffices are the offices of the demo: the provincial centre, three departments, three districts and six communes,
-// one of them 500 km out at sea.
-var demoOffices = []struct {
+type demoOffice struct {
 	code directory.OfficeCode
 	slug string
-}{
+}
+
+// demoOffices are those of three tiers: the provincial centre, three departments, three districts and six communes,
+// one of them 500 km out at sea.
+var demoOffices = []demoOffice{
 	{"H32.01", "trung-tam"},
 	{"H32.02", "so-tu-phap"},
 	{"H32.03", "so-ldtbxh"},
@@ -63,16 +66,20 @@ var demoOffices = []struct {
 const serverCount = 3
 
 // NewPlan lays out the demo on the ports from base up, on the loopback address.
-func NewPlan(base int, today directory.Date) (Plan, error) {
+func NewPlan(state khanhhoa.State, base int, today directory.Date) (Plan, error) {
 	names := map[directory.OfficeCode]string{}
-	for _, o := range khanhhoa.Offices() {
+	for _, o := range state.Offices() {
 		names[o.Code] = o.NameOn(today).VI
 	}
-	p := Plan{Version: planVersion, Founded: today}
+	p := Plan{Version: planVersion, Founded: today, State: state}
+	offices := demoOffices
+	if state == khanhhoa.TwoTiers {
+		offices = demoOffices2025
+	}
 	for i := range serverCount {
 		p.Servers = append(p.Servers, ServerPlan{fmt.Sprintf("dir-%d", i+1), address(base + i)})
 	}
-	for i, o := range demoOffices {
+	for i, o := range offices {
 		if names[o.code] == "" {
 			return Plan{}, fmt.Errorf("plan the demo: no office %s in the province's tables", o.code)
 		}

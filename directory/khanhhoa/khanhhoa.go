@@ -2,7 +2,7 @@
 // fields, procedures and the calendar of working days. It is data, kept as JSON files that a catalogue editor can read and
 // compare; the program knows nothing of this province elsewhere.
 //
-// # What it shows
+// # The State of 2019
 //
 // The province with its three levels: the province, 9 districts, 140 communes with the codes of the General Statistics Office
 // (list of 2017 to 2019), and the departments. H32 is the People's Committee of the province, H32.01 its one-stop centre,
@@ -13,15 +13,23 @@
 // time of single steps is an example where the law only fixes the whole. A public posting that the law leaves out of a
 // time limit is added to it, so that the day on the slip can be kept.
 //
+// # The State of 2025
+//
+// The folder 2025 holds the two tiers; [State] chooses between the two. Its procedures and annexes are JSON with one
+// item a line, compressed with gzip. deploy/state.md names their sources and what is not known of them.
+//
 // Every call reads the files anew, so a caller may change what it gets. They are part of the program and its tests read
 // them all; a file that cannot be read is a fault of the build and panics.
 package khanhhoa
 
 import (
 	"bytes"
+	"compress/gzip"
 	"embed"
 	"encoding/json"
 	"fmt"
+	"io"
+	"strings"
 
 	"motcua/directory"
 )
@@ -59,8 +67,12 @@ func Procedures() []directory.Procedure {
 func read[T any](name string) T {
 	var out T
 	b, err := files.ReadFile(name)
+	var r io.Reader = bytes.NewReader(b)
+	if err == nil && strings.HasSuffix(name, ".gz") {
+		r, err = gzip.NewReader(r)
+	}
 	if err == nil {
-		d := json.NewDecoder(bytes.NewReader(b))
+		d := json.NewDecoder(r)
 		d.DisallowUnknownFields()
 		err = d.Decode(&out)
 	}

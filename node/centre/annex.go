@@ -52,6 +52,7 @@ func AnnexKinds() []AnnexKind {
 		{Name: directory.StaffingAnnex, Dated: true, builtin: directory.BuiltinStaffing, lint: colleague.Lint},
 		{Name: bridge.Annex, Dated: true, builtin: bridge.Builtin, lint: bridge.Lint},
 		{Name: common.Annex, builtin: common.Builtin, lint: setup.Lint},
+		{Name: catalogue.MarksAnnex, builtin: catalogue.BuiltinMarks, lint: catalogue.LintMarks},
 		{Name: guide.Annex, builtin: guide.Builtin, lint: guide.Lint},
 		{Name: paperkind.Annex, Dated: true, builtin: paperkind.Builtin, lint: paperkind.Lint},
 		{Name: search.Annex, builtin: search.Builtin, lint: search.Lint},

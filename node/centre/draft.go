@@ -134,7 +134,7 @@ type Prepared struct {
 
 // Doubtful tells whether there is something that a person must say they have looked at.
 func (r Review) Doubtful() bool {
-	return r.Plan.Undoing() > 0 || catalogue.Count(r.Findings, catalogue.Check) > 0 ||
+	return r.Plan.Undoing() > 0 || r.Plan.MarksAmong(r.Findings) > 0 ||
 		r.Offices != nil && r.Offices.Preview.Blocked()
 }
 

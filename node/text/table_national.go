@@ -18,6 +18,7 @@ var nation = map[string]phrase{
 		"You can still apply here and at the desk. You may be asked to show your papers."},
 	"national.see":       {"Xem sự cố", "See the outage"},
 	"national.elsewhere": {"Thủ tục này được giải quyết trên %s.", "This procedure is handled by %s."},
+	"national.here":      {"Thủ tục này được giải quyết trên hệ thống này.", "This procedure is handled by this system."},
 	"national.fallback": {"Hiện không nộp được trên %s. Hồ sơ được tiếp nhận tại đây.",
 		"Nothing can be filed with %s at present. The dossier is received here."},
 	"national.file_there": {"Nộp trên hệ thống đó", "Apply there"},

@@ -109,7 +109,7 @@ func pickProcedure(d draftCall, act, code string, t editing.Tables) (next string
 	}
 	if act == "edit" {
 		if d.draft.Entry(code) == nil {
-			d.draft.Put(editing.Entry{Procedure: p})
+			d.draft.Put(editing.Entry{Procedure: p, Check: t.OpenMarks().Of(p)})
 		}
 		return "/procedures/" + code, nil
 	}

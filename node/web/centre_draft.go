@@ -310,8 +310,9 @@ func exportInForce(s stewardCall) error {
 	switch kind, unknown := centre.AnnexKindOf(name); {
 	case name == "":
 		var c editing.Catalogue
+		marks := t.OpenMarks()
 		for _, p := range t.Current(t.On) {
-			c.Entries = append(c.Entries, editing.Entry{Procedure: p})
+			c.Entries = append(c.Entries, editing.Entry{Procedure: p, Check: marks.Of(p)})
 		}
 		b, err = xlsx.WriteXLSX(editing.WriteBook(c, t), t, s.heads("centre.of.editor", "centre.download"))
 	case unknown != nil:

@@ -38,6 +38,7 @@ type Province struct {
 	DecidesTwice bool   // the route has a second step at the district
 	Fees         []directory.Fee
 	Procedures   []directory.Procedure // more of them
+	MoreOffices  []directory.Office
 
 	Annexes []directory.Annex
 	Persons PersonTables

@@ -29,6 +29,11 @@ func (d Tables) Number() uint64 { return 7 }
 
 // Office implements premises.Directory.
 func (d Tables) Office(c directory.OfficeCode) (directory.Office, bool) {
+	for _, o := range d.p.MoreOffices {
+		if o.Code == c {
+			return o, true
+		}
+	}
 	name := func(s string) []directory.Named { return []directory.Named{{Text: directory.Text{VI: s}}} }
 	for _, o := range []directory.Office{
 		{Code: "H32", Level: "province", Names: name("UBND tỉnh Khánh Hòa")},

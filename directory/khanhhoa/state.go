@@ -1,0 +1,73 @@
+package khanhhoa
+
+import (
+	"fmt"
+	"slices"
+
+	"motcua/directory"
+)
+
+// State names one of the two sets of tables by its year. The zero State is [ThreeTiers]. It is a [flag.Value].
+type State string
+
+// The States.
+const (
+	ThreeTiers State = "2019"
+	TwoTiers   State = "2025"
+)
+
+// Set reads a year.
+func (s *State) Set(year string) error {
+	if State(year) != ThreeTiers && State(year) != TwoTiers {
+		return fmt.Errorf("want %s (two tiers) or %s (three tiers)", TwoTiers, ThreeTiers)
+	}
+	*s = State(year)
+	return nil
+}
+
+func (s State) String() string { return string(s) }
+
+// Title tells a person which State it is.
+func (s State) Title() string {
+	if s == TwoTiers {
+		return "Khánh Hòa of 2025, two tiers"
+	}
+	return "Khánh Hòa of 2019, three tiers (--state 2025 gives today's two tiers)"
+}
+
+// Levels are its levels of administration.
+func (s State) Levels() []directory.Level {
+	return slices.DeleteFunc(Levels(), func(l directory.Level) bool { return s == TwoTiers && l.ID == "district" })
+}
+
+// Offices are its offices, parents before children.
+func (s State) Offices() []directory.Office {
+	if s == TwoTiers {
+		return Offices2025()
+	}
+	return Offices()
+}
+
+// Fields are its fields of work.
+func (s State) Fields() []directory.Field {
+	if s == TwoTiers {
+		return read[[]directory.Field]("2025/fields.json")
+	}
+	return Fields()
+}
+
+// Procedures are its procedures.
+func (s State) Procedures() []directory.Procedure {
+	if s == TwoTiers {
+		return read[[]directory.Procedure]("2025/procedures.json.gz")
+	}
+	return Procedures()
+}
+
+// Annexes take the place of the built-in ones, which are written for three tiers.
+func (s State) Annexes() []directory.Annex {
+	if s == TwoTiers {
+		return read[[]directory.Annex]("2025/annexes.json.gz")
+	}
+	return nil
+}
