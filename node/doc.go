@@ -89,6 +89,7 @@
 //   - [motcua/node/filing]: filing without an account; drafts that move, travel as files, and take papers in pieces.
 //   - [motcua/node/proposal]: drafts of results ([motcua/node/docx]), proposals, and the signatory's queue.
 //   - [motcua/node/counter]: receives people who come with paper.
+//   - [motcua/node/movein]: offices, accounts and dossiers in progress of the system before.
 //   - [motcua/node/credit]: money from the bank and the payment platform finds its fee.
 //   - [motcua/node/bridge]: keeps province and nation ([motcua/node/national]) in agreement; ministries' dossiers.
 //   - [motcua/node/centre]: drafts of catalogue, offices and calendar, for the people of the province.

@@ -66,14 +66,18 @@ func accountAddCommand() *command {
 	return c
 }
 
-func addAccount(ctx context.Context, std stdio, tool *admin.Client, a directory.Account) error {
-	password := province.NewPassword()
+func makeStaffAccount(ctx context.Context, tool *admin.Client, a directory.Account, password string) error {
 	verifier, err := session.NewPasswords(1).Hash(ctx, password)
 	if err != nil {
 		return err
 	}
 	a.ID, a.Login, a.Kind, a.MustChange = province.NewAccountID(), directory.NormalLogin(a.Login), directory.Staff, true
-	if err := tool.Post(ctx, "/account", server.AccountRequest{Account: a, Verifier: verifier}, nil); err != nil {
+	return tool.Post(ctx, "/account", server.AccountRequest{Account: a, Verifier: verifier}, nil)
+}
+
+func addAccount(ctx context.Context, std stdio, tool *admin.Client, a directory.Account) error {
+	password := province.NewPassword()
+	if err := makeStaffAccount(ctx, tool, a, password); err != nil {
 		return err
 	}
 	fmt.Fprintf(std.out, "%s\nThis password is shown once; its owner chooses another at the first sign-in.\n", password)

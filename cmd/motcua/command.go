@@ -56,6 +56,7 @@ func commands() []*command {
 		proposalCommands(),
 		engineerCommands(),
 		accountCommands(),
+		moveInCommands(),
 		keyCommands(),
 		bundleCommands(),
 		relayCommands(),

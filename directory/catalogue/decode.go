@@ -45,3 +45,15 @@ func oldFontOf(s *Sheet) string {
 	}
 	return ""
 }
+
+// Decode brings the texts of any sheet to Unicode: those of old fonts, and UTF-8 that was read as Latin-1.
+func (s *Sheet) Decode() {
+	new(bookReader).decode(s)
+	for _, cells := range s.Rows {
+		for j, v := range cells {
+			if better, ok := mend(v); ok {
+				cells[j] = better
+			}
+		}
+	}
+}

@@ -168,6 +168,12 @@ func (br *Branch) read(t *store.Tx, chain digest.Digest) (r record, ours bool, e
 		}
 	}
 	r, err = br.recordOf(d.Tree)
+	if was := d.Root.Submission.Earlier; was != nil {
+		r.Dossier.Filed = r.Dossier.Accepted
+		if _, err := dossier.ParseCode(was.Code); err == nil { // the system before has reported it under that code
+			origin = was.Code
+		}
+	}
 	r.Dossier.Code = cmp.Or(origin, r.Dossier.Code)
 	online, errCredit := credit.PaidOnPlatform(t, d.Root.Bill)
 	if online {

@@ -1,4 +1,4 @@
-package centre
+package centre_test
 
 import (
 	"bytes"
@@ -15,6 +15,7 @@ import (
 	"motcua/directory/search"
 	"motcua/node/act"
 	"motcua/node/blob"
+	"motcua/node/centre"
 	"motcua/node/counter"
 	"motcua/node/dossier"
 	"motcua/node/form"
@@ -43,9 +44,10 @@ func TestTwoTiersPassTheEditorsLint(t *testing.T) {
 		t.Errorf("%d procedures", len(c.Entries))
 	}
 	found := catalogue.Lint(c, tables, form.Lint, nil)
-	for _, k := range AnnexKinds() {
+	for _, k := range centre.AnnexKinds() {
 		if k.Name != search.Annex || os.Getenv("MOTCUA_LONG") != "" { // that one asks a thousand questions
-			found = append(found, k.lint(k.BodyOn(tables, tables.On), tables)...)
+			a := directory.Annex{Name: k.Name, From: tables.On, Body: k.BodyOn(tables, tables.On)}
+			found = append(found, centre.AnnexFindings([]centre.AnnexFile{{Annex: a, Kind: k}}, tables)...)
 		}
 	}
 	for _, f := range found {
@@ -120,10 +122,16 @@ func file(t *testing.T, p *officetest.Province, v directory.Procedure) digest.Di
 		}
 	}
 	alias, errSubmit := n.Drafts.Submit(ctx, c, id, "vi")
-	p.Carry()
+	carry(p)
 	code, errAccept := n.Acts.Accept(ctx, officer, alias, "")
 	officetest.Must(t, err, errSubmit, errAccept)
 	return n.ChainOf(code)
+}
+
+func carry(p *officetest.Province) {
+	for from := range p.Offices {
+		p.CarryFrom(from)
+	}
 }
 
 // finish does the steps of a chain until it has ended.
@@ -138,10 +146,10 @@ func finish(t *testing.T, p *officetest.Province, at directory.OfficeCode, chain
 		switch step, asked := h.Plan.Procedure.Route[i], dossier.Pending(h.State); {
 		case len(asked) > 0:
 			to := directory.OfficeCode(asked[0].To)
-			p.Carry()
+			carry(p)
 			officetest.Must(t, p.Offices[to].Acts.Receive(ctx, p.Officer(to), asked[0].ID, ""))
 			finish(t, p, to, asked[0].ID)
-			p.Carry()
+			carry(p)
 		case !left:
 			err = n.Acts.Report(ctx, who, chain, "", "")
 		case h.Plan.Places[i] != string(at):

@@ -48,6 +48,13 @@ func (m Maker) Plan(may Allowance, rows []Row) (all []Entry, faults []Fault) {
 	return plan(m.Staff.Code, m.Staff.Catalogue.Fields(m.Staff.Today()), may, rows)
 }
 
+// PlanForProvince is [Maker.Plan] for the province's operator, who gives every role of an office without a limit.
+func PlanForProvince(
+	office directory.OfficeCode, fields []directory.Field, staff []directory.Account, rows []Row,
+) ([]Entry, []Fault) {
+	return plan(office, fields, Allowance{slices.Sorted(maps.Keys(roleWords)), len(rows), staff}, rows)
+}
+
 func plan(
 	office directory.OfficeCode, fields []directory.Field, may Allowance, rows []Row,
 ) (all []Entry, faults []Fault) {
@@ -183,6 +190,8 @@ func split(s, marks string) (out []string) {
 var roleWords = map[directory.Role][]string{
 	directory.DeskOfficer: {"mot cua", "can bo mot cua", "cong chuc mot cua", "bo phan mot cua", "tiep nhan"},
 	directory.Specialist:  {"chuyen vien", "cong chuc xu ly", "can bo xu ly"},
+	directory.Signatory:   {"ky duyet", "nguoi ky", "lanh dao"},
+	directory.Admin:       {"quan tri", "quan tri vien"},
 }
 
 func isOneOf(typed string, names ...string) bool {
@@ -242,7 +251,8 @@ func Lint(body []byte, t catalogue.Tables) (out []catalogue.Finding) {
 	if err := catalogue.DecodeStrictly(body, &s); err != nil {
 		bad("", err.Error())
 	}
-	if slices.ContainsFunc(s.Roles, func(r directory.Role) bool { return roleWords[r] == nil }) {
+	other := func(r directory.Role) bool { return r != directory.DeskOfficer && r != directory.Specialist }
+	if slices.ContainsFunc(s.Roles, other) {
 		bad("roles", "an admin gives only desk and specialist")
 	}
 	if s.Most < 0 {

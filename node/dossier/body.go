@@ -104,7 +104,8 @@ func (s Submission) Validate() error {
 	if a.Name == "" {
 		return errors.New("submission: applicant without a name")
 	}
-	return errors.Join(s.validIntake(), s.Delivery.Validate(), s.validFiler(), validFiles(s.Attachments))
+	return errors.Join(s.validIntake(), s.Delivery.Validate(), s.validFiler(), s.validEarlier(),
+		validFiles(s.Attachments))
 }
 
 func validFiles(as []Attachment) error {

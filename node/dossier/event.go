@@ -145,6 +145,8 @@ type Submission struct {
 
 	Filer  *Filer   `cbor:"170,keyasint,omitempty"` // of what is filed online for another
 	Reused []Reused `cbor:"171,keyasint,omitempty"`
+
+	Earlier *Earlier `cbor:"205,keyasint,omitempty"` // of what was moved in
 }
 
 // Accepted starts a root chain, or goes on with one that Submitted has started. The chain's id is the ID of the submission record, so a

@@ -32,7 +32,7 @@ type Facts struct {
 	Body       string // the outside body that is written to, or answers
 	Verdict    Verdict
 	Settlement Settlement
-	Since      int64 // when the clock stopped for the duty that moves Due, Unix milliseconds
+	Since      int64 // when the clock stopped for the duty that moves Due, or before a move; Unix milliseconds
 }
 
 // FactsOf reads an event that [Apply] takes. Of a malformed one it may return any part.
@@ -54,12 +54,14 @@ func (b Returned) facts() Facts   { return Facts{Method: b.Method, Note: b.Note}
 func (b HandedOver) facts() Facts { return Facts{To: b.To, Decision: b.Decision} }
 func (b Taken) facts() Facts      { return Facts{} }
 func (b Submitted) facts() Facts  { return Facts{} }
-func (b Asked) facts() Facts      { return Facts{Note: b.Note, Wants: b.Wants, Until: b.Until} }
-func (b Extended) facts() Facts   { return Facts{Due: b.Due, Note: b.Reason} }
-func (b Stopped) facts() Facts    { return Facts{Cause: b.Cause, Note: b.Reason, By: agentOf(b.Reply)} }
-func (b SentBack) facts() Facts   { return Facts{Note: b.Note, Wants: b.Wants} }
-func (b Charged) facts() Facts    { return Facts{Amount: Bill{Charged: b}.Total(), Note: b.Reason} }
-func (b Refunded) facts() Facts   { return Facts{Undoes: b.Payment, Note: b.Reason} }
+func (b Asked) facts() Facts {
+	return Facts{Note: b.Note, Wants: b.Wants, Until: b.Until, Since: b.Since}
+}
+func (b Extended) facts() Facts { return Facts{Due: b.Due, Note: b.Reason} }
+func (b Stopped) facts() Facts  { return Facts{Cause: b.Cause, Note: b.Reason, By: agentOf(b.Reply)} }
+func (b SentBack) facts() Facts { return Facts{Note: b.Note, Wants: b.Wants} }
+func (b Charged) facts() Facts  { return Facts{Amount: Bill{Charged: b}.Total(), Note: b.Reason} }
+func (b Refunded) facts() Facts { return Facts{Undoes: b.Payment, Note: b.Reason} }
 
 func (b Noted) facts() Facts {
 	return Facts{

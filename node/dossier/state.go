@@ -138,6 +138,9 @@ func (s State) AcceptedAt() int64 {
 	if s.Code == "" {
 		return 0 // refused, withdrawn or waiting
 	}
+	if e := s.Submission.Earlier; e != nil {
+		return e.Accepted
+	}
 	return s.Begun
 }
 
@@ -247,7 +250,7 @@ func foldAccepted(s State, e Signed, b Accepted) (State, error) {
 	if s, err = s.take(e, b.Submission); err == nil && b.OnArrival && s.Submission.ForAnother() == "" {
 		err = fmt.Errorf("only what is received for another office has no due date: %w", ErrChain)
 	}
-	return s, err
+	return s.Submission.Earlier.resume(s), err
 }
 
 func foldSubmitted(s State, e Signed, b Submitted) (State, error) {

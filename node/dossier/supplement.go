@@ -2,6 +2,7 @@ package dossier
 
 import (
 	"bytes"
+	"cmp"
 	"encoding/json"
 	"errors"
 	"fmt"
@@ -32,6 +33,8 @@ type Asked struct {
 	Note  string `cbor:"2,keyasint,omitempty"`
 	// Until is by when the reply is expected, Unix seconds. After that the office may end the dossier.
 	Until int64 `cbor:"3,keyasint"`
+	// Since is when the system before asked, Unix milliseconds. Only the first request after a move may have it.
+	Since int64 `cbor:"205,keyasint,omitempty"`
 }
 
 // Supplemented takes the applicant's reply in. Due is the due date from then on, with the version of the calendar it was computed
@@ -319,7 +322,10 @@ func foldAsked(s State, e Signed, b Asked) (State, error) {
 	if s.IsChild || s.Paused() {
 		return s, fmt.Errorf("only the root office asks the applicant, one thing after the other: %w", ErrChain)
 	}
-	s.Pause, s.LastAsk, s.Wished = Pause{Ask: e.ID(), At: e.Event.At, Asked: b}, e.ID(), nil
+	if was := s.Submission.Earlier; b.Since != 0 && (was == nil || s.Asks > 0 || b.Since != was.DoneAt) {
+		return s, fmt.Errorf("a request is not dated back: %w", ErrChain)
+	}
+	s.Pause, s.LastAsk, s.Wished = Pause{Ask: e.ID(), At: cmp.Or(b.Since, e.Event.At), Asked: b}, e.ID(), nil
 	s.Partly = nil
 	if s.Status != StatusSubmitted {
 		s.Asks++

@@ -123,6 +123,9 @@ func (c *checker) detail(out *Event, v dossier.Event) {
 // tree checks that the chains are one dossier, each once, and the whole of what the office had.
 func (c *checker) tree() {
 	root, known := c.states[0], map[digest.Digest]bool{}
+	if root.Submission.Earlier != nil {
+		c.note(Finding{Code: NoteEarlier, Event: whole, At: moment(root.Begun)})
+	}
 	if root.IsChild {
 		c.fault(BadChain, 0, nil)
 	}

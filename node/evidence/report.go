@@ -131,6 +131,7 @@ const (
 	NoteKeys    Code = "keys"    // nor what keys were revoked after the edition
 	NoteUnseen  Code = "unseen"  // the date of the last events is the office's own
 	NoteClock   Code = "clock"   // the clock of a new machine was slow; it was seen soon after
+	NoteEarlier Code = "earlier" // it was moved in; what the system before did was not signed
 	NotePart    Code = "part"    // the events of a part that another office does are not in it
 )
 

@@ -183,7 +183,7 @@ func (r Report) noted(l text.Lang, n Finding) string {
 	switch n.Code {
 	case NoteUnknown:
 		return l.T(key)
-	case NoteLater, NoteKeys:
+	case NoteLater, NoteKeys, NoteEarlier:
 		return l.T(key, l.Time(n.At))
 	case NoteUnseen:
 		return l.N(key, int(n.Count))

@@ -28,6 +28,7 @@ import (
 	"motcua/node/liaison"
 	"motcua/node/lobby"
 	"motcua/node/mandate"
+	"motcua/node/movein"
 	"motcua/node/notify"
 	"motcua/node/outage"
 	"motcua/node/papers"
@@ -108,6 +109,7 @@ type Office struct {
 	Filing    Filing
 	Whom      Whom
 	Reception counter.Reception
+	Mover     movein.Mover
 
 	Complaints complaint.Register
 	Endings    ending.Endings
@@ -179,6 +181,8 @@ type Config struct {
 	Offices func() []replication.Name
 	// Procedures lists those in force on a day. Like Offices, it is required of a bridge.
 	Procedures func(directory.Date) []directory.Procedure
+	// OpenOffices lists those of a day, with or without a node. Moving in needs it to find an office by its name.
+	OpenOffices func(directory.Date) []directory.Office
 	// Nodes gives the addresses of portals, for printed sheets; it may be nil.
 	Nodes press.Nodes
 	// Carrier brings notices to applicants; nil: they are told nothing. Portal is the address in them that people

@@ -47,6 +47,7 @@ func assemble(c Config) *Office {
 	o.wireComplaints()
 	o.wireProposals()
 	o.wireNation(c)
+	o.wireMover(c)
 	o.Accounts.Prepare()
 	o.Till.Prepare()
 	o.Notifier.Prepare()

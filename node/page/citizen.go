@@ -145,6 +145,7 @@ func (Track) title(l text.Lang) string { return l.T("track.title") }
 
 // Tracked is what anyone with the code and the four digits may see. No name, no content.
 type Tracked struct {
+	Earlier  string   // the code of the system before, where it was asked for by that
 	Complain string   // the address
 	Raised   []string // what stands still
 

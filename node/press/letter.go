@@ -43,6 +43,9 @@ func (p *Press) about(s dossier.State, k letter.Kind, office string, at time.Tim
 	if in := sub.Handing(); in != nil {
 		addIntake(d.values, *in)
 	}
+	if sub.Earlier != nil {
+		d.values["subject"] = text.VI.T("earlier.moved", sub.Earlier.Code)
+	}
 	return d
 }
 

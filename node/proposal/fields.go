@@ -57,7 +57,7 @@ func (ts *Templates) dossierFields(root dossier.State, p directory.Procedure, in
 		{"cơ quan chủ quản", result.Above(head)}, {"địa danh", text.Upper(head.Place)},
 		{"tên văn bản", in.Title}, {"nội dung", in.Text}, {"thủ tục", p.Name.VI}, {"mã thủ tục", p.Code},
 		{"căn cứ", strings.Join(basis, "\n")}, {"mã hồ sơ", root.Code},
-		{"ngày tiếp nhận", text.VI.Date(time.UnixMilli(root.Begun))}, {"họ tên", who.Name},
+		{"ngày tiếp nhận", text.VI.Date(time.UnixMilli(root.AcceptedAt()))}, {"họ tên", who.Name},
 		{"số định danh", text.VI.Identity(who.Identity)}, {"địa chỉ", who.Address}, {"điện thoại", who.Phone},
 		{"thư điện tử", who.Email}, {"tờ khai", answered(answers)},
 	} {

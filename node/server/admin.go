@@ -128,6 +128,7 @@ func (n *Server) Admin() http.Handler {
 	mux.HandleFunc("POST /limits/province", n.settings.adminProvinceLimits)
 	mux.HandleFunc("POST /identity", n.settings.adminIdentity)
 	outside{n.parts}.routes(mux)
+	moveInRoutes(mux, &n.office.Mover)
 	mux.HandleFunc("POST /receipts", n.settings.adminReceipts)
 	mux.HandleFunc("GET /signing", n.settings.adminShowSigning)
 	mux.HandleFunc("POST /signing", n.settings.adminSigning)

@@ -229,7 +229,7 @@ func (n *Server) connect() (err error) {
 	n.office = office.New(office.Config{
 		Code: n.enrolment.Office, Identity: n.ring.Now(), Ring: n.ring, Store: n.store, Blobs: n.blobs, Spool: n.spool, Directory: n.replica,
 		Catalogue: n.replica, Calls: office.CallsOf(n.calls),
-		Nodes: n.replica, Procedures: n.replica.Procedures,
+		Nodes: n.replica, Procedures: n.replica.Procedures, OpenOffices: n.replica.Offices,
 		Province: n.replica, Witness: n.calls, Peers: peers{n.link}, Offices: n.offices, Passwords: session.NewPasswords(checksAtOnce), Carrier: &n.post, Portal: n.enrolment.Portal,
 		Backup: func(ctx context.Context, blob digest.Digest, size int64, w io.Writer) error {
 			return n.backup.File(ctx, blob, size, w)

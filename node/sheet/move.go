@@ -1,6 +1,7 @@
 package sheet
 
 import (
+	"cmp"
 	"time"
 
 	"motcua/node/act"
@@ -28,11 +29,11 @@ func Moves(events []Event) (out []Move) {
 		case e.Kind == act.Interrupted:
 			m := Move{At: e.At.Time(), Was: due.Time(), Due: e.Due.Time(), Outage: true, Reason: e.Note}
 			out, due = append(out, m), e.Due
+		case e.Kind == act.Asked:
+			asked = cmp.Or(e.Since, e.At)
 		case e.Since != 0 && e.Due > due:
 			m := Move{At: e.At.Time(), Since: e.Since.Time(), Was: due.Time(), Due: e.Due.Time(), Duty: true}
 			out, due = append(out, m), e.Due
-		case e.Kind == act.Asked:
-			asked = e.At
 		case (e.Kind == act.Supplemented || e.Kind == act.Extended || e.Kind == act.Reopened) && e.Due > due && due > 0:
 			m := Move{At: e.At.Time(), Was: due.Time(), Due: e.Due.Time()}
 			if e.Kind != act.Supplemented {

@@ -51,6 +51,8 @@ type Sheet struct {
 
 	Filer  *dossier.Filer   `cbor:"170,keyasint,omitempty"` // of what was filed online for another
 	Reused []dossier.Reused `cbor:"171,keyasint,omitempty"`
+
+	Earlier *dossier.Earlier `cbor:"205,keyasint,omitempty"` // of what was moved in
 }
 
 // Ask is what the applicant is asked for. The clock stands meanwhile.
@@ -69,7 +71,7 @@ func OfSubmission(id digest.Digest, s dossier.Submission) Sheet {
 		ProcCode: s.Procedure, ProcVersion: s.ProcVersion,
 		Office: RefTo(s.Office), Holder: RefTo(s.Office), Portal: RefTo(s.Portal),
 		Applicant: s.Applicant, Answers: s.Answers, Papers: Files(s.Attachments), Delivery: s.Delivery,
-		Filer: s.Filer, Reused: s.Reused,
+		Filer: s.Filer, Reused: s.Reused, Earlier: s.Earlier,
 		Submitted: Millis(s.At), Written: Millis(s.At), Intake: s.Intake,
 	}
 }
@@ -81,6 +83,9 @@ func Of(s dossier.State, pl dossier.Plan, chain []dossier.Signed, kids map[diges
 	out.Code, out.Status, out.Office, out.Written = s.Code, pl.StatusIn(s), RefTo(s.Office), Millis(s.At)
 	out.Accepted, out.Due, out.Decided = Millis(s.AcceptedAt()), Seconds(s.Due), Millis(s.DecidedAt)
 	out.Outcome, out.Reason, out.Cause, out.Arrived = s.Outcome, s.Reason, s.Cause, Millis(s.ArrivedAt)
+	if out.Earlier != nil {
+		out.Submitted = out.Accepted
+	}
 	if s.Status == dossier.StatusReturned {
 		out.Returned = Millis(s.EndedAt)
 	}

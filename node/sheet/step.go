@@ -2,6 +2,7 @@ package sheet
 
 import (
 	"cmp"
+	"slices"
 
 	"motcua/crypto/digest"
 	"motcua/directory"
@@ -40,6 +41,9 @@ const (
 func stepsOf(root dossier.State, pl dossier.Plan, done map[string]Step) []Step {
 	next, left := pl.Next(root)
 	out := make([]Step, len(pl.Places))
+	earlier := slices.IndexFunc(pl.Procedure.Route, func(st directory.Step) bool {
+		return root.Submission.Earlier != nil && root.Submission.Earlier.Done == st.ID
+	})
 	for i, st := range pl.Procedure.Route {
 		out[i] = Step{Office: RefTo(pl.Places[i]), State: StepAhead}
 		if v, ok := done[st.ID]; ok && (root.Reopenings == 0 || !left || i < next) {
@@ -52,6 +56,8 @@ func stepsOf(root dossier.State, pl dossier.Plan, done map[string]Step) []Step {
 			out[i].State = StepSent
 		case left && i == next:
 			out[i].State = StepCurrent
+		case i <= earlier && (!left || i < next):
+			out[i].State = StepDone // in the system before, and so without a time
 		case !left || i < next:
 			out[i].State = StepSkipped
 		}

@@ -283,6 +283,7 @@ var centre = map[string]phrase{
 	"centre.annex.reports":         {"Báo cáo", "Reports"},
 	"centre.annex.raising":         {"Hạn nhắc việc", "Raising"},
 	"centre.annex.staffing":        {"Cấp tài khoản", "Staffing"},
+	"centre.annex.marks":           {"Nội dung cần kiểm tra", "Marks to check"},
 	"centre.annex.national":        {"Kết nối quốc gia", "National systems"},
 	"centre.annex.guides":          {"Hướng dẫn", "Guides"},
 	"centre.annex.papers":          {"Loại giấy tờ", "Kinds of papers"},

@@ -47,6 +47,7 @@ func tables() []map[string]phrase {
 	return []map[string]phrase{
 		account,
 		arrival,
+		moveIn,
 		citizen,
 		closed,
 		common,

@@ -100,6 +100,7 @@ func TestKeys(t *testing.T) {
 	made = append(made, "result.", "signature.", "signer.", "liaison.how", "liaison.verdict")
 	made = append(made, "centre.act.", "centre.f.", "centre.h.", "centre.of.", "centre.sheet.", "centre.state.",
 		"centre.kind.", "centre.did.", "centre.annex.")
+	made = append(made, "movein.column.", "movein.sheet.", "movein.status.", "movein.guide.", "movein.tool.")
 	used := map[string]bool{}
 	err := filepath.WalkDir("..", func(path string, d fs.DirEntry, err error) error {
 		if err != nil || d.IsDir() {

@@ -97,6 +97,9 @@ func (rd *reading) rowsNumbered(t *store.Tx) ([]store.Row, error) {
 	if code, ok := dossier.NormalCode(rd.Search); ok {
 		add(SearchCode(t, code, MaxPage))
 	}
+	if alias, ok := dossier.EarlierAlias(rd.Search); ok {
+		add(SearchCode(t, alias, MaxPage))
+	}
 	if rd.actor.Kind != apikey.Kind && strings.ContainsAny(rd.Search, "0123456789") {
 		identity := directory.NormalIdentity(rd.Search)
 		add(ledger.RowsOf(t, identity, MaxWhole))

@@ -75,7 +75,8 @@ func (dk *Desk) SlipOf(d ledger.Tree) (Slip, error) {
 	out := Slip{
 		Code: then.Code, Office: letter.HeadAt(directory.OfficeCode(then.Office), at, dk.Directory.Office),
 		Procedure: d.Plan.Procedure, Applicant: then.Submission.Applicant,
-		Papers: SafeNames(sheet.Files(then.Papers())), Received: at, Due: time.Unix(then.Due, 0),
+		Papers: SafeNames(sheet.Files(then.Papers())), Received: premises.Millis(then.AcceptedAt()),
+		Due:     time.Unix(then.Due, 0),
 		Officer: accepted.Event.Actor.Name, Event: accepted.ID(), Chain: then.Chain,
 		Explanation: today.Explanation, Bill: today.Bill, Giro: today.Giro,
 	}

@@ -21,13 +21,16 @@ import (
 func (pt *Portal) Track(ctx context.Context, code, lastFour string) (Track, error) {
 	normal, ok := dossier.NormalCode(code)
 	if !ok {
+		normal, ok = dossier.EarlierAlias(code)
+	}
+	if !ok {
 		return Track{}, directory.Errorf("track", directory.Invalid, "this is no dossier code or submission code")
 	}
 	if !pt.guesses.Allow(pt.Now(), Guessing.Of(normal)) {
 		return Track{}, directory.Errorf("track", directory.Exhausted,
 			"the digits were wrong too often; try again in an hour")
 	}
-	v, err := pt.track(ctx, normal, lastFour)
+	v, err := pt.trackAnyCode(ctx, code, lastFour)
 	if directory.CodeOf(err) != directory.Denied {
 		pt.guesses.Undo(pt.Now(), Guessing.Of(normal))
 	}

@@ -24,6 +24,9 @@ func filedGroups(c *call, v view.Dossier) []page.Group {
 		return append(whomGroups(c, v), answerGroups(c, v.Procedure, v.Answers, "")...)
 	}
 	out := []page.Group{{Title: c.l.T("counter.filer"), Rows: filerRows(c.l, in)}, intakeGroup(c, in)}
+	if v.Earlier != nil {
+		out = earlierGroups(c.l, v.Earlier)
+	}
 	handed := page.Group{Title: c.l.T("counter.papers")}
 	for _, h := range in.Papers {
 		name := cmp.Or(h.Title, c.in(papers.Requirement(v.Procedure, h.Requirement).Name), h.Requirement)

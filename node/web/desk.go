@@ -156,7 +156,10 @@ func (h *dossierPages) load(c *call, a directory.Account) (view.Dossier, error) 
 
 func deskHistory(c *call, v view.Dossier) (out []page.Step) {
 	for _, e := range v.History {
-		s := page.Step{Title: c.l.Act(e.Kind), Where: c.name(e.Office), At: e.At.Time(), By: actorName(c.l, e.Actor, e.For), Note: e.Note}
+		s := page.Step{
+			Title: eventTitle(c.l, v, e), Where: c.name(e.Office), At: e.At.Time(),
+			By: actorName(c.l, e.Actor, e.For), Note: e.Note,
+		}
 		switch detail := act.Of(e.Kind).Detail; {
 		case e.Kind == act.Noted && e.Cause != 0:
 			s.Title = c.l.T("act.noted_off")

@@ -310,7 +310,10 @@ func stepsOf(c *call, v view.Dossier) []page.Step {
 		if e.Kind != act.Accepted && e.Kind != act.Refused || e.Child {
 			continue
 		}
-		s := page.Step{Title: c.l.Act(e.Kind), Where: c.name(e.Office), State: page.StepDone, At: e.At.Time(), By: actorName(c.l, e.Actor, e.For)}
+		s := page.Step{
+			Title: eventTitle(c.l, v, e), Where: c.name(e.Office), State: page.StepDone, At: e.At.Time(),
+			By: actorName(c.l, e.Actor, e.For),
+		}
 		if e.Kind == act.Refused {
 			return []page.Step{{Title: s.Title, Where: s.Where, State: page.StepBad, At: s.At, By: s.By, Label: c.l.State(dossier.StatusRefused).Label}}
 		}
@@ -354,7 +357,9 @@ func stepOf(c *call, v view.Dossier, s sheet.Step) page.Step {
 	switch s.State {
 	case sheet.StepDone:
 		out.State = page.StepDone
-		if s.Step.Kind == directory.StepDecide {
+		if v.Earlier != nil && s.At.IsZero() {
+			out.Label = c.l.T("earlier.done")
+		} else if s.Step.Kind == directory.StepDecide {
 			out.Label = c.l.Outcome(outcomeOf(v, s))
 		}
 		if out.Label == c.l.Outcome(dossier.Rejected) {

@@ -52,6 +52,9 @@ func fieldsOf(f *form.Form) []form.Field {
 
 // dueMoves words what has put a due date off.
 func dueMoves(l text.Lang, v view.Dossier) (out []string) {
+	if v.Earlier != nil && !v.IsChild {
+		out = append(out, l.T("earlier.due"))
+	}
 	if v.Arrived != 0 {
 		out = append(out, l.T("due.arrived"))
 	}

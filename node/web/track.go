@@ -6,6 +6,7 @@ import (
 	"net/url"
 
 	"motcua/directory"
+	"motcua/directory/input"
 	"motcua/node/complaint"
 	"motcua/node/dossier"
 	"motcua/node/ledger"
@@ -45,15 +46,24 @@ func (h *trackPages) trackDo(c *call) error {
 		return c.see(complaintsPath + "/" + code)
 	}
 	code, last, faults := typedProof(c.l, v)
+	alias, mayBeEarlier := dossier.EarlierAlias(code)
+	var misshapen []page.Problem // said only if the system before did not give this code either
+	if mayBeEarlier && len(faults) == 1 && faults[0].Field == "code" {
+		misshapen, faults = append(faults, page.Problem{Field: "last", Text: c.l.T("earlier.check")}), nil
+	}
 	if len(faults) == 0 && h.limiter.Ask(c.address()) > 0 {
 		faults = []page.Problem{{Text: c.l.T("fault.too_many")}}
 	}
 	var t view.Track
 	if len(faults) == 0 {
-		if t, err = h.portal.Track(c.r.Context(), code, last); err != nil {
+		t, err = h.portal.Track(c.r.Context(), code, last)
+		if misshapen != nil && directory.CodeOf(err) == directory.Denied {
+			faults = misshapen
+		} else if err != nil {
 			if faults, err = trackFault(c.l, err); err != nil {
 				return err
 			}
+			faults = append(faults, misshapen...)
 		}
 	}
 	if len(faults) > 0 {
@@ -63,6 +73,9 @@ func (h *trackPages) trackDo(c *call) error {
 		return sendCalendar(c, t, h.lookup)
 	}
 	out := h.tracked(c, t)
+	if t.Alias == alias && t.Code != input.Code(code) {
+		out.Earlier, code = input.Code(code), t.Code
+	}
 	out.Complain = complainURL(c, code, t.Office.Code)
 	if out.Contacts = h.lookup.contacts(c, t.Office, t.Holder); hasDate(t) {
 		out.Calendar, out.Once = []page.Row{{Label: "code", Value: code}, {Label: "last", Value: last}}, newOnce()

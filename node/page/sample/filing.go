@@ -140,6 +140,9 @@ func sampleFollowing(s *sampler) {
 	root, district := s.t("UBND xã Vĩnh Lương", "Vĩnh Lương Commune"), s.t("UBND thành phố Nha Trang", "Nha Trang City")
 	tracked := page.Tracked{Code: "H32.22327-261120-0007", Procedure: s.draft().Procedure, Root: root, Holder: district, Standing: l.State(dossier.StatusWaiting), Due: s.due(false), AsOf: s.now.Add(-time.Hour)}
 	s.add("tracked", "", tracked)
+	moved := tracked
+	moved.Earlier = "000.12.31.H32-261116-0007"
+	s.add("tracked-moved-in", "", moved)
 	tracked.Fresh, tracked.Steps, tracked.Due = true, s.steps(), s.due(true)
 	s.add("tracked-late", "", tracked)
 	tracked.Due, tracked.Standing, tracked.Rate, tracked.Once = nil, l.State(dossier.StatusReturned), []page.Row{{Label: "code", Value: tracked.Code}, {Label: "last", Value: "1234"}}, "k2"

@@ -1,0 +1,164 @@
+package main
+
+import (
+	"cmp"
+	"context"
+	"encoding/csv"
+	"fmt"
+	"io/fs"
+	"net/url"
+	"os"
+	"slices"
+	"strings"
+	"time"
+
+	"motcua/cmd/province"
+	"motcua/directory"
+	changes "motcua/directory/command"
+	"motcua/directory/input"
+	"motcua/directory/server"
+	"motcua/directory/steward"
+	"motcua/node/centre"
+	"motcua/node/movein"
+)
+
+// planOffices makes one decision of the workbook, and has the directory judge it.
+func (m *move) planOffices(ctx context.Context) (publisher, error) {
+	t, err := m.tables(ctx)
+	if err != nil {
+		return nil, err
+	}
+	q := changes.ChangeOffices{On: t.On, Decision: cmp.Or(m.decision, "-"), Offices: movein.Offices(&m.book, t)}
+	if len(q.Offices) > 0 && m.book.Errors() == 0 {
+		review, err := centre.Examine(ctx, m.tool, steward.Order{Offices: &q}, time.Now())
+		if err != nil || review.Refusal != "" {
+			return nil, cmp.Or(err, fmt.Errorf("%s: %s", m.c.name, review.Refusal))
+		}
+	}
+	f := changeFlags{dir: m.data, anyway: new(false), dryRun: new(false), asJSON: new(false)}
+	return func(ctx context.Context, std stdio) error { return f.carryOut(ctx, std, m.c.name, q) }, nil
+}
+
+func (m *move) planAccounts(ctx context.Context) (publisher, error) {
+	t, err := m.tables(ctx)
+	if err != nil {
+		return nil, err
+	}
+	all, err := movein.Accounts(&m.book, t, movein.Registry{
+		Staff: func(office directory.OfficeCode) ([]directory.Account, error) {
+			var list server.AccountList
+			err := m.tool.Get(ctx, "/accounts?office="+url.QueryEscape(string(office)), &list)
+			return list.Accounts, err
+		},
+		// Where this question fails, the directory still refuses a login that is taken.
+		Taken: func(login string) bool { return m.tool.Get(ctx, "/account?who="+url.QueryEscape(login), nil) == nil },
+	})
+	return func(ctx context.Context, std stdio) error { return m.makeAccounts(ctx, std, all) }, err
+}
+
+// makeAccounts writes each password before it makes the account: a crash leaves no account without one.
+func (m *move) makeAccounts(ctx context.Context, std stdio, all []directory.Account) error {
+	f, err := os.OpenFile(m.passwords, os.O_WRONLY|os.O_CREATE|os.O_EXCL|os.O_SYNC, 0o600)
+	if err != nil {
+		return fmt.Errorf("%s: %w; name a new file with --passwords", m.c.name, err)
+	}
+	defer f.Close()
+	rows := [][]string{strings.Split("\uFEFF"+m.words("movein.tool.password_heads"), ",")}
+	for _, a := range all {
+		name := strings.TrimLeft(a.Name, "=+-@ ") // a spreadsheet would run it as a formula
+		rows = append(rows, []string{province.NewPassword(), a.Login, name, string(a.Grants[0].Office)})
+	}
+	if err := csv.NewWriter(f).WriteAll(rows); err != nil {
+		return err
+	}
+	bar := newBar(std, m.words("movein.sheet.accounts"), len(all))
+	for i, a := range all {
+		if err := makeStaffAccount(ctx, m.tool, a, rows[i+1][0]); err != nil {
+			bar.end()
+			return fmt.Errorf("%s: %s: %w; the first %d of %s are made: keep that file, and repeat with another",
+				m.c.name, a.Login, err, i, m.passwords)
+		}
+		bar.at(i + 1)
+	}
+	bar.end()
+	fmt.Fprintln(std.out, m.words("movein.tool.passwords", m.passwords))
+	return nil
+}
+
+// checkedAtOnce is how many dossiers go into one request.
+const checkedAtOnce = 50
+
+func (m *move) order(some ...*movein.Dossier) movein.Order {
+	return movein.Order{System: input.Line(cmp.Or(m.system, "-")), By: input.Line(cmp.Or(m.author, "-")), Dossiers: some}
+}
+
+// planDossiers checks the rows, and the scans of those that are to come. Lint also runs without a node.
+func (m *move) planDossiers(ctx context.Context) (_ publisher, err error) {
+	all := movein.Dossiers(&m.book, time.Now())
+	if m.verb != "lint" || *m.data+m.office != "" {
+		if all, err = m.toCome(ctx, all); err != nil {
+			return nil, err
+		}
+	}
+	err = m.withScans(all, func(d *movein.Dossier, scans fs.FS) error { m.book.CheckScans(d, scans); return nil })
+	return func(ctx context.Context, std stdio) error {
+		return m.withScans(all, func(d *movein.Dossier, scans fs.FS) error { return m.moveDossier(ctx, std, d, scans) })
+	}, err
+}
+
+// toCome has the node check dossiers, and returns those that it would move in.
+func (m *move) toCome(ctx context.Context, all []*movein.Dossier) (out []*movein.Dossier, err error) {
+	if m.tool, err = (nodeFlags{m.data, &m.office}).client(ctx, m.c.name); err != nil {
+		return nil, err
+	}
+	for some := range slices.Chunk(all, checkedAtOnce) {
+		var r movein.Report
+		if err := m.tool.Post(ctx, "/move-in/check", m.order(some...), &r); err != nil {
+			return nil, fmt.Errorf("%s: ask the office's node: %w", m.c.name, err)
+		}
+		m.book.Add(r)
+		for _, d := range some {
+			if slices.ContainsFunc(r.Changes, func(c movein.Change) bool { return c.ID == d.Code }) {
+				out = append(out, d)
+			}
+		}
+	}
+	return out, nil
+}
+
+// withScans visits dossiers with the folder of scans. No path of a workbook leads out of that folder.
+func (m *move) withScans(all []*movein.Dossier, visit func(*movein.Dossier, fs.FS) error) error {
+	root, err := os.OpenRoot(m.scans)
+	if err != nil {
+		return fmt.Errorf("%s: --scans: %w", m.c.name, err)
+	}
+	defer root.Close()
+	for _, d := range all {
+		if err := visit(d, root.FS()); err != nil {
+			return fmt.Errorf("%s: %s: %w; those before it are in: repeat the command for the rest", m.c.name, d.Place, err)
+		}
+	}
+	return nil
+}
+
+func (m *move) moveDossier(ctx context.Context, std stdio, d *movein.Dossier, scans fs.FS) error {
+	for i, p := range d.Papers {
+		if p.File == "" {
+			continue
+		}
+		f, err := p.Open(scans)
+		if err == nil {
+			err = m.tool.Send(ctx, "/move-in/scan", f, &d.Papers[i].Sealed)
+			f.Close()
+		}
+		if err != nil {
+			return fmt.Errorf("%s: %w", p.File, err)
+		}
+	}
+	var codes map[string]string
+	err := m.tool.Post(ctx, "/move-in", m.order(d), &codes)
+	for earlier, code := range codes {
+		fmt.Fprintln(std.out, m.words("movein.tool.moved", earlier, code))
+	}
+	return err
+}

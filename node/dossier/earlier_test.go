@@ -1,0 +1,32 @@
+package dossier
+
+import (
+	"testing"
+
+	"motcua/crypto/golden"
+	"motcua/crypto/wire"
+)
+
+func sampleEarlier() *Earlier {
+	return &Earlier{
+		System: "s", Code: "118/2026", By: "b", Accepted: 1, Done: "decide", DoneAt: 2, Outcome: Approved, Note: "n",
+		History: []EarlierAct{{At: 1, By: "o", What: "w"}},
+	}
+}
+
+func TestEarlierKeepsItsBytesAndAlias(t *testing.T) {
+	alias, _ := EarlierAlias(" 118/2026.")
+	b, err := wire.Marshal([]any{Submission{Code: alias, Earlier: sampleEarlier()}, Asked{Since: 2}})
+	if err != nil {
+		t.Fatal(err)
+	}
+	golden.Check(t, "earlier", b)
+}
+
+func TestEarlierComesFromNoOtherOffice(t *testing.T) {
+	for in, valid := range map[*Intake]bool{{}: true, nil: false, {InCharge: "H32.02"}: false} {
+		if err := (Submission{At: 3, Intake: in, Earlier: sampleEarlier()}).validEarlier(); (err == nil) != valid {
+			t.Errorf("%+v: %v", in, err)
+		}
+	}
+}

@@ -1,0 +1,209 @@
+package movein
+
+import (
+	"cmp"
+	"path"
+	"slices"
+	"strconv"
+	"strings"
+	"time"
+
+	"motcua/directory"
+	"motcua/directory/fold"
+	"motcua/directory/input"
+	"motcua/node/calendar"
+	"motcua/node/dossier"
+	"motcua/node/premises"
+	"motcua/node/store"
+	"motcua/node/text"
+)
+
+// arrival is a dossier on its way into the store.
+type arrival struct {
+	*Dossier
+	spot
+	room *Mover
+	days *calendar.Calendar
+
+	submission dossier.Submission
+	plan       dossier.Plan
+	move       dossier.Move
+	next       int // the step at hand
+}
+
+// replyDays is how long after the move an applicant may still supply what the system before asked for.
+const replyDays = 30
+
+// isOurs tells whether the row names this office, one that it has taken over from, or none.
+func (a *arrival) isOurs(offices func() chart) bool {
+	m := a.room
+	code := cmp.Or(directory.OfficeCode(input.Code(a.Office)), m.Code)
+	if _, known := m.Directory.Office(code); !known {
+		if code = offices().find(a.spot, "office", a.Office); code == "" {
+			return false
+		}
+	}
+	if code = m.Routes.StandsFor(code); !m.Routes.IsOpen(code) {
+		a.fail("office", "movein.no_office", a.Office)
+	} else if code != m.Code {
+		a.report.Elsewhere++
+	}
+	return code == m.Code
+}
+
+// prepare makes submission, plan and move. It is false where they cannot be made.
+func (a *arrival) prepare(o Order) bool {
+	by := a.room.System()
+	a.submission = dossier.Submission{
+		Version: 1, Code: a.alias(), Office: by.Office, Portal: by.Office, At: by.At, Edition: by.Edition,
+		Applicant: a.Applicant, Answers: []byte("{}"), Lang: "vi",
+		Intake: &dossier.Intake{Channel: dossier.InPerson, Officer: o.System},
+		Earlier: &dossier.Earlier{
+			System: o.System, Code: a.Code, By: o.By, Accepted: a.Accepted.UnixMilli(), Note: a.Note,
+			History: a.History, Source: a.source(),
+		},
+	}
+	if _, err := a.room.Ledger.RowByCode("move in", a.Code, func(store.Row) bool { return true }); err == nil {
+		a.fail("code", "movein.code_taken")
+	}
+	if !a.findProcedure() || !a.findStep() {
+		return false
+	}
+	a.setProgress()
+	a.setClock()
+	a.setFee()
+	for _, p := range a.Papers {
+		a.addPaper(p)
+	}
+	if err := a.submission.Validate(); err != nil {
+		a.fail("", "movein.invalid", err.Error())
+	}
+	return true
+}
+
+// findProcedure takes the version of the day of acceptance, or else today's. A code may have a province's suffix.
+func (a *arrival) findProcedure() bool {
+	m, fault := a.room, "movein.no_procedure"
+	parts := strings.Split(a.Procedure, ".")
+	for _, code := range []string{a.Procedure, strings.Join(parts[:min(2, len(parts))], ".")} {
+		for _, day := range []directory.Date{directory.DateOf(a.Accepted), m.Today()} {
+			p, ok := m.Catalogue.Current(code, day)
+			if !ok {
+				continue
+			}
+			fault, a.submission.Procedure, a.submission.ProcVersion = "movein.not_in_charge", p.Code, p.Version
+			if plan, err := m.Routes.PlanNow(a.submission); err == nil && m.InCharge(p, m.Code) {
+				a.plan = plan
+				return true
+			}
+		}
+	}
+	a.fail("procedure", fault, a.Procedure)
+	return false
+}
+
+// findStep reads the step at hand by its number, id or name. Only a status leads to the return of the result.
+func (a *arrival) findStep() bool {
+	route := a.plan.Procedure.Route
+	if a.Status == approved || a.Status == rejected {
+		a.next = len(route) - 1
+		return true
+	}
+	var choices []string
+	for i, s := range route[:len(route)-1] {
+		n := strconv.Itoa(i + 1)
+		if isOneOf(cmp.Or(zeroFraction.ReplaceAllString(a.Step, ""), "1"), n, "buoc "+n, s.ID, s.Name.VI, s.Name.EN) {
+			if a.next = i; a.plan.Places[i] != a.submission.Office {
+				a.warn("step", "movein.step_elsewhere", a.plan.Places[i])
+			}
+			return true
+		}
+		choices = append(choices, n+" "+s.Name.VI)
+	}
+	a.fail("step", "movein.no_step", a.Step, strings.Join(choices, "; "))
+	return false
+}
+
+func (a *arrival) setProgress() {
+	e := a.submission.Earlier
+	for _, s := range a.plan.Procedure.Route[:a.next] {
+		if e.Done = s.ID; s.Kind == directory.StepDecide {
+			e.Outcome = dossier.Approved
+		}
+	}
+	if a.Status == rejected {
+		e.Outcome = dossier.Rejected
+	}
+	if !a.Since.IsZero() {
+		e.DoneAt = max(a.Since.UnixMilli(), e.Accepted)
+	}
+}
+
+func (a *arrival) setClock() {
+	due := a.Due
+	if isMidnight(due) {
+		due = a.days.End(directory.DateOf(due))
+	}
+	a.move.Due, a.move.Calendar = due.Unix(), a.days.Version()
+	if a.Status == processing && due.Before(a.room.Now()) {
+		a.warn("due", "movein.overdue")
+	}
+	if a.Status == supplement {
+		last := directory.DateOf(a.days.Roll(a.room.Now().AddDate(0, 0, replyDays)))
+		a.move.Asked = &dossier.Asked{
+			Wants: []dossier.Want{{Title: text.VI.T("movein.wanted"), Reason: a.Note}},
+			Until: a.days.End(last).Unix(), Since: a.submission.Earlier.DoneAt,
+		}
+	}
+}
+
+// setFee charges what is still owed. What was paid before is in no takings and on no receipt of this system.
+func (a *arrival) setFee() {
+	fees := a.plan.Procedure.Fees
+	switch {
+	case len(fees) == 0 && a.Owed > 0:
+		a.fail("owed", "movein.free")
+	case len(fees) > 0 && !a.FeeSaid:
+		a.warn("paid", "movein.fee_unsaid")
+	case len(fees) > 0 || a.Paid > 0:
+		a.move.Charged = &dossier.Charged{Reason: text.VI.T("movein.paid", text.VI.Money(a.Paid))}
+		if a.Owed > 0 {
+			a.move.Charged.Items = []dossier.Charge{{Name: fees[0].Name.VI, Amount: a.Owed}}
+		}
+	}
+}
+
+func (a *arrival) addPaper(p Paper) {
+	s := &a.submission
+	h := dossier.Handed{Title: p.Title, Originals: p.Originals, Copies: p.Copies, Held: max(p.Originals, p.Copies) == 0}
+	for _, q := range a.plan.Procedure.Requirements {
+		if fold.Fold(q.Name.VI) == fold.Fold(p.Title) {
+			h.Requirement, h.Title = q.ID, ""
+		}
+	}
+	if !slices.Contains(s.Intake.Papers, h) { // a paper of several files has a row for each
+		s.Intake.Papers = append(s.Intake.Papers, h)
+	}
+	if p.Sealed != nil {
+		f := *p.Sealed
+		f.Name, f.Requirement = premises.FileName(path.Base(p.File), f.MediaType), h.Requirement
+		s.Attachments = append(s.Attachments, f)
+	}
+}
+
+// change says how the row was read.
+func (a *arrival) change() Change {
+	words := func(l text.Lang) string {
+		who, p := a.Applicant, a.plan.Procedure
+		parts := []string{
+			who.Name, who.Identity, who.Phone, p.Code, l.Time(a.Accepted) + " → " + l.Time(time.Unix(a.move.Due, 0)),
+			l.T("movein.status." + string(a.Status)), p.Route[a.next].Name.In(string(l)),
+			l.T("movein.details", len(a.Papers), len(a.History)),
+		}
+		if a.move.Charged != nil {
+			parts = append(parts, l.T("movein.fees", l.Money(a.Paid), l.Money(a.Owed)))
+		}
+		return joined(parts...)
+	}
+	return Change{a.Code, true, directory.Text{VI: words(text.VI), EN: words(text.EN)}}
+}

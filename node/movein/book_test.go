@@ -1,0 +1,100 @@
+package movein
+
+import (
+	"os"
+	"reflect"
+	"strings"
+	"testing"
+	"testing/fstest"
+	"time"
+
+	"motcua/directory"
+	"motcua/directory/catalogue"
+	"motcua/directory/catalogue/sheet"
+	"motcua/node/text"
+)
+
+var today = time.Date(2026, 11, 25, 9, 0, 0, 0, directory.Zone)
+
+func sample(t testing.TB) string {
+	b, err := os.ReadFile("testdata/dossiers.csv")
+	if err != nil {
+		t.Fatal(err)
+	}
+	return string(b)
+}
+
+func read(t *testing.T, file string) ([]*Dossier, *Book) {
+	b := &Book{Kind: OfDossiers}
+	if err := b.Read("a", []byte(file)); err != nil {
+		t.Fatal(err)
+	}
+	return Dossiers(b, today), b
+}
+
+func TestUncleanCellsAreReadAlikeOrNamed(t *testing.T) {
+	want, _ := read(t, sample(t))
+	for _, c := range [][3]string{
+		{"056190001234,0905000111", "56190001234,905000111"}, {"1.001776", "1001776"}, {"15000", "15.000 đ"},
+		{"Mã hồ sơ", "MaHoSo"}, {"16/11/2026 08:30", "8h30 ngày 16/11/2026"}, {"Đang xử lý", "NULL"},
+		{"16/11/2026 08:30", "2026-11-16T01:30:00Z"}, {"02/11/2026 14:00", "2/11/2026 2:00:00 CH"},
+		{"16/11/2026", "11/16/2026", "date"}, {"16/11/2026", "26/11/2026", "future"}, {"15000", "15", "number"},
+		{"261116-0007,1.001776,Người Thử Một", "261116-0007,1.001776,", "empty"}, {"119/", "118/", "twice"},
+		{"118/2026/TN", "H32-260211-0001", "swapped"}, {"30/11/2026", "01/11/2026", "before_acceptance"},
+		{"056190001234", "5.619E+10", "rounded"}, {"Đang xử lý", "Tạm dừng", "no_status"},
+		{"Ngày hẹn trả", "", "no_column"}, {"Ghi chú", "SĐT", "two_columns"}, {"Thử Một", "Thử, Một", "stray_cell"},
+		{"Chờ bổ sung", "Đã trả kết quả", "ended"},
+	} {
+		got, b := read(t, strings.Replace(sample(t), c[0], c[1], 1))
+		first := append(b.Findings, Finding{})[0]
+		if first.Code != c[2] || c[2] == "" && (len(got) != 4 || !reflect.DeepEqual(got, want)) {
+			t.Errorf("%q: read otherwise, or found %+v; want %q", c[1], b.Findings, c[2])
+		}
+	}
+}
+
+func TestCellsOfASpreadsheetKeepTheirTime(t *testing.T) {
+	accepted := today.Add(-25*time.Hour + 7*time.Minute)
+	file, err := sheet.Table("x", []string{"code", "procedure", "name", "accepted", "due"}, nil,
+		[][]any{{"A-0001", 1.00157, "Thử", accepted, today}})
+	got, b := read(t, string(file))
+	if err != nil || len(got) != 1 || !got[0].Accepted.Equal(accepted) || got[0].Procedure != "1.001570" {
+		t.Errorf("%+v %+v %v", got, b.Findings, err)
+	}
+}
+
+func TestEveryHeadingOfATemplateIsRead(t *testing.T) {
+	for _, k := range []Kind{OfOffices, OfAccounts, OfDossiers} {
+		for _, l := range []text.Lang{text.VI, text.EN} {
+			file, err := Template(k, l)
+			if b := (Book{Kind: k}); err != nil || b.Read("a", file) != nil || len(b.Findings) > 0 {
+				t.Errorf("%s %s: %v %+v", k, l, err, b.Findings)
+			}
+		}
+	}
+}
+
+func TestScansAreChecked(t *testing.T) {
+	folder := fstest.MapFS{"to\u031b.pdf": {Data: []byte("%PDF-1.7\n")}, "b.pdf": {Data: []byte("<html>")}}
+	for file, want := range map[string]string{"./tơ.pdf": "", "b.pdf": "bad_file", "../b.pdf": "no_file"} {
+		var r Report
+		if r.CheckScans(&Dossier{Papers: []Paper{{File: file}}}, folder); append(r.Findings, Finding{})[0].Code != want {
+			t.Errorf("%s: %+v, want %q", file, r.Findings, want)
+		}
+	}
+}
+
+func FuzzBook(f *testing.F) {
+	f.Add(sample(f))
+	f.Add("Mã cơ quan;Tên cơ quan;Cấp\nH32.1;Sở;xã")
+	f.Fuzz(func(t *testing.T, file string) {
+		if b := (&Book{Kind: OfOffices}); b.Read("a", []byte(file)) == nil {
+			Offices(b, catalogue.Tables{On: directory.DateOf(today)})
+		}
+		if b := (&Book{Kind: OfDossiers}); b.Read("a", []byte(file)) == nil {
+			if len(Dossiers(b, today))+len(b.Findings) == 0 {
+				t.Error("nothing was read, and nothing said")
+			}
+		}
+	})
+}

@@ -1,0 +1,193 @@
+package movein
+
+import (
+	"cmp"
+	"fmt"
+	"math"
+	"regexp"
+	"slices"
+	"strconv"
+	"strings"
+	"time"
+
+	"motcua/directory"
+	"motcua/node/dossier"
+)
+
+// Dossier is what the rows of a book say of one dossier.
+type Dossier struct {
+	Place                   string
+	Code, Office, Procedure string
+	Applicant               dossier.Applicant
+	Accepted, Due, Since    time.Time // midnight stands for a day without a time
+	Status                  Status
+	Step, Note              string
+	FeeSaid                 bool
+	Paid, Owed              uint64 // đồng
+	Papers                  []Paper
+	History                 []dossier.EarlierAct
+}
+
+// Paper is a paper that was handed in.
+type Paper struct {
+	Place, Title      string
+	Originals, Copies uint8
+	File              string              // path of its scan, with slashes; "" for none
+	Sealed            *dossier.Attachment // that scan, once [Mover.Seal] has stored it
+}
+
+// Status is where the system before left a dossier.
+type Status string
+
+const (
+	processing Status = "processing"
+	supplement Status = "supplement"
+	approved   Status = "approved"
+	rejected   Status = "rejected"
+	ended      Status = "ended"
+)
+
+// statusWords are what systems call the statuses, folded.
+var statusWords = map[Status]string{
+	processing: "dang xu ly|dang giai quyet|dang thu ly|da tiep nhan|duoc tiep nhan|moi tiep nhan|accepted|in progress",
+	supplement: "cho bo sung|yeu cau bo sung|yeu cau bo sung giay to|cho bo sung ho so",
+	approved:   "cho tra ket qua|da co ket qua|da xu ly xong",
+	rejected:   "khong chap thuan|tu choi giai quyet",
+	ended:      "da tra ket qua|da tra|da rut|da rut ho so|dung xu ly|khong duoc tiep nhan|returned|withdrawn",
+}
+
+func readStatus(r row) Status {
+	for s, words := range statusWords {
+		if isOneOf(r.cells["status"], append(strings.Split(words, "|"), string(s))...) {
+			return s
+		}
+	}
+	if r.cells["status"] != "" {
+		r.fail("status", "movein.no_status", r.cells["status"])
+	}
+	return processing
+}
+
+// Dossiers returns the dossiers in progress of a book, with their papers and history. It leaves out a row with an
+// error. What takes a catalogue to judge is for [Mover.Check].
+func Dossiers(b *Book, now time.Time) (out []*Dossier) {
+	byAlias := map[string]*Dossier{}
+	for _, r := range b.mainRows() {
+		before := len(b.Findings)
+		d := readDossier(r, now)
+		alias, ok := dossier.EarlierAlias(d.Code)
+		switch own := (Report{Findings: b.Findings[before:]}); {
+		case !ok:
+			r.fail("code", "movein.code", d.Code)
+		case byAlias[alias] != nil:
+			r.fail("code", "movein.twice", byAlias[alias].Place)
+		case d.Status == ended:
+			r.warn("status", "movein.ended")
+		case own.Errors() == 0:
+			out = append(out, d)
+		}
+		byAlias[alias] = cmp.Or(byAlias[alias], d)
+	}
+	for _, r := range slices.Concat(b.tables["papers"], b.tables["history"]) {
+		if alias, _ := dossier.EarlierAlias(r.code("code")); byAlias[alias] != nil {
+			byAlias[alias].addDetail(r, now)
+		} else if len(byAlias) > 0 {
+			r.fail("code", "movein.orphan", r.line("code"))
+		}
+	}
+	for _, d := range out {
+		slices.SortStableFunc(d.History, func(a, b dossier.EarlierAct) int { return cmp.Compare(a.At, b.At) })
+	}
+	return out
+}
+
+// addDetail adds a paper or a line of the history.
+func (d *Dossier) addDetail(r row, now time.Time) {
+	if r.cells["paper"] == "" {
+		line := dossier.EarlierAct{At: r.past("at", now).UnixMilli(), By: r.line("by"), What: r.cells["what"]}
+		d.History = append(d.History, line)
+		return
+	}
+	d.Papers = append(d.Papers, Paper{
+		Place: r.place, Title: r.line("paper"), File: strings.ReplaceAll(r.cells["file"], `\`, "/"),
+		Originals: uint8(r.number("originals", math.MaxUint8)), Copies: uint8(r.number("copies", math.MaxUint8)),
+	})
+}
+
+func readDossier(r row, now time.Time) *Dossier {
+	d := &Dossier{Place: r.place, Code: r.code("code"), Status: readStatus(r)}
+	if d.Status == ended {
+		return d
+	}
+	d.Office, d.Procedure, d.Applicant = r.line("office"), procedureCode(r.code("procedure")), readApplicant(r)
+	d.Accepted, d.Due, d.Since = r.past("accepted", now), r.moment("due"), r.past("since", now)
+	d.Step, d.Note = r.line("step"), r.cells["note"]
+	d.Paid, d.Owed = readMoney(r, "paid"), readMoney(r, "owed")
+	d.FeeSaid = d.Paid > 0 || r.cells["owed"] != "" // that nothing was paid does not say that nothing is owed
+	if d.Status != processing {
+		r.has("since")
+	}
+	if d.Status == supplement || d.Status == rejected {
+		r.has("note")
+	}
+	d.checkDates(r)
+	return d
+}
+
+func readMoney(r row, column string) uint64 {
+	n := r.number(column, dossier.MaxMoney)
+	if n > 0 && n < 1000 { // with English settings, 15.000 becomes 15
+		r.fail(column, "movein.number", r.cells[column])
+	}
+	return n
+}
+
+func (d *Dossier) checkDates(r row) {
+	day := directory.DateOf(d.Accepted)
+	for i, t := range []time.Time{d.Due, d.Since} {
+		if !t.IsZero() && (directory.DateOf(t) < day || !isMidnight(t) && t.Before(d.Accepted)) {
+			r.fail([]string{"due", "since"}[i], "movein.before_acceptance")
+		}
+	}
+	c, err := dossier.ParseCode(d.Code)
+	if err == nil && c.Day != day && string(c.Day) == d.Accepted.Format("2006-02-01") {
+		r.fail("accepted", "movein.swapped", r.cells["accepted"])
+	}
+}
+
+func isMidnight(t time.Time) bool { return t.Equal(directory.DateOf(t).Time()) }
+
+var (
+	asFraction = regexp.MustCompile(`^\d[.,]\d+$`)
+	asInteger  = regexp.MustCompile(`^(\d)[.,]?(\d{3})[.,]?(\d{3})$`)
+)
+
+// procedureCode undoes what a spreadsheet does to a code that it takes for a number: 1.00157 is 1.001570.
+func procedureCode(s string) string {
+	if asFraction.MatchString(s) {
+		n, _ := strconv.ParseFloat(strings.Replace(s, ",", ".", 1), 64)
+		return fmt.Sprintf("%.6f", n)
+	}
+	return asInteger.ReplaceAllString(s, "$1.$2$3")
+}
+
+func readApplicant(r row) dossier.Applicant {
+	a := dossier.Applicant{
+		Name: r.line("name"), Address: r.line("address"), Email: directory.NormalEmail(r.line("email")),
+		Identity: directory.NormalIdentity(r.digits("identity", 12)),
+		Phone:    directory.NormalPhone(r.digits("phone", 10)),
+	}
+	if a.Identity != "" && !directory.ValidIdentity(a.Identity) { // it may be that of an old card
+		r.warn("identity", "movein.identity", a.Identity)
+	}
+	if r.cells["phone"] != "" && !directory.ValidPhone(a.Phone) {
+		r.fail("phone", "fault.phone")
+	}
+	if a.Email != "" && !directory.Mailable(a.Email) {
+		r.fail("email", "fault.email")
+	}
+	if len(dossier.TrackNumbers(a, nil)) == 0 {
+		r.warn("phone", "movein.untrackable")
+	}
+	return a
+}

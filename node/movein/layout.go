@@ -1,0 +1,114 @@
+package movein
+
+import (
+	"slices"
+	"strings"
+
+	"motcua/directory"
+	"motcua/directory/catalogue"
+	"motcua/directory/catalogue/sheet"
+	"motcua/directory/fold"
+	"motcua/node/text"
+)
+
+// Kind is what a workbook moves in.
+type Kind string
+
+// The kinds, in the order in which a province moves them in.
+const (
+	OfOffices  Kind = "offices"
+	OfAccounts Kind = "accounts"
+	OfDossiers Kind = "dossiers"
+)
+
+// Known tells whether it is one of the kinds.
+func (k Kind) Known() bool { return k.layouts() != nil }
+
+// layout is a table: the ids of the columns that it must have, and of those that it may have.
+type layout struct{ name, required, optional string }
+
+func (l layout) columns() []string { return strings.Fields(l.required + " " + l.optional) }
+
+// layouts are the tables of a kind, the main one first.
+func (k Kind) layouts() []layout {
+	switch k {
+	case OfOffices:
+		return []layout{{"offices", "office_code office_name level", "parent english unit place phone address"}}
+	case OfAccounts:
+		return []layout{{"accounts", "office name role", "login field phone email"}}
+	case OfDossiers:
+		return []layout{
+			{"dossiers", "code procedure name accepted due",
+				"office identity phone email address status since step note paid owed"},
+			{"papers", "code paper", "originals copies file"},
+			{"history", "code at what", "by"},
+		}
+	}
+	return nil
+}
+
+func heading(column string) directory.Text { return phrase("movein.column." + column) }
+
+// otherHeadings are what other systems write above a column, folded.
+var otherHeadings = map[string]string{
+	"code":        "so ho so|ma so ho so|so bien nhan|ma ho so cu",
+	"procedure":   "ma tthc|ma thu tuc hanh chinh",
+	"name":        "ho ten|chu ho so|ten chu ho so|ho ten chu ho so|applicant|full name",
+	"accepted":    "ngay nhan|thoi gian tiep nhan|ngay gio tiep nhan|received",
+	"due":         "han tra|han xu ly|han giai quyet|ngay hen tra ket qua|hen tra|due date",
+	"office":      "ma co quan|don vi|ma don vi|don vi xu ly|co quan giai quyet|co quan tiep nhan|don vi cong tac",
+	"identity":    "cccd|so cccd|cmnd|cmnd cccd|so can cuoc|so dinh danh ca nhan",
+	"phone":       "so dien thoai|sdt|di dong|telephone",
+	"status":      "tinh trang|trang thai ho so|tinh trang ho so|trang thai xu ly|state",
+	"paper":       "giay to|thanh phan ho so",
+	"file":        "tep dinh kem|ten tep|duong dan",
+	"at":          "thoi gian|ngay xu ly|ngay|date",
+	"what":        "noi dung|thao tac",
+	"by":          "can bo xu ly|nguoi thuc hien",
+	"office_code": "ma dinh danh|code",
+	"office_name": "ten don vi|name",
+	"login":       "tai khoan|user name",
+	"field":       "linh vuc phu trach",
+}
+
+// squeezed drops accents, blanks and a remark in brackets: "MaHoSo" is "Mã hồ sơ (*)".
+func squeezed(s string) string {
+	s, _, _ = strings.Cut(s, "(")
+	return strings.ReplaceAll(fold.Fold(s), " ", "")
+}
+
+func isOneOf(typed string, names ...string) bool {
+	typed = squeezed(typed)
+	return typed != "" && slices.ContainsFunc(names, func(n string) bool { return squeezed(n) == typed })
+}
+
+// headings leads each squeezed heading to its column.
+func (l layout) headings() map[string]string {
+	out := map[string]string{}
+	for _, c := range l.columns() {
+		for _, h := range append(strings.Split(otherHeadings[c], "|"), c, heading(c).VI, heading(c).EN) {
+			out[squeezed(h)] = c
+		}
+	}
+	delete(out, "")
+	return out
+}
+
+// Template is a workbook to be filled in, with a last sheet that says how.
+func Template(k Kind, l text.Lang) ([]byte, error) {
+	var sheets []catalogue.Sheet
+	for _, table := range k.layouts() {
+		var heads []string
+		for i, c := range table.columns() {
+			if heads = append(heads, heading(c).In(string(l))); i < len(strings.Fields(table.required)) {
+				heads[i] += " (*)"
+			}
+		}
+		sheets = append(sheets, catalogue.Sheet{Name: l.T("movein.sheet." + table.name), Rows: [][]string{heads}})
+	}
+	guide := catalogue.Sheet{Name: l.T("movein.guide"), Rows: [][]string{{l.T("movein.required")}}}
+	for line := range strings.SplitSeq(l.T("movein.guide."+string(k)), "\n") {
+		guide.Rows = append(guide.Rows, []string{line})
+	}
+	return sheet.Blank(append(sheets, guide)...)
+}

@@ -1,0 +1,137 @@
+package movein
+
+import (
+	"cmp"
+	"slices"
+	"strings"
+
+	"motcua/directory"
+	"motcua/directory/catalogue"
+	"motcua/directory/command"
+	"motcua/directory/fold"
+)
+
+// chart finds offices by what people call them.
+type chart map[string][]directory.OfficeCode
+
+// chartOf knows the offices by code, name and place.
+func chartOf(offices []directory.Office, on directory.Date) chart {
+	c := chart{}
+	for _, o := range offices {
+		name := o.NameOn(on).VI
+		short, _, _ := strings.Cut(name, " tỉnh ")
+		for _, s := range []string{string(o.Code), name, short, o.PlaceOn(on).VI} {
+			if k := chartKey(s); k != "" && !slices.Contains(c[k], o.Code) {
+				c[k] = append(c[k], o.Code)
+			}
+		}
+	}
+	return c
+}
+
+func chartKey(s string) string { return strings.Replace(fold.Fold(s), "uy ban nhan dan", "ubnd", 1) }
+
+// find returns "" with a finding, unless exactly one office is called so.
+func (c chart) find(at spot, column, typed string) directory.OfficeCode {
+	if found := c[chartKey(typed)]; len(found) == 1 {
+		return found[0]
+	}
+	at.fail(column, "movein.no_office", typed)
+	return ""
+}
+
+func openOffices(t catalogue.Tables) []directory.Office {
+	return slices.DeleteFunc(slices.Clone(t.Offices), func(o directory.Office) bool { return !o.Valid.Contains(t.On) })
+}
+
+// Offices returns the changes that make the published offices agree with a book. An empty cell changes nothing, and
+// an office that the book does not name stays.
+func Offices(b *Book, t catalogue.Tables) (out []command.OfficeChange) {
+	rows, words, places := b.mainRows(), catalogue.NewMap(t), map[directory.OfficeCode]string{}
+	var listed []directory.Office
+	for _, r := range rows {
+		listed = append(listed, readOffice(r, words))
+	}
+	all := chartOf(append(openOffices(t), listed...), t.On)
+	for i, r := range rows {
+		o := listed[i]
+		if first, twice := places[o.Code]; twice {
+			r.fail("office_code", "movein.twice", first)
+			continue
+		}
+		if places[o.Code] = r.place; r.cells["parent"] != "" {
+			o.Parent = all.find(r.spot, "parent", r.line("parent"))
+		}
+		changes := officeChanges(r, o, t)
+		if len(changes) == 0 {
+			b.Unchanged++
+		} else if err := (&command.ChangeOffices{On: t.On, Decision: "-", Offices: changes}).Validate(); err != nil {
+			r.fail("", "movein.invalid", err.Error())
+		}
+		out = append(out, changes...)
+	}
+	return out
+}
+
+func readOffice(r row, words *catalogue.Map) directory.Office {
+	level, ok := words.Level(r.line("level"))
+	if !ok {
+		r.fail("level", "movein.no_level", r.line("level"))
+	}
+	o := directory.Office{
+		Code: directory.OfficeCode(r.code("office_code")), Unit: r.digits("unit", 5), Level: cmp.Or(level, "-"),
+		Names: []directory.Named{{Text: directory.Text{VI: r.line("office_name"), EN: r.line("english")}}},
+		Place: directory.Text{VI: r.line("place")}, Address: directory.Text{VI: r.line("address")},
+		Phone: r.line("phone"),
+	}
+	if whole := r.digits("phone", 11); !strings.Contains(o.Phone, " ") {
+		o.Phone = whole
+	}
+	return o
+}
+
+// officeChanges compares a row with the office of its code.
+func officeChanges(r row, o directory.Office, t catalogue.Tables) (out []command.OfficeChange) {
+	add := func(c command.OfficeChange, what string) {
+		c.Office = o.Code
+		out = append(out, c)
+		r.report.Changes = append(r.report.Changes, Change{string(o.Code), c.Opened != nil, directory.Text{VI: what}})
+	}
+	name, i := o.Names[0].Text, slices.IndexFunc(t.Offices, func(x directory.Office) bool { return x.Code == o.Code })
+	if i < 0 {
+		if strings.Contains(string(o.Code), ".") {
+			r.has("parent")
+		}
+		add(command.OfficeChange{Kind: directory.ActOpen, Opened: &o},
+			joined(name.VI, string(o.Level), string(o.Parent), o.Phone, o.Address.VI))
+		return out
+	}
+	old := t.Offices[i]
+	if !old.Valid.Contains(t.On) || old.Level != o.Level || differs(o.Unit, old.Unit) {
+		r.fail("office_code", "movein.other_office", old.NameOn(t.On).VI)
+		return nil
+	}
+	was, place := old.NameOn(t.On), old.PlaceOn(t.On)
+	if differs(name.VI, was.VI) || differs(name.EN, was.EN) || differs(o.Place.VI, place.VI) {
+		add(command.OfficeChange{Kind: directory.ActRename, Name: name, Place: o.Place},
+			joined(was.VI, was.EN, place.VI)+" → "+joined(name.VI, name.EN, o.Place.VI))
+	}
+	if above := old.ParentOn(t.On); o.Parent != "" && o.Parent != above {
+		add(command.OfficeChange{Kind: directory.ActMove, Parent: o.Parent}, string(above+" → "+o.Parent))
+	}
+	if differs(o.Phone, old.Phone) || differs(o.Address.VI, old.Address.VI) {
+		add(command.OfficeChange{Kind: directory.ActContact, Phone: o.Phone, Address: o.Address},
+			cmp.Or(joined(old.Phone, old.Address.VI), "-")+" → "+joined(o.Phone, o.Address.VI))
+	}
+	return out
+}
+
+// differs is false for an empty cell, and for another spelling of the same words.
+func differs(typed, published string) bool {
+	return typed != "" && fold.Key(strings.Replace(typed, "UBND", "Ủy ban nhân dân", 1)) !=
+		fold.Key(strings.Replace(published, "UBND", "Ủy ban nhân dân", 1))
+}
+
+func joined(parts ...string) string {
+	return strings.Join(slices.DeleteFunc(parts, func(s string) bool { return s == "" }), " · ")
+}

@@ -1,0 +1,68 @@
+package movein
+
+import (
+	"slices"
+	"strings"
+
+	"motcua/directory"
+	"motcua/directory/catalogue"
+	"motcua/node/text"
+)
+
+// Report is what checking has found, and what publishing would do.
+type Report struct {
+	Findings  []Finding `json:"findings"`
+	Changes   []Change  `json:"changes"`
+	Unchanged int       `json:"unchanged"`
+	Elsewhere int       `json:"elsewhere"` // dossiers of other offices
+}
+
+// Finding is a fault of a cell, row or sheet. An error keeps the whole from being published.
+type Finding struct {
+	Severity catalogue.Severity `json:"severity"`
+	Code     string             `json:"code"`
+	Place    string             `json:"place"` // file:sheet:row
+	Column   directory.Text     `json:"column,omitzero"`
+	Message  directory.Text     `json:"message"`
+}
+
+// Change is an office, account or dossier that is added or changed.
+type Change struct {
+	ID    string         `json:"id"` // code or login
+	Added bool           `json:"added"`
+	What  directory.Text `json:"what"`
+}
+
+// Errors counts the findings that are errors.
+func (r *Report) Errors() int {
+	isWarning := func(f Finding) bool { return f.Severity != catalogue.Error }
+	return len(slices.DeleteFunc(slices.Clone(r.Findings), isWarning))
+}
+
+// Add joins another report to this one.
+func (r *Report) Add(more Report) {
+	r.Findings, r.Changes = append(r.Findings, more.Findings...), append(r.Changes, more.Changes...)
+	r.Unchanged, r.Elsewhere = r.Unchanged+more.Unchanged, r.Elsewhere+more.Elsewhere
+}
+
+func phrase(key string, args ...any) directory.Text {
+	return directory.Text{VI: text.VI.T(key, args...), EN: text.EN.T(key, args...)}
+}
+
+// spot is a row about which findings are made.
+type spot struct {
+	report *Report
+	place  string
+}
+
+func (s spot) fail(column, key string, args ...any) { s.find(catalogue.Error, column, key, args) }
+func (s spot) warn(column, key string, args ...any) { s.find(catalogue.Warning, column, key, args) }
+
+func (s spot) find(severity catalogue.Severity, column, key string, args []any) {
+	_, code, _ := strings.Cut(key, ".")
+	f := Finding{Severity: severity, Code: code, Place: s.place, Message: phrase(key, args...)}
+	if column != "" {
+		f.Column = heading(column)
+	}
+	s.report.Findings = append(s.report.Findings, f)
+}

@@ -1,0 +1,113 @@
+package movein
+
+import (
+	"regexp"
+	"strconv"
+	"strings"
+	"time"
+
+	"motcua/directory"
+	"motcua/directory/input"
+)
+
+// row reads the cells of a row, by the ids of their columns. An empty cell gives the zero value. So does one that
+// cannot be read, with a finding.
+type row struct {
+	spot
+	cells map[string]string
+}
+
+func (r row) has(columns ...string) bool {
+	for _, c := range columns {
+		if r.cells[c] == "" {
+			r.fail(c, "movein.empty")
+			return false
+		}
+	}
+	return true
+}
+
+func (r row) line(column string) string { return strings.Join(strings.Fields(r.cells[column]), " ") }
+
+// rounded matches a long number of which a spreadsheet has kept the first digits alone.
+var rounded = regexp.MustCompile(`^\d([.,]\d+)?E\+?\d+$`)
+
+// code reads a code or number, without the signs that keep a spreadsheet from computing with it.
+func (r row) code(column string) string {
+	s := strings.Trim(input.Code(r.cells[column]), `'="`)
+	if rounded.MatchString(s) {
+		r.fail(column, "movein.rounded", s)
+	}
+	return s
+}
+
+// digits reads a number that begins with 0, which a spreadsheet drops. Length is how many digits it has with it.
+func (r row) digits(column string, length int) string {
+	s := strings.TrimSuffix(r.code(column), ".0")
+	if _, err := strconv.ParseUint(s, 10, 64); err == nil && len(s) == length-1 && s[0] != '0' {
+		return "0" + s
+	}
+	return s
+}
+
+var zeroFraction = regexp.MustCompile(`[.,]00?$`)
+
+func (r row) number(column string, most uint64) uint64 {
+	n, ok := input.Money(zeroFraction.ReplaceAllString(r.cells[column], ""))
+	if r.cells[column] != "" && (!ok || n > most) {
+		r.fail(column, "movein.number", r.cells[column])
+		return 0
+	}
+	return n
+}
+
+func (r row) moment(column string) time.Time {
+	t, ok := parseMoment(r.cells[column])
+	if r.cells[column] != "" && !ok {
+		r.fail(column, "movein.date", r.cells[column])
+	}
+	return t
+}
+
+// past reads a moment that has come.
+func (r row) past(column string, now time.Time) time.Time {
+	t := r.moment(column)
+	if t.After(now) {
+		r.fail(column, "movein.future", r.cells[column])
+	}
+	return t
+}
+
+var clockForm = regexp.MustCompile(
+	`(?:^|[ t])([01]?\d|2[0-3])(?::|h| giờ )([0-5]\d)(?::([0-5]\d)(?:\.\d+)?| phút)? ?(am|pm|sa|ch)?`)
+
+// parseMoment reads a day, with a time before or after it. Without one it gives midnight.
+func parseMoment(s string) (time.Time, bool) {
+	s = input.Plain(s)
+	if t, err := time.Parse(time.RFC3339, strings.Replace(s, " ", "T", 1)); err == nil {
+		return t.In(directory.Zone), true
+	}
+	if t, err := time.ParseInLocation("20060102150405", s, directory.Zone); err == nil { // the National Portal's
+		return t, true
+	}
+	s, seconds := strings.ToLower(s), 0
+	if m := clockForm.FindStringSubmatch(s); m != nil {
+		for _, part := range m[1:4] {
+			n, _ := strconv.Atoi(part)
+			seconds = 60*seconds + n
+		}
+		const noon = 12 * 60 * 60
+		switch m[4] {
+		case "am", "sa":
+			seconds %= noon
+		case "pm", "ch":
+			seconds = seconds%noon + noon
+		}
+		s = strings.Trim(strings.Replace(s, m[0], " ", 1), " ,-")
+	}
+	day, ok := input.Date(s)
+	if !ok {
+		return time.Time{}, false
+	}
+	return directory.Date(day).Time().Add(time.Duration(seconds) * time.Second), true
+}
