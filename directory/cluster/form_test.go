@@ -10,7 +10,7 @@ import (
 
 // Apply takes form for granted, so the leader checks what another server sends.
 func TestTheLeaderKeepsWhatIsMalformedOutOfTheLog(t *testing.T) {
-	var c Cluster
+	c := newCluster(Config{})
 	c.roster.levelSeen.Store(command.Level)
 	for number, want := range map[uint64]directory.Code{0: directory.Invalid, 1: ""} {
 		body, _ := wire.Marshal(&command.CutEdition{Number: number})
