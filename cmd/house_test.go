@@ -9,6 +9,7 @@ import (
 	"io/fs"
 	"maps"
 	"path/filepath"
+	"regexp"
 	"slices"
 	"strconv"
 	"strings"
@@ -158,6 +159,23 @@ func checkImport(s source, own int, imp string) error {
 // within tells whether a path is one of some folders, or lies beneath one.
 func within(path string, folders ...string) bool {
 	return slices.ContainsFunc(folders, func(f string) bool { return strings.HasPrefix(path+"/", f+"/") })
+}
+
+// demoFiles matches the demo, and the commands that are built on it: demo, bench and mock.
+var demoFiles = regexp.MustCompile(`^(cmd/(province|bench)/|deploy/bench/|cmd/motcua/(demo|bench|mock)[._])`)
+
+func TestProductionImportsNothingOfTheDemo(t *testing.T) {
+	for _, s := range house(t) {
+		if s.test || demoFiles.MatchString(s.path) {
+			continue
+		}
+		for _, imp := range s.imports() {
+			if within(imp, "motcua/cmd/province", "motcua/cmd/bench") {
+				t.Errorf("%s imports %s: a change to the demo must not reach a real province; "+
+					"move what both need to a package of its own", s.path, imp)
+			}
+		}
+	}
 }
 
 func TestPurePackagesArePure(t *testing.T) {

@@ -17,7 +17,7 @@ import (
 	"strings"
 	"time"
 
-	"motcua/cmd/province"
+	"motcua/cmd/builtin"
 	"motcua/directory/fold"
 	"motcua/node/api"
 	"motcua/node/premises"
@@ -43,7 +43,7 @@ func Desk(ctx context.Context, c Config, dossiers int, emit func(Measure) error)
 		c.Progress = func(string) {}
 	}
 	r := &deskRun{Config: c, password: cryptorand.Text(), requests: 100, emit: emit}
-	r.archive = archive{dossiers, min(dossiers/2, 5000), time.Now(), province.Tables().Procedures}
+	r.archive = archive{dossiers, min(dossiers/2, 5000), time.Now(), builtin.Tables().Procedures}
 	if c.Short {
 		r.requests = 3
 	}

@@ -14,8 +14,8 @@ import (
 	"time"
 
 	"motcua/cmd/admin"
+	"motcua/cmd/builtin"
 	"motcua/cmd/child"
-	"motcua/cmd/province"
 	"motcua/directory"
 	"motcua/directory/server"
 	"motcua/node/api"
@@ -76,7 +76,7 @@ func (f *fleet) openProvince(ctx context.Context, exe string) error {
 	if err := f.launch(ctx); err != nil {
 		return err
 	}
-	return f.servers[0].tool.Post(ctx, "/publish", province.Tables(), nil)
+	return f.servers[0].tool.Post(ctx, "/publish", builtin.Tables(), nil)
 }
 
 func (f *fleet) enrolOffice(ctx context.Context, office directory.OfficeCode, data, addr string) error {

@@ -10,7 +10,6 @@ import (
 	"time"
 
 	"motcua/cmd/admin"
-	"motcua/cmd/province"
 	"motcua/directory"
 	dircommand "motcua/directory/command"
 	"motcua/directory/server"
@@ -71,12 +70,12 @@ func makeStaffAccount(ctx context.Context, tool *admin.Client, a directory.Accou
 	if err != nil {
 		return err
 	}
-	a.ID, a.Login, a.Kind, a.MustChange = province.NewAccountID(), directory.NormalLogin(a.Login), directory.Staff, true
+	a.ID, a.Login, a.Kind, a.MustChange = session.NewAccountID(), directory.NormalLogin(a.Login), directory.Staff, true
 	return tool.Post(ctx, "/account", server.AccountRequest{Account: a, Verifier: verifier}, nil)
 }
 
 func addAccount(ctx context.Context, std stdio, tool *admin.Client, a directory.Account) error {
-	password := province.NewPassword()
+	password := session.FirstPassword()
 	if err := makeStaffAccount(ctx, tool, a, password); err != nil {
 		return err
 	}

@@ -15,7 +15,6 @@ import (
 	"time"
 
 	"motcua/cmd/admin"
-	"motcua/cmd/province"
 	"motcua/directory"
 	"motcua/node/server"
 	"motcua/replication"
@@ -41,15 +40,7 @@ func (f nodeFlags) client(ctx context.Context, name string) (*admin.Client, erro
 	case dir == "" && *f.office == "":
 		return nil, usagef("%s: name the node with --data, or an office of the demo with --office", name)
 	case dir == "":
-		s, err := province.GetStatus(ctx, "")
-		if err != nil {
-			return nil, err
-		}
-		code, err := s.Find(*f.office)
-		if err != nil {
-			return nil, err
-		}
-		dir = filepath.Join(s.Dir, code)
+		return demoNode(ctx, *f.office)
 	}
 	return admin.NewClient(dir)
 }
@@ -103,16 +94,7 @@ func (f nodeFlags) offices(ctx context.Context, to string) ([]string, error) {
 	if *f.dir != "" || len(words) == 0 {
 		return words, nil
 	}
-	s, err := province.GetStatus(ctx, "")
-	if err != nil {
-		return nil, err
-	}
-	for i, w := range words {
-		if words[i], err = s.Find(w); err != nil {
-			return nil, err
-		}
-	}
-	return words, nil
+	return demoOffices(ctx, words)
 }
 
 // writeBundle asks the node for a bundle and keeps it, whole or not at all.

@@ -9,8 +9,8 @@ import (
 	"strings"
 	"time"
 
+	"motcua/cmd/builtin"
 	"motcua/cmd/engineer"
-	"motcua/cmd/province"
 	"motcua/crypto/wire"
 	"motcua/directory"
 	"motcua/directory/catalogue"
@@ -135,7 +135,7 @@ func (e *editor) publishEmbedded(ctx context.Context, std stdio, p publishing) e
 			return err
 		}
 	}
-	tables, err := province.ToPublish(*e.state, published, terms.From)
+	tables, err := builtin.ToPublish(*e.state, published, terms.From)
 	if err != nil {
 		return err
 	}

@@ -12,7 +12,6 @@ import (
 	"strings"
 	"time"
 
-	"motcua/cmd/province"
 	"motcua/directory"
 	changes "motcua/directory/command"
 	"motcua/directory/input"
@@ -20,6 +19,7 @@ import (
 	"motcua/directory/steward"
 	"motcua/node/centre"
 	"motcua/node/movein"
+	"motcua/node/session"
 )
 
 // planOffices makes one decision of the workbook, and has the directory judge it.
@@ -66,7 +66,7 @@ func (m *move) makeAccounts(ctx context.Context, std stdio, all []directory.Acco
 	rows := [][]string{strings.Split("\uFEFF"+m.words("movein.tool.password_heads"), ",")}
 	for _, a := range all {
 		name := strings.TrimLeft(a.Name, "=+-@ ") // a spreadsheet would run it as a formula
-		rows = append(rows, []string{province.NewPassword(), a.Login, name, string(a.Grants[0].Office)})
+		rows = append(rows, []string{session.FirstPassword(), a.Login, name, string(a.Grants[0].Office)})
 	}
 	if err := csv.NewWriter(f).WriteAll(rows); err != nil {
 		return err

@@ -14,7 +14,7 @@ import (
 	"time"
 
 	"motcua/cmd/admin"
-	"motcua/cmd/province"
+	"motcua/cmd/builtin"
 	"motcua/directory"
 	editions "motcua/directory/edition"
 	"motcua/directory/khanhhoa"
@@ -49,7 +49,7 @@ func startDirectory(t *testing.T) (dir string, g directory.Genesis) {
 		}
 	})
 	<-s.Ready()
-	if err := ask(t, dir).Post(t.Context(), "/publish", province.Tables(), nil); err != nil {
+	if err := ask(t, dir).Post(t.Context(), "/publish", builtin.Tables(), nil); err != nil {
 		t.Fatal(err)
 	}
 	b, err := os.ReadFile(genesis)

@@ -24,7 +24,7 @@ type Bare struct {
 
 // FoundBare founds a province of three tiers with so many offices, in an empty folder. Only its directory runs.
 func FoundBare(ctx context.Context, o Options, offices int) (*Bare, error) {
-	b := &Bare{&Demo{dir: o.Dir, procs: map[string]*process{}}, NewPassword()}
+	b := &Bare{&Demo{dir: o.Dir, procs: map[string]*process{}}, session.FirstPassword()}
 	if err := b.found(ctx, o, offices); err != nil {
 		b.Close()
 		return nil, err
@@ -88,7 +88,7 @@ func (p Plan) everyOffice() []OfficePlan {
 
 func addStaff(ctx context.Context, tool *admin.Client, o OfficePlan, verifier string) error {
 	for _, r := range demoRoles {
-		a := directory.Account{ID: NewAccountID(), Login: r.prefix + o.Slug, Kind: directory.Staff, Name: demoName(r.name)}
+		a := directory.Account{ID: session.NewAccountID(), Login: r.prefix + o.Slug, Kind: directory.Staff, Name: demoName(r.name)}
 		for _, role := range r.roles {
 			a.Grants = append(a.Grants, directory.Grant{Office: o.Code, Role: role})
 		}

@@ -2,22 +2,19 @@ package province
 
 import (
 	"context"
-	"crypto/rand"
-	"encoding/base32"
 	"fmt"
 	"net"
 	"os"
 	"path/filepath"
 	"slices"
-	"strings"
 	"time"
 
 	"motcua/cmd/admin"
+	"motcua/cmd/builtin"
 	"motcua/cmd/ceremony"
 	"motcua/crypto/identity"
 	"motcua/crypto/recovery"
 	"motcua/directory"
-	"motcua/directory/khanhhoa"
 	"motcua/directory/server"
 	"motcua/node/people"
 	node "motcua/node/server"
@@ -113,7 +110,7 @@ func (f *founder) province(ctx context.Context) error {
 	if err != nil {
 		return err
 	}
-	tables := TablesOf(f.demo.Plan.State)
+	tables := builtin.TablesOf(f.demo.Plan.State)
 	tables.Offices = withPhones(tables.Offices)
 	if err := tool.Post(ctx, "/publish", tables, nil); err != nil {
 		return fmt.Errorf("publish the province's tables: %w", err)
@@ -132,14 +129,6 @@ func (f *founder) province(ctx context.Context) error {
 		return fmt.Errorf("make accounts: %w", err)
 	}
 	return each(f.demo.Plan.Offices, func(o OfficePlan) error { return f.enrol(ctx, tool, o) })
-}
-
-// Tables are the embedded public tables of 2019.
-func Tables() server.Publication {
-	calendar := khanhhoa.Calendar()
-	return server.Publication{
-		Levels: khanhhoa.Levels(), Offices: withPhones(khanhhoa.Offices()), Fields: khanhhoa.Fields(), Calendar: &calendar, Procedures: khanhhoa.Procedures(),
-	}
 }
 
 // enrol makes one office's node with a token, as `motcua node enrol` does.
@@ -176,7 +165,7 @@ func (f *founder) accounts(ctx context.Context) ([]server.AccountRequest, error)
 	for n, o := range f.demo.Plan.Offices {
 		for i, r := range demoRoles {
 			a := directory.Account{
-				ID: NewAccountID(), Login: r.prefix + o.Slug, Kind: directory.Staff, Name: demoName(2*n + r.name),
+				ID: session.NewAccountID(), Login: r.prefix + o.Slug, Kind: directory.Staff, Name: demoName(2*n + r.name),
 				Identity: staffIdentity(n, i),
 			}
 			for _, role := range r.roles {
@@ -192,7 +181,7 @@ func (f *founder) accounts(ctx context.Context) ([]server.AccountRequest, error)
 	out = append(out, f.stewards()...)
 	_, _, home := f.demo.Plan.Home()
 	out = append(out, server.AccountRequest{Account: directory.Account{
-		ID: NewAccountID(), Login: "congdan", Kind: directory.Citizen, Name: citizenName,
+		ID: session.NewAccountID(), Login: "congdan", Kind: directory.Citizen, Name: citizenName,
 		Identity: citizenIdentity, Phone: "0905000123", Email: "bich.ngoc@demo.invalid",
 		Address: "Thôn An Ninh, " + home,
 	}})
@@ -206,20 +195,10 @@ func (f *founder) accounts(ctx context.Context) ([]server.AccountRequest, error)
 	return out, each(index, func(i int) (err error) {
 		turns <- struct{}{}
 		defer func() { <-turns }()
-		f.logins[i].Password = NewPassword()
+		f.logins[i].Password = session.FirstPassword()
 		out[i].Verifier, err = passwords.Hash(ctx, f.logins[i].Password)
 		return err
 	})
-}
-
-// NewPassword makes the first password of an account.
-func NewPassword() string { return session.FirstPassword() }
-
-// NewAccountID makes a random account id of 80 bits.
-func NewAccountID() directory.AccountID {
-	b := make([]byte, 10)
-	rand.Read(b)
-	return directory.AccountID(strings.ToLower(base32.StdEncoding.EncodeToString(b)))
 }
 
 // demoName gives the people of the demo names, so that pages look as they do in life.

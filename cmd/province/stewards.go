@@ -3,6 +3,7 @@ package province
 import (
 	"motcua/directory"
 	"motcua/directory/server"
+	"motcua/node/session"
 )
 
 // stewards are the accounts of the province's own people. They sign in at the first office, the provincial centre.
@@ -19,7 +20,7 @@ func (f *founder) stewards() (out []server.AccountRequest) {
 			[]directory.Role{directory.Editor, directory.Registrar, directory.CalendarKeeper}},
 		{"vanhanh.tinh", "vận hành (operator)", []directory.Role{directory.Operator}},
 	} {
-		a := directory.Account{ID: NewAccountID(), Login: s.login, Kind: directory.Staff, Name: demoName(30 + 2*i)}
+		a := directory.Account{ID: session.NewAccountID(), Login: s.login, Kind: directory.Staff, Name: demoName(30 + 2*i)}
 		for _, role := range s.roles {
 			a.Grants = append(a.Grants, directory.Grant{Office: centre.Code, Role: role})
 		}

@@ -19,7 +19,7 @@ import (
 	"time"
 
 	"motcua/cmd/bench/census"
-	"motcua/cmd/province"
+	"motcua/cmd/builtin"
 	"motcua/crypto/identity"
 	"motcua/crypto/record"
 	"motcua/directory"
@@ -169,7 +169,7 @@ func (w *world) found() {
 
 // tables are the public tables as far as the virtual province needs them.
 func tables() server.Publication {
-	p := province.Tables()
+	p := builtin.Tables()
 	p.Offices = slices.DeleteFunc(p.Offices, func(o directory.Office) bool {
 		return o.Code != "H32" && !slices.Contains(offices, o.Code)
 	})
