@@ -80,7 +80,7 @@
 //   - [motcua/node/feed]: signed events for programs ([motcua/node/cloudevent]), as a stream or by webhook.
 //   - [motcua/node/dataset]: the chains as tables, for general and sector databases.
 //   - [motcua/node/regain]: brings back what an old disk or damage has lost.
-//   - [motcua/node/handover]: moves the dossiers of a closed office to its successor.
+//   - [motcua/node/handover]: moves the dossiers of a closed office to its successors, by an order or by a plan.
 //   - [motcua/node/complaint]: feedback and complaints, with their clocks and answers.
 //   - [motcua/node/figures]: the numbers for the head of the office and for those above.
 //   - [motcua/node/ending]: stops a dossier wherever it is, and reopens it.

@@ -51,6 +51,7 @@ func commands() []*command {
 		monitoringCommands(),
 		catalogueCommands(),
 		officeCommands(),
+		reformCommands(),
 		calendarCommands(),
 		settingsCommands(),
 		proposalCommands(),

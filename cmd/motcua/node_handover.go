@@ -98,6 +98,10 @@ func printHandOver(w io.Writer, h server.HandOver) {
 // handOverWords say what to do next.
 func handOverWords(h server.HandOver) string {
 	switch {
+	case h.Planned && h.Done():
+		return "All is taken over. Leave the node on until the directory has revoked its key: motcua reform status"
+	case h.Planned && h.To == "":
+		return "After its last day the node hands over by the plan of the reform, as soon as each successor answers."
 	case h.Done():
 		return "All is taken over. Let the node run until its outbox is empty (motcua node status), then have its key revoked."
 	case h.Left > 0 && h.To != "":

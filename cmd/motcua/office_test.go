@@ -76,8 +76,8 @@ type unit struct {
 	FullName    string `json:"full_name"`
 }
 
-// reform is what a province turns into: its new units, and where each old one goes.
-type reform struct {
+// twoTiers is what a province turns into: its new units, and where each old one goes.
+type twoTiers struct {
 	Units []unit
 	Map   []struct {
 		Old string   `json:"old_code"`
@@ -87,7 +87,7 @@ type reform struct {
 
 // readReform reads the reform of 1 July 2025 (Resolutions 202/2025/QH15 and 1667/NQ-UBTVQH15), and a part of it where the data of
 // the field are not at hand.
-func readReform(t *testing.T) (r reform, whole bool) {
+func readReform(t *testing.T) (r twoTiers, whole bool) {
 	t.Helper()
 	path := "testdata/reform.json"
 	for up := ".."; len(up) < 30 && !whole; up += "/.." {
@@ -150,12 +150,12 @@ func (r *reforming) chart() map[directory.OfficeCode]directory.Office {
 }
 
 // goesOn tells whether an old unit's code is that of a new one: its office goes on.
-func (p reform) goesOn(code string) bool {
+func (p twoTiers) goesOn(code string) bool {
 	return slices.ContainsFunc(p.Units, func(u unit) bool { return u.Code == code })
 }
 
 // heirs are the offices that take over an old unit.
-func (p reform) heirs(i int) (out []directory.OfficeCode) {
+func (p twoTiers) heirs(i int) (out []directory.OfficeCode) {
 	for _, code := range p.Map[i].New {
 		out = append(out, directory.OfficeCode("H32."+code))
 	}
@@ -164,7 +164,7 @@ func (p reform) heirs(i int) (out []directory.OfficeCode) {
 }
 
 // communes gives every new unit its office: one of its predecessors goes on under another name, or a new one opens.
-func (r *reforming) communes(plan reform) {
+func (r *reforming) communes(plan twoTiers) {
 	old := r.chart()
 	for _, u := range plan.Units {
 		if u.Level != "xa" {
@@ -289,7 +289,7 @@ func TestThreeLevelsBecomeTwo(t *testing.T) {
 	}
 }
 
-func checkReform(t *testing.T, plan reform, g directory.Genesis, r *reforming, whole bool) {
+func checkReform(t *testing.T, plan twoTiers, g directory.Genesis, r *reforming, whole bool) {
 	all := r.chart()
 	find := func(c directory.OfficeCode) (directory.Office, bool) { o, ok := all[c]; return o, ok }
 	if whole {

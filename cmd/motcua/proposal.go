@@ -19,6 +19,7 @@ import (
 	"motcua/directory/input"
 	"motcua/directory/steward"
 	"motcua/node/centre"
+	"motcua/node/text"
 )
 
 // proposalCommands are those of the second person. A proposal is made by the commands of catalogue, offices and
@@ -129,6 +130,8 @@ func (e *editor) showProposal(ctx context.Context, std stdio, tool *admin.Client
 			}
 		}
 		printOfficeAnswer(std.out, *r.Offices, true)
+	case r.Reform != nil:
+		printPreviews(std.out, text.Lang(*e.lang), r.Reform, false)
 	case r.Calendar != nil:
 		printCalendarChanges(std.out, r.InForce, *c.Order.Calendar)
 		printCalendarPreview(std.out, *r.Calendar)

@@ -23,7 +23,9 @@ func TestTwoPeoplePublishInABrowser(t *testing.T) {
 	j.drafts(editor)
 	j.publishes(editor, second)
 	j.bringsFiles(editor, second)
-	j.closesAnOffice(j.signIn(b, "coquan.tinh"), second)
+	registrar := j.signIn(b, "coquan.tinh")
+	j.reforms(registrar, second)
+	j.closesAnOffice(registrar, second)
 	j.addsADayOff(j.signIn(b, "lich.tinh"), second)
 	j.operates(j.signIn(b, "vanhanh.tinh"))
 }

@@ -63,6 +63,7 @@ func TestStewardsWorkFromTheirOwnMachines(t *testing.T) {
 	const three = "editor,registrar,calendar"
 	hoa, nam, bao := root.appoints("hoa", three), root.appoints("nam", three), root.appoints("bao", "operator")
 	twoPublishACatalogue(root, hoa, nam, bao)
+	twoReform(root, hoa, nam, bao)
 	twoChangeOfficesAndCalendar(hoa, nam)
 	anOperatorIsBounded(hoa, bao)
 

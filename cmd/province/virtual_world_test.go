@@ -98,15 +98,22 @@ func hang(what string) {
 func inProvince(t *testing.T, f func(w *world)) {
 	watch := time.AfterFunc(realTime, func() { hang(fmt.Sprintf("%s still runs after %v", t.Name(), realTime)) })
 	defer watch.Stop()
+	inWorld(t, "2026-11-24", func(w *world) {
+		w.found()
+		f(w)
+	})
+}
+
+// inWorld runs a test from the morning of a day on, before there is any machine.
+func inWorld(t *testing.T, day directory.Date, f func(w *world)) {
 	synctest.Test(t, func(t *testing.T) {
-		time.Sleep(time.Until(time.Date(2026, 11, 24, firstHour, 0, 0, 0, directory.Zone)))
+		time.Sleep(time.Until(day.Time().Add(firstHour * time.Hour)))
 		w := &world{
 			t: t, net: replicationtest.NewNetwork(), ids: map[string]*identity.Private{}, machines: map[string]*machine{},
 			staff: map[directory.OfficeCode]directory.Account{},
 		}
 		defer w.end()
 		w.net.SetWeather(replicationtest.Weather{Latency: 2 * time.Millisecond, Jitter: 3 * time.Millisecond})
-		w.found()
 		f(w)
 	})
 }
@@ -134,8 +141,8 @@ func (w *world) end() {
 	time.Sleep(gossip.Linger)
 }
 
-// found founds the directory, publishes, makes accounts and enrols the offices, by the steps of province IT.
-func (w *world) found() {
+// foundDirectory starts the servers of the directory.
+func (w *world) foundDirectory() {
 	w.t.Helper()
 	var members []directory.Member
 	for i, name := range servers {
@@ -157,6 +164,12 @@ func (w *world) found() {
 	for _, name := range servers {
 		w.ready(name)
 	}
+}
+
+// found founds the directory, publishes, makes accounts and enrols the offices, by the steps of province IT.
+func (w *world) found() {
+	w.t.Helper()
+	w.foundDirectory()
 	admin[server.Published](w, "dir-1", "/publish", tables())
 	w.people()
 	for i, code := range offices {
@@ -186,12 +199,7 @@ func tables() server.Publication {
 // passwords, so the verifiers are none.
 func (w *world) people() {
 	for _, code := range offices {
-		a := directory.Account{ID: directory.AccountID("staff-" + string(code)), Kind: directory.Staff, Name: "Cán bộ " + string(code)}
-		a.Login = directory.NormalLogin("cb." + string(code))
-		for _, r := range []directory.Role{directory.DeskOfficer, directory.Specialist, directory.Signatory} {
-			a.Grants = append(a.Grants, directory.Grant{Office: code, Role: r})
-		}
-		w.staff[code] = admin[directory.Account](w, "dir-2", "/account", server.AccountRequest{Account: a, Verifier: "none"})
+		w.hire(code)
 	}
 	for i := range 3 {
 		a := directory.Account{
@@ -200,6 +208,16 @@ func (w *world) people() {
 		}
 		w.citizens = append(w.citizens, admin[directory.Account](w, "dir-3", "/account", server.AccountRequest{Account: a, Verifier: "none"}))
 	}
+}
+
+// hire gives an office its member of staff.
+func (w *world) hire(code directory.OfficeCode) {
+	a := directory.Account{ID: directory.AccountID("staff-" + string(code)), Kind: directory.Staff, Name: "Cán bộ " + string(code)}
+	a.Login = directory.NormalLogin("cb." + string(code))
+	for _, r := range []directory.Role{directory.DeskOfficer, directory.Specialist, directory.Signatory} {
+		a.Grants = append(a.Grants, directory.Grant{Office: code, Role: r})
+	}
+	w.staff[code] = admin[directory.Account](w, "dir-2", "/account", server.AccountRequest{Account: a, Verifier: "none"})
 }
 
 // enrol makes the data folder of an office's machine with a token.

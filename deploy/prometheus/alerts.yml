@@ -135,6 +135,13 @@ groups:
         annotations:
           summary: "{{ $labels.name }}: a parcel has waited over a day"
           description: "see the office's outbox; a stick can carry it"
+      - alert: MotcuaHandOverWaits
+        expr: min by (office, name) (motcua_office_unhanded) > 0
+        for: 60m
+        labels: {severity: warning}
+        annotations:
+          summary: "{{ $labels.name }}: it has closed and still holds dossiers"
+          description: "leave its node on; motcua node hand-over says why"
       - alert: MotcuaNoBackup
         expr: max by (office, name) (motcua_office_has_backup) < 1
         for: 60m

@@ -161,6 +161,8 @@ var kinds = map[Kind]struct {
 
 	// Offices and calendars.
 	KindChangeOffices:   {"change offices", func() Command { return new(ChangeOffices) }},
+	KindReform:          {"reform", func() Command { return new(Reform) }},
+	KindFollowReform:    {"follow reform", func() Command { return new(FollowReform) }},
 	KindPublishCalendar: {"publish calendar", func() Command { return new(PublishCalendar) }},
 
 	// Accounts.

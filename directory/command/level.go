@@ -15,6 +15,7 @@ package command
 //	   an office's admin makes accounts: see AddColleague
 //	   people end their sessions at every office: see EndSessions; accounts have proofs: see LevelProofs
 //	   offices get another telephone number or address: see LevelContact
+//	   a reform is one plan: see LevelReform
 //	   the catalogue has annexes: see LevelAnnex; offices tell what was sought in vain: see ReportSought
 //	   people of the province have roles, and propose to each other: see LevelStewards
 //	   secrets and names of portals are kept beside the annexes: see Deposit

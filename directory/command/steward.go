@@ -63,7 +63,7 @@ func RoleFor(c Command) directory.Role {
 		}
 	case *Withdraw:
 		return directory.Editor
-	case *ChangeOffices:
+	case *ChangeOffices, *Reform:
 		return directory.Registrar
 	case *PublishCalendar:
 		return directory.CalendarKeeper

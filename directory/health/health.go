@@ -29,6 +29,8 @@ type Pulse struct {
 	Damaged      int     `cbor:"11,keyasint" json:"damaged"`
 	Open         int     `cbor:"12,keyasint" json:"open"`
 	Overdue      int     `cbor:"13,keyasint" json:"overdue"`
+	// Unhanded counts the chains that no successor has acknowledged; nil unless the office has closed.
+	Unhanded *int `cbor:"213,keyasint,omitempty" json:"unhanded,omitempty"`
 	// CertificateEnds is when the first of its certificates for signing does, Unix seconds; 0 where it has none.
 	CertificateEnds int64 `cbor:"14,keyasint,omitempty" json:"certificate_ends,omitempty"`
 	CannotSign      bool  `cbor:"15,keyasint,omitempty" json:"cannot_sign"`
@@ -59,7 +61,7 @@ type Sighting struct {
 	Ahead float64 `json:"clock_ahead_seconds"`
 }
 
-// Office is an open office that has a node.
+// Office is an office that has a node. It is open, or has closed and still holds dossiers.
 type Office struct {
 	Code  directory.OfficeCode `json:"office"`
 	Name  directory.Text       `json:"name"`

@@ -65,6 +65,7 @@ func broken(trouble string) Province {
 		"DrillOverdue":     func() { x.DrillAge = new(int64(41 * day)) },
 		"NoHTTPS":          func() { x.HTTPS = &HTTPS{Ends: now.Unix() - 1} },
 		"HTTPSLate":        func() { x.HTTPS = &HTTPS{Ends: now.Unix() + day, Late: true} },
+		"HandOverWaits":    func() { x.Unhanded = new(1) },
 		"WorkOverdue":      func() { x.Overdue = 1 },
 	}[trouble]()
 	return p

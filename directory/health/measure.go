@@ -80,6 +80,8 @@ var Measures = []Measure{
 	{"office_damages", "Damaged or lost things that are not mended.", told(func(x Pulse) int { return x.Damaged })},
 	{"office_dossiers_open", "Submissions, dossiers and requests in progress.", told(func(x Pulse) int { return x.Open })},
 	{"office_dossiers_overdue", "Those of them past their date.", told(func(x Pulse) int { return x.Overdue })},
+	{"office_unhanded", "Dossiers of a closed office that no successor has acknowledged.",
+		told(func(x Pulse) float64 { return ifKnown(x.Unhanded) })},
 	{"office_cannot_sign", "1 where its signing program or one of its keys fails.",
 		told(func(x Pulse) float64 { return one(x.CannotSign) })},
 	{"office_certificate_left_seconds", "Until the first of its certificates for signing ends.", certificateLeft},

@@ -11,6 +11,7 @@ import (
 	"motcua/crypto/identity"
 	"motcua/directory"
 	"motcua/directory/edition"
+	"motcua/directory/reform"
 	"motcua/replication"
 )
 
@@ -80,6 +81,13 @@ func newView(e *edition.Edition, keys *keyring) (*view, error) {
 			continue
 		}
 		v.procedures[p.Code] = append(v.procedures[p.Code], p)
+	}
+	rules, _ := directory.AnnexOn(v.annexes, reform.Annex, "")
+	parts := reform.ReadRules(rules).Parts
+	for _, o := range e.Offices {
+		for _, s := range parts[o.Code] {
+			v.formerly[s] = append(v.formerly[s], o)
+		}
 	}
 	for _, versions := range v.procedures {
 		slices.SortFunc(versions, func(a, b directory.Procedure) int { return cmp.Compare(b.Version, a.Version) })
@@ -230,7 +238,8 @@ func (r *Replica) Office(code directory.OfficeCode) (directory.Office, bool) {
 	return o, ok
 }
 
-// Formerly returns the offices that an office takes over, or has taken over, in the order of their codes.
+// Formerly returns the offices that an office takes over, or has taken over, in the order of their codes; then those
+// that stay and give it a part of their area.
 func (r *Replica) Formerly(code directory.OfficeCode) []directory.Office {
 	return slices.Clone(r.now.Load().formerly[code])
 }

@@ -120,6 +120,7 @@ func (s *Server) Admin() http.Handler {
 	s.custody.adminGuardian(mux)
 	mux.HandleFunc("POST /secret", answer(s.gateway.Deposit))
 	mux.HandleFunc("POST /authority", answer(s.gateway.NewAuthority))
+	s.reformAdmin().routes(mux)
 	stewardAdmin{s.store, s.member, s.publicAdmin, s.cfg.Now}.routes(mux)
 	return mux
 }

@@ -13,6 +13,7 @@
 //	nodeService, accountService            answer enrolled nodes
 //	enrolService                           answers machines that come with a token
 //	accountAdmin, publicAdmin, keyAdmin    answer province IT
+//	reformAdmin                            previews and follows reforms; revokes the keys of closed offices
 //	stewardDoor, stewardAdmin              answer stewards
 //
 // # Who may what

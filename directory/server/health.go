@@ -45,7 +45,13 @@ func (s *Server) Health(ctx context.Context) (health.Province, error) {
 	for _, n := range slices.Backward(st.Nodes) { // the node in use comes before those that it replaced
 		nodes[n.Office] = n
 	}
-	for _, o := range chart.Open(today) {
+	offices := chart.Open(today)
+	for code, n := range nodes {
+		if o := chart.Offices[code]; !o.Valid.Contains(today) && n.Revoked == nil && holdsDossiers(seen[code].Pulse) {
+			offices = append(offices, o)
+		}
+	}
+	for _, o := range offices {
 		if n, enrolled := nodes[o.Code]; !enrolled {
 			p.WithoutNode = append(p.WithoutNode, o.Code)
 		} else {
@@ -56,6 +62,10 @@ func (s *Server) Health(ctx context.Context) (health.Province, error) {
 		}
 	}
 	return p.Judged(), err
+}
+
+func holdsDossiers(p *health.Pulse) bool {
+	return p != nil && (p.Open > 0 || p.Unhanded != nil && *p.Unhanded > 0)
 }
 
 func directoryHealth(st Status, cfg Config) health.Directory {

@@ -261,6 +261,7 @@ func (s *Server) Run(ctx context.Context) error {
 	var work sync.WaitGroup
 	work.Go(func() { s.follow(ctx) })
 	work.Go(func() { s.duties.tend(ctx) })
+	work.Go(func() { s.reformAdmin().run(ctx) })
 	work.Go(func() { s.custody.keepParcels(ctx) })
 	work.Go(func() { s.custody.guardian.Run(ctx) })
 	work.Go(func() { s.monitor.Run(ctx) })

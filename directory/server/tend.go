@@ -51,6 +51,7 @@ type duty struct {
 	indexed  bool // every account is entered by its identity number
 	contacts bool // and by telephone number and e-mail address
 	retired  bool // cut will get no more signatures: the members who would give them have been succeeded
+	reforms  state.Duties
 	held     bool // a publication is under way: no edition is cut between its parts
 }
 
@@ -77,6 +78,9 @@ func (s *duties) duty() (d duty, err error) {
 			return err
 		}
 		if d.held, err = state.Held(r, s.now().UnixMilli()); err != nil {
+			return err
+		}
+		if d.reforms, err = state.ReformDuties(r); err != nil {
 			return err
 		}
 		if d.contacts, err = state.ContactsIndexed(r); err != nil {
@@ -170,6 +174,8 @@ func (s *duties) tendOnce(ctx context.Context, c *calm) (time.Duration, error) {
 		err = s.cosign(ctx, d.cut)
 	case d.changed && self && !d.held && time.Since(s.full) >= fullPause:
 		return s.cut(ctx, c, d)
+	case self && d.reforms.Due(directory.DateOf(s.now())):
+		err = s.store.propose(ctx, &command.FollowReform{})
 	case !d.indexed && self && s.store.cluster.Level() >= accountLevel():
 		err = s.store.propose(ctx, &command.AccountRules{Index: command.MaxIndex})
 	case !d.contacts && self && s.store.cluster.Level() >= command.LevelProofs:

@@ -80,7 +80,7 @@ func (t accountTable) loginFree(a directory.Account) error {
 
 // writeAccount writes the row and its indexes. Index rows that no longer hold are overwritten, not deleted.
 func (t accountTable) writeAccount(a, old directory.Account, known bool) error {
-	errs := []error{t.keepThread(a)}
+	errs := []error{t.keepThread(a), t.reforms().noteGrants(old, a)}
 	if known && old.Login != a.Login {
 		errs = append(errs, put(t, "login/"+old.Login, directory.AccountID("")))
 	}

@@ -194,9 +194,10 @@ func (s *sheet) relate(by command.By, target directory.Account) (r relation, err
 		return r, nil
 	}
 	elsewhere := func(g directory.Grant) bool { return g.Office != by.Actor.Office || g.OfProvince() }
-	r.admin = target.Kind == directory.Staff && len(target.Grants) > 0 && !slices.ContainsFunc(target.Grants, elsewhere)
+	grants, err := s.reforms().withoutClosed(target.Grants, by.Actor.Office)
+	r.admin = target.Kind == directory.Staff && len(grants) > 0 && !slices.ContainsFunc(grants, elsewhere)
 	r.desk = target.Kind != directory.Staff
-	return r, nil
+	return r, err
 }
 
 // about begins a change of one account: its sheet, its draft, and what the actor is to it.

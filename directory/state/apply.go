@@ -86,6 +86,8 @@ func (t *transition) change(c command.Command) (any, error) {
 		return t.accounts().changeAccounts(c)
 	case command.KindTakeKeys / 10:
 		return t.nodes().changeKeys(c)
+	case command.KindReform / 10:
+		return nil, t.reforms().change(c)
 	case command.KindProveIdentity / 10:
 		return t.access().changeProofs(c)
 	}

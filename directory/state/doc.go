@@ -58,6 +58,8 @@
 //	publishing                     the publication under way, during which no edition is cut
 //	withdrawn/CODE/VERSION         withdrawals of procedures
 //	annex/NAME[@DATE]              documents of the catalogue as a whole
+//	reform/DATE  meta/reforms      the plan of a day; what is still to follow from plans
+//	carried/ID                     the roles that plans have given an account
 //	open/OFFICE                    how many dossiers are in progress there, by procedure
 //	sought/OFFICE                  the words that were sought there in vain
 //	figures/OFFICE                 what it has received and settled in the last months

@@ -63,7 +63,7 @@ func (t publicTable) changeOffices(c *command.ChangeOffices) (any, error) {
 		return nil, err
 	}
 	after, err := before.after(c, g, t.at, t.level)
-	if err != nil {
+	if err = cmp.Or(checkUnplanned(t, c), err); err != nil {
 		return nil, err
 	}
 	rows := after.rows()

@@ -82,7 +82,7 @@ func PreviewOffices(r Reader, cmd *command.ChangeOffices, at int64) (OfficePrevi
 		return p, err
 	}
 	after, err := before.after(cmd, g, at, level)
-	if err != nil {
+	if err = cmp.Or(checkUnplanned(r, cmd), err); err != nil {
 		return p, inWords(cmd.Kind(), err)
 	}
 	p.changes(before, after)

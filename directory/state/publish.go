@@ -4,10 +4,12 @@ import (
 	"bytes"
 	"errors"
 	"fmt"
+	"slices"
 
 	"motcua/crypto/wire"
 	"motcua/directory"
 	"motcua/directory/command"
+	"motcua/directory/reform"
 	"motcua/directory/verdict"
 )
 
@@ -112,6 +114,9 @@ func (t publicTable) write(rows []row) (changed []string, err error) {
 
 // checkPublication checks what refers to other rows, in the tables or in the publication itself.
 func (t publicTable) checkPublication(c *command.Publish, g directory.Genesis) error {
+	if slices.ContainsFunc(c.Annexes, func(a directory.Annex) bool { return a.Name == reform.Annex }) {
+		return verdict.ReformAnnex.Refuse()
+	}
 	k := newKnown(t.transition, c)
 	for _, l := range c.Levels {
 		if err := t.checkLevel(l); err != nil {

@@ -21,6 +21,7 @@ type Order struct {
 	Annexes     []directory.Annex      `json:"annexes,omitempty"`
 	Withdrawals []directory.Withdrawal `json:"withdrawals,omitempty"`
 	Offices     *command.ChangeOffices `json:"offices,omitempty"`
+	Reform      *command.Reform        `json:"reform,omitempty"`
 	Calendar    *directory.Calendar    `json:"calendar,omitempty"`
 }
 
@@ -52,7 +53,7 @@ type Machines struct {
 // Empty tells whether the order changes nothing.
 func (o Order) Empty() bool {
 	return len(o.Fields)+len(o.Procedures)+len(o.Annexes)+len(o.Withdrawals) == 0 &&
-		o.Offices == nil && o.Calendar == nil
+		o.Offices == nil && o.Reform == nil && o.Calendar == nil
 }
 
 // Rows are the rows that the order adds to the catalogue.
@@ -82,6 +83,13 @@ func (o Order) Commands(id string) (out []command.Command, _ error) {
 		c.On, c.Decision = o.Terms.From, o.Terms.Decision
 		out = append(out, &c)
 	}
+	if o.Reform != nil {
+		c := *o.Reform
+		if c.Decision = o.Terms.Decision; len(out) > 0 {
+			return nil, errors.New("a reform is proposed by itself")
+		}
+		out = append(out, &c)
+	}
 	if o.Calendar != nil {
 		c := *o.Calendar
 		c.Decision = o.Terms.Decision
@@ -109,6 +117,8 @@ func CaseOf(p directory.Proposal, parts []command.Inner) (Case, error) {
 			o.Withdrawals = append(o.Withdrawals, c.Withdrawals...)
 		case *command.ChangeOffices:
 			o.Offices = c
+		case *command.Reform:
+			o.Reform = c
 		case *command.PublishCalendar:
 			o.Calendar = &c.Calendar
 		}
@@ -119,7 +129,7 @@ func CaseOf(p directory.Proposal, parts []command.Inner) (Case, error) {
 // Until is the last day for approving the order, "" for any. Nothing of the catalogue holds before it is published,
 // and a reform that was proposed for the future must not slip into the past.
 func (o Order) Until(today directory.Date) directory.Date {
-	if o.Offices != nil && o.Terms.From > today {
+	if (o.Offices != nil || o.Reform != nil) && o.Terms.From > today {
 		return o.Terms.From.AddDays(-1)
 	}
 	var days []directory.Date
@@ -159,6 +169,12 @@ func (o Order) Title() string {
 		for _, c := range o.Offices.Levels {
 			names = append(names, string(c.Level.ID))
 		}
+	}
+	if o.Reform != nil {
+		for _, p := range o.Reform.Plans {
+			names = append(names, p.On.Time().Format("02/01/2006"))
+		}
+		names = append(names, fmt.Sprintf("%.120s", o.Terms.Decision))
 	}
 	if o.Calendar != nil {
 		names = append(names, fmt.Sprintf("v%d", o.Calendar.Version))

@@ -14,6 +14,7 @@ const (
 	DelegationCut     Reason = "reason:delegation_cut"
 	DelegatorLostRole Reason = "reason:delegator_lost_role"
 	DelegateLeft      Reason = "reason:delegate_left"
+	HandedOver        Reason = "reason:handed_over"
 )
 
 var reasons = map[Reason]string{
@@ -24,6 +25,7 @@ var reasons = map[Reason]string{
 	DelegationCut:     "cut to what the delegator has",
 	DelegatorLostRole: "the delegator has the role no more",
 	DelegateLeft:      "who received it serves in the office no more",
+	HandedOver:        "the office has closed, and has handed everything over",
 }
 
 // Words returns the reason for people. What a person wrote stays as it is.

@@ -31,7 +31,7 @@ type wording struct {
 
 // wording is zero for a rule that this version does not know.
 func (r Rule) wording() wording {
-	return cmp.Or(accountRules[r], machineRules[r], publicRules[r], stewardRules[r])
+	return cmp.Or(accountRules[r], machineRules[r], publicRules[r], stewardRules[r], reformRules[r])
 }
 
 // Verdict is the refusal of a change.

@@ -16,30 +16,33 @@ import (
 type legacy struct {
 	Origins []string `cbor:"1,keyasint,omitzero"` // the nation's codes of filings
 	Wishes  []string `cbor:"2,keyasint,omitzero"`
-	Mirrors []Mirror `cbor:"3,keyasint,omitzero"` // those that have not ended
+	Mirrors []Mirror `cbor:"3,keyasint,omitzero"`
 }
 
 const (
-	given store.Book[bool] = "bridge/given" // the entries that have gone to the successor
+	given store.Book[bool] = "bridge/given" // the entries that have gone, by successor
 
 	maxLegacy = 100 // entries of one message
 )
 
-// HandOver sends the successor of a closed office what it has not got yet. Where there are several, none gets it.
+// HandOver sends the successors of a closed office what they have not got yet. Each gets the codes and wishes, for any
+// of them may have the dossier. The ministries' dossiers go to the first alone, so that they count once.
 func (br *Branch) HandOver(ctx context.Context) {
-	to := string(br.Routes.StandsFor(br.Code))
-	for more := br.HasClosed() && br.Routes.Receives(to); more; {
-		n, err := br.giveSome(ctx, to)
-		if more = n == maxLegacy && err == nil; err != nil {
-			br.Log.Error("national codes and ministries' dossiers not handed over", "err", err)
+	for i, to := range directory.Standing(br.Code, br.Today(), br.Directory.Office) {
+		for more := br.HasClosed() && br.Routes.Receives(string(to)); more; {
+			n, err := br.giveSome(ctx, string(to), i == 0)
+			if more = n == maxLegacy && err == nil; err != nil {
+				br.Log.Error("national codes and ministries' dossiers not handed over", "err", err)
+			}
 		}
 	}
 }
 
-func (br *Branch) giveSome(ctx context.Context, to string) (n int, err error) {
+func (br *Branch) giveSome(ctx context.Context, to string, first bool) (n int, err error) {
 	l, c := legacy{}, ledger.Change{}
 	err = br.Store.View(func(t *store.Tx) error {
 		once := func(name string, add func()) (more bool, _ error) {
+			name = to + "/" + name
 			gone, _, err := given.Get(t, name)
 			if !gone && n < maxLegacy {
 				add()
@@ -53,9 +56,10 @@ func (br *Branch) giveSome(ctx context.Context, to string) (n int, err error) {
 		}), wishes.Each(t, "", "", func(name string, _ bool) (bool, error) {
 			return once(name, func() { l.Wishes = append(l.Wishes, name) })
 		}), mirrors.Each(t, "", "", func(code string, m Mirror) (bool, error) {
-			if m.State.Ended() {
-				return true, nil
+			if !first {
+				return false, nil
 			}
+			m.Inherited = m.State.Ended()
 			return once(fmt.Sprint(code, " ", m.Changed, m.Handed.At), func() { l.Mirrors = append(l.Mirrors, m) })
 		}))
 	})

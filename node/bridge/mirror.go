@@ -38,6 +38,8 @@ type Mirror struct {
 	Note      string         `cbor:"14,keyasint,omitzero"`
 	Handed    Handed         `cbor:"15,keyasint,omitzero"`
 	Worked    int64          `cbor:"16,keyasint,omitzero"` // when it was last said to be in progress
+	// Inherited is set where it had ended at an office that closed. It counts there.
+	Inherited bool `cbor:"213,keyasint,omitempty"`
 }
 
 // Handed says that the desk has given out the paper result.
@@ -80,7 +82,7 @@ func (m Mirror) olderThan(o Mirror) bool {
 
 // Cells are those of the statutory table that count the dossier in a period.
 func (m Mirror) Cells(p report.Period) report.Cells {
-	if m.Accepted == 0 {
+	if m.Accepted == 0 || m.Inherited {
 		return 0
 	}
 	i := report.Item{Begun: m.Accepted, Settled: cmp.Or(m.Settled, report.Never), Due: m.Due}

@@ -13,6 +13,7 @@ import (
 	"motcua/directory/catalogue/sheet"
 	"motcua/directory/command"
 	"motcua/directory/holiday"
+	"motcua/directory/reform"
 	"motcua/directory/steward"
 	"motcua/node/form"
 )
@@ -27,6 +28,7 @@ type Draft struct {
 	Ended    []string              `json:"ended,omitempty"` // codes of procedures to withdraw
 	Annexes  []directory.Annex     `json:"annexes,omitempty"`
 	Offices  command.ChangeOffices `json:"offices"`
+	Reform   *command.Reform       `json:"reform,omitempty"` // in place of Offices
 	Calendar *directory.Calendar   `json:"calendar,omitempty"`
 }
 
@@ -135,7 +137,7 @@ type Prepared struct {
 // Doubtful tells whether there is something that a person must say they have looked at.
 func (r Review) Doubtful() bool {
 	return r.Plan.Undoing() > 0 || r.Plan.MarksAmong(r.Findings) > 0 ||
-		r.Offices != nil && r.Offices.Preview.Blocked()
+		r.Offices != nil && r.Offices.Preview.Blocked() || slices.ContainsFunc(r.Reform, reform.Preview.Doubtful)
 }
 
 // Prepare numbers and dates what the draft changes, and examines that.
@@ -146,6 +148,8 @@ func (d *Draft) Prepare(ctx context.Context, t steward.Tool, now time.Time) (p P
 	switch {
 	case d.Role == directory.Editor:
 		p.Order, plan, err = d.catalogueOrder(ctx, t, p.Order.Terms, directory.DateOf(now))
+	case d.Reform != nil:
+		p.Order = ReformOrder(*d.Reform, p.Order.Terms)
 	case d.Calendar != nil:
 		p.Order.Calendar, err = d.decidedCalendar(ctx, t)
 	case len(d.Offices.Offices)+len(d.Offices.Levels) > 0:
@@ -216,7 +220,7 @@ func (d *Draft) decidedCalendar(ctx context.Context, t steward.Tool) (changed *d
 }
 
 func (d *Draft) title() string {
-	o := steward.Order{Annexes: d.Annexes, Offices: &d.Offices, Calendar: d.Calendar}
+	o := steward.Order{Annexes: d.Annexes, Offices: &d.Offices, Calendar: d.Calendar, Reform: d.Reform, Terms: d.Terms}
 	for _, e := range d.Catalogue.Entries {
 		o.Procedures = append(o.Procedures, e.Procedure)
 	}

@@ -12,6 +12,7 @@ import (
 	"motcua/directory"
 	"motcua/directory/catalogue"
 	"motcua/directory/catalogue/sheet"
+	"motcua/directory/reform"
 	"motcua/directory/server"
 	"motcua/directory/state"
 	"motcua/directory/steward"
@@ -75,6 +76,7 @@ type Review struct {
 	Annexes  []catalogue.AnnexChange `json:"annexes,omitempty"`
 	Findings []catalogue.Finding     `json:"-"`
 	Offices  *server.OfficeAnswer    `json:"offices,omitempty"`
+	Reform   []reform.Preview        `json:"reform,omitempty"`
 	Calendar *CalendarPreview        `json:"calendar,omitempty"`
 	// Stale tells that somebody has published the same thing since the order was made.
 	Stale bool `json:"stale"`
@@ -97,17 +99,30 @@ func Examine(ctx context.Context, t steward.Tool, o steward.Order, now time.Time
 	case o.Empty():
 	case o.Offices != nil:
 		q := server.OfficeRequest{ChangeOffices: *o.Offices, Ended: EndedStates()}
-		err = t.Post(ctx, "/offices/preview", q, &r.Offices)
-		refusals := []directory.Code{directory.Invalid, directory.Conflict, directory.NotFound}
-		if f, ok := errors.AsType[*directory.Error](err); ok && slices.Contains(refusals, f.Code) {
-			r.Refusal, err = f.Message, nil
-		}
+		err = r.noteRefusal(t.Post(ctx, "/offices/preview", q, &r.Offices))
+	case o.Reform != nil:
+		q := server.ReformRequest{Reform: *o.Reform, Ended: closedStates()}
+		err = r.noteRefusal(t.Post(ctx, "/reform/preview", q, &r.Reform))
 	case o.Calendar != nil:
 		err = r.calendar(ctx, t, *o.Calendar, now)
 	default:
 		err = r.catalogue(ctx, t, o, directory.DateOf(now))
 	}
 	return r, err
+}
+
+// closedStates are those of dossiers that have ended. A result that waits for its applicant is handed over too.
+func closedStates() []string {
+	return slices.DeleteFunc(EndedStates(), func(s string) bool { return s == string(dossier.StatusDone) })
+}
+
+// noteRefusal makes the directory's refusal part of the review, and returns any other error.
+func (r *Review) noteRefusal(err error) error {
+	refusals := []directory.Code{directory.Invalid, directory.Conflict, directory.NotFound, directory.Exhausted}
+	if f, ok := errors.AsType[*directory.Error](err); ok && slices.Contains(refusals, f.Code) {
+		r.Refusal, err = f.Message, nil
+	}
+	return err
 }
 
 func (r *Review) calendar(ctx context.Context, t steward.Tool, draft directory.Calendar, now time.Time) error {

@@ -121,7 +121,8 @@ func (r *Register) TakeWord(ctx context.Context, _ string, w Word) (ch ledger.Ch
 	return ch, err
 }
 
-// HandOver passes the open cases of an office that has closed to its successor. Where it has several, a person must.
+// HandOver passes the open cases of an office that has closed to its successor. Where it has several and no plan names
+// the first, a person must.
 func (r *Register) HandOver(ctx context.Context) {
 	to := string(r.Routes.StandsFor(r.Code))
 	if !r.HasClosed() || !r.Routes.Receives(to) {

@@ -60,10 +60,11 @@ func (r *Reception) check(actor directory.Account, v Visit, name digest.Digest) 
 // OfficeFor is the office in charge where the officer names none: the procedure's own, else this one or the one above
 // it that has the procedure's level. It is "" where the officer must choose.
 func (r *Reception) OfficeFor(p directory.Procedure) directory.OfficeCode {
-	if p.Office != "" {
-		return r.Routes.StandsFor(p.Office)
+	level, office := r.Routes.Heirs().InCharge(p)
+	if office != "" {
+		return office
 	}
-	code, _ := directory.Ancestor(r.Code, p.Level, r.Today(), r.Directory.Office)
+	code, _ := directory.Ancestor(r.Code, level, r.Today(), r.Directory.Office)
 	return code
 }
 

@@ -19,6 +19,8 @@ type Closure struct {
 	Past     bool        // that day is over
 	To       []sheet.Ref // who may take over
 	Ordered  sheet.Ref   // who does, once an admin has said so; zero before
+	Planned  bool        // a plan says who gets what, so no order is needed
+	Counted  bool        // all that has ended is among the numbers below
 	// Left is what is to be handed over still, Submissions those among it that nobody has accepted or refused,
 	// UnderWay what was handed over and is not acknowledged, Taken what is.
 	Left, Submissions, UnderWay, Taken int
@@ -44,6 +46,7 @@ func (g *Giver) Closure() (c Closure, closes bool, err error) {
 	}
 	err = g.Store.View(func(t *store.Tx) error {
 		v, ordered, err := readOrder(t)
+		c.Planned, c.Counted = g.planned() && len(c.To) > 0, v.Listed
 		if c.UnderWay, c.Taken = v.Sent-v.Taken, v.Taken; ordered && v.To != "" {
 			c.Ordered = g.Ref(string(v.To), g.Today())
 		}

@@ -71,7 +71,7 @@ func (g *Giver) giveEnded(ctx context.Context, to string, row store.Row) error {
 	if err != nil {
 		return fmt.Errorf("hand over ended chain %s: %w", row.Chain.Short(), err)
 	}
-	_, err = g.Post.Commit(ctx, ledger.Change{Token: endedToken(row.Chain), Sends: []ledger.Outgoing{out},
+	c := ledger.Change{Token: endedToken(row.Chain), Sends: []ledger.Outgoing{out},
 		Extra: func(t *store.Tx) error {
 			now, err := t.Rows().Get(row.Chain)
 			if err != nil {
@@ -79,7 +79,10 @@ func (g *Giver) giveEnded(ctx context.Context, to string, row store.Row) error {
 			}
 			now.Bucket, now.Updated = string(ledger.BucketNone), g.Now().UnixMilli()
 			return errors.Join(t.Rows().Put(now), count(t, func(v *order) { v.Ended++ }))
-		}})
+		}}
+	if err = g.sendBelongings(ctx, &c, to, row); err == nil {
+		_, err = g.Post.Commit(ctx, c)
+	}
 	return err
 }
 

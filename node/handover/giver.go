@@ -1,6 +1,7 @@
 package handover
 
 import (
+	"cmp"
 	"context"
 	"errors"
 	"fmt"
@@ -13,6 +14,7 @@ import (
 	"motcua/node/content"
 	"motcua/node/dossier"
 	"motcua/node/ledger"
+	"motcua/node/peer"
 	"motcua/node/premises"
 	"motcua/node/store"
 	"motcua/node/view"
@@ -20,7 +22,9 @@ import (
 
 // An office that closes hands over what is unfinished there to the one that takes its work over, and then what has
 // ended: see ended.go. An admin orders it once the office is closed; from then on the node does it by itself, also for
-// what arrives later. Each chain goes by itself: the event that ends this office's part and the parcel for the
+// what arrives later. A plan needs no order: see plan.go.
+//
+// Each chain goes by itself: the event that ends this office's part and the parcel for the
 // successor are one commit, and until the successor's receipt the chain is under way and nobody writes it.
 
 // Giver hands over the dossiers of an office that has closed.
@@ -34,10 +38,13 @@ type Giver struct {
 	Post interface {
 		Commit(context.Context, ledger.Change) (string, error)
 		Pack(context.Context, string, digest.Digest, content.Kind, any, []dossier.Attachment) (ledger.Outgoing, error)
+		Send(ctx context.Context, c *ledger.Change, to, topic string, body any, files ...dossier.Attachment) error
 	}
 	Rights interface {
 		RequireAdmin(op string, a directory.Account) error
 	}
+	Asker      *peer.Asker
+	Belongings map[string]Belonging
 
 	wake     chan struct{}          // there may be something to hand over
 	hindered atomic.Pointer[string] // why not all could be handed over, the last time
@@ -96,26 +103,46 @@ func handedOn() []ledger.Bucket {
 	}
 }
 
-// GiveAll hands over what the order says, the unfinished first, as long as not too much is under way. What fails is
+// GiveAll hands over what order or plan says, the unfinished first, as long as not too much is under way. What fails is
 // tried again the next time, and does not hold up the rest.
 func (g *Giver) GiveAll(ctx context.Context) error {
 	if err := g.listEnded(ctx); err != nil {
 		return err
 	}
 	v, err := g.ordered()
-	if f, _ := g.Directory.Office(g.Code); reopened(f, g.Today()) && (v.To != "" || v.After != "" || v.Listed) {
+	f, _ := g.Directory.Office(g.Code)
+	if reopened(f, g.Today()) && (v.To != "" || v.After != "" || v.Listed) {
 		return dropOrder(ctx, g.Store)
 	}
-	if err != nil || v.To == "" {
+	if err != nil || !g.HasClosed() {
 		return err
 	}
-	closing, ok := g.closing(v.To)
-	if !ok {
+	r, heirs := round{g, v, map[directory.OfficeCode]error{}}, g.heirs(f)
+	switch {
+	case slices.Contains(heirs, v.To):
+		heirs = []directory.OfficeCode{v.To}
+	case g.planned() && len(heirs) > 0:
+		r.order = order{}
+	default:
 		return nil
 	}
-	var fault error
+	return r.giveAll(ctx, heirs)
+}
+
+func (r round) giveAll(ctx context.Context, heirs []directory.OfficeCode) (fault error) {
+	for _, to := range heirs {
+		if r.Routes.Receives(string(to)) {
+			fault = cmp.Or(fault, r.giveCommon(ctx, to))
+		}
+	}
+	if c, _, err := r.Closure(); err != nil || c.Left+c.Ended == 0 {
+		return cmp.Or(err, fault)
+	}
+	if err := r.anyReady(ctx, heirs); err != nil {
+		return err
+	}
 	for _, b := range append(handedOn(), ledger.BucketEnded) {
-		full, err := g.giveList(ctx, v, closing, b)
+		full, err := r.giveList(ctx, b, r.give)
 		if fault == nil {
 			fault = err
 		}
@@ -128,7 +155,7 @@ func (g *Giver) GiveAll(ctx context.Context) error {
 
 // giveList hands over what stands in a list, until too much is under way.
 func (g *Giver) giveList(
-	ctx context.Context, v order, closing dossier.Closing, b ledger.Bucket,
+	ctx context.Context, b ledger.Bucket, give func(context.Context, store.Row) error,
 ) (full bool, fault error) {
 	for from := store.Cursor(""); ctx.Err() == nil; {
 		var rows []store.Row
@@ -143,7 +170,7 @@ func (g *Giver) giveList(
 			if full, errNow := g.isFull(b); full || errNow != nil {
 				return true, errors.Join(fault, err, errNow)
 			}
-			err = errors.Join(err, g.giveOne(ctx, v, closing, r))
+			err = cmp.Or(err, give(ctx, r))
 		}
 		if fault == nil {
 			fault = err
@@ -269,6 +296,8 @@ func (g *Giver) giveOne(ctx context.Context, v order, closing dossier.Closing, r
 		c.Rows, c.Tracks = []store.Row{g.Ledger.RootRow(next, h.Plan)},
 			[]directory.Track{g.Ledger.TrackOf(next, h.Plan)}
 	}
-	_, err = g.Post.Commit(ctx, c)
+	if err = g.sendBelongings(ctx, &c, closing.To, row); err == nil {
+		_, err = g.Post.Commit(ctx, c)
+	}
 	return err
 }

@@ -31,6 +31,9 @@ type Taker struct {
 	Post interface {
 		StatusParcel(context.Context, dossier.State, dossier.Plan, []dossier.Signed) ([]ledger.Outgoing, error)
 	}
+	Belongings map[string]Belonging
+	// AskDirectory fails unless a server of the directory answers.
+	AskDirectory func(context.Context) error
 }
 
 // handedOver is a chain that came, verified, with the rest of its dossier.
@@ -154,6 +157,7 @@ func (tk *Taker) takeOver(ctx context.Context, from string, in handedOver, looks
 	}
 	c.Extra = func(t *store.Tx) error { return tk.storeTaken(t, in, signed, next, pl, from, looks) }
 	c.Also(func(t *store.Tx) error { return tk.Watches.Mark(t, next) })
+	c.Also(func(t *store.Tx) error { return tk.unpackEarly(t, next.Chain) })
 	return c, nil
 }
 
@@ -231,6 +235,7 @@ func (tk *Taker) TakeEnded(from string, b content.HandOver, files []replication.
 		c.Tracks = []directory.Track{tr}
 	}
 	c.Extra = func(t *store.Tx) error { return tk.storeEnded(t, in, b.Looks) }
+	c.Also(func(t *store.Tx) error { return tk.unpackEarly(t, in.state.Chain) })
 	return c, nil
 }
 

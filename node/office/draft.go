@@ -66,11 +66,12 @@ const (
 // InCharge tells whether an office may be handed a procedure: the one it names, or who has taken that over, or any of
 // its level.
 func (dr *Drafts) InCharge(p directory.Procedure, code directory.OfficeCode) bool {
-	if p.Office != "" {
-		return dr.Routes.StandsFor(p.Office) == code
+	level, office := dr.Routes.Heirs().InCharge(p)
+	if office != "" {
+		return office == code
 	}
 	f, ok := dr.Directory.Office(code)
-	return ok && f.Level == p.Level && f.Valid.Contains(dr.Today())
+	return ok && f.Level == level && f.Valid.Contains(dr.Today())
 }
 
 // Start begins a submission to the office in charge and returns its id.

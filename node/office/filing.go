@@ -96,7 +96,8 @@ func (dr *Drafts) Edit(ctx context.Context, c premises.Citizen, id string, chang
 // drops the answers that today's form does not take, and where papers came from: the old one may be anybody's file.
 func (dr *Drafts) Renew(old ledger.Draft) (ledger.Draft, error) {
 	p, _ := dr.Catalogue.Current(old.Procedure, dr.Today())
-	office := dr.Routes.StandsFor(cmp.Or(p.Office, directory.OfficeCode(old.Office)))
+	_, office := dr.Routes.Heirs().InCharge(p)
+	office = cmp.Or(office, dr.Routes.StandsFor(directory.OfficeCode(old.Office)))
 	d, err := dr.newDraft(NewDraft{Procedure: old.Procedure, Office: office})
 	if err != nil {
 		return d, &dossier.Rule{Code: dossier.RuleProcedure, Message: directory.Text{

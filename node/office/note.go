@@ -183,7 +183,7 @@ func (ar *Arrivals) passUp(ctx context.Context, b *ledger.Batch) error {
 	if err != nil {
 		return err
 	}
-	to := ar.Routes.StandsFor(directory.OfficeCode(asker.Answers()))
+	to := directory.OfficeCode(ar.Routes.HeirFor(asker.Answers(), b.Root.Submission, b.Root.Answers()))
 	if to == ar.Code {
 		return ar.noteHere(ctx, &b.Change, b.Held)
 	}

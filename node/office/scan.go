@@ -59,7 +59,11 @@ func (ps *Post) followScan(ctx context.Context, c *ledger.Change, root dossier.S
 
 func (ps *Post) sendScan(ctx context.Context, c *ledger.Change, asked dossier.Child, chain []dossier.Signed) error {
 	last := chain[len(chain)-1]
-	to, files := string(ps.Routes.StandsFor(directory.OfficeCode(asked.To))), dossier.AttachmentsOf(last)
+	root, err := dossier.Replay(chain)
+	if err != nil {
+		return err
+	}
+	to, files := ps.Routes.HeirFor(asked.To, root.Submission, root.Answers()), dossier.AttachmentsOf(last)
 	if to == string(ps.Code) {
 		return nil
 	}
@@ -93,7 +97,7 @@ func (ps *Post) scansAnew(ctx context.Context, to string, h ledger.Held) (ledger
 		return ledger.Outgoing{}, err
 	}
 	for _, c := range slices.Backward(d.Requests()) {
-		if c.To == to || string(ps.Routes.StandsFor(directory.OfficeCode(c.To))) == to {
+		if ps.Routes.SpeaksFor(to, c.To) {
 			return ps.scansParcel(ctx, to, c, h.Chain, ledger.Attachments(h.Chain))
 		}
 	}
@@ -137,7 +141,7 @@ func (ar *Arrivals) scannedFor(
 		return asked, err // a nested request, which may still come
 	}
 	byAsker := ledger.Wrote(chain, from) || asker.Office == from ||
-		string(ar.Routes.StandsFor(directory.OfficeCode(asker.Office))) == from
+		ar.Routes.HeirFor(asker.Office, root.Submission, root.Answers()) == from
 	forUs := asked.To == string(ar.Code) || ar.Taker.TookOver()
 	if errors.Is(err, store.ErrNotFound) || err == nil && !(byAsker && forUs) {
 		err = content.Refuse("the scans are of another office or for another office", nil)

@@ -48,6 +48,7 @@ func assemble(c Config) *Office {
 	o.wireProposals()
 	o.wireNation(c)
 	o.wireMover(c)
+	o.wireHandOver(c)
 	o.Accounts.Prepare()
 	o.Till.Prepare()
 	o.Notifier.Prepare()

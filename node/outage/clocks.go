@@ -9,7 +9,6 @@ import (
 	"sync"
 
 	"motcua/crypto/digest"
-	"motcua/directory"
 	"motcua/node/content"
 	"motcua/node/dossier"
 	"motcua/node/ledger"
@@ -63,15 +62,21 @@ func (k *Clocks) CarryOut(ctx context.Context) error {
 			err = cmp.Or(err, k.carryOut(ctx, o))
 		}
 	}
-	return err
+	return cmp.Or(err, k.carryOutInherited(ctx))
+}
+
+// covers tells whether an order is for the chain of a row.
+func (k *Clocks) covers(o *Order, r *store.Row) bool {
+	p, _ := k.Catalogue.Procedure(r.Procedure, r.ProcVersion)
+	return r.Accepted != 0 && (len(o.Fields) == 0 || slices.Contains(o.Fields, p.Field))
 }
 
 func (k *Clocks) carryOut(ctx context.Context, o Outage) error {
 	rows, failed := k.Ledger.InProgress()
 	for _, r := range rows {
-		p, _ := k.Catalogue.Procedure(r.Procedure, r.ProcVersion)
-		if r.Accepted != 0 && (len(o.Order.Fields) == 0 || slices.Contains(o.Order.Fields, p.Field)) {
-			failed = cmp.Or(failed, ledger.UnlessDamaged(k.move(ctx, o, r.Chain)))
+		if k.covers(o.Order, r) {
+			count := amend(o.ID(), func(o *Order) { o.Moved++ })
+			failed = cmp.Or(failed, ledger.UnlessDamaged(k.move(ctx, o, r.Chain, count)))
 		}
 		if ctx.Err() != nil {
 			return ctx.Err()
@@ -95,7 +100,7 @@ func amend(id string, change func(*Order)) func(*store.Tx) error {
 }
 
 // move carries out an order on one chain. The clock of what was received for another office is for that office's head.
-func (k *Clocks) move(ctx context.Context, o Outage, chain digest.Digest) error {
+func (k *Clocks) move(ctx context.Context, o Outage, chain digest.Digest, also func(*store.Tx) error) error {
 	h, err := k.Ledger.Load("outage", chain)
 	inCharge := h.Root.Submission.ForAnother()
 	if err != nil || inCharge != "" && !h.State.IsChild {
@@ -113,15 +118,15 @@ func (k *Clocks) move(ctx context.Context, o Outage, chain digest.Digest) error 
 			return err
 		}
 	}
-	c.Also(amend(o.ID(), func(o *Order) { o.Moved++ }))
+	c.Also(also)
 	_, err = k.Post.Commit(ctx, c)
 	return err
 }
 
 // decides tells whether an office is in charge of a dossier that another received, or has taken over from that one.
 func (k *Clocks) decides(root dossier.State, office string) bool {
-	inCharge := directory.OfficeCode(root.Submission.ForAnother())
-	return inCharge != "" && (office == string(inCharge) || office == string(k.Routes.StandsFor(inCharge)))
+	inCharge := root.Submission.ForAnother()
+	return inCharge != "" && (office == inCharge || office == k.Routes.HeirFor(inCharge, root.Submission, ""))
 }
 
 // change is what an order does to a chain; nothing where it has lost no time.

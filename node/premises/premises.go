@@ -43,7 +43,7 @@ type Premises struct {
 
 // Prepare is called once the fields are set, before any other method.
 func (pr *Premises) Prepare() {
-	pr.Reach, pr.Routes = &Reach{Premises: pr, report: make(chan struct{}, 1)}, &Routes{pr}
+	pr.Reach, pr.Routes = &Reach{Premises: pr, report: make(chan struct{}, 1)}, &Routes{Premises: pr}
 }
 
 // Key is what the office signs with now.

@@ -1,9 +1,11 @@
 package premises
 
 import (
+	"sync/atomic"
 	"time"
 
 	"motcua/directory"
+	"motcua/directory/reform"
 	"motcua/node/dossier"
 	"motcua/replication"
 )
@@ -11,6 +13,8 @@ import (
 // Routes places the steps of procedures at offices, and knows who stands for an office that has closed.
 type Routes struct {
 	*Premises
+
+	rules atomic.Pointer[readRules]
 }
 
 // PlanNow places the steps of a submission's procedure, as if this office accepted it today.
@@ -52,18 +56,20 @@ func (r *Routes) begunBy(
 ) (dossier.Plan, error) {
 	p = s.Filer.Adjust(p)
 	if other := s.ForAnother(); other != "" {
-		return r.placedFor(p, other, root, on)
+		return r.placedFor(p, s, other, root, on)
 	}
-	pl, err := r.placed(p, origin, root, on)
+	pl, err := r.placed(p, s, origin, root, on)
 	if err != nil && s.Office != origin {
-		return r.placed(p, s.Office, root, on)
+		return r.placed(p, s, s.Office, root, on)
 	}
 	return pl, err
 }
 
 // placedFor places the steps as the office in charge would, and leaves the return with the one that received.
-func (r *Routes) placedFor(p directory.Procedure, inCharge, root string, on directory.Date) (dossier.Plan, error) {
-	pl, err := r.placed(p, inCharge, string(r.StandsFor(directory.OfficeCode(inCharge))), on)
+func (r *Routes) placedFor(
+	p directory.Procedure, s dossier.Submission, inCharge, root string, on directory.Date,
+) (dossier.Plan, error) {
+	pl, err := r.placed(p, s, inCharge, r.HeirFor(inCharge, s, ""), on)
 	if err == nil {
 		pl.Places[len(pl.Places)-1] = root
 	}
@@ -71,14 +77,17 @@ func (r *Routes) placedFor(p directory.Procedure, inCharge, root string, on dire
 }
 
 // placed places the steps for an office that has taken over what another began.
-func (r *Routes) placed(p directory.Procedure, origin, root string, on directory.Date) (dossier.Plan, error) {
+func (r *Routes) placed(
+	p directory.Procedure, s dossier.Submission, origin, root string, on directory.Date,
+) (dossier.Plan, error) {
+	x := matterOf(p, s, root)
 	pl, err := dossier.NewPlan(p, root, func(l directory.LevelID) (string, error) {
-		return r.ancestor(origin, root, l, on)
+		return r.ancestor(origin, x, l, on)
 	})
 	pl.Course = r.Course(p, on)
 	for i, st := range p.Route {
 		if err == nil && st.Level == "" && st.Office != "" {
-			pl.Places[i] = string(r.StandsFor(st.Office))
+			pl.Places[i] = string(r.Heirs().Heir(st.Office, x))
 		}
 	}
 	return pl, err
@@ -97,8 +106,8 @@ func (r *Routes) procedure(code string, version uint32) (directory.Procedure, er
 
 // ancestor is the office above at a level, or the office itself where it has that level: above the office that began a
 // dossier on the date, or above the one that it is at now. Where a decision that was published later closed the office
-// before that date, its last day counts.
-func (r *Routes) ancestor(origin, root string, l directory.LevelID, on directory.Date) (string, error) {
+// before that date, its last day counts. What was for an office or a level that is gone is done by its heir.
+func (r *Routes) ancestor(origin string, x reform.Matter, l directory.LevelID, on directory.Date) (string, error) {
 	if f, ok := r.Directory.Office(directory.OfficeCode(origin)); ok && f.Valid.To != "" {
 		on = min(on, f.Valid.To)
 	}
@@ -106,11 +115,18 @@ func (r *Routes) ancestor(origin, root string, l directory.LevelID, on directory
 	if known && r.IsOpen(then) {
 		return string(then), nil
 	}
-	if now, ok := directory.Ancestor(directory.OfficeCode(root), l, r.Today(), r.Directory.Office); ok {
+	if now, ok := directory.Ancestor(x.Root, l, r.Today(), r.Directory.Office); ok {
 		return string(now), nil
 	}
+	heirs := r.Heirs()
+	if heir := heirs.Heir(then, x); heir != then {
+		return string(heir), nil
+	}
+	if heir, ok := heirs.Step(l, x); ok {
+		return string(heir), nil
+	}
 	if known {
-		return string(r.StandsFor(then)), nil
+		return string(then), nil
 	}
 	return "", directory.Errorf("place step", directory.NotFound, "no office of level %s above %s on %s in edition %d",
 		l, origin, on, r.Directory.Number())
@@ -159,13 +175,10 @@ func (r *Routes) IsOpen(code directory.OfficeCode) bool {
 	return ok && f.Valid.Contains(r.Today())
 }
 
-// StandsFor is who does today what an office did: itself, or the one that took it over. Of several nobody can tell
-// which: then it stays with the office, whose node may still finish what it has.
+// StandsFor is who does today what an office did: itself, or the one that took it over. Of several it is the first,
+// if a plan has closed the office. Else it stays with the office, whose node may still finish what it has.
 func (r *Routes) StandsFor(code directory.OfficeCode) directory.OfficeCode {
-	if now := directory.Standing(code, r.Today(), r.Directory.Office); len(now) == 1 {
-		return now[0]
-	}
-	return code
+	return r.Heirs().Heir(code, reform.Matter{})
 }
 
 // Addressee is whom to write to in the place of an office: itself, or who took it over once its machine is no more.

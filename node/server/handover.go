@@ -23,12 +23,16 @@ type HandOver struct {
 	Submissions int `json:"submissions"`
 	Ended       int `json:"ended"`       // here, and not acknowledged by who takes over; counted up to some 10,000
 	EndedTaken  int `json:"ended_taken"` // acknowledged
+	// Planned tells that a reform has closed the office, which hands over without an order.
+	Planned bool `json:"planned,omitempty"`
 	// Hindrance is why some of it could not be handed over when that was last tried.
 	Hindrance string `json:"hindrance,omitempty"`
 }
 
 // Done tells whether everything has been acknowledged.
-func (h HandOver) Done() bool { return h.To != "" && h.Left+h.UnderWay+h.Ended == 0 }
+func (h HandOver) Done() bool {
+	return (h.To != "" || h.Planned && h.Past) && h.Left+h.UnderWay+h.Ended == 0
+}
 
 // adminHandOver tells how it stands.
 func (tl *tools) adminHandOver(w http.ResponseWriter, _ *http.Request) {
@@ -42,7 +46,8 @@ func (tl *tools) adminHandOver(w http.ResponseWriter, _ *http.Request) {
 func handOverOf(c handover.Closure) HandOver {
 	h := HandOver{
 		Closed: string(c.Closed), Decision: c.Decision, Past: c.Past, Successors: []string{}, To: string(c.Ordered.Code),
-		Left: c.Left, UnderWay: c.UnderWay, Taken: c.Taken, Submissions: c.Submissions, Ended: c.Ended, EndedTaken: c.EndedTaken, Hindrance: c.Hindrance,
+		Planned: c.Planned,
+		Left:    c.Left, UnderWay: c.UnderWay, Taken: c.Taken, Submissions: c.Submissions, Ended: c.Ended, EndedTaken: c.EndedTaken, Hindrance: c.Hindrance,
 	}
 	for _, to := range c.To {
 		h.Successors = append(h.Successors, string(to.Code))

@@ -68,7 +68,11 @@ func (n *parts) pulseOfWork(p *health.Pulse) error {
 			p.Overdue++
 		}
 	}
-	return err
+	c, _, errClosure := n.office.Giver.Closure()
+	if c.Past && c.Counted && errClosure == nil {
+		p.Unhanded = new(c.Left + c.UnderWay + c.Ended)
+	}
+	return cmp.Or(err, errClosure)
 }
 
 func (n *parts) pulseOfData(p *health.Pulse) error {

@@ -83,7 +83,7 @@ func tables() []map[string]phrase {
 		lists,
 		teamwork,
 		outages,
-		centre,
+		centre, reforms,
 		oversight,
 		nation,
 		paper,

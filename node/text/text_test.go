@@ -95,6 +95,8 @@ func TestKeys(t *testing.T) {
 		"counter.outcome.")
 	made = append(made, "proposal.stage.", "proposal.doubt.", "docx.", "template.field.")
 	made = append(made, "colleague.column.", "colleague.does.")
+	made = append(made, "reform.act.", "reform.does.", "reform.count.", "reform.gap.", "reform.stage.", "reform.fault.")
+	made = append(made, "reform.done", "reform.looked") // of commands alone
 	made = append(made, "outage.fault.", "raised.un", "why.")
 	made = append(made, "proof.by.", "code.title.", "card.do.", "card.hint.", "card.seen.")
 	made = append(made, "result.", "signature.", "signer.", "liaison.how", "liaison.verdict")

@@ -104,10 +104,11 @@ func (h *portalPages) level(c *call, id directory.LevelID) string {
 
 // decides names who decides a procedure.
 func (h *portalPages) decides(c *call, p directory.Procedure) string {
-	if p.Office != "" {
-		return h.lookup.officeName(c, p.Office)
+	level, office := h.heirs().InCharge(p)
+	if office != "" {
+		return h.lookup.officeName(c, office)
 	}
-	return h.level(c, p.Level)
+	return h.level(c, level)
 }
 
 // service is a procedure in a list.

@@ -12,6 +12,7 @@ import (
 	"time"
 
 	"motcua/directory"
+	plans "motcua/directory/reform/workbook"
 	"motcua/directory/steward"
 	"motcua/node/centre"
 	"motcua/node/page"
@@ -55,6 +56,8 @@ func (h *centrePages) routes(gt *gate, add func(string, handler)) {
 	route("GET", "", h.admit(provinceHome))
 	route("GET", "/health", h.admit(provinceHealth))
 	route("GET", "/history", h.admit(provinceHistory))
+	route("GET", "/reforms", h.admit(provinceReforms))
+	route("GET", "/reforms/export", h.admit(exportReform))
 	route("GET", "/export", h.admit(exportInForce))
 	route("GET POST", "/machines", fresh(h.admit(ownMachines)))
 	route("GET POST", "/machines/{key}", fresh(h.admit(revokeMachine)))
@@ -67,6 +70,8 @@ func (h *centrePages) routes(gt *gate, add func(string, handler)) {
 	draft("GET POST", "/drop", dropChange)
 	draft("GET POST", "/add/{act}", addToChange)
 	draft("GET POST", "/file", fileForChange)
+	draft("GET POST", "/reform", fileForReform)
+	draft("GET POST", "/reform/{act}", reviseReform)
 	draft("GET POST", "/remove/{item}", removeFromChange)
 	draft("GET POST", "/try/{procedure}", withEntry(tryEntry))
 	draft("GET", "/procedures/{procedure}", withEntry(entryParts))
@@ -146,6 +151,12 @@ func (s stewardCall) faults(err error) (out []page.Problem) {
 		}
 		return out
 	}
+	if all, ok := errors.AsType[plans.Faults](err); ok {
+		for _, f := range all {
+			out = append(out, page.Problem{Text: centre.FaultWords(s.l, f)})
+		}
+		return out
+	}
 	words := s.l.T("centre.refused", err.Error())
 	switch {
 	case errors.Is(err, centre.ErrTooLarge):
@@ -194,6 +205,9 @@ func provinceTabs(s stewardCall, here string) (out []page.View) {
 	}
 	if s.has(directory.Operator) {
 		tab("centre.health", "/health")
+	}
+	if s.has(directory.Registrar) || s.has(directory.Operator) {
+		tab("reform.title", "/reforms")
 	}
 	tab("centre.history", "/history")
 	tab("centre.machines", "/machines")

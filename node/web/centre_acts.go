@@ -49,7 +49,7 @@ func draftActs(role directory.Role) []draftAct {
 func addToChange(d draftCall) error {
 	acts := draftActs(d.draft.Role)
 	i := slices.IndexFunc(acts, func(a draftAct) bool { return a.name == d.r.PathValue("act") })
-	if i < 0 {
+	if i < 0 || d.draft.Reform != nil {
 		return errNotFound
 	}
 	a := acts[i]

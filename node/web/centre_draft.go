@@ -103,6 +103,9 @@ func takeChange(d draftCall, f draftForm) (next string, err error) {
 }
 
 func commandOfChange(d draftCall) string {
+	if r := d.draft.Reform; r != nil {
+		return "reform " + string(r.Act)
+	}
 	return map[directory.Role]string{
 		directory.Editor: "catalogue diff | publish", directory.Registrar: "office --help",
 		directory.CalendarKeeper: "calendar preview | publish",
@@ -120,7 +123,7 @@ func showChange(d draftCall) error {
 		apply: func(v url.Values) (string, error) { return setDecree(d, v) },
 		names: "decision note?", values: url.Values{"decision": {t.Decision}, "note": {t.Note}},
 	}
-	if t.From != "" {
+	if t.From != "" && d.draft.Reform == nil {
 		f.names, f.values["from"] = "decision from note?", []string{d.l.Day(t.From)}
 	}
 	f.Board = page.Board{
@@ -152,6 +155,11 @@ func setDecree(d draftCall, v url.Values) (string, error) {
 // changeContents lists what the draft holds, and what can be added.
 func changeContents(d draftCall) page.BoardSection {
 	out := page.BoardSection{Title: d.l.T("centre.what"), Heads: d.heads("centre.what", "centre.do")}
+	if mayReform(d) {
+		if out.Links = reformLinks(d); d.draft.Reform != nil {
+			return out
+		}
+	}
 	item := func(code, name, act, link string) {
 		remove := page.BoardCell{Text: d.l.T("centre.remove"), URL: d.url(d.at + "/remove/" + url.PathEscape(code))}
 		what := page.BoardCell{Text: name, URL: link, Small: d.l.T("centre.act." + act)}
@@ -269,18 +277,26 @@ func fileForChange(d draftCall) (err error) {
 	}, "catalogue export | import | lint", d.faults(err))
 }
 
-func takeCatalogueFile(d draftCall) error {
+func uploadedFile(d draftCall) (name string, _ []byte, _ error) {
 	_, f, err := d.upload()
 	if err != nil || f == nil {
-		return cmp.Or(err, d.fault(fileControl, "centre.missing", d.l.T("centre.f.file")))
+		return "", nil, cmp.Or(err, d.fault(fileControl, "centre.missing", d.l.T("centre.f.file")))
 	}
 	b, err := io.ReadAll(io.LimitReader(f.Body, maxCatalogueUpload+1))
 	if err != nil || len(b) > maxCatalogueUpload {
-		return cmp.Or(err, centre.ErrTooLarge)
+		return "", nil, cmp.Or(err, centre.ErrTooLarge)
+	}
+	return f.Name, b, nil
+}
+
+func takeCatalogueFile(d draftCall) error {
+	name, b, err := uploadedFile(d)
+	if err != nil {
+		return err
 	}
 	t, err := tablesInForce(d.stewardCall)
 	if err == nil {
-		err = d.draft.AddFile(f.Name, b, t)
+		err = d.draft.AddFile(name, b, t)
 	}
 	if err != nil {
 		return err

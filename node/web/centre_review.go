@@ -48,8 +48,8 @@ func reviewSections(s stewardCall, at string, o steward.Order, r centre.Review) 
 	if len(w.doubts) > 0 {
 		out = append(out, section("centre.doubts", w.doubts))
 	}
-	if o.Empty() {
-		return out
+	if o.Empty() || o.Reform != nil {
+		return append(out, previewSections(s, r.Reform)...)
 	}
 	return append(out, section("centre.compare", w.changes), section("centre.affected", w.affected))
 }

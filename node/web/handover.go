@@ -46,18 +46,23 @@ func (h *handOverPages) handOver(c *call, a directory.Account) error {
 		add("handover.ended", c.l.Number(int64(v.Ended)))
 		add("handover.ended_taken", c.l.Number(int64(v.EndedTaken)))
 	}
-	switch {
+	switch moves := v.Ordered.Code != "" || v.Planned; {
 	case len(v.To) == 0:
 		out.State = c.l.T("handover.nobody")
+	case !v.Past && v.Planned:
+		out.State = c.l.T("reform.by_itself", c.l.Day(v.Closed))
 	case !v.Past:
 		out.State = c.l.T("handover.wait", c.l.Day(v.Closed))
-	case v.Ordered.Code != "" && v.Left+v.UnderWay+v.Ended == 0:
+	case moves && v.Left+v.UnderWay+v.Ended == 0:
 		out.State = c.l.T("handover.done")
-	case v.Ordered.Code != "" && v.Hindrance != "":
+	case moves && v.Hindrance != "":
 		out.State, out.Hindrance = c.l.T("handover.hindered"), v.Hindrance
-	case v.Ordered.Code != "" && v.Left+v.UnderWay == 0:
+		if v.Ordered.Code == "" && h.rights.IsAdmin(a) { // so that they can go on a stick
+			out.Order = c.base() + "/desk/hand-over/order"
+		}
+	case moves && v.Left+v.UnderWay == 0:
 		out.State = c.l.T("handover.follows")
-	case v.Ordered.Code != "":
+	case moves:
 		out.State = c.l.T("handover.ordered")
 	case !h.rights.IsAdmin(a):
 		out.State = c.l.T("handover.admin")

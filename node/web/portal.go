@@ -7,6 +7,7 @@ import (
 	"time"
 
 	"motcua/directory"
+	"motcua/directory/reform"
 	"motcua/directory/tariff"
 	"motcua/node/calendar"
 	"motcua/node/dossier"
@@ -24,6 +25,7 @@ type portalPages struct {
 	gate       greeter
 	lookup     *lookup
 	procedures ProcedureTables
+	heirs      func() reform.Map
 	tariffs    func(directory.Date) tariff.Book
 }
 
@@ -121,18 +123,16 @@ func (h *portalPages) procedure(c *call) error {
 	out.Elsewhere = c.framer.nation.elsewhere(c, p.Code)
 	putTariffs(c, &out, p, h.tariffs(c.date()))
 	for _, s := range p.Route {
-		out.Route = append(out.Route, page.RouteStep{Name: c.in(s.Name), Where: h.place(c, s), Budget: int(s.Budget)})
+		out.Route = append(out.Route, page.RouteStep{Name: c.in(s.Name), Where: h.place(c, p, s), Budget: int(s.Budget)})
 	}
 	return c.show(out)
 }
 
 // place says where a step is done, before it is known which office accepts the dossier.
-func (h *portalPages) place(c *call, s directory.Step) string {
-	switch {
-	case s.Office != "":
-		return h.lookup.officeName(c, s.Office)
-	case s.Level != "":
-		return h.level(c, s.Level)
+func (h *portalPages) place(c *call, p directory.Procedure, s directory.Step) string {
+	if s.Elsewhere() {
+		p.Level, p.Office = s.Level, s.Office
+		return h.decides(c, p)
 	}
 	return c.l.T("procedure.root")
 }

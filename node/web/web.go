@@ -172,6 +172,7 @@ func (s *site) wireAccounts(o *office.Office, n Node) {
 
 func (s *site) wirePortal(o *office.Office, n Node) {
 	s.portal = &portalPages{
+		heirs:     o.Routes.Heirs,
 		tariffs:   o.Routes.Tariffs,
 		catalogue: &catalogue{finder: n.Finder, misses: &o.Misses, offices: n.Offices},
 		drafts:    &o.Drafts, edition: n.Edition, gate: s.gate, lookup: s.lookup, procedures: n.Procedures,

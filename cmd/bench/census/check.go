@@ -61,7 +61,7 @@ func (c *Census) writer(id digest.Digest) string {
 	if !s.IsChild {
 		return s.Submission.Office
 	}
-	for _, kid := range c.StateOf(s.Root).Children {
+	for _, kid := range c.StateOf(s.Asker).Children {
 		if kid.ID == id {
 			return kid.To
 		}
@@ -351,7 +351,7 @@ func (c *Census) reach(id digest.Digest) map[string]int {
 		if s.Status != dossier.StatusReported {
 			return nil
 		}
-		return map[string]int{c.StateOf(s.Root).Office: len(chain)}
+		return map[string]int{c.notedBy(s): len(chain)}
 	}
 	want := map[string]int{s.Submission.Portal: 1}
 	for i, e := range chain {

@@ -122,12 +122,26 @@ func (nodes Nodes) sentBy(code directory.OfficeCode, h *Holdings, c *Census) err
 			}
 			s, err := dossier.Replay(chain)
 			if err == nil && s.Office == string(code) && s.Status == dossier.StatusReported {
-				root := c.StateOf(s.Root)
-				h.Sent = append(h.Sent, nodes.parcel(t, "report", id, directory.OfficeCode(root.Office)))
+				if to := directory.OfficeCode(c.notedBy(s)); to != code { // after a hand-over both may be at one office
+					h.Sent = append(h.Sent, nodes.parcel(t, "report", id, to))
+				}
 			}
 		}
 		return nil
 	})
+}
+
+// notedBy is the office that has taken note of a child's report, or else the one that must.
+func (c *Census) notedBy(child dossier.State) string {
+	for _, e := range c.Longest(child.Asker) {
+		if e.Event.Kind != act.Noted {
+			continue
+		}
+		if b, err := dossier.BodyOf[dossier.Noted](e.Event); err == nil && b.Child == child.Chain {
+			return e.Event.Office
+		}
+	}
+	return c.StateOf(child.Asker).Office
 }
 
 // parcel looks one up by what it carries, at the sender and at the recipient.

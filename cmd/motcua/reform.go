@@ -1,0 +1,264 @@
+package main
+
+import (
+	"cmp"
+	"context"
+	"errors"
+	"fmt"
+	"io"
+	"os"
+	"path/filepath"
+	"slices"
+	"strings"
+	"time"
+
+	"motcua/cmd/admin"
+	"motcua/directory"
+	changes "motcua/directory/command"
+	"motcua/directory/input"
+	"motcua/directory/reform"
+	"motcua/directory/reform/workbook"
+	"motcua/node/centre"
+	"motcua/node/text"
+)
+
+func reformCommands() []*command {
+	const decided = `--on 01/07/2027 --decision "CV 12/UBND"`
+	return []*command{
+		reformExportCommand(),
+		reformLookCommand("check", "find the faults of a workbook, and what nobody would inherit"),
+		reformLookCommand("preview", "show all that a workbook would do to offices, dossiers, staff and procedures"),
+		reformFileCommand(reform.Publish, "publish a workbook at once, in place of the plan that its day had", ""),
+		reformDayCommand(reform.Postpone, "move a plan whose day has not come to another", decided+" --to 01/01/2028"),
+		reformDayCommand(reform.Cancel, "take back a plan whose day has not come", decided),
+		reformFileCommand(reform.Mend, "put a corrected workbook in force after its day", `--decision "QĐ 15/QĐ-UBND" `),
+		reformDayCommand(reform.Undo, "end from today all that a plan in force has changed", decided),
+		reformStatusCommand(),
+	}
+}
+
+// reformTool is a command about reforms while it runs.
+type reformTool struct {
+	editor
+	std                 stdio
+	decision            string
+	dryRun, anyway, yes bool
+	brief               bool // the figures and the gaps alone
+}
+
+func newReformTool(name, args, short, example string, run func(context.Context, *reformTool, []string) error) *reformTool {
+	r := new(reformTool)
+	example = strings.TrimSpace("motcua reform " + name + " --data /var/lib/motcua/directory " + example)
+	r.c = accountTool("reform "+name, args, short, example, len(strings.Fields(args)),
+		func(ctx context.Context, std stdio, tool *admin.Client, args []string) error {
+			r.std, r.tool = std, tool
+			return firstError(r.check(), func() error { return run(ctx, r, args) })
+		})
+	r.lang = r.c.flags.String("lang", "vi", "`language` of what is told: vi or en")
+	r.json = r.c.flags.Bool("json", false, "print JSON, for programs")
+	return r
+}
+
+func (r *reformTool) words() text.Lang { return text.Lang(*r.lang) }
+
+// changing adds the flags of a command that changes something.
+func (r *reformTool) changing() *command {
+	r.brief = true
+	r.c.flags.StringVar(&r.decision, "decision", "", "the `decision` that it follows")
+	r.c.flags.BoolVar(&r.dryRun, "dry-run", false, "say all that it would do, and do nothing")
+	r.c.flags.BoolVar(&r.anyway, "anyway", false, "do it although something is marked with !")
+	r.c.flags.BoolVar(&r.yes, "yes", false, "do not ask to confirm")
+	return r.c
+}
+
+func reformExportCommand() *command {
+	var on *string
+	var example *bool
+	r := newReformTool("export", "FILE", "write a workbook: to fill in, or with a plan", "sap-xep.xlsx",
+		func(ctx context.Context, r *reformTool, args []string) error {
+			day, err := dateOf(*on)
+			if err != nil && (*on != "" || *example) {
+				return usagef("reform export: --on: %v", err)
+			}
+			if !strings.EqualFold(filepath.Ext(args[0]), ".xlsx") {
+				return usagef("reform export: the name of the file must end in .xlsx")
+			}
+			b, err := centre.ReformWorkbook(ctx, r.tool, r.words(), directory.DateOf(time.Now()), day, *example)
+			if err == nil {
+				err = writeNew(args[0], b)
+			}
+			if err != nil || *r.json {
+				return firstError(err, func() error { return printJSON(r.std.out, map[string]string{"file": args[0]}) })
+			}
+			fmt.Fprintf(r.std.out, "%s\n\n%s\n", args[0], strings.Join(centre.ReformGuide(r.words()), "\n"))
+			return nil
+		})
+	on = r.c.flags.String("on", "", "the `day` of the published plan, or of the example")
+	example = r.c.flags.Bool("example", false, "fill it with Khánh Hòa's reform of 1 July 2025")
+	return r.c
+}
+
+func reformLookCommand(name, short string) *command {
+	return newReformTool(name, "FILE", short, "sap-xep.xlsx", func(ctx context.Context, r *reformTool, a []string) error {
+		c, err := r.readPlans(ctx, a[0])
+		if err != nil {
+			return err
+		}
+		r.brief, c.Decision = name == "check", cmp.Or(c.Decision, "…")
+		review, err := r.preview(ctx, *c)
+		return firstError(err, func() error { return r.answer(review, false) })
+	}).c
+}
+
+func reformFileCommand(act reform.Act, short, flags string) *command {
+	run := func(ctx context.Context, r *reformTool, args []string) error {
+		c, err := r.readPlans(ctx, args[0])
+		if err != nil {
+			return err
+		}
+		if c.Act != act { // the directory says why that cannot be
+			c.Act, c.Decision = act, "…"
+			if _, err := r.preview(ctx, *c); err != nil {
+				return err
+			}
+			c.Decision = ""
+		}
+		return r.carryOut(ctx, *c)
+	}
+	return newReformTool(string(act), "FILE", short, flags+"sap-xep.xlsx", run).changing()
+}
+
+func reformDayCommand(act reform.Act, short, example string) *command {
+	var on, to *string
+	r := newReformTool(string(act), "", short, example, func(ctx context.Context, r *reformTool, _ []string) (err error) {
+		c := changes.Reform{Act: act, Plans: make([]reform.Plan, 1)}
+		if c.Plans[0].On, err = dateOf(*on); err == nil && to != nil {
+			c.To, err = dateOf(*to)
+		}
+		if err != nil {
+			return usagef("%s: %v, as in: %s", r.c.name, err, r.c.example)
+		}
+		return r.carryOut(ctx, c)
+	})
+	if on = r.c.flags.String("on", "", "the `day` of the plan"); act == reform.Postpone {
+		to = r.c.flags.String("to", "", "the `day` on which it is to happen instead")
+	}
+	return r.changing()
+}
+
+func reformStatusCommand() *command {
+	return newReformTool("status", "", "show the plans, their decisions, and how far each office has come", "",
+		func(ctx context.Context, r *reformTool, _ []string) error {
+			var all []reform.Status
+			if err := r.tool.Get(ctx, "/reforms/status", &all); err != nil || *r.json {
+				return firstError(err, func() error { return printJSON(r.std.out, all) })
+			}
+			for _, s := range slices.Backward(all) {
+				printChapter(r.std.out, centre.StatusChapter(r.words(), s))
+			}
+			if len(all) == 0 {
+				fmt.Fprintln(r.std.out, r.words().T("reform.none"))
+			}
+			return nil
+		}).c
+}
+
+// readPlans reads a workbook, and prints its faults.
+func (r *reformTool) readPlans(ctx context.Context, path string) (*changes.Reform, error) {
+	f, err := os.Open(path)
+	if err != nil {
+		return nil, err
+	}
+	defer f.Close()
+	b, err := io.ReadAll(io.LimitReader(f, workbook.MaxFile+1))
+	if err != nil {
+		return nil, err
+	}
+	c, err := centre.ReadReform(ctx, r.tool, filepath.Base(path), b, directory.DateOf(time.Now()))
+	faults, faulty := errors.AsType[workbook.Faults](err)
+	if !faulty {
+		return c, err
+	}
+	err = fmt.Errorf("%s: nothing was changed: correct what is listed above (%d)", r.c.name, len(faults))
+	if *r.json {
+		return nil, errors.Join(err, printJSON(r.std.out, map[string]any{"faults": faults}))
+	}
+	for _, fault := range faults {
+		fmt.Fprintln(r.std.out, centre.FaultWords(r.words(), fault))
+	}
+	return nil, err
+}
+
+func (r *reformTool) preview(ctx context.Context, c changes.Reform) (centre.Review, error) {
+	order := centre.ReformOrder(c, directory.Terms{Decision: c.Decision})
+	review, err := centre.Examine(ctx, r.tool, order, time.Now())
+	if err == nil && review.Refusal != "" {
+		err = fmt.Errorf("%s: %s", r.c.name, review.Refusal)
+	}
+	if err == nil && !*r.json {
+		printPreviews(r.std.out, r.words(), review.Reform, r.brief && !r.dryRun)
+	}
+	return review, err
+}
+
+func (r *reformTool) answer(review centre.Review, done bool) error {
+	if *r.json {
+		return printJSON(r.std.out, map[string]any{"plans": review.Reform, "doubtful": review.Doubtful(), "done": done})
+	}
+	if l := r.words(); done {
+		fmt.Fprintln(r.std.out, l.T("reform.done"))
+	} else {
+		fmt.Fprintln(r.std.out, l.T("reform.looked"))
+	}
+	return nil
+}
+
+// carryOut shows what a command does, and does it. On an engineer's machine it is proposed to a second person.
+func (r *reformTool) carryOut(ctx context.Context, c changes.Reform) error {
+	if c.Decision = cmp.Or(input.Line(r.decision), c.Decision); c.Decision == "" {
+		return usagef("%s: give --decision, as in: %s", r.c.name, r.c.example)
+	}
+	review, err := r.preview(ctx, c)
+	switch {
+	case err != nil:
+		return err
+	case r.dryRun:
+		return r.answer(review, false)
+	case review.Doubtful() && !r.anyway:
+		return errors.Join(r.answer(review, false),
+			fmt.Errorf("%s: put in order what is marked with !, or repeat it with --anyway", r.c.name))
+	case r.tool.Remote:
+		return propose(ctx, r.std, r.tool, centre.ReformOrder(c, directory.Terms{Decision: c.Decision}), *r.json)
+	}
+	if err := r.confirm(r.std, r.yes, r.words().T("reform.act."+string(c.Act))+"?"); err != nil {
+		return err
+	}
+	return firstError(r.tool.Post(ctx, "/reform", c, nil), func() error { return r.answer(review, true) })
+}
+
+func printPreviews(w io.Writer, l text.Lang, all []reform.Preview, brief bool) {
+	for _, p := range all {
+		chapters := centre.PreviewChapters(l, p)
+		if brief {
+			chapters = chapters[:2]
+		}
+		for _, c := range chapters {
+			printChapter(w, c)
+		}
+	}
+}
+
+func printChapter(w io.Writer, c centre.Chapter) {
+	const shortLine = 12 // bytes: a figure stands beside its subject
+	fmt.Fprintln(w, strings.TrimSpace(c.Title+"\n"+c.Text))
+	for _, x := range c.Items {
+		mark, before := " ", "\n      "
+		if x.Grave {
+			mark = "!"
+		} else if len(x.Lines) == 1 && len(x.Lines[0]) <= shortLine {
+			before = ": "
+		}
+		fmt.Fprintln(w, mark, input.Visible(x.Subject+before+strings.Join(x.Lines, before)))
+	}
+	fmt.Fprintln(w)
+}

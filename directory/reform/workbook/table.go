@@ -1,0 +1,221 @@
+package workbook
+
+import (
+	"fmt"
+	"maps"
+	"slices"
+	"strings"
+
+	"motcua/directory/catalogue"
+	"motcua/directory/fold"
+	"motcua/directory/input"
+)
+
+// column is a column, in the order in which they are written.
+type column int
+
+const (
+	colDay column = iota
+	colDecision
+	colAct
+	colOffice
+	colTo
+	colName
+	colPlace
+	colParent
+	colAddress
+	colPhone
+	colLevel
+	colUnit
+	colField
+	colProcedure
+	colArea
+	colLogin
+	colRoles
+	colRank
+	colNameEN
+	colPlaceEN
+	colAddressEN
+	colNote
+	columns
+)
+
+// headings are the spellings of each heading. The first is written.
+var headings = [columns]string{
+	colDay:       "Ngày hiệu lực|ngày|từ ngày|day|date",
+	colDecision:  "Văn bản|nghị quyết|quyết định|căn cứ|decision|decree",
+	colAct:       "Việc|hình thức|hình thức sắp xếp|act|change",
+	colOffice:    "Cơ quan|mã cơ quan|đơn vị|đơn vị cũ|office",
+	colTo:        "Nơi nhận|cơ quan nhận|đơn vị mới|to|into",
+	colName:      "Tên mới|name",
+	colPlace:     "Tên đơn vị hành chính|place",
+	colParent:    "Cơ quan cấp trên|cấp trên|parent",
+	colAddress:   "Địa chỉ|trụ sở|address",
+	colPhone:     "Điện thoại|số điện thoại|phone",
+	colLevel:     "Cấp|level",
+	colUnit:      "Mã đơn vị hành chính|unit",
+	colField:     "Lĩnh vực|field",
+	colProcedure: "Thủ tục|mã thủ tục|procedure",
+	colArea:      "Địa bàn|area",
+	colLogin:     "Tài khoản|tên đăng nhập|login",
+	colRoles:     "Vai trò|roles",
+	colRank:      "Thứ bậc|rank",
+	colNameEN:    "Tên mới (tiếng Anh)|name en",
+	colPlaceEN:   "Tên đơn vị hành chính (tiếng Anh)|place en",
+	colAddressEN: "Địa chỉ (tiếng Anh)|address en",
+	colNote:      "Ghi chú|note|stt|tt|họ tên|họ và tên",
+}
+
+// The spellings of the acts.
+const (
+	actMerge      = "sáp nhập|nhập|hợp nhất|merge"
+	actSplit      = "chia|chia tách|split"
+	actClose      = "giải thể|kết thúc hoạt động|close"
+	actOpen       = "thành lập|open"
+	actChange     = "thay đổi|đổi tên|chuyển|đổi địa chỉ|change|rename|move|contact"
+	actCloseLevel = "bỏ cấp|close level"
+	actOpenLevel  = "lập cấp|open level"
+	actShare      = "giao hồ sơ|share"
+	actPost       = "điều động|post"
+	actLeave      = "nghỉ|nghỉ việc|leave"
+)
+
+func written(spellings string) string { return strings.Split(spellings, "|")[0] }
+
+func spells(spellings, typed string) bool {
+	typed = fold.Alike(typed)
+	return slices.ContainsFunc(strings.Split(spellings, "|"), func(s string) bool { return fold.Alike(s) == typed })
+}
+
+// Fault is something in a workbook that must be changed. Package node/text has the words of each code.
+type Fault struct {
+	Place catalogue.Place `json:"place"`
+	Code  string          `json:"code"`
+	Value string          `json:"value"`
+}
+
+// Faults are all of them, as an error.
+type Faults []Fault
+
+func (f Faults) Error() string {
+	return fmt.Sprintf("%d faults, such as %s: %s %q", len(f), f[0].Place, f[0].Code, f[0].Value)
+}
+
+// Bounds of what is read.
+const (
+	maxRows    = 20_000
+	maxMerged  = 4000
+	maxColumns = 200
+	maxHeading = 30 // rows in which the headings are looked for
+	maxFaults  = 200
+)
+
+// row is a row under its headings. Taking a cell empties it, so what is left over was not understood.
+type row struct {
+	place catalogue.Place
+	cells [columns]string
+}
+
+func (x *row) take(c column) string {
+	s := strings.Join(strings.Fields(x.cells[c]), " ")
+	x.cells[c] = ""
+	return s
+}
+
+// list takes a cell with several things, apart by semicolons or line ends.
+func (x *row) list(c column) (out []string) {
+	x.cells[c] = strings.ReplaceAll(x.cells[c], "\n", ";")
+	for s := range strings.SplitSeq(x.take(c), ";") {
+		if s = strings.TrimSpace(s); s != "" {
+			out = append(out, s)
+		}
+	}
+	return out
+}
+
+func (r *reader) fault(at catalogue.Place, code, value string) {
+	f := Fault{at, code, fmt.Sprintf("%.200s", value)}
+	if len(r.faults) < maxFaults && !slices.Contains(r.faults, f) {
+		r.faults = append(r.faults, f)
+	}
+}
+
+// rows returns the rows of a sheet that say something. One without day or decision has those of the row above.
+func (r *reader) rows(file string, s catalogue.Sheet) (out []*row) {
+	place := catalogue.Place{File: file, Sheet: s.Name}
+	head, at := findHeadings(s)
+	switch {
+	case len(s.Rows) > maxRows || len(s.Merged) > maxMerged || head >= 0 && len(s.Rows[head]) > maxColumns:
+		r.fault(place, "rows", fmt.Sprint(maxRows))
+		return nil
+	case head < 0 && len(s.Rows) > 0:
+		r.fault(place, "headings", written(headings[colAct]))
+		return nil
+	}
+	above := &row{}
+	for i := head + 1; i < len(s.Rows); i++ {
+		x := r.row(s, place, head, i, at)
+		for _, c := range []column{colDay, colDecision} {
+			if x.cells[c] == "" {
+				x.cells[c] = above.cells[c]
+			}
+		}
+		rest := x.cells
+		rest[colDay], rest[colDecision], rest[colOffice] = "", "", ""
+		if above = x; rest != [columns]string{} { // else it is an office to which nothing happens
+			out = append(out, x)
+		}
+	}
+	return out
+}
+
+func findHeadings(s catalogue.Sheet) (head int, at map[int]column) {
+	for i, cells := range s.Rows[:min(len(s.Rows), maxHeading)] {
+		at = map[int]column{}
+		for j, cell := range cells[:min(len(cells), maxColumns)] {
+			if c := slices.IndexFunc(headings[:], func(h string) bool { return spells(h, input.Text(cell)) }); c >= 0 {
+				at[j] = column(c)
+			}
+		}
+		if len(at) > 1 && slices.Contains(slices.Collect(maps.Values(at)), colAct) {
+			return i, at
+		}
+	}
+	return -1, nil
+}
+
+func (r *reader) row(s catalogue.Sheet, place catalogue.Place, head, i int, at map[int]column) *row {
+	x := &row{place: place}
+	x.place.Row, place.Row = i+1, head+1
+	merged := slices.DeleteFunc(slices.Clone(s.Merged), func(a catalogue.Area) bool { return a.Top > i || a.Bottom < i })
+	for j := range max(len(s.Rows[head]), len(s.Rows[i])) {
+		from := catalogue.Cell{Row: i, Column: j}
+		if k := slices.IndexFunc(merged, func(a catalogue.Area) bool { return a.Left == j && a.Top > head }); k >= 0 {
+			from.Row = merged[k].Top
+		}
+		c, known := at[j]
+		switch text := cell(s, from, c == colDay); {
+		case text == "" || c == colNote:
+		case !known || x.cells[c] != "":
+			r.fault(place, "column", fmt.Sprint(j+1, " ", cell(s, catalogue.Cell{Row: head, Column: j}, false)))
+		case strings.ContainsRune(text, '\uFFFD'):
+			r.fault(x.place, "encoding", text)
+		default:
+			x.cells[c] = text
+		}
+	}
+	return x
+}
+
+// cell is the text of a cell. A spreadsheet also takes the number "12/2026" of a decision for a date.
+func cell(s catalogue.Sheet, at catalogue.Cell, isDay bool) string {
+	switch d, dated := s.Dates[at]; {
+	case dated && isDay:
+		return string(d.Date)
+	case dated:
+		return d.Typed
+	case at.Column >= len(s.Rows[at.Row]):
+		return ""
+	}
+	return input.Text(strings.ToValidUTF8(s.Rows[at.Row][at.Column], "\uFFFD"))
+}

@@ -1,0 +1,118 @@
+package server
+
+import (
+	"context"
+	"errors"
+	"log/slog"
+	"net/http"
+	"slices"
+	"time"
+
+	"motcua/directory"
+	"motcua/directory/command"
+	"motcua/directory/monitor"
+	"motcua/directory/reform"
+	"motcua/directory/state"
+	"motcua/directory/verdict"
+)
+
+// ReformRequest is what POST /reform/preview takes. POST /reform takes the command alone.
+type ReformRequest struct {
+	command.Reform
+	// Ended are the states of dossiers that are not in progress. Without them no dossiers are counted.
+	Ended []string `json:"ended,omitempty"`
+}
+
+// reformAdmin has the requests about reforms, and revokes the keys of the offices that they have closed.
+type reformAdmin struct {
+	store   *store
+	monitor *monitor.Monitor
+	log     *slog.Logger
+	now     func() time.Time
+}
+
+func (s *Server) reformAdmin() reformAdmin { return reformAdmin{s.store, s.monitor, s.log, s.cfg.Now} }
+
+func (h reformAdmin) routes(mux *http.ServeMux) {
+	mux.HandleFunc("GET /reforms", answer(func(ctx context.Context, _ struct{}) ([]reform.Record, error) {
+		return readFresh(ctx, h.store, state.Reforms)
+	}))
+	mux.HandleFunc("GET /reforms/status", answer(func(ctx context.Context, _ struct{}) ([]reform.Status, error) {
+		all, _, err := h.status(ctx)
+		return all, err
+	}))
+	mux.HandleFunc("POST /reform/preview", answer(h.preview))
+	mux.HandleFunc("POST /reform", answer(func(ctx context.Context, c command.Reform) (struct{}, error) {
+		_, err := h.store.change(ctx, &c)
+		return struct{}{}, err
+	}))
+}
+
+func (h reformAdmin) preview(ctx context.Context, q ReformRequest) ([]reform.Preview, error) {
+	return readFresh(ctx, h.store, func(r state.Reader) (_ []reform.Preview, err error) {
+		var open []state.OpenTracks
+		if len(q.Ended) > 0 {
+			if open, err = state.CountOpen(ctx, r, q.Ended, ""); err != nil {
+				return nil, err
+			}
+		}
+		return state.PreviewReform(r, &q.Reform, h.now().UnixMilli(), open)
+	})
+}
+
+func (h reformAdmin) status(ctx context.Context) (out []reform.Status, s reform.Survey, _ error) {
+	var due state.Duties
+	all, err := readFresh(ctx, h.store, func(r state.Reader) ([]reform.Record, error) {
+		chart, errChart := state.ChartOf(r)
+		nodes, errNodes := state.Nodes(r)
+		head, errHead := state.Complete(r)
+		duties, errDuties := state.ReformDuties(r)
+		all, err := state.Reforms(r)
+		due, s.Find, s.Edition, s.Nodes = duties, chart.Find, head.Number, map[directory.OfficeCode]directory.Node{}
+		for _, n := range slices.Backward(nodes) { // the node in use comes before those that it replaced
+			s.Nodes[n.Office] = n
+		}
+		return all, errors.Join(err, errChart, errNodes, errHead, errDuties)
+	})
+	if err != nil || len(all) == 0 {
+		return []reform.Status{}, s, err
+	}
+	s.On, s.Seen = directory.DateOf(h.now()), h.monitor.Sightings(ctx)
+	for _, rec := range all {
+		st := s.Status(rec)
+		st.Unposted = len(due.Offices)
+		out = append(out, st)
+	}
+	return out, s, nil
+}
+
+// The leader looks for machines that nobody needs any more: once nodes have had time to call, and then now and then.
+const (
+	retireFirst = time.Minute
+	retireEvery = time.Hour
+)
+
+func (h reformAdmin) run(ctx context.Context) {
+	for pause(ctx, nil, retireFirst); ctx.Err() == nil; pause(ctx, nil, retireEvery) {
+		if _, leads := h.store.cluster.Leader(); !leads {
+			continue
+		}
+		if err := h.retire(ctx); err != nil && ctx.Err() == nil {
+			h.log.Warn("keys of closed offices not revoked; tried again", "err", err)
+		}
+	}
+}
+
+func (h reformAdmin) retire(ctx context.Context) error {
+	all, s, err := h.status(ctx)
+	for _, st := range all {
+		for _, o := range st.Offices {
+			if o.Retires && err == nil {
+				_, err = h.store.change(ctx, &command.Revoke{
+					Office: o.Office, Key: s.Nodes[o.Office].Identity.ID(), Reason: verdict.HandedOver.Words(),
+				})
+			}
+		}
+	}
+	return err
+}

@@ -1,0 +1,34 @@
+package verdict
+
+import "motcua/directory"
+
+// The rules of reforms.
+const (
+	NoReform        Rule = "no_reform"
+	ReformHasCome   Rule = "reform_has_come"
+	ReformIsToCome  Rule = "reform_is_to_come"
+	ReformDayTaken  Rule = "reform_day_taken"
+	ReformUnchanged Rule = "reform_unchanged"
+	ReformTooLarge  Rule = "reform_too_large"
+	ReformOwns      Rule = "reform_owns"
+	ReformOverlaps  Rule = "reform_overlaps"
+	ReformOpened    Rule = "reform_opened"
+	ReformAnnex     Rule = "reform_annex"
+	PostingUnknown  Rule = "posting_unknown"
+	PostingRole     Rule = "posting_role"
+)
+
+var reformRules = map[Rule]wording{
+	NoReform:        {directory.NotFound, "no plan stands for %s: motcua reform status lists them"},
+	ReformHasCome:   {directory.Conflict, "%s has come: name a later day, or see motcua reform mend and undo"},
+	ReformIsToCome:  {directory.Conflict, "%s has not come: publish its plan again, or see motcua reform cancel"},
+	ReformDayTaken:  {directory.Conflict, "%s has a plan already: put both into one workbook"},
+	ReformUnchanged: {directory.Conflict, "this is what is published already: nothing is to be done"},
+	ReformTooLarge:  {directory.Exhausted, "the plans change too much at once: divide them between several days"},
+	ReformOwns:      {directory.Conflict, "this is part of the plan of %s: see motcua reform --help"},
+	ReformOverlaps:  {directory.Conflict, "office %s closes by another decision: take that back, or leave it out"},
+	ReformOpened:    {directory.Conflict, "office %s has opened, and keeps its level and unit: open another instead"},
+	ReformAnnex:     {directory.Denied, "the directory writes this annex itself: see motcua reform --help"},
+	PostingUnknown:  {directory.NotFound, "posting %s names nobody who serves at an office that closes on %s"},
+	PostingRole:     {directory.Conflict, "posting %s names the role %s, which that person does not have"},
+}

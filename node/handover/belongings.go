@@ -1,0 +1,135 @@
+package handover
+
+import (
+	"cmp"
+	"context"
+	"fmt"
+	"maps"
+	"slices"
+
+	"motcua/crypto/digest"
+	"motcua/crypto/wire"
+	"motcua/directory"
+	"motcua/node/dossier"
+	"motcua/node/ledger"
+	"motcua/node/store"
+)
+
+// Rooms keep things beside a chain that are no events: notes, drafts, orders. These leave in the commit that hands the
+// chain over, but as a message of their own, so that a successor of the first release still takes the chain.
+
+// BelongingsTopic is that of the message.
+const BelongingsTopic = "handover/belongings"
+
+// Belonging is one kind of them.
+type Belonging struct {
+	pack func(*store.Tx, store.Row) (wire.Raw, []dossier.Attachment, error)
+	take func(*store.Tx, digest.Digest, wire.Raw) error
+}
+
+// Keeping makes a Belonging. Pack reads what goes with a chain, and its files; take stores that at the successor, once
+// and after the chain. The zero row and the zero chain stand for the office as a whole.
+func Keeping[T any](
+	pack func(*store.Tx, store.Row) ([]T, []dossier.Attachment, error), take func(*store.Tx, digest.Digest, T) error,
+) Belonging {
+	return Belonging{
+		pack: func(t *store.Tx, row store.Row) (wire.Raw, []dossier.Attachment, error) {
+			all, files, err := pack(t, row)
+			if err != nil || len(all) == 0 {
+				return nil, nil, err
+			}
+			raw, err := wire.Marshal(all)
+			return raw, files, err
+		},
+		take: func(t *store.Tx, chain digest.Digest, raw wire.Raw) error {
+			var all []T
+			err := wire.Unmarshal(raw, &all)
+			for _, x := range all {
+				err = cmp.Or(err, take(t, chain, x))
+			}
+			return err
+		},
+	}
+}
+
+// Belongings is the body of the message.
+type Belongings struct {
+	Chain digest.Digest        `cbor:"1,keyasint"`
+	Parts map[string]wire.Raw  `cbor:"2,keyasint"` // by the names of their kinds
+	Files []dossier.Attachment `cbor:"3,keyasint,omitempty"`
+}
+
+// early are belongings that have come before their chain, by chain.
+const early store.Book[Belongings] = "handover/early"
+
+// sendBelongings adds those of a row to a change, if it has any.
+func (g *Giver) sendBelongings(ctx context.Context, c *ledger.Change, to string, row store.Row) error {
+	b := Belongings{Chain: row.Chain, Parts: map[string]wire.Raw{}}
+	err := g.Store.View(func(t *store.Tx) error {
+		for name, kind := range g.Belongings {
+			raw, files, err := kind.pack(t, row)
+			if err != nil {
+				return fmt.Errorf("hand over %s: %w", name, err)
+			}
+			if raw != nil {
+				b.Parts[name], b.Files = raw, append(b.Files, files...)
+			}
+		}
+		return nil
+	})
+	if err != nil || len(b.Parts) == 0 {
+		return err
+	}
+	return g.Post.Send(ctx, c, to, BelongingsTopic, b, b.Files...)
+}
+
+// giveCommon sends a successor what belongs to the office as a whole, once.
+func (r round) giveCommon(ctx context.Context, to directory.OfficeCode) error {
+	c := ledger.Change{Token: ledger.ActToken("belongings-to", string(to)), Answer: "sent"}
+	_, err := r.Ledger.OnlyOnce(c.Token, func() (string, error) {
+		if _, err := r.closingFor(ctx, to); err != nil {
+			return "", err
+		}
+		if err := r.sendBelongings(ctx, &c, string(to), store.Row{}); err != nil {
+			return "", err
+		}
+		return r.Post.Commit(ctx, c)
+	})
+	return err
+}
+
+// TakeBelongings is the [ledger.Reader] of BelongingsTopic.
+func (tk *Taker) TakeBelongings(_ context.Context, from string, b Belongings) (ledger.Change, error) {
+	for name := range b.Parts {
+		if _, known := tk.Belongings[name]; !known {
+			return ledger.Change{}, fmt.Errorf("belongings of the kind %.40q: %w", name, wire.ErrNewer)
+		}
+	}
+	token := ledger.ActToken("belongings", from+"/"+b.Chain.String())
+	return ledger.Change{Chain: b.Chain, Files: b.Files, Extra: func(t *store.Tx) error {
+		if _, came, err := t.Once(token); err != nil || came {
+			return err
+		}
+		row, err := t.Rows().Get(b.Chain)
+		if b.Chain.IsZero() || err == nil && row.Own() {
+			return cmp.Or(t.SetOnce(token, ""), tk.unpack(t, b))
+		}
+		return cmp.Or(ledger.UnlessNotFound(err), t.SetOnce(token, ""), early.Put(t, b.Chain.String(), b))
+	}}, tk.takesOverFrom(from)
+}
+
+// unpackEarly follows the taking of a chain.
+func (tk *Taker) unpackEarly(t *store.Tx, chain digest.Digest) error {
+	b, came, err := early.Get(t, chain.String())
+	if !came {
+		return err
+	}
+	return cmp.Or(tk.unpack(t, b), early.Delete(t, chain.String()))
+}
+
+func (tk *Taker) unpack(t *store.Tx, b Belongings) (err error) {
+	for _, name := range slices.Sorted(maps.Keys(b.Parts)) {
+		err = cmp.Or(err, tk.Belongings[name].take(t, b.Chain, b.Parts[name]))
+	}
+	return err
+}
