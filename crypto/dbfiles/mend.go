@@ -218,7 +218,7 @@ func readAll(path string) ([]byte, error) {
 
 // lose notes a loss, and keeps the file as it was found.
 func (m *mender) lose(l Loss) error {
-	m.log.Error("a file of the database is damaged: what is lost is asked of others", "path", filepath.Join(m.db, l.File), "detail", l.Detail)
+	m.log.Error("a file of the database is damaged: lost data is fetched from other machines", "path", filepath.Join(m.db, l.File), "detail", l.Detail)
 	m.lost = append(m.lost, l)
 	if err := addFinding(m.dir, Finding{Loss: l}); err != nil {
 		return err

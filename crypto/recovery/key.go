@@ -87,7 +87,7 @@ type Answer struct {
 // ReadRequest decodes a request.
 func ReadRequest(b []byte) (q Request, err error) {
 	if err := wire.UnmarshalVersioned(b, &q, 1); err != nil {
-		return q, fmt.Errorf("this is no request for a backup: take the file restore/request of the new machine: %w", err)
+		return q, fmt.Errorf("this is not a request for a backup: use the file restore/request of the new machine: %w", err)
 	}
 	if q.Version != 1 {
 		return q, fmt.Errorf("read recovery request: format %d, this version reads format 1", q.Version)
@@ -119,7 +119,7 @@ func (q Request) Answer(key *seal.PrivateKey) ([]byte, error) {
 func OpenAnswer(b []byte, id *identity.Private) (seal.Key, error) {
 	var a Answer
 	if err := wire.UnmarshalVersioned(b, &a, 1); err != nil {
-		return seal.Key{}, fmt.Errorf("this is no answer of the officials: take the file that motcua recovery open has written: %w", err)
+		return seal.Key{}, fmt.Errorf("this is not an answer of the officials: use the file from motcua recovery open: %w", err)
 	}
 	if a.Version != 1 || a.Machine != id.Public().ID() {
 		return seal.Key{}, errors.New("read recovery answer: it is for another machine; bring the officials this machine's request")

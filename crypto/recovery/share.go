@@ -87,7 +87,7 @@ func ParseShare(text string) (Share, error) {
 func parseLetters(code string) (Share, error) {
 	b, err := letters.DecodeString(code)
 	if err != nil || len(b) == 0 {
-		return Share{}, fmt.Errorf("%w: it has a character that is in no share, or none at all", ErrShare)
+		return Share{}, fmt.Errorf("%w: it is empty, or has a character that shares do not use", ErrShare)
 	}
 	if (b[0] == 0 || b[0] > shareVersion) && len(b) == shareSize {
 		return Share{}, fmt.Errorf("%w: it is of format %d, this version reads up to %d; upgrade", ErrShare, b[0], shareVersion)

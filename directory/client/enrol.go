@@ -143,7 +143,7 @@ func (r EnrolResponse) verify(t directory.Token, before given) (out given, err e
 		return out, err
 	}
 	if out.Genesis.Digest() != t.Genesis {
-		return out, errors.New("the server sent another genesis than the token names: do not trust it, and tell the province")
+		return out, errors.New("the server's genesis does not match the token: do not trust it, and tell the province")
 	}
 	s, err := edition.Receive(r.Edition, before.held, func() ([]byte, error) { return before.body, nil })
 	if err != nil {

@@ -30,5 +30,5 @@ func (c *Client) See(ctx context.Context, grown func(from uint64) (translog.Head
 		}
 		from = s.From
 	}
-	return record.Record{}, directory.Errorf("show the log", directory.NoLeader, "the servers of the directory want other proofs each time: try again later")
+	return record.Record{}, directory.Errorf("show the log", directory.NoLeader, "the servers of the directory keep asking for different proofs: try again later")
 }

@@ -40,7 +40,7 @@ func (ld *leadership) entryTime(ctx context.Context) (int64, error) {
 		ld.clockGood.Store(&now)
 		return now.UnixMilli(), nil
 	case 2*differ > len(ld.roster.electors()):
-		ld.log.Error("this server's clock differs from those of the others, and it cannot lead with it: set it right")
+		ld.log.Error("this server's clock differs from the others', so it cannot lead: correct the clock")
 		ld.raft.LeadershipTransfer() // to another; should it fail, this server is asked again
 	}
 	return 0, errNotLeader

@@ -87,7 +87,7 @@ func (u *unlocked) setAside(why error) error {
 	if err != nil {
 		return errors.Join(why, err)
 	}
-	u.Log.Error("the tables are damaged: they are set aside and made anew from the log or from another server",
+	u.Log.Error("the tables are damaged: they are set aside and rebuilt from the log or from another server",
 		"folder", aside, "err", why)
 	return nil
 }
@@ -103,7 +103,7 @@ func (h *healer) catchUp() error {
 	case have >= want:
 		return nil
 	case filed:
-		h.log.Warn("tables stand before the newest snapshot and are made anew from it", "tables", have, "snapshot", want)
+		h.log.Warn("the tables are older than the newest snapshot and are rebuilt from it", "tables", have, "snapshot", want)
 		h.restore = true
 		return nil
 	}
@@ -176,7 +176,7 @@ func (h *healer) mayTake(o *origin) error {
 	known := h.witness.known()
 	switch {
 	case o == nil:
-		return errors.New("it does not say whose its tables are: upgrade it")
+		return errors.New("it does not say which directory its tables belong to: upgrade it")
 	case o.Genesis != h.genesis:
 		return errors.New("its tables are of another genesis: give every server the same genesis file")
 	case known != (digest.Digest{}) && o.Founding != known:

@@ -90,9 +90,9 @@ func (s *logStore) DeleteRange(first, last uint64) error {
 
 var (
 	// errBegun: the log was dropped while Raft counted on its end.
-	errBegun = errors.New("the log was another than the other servers': it is begun anew, and this server must start again")
+	errBegun = errors.New("the log differed from the other servers' and was dropped: restart this server")
 	// errForgotten: Raft holds to fewer or other servers than the log does.
-	errForgotten = errors.New("the log goes on behind the tables that another server has sent with a change of the servers: this server must start again to know of it")
+	errForgotten = errors.New("the servers changed after the snapshot that this server received: restart it")
 )
 
 // refit is fit while Raft runs. Raft 1.8 goes back to the servers as of the place, and reads those behind it only when it starts.
@@ -117,7 +117,7 @@ func (s *logStore) fit() error {
 		return err
 	}
 	if first > p.Index {
-		return fmt.Errorf("%w: the tables' place is %d and it begins at %d; set the data folder aside and let this server join anew", raftlog.ErrDamaged, p.Index, first)
+		return fmt.Errorf("%w: the snapshot ends at entry %d, but the log begins at %d; set the data folder aside and let this server join anew", raftlog.ErrDamaged, p.Index, first)
 	}
 	if last >= p.Index {
 		var l raft.Log

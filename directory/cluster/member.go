@@ -115,7 +115,7 @@ func (m *member) lookNow() {
 	for _, t := range []time.Duration{heartbeat + 1, heartbeat} {
 		r.HeartbeatTimeout = t
 		if err := m.raft.ReloadConfig(r); err != nil {
-			m.log.Error("raft took no other heartbeat", "err", err)
+			m.log.Error("raft's heartbeat could not be changed", "err", err)
 			return
 		}
 	}

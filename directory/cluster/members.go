@@ -34,7 +34,7 @@ func (c *Cluster) tend() {
 		if round%2 == 1 {
 			c.contacts.witness.know(c.roster.founding())
 			if err := c.contacts.witness.save(); err != nil {
-				c.log.Warn("what this server remembers of the others was not written", "err", err)
+				c.log.Warn("the file witness could not be written", "err", err)
 			}
 		}
 		if _, self := c.Leader(); self {
@@ -135,7 +135,7 @@ func (c *Cluster) MayLeave(name string) error {
 	}
 	dead := slices.DeleteFunc(slices.Clone(rest), c.contacts.alive)
 	return directory.Errorf("leave", directory.Conflict,
-		"of the %d servers that would stay, %v do not answer, and the rest are no majority: start them again, or let a new server join first", len(rest), dead)
+		"of the %d servers that would stay, %v do not answer, and the rest are not a majority: start them again, or let a new server join first", len(rest), dead)
 }
 
 // ServerStatus is a server of the directory, as this one sees it.

@@ -146,7 +146,7 @@ func (b *Backup) Check() (err error) {
 		return backupError(err)
 	}
 	if _, err := b.r.ReadByte(); !errors.Is(err, io.EOF) {
-		return errors.New("read backup: more follows after its end: it is damaged")
+		return errors.New("read backup: there are extra bytes at its end: it is damaged")
 	}
 	return nil
 }

@@ -187,7 +187,7 @@ func (c *contacts) exchangeOnce(ctx context.Context, name string, mine tell) (to
 }
 
 // errNotBound: a server says that this one has left, and does not say of which founding it speaks.
-var errNotBound = errors.New("the server speaks of leaving a directory that is not shown to be this one's")
+var errNotBound = errors.New("a server says that this one has left, but may belong to another directory")
 
 // binds tells whether an answer about leaving is of this server's own directory: of its founding, or of a recovery of it that the
 // recovery key has signed and that this server does not know yet. A server that has no tables has nothing to lose by it.

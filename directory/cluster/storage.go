@@ -23,7 +23,7 @@ type storage struct {
 }
 
 // errUnfit: this server must not lead.
-var errUnfit = errors.New("this server's disk hangs or has failed: it tells others nothing as a leader")
+var errUnfit = errors.New("this server's disk hangs or has failed: it cannot lead")
 
 // openLog opens the log in a folder.
 func (s *storage) openLog(dir string, files types.VFS, log hclog.Logger) (err error) {

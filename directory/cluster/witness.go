@@ -73,7 +73,7 @@ func openWitness(dir string) (*witness, error) {
 	}
 	var m memories
 	if err := wire.UnmarshalVersioned(b, &m, 1); err != nil {
-		return nil, fmt.Errorf("%s: %w; remove the file: the other servers remember, too", w.path, err)
+		return nil, fmt.Errorf("%s: %w; remove the file: the other servers keep the same information", w.path, err)
 	}
 	w.own = m.Founding
 	for _, r := range m.All {

@@ -46,7 +46,7 @@ func (c *contacts) passGate(mine stands) {
 		}
 		if time.Since(said) > complainEvery {
 			said = time.Now()
-			c.log.Warn("this server waits for others: they must say that it is no old copy before it takes part; start them, and look at the network", "answered", len(answered))
+			c.log.Warn("this server waits for others: they must confirm that its data is not an old copy; start them and check the network", "answered", len(answered))
 		}
 		select {
 		case <-time.After(askPause):

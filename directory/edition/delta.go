@@ -49,8 +49,8 @@ type Held struct {
 
 // Refusals of a delta, beside those of an edition. Both mean that the whole edition is to be asked for.
 var (
-	ErrBase = errors.New("delta starts from another edition than the one at hand: take the whole edition")
-	ErrStep = errors.New("delta does not make the edition that it names: take the whole edition")
+	ErrBase = errors.New("delta does not start from the installed edition: fetch the whole edition")
+	ErrStep = errors.New("delta does not produce the edition that it names: fetch the whole edition")
 )
 
 // NewStep compares two bodies. The numbers are those of their editions.

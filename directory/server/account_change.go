@@ -174,7 +174,7 @@ func (s *accountService) holderOf(ctx context.Context, q client.Reset) (id direc
 		return err
 	})
 	if err == nil && !fits {
-		err = directory.Errorf("set password", directory.Denied, "the code does not fit, was used, or has ended: ask for another")
+		err = directory.Errorf("set password", directory.Denied, "the code is wrong, used or expired: ask for another")
 	}
 	return id, err
 }

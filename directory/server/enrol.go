@@ -74,7 +74,7 @@ func (s *enrolService) neverRecovered() error {
 	return s.store.look(func(r state.Reader) error {
 		at, err := state.StandingOf(r)
 		if err == nil && !at.Recovered.IsZero() {
-			err = directory.Errorf("enrol", directory.Newer, "this directory was recovered, which the program on this machine cannot follow: upgrade it, and use the token again")
+			err = directory.Errorf("enrol", directory.Newer, "the program on this machine is too old for a recovered directory: upgrade it, and use the token again")
 		}
 		return err
 	})
@@ -161,7 +161,7 @@ func (s *enrolService) checkApplication(from link.Caller, q client.EnrolRequest)
 	case token.Hash() != a.Token:
 		return a, deny("the application is not for this token")
 	case !bytes.Equal(a.Identity.TLS, from.TLSPoint):
-		return a, deny("the connection was made with another key than the application's")
+		return a, deny("the connection's key does not match the application")
 	}
 	keys, err := a.Identity.Keys()
 	if err != nil {

@@ -158,7 +158,7 @@ func (s *membership) whoAmI() (directory.Member, error) {
 	if w := s.welcome; w != nil && w.Self.Identity.ID() == me {
 		return w.Self, nil
 	}
-	return directory.Member{}, errors.New("this identity is none of the genesis' members, and no welcome is for it: use the identity whose card went into the genesis, or was let join")
+	return directory.Member{}, errors.New("this identity is none of the genesis' members, and has no welcome: use the identity whose card was given to motcua directory found or join")
 }
 
 // whoIsNext finds which member the next identity is, and has it take the place of the present one.
@@ -235,7 +235,7 @@ func WriteCard(m directory.Member) ([]byte, error) {
 func ReadCard(text []byte) (m directory.Member, err error) {
 	block, _ := pem.Decode(text)
 	if block == nil || block.Type != cardType {
-		return m, errors.New("it is no card; take the .card file that motcua directory init wrote")
+		return m, errors.New("this is not a card; use the .card file that motcua directory init wrote")
 	}
 	if err := wire.Unmarshal(block.Bytes, &m); err != nil {
 		return m, fmt.Errorf("card: %w", err)

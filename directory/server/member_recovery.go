@@ -41,7 +41,7 @@ func NewRecoveryKey() (k *record.Key, text []byte, err error) {
 func ReadRecoveryKey(text []byte) (*record.Key, error) {
 	block, _ := pem.Decode(text)
 	if block == nil || block.Type != recoveryType {
-		return nil, errors.New("read recovery key: it is none; take the file that motcua directory found wrote")
+		return nil, errors.New("read recovery key: this is not a recovery key; use the file that motcua directory found wrote")
 	}
 	return record.NewKey(block.Bytes)
 }
@@ -173,7 +173,7 @@ func neverHad(r state.Reader, name string) error {
 	}
 	if slices.ContainsFunc(all, func(s directory.Server) bool { return s.Member.Name == name }) ||
 		slices.ContainsFunc(gone, func(d directory.Departed) bool { return d.Name == name }) {
-		return directory.Errorf("restore", directory.Invalid, "a server of the province has had the name %s: choose one that none has had", name)
+		return directory.Errorf("restore", directory.Invalid, "a server of the province has had the name %s: choose a name that was never used", name)
 	}
 	return nil
 }

@@ -45,7 +45,7 @@ func (s *membership) tellPlace(ctx context.Context) error {
 		_, err = s.store.change(ctx, &command.Relocate{Name: s.self.Name, Addr: s.addr})
 	}
 	if directory.CodeOf(err) == directory.Conflict {
-		s.log.Error("this server's address is not entered: start it with another --addr", "addr", s.addr, "err", err)
+		s.log.Error("the directory refused this server's address: start it with another --addr", "addr", s.addr, "err", err)
 		err = nil
 	}
 	s.placed = err == nil

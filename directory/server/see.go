@@ -116,7 +116,7 @@ func (s *nodeService) see(c caller) (client.Response, error) {
 		return respondTo(client.Sight{From: from}, err)
 	}
 	if v.Broken && v.Since == now {
-		s.log.Warn("the log of an office does not go on from where it was: its machine was put back from a backup, or somebody has rewritten it",
+		s.log.Warn("the log of an office does not continue its earlier log: it was restored from a backup, or rewritten",
 			"peer", c.office, "before", before.Log.Size, "now", q.Log.Size)
 	}
 	word, err := directory.SignSeen(s.member.identity.Sign, directory.Seen{

@@ -62,7 +62,7 @@ func failure(log *slog.Logger, q client.Request, from link.Caller, err error) *d
 		return f
 	}
 	if errors.Is(err, wire.ErrNewer) {
-		return directory.Errorf("read request", directory.Newer, "it is of a newer version than this server's: upgrade this server")
+		return directory.Errorf("read request", directory.Newer, "it comes from a newer version: upgrade this server")
 	}
 	if errors.Is(err, wire.ErrMalformed) {
 		return directory.Errorf("read request", directory.Invalid, "its body is malformed")

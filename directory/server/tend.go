@@ -214,7 +214,7 @@ func (s *duties) cut(ctx context.Context, c *calm, d duty) (time.Duration, error
 	err := s.store.propose(ctx, &command.CutEdition{Number: d.cut.Number + 1})
 	if directory.CodeOf(err) == directory.Exhausted {
 		s.full = time.Now()
-		s.log.Error("no edition is cut: nodes learn of no change, not of revocations either; see motcua directory status", "err", err)
+		s.log.Error("no edition is cut: nodes get no changes, not even revocations; see motcua directory status", "err", err)
 		return tendEvery, nil
 	}
 	return tendEvery, err

@@ -100,7 +100,7 @@ func converse(ctx context.Context, s *link.Stream, c Call, body []byte) (_ Reply
 	r, err := exchange(s, append([]byte{}, body...))
 	if err != nil && r.Failure == nil {
 		err = directory.Errorf("ask the directory", directory.NoLeader,
-			"the answer was lost (%v): look whether it was done before you repeat it", err)
+			"the answer was lost (%v): check whether it was done before you repeat it", err)
 	}
 	return r, true, err
 }

@@ -96,7 +96,7 @@ func (o Order) Commands(id string) (out []command.Command, _ error) {
 		out = append(out, &command.PublishCalendar{Calendar: c})
 	}
 	if len(out) == 0 || command.RoleFor(out[0]) != command.RoleFor(out[len(out)-1]) {
-		return nil, errors.New("want changes of one of the three: catalogue, offices, calendar")
+		return nil, errors.New("change exactly one of these: catalogue, offices, calendar")
 	}
 	return out, nil
 }

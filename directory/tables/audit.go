@@ -49,7 +49,7 @@ func (db *DB) Audit(stop <-chan struct{}) error {
 			rest -= rowSum(it.Item().Key(), value)
 		}
 		if rest != 0 {
-			return db.damaged("rows are missing or are not those that were written")
+			return db.damaged("rows are missing or have changed")
 		}
 		return nil
 	})

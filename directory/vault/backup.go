@@ -128,7 +128,7 @@ func (s *summed) end() error {
 	case len(rest) < sha256.Size:
 		return errCutShort
 	case len(rest) > sha256.Size:
-		return errors.New("more follows after its end: it is damaged")
+		return errors.New("there are extra bytes at its end: it is damaged")
 	case !bytes.Equal(rest, s.sum.Sum(nil)):
 		return errors.New("its checksum does not match: it is damaged")
 	}

@@ -93,11 +93,11 @@ func (f *KeyFile) Take(r record.Record) (bool, error) {
 func (f *KeyFile) TakeBytes(b []byte) (bool, error) {
 	var v record.Record
 	if err := wire.Unmarshal(b, &v); err != nil {
-		return false, fmt.Errorf("this is no key for backups: take the file backup.key that motcua recovery init has written: %w", err)
+		return false, fmt.Errorf("this is not a key for backups: use the file backup.key from motcua recovery init: %w", err)
 	}
 	newer, err := f.Take(v)
 	if now, _, _ := f.Now(); err == nil && !newer && f.Record().ID() != v.ID() {
-		err = fmt.Errorf("another key is in force, number %d of %s, and this one is not newer: backups will not be sealed to it; make one with --number %d, and keep the shares of that in force",
+		err = fmt.Errorf("another key is in force, number %d of %s, and this one is not newer: backups will not be sealed to it; make one with --number %d, and keep the shares of the present key",
 			now.Number, time.Unix(now.Made, 0).UTC().Format("2006-01-02 15:04 MST"), now.Number+1)
 	}
 	return newer, err

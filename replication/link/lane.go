@@ -239,7 +239,7 @@ func (n *lane) doubt() {
 	if n.base.s.Context().Err() != nil || n.base.udp().ConnectionStats().PacketsReceived < n.received+2 {
 		return
 	}
-	n.table.log.Warn("packets of a lane do not pass, plain streams do", "addr", n.addr.String())
+	n.table.log.Warn("a lane's packets are blocked, but plain streams work", "addr", n.addr.String())
 	n.end(fmt.Errorf("%w: packets of a lane do not pass", ErrUnreachable))
 	n.announce()
 }

@@ -19,7 +19,7 @@ func (a *acceptor) acceptTCP() {
 		case a.ctx.Err() != nil:
 			return
 		case err != nil:
-			a.log.Warn("a connection by TCP could not be taken; trying again", "err", err)
+			a.log.Warn("a TCP connection could not be accepted; trying again", "err", err)
 			select { // out of file descriptors, most likely: others give some back
 			case <-time.After(time.Second):
 			case <-a.ctx.Done():

@@ -66,7 +66,7 @@ func (r *Relay) Drop(id, reason string) (Item, error) {
 	}
 	found := r.shelf.list(func(i *item) bool { return i.state == Waiting && strings.HasPrefix(i.id.String(), id) })
 	if len(found) != 1 {
-		return Item{}, fmt.Errorf("drop parcel %s: %d parcels that wait here have an id that begins so; relay list shows them", id, len(found))
+		return Item{}, fmt.Errorf("drop parcel %s: this matches the ids of %d waiting parcels; relay list shows them", id, len(found))
 	}
 	i := found[0]
 	err := r.shelf.write(i.id, entry{
