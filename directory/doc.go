@@ -1,13 +1,28 @@
-// Package directory is the vocabulary of the province: who its offices are, what they do for people, who may
-// sign in, which days are worked, and where each dossier is.
+// Package directory defines the nouns of the province: its offices, their procedures, accounts, working days, and
+// where each dossier is.
 //
-// Everything the State may change is data with dates: levels, offices, parents, names, procedures, fees, forms and
-// holidays carry a [Period], and no level is named in code. A [Procedure] is published in numbered versions; a
-// dossier keeps the version it was accepted under.
+// Everything that the State may change is data with dates. Levels, offices, parents, names, procedures, fees, forms
+// and holidays carry a [Period], and the code names no level. A [Procedure] is published in numbered versions. A
+// dossier keeps the version under which it was accepted.
 //
-// The package only holds nouns, their Validate methods and the errors of the directory. It does no I/O, knows
-// no clock, and knows nothing of what a dossier contains.
+// The package holds only types, their Validate methods and the directory's errors. It does no I/O, reads no clock,
+// and does not know what a dossier contains.
 //
-// Formats. Every struct with integer cbor keys is part of a signed or stored format: keys are never reused or
-// reordered, new fields take the next free key and must be optional.
+// # The way of a change
+//
+//	client    a node asks a server
+//	server    checks who asks, and makes a command
+//	command   one type for each change, and its bytes
+//	cluster   the servers agree on the order of commands (Raft)
+//	raftlog   each server stores the command in its log
+//	state     applies the command to the rows; package verdict names each refusal
+//	tables    stores the rows
+//	edition   the servers sign a copy of the public rows
+//	follow    each node fetches that edition
+//	replica   the node verifies it, keeps it, and answers from it
+//
+// # Formats
+//
+// Every struct with integer cbor keys is part of a signed or stored format. Never reuse or reorder a key. A new field
+// takes the next free key and must be optional.
 package directory

@@ -1,23 +1,25 @@
-// Package replication is the vocabulary of a post office: signed, sealed parcels that move between names. It asks a
-// [Resolver] who a name is, and knows nothing of what a parcel holds or what a name stands for.
+// Package replication defines parcels: signed, sealed messages that move between names, as through a post office. A
+// [Resolver] gives the keys and address of a name. The package does not know what a parcel holds or what a name
+// stands for.
 //
 // # A parcel
 //
-// The content is encrypted in chunks under a fresh key, sealed to the recipient. A [Manifest] lists the chunks by
-// the hash of their ciphertext; its bytes, signed by the sender, are the parcel, and their SHA-256 is its id. The same
-// bytes travel over QUIC, through a relay, or on a stick, and a transfer begun on one carrier ends on another.
+// The content is encrypted in chunks under a fresh key, and that key is sealed to the recipient. A [Manifest] lists
+// the chunks by the hash of their ciphertext. The sender signs the manifest's bytes. They are the parcel, and their
+// SHA-256 is its id. The same bytes travel over QUIC, through a relay or on a USB stick. A transfer may begin on one
+// of these and end on another.
 //
-// # What is promised
+// # What it promises
 //
-//   - A parcel in the [Outbox] is sent until a signed [Receipt] for it is stored; it is never dropped.
-//   - A receipt says "taken" only after the recipient's durable commit.
-//   - A parcel is taken once, however often and by whichever way it comes: a repeat gets the same receipt.
-//   - Nobody but sender and recipient reads a byte of content.
-//   - What a newer version, new keys or a person can still mend is never refused for good: the parcel waits, and its sender is
-//     told for what.
+//   - A parcel in the [Outbox] is sent until a signed [Receipt] for it is stored. It is never dropped.
+//   - A receipt says "taken" only after the recipient has committed the parcel durably.
+//   - A parcel takes effect once, however often it arrives. A repeat gets the same receipt.
+//   - Only the sender and the recipient can read the content.
+//   - If an upgrade, new keys or a person can still solve a problem, the parcel is not refused. It waits, and its
+//     sender is told why.
 //
-// # What is not
+// # What it does not promise
 //
-// Order: parcels arrive in any order, and a content that depends on another says so itself. Time: a parcel may take
-// weeks. Secrecy of sender, recipient, size and date: a carrier sees these.
+// Parcels arrive in any order; a content that depends on another must say so itself. A parcel may take weeks. Whoever
+// carries it sees its sender, recipient, size and date.
 package replication

@@ -1,8 +1,9 @@
-// Package dbfiles looks after the files of an encrypted Badger database: a node's store, or the directory's tables.
+// Package dbfiles checks and repairs the files of an encrypted Badger database: a node's store, or the directory's
+// tables.
 //
-// The database is in the subfolder db of the folder that the functions are given. [Mend] runs before it opens, a
-// [Checker] now and then while it is open, and a [Failure] ends its use at the first failed write. A [Mark]
-// shows when its last commits are gone. [Findings] lists the damage that any of them has met.
+// Each function takes a folder; the database is in its subfolder db. [Mend] runs before the database opens. A
+// [Checker] runs from time to time while it is open. A [Failure] ends its use at the first failed write. A [Mark]
+// shows that its last commits are gone. [Findings] lists the damage that any of them has found.
 //
-// Nothing here knows what the rows mean, or brings back those that are lost.
+// The package does not know what rows mean, and does not bring back lost ones.
 package dbfiles

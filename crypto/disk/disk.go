@@ -1,7 +1,7 @@
-// Package disk holds the few things a data folder needs of the operating system: that one process has it, that a
-// file is written whole or not at all, and how much room is left.
+// Package disk does what a data folder needs from the operating system. It locks the folder for one process, writes a
+// file whole or not at all, and tells how much space is free.
 //
-// Locks are advisory and end with the process. What is written durably has been synced, its folder too.
+// Locks are advisory and end with the process. A durable write syncs both the file and its folder.
 package disk
 
 import (

@@ -1,9 +1,11 @@
-// Package identity is what a node or directory server is known by: a hybrid signing key for records, an X-Wing key
-// for what is sealed to it, and an ECDSA P-256 key for TLS. Three keys, so that what must verify or open for decades
-// hangs on none that is used every second. The TLS key also signs session tokens, under a prefix that no handshake has.
+// Package identity holds the three keys of a node or directory server. A hybrid key signs records. An X-Wing key
+// opens what is sealed to the machine. An ECDSA P-256 key serves TLS.
 //
-// The public half is bound to a name by the directory; this package binds nothing. The private half lives in one
-// file, readable by its owner alone.
+// The keys are separate because records must verify and open for decades, while the TLS key is used every second. The
+// TLS key also signs session tokens, under a prefix that no handshake has.
+//
+// The private keys are in one file that only its owner may read. The directory binds the public keys to a name; this
+// package does not.
 package identity
 
 import (

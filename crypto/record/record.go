@@ -1,20 +1,22 @@
-// Package record makes signed statements that must verify for decades: exact bytes, kept for ever, under a hybrid
-// signature of ECDSA P-256 (FIPS 186-5) and ML-DSA-65 (FIPS 204). Both halves must verify. It is pure.
+// Package record makes signed statements that must verify for decades. It is pure.
+//
+// A record keeps the exact bytes that were signed. Its signature has two halves, ECDSA P-256 (FIPS 186-5) and
+// ML-DSA-65 (FIPS 204). Both must verify.
 //
 // # Labels
 //
-// Every statement is signed under a label that names its kind and version ("motcua event v1"), so that a signature
-// made for one purpose never verifies for another.
+// Every statement is signed under a label that names its kind and version ("motcua event v1"). So a signature made
+// for one purpose never verifies for another.
 //
 // # Batches
 //
-// One signature may cover many statements: their bodies are the leaves of a Merkle tree (hashing as in RFC 6962),
-// the root is signed, and each Record carries its own path. A record made alone has an empty path. A reader need not
-// know the difference.
+// One signature may cover many statements. Their bodies are the leaves of a Merkle tree (hashed as in RFC 6962), and
+// the root is signed. Each Record carries its own path to the root. A record signed alone has an empty path. A reader
+// treats both alike.
 //
 // # What it does not do
 //
-// It does not say whom a key belongs to, nor when a statement was made: those are the directory's and the log's.
+// It does not say who owns a key: the directory does. It does not say when a statement was made: the log does.
 package record
 
 import (

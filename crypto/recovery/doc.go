@@ -1,19 +1,22 @@
-// Package recovery is the province's key for backups: what a node has sealed to it can be opened when the node has burnt down, by
-// several officials together and by none of them alone.
+// Package recovery holds the province's key for backups. Nodes seal their backups to it. When a node is lost, several
+// officials together can open its backup. No official can do so alone.
 //
 // # The key
 //
-// A key that opens (X-Wing) is made once, and split into n shares of which any k give it back (Shamir 1979, by circl); the whole
-// is never written down. The key that seals is public: a [Key], signed by the province's recovery key, which is in the genesis of
-// every machine. So nobody on the way can put another in its place. A later one, with a higher number, replaces it.
+// The private key (X-Wing) is made once and split into n shares. Any k shares restore it (Shamir 1979, by circl). The
+// whole private key is never stored.
 //
-// # Opening
+// The public key is a [Key], signed by the province's recovery key. Every machine knows the recovery key from the
+// genesis, so nobody can replace a Key on its way. A Key with a higher number replaces an earlier one.
 //
-// The new machine writes a [Request]: what is to be opened, and its own public keys. Officials who bring k shares make an [Answer]:
-// the data key, sealed to that machine. The key itself leaves their machine as little as the backup enters it.
+// # Opening a backup
+//
+// The new machine writes a [Request], with the sealed data key and its own public keys. Officials bring k shares and
+// make an [Answer]: the data key, sealed to that machine. The private key never leaves the officials' computer, and
+// the backup never reaches it.
 //
 // # What it does not do
 //
-// It does not judge whether a request is honest: the officials compare the machine's key with the directory's. A share that was
-// altered is found out, but not whose it was, unless the alteration was a mistyped one.
+// It cannot tell whether a request is honest: the officials compare the machine's key with the directory's. It
+// detects an altered share, but can name that share only if it was mistyped.
 package recovery

@@ -1,17 +1,18 @@
-// Package seal encrypts to named recipients. A fresh data key encrypts the bytes in authenticated chunks; the data
+// Package seal encrypts to named recipients. A fresh data key encrypts the bytes in authenticated chunks. The data
 // key is sealed to each recipient with HPKE (RFC 9180) over X-Wing.
 //
 // # Chunks
 //
-// Bytes are cut into chunks of one plain size, all full but the last, each under AES-256-GCM with the nonce
-// "counter ‖ last": a chunk cannot be moved, dropped, repeated or cut off without being noticed (the STREAM
-// construction, Hoang, Reyhanitabar, Rogaway and Vizár 2015). A key encrypts one sequence of chunks and no more: make a
-// fresh one each time.
-// Chunks can be opened in any order, and each ciphertext can be named by its own hash.
+// All chunks except the last hold the same number of bytes. Each is encrypted with AES-256-GCM under the nonce
+// "counter ‖ last". So a reader notices a chunk that was moved, dropped, repeated or cut off. This is the STREAM
+// construction (Hoang, Reyhanitabar, Rogaway and Vizár 2015).
+//
+// Use a data key for one sequence of chunks only. Chunks open in any order, and the hash of its ciphertext can name
+// each.
 //
 // # What it does not do
 //
-// It does not sign: who sealed something is told by the record that carries it. It does not hide lengths.
+// It does not sign: the record that carries the sealed bytes says who sent them. It does not hide lengths.
 package seal
 
 import (

@@ -1,15 +1,16 @@
-// Package translog proves what is in an append-only log: a Merkle tree as in RFC 6962, to which is only ever added. It is pure.
+// Package translog proves what is in an append-only log, a Merkle tree as in RFC 6962. It is pure.
 //
-// Its entries are salted commitments to the IDs of records, so that a proof about one entry tells nothing of its neighbours.
+// Each entry is a salted commitment to the ID of a record. So a proof about one entry reveals nothing about its
+// neighbours.
 //
 // # Two proofs
 //
-// An [Entry] shows that a record is in the log of a [Head]. A growth shows that a later head only adds to an earlier one: see
-// [CheckGrowth].
+// An [Entry] proves that a record is in the log of a [Head]. [CheckGrowth] checks that a later head only adds to an
+// earlier one.
 //
 // # What it does not do
 //
-// It keeps no log and signs no head. That a head is the only one of its log is for those to know who have seen several.
+// It stores no log and signs no head. One head cannot show that a log has forked: somebody must compare several.
 package translog
 
 import (

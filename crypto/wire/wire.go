@@ -1,13 +1,13 @@
-// Package wire is the one encoding of everything that is signed, stored or sent: CBOR (RFC 8949) in its
-// core-deterministic form, structs as maps with integer keys. It is pure.
+// Package wire encodes everything that is signed, stored or sent. The encoding is core-deterministic CBOR (RFC 8949),
+// with structs as maps with integer keys. The package is pure.
 //
-// A value has exactly one encoding, and Unmarshal accepts only that one: unknown or repeated keys, indefinite
-// lengths, tags, floats in a longer form than needed and trailing bytes are errors. So bytes that decode are the bytes
-// that Marshal would have written, and a digest of them names the value.
+// A value has exactly one encoding, and Unmarshal accepts no other. It refuses unknown or repeated keys, indefinite
+// lengths, tags, floats that are longer than needed, and trailing bytes. So the digest of the bytes identifies the
+// value.
 //
-// Formats grow by new optional keys (omitempty); a reader that meets a key it does not know stops, because a legal
-// record that is half understood is worse than one refused. It stops with ErrNewer, which is no verdict: the same bytes
-// are read once this program has been upgraded.
+// A format grows by optional keys (omitempty). A reader stops at a key that it does not know, because it must not act
+// on half of a legal record. The error is then ErrNewer. It does not mean that the bytes are bad: an upgraded program
+// reads them.
 package wire
 
 import (

@@ -1,26 +1,27 @@
-// Package catalogue is the editor's side of the catalogue of procedures: it reads what offices keep, names every fault in
-// it, says in words what a change changes, and makes of it what the directory publishes. It is pure: bytes in, values out.
+// Package catalogue serves the editor of the catalogue of procedures. It reads the files that offices keep, lists
+// their faults, describes changes in words, and makes what the directory publishes. It is pure.
 //
 // # What it reads
 //
-// [Read] takes three forms and tells them apart: this package's own JSON ([Catalogue], or a bare list of procedures), the
-// records of the national portal as crawlers keep them (one JSON object a line, or a list), and nothing else; package sheet
-// beneath reads workbooks. A record is an [Entry], whatever its state: what cannot be read is kept as it was in
-// [Entry.Raw], with a [Finding] that says why. Reading never panics, and no record is lost: as many go in as come out.
+// [Read] detects the form of its input. That is this package's own JSON (a [Catalogue], or a bare list of
+// procedures), or records of the national portal (one JSON object a line, or a list). Package sheet reads workbooks.
+//
+// Every record becomes an [Entry], so none is lost. A record that cannot be read is kept in [Entry.Raw], with a
+// [Finding] that says why. Reading never panics.
 //
 // # Guesses are marked
 //
-// A record seldom says all that a procedure needs. What is filled in by default (a route, a form) or chosen among several
-// readings (a limit that differs by channel, a fee "by rule") is marked in [Entry.Check]; a person looks at it and removes
-// the mark. What would be made up (a unit of time that is missing) is not filled in: it is an error.
+// A record seldom has all that a procedure needs. The package fills in defaults, such as a route or a form. It also
+// chooses among readings, such as a time limit that differs by channel. Each guess is marked in [Entry.Check] until a
+// person has checked it and removed the mark. The package invents nothing: a missing unit of time is an error.
 //
 // # Faults
 //
-// [Lint] gives findings with a code that can be searched for, a severity and a place: file, sheet, row, procedure and the
-// path of the field. An [Error] keeps a procedure from being published, a [Warning] does not, a [Check] is a mark. Codes are
-// listed in codes.go; they are append-only.
+// Each finding of [Lint] has a code, a severity and a place: file, sheet, row, procedure and field. An [Error]
+// prevents publishing; a [Warning] does not. A [Check] is a marked guess. The codes are in codes.go and are
+// append-only.
 //
 // # What it does not do
 //
-// It opens no file and asks no server; it does not know forms (its caller brings a checker) nor dossiers.
+// It opens no file and asks no server. It knows neither dossiers nor forms: the caller brings a checker for forms.
 package catalogue

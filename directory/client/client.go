@@ -1,16 +1,18 @@
-// Package client asks the directory's servers on behalf of a node. Any server will do: the one that leads, or that answered
-// last, is asked first, and when it is slow or silent the next beside it. Calls that run side by side share a stream.
+// Package client asks the directory's servers on behalf of a node.
+//
+// Any server can answer. The client first asks the leader, or the server that answered last. If that one is slow or
+// silent, it asks the next as well. Concurrent calls share one stream, see package calls.
 //
 // # What it promises
 //
-// A change ([Client.Register], [Client.Report], [Client.Announce]) that returns without an error is decided and durable
-// on a majority of servers. It is made once, however often it is sent on the way. A reader sees what it has written; who
-// needs it fresher, or may have it older, says so: see [Freshness] and [Client.With].
+// When a change ([Client.Register], [Client.Report], [Client.Announce]) returns without an error, it is durable on a
+// majority of servers. It takes effect once, however often it was sent. A client reads its own writes. For fresher or
+// cheaper reads, see [Freshness] and [Client.With].
 //
 // # Without the directory
 //
-// A call then fails with the code NoLeader, within the time of its context or a dozen seconds. Nothing an office needs to
-// go on working depends on these calls.
+// A call fails with the code NoLeader, when its context ends or after about twelve seconds. An office can go on
+// working without these calls.
 package client
 
 import (

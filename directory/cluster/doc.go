@@ -1,67 +1,73 @@
-// Package cluster keeps the directory's servers equal with Raft (Ongaro and Ousterhout, 2014) and stores the tables. It
-// alone imports hashicorp/raft.
+// Package cluster keeps the directory's servers equal with Raft (Ongaro and Ousterhout, 2014). Package raftlog stores
+// the log, and package tables the rows.
 //
 // # What it promises
 //
-//   - A [Cluster.Propose] that returns a result was decided by a majority and stored durably on it. Which server was
-//     asked does not matter: the leader decides. It is repeated under its request id until it is answered, through any
-//     change of leader, and takes effect once.
+//   - When [Cluster.Propose] returns a result, a majority has stored the change durably. Any server may be asked; the
+//     leader decides. The request is repeated under its id through any change of leader, and takes effect once.
 //   - A [Cluster.Read] is at least as fresh as it asks for: see [Freshness].
-//   - The time of an entry is the leader's, and no clock that is wrong moves it far: a step of more than ten minutes needs
-//     a majority of the servers' clocks.
-//   - A server that loses power at any moment comes back with what it had acknowledged.
+//   - An entry carries the leader's time. A step of more than ten minutes needs the clocks of a majority, so one
+//     wrong clock cannot move the time far.
+//   - A server that loses power comes back with all that it had acknowledged.
 //
-// # What it does not
+// # What it does not do
 //
-// It does not answer changes without a majority of servers; local reads go on. It does not protect its files from
-// somebody who has the data key, which lies beside them unless [Config.KeyFile] names another place.
+// Without a majority it makes no change; local reads go on. It does not protect its files from somebody who has the
+// data key. That key lies beside them unless [Config.KeyFile] names another place.
+//
+// # Parts
+//
+//	storage      the open log and tables
+//	member       storage and the running Raft; the parts below share it
+//	roster       who the servers are, by the tables
+//	contacts     who is alive, and whether this server may take part
+//	healer       fetches lost tables, and sends its own
+//	leadership   as leader: has changes decided and confirms reads
+//	forwarder    brings changes and reads to the leader
+//	reconciler   as leader: adds and removes servers
 //
 // # On disk
 //
-//	raft/            the log (raft-wal) and Raft's own few values
+//	raft/            the log, the term and the vote
 //	raft/key.sealed  the data key, sealed to the province's recovery key
-//	raft/snapshots/  the place in the log where it may begin, and tables that another server has just sent
-//	tables/          the tables (Badger) and the place in the log they stand at, moved in one transaction
+//	raft/snapshots/  where the log may begin, and tables that another server has just sent
+//	tables/          the rows, and the index of the last entry applied to them
 //	data.key         the data key
+//	witness          this server's founding, and how far the other servers were
 //
-// Tables, the data of the log's entries and files of tables are encrypted, see package vault. Each server has its own
-// key: between servers only the link encrypts. A folder of format 1 is encrypted when it is first opened.
+// Tables, entries and files of tables are encrypted, see package vault. Each server has its own key. Between servers,
+// only the link encrypts. A folder of format 1 is encrypted when it is first opened.
 //
-// The log is the truth and the tables are made from it. The leader's disk and the others' take an entry at the same time; it is
-// committed, for all that is told or applied, when the leader's has it and so many others that they are a majority. What is applied is in memory at first and goes to disk behind, so
-// tables on disk are as of a place that was passed about a second ago; a restart goes on from there. The log is shortened
-// up to a place that the tables on disk have reached.
+// The tables are made from the log. The leader and the followers write an entry at the same time. It is acknowledged
+// and applied only when a majority has it on disk, the leader included. The tables on disk are about a second behind,
+// and a restart goes on from there. The log is shortened only up to what the tables on disk hold.
 //
-// # Tables that were lost
+// # Lost tables
 //
-// Single changed bytes are set right at the start, see package dbfiles. A running server stops at the first failed
-// sync, and when an audit finds that rows have changed. Until that audit a damaged row may read as missing or older.
+// Tables that do not open are moved to tables.damaged. If the log is still complete, the tables are rebuilt from it.
+// Otherwise the server fetches them from any other server, and takes no part until it has them. It does the same when
+// its tables are older than the beginning of its log. If all servers have lost their tables, restore a backup.
 //
-// Tables that do not open, or that stand before the beginning of the log, are fetched whole from another server, which
-// need not be the leader; until then this one takes no part. What does not open is set aside in tables.damaged. Where the
-// log still reaches back to its beginning, the tables are made from it. A province whose servers have all lost their
-// tables is restored from a backup.
+// # A damaged log
 //
-// # A log that was damaged
-//
-// The log is read through at the start. An end that was being written when the power went is dropped: nobody was told of
-// it. Damage with a whole batch of entries behind it means that the disk has lost what this server had acknowledged, and
-// on which majorities may rest: it does not start again, and joins anew. A server that cannot write its log stops; one
-// whose disk hangs no longer speaks as a leader.
+// A majority may rest on any entry that a server has acknowledged. So a server that has lost such an entry does not
+// start, and must join anew. A server that cannot write its log stops. A server whose disk hangs stops acting as
+// leader.
 //
 // # Members
 //
-// Who the servers are is a table ([state.Servers]); the leader brings Raft's list to it one step at a time, those who come
-// before those who go. A server that joins is sent the log without a vote; it votes once it is alive, has caught up, and a
-// succession that names it is signed. One that leaves is let go after the succession without it.
+// A table lists the servers ([state.Servers]). The leader adjusts Raft's list to it one step at a time, and adds
+// servers before it removes any. A joining server first gets the log without a vote. It votes when it is alive, has
+// caught up, and a signed succession names it. A leaving server is removed after the succession without it.
 //
-// Servers tell each other twice a second how far they are, and remember it of each other (file witness). A server that
-// starts asks the others first, until a majority, itself included, knows of nothing that it lacks; before that Raft reaches
-// nobody. So a server restored from an old copy ends instead of voting against what it once acknowledged. What it told
-// nobody in its last second, or only servers that do not answer now, is not known: do not restore servers from copies.
-// Servers of another genesis, founding or recovery are turned away in the same exchange. That it has left, a server believes those of
-// its own founding, and others where a recovery signed with the province's recovery key proves that they go on for it.
-// A server notes its founding beside its tables (file witness), and takes no others' in their place that are of another.
+// Twice a second the servers tell each other how far they are. A starting server first asks what the others remember
+// of it. It takes part in Raft only when a majority, itself included, knows of nothing that it lacks. So a server
+// restored from an old copy stops before it can vote. This check misses the server's last second, and whatever only
+// absent servers know. Do not restore servers from copies.
+//
+// The same exchange turns away servers of another genesis, founding or recovery. A server never takes their tables.
+// It believes that it has left the directory only if a server of its own founding says so, or one that shows a
+// recovery signed with the province's recovery key.
 package cluster
 
 import "motcua/directory/tables"

@@ -1,15 +1,16 @@
-// Package command is every change the directory accepts, one type each, and its bytes in the replicated log. It is pure.
+// Package command has one type for each change that the directory accepts, and encodes it for the replicated log. It
+// is pure.
 //
-// # Growing
+// # Adding a command
 //
-// Kinds and keys are append-only. A server that meets a kind or a key it does not know stops and says which version is
-// needed: a log half understood would make servers differ. A new kind is therefore proposed only once every server
+// Kinds and keys are append-only. A server stops at a kind or key that it does not know, and says which version it
+// needs. If it skipped the entry, the servers' tables would differ. So a new kind is proposed only when every server
 // understands it.
 //
 // # Time and identity
 //
-// Nothing in a command is read from a clock or made at random while it is applied: the leader puts the time into the
-// envelope before it proposes, and whoever asks for a change chooses its request id, so that a repeat is recognised.
+// Applying a command uses no clock and no randomness. The leader puts the time into the envelope before it proposes.
+// The caller chooses the request id, by which a repeat is recognised.
 package command
 
 import (

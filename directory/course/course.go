@@ -1,9 +1,9 @@
-// Package course says how a route runs where it is more than one step after the other: which steps run in parallel,
-// which are done by bodies outside the federation, which give a result of their own, and when silence is consent.
-// It reads the annex "courses" of the catalogue, and is pure.
+// Package course describes routes that are more than a sequence of steps. It says which steps run in parallel, which
+// are done by outside bodies, which give a result of their own, and when silence means consent. It reads the annex
+// "courses" of the catalogue, and is pure.
 //
-// A course is a rule of deciding alone. Events say by themselves what was done, so a chain replays and verifies
-// without it, and two offices with different editions never refuse each other's work because of it.
+// A course is used only to decide. The events record what was done, so a chain replays and verifies without the
+// course. Two offices with different editions never refuse each other's work because of it.
 package course
 
 import (

@@ -1,5 +1,5 @@
-// Package directorytest helps tests of the directory: identities and a genesis that are the same in every run, so that
-// formats can be held by their bytes.
+// Package directorytest helps to test the directory. Its identities and genesis are the same in every run, so tests
+// can compare exact bytes.
 package directorytest
 
 import (

@@ -2,25 +2,26 @@
 //
 // # What an edition is
 //
-// The body holds every public table as of one place in the replicated log. It is built from the tables alone, so every
-// server has the same bytes. Each server signs the body's digest with its own key, never with Raft's; an edition is
-// complete with the signatures of a majority of the members, and only then leaves the servers.
+// The body holds every public table as of one entry of the replicated log. It is built only from the tables, so every
+// server has the same bytes. Each server signs the body's digest with its own signing key. An edition is complete
+// when a majority of the members has signed it. Only then do the servers hand it out.
 //
 // # What a reader checks
 //
-// [Signed.Verify] accepts an edition that a majority of the members the reader already trusts has signed, and that is
-// newer than the one it holds. Two editions with one number are evidence of a forged or split directory: the second is
-// refused with [ErrFork], loudly.
+// [Signed.Verify] checks two things. A majority of the members that the reader already trusts must have signed the
+// edition. And it must be newer than the one the reader holds. Two different editions with one number prove a forged
+// or split directory; the second is refused with [ErrFork].
 //
 // # How it travels
 //
-// Whole ([Signed]), or, to a reader that holds an earlier one, as a [Delta]: strokes that make the new body from the old one, byte
-// for byte, with the same signatures under the whole. [Receive] reads both, packed or not, from whichever carrier. A delta is
-// trusted no more than its result.
+// An edition travels whole ([Signed]), or as a [Delta] to a reader that holds an earlier one. A delta rebuilds the
+// new body from the old, byte for byte. The reader then checks the signatures of the whole body. [Receive] reads both
+// forms, compressed or not.
 //
 // # What it does not do
 //
-// It holds no account, no track and no secret: anybody may read it. It does not say that nothing newer exists.
+// An edition holds no account, track or secret, so anybody may read it. It does not prove that no newer edition
+// exists.
 package edition
 
 import (

@@ -1,13 +1,16 @@
-// Package fold makes Vietnamese text findable and sortable. It is pure.
+// Package fold makes keys for searching and sorting Vietnamese text. It is pure.
 //
-// Two keys are made of a text. [Fold] is what a person types who has no Vietnamese keyboard at hand: lower case, no tone and
-// vowel marks, đ as d, so that "dang ky dat dai" finds "Đăng ký đất đai". [Key] keeps the marks, and brings what is the
-// same to the same bytes: composed and decomposed letters, and both habits of placing the tone (hoà and hòa, thuý and thúy).
-// Unicode normalisation does neither the second nor the đ; they are done by hand. [Alike] is Fold for searching: it also joins
-// the spellings with i and y.
+//   - [Fold] gives what a person types without a Vietnamese keyboard: lower case, no marks, đ as d. So "dang ky dat
+//     dai" finds "Đăng ký đất đai".
+//   - [Key] keeps the marks. It unifies composed and decomposed letters, and both ways to place the tone (hoà and
+//     hòa, thuý and thúy).
+//   - [Alike] is Fold for searching. It also unifies spellings with i and y.
 //
-// The keys hold words only: letters and digits, one space between words. They are for comparing, not for showing. Whoever stores
-// them keeps a number with them, by which a later folding is told apart; Fold stays as it is, for stored rows of number 1 have it.
+// Unicode normalisation handles neither the place of the tone nor đ, so this package does.
+//
+// A key holds only letters and digits, with one space between words. Compare keys; do not show them. Store a version
+// number with a key, so that a later folding can be told apart. Fold must not change: stored rows of version 1 use
+// it.
 package fold
 
 import (

@@ -1,5 +1,4 @@
-// Package folder holds what the directory's data folders have in common: a mark of the format, which stops a program
-// that is too old.
+// Package folder marks a data folder with the version of its format. A program that is too old stops at the mark.
 package folder
 
 import (

@@ -1,6 +1,6 @@
-// Package health says how the offices and the directory of a province are, worst first. It is pure.
+// Package health reports the state of a province's offices and directory, worst first. It is pure.
 //
-// Each number is a [Measure], and each trouble a [Rule] that holds one measure against a bound. Screen, command,
-// metrics and alerts are all made from these two tables, so they cannot disagree. Nothing here is about any person or
-// any one dossier.
+// Each number is a [Measure]. Each problem is a [Rule] that compares one measure with a limit. The page, the command,
+// the metrics and the alerts all come from these two tables, so they cannot disagree. Nothing here is about a person
+// or a single dossier.
 package health

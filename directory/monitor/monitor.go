@@ -1,8 +1,8 @@
-// Package monitor is how one server of the directory knows which nodes are there, and how they are.
+// Package monitor tells a directory server which nodes are up, and in what state.
 //
-// It asks over the connections that nodes keep, so no office opens a port. Nothing of it goes through Raft: it works
-// without a majority, which is when it is needed most. What it has seen is kept in one file, so "away since" outlasts
-// a restart; the file may be lost without harm.
+// It asks over the connections that the nodes keep, so no office has to open a port. It does not use Raft, so it also
+// works when the directory has lost its majority. It keeps its sightings in one file, so that "away since" survives a
+// restart. Losing that file does no harm.
 package monitor
 
 import (

@@ -1,6 +1,6 @@
-// Package population makes the changes by which a province of a given size comes about: an office with its node, accounts,
-// and tracks in reports as nodes send them. It is for measurements and tests. It is pure: the same size gives the same
-// changes, about as large as those of people.
+// Package population generates the commands that fill a directory to a given size, for measurements and tests. They
+// make an office with its node, accounts, and reports of tracks, each about as large as a real one. The package is
+// pure: the same size gives the same commands.
 package population
 
 import (

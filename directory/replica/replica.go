@@ -1,17 +1,18 @@
-// Package replica is a node's own copy of the public tables: the newest edition it has verified, on disk and in memory.
-// All questions are answered from memory, so that an office works with the line cut; [Replica.Number] says by which
-// edition.
+// Package replica is a node's copy of the public tables: the newest edition that it has verified, on disk and in
+// memory. It answers from memory, so an office works when its line is cut. [Replica.Number] tells which edition it
+// holds.
 //
 // # What it promises
 //
-// Nothing is installed that a majority of the directory's members has not signed, and nothing older than what is
-// installed, whoever brings it: a server, another node, or a stick. A replica that slept through changes of members follows
-// their successions from those it trusts. What is installed survives a crash. A reader sees
-// one whole edition or the next, never a mixture of both.
+//   - It installs only a newer edition that a majority of the directory's members has signed. It does not matter
+//     whether a server, another node or a USB stick brings it.
+//   - If it has missed changes of the members, it follows their signed successions from the members that it trusts.
+//   - An installed edition survives a crash.
+//   - A reader sees one whole edition, never a mixture of two.
 //
 // # What it does not do
 //
-// It does not fetch: see package client. It does not know whether there is a newer edition.
+// It does not fetch editions: package follow does. It does not know whether a newer edition exists.
 package replica
 
 import (

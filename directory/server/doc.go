@@ -1,5 +1,5 @@
-// Package server is one of the province's three or five directory servers. It answers nodes and people of province IT,
-// keeps itself equal with the others through package cluster, and has editions cut and signed.
+// Package server is one of the province's three or five directory servers. It answers nodes and province IT, and has
+// editions cut and signed. Package cluster keeps it equal with the other servers.
 //
 // # Parts
 //
@@ -16,50 +16,50 @@
 //	reformAdmin                            previews and follows reforms; revokes the keys of closed offices
 //	stewardDoor, stewardAdmin              answer stewards
 //
-// # Who may what
+// # Who may do what
 //
-// An enrolled node registers accounts, reports the dossiers it answers for, and reads tracks by code, at a bounded pace. It
-// has an account when its visitor has shown the password, or by an id it was given, then without the verifier; it has the
-// staff of its own office alone. Every account that leaves is logged by its id. A stranger may enrol with a token and nothing
-// else. Province IT uses the admin handler, which is served on a socket in the data folder that its owner alone opens.
-// People with a role of the province reach a part of that handler over the link: see package steward.
+//   - An enrolled node registers accounts, reports its own dossiers and reads tracks by code, at a limited rate. It
+//     gets an account when its visitor has given the password. By id it gets the account without the verifier. It
+//     gets the staff of its own office only. The server logs the id of every account that it hands out.
+//   - A stranger may only enrol with a token.
+//   - Province IT uses the admin handler, on a socket in the data folder that only the folder's owner can open.
+//   - Stewards reach a part of that handler over the link: see package steward.
 //
-// A change of an account names who asks and shows the verifier that the office holds of them; the tables judge it where it
-// is applied, by the verifier and the roles of then. So an office acts for whoever signed in there, and no longer once they
-// have chosen another password elsewhere. That they have shown a second factor, too, is the office's word.
+// A request to change an account names who asks, and carries the verifier that the office holds for that person.
+// Package state checks the verifier and the roles when it applies the change. So an office can act for a person who
+// signed in there, until that person changes the password elsewhere. The server trusts the office to have checked the
+// second factor.
 //
 // # Guessing
 //
-// Wrong passwords are counted by login and device, see [guesses], in the memory of each server. A change of leader forgets
-// nothing; a restart lets a guesser have the first few tries again, and somebody may try at each of five servers. To
-// replicate the counts would let strangers write into the log, an entry for each try.
+// Each server counts wrong passwords by login and device, in memory: see [guesses]. A change of leader keeps the
+// counts. A restart gives a guesser the first few tries again, and a guesser can try at every server. The counts are
+// not replicated, because every try of a stranger would then write to the log.
 //
 // # Editions
 //
-// The leader has an edition cut a moment after a public table changed; every server signs it with its own key; what a
-// majority has signed is handed out: to most nodes as a delta from the edition that they hold, which the steps kept in the tables
-// make from whichever it is.
+// The leader has an edition cut shortly after a public table changes. Every server signs it. Once a majority has
+// signed, the servers hand it out. Most nodes get a delta from the edition that they hold, made from the steps that
+// the tables keep.
 //
 // # Keys of nodes
 //
-// A node is enrolled with a token, used once; it may put other keys in the place of its own; province IT revokes them. Each shows
-// in the next edition, a second or two later, and at once in whom this server lets connect.
+// A node enrols with a token that works once. It may replace its own keys, and province IT may revoke them. The
+// server applies each such change to its own connections at once. Nodes learn of it from the next edition, a second
+// or two later.
 //
-// # Relay
+// # Parcels and backups
 //
-// Each server keeps sealed parcels for offices that are away, see package relay, and can read none of them.
-//
-// # Guardian
-//
-// Each server keeps the sealed backups of offices whose office above has no node, see package guardian, and hands on the key for
-// backups that the province has signed.
+// Each server keeps sealed parcels for offices that are away (package relay). It also keeps the sealed backups of
+// offices whose parent office has no node, and passes on the province's key for backups (package guardian). It can
+// read neither parcels nor backups.
 //
 // # Members
 //
-// Every server signs the succession that the tables draw up when one joins, leaves or changes its keys, and keeps the chain of
-// them in its folder for its next start. A server whose keys were replaced ends with [ErrRotated] and is started again; one
-// that has left ends with the reason. Keys that were replaced are a stranger's from then on: the other servers tell their
-// holder so, and that is all it can ask of them.
+// When a server joins, leaves or changes its keys, the tables draw up a succession. Every server signs it, and keeps
+// the chain of successions in its folder for its next start. A server whose keys were replaced ends with [ErrRotated]
+// and must be started again. A server that has left ends with the reason. Whoever comes with replaced keys is told
+// so, and is otherwise treated as a stranger.
 package server
 
 import (

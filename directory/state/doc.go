@@ -1,22 +1,24 @@
-// Package state is the directory's tables and the one function that changes them. It is pure: what it reads and writes is
-// a key-value store it is given, and neither clock nor chance has a say, so that every server that applies the same log
-// has the same tables, byte for byte.
+// Package state defines the directory's tables and the one function that changes them. It is pure: it uses only the
+// key-value store that it is given, and no clock or randomness. So all servers that apply the same log have the same
+// tables, byte for byte.
 //
 // # Applying
 //
-// [Apply] takes one entry of the log. A change that may not be made is an answer ([Result.Failure]), not an error. An
-// error means that this server must stop: it cannot read the entry (a later version wrote it) or its disk fails.
+// [Apply] takes one entry of the log, and hands its command to one of the types in transition.go. A refused change is
+// an answer ([Result.Failure]), not an error. An error means that this server must stop: a later version wrote the
+// entry, or the disk fails.
 //
-// The form of a command is checked before it is proposed ([command.Check]). Rules that read tables are judged here and
-// answer with a code of package verdict. The tables hold that code; the sentence is made for each answer. Below
-// [command.LevelCodes] some server may store sentences and check form in Apply, so all do, word for word.
+// [command.Check] checks the form of a command before it is proposed. This package checks the rules that read tables,
+// and refuses with a code of package verdict. The tables hold that code; the message is made for each answer. Below
+// [command.LevelCodes], an older server may store the message itself and check the form in Apply. All servers then do
+// the same, word for word.
 //
 // # Exactly once
 //
-// The answer to a request is remembered under its id; the same request again gets the same answer and has no effect. It is
-// forgotten once it is both [Window] entries and [KeptFor] old, by the time of the tables, so that every server forgets alike;
-// the oldest before, where there are [MaxAnswers]. Servers of the first upgrade level remembered for [Window] entries, some
-// seconds when there is much to do. What they remembered counts as forgotten then, even if it was not deleted.
+// The tables remember each answer under its request's id. A repeated request gets the same answer and has no effect.
+// An answer is forgotten when it is both [Window] entries and [KeptFor] old. Its age is measured by the time in the
+// tables, so all servers forget alike. Beyond [MaxAnswers], the oldest is forgotten sooner. An answer given at the
+// first upgrade level counts for [Window] entries only, even if its row is still there.
 //
 // # Keys
 //

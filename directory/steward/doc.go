@@ -1,7 +1,7 @@
-// Package steward is how the people of the province ask the directory: from the pages of the centre's node, or from a
-// machine of their own.
+// Package steward lets the province's stewards ask the directory, from the pages of the centre's node or from their
+// own machines.
 //
-// They put the requests of a server's admin socket, over the link. The server first learns who asks, and reads a body
-// only from somebody whose role has that request. A change of the public tables is an [Order]. It is stored as a
-// proposal, and comes into force when a second steward approves it; package state judges both.
+// They send the requests of a server's admin socket over the link. The server first checks who asks. It reads the
+// body only if that person's role allows the request. A change of the public tables is an [Order]. It is stored as a
+// proposal, and comes into force when a second steward approves it. Package state checks both steps.
 package steward

@@ -1,13 +1,14 @@
-// Package verdict names the rules by which the directory refuses a change, and has the sentence of each. It is pure.
+// Package verdict names the rules by which the directory refuses a change, and has a message for each. It is pure.
 //
-// The replicated tables hold a [Verdict]: the code of a rule and its values. The sentence is made when somebody is
-// answered. So servers of two versions have the same tables, however each words its answers.
+// The replicated tables hold a [Verdict]: the code of a rule and its values. The server makes the message when it
+// answers. So servers of two versions have equal tables, even if their messages differ.
 //
-// # Growing
+// # Changing a rule
 //
-// A rule's code, class and values never change; another rule takes its place at a higher upgrade level. A directory
-// below upgrade level 6 stores the sentences themselves. While such a directory can be upgraded to this program, the
-// rules that it knows keep their words: the tests of package state compare them with what it stored.
+// A rule's code, class and values never change. Replace it by another rule at a higher upgrade level.
+//
+// A directory below upgrade level 6 stores the messages themselves. Do not reword a rule that such a directory knows,
+// as long as it can be upgraded to this program. The tests of package state compare the words with what it stored.
 package verdict
 
 import (

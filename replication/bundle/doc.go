@@ -1,7 +1,8 @@
-// Package bundle puts parcels, receipts and the newest edition into one file, to be carried by hand where no line goes.
+// Package bundle puts parcels, receipts and the newest edition into one file. People carry it on a USB stick where
+// there is no line.
 //
-// The parcels are the same as over the network, sealed and signed: whoever finds the stick reads who wrote to whom,
-// when and how much, and no content. The file needs no checksum of its own, since every part proves itself.
+// The parcels are sealed and signed as on the network. Whoever finds the stick learns who wrote to whom, when and how
+// much, but no content. The file needs no checksum, because each part has a signature or a signed hash.
 //
 // # The format
 //

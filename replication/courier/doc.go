@@ -1,29 +1,36 @@
-// Package courier brings parcels from the outbox to their recipients and receipts back, and takes in what others send.
+// Package courier sends the parcels of the outbox, collects their receipts, and receives the parcels of others.
 //
 // # Sending
 //
-// Every name with unsettled parcels has a worker that sends them, a few at a time, oldest first, until a receipt that
-// verifies is stored in the outbox. Small parcels go with their offer and never wait for large ones, which yield to them before
-// every 16 KiB and keep the hours of the [Limits]; its rates bind all. It never gives up: after a failure it waits, longer each time, up to two minutes;
-// [Courier.Wake], a connection from the peer, or a sighting of it cuts the wait short. A parcel that one recipient
-// cannot take now does not hold up the others for it. Of those that are too new for it, one is tried in this way; the
-// rest follow when that one is read, and are tried within every hour until then.
+// Each recipient with unsettled parcels has a worker. It sends them oldest first, a few at a time, until the outbox
+// holds a valid receipt for each. A small parcel travels with its offer and never waits for a large one. Large
+// parcels give way to small ones every 16 KiB, and travel only in the hours of the [Limits]. The rates of the Limits
+// apply to all parcels.
 //
-// While a recipient is out of reach for some minutes, its parcels are given to the [Carrier] too, if there is one, to be kept for
-// it. They stay in the outbox all the same: what comes first settles them, and the other way has no second effect.
+// A worker never gives up. After each failure it waits longer, up to two minutes. The wait ends early on
+// [Courier.Wake], or when the peer connects or is seen. A parcel that the recipient cannot take yet does not hold up
+// the others. If several parcels are too new for the recipient, only one is retried in this way. The rest follow when
+// that one is accepted, and are tried once an hour until then.
+//
+// When a recipient is out of reach for some minutes, the courier also gives its parcels to the [Carrier], if there is
+// one. They stay in the outbox. The copy that arrives first settles a parcel, and the other has no effect.
 //
 // # Receiving
 //
-// [Courier.Deliver] is the one way in, whichever carrier brings the parcel. In this order: a parcel taken before gets
-// the same receipt; the signature must be the sender's, by a key that is trusted now, and the parcel sealed to our key; the
-// chunks are staged; the content is opened; the inbox commits its effect with the receipt; the chunks are dropped. A crash
-// after any step is followed by the same steps again.
+// Every parcel comes in through [Courier.Deliver]. The steps are:
 //
-// Each peer has a share of what is taken in at once that no other peer can use up.
+//   - If the parcel was taken before, return the same receipt.
+//   - Check that a trusted key of the sender signed it, and that it is sealed to our key.
+//   - Store the chunks and open the content.
+//   - Let the inbox commit the effect together with the receipt.
+//   - Remove the chunks.
+//
+// After a crash the same steps run again. Each peer has its own share of the transfers that run at once, so no peer
+// can block the others.
 //
 // # What settles a parcel
 //
-// The recipient's signature, and nothing else: by the key it has, or, where the recipient itself hands the receipt over, by one
-// that it had. What a peer says without it ("no room", "unknown sender") is noted for
-// people and tried again.
+// Only the recipient's signature does. It must be made with the recipient's present key. A former key counts only if
+// the recipient itself delivers the receipt. An unsigned answer ("no room", "unknown sender") is noted for people,
+// and the parcel is sent again.
 package courier

@@ -1,12 +1,12 @@
-// Package gossip tells nodes about each other over the link's own socket: who is up, at what address, at which edition.
-// It alone imports memberlist (SWIM, Das, Gupta and Motivala 2002).
+// Package gossip tells nodes about each other: who is up, at which address, and with which edition. It uses the
+// link's socket. Only this package imports memberlist (SWIM; Das, Gupta and Motivala 2002).
 //
-// What it tells is a hint and never truth: it wakes the outbox, suggests addresses to the link, and lets a node ask a
-// peer for a newer edition, which is then verified by its own signatures. Nothing depends on gossip arriving.
+// Gossip gives hints only, and nothing depends on them. A hint wakes the outbox, suggests an address to the link, or
+// makes a node ask a peer for a newer edition. That edition is then verified by its own signatures.
 //
-// Packets are encrypted and authenticated under one key of the province, so strangers can neither read nor speak; a
-// member that lies can waste time and no more. Full exchanges run over the link's streams, by name.
+// Packets are encrypted and authenticated with one key of the province, so strangers can neither read nor send them.
+// A member that lies can only waste time. Full exchanges run over the link's streams.
 //
-// After a power cut across the province everybody is dead to everybody: members that are missing are joined again
+// After a power cut across the province, every member takes all others for dead. So missing members are joined again
 // every half minute.
 package gossip

@@ -1,23 +1,24 @@
-// Package guardian keeps the sealed backups of other machines, which it cannot read.
+// Package guardian keeps the sealed backups of other machines. It cannot read them.
 //
-// # What is kept
+// # What it keeps
 //
-// A machine streams its backup as files, sealed by itself and named by the digest of their ciphertext, and as signed records that
-// say what the files are: a [Start] begins a stream, each [Segment] names the one before it and a file. A stream is a chain: what
-// was kept cannot be reordered, and what is missing shows. Files that no record names (a machine's attachments) are kept beside
-// them.
+// A machine sends its backup as files and signed records. It seals each file itself; the digest of the ciphertext is
+// the file's name. A [Start] record begins a stream. Each [Segment] record names one file and the record before it.
+// So a stream cannot be reordered, and a gap shows. A machine's attachments are kept too, as files that no record
+// names.
 //
-// # What is promised
+// # What it promises
 //
-//   - "Done" is said after what it is about is durable. A file that broke off goes on where it was.
-//   - Only the machines of an office write and read its folder, by the keys that the directory binds to its name at the time.
-//   - Nothing is replaced: a record that does not follow the last is refused, and the machine begins another stream. Of the streams
-//     of one office the newest few are kept.
-//   - What is kept is read through: see [Guardian.Run].
-//   - An office takes no more room than [Config.Quota], and all of them leave Reserve bytes of the disk.
+//   - It answers "done" only when the data is durable. An interrupted file resumes where it stopped.
+//   - Only an office's own machines read and write its folder. They need the keys that the directory names for the
+//     office at that time.
+//   - It replaces nothing. It refuses a record that does not follow the last, and the machine then starts another
+//     stream. It keeps the newest few streams of each office.
+//   - It reads what it keeps through, to find damage: see [Guardian.Run].
+//   - An office uses at most [Config.Quota]. All offices together leave Reserve bytes of the disk free.
 //
 // # The province's key for backups
 //
-// Machines and guardians hand each other the newest key that the province has signed (see crypto/recovery), so that it is brought to
-// one machine and spreads.
+// Machines and guardians pass on the newest key that the province has signed (see crypto/recovery). It is enough to
+// bring that key to one machine.
 package guardian

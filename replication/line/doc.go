@@ -1,26 +1,31 @@
-// Package line moves streams of bytes over packets that get lost: what a long, bad line needs and TCP's descendants, which
-// take every loss for congestion, do not give.
+// Package line moves streams of bytes over a long line that loses packets. TCP and QUIC are slow on such a line,
+// because they take every loss for congestion.
 //
 // # What it promises
 //
-// A [Line] is one end of such a connection, a state machine of (time, event) to packets: no clock, no socket, no goroutine.
-// Every byte written to a stream is read at the other end once, in order, or the line ends with [ErrSilent]. Packets may be
-// lost, doubled, delayed and overtaken; they are never forged, for [Keys] seal them. What a peer can make us hold is
-// bounded: [MaxStreams] streams of [Window] bytes in each direction.
+// A [Line] is one end of a connection. It is a state machine that turns times and events into packets. It has no
+// clock, socket or goroutine.
 //
-// # How fast it goes
+// The other end reads every byte of a stream once and in order, or the line ends with [ErrSilent]. Packets may be
+// lost, repeated, delayed or reordered. They cannot be forged, because [Keys] seal them. A peer can make us hold at
+// most [MaxStreams] streams of [Window] bytes in each direction.
 //
-// Each packet has a number and is acknowledged by ranges many times per round trip; what is missing is sent again in new packets.
-// How much may be under way is told by delay, not by loss: alone on a line, it keeps a few packets waiting in the narrowest queue,
-// and so fills the line at any rate of loss. Where others keep that queue full it takes its share as TCP CUBIC does (RFC 9438)
-// and tries every minute whether they have gone. Loss that grows with the rate makes it slower too. See [throttle].
+// # Speed
+//
+// Each packet has a number. The receiver acknowledges ranges of numbers many times per round trip. The sender repeats
+// missing bytes in new packets.
+//
+// Delay, not loss, decides how much may be under way. A sender that is alone keeps a few packets waiting in the
+// narrowest queue, and so fills the line at any rate of loss. If others keep that queue full, it takes its share as
+// TCP CUBIC does (RFC 9438), and checks every minute whether they have gone. It also slows down when loss grows with
+// its rate. See [throttle].
 //
 // # Dark lines
 //
-// When nothing comes back it falls silent but for one small packet a second. The first packet that comes, from either side, sets
-// it going at the rate it had. After [Patience] it gives up.
+// A line is dark when nothing comes back. Each end then sends only one small packet a second. When a packet gets
+// through, the line resumes at its earlier rate. After [Patience] it gives up.
 //
-// # What it does not
+// # What it does not do
 //
-// It agrees on no keys and knows no addresses: link does.
+// It agrees on no keys and knows no addresses: package link does that.
 package line

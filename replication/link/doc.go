@@ -1,49 +1,53 @@
-// Package link carries streams and small packets between names over one UDP socket: QUIC (RFC 9000) with mutual TLS 1.3
-// for streams, and bare datagrams beside it for gossip. It alone imports quic-go and yamux.
+// Package link carries streams and small packets between names over one UDP socket. Streams use QUIC (RFC 9000) with
+// mutual TLS 1.3. Gossip uses bare datagrams on the same socket. Only this package imports quic-go and yamux.
+//
+// A [Link] has four parts. The dialer makes connections, the acceptor admits them and serves their streams, the pool
+// holds them, and the laneTable holds their lanes.
 //
 // # Who is at the other end
 //
-// Both sides present a certificate of their identity; what counts is its key. The dialler goes on only if it is the key
-// that the [replication.Resolver] binds to the name it dials. The listener looks the key up: a peer it knows reaches
-// every protocol, a stranger only those open to [Anyone] (enrolment), few at a time and not for long. A revoked key is
-// told so and shown out. Every stream is judged afresh, and [Link.Recheck] judges the open connections when the
-// resolver has learnt something.
+// Both sides present a certificate; only its key counts. The side that dials goes on only if the
+// [replication.Resolver] binds that key to the name it dialled. The other side looks the key up. A known peer may use
+// every protocol. A stranger may use only those open to [Anyone], such as enrolment. A peer with a revoked key is
+// told so and disconnected. The key is checked again for every stream. [Link.Recheck] checks all open connections
+// after the resolver has changed.
 //
 // # Streams
 //
-// One connection per peer, opened when first needed and kept, carries many streams. A stream opens with the name and
-// version of its protocol ("parcel/1") and the answer to it, so that the dialler learns from [Refused] why it may not.
-// Messages are wire-encoded values behind a four-byte length; a stream is also a [net.Conn].
+// One connection per peer carries many streams. It opens when it is first needed. A stream begins with the name and
+// version of its protocol ("parcel/1"). The peer agrees, or says why not: see [Refused]. A message is a four-byte
+// length and a wire-encoded value. A stream is also a [net.Conn].
 //
-// # Where UDP does not pass
+// # Where UDP is blocked
 //
-// The same streams run over TLS 1.3 over TCP at the same port number, under the same keys, multiplexed by yamux. A dial begins by
-// UDP, and half a second later by TCP beside it; it waits up to two seconds while handshakes are slow. If TCP opens
-// first, UDP gets as long again as TCP took. The way that is taken is remembered. While a connection runs over
-// TCP, UDP is tried again every few minutes, and once it passes, new streams go there.
+// The same streams run over TCP at the same port number, with TLS 1.3 and the same keys, multiplexed by yamux. A dial
+// starts with UDP, and tries TCP as well half a second later. While handshakes are slow, it waits up to two seconds
+// for that. If TCP opens first, UDP gets as long again as TCP took. The link remembers which way worked. While a
+// connection uses TCP, the link tries UDP every few minutes. Once UDP works, new streams use it.
 //
 // # Where a peer cannot be dialled
 //
-// Once open, a connection serves both sides alike, and [Link.Stay] keeps some open: a machine behind NAT is reached through those.
-// Two that do not reach each other are joined by a third to which both keep a connection, if it agrees to ([Link.Splice]): it
-// passes on the bytes of a TLS connection between the two.
+// Both sides can open streams on a connection, and [Link.Stay] keeps some connections open. A machine behind NAT is
+// reached through those. If two machines cannot reach each other, a third that is connected to both can join them
+// ([Link.Splice]). It only passes on the bytes of their TLS connection.
 //
 // # Strangers
 //
-// Handshakes under way are bounded in number and time, in all and by address; whoever is behind too many first proves that it is
-// there. What a stranger learns is a key; it gets few streams and little memory, for a short time.
+// Handshakes are limited in time and in number, both in total and per address. When there are too many, a caller must
+// first prove its address. A stranger learns only our public key. It gets few streams and little memory, for a short
+// time.
 //
 // # Lanes
 //
-// Where the line to a peer is long or loses packets, streams that [Link.BeginBulk] opens go beside QUIC, which takes every loss for
-// congestion: in packets of their own on the same socket, sealed with keys exported from the same handshake and mended by package line.
-// Both ends say in the handshake that they know lanes. A lane follows the peer to a new address once it has answered from there, and
-// outlives a connection that has timed out in the dark for as long as it has streams. What waits in lanes is bounded by peer and in all.
-// What is sent as bulk, by lane or by stream, keeps to the [Ceilings].
+// QUIC takes every loss for congestion. So on a long or lossy line, the streams of [Link.BeginBulk] use a lane:
+// packets of package line on the same socket, sealed with keys from the same handshake. Both ends say in the
+// handshake that they know lanes. A lane follows its peer to a new address once the peer has answered from there. If
+// the connection times out, the lane lives on while it has streams. The memory of lanes is limited per peer and in
+// total. All bulk keeps to the [Ceilings], with or without a lane.
 //
 // # What it does not do
 //
-// It does not repeat what was sent on a stream that broke: whoever sends makes sure that a repeat is harmless. It does
-// not tell a dark line from a dead peer. Packets are neither encrypted nor ordered nor certain to arrive: gossip
+// It does not repeat what was sent on a broken stream: the sender does, and makes sure that a repeat is harmless. It
+// cannot tell a cut line from a dead peer. Bare packets may be lost or reordered, and are not encrypted: gossip
 // encrypts its own.
 package link

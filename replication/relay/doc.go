@@ -1,21 +1,19 @@
-// Package relay keeps sealed parcels for recipients that are away, so that sender and recipient need never be up together.
+// Package relay keeps sealed parcels for recipients that are away. So sender and recipient need never be up at the
+// same time.
 //
-// # What is promised
+// # What it promises
 //
-//   - "Kept" is said after the parcel and its chunks are durable, and what is kept is brought to its recipient until that has
-//     answered, by the same steps as by its sender: [Relay] has a courier whose outbox it is.
-//   - The recipient's receipt is kept, and brought to the sender until that has taken it in.
-//   - Nothing is thrown away because time has passed. What has been here too long, or longer than its sender gave it, is listed as
-//     overdue until a person drops it with a reason, which the sender is then told.
-//   - A sender, a recipient and all of them together take no more room than [Quota] says.
-//   - Nobody can read what is kept here: it is sealed to the recipient.
+//   - It answers "kept" only when the parcel and its chunks are durable. It then sends the parcel until the recipient
+//     answers. For that a [Relay] has a courier of its own.
+//   - It keeps the recipient's receipt, and offers it to the sender until the sender takes it.
+//   - It deletes nothing because of age. It lists a parcel as overdue after its own time limit or the sender's. A
+//     person may then drop the parcel with a reason, which the sender is told.
+//   - [Quota] limits the space per sender, per recipient and in total.
+//   - It cannot read a parcel. It knows only who sends to whom, when, and how much.
 //
-// # What is not
+// # Nobody has to trust a relay
 //
-// A relay is not believed. The sender's outbox holds a parcel until the recipient's own signature has come; one that a relay has
-// lost, or says it has and has not, is offered to another after some hours. What a relay alters does not verify.
-//
-// # What a relay knows
-//
-// Who sends to whom, when, and how much.
+// The sender's outbox holds a parcel until the recipient's own signature arrives. If a relay loses a parcel, or only
+// claims to have it, the sender offers it to another relay after some hours. A parcel that a relay alters does not
+// verify.
 package relay

@@ -1,15 +1,17 @@
 // Package seat finds two machines that run with one key, and tells the second to stop.
 //
-// Each machine keeps one stream open to each of some arbiters: its seat there. When a second stream comes with the
-// same key, the arbiter calls on both. If both answer, two machines are running, and the one that started later is
-// told so. One that does not answer has crashed or moved, and the other gets the seat. A seat costs no traffic while
-// nobody else asks for it, and nothing is stored.
+// Each machine keeps one stream open to each of some arbiters. That stream is its seat. When a second stream comes
+// with the same key, the arbiter asks both machines to answer. If both do, it tells the one that started later to
+// stop. A machine that does not answer has crashed or moved, and the other gets the seat. A seat causes no traffic
+// until a second machine asks for it. Nothing is stored.
+//
+// The arbiter compares how long each machine has run, because a copy often starts with a wrong clock. If those times
+// differ by only a few seconds, the clocks decide. If the clocks agree too, as with clones of a running machine, the
+// newcomer stops.
 //
 // # What it does not do
 //
-// A machine needs no seat to work. Two that reach no common arbiter both run until they do. Which started later is
-// judged by how long each has run, for a copy often wakes with a wrong clock. Within a few seconds their clocks decide;
-// of two that say the same, as clones of a running machine do, the newcomer stops.
+// A machine needs no seat to work. Two machines that reach no common arbiter both run until they reach one.
 package seat
 
 import "time"

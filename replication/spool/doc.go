@@ -1,5 +1,5 @@
-// Package spool is the folder of encrypted chunks: of parcels on their way out until they are settled, and of parcels
-// on their way in until they are taken. It makes a parcel from content and opens the content of a parcel.
+// Package spool keeps the encrypted chunks of parcels: outgoing ones until they are settled, incoming ones until they
+// are taken. It also packs content into a parcel, and opens a parcel's content.
 //
 // # What is on disk
 //
@@ -11,14 +11,13 @@
 // Everything is ciphertext: a stolen disk yields sizes, dates and who wrote to whom. ID is the parcel's, SENDER a digest
 // of the sender's name.
 //
-// # What is promised
+// # What it promises
 //
-// When Pack returns, the chunks are durable; a crash before the caller has committed the parcel to its outbox leaves an
-// orphan that Sweep removes. The have-bits of a parcel coming in are never stored: they are found by hashing what the
-// disk holds, so that after any crash they claim exactly what is there. Synced from time to time, a broken transfer
-// resumes near where it was.
+// When Pack returns, the chunks are durable. If the caller crashes before it commits the parcel to its outbox, Sweep
+// removes them.
 //
-// # What is bounded
+// The spool keeps no list of the chunks that have arrived. It hashes what the disk holds, so its answer is right
+// after any crash. It syncs from time to time, so a broken transfer resumes near where it stopped.
 //
-// A sender may fill a share of the disk and no more, and nobody the last of it.
+// Each sender may fill only a share of the disk, and a reserve always stays free.
 package spool

@@ -1,15 +1,16 @@
-// Package salvage reads the files of Badger where Badger itself would stop reading.
+// Package salvage reads damaged files of Badger.
 //
-// Badger ends a log at its first bad entry and cuts off the rest, however much there is. Here the search goes on behind it, so that a
-// damaged place costs what it held and nothing else. Each entry of a log, block of a table and change of a manifest has a checksum
-// (CRC-32C), which also tells which byte was changed, if it was one alone: then it is set right, and nothing is lost at all.
+// Badger stops at the first bad entry of a log and cuts off all that follows. This package reads on, so only the
+// damaged entry is lost. Each log entry, table block and manifest change has a checksum (CRC-32C). If exactly one
+// byte has changed, the checksum tells which. That byte is repaired, and nothing is lost.
 //
-// # What is promised
+// # What it promises
 //
-// What is called an entry has a checksum that fits. Any bytes can be read without a panic, in a time that grows with their number.
+// Every entry that it returns has a correct checksum. No input makes it panic. Its running time grows with the size
+// of the input.
 //
-// # What is not
+// # What it does not do
 //
-// Nothing here knows what an entry means, nor writes a file but in [Rewrite]'s output. The formats are those of Badger 4.9; a test of package
-// store fails when that changes, and says what to compare.
+// It does not know what an entry means. It writes no file except the output of [Rewrite]. It reads the formats of
+// Badger 4.9: a test fails when that version changes, and says what to compare.
 package salvage

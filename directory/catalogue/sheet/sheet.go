@@ -1,8 +1,9 @@
-// Package sheet reads and writes workbooks (.xlsx) and tables (.csv) of procedures: the bytes of a spreadsheet to the plain cells
-// of package catalogue, and back. It alone knows the format of spreadsheets.
+// Package sheet converts workbooks (.xlsx) and tables (.csv) of procedures to the plain cells of package catalogue,
+// and back. Package catalogue knows neither format.
 //
-// What it writes has notes on its headings, choices in its cells and a first sheet that says how to fill it in. It bounds what a
-// file may unpack to, keeps cells as text (a code is no number), and runs no formula: the value that was saved counts.
+// A written workbook has notes on its headings, lists of choices in its cells, and instructions on its first sheet.
+// When reading, the package limits the unpacked size and keeps cells as text, because a code is not a number. It runs
+// no formula: it uses the saved value.
 package sheet
 
 import (
