@@ -89,7 +89,9 @@ func (m *move) makeAccounts(ctx context.Context, std stdio, all []directory.Acco
 const checkedAtOnce = 50
 
 func (m *move) order(some ...*movein.Dossier) movein.Order {
-	return movein.Order{System: input.Line(cmp.Or(m.system, "-")), By: input.Line(cmp.Or(m.author, "-")), Dossiers: some}
+	return movein.Order{
+		System: input.Line(cmp.Or(m.system, "-")), By: input.Line(cmp.Or(m.author, "-")), Dossiers: some,
+	}
 }
 
 // planDossiers checks the rows, and the scans of those that are to come. Lint also runs without a node.
@@ -135,7 +137,8 @@ func (m *move) withScans(all []*movein.Dossier, visit func(*movein.Dossier, fs.F
 	defer root.Close()
 	for _, d := range all {
 		if err := visit(d, root.FS()); err != nil {
-			return fmt.Errorf("%s: %s: %w; those before it are in: repeat the command for the rest", m.c.name, d.Place, err)
+			return fmt.Errorf("%s: %s: %w; those before it are in: repeat the command for the rest",
+				m.c.name, d.Place, err)
 		}
 	}
 	return nil

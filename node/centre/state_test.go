@@ -36,6 +36,11 @@ func TestTwoTiersPassTheEditorsLint(t *testing.T) {
 	var c catalogue.Catalogue
 	for _, p := range tables.Procedures {
 		c.Entries = append(c.Entries, catalogue.Entry{Procedure: p})
+		for _, q := range p.Requirements {
+			if catalogue.Clean(q.Name.VI) != q.Name.VI {
+				t.Errorf("%s: %q would come back from a workbook as a change", p.Code, q.Name.VI)
+			}
+		}
 		if words := fmt.Sprint(p.Name, p.Route); strings.Contains(words, " huyện") {
 			t.Errorf("%s speaks of a district: %s", p.Code, words)
 		}

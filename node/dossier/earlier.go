@@ -94,6 +94,14 @@ func (b *Earlier) resume(s State) State {
 	return s
 }
 
+// AtStepSince is when a chain came to the step at hand, Unix milliseconds. That may have been in the system before.
+func AtStepSince(s State) int64 {
+	if s.Submission.Earlier != nil {
+		return cmp.Or(s.DoneAt, s.Submission.Earlier.DoneAt, s.Begun)
+	}
+	return max(s.Begun, s.DoneAt)
+}
+
 // Move is how a dossier stands when it is moved in.
 type Move struct {
 	Acceptance

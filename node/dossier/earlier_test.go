@@ -30,3 +30,10 @@ func TestEarlierComesFromNoOtherOffice(t *testing.T) {
 		}
 	}
 }
+
+func TestAMoveDoesNotBeginTheStepAgain(t *testing.T) {
+	was := sampleEarlier()
+	if got := AtStepSince(was.resume(State{Begun: 9, Submission: Submission{Earlier: was}})); got != was.DoneAt {
+		t.Errorf("at the step since %d, want %d", got, was.DoneAt)
+	}
+}

@@ -63,7 +63,7 @@ func Posted(s State, pl Plan, a Act) (directory.Period, bool) {
 		return directory.Period{}, false
 	}
 	limit, ok := Posting(pl.Procedure.Route[i])
-	first := directory.DateOf(time.UnixMilli(max(s.Begun, s.DoneAt)))
+	first := directory.DateOf(time.UnixMilli(AtStepSince(s)))
 	last := first
 	for left := limit.Amount; left > 0; {
 		if last = last.AddDays(1); limit.Unit == directory.Day || a.working(last) {

@@ -78,7 +78,8 @@ func TestScansAreChecked(t *testing.T) {
 	folder := fstest.MapFS{"to\u031b.pdf": {Data: []byte("%PDF-1.7\n")}, "b.pdf": {Data: []byte("<html>")}}
 	for file, want := range map[string]string{"./tơ.pdf": "", "b.pdf": "bad_file", "../b.pdf": "no_file"} {
 		var r Report
-		if r.CheckScans(&Dossier{Papers: []Paper{{File: file}}}, folder); append(r.Findings, Finding{})[0].Code != want {
+		r.CheckScans(&Dossier{Papers: []Paper{{File: file}}}, folder)
+		if append(r.Findings, Finding{})[0].Code != want {
 			t.Errorf("%s: %+v, want %q", file, r.Findings, want)
 		}
 	}

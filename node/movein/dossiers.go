@@ -108,6 +108,9 @@ func (d *Dossier) addDetail(r row, now time.Time) {
 		d.History = append(d.History, line)
 		return
 	}
+	if len(d.Papers) == dossier.MaxAttachments {
+		r.fail("paper", "movein.many_papers", dossier.MaxAttachments)
+	}
 	d.Papers = append(d.Papers, Paper{
 		Place: r.place, Title: r.line("paper"), File: strings.ReplaceAll(r.cells["file"], `\`, "/"),
 		Originals: uint8(r.number("originals", math.MaxUint8)), Copies: uint8(r.number("copies", math.MaxUint8)),

@@ -72,7 +72,8 @@ func (m *Mover) Move(ctx context.Context, o Order) (map[string]string, error) {
 
 func (m *Mover) plan(ctx context.Context, o Order) (r Report, all []*arrival, _ error) {
 	if m.HasClosed() {
-		return r, nil, directory.Errorf("move in", directory.Conflict, "this office has closed; use its successor's node")
+		return r, nil, directory.Errorf("move in", directory.Conflict,
+			"this office has closed; use its successor's node")
 	}
 	days, err := m.Days()
 	if err != nil {

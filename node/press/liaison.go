@@ -54,7 +54,7 @@ func draftPosting(p *Press, h ledger.Held) (draft, error) {
 	if !ok {
 		return draft{}, noSuchSheet()
 	}
-	d := p.about(h.Root, letter.Posting, h.State.Office, premises.Millis(max(h.State.Begun, h.State.DoneAt)))
+	d := p.about(h.Root, letter.Posting, h.State.Office, premises.Millis(dossier.AtStepSince(h.State)))
 	d.name += string(posted.From + "/" + posted.To)
 	d.values["from"], d.values["to"] = text.VI.Day(posted.From), text.VI.Day(posted.To)
 	return d, nil

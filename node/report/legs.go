@@ -128,7 +128,7 @@ func (w walk) legFrom(at int64) Leg {
 		l.Step, l.Allowed = w.plan.Procedure.Route[i].ID, w.budget(at, i)
 	}
 	if until := w.postedUntil(s); at < until {
-		l.Party, l.By, l.Allowed = Posting, "", left(w.days, max(s.Begun, s.DoneAt), until)
+		l.Party, l.By, l.Allowed = Posting, "", left(w.days, dossier.AtStepSince(s), until)
 	} else if until != 0 {
 		l.Allowed = 0 // the posting has had the step's budget
 	}

@@ -247,6 +247,10 @@ var moveIn = map[string]phrase{
 		"chưa ghi đã thu hay còn phải thu; phí sẽ được thu theo danh mục",
 		"nothing is given as paid or owed, so the catalogue's fee will be asked for",
 	},
+	"movein.many_papers": {
+		"một hồ sơ có tối đa %d dòng giấy tờ; hãy gộp các tệp",
+		"a dossier takes %d rows of papers; join some files",
+	},
 	"movein.no_file": {
 		"không mở được “%s” trong thư mục chứa bảng (hoặc --scans)",
 		"“%s” cannot be opened within the folder of the workbook (or --scans)",

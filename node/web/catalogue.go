@@ -63,7 +63,8 @@ func matterList(c *call, all []search.Matter) (out []page.Matter) {
 	return out
 }
 
-// some picks a few procedures of an office, one of each field first: interlinked ones before others.
+// some picks a few procedures of an office, one of each field first: those that people have everyday words for, and
+// among them interlinked ones, before others.
 func (ix *index) some(inCharge func(directory.Procedure) bool, n int) []directory.Procedure {
 	mine := slices.DeleteFunc(slices.Clone(ix.Procedures), func(p directory.Procedure) bool { return !inCharge(p) })
 	if len(mine) == 0 {
@@ -71,6 +72,8 @@ func (ix *index) some(inCharge func(directory.Procedure) bool, n int) []director
 	}
 	slices.SortStableFunc(mine, func(a, b directory.Procedure) int {
 		switch {
+		case (len(a.Synonyms) == 0) != (len(b.Synonyms) == 0):
+			return len(b.Synonyms) - len(a.Synonyms)
 		case a.Interlinked() == b.Interlinked():
 			return 0
 		case a.Interlinked():
