@@ -49,7 +49,11 @@ func startDirectory(t *testing.T) (dir string, g directory.Genesis) {
 		}
 	})
 	<-s.Ready()
-	if err := ask(t, dir).Post(t.Context(), "/publish", builtin.Tables(), nil); err != nil {
+	tables := builtin.Tables()
+	for i := range tables.Offices { // a province that has entered its contacts
+		tables.Offices[i].Phone, tables.Offices[i].Address.VI = "0258 000 0000", "Trụ sở"
+	}
+	if err := ask(t, dir).Post(t.Context(), "/publish", tables, nil); err != nil {
 		t.Fatal(err)
 	}
 	b, err := os.ReadFile(genesis)
