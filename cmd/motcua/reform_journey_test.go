@@ -48,6 +48,7 @@ func twoReform(root, hoa, nam, bao terminal) {
 	hoa.says(0, "→ UBND phường Vĩnh Phước", "reform preview "+file)
 	bao.says(1, "role registrar", "reform publish "+file)
 	nam.says(0, "140 → 139", "proposal approve --yes "+hoa.proposes("reform publish "+file))
+	write("merge,phường Vĩnh Hải,H32.22333")
 	root.says(1, "has not come", "reform mend --yes --decision QĐ-1 "+file)
 	root.says(0, "", "reform export "+file+".xlsx"+on)
 	root.says(1, "published already", "reform publish --yes "+file+".xlsx")

@@ -92,6 +92,10 @@ type Credits struct {
 		Pay(ctx context.Context, by directory.Account, h ledger.Held, amount uint64,
 			note func(*store.Tx, dossier.Payment) error) error
 	}
+	Post interface {
+		Commit(context.Context, ledger.Change) (string, error)
+		Send(ctx context.Context, c *ledger.Change, to, topic string, body any, files ...dossier.Attachment) error
+	}
 
 	booking sync.Mutex // held while a stored credit is changed
 	wake    chan struct{}
@@ -184,6 +188,9 @@ func (cs *Credits) change(name string, f func(Credit) error) error {
 
 // match books a credit for the one dossier that it names, or notes why not.
 func (cs *Credits) match(ctx context.Context, c Credit) error {
+	if passed, err := cs.passOn(ctx, c); passed {
+		return err
+	}
 	err := error(refusal("credit.no_dossier"))
 	if codes := cs.named(c.Notice); len(codes) == 1 {
 		err = cs.book(ctx, directory.Account{}, c, codes[0])

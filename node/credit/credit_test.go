@@ -162,3 +162,17 @@ func TestARestoreGivesNoSecondReceiptByItself(t *testing.T) {
 	ot.Must(t, d.Credits.Assign(ctx, d.officer, d.stands(s, 0, "before a restore"), s.Code))
 	d.stands(s, 8000, "")
 }
+
+func TestATransferToAClosedOfficeIsBookedAtItsSuccessor(t *testing.T) {
+	d := newDesk(t)
+	s, p := d.receive(), d.Province
+	p.CloseOffices(map[directory.OfficeCode]directory.OfficeCode{ot.Commune: ot.Successor})
+	p.HandOver(ot.Commune, ot.Successor)
+	p.Carry()
+	heir := desk{p.Offices[ot.Successor], t, d.bank, p.Officer(ot.Successor)}
+	heir.SetUpReceipts()
+	d.bank.Transfer(account, 8000, dossier.Reference(s.Code))
+	d.stands(s, 0, "")
+	p.Carry()
+	heir.stands(s, 8000, "")
+}

@@ -3,6 +3,7 @@ package office
 import (
 	"context"
 
+	"motcua/node/credit"
 	"motcua/node/handover"
 	"motcua/node/ledger"
 	"motcua/node/outage"
@@ -25,5 +26,6 @@ func (o *Office) wireHandOver(c Config) {
 		return err
 	}
 	o.Arrivals.Topics[handover.BelongingsTopic] = ledger.Reading(o.Taker.TakeBelongings)
+	o.Credits.Post, o.Arrivals.Topics[credit.PassedTopic] = &o.Post, ledger.Reading(o.Credits.TakePassed)
 	o.Answers.Topics[handover.ReadyTopic] = peer.Serving(o.Taker.Ready)
 }

@@ -1,0 +1,46 @@
+package credit
+
+import (
+	"context"
+
+	"motcua/directory"
+	"motcua/node/content"
+	"motcua/node/ledger"
+	"motcua/node/store"
+	"motcua/node/text"
+)
+
+// People pay by the slip that they hold, so money still reaches the account of an office that has closed. Its node
+// passes each such notice to the office that has the dossier.
+
+// PassedTopic is that of the message, whose body is a [Notice].
+const PassedTopic = "credit/passed"
+
+// passOn passes on a credit whose dossier a successor has acknowledged. It is false for any other.
+func (cs *Credits) passOn(ctx context.Context, c Credit) (bool, error) {
+	codes := cs.named(c.Notice)
+	if !cs.HasClosed() || len(c.Uses) > 0 || len(codes) != 1 {
+		return false, nil
+	}
+	here := string(cs.Code)
+	row, err := cs.Ledger.RowByCode("pay", codes[0], func(r store.Row) bool {
+		return r.Root != here && cs.Routes.SpeaksFor(r.Root, here)
+	})
+	if err != nil {
+		return false, nil // match says why it is not booked
+	}
+	c.SettledBy, c.Reason = text.VI.T("role.system"), "→ "+cs.Ref(row.Root, cs.Today()).Name.VI
+	change := ledger.Change{Extra: c.put}
+	if err = cs.Post.Send(ctx, &change, row.Root, PassedTopic, c.Notice); err == nil {
+		_, err = cs.Post.Commit(ctx, change)
+	}
+	return true, err
+}
+
+// TakePassed is the [ledger.Reader] of PassedTopic.
+func (cs *Credits) TakePassed(ctx context.Context, from string, n Notice) (ledger.Change, error) {
+	if !cs.IsClosed(directory.OfficeCode(from)) || !cs.Routes.SpeaksFor(string(cs.Code), from) || n.ID == "" {
+		return ledger.Change{}, content.Refuse("only an office that this one took over passes on a transfer", nil)
+	}
+	return cs.Arrive(ctx, n)
+}
