@@ -31,7 +31,8 @@ func reformCommands() []*command {
 		reformFileCommand(reform.Publish, "publish a workbook at once, in place of the plan that its day had", ""),
 		reformDayCommand(reform.Postpone, "move a plan whose day has not come to another", decided+" --to 01/01/2028"),
 		reformDayCommand(reform.Cancel, "take back a plan whose day has not come", decided),
-		reformFileCommand(reform.Mend, "put a corrected workbook in force after its day", `--decision "QĐ 15/QĐ-UBND" `),
+		reformFileCommand(reform.Mend, "put a corrected workbook in force after its day",
+			`--decision "QĐ 15/QĐ-UBND" `),
 		reformDayCommand(reform.Undo, "end from today all that a plan in force has changed", decided),
 		reformStatusCommand(),
 	}
@@ -46,7 +47,9 @@ type reformTool struct {
 	brief               bool // the figures and the gaps alone
 }
 
-func newReformTool(name, args, short, example string, run func(context.Context, *reformTool, []string) error) *reformTool {
+func newReformTool(
+	name, args, short, example string, run func(context.Context, *reformTool, []string) error,
+) *reformTool {
 	r := new(reformTool)
 	example = strings.TrimSpace("motcua reform " + name + " --data /var/lib/motcua/directory " + example)
 	r.c = accountTool("reform "+name, args, short, example, len(strings.Fields(args)),
@@ -99,15 +102,16 @@ func reformExportCommand() *command {
 }
 
 func reformLookCommand(name, short string) *command {
-	return newReformTool(name, "FILE", short, "sap-xep.xlsx", func(ctx context.Context, r *reformTool, a []string) error {
-		c, err := r.readPlans(ctx, a[0])
-		if err != nil {
-			return err
-		}
-		r.brief, c.Decision = name == "check", cmp.Or(c.Decision, "…")
-		review, err := r.preview(ctx, *c)
-		return firstError(err, func() error { return r.answer(review, false) })
-	}).c
+	return newReformTool(name, "FILE", short, "sap-xep.xlsx",
+		func(ctx context.Context, r *reformTool, a []string) error {
+			c, err := r.readPlans(ctx, a[0])
+			if err != nil {
+				return err
+			}
+			r.brief, c.Decision = name == "check", cmp.Or(c.Decision, "…")
+			review, err := r.preview(ctx, *c)
+			return firstError(err, func() error { return r.answer(review, false) })
+		}).c
 }
 
 func reformFileCommand(act reform.Act, short, flags string) *command {
@@ -130,16 +134,17 @@ func reformFileCommand(act reform.Act, short, flags string) *command {
 
 func reformDayCommand(act reform.Act, short, example string) *command {
 	var on, to *string
-	r := newReformTool(string(act), "", short, example, func(ctx context.Context, r *reformTool, _ []string) (err error) {
-		c := changes.Reform{Act: act, Plans: make([]reform.Plan, 1)}
-		if c.Plans[0].On, err = dateOf(*on); err == nil && to != nil {
-			c.To, err = dateOf(*to)
-		}
-		if err != nil {
-			return usagef("%s: %v, as in: %s", r.c.name, err, r.c.example)
-		}
-		return r.carryOut(ctx, c)
-	})
+	r := newReformTool(string(act), "", short, example,
+		func(ctx context.Context, r *reformTool, _ []string) (err error) {
+			c := changes.Reform{Act: act, Plans: make([]reform.Plan, 1)}
+			if c.Plans[0].On, err = dateOf(*on); err == nil && to != nil {
+				c.To, err = dateOf(*to)
+			}
+			if err != nil {
+				return usagef("%s: %v, as in: %s", r.c.name, err, r.c.example)
+			}
+			return r.carryOut(ctx, c)
+		})
 	if on = r.c.flags.String("on", "", "the `day` of the plan"); act == reform.Postpone {
 		to = r.c.flags.String("to", "", "the `day` on which it is to happen instead")
 	}
@@ -240,7 +245,7 @@ func printPreviews(w io.Writer, l text.Lang, all []reform.Preview, brief bool) {
 	for _, p := range all {
 		chapters := centre.PreviewChapters(l, p)
 		if brief {
-			chapters = chapters[:2]
+			chapters = chapters[:centre.BriefChapters]
 		}
 		for _, c := range chapters {
 			printChapter(w, c)

@@ -263,7 +263,9 @@ func (r *replay) step(code directory.OfficeCode, row *store.Row) error {
 		}
 		p, _ := o.Catalogue.Procedure(row.Procedure, row.ProcVersion)
 		fee := []dossier.Charge{{Name: p.Fees[0].Name.VI, Amount: 100_000}}
-		paid := dossier.Paid{Amount: 100_000, Means: dossier.Cash, Series: "AA", Number: fmt.Sprint(len(r.said.Accepted))}
+		paid := dossier.Paid{
+			Amount: 100_000, Means: dossier.Cash, Series: "AA", Number: fmt.Sprint(len(r.said.Accepted)),
+		}
 		return errors.Join(o.Acts.Charge(ctx, officer, row.Chain, fee, "Theo biểu phí", ""),
 			o.Acts.Pay(ctx, officer, row.Chain, paid, ""))
 	}
@@ -372,12 +374,14 @@ func (r *replay) checkKept() {
 		_, s, err := r.node(c.heir).Ledger.ChainHere(c.chain)
 		if err != nil || !s.Holds(string(c.heir)) || s.Code != c.eve.Code || s.Due != c.eve.Due ||
 			!slices.Equal(s.Bill.Payments, c.eve.Bill.Payments) {
-			r.t.Fatalf("%s %s of %s is not at %s as it was: at %q: %v", alias, c.eve.Code, c.office, c.heir, s.Office, err)
+			r.t.Fatalf("%s %s of %s is not at %s as it was: at %q: %v",
+				alias, c.eve.Code, c.office, c.heir, s.Office, err)
 		}
 	}
 	tables, communes := r.machines[string(camHaiTay)].node.Replica(), 0
 	for _, want := range khanhhoa.Offices2025() {
-		if o, _ := tables.Office(want.Code); want.Level == "commune" && o.NameOn(khanhhoa.ReformDay) == want.Names[0].Text {
+		if o, _ := tables.Office(want.Code); want.Level == "commune" &&
+			o.NameOn(khanhhoa.ReformDay) == want.Names[0].Text {
 			communes++
 		}
 	}

@@ -85,10 +85,11 @@ const (
 	Handed      GapKind = "handed"       // dossiers that have left an office do not come back
 	Unshared    GapKind = "unshared"     // an office is divided between its equals, and no share says how
 	NoAddress   GapKind = "no_address"   // people are sent to a successor that has no address
+	OldAddress  GapKind = "old_address"  // an address names the unit above, which closes
 )
 
 // Grave tells whether somebody must confirm having seen it.
-func (k GapKind) Grave() bool { return k != Unshared && k != NoAddress }
+func (k GapKind) Grave() bool { return k != Unshared && k != NoAddress && k != OldAddress }
 
 // Doubtful tells whether it has a grave gap.
 func (p Preview) Doubtful() bool {

@@ -17,7 +17,7 @@ type Stage string
 // The stages.
 const (
 	Unenrolled Stage = "no_node"
-	Behind     Stage = "behind"  // before the day: its node lacks the newest edition, so it may not know the plan
+	Behind     Stage = "behind"  // before the day: its node lacks the newest edition, or is of the first release
 	Ready      Stage = "ready"   // before the day
 	Unheard    Stage = "unheard" // its node has told nothing since the day
 	Handing    Stage = "handing"
@@ -89,7 +89,7 @@ func (s Survey) stage(o directory.Office) (_ Stage, left int) {
 		return Unenrolled, 0
 	case n.Revoked != 0:
 		return Retired, 0
-	case s.On <= o.Valid.To && seen.Edition < s.Edition:
+	case s.On <= o.Valid.To && (seen.Edition < s.Edition || seen.Pulse == nil):
 		return Behind, 0
 	case s.On <= o.Valid.To:
 		return Ready, 0

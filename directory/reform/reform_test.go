@@ -13,9 +13,11 @@ type codes = []directory.OfficeCode
 // district closes D in favour of its communes A and B. Its commune C is divided between them.
 func district() (reform.Plan, reform.Map) {
 	p := reform.Plan{
-		On:      "2025-07-01",
-		Offices: []reform.Change{{Office: "C", Closes: true, To: codes{"B", "A"}}, {Office: "D", Closes: true, To: codes{"A", "B"}}},
-		Shares:  []reform.Share{{Office: "C", Area: "tổ 1", To: "A"}, {Level: "district", Field: "land", To: "L"}},
+		On: "2025-07-01",
+		Offices: []reform.Change{
+			{Office: "C", Closes: true, To: codes{"B", "A"}}, {Office: "D", Closes: true, To: codes{"A", "B"}},
+		},
+		Shares: []reform.Share{{Office: "C", Area: "tổ 1", To: "A"}, {Level: "district", Field: "land", To: "L"}},
 	}
 	places := map[directory.OfficeCode]string{"A": "xã Cam An", "B": "xã Lộc Thọ", "C": "xã Cam An Nam"}
 	find := func(code directory.OfficeCode) (directory.Office, bool) {
@@ -67,7 +69,8 @@ func TestAKeyIsRevokedOnlyWhenNobodyNeedsItsMachine(t *testing.T) {
 		m.On = "2025-07-31"
 		s := reform.Survey{Map: m, Nodes: map[directory.OfficeCode]directory.Node{"A": {}, "C": {}}}
 		s.Seen = map[directory.OfficeCode]health.Sighting{
-			"A": {Told: m.On.Time(), Pulse: &health.Pulse{}}, "C": {Told: m.On.Time(), Pulse: &health.Pulse{Unhanded: new(0)}},
+			"A": {Told: m.On.Time(), Pulse: &health.Pulse{}},
+			"C": {Told: m.On.Time(), Pulse: &health.Pulse{Unhanded: new(0)}},
 		}
 		change(&s)
 		if o := s.Status(reform.Record{Plan: p, Steps: []reform.Step{{}}}).Offices[0]; o.Retires != (why == "") {

@@ -8,6 +8,7 @@ import (
 	"reflect"
 	"slices"
 	"strconv"
+	"strings"
 
 	"motcua/directory"
 	"motcua/directory/command"
@@ -169,7 +170,9 @@ func (v *previewer) levels() {
 	}
 }
 
-func (v *previewer) officeGaps(staff map[directory.OfficeCode][]directory.Account, nodes map[directory.OfficeCode]bool) {
+func (v *previewer) officeGaps(
+	staff map[directory.OfficeCode][]directory.Account, nodes map[directory.OfficeCode]bool,
+) {
 	signs, offices := map[directory.OfficeCode]bool{}, v.after.chart.Offices
 	for code, all := range staff {
 		for _, a := range all {
@@ -183,6 +186,10 @@ func (v *previewer) officeGaps(staff map[directory.OfficeCode][]directory.Accoun
 		code, f := string(e.Office), e.After
 		same := slices.Equal(e.Before.To, f.To) && slices.Equal(e.Before.Shares, f.Shares)
 		v.gap(reform.Handed, code, v.On <= today(v.after.at) && !e.Before.Open && nodes[e.Office] && !same)
+		if above := offices[e.Before.Parent]; f.Open && v.planAfter().Change(above.Code).Closes {
+			place := above.PlaceOn(above.Valid.To).VI
+			v.gap(reform.OldAddress, code, place != "" && strings.Contains(f.Contact.Address.VI, place))
+		}
 		if f.Open || !v.planAfter().Change(e.Office).Closes {
 			continue
 		}

@@ -94,7 +94,8 @@ func TestStaffFollowAPlanThatIsPutOffAndTakenBack(t *testing.T) {
 	expert, leaver := s.hire("expert", atCommune("specialist", "civil")), s.hire("leaver", atCommune("desk"))
 	p.Shares = []reform.Share{{Office: commune, Field: "civil", To: newWard}}
 	p.Postings = []reform.Posting{
-		{Login: s.account(head).Login, To: newWard, Roles: []directory.Role{"specialist"}}, {Login: s.account(leaver).Login},
+		{Login: s.account(head).Login, To: newWard, Roles: []directory.Role{"specialist"}},
+		{Login: s.account(leaver).Login},
 	}
 	v, err := state.PreviewReform(s, planned(reform.Publish, p), s.at*1000, nil)
 	if err != nil || fmt.Sprint(v[0].Offices[0].After.Staff) != "map[:1 H32.22330:40 H32.900:2]" ||

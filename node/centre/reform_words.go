@@ -37,6 +37,9 @@ type previewWords struct {
 	l text.Lang
 }
 
+// BriefChapters is how many chapters of a preview come before its details.
+const BriefChapters = 2
+
 // PreviewChapters words a preview: the whole in figures, what nobody inherits, and then the details.
 func PreviewChapters(l text.Lang, p reform.Preview) []Chapter {
 	w := previewWords{p, l}
@@ -47,7 +50,8 @@ func PreviewChapters(l text.Lang, p reform.Preview) []Chapter {
 
 // short leaves out the words with which nearly every office begins.
 func short(l text.Lang, name directory.Text) string {
-	return strings.TrimPrefix(strings.Replace(name.In(string(l)), "Ủy ban nhân dân", "UBND", 1), "People’s Committee of ")
+	return strings.TrimPrefix(strings.Replace(name.In(string(l)), "Ủy ban nhân dân", "UBND", 1),
+		"People’s Committee of ")
 }
 
 func (w previewWords) name(code string) string {
@@ -231,7 +235,8 @@ func StatusChapter(l text.Lang, s reform.Status) Chapter {
 	}
 	for _, stage := range []reform.Stage{reform.Behind, reform.Unheard, reform.Handing} {
 		if all := at[stage]; len(all) > 0 {
-			c.Items = append(c.Items, Item{l.T("reform.stage." + string(stage)), []string{strings.Join(all, "; ")}, true})
+			c.Items = append(c.Items,
+				Item{l.T("reform.stage." + string(stage)), []string{strings.Join(all, "; ")}, true})
 		}
 	}
 	for _, stage := range []reform.Stage{reform.Ready, reform.Finished, reform.Retired, reform.Unenrolled} {

@@ -59,8 +59,10 @@ func TestNotesDraftsTemplatesAndOrdersFollowInAnyOrder(t *testing.T) {
 		draft.Text, draft.Number, p.Now = "Trợ cấp", "1/QĐ", p.Now.Add(time.Hour)
 		down := ot.MustOf(old.Outages.Declare(ctx, head, outage.Outage{System: "Điện", From: p.Now.UnixMilli()},
 			&blob.Upload{Name: "tb.pdf", Body: bytes.NewReader(ot.PDF)}))
-		ot.Must(t, old.Team.Note(ctx, head, chain, "Đã gọi điện", ""), old.Proposals.Drafts.Save(ctx, head, chain, draft),
-			old.Proposals.Drafts.Templates.Put(ctx, head, local, &blob.Upload{Name: "a.docx", Body: bytes.NewReader(word)}),
+		ot.Must(t, old.Team.Note(ctx, head, chain, "Đã gọi điện", ""),
+			old.Proposals.Drafts.Save(ctx, head, chain, draft),
+			old.Proposals.Drafts.Templates.Put(ctx, head, local,
+				&blob.Upload{Name: "a.docx", Body: bytes.NewReader(word)}),
 			old.Outages.Order(ctx, head, down, outage.Order{Number: "12/TB"}, nil))
 
 		closeByPlan(p)

@@ -30,6 +30,7 @@ type BoardSection struct {
 	Heads                  []string
 	Lines                  []BoardLine
 	Narrow                 bool   // the table fits a phone as it is
+	Folded                 string // if set, the table opens by a click on these words
 	Links                  []Link // what can be done here
 	Notes                  []string
 	More                   Link

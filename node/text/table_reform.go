@@ -132,6 +132,11 @@ var reforms = map[string]phrase{
 		"Nơi nhận chưa có địa chỉ để chỉ dẫn người dân.",
 		"These successors have no address to send people to.",
 	},
+	"reform.unfold": {"Xem tất cả (%d)", "Show all (%d)"},
+	"reform.gap.old_address": {
+		"Địa chỉ còn ghi tên đơn vị cũ. Hãy điền cột Địa chỉ.",
+		"These addresses still name a unit that closes. Fill in the column of addresses.",
+	},
 	"reform.nobody":   {"không nơi nào", "nobody"},
 	"reform.dossiers": {"Hồ sơ: %d, việc liên thông: %d", "Dossiers: %d, requests of others: %d"},
 	"reform.staff":    {"Cán bộ: %d → %s", "Staff: %d → %s"},
@@ -148,8 +153,8 @@ var reforms = map[string]phrase{
 	"reform.step":          {"Ghi lúc %s, cho ngày %s", "Entered %s, for %s"},
 	"reform.stage.no_node": {"Cơ quan không có máy chủ", "Offices without a node"},
 	"reform.stage.behind": {
-		"Chưa có ấn bản mới nhất: kiểm tra đường truyền hoặc chuyển bằng USB",
-		"Without the newest edition: check the line, or bring it on a stick",
+		"Thiếu ấn bản mới nhất hoặc chạy phiên bản cũ: kiểm tra đường truyền, nâng cấp",
+		"Without the newest edition, or of an old version: check the line, and upgrade",
 	},
 	"reform.stage.ready": {"Cơ quan đã nhận phương án", "Offices that have the plan"},
 	"reform.stage.unheard": {

@@ -14,7 +14,9 @@ import (
 )
 
 func chapterSection(s stewardCall, c centre.Chapter) page.BoardSection {
-	out := page.BoardSection{Title: c.Title, Text: c.Text, Heads: s.heads("centre.what", "centre.details"), Narrow: true}
+	out := page.BoardSection{
+		Title: c.Title, Text: c.Text, Heads: s.heads("centre.what", "centre.details"), Narrow: true,
+	}
 	for _, x := range c.Items {
 		out.Lines = append(out.Lines, lineOfCells(page.BoardCell{Text: x.Subject, Late: x.Grave},
 			page.BoardCell{Text: x.Lines[0], Small: strings.Join(x.Lines[1:], " · ")}))
@@ -22,10 +24,17 @@ func chapterSection(s stewardCall, c centre.Chapter) page.BoardSection {
 	return out
 }
 
+// maxUnfolded bounds the lines of details that stand between a preview and its form.
+const maxUnfolded = 12
+
 func previewSections(s stewardCall, all []reform.Preview) (out []page.BoardSection) {
 	for _, p := range all {
-		for _, c := range centre.PreviewChapters(s.l, p) {
-			out = append(out, chapterSection(s, c))
+		for i, c := range centre.PreviewChapters(s.l, p) {
+			section := chapterSection(s, c)
+			if i >= centre.BriefChapters && len(c.Items) > maxUnfolded {
+				section.Folded = s.l.T("reform.unfold", len(c.Items))
+			}
+			out = append(out, section)
 		}
 	}
 	return out
@@ -57,7 +66,9 @@ func provinceReforms(s stewardCall) error {
 }
 
 func planLink(s stewardCall, p reform.Plan) page.Link {
-	return page.Link{Label: s.l.T("reform.of", s.l.Day(p.On)) + " (.xlsx)", URL: s.url("/reforms/export?on=" + string(p.On))}
+	return page.Link{
+		Label: s.l.T("reform.of", s.l.Day(p.On)) + " (.xlsx)", URL: s.url("/reforms/export?on=" + string(p.On)),
+	}
 }
 
 // exampleAhead is in how many days the example takes effect.

@@ -97,7 +97,8 @@ func (r *reader) levelIn(x *row, c column) directory.LevelID {
 		return ""
 	}
 	for _, l := range r.tables.Levels {
-		if names := string(l.ID) + "|" + l.Name.VI + "|" + l.Name.EN; spells(names, typed) || spells(names, "cấp "+typed) {
+		names := string(l.ID) + "|" + l.Name.VI + "|" + l.Name.EN
+		if spells(names, typed) || spells(names, "cấp "+typed) {
 			return l.ID
 		}
 	}

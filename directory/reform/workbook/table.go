@@ -187,7 +187,8 @@ func findHeadings(s catalogue.Sheet) (head int, at map[int]column) {
 func (r *reader) row(s catalogue.Sheet, place catalogue.Place, head, i int, at map[int]column) *row {
 	x := &row{place: place}
 	x.place.Row, place.Row = i+1, head+1
-	merged := slices.DeleteFunc(slices.Clone(s.Merged), func(a catalogue.Area) bool { return a.Top > i || a.Bottom < i })
+	merged := slices.DeleteFunc(slices.Clone(s.Merged),
+		func(a catalogue.Area) bool { return a.Top > i || a.Bottom < i })
 	for j := range max(len(s.Rows[head]), len(s.Rows[i])) {
 		from := catalogue.Cell{Row: i, Column: j}
 		if k := slices.IndexFunc(merged, func(a catalogue.Area) bool { return a.Left == j && a.Top > head }); k >= 0 {

@@ -49,7 +49,8 @@ func TestAPlanComesBackFromItsWorkbook(t *testing.T) {
 	plans := read(t, all)
 	city := plans[1].Change("H32.568")
 	if !city.Closes || !slices.Contains(city.To, "H32.22333") || slices.Contains(city.To, "H32.22327") ||
-		plans[1].Change("H32.22333").Parent != "H32" || plans[0].Change("H32.22465").Closes || len(plans[0].Shares) != 2 {
+		plans[1].Change("H32.22333").Parent != "H32" || plans[0].Change("H32.22465").Closes ||
+		len(plans[0].Shares) != 2 {
 		t.Errorf("%+v\n%+v", plans[0], city)
 	}
 	b, err := workbook.Write(plans, tables(), []string{"a guide"})
@@ -61,14 +62,16 @@ func TestAPlanComesBackFromItsWorkbook(t *testing.T) {
 func TestUncleanTablesMeanTheSame(t *testing.T) {
 	want := read(t, head+merge)
 	typed := "\uFEFFPHỤ LỤC;;;;;;\r\n\r\nSTT;NOI NHAN;Đơn vị cũ;Việc ;Ngày;Nghị quyết;Tên mới\r\n" +
-		"1;h32.22333;Phường Vĩnh Hoà, UBND phuong Vinh Hai, 22333;Sáp\u00a0nhập;1/7/2025;NQ  1;UBND phường Bắc Nha Trang\r\n"
+		"1;h32.22333;Phường Vĩnh Hoà, UBND phuong Vinh Hai, 22333;Sáp\u00a0nhập;1/7/2025;NQ  1;" +
+		"UBND phường Bắc Nha Trang\r\n"
 	if got := read(t, norm.NFD.String(typed)); !reflect.DeepEqual(got, want) {
 		t.Errorf("%+v, want %+v", got, want)
 	}
 	s := catalogue.Sheet{
 		Rows: [][]string{
 			strings.Split(head, ","),
-			{"45839", "NQ 1", "merge", "H32.22327", "H32.22333", "UBND phường Bắc Nha Trang"}, {"", "", "", "H32.22330"},
+			{"45839", "NQ 1", "merge", "H32.22327", "H32.22333", "UBND phường Bắc Nha Trang"},
+			{"", "", "", "H32.22330"},
 		},
 		Dates:  map[catalogue.Cell]catalogue.DateCell{{Row: 1}: {Date: "2025-07-01"}},
 		Merged: []catalogue.Area{{Top: 1, Bottom: 2, Left: 2, Right: 2}, {Top: 1, Bottom: 2, Left: 4, Right: 4}},

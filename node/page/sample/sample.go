@@ -56,6 +56,7 @@ func All() []Sample {
 		sampleStoredData(s)
 		sampleFigures(s)
 		sampleBoards(s)
+		sampleReform(s)
 		sampleAccounts(s)
 		sampleWays(s)
 		sampleTrouble(s)
