@@ -134,7 +134,8 @@ func (r *replay) found() {
 		}
 		r.enrol(code)
 	}
-	r.night(time.Until(khanhhoa.ReformDay.Time().Add(-110 * time.Second)))
+	evening := 70*time.Second + time.Duration(r.dossiers)*50*time.Millisecond // for filing, and for the decision
+	r.night(time.Until(khanhhoa.ReformDay.Time().Add(-evening)))
 	for _, name := range servers {
 		r.ready(name)
 	}
@@ -319,7 +320,8 @@ func (r *replay) showPreview(c command.Reform) {
 	r.say("%s", whole.Title)
 }
 
-// await waits until the directory says that all offices which close, but for some, have come to a stage.
+// await waits until the directory says that all offices which close, but for some, have come to a stage. While some
+// are left out, the others may have parcels waiting for them.
 func (r *replay) await(stage reform.Stage, but func(reform.Change) bool) {
 	r.t.Helper()
 	r.fatal(eventually(20*time.Minute, string(stage), func() error {
@@ -330,7 +332,8 @@ func (r *replay) await(stage reform.Stage, but func(reform.Change) bool) {
 			return fmt.Errorf("staff wait: %w", err)
 		}
 		for _, o := range all[0].Offices {
-			if o.Stage != stage && o.Stage != reform.Unenrolled && (but == nil || !but(r.plan.Change(o.Office))) {
+			excused := but != nil && (but(r.plan.Change(o.Office)) || o.Stage == reform.Handing && o.Left == 0)
+			if o.Stage != stage && o.Stage != reform.Unenrolled && !excused {
 				c, _, _ := r.node(o.Office).Giver.Closure()
 				return fmt.Errorf("%+v: %s", o, c.Hindrance)
 			}
@@ -349,7 +352,7 @@ func (r *replay) midnight() {
 	had := len(r.inProgress(camHaiTay))
 	r.await(reform.Finished, func(c reform.Change) bool {
 		involved := func(code directory.OfficeCode) bool { return code == c.Office || slices.Contains(c.To, code) }
-		return slices.ContainsFunc(r.cutOff, involved) || len(r.became[c.Office]) == 0 // a district writes to all
+		return slices.ContainsFunc(r.cutOff, involved)
 	})
 	kept := len(r.inProgress(camHaiTay))
 	steps := r.workOn(r.cutOff, func(b ledger.Bucket, _ digest.Digest) bool { return b == ledger.BucketWork })
