@@ -21,7 +21,7 @@ type httpsFlags struct{ at, redirect, acme, certificate *string }
 func addHTTPSFlags(c *command) httpsFlags {
 	return httpsFlags{
 		envFlag(c, "https", "MOTCUA_HTTPS", "TCP `host:port` for HTTPS, with certificates that the node gets itself"),
-		envFlag(c, "redirect", "MOTCUA_REDIRECT", "TCP `host:port` at which plain HTTP leads to the portal"),
+		envFlag(c, "redirect", "MOTCUA_REDIRECT", "with --https: `host:port` where plain HTTP leads to the portal"),
 		envFlag(c, "acme", "MOTCUA_ACME", "`URL` of an ACME authority in place of the province's choice, or none"),
 		envFlag(c, "certificate", "MOTCUA_CERTIFICATE", "PEM `file` with the office's own certificate and its key"),
 	}
@@ -30,12 +30,17 @@ func addHTTPSFlags(c *command) httpsFlags {
 // open opens the ports; it returns nil without --https. A port that is taken is no reason to close the counter.
 func (f httpsFlags) open(log *slog.Logger) (h *server.HTTPS, closeAll func(), err error) {
 	switch {
-	case *f.at == "" && *f.redirect+*f.acme+*f.certificate != "":
-		return nil, nil, usagef("node serve: --redirect, --acme and --certificate need --https")
+	case *f.at == "" && *f.acme+*f.certificate != "":
+		return nil, nil, usagef("node serve: --acme and --certificate need --https")
 	case *f.at == "":
 		return nil, func() {}, nil
 	case *f.acme != "" && *f.acme != setup.None && common.Host(*f.acme) == "":
 		return nil, nil, usagef("node serve: --acme: want the https address of the authority's directory, or none")
+	}
+	for _, addr := range []string{*f.at, *f.redirect} {
+		if _, _, err := net.SplitHostPort(addr); addr != "" && err != nil {
+			return nil, nil, usagef("node serve: %q: want HOST:PORT or :PORT, as in --https :443 --redirect :80", addr)
+		}
 	}
 	h = &server.HTTPS{ACME: *f.acme, Certificate: *f.certificate}
 	var open []net.Listener

@@ -20,7 +20,8 @@ func nodeNoticesCommand() *command {
 			"motcua node notices --data /var/lib/motcua/node --sms https://lgsp.example.vn/sms --sms-secret sms --sms-news asked,ready\nmotcua node notices --data /var/lib/motcua/node --sms none")
 	node := addNodeFlags(c)
 	var in noticeFlags
-	c.flags.StringVar(&in.mail, "mail", "", "mail server, smtps://`HOST:465` or smtp://HOST:587, province or none (default: as before, as with all these)")
+	c.flags.StringVar(&in.mail, "mail", "",
+		"mail server, smtps://`HOST:465` or smtp://HOST:587, province or none (default: as before, as with all these)")
 	c.flags.StringVar(&in.from, "from", "", "`address` that is written from; what cannot be delivered comes back to it")
 	c.flags.StringVar(&in.user, "user", "", "`name` to sign in with, or none")
 	c.flags.StringVar(&in.secret, "secret", "", "`file` with the password; a name without a folder is a credential of systemd")

@@ -108,6 +108,7 @@ func TestWhatTheProvinceSetsOnceEachOfficeTakes(t *testing.T) {
 	t.Run("authority", p.authority)
 	t.Run("ACME through the province", p.acme)
 	t.Run("mail, SMS and limits", p.notices)
+	t.Run("two editors", p.editors)
 	t.Run("line cut", p.lineCut)
 	t.Run("daily backups", p.dailyBackups)
 }
@@ -165,6 +166,18 @@ func (p keptProvince) notices(t *testing.T) {
 	fine(t, p.onNode("node", "notices", "--sms", "province", "--mail", "none")...)
 	awaitWords(t, "the province's: sms, limits; the office's own: mail", p.onNode("node", "doctor")...)
 	fine(t, try...)
+}
+
+func (p keptProvince) editors(t *testing.T) {
+	root := terminal{t: t, dir: p.data}
+	first, second := root.appoints("hoa", "editor"), root.appoints("nam", "editor")
+	id := first.proposes("settings set --decision 13/KH --rate 4000 --user motcua --secret " + p.file(t, "bi-mat"))
+	root.says(0, "3000 kbit/s", "settings show")
+	if shown := second.says(0, "deposit:", "proposal show "+id); strings.Contains(shown, "bi-mat") {
+		t.Error(shown)
+	}
+	second.says(0, "", "proposal approve --yes "+id)
+	awaitWords(t, "4000 kbit/s", p.onNode("node", "limits")...)
 }
 
 func (p keptProvince) lineCut(t *testing.T) {

@@ -6,6 +6,7 @@ import (
 	"fmt"
 
 	"motcua/crypto/digest"
+	"motcua/node/damage"
 	"motcua/node/dossier"
 	"motcua/node/ledger"
 	"motcua/node/store"
@@ -28,6 +29,16 @@ func (r *Report) Examine(
 		}
 		for _, e := range page.Entries {
 			x.entry(e)
+		}
+	}
+	// What the office itself has lost has its own alarm, and no backup can mend it any more.
+	known, err := s.Damages()
+	if err != nil {
+		return nil, err
+	}
+	for _, d := range known {
+		if d.State() != damage.Mended {
+			delete(x.damaged, store.Subject(d.Key))
 		}
 	}
 	papers = map[digest.Digest]bool{}
