@@ -32,13 +32,13 @@ const (
 type Merges struct {
 	badger.Logger
 	flushed chan struct{}
-	closing chan struct{}
+	stop    context.CancelFunc
 	work    sync.WaitGroup
 }
 
 // NewMerges passes all messages on to log.
 func NewMerges(log badger.Logger) *Merges {
-	return &Merges{Logger: log, flushed: make(chan struct{}, 1), closing: make(chan struct{})}
+	return &Merges{Logger: log, flushed: make(chan struct{}, 1), stop: func() {}}
 }
 
 // Debugf implements badger.Logger.
@@ -52,25 +52,27 @@ func (m *Merges) Debugf(format string, args ...any) {
 	m.Logger.Debugf(format, args...)
 }
 
-// Start takes over the compactors of a database that was just opened.
+// Start takes over a database whose compactors run.
 func (m *Merges) Start(db *badger.DB) {
+	ctx, stop := context.WithCancel(context.Background())
+	m.stop = stop
 	m.work.Go(func() {
-		for linger := time.Duration(0); m.awaitMerged(db, linger); linger = mergeLinger {
+		for linger := time.Duration(0); m.awaitMerged(ctx, db, linger); linger = mergeLinger {
 			stopCompactors(db)
 			select {
 			case <-m.flushed:
-			case <-m.closing:
+			case <-ctx.Done():
 			}
 			startCompactors(db)
 		}
 	})
 }
 
-// awaitMerged waits until no level is over its size. It returns false when m is closed.
-func (m *Merges) awaitMerged(db *badger.DB, linger time.Duration) bool {
+// awaitMerged waits until no level is over its size. It returns false when ctx ends.
+func (m *Merges) awaitMerged(ctx context.Context, db *badger.DB, linger time.Duration) bool {
 	for ; ; linger = mergeLinger {
 		select {
-		case <-m.closing:
+		case <-ctx.Done():
 			return false
 		case <-m.flushed:
 		case <-time.After(linger):
@@ -81,8 +83,8 @@ func (m *Merges) awaitMerged(db *badger.DB, linger time.Duration) bool {
 	}
 }
 
-// Close gives the compactors back to Badger. Call it once, before the database is closed.
+// Close gives the compactors back to Badger. Call it before the database is closed. Start may follow again.
 func (m *Merges) Close() {
-	close(m.closing)
+	m.stop()
 	m.work.Wait()
 }

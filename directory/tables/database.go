@@ -30,6 +30,7 @@ type DB struct {
 	dir     string
 	failure *dbfiles.Failure
 	files   dbfiles.Tables
+	merges  *dbfiles.Merges
 }
 
 // OpenDB opens the database of the tables. Single changed bytes are set right first; worse damage is an error.
@@ -70,7 +71,9 @@ func openBadger(dir string, b badger.Options, log *slog.Logger) (db *DB, err err
 	// A process may have been killed between making a log and giving it its size, which the first attempt does.
 	for range 2 {
 		db = &DB{dir: dir, failure: dbfiles.NewFailure(dir)}
-		if db.DB, err = badger.Open(b.WithLogger(db.failure.Logger(log))); err == nil {
+		db.merges = dbfiles.NewMerges(db.failure.Logger(log))
+		if db.DB, err = badger.Open(b.WithLogger(db.merges)); err == nil {
+			db.merges.Start(db.DB)
 			return db, nil
 		}
 		if strings.Contains(err.Error(), "Cannot acquire directory lock") {
@@ -78,6 +81,12 @@ func openBadger(dir string, b badger.Options, log *slog.Logger) (db *DB, err err
 		}
 	}
 	return nil, fmt.Errorf("open tables in %s: %w", dir, err)
+}
+
+// Close closes the database.
+func (db *DB) Close() error {
+	db.merges.Close()
+	return db.DB.Close()
 }
 
 // update is one durable transaction. It fails also where Badger only logs that a sync has failed.

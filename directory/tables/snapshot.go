@@ -116,6 +116,8 @@ func clearTables(db *DB) error {
 	if err := db.update(func(txn *badger.Txn) error { return setStanding(txn, 0, 0) }); err != nil {
 		return err
 	}
+	db.merges.Close()
+	defer db.merges.Start(db.DB)
 	return db.DropAll()
 }
 
