@@ -38,9 +38,11 @@ type service struct {
 func New(o *office.Office, search Search, pages http.Handler) http.Handler {
 	s := &service{office: o, mux: http.NewServeMux(), paths: map[string]map[string]any{}, running: map[string]int{}}
 	s.search, s.repeats.store = search, o.Store
-	s.addOperations()
-	s.addDocument()
-	s.mux.HandleFunc("/", s.noOperation)
+	prepare := sync.OnceFunc(func() { // at the first call: most offices have no program
+		s.addOperations()
+		s.addDocument()
+		s.mux.HandleFunc("/", s.noOperation)
+	})
 	return http.HandlerFunc(func(w http.ResponseWriter, r *http.Request) {
 		if !strings.HasPrefix(r.URL.Path+"/", "/api/") {
 			pages.ServeHTTP(w, r)
@@ -49,6 +51,7 @@ func New(o *office.Office, search Search, pages http.Handler) http.Handler {
 		w.Header().Set("Cache-Control", "no-store")
 		w.Header().Set("X-Content-Type-Options", "nosniff")
 		w.Header().Set("Content-Security-Policy", "default-src 'none'; frame-ancestors 'none'")
+		prepare()
 		s.mux.ServeHTTP(w, r)
 	})
 }

@@ -108,8 +108,7 @@ var formKeys = []string{"$schema", "type", "title", "description", "properties",
 
 const dialect = "https://json-schema.org/draft/2020-12/schema"
 
-// Compile reads a form and lints it. The error names the field and says what to mend.
-func Compile(schema []byte) (*Form, error) {
+func compileForm(schema []byte) (*Form, error) {
 	if len(schema) > directory.MaxForm {
 		return nil, fmt.Errorf("form: %d bytes, the limit is %d", len(schema), directory.MaxForm)
 	}

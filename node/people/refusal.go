@@ -5,6 +5,7 @@ import (
 	"slices"
 	"strconv"
 	"strings"
+	"sync"
 
 	"motcua/directory"
 	"motcua/node/act"
@@ -21,25 +22,29 @@ func (rt *Rights) NameWhoMay(err error, k act.Kind, ws ...directory.Work) error 
 	if !ok || r.Code != dossier.RuleRole || len(ws) == 0 {
 		return err
 	}
-	return rt.missingRole(r, k, ws)
+	return rt.missingRole(r, k, ws, rt.staffHere)
 }
 
 // NameRules is named for every action of a view.
 func (rt *Rights) NameRules(as []dossier.Action, ws ...directory.Work) []dossier.Action {
+	staff := sync.OnceValues(rt.staffHere)
 	for i, a := range as {
 		if a.Why != nil && a.Why.Code == dossier.RuleRole {
-			as[i].Why = rt.missingRole(a.Why, a.Kind, ws)
+			as[i].Why = rt.missingRole(a.Why, a.Kind, ws, staff)
 		}
 	}
 	return as
 }
 
-func (rt *Rights) missingRole(r *dossier.Rule, k act.Kind, ws []directory.Work) *dossier.Rule {
+// staffList reads the staff, when it is needed.
+type staffList func() ([]directory.Account, error)
+
+func (rt *Rights) missingRole(r *dossier.Rule, k act.Kind, ws []directory.Work, staff staffList) *dossier.Rule {
 	roles := act.Of(k).Roles
 	if len(roles) == 0 {
 		return r
 	}
-	who := rt.whoMay(roles, ws)
+	who := rt.whoMay(roles, ws, staff)
 	vi, en := &strings.Builder{}, &strings.Builder{}
 	vi.WriteString("Việc này cần vai trò " + roleNames(roles, "vi") + rt.inField(ws[0].Field, "vi") + ".")
 	en.WriteString("This needs the role of " + roleNames(roles, "en") + rt.inField(ws[0].Field, "en") + ".")
@@ -55,8 +60,8 @@ func (rt *Rights) missingRole(r *dossier.Rule, k act.Kind, ws []directory.Work) 
 }
 
 // whoMay are the names of this office's staff who may do a piece of work today.
-func (rt *Rights) whoMay(roles []directory.Role, ws []directory.Work) (out []string) {
-	staff, err := rt.staffHere()
+func (rt *Rights) whoMay(roles []directory.Role, ws []directory.Work, list staffList) (out []string) {
+	staff, err := list()
 	if err != nil {
 		return nil
 	}

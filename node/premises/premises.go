@@ -13,7 +13,6 @@ import (
 	"motcua/directory"
 	"motcua/node/blob"
 	"motcua/node/calendar"
-	"motcua/node/form"
 	"motcua/node/store"
 	"motcua/replication"
 )
@@ -36,7 +35,6 @@ type Premises struct {
 	mu       sync.Mutex
 	calendar *calendar.Calendar // of the version in it
 	raw      uint32
-	forms    map[string]*form.Form // by their source
 	tariffs  atomic.Pointer[parsedTariffs]
 	courses  atomic.Pointer[parsedCourses]
 }

@@ -284,7 +284,7 @@ func (n *Server) Issue(a directory.Account) (string, error) {
 // keys are those of an office whose node is trusted now. A server of the directory is no office: it signs nobody in.
 func (n *Server) keys(code directory.OfficeCode) (*identity.Keys, error) {
 	if code == n.enrolment.Office {
-		return n.ring.Now().Public().Keys()
+		return &identity.Keys{TLS: &n.ring.Now().TLS.PublicKey}, nil // sessions need no other
 	}
 	if node, ok := n.replica.Node(code); !ok || node.Revoked != 0 {
 		return nil, fmt.Errorf("node of %s: %w", code, session.ErrInvalid)
