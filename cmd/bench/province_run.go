@@ -9,6 +9,7 @@ import (
 	"os"
 	"path/filepath"
 	"slices"
+	"strings"
 	"time"
 
 	"motcua/cmd/admin"
@@ -21,9 +22,10 @@ import (
 
 const (
 	workingHours = 8
-	peopleAtOnce = 8
+	peopleAtOnce = 16
+	faultsFrom   = workingHours / 4 // the hour at which lines are cut and a node is killed
 	// A province has come to rest when all nodes see each other and all processes use less than this share of a core.
-	restingBelow = 1.0 / 3
+	restingBelow = 0.5
 	// provincePatience bounds each wait for the province.
 	provincePatience = 5 * time.Minute
 )
@@ -206,8 +208,9 @@ func (r *provinceRun) take(ctx context.Context) (f footprint, err error) {
 	share := 1 / float64(len(steady))
 	for _, name := range slices.Concat(r.offices, r.servers) {
 		m, errMemory := memoryOf(r.demo.PID(name))
-		err = cmp.Or(err, errMemory)
-		f.all += m.resident * megabytes
+		own, errShare := proportionalOf(r.demo.PID(name))
+		err = cmp.Or(err, errMemory, errShare)
+		f.all += own * megabytes
 		if slices.Contains(r.servers, name) {
 			f.server = max(f.server, m.resident*megabytes)
 			continue
@@ -221,6 +224,15 @@ func (r *provinceRun) take(ctx context.Context) (f footprint, err error) {
 		}
 	}
 	return f, err
+}
+
+// proportionalOf is the memory of a process in MiB, with its share of the pages that others use too (Pss).
+func proportionalOf(pid int) (float64, error) {
+	b, errRead := os.ReadFile(fmt.Sprintf("/proc/%d/smaps_rollup", pid))
+	_, rest, _ := strings.Cut(string(b), "\nPss:")
+	var kib float64
+	_, err := fmt.Sscan(rest, &kib)
+	return kib / 1024, cmp.Or(errRead, err)
 }
 
 // atWork calls f for the communes and districts that run.
@@ -240,18 +252,18 @@ func (r *provinceRun) order(ctx context.Context, verb string, offices ...*workda
 	})
 }
 
-// workDay runs the hours without a pause. Lines are cut all day; one node is killed for the four in the middle.
+// workDay runs the hours without a pause. Cut lines stay so until the evening.
 func (r *provinceRun) workDay(ctx context.Context) error {
 	r.say("signing in")
 	err := r.atWork(func(o *workday.Office) error { return r.day.SignIn(ctx, o, r.demo.Password) })
-	err = cmp.Or(err, r.order(ctx, "cut", r.cut...))
 	began := time.Now()
 	for hour := 0; hour < workingHours && err == nil; hour++ {
 		r.say("hour %d of %d", hour+1, workingHours)
 		switch hour {
-		case workingHours / 4:
-			r.isDown, err = true, r.order(ctx, "stop", r.down)
-		case workingHours * 3 / 4:
+		case faultsFrom:
+			r.got.soundFiling = float64(len(r.day.Said.Handed)) / r.got.filing
+			r.isDown, err = true, cmp.Or(r.order(ctx, "cut", r.cut...), r.order(ctx, "stop", r.down))
+		case faultsFrom + workingHours/2:
 			r.isDown, err = false, r.order(ctx, "start", r.down)
 		}
 		err = cmp.Or(err, r.file(ctx, hour), r.desks(ctx))

@@ -62,9 +62,10 @@ func (o *Office) err() error { return cmp.Or(o.citizen.err, o.desk.err, o.specia
 
 // File files the day's nth dossier at a portal.
 func (d *Day) File(ctx context.Context, portal *Office, n int) error {
-	to, b, x := portal, portal.citizen, &dossier{interlinked: n%10 == 3}
-	if n%5 == 1 {
-		to = d.Communes[(slices.Index(d.Communes, portal)+1+n/5%(len(d.Communes)-1))%len(d.Communes)]
+	lot := (n%len(d.Communes)*3 + n/len(d.Communes)) % 10 // each commune draws every lot in turn
+	to, b, x := portal, portal.citizen, &dossier{interlinked: lot == 3}
+	if lot%5 == 1 {
+		to = d.Communes[(slices.Index(d.Communes, portal)+1)%len(d.Communes)]
 	}
 	procedure, requirement, answers := formOf(x.interlinked)
 	b.do(ctx, "/vi/procedures/"+procedure+"/start", "office", string(to.Code))
