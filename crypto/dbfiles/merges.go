@@ -1,6 +1,7 @@
 package dbfiles
 
 import (
+	"context"
 	"slices"
 	"strings"
 	"sync"
