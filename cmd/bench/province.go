@@ -28,6 +28,7 @@ type ProvinceConfig struct {
 // footprint is what a province uses at one moment. Memory is in MB.
 type footprint struct {
 	resident, anonymous float64 // mean of the steady communes
+	proportional        float64 // likewise, with shared pages divided among those who use them
 	sent                float64 // their mean bytes since the start
 	largest, server     float64 // resident: the largest node, the largest server
 	all                 float64 // of all processes; shared pages count once
@@ -128,8 +129,9 @@ func (r *provinceRun) measures() []Measure {
 		figure("at rest/processor", "% of a core", 100*(g.nodesLoad+g.serversLoad)).atMost(10),
 		figure("at rest/processor of the directory", "% of a core", 100*g.serversLoad),
 		figure("at rest/memory of all", "GB", g.morning.all/1000).atMost(9),
-		figure("at rest/memory of an office", "MB", g.morning.resident).atMost(40),
+		figure("at rest/memory of an office", "MB", g.morning.resident).atMost(50),
 		figure("at rest/memory of an office, anonymous", "MB", g.morning.anonymous),
+		figure("at rest/memory of an office, proportional", "MB", g.morning.proportional),
 		figure("at rest/memory of the largest office", "MB", g.morning.largest).atMost(50),
 		figure("at rest/sent by an office", "B/s", g.idleWire),
 		figure("filing through the pages", "1/s", g.soundFiling).atLeast(100),

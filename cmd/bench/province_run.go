@@ -219,6 +219,7 @@ func (r *provinceRun) take(ctx context.Context) (f footprint, err error) {
 			s, errStatus := r.status(ctx, name)
 			err = cmp.Or(err, errStatus)
 			f.resident += share * m.resident * megabytes
+			f.proportional += share * own * megabytes
 			f.anonymous += share * m.anonymous * megabytes
 			f.sent += share * float64(s.Sent)
 		}
@@ -311,7 +312,9 @@ func (r *provinceRun) evening(ctx context.Context) (err error) {
 		return s.Waiting == 0 && (r.Short || !slices.Contains(steady, s.Office) || s.Backup.Files.After(closed))
 	})
 	if err == nil {
-		pause(ctx, min(r.watch, 12*time.Second)) // idle nodes give memory back
+		if !r.Short {
+			pause(ctx, time.Until(closed.Add(time.Minute))) // idle nodes give memory back
+		}
 		r.got.evening, err = r.take(ctx)
 	}
 	return err

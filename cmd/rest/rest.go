@@ -9,9 +9,11 @@ import (
 )
 
 const (
-	// A process is idle when it allocates less than quietBytes in quietTime.
-	quietTime  = 5 * time.Second
-	quietBytes = 512 << 10
+	// A process is idle when it allocates less than quietRate, in bytes a second, for quietTime; after its start, for
+	// firstQuiet. Raft's heartbeats stay below that rate.
+	quietRate  = 512 << 10
+	quietTime  = 30 * time.Second
+	firstQuiet = 5 * time.Second
 	// worthBytes must have been allocated since the last release: a release costs two collections.
 	worthBytes = 4 << 20
 )
@@ -27,10 +29,11 @@ type process struct {
 func Run(ctx context.Context) { process{allocated, nextCollection, release}.run(ctx) }
 
 func (p process) run(ctx context.Context) {
-	for released := uint64(0); p.awaitIdle(ctx); {
+	for released, quiet := uint64(0), firstQuiet; p.awaitIdle(ctx, quiet); quiet = quietTime {
 		if p.allocated()-released >= worthBytes {
 			p.release()
 			released = p.allocated()
+			continue // light work may go on
 		}
 		select {
 		case <-p.collected():
@@ -40,15 +43,15 @@ func (p process) run(ctx context.Context) {
 }
 
 // awaitIdle returns false when ctx ends.
-func (p process) awaitIdle(ctx context.Context) bool {
+func (p process) awaitIdle(ctx context.Context, quiet time.Duration) bool {
 	for {
 		before := p.allocated()
 		select {
 		case <-ctx.Done():
 			return false
-		case <-time.After(quietTime):
+		case <-time.After(quiet):
 		}
-		if p.allocated()-before < quietBytes {
+		if p.allocated()-before < quietRate*uint64(quiet/time.Second) {
 			return true
 		}
 	}

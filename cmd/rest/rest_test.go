@@ -13,7 +13,7 @@ func TestMemoryIsReleasedOnceAfterWork(t *testing.T) {
 		collected := make(chan struct{})
 		go process{bytes.Load, func() <-chan struct{} { return collected }, func() { releases.Add(1) }}.run(t.Context())
 		for i, step := range []struct{ perSecond, want uint64 }{{1 << 20, 0}, {0, 1}, {1 << 10, 1}, {1 << 20, 1}, {0, 2}} {
-			for range 60 {
+			for range 120 {
 				bytes.Add(step.perSecond)
 				select {
 				case collected <- struct{}{}:
@@ -22,7 +22,7 @@ func TestMemoryIsReleasedOnceAfterWork(t *testing.T) {
 				time.Sleep(time.Second)
 			}
 			if n := releases.Load(); n != step.want {
-				t.Fatalf("minute %d: %d releases, want %d", i, n, step.want)
+				t.Fatalf("step %d: %d releases, want %d", i, n, step.want)
 			}
 		}
 	})

@@ -6,6 +6,7 @@ import (
 	"fmt"
 	"regexp"
 	"strings"
+	"sync"
 	"unicode"
 
 	"motcua/crypto/digest"
@@ -44,14 +45,16 @@ const (
 	maxEarlierBytes = 64 << 10
 )
 
-var earlierCode = regexp.MustCompile(`^[\pL\d][\pL\d./_-]{3,63}$`)
+var earlierCode = sync.OnceValue(func() *regexp.Regexp { // compiling it takes 2 MB
+	return regexp.MustCompile(`^[\pL\d][\pL\d./_-]{3,63}$`)
+})
 
 // EarlierAlias is the submission code of a dossier that was moved in. It follows from the earlier code, so every
 // office finds the dossier by that code, and knows a repeat. It is false for what no system gives as a code.
 func EarlierAlias(code string) (string, bool) {
 	code = strings.TrimFunc(input.Code(code), unicode.IsPunct)
 	d := digest.Of([]byte("motcua earlier code v1\n" + code))
-	return SubmissionCode([8]byte(d[:8])), earlierCode.MatchString(code) && strings.ContainsAny(code, "0123456789")
+	return SubmissionCode([8]byte(d[:8])), earlierCode().MatchString(code) && strings.ContainsAny(code, "0123456789")
 }
 
 func (s Submission) validEarlier() error {

@@ -133,4 +133,4 @@ func (rg *Register) openHere(t *store.Tx, rows []store.Row) (out []store.Row, _ 
 }
 
 // SameName tells whether two names differ in no more than capitals, marks and blanks.
-func SameName(a, b string) bool { return fold.Alike(a) == fold.Alike(b) }
+func SameName(a, b string) bool { return a == b || fold.Alike(a) == fold.Alike(b) }

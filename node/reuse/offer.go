@@ -47,7 +47,9 @@ func (f Found) Offer(b *paperkind.Book, n Need, now time.Time) (out Offer) {
 	titles := map[string]paperkind.Name{}
 	for _, d := range f.Dossiers {
 		for _, p := range d.Papers {
-			titles[p.Title.VI] = b.Name(p.Title.VI)
+			if _, known := titles[p.Title.VI]; !known {
+				titles[p.Title.VI] = b.Name(p.Title.VI)
+			}
 		}
 	}
 	for _, r := range n.Papers {
