@@ -4,6 +4,7 @@ import (
 	"maps"
 	"slices"
 	"testing"
+	"time"
 
 	"motcua/cmd/bench/census"
 	"motcua/crypto/digest"
@@ -170,5 +171,19 @@ func see(t *testing.T, c *census.Census, faults []fault) {
 	}
 	for law := range blind {
 		t.Errorf("no fault tries %q", law)
+	}
+}
+
+// seesWrongDates tries the two checks that need right clocks.
+func (w *world) seesWrongDates(c *census.Census) {
+	began, now := time.Unix(0, 0), time.Now().AddDate(100, 0, 0)
+	if err := c.CheckTimes(began, now); err != nil || c.CheckTimes(now, now) == nil || c.CheckTimes(began, began) == nil {
+		w.t.Errorf("events outside the run are not told from those in it: %v", err)
+	}
+	later := func(string, directory.Date) (directory.Procedure, bool) {
+		return directory.Procedure{Version: 99}, true
+	}
+	if err := c.CheckVersions(w.node(dienAn).Catalogue.Current); err != nil || c.CheckVersions(later) == nil {
+		w.t.Errorf("another version is not told from that in force: %v", err)
 	}
 }

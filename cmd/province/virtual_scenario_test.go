@@ -31,7 +31,9 @@ func TestMainJob(t *testing.T) {
 			sees(centre, dossier.StatusReturned, true).
 			downloads(centre).
 			end()
-		see(w.t, w.lawsHold(), faults)
+		c := w.lawsHold()
+		see(w.t, c, faults)
+		w.seesWrongDates(c)
 	})
 }
 
