@@ -263,6 +263,7 @@ func (r *provinceRun) workDay(ctx context.Context) error {
 		switch hour {
 		case faultsFrom:
 			r.got.soundFiling = float64(len(r.day.Said.Handed)) / r.got.filing
+			r.say("%.0f filed a second; lines are cut and a node is killed", r.got.soundFiling)
 			r.isDown, err = true, cmp.Or(r.order(ctx, "cut", r.cut...), r.order(ctx, "stop", r.down))
 		case faultsFrom + workingHours/2:
 			r.isDown, err = false, r.order(ctx, "start", r.down)

@@ -101,7 +101,7 @@ func addStaff(ctx context.Context, tool *admin.Client, o OfficePlan, verifier st
 
 // StartOffices returns when every office answers.
 func (b *Bare) StartOffices() error {
-	return inTurns(b.officeNames(), 8*runtime.NumCPU(), func(n string) error { return b.procs[n].Start(startTimeout) })
+	return inTurns(b.officeNames(), runtime.NumCPU(), func(n string) error { return b.procs[n].Start(startTimeout) })
 }
 
 // StopOffices ends the nodes in good order.

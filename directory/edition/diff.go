@@ -121,7 +121,7 @@ func (s *strokes) insert(b []byte) {
 		s.ops = append(s.ops, Op{})
 	}
 	o := s.last()
-	o.Insert = append(slices.Clip(o.Insert), b...)
+	o.Insert = append(o.Insert, b...)
 }
 
 func (s *strokes) copy(from, n uint32) {

@@ -30,12 +30,14 @@ const (
 // takeFromPeers takes newer editions from the peers that gossip names, and now and then from any that is ahead: those that were
 // asked may have been busy.
 func (f *Follower) takeFromPeers(ctx context.Context, peers Gossip) {
+	installed, graceEnds := f.cfg.Replica.Watch(), time.Now().Add(startGrace)
 	for ctx.Err() == nil {
 		select {
 		case <-ctx.Done():
 			return
 		case <-f.newer:
 			wait(ctx, peerPause/2+rand.N(peerPause))
+			f.yieldToDirectory(ctx, installed, graceEnds)
 		case <-time.After(lookAtPeers/2 + rand.N(lookAtPeers)):
 			f.askWhoAnswers(ctx, peers)
 		}
@@ -65,16 +67,17 @@ func (f *Follower) takeFromAny(ctx context.Context, peers Gossip) {
 	asked, left, slow := map[replication.Name]bool{}, 0, false
 	for ctx.Err() == nil {
 		var moment <-chan time.Time
+		newer := f.newer
 		if name, ok := f.ahead(peers, asked); ok && !slow && len(asked) < peersAsked {
 			asked[name], left = true, left+1
 			running.Go(func() { done <- f.takeFromPeer(ctx, name, coming) })
-			moment = time.After(peerPause)
+			moment, newer = time.After(peerPause), nil // or a burst of gossip would have all asked at once
 		} else if left == 0 {
 			return
 		}
 		select {
 		case <-moment:
-		case <-f.newer: // another has it
+		case <-newer: // another has it
 		case <-coming:
 			slow = true // or it would come twice over a slow line
 		case good := <-done:
@@ -130,5 +133,19 @@ func (f *Follower) ahead(peers Gossip, asked map[replication.Name]bool) (replica
 func (f *Follower) handOut(ctx context.Context, from link.Caller, s *link.Stream) {
 	if err := f.editions.Serve(ctx, from, s); err != nil {
 		f.cfg.Log.Debug("edition not handed out", "peer", from.Peer.Name, "err", err)
+	}
+}
+
+// startGrace is how long after its start a node leaves its first edition to a server that it is connected to. When a
+// whole province starts, the servers are slow and all peers are ahead: asking them too would multiply the work.
+const startGrace = 10 * time.Second
+
+func (f *Follower) yieldToDirectory(ctx context.Context, installed <-chan struct{}, until time.Time) {
+	if slices.ContainsFunc(f.cfg.Link.Connected(), f.cfg.Replica.IsMember) {
+		select {
+		case <-installed:
+		case <-time.After(time.Until(until)):
+		case <-ctx.Done():
+		}
 	}
 }

@@ -106,7 +106,7 @@ func (s *Streamer) write(ctx context.Context, key seal.Key, seg *guardian.Segmen
 		return 0, 0, disk.Full(err)
 	}
 	defer f.Close()
-	sum, out := sha256.New(), bufio.NewWriterSize(f, 1<<20)
+	sum, out := sha256.New(), bufio.NewWriterSize(f, 64<<10)
 	plain, in := io.Pipe()
 	done := make(chan error, 1)
 	go func() {

@@ -39,7 +39,11 @@ func (d *dialer) race(ctx context.Context, t target, to *net.UDPAddr) (*conn, er
 	defer cancel()
 	out := make(chan attempt, 2)
 	d.work.Go(func() { c, err := d.dialUDP(ctx, t, to); out <- attempt{c, err, true} })
-	start := time.NewTimer(d.waitForUDP(t.id))
+	wait := d.waitForUDP(t.id)
+	if wait > 0 && to.IP.IsLoopback() { // silence there means a busy machine, hardly a firewall
+		wait = longestStart
+	}
+	start := time.NewTimer(wait)
 	defer start.Stop()
 	var failed error    // by UDP
 	var begun time.Time // by TCP
@@ -52,7 +56,7 @@ func (d *dialer) race(ctx context.Context, t target, to *net.UDPAddr) (*conn, er
 			continue
 		case a := <-out:
 			running--
-			if a.err == nil && !a.udp && running > 0 && d.waitForUDP(t.id) > 0 {
+			if a.err == nil && !a.udp && running > 0 && wait > 0 {
 				a, running = preferUDP(a, out, min(time.Since(begun), longestGrace))
 			}
 			if a.err == nil || decided(a.err) {

@@ -76,7 +76,12 @@ func (b *browser) finds(ctx context.Context, path string) bool {
 
 // fill returns the hidden fields of the page's form, with pairs of names and values added.
 func (b *browser) fill(action string, typed []string) url.Values {
-	form, values := between(b.page, ` action="`+action+`"`, "</form>"), url.Values{}
+	form, values := "", url.Values{}
+	for _, rest := range strings.Split(b.page, `<form method="post"`)[1:] {
+		if form == "" && between(rest, ` action="`, `"`) == action {
+			form = between(rest, ">", "</form>")
+		}
+	}
 	if form == "" && b.err == nil {
 		b.err = fmt.Errorf("%s%s has no form for %s: %.300s", b.portal, b.path, action, b.text())
 	}

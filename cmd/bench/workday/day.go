@@ -52,7 +52,7 @@ func (d *Day) SignIn(ctx context.Context, o *Office, password string) error {
 	o.specialist.do(ctx, "/vi/desk/sign-in", "login", "cv."+o.Slug, "password", password)
 	if n := slices.Index(d.Communes, o); n >= 0 {
 		o.desk.do(ctx, "/vi/desk/sign-in", "login", "mc."+o.Slug, "password", password)
-		o.citizen.do(ctx, "/vi/register", "name", "Người Nộp Thử", "identity", fmt.Sprintf("056190%06d", n+1),
+		o.citizen.do(ctx, "/vi/register", "name", "Người Nộp Thử", "identity", fmt.Sprintf("056191%06d", n+1),
 			"phone", fmt.Sprintf("0900%06d", n), "login", "dan."+o.Slug, "password", password)
 	}
 	return o.err()
