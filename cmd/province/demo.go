@@ -59,7 +59,7 @@ type Demo struct {
 	temporary bool
 	founding  bool // the folder was empty when this demo began
 	procs     map[string]*process
-	letterbox []net.Listener // where notices to applicants and summaries of receipts come
+	letterbox []net.Listener // of the tax office and of the one address
 	signers   []net.Listener // of the signing programs
 	released  func()
 }
