@@ -19,15 +19,8 @@ func (n *Server) Reach() (up, known int) {
 	if _, enrolled := n.replica.Node(n.enrolment.Office); enrolled {
 		known--
 	}
-	return len(n.gossip.Members()), known
+	return n.gossip.Count(), known
 }
 
 // DirectoryInReach tells whether a server of the directory answers at present.
-func (n *Server) DirectoryInReach() bool {
-	for _, m := range n.gossip.Members() {
-		if n.replica.IsMember(m.Name) {
-			return true
-		}
-	}
-	return false
-}
+func (n *Server) DirectoryInReach() bool { return slices.ContainsFunc(n.servers(), n.gossip.IsUp) }

@@ -111,7 +111,11 @@ func (h *startPages) places(c *call, all []directory.Office, chosen string) (out
 func (h *startPages) narrow(c *call, all []directory.Office, query, place string) (out []directory.Office) {
 	want, typed := fold.Alike(query), fold.Fold(query)
 	for _, o := range all {
-		if (place == "" || string(o.ParentOn(c.date())) == place) && (strings.Contains(h.names(o, fold.Alike), want) || strings.Contains(h.names(o, fold.Fold), typed)) {
+		if place != "" && string(o.ParentOn(c.date())) != place {
+			continue
+		}
+		if want == "" || strings.Contains(h.names(o, fold.Alike), want) ||
+			strings.Contains(h.names(o, fold.Fold), typed) {
 			out = append(out, o)
 		}
 	}

@@ -187,6 +187,21 @@ func (g *Gossip) Members() []Member {
 	return out
 }
 
+// Count is the number of peers that are up.
+func (g *Gossip) Count() int {
+	g.mu.Lock()
+	defer g.mu.Unlock()
+	return len(g.there)
+}
+
+// IsUp tells whether a peer is among the [Gossip.Members].
+func (g *Gossip) IsUp(name replication.Name) bool {
+	g.mu.Lock()
+	defer g.mu.Unlock()
+	_, ok := g.there[name]
+	return ok
+}
+
 // Answering lists the peers that have answered us themselves in the last minutes. A member may be there for others alone, and only
 // through others for us.
 func (g *Gossip) Answering() (out []replication.Name) {
