@@ -63,7 +63,7 @@ func (m Machine) room() Finding {
 }
 
 func (m Machine) folder() Finding {
-	if open := m.Mode.Perm() & 0o077; open != 0 {
+	if disk.OpenToOthers(m.Mode) {
 		return Finding{"data folder", Wrong, fmt.Sprintf("other users of this machine can open it (mode %#o)", m.Mode.Perm()), "its keys are in it: chmod 700 " + m.Dir}
 	}
 	return Finding{Check: "data folder", Grade: Fine, Words: "its owner's alone"}

@@ -9,6 +9,7 @@ import (
 	"fmt"
 	"os"
 	"path/filepath"
+	"runtime"
 	"syscall"
 )
 
@@ -78,9 +79,16 @@ func WriteFile(path string, b []byte) error {
 
 // SyncDir makes the names in a folder durable.
 func SyncDir(dir string) error {
+	if runtime.GOOS == "windows" { // it refuses to sync a folder that is open for reading
+		return nil
+	}
 	d, err := os.Open(dir)
 	if err != nil {
 		return err
 	}
 	return errors.Join(Sync(d), d.Close())
 }
+
+// OpenToOthers tells whether a mode lets others than the owner in. On Windows a mode says nothing about that: the
+// access list of the data folder keeps them out.
+func OpenToOthers(mode os.FileMode) bool { return runtime.GOOS != "windows" && mode.Perm()&0o077 != 0 }

@@ -110,7 +110,7 @@ func Load(path string) (*Private, error) {
 	if err != nil {
 		return nil, fmt.Errorf("load identity: %w", err)
 	}
-	if mode := info.Mode().Perm(); mode&0o077 != 0 {
+	if mode := info.Mode().Perm(); disk.OpenToOthers(mode) {
 		return nil, fmt.Errorf("load identity: %s can be read by others (mode %o): chmod 600 it, and revoke the key if it may have been read", path, mode)
 	}
 	text, err := io.ReadAll(io.LimitReader(f, maxFile))

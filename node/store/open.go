@@ -283,7 +283,7 @@ func loadKey(dir string, fresh bool) ([]byte, error) {
 	if err != nil {
 		return nil, fmt.Errorf("key of the store: %w: put store.key back from the backup", err)
 	}
-	if info.Mode().Perm()&0o077 != 0 {
+	if disk.OpenToOthers(info.Mode()) {
 		return nil, fmt.Errorf("%s can be read by others (mode %o): chmod 600 it", path, info.Mode().Perm())
 	}
 	secret, err := os.ReadFile(path)
