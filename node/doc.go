@@ -42,6 +42,8 @@
 // The backup is restored each month as a drill ([motcua/node/drill]). A node gets its own certificates
 // ([motcua/node/https]), and takes the province's settings unless the office has its own ([motcua/node/setup]).
 //
+// A node takes the versions that its province signs, and can take them back ([motcua/node/update]).
+//
 // One table ([motcua/node/act]) says of each act who may do it and when, and names its event, form, words and letter.
 //
 // Every use case ([motcua/node/office]) has one shape: load, decide, sign, append. Decide is pure and knows the rules;

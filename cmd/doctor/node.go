@@ -19,7 +19,8 @@ func Node(s server.Status, now time.Time) []Finding {
 
 // Upkeep judges what a node keeps up by itself.
 func Upkeep(s server.Status, now time.Time) []Finding {
-	return slices.Concat(Drills(s.Drills, now), HTTPS(s.HTTPS, now), Settings(s.Settings))
+	return slices.Concat(Drills(s.Drills, now), HTTPS(s.HTTPS, now), Settings(s.Settings),
+		[]Finding{Updates(s.Update, now)})
 }
 
 func keys(k server.KeyStatus) Finding {

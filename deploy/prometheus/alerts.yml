@@ -198,6 +198,13 @@ groups:
         annotations:
           summary: "{{ $labels.name }}: a certificate ends within 60 days"
           description: "ask its issuer for another: that takes weeks"
+      - alert: MotcuaUpdateFailed
+        expr: min by (office, name) (motcua_office_update_failed) > 0
+        for: 15m
+        labels: {severity: warning}
+        annotations:
+          summary: "{{ $labels.name }}: an update has failed"
+          description: "see motcua release status; motcua node update there says why"
       - alert: MotcuaKeyOld
         expr: min by (office, name) (motcua_office_key_age_seconds) > 94608000
         for: 60m

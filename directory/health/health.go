@@ -31,6 +31,10 @@ type Pulse struct {
 	Overdue      int     `cbor:"13,keyasint" json:"overdue"`
 	// Unhanded counts the chains that no successor has acknowledged; nil unless the office has closed.
 	Unhanded *int `cbor:"213,keyasint,omitempty" json:"unhanded,omitempty"`
+	// Release is the version that has proved itself there, and FailedOffer the ID of an offer that has not.
+	Release     string `cbor:"223,keyasint,omitempty" json:"release,omitempty"`
+	FailedOffer string `cbor:"224,keyasint,omitempty" json:"failed_offer,omitempty"`
+	UpdateFails bool   `cbor:"225,keyasint,omitempty" json:"update_fails,omitempty"`
 	// CertificateEnds is when the first of its certificates for signing does, Unix seconds; 0 where it has none.
 	CertificateEnds int64 `cbor:"14,keyasint,omitempty" json:"certificate_ends,omitempty"`
 	CannotSign      bool  `cbor:"15,keyasint,omitempty" json:"cannot_sign"`

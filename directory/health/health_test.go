@@ -49,6 +49,7 @@ func broken(trouble string) Province {
 		"ClockWrong":       func() { o.Ahead = -700 },
 		"ClockOff":         func() { o.Ahead = 70 },
 		"EditionBehind":    func() { o.Edition = 8 },
+		"UpdateFailed":     func() { x.UpdateFails = true },
 		"KeyOld":           func() { o.KeySince = now.AddDate(-4, 0, 0) },
 		"OtherVersion":     func() { o.Version, o.Pulse, o.Told = "1", nil, time.Time{} },
 		"DataDamaged":      func() { x.Damaged = 1 },

@@ -62,6 +62,8 @@ var Measures = []Measure{
 		func(p Province, o *Office) float64 {
 			return onlyIf(o.Version != "", one(o.Version != p.Directory.Version))
 		}},
+	{"office_update_failed", "1 where a version was refused, or taken back.",
+		told(func(x Pulse) float64 { return one(x.UpdateFails) })},
 	{"office_edition", "Number of the edition that it holds.",
 		func(_ Province, o *Office) float64 { return onlyIf(o.Edition > 0, float64(o.Edition)) }},
 	{"office_edition_lag_seconds", "For how long a node in reach has lacked the newest edition.", editionLag},

@@ -116,6 +116,7 @@ func (s *Server) Admin() http.Handler {
 	s.publicAdmin.routes(mux)
 	s.accountAdmin.routes(mux)
 	s.keyAdmin.routes(mux)
+	depotRoutes(mux, s.depot)
 	s.custody.adminRelay(mux)
 	s.custody.adminGuardian(mux)
 	mux.HandleFunc("POST /secret", answer(s.gateway.Deposit))

@@ -18,6 +18,7 @@ import (
 	"motcua/directory"
 	"motcua/directory/client"
 	"motcua/directory/cluster"
+	"motcua/directory/depot"
 	"motcua/directory/folder"
 	"motcua/directory/gateway"
 	"motcua/directory/monitor"
@@ -71,6 +72,7 @@ type Server struct {
 	gossip  *gossip.Gossip
 	monitor *monitor.Monitor
 	gateway *gateway.Gateway
+	depot   *depot.Depot
 	limits  *limits
 
 	store        *store
@@ -190,6 +192,10 @@ func (s *Server) serve() (err error) {
 	s.monitor = &monitor.Monitor{
 		File: filepath.Join(s.cfg.Dir, sightingsFile), Link: s.link, Gossip: s.gossip, Now: s.cfg.Now, Log: s.log,
 	}
+	s.depot = depot.New(depot.Config{
+		Dir: filepath.Join(s.cfg.Dir, depotFolder), Recovery: s.cfg.Genesis.Recovery, Link: s.link,
+		Sightings: s.monitor.Sightings,
+	})
 	s.keyAdmin = &keyAdmin{store: s.store, member: s.member, link: s.link, gossip: s.gossip, now: s.cfg.Now}
 	enrolments := &enrolService{store: s.store, member: s.member, keyAdmin: s.keyAdmin, shelf: s.shelf, log: s.log}
 	s.link.Handle(client.EnrolProtocol, link.Anyone, enrolments.enrol)

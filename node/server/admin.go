@@ -19,6 +19,7 @@ import (
 	"motcua/node/signing"
 	"motcua/node/store"
 	"motcua/node/till"
+	"motcua/node/update"
 	"motcua/node/upkeep"
 	"motcua/replication"
 	"motcua/replication/bundle"
@@ -74,6 +75,8 @@ type Status struct {
 	Signing signing.Status `json:"signing"`
 	// Notices are the channels to applicants.
 	Notices []NoticeStatus `json:"notices"`
+	// Update tells how the node stands to the release that the directory offers.
+	Update update.Status `json:"update"`
 	// Fingerprint is that of the province, by which outsiders check evidence.
 	Fingerprint directory.Fingerprint `json:"fingerprint"`
 }
@@ -87,6 +90,7 @@ func (n *Server) Status() (Status, error) {
 	s.HTTPS, s.Settings = httpsStatus(n.parts), n.setup.Status()
 	s.Signing = n.office.Signing.Status(context.Background())
 	s.Keys.Revoked, s.Sent = n.Revoked(), n.link.Sent()
+	s.Update = n.updates.Status()
 	here, _ := n.replica.Office(n.office.Code)
 	s.NoContact = directory.WithoutContact(n.office.Today(), here)
 	days, _ := n.replica.Calendar()
@@ -148,6 +152,7 @@ func (n *Server) Admin() http.Handler {
 	mux.HandleFunc("GET /guardian", n.tools.adminGuardian)
 	mux.HandleFunc("POST /backup-key", n.tools.adminBackupKey)
 	mux.HandleFunc("POST /relay/drop", n.tools.adminRelayDrop)
+	updateRoutes(mux, n.updates)
 	return mux
 }
 

@@ -16,6 +16,7 @@
 //	common/        the secrets of the province's ways (package setup)
 //	https/         keys and certificates of the pages (package https)
 //	drill/         scratch, while a restore drill runs (package drill)
+//	update/        programs that the province has offered, and the snapshot (package update)
 //	forks/         editions that contradict each other: evidence against the directory, absent where there is none
 //
 // # Order

@@ -37,6 +37,7 @@ func (n *Server) servePulse(ctx context.Context, from link.Caller, st *link.Stre
 	}
 	n.pulseOfSigning(ctx, &p)
 	pulseOfHTTPS(n.parts, &p)
+	pulseOfUpdates(&p, n.updates.Status())
 	p.Clock = n.cfg.Now().UnixMilli()
 	st.SetDeadline(time.Now().Add(pulseTime))
 	if err := st.Send(p); err != nil {

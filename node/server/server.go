@@ -31,6 +31,7 @@ import (
 	"motcua/node/session"
 	"motcua/node/setup"
 	"motcua/node/store"
+	"motcua/node/update"
 	"motcua/node/upkeep"
 	"motcua/node/visitor"
 	"motcua/replication"
@@ -64,6 +65,8 @@ type Config struct {
 	Store store.Options
 	// Addr and Portal are where the node is reached from now on; empty: where it was.
 	Addr, Portal string
+	// Program and Release are the path and the semantic version of the program, for updates.
+	Program, Release string
 	// Version of the program, told to peers.
 	Version string
 	Now     func() time.Time // default time.Now
@@ -107,6 +110,7 @@ type Server struct {
 	rotation rotation
 	settings settings
 	tools    tools
+	updates  *update.Taker
 
 	ready   chan struct{}
 	started time.Time
@@ -259,6 +263,7 @@ func (n *Server) connect() (err error) {
 	n.openFollower()
 	n.link.Stay(n.keeps)
 	n.link.Splice()
+	n.openUpdates()
 	n.link.Handle(health.Protocol, link.Known, n.servePulse)
 	n.link.Handle(peer.Protocol, link.Known, n.answer)
 	n.gossip, err = gossip.New(gossip.Config{
@@ -339,7 +344,7 @@ func (n *Server) Line() bool { return n.link.Line() }
 func (n *Server) Run(ctx context.Context) error {
 	ctx, stop := context.WithCancel(ctx)
 	var work sync.WaitGroup
-	errs := make(chan error, 3)
+	errs := make(chan error, 4)
 	claim := seat.NewClaim(n.link, n.started, n.servers)
 	work.Go(func() { errs <- n.keepSeat(ctx, claim) })
 	work.Go(func() { n.upkeep.Run(ctx) })
@@ -359,6 +364,7 @@ func (n *Server) Run(ctx context.Context) error {
 	work.Go(func() { n.guardian.Run(ctx) })
 	work.Go(func() { errs <- n.courier.Run(ctx) })
 	work.Go(func() { errs <- n.servePages(ctx) })
+	work.Go(func() { errs <- n.updates.Run(ctx) })
 	var err error
 	select {
 	case <-ctx.Done():
@@ -368,6 +374,9 @@ func (n *Server) Run(ctx context.Context) error {
 	}
 	stop()
 	work.Wait()
+	if err == nil {
+		err = n.updates.Stopped()
+	}
 	return errors.Join(err, n.closeAll())
 }
 

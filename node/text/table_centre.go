@@ -282,6 +282,7 @@ var centre = map[string]phrase{
 	"centre.annex.complaints":      {"Phản ánh, khiếu nại", "Complaints"},
 	"centre.annex.reports":         {"Báo cáo", "Reports"},
 	"centre.annex.raising":         {"Hạn nhắc việc", "Raising"},
+	"centre.annex.release":         {"Phiên bản phần mềm", "Software release"},
 	"centre.annex.staffing":        {"Cấp tài khoản", "Staffing"},
 	"centre.annex.marks":           {"Nội dung cần kiểm tra", "Marks to check"},
 	"centre.annex.national":        {"Kết nối quốc gia", "National systems"},

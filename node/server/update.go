@@ -1,0 +1,114 @@
+package server
+
+import (
+	"context"
+	"encoding/json"
+	"errors"
+	"fmt"
+	"net"
+	"net/http"
+
+	"motcua/directory/depot"
+	"motcua/directory/health"
+	"motcua/node/store"
+	"motcua/node/update"
+)
+
+func (n *Server) openUpdates() {
+	n.updates = update.New(update.Config{
+		Folder: update.Folder(n.cfg.Dir), Program: n.cfg.Program, Version: n.cfg.Release, Office: n.enrolment.Office,
+		Recovery: n.genesis.Recovery, Edition: n.replica, Depot: depot.Client{Link: n.link, Servers: n.servers},
+		InReach: n.DirectoryInReach, Signed: func() uint64 { return signedIn(n.store) }, Now: n.cfg.Now, Log: n.log,
+	})
+}
+
+// signedIn counts the records in a node's log, 0 where it cannot be read.
+func signedIn(s *store.Store) (n uint64) {
+	s.View(func(t *store.Tx) error {
+		head, err := t.LogHead()
+		n = head.Size
+		return err
+	})
+	return n
+}
+
+func pulseOfUpdates(p *health.Pulse, s update.Status) {
+	if !s.Probation && s.Failure == nil {
+		p.Release = s.Version
+	}
+	if p.UpdateFails = s.Failure != nil || s.Problem != ""; s.Failure != nil {
+		p.FailedOffer = s.Failure.Offer
+	}
+}
+
+func updateRoutes(mux *http.ServeMux, t *update.Taker) {
+	mux.HandleFunc("GET /update", func(w http.ResponseWriter, _ *http.Request) { answer(w, t.Status(), nil) })
+	mux.HandleFunc("POST /update", func(w http.ResponseWriter, r *http.Request) {
+		answer(w, struct{}{}, t.TakeNow(r.Context()))
+	})
+	mux.HandleFunc("POST /update/back", func(w http.ResponseWriter, r *http.Request) {
+		var b update.Back
+		err := json.NewDecoder(http.MaxBytesReader(w, r.Body, 1024)).Decode(&b)
+		if err == nil {
+			err = t.Back(update.Back{Why: b.Why, SetAside: b.SetAside})
+		}
+		answer(w, struct{}{}, err)
+	})
+}
+
+// Trial opens a copy of a data folder, reads the work in progress and shows the first pages. The node does not run:
+// it sends nothing, and acknowledges nothing.
+func Trial(ctx context.Context, cfg Config) (r update.Report, err error) {
+	silent, _ := net.Pipe()
+	cfg.Conn = unplugged{silent}
+	n, err := Open(cfg)
+	if err != nil {
+		return r, err
+	}
+	defer func() { err = errors.Join(err, n.closeAll()) }()
+	r.Signed = signedIn(n.store)
+	if r.Census, err = n.store.Census(); err != nil {
+		return r, err
+	}
+	if _, err := n.office.Ledger.InProgress(); err != nil {
+		return r, fmt.Errorf("read the work in progress: %w", err)
+	}
+	pages, err := cfg.Pages(n.office, n)
+	if err != nil {
+		return r, err
+	}
+	return r, errors.Join(tryPage(ctx, pages, "/vi/"), tryPage(ctx, pages, "/vi/sign-in"))
+}
+
+func tryPage(ctx context.Context, pages http.Handler, path string) error {
+	q, err := http.NewRequestWithContext(ctx, http.MethodGet, "http://localhost"+path, http.NoBody)
+	if err != nil {
+		return err
+	}
+	var w statusWriter
+	if pages.ServeHTTP(&w, q); w.status >= http.StatusInternalServerError {
+		return fmt.Errorf("the page %s answers %d", path, w.status)
+	}
+	return nil
+}
+
+// statusWriter keeps the status of an answer, and drops the rest.
+type statusWriter struct{ status int }
+
+func (*statusWriter) Header() http.Header         { return http.Header{} }
+func (*statusWriter) Write(b []byte) (int, error) { return len(b), nil }
+func (w *statusWriter) WriteHeader(status int)    { w.status = status }
+
+// unplugged is a socket whose packets go nowhere, and to which none comes.
+type unplugged struct{ net.Conn }
+
+func (unplugged) LocalAddr() net.Addr { return &net.UDPAddr{IP: net.IPv4(127, 0, 0, 1), Port: 1} }
+
+func (unplugged) WriteTo(b []byte, _ net.Addr) (int, error) { return len(b), nil }
+func (unplugged) SetReadBuffer(int) error                   { return nil }
+func (unplugged) SetWriteBuffer(int) error                  { return nil }
+
+func (u unplugged) ReadFrom(b []byte) (int, net.Addr, error) {
+	_, err := u.Read(b)
+	return 0, nil, err
+}

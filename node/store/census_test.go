@@ -1,0 +1,34 @@
+package store
+
+import (
+	"maps"
+	"testing"
+)
+
+func TestTheCensusSeesWorkAndNoHousekeeping(t *testing.T) {
+	s, err := Open(t.TempDir(), Options{})
+	if err != nil {
+		t.Fatal(err)
+	}
+	defer s.Close()
+	const unheardOf = Book[int]("watch/of-a-later-version")
+	for i, step := range []struct {
+		work  bool
+		write func(*Tx) error
+	}{
+		{false, func(t *Tx) error { return t.Set("calendar/7", []byte{1}) }},
+		{false, func(t *Tx) error { return Book[int]("watch/told").Put(t, "a", 1) }},
+		{true, func(t *Tx) error { return unheardOf.Put(t, "a", 1) }},
+		{true, func(t *Tx) error { return unheardOf.Put(t, "a", 2) }},
+		{true, func(t *Tx) error { return unheardOf.Delete(t, "a") }},
+		{true, func(t *Tx) error { return t.put(tDraft.named("a"), 1) }},
+	} {
+		before, _ := s.Census()
+		if err := s.Update(t.Context(), step.write); err != nil {
+			t.Fatal(err)
+		}
+		if after, err := s.Census(); err != nil || maps.Equal(before, after) == step.work {
+			t.Errorf("step %d: %v, then %v (%v)", i, before, after, err)
+		}
+	}
+}
