@@ -47,6 +47,7 @@ func commands() []*command {
 	return slices.Concat(
 		demoCommands(),
 		nodeCommands(),
+		nodeUpdateCommands(),
 		directoryCommands(),
 		monitoringCommands(),
 		catalogueCommands(),
@@ -61,6 +62,7 @@ func commands() []*command {
 		keyCommands(),
 		bundleCommands(),
 		relayCommands(),
+		releaseCommands(),
 		[]*command{frontCommand()},
 		guardianCommands(),
 		recoveryCommands(),

@@ -1,7 +1,6 @@
 package main
 
 import (
-	"debug/elf"
 	"errors"
 	"io/fs"
 	"os"
@@ -125,14 +124,5 @@ func TestFolderWritersAreCommandsWithAFolder(t *testing.T) {
 		if c, _ := find(commands(), strings.Fields(name)); c == nil || c.flags.Lookup("data") == nil {
 			t.Errorf("there is no command %s with --data", name)
 		}
-	}
-}
-
-func TestTheProgramNeedsNoLibraryOfTheMachine(t *testing.T) {
-	f, err := elf.Open(executable(t))
-	noError(t, err)
-	defer f.Close()
-	if libraries, err := f.ImportedLibraries(); err != nil || len(libraries) > 0 {
-		t.Errorf("it needs %v (%v)", libraries, err)
 	}
 }

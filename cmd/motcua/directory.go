@@ -220,7 +220,9 @@ func openDirectory(std stdio, cfg server.Config, listen, genesis string, debug b
 		return nil, err
 	}
 	if genesis == "" {
-		genesis = filepath.Join(dir, server.GenesisFile)
+		if genesis = filepath.Join(dir, server.GenesisFile); !exists(genesis) {
+			genesis = filepath.Join(dir, "genesis") // put there for the first start of the service
+		}
 	}
 	b, err := os.ReadFile(genesis)
 	if err != nil {

@@ -11,23 +11,18 @@ import (
 	"fmt"
 	"io"
 	"os"
-	"os/signal"
-	"syscall"
 
+	"motcua/cmd/service"
 	"motcua/directory"
 )
-
-// exitFinal is EX_CONFIG of sysexits.h. The units in deploy/systemd do not start a server again that ended with it.
-const exitFinal = 78
 
 func main() {
 	if lasts(os.Args[1:]) {
 		slacken()
 	}
-	ctx, stop := signal.NotifyContext(context.Background(), os.Interrupt, syscall.SIGTERM)
-	code := run(ctx, stdio{os.Stdin, os.Stdout, os.Stderr}, os.Args[1:])
-	stop()
-	os.Exit(code)
+	os.Exit(service.Run(func(ctx context.Context) int {
+		return run(ctx, stdio{os.Stdin, os.Stdout, os.Stderr}, os.Args[1:])
+	}))
 }
 
 // lasts tells whether a command serves others, or measures servers, and so is not over in a moment.
@@ -57,7 +52,7 @@ func run(ctx context.Context, std stdio, args []string) int {
 		return 3
 	case errors.Is(err, directory.ErrFinal):
 		fmt.Fprintf(std.err, "motcua: %v\n", err)
-		return exitFinal
+		return service.ExitFinal
 	default:
 		fmt.Fprintf(std.err, "motcua: %v\n", err)
 		return 1

@@ -20,7 +20,7 @@ var buildDir string
 // in them, and a province of them is many times slower.
 var build = sync.OnceValues(func() (exe string, err error) {
 	exe = filepath.Join(buildDir, "motcua")
-	if out, err := exec.Command("../../deploy/build", exe).CombinedOutput(); err != nil {
+	if out, err := exec.Command("go", "build", "-ldflags=-s -w", "-o", exe, ".").CombinedOutput(); err != nil {
 		return "", fmt.Errorf("build the program: %w\n%s", err, out)
 	}
 	return exe, nil

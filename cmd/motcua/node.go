@@ -30,37 +30,6 @@ func nodeCommands() []*command {
 	}
 }
 
-func nodeEnrolCommand() *command {
-	c := newCommand("node enrol", "TOKEN", "make this machine the node of an office, with a token from the province",
-		"motcua node enrol --data /var/lib/motcua/node --addr node.dien-an.example.vn:8600 --portal https://dien-an.example.vn TOKEN")
-	dir := c.flags.String("data", "", "`folder` for the node's data (made if missing)")
-	addr := c.flags.String("addr", "", "`host:port` (UDP) at which other machines reach this node")
-	portal := c.flags.String("portal", "", "`URL` that people type")
-	listen := c.flags.String("listen", ":0", "UDP `host:port` used for the enrolment itself")
-	c.run = func(ctx context.Context, std stdio, args []string) error {
-		if err := requireData(c.name, *dir); err != nil {
-			return err
-		}
-		if len(args) != 1 || *addr == "" {
-			return usagef("node enrol: give --addr and the token, or - to read the token from standard input")
-		}
-		token, err := readToken(std, args[0])
-		if err != nil {
-			return err
-		}
-		conn, err := listenUDP(*listen)
-		if err != nil {
-			return err
-		}
-		if err := server.Enrol(ctx, server.Enrolment{Dir: *dir, Conn: conn, Token: token, Addr: *addr, Portal: *portal}); err != nil {
-			return err
-		}
-		fmt.Fprintf(std.out, "This machine is the node of %s now. Start it with: motcua node serve --data %s\n", token.Office, *dir)
-		return nil
-	}
-	return c
-}
-
 // maxTokenText bounds a token read from standard input.
 const maxTokenText = 8 << 10
 
@@ -88,17 +57,14 @@ func nodeServeCommand() *command {
 	phones := c.flags.String("phones", "", "TCP `host:port` on the office's network for phones that scan papers (plain HTTP)")
 	debug := c.flags.Bool("debug", false, "log more")
 	untilEOF := c.flags.Bool("until-eof", false, "stop when standard input closes, for a parent process")
-	c.run = func(ctx context.Context, std stdio, _ []string) error {
-		if err := requireData(c.name, *dir); err != nil {
-			return err
-		}
+	serveAs := func(ctx context.Context, std stdio, program string) error {
 		cfg := server.Config{Dir: *dir, Addr: *addr, Portal: *portal, Pages: pagesOf(*proxied)}
 		https, closePorts, err := secure.open(newLog(std, false))
 		if err != nil {
 			return err
 		}
 		defer closePorts()
-		cfg.HTTPS, cfg.Store.Ballast = https, true
+		cfg.HTTPS, cfg.Store.Ballast, cfg.Program, cfg.Release = https, true, program, releaseVersion()
 		cfg.Scans, cfg.PhonePages = *scans, web.PhonesOnly
 		if *phones != "" {
 			if cfg.Phones, err = listenTCP(*phones); err != nil {
@@ -111,6 +77,12 @@ func nodeServeCommand() *command {
 			return err
 		}
 		return serve(ctx, std, *dir, n, *untilEOF, "http://"+*pages)
+	}
+	c.run = func(ctx context.Context, std stdio, _ []string) error {
+		if err := requireData(c.name, *dir); err != nil {
+			return err
+		}
+		return launch(ctx, std, c, *dir, func(program string) error { return serveAs(ctx, std, program) })
 	}
 	return c
 }

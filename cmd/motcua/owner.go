@@ -12,7 +12,7 @@ import (
 
 // folderWriters are the commands that write into a data folder themselves. All others ask its running server.
 var folderWriters = []string{
-	"node enrol", "node restore", "node serve",
+	"node enrol", "node restore", "node serve", "node update back", "node update from",
 	"directory init", "directory recover", "directory restore", "directory serve",
 }
 

@@ -32,3 +32,11 @@ func version() string {
 	}
 	return "motcua " + info.Main.Version + revision + dirty + ", " + info.GoVersion
 }
+
+// releaseVersion is the module's version alone, by which releases are ordered.
+func releaseVersion() string {
+	if info, ok := debug.ReadBuildInfo(); ok {
+		return info.Main.Version
+	}
+	return ""
+}

@@ -1,0 +1,138 @@
+package main
+
+import (
+	"bufio"
+	"cmp"
+	"context"
+	"errors"
+	"fmt"
+	"path/filepath"
+	"time"
+
+	"motcua/cmd/admin"
+	"motcua/cmd/enrol"
+	"motcua/cmd/service"
+	"motcua/node/server"
+)
+
+func nodeEnrolCommand() *command {
+	c := newCommand("node enrol", "[TOKEN]", "make this machine the node of an office; it asks three questions",
+		"motcua node enrol\nmotcua node enrol --data /var/lib/motcua/node --addr node.dien-an.example.vn:8600 "+
+			"--portal https://dien-an.example.vn TOKEN")
+	var a enrol.Answers
+	dir := c.flags.String("data", "", "`folder` for the node's data; the questions take that of the service")
+	c.flags.StringVar(&a.Addr, "addr", "", "`host:port` (UDP) at which other machines reach this node")
+	c.flags.StringVar(&a.Portal, "portal", "", "`URL` that people type")
+	listen := c.flags.String("listen", ":0", "UDP `host:port` used for the enrolment itself")
+	lang := c.flags.String("lang", "vi", "`language` of the questions: vi or en")
+	c.run = func(ctx context.Context, std stdio, args []string) (err error) {
+		if *lang != "vi" && *lang != "en" {
+			return usagef("%s: unknown language %q; want vi or en", c.name, *lang)
+		}
+		if len(args) == 0 && std.in != nil {
+			v := enrol.Interview{
+				In: bufio.NewScanner(std.in), Out: std.out, English: *lang == "en", Local: enrol.LocalAddress,
+			}
+			*dir = filepath.Clean(cmp.Or(*dir, service.NodeFolder()))
+			return enrolByQuestions(ctx, c, v, a, *dir, *listen)
+		}
+		if err := requireData(c.name, *dir); err != nil {
+			return err
+		}
+		if len(args) != 1 || a.Addr == "" {
+			return usagef("node enrol: " + enrolUsage)
+		}
+		if a.Token, err = readToken(std, args[0]); err != nil {
+			return err
+		}
+		if err := enrolNode(ctx, a, *dir, *listen); err != nil {
+			return err
+		}
+		fmt.Fprintf(std.out, "This machine is the node of %s now. Start it with: motcua node serve --data %s\n",
+			a.Token.Office, *dir)
+		return nil
+	}
+	return c
+}
+
+const enrolUsage = "give --addr and the token, or - to read the token from standard input"
+
+func enrolNode(ctx context.Context, a enrol.Answers, dir, listen string) error {
+	conn, err := listenUDP(listen)
+	if err != nil {
+		return err
+	}
+	return server.Enrol(ctx, server.Enrolment{Dir: dir, Conn: conn, Token: a.Token, Addr: a.Addr, Portal: a.Portal})
+}
+
+// enrolByQuestions also starts the service. Repeated after a failure, it does what is left.
+func enrolByQuestions(
+	ctx context.Context, c *command, v enrol.Interview, given enrol.Answers, dir, listen string,
+) error {
+	if dir == service.NodeFolder() {
+		if err := service.Prepare(ctx); err != nil {
+			return usagef("node enrol: %v", err)
+		}
+	}
+	err := c.forOwner(func() error { // the service must own the folder before it starts
+		if server.Enrolled(dir) == nil {
+			v.Say("Máy này đã được đăng ký.\n", "This machine is enrolled already.\n")
+			return nil
+		}
+		a, err := askUntil(ctx, v, given)
+		if err != nil {
+			return usagef("node enrol: %v, and nothing has changed; in a script, name --data, %s", err, enrolUsage)
+		}
+		v.Say("Đang đăng ký với tỉnh…\n", "Enrolling with the province…\n")
+		if err = enrolNode(ctx, a, dir, listen); err != nil {
+			v.Say("Chưa đăng ký được. Kiểm tra mạng rồi làm lại, hoặc đọc dòng dưới đây cho CNTT tỉnh.\n",
+				"That has failed. Check the line and try again, or read the following to province IT.\n")
+		}
+		return err
+	})
+	if err != nil {
+		return err
+	}
+	return startEnrolled(ctx, v, dir)
+}
+
+// askUntil lets Ctrl-C end the questions, which a read from the terminal does not notice.
+func askUntil(ctx context.Context, v enrol.Interview, a enrol.Answers) (enrol.Answers, error) {
+	done := make(chan error, 1)
+	go func() {
+		var err error
+		a, err = v.Ask(a)
+		done <- err
+	}()
+	select {
+	case err := <-done:
+		return a, err
+	case <-ctx.Done():
+		return enrol.Answers{}, enrol.ErrNoAnswer
+	}
+}
+
+func startEnrolled(ctx context.Context, v enrol.Interview, dir string) error {
+	err := service.ErrNoManager
+	if dir == service.NodeFolder() {
+		err = service.Start(ctx)
+	}
+	if errors.Is(err, service.ErrNoManager) {
+		v.Say("Xong. Khởi động bằng lệnh: %s\n", "Done. Start it with: %s\n",
+			"motcua node serve --data "+dir+" --listen :8600 --https :443 --redirect :80")
+		return nil
+	}
+	tool, errTool := admin.NewClient(dir)
+	if err := errors.Join(err, errTool); err != nil {
+		return fmt.Errorf("the machine is enrolled, but its service does not start: %w", err)
+	}
+	var s server.Status
+	patience := time.Now().Add(15 * time.Second) // for the line, which the doctor is asked about next
+	up := func() bool { return tool.Get(ctx, "/status", &s) == nil && (s.Directory || time.Now().After(patience)) }
+	if err := awaitNode(ctx, tool, 2*time.Minute, up); err != nil {
+		return err
+	}
+	v.Say("Xong. Máy của cơ quan %s đang chạy và tự chạy lại khi bật máy.\nCán bộ đăng nhập tại %s/vi/desk\n",
+		"Done. The node of %s runs, and starts with the machine.\nStaff sign in at %s/en/desk\n", s.Office, s.Portal)
+	return nil
+}

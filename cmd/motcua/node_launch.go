@@ -1,0 +1,120 @@
+package main
+
+import (
+	"cmp"
+	"context"
+	"encoding/json"
+	"errors"
+	"flag"
+	"fmt"
+	"os"
+	"os/exec"
+	"path/filepath"
+	"slices"
+	"strings"
+	"time"
+
+	"motcua/cmd/owner"
+	"motcua/cmd/service"
+	"motcua/node/server"
+	"motcua/node/update"
+)
+
+// launchedBy is in the environment of a program that the installed one has chosen. It holds the command line of the
+// installed one, as JSON.
+const launchedBy = "MOTCUA_LAUNCHED_BY"
+
+// trialTime bounds a trial, with the migration of the data that it may need.
+const trialTime = 30 * time.Minute
+
+// launch has the right program serve a data folder. If that is this one, it calls serve with its path.
+func launch(ctx context.Context, std stdio, c *command, dir string, serve func(program string) error) error {
+	self, err := os.Executable()
+	if err != nil {
+		return err
+	}
+	var installed []string
+	if json.Unmarshal([]byte(os.Getenv(launchedBy)), &installed) != nil || len(installed) == 0 {
+		installed = []string{self, "node", "serve"}
+		c.flags.Visit(func(f *flag.Flag) { installed = append(installed, "--"+f.Name+"="+f.Value.String()) })
+		chosen, err := chooseProgram(ctx, std, dir, self)
+		if err != nil {
+			return fmt.Errorf("open node: %w", err)
+		}
+		if chosen != self {
+			line, _ := json.Marshal(installed)
+			os.Setenv(launchedBy, string(line))
+			return service.Become(ctx, chosen, knownFlags(ctx, std, chosen, installed[1:]))
+		}
+	}
+	if err := serve(self); !errors.Is(err, update.ErrRestart) {
+		return err
+	}
+	if ctx.Err() != nil {
+		return nil
+	}
+	os.Unsetenv(launchedBy)
+	return service.Restart(ctx, installed[0], installed[1:])
+}
+
+func chooseProgram(ctx context.Context, std stdio, dir, self string) (string, error) {
+	folder := update.Folder(dir)
+	if s, err := folder.State(); err != nil || s.Running == nil {
+		return self, err
+	}
+	if claim, err := owner.Of(dir); os.Geteuid() == 0 && (err != nil || claim.UID != 0) {
+		return "", errors.New("its program is in a folder of another user, so root does not run it; " +
+			"use systemctl start motcua-node, or run this as that user")
+	}
+	return update.Launcher{
+		Folder: folder, Installed: self, Version: releaseVersion(), Trial: runTrial, Now: time.Now,
+		Log: newLog(std, false),
+	}.Launch(ctx)
+}
+
+// knownFlags leaves out the flags that an earlier program lacks: the unit stays that of the later package.
+func knownFlags(ctx context.Context, std stdio, program string, args []string) []string {
+	help, err := exec.CommandContext(ctx, program, "node", "serve", "--help").Output()
+	return slices.DeleteFunc(slices.Clone(args), func(arg string) bool {
+		name, _, isFlag := strings.Cut(arg, "=")
+		unknown := err == nil && isFlag && !strings.Contains(string(help), "  "+name+" ")
+		if unknown {
+			newLog(std, false).Warn("the version that serves does not have " + name)
+		}
+		return unknown
+	})
+}
+
+func runTrial(ctx context.Context, program, dir string) (r update.Report, err error) {
+	ctx, cancel := context.WithTimeout(ctx, trialTime)
+	defer cancel()
+	out, err := exec.CommandContext(ctx, program, "node", "update", "trial", "--data", dir).Output()
+	if ended, ok := errors.AsType[*exec.ExitError](err); ok {
+		said, _, _ := strings.Cut(string(ended.Stderr), "\n")
+		err = fmt.Errorf("%w: %.300s", cmp.Or(ctx.Err(), err), strings.TrimPrefix(said, "motcua: "))
+	}
+	if err == nil {
+		err = json.Unmarshal(out, &r)
+	}
+	if err != nil {
+		return r, fmt.Errorf("its trial failed: %w", err)
+	}
+	return r, nil
+}
+
+func nodeUpdateTrialCommand() *command {
+	c := newCommand("node update trial", "", "try this program on a copy of a node's data, as an update does",
+		"motcua node update trial --data /var/lib/motcua/node/update/trial")
+	dir := c.flags.String("data", "", "the copy: a `folder` named trial; it is changed")
+	c.run = func(ctx context.Context, std stdio, _ []string) error {
+		if filepath.Base(*dir) != "trial" {
+			return usagef("%s: a trial may migrate the data; give --data a copy, in a folder named trial", c.name)
+		}
+		r, err := server.Trial(ctx, server.Config{Dir: *dir, Pages: pagesOf(false)})
+		if err != nil {
+			return err
+		}
+		return printJSON(std.out, r)
+	}
+	return c
+}

@@ -1,0 +1,141 @@
+package main
+
+import (
+	"context"
+	"errors"
+	"fmt"
+	"io"
+	"net/url"
+	"os/exec"
+	"strings"
+	"time"
+
+	"motcua/cmd/admin"
+	"motcua/cmd/doctor"
+	"motcua/crypto/disk"
+	"motcua/node/server"
+	"motcua/node/update"
+)
+
+func nodeUpdateCommands() []*command {
+	return []*command{
+		showCommand("node update", "/update", "tell which version serves, and which one comes when",
+			"motcua node update --data /var/lib/motcua/node", printUpdate),
+		nodeUpdateNowCommand(), nodeUpdateBackCommand(), nodeUpdateFromCommand(), nodeUpdateTrialCommand(),
+	}
+}
+
+func printUpdate(w io.Writer, s update.Status) {
+	fmt.Fprintf(w, "serves    %s\nway back  %s\nupdates   %s\n",
+		s.Version, dash(s.Before), warning(doctor.Updates(s, time.Now())))
+}
+
+func nodeUpdateNowCommand() *command {
+	c := newCommand("node update now", "", "take the offered version at once; the pages pause for it",
+		"motcua node update now --data /var/lib/motcua/node")
+	dir := c.flags.String("data", "", "`folder` of the running node")
+	c.run = func(ctx context.Context, std stdio, _ []string) error {
+		if err := requireData(c.name, *dir); err != nil {
+			return err
+		}
+		s, err := orderChange(ctx, *dir, "/update", nil)
+		if err != nil {
+			return fmt.Errorf("%s: %w", c.name, err)
+		}
+		if s.Failure != nil {
+			return fmt.Errorf("%w; %s serves as before", s.Failure, s.Running.Version)
+		}
+		fmt.Fprintf(std.out, "%s serves.\n", s.Running.Version)
+		return nil
+	}
+	return c
+}
+
+func nodeUpdateBackCommand() *command {
+	c := newCommand("node update back", "", "go back to the version before, if that loses nothing",
+		"motcua node update back --data /var/lib/motcua/node")
+	dir := c.flags.String("data", "", "`folder` with the node's data")
+	setAside := c.flags.Bool("set-aside", false, "if need be, return to the snapshot and set the later work aside")
+	c.run = func(ctx context.Context, std stdio, _ []string) error {
+		if err := requireData(c.name, *dir); err != nil {
+			return err
+		}
+		folder, order := update.Folder(*dir), update.Back{Why: "a person has asked to go back", SetAside: *setAside}
+		if s, err := folder.State(); err != nil || s.Before == nil {
+			return fmt.Errorf("%s: %w", c.name, errors.Join(err, update.ErrNoWayBack))
+		}
+		switch err := folder.Edit(func(s *update.State) error { return s.OrderBack(order) }); {
+		case err == nil:
+			fmt.Fprintln(std.out, "The node is not running. It goes back at its next start.")
+			return nil
+		case !errors.Is(err, disk.ErrInUse):
+			return fmt.Errorf("%s: %w", c.name, err)
+		}
+		s, err := orderChange(ctx, *dir, "/update/back", order)
+		if err != nil {
+			return fmt.Errorf("%s: %w", c.name, err)
+		}
+		if s.Failure != nil && s.Failure.Stays != "" {
+			return fmt.Errorf("%s stays: %s; ask the province for a mended version, or see --set-aside in the manual",
+				s.Running.Version, s.Failure.Stays)
+		}
+		fmt.Fprintf(std.out, "%s serves again.\n", s.Running.Version)
+		return nil
+	}
+	return c
+}
+
+// orderChange has the running node change its program, and returns the state once a node answers again.
+func orderChange(ctx context.Context, dir, path string, order any) (s update.State, err error) {
+	tool, err := admin.NewClient(dir)
+	if err != nil {
+		return s, err
+	}
+	pending := func() bool {
+		s, err = update.Folder(dir).State()
+		return err == nil && (s.Next != nil || s.Back != nil)
+	}
+	// The node may stop before its answer is out.
+	if failed := tool.Post(ctx, path, order, nil); failed != nil {
+		if _, cut := errors.AsType[*url.Error](failed); !cut || !pending() {
+			return s, failed
+		}
+	}
+	late := awaitNode(ctx, tool, 2*trialTime, func() bool { return !pending() })
+	return s, errors.Join(err, late)
+}
+
+// awaitNode waits until the node answers while a condition holds.
+func awaitNode(ctx context.Context, tool *admin.Client, limit time.Duration, holds func() bool) error {
+	ctx, cancel := context.WithTimeout(ctx, limit)
+	defer cancel()
+	for !holds() || tool.Get(ctx, "/status", nil) != nil {
+		select {
+		case <-ctx.Done():
+			return errors.New("the node does not answer yet; see why: journalctl -u motcua-node -n 50")
+		case <-time.After(200 * time.Millisecond):
+		}
+	}
+	return nil
+}
+
+func nodeUpdateFromCommand() *command {
+	c := newCommand("node update from", "PROGRAM", "keep a replaced program as the way back, as the package does",
+		"motcua node update from --data /var/lib/motcua/node /usr/bin/motcua.replaced")
+	dir := c.flags.String("data", "", "`folder` of the stopped node")
+	c.run = func(ctx context.Context, _ stdio, args []string) error {
+		if *dir == "" || len(args) != 1 {
+			return usagef("%s: give --data and the program that has served it so far", c.name)
+		}
+		if err := server.Enrolled(*dir); err != nil {
+			return err
+		}
+		out, err := exec.CommandContext(ctx, args[0], "version").Output()
+		words := strings.Fields(strings.ReplaceAll(string(out), ",", " "))
+		if err != nil || len(words) < 2 || words[0] != "motcua" {
+			return errors.Join(fmt.Errorf("%s: %s does not answer as motcua", c.name, args[0]), err)
+		}
+		return update.Folder(*dir).Replaced(args[0], words[1])
+	}
+	return c
+}

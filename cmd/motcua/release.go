@@ -1,0 +1,284 @@
+package main
+
+import (
+	"bytes"
+	"context"
+	"crypto/rand"
+	"encoding/json"
+	"errors"
+	"fmt"
+	"math"
+	"os"
+	"path/filepath"
+	"slices"
+	"strings"
+
+	"motcua/cmd/admin"
+	"motcua/crypto/digest"
+	"motcua/crypto/disk"
+	"motcua/crypto/record"
+	"motcua/crypto/wire"
+	"motcua/directory"
+	"motcua/directory/catalogue"
+	"motcua/directory/depot"
+	"motcua/directory/release"
+	"motcua/directory/server"
+	"motcua/directory/steward"
+)
+
+// The folder of a release has these two files, and PLATFORM.gz for each program.
+const (
+	releaseVersionFile   = "VERSION"
+	releaseSignatureFile = "SIGNATURE"
+)
+
+func releaseCommands() []*command {
+	return []*command{
+		releaseKeyCommand(), releaseSignCommand(), releaseOfferCommand(), releaseStatusCommand(),
+		releaseWithdrawCommand(),
+	}
+}
+
+func releaseKeyCommand() *command {
+	c := newCommand("release key", "", "make the key that signs new versions; keep it on no server",
+		"motcua release key --recovery-key genesis.recovery --out release.key")
+	recovery := c.flags.String("recovery-key", "", "`file` with the province's recovery key")
+	number := c.flags.Uint64("number", 1, "`number` of the key: a higher one replaces the lower ones")
+	out := c.flags.String("out", "", "`file` to write")
+	c.run = func(_ context.Context, std stdio, _ []string) error {
+		if *recovery == "" || *out == "" || *number == 0 || *number > math.MaxUint32 {
+			return usagef("%s: give --recovery-key and --out; numbers begin at 1", c.name)
+		}
+		if exists(*out) {
+			return fmt.Errorf("%s: %s is there already; name another file", c.name, *out)
+		}
+		root, err := readRecoveryKey(*recovery)
+		if err != nil {
+			return err
+		}
+		seed := make([]byte, record.SeedSize)
+		rand.Read(seed)
+		text, err := release.NewKey(root, uint32(*number), seed)
+		if err == nil {
+			err = disk.WriteFile(*out, text)
+		}
+		if err != nil {
+			return fmt.Errorf("%s: %w", c.name, err)
+		}
+		fmt.Fprintf(std.out, "Key %d is in %s. Every office runs what it signs: keep it in a safe.\n", *number, *out)
+		return nil
+	}
+	return c
+}
+
+func releaseSignCommand() *command {
+	c := newCommand("release sign", "FOLDER", "sign a version for the offices, on a machine without a network",
+		"motcua release sign --key release.key dist/release")
+	keyFile := c.flags.String("key", "", "`file` that motcua release key wrote")
+	c.run = func(_ context.Context, std stdio, args []string) error {
+		if *keyFile == "" || len(args) != 1 {
+			return usagef("%s: give --key and the folder release/ of the packages", c.name)
+		}
+		r, err := readRelease(std, args[0])
+		if err == nil {
+			err = signRelease(r, *keyFile, args[0])
+		}
+		if err != nil {
+			return fmt.Errorf("%s: %w", c.name, err)
+		}
+		fmt.Fprintf(std.out, "%s is signed. Bring the folder to motcua release offer.\n", r.Version)
+		return nil
+	}
+	return c
+}
+
+// readRelease prints the checksum of each program, for the person who signs.
+func readRelease(std stdio, dir string) (r release.Release, err error) {
+	version, err := fileStart(filepath.Join(dir, releaseVersionFile), 256)
+	if err != nil {
+		return r, fmt.Errorf("%w; name the folder release/ of the packages", err)
+	}
+	r = release.Release{Version: strings.TrimSpace(string(version)), Files: map[string]release.File{}}
+	entries, err := os.ReadDir(dir)
+	for _, e := range entries {
+		platform, ok := strings.CutSuffix(e.Name(), ".gz")
+		if !ok {
+			continue
+		}
+		b, err := fileStart(filepath.Join(dir, e.Name()), release.MaxPacked+1)
+		if err != nil {
+			return r, err
+		}
+		r.Files[platform] = release.File{Digest: digest.Of(b), Size: int64(len(b))}
+		fmt.Fprintf(std.out, "%s  %s\n", r.Files[platform].Digest, e.Name())
+	}
+	return r, err
+}
+
+func signRelease(r release.Release, keyFile, dir string) error {
+	text, err := fileStart(keyFile, release.MaxSigned)
+	if err != nil {
+		return err
+	}
+	key, err := release.ReadKey(text)
+	if err != nil {
+		return err
+	}
+	signed, err := key.Sign(r)
+	if err != nil {
+		return err
+	}
+	return os.WriteFile(filepath.Join(dir, releaseSignatureFile), signed, 0o644)
+}
+
+// offering is a command that publishes the offer.
+type offering struct {
+	*editor
+	publishing
+}
+
+func newOffering(c *command) offering { return offering{releaseEditor(c), newPublishing(c)} }
+
+func releaseEditor(c *command) *editor {
+	return &editor{
+		c: c, data: c.flags.String("data", "", directoryFolder), lang: new("en"),
+		json: c.flags.Bool("json", false, "print JSON, for programs"),
+	}
+}
+
+// readOffer returns the offer that is published, and the tables with the open offices.
+func readOffer(ctx context.Context, e *editor) (o release.Offer, t catalogue.Tables, err error) {
+	if err := requireData(e.c.name, *e.data); err != nil {
+		return o, t, err
+	}
+	if t, err = e.tables(ctx); err != nil {
+		return o, t, err
+	}
+	t.Offices = slices.DeleteFunc(t.Offices, func(o directory.Office) bool { return !o.Valid.Contains(t.On) })
+	if a, ok := directory.AnnexOn(t.Annexes, release.Annex, t.On); ok {
+		err = json.Unmarshal(a.Body, &o)
+	}
+	return o, t, err
+}
+
+func releaseOfferCommand() *command {
+	c := newCommand("release offer", "FOLDER", "have the offices take a signed version, one after the other at night",
+		`motcua release offer --data ~/.motcua --first H32.01 --decision "Kế hoạch 12/KH" dist/release`)
+	f := newOffering(c)
+	first := c.flags.String("first", "", "`offices` that take it in the first night, by code, separated by commas")
+	hold := c.flags.String("hold", "", "`offices` that stay as they are")
+	nights := c.flags.Int("nights", 3, "`number` of nights over which the others follow")
+	c.run = func(ctx context.Context, std stdio, args []string) error {
+		if len(args) != 1 || *first == "" {
+			return usagef("%s: give --first and the folder that motcua release sign has signed", c.name)
+		}
+		terms, err := f.terms(c)
+		if err != nil {
+			return err
+		}
+		o := release.Offer{From: terms.From, First: officeList(*first), Hold: officeList(*hold), Nights: *nights}
+		if err := f.offer(ctx, std, terms, o, args[0]); err != nil {
+			return fmt.Errorf("%s: %w", c.name, err)
+		}
+		return nil
+	}
+	return c
+}
+
+func officeList(text string) (codes []directory.OfficeCode) {
+	for word := range strings.FieldsSeq(strings.ReplaceAll(text, ",", " ")) {
+		codes = append(codes, directory.OfficeCode(strings.ToUpper(word)))
+	}
+	return codes
+}
+
+func (f offering) offer(ctx context.Context, std stdio, terms directory.Terms, o release.Offer, dir string) error {
+	_, t, err := readOffer(ctx, f.editor)
+	if err != nil {
+		return err
+	}
+	if o.Signed, err = fileStart(filepath.Join(dir, releaseSignatureFile), release.MaxSigned); err != nil {
+		return fmt.Errorf("%w; sign the folder first: motcua release sign", err)
+	}
+	r, err := o.Signed.Unverified()
+	if o.Version = r.Version; err == nil {
+		err = o.Validate()
+	}
+	for _, code := range slices.Concat(o.First, o.Hold) {
+		if !slices.Contains(f.nodes, code) {
+			err = errors.Join(err, fmt.Errorf("no office %s has a node; motcua province status lists them", code))
+		}
+	}
+	if err != nil {
+		return err
+	}
+	if err := printRollout(std.err, f.rollout(o, t.Offices, nil)); err != nil || *f.dry {
+		return err
+	}
+	if err := f.confirm(std, *f.yes, "The directory's servers must run it first. Offer it?"); err != nil {
+		return err
+	}
+	for platform := range r.Files {
+		if err := deliver(ctx, f.tool, o.Signed, filepath.Join(dir, filepath.Base(platform)+".gz")); err != nil {
+			return err
+		}
+	}
+	terms.From = t.On // the offices learn of it at once
+	return f.publishOffer(ctx, std, terms, o)
+}
+
+func deliver(ctx context.Context, tool *admin.Client, signed release.Signed, path string) error {
+	packed, err := fileStart(path, release.MaxPacked)
+	if err != nil {
+		return err
+	}
+	b, err := wire.Marshal(depot.Delivery{Signed: signed, Packed: packed})
+	if err != nil {
+		return err
+	}
+	return tool.Send(ctx, "/release", bytes.NewReader(b), nil)
+}
+
+func (f offering) publishOffer(ctx context.Context, std stdio, terms directory.Terms, o release.Offer) error {
+	body, err := json.Marshal(o)
+	if err != nil {
+		return err
+	}
+	annexes := []directory.Annex{{Name: release.Annex, Body: body}}
+	if f.tool.Remote {
+		return propose(ctx, std, f.tool, steward.Order{Terms: terms, Annexes: annexes}, *f.json)
+	}
+	var out server.Published
+	if err := f.tool.Post(ctx, "/publish", server.Publication{Terms: &terms, Annexes: annexes}, &out); err != nil {
+		return err
+	}
+	return f.printPublished(std, out)
+}
+
+func releaseWithdrawCommand() *command {
+	c := newCommand("release withdraw", "", "end the offer, and have the offices that took it go back at once",
+		`motcua release withdraw --data ~/.motcua --decision "Thông báo 31/TB"`)
+	f := newOffering(c)
+	c.run = func(ctx context.Context, std stdio, _ []string) error {
+		terms, err := f.terms(c)
+		if err != nil {
+			return err
+		}
+		o, t, err := readOffer(ctx, f.editor)
+		switch {
+		case err != nil:
+			return err
+		case terms.From != t.On:
+			return usagef("%s: it holds at once; leave --from out", c.name)
+		case o.Version == "" || o.Withdrawn:
+			return fmt.Errorf("%s: no version is on offer", c.name)
+		}
+		fmt.Fprintf(std.err, "Offices that run %s go back at once, where that loses nothing.\n", o.Version)
+		if err := f.confirm(std, *f.yes || *f.dry, "Withdraw it?"); err != nil || *f.dry {
+			return err
+		}
+		o.Withdrawn = true
+		return f.publishOffer(ctx, std, terms, o)
+	}
+	return c
+}

@@ -1,0 +1,187 @@
+package main
+
+import (
+	"os"
+	"path/filepath"
+	"regexp"
+	"slices"
+	"strings"
+	"testing"
+)
+
+const (
+	atNode      = " --data /var/lib/motcua/node"
+	atDirectory = " --data /var/lib/motcua/directory"
+	byOrder     = " --author NAME --decision DECISION --yes"
+	nodeAnswers = "motcua node status" + atNode
+	nodeProgram = "/proc/$(systemctl show -P MainPID motcua-node)/exe"
+)
+
+// step is a line that a page has somebody type at a machine.
+type step struct{ machine, line string }
+
+func stepsOf(page string) (all []step) {
+	for _, block := range regexp.MustCompile("(?s)```sh (\\w+)\n(.*?)\n```").FindAllStringSubmatch(page, -1) {
+		for line := range strings.SplitSeq(block[2], "\n") {
+			all = append(all, step{block[1], line})
+		}
+	}
+	return all
+}
+
+// dialogueOf returns what a page has the reader answer, and what it says that the screen shows.
+func dialogueOf(page string) (answers string, screen []string) {
+	for line := range strings.Lines(regexp.MustCompile("(?s)```text\n(.*?)```").FindStringSubmatch(page)[1]) {
+		if answer, ok := strings.CutPrefix(line, "    >"); ok {
+			answers += answer
+		} else {
+			screen = append(screen, line)
+		}
+	}
+	return answers, screen
+}
+
+func TestBothLanguagesTypeTheSame(t *testing.T) {
+	english := stepsOf(strings.ReplaceAll(read(t, "../../deploy/first-day.md"), " --lang en", ""))
+	if vi := stepsOf(read(t, "../../deploy/ngay-dau.md")); len(vi) == 0 || !slices.Equal(english, vi) {
+		t.Errorf("first-day.md has\n%v\nngay-dau.md has\n%v", english, vi)
+	}
+}
+
+// signIn fills the desk's form. browser is a command line of curl that ends with the node's address.
+func (m machine) signIn(browser, login, password string) {
+	m.t.Helper()
+	form := browser + "/vi/desk/sign-in"
+	once := strings.TrimSpace(m.run(form + ` | grep -Po 'name="once" value="\K[^"]*' | tail -1`))
+	m.run(form + " -L -d once=" + once + " -d login=" + login + " -d password=" + password + " | grep 'Đăng xuất'")
+}
+
+type province map[string]machine
+
+// walk types the commands of a page, and returns what they have printed.
+func (p province) walk(t *testing.T, page string) (printed string) {
+	for _, s := range stepsOf(page) {
+		switch m := p[s.machine]; {
+		case strings.Contains(s.line, "node enrol"):
+			answers, screen := dialogueOf(page)
+			out, _ := m.try(answers, s.line)
+			contains(t, out, screen...)
+		case strings.Contains(s.line, "node doctor"):
+			m.run(s.line + " || [ $? = 3 ]")
+		case strings.Contains(s.line, "update now"):
+			m.await("motcua node update" + atNode + " | grep 'is taken from'")
+			fallthrough
+		default:
+			printed += m.run(s.line)
+		}
+	}
+	return printed
+}
+
+func TestTheFirstDayAsWritten(t *testing.T) {
+	stick := newStick(t)
+	p := province{"server": boot(t, stick), "laptop": boot(t, stick), "office": boot(t, stick)}
+	office := p["office"]
+	cable(p["server"], office)
+	ofOffice, ofProvince, _ := strings.Cut(read(t, "../../deploy/first-day.md"), "\n## The province")
+	printed := p.walk(t, ofProvince)
+	p.walk(t, ofOffice)
+
+	// With no further step it has HTTPS and a backup that restores.
+	const browser = "curl -fsS --cacert /tmp/authority.crt -c /tmp/cookies -b /tmp/cookies https://192.168.1.10"
+	office.await("curl -fo /tmp/authority.crt http://192.168.1.10/authority.crt && " + browser + "/vi/")
+	password := regexp.MustCompile(`(\S+)\nThis password`).FindStringSubmatch(printed)[1]
+	office.signIn(browser, "quantri.22672", password)
+	office.await(nodeAnswers + " | grep 'backup  *at dir-1'")
+	office.run("motcua node restore --verify" + atNode)
+	office.run("systemctl start motcua-doctor@node; systemctl is-enabled motcua-node; dpkg --verify motcua")
+	office.run("motcua node enrol", "đã được đăng ký", "https://192.168.1.10/vi/desk")
+
+	p.takesAnUpdateAndGoesBack(t)
+	office.await(browser + "/vi/")
+	p.survivesBadReleases()
+
+	office.run("apt purge -y motcua; test -f /var/lib/motcua/node/identity.pem; ! systemctl is-active motcua-node")
+}
+
+func (p province) takesAnUpdateAndGoesBack(t *testing.T) {
+	office := p["office"]
+	p["laptop"].run("echo v90.0.0 >release/VERSION; echo mark | gzip >>$(ls release/*.gz)")
+	contains(t, p.walk(t, read(t, "../../deploy/updates.md")), "v90.0.0 serves", "on probation")
+	office.run("systemctl restart motcua-node")
+	office.await(nodeAnswers)
+	office.run("tail -c 5 "+nodeProgram, "mark")
+	office.ends(1, "motcua node serve"+atNode, "root does not run it")
+
+	p["server"].run("motcua release withdraw" + atDirectory + byOrder)
+	office.await("motcua node update" + atNode + " | grep 'way back  -'")
+	office.run("cmp /usr/bin/motcua " + nodeProgram + "; ! ls /var/lib/motcua/node/update/aside-*")
+}
+
+func (p province) survivesBadReleases() {
+	laptop, server, office := p["laptop"], p["server"], p["office"]
+	const offer = "motcua release offer --first H32.22672 release" + atDirectory + byOrder
+	// This program passes its trial, and then never serves.
+	laptop.run(`echo v91.0.0 >release/VERSION
+		printf '#!/bin/sh\n[ $2 = update ] && exec /usr/bin/motcua "$@"\n' | gzip >$(ls release/*.gz)`)
+	server.ends(1, offer, "not the one that was signed")
+	laptop.run("motcua release sign --key ~/safe/release.key release")
+	server.run(offer)
+	office.await("motcua node update" + atNode + " | grep v91")
+	office.ends(1, "motcua node update now"+atNode, "ended 3 times", "serves as before")
+	server.await("motcua release status" + atDirectory + " | grep 'has failed at H32.22672'")
+}
+
+// TestTheFirstReleaseIsUpgradedAndTakenBack installs the package over an office that f54de65 has written.
+func TestTheFirstReleaseIsUpgradedAndTakenBack(t *testing.T) {
+	const released = "../../../shared/released/f54de65-"
+	stick := newStick(t)
+	accounts, err := os.ReadFile(released + "accounts.txt")
+	needs(t, "the released data in ../shared", err == nil)
+	sh(t, "", `cp "$1" "$3/old"; zstd -dc "$2" >"$3/data.tar"; chmod a+r "$3"/*`,
+		firstRelease(t), released+"demo.tar.zst", stick)
+	sh(t, "", `git show f54de65:deploy/systemd/motcua-node.service >"$1/old.service"`, stick)
+	password := regexp.MustCompile(`(?m)^mc.dien-an +(\S+)`).FindStringSubmatch(string(accounts))[1]
+	const browser = "curl -fsSL -c /tmp/cookies -b /tmp/cookies http://127.0.0.1:8080"
+	m := boot(t, stick)
+	serves := func(program string) {
+		t.Helper()
+		m.await(nodeAnswers + " && " + browser + "/vi/")
+		m.run("cmp " + program + " " + nodeProgram)
+		m.run(browser+"/vi/desk | grep -o 'H32.22693-[0-9-]*' | sort -u", "261219-0001", "261219-0005")
+	}
+	m.run(`useradd -r motcua; install old /usr/bin/motcua; cp old.service /etc/systemd/system/motcua-node.service
+		tar -xf data.tar --no-same-owner -C /tmp; mkdir /var/lib/motcua; mv /tmp/data/H32.22693 /var/lib/motcua/node
+		chown -R motcua: /var/lib/motcua; systemctl enable --now motcua-node`)
+	m.await(browser + "/vi/")
+	m.signIn(browser, "mc.dien-an", password)
+	serves("old")
+
+	m.run("apt install -y ./motcua.deb", "hides the installed unit")
+	serves("/usr/bin/motcua")
+	m.run(`rm /etc/systemd/system/motcua-node.service; systemctl reenable motcua-node; systemctl restart motcua-node`)
+	serves("/usr/bin/motcua")
+	m.ends(7, "curl -k https://127.0.0.1/") // the port stays free for the office's proxy
+	m.run("motcua node update back"+atNode, "serves again")
+	serves("old")
+
+	m.run("dpkg -i motcua.deb")
+	serves("/usr/bin/motcua")
+	// A clerk opens a dossier. Its applicant has a right to know that.
+	m.run(browser + "$(" + browser + "/vi/desk | grep -om1 '/vi/desk/dossiers/[0-9a-f]*') -o /dev/null")
+	m.ends(1, "motcua node update back"+atNode, "lacks acknowledged work")
+	serves("/usr/bin/motcua")
+	m.run("motcua node update back --set-aside"+atNode, "serves again")
+	serves("old")
+}
+
+// firstRelease is the program of f54de65.
+func firstRelease(t *testing.T) string {
+	if path := os.Getenv("MOTCUA_RELEASED"); path != "" {
+		return path
+	}
+	long(t, "building f54de65")
+	dir := clone(t)
+	sh(t, dir, "git checkout -q f54de65 && CGO_ENABLED=0 go build ./cmd/motcua")
+	return filepath.Join(dir, "motcua")
+}

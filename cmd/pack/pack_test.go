@@ -1,0 +1,199 @@
+package main
+
+import (
+	"bufio"
+	"cmp"
+	"debug/elf"
+	"errors"
+	"os"
+	"os/exec"
+	"path/filepath"
+	"regexp"
+	"runtime"
+	"strings"
+	"sync"
+	"testing"
+)
+
+const here = runtime.GOOS + "-" + runtime.GOARCH
+
+var scratch string
+
+func TestMain(m *testing.M) {
+	var err error
+	if scratch, err = os.MkdirTemp("", "motcua-pack-"); err != nil {
+		panic(err)
+	}
+	defer os.RemoveAll(scratch)
+	m.Run()
+}
+
+func check(t *testing.T, errs ...error) {
+	t.Helper()
+	if err := errors.Join(errs...); err != nil {
+		t.Fatal(err)
+	}
+}
+
+// needs skips a test loudly that lacks something, and fails it in the gate.
+func needs(t *testing.T, what string, there bool) {
+	t.Helper()
+	if !there && os.Getenv("CI") != "" {
+		t.Fatalf("the gate must provide %s (see .ci/tools)", what)
+	} else if !there {
+		t.Skipf("NOT TESTED: this needs %s", what)
+	}
+}
+
+func needsPrograms(t *testing.T, names ...string) {
+	t.Helper()
+	for _, name := range names {
+		_, err := exec.LookPath(name)
+		needs(t, name, err == nil)
+	}
+}
+
+func long(t *testing.T, what string) {
+	t.Helper()
+	if os.Getenv("MOTCUA_LONG") == "" {
+		t.Skipf("NOT TESTED without MOTCUA_LONG=1: %s takes minutes", what)
+	}
+}
+
+func read(t *testing.T, path string) string {
+	t.Helper()
+	b, err := os.ReadFile(path)
+	check(t, err)
+	return string(b)
+}
+
+func contains(t *testing.T, text string, words ...string) {
+	t.Helper()
+	for _, w := range words {
+		if !strings.Contains(text, w) {
+			t.Fatalf("%q is missing in:\n%s", w, text)
+		}
+	}
+}
+
+func sh(t *testing.T, dir, script string, args ...string) string {
+	t.Helper()
+	cmd := exec.Command("sh", append([]string{"-ec", script, "sh"}, args...)...)
+	cmd.Dir = dir
+	out, err := cmd.CombinedOutput()
+	if err != nil {
+		t.Fatalf("%s: %v\n%s", script, err, out)
+	}
+	return strings.TrimSpace(string(out))
+}
+
+func clone(t *testing.T) string {
+	dir := t.TempDir()
+	sh(t, "", `git clone -q ../.. "$1"`, dir)
+	return dir
+}
+
+func testOptions() options {
+	return options{
+		source: "../..", out: filepath.Join(scratch, "dist"), version: "v1.2.0-rc-1",
+		program: cmp.Or(os.Getenv("MOTCUA_PROGRAM"), filepath.Join(scratch, "motcua")),
+	}
+}
+
+var packOnce = sync.OnceValues(func() (string, error) {
+	o := testOptions()
+	if os.Getenv("MOTCUA_PROGRAM") == "" {
+		if err := build(o.source, here, o.program); err != nil {
+			return "", err
+		}
+	}
+	return pack(o)
+})
+
+// packed is the folder of the packages for this machine.
+func packed(t *testing.T) string {
+	t.Helper()
+	needs(t, "Linux", runtime.GOOS == "linux")
+	_, err := packOnce()
+	check(t, err)
+	return testOptions().out
+}
+
+func TestOtherToolsFindTheProgramInEachPackage(t *testing.T) {
+	needsPrograms(t, "dpkg-deb", "skopeo", "jq")
+	sh(t, packed(t), "sha256sum -c SHA256SUMS")
+	sh(t, t.TempDir(), `
+		dpkg-deb -x "$1/motcua.deb" deb; cmp deb/usr/bin/motcua "$2"; test -f deb/usr/lib/sysctl.d/60-motcua.conf
+		dpkg --compare-versions "$(dpkg-deb -f "$1/motcua.deb" Version)" lt 1.2.0
+		tar -xf "$1/motcua.tar.gz"; cmp motcua/motcua "$2"; test -x motcua/install; test -x motcua/debian/postinst
+		skopeo --insecure-policy copy -q "oci-archive:$1/motcua.oci.tar" dir:image
+		tar -xf "image/$(jq -r '.layers[0].digest[7:]' image/manifest.json)"; cmp usr/bin/motcua "$2"
+		grep -q CERTIFICATE etc/ssl/certs/ca-certificates.crt
+		skopeo inspect --config "docker-archive:$1/motcua.oci.tar" | jq -e '.config.User == "8600:8600"'`,
+		filepath.Join(packed(t), here), testOptions().program)
+}
+
+func TestTheProgramNeedsNoLibraryOfTheMachine(t *testing.T) {
+	packed(t)
+	f, err := elf.Open(testOptions().program)
+	check(t, err)
+	defer f.Close()
+	if libraries, err := f.ImportedLibraries(); err != nil || len(libraries) > 0 {
+		t.Errorf("it needs %v (%v)", libraries, err)
+	}
+}
+
+func TestPackagesCarryNothingOfTheMachine(t *testing.T) {
+	o, first := testOptions(), read(t, filepath.Join(packed(t), "SHA256SUMS"))
+	if _, err := pack(o); err == nil {
+		t.Error("packages were written over")
+	}
+	o.source, o.out = t.TempDir(), t.TempDir()
+	sh(t, "../..", `umask 077; cp -r deploy LICENSE "$1"`, o.source)
+	if second, err := pack(o); err != nil || second != first {
+		t.Errorf("first\n%sthen (%v)\n%s", first, err, second)
+	}
+}
+
+func TestAllPlatformsAreReproducible(t *testing.T) {
+	long(t, "building for all platforms")
+	all, err := pack(options{source: clone(t), out: t.TempDir(), targets: allTargets})
+	check(t, err)
+	contains(t, all, "linux-amd64/motcua.deb", "linux-arm64/motcua.oci.tar", "windows-amd64/motcua-untested.zip")
+	t.Setenv("GOCACHE", t.TempDir())
+	again, err := pack(options{source: clone(t), out: t.TempDir(), targets: here})
+	check(t, err)
+	contains(t, all, strings.Split(again, "\n")...)
+}
+
+func TestUnitsAreHardened(t *testing.T) {
+	needsPrograms(t, "systemd-analyze")
+	sh(t, "../../deploy/systemd",
+		`for unit in ./*.service; do systemd-analyze security --offline=true --threshold=20 "$unit"; done`)
+}
+
+func TestGoInstallGivesTheSameProgram(t *testing.T) {
+	packed(t)
+	source, bin := clone(t), t.TempDir()
+	sh(t, source, `GOBIN="$1" go install ./cmd/motcua`, bin)
+	check(t, os.RemoveAll(source))
+	installed := filepath.Join(bin, "motcua")
+	const portrait = `"$1" --help; go version -m "$1" | grep -w dep`
+	if a, b := sh(t, "", portrait, installed), sh(t, "", portrait, testOptions().program); a != b {
+		t.Errorf("the last commit installs\n%s\nand the package has\n%s", a, b)
+	}
+
+	demo := exec.Command(installed, "demo", "--port", "18600")
+	demo.Dir, demo.Env, demo.Stderr = t.TempDir(), []string{"TMPDIR=" + scratch}, t.Output()
+	out, err := demo.StdoutPipe()
+	check(t, err, demo.Start())
+	defer func() { check(t, demo.Process.Signal(os.Interrupt), demo.Wait()) }()
+	address := regexp.MustCompile(`http://[\w.]+:\d+`)
+	for lines := bufio.NewScanner(out); lines.Scan(); {
+		if portal := address.FindString(lines.Text()); portal != "" {
+			contains(t, sh(t, "", `curl -fsS --noproxy '*' "$1/vi/"`, portal), "thủ tục")
+			return
+		}
+	}
+	t.Error("the demo has named no portal")
+}

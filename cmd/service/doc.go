@@ -1,0 +1,13 @@
+// Package service is what the node asks of the system's service manager: systemd, or that of Windows.
+// The part for Windows compiles, and has never been run.
+package service
+
+import "errors"
+
+// ErrNoManager is returned on a machine without a service manager, or without the node's service.
+var ErrNoManager = errors.New("this machine has no service for the node")
+
+const name = "motcua-node"
+
+// ExitFinal is EX_CONFIG of sysexits.h. A server that has ended with it is not started again.
+const ExitFinal = 78
