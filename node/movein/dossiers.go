@@ -153,7 +153,8 @@ func (d *Dossier) checkDates(r row) {
 		}
 	}
 	c, err := dossier.ParseCode(d.Code)
-	if err == nil && c.Day != day && string(c.Day) == d.Accepted.Format("2006-02-01") {
+	swapped := fmt.Sprintf("%04d-%02d-%02d", d.Accepted.Year(), d.Accepted.Day(), d.Accepted.Month())
+	if err == nil && c.Day != day && string(c.Day) == swapped {
 		r.fail("accepted", "movein.swapped", r.cells["accepted"])
 	}
 }

@@ -7,10 +7,17 @@ import (
 	"testing/synctest"
 	"time"
 
+	"motcua/crypto/digest"
+	"motcua/crypto/record"
 	"motcua/node/store"
 )
 
 // A machine that runs for an hour a day reads its data once a week, not once a start.
+// keyless is an office that knows no key, and is asked nothing else.
+type keyless struct{ Office }
+
+func (keyless) Key(digest.Digest) (*record.PublicKey, bool) { return nil, false }
+
 func TestDataAreReadOnceAWeek(t *testing.T) {
 	synctest.Test(t, func(t *testing.T) {
 		s, err := store.Open(t.TempDir(), store.Options{NoMerging: true})
@@ -21,7 +28,7 @@ func TestDataAreReadOnceAWeek(t *testing.T) {
 		readings := map[time.Time]bool{}
 		for day := range 16 {
 			now := func() time.Time { return time.Now().AddDate(0, 0, day) }
-			k, err := New(t.Context(), Config{Store: s, Now: now, Log: slog.Default()})
+			k, err := New(t.Context(), Config{Store: s, Office: keyless{}, Now: now, Log: slog.Default()})
 			if err != nil {
 				t.Fatal(err)
 			}
