@@ -41,7 +41,10 @@ type Monitor struct {
 	Now    func() time.Time
 	Log    *slog.Logger
 
-	mu    sync.Mutex // held while nodes are asked, so that those who want to know share one round
+	// turn is full while nodes are asked, so that those who want to know share one round. It is no mutex, because a
+	// simulated clock stands still while somebody waits for one.
+	turn  chan struct{}
+	made  sync.Once
 	nodes map[directory.OfficeCode]health.Sighting
 	asked time.Time
 }
@@ -70,8 +73,7 @@ func (m *Monitor) Sightings(ctx context.Context) map[directory.OfficeCode]health
 }
 
 func (m *Monitor) sightings(ctx context.Context, fresh time.Duration) map[directory.OfficeCode]health.Sighting {
-	m.mu.Lock()
-	defer m.mu.Unlock()
+	defer m.takeTurn()()
 	if m.nodes == nil {
 		m.load()
 	}
@@ -81,6 +83,12 @@ func (m *Monitor) sightings(ctx context.Context, fresh time.Duration) map[direct
 		m.asked = m.Now()
 	}
 	return maps.Clone(m.nodes)
+}
+
+func (m *Monitor) takeTurn() (done func()) {
+	m.made.Do(func() { m.turn = make(chan struct{}, 1) })
+	m.turn <- struct{}{}
+	return func() { <-m.turn }
 }
 
 // look notes who is there. A node that gossip sees is, whomever it has its line to.
@@ -165,8 +173,7 @@ func (m *Monitor) load() {
 }
 
 func (m *Monitor) keep() {
-	m.mu.Lock()
-	defer m.mu.Unlock()
+	defer m.takeTurn()()
 	if len(m.nodes) == 0 {
 		return
 	}
