@@ -20,6 +20,10 @@ var indexSource string
 // state is a sample without its language.
 type state struct{ Name, Template string }
 
+func (s state) matches(query string) bool {
+	return strings.Contains(fold.Fold(s.Template+" "+s.Name), fold.Fold(query))
+}
+
 // book serves an index at /, and each sample alone at its name: /vi-search-none.
 type book struct {
 	samples map[string]sample.Sample
@@ -44,7 +48,7 @@ func newBook(all []sample.Sample) *book {
 func (b *book) chapters(query string) map[string][]string {
 	found := map[string][]string{}
 	for _, s := range b.states {
-		if strings.Contains(fold.Fold(s.Template+" "+s.Name), fold.Fold(query)) {
+		if s.matches(query) {
 			found[s.Template] = append(found[s.Template], s.Name)
 		}
 	}
@@ -75,9 +79,13 @@ func (b *book) routes() http.Handler {
 	return mux
 }
 
-func notFound(w http.ResponseWriter, _ *http.Request) {
-	http.Error(w, "No sample has this address. The links and forms of samples lead nowhere: go back, or to /.",
-		http.StatusNotFound)
+// notFound answers the links, forms and timed reloads of a sample with "no content", so the browser stays on it.
+func notFound(w http.ResponseWriter, r *http.Request) {
+	if r.Referer() != "" {
+		w.WriteHeader(http.StatusNoContent)
+		return
+	}
+	http.Error(w, "No sample has this address. All are listed at /.", http.StatusNotFound)
 }
 
 func (b *book) showSample(w http.ResponseWriter, r *http.Request) {
@@ -89,16 +97,24 @@ func (b *book) showSample(w http.ResponseWriter, r *http.Request) {
 	}
 }
 
-func (b *book) showIndex(w http.ResponseWriter, r *http.Request) {
-	q := r.URL.Query()
-	name := cmp.Or(q.Get("state"), b.states[0].Name)
+// choose returns the state of a name, else the first that matches the query, else the very first.
+func (b *book) choose(name, query string) state {
 	i := slices.IndexFunc(b.states, func(s state) bool { return s.Name == name })
 	if i < 0 {
-		notFound(w, r)
-		return
+		i = slices.IndexFunc(b.states, func(s state) bool { return s.matches(query) })
+	}
+	return b.states[max(i, 0)]
+}
+
+func (b *book) showIndex(w http.ResponseWriter, r *http.Request) {
+	q := r.URL.Query()
+	name, query := q.Get("state"), q.Get("q")
+	shown := b.choose(name, cmp.Or(query, name))
+	if shown.Name != name { // a name that is not a state's is searched for
+		query = cmp.Or(query, name)
 	}
 	err := b.index.Execute(w, map[string]any{
-		"Chapters": b.chapters(q.Get("q")), "Query": q.Get("q"), "State": b.states[i],
+		"Chapters": b.chapters(query), "Query": query, "State": shown,
 		"Langs": text.Langs(), "Width": cmp.Or(q.Get("width"), "phone"), "Widths": []string{"phone", "desktop"},
 	})
 	if err != nil {

@@ -46,6 +46,25 @@ func TestFindingAState(t *testing.T) {
 	if get(t, h, "/en/sample/search-none", 200) != get(t, h, "/en-search-none", 200) {
 		t.Error("the link to the other language leads elsewhere")
 	}
-	get(t, h, "/?state=unknown", 404)
+	for _, query := range []string{"/?q=kiosk", "/?state=kios"} {
+		if !strings.Contains(get(t, h, query, 200), `<iframe src="/vi-kiosk"`) {
+			t.Errorf("%s does not show the first state that it finds", query)
+		}
+	}
+	if !strings.Contains(get(t, h, "/?state=unknown", 200), "No page or state") {
+		t.Error("an unknown state is not reported")
+	}
 	get(t, h, "/fr-search-none", 404)
+}
+
+func TestASampleStaysInView(t *testing.T) {
+	h := newBook(sample.All()).routes()
+	for _, line := range []string{"GET /x", "GET /vi/desk", "POST /vi/sign-in", "POST /vi-numbers"} {
+		method, path, _ := strings.Cut(line, " ")
+		w, r := httptest.NewRecorder(), httptest.NewRequest(method, path, nil)
+		r.Header.Set("Referer", "/vi-numbers")
+		if h.ServeHTTP(w, r); w.Code != http.StatusNoContent {
+			t.Errorf("%s: status %d, so the browser leaves the sample", line, w.Code)
+		}
+	}
 }
