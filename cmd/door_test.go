@@ -1,0 +1,150 @@
+package cmd
+
+import (
+	"go/ast"
+	"os"
+	"path"
+	"path/filepath"
+	"regexp"
+	"slices"
+	"strings"
+	"testing"
+)
+
+const contributing = ".github/CONTRIBUTING.md"
+
+// doors are the pages that a newcomer reads first.
+var doors = []string{"README.md", contributing}
+
+// readTop reads a file by its path from the top of the repository.
+func readTop(t *testing.T, name string) string {
+	t.Helper()
+	b, err := os.ReadFile("../" + name)
+	if err != nil {
+		t.Fatal(err)
+	}
+	return string(b)
+}
+
+// globTop lists the files of a pattern by their paths from the top of the repository.
+func globTop(t *testing.T, pattern string) []string {
+	t.Helper()
+	found, err := filepath.Glob("../" + pattern)
+	if err != nil || len(found) == 0 {
+		t.Fatalf("%s: nothing there (%v)", pattern, err)
+	}
+	for i := range found {
+		found[i] = filepath.ToSlash(found[i])[len("../"):]
+	}
+	return found
+}
+
+// captures returns the first group of each match.
+func captures(pattern, text string) (out []string) {
+	for _, m := range regexp.MustCompile(pattern).FindAllStringSubmatch(text, -1) {
+		out = append(out, m[1])
+	}
+	return out
+}
+
+func TestTheDoorsNameWhatExists(t *testing.T) {
+	declared := map[string][]string{} // the folders of each name
+	for _, s := range house(t) {
+		for n := range ast.Preorder(s.file) {
+			if f, ok := n.(*ast.FuncDecl); ok && s.test {
+				declared[f.Name.Name] = append(declared[f.Name.Name], s.dir)
+			}
+		}
+	}
+	paths := "(?:[` ]|\\./)((?:" + strings.Join(floors, "|") + `|deploy|\.ci)/[\w./-]*)`
+	for _, door := range doors {
+		text := readTop(t, door)
+		for _, p := range captures(paths, text) {
+			if _, err := os.Stat("../" + p); err != nil {
+				t.Errorf("%s names %s, which is not there", door, p)
+			}
+		}
+		for _, name := range captures("`((?:Test|Benchmark)\\w+)`", text) {
+			if declared[name] == nil {
+				t.Errorf("%s names %s, which is not there", door, name)
+			}
+		}
+		for _, line := range captures(`go test (\./.* -run '?[\w|]+)`, text) {
+			packages, run, _ := strings.Cut(line, " -run ")
+			for _, p := range strings.Fields(packages) {
+				if !selects(declared, path.Clean(p), regexp.MustCompile(strings.Trim(run, "'"))) {
+					t.Errorf("%s: go test %s runs nothing in %s", door, line, p)
+				}
+			}
+		}
+	}
+}
+
+func selects(declared map[string][]string, dir string, run *regexp.Regexp) bool {
+	for name, dirs := range declared {
+		if strings.HasPrefix(name, "Test") && run.MatchString(name) && slices.Contains(dirs, dir) {
+			return true
+		}
+	}
+	return false
+}
+
+func TestLinksLeadSomewhere(t *testing.T) {
+	for _, page := range slices.Concat(doors, globTop(t, "deploy/*.md")) {
+		for _, link := range captures(`\]\(([^):]+)\)`, readTop(t, page)) {
+			file, heading, _ := strings.Cut(link, "#")
+			to := page
+			if file != "" {
+				to = path.Join(path.Dir(page), file)
+			}
+			if _, err := os.Stat("../" + to); err != nil {
+				t.Errorf("%s links to %s, which is not there", page, link)
+			} else if heading != "" && !slices.Contains(anchors(readTop(t, to)), heading) {
+				t.Errorf("%s links to %s, but %s has no such heading", page, link, to)
+			}
+		}
+	}
+}
+
+// anchors names the headings of a page as GitHub does.
+func anchors(text string) (out []string) {
+	signs := regexp.MustCompile(`[^\pL\pN _-]`)
+	for _, heading := range captures(`(?m)^#+ (.*)`, text) {
+		out = append(out, strings.ReplaceAll(signs.ReplaceAllString(strings.ToLower(heading), ""), " ", "-"))
+	}
+	return out
+}
+
+func TestTheManualListsEveryPage(t *testing.T) {
+	const index = "deploy/README.md"
+	text := readTop(t, index)
+	for _, page := range globTop(t, "deploy/*.md") {
+		if page != index && !strings.Contains(text, "("+path.Base(page)+")") {
+			t.Errorf("%s does not list %s", index, page)
+		}
+	}
+}
+
+func TestEverySwitchIsListed(t *testing.T) {
+	const name = `(MOTCUA_[A-Z_]+)`
+	listed, used := captures(name, readTop(t, contributing)), ""
+	files := globTop(t, ".ci/*")
+	for _, s := range house(t) {
+		if s.test || strings.HasSuffix(s.dir, "test") || s.dir == "crypto/golden" {
+			files = append(files, s.path)
+		}
+	}
+	for _, file := range files {
+		text := readTop(t, file)
+		for _, s := range captures(`["${]`+name, text) {
+			if used += s + " "; !slices.Contains(listed, s) {
+				t.Errorf("%s uses %s: list it in %s", file, s, contributing)
+			}
+		}
+	}
+	for _, s := range captures("`"+name+"=", readTop(t, contributing)) {
+		if !strings.Contains(used, s+" ") {
+			t.Errorf("%s lists %s, which no test reads", contributing, s)
+		}
+	}
+}
