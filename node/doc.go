@@ -10,20 +10,20 @@
 // the same transaction ([motcua/node/store]), the parcel that carries it is put in the outbox. The other office works
 // on its own child chain and reports back; the root office returns the result.
 //
-// Who comes with paper needs no account: a counter ([motcua/node/counter]) signs the submission and accepts it in one
-// step, for its own office or for any other.
+// A person who comes with paper needs no account: a counter ([motcua/node/counter]) signs the submission and accepts
+// it in one step, for its own office or for any other.
 //
-// Where something is missing, the root's desk asks the applicant; the reply goes the way of a submission, and the
-// clock stands until it has come. An office that was asked sends its part back for it, since one desk alone talks to
-// the applicant.
+// If something is missing, the root's desk asks the applicant. The reply travels like a submission, and the clock
+// stands until it has come. Only that desk talks to the applicant, so an asked office that misses something sends its
+// part back.
 //
 // A file has five types. It comes as a [motcua/node/blob.Upload], is sealed and signed as a
 // [motcua/node/dossier.Attachment], is shown without its key as a [motcua/node/sheet.File], is read as a
 // [motcua/node/peer.File], and is reported to whoever checks the evidence as a [motcua/node/evidence.File]. Each but
 // the first is a format that others read.
 //
-// That desk's office also tells the applicant by e-mail and SMS what is new ([motcua/node/notice]): the notice is
-// stored with its event and sent when the line allows, if it is still true by then.
+// The root office also sends the applicant news by e-mail and SMS ([motcua/node/notice]). A notice is stored with its
+// event. It is sent when the line allows, if it is still true by then.
 //
 // What the desk prints for the applicant is made from the event that it documents ([motcua/node/letter]), in the
 // words of the forms in force ([motcua/node/formset]), as PDF ([motcua/node/printout]). Its QR code
@@ -31,15 +31,15 @@
 //
 // What the applicant owes and pays is on the root chain too, beside the steps: the root's desk takes the money.
 //
-// When an office closes, it hands over what it has in progress, chain by chain: its last event names the office that
-// takes over by the directory, a parcel carries the dossier there, and the first event of that office goes on with it.
-// Code, due date and history stay.
+// An office that closes hands over its dossiers in progress, chain by chain. Its last event names the successor that
+// the directory gives. A parcel carries the dossier there, and the successor's first event continues the chain. Code,
+// due date and history stay.
 //
 // Whoever was given the dossier's evidence ([motcua/node/evidence]) checks all of this without any node: the events,
 // whose keys signed them, and that nobody dated them back.
 //
-// What is stored is read through every week, and what the disk has damaged is brought back ([motcua/node/upkeep]).
-// The backup is restored each month as a drill ([motcua/node/drill]). A node gets its own certificates
+// A node reads its data through every week, and brings back what the disk has damaged ([motcua/node/upkeep]). The
+// backup is restored each month as a drill ([motcua/node/drill]). A node gets its own certificates
 // ([motcua/node/https]), and takes the province's settings unless the office has its own ([motcua/node/setup]).
 //
 // A node takes the versions that its province signs, and can take them back ([motcua/node/update]).

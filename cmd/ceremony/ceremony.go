@@ -1,5 +1,5 @@
-// Package ceremony writes down a province's key for backups: for each official the share, as a file and as a sheet to print, and the
-// public key, which nodes are told of.
+// Package ceremony writes out a province's key for backups. Each official gets a share, as a file and as a sheet to
+// print. The nodes get the public key.
 package ceremony
 
 import (

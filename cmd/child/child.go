@@ -1,6 +1,6 @@
-// Package child runs servers as processes of this same program, so that they can be killed as a power cut would. It
-// promises that none outlives its parent: the standard input of each is a pipe that closes when the parent is gone,
-// however it went, and the server then stops by itself.
+// Package child runs servers as processes of this same program, so that they can be killed as by a power cut. No
+// server outlives its parent. Its standard input is a pipe, which closes however the parent ends. The server then
+// stops by itself.
 package child
 
 import (

@@ -1,5 +1,5 @@
-// Package doctor judges how a server does from what it says of itself and of its machine, and says what to do about what is wrong. It
-// changes nothing. Times are arguments; only [Examine] looks at the machine.
+// Package doctor checks a server's status and its machine, and lists each problem with its remedy. It changes nothing.
+// Times are arguments; only [Examine] looks at the machine.
 package doctor
 
 import (

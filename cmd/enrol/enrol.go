@@ -1,5 +1,5 @@
-// Package enrol asks the three questions of an enrolment, of a person who knows little of networks. It asks again
-// after an answer that cannot be right, and says why. It enrols nothing itself.
+// Package enrol asks the three questions of an enrolment. They are worded for a person who knows little of networks.
+// It asks again after an answer that cannot be right, and says why. It enrols nothing itself.
 package enrol
 
 import (

@@ -1,8 +1,9 @@
 // Command motcua is the whole system in one program: the node of an office, the servers of the provincial directory,
 // the tools of province IT, and a small demonstration province.
 //
-// Exit codes: 0 fine, 1 failed, 2 wrong words on the command line, and 3 where nothing is wrong for certain and something is in doubt (verify,
-// doctor). A server that no restart can help ends with 78. Errors read "what failed: why; what to do".
+// The exit code is 0 for success, 1 for a failure, and 2 for a wrong command line. Verify and doctor exit with 3 when
+// nothing is wrong for certain, but something is in doubt. A server that no restart can help ends with 78. Errors read
+// "what failed: why; what to do".
 package main
 
 import (

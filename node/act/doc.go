@@ -1,4 +1,5 @@
-// Package act is the table of what can be done to a dossier. It is pure data, and lies below all who read it.
+// Package act is the table of what can be done to a dossier. It is pure data, and imports none of the packages that
+// read it.
 //
 // An [Entry] says who may do an act, from which states, and which event, form, words, letter and notice it has.
 //
@@ -24,6 +25,7 @@
 //
 //	go test ./node/act ./node/dossier ./node/web -run EveryAct
 //
-// Every kind also needs a sample in sampleBodies of package dossier, for its golden bytes.
-// A node that does not know a kind waits for its upgrade.
+// Every kind also needs a sample in sampleBodies of package dossier, for its golden bytes. An act with a name needs an
+// operation in package api. .github/CONTRIBUTING.md has the whole checklist. A node that does not know a kind waits
+// for its upgrade.
 package act

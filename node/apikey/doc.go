@@ -1,7 +1,7 @@
 // Package apikey keeps the keys with which programs come to an office. It needs nothing outside the node.
 //
-// The office's admin makes a [Key] for one purpose, some fields of work and a limited time. To the other rooms a key is
-// an account ([Keys.Actor]), so the rules, signatures and records of looks are those of people.
+// The office's admin makes a [Key] for one purpose, some fields of work and a limited time. To the other rooms a key
+// is an account ([Keys.Actor]), so the rules, signatures and records of looks are those of people.
 //
 // An admin cannot let anybody sign for a signatory, and so no program either. A program decides only under the
 // [Mandate] of a signatory, and only as long as that person may decide.

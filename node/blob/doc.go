@@ -2,11 +2,11 @@
 //
 // # What is promised
 //
-//   - When Put or PutSealed returns nil, the file is on disk, whole. Otherwise nothing is but a temporary file, which the
-//     next Open removes.
+//   - When Put or PutSealed returns nil, the file is on disk, whole. Otherwise at most a temporary file is left, which
+//     the next Open removes.
 //   - A file is written once and never changed. Putting the same ciphertext again has no effect.
-//   - Before Raw and Open yield the first byte of a file they have read it through: nobody gets a damaged one. It is set aside, and
-//     putting it again stores the whole one.
+//   - Raw and Open read a file through before they yield its first byte, so nobody gets a damaged one. A damaged file
+//     is set aside, and can be put again.
 //   - What Open yields has been authenticated, chunk by chunk.
 //   - Nobody reads a file without its key, which this package does not keep.
 //
@@ -16,8 +16,9 @@
 //
 // # Files
 //
-// Plain bytes are cut into chunks of 64 KiB, sealed by package seal one after another: the file is the chunks' ciphertext,
-// joined. What holds the files is a [Shelf]: a folder here, an object store where one machine is too small.
+// Plain bytes are cut into chunks of 64 KiB, and package seal encrypts them one after another. The file is the
+// ciphertext of these chunks, joined. A [Shelf] holds the files: a folder here, or an object store where one machine
+// is too small.
 //
 // A [Folder] keeps
 //
@@ -27,5 +28,6 @@
 //	damaged/NAME      a damaged file, until a whole one is there
 //	temp/*            files being written
 //
-// A pack names its format in a title; one without a title is of format 1. A later format is refused and left untouched.
+// A pack names its format in a title; one without a title is of format 1. A later format is refused and left
+// untouched.
 package blob

@@ -1,5 +1,5 @@
-// Package bridge keeps the province and the nation in agreement, also across the nation's outages. No act of any office
-// waits for it.
+// Package bridge keeps the province and the nation in agreement, also across the nation's outages. No act of any
+// office waits for it.
 //
 // One office is the [Bridge]: the catalogue's annex names it ([Terms]), and it alone calls the nation. Every office,
 // that one too, has a [Branch], which answers the bridge and nobody else.

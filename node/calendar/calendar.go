@@ -1,25 +1,25 @@
-// Package calendar computes due dates in working time, and says how. It is pure: the moment of receipt and the published
-// calendar are arguments.
+// Package calendar computes due dates in working time, and says how. It is pure: the moment of receipt and the
+// published calendar are arguments.
 //
 // # The rules
 //
-//   - Work counts in the sessions of a working day (07:00–11:30 and 13:30–17:00 in the published calendar). What is
-//     received outside them counts as received at the next working moment: at 12:00 as at 13:30, on Friday at 18:00 as on
-//     Monday at 07:00.
-//   - The day of receipt is not counted (Civil Code 91/2015/QH13, art. 147). A limit of n working days is due n working
-//     days later at the same clock time; the slip shows date and hour. Where time counts from the opening of a day,
-//     n whole days end with the last of them: at 17:00, not at 07:00 of the next.
-//   - A limit in calendar days is due at the end of the last working session of the last day; when that is no working
-//     day, of the next one (Civil Code, art. 148).
+//   - Work counts in the sessions of a working day (07:00–11:30 and 13:30–17:00 in the published calendar). A dossier
+//     received outside them counts as received at the next working moment: 12:00 counts as 13:30, and Friday 18:00 as
+//     Monday 07:00.
+//   - The day of receipt is not counted (Civil Code 91/2015/QH13, art. 147). A limit of n working days is due n
+//     working days later at the same clock time; the slip shows date and hour. If the count begins at the opening of a
+//     day, n days end at 17:00 of the last one, not at 07:00 of the next.
+//   - A limit in calendar days is due at the end of the last working session of the last day. If that is no working
+//     day, the next working day takes its place (Civil Code, art. 148).
 //   - A limit in working hours runs through the sessions, lunch left out. It may end with a session.
-//   - A limit of 0 is due the same working day at its end; received after 15:00, at the end of the next working day (the
-//     rule of the civil-status procedures, e.g. 1.000656).
+//   - A limit of 0 is due at the end of the same working day. After 15:00 it is due at the end of the next working day
+//     (the rule of the civil-status procedures, e.g. 1.000656).
 //
 // # A year without a calendar
 //
-// The counter never stops: a year that is not published, or not announced yet, has the days off that the law gives
-// (see package holiday), and [Explanation.Provisional] names it.
-// A due date once given is not moved by a later calendar; only a recorded act moves it.
+// A year that is not published, or not announced yet, has the days off that the law gives (see package holiday). So
+// the counter never stops. [Explanation.Provisional] names such a year. A due date once given is not moved by a later
+// calendar; only a recorded act moves it.
 package calendar
 
 import (

@@ -5,9 +5,9 @@
 // then on the one office that holds the case writes, and sends each version to that portal. The sender's later words
 // go to the holder as messages.
 //
-// The code names the first office and has 60 random bits. It is all that the sender needs, so whoever has it reads
-// the case, but for phone, e-mail and address. In the office, only signatories and admins read cases: they may be
-// about colleagues.
+// The code names the first office and has 60 random bits. It is all that the sender needs, so whoever has it can read
+// the case, except phone, e-mail and address. In the office, only signatories and admins read cases: they may be about
+// colleagues.
 //
 // A case is no chain: its entries are not signed one by one, and it holds no files. The printed answer has a stamp.
 package complaint

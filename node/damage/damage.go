@@ -1,5 +1,6 @@
 // Package damage is the vocabulary for what a node knows to be lost or damaged. Whoever finds such a thing notes it in
-// the store (store.Tx.NoteDamage), and notes again when it is whole. The desk, `node status` and `node doctor` show it.
+// the store (store.Tx.NoteDamage), and notes again when it is whole. The desk, `node status` and `node doctor` show
+// it.
 package damage
 
 import (

@@ -7,8 +7,8 @@
 // decided.
 //
 // A desk whose line is cut cannot know that a result was recalled or collected elsewhere meanwhile. The root records
-// what that desk did in any case, and ends the dossier only if the files handed out are those that hold.
+// what that desk did in any case, and ends the dossier only if the files handed out are still the valid ones.
 //
-// Choosing from outside the root office needs the line to it, and so does telling the offices that decided: that is
-// a question, for a parcel would wait for ever at a node of the first release.
+// Two things need the line: choosing the way of return from outside the root office, and telling the offices that
+// decided. The second is sent as a question, because a parcel would wait for ever at a node of the first release.
 package delivery

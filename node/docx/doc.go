@@ -1,13 +1,13 @@
 // Package docx fills in Word documents (ECMA-376, WordprocessingML) and reads them for printing. It is pure.
 //
-// A field is a name in double braces, {{họ tên}}, wherever a word processor has split it into runs. Accents, capitals
-// and what parts its words do not count.
+// A field is a name in double braces, {{họ tên}}, even if a word processor has split it into runs. Accents, capitals
+// and the separators between its words are ignored.
 //
 // # What is promised
 //
 //   - [File.Fill] changes the fields and nothing else. Values stay text.
-//   - [File.Layout] has all text that Word would print, or fails with a [Fault] that names what it cannot show.
-//     It knows styles, numbering, tabs, tables, lines, text boxes, pictures, headers and footers, content controls, and
+//   - [File.Layout] has all text that Word would print, or fails with a [Fault] that names what it cannot show. It
+//     knows styles, numbering, tabs, tables, lines, text boxes, pictures, headers and footers, content controls, and
 //     the last value of Word's own fields. Footnotes follow the text. Comments and hidden text are left out.
 //   - Nothing is fetched and nothing is run. A file unpacks to at most [MaxXML] bytes of XML and 12 million pixels.
 //

@@ -1,46 +1,48 @@
-// Package dossier is the law of a dossier: what may be done, by whom, and what that makes of it. It is pure: time, actor and
-// ids are arguments.
+// Package dossier holds the rules of a dossier: what may be done, by whom, and how each act changes it. It is pure:
+// time, actor and ids are arguments.
 //
 // # Chains
 //
-// A dossier is a tree of chains of signed events, each chain written by one office. The root chain begins when the office in
-// charge accepts (or refuses) a submission. Work asked of another office is a child chain, begun and written there, and
-// taken note of on the root chain when it has come back.
+// A dossier is a tree of chains of signed events, each chain written by one office. The root chain begins when the
+// office in charge accepts (or refuses) a submission. Work asked of another office is a child chain, which that office
+// begins and writes. The root chain notes it when it has come back.
 //
 //	root   Accepted  StepDone …  Requested ───────────────── Noted  …  Decided  Returned
 //	child                            └ Received … Decided  Reported ┘
 //
 // Children run one after the other or in parallel, and have children of their own ([Child]). An office is asked for
-// steps or for its opinion ([Consult]). A body outside the federation gets a letter ([Refer]). What cannot wait for a
-// report rises to the root at once ([Progress]).
+// steps or for its opinion ([Consult]). A body outside the federation gets a letter ([Refer]). News that cannot wait
+// for the report goes to the root at once ([Progress]).
 //
-// A chain changes its office only where one closes and another takes over what it has in progress: the former office's last event
-// is HandedOver, the next one's first is Taken. In between nobody may write. So goes also what nobody had accepted yet:
+// A chain changes its office only when that office closes and another takes over its work. The former office's last
+// event is HandedOver, and the next one's first is Taken. In between nobody may write. A submission that nobody has
+// accepted yet moves in the same way:
 //
 //	former  Submitted HandedOver
 //	next                         Taken Accepted StepDone …
 //
-// Where something is missing the applicant is asked for it, before the acceptance or after. Until the reply has come the clock stands
-// and nothing else is done. An asked office that misses something sends its part back, and the root's desk asks: it alone talks to
-// the applicant.
+// If something is missing, the applicant is asked for it, before or after the acceptance. Until the reply has come,
+// the clock stands and nothing else is done. Only the root's desk talks to the applicant. So an asked office that
+// misses something sends its part back, and that desk asks.
 //
 //	root   Accepted StepDone Requested ─────────── Noted Asked Supplemented Requested …
 //	child                        └ Received SentBack ┘                          └ …
 //
-// What the applicant pays is recorded beside all that, by the root's desk, and may follow the end: somebody pays late, or a receipt was
-// written down wrongly.
+// The root's desk records payments beside the steps. Such an event may follow the end of the chain: somebody pays
+// late, or a receipt was written down wrongly.
 //
 // # Three functions
 //
-// [Verify] asks whether the events were signed by those they name and hang together; [Apply] folds one event into a
-// [State], and refuses what no office could rightly have written; the functions of decide.go (Accept, Record, …) turn an
-// act into the event to sign, or a [Rule] that forbids it. An event that was decided here is always one that Apply takes.
-// Who may do an act, and from which states, stands in the table of package [act], which also says how to add one.
+// [Verify] checks that the events are linked, and signed by those whom they name. [Apply] folds one event into a
+// [State], and refuses an event that no office may write. The functions of decide.go (Accept, Record, …) turn an act
+// into the event to sign, or into a [Rule] that forbids it. Apply takes every event that they return. The table of
+// package [act] says who may do an act, and from which states. That package also says how to add one.
 //
 // # What it does not do
 //
-// It does not keep, send or time anything, nor know which office is the district of a commune: a [Plan] says where each
-// step of the route is done. A fork is not resolved here: the caller keeps both ends as evidence.
+// It stores nothing, sends nothing and has no clock. It does not know which office is the district of a commune: a
+// [Plan] says where each step of the route is done. A fork is not resolved here: the caller keeps both ends as
+// evidence.
 package dossier
 
 import (

@@ -4,8 +4,8 @@
 // new machine would run. It reads every value, checks every signature and replays every dossier. It checks that the
 // guardian has every paper, and fetches a sample of them. Then it removes the folder and keeps a [Report].
 //
-// A drill that finds the backup broken has a whole one streamed, and is repeated the next day. One that cannot be
-// carried out, for the line or the disk, proves nothing: it is put off and says why.
+// If a drill finds the backup broken, the node streams a whole one, and repeats the drill the next day. If the line or
+// the disk does not allow a drill, it is put off with its reason, and proves nothing.
 //
 // It does not prove that the officials still have their shares: it opens the backup with the node's own key.
 package drill

@@ -1,31 +1,35 @@
-// Package evidence is a dossier as it is given to outsiders: one file that anybody can check, with no network and no trust in the office
-// that made it. It is pure.
+// Package evidence is the file in which outsiders get a dossier. Anybody can check it without a network, and without
+// trusting the office that made it. It is pure.
 //
 // # What is in the file
 //
-//   - The signed events of the dossier's chains, as far as the office that made the file holds them. They have the submission inside, and
-//     name every paper and result by its digest. The papers themselves are files of their own.
-//   - The directory's edition, which says whose keys are whose and since when, signed by a majority of the directory's servers; and the
-//     successions that lead to those from the province's charter.
-//   - The office's word where each chain ended when the file was made, so that nothing can be cut off at the end.
-//   - The place of each event in its node's log, and the word of a server of the directory when it saw that log: so an event that was
-//     dated back shows.
+//   - The signed events of the dossier's chains, as far as the office that made the file holds them. They contain the
+//     submission, and name every paper and result by its digest. The papers themselves are files of their own.
+//   - The directory's edition, signed by a majority of its servers. It says whose keys are whose, and since when.
+//   - The successions that lead from the province's charter to those servers.
+//   - The office's statement of where each chain ended when the file was made. So nobody can cut events off at the
+//     end.
+//   - The place of each event in its node's log, and a directory server's statement of when it saw that log. So an
+//     event that was dated back is noticed.
 //
 // A slim proof has, in place of the chains, only the event that gave one result: who decided, when, with which reason,
 // and the digest of the file. It names no applicant, answer or paper. A signed PDF needs neither: see [CheckSigned].
 //
 // # What it promises
 //
-// [Read] takes bytes from strangers, and bounds them. [Evidence.Check] trusts nothing in the file but what hangs together with the province's
-// fingerprint, which the reader has from elsewhere; without it the file vouches for itself alone, and the report says so. What is signed as it
-// should be, and could still be the work of a stolen key or a wrong date, is neither good nor forged: the report names it as a doubt.
+// [Read] takes bytes from strangers, and bounds them. [Evidence.Check] trusts only what it can trace to the province's
+// fingerprint, which the reader gets elsewhere. Without a fingerprint the file vouches only for itself, and the report
+// says so. A record may be signed correctly, and still come from a stolen key or bear a wrong date. The report calls
+// that a doubt: it is neither good nor forged.
 //
 // # What it does not do
 //
-// It cannot know what happened after the file was made. What another office did is dated by that office, between the request and its report.
-// That an event was there by a time is the word of one server of the directory: an office that has the key of one can date an event back. The
-// events hold the keys of the sealed papers, so whoever is given the file and the papers' ciphertext can read them: it is for those who may
-// read the dossier.
+// It cannot know what happened after the file was made. What another office did is dated by that office, between the
+// request and its report. Only one directory server attests that an event existed by a certain time. An office that
+// has such a server's key can date an event back.
+//
+// The events hold the keys of the sealed papers. Whoever has the file and the papers' ciphertext can read them. So
+// give the file only to those who may read the dossier.
 package evidence
 
 import (

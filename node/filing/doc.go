@@ -8,8 +8,8 @@
 //     with what an earlier dossier had.
 //   - [Uploads] takes a paper in pieces, and joins pictures into one PDF.
 //
-// A draft lies at one office. The directory learns nothing of it, and no other office does but for a digest, until its
-// owner asks for it there. Offices believe each other on who is signed in, within the share of package peer.
+// A draft lies at one office. The directory learns nothing of it. Another office learns only a digest, until the owner
+// asks for the draft there. Offices believe each other on who is signed in, within the share of package peer.
 //
 // Nothing in a file or ticket is trusted: it is worth what its bearer could have typed.
 package filing

@@ -10,12 +10,12 @@
 // sign-out. The door keeps the session in a cookie of its own address.
 //
 //  1. The office gives the browser the trip's name in a cookie, and sends it to /front/ask.
-//  2. If the door has a session, it lends it to the office, and gets a code for it. A session that was ended at one
-//     office it ends at all that have it.
+//  2. If the door has a session, it lends it to the office, and gets a code for it. If one office has ended the
+//     session, the door ends it at all offices that have it.
 //  3. The browser comes back with code and challenge. With the trip's cookie and the code, it gets the session.
 //  4. If the office has a session that the door lacks, it sends the browser to /front/keep with a code. The door
 //     collects the session with the secret behind the challenge, which is in that browser's cookie.
 //
-// So no address holds a session, and a copied link neither takes one nor slips one to somebody else. The door does see
-// sessions: it must be guarded like a node.
+// So no URL holds a session. A copied link can neither steal a session nor plant one in another person's browser. The
+// door does see sessions: it must be guarded like a node.
 package front

@@ -2,26 +2,30 @@
 //
 // # What is streamed
 //
-// Segments: every row of the store that was written since the segment before, so that together they are the store, with its events,
-// accounts, parcels and receipts; and the sealed files of attachments, as they are on the shelf, whose keys are among the events.
-// Nothing is taken from the folder of keys: a machine in the place of a lost one has keys of its own.
+// A segment has every row of the store that was written since the segment before. Together the segments are the whole
+// store: events, accounts, parcels and receipts. The sealed files of attachments are streamed as they lie on the
+// shelf; their keys are in the events. The node's own keys are not streamed: a machine that replaces a lost one has
+// keys of its own.
 //
 // # How it is sealed
 //
-// A stream has a data key, sealed to the province's key for backups (see crypto/recovery) and to this node's own. Each segment is
-// under a key of its own made from that and a random salt (HKDF, RFC 5869). The guardian can read none of it.
+// A stream has a data key, sealed to the province's key for backups (see crypto/recovery) and to this node's own. Each
+// segment has a key of its own, derived from the data key and a random salt (HKDF, RFC 5869). The guardian can read
+// none of it.
 //
 // # What is promised
 //
-// A segment is durable here before the first byte of it leaves, so that after a crash the same bytes go on; the next is cut when the
-// guardian has said that it has this one. Where the guardian's stream is not the one this folder remembers (the folder is an old
-// copy, or the guardian has lost something), a new stream begins, and the old one is kept.
+// A segment is stored durably here before its first byte leaves. So after a crash the node goes on with the same
+// bytes. The next segment is cut when the guardian has confirmed this one.
+//
+// The guardian's stream may differ from the one that this folder remembers: the folder is an old copy, or the guardian
+// has lost something. Then a new stream begins, and the old one is kept.
 //
 // A running node reads its own backup for what its disk has damaged: see [Streamer.Search] and [Streamer.Replay].
 // It also restores all of it as a drill: see [Streamer.Rehearse].
 //
 // # What is not
 //
-// What was acknowledged to a person in the minutes before a fire may not have left yet; of the lost machine's last acts those are
-// missing that it had not streamed. Whoever restores is told up to when.
+// Acts of the last minutes before a machine is lost may not have been streamed yet, even if they were acknowledged.
+// They are missing from the backup. Whoever restores it is told up to which time it reaches.
 package guardian

@@ -1,11 +1,12 @@
 // Package hall is the queue of a waiting hall for one day: numbers that people take, and the counters that call them.
 //
-// A hall has up to [MaxLines] lines, such as land and civil status, with numbers of their own: A001, B001. A counter serves one line or
-// several. Who has priority (the elderly, people with disabilities, pregnant women, parents with small children) is called before the
-// others of those lines; otherwise who came first is.
+// A hall has up to [MaxLines] lines, such as land and civil status, with numbers of their own: A001, B001. A counter
+// serves one line or several. People with priority are called before the others of those lines: the elderly, people
+// with disabilities, pregnant women, and parents with small children. Otherwise people are called in the order in
+// which they came.
 //
-// The package is pure. A function that decides returns the tickets as they are from then on, for the caller to keep; a queue is nothing
-// but its tickets.
+// The package is pure. A queue is only its tickets. A function that decides returns the tickets in their new state,
+// and the caller stores them.
 package hall
 
 import (

@@ -1,18 +1,19 @@
-// Package notice writes to applicants by e-mail and SMS, and brings it on its way.
+// Package notice words the e-mails and SMS to applicants, and sends them.
 //
 // # What is promised
 //
-//   - A notice says the code of the dossier, what to do and until when. It names neither the person nor the procedure, and its link
-//     signs nobody in: whoever reads it learns that somebody has a dossier.
-//   - Its identity follows from the event that it tells of. Where it is sent again because an answer was lost, the identity is the same:
-//     the Message-ID of an e-mail, the id of an SMS.
-//   - An error says whether this one notice was refused ([Refusal]) or the line is of no more use; that may still be because of this one notice.
-//     Neither holds what the other side said of an address, since it often repeats it.
+//   - A notice says the code of the dossier, what to do and until when. It names neither the person nor the procedure,
+//     and its link signs nobody in. A stranger who reads it learns only that somebody has a dossier.
+//   - Its id is derived from its event. A notice that is sent again, because an answer was lost, has the same id. That
+//     is the Message-ID of an e-mail, or the id of an SMS.
+//   - An error says either that this one notice was refused ([Refusal]), or that the connection is of no more use.
+//     This notice may be the cause of that too. No error quotes what the other side said of an address, because such a
+//     reply often repeats the address.
 //
 // # What is not
 //
-// It decides neither who is told what nor when, and keeps nothing: package notify does. That a server has taken an e-mail does not mean that
-// somebody reads it: what comes back later goes to the mailbox that the office writes from.
+// It does not decide who is told what or when, and stores nothing: package notify does. An e-mail that a server has
+// taken may still reach nobody. Later bounces go to the mailbox that the office writes from.
 package notice
 
 import (

@@ -6,5 +6,6 @@
 //   - which fields of forms ask for the same fact: see [Topic];
 //   - which papers somebody needs who files for another: see [Relation].
 //
-// It judges by names alone and reads no file. So a fit is a proposal: the applicant confirms it and the desk checks it.
+// It judges by names alone and reads no file. So a fit is a proposal: the applicant confirms it and the desk checks
+// it.
 package paperkind

@@ -6,8 +6,10 @@
 // is the way: a person shows the identity card at a desk and names the account. Each dossier that a counter received
 // under that number and name then gets a signed event that puts it into the account.
 //
-// The desk's office tells the others a [ledger.Hint] alone, which names nobody. They keep it. An office that has a
-// dossier with this hint, or receives one later, asks back with the digest of number and name, gets the account, and
-// links its own dossiers. What this does not hide: an office that knows somebody's number and name can learn which
-// desk has confirmed that person; and where two persons share a hint, the desk's office sees the digest of the other.
+// The desk's office tells the other offices only a [ledger.Hint], which names nobody. They keep it. An office that has
+// a dossier with this hint, or receives one later, asks back with the digest of number and name. It gets the account,
+// and links its own dossiers.
+//
+// Two things are not hidden. An office that knows somebody's number and name can learn which desk has confirmed that
+// person. And if two persons share a hint, the desk's office sees the digest of the other person.
 package persons

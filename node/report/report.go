@@ -1,11 +1,12 @@
-// Package report says what the figures of an office mean: which dossier counts as received, settled, late or in progress, and where. It is
-// pure: chains, the calendar and the period are arguments.
+// Package report says what the figures of an office mean: which dossier counts as received, settled, late or in
+// progress, and where. It is pure: chains, the calendar and the period are arguments.
 //
 // # What is counted
 //
-// A dossier counts from its acceptance, with its code, at the office that answers for it; a submission that was refused or waits is none. It
-// is settled when only the return of its result is left (the status "done processing" of the National Portal): who fetches it late makes
-// no office late. One that its applicant withdraws or does not complete is settled when it ends.
+// A dossier counts from its acceptance, with its code, at the office that answers for it. A submission that was
+// refused, or still waits, does not count. A dossier is settled when only the return of its result is left: the
+// National Portal calls this "done processing". So an applicant who fetches a result late makes no office late. A
+// dossier that its applicant withdraws or does not complete is settled when it ends.
 //
 // The statutory tables and the index of service quality are dated [Definitions]. They are made of these numbers:
 //
@@ -14,20 +15,23 @@
 //
 // # What is late
 //
-// The due date counts as it was moved by pauses: while the applicant is asked for something the clock stands, and the office is late for
-// nothing. A date that was put off with an apology (form 04) does not count: the apology is owed because the office is late. What was
-// settled without a result is never "before its day", for nobody was quick.
+// Pauses move the due date: while the applicant is asked for something, the clock stands and the office cannot be
+// late. A date that was put off with an apology (form 04) does not count, because the office apologises for being
+// late. A dossier that was settled without a result never counts as "before its day".
 //
-// Where a late dossier lay when its time ran out, at this office or at another that was asked, is a fact of its chain. Whose fault it was is
-// not, and is not said; [Legs] tell who had it how long.
+// The chain shows where a late dossier lay when its time ran out: at this office, or at one that was asked. It does
+// not show whose fault that was, and the report does not say. [Legs] tell who had the dossier for how long.
 //
-// A period that is over keeps its table, whatever becomes of its dossiers later; that an applicant was told a later date, or has brought papers as
-// files, is counted where his dossier was, whenever it came. Dossiers in progress that are handed over when offices merge count at the successor from
-// their acceptance on; what had ended before stays in the figures of the office where it ended.
-// The exception is a dossier that is reopened, or whose decision is taken back: it counts as never settled before.
+// The table of a past period stays the same, whatever happens to its dossiers later. There are two exceptions. A later
+// date that an applicant was told, and papers brought as files, are counted where the dossier was counted, whenever
+// they came. And a dossier that is reopened, or whose decision is taken back, counts as never settled before.
 //
-// Work that other offices ask for has the same columns and is counted apart: its dossier counts at its root. So does a dossier that
-// one counter received for another office: it is not late while on its way, and its time counts from its arrival.
+// When offices merge, dossiers in progress count at the successor, from their acceptance on. Those that had ended stay
+// in the figures of the office where they ended.
+//
+// Work that other offices ask for has the same columns, but is counted apart, because its dossier counts at the root
+// office. The same holds for a dossier that one counter received for another office. It is not late while on its way,
+// and its time counts from its arrival.
 package report
 
 import (

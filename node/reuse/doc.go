@@ -3,8 +3,8 @@
 //   - [Pointers] find the offices. Each has a secret, which it gives to other offices and never to the directory.
 //     It tells the directory one keyed tag for each person of its dossiers. So nobody can try out identity numbers on
 //     the directory's tables, or tell from the tags that two offices know the same person.
-//   - The [Holder] answers for the dossiers of its office. A list has titles, dates and the ids of the answered fields.
-//     Files and answers leave only when they are picked, and the look is recorded first.
+//   - The [Holder] answers for the dossiers of its office. A list has titles, dates and the ids of the answered
+//     fields. Files and answers leave only when they are picked, and the look is recorded first.
 //   - The [Finder] asks the holders, makes an [Offer] for one procedure, and takes what was picked.
 //
 // # Who gets what

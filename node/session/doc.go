@@ -1,18 +1,23 @@
-// Package session is how a person stays signed in, and how a password is checked.
+// Package session keeps people signed in, and checks their passwords.
 //
-// A session is a token signed by the node where the person signed in, with the node's own key: every other node
-// verifies it with the key the directory binds to that office, and needs nothing else, so one sign-in serves every
-// office, and goes on serving while the line is cut. It holds who, not what they may do: grants are looked up at each
-// request. It ends before its time where the account is disabled, its password changed or the node revoked, and where
-// its owner ends it. A node at which it is used prolongs it, for that node, up to [MaxLife].
+// A session is a token. The node where the person signed in signs it with its own key. Any other node verifies it with
+// that office's key from the directory, and needs nothing else. So one sign-in serves every office, also while the
+// line is cut.
 //
-// Staff show a second factor beside the password: a code of an authenticator (RFC 6238), the signature of a security key
-// (WebAuthn) or a recovery code. What is right is decided here; that each is good once, by whoever keeps what was used.
+// The token says who the person is, not what they may do: grants are looked up at each request. A session ends early
+// if the account is disabled, its password is changed, the node is revoked, or its owner ends it. A node at which it
+// is used prolongs it, for that node, up to [MaxLife].
+//
+// Staff show a second factor beside the password: a code of an authenticator (RFC 6238), the signature of a security
+// key (WebAuthn) or a recovery code. This package checks that a factor is right. The caller keeps what was used, and
+// sees that each is good only once.
 //
 // Citizens may sign in by a passkey alone: a WebAuthn key that names and checks its owner.
 //
-// Passwords are kept as argon2id verifiers (RFC 9106) in the PHC string form. Checking one costs a bounded share of
-// the machine, of which the desk has a part of its own. Guessing is slowed by login and place, soon and long, and more
-// loosely by place alone and by login alone; a place where a login was right before is not slowed by what others guess. A
-// place is an address of IPv4 or a /64 of IPv6. What is slowed is forgotten when the program stops.
+// Passwords are kept as argon2id verifiers (RFC 9106) in the PHC string form. Checks use a bounded share of the
+// machine, and a part of that share is reserved for the desk.
+//
+// Guesses are slowed for each pair of login and place, soon and for long. Looser limits hold for a place alone and for
+// a login alone. The guesses of others do not slow a place where the login was right before. A place is an address of
+// IPv4 or a /64 of IPv6. The counts are lost when the program stops.
 package session

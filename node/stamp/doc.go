@@ -7,9 +7,9 @@
 //
 //	MOTCUA1 kind title number code procedure identity name given due amount ref digest key signature
 //
-// Texts are in capitals without accents. Times are YYYYMMDDhhmm in Vietnam. The digest is the first 20 bytes of SHA-256
-// over the printed fields, the key the first 5 of the signing key's ID, the signature ECDSA P-256 over all before it
-// ([record.Key.SignShort]). These three are in base 32 (RFC 4648).
+// Texts are in capitals without accents. Times are YYYYMMDDhhmm in Vietnam. The digest is the first 20 bytes of
+// SHA-256 over the printed fields, the key the first 5 of the signing key's ID, the signature ECDSA P-256 over all
+// before it ([record.Key.SignShort]). These three are in base 32 (RFC 4648).
 //
 // # What is proved
 //

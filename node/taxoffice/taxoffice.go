@@ -1,8 +1,8 @@
 // Package taxoffice carries the day's summary of receipts to the tax office, through a gateway of the province or of a
 // service provider. Package till has the outbox, and deploy/receipts.md describes the exchange.
 //
-// A summary counts as delivered only when an answer says so and names it. Whatever else comes is an error, and the same
-// bytes are sent again under the same key.
+// A summary counts as delivered only when an answer says so and names it. Whatever else comes is an error, and the
+// same bytes are sent again under the same key.
 package taxoffice
 
 import (

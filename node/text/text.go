@@ -1,8 +1,8 @@
 // Package text holds every word that people read on the pages: one table, Vietnamese and English side by side, and the
 // ways to write dates, numbers, money, time limits and the states of a dossier.
 //
-// It promises that a key has both languages and the same verbs in both; a test holds that, and another that no template
-// or Go file asks for a key that is not here. Vietnamese is the language of law: letters and slips are written in it
+// Every key has both languages, with the same formatting verbs in both. One test holds that. Another checks that no
+// template or Go file asks for a missing key. Vietnamese is the language of law: letters and slips are written in it
 // whatever the reader chose.
 //
 // The package is pure: it knows no clock. Times are shown in [directory.Zone].

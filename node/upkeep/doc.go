@@ -1,8 +1,8 @@
-// Package upkeep reads a node's stored data through, brings back what the disk has damaged, and reports how they stand.
+// Package upkeep reads a node's stored data through, brings back what the disk has damaged, and reports their state.
 //
 // # What is promised
 //
-//   - After each start the files and values of the store are read. Once a week they are again, and signatures and
+//   - After each start the files and values of the store are read. Once a week they are read again, and signatures and
 //     papers are checked too. Both go at a gentle pace, and the weekly reading goes on after a restart.
 //   - Damage that a reading or any other reader meets is noted before anything is done about it. The note stays until
 //     the damage is mended or an admin settles it.
@@ -11,6 +11,6 @@
 //
 // # What is not
 //
-// What had not left the machine when the disk damaged it is lost. When the database has lost whole rows, nothing can
-// prove that all have come back: that note stays until an admin settles it. Papers are brought back by package regain.
+// Damaged data that had not yet left the machine are lost. When the database has lost whole rows, nothing can prove
+// that all have come back: that note stays until an admin settles it. Papers are brought back by package regain.
 package upkeep

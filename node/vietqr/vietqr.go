@@ -1,6 +1,6 @@
-// Package vietqr writes what a VietQR code holds: an order to transfer money to an account in Vietnam, which the apps of its banks read with
-// a camera. It is the format of EMVCo's merchant-presented codes with the fields of NAPAS. The package is pure, and calls nobody: who scans
-// the code pays with his own bank.
+// Package vietqr writes the content of a VietQR code: an order to transfer money to an account in Vietnam. Banking
+// apps read it with the camera. The format is that of EMVCo's merchant-presented codes, with the fields of NAPAS. The
+// package is pure and calls nobody: payers use their own banks.
 package vietqr
 
 import (
