@@ -204,6 +204,14 @@ var reforms = map[string]phrase{
 		"“%s” is no act. Choose: merge, split, close, open, change, close level, open level, share, post, " +
 			"leave.",
 	},
+	"reform.fault.no_act": {
+		"“%s” chưa có việc. Hãy ghi việc, chuyển tên này lên ô của dòng trên, hoặc xóa dòng.",
+		"“%s” has no act. Give it one, add it to the cell of the row above, or delete the row.",
+	},
+	"reform.fault.area": {
+		"Không rõ địa bàn “%s”. Ghi đủ tên từng nơi, không kèm tên xã, như: thôn 1; thôn 2.",
+		"The areas “%s” are not clear. Name each in full and without its commune, as in: thôn 1; thôn 2.",
+	},
 	"reform.fault.missing": {"Việc này cần ô “%s”.", "This act needs the cell “%s”."},
 	"reform.fault.unused": {
 		"Việc này không dùng ô “%s”. Hãy xóa, hoặc ghi thành dòng riêng.",

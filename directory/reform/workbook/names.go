@@ -1,8 +1,10 @@
 package workbook
 
 import (
+	"regexp"
 	"slices"
 	"strings"
+	"unicode"
 
 	"motcua/directory"
 	"motcua/directory/fold"
@@ -20,6 +22,16 @@ func (r *reader) know(code directory.OfficeCode, names ...string) {
 
 func nameKey(name string) string {
 	return strings.TrimPrefix(strings.TrimPrefix(fold.Alike(name), "ubnd "), "uy ban nhan dan ")
+}
+
+// PlaceIn returns the unit that the name of a people's committee holds, and "" for any other name.
+func PlaceIn(name string) string {
+	for _, committee := range []string{"Ủy ban nhân dân ", "Uỷ ban nhân dân ", "UBND "} {
+		if unit, ok := strings.CutPrefix(name, committee); ok {
+			return unit
+		}
+	}
+	return ""
 }
 
 func (r *reader) knowOffice(o directory.Office) {
@@ -122,6 +134,26 @@ func (r *reader) procedure(x *row, typed string) string {
 		r.fault(x.place, "procedure", typed)
 	}
 	return code
+}
+
+var commaOrAnd = regexp.MustCompile(`\s*,\s*| và | and `)
+
+// areasIn takes a cell of areas. Commas part only areas of one kind, as in "thôn 1, thôn 2". In "thôn 1, 2" the
+// second would fit any house number 2, and in "thôn 1, xã Cam An" every address of the commune.
+func (r *reader) areasIn(x *row) (out []string) {
+	kind := func(area string) string { return append(fold.Words(area), "")[0] }
+	for _, typed := range x.list(colArea) {
+		areas := slices.DeleteFunc(commaOrAnd.Split(typed, -1), func(s string) bool { return s == "" })
+		unclear := func(s string) bool {
+			return kind(s) != kind(areas[0]) || !strings.ContainsFunc(s, unicode.IsLetter) ||
+				strings.Contains(s, " đến ")
+		}
+		if len(areas) == 0 || slices.ContainsFunc(areas, unclear) {
+			r.fault(x.place, "area", typed)
+		}
+		out = append(out, areas...)
+	}
+	return out
 }
 
 // roleNames begin with the role itself.

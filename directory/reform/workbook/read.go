@@ -163,7 +163,7 @@ func (x *row) text(vi, en column) directory.Text {
 // of returns the change of an office, and adds the row's decision to it.
 func (d *day) of(code directory.OfficeCode, x *row) *change {
 	c := cmp.Or(d.changes[code], &change{Change: reform.Change{Office: code, Decision: x.decision()}})
-	if !strings.Contains(c.Decision+";", x.decision()+";") {
+	if !strings.Contains("; "+c.Decision+";", "; "+x.decision()+";") {
 		c.Decision += "; " + x.decision()
 	}
 	if c.place = x.place; code != "" {
@@ -193,11 +193,7 @@ func (d *day) describe(x *row, codes ...directory.OfficeCode) bool {
 	if name.VI != "" && len(codes) > 1 {
 		d.fault(x.place, "one", written(headings[colOffice]))
 	}
-	for _, committee := range []string{"Ủy ban nhân dân ", "Uỷ ban nhân dân ", "UBND "} {
-		if unit, ok := strings.CutPrefix(name.VI, committee); ok {
-			place.VI = cmp.Or(place.VI, unit)
-		}
-	}
+	place.VI = cmp.Or(place.VI, PlaceIn(name.VI))
 	for _, code := range codes {
 		c := d.of(code, x)
 		if !agree(&c.Name, name) || !agree(&c.Place, place) || !agree(&c.Parent, parent) ||
@@ -293,8 +289,7 @@ func (d *day) share(x *row) {
 	if typed := x.take(colProcedure); typed != "" {
 		s.Procedure = d.procedure(x, typed)
 	}
-	x.cells[colArea] = strings.ReplaceAll(x.cells[colArea], ",", ";")
-	areas := x.list(colArea)
+	areas := d.areasIn(x)
 	if len(areas) == 0 {
 		areas = []string{""}
 	}

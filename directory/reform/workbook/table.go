@@ -3,6 +3,7 @@ package workbook
 import (
 	"fmt"
 	"maps"
+	"regexp"
 	"slices"
 	"strings"
 
@@ -162,12 +163,17 @@ func (r *reader) rows(file string, s catalogue.Sheet) (out []*row) {
 		}
 		rest := x.cells
 		rest[colDay], rest[colDecision], rest[colOffice] = "", "", ""
-		if above = x; rest != [columns]string{} { // else it is an office to which nothing happens
+		if above = x; rest != [columns]string{} {
 			out = append(out, x)
+		} else if office := x.take(colOffice); office != "" && !listed.MatchString(office) {
+			r.fault(x.place, "no_act", office) // it may be meant to go on with the row above
 		}
 	}
 	return out
 }
+
+// listed matches an office as [Write] lists one to which nothing happens: its code, a dash and its name.
+var listed = regexp.MustCompile(`^\S+ [–-] .`)
 
 func findHeadings(s catalogue.Sheet) (head int, at map[int]column) {
 	for i, cells := range s.Rows[:min(len(s.Rows), maxHeading)] {

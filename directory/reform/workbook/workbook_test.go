@@ -108,6 +108,30 @@ func TestEachMistakeIsNamedWithItsRow(t *testing.T) {
 	}
 }
 
+func TestWhatWouldBeLostInSilenceIsNamed(t *testing.T) {
+	const share = ",,share,H32.22327,H32.22333,,,,,"
+	for row, code := range map[string]string{
+		",,,phường Vĩnh Thọ": "no_act", ",,,H32.22339": "no_act", share + `"thôn 1, 2, 3"`: "area",
+		share + `"thôn 1, phường Vĩnh Hòa"`: "area", share + "tổ 1; 2": "area", share + "tổ 1 đến tổ 5": "area",
+		share + "tổ 1 và 2": "area",
+	} {
+		_, err := workbook.Read("a.csv", []byte(head+merge+row), tables())
+		if f, _ := errors.AsType[workbook.Faults](err); len(f) != 1 || f[0].Code != code || f[0].Place.Row != 3 {
+			t.Errorf("%s: %v, want %s", row, err, code)
+		}
+	}
+	if got := read(t, head+merge+share+"Tổ 1 và tổ 2; Hòn Một")[0].Shares; len(got) != 3 || got[1].Area != "tổ 2" {
+		t.Errorf("%+v", got)
+	}
+}
+
+func TestAnOfficeKeepsEachDecision(t *testing.T) {
+	p := read(t, head+"2025-07-01,112/QĐ,rename,H32.22333,,Ban A\n,12/QĐ,move,H32.22333,,,,H32")[0]
+	if got := p.Change("H32.22333").Decision; got != "112/QĐ; 12/QĐ" {
+		t.Errorf("decided by %q", got)
+	}
+}
+
 func FuzzRead(f *testing.F) {
 	f.Add(all)
 	f.Add(head + "2025-07-01,x,open,?,,a,b,c\n,,close level,,commune,,?\n,,close level,,district,,district")
