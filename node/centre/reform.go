@@ -6,6 +6,7 @@ import (
 	"strings"
 
 	"motcua/directory"
+	"motcua/directory/catalogue"
 	"motcua/directory/command"
 	"motcua/directory/khanhhoa"
 	"motcua/directory/reform"
@@ -61,7 +62,8 @@ func ReformOrder(c command.Reform, terms directory.Terms) steward.Order {
 }
 
 // ReformWorkbook returns the workbook of the plan of a day, and for "" one to fill in. With example it holds the
-// reform of 1 July 2025 for that day, as far as the province has its offices.
+// reform of 1 July 2025 for that day, as far as the province has its offices. A province that has that reform behind
+// it gets the whole of it, to be read.
 func ReformWorkbook(
 	ctx context.Context, tool steward.Tool, l text.Lang, today, on directory.Date, example bool,
 ) ([]byte, error) {
@@ -74,12 +76,20 @@ func ReformWorkbook(
 	case err != nil:
 		return nil, err
 	case example:
+		if !closesAny(khanhhoa.Reform(t.Offices, on), t) {
+			t.Offices = khanhhoa.OfficesBeforeReform()
+		}
 		plans = []reform.Plan{khanhhoa.Reform(t.Offices, on)}
 	case on != "" && len(plans) == 0:
 		return nil, directory.Errorf("export reform", directory.NotFound,
 			"no plan stands for %.10s: motcua reform status lists them", on)
 	}
 	return workbook.Write(plans, t, ReformGuide(l))
+}
+
+func closesAny(p reform.Plan, t catalogue.Tables) bool {
+	return slices.ContainsFunc(t.Offices,
+		func(o directory.Office) bool { return o.Valid.Contains(t.On) && p.Change(o.Code).Closes })
 }
 
 // ReformGuide says how a workbook is filled in.
