@@ -50,7 +50,7 @@ type move struct {
 	verb                                string
 	office, scans                       string
 	system, author, decision, passwords string
-	yes                                 bool
+	yes, anyway                         bool
 	book                                movein.Book
 }
 
@@ -73,6 +73,7 @@ func moveCommand(verb, short, more string) *command {
 		c.flags.StringVar(&m.author, "author", "", "dossiers: your `name`, kept with each")
 		c.flags.StringVar(&m.decision, "decision", "", "offices: the `decision` that it rests on")
 		c.flags.StringVar(&m.passwords, "passwords", "", "accounts: new `file` for their first passwords, CSV")
+		c.flags.BoolVar(&m.anyway, "anyway", false, "offices: do it although procedures cannot be accepted then")
 		c.flags.BoolVar(&m.yes, "yes", false, "do not ask to confirm")
 	}
 	c.run = m.run

@@ -34,8 +34,11 @@ func (m *move) planOffices(ctx context.Context) (publisher, error) {
 		if err != nil || review.Refusal != "" {
 			return nil, cmp.Or(err, fmt.Errorf("%s: %s", m.c.name, review.Refusal))
 		}
+		p := review.Offices.Preview
+		p.Past = false // a move always holds from today
+		m.anyway = m.anyway || !p.Blocked()
 	}
-	f := changeFlags{dir: m.data, anyway: new(false), dryRun: new(false), asJSON: new(false)}
+	f := changeFlags{dir: m.data, anyway: &m.anyway, dryRun: new(false), asJSON: new(false)}
 	return func(ctx context.Context, std stdio) error { return f.carryOut(ctx, std, m.c.name, q) }, nil
 }
 

@@ -27,6 +27,10 @@ func TestOfficesAndAccountsMoveInOnce(t *testing.T) {
 	says(1, "a.csv:5: error: [Level]", "offices", offices+"H32.91;Tổ thử;thôn;H32;")
 	says(0, "To add or change: 3.", "offices", offices)
 	says(0, "To add or change: 0. Here already, and left alone: 3.", "offices", offices)
+	const renamed = "code,name,level,parent\nH32.22693,UBND phường Diên An,commune,H32.568"
+	says(0, "To add or change: 2.", "offices", renamed)
+	says(0, "To add or change: 0.", "offices", renamed)
+	says(1, "--anyway", "offices", renamed+"\nH32.22672,UBND xã Diên Thọ,commune,H32") // no district above it
 
 	const heads = "Cơ quan,Họ tên,Vai trò,Tên đăng nhập\n"
 	accounts := heads + "Ban thử,Người Thử,Lãnh đạo; quản trị,\nSở Tư pháp,Người Khác,một cửa,khac\n"

@@ -2,6 +2,7 @@ package movein
 
 import (
 	"cmp"
+	"regexp"
 	"slices"
 	"strings"
 
@@ -9,6 +10,7 @@ import (
 	"motcua/directory/catalogue"
 	"motcua/directory/command"
 	"motcua/directory/fold"
+	"motcua/directory/reform/workbook"
 )
 
 // chart finds offices by what people call them.
@@ -65,13 +67,28 @@ func Offices(b *Book, t catalogue.Tables) (out []command.OfficeChange) {
 		changes := officeChanges(r, o, t)
 		if len(changes) == 0 {
 			b.Unchanged++
-		} else if err := (&command.ChangeOffices{On: t.On, Decision: "-", Offices: changes}).Validate(); err != nil {
+		} else if err := validate(changes, t.On); err != nil {
 			r.fail("", "movein.invalid", err.Error())
 		}
 		out = append(out, changes...)
 	}
 	return out
 }
+
+// validate checks the changes of one office. The telephone of one that opens is checked as a later one would be.
+func validate(changes []command.OfficeChange, on directory.Date) error {
+	check := func(c ...command.OfficeChange) error {
+		return (&command.ChangeOffices{On: on, Decision: "-", Offices: c}).Validate()
+	}
+	err := check(changes...)
+	if o := changes[0].Opened; err == nil && o != nil && o.Phone != "" {
+		err = check(command.OfficeChange{Kind: directory.ActContact, Office: o.Code, Phone: o.Phone})
+	}
+	return err
+}
+
+// lacksZero matches a fixed or mobile number whose leading 0 a spreadsheet has dropped. A hotline begins with 1.
+var lacksZero = regexp.MustCompile(`^(2\d{9}|[35789]\d{8})(\.0)?$`)
 
 func readOffice(r row, words *catalogue.Map) directory.Office {
 	level, ok := words.Level(r.line("level"))
@@ -84,8 +101,8 @@ func readOffice(r row, words *catalogue.Map) directory.Office {
 		Place: directory.Text{VI: r.line("place")}, Address: directory.Text{VI: r.line("address")},
 		Phone: r.line("phone"),
 	}
-	if whole := r.digits("phone", 11); !strings.Contains(o.Phone, " ") {
-		o.Phone = whole
+	if !strings.Contains(o.Phone, " ") {
+		o.Phone = lacksZero.ReplaceAllString(r.code("phone"), "0$1")
 	}
 	return o
 }
@@ -102,6 +119,7 @@ func officeChanges(r row, o directory.Office, t catalogue.Tables) (out []command
 		if strings.Contains(string(o.Code), ".") {
 			r.has("parent")
 		}
+		o.Place.VI = cmp.Or(o.Place.VI, workbook.PlaceIn(name.VI))
 		add(command.OfficeChange{Kind: directory.ActOpen, Opened: &o},
 			joined(name.VI, string(o.Level), string(o.Parent), o.Phone, o.Address.VI))
 		return out
@@ -112,18 +130,36 @@ func officeChanges(r row, o directory.Office, t catalogue.Tables) (out []command
 		return nil
 	}
 	was, place := old.NameOn(t.On), old.PlaceOn(t.On)
-	if differs(name.VI, was.VI) || differs(name.EN, was.EN) || differs(o.Place.VI, place.VI) {
-		add(command.OfficeChange{Kind: directory.ActRename, Name: name, Place: o.Place},
-			joined(was.VI, was.EN, place.VI)+" → "+joined(name.VI, name.EN, o.Place.VI))
+	if name, unit := renamed(was, place, o); name != was || unit != place {
+		add(command.OfficeChange{Kind: directory.ActRename, Name: name, Place: unit},
+			joined(was.VI, was.EN, place.VI)+" → "+joined(name.VI, name.EN, unit.VI))
 	}
 	if above := old.ParentOn(t.On); o.Parent != "" && o.Parent != above {
 		add(command.OfficeChange{Kind: directory.ActMove, Parent: o.Parent}, string(above+" → "+o.Parent))
 	}
-	if differs(o.Phone, old.Phone) || differs(o.Address.VI, old.Address.VI) {
+	if !differs(o.Address.VI, old.Address.VI) {
+		o.Address = directory.Text{} // else its English would be lost
+	}
+	if differs(o.Phone, old.Phone) || o.Address.VI != "" {
 		add(command.OfficeChange{Kind: directory.ActContact, Phone: o.Phone, Address: o.Address},
-			cmp.Or(joined(old.Phone, old.Address.VI), "-")+" → "+joined(o.Phone, o.Address.VI))
+			cmp.Or(joined(old.Phone, old.Address.VI), "-")+" → "+
+				joined(cmp.Or(o.Phone, old.Phone), cmp.Or(o.Address.VI, old.Address.VI)))
 	}
 	return out
+}
+
+// renamed returns the name and the place that a row leaves an office. An English text ends with its Vietnamese one.
+func renamed(name, place directory.Text, row directory.Office) (_, _ directory.Text) {
+	typed, unit := row.Names[0].Text, row.Place.VI
+	if differs(typed.VI, name.VI) {
+		name, unit = typed, cmp.Or(unit, workbook.PlaceIn(typed.VI))
+	} else if differs(typed.EN, name.EN) {
+		name.EN = typed.EN
+	}
+	if differs(unit, place.VI) {
+		place = directory.Text{VI: unit}
+	}
+	return name, place
 }
 
 // differs is false for an empty cell, and for another spelling of the same words.
