@@ -109,19 +109,33 @@ func (a *arrival) findStep() bool {
 		a.next = len(route) - 1
 		return true
 	}
-	var choices []string
-	for i, s := range route[:len(route)-1] {
-		n := strconv.Itoa(i + 1)
-		if isOneOf(cmp.Or(zeroFraction.ReplaceAllString(a.Step, ""), "1"), n, "buoc "+n, s.ID, s.Name.VI, s.Name.EN) {
-			if a.next = i; a.plan.Places[i] != a.submission.Office {
-				a.warn("step", "movein.step_elsewhere", a.plan.Places[i])
-			}
-			return true
-		}
-		choices = append(choices, n+" "+s.Name.VI)
+	steps, typed := route[:len(route)-1], cmp.Or(zeroFraction.ReplaceAllString(a.Step, ""), "1")
+	found := stepsCalled(steps, typed, isWholly)
+	if len(found) == 0 {
+		found = stepsCalled(steps, typed, isOneOf)
 	}
-	a.fail("step", "movein.no_step", a.Step, strings.Join(choices, "; "))
-	return false
+	if len(found) != 1 {
+		var choices []string
+		for i, s := range steps {
+			choices = append(choices, strconv.Itoa(i+1)+" "+s.Name.VI)
+		}
+		a.fail("step", "movein.no_step", a.Step, strings.Join(choices, "; "))
+		return false
+	}
+	if a.next = found[0]; a.plan.Places[a.next] != a.submission.Office {
+		a.warn("step", "movein.step_elsewhere", a.plan.Places[a.next])
+	}
+	return true
+}
+
+// stepsCalled returns the indexes of the steps that a text may mean.
+func stepsCalled(steps []directory.Step, typed string, is func(string, ...string) bool) (out []int) {
+	for i, s := range steps {
+		if n := strconv.Itoa(i + 1); is(typed, n, "buoc "+n, s.ID, s.Name.VI, s.Name.EN) {
+			out = append(out, i)
+		}
+	}
+	return out
 }
 
 func (a *arrival) setProgress() {

@@ -115,6 +115,9 @@ func (b *Book) readSheet(file string, s catalogue.Sheet) {
 	if !found || !h.check(at(h.row), s.Rows[h.row]) {
 		return
 	}
+	if h.looksSwapped(s) {
+		at(h.row).fail("", "movein.mixed_dates")
+	}
 	spellOut(s, len(h.ids))
 	for i := h.row + 1; i < len(s.Rows); i++ {
 		r, cells := row{at(i), map[string]string{}}, s.Rows[i]

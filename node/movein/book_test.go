@@ -43,7 +43,8 @@ func TestUncleanCellsAreReadAlikeOrNamed(t *testing.T) {
 		{"118/2026/TN", "H32-260211-0001", "swapped"}, {"30/11/2026", "01/11/2026", "before_acceptance"},
 		{"056190001234", "5.619E+10", "rounded"}, {"Đang xử lý", "Tạm dừng", "no_status"},
 		{"Ngày hẹn trả", "", "no_column"}, {"Ghi chú", "SĐT", "two_columns"}, {"Thử Một", "Thử, Một", "stray_cell"},
-		{"Chờ bổ sung", "Đã trả kết quả", "ended"},
+		{"Chờ bổ sung", "Đã trả kết quả", "ended"}, {"30/11/2026", "30/11/2062", "long"},
+		{"Chờ trả kết quả", "Đã xử lý xong (đã trả kết quả)", "no_status"}, {"16/11/2026", "16/11/2006", "long"},
 	} {
 		got, b := read(t, strings.Replace(sample(t), c[0], c[1], 1))
 		first := append(b.Findings, Finding{})[0]
@@ -60,6 +61,24 @@ func TestCellsOfASpreadsheetKeepTheirTime(t *testing.T) {
 	got, b := read(t, string(file))
 	if err != nil || len(got) != 1 || !got[0].Accepted.Equal(accepted) || got[0].Procedure != "1.001570" {
 		t.Errorf("%+v %+v %v", got, b.Findings, err)
+	}
+}
+
+// A spreadsheet with American settings takes 05/01/2027 for the 1st of May, and leaves 16/11/2026 a text.
+func TestDatesThatASpreadsheetHasSwappedAreNamed(t *testing.T) {
+	may := time.Date(2027, 5, 1, 0, 0, 0, 0, directory.Zone)
+	for _, c := range []struct {
+		accepted, due any
+		want          string
+	}{
+		{"16/11/2026", may, "mixed_dates"}, {"16/11/2026", may.AddDate(0, 0, 12), ""}, {"02/11/2026", may, ""},
+		{"16/11/2026", may.AddDate(0, 0, 4), ""}, {today.AddDate(0, 0, -20), may, ""},
+	} {
+		file, _ := sheet.Table("x", []string{"code", "procedure", "name", "phone", "accepted", "due"}, nil,
+			[][]any{{"A-0001", "1.001776", "Thử", "0905000111", c.accepted, c.due}})
+		if _, b := read(t, string(file)); append(b.Findings, Finding{})[0].Code != c.want {
+			t.Errorf("%v: %+v", c, b.Findings)
+		}
 	}
 }
 

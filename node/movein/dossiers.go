@@ -58,7 +58,7 @@ var statusWords = map[Status]string{
 
 func readStatus(r row) Status {
 	for s, words := range statusWords {
-		if isOneOf(r.cells["status"], append(strings.Split(words, "|"), string(s))...) {
+		if isWholly(r.cells["status"], append(strings.Split(words, "|"), string(s))...) {
 			return s
 		}
 	}
@@ -145,12 +145,18 @@ func readMoney(r row, column string) uint64 {
 	return n
 }
 
+// usualYears is the time from acceptance to due date beyond which a year is likely mistyped.
+const usualYears = 3
+
 func (d *Dossier) checkDates(r row) {
 	day := directory.DateOf(d.Accepted)
 	for i, t := range []time.Time{d.Due, d.Since} {
 		if !t.IsZero() && (directory.DateOf(t) < day || !isMidnight(t) && t.Before(d.Accepted)) {
 			r.fail([]string{"due", "since"}[i], "movein.before_acceptance")
 		}
+	}
+	if !d.Accepted.IsZero() && d.Due.After(d.Accepted.AddDate(usualYears, 0, 0)) {
+		r.warn("due", "movein.long", usualYears)
 	}
 	c, err := dossier.ParseCode(d.Code)
 	swapped := fmt.Sprintf("%04d-%02d-%02d", d.Accepted.Year(), d.Accepted.Day(), d.Accepted.Month())

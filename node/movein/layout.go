@@ -74,7 +74,15 @@ var otherHeadings = map[string]string{
 // squeezed drops accents, blanks and a remark in brackets: "MaHoSo" is "Mã hồ sơ (*)".
 func squeezed(s string) string {
 	s, _, _ = strings.Cut(s, "(")
-	return strings.ReplaceAll(fold.Fold(s), " ", "")
+	return compact(s)
+}
+
+func compact(s string) string { return strings.ReplaceAll(fold.Fold(s), " ", "") }
+
+// isWholly is isOneOf for a cell in which a remark in brackets counts.
+func isWholly(typed string, names ...string) bool {
+	typed = compact(typed)
+	return typed != "" && slices.ContainsFunc(names, func(n string) bool { return compact(n) == typed })
 }
 
 func isOneOf(typed string, names ...string) bool {

@@ -132,3 +132,18 @@ func TestAnErrorKeepsAllOut(t *testing.T) {
 		t.Errorf("%v, %d rows, %+v", err, len(n.Rows()), r)
 	}
 }
+
+func TestANameOfTwoStepsIsNotGuessed(t *testing.T) {
+	p, n, order := prepared(t)
+	v, _ := p.Tables().Procedure("1.001776", 1)
+	v.Route[0].Name.VI, v.Route[1].Name.VI = "Thẩm định (xã)", "Thẩm định (huyện)"
+	p.Procedures = append(p.Procedures, v)
+	order.Dossiers = order.Dossiers[:1]
+	for step, want := range map[string]string{"Thẩm định (huyện)": "step_elsewhere", "Thẩm định": "no_step"} {
+		order.Dossiers[0].Step = step
+		r := ot.MustOf(n.Mover.Check(t.Context(), order))
+		if append(r.Findings, movein.Finding{})[0].Code != want {
+			t.Errorf("%s: %+v, want %s", step, r, want)
+		}
+	}
+}

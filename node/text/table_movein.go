@@ -163,6 +163,16 @@ var moveIn = map[string]phrase{
 		"theo mã hồ sơ, “%s” bị đảo ngày và tháng; kiểm tra mọi ngày trong tệp",
 		"by the dossier's code, “%s” has day and month swapped; check all dates of the file",
 	},
+	"movein.mixed_dates": {
+		"chỉ các ngày từ 1 đến 12 có dạng ngày tháng: có lẽ bảng tính đã đảo ngày và tháng; dùng tệp CSV gốc, " +
+			"hoặc ghi mọi ngày ở dạng văn bản",
+		"only days up to the 12th are date cells, so a spreadsheet may have swapped day and month; give the " +
+			"original CSV file, or write all dates as text",
+	},
+	"movein.long": {
+		"sau ngày tiếp nhận hơn %d năm; kiểm tra năm của cả hai ngày",
+		"it is over %d years after the acceptance; check the year of both",
+	},
 	"movein.before_acceptance": {"sớm hơn ngày tiếp nhận", "it is before the acceptance"},
 	"movein.twice":             {"trùng với %s; giữ một dòng", "it is at %s too; keep one row"},
 	"movein.invalid":           {"không hợp lệ: %s", "not valid: %s"},
@@ -230,7 +240,10 @@ var moveIn = map[string]phrase{
 		"cơ quan này không giải quyết được thủ tục %s; ghi nơi giải quyết vào cột Cơ quan",
 		"this office cannot handle procedure %s; name the one in charge under Office",
 	},
-	"movein.no_step": {"không có bước “%s”; các bước là: %s", "there is no step “%s”; the steps are: %s"},
+	"movein.no_step": {
+		"“%s” không chỉ đúng một bước; ghi số của bước: %s",
+		"“%s” does not name one step; give its number: %s",
+	},
 	"movein.step_elsewhere": {
 		"bước này do %s làm; sau khi chuyển vào, cán bộ cần gửi hồ sơ đến đó",
 		"%s does this step; after the move, an officer must forward the dossier there",
