@@ -2,7 +2,9 @@ package handover_test
 
 import (
 	"bytes"
+	"context"
 	"encoding/json"
+	"errors"
 	"slices"
 	"testing"
 	"time"
@@ -34,14 +36,27 @@ func (d takenBack) Office(code directory.OfficeCode) (directory.Office, bool) {
 	return o, ok
 }
 
+// ahead are the tables of a node that has a later edition.
+type ahead struct{ ot.Tables }
+
+func (d ahead) Number() uint64 { return d.Tables.Number() + 1 }
+
 func TestANodeThatMissedTheTakingBackGivesNothingAway(t *testing.T) {
-	p := ot.NewProvince(t)
-	p.Accepted(p.HandedIn(p.Citizen("anh")))
-	closeByPlan(p)
-	p.Offices[ot.Successor].Directory = takenBack{p.Tables()}
-	old := p.Offices[ot.Commune]
-	if err := old.Giver.GiveAll(t.Context()); err == nil || old.Closure().Left != 1 {
-		t.Errorf("%+v: %v", old.Closure(), err)
+	for name, doubt := range map[string]func(*ot.Province, *ot.Node){
+		"knows of it":         func(p *ot.Province, heir *ot.Node) { heir.Directory = takenBack{p.Tables()} },
+		"has a later edition": func(p *ot.Province, heir *ot.Node) { heir.Directory = ahead{p.Tables()} },
+		"may have missed it too": func(_ *ot.Province, heir *ot.Node) {
+			heir.Taker.AskDirectory = func(context.Context) error { return errors.New("no line") }
+		},
+	} {
+		p := ot.NewProvince(t)
+		p.Accepted(p.HandedIn(p.Citizen("anh")))
+		closeByPlan(p)
+		doubt(p, p.Offices[ot.Successor])
+		old := p.Offices[ot.Commune]
+		if err := old.Giver.GiveAll(t.Context()); err == nil || old.Closure().Left != 1 {
+			t.Errorf("the successor %s: %+v: %v", name, old.Closure(), err)
+		}
 	}
 }
 
