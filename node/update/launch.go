@@ -118,6 +118,10 @@ func (l Launcher) change(ctx context.Context, s State) (err error) {
 // forward touches nothing of the data.
 func (l Launcher) forward(ctx context.Context, s State) State {
 	next, name := s.Next, fmt.Sprint("snapshot-", l.Now().Unix(), "-", s.Next.Digest.Short())
+	if next.Offer == "" { // it was installed, so no running node has counted the records that it must find
+		present, _ := l.try(ctx, s, *s.Running) // the first release cannot count
+		s.Signed = max(s.Signed, present.Signed)
+	}
 	report, err := l.try(ctx, s, *next)
 	if err == nil {
 		err = l.Folder.copyTo(l.Folder.path(name))

@@ -130,7 +130,6 @@ func TestABadOrOlderProgramNeverGetsTheData(t *testing.T) {
 	for _, program := range []string{"v2 2 fails", "v2 2 forgets", "v0 1"} {
 		m := newMachine(t)
 		m.install(program)
-		must(0, m.Folder.Edit(func(s *State) error { s.Signed = 1; return nil }))
 		m.starts("v1 a")
 	}
 }
