@@ -93,8 +93,8 @@ func (t *Taker) Status() Status {
 	if err != nil {
 		out.Problem = err.Error()
 	}
-	if f := out.Failure; f != nil && f.Stays == "" && p.offer.Withdrawn && p.offer.Version == f.Version {
-		out.Failure = nil // the office is where the province wants it
+	if p.pastFailure() {
+		out.Failure = nil
 	}
 	if p.takes() {
 		t.mu.Lock()
@@ -117,6 +117,15 @@ type plan struct {
 func (p plan) later() bool  { return !p.offer.Withdrawn && release.Later(p.offer.Version, p.version) }
 func (p plan) failed() bool { return p.state.Failure != nil && p.state.Failure.Offer == p.offer.ID() }
 func (p plan) takes() bool  { return p.later() && !p.turn.IsZero() && !p.failed() }
+
+// pastFailure tells that the province has answered the failure: it has withdrawn that version, or made another offer.
+func (p plan) pastFailure() bool {
+	f := p.state.Failure
+	if f == nil || f.Stays != "" {
+		return false
+	}
+	return release.Later(p.offer.Version, f.Version) || p.offer.Version == f.Version && (p.offer.Withdrawn || p.takes())
+}
 
 func (p plan) goesBack() bool {
 	return p.offer.Withdrawn && p.offer.Version == p.version && p.state.Before != nil && !p.turn.IsZero() &&

@@ -101,6 +101,24 @@ func TestAReleaseIsTakenAtNightAndWithdrawnAtOnce(t *testing.T) {
 	})
 }
 
+func TestTheNextOfferDoesNotBringAWithdrawalBackAsAFailure(t *testing.T) {
+	for _, next := range []string{"v2", "v3"} {
+		synctest.Test(t, func(t *testing.T) {
+			p := newProvince(t)
+			p.serves(24, "22h")
+			p.starts("v2 a")
+			p.offer.Withdrawn = true
+			p.serves(1, "22h")
+			p.starts("v1 a")
+			p.offers(next, keyOf(1), 2)
+			p.offer.From = "2000-01-05"
+			if s := p.serves(24, "never"); s.Failure != nil || s.Offered != next {
+				t.Errorf("%+v", s)
+			}
+		})
+	}
+}
+
 func TestAReleaseThatLosesTheDirectoryIsTakenBack(t *testing.T) {
 	synctest.Test(t, func(t *testing.T) {
 		p := newProvince(t)
