@@ -165,6 +165,9 @@ func (l Launcher) needsSnapshot(ctx context.Context, s State) (bool, error) {
 	if s.Before == nil || !l.Folder.whole(*s.Before) {
 		return false, ErrNoWayBack
 	}
+	if err := l.Folder.roomForCopy(); err != nil { // the trials would fail, and say nothing about the programs
+		return false, fmt.Errorf("the way back cannot be tried: %w", err)
+	}
 	present, unknown := l.try(ctx, s, *s.Running)
 	s.Signed = max(s.Signed, present.Signed)
 	_, err := l.try(ctx, s, *s.Before)
