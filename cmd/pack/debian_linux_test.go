@@ -1,7 +1,9 @@
 package main
 
 import (
+	"cmp"
 	"os"
+	"os/exec"
 	"path/filepath"
 	"regexp"
 	"slices"
@@ -94,7 +96,8 @@ func TestTheFirstDayAsWritten(t *testing.T) {
 	office.signIn(browser, "quantri.22672", password)
 	office.await(nodeAnswers + " | grep 'backup  *at dir-1'")
 	office.run("motcua node restore --verify" + atNode)
-	office.run("systemctl start motcua-doctor@node; systemctl is-enabled motcua-node; dpkg --verify motcua")
+	office.run("systemctl start motcua-doctor@node; systemctl is-enabled motcua-node")
+	office.run(`changed=$(dpkg --verify motcua); test -z "$changed"`) // dpkg exits with 0 whatever it finds
 	office.run("motcua node enrol", "đã được đăng ký", "https://192.168.1.10/vi/desk")
 
 	p.takesAnUpdateAndGoesBack(t)
@@ -132,8 +135,11 @@ func (p province) survivesBadReleases() {
 	server.await("motcua release status" + atDirectory + " | grep 'has failed at H32.22672'")
 }
 
-// TestTheFirstReleaseIsUpgradedAndTakenBack installs the package over an office that f54de65 has written.
-func TestTheFirstReleaseIsUpgradedAndTakenBack(t *testing.T) {
+const clerksBrowser = "curl -fsSL -c /tmp/cookies -b /tmp/cookies http://127.0.0.1:8080"
+
+// releasedOffice boots an office that runs f54de65 on the data that it has written. A clerk is signed in. The stick
+// has the package, and that program as "old".
+func releasedOffice(t *testing.T) machine {
 	const released = "../../../shared/released/f54de65-"
 	stick := newStick(t)
 	accounts, err := os.ReadFile(released + "accounts.txt")
@@ -141,47 +147,52 @@ func TestTheFirstReleaseIsUpgradedAndTakenBack(t *testing.T) {
 	sh(t, "", `cp "$1" "$3/old"; zstd -dc "$2" >"$3/data.tar"; chmod a+r "$3"/*`,
 		firstRelease(t), released+"demo.tar.zst", stick)
 	sh(t, "", `git show f54de65:deploy/systemd/motcua-node.service >"$1/old.service"`, stick)
-	password := regexp.MustCompile(`(?m)^mc.dien-an +(\S+)`).FindStringSubmatch(string(accounts))[1]
-	const browser = "curl -fsSL -c /tmp/cookies -b /tmp/cookies http://127.0.0.1:8080"
 	m := boot(t, stick)
-	serves := func(program string) {
-		t.Helper()
-		m.await(nodeAnswers + " && " + browser + "/vi/")
-		m.run("cmp " + program + " " + nodeProgram)
-		m.run(browser+"/vi/desk | grep -o 'H32.22693-[0-9-]*' | sort -u", "261219-0001", "261219-0005")
-	}
 	m.run(`useradd -r motcua; install old /usr/bin/motcua; cp old.service /etc/systemd/system/motcua-node.service
 		tar -xf data.tar --no-same-owner -C /tmp; mkdir /var/lib/motcua; mv /tmp/data/H32.22693 /var/lib/motcua/node
 		chown -R motcua: /var/lib/motcua; systemctl enable --now motcua-node`)
-	m.await(browser + "/vi/")
-	m.signIn(browser, "mc.dien-an", password)
-	serves("old")
-
-	m.run("apt install -y ./motcua.deb", "hides the installed unit")
-	serves("/usr/bin/motcua")
-	m.run(`rm /etc/systemd/system/motcua-node.service; systemctl reenable motcua-node; systemctl restart motcua-node`)
-	serves("/usr/bin/motcua")
-	m.ends(7, "curl -k https://127.0.0.1/") // the port stays free for the office's proxy
-	m.run("motcua node update back"+atNode, "serves again")
-	serves("old")
-
-	m.run("dpkg -i motcua.deb")
-	serves("/usr/bin/motcua")
-	// A clerk opens a dossier. Its applicant has a right to know that.
-	m.run(browser + "$(" + browser + "/vi/desk | grep -om1 '/vi/desk/dossiers/[0-9a-f]*') -o /dev/null")
-	m.ends(1, "motcua node update back"+atNode, "lacks acknowledged work")
-	serves("/usr/bin/motcua")
-	m.run("motcua node update back --set-aside"+atNode, "serves again")
-	serves("old")
+	m.await(clerksBrowser + "/vi/")
+	password := regexp.MustCompile(`(?m)^mc.dien-an +(\S+)`).FindStringSubmatch(string(accounts))[1]
+	m.signIn(clerksBrowser, "mc.dien-an", password)
+	m.serves("old")
+	return m
 }
 
-// firstRelease is the program of f54de65.
+// serves wants a program to show the released office's dossiers to its clerk.
+func (m machine) serves(program string) {
+	m.t.Helper()
+	m.await(nodeAnswers + " && " + clerksBrowser + "/vi/")
+	m.run("cmp " + program + " " + nodeProgram)
+	m.run(clerksBrowser+"/vi/desk | grep -o 'H32.22693-[0-9-]*' | sort -u", "261219-0001", "261219-0005")
+}
+
+func TestTheFirstReleaseIsUpgradedAndTakenBack(t *testing.T) {
+	m := releasedOffice(t)
+	m.run("apt install -y ./motcua.deb", "hides the installed unit")
+	m.serves("/usr/bin/motcua")
+	m.run(`rm /etc/systemd/system/motcua-node.service; systemctl reenable motcua-node; systemctl restart motcua-node`)
+	m.serves("/usr/bin/motcua")
+	m.ends(7, "curl -k https://127.0.0.1/") // the port stays free for the office's proxy
+	m.run("motcua node update back"+atNode, "serves again")
+	m.serves("old")
+
+	m.run("dpkg -i motcua.deb")
+	m.serves("/usr/bin/motcua")
+	// A clerk opens a dossier. Its applicant has a right to know that.
+	m.run(clerksBrowser + "$(" + clerksBrowser + "/vi/desk | grep -om1 '/vi/desk/dossiers/[0-9a-f]*') -o /dev/null")
+	m.ends(1, "motcua node update back"+atNode, "lacks acknowledged work")
+	m.serves("/usr/bin/motcua")
+	m.run("motcua node update back --set-aside"+atNode, "serves again")
+	m.serves("old")
+}
+
+// firstRelease is the program of f54de65. It shares most libraries with this version, so it is quickly built.
 func firstRelease(t *testing.T) string {
-	if path := os.Getenv("MOTCUA_RELEASED"); path != "" {
-		return path
+	needs(t, "the commit f54de65", exec.Command("git", "cat-file", "-e", "f54de65^{commit}").Run() == nil)
+	program := cmp.Or(os.Getenv("MOTCUA_RELEASED"), filepath.Join(scratch, "f54de65"))
+	if _, err := os.Stat(program); err != nil {
+		sh(t, clone(t), `git checkout -q f54de65; CGO_ENABLED=0 go build -o "$1" \
+			-trimpath -buildvcs=true -gcflags=all=-dwarf=false ./cmd/motcua`, program)
 	}
-	long(t, "building f54de65")
-	dir := clone(t)
-	sh(t, dir, "git checkout -q f54de65 && CGO_ENABLED=0 go build ./cmd/motcua")
-	return filepath.Join(dir, "motcua")
+	return program
 }
