@@ -60,7 +60,7 @@ func launch(ctx context.Context, std stdio, c *command, dir string, serve func(p
 func chooseProgram(ctx context.Context, std stdio, dir, self string) (string, error) {
 	folder := update.Folder(dir)
 	if s, err := folder.State(); err != nil || s.Running == nil {
-		return self, err
+		return unlessReplacing(std, self), err
 	}
 	if claim, err := owner.Of(dir); os.Geteuid() == 0 && (err != nil || claim.UID != 0) {
 		return "", errors.New("its program is in a folder of another user, so root does not run it; " +
@@ -70,6 +70,17 @@ func chooseProgram(ctx context.Context, std stdio, dir, self string) (string, er
 		Folder: folder, Installed: self, Version: releaseVersion(), Trial: runTrial, Now: time.Now,
 		Log: newLog(std, false),
 	}.Launch(ctx)
+}
+
+// unlessReplacing returns the program before this one while its installation has not ended: until then the data have
+// no way back. deploy/debian/preinst makes that file, and postinst removes it.
+func unlessReplacing(std stdio, self string) string {
+	replaced := self + ".replaced"
+	if _, err := os.Stat(replaced); err != nil {
+		return self
+	}
+	newLog(std, false).Warn("an installation has broken off, so the earlier version serves; install the package again")
+	return replaced
 }
 
 // knownFlags leaves out the flags that an earlier program lacks: the unit stays that of the later package.

@@ -16,6 +16,7 @@ const (
 	atDirectory = " --data /var/lib/motcua/directory"
 	byOrder     = " --author NAME --decision DECISION --yes"
 	nodeAnswers = "motcua node status" + atNode
+	nodeUpdates = "/var/lib/motcua/node/update"
 	nodeProgram = "/proc/$(systemctl show -P MainPID motcua-node)/exe"
 )
 
@@ -118,7 +119,7 @@ func (p province) takesAnUpdateAndGoesBack(t *testing.T) {
 
 	p["server"].run("motcua release withdraw" + atDirectory + byOrder)
 	office.await("motcua node update" + atNode + " | grep 'way back  -'")
-	office.run("cmp /usr/bin/motcua " + nodeProgram + "; ! ls /var/lib/motcua/node/update/aside-*")
+	office.run("cmp /usr/bin/motcua " + nodeProgram + "; ! ls " + nodeUpdates + "/aside-*")
 }
 
 func (p province) survivesBadReleases() {
@@ -184,6 +185,30 @@ func TestTheFirstReleaseIsUpgradedAndTakenBack(t *testing.T) {
 	m.serves("/usr/bin/motcua")
 	m.run("motcua node update back --set-aside"+atNode, "serves again")
 	m.serves("old")
+}
+
+func TestAnInstallationThatBreaksOffLeavesTheOldProgramServing(t *testing.T) {
+	m := releasedOffice(t)
+	m.run("dpkg --unpack motcua.deb; systemctl restart motcua-node") // as after a power cut
+	m.serves("old")
+	m.run("mkdir -m 555 " + nodeUpdates) // the old program cannot be kept, as on a full disk
+	m.ends(1, "dpkg --configure -a")
+	m.serves("old")
+	m.run("rmdir " + nodeUpdates + "; dpkg --configure -a")
+	m.serves("/usr/bin/motcua")
+	m.run("motcua node update back"+atNode, "serves again")
+	m.serves("old")
+}
+
+func TestAPackageThatFollowsAPurgeHasAWayBack(t *testing.T) {
+	m := releasedOffice(t)
+	m.run("tar -xf motcua.tar.gz -C /tmp; /tmp/motcua/install /tmp/motcua/motcua")
+	m.serves("/tmp/motcua/motcua")
+	m.run("dpkg -i motcua.deb; systemctl stop motcua-node; rm -r " + nodeUpdates) // as if enrolled with this version
+	m.run("apt purge -y motcua; dpkg -i motcua.deb; echo mark >>/usr/bin/motcua; systemctl start motcua-node")
+	m.serves("/usr/bin/motcua")
+	m.run("motcua node update back"+atNode, "serves again")
+	m.serves("/tmp/motcua/motcua")
 }
 
 // firstRelease is the program of f54de65. It shares most libraries with this version, so it is quickly built.

@@ -33,7 +33,8 @@ func newStick(t *testing.T) string {
 	needs(t, "root", os.Geteuid() == 0)
 	needs(t, "MOTCUA_DEBIAN (see testdata/debian-root)", os.Getenv("MOTCUA_DEBIAN") != "")
 	stick := guestFolder(t)
-	sh(t, stick, `cp -r "$1"/linux-*/motcua.deb "$1"/release . && chmod -R a+rwX .`, packed(t))
+	sh(t, stick, `cp -r "$1"/linux-*/motcua.deb "$1"/linux-*/motcua.tar.gz "$1"/release . && chmod -R a+rwX .`,
+		packed(t))
 	return stick
 }
 
