@@ -64,7 +64,7 @@ func TestRestoreFromTheManual(t *testing.T) {
 	if out := fine(t, "relay", "list", "--data", data); !strings.Contains(out, "0 parcels wait here") {
 		t.Error(out)
 	}
-	refused(t, "0 parcels", "relay", "drop", "--data", data, "--reason", "không còn nơi nhận", "0123456789ab")
+	refused(t, "0 waiting parcels", "relay", "drop", "--data", data, "--reason", "không còn nơi nhận", "0123456789ab")
 }
 
 // holdCeremony makes, checks and publishes the key for backups, and returns the files of the shares.
