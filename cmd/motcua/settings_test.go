@@ -96,7 +96,7 @@ func (p keptProvince) browse(t *testing.T, url string, port int, roots string) {
 	}
 }
 
-func TestWhatTheProvinceSetsOnceEachOfficeTakes(t *testing.T) {
+func newKeptProvince(t *testing.T) keptProvince {
 	p := keptProvince{dir: shortTemp(t), base: freePorts(t)}
 	p.data = filepath.Join(p.dir, "directory")
 	genesis := filepath.Join(p.dir, "genesis")
@@ -105,6 +105,11 @@ func TestWhatTheProvinceSetsOnceEachOfficeTakes(t *testing.T) {
 	background(t, "directory", "serve", "--data", p.data, "--listen", p.at(0), "--genesis", genesis, "--https", p.at(1))
 	fine(t, "catalogue", "publish", "--data", p.data)
 	p.node = p.office(t, "H32.22736", 2)
+	return p
+}
+
+func TestWhatTheProvinceSetsOnceEachOfficeTakes(t *testing.T) {
+	p := newKeptProvince(t)
 	t.Run("authority", p.authority)
 	t.Run("ACME through the province", p.acme)
 	t.Run("mail, SMS and limits", p.notices)
