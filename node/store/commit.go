@@ -2,14 +2,10 @@ package store
 
 import (
 	"context"
-	"errors"
 	"fmt"
 	"runtime"
 	"sync/atomic"
 
-	"github.com/dgraph-io/badger/v4"
-
-	"motcua/crypto/disk"
 	"motcua/crypto/record"
 )
 
@@ -18,7 +14,7 @@ const (
 	maxCount   = 4096      // keys of a batch or update
 	maxBytes   = 768 << 10 // of keys and of values kept in the tables
 	maxLong    = 32 << 20  // of values kept in the value log
-	maxJobs    = 256       // updates run before the batch is committed
+	maxJobs    = 256       // updates that are gathered at once
 	maxValue   = 12 << 20  // bytes of one value
 	maxKey     = 1 << 10   // bytes of one key
 	perKeyCost = 32        // what a key costs Badger besides its bytes, rounded up
@@ -95,38 +91,103 @@ func (a answer) unwrap() error {
 	return a.err
 }
 
-// View runs fn on a snapshot of the database. Writing in it fails.
-func (s *Store) View(fn func(*Tx) error) error {
-	s.open.RLock()
-	defer s.open.RUnlock()
-	if s.db.IsClosed() {
-		return ErrClosed
-	}
-	held := s.held.Load()
-	return s.db.View(func(txn *badger.Txn) error { return fn(&Tx{txn: txn, below: held, suspects: s.suspects}) })
+// committer runs the updates one after the other, and has them written in batches. While one batch is on its way to
+// the disk, it runs the updates of the next on top of it.
+type committer struct {
+	s       *Store
+	open    *batch // takes updates; nil for none
+	writing *batch // nil for none
 }
 
-// commit is the committer: it gathers the updates that wait, runs each, and commits them together.
+// commit is the committer's goroutine.
 func (s *Store) commit() {
 	defer close(s.stopped)
+	c := &committer{s: s}
 	for {
+		var written <-chan struct{}
+		if c.writing != nil {
+			written = c.writing.written
+		}
 		select {
 		case j := <-s.jobs:
+			if j.statement != nil {
+				c.awaitWrite() // meanwhile those gather who share its signature
+			}
 			jobs := s.gather(j)
 			sign(jobs)
-			b := s.newBatch()
 			for _, j := range jobs {
-				b.run(j)
+				c.run(j)
 			}
-			_ = b.commit() // every caller has been told
+		case <-written:
+			c.awaitWrite()
 		case <-s.closing:
+			c.flush()
+			c.awaitWrite()
 			return
+		}
+		if c.writing == nil {
+			c.flush()
 		}
 	}
 }
 
-// gather takes the updates that are waiting just now, and those of who is about to come. It waits for nobody else: while a commit
-// is on its way to the disk, the next batch gathers by itself.
+// run runs one update over all before it, and joins it to the open batch if it succeeds.
+func (c *committer) run(j *job) {
+	if !j.state.CompareAndSwap(waiting, running) {
+		return
+	}
+	if c.open == nil {
+		if c.writing != nil && c.writing.short {
+			c.awaitWrite() // only then is it known what is held in memory
+		}
+		c.open = c.s.newBatch(c.writing)
+	}
+	b := c.open
+	own, a := b.call(j)
+	switch {
+	case a.err != nil || a.panic != nil:
+		j.done <- a
+	case b.full != nil && len(own.writes) > 0 && (!j.evenIfFull || !b.all.fits(own)):
+		j.done <- answer{err: fmt.Errorf("store: %w", b.full)}
+	case b.all.fits(own):
+		b.join(j, own)
+	default:
+		// The batch is full. What it wrote is exactly what the next snapshot shows, so own stays right.
+		c.flush()
+		c.awaitWrite()
+		if b.err != nil {
+			j.done <- answer{err: b.err}
+			return
+		}
+		c.open = c.s.newBatch(nil)
+		c.open.full = nil // there was room when the update ran
+		c.open.join(j, own)
+	}
+}
+
+// flush begins to write the open batch, once that before it is written.
+func (c *committer) flush() {
+	if c.awaitWrite(); c.open != nil {
+		c.writing, c.open = c.open, nil
+		go c.writing.commit()
+	}
+}
+
+// awaitWrite waits for the batch that is being written. If it fails, so does the one that has built on it.
+func (c *committer) awaitWrite() {
+	if c.writing == nil {
+		return
+	}
+	<-c.writing.written
+	if err := c.writing.err; err != nil && c.open != nil {
+		c.open.base.release()
+		c.open.answer(err)
+		c.open = nil
+	}
+	c.writing = nil
+}
+
+// gather takes the updates that are waiting just now, and those that are about to come. It waits for nobody else.
 func (s *Store) gather(j *job) []*job {
 	jobs := []*job{j}
 	for gaveWay := false; len(jobs) < maxJobs; {
@@ -142,133 +203,4 @@ func (s *Store) gather(j *job) []*job {
 		}
 	}
 	return jobs
-}
-
-// batch is a group of updates that share one commit.
-type batch struct {
-	s    *Store
-	txn  *badger.Txn // the snapshot they run on
-	all  *layer      // what those that succeeded wrote
-	jobs []*job      // those, in order
-	full error       // why the disk takes no ordinary update, nil if it does
-}
-
-func (s *Store) newBatch() *batch {
-	return &batch{
-		s: s, txn: s.db.NewTransaction(false), all: s.held.Load().clone(),
-		full: disk.Room(s.dir, s.options.Reserve, s.options.Free),
-	}
-}
-
-// run runs one update over what the batch wrote so far, and joins it to the batch if it succeeds.
-func (b *batch) run(j *job) {
-	if !j.state.CompareAndSwap(waiting, running) {
-		return
-	}
-	own, a := b.call(j)
-	switch {
-	case a.err != nil || a.panic != nil:
-		j.done <- a
-	case b.full != nil && len(own.writes) > 0 && (!j.evenIfFull || !b.all.fits(own)):
-		j.done <- answer{err: fmt.Errorf("store: %w", b.full)}
-	case b.all.fits(own):
-		b.all.merge(own)
-		b.jobs = append(b.jobs, j)
-	default:
-		// The batch is full. What it wrote is exactly what the next snapshot shows, so own stays right.
-		if err := b.commit(); err != nil {
-			j.done <- answer{err: err}
-			own, b.jobs = newLayer(), nil
-		} else {
-			b.jobs = []*job{j}
-		}
-		b.txn, b.all = b.s.db.NewTransaction(false), own
-	}
-}
-
-func (b *batch) call(j *job) (own *layer, a answer) {
-	own = newLayer()
-	t := &Tx{txn: b.txn, below: b.all, own: own, suspects: b.s.suspects}
-	defer func() {
-		t.txn = nil // a Tx kept beyond its function fails at once
-		if p := recover(); p != nil {
-			a.panic = p
-		}
-	}()
-	if err := j.fn(t); err != nil {
-		return own, answer{err: err}
-	}
-	if t.failed != nil {
-		return own, answer{err: t.failed}
-	}
-	return own, answer{err: t.Feed().number(b.s.feed.id)}
-}
-
-// commit writes the batch and answers everyone in it.
-func (b *batch) commit() error {
-	b.txn.Discard()
-	err := b.write()
-	b.s.live.note(b.all)
-	if err == nil {
-		b.s.mapped.add(b.all.long)
-		for _, f := range b.all.then {
-			f(b.s)
-		}
-	} else if errors.Is(err, ErrUnsure) {
-		b.s.queue.doubt()
-	}
-	for _, j := range b.jobs {
-		j.done <- answer{err: err}
-	}
-	return err
-}
-
-func (b *batch) write() error {
-	if len(b.all.writes) == 0 {
-		return nil
-	}
-	if err := b.s.failure.Err(); err != nil {
-		return fmt.Errorf("store: %w", err)
-	}
-	if b.all.binds() {
-		if err := b.s.awaitCheck(); err != nil {
-			return fmt.Errorf("store: %w", err)
-		}
-	}
-	if b.full != nil && !b.s.HasRoom(b.s.options.Reserve/2) {
-		b.s.held.Store(b.all.clone())
-		return nil
-	}
-	if b.all.onlyDeletes() {
-		b.all.set(string(tFiller.key()), mark)
-	}
-	txn := b.s.db.NewTransaction(true)
-	defer txn.Discard()
-	for k, v := range b.all.writes {
-		if err := write(txn, []byte(k), v); err != nil {
-			return fmt.Errorf("store: %w", err)
-		}
-	}
-	err := txn.Commit()
-	// A crash before Commit returns leaves either the whole batch or nothing: Badger drops a transaction whose end
-	// mark is missing. Nobody has been told yes.
-	if errors.Is(err, badger.ErrTxnTooBig) || errors.Is(err, badger.ErrBlockedWrites) { // nothing was written
-		return fmt.Errorf("store: %w", err)
-	}
-	if err := disk.Synced(b.s.dir, err); err != nil {
-		b.s.failure.Set(disk.Full(err))
-	}
-	if err := b.s.failure.Err(); err != nil { // Badger does not return that of the value log
-		return fmt.Errorf("store: %w: %w", ErrUnsure, err)
-	}
-	b.s.held.Store(nil)
-	b.s.last.Advance(b.s.db)
-	return nil
-}
-
-func write(txn *badger.Txn, k, v []byte) error {
-	if v == nil {
-		return txn.Delete(k)
-	}
-	return txn.Set(k, v)
 }

@@ -5,7 +5,8 @@
 //   - When [Store.Update] returns nil, everything its function wrote is on disk, whole. When it returns an error that
 //     is not [ErrUnsure], nothing of it is.
 //   - Updates run one after another. Those that come together share one synced commit (a group commit), and one that
-//     fails leaves no trace in the others.
+//     fails leaves no trace in the others. The next updates run while that commit is on its way to the disk; they are
+//     answered after it, and fail with it. A reader waits for neither.
 //   - A chain only grows: [Tx.Append] expects the head the act was decided on, [Tx.PutCopy] never shortens or replaces,
 //     and a second event at one place is kept beside the first as evidence.
 //   - Each submission and event has a number in the [Feed], by which programs follow the store.

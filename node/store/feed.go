@@ -78,7 +78,7 @@ func (f Feed) state() (feedState, error) {
 	if stored || err != nil {
 		return s, err
 	}
-	before := &Tx{txn: f.tx.txn, below: f.tx.below} // without what this update wrote
+	before := &Tx{txn: f.tx.txn, before: f.tx.before, below: f.tx.below} // without what this update wrote
 	old, err := before.Feed().Chains(digest.Digest{}, 1)
 	return feedState{Complete: len(old) == 0}, err
 }

@@ -4,6 +4,7 @@ import (
 	"bytes"
 
 	"motcua/crypto/digest"
+	"motcua/directory/fold"
 )
 
 // Rows, and all that finds them (lists, words, figures), are derived from dossiers. How they are made has a number, which the store keeps: 1 is
@@ -68,11 +69,13 @@ func (rs Rows) enter(g generation, r Row) error {
 	if err != nil {
 		return rs.tx.fail(err)
 	}
-	fresh, counts := g.entries(r), map[string]int{}
-	g.count(r, counts, 1)
+	now, counts := g.list(r, listed{}), map[string]int{}
+	fresh := now.entries()
+	now.count(counts, 1)
 	if existed {
-		g.count(old, counts, -1)
-		for k := range g.entries(old) {
+		before := g.list(old, now)
+		before.count(counts, -1)
+		for k := range before.entries() {
 			if fresh[k] {
 				delete(fresh, k)
 			} else if err := rs.tx.set(key(k), nil); err != nil {
@@ -96,16 +99,35 @@ func (rs Rows) enter(g generation, r Row) error {
 // mark is the value of an index entry: the key says everything.
 var mark = []byte{format}
 
+// listed is a row with what its index keys are made of.
+type listed struct {
+	Row
+	g           generation
+	places      []place
+	name, plain []string // the applicant's words as they find the row, and as Terms has them
+}
+
+// list prepares a row for its keys. It takes the words of another state of the row, where they are the same.
+func (g generation) list(r Row, other listed) listed {
+	l := listed{Row: r, g: g, places: places(r), name: other.name, plain: other.plain}
+	if other.g != g || other.Applicant != r.Applicant || other.Own() != r.Own() {
+		l.name, l.plain = g.nameOf(r), fold.Words(r.Applicant)
+	}
+	return l
+}
+
+func (g generation) entries(r Row) map[string]bool { return g.list(r, listed{}).entries() }
+
 // entries are the index keys of a row.
-func (g generation) entries(r Row) map[string]bool {
-	out := map[string]bool{}
+func (l listed) entries() map[string]bool {
+	g, r, out := l.g, l.Row, make(map[string]bool, len(l.places)+len(l.Terms)+1)
 	if g == firstRows {
 		firstEntries(r, out)
 	} else {
-		for _, p := range places(r) {
+		for _, p := range l.places {
 			out[string(p.key(g))] = true
 		}
-		for _, k := range wordKeys(g, r) {
+		for _, k := range l.wordKeys() {
 			out[string(k)] = true
 		}
 	}

@@ -102,7 +102,8 @@ func workRow(work string) Row {
 }
 
 // count adds n for each place and word of a row to the numbers that change.
-func (g generation) count(r Row, counts map[string]int, n int) {
+func (l listed) count(counts map[string]int, n int) {
+	g := l.g
 	if g == firstRows {
 		return
 	}
@@ -111,12 +112,12 @@ func (g generation) count(r Row, counts map[string]int, n int) {
 			delete(counts, string(k))
 		}
 	}
-	for _, p := range places(r) {
+	for _, p := range l.places {
 		if p.list != byReceipt {
 			add(g.table(tRowCount).text(p.list).text(p.work))
 		}
 	}
-	for _, w := range g.nameOf(r) {
+	for _, w := range l.name {
 		add(g.wordCount(w))
 	}
 }

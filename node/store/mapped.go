@@ -8,7 +8,8 @@ import (
 // mappedMost is how much of the value log is written before what is mapped of it is given back.
 const mappedMost = 16 << 20
 
-// mapped counts what was written to the value log since it was last given back. Its fields but work are the committer's.
+// mapped counts what was written to the value log since it was last given back. Its fields but work belong to
+// the batch that is being written.
 type mapped struct {
 	db      string // the folder as the kernel names it
 	written int

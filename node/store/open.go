@@ -82,6 +82,7 @@ type Store struct {
 	once    sync.Once
 	open    sync.RWMutex // held for reading during a View, for writing by Close
 
+	snapshots snapshots
 	queue     queue
 	live      liveRows
 	feed      *feedRun
@@ -182,6 +183,7 @@ func openLocked(dir string, o Options) (*Store, error) {
 		attempts: make(map[digest.Digest]Attempt), feed: newFeedRun(),
 	}
 	s.merges = merges
+	s.snapshots.renew(db, nil)
 	if !o.NoMerging {
 		merges.Start(db)
 	}

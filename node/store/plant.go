@@ -59,7 +59,7 @@ func (p *planter) add(r Row) {
 	for k := range newestRows.entries(r) {
 		p.values[k] = mark
 	}
-	if newestRows.count(r, p.counts, 1); len(p.values) >= plantedRun {
+	if newestRows.list(r, listed{}).count(p.counts, 1); len(p.values) >= plantedRun {
 		p.flush()
 	}
 }

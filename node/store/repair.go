@@ -199,10 +199,8 @@ func (f *Refill) lacks(t *Tx, e Entry) bool {
 	if v, _, err := t.get(k); err == nil && bytes.Equal(v, e.Value) {
 		return false
 	}
-	if t.below != nil {
-		if _, written := t.below.writes[e.Key]; written {
-			return false
-		}
+	if _, written := t.unstored(k); written {
+		return false
 	}
 	it := t.txn.NewKeyIterator(k, badger.IteratorOptions{}) // unlike Get, it shows a deletion
 	defer it.Close()

@@ -218,12 +218,25 @@ func (t *Tx) SetOnce(token, answer string) error {
 // NextNumber gives the next number of an office's day, from 1 on. A number is given once, and with the update alone: one
 // that fails leaves no hole.
 func (t *Tx) NextNumber(office, day string) (uint32, error) {
-	k := tCounter.named(office).text(day)
-	n, _, err := load[uint32](t, k)
+	n, err := t.LastNumber(office, day)
 	if err != nil {
 		return 0, t.fail(err)
 	}
-	return n + 1, t.put(k, n+1)
+	return n + 1, t.RaiseNumber(office, day, n+1)
+}
+
+// LastNumber is the highest number that was given on an office's day, 0 for none.
+func (t *Tx) LastNumber(office, day string) (uint32, error) {
+	n, _, err := load[uint32](t, tCounter.named(office).text(day))
+	return n, err
+}
+
+// RaiseNumber notes that a number of an office's day is given. The last number never falls.
+func (t *Tx) RaiseNumber(office, day string, n uint32) error {
+	if last, err := t.LastNumber(office, day); err != nil || last >= n {
+		return t.fail(err)
+	}
+	return t.put(tCounter.named(office).text(day), n)
 }
 
 // HoldBlob notes that an owner (a draft, a chain) needs a sealed file.

@@ -16,14 +16,19 @@ import (
 // Tx is one update or view. It is valid within its function only, on that goroutine.
 type Tx struct {
 	txn      *badger.Txn
-	below    *layer // what earlier updates wrote that is not in Badger yet; it may be nil
-	own      *layer // what this update wrote; nil in a view
-	failed   error  // the first write that failed, so that an update whose function drops an error is not stored
+	before   *layer            // what the commit under way writes; it may be nil
+	below    *layer            // what earlier updates wrote that is not in Badger yet; it may be nil
+	own      *layer            // what this update wrote; nil in a view
+	read     map[string][]byte // what the updates of one commit have read from txn, nil for none; nil in a view
+	failed   error             // the first write that failed, so that an update whose function drops an error is not stored
 	rows     standing
 	suspects *suspects // told of damage that is met; it may be nil
 
 	unnumbered unnumbered
 }
+
+// layers are those above Badger, the topmost first. Some may be nil.
+func (t *Tx) layers() [3]*layer { return [...]*layer{t.own, t.below, t.before} }
 
 // layer is a set of writes not yet in Badger. A nil value is a deletion.
 type layer struct {
@@ -94,7 +99,7 @@ func (t *Tx) set(k key, v []byte) error {
 	err := t.admit(k, v)
 	if err == nil {
 		t.own.set(string(k), v)
-		if !newLayer().fits(t.own) {
+		if !new(layer).fits(t.own) {
 			err = fmt.Errorf("store: update of %d keys and %d KiB: %w", len(t.own.writes), (t.own.bytes+t.own.long)>>10, ErrTooLarge)
 		}
 	}
@@ -118,14 +123,24 @@ func (t *Tx) admit(k key, v []byte) error {
 
 // get returns the bytes of a key, false when there is none. Do not modify them.
 func (t *Tx) get(k key) ([]byte, bool, error) {
-	for _, l := range []*layer{t.own, t.below} {
-		if l == nil {
-			continue
-		}
-		if v, ok := l.writes[string(k)]; ok {
-			return v, v != nil, nil
-		}
+	if v, written := t.unstored(k); written {
+		return v, v != nil, nil
 	}
+	if v, ok := t.read[string(k)]; ok {
+		return v, v != nil, nil
+	}
+	v, ok, err := t.stored(k)
+	if t.read != nil && err == nil && len(t.read) < maxCount && len(v) < maxRead && (v != nil) == ok {
+		t.read[string(k)] = v
+	}
+	return v, ok, err
+}
+
+// maxRead bounds a value that is remembered for the other updates of a commit.
+const maxRead = 16 << 10
+
+// stored is get of what Badger has.
+func (t *Tx) stored(k key) ([]byte, bool, error) {
 	item, err := t.txn.Get(k)
 	if errors.Is(err, badger.ErrKeyNotFound) {
 		return nil, false, nil
@@ -203,7 +218,7 @@ func (t *Tx) scan(prefix, start key, fn func(k key) (more bool, err error)) erro
 		if k == nil {
 			return nil
 		}
-		if t.deleted(k) {
+		if v, written := t.unstored(k); written && v == nil {
 			continue
 		}
 		if more, err := fn(k); err != nil || !more {
@@ -238,10 +253,10 @@ func nextKey(it *badger.Iterator, prefix key, pending *[]string) key {
 	return k
 }
 
-// pending are the keys of both layers under prefix from start on, sorted, each once.
+// pending are the keys of all layers under prefix from start on, sorted, each once.
 func (t *Tx) pending(prefix, start key) []string {
 	var out []string
-	for _, l := range []*layer{t.below, t.own} {
+	for _, l := range t.layers() {
 		if l == nil {
 			continue
 		}
@@ -255,15 +270,15 @@ func (t *Tx) pending(prefix, start key) []string {
 	return slices.Compact(out)
 }
 
-// deleted tells whether the topmost layer that knows the key deletes it.
-func (t *Tx) deleted(k key) bool {
-	for _, l := range []*layer{t.own, t.below} {
+// unstored is the value of a key in the topmost layer that has written it; nil is a deletion.
+func (t *Tx) unstored(k key) (v []byte, written bool) {
+	for _, l := range t.layers() {
 		if l == nil {
 			continue
 		}
 		if v, ok := l.writes[string(k)]; ok {
-			return v == nil
+			return v, true
 		}
 	}
-	return false
+	return nil, false
 }

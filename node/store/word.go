@@ -45,15 +45,14 @@ func (g generation) wordCount(w string) key { return g.table(tRowCount).text("~w
 
 // wordKeys find a row by the words of its applicant's name and by its codes. Behind the chain stand its procedure and the whole name, so that a search
 // for several words reads no row that it does not show.
-func wordKeys(g generation, r Row) (out []key) {
-	name := g.nameOf(r)
-	about := aboutRow(r, name)
-	for _, w := range name {
+func (l listed) wordKeys() (out []key) {
+	g, r := l.g, l.Row
+	about := aboutRow(r, l.name)
+	for _, w := range l.name {
 		out = append(out, append(g.table(tRowTerm).text(w).late(r.Updated).id(r.Chain), about...))
 	}
-	plain := fold.Words(r.Applicant) // which Terms has, too
 	for _, c := range r.Terms {
-		if c != "" && len(c) <= maxWord && !slices.Contains(plain, c) {
+		if c != "" && len(c) <= maxWord && !slices.Contains(l.plain, c) {
 			out = append(out, g.table(tRowTerm).text(codeSign+c).late(r.Updated).id(r.Chain))
 		}
 	}

@@ -1,0 +1,61 @@
+package store
+
+import (
+	"sync"
+	"sync/atomic"
+
+	"github.com/dgraph-io/badger/v4"
+)
+
+// View runs fn on a snapshot of the database, which has every update that has returned. Writing in it fails. It does
+// not wait for a commit that is under way.
+func (s *Store) View(fn func(*Tx) error) error {
+	s.open.RLock()
+	defer s.open.RUnlock()
+	if s.db.IsClosed() {
+		return ErrClosed
+	}
+	now := s.snapshots.take()
+	defer now.release()
+	return fn(&Tx{txn: now.txn, below: now.held, suspects: s.suspects})
+}
+
+// snapshot is the database behind one commit. All readers share it, for a transaction of their own would wait in
+// Badger until the next commit is on the disk. One that only reads may be used by several at once.
+type snapshot struct {
+	txn   *badger.Txn
+	held  *layer // what a full disk has not taken
+	users atomic.Int64
+}
+
+func (sn *snapshot) release() {
+	if sn.users.Add(-1) == 0 {
+		sn.txn.Discard()
+	}
+}
+
+// snapshots holds the newest snapshot.
+type snapshots struct {
+	mu     sync.Mutex
+	newest *snapshot
+}
+
+// take returns the newest snapshot. Release it.
+func (ss *snapshots) take() *snapshot {
+	ss.mu.Lock()
+	defer ss.mu.Unlock()
+	ss.newest.users.Add(1)
+	return ss.newest
+}
+
+// renew makes a snapshot of what is committed.
+func (ss *snapshots) renew(db *badger.DB, held *layer) {
+	next := &snapshot{txn: db.NewTransaction(false), held: held}
+	next.users.Store(1)
+	ss.mu.Lock()
+	defer ss.mu.Unlock()
+	if ss.newest != nil {
+		ss.newest.release()
+	}
+	ss.newest = next
+}
