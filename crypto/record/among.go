@@ -1,6 +1,9 @@
 package record
 
-import "sync"
+import (
+	"runtime"
+	"sync"
+)
 
 // SignAmong signs a single statement together with those that others sign with the same key at this moment, under one signature.
 // It saves most of the signatures of a busy machine and nobody waits for company: what comes while a signature is being made is
@@ -12,6 +15,7 @@ func SignAmong(k *Key, label string, body []byte) (Record, error) {
 	k.gathered.turn.Lock()
 	defer k.gathered.turn.Unlock()
 	for !c.done { // whose turn it is signs for all who wait by then; more than once if more than a batch came before it
+		k.gathered.giveWay()
 		k.gathered.sign(k, label)
 	}
 	return c.record, c.err
@@ -41,6 +45,19 @@ func (g *gathered) enter(c *call) {
 	g.mu.Lock()
 	defer g.mu.Unlock()
 	g.calls = append(g.calls, c)
+}
+
+// giveWay lets those run who are ready to, for as long as that brings more statements. Alone, it returns at once.
+func (g *gathered) giveWay() {
+	for before, now := 0, g.waiting(); now > before && now < maxGathered; before, now = now, g.waiting() {
+		runtime.Gosched()
+	}
+}
+
+func (g *gathered) waiting() int {
+	g.mu.Lock()
+	defer g.mu.Unlock()
+	return len(g.calls)
 }
 
 // take returns the oldest calls of a label.

@@ -90,4 +90,9 @@ func asciiDigit(r rune) rune {
 }
 
 // Code is [Plain] in capitals and without blanks.
-func Code(s string) string { return strings.ToUpper(strings.ReplaceAll(Plain(s), " ", "")) }
+func Code(s string) string {
+	if strings.ContainsFunc(s, func(r rune) bool { return r <= ' ' || r > '~' }) { // else Plain changes nothing
+		s = strings.ReplaceAll(Plain(s), " ", "")
+	}
+	return strings.ToUpper(s)
+}

@@ -1,6 +1,7 @@
 package replica
 
 import (
+	"bytes"
 	"cmp"
 	"fmt"
 	"slices"
@@ -190,7 +191,7 @@ func (r *Replica) Predecessors(office directory.OfficeCode, on directory.Date) (
 		return 0
 	}
 	for _, n := range v.e.Nodes {
-		if n.Office == office && n.Retired == 0 && n.Identity.ID() != now.Identity.ID() {
+		if n.Office == office && n.Retired == 0 && !bytes.Equal(n.Identity.Sign, now.Identity.Sign) {
 			count++ // retired keys were of a machine that is counted by its last
 		}
 	}

@@ -36,12 +36,13 @@ func ChildID(root digest.Digest, n int) digest.Digest {
 }
 
 // Sign encodes and signs an event.
+// Events that are signed at the same moment share one signature: see [record.SignAmong].
 func Sign(key *record.Key, e Event) (Signed, error) {
 	b, err := wire.Marshal(e)
 	if err != nil {
 		return Signed{}, fmt.Errorf("sign event: %w", err)
 	}
-	r, err := record.SignOne(key, EventLabel, b)
+	r, err := record.SignAmong(key, EventLabel, b)
 	if err != nil {
 		return Signed{}, fmt.Errorf("sign event: %w", err)
 	}

@@ -18,13 +18,9 @@ type Batch struct {
 	Change Change
 }
 
-// Add adds the change of the next act.
-func (b *Batch) Add(next Change) error {
-	last := next.Events[len(next.Events)-1]
-	state, err := dossier.Apply(b.State, last)
-	if err != nil {
-		return err
-	}
+// Add adds the change of the next act, which must have its State.
+func (b *Batch) Add(next Change) {
+	last, state := next.Events[len(next.Events)-1], *next.State
 	b.State, b.Begun, b.Chain = state, nil, append(slices.Clip(b.Chain), last)
 	b.Asker = cmp.Or(next.Asker, b.Asker)
 	if !state.IsChild {
@@ -34,13 +30,12 @@ func (b *Batch) Add(next Change) error {
 	if len(c.Events) == 0 {
 		c.Chain, c.Expect = next.Chain, next.Expect
 	}
-	c.Rows, c.Tracks = next.Rows, next.Tracks
+	c.State, c.Rows, c.Tracks = next.State, next.Rows, next.Tracks
 	c.Events, c.Sends = append(c.Events, next.Events...), append(c.Sends, next.Sends...)
 	c.Files, c.Notices = append(c.Files, next.Files...), append(c.Notices, next.Notices...)
 	c.besides = append(c.besides, next.besides...)
 	c.Reports = c.Reports || next.Reports
 	c.Also(next.Extra)
-	return nil
 }
 
 // Also has the transaction of a change write more. Nil is nothing.

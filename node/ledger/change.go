@@ -15,6 +15,7 @@ type Change struct {
 	Chain         digest.Digest
 	Expect        digest.Digest // head of the chain
 	Events        []dossier.Signed
+	State         *dossier.State // behind Events, where it is at hand; it saves folding the chain again
 	Rows          []store.Row
 	Sends         []Outgoing
 	Tracks        []directory.Track
@@ -27,6 +28,14 @@ type Change struct {
 	Asker         *Held               // as in Held, after this change
 
 	besides []Change // of other chains, which Extra writes
+}
+
+// knownState is the state behind the last event, false if the change does not have it.
+func (c Change) knownState() (dossier.State, bool) {
+	if c.State == nil || c.State.Length != c.Events[len(c.Events)-1].Event.Seq+1 {
+		return dossier.State{}, false
+	}
+	return *c.State, true
 }
 
 // Write stores all of a change. It fails if it has events and the head of the chain is not Expect.

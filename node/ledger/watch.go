@@ -60,10 +60,14 @@ func (ws *Watches) markAfter(t *store.Tx, c Change) error {
 	}
 	for _, w := range ws.all {
 		begins := func(e dossier.Signed) bool { return slices.Contains(w.After, e.Event.Kind) }
-		if slices.ContainsFunc(c.Events, begins) {
-			_, s, err := ReadChain(t, c.Chain)
-			return errors.Join(err, ws.Mark(t, s))
+		if !slices.ContainsFunc(c.Events, begins) {
+			continue
 		}
+		if s, known := c.knownState(); known {
+			return ws.Mark(t, s)
+		}
+		_, s, err := ReadChain(t, c.Chain)
+		return errors.Join(err, ws.Mark(t, s))
 	}
 	return nil
 }

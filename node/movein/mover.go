@@ -21,7 +21,7 @@ type Mover struct {
 	Ledger   *ledger.Ledger
 	Offices  func(directory.Date) []directory.Office
 	InCharge func(directory.Procedure, directory.OfficeCode) bool
-	CodeFor  func(ctx context.Context, id digest.Digest, submission string) (string, error)
+	CodeFor  func(ctx context.Context, c *ledger.Change, name digest.Digest, submission string) (string, error)
 	Add      func(context.Context, *ledger.Batch, dossier.Event) error
 	Commit   func(context.Context, ledger.Change) (string, error)
 	Expect   func(*store.Tx, dossier.Applicant) error // has the dossier go into the applicant's account
@@ -139,11 +139,11 @@ func (d Dossier) source() digest.Digest {
 
 // codeOf keeps an earlier code that this office could have given and will never give: one of its own, of a day that
 // is over. Any other dossier gets the next code beside its earlier one, for banks and directory go by the prefix.
-func (m *Mover) codeOf(ctx context.Context, d *Dossier) (string, error) {
+func (m *Mover) codeOf(ctx context.Context, move *ledger.Change, d *Dossier) (string, error) {
 	if c, err := dossier.ParseCode(d.Code); err == nil && c.Office == m.Code && c.Day < m.Today() {
 		return c.String(), nil
 	}
-	return m.CodeFor(ctx, digest.Of([]byte("move in "+d.alias())), d.alias())
+	return m.CodeFor(ctx, move, digest.Of([]byte("move in "+d.alias())), d.alias())
 }
 
 func (m *Mover) commit(ctx context.Context, a *arrival) (string, error) {
@@ -151,10 +151,10 @@ func (m *Mover) commit(ctx context.Context, a *arrival) (string, error) {
 	if err != nil {
 		return "", err
 	}
-	if a.move.Code, err = m.codeOf(ctx, a.Dossier); err != nil {
+	b := &ledger.Batch{Held: ledger.Held{Plan: a.plan}}
+	if a.move.Code, err = m.codeOf(ctx, &b.Change, a.Dossier); err != nil {
 		return "", err
 	}
-	b := &ledger.Batch{Held: ledger.Held{Plan: a.plan}}
 	err = dossier.MoveIn(signed, m.System(), a.move, func(e dossier.Event) (dossier.State, error) {
 		err := m.Add(ctx, b, e)
 		return b.State, err

@@ -3,6 +3,7 @@ package office
 import (
 	"context"
 	"errors"
+	"slices"
 	"time"
 
 	"motcua/crypto/digest"
@@ -25,7 +26,7 @@ type Acts struct {
 	Post     *Post
 	Asker    Releases
 	Auditor  interface {
-		CodeFor(ctx context.Context, id digest.Digest, submission string) (string, error)
+		CodeFor(ctx context.Context, c *ledger.Change, name digest.Digest, submission string) (string, error)
 	}
 	Desk interface {
 		FeeClosed(act.Kind, dossier.State) *dossier.Rule
@@ -93,7 +94,7 @@ func (ac *Acts) following(ctx context.Context, h ledger.Held, e dossier.Event) (
 	if err != nil {
 		return ledger.Change{}, err
 	}
-	c := ledger.Change{Chain: next.Chain, Events: append(h.Begun[:len(h.Begun):len(h.Begun)], signed)}
+	c := ledger.Change{Chain: next.Chain, Events: append(slices.Clip(h.Begun), signed), State: &next}
 	if len(h.Begun) == 0 {
 		c.Expect = h.State.Head
 	}

@@ -16,8 +16,7 @@ import (
 	"motcua/node/view"
 )
 
-// Accept accepts a submission by its code and returns the dossier code. Two durable writes: the code is reserved first,
-// and a crash after that leaves it reserved for this submission alone.
+// Accept accepts a submission by its code and returns the dossier code.
 func (ac *Acts) Accept(ctx context.Context, actor directory.Account, code, token string) (string, error) {
 	token = ledger.ActToken(act.Of(act.Accepted).Name, token)
 	return ac.Ledger.OnlyOnce(token, func() (string, error) { return ac.accept(ctx, actor, code, token) })
@@ -47,7 +46,7 @@ func (ac *Acts) accept(ctx context.Context, actor directory.Account, code, token
 	return ac.Post.Commit(ctx, b.Change)
 }
 
-// Admit adds the acceptance of a submission to a batch. The code is reserved under a name: who tries again under the
+// Admit adds the acceptance of a submission to a batch. The code is taken under a name: who tries again under the
 // same name gets the same code.
 func (ac *Acts) Admit(
 	ctx context.Context, b *ledger.Batch, by dossier.Act, sub record.Record, name digest.Digest,
@@ -63,7 +62,7 @@ func (ac *Acts) Admit(
 	if err := reasonAgainst(dossier.Allowed(b.State, b.Plan, by), act.Accepted); err != nil {
 		return ac.Rights.NameWhoMay(err, act.Accepted, people.Accepting(b.Plan.Procedure))
 	}
-	code, err := ac.Auditor.CodeFor(ctx, name, s.Code)
+	code, err := ac.Auditor.CodeFor(ctx, &b.Change, name, s.Code)
 	if err != nil {
 		return err
 	}
@@ -83,7 +82,8 @@ func (ac *Acts) Add(ctx context.Context, b *ledger.Batch, e dossier.Event) error
 		return err
 	}
 	c.Files = dossier.AttachmentsOf(c.Events[len(c.Events)-1])
-	return b.Add(c)
+	b.Add(c)
+	return nil
 }
 
 // Refuse refuses a submission by its code, for a reason.

@@ -2,14 +2,17 @@ package office_test
 
 import (
 	"fmt"
+	"runtime"
 	"slices"
 	"strings"
 	"sync"
 	"testing"
 
+	"motcua/crypto/disk"
 	"motcua/directory"
 	"motcua/node/dossier"
 	"motcua/node/office/officetest"
+	"motcua/node/store"
 	"motcua/node/view"
 )
 
@@ -132,4 +135,60 @@ func TestWhoMay(t *testing.T) {
 	if _, err := n.Acts.Accept(ctx, clerk, alias, "q"); !officetest.Forbidden(err, dossier.RuleRole) {
 		t.Errorf("a specialist accepts: %v", err)
 	}
+}
+
+// TestAnAcceptanceIsOneCommit holds where no directory is asked. The count goes on after a restart.
+func TestAnAcceptanceIsOneCommit(t *testing.T) {
+	p := officetest.NewProvince(t)
+	c, officer, n := p.Citizen("anh"), p.Officer(xa), p.Offices[xa]
+	for _, want := range []string{"H32.22327-261125-0001", "H32.22327-261125-0002"} {
+		alias, commits := p.Submit(xa, c), 0
+		stop := disk.Watch(n.Store.Dir(), func(_ string, err error) error { commits++; return err })
+		code, err := n.Acts.Accept(t.Context(), officer, alias, want)
+		if stop(); err != nil || code != want || commits != 1 {
+			t.Fatalf("accepted as %q in %d commits, want %s: %v", code, commits, want, err)
+		}
+		must(t, n.Store.View(func(tx *store.Tx) error {
+			if last, err := tx.LastNumber(string(xa), "2026-11-25"); !strings.HasSuffix(code, fmt.Sprint("000", last)) {
+				return fmt.Errorf("the stored count is %d after %s: %v", last, code, err)
+			}
+			return nil
+		}))
+		n.Close()
+		n.Open(xa)
+	}
+}
+
+// TestEventsUnderOneSignatureAreProvedAlone: desks that accept at once share signatures. Each dossier still verifies
+// at another office, and for an outsider.
+func TestEventsUnderOneSignatureAreProvedAlone(t *testing.T) {
+	defer runtime.GOMAXPROCS(runtime.GOMAXPROCS(1)) // so that the desks surely meet
+	p := officetest.NewProvince(t)
+	c, officer, n := p.Citizen("anh"), p.Officer(xa), p.Offices[xa]
+	codes, errs := make([]string, 6), make([]error, 6)
+	for i := range codes {
+		codes[i] = p.Submit(xa, c)
+	}
+	var desks sync.WaitGroup
+	for i, alias := range codes {
+		desks.Go(func() { codes[i], errs[i] = n.Acts.Accept(t.Context(), officer, alias, alias) })
+	}
+	desks.Wait()
+	must(t, errs...)
+	for _, code := range codes {
+		id := n.ChainOf(code)
+		chain, _, err := n.Ledger.ChainHere(id)
+		if must(t, err); chain[0].Record.Size == 1 {
+			continue
+		}
+		must(t, n.Acts.FinishStep(t.Context(), officer, id, "", "step"))
+		must(t, n.Acts.Forward(t.Context(), officer, id, "", "forward"))
+		p.Carry()
+		if length, _ := p.Offices[officetest.District].LengthAt(id); length != 3 {
+			t.Errorf("the district has %d events", length)
+		}
+		p.SameEverywhere(id)
+		return
+	}
+	t.Error("no two acceptances share a signature")
 }

@@ -27,6 +27,7 @@ type Auditor struct {
 	Regainer *Regainer
 	Registry Registry // nil in a simulation
 
+	count  count
 	worked atomic.Bool // something was committed that no bookmark counts
 	walked uint32      // after how many losses the codes were last looked up one by one
 }

@@ -34,8 +34,13 @@ func (rg *Regainer) HoldActs() { rg.round.first = make(chan struct{}) }
 
 func (rg *Regainer) ReleaseActs() { rg.round.open() }
 
-func (a *Auditor) Reserve(ctx context.Context, id digest.Digest, taken string) (code string, err error) {
-	return a.reserve(ctx, id, taken)
+// Reserve stores a code for a submission, as before the directory is told of it.
+func (a *Auditor) Reserve(ctx context.Context, id digest.Digest) error {
+	n, err := a.count.take(a.Premises, id, "")
+	if err != nil {
+		return err
+	}
+	return a.storeReserved(ctx, n, id)
 }
 
 func (m *Mender) LackNoted() { m.lackNoted() }

@@ -23,14 +23,21 @@ import (
 // reserveTime is how long an acceptance waits for the directory to keep a reservation. It may have no majority.
 const reserveTime = 1500 * time.Millisecond
 
-// CodeFor returns the dossier code for a submission: the one it was given before a loss, else the next free one.
-func (a *Auditor) CodeFor(ctx context.Context, id digest.Digest, submission string) (string, error) {
+// CodeFor returns the dossier code for a submission: the one it was given before a loss, else the next free one. The
+// change that accepts the submission stores that the code is given. Who asks again under the same name gets the same.
+func (a *Auditor) CodeFor(
+	ctx context.Context, c *ledger.Change, name digest.Digest, submission string,
+) (string, error) {
 	for taken := ""; ; {
-		code, err := a.reserve(ctx, id, taken)
-		if err != nil || a.Registry == nil {
-			return code, err
+		n, err := a.count.take(a.Premises, name, taken)
+		if err != nil {
+			return "", err
 		}
-		holder, own, answered := a.askAbout(ctx, code, submission)
+		if a.Registry == nil {
+			c.Also(n.store)
+			return n.code, nil
+		}
+		holder, own, answered := a.askAbout(ctx, n.code, submission)
 		earlier, err := a.earlierCode(submission, own)
 		if err != nil {
 			return "", err
@@ -41,16 +48,16 @@ func (a *Auditor) CodeFor(ctx context.Context, id digest.Digest, submission stri
 				return "", err
 			}
 		}
-		if earlier != "" {
+		switch {
+		case earlier != "":
 			return earlier, nil
+		case free && answered:
+			return n.code, a.reserve(ctx, n, name, submission)
+		case free:
+			c.Also(n.store)
+			return n.code, nil
 		}
-		if free {
-			if answered {
-				a.leaveReservation(ctx, code, submission)
-			}
-			return code, nil
-		}
-		taken = code
+		taken = n.code
 	}
 }
 
@@ -102,59 +109,27 @@ func (a *Auditor) foundOldByCode(ctx context.Context, submission string, free bo
 	return nil
 }
 
-// leaveReservation tells the directory of a code before anybody is given it: its track follows seconds later.
-func (a *Auditor) leaveReservation(ctx context.Context, code, submission string) {
+// reserve tells the directory of a code before anybody is given it: its track follows seconds later. That takes a
+// commit of its own. Else a node that has crashed would find a code there of which it knows nothing, and take itself
+// for an old copy.
+func (a *Auditor) reserve(ctx context.Context, n number, name digest.Digest, submission string) error {
+	if err := a.storeReserved(ctx, n, name); err != nil {
+		return err
+	}
+	// A crash from here on leaves the code reserved for this submission alone.
 	ctx, cancel := context.WithTimeout(ctx, reserveTime)
 	defer cancel()
-	tracks := []directory.Track{directory.Reservation(a.Code, code, submission)}
+	tracks := []directory.Track{directory.Reservation(a.Code, n.code, submission)}
 	if err := a.Registry.Report(ctx, tracks); err != nil {
-		a.Log.Debug("code not reserved at the directory", "code", code, "err", err)
+		a.Log.Debug("code not reserved at the directory", "code", n.code, "err", err)
 	}
+	return nil
 }
 
-// reserve gives a submission its dossier code of today, the same one however often it is asked, unless that is taken.
-func (a *Auditor) reserve(ctx context.Context, id digest.Digest, taken string) (code string, err error) {
-	day, name := a.Today(), "code/"+id.String()
-	err = a.Store.Update(ctx, func(t *store.Tx) error {
-		old, ok, err := t.Get(name)
-		if err != nil {
-			return err
-		}
-		if c, err := dossier.ParseCode(string(old)); ok && err == nil && c.Day == day && string(old) != taken {
-			code = string(old)
-			return nil
-		}
-		if code, err = a.freshCode(t, day); err != nil {
-			return err
-		}
-		return t.Set(name, []byte(code))
+func (a *Auditor) storeReserved(ctx context.Context, n number, name digest.Digest) error {
+	return a.Store.Update(ctx, func(t *store.Tx) error {
+		return errors.Join(n.store(t), t.Set(reservedName(name), []byte(n.code)))
 	})
-	return code, err
-}
-
-// freshCode is the next code of a day. One that the counter has forgotten with the rest of what was lost may be there
-// again already.
-func (a *Auditor) freshCode(t *store.Tx, day directory.Date) (string, error) {
-	from, _, err := t.Get(numbersFrom(day))
-	if err != nil {
-		return "", err
-	}
-	after := uint32(a.Directory.Predecessors(a.Code, day)) * numbersOfMachine
-	if len(from) == 4 {
-		after += binary.BigEndian.Uint32(from)
-	}
-	for {
-		n, err := t.NextNumber(string(a.Code), string(day))
-		if err != nil {
-			return "", err
-		}
-		code := dossier.NewCode(a.Code, day, after+n)
-		if _, err = t.Rows().ByCode(code); errors.Is(err, store.ErrNotFound) {
-			return code, nil
-		} else if err != nil {
-			return "", err
-		}
-	}
 }
 
 // numbersOfMachine are set apart for each machine of an office on one day: a machine that was enrolled today in the

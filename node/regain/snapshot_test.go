@@ -216,7 +216,7 @@ func TestASnapshotAtEveryStep(t *testing.T) {
 		acts := []func(){
 			func() { away = p.Submit(bien, c); p.Carry() },
 			func() { local = p.Submit(xa, c) },
-			func() { _, err := v.Auditor.Reserve(ctx, v.ChainOf(away), ""); must(t, err) },
+			func() { must(t, v.Auditor.Reserve(ctx, v.ChainOf(away))) },
 			func() { v.accepts(away) },
 			func() { v.accepts(local) },
 			func() { must(t, v.Acts.FinishStep(ctx, officer, v.ChainOf(away), "", "")) },
