@@ -1,5 +1,5 @@
 // Package page is what people see: one typed struct and one template for each page of the citizen's portal and of the
-// officer's desk, one style sheet, no script.
+// officer's desk, their style sheets, and the few scripts that add comfort.
 //
 // A page holds plain data, ready to show. Who may see it, where the data comes from and where a form is sent are the
 // business of package web; the addresses below a language ("/vi") that templates link to are listed in package web.

@@ -1,8 +1,6 @@
 package web
 
 import (
-	"bytes"
-	"compress/gzip"
 	"log/slog"
 	"net"
 	"net/http"
@@ -77,7 +75,7 @@ func (c *call) showAs(status int, p page.Page) error {
 	if c.atWork {
 		f.Alarms = c.framer.alarms(c, p)
 	}
-	body, err := c.kept.render(c, f, p)
+	body, err := c.body(f, p)
 	if err != nil {
 		return err
 	}
@@ -116,7 +114,6 @@ func (c *call) showAs(status int, p page.Page) error {
 	h.Set("Content-Language", string(c.l))
 	h.Set("Vary", "Accept-Encoding")
 	if zips(c.r) {
-		body = zipped(body)
 		h.Set("Content-Encoding", "gzip")
 	}
 	h.Set("Content-Length", strconv.Itoa(len(body)))
@@ -125,23 +122,19 @@ func (c *call) showAs(status int, p page.Page) error {
 	return nil
 }
 
-// zips tells whether the browser takes gzip: over a slow line a page is then a third of its size.
-func zips(r *http.Request) bool {
-	for part := range strings.SplitSeq(r.Header.Get("Accept-Encoding"), ",") {
-		name, q, _ := strings.Cut(strings.TrimSpace(part), ";")
-		if name == "gzip" && strings.ReplaceAll(q, " ", "") != "q=0" {
-			return true
-		}
+// body is a page as it is sent, compressed if the browser takes that.
+func (c *call) body(f page.Frame, p page.Page) ([]byte, error) {
+	if !zips(c.r) {
+		return c.kept.render(c, f, p)
 	}
-	return false
-}
-
-func zipped(b []byte) []byte {
-	var out bytes.Buffer
-	w := gzip.NewWriter(&out)
-	w.Write(b) // a buffer takes everything
-	w.Close()
-	return out.Bytes()
+	finish := func() ([]byte, error) {
+		b, err := c.kept.render(c, f, p)
+		return zipped(b), err
+	}
+	if c.finished == nil || c.user != "" || c.signed.Account != "" {
+		return finish()
+	}
+	return c.finished.page(f, p, finish)
 }
 
 // see answers a POST: go and look there. The path is below the language.
@@ -169,6 +162,8 @@ type call struct {
 	log    *slog.Logger
 	framer *framer
 	kept   *keeper
+	// finished is set by the handler of a page that is the same for many visitors.
+	finished *finishedPages
 
 	w    http.ResponseWriter
 	r    *http.Request

@@ -21,7 +21,8 @@ type portalPages struct {
 	drafts    interface {
 		InCharge(directory.Procedure, directory.OfficeCode) bool
 	}
-	edition    Edition
+	days       func() (*calendar.Calendar, error)
+	finished   finishedPages
 	gate       greeter
 	lookup     *lookup
 	procedures ProcedureTables
@@ -43,6 +44,7 @@ func (h *portalPages) home(c *call) error {
 	for _, e := range ix.Guides.Events {
 		p.Events = append(p.Events, page.LifeEvent{ID: e.ID, Name: c.in(e.Name)})
 	}
+	c.finished = &h.finished
 	return c.show(p)
 }
 
@@ -125,6 +127,7 @@ func (h *portalPages) procedure(c *call) error {
 	for _, s := range p.Route {
 		out.Route = append(out.Route, page.RouteStep{Name: c.in(s.Name), Where: h.place(c, p, s), Budget: int(s.Budget)})
 	}
+	c.finished = &h.finished
 	return c.show(out)
 }
 
@@ -174,15 +177,11 @@ func copiesWords(l text.Lang, r directory.Requirement) string {
 
 // ifToday is the due date of a dossier accepted now, nil where it cannot be told.
 func (h *portalPages) ifToday(c *call, m directory.Limit) *page.Due {
-	days, ok := h.edition.Calendar()
-	if !ok {
-		return nil
-	}
-	k, err := calendar.New(days)
+	k, err := h.days()
 	if err != nil {
 		return nil
 	}
-	due, x, err := k.Due(c.now(), m)
+	due, x, err := k.Due(c.now().Truncate(time.Minute), m)
 	if err != nil {
 		return nil
 	}

@@ -175,7 +175,7 @@ func (s *site) wirePortal(o *office.Office, n Node) {
 		heirs:     o.Routes.Heirs,
 		tariffs:   o.Routes.Tariffs,
 		catalogue: &catalogue{finder: n.Finder, misses: &o.Misses, offices: n.Offices},
-		drafts:    &o.Drafts, edition: n.Edition, gate: s.gate, lookup: s.lookup, procedures: n.Procedures,
+		drafts:    &o.Drafts, days: o.Days, gate: s.gate, lookup: s.lookup, procedures: n.Procedures,
 	}
 	s.tracking = &trackPages{gate: s.gate, limiter: s.limiter, lookup: s.lookup, portal: &o.Portal}
 	s.start = &startPages{

@@ -1,0 +1,43 @@
+package web
+
+import (
+	"testing"
+	"time"
+
+	"motcua/node/page"
+)
+
+func TestAFinishedPageIsMadeOnceAMinute(t *testing.T) {
+	var pages finishedPages
+	made, at := 0, time.Date(2026, 11, 25, 9, 0, 0, 0, time.UTC)
+	for _, step := range []struct {
+		after time.Duration
+		name  string
+		made  int
+	}{{0, "a", 1}, {59 * time.Second, "a", 1}, {59 * time.Second, "b", 2}, {time.Minute, "b", 3}} {
+		f := page.Frame{Path: "/procedures/1", Now: at.Add(step.after), Fresh: page.Fresh{Synced: at.Add(step.after)}}
+		body, err := pages.page(f, page.Procedure{Name: step.name}, func() ([]byte, error) {
+			made++
+			return []byte(step.name), nil
+		})
+		if err != nil || string(body) != step.name || made != step.made {
+			t.Errorf("%+v: %q, made %d times: %v", step, body, made, err)
+		}
+	}
+}
+
+func TestAFinishedPageFollowsTheLineAndTheClock(t *testing.T) {
+	p := newProvince(t)
+	b, path := p.nodes[commune].browser(t), "/vi/procedures/1.001776"
+	morning := b.get(path).sees("25/11/2026").body
+	p.setLine(commune, false)
+	if b.get(path).sees("đang gián đoạn"); b.status != 200 {
+		t.Fatal(b.status)
+	}
+	p.setLine(commune, true)
+	if b.get(path).body != morning {
+		t.Error("with the line back the page is another")
+	}
+	p.later(24 * time.Hour)
+	b.get(path).sees("26/11/2026")
+}
