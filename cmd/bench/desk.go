@@ -4,14 +4,12 @@ import (
 	"bytes"
 	"context"
 	cryptorand "crypto/rand"
-	"errors"
 	"fmt"
 	"io"
 	"math/rand/v2"
 	"net/http"
 	"net/http/cookiejar"
 	"net/url"
-	"os"
 	"path/filepath"
 	"slices"
 	"strings"
@@ -38,7 +36,7 @@ type deskRun struct {
 // Desk measures start, lists, searches and dossiers at a node that holds a number of dossiers. One officer asks for one
 // page after the other, and each is timed until its last byte. The dossiers that are opened have signed chains; the
 // others are rows that [motcua/node/store.Plant] has put in.
-func Desk(ctx context.Context, c Config, dossiers int, emit func(Measure) error) (err error) {
+func Desk(ctx context.Context, c Config, dossiers int, emit func(Measure) error) error {
 	if c.Progress == nil {
 		c.Progress = func(string) {}
 	}
@@ -47,20 +45,8 @@ func Desk(ctx context.Context, c Config, dossiers int, emit func(Measure) error)
 	if c.Short {
 		r.requests = 3
 	}
-	dir, err := os.MkdirTemp(c.Dir, "motcua-bench-")
-	if err != nil {
+	if err := atLoneOffice(ctx, c, &r.office, r.fill, r.starts, r.signIn, r.pages, r.crash); err != nil {
 		return fmt.Errorf("bench desk: %w", err)
-	}
-	defer func() { err = errors.Join(err, os.RemoveAll(dir)) }()
-	c.Progress("enrol an office")
-	if r.office, err = openLoneOffice(ctx, c.Exe, dir); err != nil {
-		return fmt.Errorf("bench desk: %w", err)
-	}
-	defer r.office.Stop(stopTime)
-	for _, part := range []func(context.Context) error{r.fill, r.starts, r.signIn, r.pages, r.crash} {
-		if err := part(ctx); err != nil {
-			return fmt.Errorf("bench desk: %w", err)
-		}
 	}
 	return nil
 }

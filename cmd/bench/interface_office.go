@@ -33,6 +33,23 @@ type loneOffice struct {
 	client *http.Client
 }
 
+// atLoneOffice opens an office in a scratch folder, and runs the parts of a measurement one after the other.
+func atLoneOffice(ctx context.Context, c Config, office **loneOffice, parts ...func(context.Context) error) error {
+	return inScratch(c.Dir, func(dir string) (err error) {
+		c.Progress("enrol an office")
+		if *office, err = openLoneOffice(ctx, c.Exe, dir); err != nil {
+			return err
+		}
+		defer (*office).Stop(stopTime)
+		for _, part := range parts {
+			if err := part(ctx); err != nil {
+				return err
+			}
+		}
+		return nil
+	})
+}
+
 // openLoneOffice founds a province under dir, enrols one node, and ends the directory.
 func openLoneOffice(ctx context.Context, exe, dir string) (*loneOffice, error) {
 	free, err := net.Listen("tcp", "127.0.0.1:0")

@@ -3,6 +3,7 @@ package bench
 import (
 	"context"
 	"fmt"
+	"slices"
 	"sync"
 	"sync/atomic"
 	"time"
@@ -69,4 +70,20 @@ func each(n, atOnce int, f func(i int) error) error {
 	work.Wait()
 	close(failed)
 	return <-failed
+}
+
+// p99At makes calls at a fixed rate for a time, and returns the milliseconds within which 99 in 100 have returned. Each
+// is timed from when it was due, so a stall counts for all the calls that it delays.
+func p99At(ctx context.Context, perSecond float64, d time.Duration, op Op) (float64, error) {
+	const clients = 32
+	took, began := make([]float64, int(perSecond*d.Seconds())+1), time.Now()
+	err := each(len(took), clients, func(i int) error {
+		due := began.Add(time.Duration(float64(i) / perSecond * float64(time.Second)))
+		time.Sleep(time.Until(due))
+		err := op(ctx, i%clients, uint64(i/clients))
+		took[i] = time.Since(due).Seconds() * 1000
+		return err
+	})
+	slices.Sort(took)
+	return took[(len(took)*99-1)/100], err
 }

@@ -203,7 +203,7 @@ func (r *provinceRun) steady() (out []string) {
 
 // take reads what the province uses at this moment.
 func (r *provinceRun) take(ctx context.Context) (f footprint, err error) {
-	const megabytes = float64(1<<20) / 1e6
+	const megabytes = mebi / 1e6
 	steady := r.steady()
 	share := 1 / float64(len(steady))
 	for _, name := range slices.Concat(r.offices, r.servers) {

@@ -3,64 +3,27 @@
 package export
 
 import (
-	"bufio"
 	"context"
+	"errors"
 	"fmt"
-	"io"
-	"net"
-	"os"
-	"os/exec"
-	"os/user"
-	"path/filepath"
-	"strconv"
 	"strings"
-	"syscall"
 	"testing"
 
+	"motcua/cmd/scratchpg"
 	"motcua/node/office/officetest"
 )
 
-const password = "m4t-kh4u"
-
-// startPostgres starts a server on loopback, and returns the address of its database.
-func startPostgres(t *testing.T) string {
-	found, _ := filepath.Glob("/usr/lib/postgresql/*/bin/initdb")
-	needs(t, "PostgreSQL", len(found) > 0)
-	dir := officetest.MustOf(os.MkdirTemp("", "pg"))
-	t.Cleanup(func() { os.RemoveAll(dir) })
-	as := new(syscall.SysProcAttr)
-	if os.Geteuid() == 0 { // as whom PostgreSQL does not run
-		id := officetest.MustOf(strconv.Atoi(officetest.MustOf(user.Lookup("nobody")).Uid))
-		as.Credential = &syscall.Credential{Uid: uint32(id), Gid: uint32(id)}
-		must(t, os.Chown(dir, id, id))
-	}
-	command := func(name string, args ...string) *exec.Cmd {
-		cmd := exec.Command(filepath.Join(filepath.Dir(found[0]), name), append(args, "-D", "data")...)
-		cmd.Dir, cmd.SysProcAttr = dir, as
-		return cmd
-	}
-	must(t, os.WriteFile(dir+"/password", []byte(password), 0o644))
-	output(t, command("initdb", "-N", "-U", "motcua", "-A", "scram-sha-256", "--pwfile=password",
-		"-EUTF8", "--no-locale"))
-	l := officetest.MustOf(net.Listen("tcp", "127.0.0.1:0"))
-	must(t, l.Close())
-	server := command("postgres", "-F", "-h", "127.0.0.1", "-k", "", "-p", fmt.Sprint(l.Addr().(*net.TCPAddr).Port),
-		"-c", "timezone=Asia/Ho_Chi_Minh", "-c", "log_min_error_statement=panic")
-	log := officetest.MustOf(server.StderrPipe())
-	must(t, server.Start())
-	t.Cleanup(func() { server.Process.Signal(syscall.SIGINT); server.Wait() })
-	said := ""
-	for lines := bufio.NewScanner(log); !strings.Contains(said, "ready to accept"); said += lines.Text() {
-		if !lines.Scan() {
-			t.Fatal(said)
-		}
-	}
-	go io.Copy(io.Discard, log)
-	return fmt.Sprintf("postgres://motcua:%s@%s/postgres", password, l.Addr())
+func startPostgres(t *testing.T) *scratchpg.Server {
+	s, err := scratchpg.Start("", "fsync=off", "timezone=Asia/Ho_Chi_Minh", "log_min_error_statement=panic")
+	needs(t, "PostgreSQL", !errors.Is(err, scratchpg.ErrMissing))
+	must(t, err)
+	t.Cleanup(func() { s.Close() })
+	return s
 }
 
 func TestPostgreSQL(t *testing.T) {
-	address, schemas := startPostgres(t), 0
+	server, schemas := startPostgres(t), 0
+	address, password := server.URL, server.Password
 	fresh := func(t *testing.T) testDB {
 		schemas++
 		to := fmt.Sprintf("%s?options=-csearch_path%%3Ds%d", address, schemas)

@@ -11,7 +11,7 @@ import (
 
 func benchCommands() []*command {
 	return []*command{
-		benchDeskCommand(), benchBridgeCommand(),
+		benchDeskCommand(), benchPortalCommand(), benchBridgeCommand(),
 		benchDirectoryCommand(), benchInterfaceCommand(), benchParcelsCommand(),
 		benchProvinceCommand(), benchTransferCommand(),
 	}

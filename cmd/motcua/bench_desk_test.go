@@ -1,6 +1,7 @@
 package main
 
 import (
+	"os"
 	"strings"
 	"testing"
 )
@@ -8,9 +9,24 @@ import (
 // Every figure is taken from a page that shows a dossier. How good they are says nothing here.
 func TestTheDeskIsMeasured(t *testing.T) {
 	out, err := program(t, "bench", "desk", "--short", "--json", "--dir", shortTemp(t)).CombinedOutput()
-	for goal, want := range map[string]int{`"<= 1"`: 1, `"<= 50"`: 10, `"<= 100"`: 1} {
+	for goal, want := range map[string]int{`"<= 1"`: 1, `"<= 50"`: 10, `"<= 100"`: 1, `"<= 12"`: 2} {
 		if n := strings.Count(string(out), goal); err != nil || n != want {
 			t.Fatalf("%d figures with the goal %s, want %d: %v: %s", n, goal, want, err, out)
+		}
+	}
+	if strings.Contains(string(out), "no peer") && os.Getenv("CI") == "" {
+		t.Skip("no PostgreSQL here")
+	}
+	if n := strings.Count(string(out), `"peer":"PostgreSQL","peer_value"`); n != 3 {
+		t.Errorf("%d figures beside PostgreSQL: %s", n, out)
+	}
+}
+
+func TestThePortalIsMeasured(t *testing.T) {
+	out, err := program(t, "bench", "portal", "--short", "--json", "--dir", shortTemp(t)).CombinedOutput()
+	for word, want := range map[string]int{`"goal"`: 5, `"ratio"`: 3, `"value":0,`: 0} {
+		if n := strings.Count(string(out), word); err != nil || n != want {
+			t.Fatalf("%s stands %d times, want %d: %v: %s", word, n, want, err, out)
 		}
 	}
 }
