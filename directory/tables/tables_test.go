@@ -49,7 +49,7 @@ func noError(t testing.TB, errs ...error) {
 }
 
 // openTables returns tables that are closed with the test, or by shut, and the channel that tells why they stopped.
-func openTables(t *testing.T, db *DB) (tab *Tables, shut func(), stopped <-chan error) {
+func openTables(t testing.TB, db *DB) (tab *Tables, shut func(), stopped <-chan error) {
 	errs := make(chan error, 3) // of the writer, the audit and the patrol
 	tab = must(New(db, func(err error) { errs <- err }))
 	shut = sync.OnceFunc(tab.Close)
