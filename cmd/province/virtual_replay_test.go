@@ -52,9 +52,7 @@ const (
 // land are made up.
 func TestTheReformOfJuly2025(t *testing.T) {
 	inWorld(t, khanhhoa.ReformDay.AddDays(-1), func(w *world) {
-		r := &replay{world: w, cases: map[string]*replayed{}, dossiers: 30, became: khanhhoa.Became()}
-		r.units = []directory.OfficeCode{camLam, camDuc, camAnBac, camAnNam, camHaiTay}
-		r.cutOff = []directory.OfficeCode{camHaiTay}
+		r := smallReplay(w)
 		if os.Getenv("MOTCUA_LONG") != "" {
 			r.takeAll()
 		}
@@ -67,6 +65,45 @@ func TestTheReformOfJuly2025(t *testing.T) {
 		r.checkLaws()
 		r.retire()
 	})
+}
+
+// TestAReformIsUndoneAfterItsDay: the offices are as before and accept again. What was handed over is finished where
+// it went.
+func TestAReformIsUndoneAfterItsDay(t *testing.T) {
+	inWorld(t, khanhhoa.ReformDay.AddDays(-1), func(w *world) {
+		r := smallReplay(w)
+		r.found()
+		r.fill()
+		r.decide()
+		r.midnight()
+		undo := command.Reform{Act: reform.Undo, Plans: []reform.Plan{{On: khanhhoa.ReformDay}}, Decision: "QĐ 16"}
+		r.showPreview(undo)
+		admin[struct{}](w, "dir-2", "/reform", undo)
+		r.fatal(eventually(5*time.Minute, "the offices are as before", func() error {
+			for _, code := range r.running() {
+				if open := len(r.machines[string(code)].node.Replica().Offices(undo.Plans[0].On)); open != len(r.tables.Offices) {
+					return fmt.Errorf("%s knows %d open offices", code, open)
+				}
+			}
+			return nil
+		}))
+		home, _ := r.node(camHaiTay).Directory.Office(camHaiTay)
+		alias := r.file(home, funeral, camHaiTay, 0)
+		r.endAll()
+		if code := r.said.Accepted[alias]; !strings.HasPrefix(code, string(camHaiTay)+"-250701-") {
+			t.Errorf("the office that is open again has accepted a dossier as %q", code)
+		}
+		r.checkLaws()
+	})
+}
+
+// smallReplay runs a district, four of its communes and two departments.
+func smallReplay(w *world) *replay {
+	return &replay{
+		world: w, cases: map[string]*replayed{}, dossiers: 30, became: khanhhoa.Became(),
+		units:  []directory.OfficeCode{camLam, camDuc, camAnBac, camAnNam, camHaiTay},
+		cutOff: []directory.OfficeCode{camHaiTay},
+	}
 }
 
 type replay struct {
@@ -417,6 +454,11 @@ func (r *replay) finish() {
 		r.file(home, procedure, camDuc, 0)
 	}
 	r.file(home, landTitle, land, 0)
+	r.endAll()
+}
+
+// endAll has all offices work until the directory knows every dossier as returned.
+func (r *replay) endAll() {
 	for r.carried(); r.workOn(r.running(), func(ledger.Bucket, digest.Digest) bool { return true }) > 0; {
 		r.carried()
 	}
