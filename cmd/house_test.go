@@ -86,7 +86,8 @@ func (s source) imports() []string {
 	return out
 }
 
-// house reads every Go file of the project. It reads the files themselves: the answer of `go list` could come from a cache.
+// house reads every Go file of the project. It reads the files themselves: the answer of `go list` could come from a
+// cache.
 func house(t *testing.T) []source {
 	t.Helper()
 	var out []source

@@ -85,7 +85,8 @@ type Account struct {
 	Since int64 `cbor:"21,keyasint,omitempty" json:"since,omitempty"`
 	// Renamed is when the owner last chose another login, Unix seconds.
 	Renamed int64 `cbor:"22,keyasint,omitempty" json:"renamed,omitempty"`
-	// Reset is the last reset code that was issued, nil for none since the owner last chose a password with the one before.
+	// Reset is the last reset code that was issued, nil for none since the owner last chose a password with the one
+	// before.
 	Reset *Reset `cbor:"23,keyasint,omitempty" json:"reset,omitempty"`
 	// Proofs and Passkeys are of citizens and businesses. A passkey signs in by itself; it holds no secret.
 	Proofs   Proofs   `cbor:"160,keyasint,omitzero" json:"proofs,omitzero"`
@@ -187,16 +188,16 @@ func VerifierParams(verifier string) (params string, ok bool) {
 	return verifier[:i+1], true
 }
 
-// DecoyParams returns what VerifierParams would for a login that nobody has: the same for ever, and not to be told from
-// another's without the secret.
+// DecoyParams returns what VerifierParams would for a login that nobody has: the same for ever, and not to be told
+// from another's without the secret.
 func DecoyParams(secret []byte, login string) string {
 	mac := hmac.New(sha256.New, secret)
 	mac.Write([]byte("motcua decoy v1\n" + NormalLogin(login)))
 	return decoyCost + base64.RawStdEncoding.EncodeToString(mac.Sum(nil)[:16]) + "$"
 }
 
-// WithoutVerifier returns the account as an office may have it that was not shown the password: without verifier, and of
-// its factors nothing to sign in or to guess with.
+// WithoutVerifier returns the account as an office may have it that was not shown the password: without verifier, and
+// of its factors nothing to sign in or to guess with.
 func (a Account) WithoutVerifier() Account {
 	a.Verifier, a.Recovery = "", nil
 	a.Factors = slices.Clone(a.Factors)

@@ -35,7 +35,8 @@ func NormalPhone(s string) string {
 // NormalEmail folds a typed e-mail address: spaces trimmed, lower case, as every provider in use compares them.
 func NormalEmail(s string) string { return strings.ToLower(strings.TrimSpace(s)) }
 
-// ValidEmail tells whether s has the form of an e-mail address, as NormalEmail folds it, of at most 254 bytes (RFC 5321).
+// ValidEmail tells whether s has the form of an e-mail address, as NormalEmail folds it, of at most 254 bytes (RFC
+// 5321).
 func ValidEmail(s string) bool { return len(s) <= 254 && emailForm.MatchString(s) }
 
 // Mailable tells whether mail can be sent to an address: it is valid and in ASCII, with no stray dot (RFC 5321). An

@@ -20,8 +20,8 @@ const (
 	WebAuthn FactorKind = "webauthn" // W3C Web Authentication, level 2
 )
 
-// Factor is a second factor of a member of staff. What an office learns when it is used (a key's newer count, the last code)
-// the office keeps for itself: the directory does not hear of every sign-in.
+// Factor is a second factor of a member of staff. What an office learns when it is used (a key's newer count, the last
+// code) the office keeps for itself: the directory does not hear of every sign-in.
 type Factor struct {
 	ID    string     `cbor:"1,keyasint" json:"id"` // chosen by whoever adds it
 	Kind  FactorKind `cbor:"2,keyasint" json:"kind"`
@@ -29,8 +29,8 @@ type Factor struct {
 	Added int64      `cbor:"4,keyasint" json:"added"` // Unix seconds, set by the directory
 	// Secret is of TOTP.
 	Secret []byte `cbor:"5,keyasint,omitempty" json:"-"`
-	// The rest is of WebAuthn: the credential's id and public key (COSE), the count, flags and transports that it was made
-	// with, and the relying party that it is good for.
+	// The rest is of WebAuthn: the credential's id and public key (COSE), the count, flags and transports that it was
+	// made with, and the relying party that it is good for.
 	Credential []byte   `cbor:"6,keyasint,omitempty" json:"-"`
 	PublicKey  []byte   `cbor:"7,keyasint,omitempty" json:"-"`
 	SignCount  uint32   `cbor:"8,keyasint,omitempty" json:"-"`
@@ -78,7 +78,8 @@ type FactorPolicy struct {
 	Needs []FactorNeed `cbor:"1,keyasint,omitempty" json:"needs"`
 }
 
-// FactorGrace is for how many days after its founding a province that has set nothing lets signatories and admins do without.
+// FactorGrace is for how many days after its founding a province that has set nothing lets signatories and admins do
+// without.
 const FactorGrace = 90
 
 // DefaultFactorPolicy is that of a province that has set nothing: signatories and admins, from a day on.
@@ -141,8 +142,8 @@ const MaxResetHours = 72
 // MaxDeskResets bounds how many reset codes an office issues to citizens in a day of the calendar.
 const MaxDeskResets = 20
 
-// Reset is the last reset code that was issued for an account, for its owner to see: when, by whom, and when it was used; 0 if it
-// was not. Times are Unix seconds.
+// Reset is the last reset code that was issued for an account, for its owner to see: when, by whom, and when it was
+// used; 0 if it was not. Times are Unix seconds.
 type Reset struct {
 	At   int64 `cbor:"1,keyasint" json:"at"`
 	By   Actor `cbor:"2,keyasint" json:"by,omitzero"`

@@ -7,8 +7,8 @@ import (
 	"slices"
 )
 
-// StepAccept stands in a grant for what comes before a route begins: to accept, to refuse, to ask for a supplement. The other
-// kinds of steps are those of [StepKind].
+// StepAccept stands in a grant for what comes before a route begins: to accept, to refuse, to ask for a supplement.
+// The other kinds of steps are those of [StepKind].
 const StepAccept StepKind = "accept"
 
 // Work is a piece of work, as grants are limited by it. An unknown field or step is only done by whoever may do all.
@@ -28,9 +28,9 @@ const (
 	MaxReason      = 500 // bytes of a reason or decision
 )
 
-// Delegation lets an account act for another of the same office, within one of the other's own grants, from day to day. What
-// is received cannot be passed on. It ends before its time with the grant it is part of, when either is disabled, and when
-// the one who received it has no role in the office any more.
+// Delegation lets an account act for another of the same office, within one of the other's own grants, from day to
+// day. What is received cannot be passed on. It ends before its time with the grant it is part of, when either is
+// disabled, and when the one who received it has no role in the office any more.
 type Delegation struct {
 	ID   string    `cbor:"1,keyasint" json:"id"`
 	From AccountID `cbor:"2,keyasint" json:"from"` // on whose behalf
@@ -58,8 +58,8 @@ func (g Grant) Allows(w Work, on Date) bool {
 	return len(g.Steps) == 0 || slices.Contains(g.Steps, string(w.Kind)) || slices.Contains(g.Steps, w.Procedure+"/"+w.Step)
 }
 
-// May tells whether the account may do the work in the role at the office on the date, and by what right: by its own grant
-// before any delegation.
+// May tells whether the account may do the work in the role at the office on the date, and by what right: by its own
+// grant before any delegation.
 func (a Account) May(office OfficeCode, role Role, w Work, on Date) (Authority, bool) {
 	for _, by := range a.authorities(office, role) {
 		if by.Grant.Allows(w, on) {
@@ -69,8 +69,8 @@ func (a Account) May(office OfficeCode, role Role, w Work, on Date) (Authority, 
 	return Authority{}, false
 }
 
-// Has tells whether the account bears the role in the office on the date, for whatever work, by a grant of its own or by a
-// delegation.
+// Has tells whether the account bears the role in the office on the date, for whatever work, by a grant of its own or
+// by a delegation.
 func (a Account) Has(office OfficeCode, role Role, on Date) bool {
 	return slices.ContainsFunc(a.authorities(office, role), func(by Authority) bool { return by.Grant.Valid.Contains(on) })
 }
@@ -100,8 +100,8 @@ func (a Account) authorities(office OfficeCode, role Role) (out []Authority) {
 	return out
 }
 
-// Within tells whether all that g allows is allowed by whole. A single step is within its kind only where whole has it by
-// name or all steps.
+// Within tells whether all that g allows is allowed by whole. A single step is within its kind only where whole has it
+// by name or all steps.
 func (g Grant) Within(whole Grant) bool {
 	limited := func(part, all []string) bool {
 		return len(all) == 0 || len(part) > 0 && !slices.ContainsFunc(part, func(s string) bool { return !slices.Contains(all, s) })
@@ -114,7 +114,8 @@ func (p Period) within(whole Period) bool {
 	return (whole.From == "" || p.From >= whole.From) && (whole.To == "" || p.To != "" && p.To <= whole.To)
 }
 
-// Clip returns the delegation as far as one of the delegator's grants still covers it, false if none does. It never grows.
+// Clip returns the delegation as far as one of the delegator's grants still covers it, false if none does. It never
+// grows.
 func (d Delegation) Clip(own []Grant) (Delegation, bool) {
 	best, ok := d, false
 	for _, g := range own {

@@ -1,6 +1,7 @@
 package directory
 
-// Actor is who does something to an account: somebody who signed in at an office, or, where both are empty, province IT.
+// Actor is who does something to an account: somebody who signed in at an office, or, where both are empty, province
+// IT.
 type Actor struct {
 	Office  OfficeCode `cbor:"1,keyasint,omitempty" json:"office,omitempty"`
 	Account AccountID  `cbor:"2,keyasint,omitempty" json:"account,omitempty"`
@@ -43,7 +44,8 @@ const (
 	ActPasskeyGone  Act = "passkey_removed" // likewise
 )
 
-// Change is one line of an account's history. It holds no secret, and of a person's particulars only which have changed.
+// Change is one line of an account's history. It holds no secret, and of a person's particulars only which have
+// changed.
 type Change struct {
 	At      int64     `cbor:"1,keyasint" json:"at"` // Unix milliseconds
 	Account AccountID `cbor:"2,keyasint" json:"account"`

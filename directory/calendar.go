@@ -72,8 +72,9 @@ func (c Calendar) Validate() error {
 	return nil
 }
 
-// Check is Validate for a calendar that is about to be published. It finds besides what can be read and is surely a slip: years out
-// of order, a day named twice, a holiday on a weekend, a swapped day that is worked anyway, a holiday without a name.
+// Check is Validate for a calendar that is about to be published. It finds besides what can be read and is surely a
+// slip: years out of order, a day named twice, a holiday on a weekend, a swapped day that is worked anyway, a holiday
+// without a name.
 func (c Calendar) Check() error {
 	if err := c.Validate(); err != nil {
 		return err
@@ -138,8 +139,8 @@ func (c Calendar) Year(year int) (CalendarYear, bool) {
 	return c.Years[i], true
 }
 
-// Until returns the last day, from a date on, up to which every year is in the calendar; with final, up to which every year is
-// announced. It is the day before the date where the date's own year is not.
+// Until returns the last day, from a date on, up to which every year is in the calendar; with final, up to which every
+// year is announced. It is the day before the date where the date's own year is not.
 func (c Calendar) Until(from Date, final bool) Date {
 	year := from.Time().Year()
 	for ; ; year++ {
@@ -154,7 +155,8 @@ func (c Calendar) Until(from Date, final bool) Date {
 // CalendarReach tells how far a calendar reaches.
 type CalendarReach struct {
 	Version uint32 `json:"version"`
-	// Until is the last day of the last year without a gap from this one on; Final the same of the years that are announced.
+	// Until is the last day of the last year without a gap from this one on; Final the same of the years that are
+	// announced.
 	Until Date `json:"until"`
 	Final Date `json:"final"`
 	// Warning is for the people who look after the calendar.
@@ -164,7 +166,8 @@ type CalendarReach struct {
 // shortCalendar is how many days before its end a calendar is warned of.
 const shortCalendar = 60
 
-// Reach tells how far the calendar reaches from a day on, and warns of one that ends within 60 days. The zero calendar is none.
+// Reach tells how far the calendar reaches from a day on, and warns of one that ends within 60 days. The zero calendar
+// is none.
 func (c Calendar) Reach(today Date) CalendarReach {
 	out := CalendarReach{Version: c.Version, Until: c.Until(today, false), Final: c.Until(today, true)}
 	left := func(d Date) int { return int(d.Time().Sub(today.Time()) / (24 * time.Hour)) }

@@ -9,8 +9,8 @@ import (
 	"motcua/crypto/wire"
 )
 
-// Charter is what everybody may know of a genesis: with whom trust in a province's editions begins. Its fingerprint is what the
-// province publishes, so that strangers can tell its editions from forged ones.
+// Charter is what everybody may know of a genesis: with whom trust in a province's editions begins. Its fingerprint is
+// what the province publishes, so that strangers can tell its editions from forged ones.
 type Charter struct {
 	Version  uint8         `cbor:"1,keyasint"` // 1
 	Genesis  digest.Digest `cbor:"2,keyasint"` // names the genesis, as editions do

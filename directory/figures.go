@@ -5,8 +5,9 @@ import (
 	"slices"
 )
 
-// MonthFigures are what an office has received and settled in a reporting month, and what was in progress at its end, or when they were told: numbers
-// alone. Those of several months add up, but for Carried, which is that of the first, and what is in progress, which is that of the last.
+// MonthFigures are what an office has received and settled in a reporting month, and what was in progress at its end,
+// or when they were told: numbers alone. Those of several months add up, but for Carried, which is that of the first,
+// and what is in progress, which is that of the last.
 type MonthFigures struct {
 	Month   uint32 `cbor:"1,keyasint"` // year and month in which it ends: 202612
 	Carried uint32 `cbor:"2,keyasint,omitempty"`
@@ -58,8 +59,8 @@ func ValidMonths(months []MonthFigures) error {
 	return nil
 }
 
-// Beneath tells whether an office is under another on a date, or that one itself. One that has the level of the office above it works in its place:
-// the provincial centre for the province.
+// Beneath tells whether an office is under another on a date, or that one itself. One that has the level of the office
+// above it works in its place: the provincial centre for the province.
 func Beneath(code, above OfficeCode, on Date, find func(OfficeCode) (Office, bool)) bool {
 	for range MaxDepth {
 		o, _ := find(above)

@@ -96,7 +96,8 @@ type Office struct {
 	Valid   Period     `cbor:"8,keyasint" json:"valid"`
 	// Place is the name of the administrative unit alone ("xã Vĩnh Lương"), for lists and search.
 	Place Text `cbor:"9,keyasint,omitempty" json:"place,omitzero"`
-	// Parents are the offices above through time, oldest first; empty where Parent has been it always. Parent is the last.
+	// Parents are the offices above through time, oldest first; empty where Parent has been it always. Parent is the
+	// last.
 	Parents []Under `cbor:"10,keyasint,omitempty" json:"parents,omitempty"`
 	// Successors take over what an office that closes has had.
 	Successors []OfficeCode `cbor:"11,keyasint,omitempty" json:"successors,omitempty"`
@@ -136,8 +137,8 @@ func (o Office) ParentOn(d Date) OfficeCode {
 	return o.Parent
 }
 
-// Ancestor returns the office of a level on a date: code itself, or the first above it. Find returns an office by its code, also
-// one that is no more. It is false where the climb ends, or meets an office that is not open on the date.
+// Ancestor returns the office of a level on a date: code itself, or the first above it. Find returns an office by its
+// code, also one that is no more. It is false where the climb ends, or meets an office that is not open on the date.
 func Ancestor(code OfficeCode, l LevelID, on Date, find func(OfficeCode) (Office, bool)) (OfficeCode, bool) {
 	for range MaxDepth {
 		o, ok := find(code)
@@ -155,8 +156,9 @@ func Ancestor(code OfficeCode, l LevelID, on Date, find func(OfficeCode) (Office
 // MaxDepth bounds the climb from an office to the one that has none above it.
 const MaxDepth = 16
 
-// Standing returns the offices that stand for one on a date: itself while it is open, else its successors, and theirs where they
-// are closed too, each once. Of an office that is not open yet, and of one that closed without a successor, there is none.
+// Standing returns the offices that stand for one on a date: itself while it is open, else its successors, and theirs
+// where they are closed too, each once. Of an office that is not open yet, and of one that closed without a successor,
+// there is none.
 func Standing(code OfficeCode, on Date, find func(OfficeCode) (Office, bool)) (out []OfficeCode) {
 	todo, seen := []OfficeCode{code}, map[OfficeCode]bool{}
 	for len(todo) > 0 {

@@ -5,8 +5,8 @@ import (
 	"fmt"
 )
 
-// Publication is the record of one act of publishing: who put what in force, on which decision, from when. It is kept for
-// ever.
+// Publication is the record of one act of publishing: who put what in force, on which decision, from when. It is kept
+// for ever.
 type Publication struct {
 	// Number grows by one with every publication of the province.
 	Number uint64 `cbor:"1,keyasint" json:"number"`
@@ -85,15 +85,16 @@ func (w Withdrawal) Validate() error {
 	return w.From.Validate()
 }
 
-// OpenCount is how many dossiers of one version of a procedure are in progress at an office. It says nothing of any of them.
+// OpenCount is how many dossiers of one version of a procedure are in progress at an office. It says nothing of any of
+// them.
 type OpenCount struct {
 	Procedure string `cbor:"1,keyasint" json:"procedure"`
 	Version   uint32 `cbor:"2,keyasint" json:"version"`
 	Open      uint32 `cbor:"3,keyasint" json:"open"`
 }
 
-// OpenDossiers is what an office last said about its dossiers in progress. It counts those it answers to the citizen for, so
-// that no dossier counts twice.
+// OpenDossiers is what an office last said about its dossiers in progress. It counts those it answers to the citizen
+// for, so that no dossier counts twice.
 type OpenDossiers struct {
 	Office OfficeCode `cbor:"1,keyasint" json:"office"`
 	// At is when the directory was told, Unix milliseconds.

@@ -21,8 +21,8 @@ type Rotation struct {
 	To      identity.Public `cbor:"5,keyasint"`
 }
 
-// SignedRotation is a rotation signed by the old signing key, which allows it, and by the new signing and TLS keys, which the
-// node so shows to hold. The bodies of the two records are left out: they are Body.
+// SignedRotation is a rotation signed by the old signing key, which allows it, and by the new signing and TLS keys,
+// which the node so shows to hold. The bodies of the two records are left out: they are Body.
 type SignedRotation struct {
 	Body []byte        `cbor:"1,keyasint"`
 	Old  record.Record `cbor:"2,keyasint"`

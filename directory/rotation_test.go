@@ -22,8 +22,8 @@ func rotation(t testing.TB, from, to byte) directory.SignedRotation {
 	return s
 }
 
-// TestRotationFormatStays holds what is signed; a node row with the keys' dates; and reads a rotation that was signed once.
-// TestStepFormatStays: the hours of acknowledgement came later; a step without them has the bytes that it had.
+// TestRotationFormatStays holds what is signed; a node row with the keys' dates; and reads a rotation that was signed
+// once. TestStepFormatStays: the hours of acknowledgement came later; a step without them has the bytes that it had.
 func TestStepFormatStays(t *testing.T) {
 	s := directory.Step{ID: "approve", Name: directory.Text{VI: "Duyệt", EN: "Approve"}, Kind: directory.StepDecide, Level: "district", Budget: 8}
 	plain, err := wire.Marshal(s)

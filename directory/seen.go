@@ -12,8 +12,8 @@ import (
 // SeenLabel is what a server of the directory signs a Seen under.
 const SeenLabel = "motcua seen v1"
 
-// Seen is the word of a server of the directory that it was shown the head of a node's log at a time: what is in that log was signed no
-// later. The server learns nothing of what it is.
+// Seen is the word of a server of the directory that it was shown the head of a node's log at a time: what is in that
+// log was signed no later. The server learns nothing of what it is.
 type Seen struct {
 	Version uint8         `cbor:"1,keyasint"` // 1
 	Genesis digest.Digest `cbor:"2,keyasint"`

@@ -8,7 +8,8 @@ import (
 	"unicode"
 )
 
-// Sought counts the searches of one month for words that found nothing. It says nothing of who sought, or on which day.
+// Sought counts the searches of one month for words that found nothing. It says nothing of who sought, or on which
+// day.
 type Sought struct {
 	Words string `cbor:"1,keyasint" json:"words"`
 	Month uint32 `cbor:"2,keyasint" json:"month"` // yyyymm

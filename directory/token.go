@@ -11,8 +11,8 @@ import (
 	"motcua/crypto/wire"
 )
 
-// Token lets one machine enrol as the node of one office, once, until it expires. It also pins whom that machine trusts:
-// the servers' keys and the genesis. Whoever has it can become the office, so it is handed over like a key.
+// Token lets one machine enrol as the node of one office, once, until it expires. It also pins whom that machine
+// trusts: the servers' keys and the genesis. Whoever has it can become the office, so it is handed over like a key.
 type Token struct {
 	Office  OfficeCode    `cbor:"1,keyasint"`
 	Secret  [16]byte      `cbor:"2,keyasint"`

@@ -27,8 +27,8 @@ type Track struct {
 	Checks []digest.Digest `cbor:"9,keyasint,omitempty" json:"-"`
 }
 
-// StateSubmitted is the first of the states: handed in, and the office has not said anything yet. It is the one that the
-// directory knows, since a portal may report it before the office does.
+// StateSubmitted is the first of the states: handed in, and the office has not said anything yet. It is the one that
+// the directory knows, since a portal may report it before the office does.
 const StateSubmitted = "submitted"
 
 // TrackCheck binds a code to the last four digits of the applicant's phone or identity number. Four digits can be

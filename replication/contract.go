@@ -16,19 +16,20 @@ type Peer struct {
 	Name Name
 	Addr string // UDP host:port; "" when unknown
 	Keys *identity.Keys
-	// Revoked is when the key stopped being trusted; zero while it is. A parcel signed by it that arrives afterwards waits for
-	// a person, whatever date it bears: whoever holds the key writes the date.
+	// Revoked is when the key stopped being trusted; zero while it is. A parcel signed by it that arrives afterwards
+	// waits for a person, whatever date it bears: whoever holds the key writes the date.
 	Revoked time.Time
-	// Retired is when its holder itself put another key in the place of this one; zero if it did not. What it has signed stays
-	// good, and for RetiredGrace it may still be met.
+	// Retired is when its holder itself put another key in the place of this one; zero if it did not. What it has
+	// signed stays good, and for RetiredGrace it may still be met.
 	Retired time.Time
 }
 
-// RetiredGrace is for how long a node may go on under keys that it has replaced. It learns that it has from an edition, and may be
-// cut off before that: what it does until then must not be lost.
+// RetiredGrace is for how long a node may go on under keys that it has replaced. It learns that it has from an
+// edition, and may be cut off before that: what it does until then must not be lost.
 const RetiredGrace = 30 * 24 * time.Hour
 
-// Trusted tells whether a signature of this key that bears a time is good: it is not revoked before, nor retired long before.
+// Trusted tells whether a signature of this key that bears a time is good: it is not revoked before, nor retired long
+// before.
 func (p Peer) Trusted(at time.Time) bool {
 	return (p.Revoked.IsZero() || at.Before(p.Revoked)) && (p.Retired.IsZero() || at.Before(p.Retired.Add(RetiredGrace)))
 }
@@ -47,12 +48,13 @@ type Resolver interface {
 
 // Signers is what a Resolver also is if it remembers keys that are no longer in use.
 type Signers interface {
-	// Signer returns the peer whose signing key this is or was, by its ID. A key that is no longer in use has Revoked set.
+	// Signer returns the peer whose signing key this is or was, by its ID. A key that is no longer in use has Revoked
+	// set.
 	Signer(key digest.Digest) (Peer, bool)
 }
 
-// SignerOf returns a name with the key of this ID, if it is or was one of the name's; else with the key that it has now,
-// under which nothing signed by the other verifies.
+// SignerOf returns a name with the key of this ID, if it is or was one of the name's; else with the key that it has
+// now, under which nothing signed by the other verifies.
 func SignerOf(r Resolver, name Name, key digest.Digest) (Peer, error) {
 	now, err := r.Resolve(name)
 	if err == nil && now.Keys != nil && now.Keys.Sign.ID() == key {

@@ -141,8 +141,8 @@ type Receipt struct {
 	Log     *LogHead      `cbor:"9,keyasint,omitempty"` // of the recipient when it signed
 }
 
-// LogHead is the head of a node's append-only log, a Merkle tree (RFC 6962) over what it has signed. Whoever holds two heads of one
-// log can demand the proof that the later only adds to the earlier.
+// LogHead is the head of a node's append-only log, a Merkle tree (RFC 6962) over what it has signed. Whoever holds two
+// heads of one log can demand the proof that the later only adds to the earlier.
 type LogHead struct {
 	Size uint64        `cbor:"1,keyasint"`
 	Root digest.Digest `cbor:"2,keyasint"`
@@ -163,8 +163,9 @@ func ReadReceipt(r record.Record) (Receipt, error) {
 // ErrMalformed is wrapped by every error about bytes that are no parcel or receipt.
 var ErrMalformed = errors.New("malformed parcel")
 
-// ErrTooNew is wrapped by every error about bytes that a newer version writes: upgrade, nothing is lost. Ask for it before
-// ErrMalformed, which may stand beside it. It is that of the encoding, so that what an inbox could not decode is one too.
+// ErrTooNew is wrapped by every error about bytes that a newer version writes: upgrade, nothing is lost. Ask for it
+// before ErrMalformed, which may stand beside it. It is that of the encoding, so that what an inbox could not decode
+// is one too.
 var ErrTooNew = wire.ErrNewer
 
 // ErrReceipt is wrapped by every error about a receipt that is not the recipient's answer to the parcel at hand.

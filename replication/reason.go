@@ -1,7 +1,7 @@
 package replication
 
-// Reason says why an attempt to deliver a parcel failed, for people to see. It is a code: whoever shows it has the words. An
-// Obstacle is a reason too. Append only.
+// Reason says why an attempt to deliver a parcel failed, for people to see. It is a code: whoever shows it has the
+// words. An Obstacle is a reason too. Append only.
 type Reason string
 
 // The reasons that are no obstacles.

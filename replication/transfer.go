@@ -8,8 +8,8 @@ import (
 	"motcua/crypto/wire"
 )
 
-// TransferProtocol is how a parcel crosses a stream: the sender offers, the receiver wants chunks, gets them, and gives
-// the receipt. Who speaks it opens data keys that were sealed together (suite 2 of package seal).
+// TransferProtocol is how a parcel crosses a stream: the sender offers, the receiver wants chunks, gets them, and
+// gives the receipt. Who speaks it opens data keys that were sealed together (suite 2 of package seal).
 //
 // SecondProtocol and FormerProtocol are answered in the same way, and never asked for. A node of f54de65 falls back to
 // them until its next start if it is once told that the protocol is unknown, as by a peer that is still starting.
@@ -29,8 +29,8 @@ const (
 	MaxReceipt = 16 << 10                  // of a record that holds a receipt
 )
 
-// Offer opens a transfer. Chunks are all those of a small parcel, in order, sent along to save a round trip; Eager is the only
-// one of a smaller, in FormerProtocol.
+// Offer opens a transfer. Chunks are all those of a small parcel, in order, sent along to save a round trip; Eager is
+// the only one of a smaller, in FormerProtocol.
 type Offer struct {
 	Record record.Record `cbor:"1,keyasint"`
 	Eager  []byte        `cbor:"2,keyasint,omitempty"`

@@ -126,7 +126,8 @@ func (c *Client) call(ctx context.Context, method, path, mediaType string, body 
 	return nil
 }
 
-// Stream sends a body and returns the answer's body as it is, to be closed, and its size in bytes, -1 where that is not known.
+// Stream sends a body and returns the answer's body as it is, to be closed, and its size in bytes, -1 where that is
+// not known.
 func (c *Client) Stream(ctx context.Context, method, path, mediaType string, body io.Reader) (answer io.ReadCloser, size int64, err error) {
 	req, err := http.NewRequestWithContext(ctx, method, "http://admin"+path, body)
 	if err != nil {

@@ -126,8 +126,8 @@ func (r *run) restarts(ctx context.Context, f *fleet) error {
 	return r.emit(memory.atMost(memoryGoal))
 }
 
-// localReads opens a server's tables in this process and looks dossiers up in them. No other server runs: a local read asks
-// nobody.
+// localReads opens a server's tables in this process and looks dossiers up in them. No other server runs: a local read
+// asks nobody.
 func (r *run) localReads(ctx context.Context, f *fleet) error {
 	r.Progress("local reads in process")
 	conn, err := net.ListenPacket("udp", "127.0.0.1:0")

@@ -33,9 +33,9 @@ type deskRun struct {
 	emit     func(Measure) error
 }
 
-// Desk measures start, lists, searches and dossiers at a node that holds a number of dossiers. One officer asks for one
-// page after the other, and each is timed until its last byte. The dossiers that are opened have signed chains; the
-// others are rows that [motcua/node/store.Plant] has put in.
+// Desk measures start, lists, searches and dossiers at a node that holds a number of dossiers. One officer asks for
+// one page after the other, and each is timed until its last byte. The dossiers that are opened have signed chains;
+// the others are rows that [motcua/node/store.Plant] has put in.
 func Desk(ctx context.Context, c Config, dossiers int, emit func(Measure) error) error {
 	if c.Progress == nil {
 		c.Progress = func(string) {}

@@ -168,7 +168,8 @@ func emitAll(emit func(Measure) error, all ...Measure) error {
 	return nil
 }
 
-// diskOfADossier measures the keys and values that the store keeps of a dossier with four events. Its papers are elsewhere.
+// diskOfADossier measures the keys and values that the store keeps of a dossier with four events. Its papers are
+// elsewhere.
 func (r *acceptRun) diskOfADossier(ctx context.Context) error {
 	for _, desks := range []int{1, mostDesks} {
 		r.Progress(fmt.Sprintf("whole dossiers at %d desks", desks))

@@ -19,7 +19,8 @@ type Target struct {
 // Store is a target as its clients see it. They share connections: client c uses number c modulo Connections.
 type Store interface {
 	Name() string
-	// Write stores a record of about ValueSize bytes under a key of its connection and returns once it is on the disks of a majority.
+	// Write stores a record of about ValueSize bytes under a key of its connection and returns once it is on the disks
+	// of a majority.
 	Write(ctx context.Context, client int, n uint64) error
 	// Single is Write where each has an entry of the log for itself: what comes side by side is not gathered into one.
 	Single(ctx context.Context, client int, n uint64) error
@@ -153,7 +154,8 @@ func (r *run) openTargets(ctx context.Context) error {
 	return nil
 }
 
-// report gives the figure of the first target, once beside each peer's, or alone. Goal says what is aimed at, nil for nothing.
+// report gives the figure of the first target, once beside each peer's, or alone. Goal says what is aimed at, nil for
+// nothing.
 func (r *run) report(name, unit string, values []float64, goal func(Measure) Measure) error {
 	m := Measure{Name: name, Unit: unit, Value: round(values[0])}
 	if len(values) == 1 {

@@ -1,10 +1,11 @@
-// Package bench takes the project's own measurements, and those of other systems beside them where a caller brings some.
+// Package bench takes the project's own measurements, and those of other systems beside them where a caller brings
+// some.
 //
 // # What it promises
 //
-// A figure is the median of several rounds. Systems that are compared get the same load, size, number of clients and of
-// connections, keep every write on the disk of a majority before they answer, and take turns within a round, so that a busy machine is
-// busy for all. A load of which one call fails gives no figure but an error.
+// A figure is the median of several rounds. Systems that are compared get the same load, size, number of clients and
+// of connections, keep every write on the disk of a majority before they answer, and take turns within a round, so
+// that a busy machine is busy for all. A load of which one call fails gives no figure but an error.
 //
 // # What it does not
 //

@@ -34,7 +34,8 @@ func (r *run) failOver(ctx context.Context) error {
 	return err
 }
 
-// killOnce kills the leader under a client that has just written, and returns how long after it the next write is done.
+// killOnce kills the leader under a client that has just written, and returns how long after it the next write is
+// done.
 func (r *run) killOnce(ctx context.Context, t Target, n uint64) (time.Duration, error) {
 	ctx, cancel := context.WithTimeout(ctx, failOverTime+startTime+catchUpTime)
 	defer cancel()

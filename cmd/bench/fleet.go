@@ -24,7 +24,8 @@ const (
 	catchUpTime = 30 * time.Second
 )
 
-// fleet is a directory of three servers, each a process of the program under measurement, with a data folder on the disk.
+// fleet is a directory of three servers, each a process of the program under measurement, with a data folder on the
+// disk.
 type fleet struct {
 	dir     string
 	genesis directory.Genesis

@@ -81,7 +81,8 @@ func (w *Wire) Late() time.Duration {
 	return late / time.Duration(max(n, 1))
 }
 
-// Send has an IP packet of so many bytes cross the line in a direction, 0 there or 1 back. It is delivered, or not, later.
+// Send has an IP packet of so many bytes cross the line in a direction, 0 there or 1 back. It is delivered, or not,
+// later.
 func (w *Wire) Send(direction, size int, deliver func()) {
 	way := w.ways[direction]
 	way.mu.Lock()

@@ -12,9 +12,9 @@ import (
 // Op is one call of a client, 0 for the first; n grows by one with each of its calls.
 type Op func(ctx context.Context, client int, n uint64) error
 
-// rate has clients call op one after the other, each as soon as its last call has returned, and returns how many calls a
-// second have returned in a time d that begins once they are all under way. Units: calls per second. The first call that fails
-// is the error.
+// rate has clients call op one after the other, each as soon as its last call has returned, and returns how many calls
+// a second have returned in a time d that begins once they are all under way. Units: calls per second. The first call
+// that fails is the error.
 func rate(ctx context.Context, clients int, warm, d time.Duration, op Op) (float64, error) {
 	ctx, stop := context.WithCancelCause(ctx)
 	defer stop(nil)
@@ -72,8 +72,8 @@ func each(n, atOnce int, f func(i int) error) error {
 	return <-failed
 }
 
-// p99At makes calls at a fixed rate for a time, and returns the milliseconds within which 99 in 100 have returned. Each
-// is timed from when it was due, so a stall counts for all the calls that it delays.
+// p99At makes calls at a fixed rate for a time, and returns the milliseconds within which 99 in 100 have returned.
+// Each is timed from when it was due, so a stall counts for all the calls that it delays.
 func p99At(ctx context.Context, perSecond float64, d time.Duration, op Op) (float64, error) {
 	const clients = 32
 	took, began := make([]float64, int(perSecond*d.Seconds())+1), time.Now()

@@ -11,8 +11,8 @@ import (
 	"time"
 )
 
-// memory reads how much memory a server takes at rest: of the three the most, as the kernel counts it (VmRSS), and the part
-// that is no file's and cannot be given up (RssAnon).
+// memory reads how much memory a server takes at rest: of the three the most, as the kernel counts it (VmRSS), and the
+// part that is no file's and cannot be given up (RssAnon).
 func (r *run) memory(ctx context.Context) error {
 	r.Progress("memory at rest")
 	pause(ctx, r.rest)

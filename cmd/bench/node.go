@@ -110,7 +110,8 @@ func (f *fleet) at(client int) *node { return f.nodes[client%len(f.nodes)] }
 // Name implements Store.
 func (f *fleet) Name() string { return "motcua" }
 
-// Write implements Store: an office reports where one of its dossiers is. What it reports at the same time goes together.
+// Write implements Store: an office reports where one of its dossiers is. What it reports at the same time goes
+// together.
 func (f *fleet) Write(ctx context.Context, client int, n uint64) error {
 	at := f.at(client)
 	return at.client.Report(ctx, []directory.Track{at.track(Key(client, n), n)})

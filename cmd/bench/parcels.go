@@ -43,9 +43,10 @@ const (
 	parcelReceiver replication.Name = "H32.22330"
 )
 
-// Parcels measures how many parcels of 20 KiB one office can send to another: made, sealed, signed, durable in the sender's
-// spool and outbox, taken, committed by the receiver with a signed receipt, verified and settled. The ends are two processes
-// with the stores of a node, over loopback; each parcel brings one paper, which its receiver keeps in a file. The receiver is this program, started with the words receive and a folder.
+// Parcels measures how many parcels of 20 KiB one office can send to another: made, sealed, signed, durable in the
+// sender's spool and outbox, taken, committed by the receiver with a signed receipt, verified and settled. The ends
+// are two processes with the stores of a node, over loopback; each parcel brings one paper, which its receiver keeps
+// in a file. The receiver is this program, started with the words receive and a folder.
 func Parcels(ctx context.Context, cfg Config, receive []string, emit func(Measure) error) error {
 	dir, err := os.MkdirTemp(cfg.Dir, "motcua-parcels-")
 	if err != nil {
@@ -395,7 +396,8 @@ func (e *parcelEnd) carry(ctx context.Context, file replication.File) error {
 	}
 }
 
-// ReceiveParcels is the receiving end of Parcels, in a folder that it made, until ctx ends. ready is called when it answers.
+// ReceiveParcels is the receiving end of Parcels, in a folder that it made, until ctx ends. ready is called when it
+// answers.
 func ReceiveParcels(ctx context.Context, dir string, ready func()) error {
 	book, err := loadParcelBook(dir)
 	if err != nil {

@@ -25,8 +25,8 @@ const (
 	pauseOpTime  = 5 * time.Second
 )
 
-// pauseTrial is clients at work, and what they were answered. A track keeps the latest AsOf that was reported, whatever the order: it
-// is a register that only grows.
+// pauseTrial is clients at work, and what they were answered. A track keeps the latest AsOf that was reported,
+// whatever the order: it is a register that only grows.
 type pauseTrial struct {
 	t *testing.T
 	*fleet
@@ -40,8 +40,9 @@ type pauseTrial struct {
 // look is the operation of who reads, any other number is an AsOf that is reported.
 const look int64 = 0
 
-// TestAPausedServerIsSeenByNobody: servers that are processes are stopped for a moment (SIGSTOP), as a machine that is moved or swaps, the
-// leader more often than the others, and one is killed. What clients see of it in between could be one machine's.
+// TestAPausedServerIsSeenByNobody: servers that are processes are stopped for a moment (SIGSTOP), as a machine that is
+// moved or swaps, the leader more often than the others, and one is killed. What clients see of it in between could be
+// one machine's.
 func TestAPausedServerIsSeenByNobody(t *testing.T) {
 	exe := filepath.Join(t.TempDir(), "motcua")
 	if out, err := exec.Command("go", "build", "-o", exe, "motcua/cmd/motcua").CombinedOutput(); err != nil {

@@ -18,8 +18,8 @@ import (
 	"motcua/directory/server"
 )
 
-// BenchmarkReport measures the calls of motcua bench directory with the servers in this process, where a profiler sees them; or, as
-// there, with servers that are processes of the program that MOTCUA_EXE names.
+// BenchmarkReport measures the calls of motcua bench directory with the servers in this process, where a profiler sees
+// them; or, as there, with servers that are processes of the program that MOTCUA_EXE names.
 func BenchmarkReport(b *testing.B) {
 	f := inProcess(b)
 	for _, clients := range []int{1, 16, 256} {

@@ -19,7 +19,8 @@ type TransferConfig struct {
 // Carrier is another way to get bytes over a line.
 type Carrier struct {
 	Name string
-	// Send brings size bytes over the line in direction 0 and returns how many have arrived after what time, at the limit at the latest.
+	// Send brings size bytes over the line in direction 0 and returns how many have arrived after what time, at the
+	// limit at the latest.
 	Send func(ctx context.Context, w *Wire, size int, limit time.Duration) (arrived int, took time.Duration, err error)
 }
 
@@ -66,9 +67,10 @@ func TransferLines() []string {
 	return append(out, "dark", "shared", "one-in-ten")
 }
 
-// Transfer measures how fast bytes get over bad lines: ours, and one plain QUIC stream beside. The lines are simulated in this
-// process, between real sockets and in real time. Contenders are measured side by side, each on a line of its own, and several lines at
-// once. How late the machine was in delivering packets is a measure too: where it is more than a few milliseconds, it was too busy for the others.
+// Transfer measures how fast bytes get over bad lines: ours, and one plain QUIC stream beside. The lines are simulated
+// in this process, between real sockets and in real time. Contenders are measured side by side, each on a line of its
+// own, and several lines at once. How late the machine was in delivering packets is a measure too: where it is more
+// than a few milliseconds, it was too busy for the others.
 func Transfer(ctx context.Context, c TransferConfig, emit func(Measure) error) error {
 	c.Peers = append([]Carrier{{"one QUIC stream", plainQUIC}}, c.Peers...)
 	names := c.Lines

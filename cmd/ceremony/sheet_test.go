@@ -15,7 +15,8 @@ import (
 	"motcua/crypto/recovery"
 )
 
-// TestSheetIsOnePage prints the fullest sheet there can be, with a browser: a second page would be left in the printer.
+// TestSheetIsOnePage prints the fullest sheet there can be, with a browser: a second page would be left in the
+// printer.
 func TestSheetIsOnePage(t *testing.T) {
 	chromium, err := exec.LookPath("chromium")
 	if err != nil && os.Getenv("CI") != "" {

@@ -34,8 +34,8 @@ type Process struct {
 	exited chan struct{} // closed when the running process is gone
 }
 
-// Start runs the server and waits until it says it is ready. The error tells the last line it wrote; ErrNotReady means that
-// it runs and has not answered in time.
+// Start runs the server and waits until it says it is ready. The error tells the last line it wrote; ErrNotReady means
+// that it runs and has not answered in time.
 func (p *Process) Start(timeout time.Duration) error {
 	if err := p.Launch(); err != nil {
 		return err

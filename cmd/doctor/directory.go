@@ -85,7 +85,8 @@ func Edition(s server.Status) Finding {
 	return Finding{Check: "edition", Grade: Fine, Words: words}
 }
 
-// askedLong is how long an office is asked about whose log did not go on from where it was. The status tells of it for ever.
+// askedLong is how long an office is asked about whose log did not go on from where it was. The status tells of it for
+// ever.
 const askedLong = 30 * 24 * time.Hour
 
 // logs looks for offices whose signed past was cut off.

@@ -39,7 +39,8 @@ func Examine(dir string) (Machine, error) {
 // someRoom is the free space below which somebody ought to act.
 const someRoom = 2 << 30
 
-// Check judges the machine. Ahead is how far its clock was ahead of the directory's when they were last compared, nil where they were not.
+// Check judges the machine. Ahead is how far its clock was ahead of the directory's when they were last compared, nil
+// where they were not.
 func (m Machine) Check(ahead *time.Duration) []Finding {
 	return []Finding{m.room(), m.folder(), m.clock(ahead), m.buffers()}
 }

@@ -16,8 +16,8 @@ import (
 	"motcua/node/session"
 )
 
-// accountCommands are the tools of province IT for accounts. An account is named by its login, its id, or a citizen's identity
-// number.
+// accountCommands are the tools of province IT for accounts. An account is named by its login, its id, or a citizen's
+// identity number.
 func accountCommands() []*command {
 	return []*command{
 		accountAddCommand(), accountListCommand(), accountShowCommand(), accountEditCommand(), accountRenameCommand(), accountHistoryCommand(),

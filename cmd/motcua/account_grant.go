@@ -108,8 +108,8 @@ func accountGrantCommand() *command {
 	return c
 }
 
-// limitsNothing refuses a grant that is part of a wider one: grants add up, so whoever thinks to limit somebody by it would be
-// mistaken.
+// limitsNothing refuses a grant that is part of a wider one: grants add up, so whoever thinks to limit somebody by it
+// would be mistaken.
 func limitsNothing(a directory.Account, grants []directory.Grant) error {
 	for _, g := range grants {
 		for _, has := range a.Grants {

@@ -20,8 +20,8 @@ var (
 	recoveryText = regexp.MustCompile(`\b[0-9A-Z]{4}(-[0-9A-Z]{4}){3}\b`)
 )
 
-// TestAccountsInABrowser is what an officer meets of accounts: a second factor by phone, by recovery code and by security key, a
-// delegation to a colleague, the history; with scripts off but where the key is.
+// TestAccountsInABrowser is what an officer meets of accounts: a second factor by phone, by recovery code and by
+// security key, a delegation to a colleague, the history; with scripts off but where the key is.
 func TestAccountsInABrowser(t *testing.T) {
 	if testing.Short() {
 		t.Skip("NOT TESTED in short mode: the accounts in a browser")

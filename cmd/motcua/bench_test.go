@@ -30,8 +30,8 @@ func TestParcelsAreMeasured(t *testing.T) {
 	}
 }
 
-// TestTheDirectoryIsMeasured: every figure is taken, of real processes, and nothing is left behind. How good they are says
-// nothing here.
+// TestTheDirectoryIsMeasured: every figure is taken, of real processes, and nothing is left behind. How good they are
+// says nothing here.
 func TestTheDirectoryIsMeasured(t *testing.T) {
 	if testing.Short() {
 		t.Skip("starts nine servers")

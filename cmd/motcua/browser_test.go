@@ -198,8 +198,8 @@ func (b *browser) setValue(sel chromedp.CSS, value string) {
 	b.eval(fmt.Sprintf(`document.querySelector('%s').value = %s`, sel, quoted))
 }
 
-// choose clicks the radio button or checkbox of a label until it is chosen: a click can fall beside it while the page still
-// scrolls.
+// choose clicks the radio button or checkbox of a label until it is chosen: a click can fall beside it while the page
+// still scrolls.
 func (b *browser) choose(label string) {
 	b.t.Helper()
 	for range 5 {

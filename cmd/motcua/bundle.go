@@ -162,8 +162,8 @@ func bundlesIn(args []string) ([]string, error) {
 	return out, nil
 }
 
-// readBundles takes in the files one after the other; a bad one does not keep the next from being read. A stick that goes to and fro has
-// bundles for others beside ours, and our own: they are a fault only where there is nothing else.
+// readBundles takes in the files one after the other; a bad one does not keep the next from being read. A stick that
+// goes to and fro has bundles for others beside ours, and our own: they are a fault only where there is nothing else.
 func readBundles(ctx context.Context, std stdio, tool *admin.Client, files []string, asJSON bool) error {
 	var errs, foreign []error
 	for _, path := range files {

@@ -37,8 +37,8 @@ func reader(t *testing.T) (dir string) {
 	return dir
 }
 
-// TestAStickToAndFro: what an office has written itself, and what is for others, is no fault of a stick that also brings something; alone
-// it is.
+// TestAStickToAndFro: what an office has written itself, and what is for others, is no fault of a stick that also
+// brings something; alone it is.
 func TestAStickToAndFro(t *testing.T) {
 	node := reader(t)
 	stick := t.TempDir()

@@ -20,8 +20,8 @@ import (
 	"motcua/node/centre"
 )
 
-// calendarCommands are the tools of province IT for the calendar of working days. A change is drafted in a file, looked at, and
-// published as the next version.
+// calendarCommands are the tools of province IT for the calendar of working days. A change is drafted in a file,
+// looked at, and published as the next version.
 func calendarCommands() []*command {
 	return []*command{
 		calendarShowCommand(), calendarAddYearCommand(), calendarHolidayCommand(), calendarSwapCommand(), calendarPreviewCommand(), calendarPublishCommand(),

@@ -51,7 +51,8 @@ type imported struct {
 	Summary           []catalogue.Tally
 }
 
-// TestImportAccountsForEveryRecord: all records in one command; what is held back is in the report, and can be imported again.
+// TestImportAccountsForEveryRecord: all records in one command; what is held back is in the report, and can be
+// imported again.
 func TestImportAccountsForEveryRecord(t *testing.T) {
 	path, n := records(t)
 	var out, report string

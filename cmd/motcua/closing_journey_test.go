@@ -12,9 +12,9 @@ const heir = "suoi-hiep"
 
 var firstPassword = regexp.MustCompile(`[a-z0-9]{4}(-[a-z0-9]{4}){2,}`)
 
-// TestAnOfficeClosesInABrowser: a commune closes with a dossier in progress. Its administrator orders the hand-over while the
-// successor's line is cut, the commune's machine is killed and started again, the line heals; the successor goes on with the dossier
-// under its old code, and the citizen sees who has it.
+// TestAnOfficeClosesInABrowser: a commune closes with a dossier in progress. Its administrator orders the hand-over
+// while the successor's line is cut, the commune's machine is killed and started again, the line heals; the successor
+// goes on with the dossier under its old code, and the citizen sees who has it.
 func TestAnOfficeClosesInABrowser(t *testing.T) {
 	if testing.Short() {
 		t.Skip("NOT TESTED in short mode: the closing of an office in a browser")

@@ -76,7 +76,8 @@ func TestDemoKeepsItsDataAndSurvivesKills(t *testing.T) {
 	demoTells(t, again)
 }
 
-// demoTells asserts that what an office writes to applicants comes into the demo's folder, by both ways, also after a restart of the demo.
+// demoTells asserts that what an office writes to applicants comes into the demo's folder, by both ways, also after a
+// restart of the demo.
 func demoTells(t *testing.T, d *province.Demo) {
 	t.Helper()
 	data := d.Folder("dien-tho")
@@ -237,7 +238,8 @@ func TestServersRefuseWhatIsTaken(t *testing.T) {
 	}
 }
 
-// TestARevokedNodeIsShutOut revokes an office's key with the tool of province IT and sees that it is connected no longer.
+// TestARevokedNodeIsShutOut revokes an office's key with the tool of province IT and sees that it is connected no
+// longer.
 func TestARevokedNodeIsShutOut(t *testing.T) {
 	d := startProvince(t, shortTemp(t))
 	if code, _, errs := typed(t, "key", "revoke", "--data", d.Folder("dir-2"), "--reason", "máy bị mất", "H32.22693"); code != 0 {

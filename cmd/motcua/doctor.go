@@ -29,8 +29,8 @@ func directoryDoctorCommand() *command {
 		})
 }
 
-// doctorCommand asks the running server of a data folder how it is, looks at its machine, and judges both. Judge also returns how far the
-// clock is ahead of the directory's, nil where that is not known.
+// doctorCommand asks the running server of a data folder how it is, looks at its machine, and judges both. Judge also
+// returns how far the clock is ahead of the directory's, nil where that is not known.
 func doctorCommand[T any](name, short, example string, judge func(T, time.Time) ([]doctor.Finding, *time.Duration)) *command {
 	c := newCommand(name, "", short, example)
 	dir := c.flags.String("data", "", "`folder` with the server's data")

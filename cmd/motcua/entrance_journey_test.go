@@ -20,7 +20,8 @@ import (
 	"motcua/node/front"
 )
 
-// TestTheWaysInInABrowser shows what only a browser can: that its rules on cookies, redirects and keys let people pass.
+// TestTheWaysInInABrowser shows what only a browser can: that its rules on cookies, redirects and keys let people
+// pass.
 func TestTheWaysInInABrowser(t *testing.T) {
 	needsLongerTimeout(t)
 	if testing.Short() {

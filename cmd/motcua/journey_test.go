@@ -36,8 +36,8 @@ type journey struct {
 	shots   bool     // keep and judge a picture of every page
 }
 
-// TestTheMainJobInABrowser is the journey: in Vietnamese, with scripts off, across four offices; once with the line
-// up, once with the commune cut off between accept and forward, once by stick.
+// TestTheMainJobInABrowser is the journey: in Vietnamese, with scripts off, across four offices; once with the
+// line up, once with the commune cut off between accept and forward, once by stick.
 func TestTheMainJobInABrowser(t *testing.T) {
 	if testing.Short() {
 		t.Skip("NOT TESTED in short mode: the browser journey")

@@ -16,8 +16,8 @@ import (
 // buildDir is where the program is built.
 var buildDir string
 
-// build makes the program as people run it. The processes that tests start are not under the race detector: nobody would see what it finds
-// in them, and a province of them is many times slower.
+// build makes the program as people run it. The processes that tests start are not under the race detector: nobody
+// would see what it finds in them, and a province of them is many times slower.
 var build = sync.OnceValues(func() (exe string, err error) {
 	exe = filepath.Join(buildDir, "motcua")
 	if out, err := exec.Command("go", "build", "-ldflags=-s -w", "-o", exe, ".").CombinedOutput(); err != nil {

@@ -44,13 +44,15 @@ func nodeHandOverCommand() *command {
 	return c
 }
 
-// handOverEvery is how often the tool asks how far the node has come; handOverStill is after how long without a step it stops asking.
+// handOverEvery is how often the tool asks how far the node has come; handOverStill is after how long without a step
+// it stops asking.
 const (
 	handOverEvery = 200 * time.Millisecond
 	handOverStill = 20 * time.Second
 )
 
-// handOver hands over the dossiers with these codes, or orders the hand-over of all and watches until all that is unfinished is in the outbox. The node goes on by itself, also when nobody watches.
+// handOver hands over the dossiers with these codes, or orders the hand-over of all and watches until all that is
+// unfinished is in the outbox. The node goes on by itself, also when nobody watches.
 func handOver(ctx context.Context, std stdio, tool *admin.Client, to string, codes []string) (h server.HandOver, err error) {
 	order := struct {
 		To    string

@@ -9,7 +9,8 @@ import (
 	"motcua/replication/courier"
 )
 
-// TestLimitsAreSaidInWords: what is not said stays as it is, 0 and "any" take limits away, and nonsense changes nothing.
+// TestLimitsAreSaidInWords: what is not said stays as it is, 0 and "any" take limits away, and nonsense changes
+// nothing.
 func TestLimitsAreSaidInWords(t *testing.T) {
 	l, err := newLimits(courier.Limits{}, 2000, "H32.1=256,H32.2=64", "20:00-06:30")
 	if err != nil || l.Rate != 250_000 || l.To["H32.1"] != 32_000 || l.From != 1200 || l.Until != 390 {

@@ -19,7 +19,8 @@ type changeFlags struct {
 	dryRun, anyway, asJSON *bool
 }
 
-// changeCommand makes a command that carries out a decision. Plan turns its arguments into changes; it is called once the flags are read.
+// changeCommand makes a command that carries out a decision. Plan turns its arguments into changes; it is called once
+// the flags are read.
 func changeCommand(name, args, short, example string, setup func(c *command) planner) *command {
 	c := newCommand(name, args, short, example)
 	f := changeFlags{

@@ -89,8 +89,8 @@ type twoTiers struct {
 	} `json:"map_2019_to_2025"`
 }
 
-// readReform reads the reform of 1 July 2025 (Resolutions 202/2025/QH15 and 1667/NQ-UBTVQH15), and a part of it where the data of
-// the field are not at hand.
+// readReform reads the reform of 1 July 2025 (Resolutions 202/2025/QH15 and 1667/NQ-UBTVQH15), and a part of it where
+// the data of the field are not at hand.
 func readReform(t *testing.T) (r twoTiers, whole bool) {
 	t.Helper()
 	path := "testdata/reform.json"

@@ -10,8 +10,8 @@ import (
 	"golang.org/x/sys/unix"
 )
 
-// protect makes a folder read-only, even for root, until the test is over: it is mounted once more over itself. Where that is not
-// permitted, its files are replaced by sealed ones in memory, which nobody can write to.
+// protect makes a folder read-only, even for root, until the test is over: it is mounted once more over itself. Where
+// that is not permitted, its files are replaced by sealed ones in memory, which nobody can write to.
 func protect(t *testing.T, dir string) {
 	t.Helper()
 	err := unix.Mount(dir, dir, "", unix.MS_BIND, "")

@@ -11,8 +11,8 @@ import (
 	"motcua/crypto/recovery"
 )
 
-// readShares reads shares from files, and from standard input for each "-": on a terminal line by line, as people type them from their
-// sheets.
+// readShares reads shares from files, and from standard input for each "-": on a terminal line by line, as people type
+// them from their sheets.
 func readShares(std stdio, args []string) (out []recovery.Share, err error) {
 	in := bufio.NewReader(io.LimitReader(std.in, maxTokenText*int64(len(args))))
 	for _, a := range args {
@@ -41,8 +41,8 @@ func readShare(std stdio, in *bufio.Reader, arg string) (s recovery.Share, err e
 	return recovery.ParseShare(string(text))
 }
 
-// typeShare takes a share as it is typed from its sheet. A line that is wrong is asked for again at once. A QR reader types the whole
-// share in one line.
+// typeShare takes a share as it is typed from its sheet. A line that is wrong is asked for again at once. A QR reader
+// types the whole share in one line.
 func typeShare(out io.Writer, in *bufio.Reader) (recovery.Share, error) {
 	fmt.Fprintf(out, "Gõ %d dòng của một phần, hoặc quét mã QR. Type the %d lines of a share, or scan its code.\n", recovery.PaperLines, recovery.PaperLines)
 	var lines []string

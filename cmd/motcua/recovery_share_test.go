@@ -107,7 +107,8 @@ func TestTypeShare(t *testing.T) {
 	}
 }
 
-// TestSharesOfTwoKeys: one official who brings the share of a former key is told so, also where too few are there to open anything.
+// TestSharesOfTwoKeys: one official who brings the share of a former key is told so, also where too few are there to
+// open anything.
 func TestSharesOfTwoKeys(t *testing.T) {
 	one, other := newCeremony(t, "--shares", "5", "--threshold", "3"), newCeremony(t, "--shares", "5", "--threshold", "3")
 	refused(t, "share does not fit: number 2 is of the key", "recovery", "check", filepath.Join(one, "share-1.txt"), filepath.Join(other, "share-2.txt"))

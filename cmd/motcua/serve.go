@@ -79,8 +79,8 @@ func listenUDP(addr string) (net.PacketConn, error) {
 	return c, listenError("UDP", addr, err)
 }
 
-// listenBeside opens TCP at the port of a UDP socket, for machines for which UDP does not pass. A port that is taken is no reason
-// not to start: most of them come by UDP.
+// listenBeside opens TCP at the port of a UDP socket, for machines for which UDP does not pass. A port that is taken
+// is no reason not to start: most of them come by UDP.
 func listenBeside(conn net.PacketConn, log *slog.Logger) net.Listener {
 	addr := conn.LocalAddr().String()
 	l, err := net.Listen("tcp", addr)
@@ -121,7 +121,8 @@ func requireData(name, dir string) error {
 
 func identityPath(dir string) string { return filepath.Join(dir, identityFile) }
 
-// showCommand asks the running server of a data folder for what it has under a path, and prints it for people or as JSON.
+// showCommand asks the running server of a data folder for what it has under a path, and prints it for people or as
+// JSON.
 func showCommand[T any](name, path, short, example string, show func(io.Writer, T)) *command {
 	c := newCommand(name, "", short, example)
 	dir := c.flags.String("data", "", "`folder` with the server's data")

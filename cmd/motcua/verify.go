@@ -95,7 +95,8 @@ func readBounded(path string, most int64) ([]byte, error) {
 type verification struct {
 	evidence.Report
 	Compared []compared `json:"compared"`
-	// Missing are the papers and results that are not in a whole dossier (ZIP): the office did not have them at hand, or somebody took them out.
+	// Missing are the papers and results that are not in a whole dossier (ZIP): the office did not have them at hand,
+	// or somebody took them out.
 	Missing []evidence.File `json:"missing,omitempty"`
 	l       text.Lang
 }

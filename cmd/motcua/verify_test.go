@@ -15,8 +15,8 @@ import (
 	"motcua/directory/edition"
 )
 
-// evidence is what the applicant does for a third party: he downloads the file at a third office, and the command says without any network
-// that the result is genuine.
+// evidence is what the applicant does for a third party: he downloads the file at a third office, and the command says
+// without any network that the result is genuine.
 func (j *journey) evidence(b *browser, code string) {
 	j.t.Helper()
 	path := filepath.Join(j.t.TempDir(), code+".motcua")

@@ -60,8 +60,8 @@ func (b *Bare) found(ctx context.Context, o Options, offices int) error {
 	})
 }
 
-// everyOffice lists the centre, each district followed by its communes, and then the rest. So any beginning of the list
-// is a province that can work.
+// everyOffice lists the centre, each district followed by its communes, and then the rest. So any beginning of the
+// list is a province that can work.
 func (p Plan) everyOffice() []OfficePlan {
 	place := func(o directory.Office) string {
 		switch o.Level {

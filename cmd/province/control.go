@@ -140,8 +140,8 @@ func (d *Demo) obey(ctx context.Context, o order) (string, error) {
 	return "", fmt.Errorf("unknown order %q", o.Verb)
 }
 
-// startAgain starts what was stopped. A line that was cut stays cut. A directory server alone does not answer until a majority
-// runs: that is no failure.
+// startAgain starts what was stopped. A line that was cut stays cut. A directory server alone does not answer until a
+// majority runs: that is no failure.
 func (d *Demo) startAgain(ctx context.Context, p *process, who string) (string, error) {
 	err := p.Start(againTimeout)
 	if errors.Is(err, child.ErrNotReady) {
@@ -153,7 +153,8 @@ func (d *Demo) startAgain(ctx context.Context, p *process, who string) (string, 
 	return who + ": runs again", err
 }
 
-// Order does what another terminal may ask: cut, heal, stop or start one office or server. It returns what became of it.
+// Order does what another terminal may ask: cut, heal, stop or start one office or server. It returns what became of
+// it.
 func (d *Demo) Order(ctx context.Context, verb, name string) (string, error) {
 	return d.obey(ctx, order{verb, name})
 }

@@ -72,8 +72,8 @@ const (
 	demoRemark    = "CHỈ ĐỂ DÙNG THỬ, không bảo vệ gì. DEMO ONLY, it protects nothing."
 )
 
-// recovery makes the directory's recovery key and, signed by it, the key for backups, so that offices stream theirs. Both stay in the
-// demo's folder, which no province would allow. It returns the public half of the first.
+// recovery makes the directory's recovery key and, signed by it, the key for backups, so that offices stream theirs.
+// Both stay in the demo's folder, which no province would allow. It returns the public half of the first.
 func (f *founder) recovery() ([]byte, error) {
 	key, secret, err := server.NewRecoveryKey()
 	if err != nil {

@@ -81,8 +81,8 @@ func (w *world) spoil(m *machine, kind string, change func(written []byte)) {
 	w.fatal(errors.Join(err, f.Close()))
 }
 
-// failAtStep has one sync of a machine fail while work goes on, and returns its path; empty if the work had fewer. With
-// kill, the machine is left with what its folder held at that instant. Either way it is off then.
+// failAtStep has one sync of a machine fail while work goes on, and returns its path; empty if the work had fewer.
+// With kill, the machine is left with what its folder held at that instant. Either way it is off then.
 func (w *world) failAtStep(m *machine, step int, kill bool, work func() error) (path string) {
 	w.t.Helper()
 	var mu sync.Mutex

@@ -63,9 +63,9 @@ func (w *world) saysRevoked(code directory.OfficeCode) error {
 	return nil
 }
 
-// TestRevocationIsQuick: within ten seconds every office in reach shuts a stolen machine out: when all is well; when a directory
-// server has died that moment; when an office reaches no server, but other offices. One that reaches nobody does with the next
-// edition, which a stick may bring.
+// TestRevocationIsQuick: within ten seconds every office in reach shuts a stolen machine out: when all is well; when a
+// directory server has died that moment; when an office reaches no server, but other offices. One that reaches nobody
+// does with the next edition, which a stick may bring.
 func TestRevocationIsQuick(t *testing.T) {
 	inProvince(t, func(w *world) {
 		others := slices.DeleteFunc(slices.Clone(offices), func(o directory.OfficeCode) bool { return o == suoiHiep || o == vinhLuong || o == locTho })
@@ -99,8 +99,8 @@ func TestRevocationIsQuick(t *testing.T) {
 	})
 }
 
-// TestEditionsComeFromPeers: an office that reaches no server goes by the newest edition, as long as it reaches an office that does;
-// and when all servers are down, by the newest that anybody has.
+// TestEditionsComeFromPeers: an office that reaches no server goes by the newest edition, as long as it reaches an
+// office that does; and when all servers are down, by the newest that anybody has.
 func TestEditionsComeFromPeers(t *testing.T) {
 	inProvince(t, func(w *world) {
 		w.parts(locTho)
@@ -161,8 +161,9 @@ func (w *world) rotates(code directory.OfficeCode) (s node.KeyStatus) {
 	return admin[node.KeyStatus](w, string(code), "/rotate", struct{}{})
 }
 
-// TestNodesTakeNewKeys: while dossiers are under way, with parcels that were signed or sealed under the old ones; with the line cut in
-// the middle and the power too. Nothing is lost, people stay signed in, and all that was signed verifies everywhere.
+// TestNodesTakeNewKeys: while dossiers are under way, with parcels that were signed or sealed under the old ones; with
+// the line cut in the middle and the power too. Nothing is lost, people stay signed in, and all that was signed
+// verifies everywhere.
 func TestNodesTakeNewKeys(t *testing.T) {
 	inProvince(t, func(w *world) {
 		session, err := w.machines[string(dienAn)].node.Issue(w.citizens[0])
@@ -210,7 +211,8 @@ func TestNodesTakeNewKeys(t *testing.T) {
 	})
 }
 
-// TestAnOfficeThatReachesOnlyOneWithNewKeys learns of them from it: it asks for the keys that it knows, and is given the edition.
+// TestAnOfficeThatReachesOnlyOneWithNewKeys learns of them from it: it asks for the keys that it knows, and is given
+// the edition.
 func TestAnOfficeThatReachesOnlyOneWithNewKeys(t *testing.T) {
 	inProvince(t, func(w *world) {
 		w.parts(locTho)

@@ -17,9 +17,9 @@ import (
 	"motcua/node/people"
 )
 
-// TestDirectoryOutage: all directory servers are without power for days. Offices go on accepting, forwarding, deciding and
-// returning between each other; who asks elsewhere is told as of when an answer is, or that there is none; when the servers
-// are back, they learn what has happened.
+// TestDirectoryOutage: all directory servers are without power for days. Offices go on accepting, forwarding, deciding
+// and returning between each other; who asks elsewhere is told as of when an answer is, or that there is none; when
+// the servers are back, they learn what has happened.
 func TestDirectoryOutage(t *testing.T) {
 	inProvince(t, func(w *world) {
 		before := w.tell(funeral).
@@ -109,8 +109,8 @@ func (s *story) lastKnown(portal directory.OfficeCode) *story {
 	})
 }
 
-// outOfReach checks that an office which has nothing of the dossier says that it cannot know now by a submission code; a dossier
-// code names the office that answers.
+// outOfReach checks that an office which has nothing of the dossier says that it cannot know now by a submission code;
+// a dossier code names the office that answers.
 func (s *story) outOfReach(portal directory.OfficeCode) *story {
 	return s.line(string(portal)+" says that the directory is out of reach", func() error {
 		v, err := s.w.node(portal).Portal.Track(s.w.t.Context(), s.alias, "1230")
@@ -125,8 +125,8 @@ func (s *story) outOfReach(portal directory.OfficeCode) *story {
 	})
 }
 
-// TestRevokedNode: a commune's machine is stolen. What has come from it before counts; what comes afterwards is not taken,
-// whatever date it bears and however it comes; nobody talks to it. The commune's new machine works.
+// TestRevokedNode: a commune's machine is stolen. What has come from it before counts; what comes afterwards is not
+// taken, whatever date it bears and however it comes; nobody talks to it. The commune's new machine works.
 func TestRevokedNode(t *testing.T) {
 	inProvince(t, func(w *world) {
 		early := w.tell(funeral).submits(centre, suoiHiep).does(suoiHiep, accepts, finishes)
@@ -164,8 +164,8 @@ func TestRevokedNode(t *testing.T) {
 	})
 }
 
-// shunned waits until no machine has a connection to an office. The office itself may take a minute to find out, if it was
-// cut off when the others hung up.
+// shunned waits until no machine has a connection to an office. The office itself may take a minute to find out, if it
+// was cut off when the others hung up.
 func (w *world) shunned(code directory.OfficeCode) {
 	w.t.Helper()
 	w.fatal(eventually(2*time.Minute, string(code)+" is shunned", func() error {

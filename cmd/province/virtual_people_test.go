@@ -167,8 +167,8 @@ func (w *world) toDo(ctx context.Context, code directory.OfficeCode) (out []view
 	return out, nil
 }
 
-// work does everything an office's lists show. Somebody else's act in between is no mistake: the line is there again, or
-// done.
+// work does everything an office's lists show. Somebody else's act in between is no mistake: the line is there again,
+// or done.
 func (w *world) work(ctx context.Context, code directory.OfficeCode) (done int, err error) {
 	lines, err := w.toDo(ctx, code)
 	for _, line := range lines {

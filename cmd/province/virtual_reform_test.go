@@ -14,8 +14,9 @@ import (
 	node "motcua/node/server"
 )
 
-// TestReform: a commune merges into another, and their district is no more: an office of the province does its part. Dossiers are
-// under way in every stage, one of them accepted by nobody, another at its end; the two closed offices hand them over, one of them through a power cut, and each reaches its result.
+// TestReform: a commune merges into another, and their district is no more: an office of the province does its part.
+// Dossiers are under way in every stage, one of them accepted by nobody, another at its end; the two closed offices
+// hand them over, one of them through a power cut, and each reaches its result.
 func TestReform(t *testing.T) {
 	inProvince(t, func(w *world) {
 		old := w.tell(funeral).

@@ -48,7 +48,8 @@ func (s *story) on(name directory.OfficeCode) *story {
 	return s.line(string(name)+" is switched on", func() error { s.w.start(s.w.machines[string(name)]); return nil })
 }
 
-// TestNeverUpTogether: commune and district are never on at the same time, and the dossier goes there and back all the same.
+// TestNeverUpTogether: commune and district are never on at the same time, and the dossier goes there and back all the
+// same.
 func TestNeverUpTogether(t *testing.T) {
 	inProvince(t, func(w *world) {
 		w.tell(funeral).

@@ -93,9 +93,9 @@ func (w *world) restoreTo(at time.Time, code directory.OfficeCode, shares []reco
 	return out
 }
 
-// TestBurntDown: a commune's machine burns with a dossier on its desk, one at the district and one whose request is still in the
-// outbox. Brought back from its guardian on a new machine with new keys, it goes on with all three; what others had packed for the
-// old keys arrives, what arrives twice has one effect, and no code is given twice.
+// TestBurntDown: a commune's machine burns with a dossier on its desk, one at the district and one whose request is
+// still in the outbox. Brought back from its guardian on a new machine with new keys, it goes on with all three; what
+// others had packed for the old keys arrives, what arrives twice has one effect, and no code is given twice.
 func TestBurntDown(t *testing.T) {
 	inProvince(t, func(w *world) {
 		atDesk := w.tell(funeral).submits(locTho, dienAn).does(dienAn, accepts)

@@ -51,8 +51,8 @@ func (w *world) lawsHold() *census.Census {
 	return c
 }
 
-// TestCutBetween: the commune loses every peer between accept and forward. Both sides work on, the request waits in the
-// outbox, and arrives once when the line is back.
+// TestCutBetween: the commune loses every peer between accept and forward. Both sides work on, the request waits in
+// the outbox, and arrives once when the line is back.
 func TestCutBetween(t *testing.T) {
 	inProvince(t, func(w *world) {
 		s := w.tell(funeral).
@@ -89,8 +89,8 @@ func TestCutBetween(t *testing.T) {
 	})
 }
 
-// TestStick: with the commune cut off, a stick carries the request there and the report back; what it brought arrives once,
-// also when the same stick is read twice and when the line brings it again.
+// TestStick: with the commune cut off, a stick carries the request there and the report back; what it brought arrives
+// once, also when the same stick is read twice and when the line brings it again.
 func TestStick(t *testing.T) {
 	inProvince(t, func(w *world) {
 		w.tell(funeral).

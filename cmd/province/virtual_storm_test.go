@@ -17,8 +17,8 @@ import (
 	"motcua/replication/replicationtest"
 )
 
-// The measures of a storm. A shift is short and the nights between are long: in a night every machine is off, so days pass
-// in no time.
+// The measures of a storm. A shift is short and the nights between are long: in a night every machine is off, so days
+// pass in no time.
 const (
 	shiftTime = time.Minute
 	lookEvery = 4 * time.Second // how often people look at their lists
@@ -40,8 +40,8 @@ type storm struct {
 }
 
 // TestStorm: dossiers handed in anywhere, worked on as soon as lists show them, while packets are lost, doubled and
-// overtaken, cables are cut for minutes to days, and offices and directory servers lose their power in mid-flight. In the
-// end every law holds.
+// overtaken, cables are cut for minutes to days, and offices and directory servers lose their power in mid-flight. In
+// the end every law holds.
 func TestStorm(t *testing.T) {
 	for seed := range uint64(seeds) {
 		t.Run(fmt.Sprint("seed ", seed), func(t *testing.T) {
@@ -150,8 +150,8 @@ func (s *storm) handIn() {
 	}
 }
 
-// carry writes a stick where parcels wait, perhaps, and reads one everywhere: the right office takes what is on it, once,
-// whatever the line brings; others refuse it.
+// carry writes a stick where parcels wait, perhaps, and reads one everywhere: the right office takes what is on it,
+// once, whatever the line brings; others refuse it.
 func (s *storm) carry() {
 	on := s.w.running()
 	for _, code := range on {
@@ -190,8 +190,8 @@ func (s *storm) work() {
 	}
 }
 
-// night switches every machine off, by the switch or by the fuse, and on again after hours or days. What is broken stays so
-// for its time.
+// night switches every machine off, by the switch or by the fuse, and on again after hours or days. What is broken
+// stays so for its time.
 func (s *storm) night() {
 	names := slices.Sorted(maps.Keys(s.w.machines))
 	for _, name := range names {

@@ -75,8 +75,8 @@ func (s *story) find(code directory.OfficeCode) (view.Line, error) {
 	return lines[i], nil
 }
 
-// does has an office's people do what their lists ask for, and checks that it is these acts in this order. The first may
-// have to arrive.
+// does has an office's people do what their lists ask for, and checks that it is these acts in this order. The first
+// may have to arrive.
 func (s *story) does(code directory.OfficeCode, kinds ...act.Kind) *story {
 	for _, want := range kinds {
 		s.line(fmt.Sprintf("%s does %s", code, verbs[want]), func() error {

@@ -14,9 +14,9 @@ import (
 	"motcua/crypto/disk"
 )
 
-// When a sync fails, the system has dropped what did not come to the disk, and says no more of it: the next sync succeeds. Later commits
-// would stand behind a gap, where nothing is found again. So the first failure ends the use of the store. At the next start the logs
-// are written anew from what the system still has in memory.
+// When a sync fails, the system has dropped what did not come to the disk, and says no more of it: the next sync
+// succeeds. Later commits would stand behind a gap, where nothing is found again. So the first failure ends the use of
+// the store. At the next start the logs are written anew from what the system still has in memory.
 
 // ErrFailed is returned for every update after a write to the disk has failed. The process must end, and start again.
 var ErrFailed = errors.New("the disk has failed: the program must start again")
@@ -80,8 +80,8 @@ func (f *Failure) Done() <-chan struct{} { return f.done }
 // Logger is the logger to open Badger with. It notes the failed writes that Badger only logs.
 func (f *Failure) Logger(log *slog.Logger) badger.Logger { return &logger{log: log, failed: f.Set} }
 
-// logger passes on Badger's warnings and errors, and drops its chatter. A failed sync of the value log, of a table or of the manifest Badger
-// only logs, and goes on.
+// logger passes on Badger's warnings and errors, and drops its chatter. A failed sync of the value log, of a table or
+// of the manifest Badger only logs, and goes on.
 type logger struct {
 	log    *slog.Logger
 	failed func(error)

@@ -14,8 +14,8 @@ import (
 const markFile = "acknowledged"
 
 // Mark keeps the version of the last acknowledged commit beside the database. A log whose end the disk has damaged
-// looks like one that a power cut has torn; only the mark tells the two apart. It is written after the commit and never
-// synced: after a power cut it may be behind the database, but it is never ahead of a whole one.
+// looks like one that a power cut has torn; only the mark tells the two apart. It is written after the commit and
+// never synced: after a power cut it may be behind the database, but it is never ahead of a whole one.
 type Mark struct{ file *os.File }
 
 // OpenMarked opens a database with its mark. If the database ends before the mark, it adds a [Finding] and writes the

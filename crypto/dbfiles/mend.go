@@ -20,9 +20,9 @@ import (
 	"motcua/crypto/disk"
 )
 
-// Badger ends a log at its first bad entry, cuts off the rest, and reads damaged tables as if they were whole. So its files are checked
-// before it opens them: a single changed byte is set right; of worse damage only the place itself is lost, a copy of the file is kept in
-// damagedFolder, and Mend tells of it.
+// Badger ends a log at its first bad entry, cuts off the rest, and reads damaged tables as if they were whole. So its
+// files are checked before it opens them: a single changed byte is set right; of worse damage only the place itself is
+// lost, a copy of the file is kept in damagedFolder, and Mend tells of it.
 
 const (
 	damagedFolder = "damaged"     // beside the database: files as they were found
@@ -103,7 +103,8 @@ func (m *mender) dataKey(number uint64) []byte {
 	return k.Data
 }
 
-// registry mends the file of data keys, or puts back its copy, and keeps that up to date. A changed byte of the secret is set right, too.
+// registry mends the file of data keys, or puts back its copy, and keeps that up to date. A changed byte of the secret
+// is set right, too.
 func (m *mender) registry() error {
 	path, kept := filepath.Join(m.db, badger.KeyRegistryFileName), filepath.Join(m.dir, registryCopy)
 	b, n, err := mendRegistry(path, m.secret)
@@ -269,7 +270,8 @@ func (m *mender) logs() error {
 	return err
 }
 
-// openLog opens a log with its head and its single changed bytes set right; nil for one that Badger has not begun to fill.
+// openLog opens a log with its head and its single changed bytes set right; nil for one that Badger has not begun to
+// fill.
 func (m *mender) openLog(name string) (*os.File, *salvage.Log, error) {
 	f, err := os.OpenFile(filepath.Join(m.db, name), os.O_RDWR, 0)
 	if err != nil {
@@ -326,7 +328,8 @@ func changeByte(f *os.File, c salvage.Change) error {
 	return err
 }
 
-// memtable mends the log of a memtable. Where it has a hole, another is written without it, for Badger reads no further than there.
+// memtable mends the log of a memtable. Where it has a hole, another is written without it, for Badger reads no
+// further than there.
 func (m *mender) memtable(name string) error {
 	f, l, err := m.openLog(name)
 	if err != nil || l == nil {
@@ -349,8 +352,8 @@ func (m *mender) memtable(name string) error {
 	return disk.WriteFile(f.Name(), b.Bytes())
 }
 
-// valueLog mends the newest value log. Badger cuts only that, and begins another at every start; so where it has a hole, an empty one
-// is put behind it, and all that follows the hole stays.
+// valueLog mends the newest value log. Badger cuts only that, and begins another at every start; so where it has a
+// hole, an empty one is put behind it, and all that follows the hole stays.
 func (m *mender) valueLog(name string) error {
 	f, l, err := m.openLog(name)
 	if err != nil || l == nil {

@@ -8,8 +8,8 @@ import (
 	"golang.org/x/sys/unix"
 )
 
-// SyncData is f.Sync for a file whose size stays: it does not wait until the time of the last change is on the disk, too, which
-// costs a second write.
+// SyncData is f.Sync for a file whose size stays: it does not wait until the time of the last change is on the disk,
+// too, which costs a second write.
 func SyncData(f *os.File) error {
 	conn, err := f.SyscallConn()
 	if err != nil {

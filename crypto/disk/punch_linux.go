@@ -7,7 +7,8 @@ import (
 	"golang.org/x/sys/unix"
 )
 
-// Punch gives n bytes of a file from at on back to the disk; they read as zeros then. Where the file system cannot, nothing happens.
+// Punch gives n bytes of a file from at on back to the disk; they read as zeros then. Where the file system cannot,
+// nothing happens.
 func Punch(f *os.File, at, n int64) error {
 	if n == 0 {
 		return nil

@@ -5,8 +5,8 @@ import (
 	"io"
 )
 
-// NextByte finds the next place of a byte between two places of a file, or returns the end: where a part of the file is damaged, the
-// next may begin there. It steps over what the disk cannot read.
+// NextByte finds the next place of a byte between two places of a file, or returns the end: where a part of the file
+// is damaged, the next may begin there. It steps over what the disk cannot read.
 func NextByte(r io.ReaderAt, c byte, from, end int64) int64 {
 	var b [4 << 10]byte
 	for from < end {

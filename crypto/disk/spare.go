@@ -59,8 +59,8 @@ func MendFromSpare(path string) (mended bool, err error) {
 	return err == nil, err
 }
 
-// Garbled tells whether the mark of a format was found zeroed or with one byte changed. A digit in the place of another
-// is no damage: it is another format.
+// Garbled tells whether the mark of a format was found zeroed or with one byte changed. A digit in the place of
+// another is no damage: it is another format.
 func Garbled(found []byte, mark string) bool {
 	if len(found) != len(mark) {
 		return false

@@ -8,8 +8,8 @@ import (
 	"sync"
 )
 
-// Linux reports a failed write-back once. It then treats the pages as written, and the next sync succeeds. So the first
-// failure concerns the whole process, whichever package meets it, and the watchers belong to the process too.
+// Linux reports a failed write-back once. It then treats the pages as written, and the next sync succeeds. So the
+// first failure concerns the whole process, whichever package meets it, and the watchers belong to the process too.
 var watchers struct {
 	sync.Mutex
 	all []*watcher // replaced, never changed

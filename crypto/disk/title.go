@@ -18,15 +18,15 @@ var castagnoli = crc32.MakeTable(crc32.Castagnoli)
 // maxTitle bounds the bytes of a title.
 const maxTitle = 64
 
-// Title is how a file of many parts says its format: a line that names the kind and the version, and the CRC-32C of that line in
-// 4 bytes, big endian, so that a damaged title is not taken for that of another version.
+// Title is how a file of many parts says its format: a line that names the kind and the version, and the CRC-32C of
+// that line in 4 bytes, big endian, so that a damaged title is not taken for that of another version.
 func Title(kind string, version int) []byte {
 	line := fmt.Appendf(nil, "%s %d\n", kind, version)
 	return binary.BigEndian.AppendUint32(line, crc32.Checksum(line, castagnoli))
 }
 
-// ReadTitle reads the title at the beginning of a file and returns its length: 0 where there is none, or none that is whole. A version
-// above newest is ErrNewer.
+// ReadTitle reads the title at the beginning of a file and returns its length: 0 where there is none, or none that is
+// whole. A version above newest is ErrNewer.
 func ReadTitle(r io.ReaderAt, kind string, newest int) (length int64, err error) {
 	var first [maxTitle]byte
 	n, _ := r.ReadAt(first[:], 0) // what the disk cannot read is no title

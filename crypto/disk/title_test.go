@@ -7,7 +7,8 @@ import (
 	"testing"
 )
 
-// TestTitlesAreReadOrPassedOver: a title tells the version; one with a changed byte is none, and never that of another version.
+// TestTitlesAreReadOrPassedOver: a title tells the version; one with a changed byte is none, and never that of another
+// version.
 func TestTitlesAreReadOrPassedOver(t *testing.T) {
 	title := Title("motcua thing", 2)
 	body := append(append([]byte{}, title...), "what follows"...)

@@ -72,8 +72,8 @@ func Parse(text []byte) (*Private, error) {
 	return assemble(sign, sealing, tls)
 }
 
-// Save writes the identity to a new file of mode 0600, durably, whole or not at all. It never replaces a file: the error
-// then is fs.ErrExist.
+// Save writes the identity to a new file of mode 0600, durably, whole or not at all. It never replaces a file: the
+// error then is fs.ErrExist.
 func (p *Private) Save(path string) error {
 	text, err := p.Marshal()
 	if err != nil {

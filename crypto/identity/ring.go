@@ -8,8 +8,8 @@ import (
 	"motcua/crypto/digest"
 )
 
-// Ring is the identity that a machine acts under now, and those it had before: they open what is still sealed to them, and sign
-// nothing any more. It is safe for concurrent use.
+// Ring is the identity that a machine acts under now, and those it had before: they open what is still sealed to them,
+// and sign nothing any more. It is safe for concurrent use.
 type Ring struct {
 	mu  sync.Mutex // held while replacing
 	now atomic.Pointer[ring]
@@ -47,7 +47,8 @@ func (r *Ring) Replace(next *Private) {
 	r.now.Store(&ring{next, append([]*Private{v.now}, without(v.former, next.Public().ID())...)})
 }
 
-// Add adds an identity that opens what is sealed to it and signs nothing, as one that will take the place of the present one.
+// Add adds an identity that opens what is sealed to it and signs nothing, as one that will take the place of the
+// present one.
 func (r *Ring) Add(p *Private) {
 	r.mu.Lock()
 	defer r.mu.Unlock()

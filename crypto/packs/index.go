@@ -18,8 +18,8 @@ type indexed struct {
 }
 
 // An index lists the files of a pack that is closed, so that a start need not read the pack. It has a line that names
-// the format; for each file the first 8 bytes of its name, and the place of its head in 4; and the CRC-32C of all that.
-// Numbers are big endian.
+// the format; for each file the first 8 bytes of its name, and the place of its head in 4; and the CRC-32C of all
+// that. Numbers are big endian.
 const (
 	indexSuffix  = ".index"
 	indexTitle   = "motcua pack index 1\n"

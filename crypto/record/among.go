@@ -5,10 +5,10 @@ import (
 	"sync"
 )
 
-// SignAmong signs a single statement together with those that others sign with the same key at this moment, under one signature.
-// It saves most of the signatures of a busy machine and nobody waits for company: what comes while a signature is being made is
-// signed with the next. The record holds digests of its neighbours' bodies, so it is for statements that cannot be guessed from
-// their digest.
+// SignAmong signs a single statement together with those that others sign with the same key at this moment, under one
+// signature. It saves most of the signatures of a busy machine and nobody waits for company: what comes while a
+// signature is being made is signed with the next. The record holds digests of its neighbours' bodies, so it is for
+// statements that cannot be guessed from their digest.
 func SignAmong(k *Key, label string, body []byte) (Record, error) {
 	c := &call{label: label, body: body}
 	k.gathered.enter(c)

@@ -11,7 +11,8 @@ import (
 // maxRecent is how many signatures a key remembers to have verified.
 const maxRecent = 32
 
-// recent are the last batch signatures that verified under a key: the next record of the same batch costs a few hashes.
+// recent are the last batch signatures that verified under a key: the next record of the same batch costs a few
+// hashes.
 type recent struct {
 	mu   sync.Mutex
 	good []digest.Digest // a ring

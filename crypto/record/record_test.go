@@ -302,7 +302,8 @@ func BenchmarkVerify(b *testing.B) {
 	}
 }
 
-// TestSignedAmongOthers: whoever signs at the same moment gets a record of its own that verifies, under few signatures.
+// TestSignedAmongOthers: whoever signs at the same moment gets a record of its own that verifies, under few
+// signatures.
 func TestSignedAmongOthers(t *testing.T) {
 	k := newKey(t, 1)
 	const n = 200

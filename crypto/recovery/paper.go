@@ -6,8 +6,8 @@ import (
 	"strings"
 )
 
-// A share on a sheet of paper is the same letters in lines of their own, so that a mistyped one can be named: each ends with a letter
-// that checks it. 77 letters are seven times eleven.
+// A share on a sheet of paper is the same letters in lines of their own, so that a mistyped one can be named: each
+// ends with a letter that checks it. 77 letters are seven times eleven.
 const (
 	PaperLines = 7
 	paperGroup = 4  // characters between hyphens
@@ -25,8 +25,9 @@ func (s Share) Lines() []string {
 	return out
 }
 
-// checkOf is the value of the letter that ends line n: each letter is added, and the sum multiplied by a generator of GF(2⁵) modulo x⁵+x²+1.
-// So each place has a weight of its own, the last too, and no single letter mistyped, no two neighbours swapped, and no line taken for another pass.
+// checkOf is the value of the letter that ends line n: each letter is added, and the sum multiplied by a generator of
+// GF(2⁵) modulo x⁵+x²+1. So each place has a weight of its own, the last too, and no single letter mistyped, no two
+// neighbours swapped, and no line taken for another pass.
 func checkOf(n int, line string) byte {
 	c := byte(n)
 	for _, l := range line {
@@ -44,7 +45,8 @@ func CheckLine(n int, text string) error {
 	return err
 }
 
-// paperLetters are the letters of line n without the one that checks them. The number before the line may have been typed with it.
+// paperLetters are the letters of line n without the one that checks them. The number before the line may have been
+// typed with it.
 func paperLetters(n int, line string) (string, error) {
 	if len(line) == paperLine+1 {
 		line = strings.TrimPrefix(line, fmt.Sprint(n))

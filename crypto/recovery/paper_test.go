@@ -30,7 +30,8 @@ func TestShareOnPaper(t *testing.T) {
 	}
 }
 
-// TestMistypedLineIsNamed: any letter that is wrong, any two neighbours that changed places, a line left out, twice, or in another's place.
+// TestMistypedLineIsNamed: any letter that is wrong, any two neighbours that changed places, a line left out, twice,
+// or in another's place.
 func TestMistypedLineIsNamed(t *testing.T) {
 	lines := sampleShare().Lines()
 	wrong := func(want string, change func(l []string) []string) {

@@ -28,7 +28,8 @@ var ErrShare = errors.New("share does not fit")
 // ErrFew is wrapped by the error about shares that fit each other and are too few.
 var ErrFew = errors.New("bring more officials")
 
-// A share in writing is version ‖ key ‖ shares ‖ threshold ‖ x ‖ y ‖ checksum, in letters and digits that are not taken for one another.
+// A share in writing is version ‖ key ‖ shares ‖ threshold ‖ x ‖ y ‖ checksum, in letters and digits that are not
+// taken for one another.
 const (
 	shareVersion = 2
 	shareHead    = 1 + 8 + 3
@@ -65,8 +66,8 @@ func hyphened(s string, size int) string {
 	return strings.Join(append(groups, s), "-")
 }
 
-// ParseShare reads what String or Lines write, as a person types it: case, spaces and hyphens do not matter, nor O for 0, I or L for 1.
-// Lines that begin with # are passed over.
+// ParseShare reads what String or Lines write, as a person types it: case, spaces and hyphens do not matter, nor O for
+// 0, I or L for 1. Lines that begin with # are passed over.
 func ParseShare(text string) (Share, error) {
 	var lines []string
 	for line := range strings.Lines(text) {

@@ -10,9 +10,10 @@ import (
 	"motcua/crypto/digest"
 )
 
-// Most of the price of a sealed key is X-Wing's. Keys that go to the same recipient one after the other can share it: suite 2 is one exchange
-// for many keys, and for each a secret exported from it (RFC 9180, section 5.3) by a random salt, which encrypts the key with AES-256-GCM.
-// A sealed key holds all of it, and opens whether or not others of its exchange have come:
+// Most of the price of a sealed key is X-Wing's. Keys that go to the same recipient one after the other can share it:
+// suite 2 is one exchange for many keys, and for each a secret exported from it (RFC 9180, section 5.3) by a random
+// salt, which encrypts the key with AES-256-GCM. A sealed key holds all of it, and opens whether or not others of its
+// exchange have come:
 //
 //	1 byte  1,120 bytes                 16 bytes  48 bytes
 //	suite   what X-Wing encapsulated    salt      encrypted key
@@ -34,8 +35,8 @@ type exchange struct {
 	left int // keys that it is good for
 }
 
-// MayShare notes whether the program that holds the private key is known to open suite 2. Until then keys are sealed with suite 1,
-// which every version opens.
+// MayShare notes whether the program that holds the private key is known to open suite 2. Until then keys are sealed
+// with suite 1, which every version opens.
 func (p *PublicKey) MayShare(may bool) {
 	p.exchange.mu.Lock()
 	defer p.exchange.mu.Unlock()

@@ -6,8 +6,8 @@ import (
 	"testing"
 )
 
-// TestSharedKeysOpenByThemselves: in any order, some lost, at a machine that has begun anew, and more of them than one exchange has or a
-// key remembers.
+// TestSharedKeysOpenByThemselves: in any order, some lost, at a machine that has begun anew, and more of them than one
+// exchange has or a key remembers.
 func TestSharedKeysOpenByThemselves(t *testing.T) {
 	private, err := GeneratePrivateKey()
 	if err != nil {

@@ -102,8 +102,8 @@ func (p *PrivateKey) Public() *PublicKey { return p.pub }
 // Bytes returns the secret encoding of the key.
 func (p *PrivateKey) Bytes() ([]byte, error) { return p.k.MarshalBinary() }
 
-// suite is the first byte of a sealed key and names what it was sealed with: X-Wing, HKDF-SHA256 and AES-256-GCM, once for each key.
-// Append only: see shared.
+// suite is the first byte of a sealed key and names what it was sealed with: X-Wing, HKDF-SHA256 and AES-256-GCM, once
+// for each key. Append only: see shared.
 const suite = 1
 
 // SealKey seals a data key to a recipient for one purpose. The bytes open only with the same purpose.

@@ -58,7 +58,8 @@ func TestGoldenSealedKey(t *testing.T) {
 	}
 }
 
-// TestTheStandardLibraryReadsTheSame: two implementations that know nothing of each other open each other's sealed keys.
+// TestTheStandardLibraryReadsTheSame: two implementations that know nothing of each other open each other's sealed
+// keys.
 func TestTheStandardLibraryReadsTheSame(t *testing.T) {
 	private, err := GeneratePrivateKey()
 	if err != nil {

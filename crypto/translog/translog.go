@@ -38,8 +38,8 @@ type Entry struct {
 // ErrProof is wrapped by the error for a proof that does not hold.
 var ErrProof = errors.New("the log does not bear it out")
 
-// The bounds of what strangers say of a log: its entries, far below the numbers at which tlog no longer comes to an end, and the hashes of a
-// proof.
+// The bounds of what strangers say of a log: its entries, far below the numbers at which tlog no longer comes to an
+// end, and the hashes of a proof.
 const (
 	maxSize = 1 << 48
 	maxPath = 2 * 48
@@ -66,8 +66,8 @@ func (e Entry) Check(h Head, id digest.Digest) error {
 	return nil
 }
 
-// CheckGrowth tells whether a log has only been added to between two heads. Nothing, and the same head again, need no proof. The error
-// wraps ErrProof.
+// CheckGrowth tells whether a log has only been added to between two heads. Nothing, and the same head again, need no
+// proof. The error wraps ErrProof.
 func CheckGrowth(from, to Head, proof []digest.Digest) error {
 	bad := fmt.Errorf("from %d entries to %d: %w", from.Size, to.Size, ErrProof)
 	switch {
@@ -81,7 +81,8 @@ func CheckGrowth(from, to Head, proof []digest.Digest) error {
 	return nil
 }
 
-// Subtree returns the root of the perfect subtree over the entries from n<<level to (n+1)<<level, as who keeps a log has it.
+// Subtree returns the root of the perfect subtree over the entries from n<<level to (n+1)<<level, as who keeps a log
+// has it.
 type Subtree func(level int, n uint64) (digest.Digest, error)
 
 // ReadHashes implements tlog.HashReader.

@@ -46,7 +46,8 @@ func (l log) head() Head {
 	return Head{uint64(len(l)), root(l)}
 }
 
-// TestProofsOfEverySize: what is in a log is proven, what is not is not, and a log has grown from every one that it was and from no other.
+// TestProofsOfEverySize: what is in a log is proven, what is not is not, and a log has grown from every one that it
+// was and from no other.
 func TestProofsOfEverySize(t *testing.T) {
 	for size := 1; size <= 33; size++ {
 		l := logOf(size, "")

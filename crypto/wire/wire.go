@@ -22,8 +22,8 @@ import (
 // ErrMalformed is wrapped by every decoding error.
 var ErrMalformed = errors.New("malformed bytes")
 
-// ErrNewer is wrapped, beside ErrMalformed, by the error for bytes that would be good but for keys or a format number that
-// this program does not know. Ask for it first: what a newer version wrote must not be refused for good.
+// ErrNewer is wrapped, beside ErrMalformed, by the error for bytes that would be good but for keys or a format number
+// that this program does not know. Ask for it first: what a newer version wrote must not be refused for good.
 var ErrNewer = errors.New("written by a newer version: upgrade to read it")
 
 // Raw is an encoded value kept as its exact bytes.
@@ -120,9 +120,9 @@ func (e *expected) Write(b []byte) (int, error) {
 	return len(b), nil
 }
 
-// UnmarshalKept is Unmarshal for bytes that Marshal has made and that lay since where nobody else writes, such as the rows of
-// a table. It takes half the time: that the form is the deterministic one is not looked at again. Keys that are not known
-// stop it just the same.
+// UnmarshalKept is Unmarshal for bytes that Marshal has made and that lay since where nobody else writes, such as the
+// rows of a table. It takes half the time: that the form is the deterministic one is not looked at again. Keys that
+// are not known stop it just the same.
 func UnmarshalKept(b []byte, v any) error {
 	err := dec.Unmarshal(b, v)
 	if _, unknown := errors.AsType[*cbor.UnknownFieldError](err); unknown && grown(b, v) {
@@ -134,8 +134,8 @@ func UnmarshalKept(b []byte, v any) error {
 	return nil
 }
 
-// UnmarshalVersioned is Unmarshal for a struct whose key 1 is the number of its format. A number above newest is ErrNewer,
-// whatever else the bytes hold: a later format may give another type to a key.
+// UnmarshalVersioned is Unmarshal for a struct whose key 1 is the number of its format. A number above newest is
+// ErrNewer, whatever else the bytes hold: a later format may give another type to a key.
 func UnmarshalVersioned(b []byte, v any, newest uint64) error {
 	var head struct {
 		Version uint64 `cbor:"1,keyasint"`
@@ -152,8 +152,8 @@ const (
 	bytesPerValue = 64
 )
 
-// Dense tells whether bytes hold more values than signed records do, which have kilobytes of signatures. An empty map takes one byte, and
-// decoded hundreds: whoever reads what anybody may send asks this first. Nothing is allocated.
+// Dense tells whether bytes hold more values than signed records do, which have kilobytes of signatures. An empty map
+// takes one byte, and decoded hundreds: whoever reads what anybody may send asks this first. Nothing is allocated.
 func Dense(b []byte) bool {
 	for left := fewValues + len(b)/bytesPerValue; len(b) > 0; left-- {
 		if left == 0 {
@@ -179,7 +179,8 @@ func Dense(b []byte) bool {
 	return false
 }
 
-// grown tells whether unknown keys are all that is wrong with b: the known ones fit v, and the form is the deterministic one.
+// grown tells whether unknown keys are all that is wrong with b: the known ones fit v, and the form is the
+// deterministic one.
 func grown(b []byte, v any) bool {
 	var all any
 	if lax.Unmarshal(b, reflect.New(reflect.TypeOf(v).Elem()).Interface()) != nil || lax.Unmarshal(b, &all) != nil {

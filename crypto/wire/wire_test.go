@@ -84,7 +84,8 @@ func TestOnlyTheOneEncodingIsRead(t *testing.T) {
 	}
 }
 
-// TestWhatANewerVersionWroteIsNotMerelyMalformed: a key or a format to come is told from bytes that will never be good.
+// TestWhatANewerVersionWroteIsNotMerelyMalformed: a key or a format to come is told from bytes that will never be
+// good.
 func TestWhatANewerVersionWroteIsNotMerelyMalformed(t *testing.T) {
 	for what, c := range map[string]struct {
 		bytes string

@@ -26,9 +26,10 @@ import (
 	"motcua/cmd/bench"
 )
 
-// bare is hashicorp/raft over raft-wal with next to nothing above them: rows in a map, no rules, no tables on disk, and clients that know who
-// leads. What the directory adds to its own foundation shows beside it, and no more than it reaches is to be had there: over QUIC with
-// certificates, as the directory's servers and clients meet, or in clear over TCP.
+// bare is hashicorp/raft over raft-wal with next to nothing above them: rows in a map, no rules, no tables on disk,
+// and clients that know who leads. What the directory adds to its own foundation shows beside it, and no more than it
+// reaches is to be had there: over QUIC with certificates, as the directory's servers and clients meet, or in clear
+// over TCP.
 type bare struct {
 	trio
 	keys    *tls.Config // nil in clear
@@ -243,7 +244,8 @@ func bareKeys(dir string) (*tls.Config, error) {
 	}, nil
 }
 
-// serveBare runs one server: a folder, its number, its clients' address, the addresses of Raft of all three, and the folder of the keys.
+// serveBare runs one server: a folder, its number, its clients' address, the addresses of Raft of all three, and the
+// folder of the keys.
 func serveBare(args []string) error {
 	dir, clients, peers := args[0], args[2], strings.Split(args[3], ",")
 	self, err := strconv.Atoi(args[1])

@@ -21,8 +21,8 @@ func goTool(ctx context.Context, dir string, args ...string) error {
 // last returns the end of what a program has said.
 func last(said []byte, n int) []byte { return said[max(0, len(said)-n):] }
 
-// rqliteModule cannot be required beside others: versions that it needs are published under two names. It is built in its own
-// module.
+// rqliteModule cannot be required beside others: versions that it needs are published under two names. It is built in
+// its own module.
 const rqliteModule = "github.com/rqlite/rqlite/v8@v8.43.4"
 
 // fetchRqlite returns the folder with its source.

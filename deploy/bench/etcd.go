@@ -15,8 +15,8 @@ import (
 	"motcua/cmd/bench"
 )
 
-// etcd is three etcd servers as the published module builds them, with the defaults but for the log. Servers and clients know each
-// other by certificates, as the directory's do, or talk in clear.
+// etcd is three etcd servers as the published module builds them, with the defaults but for the log. Servers and
+// clients know each other by certificates, as the directory's do, or talk in clear.
 type etcd struct {
 	trio
 	clear   bool

@@ -16,8 +16,8 @@ import (
 	"time"
 )
 
-// etcdKeys makes one certificate for all servers and clients, of the kind that the directory's servers have, and returns the flags that
-// make etcd ask everybody for it, and what a client needs.
+// etcdKeys makes one certificate for all servers and clients, of the kind that the directory's servers have, and
+// returns the flags that make etcd ask everybody for it, and what a client needs.
 func etcdKeys(dir string) (flags []string, client *tls.Config, err error) {
 	key, err := ecdsa.GenerateKey(elliptic.P256(), rand.Reader)
 	if err != nil {

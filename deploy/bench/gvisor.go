@@ -19,8 +19,8 @@ import (
 	"motcua/cmd/bench"
 )
 
-// gvisorTCP is that of gVisor, in this process: it needs no root and no kernel that takes part. It has CUBIC, SACK, RACK and buffers
-// that grow; it has no BBR.
+// gvisorTCP is that of gVisor, in this process: it needs no root and no kernel that takes part. It has CUBIC, SACK,
+// RACK and buffers that grow; it has no BBR.
 type gvisorTCP struct {
 	from, to host
 	stop     context.CancelFunc

@@ -1,16 +1,17 @@
-// Command bench takes the measurements of motcua bench side by side with other systems, in one call, so that ratios mean
-// something on a machine that is busy:
+// Command bench takes the measurements of motcua bench side by side with other systems, in one call, so that ratios
+// mean something on a machine that is busy:
 //
 //	go run -C deploy/bench . directory --json
 //	go run -C deploy/bench . transfer --json
 //
-// For the directory it builds motcua from this tree and the peers from their published modules, starts three processes of each on
-// this machine with their data on one disk, and has them take turns. Every peer keeps a write on the disks of a majority before it
-// answers, as the directory does. It needs Linux, a C compiler for rqlite, and the first time the network.
+// For the directory it builds motcua from this tree and the peers from their published modules, starts three processes
+// of each on this machine with their data on one disk, and has them take turns. Every peer keeps a write on the disks
+// of a majority before it answers, as the directory does. It needs Linux, a C compiler for rqlite, and the first time
+// the network.
 //
-// For transfers every contender has a line of its own that is alike, all at once: the kernel's TCP and rsync by way of two
-// network namespaces, whose packets cross the same simulated line as QUIC's, which needs Linux, root, /dev/net/tun, ip, and rsync;
-// and the TCP of gVisor in this process, which needs nothing.
+// For transfers every contender has a line of its own that is alike, all at once: the kernel's TCP and rsync by way of
+// two network namespaces, whose packets cross the same simulated line as QUIC's, which needs Linux, root,
+// /dev/net/tun, ip, and rsync; and the TCP of gVisor in this process, which needs nothing.
 //
 // A peer that cannot be had here is left out, loudly.
 package main

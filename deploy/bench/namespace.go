@@ -12,8 +12,9 @@ import (
 	"motcua/cmd/bench"
 )
 
-// namespace is a network of its own, with one device that this process is the other end of. Sockets that are opened, and programs
-// that are started, in its calls are in it. It ends when the last of them is closed, and its device with it.
+// namespace is a network of its own, with one device that this process is the other end of. Sockets that are opened,
+// and programs that are started, in its calls are in it. It ends when the last of them is closed, and its device with
+// it.
 type namespace struct {
 	calls  chan func()
 	device *os.File // an IP packet a read and a write
@@ -82,7 +83,8 @@ func (n *namespace) Close() {
 	}
 }
 
-// feed has what the namespace sends cross the line in a direction, to the other. It returns when the namespace is closed.
+// feed has what the namespace sends cross the line in a direction, to the other. It returns when the namespace is
+// closed.
 func (n *namespace) feed(w *bench.Wire, direction int, to *namespace) {
 	buf := make([]byte, 2*mtu)
 	for {

@@ -15,8 +15,8 @@ import (
 	"motcua/cmd/bench"
 )
 
-// buildRsync copies a file to an rsync server, by the kernel's TCP as this machine has it set. Its server writes 256 KiB at a time, so
-// that what has arrived at a limit is short by that at most.
+// buildRsync copies a file to an rsync server, by the kernel's TCP as this machine has it set. Its server writes 256
+// KiB at a time, so that what has arrived at a limit is short by that at most.
 func buildRsync() (bench.Carrier, error) {
 	if _, err := exec.LookPath("rsync"); err != nil {
 		return bench.Carrier{}, err
@@ -64,7 +64,8 @@ func rsyncSend(ctx context.Context, w *bench.Wire, size int, limit time.Duration
 	return int(at.Size()), took, nil
 }
 
-// rsyncRun runs the client when the server listens. Only the start is a call of the namespace: others may follow meanwhile.
+// rsyncRun runs the client when the server listens. Only the start is a call of the namespace: others may follow
+// meanwhile.
 func rsyncRun(ctx context.Context, line kernelLine, client *exec.Cmd) error {
 	for {
 		err := line.to.do(func() error {

@@ -9,7 +9,8 @@ import (
 	"motcua/cmd/bench"
 )
 
-// needKernelLine skips where the machine has no such devices: the measurement leaves these peers out there, too, and says so.
+// needKernelLine skips where the machine has no such devices: the measurement leaves these peers out there, too, and
+// says so.
 func needKernelLine(t *testing.T, name string) {
 	if name == "gvisor" {
 		return

@@ -19,7 +19,8 @@ type Sheet struct {
 	Name   string
 	Rows   [][]string
 	Merged []Area
-	// Dates are the cells that the spreadsheet keeps as dates, whatever was typed: "12/2026" as a number of a decision is one to it, too.
+	// Dates are the cells that the spreadsheet keeps as dates, whatever was typed: "12/2026" as a number of a decision
+	// is one to it, too.
 	Dates map[Cell]DateCell
 	// Epoch is how many days after 30/12/1899 the workbook begins to count its dates.
 	Epoch int
@@ -60,9 +61,10 @@ type table struct {
 	rows []row
 }
 
-// ReadBook reads a workbook as offices keep it: each sheet is known by its name or its headings, which may stand in any order, in
-// any of the first rows, with or without accents. Merged cells count for each row they cover, blank rows for none; a heading
-// like "Lĩnh vực: Hộ tịch" across a sheet is the field of the rows under it. A column or row that is not understood is told.
+// ReadBook reads a workbook as offices keep it: each sheet is known by its name or its headings, which may stand in
+// any order, in any of the first rows, with or without accents. Merged cells count for each row they cover, blank rows
+// for none; a heading like "Lĩnh vực: Hộ tịch" across a sheet is the field of the rows under it. A column or row that
+// is not understood is told.
 func ReadBook(name string, b Book, m *Map, progress func(done int)) (Catalogue, error) {
 	r := &bookReader{file: name, m: m, byCode: map[string]int{}, progress: progress}
 	total := 0
@@ -150,7 +152,8 @@ const (
 	ListSheet  = "Danh mục"
 )
 
-// known counts the headings of a row that a kind of sheet has; none if the one that says whose rows they are is missing.
+// known counts the headings of a row that a kind of sheet has; none if the one that says whose rows they are is
+// missing.
 func known(k SheetKind, cells []string) int {
 	seen := map[string]bool{}
 	for _, c := range cells {
@@ -271,7 +274,8 @@ func sameCell(s Sheet, ids []string, i int) bool {
 	return j >= 0 && slices.ContainsFunc(s.Merged, func(a Area) bool { return a.Left <= j && j <= a.Right && a.Top < i && i <= a.Bottom })
 }
 
-// single is the only text of a row, however often it stands there, but for a number before it and what stands under headings that are unknown.
+// single is the only text of a row, however often it stands there, but for a number before it and what stands under
+// headings that are unknown.
 func single(cells, ids []string) (string, bool) {
 	text := ""
 	for j, c := range cells {

@@ -372,7 +372,8 @@ func (r *bookReader) fee(e *Entry, key string, x row) {
 	e.Fees = append(e.Fees, f)
 }
 
-// finish takes papers and fees from the sheet of procedures where the other sheets say nothing, and completes the entry.
+// finish takes papers and fees from the sheet of procedures where the other sheets say nothing, and completes the
+// entry.
 func (r *bookReader) finish(i int) {
 	e, key := &r.out.Entries[i], r.keys[i]
 	r.keepUnsaid(e, key)
@@ -392,7 +393,8 @@ func (r *bookReader) finish(i int) {
 	e.finish(false, r.m)
 }
 
-// keepUnsaid keeps the papers and fees in force where a list of others says nothing of them: nothing said is not "free".
+// keepUnsaid keeps the papers and fees in force where a list of others says nothing of them: nothing said is not
+// "free".
 func (r *bookReader) keepUnsaid(e *Entry, key string) {
 	if e.Version > 0 {
 		return
@@ -406,8 +408,8 @@ func (r *bookReader) keepUnsaid(e *Entry, key string) {
 	}
 }
 
-// feesCell adds what the sheet of procedures says of fees to what the sheet of fees does: a fee of an amount that stands there
-// already is the same.
+// feesCell adds what the sheet of procedures says of fees to what the sheet of fees does: a fee of an amount that
+// stands there already is the same.
 func (e *Entry) feesCell(f feeReading) {
 	for _, x := range f.fees {
 		if !slices.ContainsFunc(e.Fees, func(y directory.Fee) bool { return x.ByRule == y.ByRule && x.Amount == y.Amount }) {

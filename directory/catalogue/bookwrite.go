@@ -13,8 +13,8 @@ import (
 // maxCell is how many UTF-16 units a cell is given; a spreadsheet takes 32,767.
 const maxCell = 30_000
 
-// WriteBook lays a catalogue out as a workbook that ReadBook reads back without a loss. Faults that entries carry, and what could
-// not be read of them, stand in columns of their own.
+// WriteBook lays a catalogue out as a workbook that ReadBook reads back without a loss. Faults that entries carry, and
+// what could not be read of them, stand in columns of their own.
 func WriteBook(c Catalogue, t Tables) Book {
 	w := &bookWriter{t: t.With(c), m: NewMap(t.With(c)), rows: map[SheetKind][][]string{}}
 	times := map[string]int{"": 2}
@@ -52,7 +52,8 @@ type bookWriter struct {
 	key, own string
 }
 
-// put adds a row; a text that is too long for a cell goes to the sheet of long texts, under the name of what it belongs to.
+// put adds a row; a text that is too long for a cell goes to the sheet of long texts, under the name of what it
+// belongs to.
 func (w *bookWriter) put(k SheetKind, under string, cells map[string]string) {
 	var out []string
 	for _, c := range Columns(k) {

@@ -10,7 +10,8 @@ import (
 	"motcua/directory/catalogue"
 )
 
-// decision is a list as the decisions of People's Committees have it: a title, sections for levels and fields, and "-nt-" for the cell above.
+// decision is a list as the decisions of People's Committees have it: a title, sections for levels and fields, and
+// "-nt-" for the cell above.
 const decision = `ỦY BAN NHÂN DÂN TỈNH KHÁNH HÒA,,,,,
 (Kèm theo Quyết định số 1234/QĐ-UBND),,,,,
 TT,Mã số TTHC,Tên thủ tục hành chính,Thời hạn giải quyết,"Phí, lệ phí (nếu có)",Căn cứ pháp lý

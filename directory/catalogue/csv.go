@@ -5,8 +5,8 @@ import (
 	"encoding/csv"
 )
 
-// NewCSV reads CSV as spreadsheets write it: with a byte-order mark, in one of their encodings, with the separator of the country, and with the
-// line ends of any machine.
+// NewCSV reads CSV as spreadsheets write it: with a byte-order mark, in one of their encodings, with the separator of
+// the country, and with the line ends of any machine.
 func NewCSV(b []byte) *csv.Reader {
 	b = lineEnds(bytes.TrimPrefix(inUTF8(b), []byte("\xef\xbb\xbf")))
 	r := csv.NewReader(bytes.NewReader(b))
@@ -15,7 +15,8 @@ func NewCSV(b []byte) *csv.Reader {
 	return r
 }
 
-// separator finds what divides the cells: the sign that gives most headings in one of the first rows, else the most frequent one of the first row.
+// separator finds what divides the cells: the sign that gives most headings in one of the first rows, else the most
+// frequent one of the first row.
 func separator(b []byte) rune {
 	best, most := ',', 1
 	first, _, _ := bytes.Cut(b, []byte("\n"))
@@ -45,8 +46,8 @@ func separator(b []byte) rune {
 	return best
 }
 
-// lineEnds makes line feeds of the carriage returns that end rows on an old Mac, and in CSV of Excel there. One within quotes stays, for it is in a
-// cell, and so does one before a line feed.
+// lineEnds makes line feeds of the carriage returns that end rows on an old Mac, and in CSV of Excel there. One within
+// quotes stays, for it is in a cell, and so does one before a line feed.
 func lineEnds(b []byte) []byte {
 	quoted, changed := false, false
 	for i, c := range b {

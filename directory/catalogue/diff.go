@@ -34,7 +34,8 @@ type Change struct {
 	Old     uint32         `json:"old_version,omitempty"`
 	Version uint32         `json:"version,omitempty"`
 	From    directory.Date `json:"from,omitempty"`
-	// Next is the day from which another version holds that was published before, "" for none: the new one ends before it.
+	// Next is the day from which another version holds that was published before, "" for none: the new one ends before
+	// it.
 	Next directory.Date `json:"next,omitempty"`
 	// Base is the version that was edited, where another, Since, was published meanwhile; else both are 0.
 	Base    uint32       `json:"base,omitempty"`
@@ -248,7 +249,8 @@ func feesText(fs []directory.Fee) (out directory.Text) {
 	return directory.Text{VI: strings.Join(vi, "; "), EN: strings.Join(en, "; ")}
 }
 
-// requirements compares papers by their ids. One that is gone and one that is new, and much alike, are one that was renamed.
+// requirements compares papers by their ids. One that is gone and one that is new, and much alike, are one that was
+// renamed.
 func (d *differ) requirements(old, now []directory.Requirement) {
 	find := func(in []directory.Requirement, id string) *directory.Requirement {
 		for i := range in {

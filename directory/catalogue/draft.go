@@ -11,8 +11,8 @@ import (
 	"motcua/directory/tariff"
 )
 
-// defaultRoute is how an office deals with a dossier where nothing else is said: receive, process, decide, return, all in the
-// office in charge.
+// defaultRoute is how an office deals with a dossier where nothing else is said: receive, process, decide, return, all
+// in the office in charge.
 func defaultRoute() []directory.Step {
 	return []directory.Step{
 		{ID: "receive", Name: directory.Text{VI: "Tiếp nhận, kiểm tra hồ sơ", EN: "Receive and check the dossier"}, Kind: directory.StepCheck},
@@ -57,8 +57,8 @@ func formFor(fees []directory.Fee) json.RawMessage {
 	return json.RawMessage(insert.Replace(string(defaultForm)))
 }
 
-// complete fills in the route and the form that a record does not have, and marks both. What a workbook of ours says (its rows
-// have a version) a person has looked at: a form that is not in it was the default one.
+// complete fills in the route and the form that a record does not have, and marks both. What a workbook of ours says
+// (its rows have a version) a person has looked at: a form that is not in it was the default one.
 func (e *Entry) complete(old directory.Procedure) {
 	ours := e.Version > 0
 	if !ours {
@@ -82,8 +82,8 @@ func (e *Entry) complete(old directory.Procedure) {
 	}
 }
 
-// keepOld keeps what is in force of a procedure where the records of others have no place for it: who does which step, words to
-// search by, and the English of what has stayed the same.
+// keepOld keeps what is in force of a procedure where the records of others have no place for it: who does which step,
+// words to search by, and the English of what has stayed the same.
 func (e *Entry) keepOld(old directory.Procedure) {
 	if len(e.Route) == 0 {
 		e.Route = slices.Clone(old.Route)

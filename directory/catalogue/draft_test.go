@@ -9,7 +9,8 @@ import (
 	"motcua/directory/catalogue"
 )
 
-// emptied takes what a person must check out of the cells of a workbook, as an editor does who has looked at everything.
+// emptied takes what a person must check out of the cells of a workbook, as an editor does who has looked at
+// everything.
 func emptied(t *testing.T, b catalogue.Book) catalogue.Book {
 	t.Helper()
 	n := 0
@@ -47,7 +48,8 @@ func TestADraftIsFinishedByEmptyingItsMarks(t *testing.T) {
 	}
 }
 
-// TestASourceThatSaysNothingOfTheRouteLeavesItAsItIs: records of the portal and lists of offices know neither routes nor forms.
+// TestASourceThatSaysNothingOfTheRouteLeavesItAsItIs: records of the portal and lists of offices know neither routes
+// nor forms.
 func TestASourceThatSaysNothingOfTheRouteLeavesItAsItIs(t *testing.T) {
 	tb := published()
 	old := tb.Current(today)[0]

@@ -26,8 +26,8 @@ var (
 	byRule   = regexp.MustCompile(`theo quy dinh|theo luat|hoi dong nhan dan|quy dinh tai|thong tu|nghi quyet|nghi dinh|bieu phi|muc thu`)
 )
 
-// Amount reads an amount of money and its currency ("VND", "USD", …; "" if none is named) from a text like "50.000 đồng" or
-// "02 triệu đồng". ok is false where there is no number, or one that cannot be an amount.
+// Amount reads an amount of money and its currency ("VND", "USD", …; "" if none is named) from a text like "50.000
+// đồng" or "02 triệu đồng". ok is false where there is no number, or one that cannot be an amount.
 func Amount(s string) (amount uint64, currency string, ok bool) {
 	m := money.FindStringSubmatch(fold.Line(s))
 	if m == nil {
@@ -70,8 +70,8 @@ func (f *feeReading) find(code Fault, args ...string) {
 	f.faults = append(f.faults, Finding{Code: code, Args: args})
 }
 
-// ReadFees reads what a text says: one fee for each "Phí : …" in it, none where it says that nothing is charged. What is in
-// doubt is a fee "by rule" with a fault; what cannot be read is a fault alone.
+// ReadFees reads what a text says: one fee for each "Phí : …" in it, none where it says that nothing is charged. What
+// is in doubt is a fee "by rule" with a fault; what cannot be read is a fault alone.
 func ReadFees(s string) (fees []directory.Fee, faults []Fault) {
 	r := parseFees(s)
 	for _, f := range r.faults {
@@ -102,8 +102,8 @@ func parseFees(s string) feeReading {
 	return out
 }
 
-// each reads the fees of a text that may name several amounts: "Cấp mới 50.000 đồng; cấp lại 30.000 đồng" are two, one for each case. Where
-// they cannot be told apart or make one tariff, the text itself is the fee.
+// each reads the fees of a text that may name several amounts: "Cấp mới 50.000 đồng; cấp lại 30.000 đồng" are two, one
+// for each case. Where they cannot be told apart or make one tariff, the text itself is the fee.
 func (f *feeReading) each(name, s string) {
 	if priceCount(s) < 2 {
 		f.add(name, s)

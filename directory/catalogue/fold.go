@@ -65,8 +65,8 @@ var (
 	lines  = regexp.MustCompile(` *\n[\n ]*`)
 )
 
-// Clean is a text as it may be published: NFC, no control or unseen characters, no white space at its ends, single spaces
-// and line breaks.
+// Clean is a text as it may be published: NFC, no control or unseen characters, no white space at its ends, single
+// spaces and line breaks.
 func Clean(s string) string {
 	s = strings.Map(func(r rune) rune {
 		switch {
@@ -94,8 +94,9 @@ func unmarkup(s string) (string, bool) {
 	return out, out != s
 }
 
-// inUTF8 reads a table in the encodings that spreadsheets choose by themselves: "Unicode text" is UTF-16, and plain CSV on a
-// Vietnamese machine is Windows-1258. A text with a damaged letter among good ones stays as it is, for lint to tell.
+// inUTF8 reads a table in the encodings that spreadsheets choose by themselves: "Unicode text" is UTF-16, and plain
+// CSV on a Vietnamese machine is Windows-1258. A text with a damaged letter among good ones stays as it is, for lint
+// to tell.
 func inUTF8(b []byte) []byte {
 	var from encoding.Encoding
 	switch {
@@ -116,8 +117,8 @@ func inUTF8(b []byte) []byte {
 	return norm.NFC.Bytes(out)
 }
 
-// fontsOr1258 chooses between a text in Windows-1258 and one for an old font, whose bytes are those of Windows-1252: the one with fewer broken
-// words. The beginning tells.
+// fontsOr1258 chooses between a text in Windows-1258 and one for an old font, whose bytes are those of Windows-1252:
+// the one with fewer broken words. The beginning tells.
 func fontsOr1258(raw, out []byte) []byte {
 	west, err := charmap.Windows1252.NewDecoder().Bytes(raw)
 	if err != nil {

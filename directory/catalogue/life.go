@@ -66,28 +66,29 @@ func (l life) end(v directory.Period) directory.Date {
 	return v.To
 }
 
-// said tells whether a decision is that of an earlier version, or none: a row that was exported and edited still bears it.
+// said tells whether a decision is that of an earlier version, or none: a row that was exported and edited still bears
+// it.
 func (l life) said(decision string) bool {
 	return decision == "" || slices.ContainsFunc(l, func(p directory.Procedure) bool { return p.Decision == decision })
 }
 
-// leftAlone tells whether an entry says just what the version says that it bears the number of: it was exported and not edited.
-// What others have published since goes on to hold. Another first day is an edit.
+// leftAlone tells whether an entry says just what the version says that it bears the number of: it was exported and
+// not edited. What others have published since goes on to hold. Another first day is an edit.
 func (l life) leftAlone(p directory.Procedure, t Tables) bool {
 	base := l.version(p.Version)
 	return base.Version > 0 && len(l.differ(base, p, "", t)) == 0
 }
 
-// asToday tells whether an entry says what holds today, and no more. Such a row was exported and left alone: it changes
-// nothing, also where something else is decided for the day from which the rest of its file is to hold.
+// asToday tells whether an entry says what holds today, and no more. Such a row was exported and left alone: it
+// changes nothing, also where something else is decided for the day from which the rest of its file is to hold.
 func (l life) asToday(p directory.Procedure, t Tables) bool {
 	now := l.on(t.On)
 	_, ended := t.withdrawn(now, t.On)
 	return now.Valid.Contains(t.On) && !ended && len(l.differ(now, p, t.On, t)) == 0
 }
 
-// differ compares an entry with a version. A first day that has come by from, a decision of before and an end that is only the
-// beginning of another version are no differences.
+// differ compares an entry with a version. A first day that has come by from, a decision of before and an end that is
+// only the beginning of another version are no differences.
 func (l life) differ(old, p directory.Procedure, from directory.Date, t Tables) []Difference {
 	if p.Valid.From <= from {
 		p.Valid.From = old.Valid.From

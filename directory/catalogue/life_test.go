@@ -38,8 +38,8 @@ func limits(tb catalogue.Tables, days ...directory.Date) (out []uint16) {
 	return out
 }
 
-// TestWhatIsDecidedForALaterDayStillComes: an editor who mends what holds today, from an export of today, does not undo what is
-// published for the days to come.
+// TestWhatIsDecidedForALaterDayStillComes: an editor who mends what holds today, from an export of today, does not
+// undo what is published for the days to come.
 func TestWhatIsDecidedForALaterDayStillComes(t *testing.T) {
 	tb := law(t, law(t, published(), 7, "2027-01-01"), 9, "2027-07-01")
 	exported := tb.Current(today)[0]
@@ -125,8 +125,8 @@ func TestNothingIsPutInForceBeforeToday(t *testing.T) {
 	}
 }
 
-// TestTwoEditorsDoNotUndoEachOther: what one has published stands when the other publishes a workbook that was exported before,
-// and of a procedure that both have edited it is said.
+// TestTwoEditorsDoNotUndoEachOther: what one has published stands when the other publishes a workbook that was
+// exported before, and of a procedure that both have edited it is said.
 func TestTwoEditorsDoNotUndoEachOther(t *testing.T) {
 	tb := published()
 	first, second := tb.Current(today)[0], tb.Current(today)[0]

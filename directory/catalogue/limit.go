@@ -49,7 +49,8 @@ var sameDay = regexp.MustCompile(`\b(trong ngay|tra ngay|giai quyet ngay|ngay kh
 // unstated are what people write where they have no number.
 var unstated = regexp.MustCompile(`^(-+|\.+|/|khong|khong co|khong co thong tin|khong quy dinh( cu the)?|chua quy dinh( cu the)?|khong xac dinh|chua co|n/a|null|none|not stated)?\.?$`)
 
-// timeOfDay is an hour of the clock, which is no length of time: "nhận sau 15 giờ", "trước 10 giờ 30 phút". With the words behind it, it is one.
+// timeOfDay is an hour of the clock, which is no length of time: "nhận sau 15 giờ", "trước 10 giờ 30 phút". With the
+// words behind it, it is one.
 var timeOfDay = regexp.MustCompile(`\b(?:sau|truoc|luc|after|before)\s+(?:[01]?\d|2[0-3])\s*(?:gio|h|:)(?:\s*\d{2}(?:\s*phut)?)?\b(\s+(?:lam viec|ke tu))?`)
 
 // clockByContext is an hour of the clock that the words after it give away: "16 giờ cùng ngày", "15 giờ trở đi".
@@ -96,9 +97,9 @@ type reading struct {
 // ok tells whether there is a limit.
 func (r reading) ok() bool { return r.fault == "" || r.fault.Severity() != Error }
 
-// ParseLimit reads a time limit from a number, a unit and a text, any of which may be empty. What it says in the end is the
-// fault: none for a plain reading, a warning where something was chosen or converted, an error where there is no limit. A
-// number without a unit is an error: nobody can tell a day from a working day.
+// ParseLimit reads a time limit from a number, a unit and a text, any of which may be empty. What it says in the end
+// is the fault: none for a plain reading, a warning where something was chosen or converted, an error where there is
+// no limit. A number without a unit is an error: nobody can tell a day from a working day.
 func ParseLimit(amount, unit, text string) (directory.Limit, Fault) {
 	r := readLimit(amount, unit, text)
 	return r.limit, r.fault
@@ -119,7 +120,8 @@ func readLimit(amount, unit, text string) reading {
 // dayHours are the working hours of a day.
 const dayHours = 8
 
-// readText reads a limit from a phrase. Of several it takes the longest: the office is never promised less than it has.
+// readText reads a limit from a phrase. Of several it takes the longest: the office is never promised less than it
+// has.
 func readText(s string) reading {
 	r := reading{text: strings.TrimSpace(s)}
 	f := fold.Line(s)

@@ -23,8 +23,8 @@ const MaxRow = 200 << 10
 // FormChecker tells what is wrong with a form.
 type FormChecker func(form []byte) error
 
-// Lint names every fault of the entries, in their order; a fault of reading is told again. The tables are what entries refer to;
-// the file's own count beside them. progress is told how many entries are done; it may be nil.
+// Lint names every fault of the entries, in their order; a fault of reading is told again. The tables are what entries
+// refer to; the file's own count beside them. progress is told how many entries are done; it may be nil.
 func Lint(c Catalogue, t Tables, form FormChecker, progress func(done int)) []Finding {
 	l := newLinter(t.With(c), form)
 	l.out = append(l.out, c.Found...)

@@ -11,8 +11,8 @@ import (
 	"motcua/directory/fold"
 )
 
-// Map leads the words of a source to the ids of the tables. It begins with the tables' own ids and names; an editor adds what
-// they do not say. Lookups ignore case, accents and punctuation.
+// Map leads the words of a source to the ids of the tables. It begins with the tables' own ids and names; an editor
+// adds what they do not say. Lookups ignore case, accents and punctuation.
 type Map struct {
 	levels   map[string]directory.LevelID
 	fields   map[string]string
@@ -89,10 +89,10 @@ var mapKinds = map[string]string{
 // MaxMap bounds a map file, in bytes.
 const MaxMap = 4 << 20
 
-// Extend adds the lines of a map file: CSV with comma, semicolon or tab, each line a kind (level, field, agency, subject or
-// unit; cấp, lĩnh vực, cơ quan, đối tượng, đơn vị), what the source says, and what it means: an id, code or name of the
-// tables. For a unit the source's word may be empty: what a number without a unit is in. A field that is not in the tables is
-// made anew.
+// Extend adds the lines of a map file: CSV with comma, semicolon or tab, each line a kind (level, field, agency,
+// subject or unit; cấp, lĩnh vực, cơ quan, đối tượng, đơn vị), what the source says, and what it means: an id, code or
+// name of the tables. For a unit the source's word may be empty: what a number without a unit is in. A field that is
+// not in the tables is made anew.
 func (m *Map) Extend(file []byte) error {
 	if len(file) > MaxMap {
 		return fmt.Errorf("read map: %d bytes, at most %d", len(file), MaxMap)
@@ -212,9 +212,9 @@ type place struct {
 	level  directory.LevelID
 }
 
-// agency finds the office or level that a name of an agency means: what the editor says, an office of that name, the level
-// whose people's committee it names ("Ủy ban nhân dân cấp xã"), or an office whose name without the province's begins it
-// ("Sở Tư pháp các tỉnh").
+// agency finds the office or level that a name of an agency means: what the editor says, an office of that name, the
+// level whose people's committee it names ("Ủy ban nhân dân cấp xã"), or an office whose name without the province's
+// begins it ("Sở Tư pháp các tỉnh").
 func (m *Map) agency(s string) (place, bool) {
 	w := fold.Fold(s)
 	if to, ok := m.agencies[w]; ok {
@@ -272,7 +272,8 @@ func (m *Map) placeOf(code directory.OfficeCode) place {
 	return place{office: code}
 }
 
-// head is the one office of a level that has no parent there, where the others of the level belong to it; "" if there are several.
+// head is the one office of a level that has no parent there, where the others of the level belong to it; "" if there
+// are several.
 func (m *Map) head(level directory.LevelID) (head directory.OfficeCode) {
 	at := map[directory.OfficeCode]bool{}
 	for _, o := range m.tables.Offices {

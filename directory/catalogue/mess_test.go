@@ -56,8 +56,8 @@ func messy(t *rapid.T, v any, depth int) any {
 	return rapid.SampledFrom(oddities).Draw(t, "leaf")
 }
 
-// TestRecordsNeverSeenBeforePass: whatever is done to records of the form, none is lost, nothing panics, and what is not held
-// back can be published and survives a workbook.
+// TestRecordsNeverSeenBeforePass: whatever is done to records of the form, none is lost, nothing panics, and what is
+// not held back can be published and survives a workbook.
 func TestRecordsNeverSeenBeforePass(t *testing.T) {
 	var base []map[string]any
 	pool := samples(t)
@@ -124,8 +124,8 @@ type fataler interface {
 	Fatalf(string, ...any)
 }
 
-// sameEntries compares what went into a workbook with what came out. Of records that are held back only their number, codes and
-// papers must be the same, also where two have one code: what could not be read is there as text.
+// sameEntries compares what went into a workbook with what came out. Of records that are held back only their number,
+// codes and papers must be the same, also where two have one code: what could not be read is there as text.
 func sameEntries(t fataler, in, out catalogue.Catalogue, exact bool) {
 	if len(in.Entries) != len(out.Entries) {
 		t.Fatalf("%d records went in, %d came out", len(in.Entries), len(out.Entries))

@@ -72,7 +72,8 @@ func channelRank(id string) int {
 	return len(channels)
 }
 
-// chooseLimit takes the limit of the first way that has one. Without any, the fault is that of the first that says something.
+// chooseLimit takes the limit of the first way that has one. Without any, the fault is that of the first that says
+// something.
 func (e *Entry) chooseLimit(all []method) {
 	var good []method
 	for _, x := range all {

@@ -7,9 +7,9 @@ import (
 	"golang.org/x/text/unicode/norm"
 )
 
-// Lists of procedures from before Unicode were written for fonts: in .VnTime (TCVN3, also called ABC) and VNI-Times a cell that says
-// "Thñ tôc" or "Thuû tuïc" looks like "Thủ tục". Nothing in the file names the encoding, so the words themselves have to: of the ways to
-// read a text, the one that makes more Vietnamese syllables is meant.
+// Lists of procedures from before Unicode were written for fonts: in .VnTime (TCVN3, also called ABC) and VNI-Times a
+// cell that says "Thñ tôc" or "Thuû tuïc" looks like "Thủ tục". Nothing in the file names the encoding, so the words
+// themselves have to: of the ways to read a text, the one that makes more Vietnamese syllables is meant.
 
 // oldFont reads a text as if it were written for a font from before Unicode.
 type oldFont struct {
@@ -19,11 +19,13 @@ type oldFont struct {
 
 var oldFonts = []oldFont{{"TCVN3", readTCVN3}, {"VNI", readVNI}}
 
-// tcvn3 are the letters of TCVN 5712:1993 in the places where Latin-1 has others, each behind the letter in whose place it is.
+// tcvn3 are the letters of TCVN 5712:1993 in the places where Latin-1 has others, each behind the letter in whose
+// place it is.
 const tcvn3 = "¡Ă¢Â£Ê¤Ô¥Ơ¦Ư§Đ¨ă©âªê«ô¬ơ\u00adư®đ¯Ằµà¶ả·ã¸á¹ạºẲ»ằ¼ẳ½ẵ¾ắ¿ẴÀẮÁẦÂẨÃẪÄẤÅỀÆặÇầÈẩÉẫÊấËậÌèÍỂÎẻÏẽÐéÑẹÒềÓểÔễÕếÖệ×ìØỉÙỄÚẾÛỒÜĩÝíÞịßòàỔáỏâõãóä" +
 	"ọåồæổçỗèốéộêờëởìỡíớîợïùðỖñủòũóúôụõừöử÷ữøứùựúỳûỷüỹýýþỵ"
 
-// vniMarks are the marks of VNI, each behind a vowel: a tone, or the sign of another vowel with its tone. Capitals have their own.
+// vniMarks are the marks of VNI, each behind a vowel: a tone, or the sign of another vowel with its tone. Capitals
+// have their own.
 var vniMarks = map[rune]string{
 	'ù': "\u0301", 'ø': "\u0300", 'û': "\u0309", 'õ': "\u0303", 'ï': "\u0323",
 	'â': "\u0302", 'á': "\u0302\u0301", 'à': "\u0302\u0300", 'å': "\u0302\u0309", 'ã': "\u0302\u0303", 'ä': "\u0302\u0323",
@@ -74,7 +76,8 @@ func readTCVN3(s string) string {
 	}, s)
 }
 
-// old tells whether a text could be of an old font: it has letters or signs of Latin-1, and none that only Unicode has.
+// old tells whether a text could be of an old font: it has letters or signs of Latin-1, and none that only Unicode
+// has.
 func old(s string) bool {
 	beyond := false
 	for _, r := range s {
@@ -94,8 +97,8 @@ func brokenWords(s string) int {
 	return all - good
 }
 
-// asMeant reads a text of an old font as Unicode; font is "" for a text that is right as it stands. A text that could be either is of the
-// font that its neighbours have, which likely names.
+// asMeant reads a text of an old font as Unicode; font is "" for a text that is right as it stands. A text that could
+// be either is of the font that its neighbours have, which likely names.
 func asMeant(s, likely string) (out, font string) {
 	if !old(s) {
 		return s, ""

@@ -60,8 +60,8 @@ func (p Plan) Procedures() (out []directory.Procedure) {
 	return out
 }
 
-// Whole takes the file for the whole catalogue: what it does not name is withdrawn from a day on, under a decision. It returns
-// the withdrawals.
+// Whole takes the file for the whole catalogue: what it does not name is withdrawn from a day on, under a decision. It
+// returns the withdrawals.
 func (p *Plan) Whole(from directory.Date, decision string) (out []directory.Withdrawal) {
 	for _, c := range p.Missing {
 		c.Kind, c.From = Ended, from
@@ -82,8 +82,9 @@ func (p Plan) Undoing() (n int) {
 	return n
 }
 
-// PlanOf compares a file with what is published and gives each changed procedure its next version. from is the day from which
-// the changes hold where an entry does not name a later one, at the earliest today; decision fills in where an entry has none.
+// PlanOf compares a file with what is published and gives each changed procedure its next version. from is the day
+// from which the changes hold where an entry does not name a later one, at the earliest today; decision fills in where
+// an entry has none.
 func PlanOf(c Catalogue, t Tables, nodes []directory.OfficeCode, from directory.Date, decision string) Plan {
 	var out Plan
 	lives, inFile := t.lives(), map[string]bool{}
@@ -117,8 +118,8 @@ func PlanOf(c Catalogue, t Tables, nodes []directory.OfficeCode, from directory.
 	return out
 }
 
-// planOne compares an entry with the version in whose place it is to come: the one that holds on its first day. What was
-// published for a later day goes on to hold from that day.
+// planOne compares an entry with the version in whose place it is to come: the one that holds on its first day. What
+// was published for a later day goes on to hold from that day.
 func planOne(p directory.Procedure, known life, t Tables, from directory.Date, decision string) (directory.Procedure, Change) {
 	first, newest := max(p.Valid.From, from), known.newest()
 	c := Change{Kind: Added, Code: p.Code, Name: p.Name, Old: newest.Version, Version: newest.Version + 1, From: first}

@@ -20,9 +20,9 @@ const (
 	MaxRecords = 100_000
 )
 
-// Read reads a file of JSON: the own form, a list of procedures, or records of the portal, one a line or in a list. The error
-// is of a file that is none of these at all; a record that cannot be read is an entry that says so. progress is told how many
-// records are read; it may be nil.
+// Read reads a file of JSON: the own form, a list of procedures, or records of the portal, one a line or in a list.
+// The error is of a file that is none of these at all; a record that cannot be read is an entry that says so. progress
+// is told how many records are read; it may be nil.
 func Read(name string, b []byte, m *Map, progress func(done int)) (Catalogue, error) {
 	if len(b) > MaxFile {
 		return Catalogue{}, fmt.Errorf("read %s: %d bytes, at most %d; divide the file", name, len(b), MaxFile)
@@ -46,7 +46,8 @@ func Read(name string, b []byte, m *Map, progress func(done int)) (Catalogue, er
 	return r.lines(b)
 }
 
-// oneValue names the fault of a file that is one value in JSON, over several lines, and broken somewhere. Records one a line are none.
+// oneValue names the fault of a file that is one value in JSON, over several lines, and broken somewhere. Records one
+// a line are none.
 func oneValue(b []byte) error {
 	first, _, more := bytes.Cut(b, []byte("\n"))
 	if !more || json.Valid(first) || bytes.HasSuffix(bytes.TrimSpace(first), []byte("}")) {

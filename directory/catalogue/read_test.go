@@ -288,7 +288,8 @@ func TestTheMapOfTheEditorIsFollowed(t *testing.T) {
 	}
 }
 
-// TestRecordsAsOtherProgramsWriteThem are the same: in UTF-16 as PowerShell, and with 20.0 for 20 as tables of numbers with gaps.
+// TestRecordsAsOtherProgramsWriteThem are the same: in UTF-16 as PowerShell, and with 20.0 for 20 as tables of numbers
+// with gaps.
 func TestRecordsAsOtherProgramsWriteThem(t *testing.T) {
 	text := samples(t)
 	want, _ := read(t, text)

@@ -13,10 +13,10 @@ import (
 	"motcua/directory/fold"
 )
 
-// record reads a record of the portal: code, name, field, ministry, level[], agency{}, methods[], documents[], steps, results,
-// legal_basis, conditions, subjects, kind, decision. Any of them may be missing or of another type; numbers may be texts, lists
-// single values. Of what it has, the description of the steps in prose, the ministry and the kind have no place in a procedure
-// and stay in the source.
+// record reads a record of the portal: code, name, field, ministry, level[], agency{}, methods[], documents[], steps,
+// results, legal_basis, conditions, subjects, kind, decision. Any of them may be missing or of another type; numbers
+// may be texts, lists single values. Of what it has, the description of the steps in prose, the ministry and the kind
+// have no place in a procedure and stay in the source.
 func (r *reader) record(raw []byte, row int) Entry {
 	v, err := decodeAny(raw)
 	fields, ok := v.(map[string]any)
@@ -51,7 +51,8 @@ var used = []string{
 	"methods", "methods_text", "documents", "source", "quality", "detail", "era", "accepts_online",
 }
 
-// leave counts what a record says and a procedure has no place for, so that the editor is told what stays in the source.
+// leave counts what a record says and a procedure has no place for, so that the editor is told what stays in the
+// source.
 func (r *reader) leave(s source) {
 	for k, v := range s.fields {
 		if !slices.Contains(used, k) && plain(v) != "" {

@@ -52,8 +52,8 @@ func stepFault(s directory.Step, first, last, repeated bool) string {
 	return ""
 }
 
-// reachable checks that where a step is done exists, and can be reached from every office that may accept a dossier: a level
-// is that of an office above it.
+// reachable checks that where a step is done exists, and can be reached from every office that may accept a dossier: a
+// level is that of an office above it.
 func (l *linter) reachable(i int, s directory.Step) {
 	at := path("route", i)
 	if s.Office != "" {
@@ -92,8 +92,8 @@ func (l *linter) above(o directory.Office, level directory.LevelID) bool {
 	return yes
 }
 
-// budget checks that the steps fit the limit, in quarters of a working day; calendar days count as five of seven. Published
-// routes do break it, so it is a warning.
+// budget checks that the steps fit the limit, in quarters of a working day; calendar days count as five of seven.
+// Published routes do break it, so it is a warning.
 func (l *linter) budget() {
 	if l.e.Limit.Unit == "" {
 		return

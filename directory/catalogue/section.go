@@ -57,9 +57,9 @@ var (
 		`^(phan )?([a-z]|[ivx]+|\d{1,2})? ?((danh muc |cac )?(thu tuc|tthc)\b.*|(cap|ubnd) [a-z]+( .*)?)$`)
 )
 
-// levelHeading reads "A. THỦ TỤC HÀNH CHÍNH CẤP TỈNH" and "B. CẤP XÃ". A heading that names several levels, or one that
-// the province has not, is returned as it is: lint then holds its procedures back, where they would take the level of
-// the section before.
+// levelHeading reads "A. THỦ TỤC HÀNH CHÍNH CẤP TỈNH" and "B. CẤP XÃ". A heading that names several levels, or one
+// that the province has not, is returned as it is: lint then holds its procedures back, where they would take the
+// level of the section before.
 func levelHeading(s string, m *Map) (string, bool) {
 	words := fold.Fold(s)
 	if len(words) > 150 || !levelTitle.MatchString(words) {

@@ -9,8 +9,8 @@ import (
 	"motcua/directory/edition"
 )
 
-// TestTwoThousandProceduresFitAnEdition takes the real records with detail as they would be published, each with a route and a
-// form, whatever else they lack.
+// TestTwoThousandProceduresFitAnEdition takes the real records with detail as they would be published, each with a
+// route and a form, whatever else they lack.
 func TestTwoThousandProceduresFitAnEdition(t *testing.T) {
 	b, ok := gathered(t)
 	if !ok {

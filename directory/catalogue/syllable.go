@@ -60,7 +60,8 @@ func syllable(word string) bool {
 // metric are units with a letter beyond ASCII, which are no words.
 var metric = set("µm µg µl µs")
 
-// syllables counts the words of a text with letters beyond ASCII: how many there are, and how many are Vietnamese syllables.
+// syllables counts the words of a text with letters beyond ASCII: how many there are, and how many are Vietnamese
+// syllables.
 func syllables(s string) (all, good int) {
 	for _, w := range strings.FieldsFunc(s, func(r rune) bool { return !unicode.IsLetter(r) && !unicode.Is(unicode.Mn, r) }) {
 		if strings.IndexFunc(w, func(r rune) bool { return r > unicode.MaxASCII }) < 0 || metric[w] {

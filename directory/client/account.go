@@ -9,8 +9,8 @@ import (
 	"motcua/directory/command"
 )
 
-// The operations of accounts. They took the place of OpRegister, OpStaff, OpSelf and OpSignIn, whose answers an older node
-// could not read any more; those are still answered as far as such a node understands them.
+// The operations of accounts. They took the place of OpRegister, OpStaff, OpSelf and OpSignIn, whose answers an older
+// node could not read any more; those are still answered as far as such a node understands them.
 const (
 	OpEnter         Op = 20 // Entry → directory.Account
 	OpRoster        Op = 21 // directory.OfficeCode, the caller's → Roster
@@ -22,8 +22,8 @@ const (
 	OpVersion       Op = 27 // directory.AccountID → its version
 )
 
-// Device is where somebody signs in, as an office tells devices apart. Tries are counted by it, so that strangers who guess
-// at a login elsewhere do not keep its owner out.
+// Device is where somebody signs in, as an office tells devices apart. Tries are counted by it, so that strangers who
+// guess at a login elsewhere do not keep its owner out.
 type Device struct {
 	// Source stands for a device or an address; it says nothing else (a keyed hash).
 	Source [16]byte `cbor:"1,keyasint,omitzero"`
@@ -64,8 +64,8 @@ type Reset struct {
 // MaxCode bounds a typed code, in bytes.
 const MaxCode = 64
 
-// By is somebody who signed in at this office, with the verifier that the office holds of them. Every change on their behalf
-// shows it: with a verifier that is no longer the account's the error is Denied, and they must sign in again.
+// By is somebody who signed in at this office, with the verifier that the office holds of them. Every change on their
+// behalf shows it: with a verifier that is no longer the account's the error is Denied, and they must sign in again.
 type By struct {
 	Account  directory.AccountID
 	Verifier string
@@ -93,8 +93,8 @@ func (c *Client) Enter(ctx context.Context, login string, from Device, derive fu
 	return out, err
 }
 
-// Roster returns the staff of the caller's office, those who left it, and who of them must have a second factor; any other
-// office is Denied.
+// Roster returns the staff of the caller's office, those who left it, and who of them must have a second factor; any
+// other office is Denied.
 func (c *Client) Roster(ctx context.Context, office directory.OfficeCode) (Roster, error) {
 	var out Roster
 	err := c.ask(ctx, "roster", OpRoster, office, &out)
@@ -122,8 +122,9 @@ func (c *Client) ChangePassword(ctx context.Context, by By, verifier string) ([]
 	return c.changeAccount(ctx, &command.SetPassword{ID: by.Account, By: by.asks(), Verifier: verifier})
 }
 
-// EditAccount changes the asker's own particulars; staff cannot change their name, login or identity number. Values are in
-// normal form (directory.NormalPhone …). A login that is taken is a Conflict, a second one within thirty days Exhausted.
+// EditAccount changes the asker's own particulars; staff cannot change their name, login or identity number. Values
+// are in normal form (directory.NormalPhone …). A login that is taken is a Conflict, a second one within thirty days
+// Exhausted.
 func (c *Client) EditAccount(ctx context.Context, by By, p command.Profile) ([]directory.Account, error) {
 	return c.changeAccount(ctx, &command.EditAccount{ID: by.Account, By: by.asks(), Profile: p})
 }
@@ -148,13 +149,14 @@ func (c *Client) UseRecovery(ctx context.Context, by By, code digest.Digest) ([]
 	return c.changeAccount(ctx, &command.ChangeFactor{ID: by.Account, By: by.asks(), Use: code})
 }
 
-// ChangeGrants gives and takes the roles of desk and specialist in this office, by its admin, of other staff of the office.
+// ChangeGrants gives and takes the roles of desk and specialist in this office, by its admin, of other staff of the
+// office.
 func (c *Client) ChangeGrants(ctx context.Context, by By, id directory.AccountID, add, remove []directory.Grant, reason string) ([]directory.Account, error) {
 	return c.changeAccount(ctx, &command.ChangeGrants{ID: id, By: by.asks(), Add: add, Remove: remove, Reason: reason})
 }
 
-// Delegate makes a delegation: by the delegator, or by the office's admin for others, but of a signatory's role never. Its Made and By are the directory's to
-// set. The answer has both accounts.
+// Delegate makes a delegation: by the delegator, or by the office's admin for others, but of a signatory's role never.
+// Its Made and By are the directory's to set. The answer has both accounts.
 func (c *Client) Delegate(ctx context.Context, by By, d directory.Delegation) ([]directory.Account, error) {
 	return c.changeAccount(ctx, &command.Delegate{Delegation: d, By: by.asks()})
 }
@@ -175,16 +177,17 @@ func (c *Client) Enable(ctx context.Context, by By, id directory.AccountID, reas
 	return c.changeAccount(ctx, &command.CloseAccount{ID: id, By: by.asks(), Open: true, Reason: reason})
 }
 
-// IssueReset lets the owner of an account set a new password with a code (directory.OneTimeCode) until expires, Unix seconds: by
-// the office's admin, for staff of this office alone and for citizens who stand at the desk. The account is named by its id
-// or, where that is "", by its login.
+// IssueReset lets the owner of an account set a new password with a code (directory.OneTimeCode) until expires, Unix
+// seconds: by the office's admin, for staff of this office alone and for citizens who stand at the desk. The account
+// is named by its id or, where that is "", by its login.
 func (c *Client) IssueReset(ctx context.Context, by By, id directory.AccountID, login, code string, expires int64) ([]directory.Account, error) {
 	return c.changeAccount(ctx, &command.IssueReset{
 		ID: id, Login: directory.NormalLogin(login), By: by.asks(), Hash: directory.ResetHash(code), Expires: expires,
 	})
 }
 
-// Reset sets the password of a login with a code typed at a device; the code is used up. Whatever does not fit is Denied.
+// Reset sets the password of a login with a code typed at a device; the code is used up. Whatever does not fit is
+// Denied.
 func (c *Client) Reset(ctx context.Context, login string, from Device, code, verifier string) (directory.Account, error) {
 	var out directory.Account
 	err := askWhole(ctx, c, "reset password", opResetWhole,

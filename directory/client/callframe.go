@@ -8,8 +8,9 @@ import (
 	"motcua/replication/calls"
 )
 
-// SessionProtocol is for enrolled nodes with many questions: one long-lived stream carries them and their answers, batched as
-// they come and answered in any order. A call that would hold up the others has a stream of [Protocol] to itself.
+// SessionProtocol is for enrolled nodes with many questions: one long-lived stream carries them and their answers,
+// batched as they come and answered in any order. A call that would hold up the others has a stream of [Protocol] to
+// itself.
 const SessionProtocol = "directory/2"
 
 // Calls is what a node sends on a session. Numbers grow within a session.
@@ -31,8 +32,8 @@ type Answers struct {
 	Leader string `cbor:"2,keyasint,omitempty"`
 }
 
-// Answer is the answer to the call of the number. One that is too large for a session has no response: the same request, put
-// by itself, gets it.
+// Answer is the answer to the call of the number. One that is too large for a session has no response: the same
+// request, put by itself, gets it.
 type Answer struct {
 	Number   uint64 `cbor:"1,keyasint"`
 	Response []byte `cbor:"2,keyasint,omitempty"` // wire encoding of Response

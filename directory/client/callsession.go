@@ -61,8 +61,8 @@ type waiting struct {
 	told bool // that the server is silent
 }
 
-// join puts a request on the session with a server. What becomes of it comes through out: at most a silent attempt and then a
-// last one. It is false where the request must be put by itself.
+// join puts a request on the session with a server. What becomes of it comes through out: at most a silent attempt and
+// then a last one. It is false where the request must be put by itself.
 func (all *sessions) join(server string, q Request, out chan<- attempt) bool {
 	b, err := wire.Marshal(q)
 	if err != nil || len(b) > MaxSessionItem {
@@ -186,8 +186,8 @@ func (s *session) receive(a Answers) {
 	}
 }
 
-// watch tells the calls when the server has become silent. It is false when the session is to end, else it returns when to
-// look again.
+// watch tells the calls when the server has become silent. It is false when the session is to end, else it returns
+// when to look again.
 func (s *session) watch(bool) (time.Duration, bool) {
 	s.mu.Lock()
 	defer s.mu.Unlock()

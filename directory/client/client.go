@@ -63,7 +63,8 @@ func New(l *link.Link, r Replica) *Client {
 	return &Client{core: c}
 }
 
-// With returns the same client whose questions are answered as fresh as is said. What one of the two writes the other reads.
+// With returns the same client whose questions are answered as fresh as is said. What one of the two writes the other
+// reads.
 func (c *Client) With(f Freshness) *Client { return &Client{core: c.core, fresh: f} }
 
 // LogTo has the client say which servers do not answer. Call it before the first question.
@@ -90,24 +91,24 @@ func (c *Client) ask(ctx context.Context, name string, op Op, body, out any) err
 	return c.call(ctx, name, q, out)
 }
 
-// Register makes a citizen's or business's account and returns it as it now stands. A login that is taken is a Conflict,
-// an identity number that has an account already is Known; the same account again is neither.
+// Register makes a citizen's or business's account and returns it as it now stands. A login that is taken is a
+// Conflict, an identity number that has an account already is Known; the same account again is neither.
 func (c *Client) Register(ctx context.Context, a directory.Account) (directory.Account, error) {
 	var out directory.Account
 	err := askWhole(ctx, c, "register account", opJoinWhole, a, &out)
 	return out, err
 }
 
-// SignIn returns the account of a login, with its verifier, to an office whose visitor knows the password; staff only to an
-// office that they have a role in. Derive makes the verifier from the password and the parameters it is given
-// (PHC form with an empty sum), which say nothing of whether the login exists. The error is Denied for a wrong login or
-// password, Exhausted after too many of them; one of derive is returned as it is.
+// SignIn returns the account of a login, with its verifier, to an office whose visitor knows the password; staff only
+// to an office that they have a role in. Derive makes the verifier from the password and the parameters it is given
+// (PHC form with an empty sum), which say nothing of whether the login exists. The error is Denied for a wrong login
+// or password, Exhausted after too many of them; one of derive is returned as it is.
 func (c *Client) SignIn(ctx context.Context, login string, derive func(ctx context.Context, params string) (verifier string, err error)) (directory.Account, error) {
 	return c.Enter(ctx, login, Device{}, derive)
 }
 
-// AccountByID returns an account without its verifier; NotFound if there is none, or if it is of staff with no role in the
-// caller's office. One that has become part of another is disabled and names the other as Merged.
+// AccountByID returns an account without its verifier; NotFound if there is none, or if it is of staff with no role in
+// the caller's office. One that has become part of another is disabled and names the other as Merged.
 func (c *Client) AccountByID(ctx context.Context, id directory.AccountID) (directory.Account, error) {
 	var out directory.Account
 	err := askWhole(ctx, c, "account", opPersonWhole, id, &out)
@@ -140,8 +141,8 @@ func (c *Client) ReportFigures(ctx context.Context, months []directory.MonthFigu
 	return err
 }
 
-// Figures returns what the offices beneath this one last told of some months, and what it told itself: see directory.Beneath. An office that has told
-// nothing is missing.
+// Figures returns what the offices beneath this one last told of some months, and what it told itself: see
+// directory.Beneath. An office that has told nothing is missing.
 func (c *Client) Figures(ctx context.Context, m Months) ([]directory.OfficeFigures, error) {
 	var out []directory.OfficeFigures
 	m.ByChannel = true
@@ -153,7 +154,8 @@ func (c *Client) Figures(ctx context.Context, m Months) ([]directory.OfficeFigur
 	return out, err
 }
 
-// Lookup returns the track of a dossier or submission code, without its checks and applicant; NotFound if there is none.
+// Lookup returns the track of a dossier or submission code, without its checks and applicant; NotFound if there is
+// none.
 func (c *Client) Lookup(ctx context.Context, code string) (directory.Track, error) {
 	var out directory.Track
 	err := c.ask(ctx, "lookup", OpLookup, code, &out)
@@ -168,8 +170,8 @@ func (c *Client) Prove(ctx context.Context, code, lastFour string) (bool, error)
 	return out, err
 }
 
-// Mine returns the tracks of an applicant's dossiers at all offices, newest first, at most state.MaxMine. An office may name
-// anybody as applicant: what a track says is only certain once its root office has confirmed it.
+// Mine returns the tracks of an applicant's dossiers at all offices, newest first, at most state.MaxMine. An office
+// may name anybody as applicant: what a track says is only certain once its root office has confirmed it.
 func (c *Client) Mine(ctx context.Context, id directory.AccountID) ([]directory.Track, error) {
 	var out []directory.Track
 	err := c.ask(ctx, "mine", OpMine, id, &out)

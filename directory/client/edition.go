@@ -13,12 +13,12 @@ import (
 	"motcua/replication/link"
 )
 
-// EditionProtocol is how an edition is asked for, at a server of the directory or at any peer: who brings it does not matter,
-// its signatures do.
+// EditionProtocol is how an edition is asked for, at a server of the directory or at any peer: who brings it does not
+// matter, its signatures do.
 const EditionProtocol = "edition/2"
 
-// EditionQuestion asks for an edition newer than the one held; if there is none, the other side waits for it at most Wait
-// milliseconds.
+// EditionQuestion asks for an edition newer than the one held; if there is none, the other side waits for it at most
+// Wait milliseconds.
 type EditionQuestion struct {
 	Held edition.Held `cbor:"1,keyasint"`
 	Wait uint32       `cbor:"2,keyasint,omitempty"`
@@ -36,8 +36,8 @@ type EditionAnswer struct {
 	Coming bool `cbor:"4,keyasint,omitempty"`
 }
 
-// The measures of asking. The edition of a whole province takes more than two minutes at 512 kbit/s: a transfer may take
-// long, but not stand still.
+// The measures of asking. The edition of a whole province takes more than two minutes at 512 kbit/s: a transfer may
+// take long, but not stand still.
 const (
 	maxEditionQuestion = 128             // bytes
 	laterEvery         = 3 * time.Second // a word that the one who waits is still there
@@ -48,8 +48,8 @@ const (
 
 // Shelf is where editions come from.
 type Shelf interface {
-	// Update returns the newest edition for a reader that holds another, in any form that edition.Receive reads; nil if it is
-	// not newer.
+	// Update returns the newest edition for a reader that holds another, in any form that edition.Receive reads; nil
+	// if it is not newer.
 	Update(held edition.Held) ([]byte, error)
 	// Changed is closed once Update may say otherwise.
 	Changed() <-chan struct{}
@@ -143,8 +143,9 @@ func (e *Editions) leave(name replication.Name) {
 // ErrBusy: the peer hands out too many editions just now.
 var ErrBusy = errors.New("it hands out too many editions just now")
 
-// AskEdition asks a server or a peer for an edition newer than the one held, for edition.Receive to read; nil if it has none. The
-// other side waits for one as long as is said, at most MaxWait. Coming, unless nil, is called once it begins to come.
+// AskEdition asks a server or a peer for an edition newer than the one held, for edition.Receive to read; nil if it
+// has none. The other side waits for one as long as is said, at most MaxWait. Coming, unless nil, is called once it
+// begins to come.
 func AskEdition(ctx context.Context, l *link.Link, from replication.Name, held edition.Held, wait time.Duration, coming func()) ([]byte, error) {
 	ctx, cancel := context.WithTimeout(ctx, transferTime)
 	defer cancel()
@@ -177,8 +178,9 @@ func AskEdition(ctx context.Context, l *link.Link, from replication.Name, held e
 	}
 }
 
-// AwaitEdition asks the servers of the directory for an edition newer than the one held, for the replica to verify and install; nil
-// if there is none within half a minute. A node that asks again and again has each new edition within a second.
+// AwaitEdition asks the servers of the directory for an edition newer than the one held, for the replica to verify and
+// install; nil if there is none within half a minute. A node that asks again and again has each new edition within a
+// second.
 func (c *Client) AwaitEdition(ctx context.Context, held edition.Held) ([]byte, error) {
 	return c.askEditions(ctx, held, MaxWait*time.Millisecond)
 }
@@ -203,6 +205,6 @@ func (c *Client) askEditions(ctx context.Context, held edition.Held, wait time.D
 	return nil, directory.Errorf("fetch edition", directory.NoLeader, "no server of the directory can be reached just now: try again later")
 }
 
-// transferTime bounds the transfer of an edition: that of a whole province takes more than two minutes at 512 kbit/s. It may
-// take long, but not stand still for longer than patience.
+// transferTime bounds the transfer of an edition: that of a whole province takes more than two minutes at 512 kbit/s.
+// It may take long, but not stand still for longer than patience.
 const transferTime = 20 * time.Minute

@@ -82,7 +82,8 @@ func pairOf(t *testing.T) (node, server *link.Link, net *replicationtest.Network
 	return open("H32.1", "10.0.0.1:7400", 100), open("dir-1", "10.0.0.2:7400", 10), net
 }
 
-// TestAnEditionComesOverASlowLine: it may take minutes, but not stand still; who waits for one hears that the other side is there.
+// TestAnEditionComesOverASlowLine: it may take minutes, but not stand still; who waits for one hears that the other
+// side is there.
 func TestAnEditionComesOverASlowLine(t *testing.T) {
 	synctest.Test(t, func(t *testing.T) {
 		node, server, net := pairOf(t)

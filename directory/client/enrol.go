@@ -18,7 +18,8 @@ type Applicant struct {
 	Identity *identity.Private // the one the link was opened with
 	Addr     string            // UDP host:port at which peers reach it
 	Portal   string            // base URL that people use; "" for none
-	// Keep stores what the machine is to work with, before the directory makes it the office's: where it fails, nothing changes there. It may be nil.
+	// Keep stores what the machine is to work with, before the directory makes it the office's: where it fails,
+	// nothing changes there. It may be nil.
 	Keep func(Welcome) error
 }
 
@@ -28,9 +29,10 @@ type Welcome struct {
 	Edition []byte // verified; install it in the replica
 }
 
-// Enrol makes the applicant the node of the token's office. It tries the token's servers in turn. Nothing is believed that the token does not vouch for: the servers by their keys,
-// the genesis by its digest, the edition by the members in it. The directory makes the machine the office's only once it has judged and kept all that; until then nothing changes for
-// the machine that the office has. Done again after a lost answer it returns the same.
+// Enrol makes the applicant the node of the token's office. It tries the token's servers in turn. Nothing is believed
+// that the token does not vouch for: the servers by their keys, the genesis by its digest, the edition by the members
+// in it. The directory makes the machine the office's only once it has judged and kept all that; until then nothing
+// changes for the machine that the office has. Done again after a lost answer it returns the same.
 func Enrol(ctx context.Context, l *link.Link, t directory.Token, a Applicant) (Welcome, error) {
 	q, err := application(t, a)
 	if err != nil {
@@ -75,7 +77,8 @@ type joining struct {
 	keep  func(Welcome) error
 }
 
-// run has the server give what the machine needs, judges and keeps it, and then has the server make the machine the office's.
+// run has the server give what the machine needs, judges and keeps it, and then has the server make the machine the
+// office's.
 func (j joining) run(ctx context.Context, q EnrolRequest) (Welcome, error) {
 	s, err := j.dial(ctx, EnrolProtocol)
 	if r, ok := errors.AsType[*link.Refused](err); ok && (r.Why == link.NotAllowed || r.Why == link.UnknownProtocol) {

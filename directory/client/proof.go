@@ -8,8 +8,8 @@ import (
 )
 
 // The operations of proofs. The first five are older operations whose accounts come with proofs and passkeys, which an
-// older node could not read. A server that lacks them answers Newer, and then no other is asked: no account has a proof
-// before all servers are upgraded.
+// older node could not read. A server that lacks them answers Newer, and then no other is asked: no account has a
+// proof before all servers are upgraded.
 const (
 	opEnterWhole  Op = 160
 	opChangeWhole Op = 161

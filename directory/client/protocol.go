@@ -13,8 +13,8 @@ import (
 // The protocols of the directory's servers.
 const (
 	Protocol = "directory/1" // for enrolled nodes
-	// EnrolProtocol is for whoever holds a token: EnrolRequest → EnrolResponse, with which the machine can work; the edition.Held that it has kept →
-	// EnrolResponse, with an edition that knows it.
+	// EnrolProtocol is for whoever holds a token: EnrolRequest → EnrolResponse, with which the machine can work; the
+	// edition.Held that it has kept → EnrolResponse, with an edition that knows it.
 	EnrolProtocol = "enrol/2"
 	// OldEnrolProtocol is that of earlier versions, which have only the second answer.
 	OldEnrolProtocol = "enrol/1"
@@ -62,19 +62,21 @@ type Request struct {
 	Fresh Freshness `cbor:"5,keyasint,omitempty"`
 }
 
-// Freshness is how fresh the tables must be that a question is answered from. Whatever is asked for, any server takes the
-// question: it learns from the leader how far it must have come, and answers from its own tables. A change and the newest
-// edition take no notice of it. Append only.
+// Freshness is how fresh the tables must be that a question is answered from. Whatever is asked for, any server takes
+// the question: it learns from the leader how far it must have come, and answers from its own tables. A change and the
+// newest edition take no notice of it. Append only.
 type Freshness uint8
 
-// The four levels. With all but Local an answer may wait for the server to catch up; with the last two it needs the leader.
+// The four levels. With all but Local an answer may wait for the server to catch up; with the last two it needs the
+// leader.
 const (
-	// OwnWrites sees every change that this client was told of: at least the place in the log of the last. It is the default.
+	// OwnWrites sees every change that this client was told of: at least the place in the log of the last. It is the
+	// default.
 	OwnWrites Freshness = 0
 	// Local is answered at once from what the server has, be it behind by any time: for lists and hints.
 	Local Freshness = 1
-	// Leader sees at least what the leader had applied when it was asked. A leader that was deposed a moment ago and does not
-	// know it yet may answer.
+	// Leader sees at least what the leader had applied when it was asked. A leader that was deposed a moment ago and
+	// does not know it yet may answer.
 	Leader Freshness = 2
 	// Linearizable sees every change that anybody was told of before the question was put. A majority is asked for it.
 	Linearizable Freshness = 3
@@ -123,15 +125,16 @@ type SignIn struct {
 	Verifier string `cbor:"2,keyasint"`
 }
 
-// Showing is the head of the caller's log, with the proof that it was only added to since it had From entries (translog.CheckGrowth).
+// Showing is the head of the caller's log, with the proof that it was only added to since it had From entries
+// (translog.CheckGrowth).
 type Showing struct {
 	Log    translog.Head   `cbor:"1,keyasint"`
 	From   uint64          `cbor:"2,keyasint,omitempty"`
 	Growth []digest.Digest `cbor:"3,keyasint,omitempty"`
 }
 
-// Sight is the word of the server that is asked, the record of a directory.Seen; or the size of the log when it saw it last, from which it
-// wants the proof.
+// Sight is the word of the server that is asked, the record of a directory.Seen; or the size of the log when it saw it
+// last, from which it wants the proof.
 type Sight struct {
 	Word *record.Record `cbor:"1,keyasint,omitempty"`
 	From uint64         `cbor:"2,keyasint,omitempty"`

@@ -8,11 +8,12 @@ import (
 	"motcua/directory/state"
 )
 
-// reportsAtOnce is how many reports may be under way: two, so that few callers wait for nobody and many fill what goes next.
+// reportsAtOnce is how many reports may be under way: two, so that few callers wait for nobody and many fill what goes
+// next.
 const reportsAtOnce = 2
 
-// reports gathers the reports that callers make side by side: while some are under way, those that come wait and then go together, as
-// one change with one answer.
+// reports gathers the reports that callers make side by side: while some are under way, those that come wait and then
+// go together, as one change with one answer.
 type reports struct {
 	mu       sync.Mutex
 	underWay int
@@ -28,11 +29,11 @@ type joint struct {
 	err     error
 }
 
-// Report brings tracks to the directory, at most directory.MaxTrackBatch. A track that this office may not report, or that is older
-// than the one there, changes nothing and is no error: it would not get better by being sent again.
+// Report brings tracks to the directory, at most directory.MaxTrackBatch. A track that this office may not report, or
+// that is older than the one there, changes nothing and is no error: it would not get better by being sent again.
 //
-// Reports that are made at the same time go together. Each is answered once it is decided and durable, and fails for its own
-// reasons alone. When ctx ends first, it may still be made.
+// Reports that are made at the same time go together. Each is answered once it is decided and durable, and fails for
+// its own reasons alone. When ctx ends first, it may still be made.
 func (c *Client) Report(ctx context.Context, tracks []directory.Track) error {
 	if fitting(tracks) < len(tracks) || len(tracks) > directory.MaxTrackBatch {
 		return c.reportAlone(ctx, tracks)

@@ -9,11 +9,13 @@ import (
 	"motcua/directory"
 )
 
-// mostSights bounds how often a log is shown for one word: each time another server may answer, which saw another head last.
+// mostSights bounds how often a log is shown for one word: each time another server may answer, which saw another head
+// last.
 const mostSights = 5
 
-// See shows the head of this node's log to a server of the directory, and returns its word that it has seen it: the record of a
-// directory.Seen. Grown returns the head, and the proof that the log was only added to since it had so many entries; none where it is shorter.
+// See shows the head of this node's log to a server of the directory, and returns its word that it has seen it: the
+// record of a directory.Seen. Grown returns the head, and the proof that the log was only added to since it had so
+// many entries; none where it is shorter.
 func (c *Client) See(ctx context.Context, grown func(from uint64) (translog.Head, []digest.Digest, error)) (record.Record, error) {
 	from := uint64(0)
 	for range mostSights {

@@ -12,20 +12,21 @@ import (
 	"motcua/directory/command"
 )
 
-// The measures of a report of everything that waits. A part fits the stream that calls share, so that all parts travel on one.
+// The measures of a report of everything that waits. A part fits the stream that calls share, so that all parts travel
+// on one.
 const (
 	partBytes   = 48 << 10
 	partsAtOnce = 4
 	partTime    = 20 * time.Second // 200 KiB of parts take 4 s at 512 kbit/s
 )
 
-// ReportAll brings all tracks that wait to the directory in one exchange: a week's 20,000 in some hundred parts, a few of them on the
-// way at once. Pending returns at most n tracks whose codes come after one ("" for the first), in their order, and is asked until it
-// has no more. Sent is called with each part that is decided and durable on a majority of servers, one at a time, while pending may be
-// asked for the next.
+// ReportAll brings all tracks that wait to the directory in one exchange: a week's 20,000 in some hundred parts, a few
+// of them on the way at once. Pending returns at most n tracks whose codes come after one ("" for the first), in their
+// order, and is asked until it has no more. Sent is called with each part that is decided and durable on a majority of
+// servers, one at a time, while pending may be asked for the next.
 //
-// On an error what was not sent still waits, and the next exchange goes on from there. A part that is sent again by the same client
-// carries the id it had, and has no second effect.
+// On an error what was not sent still waits, and the next exchange goes on from there. A part that is sent again by
+// the same client carries the id it had, and has no second effect.
 func (c *Client) ReportAll(ctx context.Context, pending func(after string, n int) ([]directory.Track, error), sent func([]directory.Track) error) error {
 	ctx, cancel := context.WithCancel(ctx)
 	defer cancel()

@@ -12,7 +12,8 @@ import (
 	"motcua/directory"
 )
 
-// TestPartsFitTheSharedStream: whatever tracks wait, a part travels on the stream that calls share, and nothing is left out.
+// TestPartsFitTheSharedStream: whatever tracks wait, a part travels on the stream that calls share, and nothing is
+// left out.
 func TestPartsFitTheSharedStream(t *testing.T) {
 	rapid.Check(t, func(t *rapid.T) {
 		text := func(most int) string { return strings.Repeat("A", rapid.IntRange(0, most).Draw(t, "length")) }

@@ -19,9 +19,10 @@ const (
 	clockTime  = 3 * time.Second // to compare them
 )
 
-// entryTime is the leader's time for a new entry, in Unix milliseconds. The time in the log moves by small steps on the leader's
-// word. A larger step, after a long silence as with a clock that is wrong, needs a majority of clocks: it cannot be undone,
-// and what hangs on it is when keys were revoked and until when tokens are good. Without it the error is errNotLeader.
+// entryTime is the leader's time for a new entry, in Unix milliseconds. The time in the log moves by small steps on
+// the leader's word. A larger step, after a long silence as with a clock that is wrong, needs a majority of clocks: it
+// cannot be undone, and what hangs on it is when keys were revoked and until when tokens are good. Without it the
+// error is errNotLeader.
 func (ld *leadership) entryTime(ctx context.Context) (int64, error) {
 	now := ld.cfg.Now()
 	last, err := ld.lastTime()

@@ -37,8 +37,8 @@ type Config struct {
 	Join bool
 	// Version of the program, told to the other servers.
 	Version string
-	// Level is the upgrade level that this server is to say it understands; 0: command.Level. With less it passes for a server
-	// of an earlier version.
+	// Level is the upgrade level that this server is to say it understands; 0: command.Level. With less it passes for
+	// a server of an earlier version.
 	Level uint32
 	// KeyFile holds the key of tables and log, and must be there. Empty: [KeyFile] in Dir, made at the first start.
 	KeyFile string
@@ -202,7 +202,8 @@ func (c *Cluster) raftConfig() *raft.Config {
 	return conf
 }
 
-// bootstrap gives a new log its first entry, the members of the genesis: the same on every server, so that any may do it.
+// bootstrap gives a new log its first entry, the members of the genesis: the same on every server, so that any may do
+// it.
 func (c *Cluster) bootstrap(conf *raft.Config, logs raft.LogStore, snaps raft.SnapshotStore) error {
 	known, err := raft.HasExistingState(logs, c.wal, snaps)
 	if err != nil || known || c.cfg.Join {
@@ -221,8 +222,9 @@ func founders(g directory.Genesis) (servers raft.Configuration) {
 	return servers
 }
 
-// Close stops this server's part. It is safe to call more than once. It returns after 15 seconds at the latest; the error
-// then says that something still runs. The files are left open under it, as in a power cut, and the process must end.
+// Close stops this server's part. It is safe to call more than once. It returns after 15 seconds at the latest; the
+// error then says that something still runs. The files are left open under it, as in a power cut, and the process must
+// end.
 func (c *Cluster) Close() error {
 	var err error
 	c.once.Do(func() {

@@ -71,7 +71,8 @@ func newProvince(t *testing.T, n int) *province {
 	return p
 }
 
-// provinceAfter is three servers that shorten their logs every so many entries and have made changes, and which of them leads.
+// provinceAfter is three servers that shorten their logs every so many entries and have made changes, and which of
+// them leads.
 func provinceAfter(t *testing.T, every uint64, changes int) (p *province, leader string) {
 	p = newProvince(t, 3)
 	p.every = every
@@ -209,8 +210,8 @@ func (p *province) read(name string, f cluster.Freshness, read func(r state.Read
 	}
 }
 
-// equal checks that all servers have the same rows once they stand at the same place. Servers see to things by themselves,
-// so that may take a while.
+// equal checks that all servers have the same rows once they stand at the same place. Servers see to things by
+// themselves, so that may take a while.
 func (p *province) equal() {
 	p.t.Helper()
 	for range 60 {

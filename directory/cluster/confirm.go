@@ -37,8 +37,8 @@ type round struct {
 // maxHeartbeats is how many may be under way to one server: a dead one holds up the others but for these.
 const maxHeartbeats = 4
 
-// index returns the place in the log that a linearizable read must see. The error is errNotLeader when this server does
-// not lead, or cannot tell.
+// index returns the place in the log that a linearizable read must see. The error is errNotLeader when this server
+// does not lead, or cannot tell.
 func (f *confirmer) index(ctx context.Context) (uint64, error) {
 	f.mu.Lock()
 	r := f.next
@@ -59,8 +59,8 @@ func (f *confirmer) index(ctx context.Context) (uint64, error) {
 	}
 }
 
-// run makes rounds while there are readers. Those that come during a round wait for the next: what it asks may have been
-// answered before they came.
+// run makes rounds while there are readers. Those that come during a round wait for the next: what it asks may have
+// been answered before they came.
 func (f *confirmer) run() {
 	for {
 		f.mu.Lock()
@@ -103,8 +103,9 @@ func (f *confirmer) confirm() (uint64, error) {
 	return f.lastCommand(commit)
 }
 
-// heard sends heartbeats and tells whether a majority of the voters answers that it knows no later term. It asks as many as are needed
-// for that, first those who answered last time, and the others when one of these fails or takes long.
+// heard sends heartbeats and tells whether a majority of the voters answers that it knows no later term. It asks as
+// many as are needed for that, first those who answered last time, and the others when one of these fails or takes
+// long.
 func (f *confirmer) heard(ctx context.Context, term uint64) bool {
 	others, missing := f.voters()
 	answers, asked, open := make(chan ballot, len(others)), 0, 0
@@ -145,7 +146,8 @@ type ballot struct {
 // hurry is after how long other servers are asked too.
 const hurry = 20 * time.Millisecond
 
-// voters are the other servers that vote, those who answered the last question first, and how many of them make a majority with this one.
+// voters are the other servers that vote, those who answered the last question first, and how many of them make a
+// majority with this one.
 func (f *confirmer) voters() (others []raft.Server, missing int) {
 	all, self := 0, 0
 	for _, s := range f.raft.GetConfiguration().Configuration().Servers {

@@ -9,7 +9,8 @@ import (
 	"motcua/replication/replicationtest"
 )
 
-// TestAReaderWaitsForNoDeadServer: the leader asks one that answered last time. If that one is dead, a single reader waits a moment.
+// TestAReaderWaitsForNoDeadServer: the leader asks one that answered last time. If that one is dead, a single reader
+// waits a moment.
 func TestAReaderWaitsForNoDeadServer(t *testing.T) {
 	synctest.Test(t, func(t *testing.T) {
 		p := newProvince(t, 3)

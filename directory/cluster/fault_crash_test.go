@@ -93,8 +93,8 @@ func (f *frozen) after(t *testing.T, dir string) tables.Steps {
 	}
 }
 
-// TestACrashBehindAnyWriteOfTheTablesLosesNothing: what is left is the rows of some place in the log, and the rest of the
-// log makes of it the same as if nothing had happened, byte for byte.
+// TestACrashBehindAnyWriteOfTheTablesLosesNothing: what is left is the rows of some place in the log, and the rest of
+// the log makes of it the same as if nothing had happened, byte for byte.
 func TestACrashBehindAnyWriteOfTheTablesLosesNothing(t *testing.T) {
 	logs, want, at := mixed(t), flat{}, []map[string]string{{}}
 	for _, l := range logs {

@@ -168,8 +168,8 @@ func TestALeaderWithASlowDiskGoesOnLeading(t *testing.T) {
 	})
 }
 
-// TestNothingIsToldOfAChangeBeforeTheLeaderHasIt: the leader's disk and the others' write at the same time. That the others have a
-// change, and the leader not yet, is not seen anywhere.
+// TestNothingIsToldOfAChangeBeforeTheLeaderHasIt: the leader's disk and the others' write at the same time. That the
+// others have a change, and the leader not yet, is not seen anywhere.
 func TestNothingIsToldOfAChangeBeforeTheLeaderHasIt(t *testing.T) {
 	synctest.Test(t, func(t *testing.T) {
 		p := onBadDisks(t)
@@ -283,7 +283,8 @@ func TestALeaderWhoseDiskHangsIsReplaced(t *testing.T) {
 	})
 }
 
-// TestAStepOfTheClock: a day forward or back, on any server, loses nothing and moves the time by no more than its own way.
+// TestAStepOfTheClock: a day forward or back, on any server, loses nothing and moves the time by no more than its own
+// way.
 func TestAStepOfTheClock(t *testing.T) {
 	for _, step := range []time.Duration{24 * time.Hour, -24 * time.Hour} {
 		for _, who := range []string{"leader", "follower", "all"} {

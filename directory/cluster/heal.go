@@ -171,7 +171,8 @@ func (h *healer) fetchTables(ctx context.Context, name string, want uint64) (uin
 	return index, nil
 }
 
-// mayTake judges whose tables another server offers. This server's own are lost: what it knows of its founding, it noted beside them.
+// mayTake judges whose tables another server offers. This server's own are lost: what it knows of its founding, it
+// noted beside them.
 func (h *healer) mayTake(o *origin) error {
 	known := h.witness.known()
 	switch {

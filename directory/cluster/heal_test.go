@@ -47,8 +47,8 @@ func TestDamagedTablesAreFetchedFromAnother(t *testing.T) {
 	})
 }
 
-// TestAnOldCopyWithFetchedTablesIsRefused: an old copy whose tables do not open is given those of another server. They do not make
-// up for what its log has lost.
+// TestAnOldCopyWithFetchedTablesIsRefused: an old copy whose tables do not open is given those of another server. They
+// do not make up for what its log has lost.
 func TestAnOldCopyWithFetchedTablesIsRefused(t *testing.T) {
 	synctest.Test(t, func(t *testing.T) {
 		p, l := provinceAfter(t, 40, 60)
@@ -88,7 +88,8 @@ func TestAnOldCopyWithFetchedTablesIsRefused(t *testing.T) {
 	})
 }
 
-// TestTablesOfAnotherFoundingAreNotFetched: a server that lost its tables knows what founding they were of, and waits for its own.
+// TestTablesOfAnotherFoundingAreNotFetched: a server that lost its tables knows what founding they were of, and waits
+// for its own.
 func TestTablesOfAnotherFoundingAreNotFetched(t *testing.T) {
 	synctest.Test(t, func(t *testing.T) {
 		right, wrong := newProvince(t, 3), newProvince(t, 3)

@@ -198,7 +198,8 @@ func TestFormatsStay(t *testing.T) {
 	})
 }
 
-// TestAReaderSeesWholeEntries, all of them up to one place and none beyond, while entries are applied and written to disk.
+// TestAReaderSeesWholeEntries, all of them up to one place and none beyond, while entries are applied and written to
+// disk.
 func TestAReaderSeesWholeEntries(t *testing.T) {
 	m, _ := openMachine(t, openDB(t, t.TempDir()))
 	const n = 3000

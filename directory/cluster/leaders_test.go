@@ -131,7 +131,8 @@ func (l *leaders) check() error {
 	return nil
 }
 
-// TestAFollowerHoldsWhatItAcknowledged whoever leads, whatever is sent again, and wherever the logs begin; and it catches up.
+// TestAFollowerHoldsWhatItAcknowledged whoever leads, whatever is sent again, and wherever the logs begin; and it
+// catches up.
 func TestAFollowerHoldsWhatItAcknowledged(t *testing.T) {
 	for seed := range uint64(5) {
 		t.Run(fmt.Sprint(seed), func(t *testing.T) {

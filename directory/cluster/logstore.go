@@ -20,13 +20,14 @@ const diskPatience = 2 * time.Second
 // maxBehind is how many bytes of a leader's entries may wait for its disk; more wait to be taken.
 const maxBehind = 8 << 20
 
-// logStore is the log as Raft writes it. A server that cannot write it stops: the log no longer knows itself what it holds.
-// One whose disk hangs stays, but does not keep others from leading.
+// logStore is the log as Raft writes it. A server that cannot write it stops: the log no longer knows itself what it
+// holds. One whose disk hangs stays, but does not keep others from leading.
 //
-// A leader writes its changes behind, so that its disk and those of the others write at the same time (Ongaro's thesis, section
-// 10.2.1): Raft goes on as if they were written, and nothing that follows from it leaves this server or is applied before they are.
-// See member.committed, transport and machine.ApplyBatch. All that is not a leader's change is written at once, behind what waits: a
-// follower's answer means that it is on its disk, and so does the first entry of a leader's term, before which it commits nothing.
+// A leader writes its changes behind, so that its disk and those of the others write at the same time (Ongaro's
+// thesis, section 10.2.1): Raft goes on as if they were written, and nothing that follows from it leaves this server
+// or is applied before they are. See member.committed, transport and machine.ApplyBatch. All that is not a leader's
+// change is written at once, behind what waits: a follower's answer means that it is on its disk, and so does the
+// first entry of a leader's term, before which it commits nothing.
 //
 // Raft's contract does not allow this. TestRaftIsTheOneThatWasRead lists what it relies on in Raft and raft-wal.
 type logStore struct {
@@ -76,8 +77,8 @@ func changesOnly(l []*raft.Log) bool {
 	return true
 }
 
-// DeleteRange implements raft.LogStore. Raft 1.8 drops everything when a snapshot has come, with entries behind it that it has
-// acknowledged and goes on to count on; then the log drops what it has to.
+// DeleteRange implements raft.LogStore. Raft 1.8 drops everything when a snapshot has come, with entries behind it
+// that it has acknowledged and goes on to count on; then the log drops what it has to.
 func (s *logStore) DeleteRange(first, last uint64) error {
 	if err := s.awaitDisk(last); err != nil {
 		return err
@@ -95,7 +96,8 @@ var (
 	errForgotten = errors.New("the servers changed after the snapshot that this server received: restart it")
 )
 
-// refit is fit while Raft runs. Raft 1.8 goes back to the servers as of the place, and reads those behind it only when it starts.
+// refit is fit while Raft runs. Raft 1.8 goes back to the servers as of the place, and reads those behind it only when
+// it starts.
 func (s *logStore) refit() error {
 	err := s.fit()
 	last, errLast := s.Log.LastIndex()
@@ -108,7 +110,8 @@ func (s *logStore) refit() error {
 	return errors.Join(err, errLast)
 }
 
-// fit drops the log unless it goes on from the newest place: unless the entry there is the same (Ongaro and Ousterhout, section 7).
+// fit drops the log unless it goes on from the newest place: unless the entry there is the same (Ongaro and
+// Ousterhout, section 7).
 func (s *logStore) fit() error {
 	p := s.places.last()
 	first, errFirst := s.Log.FirstIndex()
@@ -132,13 +135,13 @@ func (s *logStore) fit() error {
 	return err
 }
 
-// onlyTerm marks what GetLog tells of an entry that is gone. It is for comparing, and goes nowhere: the log may be shortened while a
-// leader reads from it what it is about to send.
+// onlyTerm marks what GetLog tells of an entry that is gone. It is for comparing, and goes nowhere: the log may be
+// shortened while a leader reads from it what it is about to send.
 const onlyTerm = "only its term is known"
 
-// GetLog implements raft.LogStore. Of the newest place it tells the term although the log may begin behind it. A follower must know
-// it to take what follows, and Raft 1.8 does until it has some of that: sent the same again because an answer was lost, it would
-// refuse, and be sent all tables. The entry itself is gone, which onlyTerm says.
+// GetLog implements raft.LogStore. Of the newest place it tells the term although the log may begin behind it. A
+// follower must know it to take what follows, and Raft 1.8 does until it has some of that: sent the same again because
+// an answer was lost, it would refuse, and be sent all tables. The entry itself is gone, which onlyTerm says.
 func (s *logStore) GetLog(index uint64, l *raft.Log) error {
 	s.mu.Lock()
 	if n := len(s.behind); n > 0 && index >= s.behind[0].Index && index <= s.behind[n-1].Index {

@@ -33,15 +33,15 @@ func (m *member) Leader() (name string, self bool) {
 	return string(id), string(id) == m.cfg.Self && m.raft.State() == raft.Leader
 }
 
-// ledTerm returns the term that this server leads in. Terms only rise, so it did lead in a term that was the same before
-// and after it was seen to lead.
+// ledTerm returns the term that this server leads in. Terms only rise, so it did lead in a term that was the same
+// before and after it was seen to lead.
 func (m *member) ledTerm() (uint64, bool) {
 	term := m.raft.CurrentTerm()
 	return term, m.raft.State() == raft.Leader && m.raft.CurrentTerm() == term
 }
 
-// committed is up to where the log is committed, as far as this server may rely on it: Raft counts a leader's own entries before they
-// are on its disk.
+// committed is up to where the log is committed, as far as this server may rely on it: Raft counts a leader's own
+// entries before they are on its disk.
 func (m *member) committed() uint64 { return m.logs.onDisk(m.raft.CommitIndex()) }
 
 // local reads this server's tables as they are, whatever their age.

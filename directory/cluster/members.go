@@ -19,12 +19,12 @@ const (
 	changeTime  = 5 * time.Second
 )
 
-// maxLag is how many entries a server may be behind that is to vote. What is written while it is counted does not matter:
-// see history.
+// maxLag is how many entries a server may be behind that is to vote. What is written while it is counted does not
+// matter: see history.
 const maxLag = 64
 
-// tend looks after the members: tells the others how this server is, and as leader brings Raft's list to where the tables
-// are, one step at a time.
+// tend looks after the members: tells the others how this server is, and as leader brings Raft's list to where the
+// tables are, one step at a time.
 func (c *Cluster) tend() {
 	tick := time.NewTicker(tellEvery)
 	defer tick.Stop()
@@ -71,9 +71,9 @@ func (c *contacts) ready(name string) bool {
 	return c.alive(name) && c.witness.seen(name).Index+maxLag >= c.witness.committed(time.Now().Add(-caughtUpAgo))
 }
 
-// Transfer has another server lead; an empty name leaves the choice to Raft. It may be asked of any server, and waits until
-// ctx ends for there to be a leader that can be asked. The error has the code NoLeader when there is none, Conflict when the
-// one named cannot lead.
+// Transfer has another server lead; an empty name leaves the choice to Raft. It may be asked of any server, and waits
+// until ctx ends for there to be a leader that can be asked. The error has the code NoLeader when there is none,
+// Conflict when the one named cannot lead.
 func (c *Cluster) Transfer(ctx context.Context, to string) error {
 	for {
 		err := c.contacts.transferOnce(to)

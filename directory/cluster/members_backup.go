@@ -44,8 +44,8 @@ type Backup struct {
 	r    *bufio.Reader
 }
 
-// Backup writes the tables as they are now to a stream, from which a directory can be restored that has nothing left. It
-// tells how much it will write before it begins. Only the province's recovery key opens it. For officesKey see
+// Backup writes the tables as they are now to a stream, from which a directory can be restored that has nothing left.
+// It tells how much it will write before it begins. Only the province's recovery key opens it. For officesKey see
 // [BackupHead].
 func (c *Cluster) Backup(officesKey *record.Record, size func(int64), to io.Writer) error {
 	genesis, err := c.cfg.Genesis.Bytes()

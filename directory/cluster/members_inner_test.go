@@ -157,7 +157,8 @@ func TestJudge(t *testing.T) {
 	}
 }
 
-// TestNobodyLeadsBeforeTheGate: a server that the others have not answered takes no part in Raft, though one would vote for it.
+// TestNobodyLeadsBeforeTheGate: a server that the others have not answered takes no part in Raft, though one would
+// vote for it.
 func TestNobodyLeadsBeforeTheGate(t *testing.T) {
 	synctest.Test(t, func(t *testing.T) {
 		asked := make(chan struct{}, 1000)

@@ -65,9 +65,9 @@ func (f Folder) Rows(row func(key string, value []byte) error) (index uint64, er
 	return o.m.applied, errors.Join(err, o.m.t.Audit(), o.close())
 }
 
-// Recover makes the stopped server of a folder the only member of its directory: everything that its log holds is applied,
-// the succession is put into the tables, and Raft begins behind it with this server alone. What a majority had decided and
-// this server has not got is lost. Cut off in the middle, it is to be run again.
+// Recover makes the stopped server of a folder the only member of its directory: everything that its log holds is
+// applied, the succession is put into the tables, and Raft begins behind it with this server alone. What a majority
+// had decided and this server has not got is lost. Cut off in the middle, it is to be run again.
 func Recover(f Folder, self string, draw DrawUp) error {
 	dir := f.Dir
 	if !exists(f.path(logFolder)) && !exists(f.path(readyFolder)) {
@@ -150,8 +150,8 @@ func (o *offline) steps(self string, draw DrawUp) (steps []func() error, err err
 		}
 	}
 	if first > 0 {
-		// An entry of its own keeps the log without a gap. It comes before the tables: recovered again, the log goes on where it
-		// ends, which must not be behind them.
+		// An entry of its own keeps the log without a gap. It comes before the tables: recovered again, the log goes
+		// on where it ends, which must not be behind them.
 		steps = append(steps, func() error {
 			return o.wal.StoreLog(&raft.Log{Index: index, Term: o.term, Type: raft.LogNoop, AppendedAt: time.Now()})
 		})

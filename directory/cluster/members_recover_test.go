@@ -35,8 +35,8 @@ func (p *province) recovery(name string) cluster.DrawUp {
 	}
 }
 
-// TestARecoveryThatWasCutOffIsRunAgain after a crash behind each of its durable steps, and nothing that the survivor had is
-// lost.
+// TestARecoveryThatWasCutOffIsRunAgain after a crash behind each of its durable steps, and nothing that the survivor
+// had is lost.
 func TestARecoveryThatWasCutOffIsRunAgain(t *testing.T) {
 	synctest.Test(t, func(t *testing.T) {
 		p := newProvince(t, 3)

@@ -18,8 +18,8 @@ import (
 	"motcua/replication/link"
 )
 
-// membersProtocol is how servers tell each other how they are. It is open to strangers: one that has left is told so, and so is one
-// whose keys were replaced.
+// membersProtocol is how servers tell each other how they are. It is open to strangers: one that has left is told so,
+// and so is one whose keys were replaced.
 const membersProtocol = "members/1"
 
 // tell is how a server is, and what it wants to know.
@@ -49,7 +49,8 @@ type told struct {
 	Failure *directory.Error `cbor:"7,keyasint,omitempty"`
 	// Now is the identity by which the asker's server is known since Left, nil if it has left.
 	Now *digest.Digest `cbor:"8,keyasint,omitempty"`
-	// Recovery is the last one of the directory that tells of leaving. It proves to a server from before that it is bound by that.
+	// Recovery is the last one of the directory that tells of leaving. It proves to a server from before that it is
+	// bound by that.
 	Recovery *edition.SignedSuccession `cbor:"9,keyasint,omitempty"`
 }
 
@@ -189,8 +190,9 @@ func (c *contacts) exchangeOnce(ctx context.Context, name string, mine tell) (to
 // errNotBound: a server says that this one has left, and does not say of which founding it speaks.
 var errNotBound = errors.New("a server says that this one has left, but may belong to another directory")
 
-// binds tells whether an answer about leaving is of this server's own directory: of its founding, or of a recovery of it that the
-// recovery key has signed and that this server does not know yet. A server that has no tables has nothing to lose by it.
+// binds tells whether an answer about leaving is of this server's own directory: of its founding, or of a recovery of
+// it that the recovery key has signed and that this server does not know yet. A server that has no tables has nothing
+// to lose by it.
 func (c *contacts) binds(t told) bool {
 	if t.Self.Genesis != c.genesis {
 		return false
@@ -358,8 +360,9 @@ type stands struct {
 	term, index uint64
 }
 
-// standing reads how far this server's disk is, before Raft starts. Its log counts, and the place that the log begins behind. The
-// tables do not: they may be another server's, fetched because the own ones were lost, and say nothing of what this one kept.
+// standing reads how far this server's disk is, before Raft starts. Its log counts, and the place that the log begins
+// behind. The tables do not: they may be another server's, fetched because the own ones were lost, and say nothing of
+// what this one kept.
 func standing(logs raft.LogStore, stable raft.StableStore, snaps raft.SnapshotStore) (s stands, err error) {
 	term, errTerm := stable.GetUint64([]byte("CurrentTerm"))
 	if errTerm != nil && errTerm.Error() != "not found" {

@@ -12,8 +12,8 @@ import (
 	"motcua/directory/command"
 )
 
-// TestTwoFoundingsDoNotMix: the same genesis was founded twice by mistake, with one server in the one and two in the other.
-// The one that is alone is told, takes nothing from the others, and gives them nothing.
+// TestTwoFoundingsDoNotMix: the same genesis was founded twice by mistake, with one server in the one and two in the
+// other. The one that is alone is told, takes nothing from the others, and gives them nothing.
 func TestTwoFoundingsDoNotMix(t *testing.T) {
 	synctest.Test(t, func(t *testing.T) {
 		right, wrong := newProvince(t, 3), newProvince(t, 3)

@@ -27,8 +27,8 @@ const (
 	partSuffix   = ".part" // of files that nothing refers to
 )
 
-// place is a place in the log that the tables have come to, so that the log may begin behind it. It is what Raft calls a
-// snapshot. Keys are append-only.
+// place is a place in the log that the tables have come to, so that the log may begin behind it. It is what Raft calls
+// a snapshot. Keys are append-only.
 type place struct {
 	Version uint8  `cbor:"1,keyasint"`
 	Index   uint64 `cbor:"2,keyasint"`
@@ -185,8 +185,8 @@ func (s *places) writeOut() (f *tableFile, size int64, stands uint64, err error)
 	return f, f.size, stands, nil
 }
 
-// keep makes a place the newest, and removes what it replaces; keeping is held. Raft takes snapshots while it is sent one, which may be
-// far ahead.
+// keep makes a place the newest, and removes what it replaces; keeping is held. Raft takes snapshots while it is sent
+// one, which may be far ahead.
 func (s *places) keep(p *place) error {
 	if n := s.last(); n != nil && p.Received == 0 && p.Index < n.Index {
 		return fmt.Errorf("keep a snapshot at %d: one at %d has come from another server meanwhile", p.Index, n.Index)

@@ -137,8 +137,8 @@ func (f *follower) holds(first, last uint64) {
 	}
 }
 
-// TestAFollowerKeepsWhatItAcknowledgedBehindASnapshot: a leader that missed an answer sends the same again, or all tables, and a log
-// that begins right behind its place loses nothing by it.
+// TestAFollowerKeepsWhatItAcknowledgedBehindASnapshot: a leader that missed an answer sends the same again, or all
+// tables, and a log that begins right behind its place loses nothing by it.
 func TestAFollowerKeepsWhatItAcknowledgedBehindASnapshot(t *testing.T) {
 	dir := t.TempDir()
 	f := openFollower(t, dir)
@@ -170,8 +170,8 @@ func TestAFollowerKeepsWhatItAcknowledgedBehindASnapshot(t *testing.T) {
 	f.close()
 }
 
-// TestALogThatGoesAnotherWayIsBegunAnew: what a server has behind the place of another's tables, and the others have not, it drops, and
-// starts again if Raft counts on it.
+// TestALogThatGoesAnotherWayIsBegunAnew: what a server has behind the place of another's tables, and the others have
+// not, it drops, and starts again if Raft counts on it.
 func TestALogThatGoesAnotherWayIsBegunAnew(t *testing.T) {
 	next := entry(t, 6, publish(6))
 	next.Term = 3
@@ -197,7 +197,8 @@ func TestALogThatGoesAnotherWayIsBegunAnew(t *testing.T) {
 	}
 }
 
-// TestAChangeOfTheServersBehindTablesThatCameIsNotForgotten: a server that counts other majorities than the others may lead beside them.
+// TestAChangeOfTheServersBehindTablesThatCameIsNotForgotten: a server that counts other majorities than the others may
+// lead beside them.
 func TestAChangeOfTheServersBehindTablesThatCameIsNotForgotten(t *testing.T) {
 	dir := t.TempDir()
 	f := openFollower(t, dir)

@@ -49,9 +49,9 @@ func NewRequest() command.RequestID {
 	return id
 }
 
-// Propose has a change decided and returns what was decided. It goes on asking until it has the answer or ctx ends: then
-// the error has the code NoLeader and the change may or may not be made later; repeat it with the same id to find out.
-// A change that may not be made is a Result with a Failure, not an error.
+// Propose has a change decided and returns what was decided. It goes on asking until it has the answer or ctx ends:
+// then the error has the code NoLeader and the change may or may not be made later; repeat it with the same id to find
+// out. A change that may not be made is a Result with a Failure, not an error.
 func (c *Cluster) Propose(ctx context.Context, id command.RequestID, cmd command.Command) (state.Result, error) {
 	body, err := command.Body(cmd)
 	if err != nil {
@@ -92,8 +92,8 @@ func (c *Cluster) answer(ctx context.Context, from link.Caller, s *link.Stream) 
 	s.Send(r)
 }
 
-// proposer puts entries into the log group by group: what comes while one is decided waits, and goes together. A round of the servers costs
-// much the same for one entry as for many.
+// proposer puts entries into the log group by group: what comes while one is decided waits, and goes together. A round
+// of the servers costs much the same for one entry as for many.
 type proposer struct {
 	apply   func(entry []byte) raft.ApplyFuture
 	waiting chan proposal
@@ -136,8 +136,8 @@ func (p *proposer) run() {
 	}
 }
 
-// group is all that waits. Whoever has just had an answer tends to ask again, and is waited for, though not long: without that the
-// quickest goes alone, and all others wait for its round.
+// group is all that waits. Whoever has just had an answer tends to ask again, and is waited for, though not long:
+// without that the quickest goes alone, and all others wait for its round.
 func (p *proposer) group(first proposal, expected int, patience time.Duration) []proposal {
 	all := []proposal{first}
 	var late <-chan time.Time
@@ -182,8 +182,8 @@ func (p *proposer) decide(group []proposal) (waited int) {
 	return waited
 }
 
-// propose has an entry decided. It tells the loss of leadership apart; whether the entry was committed is then unknown, and the same
-// request is put again.
+// propose has an entry decided. It tells the loss of leadership apart; whether the entry was committed is then
+// unknown, and the same request is put again.
 func (p *proposer) propose(ctx context.Context, entry []byte) (any, error) {
 	one := proposal{entry, make(chan decided, 1)}
 	select {

@@ -36,7 +36,8 @@ func (rc *reconciler) reconcile() error {
 	return step(future.Index())
 }
 
-// nextStep is the next change of Raft's list. Who comes, comes before who goes, and nobody votes who would only be missed.
+// nextStep is the next change of Raft's list. Who comes, comes before who goes, and nobody votes who would only be
+// missed.
 func (rc *reconciler) nextStep(rows []directory.Server, in map[string]raft.ServerSuffrage) func(index uint64) error {
 	for _, s := range rows {
 		name := s.Member.Name

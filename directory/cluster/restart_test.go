@@ -49,8 +49,8 @@ func populationSize(t testing.TB) population.Size {
 	return population.Size{Accounts: accounts, Tracks: tracks}
 }
 
-// TestAServerWithAProvinceInItStarts: how soon it is ready and how much memory that takes is told, not judged; run it with
-// MOTCUA_POPULATION=1000000,2000000 to see the province's full size.
+// TestAServerWithAProvinceInItStarts: how soon it is ready and how much memory that takes is told, not judged; run it
+// with MOTCUA_POPULATION=1000000,2000000 to see the province's full size.
 func TestAServerWithAProvinceInItStarts(t *testing.T) {
 	if dir := os.Getenv(restartIn); dir != "" {
 		restart(t, dir)

@@ -33,8 +33,8 @@ type founded struct {
 	digest  digest.Digest
 }
 
-// servers returns the directory's servers as this one's tables have them, or before it has any, those it was started with.
-// Do not modify them.
+// servers returns the directory's servers as this one's tables have them, or before it has any, those it was started
+// with. Do not modify them.
 func (ro *roster) servers() []directory.Server {
 	known := ro.members.Load()
 	ro.local(func(r state.Reader, _ uint64) error {

@@ -6,12 +6,13 @@ import (
 	"github.com/hashicorp/raft"
 )
 
-// maxAppendBytes bounds the entries of one request to a follower, so that it fits its time on a slow line. One entry is
-// always sent.
+// maxAppendBytes bounds the entries of one request to a follower, so that it fits its time on a slow line. One entry
+// is always sent.
 const maxAppendBytes = 4 << 20
 
-// transport is Raft's own, with a bound in bytes where Raft only counts entries. A server that is not fit to lead sends
-// nothing that a leader or a candidate sends, so that another comes to lead: Raft itself waits for its disk for ever.
+// transport is Raft's own, with a bound in bytes where Raft only counts entries. A server that is not fit to lead
+// sends nothing that a leader or a candidate sends, so that another comes to lead: Raft itself waits for its disk for
+// ever.
 type transport struct {
 	*raft.NetworkTransport
 	fit    func() error
@@ -26,8 +27,8 @@ var (
 // errShortened: what was to be sent is no longer there.
 var errShortened = errors.New("the log was shortened meanwhile")
 
-// AppendEntries implements raft.Transport. Nothing is said to be committed that this server, if it counts itself, might still
-// lose. Raft goes on behind the last entry that the request holds when it returns.
+// AppendEntries implements raft.Transport. Nothing is said to be committed that this server, if it counts itself,
+// might still lose. Raft goes on behind the last entry that the request holds when it returns.
 func (t transport) AppendEntries(id raft.ServerID, to raft.ServerAddress, a *raft.AppendEntriesRequest, r *raft.AppendEntriesResponse) error {
 	if err := t.fit(); err != nil {
 		return err

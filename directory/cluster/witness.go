@@ -49,8 +49,8 @@ type commitAt struct {
 	index uint64
 }
 
-// witness remembers how far the other servers were. A server that was restored from an old copy has less than the others
-// remember of it: it would vote against what it once acknowledged, and is told so before it takes any part.
+// witness remembers how far the other servers were. A server that was restored from an old copy has less than the
+// others remember of it: it would vote against what it once acknowledged, and is told so before it takes any part.
 type witness struct {
 	path string
 
@@ -164,7 +164,8 @@ func (w *witness) note(index uint64, now time.Time) {
 	}
 }
 
-// committed is where this server stood at a moment not long ago: the newest note that is not after it, or the oldest there is.
+// committed is where this server stood at a moment not long ago: the newest note that is not after it, or the oldest
+// there is.
 func (w *witness) committed(then time.Time) uint64 {
 	w.mu.Lock()
 	defer w.mu.Unlock()

@@ -10,8 +10,8 @@ import (
 	"motcua/directory/edition"
 )
 
-// gate is closed until the other servers have said that this one has all that they remember of it. Until then it neither
-// votes nor leads nor takes entries.
+// gate is closed until the other servers have said that this one has all that they remember of it. Until then it
+// neither votes nor leads nor takes entries.
 type gate struct{ opened chan struct{} }
 
 func (g *gate) open() bool {
@@ -29,8 +29,8 @@ const askPause = 200 * time.Millisecond
 // complainEvery is how often a server says what it waits for.
 const complainEvery = 30 * time.Second
 
-// passGate asks the others until enough have answered that some majority, this server included, knows of nothing that it
-// lacks. It ends with the server stopped if it lacks anything.
+// passGate asks the others until enough have answered that some majority, this server included, knows of nothing that
+// it lacks. It ends with the server stopped if it lacks anything.
 func (c *contacts) passGate(mine stands) {
 	answered := map[string]bool{}
 	said := time.Now()
@@ -149,6 +149,6 @@ func (p *peers) known(name string) error {
 // errNotMet keeps Raft from a server until both know that they are of one directory.
 var errNotMet = errors.New("this server or the other takes no part yet")
 
-// mayStream tells whether Raft may talk to a server: this one has all that the others remember of it, and the other is of
-// the same founding.
+// mayStream tells whether Raft may talk to a server: this one has all that the others remember of it, and the other is
+// of the same founding.
 func (c *contacts) mayStream(name string) bool { return c.gate.open() && c.peers.good(name) }

@@ -9,8 +9,8 @@ import (
 	"motcua/directory"
 )
 
-// The kinds of accounts. PutAccount and RegisterAccount are not proposed any more: MakeAccount does what they did, and holds
-// that an identity number has one account.
+// The kinds of accounts. PutAccount and RegisterAccount are not proposed any more: MakeAccount does what they did, and
+// holds that an identity number has one account.
 const (
 	KindMakeAccount   Kind = 30
 	KindEditAccount   Kind = 31
@@ -24,15 +24,17 @@ const (
 	KindAccountRules  Kind = 39
 )
 
-// By is who asks for a change of an account. The office comes from the connection. Somebody who signed in there is shown by
-// the verifier that the office holds of them: a change of password takes it away from offices that were not shown the new one.
+// By is who asks for a change of an account. The office comes from the connection. Somebody who signed in there is
+// shown by the verifier that the office holds of them: a change of password takes it away from offices that were not
+// shown the new one.
 type By struct {
 	Actor directory.Actor `cbor:"1,keyasint"`
 	Proof string          `cbor:"2,keyasint,omitempty"`
 }
 
-// MakeAccount makes an account: a citizen's or business's at an office, any by province IT. Replace lets province IT put the
-// particulars, grants and verifier of one that is there; what its owner has added (factors, delegations) stays.
+// MakeAccount makes an account: a citizen's or business's at an office, any by province IT. Replace lets province IT
+// put the particulars, grants and verifier of one that is there; what its owner has added (factors, delegations)
+// stays.
 type MakeAccount struct {
 	Account directory.Account `cbor:"1,keyasint"`
 	By      directory.Actor   `cbor:"2,keyasint"`
@@ -56,8 +58,8 @@ type EditAccount struct {
 	Profile Profile             `cbor:"3,keyasint"`
 }
 
-// SetPassword sets a new verifier: by the owner; by whoever has a reset code, which is used up; or by province IT, and then
-// the owner must choose another.
+// SetPassword sets a new verifier: by the owner; by whoever has a reset code, which is used up; or by province IT, and
+// then the owner must choose another.
 type SetPassword struct {
 	ID       directory.AccountID `cbor:"1,keyasint"`
 	By       By                  `cbor:"2,keyasint"`
@@ -65,7 +67,8 @@ type SetPassword struct {
 	Code     digest.Digest       `cbor:"4,keyasint,omitzero"` // directory.ResetHash
 }
 
-// ChangeFactor adds a second factor (with new recovery codes, if any), removes one, replaces the recovery codes, or uses one up.
+// ChangeFactor adds a second factor (with new recovery codes, if any), removes one, replaces the recovery codes, or
+// uses one up.
 type ChangeFactor struct {
 	ID       directory.AccountID `cbor:"1,keyasint"`
 	By       By                  `cbor:"2,keyasint"`
@@ -99,7 +102,8 @@ type CloseAccount struct {
 	Reason string              `cbor:"4,keyasint"`
 }
 
-// IssueReset lets whoever has a code set a new password until Expires, Unix seconds. The account is named by id or by login.
+// IssueReset lets whoever has a code set a new password until Expires, Unix seconds. The account is named by id or by
+// login.
 type IssueReset struct {
 	ID      directory.AccountID `cbor:"1,keyasint,omitempty"`
 	Login   string              `cbor:"2,keyasint,omitempty"`
@@ -115,8 +119,8 @@ type MergeAccounts struct {
 	Reason   string              `cbor:"3,keyasint"`
 }
 
-// AccountRules sets the policy of second factors, or has Index more accounts of before this kind entered by their identity
-// numbers.
+// AccountRules sets the policy of second factors, or has Index more accounts of before this kind entered by their
+// identity numbers.
 type AccountRules struct {
 	Policy *directory.FactorPolicy `cbor:"1,keyasint,omitempty"`
 	Index  uint32                  `cbor:"2,keyasint,omitempty"`

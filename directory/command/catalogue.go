@@ -16,9 +16,9 @@ const (
 	KindReportFigures Kind = 22
 )
 
-// Part makes a Publish one part of a publication that is recorded. Parts of one publication carry the same ID, terms and
-// number of parts. No edition is cut between them, as long as each comes within seconds of the one before; should the rest
-// stay away, what has come stands by itself: see [Publish.Split].
+// Part makes a Publish one part of a publication that is recorded. Parts of one publication carry the same ID, terms
+// and number of parts. No edition is cut between them, as long as each comes within seconds of the one before; should
+// the rest stay away, what has come stands by itself: see [Publish.Split].
 type Part struct {
 	ID    RequestID       `cbor:"1,keyasint"`
 	Part  uint32          `cbor:"2,keyasint"` // from 1
@@ -66,8 +66,8 @@ func (c *ReportFigures) Level() uint32 {
 	return 5
 }
 
-// Level is that of what it brings: the record of a publication, and offices, levels and calendars with a past, came with 2, hours of
-// acknowledgement with 4, annexes with LevelAnnex.
+// Level is that of what it brings: the record of a publication, and offices, levels and calendars with a past, came
+// with 2, hours of acknowledgement with 4, annexes with LevelAnnex.
 func (c *Publish) Level() uint32 {
 	if len(c.Annexes) > 0 {
 		return LevelAnnex

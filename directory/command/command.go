@@ -90,8 +90,8 @@ func Seal(id RequestID, at int64, k Kind, body []byte) ([]byte, error) {
 	return wire.Marshal(Envelope{Version: Version, Kind: k, Request: id, At: at, Body: body})
 }
 
-// Decode reads an entry of the log. Nothing gets into the log but what this package has encoded, or [Open] has read before, so
-// the form is not looked at again. The error has the code Newer when a later version wrote it.
+// Decode reads an entry of the log. Nothing gets into the log but what this package has encoded, or [Open] has read
+// before, so the form is not looked at again. The error has the code Newer when a later version wrote it.
 func Decode(b []byte) (Envelope, Command, error) {
 	var e Envelope
 	if err := wire.UnmarshalKept(b, &e); err != nil {

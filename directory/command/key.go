@@ -15,7 +15,8 @@ const (
 	KindVoidToken Kind = 41
 )
 
-// TakeKeys has an office's node go on under the keys that it names itself. The old ones stay known: what they signed verifies.
+// TakeKeys has an office's node go on under the keys that it names itself. The old ones stay known: what they signed
+// verifies.
 type TakeKeys struct {
 	Office   directory.OfficeCode     `cbor:"1,keyasint"`
 	Rotation directory.SignedRotation `cbor:"2,keyasint"`

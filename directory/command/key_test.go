@@ -12,8 +12,8 @@ import (
 	"motcua/directory/directorytest"
 )
 
-// TestKeyCommandsKeepTheirForm holds the bytes of the commands of keys. A signature differs each time it is made: those here are
-// of equal length and say nothing.
+// TestKeyCommandsKeepTheirForm holds the bytes of the commands of keys. A signature differs each time it is made:
+// those here are of equal length and say nothing.
 func TestKeyCommandsKeepTheirForm(t *testing.T) {
 	old, next := directorytest.Identity(100), directorytest.Identity(110)
 	r, err := directory.SignRotation(digest.Of(nil), "H32.22327", old, next)

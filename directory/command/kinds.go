@@ -43,8 +43,8 @@ type PutAccount struct {
 	Account directory.Account `cbor:"1,keyasint"`
 }
 
-// RegisterAccount makes a citizen's or business's account at the office From. A login that is taken is a conflict, unless
-// it is the same account again.
+// RegisterAccount makes a citizen's or business's account at the office From. A login that is taken is a conflict,
+// unless it is the same account again.
 type RegisterAccount struct {
 	Account directory.Account    `cbor:"1,keyasint"`
 	From    directory.OfficeCode `cbor:"2,keyasint"`
@@ -99,8 +99,8 @@ type CosignEdition struct {
 	Record record.Record `cbor:"3,keyasint"`
 }
 
-// plain tells whether s is what ids are made of, 1 to 64 of A-Z a-z 0-9 _ . @ : -. They become parts of keys, which slashes divide.
-// It is asked of every track three times, so it is no regular expression.
+// plain tells whether s is what ids are made of, 1 to 64 of A-Z a-z 0-9 _ . @ : -. They become parts of keys, which
+// slashes divide. It is asked of every track three times, so it is no regular expression.
 func plain(s string) bool {
 	for _, c := range []byte(s) {
 		letter := 'a' <= c|0x20 && c|0x20 <= 'z'

@@ -1,7 +1,7 @@
 package command
 
-// Level is the highest upgrade level that this program understands. A command of a level is proposed only once every server
-// understands it and [SetLevel] has said so: a server that meets one it does not know would have to stop.
+// Level is the highest upgrade level that this program understands. A command of a level is proposed only once every
+// server understands it and [SetLevel] has said so: a server that meets one it does not know would have to stop.
 //
 //	1  kinds 1 to 11, as first installed
 //	2  kinds from 12 on, the keys that came with them, and the queue in which answers are remembered
@@ -31,8 +31,8 @@ const LevelCodes = 6
 // LevelRelocate is from which level on a server may change its address.
 const LevelRelocate = 6
 
-// LevelHandOver is from which level on a track may be that of an office which closed. It needs no other command: the tables
-// themselves tell by the level in force, so that every server takes the same tracks.
+// LevelHandOver is from which level on a track may be that of an office which closed. It needs no other command: the
+// tables themselves tell by the level in force, so that every server takes the same tracks.
 const LevelHandOver = 3
 
 // leveled is a command some of whose keys need a higher level than its kind.

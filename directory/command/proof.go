@@ -34,7 +34,8 @@ type ProveIdentity struct {
 	Expires int64         `cbor:"8,keyasint,omitempty"`
 }
 
-// ChangeAccess confirms a telephone number or an e-mail address, adds a passkey, or removes one. The owner asks for it.
+// ChangeAccess confirms a telephone number or an e-mail address, adds a passkey, or removes one. The owner asks for
+// it.
 type ChangeAccess struct {
 	ID      directory.AccountID `cbor:"1,keyasint"`
 	By      By                  `cbor:"2,keyasint"`

@@ -10,7 +10,8 @@ import (
 	"motcua/directory/edition"
 )
 
-// Edition fills in what an edition has from its genesis, has a majority of the members sign it, and returns the bytes that travel.
+// Edition fills in what an edition has from its genesis, has a majority of the members sign it, and returns the bytes
+// that travel.
 func Edition(t testing.TB, g directory.Genesis, e edition.Edition) []byte {
 	t.Helper()
 	e.Version, e.Genesis, e.Province, e.Prefix, e.Members = edition.Version, g.Digest(), g.Province, g.Prefix, g.Members
@@ -33,7 +34,8 @@ func Edition(t testing.TB, g directory.Genesis, e edition.Edition) []byte {
 	return out
 }
 
-// See gives the word of the member of a number that it was shown the head of an office's log, at a time in Unix milliseconds.
+// See gives the word of the member of a number that it was shown the head of an office's log, at a time in Unix
+// milliseconds.
 func See(t testing.TB, n byte, g directory.Genesis, office directory.OfficeCode, log translog.Head, at int64) record.Record {
 	t.Helper()
 	r, err := directory.SignSeen(Identity(10*n).Sign, directory.Seen{Version: 1, Genesis: g.Digest(), Office: office, Log: log, At: at})

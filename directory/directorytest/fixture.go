@@ -55,8 +55,8 @@ func Genesis(n byte) directory.Genesis {
 	return g
 }
 
-// CopyFolder copies a folder, holes in files as holes: a database keeps files that are large and nearly empty. Nobody may
-// write meanwhile.
+// CopyFolder copies a folder, holes in files as holes: a database keeps files that are large and nearly empty. Nobody
+// may write meanwhile.
 func CopyFolder(t testing.TB, to, from string) {
 	t.Helper()
 	err := filepath.WalkDir(from, func(path string, d fs.DirEntry, err error) error {

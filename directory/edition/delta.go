@@ -29,8 +29,8 @@ type Step struct {
 	Ops      []Op          `cbor:"6,keyasint"`
 }
 
-// Delta is an edition as it travels to a reader that holds an earlier one: what has changed since, and the signatures under
-// the whole.
+// Delta is an edition as it travels to a reader that holds an earlier one: what has changed since, and the signatures
+// under the whole.
 type Delta struct {
 	Version      uint8           `cbor:"1,keyasint"`
 	Step         Step            `cbor:"2,keyasint"`
@@ -141,8 +141,8 @@ func (d Delta) follows(held Held) error {
 	return nil
 }
 
-// Apply makes the whole edition of the body that the reader holds. It checks no signature: see Signed.Verify. The error
-// wraps ErrOld, ErrBase or ErrStep.
+// Apply makes the whole edition of the body that the reader holds. It checks no signature: see Signed.Verify. The
+// error wraps ErrOld, ErrBase or ErrStep.
 func (d Delta) Apply(held Held, body []byte) (Signed, error) {
 	if err := d.follows(held); err != nil {
 		return Signed{}, err

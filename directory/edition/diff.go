@@ -14,11 +14,12 @@ type Op struct {
 	Copy   uint32 `cbor:"3,keyasint,omitempty"`
 }
 
-// block is the shortest stretch of bytes that is looked up in the base: a shorter one is not worth a stroke of its own.
+// block is the shortest stretch of bytes that is looked up in the base: a shorter one is not worth a stroke of its
+// own.
 const block = 32
 
-// diff returns the strokes that make next from base. It knows nothing of what the bytes mean, so that tables of a later
-// version are served too. The same bytes give the same strokes: servers keep them in their tables.
+// diff returns the strokes that make next from base. It knows nothing of what the bytes mean, so that tables of a
+// later version are served too. The same bytes give the same strokes: servers keep them in their tables.
 func diff(base, next []byte) []Op {
 	s := &strokes{}
 	at := newIndex(base)
@@ -73,8 +74,8 @@ func (x *index) slot(b []byte) uint64 {
 	return h * a >> x.shift
 }
 
-// longest returns the longest stretch of the base that next goes on with at i: that of an equal block, or that which would
-// follow the last.
+// longest returns the longest stretch of the base that next goes on with at i: that of an equal block, or that which
+// would follow the last.
 func (x *index) longest(next []byte, i, follow int) (from, n int) {
 	if follow <= len(x.base) {
 		from, n = follow, same(x.base[follow:], next[i:])

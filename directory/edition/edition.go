@@ -182,8 +182,8 @@ func (s Signed) Verify(t Trust) (*Edition, error) {
 	return e, err
 }
 
-// Follow is Verify that also returns what the reader trusts from now on, this edition included. A reader that keeps the
-// edition must keep the successions with it.
+// Follow is Verify that also returns what the reader trusts from now on, this edition included. A reader that keeps
+// the edition must keep the successions with it.
 func (s Signed) Follow(t Trust) (*Edition, Trust, error) {
 	h, err := headOf(s.Body)
 	if err != nil {
@@ -231,15 +231,15 @@ func (s Signed) verifySignatures(t Trust, number uint64, body digest.Digest) err
 	})
 }
 
-// head is the first keys of a body, which can be read before the rest is opened: one of a newer format is told from a damaged
-// one, and one of another province from a forged one.
+// head is the first keys of a body, which can be read before the rest is opened: one of a newer format is told from a
+// damaged one, and one of another province from a forged one.
 type head struct {
 	number  uint64
 	genesis digest.Digest
 }
 
-// headOf reads the head of a body. Core-deterministic CBOR puts it first: a map; 1, version; 2, number; 3, index; 4, cut;
-// 5, the digest before; 6, genesis.
+// headOf reads the head of a body. Core-deterministic CBOR puts it first: a map; 1, version; 2, number; 3, index; 4,
+// cut; 5, the digest before; 6, genesis.
 func headOf(body []byte) (h head, err error) {
 	malformed := fmt.Errorf("edition: %w", wire.ErrMalformed)
 	if len(body) > MaxBody || len(body) < 4 || body[0]>>5 != 5 {

@@ -83,9 +83,9 @@ func unpack(b []byte) ([]byte, error) {
 	return out, nil
 }
 
-// Receive reads an edition in any of the forms in which it travels: whole or as a delta, packed or not. A delta is applied to
-// the body that the reader holds, which is asked for only then. It checks no signature: see Signed.Verify. The error
-// wraps wire.ErrMalformed, ErrOld, ErrBase (also when body fails), ErrStep or ErrNewer.
+// Receive reads an edition in any of the forms in which it travels: whole or as a delta, packed or not. A delta is
+// applied to the body that the reader holds, which is asked for only then. It checks no signature: see Signed.Verify.
+// The error wraps wire.ErrMalformed, ErrOld, ErrBase (also when body fails), ErrStep or ErrNewer.
 func Receive(b []byte, held Held, body func() ([]byte, error)) (Signed, error) {
 	b, err := unpack(b)
 	if err != nil {

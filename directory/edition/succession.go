@@ -16,19 +16,19 @@ const (
 	RecoveryLabel   = "motcua recovery v1"
 )
 
-// Bounds of what a reader follows. A province that changes a server every month reaches the first in ten years; a recovery
-// begins a new chain.
+// Bounds of what a reader follows. A province that changes a server every month reaches the first in ten years; a
+// recovery begins a new chain.
 const (
 	MaxChain      = 128
 	MaxSuccession = 192 << 10 // bytes
 )
 
-// Succession says which members follow the ones before: one is added, one is gone, or one has new keys. Sets of members are
-// numbered by epoch; those of the genesis are epoch 0.
+// Succession says which members follow the ones before: one is added, one is gone, or one has new keys. Sets of
+// members are numbered by epoch; those of the genesis are epoch 0.
 //
-// A majority of the old members signs it, and a majority of the new ones, who show in this way that they hold their keys.
-// Where no majority of the old ones is left, the province's recovery key signs in their place: such a succession follows
-// whatever the reader has, as long as its epoch is later.
+// A majority of the old members signs it, and a majority of the new ones, who show in this way that they hold their
+// keys. Where no majority of the old ones is left, the province's recovery key signs in their place: such a succession
+// follows whatever the reader has, as long as its epoch is later.
 type Succession struct {
 	Version uint8         `cbor:"1,keyasint"` // 1
 	Genesis digest.Digest `cbor:"2,keyasint"`
@@ -145,8 +145,9 @@ func TrustIn(c directory.Charter) Trust {
 	return Trust{Genesis: c.Genesis, Members: c.Members, Recovery: c.Recovery}
 }
 
-// Follow returns what a reader trusts after a chain of successions. Those that it has already are passed over; each of the
-// others must follow the one before. The error is or wraps ErrForeign, ErrForged, ErrMinority, ErrSkipped or ErrNewer.
+// Follow returns what a reader trusts after a chain of successions. Those that it has already are passed over; each of
+// the others must follow the one before. The error is or wraps ErrForeign, ErrForged, ErrMinority, ErrSkipped or
+// ErrNewer.
 func (t Trust) Follow(chain []SignedSuccession) (Trust, error) {
 	if len(chain) > MaxChain {
 		return t, fmt.Errorf("chain of %d successions, at most %d: %w", len(chain), MaxChain, wire.ErrMalformed)

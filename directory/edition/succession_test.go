@@ -68,7 +68,8 @@ func TestSuccessionFormatsStay(t *testing.T) {
 	golden.Check(t, "signed-with-chain", b)
 }
 
-// TestAChainLeadsToTheNewestMembers: a reader that slept through five changes reads the newest edition from what it has.
+// TestAChainLeadsToTheNewestMembers: a reader that slept through five changes reads the newest edition from what it
+// has.
 func TestAChainLeadsToTheNewestMembers(t *testing.T) {
 	var chain []edition.SignedSuccession
 	at := trust()

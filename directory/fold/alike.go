@@ -2,8 +2,9 @@ package fold
 
 import "strings"
 
-// Alike is [Fold] with one spelling for what is written either way: "lí lịch" and "lý lịch", "kĩ thuật" and "kỹ thuật", "quí" and "quý". Schoolbooks
-// write i where y is the only vowel of a syllable, laws and names mostly y. Elsewhere the two are different sounds: "tay" is a hand, "tai" an ear.
+// Alike is [Fold] with one spelling for what is written either way: "lí lịch" and "lý lịch", "kĩ thuật" and "kỹ
+// thuật", "quí" and "quý". Schoolbooks write i where y is the only vowel of a syllable, laws and names mostly y.
+// Elsewhere the two are different sounds: "tay" is a hand, "tai" an ear.
 func Alike(s string) string { return strings.Join(AlikeWords(s), " ") }
 
 // AlikeWords are the words of Alike, in order.

@@ -101,7 +101,8 @@ const (
 	handsAtOnce   = 4 // editions handed to other nodes at once
 )
 
-// takeFrom asks for what is newer than the edition at hand and installs it. A delta that does not fit is asked for again, whole.
+// takeFrom asks for what is newer than the edition at hand and installs it. A delta that does not fit is asked for
+// again, whole.
 func (f *Follower) takeFrom(ask func(edition.Held) ([]byte, error)) error {
 	held := f.cfg.Replica.Held()
 	b, err := ask(held)
@@ -136,8 +137,8 @@ func (f *Follower) take(b []byte) (newer bool, err error) {
 	return err == nil, err
 }
 
-// keepTrying awaits something again and again. What fails is tried again after a while, longer each time and not at the same
-// moment everywhere, but at once where something sighted gives hope.
+// keepTrying awaits something again and again. What fails is tried again after a while, longer each time and not at
+// the same moment everywhere, but at once where something sighted gives hope.
 func keepTrying(ctx context.Context, await func(context.Context) error, sighted <-chan struct{}, log *slog.Logger) {
 	retry := editionRetry
 	for ctx.Err() == nil {

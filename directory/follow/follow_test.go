@@ -17,8 +17,8 @@ import (
 	"motcua/replication/replicationtest"
 )
 
-// TestAPlaceIsToldAtAPace: what the directory says wrongly is told at once, again when telling failed, and at most once a
-// minute however often somebody says the contrary.
+// TestAPlaceIsToldAtAPace: what the directory says wrongly is told at once, again when telling failed, and at most
+// once a minute however often somebody says the contrary.
 func TestAPlaceIsToldAtAPace(t *testing.T) {
 	synctest.Test(t, func(t *testing.T) {
 		ctx, stop := context.WithTimeout(t.Context(), 10*time.Minute)
@@ -45,8 +45,8 @@ func TestAPlaceIsToldAtAPace(t *testing.T) {
 	})
 }
 
-// TestTheDirectoryIsTriedAtAPace: while it is out of reach it is tried ever less often, at once when one of its servers is seen,
-// and at the first pace again after it has answered.
+// TestTheDirectoryIsTriedAtAPace: while it is out of reach it is tried ever less often, at once when one of its
+// servers is seen, and at the first pace again after it has answered.
 func TestTheDirectoryIsTriedAtAPace(t *testing.T) {
 	synctest.Test(t, func(t *testing.T) {
 		ctx, stop := context.WithCancel(t.Context())

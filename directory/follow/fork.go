@@ -33,8 +33,8 @@ func openEdition(b []byte) (o opened, err error) {
 	return o, err
 }
 
-// follows tells whether the edition that was just installed goes on from the one held before. One that comes several numbers later
-// cannot be compared.
+// follows tells whether the edition that was just installed goes on from the one held before. One that comes several
+// numbers later cannot be compared.
 func (f *Follower) follows(held edition.Held) bool {
 	return held.Number == 0 || f.cfg.Replica.Number() != held.Number+1 || f.cfg.Replica.Prev() == held.Body
 }

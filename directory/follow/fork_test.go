@@ -14,8 +14,9 @@ import (
 	"motcua/directory/replica"
 )
 
-// TestForksAreKept: two editions of one number, and one that does not go on from the one at hand, are evidence. Both sides of
-// each are kept as they are, and it is said aloud; an edition that goes on from the one before leaves nothing.
+// TestForksAreKept: two editions of one number, and one that does not go on from the one at hand, are evidence. Both
+// sides of each are kept as they are, and it is said aloud; an edition that goes on from the one before leaves
+// nothing.
 func TestForksAreKept(t *testing.T) {
 	var log bytes.Buffer
 	f := offline(t)

@@ -20,15 +20,16 @@ type Gossip interface {
 	Answering() []replication.Name
 }
 
-// The measures of taking editions from peers. The directory is left time to bring one first, so that it does not come twice.
+// The measures of taking editions from peers. The directory is left time to bring one first, so that it does not come
+// twice.
 const (
 	peerPause   = time.Second
 	lookAtPeers = 30 * time.Second
 	peersAsked  = 8 // one after the other, for one edition
 )
 
-// takeFromPeers takes newer editions from the peers that gossip names, and now and then from any that is ahead: those that were
-// asked may have been busy.
+// takeFromPeers takes newer editions from the peers that gossip names, and now and then from any that is ahead: those
+// that were asked may have been busy.
 func (f *Follower) takeFromPeers(ctx context.Context, peers Gossip) {
 	installed, graceEnds := f.cfg.Replica.Watch(), time.Now().Add(startGrace)
 	for ctx.Err() == nil {
@@ -45,8 +46,8 @@ func (f *Follower) takeFromPeers(ctx context.Context, peers Gossip) {
 	}
 }
 
-// askWhoAnswers asks one of the peers that can be reached, whatever gossip says of its edition, where no server of the directory can:
-// the others may think that this office is gone, and tell it nothing.
+// askWhoAnswers asks one of the peers that can be reached, whatever gossip says of its edition, where no server of the
+// directory can: the others may think that this office is gone, and tell it nothing.
 func (f *Follower) askWhoAnswers(ctx context.Context, peers Gossip) {
 	if slices.ContainsFunc(f.cfg.Link.Connected(), f.cfg.Replica.IsMember) {
 		return
@@ -56,8 +57,8 @@ func (f *Follower) askWhoAnswers(ctx context.Context, peers Gossip) {
 	}
 }
 
-// takeFromAny asks peers that are ahead, the next whenever none has begun to answer within a moment, until one has brought an
-// edition.
+// takeFromAny asks peers that are ahead, the next whenever none has begun to answer within a moment, until one has
+// brought an edition.
 func (f *Follower) takeFromAny(ctx context.Context, peers Gossip) {
 	var running sync.WaitGroup
 	defer running.Wait()
@@ -107,8 +108,8 @@ func wait(ctx context.Context, d time.Duration) {
 	}
 }
 
-// ahead returns a peer with a newer edition, as far as gossip knows, that was not asked yet; one of the directory's servers, which
-// Run asks anyway, only where there is no other.
+// ahead returns a peer with a newer edition, as far as gossip knows, that was not asked yet; one of the directory's
+// servers, which Run asks anyway, only where there is no other.
 func (f *Follower) ahead(peers Gossip, asked map[replication.Name]bool) (replication.Name, bool) {
 	var nodes, servers []replication.Name
 	for _, m := range peers.Members() {

@@ -1,25 +1,25 @@
-// Package khanhhoa holds the published tables of Khánh Hòa province, as its directory starts with them: levels, offices,
-// fields, procedures and the calendar of working days. It is data, kept as JSON files that a catalogue editor can read and
-// compare; the program knows nothing of this province elsewhere.
+// Package khanhhoa holds the published tables of Khánh Hòa province, as its directory starts with them: levels,
+// offices, fields, procedures and the calendar of working days. It is data, kept as JSON files that a catalogue editor
+// can read and compare; the program knows nothing of this province elsewhere.
 //
 // # The State of 2019
 //
-// The province with its three levels: the province, 9 districts, 140 communes with the codes of the General Statistics Office
-// (list of 2017 to 2019), and the departments. H32 is the People's Committee of the province, H32.01 its one-stop centre,
-// H32.02 to H32.22 the departments in an order of our own; H32 and the unit's code name the rest.
+// The province with its three levels: the province, 9 districts, 140 communes with the codes of the General Statistics
+// Office (list of 2017 to 2019), and the departments. H32 is the People's Committee of the province, H32.01 its
+// one-stop centre, H32.02 to H32.22 the departments in an order of our own; H32 and the unit's code name the rest.
 //
-// The procedures carry their national codes, names, time limits and legal basis. A fee is an amount where the law fixes
-// one, otherwise it names the rule that does. Where no publishing decision is known, [directory.Procedure.Decision] says so. The
-// time of single steps is an example where the law only fixes the whole. A public posting that the law leaves out of a
-// time limit is added to it, so that the day on the slip can be kept.
+// The procedures carry their national codes, names, time limits and legal basis. A fee is an amount where the law
+// fixes one, otherwise it names the rule that does. Where no publishing decision is known,
+// [directory.Procedure.Decision] says so. The time of single steps is an example where the law only fixes the whole. A
+// public posting that the law leaves out of a time limit is added to it, so that the day on the slip can be kept.
 //
 // # The State of 2025
 //
 // The folder 2025 holds the two tiers; [State] chooses between the two. Its procedures and annexes are JSON with one
 // item a line, compressed with gzip. deploy/state.md names their sources and what is not known of them.
 //
-// Every call reads the files anew, so a caller may change what it gets. They are part of the program and its tests read
-// them all; a file that cannot be read is a fault of the build and panics.
+// Every call reads the files anew, so a caller may change what it gets. They are part of the program and its tests
+// read them all; a file that cannot be read is a fault of the build and panics.
 package khanhhoa
 
 import (

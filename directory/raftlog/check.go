@@ -31,8 +31,8 @@ var ErrDamaged = directory.Final(errors.New("the log is damaged"))
 var castagnoli = crc32.MakeTable(crc32.Castagnoli)
 
 // checkLog reads a file of the log through. A last batch that is cut short or altered was being written when the power
-// went: nobody was told that it is durable, and raft-wal drops it. Damage with a whole batch behind it is of another kind,
-// and raft-wal would drop that batch too. The error then wraps errDamaged.
+// went: nobody was told that it is durable, and raft-wal drops it. Damage with a whole batch behind it is of another
+// kind, and raft-wal would drop that batch too. The error then wraps errDamaged.
 func checkLog(b []byte, sealed bool) error {
 	good, at := 0, fileHead
 	for {
@@ -81,8 +81,8 @@ func blank(b []byte, at int) bool {
 	return at+frameHead > len(b) || binary.LittleEndian.Uint64(b[at:]) == 0
 }
 
-// checkRest looks for a whole batch behind a place where reading stopped: between any two frames that look like ends of
-// batches, the second with the checksum of what is between them.
+// checkRest looks for a whole batch behind a place where reading stopped: between any two frames that look like ends
+// of batches, the second with the checksum of what is between them.
 func checkRest(b []byte, good, at int) error {
 	ends := looksLikeEnds(b, good)
 	for i, from := range ends {

@@ -173,7 +173,8 @@ func TestTheLogGoesOnBehindAFullFile(t *testing.T) {
 	}
 }
 
-// TestTheLogGoesOnWhereItsEndWasBeingDropped: before that is done its last file is closed, with an index alone, and the power may go then.
+// TestTheLogGoesOnWhereItsEndWasBeingDropped: before that is done its last file is closed, with an index alone, and
+// the power may go then.
 func TestTheLogGoesOnWhereItsEndWasBeingDropped(t *testing.T) {
 	const n = 4
 	for what, tear := range tears() {

@@ -12,9 +12,9 @@ import (
 // writtenAhead is how many bytes of a file of the log are written with zeros at a time, before their turn comes.
 const writtenAhead = 256 << 10
 
-// logFiles is the files of Raft's log. raft-wal reserves the room for a file, but a file system notes of room that is only reserved
-// when it is first written, in its journal, and so of each sync; here that is done for many entries at once. What is read is
-// the same: zeros.
+// logFiles is the files of Raft's log. raft-wal reserves the room for a file, but a file system notes of room that is
+// only reserved when it is first written, in its journal, and so of each sync; here that is done for many entries at
+// once. What is read is the same: zeros.
 type logFiles struct{ types.VFS }
 
 // DiskFiles returns the real file system. Tests give Open another.
@@ -60,8 +60,8 @@ func ahead(w types.WritableFile, err error) (types.WritableFile, error) {
 	return f, nil
 }
 
-// WriteAt implements io.WriterAt. Behind what is written lies nothing that counts: a crash between the two writes leaves what one
-// before them does, or a batch and no zeros.
+// WriteAt implements io.WriterAt. Behind what is written lies nothing that counts: a crash between the two writes
+// leaves what one before them does, or a batch and no zeros.
 func (f *logFile) WriteAt(b []byte, at int64) (int, error) {
 	n, err := f.WritableFile.WriteAt(b, at)
 	end := at + int64(n)

@@ -10,7 +10,8 @@ import (
 	"github.com/hashicorp/raft-wal/types"
 )
 
-// TestAFileOfTheLogReadsTheSame writes the same to a file as it is and to one that is written ahead, with a stop in the middle.
+// TestAFileOfTheLogReadsTheSame writes the same to a file as it is and to one that is written ahead, with a stop in
+// the middle.
 func TestAFileOfTheLogReadsTheSame(t *testing.T) {
 	const size = 2*writtenAhead + 1000
 	read := func(v types.VFS) []byte {

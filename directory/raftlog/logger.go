@@ -9,8 +9,8 @@ import (
 	"github.com/hashicorp/go-hclog"
 )
 
-// logger passes Raft's own log on. That a peer cannot be reached is its daily bread and goes to debug; errors that have
-// no peer are about this server and are warnings.
+// logger passes Raft's own log on. That a peer cannot be reached is its daily bread and goes to debug; errors that
+// have no peer are about this server and are warnings.
 type logger struct {
 	hclog.Logger
 	log *slog.Logger

@@ -24,9 +24,9 @@ func openWAL(dir string, files types.VFS, size int, log hclog.Logger) (*wal.WAL,
 
 // logMeta is the list of the files that the log is made of.
 //
-// raft-wal 0.4.1 closes a file that is full with the entries that fill it, and lists the next a moment later. Cut off before that, it
-// takes the full file for the one to go on with, even if what was to fill it did not come to disk, and refuses every entry from then
-// on. So such a file is followed by the next before raft-wal sees the list.
+// raft-wal 0.4.1 closes a file that is full with the entries that fill it, and lists the next a moment later. Cut off
+// before that, it takes the full file for the one to go on with, even if what was to fill it did not come to disk, and
+// refuses every entry from then on. So such a file is followed by the next before raft-wal sees the list.
 type logMeta struct {
 	metadb.BoltMetaDB
 	files segments

@@ -13,8 +13,8 @@ import (
 // segments opens the files of Raft's log, after reading them through.
 //
 // When a new leader had a server drop the end of its log, raft-wal 0.4.0 marked the file as sealed without writing the
-// index that sealed files are read by (its issue 31). Such a file is whole, so it is read as one that was never sealed, from
-// its beginning; what was dropped lies behind its last entry, where nobody looks.
+// index that sealed files are read by (its issue 31). Such a file is whole, so it is read as one that was never
+// sealed, from its beginning; what was dropped lies behind its last entry, where nobody looks.
 type segments struct {
 	*segment.Filer
 	dir   string

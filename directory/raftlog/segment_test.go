@@ -114,7 +114,8 @@ func (w *logModel) check(t *rapid.T) {
 	}
 }
 
-// TestTheLogIsWhatWasWritten: whatever is dropped at its ends, and however often the server starts again, with a file just full too.
+// TestTheLogIsWhatWasWritten: whatever is dropped at its ends, and however often the server starts again, with a file
+// just full too.
 func TestTheLogIsWhatWasWritten(t *testing.T) {
 	rapid.Check(t, func(t *rapid.T) {
 		dir, err := os.MkdirTemp("", "log")

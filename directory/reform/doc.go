@@ -1,7 +1,8 @@
 // Package reform is the vocabulary of a reform: all that happens to the offices of a province on one day. It is pure.
 //
-// A [Plan] is read from a workbook ([motcua/directory/reform/workbook]). The directory shows a [Preview] of it, carries
-// it out in one entry of its log, and keeps it as a [Record] under its day. From then on each part follows by itself:
+// A [Plan] is read from a workbook ([motcua/directory/reform/workbook]). The directory shows a [Preview] of it,
+// carries it out in one entry of its log, and keeps it as a [Record] under its day. From then on each part follows by
+// itself:
 //
 //   - Offices and levels get dated names, parents and successors. A node goes by them on the day without being told.
 //   - Staff get their roles at the successors, valid from the day: see [Carry].

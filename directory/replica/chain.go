@@ -53,7 +53,8 @@ func writeChain(dir string, all []edition.SignedSuccession) error {
 	return disk.WriteFile(filepath.Join(dir, chainFile), b)
 }
 
-// extend adds to a chain what brought a reader from one epoch to another. A recovery needs nothing that came before it.
+// extend adds to a chain what brought a reader from one epoch to another. A recovery needs nothing that came before
+// it.
 func extend(have, brought []edition.SignedSuccession, from, to uint64) []edition.SignedSuccession {
 	more := edition.After(brought, from, to)
 	for _, s := range more {

@@ -111,9 +111,10 @@ func (r *Replica) view(e *edition.Edition, s edition.Signed) (*view, error) {
 	return v, err
 }
 
-// Install verifies an edition's bytes, in any form that edition.Receive reads, and takes it into use. An edition that is not
-// newer is refused with edition.ErrOld; see there for the other refusals. After edition.ErrBase and edition.ErrStep the whole
-// edition is to be asked for. Once it returns nil the edition is on disk, and the successions of the members that it brought.
+// Install verifies an edition's bytes, in any form that edition.Receive reads, and takes it into use. An edition that
+// is not newer is refused with edition.ErrOld; see there for the other refusals. After edition.ErrBase and
+// edition.ErrStep the whole edition is to be asked for. Once it returns nil the edition is on disk, and the
+// successions of the members that it brought.
 func (r *Replica) Install(b []byte) error {
 	r.mu.Lock()
 	defer r.mu.Unlock()
@@ -184,8 +185,8 @@ func (r *Replica) Cut() int64 { return r.now.Load().e.Cut }
 // Epoch is that of the members who signed the edition in use.
 func (r *Replica) Epoch() uint64 { return r.now.Load().e.Epoch }
 
-// Recovered is the epoch in which the directory was last recovered, 0 for never: what it knew beside the editions may be older than
-// what others know.
+// Recovered is the epoch in which the directory was last recovered, 0 for never: what it knew beside the editions may
+// be older than what others know.
 func (r *Replica) Recovered() uint64 {
 	r.mu.Lock()
 	defer r.mu.Unlock()
@@ -197,8 +198,8 @@ func (r *Replica) Recovered() uint64 {
 	return 0
 }
 
-// Bytes are those of the edition in use, with all the successions that lead from the genesis to the members who signed it,
-// to be handed on as they are; nil for none.
+// Bytes are those of the edition in use, with all the successions that lead from the genesis to the members who signed
+// it, to be handed on as they are; nil for none.
 func (r *Replica) Bytes() []byte { return r.BytesFor(0) }
 
 // BytesFor is Bytes for a reader that trusts the members of an epoch: it is spared the successions that it has.

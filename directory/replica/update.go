@@ -12,7 +12,8 @@ import (
 	"motcua/directory/edition"
 )
 
-// stepsFile holds what the last editions have changed, for other nodes. It is a cache: without it they take whole editions.
+// stepsFile holds what the last editions have changed, for other nodes. It is a cache: without it they take whole
+// editions.
 const stepsFile = "steps"
 
 // The bounds of the steps that a replica keeps.
@@ -38,8 +39,8 @@ func (v *view) held() edition.Held {
 	return edition.Held{Number: v.e.Number, Body: v.digest, Epoch: v.e.Epoch}
 }
 
-// Update returns the edition in use for a reader that holds another, as edition.Receive reads it; nil if it is not newer.
-// Readers that hold the same edition get the same bytes, which must not be changed.
+// Update returns the edition in use for a reader that holds another, as edition.Receive reads it; nil if it is not
+// newer. Readers that hold the same edition get the same bytes, which must not be changed.
 func (r *Replica) Update(held edition.Held) ([]byte, error) {
 	v := r.now.Load()
 	if v.e.Number <= held.Number {

@@ -52,7 +52,8 @@ func deltaOf(t *testing.T, from, to []byte, members ...byte) []byte {
 	return out
 }
 
-// TestDeltasAreInstalledOrRefused: whichever way an edition comes it passes through here. Nothing of what is refused stays.
+// TestDeltasAreInstalledOrRefused: whichever way an edition comes it passes through here. Nothing of what is refused
+// stays.
 func TestDeltasAreInstalledOrRefused(t *testing.T) {
 	one, two, three := numbered(t, 1), numbered(t, 2), numbered(t, 3)
 	r := open(t, t.TempDir())
@@ -197,7 +198,8 @@ func TestADamagedEditionOnDiskIsReplaced(t *testing.T) {
 	}
 }
 
-// TestADeltaLeadsAcrossAChangeOfMembers: a reader that slept through it is brought the successions that it lacks, and no others.
+// TestADeltaLeadsAcrossAChangeOfMembers: a reader that slept through it is brought the successions that it lacks, and
+// no others.
 func TestADeltaLeadsAcrossAChangeOfMembers(t *testing.T) {
 	chain := chainOf(t)
 	ahead, behind := open(t, t.TempDir()), open(t, t.TempDir())

@@ -166,8 +166,8 @@ func (r *Replica) Node(office directory.OfficeCode) (directory.Node, bool) {
 	return n, ok
 }
 
-// Retired returns the keys that an office's node had before and has itself put others in the place of, newest first, without those
-// that were revoked since.
+// Retired returns the keys that an office's node had before and has itself put others in the place of, newest first,
+// without those that were revoked since.
 func (r *Replica) Retired(office directory.OfficeCode) (out []replication.Peer) {
 	v := r.now.Load()
 	for _, n := range v.e.Nodes {
@@ -182,8 +182,8 @@ func (r *Replica) Retired(office directory.OfficeCode) (out []replication.Peer) 
 	return out
 }
 
-// Predecessors counts the machines that were the office's before the one it has, on the day that one was enrolled; on every
-// other day it is 0.
+// Predecessors counts the machines that were the office's before the one it has, on the day that one was enrolled; on
+// every other day it is 0.
 func (r *Replica) Predecessors(office directory.OfficeCode, on directory.Date) (count int) {
 	v := r.now.Load()
 	now, ok := v.nodes[office]
@@ -298,8 +298,8 @@ func (v *view) withdrawal(p directory.Procedure, on directory.Date) (directory.W
 	return directory.Withdrawal{}, false
 }
 
-// Last returns a procedure that was withdrawn by a date, as it stood, with its withdrawal: to be read, not begun. It is false
-// for one that is in force, or that was never there.
+// Last returns a procedure that was withdrawn by a date, as it stood, with its withdrawal: to be read, not begun. It
+// is false for one that is in force, or that was never there.
 func (r *Replica) Last(code string, on directory.Date) (directory.Procedure, directory.Withdrawal, bool) {
 	v := r.now.Load()
 	for _, p := range v.procedures[code] {

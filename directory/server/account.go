@@ -18,8 +18,8 @@ type accountService struct {
 	log    *slog.Logger
 }
 
-// readAccount answers questions about people. No node has an account for the asking: it shows that its visitor knows the
-// password, or names an id or a number, slowly and without getting the verifier. What was asked for is logged.
+// readAccount answers questions about people. No node has an account for the asking: it shows that its visitor knows
+// the password, or names an id or a number, slowly and without getting the verifier. What was asked for is logged.
 func (s *accountService) readAccount(t state.Reader, c caller) (any, error) {
 	pace := signing
 	switch c.q.Op.Older() {
@@ -61,8 +61,8 @@ func (s *accountService) readAccount(t state.Reader, c caller) (any, error) {
 	}
 }
 
-// older is an account as a node can read it that knows neither factors nor limited grants: without them, so that it lets
-// nobody do more than they may.
+// older is an account as a node can read it that knows neither factors nor limited grants: without them, so that it
+// lets nobody do more than they may.
 func older(a directory.Account) directory.Account {
 	limited := func(g directory.Grant) bool { return len(g.Fields)+len(g.Steps) > 0 }
 	return directory.Account{

@@ -29,8 +29,8 @@ type GrantsRequest struct {
 	Reason string            `json:"reason,omitempty"`
 }
 
-// DelegateRequest is what POST /account/delegate takes: a delegation to be made, or with End, the reason, the one of this ID to
-// be ended.
+// DelegateRequest is what POST /account/delegate takes: a delegation to be made, or with End, the reason, the one of
+// this ID to be ended.
 type DelegateRequest struct {
 	From     string          `json:"from"`
 	To       string          `json:"to,omitempty"`
@@ -73,8 +73,8 @@ type FactorRequest struct {
 	Factor string `json:"factor"`
 }
 
-// AccountList is what GET /accounts answers: the staff of ?office=, with ?twins=1 accounts of one identity number, or with
-// ?resets=1 what offices (or the one of ?office=) have issued of reset codes to citizens since the day ?since=.
+// AccountList is what GET /accounts answers: the staff of ?office=, with ?twins=1 accounts of one identity number, or
+// with ?resets=1 what offices (or the one of ?office=) have issued of reset codes to citizens since the day ?since=.
 type AccountList struct {
 	Accounts []directory.Account   `json:"accounts,omitempty"`
 	Twins    []state.Twin          `json:"twins,omitempty"`

@@ -14,7 +14,8 @@ import (
 	"motcua/directory/state"
 )
 
-// answerAccount has accounts made and changed on behalf of the caller. Who may what is judged where the change is applied.
+// answerAccount has accounts made and changed on behalf of the caller. Who may what is judged where the change is
+// applied.
 func (s *accountService) answerAccount(ctx context.Context, c caller) (client.Response, error) {
 	if c.q.Op.Older() == client.OpReset {
 		return s.resetPassword(ctx, c)
@@ -47,8 +48,8 @@ func normal(a directory.Account) directory.Account {
 	return a
 }
 
-// join makes a citizen's or business's account. An older office is told of a known identity number as of a taken login, which is
-// what it can tell people.
+// join makes a citizen's or business's account. An older office is told of a known identity number as of a taken
+// login, which is what it can tell people.
 func (s *accountService) join(ctx context.Context, c caller) (client.Response, error) {
 	var a directory.Account
 	if err := wire.Unmarshal(c.q.Body, &a); err != nil {
@@ -126,9 +127,9 @@ func (s *accountService) changeAccount(ctx context.Context, c caller) (client.Re
 	return respond(list, index)
 }
 
-// resetPassword sets a new password for whoever has a code. A code has 80 random bits, which nobody guesses: tries slow the
-// device that makes them and no other, so that whoever holds the code is never kept out by strangers. What does not fit comes
-// neither into the log nor among the changes of the office.
+// resetPassword sets a new password for whoever has a code. A code has 80 random bits, which nobody guesses: tries
+// slow the device that makes them and no other, so that whoever holds the code is never kept out by strangers. What
+// does not fit comes neither into the log nor among the changes of the office.
 func (s *accountService) resetPassword(ctx context.Context, c caller) (client.Response, error) {
 	var q client.Reset
 	if err := wire.Unmarshal(c.q.Body, &q); err != nil {
@@ -159,8 +160,8 @@ func (s *accountService) resetPassword(ctx context.Context, c caller) (client.Re
 	return respond(list[0], index)
 }
 
-// holderOf returns the account that a reset is for, Denied where its code is none that was issued. One whose verifier is set
-// already may be asked for again: its answer was lost.
+// holderOf returns the account that a reset is for, Denied where its code is none that was issued. One whose verifier
+// is set already may be asked for again: its answer was lost.
 func (s *accountService) holderOf(ctx context.Context, q client.Reset) (id directory.AccountID, err error) {
 	fits := false
 	err = s.store.cluster.Read(ctx, cluster.Leader, func(r state.Reader, _ uint64) error {

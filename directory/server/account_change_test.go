@@ -266,8 +266,8 @@ var planted = []string{
 	"JKMN-PQRS-TVWX-YZ23", "cGxhbnRlZA", "khoá kín", "lý do kín",
 }
 
-// TestNothingInLogsIdentifiesAPerson makes every operation on accounts, right and wrong, and looks through all that the servers
-// and the client log.
+// TestNothingInLogsIdentifiesAPerson makes every operation on accounts, right and wrong, and looks through all that
+// the servers and the client log.
 func TestNothingInLogsIdentifiesAPerson(t *testing.T) {
 	synctest.Test(t, func(t *testing.T) {
 		var book logBook
@@ -416,8 +416,8 @@ func TestProvinceITKeepsAccounts(t *testing.T) {
 	})
 }
 
-// TestPeopleRegisterWhileServersAreUpgraded: with a server that has not said what it understands nothing new is proposed, and people go
-// on registering; once all are upgraded, accounts of before are held against.
+// TestPeopleRegisterWhileServersAreUpgraded: with a server that has not said what it understands nothing new is
+// proposed, and people go on registering; once all are upgraded, accounts of before are held against.
 func TestPeopleRegisterWhileServersAreUpgraded(t *testing.T) {
 	synctest.Test(t, func(t *testing.T) {
 		w := newWorld(t, addrOf)

@@ -22,8 +22,8 @@ type Status struct {
 	Province string               `json:"province"`
 	Prefix   directory.OfficeCode `json:"prefix"`
 	Addr     string               `json:"addr"`
-	// Listen is the address of the server's socket. Astray tells that others look for the server elsewhere, and nobody has said that
-	// they find it there.
+	// Listen is the address of the server's socket. Astray tells that others look for the server elsewhere, and nobody
+	// has said that they find it there.
 	Listen string `json:"listen"`
 	Astray bool   `json:"astray,omitempty"`
 
@@ -68,13 +68,13 @@ type NodeStatus struct {
 	Rotated   *time.Time `json:"rotated,omitempty"`
 	Connected bool       `json:"connected"`
 	Closed    bool       `json:"closed,omitempty"` // its office is not open today
-	// What the node says of itself, where it is in reach: a hint. Oldest is the age of its oldest parcel without a receipt in
-	// seconds, 0 for none; Log the size of its log in events; both roughly.
+	// What the node says of itself, where it is in reach: a hint. Oldest is the age of its oldest parcel without a
+	// receipt in seconds, 0 for none; Log the size of its log in events; both roughly.
 	Edition uint64 `json:"edition,omitempty"`
 	Oldest  uint32 `json:"oldest,omitempty"`
 	Log     uint64 `json:"log,omitempty"`
-	// LogAnew is when this server saw that the node's log does not go on from where it was: the node was put back from a backup, or somebody has
-	// rewritten what it had signed. Nil where all is well.
+	// LogAnew is when this server saw that the node's log does not go on from where it was: the node was put back from
+	// a backup, or somebody has rewritten what it had signed. Nil where all is well.
 	LogAnew *time.Time `json:"logAnew,omitempty"`
 }
 
@@ -224,8 +224,8 @@ func (s *Server) Status() (Status, error) {
 	return out, errors.Join(err, errDuty)
 }
 
-// nodesSeen adds to what the tables say of nodes what they say of themselves. One that gossip sees is connected, whoever it has
-// its line to.
+// nodesSeen adds to what the tables say of nodes what they say of themselves. One that gossip sees is connected,
+// whoever it has its line to.
 func (s *Server) nodesSeen(nodes []directory.Node, here map[string]bool) (out []NodeStatus) {
 	says := map[string]gossip.Meta{}
 	for _, m := range s.gossip.Members() {

@@ -56,7 +56,8 @@ func (s *publicAdmin) routes(mux *http.ServeMux) {
 	s.handleOffices(mux)
 }
 
-// publish has tables published, in as many commands as it takes. With terms they are the parts of one recorded publication.
+// publish has tables published, in as many commands as it takes. With terms they are the parts of one recorded
+// publication.
 func (s *publicAdmin) publish(ctx context.Context, p Publication) (out Published, err error) {
 	all := command.Publish{Levels: p.Levels, Offices: p.Offices, Fields: p.Fields, Calendar: p.Calendar, Procedures: p.Procedures}
 	all.Annexes = p.Annexes

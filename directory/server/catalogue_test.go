@@ -21,8 +21,8 @@ func landProcedure() directory.Procedure {
 	}
 }
 
-// TestAVersionToComeTakesEffectByItself publishes for a day three days ahead, withdraws another procedure on that day, and looks
-// at a node of which the line is never used again.
+// TestAVersionToComeTakesEffectByItself publishes for a day three days ahead, withdraws another procedure on that day,
+// and looks at a node of which the line is never used again.
 func TestAVersionToComeTakesEffectByItself(t *testing.T) {
 	synctest.Test(t, func(t *testing.T) {
 		w := newWorld(t, addrOf)

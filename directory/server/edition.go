@@ -12,8 +12,8 @@ import (
 // editionsAtOnce bounds the editions on their way to nodes at one time: all of a province that wakes together.
 const editionsAtOnce = 512
 
-// news is the newest complete edition as it was last told, for those who wait for another: the tables move on with every entry of
-// the log, editions seldom.
+// news is the newest complete edition as it was last told, for those who wait for another: the tables move on with
+// every entry of the log, editions seldom.
 type news struct {
 	mu      sync.Mutex
 	head    state.Head

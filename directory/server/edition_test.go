@@ -31,7 +31,8 @@ func (w *world) renamed(i int) {
 	time.Sleep(3 * time.Second)
 }
 
-// TestNodesTakeDeltas: from any server, from each of the last editions; whoever holds something else is given the whole.
+// TestNodesTakeDeltas: from any server, from each of the last editions; whoever holds something else is given the
+// whole.
 func TestNodesTakeDeltas(t *testing.T) {
 	synctest.Test(t, func(t *testing.T) {
 		w := newWorld(t, addrOf)
@@ -80,7 +81,8 @@ func TestNodesTakeDeltas(t *testing.T) {
 	})
 }
 
-// TestWhoWaitsForAnEditionSleepsThroughWrites: however many changes are made that no edition shows, nobody is woken by them.
+// TestWhoWaitsForAnEditionSleepsThroughWrites: however many changes are made that no edition shows, nobody is woken by
+// them.
 func TestWhoWaitsForAnEditionSleepsThroughWrites(t *testing.T) {
 	synctest.Test(t, func(t *testing.T) {
 		w := newWorld(t, addrOf)
@@ -122,8 +124,8 @@ func TestWhoWaitsForAnEditionSleepsThroughWrites(t *testing.T) {
 	})
 }
 
-// TestManyEpochsAreOneDelta: what a node claims of its epoch makes no more deltas than there are successions, and none that others
-// would have to make again.
+// TestManyEpochsAreOneDelta: what a node claims of its epoch makes no more deltas than there are successions, and none
+// that others would have to make again.
 func TestManyEpochsAreOneDelta(t *testing.T) {
 	synctest.Test(t, func(t *testing.T) {
 		w := newWorld(t, addrOf)
@@ -245,7 +247,8 @@ func TestTokensAreListedAndTakenBack(t *testing.T) {
 	})
 }
 
-// TestANodeTakesNewKeysThroughAnyServer: it is one office's node before and after, by both keys; a retired key is revoked by itself.
+// TestANodeTakesNewKeysThroughAnyServer: it is one office's node before and after, by both keys; a retired key is
+// revoked by itself.
 func TestANodeTakesNewKeysThroughAnyServer(t *testing.T) {
 	synctest.Test(t, func(t *testing.T) {
 		w := newWorld(t, addrOf)

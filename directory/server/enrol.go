@@ -34,8 +34,8 @@ type enrolService struct {
 	log      *slog.Logger
 }
 
-// enrol serves whoever holds a token. The machine is given what it will work with, and says that it has verified and kept it; only then
-// does it become the office's, and the key of the one before is revoked.
+// enrol serves whoever holds a token. The machine is given what it will work with, and says that it has verified and
+// kept it; only then does it become the office's, and the key of the one before is revoked.
 func (s *enrolService) enrol(ctx context.Context, from link.Caller, st *link.Stream) {
 	defer context.AfterFunc(ctx, st.Cancel)()
 	a, err := s.hear(ctx, from, st)
@@ -55,8 +55,8 @@ func (s *enrolService) enrol(ctx context.Context, from link.Caller, st *link.Str
 	s.admit(ctx, from, st, a, &held)
 }
 
-// enrolAtOnce serves machines of an earlier version, which say nothing before they are the office's. They do not know the recovery key, and could not
-// use what they get.
+// enrolAtOnce serves machines of an earlier version, which say nothing before they are the office's. They do not know
+// the recovery key, and could not use what they get.
 func (s *enrolService) enrolAtOnce(ctx context.Context, from link.Caller, st *link.Stream) {
 	a, err := s.hear(ctx, from, st)
 	if err == nil {

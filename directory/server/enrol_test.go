@@ -93,8 +93,8 @@ func TestOfficesJoinAfterEachDisaster(t *testing.T) {
 	}
 }
 
-// TestAMachineThatRunsIsReplacedOnPurpose: a token that would end it has to be asked for, and it goes on until another machine has
-// kept all that it needs.
+// TestAMachineThatRunsIsReplacedOnPurpose: a token that would end it has to be asked for, and it goes on until another
+// machine has kept all that it needs.
 func TestAMachineThatRunsIsReplacedOnPurpose(t *testing.T) {
 	synctest.Test(t, func(t *testing.T) {
 		w := found(t, 3)

@@ -98,7 +98,8 @@ func (s *custody) adminGuardian(mux *http.ServeMux) {
 	}))
 }
 
-// BackupKeyRequest is what POST /backup-key takes: the record of a recovery.Key. Servers and nodes hand it on to each other.
+// BackupKeyRequest is what POST /backup-key takes: the record of a recovery.Key. Servers and nodes hand it on to each
+// other.
 type BackupKeyRequest struct {
 	Record []byte `json:"record"`
 }

@@ -10,10 +10,11 @@ import (
 	"motcua/directory/client"
 )
 
-// The bounds of guessing at a login. What a device tries slows that device. What strangers try at one office slows strangers
-// there, and only past a few tries counts among what strangers try everywhere: to keep the owner from signing in on a new
-// device, somebody would have to guess at every office without end. Devices that the login was signed in to from before are
-// counted apart, so that strangers never slow them; an office that says so of too many is bounded itself.
+// The bounds of guessing at a login. What a device tries slows that device. What strangers try at one office slows
+// strangers there, and only past a few tries counts among what strangers try everywhere: to keep the owner from
+// signing in on a new device, somebody would have to guess at every office without end. Devices that the login was
+// signed in to from before are counted apart, so that strangers never slow them; an office that says so of too many is
+// bounded itself.
 var (
 	deviceDelays   = &limit.Backoff{Free: 5, First: 2 * time.Second, Most: 5 * time.Minute, Ease: 6 * time.Minute}
 	knownDelays    = &limit.Backoff{Free: 30, First: 2 * time.Second, Most: 2 * time.Minute, Ease: 2 * time.Minute}
@@ -24,11 +25,13 @@ var (
 // ownTries is how many strangers' tries at a login an office has that count at this office alone.
 const ownTries = 3
 
-// homeFor is how long an office where a login was right counts as its own: strangers' tries elsewhere do not count there.
+// homeFor is how long an office where a login was right counts as its own: strangers' tries elsewhere do not count
+// there.
 const homeFor = 30 * 24 * time.Hour
 
-// guesses counts tries at logins, in this server's memory. It is not replicated: a try would become an entry of the log, and
-// strangers could write there. What is lost with a server, or is tried at each of five, lets a guesser have a few dozen more.
+// guesses counts tries at logins, in this server's memory. It is not replicated: a try would become an entry of the
+// log, and strangers could write there. What is lost with a server, or is tried at each of five, lets a guesser have a
+// few dozen more.
 type guesses struct {
 	now func() time.Time
 
@@ -72,8 +75,8 @@ func (g *guesses) home(at string, now time.Time) bool {
 	return h.sum == sum && now.Sub(h.at) < homeFor
 }
 
-// try asks to try a password, before it is known whether it is right: tries that run side by side count. It returns how long
-// to wait; 0: this one may go on.
+// try asks to try a password, before it is known whether it is right: tries that run side by side count. It returns
+// how long to wait; 0: this one may go on.
 func (g *guesses) try(o directory.OfficeCode, login string, from client.Device) (wait time.Duration) {
 	g.mu.Lock()
 	defer g.mu.Unlock()

@@ -13,7 +13,8 @@ func device(n int, known bool) client.Device {
 	return client.Device{Source: [16]byte{byte(n), byte(n >> 8), 1}, Known: known}
 }
 
-// TestStrangersDoNotLockTheOwnerOut: somebody guesses at one login for a day, from ten thousand devices, at one office and at many.
+// TestStrangersDoNotLockTheOwnerOut: somebody guesses at one login for a day, from ten thousand devices, at one office
+// and at many.
 func TestStrangersDoNotLockTheOwnerOut(t *testing.T) {
 	now := time.Unix(1_795_000_000, 0)
 	g := newGuesses(func() time.Time { return now })

@@ -16,8 +16,8 @@ import (
 	"motcua/replication/link"
 )
 
-// RevokeRequest is what POST /revoke takes: the key that the office has now is no longer trusted, nor those that its machine had
-// before. Key, the first digits of one that was rotated away, revokes that one alone.
+// RevokeRequest is what POST /revoke takes: the key that the office has now is no longer trusted, nor those that its
+// machine had before. Key, the first digits of one that was rotated away, revokes that one alone.
 type RevokeRequest struct {
 	Office directory.OfficeCode `json:"office"`
 	Reason string               `json:"reason"`

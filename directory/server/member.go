@@ -52,8 +52,8 @@ func (w Welcome) Encode() ([]byte, error) {
 	return pem.EncodeToMemory(&pem.Block{Type: welcomeType, Bytes: b}), nil
 }
 
-// ReadWelcome reads what Encode returns and follows the successions. It also reads the bytes of a genesis alone: the welcome
-// is then nil.
+// ReadWelcome reads what Encode returns and follows the successions. It also reads the bytes of a genesis alone: the
+// welcome is then nil.
 func ReadWelcome(text []byte) (directory.Genesis, *Welcome, error) {
 	block, _ := pem.Decode(text)
 	if block == nil {
@@ -133,8 +133,8 @@ func (s *membership) base() []directory.Member {
 	return t.Members
 }
 
-// whoAmI finds which member this server's identity is. A server that stopped in the middle of changing its keys has two: if the
-// members go by the next one already, it is taken into use.
+// whoAmI finds which member this server's identity is. A server that stopped in the middle of changing its keys has
+// two: if the members go by the next one already, it is taken into use.
 func (s *membership) whoAmI() (directory.Member, error) {
 	if err := s.genesis.Validate(); err != nil {
 		return directory.Member{}, err

@@ -26,8 +26,8 @@ import (
 // recoveryType is the PEM type of a recovery key; its number is the version of the format.
 const recoveryType = "MOTCUA RECOVERY KEY V1"
 
-// NewRecoveryKey makes a province's recovery key. Its public half goes into the genesis; the text of the other half belongs in
-// a safe, and on no server.
+// NewRecoveryKey makes a province's recovery key. Its public half goes into the genesis; the text of the other half
+// belongs in a safe, and on no server.
 func NewRecoveryKey() (k *record.Key, text []byte, err error) {
 	seed := make([]byte, record.SeedSize)
 	rand.Read(seed)
@@ -96,8 +96,8 @@ func (q Recovery) drawUp(m directory.Member, to *edition.SignedSuccession) clust
 	}
 }
 
-// Recover makes the stopped server of a data folder the only member of its directory, when the majority is lost for good.
-// What only the lost servers had is lost; they can never come back.
+// Recover makes the stopped server of a data folder the only member of its directory, when the majority is lost for
+// good. What only the lost servers had is lost; they can never come back.
 func Recover(q Recovery) error {
 	s := &membership{dir: q.Dir, identity: q.Identity}
 	b, err := os.ReadFile(filepath.Join(q.Dir, GenesisFile))
@@ -160,8 +160,8 @@ func Restore(q Recovery, m directory.Member, b *cluster.Backup) error {
 	return disk.WriteFile(filepath.Join(q.Dir, GenesisFile), b.Head.Genesis)
 }
 
-// neverHad refuses the name of a server that the tables know, be it gone: the earlier ones may still run somewhere, and are told from
-// the new one by name.
+// neverHad refuses the name of a server that the tables know, be it gone: the earlier ones may still run somewhere,
+// and are told from the new one by name.
 func neverHad(r state.Reader, name string) error {
 	all, err := state.Servers(r)
 	if err != nil {

@@ -57,8 +57,8 @@ func (w *world) reader(at string) *replica.Replica {
 	return r
 }
 
-// TestADirectoryIsRecoveredFromTheLossOfItsMajority: one of three survives, goes on alone, and grows again. The lost ones do
-// not come back, and a node goes on with what it has.
+// TestADirectoryIsRecoveredFromTheLossOfItsMajority: one of three survives, goes on alone, and grows again. The lost
+// ones do not come back, and a node goes on with what it has.
 func TestADirectoryIsRecoveredFromTheLossOfItsMajority(t *testing.T) {
 	synctest.Test(t, func(t *testing.T) {
 		w := found(t, 3)
@@ -105,8 +105,8 @@ func TestADirectoryIsRecoveredFromTheLossOfItsMajority(t *testing.T) {
 	})
 }
 
-// TestTheLostMajorityComesBackTogether although it was given up: it is told that the directory was recovered without it, and
-// ends.
+// TestTheLostMajorityComesBackTogether although it was given up: it is told that the directory was recovered without
+// it, and ends.
 func TestTheLostMajorityComesBackTogether(t *testing.T) {
 	synctest.Test(t, func(t *testing.T) {
 		w := found(t, 3)
@@ -135,8 +135,8 @@ func TestTheLostMajorityComesBackTogether(t *testing.T) {
 	})
 }
 
-// TestADirectoryIsRestoredFromNothing but a backup and the recovery key, on a new machine; nodes go on from later editions
-// than the backup knows.
+// TestADirectoryIsRestoredFromNothing but a backup and the recovery key, on a new machine; nodes go on from later
+// editions than the backup knows.
 func TestADirectoryIsRestoredFromNothing(t *testing.T) {
 	synctest.Test(t, func(t *testing.T) {
 		w := found(t, 3)
@@ -213,8 +213,8 @@ func TestADamagedBackupIsRefused(t *testing.T) {
 	}
 }
 
-// TestAnOldCopyIsRefused: a server whose folder was put back from an old copy has forgotten what it acknowledged. It is told
-// so by the others before it takes part, and comes back with a new identity.
+// TestAnOldCopyIsRefused: a server whose folder was put back from an old copy has forgotten what it acknowledged. It
+// is told so by the others before it takes part, and comes back with a new identity.
 func TestAnOldCopyIsRefused(t *testing.T) {
 	synctest.Test(t, func(t *testing.T) {
 		w := found(t, 3)

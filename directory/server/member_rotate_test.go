@@ -57,8 +57,8 @@ func (w *world) loadIdentity(name string) {
 	}
 }
 
-// TestKeysThatWereReplacedAreAStrangers: whoever has a server's keys from before opens nothing with them but the protocol that says
-// so.
+// TestKeysThatWereReplacedAreAStrangers: whoever has a server's keys from before opens nothing with them but the
+// protocol that says so.
 func TestKeysThatWereReplacedAreAStrangers(t *testing.T) {
 	synctest.Test(t, func(t *testing.T) {
 		w := found(t, 3)
@@ -99,8 +99,8 @@ func refusedAs(err error, why link.Why) bool {
 	return ok && r.Why == why
 }
 
-// TestAServerThatIsAwayWhileItsKeysAreReplaced stops right after it asked for new keys. The others complete the change, and it
-// comes back under the new ones; so it does where it had noted the change and not swapped the file.
+// TestAServerThatIsAwayWhileItsKeysAreReplaced stops right after it asked for new keys. The others complete the
+// change, and it comes back under the new ones; so it does where it had noted the change and not swapped the file.
 func TestAServerThatIsAwayWhileItsKeysAreReplaced(t *testing.T) {
 	synctest.Test(t, func(t *testing.T) {
 		w := found(t, 3)
@@ -143,8 +143,8 @@ func stopsInTime(r *running) bool {
 	return <-r.done == nil
 }
 
-// TestOnlyTheOwnFoundingSaysWhoHasLeft: the same genesis was founded twice by mistake, and a server has left the one. Its data of the
-// other is not bound by that.
+// TestOnlyTheOwnFoundingSaysWhoHasLeft: the same genesis was founded twice by mistake, and a server has left the one.
+// Its data of the other is not bound by that.
 func TestOnlyTheOwnFoundingSaysWhoHasLeft(t *testing.T) {
 	synctest.Test(t, func(t *testing.T) {
 		w := found(t, 3)

@@ -18,8 +18,8 @@ import (
 	"motcua/directory/state"
 )
 
-// ErrRotated ends a server whose keys were replaced: its new identity is in the data folder, and it is to be started again
-// with it.
+// ErrRotated ends a server whose keys were replaced: its new identity is in the data folder, and it is to be started
+// again with it.
 var ErrRotated = errors.New("this server's keys were replaced: it starts again with the new ones")
 
 // nextKeys is the identity that will replace a server's own.
@@ -145,8 +145,8 @@ func (s *membership) takeNext() error {
 	return nil
 }
 
-// takeReplacement takes the next identity into use if it is the one that this server was told it is known by. The tables here do
-// not say so yet: the welcome does until they have caught up.
+// takeReplacement takes the next identity into use if it is the one that this server was told it is known by. The
+// tables here do not say so yet: the welcome does until they have caught up.
 func (s *membership) takeReplacement(r *cluster.Replaced) error {
 	select {
 	case <-s.rotated: // the tables had it, too
@@ -200,8 +200,8 @@ func TakeNextIdentity(dir string) error {
 	return disk.SyncDir(dir)
 }
 
-// Rotate gives this server new keys under its own name. They are used once a majority has signed the succession; the server
-// then ends with ErrRotated.
+// Rotate gives this server new keys under its own name. They are used once a majority has signed the succession; the
+// server then ends with ErrRotated.
 func (s *membership) Rotate(ctx context.Context) error {
 	next, err := s.nextIdentity()
 	if err != nil {

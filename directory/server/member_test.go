@@ -172,8 +172,8 @@ func (w *world) edition(at string, after uint64, epoch uint64) []byte {
 	return nil
 }
 
-// TestAProvinceGrowsReplacesAndShrinks: from one server to three and five, a dead one is replaced, and back to three, while
-// changes are made and a node sleeps through all of it.
+// TestAProvinceGrowsReplacesAndShrinks: from one server to three and five, a dead one is replaced, and back to three,
+// while changes are made and a node sleeps through all of it.
 func TestAProvinceGrowsReplacesAndShrinks(t *testing.T) {
 	synctest.Test(t, func(t *testing.T) {
 		w := found(t, 1)
@@ -260,8 +260,8 @@ func TestNoServerLeavesThatIsNeeded(t *testing.T) {
 	})
 }
 
-// TestNobodyVotesWhoHasNotComeUp: a server that was let join and is not there gets no vote and no signature, and nothing is
-// lost by it.
+// TestNobodyVotesWhoHasNotComeUp: a server that was let join and is not there gets no vote and no signature, and
+// nothing is lost by it.
 func TestNobodyVotesWhoHasNotComeUp(t *testing.T) {
 	synctest.Test(t, func(t *testing.T) {
 		w := found(t, 3)
@@ -341,8 +341,8 @@ func TestServersChangeTheirKeys(t *testing.T) {
 	})
 }
 
-// TestRollingUpgrade: servers are upgraded one after the other while changes are made. What was confirmed is there at the end,
-// and what an earlier version would not understand waits until all are upgraded.
+// TestRollingUpgrade: servers are upgraded one after the other while changes are made. What was confirmed is there at
+// the end, and what an earlier version would not understand waits until all are upgraded.
 func TestRollingUpgrade(t *testing.T) {
 	synctest.Test(t, func(t *testing.T) {
 		w := unfounded(t, 3)

@@ -13,20 +13,22 @@ import (
 	"motcua/directory/state"
 )
 
-// Chart is what GET /offices answers: all levels and offices, those that are no more too, and the offices whose node is in use.
+// Chart is what GET /offices answers: all levels and offices, those that are no more too, and the offices whose node
+// is in use.
 type Chart struct {
 	Levels  []directory.Level      `json:"levels"`
 	Offices []directory.Office     `json:"offices"`
 	Nodes   []directory.OfficeCode `json:"nodes"`
 }
 
-// OfficeRequest is what POST /offices takes. With DryRun nothing is changed. A decision that somebody should think twice about (see
-// state.OfficePreview.Blocked) is carried out with Anyway alone.
+// OfficeRequest is what POST /offices takes. With DryRun nothing is changed. A decision that somebody should think
+// twice about (see state.OfficePreview.Blocked) is carried out with Anyway alone.
 type OfficeRequest struct {
 	command.ChangeOffices
 	DryRun bool `json:"dry_run,omitempty"`
 	Anyway bool `json:"anyway,omitempty"`
-	// Ended are the states of dossiers that are no longer worked on. If given, the open dossiers of the offices that close are counted.
+	// Ended are the states of dossiers that are no longer worked on. If given, the open dossiers of the offices that
+	// close are counted.
 	Ended []string `json:"ended,omitempty"`
 }
 

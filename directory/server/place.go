@@ -52,8 +52,9 @@ func (s *membership) tellPlace(ctx context.Context) error {
 	return err
 }
 
-// astray tells whether the address at which others look for this server cannot be its own. One that it was started with is taken for
-// right, as a router may pass on what comes there; a name is looked up by others, who may see another network.
+// astray tells whether the address at which others look for this server cannot be its own. One that it was started
+// with is taken for right, as a router may pass on what comes there; a name is looked up by others, who may see
+// another network.
 func (s *Server) astray() bool {
 	local, ok := s.link.Addr().(*net.UDPAddr)
 	host, port, err := net.SplitHostPort(s.member.self.Addr)
@@ -77,8 +78,8 @@ func (s *Server) astray() bool {
 	})
 }
 
-// seeds are the peers that ought to be there: the other servers, and where no office has come, the offices. They may all be looking for
-// a server that has moved.
+// seeds are the peers that ought to be there: the other servers, and where no office has come, the offices. They may
+// all be looking for a server that has moved.
 func (s *Server) seeds() (out []gossip.Seed) {
 	servers := s.member.members()
 	for _, m := range servers {

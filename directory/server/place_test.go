@@ -66,8 +66,8 @@ func (n *node) findsAll(to map[string]string) {
 	}
 }
 
-// TestServersMove, the only one, one of several, and all at once: the others and the offices find them where they were not before, and
-// what they do goes on.
+// TestServersMove, the only one, one of several, and all at once: the others and the offices find them where they were
+// not before, and what they do goes on.
 func TestServersMove(t *testing.T) {
 	for name, c := range map[string]struct {
 		servers int

@@ -9,8 +9,8 @@ import (
 )
 
 // reserve is how many bytes of the disk must stay free: what the log and the tables still have to write of what was
-// acknowledged. Both write through memory maps, where a full disk ends the process instead of giving an error; so a server stops
-// before that, in order, and the others go on.
+// acknowledged. Both write through memory maps, where a full disk ends the process instead of giving an error; so a
+// server stops before that, in order, and the others go on.
 const reserve = 64 << 20
 
 // roomEvery is how often the disk is looked at.

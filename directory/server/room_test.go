@@ -11,8 +11,8 @@ import (
 	"motcua/directory/server"
 )
 
-// TestAServerStopsBeforeItsDiskIsFull: one server runs out of room and stops in order, the others go on; with room again it
-// starts with all that it had acknowledged.
+// TestAServerStopsBeforeItsDiskIsFull: one server runs out of room and stops in order, the others go on; with room
+// again it starts with all that it had acknowledged.
 func TestAServerStopsBeforeItsDiskIsFull(t *testing.T) {
 	synctest.Test(t, func(t *testing.T) {
 		w := newWorld(t, addrOf)

@@ -47,8 +47,8 @@ func (r *roster) update(servers []directory.Server, nodes []directory.Node) erro
 	n := &names{peers: map[replication.Name]replication.Peer{}, servers: map[replication.Name]bool{}, byTLS: map[digest.Digest]replication.Peer{}, bySign: map[digest.Digest]replication.Peer{}}
 	for _, s := range servers {
 		n.servers[replication.Name(s.Member.Name)] = true
-		// Keys that were replaced are a stranger's: their holder is told so, and no more. The next ones are its own already, as
-		// it may be the first to learn that they are in force.
+		// Keys that were replaced are a stranger's: their holder is told so, and no more. The next ones are its own
+		// already, as it may be the first to learn that they are in force.
 		ids := []identity.Public{s.Member.Identity}
 		if s.Next != nil {
 			ids = append(ids, *s.Next)

@@ -18,7 +18,8 @@ import (
 // sightsFile holds the last head that this server was shown of each office's log.
 const sightsFile = "seen"
 
-// sights are the logs of offices as this server has seen them. Each server remembers for itself: none has to be asked by another.
+// sights are the logs of offices as this server has seen them. Each server remembers for itself: none has to be asked
+// by another.
 type sights struct {
 	path string
 	mu   sync.Mutex // held while one is written
@@ -31,8 +32,8 @@ type sightsKept struct {
 	Offices map[directory.OfficeCode]sight `cbor:"2,keyasint"`
 }
 
-// sight is the last head of a log. Since is when this server first saw it, or saw that it does not go on from where it was before: then Broken
-// is set. In Unix milliseconds.
+// sight is the last head of a log. Since is when this server first saw it, or saw that it does not go on from where it
+// was before: then Broken is set. In Unix milliseconds.
 type sight struct {
 	Log    translog.Head `cbor:"1,keyasint"`
 	Since  int64         `cbor:"2,keyasint"`
@@ -65,8 +66,8 @@ func (s *sights) of(office directory.OfficeCode) (sight, bool) {
 	return v, ok
 }
 
-// take takes in a head of the log on a machine. If it cannot be judged for want of a proof, from is the size from which one is needed. Once it returns, the sight is on
-// the disk.
+// take takes in a head of the log on a machine. If it cannot be judged for want of a proof, from is the size from
+// which one is needed. Once it returns, the sight is on the disk.
 func (s *sights) take(office directory.OfficeCode, machine int64, q client.Showing, now int64) (v sight, from uint64, err error) {
 	s.mu.Lock()
 	defer s.mu.Unlock()
@@ -94,9 +95,9 @@ func (s *sights) take(office directory.OfficeCode, machine int64, q client.Showi
 	return v, 0, nil
 }
 
-// see gives the word of this server that it was shown the head of the caller's log now. A log that does not go on from where it was gets
-// the word too: an office that was put back from a backup must go on. Nobody else is asked, so the word can be had from any
-// server that is up.
+// see gives the word of this server that it was shown the head of the caller's log now. A log that does not go on from
+// where it was gets the word too: an office that was put back from a backup must go on. Nobody else is asked, so the
+// word can be had from any server that is up.
 func (s *nodeService) see(c caller) (client.Response, error) {
 	var q client.Showing
 	if err := wire.Unmarshal(c.q.Body, &q); err != nil {

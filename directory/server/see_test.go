@@ -37,8 +37,8 @@ func (l ledger) grown(from uint64) (translog.Head, []digest.Digest, error) {
 
 func entry(words string) digest.Digest { return digest.Of([]byte(words)) }
 
-// TestAServerSeesALogGrow and gives its word for it, also while no other is up; after it was started anew it still knows a log that was
-// rewritten, and tells the province since when it is another.
+// TestAServerSeesALogGrow and gives its word for it, also while no other is up; after it was started anew it still
+// knows a log that was rewritten, and tells the province since when it is another.
 func TestAServerSeesALogGrow(t *testing.T) {
 	synctest.Test(t, func(t *testing.T) {
 		w := newWorld(t, addrOf)

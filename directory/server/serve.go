@@ -259,16 +259,16 @@ func find[Q, A any](c caller, op, missing string, f func(Q) (A, bool, error)) (a
 	return a, err
 }
 
-// openTrack returns a track as it may be shown: four digits could be guessed from its checks, and the applicant's id leads
-// to the applicant.
+// openTrack returns a track as it may be shown: four digits could be guessed from its checks, and the applicant's id
+// leads to the applicant.
 func openTrack(t state.Reader, code string) (directory.Track, bool, error) {
 	v, ok, err := state.TrackOf(t, code)
 	v.Checks, v.Applicant = nil, ""
 	return v, ok, err
 }
 
-// prove compares what somebody typed with the checks of a code. Wrong guesses are counted by code: ten thousand numbers
-// are soon tried.
+// prove compares what somebody typed with the checks of a code. Wrong guesses are counted by code: ten thousand
+// numbers are soon tried.
 func (s *nodeService) prove(t state.Reader, p client.Proof) (right, found bool, err error) {
 	v, ok, err := state.TrackOf(t, p.Code)
 	if err != nil || !ok {

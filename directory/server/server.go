@@ -33,7 +33,8 @@ import (
 type Config struct {
 	Dir  string
 	Conn net.PacketConn // the one socket for other machines; the server closes it
-	// TCP is for those of them for which UDP does not pass, at the port number of Conn; the server closes it. It may be nil.
+	// TCP is for those of them for which UDP does not pass, at the port number of Conn; the server closes it. It may
+	// be nil.
 	TCP net.Listener
 	// Browsers come here to be passed on to offices; Run closes it. It may be nil.
 	Browsers net.Listener
@@ -52,7 +53,8 @@ type Config struct {
 	Version string           // of the program, told to peers
 	Log     *slog.Logger     // default: nothing
 	Now     func() time.Time // default time.Now
-	// OfficeRate is how many requests a second an office may make of this server, ten seconds' worth of them at once; 0 means 50.
+	// OfficeRate is how many requests a second an office may make of this server, ten seconds' worth of them at once;
+	// 0 means 50.
 	OfficeRate int
 	// Free tells how many bytes are left on the disk of a folder; by default the operating system is asked.
 	Free func(dir string) (uint64, error)
@@ -61,7 +63,8 @@ type Config struct {
 // GenesisFile is the name in the data folder under which a server keeps its genesis.
 const GenesisFile = "genesis.kept"
 
-// Server is a directory server. Make it with New, then Run it. It opens, connects and runs the parts; no part knows it.
+// Server is a directory server. Make it with New, then Run it. It opens, connects and runs the parts; no part knows
+// it.
 type Server struct {
 	cfg     Config
 	log     *slog.Logger

@@ -205,7 +205,8 @@ func TestATokenIsGoodOnceForOneOfficeForItsTime(t *testing.T) {
 	})
 }
 
-// TestAnApplicantShowsThatTheKeysAreItsOwn applies by hand, as a machine that holds a good token and lies about its keys.
+// TestAnApplicantShowsThatTheKeysAreItsOwn applies by hand, as a machine that holds a good token and lies about its
+// keys.
 func TestAnApplicantShowsThatTheKeysAreItsOwn(t *testing.T) {
 	synctest.Test(t, func(t *testing.T) {
 		w := newWorld(t, addrOf)

@@ -14,8 +14,8 @@ import (
 	"motcua/replication/link"
 )
 
-// sessionsPerOffice is how many sessions a node may have here at once: one, and those that a machine which was switched off
-// has left behind.
+// sessionsPerOffice is how many sessions a node may have here at once: one, and those that a machine which was
+// switched off has left behind.
 const sessionsPerOffice = 8
 
 // workerIdle is how long a worker waits for another call.
@@ -93,7 +93,8 @@ func (v *session) take(ctx context.Context, frame client.Calls) error {
 	return nil
 }
 
-// respond has a worker answer a call. Workers stay: the stack of a new goroutine has to grow first, which takes as long as the call.
+// respond has a worker answer a call. Workers stay: the stack of a new goroutine has to grow first, which takes as
+// long as the call.
 func (v *session) respond(ctx context.Context, n numbered) {
 	select {
 	case v.jobs <- n:

@@ -14,8 +14,9 @@ import (
 // maxDeltas bounds the deltas kept, each for nodes that hold one edition.
 const maxDeltas = 64
 
-// shelf keeps what nodes ask for: the newest complete edition as each of them needs it. Most hold the one before and take a
-// delta of a few hundred bytes. What many want at once is made once, and who wants something else does not wait for it.
+// shelf keeps what nodes ask for: the newest complete edition as each of them needs it. Most hold the one before and
+// take a delta of a few hundred bytes. What many want at once is made once, and who wants something else does not wait
+// for it.
 type shelf struct {
 	store    *store
 	log      *slog.Logger
@@ -40,7 +41,8 @@ type stock struct {
 	making map[edition.Held]delta // not there yet, or not to be had
 }
 
-// whole is an edition as it is: without its body, which lies in packed, for a reader that trusts the members of the genesis.
+// whole is an edition as it is: without its body, which lies in packed, for a reader that trusts the members of the
+// genesis.
 type whole struct {
 	signed edition.Signed
 	packed []byte
@@ -119,8 +121,8 @@ func (k *shelf) delta(t *stock, held edition.Held) delta {
 	return d
 }
 
-// made keeps a delta that is made. Where there are too many, those for the newest editions stay: most nodes hold one of them, and
-// who claims to hold others cannot take their place.
+// made keeps a delta that is made. Where there are too many, those for the newest editions stay: most nodes hold one
+// of them, and who claims to hold others cannot take their place.
 func (k *shelf) made(t *stock, held edition.Held, b []byte) {
 	k.mu.Lock()
 	defer k.mu.Unlock()
@@ -142,8 +144,8 @@ func (k *shelf) made(t *stock, held edition.Held, b []byte) {
 	delete(t.deltas, oldest)
 }
 
-// heldAs is what a reader holds as far as it matters for a delta: of its epoch, up to which successions of the chain it has. So a
-// node that names many epochs gets the same few deltas.
+// heldAs is what a reader holds as far as it matters for a delta: of its epoch, up to which successions of the chain
+// it has. So a node that names many epochs gets the same few deltas.
 func heldAs(held edition.Held, chain []edition.SignedSuccession) edition.Held {
 	epoch := uint64(0)
 	for _, s := range chain {
@@ -171,8 +173,8 @@ func (k *shelf) wholeOf(number uint64) (w whole, err error) {
 	return w, err
 }
 
-// deltaFor makes the delta from what a reader holds to an edition, or the whole where that is shorter; nil if it is not known what
-// the reader holds.
+// deltaFor makes the delta from what a reader holds to an edition, or the whole where that is shorter; nil if it is
+// not known what the reader holds.
 func (k *shelf) deltaFor(t *stock, held edition.Held) ([]byte, error) {
 	w, err := t.whole()
 	if err != nil {

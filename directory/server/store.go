@@ -105,7 +105,8 @@ func (s *store) newestBytes() (b []byte, number uint64, err error) {
 	return b, number, err
 }
 
-// amend proposes a change of accounts and reads them as they then stand. A change that changed nothing has its target alone.
+// amend proposes a change of accounts and reads them as they then stand. A change that changed nothing has its target
+// alone.
 func (s *store) amend(ctx context.Context, id command.RequestID, cmd command.Command) (list []directory.Account, index uint64, err error) {
 	if cmd, err = attributed(ctx, cmd); err != nil {
 		return nil, 0, err

@@ -15,8 +15,8 @@ import (
 	"motcua/replication/gossip"
 )
 
-// TokenRequest is what POST /token takes. Hours is how long the token is good, at most a week; 0 for 24. Replace is needed for an office whose
-// machine runs: see TokenAnswer.
+// TokenRequest is what POST /token takes. Hours is how long the token is good, at most a week; 0 for 24. Replace is
+// needed for an office whose machine runs: see TokenAnswer.
 type TokenRequest struct {
 	Office  directory.OfficeCode `json:"office"`
 	Hours   int                  `json:"hours,omitempty"`
@@ -27,7 +27,8 @@ type TokenRequest struct {
 type TokenAnswer struct {
 	Token   string    `json:"token"`
 	Expires time.Time `json:"expires"`
-	// Replaces is the machine that the office has: its key is revoked once another has enrolled with the token, and not before.
+	// Replaces is the machine that the office has: its key is revoked once another has enrolled with the token, and
+	// not before.
 	Replaces *NodeStatus `json:"replaces,omitempty"`
 }
 
@@ -91,7 +92,8 @@ func inUse(op string, n NodeStatus) error {
 		"it goes on working until the other has enrolled", n.Office, n.Key, n.Addr, n.Enrolled.In(directory.Zone).Format("02/01/2006 15:04"), n.Office)
 }
 
-// mayEnrol judges an application before anything changes: by the tables, and by whether the office's machine runs and the token was not meant to replace it.
+// mayEnrol judges an application before anything changes: by the tables, and by whether the office's machine runs and
+// the token was not meant to replace it.
 func (s *keyAdmin) mayEnrol(ctx context.Context, a client.Application) error {
 	var t state.Token
 	err := s.store.consult(ctx, cluster.Linearizable, func(r state.Reader, _ uint64) (err error) {

@@ -107,8 +107,8 @@ func AccountByLogin(r Reader, login string) (directory.Account, bool, error) {
 	return AccountByID(r, id)
 }
 
-// StaffOf returns the accounts that have, or once had, a role in the office: an office must learn of those who left, to
-// let them in no more.
+// StaffOf returns the accounts that have, or once had, a role in the office: an office must learn of those who left,
+// to let them in no more.
 func StaffOf(r Reader, office directory.OfficeCode) ([]directory.Account, error) {
 	prefix := "staff/" + string(office) + "/"
 	var out []directory.Account

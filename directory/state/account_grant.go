@@ -8,8 +8,8 @@ import (
 	"motcua/directory/verdict"
 )
 
-// changeGrants is for province IT. An office's admin may give and take the work of desk and specialists in this office, of
-// others: who signs and who is admin is for the province to say.
+// changeGrants is for province IT. An office's admin may give and take the work of desk and specialists in this
+// office, of others: who signs and who is admin is for the province to say.
 func (t accountTable) changeGrants(c *command.ChangeGrants) (any, error) {
 	s := t.sheet(c.By.Actor)
 	d, err := s.account(c.ID)
@@ -65,8 +65,8 @@ func (s *sheet) mayGrant(c *command.ChangeGrants, a directory.Account) error {
 	return nil
 }
 
-// delegate makes or ends a delegation: by the delegator, by the admin of the office (not to itself, and not who signs), or by
-// province IT.
+// delegate makes or ends a delegation: by the delegator, by the admin of the office (not to itself, and not who
+// signs), or by province IT.
 func (t accountTable) delegate(c *command.Delegate) (any, error) {
 	s := t.sheet(c.By.Actor)
 	from, err := s.account(c.Delegation.From)

@@ -21,7 +21,8 @@ type retired struct {
 	Until int64               `cbor:"2,keyasint"` // Unix milliseconds
 }
 
-// makeAccount answers with the account as it now stands. The same account again, as when an answer was lost, is no conflict.
+// makeAccount answers with the account as it now stands. The same account again, as when an answer was lost, is no
+// conflict.
 func (t accountTable) makeAccount(c *command.MakeAccount) (any, error) {
 	if !c.By.Province() {
 		if _, err := t.nodes().activeNode(c.By.Office); err != nil {
@@ -91,7 +92,8 @@ func (t accountTable) grantable(all []directory.Grant) error {
 	return nil
 }
 
-// there is the failure of what is not there. A failure of the disk stays one: the two must never be taken for each other.
+// there is the failure of what is not there. A failure of the disk stays one: the two must never be taken for each
+// other.
 func there(ok bool, err error, missing verdict.Rule, args ...any) error {
 	if err == nil && !ok {
 		err = missing.Refuse(args...)
@@ -264,7 +266,8 @@ func (s *sheet) writeIdentity(old, now directory.Account) error {
 	return errors.Join(errs...)
 }
 
-// accountRules sets the policy, or enters the next accounts of before. Two accounts of one number stay, and are listed.
+// accountRules sets the policy, or enters the next accounts of before. Two accounts of one number stay, and are
+// listed.
 func (t accountTable) accountRules(c *command.AccountRules) (any, error) {
 	if c.Policy != nil {
 		return nil, put(t, "meta/factors", c.Policy)
@@ -310,8 +313,8 @@ const idBytes = "-.0123456789:@ABCDEFGHIJKLMNOPQRSTUVWXYZ_abcdefghijklmnopqrstuv
 
 var errEnough = errors.New("enough")
 
-// accountsAfter returns the next accounts in the order of their ids. Tables are read from a prefix on, so it reads by the
-// prefixes of what comes after the id: passing over what comes before would, for a million accounts, take hours.
+// accountsAfter returns the next accounts in the order of their ids. Tables are read from a prefix on, so it reads by
+// the prefixes of what comes after the id: passing over what comes before would, for a million accounts, take hours.
 func (t accountTable) accountsAfter(id directory.AccountID, n int) (out []directory.Account, err error) {
 	take := func(key string, b []byte) error {
 		if key == "account/"+string(id) {

@@ -15,7 +15,8 @@ import (
 // maxFormer bounds how many accounts become part of one.
 const maxFormer = 16
 
-// mergeAccounts makes one account part of another. The row of the one that goes stays, disabled, and says which took it.
+// mergeAccounts makes one account part of another. The row of the one that goes stays, disabled, and says which took
+// it.
 func (t accountTable) mergeAccounts(c *command.MergeAccounts) (any, error) {
 	s := t.sheet(directory.Actor{})
 	into, err := s.account(c.Survivor)
@@ -88,8 +89,8 @@ func TracksOfPerson(r Reader, id directory.AccountID) ([]directory.Track, error)
 	return out[:min(len(out), MaxMine)], nil
 }
 
-// HistoryOf returns the newest lines of an account's history and of those that have become part of it, newest first, at most
-// directory.MaxHistory.
+// HistoryOf returns the newest lines of an account's history and of those that have become part of it, newest first,
+// at most directory.MaxHistory.
 func HistoryOf(r Reader, a directory.Account) ([]directory.Change, error) {
 	out, err := historyOf(r, a)
 	for _, id := range a.Former {
@@ -116,7 +117,8 @@ func historyOf(r Reader, a directory.Account) (out []directory.Change, err error
 	return out, err
 }
 
-// FactorPolicy returns the policy of second factors: the one that was set, or the default, FactorGrace days after the founding.
+// FactorPolicy returns the policy of second factors: the one that was set, or the default, FactorGrace days after the
+// founding.
 func FactorPolicy(r Reader) (directory.FactorPolicy, error) {
 	p, ok, err := get[directory.FactorPolicy](r, "meta/factors")
 	if err != nil || ok {

@@ -15,8 +15,8 @@ import (
 	"motcua/directory/state"
 )
 
-// TestTheRulesOfAccountsHold makes changes of every kind by whoever, most of them not allowed, and checks after each that the
-// rules hold, and that what was refused has changed nothing.
+// TestTheRulesOfAccountsHold makes changes of every kind by whoever, most of them not allowed, and checks after each
+// that the rules hold, and that what was refused has changed nothing.
 func TestTheRulesOfAccountsHold(t *testing.T) {
 	base := enrolled(t)
 	for i, id := range staffIDs {

@@ -64,8 +64,8 @@ func (s *sheet) maySetPassword(c *command.SetPassword, a directory.Account) (dir
 	return "", verdict.PasswordDenied.Refuse()
 }
 
-// resetAfter is what an account's owner is told of a reset code once a password was set. An owner who has chosen another since is
-// told no more: the code is void, and the history keeps it.
+// resetAfter is what an account's owner is told of a reset code once a password was set. An owner who has chosen
+// another since is told no more: the code is void, and the history keeps it.
 func resetAfter(r *directory.Reset, act directory.Act, now int64) *directory.Reset {
 	if r == nil || act != directory.ActResetUsed {
 		return nil
@@ -94,10 +94,10 @@ func ResetIssued(r Reader, id directory.AccountID, code digest.Digest) (bool, er
 	return ok && !x.Hash.IsZero() && x.Hash == code, err
 }
 
-// issueReset is for province IT, for an office's admin and the staff of this office alone, and for an office's admin and a
-// citizen who stands at its desk. Nobody issues one to themselves. Whether a citizen stands there the directory cannot see, so
-// an office's node that is in wrong hands could have any citizen's password set: an office may do it a few times a day, the
-// owner is told, and province IT has the list.
+// issueReset is for province IT, for an office's admin and the staff of this office alone, and for an office's admin
+// and a citizen who stands at its desk. Nobody issues one to themselves. Whether a citizen stands there the directory
+// cannot see, so an office's node that is in wrong hands could have any citizen's password set: an office may do it a
+// few times a day, the owner is told, and province IT has the list.
 func (t accessTable) issueReset(c *command.IssueReset) (any, error) {
 	if c.Login != "" {
 		a, ok, err := AccountByLogin(t, c.Login)
@@ -154,8 +154,8 @@ func deskResetsKey(o directory.OfficeCode, on directory.Date) string {
 	return "desk-resets/" + string(o) + "/" + string(on)
 }
 
-// oneMoreReset returns what an office has issued to citizens today with one more, Exhausted where it has issued enough. The day is
-// that of the tables: no office moves it.
+// oneMoreReset returns what an office has issued to citizens today with one more, Exhausted where it has issued
+// enough. The day is that of the tables: no office moves it.
 func (s *sheet) oneMoreReset(c *command.IssueReset) ([]directory.DeskReset, error) {
 	office := c.By.Actor.Office
 	today, _, err := get[[]directory.DeskReset](s, deskResetsKey(office, s.today()))
@@ -165,8 +165,8 @@ func (s *sheet) oneMoreReset(c *command.IssueReset) ([]directory.DeskReset, erro
 	return append(today, directory.DeskReset{At: s.at, Office: office, Account: c.ID, By: c.By.Actor.Account}), err
 }
 
-// DeskResets lists the reset codes that an office has issued to citizens since a day, those of all offices where none is named;
-// newest first, at most directory.MaxHistory.
+// DeskResets lists the reset codes that an office has issued to citizens since a day, those of all offices where none
+// is named; newest first, at most directory.MaxHistory.
 func DeskResets(r Reader, office directory.OfficeCode, since directory.Date) (out []directory.DeskReset, err error) {
 	prefix := "desk-resets/"
 	if office != "" {

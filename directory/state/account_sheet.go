@@ -19,8 +19,8 @@ type Amended struct {
 // maxAccountRow bounds an account as it stands, in bytes.
 const maxAccountRow = 32 << 10
 
-// sheet is the accounts that one change is about. Nothing is written before all of them are as they will be: a change that may
-// not be made has written nothing.
+// sheet is the accounts that one change is about. Nothing is written before all of them are as they will be: a change
+// that may not be made has written nothing.
 type sheet struct {
 	*transition
 	by  directory.Actor
@@ -162,7 +162,8 @@ func (s *sheet) actor(by command.By) (directory.Account, error) {
 	return a, nil
 }
 
-// Proven tells whether an office that asks for somebody holds the account's verifier of now, and the account may act there.
+// Proven tells whether an office that asks for somebody holds the account's verifier of now, and the account may act
+// there.
 func Proven(a directory.Account, by command.By) bool {
 	return by.Actor.Account == a.ID && by.Proof != "" && by.Proof != noPassword && by.Proof == a.Verifier &&
 		!a.Disabled && a.Merged == "" && atHome(by.Actor.Office, a)
@@ -181,8 +182,8 @@ type relation struct {
 	desk     bool // admin of an office, the other is a citizen or business
 }
 
-// relate tells what the actor of a change is to an account. Somebody who must first choose another password is nothing to
-// anyone else.
+// relate tells what the actor of a change is to an account. Somebody who must first choose another password is nothing
+// to anyone else.
 func (s *sheet) relate(by command.By, target directory.Account) (r relation, err error) {
 	a, err := s.actor(by)
 	if err != nil {

@@ -112,8 +112,8 @@ func TestOneIdentityNumberIsOneAccount(t *testing.T) {
 	s.fine(&command.MakeAccount{Account: again, By: directory.Actor{Office: commune}}) // the number was given up
 }
 
-// TestAccountsOfBefore: those made by the commands of before are held against too, entered or not, and two of one number are
-// listed.
+// TestAccountsOfBefore: those made by the commands of before are held against too, entered or not, and two of one
+// number are listed.
 func TestAccountsOfBefore(t *testing.T) {
 	s := enrolled(t)
 	for i := range 7 {
@@ -265,8 +265,8 @@ func TestPasswordsAndResetCodes(t *testing.T) {
 	}
 }
 
-// TestAnOfficeIssuesFewCodesToCitizens: an office's node alone says that a citizen stands at its desk, so a day has a bound, the owner is
-// told, and province IT can see the list.
+// TestAnOfficeIssuesFewCodesToCitizens: an office's node alone says that a citizen stands at its desk, so a day has a
+// bound, the owner is told, and province IT can see the list.
 func TestAnOfficeIssuesFewCodesToCitizens(t *testing.T) {
 	s := enrolled(t)
 	chief, elsewhere := s.hire("chief", role(commune, directory.Admin)), s.hire("elsewhere", role(other, directory.Admin))

@@ -8,16 +8,16 @@ import (
 	"motcua/directory/edition"
 )
 
-// After a recovery the tables are older than what nodes have seen, and a node keeps the newer version of an account. So a
-// recovery lifts all versions above any that can have been given: an account reads as being at least of that base, and goes on
-// from there.
+// After a recovery the tables are older than what nodes have seen, and a node keeps the newer version of an account.
+// So a recovery lifts all versions above any that can have been given: an account reads as being at least of that
+// base, and goes on from there.
 const (
 	basesKey        = "meta/accounts"
 	versionsAnEpoch = 1000
 )
 
-// versionBase is below all versions given since the last recovery, 0 before the first. The epoch of a recovery is at least the
-// seconds since the genesis: no account changes a thousand times a second.
+// versionBase is below all versions given since the last recovery, 0 before the first. The epoch of a recovery is at
+// least the seconds since the genesis: no account changes a thousand times a second.
 func versionBase(r Reader) (uint64, error) {
 	base, _, err := get[uint64](r, basesKey)
 	return base, err
@@ -38,8 +38,8 @@ func (t accountTable) nextVersion(old uint64) (uint64, error) {
 	return max(old, base) + 1, err
 }
 
-// keepThread notes, where a version is the first since a recovery, after which version it comes: a history goes back over the
-// gap. It is called before the account is written.
+// keepThread notes, where a version is the first since a recovery, after which version it comes: a history goes back
+// over the gap. It is called before the account is written.
 func (t accountTable) keepThread(a directory.Account) error {
 	base, err := versionBase(t)
 	if err != nil || base == 0 || a.Version != base+1 {

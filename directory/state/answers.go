@@ -9,9 +9,9 @@ import (
 	"motcua/directory/command"
 )
 
-// The bounds of what is remembered. An answer is forgotten once it is both Window entries of the log and KeptFor old, by the time of
-// the tables: whoever asks waits some seconds and asks again under the same id. MaxAnswers are remembered at most, those of
-// KeptFor at 26,000 changes a second: some 600 MB on disk.
+// The bounds of what is remembered. An answer is forgotten once it is both Window entries of the log and KeptFor old,
+// by the time of the tables: whoever asks waits some seconds and asks again under the same id. MaxAnswers are
+// remembered at most, those of KeptFor at 26,000 changes a second: some 600 MB on disk.
 const (
 	Window     = 1 << 16
 	KeptFor    = 2 * time.Minute
@@ -21,15 +21,16 @@ const (
 // RequestPrefix begins the keys of the answers that are remembered.
 const RequestPrefix = "request/"
 
-// letGoAtOnce is how many answers are forgotten with one entry at most: more than the one that it brings, so that what a busy hour has
-// left goes within the next.
+// letGoAtOnce is how many answers are forgotten with one entry at most: more than the one that it brings, so that what
+// a busy hour has left goes within the next.
 const letGoAtOnce = 4
 
 // remembered is the answer to a request, and where it was given.
 type remembered struct {
 	At     uint64 `cbor:"1,keyasint"`
 	Answer answer `cbor:"2,keyasint"`
-	// Queued: it is remembered until it is forgotten in its turn. Others, of the first upgrade level, are for Window entries.
+	// Queued: it is remembered until it is forgotten in its turn. Others, of the first upgrade level, are for Window
+	// entries.
 	Queued bool `cbor:"3,keyasint,omitempty"`
 }
 

@@ -47,8 +47,8 @@ func (s *tables) answers() (n int) {
 	return n
 }
 
-// TestAnAnswerOutlivesABurst: it is forgotten once it is older than both Window entries and two minutes, and not before. Each step
-// is asked of a copy, for a request that was forgotten is made again.
+// TestAnAnswerOutlivesABurst: it is forgotten once it is older than both Window entries and two minutes, and not
+// before. Each step is asked of a copy, for a request that was forgotten is made again.
 func TestAnAnswerOutlivesABurst(t *testing.T) {
 	s := enrolled(t)
 	s.fine(&command.SetLevel{Level: 2})
@@ -100,8 +100,8 @@ func TestAnswersHaveABound(t *testing.T) {
 	}
 }
 
-// TestTheRingGivesWayToTheQueue: what servers of the first upgrade level remembered is remembered for as long as they said, and then
-// it is gone, with the ring.
+// TestTheRingGivesWayToTheQueue: what servers of the first upgrade level remembered is remembered for as long as they
+// said, and then it is gone, with the ring.
 func TestTheRingGivesWayToTheQueue(t *testing.T) {
 	s := enrolled(t)
 	id, put := command.RequestID{0xff, 1}, &command.PutAccount{Account: citizen("a", "an.nguyen")}

@@ -35,9 +35,9 @@ func Apply(s Store, index uint64, entry []byte) (Result, error) {
 	return r, errors.Join(err, t.answers().remember(e.Request, a))
 }
 
-// Time is the time of the last change, Unix milliseconds, 0 before the first. It is that of the leader's clock, and does not
-// go back with it: nothing is revoked before what was already signed in good faith. How far it may move forward at once is
-// decided before an entry is proposed.
+// Time is the time of the last change, Unix milliseconds, 0 before the first. It is that of the leader's clock, and
+// does not go back with it: nothing is revoked before what was already signed in good faith. How far it may move
+// forward at once is decided before an entry is proposed.
 func Time(r Reader) (int64, error) {
 	at, _, err := get[int64](r, "meta/time")
 	return at, err

@@ -29,8 +29,8 @@ func (t publicTable) publishCalendar(c *command.PublishCalendar) error {
 	return errors.Join(err, put(t, "calendar", c.Calendar), t.touch())
 }
 
-// replaced returns the calendar that one replaces, to be kept; nil for none. Servers of the first upgrade level did not keep it, and
-// all servers must write the same.
+// replaced returns the calendar that one replaces, to be kept; nil for none. Servers of the first upgrade level did
+// not keep it, and all servers must write the same.
 func (t publicTable) replaced(next *directory.Calendar) (*directory.Calendar, error) {
 	if next == nil {
 		return nil, nil

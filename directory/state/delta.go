@@ -24,8 +24,8 @@ func stepPieceKey(number uint64, i int) string {
 	return fmt.Sprintf("%sdelta/%d/%05d", BulkPrefix, number%stepSlots, i)
 }
 
-// keepStep keeps what the edition cut now has changed. Where that cannot be told, or is too much, nothing is kept: readers of
-// earlier editions then take the whole.
+// keepStep keeps what the edition cut now has changed. Where that cannot be told, or is too much, nothing is kept:
+// readers of earlier editions then take the whole.
 func (t editionTable) keepStep(prev, now Head, body []byte) error {
 	if prev.Number == 0 {
 		return nil
@@ -47,8 +47,8 @@ func (t editionTable) keepStep(prev, now Head, body []byte) error {
 	return put(t, stepKey(now.Number), h)
 }
 
-// StepFrom returns what has changed from the edition that a reader holds to a later one, false if that is not known any more or
-// would be more than edition.MaxStep bytes.
+// StepFrom returns what has changed from the edition that a reader holds to a later one, false if that is not known
+// any more or would be more than edition.MaxStep bytes.
 func StepFrom(r Reader, held edition.Held, to Head) (s edition.Step, known bool, err error) {
 	var heads []stepHead // newest first
 	size := uint64(0)

@@ -195,8 +195,8 @@ func Signed(r Reader, number uint64, member string) (bool, error) {
 	return ok && c.Number == number, err
 }
 
-// SignedEdition returns one of the last editions with as many of its signatures as a reader asks for, and the successions that lead
-// to who made them.
+// SignedEdition returns one of the last editions with as many of its signatures as a reader asks for, and the
+// successions that lead to who made them.
 func SignedEdition(r Reader, number uint64) (edition.Signed, bool, error) {
 	var s edition.Signed
 	h, ok, err := HeadOf(r, number)

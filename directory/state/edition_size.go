@@ -10,8 +10,8 @@ import (
 	"motcua/directory/verdict"
 )
 
-// What the tables leave free in the body of an edition, in bytes. Without an edition no revocation reaches a node: the last of the
-// room is for those, for addresses and for the servers.
+// What the tables leave free in the body of an edition, in bytes. Without an edition no revocation reaches a node: the
+// last of the room is for those, for addresses and for the servers.
 const (
 	roomForKeys   = 256 << 10 // enrolments and new keys end here
 	roomForTables = 1 << 20   // publications, offices and calendars end here already
@@ -24,8 +24,8 @@ var publicPrefixes = [...]string{
 	"level/", "office/", "node/", "revoked/", "field/", "procedure/", "withdrawn/", "annex/",
 }
 
-// EditionSize is how many bytes the next edition will have at most: its rows lie in it as they lie in the tables. More than
-// edition.MaxBody are never signed.
+// EditionSize is how many bytes the next edition will have at most: its rows lie in it as they lie in the tables. More
+// than edition.MaxBody are never signed.
 func EditionSize(r Reader) (size int, err error) {
 	size = bodyFrame
 	for _, prefix := range publicPrefixes {
@@ -54,8 +54,8 @@ func FitsEdition(r Reader, c *command.Publish) error {
 	return inWords(c.Kind(), fits(r, roomForTables, publishedRows(c)...))
 }
 
-// fits refuses rows that make the next edition larger than leaves so much room. Servers of the first upgrade level did not, and all
-// must decide alike.
+// fits refuses rows that make the next edition larger than leaves so much room. Servers of the first upgrade level did
+// not, and all must decide alike.
 func fits(r Reader, room int, rows ...row) error {
 	growth, err := growthBy(r, rows)
 	if err != nil || growth <= 0 {

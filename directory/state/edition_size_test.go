@@ -50,8 +50,8 @@ func TestEditionSizeIsNoLessThanTheBody(t *testing.T) {
 	}
 }
 
-// TestNothingIsTakenThatAnEditionCannotHold: what is public grows no further than leaves room for revocations, and an edition can
-// be cut at every moment.
+// TestNothingIsTakenThatAnEditionCannotHold: what is public grows no further than leaves room for revocations, and an
+// edition can be cut at every moment.
 func TestNothingIsTakenThatAnEditionCannotHold(t *testing.T) {
 	s := enrolled(t)
 	s.fine(&command.SetLevel{Level: 2})

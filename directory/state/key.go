@@ -17,8 +17,8 @@ const (
 	rotationSpan = 30 * 24 * 3600 // seconds
 )
 
-// takeKeys puts the keys that a node names in the place of those it has, which are kept as retired: it has asked for it with both.
-// Done again it changes nothing.
+// takeKeys puts the keys that a node names in the place of those it has, which are kept as retired: it has asked for
+// it with both. Done again it changes nothing.
 func (t nodeTable) takeKeys(c *command.TakeKeys) (any, error) {
 	n, err := t.activeNode(c.Office)
 	if err != nil {

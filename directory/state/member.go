@@ -35,8 +35,8 @@ func StandingOf(r Reader) (Standing, error) {
 	return s, err
 }
 
-// Servers returns the directory's servers, in the order of their names but those of the genesis, which come as they stand
-// there. None before the province is founded.
+// Servers returns the directory's servers, in the order of their names but those of the genesis, which come as they
+// stand there. None before the province is founded.
 func Servers(r Reader) ([]directory.Server, error) {
 	all, err := list[directory.Server](r, "member/")
 	if err != nil || len(all) > 0 {
@@ -222,7 +222,8 @@ func (t memberTable) rotate(c *command.Rotate) error {
 	return t.putServers(all)
 }
 
-// relocate has a server be reached at another address. Those who follow the members learn of it by the next succession.
+// relocate has a server be reached at another address. Those who follow the members learn of it by the next
+// succession.
 func (t memberTable) relocate(c *command.Relocate) error {
 	all, err := t.servers()
 	if err != nil {

@@ -9,17 +9,17 @@ import (
 	"motcua/directory/verdict"
 )
 
-// The gaps that a recovery leaves, so that no number is ever seen twice: what was numbered after the tables at hand were
-// written is not known. Beside them counts the time since the genesis, as the same old copy may be recovered twice: editions
-// are not cut ten times a second for long, and the members do not change every second.
+// The gaps that a recovery leaves, so that no number is ever seen twice: what was numbered after the tables at hand
+// were written is not known. Beside them counts the time since the genesis, as the same old copy may be recovered
+// twice: editions are not cut ten times a second for long, and the members do not change every second.
 const (
 	recoveryEpochs   = 1000
 	recoveryEditions = 1_000_000
 	editionsASecond  = 10
 )
 
-// DrawUpRecovery returns the body of a succession that makes the members the only ones, for the recovery key and for them
-// to sign. The time is Unix seconds.
+// DrawUpRecovery returns the body of a succession that makes the members the only ones, for the recovery key and for
+// them to sign. The time is Unix seconds.
 func DrawUpRecovery(r Reader, members []directory.Member, now int64) (*edition.Succession, error) {
 	g, ok, err := Genesis(r)
 	if err != nil {
@@ -41,8 +41,8 @@ func DrawUpRecovery(r Reader, members []directory.Member, now int64) (*edition.S
 	}, err
 }
 
-// Recover makes the members of a signed recovery the only servers of the tables, which stand at an index of the log. It is
-// done to tables that no server serves, never through the log.
+// Recover makes the members of a signed recovery the only servers of the tables, which stand at an index of the log.
+// It is done to tables that no server serves, never through the log.
 func Recover(s Store, index uint64, signed edition.SignedSuccession) error {
 	before, err := TrustOf(s)
 	if err != nil {
@@ -87,8 +87,8 @@ func Recover(s Store, index uint64, signed edition.SignedSuccession) error {
 	)
 }
 
-// beginChain forgets the successions before: a recovery follows whatever a reader has. What they had signed is handed out no
-// more; the next edition is.
+// beginChain forgets the successions before: a recovery follows whatever a reader has. What they had signed is handed
+// out no more; the next edition is.
 func (t memberTable) beginChain() error {
 	var before []string
 	err := t.Scan("succession/", func(key string, _ []byte) error {

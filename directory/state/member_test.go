@@ -68,7 +68,8 @@ func (s *tables) wantStates(want string) {
 	}
 }
 
-// TestAServerIsReplaced: one joins and one leaves in one succession, and editions are signed by the new members from then on.
+// TestAServerIsReplaced: one joins and one leaves in one succession, and editions are signed by the new members from
+// then on.
 func TestAServerIsReplaced(t *testing.T) {
 	s := founded(t)
 	s.fine(&command.Admit{Member: directorytest.Member(4)})
@@ -234,7 +235,8 @@ func TestARecoveryBeginsANewChain(t *testing.T) {
 	}
 }
 
-// withPrevious is the row of a server whose keys were replaced as it was once written. Today's names only the keys in force.
+// withPrevious is the row of a server whose keys were replaced as it was once written. Today's names only the keys in
+// force.
 func withPrevious(t *testing.T, row []byte) []byte {
 	t.Helper()
 	var s directory.Server
@@ -253,8 +255,9 @@ func withPrevious(t *testing.T, row []byte) []byte {
 	return b
 }
 
-// TestARecoveryLeavesNoVersionTwice: nodes keep the newer version of an account, so what the directory says after a recovery is newer
-// than all it said before, also where the same old copy is recovered twice; and an account has one history.
+// TestARecoveryLeavesNoVersionTwice: nodes keep the newer version of an account, so what the directory says after a
+// recovery is newer than all it said before, also where the same old copy is recovered twice; and an account has one
+// history.
 func TestARecoveryLeavesNoVersionTwice(t *testing.T) {
 	g := directorytest.Genesis(3)
 	g.Recovery = directorytest.RecoveryKey(200).Public().Bytes()

@@ -74,8 +74,8 @@ func (t nodeTable) enrol(c *command.Enrol) (any, error) {
 	)
 }
 
-// keyFree refuses keys of which another office, a revoked node or a server has or had one: whoever signs, opens or connects
-// with a key must be one and the same.
+// keyFree refuses keys of which another office, a revoked node or a server has or had one: whoever signs, opens or
+// connects with a key must be one and the same.
 func (t nodeTable) keyFree(p identity.Public) error {
 	members, err := t.members().memberKeys()
 	if err != nil {
@@ -152,8 +152,8 @@ func (t nodeTable) announce(c *command.Announce) error {
 	return errors.Join(put(t, "node/"+string(c.Office), n), t.touch())
 }
 
-// Nodes returns the nodes in use, revoked ones marked, in the order of their offices, and after them the keys that were
-// replaced.
+// Nodes returns the nodes in use, revoked ones marked, in the order of their offices, and after them the keys that
+// were replaced.
 func Nodes(r Reader) ([]directory.Node, error) {
 	now, errNow := list[directory.Node](r, "node/")
 	once, errOnce := list[directory.Node](r, "revoked/")

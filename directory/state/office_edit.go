@@ -41,7 +41,8 @@ func (e *editor) noteWith(codes []directory.OfficeCode, k directory.ActKind, oth
 
 func today(at int64) directory.Date { return directory.DateOf(time.UnixMilli(at)) }
 
-// act notes the decision, with the offices it concerns besides. A decision that does the same on the same day again adds to it.
+// act notes the decision, with the offices it concerns besides. A decision that does the same on the same day again
+// adds to it.
 func (e *editor) act(acts []directory.OfficeAct, k directory.ActKind, others ...directory.OfficeCode) ([]directory.OfficeAct, error) {
 	if i := len(acts) - 1; i >= 0 && acts[i].Kind == k && acts[i].On == e.on && acts[i].Decision == e.decision {
 		acts[i].Others = union(slices.Clone(acts[i].Others), others)
@@ -119,8 +120,8 @@ func (e *editor) standing(o *directory.Office) error {
 	return nil
 }
 
-// begins tells what to do with the last of an office's names or parents, which holds from a day on: begin another (0), write over one
-// that begins the same day and has not come yet (1), or refuse.
+// begins tells what to do with the last of an office's names or parents, which holds from a day on: begin another (0),
+// write over one that begins the same day and has not come yet (1), or refuse.
 func (e *editor) begins(o *directory.Office, what string, last directory.Period) (over bool, err error) {
 	switch {
 	case last.From > e.on:
@@ -179,7 +180,8 @@ func (e *editor) move(o *directory.Office, parent directory.OfficeCode) error {
 	return nil
 }
 
-// close ends an office with the day before. One that closes that day already gets more successors: several decisions may divide it.
+// close ends an office with the day before. One that closes that day already gets more successors: several decisions
+// may divide it.
 func (e *editor) close(o *directory.Office, successors []directory.OfficeCode) error {
 	last := e.on.AddDays(-1)
 	switch {

@@ -29,8 +29,8 @@ type OfficePreview struct {
 	SameDay  SameDay           `json:"same_day,omitzero"`
 }
 
-// RouteEffect is a step of a procedure that changes its office. Moved counts the root offices for which it would be done elsewhere,
-// Lost those for which nobody would be there to do it: dossiers could not be accepted.
+// RouteEffect is a step of a procedure that changes its office. Moved counts the root offices for which it would be
+// done elsewhere, Lost those for which nobody would be there to do it: dossiers could not be accepted.
 type RouteEffect struct {
 	Procedure string            `json:"procedure"`
 	Version   uint32            `json:"version"`
@@ -45,8 +45,8 @@ type RouteEffect struct {
 	Will    directory.OfficeCode `json:"will"`
 }
 
-// NamedEffect is a procedure that names an office or a level that is no more from the day on. Step is empty where it names who is in
-// charge.
+// NamedEffect is a procedure that names an office or a level that is no more from the day on. Step is empty where it
+// names who is in charge.
 type NamedEffect struct {
 	Procedure string               `json:"procedure"`
 	Version   uint32               `json:"version"`
@@ -56,13 +56,14 @@ type NamedEffect struct {
 	Level     directory.LevelID    `json:"level,omitempty"`
 }
 
-// Blocked tells whether somebody should think twice: procedures could not be accepted or name what is no more, or the day is past.
+// Blocked tells whether somebody should think twice: procedures could not be accepted or name what is no more, or the
+// day is past.
 func (p OfficePreview) Blocked() bool {
 	return p.Past || len(p.Named) > 0 || slices.ContainsFunc(p.Routes, func(r RouteEffect) bool { return r.Lost > 0 })
 }
 
-// PreviewOffices tells what a decision would do if it were entered at a time in Unix milliseconds. A decision that would be refused
-// fails with the *directory.Error of the refusal.
+// PreviewOffices tells what a decision would do if it were entered at a time in Unix milliseconds. A decision that
+// would be refused fails with the *directory.Error of the refusal.
 func PreviewOffices(r Reader, cmd *command.ChangeOffices, at int64) (OfficePreview, error) {
 	p := OfficePreview{On: firstDay(cmd, today(at)), Revision: cmd.Revision()}
 	p.Past = cmd.On <= today(at) && !opensOnly(cmd) && p.Revision == ""

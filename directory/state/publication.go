@@ -11,8 +11,8 @@ import (
 	"motcua/directory/verdict"
 )
 
-// holdTime is for how long, in milliseconds, no edition is cut after a part of a publication that is not the last. It bounds
-// what a publisher that goes away delays: a revocation waits for an edition.
+// holdTime is for how long, in milliseconds, no edition is cut after a part of a publication that is not the last. It
+// bounds what a publisher that goes away delays: a revocation waits for an edition.
 const holdTime = 4000
 
 // hold is the publication under way.
@@ -41,8 +41,8 @@ func lastPublication(r Reader) (uint64, error) {
 	return n, err
 }
 
-// publication returns the record that a part belongs to, a new one for the first, and whether the part has come already;
-// zero where nothing is recorded.
+// publication returns the record that a part belongs to, a new one for the first, and whether the part has come
+// already; zero where nothing is recorded.
 func (t publicTable) publication(part *command.Part) (p directory.Publication, came bool, err error) {
 	if part == nil {
 		return p, false, nil
@@ -98,8 +98,8 @@ func withdrawnKey(w directory.Withdrawal) string {
 	return fmt.Sprintf("withdrawn/%s/%010d", w.Code, w.Version)
 }
 
-// withdraw ends procedures. What is withdrawn already can be given another date while that is still to come: an editor who
-// slipped must be able to mend it.
+// withdraw ends procedures. What is withdrawn already can be given another date while that is still to come: an editor
+// who slipped must be able to mend it.
 func (t publicTable) withdraw(c *command.Withdraw) (any, error) {
 	today := directory.DateOf(time.UnixMilli(t.at))
 	var rows []row

@@ -67,7 +67,8 @@ func TestNoEditionIsCutBetweenTheParts(t *testing.T) {
 	}
 }
 
-// TestAPublisherThatGoesAwayHoldsNothingUp: what came stands by itself after a moment, and the record says what is missing.
+// TestAPublisherThatGoesAwayHoldsNothingUp: what came stands by itself after a moment, and the record says what is
+// missing.
 func TestAPublisherThatGoesAwayHoldsNothingUp(t *testing.T) {
 	s := founded(t)
 	s.fine(part(7, 1, 2))
@@ -195,7 +196,8 @@ func TestAnEditionWithoutWithdrawalsIsReadByEarlierNodes(t *testing.T) {
 	}
 }
 
-// TestFiguresAreReadFromAbove: an office reads its own and those beneath it, the province's centre, which works in the province's place, all of them.
+// TestFiguresAreReadFromAbove: an office reads its own and those beneath it, the province's centre, which works in the
+// province's place, all of them.
 func TestFiguresAreReadFromAbove(t *testing.T) {
 	s := enrolled(t)
 	province, centre, under := office("H32"), office("H32.01"), office("H32.22333")

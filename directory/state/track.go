@@ -50,9 +50,10 @@ const maxCode = 64
 // submission codes look different.
 var dossierCode = regexp.MustCompile(`^([A-Z0-9.]+)-([0-9]{2})([0-9]{2})([0-9]{2})-[0-9]{4,}$`)
 
-// mayReport holds the rule of who speaks for a dossier. The root office does, for codes that begin with its own and for
-// submissions made to it, and who took over from it when it closed. The portal where a submission was made may report it while nobody has taken it (no root); only
-// the office that it names as the holder can take it then. Old is the track under the code as it was, nil for none.
+// mayReport holds the rule of who speaks for a dossier. The root office does, for codes that begin with its own and
+// for submissions made to it, and who took over from it when it closed. The portal where a submission was made may
+// report it while nobody has taken it (no root); only the office that it names as the holder can take it then. Old is
+// the track under the code as it was, nil for none.
 func (t reportTable) mayReport(from directory.OfficeCode, n directory.Track) (old *directory.Track, may bool, err error) {
 	if command.ValidTrack(n) != nil || n.Root != "" && n.Root != from || n.Alias == n.Code || n.Root == "" && n.Alias != "" {
 		return nil, false, nil
@@ -149,8 +150,8 @@ func (t reportTable) keep(from directory.OfficeCode, n directory.Track, old *dir
 	return errors.Join(errs...)
 }
 
-// enlist puts a track on its applicant's list, where each office has MaxMine places. On the next one its oldest gives way,
-// if that is not another's by now.
+// enlist puts a track on its applicant's list, where each office has MaxMine places. On the next one its oldest gives
+// way, if that is not another's by now.
 func (t reportTable) enlist(from directory.OfficeCode, n directory.Track) error {
 	list := "mine/" + string(n.Applicant) + "/"
 	if listed, err := has(t, list+n.Code); err != nil || listed {
@@ -175,8 +176,8 @@ func (t reportTable) enlist(from directory.OfficeCode, n directory.Track) error 
 	return errors.Join(put(t, places, taken+1), put(t, place, n.Code), put(t, list+n.Code, true))
 }
 
-// progress orders what a portal reports, the arrival at the office, and what the office did: by different clocks, so that
-// times could not.
+// progress orders what a portal reports, the arrival at the office, and what the office did: by different clocks, so
+// that times could not.
 func progress(n directory.Track) int {
 	switch {
 	case n.Root == "":
@@ -209,9 +210,9 @@ func dossierOf(r Reader, submission string) (n directory.Track, ok bool, err err
 // MaxMine bounds the tracks returned for one account, and those that one office puts on its list.
 const MaxMine = directory.MaxMine
 
-// TracksOf returns the tracks of an applicant, at most MaxMine, newest first. If there are more, every root office has as
-// many of its own among them as every other: any office may name any applicant, and none shall crowd the others out. A
-// submission that has become a dossier appears once, as the dossier.
+// TracksOf returns the tracks of an applicant, at most MaxMine, newest first. If there are more, every root office has
+// as many of its own among them as every other: any office may name any applicant, and none shall crowd the others
+// out. A submission that has become a dossier appears once, as the dossier.
 func TracksOf(r Reader, id directory.AccountID) ([]directory.Track, error) {
 	prefix := "mine/" + string(id) + "/"
 	var out []directory.Track

@@ -34,8 +34,8 @@ func randomTrack(r *rand.Rand, from directory.OfficeCode) directory.Track {
 	return t
 }
 
-// TestReportsMakeTheTablesTheyAlwaysMade: servers of two versions apply one log while a directory is upgraded, so the rows that a
-// report leaves must not change. The golden bytes are the digest of the tables after ten thousand tracks.
+// TestReportsMakeTheTablesTheyAlwaysMade: servers of two versions apply one log while a directory is upgraded, so the
+// rows that a report leaves must not change. The golden bytes are the digest of the tables after ten thousand tracks.
 func TestReportsMakeTheTablesTheyAlwaysMade(t *testing.T) {
 	s := enrolled(t)
 	r := rand.New(rand.NewPCG(1, 2))

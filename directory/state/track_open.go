@@ -19,9 +19,9 @@ type OpenTracks struct {
 	Count  int                  `json:"count"`
 }
 
-// CountOpen counts the dossiers that are accepted and in none of the states given, which are those that end one: a table of counts,
-// by office and due date, that says nothing of a person. With a root office it counts those of that office alone. It reads every track:
-// some seconds for two million. It ends with the context.
+// CountOpen counts the dossiers that are accepted and in none of the states given, which are those that end one: a
+// table of counts, by office and due date, that says nothing of a person. With a root office it counts those of that
+// office alone. It reads every track: some seconds for two million. It ends with the context.
 func CountOpen(ctx context.Context, r Reader, ended []string, root directory.OfficeCode) ([]OpenTracks, error) {
 	prefix := "track/"
 	if root != "" {

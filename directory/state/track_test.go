@@ -175,8 +175,8 @@ func TestAnApplicantsListIsBoundedByOffice(t *testing.T) {
 	}
 }
 
-// TestWhoTookOverReportsWhatTheClosedOfficeHad: only from the day on which the office is closed, only the office that took over, and the
-// former one no more once it has.
+// TestWhoTookOverReportsWhatTheClosedOfficeHad: only from the day on which the office is closed, only the office that
+// took over, and the former one no more once it has.
 func TestWhoTookOverReportsWhatTheClosedOfficeHad(t *testing.T) {
 	for level, want := range map[uint32]uint32{2: 0, command.LevelHandOver: 1} {
 		s := charted(t)

@@ -2,7 +2,8 @@ package state
 
 import "motcua/directory/command"
 
-// Would returns the failure that a change would have if it were made now, Unix milliseconds; nil for none. Nothing is written.
+// Would returns the failure that a change would have if it were made now, Unix milliseconds; nil for none. Nothing is
+// written.
 func Would(r Reader, now int64, c command.Command) error {
 	if err := command.Check(c); err != nil {
 		return err

@@ -17,11 +17,13 @@ const (
 	maxCacheRow = 4 << 10
 )
 
-// rowCache keeps the rows on disk that were read last, and which of them are not there: Badger looks for a row in every one of
-// its levels. What it holds is true of the newest base, and of every older one back to when the row was last written.
+// rowCache keeps the rows on disk that were read last, and which of them are not there: Badger looks for a row in
+// every one of its levels. What it holds is true of the newest base, and of every older one back to when the row was
+// last written.
 //
-// The rows lie one behind the other in blocks of bytes, in which the garbage collector has nothing to follow: there are a hundred
-// thousand of them. The oldest block gives way to a new one; what is read in the older half goes to the end again.
+// The rows lie one behind the other in blocks of bytes, in which the garbage collector has nothing to follow: there
+// are a hundred thousand of them. The oldest block gives way to a new one; what is read in the older half goes to the
+// end again.
 type rowCache struct {
 	mu     sync.Mutex
 	seed   maphash.Seed
@@ -34,8 +36,8 @@ type rowCache struct {
 // cachePlace is where a row begins.
 type cachePlace struct{ block, offset uint32 }
 
-// cachedRow is a row as it lies in a block: since, the length of the key, that of the value and one, 0 if there is no such row, and
-// the two. It is true in bases that stand at since or beyond.
+// cachedRow is a row as it lies in a block: since, the length of the key, that of the value and one, 0 if there is no
+// such row, and the two. It is true in bases that stand at since or beyond.
 type cachedRow []byte
 
 const cachedHead = 8 + 4 + 4

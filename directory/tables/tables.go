@@ -24,7 +24,8 @@ const (
 	flushAge = time.Second
 )
 
-// Tables is the rows of the directory: on disk as of one place in the log, and above it, in memory, what was applied since.
+// Tables is the rows of the directory: on disk as of one place in the log, and above it, in memory, what was applied
+// since.
 //
 // The log is durable already and the rows follow from it, so applying waits for no disk. What was applied is written
 // behind, oldest first, each part in one transaction together with the place in the log that the rows on disk then

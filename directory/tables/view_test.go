@@ -10,8 +10,8 @@ import (
 	"pgregory.net/rapid"
 )
 
-// TestViewsAreMaps compares tables with a plain map under random changes and writes to disk; views that were pinned on the
-// way stay what they were.
+// TestViewsAreMaps compares tables with a plain map under random changes and writes to disk; views that were pinned on
+// the way stay what they were.
 func TestViewsAreMaps(t *testing.T) {
 	db := openDB(t, t.TempDir())
 	rapid.Check(t, func(rt *rapid.T) { // each goes on from what the one before has left on disk

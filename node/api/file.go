@@ -60,8 +60,8 @@ type namedUpload struct {
 	Name   string        `json:"name" min:"1" max:"200" doc:"The name of the file."`
 }
 
-// maxHourly bounds the bytes of files that one key has the node write in an hour of the clock. A file counts when it is
-// sent, and each time that an act names it. What no dossier holds is swept after an hour.
+// maxHourly bounds the bytes of files that one key has the node write in an hour of the clock. A file counts when it
+// is sent, and each time that an act names it. What no dossier holds is swept after an hour.
 const maxHourly = 4 << 30
 
 var errQuota = refuse(http.StatusTooManyRequests, "exhausted",

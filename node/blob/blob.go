@@ -54,8 +54,8 @@ func (s *Store) Close() error {
 	return nil
 }
 
-// Put seals the bytes of r, at most maxBytes, under a fresh key. It fails with ErrTooLarge or ErrFull, and then nothing is
-// stored.
+// Put seals the bytes of r, at most maxBytes, under a fresh key. It fails with ErrTooLarge or ErrFull, and then
+// nothing is stored.
 // The caller gives the attachment its name. Its media type is that of Sniff, "" for a kind that is not known.
 func (s *Store) Put(ctx context.Context, r io.Reader, maxBytes int64) (dossier.Attachment, error) {
 	out, err := s.put(ctx, r, maxBytes)
@@ -121,8 +121,8 @@ func (m *meter) Read(b []byte) (int, error) {
 	return n, err
 }
 
-// PutSealed stores ciphertext that arrives from elsewhere, after checking that it is size bytes and has the digest it was
-// announced by (else ErrMismatch). One that is held already is not read again.
+// PutSealed stores ciphertext that arrives from elsewhere, after checking that it is size bytes and has the digest it
+// was announced by (else ErrMismatch). One that is held already is not read again.
 func (s *Store) PutSealed(ctx context.Context, r io.Reader, want digest.Digest, size int64) error {
 	if held, err := s.Has(ctx, want); err != nil || held {
 		return err
@@ -177,8 +177,8 @@ func (s *Store) Has(ctx context.Context, blob digest.Digest) (bool, error) {
 	return true, f.Close()
 }
 
-// Sweep removes the files that nobody keeps and that were last written, or said to be held, before a time, so that one whose
-// act is not yet committed is spared: an hour ago is right. It returns how many went.
+// Sweep removes the files that nobody keeps and that were last written, or said to be held, before a time, so that one
+// whose act is not yet committed is spared: an hour ago is right. It returns how many went.
 func (s *Store) Sweep(ctx context.Context, before time.Time, keep func(digest.Digest) (bool, error)) (removed int, err error) {
 	err = s.shelf.Each(ctx, func(e Entry) error {
 		if !e.Modified.Before(before) {

@@ -295,7 +295,8 @@ func TestAPackOfALaterFormatIsRefused(t *testing.T) {
 	}
 }
 
-// TestAChangedByteCostsOneFile: wherever a byte of a pack changes, the others are found without the index, those behind it too.
+// TestAChangedByteCostsOneFile: wherever a byte of a pack changes, the others are found without the index, those
+// behind it too.
 func TestAChangedByteCostsOneFile(t *testing.T) {
 	dir := t.TempDir()
 	f := folder(t, dir)

@@ -46,8 +46,8 @@ func (s *Store) PutPaper(ctx context.Context, r io.Reader, maxBytes int64) (doss
 // tailSize is how much of the end of an archive is kept, in bytes: the names of some 3,000 entries.
 const tailSize = 256 << 10
 
-// wordReader passes an Office Open XML file on, and fails at its end unless it is a Word document. Documents, workbooks
-// and slides begin alike; the list of entries at the end of the archive tells them apart.
+// wordReader passes an Office Open XML file on, and fails at its end unless it is a Word document. Documents,
+// workbooks and slides begin alike; the list of entries at the end of the archive tells them apart.
 type wordReader struct {
 	r    io.Reader
 	size int64 // read so far

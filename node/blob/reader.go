@@ -33,8 +33,8 @@ func newReader(f io.ReadSeekCloser, k seal.Key) (*reader, error) {
 	return &reader{f: f, c: seal.NewCipher(k), sealed: sealed, size: size, next: -1, index: -1, buf: make([]byte, sealedChunk)}, nil
 }
 
-// Read yields only what has been authenticated. The end is reported only after the last chunk has been, so a file cut off
-// at a chunk is an error, not a shorter file.
+// Read yields only what has been authenticated. The end is reported only after the last chunk has been, so a file cut
+// off at a chunk is an error, not a shorter file.
 func (r *reader) Read(p []byte) (int, error) {
 	if r.at > r.size || r.at == r.size && r.index == r.last() {
 		return 0, io.EOF

@@ -54,12 +54,12 @@ var (
 	ErrFull     = disk.ErrFull
 )
 
-// Reserve is how many bytes of the disk attachments leave free. It is the largest reserve of a node: what strangers upload
-// stops first, the parcels of other offices later, the database last.
+// Reserve is how many bytes of the disk attachments leave free. It is the largest reserve of a node: what strangers
+// upload stops first, the parcels of other offices later, the database last.
 const Reserve = 512 << 20
 
-// Folder is a Shelf on the local disk: two levels of folders by the first digits of the name, one of temporary files, and one of
-// packs, which hold many small files each. Only one process may have it open.
+// Folder is a Shelf on the local disk: two levels of folders by the first digits of the name, one of temporary files,
+// and one of packs, which hold many small files each. Only one process may have it open.
 type Folder struct {
 	dir   string
 	lock  *os.File
@@ -120,7 +120,8 @@ type pendingFile struct {
 	written int
 }
 
-// Write writes to memory or to the temporary file, and asks now and then whether the disk still has room for the database.
+// Write writes to memory or to the temporary file, and asks now and then whether the disk still has room for the
+// database.
 func (p *pendingFile) Write(b []byte) (n int, err error) {
 	if p.file == nil && len(p.small)+len(b) <= packable {
 		p.small = append(p.small, b...)

@@ -19,9 +19,9 @@ const (
 	ODT  = "application/vnd.oasis.opendocument.text"
 )
 
-// Sniff tells the media type of a file by its first bytes, false for a kind that offices do not accept. It looks at the
-// bytes alone: a file's name and the browser's word prove nothing. HTML and SVG, which a browser would run, are never
-// among the kinds. A workbook may begin like a DOCX file: PutPaper tells them apart.
+// Sniff tells the media type of a file by its first bytes, false for a kind that offices do not accept. It looks at
+// the bytes alone: a file's name and the browser's word prove nothing. HTML and SVG, which a browser would run, are
+// never among the kinds. A workbook may begin like a DOCX file: PutPaper tells them apart.
 func Sniff(first []byte) (mediaType string, ok bool) {
 	first = first[:min(len(first), sniffSize)]
 	for _, k := range []struct{ magic, mediaType string }{
@@ -73,8 +73,8 @@ func WhyRefused(first []byte) error {
 	return nil
 }
 
-// sniffZip tells by the first entry of the archive: ISO/IEC 26300 wants "mimetype" first and stored; ISO/IEC 29500 files
-// begin with their content types or relations.
+// sniffZip tells by the first entry of the archive: ISO/IEC 26300 wants "mimetype" first and stored; ISO/IEC 29500
+// files begin with their content types or relations.
 func sniffZip(b []byte) (string, bool) {
 	const header = 30 // bytes of a local file header before the entry's name
 	if !bytes.HasPrefix(b, []byte("PK\x03\x04")) || len(b) < header {

@@ -13,15 +13,15 @@ import (
 	"motcua/crypto/seal"
 )
 
-// ErrDamaged is returned for a file that is not what its name says, or that the disk cannot read. It wraps ErrNotFound: no whole file is
-// here. The damaged one is set aside, so that a whole one can take its place.
+// ErrDamaged is returned for a file that is not what its name says, or that the disk cannot read. It wraps
+// ErrNotFound: no whole file is here. The damaged one is set aside, so that a whole one can take its place.
 var ErrDamaged = fmt.Errorf("file is damaged on this disk: %w", ErrNotFound)
 
 // OnLost has f called with the name of each file that was asked for and is damaged or not there. It must not block.
 func (s *Store) OnLost(f func(blob digest.Digest)) { s.lost.Store(&f) }
 
-// Raw returns the ciphertext of a file, which has been read through and is whole; ErrNotFound if there is none, ErrDamaged if it was
-// damaged. Close it.
+// Raw returns the ciphertext of a file, which has been read through and is whole; ErrNotFound if there is none,
+// ErrDamaged if it was damaged. Close it.
 func (s *Store) Raw(ctx context.Context, blob digest.Digest) (io.ReadSeekCloser, error) {
 	f, err := s.shelf.Open(ctx, blob)
 	if err == nil {
@@ -73,8 +73,8 @@ func (s *Store) setAside(ctx context.Context, blob digest.Digest) error {
 	return s.shelf.SetAside(ctx, blob)
 }
 
-// Open returns the plain bytes of a file that is whole; ErrNotFound if there is none, ErrDamaged if it was damaged, seal.ErrKey for a
-// malformed key. Reads fail with seal.ErrOpen where the file does not open under the key. Close it.
+// Open returns the plain bytes of a file that is whole; ErrNotFound if there is none, ErrDamaged if it was damaged,
+// seal.ErrKey for a malformed key. Reads fail with seal.ErrOpen where the file does not open under the key. Close it.
 func (s *Store) Open(ctx context.Context, blob digest.Digest, key []byte) (io.ReadSeekCloser, error) {
 	if len(key) != seal.KeySize {
 		return nil, fmt.Errorf("open attachment %s: %w", blob.Short(), seal.ErrKey)

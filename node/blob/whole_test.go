@@ -34,7 +34,8 @@ func spoil(t *testing.T, f *Folder, s dossier.Attachment) {
 	}
 }
 
-// TestADamagedFileMakesRoomForAWholeOne: nobody gets a byte of it, it is told, and what is put in its place is there after a start, too.
+// TestADamagedFileMakesRoomForAWholeOne: nobody gets a byte of it, it is told, and what is put in its place is there
+// after a start, too.
 func TestADamagedFileMakesRoomForAWholeOne(t *testing.T) {
 	for _, size := range []int{1000, 3 * ChunkSize} {
 		dir, ctx := t.TempDir(), t.Context()

@@ -156,7 +156,8 @@ func (m Mirror) merge(t *store.Tx) error {
 	return cmp.Or(err, m.put(t))
 }
 
-// sees goes by the field of work. A procedure that the province's catalogue lacks has none, and the whole desk sees it.
+// sees goes by the field of work. A procedure that the province's catalogue lacks has none, and the whole desk sees
+// it.
 func (ms *Mirrors) sees(a directory.Account, m Mirror) bool {
 	p, known := ms.Catalogue.Current(m.Procedure, ms.Today())
 	return ms.Rights.Sees(a, p) || !known && ms.MayHand(a)

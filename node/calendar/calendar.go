@@ -158,7 +158,8 @@ func (c *Calendar) pass(t time.Time, x *Explanation) bool {
 	return k >= workday
 }
 
-// Roll moves t forward to the next working moment; a moment within a session stays. The end of a session is outside it.
+// Roll moves t forward to the next working moment; a moment within a session stays. The end of a session is outside
+// it.
 func (c *Calendar) Roll(t time.Time) time.Time { return c.roll(t, &Explanation{}) }
 
 func (c *Calendar) roll(t time.Time, x *Explanation) time.Time {
@@ -252,8 +253,8 @@ func (c *Calendar) add(t time.Time, d time.Duration, x *Explanation) time.Time {
 	return t
 }
 
-// Add moves t forward by quarters of a working day, the unit of step budgets (four quarters are all the sessions of a day,
-// 2 h each in the published calendar). It starts at the next working moment.
+// Add moves t forward by quarters of a working day, the unit of step budgets (four quarters are all the sessions of a
+// day, 2 h each in the published calendar). It starts at the next working moment.
 func (c *Calendar) Add(t time.Time, quarters int) time.Time {
 	x := &Explanation{}
 	return c.add(c.roll(t, x), time.Duration(quarters)*c.day()/4, x)

@@ -16,7 +16,8 @@ func off(dates ...directory.Date) (out []directory.DayOff) {
 	return out
 }
 
-// published is 2026 as announced (9441/TB-BNV, 12729/VPCP-KGVX, 3383/BNV-CVL; Resolution 28/2026/QH16) and 2027 as computed.
+// published is 2026 as announced (9441/TB-BNV, 12729/VPCP-KGVX, 3383/BNV-CVL; Resolution 28/2026/QH16) and 2027 as
+// computed.
 func published() directory.Calendar {
 	return directory.Calendar{
 		Version:  3,
@@ -117,8 +118,8 @@ func TestAddQuarters(t *testing.T) {
 	}
 }
 
-// TestProperties: a due moment is a working moment or a session's end, later receipt is never due earlier, and the working
-// time up to it is the limit.
+// TestProperties: a due moment is a working moment or a session's end, later receipt is never due earlier, and the
+// working time up to it is the limit.
 func TestProperties(t *testing.T) {
 	c := open(t)
 	base := moment(t, "2026-01-01 00:00")

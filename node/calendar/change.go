@@ -34,7 +34,8 @@ func Changed(old, next *Calendar, from, to directory.Date) (out []ChangedDay) {
 	return out
 }
 
-// ChangedLimits tries the limits of 1 to n working days for what is received at a moment, and returns those that change.
+// ChangedLimits tries the limits of 1 to n working days for what is received at a moment, and returns those that
+// change.
 func ChangedLimits(old, next *Calendar, received time.Time, n int) (out []ChangedLimit, err error) {
 	for i := 1; i <= n; i++ {
 		limit := directory.Limit{Amount: uint16(i), Unit: directory.WorkingDay}
@@ -53,8 +54,8 @@ func ChangedLimits(old, next *Calendar, received time.Time, n int) (out []Change
 	return out, nil
 }
 
-// Shifted is the date on which as many working days have passed by the new calendar as have by the old one on the date due, counted
-// from a day, itself not included. What was due by that day already is due when it was.
+// Shifted is the date on which as many working days have passed by the new calendar as have by the old one on the date
+// due, counted from a day, itself not included. What was due by that day already is due when it was.
 func Shifted(old, next *Calendar, from, due directory.Date) directory.Date {
 	n := 0
 	d := from

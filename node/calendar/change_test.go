@@ -39,7 +39,8 @@ func TestWhatASwapMoves(t *testing.T) {
 	for _, l := range limits {
 		changed = append(changed, l.Days)
 	}
-	// Friday the 20th: by the swap, day 1 is Wednesday the 25th instead of Monday; from day 5 on the Saturday has made up for it.
+	// Friday the 20th: by the swap, day 1 is Wednesday the 25th instead of Monday; from day 5 on the Saturday has made
+	// up for it.
 	if err != nil || !slices.Equal(changed, []int{1, 2, 3, 4}) || directory.DateOf(limits[0].Will) != "2026-11-25" || directory.DateOf(limits[3].Will) != "2026-11-28" {
 		t.Errorf("limits: %+v, %v", limits, err)
 	}
@@ -55,8 +56,8 @@ func TestWhatASwapMoves(t *testing.T) {
 	}
 }
 
-// TestShiftedProperties: nothing moves between a calendar and itself; a later due date never becomes the earlier one; and as much work
-// is done by the one as by the other.
+// TestShiftedProperties: nothing moves between a calendar and itself; a later due date never becomes the earlier one;
+// and as much work is done by the one as by the other.
 func TestShiftedProperties(t *testing.T) {
 	old, next := open(t), swappedCalendar(t)
 	rapid.Check(t, func(t *rapid.T) {
@@ -95,7 +96,8 @@ type holidays struct {
 	}
 }
 
-// known are the working days of the years whose notices are known (the labour ministry's and the interior ministry's), by count.
+// known are the working days of the years whose notices are known (the labour ministry's and the interior ministry's),
+// by count.
 var known = map[int]int{2024: 251, 2025: 250, 2026: 249}
 
 func TestThePublishedCalendarIsThatOfTheNotices(t *testing.T) {

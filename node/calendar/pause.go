@@ -6,8 +6,9 @@ import (
 	"motcua/directory"
 )
 
-// Resume returns when a dossier is due whose clock stood from one moment to another: what was left of its time runs on. A limit in calendar
-// days is put off by as many days as the clock stood. What was overdue already stays due when it was.
+// Resume returns when a dossier is due whose clock stood from one moment to another: what was left of its time runs
+// on. A limit in calendar days is put off by as many days as the clock stood. What was overdue already stays due when
+// it was.
 func (c *Calendar) Resume(limit directory.Limit, due, from, to time.Time) time.Time {
 	due = due.In(directory.Zone)
 	if !due.After(from) || !to.After(from) {

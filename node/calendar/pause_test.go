@@ -34,7 +34,8 @@ func TestResume(t *testing.T) {
 	}
 }
 
-// TestResumeProperties: what was left when the clock stopped is left when it goes on, and nothing is ever due earlier for it.
+// TestResumeProperties: what was left when the clock stopped is left when it goes on, and nothing is ever due earlier
+// for it.
 func TestResumeProperties(t *testing.T) {
 	c := open(t)
 	rapid.Check(t, func(rt *rapid.T) {

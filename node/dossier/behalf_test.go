@@ -14,8 +14,8 @@ func principal() Principal {
 	return Principal{Account: "o2", Name: "Lê Thị Hạnh", Delegation: "d1", Decision: "QĐ 12/QĐ-UBND"}
 }
 
-// TestActsOnBehalf: what is done by delegation says for whom and by which decision, in a format of its own; what one may do
-// oneself is done in one's own name, in the format of always.
+// TestActsOnBehalf: what is done by delegation says for whom and by which decision, in a format of its own; what one
+// may do oneself is done in one's own name, in the format of always.
 func TestActsOnBehalf(t *testing.T) {
 	s := story(t).run("xa accept")
 	a := Act{At: s.at, Account: "o1", Name: "Trần Văn Bình", Office: xa, Acting: []Acting{{directory.Specialist, principal()}}}

@@ -78,8 +78,8 @@ func spell(digits [payload]byte) string {
 	return b.String()
 }
 
-// check is the sum of the digits, each times its own power of the generator 2 of GF(32) (polynomial x⁵+x²+1). The powers
-// 1 to 11 and 0 for the check itself are all different, hence the promise of SubmissionCode.
+// check is the sum of the digits, each times its own power of the generator 2 of GF(32) (polynomial x⁵+x²+1). The
+// powers 1 to 11 and 0 for the check itself are all different, hence the promise of SubmissionCode.
 func check(digits [payload]byte) byte {
 	sum := byte(0)
 	for i := payload - 1; i >= 0; i-- { // Horner's scheme
@@ -99,8 +99,8 @@ func double(a byte) byte {
 // misread maps characters to what they are taken for.
 var misread = strings.NewReplacer("O", "0", "I", "1", "L", "1", "-", "", ".", "")
 
-// ParseSubmissionCode reads a submission code as a person types it and returns it as SubmissionCode wrote it. Case, spaces
-// and hyphens do not matter, nor O for 0, I or L for 1.
+// ParseSubmissionCode reads a submission code as a person types it and returns it as SubmissionCode wrote it. Case,
+// spaces and hyphens do not matter, nor O for 0, I or L for 1.
 func ParseSubmissionCode(s string) (string, error) {
 	s = misread.Replace(input.Code(s))
 	if len(s) != payload+1 {

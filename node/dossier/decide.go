@@ -13,8 +13,8 @@ import (
 	"motcua/node/act"
 )
 
-// Act is who does something, when and where. Roles are those the actor has of his own, in the office, on that day, for the
-// work at hand; Acting are those that others have delegated to him.
+// Act is who does something, when and where. Roles are those the actor has of his own, in the office, on that day, for
+// the work at hand; Acting are those that others have delegated to him.
 type Act struct {
 	At      int64 // Unix milliseconds; an event is always dated after the one it follows
 	Account directory.AccountID
@@ -45,8 +45,8 @@ type Acceptance struct {
 	Calendar uint32
 }
 
-// Accept makes a dossier of a verified submission. Its root chain begins with that, and s is the zero State; but where it was handed over
-// it has one. The error is a *Rule if the act is forbidden, as with every function here.
+// Accept makes a dossier of a verified submission. Its root chain begins with that, and s is the zero State; but where
+// it was handed over it has one. The error is a *Rule if the act is forbidden, as with every function here.
 func Accept(s State, sub record.Record, pl Plan, a Act, in Acceptance) (Event, error) {
 	v, err := toBeDecided(s, sub, a)
 	if err != nil {
@@ -137,8 +137,8 @@ func (b Reported) fromText(_ State, _ Plan, note string) (eventBody, *Rule) {
 	return Reported{Note: note}, nil
 }
 
-// Forward asks the office of the step at hand for it and the steps after it that are done there too. Due is when its answer
-// is expected, Unix seconds.
+// Forward asks the office of the step at hand for it and the steps after it that are done there too. Due is when its
+// answer is expected, Unix seconds.
 func Forward(s State, pl Plan, a Act, note string, due int64) (Event, error) {
 	if r := permit(act.Requested, s, pl, a); r != nil {
 		return Event{}, r
@@ -164,7 +164,8 @@ type Decision struct {
 	Results []Attachment
 }
 
-// Decide ends the decide step at hand. A rejection needs a reason; the approval that concludes the route needs a result.
+// Decide ends the decide step at hand. A rejection needs a reason; the approval that concludes the route needs a
+// result.
 func Decide(s State, pl Plan, a Act, in Decision) (Event, error) {
 	if r := permit(act.Decided, s, pl, a); r != nil {
 		return Event{}, r

@@ -71,8 +71,8 @@ type Actor struct {
 	For *Principal `cbor:"4,keyasint,omitempty"`
 }
 
-// Principal is on whose behalf somebody acts: the delegation as it stands in the directory, its decision in words, and the
-// person whose role it is.
+// Principal is on whose behalf somebody acts: the delegation as it stands in the directory, its decision in words, and
+// the person whose role it is.
 type Principal struct {
 	Account    directory.AccountID `cbor:"1,keyasint"`
 	Name       string              `cbor:"2,keyasint"`
@@ -151,8 +151,8 @@ type Submission struct {
 	Earlier *Earlier `cbor:"205,keyasint,omitempty"` // of what was moved in
 }
 
-// Accepted starts a root chain, or goes on with one that Submitted has started. The chain's id is the ID of the submission record, so a
-// submission can be accepted once only.
+// Accepted starts a root chain, or goes on with one that Submitted has started. The chain's id is the ID of the
+// submission record, so a submission can be accepted once only.
 type Accepted struct {
 	Code       string        `cbor:"1,keyasint"` // official dossier code
 	Submission record.Record `cbor:"2,keyasint"`
@@ -177,8 +177,8 @@ type StepDone struct {
 	Note string `cbor:"2,keyasint,omitempty"`
 }
 
-// Requested asks another office for the steps from First to Last of the route. The child chain's id is chosen here: the digest of
-// "motcua child v1", the asking chain's id and the number of the request.
+// Requested asks another office for the steps from First to Last of the route. The child chain's id is chosen here:
+// the digest of "motcua child v1", the asking chain's id and the number of the request.
 type Requested struct {
 	Child digest.Digest `cbor:"1,keyasint"`
 	To    string        `cbor:"2,keyasint"`
@@ -254,12 +254,12 @@ type Returned struct {
 	Note   string `cbor:"2,keyasint,omitempty"`
 }
 
-// HandedOver ends an office's part of a chain. The event before it is the head that is handed over. It moves neither the code nor
-// the due date.
+// HandedOver ends an office's part of a chain. The event before it is the head that is handed over. It moves neither
+// the code nor the due date.
 type HandedOver struct {
 	To string `cbor:"1,keyasint"` // the office that takes over
-	// Decision is the legal decision by which the office closed, and Closed the last day on which it was open, as the directory's
-	// edition of the event has them.
+	// Decision is the legal decision by which the office closed, and Closed the last day on which it was open, as the
+	// directory's edition of the event has them.
 	Decision string         `cbor:"2,keyasint"`
 	Closed   directory.Date `cbor:"3,keyasint"`
 }
@@ -269,8 +269,8 @@ type Taken struct {
 	From string `cbor:"1,keyasint"`
 }
 
-// Submitted starts the root chain of a submission that its office has neither accepted nor refused before it closed. It is accepted or
-// refused on this same chain by the office that takes it, and so by one alone.
+// Submitted starts the root chain of a submission that its office has neither accepted nor refused before it closed.
+// It is accepted or refused on this same chain by the office that takes it, and so by one alone.
 type Submitted struct {
 	Submission record.Record `cbor:"1,keyasint"`
 }
@@ -307,8 +307,8 @@ func ReadEvent(r record.Record) (Signed, error) {
 	return Signed{r, e}, nil
 }
 
-// byDelegation is the format of an event that is done for somebody else. Every other one has the format 1, so that programs
-// which know no delegations read it.
+// byDelegation is the format of an event that is done for somebody else. Every other one has the format 1, so that
+// programs which know no delegations read it.
 const byDelegation = 2
 
 // format is the one that an event has.

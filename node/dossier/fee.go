@@ -13,9 +13,10 @@ import (
 	"motcua/node/act"
 )
 
-// What a dossier costs its applicant (phí, lệ phí) and what he has paid. The root's desk alone talks to him, so it alone takes his money.
-// None of this belongs to a step of the route: it may come while another office works on the dossier, and after its end, where somebody pays
-// late or a receipt was written down wrongly. Nothing is edited: what was wrong is taken back by a further event.
+// What a dossier costs its applicant (phí, lệ phí) and what he has paid. The root's desk alone talks to him, so it
+// alone takes his money. None of this belongs to a step of the route: it may come while another office works on the
+// dossier, and after its end, where somebody pays late or a receipt was written down wrongly. Nothing is edited: what
+// was wrong is taken back by a further event.
 
 // Bounds of what a bill may hold.
 const (
@@ -33,8 +34,8 @@ type Charge struct {
 	Fee uint16 `cbor:"3,keyasint,omitempty"`
 }
 
-// Charged says what the applicant owes, in the place of whatever was said before. Where it is nothing (miễn), less than the catalogue has
-// (giảm) or more than a fixed fee, Reason says why.
+// Charged says what the applicant owes, in the place of whatever was said before. Where it is nothing (miễn), less
+// than the catalogue has (giảm) or more than a fixed fee, Reason says why.
 type Charged struct {
 	Items  []Charge `cbor:"1,keyasint"`
 	Reason string   `cbor:"2,keyasint,omitempty"`
@@ -110,7 +111,8 @@ func (b Refunded) Validate() error {
 	return validText("reason", b.Reason, true)
 }
 
-// Payment is money received for a dossier. Back is when it was taken back (Unix milliseconds), 0 if it stands, and Reason why.
+// Payment is money received for a dossier. Back is when it was taken back (Unix milliseconds), 0 if it stands, and
+// Reason why.
 type Payment struct {
 	Paid
 	ID     digest.Digest `cbor:"5,keyasint"` // of the event
@@ -125,7 +127,8 @@ type Bill struct {
 	Charged
 	Said     bool      `cbor:"3,keyasint,omitempty"`
 	Payments []Payment `cbor:"4,keyasint,omitempty"`
-	// Over is true once nobody asks for what is left: the dossier has ended without a result, or the office that took the money has closed.
+	// Over is true once nobody asks for what is left: the dossier has ended without a result, or the office that took
+	// the money has closed.
 	Over bool `cbor:"5,keyasint,omitempty"`
 }
 
@@ -145,8 +148,9 @@ func (b Bill) Validate() error {
 	return b.Charged.Validate()
 }
 
-// Reference is the code of a dossier as it comes through banks, which drop hyphens and dots: HS, the last part of the office's code, the day
-// and the number, at most 25 characters. The account is one office's, or that of one which took over from others.
+// Reference is the code of a dossier as it comes through banks, which drop hyphens and dots: HS, the last part of the
+// office's code, the day and the number, at most 25 characters. The account is one office's, or that of one which took
+// over from others.
 func Reference(code string) string {
 	c, err := ParseCode(code)
 	if err != nil || c.String() != code {
@@ -204,9 +208,9 @@ func (b Bill) Owed() uint64 {
 // Settled tells whether nothing is left to be said or paid.
 func (b Bill) Settled() bool { return b.Said && b.Left() == 0 }
 
-// Bill is what a root chain says of its fee. Where no officer has said anything the catalogue counts, if it leaves nothing to be said: the
-// procedure is free, or has one fee of a fixed amount with no note that makes it depend on something.
-// A dated rate is always said by an event, because offices may hold different editions of it.
+// Bill is what a root chain says of its fee. Where no officer has said anything the catalogue counts, if it leaves
+// nothing to be said: the procedure is free, or has one fee of a fixed amount with no note that makes it depend on
+// something. A dated rate is always said by an event, because offices may hold different editions of it.
 func (p Plan) Bill(s State) Bill {
 	b, fees := s.Bill, p.Procedure.Fees
 	b.Over = s.Status == StatusStopped

@@ -111,7 +111,8 @@ func TestAFeeIsChargedAndPaid(t *testing.T) {
 	s.run("xa charge\nxa pay !role")
 }
 
-// TestAFeeMayBeSettledAfterTheEnd: somebody pays late, or a receipt was written down wrongly; nothing else follows an end.
+// TestAFeeMayBeSettledAfterTheEnd: somebody pays late, or a receipt was written down wrongly; nothing else follows an
+// end.
 func TestAFeeMayBeSettledAfterTheEnd(t *testing.T) {
 	s := paying(t, fees...).run("xa accept\nxa step\nxa forward\nhuyen receive\nhuyen step\nhuyen reject\nhuyen report\nxa note\nxa return !owed\nxa return unpaid")
 	ended := s.root.EndedAt
@@ -156,7 +157,8 @@ func TestTheCatalogueSaysWhatIsOwed(t *testing.T) {
 	paying(t).run("xa accept\nxa charge !free\nxa pay !settled")
 }
 
-// TestMoneyIsOnlyOnADossier: not even its own office can put a payment where nobody pays, or take back what was never paid.
+// TestMoneyIsOnlyOnADossier: not even its own office can put a payment where nobody pays, or take back what was never
+// paid.
 func TestMoneyIsOnlyOnADossier(t *testing.T) {
 	s := paying(t, fees...).run("xa accept\nxa charge\nxa pay\nxa step\nxa forward\nhuyen receive")
 	child := s.kids[s.root.Children[0].ID]

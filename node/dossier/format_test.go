@@ -107,7 +107,8 @@ func FuzzReadSubmission(f *testing.F) {
 	})
 }
 
-// TestASubmissionFitsItsTrack: what an office takes in it can report, or one submission would hold up its reports for ever.
+// TestASubmissionFitsItsTrack: what an office takes in it can report, or one submission would hold up its reports for
+// ever.
 func TestASubmissionFitsItsTrack(t *testing.T) {
 	rapid.Check(t, func(t *rapid.T) {
 		s := submission()
@@ -179,8 +180,8 @@ func TestSubmissionCodes(t *testing.T) {
 	})
 }
 
-// TestRandomActs: whatever is tried in whatever order, nothing panics, what is decided is applied, replay equals the state
-// folded step by step (both in scenario.add), and only a Rule forbids.
+// TestRandomActs: whatever is tried in whatever order, nothing panics, what is decided is applied, replay equals the
+// state folded step by step (both in scenario.add), and only a Rule forbids.
 func TestRandomActs(t *testing.T) {
 	verbs := []string{"accept", "refuse", "step", "forward", "receive", "approve", "reject", "report", "note", "return", "hand over", "take",
 		"enter", "ask", "complete", "extend", "withdraw", "withdraw at a portal", "late", "give up", "send back",

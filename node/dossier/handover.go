@@ -9,8 +9,8 @@ import (
 	"motcua/node/act"
 )
 
-// Closing is what the directory says of an office that has closed: by which decision, which day was its last, and which office
-// takes over what it has in progress.
+// Closing is what the directory says of an office that has closed: by which decision, which day was its last, and
+// which office takes over what it has in progress.
 type Closing struct {
 	Office   string
 	To       string
@@ -34,8 +34,8 @@ func HandOver(s State, a Act, c Closing) (Event, error) {
 	return a.event(s, act.HandedOver, HandedOver{To: c.To, Decision: c.Decision, Closed: c.Closed})
 }
 
-// ReceiveForSuccessor begins the child chain that a chain asks this office for, so that it can be handed over: the office that
-// was asked has closed before anybody took the request in hand. The node does it by itself.
+// ReceiveForSuccessor begins the child chain that a chain asks this office for, so that it can be handed over: the
+// office that was asked has closed before anybody took the request in hand. The node does it by itself.
 func ReceiveForSuccessor(asker State, child digest.Digest, a Act, c Closing) (Event, error) {
 	if !c.allows(a) {
 		return Event{}, rule(RuleOpen)
@@ -48,8 +48,8 @@ func ReceiveForSuccessor(asker State, child digest.Digest, a Act, c Closing) (Ev
 	return a.event(State{Chain: child}, act.Received, body)
 }
 
-// SubmitForSuccessor begins the root chain of a submission that nobody has accepted or refused here, so that it can be handed over: who
-// takes it decides. The node does it by itself.
+// SubmitForSuccessor begins the root chain of a submission that nobody has accepted or refused here, so that it can be
+// handed over: who takes it decides. The node does it by itself.
 func SubmitForSuccessor(sub record.Record, a Act, c Closing) (Event, error) {
 	if !c.allows(a) {
 		return Event{}, rule(RuleOpen)
@@ -78,8 +78,8 @@ func receiving(asker State, child digest.Digest, a Act) (Received, *Rule) {
 	return b, unless(c.To == a.Office, RuleAddressee)
 }
 
-// Take begins the part of the office that a chain was handed over to. The node does it by itself, when the chain has arrived: from
-// then on this office is its one writer.
+// Take begins the part of the office that a chain was handed over to. The node does it by itself, when the chain has
+// arrived: from then on this office is its one writer.
 func Take(s State, a Act) (Event, error) {
 	if s.Successor == "" || s.Successor != a.Office {
 		return Event{}, rule(RuleAddressee)

@@ -11,8 +11,8 @@ import (
 	"motcua/node/act"
 )
 
-// TestAnOfficeClosesInTheMiddle: the commune and its district close while the one waits for the other; both chains go on at the office
-// that takes them over, to their end, with the code, the due dates and the history that they had.
+// TestAnOfficeClosesInTheMiddle: the commune and its district close while the one waits for the other; both chains go
+// on at the office that takes them over, to their end, with the code, the due dates and the history that they had.
 func TestAnOfficeClosesInTheMiddle(t *testing.T) {
 	s := story(t).run("xa accept\nxa step\nxa forward\nhuyen receive\nhuyen step")
 	code, due := s.root.Code, s.root.Due
@@ -49,7 +49,8 @@ func TestAnOfficeClosesInTheMiddle(t *testing.T) {
 	}
 }
 
-// TestASubmissionThatNobodyAccepted goes to who takes over, which alone can accept or refuse it, under a code of its own.
+// TestASubmissionThatNobodyAccepted goes to who takes over, which alone can accept or refuse it, under a code of its
+// own.
 func TestASubmissionThatNobodyAccepted(t *testing.T) {
 	s := story(t).run(`
 		la submit for successor !open
@@ -150,7 +151,8 @@ func TestHandOverIsOnlyForWhoClosed(t *testing.T) {
 	}
 }
 
-// TestNoOtherChangeOfOffice: a chain whose writer changes otherwise than from a hand-over to its taking does not verify, nor fold.
+// TestNoOtherChangeOfOffice: a chain whose writer changes otherwise than from a hand-over to its taking does not
+// verify, nor fold.
 func TestNoOtherChangeOfOffice(t *testing.T) {
 	held := story(t).run("xa accept\nxa step")
 	handed := story(t).run("xa accept\nxa hand over")
@@ -200,8 +202,8 @@ func TestNoOtherChangeOfOffice(t *testing.T) {
 	}
 }
 
-// TestOneWriterAtAllTimes: whatever is tried, of all offices at most one may write a chain that is in progress, and each event was
-// written by the one that could.
+// TestOneWriterAtAllTimes: whatever is tried, of all offices at most one may write a chain that is in progress, and
+// each event was written by the one that could.
 func TestOneWriterAtAllTimes(t *testing.T) {
 	verbs := []string{"accept", "submit for successor", "refuse", "step", "forward", "receive", "receive for successor", "approve", "report", "note", "hand over", "take"}
 	rapid.Check(t, func(rt *rapid.T) {

@@ -18,8 +18,8 @@ type Plan struct {
 	Course    course.Course // of the day of acceptance
 }
 
-// NewPlan places the steps of a procedure for a root office. Ancestor returns the office above the root at a level; a step
-// at a level that the root office itself has is done at the root.
+// NewPlan places the steps of a procedure for a root office. Ancestor returns the office above the root at a level; a
+// step at a level that the root office itself has is done at the root.
 func NewPlan(p directory.Procedure, root string, ancestor func(directory.LevelID) (string, error)) (Plan, error) {
 	pl := Plan{Procedure: p, Places: make([]string, len(p.Route))}
 	for i, st := range p.Route {
@@ -37,8 +37,9 @@ func NewPlan(p directory.Procedure, root string, ancestor func(directory.LevelID
 	return pl, nil
 }
 
-// Asked is the plan with each step that a chain has asked for, or was asked for, at the office that it was asked of: offices may
-// have changed since, and the request stands. What was to be done where the chain was before it was handed over is done where it is.
+// Asked is the plan with each step that a chain has asked for, or was asked for, at the office that it was asked of:
+// offices may have changed since, and the request stands. What was to be done where the chain was before it was handed
+// over is done where it is.
 func (p Plan) Asked(s State) Plan {
 	p.Places = slices.Clone(p.Places)
 	for i, place := range p.Places {
@@ -72,8 +73,8 @@ func (p Plan) index(step string) int {
 	return slices.IndexFunc(p.Procedure.Route, func(s directory.Step) bool { return s.ID == step })
 }
 
-// StatusIn is the status of a chain with the procedure at hand: supplement, where it waits for its applicant, and resubmitted after that;
-// done, where only the return is left.
+// StatusIn is the status of a chain with the procedure at hand: supplement, where it waits for its applicant, and
+// resubmitted after that; done, where only the return is left.
 func (p Plan) StatusIn(s State) Status {
 	switch {
 	case s.Paused():
@@ -121,9 +122,10 @@ func (p Plan) fits(s State) bool {
 	return len(p.Places) == len(p.Procedure.Route) && p.Procedure.Code == s.Procedure && p.Procedure.Version == s.ProcVersion
 }
 
-// completes checks that a child chain has done the steps it was asked for, each once, in the order of the route and by the kind
-// of act that the step calls for, up to the last or a rejection, or as far as it came before it was sent back. Where they are done was
-// fixed by the request. A step counts too that it has had another office or an outside body do.
+// completes checks that a child chain has done the steps it was asked for, each once, in the order of the route and by
+// the kind of act that the step calls for, up to the last or a rejection, or as far as it came before it was sent
+// back. Where they are done was fixed by the request. A step counts too that it has had another office or an outside
+// body do.
 func (p Plan) completes(root, child State) *Rule {
 	i, last := p.index(child.First), p.index(child.Last)
 	if !p.fits(root) || i < 0 || last < i {

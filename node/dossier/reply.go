@@ -14,8 +14,8 @@ import (
 // ReplyLabel is what a Reply is signed under.
 const ReplyLabel = "motcua reply v1"
 
-// Reply is what an applicant hands in to complete a dossier, or his wish to withdraw it. It is signed by the node of the portal where he
-// did, under ReplyLabel.
+// Reply is what an applicant hands in to complete a dossier, or his wish to withdraw it. It is signed by the node of
+// the portal where he did, under ReplyLabel.
 type Reply struct {
 	Version uint8               `cbor:"1,keyasint"`          // 1
 	Chain   digest.Digest       `cbor:"2,keyasint"`          // root chain

@@ -14,9 +14,9 @@ import (
 	"motcua/node/act"
 )
 
-// The scenarios below are stories in lines of "who does" or "who does !rule", where the rule must forbid it. The offices are
-// xa (a commune, the root), huyen (its district), tinh (the province), moi (which takes over from xa and huyen when they close) and
-// la (a stranger). The verbs are those of scenario.act.
+// The scenarios below are stories in lines of "who does" or "who does !rule", where the rule must forbid it. The
+// offices are xa (a commune, the root), huyen (its district), tinh (the province), moi (which takes over from xa and
+// huyen when they close) and la (a stranger). The verbs are those of scenario.act.
 
 const (
 	xa    = "H32.22327"
@@ -149,7 +149,8 @@ func (s *scenario) mine(office string) State {
 	return s.root
 }
 
-// heirs is the chain that moi works on: a child that it took over or is to take over and that is not noted, else the root.
+// heirs is the chain that moi works on: a child that it took over or is to take over and that is not noted, else the
+// root.
 func (s *scenario) heirs() State {
 	for _, c := range s.root.Children {
 		if k, ok := s.kids[c.ID]; ok && k.Answers() == moi && !k.Ended() {

@@ -28,8 +28,8 @@ const (
 	StatusReported   Status = "reported"   // child: ended
 	StatusSupplement Status = "supplement" // root: the applicant has been asked to complete it; see StatusIn
 	StatusStopped    Status = "stopped"    // root: ended without a result
-	// StatusResubmitted is a submission that its applicant has completed. To the directory it must be another than submitted, which it takes
-	// for older; see StatusIn.
+	// StatusResubmitted is a submission that its applicant has completed. To the directory it must be another than
+	// submitted, which it takes for older; see StatusIn.
 	StatusResubmitted Status = "resubmitted"
 )
 

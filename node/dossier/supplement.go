@@ -18,8 +18,8 @@ import (
 // MaxWants bounds what an applicant is asked for at one go.
 const MaxWants = 64
 
-// Want is one thing that a dossier misses: a paper that the procedure requires, an answer of its form, or another paper, by its
-// title. Exactly one of the three is set.
+// Want is one thing that a dossier misses: a paper that the procedure requires, an answer of its form, or another
+// paper, by its title. Exactly one of the three is set.
 type Want struct {
 	Requirement string `cbor:"1,keyasint,omitempty"`
 	Field       string `cbor:"2,keyasint,omitempty"`
@@ -37,8 +37,8 @@ type Asked struct {
 	Since int64 `cbor:"205,keyasint,omitempty"`
 }
 
-// Supplemented takes the applicant's reply in. Due is the due date from then on, with the version of the calendar it was computed
-// with; both are 0 before the acceptance.
+// Supplemented takes the applicant's reply in. Due is the due date from then on, with the version of the calendar it
+// was computed with; both are 0 before the acceptance.
 type Supplemented struct {
 	Reply    record.Record `cbor:"1,keyasint"`
 	Due      int64         `cbor:"2,keyasint,omitempty"`
@@ -167,8 +167,8 @@ func (s State) Papers() []Attachment {
 	return out
 }
 
-// Enter begins the root chain of a submission that nobody has accepted or refused, so that its applicant can be asked for what it misses,
-// or can withdraw it. The node does it by itself.
+// Enter begins the root chain of a submission that nobody has accepted or refused, so that its applicant can be asked
+// for what it misses, or can withdraw it. The node does it by itself.
 func Enter(sub record.Record, a Act) (Event, error) {
 	if _, err := toBeDecided(State{}, sub, a); err != nil {
 		return Event{}, err
@@ -176,8 +176,8 @@ func Enter(sub record.Record, a Act) (Event, error) {
 	return a.event(State{Chain: sub.ID()}, act.Submitted, Submitted{sub})
 }
 
-// Ask asks the applicant to complete a dossier or submission, with everything that is missing at one go. A second time it takes a
-// signatory.
+// Ask asks the applicant to complete a dossier or submission, with everything that is missing at one go. A second time
+// it takes a signatory.
 func Ask(s State, pl Plan, a Act, in Asked) (Event, error) {
 	if r := permit(act.Asked, s, pl, a); r != nil {
 		return Event{}, r
@@ -193,15 +193,17 @@ func Ask(s State, pl Plan, a Act, in Asked) (Event, error) {
 	return a.event(s, act.Asked, in)
 }
 
-// Resumption is the due date of a dossier whose clock goes on, and the version of the calendar that it was computed with.
+// Resumption is the due date of a dossier whose clock goes on, and the version of the calendar that it was computed
+// with.
 type Resumption struct {
 	Due      int64 // Unix seconds
 	Calendar uint32
 	Open     []Want // what the reply lacks; with any, the clock does not go on
 }
 
-// Complete takes in the verified reply to what the applicant was asked for. The clock goes on; before the acceptance there is none. Papers that
-// come when the question has been answered already, as over the counter, are taken in too, and change nothing else.
+// Complete takes in the verified reply to what the applicant was asked for. The clock goes on; before the acceptance
+// there is none. Papers that come when the question has been answered already, as over the counter, are taken in too,
+// and change nothing else.
 func Complete(s State, pl Plan, reply record.Record, a Act, in Resumption) (Event, error) {
 	if r := permit(act.Supplemented, s, pl, a); r != nil {
 		return Event{}, r
@@ -294,8 +296,8 @@ func SendBack(s State, pl Plan, a Act, wants []Want, note string) (Event, error)
 	return a.event(s, act.SentBack, SentBack{Wants: wants, Note: strings.TrimSpace(note)})
 }
 
-// replied checks that a reply answers what was asked last, and changes no other answer of the form. Where that was answered already, only its
-// papers count.
+// replied checks that a reply answers what was asked last, and changes no other answer of the form. Where that was
+// answered already, only its papers count.
 func (s State) replied(v Reply) error {
 	if v.Chain != s.Chain || !answersLast(s, v) || v.Withdraw {
 		return fmt.Errorf("the reply is to something else: %w", ErrChain)

@@ -75,8 +75,8 @@ func TestApplyRefusesWhatDoesNotFollow(t *testing.T) {
 	}
 }
 
-// TestNoteTakesOnlyWholeAnswers: an asked office can sign any child chain that hangs together; only one that did what was asked
-// for is taken note of.
+// TestNoteTakesOnlyWholeAnswers: an asked office can sign any child chain that hangs together; only one that did what
+// was asked for is taken note of.
 func TestNoteTakesOnlyWholeAnswers(t *testing.T) {
 	s := story(t).run("xa accept\nxa step\nxa forward\nhuyen receive")
 	asked, _ := s.root.Open()
@@ -166,7 +166,8 @@ func TestStatesShareNoMemory(t *testing.T) {
 	}
 }
 
-// TestClockSetBack: an act on a machine whose clock was set back is dated right after the event before, and the counter goes on.
+// TestClockSetBack: an act on a machine whose clock was set back is dated right after the event before, and the
+// counter goes on.
 func TestClockSetBack(t *testing.T) {
 	s := story(t).run("xa accept")
 	s.at -= 3_600_000

@@ -9,13 +9,13 @@ import (
 	"motcua/node/act"
 )
 
-// KeyOf returns the signing key that an office had at a time (Unix milliseconds), or why there is none. An office may have
-// had several: signer is the ID of the one wanted.
+// KeyOf returns the signing key that an office had at a time (Unix milliseconds), or why there is none. An office may
+// have had several: signer is the ID of the one wanted.
 type KeyOf func(office string, at int64, signer digest.Digest) (*record.PublicKey, error)
 
 // Verify checks that every event of a chain, from its first, was signed by the office it names and hangs on the one
-// before, that the office changes only from a hand-over to its taking by the office named there, and that a submission or reply
-// inside was signed by its portal. What the events mean is for Replay. The error wraps
+// before, that the office changes only from a hand-over to its taking by the office named there, and that a submission
+// or reply inside was signed by its portal. What the events mean is for Replay. The error wraps
 // record.ErrSignature, ErrChain, ErrMalformed or that of key.
 func Verify(chain []Signed, key KeyOf) error {
 	_, err := Verified(chain, key)

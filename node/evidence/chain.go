@@ -62,7 +62,8 @@ func (c *checker) chain(i int, rs []record.Record) (s dossier.State, err error) 
 	return s, nil
 }
 
-// broken says why an event is not good: the one at a place of the list, which stands after so many good ones of its chain.
+// broken says why an event is not good: the one at a place of the list, which stands after so many good ones of its
+// chain.
 func (c *checker) broken(e dossier.Event, at int, after uint64, why error) {
 	switch {
 	case errors.Is(why, dossier.ErrChain) && e.Seq > after:
@@ -150,8 +151,8 @@ func (c *checker) tree() {
 	}
 }
 
-// answers tells whether a child chain was begun by the office that was asked, for what it was asked, and ended as the root has noted. An office that
-// has taken over from the one that was asked goes on with the chain of that one.
+// answers tells whether a child chain was begun by the office that was asked, for what it was asked, and ended as the
+// root has noted. An office that has taken over from the one that was asked goes on with the chain of that one.
 func answers(child dossier.State, asked dossier.Child) bool {
 	return child.IsChild && child.Request == asked.Request && child.Origin == asked.To && child.First == asked.First && child.Last == asked.Last &&
 		child.Question == asked.Question && (!asked.Noted || asked.Lapsed ||

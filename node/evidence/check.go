@@ -30,13 +30,13 @@ type checker struct {
 // Known is what a reader has from elsewhere. The zero Known is that of one who has nothing but the file.
 type Known struct {
 	Province *directory.Fingerprint
-	// Edition is one that the reader has of the same province, as edition.Receive reads it. If it is later than that in the file, the keys of
-	// the offices are as it has them.
+	// Edition is one that the reader has of the same province, as edition.Receive reads it. If it is later than that
+	// in the file, the keys of the offices are as it has them.
 	Edition []byte
 }
 
-// Check checks everything in the file. The error wraps wire.ErrNewer, where this program is too old to judge, ErrDamaged or ErrEdition;
-// everything else is in the report.
+// Check checks everything in the file. The error wraps wire.ErrNewer, where this program is too old to judge,
+// ErrDamaged or ErrEdition; everything else is in the report.
 func (e *Evidence) Check(known Known) (Report, error) {
 	c := &checker{
 		r: Report{Faults: []Finding{}, Doubts: []Finding{}, Notes: []Finding{}, Events: []Event{}, Files: []File{}},
@@ -225,7 +225,8 @@ func (c *checker) procedure(s dossier.Submission) (p directory.Procedure, ok boo
 	return all[i], true
 }
 
-// steps gives the steps that were done the names that the procedure has for them, and doubts those that were another office's.
+// steps gives the steps that were done the names that the procedure has for them, and doubts those that were another
+// office's.
 func (c *checker) steps(s dossier.Submission) {
 	p, _ := c.procedure(s)
 	for i, e := range c.r.Events {
@@ -242,7 +243,8 @@ func (c *checker) steps(s dossier.Submission) {
 	}
 }
 
-// does tells whether a step is done so, by such an office: that of the route, or one that has taken over from such a one.
+// does tells whether a step is done so, by such an office: that of the route, or one that has taken over from such a
+// one.
 func (c *checker) does(e Event, s directory.Step) bool {
 	if (s.Kind == directory.StepDecide) != (e.Outcome != 0) {
 		return false

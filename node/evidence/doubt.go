@@ -8,7 +8,8 @@ import (
 	"motcua/node/dossier"
 )
 
-// soon is how long after an act the directory sees it at the latest, where nothing is wrong: the machine may be off over a weekend.
+// soon is how long after an act the directory sees it at the latest, where nothing is wrong: the machine may be off
+// over a weekend.
 const soon = 72 * time.Hour
 
 // doubts looks at everything whose signature is good, for what a stolen key or a wrong date would look like.
@@ -40,8 +41,8 @@ func (c *checker) doubts() {
 	}
 }
 
-// doubt looks at what a key has signed and dated. Seen is when the directory saw it, zero if it has not; logged tells that this was to be soon:
-// of what other offices did the file knows only by when it was there.
+// doubt looks at what a key has signed and dated. Seen is when the directory saw it, zero if it has not; logged tells
+// that this was to be soon: of what other offices did the file knows only by when it was there.
 func (c *checker) doubt(what int, key digest.Digest, at, seen time.Time, logged bool) {
 	had, gone := c.keys.since(key), c.keys.revoked(key)
 	f := Finding{Event: what}

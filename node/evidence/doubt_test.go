@@ -29,7 +29,8 @@ func (w *world) alone() *Evidence {
 	return e
 }
 
-// TestWhatIsSignedCanBeDoubtful: a stolen key signs as well as any, and an office can write any date. Who was cut off is not called a forger.
+// TestWhatIsSignedCanBeDoubtful: a stolen key signs as well as any, and an office can write any date. Who was cut off
+// is not called a forger.
 func TestWhatIsSignedCanBeDoubtful(t *testing.T) {
 	later := func(d time.Duration) int64 { return began.Add(d).Unix() }
 	for _, c := range []struct {

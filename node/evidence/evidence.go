@@ -66,12 +66,13 @@ type Evidence struct {
 	Version uint8             `cbor:"1,keyasint"` // 1
 	Charter directory.Charter `cbor:"2,keyasint"`
 	Edition []byte            `cbor:"3,keyasint"` // as edition.Receive reads it: whole, with every succession
-	// Chains are the root chain and those of its children in the order in which they were asked for. There is none of a submission that
-	// nobody has accepted or refused: it stands alone.
+	// Chains are the root chain and those of its children in the order in which they were asked for. There is none of
+	// a submission that nobody has accepted or refused: it stands alone.
 	Chains     [][]record.Record `cbor:"4,keyasint"`
 	Submission *record.Record    `cbor:"5,keyasint,omitempty"`
 	Statement  record.Record     `cbor:"6,keyasint"` // Statement
-	// Entries are the events in the log of the Statement that no server of the directory had seen yet; Seen are those that one had.
+	// Entries are the events in the log of the Statement that no server of the directory had seen yet; Seen are those
+	// that one had.
 	Entries []Entry `cbor:"7,keyasint,omitempty"`
 	Seen    []Seen  `cbor:"8,keyasint,omitempty"`
 	// Result is the one event of a slim proof, which has neither chains nor a submission.
@@ -103,7 +104,8 @@ type Entry struct {
 	Place translog.Entry `cbor:"2,keyasint"`
 }
 
-// Seen is the head of the log as a server of the directory has seen it, with the events in it that none had seen before.
+// Seen is the head of the log as a server of the directory has seen it, with the events in it that none had seen
+// before.
 type Seen struct {
 	Head    record.Record `cbor:"1,keyasint"` // directory.Seen
 	Entries []Entry       `cbor:"2,keyasint"`

@@ -44,7 +44,8 @@ func TestHonestEvidenceIsGood(t *testing.T) {
 	}
 }
 
-// forgeries are what somebody might do to evidence, with the fault that must be found. All are encoded anew, so that the file itself is whole.
+// forgeries are what somebody might do to evidence, with the fault that must be found. All are encoded anew, so that
+// the file itself is whole.
 var forgeries = []struct {
 	name string
 	code Code

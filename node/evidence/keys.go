@@ -58,7 +58,8 @@ func (k keys) admit(members []directory.Member) {
 	}
 }
 
-// of implements dossier.KeyOf. A date before the office had the key is no fault: a new machine may have a slow clock. See checker.doubt.
+// of implements dossier.KeyOf. A date before the office had the key is no fault: a new machine may have a slow clock.
+// See checker.doubt.
 func (k keys) of(office string, at int64, signer digest.Digest) (*record.PublicKey, error) {
 	n, ok := k.nodes[signer]
 	if !ok || string(n.Office) != office {

@@ -47,7 +47,8 @@ func (c *checker) log() {
 	}
 }
 
-// seen reads the word of a server of the directory. That of one which is no longer known, as after a recovery, says nothing.
+// seen reads the word of a server of the directory. That of one which is no longer known, as after a recovery, says
+// nothing.
 func (c *checker) seen(r record.Record) (s directory.Seen, err error) {
 	key, ok := c.keys.server(r.Signer)
 	if !ok {

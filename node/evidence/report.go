@@ -11,11 +11,13 @@ import (
 
 // Report is what a check has found, for people ([Report.Tell]) and programs. Its fields may grow.
 type Report struct {
-	// Good tells that every signature holds and nothing is missing. Where there are Doubts, somebody has to look into them all the same.
+	// Good tells that every signature holds and nothing is missing. Where there are Doubts, somebody has to look into
+	// them all the same.
 	Good bool `json:"good"`
 	// Slim tells that the file proves one result, and has no more of the dossier.
 	Slim bool `json:"slim,omitempty"`
-	// Faults are why it is not good; Doubts what may be honest or not, whatever is signed; Notes what cannot be known from any file.
+	// Faults are why it is not good; Doubts what may be honest or not, whatever is signed; Notes what cannot be known
+	// from any file.
 	Faults []Finding `json:"faults"`
 	Doubts []Finding `json:"doubts"`
 	Notes  []Finding `json:"notes"`
@@ -88,7 +90,8 @@ const (
 // Finding is a fault, a doubt or a note.
 type Finding struct {
 	Code Code `json:"code"`
-	// Event is the one that it is about, in Events; -1 for the whole dossier, -2 for its submission, -3 for the making of the file.
+	// Event is the one that it is about, in Events; -1 for the whole dossier, -2 for its submission, -3 for the making
+	// of the file.
 	Event  int       `json:"event"`
 	Office *Office   `json:"office,omitempty"`
 	At     time.Time `json:"at,omitzero"`

@@ -195,8 +195,8 @@ func (r Report) noted(l text.Lang, n Finding) string {
 	return l.T("evidence.note.other")
 }
 
-// TellFile says whether a file of a name, with these bytes, is a paper or result of the dossier. Good is false where it is not, or where
-// the evidence is not good itself.
+// TellFile says whether a file of a name, with these bytes, is a paper or result of the dossier. Good is false where
+// it is not, or where the evidence is not good itself.
 func (r Report) TellFile(l text.Lang, name string, d digest.Digest) (words string, good bool) {
 	words, good = r.tellFile(l, Plain(name), d)
 	if good && len(r.Doubts) > 0 {

@@ -120,7 +120,8 @@ func (w *world) live() *world {
 	return w
 }
 
-// usurped lets the ward do the part of the district itself: it signs the child chain that it has asked for, and notes it.
+// usurped lets the ward do the part of the district itself: it signs the child chain that it has asked for, and notes
+// it.
 func (w *world) usurped() *Evidence {
 	again := func(e dossier.Event, prev digest.Digest) dossier.Signed {
 		e.Office, e.Prev = string(xa), prev

@@ -23,7 +23,8 @@ type Ticket struct {
 // ErrUnreadable is returned for a file or code that is no draft, or not all of one.
 var ErrUnreadable = errors.New("this is no draft, or a part of it is missing")
 
-// The text of a ticket is digits alone. A scanner types it, and Vietnamese keyboards turn pairs of letters into others.
+// The text of a ticket is digits alone. A scanner types it, and Vietnamese keyboards turn pairs of letters into
+// others.
 const (
 	ticketPrefix = "00180" // no identity number or tax code is as long as a ticket
 	minDigits    = 40

@@ -114,8 +114,8 @@ func (f Field) fitted(text string) string {
 	return spellings[max(0, slices.IndexFunc(spellings, pattern.MatchString))]
 }
 
-// option returns the value of the option that a cleaned text stands for, or else the text. The form's own spelling of a
-// value need not be clean.
+// option returns the value of the option that a cleaned text stands for, or else the text. The form's own spelling of
+// a value need not be clean.
 func (f Field) option(text string) string {
 	for _, o := range f.Options {
 		if input.Line(o.Value) == text {
@@ -143,8 +143,8 @@ func (f Field) readDate(values url.Values, text string) string {
 	return text
 }
 
-// Values is the opposite of Decode: what each field's input shows, by id. A boolean is "true" or absent, decimals follow
-// a comma. Answers that cannot be read give nothing.
+// Values is the opposite of Decode: what each field's input shows, by id. A boolean is "true" or absent, decimals
+// follow a comma. Answers that cannot be read give nothing.
 func (f *Form) Values(answers []byte) map[string]string {
 	members, err := parse(answers)
 	if err != nil {

@@ -5,7 +5,8 @@ import "sync"
 // maxKept bounds the compiled forms that are kept. An office uses some dozens in a day.
 const maxKept = 64
 
-// kept holds forms by their source. Compiling one takes longer than signing an act, and each page of a filing needs it.
+// kept holds forms by their source. Compiling one takes longer than signing an act, and each page of a filing needs
+// it.
 var kept struct {
 	sync.Mutex
 	forms map[string]*Form

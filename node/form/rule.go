@@ -35,7 +35,8 @@ func (r *rules) UnmarshalJSON(b []byte) error {
 // today stands among bounds for the day on which the form is filled in.
 const today = "today"
 
-// condition holds when a field has one of some options. Without options, it holds when the field is answered or ticked.
+// condition holds when a field has one of some options. Without options, it holds when the field is answered or
+// ticked.
 type condition struct {
 	Field string   `json:"field"`
 	Is    []string `json:"is"`
@@ -115,7 +116,8 @@ func (f *Form) lintBounds(field Field) error {
 	return nil
 }
 
-// lintConditions lets a field depend on earlier ones alone: people fill in a form from the top, and no circle can form.
+// lintConditions lets a field depend on earlier ones alone: people fill in a form from the top, and no circle can
+// form.
 func lintConditions(field Field, earlier []Field) error {
 	for _, c := range field.rules.conditions() {
 		i := slices.IndexFunc(earlier, func(f Field) bool { return f.ID == c.Field })

@@ -21,8 +21,8 @@ type Problem struct {
 	Clash   bool `json:"-"` // another window has saved another answer
 }
 
-// Validate checks answers, whoever made them, and returns the problems in the order of the fields; none means they may be
-// kept. The error wraps [ErrAnswers] and means that they are not answers at all.
+// Validate checks answers, whoever made them, and returns the problems in the order of the fields; none means they may
+// be kept. The error wraps [ErrAnswers] and means that they are not answers at all.
 func (f *Form) Validate(answers []byte) ([]Problem, error) {
 	members, err := parse(answers)
 	if err != nil {

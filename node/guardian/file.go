@@ -21,8 +21,8 @@ func (s *Streamer) visit(ctx context.Context) error {
 
 func (s *Streamer) leave() { <-s.visiting }
 
-// File writes a sealed file of this office that the guardian keeps, as it is kept: the caller checks it. It goes before what is being
-// streamed.
+// File writes a sealed file of this office that the guardian keeps, as it is kept: the caller checks it. It goes
+// before what is being streamed.
 func (s *Streamer) File(ctx context.Context, name digest.Digest, size int64, w io.Writer) error {
 	s.urgent.Add(1)
 	defer s.urgent.Add(-1)

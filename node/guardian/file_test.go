@@ -9,7 +9,8 @@ import (
 	"motcua/replication/link"
 )
 
-// TestAFileComesBackBeforeWhatIsStreamed: what the guardian keeps is fetched while a large file is on its way there, which then goes on.
+// TestAFileComesBackBeforeWhatIsStreamed: what the guardian keeps is fetched while a large file is on its way there,
+// which then goes on.
 func TestAFileComesBackBeforeWhatIsStreamed(t *testing.T) {
 	in(t, func(t *testing.T, w *world) {
 		w.keeper("G", 0)

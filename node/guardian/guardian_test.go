@@ -298,7 +298,8 @@ func TestBurntDown(t *testing.T) {
 	})
 }
 
-// TestKilledWhileStreaming: the office is switched off at any moment, on a bad line, and so is the guardian; what arrives is whole.
+// TestKilledWhileStreaming: the office is switched off at any moment, on a bad line, and so is the guardian; what
+// arrives is whole.
 func TestKilledWhileStreaming(t *testing.T) {
 	for seed := range 3 {
 		in(t, func(t *testing.T, w *world) {
@@ -348,8 +349,8 @@ func TestKilledWhileStreaming(t *testing.T) {
 	}
 }
 
-// TestReadsNothing: the guardian's folder holds nothing in clear, and a machine with the right name and the wrong officials opens
-// nothing.
+// TestReadsNothing: the guardian's folder holds nothing in clear, and a machine with the right name and the wrong
+// officials opens nothing.
 func TestReadsNothing(t *testing.T) {
 	in(t, func(t *testing.T, w *world) {
 		g := w.keeper("G", 0)
@@ -376,8 +377,8 @@ func TestReadsNothing(t *testing.T) {
 	})
 }
 
-// TestOldCopy: a folder that was put back from an old copy is told so, at once and up to when it goes, and begins another stream; the one
-// with what it has forgotten is kept.
+// TestOldCopy: a folder that was put back from an old copy is told so, at once and up to when it goes, and begins
+// another stream; the one with what it has forgotten is kept.
 func TestOldCopy(t *testing.T) {
 	in(t, func(t *testing.T, w *world) {
 		w.keeper("G", 0)
@@ -450,8 +451,8 @@ func TestAnotherGuardian(t *testing.T) {
 	})
 }
 
-// TestNoKey: nothing is streamed that nobody could open; the key comes with the guardian's answer, a newer one begins a new stream,
-// one that the province has not signed is no key.
+// TestNoKey: nothing is streamed that nobody could open; the key comes with the guardian's answer, a newer one begins
+// a new stream, one that the province has not signed is no key.
 func TestNoKey(t *testing.T) {
 	in(t, func(t *testing.T, w *world) {
 		g := w.machine("G")

@@ -11,8 +11,8 @@ import (
 	"motcua/replication/guardian"
 )
 
-// A running node reads its own backup when its disk has damaged a part of the store. It needs no officials for that: it
-// has the keys. Nobody else has them, so what opens under them is what this node has written.
+// A running node reads its own backup when its disk has damaged a part of the store. It needs no officials for that:
+// it has the keys. Nobody else has them, so what opens under them is what this node has written.
 
 // errSending postpones a reading: the backup is about to have more.
 var errSending = errors.New("a segment is on its way to the guardian")

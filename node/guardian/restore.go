@@ -291,7 +291,8 @@ type Opening struct {
 	Options  store.Options
 }
 
-// Open makes the store of a backup that was fetched, with the officials' answer. Until it returns nil there is no store.
+// Open makes the store of a backup that was fetched, with the officials' answer. Until it returns nil there is no
+// store.
 func (o Opening) Open(ctx context.Context, answer []byte) (until time.Time, err error) {
 	key, err := recovery.OpenAnswer(answer, o.Identity)
 	if err == nil {

@@ -7,8 +7,8 @@ import (
 	"motcua/replication/link"
 )
 
-// TestEventsGoBeforeFiles: while a large file takes its time on a slow line, what is written meanwhile is with the guardian within
-// minutes, and of the file little is sent twice.
+// TestEventsGoBeforeFiles: while a large file takes its time on a slow line, what is written meanwhile is with the
+// guardian within minutes, and of the file little is sent twice.
 func TestEventsGoBeforeFiles(t *testing.T) {
 	in(t, func(t *testing.T, w *world) {
 		w.keeper("G", 0)
@@ -39,7 +39,8 @@ func TestEventsGoBeforeFiles(t *testing.T) {
 	})
 }
 
-// TestSlowGuardianIsKept: one that takes a little every day is not left for another, which would be given everything anew.
+// TestSlowGuardianIsKept: one that takes a little every day is not left for another, which would be given everything
+// anew.
 func TestSlowGuardianIsKept(t *testing.T) {
 	in(t, func(t *testing.T, w *world) {
 		w.keeper("G", 0)

@@ -31,7 +31,8 @@ type state struct {
 	NextFile guardian.File    `cbor:"10,keyasint"`
 	NextTo   uint64           `cbor:"11,keyasint"`
 	Files    int64            `cbor:"12,keyasint"` // sealed files written before then are there: Unix seconds
-	// Newest is when the newest record was made that any guardian may have, Unix seconds. It is kept before the record leaves.
+	// Newest is when the newest record was made that any guardian may have, Unix seconds. It is kept before the record
+	// leaves.
 	Newest int64 `cbor:"13,keyasint,omitempty"`
 	// Sum is the digest of the rest, zero in a file of the first release. With a changed Key, all later segments would
 	// be sealed for nobody.

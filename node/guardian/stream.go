@@ -40,7 +40,8 @@ const (
 	compareTime = 20 * time.Second
 )
 
-// errNewer breaks off a sealed file because something was written meanwhile, or is fetched back, which goes first. The file goes on where it was.
+// errNewer breaks off a sealed file because something was written meanwhile, or is fetched back, which goes first. The
+// file goes on where it was.
 var errNewer = errors.New("something newer goes first")
 
 // ErrNoKey is returned while the province has no key for backups: nobody could open them.
@@ -59,8 +60,8 @@ type Config struct {
 	Blobs     *blob.Store
 	Now       func() time.Time
 	Log       *slog.Logger
-	// PutBack is told when the guardian has newer records than this folder remembers: it is an old copy, which has everything up to a
-	// time, zero where it remembers no backup. It may be nil; while it fails, nothing is streamed.
+	// PutBack is told when the guardian has newer records than this folder remembers: it is an old copy, which has
+	// everything up to a time, zero where it remembers no backup. It may be nil; while it fails, nothing is streamed.
 	PutBack func(ctx context.Context, until time.Time) error
 }
 
@@ -157,8 +158,8 @@ func (s *Streamer) Run(ctx context.Context) {
 	}
 }
 
-// compare asks the guardian at once whether this folder is an old copy: acts wait for what follows from it, for some seconds only. Where
-// there is no answer, the next round finds out.
+// compare asks the guardian at once whether this folder is an old copy: acts wait for what follows from it, for some
+// seconds only. Where there is no answer, the next round finds out.
 func (s *Streamer) compare(ctx context.Context) {
 	ctx, cancel := context.WithTimeout(ctx, compareTime)
 	defer cancel()
@@ -383,8 +384,8 @@ func (s *Streamer) files(ctx context.Context, c *guardian.Session, st *state) er
 	return st.save(s.cfg.Dir)
 }
 
-// yielding makes a function to be called while files are handed over: each minute it cuts the next segment, and returns errNewer if there
-// was something for one.
+// yielding makes a function to be called while files are handed over: each minute it cuts the next segment, and
+// returns errNewer if there was something for one.
 func (s *Streamer) yielding(ctx context.Context, st *state) func() error {
 	next := s.cfg.Now().Add(every)
 	return func() error {

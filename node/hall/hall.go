@@ -63,7 +63,8 @@ func (t Ticket) at(counter uint8) bool { return t.Counter == counter && t.Called
 // Queue is the tickets of a day in any order.
 type Queue []Ticket
 
-// Take gives the next number of a line. It is never from before another, even where the clock was put back: nobody is called before those who came first.
+// Take gives the next number of a line. It is never from before another, even where the clock was put back: nobody is
+// called before those who came first.
 func (q Queue) Take(line uint8, priority bool, at int64) (Ticket, error) {
 	last := uint16(0)
 	for _, t := range q {
@@ -165,7 +166,8 @@ const (
 	fewestN = 3
 )
 
-// Wait is how long a number of people of a line will take, by how many of it were called within the last hour; 0 where that says nothing.
+// Wait is how long a number of people of a line will take, by how many of it were called within the last hour; 0 where
+// that says nothing.
 func (q Queue) Wait(line uint8, people int, now int64) time.Duration {
 	called, first := 0, now
 	for _, t := range q {

@@ -21,8 +21,8 @@ func (q *Queue) put(ts ...Ticket) {
 	}
 }
 
-// TestEverybodyIsCalledOnceAndInOrder, however many counters call from whatever lines: nobody is passed over by one who came later and
-// has no priority, and no two counters call the same.
+// TestEverybodyIsCalledOnceAndInOrder, however many counters call from whatever lines: nobody is passed over by one
+// who came later and has no priority, and no two counters call the same.
 func TestEverybodyIsCalledOnceAndInOrder(t *testing.T) {
 	rapid.Check(t, func(t *rapid.T) {
 		var q Queue

@@ -103,8 +103,8 @@ func handedOn() []ledger.Bucket {
 	}
 }
 
-// GiveAll hands over what order or plan says, the unfinished first, as long as not too much is under way. What fails is
-// tried again the next time, and does not hold up the rest.
+// GiveAll hands over what order or plan says, the unfinished first, as long as not too much is under way. What fails
+// is tried again the next time, and does not hold up the rest.
 func (g *Giver) GiveAll(ctx context.Context) error {
 	if err := g.listEnded(ctx); err != nil {
 		return err

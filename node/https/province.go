@@ -55,8 +55,8 @@ func (k *Keeper) renewProvince(ctx context.Context, rootText string) error {
 	return nil
 }
 
-// hosts are the portal and this machine's IPv4 addresses, as far as an authority covers them. With the line cut no name
-// may be found, and the office's PCs come by address.
+// hosts are the portal and this machine's IPv4 addresses, as far as an authority covers them. With the line cut no
+// name may be found, and the office's PCs come by address.
 func (k *Keeper) hosts(root authority.Root) []string {
 	hosts := []string{k.cfg.Host}
 	all, _ := k.cfg.Addresses() // without them the portal still has its certificate

@@ -20,8 +20,8 @@ func (l *Ledger) TrackOf(s dossier.State, pl dossier.Plan) directory.Track {
 	return tr
 }
 
-// SubmittedTrack is what the directory is told of a submission that nobody has accepted or refused. Root is empty: only
-// the office in charge becomes it.
+// SubmittedTrack is what the directory is told of a submission that nobody has accepted or refused. Root is empty:
+// only the office in charge becomes it.
 func SubmittedTrack(s dossier.Submission) directory.Track {
 	return directory.Track{
 		Code: s.Code, Holder: directory.OfficeCode(s.Office), State: string(dossier.StatusSubmitted), AsOf: s.At,

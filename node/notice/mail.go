@@ -190,7 +190,8 @@ func (l *mailLine) Close() error {
 	return l.client.Quit()
 }
 
-// refused tells a word about one message from a broken line. Neither repeats what the server said, which often names the addressee.
+// refused tells a word about one message from a broken line. Neither repeats what the server said, which often names
+// the addressee.
 func (l *mailLine) refused(err error, address bool) error {
 	if _, ok := errors.AsType[textproto.ProtocolError](err); ok {
 		return errors.New("mail server: its answer is none of SMTP")
@@ -208,8 +209,9 @@ func (l *mailLine) refused(err error, address bool) error {
 	return r
 }
 
-// unknown tells whether an answer to an address says that it is no good, which is final. Many servers say only there, too, what they hold against the
-// sender or this machine (5.1.7, 5.1.8, 5.5, 5.7): that is mended by the people of the office.
+// unknown tells whether an answer to an address says that it is no good, which is final. Many servers say only there,
+// too, what they hold against the sender or this machine (5.1.7, 5.1.8, 5.5, 5.7): that is mended by the people of the
+// office.
 func unknown(code int, detail string) bool {
 	if detail == "" {
 		return code >= 550 && code <= 553

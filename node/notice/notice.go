@@ -142,7 +142,8 @@ type Refusal struct {
 
 func (r *Refusal) Error() string { return "refused with " + r.Code }
 
-// Explain is the whole answer of the other side, for who tries the settings. It may name the addressee: keep it out of logs.
+// Explain is the whole answer of the other side, for who tries the settings. It may name the addressee: keep it out of
+// logs.
 func Explain(err error) string {
 	if r, ok := errors.AsType[*Refusal](err); ok {
 		return strings.TrimSpace(r.Error() + ": " + r.words)

@@ -15,7 +15,8 @@ import (
 	"strings"
 )
 
-// Settings are the ways that an office has. A nil one is not set up. They hold no secrets, but the names of files that do.
+// Settings are the ways that an office has. A nil one is not set up. They hold no secrets, but the names of files that
+// do.
 type Settings struct {
 	Mail *MailServer `json:"mail,omitempty"`
 	SMS  *Gateway    `json:"sms,omitempty"`
@@ -23,7 +24,8 @@ type Settings struct {
 
 // MailServer takes e-mail for others (RFC 6409).
 type MailServer struct {
-	// Server is smtps://host:465, encrypted from the start, or smtp://host:587, which must offer STARTTLS; on this machine only where there are Roots.
+	// Server is smtps://host:465, encrypted from the start, or smtp://host:587, which must offer STARTTLS; on this
+	// machine only where there are Roots.
 	Server string `json:"server"`
 	From   string `json:"from"` // the address that is written from; what cannot be delivered comes back to it
 	User   string `json:"user,omitempty"`
@@ -31,8 +33,8 @@ type MailServer struct {
 	Roots  string `json:"roots,omitempty"`  // PEM file with the authorities to trust; empty: those of this machine
 }
 
-// Gateway takes SMS: it is sent {"id": …, "to": "84901234567", "text": …} by POST, with the secret as a bearer token. Any answer 2xx means that it
-// has the message; the same id again means the same message.
+// Gateway takes SMS: it is sent {"id": …, "to": "84901234567", "text": …} by POST, with the secret as a bearer token.
+// Any answer 2xx means that it has the message; the same id again means the same message.
 type Gateway struct {
 	URL    string `json:"url"` // https, or http on this machine
 	Secret string `json:"secret,omitempty"`
@@ -144,8 +146,8 @@ func readable(secret, roots string) error {
 // maxSecret bounds the file of a password or token, in bytes.
 const maxSecret = 4 << 10
 
-// ReadSecret reads a password or token: the first line of a file. A name without a folder is that of a credential which systemd gives to
-// this service. It is read at each connection, so that a new one is taken at once.
+// ReadSecret reads a password or token: the first line of a file. A name without a folder is that of a credential
+// which systemd gives to this service. It is read at each connection, so that a new one is taken at once.
 func ReadSecret(name string) (string, error) {
 	if name == "" {
 		return "", nil

@@ -93,7 +93,8 @@ func (l *smsLine) Close() error {
 	return nil
 }
 
-// Reachable tells whether an address of an account is one that a channel reaches: of telephones, the mobile ones of Việt Nam.
+// Reachable tells whether an address of an account is one that a channel reaches: of telephones, the mobile ones of
+// Việt Nam.
 func (c Channel) Reachable(to string) bool {
 	if c == Email {
 		return directory.Mailable(to)

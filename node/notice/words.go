@@ -72,8 +72,8 @@ func (n Notice) page(name string) string {
 	return strings.TrimSuffix(n.Portal, "/") + "/" + string(n.Lang) + "/" + name
 }
 
-// maxShort is what fits one SMS of the GSM alphabet. With Vietnamese letters it would be 70, and a notice two or three messages, each of which is paid
-// for; so they are left out, as people and offices do.
+// maxShort is what fits one SMS of the GSM alphabet. With Vietnamese letters it would be 70, and a notice two or three
+// messages, each of which is paid for; so they are left out, as people and offices do.
 const maxShort = 160
 
 // Short is the text of one SMS. Where the whole is too long, first the name of the office is left out, then its
@@ -110,7 +110,8 @@ func (n Notice) shortAdvice() (do, call string) {
 	return " " + do, call
 }
 
-// gsm writes a text in letters that take one place each in the GSM alphabet (3GPP TS 23.038) and are the same in ASCII.
+// gsm writes a text in letters that take one place each in the GSM alphabet (3GPP TS 23.038) and are the same in
+// ASCII.
 func gsm(s string) string {
 	return strings.Map(func(r rune) rune {
 		switch {

@@ -142,7 +142,8 @@ func (an *Answers) askedRow(ctx context.Context, code string, id directory.Accou
 	return find(a)
 }
 
-// serveApplicant answers an applicant who is signed in at another node. A look at more than the line is recorded first.
+// serveApplicant answers an applicant who is signed in at another node. A look at more than the line is recorded
+// first.
 func (an *Answers) serveApplicant(
 	ctx context.Context, from replication.Name, q peer.Question,
 ) (peer.Answer, io.ReadCloser, error) {

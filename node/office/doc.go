@@ -16,8 +16,8 @@
 // The others are packages of their own, listed in [motcua/node]. None of them imports this one: a room that needs the
 // post declares an interface of the methods that it calls.
 //
-// The tests of one room stand beside it, and use the province of [motcua/node/office/officetest]. Journeys through many
-// rooms, fees and the bytes between offices are tested here.
+// The tests of one room stand beside it, and use the province of [motcua/node/office/officetest]. Journeys through
+// many rooms, fees and the bytes between offices are tested here.
 //
 // # What is promised
 //

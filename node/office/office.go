@@ -130,7 +130,8 @@ type Office struct {
 	Reports Reports
 }
 
-// New makes an office, and removes from the spool the parcels that no act came to send. Nothing runs before Background.
+// New makes an office, and removes from the spool the parcels that no act came to send. Nothing runs before
+// Background.
 func New(c Config) *Office {
 	if c.Now == nil {
 		c.Now = time.Now

@@ -98,7 +98,8 @@ func TestPackedAnewBehindManyOthers(t *testing.T) {
 	}
 }
 
-// TestSealedToKeysThatAreGone: the sender packs anew what its recipient cannot open, once a newer edition may say more.
+// TestSealedToKeysThatAreGone: the sender packs anew what its recipient cannot open, once a newer edition may say
+// more.
 func TestSealedToKeysThatAreGone(t *testing.T) {
 	p := officetest.NewProvince(t)
 	p.UnderWay()

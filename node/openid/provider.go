@@ -144,8 +144,8 @@ func (p *Provider[S]) authorize(w http.ResponseWriter, r *http.Request) {
 	}
 }
 
-// readRequest returns a request, and the code of OAuth for what is wrong with it. Of the scopes it keeps those that are
-// offered, each once: anybody can leave thousands of requests waiting.
+// readRequest returns a request, and the code of OAuth for what is wrong with it. Of the scopes it keeps those that
+// are offered, each once: anybody can leave thousands of requests waiting.
 func readRequest(v url.Values, offered []string, now time.Time) (q Request, fault string) {
 	prompt, asked := strings.Fields(v.Get("prompt")), strings.Fields(v.Get("scope"))
 	scopes := slices.DeleteFunc(slices.Clone(offered), func(s string) bool { return !slices.Contains(asked, s) })

@@ -75,8 +75,8 @@ type Procedure struct {
 	Version                  uint32
 	Decision                 string
 	From                     directory.Date
-	// Ends is the day from which the procedure is withdrawn, on the decision EndedBy; EndNote says what takes its place. Once
-	// it has Ended it is shown for reading and cannot be begun.
+	// Ends is the day from which the procedure is withdrawn, on the decision EndedBy; EndNote says what takes its
+	// place. Once it has Ended it is shown for reading and cannot be begun.
 	Ends             directory.Date
 	Ended            bool
 	EndedBy, EndNote string
@@ -103,7 +103,8 @@ type RouteStep struct {
 	Budget      int // quarters of a working day
 }
 
-// Undecided tells that no decision has published the procedure yet: its place in the catalogue then says so, in Vietnamese.
+// Undecided tells that no decision has published the procedure yet: its place in the catalogue then says so, in
+// Vietnamese.
 func (p Procedure) Undecided() bool {
 	return strings.HasPrefix(strings.ToLower(p.Decision), "chưa có")
 }

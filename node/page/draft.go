@@ -81,8 +81,8 @@ type Papers struct {
 	Max   int64 // bytes of one file
 }
 
-// Accept is what a control for a paper takes. Firefox on Android offers the camera for media types of pictures, and not
-// for endings of names.
+// Accept is what a control for a paper takes. Firefox on Android offers the camera for media types of pictures, and
+// not for endings of names.
 func (Papers) Accept() string {
 	return "image/*,image/jpeg,image/png,application/pdf,application/vnd.oasis.opendocument.text," +
 		"application/vnd.openxmlformats-officedocument.wordprocessingml.document,.pdf,.docx,.odt"

@@ -18,7 +18,8 @@ type Bill struct {
 	Online   string // where the applicant pays on the national platform; "" for nowhere
 }
 
-// Payment is money received, against an official receipt. Back says when and why it was taken back, "" where it stands.
+// Payment is money received, against an official receipt. Back says when and why it was taken back, "" where it
+// stands.
 type Payment struct {
 	At                       time.Time
 	Amount                   uint64 // đồng
@@ -42,7 +43,8 @@ type Takings struct {
 	Part   string // said where this reader does not see all
 	// Heading names office and period on paper.
 	Heading string
-	// Accounts are all changes of the account for transfers, the last first; Doubt says why the last does not count, "" if it does.
+	// Accounts are all changes of the account for transfers, the last first; Doubt says why the last does not count,
+	// "" if it does.
 	Accounts []string
 	Doubt    string
 }

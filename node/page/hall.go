@@ -6,8 +6,8 @@ import (
 	"motcua/node/text"
 )
 
-// Renew has a page that nobody touches come again by itself. Its script stays with what is shown while the server is away; without scripts
-// the browser comes again alone, and stays on its own page of faults if nobody answers.
+// Renew has a page that nobody touches come again by itself. Its script stays with what is shown while the server is
+// away; without scripts the browser comes again alone, and stays on its own page of faults if nobody answers.
 type Renew struct {
 	After  int    // seconds
 	To     string // address
@@ -22,7 +22,8 @@ func Renews(p Page) bool {
 	return ok && r.renews()
 }
 
-// Numbers is what a screen in the waiting hall shows: which number goes to which counter. It has no links, for nobody touches it.
+// Numbers is what a screen in the waiting hall shows: which number goes to which counter. It has no links, for nobody
+// touches it.
 type Numbers struct {
 	Renew
 	Called  []Called // the last first

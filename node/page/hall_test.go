@@ -13,7 +13,8 @@ import (
 	"motcua/node/page"
 )
 
-// TestAScreenOutlivesItsServer: while the node starts anew, a television in the hall shows what it did, and then goes on by itself.
+// TestAScreenOutlivesItsServer: while the node starts anew, a television in the hall shows what it did, and then goes
+// on by itself.
 func TestAScreenOutlivesItsServer(t *testing.T) {
 	chromium, _ := tools(t)
 	screen := strings.NewReplacer(`data-renew="4"`, `data-renew="1"`, `data-to="/x"`, `data-to="/hall"`).Replace(render(t)["vi-numbers"])

@@ -10,8 +10,8 @@ import (
 // Item is one thing that an applicant is asked for, with what is wrong about it.
 type Item struct{ Name, Reason string }
 
-// Asked is what an applicant is asked for. Begin is where the form that starts the reply goes, with its Once; Sent says that the reply is on its
-// way. Both are "" where neither is offered.
+// Asked is what an applicant is asked for. Begin is where the form that starts the reply goes, with its Once; Sent
+// says that the reply is on its way. Both are "" where neither is offered.
 type Asked struct {
 	Once, Begin, Sent string
 	Until             time.Time

@@ -58,8 +58,8 @@ func Submitted(l text.Lang, code string) Trouble {
 	return t
 }
 
-// Unreached is the page for a dossier that cannot be looked at while its office or the directory is out of reach (status
-// 503).
+// Unreached is the page for a dossier that cannot be looked at while its office or the directory is out of reach
+// (status 503).
 func Unreached(l text.Lang) Trouble { return worded(l, "unreached") }
 
 // LostDossier is the page for a dossier that its office lacks since it was put back to older data (status 503).

@@ -5,8 +5,8 @@ import (
 	"cmp"
 )
 
-// Appended is all that a viewer might find in the end of a file. Viewers differ in which cross-references they believe,
-// and search for objects where they believe none.
+// Appended is all that a viewer might find in the end of a file. Viewers differ in which cross-references they
+// believe, and search for objects where they believe none.
 type Appended struct {
 	Versions map[int][]Object // of each object's number, listed or not
 	Trailers []Dict

@@ -93,8 +93,8 @@ func TestServeAsksForProof(t *testing.T) {
 	}
 }
 
-// TestEveryLookOfAnApplicantIsSeen: a session made up by another office's node leaves its mark, wherever it is used and
-// however soon after a genuine one.
+// TestEveryLookOfAnApplicantIsSeen: a session made up by another office's node leaves its mark, wherever it is used
+// and however soon after a genuine one.
 func TestEveryLookOfAnApplicantIsSeen(t *testing.T) {
 	p := officetest.NewProvince(t)
 	ctx := t.Context()

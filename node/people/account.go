@@ -51,8 +51,8 @@ type Registration struct {
 	Address  string
 }
 
-// Register makes an account with the directory. Out of its reach the account is provisional: it works at this office at
-// once, and ConfirmProvisional has the directory confirm it. A login that is taken is a Conflict.
+// Register makes an account with the directory. Out of its reach the account is provisional: it works at this office
+// at once, and ConfirmProvisional has the directory confirm it. A login that is taken is a Conflict.
 func (ac *Accounts) Register(ctx context.Context, in Registration) (a directory.Account, provisional bool, err error) {
 	if a, err = ac.newAccount(ctx, in); err != nil {
 		return a, false, err

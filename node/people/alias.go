@@ -11,8 +11,8 @@ import (
 	"motcua/node/store"
 )
 
-// aliases lists who has signed in here, by alias and id, so that they sign in by it with the line cut too. An entry may
-// be outdated: the copy of the account decides.
+// aliases lists who has signed in here, by alias and id, so that they sign in by it with the line cut too. An entry
+// may be outdated: the copy of the account decides.
 const aliases = store.Book[directory.AccountID]("people/aliases")
 
 // ErrSeveral says that name and password fit more than one account. Its code is Conflict.
@@ -91,8 +91,8 @@ func (ac *Accounts) Shared(name string) bool {
 	return len(ids) > 1 || errors.Join(errKnown, err) != nil
 }
 
-// MadeUpLogin is the login of somebody who chose none. The same seed gives the same login, so that a form which is sent
-// twice makes one account.
+// MadeUpLogin is the login of somebody who chose none. The same seed gives the same login, so that a form which is
+// sent twice makes one account.
 func MadeUpLogin(seed string) string {
 	sum := digest.Of([]byte("motcua login v1\n" + seed))
 	return "cd-" + strings.ToLower(directory.OneTimeCode([10]byte(sum[:]))[:9])

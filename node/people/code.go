@@ -20,7 +20,8 @@ import (
 	"motcua/node/text"
 )
 
-// A code has eight digits. With these bounds and session.Limiter.Write, a guesser has some 60 tries a day at an office.
+// A code has eight digits. With these bounds and session.Limiter.Write, a guesser has some 60 tries a day at an
+// office.
 const (
 	codeLife  = 15 * time.Minute
 	codeTries = 5
@@ -40,8 +41,8 @@ type Carrier interface {
 	Open(context.Context, notice.Channel) (notice.Line, error)
 }
 
-// Codes sends codes to telephones and mailboxes: to confirm one, and to set a lost password. A code goes at once or not
-// at all, also at night, and is never stored.
+// Codes sends codes to telephones and mailboxes: to confirm one, and to set a lost password. A code goes at once or
+// not at all, also at night, and is never stored.
 type Codes struct {
 	proofs  *Proofs
 	carrier Carrier

@@ -97,7 +97,8 @@ func (rt *Rights) may(a directory.Account, roles []directory.Role, w directory.W
 	})
 }
 
-// Sees tells whether an account may look at the dossiers of a procedure: whoever has work in its field, whichever step.
+// Sees tells whether an account may look at the dossiers of a procedure: whoever has work in its field, whichever
+// step.
 func (rt *Rights) Sees(a directory.Account, p directory.Procedure) bool {
 	if a.Disabled {
 		return false

@@ -9,8 +9,8 @@ import (
 	"motcua/directory/command"
 )
 
-// Servers is what only the directory's servers answer about accounts. Each call may fail because they are out of reach;
-// a business answer is a *directory.Error. In a simulation that changes no account, all but Logins are nil.
+// Servers is what only the directory's servers answer about accounts. Each call may fail because they are out of
+// reach; a business answer is a *directory.Error. In a simulation that changes no account, all but Logins are nil.
 type Servers struct {
 	Logins  Logins
 	Doors   Doors

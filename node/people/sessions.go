@@ -42,9 +42,9 @@ const (
 // versionPace leaves an office more than half of what it may ask the directory.
 var versionPace = &limit.Rate{Burst: 200, Every: 50 * time.Millisecond}
 
-// Refresh brings this node's copy of an account up to date before a page is served, so that a change of the password or
-// a disabling at another office holds here at once. Where the directory does not answer in time, or too many pages ask,
-// the copy serves, and Accounts.Run looks it up once a minute.
+// Refresh brings this node's copy of an account up to date before a page is served, so that a change of the password
+// or a disabling at another office holds here at once. Where the directory does not answer in time, or too many pages
+// ask, the copy serves, and Accounts.Run looks it up once a minute.
 func (s *Sessions) Refresh(ctx context.Context, id directory.AccountID) {
 	o := s.accounts
 	held, err := o.Rights.accountHere(id)
@@ -121,8 +121,8 @@ func (s *Sessions) Account(in session.Session) directory.Account {
 	return directory.Account{ID: in.Account, Kind: in.Kind, Name: in.Name}
 }
 
-// Prolong notes that a session which is not over was used, and tells whether it lasts longer for it. The token stays as
-// it is: if it were signed anew, it would outlive a change of the password that this node has not heard of yet.
+// Prolong notes that a session which is not over was used, and tells whether it lasts longer for it. The token stays
+// as it is: if it were signed anew, it would outlive a change of the password that this node has not heard of yet.
 func (s *Sessions) Prolong(ctx context.Context, in session.Session, from Origin) (bool, error) {
 	o, until := s.accounts, in.UsedAt(s.accounts.Now()).Unix()
 	st, err := o.SignIns.standing(in.Account)

@@ -112,7 +112,8 @@ func (rg *Regainer) beginRegain(ctx context.Context) error {
 	})
 }
 
-// dealings are the offices that this one deals with, as far as it knows, and since when its own memory may have a hole.
+// dealings are the offices that this one deals with, as far as it knows, and since when its own memory may have a
+// hole.
 func (rg *Regainer) dealings(t *store.Tx) (since int64, near []replication.Name, err error) {
 	if near, err = t.Parcels().ReceiptPeers(); err != nil {
 		return 0, nil, err

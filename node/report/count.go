@@ -79,7 +79,8 @@ func Columns() []Cell {
 	return out
 }
 
-// Period is what figures are about, as they stand at its end, or now where that is to come: Unix milliseconds, Until excluded.
+// Period is what figures are about, as they stand at its end, or now where that is to come: Unix milliseconds, Until
+// excluded.
 type Period struct{ From, Until int64 }
 
 // Days is the period of some days, both among them, as it stands at a moment.

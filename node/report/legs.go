@@ -41,8 +41,9 @@ type Leg struct {
 	Counts  bool          // towards the due date
 }
 
-// Legs tell the time of a chain apart, from its acceptance until it was settled, or now. They follow each other without
-// gap or overlap, so their times add up to the whole. Of a child, asked is when it was asked for; of a root, 0.
+// Legs tell the time of a chain apart, from its acceptance until it was settled, or now. They follow each other
+// without gap or overlap, so their times add up to the whole. Of a child, asked is when it was asked for; of a root,
+// 0.
 //
 // While the office can work, the time is its own, whomever else it has asked. While it waits for several, the time is
 // that of the one who answers last.

@@ -8,8 +8,8 @@ import (
 	"motcua/crypto/wire"
 )
 
-// An item is stored as bytes whose order lets a period be read without the years after it: by the stretch of time in which it was settled, and within it
-// by when it began. Append only: another form begins with another byte.
+// An item is stored as bytes whose order lets a period be read without the years after it: by the stretch of time in
+// which it was settled, and within it by when it began. Append only: another form begins with another byte.
 const (
 	packedDossier = 1
 	packedRequest = 2
@@ -46,7 +46,8 @@ func (p Period) First(asked bool) (kind, from []byte) {
 	return from[:1], from
 }
 
-// Beyond is where to read on behind a stored item that began after the period, as all that follow in its stretch; nil for another.
+// Beyond is where to read on behind a stored item that began after the period, as all that follow in its stretch; nil
+// for another.
 func (p Period) Beyond(b []byte) []byte {
 	if len(b) < packedHead || int64(binary.BigEndian.Uint64(b[5:])) < p.Until {
 		return nil

@@ -23,8 +23,9 @@ type Term struct {
 	From, To directory.Date
 }
 
-// TermOf is the reporting period that a day is in, or another so many before it. Figures are closed on the 14th: the fourth quarter goes from 15
-// September to 14 December (Decree 09/2019/ND-CP, art. 12; in Khánh Hòa Decision 01/2023/QD-UBND, art. 4).
+// TermOf is the reporting period that a day is in, or another so many before it. Figures are closed on the 14th: the
+// fourth quarter goes from 15 September to 14 December (Decree 09/2019/ND-CP, art. 12; in Khánh Hòa Decision
+// 01/2023/QD-UBND, art. 4).
 func TermOf(day directory.Date, s Span, before int) Term {
 	t := day.Time()
 	first := time.Date(t.Year(), t.Month(), 1, 0, 0, 0, 0, directory.Zone)

@@ -135,7 +135,8 @@ func indexMarks(s dossier.State, pl dossier.Plan) (m Mark) {
 
 func paidOnline(p dossier.Payment) bool { return p.Means != dossier.Cash && p.Back == 0 }
 
-// OfRequest measures work that a root chain asks of an office; child is the zero State until it is taken in hand there.
+// OfRequest measures work that a root chain asks of an office; child is the zero State until it is taken in hand
+// there.
 func OfRequest(root dossier.State, asked dossier.Child, child dossier.State, c *calendar.Calendar) Item {
 	i := Item{Asked: true, Begun: asked.At, Settled: Never, Due: asked.Due * 1000, Procedure: root.Procedure, Version: root.ProcVersion}
 	if child.Length > 0 && root.Submission.ForAnother() != "" && asked.ID == root.Children[0].ID {
@@ -186,7 +187,8 @@ func due(s dossier.State, limit directory.Limit, c *calendar.Calendar) int64 {
 		at = time.Unix(s.PutOff.Due, 0)
 	}
 	for _, x := range s.Stood {
-		// What is asked for moves the date when it comes: it did already, but after the date was put off, or where it never came.
+		// What is asked for moves the date when it comes: it did already, but after the date was put off, or where it
+		// never came.
 		if s.Extended && x.From >= s.PutOff.At || s.Status == dossier.StatusStopped && x.To == s.EndedAt {
 			at = c.Resume(limit, at, minute(x.From), minute(x.To))
 		}

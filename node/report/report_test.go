@@ -41,8 +41,8 @@ func days(t rapid.TB) *calendar.Calendar {
 	return c
 }
 
-// life is a dossier as it came to be: its states, each from its last event on. The acts are those of package dossier, so that nothing is counted
-// that could not happen.
+// life is a dossier as it came to be: its states, each from its last event on. The acts are those of package dossier,
+// so that nothing is counted that could not happen.
 type life struct {
 	t      rapid.TB
 	days   *calendar.Calendar
@@ -228,7 +228,8 @@ func count(p Period, ls []*life, ms int64) (n Count) {
 	return n
 }
 
-// TestTheTableAddsUp for whatever can happen to dossiers, follows from one period to the next, and is the same whenever it is made.
+// TestTheTableAddsUp for whatever can happen to dossiers, follows from one period to the next, and is the same
+// whenever it is made.
 func TestTheTableAddsUp(t *testing.T) {
 	later := at("2027-06-01")
 	rapid.Check(t, func(t *rapid.T) {
@@ -344,8 +345,8 @@ func TestItemsAreStored(t *testing.T) {
 	})
 }
 
-// TestWhatIsLate tells stories: act, day and hour, and the cells in which the dossier counts in December, asked on its last day. It was accepted on
-// Tuesday, 1 December at 08:00, and is due on Friday, 4 December at 08:00.
+// TestWhatIsLate tells stories: act, day and hour, and the cells in which the dossier counts in December, asked on its
+// last day. It was accepted on Tuesday, 1 December at 08:00, and is due on Friday, 4 December at 08:00.
 func TestWhatIsLate(t *testing.T) {
 	for story, want := range map[string]string{
 		"":                      "open overdue late-here",

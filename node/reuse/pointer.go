@@ -182,8 +182,8 @@ func (p *Pointers) gather(
 	return from, nil
 }
 
-// holders lists the offices with dossiers of a person. It is not complete if the directory did not answer, or an office
-// whose secret is not known here.
+// holders lists the offices with dossiers of a person. It is not complete if the directory did not answer, or an
+// office whose secret is not known here.
 func (p *Pointers) holders(ctx context.Context, identity string) (offices []directory.OfficeCode, complete bool) {
 	if p.Servers == nil {
 		return nil, true

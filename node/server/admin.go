@@ -45,7 +45,8 @@ type Status struct {
 	Directory bool     `json:"directory"` // a server of the directory answers
 	// Sent counts the bytes that went to other machines of the province since the start.
 	Sent int64 `json:"sent"`
-	// Ahead is by how many nanoseconds this clock was ahead of the directory's when they were last compared, within some seconds.
+	// Ahead is by how many nanoseconds this clock was ahead of the directory's when they were last compared, within
+	// some seconds.
 	Ahead *time.Duration `json:"ahead,omitempty"`
 	// Forks counts the editions kept as evidence that the directory contradicts itself; 0 where all is well.
 	Forks int       `json:"forks,omitempty"`
@@ -247,13 +248,15 @@ func answer(w http.ResponseWriter, v any, err error) {
 	json.NewEncoder(w).Encode(v)
 }
 
-// The bounds of one bundle, each for parcels and for receipts: to one office, and to all. A reader takes bundle.MaxParts.
+// The bounds of one bundle, each for parcels and for receipts: to one office, and to all. A reader takes
+// bundle.MaxParts.
 const (
 	maxBundleOne = 1000
 	maxBundleAll = 20_000
 )
 
-// bundleShare is how many parcels and how many receipts each of some offices has room for; the rest goes with the next bundle.
+// bundleShare is how many parcels and how many receipts each of some offices has room for; the rest goes with the next
+// bundle.
 func bundleShare(offices int) int { return max(1, min(maxBundleOne, maxBundleAll/max(1, offices))) }
 
 // Bundle tells the name of a bundle for offices, or for every office something waits for, and returns what writes it.
@@ -274,7 +277,8 @@ func (n *Server) bundlePart(to []string, part int, most int64) (bundle.Contents,
 	return c, err
 }
 
-// contents gathers what waits for the offices, and the receipts they may not have got: those for the parcels they sent last.
+// contents gathers what waits for the offices, and the receipts they may not have got: those for the parcels they sent
+// last.
 func (n *Server) contents(to []string) (c bundle.Contents, err error) {
 	c = bundle.Contents{
 		From: replication.Name(n.enrolment.Office), Created: n.cfg.Now().In(directory.Zone), Chunk: n.spool.Chunk,

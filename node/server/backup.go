@@ -127,8 +127,8 @@ type Restoration struct {
 	Log   func(error)
 }
 
-// Fetch enrols the machine, unless it is, and fetches the office's backup, still sealed. The request for the officials is in the
-// folder, too. It goes on where an earlier call broke off.
+// Fetch enrols the machine, unless it is, and fetches the office's backup, still sealed. The request for the officials
+// is in the folder, too. It goes on where an earlier call broke off.
 func (r Restoration) Fetch(ctx context.Context) (f guardian.Found, err error) {
 	if err := r.enrol(ctx); err != nil {
 		return f, err
@@ -256,7 +256,8 @@ func withOpening(dir string, o store.Options, f func(guardian.Opening, *replica.
 	}, known)
 }
 
-// afterRestore notes in the store that it was brought back, and counts the attachments that it names and that are not there.
+// afterRestore notes in the store that it was brought back, and counts the attachments that it names and that are not
+// there.
 func afterRestore(ctx context.Context, dir string, o store.Options) (n int, err error) {
 	s, err := store.Open(filepath.Join(dir, storeFolder), o)
 	if err != nil {

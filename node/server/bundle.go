@@ -32,8 +32,8 @@ func (s sink) Index(i bundle.Index) error {
 	return fmt.Errorf("%w: carry it to %s", bundle.ErrForeign, strings.Join(to, ", "))
 }
 
-// TakeBundle takes in what somebody brings on a stick, and tells how many parcels and receipts were new. The error is that of the whole, or
-// of the first part that was not taken; what came whole is kept.
+// TakeBundle takes in what somebody brings on a stick, and tells how many parcels and receipts were new. The error is
+// that of the whole, or of the first part that was not taken; what came whole is kept.
 func (n *Server) TakeBundle(ctx context.Context, r io.Reader) (taken int, err error) {
 	rep, err := bundle.Read(ctx, r, sink{n})
 	if err == nil && len(rep.Faults) > 0 {

@@ -13,8 +13,8 @@ import (
 	"motcua/replication/bundle"
 )
 
-// TestABundleForEveryOfficeCanBeRead: what is gathered for all offices of a large province stays within what a reader takes,
-// and no office is left out of it.
+// TestABundleForEveryOfficeCanBeRead: what is gathered for all offices of a large province stays within what a reader
+// takes, and no office is left out of it.
 func TestABundleForEveryOfficeCanBeRead(t *testing.T) {
 	for _, offices := range []int{0, 1, 20, 170, 1000, maxBundleAll} {
 		n := bundleShare(offices)

@@ -26,10 +26,11 @@
 //
 // # Taking new keys
 //
-// The keys to come are made and kept first. The directory is asked to put them in the place of the old ones, again and again until
-// it answers. They are taken into use with the first edition that names them, whoever brings it: the old file is kept among the
-// former ones, then the new one takes its name. A crash between any two steps, or a lost answer, is followed by the same steps
-// again. The old keys sign nothing any more, and open what is still sealed to them.
+// The keys to come are made and kept first. The directory is asked to put them in the place of the old ones, again and
+// again until it answers. They are taken into use with the first edition that names them, whoever brings it: the old
+// file is kept among the former ones, then the new one takes its name. A crash between any two steps, or a lost
+// answer, is followed by the same steps again. The old keys sign nothing any more, and open what is still sealed to
+// them.
 //
 // # What it does not do
 //

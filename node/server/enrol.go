@@ -53,8 +53,8 @@ type Enrolment struct {
 // ErrEnrolled is returned for a folder that belongs to an office already.
 var ErrEnrolled = errors.New("this folder is enrolled already")
 
-// Enrol makes the data folder of a new node: its identity is made here and bound to the token's office by the directory.
-// It can be repeated after a failure; a token is used up by the first success.
+// Enrol makes the data folder of a new node: its identity is made here and bound to the token's office by the
+// directory. It can be repeated after a failure; a token is used up by the first success.
 func Enrol(ctx context.Context, e Enrolment) error {
 	defer e.Conn.Close()
 	ctx, cancel := context.WithTimeout(ctx, enrolTime)

@@ -33,8 +33,8 @@ const (
 	formerFolder = "identity-former"
 )
 
-// formerLife is how long after it was retired a key may still be needed to open something: a parcel packed under an old edition
-// is under way for some weeks at most.
+// formerLife is how long after it was retired a key may still be needed to open something: a parcel packed under an
+// old edition is under way for some weeks at most.
 const formerLife = 90 * 24 * time.Hour
 
 // The times of taking new keys.
@@ -148,8 +148,8 @@ func (ro *rotation) pending() *identity.Private {
 	return ro.next
 }
 
-// keepKeys has the directory put the next keys in the place of the present ones, whenever there are some, and forgets former keys
-// that nothing needs any more.
+// keepKeys has the directory put the next keys in the place of the present ones, whenever there are some, and forgets
+// former keys that nothing needs any more.
 func (ro *rotation) keepKeys(ctx context.Context) {
 	retry := firstRetry
 	for ctx.Err() == nil {
@@ -171,7 +171,8 @@ func (ro *rotation) keepKeys(ctx context.Context) {
 	}
 }
 
-// askForKeys asks the directory once. A refusal that will not change ends the rotation; an error means that it is to be tried again.
+// askForKeys asks the directory once. A refusal that will not change ends the rotation; an error means that it is to
+// be tried again.
 func (ro *rotation) askForKeys(ctx context.Context, next *identity.Private) error {
 	ctx, cancel := context.WithTimeout(ctx, questionTime)
 	defer cancel()
@@ -187,7 +188,8 @@ func (ro *rotation) askForKeys(ctx context.Context, next *identity.Private) erro
 	return err
 }
 
-// giveUp ends a rotation that the directory has refused. The keys are kept: should it be wrong, something may be sealed to them.
+// giveUp ends a rotation that the directory has refused. The keys are kept: should it be wrong, something may be
+// sealed to them.
 func (ro *rotation) giveUp(next *identity.Private, why error) error {
 	ro.rotating.Lock()
 	defer ro.rotating.Unlock()
@@ -249,7 +251,8 @@ func (ro *rotation) keyStatus() KeyStatus {
 	return s
 }
 
-// adminRotate takes new keys and waits a while for it. Where the directory is out of reach it goes on by itself afterwards.
+// adminRotate takes new keys and waits a while for it. Where the directory is out of reach it goes on by itself
+// afterwards.
 func (ro *rotation) adminRotate(w http.ResponseWriter, r *http.Request) {
 	done, err := ro.begin()
 	if err != nil {
@@ -268,9 +271,9 @@ func (ro *rotation) adminRotate(w http.ResponseWriter, r *http.Request) {
 	answer(w, s, err)
 }
 
-// Session verifies a session signed by any node of the province, under the keys that it has or had before: people stay signed in
-// when a node takes new keys. What a key signed after it was replaced is no session, but for the time in which its node learns that
-// it was: somebody else may have a copy of it.
+// Session verifies a session signed by any node of the province, under the keys that it has or had before: people stay
+// signed in when a node takes new keys. What a key signed after it was replaced is no session, but for the time in
+// which its node learns that it was: somebody else may have a copy of it.
 func (n *Server) Session(token string) (s session.Session, err error) {
 	s, err = session.Verify(token, n.keys, n.cfg.Now())
 	for i := 0; errors.Is(err, session.ErrInvalid); i++ {

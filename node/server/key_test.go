@@ -57,7 +57,8 @@ func retired(t *testing.T, number uint64, to identity.Public, at int64, former .
 	})
 }
 
-// TestNewKeysAreTakenWhateverComesBetween: the steps are cut off after each of them; the next start goes on to the same end.
+// TestNewKeysAreTakenWhateverComesBetween: the steps are cut off after each of them; the next start goes on to the
+// same end.
 func TestNewKeysAreTakenWhateverComesBetween(t *testing.T) {
 	next := directorytest.Identity(130)
 	for name, done := range map[string]func(dir string) error{
@@ -151,7 +152,8 @@ func TestFormerKeysAreForgottenInTheEnd(t *testing.T) {
 	}
 }
 
-// TestPeopleStaySignedInWhenANodeTakesNewKeys: here and at other offices, unless the keys they were signed in with were revoked.
+// TestPeopleStaySignedInWhenANodeTakesNewKeys: here and at other offices, unless the keys they were signed in with
+// were revoked.
 func TestPeopleStaySignedInWhenANodeTakesNewKeys(t *testing.T) {
 	now := time.Date(2026, 11, 24, 12, 0, 0, 0, directory.Zone)
 	n := offline(t, now)

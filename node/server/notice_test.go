@@ -10,7 +10,8 @@ import (
 	"motcua/node/notice"
 )
 
-// TestNoticesAreSetForGood: they outlive a restart, what cannot work is refused with its reason, and a spoilt file does not keep the counter closed.
+// TestNoticesAreSetForGood: they outlive a restart, what cannot work is refused with its reason, and a spoilt file
+// does not keep the counter closed.
 func TestNoticesAreSetForGood(t *testing.T) {
 	dir := t.TempDir()
 	start := func() *Server { return setUp(t, dir) }

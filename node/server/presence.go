@@ -14,8 +14,8 @@ import (
 // tellInterval is how often others are told of what changes by itself.
 const tellInterval = 5 * time.Minute
 
-// keeps are the names to which this node keeps a connection, so that it is reached where it cannot be dialled: the servers of the
-// directory, and the office above, which is where its guardian is.
+// keeps are the names to which this node keeps a connection, so that it is reached where it cannot be dialled: the
+// servers of the directory, and the office above, which is where its guardian is.
 func (n *Server) keeps() []replication.Name {
 	names := n.servers()
 	if above := n.above(n.enrolment.Office); above != "" && above != n.enrolment.Office {

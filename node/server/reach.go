@@ -6,8 +6,8 @@ import (
 	"motcua/crypto/identity"
 )
 
-// Revoked tells whether this machine's key is revoked: by the edition at hand, or by what a server of the directory answers. A
-// machine that is turned away gets no edition that would say so.
+// Revoked tells whether this machine's key is revoked: by the edition at hand, or by what a server of the directory
+// answers. A machine that is turned away gets no edition that would say so.
 func (n *Server) Revoked() bool {
 	me, err := n.replica.Identify(identity.TLSID(n.ring.Now().Public().TLS))
 	return err == nil && !me.Revoked.IsZero() || slices.ContainsFunc(n.link.TurnedAway(), n.replica.IsMember)

@@ -40,8 +40,8 @@ func (n *Server) openRelay() (err error) {
 	return err
 }
 
-// relaysFor returns who may keep parcels for an office: the servers of the directory, each office beginning with another of
-// them, so that they share the work; then the office above it.
+// relaysFor returns who may keep parcels for an office: the servers of the directory, each office beginning with
+// another of them, so that they share the work; then the office above it.
 func (n *Server) relaysFor(to replication.Name) (names []replication.Name) {
 	for _, m := range n.replica.Members() {
 		names = append(names, replication.Name(m.Name))

@@ -48,7 +48,8 @@ import (
 type Config struct {
 	Dir  string
 	Conn net.PacketConn // for other machines; the server closes it
-	// TCP is for those of them for which UDP does not pass, at the port number of Conn; the server closes it. It may be nil.
+	// TCP is for those of them for which UDP does not pass, at the port number of Conn; the server closes it. It may
+	// be nil.
 	TCP net.Listener
 	// HTTP is where browsers connect; nil: no pages are served (a simulation).
 	HTTP net.Listener
@@ -127,7 +128,8 @@ func newServer(p *parts) *Server {
 // checksAtOnce bounds the memory that password checks take: 19 MiB each. One is the desk's alone.
 const checksAtOnce = 3
 
-// Open opens the data folder and the link, and serves peers at once; Run does the rest. On an error nothing is left open.
+// Open opens the data folder and the link, and serves peers at once; Run does the rest. On an error nothing is left
+// open.
 func Open(cfg Config) (*Server, error) {
 	if cfg.Log == nil {
 		cfg.Log = slog.New(slog.DiscardHandler)
@@ -304,8 +306,8 @@ func (n *Server) keys(code directory.OfficeCode) (*identity.Keys, error) {
 	return p.Keys, nil
 }
 
-// seeds are the peers that ought to be there: the directory's servers, and the other offices, so that they find each other
-// again after a power cut that the directory has not survived.
+// seeds are the peers that ought to be there: the directory's servers, and the other offices, so that they find each
+// other again after a power cut that the directory has not survived.
 func (n *Server) seeds() (out []gossip.Seed) {
 	for _, m := range n.replica.Members() {
 		out = append(out, gossip.Seed{Name: replication.Name(m.Name), Addr: m.Addr})

@@ -70,8 +70,8 @@ func offline(t *testing.T, now time.Time) *Server {
 	})
 }
 
-// TestOnlyOfficesSignPeopleIn: a session holds if the node of an office in use has signed it; a server of the directory, a
-// revoked node and one that speaks in another's name sign nobody in.
+// TestOnlyOfficesSignPeopleIn: a session holds if the node of an office in use has signed it; a server of the
+// directory, a revoked node and one that speaks in another's name sign nobody in.
 func TestOnlyOfficesSignPeopleIn(t *testing.T) {
 	now := time.Date(2026, 11, 24, 12, 0, 0, 0, directory.Zone)
 	n := offline(t, now)

@@ -59,8 +59,8 @@ func SecretURI(secret []byte, issuer, account string) string {
 	return "otpauth://totp/" + url.PathEscape(issuer) + ":" + url.PathEscape(account) + "?" + strings.ReplaceAll(q.Encode(), "+", "%20")
 }
 
-// CheckCode tells whether a code is right now, and for which step. A step that is not after last was used before and is
-// refused: each code is good once. The caller keeps the step, durably, before it says yes.
+// CheckCode tells whether a code is right now, and for which step. A step that is not after last was used before and
+// is refused: each code is good once. The caller keeps the step, durably, before it says yes.
 func CheckCode(secret []byte, code string, last int64, now time.Time) (step int64, ok bool) {
 	code = strings.Join(strings.Fields(code), "")
 	if len(code) != codeDigits.Length() || len(secret) == 0 {
@@ -94,7 +94,8 @@ func NewRecovery(account directory.AccountID) (codes []string, hashes []digest.D
 // recoveryLength is the characters of a recovery code without its dashes.
 const recoveryLength = 16
 
-// CheckRecovery finds a recovery code among the hashes kept; false for none. Whether it was used before is not asked here.
+// CheckRecovery finds a recovery code among the hashes kept; false for none. Whether it was used before is not asked
+// here.
 func CheckRecovery(account directory.AccountID, code string, hashes []digest.Digest) (digest.Digest, bool) {
 	if len(directory.NormalCode(code)) != recoveryLength {
 		return digest.Digest{}, false

@@ -169,8 +169,8 @@ func TestCeremoniesAreGoodOnce(t *testing.T) {
 	})
 }
 
-// TestCodesAreTriedAtAPace: who knows a password and guesses codes from everywhere gets some hundred a day; the owner, where a
-// code was right before, is not kept out.
+// TestCodesAreTriedAtAPace: who knows a password and guesses codes from everywhere gets some hundred a day; the owner,
+// where a code was right before, is not kept out.
 func TestCodesAreTriedAtAPace(t *testing.T) {
 	synctest.Test(t, func(t *testing.T) {
 		l := NewLimiter(time.Now)
@@ -223,7 +223,8 @@ func TestTheOwnerIsTold(t *testing.T) {
 	}
 }
 
-// TestProvenSession: a session in which a second factor was shown is the same one, ends when it would have, and says when.
+// TestProvenSession: a session in which a second factor was shown is the same one, ends when it would have, and says
+// when.
 func TestProvenSession(t *testing.T) {
 	id, keys := newOffice(t)
 	find := func(directory.OfficeCode) (*identity.Keys, error) { return keys, nil }

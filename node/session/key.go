@@ -35,8 +35,8 @@ type Site struct {
 	passkeys bool // see ForPasskeys
 }
 
-// Usable tells whether a browser can use keys at the site: WebAuthn needs a name, not an address, and a safe connection
-// or the machine itself.
+// Usable tells whether a browser can use keys at the site: WebAuthn needs a name, not an address, and a safe
+// connection or the machine itself.
 func (s Site) Usable() bool {
 	if _, err := netip.ParseAddr(strings.Trim(s.Host, "[]")); err == nil || s.Host == "" {
 		return false
@@ -150,8 +150,8 @@ func BeginProof(s Site, a directory.Account) (*Ceremony, error) {
 	return newCeremony(options.Response, data, s, u)
 }
 
-// EndProof checks what the browser answered, and returns the id of the factor that signed and how many signatures it has
-// counted. The caller compares that with the count before, see Copied. The error wraps ErrKey.
+// EndProof checks what the browser answered, and returns the id of the factor that signed and how many signatures it
+// has counted. The caller compares that with the count before, see Copied. The error wraps ErrKey.
 func (c *Ceremony) EndProof(answer string) (factor string, count uint32, err error) {
 	p, err := c.site.party()
 	if err != nil {
@@ -173,6 +173,6 @@ func (c *Ceremony) EndProof(answer string) (factor string, count uint32, err err
 	return factor, parsed.Response.AuthenticatorData.Counter, nil
 }
 
-// Copied tells whether a count of signatures shows that there are two of a key: it has not grown. Keys that count nothing
-// always say 0 (WebAuthn level 3, section 6.1.1).
+// Copied tells whether a count of signatures shows that there are two of a key: it has not grown. Keys that count
+// nothing always say 0 (WebAuthn level 3, section 6.1.1).
 func Copied(before, now uint32) bool { return (before != 0 || now != 0) && now <= before }

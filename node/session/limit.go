@@ -11,12 +11,13 @@ import (
 	"motcua/crypto/limit"
 )
 
-// The bounds of guessing. A login tried at one place is slowed soon and long, for that harms the guesser alone. All that one
-// place tries, and all that every place tries of one login, are bounded loosely: the people of a counter share an address,
-// and a stranger's guesses must not keep the owner of a login out. A login is not slowed where it was signed in before.
+// The bounds of guessing. A login tried at one place is slowed soon and long, for that harms the guesser alone. All
+// that one place tries, and all that every place tries of one login, are bounded loosely: the people of a counter
+// share an address, and a stranger's guesses must not keep the owner of a login out. A login is not slowed where it
+// was signed in before.
 //
-// A second factor is tried by somebody who knows the password, and six digits are few: what all places but the account's own try
-// is bounded to some hundred codes a day, of which one in 300,000 is right.
+// A second factor is tried by somebody who knows the password, and six digits are few: what all places but the
+// account's own try is bounded to some hundred codes a day, of which one in 300,000 is right.
 var (
 	pairPace  = &limit.Backoff{Free: 5, First: 2 * time.Second, Most: 15 * time.Minute, Ease: 12 * time.Minute}
 	placePace = &limit.Backoff{Free: 50, First: 2 * time.Second, Most: time.Minute, Ease: time.Minute}
@@ -35,8 +36,8 @@ const (
 	homeTime  = 30 * 24 * time.Hour
 )
 
-// Limiter slows down guessing, the making of accounts, and questions that cost the directory an answer. It is safe for concurrent use, and forgets all when the program
-// stops.
+// Limiter slows down guessing, the making of accounts, and questions that cost the directory an answer. It is safe for
+// concurrent use, and forgets all when the program stops.
 type Limiter struct {
 	now func() time.Time
 
@@ -60,9 +61,9 @@ func NewLimiter(now func() time.Time) *Limiter {
 	return l
 }
 
-// Try asks to try a password of a login from an address, and is asked before the password is checked, so that tries made at
-// once are counted like tries made one after the other. It returns how long to wait; 0: this try may go on, and counts as
-// wrong until Right or Void says otherwise.
+// Try asks to try a password of a login from an address, and is asked before the password is checked, so that tries
+// made at once are counted like tries made one after the other. It returns how long to wait; 0: this try may go on,
+// and counts as wrong until Right or Void says otherwise.
 func (l *Limiter) Try(login, address string) (wait time.Duration) {
 	l.mu.Lock()
 	defer l.mu.Unlock()
@@ -73,8 +74,8 @@ func (l *Limiter) Try(login, address string) (wait time.Duration) {
 	return wait
 }
 
-// TryReset is Try for a reset code, and VoidReset says that it was right or was not judged. Nobody guesses such a code, so that
-// tries slow the place that makes them and no other: strangers do not keep out whoever has the code.
+// TryReset is Try for a reset code, and VoidReset says that it was right or was not judged. Nobody guesses such a
+// code, so that tries slow the place that makes them and no other: strangers do not keep out whoever has the code.
 func (l *Limiter) TryReset(login, address string) (wait time.Duration) {
 	l.mu.Lock()
 	defer l.mu.Unlock()
@@ -134,7 +135,8 @@ func (l *Limiter) dropFailure(login string) {
 	}
 }
 
-// Told returns the wrong tries of a login, from anywhere, since this was last asked, for its owner who has just signed in.
+// Told returns the wrong tries of a login, from anywhere, since this was last asked, for its owner who has just signed
+// in.
 func (l *Limiter) Told(login string) Failures {
 	l.mu.Lock()
 	defer l.mu.Unlock()
@@ -143,8 +145,8 @@ func (l *Limiter) Told(login string) Failures {
 	return f
 }
 
-// Source names the place of an address for others who count tries, and tells whether the login was right there before. The name
-// says nothing else, and is another one after this program has started anew.
+// Source names the place of an address for others who count tries, and tells whether the login was right there before.
+// The name says nothing else, and is another one after this program has started anew.
 func (l *Limiter) Source(login, address string) (source [16]byte, known bool) {
 	l.mu.Lock()
 	defer l.mu.Unlock()

@@ -66,8 +66,8 @@ func TestTriesAtOnceCount(t *testing.T) {
 	}
 }
 
-// TestManyAddressesAreOneGuesser: changing the address within a network of one person's, or the login, or both, does not help;
-// who signed in from an address before is not kept out by others' guesses.
+// TestManyAddressesAreOneGuesser: changing the address within a network of one person's, or the login, or both, does
+// not help; who signed in from an address before is not kept out by others' guesses.
 func TestManyAddressesAreOneGuesser(t *testing.T) {
 	synctest.Test(t, func(t *testing.T) {
 		l := NewLimiter(time.Now)

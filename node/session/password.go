@@ -58,7 +58,8 @@ type lane struct {
 	waiting atomic.Int32
 }
 
-// NewPasswords allows n checks at a time, at least one, each of 19 MiB. If n is more than one, one of them is the desk's.
+// NewPasswords allows n checks at a time, at least one, each of 19 MiB. If n is more than one, one of them is the
+// desk's.
 func NewPasswords(n int) *Passwords {
 	p := new(Passwords)
 	p.anyone.slots = make(chan struct{}, max(1, n-1))
@@ -70,8 +71,8 @@ func NewPasswords(n int) *Passwords {
 
 type atDesk struct{}
 
-// AtDesk marks the checks of a request as the desk's, which have a lane of their own. It says how long to wait, never who
-// may do what.
+// AtDesk marks the checks of a request as the desk's, which have a lane of their own. It says how long to wait, never
+// who may do what.
 func AtDesk(ctx context.Context) context.Context { return context.WithValue(ctx, atDesk{}, true) }
 
 // enter takes a slot. The error wraps ErrBusy, and the context's where it ended.
@@ -94,8 +95,8 @@ func (p *Passwords) enter(ctx context.Context) (leave func(), err error) {
 	}
 }
 
-// Params is a verifier without its sum: the cost and salt that Derive needs, and nothing to guess against. It is "" for
-// text that is no verifier.
+// Params is a verifier without its sum: the cost and salt that Derive needs, and nothing to guess against. It is ""
+// for text that is no verifier.
 func Params(verifier string) string {
 	v, err := parse(verifier)
 	if err != nil {
@@ -105,9 +106,9 @@ func Params(verifier string) string {
 	return v.String()
 }
 
-// Derive makes the verifier that a password has under somebody's parameters, for the directory to compare with its own.
-// Parameters cheaper than ours are refused: who sends them could guess the password from the answer. The error wraps
-// ErrBusy, or is about the parameters.
+// Derive makes the verifier that a password has under somebody's parameters, for the directory to compare with its
+// own. Parameters cheaper than ours are refused: who sends them could guess the password from the answer. The error
+// wraps ErrBusy, or is about the parameters.
 func (p *Passwords) Derive(ctx context.Context, params, password string) (verifier string, err error) {
 	v, err := parseParams(params)
 	if err != nil || v.memory < memoryKiB || v.passes < passes {

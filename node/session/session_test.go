@@ -114,8 +114,8 @@ func TestPasswords(t *testing.T) {
 	}
 }
 
-// TestDerivedElsewhere: a node that is told only the parameters of a verifier derives the same one from the password, and
-// another from any other.
+// TestDerivedElsewhere: a node that is told only the parameters of a verifier derives the same one from the password,
+// and another from any other.
 func TestDerivedElsewhere(t *testing.T) {
 	p, ctx := NewPasswords(2), context.Background()
 	v, err := p.Hash(ctx, "mật khẩu Nha Trang")
@@ -163,8 +163,8 @@ func TestKnownVerifier(t *testing.T) {
 
 const goldenSum = "0AuQxA+RjPiJeA19Op7DwrFxnfh9xeTU2T6mFj2wThc"
 
-// TestStrangersDoNotKeepTheDeskOut: with the portal's slots taken and its queue full, who comes next is told so at once, and
-// the desk still checks passwords.
+// TestStrangersDoNotKeepTheDeskOut: with the portal's slots taken and its queue full, who comes next is told so at
+// once, and the desk still checks passwords.
 func TestStrangersDoNotKeepTheDeskOut(t *testing.T) {
 	synctest.Test(t, func(t *testing.T) {
 		p, ctx := NewPasswords(2), t.Context()
@@ -215,8 +215,8 @@ func short(t *testing.T, p *Passwords) (leave func(), err error) {
 	return p.enter(ctx)
 }
 
-// FuzzParams: text from elsewhere is refused, or is a verifier that costs no more than a node allows and is written as it was
-// read.
+// FuzzParams: text from elsewhere is refused, or is a verifier that costs no more than a node allows and is written as
+// it was read.
 func FuzzParams(f *testing.F) {
 	f.Add("$argon2id$v=19$m=19456,t=2,p=1$AAECAwQFBgcICQoLDA0ODw$")
 	f.Add("$argon2id$v=19$m=19456,t=2,p=1$AAECAwQFBgcICQoLDA0ODw$" + goldenSum)

@@ -61,7 +61,8 @@ func Issue(id *identity.Private, office directory.OfficeCode, a directory.Accoun
 	return s.sign(id)
 }
 
-// Prove signs a session anew, in which a second factor was shown. It ends when the session would have, and is the same one.
+// Prove signs a session anew, in which a second factor was shown. It ends when the session would have, and is the same
+// one.
 func Prove(id *identity.Private, s Session, now time.Time) (string, error) {
 	s.Factor = now.Unix()
 	return s.sign(id)

@@ -46,8 +46,8 @@ type Tool struct {
 	At     int64  `cbor:"7,keyasint"` // Unix seconds
 }
 
-// ValidAddresses tells whether people may be sent back there. Plain HTTP does for a private IP address: a code is of no
-// use without the tool's secret, and few offices have certificates for their own network.
+// ValidAddresses tells whether people may be sent back there. Plain HTTP does for a private IP address: a code is of
+// no use without the tool's secret, and few offices have certificates for their own network.
 func ValidAddresses(all []string) bool {
 	return len(all) > 0 && len(all) <= MaxAddresses && !slices.ContainsFunc(all, func(s string) bool {
 		u, err := url.Parse(s)
@@ -147,8 +147,8 @@ func (ts *Tools) Key(ctx context.Context) (*rsa.PrivateKey, error) {
 // Scopes are those that a tool may ask for.
 func Scopes() []string { return []string{"openid", "profile", "email", "phone", "identity"} }
 
-// Claims is what a tool learns of an account, nil where the tool is gone or not for this account. It learns an identity
-// number only if that is proved.
+// Claims is what a tool learns of an account, nil where the tool is gone or not for this account. It learns an
+// identity number only if that is proved.
 func (ts *Tools) Claims(q openid.Request, a directory.Account) map[string]any {
 	staff := a.Kind == directory.Staff
 	if t, ok := ts.Get(q.Client); !ok || t.Public == staff || a.Disabled || staff && len(ts.Roles(a)) == 0 {

@@ -46,8 +46,8 @@ func (as Accounts) PutProvisional(a directory.Account) error {
 	return as.setAccount(accountRow{}, accountRow{Account: a, Waits: true})
 }
 
-// RefuseProvisional notes that the directory will not confirm an account. It goes on at this office alone, and is not listed by
-// Provisional any more.
+// RefuseProvisional notes that the directory will not confirm an account. It goes on at this office alone, and is not
+// listed by Provisional any more.
 func (as Accounts) RefuseProvisional(id directory.AccountID) error {
 	old, ok, err := load[accountRow](as.tx, tAccount.named(string(id)))
 	if err != nil || !ok || !old.Waits {
@@ -56,7 +56,8 @@ func (as Accounts) RefuseProvisional(id directory.AccountID) error {
 	return as.setAccount(old, accountRow{Account: old.Account, Refused: true})
 }
 
-// ConfirmRefused puts the directory's account in the place of one that it had refused: its owner has chosen another login.
+// ConfirmRefused puts the directory's account in the place of one that it had refused: its owner has chosen another
+// login.
 func (as Accounts) ConfirmRefused(a directory.Account) error {
 	old, ok, err := load[accountRow](as.tx, tAccount.named(string(a.ID)))
 	if err != nil || !ok || !old.Refused {

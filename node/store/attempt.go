@@ -15,8 +15,8 @@ import (
 	"motcua/replication"
 )
 
-// Failed attempts are of interest to people alone. So they are kept in a file beside the database, written now and then and not synced:
-// after a crash the last of them may be missing.
+// Failed attempts are of interest to people alone. So they are kept in a file beside the database, written now and
+// then and not synced: after a crash the last of them may be missing.
 
 // Attempt is the last failed attempt to deliver a parcel.
 type Attempt struct {

@@ -12,8 +12,9 @@ import (
 	"motcua/replication"
 )
 
-// TestAttemptsOutliveARestart: how often a parcel was tried, and why it failed last, is known after a stop, and after a crash as of half a
-// minute before; of the parcels tried last, where there are too many. A spoilt file is passed over.
+// TestAttemptsOutliveARestart: how often a parcel was tried, and why it failed last, is known after a stop, and after
+// a crash as of half a minute before; of the parcels tried last, where there are too many. A spoilt file is passed
+// over.
 func TestAttemptsOutliveARestart(t *testing.T) {
 	dir := t.TempDir()
 	s := open(t, dir)

@@ -12,8 +12,8 @@ import (
 	"testing"
 )
 
-// BenchmarkUpdate compares updates that share commits with updates that have one each, 64 writers in either case, and one
-// writer alone.
+// BenchmarkUpdate compares updates that share commits with updates that have one each, 64 writers in either case, and
+// one writer alone.
 func BenchmarkUpdate(b *testing.B) {
 	b.Run("1-writer", func(b *testing.B) { benchmarkUpdate(b, 1, new(noLock)) })
 	b.Run("64-writers-one-commit-each", func(b *testing.B) { benchmarkUpdate(b, 64, new(sync.Mutex)) })
@@ -45,8 +45,8 @@ func benchmarkUpdate(b *testing.B, writers int, turn sync.Locker) {
 	all.Wait()
 }
 
-// BenchmarkWhereRecordsAre compares the value log, where signed records are, with the tables: 120 dossiers a day at the counter, with some ten
-// acts each, one after the other, and the same as a burst.
+// BenchmarkWhereRecordsAre compares the value log, where signed records are, with the tables: 120 dossiers a day at
+// the counter, with some ten acts each, one after the other, and the same as a burst.
 func BenchmarkWhereRecordsAre(b *testing.B) {
 	for _, where := range []struct {
 		name      string

@@ -77,8 +77,8 @@ type Copied struct {
 }
 
 // PutCopy brings the copy of a chain that another office writes up to date from consecutive events, which the caller
-// has verified. Events already held are passed over, so a shorter or older copy changes nothing. An event that differs from
-// the one at its place makes a fork: it is stored as evidence, and no error, so that the evidence is committed.
+// has verified. Events already held are passed over, so a shorter or older copy changes nothing. An event that differs
+// from the one at its place makes a fork: it is stored as evidence, and no error, so that the evidence is committed.
 // ErrGap means that events are missing before the first.
 func (t *Tx) PutCopy(chain digest.Digest, events []dossier.Signed) (Copied, error) {
 	h, err := t.Head(chain)
@@ -106,8 +106,8 @@ func (t *Tx) PutCopy(chain digest.Digest, events []dossier.Signed) (Copied, erro
 	return Copied{Added: int(h.Length - before)}, t.put(tHead.of(chain), h)
 }
 
-// Regain is PutCopy of a chain that this node writes, from what others have kept of it: events that it had signed and lost. They
-// are entered in its log again.
+// Regain is PutCopy of a chain that this node writes, from what others have kept of it: events that it had signed and
+// lost. They are entered in its log again.
 func (t *Tx) Regain(chain digest.Digest, events []dossier.Signed) (Copied, error) {
 	h, err := t.Head(chain)
 	if err != nil {

@@ -180,7 +180,8 @@ func copySparse(from, to string) error {
 	}
 }
 
-// TestALogWithoutAByteIsNoObstacle: Badger makes a file and then gives it its size, and a process may be killed in between.
+// TestALogWithoutAByteIsNoObstacle: Badger makes a file and then gives it its size, and a process may be killed in
+// between.
 func TestALogWithoutAByteIsNoObstacle(t *testing.T) {
 	for _, name := range []string{"00099.mem", "000099.vlog"} {
 		dir := t.TempDir()
@@ -202,8 +203,8 @@ func TestALogWithoutAByteIsNoObstacle(t *testing.T) {
 
 const childFolder = "MOTCUA_TEST_STORE"
 
-// TestKilled runs writers in another process, with memtables so small that tables are written out all the time, kills it
-// hard after some acknowledgements, and opens what it left. Three times over the same folder.
+// TestKilled runs writers in another process, with memtables so small that tables are written out all the time, kills
+// it hard after some acknowledgements, and opens what it left. Three times over the same folder.
 func TestKilled(t *testing.T) {
 	if dir := os.Getenv(childFolder); dir != "" {
 		work(dir)

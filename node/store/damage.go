@@ -38,8 +38,8 @@ func damageKey(k damage.Kind, name string) key {
 
 func shortText(s string) string { return strings.ToValidUTF8(s[:min(len(s), maxDamageText)], "") }
 
-// NoteDamage notes that something is lost or damaged. Noted again, it keeps its first Since, unless it was mended in between, and its
-// code if the later note has none. What was settled stays so.
+// NoteDamage notes that something is lost or damaged. Noted again, it keeps its first Since, unless it was mended in
+// between, and its code if the later note has none. What was settled stays so.
 func (t *Tx) NoteDamage(d damage.Damage) error {
 	k := damageKey(d.Kind, d.Key)
 	r := damageRow{Kind: d.Kind, Key: shortText(d.Key), Code: shortText(d.Code), Since: d.Since.UnixMilli(), Detail: shortText(d.Detail)}

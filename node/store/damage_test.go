@@ -10,7 +10,8 @@ import (
 	"motcua/node/damage"
 )
 
-// TestADamageIsNotedOnceAndMended: the first time stays, a code that was learned stays, and one that comes back begins anew.
+// TestADamageIsNotedOnceAndMended: the first time stays, a code that was learned stays, and one that comes back begins
+// anew.
 func TestADamageIsNotedOnceAndMended(t *testing.T) {
 	at := func(n int64) time.Time { return time.UnixMilli(n) }
 	s := open(t, t.TempDir())

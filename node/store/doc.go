@@ -7,8 +7,8 @@
 //   - Updates run one after another. Those that come together share one synced commit (a group commit), and one that
 //     fails leaves no trace in the others. The next updates run while that commit is on its way to the disk; they are
 //     answered after it, and fail with it. A reader waits for neither.
-//   - A chain only grows: [Tx.Append] expects the head the act was decided on, [Tx.PutCopy] never shortens or replaces,
-//     and a second event at one place is kept beside the first as evidence.
+//   - A chain only grows: [Tx.Append] expects the head the act was decided on, [Tx.PutCopy] never shortens or
+//     replaces, and a second event at one place is kept beside the first as evidence.
 //   - Each submission and event has a number in the [Feed], by which programs follow the store.
 //   - A folder in use, of a newer version or without its key is refused with an error that says what to do.
 //   - On a full disk the store opens and is read. Updates fail with [ErrFull], but see [Store.UpdateEvenIfFull].
@@ -31,9 +31,9 @@
 // # Formats
 //
 // Keys are listed in keys.go, append only. A value is one byte of version and the wire encoding of a struct.
-// Signed records are in Badger's value log, drafts never (commit.go and draft.go say why). Lists, words and figures are
-// derived rows of a numbered generation, which is rebuilt in the background (generation.go). Row.Extra begins with a
-// format of its own, which package ledger reads. Row.Handling is not derived: a rebuild carries it over.
+// Signed records are in Badger's value log, drafts never (commit.go and draft.go say why). Lists, words and figures
+// are derived rows of a numbered generation, which is rebuilt in the background (generation.go). Row.Extra begins with
+// a format of its own, which package ledger reads. Row.Handling is not derived: a rebuild carries it over.
 //
 // The folder holds:
 //

@@ -29,8 +29,9 @@ const (
 	dumpEnd    = 2 // a dump without it was cut off
 )
 
-// Dump writes every row that was written or deleted after a version of the database, as of one snapshot, and returns the snapshot's
-// version and the number of rows. Version 0 is before all. Together, dumps from 0 on are the database: see [Fill].
+// Dump writes every row that was written or deleted after a version of the database, as of one snapshot, and returns
+// the snapshot's version and the number of rows. Version 0 is before all. Together, dumps from 0 on are the database:
+// see [Fill].
 func (s *Store) Dump(ctx context.Context, w io.Writer, since uint64) (until uint64, rows int, err error) {
 	s.open.RLock()
 	defer s.open.RUnlock()
@@ -91,8 +92,8 @@ func dumpRow(w *bufio.Writer, item *badger.Item) error {
 // ErrDump is wrapped by errors about bytes that are no dump, or only the beginning of one.
 var ErrDump = errors.New("malformed dump of a store")
 
-// Fill makes a store in a folder from dumps, in their order, of which next returns each until io.EOF. Interrupted, it is begun
-// again in an empty folder.
+// Fill makes a store in a folder from dumps, in their order, of which next returns each until io.EOF. Interrupted, it
+// is begun again in an empty folder.
 func Fill(ctx context.Context, dir string, o Options, next func() (io.Reader, error)) (err error) {
 	s, err := Open(dir, o)
 	if err != nil {

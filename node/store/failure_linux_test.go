@@ -9,8 +9,8 @@ import (
 	"motcua/crypto/dbfiles/dbfilestest"
 )
 
-// TestAFailedSyncIsTheLast: when the disk fails, nobody is told that his act is stored, the store takes nothing more and says why; and all
-// that was acknowledged is there when it is opened again.
+// TestAFailedSyncIsTheLast: when the disk fails, nobody is told that his act is stored, the store takes nothing more
+// and says why; and all that was acknowledged is there when it is opened again.
 func TestAFailedSyncIsTheLast(t *testing.T) {
 	for _, kind := range []string{".mem", ".vlog"} {
 		t.Run(kind, func(t *testing.T) {

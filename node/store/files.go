@@ -18,7 +18,8 @@ var (
 	ErrDamaged = dbfiles.ErrDamaged
 )
 
-// Failed is closed when a write to the disk has failed: [Store.Err] says why. The process must then end, and start again.
+// Failed is closed when a write to the disk has failed: [Store.Err] says why. The process must then end, and start
+// again.
 func (s *Store) Failed() <-chan struct{} { return s.failure.Done() }
 
 // Err says why the store takes no more updates, nil while it does.

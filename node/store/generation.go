@@ -7,9 +7,9 @@ import (
 	"motcua/directory/fold"
 )
 
-// Rows, and all that finds them (lists, words, figures), are derived from dossiers. How they are made has a number, which the store keeps: 1 is
-// what the first release wrote. A program that makes them otherwise has a higher number, and makes them anew beside the old ones, which
-// answer until the new ones are whole: see rebuild.go.
+// Rows, and all that finds them (lists, words, figures), are derived from dossiers. How they are made has a number,
+// which the store keeps: 1 is what the first release wrote. A program that makes them otherwise has a higher number,
+// and makes them anew beside the old ones, which answer until the new ones are whole: see rebuild.go.
 
 // generation is such a number. Append only.
 type generation uint8

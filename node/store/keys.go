@@ -40,7 +40,8 @@ const (
 	tTrack      table = 0x16 // code → trackRow
 	tTrackWaits table = 0x17 // code: index
 	tNotice     table = 0x18 // chain ‖ event ‖ channel → Notice
-	// One byte channel, one byte: 1 ‖ when, of those that wait, or 2 ‖ late when, of those that failed; each ‖ chain ‖ event: index.
+	// One byte channel, one byte: 1 ‖ when, of those that wait, or 2 ‖ late when, of those that failed; each ‖ chain ‖
+	// event: index.
 	tNoticeList  table = 0x19
 	tDraft       table = 0x20 // draft id → Draft
 	tDraftOwner  table = 0x21 // account ‖ late updated ‖ draft id: index
@@ -65,8 +66,8 @@ const (
 	tFiller      table = 0x3d // gives a value to a commit that has none: see dbfiles.Mark
 	tStanding    table = 0x40 // → standing of the derived rows
 	tAgain       table = 0x41 // chain: its row has changed since rows of the next generation were made of it
-	// generation ‖ table ‖ …: derived rows after those of the first release. Their tables are tRow, tRowTerm (term ‖ late updated ‖ chain ‖ about),
-	// tRowFigure and the two that follow.
+	// generation ‖ table ‖ …: derived rows after those of the first release. Their tables are tRow, tRowTerm (term ‖
+	// late updated ‖ chain ‖ about), tRowFigure and the two that follow.
 	tDerived  table = 0x42
 	tRowPlace table = 0x43 // list ‖ kind of work ‖ order ‖ chain: index
 	tRowCount table = 0x44 // list ‖ kind of work → how many; "~word" ‖ word → in how many names

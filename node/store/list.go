@@ -17,7 +17,8 @@ import (
 // Lists show a page of rows at a time and say how many there are. Neither takes longer for there being more: within a
 // long list rows stand by their kind of work, which is a version of a procedure, and each kind is counted.
 
-// Cursor is where a list goes on; "" is its start as an argument and its end as an answer. It is safe to show, and stays good while rows change.
+// Cursor is where a list goes on; "" is its start as an argument and its end as an answer. It is safe to show, and
+// stays good while rows change.
 type Cursor string
 
 // The lists besides those of buckets.
@@ -36,8 +37,9 @@ const MarkTaken = ListTaken
 // ListOf names the list of an applicant's dossiers.
 func ListOf(account string) string { return ofAccount + account }
 
-// List says which rows are listed: those of some lists, in one order. Buckets are in the order of due dates, and behind those the rows that have none,
-// the longest unchanged first; all other lists begin with the row that was changed last.
+// List says which rows are listed: those of some lists, in one order. Buckets are in the order of due dates, and
+// behind those the rows that have none, the longest unchanged first; all other lists begin with the row that was
+// changed last.
 type List struct {
 	Names []string
 	// Sees selects among the rows of ListOwn and ListTaken. Of the row that it is given, only procedure and version
@@ -52,7 +54,8 @@ type place struct {
 	chain      digest.Digest
 }
 
-// placeTail is the length of what follows list and work in a key: order and chain. Rows of the first release have the same.
+// placeTail is the length of what follows list and work in a key: order and chain. Rows of the first release have the
+// same.
 const placeTail = 8 + digest.Size
 
 // Urgency orders the rows of a bucket: by due date, and behind those the rows that have none.
@@ -316,7 +319,8 @@ func (rs Rows) each(l List, fn func(Row)) error {
 	}
 }
 
-// merge calls fn with the keys under several beginnings, and with what follows there, in the order of that, until it returns false. About n are wanted.
+// merge calls fn with the keys under several beginnings, and with what follows there, in the order of that, until it
+// returns false. About n are wanted.
 func (rs Rows) merge(ways []key, start key, n int, fn func(k, tail key) (more bool, err error)) error {
 	shares := slices.Repeat([]int{n/max(1, len(ways)) + 1}, len(ways))
 	ahead := make([][]key, len(ways))

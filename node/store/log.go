@@ -9,9 +9,9 @@ import (
 	"motcua/replication"
 )
 
-// The log is the one order in which this node has signed its events and given its receipts: a Merkle tree as in RFC 6962, to which
-// is only ever added. Its head goes into every receipt that is given, so that what was before cannot be changed without
-// contradicting what others hold.
+// The log is the one order in which this node has signed its events and given its receipts: a Merkle tree as in RFC
+// 6962, to which is only ever added. Its head goes into every receipt that is given, so that what was before cannot be
+// changed without contradicting what others hold.
 
 // logLeaf is an entry. The salt keeps its hash from telling what it is of.
 type logLeaf struct {

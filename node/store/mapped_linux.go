@@ -9,10 +9,10 @@ import (
 	"golang.org/x/sys/unix"
 )
 
-// giveBack has the kernel let go of the pages of the value log of a folder that this process has mapped: Badger maps all of it, and
-// each page that was ever written or read counts as memory of ours until somebody else needs it. What is needed again is read
-// again. Nothing is lost, whatever is mapped there by now: a page that is not on the disk yet stays. It returns of how many
-// mappings it was asked.
+// giveBack has the kernel let go of the pages of the value log of a folder that this process has mapped: Badger maps
+// all of it, and each page that was ever written or read counts as memory of ours until somebody else needs it. What
+// is needed again is read again. Nothing is lost, whatever is mapped there by now: a page that is not on the disk yet
+// stays. It returns of how many mappings it was asked.
 func giveBack(db string) (n int, err error) {
 	maps, err := os.Open("/proc/self/maps")
 	if err != nil {

@@ -6,8 +6,8 @@ import (
 	"testing"
 )
 
-// TestWhatIsGivenBackIsThere: the value log is found among what is mapped, and all of it can be read after it was given back, also
-// what the disk does not have yet.
+// TestWhatIsGivenBackIsThere: the value log is found among what is mapped, and all of it can be read after it was
+// given back, also what the disk does not have yet.
 func TestWhatIsGivenBackIsThere(t *testing.T) {
 	s := open(t, t.TempDir())
 	long := make([]byte, 100<<10)

@@ -61,7 +61,8 @@ func trim(t *testing.T, dir string) {
 	}
 }
 
-// TestOneChangedByte changes one byte of each file in turn, at its beginning, at its end and in between. Nothing is lost.
+// TestOneChangedByte changes one byte of each file in turn, at its beginning, at its end and in between. Nothing is
+// lost.
 func TestOneChangedByte(t *testing.T) {
 	dir, acts := filledFolder(t)
 	kinds := map[string]int{}

@@ -9,8 +9,8 @@ import (
 	"motcua/node/dossier"
 )
 
-// The money of a desk is found by its day and by its receipts. Both follow from the events alone, which bring them along however a chain
-// comes here.
+// The money of a desk is found by its day and by its receipts. Both follow from the events alone, which bring them
+// along however a chain comes here.
 
 // indexMoney enters an event about a payment.
 func (rs Rows) indexMoney(v dossier.Event) error {
@@ -32,15 +32,16 @@ func (rs Rows) indexMoney(v dossier.Event) error {
 
 func receiptKey(number string) key { return tMoneyReceipt.named(strings.TrimLeft(number, "0")) }
 
-// MoneyOf returns the chains for which an office has taken money, or given it back, in [from, to), Unix milliseconds; each once, the earliest first.
+// MoneyOf returns the chains for which an office has taken money, or given it back, in [from, to), Unix milliseconds;
+// each once, the earliest first.
 func (rs Rows) MoneyOf(office string, from, to int64) ([]digest.Digest, error) {
 	prefix := tMoney.named(office)
 	end := tMoney.named(office).time(to)
 	return rs.chainsUnder(prefix, tMoney.named(office).time(from), func(k key) bool { return bytes.Compare(k, end) < 0 })
 }
 
-// ByReceipt returns the chains with a payment whose receipt has this number, whatever zeros it begins with: those that an office has
-// written, of all for "".
+// ByReceipt returns the chains with a payment whose receipt has this number, whatever zeros it begins with: those that
+// an office has written, of all for "".
 func (rs Rows) ByReceipt(number, office string) ([]digest.Digest, error) {
 	prefix := receiptKey(number)
 	if office != "" {

@@ -6,8 +6,9 @@ import (
 	"motcua/crypto/digest"
 )
 
-// Notice is what an applicant is told of an event by one channel: a message to be sent, or what became of it. The address is not in it: it
-// stands in the dossier. Package notice gives channels and news their meaning. Times are Unix milliseconds.
+// Notice is what an applicant is told of an event by one channel: a message to be sent, or what became of it. The
+// address is not in it: it stands in the dossier. Package notice gives channels and news their meaning. Times are Unix
+// milliseconds.
 type Notice struct {
 	Chain   digest.Digest `cbor:"1,keyasint"`
 	Event   digest.Digest `cbor:"2,keyasint"`

@@ -62,8 +62,8 @@ var (
 	ErrUnsure = errors.New("commit failed part-way, outcome unknown")
 )
 
-// version is what VERSION says of the folder's format. A program reads those before, too, and writes its own into the folder when it opens it: an
-// older one would find the lists empty.
+// version is what VERSION says of the folder's format. A program reads those before, too, and writes its own into the
+// folder when it opens it: an older one would find the lists empty.
 const (
 	version      = "motcua store 2\n" // with derived rows of numbered generations
 	firstVersion = "motcua store 1\n"
@@ -259,8 +259,8 @@ func checkVersion(dir string) (fresh bool, err error) {
 	return false, nil
 }
 
-// Place names the folder for as long as it stays where it is: a copy of it has another, so that one that was put back from a backup is
-// told apart.
+// Place names the folder for as long as it stays where it is: a copy of it has another, so that one that was put back
+// from a backup is told apart.
 func (s *Store) Place() (string, error) { return placeOf(s.dir) }
 
 func placeOf(dir string) (string, error) {

@@ -36,7 +36,8 @@ func (ps Parcels) PutOutgoing(p replication.Parcel, about digest.Digest, kind st
 	return ps.putOutgoing(p, Outgoing{About: about, Kind: kind})
 }
 
-// PutLast is PutOutgoing for a parcel that nobody waits for: it is sent when nothing else waits for the same recipient.
+// PutLast is PutOutgoing for a parcel that nobody waits for: it is sent when nothing else waits for the same
+// recipient.
 func (ps Parcels) PutLast(p replication.Parcel, about digest.Digest, kind string) error {
 	return ps.putOutgoing(p, Outgoing{About: about, Kind: kind, Last: true})
 }
@@ -87,7 +88,8 @@ func (ps Parcels) Settle(receipt record.Record, r replication.Receipt) (bool, er
 	return err == nil, err
 }
 
-// Supersede takes a parcel off the outbox because another there carries the same. It changes nothing for one that does not wait.
+// Supersede takes a parcel off the outbox because another there carries the same. It changes nothing for one that does
+// not wait.
 func (ps Parcels) Supersede(id, anew digest.Digest) error {
 	o, ok, err := load[Outgoing](ps.tx, tOutgoing.of(id))
 	if err != nil || !ok || !o.Waits() {

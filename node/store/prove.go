@@ -12,8 +12,9 @@ import (
 	"motcua/crypto/translog"
 )
 
-// logIndex finds entries of the log and proves them, from memory: 4 bytes an entry and 32 for every chunk of them. It is made of the log
-// when the first proof is asked for, which takes some seconds for a million entries, and goes on from there.
+// logIndex finds entries of the log and proves them, from memory: 4 bytes an entry and 32 for every chunk of them. It
+// is made of the log when the first proof is asked for, which takes some seconds for a million entries, and goes on
+// from there.
 type logIndex struct {
 	mu     sync.Mutex
 	marks  []uint32        // of the ID of each entry
@@ -29,7 +30,8 @@ const (
 
 func markOf(id digest.Digest) uint32 { return binary.BigEndian.Uint32(id[:4]) }
 
-// Logged proves which of some records are in this node's log. What is not in it is left out; of what was entered twice it is the first entry.
+// Logged proves which of some records are in this node's log. What is not in it is left out; of what was entered twice
+// it is the first entry.
 func (s *Store) Logged(ids []digest.Digest) (head translog.Head, out map[digest.Digest]translog.Entry, err error) {
 	out = map[digest.Digest]translog.Entry{}
 	err = s.withLog(func(t *Tx, now translog.Head) error {
@@ -81,8 +83,8 @@ func (s *Store) proveAt(t *Tx, size, index uint64, ids []digest.Digest, out map[
 	return nil
 }
 
-// LogGrowth is the head of the log as it is now, with the proof that it was only added to since it had from entries. There is no proof where
-// it is shorter than that: this node was put back from an older copy.
+// LogGrowth is the head of the log as it is now, with the proof that it was only added to since it had from entries.
+// There is no proof where it is shorter than that: this node was put back from an older copy.
 func (s *Store) LogGrowth(from uint64) (head translog.Head, proof []digest.Digest, err error) {
 	err = s.withLog(func(t *Tx, now translog.Head) error {
 		if head = now; from > now.Size {

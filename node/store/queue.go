@@ -12,14 +12,15 @@ import (
 	"motcua/replication"
 )
 
-// queue is what waits in the outbox, in memory: the courier asks for it after every parcel, and in the database thousands of
-// settled entries would stand before the first that waits. It is read from there at the start, and again when a commit leaves
-// doubt.
+// queue is what waits in the outbox, in memory: the courier asks for it after every parcel, and in the database
+// thousands of settled entries would stand before the first that waits. It is read from there at the start, and again
+// when a commit leaves doubt.
 type queue struct {
 	mu    sync.Mutex
 	peers map[replication.Name][]queued // in the order of replication.Outbox.Queue
 	stale bool
-	// fresh are small parcels that came since the start: most are sent at once, and need not be read from the database for it.
+	// fresh are small parcels that came since the start: most are sent at once, and need not be read from the database
+	// for it.
 	fresh map[digest.Digest]replication.Parcel
 }
 
@@ -184,7 +185,8 @@ func (o *Outbox) Peers(context.Context) (names []replication.Name, err error) {
 	return names, err
 }
 
-// Queue tells of at most n unsettled parcels for a peer, the small ones first, then by age; behind all others those of PutLast.
+// Queue tells of at most n unsettled parcels for a peer, the small ones first, then by age; behind all others those of
+// PutLast.
 func (o *Outbox) Queue(_ context.Context, to replication.Name, n int) (out []replication.Queued, err error) {
 	err = o.s.waits(func(peers map[replication.Name][]queued) {
 		for _, e := range peers[to][:min(n, len(peers[to]))] {

@@ -34,8 +34,8 @@ func TestTheOutboxKeepsItsPromises(t *testing.T) {
 	})
 }
 
-// TestTheQueueIsThatOfTheDatabase: whatever is put, settled, rolled back or left in doubt, the queue in memory is what would be
-// read from the database.
+// TestTheQueueIsThatOfTheDatabase: whatever is put, settled, rolled back or left in doubt, the queue in memory is what
+// would be read from the database.
 func TestTheQueueIsThatOfTheDatabase(t *testing.T) {
 	s, ctx := open(t, t.TempDir()), context.Background()
 	check := func(when string) {

@@ -6,10 +6,12 @@ import (
 	"errors"
 )
 
-// Rebuilding makes the rows of the newest generation from those that answer. These go on answering, whole, until one commit puts the others in their
-// place; what changes meanwhile is made again. A crash between two commits leaves the rest to the next start.
+// Rebuilding makes the rows of the newest generation from those that answer. These go on answering, whole, until one
+// commit puts the others in their place; what changes meanwhile is made again. A crash between two commits leaves the
+// rest to the next start.
 
-// Renew brings up to date what a row has from its dossier. It may read, and is called again for a row that changes meanwhile.
+// Renew brings up to date what a row has from its dossier. It may read, and is called again for a row that changes
+// meanwhile.
 type Renew func(t *Tx, old Row) (Row, error)
 
 // The measures of a step, so that an update never waits long behind one.
@@ -93,8 +95,8 @@ func (rs Rows) remake(now standing, renew Renew) (out []remade, err error) {
 	return out, err
 }
 
-// keepRemade stores rows that were made anew, but for those whose old ones have changed meanwhile. When there is none left to make, the new ones answer
-// from this commit on.
+// keepRemade stores rows that were made anew, but for those whose old ones have changed meanwhile. When there is none
+// left to make, the new ones answer from this commit on.
 func (rs Rows) keepRemade(made []remade) error {
 	now, err := rs.standing()
 	if err != nil {

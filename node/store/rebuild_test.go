@@ -20,8 +20,9 @@ func asFirstRelease(i int, who string, updated int64) Row {
 	}
 }
 
-// TestNoDossierIsMissingWhileRowsAreRebuilt rebuilds step by step, with rows that change and come between the steps, and restarts. At every moment each
-// row is found by its name, by either way of typing it once the new words answer, and stands once in each of its lists.
+// TestNoDossierIsMissingWhileRowsAreRebuilt rebuilds step by step, with rows that change and come between the steps,
+// and restarts. At every moment each row is found by its name, by either way of typing it once the new words answer,
+// and stands once in each of its lists.
 func TestNoDossierIsMissingWhileRowsAreRebuilt(t *testing.T) {
 	dir := t.TempDir()
 	s := open(t, dir)

@@ -161,8 +161,8 @@ func reenter(t *Tx, chain digest.Digest) error {
 // maxRefill bounds the bytes that a Refill holds in memory.
 const maxRefill = 64 << 20
 
-// Refill compares the store with its own backup, and puts back the rows that it has lost. The backup is the store as it
-// was at a version. A row that differs from it, and was not written after that version, is lost.
+// Refill compares the store with its own backup, and puts back the rows that it has lost. The backup is the store as
+// it was at a version. A row that differs from it, and was not written after that version, is lost.
 type Refill struct {
 	c      Care
 	until  uint64

@@ -23,10 +23,10 @@ func (s *Store) HasRoom(bytes uint64) bool {
 	return !errors.Is(disk.Room(s.dir, bytes, s.options.Free), ErrFull)
 }
 
-// UpdateEvenIfFull is Update for the little that signing in and reading write: a look, a copy of an account. It may use
-// half of the reserve. Below that, its writes are held in memory, where every reader sees them, and go to the disk with
-// the next commit that has room; they are lost if the process ends before. It fails with ErrFull when as much is held
-// as fits one commit.
+// UpdateEvenIfFull is Update for the little that signing in and reading write: a look, a copy of an account. It may
+// use half of the reserve. Below that, its writes are held in memory, where every reader sees them, and go to the disk
+// with the next commit that has room; they are lost if the process ends before. It fails with ErrFull when as much is
+// held as fits one commit.
 func (s *Store) UpdateEvenIfFull(ctx context.Context, fn func(*Tx) error) error {
 	return s.await(ctx, &job{fn: fn, evenIfFull: true, done: make(chan answer, 1)})
 }

@@ -14,8 +14,8 @@ import (
 type Row struct {
 	Chain digest.Digest `cbor:"1,keyasint"`
 	Kind  RowKind       `cbor:"2,keyasint"`
-	// Code is the dossier code, empty before acceptance; Alias the submission code. Either finds the row. A dossier code is
-	// never given to another chain, but see ShareCode.
+	// Code is the dossier code, empty before acceptance; Alias the submission code. Either finds the row. A dossier
+	// code is never given to another chain, but see ShareCode.
 	// A submission code is what a portal says it is: chains that share one do not keep each
 	// other out.
 	Code  string `cbor:"3,keyasint,omitempty"`
@@ -42,8 +42,8 @@ type Row struct {
 	// Decided and Returned are Unix milliseconds, 0 before.
 	Decided  int64 `cbor:"20,keyasint,omitempty"`
 	Returned int64 `cbor:"21,keyasint,omitempty"`
-	// Figure is what the figures of the office count the row by, nil for one that they leave out: the caller's own, at most MaxFigure bytes, in
-	// whose order Figures lists the rows.
+	// Figure is what the figures of the office count the row by, nil for one that they leave out: the caller's own, at
+	// most MaxFigure bytes, in whose order Figures lists the rows.
 	Figure []byte `cbor:"22,keyasint,omitempty"`
 	// Copy marks another office's dossier, which this node holds as its portal or beside a request.
 	Copy     bool     `cbor:"90,keyasint,omitempty"`
@@ -71,7 +71,8 @@ const MaxTerms = 24
 // MaxFigure bounds the bytes that figures count a row by.
 const MaxFigure = 256
 
-// Put stores a row and keeps every list in step. It fails with ErrTaken when its dossier code belongs to another chain.
+// Put stores a row and keeps every list in step. It fails with ErrTaken when its dossier code belongs to another
+// chain.
 func (rs Rows) Put(r Row) error {
 	if len(r.Terms) > MaxTerms {
 		return rs.tx.fail(fmt.Errorf("store: row of %d terms: %w", len(r.Terms), ErrTooLarge))
@@ -170,7 +171,8 @@ func (rs Rows) AllByCode(code string, n int) ([]Row, error) {
 	return out, err
 }
 
-// ByCode returns the row of a dossier code, or the first that came with a submission code; ErrNotFound if there is none.
+// ByCode returns the row of a dossier code, or the first that came with a submission code; ErrNotFound if there is
+// none.
 func (rs Rows) ByCode(code string) (Row, error) {
 	chain, ok, err := rs.lookup(tRowCode.named(code))
 	if err != nil {
@@ -189,8 +191,9 @@ func (rs Rows) lookup(k key) (digest.Digest, bool, error) {
 	return load[digest.Digest](rs.tx, k)
 }
 
-// Figures calls fn with the figures that begin with a prefix and come no sooner than from, in their order, each with the chain of its row, until
-// it returns false. It reads the index alone, and what fn is given is good until it returns.
+// Figures calls fn with the figures that begin with a prefix and come no sooner than from, in their order, each with
+// the chain of its row, until it returns false. It reads the index alone, and what fn is given is good until it
+// returns.
 func (rs Rows) Figures(prefix, from []byte, fn func(figure []byte, chain digest.Digest) (more bool)) error {
 	now, err := rs.standing()
 	if err != nil {

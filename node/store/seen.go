@@ -12,7 +12,8 @@ func (t *Tx) PutSeen(log translog.Head, word record.Record) error {
 	return t.put(tSeen.key().number(log.Size), word)
 }
 
-// SeenWith returns the first head that a server has seen with an entry of the log in it, and its word; false if none has.
+// SeenWith returns the first head that a server has seen with an entry of the log in it, and its word; false if none
+// has.
 func (t *Tx) SeenWith(entry uint64) (size uint64, word record.Record, ok bool, err error) {
 	prefix := tSeen.key()
 	err = t.scan(prefix, tSeen.key().number(entry+1), func(k key) (bool, error) {

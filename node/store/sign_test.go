@@ -8,8 +8,8 @@ import (
 	"motcua/crypto/record"
 )
 
-// TestACommitSignsOnce: statements of one commit share a signature for each key and label, each verifies by itself, and one whose
-// update fails takes nothing from the others.
+// TestACommitSignsOnce: statements of one commit share a signature for each key and label, each verifies by itself,
+// and one whose update fails takes nothing from the others.
 func TestACommitSignsOnce(t *testing.T) {
 	s := open(t, t.TempDir())
 	key, other := testKey(t), otherKey(t)

@@ -18,7 +18,8 @@ const (
 	MaxSetting = 256 << 10
 )
 
-// PutSubmission stores the record of a submission under its id, which becomes the id of the root chain. It is written once.
+// PutSubmission stores the record of a submission under its id, which becomes the id of the root chain. It is written
+// once.
 func (t *Tx) PutSubmission(r record.Record) error {
 	if _, ok, err := t.get(tSubmission.of(r.ID())); err != nil || ok {
 		return err
@@ -117,8 +118,8 @@ func (ts Tracks) Queue(tr directory.Track) error {
 	return ts.tx.set(tTrackWaits.named(tr.Code), mark)
 }
 
-// Pending returns at most n tracks the directory has not been told, in the order of their codes, of those after a code; after ""
-// are all.
+// Pending returns at most n tracks the directory has not been told, in the order of their codes, of those after a
+// code; after "" are all.
 func (ts Tracks) Pending(after string, n int) ([]directory.Track, error) {
 	var out []directory.Track
 	var from key
@@ -162,8 +163,8 @@ func (ts Tracks) Sent(sent []directory.Track) error {
 	return nil
 }
 
-// Requeue has at most n tracks after a code told to the directory again, those after "" first. It returns the code to go on
-// after, "" at the end.
+// Requeue has at most n tracks after a code told to the directory again, those after "" first. It returns the code to
+// go on after, "" at the end.
 func (ts Tracks) Requeue(after string, n int) (next string, err error) {
 	var all []trackRow
 	start := tTrack.key()
@@ -215,8 +216,8 @@ func (t *Tx) SetOnce(token, answer string) error {
 	return t.put(tOnce.named(token), answer)
 }
 
-// NextNumber gives the next number of an office's day, from 1 on. A number is given once, and with the update alone: one
-// that fails leaves no hole.
+// NextNumber gives the next number of an office's day, from 1 on. A number is given once, and with the update alone:
+// one that fails leaves no hole.
 func (t *Tx) NextNumber(office, day string) (uint32, error) {
 	n, err := t.LastNumber(office, day)
 	if err != nil {

@@ -180,8 +180,8 @@ func TestOldDrafts(t *testing.T) {
 	})
 }
 
-// TestRefusedAndCompletedAccounts: a refused account waits no more but stays provisional; a verifier completes a copy of the same
-// version and replaces none.
+// TestRefusedAndCompletedAccounts: a refused account waits no more but stays provisional; a verifier completes a copy
+// of the same version and replaces none.
 func TestRefusedAndCompletedAccounts(t *testing.T) {
 	s := open(t, t.TempDir())
 	a := directory.Account{ID: "1", Login: "anh", Kind: directory.Citizen, Name: "A", Verifier: "own", Version: 1}

@@ -92,8 +92,8 @@ func TestChainGrowsFromTheExpectedHeadAlone(t *testing.T) {
 	})
 }
 
-// TestCopiesNeverShorten brings pieces of one true chain and of its fork in any order: what is stored is always a prefix
-// of the true chain and grows, and every contradiction is kept.
+// TestCopiesNeverShorten brings pieces of one true chain and of its fork in any order: what is stored is always a
+// prefix of the true chain and grows, and every contradiction is kept.
 func TestCopiesNeverShorten(t *testing.T) {
 	s, n := open(t, t.TempDir()), 0
 	const length = 6

@@ -43,8 +43,8 @@ func (g generation) nameOf(r Row) []string {
 
 func (g generation) wordCount(w string) key { return g.table(tRowCount).text("~word").text(w) }
 
-// wordKeys find a row by the words of its applicant's name and by its codes. Behind the chain stand its procedure and the whole name, so that a search
-// for several words reads no row that it does not show.
+// wordKeys find a row by the words of its applicant's name and by its codes. Behind the chain stand its procedure and
+// the whole name, so that a search for several words reads no row that it does not show.
 func (l listed) wordKeys() (out []key) {
 	g, r := l.g, l.Row
 	about := aboutRow(r, l.name)
@@ -84,13 +84,16 @@ func (rs Rows) ByTerm(term string, n int) (out []Row, err error) {
 
 // Search says what names are looked for.
 type Search struct {
-	// Name holds words of the applicant's name, in any order and without marks if need be. The last may be the beginning of one.
+	// Name holds words of the applicant's name, in any order and without marks if need be. The last may be the
+	// beginning of one.
 	Name string
-	// Sees tells whether the rows of a procedure are found. Of the row it is given the procedure and version are good. nil finds all.
+	// Sees tells whether the rows of a procedure are found. Of the row it is given the procedure and version are good.
+	// nil finds all.
 	Sees func(Row) bool
 }
 
-// searching is a search under way. It has two parts: rows with the last word itself, then those in which it only begins one.
+// searching is a search under way. It has two parts: rows with the last word itself, then those in which it only
+// begins one.
 type searching struct {
 	Search
 	t      *Tx
@@ -120,8 +123,8 @@ const (
 	beginsS = "b" // it begins one
 )
 
-// Found returns at most n rows that a search finds, from a cursor on: first those whose name has the last word itself, in each part the last changed
-// first.
+// Found returns at most n rows that a search finds, from a cursor on: first those whose name has the last word itself,
+// in each part the last changed first.
 func (rs Rows) Found(s Search, from Cursor, n int) (out []Row, next Cursor, err error) {
 	in, err := rs.searching(s)
 	if err != nil || in == nil {
@@ -253,7 +256,8 @@ func (s *searching) longer(begin string) (out []key, err error) {
 	return out, nil
 }
 
-// fits tells whether an entry under a word is of a row that is looked for, and the one of its entries in this part that counts.
+// fits tells whether an entry under a word is of a row that is looked for, and the one of its entries in this part
+// that counts.
 func (s *searching) fits(part string, way, tail key) (bool, error) {
 	about, err := s.about(tail)
 	if len(about) == 0 {

@@ -81,8 +81,8 @@ func (l Lang) Share(part, all int) string {
 // Money writes an amount in đồng: 24.000 ₫ or 24,000 ₫.
 func (l Lang) Money(dong uint64) string { return l.Number(int64(dong)) + "\u00a0₫" }
 
-// Size writes a number of bytes for people as their computers do: KB and MB of 1,024, MB with one decimal. It rounds down,
-// so that a limit never promises more than it is.
+// Size writes a number of bytes for people as their computers do: KB and MB of 1,024, MB with one decimal. It rounds
+// down, so that a limit never promises more than it is.
 func (l Lang) Size(bytes int64) string {
 	switch {
 	case bytes < 1<<10:

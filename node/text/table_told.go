@@ -1,7 +1,7 @@
 package text
 
-// told is what an office writes to applicants by e-mail and SMS, and what its officers read of that. Of each piece of news there is the news in
-// a few words, its date if it has one, what it means, and what to do.
+// told is what an office writes to applicants by e-mail and SMS, and what its officers read of that. Of each piece of
+// news there is the news in a few words, its date if it has one, what it means, and what to do.
 var told = map[string]phrase{
 	"told.accepted":       {"đã được tiếp nhận", "is accepted"},
 	"told.accepted.by":    {"hẹn trả kết quả ngày %s", "due on %s"},

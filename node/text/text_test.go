@@ -84,8 +84,8 @@ func kinds(verbs []string) (out []string) {
 // keyUse finds the keys that templates name.
 var keyUse = regexp.MustCompile(`\b(?:t|n|vi) "([a-z0-9_.]+)"`)
 
-// TestKeys holds that templates and Go files of node ask only for keys that are here, and that no key is left over. Keys
-// that are put together at run time begin with a prefix listed here.
+// TestKeys holds that templates and Go files of node ask only for keys that are here, and that no key is left over.
+// Keys that are put together at run time begin with a prefix listed here.
 func TestKeys(t *testing.T) {
 	made := []string{"weekday.", "limit.", "state.", "act.", "role.", "subject.", "method.", "notice.", "problem.", "parcel.", "letter.", "outcome.", "look.", "history.", "grant.", "evidence.bad.", "evidence.note.", "evidence.doubt.", "account.kind.", "cell.", "told."}
 	made = append(made, "complaint.kind.", "complaint.did.", "complaint.do.", "complaint.finding.", "complaint.further.")
@@ -149,8 +149,8 @@ func scan(path string, used map[string]bool) error {
 	return nil
 }
 
-// scanGo takes every string literal that is a key: keys are also chosen in one place and asked for in another. The first
-// argument of T, N, Message and Count counts even if it is none, so that a slip is found.
+// scanGo takes every string literal that is a key: keys are also chosen in one place and asked for in another. The
+// first argument of T, N, Message and Count counts even if it is none, so that a slip is found.
 func scanGo(path string, used map[string]bool) error {
 	f, err := parser.ParseFile(token.NewFileSet(), path, nil, 0)
 	if err != nil {
@@ -251,8 +251,8 @@ func TestFormats(t *testing.T) {
 	}
 }
 
-// TestNobodyReadsACode holds that every role a look or an act can have, and every refusal of a parcel, is worded, one of a
-// newer version too.
+// TestNobodyReadsACode holds that every role a look or an act can have, and every refusal of a parcel, is worded, one
+// of a newer version too.
 func TestNobodyReadsACode(t *testing.T) {
 	roles := []directory.Role{
 		directory.DeskOfficer, directory.Specialist, directory.Signatory, directory.Admin, dossier.SystemRole,

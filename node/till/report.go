@@ -180,7 +180,8 @@ func (rp *Reporter) change(ctx context.Context, name string, edit func(*Report))
 	})
 }
 
-// open returns the reports that the tax office has not accepted, oldest first, and counts those that the disk has lost.
+// open returns the reports that the tax office has not accepted, oldest first, and counts those that the disk has
+// lost.
 func (rp *Reporter) open() (out []Report, lost int, _ error) {
 	names, err := list(rp.Store, unsent, "")
 	for _, name := range names {

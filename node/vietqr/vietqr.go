@@ -36,7 +36,8 @@ var (
 	ErrHolder = errors.New("the holder of the account is missing, or too long")
 )
 
-// Validate checks that the bank is known and the forms of the rest. Whether there is such an account only the bank can tell.
+// Validate checks that the bank is known and the forms of the rest. Whether there is such an account only the bank can
+// tell.
 func (a Account) Validate() error {
 	switch {
 	case BankName(a.Bank) == "":
@@ -49,8 +50,8 @@ func (a Account) Validate() error {
 	return nil
 }
 
-// Text is what the code of a transfer holds. Amount is in đồng. The purpose may have capital letters without accents, digits and spaces only:
-// banks drop or change everything else.
+// Text is what the code of a transfer holds. Amount is in đồng. The purpose may have capital letters without accents,
+// digits and spaces only: banks drop or change everything else.
 func Text(to Account, amount uint64, what string) (string, error) {
 	if err := to.Validate(); err != nil {
 		return "", fmt.Errorf("write VietQR: %w", err)

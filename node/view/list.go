@@ -55,8 +55,8 @@ var (
 	newestFirst  = Order{By: ByChanged, Reversed: true}
 )
 
-// List is a part of a list of the desk. It fails with [store.ErrTooMany] where it would have to sort more than MaxWhole
-// dossiers that are not all in progress.
+// List is a part of a list of the desk. It fails with [store.ErrTooMany] where it would have to sort more than
+// MaxWhole dossiers that are not all in progress.
 //
 // A search takes a code, the number of a receipt, the text of a transfer, or words of a name, the last of which may be
 // a beginning. Staff also search by phone, by identity number, and by the code or words of a procedure.

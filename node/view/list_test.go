@@ -169,7 +169,8 @@ func TestEveryListOfTheDeskIsWholeAndInOrder(t *testing.T) {
 	}
 }
 
-// TestPeopleOfOneNameAreAllFound, by either spelling, the last changed first; those of another name are not among them.
+// TestPeopleOfOneNameAreAllFound, by either spelling, the last changed first; those of another name are not among
+// them.
 func TestPeopleOfOneNameAreAllFound(t *testing.T) {
 	p := officetest.NewProvince(t)
 	n := p.Offices[xa]

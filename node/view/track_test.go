@@ -57,7 +57,8 @@ func TestGuessingElsewhere(t *testing.T) {
 	}
 }
 
-// TestTrackAsksTheOfficeInTheCode: with the directory out of reach, the office that a dossier code names still answers.
+// TestTrackAsksTheOfficeInTheCode: with the directory out of reach, the office that a dossier code names still
+// answers.
 func TestTrackAsksTheOfficeInTheCode(t *testing.T) {
 	p := officetest.NewProvince(t)
 	ctx, n := t.Context(), p.Offices[huyen]
@@ -76,7 +77,8 @@ func TestTrackAsksTheOfficeInTheCode(t *testing.T) {
 	}
 }
 
-// TestNobodyCanTell: a dossier that this node does not hold is not said to be none while the directory is out of reach.
+// TestNobodyCanTell: a dossier that this node does not hold is not said to be none while the directory is out of
+// reach.
 func TestNobodyCanTell(t *testing.T) {
 	p := officetest.NewProvince(t)
 	ctx, n := t.Context(), p.Offices[huyen]

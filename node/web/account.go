@@ -77,7 +77,8 @@ func resetShown(c *call, a directory.Account) bool {
 	return a.Reset != nil && c.now().Sub(time.Unix(max(a.Reset.At, a.Reset.Used), 0)) < resetTold
 }
 
-// resetWords says when and by whom a reset code was issued, and whether it was used; "" where there is none to speak of.
+// resetWords says when and by whom a reset code was issued, and whether it was used; "" where there is none to speak
+// of.
 func (h *accountPages) resetWords(c *call, a directory.Account) string {
 	if !resetShown(c, a) {
 		return ""

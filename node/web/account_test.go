@@ -59,8 +59,8 @@ func (n *node) enrol(b *browser) (secret string, codes []string) {
 	return secret, codeText.FindAllString(b.text(), -1)
 }
 
-// TestTheAdminLooksAfterStaff: roles by field and step, delegations, a code for a new password, disabling and enabling, through the
-// pages; and nobody else gets there.
+// TestTheAdminLooksAfterStaff: roles by field and step, delegations, a code for a new password, disabling and
+// enabling, through the pages; and nobody else gets there.
 func TestTheAdminLooksAfterStaff(t *testing.T) {
 	p := newProvince(t)
 	p.admin("quan.tri", commune)
@@ -143,8 +143,8 @@ func TestChangesOfAccountsAskAgain(t *testing.T) {
 	b.get("/vi/desk/account").sees("Thông tin của tôi")
 }
 
-// TestTheOwnerIsToldOfACode: at the next sign-in, and on the page of the account for a month, with who issued it and whether it was
-// used.
+// TestTheOwnerIsToldOfACode: at the next sign-in, and on the page of the account for a month, with who issued it and
+// whether it was used.
 func TestTheOwnerIsToldOfACode(t *testing.T) {
 	p := newProvince(t)
 	p.admin("quan.tri", commune)
@@ -173,8 +173,8 @@ func fieldOf(t *testing.T, p *province) string {
 	return p.Fields("")[0].ID
 }
 
-// TestFirstPasswordAndFactor: who must choose a password, and then must have a second factor, can do nothing else before; then
-// the session is as good as any.
+// TestFirstPasswordAndFactor: who must choose a password, and then must have a second factor, can do nothing else
+// before; then the session is as good as any.
 func TestFirstPasswordAndFactor(t *testing.T) {
 	p := newProvince(t)
 	p.staff("hoa", commune)
@@ -204,8 +204,8 @@ func TestFirstPasswordAndFactor(t *testing.T) {
 	fresh.fill("/confirm", "code", p.code(secret, 1)).sees("Hôm nay")
 }
 
-// TestDecidingAsksAgain: a signatory shows the second factor again after a while, before the form of a decision and when it is
-// sent very late; other work goes on.
+// TestDecidingAsksAgain: a signatory shows the second factor again after a while, before the form of a decision and
+// when it is sent very late; other work goes on.
 func TestDecidingAsksAgain(t *testing.T) {
 	p := newProvince(t)
 	p.staff("hoa", commune)
@@ -236,7 +236,8 @@ func TestDecidingAsksAgain(t *testing.T) {
 	}
 }
 
-// TestSignedInElsewhere: one's sign-ins are listed and ended, one or all; a changed password ends the others; wrong tries are told.
+// TestSignedInElsewhere: one's sign-ins are listed and ended, one or all; a changed password ends the others; wrong
+// tries are told.
 func TestSignedInElsewhere(t *testing.T) {
 	p := newProvince(t)
 	n := p.nodes[commune]
@@ -276,8 +277,8 @@ func TestSignedInElsewhere(t *testing.T) {
 	}
 }
 
-// TestATakenLoginIsChosenAnew: an account made with the line cut whose login turned out to be taken gets another login, and is then
-// good everywhere.
+// TestATakenLoginIsChosenAnew: an account made with the line cut whose login turned out to be taken gets another
+// login, and is then good everywhere.
 func TestATakenLoginIsChosenAnew(t *testing.T) {
 	p := newProvince(t)
 	n := p.nodes[commune]

@@ -53,8 +53,8 @@ func (c *call) checkOnce(v url.Values) error {
 // maxDrain bounds what is read and thrown away, in bytes.
 const maxDrain = 128 << 20
 
-// drain reads what is left of a file that was not taken: a browser that still sends would show a broken line, not the page
-// that says what is wrong.
+// drain reads what is left of a file that was not taken: a browser that still sends would show a broken line, not the
+// page that says what is wrong.
 func (c *call) drain() { io.Copy(io.Discard, io.LimitReader(c.r.Body, maxDrain)) }
 
 // repeats remembers the answers of acts that have no durable identity of their own (a draft begun, a file added), for
@@ -72,8 +72,8 @@ func newRepeats() *repeats {
 	return &repeats{answers: map[string]string{}, running: map[string]chan struct{}{}}
 }
 
-// once does an act and remembers its answer. A repeat that comes while it is being done waits, and one that comes later is
-// given the same answer; an act that failed is done again.
+// once does an act and remembers its answer. A repeat that comes while it is being done waits, and one that comes
+// later is given the same answer; an act that failed is done again.
 func (r *repeats) once(ctx context.Context, key string, act func() (string, error)) (string, error) {
 	for {
 		r.mu.Lock()

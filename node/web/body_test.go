@@ -9,8 +9,8 @@ import (
 	"time"
 )
 
-// TestAnActIsDoneOnce: of the same act sent many times at once one is done, and all are given its answer; one that failed is
-// done again by the next.
+// TestAnActIsDoneOnce: of the same act sent many times at once one is done, and all are given its answer; one that
+// failed is done again by the next.
 func TestAnActIsDoneOnce(t *testing.T) {
 	synctest.Test(t, func(t *testing.T) {
 		r, done, broken := newRepeats(), 0, errors.New("line is down")

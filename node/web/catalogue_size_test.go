@@ -15,8 +15,8 @@ import (
 	"motcua/node/finder"
 )
 
-// TestTwoThousandProceduresFitASmallMachine measures what a node holds of a whole province's catalogue: the edition and what is
-// looked up in it.
+// TestTwoThousandProceduresFitASmallMachine measures what a node holds of a whole province's catalogue: the edition
+// and what is looked up in it.
 func TestTwoThousandProceduresFitASmallMachine(t *testing.T) {
 	b := editionOfMany(t, 2000)
 	r, err := replica.Open(t.TempDir(), directorytest.Genesis(3))

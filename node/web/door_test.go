@@ -25,8 +25,8 @@ func (n *node) forged(t *testing.T, signer *node, a directory.Account, cookie st
 	return &browser{t: t, base: n.url, client: &http.Client{Jar: jar}}
 }
 
-// TestADeskTrustsItsOwnKeyAlone: another office that signs a session in the name of this one's officer gets no further than
-// the sign-in page; the officer's own session works.
+// TestADeskTrustsItsOwnKeyAlone: another office that signs a session in the name of this one's officer gets no further
+// than the sign-in page; the officer's own session works.
 func TestADeskTrustsItsOwnKeyAlone(t *testing.T) {
 	p := newProvince(t)
 	p.staff("xa", commune)
@@ -87,8 +87,8 @@ func TestAccountsComeAtAPace(t *testing.T) {
 	}
 }
 
-// TestNamesStayOutOfAddresses: an officer who looks for a person finds the dossier; the name is in no address, also where the
-// session has ended meanwhile, and the result is the officer's own.
+// TestNamesStayOutOfAddresses: an officer who looks for a person finds the dossier; the name is in no address, also
+// where the session has ended meanwhile, and the result is the officer's own.
 func TestNamesStayOutOfAddresses(t *testing.T) {
 	p := newProvince(t)
 	p.staff("xa", commune)

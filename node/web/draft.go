@@ -46,8 +46,8 @@ func rank(later bool) int {
 	return 0
 }
 
-// orSubmitted is citizen for the pages of a draft. Of one that was handed in meanwhile, as after going back in a browser, it leads to
-// the confirmation.
+// orSubmitted is citizen for the pages of a draft. Of one that was handed in meanwhile, as after going back in a
+// browser, it leads to the confirmation.
 func (dp *draftPages) orSubmitted(h func(*call, premises.Citizen) error) handler {
 	return dp.gate.applicant(func(c *call, who premises.Citizen) error {
 		err := h(c, who)
@@ -220,7 +220,8 @@ func questionField(c *call, q form.Field, value string) page.Field {
 	return out
 }
 
-// paperSlots puts files with the papers they answer, and those that answer none at the end. Where link is nil files are named but not linked.
+// paperSlots puts files with the papers they answer, and those that answer none at the end. Where link is nil files
+// are named but not linked.
 func paperSlots(c *call, rs []directory.Requirement, files []sheet.File, link func(digest.Digest) string) (out []page.Slot) {
 	for _, r := range rs {
 		s := page.Slot{

@@ -80,7 +80,8 @@ func (h *evidencePages) verifyPage(c *call, faults []page.Problem) page.Verify {
 	}
 }
 
-// room is the memory that everybody's evidence takes together while it is sent and checked, in bytes. Anybody may send some.
+// room is the memory that everybody's evidence takes together while it is sent and checked, in bytes. Anybody may send
+// some.
 type room struct{ taken atomic.Int64 }
 
 const allRoom = 2 * evidence.MaxSize
@@ -90,7 +91,8 @@ var (
 	errTooLong = errors.New("no evidence is so long")
 )
 
-// read reads at most evidence.MaxSize bytes. What it returns is to be given back; with errNoRoom and errTooLong that is nothing.
+// read reads at most evidence.MaxSize bytes. What it returns is to be given back; with errNoRoom and errTooLong that
+// is nothing.
 func (m *room) read(r io.Reader) (b []byte, err error) {
 	part := make([]byte, 32<<10)
 	for err == nil {

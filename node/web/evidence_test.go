@@ -13,8 +13,8 @@ import (
 	"motcua/node/evidence"
 )
 
-// TestAnOutsiderChecksAResult with the evidence that the applicant has downloaded, at a node that has never heard of the dossier, and is
-// told of every change.
+// TestAnOutsiderChecksAResult with the evidence that the applicant has downloaded, at a node that has never heard of
+// the dossier, and is told of every change.
 func TestAnOutsiderChecksAResult(t *testing.T) {
 	p := newProvince(t)
 	p.staff("xa", commune)

@@ -36,8 +36,8 @@ type factorPages struct {
 	signer Signer
 }
 
-// keySite is where security keys are made and used: the portal of this office, under the name that the directory has for it, or
-// this very machine. The address that a request claims is never enough: it could be a false site's.
+// keySite is where security keys are made and used: the portal of this office, under the name that the directory has
+// for it, or this very machine. The address that a request claims is never enough: it could be a false site's.
 func (fp *factorPages) keySite(c *call) session.Site {
 	s := session.Site{Name: fp.lookup.thisOffice(c).Name}
 	own, ok := fp.offices.Node(c.here)
@@ -148,7 +148,8 @@ func (fp *factorPages) confirmDo(c *call, a directory.Account) error {
 	return nil
 }
 
-// showFactor checks a second factor within the bounds of guessing. The fault is the words for a no, done a notice for a yes.
+// showFactor checks a second factor within the bounds of guessing. The fault is the words for a no, done a notice for
+// a yes.
 func (fp *factorPages) showFactor(c *call, a directory.Account, v url.Values) (done, fault string, err error) {
 	if fp.limiter.TryCode(string(a.ID), c.address()) > 0 {
 		return "", "fault.too_many", nil
@@ -259,8 +260,8 @@ func (fp *factorPages) addTOTPDo(c *call, a directory.Account) error {
 	return fp.showTOTP(c, a, secret, label, faults)
 }
 
-// keepFactor adds a factor, once for each form, and goes to the recovery codes that come with the first one. The session in which
-// it was made has shown it.
+// keepFactor adds a factor, once for each form, and goes to the recovery codes that come with the first one. The
+// session in which it was made has shown it.
 func (fp *factorPages) keepFactor(
 	c *call, a directory.Account, v url.Values, f directory.Factor, step int64,
 ) ([]page.Problem, error) {

@@ -78,8 +78,8 @@ type stop struct {
 
 func (s *stop) Error() string { return s.page.Heading }
 
-// fail shows an error. A fault of ours is logged under a reference that the page names; the log holds the pattern of the
-// address, never the address.
+// fail shows an error. A fault of ours is logged under a reference that the page names; the log holds the pattern of
+// the address, never the address.
 func (h *failPages) fail(c *call, err error) {
 	if errors.Is(err, context.Canceled) {
 		return // nobody is there to see it

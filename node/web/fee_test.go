@@ -40,7 +40,8 @@ func fileCopies(t *testing.T, b *browser) string {
 	return regexp.MustCompile(`[0-9A-Z]{4}-[0-9A-Z]{4}-[0-9A-Z]{4}`).FindString(b.text())
 }
 
-// TestAFeeIsPaidThroughThePages: set, paid by transfer and in cash, taken back, on the slip and in the day's book; the result waits for it.
+// TestAFeeIsPaidThroughThePages: set, paid by transfer and in cash, taken back, on the slip and in the day's book; the
+// result waits for it.
 func TestAFeeIsPaidThroughThePages(t *testing.T) {
 	p := newProvince(t)
 	p.staff("xa", commune)

@@ -10,8 +10,8 @@ import (
 	"motcua/directory/catalogue/sheet"
 )
 
-// TestFiguresLeadToTheirDossiers: from the first page of the desk to a number, to its list, to the dossier; on paper, as a workbook and as plain data; for
-// whoever works on dossiers.
+// TestFiguresLeadToTheirDossiers: from the first page of the desk to a number, to its list, to the dossier; on paper,
+// as a workbook and as plain data; for whoever works on dossiers.
 func TestFiguresLeadToTheirDossiers(t *testing.T) {
 	p := newProvince(t)
 	p.staff("xa", commune)
@@ -63,7 +63,8 @@ func TestFiguresLeadToTheirDossiers(t *testing.T) {
 	admin.get("/vi/desk/figures").stuck(403)
 }
 
-// TestFiguresOfTheOfficesBeneath: numbers that the offices have told, in the order of a column, with the names of those that have told nothing.
+// TestFiguresOfTheOfficesBeneath: numbers that the offices have told, in the order of a column, with the names of
+// those that have told nothing.
 func TestFiguresOfTheOfficesBeneath(t *testing.T) {
 	p := newProvince(t)
 	p.staff("huyen", district)

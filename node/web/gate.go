@@ -61,8 +61,8 @@ func (c *call) signedOut(path, done string) error {
 	return c.seeDone(path, done)
 }
 
-// A member of staff is let in step by step: with the password, a session begins; what else is asked is decided anew at each
-// request, so that a session of before opens no more than one of now.
+// A member of staff is let in step by step: with the password, a session begins; what else is asked is decided anew at
+// each request, so that a session of before opens no more than one of now.
 
 // stage is what somebody must do before anything else.
 type stage uint8
@@ -74,8 +74,8 @@ const (
 	stageEnrol          // add a second factor
 )
 
-// stage asks first for what can be shown here. What only the directory can change waits while it is out of reach: the counter
-// never stops for want of a line.
+// stage asks first for what can be shown here. What only the directory can change waits while it is out of reach: the
+// counter never stops for want of a line.
 func (gt *gate) stage(c *call, a directory.Account) stage {
 	switch {
 	case a.Kind == directory.Staff && a.SecondFactor() && c.signed.Factor == 0:
@@ -104,8 +104,8 @@ func (c *call) lead(s stage) error {
 	return c.seeDone(c.account()+"/factors/add", c.kept.keep(c))
 }
 
-// sure tells whether somebody has shown within a time that it is they; otherwise it sends them to show it, and they come back to
-// this address. A form that was opened in time is taken for a while.
+// sure tells whether somebody has shown within a time that it is they; otherwise it sends them to show it, and they
+// come back to this address. A form that was opened in time is taken for a while.
 func (c *call) sure(a directory.Account, within time.Duration) (sent bool, err error) {
 	if c.r.Method != http.MethodGet {
 		within += people.FormGrace
@@ -132,8 +132,8 @@ func fresh(h func(*call, directory.Account) error) func(*call, directory.Account
 	}
 }
 
-// citizenCookie holds a session that is valid at every node; a desk's cookie names its office, so that several desks of a
-// demonstration on one host do not sign each other out.
+// citizenCookie holds a session that is valid at every node; a desk's cookie names its office, so that several desks
+// of a demonstration on one host do not sign each other out.
 const citizenCookie = "motcua-citizen"
 
 func (c *call) cookieName() string {

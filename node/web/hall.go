@@ -33,7 +33,8 @@ type hallPages struct {
 	}
 }
 
-// The waiting hall: a screen that shows which number goes where, devices that give numbers, and the counters that call them.
+// The waiting hall: a screen that shows which number goes where, devices that give numbers, and the counters that call
+// them.
 
 // How often what nobody touches renews itself.
 const (
@@ -45,8 +46,8 @@ const (
 	shownCalls  = 6
 )
 
-// renew has a page come again by itself, from an address below the language, and whatever is shown in its place. It is called before all
-// that may fail: nobody stands by a screen to lead it back from a fault.
+// renew has a page come again by itself, from an address below the language, and whatever is shown in its place. It is
+// called before all that may fail: nobody stands by a screen to lead it back from a fault.
 func (hp *hallPages) renew(c *call, after time.Duration, path string) page.Renew {
 	r := page.Renew{After: int(after / time.Second), To: c.base() + path, Script: hp.script.Path}
 	c.w.Header().Set("Refresh", strconv.Itoa(r.After)+"; url="+r.To)
@@ -236,8 +237,8 @@ func turnWords(l text.Lang, q hall.Queue, t hall.Ticket) string {
 	return l.T("hall.you_next")
 }
 
-// counterOf is which counter an officer sits at, 0 where that is not said, and which lines it serves, all where none is named: the address
-// says so, for each device has its own.
+// counterOf is which counter an officer sits at, 0 where that is not said, and which lines it serves, all where none
+// is named: the address says so, for each device has its own.
 func counterOf(q url.Values, h lobby.Hall) (out lobby.HallAct) {
 	if n, err := strconv.ParseUint(typedCode(q, "counter"), 10, 8); err == nil && n <= hall.MaxCounters {
 		out.Counter = uint8(n)
@@ -253,7 +254,8 @@ func counterOf(q url.Values, h lobby.Hall) (out lobby.HallAct) {
 	return out
 }
 
-// settings are those of a counter as the query of an address, "" for no counter. One that serves every line names none, and so serves those to come.
+// settings are those of a counter as the query of an address, "" for no counter. One that serves every line names
+// none, and so serves those to come.
 func settings(a lobby.HallAct, h lobby.Hall) string {
 	if a.Counter == 0 {
 		return ""
@@ -267,7 +269,8 @@ func settings(a lobby.HallAct, h lobby.Hall) string {
 	return "?" + q.Encode()
 }
 
-// caller is where an officer calls. Who comes without saying at which counter he sits is at the one that this device had last.
+// caller is where an officer calls. Who comes without saying at which counter he sits is at the one that this device
+// had last.
 func (hp *hallPages) caller(c *call, a directory.Account) error {
 	h, err := hp.lobby.Hall()
 	if err != nil {

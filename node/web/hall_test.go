@@ -11,7 +11,8 @@ import (
 
 var again = regexp.MustCompile(`<body [^>]*data-renew="(\d+)" data-to="([^"]*)"`)
 
-// renews tells when a page comes again and from where, "" for one that stays: a page of the hall by its script, a fault by the browser.
+// renews tells when a page comes again and from where, "" for one that stays: a page of the hall by its script, a
+// fault by the browser.
 func renews(b *browser) string {
 	if m := again.FindStringSubmatch(b.body); m != nil {
 		return m[1] + "; url=" + m[2]
@@ -19,8 +20,8 @@ func renews(b *browser) string {
 	return b.header.Get("Refresh")
 }
 
-// TestTheHallThroughThePages: an admin names the lines, a device becomes a kiosk, people take numbers, two counters call them, and the screen and
-// a phone show it.
+// TestTheHallThroughThePages: an admin names the lines, a device becomes a kiosk, people take numbers, two counters
+// call them, and the screen and a phone show it.
 func TestTheHallThroughThePages(t *testing.T) {
 	p := newProvince(t)
 	p.staff("xa", commune)
@@ -85,7 +86,8 @@ func TestTheHallThroughThePages(t *testing.T) {
 	}
 }
 
-// TestScreensOfTheHallGoOnByThemselves: nobody stands by them to lead them back from a fault, nor to tell a counter of a new line.
+// TestScreensOfTheHallGoOnByThemselves: nobody stands by them to lead them back from a fault, nor to tell a counter of
+// a new line.
 func TestScreensOfTheHallGoOnByThemselves(t *testing.T) {
 	p := newProvince(t)
 	p.staff("xa", commune)

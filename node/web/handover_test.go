@@ -28,8 +28,9 @@ func (p *province) closing(o directory.Office) directory.Office {
 	return o
 }
 
-// TestAnOfficeClosesThroughThePages: the desk says so beforehand, the admin hands over when the day has come, the successor's desk has
-// the dossier under its old code, and the citizen sees the new office with all that was done before.
+// TestAnOfficeClosesThroughThePages: the desk says so beforehand, the admin hands over when the day has come, the
+// successor's desk has the dossier under its old code, and the citizen sees the new office with all that was done
+// before.
 func TestAnOfficeClosesThroughThePages(t *testing.T) {
 	p := newProvince(t)
 	p.admin("quan.tri", commune)
@@ -73,8 +74,8 @@ func TestAnOfficeClosesThroughThePages(t *testing.T) {
 	}
 }
 
-// TestANewSubmissionOfAClosedOfficeThroughThePages: nobody has accepted it when the office closes. The former desk says where it went, the
-// successor's accepts it, and the citizen's page follows.
+// TestANewSubmissionOfAClosedOfficeThroughThePages: nobody has accepted it when the office closes. The former desk
+// says where it went, the successor's accepts it, and the citizen's page follows.
 func TestANewSubmissionOfAClosedOfficeThroughThePages(t *testing.T) {
 	p := newProvince(t)
 	p.staff("xa", commune)
@@ -99,8 +100,8 @@ func TestANewSubmissionOfAClosedOfficeThroughThePages(t *testing.T) {
 	hai.get("/vi/dossiers").link("/dossiers/H32.22736-261201-0001").sees("Trường Sa", alias)
 }
 
-// TestAnOldDossierThroughThePages: it had ended when its office closed. The page of the hand-over counts it; the successor's desk finds it,
-// says why it is there and gives out its papers; the former desk says where it is.
+// TestAnOldDossierThroughThePages: it had ended when its office closed. The page of the hand-over counts it; the
+// successor's desk finds it, says why it is there and gives out its papers; the former desk says where it is.
 func TestAnOldDossierThroughThePages(t *testing.T) {
 	p := newProvince(t)
 	p.admin("quan.tri", commune)

@@ -26,8 +26,8 @@ func (n *node) officer(t *testing.T, login string) *browser {
 
 const funeral = "1.001731" // commune, then district, then commune
 
-// TestJourney is the main job through the pages alone: filed at an island, accepted in a commune, decided at the district
-// with the commune cut off for a while, returned, and the result downloaded at a third node.
+// TestJourney is the main job through the pages alone: filed at an island, accepted in a commune, decided at the
+// district with the commune cut off for a while, returned, and the result downloaded at a third node.
 func TestJourney(t *testing.T) {
 	p := newProvince(t)
 	p.staff("xa", commune)
@@ -65,7 +65,8 @@ func TestJourney(t *testing.T) {
 	stranger.get("/vi/track").fill("/track", "code", code, "last", "0000").says("Không có hồ sơ nào khớp")
 }
 
-// crossToDistrict forwards the dossier shown while the commune is cut off, and has the district decide it once the line is back.
+// crossToDistrict forwards the dossier shown while the commune is cut off, and has the district decide it once the
+// line is back.
 func crossToDistrict(t *testing.T, p *province, xa, huyen *browser) {
 	t.Helper()
 	p.setLine(commune, false)

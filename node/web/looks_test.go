@@ -7,8 +7,8 @@ import (
 	"motcua/directory"
 )
 
-// TestForgedCitizenIsSeen: whoever looks with a session that another office's node has made up is on the applicant's page, with
-// the name of that office.
+// TestForgedCitizenIsSeen: whoever looks with a session that another office's node has made up is on the applicant's
+// page, with the name of that office.
 func TestForgedCitizenIsSeen(t *testing.T) {
 	p := newProvince(t)
 	here := p.nodes[commune]

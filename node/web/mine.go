@@ -211,8 +211,8 @@ func whoLooked(c *call, l view.Look) string {
 	return text.Address(l.Name, c.l.Role(directory.Role(l.Role)))
 }
 
-// whyLooked is the purpose of a look, and where its session was signed if not at the office that showed it: a session made up by
-// another office's node betrays itself here.
+// whyLooked is the purpose of a look, and where its session was signed if not at the office that showed it: a session
+// made up by another office's node betrays itself here.
 func whyLooked(c *call, l view.Look) string {
 	if l.SignedInAt.Code == "" || l.SignedInAt.Code == l.ShownBy.Code {
 		return purposeWords(c.l, l.Purpose)
@@ -284,7 +284,8 @@ func applicantRows(l text.Lang, name, identity, phone, email, address string) (o
 	return out
 }
 
-// answerGroups shows a form as it was filled in, a group for each section. The first group links to where it can be changed.
+// answerGroups shows a form as it was filled in, a group for each section. The first group links to where it can be
+// changed.
 func answerGroups(c *call, p directory.Procedure, answers []byte, change string) (out []page.Group) {
 	f, err := form.Compile(p.Form)
 	if err != nil || len(answers) == 0 {
@@ -388,7 +389,8 @@ func outcomeOf(v view.Dossier, s sheet.Step) dossier.Outcome {
 	return 0
 }
 
-// askedWords says how far the office is that was asked for a step: the last request of the history, and whether it was received.
+// askedWords says how far the office is that was asked for a step: the last request of the history, and whether it was
+// received.
 func askedWords(l text.Lang, v view.Dossier, s sheet.Step) (label string, due time.Time) {
 	label = l.T("step.todo") // of a nested step, until its office is asked
 	if slices.ContainsFunc(v.History, func(e sheet.Event) bool { return e.To.Code == s.Office.Code }) {

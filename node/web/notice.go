@@ -9,8 +9,8 @@ import (
 	"motcua/node/act"
 )
 
-// What an act has done is said on the page that its redirect leads to, once: in a cookie that no link can set, bound to the
-// address of that page. An address alone makes no page say that something was done.
+// What an act has done is said on the page that its redirect leads to, once: in a cookie that no link can set, bound
+// to the address of that page. An address alone makes no page say that something was done.
 
 // notices are the words after a redirect, beside those of the table of acts.
 var notices = []string{

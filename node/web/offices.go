@@ -37,7 +37,8 @@ var officeTerms = []officeTerm{
 	{"year", report.Year, 0}, {"last-year", report.Year, 1},
 }
 
-// officeColumn is a column of the offices beneath: what it shows, and the number that it is put in order by, the greatest first.
+// officeColumn is a column of the offices beneath: what it shows, and the number that it is put in order by, the
+// greatest first.
 type officeColumn struct {
 	name, label string
 	show        func(*call, report.Count) string

@@ -291,7 +291,8 @@ func (s peers) Ask(ctx context.Context, to replication.Name, q peer.Question) (p
 	return a, r, nil
 }
 
-// carry takes every waiting parcel to its office where both lines are up, reports tracks, and returns how many arrived.
+// carry takes every waiting parcel to its office where both lines are up, reports tracks, and returns how many
+// arrived.
 func (p *province) carry() (arrived int) {
 	p.t.Helper()
 	for from, n := range p.nodes {

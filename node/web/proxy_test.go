@@ -9,8 +9,8 @@ import (
 	"testing"
 )
 
-// TestWhatAProxyIsBelieved: the address and the encryption that a proxy on this machine adds; nothing that a browser or
-// another machine says of itself.
+// TestWhatAProxyIsBelieved: the address and the encryption that a proxy on this machine adds; nothing that a browser
+// or another machine says of itself.
 func TestWhatAProxyIsBelieved(t *testing.T) {
 	for _, c := range []struct {
 		what, peer, from, proto, address string
@@ -88,7 +88,8 @@ func TestBehindAProxy(t *testing.T) {
 	}
 }
 
-// TestQuestionsComeAtAPace: who asks for one code after the other is slowed, before the directory is asked, and nobody else.
+// TestQuestionsComeAtAPace: who asks for one code after the other is slowed, before the directory is asked, and nobody
+// else.
 func TestQuestionsComeAtAPace(t *testing.T) {
 	p := newProvince(t)
 	h, err := p.pagesOf(p.nodes[commune])

@@ -8,8 +8,8 @@ import (
 	"motcua/directory"
 )
 
-// TestAnApplicantIsHeard: at another office's portal, with no account, from the page that shows where the dossier is; whoever leads the office in
-// charge reads it.
+// TestAnApplicantIsHeard: at another office's portal, with no account, from the page that shows where the dossier is;
+// whoever leads the office in charge reads it.
 func TestAnApplicantIsHeard(t *testing.T) {
 	p := newProvince(t)
 	p.staff("xa", commune)

@@ -26,7 +26,8 @@ type replyPages struct {
 	}
 }
 
-// What an applicant says about a dossier: the reply to what he is asked for, which is a draft until it is sent, and his wish to withdraw it.
+// What an applicant says about a dossier: the reply to what he is asked for, which is a draft until it is sent, and
+// his wish to withdraw it.
 
 // reply begins the reply to what an applicant is asked for.
 func (h *replyPages) reply(c *call, who premises.Citizen) error {

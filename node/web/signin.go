@@ -181,8 +181,8 @@ func (h *signInPages) enter(c *call, a directory.Account, next, done string) err
 	return h.door.passBy(c, next)
 }
 
-// device is where a sign-in comes from, for the directory to tell its owner's devices from strangers': a keyed name of the
-// address, which says nothing else.
+// device is where a sign-in comes from, for the directory to tell its owner's devices from strangers': a keyed name of
+// the address, which says nothing else.
 func device(c *call, limiter *session.Limiter, login string) client.Device {
 	source, known := limiter.Source(login, c.address())
 	return client.Device{Source: source, Known: known}
@@ -253,8 +253,8 @@ func (h *signInPages) registerDo(c *call) error {
 	return h.enter(c, a, c.next(v.Get("next")), done)
 }
 
-// own finds the account of a form that was sent twice: whoever knows the password is who made it. Here too a password is
-// tried, so the bounds of guessing hold.
+// own finds the account of a form that was sent twice: whoever knows the password is who made it. Here too a password
+// is tried, so the bounds of guessing hold.
 func (h *signInPages) own(c *call, in people.Registration) (a directory.Account, fault string, err error) {
 	a, fault, err = h.prove(c, in.Login, in.Password)
 	if fault != "" && fault != "fault.too_many" {

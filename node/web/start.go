@@ -30,8 +30,8 @@ type startPages struct {
 	whom    *whomPages
 }
 
-// hasDetails tells whether this node has the account's details, which a submission must carry. A session of another node alone
-// does not: then the person signs in here once more.
+// hasDetails tells whether this node has the account's details, which a submission must carry. A session of another
+// node alone does not: then the person signs in here once more.
 func hasDetails(who premises.Citizen) bool { return who.Identity != "" }
 
 func (h *startPages) start(c *call, who premises.Citizen) error {
@@ -122,7 +122,8 @@ func (h *startPages) narrow(c *call, all []directory.Office, query, place string
 	return out
 }
 
-// names are all that an office may be looked for by, folded: its names, old ones too, and those of the offices it has taken over.
+// names are all that an office may be looked for by, folded: its names, old ones too, and those of the offices it has
+// taken over.
 func (h *startPages) names(o directory.Office, folded func(string) string) string {
 	var names strings.Builder
 	for _, o := range append([]directory.Office{o}, h.offices.Formerly(o.Code)...) {

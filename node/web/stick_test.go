@@ -5,8 +5,8 @@ import (
 	"testing"
 )
 
-// TestAStickAtTheDesk: an officer takes in what another office has saved onto a stick, and is told what is wrong with a file that is not
-// for here.
+// TestAStickAtTheDesk: an officer takes in what another office has saved onto a stick, and is told what is wrong with
+// a file that is not for here.
 func TestAStickAtTheDesk(t *testing.T) {
 	p := newProvince(t)
 	xa, _ := accepted(t, p)

@@ -17,8 +17,8 @@ func wantPaper(t *testing.T, b *browser, act string) string {
 	return ""
 }
 
-// TestMoreIsAskedThroughThePages: the desk asks before it accepts, the applicant replies at another office's portal, the desk asks once more
-// and is brought the rest, puts the date off, and the letters say so.
+// TestMoreIsAskedThroughThePages: the desk asks before it accepts, the applicant replies at another office's portal,
+// the desk asks once more and is brought the rest, puts the date off, and the letters say so.
 func TestMoreIsAskedThroughThePages(t *testing.T) {
 	p := newProvince(t)
 	p.staff("xa", commune)
@@ -78,7 +78,8 @@ func TestAnApplicantWithdrawsThroughThePages(t *testing.T) {
 	p.nodes[commune].officer(t, "xa").get("/vi/desk/list?view=all").link("/desk/dossiers/").sees("người nộp rút hồ sơ", "Nộp nhầm nơi")
 }
 
-// TestADistrictSendsBackThroughThePages: what it misses stands first at the commune's desk, with the act that asks for it.
+// TestADistrictSendsBackThroughThePages: what it misses stands first at the commune's desk, with the act that asks for
+// it.
 func TestADistrictSendsBackThroughThePages(t *testing.T) {
 	p := newProvince(t)
 	p.staff("xa", commune)

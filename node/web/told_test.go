@@ -11,8 +11,8 @@ import (
 	"motcua/node/notice/mailbox"
 )
 
-// TestTheDeskSeesWhoWasNotTold: first on the page of the dossier, and in what has not arrived; and no log holds the address that the mail server
-// repeats.
+// TestTheDeskSeesWhoWasNotTold: first on the page of the dossier, and in what has not arrived; and no log holds the
+// address that the mail server repeats.
 func TestTheDeskSeesWhoWasNotTold(t *testing.T) {
 	p := newProvince(t)
 	p.staff("xa", commune)

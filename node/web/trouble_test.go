@@ -36,7 +36,8 @@ func (b *browser) stuck(status int, words ...string) *browser {
 	return b.says(words...)
 }
 
-// TestARuleSpeaksForItself: who breaks a rule reads that rule, and what was typed is kept beside the field it is about.
+// TestARuleSpeaksForItself: who breaks a rule reads that rule, and what was typed is kept beside the field it is
+// about.
 func TestARuleSpeaksForItself(t *testing.T) {
 	p := newProvince(t)
 	p.staff("xa", commune)
@@ -83,7 +84,8 @@ func TestFullDisk(t *testing.T) {
 	}
 }
 
-// TestALostPaperIsExplained: the desk and the applicant, here and through another office, read what is the matter and what happens next.
+// TestALostPaperIsExplained: the desk and the applicant, here and through another office, read what is the matter and
+// what happens next.
 func TestALostPaperIsExplained(t *testing.T) {
 	p := newProvince(t)
 	xa, code := accepted(t, p)
@@ -103,7 +105,8 @@ func TestALostPaperIsExplained(t *testing.T) {
 	there.get("/vi/dossiers/"+code).link("/files/").stuck(http.StatusServiceUnavailable, words...)
 }
 
-// TestFullDiskForFiles: a paper that finds no room says so beside its slot, and a parcel too, each with the status of a full disk.
+// TestFullDiskForFiles: a paper that finds no room says so beside its slot, and a parcel too, each with the status of
+// a full disk.
 func TestFullDiskForFiles(t *testing.T) {
 	s := &site{}
 	c := s.newCall(httptest.NewRecorder(), httptest.NewRequest(http.MethodPost, "/vi/", nil), text.VI, page.Portal)
@@ -116,8 +119,8 @@ func TestFullDiskForFiles(t *testing.T) {
 	}
 }
 
-// TestOfficeWithoutANode: what cannot be sent to an office says which office and what to do, before and after the attempt, and
-// loses nothing.
+// TestOfficeWithoutANode: what cannot be sent to an office says which office and what to do, before and after the
+// attempt, and loses nothing.
 func TestOfficeWithoutANode(t *testing.T) {
 	p := newProvince(t)
 	xa, _ := accepted(t, p)
@@ -176,8 +179,8 @@ func TestSlipListsWhatWasReceived(t *testing.T) {
 	xa.get("/vi/desk/submissions/" + other).fill("/accept").link("/desk/slips/").sees("Không nhận giấy tờ nào")
 }
 
-// TestARequestIsNotExplainedByItsDossier: the due date of a request is shorter than the dossier's, and so the computation of
-// that one is not put beside it.
+// TestARequestIsNotExplainedByItsDossier: the due date of a request is shorter than the dossier's, and so the
+// computation of that one is not put beside it.
 func TestARequestIsNotExplainedByItsDossier(t *testing.T) {
 	p := newProvince(t)
 	xa, _ := accepted(t, p)
@@ -225,8 +228,8 @@ func TestDirectoryOutOfReach(t *testing.T) {
 	xa.get("/vi/").sees("không liên lạc được danh bạ tỉnh")
 }
 
-// TestGoingBackAfterHandingIn: the pages of a draft that was handed in lead to its confirmation; what is sent to one is refused
-// with a way there, and deleting it deletes nothing.
+// TestGoingBackAfterHandingIn: the pages of a draft that was handed in lead to its confirmation; what is sent to one
+// is refused with a way there, and deleting it deletes nothing.
 func TestGoingBackAfterHandingIn(t *testing.T) {
 	p := newProvince(t)
 	hai := p.nodes[commune].registered(t, "hai")
@@ -245,8 +248,8 @@ func TestGoingBackAfterHandingIn(t *testing.T) {
 	p.nodes[commune].registered(t, "binh").get(draft + "/check").stuck(http.StatusNotFound)
 }
 
-// TestOwnDossierOutOfReach: a dossier that nobody in reach knows may be there all the same; one that the directory does not know
-// is not.
+// TestOwnDossierOutOfReach: a dossier that nobody in reach knows may be there all the same; one that the directory
+// does not know is not.
 func TestOwnDossierOutOfReach(t *testing.T) {
 	p := newProvince(t)
 	hai := p.nodes[commune].registered(t, "hai")

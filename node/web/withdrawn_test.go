@@ -8,7 +8,8 @@ import (
 	"motcua/directory"
 )
 
-// TestAWithdrawnProcedureIsReadAndNotBegun follows its page over the day on which it ends; a dossier accepted before goes on.
+// TestAWithdrawnProcedureIsReadAndNotBegun follows its page over the day on which it ends; a dossier accepted before
+// goes on.
 func TestAWithdrawnProcedureIsReadAndNotBegun(t *testing.T) {
 	p := newProvince(t)
 	p.staff("xa", commune)

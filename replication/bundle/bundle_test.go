@@ -174,8 +174,8 @@ func TestAParcelOfANewerVersionIsPassedOver(t *testing.T) {
 	}
 }
 
-// TestMoreThanABundleHoldsIsShared: a bundle for every office is written however many receipts they may want, and none of them
-// goes without.
+// TestMoreThanABundleHoldsIsShared: a bundle for every office is written however many receipts they may want, and none
+// of them goes without.
 func TestMoreThanABundleHoldsIsShared(t *testing.T) {
 	const offices, most = 12, 100
 	var c Contents

@@ -47,8 +47,8 @@ type Report struct {
 }
 
 // Read takes in a bundle part by part; a chunk is in memory at a time. The error is or wraps ErrNotBundle, ErrNewer,
-// ErrTruncated or ErrDamaged, or is the reader's, the context's, or that of Sink.Index. The report tells what was taken
-// before it.
+// ErrTruncated or ErrDamaged, or is the reader's, the context's, or that of Sink.Index. The report tells what was
+// taken before it.
 func Read(ctx context.Context, r io.Reader, s Sink) (Report, error) {
 	b := &reader{ctx: ctx, r: bufio.NewReaderSize(r, 64<<10), sink: s}
 	err := b.run()

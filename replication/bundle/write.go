@@ -24,8 +24,8 @@ import (
 // Suffix ends the names of bundles.
 const Suffix = ".bundle"
 
-// Contents are what is to be carried. Of more than MaxParts parcels or receipts each recipient's first are, in equal shares: the
-// others are where they came from, for the next bundle.
+// Contents are what is to be carried. Of more than MaxParts parcels or receipts each recipient's first are, in equal
+// shares: the others are where they came from, for the next bundle.
 type Contents struct {
 	From    replication.Name
 	Created time.Time
@@ -45,9 +45,9 @@ func (c Contents) fit(most int) Contents {
 	return c
 }
 
-// Part is the n-th of the bundles, 1 for the first, into which the contents are divided so that each is of about most bytes, and how many
-// there are. A parcel that is larger has a bundle to itself. Receipts and edition are in each: they are small, and it does not matter
-// which stick comes first or not at all.
+// Part is the n-th of the bundles, 1 for the first, into which the contents are divided so that each is of about most
+// bytes, and how many there are. A parcel that is larger has a bundle to itself. Receipts and edition are in each:
+// they are small, and it does not matter which stick comes first or not at all.
 func (c Contents) Part(n int, most int64) (Contents, int) {
 	if most <= 0 {
 		return c, 1
@@ -213,8 +213,8 @@ func Create(dir string, c Contents) (string, error) {
 	return create(dir, c.From, c.Created, func(w io.Writer) error { return Write(w, c) })
 }
 
-// Save is Create for a bundle that comes from a reader, as a node streams it to a tool. It is checked to be whole, and what
-// is in it is told.
+// Save is Create for a bundle that comes from a reader, as a node streams it to a tool. It is checked to be whole, and
+// what is in it is told.
 func Save(dir string, from replication.Name, at time.Time, r io.Reader) (path string, rep Report, err error) {
 	path, err = create(dir, from, at, func(w io.Writer) (err error) {
 		rep, err = Read(context.Background(), io.TeeReader(r, w), passing{})

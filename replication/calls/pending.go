@@ -5,7 +5,8 @@ import (
 	"maps"
 )
 
-// Pending holds a value for each call that has no answer yet. The zero value is empty. Its owner guards it with a lock.
+// Pending holds a value for each call that has no answer yet. The zero value is empty. Its owner guards it with a
+// lock.
 type Pending[T any] struct {
 	last  uint64
 	calls map[uint64]T

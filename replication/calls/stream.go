@@ -77,8 +77,8 @@ func (s *Sender[T]) Wake() {
 	}
 }
 
-// Watch is called whenever a sender has emptied its queue; sent tells whether the queue held anything. It returns after
-// how long to call it again at the latest, or false to end the stream.
+// Watch is called whenever a sender has emptied its queue; sent tells whether the queue held anything. It returns
+// after how long to call it again at the latest, or false to end the stream.
 type Watch func(sent bool) (again time.Duration, ok bool)
 
 // Never is what a Watch returns that has nothing to wait for.

@@ -36,7 +36,8 @@ const (
 type Config struct {
 	Self     replication.Name
 	Identity *identity.Private
-	// Ring holds Identity and is where another takes its place; by default there is none. What is sealed to a former one opens.
+	// Ring holds Identity and is where another takes its place; by default there is none. What is sealed to a former
+	// one opens.
 	Ring   *identity.Ring
 	Link   *link.Link
 	Spool  *spool.Spool
@@ -88,8 +89,8 @@ func New(cfg Config) *Courier {
 	return c
 }
 
-// Run sends what is in the outbox until the context ends. Call it once. The error is the outbox's, if it cannot be read
-// at the start.
+// Run sends what is in the outbox until the context ends. Call it once. The error is the outbox's, if it cannot be
+// read at the start.
 func (c *Courier) Run(ctx context.Context) error {
 	peers, err := c.cfg.Outbox.Peers(ctx)
 	if err != nil {
@@ -168,8 +169,8 @@ func (c *Courier) Limits() Limits {
 	return c.traffic.limits
 }
 
-// Wake has the courier look at once for parcels to a name: one was put in the outbox, or the peer was seen. It does not
-// block, and does nothing before Run.
+// Wake has the courier look at once for parcels to a name: one was put in the outbox, or the peer was seen. It does
+// not block, and does nothing before Run.
 func (c *Courier) Wake(to replication.Name) {
 	if w := c.worker(to); w != nil {
 		select {

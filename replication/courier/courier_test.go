@@ -132,7 +132,8 @@ func TestStuckParcelsDoNotHoldUpTheOthers(t *testing.T) {
 	})
 }
 
-// A content that only a newer version reads waits for the upgrade of its recipient, however deep inside the inbox finds it.
+// A content that only a newer version reads waits for the upgrade of its recipient, however deep inside the inbox
+// finds it.
 func TestAContentToComeWaitsForTheUpgrade(t *testing.T) {
 	in(t, func(t *testing.T, p *province) {
 		a, b := p.office("A"), p.office("B")
@@ -327,7 +328,8 @@ func TestReceiptsComeAnotherWay(t *testing.T) {
 	})
 }
 
-// A transfer begun over the network ends on a stick, whose first copy was cut off, and its receipt comes back by stick.
+// A transfer begun over the network ends on a stick, whose first copy was cut off, and its receipt comes back by
+// stick.
 func TestAStickBridgesACutLine(t *testing.T) {
 	in(t, func(t *testing.T, p *province) {
 		a, b := p.office("A"), p.office("B")

@@ -14,8 +14,8 @@ import (
 	"motcua/replication/spool"
 )
 
-// Deliver takes in a parcel and returns its receipt. It asks for the chunks it lacks, in order, one at a time; none for a
-// parcel to ourselves. An error
+// Deliver takes in a parcel and returns its receipt. It asks for the chunks it lacks, in order, one at a time; none
+// for a parcel to ourselves. An error
 // that is or wraps a *replication.NotNow settles nothing and leaves no effect, though chunks that came are kept
 // for the next time; so does an error of chunk or of the context.
 func (c *Courier) Deliver(ctx context.Context, p replication.Parcel, chunk func(i int) ([]byte, error)) (record.Record, error) {
@@ -135,9 +135,9 @@ func (c *Courier) renew(r record.Record) (record.Record, error) {
 	return again, failed(err)
 }
 
-// judge checks from the manifest who sent the parcel and whether it can be opened here, and returns its data key. Nothing of it is a refusal, which
-// would be final: a newer edition may know the sender, and the id does not cover the signature, so that the genuine parcel may
-// yet come under the same id.
+// judge checks from the manifest who sent the parcel and whether it can be opened here, and returns its data key.
+// Nothing of it is a refusal, which would be final: a newer edition may know the sender, and the id does not cover the
+// signature, so that the genuine parcel may yet come under the same id.
 func (c *Courier) judge(p replication.Parcel) (key seal.Key, err error) {
 	sender, err := replication.SignerOf(c.cfg.Resolver, p.Manifest.From, p.Record.Signer)
 	if err == nil {
@@ -154,8 +154,8 @@ func (c *Courier) judge(p replication.Parcel) (key seal.Key, err error) {
 	return c.open(p)
 }
 
-// open opens the data key with that of our keys which the parcel is sealed to: a sender that did not know yet may have used a
-// former one.
+// open opens the data key with that of our keys which the parcel is sealed to: a sender that did not know yet may have
+// used a former one.
 func (c *Courier) open(p replication.Parcel) (key seal.Key, err error) {
 	var bad error
 	for _, id := range c.cfg.Ring.All() {

@@ -23,9 +23,10 @@ import (
 // schedules is how many random ones a run tries; MOTCUA_SCHEDULES sets another number.
 const schedules = 40
 
-// TestParcelsSurviveRandomFaults: whatever befalls two offices and the line between them, every parcel that was committed takes effect
-// once, as it was sent, and its receipt arrives; nothing is left behind. Loss up to 30 %, duplicates, reordering, cuts of seconds to weeks,
-// clocks that step by years, either machine killed at any time and at every durable step, both restored from a backup.
+// TestParcelsSurviveRandomFaults: whatever befalls two offices and the line between them, every parcel that was
+// committed takes effect once, as it was sent, and its receipt arrives; nothing is left behind. Loss up to 30 %,
+// duplicates, reordering, cuts of seconds to weeks, clocks that step by years, either machine killed at any time and
+// at every durable step, both restored from a backup.
 func TestParcelsSurviveRandomFaults(t *testing.T) {
 	n := schedules
 	if s, err := strconv.Atoi(os.Getenv("MOTCUA_SCHEDULES")); err == nil {

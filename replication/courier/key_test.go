@@ -9,8 +9,8 @@ import (
 	"motcua/replication/spool"
 )
 
-// What is sealed to another key, as one that the recipient had before, is no verdict: its sender can pack it anew. None of its
-// chunks is asked for.
+// What is sealed to another key, as one that the recipient had before, is no verdict: its sender can pack it anew.
+// None of its chunks is asked for.
 func TestSealedToAnotherKeyWaits(t *testing.T) {
 	in(t, func(t *testing.T, p *province) {
 		a, b, c := p.office("A"), p.office("B"), p.office("C")
@@ -32,7 +32,8 @@ func TestSealedToAnotherKeyWaits(t *testing.T) {
 	})
 }
 
-// A date is written by whoever holds the key. So what comes from a revoked key waits for a person, whatever date it bears.
+// A date is written by whoever holds the key. So what comes from a revoked key waits for a person, whatever date it
+// bears.
 func TestRevokedSenderIsNotTaken(t *testing.T) {
 	in(t, func(t *testing.T, p *province) {
 		a, b := p.office("A"), p.office("B")

@@ -11,8 +11,8 @@ import (
 	"motcua/replication"
 )
 
-// TestAnEndlessStreamEndsSoon: a sender whose chunks never end, come twice, or are of another parcel takes a bounded time, memory and disk,
-// leaves nothing behind that counts, and keeps nobody out.
+// TestAnEndlessStreamEndsSoon: a sender whose chunks never end, come twice, or are of another parcel takes a bounded
+// time, memory and disk, leaves nothing behind that counts, and keeps nobody out.
 func TestAnEndlessStreamEndsSoon(t *testing.T) {
 	in(t, func(t *testing.T, p *province) {
 		a, b, x := p.office("A"), p.office("B"), p.office("X")
@@ -41,7 +41,8 @@ func TestAnEndlessStreamEndsSoon(t *testing.T) {
 	})
 }
 
-// flood offers a parcel and sends pieces until the recipient takes no more. It returns how many it took and its last word.
+// flood offers a parcel and sends pieces until the recipient takes no more. It returns how many it took and its last
+// word.
 func (o *office) flood(t *testing.T, to replication.Name, q replication.Parcel, piece func(n int) replication.Piece) (sent int, r replication.Reply) {
 	t.Helper()
 	s, err := o.link.Begin(t.Context(), to, replication.TransferProtocol)

@@ -14,11 +14,12 @@ import (
 	"motcua/replication/link"
 )
 
-// Carrier is another way for parcels whose recipient is out of reach: somebody who keeps them for it. See package relay.
+// Carrier is another way for parcels whose recipient is out of reach: somebody who keeps them for it. See package
+// relay.
 type Carrier interface {
-	// Carry gives a parcel to one who keeps it, durably, and returns nil; or it returns the receipt of the recipient, where
-	// that has come there already. An error may have a method Reason, for what people must be told. Turn is how often this parcel was given before: each time another is asked first. Chunk
-	// returns the parcel's chunks.
+	// Carry gives a parcel to one who keeps it, durably, and returns nil; or it returns the receipt of the recipient,
+	// where that has come there already. An error may have a method Reason, for what people must be told. Turn is how
+	// often this parcel was given before: each time another is asked first. Chunk returns the parcel's chunks.
 	Carry(ctx context.Context, p replication.Parcel, turn int, chunk func(i int) ([]byte, error)) (*record.Record, error)
 }
 
@@ -32,8 +33,8 @@ const (
 	giveLittle = 1 << 20 // bytes: larger ones do not hold up those below it
 )
 
-// aside is what is known of recipients out of reach, and of their parcels that a relay was asked to keep. It is in memory: after
-// a restart they are offered anew, and the relay says that it has them.
+// aside is what is known of recipients out of reach, and of their parcels that a relay was asked to keep. It is in
+// memory: after a restart they are offered anew, and the relay says that it has them.
 type aside struct {
 	mu    sync.Mutex
 	dark  map[replication.Name]time.Time // since when
@@ -106,7 +107,8 @@ func (a *aside) count() int {
 	return len(a.given)
 }
 
-// giveAside gives the parcels of recipients out of reach to a relay, until the context ends: the little ones, or the large ones.
+// giveAside gives the parcels of recipients out of reach to a relay, until the context ends: the little ones, or the
+// large ones.
 func (c *Courier) giveAside(ctx context.Context, large bool) {
 	look := time.NewTicker(giveLook)
 	defer look.Stop()

@@ -20,8 +20,8 @@ func (o *office) takeNewKeys() {
 	o.id = id
 }
 
-// Parcels that were signed by or sealed to keys that were rotated away arrive, and so do receipts; a transfer under way does not
-// notice.
+// Parcels that were signed by or sealed to keys that were rotated away arrive, and so do receipts; a transfer under
+// way does not notice.
 func TestParcelsCrossAChangeOfKeys(t *testing.T) {
 	in(t, func(t *testing.T, p *province) {
 		a, b := p.office("A"), p.office("B")

@@ -9,8 +9,9 @@ import (
 	"motcua/replication"
 )
 
-// settle checks the receipt of a parcel and takes the parcel off the outbox. A receipt signed by a former key of the recipient
-// holds only where the recipient itself hands it over: on a stick, whoever found the key could have written it.
+// settle checks the receipt of a parcel and takes the parcel off the outbox. A receipt signed by a former key of the
+// recipient holds only where the recipient itself hands it over: on a stick, whoever found the key could have written
+// it.
 func (c *Courier) settle(ctx context.Context, p replication.Parcel, r record.Record, handed bool) error {
 	recipient, err := replication.SignerOf(c.cfg.Resolver, p.Manifest.To, r.Signer)
 	switch {

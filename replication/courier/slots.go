@@ -6,8 +6,9 @@ import (
 	"motcua/replication"
 )
 
-// The shares of what is taken in at once. A peer's own deliveries are open to it however many others have begun, so that no
-// number of slow or hostile peers keeps out another; the memory this can take is bounded by the number of enrolled peers.
+// The shares of what is taken in at once. A peer's own deliveries are open to it however many others have begun, so
+// that no number of slow or hostile peers keeps out another; the memory this can take is bounded by the number of
+// enrolled peers.
 const (
 	deliveries        = 64             // under way in all, beyond which a peer has only its own
 	ownDeliveries     = 2              // of one peer, always

@@ -10,7 +10,8 @@ import (
 	"motcua/replication"
 )
 
-// TestSlowPeersKeepNobodyOut: peers that begin transfer after transfer and never send a chunk take up their own share only.
+// TestSlowPeersKeepNobodyOut: peers that begin transfer after transfer and never send a chunk take up their own share
+// only.
 func TestSlowPeersKeepNobodyOut(t *testing.T) {
 	in(t, func(t *testing.T, p *province) {
 		a, b := p.office("A"), p.office("B")

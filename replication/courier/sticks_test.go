@@ -13,8 +13,9 @@ import (
 	"motcua/replication/replicationtest"
 )
 
-// TestSticksInAnyOrder: what waits goes on several sticks; they are read in any order, some twice, some not at all, some cut off at any byte;
-// what came whole takes effect once, the rest comes with the next round, and a finder reads nothing.
+// TestSticksInAnyOrder: what waits goes on several sticks; they are read in any order, some twice, some not at all,
+// some cut off at any byte; what came whole takes effect once, the rest comes with the next round, and a finder reads
+// nothing.
 func TestSticksInAnyOrder(t *testing.T) {
 	in(t, func(t *testing.T, p *province) {
 		a, b := p.office("A"), p.office("B")

@@ -12,12 +12,12 @@ import (
 
 // Limits say how much of the line may be taken, and when large parcels go. The zero value sets no limit.
 type Limits struct {
-	// Rate bounds the bytes a second of all parcels, and of whatever else goes as bulk by the same link, to all peers together; To the
-	// same to single peers: see link.Ceilings. 0: no limit.
+	// Rate bounds the bytes a second of all parcels, and of whatever else goes as bulk by the same link, to all peers
+	// together; To the same to single peers: see link.Ceilings. 0: no limit.
 	Rate int64                      `json:"rate,omitempty"`
 	To   map[replication.Name]int64 `json:"to,omitempty"`
-	// Large parcels begin and go on only from From to Until: minutes since midnight in Zone, over midnight where Until is the
-	// smaller. Equal: at any time.
+	// Large parcels begin and go on only from From to Until: minutes since midnight in Zone, over midnight where Until
+	// is the smaller. Equal: at any time.
 	From  int `json:"from,omitempty"`
 	Until int `json:"until,omitempty"`
 	// Zone is that of From and Until; nil is UTC.

@@ -14,7 +14,8 @@ import (
 	"motcua/replication/replicationtest"
 )
 
-// TestAQuarterMegabyteTakesOneRoundTrip: all of a parcel of 256 KiB goes with its offer, and the next word is the receipt.
+// TestAQuarterMegabyteTakesOneRoundTrip: all of a parcel of 256 KiB goes with its offer, and the next word is the
+// receipt.
 func TestAQuarterMegabyteTakesOneRoundTrip(t *testing.T) {
 	in(t, func(t *testing.T, p *province) {
 		a, b := p.office("A"), p.office("B")
@@ -37,7 +38,8 @@ func TestAQuarterMegabyteTakesOneRoundTrip(t *testing.T) {
 	})
 }
 
-// TestADecisionOvertakesAPlan: on a line that the large parcels fill, small ones arrive at once, and the large ones after all.
+// TestADecisionOvertakesAPlan: on a line that the large parcels fill, small ones arrive at once, and the large ones
+// after all.
 func TestADecisionOvertakesAPlan(t *testing.T) {
 	in(t, func(t *testing.T, p *province) {
 		a, b := p.office("A"), p.office("B")
@@ -68,8 +70,8 @@ func TestADecisionOvertakesAPlan(t *testing.T) {
 	})
 }
 
-// TestLargeParcelsKeepTheirHours: they go at night only, break off in the morning and resume the next night where they were; small
-// ones go at any time.
+// TestLargeParcelsKeepTheirHours: they go at night only, break off in the morning and resume the next night where they
+// were; small ones go at any time.
 func TestLargeParcelsKeepTheirHours(t *testing.T) {
 	in(t, func(t *testing.T, p *province) {
 		a, b := p.office("A"), p.office("B")

@@ -7,7 +7,8 @@ import (
 	"motcua/replication/replicationtest"
 )
 
-// What befalls the way between two machines in the middle of a transfer: it goes on, and what has arrived is not sent again.
+// What befalls the way between two machines in the middle of a transfer: it goes on, and what has arrived is not sent
+// again.
 func TestATransferGoesOnAnotherWay(t *testing.T) {
 	for name, befall := range map[string]func(p *province, a, b *office){
 		"UDP is blocked": func(p *province, a, _ *office) { p.net.BlockUDP(a.addr, true) },

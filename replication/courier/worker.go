@@ -208,8 +208,8 @@ func (w *worker) note(ctx context.Context, r result) {
 	w.c.cfg.Outbox.Attempted(ctx, r.id, now, w.c.aside.reason(r.id, reason(r.err)))
 }
 
-// widen has more small parcels under way to a recipient that takes them, and half as many to one that says it is busy, as one of
-// an earlier version does at eight.
+// widen has more small parcels under way to a recipient that takes them, and half as many to one that says it is busy,
+// as one of an earlier version does at eight.
 func (w *worker) widen(r result) {
 	var busy *replication.NotNow
 	switch {

@@ -148,8 +148,9 @@ func (g *Gossip) config(t memberlist.NodeAwareTransport) *memberlist.Config {
 	return c
 }
 
-// mayStream tells whether a member that has not answered a packet is asked by stream too. That is what finds out where UDP does not
-// pass; but a connection costs a hundred times the packet, and on a bad line one in ten packets is not answered.
+// mayStream tells whether a member that has not answered a packet is asked by stream too. That is what finds out where
+// UDP does not pass; but a connection costs a hundred times the packet, and on a bad line one in ten packets is not
+// answered.
 func (g *Gossip) mayStream(name replication.Name) bool {
 	if g.cfg.Link.ByTCP(name) {
 		return true
@@ -202,8 +203,8 @@ func (g *Gossip) IsUp(name replication.Name) bool {
 	return ok
 }
 
-// Answering lists the peers that have answered us themselves in the last minutes. A member may be there for others alone, and only
-// through others for us.
+// Answering lists the peers that have answered us themselves in the last minutes. A member may be there for others
+// alone, and only through others for us.
 func (g *Gossip) Answering() (out []replication.Name) {
 	g.mu.Lock()
 	defer g.mu.Unlock()
@@ -216,7 +217,8 @@ func (g *Gossip) Answering() (out []replication.Name) {
 }
 
 // Close says goodbye, if anybody hears it, and stops. Close it before the link. A probe under way ends by itself up to
-// [Linger] later and does no harm; a test in virtual time sleeps for so long, because it must end with no goroutine left.
+// [Linger] later and does no harm; a test in virtual time sleeps for so long, because it must end with no goroutine
+// left.
 func (g *Gossip) Close() error {
 	g.stop()
 	g.work.Wait()

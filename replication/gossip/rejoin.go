@@ -62,8 +62,8 @@ func (g *Gossip) run() {
 	}
 }
 
-// rejoin tries a few of the seeds that are not there: fewer if many others do so too, because dialling what does not answer costs
-// a line more than all else.
+// rejoin tries a few of the seeds that are not there: fewer if many others do so too, because dialling what does not
+// answer costs a line more than all else.
 func (g *Gossip) rejoin(there []Member) {
 	known := map[replication.Name]bool{g.cfg.Name: true}
 	for _, m := range there {

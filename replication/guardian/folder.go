@@ -262,8 +262,8 @@ func (f *folder) begun(name digest.Digest) int64 {
 	return info.Size()
 }
 
-// room tells whether a file may come in: within the share of the office, and not as one of too many that have broken off, of
-// which the oldest gives way.
+// room tells whether a file may come in: within the share of the office, and not as one of too many that have broken
+// off, of which the oldest gives way.
 func (f *folder) room(v File, quota int64) error {
 	f.mu.Lock()
 	used := f.used
@@ -283,7 +283,8 @@ func (f *folder) room(v File, quota int64) error {
 	return nil
 }
 
-// fill takes the bytes of a file from where it broke off, and gives it its name once it is whole and the one that was announced.
+// fill takes the bytes of a file from where it broke off, and gives it its name once it is whole and the one that was
+// announced.
 func (f *folder) fill(v File, from int64, r io.Reader) error {
 	w, err := os.OpenFile(f.partPath(v.Name), os.O_CREATE|os.O_RDWR, 0o600)
 	if err != nil {

@@ -86,7 +86,8 @@ func (g *Guardian) folder(name string) (*folder, error) {
 	return f, err
 }
 
-// enter lets one machine of an office in at a time: the newest, as an earlier visit may be over without our having heard of it.
+// enter lets one machine of an office in at a time: the newest, as an earlier visit may be over without our having
+// heard of it.
 func (g *Guardian) enter(ctx context.Context, v *visit) bool {
 	for {
 		g.mu.Lock()

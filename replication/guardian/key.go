@@ -25,8 +25,9 @@ type KeyFile struct {
 	sealing *seal.PublicKey
 }
 
-// OpenKeyFile reads a key file, which need not be there. Province is the genesis' recovery key, as record.PublicKey has it; empty
-// if there is none. A damaged file counts as missing: the next machine that is asked brings the key again.
+// OpenKeyFile reads a key file, which need not be there. Province is the genesis' recovery key, as record.PublicKey
+// has it; empty if there is none. A damaged file counts as missing: the next machine that is asked brings the key
+// again.
 func OpenKeyFile(path string, province []byte) (*KeyFile, error) {
 	f := &KeyFile{path: path}
 	if len(province) == 0 {
@@ -88,8 +89,8 @@ func (f *KeyFile) Take(r record.Record) (bool, error) {
 	return true, nil
 }
 
-// TakeBytes takes the encoded record of a key, as a tool brings it. Another key than the one in force that is not newer is an error: whoever
-// brings it believes that backups will be sealed to it.
+// TakeBytes takes the encoded record of a key, as a tool brings it. Another key than the one in force that is not
+// newer is an error: whoever brings it believes that backups will be sealed to it.
 func (f *KeyFile) TakeBytes(b []byte) (bool, error) {
 	var v record.Record
 	if err := wire.Unmarshal(b, &v); err != nil {

@@ -12,8 +12,8 @@ import (
 	"motcua/crypto/wire"
 )
 
-// TestAnotherKeyOfTheSameNumber: who holds a second ceremony and forgets the number is told that backups are not sealed to that key, before
-// the shares of the one in force are destroyed.
+// TestAnotherKeyOfTheSameNumber: who holds a second ceremony and forgets the number is told that backups are not
+// sealed to that key, before the shares of the one in force are destroyed.
 func TestAnotherKeyOfTheSameNumber(t *testing.T) {
 	province, err := record.NewKey(bytes.Repeat([]byte{7}, record.SeedSize))
 	if err != nil {

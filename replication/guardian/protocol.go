@@ -22,8 +22,8 @@ const (
 // StreamID names a stream; it is random.
 type StreamID [16]byte
 
-// Start begins a stream. Keys are the stream's data key, sealed for purpose "backup": to the province's key for backups, and to the
-// machine itself.
+// Start begins a stream. Keys are the stream's data key, sealed for purpose "backup": to the province's key for
+// backups, and to the machine itself.
 type Start struct {
 	Version  uint8            `cbor:"1,keyasint"` // 1
 	Office   replication.Name `cbor:"2,keyasint"`
@@ -96,7 +96,8 @@ type Range struct {
 	Segment bool          `cbor:"3,keyasint,omitempty"`
 }
 
-// Reply answers a request. No is why not; else the field that was asked for is set, or nothing where there is nothing to say.
+// Reply answers a request. No is why not; else the field that was asked for is set, or nothing where there is nothing
+// to say.
 type Reply struct {
 	No      Denial          `cbor:"1,keyasint,omitempty"`
 	Heads   []Head          `cbor:"2,keyasint,omitempty"` // newest first

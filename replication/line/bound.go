@@ -1,10 +1,12 @@
 package line
 
-// Least is how many bytes of each stream may wait in each direction whatever bound is set, so that every stream goes on.
+// Least is how many bytes of each stream may wait in each direction whatever bound is set, so that every stream goes
+// on.
 const Least = 64 << 10
 
-// Bound bounds the bytes of all streams together that wait from now on, in each direction: written and not acknowledged, or come and not
-// read. 0: the windows alone do. [Least] bytes of each stream may wait nevertheless. A packet that brings more counts as lost.
+// Bound bounds the bytes of all streams together that wait from now on, in each direction: written and not
+// acknowledged, or come and not read. 0: the windows alone do. [Least] bytes of each stream may wait nevertheless. A
+// packet that brings more counts as lost.
 func (l *Line) Bound(bytes int) { l.bound = bytes }
 
 // vacant is how many bytes more may be written to a stream.

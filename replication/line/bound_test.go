@@ -26,8 +26,8 @@ func pass(now time.Time, from, to *Line) {
 	}
 }
 
-// TestBoundHolds: a peer that writes to every stream while nobody reads has us hold no more than the bound, and everything arrives once
-// somebody reads, one stream after the other.
+// TestBoundHolds: a peer that writes to every stream while nobody reads has us hold no more than the bound, and
+// everything arrives once somebody reads, one stream after the other.
 func TestBoundHolds(t *testing.T) {
 	const bound, size = 512 << 10, 256 << 10
 	now := time.Unix(1, 0)

@@ -8,8 +8,8 @@ import (
 // begun is when every world begins.
 var begun = newWorld(0).now
 
-// TestADarkMinute: the first new byte comes within two seconds of the line's return, no more than a chunk of 256 KiB was
-// sent again, and nothing of it had arrived: the first packet that passes tells what has.
+// TestADarkMinute: the first new byte comes within two seconds of the line's return, no more than a chunk of 256 KiB
+// was sent again, and nothing of it had arrived: the first packet that passes tells what has.
 func TestADarkMinute(t *testing.T) {
 	for _, c := range []struct {
 		rate, loss float64
@@ -49,8 +49,8 @@ func TestADarkMinute(t *testing.T) {
 	}
 }
 
-// TestUpOneMinuteInTen: 20 MB over a line that loses one packet in ten and is dark for nine minutes in ten cost no more than 6 % beyond
-// what the loss costs, probes and all.
+// TestUpOneMinuteInTen: 20 MB over a line that loses one packet in ten and is dark for nine minutes in ten cost no
+// more than 6 % beyond what the loss costs, probes and all.
 func TestUpOneMinuteInTen(t *testing.T) {
 	const size, loss = 20_000_000, 0.10
 	for seed := range uint64(3) {
@@ -72,7 +72,8 @@ func TestUpOneMinuteInTen(t *testing.T) {
 	}
 }
 
-// TestProbesAreSparse: a line that is dark is asked at most once a second, with small packets, and is given up in the end.
+// TestProbesAreSparse: a line that is dark is asked at most once a second, with small packets, and is given up in the
+// end.
 func TestProbesAreSparse(t *testing.T) {
 	w := newWorld(1)
 	a, b := ways(4e6, 60*time.Millisecond, 0)

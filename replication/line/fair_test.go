@@ -7,7 +7,8 @@ import (
 	"time"
 )
 
-// cubic is a TCP flow that never ends: CUBIC with selective acknowledgements and HyStart (RFC 9438, 9406), 1,500-byte packets.
+// cubic is a TCP flow that never ends: CUBIC with selective acknowledgements and HyStart (RFC 9438, 9406), 1,500-byte
+// packets.
 type cubic struct {
 	w       *world
 	out     *way
@@ -120,8 +121,8 @@ func (c *cubic) grow(rtt time.Duration) {
 	}
 }
 
-// TestSharing: two transfers and a TCP flow on one line each get at least half of what any other gets, over several moments at which
-// the third may have begun. On a line faster than most offices have, TCP gets more; nobody starves.
+// TestSharing: two transfers and a TCP flow on one line each get at least half of what any other gets, over several
+// moments at which the third may have begun. On a line faster than most offices have, TCP gets more; nobody starves.
 func TestSharing(t *testing.T) {
 	for _, c := range []struct {
 		name  string

@@ -180,8 +180,8 @@ func (l *Line) stream(id uint64) *stream {
 	return l.streams[i]
 }
 
-// Write takes bytes of a stream to send, as many as there is room for: none when the window is full, which reading at the other end
-// changes. The error is ErrStopped, ErrSilent, or that of a stream which is over.
+// Write takes bytes of a stream to send, as many as there is room for: none when the window is full, which reading at
+// the other end changes. The error is ErrStopped, ErrSilent, or that of a stream which is over.
 func (l *Line) Write(id uint64, p []byte) (n int, err error) {
 	s := l.stream(id)
 	switch {

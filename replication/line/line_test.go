@@ -125,7 +125,8 @@ func FuzzTake(f *testing.F) {
 	})
 }
 
-// TestAnyWeather: whatever happens to packets, each stream arrives as it was written or the line says that it was silent.
+// TestAnyWeather: whatever happens to packets, each stream arrives as it was written or the line says that it was
+// silent.
 func TestAnyWeather(t *testing.T) {
 	for seed := range uint64(200) {
 		r := rand.New(rand.NewPCG(seed, 1))

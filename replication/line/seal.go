@@ -8,8 +8,9 @@ import (
 	"fmt"
 )
 
-// A sealed packet: mark, tag (7 bytes: which line and direction), number (4 bytes, the low ones), ciphertext with its 16 bytes
-// of authentication. The head is authenticated too. Numbers start at 0 and end at 1<<32, well before which a line is replaced.
+// A sealed packet: mark, tag (7 bytes: which line and direction), number (4 bytes, the low ones), ciphertext with its
+// 16 bytes of authentication. The head is authenticated too. Numbers start at 0 and end at 1<<32, well before which a
+// line is replaced.
 const (
 	tagSize  = 7
 	headSize = 1 + tagSize + 4
@@ -22,7 +23,8 @@ const (
 // maxPackets bounds the packets under one key, far below what AES-GCM allows at random and well within 4 bytes.
 const maxPackets = Reserved
 
-// Reserved is the first of the numbers that no packet of a line has: they are left to whoever seals something else under the same keys.
+// Reserved is the first of the numbers that no packet of a line has: they are left to whoever seals something else
+// under the same keys.
 const Reserved = 1<<32 - 1<<20
 
 // ErrForged: a packet was not sealed by the peer.
@@ -39,8 +41,8 @@ type Keys struct {
 	iv   [12]byte
 }
 
-// NewKeys makes keys from [Secret] bytes that only the two ends know, and that both derive anew for every line. The mark is the first
-// byte of every packet.
+// NewKeys makes keys from [Secret] bytes that only the two ends know, and that both derive anew for every line. The
+// mark is the first byte of every packet.
 func NewKeys(mark byte, secret []byte) (*Keys, error) {
 	if len(secret) != Secret {
 		return nil, fmt.Errorf("line: secret of %d bytes, want %d", len(secret), Secret)

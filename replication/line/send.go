@@ -10,8 +10,8 @@ func (l *Line) timeout() time.Duration {
 	return l.throttle.smooth + max(4*l.throttle.vary, 10*time.Millisecond) + maxUnacked
 }
 
-// Next returns the next packet to send now, to be sealed under its number; false: none before [Line.Wake]. Call it again until there
-// is none.
+// Next returns the next packet to send now, to be sealed under its number; false: none before [Line.Wake]. Call it
+// again until there is none.
 func (l *Line) Next(now time.Time) (number uint32, packet []byte, ok bool) {
 	if l.err == nil && now.Sub(l.heard) > Patience && l.expecting() {
 		l.close(ErrSilent)
@@ -200,7 +200,8 @@ func (l *Line) sendable() bool {
 	return false
 }
 
-// tailDue: on a line that loses, the last packet of all goes out twice, for nothing behind it would show that it is missing.
+// tailDue: on a line that loses, the last packet of all goes out twice, for nothing behind it would show that it is
+// missing.
 func (l *Line) tailDue() bool {
 	return l.tail < 1 && l.state.Lost*200 > l.state.Packets && l.last() != nil
 }

@@ -8,7 +8,8 @@ import (
 	"time"
 )
 
-// way is one direction of a simulated line: a queue before a narrow place, then the distance, on which packets get lost.
+// way is one direction of a simulated line: a queue before a narrow place, then the distance, on which packets get
+// lost.
 type way struct {
 	rate  float64 // bytes per second, with 28 of IP and UDP for each packet
 	delay time.Duration
@@ -278,7 +279,8 @@ func TestFigures(t *testing.T) {
 	}
 }
 
-// TestAnAnswerIsPrompt: the end that has only said where its room ends has learnt nothing of the line, and answers at once all the same.
+// TestAnAnswerIsPrompt: the end that has only said where its room ends has learnt nothing of the line, and answers at
+// once all the same.
 func TestAnAnswerIsPrompt(t *testing.T) {
 	w := newWorld(1)
 	a, b := ways(4e6, 60*time.Millisecond, 0)

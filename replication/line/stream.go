@@ -6,7 +6,8 @@ import (
 	"time"
 )
 
-// Window bounds the bytes of one stream that wait at either end of a line: written and not acknowledged, or come and not read.
+// Window bounds the bytes of one stream that wait at either end of a line: written and not acknowledged, or come and
+// not read.
 const Window = 2 << 20
 
 // maxPieces bounds the pieces, with gaps between them, in which a stream may come.
@@ -38,7 +39,8 @@ func (o *order) taken() *order {
 // settled tells that nothing of it is left to do.
 func (o *order) settled() bool { return !o.begun || o.done }
 
-// stream is one stream at one end. In both directions its end counts as one more byte, so that it is lost and repaired as bytes are.
+// stream is one stream at one end. In both directions its end counts as one more byte, so that it is lost and repaired
+// as bytes are.
 type stream struct {
 	id uint64
 

@@ -5,8 +5,8 @@ import (
 	"time"
 )
 
-// Take takes in a packet that opened under the peer's key. The error wraps ErrMalformed if the peer does not keep to the protocol; the
-// line has ended then.
+// Take takes in a packet that opened under the peer's key. The error wraps ErrMalformed if the peer does not keep to
+// the protocol; the line has ended then.
 func (l *Line) Take(now time.Time, number uint32, packet []byte) error {
 	if l.err != nil {
 		return l.err
@@ -70,8 +70,8 @@ func (l *Line) alive(now time.Time) {
 	}
 }
 
-// dawn gives up what was under way when the line went dark and has not arrived, for want of a line. The packet that ended the dark has told what
-// has.
+// dawn gives up what was under way when the line went dark and has not arrived, for want of a line. The packet that
+// ended the dark has told what has.
 func (l *Line) dawn(now time.Time) {
 	l.throttle.nextSend = now
 	for i := range l.packets {

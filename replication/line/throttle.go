@@ -41,15 +41,17 @@ const (
 
 // throttle tells how many bytes may be under way, and how fast they go out.
 //
-// Alone, once per round trip, the window becomes window × least/standing + kept, as FAST TCP has it (Wei, Jin, Low and Hegde, 2006): the
-// window shrinks by what waits in the queue beyond what we want to keep there. Standing is the least round trip within the
-// round, so that jitter counts for little. An empty queue lets the window grow by an eighth. Loss plays no part.
+// Alone, once per round trip, the window becomes window × least/standing + kept, as FAST TCP has it (Wei, Jin, Low and
+// Hegde, 2006): the window shrinks by what waits in the queue beyond what we want to keep there. Standing is the least
+// round trip within the round, so that jitter counts for little. An empty queue lets the window grow by an eighth.
+// Loss plays no part.
 //
-// A queue that stays several times longer than what we keep in it belongs to rivals. Among them the window follows CUBIC, and a loss
-// while the queue is long shrinks it. On every full minute of the clock, so that all of our kind do it together, it goes
-// back to being alone for two rounds; if the queue has gone, it stays so.
+// A queue that stays several times longer than what we keep in it belongs to rivals. Among them the window follows
+// CUBIC, and a loss while the queue is long shrinks it. On every full minute of the clock, so that all of our kind do
+// it together, it goes back to being alone for two rounds; if the queue has gone, it stays so.
 //
-// A queue too short to be seen shows in loss that grows with the rate: loss well above the least of late shrinks the window.
+// A queue too short to be seen shows in loss that grows with the rate: loss well above the least of late shrinks the
+// window.
 type throttle struct {
 	mood   mood
 	window float64 // bytes
@@ -117,7 +119,8 @@ func (t *throttle) queued() time.Duration {
 	return t.standing - t.least
 }
 
-// keep is how many of our bytes may wait in the queue: enough to outlast the jitter, so that the narrow place does not run dry.
+// keep is how many of our bytes may wait in the queue: enough to outlast the jitter, so that the narrow place does not
+// run dry.
 func (t *throttle) keep() float64 {
 	jitter := t.best * min(2*t.vary, mostJitter).Seconds()
 	return max(keepQueued*t.size, t.window/queueShare, jitter)
@@ -135,7 +138,8 @@ func (t *throttle) pace() float64 {
 	return p
 }
 
-// How far behind the pace packets may catch up, so that a late timer does not slow us down: so long, and so many of them.
+// How far behind the pace packets may catch up, so that a late timer does not slow us down: so long, and so many of
+// them.
 const (
 	leastCatchUp = 4 * time.Millisecond
 	mostCatchUp  = 40 * time.Millisecond

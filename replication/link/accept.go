@@ -121,7 +121,8 @@ func (a *acceptor) contact(name replication.Name) {
 	}
 }
 
-// entertain serves a stranger: few of them, and for a short time. Where nothing is open to strangers it shows them out at once.
+// entertain serves a stranger: few of them, and for a short time. Where nothing is open to strangers it shows them out
+// at once.
 func (a *acceptor) entertain(c *conn) {
 	if !a.openToAnyone() {
 		c.refuse(NotAllowed)

@@ -9,8 +9,8 @@ import (
 	"motcua/replication"
 )
 
-// Ceilings bound the bytes per second that a link sends as bulk: by lanes, every packet counted, those that are sent again too, and by
-// plain streams that [Link.BeginBulk] opened, without what QUIC or TCP adds. 0: no bound.
+// Ceilings bound the bytes per second that a link sends as bulk: by lanes, every packet counted, those that are sent
+// again too, and by plain streams that [Link.BeginBulk] opened, without what QUIC or TCP adds. 0: no bound.
 type Ceilings struct {
 	All int64                      // to all peers together
 	To  map[replication.Name]int64 // to single peers

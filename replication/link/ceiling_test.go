@@ -11,8 +11,8 @@ import (
 	"motcua/replication/replicationtest"
 )
 
-// TestCeilingsHold: bulk by lane, what is sent again included, and by plain streams keeps to the ceiling of all and to that of one peer,
-// and uses it; without one it goes as fast as the line lets it.
+// TestCeilingsHold: bulk by lane, what is sent again included, and by plain streams keeps to the ceiling of all and to
+// that of one peer, and uses it; without one it goes as fast as the line lets it.
 func TestCeilingsHold(t *testing.T) {
 	const size, rate = 1 << 20, 64 << 10
 	far := replicationtest.Weather{Latency: 100 * time.Millisecond, Loss: 0.1}

@@ -12,8 +12,8 @@ const (
 	sureTime    = 3 * time.Second // for which the lane must stay dark though TCP passes: it probes every second
 )
 
-// detour leaves a lane, and the connection beside it, when it is dark while TCP passes. Its streams end, to go on over TCP: a lane alone
-// would wait for the line to come back, which it never does where UDP is blocked.
+// detour leaves a lane, and the connection beside it, when it is dark while TCP passes. Its streams end, to go on over
+// TCP: a lane alone would wait for the line to come back, which it never does where UDP is blocked.
 func (d *dialer) detour(n *lane) {
 	if d.cfg.DialTCP == nil {
 		return

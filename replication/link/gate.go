@@ -48,9 +48,9 @@ func (g *gate) SetReadBuffer(int) error { return nil }
 // SetWriteBuffer does the same for sending.
 func (g *gate) SetWriteBuffer(int) error { return nil }
 
-// batchGate is a gate on a real UDP socket. quic-go reads it by batches, and writes many packets of equal size by one call
-// (segmentation offload); it does neither on a socket of which it sees only the plain interface. These are all the calls by
-// which it moves packets.
+// batchGate is a gate on a real UDP socket. quic-go reads it by batches, and writes many packets of equal size by one
+// call (segmentation offload); it does neither on a socket of which it sees only the plain interface. These are all
+// the calls by which it moves packets.
 type batchGate struct {
 	*net.UDPConn
 	gate  *gate

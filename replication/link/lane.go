@@ -19,8 +19,9 @@ import (
 // laneMark is the first byte of a lane's packets; as packetMark it cannot begin one of QUIC's.
 const laneMark = 0x02
 
-// goneMark is the first byte of the answer to a packet of a lane that is no more, as after a restart: the tag follows. It is not sealed, for
-// who sends it has no keys; whoever can forge it has seen our packets and could as well have stopped them.
+// goneMark is the first byte of the answer to a packet of a lane that is no more, as after a restart: the tag follows.
+// It is not sealed, for who sends it has no keys; whoever can forge it has seen our packets and could as well have
+// stopped them.
 const goneMark = 0x03
 
 // goneAfter is for how long nothing must have come by a lane before such an answer is believed.
@@ -29,10 +30,12 @@ const goneAfter = 2 * time.Second
 // goneAnswers bounds the answers per second.
 var goneAnswers = &limit.Quota{Most: 64, Per: time.Second}
 
-// laneLabel names the key material of a lane, exported from the handshake of the connection beside it (RFC 8446, section 7.5).
+// laneLabel names the key material of a lane, exported from the handshake of the connection beside it (RFC 8446,
+// section 7.5).
 const laneLabel = "EXPORTER-motcua-lane-1"
 
-// When bulk goes by lane: where a round trip takes long, or where packets get lost. Elsewhere plain streams fill the line.
+// When bulk goes by lane: where a round trip takes long, or where packets get lost. Elsewhere plain streams fill the
+// line.
 const (
 	laneRTT    = 20 * time.Millisecond
 	laneNear   = 5 * time.Millisecond // below, what QUIC takes for lost is mostly late, and is soon mended
@@ -40,9 +43,9 @@ const (
 	laneSample = 200 // packets before a share of loss means anything
 )
 
-// lane is a second way to the peer of a connection: streams in packets that are sealed with keys from its handshake, and that are mended
-// in a way that suits long and lossy lines (package line). It outlives a connection that has timed out for as long as it has
-// streams.
+// lane is a second way to the peer of a connection: streams in packets that are sealed with keys from its handshake,
+// and that are mended in a way that suits long and lossy lines (package line). It outlives a connection that has timed
+// out for as long as it has streams.
 type lane struct {
 	table *laneTable
 	c     *conn // of the lane itself, for its streams
@@ -82,7 +85,8 @@ func laneKeys(secret []byte, dialled bool) (out, in *line.Keys, err error) {
 	return out, in, nil
 }
 
-// watch ends the lane with its connection, unless that has only timed out while the lane had streams: those may go on when the line comes back.
+// watch ends the lane with its connection, unless that has only timed out while the lane had streams: those may go on
+// when the line comes back.
 func (n *lane) watch() {
 	base := n.base.s.Context()
 	select {
@@ -227,11 +231,13 @@ func (n *lane) tick() {
 	}
 }
 
-// doubtTime is for how long nothing must have come by a lane before it is doubted. The peer knows the lane only when its side of the handshake
-// is done, which takes seconds where packets get lost; and of ten probes one is answered on any line.
+// doubtTime is for how long nothing must have come by a lane before it is doubted. The peer knows the lane only when
+// its side of the handshake is done, which takes seconds where packets get lost; and of ten probes one is answered on
+// any line.
 const doubtTime = handshakeTime
 
-// doubt gives a lane up whose packets do not pass although those of the connection do. Streams then go on the connection.
+// doubt gives a lane up whose packets do not pass although those of the connection do. Streams then go on the
+// connection.
 func (n *lane) doubt() {
 	if n.heard || !n.line.Dark() || time.Since(n.line.Heard()) < doubtTime {
 		return

@@ -9,20 +9,21 @@ import (
 	"motcua/replication/line"
 )
 
-// A packet about paths is sealed like one of the line, under a number that the line never uses: a kind, and a token of which only
-// whoever gets the question knows what to answer. Append only.
+// A packet about paths is sealed like one of the line, under a number that the line never uses: a kind, and a token of
+// which only whoever gets the question knows what to answer. Append only.
 const (
 	pathAsk    = 1 // are you there?
 	pathAnswer = 2
 	pathToken  = 8
 )
 
-// pathEvery bounds how often a lane asks; an answer goes where its question came from. So what goes to an address at which the peer has not
-// answered is no more than came from there, give or take a few bytes.
+// pathEvery bounds how often a lane asks; an answer goes where its question came from. So what goes to an address at
+// which the peer has not answered is no more than came from there, give or take a few bytes.
 const pathEvery = 100 * time.Millisecond
 
-// paths is what a lane knows of where the peer may be: whoever sees a packet can send it again from elsewhere, and must not thereby have us
-// flood that place. It is as in RFC 9000, section 9.3, but that nothing at all but the question goes to a place before the answer has come.
+// paths is what a lane knows of where the peer may be: whoever sees a packet can send it again from elsewhere, and
+// must not thereby have us flood that place. It is as in RFC 9000, section 9.3, but that nothing at all but the
+// question goes to a place before the answer has come.
 type paths struct {
 	known  bool     // the peer answers
 	at     net.Addr // where the newest packet came from; nil: from the lane's address

@@ -43,7 +43,8 @@ func bulky(t *testing.T, l *Link, size int) {
 	}
 }
 
-// tapped is a socket on whose way somebody is faster: a copy of each packet of a lane arrives first, in another's name.
+// tapped is a socket on whose way somebody is faster: a copy of each packet of a lane arrives first, in another's
+// name.
 type tapped struct {
 	net.PacketConn
 	as    net.PacketConn
@@ -79,8 +80,8 @@ func drained(c net.PacketConn) *atomic.Int64 {
 	return n
 }
 
-// TestNobodyIsFloodedInAPeersName: packets that somebody sends again, from an address that is not the peer's, bring that address no more
-// bytes than came from it, and do not take the lane away from the peer.
+// TestNobodyIsFloodedInAPeersName: packets that somebody sends again, from an address that is not the peer's, bring
+// that address no more bytes than came from it, and do not take the lane away from the peer.
 func TestNobodyIsFloodedInAPeersName(t *testing.T) {
 	synctest.Test(t, func(t *testing.T) {
 		w := newTown(t)
@@ -110,7 +111,8 @@ func TestNobodyIsFloodedInAPeersName(t *testing.T) {
 	})
 }
 
-// TestALaneOfAnOlderPeerFollowsItsConnection: where the peer does not answer such questions, QUIC finds out where it is.
+// TestALaneOfAnOlderPeerFollowsItsConnection: where the peer does not answer such questions, QUIC finds out where it
+// is.
 func TestALaneOfAnOlderPeerFollowsItsConnection(t *testing.T) {
 	synctest.Test(t, func(t *testing.T) {
 		w := newTown(t)

@@ -8,8 +8,8 @@ import (
 	"github.com/quic-go/quic-go"
 )
 
-// lanePipe is one stream of a lane. A deadline does not count while the line is dark, for the lane itself ends when that is too long,
-// nor while bytes of the stream move, for much may have been written that is still on its way.
+// lanePipe is one stream of a lane. A deadline does not count while the line is dark, for the lane itself ends when
+// that is too long, nor while bytes of the stream move, for much may have been written that is still on its way.
 type lanePipe struct {
 	n      *lane
 	id     uint64
@@ -19,7 +19,8 @@ type lanePipe struct {
 
 var _ pipe = (*lanePipe)(nil)
 
-// silent is for how long nothing comes before a deadline is put off: longer than asking whether the peer is there takes.
+// silent is for how long nothing comes before a deadline is put off: longer than asking whether the peer is there
+// takes.
 const (
 	silent = 5 * time.Second
 	putOff = 10 * time.Second

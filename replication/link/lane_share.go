@@ -2,14 +2,15 @@ package link
 
 import "motcua/crypto/digest"
 
-// The room of lanes: bytes that wait in them in each direction, written and not acknowledged, or come and not read. Beyond it each stream
-// has line.Least.
+// The room of lanes: bytes that wait in them in each direction, written and not acknowledged, or come and not read.
+// Beyond it each stream has line.Least.
 const (
 	laneRoom     = 64 << 20 // of all
 	laneRoomPeer = 8 << 20  // of those of one key
 )
 
-// share divides the room among the lanes in use, evenly by key: who opens many has no more than others. The lock of the link guards it.
+// share divides the room among the lanes in use, evenly by key: who opens many has no more than others. The lock of
+// the link guards it.
 type share struct {
 	by map[digest.Digest]int
 }

@@ -11,9 +11,9 @@ import (
 	"motcua/replication/line"
 )
 
-// BeginBulk is [Link.Begin] for what may be large. Where the line to the peer is long, or loses packets and is not of the same house, and the peer knows
-// how, the stream goes in packets of its own beside QUIC (package line); where plain streams fill the line, it is one. Both keep
-// to the [Ceilings].
+// BeginBulk is [Link.Begin] for what may be large. Where the line to the peer is long, or loses packets and is not of
+// the same house, and the peer knows how, the stream goes in packets of its own beside QUIC (package line); where
+// plain streams fill the line, it is one. Both keep to the [Ceilings].
 func (l *Link) BeginBulk(ctx context.Context, to replication.Name, proto string) (*Stream, error) {
 	s, err := l.dialer.dial(ctx, to, proto, bulk)
 	if err != nil {
@@ -52,7 +52,8 @@ func (n *lane) better() bool {
 	return !known || rtt >= laneRTT || s.PacketsSent >= laneSample && float64(s.PacketsLost) >= laneLoss*float64(s.PacketsSent)
 }
 
-// measured is the least round trip of the connection; false while none was measured, which happens only where packets get lost.
+// measured is the least round trip of the connection; false while none was measured, which happens only where packets
+// get lost.
 func (n *lane) measured() (time.Duration, bool) {
 	s := n.base.udp().ConnectionStats()
 	if s.MeanDeviation == 0 { // quic-go shows its first guess until then

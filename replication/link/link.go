@@ -23,16 +23,17 @@ import (
 type Config struct {
 	Name     replication.Name
 	Identity *identity.Private
-	// Ring holds Identity and is where another takes its place; by default there is none. Connections that are open go on.
+	// Ring holds Identity and is where another takes its place; by default there is none. Connections that are open go
+	// on.
 	Ring     *identity.Ring
 	Resolver replication.Resolver
 	// Conn is the socket, real or simulated; the link owns it and closes it.
 	Conn net.PacketConn
-	// Listener takes the connections of those for whom UDP does not pass, by TCP at the port number of Conn; the link owns
-	// it and closes it. nil: nobody comes by TCP.
+	// Listener takes the connections of those for whom UDP does not pass, by TCP at the port number of Conn; the link
+	// owns it and closes it. nil: nobody comes by TCP.
 	Listener net.Listener
-	// DialTCP goes out by TCP to an address where UDP does not pass. By default it is that of a net.Dialer where Conn is a
-	// UDP socket, and none where it is simulated.
+	// DialTCP goes out by TCP to an address where UDP does not pass. By default it is that of a net.Dialer where Conn
+	// is a UDP socket, and none where it is simulated.
 	DialTCP func(ctx context.Context, addr string) (net.Conn, error)
 	// Log defaults to nothing.
 	Log *slog.Logger
@@ -84,8 +85,8 @@ type Link struct {
 	stop     context.CancelFunc
 }
 
-// endpoint is what the parts of a link share: the socket, the keys and the link's lifetime. Each part has its own lock,
-// and takes no other part's while it holds it.
+// endpoint is what the parts of a link share: the socket, the keys and the link's lifetime. Each part has its own
+// lock, and takes no other part's while it holds it.
 type endpoint struct {
 	cfg   Config
 	log   *slog.Logger
@@ -196,7 +197,8 @@ func (l *Link) OnContact(f func(replication.Name)) {
 	l.acceptor.contacts = append(l.acceptor.contacts, f)
 }
 
-// Hint notes an address at which a name was seen, to be tried beside the resolver's. A wrong hint costs time, not trust.
+// Hint notes an address at which a name was seen, to be tried beside the resolver's. A wrong hint costs time, not
+// trust.
 func (l *Link) Hint(name replication.Name, addr string) {
 	l.dialer.mu.Lock()
 	defer l.dialer.mu.Unlock()

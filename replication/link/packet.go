@@ -35,7 +35,8 @@ func (l *Link) SendPacket(addr string, b []byte) error {
 	return nil
 }
 
-// Packets are the bare packets that come in. The channel is closed with the link; packets that nobody reads are dropped.
+// Packets are the bare packets that come in. The channel is closed with the link; packets that nobody reads are
+// dropped.
 func (l *Link) Packets() <-chan Packet { return l.packets }
 
 func (l *Link) readPackets() {

@@ -30,8 +30,8 @@ type packetsOut struct {
 	queue chan []byte // nil: no stream carries them just now
 }
 
-// SendPacketTo sends a bare packet to a name, without any promise that it arrives: inside the connection to it where that runs over
-// TCP, and otherwise by UDP to host:port.
+// SendPacketTo sends a bare packet to a name, without any promise that it arrives: inside the connection to it where
+// that runs over TCP, and otherwise by UDP to host:port.
 func (l *Link) SendPacketTo(to replication.Name, addr string, b []byte) error {
 	t, err := l.dialer.target(to)
 	if err != nil {

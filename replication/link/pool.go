@@ -18,8 +18,8 @@ type pool struct {
 	stays map[digest.Digest]bool    // keys to which a connection is kept
 }
 
-// keep puts an open connection among those of its peer, and takes it out when it ends. A peer that opens too many loses the oldest.
-// It tells whether the link is still open.
+// keep puts an open connection among those of its peer, and takes it out when it ends. A peer that opens too many
+// loses the oldest. It tells whether the link is still open.
 func (p *pool) keep(c *conn) bool {
 	p.mu.Lock()
 	defer p.mu.Unlock()
@@ -104,8 +104,8 @@ func (p *pool) waysTo(key digest.Digest) (ways []*conn) {
 	return ways
 }
 
-// watch waits for the end of a connection, and brings it about if this side dialled and needs it no more: keeping a hundred
-// connections alive would cost a line more than what they carry.
+// watch waits for the end of a connection, and brings it about if this side dialled and needs it no more: keeping a
+// hundred connections alive would cost a line more than what they carry.
 func (p *pool) watch(c *conn) {
 	defer p.forget(c)
 	if !c.dialled {

@@ -7,8 +7,8 @@ import (
 	"sync"
 )
 
-// porch counts those who have yet to show a reason to be here, in all and by address: whoever sends many gets no further, and keeps
-// few others out.
+// porch counts those who have yet to show a reason to be here, in all and by address: whoever sends many gets no
+// further, and keeps few others out.
 type porch struct {
 	most, mostFrom int
 
@@ -17,8 +17,8 @@ type porch struct {
 	from map[netip.Addr]int
 }
 
-// The bounds of handshakes and of strangers. A whole province may stand behind one address, and be back from a power cut all at
-// once; a handshake takes a moment.
+// The bounds of handshakes and of strangers. A whole province may stand behind one address, and be back from a power
+// cut all at once; a handshake takes a moment.
 const (
 	maxHandshakes     = 512
 	maxHandshakesFrom = 64
@@ -52,7 +52,8 @@ func (p *porch) leave(a netip.Addr) {
 	}
 }
 
-// crowded tells whether a caller from an address has to prove that it is there: packets are easily sent in another's name.
+// crowded tells whether a caller from an address has to prove that it is there: packets are easily sent in another's
+// name.
 func (p *porch) crowded(from net.Addr) bool {
 	p.mu.Lock()
 	defer p.mu.Unlock()

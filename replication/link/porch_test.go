@@ -97,7 +97,8 @@ func TestUnendedHandshakesByUDP(t *testing.T) {
 	})
 }
 
-// Whoever sends in another's name is not to keep that one out: from calmFrom on, a caller shows first that it is there.
+// Whoever sends in another's name is not to keep that one out: from calmFrom on, a caller shows first that it is
+// there.
 func TestPorch(t *testing.T) {
 	p := porch{most: maxHandshakes, mostFrom: maxHandshakesFrom}
 	victim := net.UDPAddrFromAddrPort(netip.MustParseAddrPort(addrA))

@@ -10,7 +10,8 @@ import (
 	"motcua/replication"
 )
 
-// The protocols by which a third machine joins two that do not reach each other: the first asks it, and it asks the second.
+// The protocols by which a third machine joins two that do not reach each other: the first asks it, and it asks the
+// second.
 const (
 	spliceProtocol = "splice/1"
 	jointProtocol  = "joint/1"
@@ -31,8 +32,8 @@ type spliceTo struct {
 // maxSpliceTo bounds it in bytes.
 const maxSpliceTo = 256
 
-// Splice joins peers that do not reach each other, if both are connected to this machine. Inside, the two authenticate each other and
-// encrypt as they do over TCP, so that this machine neither reads what passes nor can change it.
+// Splice joins peers that do not reach each other, if both are connected to this machine. Inside, the two authenticate
+// each other and encrypt as they do over TCP, so that this machine neither reads what passes nor can change it.
 func (l *Link) Splice() {
 	var mu sync.Mutex
 	asked, all := map[replication.Name]int{}, 0

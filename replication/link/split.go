@@ -7,7 +7,8 @@ import (
 	"time"
 )
 
-// helloByte begins every connection over TLS (RFC 8446, section 5.1: a record of a handshake), and no request of HTTP in clear.
+// helloByte begins every connection over TLS (RFC 8446, section 5.1: a record of a handshake), and no request of HTTP
+// in clear.
 const helloByte = 0x16
 
 // The bounds of those who have not said a word yet. Browsers open connections that they may never use.
@@ -17,8 +18,8 @@ const (
 	maxUnspokenFrom = 256
 )
 
-// Split shares one TCP port between a link and pages in clear HTTP, by the first byte that a caller sends. Whoever sends none within ten
-// seconds, or is one too many, is hung up on. The port is free again when both parts are closed.
+// Split shares one TCP port between a link and pages in clear HTTP, by the first byte that a caller sends. Whoever
+// sends none within ten seconds, or is one too many, is hung up on. The port is free again when both parts are closed.
 func Split(l net.Listener) (forLink, pages net.Listener) {
 	s := &split{Listener: l, waiting: porch{most: maxUnspoken, mostFrom: maxUnspokenFrom}, ended: make(chan struct{})}
 	s.open.Add(2)

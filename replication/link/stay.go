@@ -16,8 +16,8 @@ const (
 	stayLast   = 2 * time.Minute
 )
 
-// Stay keeps connections to these names open from now on, and dials again where one has ended. names is asked again and again, and
-// must not block. Others reach a machine behind NAT through the connections that it keeps.
+// Stay keeps connections to these names open from now on, and dials again where one has ended. names is asked again
+// and again, and must not block. Others reach a machine behind NAT through the connections that it keeps.
 func (l *Link) Stay(names func() []replication.Name) {
 	l.work.Go(func() {
 		wait := stayFirst

@@ -157,8 +157,8 @@ func (s *Stream) SetStall(d time.Duration) {
 	s.q.SetDeadline(time.Time{})
 }
 
-// SetPace has f called before each piece of at most 16 KiB is written. It may wait, and its error ends the writing. Call it before
-// the first write.
+// SetPace has f called before each piece of at most 16 KiB is written. It may wait, and its error ends the writing.
+// Call it before the first write.
 func (s *Stream) SetPace(f func(bytes int) error) { s.pace = f }
 
 // moving reads from a stream within its stall time.

@@ -15,8 +15,8 @@ import (
 	"github.com/quic-go/quic-go"
 )
 
-// The bounds of a connection over TCP. A stream has a window of 256 KiB to begin with, so that a peer's share of memory is at
-// most tcpAccepts of them and tcpGrowth, a stranger's strangerAccepts of them.
+// The bounds of a connection over TCP. A stream has a window of 256 KiB to begin with, so that a peer's share of
+// memory is at most tcpAccepts of them and tcpGrowth, a stranger's strangerAccepts of them.
 const (
 	tcpStreams      = 64 // opened by one side at a time; more wait
 	strangerAccepts = 8  // a few above strangerStreams, so that a stranger is told that we are busy
@@ -153,8 +153,8 @@ func (s *tcpSession) Close(code quic.ApplicationErrorCode, _ string) {
 	}
 }
 
-// hangUp ends the session with a refusal. It reads what still comes before it closes the connection: TCP throws away what was sent
-// last where something that has come was not read.
+// hangUp ends the session with a refusal. It reads what still comes before it closes the connection: TCP throws away
+// what was sent last where something that has come was not read.
 func (s *tcpSession) hangUp(code quic.ApplicationErrorCode) {
 	c := s.conn.NetConn().(*tcpConn)
 	c.linger.Store(true)
@@ -214,8 +214,8 @@ func (p *tcpPipe) Close() error {
 	return p.s.plain(p.Stream.CloseWrite())
 }
 
-// CancelRead stops reading. Once we have ended our half, the peer is told so by breaking the stream off: what we have sent
-// before still reaches it.
+// CancelRead stops reading. Once we have ended our half, the peer is told so by breaking the stream off: what we have
+// sent before still reaches it.
 func (p *tcpPipe) CancelRead(code quic.StreamErrorCode) {
 	if !p.wrote.Load() {
 		p.Stream.CloseRead()

@@ -178,8 +178,8 @@ func (l *Link) ByTCP(name replication.Name) bool {
 	return l.dialer.waitForUDP(t.id) == 0
 }
 
-// returnToUDP tries, ever more seldom, whether UDP passes by now, for as long as a connection runs over TCP. When it does, new
-// streams go there, and the connection over TCP ends with the last that it has.
+// returnToUDP tries, ever more seldom, whether UDP passes by now, for as long as a connection runs over TCP. When it
+// does, new streams go there, and the connection over TCP ends with the last that it has.
 func (d *dialer) returnToUDP(c *conn, t target, to *net.UDPAddr) {
 	for wait := firstProbe; ; wait = min(2*wait, lastProbe) {
 		select {

@@ -7,7 +7,8 @@ import (
 	"time"
 )
 
-// tcpConn is a TCP connection with the line's switch in it: while that is down, whatever is tried fails, and so breaks it off.
+// tcpConn is a TCP connection with the line's switch in it: while that is down, whatever is tried fails, and so breaks
+// it off.
 type tcpConn struct {
 	net.Conn
 	gate   *gate

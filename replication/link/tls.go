@@ -14,8 +14,8 @@ import (
 	"motcua/crypto/identity"
 )
 
-// The versions of this package's use of QUIC. With alpnLanes both ends know lanes beside the streams, with alpnPaths they also ask each
-// other whether they are at a new address.
+// The versions of this package's use of QUIC. With alpnLanes both ends know lanes beside the streams, with alpnPaths
+// they also ask each other whether they are at a new address.
 const (
 	alpn      = "motcua/1"
 	alpnLanes = "motcua/2"
@@ -25,11 +25,12 @@ const (
 // protocols lists them, the one we like best first.
 func protocols() []string { return []string{alpnPaths, alpnLanes, alpn} }
 
-// certificateUse is how long a certificate is presented before a new one is made: two thirds of the 90 days that it is valid.
+// certificateUse is how long a certificate is presented before a new one is made: two thirds of the 90 days that it is
+// valid.
 const certificateUse = 60 * 24 * time.Hour
 
-// certificates makes and renews the certificates of a machine's identities. A new one is presented from the next connection on;
-// those that are open go on under the one they began with.
+// certificates makes and renews the certificates of a machine's identities. A new one is presented from the next
+// connection on; those that are open go on under the one they began with.
 type certificates struct {
 	ring *identity.Ring
 	now  func() time.Time
@@ -70,8 +71,8 @@ func (c *certificates) of(id *identity.Private) (*tls.Certificate, error) {
 // maxCertificates bounds those that are kept.
 const maxCertificates = 16
 
-// wanted returns the certificate that a caller asks for by the name of a key: one that has an older edition may know this machine
-// by keys that it has replaced. To every other name it is that of the identity in use.
+// wanted returns the certificate that a caller asks for by the name of a key: one that has an older edition may know
+// this machine by keys that it has replaced. To every other name it is that of the identity in use.
 func (c *certificates) wanted(name string) (*tls.Certificate, error) {
 	for _, id := range c.ring.All() {
 		if name == serverName(identity.TLSID(id.Public().TLS)) {
@@ -97,7 +98,8 @@ func tlsIDOf(s tls.ConnectionState) (point []byte, id digest.Digest, err error) 
 	return point, identity.TLSID(point), nil
 }
 
-// listenTLS accepts any well-formed key: whose it is, is looked up once the handshake has shown that the peer holds it.
+// listenTLS accepts any well-formed key: whose it is, is looked up once the handshake has shown that the peer holds
+// it.
 func listenTLS(c *certificates) *tls.Config {
 	return &tls.Config{
 		MinVersion:             tls.VersionTLS13,

@@ -15,8 +15,8 @@ import (
 	"motcua/replication/replicationtest"
 )
 
-// TestCertificatesAreRenewedByThemselves: at sixty of ninety days, for the next connection, without a restart. A transfer that is
-// under way goes on.
+// TestCertificatesAreRenewedByThemselves: at sixty of ninety days, for the next connection, without a restart. A
+// transfer that is under way goes on.
 func TestCertificatesAreRenewedByThemselves(t *testing.T) {
 	synctest.Test(t, func(t *testing.T) {
 		net, book := replicationtest.NewNetwork(), replicationtest.NewBook()

@@ -45,7 +45,8 @@ func NewClient(cfg ClientConfig) *Client {
 	return c
 }
 
-// callEvery is how often the relays are told that we are in reach: they see it themselves where we have just connected.
+// callEvery is how often the relays are told that we are in reach: they see it themselves where we have just
+// connected.
 const callEvery = 10 * time.Minute
 
 // Run tells the relays from time to time that we are in reach, until the context ends.

@@ -8,7 +8,8 @@ import (
 	"motcua/replication/replicationtest"
 )
 
-// TestLargeParcelsGoByLane: on a long line that loses, a large parcel reaches its relay beside QUIC, and its recipient too.
+// TestLargeParcelsGoByLane: on a long line that loses, a large parcel reaches its relay beside QUIC, and its recipient
+// too.
 func TestLargeParcelsGoByLane(t *testing.T) {
 	in(t, func(t *testing.T, p *province) {
 		r := p.relay("r1", relay.Quota{})

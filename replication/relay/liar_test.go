@@ -154,7 +154,8 @@ func (m *machine) offer(to *machine, q replication.Parcel, chunk []byte) {
 	}
 }
 
-// TestStrangersParcels: a relay keeps what its sender itself gives, signed, for somebody that it serves, and nothing else.
+// TestStrangersParcels: a relay keeps what its sender itself gives, signed, for somebody that it serves, and nothing
+// else.
 func TestStrangersParcels(t *testing.T) {
 	in(t, func(t *testing.T, p *province) {
 		r := p.machine("r1")

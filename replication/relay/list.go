@@ -55,8 +55,8 @@ func (r *Relay) List() List {
 	return l
 }
 
-// Drop takes a parcel that waits here off the relay, by the first digits of its id. Its sender still has it, and is told when it
-// offers the parcel again; the entry stays for some months.
+// Drop takes a parcel that waits here off the relay, by the first digits of its id. Its sender still has it, and is
+// told when it offers the parcel again; the entry stays for some months.
 func (r *Relay) Drop(id, reason string) (Item, error) {
 	if len(id) < 8 {
 		return Item{}, fmt.Errorf("drop parcel: %q is too short: give at least 8 digits of its id, as relay list --json shows it", id)

@@ -6,7 +6,8 @@ import (
 	"motcua/replication"
 )
 
-// atOnce is how many requests of one peer are served at once: what each may take in memory is bounded, and so is what all may.
+// atOnce is how many requests of one peer are served at once: what each may take in memory is bounded, and so is what
+// all may.
 const atOnce = 3
 
 // places counts the requests under way, by peer. The zero value is ready.

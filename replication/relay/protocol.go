@@ -8,8 +8,8 @@ import (
 	"motcua/replication"
 )
 
-// The protocols. Over Protocol somebody who sends parcels, or for whom some may be kept, speaks to a relay: one request a stream.
-// Over ReceiptProtocol a relay brings receipts to those who have sent the parcels.
+// The protocols. Over Protocol somebody who sends parcels, or for whom some may be kept, speaks to a relay: one
+// request a stream. Over ReceiptProtocol a relay brings receipts to those who have sent the parcels.
 const (
 	Protocol        = "relay/1"
 	ReceiptProtocol = "receipts/1"
@@ -22,7 +22,8 @@ type request struct {
 	Here  bool               `cbor:"2,keyasint,omitempty"`
 }
 
-// reply is the relay's word on a request: exactly one of its fields is set. Pieces follow a Want, and another reply those.
+// reply is the relay's word on a request: exactly one of its fields is set. Pieces follow a Want, and another reply
+// those.
 type reply struct {
 	Want    *replication.Want `cbor:"1,keyasint,omitempty"`
 	Kept    bool              `cbor:"2,keyasint,omitempty"` // the parcel is; for Here: it was heard

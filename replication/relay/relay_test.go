@@ -196,7 +196,8 @@ func noise(n int) []byte {
 	return b
 }
 
-// TestNeverUpTogether: a relay brings a parcel to a recipient that is only up when its sender is off, and the receipt back.
+// TestNeverUpTogether: a relay brings a parcel to a recipient that is only up when its sender is off, and the receipt
+// back.
 func TestNeverUpTogether(t *testing.T) {
 	in(t, func(t *testing.T, p *province) {
 		r := p.relay("r1", relay.Quota{})
@@ -297,8 +298,8 @@ func TestRestartsAnywhere(t *testing.T) {
 	}
 }
 
-// TestQuota: a sender's share, a recipient's and the whole are bounded; what does not fit waits with its sender, and goes to
-// another relay.
+// TestQuota: a sender's share, a recipient's and the whole are bounded; what does not fit waits with its sender, and
+// goes to another relay.
 func TestQuota(t *testing.T) {
 	in(t, func(t *testing.T, p *province) {
 		r := p.relay("r1", relay.Quota{SenderParcels: 2, RecipientParcels: 3, Parcels: 4, SenderBytes: 1 << 20, RecipientBytes: 4 << 20, Bytes: 8 << 20})

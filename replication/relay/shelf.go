@@ -18,8 +18,8 @@ import (
 	"motcua/replication"
 )
 
-// entry is what is kept of a parcel beside its chunks: a file. It has the parcel until the recipient has answered or a person
-// has dropped it, then the receipt until its sender has it.
+// entry is what is kept of a parcel beside its chunks: a file. It has the parcel until the recipient has answered or a
+// person has dropped it, then the receipt until its sender has it.
 type entry struct {
 	Version uint8            `cbor:"1,keyasint"` // 1
 	From    replication.Name `cbor:"2,keyasint"`

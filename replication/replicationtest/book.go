@@ -27,7 +27,8 @@ func NewBook() *Book {
 	}
 }
 
-// Add binds a name to an address and keys, replacing what was bound before: other keys that it had count as revoked from now on.
+// Add binds a name to an address and keys, replacing what was bound before: other keys that it had count as revoked
+// from now on.
 func (b *Book) Add(name replication.Name, addr string, p identity.Public) {
 	keys, err := p.Keys()
 	if err != nil {
@@ -46,7 +47,8 @@ func (b *Book) Add(name replication.Name, addr string, p identity.Public) {
 	b.byTLS[identity.TLSID(p.TLS)] = name
 }
 
-// Rotate binds a name to the keys that it has itself put in the place of its old ones, which count as retired from now on.
+// Rotate binds a name to the keys that it has itself put in the place of its old ones, which count as retired from now
+// on.
 func (b *Book) Rotate(name replication.Name, old, next identity.Public) {
 	b.mu.Lock()
 	p := b.peers[name]

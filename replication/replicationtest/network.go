@@ -85,8 +85,8 @@ func (n *Network) Watch(f func(packet []byte)) {
 	n.watch = f
 }
 
-// Move has an endpoint seen at another address from now on, as by a NAT that has forgotten it or over another uplink: what is sent to
-// where it was before is lost.
+// Move has an endpoint seen at another address from now on, as by a NAT that has forgotten it or over another uplink:
+// what is sent to where it was before is lost.
 func (n *Network) Move(addr, seen string) {
 	n.mu.Lock()
 	defer n.mu.Unlock()
@@ -153,8 +153,8 @@ func (n *Network) send(p packet) {
 		copies = 2
 	}
 	for range copies {
-		// At once would be run by the sender's own goroutine, on a stack of which the race detector of Go 1.26 knows nothing and
-		// at times dies (golang/go issue 78156).
+		// At once would be run by the sender's own goroutine, on a stack of which the race detector of Go 1.26 knows
+		// nothing and at times dies (golang/go issue 78156).
 		delay := max(w.Latency, time.Nanosecond)
 		if w.Jitter > 0 {
 			delay += rand.N(w.Jitter)

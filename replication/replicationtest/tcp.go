@@ -17,8 +17,8 @@ const (
 	tcpAgain = 200 * time.Millisecond // how often what a cut holds up is tried again
 )
 
-// ListenTCP takes connections at ip:port. They fare as the weather is, but nothing is lost or overtaken: what a cut holds up
-// arrives when it is healed.
+// ListenTCP takes connections at ip:port. They fare as the weather is, but nothing is lost or overtaken: what a cut
+// holds up arrives when it is healed.
 func (n *Network) ListenTCP(addr string) net.Listener {
 	l := &listener{n: n, addr: netip.MustParseAddrPort(addr), conns: make(chan net.Conn, 16), closed: make(chan struct{})}
 	n.mu.Lock()

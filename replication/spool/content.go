@@ -103,9 +103,9 @@ func decodeHeader(first []byte, total int64) (header, int64, error) {
 	return h, 4 + n, nil
 }
 
-// Unpack opens the content of a parcel all of whose chunks are here, with the key that OpenKey has found. Files stay in the
-// spool and are read from it, so the content is good until Drop. The error wraps ErrUnreadable if the content will never open, or
-// replication.ErrTooNew if a later version reads it; others are of this machine.
+// Unpack opens the content of a parcel all of whose chunks are here, with the key that OpenKey has found. Files stay
+// in the spool and are read from it, so the content is good until Drop. The error wraps ErrUnreadable if the content
+// will never open, or replication.ErrTooNew if a later version reads it; others are of this machine.
 func (s *Spool) Unpack(p replication.Parcel, key seal.Key) (replication.Content, error) {
 	fail := func(err error) (replication.Content, error) {
 		return replication.Content{}, fmt.Errorf("unpack parcel %s: %w", p.ID().Short(), err)
@@ -137,7 +137,8 @@ func (s *Spool) Unpack(p replication.Parcel, key seal.Key) (replication.Content,
 	return c, nil
 }
 
-// OpenKey opens the data key of a parcel from its manifest. The error wraps ErrOtherKey if it is sealed to another key.
+// OpenKey opens the data key of a parcel from its manifest. The error wraps ErrOtherKey if it is sealed to another
+// key.
 func OpenKey(p replication.Parcel, key *seal.PrivateKey) (seal.Key, error) {
 	k, err := key.OpenKey(purpose, p.Manifest.Key)
 	if err != nil {

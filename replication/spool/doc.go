@@ -8,8 +8,8 @@
 //	out/tmp-*         a parcel being made: a crash leaves it, Sweep removes it
 //	in/SENDER/ID      chunks received so far of a parcel that is not small, each at its place
 //
-// Everything is ciphertext: a stolen disk yields sizes, dates and who wrote to whom. ID is the parcel's, SENDER a digest
-// of the sender's name.
+// Everything is ciphertext: a stolen disk yields sizes, dates and who wrote to whom. ID is the parcel's, SENDER a
+// digest of the sender's name.
 //
 // # What it promises
 //

@@ -9,8 +9,9 @@ import (
 	"motcua/crypto/disk"
 )
 
-// Keep makes a parcel that has come in whole one that goes out, for whoever keeps it on behalf of its recipient. Its chunks are
-// durable when Keep returns, and stay until Drop; a crash before the caller has noted it leaves an orphan that Sweep removes.
+// Keep makes a parcel that has come in whole one that goes out, for whoever keeps it on behalf of its recipient. Its
+// chunks are durable when Keep returns, and stay until Drop; a crash before the caller has noted it leaves an orphan
+// that Sweep removes.
 func (s *Spool) Keep(id digest.Digest) error {
 	s.mu.Lock()
 	defer s.mu.Unlock()

@@ -13,7 +13,8 @@ import (
 	"motcua/replication"
 )
 
-// Partial is a parcel that is coming in. A small parcel is held in memory: it is as quickly sent again as read from disk.
+// Partial is a parcel that is coming in. A small parcel is held in memory: it is as quickly sent again as read from
+// disk.
 type Partial struct {
 	manifest replication.Manifest
 	file     *os.File // nil: in memory
@@ -48,8 +49,8 @@ func (s *Spool) Receive(p replication.Parcel) (*Partial, error) {
 	return t, nil
 }
 
-// fair tells whether a sender with own parcels of all may begin another. Its first are admitted whatever others have begun, so
-// that nobody can use up what another needs.
+// fair tells whether a sender with own parcels of all may begin another. Its first are admitted whatever others have
+// begun, so that nobody can use up what another needs.
 func fair(own, all int) bool {
 	return own < ownPartials || own < maxPerSender && all < maxPartials
 }

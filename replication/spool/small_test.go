@@ -52,8 +52,8 @@ func readable(t *testing.T, s *Spool, key *seal.PrivateKey, all ...sealedBody) {
 	}
 }
 
-// TestSmallParcelsShareFiles: packed at once they are in one file, each is found again after a restart, and the file goes with the
-// last of them.
+// TestSmallParcelsShareFiles: packed at once they are in one file, each is found again after a restart, and the file
+// goes with the last of them.
 func TestSmallParcelsShareFiles(t *testing.T) {
 	key, dir := sealing(t), t.TempDir()
 	s := open(t, dir)
@@ -99,7 +99,8 @@ func TestSmallFilesAreFollowedByTheNext(t *testing.T) {
 	left(t, s.outDir(), 1)
 }
 
-// TestASmallFileCutOffKeepsWhatWasAcknowledged: wherever a crash cuts the file, the parcels before are found, and none is invented.
+// TestASmallFileCutOffKeepsWhatWasAcknowledged: wherever a crash cuts the file, the parcels before are found, and none
+// is invented.
 func TestASmallFileCutOffKeepsWhatWasAcknowledged(t *testing.T) {
 	key, dir := sealing(t), t.TempDir()
 	s := open(t, dir)
@@ -158,7 +159,8 @@ func withSmallFile(t *testing.T, b []byte) (*Spool, error) {
 	return Open(dir)
 }
 
-// TestFormatsOfSmallFiles holds the present format still, reads the first, which has no title, and refuses a later one.
+// TestFormatsOfSmallFiles holds the present format still, reads the first, which has no title, and refuses a later
+// one.
 func TestFormatsOfSmallFiles(t *testing.T) {
 	s, texts := open(t, t.TempDir()), []string{"một gói", "hai"}
 	for _, text := range texts {

@@ -30,7 +30,8 @@ const (
 // ErrNoRoom is returned when a bound is reached or the disk is full: nothing was written, and later there may be room.
 var ErrNoRoom = errors.New("no room in the spool")
 
-// ErrOtherKey is returned for a parcel that is sealed to another key than the one at hand. Its sender can pack it anew.
+// ErrOtherKey is returned for a parcel that is sealed to another key than the one at hand. Its sender can pack it
+// anew.
 var ErrOtherKey = errors.New("sealed to another key")
 
 // ErrUnreadable is wrapped by errors about content that is malformed inside: it will never open.

@@ -268,8 +268,8 @@ func begun(from replication.Name, n, chunks int) replication.Parcel {
 	return p
 }
 
-// TestNobodyUsesUpTheRoomOfOthers: whatever hostile senders begin and never end, another sender's parcels find room, on disk
-// and in memory.
+// TestNobodyUsesUpTheRoomOfOthers: whatever hostile senders begin and never end, another sender's parcels find room,
+// on disk and in memory.
 func TestNobodyUsesUpTheRoomOfOthers(t *testing.T) {
 	for what, chunks := range map[string]int{"on disk": 2, "in memory": 1} {
 		s := open(t, t.TempDir())
@@ -298,7 +298,8 @@ func TestNobodyUsesUpTheRoomOfOthers(t *testing.T) {
 	}
 }
 
-// TestASenderTakesAShareOfTheDisk: its first parcel finds room where there is any, more only as long as much is left to others.
+// TestASenderTakesAShareOfTheDisk: its first parcel finds room where there is any, more only as long as much is left
+// to others.
 func TestASenderTakesAShareOfTheDisk(t *testing.T) {
 	s := open(t, t.TempDir())
 	const size = 8 * chunkStride

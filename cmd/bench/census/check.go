@@ -32,8 +32,8 @@ func Checks() map[string]func(*Census) error {
 	}
 }
 
-// checkOneWriter: every event of a chain was written by the one office whose chain it is, from the hand-over on by the one that took
-// it, and nobody has seen a fork.
+// checkOneWriter: every event of a chain was written by the one office whose chain it is, from the hand-over on by the
+// one that took it, and nobody has seen a fork.
 func checkOneWriter(c *Census) error {
 	var errs []error
 	for code, h := range c.Offices {
@@ -172,8 +172,8 @@ func (c *Census) Longest(id digest.Digest) (out []dossier.Signed) {
 	return out
 }
 
-// checkCopies: a copy is, byte for byte, the beginning of its writer's chain, and reaches as far as the last parcel brought
-// it.
+// checkCopies: a copy is, byte for byte, the beginning of its writer's chain, and reaches as far as the last parcel
+// brought it.
 func checkCopies(c *Census) error {
 	var errs []error
 	for id := range c.chainIDs() {
@@ -244,7 +244,8 @@ func checkDirectory(c *Census) error {
 	return errors.Join(errs...)
 }
 
-// checkTracks: by either code, every node and every directory server tells the same of a dossier, and that is where it is.
+// checkTracks: by either code, every node and every directory server tells the same of a dossier, and that is where it
+// is.
 func checkTracks(c *Census) error {
 	var errs []error
 	for code, answers := range c.Tracks {
@@ -271,7 +272,8 @@ func checkCarried(c *Census) error {
 	return errors.Join(errs...)
 }
 
-// checkSent: every parcel that an act sends was sent, and its recipient still has the receipt that its sender was given.
+// checkSent: every parcel that an act sends was sent, and its recipient still has the receipt that its sender was
+// given.
 func checkSent(c *Census) error {
 	var errs []error
 	for code, h := range c.Offices {
@@ -284,7 +286,8 @@ func checkSent(c *Census) error {
 	return errors.Join(errs...)
 }
 
-// keeps tells whether an office answers for a chain by its own lists: where it ended, or for one that has closed since.
+// keeps tells whether an office answers for a chain by its own lists: where it ended, or for one that has closed
+// since.
 func (c *Census) keeps(code string, chain digest.Digest) bool {
 	h := c.Offices[directory.OfficeCode(code)]
 	return h != nil && slices.ContainsFunc(h.Rows, func(r store.Row) bool { return r.Chain == chain && r.Root == code })
@@ -316,7 +319,8 @@ func checkRows(c *Census) error {
 	return errors.Join(errs...)
 }
 
-// checkFigures: a dossier counts at the office that answers for it, and nowhere else; so does work that one office asks of another.
+// checkFigures: a dossier counts at the office that answers for it, and nowhere else; so does work that one office
+// asks of another.
 func checkFigures(c *Census) error {
 	var errs []error
 	counted := map[digest.Digest]string{}

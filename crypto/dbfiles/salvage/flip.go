@@ -27,8 +27,8 @@ type Change struct {
 	Xor byte
 }
 
-// Flipped finds the one changed byte because of which data do not fit their checksum. It may be in the checksum itself: At is then as if that
-// followed the data, big-endian. It is false when no byte explains it, or several do.
+// Flipped finds the one changed byte because of which data do not fit their checksum. It may be in the checksum
+// itself: At is then as if that followed the data, big-endian. It is false when no byte explains it, or several do.
 func Flipped(data []byte, sum uint32) (Change, bool) {
 	wrong := crc32.Checksum(data, castagnoli) ^ sum
 	var found []Change
@@ -37,7 +37,8 @@ func Flipped(data []byte, sum uint32) (Change, bool) {
 			found = append(found, Change{len(data) + i, d})
 		}
 	}
-	// A changed byte d leaves castagnoli[d] in the register, and each byte after it moves that on. So the way back shows where it came from.
+	// A changed byte d leaves castagnoli[d] in the register, and each byte after it moves that on. So the way back
+	// shows where it came from.
 	for at := len(data) - 1; at >= 0 && len(data) <= longestBit; at-- {
 		d := undo[wrong>>24]
 		if wrong == castagnoli[d] && (len(data) <= longestByte || bits.OnesCount8(d) == 1) {

@@ -11,8 +11,9 @@ import (
 	"math"
 )
 
-// A log is a value log (*.vlog) or the log of a memtable (*.mem). It begins with the number of its data key and the beginning of its IV;
-// then come entries: meta, user meta, lengths of key and value, expiry; key and value, encrypted; checksum of all that. Zeros end it.
+// A log is a value log (*.vlog) or the log of a memtable (*.mem). It begins with the number of its data key and the
+// beginning of its IV; then come entries: meta, user meta, lengths of key and value, expiry; key and value, encrypted;
+// checksum of all that. Zeros end it.
 const (
 	HeadSize   = 20
 	versionLen = 8 // of the version that ends each key
@@ -77,8 +78,8 @@ func OpenLog(r io.ReaderAt, size int64, key []byte) (*Log, error) {
 	return l, err
 }
 
-// Walk calls entry with each entry, and hole with each part between two entries that holds none. It returns where the last entry ends. What
-// is behind that, up to End, is the torn end of a write, or nothing.
+// Walk calls entry with each entry, and hole with each part between two entries that holds none. It returns where the
+// last entry ends. What is behind that, up to End, is the torn end of a write, or nothing.
 func (l *Log) Walk(entry func(Entry) error, hole func(Hole) error) (end int64, err error) {
 	for at := int64(HeadSize); at < l.end; {
 		e, ok := l.entry(at)

@@ -15,7 +15,8 @@ const (
 	registryHead = aes.BlockSize + len(registryText)
 )
 
-// MendManifest sets right a byte that was changed in a MANIFEST, in place. It returns how many it has; ok is false where more is wrong.
+// MendManifest sets right a byte that was changed in a MANIFEST, in place. It returns how many it has; ok is false
+// where more is wrong.
 func MendManifest(b []byte) (n int, ok bool) {
 	if len(b) < len(manifestHead) {
 		return 0, false

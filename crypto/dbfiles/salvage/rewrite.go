@@ -19,7 +19,8 @@ type Survey struct {
 // Damaged tells whether something is lost that had been written whole.
 func (s Survey) Damaged() bool { return len(s.Holes) > 0 }
 
-// Survey looks for damage. A hole that was never written, behind which only the rest of one transaction stands, is a torn end.
+// Survey looks for damage. A hole that was never written, behind which only the rest of one transaction stands, is a
+// torn end.
 func (l *Log) Survey() (s Survey, err error) {
 	var holes []Hole
 	var after []uint64 // version of what follows each
@@ -40,7 +41,8 @@ func (l *Log) Survey() (s Survey, err error) {
 	return s, err
 }
 
-// Rewrite writes all entries of a memtable's log into another, without its holes. iv is new and random; number is that of the data key.
+// Rewrite writes all entries of a memtable's log into another, without its holes. iv is new and random; number is that
+// of the data key.
 func (l *Log) Rewrite(w io.Writer, s Survey, number uint64, iv [12]byte) error {
 	out := &writer{Writer: bufio.NewWriter(w), like: *l}
 	copy(out.like.iv[:], iv[:])

@@ -29,10 +29,11 @@ type Mended struct {
 // Range holds keys from From on, up to Below; nil is the end of the table.
 type Range struct{ From, Below []byte }
 
-// MendTable checks a table (*.sst) with its data key, nil for none, and mends it in place. A block that cannot be set right is replaced by
-// one of the same size whose only entry is the first key with the value [Damaged].
+// MendTable checks a table (*.sst) with its data key, nil for none, and mends it in place. A block that cannot be set
+// right is replaced by one of the same size whose only entry is the first key with the value [Damaged].
 //
-// A table is blocks, an index, its length, checksum, and the length of that. The index and each block are encrypted, and end with their IV.
+// A table is blocks, an index, its length, checksum, and the length of that. The index and each block are encrypted,
+// and end with their IV.
 func MendTable(b, key []byte) (m Mended, err error) {
 	defer func() { // an index may be odd although its checksum fits
 		if p := recover(); p != nil {
@@ -169,8 +170,8 @@ func tryBytes(b []byte, n int, well func() bool) bool {
 // Damaged is the value of a key whose own was lost with others around it. No value of the store begins so.
 const Damaged = "\xff damaged"
 
-// replace makes a block of one entry: overlap with the first key and length of the rest, key, value (meta, user meta, expiry, bytes); where
-// the entries begin, and their number; checksum and its length.
+// replace makes a block of one entry: overlap with the first key and length of the rest, key, value (meta, user meta,
+// expiry, bytes); where the entries begin, and their number; checksum and its length.
 func (t table) replace(block, key []byte) {
 	end := len(block)
 	if t.block != nil {

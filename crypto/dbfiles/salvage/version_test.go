@@ -8,11 +8,14 @@ import (
 
 // TestTheFormatsAreThoseOfThisBadger fails when Badger's version changes. Then compare with the version before:
 //
-//   - memtable.go, value.go (safeRead, iterate, encodeEntry, logFile.open) and structs.go (header): package salvage reads logs as they do;
-//   - value.go (valueLog.open): only the newest value log is cut, and another is begun; one of 20 bytes is removed (mender.valueLog);
+//   - memtable.go, value.go (safeRead, iterate, encodeEntry, logFile.open) and structs.go (header): package salvage
+//     reads logs as they do;
+//   - value.go (valueLog.open): only the newest value log is cut, and another is begun; one of 20 bytes is removed
+//     (mender.valueLog);
 //   - table/builder.go and table/table.go: blocks, index and checksums (MendTable, table.replace);
 //   - manifest.go and key_registry.go: heads and records (MendManifest, MendRegistry);
-//   - iterator.go (yieldItemValue): a value that cannot be read is returned as none, without an error (dbfiles.Unreadable);
+//   - iterator.go (yieldItemValue): a value that cannot be read is returned as none, without an error
+//     (dbfiles.Unreadable);
 //   - db.go (stopCompactions, startCompactions): neither takes an argument or needs a lock (dbfiles.Merges);
 //   - each call of Errorf and Warningf: which of them tell of a failed write (dbfiles: logger).
 //

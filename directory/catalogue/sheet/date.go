@@ -13,7 +13,8 @@ import (
 	"motcua/directory/catalogue"
 )
 
-// serial is how a workbook keeps a day: as a number of days. Those from 1954 on are looked at, smaller numbers are numbers.
+// serial is how a workbook keeps a day: as a number of days. Those from 1954 on are looked at, smaller numbers are
+// numbers.
 var serial = regexp.MustCompile(`^[2-9]\d{4}(\.\d+)?$`)
 
 // from1904 is how many days later a workbook begins to count that was made by an old Excel for Mac.
@@ -57,8 +58,8 @@ func dates(f *excelize.File, s catalogue.Sheet) (map[catalogue.Cell]catalogue.Da
 // unread are the parts of a form of numbers that stand for themselves.
 var unread = regexp.MustCompile(`"[^"]*"|\\.|\[[^\]]*\]`)
 
-// dateForm tells how somebody types what a style shows as a date, "" if it shows none: "12/2026" is shown as a month and a year, "1/12" as a
-// day and a month.
+// dateForm tells how somebody types what a style shows as a date, "" if it shows none: "12/2026" is shown as a month
+// and a year, "1/12" as a day and a month.
 func dateForm(f *excelize.File, style int) string {
 	s, err := f.GetStyle(style)
 	if err != nil {

@@ -12,7 +12,8 @@ import (
 	"motcua/directory/catalogue/sheet"
 )
 
-// TestDaysOfAWorkbook are the same whether it counts them from 1900 or from 1904, and tell what was typed; a number is none.
+// TestDaysOfAWorkbook are the same whether it counts them from 1900 or from 1904, and tell what was typed; a number is
+// none.
 func TestDaysOfAWorkbook(t *testing.T) {
 	for _, since1904 := range []bool{false, true} {
 		f := excelize.NewFile()

@@ -46,8 +46,8 @@ func depth(hs []Heading) (n int) {
 	return n
 }
 
-// CSV is the table of a form with one heading a column: commas, in UTF-8 with the mark by which spreadsheets know it. What would be a formula begins
-// with an apostrophe.
+// CSV is the table of a form with one heading a column: commas, in UTF-8 with the mark by which spreadsheets know it.
+// What would be a formula begins with an apostrophe.
 func (f Form) CSV() ([]byte, error) {
 	out := bytes.NewBufferString("\ufeff")
 	w := csv.NewWriter(out)

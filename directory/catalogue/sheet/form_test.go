@@ -8,7 +8,8 @@ import (
 	"motcua/directory/catalogue/sheet"
 )
 
-// TestAPrescribedForm has its headings in levels, as a workbook, and one for each column as a table; a name that looks like a formula stays one.
+// TestAPrescribedForm has its headings in levels, as a workbook, and one for each column as a table; a name that looks
+// like a formula stays one.
 func TestAPrescribedForm(t *testing.T) {
 	f := sheet.Form{
 		Name: "Biểu 1", Above: []string{"TÌNH HÌNH", "Quý IV"}, Below: []string{"Người lập biểu", "Thủ trưởng đơn vị"},

@@ -119,8 +119,8 @@ func TestAWorkbookHelpsToFillItIn(t *testing.T) {
 	}
 }
 
-// office is a workbook as an office keeps it: a title, a row of field headings, merged cells, columns in another order, headings
-// without accents, numbers as numbers.
+// office is a workbook as an office keeps it: a title, a row of field headings, merged cells, columns in another
+// order, headings without accents, numbers as numbers.
 func office(t *testing.T) []byte {
 	t.Helper()
 	f := excelize.NewFile()

@@ -1,6 +1,7 @@
 // Package sample has every page in every state (empty, wrong, long, offline) and both languages, from made-up data.
 //
-// The tests of package page check each sample, and `go run ./cmd/storybook` shows them. The product does not import it.
+// The tests of package page check each sample, and `go run ./cmd/storybook` shows them. The product does not import
+// it.
 package sample
 
 import (
