@@ -21,29 +21,33 @@ var floors = []string{"crypto", "replication", "directory", "node", "cmd"}
 
 // why says what each floor must not know, for the message of a failure.
 var why = map[string]string{
-	"crypto":      "keys and bytes must not know what they are used for",
-	"replication": "the post office moves sealed parcels between names; it must not know what a name or a content stands for",
-	"directory":   "the directory knows who, what and where, and nothing of dossiers",
-	"node":        "an office works without the program that wires it",
+	"crypto": "keys and bytes must not know what they are used for",
+	"replication": "the post office moves sealed parcels between names; " +
+		"it must not know what a name or a content stands for",
+	"directory": "the directory knows who, what and where, and nothing of dossiers",
+	"node":      "an office works without the program that wires it",
 }
 
 // pure are the packages that take time, ids and the actor as arguments.
 var pure = []string{
 	"node/idcard", "node/stall", "directory/health",
-	"crypto/digest", "crypto/wire", "crypto/record", "crypto/translog", "replication", "replication/line", "directory", "directory/command", "directory/population", "directory/state", "directory/edition",
+	"crypto/digest", "crypto/wire", "crypto/record", "crypto/translog", "replication", "replication/line", "directory",
+	"directory/command", "directory/population", "directory/state", "directory/edition",
 	"directory/catalogue", "directory/catalogue/sheet", "directory/holiday", "directory/input", "directory/verdict",
 	"directory/release", "directory/search", "node/guide",
 	"directory/reform", "directory/reform/workbook", "directory/course", "directory/tariff", "node/ereceipt",
 	"node/act", "node/docx", "node/pades", "node/pdf",
 	"node/paperkind",
 	"node/formset", "node/pocket", "node/printout", "node/scan", "node/stamp",
-	"node/calendar", "node/damage", "node/dossier", "node/evidence", "node/form", "node/hall", "node/letter", "node/report", "directory/fold", "node/text", "node/vietqr",
+	"node/calendar", "node/damage", "node/dossier", "node/evidence", "node/form", "node/hall", "node/letter",
+	"node/report", "directory/fold", "node/text", "node/vietqr",
 	"node/sheet",
 }
 
 // impure are imports that bring a clock, a disk, a network, a process or randomness.
 var impure = []string{
-	"os", "os/exec", "os/signal", "io/ioutil", "net", "net/http", "crypto/rand", "math/rand", "math/rand/v2", "log", "syscall",
+	"os", "os/exec", "os/signal", "io/ioutil", "net", "net/http", "crypto/rand", "math/rand", "math/rand/v2",
+	"log", "syscall",
 	"path/filepath", "runtime", "golang.org/x/sys/unix", "github.com/dgraph-io/badger/v4",
 }
 
@@ -140,7 +144,8 @@ func TestImportsRunLeft(t *testing.T) {
 func checkImport(s source, own int, imp string) error {
 	if strings.HasPrefix(imp, "motcua/") {
 		if to := floorOf(imp); to > own {
-			return fmt.Errorf("imports %s: %s is to the right of %s in the house, and %s", imp, floors[to], floors[own], why[floors[own]])
+			return fmt.Errorf("imports %s: %s is to the right of %s in the house, and %s", imp, floors[to],
+				floors[own], why[floors[own]])
 		}
 	}
 	if s.dir == workshop {
@@ -236,7 +241,9 @@ func TestEveryPackageSaysWhatItIs(t *testing.T) {
 
 // TestTopLevel keeps the top of the tree as it was given.
 func TestTopLevel(t *testing.T) {
-	want := []string{"LICENSE", "README.md", "cmd", "crypto", "deploy", "directory", "go.mod", "go.sum", "node", "replication"}
+	want := []string{
+		"LICENSE", "README.md", "cmd", "crypto", "deploy", "directory", "go.mod", "go.sum", "node", "replication",
+	}
 	found, err := filepath.Glob("../*")
 	if err != nil {
 		t.Fatal(err)

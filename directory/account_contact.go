@@ -9,7 +9,8 @@ import (
 
 var (
 	numberMarks = strings.NewReplacer(".", "", "-", "", "(", "", ")", "")
-	emailForm   = regexp.MustCompile(`^[^\s@<>",;:\\()\[\]]{1,64}@[a-z0-9]([a-z0-9-]*[a-z0-9])?(\.[a-z0-9]([a-z0-9-]*[a-z0-9])?)+$`)
+	emailForm   = regexp.MustCompile(
+		`^[^\s@<>",;:\\()\[\]]{1,64}@[a-z0-9]([a-z0-9-]*[a-z0-9])?(\.[a-z0-9]([a-z0-9-]*[a-z0-9])?)+$`)
 )
 
 // NormalPhone folds a typed telephone number. A Vietnamese one becomes its digits with a leading 0, also from +84 and

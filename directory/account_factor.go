@@ -51,14 +51,17 @@ func (a Account) SecondFactor() bool { return len(a.Factors) > 0 }
 
 // Validate checks kind and sizes.
 func (f Factor) Validate() error {
-	totp := f.Kind == TOTP && len(f.Secret) >= 16 && len(f.Secret) <= 64 && len(f.Credential)+len(f.PublicKey)+len(f.AAGUID)+len(f.RP) == 0
-	key := f.Kind == WebAuthn && len(f.Secret) == 0 && within(f.Credential, 1024) && within(f.PublicKey, 1024) && len(f.AAGUID) <= 16 &&
+	totp := f.Kind == TOTP && len(f.Secret) >= 16 && len(f.Secret) <= 64 &&
+		len(f.Credential)+len(f.PublicKey)+len(f.AAGUID)+len(f.RP) == 0
+	key := f.Kind == WebAuthn && len(f.Secret) == 0 && within(f.Credential, 1024) && within(f.PublicKey, 1024) &&
+		len(f.AAGUID) <= 16 &&
 		f.RP != "" && len(f.RP) <= 253
 	switch {
 	case f.ID == "" || len(f.ID) > 64 || len(f.Label) > MaxFactorLabel:
 		return errors.New("factor: id missing, or id or label too long")
 	case !totp && !key:
-		return errors.New("factor: neither a TOTP secret of 16 to 64 bytes nor a WebAuthn credential with its key and relying party")
+		return errors.New(
+			"factor: neither a TOTP secret of 16 to 64 bytes nor a WebAuthn credential with its key and relying party")
 	case len(f.Transports) > 8 || slices.ContainsFunc(f.Transports, func(s string) bool { return len(s) > 32 }):
 		return errors.New("factor: too many transports")
 	}

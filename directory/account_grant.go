@@ -55,7 +55,8 @@ func (g Grant) Allows(w Work, on Date) bool {
 	if !g.Valid.Contains(on) || len(g.Fields) > 0 && !slices.Contains(g.Fields, w.Field) {
 		return false
 	}
-	return len(g.Steps) == 0 || slices.Contains(g.Steps, string(w.Kind)) || slices.Contains(g.Steps, w.Procedure+"/"+w.Step)
+	return len(g.Steps) == 0 || slices.Contains(g.Steps, string(w.Kind)) ||
+		slices.Contains(g.Steps, w.Procedure+"/"+w.Step)
 }
 
 // May tells whether the account may do the work in the role at the office on the date, and by what right: by its own
@@ -72,7 +73,9 @@ func (a Account) May(office OfficeCode, role Role, w Work, on Date) (Authority, 
 // Has tells whether the account bears the role in the office on the date, for whatever work, by a grant of its own or
 // by a delegation.
 func (a Account) Has(office OfficeCode, role Role, on Date) bool {
-	return slices.ContainsFunc(a.authorities(office, role), func(by Authority) bool { return by.Grant.Valid.Contains(on) })
+	return slices.ContainsFunc(a.authorities(office, role), func(by Authority) bool {
+		return by.Grant.Valid.Contains(on)
+	})
 }
 
 // HasOwn is Has without delegations.
@@ -104,9 +107,12 @@ func (a Account) authorities(office OfficeCode, role Role) (out []Authority) {
 // by name or all steps.
 func (g Grant) Within(whole Grant) bool {
 	limited := func(part, all []string) bool {
-		return len(all) == 0 || len(part) > 0 && !slices.ContainsFunc(part, func(s string) bool { return !slices.Contains(all, s) })
+		return len(all) == 0 || len(part) > 0 && !slices.ContainsFunc(part, func(s string) bool {
+			return !slices.Contains(all, s)
+		})
 	}
-	return g.Office == whole.Office && g.Role == whole.Role && limited(g.Fields, whole.Fields) && limited(g.Steps, whole.Steps) &&
+	return g.Office == whole.Office && g.Role == whole.Role && limited(g.Fields, whole.Fields) &&
+		limited(g.Steps, whole.Steps) &&
 		g.Valid.within(whole.Valid)
 }
 

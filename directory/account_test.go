@@ -15,7 +15,11 @@ func TestWhoMayDoWhat(t *testing.T) {
 		{Office: o, Role: directory.DeskOfficer, Fields: []string{"civil"}, Steps: []string{"accept"}},
 		{Office: o, Role: directory.Specialist, Steps: []string{"1.004873/verify"}},
 	}}
-	nam := directory.Account{ID: "nam", Grants: []directory.Grant{{Office: o, Role: directory.Signatory, Fields: []string{"land"}, Valid: directory.Period{To: "2026-12-31"}}}}
+	nam := directory.Account{
+		ID: "nam", Grants: []directory.Grant{
+			{Office: o, Role: directory.Signatory, Fields: []string{"land"}, Valid: directory.Period{To: "2026-12-31"}},
+		},
+	}
 	chief := directory.Account{ID: "chief", Grants: []directory.Grant{{Office: o, Role: directory.Signatory}}}
 	accept := directory.Work{Field: "civil", Procedure: "1.004873", Kind: directory.StepAccept}
 	decide := directory.Work{Field: "land", Procedure: "1.005092", Step: "decide", Kind: directory.StepDecide}
@@ -46,7 +50,8 @@ func TestWhoMayDoWhat(t *testing.T) {
 	}
 	closed := chief
 	closed.Disabled = true
-	if _, ok := closed.May(o, directory.Signatory, decide, "2026-12-31"); ok || closed.Has(o, directory.Signatory, "2026-12-31") {
+	if _, ok := closed.May(o, directory.Signatory, decide, "2026-12-31"); ok ||
+		closed.Has(o, directory.Signatory, "2026-12-31") {
 		t.Error("a disabled account may")
 	}
 	if !hoa.Has(o, directory.DeskOfficer, "2026-11-24") {
@@ -64,7 +69,8 @@ func TestAPartAllowsNoMoreThanTheWhole(t *testing.T) {
 	}
 	any := func(rt *rapid.T) directory.Grant {
 		return directory.Grant{
-			Office: "H32.1", Role: directory.Signatory, Fields: some(rt, "civil", "land"), Steps: some(rt, "check", "decide", "1.004873/a"),
+			Office: "H32.1", Role: directory.Signatory, Fields: some(rt, "civil", "land"),
+			Steps: some(rt, "check", "decide", "1.004873/a"),
 			Valid: directory.Period{From: day(rt), To: day(rt)},
 		}
 	}
@@ -73,7 +79,8 @@ func TestAPartAllowsNoMoreThanTheWhole(t *testing.T) {
 		w := directory.Work{
 			Field: rapid.SampledFrom([]string{"", "civil", "land", "tax"}).Draw(rt, "field"), Procedure: "1.004873",
 			Step: rapid.SampledFrom([]string{"a", "b"}).Draw(rt, "step"),
-			Kind: rapid.SampledFrom([]directory.StepKind{directory.StepCheck, directory.StepDecide, directory.StepReturn}).Draw(rt, "kind"),
+			Kind: rapid.SampledFrom([]directory.StepKind{directory.StepCheck, directory.StepDecide,
+				directory.StepReturn}).Draw(rt, "kind"),
 		}
 		for _, on := range []directory.Date{"2026-10-01", "2026-11-01", "2026-11-10", "2026-11-20", "2026-12-05"} {
 			if part.Within(whole) && part.Allows(w, on) && !whole.Allows(w, on) {
@@ -93,7 +100,8 @@ func TestAPartAllowsNoMoreThanTheWhole(t *testing.T) {
 
 func TestWhatPeopleTypeIsFolded(t *testing.T) {
 	for typed, want := range map[string]string{
-		"0905 123 456": "0905123456", "+84 905.123.456": "0905123456", "84905123456": "0905123456", "0084-905-123-456": "0905123456",
+		"0905 123 456": "0905123456", "+84 905.123.456": "0905123456", "84905123456": "0905123456",
+		"0084-905-123-456":   "0905123456",
 		"+84 (0)905 123 456": "0905123456", "0258.3822.123": "02583822123",
 	} {
 		if got := directory.NormalPhone(typed); got != want || !directory.ValidPhone(got) {
@@ -101,8 +109,10 @@ func TestWhatPeopleTypeIsFolded(t *testing.T) {
 		}
 	}
 	for mail, want := range map[string]bool{
-		" An.Nguyen@Example.VN ": true, "an+1@cchc.khanhhoa.gov.vn": true, "an@example": false, "an@@example.vn": false, "an nguyen@example.vn": false,
-		"an@example.vn\r\nbcc: x@y.vn": false, "@example.vn": false, "an@-example.vn": false, strings.Repeat("a", 65) + "@example.vn": false,
+		" An.Nguyen@Example.VN ": true, "an+1@cchc.khanhhoa.gov.vn": true, "an@example": false,
+		"an@@example.vn": false, "an nguyen@example.vn": false,
+		"an@example.vn\r\nbcc: x@y.vn": false, "@example.vn": false, "an@-example.vn": false,
+		strings.Repeat("a", 65) + "@example.vn": false,
 	} {
 		if got := directory.ValidEmail(directory.NormalEmail(mail)); got != want {
 			t.Errorf("%q: %v, want %v", mail, got, want)
@@ -115,7 +125,8 @@ func TestWhatPeopleTypeIsFolded(t *testing.T) {
 
 func TestCodesSurviveBeingTyped(t *testing.T) {
 	code := directory.OneTimeCode([10]byte{0, 1, 2, 3, 4, 5, 0xff, 0xfe, 0x10, 0x84})
-	if len(code) != 19 || directory.ResetHash(code) != directory.ResetHash(" "+strings.ToLower(strings.ReplaceAll(code, "-", " "))) {
+	if len(code) != 19 || directory.ResetHash(code) != directory.ResetHash(
+		" "+strings.ToLower(strings.ReplaceAll(code, "-", " "))) {
 		t.Errorf("code %s is not what is typed", code)
 	}
 	if directory.ResetHash("O0I1-L") != directory.ResetHash("00111") {
@@ -128,11 +139,14 @@ func TestCodesSurviveBeingTyped(t *testing.T) {
 
 func TestOfAnAccountNothingSecretIsShown(t *testing.T) {
 	a := directory.Account{
-		ID: "a", Verifier: "v", Factors: []directory.Factor{{ID: "f", Kind: directory.TOTP, Label: "l", Added: 1, Secret: []byte("secret"), Credential: []byte("c")}},
+		ID: "a", Verifier: "v", Factors: []directory.Factor{
+			{ID: "f", Kind: directory.TOTP, Label: "l", Added: 1, Secret: []byte("secret"), Credential: []byte("c")},
+		},
 	}
 	a.Recovery = append(a.Recovery, directory.RecoveryHash("a", "x"))
 	b := a.WithoutVerifier()
-	if b.Verifier != "" || b.Recovery != nil || b.Factors[0].Secret != nil || b.Factors[0].Credential != nil || !b.SecondFactor() {
+	if b.Verifier != "" || b.Recovery != nil || b.Factors[0].Secret != nil || b.Factors[0].Credential != nil ||
+		!b.SecondFactor() {
 		t.Errorf("without verifier: %+v", b.Factors)
 	}
 	if a.Factors[0].Secret == nil {

@@ -177,7 +177,8 @@ func (c Calendar) Reach(today Date) CalendarReach {
 	case left(out.Until) < shortCalendar:
 		out.Warning = "the calendar ends: publish the next year, or due dates in it are provisional"
 	case left(out.Final) < shortCalendar:
-		out.Warning = "the days off are not announced far enough: due dates beyond are marked provisional; publish the year as final once the notice is out"
+		out.Warning = "the days off are not announced far enough: due dates beyond are marked provisional; " +
+			"publish the year as final once the notice is out"
 	}
 	return out
 }

@@ -24,7 +24,8 @@ type Charter struct {
 // Charter returns the public part of the genesis.
 func (g Genesis) Charter() Charter {
 	return Charter{
-		Version: 1, Genesis: g.Digest(), Province: g.Province, Prefix: g.Prefix, Members: g.Members, Recovery: g.Recovery, Created: g.Created,
+		Version: 1, Genesis: g.Digest(), Province: g.Province, Prefix: g.Prefix, Members: g.Members,
+		Recovery: g.Recovery, Created: g.Created,
 	}
 }
 
@@ -84,9 +85,11 @@ func (f *Fingerprint) UnmarshalText(b []byte) error {
 
 // ParseFingerprint reads what String returns, however it is spaced, in capitals or not.
 func ParseFingerprint(s string) (Fingerprint, error) {
-	d, err := digest.Parse(strings.ToLower(strings.NewReplacer("-", "", ":", "").Replace(strings.Join(strings.Fields(s), ""))))
+	d, err := digest.Parse(strings.ToLower(strings.NewReplacer("-", "", ":",
+		"").Replace(strings.Join(strings.Fields(s), ""))))
 	if err != nil {
-		return Fingerprint{}, Errorf("read fingerprint", Invalid, "it has 64 digits from 0 to 9 and a to f; copy it whole from where the province publishes it")
+		return Fingerprint{}, Errorf("read fingerprint", Invalid,
+			"it has 64 digits from 0 to 9 and a to f; copy it whole from where the province publishes it")
 	}
 	return Fingerprint(d), nil
 }

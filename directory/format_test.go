@@ -114,7 +114,8 @@ func FuzzReadGenesis(f *testing.F) {
 
 func TestAFingerprintIsReadHoweverItIsSpaced(t *testing.T) {
 	f := directorytest.Genesis(3).Charter().Fingerprint()
-	for _, s := range []string{f.String(), strings.ToUpper(f.String()), strings.ReplaceAll(f.String(), "-", ""), strings.ReplaceAll(f.String(), "-", "\n")} {
+	for _, s := range []string{f.String(), strings.ToUpper(f.String()), strings.ReplaceAll(f.String(), "-", ""),
+		strings.ReplaceAll(f.String(), "-", "\n")} {
 		if again, err := directory.ParseFingerprint(s); err != nil || again != f {
 			t.Errorf("%q: %v", s, err)
 		}

@@ -185,7 +185,8 @@ func (p Procedure) validateRoute(seen map[string]bool, fail func(string, ...any)
 			return fail("step %s: only the root office returns a result", s.ID)
 		}
 		if s.Acknowledge > MaxAcknowledge || s.Acknowledge > 0 && !s.Elsewhere() {
-			return fail("step %s: %d hours to acknowledge a transfer, want at most %d, of a step done by another office", s.ID, s.Acknowledge, MaxAcknowledge)
+			return fail("step %s: %d hours to acknowledge a transfer, want at most %d, "+
+				"of a step done by another office", s.ID, s.Acknowledge, MaxAcknowledge)
 		}
 		if (i == len(p.Route)-1) != (s.Kind == StepReturn) {
 			return fail("step %s: the last step, and only the last, returns the result", s.ID)

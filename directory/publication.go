@@ -114,7 +114,8 @@ func ValidCounts(counts []OpenCount) error {
 		if !procedureCode.MatchString(c.Procedure) || len(c.Procedure) > 64 || c.Version == 0 || c.Open == 0 {
 			return fmt.Errorf("count of %.40q: malformed code, no version, or nothing open", c.Procedure)
 		}
-		if i > 0 && (c.Procedure < counts[i-1].Procedure || c.Procedure == counts[i-1].Procedure && c.Version <= counts[i-1].Version) {
+		if i > 0 && (c.Procedure < counts[i-1].Procedure || c.Procedure == counts[i-1].Procedure &&
+			c.Version <= counts[i-1].Version) {
 			return errors.New("counts are not in the order of code and version")
 		}
 	}

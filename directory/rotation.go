@@ -31,8 +31,12 @@ type SignedRotation struct {
 }
 
 // SignRotation makes the rotation of an office's node from one identity to another.
-func SignRotation(genesis digest.Digest, office OfficeCode, old, next *identity.Private) (s SignedRotation, err error) {
-	s.Body, err = wire.Marshal(Rotation{Version: 1, Genesis: genesis, Office: office, From: old.Public().ID(), To: next.Public()})
+func SignRotation(
+	genesis digest.Digest, office OfficeCode, old, next *identity.Private,
+) (s SignedRotation, err error) {
+	s.Body, err = wire.Marshal(Rotation{
+		Version: 1, Genesis: genesis, Office: office, From: old.Public().ID(), To: next.Public(),
+	})
 	if err != nil {
 		return s, err
 	}

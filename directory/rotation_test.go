@@ -15,7 +15,8 @@ import (
 
 func rotation(t testing.TB, from, to byte) directory.SignedRotation {
 	t.Helper()
-	s, err := directory.SignRotation(digest.Of(nil), "H32.22327", directorytest.Identity(from), directorytest.Identity(to))
+	s, err := directory.SignRotation(digest.Of(nil), "H32.22327", directorytest.Identity(from),
+		directorytest.Identity(to))
 	if err != nil {
 		t.Fatal(err)
 	}
@@ -25,7 +26,10 @@ func rotation(t testing.TB, from, to byte) directory.SignedRotation {
 // TestRotationFormatStays holds what is signed; a node row with the keys' dates; and reads a rotation that was signed
 // once. TestStepFormatStays: the hours of acknowledgement came later; a step without them has the bytes that it had.
 func TestStepFormatStays(t *testing.T) {
-	s := directory.Step{ID: "approve", Name: directory.Text{VI: "Duyệt", EN: "Approve"}, Kind: directory.StepDecide, Level: "district", Budget: 8}
+	s := directory.Step{
+		ID: "approve", Name: directory.Text{VI: "Duyệt", EN: "Approve"}, Kind: directory.StepDecide,
+		Level: "district", Budget: 8,
+	}
 	plain, err := wire.Marshal(s)
 	if err != nil {
 		t.Fatal(err)
@@ -46,10 +50,13 @@ func TestRotationFormatStays(t *testing.T) {
 	if err := wire.Unmarshal(signed, &s); err != nil {
 		t.Fatal(err)
 	}
-	if r, err := s.Verify(directorytest.Identity(100).Public()); err != nil || r.To.ID() != directorytest.Identity(110).Public().ID() {
+	if r, err := s.Verify(directorytest.Identity(100).Public()); err != nil ||
+		r.To.ID() != directorytest.Identity(110).Public().ID() {
 		t.Errorf("a rotation signed once: %v", err)
 	}
-	node, err := wire.Marshal(directory.Node{Office: "H32.1", Identity: directorytest.Identity(100).Public(), Addr: "a:1", Enrolled: 1, Retired: 3, Rotated: 2})
+	node, err := wire.Marshal(directory.Node{
+		Office: "H32.1", Identity: directorytest.Identity(100).Public(), Addr: "a:1", Enrolled: 1, Retired: 3, Rotated: 2,
+	})
 	if err != nil {
 		t.Fatal(err)
 	}

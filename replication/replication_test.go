@@ -56,7 +56,9 @@ func TestGolden(t *testing.T) {
 		"0742aabb" + // 7: sealed key
 		"0881" + "a2" + "015820" + hash + "021828" + // 8: one chunk, its hash and size
 		"0907" // 9: edition
-	offer := replication.Offer{Record: record.Record{Body: []byte{1}, Signer: digest.Of(nil), Signature: []byte{2}, Size: 1}, Eager: []byte{3}}
+	offer := replication.Offer{
+		Record: record.Record{Body: []byte{1}, Signer: digest.Of(nil), Signature: []byte{2}, Size: 1}, Eager: []byte{3},
+	}
 	bound := p.Answer("", "", 5000)
 	bound.Log = &replication.LogHead{Size: 300, Root: digest.Of([]byte("chunk"))}
 	taken := bound
@@ -73,16 +75,19 @@ func TestGolden(t *testing.T) {
 		"receipt": {wire.Raw(receipt.Body), "a8" + "0101" + "025820" + digest.Of(p.Record.Body).String() +
 			"0365" + text("H32.2") + "0465" + text("H32.1") + // 3: who answers; 4: whom
 			"0502" + "0669" + text("unwelcome") + "0762" + text("no") + "08191388"}, // 5: refused; 6: why; 7: note; 8: at
-		"receipt with log": {bound, "a7" + "0101" + "025820" + digest.Of(p.Record.Body).String() + "0365" + text("H32.2") + "0465" + text("H32.1") +
+		"receipt with log": {bound, "a7" + "0101" + "025820" + digest.Of(p.Record.Body).String() + "0365" +
+			text("H32.2") + "0465" + text("H32.1") +
 			"0501" + "08191388" + "09" + "a2" + "0119012c" + "025820" + hash}, // 9: size and root
-		"receipt of a hand-over": {taken, "a7" + "0101" + "025820" + digest.Of(p.Record.Body).String() + "0365" + text("H32.2") + "0465" + text("H32.1") +
+		"receipt of a hand-over": {taken, "a7" + "0101" + "025820" + digest.Of(p.Record.Body).String() + "0365" +
+			text("H32.2") + "0465" + text("H32.1") +
 			"0503" + "08191388" + "09" + "a2" + "0119012c" + "025820" + hash}, // 5: taken over
-		"offer with chunks": {replication.Offer{Record: offer.Record, Chunks: [][]byte{{3}, {4}}}, "a2" + "01" + recordHex + "03" + "82" + "4103" + "4104"},
-		"offer":             {offer, "a2" + "01" + recordHex + "024103"},
-		"piece":             {replication.Piece{Index: 3, Bytes: []byte{9}}, "a2" + "0103" + "024109"},
-		"reply: want":       {replication.Reply{Want: &replication.Want{Have: have}}, "a1" + "01" + "a1" + "01420101"},
-		"reply: receipt":    {replication.Reply{Receipt: &offer.Record}, "a1" + "02" + recordHex},
-		"reply: not now":    {replication.Reply{NotNow: replication.NoRoom}, "a1" + "03" + "67" + text("no_room")},
+		"offer with chunks": {replication.Offer{Record: offer.Record, Chunks: [][]byte{{3}, {4}}},
+			"a2" + "01" + recordHex + "03" + "82" + "4103" + "4104"},
+		"offer":          {offer, "a2" + "01" + recordHex + "024103"},
+		"piece":          {replication.Piece{Index: 3, Bytes: []byte{9}}, "a2" + "0103" + "024109"},
+		"reply: want":    {replication.Reply{Want: &replication.Want{Have: have}}, "a1" + "01" + "a1" + "01420101"},
+		"reply: receipt": {replication.Reply{Receipt: &offer.Record}, "a1" + "02" + recordHex},
+		"reply: not now": {replication.Reply{NotNow: replication.NoRoom}, "a1" + "03" + "67" + text("no_room")},
 	} {
 		b, err := wire.Marshal(g.got)
 		if err != nil {

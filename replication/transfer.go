@@ -92,8 +92,9 @@ const (
 	NotGenuine    Obstacle = "not_genuine"     // the signature does not verify, or a chunk is not what was signed
 	InboxFailed   Obstacle = "inbox_failed"    // the recipient could not commit; its own log says why
 	TooNew        Obstacle = "too_new"         // a format that the recipient does not read yet
-	SenderRevoked Obstacle = "sender_revoked"  // signed by a key that is no longer trusted: a person decides, or it is packed anew
-	OtherKey      Obstacle = "other_key"       // sealed to a key that the recipient does not hold, as one it had before
+	// signed by a key that is no longer trusted: a person decides, or it is packed anew
+	SenderRevoked Obstacle = "sender_revoked"
+	OtherKey      Obstacle = "other_key" // sealed to a key that the recipient does not hold, as one it had before
 )
 
 // NotNow is the error for an obstacle.
@@ -116,7 +117,8 @@ func (e *NotNow) Error() string {
 	case TooNew:
 		return "the recipient must be upgraded to read it"
 	case SenderRevoked:
-		return "it is signed by a key that is no longer trusted: it must be sent anew under the sender's new key, or vouched for by a person"
+		return "it is signed by a key that is no longer trusted: it must be sent anew under the sender's new key, " +
+			"or vouched for by a person"
 	case OtherKey:
 		return "it is sealed to a key that the recipient does not hold, perhaps its former one: it must be sent anew"
 	}
@@ -190,7 +192,8 @@ func (p Parcel) Verify(sender Peer) error {
 		return fmt.Errorf("parcel %s: no key of %s: %w", p.ID().Short(), p.Manifest.From, ErrUnknown)
 	}
 	if p.Record.Signer != sender.Keys.Sign.ID() {
-		return fmt.Errorf("parcel %s: signed by a key that is not known to be %s's: %w", p.ID().Short(), p.Manifest.From, ErrUnknown)
+		return fmt.Errorf("parcel %s: signed by a key that is not known to be %s's: %w", p.ID().Short(),
+			p.Manifest.From, ErrUnknown)
 	}
 	return p.Record.Verify(sender.Keys.Sign, ManifestLabel)
 }

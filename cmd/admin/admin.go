@@ -34,7 +34,9 @@ const maxAnswer = 256 << 20
 func socketPath(dir string) (string, error) {
 	path := filepath.Join(dir, socketName)
 	if len(path) > maxSocketPath {
-		return "", fmt.Errorf("admin socket %s: the path has %d bytes, a socket takes %d; choose a shorter data folder", path, len(path), maxSocketPath)
+		return "", fmt.Errorf(
+			"admin socket %s: the path has %d bytes, a socket takes %d; choose a shorter data folder", path, len(path),
+			maxSocketPath)
 	}
 	return path, nil
 }
@@ -128,7 +130,9 @@ func (c *Client) call(ctx context.Context, method, path, mediaType string, body 
 
 // Stream sends a body and returns the answer's body as it is, to be closed, and its size in bytes, -1 where that is
 // not known.
-func (c *Client) Stream(ctx context.Context, method, path, mediaType string, body io.Reader) (answer io.ReadCloser, size int64, err error) {
+func (c *Client) Stream(
+	ctx context.Context, method, path, mediaType string, body io.Reader,
+) (answer io.ReadCloser, size int64, err error) {
 	req, err := http.NewRequestWithContext(ctx, method, "http://admin"+path, body)
 	if err != nil {
 		return nil, 0, err
@@ -137,7 +141,8 @@ func (c *Client) Stream(ctx context.Context, method, path, mediaType string, bod
 	resp, err := c.http.Do(req)
 	if err != nil {
 		if errors.Is(err, os.ErrNotExist) || errors.Is(err, syscall.ECONNREFUSED) {
-			return nil, 0, fmt.Errorf("folder %s: %w; start it first, or name its data folder with --data", c.dir, ErrNotRunning)
+			return nil, 0, fmt.Errorf("folder %s: %w; start it first, or name its data folder with --data", c.dir,
+				ErrNotRunning)
 		}
 		return nil, 0, fmt.Errorf("ask the server of %s: %w", c.dir, err)
 	}

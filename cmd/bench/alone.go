@@ -106,7 +106,8 @@ func (r *run) restarts(ctx context.Context, f *fleet) error {
 		if err := m.Start(startTime); err != nil {
 			return err
 		}
-		if err := m.await(ctx, func(now server.Status) bool { return now.Leader != "" && now.Applied >= s.Applied }); err != nil {
+		if err := m.await(ctx,
+			func(now server.Status) bool { return now.Leader != "" && now.Applied >= s.Applied }); err != nil {
 			return err
 		}
 		took = append(took, time.Since(began).Seconds())
@@ -138,7 +139,9 @@ func (r *run) localReads(ctx context.Context, f *fleet) error {
 	if err != nil {
 		return errors.Join(err, conn.Close())
 	}
-	l, err := link.New(link.Config{Name: replication.Name(f.servers[0].Name), Identity: id, Resolver: nobody{}, Conn: conn})
+	l, err := link.New(link.Config{
+		Name: replication.Name(f.servers[0].Name), Identity: id, Resolver: nobody{}, Conn: conn,
+	})
 	if err != nil {
 		return errors.Join(err, conn.Close())
 	}

@@ -37,7 +37,8 @@ func TestTheTableShowsWhatWasMissed(t *testing.T) {
 	if err := Table(&b, []Measure{m, m.times(1)}); err != nil {
 		t.Fatal(err)
 	}
-	if s := b.String(); strings.Count(s, "NOT MET") != 1 || strings.Count(s, " met") != 1 || !strings.Contains(s, "etcd") {
+	if s := b.String(); strings.Count(s, "NOT MET") != 1 || strings.Count(s, " met") != 1 ||
+		!strings.Contains(s, "etcd") {
 		t.Errorf("table:\n%s", s)
 	}
 }

@@ -69,7 +69,8 @@ func (p *postgresDesks) connect(ctx context.Context, desks int) (err error) {
 		if d.conn, err = p.db.Conn(ctx); err != nil {
 			return err
 		}
-		for stmt, text := range map[**sql.Stmt]string{&d.dossier: insertDossier, &d.event: insertEvent, &d.both: insertBoth} {
+		for stmt, text := range map[**sql.Stmt]string{&d.dossier: insertDossier, &d.event: insertEvent,
+			&d.both: insertBoth} {
 			if *stmt, err = d.conn.PrepareContext(ctx, text); err != nil {
 				return err
 			}

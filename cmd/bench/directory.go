@@ -84,9 +84,15 @@ type plan struct {
 
 func (c Config) plan() plan {
 	if c.Short {
-		return plan{[]int{1, 16}, 1, 100 * time.Millisecond, 400 * time.Millisecond, 1, 500 * time.Millisecond, population.Size{Accounts: 10_000, Tracks: 20_000}}
+		return plan{
+			[]int{1, 16}, 1, 100 * time.Millisecond, 400 * time.Millisecond, 1, 500 * time.Millisecond,
+			population.Size{Accounts: 10_000, Tracks: 20_000},
+		}
 	}
-	return plan{[]int{1, 16, 256}, 3, 300 * time.Millisecond, 1500 * time.Millisecond, 20, 3 * time.Second, population.Size{Accounts: 1_000_000, Tracks: 2_000_000}}
+	return plan{
+		[]int{1, 16, 256}, 3, 300 * time.Millisecond, 1500 * time.Millisecond, 20, 3 * time.Second,
+		population.Size{Accounts: 1_000_000, Tracks: 2_000_000},
+	}
 }
 
 // run is one run of the measurements.

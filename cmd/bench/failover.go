@@ -29,7 +29,9 @@ func (r *run) failOver(ctx context.Context) error {
 	}
 	err := r.report("fail-over, median", "ms", medians(took), func(m Measure) Measure { return m.atMost(400) })
 	if err == nil {
-		err = r.report(fmt.Sprintf("fail-over, worst of %d", r.kills), "ms", worst, func(m Measure) Measure { return m.atMost(1000) })
+		err = r.report(fmt.Sprintf("fail-over, worst of %d", r.kills), "ms", worst, func(m Measure) Measure {
+			return m.atMost(1000)
+		})
 	}
 	return err
 }

@@ -108,7 +108,8 @@ func (f *fleet) found(exe string) error {
 		}
 		members = append(members, directory.Member{Name: name, Identity: id.Public(), Addr: addr})
 		m := &machine{Process: child.Process{Name: name, Exe: exe, Dir: dir, Args: []string{
-			"directory", "serve", "--until-eof", "--data", dir, "--listen", addr, "--genesis", f.genesisPath(), "--office-rate", "1000000",
+			"directory", "serve", "--until-eof", "--data", dir, "--listen", addr, "--genesis", f.genesisPath(),
+			"--office-rate", "1000000",
 		}}}
 		if m.tool, err = admin.NewClient(dir); err != nil {
 			return err
@@ -157,7 +158,8 @@ func (m *machine) await(ctx context.Context, wish func(server.Status) bool) erro
 		}
 		pause(ctx, 20*time.Millisecond)
 		if ctx.Err() != nil {
-			return fmt.Errorf("%s is not where it should be after %v: %v; its log is %s", m.Name, catchUpTime, err, filepath.Join(m.Dir, "log"))
+			return fmt.Errorf("%s is not where it should be after %v: %v; its log is %s", m.Name, catchUpTime, err,
+				filepath.Join(m.Dir, "log"))
 		}
 	}
 }

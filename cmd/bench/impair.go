@@ -11,10 +11,12 @@ import (
 
 // LineSpec is a line between two places, the same in both directions.
 type LineSpec struct {
-	Rate  int           // bits per second, of whole IP packets
-	RTT   time.Duration // without a queue
-	Loss  float64       // share of packets lost on the way, 0 to 1
-	Queue int           // bytes that wait before the narrow place; what comes when it is full is lost. 0: a round trip's worth, and 64 KiB at least
+	Rate int           // bits per second, of whole IP packets
+	RTT  time.Duration // without a queue
+	Loss float64       // share of packets lost on the way, 0 to 1
+	// bytes that wait before the narrow place; what comes when it is full is lost. 0: a round trip's worth, and 64 KiB
+	// at least
+	Queue int
 	// Dark tells when nothing passes, by the time since the line began to be used; nil: never.
 	Dark func(time.Duration) bool
 }

@@ -121,7 +121,9 @@ func (f *fleet) Write(ctx context.Context, client int, n uint64) error {
 func (f *fleet) Single(ctx context.Context, client int, n uint64) error {
 	var counts []directory.OpenCount
 	for i := range uint32(ValueSize / 24) {
-		counts = append(counts, directory.OpenCount{Procedure: fmt.Sprintf("1.%06d", i), Version: 1, Open: uint32(n)%1000 + i + 1})
+		counts = append(counts, directory.OpenCount{
+			Procedure: fmt.Sprintf("1.%06d", i), Version: 1, Open: uint32(n)%1000 + i + 1,
+		})
 	}
 	return f.at(client).client.ReportOpen(ctx, counts)
 }
@@ -148,7 +150,8 @@ func (n *node) code(key int) string { return fmt.Sprintf("%s-261124-%06d", n.off
 func (n *node) track(key int, times uint64) directory.Track {
 	code := n.code(key)
 	return directory.Track{
-		Code: code, Alias: fmt.Sprintf("N%s-SUBMITTED-%06d", strings.ReplaceAll(string(n.office), ".", ""), key), Root: n.office, Holder: n.office,
+		Code: code, Alias: fmt.Sprintf("N%s-SUBMITTED-%06d", strings.ReplaceAll(string(n.office), ".", ""), key),
+		Root: n.office, Holder: n.office,
 		State: "processing", Due: 1_796_000_000, AsOf: time.Now().UnixMilli(), Applicant: applicant(n.office, key),
 		Checks: []digest.Digest{check(code, times), check(code, times+1), check(code, times+2), check(code, times+3)},
 	}

@@ -64,7 +64,10 @@ func parcels(ctx context.Context, cfg Config, dir string, receive []string, emit
 	if err != nil {
 		return err
 	}
-	there := child.Process{Name: "the receiver", Exe: cfg.Exe, Args: append(slices.Clone(receive), dir), Dir: filepath.Join(dir, string(parcelReceiver))}
+	there := child.Process{
+		Name: "the receiver", Exe: cfg.Exe, Args: append(slices.Clone(receive), dir),
+		Dir: filepath.Join(dir, string(parcelReceiver)),
+	}
 	if err := there.Start(startTime); err != nil {
 		return err
 	}
@@ -125,7 +128,10 @@ func (l parcelLoad) emit(emit func(Measure) error, ends []parcelProcess) error {
 			return err
 		}
 		out = append(out,
-			Measure{Name: "processor time of the " + end.name, Unit: "ms a parcel", Value: round(float64(l.processor[i].Microseconds()) / 1000 / float64(l.count))},
+			Measure{
+				Name: "processor time of the " + end.name, Unit: "ms a parcel",
+				Value: round(float64(l.processor[i].Microseconds()) / 1000 / float64(l.count)),
+			},
 			Measure{Name: "memory of the " + end.name, Unit: "MiB", Value: round(m.resident)}.atMost(150),
 			Measure{Name: "memory of the " + end.name + ", anonymous", Unit: "MiB", Value: round(m.anonymous)},
 		)
@@ -156,7 +162,8 @@ func newParcelBook(dir string) (parcelBook, error) {
 		if err != nil {
 			return nil, err
 		}
-		if err := errors.Join(id.Save(filepath.Join(own, "identity.pem")), os.WriteFile(filepath.Join(own, "addr"), []byte(addr), 0o600)); err != nil {
+		if err := errors.Join(id.Save(filepath.Join(own, "identity.pem")),
+			os.WriteFile(filepath.Join(own, "addr"), []byte(addr), 0o600)); err != nil {
 			return nil, err
 		}
 	}
@@ -255,7 +262,8 @@ func openParcelEnd(dir string, name replication.Name, book parcelBook) (*parcelE
 		return nil, err
 	}
 	e.courier = courier.New(courier.Config{
-		Self: name, Identity: e.id, Link: e.link, Spool: e.spool, Outbox: parcelOutbox{e.store.Outbox(), e}, Inbox: parcelInbox{e}, Resolver: book,
+		Self: name, Identity: e.id, Link: e.link, Spool: e.spool, Outbox: parcelOutbox{e.store.Outbox(), e},
+		Inbox: parcelInbox{e}, Resolver: book,
 	})
 	ctx, stop := context.WithCancel(context.Background())
 	e.stop = stop
@@ -293,7 +301,9 @@ func (in parcelInbox) Taken(_ context.Context, id digest.Digest) (r record.Recor
 }
 
 // Take implements replication.Inbox.
-func (in parcelInbox) Take(ctx context.Context, p replication.Parcel, c replication.Content) (r record.Record, err error) {
+func (in parcelInbox) Take(
+	ctx context.Context, p replication.Parcel, c replication.Content,
+) (r record.Record, err error) {
 	var head replication.LogHead
 	if err := in.e.store.View(func(t *store.Tx) (err error) { head, err = t.LogHead(); return err }); err != nil {
 		return r, err
@@ -368,9 +378,10 @@ func processorsOf(ends []parcelProcess) (out []time.Duration, err error) {
 func (e *parcelEnd) send(ctx context.Context) error {
 	paper := bytes.Clone(e.paper)
 	binary.BigEndian.PutUint64(paper, e.sent.Add(1)) // each another
-	return e.carry(ctx, replication.File{Digest: digest.Of(paper), Size: parcelBytes, Open: func() (io.ReadCloser, error) {
-		return io.NopCloser(bytes.NewReader(paper)), nil
-	}})
+	return e.carry(ctx, replication.File{Digest: digest.Of(paper), Size: parcelBytes,
+		Open: func() (io.ReadCloser, error) {
+			return io.NopCloser(bytes.NewReader(paper)), nil
+		}})
 }
 
 // carry sends a parcel with one file.
@@ -384,7 +395,8 @@ func (e *parcelEnd) carry(ctx context.Context, file replication.File) error {
 	done := make(chan struct{})
 	e.settled.Store(p.ID(), done)
 	defer e.settled.Delete(p.ID())
-	if err := e.store.Update(ctx, func(t *store.Tx) error { return t.Parcels().PutOutgoing(p, digest.Digest{}, "measure") }); err != nil {
+	if err := e.store.Update(ctx,
+		func(t *store.Tx) error { return t.Parcels().PutOutgoing(p, digest.Digest{}, "measure") }); err != nil {
 		return err
 	}
 	e.courier.Wake(p.Manifest.To)

@@ -199,7 +199,9 @@ func (p *pauseTrial) check() {
 	if porcupine.CheckOperationsTimeout(grows(), p.ops, 30*time.Second) == porcupine.Illegal {
 		p.t.Error("no single machine could have answered so")
 	}
-	stale := append(p.ops, porcupine.Operation{Input: [2]int64{0, look}, Call: p.clock + 1, Output: int64(-1), Return: p.clock + 2})
+	stale := append(p.ops, porcupine.Operation{
+		Input: [2]int64{0, look}, Call: p.clock + 1, Output: int64(-1), Return: p.clock + 2,
+	})
 	if porcupine.CheckOperationsTimeout(grows(), stale, 30*time.Second) == porcupine.Ok {
 		p.t.Error("the check lets a stale look pass")
 	}

@@ -28,7 +28,9 @@ type portalRun struct {
 // Portal measures the start and the memory of one node, and how many pages of procedures it serves. The peer is Go's
 // HTTP server with the same bytes ready in a map, which marks the upper bound. The visitors run on the same machine.
 func Portal(ctx context.Context, c Config, emit func(Measure) error) error {
-	r := &portalRun{Config: c, emit: emit, rounds: 5, warm: time.Second / 2, load: 2 * time.Second, idle: 15 * time.Second}
+	r := &portalRun{
+		Config: c, emit: emit, rounds: 5, warm: time.Second / 2, load: 2 * time.Second, idle: 15 * time.Second,
+	}
 	if c.Short {
 		r.rounds, r.warm, r.load, r.idle = 1, time.Second/10, time.Second/4, 0
 	}

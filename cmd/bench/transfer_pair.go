@@ -140,7 +140,9 @@ type opener func(context.Context, replication.Name, string) (*link.Stream, error
 
 // send writes size bytes to a stream, to be read at the other end. It returns when the other end has them, or has had
 // its time.
-func (p *pair) send(ctx context.Context, open opener, size int, limit time.Duration) (arrived int, took time.Duration, err error) {
+func (p *pair) send(
+	ctx context.Context, open opener, size int, limit time.Duration,
+) (arrived int, took time.Duration, err error) {
 	ctx, cancel := context.WithTimeout(ctx, limit)
 	defer cancel()
 	p.read.Store(0)

@@ -65,6 +65,8 @@ func text(w Words, s recovery.Share) []byte {
 			head += "# " + line + "\n"
 		}
 	}
-	return fmt.Appendf(nil, "%s# motcua: phần %d trong %d phần của khóa phục hồi sao lưu %x; cần %d phần để mở.\n# Share %d of %d of the recovery key for backups %x; %d open it together.\n%s\n",
+	return fmt.Appendf(nil,
+		"%s# motcua: phần %d trong %d phần của khóa phục hồi sao lưu %x; cần %d phần để mở.\n"+
+			"# Share %d of %d of the recovery key for backups %x; %d open it together.\n%s\n",
 		head, s.X, s.Shares, s.Key, s.Threshold, s.X, s.Shares, s.Key, s.Threshold, s)
 }

@@ -39,15 +39,20 @@ func TestSheetIsOnePage(t *testing.T) {
 	if err := ceremony.Write(dir, w, r, shares); err != nil {
 		t.Fatal(err)
 	}
-	flags := []string{"--headless", "--disable-gpu", "--disable-background-networking", "--user-data-dir=" + filepath.Join(home, "browser"), "--print-to-pdf=" + pdf}
+	flags := []string{
+		"--headless", "--disable-gpu", "--disable-background-networking",
+		"--user-data-dir=" + filepath.Join(home, "browser"), "--print-to-pdf=" + pdf,
+	}
 	if os.Geteuid() == 0 {
 		flags = append(flags, "--no-sandbox") // without which it does not start as root
 	}
-	if out, err := exec.CommandContext(t.Context(), chromium, append(flags, filepath.Join(dir, "share-1.html"))...).CombinedOutput(); err != nil {
+	if out, err := exec.CommandContext(t.Context(), chromium,
+		append(flags, filepath.Join(dir, "share-1.html"))...).CombinedOutput(); err != nil {
 		t.Fatalf("%v\n%s", err, out)
 	}
 	b, err := os.ReadFile(pdf)
-	if pages := regexp.MustCompile(`/Count (\d+)`).FindSubmatch(b); err != nil || pages == nil || string(pages[1]) != "1" {
+	if pages := regexp.MustCompile(`/Count (\d+)`).FindSubmatch(b); err != nil || pages == nil ||
+		string(pages[1]) != "1" {
 		t.Errorf("the sheet is printed on %s pages: %v", pages, err)
 	}
 }

@@ -44,7 +44,10 @@ func Worst(fs []Finding) Grade {
 // Silent is the finding for a server, "node" or "directory", that does not answer.
 func Silent(kind string, err error) Finding {
 	if errors.Is(err, fs.ErrPermission) {
-		return Finding{"running", Wrong, "this user may not ask it: " + err.Error(), "ask as the user that it runs as: sudo -u motcua motcua " + kind + " doctor …"}
+		return Finding{
+			"running", Wrong, "this user may not ask it: " + err.Error(),
+			"ask as the user that it runs as: sudo -u motcua motcua " + kind + " doctor …",
+		}
 	}
 	return Finding{"running", Wrong, err.Error(), "see why it ended: journalctl -u motcua-" + kind + " -n 50"}
 }

@@ -24,8 +24,11 @@ func ago(d time.Duration) time.Time { return now.Add(-d) }
 // well is a node with nothing wrong.
 func well() server.Status {
 	return server.Status{
-		Version: "1", Started: ago(time.Hour).Unix(), Line: true, Connected: []string{"dir-1"}, Seen: 12, Directory: true, Edition: 7,
-		Calendar: directory.CalendarReach{Version: 3}, Keys: server.KeyStatus{Key: "9f27"}, Backup: guardian.Status{Guardian: "H32", Key: 1, Until: ago(time.Minute)},
+		Version: "1", Started: ago(time.Hour).Unix(), Line: true, Connected: []string{"dir-1"}, Seen: 12,
+		Directory: true, Edition: 7,
+		Calendar: directory.CalendarReach{Version: 3}, Keys: server.KeyStatus{Key: "9f27"}, Backup: guardian.Status{
+			Guardian: "H32", Key: 1, Until: ago(time.Minute),
+		},
 	}
 }
 
@@ -39,25 +42,38 @@ func TestWhatIsWrongWithANodeIsNamed(t *testing.T) {
 		check string
 		grade Grade
 	}{
-		"revoked":           {func(s *server.Status) { s.Keys.Revoked = true }, "keys", Wrong},
-		"new keys refused":  {func(s *server.Status) { s.Keys.Refusal = "too soon" }, "keys", Doubt},
-		"alone":             {func(s *server.Status) { s.Connected, s.Seen, s.Directory = nil, 0, false }, "line", Wrong},
-		"no directory":      {func(s *server.Status) { s.Directory = false }, "line", Doubt},
-		"drill":             {func(s *server.Status) { s.Line = false }, "line", Doubt},
-		"contradictions":    {func(s *server.Status) { s.Forks = 1 }, "edition", Wrong},
-		"no edition":        {func(s *server.Status) { s.Edition = 0 }, "edition", Wrong},
-		"no calendar":       {func(s *server.Status) { s.Calendar = directory.Calendar{}.Reach(directory.DateOf(now)) }, "calendar", Wrong},
+		"revoked":          {func(s *server.Status) { s.Keys.Revoked = true }, "keys", Wrong},
+		"new keys refused": {func(s *server.Status) { s.Keys.Refusal = "too soon" }, "keys", Doubt},
+		"alone":            {func(s *server.Status) { s.Connected, s.Seen, s.Directory = nil, 0, false }, "line", Wrong},
+		"no directory":     {func(s *server.Status) { s.Directory = false }, "line", Doubt},
+		"drill":            {func(s *server.Status) { s.Line = false }, "line", Doubt},
+		"contradictions":   {func(s *server.Status) { s.Forks = 1 }, "edition", Wrong},
+		"no edition":       {func(s *server.Status) { s.Edition = 0 }, "edition", Wrong},
+		"no calendar": {
+			func(s *server.Status) { s.Calendar = directory.Calendar{}.Reach(directory.DateOf(now)) }, "calendar", Wrong,
+		},
 		"the calendar ends": {func(s *server.Status) { s.Calendar.Warning = "it ends" }, "calendar", Doubt},
-		"a late parcel":     {func(s *server.Status) { s.Waiting, s.Unsent = 1, []server.Unsent{{Raised: true}} }, "parcels", Doubt},
-		"a parcel too old":  {func(s *server.Status) { s.Waiting, s.Unsent = 1, []server.Unsent{{Raised: true, Overdue: true}} }, "parcels", Wrong},
-		"a refused parcel":  {func(s *server.Status) { s.Refused = []server.Refused{{To: "H32.1"}} }, "refused", Doubt},
+		"a late parcel": {
+			func(s *server.Status) { s.Waiting, s.Unsent = 1, []server.Unsent{{Raised: true}} }, "parcels", Doubt,
+		},
+		"a parcel too old": {
+			func(s *server.Status) { s.Waiting, s.Unsent = 1, []server.Unsent{{Raised: true, Overdue: true}} },
+			"parcels", Wrong,
+		},
+		"a refused parcel": {func(s *server.Status) { s.Refused = []server.Refused{{To: "H32.1"}} }, "refused", Doubt},
 		"untold applicants": {func(s *server.Status) {
 			s.Notices = []server.NoticeStatus{{Channel: "mail", On: true, Waiting: 3, Since: ago(50 * time.Hour).Unix()}}
 		}, "notices", Doubt},
-		"no key for backups":  {func(s *server.Status) { s.Backup = guardian.Status{} }, "backup", Doubt},
-		"no backup yet":       {func(s *server.Status) { s.Backup.Until = time.Time{} }, "backup", Doubt},
-		"backup of yesterday": {func(s *server.Status) { s.Backup.Until, s.Backup.Problem = ago(30*time.Hour), "full" }, "backup", Doubt},
-		"backup of last week": {func(s *server.Status) { s.Backup.Until, s.Backup.Problem = ago(200*time.Hour), "full" }, "backup", Wrong},
+		"no key for backups": {func(s *server.Status) { s.Backup = guardian.Status{} }, "backup", Doubt},
+		"no backup yet":      {func(s *server.Status) { s.Backup.Until = time.Time{} }, "backup", Doubt},
+		"backup of yesterday": {func(s *server.Status) {
+			s.Backup.Until, s.Backup.Problem = ago(30*time.Hour),
+				"full"
+		}, "backup", Doubt},
+		"backup of last week": {func(s *server.Status) {
+			s.Backup.Until, s.Backup.Problem = ago(200*time.Hour),
+				"full"
+		}, "backup", Wrong},
 	} {
 		s := well()
 		c.harm(&s)
@@ -90,10 +106,14 @@ func only(t *testing.T, name string, found []Finding, check string, grade Grade)
 
 // directoryOf is a directory with servers that answer or do not; the first is asked.
 func directoryOf(leader string, up ...bool) directorysrv.Status {
-	s := directorysrv.Status{Version: "1", Started: ago(time.Hour), EditionMost: 8 << 20, Calendar: directory.CalendarReach{Version: 3}}
+	s := directorysrv.Status{
+		Version: "1", Started: ago(time.Hour), EditionMost: 8 << 20, Calendar: directory.CalendarReach{Version: 3},
+	}
 	s.Name, s.Leader, s.Addr = "dir-1", leader, "10.0.0.1:8600"
 	for i, alive := range up {
-		s.Servers = append(s.Servers, directorysrv.ServerStatus{ServerStatus: cluster.ServerStatus{Name: "dir-" + string('1'+rune(i)), Role: "voter", Alive: alive, Version: "1"}})
+		s.Servers = append(s.Servers, directorysrv.ServerStatus{
+			ServerStatus: cluster.ServerStatus{Name: "dir-" + string('1'+rune(i)), Role: "voter", Alive: alive, Version: "1"},
+		})
 	}
 	return s
 }
@@ -125,12 +145,16 @@ func TestWhatIsWrongWithTheDirectoryIsNamed(t *testing.T) {
 		"damaged tables":     {harmed(func(s *directorysrv.Status) { s.Failure = "damaged" }), "tables", Wrong},
 		"half an upgrade":    {harmed(func(s *directorysrv.Status) { s.Servers[1].Version = "2" }), "program", Doubt},
 		"a full edition":     {harmed(func(s *directorysrv.Status) { s.EditionSize = s.EditionMost - 1 }), "edition", Doubt},
-		"too large for one":  {harmed(func(s *directorysrv.Status) { s.EditionSize, s.Pending = s.EditionMost+1, true }), "edition", Wrong},
-		"a rewritten log":    {node(directorysrv.NodeStatus{Connected: true, LogAnew: &since}), "offices' logs", Doubt},
-		"it has moved":       {harmed(func(s *directorysrv.Status) { s.Astray = true }), "address", Doubt},
-		"not entered yet":    {harmed(func(s *directorysrv.Status) { s.Addr, s.Servers[0].Addr = "10.0.0.2:1", "10.0.0.1:1" }), "address", Doubt},
-		"an office is away":  {node(directorysrv.NodeStatus{Office: "H32.1"}), "offices", Wrong},
-		"an old parcel":      {node(directorysrv.NodeStatus{Connected: true, Oldest: 90_000}), "offices", Doubt},
+		"too large for one": {
+			harmed(func(s *directorysrv.Status) { s.EditionSize, s.Pending = s.EditionMost+1, true }), "edition", Wrong,
+		},
+		"a rewritten log": {node(directorysrv.NodeStatus{Connected: true, LogAnew: &since}), "offices' logs", Doubt},
+		"it has moved":    {harmed(func(s *directorysrv.Status) { s.Astray = true }), "address", Doubt},
+		"not entered yet": {
+			harmed(func(s *directorysrv.Status) { s.Addr, s.Servers[0].Addr = "10.0.0.2:1", "10.0.0.1:1" }), "address", Doubt,
+		},
+		"an office is away": {node(directorysrv.NodeStatus{Office: "H32.1"}), "offices", Wrong},
+		"an old parcel":     {node(directorysrv.NodeStatus{Connected: true, Oldest: 90_000}), "offices", Doubt},
 	} {
 		only(t, name, Directory(c.s, now), c.check, c.grade)
 	}
@@ -149,7 +173,8 @@ func TestWhatIsWrongWithTheDirectoryIsNamed(t *testing.T) {
 
 // TestASilentServer has ended, or does not speak to this user.
 func TestASilentServer(t *testing.T) {
-	for want, err := range map[string]error{"journalctl -u motcua-node ": errors.New("no server is running"), "sudo -u motcua motcua node ": fmt.Errorf("dial: %w", syscall.EACCES)} {
+	for want, err := range map[string]error{"journalctl -u motcua-node ": errors.New("no server is running"),
+		"sudo -u motcua motcua node ": fmt.Errorf("dial: %w", syscall.EACCES)} {
 		if f := Silent("node", err); f.Grade != Wrong || !strings.Contains(f.Do, want) {
 			t.Errorf("%v: %+v", err, f)
 		}

@@ -65,7 +65,10 @@ func (m Machine) room() Finding {
 
 func (m Machine) folder() Finding {
 	if disk.OpenToOthers(m.Mode) {
-		return Finding{"data folder", Wrong, fmt.Sprintf("other users of this machine can open it (mode %#o)", m.Mode.Perm()), "its keys are in it: chmod 700 " + m.Dir}
+		return Finding{
+			"data folder", Wrong, fmt.Sprintf("other users of this machine can open it (mode %#o)", m.Mode.Perm()),
+			"its keys are in it: chmod 700 " + m.Dir,
+		}
 	}
 	return Finding{Check: "data folder", Grade: Fine, Words: "its owner's alone"}
 }
@@ -98,6 +101,7 @@ func (m Machine) clock(ahead *time.Duration) Finding {
 	default:
 		f.Grade = Wrong
 	}
-	f.Words, f.Do = fmt.Sprintf("%s %s the directory's when they were last compared", age(off), side), todo+"; they are compared again within an hour after the office has signed something"
+	f.Words, f.Do = fmt.Sprintf("%s %s the directory's when they were last compared", age(off), side),
+		todo+"; they are compared again within an hour after the office has signed something"
 	return f
 }

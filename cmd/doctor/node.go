@@ -12,7 +12,8 @@ import (
 // Node judges the node of an office.
 func Node(s server.Status, now time.Time) []Finding {
 	return append([]Finding{
-		running(s.Version, time.Unix(s.Started, 0), now), keys(s.Keys), reach(s), edition(s), calendar(s.Calendar), parcels(s, now), refused(s.Refused), notices(s.Notices, now), backup(s.Backup, now),
+		running(s.Version, time.Unix(s.Started, 0), now), keys(s.Keys), reach(s), edition(s), calendar(s.Calendar),
+		parcels(s, now), refused(s.Refused), notices(s.Notices, now), backup(s.Backup, now),
 	}, slices.Concat(contacts(s.NoContact), receipts(s.Receipts), Signing(s.Signing, now), Data(s.Data, now),
 		Upkeep(s, now))...)
 }
@@ -26,7 +27,10 @@ func Upkeep(s server.Status, now time.Time) []Finding {
 func keys(k server.KeyStatus) Finding {
 	switch {
 	case k.Revoked:
-		return Finding{"keys", Wrong, "the province has revoked this machine's key, and nothing that it sends is accepted", "ask the province, and enrol a machine for the office anew"}
+		return Finding{
+			"keys", Wrong, "the province has revoked this machine's key, and nothing that it sends is accepted",
+			"ask the province, and enrol a machine for the office anew",
+		}
 	case k.Refusal != "":
 		return Finding{"keys", Doubt, "the directory refuses the new ones: " + k.Refusal, "motcua key rotate --help"}
 	}
@@ -34,7 +38,8 @@ func keys(k server.KeyStatus) Finding {
 }
 
 func reach(s server.Status) Finding {
-	const todo = "check the line and the firewall: UDP and TCP of the port of --listen; the counter works on, and parcels go on a stick with motcua bundle write"
+	const todo = "check the line and the firewall: UDP and TCP of the port of --listen; " +
+		"the counter works on, and parcels go on a stick with motcua bundle write"
 	switch {
 	case !s.Line:
 		return Finding{"line", Doubt, "cut by hand, as a drill", "motcua demo heal"}
@@ -49,9 +54,15 @@ func reach(s server.Status) Finding {
 func edition(s server.Status) Finding {
 	switch {
 	case s.Forks > 0:
-		return Finding{"edition", Wrong, "the directory has signed editions that contradict each other", "bring the files in the folder forks to the province"}
+		return Finding{
+			"edition", Wrong, "the directory has signed editions that contradict each other",
+			"bring the files in the folder forks to the province",
+		}
 	case s.Edition == 0:
-		return Finding{"edition", Wrong, "none has come yet, and without one no dossier is accepted", "mend the line, or take one from a stick: motcua node edition install --help"}
+		return Finding{
+			"edition", Wrong, "none has come yet, and without one no dossier is accepted",
+			"mend the line, or take one from a stick: motcua node edition install --help",
+		}
 	}
 	return Finding{Check: "edition", Grade: Fine, Words: fmt.Sprintf("number %d", s.Edition)}
 }
@@ -98,7 +109,10 @@ func notices(all []server.NoticeStatus, now time.Time) Finding {
 		case !n.On:
 			continue
 		case n.Waiting > 0 && now.Sub(time.Unix(n.Since, 0)) > longWait:
-			return Finding{"notices", Doubt, fmt.Sprintf("%d wait to go by %s, the oldest for %s: %s", n.Waiting, n.Channel, age(now.Sub(time.Unix(n.Since, 0))), orFine(n.Problem)), "try it: motcua node notices try --help"}
+			return Finding{
+				"notices", Doubt, fmt.Sprintf("%d wait to go by %s, the oldest for %s: %s", n.Waiting, n.Channel,
+					age(now.Sub(time.Unix(n.Since, 0))), orFine(n.Problem)), "try it: motcua node notices try --help",
+			}
 		}
 		f.Words = "applicants are told"
 	}
@@ -115,11 +129,17 @@ const (
 func backup(b guardian.Status, now time.Time) Finding {
 	switch {
 	case b.Key == 0:
-		return Finding{"backup", Doubt, "there is none: no key of the province for backups has come here yet", "if it stays so, the province has none and makes one: motcua recovery init"}
+		return Finding{
+			"backup", Doubt, "there is none: no key of the province for backups has come here yet",
+			"if it stays so, the province has none and makes one: motcua recovery init",
+		}
 	case b.Until.IsZero():
 		return Finding{"backup", Doubt, "not begun", backupCommand + orFine(b.Problem)}
 	}
-	f := Finding{Check: "backup", Grade: Fine, Words: fmt.Sprintf("at %s, up to %s ago", b.Guardian, age(now.Sub(latest(b.Until, b.Files))))}
+	f := Finding{
+		Check: "backup", Grade: Fine,
+		Words: fmt.Sprintf("at %s, up to %s ago", b.Guardian, age(now.Sub(latest(b.Until, b.Files)))),
+	}
 	if b.Problem == "" {
 		return f
 	}

@@ -20,7 +20,8 @@ import (
 // identity number.
 func accountCommands() []*command {
 	return []*command{
-		accountAddCommand(), accountListCommand(), accountShowCommand(), accountEditCommand(), accountRenameCommand(), accountHistoryCommand(),
+		accountAddCommand(), accountListCommand(), accountShowCommand(), accountEditCommand(), accountRenameCommand(),
+		accountHistoryCommand(),
 		accountGrantCommand(), accountUngrantCommand(), accountDelegateCommand(), accountUndelegateCommand(),
 		accountCloseCommand(false), accountCloseCommand(true), accountResetCommand(), accountMergeCommand(),
 		accountFactorListCommand(), accountFactorRemoveCommand(), accountFactorPolicyCommand(),
@@ -28,7 +29,10 @@ func accountCommands() []*command {
 }
 
 // accountTool is a command on accounts: want arguments, and a tool that asks the directory server.
-func accountTool(name, args, short, example string, want int, run func(ctx context.Context, std stdio, tool *admin.Client, args []string) error) *command {
+func accountTool(
+	name, args, short, example string, want int,
+	run func(ctx context.Context, std stdio, tool *admin.Client, args []string) error,
+) *command {
 	c := newCommand(name, args, short, example)
 	dir := c.flags.String("data", "", directoryFolder)
 	c.run = func(ctx context.Context, std stdio, args []string) error {
@@ -47,7 +51,8 @@ func accountTool(name, args, short, example string, want int, run func(ctx conte
 func accountAddCommand() *command {
 	var office, roles, name, fields, steps *string
 	c := accountTool("account add", "LOGIN", "make an account for a member of staff; its first password is printed once",
-		"motcua account add --data /var/lib/motcua/directory --office H32.22693 --role desk --name \"Nguyễn Thị Hoa\" hoa.dienan", 1,
+		"motcua account add --data /var/lib/motcua/directory --office H32.22693 --role desk --name \"Nguyễn Thị "+
+			"Hoa\" hoa.dienan", 1,
 		func(ctx context.Context, std stdio, tool *admin.Client, args []string) error {
 			if *office == "" || *roles == "" || *name == "" {
 				return usagef("account add: give --office, --role, --name and the login; motcua account add --help has an example")
@@ -86,7 +91,9 @@ func addAccount(ctx context.Context, std stdio, tool *admin.Client, a directory.
 func accountListCommand() *command {
 	var office, since *string
 	var twins, resets, asJSON *bool
-	c := accountTool("account list", "", "list the staff of an office, accounts of one identity number that should be merged, or reset codes given to citizens",
+	c := accountTool("account list", "",
+		"list the staff of an office, accounts of one identity number that should be merged, "+
+			"or reset codes given to citizens",
 		"motcua account list --data /var/lib/motcua/directory --office H32.22693 --json", 0,
 		func(ctx context.Context, std stdio, tool *admin.Client, _ []string) error {
 			path, err := accountsPath(*office, *since, *twins, *resets)
@@ -103,11 +110,15 @@ func accountListCommand() *command {
 			for _, t := range list.Twins {
 				fmt.Fprintf(std.out, "%s  has the identity number of  %s\n", t.ID, t.Other)
 			}
-			return firstError(printResets(std, list.Resets, loginsOf(ctx, tool)), func() error { return printAccounts(std.out, list.Accounts) })
+			return firstError(printResets(std, list.Resets, loginsOf(ctx, tool)), func() error {
+				return printAccounts(std.out, list.Accounts)
+			})
 		})
 	office = c.flags.String("office", "", "`code` of the office")
-	twins = c.flags.Bool("twins", false, "accounts whose identity number another has, from before one number was one account")
-	resets = c.flags.Bool("resets", false, "reset codes that offices issued to citizens at their desks, newest first; with --office, those of one office")
+	twins = c.flags.Bool("twins", false,
+		"accounts whose identity number another has, from before one number was one account")
+	resets = c.flags.Bool("resets", false,
+		"reset codes that offices issued to citizens at their desks, newest first; with --office, those of one office")
 	since = c.flags.String("since", "", "with --resets, the first `day`, as in 2026-11-01; without, thirty days ago")
 	asJSON = c.flags.Bool("json", false, "print JSON")
 	return c
@@ -214,7 +225,8 @@ func loginsOf(ctx context.Context, tool *admin.Client) logins {
 func printAccount(w io.Writer, a directory.Account, login logins) error {
 	t := tabwriter.NewWriter(w, 0, 0, 2, ' ', 0)
 	fmt.Fprintf(t, "id\t%s\nlogin\t%s\nname\t%s\nkind\t%s\nstanding\t%s\n", a.ID, a.Login, a.Name, a.Kind, standing(a))
-	for _, f := range [][2]string{{"identity", a.Identity}, {"phone", a.Phone}, {"email", a.Email}, {"address", a.Address}, {"merged into", login(a.Merged)}} {
+	for _, f := range [][2]string{{"identity", a.Identity}, {"phone", a.Phone}, {"email", a.Email},
+		{"address", a.Address}, {"merged into", login(a.Merged)}} {
 		if f[1] != "" {
 			fmt.Fprintf(t, "%s\t%s\n", f[0], f[1])
 		}
@@ -242,7 +254,8 @@ func accountEditCommand() *command {
 	c := newCommand("account edit", "WHO", "change the particulars of an account; an empty value takes one away",
 		"motcua account edit --data /var/lib/motcua/directory --phone 0905123456 hoa.dienan")
 	dir := c.flags.String("data", "", directoryFolder)
-	name, identity = c.flags.String("name", "", "`name` of the person"), c.flags.String("identity", "", "identity `number` or tax code")
+	name, identity = c.flags.String("name", "", "`name` of the person"),
+		c.flags.String("identity", "", "identity `number` or tax code")
 	phone, email = c.flags.String("phone", "", "telephone `number`"), c.flags.String("email", "", "e-mail `address`")
 	address = c.flags.String("address", "", "postal `address`")
 	c.run = func(ctx context.Context, std stdio, args []string) error {
@@ -278,7 +291,8 @@ func editAccount(ctx context.Context, std stdio, c *command, dir, who string, p 
 }
 
 func accountRenameCommand() *command {
-	return accountTool("account rename", "WHO LOGIN", "give an account another login; the old one is kept from others for a year",
+	return accountTool("account rename", "WHO LOGIN",
+		"give an account another login; the old one is kept from others for a year",
 		"motcua account rename --data /var/lib/motcua/directory hoa.dienan hoa.nguyen", 2,
 		func(ctx context.Context, std stdio, tool *admin.Client, args []string) error {
 			var a directory.Account

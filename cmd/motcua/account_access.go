@@ -17,13 +17,15 @@ func accountCloseCommand(open bool) *command {
 		name, short, said = "account enable", "let a disabled account in again", "is enabled"
 	}
 	var reason *string
-	c := accountTool(name, "WHO", short, "motcua "+name+" --data /var/lib/motcua/directory --reason \"QĐ 15/QĐ-UBND\" hoa.dienan", 1,
+	c := accountTool(name, "WHO", short,
+		"motcua "+name+" --data /var/lib/motcua/directory --reason \"QĐ 15/QĐ-UBND\" hoa.dienan", 1,
 		func(ctx context.Context, std stdio, tool *admin.Client, args []string) error {
 			if *reason == "" {
 				return usagef("%s: give --reason", name)
 			}
 			var a directory.Account
-			if err := tool.Post(ctx, "/account/close", server.CloseRequest{Who: args[0], Open: open, Reason: *reason}, &a); err != nil {
+			if err := tool.Post(ctx, "/account/close", server.CloseRequest{Who: args[0], Open: open, Reason: *reason},
+				&a); err != nil {
 				return err
 			}
 			fmt.Fprintf(std.out, "%s %s. An office whose line is cut hears of it when the line is back.\n", a.Login, said)
@@ -47,7 +49,8 @@ func accountResetCommand() *command {
 				return printJSON(std.out, a)
 			}
 			fmt.Fprintln(std.out, a.Code)
-			fmt.Fprintf(std.err, "For %s (%s), once, until %s. Be sure whom you give it to: whoever has it can sign in as them.\n",
+			fmt.Fprintf(std.err,
+				"For %s (%s), once, until %s. Be sure whom you give it to: whoever has it can sign in as them.\n",
 				a.Account.Login, a.Account.Name, when(a.Expires.Unix()))
 			return nil
 		})
@@ -58,14 +61,17 @@ func accountResetCommand() *command {
 
 func accountMergeCommand() *command {
 	var reason *string
-	c := accountTool("account merge", "STAYS GOES", "make one of two accounts of the same person part of the other; this cannot be undone",
-		"motcua account merge --data /var/lib/motcua/directory --reason \"công dân đăng ký hai lần\" an.nguyen an.nguyen2", 2,
+	c := accountTool("account merge", "STAYS GOES",
+		"make one of two accounts of the same person part of the other; this cannot be undone",
+		"motcua account merge --data /var/lib/motcua/directory --reason \"công dân đăng ký hai lần\" an.nguyen "+
+			"an.nguyen2", 2,
 		func(ctx context.Context, std stdio, tool *admin.Client, args []string) error {
 			if *reason == "" {
 				return usagef("account merge: give --reason")
 			}
 			var a directory.Account
-			if err := tool.Post(ctx, "/account/merge", server.MergeRequest{Survivor: args[0], Merged: args[1], Reason: *reason}, &a); err != nil {
+			if err := tool.Post(ctx, "/account/merge",
+				server.MergeRequest{Survivor: args[0], Merged: args[1], Reason: *reason}, &a); err != nil {
 				return err
 			}
 			fmt.Fprintf(std.out, "%s stays, with the dossiers and the history of both. The other signs in no more.\n", a.Login)
@@ -98,7 +104,8 @@ func accountFactorRemoveCommand() *command {
 		"motcua account factor remove --data /var/lib/motcua/directory nam.dienan 6f1c0a", 2,
 		func(ctx context.Context, std stdio, tool *admin.Client, args []string) error {
 			var a directory.Account
-			if err := tool.Post(ctx, "/account/factor/remove", server.FactorRequest{Who: args[0], Factor: args[1]}, &a); err != nil {
+			if err := tool.Post(ctx, "/account/factor/remove", server.FactorRequest{Who: args[0], Factor: args[1]},
+				&a); err != nil {
 				return err
 			}
 			fmt.Fprintf(std.out, "%s has %d second factors left.\n", a.Login, len(a.Factors))

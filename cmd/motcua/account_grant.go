@@ -69,7 +69,8 @@ func when(unix int64) string { return time.Unix(unix, 0).In(directory.Zone).Form
 func grantText(g directory.Grant) string {
 	s := fmt.Sprintf("%s at %s", g.Role, g.Office)
 	for _, part := range []struct{ word, value string }{
-		{"for", strings.Join(g.Fields, ", ")}, {"steps", strings.Join(g.Steps, ", ")}, {"from", string(g.Valid.From)}, {"to", string(g.Valid.To)},
+		{"for", strings.Join(g.Fields, ", ")}, {"steps", strings.Join(g.Steps, ", ")}, {"from", string(g.Valid.From)},
+		{"to", string(g.Valid.To)},
 	} {
 		if part.value != "" {
 			s += " " + part.word + " " + part.value
@@ -89,7 +90,8 @@ func accountGrantCommand() *command {
 	var read func() grantWords
 	var reason *string
 	c := accountTool("account grant", "WHO", "give a role in an office, for all its work or for some fields and steps",
-		"motcua account grant --data /var/lib/motcua/directory --office H32.22693 --role signatory --fields land --steps decide nam.dienan", 1,
+		"motcua account grant --data /var/lib/motcua/directory --office H32.22693 --role signatory --fields land "+
+			"--steps decide nam.dienan", 1,
 		func(ctx context.Context, std stdio, tool *admin.Client, args []string) error {
 			grants, err := grantsOf("account grant", read())
 			if err != nil || len(grants) == 0 {
@@ -114,7 +116,8 @@ func limitsNothing(a directory.Account, grants []directory.Grant) error {
 	for _, g := range grants {
 		for _, has := range a.Grants {
 			if g.Within(has) && !has.Within(g) {
-				return fmt.Errorf("account grant: %s has this already, as %s, and goes on to have all of it; to limit that, take it away first: motcua account ungrant --office %s --role %s %s",
+				return fmt.Errorf("account grant: %s has this already, as %s, and goes on to have all of it; "+
+					"to limit that, take it away first: motcua account ungrant --office %s --role %s %s",
 					a.Login, grantText(has), g.Office, g.Role, a.Login)
 			}
 		}
@@ -164,14 +167,17 @@ func (w grantWords) fit(g directory.Grant) bool {
 	fits := func(said, is string) bool { return said == "" || said == is }
 	same := func(said string, is []string) bool { return said == "" || slices.Equal(words(said), is) }
 	return fits(w.office, string(g.Office)) && (w.roles == "" || slices.Contains(words(w.roles), string(g.Role))) &&
-		same(w.fields, g.Fields) && same(w.steps, g.Steps) && fits(w.from, string(g.Valid.From)) && fits(w.to, string(g.Valid.To))
+		same(w.fields, g.Fields) && same(w.steps, g.Steps) && fits(w.from, string(g.Valid.From)) &&
+		fits(w.to, string(g.Valid.To))
 }
 
 func accountDelegateCommand() *command {
 	var read func() grantWords
 	var decision *string
-	c := accountTool("account delegate", "FROM TO", "let somebody act for another of the same office, within a role of the other's own, for some days",
-		"motcua account delegate --data /var/lib/motcua/directory --office H32.22693 --role signatory --from 2026-12-01 --to 2026-12-14 --decision \"QĐ 12/QĐ-UBND\" nam.dienan lan.dienan", 2,
+	c := accountTool("account delegate", "FROM TO",
+		"let somebody act for another of the same office, within a role of the other's own, for some days",
+		"motcua account delegate --data /var/lib/motcua/directory --office H32.22693 --role signatory --from "+
+			"2026-12-01 --to 2026-12-14 --decision \"QĐ 12/QĐ-UBND\" nam.dienan lan.dienan", 2,
 		func(ctx context.Context, std stdio, tool *admin.Client, args []string) error {
 			grants, err := grantsOf("account delegate", read())
 			if err != nil || len(grants) != 1 || *decision == "" {
@@ -192,14 +198,16 @@ func accountDelegateCommand() *command {
 
 func accountUndelegateCommand() *command {
 	var reason *string
-	c := accountTool("account undelegate", "FROM DELEGATION", "end a delegation before its time; motcua account show has its id",
+	c := accountTool("account undelegate", "FROM DELEGATION",
+		"end a delegation before its time; motcua account show has its id",
 		"motcua account undelegate --data /var/lib/motcua/directory --reason \"đã đi làm lại\" nam.dienan 6f1c0a", 2,
 		func(ctx context.Context, std stdio, tool *admin.Client, args []string) error {
 			if *reason == "" {
 				return usagef("account undelegate: give --reason")
 			}
 			var a directory.Account
-			if err := tool.Post(ctx, "/account/delegate", server.DelegateRequest{From: args[0], ID: args[1], End: *reason}, &a); err != nil {
+			if err := tool.Post(ctx, "/account/delegate",
+				server.DelegateRequest{From: args[0], ID: args[1], End: *reason}, &a); err != nil {
 				return err
 			}
 			return printAccount(std.out, a, loginsOf(ctx, tool))

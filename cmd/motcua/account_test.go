@@ -35,7 +35,8 @@ func TestProvinceITKeepsAccounts(t *testing.T) {
 	dir, _ := startDirectory(t)
 	field := someField(t, dir)
 	const office = "H32.22693"
-	first, _ := line(t, dir, 0, "add", "--office", office, "--role", "desk", "--fields", field, "--name", "Nguyễn Thị Hoa", "Hoa.DienAn")
+	first, _ := line(t, dir, 0, "add", "--office", office, "--role", "desk", "--fields", field, "--name",
+		"Nguyễn Thị Hoa", "Hoa.DienAn")
 	line(t, dir, 0, "add", "--office", office, "--role", "signatory,admin", "--name", "Trần Văn Nam", "nam.dienan")
 	hoa := shown(t, dir, "hoa.dienan")
 	if !hoa.MustChange || hoa.Grants[0].Fields[0] != field || len(strings.Fields(first)[0]) < session.MinPassword {
@@ -48,15 +49,20 @@ func TestProvinceITKeepsAccounts(t *testing.T) {
 	line(t, dir, 1, "grant", "--office", office, "--role", "specialist", "--fields", "no-such-field", "hoa.dienan")
 	line(t, dir, 2, "grant", "--office", office, "--role", "king", "hoa.dienan")
 	line(t, dir, 2, "grant", "--office", office, "--role", "specialist", "--steps", "approve", "hoa.dienan")
-	line(t, dir, 0, "grant", "--office", office, "--role", "specialist", "--steps", "check", "--reason", "QĐ 8", "hoa.dienan")
-	if _, errs := line(t, dir, 1, "grant", "--office", office, "--role", "signatory", "--fields", field, "nam.dienan"); !strings.Contains(errs, "ungrant") {
+	line(t, dir, 0, "grant", "--office", office, "--role", "specialist", "--steps", "check", "--reason",
+		"QĐ 8", "hoa.dienan")
+	if _, errs := line(t, dir, 1, "grant", "--office", office, "--role", "signatory", "--fields", field,
+		"nam.dienan"); !strings.Contains(errs, "ungrant") {
 		t.Errorf("a limit that limits nothing: %s", errs)
 	}
 	line(t, dir, 1, "ungrant", "--office", office, "--role", "signatory", "hoa.dienan")
 	line(t, dir, 0, "ungrant", "--office", office, "--role", "specialist", "hoa.dienan")
 
 	today := directory.DateOf(time.Now())
-	delegate := []string{"delegate", "--office", office, "--role", "signatory", "--from", string(today), "--to", string(today), "--decision", "QĐ 12/QĐ-UBND"}
+	delegate := []string{
+		"delegate", "--office", office, "--role", "signatory", "--from", string(today), "--to", string(today),
+		"--decision", "QĐ 12/QĐ-UBND",
+	}
 	line(t, dir, 1, append(delegate, "hoa.dienan", "nam.dienan")...) // who has no such role
 	line(t, dir, 0, append(delegate, "nam.dienan", "hoa.dienan")...)
 	hoa = shown(t, dir, "hoa.dienan")
@@ -71,7 +77,8 @@ func TestProvinceITKeepsAccounts(t *testing.T) {
 	line(t, dir, 1, "rename", "nam.dienan", "hoa.dienan") // within the year
 	line(t, dir, 2, "disable", "hoa.nguyen")
 	line(t, dir, 0, "disable", "--reason", "nghỉ thai sản", "hoa.nguyen")
-	if out, _ := line(t, dir, 0, "list", "--office", office); !strings.Contains(out, "disabled") || strings.Count(out, "\n") != 2 {
+	if out, _ := line(t, dir, 0, "list", "--office", office); !strings.Contains(out, "disabled") ||
+		strings.Count(out, "\n") != 2 {
 		t.Errorf("list:\n%s", out)
 	}
 	line(t, dir, 1, "reset", "hoa.nguyen")
@@ -83,7 +90,8 @@ func TestProvinceITKeepsAccounts(t *testing.T) {
 		t.Errorf("telephone number %q", got.Phone)
 	}
 	out, _ := line(t, dir, 0, "history", "hoa.nguyen")
-	for _, act := range []string{"made", "granted", "ungranted", "delegated", "delegation_ended", "edited", "renamed", "disabled", "enabled", "reset_issued"} {
+	for _, act := range []string{"made", "granted", "ungranted", "delegated", "delegation_ended", "edited", "renamed",
+		"disabled", "enabled", "reset_issued"} {
 		if !strings.Contains(out, act) {
 			t.Errorf("history without %s:\n%s", act, out)
 		}
@@ -103,7 +111,8 @@ func TestResetCodesAreListed(t *testing.T) {
 	if err := printResets(stdio{out: &out, err: &errs}, all, named); err != nil {
 		t.Fatal(err)
 	}
-	if first, _, _ := strings.Cut(out.String(), "\n"); !strings.Contains(first, "H32.22693") || !strings.Contains(first, "login of a1") || !strings.Contains(first, "by login of b1") {
+	if first, _, _ := strings.Cut(out.String(), "\n"); !strings.Contains(first, "H32.22693") ||
+		!strings.Contains(first, "login of a1") || !strings.Contains(first, "by login of b1") {
 		t.Errorf("line %q", first)
 	}
 	if !strings.Contains(errs.String(), "newest 1000") {
@@ -124,8 +133,11 @@ func TestFactorsAndMergesByProvinceIT(t *testing.T) {
 	dir, _ := startDirectory(t)
 	citizen := func(login, identity string) directory.AccountID {
 		v := "$argon2id$v=19$m=19456,t=2,p=1$c2FsdA$aGFzaA"
-		a := directory.Account{ID: directory.AccountID("id-" + login), Login: login, Kind: directory.Citizen, Name: "An", Identity: identity}
-		if err := ask(t, dir).Post(t.Context(), "/account", server.AccountRequest{Account: a, Verifier: v}, nil); err != nil {
+		a := directory.Account{
+			ID: directory.AccountID("id-" + login), Login: login, Kind: directory.Citizen, Name: "An", Identity: identity,
+		}
+		if err := ask(t, dir).Post(t.Context(), "/account", server.AccountRequest{Account: a, Verifier: v},
+			nil); err != nil {
 			t.Fatal(err)
 		}
 		return a.ID
@@ -156,7 +168,8 @@ func TestFactorsAndMergesByProvinceIT(t *testing.T) {
 		t.Errorf("no policy: %q", out)
 	}
 	line(t, dir, 0, "factor", "list", "an.nguyen")
-	if _, errs := line(t, dir, 1, "factor", "remove", "an.nguyen", "x"); !strings.Contains(errs, "staff") && !strings.Contains(errs, "no such factor") {
+	if _, errs := line(t, dir, 1, "factor", "remove", "an.nguyen", "x"); !strings.Contains(errs, "staff") &&
+		!strings.Contains(errs, "no such factor") {
 		t.Errorf("no factor: %s", errs)
 	}
 }

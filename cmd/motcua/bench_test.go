@@ -20,7 +20,8 @@ func TestParcelsAreMeasured(t *testing.T) {
 	if err := cmd.Run(); err != nil {
 		t.Fatalf("%v: %s", err, said.String())
 	}
-	for _, want := range []string{"parcels/32", "parcels/32, median", "parcels/32, p99", "memory of the sender", "memory of the receiver"} {
+	for _, want := range []string{"parcels/32", "parcels/32, median", "parcels/32, p99", "memory of the sender",
+		"memory of the receiver"} {
 		if !strings.Contains(out.String(), `"name":"`+want+`"`) {
 			t.Errorf("%s is not among the figures:\n%s", want, out.String())
 		}

@@ -11,12 +11,15 @@ import (
 )
 
 func benchTransferCommand() *command {
-	c := newCommand("bench transfer", "", "measure transfers over long and lossy lines, simulated between sockets of this machine",
+	c := newCommand("bench transfer", "",
+		"measure transfers over long and lossy lines, simulated between sockets of this machine",
 		"motcua bench transfer --short\nmotcua bench transfer --line 600ms-2%-4M --line dark --json")
-	asJSON := c.flags.Bool("json", false, "print one JSON object a line: name, unit, value, and where there is one goal, met")
+	asJSON := c.flags.Bool("json", false,
+		"print one JSON object a line: name, unit, value, and where there is one goal, met")
 	short := c.flags.Bool("short", false, "a quick look of some seconds instead of some minutes")
 	var lines []string
-	c.flags.Func("line", "measure this `line` only, given once or more, of "+strings.Join(bench.TransferLines(), ", ")+" (default: all but the last, which takes an hour)",
+	c.flags.Func("line", "measure this `line` only, given once or more, of "+strings.Join(bench.TransferLines(), ", ")+
+		" (default: all but the last, which takes an hour)",
 		func(s string) error {
 			if !slices.Contains(bench.TransferLines(), s) {
 				return errors.New("there is no such line")

@@ -28,7 +28,8 @@ func TestTransfersAreMeasured(t *testing.T) {
 	if !seen["goodput"] || !seen["shared"] {
 		t.Errorf("figures:\n%s", out.String())
 	}
-	if code := run(t.Context(), stdio{strings.NewReader(""), &out, &said}, []string{"bench", "transfer", "--line", "fast"}); code != 2 {
+	if code := run(t.Context(), stdio{strings.NewReader(""), &out, &said},
+		[]string{"bench", "transfer", "--line", "fast"}); code != 2 {
 		t.Errorf("a line that there is not: exit code %d", code)
 	}
 }

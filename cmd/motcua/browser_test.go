@@ -54,7 +54,8 @@ func newBrowser(t *testing.T) *browser {
 		t.Fatal(err)
 	}
 	o := append([]chromedp.ExecAllocatorOption{}, chromedp.DefaultExecAllocatorOptions[:]...)
-	o = append(o, chromedp.ExecPath(exe), chromedp.Flag("no-sandbox", os.Geteuid() == 0), chromedp.Flag("disable-quic", true), chromedp.UserDataDir(t.TempDir()))
+	o = append(o, chromedp.ExecPath(exe), chromedp.Flag("no-sandbox", os.Geteuid() == 0),
+		chromedp.Flag("disable-quic", true), chromedp.UserDataDir(t.TempDir()))
 	o = append(o, chromedp.Flag("host-resolver-rules", "MAP "+lanHost+" 127.0.0.1"),
 		chromedp.Flag("no-proxy-server", true))
 	ctx, cancel := chromedp.NewExecAllocator(t.Context(), o...)
@@ -92,7 +93,8 @@ func (b *browser) tab(parent context.Context, o ...chromedp.ContextOption) *brow
 }
 
 func scripts(ctx context.Context, on bool) error {
-	_, err := chromedp.Call(ctx, emulation.SetScriptExecutionDisabled, emulation.SetScriptExecutionDisabledParams{Value: !on})
+	_, err := chromedp.Call(ctx, emulation.SetScriptExecutionDisabled,
+		emulation.SetScriptExecutionDisabledParams{Value: !on})
 	return err
 }
 

@@ -46,8 +46,10 @@ func (f nodeFlags) client(ctx context.Context, name string) (*admin.Client, erro
 }
 
 func bundleWriteCommand() *command {
-	c := newCommand("bundle write", "FOLDER", "write what waits for other offices, and the receipts owed to them, onto a stick",
-		"motcua bundle write --data /var/lib/motcua/node /media/stick\nmotcua bundle write --data /var/lib/motcua/node --size 7000 --part 2 /media/stick")
+	c := newCommand("bundle write", "FOLDER",
+		"write what waits for other offices, and the receipts owed to them, onto a stick",
+		"motcua bundle write --data /var/lib/motcua/node /media/stick\n"+
+			"motcua bundle write --data /var/lib/motcua/node --size 7000 --part 2 /media/stick")
 	node := addNodeFlags(c)
 	to := c.flags.String("to", "", "only for these `offices`, codes separated by commas (default: all)")
 	size := c.flags.Int("size", 0, "divide it among several sticks that hold so many `MiB` each (default: one bundle)")
@@ -67,9 +69,11 @@ func bundleWriteCommand() *command {
 		if err != nil {
 			return err
 		}
-		path, rep, err := writeBundle(ctx, std, tool, url.Values{"to": offices, "size": {strconv.Itoa(*size)}, "part": {strconv.Itoa(*part)}}, args[0])
+		path, rep, err := writeBundle(ctx, std, tool,
+			url.Values{"to": offices, "size": {strconv.Itoa(*size)}, "part": {strconv.Itoa(*part)}}, args[0])
 		if err == nil {
-			fmt.Fprintf(std.out, "wrote %s: %d parcels and %d receipts for %s, edition %d\nAt the other office: motcua bundle read --data FOLDER %s\n",
+			fmt.Fprintf(std.out, "wrote %s: %d parcels and %d receipts for %s, edition %d\n"+
+				"At the other office: motcua bundle read --data FOLDER %s\n",
 				path, rep.Parcels, rep.Receipts, dash(joinNames(rep.Index.To)), rep.Index.Edition, args[0])
 		}
 		return err
@@ -98,7 +102,9 @@ func (f nodeFlags) offices(ctx context.Context, to string) ([]string, error) {
 }
 
 // writeBundle asks the node for a bundle and keeps it, whole or not at all.
-func writeBundle(ctx context.Context, std stdio, tool *admin.Client, what url.Values, dir string) (path string, rep bundle.Report, err error) {
+func writeBundle(
+	ctx context.Context, std stdio, tool *admin.Client, what url.Values, dir string,
+) (path string, rep bundle.Report, err error) {
 	var s server.Status
 	if err := tool.Get(ctx, "/status", &s); err != nil {
 		return "", rep, err
@@ -114,7 +120,8 @@ func writeBundle(ctx context.Context, std stdio, tool *admin.Client, what url.Va
 }
 
 func bundleReadCommand() *command {
-	c := newCommand("bundle read", "FILE|FOLDER…", "take in what a stick brings for this office", "motcua bundle read --data /var/lib/motcua/node /media/stick")
+	c := newCommand("bundle read", "FILE|FOLDER…", "take in what a stick brings for this office",
+		"motcua bundle read --data /var/lib/motcua/node /media/stick")
 	node := addNodeFlags(c)
 	asJSON := c.flags.Bool("json", false, "print JSON, for programs")
 	c.run = func(ctx context.Context, std stdio, args []string) error {
@@ -182,7 +189,8 @@ func readBundles(ctx context.Context, std stdio, tool *admin.Client, files []str
 			continue
 		}
 		if !asJSON && rep.From != "" { // what is no bundle says so below, and no more
-			fmt.Fprintf(std.out, "%s from %s: %d parcels and %d receipts taken, %d passed over (taken before, or for other offices)\n", path, rep.From, rep.Parcels, rep.Receipts, rep.Passed)
+			fmt.Fprintf(std.out, "%s from %s: %d parcels and %d receipts taken, %d passed over (taken before, "+
+				"or for other offices)\n", path, rep.From, rep.Parcels, rep.Receipts, rep.Passed)
 		}
 		for _, f := range rep.Faults {
 			errs = append(errs, fmt.Errorf("%s: %s", path, f))

@@ -53,17 +53,22 @@ func TestAStickToAndFro(t *testing.T) {
 		}
 		return path
 	}
-	ours := put("a-ours", server.BundleReport{From: "H32.1", Foreign: true, Error: "nothing in it is for this office: carry it to H32.2"})
+	ours := put("a-ours", server.BundleReport{
+		From: "H32.1", Foreign: true, Error: "nothing in it is for this office: carry it to H32.2",
+	})
 	put("b-back", server.BundleReport{From: "H32.2", Receipts: 3, Complete: true})
 	code, out, errs := typed(t, "bundle", "read", "--data", node, stick)
-	if code != 0 || !strings.Contains(out, "3 receipts taken") || !strings.Contains(errs, "a-ours.bundle: nothing in it is for this office") {
+	if code != 0 || !strings.Contains(out, "3 receipts taken") ||
+		!strings.Contains(errs, "a-ours.bundle: nothing in it is for this office") {
 		t.Errorf("exit %d\n%s%s", code, out, errs)
 	}
-	if code, _, errs := typed(t, "bundle", "read", "--data", node, ours); code != 1 || !strings.Contains(errs, "carry it to H32.2") {
+	if code, _, errs := typed(t, "bundle", "read", "--data", node, ours); code != 1 ||
+		!strings.Contains(errs, "carry it to H32.2") {
 		t.Errorf("alone: exit %d, %s", code, errs)
 	}
 	put("c-bad", server.BundleReport{From: "H32.3", Error: "the bundle is cut off"})
-	if code, _, errs := typed(t, "bundle", "read", "--data", node, stick); code != 1 || !strings.Contains(errs, "cut off") {
+	if code, _, errs := typed(t, "bundle", "read", "--data", node, stick); code != 1 ||
+		!strings.Contains(errs, "cut off") {
 		t.Errorf("with a bad one: exit %d, %s", code, errs)
 	}
 }

@@ -24,14 +24,16 @@ import (
 // looked at, and published as the next version.
 func calendarCommands() []*command {
 	return []*command{
-		calendarShowCommand(), calendarAddYearCommand(), calendarHolidayCommand(), calendarSwapCommand(), calendarPreviewCommand(), calendarPublishCommand(),
+		calendarShowCommand(), calendarAddYearCommand(), calendarHolidayCommand(), calendarSwapCommand(),
+		calendarPreviewCommand(), calendarPublishCommand(),
 	}
 }
 
 const draftFile = "`file` with the draft; begun from the calendar in force if it is missing"
 
 func calendarShowCommand() *command {
-	c := newCommand("calendar show", "", "show the calendar of working days, or an old version of it", "motcua calendar show --data /var/lib/motcua/directory --year 2026")
+	c := newCommand("calendar show", "", "show the calendar of working days, or an old version of it",
+		"motcua calendar show --data /var/lib/motcua/directory --year 2026")
 	dir := c.flags.String("data", "", directoryFolder)
 	version := c.flags.Uint("version", 0, "`version` to show as it was published; otherwise the days that offices count")
 	year, asJSON := c.flags.Int("year", 0, "one `year` alone"), c.flags.Bool("json", false, "print JSON, for programs")
@@ -89,7 +91,8 @@ func printCalendar(w io.Writer, c directory.Calendar, only int) {
 // draftCommand makes a command that changes the draft of a calendar.
 func draftCommand(name, short, example string, setup func(c *command) func(*directory.Calendar) error) *command {
 	c := newCommand(name, "", short, example)
-	dir, file := c.flags.String("data", "", directoryFolder+"; to begin a draft"), c.flags.String("file", "calendar.json", draftFile)
+	dir, file := c.flags.String("data", "", directoryFolder+"; to begin a draft"),
+		c.flags.String("file", "calendar.json", draftFile)
 	edit := setup(c)
 	c.run = func(ctx context.Context, std stdio, _ []string) error {
 		cal, err := openDraft(ctx, name, *dir, *file)
@@ -106,7 +109,8 @@ func draftCommand(name, short, example string, setup func(c *command) func(*dire
 		if err := writeDraft(*file, cal); err != nil {
 			return fmt.Errorf("%s: %w", name, err)
 		}
-		fmt.Fprintf(std.out, "wrote %s, the draft of version %d. See what it moves: motcua calendar preview\n", *file, cal.Version)
+		fmt.Fprintf(std.out, "wrote %s, the draft of version %d. See what it moves: motcua calendar preview\n",
+			*file, cal.Version)
 		warnOfMissingDays(std.err, cal, directory.DateOf(time.Now()))
 		return nil
 	}
@@ -160,9 +164,11 @@ func (r *repeated) Set(s string) error {
 
 func calendarAddYearCommand() *command {
 	return draftCommand("calendar add-year", "add a year, or put another in its place, in a draft",
-		"motcua calendar add-year --data /var/lib/motcua/directory --year 2028 --decision \"Thông báo 123/TB-BNV\" --final --off \"2028-01-25=Tết Nguyên đán\" --off \"2028-01-26=Tết Nguyên đán\"",
+		"motcua calendar add-year --data /var/lib/motcua/directory --year 2028 --decision \"Thông báo 123/TB-BNV\" "+
+			"--final --off \"2028-01-25=Tết Nguyên đán\" --off \"2028-01-26=Tết Nguyên đán\"",
 		func(c *command) func(*directory.Calendar) error {
-			year, decision := c.flags.Uint("year", 0, "the `year`"), c.flags.String("decision", "", "the `notice` that it follows")
+			year, decision := c.flags.Uint("year", 0, "the `year`"),
+				c.flags.String("decision", "", "the `notice` that it follows")
 			final := c.flags.Bool("final", false, "it is announced; otherwise due dates in it are marked provisional")
 			var off, worked repeated
 			c.flags.Var(&off, "off", "a weekday that is not worked, as `DAY=NAME`; may be repeated")
@@ -171,7 +177,9 @@ func calendarAddYearCommand() *command {
 				if *year < 2000 || *year > 9999 || *decision == "" {
 					return usagef("calendar add-year: give --year and --decision, as in: %s", c.example)
 				}
-				y := directory.CalendarYear{Year: uint16(*year), Decision: *decision, Final: *final, Off: []directory.DayOff{}, Worked: []directory.Date{}}
+				y := directory.CalendarYear{
+					Year: uint16(*year), Decision: *decision, Final: *final, Off: []directory.DayOff{}, Worked: []directory.Date{},
+				}
 				if err := fillYear(&y, off, worked); err != nil {
 					return usagef("calendar add-year: %v", err)
 				}
@@ -205,10 +213,13 @@ func fillYear(y *directory.CalendarYear, off, worked []string) error {
 
 func calendarHolidayCommand() *command {
 	return draftCommand("calendar holiday", "add a day that is not worked to a draft, or take one out",
-		"motcua calendar holiday --data /var/lib/motcua/directory --on 24/11/2027 --name \"Ngày Văn hóa Việt Nam\" --decision \"NQ 28/2026/QH16\"",
+		"motcua calendar holiday --data /var/lib/motcua/directory --on 24/11/2027 --name \"Ngày Văn hóa Việt Nam\" "+
+			"--decision \"NQ 28/2026/QH16\"",
 		func(c *command) func(*directory.Calendar) error {
-			on, decision := c.flags.String("on", "", "the `day`"), c.flags.String("decision", "", "the `notice` that it follows")
-			name, nameEN := c.flags.String("name", "", "`name` in Vietnamese"), c.flags.String("name-en", "", "`name` in English")
+			on, decision := c.flags.String("on", "", "the `day`"),
+				c.flags.String("decision", "", "the `notice` that it follows")
+			name, nameEN := c.flags.String("name", "", "`name` in Vietnamese"),
+				c.flags.String("name-en", "", "`name` in English")
 			remove := c.flags.Bool("remove", false, "take the day out")
 			return func(cal *directory.Calendar) error {
 				d, err := dateOf(*on)
@@ -223,9 +234,11 @@ func calendarHolidayCommand() *command {
 
 func calendarSwapCommand() *command {
 	return draftCommand("calendar swap", "swap a working day for a Saturday or Sunday in a draft",
-		"motcua calendar swap --data /var/lib/motcua/directory --off 23/11/2026 --worked 28/11/2026 --decision \"CV 3383/BNV-CVL\"",
+		"motcua calendar swap --data /var/lib/motcua/directory --off 23/11/2026 --worked 28/11/2026 --decision \"CV "+
+			"3383/BNV-CVL\"",
 		func(c *command) func(*directory.Calendar) error {
-			off, worked := c.flags.String("off", "", "the `day` that is not worked"), c.flags.String("worked", "", "the weekend `day` that is worked for it")
+			off, worked := c.flags.String("off", "", "the `day` that is not worked"),
+				c.flags.String("worked", "", "the weekend `day` that is worked for it")
 			decision := c.flags.String("decision", "", "the `notice` that it follows")
 			remove := c.flags.Bool("remove", false, "take the swap back")
 			return func(cal *directory.Calendar) error {

@@ -14,8 +14,10 @@ import (
 )
 
 func calendarPreviewCommand() *command {
-	c := newCommand("calendar preview", "", "show what a draft of the calendar moves, before it is published", "motcua calendar preview --data /var/lib/motcua/directory --file calendar.json")
-	dir, file := c.flags.String("data", "", directoryFolder), c.flags.String("file", "calendar.json", "`file` with the draft")
+	c := newCommand("calendar preview", "", "show what a draft of the calendar moves, before it is published",
+		"motcua calendar preview --data /var/lib/motcua/directory --file calendar.json")
+	dir, file := c.flags.String("data", "", directoryFolder),
+		c.flags.String("file", "calendar.json", "`file` with the draft")
 	asJSON := c.flags.Bool("json", false, "print JSON, for programs")
 	c.run = func(ctx context.Context, std stdio, _ []string) error {
 		draft, err := readDraft(c.name, *file)
@@ -90,12 +92,14 @@ func printCalendarPreview(w io.Writer, p centre.CalendarPreview) {
 	if len(p.Limits) == 0 {
 		fmt.Fprintf(t, "no limit of 1 to %d working days changes\n", centre.TriedLimits)
 	}
-	fmt.Fprintln(t, "\nDossiers that are not finished. What was promised stays; where a day is lost, an extension must be decided:")
+	fmt.Fprintln(t, "\nDossiers that are not finished. What was promised stays; "+
+		"where a day is lost, an extension must be decided:")
 	for _, d := range p.Dates {
 		fmt.Fprintf(t, "%d dossiers\tdue %s\twould be %s\n", d.Count, day(d.Due), day(d.Will))
 	}
 	for _, o := range p.Offices {
-		fmt.Fprintf(t, "%s\t%d lose a day\t%d may be finished early\t%d due on a day that becomes off\n", o.Office, o.Later, o.Earlier, o.OnDayOff)
+		fmt.Fprintf(t, "%s\t%d lose a day\t%d may be finished early\t%d due on a day that becomes off\n", o.Office,
+			o.Later, o.Earlier, o.OnDayOff)
 	}
 	if len(p.Dates)+len(p.Offices) == 0 {
 		fmt.Fprintln(t, "none is concerned")
@@ -106,9 +110,11 @@ func printCalendarPreview(w io.Writer, p centre.CalendarPreview) {
 func dayAndTime(at time.Time) string { return at.In(directory.Zone).Format("15:04 02/01/2006") }
 
 func calendarPublishCommand() *command {
-	c := newCommand("calendar publish", "", "publish a draft as the next version of the calendar; due dates already given stay",
+	c := newCommand("calendar publish", "",
+		"publish a draft as the next version of the calendar; due dates already given stay",
 		"motcua calendar publish --data /var/lib/motcua/directory --file calendar.json --decision \"Thông báo 9441/TB-BNV\"")
-	dir, file := c.flags.String("data", "", directoryFolder), c.flags.String("file", "calendar.json", "`file` with the draft")
+	dir, file := c.flags.String("data", "", directoryFolder),
+		c.flags.String("file", "calendar.json", "`file` with the draft")
 	decision := c.flags.String("decision", "", "the `decision` that it follows")
 	c.run = func(ctx context.Context, std stdio, _ []string) error {
 		if *decision == "" {
@@ -131,7 +137,8 @@ func calendarPublishCommand() *command {
 		if err := tool.Post(ctx, "/calendar", draft, &reach); err != nil {
 			return err
 		}
-		fmt.Fprintf(std.out, "published version %d; it reaches to %s, announced to %s. No due date was moved.\n", reach.Version, day(reach.Until), day(reach.Final))
+		fmt.Fprintf(std.out, "published version %d; it reaches to %s, announced to %s. No due date was moved.\n",
+			reach.Version, day(reach.Until), day(reach.Final))
 		warnOfMissingDays(std.err, draft, directory.DateOf(time.Now()))
 		return nil
 	}

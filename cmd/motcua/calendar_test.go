@@ -26,9 +26,12 @@ func TestACalendarIsDraftedPreviewedAndPublished(t *testing.T) {
 		}
 		return out + errs
 	}
-	run(0, "calendar", "add-year", "--data", dir, "--file", file, "--year", "2028", "--decision", "TB 1/TB-BNV", "--final", "--off", "2028-01-25=Tết Nguyên đán", "--off", "26/01/2028=Tết Nguyên đán", "--worked", "2028-02-05")
-	run(0, "calendar", "holiday", "--file", file, "--on", "12/02/2027", "--name", "Tết Nguyên đán", "--decision", "TB 2/TB-BNV")
-	run(0, "calendar", "swap", "--file", file, "--off", "03/09/2027", "--worked", "11/09/2027", "--decision", "TB 2/TB-BNV")
+	run(0, "calendar", "add-year", "--data", dir, "--file", file, "--year", "2028", "--decision", "TB 1/TB-BNV",
+		"--final", "--off", "2028-01-25=Tết Nguyên đán", "--off", "26/01/2028=Tết Nguyên đán", "--worked", "2028-02-05")
+	run(0, "calendar", "holiday", "--file", file, "--on", "12/02/2027", "--name", "Tết Nguyên đán", "--decision",
+		"TB 2/TB-BNV")
+	run(0, "calendar", "swap", "--file", file, "--off", "03/09/2027", "--worked", "11/09/2027", "--decision",
+		"TB 2/TB-BNV")
 	for why, line := range map[string][]string{
 		"is off by law":        {"holiday", "--on", "2027-02-08", "--remove", "--decision", "x"},
 		"does not have both":   {"swap", "--remove", "--off", "2027-09-03", "--worked", "2027-10-02", "--decision", "x"},
@@ -38,38 +41,46 @@ func TestACalendarIsDraftedPreviewedAndPublished(t *testing.T) {
 		"is named twice":       {"swap", "--off", "2027-09-03", "--worked", "2027-10-02", "--decision", "x"},
 		"is not off in the dr": {"holiday", "--on", "2027-10-04", "--remove", "--decision", "x"},
 	} {
-		if out := run(1, append([]string{"calendar", line[0], "--file", file}, line[1:]...)...); !strings.Contains(out, why) {
+		if out := run(1, append([]string{"calendar", line[0], "--file", file}, line[1:]...)...); !strings.Contains(out,
+			why) {
 			t.Errorf("%v: %s, want %q", line, out, why)
 		}
 	}
 	out := run(0, "calendar", "preview", "--data", dir, "--file", file)
-	for _, want := range []string{"becomes off     Thứ Sáu 12/02/2027", "becomes worked  Thứ Bảy 11/09/2027", "none is concerned",
+	for _, want := range []string{"becomes off     Thứ Sáu 12/02/2027", "becomes worked  Thứ Bảy 11/09/2027",
+		"none is concerned",
 		"2028 is marked as announced and lacks"} {
 		if !strings.Contains(out, want) {
 			t.Errorf("the preview does not say %q:\n%s", want, out)
 		}
 	}
-	if out := run(0, "calendar", "publish", "--data", dir, "--file", file, "--decision", "TB 2/TB-BNV"); !strings.Contains(out, "published version 2; it reaches to 31/12/2028") {
+	if out := run(0, "calendar", "publish", "--data", dir, "--file", file, "--decision",
+		"TB 2/TB-BNV"); !strings.Contains(out, "published version 2; it reaches to 31/12/2028") {
 		t.Errorf("published: %s", out)
 	}
-	if out := run(1, "calendar", "publish", "--data", dir, "--file", file, "--decision", "TB 2/TB-BNV"); !strings.Contains(out, "begin again from the one in force") {
+	if out := run(1, "calendar", "publish", "--data", dir, "--file", file, "--decision",
+		"TB 2/TB-BNV"); !strings.Contains(out, "begin again from the one in force") {
 		t.Errorf("a version is published twice: %s", out)
 	}
-	if out := run(0, "calendar", "show", "--data", dir, "--year", "2027"); !strings.Contains(out, "Nghỉ hoán đổi với Thứ Bảy 11/09") || strings.Contains(out, "2026\t") {
+	if out := run(0, "calendar", "show", "--data", dir, "--year", "2027"); !strings.Contains(out,
+		"Nghỉ hoán đổi với Thứ Bảy 11/09") || strings.Contains(out, "2026\t") {
 		t.Errorf("show: %s", out)
 	}
 	var first directory.Calendar
-	if err := json.Unmarshal([]byte(run(0, "calendar", "show", "--data", dir, "--version", "1", "--json")), &first); err != nil || first.Version != 1 || len(first.Years) != 4 {
+	if err := json.Unmarshal([]byte(run(0, "calendar", "show", "--data", dir, "--version", "1", "--json")),
+		&first); err != nil || first.Version != 1 || len(first.Years) != 4 {
 		t.Errorf("the first version is not kept: %v, %+v", err, first)
 	}
-	if out := run(0, "directory", "status", "--data", dir); !strings.Contains(out, "calendar") || !strings.Contains(out, "version 2, to 31/12/2028") {
+	if out := run(0, "directory", "status", "--data", dir); !strings.Contains(out, "calendar") ||
+		!strings.Contains(out, "version 2, to 31/12/2028") {
 		t.Errorf("status: %s", out)
 	}
 	if out := run(0, "calendar", "show", "--data", dir, "--year", "2034"); !strings.Contains(out, "20/02/2034") {
 		t.Errorf("a year that nobody has published has no Tết: %s", out)
 	}
 	run(0, "calendar", "add-year", "--file", file, "--year", "2029", "--decision", "BLLĐ")
-	run(0, "calendar", "swap", "--file", file, "--remove", "--off", "3/9/2027", "--worked", "11/9/2027", "--decision", "x")
+	run(0, "calendar", "swap", "--file", file, "--remove", "--off", "3/9/2027", "--worked", "11/9/2027",
+		"--decision", "x")
 	b, err := os.ReadFile(file)
 	for d, want := range map[string]bool{"2027-02-08": true, "2029-02-13": true, "2027-09-11": false} {
 		if strings.Contains(string(b), d) != want {
@@ -114,7 +125,8 @@ func TestAPreviewCountsAndMovesNothing(t *testing.T) {
 func TestACalendarThatEndsIsWarnedOf(t *testing.T) {
 	c := khanhhoa.Calendar()
 	for day, want := range map[directory.Date]string{
-		"2026-10-01": "", "2026-11-24": "not announced far enough", "2027-06-01": "not announced far enough", "2027-11-24": "the calendar ends", "2029-01-01": "the calendar ends",
+		"2026-10-01": "", "2026-11-24": "not announced far enough", "2027-06-01": "not announced far enough",
+		"2027-11-24": "the calendar ends", "2029-01-01": "the calendar ends",
 	} {
 		if got := c.Reach(day).Warning; want == "" && got != "" || !strings.Contains(got, want) {
 			t.Errorf("on %s: %q, want %q", day, got, want)

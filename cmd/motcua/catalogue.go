@@ -26,7 +26,8 @@ import (
 // catalogueCommands are the tools of the catalogue editor. Those that only read files need no server.
 func catalogueCommands() []*command {
 	return []*command{
-		catalogueLintCommand(), catalogueImportCommand(), catalogueDiffCommand(), cataloguePublishCommand(), catalogueWithdrawCommand(),
+		catalogueLintCommand(), catalogueImportCommand(), catalogueDiffCommand(), cataloguePublishCommand(),
+		catalogueWithdrawCommand(),
 		catalogueCancelCommand(), cataloguePostponeCommand(),
 		catalogueExportCommand(), catalogueHistoryCommand(), catalogueSearchCommand(), catalogueMissedCommand(),
 	}
@@ -47,12 +48,13 @@ type editor struct {
 
 func newEditor(c *command) *editor {
 	return &editor{
-		c:       c,
-		data:    c.flags.String("data", "", "`folder` of a running directory server, for what is published"),
-		mapping: c.flags.String("map", "", "CSV `file` that says what a source's words for levels, fields, agencies and units mean"),
-		lang:    c.flags.String("lang", "vi", "`language` of what is told: vi or en"),
-		json:    c.flags.Bool("json", false, "print JSON"),
-		state:   stateFlag(c),
+		c:    c,
+		data: c.flags.String("data", "", "`folder` of a running directory server, for what is published"),
+		mapping: c.flags.String("map", "",
+			"CSV `file` that says what a source's words for levels, fields, agencies and units mean"),
+		lang:  c.flags.String("lang", "vi", "`language` of what is told: vi or en"),
+		json:  c.flags.Bool("json", false, "print JSON"),
+		state: stateFlag(c),
 	}
 }
 
@@ -110,7 +112,8 @@ func (e *editor) read(std stdio, t catalogue.Tables, files []string) (out catalo
 			return out, err
 		}
 		out.Entries, out.Found = append(out.Entries, c.Entries...), append(out.Found, c.Found...)
-		out.Fields, out.Levels, out.Offices = append(out.Fields, c.Fields...), append(out.Levels, c.Levels...), append(out.Offices, c.Offices...)
+		out.Fields, out.Levels, out.Offices = append(out.Fields, c.Fields...), append(out.Levels, c.Levels...),
+			append(out.Offices, c.Offices...)
 		for k, n := range c.Left {
 			if out.Left == nil {
 				out.Left = map[string]int{}
@@ -183,7 +186,8 @@ func (e *editor) severityWords(s catalogue.Severity) string {
 	if *e.lang == "en" {
 		return string(s)
 	}
-	return map[catalogue.Severity]string{catalogue.Error: "lỗi", catalogue.Warning: "cảnh báo", catalogue.Check: "kiểm tra"}[s]
+	return map[catalogue.Severity]string{catalogue.Error: "lỗi", catalogue.Warning: "cảnh báo",
+		catalogue.Check: "kiểm tra"}[s]
 }
 
 // printTally prints the summary by fault.
@@ -196,7 +200,8 @@ func (e *editor) printTally(w io.Writer, all []catalogue.Finding) {
 	}
 	for _, t := range catalogue.TallyOf(all) {
 		fmt.Fprintf(w, "  %-9s %-22s %6d %s\n", e.severityWords(t.Severity), t.Code, t.Records,
-			fmt.Sprintf(e.say("bản ghi, ví dụ %s: %s", "records, as %s: %s"), dash(example[t.Code].Procedure), example[t.Code].Words(*e.lang)))
+			fmt.Sprintf(e.say("bản ghi, ví dụ %s: %s", "records, as %s: %s"), dash(example[t.Code].Procedure),
+				example[t.Code].Words(*e.lang)))
 	}
 }
 
@@ -209,7 +214,8 @@ func (e *editor) printLeft(w io.Writer, left map[string]int) {
 	for _, k := range slices.Sorted(maps.Keys(left)) {
 		parts = append(parts, fmt.Sprintf("%s (%d)", k, left[k]))
 	}
-	fmt.Fprintf(w, "%s: %s\n", e.say("Có trong tệp nguồn, danh mục không có chỗ ghi nên không chuyển", "In the source, with no place in a procedure, and not taken over"), strings.Join(parts, ", "))
+	fmt.Fprintf(w, "%s: %s\n", e.say("Có trong tệp nguồn, danh mục không có chỗ ghi nên không chuyển",
+		"In the source, with no place in a procedure, and not taken over"), strings.Join(parts, ", "))
 }
 
 // jsonFinding is a finding as a program reads it.

@@ -45,7 +45,8 @@ func (b *bar) at(done int) {
 	if b.total > 0 {
 		const width = 30
 		full := min(width, width*done/b.total)
-		line = fmt.Sprintf("%s [%s%s] %d/%d", b.what, strings.Repeat("#", full), strings.Repeat(".", width-full), done, b.total)
+		line = fmt.Sprintf("%s [%s%s] %d/%d", b.what, strings.Repeat("#", full), strings.Repeat(".", width-full),
+			done, b.total)
 	}
 	b.wide = max(b.wide, len(line))
 	fmt.Fprintf(b.w, "\r%-*s", b.wide, line)

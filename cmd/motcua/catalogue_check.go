@@ -48,10 +48,12 @@ func orUsage(err error, c *command) error {
 
 func (e *editor) printLint(std stdio, t catalogue.Tables, records int, found []catalogue.Finding) error {
 	lacking := directory.WithoutContact(t.On, t.Offices...)
-	errs, warnings, marks := catalogue.Count(found, catalogue.Error), catalogue.Count(found, catalogue.Warning), catalogue.Count(found, catalogue.Check)
+	errs, warnings, marks := catalogue.Count(found, catalogue.Error), catalogue.Count(found, catalogue.Warning),
+		catalogue.Count(found, catalogue.Check)
 	if *e.json {
 		err := printJSON(std.out, map[string]any{
-			"records": records, "errors": errs, "warnings": warnings, "to_check": marks, "findings": e.jsonFindings(found), "summary": catalogue.TallyOf(found),
+			"records": records, "errors": errs, "warnings": warnings, "to_check": marks,
+			"findings": e.jsonFindings(found), "summary": catalogue.TallyOf(found),
 			"offices_without_contact": append([]directory.OfficeCode{}, lacking...),
 		})
 		if err != nil {
@@ -59,9 +61,11 @@ func (e *editor) printLint(std stdio, t catalogue.Tables, records int, found []c
 		}
 	} else {
 		for _, f := range found {
-			fmt.Fprintf(std.out, "%s: %s %s %s %s: %s\n", f.Place, e.severityWords(f.Code.Severity()), f.Code, dash(f.Procedure), dash(f.Path), f.Words(*e.lang))
+			fmt.Fprintf(std.out, "%s: %s %s %s %s: %s\n", f.Place, e.severityWords(f.Code.Severity()), f.Code,
+				dash(f.Procedure), dash(f.Path), f.Words(*e.lang))
 		}
-		fmt.Fprintf(std.out, e.say("%d bản ghi: %d lỗi, %d cảnh báo, %d mục cần kiểm tra\n", "%d records: %d errors, %d warnings, %d marks to check\n"), records, errs, warnings, marks)
+		fmt.Fprintf(std.out, e.say("%d bản ghi: %d lỗi, %d cảnh báo, %d mục cần kiểm tra\n",
+			"%d records: %d errors, %d warnings, %d marks to check\n"), records, errs, warnings, marks)
 		e.printTally(std.out, found)
 		e.printWithoutContact(std, lacking)
 	}
@@ -72,11 +76,14 @@ func (e *editor) printLint(std stdio, t catalogue.Tables, records int, found []c
 }
 
 func catalogueImportCommand() *command {
-	c := newCommand("catalogue import", "FILE…", "make draft procedures of what offices and portals keep; nothing is published",
-		"motcua catalogue import --out nhap.xlsx --report giu-lai.xlsx procedures.jsonl\nmotcua catalogue import --map bang-tra.csv --out nhap.xlsx thu-tuc-so-tu-phap.xlsx")
+	c := newCommand("catalogue import", "FILE…",
+		"make draft procedures of what offices and portals keep; nothing is published",
+		"motcua catalogue import --out nhap.xlsx --report giu-lai.xlsx procedures.jsonl\n"+
+			"motcua catalogue import --map bang-tra.csv --out nhap.xlsx thu-tuc-so-tu-phap.xlsx")
 	e := newEditor(c)
 	out := c.flags.String("out", "", "`file` for the drafts: .xlsx or .json")
-	report := c.flags.String("report", "", "`file` for the records that are held back: .xlsx or .json (default: beside --out)")
+	report := c.flags.String("report", "",
+		"`file` for the records that are held back: .xlsx or .json (default: beside --out)")
 	c.run = func(ctx context.Context, std stdio, args []string) error {
 		if err := e.check(); err != nil || len(args) == 0 || *out == "" {
 			return orUsage(err, c)
@@ -127,21 +134,25 @@ func (e *editor) printImport(std stdio, cat catalogue.Catalogue, j catalogue.Jud
 		n[o]++
 	}
 	if sum := n[catalogue.Imported] + n[catalogue.WithWarnings] + n[catalogue.HeldBack]; sum != len(cat.Entries) {
-		return fmt.Errorf("import: %d records read, %d accounted for: this is a fault of the program, report it with the file", len(cat.Entries), sum)
+		return fmt.Errorf("import: %d records read, %d accounted for: this is a fault of the program, "+
+			"report it with the file", len(cat.Entries), sum)
 	}
 	if *e.json {
 		return printJSON(std.out, map[string]any{
-			"records": len(cat.Entries), "imported": n[catalogue.Imported], "with_warnings": n[catalogue.WithWarnings], "held_back": n[catalogue.HeldBack],
-			"out": out, "report": report, "summary": catalogue.TallyOf(j.Findings), "not_taken_over": cat.Left,
+			"records": len(cat.Entries), "imported": n[catalogue.Imported], "with_warnings": n[catalogue.WithWarnings],
+			"held_back": n[catalogue.HeldBack],
+			"out":       out, "report": report, "summary": catalogue.TallyOf(j.Findings), "not_taken_over": cat.Left,
 		})
 	}
-	fmt.Fprintf(std.out, e.say("%d bản ghi = %d nhập được + %d nhập được, cần xem lại + %d giữ lại\n", "%d records = %d imported + %d imported with warnings + %d held back\n"),
+	fmt.Fprintf(std.out, e.say("%d bản ghi = %d nhập được + %d nhập được, cần xem lại + %d giữ lại\n",
+		"%d records = %d imported + %d imported with warnings + %d held back\n"),
 		len(cat.Entries), n[catalogue.Imported], n[catalogue.WithWarnings], n[catalogue.HeldBack])
 	e.printTally(std.out, j.Findings)
 	e.printLeft(std.out, cat.Left)
 	fmt.Fprintf(std.out, e.say("Bản nháp: %s\n", "Drafts: %s\n"), out)
 	if n[catalogue.HeldBack] > 0 {
-		fmt.Fprintf(std.out, e.say("Giữ lại: %s (sửa theo cột “Lỗi cần sửa” rồi nhập lại)\n", "Held back: %s (mend what the column “Lỗi cần sửa” says, and import it again)\n"), report)
+		fmt.Fprintf(std.out, e.say("Giữ lại: %s (sửa theo cột “Lỗi cần sửa” rồi nhập lại)\n",
+			"Held back: %s (mend what the column “Lỗi cần sửa” says, and import it again)\n"), report)
 	}
 	return nil
 }

@@ -15,8 +15,10 @@ import (
 )
 
 func catalogueDiffCommand() *command {
-	c := newCommand("catalogue diff", "FILE…", "say in words what files change of what is published, and how many dossiers in progress that touches",
-		"motcua catalogue diff --data /var/lib/motcua/directory nhap.xlsx\nmotcua catalogue diff --lang en --against published.json nhap.xlsx")
+	c := newCommand("catalogue diff", "FILE…",
+		"say in words what files change of what is published, and how many dossiers in progress that touches",
+		"motcua catalogue diff --data /var/lib/motcua/directory nhap.xlsx\n"+
+			"motcua catalogue diff --lang en --against published.json nhap.xlsx")
 	e := newEditor(c)
 	against := c.flags.String("against", "", "exported `file` to compare with, in place of what is published")
 	whole := c.flags.Bool("whole", false, "the files are the whole catalogue: what they do not name is withdrawn")
@@ -78,7 +80,9 @@ func (e *editor) tablesOf(std stdio, t catalogue.Tables, path string) (catalogue
 
 func catalogueExportCommand() *command {
 	c := newCommand("catalogue export", "", "write what is published to a workbook or JSON, as it stands on a date",
-		"motcua catalogue export --data /var/lib/motcua/directory --out danh-muc.xlsx\nmotcua catalogue export --data /var/lib/motcua/directory --date 01/01/2027 --field \"Hộ tịch\" --office H32.22327 --out ho-tich.json")
+		"motcua catalogue export --data /var/lib/motcua/directory --out danh-muc.xlsx\n"+
+			"motcua catalogue export --data /var/lib/motcua/directory --date 01/01/2027 --field \"Hộ tịch\" "+
+			"--office H32.22327 --out ho-tich.json")
 	e := newEditor(c)
 	out := c.flags.String("out", "", "`file` to write: .xlsx or .json")
 	date := c.flags.String("date", "", "`date` on which it stands so (default today)")
@@ -172,7 +176,8 @@ func exported(t catalogue.Tables, field string, office directory.OfficeCode) (ou
 
 func catalogueWithdrawCommand() *command {
 	c := newCommand("catalogue withdraw", "CODE…", "end procedures from a date on; dossiers in progress finish",
-		"motcua catalogue withdraw --data /var/lib/motcua/directory --author \"Trần Thị Bình\" --decision \"Quyết định 1234/QĐ-UBND\" --from 01/01/2027 1.001193")
+		"motcua catalogue withdraw --data /var/lib/motcua/directory --author \"Trần Thị Bình\" --decision \"Quyết "+
+			"định 1234/QĐ-UBND\" --from 01/01/2027 1.001193")
 	e, p := newEditor(c), newPublishing(c)
 	c.run = func(ctx context.Context, std stdio, args []string) error {
 		if err := e.check(); err != nil || len(args) == 0 {
@@ -196,7 +201,9 @@ func catalogueWithdrawCommand() *command {
 			if !ok {
 				return fmt.Errorf("withdraw: no procedure %s is published; motcua catalogue export lists them", code)
 			}
-			plan.Missing = append(plan.Missing, catalogue.Change{Kind: catalogue.Missing, Code: code, Name: old.Name, Old: old.Version, Touches: t.Touches(code, e.nodes)})
+			plan.Missing = append(plan.Missing, catalogue.Change{
+				Kind: catalogue.Missing, Code: code, Name: old.Name, Old: old.Version, Touches: t.Touches(code, e.nodes),
+			})
 		}
 		ended := plan.Whole(terms.From, terms.Decision)
 		for i := range ended {
@@ -227,8 +234,9 @@ func catalogueHistoryCommand() *command {
 			return printJSON(std.out, all)
 		}
 		if len(all) == 0 {
-			fmt.Fprint(std.out, e.say("Chưa có lần công bố nào được ghi nhận. Bảng dữ liệu có sẵn trong chương trình không tính.\n",
-				"No publication is recorded yet. The tables that the program brings do not count.\n"))
+			fmt.Fprint(std.out,
+				e.say("Chưa có lần công bố nào được ghi nhận. Bảng dữ liệu có sẵn trong chương trình không tính.\n",
+					"No publication is recorded yet. The tables that the program brings do not count.\n"))
 		}
 		for _, p := range all {
 			e.printPublication(std, p)
@@ -239,13 +247,16 @@ func catalogueHistoryCommand() *command {
 }
 
 func (e *editor) printPublication(std stdio, p server.PublicationRows) {
-	fmt.Fprintf(std.out, e.say("%d. %s, %s: %s, áp dụng từ %s, %d dòng\n", "%d. %s, %s: %s, from %s, %d rows\n"), p.Number,
-		time.UnixMilli(p.At).In(directory.Zone).Format("02/01/2006 15:04"), p.Terms.Author, p.Terms.Decision, catalogue.DateWords(p.Terms.From), p.Changed)
+	fmt.Fprintf(std.out, e.say("%d. %s, %s: %s, áp dụng từ %s, %d dòng\n", "%d. %s, %s: %s, from %s, %d rows\n"),
+		p.Number,
+		time.UnixMilli(p.At).In(directory.Zone).Format("02/01/2006 15:04"), p.Terms.Author, p.Terms.Decision,
+		catalogue.DateWords(p.Terms.From), p.Changed)
 	if p.Terms.Note != "" {
 		fmt.Fprintf(std.out, "   %s\n", p.Terms.Note)
 	}
 	if p.Done < p.Parts {
-		fmt.Fprintf(std.out, e.say("   chưa xong: mới có %d trên %d phần; công bố lại tệp đó\n", "   not finished: %d of %d parts came; publish that file again\n"), p.Done, p.Parts)
+		fmt.Fprintf(std.out, e.say("   chưa xong: mới có %d trên %d phần; công bố lại tệp đó\n",
+			"   not finished: %d of %d parts came; publish that file again\n"), p.Done, p.Parts)
 	}
 	codes := []string{}
 	for _, key := range p.Rows {

@@ -27,12 +27,13 @@ type publishing struct {
 
 func newPublishing(c *command) publishing {
 	return publishing{
-		author:   c.flags.String("author", "", "`name` of the editor, kept with the publication; on a server alone"),
-		decision: c.flags.String("decision", "", "`decision` that it rests on, as in \"Quyết định 1234/QĐ-UBND ngày 20/11/2026\""),
-		note:     c.flags.String("note", "", "`note` kept with the publication"),
-		from:     c.flags.String("from", "", "`date` from which it holds, dd/mm/yyyy or yyyy-mm-dd (default today)"),
-		yes:      c.flags.Bool("yes", false, "do not ask to confirm"),
-		dry:      c.flags.Bool("dry-run", false, "show what would happen, and do nothing"),
+		author: c.flags.String("author", "", "`name` of the editor, kept with the publication; on a server alone"),
+		decision: c.flags.String("decision", "",
+			"`decision` that it rests on, as in \"Quyết định 1234/QĐ-UBND ngày 20/11/2026\""),
+		note: c.flags.String("note", "", "`note` kept with the publication"),
+		from: c.flags.String("from", "", "`date` from which it holds, dd/mm/yyyy or yyyy-mm-dd (default today)"),
+		yes:  c.flags.Bool("yes", false, "do not ask to confirm"),
+		dry:  c.flags.Bool("dry-run", false, "show what would happen, and do nothing"),
 	}
 }
 
@@ -43,7 +44,9 @@ func (p publishing) terms(c *command) (directory.Terms, error) {
 	case err != nil:
 		return directory.Terms{}, usagef("%s: --from: %v", c.name, err)
 	case from < today:
-		return directory.Terms{}, usagef("%s: --from: %s has passed, and nothing begins or ends before it is published; leave --from out for today", c.name, catalogue.DateWords(from))
+		return directory.Terms{},
+			usagef("%s: --from: %s has passed, and nothing begins or ends before it is published; "+
+				"leave --from out for today", c.name, catalogue.DateWords(from))
 	}
 	t := directory.Terms{Author: *p.author, Decision: *p.decision, Note: *p.note, From: from}
 	if *p.dry {
@@ -75,13 +78,16 @@ func parseDate(s string, otherwise directory.Date) (directory.Date, error) {
 }
 
 func cataloguePublishCommand() *command {
-	c := newCommand("catalogue publish", "[FILE…]", "put the procedures or annexes of files in force; without a file the embedded tables of Khánh Hòa",
+	c := newCommand("catalogue publish", "[FILE…]",
+		"put the procedures or annexes of files in force; without a file the embedded tables of Khánh Hòa",
 		"motcua catalogue publish --data /var/lib/motcua/directory --state 2025\n"+
-			"motcua catalogue publish --data /var/lib/motcua/directory --author \"Trần Thị Bình\" --decision \"Quyết định 1234/QĐ-UBND\" --from 01/01/2027 nhap.xlsx")
+			"motcua catalogue publish --data /var/lib/motcua/directory --author \"Trần Thị Bình\" --decision "+
+			"\"Quyết định 1234/QĐ-UBND\" --from 01/01/2027 nhap.xlsx")
 	e, p := newEditor(c), newPublishing(c)
 	accept := c.flags.Bool("accept-marks", false, "publish drafts with marks that nobody has removed")
 	whole := c.flags.Bool("whole", false, "the files are the whole catalogue: withdraw what they do not name")
-	anyway := c.flags.Bool("anyway", false, "with --yes: publish also what was edited from an older version than the one in force")
+	anyway := c.flags.Bool("anyway", false,
+		"with --yes: publish also what was edited from an older version than the one in force")
 	c.run = func(ctx context.Context, std stdio, args []string) error {
 		if err := e.check(); err != nil {
 			return err
@@ -108,7 +114,8 @@ func cataloguePublishCommand() *command {
 		}
 		if n := plan.Undoing(); n > 0 && *p.yes && !*anyway && !*p.dry {
 			e.printPlan(std, plan)
-			return fmt.Errorf("publish: %d changes were edited from an older version than the one published since, and would undo it; look at those marked above, or give --anyway", n)
+			return fmt.Errorf("publish: %d changes were edited from an older version than the one published since, "+
+				"and would undo it; look at those marked above, or give --anyway", n)
 		}
 		var ended []directory.Withdrawal
 		if *whole {
@@ -140,7 +147,8 @@ func (e *editor) publishEmbedded(ctx context.Context, std stdio, p publishing) e
 		return err
 	}
 	if *p.dry {
-		fmt.Fprintf(std.out, "would publish %d offices, %d fields, %d procedures\n", len(tables.Offices), len(tables.Fields), len(tables.Procedures))
+		fmt.Fprintf(std.out, "would publish %d offices, %d fields, %d procedures\n", len(tables.Offices),
+			len(tables.Fields), len(tables.Procedures))
 		e.printState(std)
 		return nil
 	}
@@ -165,7 +173,9 @@ func (e *editor) printState(std stdio) {
 }
 
 // plan lints files and compares them with what is published. Errors refuse it, and marks unless they are accepted.
-func (e *editor) plan(ctx context.Context, std stdio, files []string, terms directory.Terms, accept bool) (plan catalogue.Plan, err error) {
+func (e *editor) plan(
+	ctx context.Context, std stdio, files []string, terms directory.Terms, accept bool,
+) (plan catalogue.Plan, err error) {
 	t, err := e.tables(ctx)
 	if err != nil {
 		return plan, err
@@ -183,7 +193,9 @@ func (e *editor) plan(ctx context.Context, std stdio, files []string, terms dire
 	}
 	plan = catalogue.PlanOf(cat, t, e.nodes, terms.From, terms.Decision)
 	if n := plan.MarksAmong(found); n > 0 && !accept {
-		return plan, fmt.Errorf("publish: %d marks of what a person must check are left; look at each and remove it (column “Cần kiểm tra”, or member \"check\"), or give --accept-marks", n)
+		return plan, fmt.Errorf(
+			"publish: %d marks of what a person must check are left; "+
+				"look at each and remove it (column “Cần kiểm tra”, or member \"check\"), or give --accept-marks", n)
 	}
 	return plan, fits(t, plan)
 }
@@ -199,12 +211,16 @@ func fits(t catalogue.Tables, plan catalogue.Plan) error {
 		size += len(b)
 	}
 	if most := edition.MaxBody - 2<<20; size > most {
-		return fmt.Errorf("publish: all versions of all procedures would take %d bytes of an edition, at most %d; publish fewer, or shorten long texts", size, most)
+		return fmt.Errorf("publish: all versions of all procedures would take %d bytes of an edition, at most %d; "+
+			"publish fewer, or shorten long texts", size, most)
 	}
 	return nil
 }
 
-func (e *editor) publishPlan(ctx context.Context, std stdio, p publishing, terms directory.Terms, plan catalogue.Plan, ended []directory.Withdrawal) error {
+func (e *editor) publishPlan(
+	ctx context.Context, std stdio, p publishing, terms directory.Terms, plan catalogue.Plan,
+	ended []directory.Withdrawal,
+) error {
 	if *e.json && *p.dry {
 		return printJSON(std.out, e.jsonPlan(plan))
 	}
@@ -214,7 +230,9 @@ func (e *editor) publishPlan(ctx context.Context, std stdio, p publishing, terms
 	if *p.dry || len(plan.Changes)+len(plan.Fields)+len(plan.Levels)+len(plan.Offices) == 0 {
 		return nil
 	}
-	if err := e.confirm(std, *p.yes, fmt.Sprintf(e.say("Công bố %d thay đổi, áp dụng từ %s theo “%s”?", "Publish %d changes, from %s, under “%s”?"), len(plan.Changes), catalogue.DateWords(terms.From), terms.Decision)); err != nil {
+	if err := e.confirm(std, *p.yes,
+		fmt.Sprintf(e.say("Công bố %d thay đổi, áp dụng từ %s theo “%s”?", "Publish %d changes, from %s, under “%s”?"),
+			len(plan.Changes), catalogue.DateWords(terms.From), terms.Decision)); err != nil {
 		return err
 	}
 	if e.tool.Remote {
@@ -223,7 +241,9 @@ func (e *editor) publishPlan(ctx context.Context, std stdio, p publishing, terms
 	}
 	var out server.Published
 	if len(plan.Procedures())+len(plan.Fields)+len(plan.Levels)+len(plan.Offices) > 0 {
-		all := server.Publication{Levels: plan.Levels, Offices: plan.Offices, Fields: plan.Fields, Procedures: plan.Procedures(), Terms: &terms}
+		all := server.Publication{
+			Levels: plan.Levels, Offices: plan.Offices, Fields: plan.Fields, Procedures: plan.Procedures(), Terms: &terms,
+		}
 		if err := e.tool.Post(ctx, "/publish", all, &out); err != nil {
 			return err
 		}
@@ -241,7 +261,8 @@ func (e *editor) withdraw(ctx context.Context, std stdio, all []directory.Withdr
 	for len(all) > 0 {
 		n := min(withdrawAtOnce, len(all))
 		var out server.Published
-		if err := e.tool.Post(ctx, "/withdraw", server.WithdrawRequest{Withdrawals: all[:n], Terms: terms}, &out); err != nil {
+		if err := e.tool.Post(ctx, "/withdraw", server.WithdrawRequest{Withdrawals: all[:n], Terms: terms},
+			&out); err != nil {
 			return err
 		}
 		if err := e.printPublished(std, out); err != nil {
@@ -256,7 +277,8 @@ func (e *editor) printPublished(std stdio, out server.Published) error {
 	if *e.json {
 		return printJSON(std.out, out)
 	}
-	fmt.Fprintf(std.out, e.say("Đã công bố, lần thứ %d; %d dòng mới hoặc thay đổi.\n", "Published as number %d; rows new or changed: %d.\n"), out.Publication, out.Changed)
+	fmt.Fprintf(std.out, e.say("Đã công bố, lần thứ %d; %d dòng mới hoặc thay đổi.\n",
+		"Published as number %d; rows new or changed: %d.\n"), out.Publication, out.Changed)
 	return nil
 }
 
@@ -288,19 +310,24 @@ func (e *editor) printPlan(std stdio, plan catalogue.Plan) {
 		fmt.Fprintf(std.out, e.say("+ cấp: %s\n", "+ level: %s\n"), l.Name.In(*e.lang))
 	}
 	for _, o := range plan.Offices {
-		fmt.Fprintf(std.out, e.say("+ cơ quan: %s\n", "+ office: %s\n"), catalogue.OfficeCell(o, directory.DateOf(time.Now())))
+		fmt.Fprintf(std.out, e.say("+ cơ quan: %s\n", "+ office: %s\n"),
+			catalogue.OfficeCell(o, directory.DateOf(time.Now())))
 	}
 	kinds := map[catalogue.ChangeKind]int{}
 	for _, c := range plan.Changes {
 		kinds[c.Kind]++
 		fmt.Fprintln(std.out, strings.Join(c.Words(*e.lang), "\n"))
 	}
-	fmt.Fprintf(std.out, e.say("%d thêm mới, %d thay đổi, %d khôi phục, %d bãi bỏ, %d không đổi, %d đang công bố không có trong tệp\n",
-		"%d new, %d changed, %d revived, %d withdrawn, %d unchanged, %d published and not in the file\n"),
-		kinds[catalogue.Added], kinds[catalogue.Changed], kinds[catalogue.Revived], kinds[catalogue.Ended], plan.Unchanged, len(plan.Missing))
+	fmt.Fprintf(std.out,
+		e.say("%d thêm mới, %d thay đổi, %d khôi phục, %d bãi bỏ, %d không đổi, %d đang công bố không có trong tệp\n",
+			"%d new, %d changed, %d revived, %d withdrawn, %d unchanged, %d published and not in the file\n"),
+		kinds[catalogue.Added], kinds[catalogue.Changed], kinds[catalogue.Revived], kinds[catalogue.Ended],
+		plan.Unchanged, len(plan.Missing))
 	if plan.Older > 0 {
-		fmt.Fprintf(std.out, e.say("Trong số không đổi, %d dòng là phiên bản cũ không ai sửa; muốn áp dụng lại, ghi ngày vào cột “Có hiệu lực từ”.\n",
-			"Of the unchanged, %d are older versions that nobody has edited; to put one in force again, write a day into its column “Có hiệu lực từ”.\n"), plan.Older)
+		fmt.Fprintf(std.out, e.say("Trong số không đổi, %d dòng là phiên bản cũ không ai sửa; "+
+			"muốn áp dụng lại, ghi ngày vào cột “Có hiệu lực từ”.\n",
+			"Of the unchanged, %d are older versions that nobody has edited; "+
+				"to put one in force again, write a day into its column “Có hiệu lực từ”.\n"), plan.Older)
 	}
 }
 
@@ -314,5 +341,8 @@ func (e *editor) jsonPlan(plan catalogue.Plan) any {
 	for _, c := range plan.Changes {
 		out = append(out, change{c, c.Words(*e.lang)})
 	}
-	return map[string]any{"changes": out, "unchanged": plan.Unchanged, "missing": plan.Missing, "fields": plan.Fields, "levels": plan.Levels, "offices": plan.Offices}
+	return map[string]any{
+		"changes": out, "unchanged": plan.Unchanged, "missing": plan.Missing, "fields": plan.Fields,
+		"levels": plan.Levels, "offices": plan.Offices,
+	}
 }

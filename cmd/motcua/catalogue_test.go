@@ -83,12 +83,14 @@ func TestImportAccountsForEveryRecord(t *testing.T) {
 		}
 		before, _ := os.ReadFile(taken)
 		code, _, errs := typed(t, line...)
-		if after, _ := os.ReadFile(taken); code != 1 || !strings.Contains(errs, "is there already") || !bytes.Equal(before, after) {
+		if after, _ := os.ReadFile(taken); code != 1 || !strings.Contains(errs, "is there already") ||
+			!bytes.Equal(before, after) {
 			t.Errorf("written over %s: exit %d, %s", taken, code, errs)
 		}
 	}
 	out = filepath.Join(t.TempDir(), "nhap.xlsx")
-	words := worked(t, "catalogue", "import", "--lang", "en", "--out", out, "../../directory/catalogue/testdata/records.jsonl")
+	words := worked(t, "catalogue", "import", "--lang", "en", "--out", out,
+		"../../directory/catalogue/testdata/records.jsonl")
 	if !strings.Contains(words, "not taken over: ") || !strings.Contains(words, "Held back: ") {
 		t.Errorf("it says\n%s", words)
 	}
@@ -99,7 +101,9 @@ func TestLintExitsByWhatItFinds(t *testing.T) {
 	bad, good := filepath.Join(dir, "bad.json"), filepath.Join(dir, "good.json")
 	os.WriteFile(bad, []byte("[\n{\"code\": \"1.000001\", \"name\": {\"vi\": \"\"}, \"form\": {}}]"), 0o600)
 	code, out, errs := typed(t, "catalogue", "lint", "--lang", "en", bad)
-	if code != 1 || !strings.Contains(out, "bad.json:2: error no-name 1.000001 name.vi: the procedure has no Vietnamese name") || !strings.Contains(out, "error bad-form") {
+	if code != 1 || !strings.Contains(out,
+		"bad.json:2: error no-name 1.000001 name.vi: the procedure has no Vietnamese name") ||
+		!strings.Contains(out, "error bad-form") {
 		t.Errorf("exit %d\n%s%s", code, out, errs)
 	}
 	code, out, _ = typed(t, "catalogue", "lint", "--json", bad)
@@ -149,7 +153,8 @@ func TestAnEditorChangesTheCatalogue(t *testing.T) {
 	worked(t, "catalogue", "export", "--data", dir, "--out", late)
 	worked(t, "catalogue", "export", "--data", dir, "--out", book, "--field", "Hộ tịch", "--office", "H32.22327")
 	before := published(t, dir)
-	if out := worked(t, "catalogue", "diff", "--data", dir, "--lang", "en", book); !strings.Contains(out, "0 new, 0 changed") {
+	if out := worked(t, "catalogue", "diff", "--data", dir, "--lang", "en", book); !strings.Contains(out,
+		"0 new, 0 changed") {
 		t.Errorf("an export differs from what it was made of:\n%s", out)
 	}
 	edit(t, file, func(c *catalogue.Catalogue) {
@@ -157,7 +162,8 @@ func TestAnEditorChangesTheCatalogue(t *testing.T) {
 		c.Entries[0].Limit = directory.Limit{Amount: 77, Unit: directory.WorkingDay}
 	})
 	code := before.Procedures[0].Code
-	if out := worked(t, "catalogue", "diff", "--data", dir, file); !strings.Contains(out, "thành 77 ngày làm việc") || !strings.Contains(out, "hồ sơ đang giải quyết") {
+	if out := worked(t, "catalogue", "diff", "--data", dir, file); !strings.Contains(out, "thành 77 ngày làm việc") ||
+		!strings.Contains(out, "hồ sơ đang giải quyết") {
 		t.Errorf("diff:\n%s", out)
 	}
 	say := []string{"--data", dir, "--author", "Bình", "--decision", "QĐ 5", "--from", "01/01/2099"}
@@ -170,7 +176,8 @@ func TestAnEditorChangesTheCatalogue(t *testing.T) {
 	refused("--yes", append([]string{"catalogue", "publish", file}, say...)...)
 	refused("--author", "catalogue", "publish", "--data", dir, "--yes", file)
 	for _, what := range []string{"publish", "withdraw"} {
-		refused("01/01/2020 has passed", "catalogue", what, "--data", dir, "--author", "Bình", "--decision", "QĐ 5", "--from", "01/01/2020", "--yes", file)
+		refused("01/01/2020 has passed", "catalogue", what, "--data", dir, "--author", "Bình", "--decision", "QĐ 5",
+			"--from", "01/01/2020", "--yes", file)
 	}
 	worked(t, append([]string{"catalogue", "publish", "--dry-run", file}, say...)...)
 	if len(published(t, dir).Procedures) != len(before.Procedures) {
@@ -180,15 +187,18 @@ func TestAnEditorChangesTheCatalogue(t *testing.T) {
 	worked(t, append([]string{"catalogue", "withdraw", "--yes", before.Procedures[3].Code}, say...)...)
 	after := published(t, dir)
 	i := slices.IndexFunc(after.Procedures, func(p directory.Procedure) bool { return p.Code == code && p.Version == 2 })
-	if i < 0 || after.Procedures[i].Limit.Amount != 77 || after.Procedures[i].Valid.From != "2099-01-01" || after.Procedures[i].Decision != "QĐ 5" {
+	if i < 0 || after.Procedures[i].Limit.Amount != 77 || after.Procedures[i].Valid.From != "2099-01-01" ||
+		after.Procedures[i].Decision != "QĐ 5" {
 		t.Errorf("version 2: %+v", after.Procedures[max(i, 0)])
 	}
-	if len(after.Procedures) != len(before.Procedures)+1 || len(after.Withdrawn) != 1 || after.Withdrawn[0].From != "2099-01-01" {
+	if len(after.Procedures) != len(before.Procedures)+1 || len(after.Withdrawn) != 1 ||
+		after.Withdrawn[0].From != "2099-01-01" {
 		t.Errorf("%d procedures, withdrawn %+v", len(after.Procedures), after.Withdrawn)
 	}
 	now := filepath.Join(t.TempDir(), "now.xlsx")
 	worked(t, "catalogue", "export", "--data", dir, "--out", now)
-	if out := worked(t, "catalogue", "diff", "--data", dir, "--lang", "en", now); !strings.Contains(out, "0 new, 0 changed, 0 revived") {
+	if out := worked(t, "catalogue", "diff", "--data", dir, "--lang", "en", now); !strings.Contains(out,
+		"0 new, 0 changed, 0 revived") {
 		t.Errorf("what holds today would undo what is decided for later:\n%s", out)
 	}
 	edit(t, late, func(c *catalogue.Catalogue) {
@@ -196,10 +206,12 @@ func TestAnEditorChangesTheCatalogue(t *testing.T) {
 		c.Entries[0].Limit.Amount = 66
 	})
 	then := []string{"--data", dir, "--author", "Cúc", "--decision", "QĐ 6", "--from", "02/01/2099"}
-	refused("1 changes were edited from an older version", append([]string{"catalogue", "publish", "--yes", late}, then...)...)
+	refused("1 changes were edited from an older version",
+		append([]string{"catalogue", "publish", "--yes", late}, then...)...)
 	worked(t, append([]string{"catalogue", "publish", "--yes", "--anyway", late}, then...)...)
 	history := worked(t, "catalogue", "history", "--data", dir)
-	if !strings.Contains(history, "1. ") || !strings.Contains(history, "Bình: QĐ 5") || !strings.Contains(history, code+" v2") || !strings.Contains(history, "2. ") {
+	if !strings.Contains(history, "1. ") || !strings.Contains(history, "Bình: QĐ 5") ||
+		!strings.Contains(history, code+" v2") || !strings.Contains(history, "2. ") {
 		t.Errorf("history:\n%s", history)
 	}
 }
@@ -216,7 +228,8 @@ func TestMarksAndErrorsKeepADraftBack(t *testing.T) {
 	worked(t, append(line, "--accept-marks")...)
 	n := len(published(t, dir).Procedures)
 	edit(t, out, func(c *catalogue.Catalogue) { c.Entries[0].Limit.Unit = "" })
-	if code, _, errs := typed(t, append(line, "--accept-marks")...); code != 1 || !strings.Contains(errs, "limit-no-unit") || len(published(t, dir).Procedures) != n {
+	if code, _, errs := typed(t, append(line, "--accept-marks")...); code != 1 ||
+		!strings.Contains(errs, "limit-no-unit") || len(published(t, dir).Procedures) != n {
 		t.Errorf("exit %d: %s", code, errs)
 	}
 }

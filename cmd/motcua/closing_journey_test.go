@@ -42,7 +42,8 @@ func TestAnOfficeClosesInABrowser(t *testing.T) {
 
 // administrator makes an account with which the commune's hand-over is ordered, and signs in.
 func (j *journey) administrator(b *browser) *browser {
-	out := j.typed("account", "add", "--data", j.demo.Folder("dir-1"), "--office", "H32.22693", "--role", "admin", "--name", "Trần Minh Quản", "qt.dien-an")
+	out := j.typed("account", "add", "--data", j.demo.Folder("dir-1"), "--office", "H32.22693", "--role", "admin",
+		"--name", "Trần Minh Quản", "qt.dien-an")
 	b.open(j.url(commune, "/vi/desk"))
 	b.fill("Tên đăng nhập", "qt.dien-an")
 	first := firstPassword.FindString(out)
@@ -68,7 +69,8 @@ func (j *journey) typed(words ...string) string {
 // closes has the commune closed since today, under a decision.
 func (j *journey) closes() {
 	today := time.Now().In(time.FixedZone("", 7*60*60)).Format("2006-01-02")
-	j.typed("office", "close", "--data", j.demo.Folder("dir-1"), "--anyway", "--on", today, "--decision", "NQ 1667/NQ-UBTVQH15", "--successor", "H32.22702", "H32.22693")
+	j.typed("office", "close", "--data", j.demo.Folder("dir-1"), "--anyway", "--on", today, "--decision",
+		"NQ 1667/NQ-UBTVQH15", "--successor", "H32.22702", "H32.22693")
 }
 
 func (j *journey) ordersHandOver(b *browser) {

@@ -37,7 +37,9 @@ func (e *doubtError) Error() string { return e.message }
 func usagef(format string, a ...any) error { return &usageError{fmt.Sprintf(format, a...)} }
 
 func newCommand(name, args, short, example string) *command {
-	c := &command{name: name, args: args, short: short, example: example, flags: flag.NewFlagSet(name, flag.ContinueOnError)}
+	c := &command{
+		name: name, args: args, short: short, example: example, flags: flag.NewFlagSet(name, flag.ContinueOnError),
+	}
 	c.flags.SetOutput(io.Discard)
 	return c
 }
@@ -87,7 +89,8 @@ func dispatch(ctx context.Context, std stdio, args []string) error {
 		if asksHelp(args[len(args)-1]) {
 			return errHelp
 		}
-		return usagef("no command %q; see the list above, and motcua COMMAND --help", strings.Join(args[:min(2, len(args))], " "))
+		return usagef("no command %q; see the list above, and motcua COMMAND --help",
+			strings.Join(args[:min(2, len(args))], " "))
 	}
 	if c == nil {
 		return usagef("unknown command %q; motcua --help lists them", strings.Join(args[:min(2, len(args))], " "))

@@ -24,8 +24,10 @@ func demoCommands() []*command {
 }
 
 func demoCommand() *command {
-	c := newCommand("demo", "", "run a small province on this machine, and stop it with Ctrl-C", "motcua demo\nmotcua demo --data ~/motcua-demo     # keeps its data, and resumes from it")
-	dir := c.flags.String("data", "", "keep the province's data in this `folder` and resume from it (default: a temporary one)")
+	c := newCommand("demo", "", "run a small province on this machine, and stop it with Ctrl-C",
+		"motcua demo\nmotcua demo --data ~/motcua-demo     # keeps its data, and resumes from it")
+	dir := c.flags.String("data", "",
+		"keep the province's data in this `folder` and resume from it (default: a temporary one)")
 	port := c.flags.Int("port", province.DefaultPort, "first of the `ports` used on 127.0.0.1 (UDP and TCP)")
 	phones := c.flags.String("phones", "", "this machine's `IP` address on your network, for a phone to scan papers")
 	state := stateFlag(c)
@@ -82,7 +84,8 @@ func printProvince(w io.Writer, d *province.Demo, took time.Duration) {
 		t.Flush()
 	}
 	if _, err := os.Stat(d.RecoveryFolder()); err == nil {
-		fmt.Fprintf(w, "\nEvery office streams its sealed backup to a guardian. The shares that open one (of this demo only): %s\n", d.RecoveryFolder())
+		fmt.Fprintf(w, "\nEvery office streams its sealed backup to a guardian. "+
+			"The shares that open one (of this demo only): %s\n", d.RecoveryFolder())
 	}
 	fmt.Fprintf(w, "\nSignatories sign results with the PIN %s. To check one: motcua verify --roots %s FILE.pdf\n",
 		trial.PIN, d.RootsFolder())
@@ -99,7 +102,8 @@ func printProvince(w io.Writer, d *province.Demo, took time.Duration) {
 }
 
 func demoStatusCommand() *command {
-	c := newCommand("demo status", "", "show who is up, who is cut off, and what waits to be sent", "motcua demo status --json")
+	c := newCommand("demo status", "", "show who is up, who is cut off, and what waits to be sent",
+		"motcua demo status --json")
 	dir := c.flags.String("data", "", "`folder` of the demo (default: the one started last)")
 	asJSON := c.flags.Bool("json", false, "print JSON, for programs")
 	c.run = func(ctx context.Context, std stdio, _ []string) error {
@@ -124,7 +128,8 @@ func printStatus(w io.Writer, s province.Status) {
 	}
 	fmt.Fprintln(t, "\t\t\t\nOFFICE\tSTATE\tWAITING\tEDITION\tNAME FOR COMMANDS")
 	for _, v := range s.Offices {
-		fmt.Fprintf(t, "%s\t%s\t%s\t%s\t%s\n", v.Name, upOrDown(v.Up, v.Line), number(v.Up, uint64(v.Waiting)), number(v.Up, v.Edition), v.Slug)
+		fmt.Fprintf(t, "%s\t%s\t%s\t%s\t%s\n", v.Name, upOrDown(v.Up, v.Line), number(v.Up, uint64(v.Waiting)),
+			number(v.Up, v.Edition), v.Slug)
 	}
 	t.Flush()
 }

@@ -81,13 +81,15 @@ func TestDemoKeepsItsDataAndSurvivesKills(t *testing.T) {
 func demoTells(t *testing.T, d *province.Demo) {
 	t.Helper()
 	data := d.Folder("dien-tho")
-	if out := fine(t, "node", "notices", "--data", data); !strings.Contains(out, "By e-mail: all news") || !strings.Contains(out, "By SMS: asked, ready") {
+	if out := fine(t, "node", "notices", "--data", data); !strings.Contains(out, "By e-mail: all news") ||
+		!strings.Contains(out, "By SMS: asked, ready") {
 		t.Error(out)
 	}
 	for _, to := range []string{"bich.ngoc@demo.invalid", "0905 000 123"} {
 		fine(t, "node", "notices", "try", "--data", data, to)
 	}
-	for kind, want := range map[string]string{"mail": "To: bich.ngoc@demo.invalid\nSubject: Hồ sơ THU-0000 không có thật", "sms": "To: 84905000123\n\nUBND xa Dien Tho: Ho so THU-0000"} {
+	for kind, want := range map[string]string{"mail": "To: bich.ngoc@demo.invalid\nSubject: " +
+		"Hồ sơ THU-0000 không có thật", "sms": "To: 84905000123\n\nUBND xa Dien Tho: Ho so THU-0000"} {
 		files, _ := filepath.Glob(filepath.Join(d.LetterFolder(), "*-"+kind+"-*.txt"))
 		if len(files) != 1 {
 			t.Fatalf("%d letters by %s, want 1", len(files), kind)
@@ -96,13 +98,16 @@ func demoTells(t *testing.T, d *province.Demo) {
 			t.Errorf("%s, want %s: %v", b, want, err)
 		}
 	}
-	if code, out := ran(t, "node", "notices", "--data", data, "--mail", "smtp://mail.example.vn", "--secret", "/no/such/file", "--user", "x"); code != 1 || !strings.Contains(out, "no such file") {
+	if code, out := ran(t, "node", "notices", "--data", data, "--mail", "smtp://mail.example.vn", "--secret",
+		"/no/such/file", "--user", "x"); code != 1 || !strings.Contains(out, "no such file") {
 		t.Errorf("a secret that cannot be read: %d %s", code, out)
 	}
-	if out := fine(t, "node", "notices", "--data", data, "--mail", "none", "--sms-news", " ready, asked"); strings.Contains(out, "e-mail") || !strings.Contains(out, "By SMS: ready, asked,") {
+	if out := fine(t, "node", "notices", "--data", data, "--mail", "none", "--sms-news",
+		" ready, asked"); strings.Contains(out, "e-mail") || !strings.Contains(out, "By SMS: ready, asked,") {
 		t.Error(out)
 	}
-	if code, out := ran(t, "node", "notices", "try", "--data", data, "a@b.vn"); code != 1 || !strings.Contains(out, "not set up") {
+	if code, out := ran(t, "node", "notices", "try", "--data", data, "a@b.vn"); code != 1 ||
+		!strings.Contains(out, "not set up") {
 		t.Errorf("by e-mail all the same: %d %s", code, out)
 	}
 }
@@ -116,7 +121,8 @@ func doctorsAgree(t *testing.T, dir string, d *province.Demo) {
 			t.Errorf("%s: exit %d\n%s", o.Slug, code, out)
 		}
 	}
-	if code, out := ran(t, "directory", "doctor", "--data", filepath.Join(dir, "dir-2")); code == 1 || !strings.Contains(out, " of 3 answer") {
+	if code, out := ran(t, "directory", "doctor", "--data", filepath.Join(dir, "dir-2")); code == 1 ||
+		!strings.Contains(out, " of 3 answer") {
 		t.Errorf("the directory without dir-1: exit %d\n%s", code, out)
 	}
 }
@@ -126,7 +132,8 @@ func demoBackedUp(t *testing.T, d *province.Demo) {
 	t.Helper()
 	for deadline := time.Now().Add(40 * time.Second); ; <-time.After(100 * time.Millisecond) {
 		var s node.Status
-		if err := json.Unmarshal([]byte(fine(t, "node", "status", "--data", d.Folder("dien-tho"), "--json")), &s); err != nil {
+		if err := json.Unmarshal([]byte(fine(t, "node", "status", "--data", d.Folder("dien-tho"), "--json")),
+			&s); err != nil {
 			t.Fatal(err)
 		}
 		if s.Backup.Segments > 0 && !s.Backup.Until.IsZero() {
@@ -224,13 +231,16 @@ func TestServersRefuseWhatIsTaken(t *testing.T) {
 		want string
 		line []string
 	}{
-		{"another program has this port", []string{"node", "serve", "--data", node, "--listen", office.Addr, "--http", free}},
-		{"another program has this port", []string{"node", "serve", "--data", node, "--listen", free, "--http", office.Addr}},
+		{"another program has this port",
+			[]string{"node", "serve", "--data", node, "--listen", office.Addr, "--http", free}},
+		{"another program has this port",
+			[]string{"node", "serve", "--data", node, "--listen", free, "--http", office.Addr}},
 		{"in use", []string{"node", "serve", "--data", node, "--listen", free, "--http", free}},
 		{"another process has this folder", []string{"directory", "serve", "--data", d.Folder("dir-1"), "--listen", free}},
 		{"in use", []string{"demo", "--port", strings.Split(d.Plan.Servers[0].Addr, ":")[1]}},
 		{"enrolled already", []string{"node", "enrol", "--data", node, "--addr", free, token(t, d)}},
-		{"no enrolment token", []string{"node", "enrol", "--data", filepath.Join(dir, "new"), "--addr", free, "motcua1.broken"}},
+		{"no enrolment token",
+			[]string{"node", "enrol", "--data", filepath.Join(dir, "new"), "--addr", free, "motcua1.broken"}},
 	} {
 		if code, out := ran(t, c.line...); code != 1 || !strings.Contains(out, c.want) {
 			t.Errorf("motcua %s: exit %d, %q; want exit 1 and %q", strings.Join(c.line, " "), code, out, c.want)
@@ -242,7 +252,8 @@ func TestServersRefuseWhatIsTaken(t *testing.T) {
 // longer.
 func TestARevokedNodeIsShutOut(t *testing.T) {
 	d := startProvince(t, shortTemp(t))
-	if code, _, errs := typed(t, "key", "revoke", "--data", d.Folder("dir-2"), "--reason", "máy bị mất", "H32.22693"); code != 0 {
+	if code, _, errs := typed(t, "key", "revoke", "--data", d.Folder("dir-2"), "--reason", "máy bị mất",
+		"H32.22693"); code != 0 {
 		t.Fatalf("key revoke: %s", errs)
 	}
 	deadline := time.Now().Add(20 * time.Second)
@@ -255,7 +266,8 @@ func TestARevokedNodeIsShutOut(t *testing.T) {
 			t.Fatalf("directory status never says that the key is revoked:\n%s", out)
 		}
 	}
-	if code, out, errs := typed(t, "office", "token", "--data", d.Folder("dir-2"), "H32.22693"); code != 0 || !strings.HasPrefix(out, "motcua1.") {
+	if code, out, errs := typed(t, "office", "token", "--data", d.Folder("dir-2"), "H32.22693"); code != 0 ||
+		!strings.HasPrefix(out, "motcua1.") {
 		t.Errorf("a token for its new machine: exit %d, %s%s", code, out, errs)
 	}
 }
@@ -285,7 +297,8 @@ func TestAProvinceFromTheManual(t *testing.T) {
 	}
 	must("directory", "init", "--data", data, "--name", "dir-1", "--addr", at(0))
 	genesis := filepath.Join(dir, "genesis")
-	must("directory", "found", "--out", genesis, "--province", "Khánh Hòa", "--prefix", "H32", filepath.Join(data, "dir-1.card"))
+	must("directory", "found", "--out", genesis, "--province", "Khánh Hòa", "--prefix", "H32",
+		filepath.Join(data, "dir-1.card"))
 	background(t, "directory", "serve", "--data", data, "--listen", at(0), "--genesis", genesis)
 	if out := must("catalogue", "publish", "--data", data); !strings.Contains(out, "published") {
 		t.Error(out)
@@ -293,9 +306,13 @@ func TestAProvinceFromTheManual(t *testing.T) {
 	text, _, _ := strings.Cut(must("office", "token", "--data", data, "H32.22736"), "\n")
 	node := filepath.Join(dir, "node")
 	must("node", "enrol", "--data", node, "--addr", at(1), "--portal", "http://"+at(1), text)
-	background(t, "node", "serve", "--data", node, "--listen", at(2), "--http", at(2), "--addr", at(2), "--portal", "http://"+at(2)) // it has moved
-	must("account", "add", "--data", data, "--office", "H32.22736", "--role", "desk,admin", "--name", "Nguyễn Thị Hoa", "hoa.truongsa")
-	if out := must("node", "status", "--data", node); !strings.Contains(out, "H32.22736") || !strings.Contains(out, "dir-1") {
+	// it has moved
+	background(t, "node", "serve", "--data", node, "--listen", at(2), "--http", at(2), "--addr", at(2), "--portal",
+		"http://"+at(2))
+	must("account", "add", "--data", data, "--office", "H32.22736", "--role", "desk,admin", "--name", "Nguyễn Thị Hoa",
+		"hoa.truongsa")
+	if out := must("node", "status", "--data", node); !strings.Contains(out, "H32.22736") ||
+		!strings.Contains(out, "dir-1") {
 		t.Errorf("node status:\n%s", out)
 	}
 	deadline := time.Now().Add(10 * time.Second)

@@ -20,14 +20,17 @@ import (
 
 func directoryCommands() []*command {
 	return []*command{
-		directoryInitCommand(), directoryFoundCommand(), directoryServeCommand(), directoryJoinCommand(), directoryLeaveCommand(),
-		directoryTransferCommand(), directoryRotateCommand(), directoryStatusCommand(), directoryDoctorCommand(), directoryBackupCommand(), directoryRestoreCommand(),
+		directoryInitCommand(), directoryFoundCommand(), directoryServeCommand(), directoryJoinCommand(),
+		directoryLeaveCommand(),
+		directoryTransferCommand(), directoryRotateCommand(), directoryStatusCommand(), directoryDoctorCommand(),
+		directoryBackupCommand(), directoryRestoreCommand(),
 		directoryRecoverCommand(), directoryEditionCommand(),
 	}
 }
 
 func directoryInitCommand() *command {
-	c := newCommand("directory init", "", "make the identity of a directory server, and its card", "motcua directory init --data /var/lib/motcua/directory --name dir-1 --addr dir-1.example.vn:8600")
+	c := newCommand("directory init", "", "make the identity of a directory server, and its card",
+		"motcua directory init --data /var/lib/motcua/directory --name dir-1 --addr dir-1.example.vn:8600")
 	dir := c.flags.String("data", "", "`folder` for the server's data (made if missing)")
 	name := c.flags.String("name", "", "`name` of the server: a-z, 0-9, -, as in dir-1")
 	addr := c.flags.String("addr", "", "`host:port` (UDP) at which other machines reach it")
@@ -85,7 +88,8 @@ func directoryFoundCommand() *command {
 	out := c.flags.String("out", "genesis", "`file` to write; every server needs the same")
 	name := c.flags.String("province", "", "`name` of the province")
 	prefix := c.flags.String("prefix", "", "`code` of the province, with which its offices' codes begin")
-	key := c.flags.String("recovery-key", "", "`file` to write the recovery key to, for a safe (default: the name of --out and .recovery)")
+	key := c.flags.String("recovery-key", "",
+		"`file` to write the recovery key to, for a safe (default: the name of --out and .recovery)")
 	c.run = func(_ context.Context, std stdio, args []string) error {
 		if *name == "" || *prefix == "" || len(args) == 0 {
 			return usagef("directory found: give --province, --prefix and the cards")
@@ -114,7 +118,9 @@ The fingerprint of the province, by which anybody checks evidence. Publish it, o
 `
 
 // found writes the genesis and the recovery key, and returns the province's fingerprint.
-func found(out, keyFile, name string, prefix directory.OfficeCode, cards []string) (f directory.Fingerprint, err error) {
+func found(
+	out, keyFile, name string, prefix directory.OfficeCode, cards []string,
+) (f directory.Fingerprint, err error) {
 	var members []directory.Member
 	for _, path := range cards {
 		m, err := readCard(path)
@@ -137,10 +143,13 @@ func found(out, keyFile, name string, prefix directory.OfficeCode, cards []strin
 		return f, err
 	}
 	if err := writeNew(keyFile, secret); err != nil {
-		return f, fmt.Errorf("directory found: %w; a recovery key is made once, choose another --recovery-key if you mean it", err)
+		return f, fmt.Errorf(
+			"directory found: %w; a recovery key is made once, choose another --recovery-key if you mean it", err)
 	}
 	if err := writeNew(out, b); err != nil {
-		return f, errors.Join(fmt.Errorf("directory found: %w; a genesis is made once, choose another --out if you mean it", err), os.Remove(keyFile))
+		return f, errors.Join(
+			fmt.Errorf("directory found: %w; a genesis is made once, choose another --out if you mean it", err),
+			os.Remove(keyFile))
 	}
 	return g.Charter().Fingerprint(), nil
 }
@@ -156,10 +165,13 @@ func writeNew(path string, b []byte) error {
 }
 
 func directoryServeCommand() *command {
-	c := newCommand("directory serve", "", "run a directory server", "motcua directory serve --data /var/lib/motcua/directory --listen :8600 --genesis genesis")
+	c := newCommand("directory serve", "", "run a directory server",
+		"motcua directory serve --data /var/lib/motcua/directory --listen :8600 --genesis genesis")
 	dir := c.flags.String("data", "", "`folder` with the server's data")
-	listen := c.flags.String("listen", "127.0.0.1:8600", "`host:port` for other machines: UDP, and TCP where that does not pass")
-	genesis := c.flags.String("genesis", "", "genesis `file`, or the welcome of a server that joins; needed the first time only")
+	listen := c.flags.String("listen", "127.0.0.1:8600",
+		"`host:port` for other machines: UDP, and TCP where that does not pass")
+	genesis := c.flags.String("genesis", "",
+		"genesis `file`, or the welcome of a server that joins; needed the first time only")
 	addr := c.flags.String("addr", "", "`host:port` at which other machines reach it from now on, where that has changed")
 	rate := c.flags.Int("office-rate", 50, "how many requests a second an office may make of this server, a `number`")
 	key := c.flags.String("key-file", "", dataKeyHelp)
@@ -243,13 +255,16 @@ func openDirectory(std stdio, cfg server.Config, listen, genesis string, debug b
 }
 
 func directoryStatusCommand() *command {
-	return showCommand("directory status", "/status", "ask a running directory server how it is", "motcua directory status --data /var/lib/motcua/directory --json", printDirectoryStatus)
+	return showCommand("directory status", "/status", "ask a running directory server how it is",
+		"motcua directory status --data /var/lib/motcua/directory --json", printDirectoryStatus)
 }
 
 func printDirectoryStatus(w io.Writer, s server.Status) {
 	t := tabwriter.NewWriter(w, 0, 0, 2, ' ', 0)
-	fmt.Fprintf(t, "province\t%s (%s)\nfingerprint\t%s\nleader\t%s\nservers\t%s\nedition\t%s\nline\t%s\nrunning since\t%s\n",
-		s.Province, s.Prefix, s.Fingerprint, cmp.Or(s.Leader, "none just now"), warning(doctor.Servers(s)), warning(doctor.Edition(s)), upOrDown(true, s.Line), s.Started.In(directory.Zone).Format("02/01/2006 15:04"))
+	fmt.Fprintf(t,
+		"province\t%s (%s)\nfingerprint\t%s\nleader\t%s\nservers\t%s\nedition\t%s\nline\t%s\nrunning since\t%s\n",
+		s.Province, s.Prefix, s.Fingerprint, cmp.Or(s.Leader, "none just now"), warning(doctor.Servers(s)),
+		warning(doctor.Edition(s)), upOrDown(true, s.Line), s.Started.In(directory.Zone).Format("02/01/2006 15:04"))
 	fmt.Fprintf(t, "calendar\t%s\nupgrade level\t%d\n", reachWords(s.Calendar), s.Level)
 	t.Flush()
 	printServers(w, s)
@@ -276,7 +291,8 @@ func saysOfItself(n server.NodeStatus) string {
 		words += fmt.Sprintf(", a parcel has waited for %s", time.Duration(n.Oldest)*time.Second)
 	}
 	if n.LogAnew != nil {
-		words += fmt.Sprintf(", its log does not go on from where it was since %s: restored, or REWRITTEN", shortTime(*n.LogAnew))
+		words += fmt.Sprintf(", its log does not go on from where it was since %s: restored, or REWRITTEN",
+			shortTime(*n.LogAnew))
 	}
 	return words
 }
@@ -295,7 +311,8 @@ func printServers(w io.Writer, s server.Status) {
 		if !m.Alive && m.Name != s.Name {
 			role += ", DOWN"
 		}
-		fmt.Fprintf(t, "%s\t%s\t%s\t%s\t%d\t%s\t%s\t%d\n", m.Name, m.Addr, m.State, role, m.Lag, heard, dash(m.Version), m.Level)
+		fmt.Fprintf(t, "%s\t%s\t%s\t%s\t%d\t%s\t%s\t%d\n", m.Name, m.Addr, m.State, role, m.Lag, heard,
+			dash(m.Version), m.Level)
 	}
 	t.Flush()
 }

@@ -74,7 +74,8 @@ func backUp(ctx context.Context, std stdio, tool *admin.Client, path string) (*c
 		return err
 	})
 	if err != nil {
-		return nil, 0, fmt.Errorf("directory backup: what was written cannot be read back: %w; try again, or another disk", err)
+		return nil, 0, fmt.Errorf(
+			"directory backup: what was written cannot be read back: %w; try again, or another disk", err)
 	}
 	return &b, size, errors.Join(os.Rename(f.Name(), path), disk.SyncDir(filepath.Dir(path)))
 }
@@ -132,7 +133,8 @@ func (f recoveryFlags) read(std stdio) (q server.Recovery, err error) {
 
 func directoryRestoreCommand() *command {
 	c := newCommand("directory restore", "", "begin a directory anew on one server, from a backup",
-		"motcua directory restore --data /var/lib/motcua/directory --from directory.backup --recovery-key genesis.recovery --name dir-7 --addr dir-7.example.vn:8600")
+		"motcua directory restore --data /var/lib/motcua/directory --from directory.backup --recovery-key "+
+			"genesis.recovery --name dir-7 --addr dir-7.example.vn:8600")
 	f := c.recoveryFlags(dataKeyHelp)
 	from := c.flags.String("from", "", "`file` that directory backup wrote")
 	name := c.flags.String("name", "", "`name` of the new server, one that no server of the province has had")
@@ -151,9 +153,12 @@ func directoryRestoreCommand() *command {
 		if err := restoreServer(std, f, *from, *name, *addr); err != nil {
 			return err
 		}
-		fmt.Fprintf(std.out, "restored. %s is now the only server of the directory, and none of the earlier ones may ever come back.\n"+
-			"Start it with motcua directory serve, then let others join. Nodes go on with what they have. They do not know its key yet: give one of them\n"+
-			"the next edition (motcua directory edition, motcua node edition install), and the others take it from each other.\n", *name)
+		fmt.Fprintf(std.out,
+			"restored. %s is now the only server of the directory, and none of the earlier ones may ever come back.\n"+
+				"Start it with motcua directory serve, then let others join. Nodes go on with what they have. "+
+				"They do not know its key yet: give one of them\n"+
+				"the next edition (motcua directory edition, motcua node edition install), "+
+				"and the others take it from each other.\n", *name)
 		return nil
 	}
 	return c
@@ -241,7 +246,8 @@ const recoverWarning = `directory recover: this makes the server of %s the only 
 
 func directoryRecoverCommand() *command {
 	c := newCommand("directory recover", "", "go on with one stopped server, when a majority is lost for good",
-		"motcua directory recover --data /var/lib/motcua/directory --recovery-key genesis.recovery --yes-i-lost-the-majority")
+		"motcua directory recover --data /var/lib/motcua/directory --recovery-key genesis.recovery "+
+			"--yes-i-lost-the-majority")
 	f := c.recoveryFlags("`file` to write the server's data key to, if that is lost")
 	yes := c.flags.Bool("yes-i-lost-the-majority", false, "you have read what this does, and mean it")
 	c.run = func(_ context.Context, std stdio, _ []string) error {
@@ -259,7 +265,8 @@ func directoryRecoverCommand() *command {
 		if err := server.Recover(q); err != nil {
 			return err
 		}
-		fmt.Fprintln(std.out, "recovered. Start this server with motcua directory serve, then let others join: one server alone must not be left so.")
+		fmt.Fprintln(std.out, "recovered. Start this server with motcua directory serve, then let others join: "+
+			"one server alone must not be left so.")
 		return nil
 	}
 	return c

@@ -46,7 +46,8 @@ func letJoin(ctx context.Context, std stdio, tool *admin.Client, card, out, name
 		return err
 	}
 	if err := writeNew(out, a.Welcome); err != nil {
-		return fmt.Errorf("directory join: %w; %s may join already: choose another --out and run this again for its welcome", err, name)
+		return fmt.Errorf("directory join: %w; %s may join already: choose another --out and run this again for its "+
+			"welcome", err, name)
 	}
 	fmt.Fprintf(std.out, "wrote %s: bring it to %s; it holds a secret of the province. There start it with\n"+
 		"  motcua directory serve --data FOLDER --listen :PORT --genesis %s\n"+
@@ -58,7 +59,8 @@ func letJoin(ctx context.Context, std stdio, tool *admin.Client, card, out, name
 const leavePatience = 2 * time.Minute
 
 func directoryLeaveCommand() *command {
-	c := newCommand("directory leave", "NAME", "have a server leave the directory: one that is broken, or no longer needed",
+	c := newCommand("directory leave", "NAME",
+		"have a server leave the directory: one that is broken, or no longer needed",
 		"motcua directory leave --data /var/lib/motcua/directory --reason \"máy hỏng\" dir-3")
 	dir := c.flags.String("data", "", directoryFolder+" that stays")
 	reason := c.flags.String("reason", "", "`why`; the server is told")
@@ -76,7 +78,8 @@ func directoryLeaveCommand() *command {
 		if err := awaitGone(ctx, std, tool, args[0]); err != nil {
 			return err
 		}
-		fmt.Fprintf(std.out, "%s has left. Its machine can be switched off and its data folder removed; to come back, it joins with a new identity.\n", args[0])
+		fmt.Fprintf(std.out, "%s has left. Its machine can be switched off and its data folder removed; "+
+			"to come back, it joins with a new identity.\n", args[0])
 		return nil
 	}
 	return c
@@ -101,7 +104,9 @@ func awaitGone(ctx context.Context, std stdio, tool *admin.Client, name string) 
 		select {
 		case <-time.After(250 * time.Millisecond):
 		case <-ctx.Done():
-			return fmt.Errorf("directory leave: %s has not left within %s; it goes on by itself as soon as a majority of the servers answer: see motcua directory status", name, leavePatience)
+			return fmt.Errorf("directory leave: %s has not left within %s; "+
+				"it goes on by itself as soon as a majority of the servers answer: see motcua directory status", name,
+				leavePatience)
 		}
 	}
 }
@@ -146,7 +151,8 @@ func directoryRotateCommand() *command {
 		if err := tool.Post(ctx, "/rotate", struct{}{}, nil); err != nil {
 			return err
 		}
-		fmt.Fprintln(std.out, "New keys were made. The server takes them into use, and starts again with them, once a majority of the servers has signed; its old ones are destroyed.")
+		fmt.Fprintln(std.out, "New keys were made. The server takes them into use, and starts again with them, "+
+			"once a majority of the servers has signed; its old ones are destroyed.")
 		return nil
 	}
 	return c

@@ -64,7 +64,8 @@ func (p *provinceIT) init(name string) (card string) {
 // serve starts a server; it need not be ready yet.
 func (p *provinceIT) serve(name string, more ...string) {
 	p.t.Helper()
-	cmd := program(p.t, append([]string{"directory", "serve", "--data", p.data(name), "--listen", p.addr(name)}, more...)...)
+	cmd := program(p.t, append([]string{"directory", "serve", "--data", p.data(name), "--listen", p.addr(name)},
+		more...)...)
 	log, err := os.OpenFile(filepath.Join(p.dir, name+".log"), os.O_CREATE|os.O_APPEND|os.O_WRONLY, 0o600)
 	if err != nil {
 		p.t.Fatal(err)
@@ -173,7 +174,9 @@ func TestTheStatusSaysWhoIsMissing(t *testing.T) {
 		s := server.Status{}
 		s.Name, s.Leader = "dir-1", c.leader
 		for i, up := range c.up {
-			s.Servers = append(s.Servers, server.ServerStatus{ServerStatus: cluster.ServerStatus{Name: "dir-" + itoa(i+1), Role: "voter", Alive: up}})
+			s.Servers = append(s.Servers, server.ServerStatus{
+				ServerStatus: cluster.ServerStatus{Name: "dir-" + itoa(i+1), Role: "voter", Alive: up},
+			})
 		}
 		var out strings.Builder
 		printDirectoryStatus(&out, s)
@@ -187,8 +190,10 @@ func TestTheStatusSaysWhoIsMissing(t *testing.T) {
 func TestAServerIsNotMadeWithAnAddressThatNobodyReaches(t *testing.T) {
 	dir := filepath.Join(t.TempDir(), "dir-1")
 	for _, c := range [][3]string{
-		{"dir-1", "dir-1.example.vn", "host:port"}, {"dir-1", ":8600", "host:port"}, {"dir-1", "dir-1.example.vn:0", "host:port"},
-		{"dir-1", "dir-1.example.vn:86000", "host:port"}, {"dir-1", "https://dir-1.example.vn:8600", "host:port"}, {"Dir 1", "dir-1.example.vn:8600", "as in dir-1"},
+		{"dir-1", "dir-1.example.vn", "host:port"}, {"dir-1", ":8600", "host:port"},
+		{"dir-1", "dir-1.example.vn:0", "host:port"},
+		{"dir-1", "dir-1.example.vn:86000", "host:port"}, {"dir-1", "https://dir-1.example.vn:8600", "host:port"},
+		{"Dir 1", "dir-1.example.vn:8600", "as in dir-1"},
 	} {
 		code, _, errs := typed(t, "directory", "init", "--data", dir, "--name", c[0], "--addr", c[1])
 		if code != 1 || !strings.Contains(errs, c[2]) || fileExists(dir) {
@@ -268,12 +273,16 @@ func (p *provinceIT) recoverFromASurvivor(key string) {
 
 func (p *provinceIT) restoreFromNothing(saved, key string) {
 	p.t.Helper()
-	restore := []string{"directory", "restore", "--from", saved, "--recovery-key", key, "--name", "dir-7", "--addr", p.addr("dir-7"), "--data"}
+	restore := []string{
+		"directory", "restore", "--from", saved, "--recovery-key", key, "--name", "dir-7", "--addr",
+		p.addr("dir-7"), "--data",
+	}
 	p.refused("not empty", append(restore, p.data("dir-2"))...)
 	p.must(append(restore, p.data("dir-7"))...)
 	p.serve("dir-7")
 	p.until("dir-7", "alone", votes(1))
-	if out := p.must("directory", "status", "--data", p.data("dir-7")); !strings.Contains(out, "leader") || !strings.Contains(out, "dir-7") {
+	if out := p.must("directory", "status", "--data", p.data("dir-7")); !strings.Contains(out, "leader") ||
+		!strings.Contains(out, "dir-7") {
 		p.t.Errorf("status:\n%s", out)
 	}
 }

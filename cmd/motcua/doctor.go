@@ -16,14 +16,16 @@ import (
 )
 
 func nodeDoctorCommand() *command {
-	return doctorCommand("node doctor", "find out what is wrong with this office's node, and what to do", "motcua node doctor --data /var/lib/motcua/node",
+	return doctorCommand("node doctor", "find out what is wrong with this office's node, and what to do",
+		"motcua node doctor --data /var/lib/motcua/node",
 		func(s node.Status, now time.Time) ([]doctor.Finding, *time.Duration) {
 			return doctor.Node(s, now), s.Ahead
 		})
 }
 
 func directoryDoctorCommand() *command {
-	return doctorCommand("directory doctor", "find out what is wrong with the directory, and what to do", "motcua directory doctor --data /var/lib/motcua/directory",
+	return doctorCommand("directory doctor", "find out what is wrong with the directory, and what to do",
+		"motcua directory doctor --data /var/lib/motcua/directory",
 		func(s directory.Status, now time.Time) ([]doctor.Finding, *time.Duration) {
 			return doctor.Directory(s, now), nil
 		})
@@ -31,7 +33,9 @@ func directoryDoctorCommand() *command {
 
 // doctorCommand asks the running server of a data folder how it is, looks at its machine, and judges both. Judge also
 // returns how far the clock is ahead of the directory's, nil where that is not known.
-func doctorCommand[T any](name, short, example string, judge func(T, time.Time) ([]doctor.Finding, *time.Duration)) *command {
+func doctorCommand[T any](
+	name, short, example string, judge func(T, time.Time) ([]doctor.Finding, *time.Duration),
+) *command {
 	c := newCommand(name, "", short, example)
 	dir := c.flags.String("data", "", "`folder` with the server's data")
 	asJSON := c.flags.Bool("json", false, "print JSON, for programs")

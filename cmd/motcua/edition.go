@@ -15,7 +15,9 @@ import (
 )
 
 func directoryEditionCommand() *command {
-	c := newCommand("directory edition", "FILE", "write the newest edition to a file, for offices that no line reaches", "motcua directory edition --data /var/lib/motcua/directory /media/stick/edition")
+	c := newCommand("directory edition", "FILE",
+		"write the newest edition to a file, for offices that no line reaches",
+		"motcua directory edition --data /var/lib/motcua/directory /media/stick/edition")
 	dir := c.flags.String("data", "", directoryFolder)
 	c.run = func(ctx context.Context, std stdio, args []string) error {
 		if len(args) != 1 {
@@ -31,7 +33,8 @@ func directoryEditionCommand() *command {
 }
 
 func nodeEditionCommand() *command {
-	c := newCommand("node edition", "FILE", "write the edition that a node has to a file, for another office", "motcua node edition --data /var/lib/motcua/node /media/stick/edition")
+	c := newCommand("node edition", "FILE", "write the edition that a node has to a file, for another office",
+		"motcua node edition --data /var/lib/motcua/node /media/stick/edition")
 	node := addNodeFlags(c)
 	c.run = func(ctx context.Context, std stdio, args []string) error {
 		if len(args) != 1 {
@@ -60,12 +63,15 @@ func writeEdition(ctx context.Context, std stdio, tool *admin.Client, path strin
 	if err := disk.WriteFile(filepath.Clean(path), b); err != nil {
 		return fmt.Errorf("write edition: %w", err)
 	}
-	fmt.Fprintf(std.out, "wrote %s, %d bytes\nAt the office: motcua node edition install --data FOLDER %s\n", path, len(b), path)
+	fmt.Fprintf(std.out, "wrote %s, %d bytes\nAt the office: motcua node edition install --data FOLDER %s\n",
+		path, len(b), path)
 	return nil
 }
 
 func nodeEditionInstallCommand() *command {
-	c := newCommand("node edition install", "FILE", "have a running node verify an edition from a file and take it into use", "motcua node edition install --data /var/lib/motcua/node /media/stick/edition")
+	c := newCommand("node edition install", "FILE",
+		"have a running node verify an edition from a file and take it into use",
+		"motcua node edition install --data /var/lib/motcua/node /media/stick/edition")
 	node := addNodeFlags(c)
 	c.run = func(ctx context.Context, std stdio, args []string) error {
 		if len(args) != 1 {

@@ -45,7 +45,9 @@ func byPasskey(j *journey, b *browser) {
 	b.fill("số điện thoại", "0905 000 123")
 	b.fill("Mật khẩu", j.password("congdan"))
 	b.press("Đăng nhập")
-	j.plugIn(b, webauthn.VirtualAuthenticatorOptions{HasResidentKey: true, HasUserVerification: true, IsUserVerified: true})
+	j.plugIn(b, webauthn.VirtualAuthenticatorOptions{
+		HasResidentKey: true, HasUserVerification: true, IsUserVerified: true,
+	})
 	b.press("Thêm khóa truy cập")
 	b.press("Thêm khóa truy cập")
 	b.sees("Đã thêm khóa truy cập")

@@ -439,7 +439,8 @@ func (j *journey) follow(code string) {
 	j.again(b, j.url(third, "/vi/dossiers"), code)
 	j.shot(b, "50-mine")
 	b.open(j.url(third, "/vi/dossiers/"+code))
-	b.sees(code, "Đã trả kết quả", "Kiểm tra hồ sơ, xác nhận đề nghị hỗ trợ", "Thẩm định, quyết định hỗ trợ", "huyện Diên Khánh")
+	b.sees(code, "Đã trả kết quả", "Kiểm tra hồ sơ, xác nhận đề nghị hỗ trợ", "Thẩm định, quyết định hỗ trợ",
+		"huyện Diên Khánh")
 	j.shot(b, "51-dossier")
 	got := b.download("giay-chung-tu.pdf", "Kết quả giải quyết")
 	want, err := os.ReadFile(j.pdf)
@@ -477,10 +478,12 @@ func (j *journey) carry(from, to string) {
 			j.t.Fatalf("motcua %s: exit %d, want exit 0 and %q\n%s%s", strings.Join(step.line, " "), code, step.says, out, errs)
 		}
 	}
-	if code, _, errs := typed(j.t, "bundle", "read", "--data", j.demo.Folder(third), stick); code != 1 || !strings.Contains(errs, "nothing in it is for this office") {
+	if code, _, errs := typed(j.t, "bundle", "read", "--data", j.demo.Folder(third), stick); code != 1 ||
+		!strings.Contains(errs, "nothing in it is for this office") {
 		j.t.Errorf("the stick at an office it is not for: exit %d, %s", code, errs)
 	}
-	if code, _, errs := typed(j.t, "bundle", "write", "--data", j.demo.Folder(from), "--to", "H32.999", stick); code != 1 || !strings.Contains(errs, "no office H32.999") {
+	if code, _, errs := typed(j.t, "bundle", "write", "--data", j.demo.Folder(from), "--to", "H32.999",
+		stick); code != 1 || !strings.Contains(errs, "no office H32.999") {
 		j.t.Errorf("a stick for an office there is not: exit %d, %s", code, errs)
 	}
 }

@@ -21,7 +21,8 @@ func keyCommands() []*command {
 func shortTime(t time.Time) string { return t.In(directory.Zone).Format("02/01/2006 15:04") }
 
 func keyListCommand() *command {
-	c := newCommand("key list", "[OFFICE…]", "list the keys of offices' nodes: in use, retired and revoked", "motcua key list --data /var/lib/motcua/directory H32.22693")
+	c := newCommand("key list", "[OFFICE…]", "list the keys of offices' nodes: in use, retired and revoked",
+		"motcua key list --data /var/lib/motcua/directory H32.22693")
 	dir := c.flags.String("data", "", directoryFolder)
 	asJSON := c.flags.Bool("json", false, "print JSON, for programs")
 	c.run = func(ctx context.Context, std stdio, args []string) error {
@@ -71,10 +72,12 @@ func keyState(n server.NodeStatus) string {
 }
 
 func keyRevokeCommand() *command {
-	c := newCommand("key revoke", "OFFICE", "stop trusting the key of an office's node", "motcua key revoke --data /var/lib/motcua/directory --reason \"máy bị mất\" H32.22693")
+	c := newCommand("key revoke", "OFFICE", "stop trusting the key of an office's node",
+		"motcua key revoke --data /var/lib/motcua/directory --reason \"máy bị mất\" H32.22693")
 	dir := c.flags.String("data", "", directoryFolder)
 	reason := c.flags.String("reason", "", "`why`; everyone can read it")
-	key := c.flags.String("key", "", "only this retired `key`, by its first digits as key list shows them (default: the one in use and all before it)")
+	key := c.flags.String("key", "",
+		"only this retired `key`, by its first digits as key list shows them (default: the one in use and all before it)")
 	c.run = func(ctx context.Context, std stdio, args []string) error {
 		if len(args) != 1 || *reason == "" {
 			return usagef("key revoke: give --reason and the office's code, as in: %s", c.example)
@@ -88,7 +91,8 @@ func keyRevokeCommand() *command {
 		if err := tool.Post(ctx, "/revoke", q, &n); err != nil {
 			return err
 		}
-		fmt.Fprintf(std.out, "The key %s of %s is trusted no longer: within seconds where the directory or another office is in reach, elsewhere with the next edition.\n", n.Key, args[0])
+		fmt.Fprintf(std.out, "The key %s of %s is trusted no longer: within seconds where the directory or another "+
+			"office is in reach, elsewhere with the next edition.\n", n.Key, args[0])
 		if n.Retired == nil {
 			fmt.Fprintln(std.out, "Enrol the office's new machine with motcua office token.")
 		}
@@ -98,7 +102,8 @@ func keyRevokeCommand() *command {
 }
 
 func keyRotateCommand() *command {
-	c := newCommand("key rotate", "", "give this office's running node new keys, while it runs", "motcua key rotate --data /var/lib/motcua/node")
+	c := newCommand("key rotate", "", "give this office's running node new keys, while it runs",
+		"motcua key rotate --data /var/lib/motcua/node")
 	flags := addNodeFlags(c)
 	asJSON := c.flags.Bool("json", false, "print JSON, for programs")
 	c.run = func(ctx context.Context, std stdio, args []string) error {
@@ -117,7 +122,8 @@ func keyRotateCommand() *command {
 		case *asJSON:
 			return printJSON(std.out, s)
 		case s.Next != "":
-			fmt.Fprintf(std.out, "The directory is out of reach. The node goes on under %s, and takes %s by itself once the directory has agreed.\n", s.Key, s.Next)
+			fmt.Fprintf(std.out, "The directory is out of reach. The node goes on under %s, "+
+				"and takes %s by itself once the directory has agreed.\n", s.Key, s.Next)
 		default:
 			fmt.Fprintf(std.out, "The node acts under the key %s now. What it signed before stays valid.\n", s.Key)
 		}

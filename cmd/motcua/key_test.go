@@ -37,7 +37,8 @@ func TestKeysFromTheManual(t *testing.T) {
 	at := func(i int) string { return "127.0.0.1:" + itoa(base+i) }
 	data, genesis, machine := filepath.Join(dir, "directory"), filepath.Join(dir, "genesis"), filepath.Join(dir, "node")
 	fine(t, "directory", "init", "--data", data, "--name", "dir-1", "--addr", at(0))
-	fine(t, "directory", "found", "--out", genesis, "--province", "Khánh Hòa", "--prefix", "H32", filepath.Join(data, "dir-1.card"))
+	fine(t, "directory", "found", "--out", genesis, "--province", "Khánh Hòa", "--prefix", "H32",
+		filepath.Join(data, "dir-1.card"))
 	background(t, "directory", "serve", "--data", data, "--listen", at(0), "--genesis", genesis)
 	fine(t, "catalogue", "publish", "--data", data)
 
@@ -53,7 +54,8 @@ func TestKeysFromTheManual(t *testing.T) {
 	background(t, "node", "serve", "--data", machine, "--listen", at(1), "--http", at(1))
 	rotateAndRevoke(t, data, machine)
 	refused(t, "has a machine that runs: key "+keysOf(t, data)[0].Key, "office", "token", "--data", data, "H32.22736")
-	if out := fine(t, "office", "token", "--data", data, "--replace", "H32.22736"); !strings.Contains(out, "and not before") {
+	if out := fine(t, "office", "token", "--data", data, "--replace", "H32.22736"); !strings.Contains(out,
+		"and not before") {
 		t.Error(out)
 	}
 	carryEditions(t, dir, data, machine)
@@ -75,10 +77,12 @@ func rotateAndRevoke(t *testing.T, data, machine string) {
 		t.Fatal(err)
 	}
 	keys := keysOf(t, data)
-	if len(first) != 1 || len(keys) != 2 || keys[0].Key != now.Key || keys[0].Rotated == nil || keys[1].Key != first[0].Key || keys[1].Retired == nil {
+	if len(first) != 1 || len(keys) != 2 || keys[0].Key != now.Key || keys[0].Rotated == nil ||
+		keys[1].Key != first[0].Key || keys[1].Retired == nil {
 		t.Fatalf("keys before %+v, after %+v; the node says %+v", first, keys, now)
 	}
-	if out := fine(t, "key", "list", "--data", data, "H32.22736"); !strings.Contains(out, "in use") || !strings.Contains(out, "retired") {
+	if out := fine(t, "key", "list", "--data", data, "H32.22736"); !strings.Contains(out, "in use") ||
+		!strings.Contains(out, "retired") {
 		t.Errorf("key list:\n%s", out)
 	}
 	fine(t, "key", "revoke", "--data", data, "--reason", "bản sao lưu bị lộ", "--key", keys[1].Key, "H32.22736")

@@ -23,7 +23,9 @@ import (
 
 func nodeCommands() []*command {
 	return []*command{
-		nodeEnrolCommand(), nodeServeCommand(), nodeStatusCommand(), nodeDoctorCommand(), nodeRetryCommand(), nodeLimitsCommand(), nodeNoticesCommand(), nodeNoticesTryCommand(), nodeEditionCommand(), nodeEditionInstallCommand(), nodeRestoreCommand(), nodeHandOverCommand(),
+		nodeEnrolCommand(), nodeServeCommand(), nodeStatusCommand(), nodeDoctorCommand(), nodeRetryCommand(),
+		nodeLimitsCommand(), nodeNoticesCommand(), nodeNoticesTryCommand(), nodeEditionCommand(),
+		nodeEditionInstallCommand(), nodeRestoreCommand(), nodeHandOverCommand(),
 		nodeProgramKeyCommand(), nodeBridgeCommand(), nodeBankCommand(),
 		nodeReceiptsCommand(), nodeSigningCommand(), nodeSigningUsesCommand(),
 		nodeCheckCommand(), nodeSettleCommand(), nodeExportCommand(), nodeIdentityCommand(),
@@ -45,16 +47,22 @@ func readToken(std stdio, text string) (directory.Token, error) {
 }
 
 func nodeServeCommand() *command {
-	c := newCommand("node serve", "", "run the node of this office", "motcua node serve --data /var/lib/motcua/node --listen :8600 --http 127.0.0.1:8080")
+	c := newCommand("node serve", "", "run the node of this office",
+		"motcua node serve --data /var/lib/motcua/node --listen :8600 --http 127.0.0.1:8080")
 	dir := c.flags.String("data", "", "`folder` with the node's data")
-	listen := c.flags.String("listen", "127.0.0.1:8600", "`host:port` for other machines: UDP, and TCP where that does not pass")
+	listen := c.flags.String("listen", "127.0.0.1:8600",
+		"`host:port` for other machines: UDP, and TCP where that does not pass")
 	pages := c.flags.String("http", "127.0.0.1:8080", "TCP `host:port` for people's browsers; it may be that of --listen")
-	addr := c.flags.String("addr", "", "new `host:port` (UDP) at which other machines reach this node (default: as before)")
+	addr := c.flags.String("addr", "",
+		"new `host:port` (UDP) at which other machines reach this node (default: as before)")
 	portal := c.flags.String("portal", "", "new `URL` that people type (default: as before)")
-	proxied := c.flags.Bool("behind-proxy", false, "a reverse proxy on this machine says where requests come from (X-Forwarded-For, -Proto)")
+	proxied := c.flags.Bool("behind-proxy", false,
+		"a reverse proxy on this machine says where requests come from (X-Forwarded-For, -Proto)")
 	secure := addHTTPSFlags(c)
-	scans := c.flags.String("scans", "", "`folder` into which the scanner writes; scans that were saved are deleted from it")
-	phones := c.flags.String("phones", "", "TCP `host:port` on the office's network for phones that scan papers (plain HTTP)")
+	scans := c.flags.String("scans", "",
+		"`folder` into which the scanner writes; scans that were saved are deleted from it")
+	phones := c.flags.String("phones", "",
+		"TCP `host:port` on the office's network for phones that scan papers (plain HTTP)")
 	debug := c.flags.Bool("debug", false, "log more")
 	untilEOF := c.flags.Bool("until-eof", false, "stop when standard input closes, for a parent process")
 	serveAs := func(ctx context.Context, std stdio, program string) error {
@@ -139,7 +147,8 @@ func openNode(std stdio, cfg server.Config, listen, pages string, debug bool) (*
 }
 
 func nodeStatusCommand() *command {
-	return showCommand("node status", "/status", "ask the running node how it is", "motcua node status --data /var/lib/motcua/node", printNodeStatus)
+	return showCommand("node status", "/status", "ask the running node how it is",
+		"motcua node status --data /var/lib/motcua/node", printNodeStatus)
 }
 
 // backupWords say how far the guardian has the node's backup.
@@ -163,11 +172,14 @@ func backupWords(b guardian.Status) string {
 
 func printNodeStatus(w io.Writer, s server.Status) {
 	t := tabwriter.NewWriter(w, 0, 0, 2, ' ', 0)
-	fmt.Fprintf(t, "office\t%s\nportal\t%s\nfingerprint\t%s\nline\t%s\nedition\t%d\nparcels waiting\t%d\nconnected to\t%s\nrunning since\t%s\nprogram\t%s\n",
-		s.Office, s.Portal, s.Fingerprint, upOrDown(true, s.Line), s.Edition, s.Waiting, dash(strings.Join(s.Connected, " ")),
+	fmt.Fprintf(t, "office\t%s\nportal\t%s\nfingerprint\t%s\nline\t%s\nedition\t%d\nparcels waiting\t%d\n"+
+		"connected to\t%s\nrunning since\t%s\nprogram\t%s\n",
+		s.Office, s.Portal, s.Fingerprint, upOrDown(true, s.Line), s.Edition, s.Waiting,
+		dash(strings.Join(s.Connected, " ")),
 		time.Unix(s.Started, 0).In(directory.Zone).Format("02/01/2006 15:04"), s.Version)
 	if s.Keys.Revoked {
-		fmt.Fprintf(t, "key\t%s is REVOKED: nothing that this machine sends is accepted; ask the province, and enrol a machine for the office anew\n", s.Keys.Key)
+		fmt.Fprintf(t, "key\t%s is REVOKED: nothing that this machine sends is accepted; "+
+			"ask the province, and enrol a machine for the office anew\n", s.Keys.Key)
 	}
 	fmt.Fprintf(t, "calendar\t%s\n", reachWords(s.Calendar))
 	fmt.Fprintf(t, "backup\t%s\n", backupWords(s.Backup))
@@ -181,7 +193,8 @@ func printNodeStatus(w io.Writer, s server.Status) {
 		fmt.Fprintf(t, "applicants by %s\t%s\n", v.Channel, noticeWords(v))
 	}
 	if s.Forks > 0 {
-		fmt.Fprintf(t, "evidence\tthe directory has signed editions that contradict each other: bring the %d files in the folder forks to the province\n", s.Forks)
+		fmt.Fprintf(t, "evidence\tthe directory has signed editions that contradict each other: "+
+			"bring the %d files in the folder forks to the province\n", s.Forks)
 	}
 	t.Flush()
 	fmt.Fprintln(w, limitWords(s.Limits))

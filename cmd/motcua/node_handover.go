@@ -13,8 +13,10 @@ import (
 )
 
 func nodeHandOverCommand() *command {
-	c := newCommand("node hand-over", "[CODE...]", "hand over the dossiers of this office, once it has closed; without --to, show how that stands",
-		"motcua node hand-over --data /var/lib/motcua/node --to H32.22333\nmotcua node hand-over --data /var/lib/motcua/node --to H32.22435 H32.22450-270520-0031 H32.22450-270611-0007")
+	c := newCommand("node hand-over", "[CODE...]",
+		"hand over the dossiers of this office, once it has closed; without --to, show how that stands",
+		"motcua node hand-over --data /var/lib/motcua/node --to H32.22333\n"+
+			"motcua node hand-over --data /var/lib/motcua/node --to H32.22435 H32.22450-270520-0031 H32.22450-270611-0007")
 	node := addNodeFlags(c)
 	to := c.flags.String("to", "", "`office` that takes over by the directory's edition")
 	asJSON := c.flags.Bool("json", false, "print JSON, for programs")
@@ -53,7 +55,9 @@ const (
 
 // handOver hands over the dossiers with these codes, or orders the hand-over of all and watches until all that is
 // unfinished is in the outbox. The node goes on by itself, also when nobody watches.
-func handOver(ctx context.Context, std stdio, tool *admin.Client, to string, codes []string) (h server.HandOver, err error) {
+func handOver(
+	ctx context.Context, std stdio, tool *admin.Client, to string, codes []string,
+) (h server.HandOver, err error) {
 	order := struct {
 		To    string
 		Codes []string
@@ -88,8 +92,10 @@ func printHandOver(w io.Writer, h server.HandOver) {
 		when = "closed after"
 	}
 	t := tabwriter.NewWriter(w, 0, 0, 2, ' ', 0)
-	fmt.Fprintf(t, "%s\t%s, by %s\ntaken over by\t%s\nordered to\t%s\nunfinished here\t%d\n  not accepted yet\t%d\nnot acknowledged\t%d\ntaken over\t%d\nended, not taken over\t%d\nended, taken over\t%d\n",
-		when, h.Closed, h.Decision, dash(strings.Join(h.Successors, " ")), dash(h.To), h.Left, h.Submissions, h.UnderWay, h.Taken, h.Ended, h.EndedTaken)
+	fmt.Fprintf(t, "%s\t%s, by %s\ntaken over by\t%s\nordered to\t%s\nunfinished here\t%d\n  not accepted yet\t%d\n"+
+		"not acknowledged\t%d\ntaken over\t%d\nended, not taken over\t%d\nended, taken over\t%d\n",
+		when, h.Closed, h.Decision, dash(strings.Join(h.Successors, " ")), dash(h.To), h.Left, h.Submissions,
+		h.UnderWay, h.Taken, h.Ended, h.EndedTaken)
 	t.Flush()
 	if h.Hindrance != "" {
 		fmt.Fprintf(w, "In the way: %s\n", h.Hindrance)
@@ -105,13 +111,16 @@ func handOverWords(h server.HandOver) string {
 	case h.Planned && h.To == "":
 		return "After its last day the node hands over by the plan of the reform, as soon as each successor answers."
 	case h.Done():
-		return "All is taken over. Let the node run until its outbox is empty (motcua node status), then have its key revoked."
+		return "All is taken over. Let the node run until its outbox is empty (motcua node status), " +
+			"then have its key revoked."
 	case h.Left > 0 && h.To != "":
 		return "Not all is handed over yet: the node goes on as the other office acknowledges, and tries again every minute."
 	case h.To != "" && h.UnderWay == 0:
-		return "All that was unfinished is taken over. What has ended follows bit by bit: keep the node running until none is left."
+		return "All that was unfinished is taken over. What has ended follows bit by bit: " +
+			"keep the node running until none is left."
 	case h.To != "":
-		return "All is handed over; the node sends it until the other office has acknowledged it. It can go on a stick: motcua bundle write"
+		return "All is handed over; the node sends it until the other office has acknowledged it. " +
+			"It can go on a stick: motcua bundle write"
 	case h.Past && h.Left+h.Ended == 0:
 		return "Nothing is left here."
 	case h.Past:

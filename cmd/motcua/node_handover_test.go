@@ -9,7 +9,9 @@ import (
 
 // TestHandOverIsSaidInWords: how it stands, and what to do next.
 func TestHandOverIsSaidInWords(t *testing.T) {
-	h := server.HandOver{Closed: "2027-06-30", Decision: "NQ 1667/NQ-UBTVQH15", Successors: []string{"H32.22333"}, Left: 31}
+	h := server.HandOver{
+		Closed: "2027-06-30", Decision: "NQ 1667/NQ-UBTVQH15", Successors: []string{"H32.22333"}, Left: 31,
+	}
 	past := h
 	past.Past = true
 	ordered := past
@@ -24,8 +26,10 @@ func TestHandOverIsSaidInWords(t *testing.T) {
 	done.UnderWay, done.Taken = 0, 31
 	for want, h := range map[string]server.HandOver{
 		"What has ended follows": follows, "not taken over 12480": follows,
-		"closes after": h, "before the office has closed": h, "hand-over --to": past, "until the other office has acknowledged": ordered,
-		"tries again every minute": stuck, "not accepted yet 7": waits, "All is taken over": done, "NQ 1667/NQ-UBTVQH15": done,
+		"closes after": h, "before the office has closed": h, "hand-over --to": past,
+		"until the other office has acknowledged": ordered,
+		"tries again every minute":                stuck, "not accepted yet 7": waits, "All is taken over": done,
+		"NQ 1667/NQ-UBTVQH15": done,
 	} {
 		var b strings.Builder
 		printHandOver(&b, h)
@@ -33,7 +37,8 @@ func TestHandOverIsSaidInWords(t *testing.T) {
 			t.Errorf("%q is missing in\n%s", want, b.String())
 		}
 	}
-	if code, _, errs := typed(t, "node", "hand-over", "--data", t.TempDir(), "H32.22327-261125-0001"); code != 2 || !strings.Contains(errs, "--to") {
+	if code, _, errs := typed(t, "node", "hand-over", "--data", t.TempDir(), "H32.22327-261125-0001"); code != 2 ||
+		!strings.Contains(errs, "--to") {
 		t.Errorf("dossiers for nobody: %d %s", code, errs)
 	}
 }

@@ -15,20 +15,26 @@ import (
 type noticeFlags struct{ mail, from, user, secret, roots, sms, smsSecret, smsNews string }
 
 func nodeNoticesCommand() *command {
-	c := newCommand("node notices", "", "say by which mail server and SMS gateway applicants are told what is new; without flags, show it",
-		"motcua node notices --data /var/lib/motcua/node --mail smtp://mail.example.vn:587 --from dien-an@example.vn --user dien-an --secret smtp\n"+
-			"motcua node notices --data /var/lib/motcua/node --sms https://lgsp.example.vn/sms --sms-secret sms --sms-news asked,ready\nmotcua node notices --data /var/lib/motcua/node --sms none")
+	c := newCommand("node notices", "",
+		"say by which mail server and SMS gateway applicants are told what is new; without flags, show it",
+		"motcua node notices --data /var/lib/motcua/node --mail smtp://mail.example.vn:587 --from "+
+			"dien-an@example.vn --user dien-an --secret smtp\n"+
+			"motcua node notices --data /var/lib/motcua/node --sms https://lgsp.example.vn/sms --sms-secret sms "+
+			"--sms-news asked,ready\nmotcua node notices --data /var/lib/motcua/node --sms none")
 	node := addNodeFlags(c)
 	var in noticeFlags
 	c.flags.StringVar(&in.mail, "mail", "",
 		"mail server, smtps://`HOST:465` or smtp://HOST:587, province or none (default: as before, as with all these)")
 	c.flags.StringVar(&in.from, "from", "", "`address` that is written from; what cannot be delivered comes back to it")
 	c.flags.StringVar(&in.user, "user", "", "`name` to sign in with, or none")
-	c.flags.StringVar(&in.secret, "secret", "", "`file` with the password; a name without a folder is a credential of systemd")
-	c.flags.StringVar(&in.roots, "roots", "", "PEM `file` with the authorities that vouch for both servers, or none for those of this machine")
+	c.flags.StringVar(&in.secret, "secret", "",
+		"`file` with the password; a name without a folder is a credential of systemd")
+	c.flags.StringVar(&in.roots, "roots", "",
+		"PEM `file` with the authorities that vouch for both servers, or none for those of this machine")
 	c.flags.StringVar(&in.sms, "sms", "", "`URL` of the SMS gateway, province or none")
 	c.flags.StringVar(&in.smsSecret, "sms-secret", "", "`file` with the gateway's token, or none")
-	c.flags.StringVar(&in.smsNews, "sms-news", "", "`news` worth an SMS, separated by commas: "+strings.Join(notice.Words(), " "))
+	c.flags.StringVar(&in.smsNews, "sms-news", "",
+		"`news` worth an SMS, separated by commas: "+strings.Join(notice.Words(), " "))
 	asJSON := c.flags.Bool("json", false, "print JSON, for programs")
 	c.run = func(ctx context.Context, std stdio, _ []string) error {
 		tool, err := node.client(ctx, c.name)
@@ -73,7 +79,8 @@ func (f noticeFlags) change(s notice.Settings) (notice.Settings, error) {
 		g = *s.SMS
 	}
 	for at, typed := range map[*string]string{
-		&m.Server: f.mail, &m.From: f.from, &m.User: f.user, &m.Secret: f.secret, &m.Roots: f.roots, &g.URL: f.sms, &g.Secret: f.smsSecret, &g.Roots: f.roots,
+		&m.Server: f.mail, &m.From: f.from, &m.User: f.user, &m.Secret: f.secret, &m.Roots: f.roots, &g.URL: f.sms,
+		&g.Secret: f.smsSecret, &g.Roots: f.roots,
 	} {
 		retype(at, typed)
 	}
@@ -96,7 +103,8 @@ func (f noticeFlags) change(s notice.Settings) (notice.Settings, error) {
 
 func printNotices(w io.Writer, s notice.Settings) {
 	if s.Mail == nil && s.SMS == nil {
-		fmt.Fprintln(w, "Applicants are told nothing: no mail server and no SMS gateway is set up. See motcua node notices --help")
+		fmt.Fprintln(w,
+			"Applicants are told nothing: no mail server and no SMS gateway is set up. See motcua node notices --help")
 		return
 	}
 	if m := s.Mail; m != nil {
@@ -115,7 +123,9 @@ func printNotices(w io.Writer, s notice.Settings) {
 }
 
 func nodeNoticesTryCommand() *command {
-	c := newCommand("node notices try", "ADDRESS|TELEPHONE", "send a test by e-mail or SMS, and say what the server answers", "motcua node notices try --data /var/lib/motcua/node an@example.vn")
+	c := newCommand("node notices try", "ADDRESS|TELEPHONE",
+		"send a test by e-mail or SMS, and say what the server answers",
+		"motcua node notices try --data /var/lib/motcua/node an@example.vn")
 	node := addNodeFlags(c)
 	c.run = func(ctx context.Context, std stdio, args []string) error {
 		if len(args) != 1 {
@@ -144,7 +154,8 @@ func noticeWords(s server.NoticeStatus) string {
 		words = append(words, fmt.Sprintf("%d waiting since %s", s.Waiting, clock(s.Since)))
 	}
 	if s.Failed > 0 {
-		words = append(words, fmt.Sprintf("%d did not arrive in the last 30 days: the page Outbox says whom to call", s.Failed))
+		words = append(words, fmt.Sprintf("%d did not arrive in the last 30 days: the page Outbox says whom to call",
+			s.Failed))
 	}
 	if s.Problem != "" {
 		words = append(words, "not going: "+s.Problem)

@@ -10,12 +10,15 @@ import (
 
 // TestNoticesAreSetInWords: what is not said stays as it is, and "none" takes it away.
 func TestNoticesAreSetInWords(t *testing.T) {
-	s, err := noticeFlags{mail: "smtp://a", from: "a@b.vn", user: "a", secret: "s", sms: "https://g", smsNews: "asked,ready,extended"}.change(notice.Settings{})
-	if err != nil || *s.Mail != (notice.MailServer{Server: "smtp://a", From: "a@b.vn", User: "a", Secret: "s"}) || s.SMS.URL != "https://g" || len(s.SMS.News) != 3 {
+	s, err := noticeFlags{mail: "smtp://a", from: "a@b.vn", user: "a", secret: "s", sms: "https://g",
+		smsNews: "asked,ready,extended"}.change(notice.Settings{})
+	if err != nil || *s.Mail != (notice.MailServer{Server: "smtp://a", From: "a@b.vn", User: "a", Secret: "s"}) ||
+		s.SMS.URL != "https://g" || len(s.SMS.News) != 3 {
 		t.Fatalf("%+v %+v, %v", s.Mail, s.SMS, err)
 	}
 	same, err := noticeFlags{from: "c@b.vn", roots: "r"}.change(s)
-	if err != nil || same.Mail.Server != "smtp://a" || same.Mail.From != "c@b.vn" || same.Mail.Roots != "r" || same.SMS.Roots != "r" || s.Mail.Roots != "" {
+	if err != nil || same.Mail.Server != "smtp://a" || same.Mail.From != "c@b.vn" || same.Mail.Roots != "r" ||
+		same.SMS.Roots != "r" || s.Mail.Roots != "" {
 		t.Errorf("%+v %+v, %v", same.Mail, same.SMS, err)
 	}
 	if off, err := (noticeFlags{mail: "none", sms: "none"}).change(s); err != nil || off.Mail != nil || off.SMS != nil {

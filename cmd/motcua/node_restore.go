@@ -17,8 +17,11 @@ import (
 )
 
 func nodeRestoreCommand() *command {
-	c := newCommand("node restore", "[TOKEN]", "bring a lost office back on this new machine, from its guardian: fetch with a token, then open with the officials' answer",
-		"motcua node restore --data /var/lib/motcua/node --from-guardian --addr node.dien-an.example.vn:8600 --portal https://dien-an.example.vn TOKEN\n"+
+	c := newCommand("node restore", "[TOKEN]",
+		"bring a lost office back on this new machine, from its guardian: "+
+			"fetch with a token, then open with the officials' answer",
+		"motcua node restore --data /var/lib/motcua/node --from-guardian --addr node.dien-an.example.vn:8600 "+
+			"--portal https://dien-an.example.vn TOKEN\n"+
 			"motcua node restore --data /var/lib/motcua/node --answer answer\n"+
 			"motcua node restore --data /var/lib/motcua/node --verify")
 	dir := c.flags.String("data", "", "`folder` for the node's data (made if missing)")
@@ -84,10 +87,14 @@ func fetchRestore(ctx context.Context, std stdio, r server.Restoration, args []s
 	}
 	request := filepath.Join(r.Dir, "restore", "request")
 	if asJSON {
-		return printJSON(std.out, map[string]any{"guardian": f.Guardian, "until": f.Until, "segments": f.Segments, "files": f.Files, "request": request, "silent": f.Silent})
+		return printJSON(std.out, map[string]any{
+			"guardian": f.Guardian, "until": f.Until, "segments": f.Segments, "files": f.Files, "request": request,
+			"silent": f.Silent,
+		})
 	}
 	for _, name := range f.Silent {
-		fmt.Fprintf(std.out, "%s could not be asked, and may have a newer backup. To ask again, repeat the command without the token.\n", name)
+		fmt.Fprintf(std.out, "%s could not be asked, and may have a newer backup. "+
+			"To ask again, repeat the command without the token.\n", name)
 	}
 	fmt.Fprintf(std.out, `Fetched from %s: %d segments up to %s, and %d attachments. All of it is sealed.
 Bring the file %s to the officials (motcua recovery open), and their answer back:
@@ -119,7 +126,8 @@ What was done after %s is not there: go through that day's slips, and the dossie
 func guardianCommands() []*command { return []*command{guardianListCommand()} }
 
 func guardianListCommand() *command {
-	return showCommand("guardian list", "/guardian", "list the backups kept here, and up to when they go", "motcua guardian list --data /var/lib/motcua/directory", printGuarding)
+	return showCommand("guardian list", "/guardian", "list the backups kept here, and up to when they go",
+		"motcua guardian list --data /var/lib/motcua/directory", printGuarding)
 }
 
 func printGuarding(w io.Writer, g server.Guarding) {

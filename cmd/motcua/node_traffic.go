@@ -16,7 +16,8 @@ import (
 )
 
 func nodeRetryCommand() *command {
-	c := newCommand("node retry", "", "try now what waits for other offices, instead of at the planned time", "motcua node retry --data /var/lib/motcua/node --to H32.22327")
+	c := newCommand("node retry", "", "try now what waits for other offices, instead of at the planned time",
+		"motcua node retry --data /var/lib/motcua/node --to H32.22327")
 	node := addNodeFlags(c)
 	to := c.flags.String("to", "", "only what waits for this `office` (default: all)")
 	c.run = func(ctx context.Context, std stdio, _ []string) error {
@@ -43,8 +44,10 @@ func nodeRetryCommand() *command {
 }
 
 func nodeLimitsCommand() *command {
-	c := newCommand("node limits", "", "say how much of the line parcels and backups may take, and at which hours large parcels go; without flags, show it",
-		"motcua node limits --data /var/lib/motcua/node --rate 2000 --to H32.22693=256 --hours 20:00-06:00\nmotcua node limits --data /var/lib/motcua/node --rate 0 --hours any")
+	c := newCommand("node limits", "",
+		"say how much of the line parcels and backups may take, and at which hours large parcels go; without flags, show it",
+		"motcua node limits --data /var/lib/motcua/node --rate 2000 --to H32.22693=256 --hours 20:00-06:00\n"+
+			"motcua node limits --data /var/lib/motcua/node --rate 0 --hours any")
 	node := addNodeFlags(c)
 	rate := c.flags.Int64("rate", -1, "`kbit/s` to all offices together, 0 for no limit (default: as before)")
 	to := c.flags.String("to", "", "`OFFICE=kbit/s` for single offices, separated by commas; 0 takes a limit away")
@@ -130,7 +133,8 @@ func limitWords(l courier.Limits) string {
 		words = append(words, fmt.Sprintf("%d kbit/s to %s", r/kbit, office))
 	}
 	if l.From != l.Until {
-		words = append(words, fmt.Sprintf("large parcels from %02d:%02d until %02d:%02d", l.From/60, l.From%60, l.Until/60, l.Until%60))
+		words = append(words, fmt.Sprintf("large parcels from %02d:%02d until %02d:%02d", l.From/60, l.From%60,
+			l.Until/60, l.Until%60))
 	} else {
 		words = append(words, "large parcels at any hour")
 	}
@@ -147,7 +151,8 @@ func printUnsent(w io.Writer, s server.Status) {
 		fmt.Fprintln(t, "\nPARCEL\tTO\tWHAT\tSINCE\tSENT\tATTEMPTS\tBY\tWHY\tNEXT\t")
 	}
 	for _, u := range s.Unsent[:min(len(s.Unsent), shownParcels)] {
-		fmt.Fprintf(t, "%s\t%s\t%s\t%s\t%d of %d KiB\t%d\t%s\t%s\t%s\t%s\n", u.Parcel, u.To, u.Kind, clock(u.Since), u.Done>>10, (u.Bytes+1023)>>10, u.Attempts,
+		fmt.Fprintf(t, "%s\t%s\t%s\t%s\t%d of %d KiB\t%d\t%s\t%s\t%s\t%s\n", u.Parcel, u.To, u.Kind, clock(u.Since),
+			u.Done>>10, (u.Bytes+1023)>>10, u.Attempts,
 			u.Carrier, dash(u.Reason), nextWords(u, len(s.Connected) > 0 && s.Line), mark(u))
 	}
 	if len(s.Unsent) > shownParcels {

@@ -27,7 +27,8 @@ func TestLimitsAreSaidInWords(t *testing.T) {
 	if err != nil || none.Rate != 0 || len(none.To) != 0 || none.From != none.Until {
 		t.Errorf("%+v, %v", none, err)
 	}
-	for _, bad := range [][2]string{{"H32.1", ""}, {"H32.1=x", ""}, {"H32.1=-5", ""}, {"H32.1=1", ""}, {"", "20:00"}, {"", "25:00-06:00"}, {"", "now-then"}} {
+	for _, bad := range [][2]string{{"H32.1", ""}, {"H32.1=x", ""}, {"H32.1=-5", ""}, {"H32.1=1", ""}, {"", "20:00"},
+		{"", "25:00-06:00"}, {"", "now-then"}} {
 		if _, err := newLimits(courier.Limits{To: map[replication.Name]int64{}}, -1, bad[0], bad[1]); err == nil {
 			t.Errorf("%q is taken", bad)
 		}
@@ -40,20 +41,25 @@ func TestStatusShowsWhatWaits(t *testing.T) {
 	status := server.Status{
 		Line: true, Connected: []string{"H32.2"},
 		Unsent: []server.Unsent{
-			{Parcel: "9f27bb6d8c76", To: "H32.1", Kind: "request", Since: 1, Attempts: 3, Reason: "unreachable", Carrier: "relay", Done: 1 << 20, Bytes: 5 << 20, Next: 99, Raised: true},
+			{Parcel: "9f27bb6d8c76", To: "H32.1", Kind: "request", Since: 1, Attempts: 3, Reason: "unreachable",
+				Carrier: "relay", Done: 1 << 20, Bytes: 5 << 20, Next: 99, Raised: true},
 			{Parcel: "aaaabbbbcccc", To: "H32.2", Kind: "report", Sending: true, Overdue: true},
 		},
-		Refused: []server.Refused{{Parcel: "ddddeeeeffff", To: "H32.3", Kind: "status", Refusal: "unwelcome", Note: "no such dossier"}},
+		Refused: []server.Refused{
+			{Parcel: "ddddeeeeffff", To: "H32.3", Kind: "status", Refusal: "unwelcome", Note: "no such dossier"},
+		},
 	}
 	printNodeStatus(&b, status)
-	for _, want := range []string{"9f27bb6d8c76", "1024 of 5120 KiB", "unreachable", "relay", "LATE", "being sent", "PAST ITS LIFETIME", "no such dossier", "Of the line: no limit"} {
+	for _, want := range []string{"9f27bb6d8c76", "1024 of 5120 KiB", "unreachable", "relay", "LATE", "being sent",
+		"PAST ITS LIFETIME", "no such dossier", "Of the line: no limit"} {
 		if !strings.Contains(b.String(), want) {
 			t.Errorf("%q is missing in\n%s", want, b.String())
 		}
 	}
 	b.Reset()
 	status.Line = false
-	if printNodeStatus(&b, status); strings.Contains(b.String(), "being sent") || !strings.Contains(b.String(), "when the line is back") {
+	if printNodeStatus(&b, status); strings.Contains(b.String(), "being sent") ||
+		!strings.Contains(b.String(), "when the line is back") {
 		t.Errorf("with the line cut:\n%s", b.String())
 	}
 }

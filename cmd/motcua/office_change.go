@@ -85,17 +85,21 @@ func (f changeFlags) carryOut(ctx context.Context, std stdio, name string, chang
 		printOfficeAnswer(std.out, a, q.DryRun)
 	}
 	if a.Blocked {
-		err = errors.Join(err, fmt.Errorf("%s: nothing was changed, for the reasons above: put them in order first, or repeat it with --anyway", name))
+		err = errors.Join(err,
+			fmt.Errorf("%s: nothing was changed, for the reasons above: "+
+				"put them in order first, or repeat it with --anyway", name))
 	}
 	return err
 }
 
 func officeOpenCommand() *command {
 	return changeCommand("office open", "CODE", "open an office from a day on",
-		"motcua office open --data /var/lib/motcua/directory --on 01/07/2025 --decision \"NQ 1667/NQ-UBTVQH15\" --level commune --parent H32 --unit 22333 --name \"Ủy ban nhân dân phường Bắc Nha Trang\" H32.22333",
+		"motcua office open --data /var/lib/motcua/directory --on 01/07/2025 --decision \"NQ 1667/NQ-UBTVQH15\" "+
+			"--level commune --parent H32 --unit 22333 --name \"Ủy ban nhân dân phường Bắc Nha Trang\" H32.22333",
 		func(c *command) planner {
 			n := nameFlags(c)
-			level, parent := c.flags.String("level", "", "`id` of its level: see office level list"), c.flags.String("parent", "", "`code` of the office above it; none for the province")
+			level, parent := c.flags.String("level", "", "`id` of its level: see office level list"),
+				c.flags.String("parent", "", "`code` of the office above it; none for the province")
 			unit := c.flags.String("unit", "", "official `code` of its administrative unit, if it has one")
 			address, phone := c.flags.String("address", "", "`address`"), c.flags.String("phone", "", "telephone `number`")
 			return func(codes []directory.OfficeCode) (q changes.ChangeOffices, err error) {
@@ -104,7 +108,8 @@ func officeOpenCommand() *command {
 				}
 				o := &directory.Office{
 					Code: codes[0], Unit: *unit, Level: directory.LevelID(*level), Parent: directory.OfficeCode(*parent),
-					Names: []directory.Named{{Text: n.text()}}, Place: n.where(), Address: directory.Text{VI: *address}, Phone: *phone,
+					Names: []directory.Named{{Text: n.text()}}, Place: n.where(),
+					Address: directory.Text{VI: *address}, Phone: *phone,
 				}
 				q.Offices = []changes.OfficeChange{{Kind: directory.ActOpen, Office: o.Code, Opened: o}}
 				return q, nil
@@ -118,7 +123,8 @@ type names struct{ name, nameEN, place, placeEN *string }
 func nameFlags(c *command) names {
 	return names{
 		c.flags.String("name", "", "`name` in Vietnamese"), c.flags.String("name-en", "", "`name` in English"),
-		c.flags.String("place", "", "`name` of the administrative unit alone, as in \"phường Bắc Nha Trang\""), c.flags.String("place-en", "", "the same in `English`"),
+		c.flags.String("place", "", "`name` of the administrative unit alone, as in \"phường Bắc Nha Trang\""),
+		c.flags.String("place-en", "", "the same in `English`"),
 	}
 }
 

@@ -12,7 +12,8 @@ type planner func(codes []directory.OfficeCode) (changes.ChangeOffices, error)
 
 func officeChangeCommands() []*command {
 	return append([]*command{
-		officeOpenCommand(), officeRenameCommand(), officeMoveCommand(), officeCloseCommand(), officeMergeCommand(), officeSplitCommand(),
+		officeOpenCommand(), officeRenameCommand(), officeMoveCommand(), officeCloseCommand(), officeMergeCommand(),
+		officeSplitCommand(),
 		officeContactCommand(),
 		officeListCommand(), officeShowCommand(), levelAddCommand(), levelCloseCommand(), levelListCommand(),
 	}, reviseCommands()...)
@@ -20,7 +21,8 @@ func officeChangeCommands() []*command {
 
 func officeRenameCommand() *command {
 	return changeCommand("office rename", "CODE", "give an office another name from a day on; the old one still finds it",
-		"motcua office rename --data /var/lib/motcua/directory --on 01/07/2025 --decision \"NQ 1667/NQ-UBTVQH15\" --name \"Ủy ban nhân dân phường Bắc Nha Trang\" --place \"phường Bắc Nha Trang\" H32.22333",
+		"motcua office rename --data /var/lib/motcua/directory --on 01/07/2025 --decision \"NQ 1667/NQ-UBTVQH15\" "+
+			"--name \"Ủy ban nhân dân phường Bắc Nha Trang\" --place \"phường Bắc Nha Trang\" H32.22333",
 		func(c *command) planner {
 			n := nameFlags(c)
 			return func(codes []directory.OfficeCode) (q changes.ChangeOffices, err error) {
@@ -39,7 +41,8 @@ func (n names) rename(code directory.OfficeCode) changes.OfficeChange {
 
 func officeMoveCommand() *command {
 	return changeCommand("office move", "CODE…", "put offices under another from a day on",
-		"motcua office move --data /var/lib/motcua/directory --on 01/07/2025 --decision \"NQ 1667/NQ-UBTVQH15\" --parent H32 H32.22333",
+		"motcua office move --data /var/lib/motcua/directory --on 01/07/2025 --decision \"NQ 1667/NQ-UBTVQH15\" "+
+			"--parent H32 H32.22333",
 		func(c *command) planner {
 			parent := c.flags.String("parent", "", "`code` of the office above them")
 			return func(codes []directory.OfficeCode) (q changes.ChangeOffices, err error) {
@@ -47,7 +50,9 @@ func officeMoveCommand() *command {
 					return q, usagef("office move: give --parent, as in: %s", c.example)
 				}
 				for _, code := range codes {
-					q.Offices = append(q.Offices, changes.OfficeChange{Kind: directory.ActMove, Office: code, Parent: directory.OfficeCode(*parent)})
+					q.Offices = append(q.Offices, changes.OfficeChange{
+						Kind: directory.ActMove, Office: code, Parent: directory.OfficeCode(*parent),
+					})
 				}
 				return q, nil
 			}
@@ -68,7 +73,8 @@ func closes(code directory.OfficeCode, successors []directory.OfficeCode) change
 
 func officeCloseCommand() *command {
 	return changeCommand("office close", "CODE…", "close offices from a day on, and say who takes them over",
-		"motcua office close --data /var/lib/motcua/directory --on 01/07/2025 --decision \"NQ 203/2025/QH15\" --successor H32 H32.568 H32.569",
+		"motcua office close --data /var/lib/motcua/directory --on 01/07/2025 --decision \"NQ 203/2025/QH15\" "+
+			"--successor H32 H32.568 H32.569",
 		func(c *command) planner {
 			successors := c.flags.String("successor", "", "`codes` of those who take over, separated by commas")
 			return func(codes []directory.OfficeCode) (q changes.ChangeOffices, err error) {
@@ -81,11 +87,15 @@ func officeCloseCommand() *command {
 }
 
 func officeMergeCommand() *command {
-	return changeCommand("office merge", "CODE…", "merge offices into one that is there, which may take another name and place",
-		"motcua office merge --data /var/lib/motcua/directory --on 01/07/2025 --decision \"NQ 1667/NQ-UBTVQH15\" --into H32.22333 --name \"Ủy ban nhân dân phường Bắc Nha Trang\" --place \"phường Bắc Nha Trang\" --parent H32 H32.22327 H32.22330",
+	return changeCommand("office merge", "CODE…",
+		"merge offices into one that is there, which may take another name and place",
+		"motcua office merge --data /var/lib/motcua/directory --on 01/07/2025 --decision \"NQ 1667/NQ-UBTVQH15\" "+
+			"--into H32.22333 --name \"Ủy ban nhân dân phường Bắc Nha Trang\" --place \"phường Bắc Nha Trang\" "+
+			"--parent H32 H32.22327 H32.22330",
 		func(c *command) planner {
 			n := nameFlags(c)
-			into, parent := c.flags.String("into", "", "`code` of the office that takes over"), c.flags.String("parent", "", "`code` of the office above it, if that changes")
+			into, parent := c.flags.String("into", "", "`code` of the office that takes over"),
+				c.flags.String("parent", "", "`code` of the office above it, if that changes")
 			return func(codes []directory.OfficeCode) (q changes.ChangeOffices, err error) {
 				target := directory.OfficeCode(*into)
 				if target == "" {
@@ -95,7 +105,9 @@ func officeMergeCommand() *command {
 					q.Offices = append(q.Offices, n.rename(target))
 				}
 				if *parent != "" {
-					q.Offices = append(q.Offices, changes.OfficeChange{Kind: directory.ActMove, Office: target, Parent: directory.OfficeCode(*parent)})
+					q.Offices = append(q.Offices, changes.OfficeChange{
+						Kind: directory.ActMove, Office: target, Parent: directory.OfficeCode(*parent),
+					})
 				}
 				for _, code := range codes {
 					q.Offices = append(q.Offices, closes(code, []directory.OfficeCode{target}))
@@ -107,7 +119,8 @@ func officeMergeCommand() *command {
 
 func officeSplitCommand() *command {
 	return changeCommand("office split", "CODE", "divide an office between others that are there from the day on",
-		"motcua office split --data /var/lib/motcua/directory --on 01/07/2025 --decision \"NQ 1667/NQ-UBTVQH15\" --into H32.22432,H32.22453 H32.22435",
+		"motcua office split --data /var/lib/motcua/directory --on 01/07/2025 --decision \"NQ 1667/NQ-UBTVQH15\" "+
+			"--into H32.22432,H32.22453 H32.22435",
 		func(c *command) planner {
 			into := c.flags.String("into", "", "`codes` of the offices that take over, separated by commas")
 			return func(codes []directory.OfficeCode) (q changes.ChangeOffices, err error) {
@@ -122,7 +135,8 @@ func officeSplitCommand() *command {
 
 func levelAddCommand() *command {
 	return changeCommand("office level add", "ID", "add a level of administration from a day on",
-		"motcua office level add --data /var/lib/motcua/directory --on 01/07/2025 --decision \"Luật 72/2025/QH15\" --name \"Đặc khu\" --rank 1 special",
+		"motcua office level add --data /var/lib/motcua/directory --on 01/07/2025 --decision \"Luật 72/2025/QH15\" "+
+			"--name \"Đặc khu\" --rank 1 special",
 		func(c *command) planner {
 			n := nameFlags(c)
 			rank := c.flags.Uint("rank", 0, "its `rank`: 1 is nearest to the citizen")
@@ -139,11 +153,14 @@ func levelAddCommand() *command {
 
 func levelCloseCommand() *command {
 	return changeCommand("office level close", "ID", "close a level of administration that no office has any more",
-		"motcua office level close --data /var/lib/motcua/directory --on 01/07/2025 --decision \"NQ 203/2025/QH15\" district",
+		"motcua office level close --data /var/lib/motcua/directory --on 01/07/2025 --decision \"NQ 203/2025/QH15\" "+
+			"district",
 		func(*command) planner {
 			return func(ids []directory.OfficeCode) (q changes.ChangeOffices, err error) {
 				for _, id := range ids {
-					q.Levels = append(q.Levels, changes.LevelChange{Kind: directory.ActClose, Level: directory.Level{ID: directory.LevelID(id)}})
+					q.Levels = append(q.Levels, changes.LevelChange{
+						Kind: directory.ActClose, Level: directory.Level{ID: directory.LevelID(id)},
+					})
 				}
 				return q, nil
 			}

@@ -118,15 +118,18 @@ func printOfficeEffects(w io.Writer, p state.OfficePreview) {
 		if n.Step.VI != "" {
 			where = "step " + n.Step.VI
 		}
-		fmt.Fprintf(w, "! procedure %s version %d (%s), %s: names %s, which is no more: publish a new version\n", n.Procedure, n.Version, brief(n.Name.VI), where, what)
+		fmt.Fprintf(w, "! procedure %s version %d (%s), %s: names %s, which is no more: publish a new version\n",
+			n.Procedure, n.Version, brief(n.Name.VI), where, what)
 	}
 	for _, r := range p.Routes {
 		where := fmt.Sprintf("procedure %s version %d (%s), step %s", r.Procedure, r.Version, brief(r.Name.VI), r.Step.VI)
 		if r.Lost > 0 {
-			fmt.Fprintf(w, "! %s: for %d offices, such as %s, nobody of the level %s is above them: dossiers could not be accepted\n", where, r.Lost, r.Example, r.Level)
+			fmt.Fprintf(w, "! %s: for %d offices, such as %s, nobody of the level %s is above them: "+
+				"dossiers could not be accepted\n", where, r.Lost, r.Example, r.Level)
 		}
 		if r.Moved > 0 {
-			fmt.Fprintf(w, "  %s: done elsewhere for %d offices; for %s, at %s instead of %s\n", where, r.Moved, r.Example, dash(string(r.Will)), dash(string(r.Was)))
+			fmt.Fprintf(w, "  %s: done elsewhere for %d offices; for %s, at %s instead of %s\n", where, r.Moved,
+				r.Example, dash(string(r.Will)), dash(string(r.Was)))
 		}
 	}
 	for _, o := range slices.Sorted(maps.Keys(p.Staff)) {
@@ -135,7 +138,8 @@ func printOfficeEffects(w io.Writer, p state.OfficePreview) {
 		}
 	}
 	for _, n := range p.Nodes {
-		fmt.Fprintf(w, "  %s closes: its node at %s is in use; let it finish its dossiers or hand them over, then revoke its key\n", n.Office, n.Addr)
+		fmt.Fprintf(w, "  %s closes: its node at %s is in use; let it finish its dossiers or hand them over, "+
+			"then revoke its key\n", n.Office, n.Addr)
 	}
 }
 
@@ -165,9 +169,11 @@ func printOfficeDossiers(w io.Writer, open []state.OpenTracks) {
 }
 
 func officeListCommand() *command {
-	c := newCommand("office list", "", "list the offices of a day", "motcua office list --data /var/lib/motcua/directory --on 01/07/2025 --level commune")
+	c := newCommand("office list", "", "list the offices of a day",
+		"motcua office list --data /var/lib/motcua/directory --on 01/07/2025 --level commune")
 	dir, on := c.flags.String("data", "", directoryFolder), c.flags.String("on", "", "`day`; today, unless given")
-	level, all := c.flags.String("level", "", "of this `level` alone, by its id or name"), c.flags.Bool("all", false, "those too that are not there on the day")
+	level, all := c.flags.String("level", "", "of this `level` alone, by its id or name"),
+		c.flags.Bool("all", false, "those too that are not there on the day")
 	asJSON := c.flags.Bool("json", false, "print JSON, for programs")
 	c.run = func(ctx context.Context, std stdio, _ []string) error {
 		on, err := onOrToday(c.name, *on)
@@ -193,7 +199,8 @@ func officeListCommand() *command {
 			if slices.Contains(chart.Nodes, o.Code) {
 				node = "node"
 			}
-			fmt.Fprintf(t, "%s\t%s\t%s\t%s\t%s\t%s\n", o.Code, o.NameOn(on).VI, o.Level, dash(string(o.ParentOn(on))), period(o.Valid), node)
+			fmt.Fprintf(t, "%s\t%s\t%s\t%s\t%s\t%s\n", o.Code, o.NameOn(on).VI, o.Level, dash(string(o.ParentOn(on))),
+				period(o.Valid), node)
 		}
 		return t.Flush()
 	}
@@ -235,7 +242,9 @@ func readChart(ctx context.Context, name, dir string) (c server.Chart, err error
 }
 
 func officeShowCommand() *command {
-	c := newCommand("office show", "CODE", "show an office with its history: names, offices above, decisions, successors", "motcua office show --data /var/lib/motcua/directory H32.22333")
+	c := newCommand("office show", "CODE",
+		"show an office with its history: names, offices above, decisions, successors",
+		"motcua office show --data /var/lib/motcua/directory H32.22333")
 	dir, asJSON := c.flags.String("data", "", directoryFolder), c.flags.Bool("json", false, "print JSON, for programs")
 	c.run = func(ctx context.Context, std stdio, args []string) error {
 		if len(args) != 1 {
@@ -280,13 +289,15 @@ func printOffice(w io.Writer, chart server.Chart, o directory.Office) {
 		}
 	}
 	for _, a := range o.Acts {
-		fmt.Fprintf(t, "decision\t%s\t%s from %s %s\n", a.Decision, a.Kind, day(a.On), strings.TrimPrefix(codes(a.Others), "-"))
+		fmt.Fprintf(t, "decision\t%s\t%s from %s %s\n", a.Decision, a.Kind, day(a.On),
+			strings.TrimPrefix(codes(a.Others), "-"))
 	}
 	t.Flush()
 }
 
 func levelListCommand() *command {
-	c := newCommand("office level list", "", "list the levels of administration, nearest to the citizen first", "motcua office level list --data /var/lib/motcua/directory")
+	c := newCommand("office level list", "", "list the levels of administration, nearest to the citizen first",
+		"motcua office level list --data /var/lib/motcua/directory")
 	dir, asJSON := c.flags.String("data", "", directoryFolder), c.flags.Bool("json", false, "print JSON, for programs")
 	c.run = func(ctx context.Context, std stdio, _ []string) error {
 		chart, err := readChart(ctx, c.name, *dir)

@@ -34,8 +34,10 @@ func startDirectory(t *testing.T) (dir string, g directory.Genesis) {
 		}
 	}
 	must("directory", "init", "--data", dir, "--name", "dir-1", "--addr", "127.0.0.1:9")
-	must("directory", "found", "--out", genesis, "--province", "Khánh Hòa", "--prefix", "H32", filepath.Join(dir, "dir-1.card"))
-	s, err := openDirectory(stdio{strings.NewReader(""), io.Discard, io.Discard}, server.Config{Dir: dir}, "127.0.0.1:0", genesis, false)
+	must("directory", "found", "--out", genesis, "--province", "Khánh Hòa", "--prefix", "H32",
+		filepath.Join(dir, "dir-1.card"))
+	s, err := openDirectory(stdio{strings.NewReader(""), io.Discard, io.Discard}, server.Config{Dir: dir},
+		"127.0.0.1:0", genesis, false)
 	if err != nil {
 		t.Fatal(err)
 	}
@@ -202,17 +204,21 @@ func (r *reforming) refuses() {
 		r.t.Errorf("a district closes above its communes: %v\n%s", err, out)
 	}
 	out, err = r.change("office move", "--parent", "H32", "H32.22333")
-	if err == nil || !strings.Contains(err.Error(), "--anyway") || !strings.Contains(out, "dossiers could not be accepted") {
+	if err == nil || !strings.Contains(err.Error(), "--anyway") ||
+		!strings.Contains(out, "dossiers could not be accepted") {
 		r.t.Errorf("a commune leaves the district that procedures need, unasked: %v\n%s", err, out)
 	}
-	if out, err = r.change("office level close", "district"); err == nil || !strings.Contains(err.Error(), "which is not there on 2027-07-01") {
+	if out, err = r.change("office level close", "district"); err == nil ||
+		!strings.Contains(err.Error(), "which is not there on 2027-07-01") {
 		r.t.Errorf("a level closes while it has offices: %v\n%s", err, out)
 	}
-	out, err = r.change("office open", "--name", "x", "--level", "commune", "--parent", "H32", "--unit", "22333", "H32.99999")
+	out, err = r.change("office open", "--name", "x", "--level", "commune", "--parent", "H32", "--unit",
+		"22333", "H32.99999")
 	if err == nil || !strings.Contains(err.Error(), "would both have the unit 22333") {
 		r.t.Errorf("two offices have one unit: %v\n%s", err, out)
 	}
-	if out, err = r.change("office move", "--parent", "H32.22333", "H32.568"); err == nil || !strings.Contains(err.Error(), "is above itself") {
+	if out, err = r.change("office move", "--parent", "H32.22333", "H32.568"); err == nil ||
+		!strings.Contains(err.Error(), "is above itself") {
 		r.t.Errorf("a district is put under its own commune: %v\n%s", err, out)
 	}
 }
@@ -226,7 +232,8 @@ func (r *reforming) districts() {
 		}
 	}
 	before := r.chart()
-	if out := r.fine(append(closing, "--dry-run")...); !strings.Contains(out, "Nothing was changed") || !reflect.DeepEqual(before, r.chart()) {
+	if out := r.fine(append(closing, "--dry-run")...); !strings.Contains(out, "Nothing was changed") ||
+		!reflect.DeepEqual(before, r.chart()) {
 		r.t.Errorf("a preview changes something or does not say so:\n%s", out)
 	}
 	r.fine(closing...)
@@ -275,7 +282,9 @@ func TestThreeLevelsBecomeTwo(t *testing.T) {
 	}
 	checkReform(t, plan, g, r, whole)
 	for line, wants := range map[string][]string{
-		"office show --data " + dir + " H32.22333":             {"Ủy ban nhân dân phường Vĩnh Phước", "Phường Bắc Nha Trang", "NQ 1667/NQ-UBTVQH15", "took over", "until 30/06/2027"},
+		"office show --data " + dir + " H32.22333": {
+			"Ủy ban nhân dân phường Vĩnh Phước", "Phường Bắc Nha Trang", "NQ 1667/NQ-UBTVQH15", "took over", "until 30/06/2027",
+		},
 		"office show --data " + dir + " H32.22327":             {"taken over by  H32.22333"},
 		"office list --data " + dir + " --on 30/06/2027":       {"H32.22327  Ủy ban nhân dân phường Vĩnh Hòa"},
 		"office list --data " + dir + " --on 2027-07-01 --all": {"H32.22327  Ủy ban nhân dân phường Vĩnh Hòa"},
@@ -330,7 +339,8 @@ func checkReform(t *testing.T, plan twoTiers, g directory.Genesis, r *reforming,
 		}
 	}
 	o := all["H32.22333"]
-	if was, is := o.NameOn(dayBefore).VI, o.NameOn(reformDay).VI; was != "Ủy ban nhân dân phường Vĩnh Phước" || is != "Ủy ban nhân dân Phường Bắc Nha Trang" || o.PlaceOn(reformDay).VI != "Phường Bắc Nha Trang" {
+	if was, is := o.NameOn(dayBefore).VI, o.NameOn(reformDay).VI; was != "Ủy ban nhân dân phường Vĩnh Phước" ||
+		is != "Ủy ban nhân dân Phường Bắc Nha Trang" || o.PlaceOn(reformDay).VI != "Phường Bắc Nha Trang" {
 		t.Errorf("H32.22333 was %q and is %q", was, is)
 	}
 }

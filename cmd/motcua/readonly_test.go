@@ -53,7 +53,8 @@ func seal(t *testing.T, path string) {
 	if _, err := f.Write(b); err != nil {
 		t.Fatal(err)
 	}
-	if _, err := unix.FcntlInt(f.Fd(), unix.F_ADD_SEALS, unix.F_SEAL_WRITE|unix.F_SEAL_GROW|unix.F_SEAL_SHRINK); err != nil {
+	if _, err := unix.FcntlInt(f.Fd(), unix.F_ADD_SEALS,
+		unix.F_SEAL_WRITE|unix.F_SEAL_GROW|unix.F_SEAL_SHRINK); err != nil {
 		t.Fatal(err)
 	}
 	name := filepath.Join("/proc", itoa(os.Getpid()), "fd", itoa(int(f.Fd())))

@@ -30,7 +30,9 @@ func recoveryInitCommand() *command {
 	k := c.flags.Int("threshold", 3, "how `many` of them open a backup together")
 	number := c.flags.Int("number", 1, "`number` of the key: one more than that of the key it replaces")
 	out := c.flags.String("out", "", "new `folder` for the shares and the public key")
-	holders := c.flags.String("holders", "", "`names` of the officials, in the order of the shares, divided by semicolons (default: they write their names on the sheets)")
+	holders := c.flags.String("holders", "",
+		"`names` of the officials, in the order of the shares, divided by semicolons (default: "+
+			"they write their names on the sheets)")
 	c.run = func(_ context.Context, std stdio, _ []string) error {
 		if *signer == "" || *out == "" || *number < 1 || *number > 1<<30 {
 			return usagef("recovery init: give --recovery-key and --out, as in: %s", c.example)
@@ -79,7 +81,8 @@ func readRecoveryKey(path string) (*record.Key, error) {
 }
 
 func recoveryPublishCommand() *command {
-	c := newCommand("recovery publish", "FILE", "give the public key for backups to a server of the directory, which hands it on to all nodes",
+	c := newCommand("recovery publish", "FILE",
+		"give the public key for backups to a server of the directory, which hands it on to all nodes",
 		"motcua recovery publish --data /var/lib/motcua/directory ceremony/backup.key")
 	dir := c.flags.String("data", "", "`folder` of a running directory server, or of a node that reaches none")
 	c.run = func(ctx context.Context, std stdio, args []string) error {
@@ -102,7 +105,8 @@ func recoveryPublishCommand() *command {
 			return err
 		}
 		if a.Newer {
-			fmt.Fprintln(std.out, "Published. Every node begins to stream its backup when it hears of the key: within the hour where a line is up.")
+			fmt.Fprintln(std.out, "Published. Every node begins to stream its backup when it hears of the key: "+
+				"within the hour where a line is up.")
 		} else {
 			fmt.Fprintln(std.out, "This key, or a newer one, is known already.")
 		}
@@ -112,8 +116,10 @@ func recoveryPublishCommand() *command {
 }
 
 func recoveryCheckCommand() *command {
-	c := newCommand("recovery check", "SHARE…", "tell whether shares are whole, and whether they open backups together; nothing is written",
-		"motcua recovery check ceremony/share-1.txt ceremony/share-4.txt ceremony/share-5.txt\nmotcua recovery check - - -     # three shares, typed from their sheets")
+	c := newCommand("recovery check", "SHARE…",
+		"tell whether shares are whole, and whether they open backups together; nothing is written",
+		"motcua recovery check ceremony/share-1.txt ceremony/share-4.txt ceremony/share-5.txt\n"+
+			"motcua recovery check - - -     # three shares, typed from their sheets")
 	asJSON := c.flags.Bool("json", false, "print JSON, for programs")
 	c.run = func(_ context.Context, std stdio, args []string) error {
 		if len(args) == 0 {
@@ -131,7 +137,10 @@ func recoveryCheckCommand() *command {
 			Threshold int    `json:"threshold"`
 			Opens     bool   `json:"opens"`
 			Why       string `json:"why,omitempty"`
-		}{Key: fmt.Sprintf("%x", shares[0].Key), Shares: int(shares[0].Shares), Threshold: int(shares[0].Threshold), Opens: err == nil}
+		}{
+			Key: fmt.Sprintf("%x", shares[0].Key), Shares: int(shares[0].Shares), Threshold: int(shares[0].Threshold),
+			Opens: err == nil,
+		}
 		var numbers []string
 		for _, s := range shares {
 			v.Numbers, numbers = append(v.Numbers, int(s.X)), append(numbers, fmt.Sprint(s.X))
@@ -148,7 +157,8 @@ func recoveryCheckCommand() *command {
 		case v.Opens:
 			fmt.Fprintf(std.out, "These shares open backups sealed to the key %s.\n", v.Key)
 		case few:
-			fmt.Fprintf(std.out, "Whole: share %s of %d of the key %s. It takes %d to open a backup.\n", strings.Join(numbers, ", "), v.Shares, v.Key, v.Threshold)
+			fmt.Fprintf(std.out, "Whole: share %s of %d of the key %s. It takes %d to open a backup.\n",
+				strings.Join(numbers, ", "), v.Shares, v.Key, v.Threshold)
 			err = nil
 		}
 		return err
@@ -157,11 +167,15 @@ func recoveryCheckCommand() *command {
 }
 
 func recoveryOpenCommand() *command {
-	c := newCommand("recovery open", "SHARE…", "answer the request of a new machine, with enough officials' shares; best on a machine without a network",
-		"motcua recovery open --request request --machine 9f27bb6d8c76 --answer answer share-1.txt share-4.txt share-5.txt\n"+
+	c := newCommand("recovery open", "SHARE…",
+		"answer the request of a new machine, with enough officials' shares; best on a machine without a network",
+		"motcua recovery open --request request --machine 9f27bb6d8c76 --answer answer share-1.txt share-4.txt "+
+			"share-5.txt\n"+
 			"motcua recovery open --request request --machine 9f27bb6d8c76 --answer answer - - -     # typed from their sheets")
 	request := c.flags.String("request", "", "`file` that motcua node restore has written")
-	machine := c.flags.String("machine", "", "the first `digits` of the new machine's key, as motcua key list shows it: read them from the directory, not from the request")
+	machine := c.flags.String("machine", "",
+		"the first `digits` of the new machine's key, as motcua key list shows it: "+
+			"read them from the directory, not from the request")
 	answer := c.flags.String("answer", "", "`file` to write, to be brought to the new machine")
 	c.run = func(_ context.Context, std stdio, args []string) error {
 		if *request == "" || *answer == "" || *machine == "" || len(args) == 0 {
@@ -176,7 +190,8 @@ func recoveryOpenCommand() *command {
 			return err
 		}
 		if id := q.Machine.ID().String(); len(*machine) < 8 || len(*machine) > len(id) || id[:len(*machine)] != *machine {
-			return fmt.Errorf("open backup: the request is of the machine %.12s, not of %s: do not open it for somebody else; ask motcua key list %s", id, *machine, q.Office)
+			return fmt.Errorf("open backup: the request is of the machine %.12s, not of %s: "+
+				"do not open it for somebody else; ask motcua key list %s", id, *machine, q.Office)
 		}
 		shares, err := readShares(std, args)
 		if err != nil {
@@ -193,7 +208,8 @@ func recoveryOpenCommand() *command {
 		if err := disk.WriteFile(*answer, out); err != nil {
 			return fmt.Errorf("open backup: %w", err)
 		}
-		fmt.Fprintf(std.out, "Wrote %s: it opens the backup of %s up to %s, for the machine %s alone.\n", *answer, q.Office, shortTime(time.Unix(q.Until, 0)), q.Machine.ID().Short())
+		fmt.Fprintf(std.out, "Wrote %s: it opens the backup of %s up to %s, for the machine %s alone.\n", *answer,
+			q.Office, shortTime(time.Unix(q.Until, 0)), q.Machine.ID().Short())
 		return nil
 	}
 	return c

@@ -44,7 +44,8 @@ func readShare(std stdio, in *bufio.Reader, arg string) (s recovery.Share, err e
 // typeShare takes a share as it is typed from its sheet. A line that is wrong is asked for again at once. A QR reader
 // types the whole share in one line.
 func typeShare(out io.Writer, in *bufio.Reader) (recovery.Share, error) {
-	fmt.Fprintf(out, "Gõ %d dòng của một phần, hoặc quét mã QR. Type the %d lines of a share, or scan its code.\n", recovery.PaperLines, recovery.PaperLines)
+	fmt.Fprintf(out, "Gõ %d dòng của một phần, hoặc quét mã QR. Type the %d lines of a share, or scan its code.\n",
+		recovery.PaperLines, recovery.PaperLines)
 	var lines []string
 	for {
 		fmt.Fprintf(out, "%d  ", len(lines)+1)

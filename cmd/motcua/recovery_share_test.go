@@ -25,7 +25,8 @@ func newCeremony(t *testing.T, words ...string) string {
 	if err := os.WriteFile(key, secret, 0o600); err != nil {
 		t.Fatal(err)
 	}
-	fine(t, append([]string{"recovery", "init", "--recovery-key", key, "--shares", "3", "--threshold", "2", "--out", out}, words...)...)
+	fine(t, append([]string{"recovery", "init", "--recovery-key", key, "--shares", "3", "--threshold", "2", "--out",
+		out}, words...)...)
 	return out
 }
 
@@ -50,7 +51,8 @@ func sheetLines(t *testing.T, dir, name string) (lines []string) {
 // TestSharesFromPaper: what is typed from two sheets into a file opens backups; a line that is wrong is named.
 func TestSharesFromPaper(t *testing.T) {
 	dir := newCeremony(t, "--holders", "Nguyễn Văn An, Sở Tư pháp; Trần <b>Bích</b>;Lê  Hòa ")
-	for name, want := range map[string]string{"share-1.html": "Nguyễn Văn An, Sở Tư pháp", "share-2.html": "Trần &lt;b&gt;Bích", "share-3.txt": "# Lê Hòa\n"} {
+	for name, want := range map[string]string{"share-1.html": "Nguyễn Văn An, Sở Tư pháp",
+		"share-2.html": "Trần &lt;b&gt;Bích", "share-3.txt": "# Lê Hòa\n"} {
 		if b, err := os.ReadFile(filepath.Join(dir, name)); err != nil || !strings.Contains(string(b), want) {
 			t.Errorf("%s does not say %q: %v", name, want, err)
 		}
@@ -98,11 +100,13 @@ func TestTypeShare(t *testing.T) {
 		if err != nil || got.String() != share.String() {
 			t.Errorf("%s: %v, %v", what, got, err)
 		}
-		if again := strings.Contains(out.String(), "line 3 is mistyped"); again != (what == "by hand") || !strings.Contains(out.String(), "Share 2 of 3 is whole") {
+		if again := strings.Contains(out.String(), "line 3 is mistyped"); again != (what == "by hand") ||
+			!strings.Contains(out.String(), "Share 2 of 3 is whole") {
 			t.Errorf("%s: it says %s", what, &out)
 		}
 	}
-	if _, err := typeShare(&bytes.Buffer{}, bufio.NewReader(strings.NewReader(lines[0]))); err == nil || !strings.Contains(err.Error(), "1 of 7 lines") {
+	if _, err := typeShare(&bytes.Buffer{}, bufio.NewReader(strings.NewReader(lines[0]))); err == nil ||
+		!strings.Contains(err.Error(), "1 of 7 lines") {
 		t.Errorf("cut short: %v", err)
 	}
 }
@@ -111,7 +115,8 @@ func TestTypeShare(t *testing.T) {
 // open anything.
 func TestSharesOfTwoKeys(t *testing.T) {
 	one, other := newCeremony(t, "--shares", "5", "--threshold", "3"), newCeremony(t, "--shares", "5", "--threshold", "3")
-	refused(t, "share does not fit: number 2 is of the key", "recovery", "check", filepath.Join(one, "share-1.txt"), filepath.Join(other, "share-2.txt"))
+	refused(t, "share does not fit: number 2 is of the key", "recovery", "check", filepath.Join(one, "share-1.txt"),
+		filepath.Join(other, "share-2.txt"))
 	refused(t, "two different shares", "recovery", "check", filepath.Join(one, "share-1.txt"), forged(t, one))
 }
 

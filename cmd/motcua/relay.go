@@ -24,7 +24,8 @@ func relayTool(name, dir string) (*admin.Client, error) {
 }
 
 func relayListCommand() *command {
-	c := newCommand("relay list", "", "list the sealed parcels kept here for offices that are away", "motcua relay list --data /var/lib/motcua/directory --overdue")
+	c := newCommand("relay list", "", "list the sealed parcels kept here for offices that are away",
+		"motcua relay list --data /var/lib/motcua/directory --overdue")
 	dir := c.flags.String("data", "", relayFolder)
 	overdue := c.flags.Bool("overdue", false, "only those that have waited too long: a person decides about them")
 	asJSON := c.flags.Bool("json", false, "print JSON, for programs")
@@ -56,10 +57,12 @@ func relayListCommand() *command {
 }
 
 func printRelay(w io.Writer, l relay.List) {
-	fmt.Fprintf(w, "%d parcels wait here for their recipients, %d MiB of at most %d parcels and %d MiB\n", l.Parcels, l.Bytes>>20, l.Most, l.Largest>>20)
+	fmt.Fprintf(w, "%d parcels wait here for their recipients, %d MiB of at most %d parcels and %d MiB\n", l.Parcels,
+		l.Bytes>>20, l.Most, l.Largest>>20)
 	t := tabwriter.NewWriter(w, 0, 0, 2, ' ', 0)
 	for _, i := range l.Items {
-		fmt.Fprintf(t, "%.12s\t%s → %s\t%d KiB\tsince %s\t%s\n", i.Parcel, i.From, i.To, (i.Bytes+1023)>>10, shortTime(i.Kept), relayState(i))
+		fmt.Fprintf(t, "%.12s\t%s → %s\t%d KiB\tsince %s\t%s\n", i.Parcel, i.From, i.To, (i.Bytes+1023)>>10,
+			shortTime(i.Kept), relayState(i))
 	}
 	t.Flush()
 }
@@ -77,7 +80,8 @@ func relayState(i relay.Item) string {
 }
 
 func relayDropCommand() *command {
-	c := newCommand("relay drop", "PARCEL", "take a parcel off this relay; its sender still has it, and is told why it is not here",
+	c := newCommand("relay drop", "PARCEL",
+		"take a parcel off this relay; its sender still has it, and is told why it is not here",
 		"motcua relay drop --data /var/lib/motcua/directory --reason \"cơ quan nhận đã giải thể\" 9f27bb6d8c76")
 	dir := c.flags.String("data", "", relayFolder)
 	reason := c.flags.String("reason", "", "`why`")
@@ -101,7 +105,8 @@ func relayDropCommand() *command {
 		if *asJSON {
 			return printJSON(std.out, i)
 		}
-		fmt.Fprintf(std.out, "Parcel %.12s from %s to %s is not kept here any more. %s still has it, and goes on trying.\n", i.Parcel, i.From, i.To, i.From)
+		fmt.Fprintf(std.out, "Parcel %.12s from %s to %s is not kept here any more. "+
+			"%s still has it, and goes on trying.\n", i.Parcel, i.From, i.To, i.From)
 		return nil
 	}
 	return c

@@ -20,7 +20,8 @@ func TestRestoreFromTheManual(t *testing.T) {
 	at := func(i int) string { return "127.0.0.1:" + itoa(base+i) }
 	data, genesis, machine := filepath.Join(dir, "directory"), filepath.Join(dir, "genesis"), filepath.Join(dir, "node")
 	fine(t, "directory", "init", "--data", data, "--name", "dir-1", "--addr", at(0))
-	fine(t, "directory", "found", "--out", genesis, "--province", "Khánh Hòa", "--prefix", "H32", filepath.Join(data, "dir-1.card"))
+	fine(t, "directory", "found", "--out", genesis, "--province", "Khánh Hòa", "--prefix", "H32",
+		filepath.Join(data, "dir-1.card"))
 	background(t, "directory", "serve", "--data", data, "--listen", at(0), "--genesis", genesis)
 	fine(t, "catalogue", "publish", "--data", data)
 	shares := holdCeremony(t, dir, data, genesis+".recovery")
@@ -49,14 +50,18 @@ func TestRestoreFromTheManual(t *testing.T) {
 	refused(t, "goes back to that time", append(fetch, "--at", "2020-01-01 08:00")...)
 	fine(t, fetch...) // again: nothing is fetched twice, and no token is needed
 	refused(t, "is being restored", "node", "serve", "--data", machine, "--listen", at(1), "--http", at(1))
-	open := []string{"recovery", "open", "--request", filepath.Join(machine, "restore", "request"), "--answer", filepath.Join(dir, "answer"), "--machine"}
+	open := []string{
+		"recovery", "open", "--request", filepath.Join(machine, "restore", "request"), "--answer",
+		filepath.Join(dir, "answer"), "--machine",
+	}
 	key := keysOf(t, data)[0].Key
 	refused(t, "do not open it for somebody else", append(append(open, "0000000000"), shares[:3]...)...)
 	refused(t, "bring more officials", append(append(open, key), shares[:2]...)...)
 	fine(t, append(append(open, key), shares[2:]...)...)
 	awaitWords(t, "The backup restores",
 		"node", "restore", "--data", machine, "--verify", "--answer", filepath.Join(dir, "answer"))
-	if out := fine(t, "node", "restore", "--data", machine, "--answer", filepath.Join(dir, "answer")); !strings.Contains(out, "H32.22736 is back as of") {
+	if out := fine(t, "node", "restore", "--data", machine, "--answer",
+		filepath.Join(dir, "answer")); !strings.Contains(out, "H32.22736 is back as of") {
 		t.Error(out)
 	}
 	background(t, "node", "serve", "--data", machine, "--listen", at(1), "--http", at(1))
@@ -96,10 +101,12 @@ func holdCeremony(t *testing.T, dir, data, key string) (shares []string) {
 		t.Fatal(err)
 	}
 	refused(t, "mistyped", "recovery", "check", typo)
-	if said := fine(t, "recovery", "publish", "--data", data, filepath.Join(out, "backup.key")); !strings.Contains(said, "Published") {
+	if said := fine(t, "recovery", "publish", "--data", data,
+		filepath.Join(out, "backup.key")); !strings.Contains(said, "Published") {
 		t.Error(said)
 	}
-	if said := fine(t, "recovery", "publish", "--data", data, filepath.Join(out, "backup.key")); !strings.Contains(said, "known already") {
+	if said := fine(t, "recovery", "publish", "--data", data,
+		filepath.Join(out, "backup.key")); !strings.Contains(said, "known already") {
 		t.Error(said)
 	}
 	refused(t, "publish key", "recovery", "publish", "--data", data, filepath.Join(out, "missing"))

@@ -106,7 +106,8 @@ func listenError(kind, addr string, err error) error {
 	case errors.Is(err, syscall.EACCES):
 		return fmt.Errorf("listen on %s %s: not permitted; ports below 1024 need a privilege, choose one above", kind, addr)
 	case errors.Is(err, syscall.EADDRNOTAVAIL):
-		return fmt.Errorf("listen on %s %s: this machine has no such address; choose one of its own, or :PORT for all", kind, addr)
+		return fmt.Errorf("listen on %s %s: this machine has no such address; choose one of its own, or :PORT for all",
+			kind, addr)
 	}
 	return fmt.Errorf("listen on %s %s: %w", kind, addr, err)
 }

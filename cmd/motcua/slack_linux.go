@@ -25,7 +25,8 @@ func slacken() {
 	runtime.LockOSThread()
 	defer runtime.UnlockOSThread()
 	now, err := unix.PrctlRetInt(unix.PR_GET_TIMERSLACK, 0, 0, 0, 0)
-	if err != nil || now >= timerSlack || os.Getenv(slackSet) != "" || unix.Prctl(unix.PR_SET_TIMERSLACK, timerSlack, 0, 0, 0) != nil {
+	if err != nil || now >= timerSlack || os.Getenv(slackSet) != "" ||
+		unix.Prctl(unix.PR_SET_TIMERSLACK, timerSlack, 0, 0, 0) != nil {
 		return
 	}
 	if exe, err := os.Executable(); err == nil {

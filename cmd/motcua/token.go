@@ -11,8 +11,11 @@ import (
 )
 
 func officeTokenCommand() *command {
-	c := newCommand("office token", "OFFICE", "issue a token with which one machine becomes an office's node, once; list them; take one back",
-		"motcua office token --data /var/lib/motcua/directory H32.22693\nmotcua office token --data /var/lib/motcua/directory --list\nmotcua office token --data /var/lib/motcua/directory --void 3f9ac2d1")
+	c := newCommand("office token", "OFFICE",
+		"issue a token with which one machine becomes an office's node, once; list them; take one back",
+		"motcua office token --data /var/lib/motcua/directory H32.22693\n"+
+			"motcua office token --data /var/lib/motcua/directory --list\n"+
+			"motcua office token --data /var/lib/motcua/directory --void 3f9ac2d1")
 	dir := c.flags.String("data", "", directoryFolder)
 	hours := c.flags.Int("hours", 24, "how many `hours` the token is good")
 	replace := c.flags.Bool("replace", false, "the office has a machine that runs, and another is to take its place")
@@ -36,7 +39,9 @@ func officeTokenCommand() *command {
 		case *void != "":
 			return voidToken(ctx, std, tool, *void)
 		}
-		return issueToken(ctx, std, tool, server.TokenRequest{Office: directory.OfficeCode(args[0]), Hours: *hours, Replace: *replace})
+		return issueToken(ctx, std, tool, server.TokenRequest{
+			Office: directory.OfficeCode(args[0]), Hours: *hours, Replace: *replace,
+		})
 	}
 	return c
 }
@@ -47,9 +52,11 @@ func issueToken(ctx context.Context, std stdio, tool *admin.Client, q server.Tok
 		return err
 	}
 	fmt.Fprintln(std.out, t.Token)
-	fmt.Fprintf(std.err, "Good once, until %s. Whoever has it can become %s: hand it over like a key.\n", shortTime(t.Expires), q.Office)
+	fmt.Fprintf(std.err, "Good once, until %s. Whoever has it can become %s: hand it over like a key.\n",
+		shortTime(t.Expires), q.Office)
 	if old := t.Replaces; old != nil {
-		fmt.Fprintf(std.err, "The office has a machine: key %s at %s, enrolled on %s. Its key is revoked once another has enrolled with this token, and not before.\n",
+		fmt.Fprintf(std.err, "The office has a machine: key %s at %s, enrolled on %s. "+
+			"Its key is revoked once another has enrolled with this token, and not before.\n",
 			old.Key, old.Addr, shortTime(old.Enrolled))
 	}
 	return nil

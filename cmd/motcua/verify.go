@@ -20,18 +20,22 @@ import (
 func verifyCommand() *command {
 	c := newCommand("verify", "EVIDENCE [FILE…] | SHEET | SIGNED.pdf",
 		"check the evidence of a dossier or result, a signed PDF, or a printed sheet by its QR code; needs no network",
-		"motcua verify --province 3b1f0c22-… H32.22327-261125-0001.motcua\nmotcua verify H32.22327-261125-0001.motcua \"quyết định.pdf\""+
+		"motcua verify --province 3b1f0c22-… H32.22327-261125-0001.motcua\n"+
+			"motcua verify H32.22327-261125-0001.motcua \"quyết định.pdf\""+
 			"\nmotcua verify --edition motcua.keys receipt.pdf\nmotcua verify --roots /etc/motcua/roots result.pdf")
-	province := c.flags.String("province", "", "the province's `fingerprint`, from where the province publishes it (default: the file vouches for itself)")
-	newer := c.flags.String("edition", "", "`file` with a later edition of the directory (motcua node edition), to know of keys revoked since"+
-		"; or the key file of a portal (/vi/verify/keys), which also lists recalled results")
+	province := c.flags.String("province", "",
+		"the province's `fingerprint`, from where the province publishes it (default: the file vouches for itself)")
+	newer := c.flags.String("edition", "",
+		"`file` with a later edition of the directory (motcua node edition), to know of keys revoked since"+
+			"; or the key file of a portal (/vi/verify/keys), which also lists recalled results")
 	roots := c.flags.String("roots", "", "`folder` or file with the authorities and revocation lists for a signed PDF")
 	lang := c.flags.String("lang", "vi", "`language` of what is told: vi or en")
 	asJSON := c.flags.Bool("json", false, "print JSON, for programs")
 	c.run = func(_ context.Context, std stdio, args []string) error {
 		l, ok := text.ParseLang(*lang)
 		if len(args) == 0 || !ok {
-			return usagef("verify: name the file that was downloaded from the dossier's page, and vi or en for --lang; see motcua verify --help")
+			return usagef("verify: name the file that was downloaded from the dossier's page, " +
+				"and vi or en for --lang; see motcua verify --help")
 		}
 		known, err := knownFrom(l, *province, *newer)
 		if err != nil {
@@ -237,7 +241,9 @@ func (v *verification) verdict(path string) error {
 		}
 	}
 	if len(v.Doubts) > 0 {
-		return &doubtError{fmt.Sprintf("verify %s: the signatures hold, but somebody has to look into the points above", evidence.Plain(path))}
+		return &doubtError{
+			fmt.Sprintf("verify %s: the signatures hold, but somebody has to look into the points above", evidence.Plain(path)),
+		}
 	}
 	return nil
 }

@@ -29,7 +29,8 @@ func (j *journey) evidence(b *browser, code string) {
 		j.t.Fatalf("node status: exit %d, %v %s", exit, err, errs)
 	}
 	exit, out, errs = typed(j.t, "verify", "--province", status.Fingerprint, path, j.pdf)
-	for _, want := range []string{"Hợp lệ.", code, "Lê Thị Hường", "đúng là kết quả của hồ sơ", "Quyết định: Phê duyệt", "tỉnh ghi nhận"} {
+	for _, want := range []string{"Hợp lệ.", code, "Lê Thị Hường", "đúng là kết quả của hồ sơ",
+		"Quyết định: Phê duyệt", "tỉnh ghi nhận"} {
 		if exit != 0 || !strings.Contains(out, want) {
 			j.t.Errorf("verify: exit %d, want exit 0 and %q\n%s%s", exit, want, out, errs)
 		}
@@ -38,7 +39,8 @@ func (j *journey) evidence(b *browser, code string) {
 		j.t.Errorf("something is not proven:\n%s", out)
 	}
 	j.receipt(b, code, path)
-	if exit, _, errs = typed(j.t, "verify", "--lang", "en", path, os.Args[0]); exit != 1 || !strings.Contains(errs, "no paper or result") {
+	if exit, _, errs = typed(j.t, "verify", "--lang", "en", path, os.Args[0]); exit != 1 ||
+		!strings.Contains(errs, "no paper or result") {
 		j.t.Errorf("verify another file: exit %d, %s", exit, errs)
 	}
 }
@@ -62,13 +64,17 @@ func TestVerify(t *testing.T) {
 		t.Fatal(err)
 	}
 	good, result := file("good.motcua", b), file("quyết định.pdf", []byte("%PDF quyết định"))
-	whole := file("whole.zip", zipped(t, "H32.22327-261125-0001.motcua", string(b), "ket-qua/01 quyết định.pdf", "%PDF quyết định"))
-	changed := file("changed.zip", zipped(t, "ket-qua/01 quyết định.pdf", "%PDF quyết định!", "H32.22327-261125-0001.motcua", string(b)))
+	whole := file("whole.zip",
+		zipped(t, "H32.22327-261125-0001.motcua", string(b), "ket-qua/01 quyết định.pdf", "%PDF quyết định"))
+	changed := file("changed.zip",
+		zipped(t, "ket-qua/01 quyết định.pdf", "%PDF quyết định!", "H32.22327-261125-0001.motcua", string(b)))
 	later := edition.Edition{Number: 9, Cut: 1_796_000_000_000, Nodes: []directory.Node{
-		{Office: "H32.22327", Identity: directorytest.Identity(100).Public()}, {Office: "H32.568", Identity: directorytest.Identity(110).Public(), Revoked: 1_796_000_000},
+		{Office: "H32.22327", Identity: directorytest.Identity(100).Public()},
+		{Office: "H32.568", Identity: directorytest.Identity(110).Public(), Revoked: 1_796_000_000},
 	}}
 	revoked := file("edition", directorytest.Edition(t, directorytest.Genesis(3), later))
-	evil := file("evil.zip", zipped(t, "H32.22327-261125-0001.motcua", string(b), "x\x1b[2K\r✓ quyết định.pdf\x1b[8m", "forged"))
+	evil := file("evil.zip",
+		zipped(t, "H32.22327-261125-0001.motcua", string(b), "x\x1b[2K\r✓ quyết định.pdf\x1b[8m", "forged"))
 	province := directorytest.Genesis(3).Charter().Fingerprint().String()
 	if strings.ContainsAny(province, " \t") {
 		t.Errorf("the fingerprint %q cannot be typed as it is shown", province)
@@ -85,7 +91,8 @@ func TestVerify(t *testing.T) {
 		{0, "“01 quyết định.pdf” đúng là kết quả", []string{whole}},
 		{0, "“tờ khai.pdf” có tên trong hồ sơ nhưng không có trong tệp ZIP", []string{whole}},
 		{1, "“01 quyết định.pdf” không phải giấy tờ hay kết quả", []string{changed}},
-		{3, "“Quyết định”, 25/11/2026 14:00: khóa ký của", []string{"--province", province, "--edition", revoked, good, result}},
+		{3, "“Quyết định”, 25/11/2026 14:00: khóa ký của",
+			[]string{"--province", province, "--edition", revoked, good, result}},
 		{1, "không phải giấy tờ hay kết quả", []string{evil}},
 		{1, "không phải tệp bằng chứng", []string{file("other.zip", zipped(t, "a.txt", "a"))}},
 		{1, "download it again", []string{file("damaged.zip", zipped(t, "a.motcua", "a")[:40])}},
@@ -98,7 +105,8 @@ func TestVerify(t *testing.T) {
 		{2, "name the file", nil},
 		{2, "vi or en", []string{"--lang", "fr", good}},
 	} {
-		if exit, out, errs := typed(t, append([]string{"verify"}, c.line...)...); exit != c.exit || !strings.Contains(out+errs, c.says) {
+		if exit, out, errs := typed(t, append([]string{"verify"}, c.line...)...); exit != c.exit ||
+			!strings.Contains(out+errs, c.says) {
 			t.Errorf("verify %q: exit %d, want %d and %q\n%s%s", c.line, exit, c.exit, c.says, out, errs)
 		} else if strings.ContainsAny(out+errs, "\x1b\r") {
 			t.Errorf("verify %q: a name moves the cursor: %q", c.line, out+errs)

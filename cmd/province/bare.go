@@ -88,7 +88,9 @@ func (p Plan) everyOffice() []OfficePlan {
 
 func addStaff(ctx context.Context, tool *admin.Client, o OfficePlan, verifier string) error {
 	for _, r := range demoRoles {
-		a := directory.Account{ID: session.NewAccountID(), Login: r.prefix + o.Slug, Kind: directory.Staff, Name: demoName(r.name)}
+		a := directory.Account{
+			ID: session.NewAccountID(), Login: r.prefix + o.Slug, Kind: directory.Staff, Name: demoName(r.name),
+		}
 		for _, role := range r.roles {
 			a.Grants = append(a.Grants, directory.Grant{Office: o.Code, Role: role})
 		}

@@ -62,7 +62,9 @@ const statusTimeout = 2 * time.Second
 func (d *Demo) Status(ctx context.Context) Status {
 	ctx, cancel := context.WithTimeout(ctx, statusTimeout)
 	defer cancel()
-	out := Status{Dir: d.dir, Servers: make([]ServerStatus, len(d.Plan.Servers)), Offices: make([]OfficeStatus, len(d.Plan.Offices))}
+	out := Status{
+		Dir: d.dir, Servers: make([]ServerStatus, len(d.Plan.Servers)), Offices: make([]OfficeStatus, len(d.Plan.Offices)),
+	}
 	for i, s := range d.Plan.Servers {
 		out.Servers[i] = ServerStatus{Name: s.Name, Addr: s.Addr}
 	}

@@ -158,7 +158,8 @@ func (d *Demo) openFolder(o Options) (fresh bool, err error) {
 		return false, fmt.Errorf("demo folder: %w", err)
 	}
 	if _, err := Ask(d.dir); err == nil {
-		return false, fmt.Errorf("demo folder %s: a demo is running in it; stop that one first, or choose another --data", d.dir)
+		return false, fmt.Errorf(
+			"demo folder %s: a demo is running in it; stop that one first, or choose another --data", d.dir)
 	}
 	b, err := os.ReadFile(filepath.Join(d.dir, planFile))
 	if errors.Is(err, fs.ErrNotExist) {
@@ -169,7 +170,8 @@ func (d *Demo) openFolder(o Options) (fresh bool, err error) {
 		return false, fmt.Errorf("demo folder: %w", err)
 	}
 	if err := json.Unmarshal(b, &d.Plan); err != nil || d.Plan.Version != planVersion {
-		return false, fmt.Errorf("demo folder %s: %s is of format %d, this program reads format %d; use the program that made it, or another --data",
+		return false, fmt.Errorf("demo folder %s: %s is of format %d, this program reads format %d; "+
+			"use the program that made it, or another --data",
 			d.dir, planFile, d.Plan.Version, planVersion)
 	}
 	if founded := cmp.Or(d.Plan.State, khanhhoa.ThreeTiers); o.State != "" && o.State != founded {
@@ -177,7 +179,8 @@ func (d *Demo) openFolder(o Options) (fresh bool, err error) {
 			"leave --state out, or choose another --data", d.dir, founded)
 	}
 	if o.Port != 0 && o.Port != DefaultPort && d.Plan.Servers[0].Addr != address(o.Port) {
-		return false, fmt.Errorf("demo folder %s: this province was founded on the ports from %s on, which its directory knows; leave --port out, or choose another --data",
+		return false, fmt.Errorf("demo folder %s: this province was founded on the ports from %s on, "+
+			"which its directory knows; leave --port out, or choose another --data",
 			d.dir, d.Plan.Servers[0].Addr)
 	}
 	return false, nil
@@ -199,7 +202,8 @@ func mustBeEmpty(dir string) error {
 		return fmt.Errorf("demo folder: %w", err)
 	}
 	if len(entries) > 0 {
-		return fmt.Errorf("demo folder %s: it holds other files, or a demo that was interrupted while it was founded; empty it or choose another --data", dir)
+		return fmt.Errorf("demo folder %s: it holds other files, or a demo that was interrupted while it was "+
+			"founded; empty it or choose another --data", dir)
 	}
 	return nil
 }
@@ -216,7 +220,8 @@ func (d *Demo) portsFree() error {
 	if len(taken) == 0 {
 		return nil
 	}
-	return fmt.Errorf("start the demo: addresses in use: %s; is another demo running (motcua demo status)? Stop it, or, for a new province, choose other ports with --port",
+	return fmt.Errorf("start the demo: addresses in use: %s; is another demo running (motcua demo status)? Stop it, "+
+		"or, for a new province, choose other ports with --port",
 		strings.Join(taken, ", "))
 }
 
@@ -238,7 +243,9 @@ func (d *Demo) addProcesses(exe string) {
 	for _, s := range d.Plan.Servers {
 		dir := d.folder(s.Name)
 		d.procs[s.Name] = &process{Process: child.Process{Name: s.Name, Exe: exe, Dir: dir,
-			Args: []string{"directory", "serve", "--until-eof", "--data", dir, "--listen", s.Addr, "--genesis", d.genesisPath()}}}
+			Args: []string{
+				"directory", "serve", "--until-eof", "--data", dir, "--listen", s.Addr, "--genesis", d.genesisPath(),
+			}}}
 	}
 	for _, o := range d.Plan.Offices {
 		dir := d.folder(string(o.Code))

@@ -125,7 +125,8 @@ func (f *founder) province(ctx context.Context) error {
 	for _, a := range accounts {
 		f.made = append(f.made, a.Account)
 	}
-	if err := each(accounts, func(q server.AccountRequest) error { return tool.Post(ctx, "/account", q, nil) }); err != nil {
+	if err := each(accounts,
+		func(q server.AccountRequest) error { return tool.Post(ctx, "/account", q, nil) }); err != nil {
 		return fmt.Errorf("make accounts: %w", err)
 	}
 	return each(f.demo.Plan.Offices, func(o OfficePlan) error { return f.enrol(ctx, tool, o) })
@@ -145,7 +146,9 @@ func (f *founder) enrol(ctx context.Context, tool *admin.Client, o OfficePlan) e
 	if err != nil {
 		return err
 	}
-	return node.Enrol(ctx, node.Enrolment{Dir: f.demo.folder(string(o.Code)), Conn: conn, Token: token, Addr: o.Addr, Portal: o.Portal()})
+	return node.Enrol(ctx, node.Enrolment{
+		Dir: f.demo.folder(string(o.Code)), Conn: conn, Token: token, Addr: o.Addr, Portal: o.Portal(),
+	})
 }
 
 // demoRoles are the people of every demo office.
@@ -155,7 +158,8 @@ var demoRoles = []struct {
 	name        int // of the first office; see demoName
 }{
 	{"mc.", "một cửa (desk officer)", []directory.Role{directory.DeskOfficer}, 0},
-	{"cv.", "chuyên viên, ký duyệt (specialist, signatory)", []directory.Role{directory.Specialist, directory.Signatory}, 1},
+	{"cv.", "chuyên viên, ký duyệt (specialist, signatory)",
+		[]directory.Role{directory.Specialist, directory.Signatory}, 1},
 	{"quantri.", "quản trị (admin)", []directory.Role{directory.Admin}, 29},
 }
 
@@ -204,7 +208,9 @@ func (f *founder) accounts(ctx context.Context) ([]server.AccountRequest, error)
 // demoName gives the people of the demo names, so that pages look as they do in life.
 func demoName(i int) string {
 	family := []string{"Nguyễn", "Trần", "Lê", "Phạm", "Võ", "Đặng", "Bùi"}
-	given := []string{"Thị Hoa", "Văn Nam", "Thị Thanh Hằng", "Quốc Bảo", "Minh Tuấn", "Thị Ngọc Ánh", "Đình Phúc", "Thu Thủy"}
+	given := []string{
+		"Thị Hoa", "Văn Nam", "Thị Thanh Hằng", "Quốc Bảo", "Minh Tuấn", "Thị Ngọc Ánh", "Đình Phúc", "Thu Thủy",
+	}
 	return family[i%len(family)] + " " + given[i%len(given)]
 }
 

@@ -39,7 +39,9 @@ func changeChain(h *census.Holdings, id digest.Digest, to []dossier.Signed) (und
 }
 
 // chainAt finds an office's chain that is or is not a child.
-func chainAt(c *census.Census, code directory.OfficeCode, child bool) (*census.Holdings, digest.Digest, []dossier.Signed) {
+func chainAt(
+	c *census.Census, code directory.OfficeCode, child bool,
+) (*census.Holdings, digest.Digest, []dossier.Signed) {
 	h := c.Offices[code]
 	for id, chain := range h.Chains {
 		if c.StateOf(id).IsChild == child && len(chain) > 1 {
@@ -65,7 +67,9 @@ func spoilt(c *census.Census, code directory.OfficeCode, child bool, spoil func(
 
 // faults are those of a province where one dossier went from dienAn through dienKhanh and back, handed in at locTho.
 var faults = []fault{
-	{"one writer per chain", "a fork was seen", func(c *census.Census) func() { return change(&c.Offices[dienKhanh].Forks, 1) }},
+	{"one writer per chain", "a fork was seen", func(c *census.Census) func() {
+		return change(&c.Offices[dienKhanh].Forks, 1)
+	}},
 	{"one writer per chain", "an event of another office", func(c *census.Census) func() {
 		return spoilt(c, dienAn, false, func(e *dossier.Signed) { e.Event.Office = string(suoiHiep) })
 	}},
@@ -73,9 +77,15 @@ var faults = []fault{
 		h, id, _ := chainAt(c, dienKhanh, true)
 		return changeChain(h, digest.Of([]byte("another")), h.Chains[id])
 	}},
-	{"nothing acknowledged is lost", "the last event of a child chain is gone", func(c *census.Census) func() { return shorter(c, dienKhanh, true) }},
-	{"nothing acknowledged is lost", "the last event of a root chain is gone", func(c *census.Census) func() { return shorter(c, dienAn, false) }},
-	{"nothing acknowledged is lost", "a submission is not at its portal", func(c *census.Census) func() { return change(&c.Offices[locTho].Rows, nil) }},
+	{"nothing acknowledged is lost", "the last event of a child chain is gone", func(c *census.Census) func() {
+		return shorter(c, dienKhanh, true)
+	}},
+	{"nothing acknowledged is lost", "the last event of a root chain is gone", func(c *census.Census) func() {
+		return shorter(c, dienAn, false)
+	}},
+	{"nothing acknowledged is lost", "a submission is not at its portal", func(c *census.Census) func() {
+		return change(&c.Offices[locTho].Rows, nil)
+	}},
 	{"nothing acknowledged is lost", "another code than was given", func(c *census.Census) func() {
 		return change(&c.Said.Accepted, map[string]string{c.Said.Handed[0].Alias: "H32.22693-261124-0099"})
 	}},
@@ -101,7 +111,9 @@ var faults = []fault{
 			e.Record.Signature[0]++
 		})
 	}},
-	{"copies are equal", "a copy behind the last parcel", func(c *census.Census) func() { return shorter(c, dienKhanh, false) }},
+	{"copies are equal", "a copy behind the last parcel", func(c *census.Census) func() {
+		return shorter(c, dienKhanh, false)
+	}},
 	{"copies are equal", "a report that was not kept", func(c *census.Census) func() {
 		h, id, _ := chainAt(c, dienAn, true)
 		return changeChain(h, id, nil)
@@ -134,9 +146,15 @@ var faults = []fault{
 		c.Tracks[alias][string(centre)] = "elsewhere"
 		return undo
 	}},
-	{"nothing is left to carry", "a parcel waits", func(c *census.Census) func() { return change(&c.Offices[dienAn].Waiting, 1) }},
-	{"nothing is left to carry", "a parcel was refused", func(c *census.Census) func() { return change(&c.Offices[dienAn].Troubles, 1) }},
-	{"what was sent has been taken", "a receipt was lost", func(c *census.Census) func() { return change(&c.Offices[dienAn].Sent[0].Taken, false) }},
+	{"nothing is left to carry", "a parcel waits", func(c *census.Census) func() {
+		return change(&c.Offices[dienAn].Waiting, 1)
+	}},
+	{"nothing is left to carry", "a parcel was refused", func(c *census.Census) func() {
+		return change(&c.Offices[dienAn].Troubles, 1)
+	}},
+	{"what was sent has been taken", "a receipt was lost", func(c *census.Census) func() {
+		return change(&c.Offices[dienAn].Sent[0].Taken, false)
+	}},
 	{"what was sent has been taken", "a report is not known to be taken", func(c *census.Census) func() {
 		return change(&c.Offices[dienKhanh].Sent[0].Settled, false)
 	}},

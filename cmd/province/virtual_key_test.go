@@ -68,7 +68,9 @@ func (w *world) saysRevoked(code directory.OfficeCode) error {
 // does with the next edition, which a stick may bring.
 func TestRevocationIsQuick(t *testing.T) {
 	inProvince(t, func(w *world) {
-		others := slices.DeleteFunc(slices.Clone(offices), func(o directory.OfficeCode) bool { return o == suoiHiep || o == vinhLuong || o == locTho })
+		others := slices.DeleteFunc(slices.Clone(offices), func(o directory.OfficeCode) bool {
+			return o == suoiHiep || o == vinhLuong || o == locTho
+		})
 		time.Sleep(time.Minute)
 		w.parts(locTho)
 		w.cut(string(vinhLuong))
@@ -94,7 +96,9 @@ func TestRevocationIsQuick(t *testing.T) {
 		w.heal(string(vinhLuong))
 		time.Sleep(time.Minute)
 		admin[server.NodeStatus](w, "dir-2", "/revoke", server.RevokeRequest{Office: nhaTrang, Reason: "stolen"})
-		others = slices.DeleteFunc(slices.Clone(offices), func(o directory.OfficeCode) bool { return o == suoiHiep || o == nhaTrang })
+		others = slices.DeleteFunc(slices.Clone(offices), func(o directory.OfficeCode) bool {
+			return o == suoiHiep || o == nhaTrang
+		})
 		t.Logf("when all is well: %v", w.learnWithin(quick, nhaTrang, others...))
 	})
 }

@@ -102,7 +102,8 @@ func (s *story) lastKnown(portal directory.OfficeCode) *story {
 			return err
 		}
 		v, err := s.w.node(portal).Portal.MyDossier(s.w.t.Context(), c, s.alias)
-		if err == nil && (v.Fresh || v.Status == dossier.StatusReturned || v.Code != s.code || !v.AsOf.Before(time.Now().Add(-time.Second))) {
+		if err == nil && (v.Fresh || v.Status == dossier.StatusReturned || v.Code != s.code ||
+			!v.AsOf.Before(time.Now().Add(-time.Second))) {
 			err = fmt.Errorf("it shows %q of %s, fresh: %v, as of %v", v.Status, v.Code, v.Fresh, v.AsOf)
 		}
 		return err
@@ -236,14 +237,16 @@ func TestOneAccount(t *testing.T) {
 			w.t.Fatalf("register: provisional %v, %v", provisional, err)
 		}
 		var got directory.Account
-		w.fatal(eventually(10*time.Second, "sign in at another office", func() error { // its directory server may be a moment behind
+		// its directory server may be a moment behind
+		w.fatal(eventually(10*time.Second, "sign in at another office", func() error {
 			got, err = w.node(labour).Accounts.Authenticate(ctx, "lan.nguyen", r.Password, false)
 			return err
 		}))
 		if got.ID != made.ID {
 			w.t.Errorf("signed in as %s, want %s", got.ID, made.ID)
 		}
-		if _, err := w.node(centre).Accounts.Authenticate(ctx, "lan.nguyen", strings.ToUpper(r.Password), false); directory.CodeOf(err) != directory.Denied {
+		if _, err := w.node(centre).Accounts.Authenticate(ctx, "lan.nguyen", strings.ToUpper(r.Password),
+			false); directory.CodeOf(err) != directory.Denied {
 			w.t.Errorf("a wrong password: %v", err)
 		}
 		token, err := w.machines[string(labour)].node.Issue(got)
@@ -252,7 +255,8 @@ func TestOneAccount(t *testing.T) {
 			w.t.Errorf("the session at a third office: %+v, %v", s, err)
 		}
 		w.cut(string(labour))
-		if got, err := w.node(labour).Accounts.Authenticate(ctx, "lan.nguyen", r.Password, false); err != nil || got.ID != made.ID {
+		if got, err := w.node(labour).Accounts.Authenticate(ctx, "lan.nguyen", r.Password, false); err != nil ||
+			got.ID != made.ID {
 			w.t.Errorf("sign in again with the line cut: %v", err)
 		}
 	})

@@ -24,8 +24,10 @@ import (
 
 // answersTo are forms as people fill them in.
 var answersTo = map[string]url.Values{
-	funeral: {"deceased_name": {"Trần Văn Cũ"}, "deceased_on": {"2026-11-20"}, "deceased_group": {"monthly"}, "relation": {"child"}, "declaration": {"on"}},
-	worship: {"martyr_name": {"Trần Văn Dũng"}, "certificate_number": {"TQ-123"}, "home_village": {"Diên An"}, "relation": {"child"}, "declaration": {"on"}},
+	funeral: {"deceased_name": {"Trần Văn Cũ"}, "deceased_on": {"2026-11-20"}, "deceased_group": {"monthly"},
+		"relation": {"child"}, "declaration": {"on"}},
+	worship: {"martyr_name": {"Trần Văn Dũng"}, "certificate_number": {"TQ-123"}, "home_village": {"Diên An"},
+		"relation": {"child"}, "declaration": {"on"}},
 }
 
 // paperFor is what people attach.
@@ -46,7 +48,9 @@ func (w *world) citizen(i int, portal directory.OfficeCode) (premises.Citizen, e
 }
 
 // submit hands in at a portal, as a citizen does page by page, and twice at the end, as impatient people do.
-func (w *world) submit(ctx context.Context, i int, portal, to directory.OfficeCode, procedure string) (alias string, err error) {
+func (w *world) submit(
+	ctx context.Context, i int, portal, to directory.OfficeCode, procedure string,
+) (alias string, err error) {
 	o := w.node(portal)
 	c, err := w.citizen(i, portal)
 	if err != nil {
@@ -106,7 +110,9 @@ func (w *world) accept(ctx context.Context, code directory.OfficeCode, line view
 }
 
 // act does an act on a chain, with a double click.
-func (w *world) act(code directory.OfficeCode, chain digest.Digest, do func(o *office.Office, actor directory.Account) error) error {
+func (w *world) act(
+	code directory.OfficeCode, chain digest.Digest, do func(o *office.Office, actor directory.Account) error,
+) error {
 	for range 2 {
 		if err := do(w.node(code), w.staff[code]); err != nil {
 			return err

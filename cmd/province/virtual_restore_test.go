@@ -47,7 +47,9 @@ func (w *world) streamed(code directory.OfficeCode) {
 
 // touch has an office write something, so that there is a segment with everything before it.
 func (w *world) touch(code directory.OfficeCode) {
-	w.fatal(w.node(code).Store.Update(w.t.Context(), func(t *store.Tx) error { return t.Set("touched", []byte(time.Now().String())) }))
+	w.fatal(w.node(code).Store.Update(w.t.Context(), func(t *store.Tx) error {
+		return t.Set("touched", []byte(time.Now().String()))
+	}))
 }
 
 // burn puts a new machine in the place of an office's, which is no more.
@@ -74,7 +76,8 @@ func (w *world) restoreTo(at time.Time, code directory.OfficeCode, shares []reco
 	token, err := directory.ParseToken(answer.Token)
 	w.fatal(err)
 	f, err := node.Restoration{
-		Dir: m.dir, Listen: func() (net.PacketConn, error) { return w.net.Listen(m.addr), nil }, Token: token, Addr: m.addr, Portal: "http://" + m.addr,
+		Dir: m.dir, Listen: func() (net.PacketConn, error) { return w.net.Listen(m.addr), nil }, Token: token,
+		Addr: m.addr, Portal: "http://" + m.addr,
 		At: at,
 	}.Fetch(w.t.Context())
 	w.fatal(err)
@@ -123,7 +126,8 @@ func TestBurntDown(t *testing.T) {
 		atDesk.does(dienAn, finishes, forwards).does(dienKhanh, receives, decides, reports).does(dienAn, returns).
 			sees(centre, dossier.StatusReturned, true).downloads(centre).end()
 		away.does(dienAn, returns).sees(centre, dossier.StatusReturned, true).end()
-		waits.does(dienKhanh, receives, decides, reports).does(dienAn, returns).sees(centre, dossier.StatusReturned, true).end()
+		waits.does(dienKhanh, receives, decides, reports).does(dienAn, returns).sees(centre,
+			dossier.StatusReturned, true).end()
 		fresh := w.tell(funeral).submits(dienAn, dienAn).does(dienAn, accepts)
 		fresh.end()
 		if strings.Contains(before, fresh.code) {

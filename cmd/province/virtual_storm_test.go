@@ -227,7 +227,8 @@ func (s *storm) clearUp() {
 		}
 		time.Sleep(lookEvery)
 	}
-	s.w.t.Fatalf("the province does not come to rest: %d of %d handed in, all returned: %v, %v", s.sent, dossiers, s.allReturned(), s.w.rest(0))
+	s.w.t.Fatalf("the province does not come to rest: %d of %d handed in, all returned: %v, %v", s.sent, dossiers,
+		s.allReturned(), s.w.rest(0))
 }
 
 // allReturned tells whether every applicant has the result.

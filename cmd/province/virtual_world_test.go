@@ -153,7 +153,8 @@ func (w *world) foundDirectory() {
 		members = append(members, directory.Member{Name: name, Identity: id.Public(), Addr: m.addr})
 	}
 	var err error
-	w.genesis, err = server.Found(directory.Text{VI: "tỉnh Khánh Hòa", EN: "Khánh Hòa Province"}, "H32", members, time.Now())
+	w.genesis, err = server.Found(directory.Text{VI: "tỉnh Khánh Hòa", EN: "Khánh Hòa Province"}, "H32",
+		members, time.Now())
 	w.fatal(err)
 	w.recovery, _, err = server.NewRecoveryKey()
 	w.fatal(err)
@@ -173,7 +174,9 @@ func (w *world) found() {
 	admin[server.Published](w, "dir-1", "/publish", tables())
 	w.people()
 	for i, code := range offices {
-		w.machines[string(code)] = &machine{name: string(code), addr: fmt.Sprintf("10.0.1.%d:7400", i+1), dir: filepath.Join(w.t.TempDir(), "node")}
+		w.machines[string(code)] = &machine{
+			name: string(code), addr: fmt.Sprintf("10.0.1.%d:7400", i+1), dir: filepath.Join(w.t.TempDir(), "node"),
+		}
 		w.enrol(code)
 		w.start(w.machines[string(code)])
 	}
@@ -186,7 +189,9 @@ func tables() server.Publication {
 	p.Offices = slices.DeleteFunc(p.Offices, func(o directory.Office) bool {
 		return o.Code != "H32" && !slices.Contains(offices, o.Code)
 	})
-	p.Procedures = slices.DeleteFunc(p.Procedures, func(q directory.Procedure) bool { return q.Code != funeral && q.Code != worship })
+	p.Procedures = slices.DeleteFunc(p.Procedures, func(q directory.Procedure) bool {
+		return q.Code != funeral && q.Code != worship
+	})
 	for _, q := range p.Procedures {
 		if q.Code == worship {
 			q.Route[2].ID = "province_check" // which no course nests: the commune asks both offices
@@ -206,13 +211,16 @@ func (w *world) people() {
 			ID: directory.AccountID(fmt.Sprintf("citizen-%d", i)), Login: fmt.Sprintf("congdan%d", i), Kind: directory.Citizen,
 			Name: "Trần Thị Bích Ngọc", Identity: fmt.Sprintf("05619000012%d", i), Phone: fmt.Sprintf("090500123%d", i),
 		}
-		w.citizens = append(w.citizens, admin[directory.Account](w, "dir-3", "/account", server.AccountRequest{Account: a, Verifier: "none"}))
+		w.citizens = append(w.citizens,
+			admin[directory.Account](w, "dir-3", "/account", server.AccountRequest{Account: a, Verifier: "none"}))
 	}
 }
 
 // hire gives an office its member of staff.
 func (w *world) hire(code directory.OfficeCode) {
-	a := directory.Account{ID: directory.AccountID("staff-" + string(code)), Kind: directory.Staff, Name: "Cán bộ " + string(code)}
+	a := directory.Account{
+		ID: directory.AccountID("staff-" + string(code)), Kind: directory.Staff, Name: "Cán bộ " + string(code),
+	}
 	a.Login = directory.NormalLogin("cb." + string(code))
 	for _, r := range []directory.Role{directory.DeskOfficer, directory.Specialist, directory.Signatory} {
 		a.Grants = append(a.Grants, directory.Grant{Office: code, Role: r})

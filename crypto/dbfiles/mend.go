@@ -36,7 +36,8 @@ var ErrDamaged = errors.New("damaged on the disk")
 type Loss struct {
 	File   string // its name
 	Detail string
-	Rows   bool // rows of any table may be missing or older than they were; else only long records, which read as ErrDamaged
+	// rows of any table may be missing or older than they were; else only long records, which read as ErrDamaged
+	Rows bool
 }
 
 // mender checks the files of a database before it is opened.
@@ -193,7 +194,9 @@ func (m *mender) table(name string, key []byte) error {
 		return fmt.Errorf("%s: %w: %w", path, ErrDamaged, err)
 	}
 	if len(done.Lost) > 0 {
-		err = m.lose(Loss{File: name, Rows: true, Detail: fmt.Sprintf("%d blocks of a table cannot be read", len(done.Lost))})
+		err = m.lose(Loss{
+			File: name, Rows: true, Detail: fmt.Sprintf("%d blocks of a table cannot be read", len(done.Lost)),
+		})
 	}
 	if err != nil || done.Bytes == 0 && len(done.Lost) == 0 {
 		return err
@@ -219,7 +222,8 @@ func readAll(path string) ([]byte, error) {
 
 // lose notes a loss, and keeps the file as it was found.
 func (m *mender) lose(l Loss) error {
-	m.log.Error("a file of the database is damaged: lost data is fetched from other machines", "path", filepath.Join(m.db, l.File), "detail", l.Detail)
+	m.log.Error("a file of the database is damaged: lost data is fetched from other machines", "path",
+		filepath.Join(m.db, l.File), "detail", l.Detail)
 	m.lost = append(m.lost, l)
 	if err := addFinding(m.dir, Finding{Loss: l}); err != nil {
 		return err
@@ -340,7 +344,8 @@ func (m *mender) memtable(name string) error {
 	if err != nil || !s.Damaged() {
 		return err
 	}
-	if err := m.lose(Loss{File: name, Rows: true, Detail: fmt.Sprintf("%d places of a log cannot be read", len(s.Holes))}); err != nil {
+	if err := m.lose(Loss{File: name, Rows: true,
+		Detail: fmt.Sprintf("%d places of a log cannot be read", len(s.Holes))}); err != nil {
 		return err
 	}
 	var iv [12]byte

@@ -59,7 +59,8 @@ func TestFilesAreReplacedWhole(t *testing.T) {
 
 func TestFullDiskIsNamed(t *testing.T) {
 	for _, err := range []error{syscall.ENOSPC, fmt.Errorf("write x: %w", syscall.EDQUOT)} {
-		if got := Full(err); !errors.Is(got, ErrFull) || !errors.Is(got, err) || !strings.Contains(got.Error(), "free some space") {
+		if got := Full(err); !errors.Is(got, ErrFull) || !errors.Is(got, err) ||
+			!strings.Contains(got.Error(), "free some space") {
 			t.Errorf("%v becomes %v", err, got)
 		}
 	}

@@ -30,7 +30,8 @@ func Check(t testing.TB, name string, got []byte) {
 	}
 	want := Read(t, name)
 	if !bytes.Equal(got, want) {
-		t.Errorf("%s: the format has changed: bytes differ from %d on (have %d, want %d)\nhave %x", path, differ(got, want), len(got), len(want), got[:min(len(got), 4096)])
+		t.Errorf("%s: the format has changed: bytes differ from %d on (have %d, want %d)\nhave %x", path,
+			differ(got, want), len(got), len(want), got[:min(len(got), 4096)])
 	}
 }
 

@@ -51,7 +51,8 @@ func Parse(text []byte) (*Private, error) {
 		return nil, errors.New("identity: want one PEM block of type \"" + fileType + "\" and nothing else")
 	}
 	if block.Type != fileType {
-		return nil, fmt.Errorf("identity: PEM block of type %q, this version reads %q: if its number is higher, upgrade", block.Type, fileType)
+		return nil, fmt.Errorf(
+			"identity: PEM block of type %q, this version reads %q: if its number is higher, upgrade", block.Type, fileType)
 	}
 	var s secret
 	if err := wire.Unmarshal(block.Bytes, &s); err != nil {
@@ -111,7 +112,9 @@ func Load(path string) (*Private, error) {
 		return nil, fmt.Errorf("load identity: %w", err)
 	}
 	if mode := info.Mode().Perm(); disk.OpenToOthers(mode) {
-		return nil, fmt.Errorf("load identity: %s can be read by others (mode %o): chmod 600 it, and revoke the key if it may have been read", path, mode)
+		return nil, fmt.Errorf(
+			"load identity: %s can be read by others (mode %o): chmod 600 it, "+
+				"and revoke the key if it may have been read", path, mode)
 	}
 	text, err := io.ReadAll(io.LimitReader(f, maxFile))
 	if err != nil {

@@ -181,8 +181,12 @@ func handshake(t *testing.T, client, server tls.Certificate) (seenByClient, seen
 	t.Helper()
 	config := func(own tls.Certificate, seen *[]byte) *tls.Config {
 		return &tls.Config{
-			Certificates: []tls.Certificate{own}, InsecureSkipVerify: true, ClientAuth: tls.RequireAnyClientCert, MinVersion: tls.VersionTLS13,
-			VerifyPeerCertificate: func(raw [][]byte, _ [][]*x509.Certificate) (err error) { *seen, err = PeerPoint(raw); return err },
+			Certificates: []tls.Certificate{own}, InsecureSkipVerify: true, ClientAuth: tls.RequireAnyClientCert,
+			MinVersion: tls.VersionTLS13,
+			VerifyPeerCertificate: func(raw [][]byte, _ [][]*x509.Certificate) (err error) {
+				*seen, err = PeerPoint(raw)
+				return err
+			},
 		}
 	}
 	l, err := tls.Listen("tcp", "127.0.0.1:0", config(server, &seenByServer))

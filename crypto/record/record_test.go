@@ -67,7 +67,8 @@ func TestGoldenVerifies(t *testing.T) {
 	if err != nil {
 		t.Fatal(err)
 	}
-	for name, body := range map[string]string{"record-alone": "một cửa", "record-batch-3-of-5": "c", "record-batch-5-of-5": "e"} {
+	for name, body := range map[string]string{"record-alone": "một cửa", "record-batch-3-of-5": "c",
+		"record-batch-5-of-5": "e"} {
 		var r Record
 		if err := wire.Unmarshal(golden.Read(t, name), &r); err != nil {
 			t.Fatal(err)
@@ -115,11 +116,12 @@ func TestHalfSignedIsRefused(t *testing.T) {
 	body := []byte("approved")
 	mine, theirs := sign(t, k, body)[0], sign(t, other, body)[0]
 	halves := map[string][]byte{
-		"classic half only":              slices.Concat(mine.Signature[:ecdsaSize], theirs.Signature[ecdsaSize:]),
-		"lattice half only":              slices.Concat(theirs.Signature[:ecdsaSize], mine.Signature[ecdsaSize:]),
-		"classic half and zeros":         slices.Concat(mine.Signature[:ecdsaSize], make([]byte, SignatureSize-ecdsaSize)),
-		"zeros and lattice half":         slices.Concat(make([]byte, ecdsaSize), mine.Signature[ecdsaSize:]),
-		"lattice half with r and s of 1": slices.Concat(append(make([]byte, scalarSize-1), 1), append(make([]byte, scalarSize-1), 1), mine.Signature[ecdsaSize:]),
+		"classic half only":      slices.Concat(mine.Signature[:ecdsaSize], theirs.Signature[ecdsaSize:]),
+		"lattice half only":      slices.Concat(theirs.Signature[:ecdsaSize], mine.Signature[ecdsaSize:]),
+		"classic half and zeros": slices.Concat(mine.Signature[:ecdsaSize], make([]byte, SignatureSize-ecdsaSize)),
+		"zeros and lattice half": slices.Concat(make([]byte, ecdsaSize), mine.Signature[ecdsaSize:]),
+		"lattice half with r and s of 1": slices.Concat(append(make([]byte, scalarSize-1), 1),
+			append(make([]byte, scalarSize-1), 1), mine.Signature[ecdsaSize:]),
 	}
 	for what, sig := range halves {
 		r := mine
@@ -177,7 +179,8 @@ func TestPathsProveTheirLeafAndNoOther(t *testing.T) {
 			t.Fatalf("path of leaf %d of %d does not lead to the root: %v", i, size, err)
 		}
 		wrongIndex := rapid.Uint32Range(0, size+2).Draw(t, "wrong index")
-		if h, err := climb(leaves[i], wrongIndex, size, paths[i]); err == nil && h == root && wrongIndex != i && leaves[i] != leaves[min(wrongIndex, size-1)] {
+		if h, err := climb(leaves[i], wrongIndex, size, paths[i]); err == nil && h == root && wrongIndex != i &&
+			leaves[i] != leaves[min(wrongIndex, size-1)] {
 			t.Fatalf("leaf %d of %d also proves itself as leaf %d", i, size, wrongIndex)
 		}
 		if _, err := climb(leaves[i], i, size, append(slices.Clone(paths[i]), root)); err == nil {
@@ -225,14 +228,16 @@ func TestMalformedKeys(t *testing.T) {
 	offCurve := slices.Clone(good)
 	offCurve[40] ^= 1
 	for what, b := range map[string][]byte{
-		"nothing": nil, "too short": good[:PublicKeySize-1], "too long": append(slices.Clone(good), 0), "a point off the curve": offCurve,
+		"nothing": nil, "too short": good[:PublicKeySize-1], "too long": append(slices.Clone(good), 0),
+		"a point off the curve": offCurve,
 		"the point at infinity": make([]byte, PublicKeySize),
 	} {
 		if _, err := ParsePublicKey(b); !errors.Is(err, ErrKey) {
 			t.Errorf("%s: want ErrKey, have %v", what, err)
 		}
 	}
-	for what, s := range map[string][]byte{"short": seed(1)[1:], "zero scalar": make([]byte, SeedSize), "scalar above the order": bytes.Repeat([]byte{255}, SeedSize)} {
+	for what, s := range map[string][]byte{"short": seed(1)[1:], "zero scalar": make([]byte, SeedSize),
+		"scalar above the order": bytes.Repeat([]byte{255}, SeedSize)} {
 		if _, err := NewKey(s); !errors.Is(err, ErrKey) {
 			t.Errorf("seed, %s: want ErrKey, have %v", what, err)
 		}

@@ -37,7 +37,9 @@ func NewKey(number uint32, n, k int, now time.Time, signer *record.Key) (record.
 	if err != nil {
 		return record.Record{}, nil, fmt.Errorf("make recovery key: %w", err)
 	}
-	b, err := wire.Marshal(Key{Version: 1, Number: number, Seal: pub.Bytes(), Shares: uint8(n), Threshold: uint8(k), Made: now.Unix()})
+	b, err := wire.Marshal(Key{
+		Version: 1, Number: number, Seal: pub.Bytes(), Shares: uint8(n), Threshold: uint8(k), Made: now.Unix(),
+	})
 	if err != nil {
 		return record.Record{}, nil, err
 	}
@@ -98,7 +100,9 @@ func ReadRequest(b []byte) (q Request, err error) {
 // Answer opens the data key and seals it to the machine that asks.
 func (q Request) Answer(key *seal.PrivateKey) ([]byte, error) {
 	if key.Public().ID() != q.Key {
-		return nil, fmt.Errorf("answer recovery request: it is sealed to the key %x, these are shares of %x: bring those", short(q.Key), short(key.Public().ID()))
+		return nil, fmt.Errorf(
+			"answer recovery request: it is sealed to the key %x, these are shares of %x: bring those", short(q.Key),
+			short(key.Public().ID()))
 	}
 	k, err := key.OpenKey(q.Purpose, q.Sealed)
 	if err != nil {
@@ -119,10 +123,12 @@ func (q Request) Answer(key *seal.PrivateKey) ([]byte, error) {
 func OpenAnswer(b []byte, id *identity.Private) (seal.Key, error) {
 	var a Answer
 	if err := wire.UnmarshalVersioned(b, &a, 1); err != nil {
-		return seal.Key{}, fmt.Errorf("this is not an answer of the officials: use the file from motcua recovery open: %w", err)
+		return seal.Key{}, fmt.Errorf(
+			"this is not an answer of the officials: use the file from motcua recovery open: %w", err)
 	}
 	if a.Version != 1 || a.Machine != id.Public().ID() {
-		return seal.Key{}, errors.New("read recovery answer: it is for another machine; bring the officials this machine's request")
+		return seal.Key{}, errors.New(
+			"read recovery answer: it is for another machine; bring the officials this machine's request")
 	}
 	k, err := id.Seal.OpenKey(answerPurpose, a.Sealed)
 	if err != nil {

@@ -16,7 +16,8 @@ func TestShareOnPaper(t *testing.T) {
 	golden.Check(t, "paper", []byte(strings.Join(lines, "\n")))
 	var numbered []string
 	for i, line := range lines {
-		numbered = append(numbered, fmt.Sprintf("%d.  %s", i+1, strings.ToLower(strings.ReplaceAll(strings.ReplaceAll(line, "-", " "), "0", "o"))))
+		numbered = append(numbered, fmt.Sprintf("%d.  %s", i+1,
+			strings.ToLower(strings.ReplaceAll(strings.ReplaceAll(line, "-", " "), "0", "o"))))
 	}
 	for what, text := range map[string]string{
 		"as it stands":   strings.Join(lines, "\n"),
@@ -60,5 +61,8 @@ func TestMistypedLineIsNamed(t *testing.T) {
 	}
 	wrong("line 2 is mistyped; line 3 is mistyped", func(l []string) []string { l[1], l[2] = l[2], l[1]; return l })
 	wrong("6 lines are here, the sheet has 7", func(l []string) []string { return l[:6] })
-	wrong("line 5 has a character that is in no share", func(l []string) []string { l[4] = strings.Replace(l[4], l[4][:1], "Ơ", 1); return l })
+	wrong("line 5 has a character that is in no share", func(l []string) []string {
+		l[4] = strings.Replace(l[4], l[4][:1], "Ơ", 1)
+		return l
+	})
 }

@@ -161,7 +161,9 @@ func TestCeremony(t *testing.T) {
 		t.Fatal(err)
 	}
 	machine, other := mustIdentity(t), mustIdentity(t)
-	q := Request{Version: 1, Office: "H32.1", Machine: machine.Public(), Key: sealing.ID(), Sealed: sealed, Purpose: "backup"}
+	q := Request{
+		Version: 1, Office: "H32.1", Machine: machine.Public(), Key: sealing.ID(), Sealed: sealed, Purpose: "backup",
+	}
 	b, err := wire.Marshal(q)
 	if err != nil {
 		t.Fatal(err)
@@ -221,9 +223,11 @@ func mustIdentity(t *testing.T) *identity.Private {
 func TestGolden(t *testing.T) {
 	id := identity.Public{Sign: []byte("sign"), Seal: []byte("seal"), TLS: []byte("tls")}
 	for name, v := range map[string]any{
-		"key":     Key{Version: 1, Number: 2, Seal: []byte("seal"), Shares: 5, Threshold: 3, Made: 1700000000},
-		"request": Request{Version: 1, Office: "H32.1", Machine: id, Sealed: []byte("sealed"), Purpose: "backup", Until: 1700000000},
-		"answer":  Answer{Version: 1, Sealed: []byte("sealed")},
+		"key": Key{Version: 1, Number: 2, Seal: []byte("seal"), Shares: 5, Threshold: 3, Made: 1700000000},
+		"request": Request{
+			Version: 1, Office: "H32.1", Machine: id, Sealed: []byte("sealed"), Purpose: "backup", Until: 1700000000,
+		},
+		"answer": Answer{Version: 1, Sealed: []byte("sealed")},
 	} {
 		b, err := wire.Marshal(v)
 		if err != nil {
@@ -255,7 +259,9 @@ func FuzzRequest(f *testing.F) {
 	if err != nil {
 		f.Fatal(err)
 	}
-	request, err := wire.Marshal(Request{Version: 1, Office: "H32.1", Machine: id.Public(), Key: key.Public().ID(), Sealed: []byte("s"), Purpose: "p"})
+	request, err := wire.Marshal(Request{
+		Version: 1, Office: "H32.1", Machine: id.Public(), Key: key.Public().ID(), Sealed: []byte("s"), Purpose: "p",
+	})
 	if err != nil {
 		f.Fatal(err)
 	}

@@ -43,7 +43,8 @@ const (
 var letters = base32.NewEncoding(alphabet).WithPadding(base32.NoPadding)
 
 // misread maps characters to what they are taken for, and drops those between groups.
-var misread = strings.NewReplacer("O", "0", "I", "1", "L", "1", "-", "", ".", "", " ", "", "\t", "", "\r", "", "\n", "")
+var misread = strings.NewReplacer("O", "0", "I", "1", "L", "1", "-", "", ".", "", " ", "", "\t", "",
+	"\r", "", "\n", "")
 
 func clean(text string) string { return misread.Replace(strings.ToUpper(text)) }
 
@@ -91,7 +92,8 @@ func parseLetters(code string) (Share, error) {
 		return Share{}, fmt.Errorf("%w: it is empty, or has a character that shares do not use", ErrShare)
 	}
 	if (b[0] == 0 || b[0] > shareVersion) && len(b) == shareSize {
-		return Share{}, fmt.Errorf("%w: it is of format %d, this version reads up to %d; upgrade", ErrShare, b[0], shareVersion)
+		return Share{}, fmt.Errorf("%w: it is of format %d, this version reads up to %d; upgrade", ErrShare,
+			b[0], shareVersion)
 	}
 	sum := sha256.Sum256(b[:max(0, len(b)-shareCheck)])
 	if len(b) != shareSize || !bytes.Equal(sum[:shareCheck], b[len(b)-shareCheck:]) {
@@ -158,7 +160,8 @@ func Combine(shares []Share) (*seal.PrivateKey, error) {
 		return nil, err
 	}
 	if short(private.Public().ID()) != shares[0].Key {
-		return nil, fmt.Errorf("%w: together they do not make the key %x: one of them was altered; try other officials", ErrShare, shares[0].Key)
+		return nil, fmt.Errorf(
+			"%w: together they do not make the key %x: one of them was altered; try other officials", ErrShare, shares[0].Key)
 	}
 	return private, nil
 }

@@ -150,7 +150,8 @@ func (p *PrivateKey) OpenKey(purpose string, sealed []byte) (Key, error) {
 	case shared:
 		return p.openShared(purpose, sealed[1:])
 	}
-	return Key{}, fmt.Errorf("sealed with suite %d, this version knows suites %d and %d; upgrade: %w", sealed[0], suite, shared, ErrOpen)
+	return Key{}, fmt.Errorf("sealed with suite %d, this version knows suites %d and %d; upgrade: %w", sealed[0],
+		suite, shared, ErrOpen)
 }
 
 // openAlone opens what was sealed with an exchange of its own.

@@ -28,7 +28,10 @@ const chunkSize = 16
 func sealAll(t testing.TB, plain []byte) [][]byte {
 	t.Helper()
 	var out [][]byte
-	n, err := NewCipher(testKey()).Encrypt(bytes.NewReader(plain), chunkSize, func(b []byte) error { out = append(out, b); return nil })
+	n, err := NewCipher(testKey()).Encrypt(bytes.NewReader(plain), chunkSize, func(b []byte) error {
+		out = append(out, b)
+		return nil
+	})
 	if err != nil || n != int64(len(plain)) {
 		t.Fatalf("%d bytes: %v", n, err)
 	}
@@ -78,7 +81,8 @@ func TestTheStandardLibraryReadsTheSame(t *testing.T) {
 		t.Fatal(err)
 	}
 	k := testKey()
-	if b, err := hpke.Open(theirs, hpke.HKDFSHA256(), hpke.AES256GCM(), info("parcel"), sealed[1:]); err != nil || !bytes.Equal(b, k[:]) {
+	if b, err := hpke.Open(theirs, hpke.HKDFSHA256(), hpke.AES256GCM(), info("parcel"), sealed[1:]); err != nil ||
+		!bytes.Equal(b, k[:]) {
 		t.Errorf("what is sealed here does not open there: %v", err)
 	}
 	b, err := hpke.Seal(theirs.PublicKey(), hpke.HKDFSHA256(), hpke.AES256GCM(), info("parcel"), k[:])
@@ -98,7 +102,8 @@ func TestRoundTripOfAnySize(t *testing.T) {
 		}
 		var sealed []byte
 		c := NewCipher(testKey())
-		if _, err := c.Encrypt(iotest.OneByteReader(bytes.NewReader(plain)), chunkSize, func(b []byte) error { sealed = append(sealed, b...); return nil }); err != nil {
+		if _, err := c.Encrypt(iotest.OneByteReader(bytes.NewReader(plain)), chunkSize,
+			func(b []byte) error { sealed = append(sealed, b...); return nil }); err != nil {
 			t.Fatal(err)
 		}
 		if chunks := max(1, (len(plain)+chunkSize-1)/chunkSize); len(sealed) != len(plain)+chunks*Overhead {
@@ -153,7 +158,8 @@ func TestReadErrorsComeThrough(t *testing.T) {
 		if _, err := io.ReadAll(c.Decrypter(r, chunkSize)); !errors.Is(err, broken) {
 			t.Fatalf("broken after %d bytes: %v", n, err)
 		}
-		if _, err := c.Encrypt(io.MultiReader(bytes.NewReader(sealed[:n]), iotest.ErrReader(broken)), chunkSize, func([]byte) error { return nil }); !errors.Is(err, broken) {
+		if _, err := c.Encrypt(io.MultiReader(bytes.NewReader(sealed[:n]), iotest.ErrReader(broken)), chunkSize,
+			func([]byte) error { return nil }); !errors.Is(err, broken) {
 			t.Fatalf("sealing, broken after %d bytes: %v", n, err)
 		}
 	}
@@ -209,7 +215,8 @@ func TestMalformedKeys(t *testing.T) {
 		t.Fatal(err)
 	}
 	pub := private.Public().Bytes()
-	for what, b := range map[string][]byte{"nothing": nil, "short": pub[1:], "long": append(slices.Clone(pub), 0), "coefficients out of range": bytes.Repeat([]byte{255}, len(pub))} {
+	for what, b := range map[string][]byte{"nothing": nil, "short": pub[1:], "long": append(slices.Clone(pub), 0),
+		"coefficients out of range": bytes.Repeat([]byte{255}, len(pub))} {
 		if _, err := ParsePublicKey(b); !errors.Is(err, ErrKey) {
 			t.Errorf("public key, %s: want ErrKey, have %v", what, err)
 		}

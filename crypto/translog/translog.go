@@ -60,7 +60,8 @@ func (e Entry) Check(h Head, id digest.Digest) error {
 	if e.Index >= h.Size || h.Size > maxSize || len(e.Path) > maxPath {
 		return fmt.Errorf("entry %d of %d: %w", e.Index, h.Size, ErrProof)
 	}
-	if tlog.CheckRecord(hashes(e.Path), int64(h.Size), tlog.Hash(h.Root), int64(e.Index), tlog.Hash(Leaf(e.Salt, id))) != nil {
+	if tlog.CheckRecord(hashes(e.Path), int64(h.Size), tlog.Hash(h.Root), int64(e.Index),
+		tlog.Hash(Leaf(e.Salt, id))) != nil {
 		return fmt.Errorf("entry %d of %d: %w", e.Index, h.Size, ErrProof)
 	}
 	return nil

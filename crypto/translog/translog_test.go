@@ -57,7 +57,8 @@ func TestProofsOfEverySize(t *testing.T) {
 			if err != nil || e.Check(l.head(), l[i]) != nil {
 				t.Errorf("entry %d of %d is not proven: %v", i, size, err)
 			}
-			if !errors.Is(e.Check(l.head(), digest.Of([]byte("other"))), ErrProof) || !errors.Is(e.Check(logOf(size, "other").head(), l[i]), ErrProof) && size > 1 {
+			if !errors.Is(e.Check(l.head(), digest.Of([]byte("other"))), ErrProof) ||
+				!errors.Is(e.Check(logOf(size, "other").head(), l[i]), ErrProof) && size > 1 {
 				t.Errorf("entry %d of %d proves something else", i, size)
 			}
 			growth, err := Subtree(l.subtree).Growth(uint64(i+1), uint64(size))

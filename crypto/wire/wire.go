@@ -141,7 +141,8 @@ func UnmarshalVersioned(b []byte, v any, newest uint64) error {
 		Version uint64 `cbor:"1,keyasint"`
 	}
 	if lax.Unmarshal(b, &head) == nil && head.Version > newest {
-		return fmt.Errorf("decode %T: format %d, this version reads up to %d: %w: %w", v, head.Version, newest, ErrNewer, ErrMalformed)
+		return fmt.Errorf("decode %T: format %d, this version reads up to %d: %w: %w", v, head.Version, newest,
+			ErrNewer, ErrMalformed)
 	}
 	return Unmarshal(b, v)
 }

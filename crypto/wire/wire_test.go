@@ -32,7 +32,8 @@ type sample struct {
 
 func TestGoldenEncoding(t *testing.T) {
 	b, err := wire.Marshal(sample{
-		Number: -500, Bytes: []byte{1, 2}, Text: "đơn", Inner: []inner{{"a", []string{"x"}}, {Name: "b"}}, Flag: true, Sum: [4]byte{9},
+		Number: -500, Bytes: []byte{1, 2}, Text: "đơn", Inner: []inner{{"a", []string{"x"}}, {Name: "b"}}, Flag: true,
+		Sum:   [4]byte{9},
 		Table: map[string]uint{"bb": 2, "a": 1}, Share: 0.5, Later: 1 << 40,
 	})
 	if err != nil {
@@ -91,10 +92,14 @@ func TestWhatANewerVersionWroteIsNotMerelyMalformed(t *testing.T) {
 		bytes string
 		newer bool
 	}{
-		"a new key":                     {"a5" + "0101" + "024101" + "0480" + "064400000000" + "17f5", true},
-		"a new key of an inner struct":  {"a4" + "0101" + "024101" + "0481" + "a2" + "016161" + "0901" + "064400000000", true},
-		"a new key before a known one":  {"a5" + "0001" + "0101" + "024101" + "0480" + "064400000000", true},
-		"a new key of any content":      {"a5" + "0101" + "024101" + "0480" + "064400000000" + "17a2" + "0141ff" + "20f6", true},
+		"a new key": {"a5" + "0101" + "024101" + "0480" + "064400000000" + "17f5", true},
+		"a new key of an inner struct": {
+			"a4" + "0101" + "024101" + "0481" + "a2" + "016161" + "0901" + "064400000000", true,
+		},
+		"a new key before a known one": {"a5" + "0001" + "0101" + "024101" + "0480" + "064400000000", true},
+		"a new key of any content": {
+			"a5" + "0101" + "024101" + "0480" + "064400000000" + "17a2" + "0141ff" + "20f6", true,
+		},
 		"beside a wrong type":           {"a5" + "0101" + "0201" + "0480" + "064400000000" + "17f5", false},
 		"out of order":                  {"a5" + "0101" + "024101" + "0480" + "17f5" + "064400000000", false},
 		"written twice":                 {"a6" + "0101" + "024101" + "0480" + "064400000000" + "17f5" + "17f5", false},
@@ -151,12 +156,16 @@ func TestBoundsOfAStranger(t *testing.T) {
 func TestRoundTrip(t *testing.T) {
 	rapid.Check(t, func(t *rapid.T) {
 		in := sample{
-			Number: rapid.Int64().Draw(t, "number"), Bytes: rapid.SliceOf(rapid.Byte()).Draw(t, "bytes"), Text: rapid.String().Draw(t, "text"),
-			Table: rapid.MapOf(rapid.StringMatching(`[a-zđ]{0,4}`), rapid.Uint()).Draw(t, "table"), Share: rapid.Float64().Draw(t, "share"),
+			Number: rapid.Int64().Draw(t, "number"), Bytes: rapid.SliceOf(rapid.Byte()).Draw(t, "bytes"),
+			Text:  rapid.String().Draw(t, "text"),
+			Table: rapid.MapOf(rapid.StringMatching(`[a-zđ]{0,4}`), rapid.Uint()).Draw(t, "table"),
+			Share: rapid.Float64().Draw(t, "share"),
 			Later: rapid.Uint64().Draw(t, "later"),
 		}
 		for range rapid.IntRange(0, 3).Draw(t, "inner") {
-			in.Inner = append(in.Inner, inner{Name: rapid.String().Draw(t, "name"), Tags: rapid.SliceOf(rapid.String()).Draw(t, "tags")})
+			in.Inner = append(in.Inner, inner{
+				Name: rapid.String().Draw(t, "name"), Tags: rapid.SliceOf(rapid.String()).Draw(t, "tags"),
+			})
 		}
 		b, err := wire.Marshal(in)
 		if err != nil {
@@ -209,7 +218,9 @@ func FuzzUnmarshal(f *testing.F) {
 
 func TestWhatWasKeptIsReadAsItWasWritten(t *testing.T) {
 	rapid.Check(t, func(t *rapid.T) {
-		v := sample{Number: rapid.Int64().Draw(t, "number"), Text: rapid.String().Draw(t, "text"), Inner: []inner{{Name: "a"}}}
+		v := sample{
+			Number: rapid.Int64().Draw(t, "number"), Text: rapid.String().Draw(t, "text"), Inner: []inner{{Name: "a"}},
+		}
 		b, err := wire.Marshal(v)
 		if err != nil {
 			t.Fatal(err)
@@ -246,9 +257,11 @@ func TestDenseBytesAreKnownWithoutDecoding(t *testing.T) {
 		b    []byte
 		want bool
 	}{
-		"nothing": {nil, false}, "signatures": {b, false}, "some small values": {make([]byte, 16_000), false}, "empty maps": {bytes.Repeat([]byte{0xa0}, 17_000), true},
-		"cut in a length": {[]byte{0x9a, 1}, false}, "more bytes announced than there are": {[]byte{0x5b, 255, 255, 255, 255, 255, 255, 255, 255, 1}, false},
-		"no such length": {append([]byte{0x1f}, make([]byte, 1<<20)...), false},
+		"nothing": {nil, false}, "signatures": {b, false}, "some small values": {make([]byte, 16_000), false},
+		"empty maps":                          {bytes.Repeat([]byte{0xa0}, 17_000), true},
+		"cut in a length":                     {[]byte{0x9a, 1}, false},
+		"more bytes announced than there are": {[]byte{0x5b, 255, 255, 255, 255, 255, 255, 255, 255, 1}, false},
+		"no such length":                      {append([]byte{0x1f}, make([]byte, 1<<20)...), false},
 	} {
 		if wire.Dense(c.b) != c.want {
 			t.Errorf("%s: dense is %t", name, !c.want)

@@ -239,7 +239,8 @@ func bareKeys(dir string) (*tls.Config, error) {
 	known := x509.NewCertPool()
 	known.AddCert(cert.Leaf)
 	return &tls.Config{
-		MinVersion: tls.VersionTLS13, Certificates: []tls.Certificate{cert}, RootCAs: known, ClientCAs: known, ClientAuth: tls.RequireAndVerifyClientCert,
+		MinVersion: tls.VersionTLS13, Certificates: []tls.Certificate{cert}, RootCAs: known, ClientCAs: known,
+		ClientAuth: tls.RequireAndVerifyClientCert,
 		NextProtos: []string{bareWord},
 	}, nil
 }
@@ -265,7 +266,8 @@ func serveBare(args []string) error {
 	}
 	conf := raft.DefaultConfig()
 	conf.LocalID = raft.ServerID(peers[self])
-	conf.HeartbeatTimeout, conf.ElectionTimeout, conf.LeaderLeaseTimeout = 250*time.Millisecond, 250*time.Millisecond, 200*time.Millisecond
+	conf.HeartbeatTimeout, conf.ElectionTimeout, conf.LeaderLeaseTimeout = 250*time.Millisecond, 250*time.Millisecond,
+		200*time.Millisecond
 	conf.MaxAppendEntries, conf.BatchApplyCh, conf.LogLevel = 256, true, "ERROR"
 	layer, err := listenBare(peers[self], keys)
 	if err != nil {
@@ -281,7 +283,8 @@ func serveBare(args []string) error {
 	for _, p := range peers {
 		all.Servers = append(all.Servers, raft.Server{ID: raft.ServerID(p), Address: raft.ServerAddress(p)})
 	}
-	if err := raft.BootstrapCluster(conf, cache, logs, snaps, t, all); err != nil && !errors.Is(err, raft.ErrCantBootstrap) {
+	if err := raft.BootstrapCluster(conf, cache, logs, snaps, t, all); err != nil &&
+		!errors.Is(err, raft.ErrCantBootstrap) {
 		return err
 	}
 	s := &Rows{rows: map[string]string{}}

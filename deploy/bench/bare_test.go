@@ -23,7 +23,8 @@ func TestMain(m *testing.M) {
 
 // TestBareRaftGoesOnWithoutItsLeader: it decides and reads with three servers and with two, and the third comes back.
 func TestBareRaftGoesOnWithoutItsLeader(t *testing.T) {
-	for name, build := range map[string]func(context.Context, string) (bench.Opener, error){"over QUIC": buildBare, "in clear": buildBareClear} {
+	for name, build := range map[string]func(context.Context, string) (bench.Opener, error){"over QUIC": buildBare,
+		"in clear": buildBareClear} {
 		t.Run(name, func(t *testing.T) { goesOnWithoutItsLeader(t, build) })
 	}
 }

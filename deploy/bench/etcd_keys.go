@@ -25,8 +25,11 @@ func etcdKeys(dir string) (flags []string, client *tls.Config, err error) {
 	}
 	c := &x509.Certificate{
 		SerialNumber: big.NewInt(1), Subject: pkix.Name{CommonName: "bench"}, IPAddresses: []net.IP{net.IPv4(127, 0, 0, 1)},
-		NotBefore: time.Now().Add(-time.Hour), NotAfter: time.Now().Add(24 * time.Hour), IsCA: true, BasicConstraintsValid: true,
-		KeyUsage: x509.KeyUsageDigitalSignature | x509.KeyUsageCertSign, ExtKeyUsage: []x509.ExtKeyUsage{x509.ExtKeyUsageServerAuth, x509.ExtKeyUsageClientAuth},
+		NotBefore: time.Now().Add(-time.Hour), NotAfter: time.Now().Add(24 * time.Hour), IsCA: true,
+		BasicConstraintsValid: true,
+		KeyUsage:              x509.KeyUsageDigitalSignature | x509.KeyUsageCertSign, ExtKeyUsage: []x509.ExtKeyUsage{
+			x509.ExtKeyUsageServerAuth, x509.ExtKeyUsageClientAuth,
+		},
 	}
 	der, err := x509.CreateCertificate(rand.Reader, c, c, key.Public(), key)
 	if err != nil {
@@ -48,9 +51,13 @@ func etcdKeys(dir string) (flags []string, client *tls.Config, err error) {
 	}
 	known := x509.NewCertPool()
 	known.AddCert(c)
-	client = &tls.Config{MinVersion: tls.VersionTLS13, RootCAs: known, Certificates: []tls.Certificate{{Certificate: [][]byte{der}, PrivateKey: key}}}
+	client = &tls.Config{
+		MinVersion: tls.VersionTLS13, RootCAs: known,
+		Certificates: []tls.Certificate{{Certificate: [][]byte{der}, PrivateKey: key}},
+	}
 	for _, to := range []string{"", "peer-"} {
-		flags = append(flags, "--"+to+"cert-file", cert, "--"+to+"key-file", private, "--"+to+"trusted-ca-file", cert, "--"+to+"client-cert-auth")
+		flags = append(flags, "--"+to+"cert-file", cert, "--"+to+"key-file", private, "--"+to+"trusted-ca-file", cert,
+			"--"+to+"client-cert-auth")
 	}
 	return flags, client, nil
 }

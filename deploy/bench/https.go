@@ -78,7 +78,11 @@ func serve(line tcp, at http.Handler) (stop func(), err error) {
 	if err != nil {
 		return nil, err
 	}
-	s := &http.Server{Handler: at, ErrorLog: log.New(io.Discard, "", 0), TLSConfig: &tls.Config{Certificates: []tls.Certificate{cert}, MinVersion: tls.VersionTLS13}}
+	s := &http.Server{
+		Handler: at, ErrorLog: log.New(io.Discard, "", 0), TLSConfig: &tls.Config{
+			Certificates: []tls.Certificate{cert}, MinVersion: tls.VersionTLS13,
+		},
+	}
 	go s.ServeTLS(l, "", "")
 	return func() { s.Close() }, nil
 }
@@ -91,7 +95,9 @@ func uploader(line tcp) *http.Client {
 		return line.dial(ctx)
 	}
 	// The certificate was made for this measurement; what matters is the work of TLS.
-	return &http.Client{Transport: &http.Transport{DialContext: dial, TLSClientConfig: &tls.Config{InsecureSkipVerify: true}}}
+	return &http.Client{
+		Transport: &http.Transport{DialContext: dial, TLSClientConfig: &tls.Config{InsecureSkipVerify: true}},
+	}
 }
 
 func (k kernelTCP) listen() (l net.Listener, err error) {
@@ -166,7 +172,9 @@ func (s *sink) ServeHTTP(_ http.ResponseWriter, r *http.Request) {
 }
 
 // measure tells how many of the bytes that send sends have arrived after what time, at the limit at the latest.
-func (s *sink) measure(ctx context.Context, size int, limit time.Duration, send func(context.Context) error) (int, time.Duration, error) {
+func (s *sink) measure(
+	ctx context.Context, size int, limit time.Duration, send func(context.Context) error,
+) (int, time.Duration, error) {
 	s.arrived.Store(0)
 	ctx, cancel := context.WithTimeout(ctx, limit)
 	defer cancel()
@@ -188,7 +196,9 @@ func selfSigned() (tls.Certificate, error) {
 	if err != nil {
 		return tls.Certificate{}, err
 	}
-	of := &x509.Certificate{SerialNumber: big.NewInt(1), Subject: pkix.Name{CommonName: "bench"}, NotAfter: time.Now().Add(24 * time.Hour)}
+	of := &x509.Certificate{
+		SerialNumber: big.NewInt(1), Subject: pkix.Name{CommonName: "bench"}, NotAfter: time.Now().Add(24 * time.Hour),
+	}
 	der, err := x509.CreateCertificate(rand.Reader, of, of, key.Public(), key)
 	return tls.Certificate{Certificate: [][]byte{der}, PrivateKey: key}, err
 }

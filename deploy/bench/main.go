@@ -81,7 +81,8 @@ func runDirectory(ctx context.Context, args []string) error {
 	flags := flag.NewFlagSet("bench directory", flag.ContinueOnError)
 	asJSON := flags.Bool("json", false, "print one JSON object a line")
 	short := flags.Bool("short", false, "a quick look")
-	dir := flags.String("dir", "", "`folder` on whose disk everything is kept meanwhile (default: that of temporary files)")
+	dir := flags.String("dir", "",
+		"`folder` on whose disk everything is kept meanwhile (default: that of temporary files)")
 	names := flags.String("peers", "etcd,etcd-clear,bare,bare-clear,rqlite", "which `peers` to measure beside, of these")
 	if err := flags.Parse(args); err != nil || flags.NArg() > 0 {
 		return errWords
@@ -95,7 +96,10 @@ func runDirectory(ctx context.Context, args []string) error {
 	if err := goTool(ctx, "../..", "build", "-o", exe, "./cmd/motcua"); err != nil {
 		return err
 	}
-	c := bench.Config{Exe: exe, Dir: *dir, Short: *short, Progress: bench.Progress(os.Stderr), Peers: peers(ctx, bin, strings.Split(*names, ","))}
+	c := bench.Config{
+		Exe: exe, Dir: *dir, Short: *short, Progress: bench.Progress(os.Stderr),
+		Peers: peers(ctx, bin, strings.Split(*names, ",")),
+	}
 	return show(*asJSON, func(emit func(bench.Measure) error) error { return bench.Directory(ctx, c, emit) })
 }
 
@@ -104,7 +108,8 @@ func peers(ctx context.Context, bin string, names []string) (out []bench.Opener)
 	for _, p := range []struct {
 		name  string
 		build func(ctx context.Context, bin string) (bench.Opener, error)
-	}{{"etcd", buildEtcd}, {"etcd-clear", buildEtcdClear}, {"bare", buildBare}, {"bare-clear", buildBareClear}, {"rqlite", buildRqlite}} {
+	}{{"etcd", buildEtcd}, {"etcd-clear", buildEtcdClear}, {"bare", buildBare}, {"bare-clear", buildBareClear},
+		{"rqlite", buildRqlite}} {
 		if !slices.Contains(names, p.name) {
 			continue
 		}

@@ -67,7 +67,8 @@ func (n *namespace) open(addr string) error {
 	if err != nil {
 		return fmt.Errorf("make a network device: %w", err)
 	}
-	for _, words := range []string{"addr add " + addr + "/24 dev line", fmt.Sprintf("link set line mtu %d up", mtu), "link set lo up"} {
+	for _, words := range []string{"addr add " + addr + "/24 dev line", fmt.Sprintf("link set line mtu %d up", mtu),
+		"link set lo up"} {
 		if out, err := exec.Command("ip", strings.Fields(words)...).CombinedOutput(); err != nil {
 			return fmt.Errorf("ip %s: %w: %s", words, err, out)
 		}

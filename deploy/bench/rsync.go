@@ -54,7 +54,8 @@ func rsyncSend(ctx context.Context, w *bench.Wire, size int, limit time.Duration
 	ctx, cancel := context.WithTimeout(ctx, limit)
 	defer cancel()
 	began := time.Now()
-	client := exec.CommandContext(ctx, "rsync", "--whole-file", "--inplace", "--contimeout=60", from, "rsync://"+toAddr+"/bench/file")
+	client := exec.CommandContext(ctx, "rsync", "--whole-file", "--inplace", "--contimeout=60", from,
+		"rsync://"+toAddr+"/bench/file")
 	err = rsyncRun(ctx, line, client)
 	took := time.Since(began)
 	at, statErr := os.Stat(to)
@@ -93,7 +94,8 @@ func rsyncRun(ctx context.Context, line kernelLine, client *exec.Cmd) error {
 func rsyncFiles(dir, from string, size int) error {
 	b := make([]byte, size)
 	rand.Read(b)
-	conf := fmt.Sprintf("port = 873\nuse chroot = no\nuid = root\ngid = root\nlog file = /dev/null\n[bench]\npath = %s\nread only = no\n", filepath.Join(dir, "to"))
+	conf := fmt.Sprintf("port = 873\nuse chroot = no\nuid = root\ngid = root\nlog file = /dev/null\n[bench]\n"+
+		"path = %s\nread only = no\n", filepath.Join(dir, "to"))
 	for name, b := range map[string][]byte{from: b, filepath.Join(dir, "conf"): []byte(conf)} {
 		if err := os.WriteFile(name, b, 0o600); err != nil {
 			return err

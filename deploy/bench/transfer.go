@@ -17,25 +17,29 @@ func runTransfer(ctx context.Context, args []string) error {
 	flags := flag.NewFlagSet("bench transfer", flag.ContinueOnError)
 	asJSON := flags.Bool("json", false, "print one JSON object a line")
 	short := flags.Bool("short", false, "a quick look")
-	names := flags.String("peers", "cubic,bbr,gvisor,rsync", "which `peers` to measure beside, of these: HTTPS over the kernel's TCP with a congestion control, HTTPS over gVisor's TCP, and rsync")
+	names := flags.String("peers", "cubic,bbr,gvisor,rsync",
+		"which `peers` to measure beside, of these: HTTPS over the kernel's TCP with a congestion control, "+
+			"HTTPS over gVisor's TCP, and rsync")
 	var lines []string
-	flags.Func("line", "measure this `line` only, given once or more, of "+strings.Join(bench.TransferLines(), ", "), func(s string) error {
-		if !slices.Contains(bench.TransferLines(), s) {
-			return errors.New("there is no such line")
-		}
-		lines = append(lines, s)
-		return nil
-	})
+	flags.Func("line", "measure this `line` only, given once or more, of "+strings.Join(bench.TransferLines(), ", "),
+		func(s string) error {
+			if !slices.Contains(bench.TransferLines(), s) {
+				return errors.New("there is no such line")
+			}
+			lines = append(lines, s)
+			return nil
+		})
 	if err := flags.Parse(args); err != nil || flags.NArg() > 0 {
 		return errWords
 	}
 	progress := bench.Progress(os.Stderr)
 	var one sync.Mutex
-	c := bench.TransferConfig{Lines: lines, Short: *short, Peers: carriers(strings.Split(*names, ",")), Progress: func(s string) {
-		one.Lock()
-		defer one.Unlock()
-		progress(s)
-	}}
+	c := bench.TransferConfig{Lines: lines, Short: *short, Peers: carriers(strings.Split(*names, ",")),
+		Progress: func(s string) {
+			one.Lock()
+			defer one.Unlock()
+			progress(s)
+		}}
 	return show(*asJSON, func(emit func(bench.Measure) error) error { return bench.Transfer(ctx, c, emit) })
 }
 

@@ -81,7 +81,9 @@ func ReadBook(name string, b Book, m *Map, progress func(done int)) (Catalogue, 
 		}
 	}
 	if len(tables) == 0 {
-		return Catalogue{}, fmt.Errorf("read %s: no sheet has headings like “Mã thủ tục” and “Tên thủ tục”; see what motcua catalogue export --xlsx writes", name)
+		return Catalogue{}, fmt.Errorf(
+			"read %s: no sheet has headings like “Mã thủ tục” and “Tên thủ tục”; "+
+				"see what motcua catalogue export --xlsx writes", name)
 	}
 	r.long = longTexts(tables)
 	for _, kind := range []SheetKind{Procedures, Requirements, Steps, Fees} {
@@ -137,7 +139,9 @@ func (r *bookReader) table(s Sheet) (table, bool) {
 	}
 	if at < 0 {
 		if len(s.Rows) > 0 && s.Name != ListSheet { // offices call their own lists so, too
-			r.out.Found = append(r.out.Found, Finding{Code: SkippedSheet, Place: Place{r.file, s.Name, 0}, Args: []string{s.Name}})
+			r.out.Found = append(r.out.Found, Finding{
+				Code: SkippedSheet, Place: Place{r.file, s.Name, 0}, Args: []string{s.Name},
+			})
 		}
 		return table{}, false
 	}
@@ -195,7 +199,9 @@ func (r *bookReader) rows(s Sheet, kind SheetKind, heading int) (out []row) {
 		} else if positions[fold.Fold(h)] {
 			ids[j] = position
 		} else if fold.Fold(h) != "" {
-			r.out.Found = append(r.out.Found, Finding{Code: UnknownColumn, Place: Place{r.file, s.Name, heading + 1}, Args: []string{Clean(h)}})
+			r.out.Found = append(r.out.Found, Finding{
+				Code: UnknownColumn, Place: Place{r.file, s.Name, heading + 1}, Args: []string{Clean(h)},
+			})
 		}
 	}
 	section, above := section{}, map[string]string{}
@@ -271,7 +277,9 @@ func sameCell(s Sheet, ids []string, i int) bool {
 	if j < 0 {
 		j = slices.Index(ids, "name")
 	}
-	return j >= 0 && slices.ContainsFunc(s.Merged, func(a Area) bool { return a.Left <= j && j <= a.Right && a.Top < i && i <= a.Bottom })
+	return j >= 0 && slices.ContainsFunc(s.Merged, func(a Area) bool {
+		return a.Left <= j && j <= a.Right && a.Top < i && i <= a.Bottom
+	})
 }
 
 // single is the only text of a row, however often it stands there, but for a number before it and what stands under

@@ -16,7 +16,9 @@ func (r *bookReader) procedure(x row) {
 	last := len(r.out.Entries) - 1
 	if x.goesOn || x.get("code")+x.get("name")+x.get("version") == "" { // every record that we wrote has a version
 		if last < 0 {
-			r.out.Found = append(r.out.Found, Finding{Code: SkippedRow, Place: x.place, Args: []string{excerpt(strings.Join(values(x), " "))}})
+			r.out.Found = append(r.out.Found, Finding{
+				Code: SkippedRow, Place: x.place, Args: []string{excerpt(strings.Join(values(x), " "))},
+			})
 			return
 		}
 		r.out.Entries[last].tell(x.found)
@@ -260,8 +262,10 @@ func (r *bookReader) requirement(e *Entry, key string, x row) {
 	text := func(id string) string { return r.text(key, at+"."+id, x, id) }
 	counts := source{map[string]any{"originals": x.get("originals"), "copies": x.get("copies")}}
 	e.Requirements = append(e.Requirements, directory.Requirement{
-		ID: x.get("id"), Name: directory.Text{VI: text("name"), EN: text("name_en")}, Note: directory.Text{VI: text("note"), EN: text("note_en")},
-		Originals: e.count(at+".originals", counts, "originals"), Copies: e.count(at+".copies", counts, "copies"), Optional: no[fold.Fold(x.get("required"))],
+		ID: x.get("id"), Name: directory.Text{VI: text("name"), EN: text("name_en")},
+		Note:      directory.Text{VI: text("note"), EN: text("note_en")},
+		Originals: e.count(at+".originals", counts, "originals"), Copies: e.count(at+".copies", counts, "copies"),
+		Optional: no[fold.Fold(x.get("required"))],
 	})
 }
 
@@ -284,7 +288,10 @@ var stepKinds = []struct {
 func (r *bookReader) step(e *Entry, key string, x row) {
 	at := path("route", len(e.Route))
 	text := func(id string) string { return r.text(key, at+"."+id, x, id) }
-	s := directory.Step{ID: x.get("id"), Name: directory.Text{VI: text("name"), EN: text("name_en")}, Kind: directory.StepKind(x.get("kind"))}
+	s := directory.Step{
+		ID: x.get("id"), Name: directory.Text{VI: text("name"), EN: text("name_en")},
+		Kind: directory.StepKind(x.get("kind")),
+	}
 	for _, k := range stepKinds {
 		if slices.Contains(strings.Split(k.more, "|"), fold.Fold(x.get("kind"))) {
 			s.Kind = k.kind
@@ -341,7 +348,10 @@ func (e *Entry) hoursCell(at, s string) uint16 {
 func (r *bookReader) fee(e *Entry, key string, x row) {
 	at := path("fees", len(e.Fees))
 	text := func(id string) string { return r.text(key, at+"."+id, x, id) }
-	f := directory.Fee{Name: directory.Text{VI: text("name"), EN: text("name_en")}, Note: directory.Text{VI: text("note"), EN: text("note_en")}}
+	f := directory.Fee{
+		Name: directory.Text{VI: text("name"), EN: text("name_en")},
+		Note: directory.Text{VI: text("note"), EN: text("note_en")},
+	}
 	if f.Name.VI == "" {
 		f.Name = feeName
 	}

@@ -105,11 +105,15 @@ func (w *bookWriter) entry(e *Entry) {
 		limit, unit = raw, ""
 	}
 	w.put(Procedures, "", map[string]string{
-		"code": e.Code, "name": e.Name.VI, "name_en": e.Name.EN, "field": w.field(e.Field), "level": w.level(e.Level, e.Raw["level"]),
-		"office": w.office(e.Office, e.Raw["office"]), "limit": limit, "unit": unit, "fees": e.Raw["fees"], "subjects": w.subjects(),
-		"result": e.Result.VI, "result_en": e.Result.EN, "conditions": e.Conditions.VI, "conditions_en": e.Conditions.EN,
-		"legal": lined(e.LegalBasis), "decision": e.Decision, "from": string(e.Valid.From), "to": string(e.Valid.To), "synonyms": lined(e.Synonyms),
-		"version": strconv.Itoa(int(e.Version)), "check": strings.Join(marks, "\n"), "key": w.own, "faults": strings.Join(faults, "\n"), "raw": e.Raw[""],
+		"code": e.Code, "name": e.Name.VI, "name_en": e.Name.EN, "field": w.field(e.Field),
+		"level":  w.level(e.Level, e.Raw["level"]),
+		"office": w.office(e.Office, e.Raw["office"]), "limit": limit, "unit": unit, "fees": e.Raw["fees"],
+		"subjects": w.subjects(),
+		"result":   e.Result.VI, "result_en": e.Result.EN, "conditions": e.Conditions.VI, "conditions_en": e.Conditions.EN,
+		"legal": lined(e.LegalBasis), "decision": e.Decision, "from": string(e.Valid.From), "to": string(e.Valid.To),
+		"synonyms": lined(e.Synonyms),
+		"version":  strconv.Itoa(int(e.Version)), "check": strings.Join(marks, "\n"), "key": w.own,
+		"faults": strings.Join(faults, "\n"), "raw": e.Raw[""],
 	})
 	w.parts()
 	if len(e.Form) > 0 && !slices.Contains(e.Check, MarkForm) {
@@ -193,7 +197,8 @@ func (w *bookWriter) parts() {
 	for i, q := range e.Requirements {
 		at := path("requirements", i)
 		cells := map[string]string{
-			"code": w.key, "order": strconv.Itoa(i + 1), "id": q.ID, "name": q.Name.VI, "name_en": q.Name.EN, "note": q.Note.VI, "note_en": q.Note.EN,
+			"code": w.key, "order": strconv.Itoa(i + 1), "id": q.ID, "name": q.Name.VI, "name_en": q.Name.EN,
+			"note": q.Note.VI, "note_en": q.Note.EN,
 			"originals": strconv.Itoa(int(q.Originals)), "copies": strconv.Itoa(int(q.Copies)), "required": "Có",
 		}
 		if q.Optional {
@@ -242,7 +247,8 @@ func (w *bookWriter) steps() {
 
 func (w *bookWriter) fee(at string, i int, f directory.Fee) {
 	cells := map[string]string{
-		"code": w.key, "order": strconv.Itoa(i + 1), "name": f.Name.VI, "name_en": f.Name.EN, "note": f.Note.VI, "note_en": f.Note.EN,
+		"code": w.key, "order": strconv.Itoa(i + 1), "name": f.Name.VI, "name_en": f.Name.EN, "note": f.Note.VI,
+		"note_en": f.Note.EN,
 	}
 	if f.Amount > 0 {
 		cells["amount"], cells["currency"] = strconv.FormatUint(f.Amount, 10), "VND"

@@ -30,7 +30,8 @@ func readCSV(t *testing.T, text string) catalogue.Catalogue {
 	if err != nil {
 		t.Fatal(err)
 	}
-	c, err := catalogue.ReadBook("x.csv", catalogue.Book{Sheets: []catalogue.Sheet{{Name: "x", Rows: rows}}}, catalogue.NewMap(tables()), nil)
+	c, err := catalogue.ReadBook("x.csv", catalogue.Book{Sheets: []catalogue.Sheet{{Name: "x", Rows: rows}}},
+		catalogue.NewMap(tables()), nil)
 	if err != nil {
 		t.Fatal(err)
 	}
@@ -39,11 +40,14 @@ func readCSV(t *testing.T, text string) catalogue.Catalogue {
 
 // TestAListOfADecisionIsRead the same whatever ends its lines and divides its cells.
 func TestAListOfADecisionIsRead(t *testing.T) {
-	semicolons := strings.NewReplacer(`"Phí, lệ phí (nếu có)"`, "Phí, lệ phí (nếu có)", `"Trong ngày làm việc, trường`, "Trong ngày làm việc, trường", `hôm sau"`, "hôm sau",
+	semicolons := strings.NewReplacer(`"Phí, lệ phí (nếu có)"`, "Phí, lệ phí (nếu có)", `"Trong ngày làm việc, trường`,
+		"Trong ngày làm việc, trường", `hôm sau"`, "hôm sau",
 		"việc, ", "việc, ", ", lệ", ", lệ", ",", ";").Replace(decision)
-	semicolons = strings.NewReplacer("Phí; lệ phí", "Phí, lệ phí", "việc; trường", "việc, trường", "trang; từ", "trang và từ").Replace(semicolons)
+	semicolons = strings.NewReplacer("Phí; lệ phí", "Phí, lệ phí", "việc; trường", "việc, trường", "trang; từ",
+		"trang và từ").Replace(semicolons)
 	for how, text := range map[string]string{
-		"commas": decision, "an old Mac": strings.ReplaceAll(decision, "\n", "\r"), "Windows": strings.ReplaceAll(decision, "\n", "\r\n"),
+		"commas": decision, "an old Mac": strings.ReplaceAll(decision, "\n", "\r"),
+		"Windows":                    strings.ReplaceAll(decision, "\n", "\r\n"),
 		"a title without separators": "DANH MỤC\n" + decision, "semicolons": semicolons,
 	} {
 		c := readCSV(t, text)
@@ -52,16 +56,19 @@ func TestAListOfADecisionIsRead(t *testing.T) {
 			continue
 		}
 		first, again, commune := c.Entries[0], c.Entries[1], c.Entries[2]
-		if first.Level != "province" || first.Field != "civil_status" || first.Limit != (directory.Limit{Unit: directory.WorkingDay}) {
+		if first.Level != "province" || first.Field != "civil_status" ||
+			first.Limit != (directory.Limit{Unit: directory.WorkingDay}) {
 			t.Errorf("%s: %+v", how, first.Procedure)
 		}
-		if again.Limit != first.Limit || !reflect.DeepEqual(again.Fees, first.Fees) || !slices.Equal(again.LegalBasis, first.LegalBasis) || len(again.Fees) != 1 || again.Fees[0].Amount != 8000 {
+		if again.Limit != first.Limit || !reflect.DeepEqual(again.Fees, first.Fees) ||
+			!slices.Equal(again.LegalBasis, first.LegalBasis) || len(again.Fees) != 1 || again.Fees[0].Amount != 8000 {
 			t.Errorf("%s: like the one above: %+v", how, again.Procedure)
 		}
 		if commune.Level != "commune" || commune.Field != "" {
 			t.Errorf("%s: of the next section: %+v", how, commune.Procedure)
 		}
-		if how != "semicolons" && (len(commune.Fees) != 2 || commune.Fees[0].Amount != 2000 || commune.Fees[1].Amount != 1000 || !has(commune, catalogue.FeeSeveral)) {
+		if how != "semicolons" && (len(commune.Fees) != 2 || commune.Fees[0].Amount != 2000 ||
+			commune.Fees[1].Amount != 1000 || !has(commune, catalogue.FeeSeveral)) {
 			t.Errorf("%s: two fees in a cell: %+v %v", how, commune.Fees, commune.Found)
 		}
 	}
@@ -73,13 +80,21 @@ func has(e catalogue.Entry, f catalogue.Fault) bool {
 
 // TestWhatASpreadsheetMadeADate is read as it was typed, and told with its column; a date is a date.
 func TestWhatASpreadsheetMadeADate(t *testing.T) {
-	s := catalogue.Sheet{Name: "x", Rows: [][]string{{"Mã thủ tục", "Tên thủ tục", "Quyết định công bố", "Có hiệu lực từ"}, {"1.009999", "Thử", "46357", "46569"}}}
-	s.Dates = map[catalogue.Cell]catalogue.DateCell{{Row: 1, Column: 2}: {Date: "2026-12-01", Typed: "12/2026"}, {Row: 1, Column: 3}: {Date: "2027-07-01", Typed: "01/07/2027"}}
+	s := catalogue.Sheet{
+		Name: "x", Rows: [][]string{
+			{"Mã thủ tục", "Tên thủ tục", "Quyết định công bố", "Có hiệu lực từ"}, {"1.009999", "Thử", "46357", "46569"},
+		},
+	}
+	s.Dates = map[catalogue.Cell]catalogue.DateCell{
+		{Row: 1, Column: 2}: {Date: "2026-12-01", Typed: "12/2026"},
+		{Row: 1, Column: 3}: {Date: "2027-07-01", Typed: "01/07/2027"},
+	}
 	c, err := catalogue.ReadBook("x", catalogue.Book{Sheets: []catalogue.Sheet{s}}, catalogue.NewMap(tables()), nil)
 	if err != nil || len(c.Entries) != 1 {
 		t.Fatalf("%+v %v", c, err)
 	}
-	if e := c.Entries[0]; e.Decision != "12/2026" || e.Valid.From != "2027-07-01" || !has(e, catalogue.DateForText) || !slices.Contains(e.Check, catalogue.MarkText) {
+	if e := c.Entries[0]; e.Decision != "12/2026" || e.Valid.From != "2027-07-01" || !has(e, catalogue.DateForText) ||
+		!slices.Contains(e.Check, catalogue.MarkText) {
 		t.Errorf("%+v %v", e.Procedure, e.Found)
 	}
 }
@@ -92,12 +107,15 @@ func TestOneCommaTooMany(t *testing.T) {
 		"a list":       {"[\n{\"code\": \"1.000001\"},\n]", "line 2, column 21: there is a comma too many"},
 		"half a file":  {own[:60], "line 4, column 8: unexpected end"},
 	} {
-		if _, err := catalogue.Read("x.json", []byte(c.text), catalogue.NewMap(tables()), nil); err == nil || !strings.Contains(err.Error(), c.want) {
+		if _, err := catalogue.Read("x.json", []byte(c.text), catalogue.NewMap(tables()), nil); err == nil ||
+			!strings.Contains(err.Error(), c.want) {
 			t.Errorf("%s: %v, want %q", what, err, c.want)
 		}
 	}
-	broken := "{\"code\": \"1.000001\", \"name\": \"x\"}\n{\"code\": \"1.000002\", \n{\"code\": \"1.000003\", \"name\": \"x\"}\n"
-	if c, err := catalogue.Read("x.jsonl", []byte(broken), catalogue.NewMap(tables()), nil); err != nil || len(c.Entries) != 3 || !has(c.Entries[1], catalogue.Unreadable) {
+	broken := "{\"code\": \"1.000001\", \"name\": \"x\"}\n{\"code\": \"1.000002\", \n" +
+		"{\"code\": \"1.000003\", \"name\": \"x\"}\n"
+	if c, err := catalogue.Read("x.jsonl", []byte(broken), catalogue.NewMap(tables()), nil); err != nil ||
+		len(c.Entries) != 3 || !has(c.Entries[1], catalogue.Unreadable) {
 		t.Errorf("records one a line: %v, %v", c.Entries, err)
 	}
 }
@@ -105,7 +123,8 @@ func TestOneCommaTooMany(t *testing.T) {
 // TestNumbersAsOtherProgramsWriteThem count; what is none is still told.
 func TestNumbersAsOtherProgramsWriteThem(t *testing.T) {
 	read := func(amount, fee string) catalogue.Entry {
-		text := `[{"code": "1.000001", "name": {"vi": "x"}, "limit": {"amount": ` + amount + `, "unit": "day"}, "fees": [{"name": {"vi": "Phí"}, "amount": ` + fee + `}]}]`
+		text := `[{"code": "1.000001", "name": {"vi": "x"}, "limit": {"amount": ` + amount +
+			`, "unit": "day"}, "fees": [{"name": {"vi": "Phí"}, "amount": ` + fee + `}]}]`
 		c, err := catalogue.Read("x.json", []byte(text), catalogue.NewMap(tables()), nil)
 		if err != nil || len(c.Entries) != 1 {
 			t.Fatal(c, err)

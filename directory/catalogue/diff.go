@@ -401,5 +401,7 @@ func budgetText(n uint16) directory.Text {
 	if n == 0 {
 		return directory.Text{VI: "không định", EN: "unassigned"}
 	}
-	return directory.Text{VI: quarters(int(n)) + " ngày làm việc", EN: strings.ReplaceAll(quarters(int(n)), ",", ".") + " working days"}
+	return directory.Text{
+		VI: quarters(int(n)) + " ngày làm việc", EN: strings.ReplaceAll(quarters(int(n)), ",", ".") + " working days",
+	}
 }

@@ -15,9 +15,12 @@ import (
 // in the office in charge.
 func defaultRoute() []directory.Step {
 	return []directory.Step{
-		{ID: "receive", Name: directory.Text{VI: "Tiếp nhận, kiểm tra hồ sơ", EN: "Receive and check the dossier"}, Kind: directory.StepCheck},
-		{ID: "process", Name: directory.Text{VI: "Thẩm định, giải quyết hồ sơ", EN: "Appraise and process the dossier"}, Kind: directory.StepCheck},
-		{ID: "decide", Name: directory.Text{VI: "Phê duyệt, ký kết quả", EN: "Approve and sign the result"}, Kind: directory.StepDecide},
+		{ID: "receive", Name: directory.Text{VI: "Tiếp nhận, kiểm tra hồ sơ", EN: "Receive and check the dossier"},
+			Kind: directory.StepCheck},
+		{ID: "process", Name: directory.Text{VI: "Thẩm định, giải quyết hồ sơ",
+			EN: "Appraise and process the dossier"}, Kind: directory.StepCheck},
+		{ID: "decide", Name: directory.Text{VI: "Phê duyệt, ký kết quả", EN: "Approve and sign the result"},
+			Kind: directory.StepDecide},
 		{ID: "return", Name: directory.Text{VI: "Trả kết quả", EN: "Hand over the result"}, Kind: directory.StepReturn},
 	}
 }

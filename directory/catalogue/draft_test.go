@@ -34,7 +34,8 @@ func emptied(t *testing.T, b catalogue.Book) catalogue.Book {
 // TestADraftIsFinishedByEmptyingItsMarks: the route and the form that were filled in are then the person's own.
 func TestADraftIsFinishedByEmptyingItsMarks(t *testing.T) {
 	_, j := read(t, samples(t))
-	back, err := catalogue.ReadBook("x", emptied(t, catalogue.WriteBook(j.Drafts, tables())), catalogue.NewMap(tables().With(j.Drafts)), nil)
+	back, err := catalogue.ReadBook("x", emptied(t, catalogue.WriteBook(j.Drafts, tables())),
+		catalogue.NewMap(tables().With(j.Drafts)), nil)
 	if err != nil {
 		t.Fatal(err)
 	}
@@ -55,26 +56,35 @@ func TestASourceThatSaysNothingOfTheRouteLeavesItAsItIs(t *testing.T) {
 	old := tb.Current(today)[0]
 	old.Synonyms, old.Fees = []string{"giấy khai sinh"}, []directory.Fee{{Name: text("Lệ phí", "Fee"), Amount: 8000}}
 	tb.Procedures = []directory.Procedure{old}
-	record := `{"code": "` + old.Code + `", "name": "` + old.Name.VI + `", "level": ["commune"], "methods": [{"time_value": 3, "time_unit": "working_day"}]}`
+	record := `{"code": "` + old.Code + `", "name": "` + old.Name.VI +
+		`", "level": ["commune"], "methods": [{"time_value": 3, "time_unit": "working_day"}]}`
 	c, err := catalogue.Read("x", []byte(record), catalogue.NewMap(tb), nil)
 	if err != nil {
 		t.Fatal(err)
 	}
-	list := catalogue.Book{Sheets: []catalogue.Sheet{{Name: "Thủ tục", Rows: [][]string{{"Mã TTHC", "Tên thủ tục", "Thời hạn"}, {old.Code, old.Name.VI, "3 ngày làm việc"}}}}}
+	list := catalogue.Book{
+		Sheets: []catalogue.Sheet{
+			{Name: "Thủ tục", Rows: [][]string{{"Mã TTHC", "Tên thủ tục", "Thời hạn"},
+				{old.Code, old.Name.VI, "3 ngày làm việc"}}},
+		},
+	}
 	b, err := catalogue.ReadBook("x", list, catalogue.NewMap(tb), nil)
 	if err != nil {
 		t.Fatal(err)
 	}
 	for what, e := range map[string]catalogue.Entry{"a record": c.Entries[0], "a list": b.Entries[0]} {
 		for _, d := range catalogue.Diff(old, e.Procedure, tb) {
-			if strings.HasPrefix(string(d.What), "step") || slices.Contains([]catalogue.DifferenceKind{catalogue.DiffForm, catalogue.DiffSynonyms, catalogue.DiffTranslation}, d.What) && d.Item.VI != old.Result.VI {
+			if strings.HasPrefix(string(d.What), "step") ||
+				slices.Contains([]catalogue.DifferenceKind{catalogue.DiffForm, catalogue.DiffSynonyms,
+					catalogue.DiffTranslation}, d.What) && d.Item.VI != old.Result.VI {
 				t.Errorf("%s that does not speak of it changes: %s", what, d.Words("en"))
 			}
 		}
 		if what == "a list" && (len(e.Requirements) != len(old.Requirements) || len(e.Fees) != len(old.Fees)) {
 			t.Errorf("a list that does not speak of papers and fees leaves %d and %d", len(e.Requirements), len(e.Fees))
 		}
-		if e.Limit.Amount != 3 || slices.Contains(e.Check, catalogue.MarkRoute) || slices.Contains(e.Check, catalogue.MarkForm) {
+		if e.Limit.Amount != 3 || slices.Contains(e.Check, catalogue.MarkRoute) ||
+			slices.Contains(e.Check, catalogue.MarkForm) {
 			t.Errorf("%s: %+v, to be checked %v", what, e.Limit, e.Check)
 		}
 	}

@@ -22,8 +22,10 @@ var (
 	money = regexp.MustCompile(`(\d[\d.,]*)\s*(trieu|nghin|ngan)?\s*(dong|vnd|vnđ|d\b|₫|usd|\$|eur)?`)
 	// feeParts divides a text before each fee it names.
 	feeParts = regexp.MustCompile(`(?i)(lệ phí|phí)\s*:`)
-	nothing  = regexp.MustCompile(`^(0|0 (dong|vnd)|khong|khong co|khong thu|khong thu (phi|le phi)|mien phi|mien|free|none)( dong| vnd)?\.?$`)
-	byRule   = regexp.MustCompile(`theo quy dinh|theo luat|hoi dong nhan dan|quy dinh tai|thong tu|nghi quyet|nghi dinh|bieu phi|muc thu`)
+	nothing  = regexp.MustCompile(
+		`^(0|0 (dong|vnd)|khong|khong co|khong thu|khong thu (phi|le phi)|mien phi|mien|free|none)( dong| vnd)?\.?$`)
+	byRule = regexp.MustCompile(
+		`theo quy dinh|theo luat|hoi dong nhan dan|quy dinh tai|thong tu|nghi quyet|nghi dinh|bieu phi|muc thu`)
 )
 
 // Amount reads an amount of money and its currency ("VND", "USD", …; "" if none is named) from a text like "50.000
@@ -33,7 +35,8 @@ func Amount(s string) (amount uint64, currency string, ok bool) {
 	if m == nil {
 		return 0, "", false
 	}
-	currency = map[string]string{"dong": "VND", "vnd": "VND", "d": "VND", "₫": "VND", "usd": "USD", "$": "USD", "eur": "EUR"}[m[3]]
+	currency = map[string]string{"dong": "VND", "vnd": "VND", "d": "VND", "₫": "VND", "usd": "USD", "$": "USD",
+		"eur": "EUR"}[m[3]]
 	scale := map[string]uint64{"": 1, "trieu": 1_000_000, "nghin": 1_000, "ngan": 1_000}[m[2]]
 	digits := strings.TrimRight(m[1], ".,")
 	whole, part, grouped := digits, "", strings.NewReplacer(".", "", ",", "")
@@ -110,7 +113,9 @@ func (f *feeReading) each(name, s string) {
 		return
 	}
 	parts := strings.FieldsFunc(s, func(r rune) bool { return r == ';' || r == '\n' })
-	if bounded.MatchString(fold.Line(s)) || slices.ContainsFunc(parts, func(p string) bool { return priceCount(p) != 1 }) {
+	if bounded.MatchString(fold.Line(s)) || slices.ContainsFunc(parts, func(p string) bool {
+		return priceCount(p) != 1
+	}) {
 		f.rule(feeOf(name, s), s, FeeSeveral)
 		return
 	}
@@ -174,7 +179,8 @@ func (f *feeReading) add(name, s string) {
 		if name == "" {
 			f.free = true
 		}
-	case at == nil || at[0] > 12 || byRule.MatchString(folded[:at[0]]) || currency == "" && len(folded) > 40 && byRule.MatchString(folded):
+	case at == nil || at[0] > 12 || byRule.MatchString(folded[:at[0]]) || currency == "" && len(folded) > 40 &&
+		byRule.MatchString(folded):
 		f.rule(fee, s, FeeByRule)
 	case currency != "" && currency != "VND":
 		f.rule(fee, s, FeeForeign)

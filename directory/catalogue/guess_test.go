@@ -53,7 +53,8 @@ func TestLimitsAreRead(t *testing.T) {
 
 func TestAmountsAreRead(t *testing.T) {
 	for in, want := range map[string]string{
-		"50.000 đồng": "50000 VND", "50,000 VNĐ": "50000 VND", "1.200.000đ": "1200000 VND", "02 triệu đồng": "2000000 VND", "1,5 triệu đồng": "1500000 VND",
+		"50.000 đồng": "50000 VND", "50,000 VNĐ": "50000 VND", "1.200.000đ": "1200000 VND",
+		"02 triệu đồng": "2000000 VND", "1,5 triệu đồng": "1500000 VND",
 		"10 USD": "10 USD", "50000": "50000 ", "120,00": "120 ", "0 Đồng": "0 VND",
 	} {
 		n, currency, ok := catalogue.Amount(in)
@@ -80,7 +81,9 @@ func TestFeesAreReadAndNeverBecomeFree(t *testing.T) {
 		"Lệ phí: Theo quy định": "Lệ phí: theo quy định (Theo quy định)",
 		"Phí :  Đồng":           "Phí: theo quy định (Theo quy định về phí, lệ phí hiện hành)",
 		"Lệ phí : 1.5 USD":      "Lệ phí: theo quy định (1.5 USD)",
-		"Theo Nghị quyết 12/2020 của Hội đồng nhân dân": "Phí: theo quy định (Theo Nghị quyết 12/2020 của Hội đồng nhân dân)",
+		"Theo Nghị quyết 12/2020 của Hội đồng nhân dân": "Phí: theo quy định " +
+			"(Theo Nghị quyết 12/2020 của Hội đồng " +
+			"nhân dân)",
 	} {
 		var got []string
 		fees, _ := catalogue.ReadFees(in)
@@ -95,7 +98,8 @@ func TestFeesAreReadAndNeverBecomeFree(t *testing.T) {
 			t.Errorf("%q: %s\nwant %s", in, s, want)
 		}
 	}
-	for in, want := range map[string]catalogue.Fault{"Phí: 50.000": catalogue.FeeNoCurrency, "Phí: 0.5 đồng": catalogue.FeeUnreadable} {
+	for in, want := range map[string]catalogue.Fault{"Phí: 50.000": catalogue.FeeNoCurrency,
+		"Phí: 0.5 đồng": catalogue.FeeUnreadable} {
 		if fees, faults := catalogue.ReadFees(in); len(fees) > 0 || len(faults) != 1 || faults[0] != want {
 			t.Errorf("%q: %v %v", in, fees, faults)
 		}
@@ -108,7 +112,8 @@ func TestBrokenLettersAreToldAndMended(t *testing.T) {
 			t.Errorf("%q passes", s)
 		}
 	}
-	for _, s := range []string{"Thủ tục đăng ký kết hôn", "Ủy ban nhân dân", "PHÍ, LỆ PHÍ", "50 m² × 3 – “mẫu số 1”", "Ã", "©", "Điều 5§", "100 °C", "Á, Ấ, Ế"} {
+	for _, s := range []string{"Thủ tục đăng ký kết hôn", "Ủy ban nhân dân", "PHÍ, LỆ PHÍ", "50 m² × 3 – “mẫu số 1”",
+		"Ã", "©", "Điều 5§", "100 °C", "Á, Ấ, Ế"} {
 		if catalogue.Mojibake(s) {
 			t.Errorf("%q is taken for broken", s)
 		}
@@ -136,12 +141,15 @@ func TestCleaningIsDoneOnce(t *testing.T) {
 
 func TestDatesOfACell(t *testing.T) {
 	rows := [][]string{{"Mã thủ tục", "Tên thủ tục", "Có hiệu lực từ"}}
-	in := map[string]directory.Date{"01/07/2026": "2026-07-01", "1-7-2026": "2026-07-01", "2026-07-01": "2026-07-01", "46204": "2026-07-01", "": "", "hôm nay": "hôm nay",
-		"2/3/27": "2027-03-02", "ngày 01 tháng 3 năm 2027": "2027-03-01", "1/5/2027 0:00:00": "2027-05-01", "01.03.2027": "2027-03-01", "2027/5/1": "2027-05-01", "01/02": "01/02", "3/2027": "3/2027"}
+	in := map[string]directory.Date{"01/07/2026": "2026-07-01", "1-7-2026": "2026-07-01", "2026-07-01": "2026-07-01",
+		"46204": "2026-07-01", "": "", "hôm nay": "hôm nay",
+		"2/3/27": "2027-03-02", "ngày 01 tháng 3 năm 2027": "2027-03-01", "1/5/2027 0:00:00": "2027-05-01",
+		"01.03.2027": "2027-03-01", "2027/5/1": "2027-05-01", "01/02": "01/02", "3/2027": "3/2027"}
 	for s := range in {
 		rows = append(rows, []string{"1.000001", s, s})
 	}
-	c, err := catalogue.ReadBook("x", catalogue.Book{Sheets: []catalogue.Sheet{{Name: "s", Rows: rows}}}, catalogue.NewMap(tables()), nil)
+	c, err := catalogue.ReadBook("x", catalogue.Book{Sheets: []catalogue.Sheet{{Name: "s", Rows: rows}}},
+		catalogue.NewMap(tables()), nil)
 	if err != nil || len(c.Entries) != len(in) {
 		t.Fatal(err)
 	}

@@ -52,10 +52,13 @@ func TestWhatIsDecidedForALaterDayStillComes(t *testing.T) {
 	typo.Name.VI += " (sửa)"
 	plan := planOf(tb, today, typo)
 	next := plan.Procedures()[0]
-	if want := (directory.Period{From: today, To: "2026-12-31"}); next.Valid != want || next.Version != 5 || len(plan.Changes[0].Differs) != 1 {
-		t.Errorf("version %d holds %+v, want %+v; it says\n%s", next.Version, next.Valid, want, strings.Join(plan.Changes[0].Words("vi"), "\n"))
+	if want := (directory.Period{From: today, To: "2026-12-31"}); next.Valid != want || next.Version != 5 ||
+		len(plan.Changes[0].Differs) != 1 {
+		t.Errorf("version %d holds %+v, want %+v; it says\n%s", next.Version, next.Valid, want,
+			strings.Join(plan.Changes[0].Words("vi"), "\n"))
 	}
-	for lang, want := range map[string]string{"vi": "đến hết ngày trước 01/01/2027", "en": "until the day before 01/01/2027"} {
+	for lang, want := range map[string]string{"vi": "đến hết ngày trước 01/01/2027",
+		"en": "until the day before 01/01/2027"} {
 		if words := strings.Join(plan.Changes[0].Words(lang), "\n"); !strings.Contains(words, want) {
 			t.Errorf("%s is not said:\n%s", want, words)
 		}
@@ -120,7 +123,8 @@ func TestAWithdrawalToComeStands(t *testing.T) {
 func TestNothingIsPutInForceBeforeToday(t *testing.T) {
 	p := published().Procedures[0]
 	p.Valid.From = "2017-01-01"
-	if plan := planOf(tables(), "2020-01-01", p); plan.Procedures()[0].Valid.From != today || plan.Changes[0].From != today {
+	if plan := planOf(tables(), "2020-01-01", p); plan.Procedures()[0].Valid.From != today ||
+		plan.Changes[0].From != today {
 		t.Errorf("%+v", plan.Procedures()[0].Valid)
 	}
 }
@@ -137,7 +141,8 @@ func TestTwoEditorsDoNotUndoEachOther(t *testing.T) {
 	}
 	second.Result.VI += " (bản sao)"
 	plan := planOf(tb, today, second)
-	for lang, want := range map[string]string{"vi": "sửa từ phiên bản 2, trong khi phiên bản 3", "en": "edited from version 2, and version 3"} {
+	for lang, want := range map[string]string{"vi": "sửa từ phiên bản 2, trong khi phiên bản 3",
+		"en": "edited from version 2, and version 3"} {
 		if words := strings.Join(plan.Changes[0].Words(lang), "\n"); !strings.Contains(words, want) {
 			t.Errorf("%s is not said:\n%s", want, words)
 		}

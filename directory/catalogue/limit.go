@@ -44,14 +44,17 @@ var units = []struct {
 }
 
 // sameDay are the words for "at once, the same working day", folded.
-var sameDay = regexp.MustCompile(`\b(trong ngay|tra ngay|giai quyet ngay|ngay khi|ngay sau khi|ngay tai thoi diem|same day|at once|tuc thoi)\b`)
+var sameDay = regexp.MustCompile(
+	`\b(trong ngay|tra ngay|giai quyet ngay|ngay khi|ngay sau khi|ngay tai thoi diem|same day|at once|tuc thoi)\b`)
 
 // unstated are what people write where they have no number.
-var unstated = regexp.MustCompile(`^(-+|\.+|/|khong|khong co|khong co thong tin|khong quy dinh( cu the)?|chua quy dinh( cu the)?|khong xac dinh|chua co|n/a|null|none|not stated)?\.?$`)
+var unstated = regexp.MustCompile(
+	`^(-+|\.+|/|khong|khong co|khong co thong tin|khong quy dinh( cu the)?|chua quy dinh( cu the)?|khong xac dinh|chua co|n/a|null|none|not stated)?\.?$`)
 
 // timeOfDay is an hour of the clock, which is no length of time: "nhận sau 15 giờ", "trước 10 giờ 30 phút". With the
 // words behind it, it is one.
-var timeOfDay = regexp.MustCompile(`\b(?:sau|truoc|luc|after|before)\s+(?:[01]?\d|2[0-3])\s*(?:gio|h|:)(?:\s*\d{2}(?:\s*phut)?)?\b(\s+(?:lam viec|ke tu))?`)
+var timeOfDay = regexp.MustCompile(
+	`\b(?:sau|truoc|luc|after|before)\s+(?:[01]?\d|2[0-3])\s*(?:gio|h|:)(?:\s*\d{2}(?:\s*phut)?)?\b(\s+(?:lam viec|ke tu))?`)
 
 // clockByContext is an hour of the clock that the words after it give away: "16 giờ cùng ngày", "15 giờ trở đi".
 var clockByContext = regexp.MustCompile(`\b(?:[01]?\d|2[0-3]) ?(?:gio|h|:)(?: ?\d{2}(?: ?phut)?)? ` +
@@ -74,7 +77,8 @@ func withoutClock(folded string) string {
 const number = `(\d+(?:[.,]\d+)?(?:/\d+)?)`
 
 var (
-	amounts = regexp.MustCompile(number + `\s*(?:\([^()]*\)\s*)?(?:(?:-|–|den|to)\s*` + number + `\s*(?:\([^()]*\)\s*)?)?(` + unitWords() + `)\b`)
+	amounts = regexp.MustCompile(number + `\s*(?:\([^()]*\)\s*)?(?:(?:-|–|den|to)\s*` + number +
+		`\s*(?:\([^()]*\)\s*)?)?(` + unitWords() + `)\b`)
 	bare    = regexp.MustCompile(`^` + number + `(?:\s*(?:-|–|den)\s*` + number + `)?$`)
 	maxDays = 3650.0
 )
@@ -240,7 +244,8 @@ func LimitWords(l directory.Limit, lang string) string {
 		return "trong ngày làm việc"
 	}
 	words := map[directory.TimeUnit][2]string{
-		directory.WorkingDay: {"ngày làm việc", "working days"}, directory.Day: {"ngày", "days"}, directory.WorkingHour: {"giờ làm việc", "working hours"},
+		directory.WorkingDay: {"ngày làm việc", "working days"}, directory.Day: {"ngày", "days"},
+		directory.WorkingHour: {"giờ làm việc", "working hours"},
 	}
 	w, ok := words[l.Unit]
 	switch {

@@ -65,8 +65,10 @@ type linter struct {
 
 func newLinter(t Tables, form FormChecker) *linter {
 	l := &linter{
-		t: t, form: form, levels: map[directory.LevelID]bool{}, fields: map[string]bool{}, offices: map[directory.OfficeCode]directory.Office{},
-		newest: t.Newest(), codes: map[string]Place{}, names: map[string]string{}, reach: map[string]bool{}, forms: map[string]error{},
+		t: t, form: form, levels: map[directory.LevelID]bool{}, fields: map[string]bool{},
+		offices: map[directory.OfficeCode]directory.Office{},
+		newest:  t.Newest(), codes: map[string]Place{}, names: map[string]string{}, reach: map[string]bool{},
+		forms: map[string]error{},
 	}
 	for _, x := range t.Levels {
 		l.levels[x.ID] = true
@@ -105,7 +107,8 @@ func (l *linter) entry(e *Entry) {
 		return
 	}
 	for _, check := range []func(){
-		l.code, l.head, l.inCharge, l.limit, l.fees, l.requirements, l.route, l.budget, l.schema, l.dates, l.texts, l.size, l.marks,
+		l.code, l.head, l.inCharge, l.limit, l.fees, l.requirements, l.route, l.budget, l.schema, l.dates, l.texts,
+		l.size, l.marks,
 	} {
 		check()
 	}

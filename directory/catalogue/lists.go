@@ -11,7 +11,8 @@ type List struct {
 
 // Lists are the choices that tables give.
 func Lists(t Tables) []List {
-	levels, fields, offices := List{Name: "levels", Heading: "Cấp"}, List{Name: "fields", Heading: "Lĩnh vực"}, List{Name: "offices", Heading: "Cơ quan"}
+	levels, fields, offices := List{Name: "levels", Heading: "Cấp"}, List{Name: "fields", Heading: "Lĩnh vực"},
+		List{Name: "offices", Heading: "Cơ quan"}
 	for _, l := range t.Levels {
 		levels.Values = append(levels.Values, l.Name.VI)
 	}

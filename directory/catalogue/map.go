@@ -82,7 +82,8 @@ func (m *Map) addOffices() {
 
 // The kinds of lines of a map file, in the words an editor may use, folded.
 var mapKinds = map[string]string{
-	"level": "level", "cap": "level", "field": "field", "linh vuc": "field", "agency": "agency", "co quan": "agency", "office": "agency",
+	"level": "level", "cap": "level", "field": "field", "linh vuc": "field", "agency": "agency", "co quan": "agency",
+	"office":  "agency",
 	"subject": "subject", "doi tuong": "subject", "unit": "unit", "don vi": "unit", "don vi thoi han": "unit",
 }
 
@@ -316,5 +317,6 @@ var subjectWords = []struct {
 }{
 	{"business", []string{"business", "doanh nghiep", "hop tac xa", "ho kinh doanh", "cong ty", "htx", "thuong nhan"}},
 	{"organisation", []string{"organisation", "organization", "to chuc", "co quan", "don vi", "hoi", "quy"}},
-	{"citizen", []string{"citizen", "cong dan", "nguoi", "ca nhan", "ho gia dinh", "can bo", "vien chuc", "cong chuc", "dang vien", "nhan dan", "hoc sinh", "sinh vien"}},
+	{"citizen", []string{"citizen", "cong dan", "nguoi", "ca nhan", "ho gia dinh", "can bo", "vien chuc", "cong chuc",
+		"dang vien", "nhan dan", "hoc sinh", "sinh vien"}},
 }

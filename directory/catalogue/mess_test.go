@@ -18,10 +18,14 @@ import (
 
 // oddities are values that a field may come with instead of what it ought to be: other types, other words, too much.
 var oddities = []any{
-	nil, "", " ", true, false, 0, -1, 3.75, 1e30, []any{}, map[string]any{}, []any{nil, "", []any{[]any{"x"}}}, "\u0000\u200b", "\ufffd",
-	"Không có thông tin", "Trong ngày", "10-25 ngày", "05 (năm) ngày làm việc", "1/2 ngày", "30", "Phí : 50.000 Đồng", "1,5 triệu đồng", "120 VNĐ", "Lệ phí: Theo quy định",
-	"Ủy ban nhân dân cấp xã", "Sở Tư pháp các tỉnh", "Cấp xã, Cấp tỉnh", "cap xa", "ministry", "Thá»§ tá»¥c", "V¨n b¶n cña ®¹i lý", "<p>Đơn &amp; giấy<br/>tờ</p>", "=1+1", "2026-02-30",
-	strings.Repeat("rất dài ", 900), strings.Repeat("x", 5000), map[string]any{"name": "tên", "code": "KQ"}, []any{map[string]any{"name": 7}, "Tờ khai", 9},
+	nil, "", " ", true, false, 0, -1, 3.75, 1e30, []any{}, map[string]any{}, []any{nil, "", []any{[]any{"x"}}},
+	"\u0000\u200b", "\ufffd",
+	"Không có thông tin", "Trong ngày", "10-25 ngày", "05 (năm) ngày làm việc", "1/2 ngày", "30", "Phí : 50.000 Đồng",
+	"1,5 triệu đồng", "120 VNĐ", "Lệ phí: Theo quy định",
+	"Ủy ban nhân dân cấp xã", "Sở Tư pháp các tỉnh", "Cấp xã, Cấp tỉnh", "cap xa", "ministry", "Thá»§ tá»¥c",
+	"V¨n b¶n cña ®¹i lý", "<p>Đơn &amp; giấy<br/>tờ</p>", "=1+1", "2026-02-30",
+	strings.Repeat("rất dài ", 900), strings.Repeat("x", 5000), map[string]any{"name": "tên", "code": "KQ"},
+	[]any{map[string]any{"name": 7}, "Tờ khai", 9},
 }
 
 // messy changes a value somewhere within: drops it, puts an oddity in its place, doubles it, or goes deeper.
@@ -139,7 +143,8 @@ func sameEntries(t fataler, in, out catalogue.Catalogue, exact bool) {
 			continue
 		}
 		a, b := e.Procedure, got.Procedure
-		if d := catalogue.Diff(a, b, tables()); len(d) > 0 || a.Version != b.Version || a.Valid != b.Valid || !reflect.DeepEqual(e.Check, got.Check) {
+		if d := catalogue.Diff(a, b, tables()); len(d) > 0 || a.Version != b.Version || a.Valid != b.Valid ||
+			!reflect.DeepEqual(e.Check, got.Check) {
 			t.Errorf("%s came out otherwise: %+v, marks %v and %v", e.Code, d, e.Check, got.Check)
 		}
 	}
@@ -171,7 +176,8 @@ func FuzzRead(f *testing.F) {
 	for _, line := range bytes.Split(samples(f), []byte("\n")) {
 		f.Add(line)
 	}
-	f.Add([]byte(`{"format": "motcua catalogue 1", "procedures": [{"code": "1.000001", "name": {"vi": "x"}, "fees": [{"amount": 1}]}]}`))
+	f.Add([]byte(
+		`{"format": "motcua catalogue 1", "procedures": [{"code": "1.000001", "name": {"vi": "x"}, "fees": [{"amount": 1}]}]}`))
 	f.Fuzz(func(t *testing.T, b []byte) {
 		m := catalogue.NewMap(tables())
 		c, err := catalogue.Read("x", b, m, nil)
@@ -187,9 +193,12 @@ func FuzzRead(f *testing.F) {
 
 func FuzzBook(f *testing.F) {
 	f.Add("Mã TTHC\tTên thủ tục\tThời hạn\tPhí\n1.000001\tCấp giấy\t10 ngày\tPhí: 5.000 đồng", uint8(0), uint8(1))
-	f.Add("STT\tTên thủ tục hành chính\tCơ quan thực hiện\nI\tLĩnh vực Đất đai\n1\tĐăng ký\tSở Xây dựng", uint8(1), uint8(2))
+	f.Add("STT\tTên thủ tục hành chính\tCơ quan thực hiện\nI\tLĩnh vực Đất đai\n1\tĐăng ký\tSở Xây dựng",
+		uint8(1), uint8(2))
 	f.Fuzz(func(t *testing.T, text string, top, bottom uint8) {
-		s := catalogue.Sheet{Name: "Thủ tục", Merged: []catalogue.Area{{Top: int(top), Left: 0, Bottom: int(bottom), Right: int(top)}}}
+		s := catalogue.Sheet{
+			Name: "Thủ tục", Merged: []catalogue.Area{{Top: int(top), Left: 0, Bottom: int(bottom), Right: int(top)}},
+		}
 		for _, line := range strings.Split(text, "\n") {
 			s.Rows = append(s.Rows, strings.Split(line, "\t"))
 		}

@@ -45,7 +45,8 @@ func (e *Entry) readMethods(s source, m *Map) {
 			unit = m.Unit(unit)
 		}
 		amount := x.text("time_value")
-		if amount == "" && unit != "" && bare.MatchString(fold.Line(x.text("time_text"))) && x.text("fee_kind") != "time_fee_glued" {
+		if amount == "" && unit != "" && bare.MatchString(fold.Line(x.text("time_text"))) &&
+			x.text("fee_kind") != "time_fee_glued" {
 			amount = x.text("time_text")
 		}
 		all = append(all, method{x.text("channel"), readLimit(amount, unit, x.text("time_text")), x})
@@ -318,7 +319,8 @@ func (e *Entry) unglue(at, name string, d source) string {
 	e.find(CountGlued, at+".name.vi", excerpt(name))
 	e.mark(MarkRequirements)
 	trimmed := strings.TrimRight(name, "0")
-	if cut := strings.TrimSpace(strings.TrimRight(trimmed, ": +-")); trimmed != name && cut != "" && strings.HasSuffix(trimmed, " ") {
+	if cut := strings.TrimSpace(strings.TrimRight(trimmed, ": +-")); trimmed != name && cut != "" &&
+		strings.HasSuffix(trimmed, " ") {
 		return cut
 	}
 	return name

@@ -28,12 +28,16 @@ const tcvn3 = "¡Ă¢Â£Ê¤Ô¥Ơ¦Ư§Đ¨ă©âªê«ô¬ơ\u00adư®đ¯Ằ
 // have their own.
 var vniMarks = map[rune]string{
 	'ù': "\u0301", 'ø': "\u0300", 'û': "\u0309", 'õ': "\u0303", 'ï': "\u0323",
-	'â': "\u0302", 'á': "\u0302\u0301", 'à': "\u0302\u0300", 'å': "\u0302\u0309", 'ã': "\u0302\u0303", 'ä': "\u0302\u0323",
-	'ê': "\u0306", 'é': "\u0306\u0301", 'è': "\u0306\u0300", 'ú': "\u0306\u0309", 'ü': "\u0306\u0303", 'ë': "\u0306\u0323",
+	'â': "\u0302", 'á': "\u0302\u0301", 'à': "\u0302\u0300", 'å': "\u0302\u0309", 'ã': "\u0302\u0303",
+	'ä': "\u0302\u0323",
+	'ê': "\u0306", 'é': "\u0306\u0301", 'è': "\u0306\u0300", 'ú': "\u0306\u0309", 'ü': "\u0306\u0303",
+	'ë': "\u0306\u0323",
 }
 
 // vniLetters are the letters of VNI that stand for themselves.
-var vniLetters = map[rune]string{'ô': "ơ", 'ö': "ư", 'ñ': "đ", 'æ': "ỉ", 'ó': "ĩ", 'ò': "ị", 'î': "ỵ", 'ì': "ì", 'í': "í"}
+var vniLetters = map[rune]string{
+	'ô': "ơ", 'ö': "ư", 'ñ': "đ", 'æ': "ỉ", 'ó': "ĩ", 'ò': "ị", 'î': "ỵ", 'ì': "ì", 'í': "í",
+}
 
 func readVNI(s string) string {
 	var b strings.Builder
@@ -119,7 +123,8 @@ func asMeant(s, likely string) (out, font string) {
 func signs(s string) bool {
 	last := ' '
 	for _, r := range s {
-		if r > 0xA0 && r < 0xC0 && r != 'ª' && r != 'º' && r != '²' && r != '³' && r != '°' && r != '·' && unicode.IsLetter(last) ||
+		if r > 0xA0 && r < 0xC0 && r != 'ª' && r != 'º' && r != '²' && r != '³' && r != '°' && r != '·' &&
+			unicode.IsLetter(last) ||
 			unicode.IsLetter(r) && strings.ContainsRune("®¨©«¬\u00ad¦§", last) {
 			return true
 		}

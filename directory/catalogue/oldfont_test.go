@@ -18,7 +18,8 @@ func TestTextsOfOldFontsAreReadAsMeant(t *testing.T) {
 		{"UÛY BAN NHAÂN DAÂN TÆNH KHAÙNH HOØA", "ỦY BAN NHÂN DÂN TỈNH KHÁNH HÒA", "VNI"},
 		{"Giaáy chöùng nhaän quyeàn söû duïng ñaát", "Giấy chứng nhận quyền sử dụng đất", "VNI"},
 		{"Công an", "Công an", ""}, {"Cá nhân, tổ chức", "Cá nhân, tổ chức", ""}, {"Bản đồ ©", "Bản đồ ©", ""},
-		{"Café Zürich", "Café Zürich", ""}, {"30 °C", "30 °C", ""}, {"Dài 5 m²", "Dài 5 m²", ""}, {"", "", ""}, {"x", "x", ""},
+		{"Café Zürich", "Café Zürich", ""}, {"30 °C", "30 °C", ""}, {"Dài 5 m²", "Dài 5 m²", ""}, {"", "", ""},
+		{"x", "x", ""},
 		{"Hành lang an toàn", "Hành lang an toàn", ""}, {"«Hòa»", "«Hòa»", ""}, {"dày 56 µm", "dày 56 µm", ""},
 	} {
 		if got, font := asMeant(c.in, ""); got != c.want || font != c.font {
@@ -34,7 +35,9 @@ func TestTextsOfOldFontsAreReadAsMeant(t *testing.T) {
 
 // TestSyllables are known by their spelling.
 func TestSyllables(t *testing.T) {
-	for _, w := range strings.Fields("thủ tục đăng ký khai sinh nghĩa việt quyền quốc giấy chứng nhận gì giặt khoảng thuở nguyễn khuỷu Hòa hoà ước yếu ỷ quỳnh") {
+	for _, w := range strings.Fields(
+		"thủ tục đăng ký khai sinh nghĩa việt quyền quốc giấy chứng nhận gì giặt khoảng thuở nguyễn khuỷu Hòa hoà " +
+			"ước yếu ỷ quỳnh") {
 		if !syllable(w) || !syllable(norm.NFD.String(w)) {
 			t.Errorf("%q is a syllable", w)
 		}

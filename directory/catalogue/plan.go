@@ -109,7 +109,9 @@ func PlanOf(c Catalogue, t Tables, nodes []directory.OfficeCode, from directory.
 	}
 	for _, p := range t.Current(t.On) {
 		if !inFile[p.Code] {
-			out.Missing = append(out.Missing, Change{Kind: Missing, Code: p.Code, Name: p.Name, Old: lives[p.Code].newest().Version, Touches: t.Touches(p.Code, nodes)})
+			out.Missing = append(out.Missing, Change{
+				Kind: Missing, Code: p.Code, Name: p.Name, Old: lives[p.Code].newest().Version, Touches: t.Touches(p.Code, nodes),
+			})
 		}
 	}
 	out.Fields = others(t.Fields, c.Fields, func(f directory.Field) string { return f.ID })
@@ -120,7 +122,9 @@ func PlanOf(c Catalogue, t Tables, nodes []directory.OfficeCode, from directory.
 
 // planOne compares an entry with the version in whose place it is to come: the one that holds on its first day. What
 // was published for a later day goes on to hold from that day.
-func planOne(p directory.Procedure, known life, t Tables, from directory.Date, decision string) (directory.Procedure, Change) {
+func planOne(
+	p directory.Procedure, known life, t Tables, from directory.Date, decision string,
+) (directory.Procedure, Change) {
 	first, newest := max(p.Valid.From, from), known.newest()
 	c := Change{Kind: Added, Code: p.Code, Name: p.Name, Old: newest.Version, Version: newest.Version + 1, From: first}
 	if c.Old > 0 {

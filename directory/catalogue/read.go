@@ -35,7 +35,9 @@ func Read(name string, b []byte, m *Map, progress func(done int)) (Catalogue, er
 	case b[0] == '[':
 		return r.list(b)
 	case b[0] != '{':
-		return Catalogue{}, fmt.Errorf("read %s: it does not begin like JSON; want a catalogue of motcua, records of the portal one a line, or a workbook (.xlsx)", name)
+		return Catalogue{}, fmt.Errorf(
+			"read %s: it does not begin like JSON; want a catalogue of motcua, records of the portal one a line, "+
+				"or a workbook (.xlsx)", name)
 	}
 	if c, ok, err := r.own(b); ok {
 		return c, err
@@ -64,7 +66,8 @@ func placed(b []byte, err error) error {
 		return err
 	}
 	before := b[:min(max(at.Offset-1, 0), int64(len(b)))]
-	if bytes.HasPrefix(bytes.TrimSpace(b[len(before):]), []byte("}")) || bytes.HasPrefix(bytes.TrimSpace(b[len(before):]), []byte("]")) {
+	if bytes.HasPrefix(bytes.TrimSpace(b[len(before):]), []byte("}")) ||
+		bytes.HasPrefix(bytes.TrimSpace(b[len(before):]), []byte("]")) {
 		if cut := bytes.TrimRight(before, " \t\r\n"); bytes.HasSuffix(cut, []byte(",")) {
 			before, err = cut[:len(cut)-1], errors.New("there is a comma too many, before the end of a list or object")
 		}
@@ -101,7 +104,9 @@ func (r *reader) own(b []byte) (Catalogue, bool, error) {
 		return Catalogue{}, false, nil
 	}
 	if *head.Format != Format {
-		return Catalogue{}, true, fmt.Errorf("read %s: it is of the form %.40q, this version reads %q: upgrade this program", r.file, *head.Format, Format)
+		return Catalogue{}, true,
+			fmt.Errorf("read %s: it is of the form %.40q, this version reads %q: upgrade this program", r.file,
+				*head.Format, Format)
 	}
 	r.out.AsOf = head.AsOf
 	for what, into := range map[string]any{"fields": &r.out.Fields, "levels": &r.out.Levels, "offices": &r.out.Offices} {
@@ -264,7 +269,8 @@ func (r *reader) ownEntry(raw []byte, row int) Entry {
 
 // plainJSON is a file of JSON in UTF-8, without the byte order mark that editors put before it.
 func plainJSON(b []byte) []byte {
-	if bytes.HasPrefix(b, []byte("\xff\xfe")) || bytes.HasPrefix(b, []byte("\xfe\xff")) { // PowerShell writes what a command prints so
+	// PowerShell writes what a command prints so
+	if bytes.HasPrefix(b, []byte("\xff\xfe")) || bytes.HasPrefix(b, []byte("\xfe\xff")) {
 		b = inUTF8(b)
 	}
 	return bytes.TrimPrefix(b, []byte("\xef\xbb\xbf"))

@@ -51,7 +51,8 @@ func gathered(t testing.TB) ([]byte, bool) {
 			return b, true
 		}
 	}
-	t.Log("NOTE: no procedures.jsonl in ../shared/data or $MOTCUA_DATA: the real records were not tried, the samples were")
+	t.Log("NOTE: no procedures.jsonl in ../shared/data or $MOTCUA_DATA: " +
+		"the real records were not tried, the samples were")
 	return nil, false
 }
 
@@ -74,8 +75,10 @@ func checkJudged(t testing.TB, records int, c catalogue.Catalogue, j catalogue.J
 	for _, o := range j.Outcomes {
 		n[o]++
 	}
-	if len(c.Entries) != records || len(j.Outcomes) != records || len(j.Drafts.Entries)+len(j.Held.Entries) != records || n[catalogue.HeldBack] != len(j.Held.Entries) {
-		t.Fatalf("%d records: %d entries, %d outcomes, %d drafts, %d held", records, len(c.Entries), len(j.Outcomes), len(j.Drafts.Entries), len(j.Held.Entries))
+	if len(c.Entries) != records || len(j.Outcomes) != records ||
+		len(j.Drafts.Entries)+len(j.Held.Entries) != records || n[catalogue.HeldBack] != len(j.Held.Entries) {
+		t.Fatalf("%d records: %d entries, %d outcomes, %d drafts, %d held", records, len(c.Entries), len(j.Outcomes),
+			len(j.Drafts.Entries), len(j.Held.Entries))
 	}
 	for _, e := range j.Held.Entries {
 		if catalogue.Count(e.Found, catalogue.Error) == 0 {
@@ -132,20 +135,24 @@ func TestARecordBecomesADraft(t *testing.T) {
 	_, j := read(t, samples(t))
 	p := j.Drafts.Entries[0]
 	want := directory.Limit{Amount: 20, Unit: directory.WorkingDay}
-	if p.Limit != want || p.Level != "commune" || p.Office != "" || p.Field != "construction" || p.Conditions.VI != "" || p.Result.VI != "Giấy phép xây dựng" {
+	if p.Limit != want || p.Level != "commune" || p.Office != "" || p.Field != "construction" ||
+		p.Conditions.VI != "" || p.Result.VI != "Giấy phép xây dựng" {
 		t.Errorf("%+v", p.Procedure)
 	}
-	if len(p.Fees) != 1 || p.Fees[0].Amount != 50000 || p.Fees[0].Note.VI != "/giấy phép" || !slices.Equal(p.Subjects, []string{"citizen", "business"}) {
+	if len(p.Fees) != 1 || p.Fees[0].Amount != 50000 || p.Fees[0].Note.VI != "/giấy phép" ||
+		!slices.Equal(p.Subjects, []string{"citizen", "business"}) {
 		t.Errorf("fees %+v, subjects %v", p.Fees, p.Subjects)
 	}
-	if q := p.Requirements; len(q) != 2 || q[0].ID != "don_de_nghi" || q[0].Optional || !q[1].Optional || q[1].Originals != 2 {
+	if q := p.Requirements; len(q) != 2 || q[0].ID != "don_de_nghi" || q[0].Optional || !q[1].Optional ||
+		q[1].Originals != 2 {
 		t.Errorf("requirements %+v", q)
 	}
 	if !slices.Equal(p.Check, []catalogue.Mark{catalogue.MarkRequirements, catalogue.MarkRoute, catalogue.MarkForm}) {
 		t.Errorf("marks %v", p.Check)
 	}
 	for _, e := range j.Drafts.Entries {
-		if e.Code == "1.000006" && (e.Office != "H32.06" || e.Level != "department" || e.Limit.Amount != 180 || e.Limit.Unit != directory.Day) {
+		if e.Code == "1.000006" && (e.Office != "H32.06" || e.Level != "department" || e.Limit.Amount != 180 ||
+			e.Limit.Unit != directory.Day) {
 			t.Errorf("a department by its name: %+v", e.Procedure)
 		}
 		if e.Free() && e.Code != "1.000003" {
@@ -156,12 +163,14 @@ func TestARecordBecomesADraft(t *testing.T) {
 
 // TestANameIsOneLine, however narrow the cell was that it was taken from.
 func TestANameIsOneLine(t *testing.T) {
-	record, err := catalogue.Read("x", []byte(`{"code": "1.000001", "name": "Chuyển đổi nhà ở\nđược đầu tư\r\n công"}`), catalogue.NewMap(tables()), nil)
+	record, err := catalogue.Read("x",
+		[]byte(`{"code": "1.000001", "name": "Chuyển đổi nhà ở\nđược đầu tư\r\n công"}`), catalogue.NewMap(tables()), nil)
 	if err != nil {
 		t.Fatal(err)
 	}
 	rows := [][]string{{"Mã TTHC", "Tên thủ tục"}, {"1.000001", "Chuyển đổi nhà ở\nđược đầu tư\r\n công"}}
-	book, err := catalogue.ReadBook("x", catalogue.Book{Sheets: []catalogue.Sheet{{Name: "Thủ tục", Rows: rows}}}, catalogue.NewMap(tables()), nil)
+	book, err := catalogue.ReadBook("x", catalogue.Book{Sheets: []catalogue.Sheet{{Name: "Thủ tục", Rows: rows}}},
+		catalogue.NewMap(tables()), nil)
 	if err != nil {
 		t.Fatal(err)
 	}
@@ -195,7 +204,8 @@ func TestWhatIsNoRecordIsKeptAndTold(t *testing.T) {
 	if e := c.Entries[1]; e.Code != "1.000008" || e.Raw[""] != "not json 1.000008" || e.Place.Row != 3 {
 		t.Errorf("%+v", e)
 	}
-	for what, b := range map[string]string{"an empty file": " \n", "a text": "xin chào", "a later form": `{"format": "motcua catalogue 2", "procedures": []}`} {
+	for what, b := range map[string]string{"an empty file": " \n", "a text": "xin chào",
+		"a later form": `{"format": "motcua catalogue 2", "procedures": []}`} {
 		if _, err := catalogue.Read("x", []byte(b), catalogue.NewMap(tables()), nil); err == nil {
 			t.Errorf("%s is read", what)
 		}
@@ -239,7 +249,8 @@ func TestTheOwnFormIsReadBack(t *testing.T) {
 			t.Fatalf("%s: %d entries, %v", name, len(back.Entries), err)
 		}
 		for i, e := range back.Entries {
-			if d := catalogue.Diff(c.Entries[i].Procedure, e.Procedure, tables()); len(d) > 0 || e.Version != c.Entries[i].Version || len(e.Found) > 0 {
+			if d := catalogue.Diff(c.Entries[i].Procedure, e.Procedure, tables()); len(d) > 0 ||
+				e.Version != c.Entries[i].Version || len(e.Found) > 0 {
 				t.Errorf("%s: %s differs: %+v %v", name, e.Code, d, e.Found)
 			}
 			row := bytes.Split(b, []byte("\n"))[e.Place.Row-1]
@@ -260,12 +271,14 @@ func TestTheOwnFormIsReadBack(t *testing.T) {
 
 func TestTheMapOfTheEditorIsFollowed(t *testing.T) {
 	m := catalogue.NewMap(tables())
-	for what, bad := range map[string]string{"a level that is none": "cấp,bộ,nowhere", "an office that is none": "agency;Chi cục X;H99", "a kind that is none": "màu,x,y"} {
+	for what, bad := range map[string]string{"a level that is none": "cấp,bộ,nowhere",
+		"an office that is none": "agency;Chi cục X;H99", "a kind that is none": "màu,x,y"} {
 		if err := catalogue.NewMap(tables()).Extend([]byte(bad)); err == nil || !strings.Contains(err.Error(), "line 1") {
 			t.Errorf("%s: %v", what, err)
 		}
 	}
-	file := "\ufeffLoại;Nguồn;Nghĩa\nCơ quan;Chi cục Kiểm ngư vùng II;H32.02\nlĩnh vực;THUY SAN;Nuôi trồng thủy sản\nđơn vị;;ngày làm việc\ncấp;ministry;province\nđối tượng;ngư dân;citizen\n"
+	file := "\ufeffLoại;Nguồn;Nghĩa\nCơ quan;Chi cục Kiểm ngư vùng II;H32.02\n" +
+		"lĩnh vực;THUY SAN;Nuôi trồng thủy sản\nđơn vị;;ngày làm việc\ncấp;ministry;province\nđối tượng;ngư dân;citizen\n"
 	if err := m.Extend([]byte(file)); err != nil {
 		t.Fatal(err)
 	}
@@ -277,7 +290,8 @@ func TestTheMapOfTheEditorIsFollowed(t *testing.T) {
 	for _, e := range c.Entries {
 		by[e.Code] = e
 	}
-	if e := by["1.000007"]; e.Office != "H32.02" || e.Field != "nuoi_trong_thuy_san" || !slices.Equal(e.Subjects, []string{"citizen"}) {
+	if e := by["1.000007"]; e.Office != "H32.02" || e.Field != "nuoi_trong_thuy_san" ||
+		!slices.Equal(e.Subjects, []string{"citizen"}) {
 		t.Errorf("agency, field, subject: %s %s %v", e.Office, e.Field, e.Subjects)
 	}
 	if l := by["1.000003"].Limit; l != (directory.Limit{Amount: 1, Unit: directory.WorkingDay}) {

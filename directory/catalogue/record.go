@@ -36,7 +36,9 @@ func (r *reader) record(raw []byte, row int) Entry {
 	}
 	e.readField(s, r.m)
 	e.readSubjects(s.texts("subjects"), r.m)
-	slices.SortFunc(e.Subjects, func(a, b string) int { return slices.Index(subjectIDs, a) - slices.Index(subjectIDs, b) })
+	slices.SortFunc(e.Subjects, func(a, b string) int {
+		return slices.Index(subjectIDs, a) - slices.Index(subjectIDs, b)
+	})
 	e.readPlace(s, r.m)
 	e.readMethods(s, r.m)
 	e.readDocuments(s)
@@ -47,7 +49,8 @@ func (r *reader) record(raw []byte, row int) Entry {
 
 // used are the members of a record that a procedure has a place for, and those that only say where it came from.
 var used = []string{
-	"code", "name", "decision", "conditions", "results", "legal_basis", "legal_basis_text", "field", "subjects", "level", "level_text", "agency",
+	"code", "name", "decision", "conditions", "results", "legal_basis", "legal_basis_text", "field", "subjects",
+	"level", "level_text", "agency",
 	"methods", "methods_text", "documents", "source", "quality", "detail", "era", "accepts_online",
 }
 

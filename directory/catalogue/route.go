@@ -45,7 +45,8 @@ func stepFault(s directory.Step, first, last, repeated bool) string {
 	case s.Acknowledge > directory.MaxAcknowledge:
 		return "thời hạn xác nhận đã nhận quá 720 giờ (over 720 hours to acknowledge)"
 	case s.Acknowledge > 0 && !s.Elsewhere():
-		return "thời hạn xác nhận đã nhận chỉ dùng cho bước do cơ quan khác làm (only a step of another office is acknowledged)"
+		return "thời hạn xác nhận đã nhận chỉ dùng cho bước do cơ quan khác làm (only a step of another office is " +
+			"acknowledged)"
 	case last != (s.Kind == directory.StepReturn):
 		return "bước cuối, và chỉ bước cuối, là trả kết quả (the last step alone returns the result)"
 	}

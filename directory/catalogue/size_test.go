@@ -33,7 +33,8 @@ func TestTwoThousandProceduresFitAnEdition(t *testing.T) {
 	n := len(e.Procedures)
 	t.Logf("%d procedures take %d bytes, %d each; largest %d", n, len(body), len(body)/n, largest(t, e.Procedures))
 	if len(body)/n*2000 > edition.MaxBody*6/10 {
-		t.Errorf("2,000 procedures would take %d bytes of the %d of an edition: no room for their next versions", len(body)/n*2000, edition.MaxBody)
+		t.Errorf("2,000 procedures would take %d bytes of the %d of an edition: no room for their next versions",
+			len(body)/n*2000, edition.MaxBody)
 	}
 }
 

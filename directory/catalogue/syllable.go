@@ -53,7 +53,8 @@ func syllable(word string) bool {
 			return false
 		}
 	}
-	stop := strings.HasSuffix(bare, "c") || strings.HasSuffix(bare, "p") || strings.HasSuffix(bare, "t") || strings.HasSuffix(bare, "ch")
+	stop := strings.HasSuffix(bare, "c") || strings.HasSuffix(bare, "p") || strings.HasSuffix(bare, "t") ||
+		strings.HasSuffix(bare, "ch")
 	return !stop || strings.ContainsRune(stopTones, tone) && tone != 0
 }
 
@@ -63,7 +64,9 @@ var metric = set("µm µg µl µs")
 // syllables counts the words of a text with letters beyond ASCII: how many there are, and how many are Vietnamese
 // syllables.
 func syllables(s string) (all, good int) {
-	for _, w := range strings.FieldsFunc(s, func(r rune) bool { return !unicode.IsLetter(r) && !unicode.Is(unicode.Mn, r) }) {
+	for _, w := range strings.FieldsFunc(s, func(r rune) bool {
+		return !unicode.IsLetter(r) && !unicode.Is(unicode.Mn, r)
+	}) {
 		if strings.IndexFunc(w, func(r rune) bool { return r > unicode.MaxASCII }) < 0 || metric[w] {
 			continue
 		}

@@ -10,24 +10,25 @@ import (
 
 // differenceWords tell a difference: %[1]s is the item, %[2]s the old, %[3]s the new.
 var differenceWords = map[DifferenceKind][2]string{
-	DiffName:        {"đổi tên từ “%[2]s” thành “%[3]s”", "renamed from “%[2]s” to “%[3]s”"},
-	DiffField:       {"chuyển lĩnh vực từ %[2]s sang %[3]s", "moved from the field %[2]s to %[3]s"},
-	DiffInCharge:    {"cơ quan giải quyết: từ %[2]s thành %[3]s", "in charge: from %[2]s to %[3]s"},
-	DiffLimit:       {"thời hạn giải quyết từ %[2]s thành %[3]s", "time limit from %[2]s to %[3]s"},
-	FeeAdded:        {"thêm khoản thu %[3]s", "new fee %[3]s"},
-	FeeRemoved:      {"bỏ khoản thu %[2]s", "no longer the fee %[2]s"},
-	FeeChanged:      {"khoản thu từ %[2]s thành %[3]s", "fee from %[2]s to %[3]s"},
-	BecomesFree:     {"miễn phí (trước đây %[2]s)", "becomes free (before: %[2]s)"},
-	PaperAdded:      {"thêm thành phần hồ sơ “%[1]s” (%[3]s)", "new requirement “%[1]s” (%[3]s)"},
-	PaperRemoved:    {"bỏ thành phần hồ sơ “%[1]s”", "requirement “%[1]s” removed"},
-	PaperRenamed:    {"thành phần hồ sơ “%[2]s” đổi tên thành “%[3]s”", "requirement “%[2]s” renamed to “%[3]s”"},
-	PaperChanged:    {"thành phần hồ sơ “%[1]s”: từ %[2]s thành %[3]s", "requirement “%[1]s”: from %[2]s to %[3]s"},
-	StepAdded:       {"thêm bước “%[1]s”", "new step “%[1]s”"},
-	StepRemoved:     {"bỏ bước “%[1]s”", "step “%[1]s” removed"},
-	StepRenamed:     {"bước “%[2]s” đổi tên thành “%[3]s”", "step “%[2]s” renamed to “%[3]s”"},
-	StepMoved:       {"bước “%[1]s” chuyển từ %[2]s sang %[3]s", "step “%[1]s” moved from %[2]s to %[3]s"},
-	StepBudget:      {"thời gian bước “%[1]s” từ %[2]s thành %[3]s", "time of step “%[1]s” from %[2]s to %[3]s"},
-	StepAcknowledge: {"thời hạn xác nhận đã nhận ở bước “%[1]s” từ %[2]s thành %[3]s", "time to acknowledge at step “%[1]s” from %[2]s to %[3]s"},
+	DiffName:     {"đổi tên từ “%[2]s” thành “%[3]s”", "renamed from “%[2]s” to “%[3]s”"},
+	DiffField:    {"chuyển lĩnh vực từ %[2]s sang %[3]s", "moved from the field %[2]s to %[3]s"},
+	DiffInCharge: {"cơ quan giải quyết: từ %[2]s thành %[3]s", "in charge: from %[2]s to %[3]s"},
+	DiffLimit:    {"thời hạn giải quyết từ %[2]s thành %[3]s", "time limit from %[2]s to %[3]s"},
+	FeeAdded:     {"thêm khoản thu %[3]s", "new fee %[3]s"},
+	FeeRemoved:   {"bỏ khoản thu %[2]s", "no longer the fee %[2]s"},
+	FeeChanged:   {"khoản thu từ %[2]s thành %[3]s", "fee from %[2]s to %[3]s"},
+	BecomesFree:  {"miễn phí (trước đây %[2]s)", "becomes free (before: %[2]s)"},
+	PaperAdded:   {"thêm thành phần hồ sơ “%[1]s” (%[3]s)", "new requirement “%[1]s” (%[3]s)"},
+	PaperRemoved: {"bỏ thành phần hồ sơ “%[1]s”", "requirement “%[1]s” removed"},
+	PaperRenamed: {"thành phần hồ sơ “%[2]s” đổi tên thành “%[3]s”", "requirement “%[2]s” renamed to “%[3]s”"},
+	PaperChanged: {"thành phần hồ sơ “%[1]s”: từ %[2]s thành %[3]s", "requirement “%[1]s”: from %[2]s to %[3]s"},
+	StepAdded:    {"thêm bước “%[1]s”", "new step “%[1]s”"},
+	StepRemoved:  {"bỏ bước “%[1]s”", "step “%[1]s” removed"},
+	StepRenamed:  {"bước “%[2]s” đổi tên thành “%[3]s”", "step “%[2]s” renamed to “%[3]s”"},
+	StepMoved:    {"bước “%[1]s” chuyển từ %[2]s sang %[3]s", "step “%[1]s” moved from %[2]s to %[3]s"},
+	StepBudget:   {"thời gian bước “%[1]s” từ %[2]s thành %[3]s", "time of step “%[1]s” from %[2]s to %[3]s"},
+	StepAcknowledge: {"thời hạn xác nhận đã nhận ở bước “%[1]s” từ %[2]s thành %[3]s",
+		"time to acknowledge at step “%[1]s” from %[2]s to %[3]s"},
 	StepOrder:       {"thứ tự các bước thay đổi", "the order of the steps changes"},
 	StepKindChanged: {"loại bước “%[1]s” từ %[2]s thành %[3]s", "kind of step “%[1]s” from %[2]s to %[3]s"},
 	DiffResult:      {"kết quả từ “%[2]s” thành “%[3]s”", "result from “%[2]s” to “%[3]s”"},
@@ -43,7 +44,8 @@ var differenceWords = map[DifferenceKind][2]string{
 }
 
 var subjectNames = map[string][2]string{
-	"citizen": {"công dân", "citizens"}, "business": {"doanh nghiệp", "businesses"}, "organisation": {"tổ chức", "organisations"},
+	"citizen": {"công dân", "citizens"}, "business": {"doanh nghiệp", "businesses"},
+	"organisation": {"tổ chức", "organisations"},
 }
 
 // SubjectWords names a kind of applicant in a language.
@@ -65,7 +67,8 @@ func (d Difference) Words(lang string) string {
 	if lang == "en" {
 		form = w[1]
 	}
-	return strings.NewReplacer("%[1]s", excerpt(d.Item.In(lang)), "%[2]s", d.part(d.Old, lang), "%[3]s", d.part(d.New, lang)).Replace(form)
+	return strings.NewReplacer("%[1]s", excerpt(d.Item.In(lang)), "%[2]s", d.part(d.Old, lang), "%[3]s",
+		d.part(d.New, lang)).Replace(form)
 }
 
 func (d Difference) part(t directory.Text, lang string) string {
@@ -98,7 +101,8 @@ func (c Change) Words(lang string) []string {
 	case c.Kind == Revived && en:
 		head = fmt.Sprintf("+ %s %s: revived, version %d from %s", c.Code, c.Name.In(lang), c.Version, DateWords(c.From))
 	case c.Kind == Revived:
-		head = fmt.Sprintf("+ %s %s: khôi phục, phiên bản %d áp dụng từ %s", c.Code, c.Name.In(lang), c.Version, DateWords(c.From))
+		head = fmt.Sprintf("+ %s %s: khôi phục, phiên bản %d áp dụng từ %s", c.Code, c.Name.In(lang), c.Version,
+			DateWords(c.From))
 	case c.Kind == Ended && en:
 		head = fmt.Sprintf("- %s %s: withdrawn from %s", c.Code, c.Name.In(lang), DateWords(c.From))
 	case c.Kind == Ended:
@@ -130,16 +134,20 @@ func (c Change) Words(lang string) []string {
 
 func (c Change) baseWords(lang string) string {
 	if lang == "en" {
-		return fmt.Sprintf("WATCH OUT: this was edited from version %d, and version %d is published since: what that changed and is not here would be undone", c.Base, c.Since)
+		return fmt.Sprintf("WATCH OUT: this was edited from version %d, and version %d is published since: "+
+			"what that changed and is not here would be undone", c.Base, c.Since)
 	}
-	return fmt.Sprintf("CHÚ Ý: dòng này sửa từ phiên bản %d, trong khi phiên bản %d đã được công bố: những thay đổi của phiên bản đó không có ở đây sẽ mất", c.Base, c.Since)
+	return fmt.Sprintf("CHÚ Ý: dòng này sửa từ phiên bản %d, trong khi phiên bản %d đã được công bố: "+
+		"những thay đổi của phiên bản đó không có ở đây sẽ mất", c.Base, c.Since)
 }
 
 func (c Change) nextWords(lang string) string {
 	if lang == "en" {
-		return fmt.Sprintf("until the day before %s: the version published for that day takes effect as decided, without this change", DateWords(c.Next))
+		return fmt.Sprintf("until the day before %s: the version published for that day takes effect as decided, "+
+			"without this change", DateWords(c.Next))
 	}
-	return fmt.Sprintf("đến hết ngày trước %s: từ ngày đó áp dụng phiên bản đã công bố cho ngày đó, không có thay đổi này", DateWords(c.Next))
+	return fmt.Sprintf("đến hết ngày trước %s: từ ngày đó áp dụng phiên bản đã công bố cho ngày đó, "+
+		"không có thay đổi này", DateWords(c.Next))
 }
 
 // Words tells how many dossiers in progress a change touches, and what that is known from.
@@ -149,13 +157,15 @@ func (t Touched) Words(lang string) string {
 		asOf = time.UnixMilli(t.AsOf).In(directory.Zone).Format("15:04 02/01/2006")
 	}
 	if lang == "en" {
-		s := fmt.Sprintf("dossiers in progress on earlier versions: %d at %d offices, as of %s; they stay on them", t.Dossiers, t.Offices, asOf)
+		s := fmt.Sprintf("dossiers in progress on earlier versions: %d at %d offices, as of %s; they stay on them",
+			t.Dossiers, t.Offices, asOf)
 		if t.Unknown > 0 {
 			s += fmt.Sprintf(" (%d offices have not reported)", t.Unknown)
 		}
 		return s
 	}
-	s := fmt.Sprintf("hồ sơ đang giải quyết theo phiên bản trước: %d tại %d cơ quan, số liệu đến %s; các hồ sơ này giữ phiên bản cũ", t.Dossiers, t.Offices, asOf)
+	s := fmt.Sprintf("hồ sơ đang giải quyết theo phiên bản trước: %d tại %d cơ quan, số liệu đến %s; "+
+		"các hồ sơ này giữ phiên bản cũ", t.Dossiers, t.Offices, asOf)
 	if t.Unknown > 0 {
 		s += fmt.Sprintf(" (%d cơ quan chưa báo số liệu)", t.Unknown)
 	}

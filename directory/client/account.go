@@ -76,7 +76,10 @@ func (b By) asks() command.By {
 }
 
 // Enter is SignIn from a device. The login may be a directory.Alias; one that opens several accounts is a Conflict.
-func (c *Client) Enter(ctx context.Context, login string, from Device, derive func(ctx context.Context, params string) (verifier string, err error)) (directory.Account, error) {
+func (c *Client) Enter(
+	ctx context.Context, login string, from Device,
+	derive func(ctx context.Context, params string) (verifier string, err error),
+) (directory.Account, error) {
 	login = directory.NormalLogin(login)
 	params, err := allParams(ctx, c, login)
 	if err != nil {
@@ -130,7 +133,9 @@ func (c *Client) EditAccount(ctx context.Context, by By, p command.Profile) ([]d
 }
 
 // AddFactor adds a second factor to the asker's own account, and with it new recovery codes, if any are given.
-func (c *Client) AddFactor(ctx context.Context, by By, f directory.Factor, recovery []digest.Digest) ([]directory.Account, error) {
+func (c *Client) AddFactor(
+	ctx context.Context, by By, f directory.Factor, recovery []digest.Digest,
+) ([]directory.Account, error) {
 	return c.changeAccount(ctx, &command.ChangeFactor{ID: by.Account, By: by.asks(), Add: &f, Recovery: recovery})
 }
 
@@ -151,7 +156,9 @@ func (c *Client) UseRecovery(ctx context.Context, by By, code digest.Digest) ([]
 
 // ChangeGrants gives and takes the roles of desk and specialist in this office, by its admin, of other staff of the
 // office.
-func (c *Client) ChangeGrants(ctx context.Context, by By, id directory.AccountID, add, remove []directory.Grant, reason string) ([]directory.Account, error) {
+func (c *Client) ChangeGrants(
+	ctx context.Context, by By, id directory.AccountID, add, remove []directory.Grant, reason string,
+) ([]directory.Account, error) {
 	return c.changeAccount(ctx, &command.ChangeGrants{ID: id, By: by.asks(), Add: add, Remove: remove, Reason: reason})
 }
 
@@ -162,25 +169,33 @@ func (c *Client) Delegate(ctx context.Context, by By, d directory.Delegation) ([
 }
 
 // EndDelegation ends one before its time, for a reason.
-func (c *Client) EndDelegation(ctx context.Context, by By, from directory.AccountID, delegation, reason string) ([]directory.Account, error) {
+func (c *Client) EndDelegation(
+	ctx context.Context, by By, from directory.AccountID, delegation, reason string,
+) ([]directory.Account, error) {
 	d := directory.Delegation{ID: delegation, From: from}
 	return c.changeAccount(ctx, &command.Delegate{Delegation: d, By: by.asks(), End: reason})
 }
 
 // Disable disables the account of somebody who serves in this office alone, by its admin.
-func (c *Client) Disable(ctx context.Context, by By, id directory.AccountID, reason string) ([]directory.Account, error) {
+func (c *Client) Disable(
+	ctx context.Context, by By, id directory.AccountID, reason string,
+) ([]directory.Account, error) {
 	return c.changeAccount(ctx, &command.CloseAccount{ID: id, By: by.asks(), Reason: reason})
 }
 
 // Enable enables what an office's admin has disabled.
-func (c *Client) Enable(ctx context.Context, by By, id directory.AccountID, reason string) ([]directory.Account, error) {
+func (c *Client) Enable(
+	ctx context.Context, by By, id directory.AccountID, reason string,
+) ([]directory.Account, error) {
 	return c.changeAccount(ctx, &command.CloseAccount{ID: id, By: by.asks(), Open: true, Reason: reason})
 }
 
 // IssueReset lets the owner of an account set a new password with a code (directory.OneTimeCode) until expires, Unix
 // seconds: by the office's admin, for staff of this office alone and for citizens who stand at the desk. The account
 // is named by its id or, where that is "", by its login.
-func (c *Client) IssueReset(ctx context.Context, by By, id directory.AccountID, login, code string, expires int64) ([]directory.Account, error) {
+func (c *Client) IssueReset(
+	ctx context.Context, by By, id directory.AccountID, login, code string, expires int64,
+) ([]directory.Account, error) {
 	return c.changeAccount(ctx, &command.IssueReset{
 		ID: id, Login: directory.NormalLogin(login), By: by.asks(), Hash: directory.ResetHash(code), Expires: expires,
 	})
@@ -188,7 +203,9 @@ func (c *Client) IssueReset(ctx context.Context, by By, id directory.AccountID, 
 
 // Reset sets the password of a login with a code typed at a device; the code is used up. Whatever does not fit is
 // Denied.
-func (c *Client) Reset(ctx context.Context, login string, from Device, code, verifier string) (directory.Account, error) {
+func (c *Client) Reset(
+	ctx context.Context, login string, from Device, code, verifier string,
+) (directory.Account, error) {
 	var out directory.Account
 	err := askWhole(ctx, c, "reset password", opResetWhole,
 		Reset{directory.NormalLogin(login), code, verifier, from}, &out)

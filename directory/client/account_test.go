@@ -16,7 +16,9 @@ import (
 func accountMessages(t testing.TB) map[string][]byte {
 	device := Device{Source: [16]byte{1, 2, 3}, Known: true}
 	phone := "0905000001"
-	body := marshal(t, &command.EditAccount{ID: "a1", By: command.By{Actor: directory.Actor{Account: "a1"}, Proof: "v"}, Profile: command.Profile{Phone: &phone}})
+	body := marshal(t, &command.EditAccount{
+		ID: "a1", By: command.By{Actor: directory.Actor{Account: "a1"}, Proof: "v"}, Profile: command.Profile{Phone: &phone},
+	})
 	return map[string][]byte{
 		"entry":        marshal(t, Entry{SignIn{Login: "an.nguyen", Verifier: "v"}, device, nil}),
 		"entry-old":    marshal(t, Entry{SignIn: SignIn{Login: "an.nguyen", Verifier: "v"}}),
@@ -24,12 +26,17 @@ func accountMessages(t testing.TB) map[string][]byte {
 		"reset":        marshal(t, Reset{Login: "an.nguyen", Code: "ABCD-EFGH-JKMN-PQRS", Verifier: "v"}),
 		"history-wish": marshal(t, command.By{Actor: directory.Actor{Account: "a1"}, Proof: "v"}),
 		"roster": marshal(t, Roster{
-			Accounts: []directory.Account{{ID: "a1", Login: "an", Kind: directory.Staff, Name: "An", Verifier: "v", Version: 2}},
-			Policy:   directory.FactorPolicy{Needs: []directory.FactorNeed{{Role: directory.Signatory, From: "2027-01-01"}}},
+			Accounts: []directory.Account{
+				{ID: "a1", Login: "an", Kind: directory.Staff, Name: "An", Verifier: "v", Version: 2},
+			},
+			Policy: directory.FactorPolicy{Needs: []directory.FactorNeed{{Role: directory.Signatory, From: "2027-01-01"}}},
 		}),
 		"history": marshal(t, []directory.Change{{
-			At: 1_795_000_000_000, Account: "a1", Version: 2, By: directory.Actor{Office: "H32.1", Account: "a1"}, Act: directory.ActRenamed,
-			Was: "an", Is: "an.nguyen", Fields: []string{"phone"}, Grants: []directory.Grant{{Office: "H32.1", Role: directory.DeskOfficer}},
+			At: 1_795_000_000_000, Account: "a1", Version: 2, By: directory.Actor{Office: "H32.1", Account: "a1"},
+			Act: directory.ActRenamed,
+			Was: "an", Is: "an.nguyen", Fields: []string{"phone"}, Grants: []directory.Grant{
+				{Office: "H32.1", Role: directory.DeskOfficer},
+			},
 			Reason: "QĐ", Other: "a2", Delegation: "d",
 		}}),
 	}
@@ -42,7 +49,9 @@ func TestAccountMessagesStay(t *testing.T) {
 		fmt.Fprintf(&b, "%s %x\n", name, all[name])
 	}
 	golden.Check(t, "accounts", []byte(b.String()))
-	golden.Check(t, "reset-device", marshal(t, Reset{"an.nguyen", "ABCD-EFGH-JKMN-PQRS", "v", Device{Source: [16]byte{1, 2, 3}}}))
+	golden.Check(t, "reset-device", marshal(t, Reset{
+		"an.nguyen", "ABCD-EFGH-JKMN-PQRS", "v", Device{Source: [16]byte{1, 2, 3}},
+	}))
 }
 
 // FuzzAccountMessages reads whatever comes as each message of accounts that a node may send.
@@ -51,7 +60,8 @@ func FuzzAccountMessages(f *testing.F) {
 		f.Add(b)
 	}
 	f.Fuzz(func(t *testing.T, b []byte) {
-		for _, v := range []any{new(Entry), new(AccountChange), new(Reset), new(command.By), new(Roster), new([]directory.Change), new(directory.Account)} {
+		for _, v := range []any{new(Entry), new(AccountChange), new(Reset), new(command.By), new(Roster),
+			new([]directory.Change), new(directory.Account)} {
 			if wire.Unmarshal(b, v) != nil {
 				continue
 			}

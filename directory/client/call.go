@@ -59,7 +59,8 @@ func (c *Client) call(ctx context.Context, name string, q Request, out any) erro
 	r := &race{c: c, name: name, q: q, left: left, results: make(chan attempt, 3*len(left))}
 	a, ok := r.run(ctx)
 	if !ok {
-		return directory.Errorf(name, directory.NoLeader, "no server of the directory can be reached just now: try again later")
+		return directory.Errorf(name, directory.NoLeader,
+			"no server of the directory can be reached just now: try again later")
 	}
 	return c.conclude(a, out)
 }

@@ -57,11 +57,13 @@ func FrameLimits(timeout time.Duration) calls.Limits {
 // Validate checks the bounds.
 func (c Calls) Validate() error {
 	if len(c.Calls) > MaxSessionCalls {
-		return directory.Errorf("session", directory.Exhausted, "%d calls in a frame, at most %d", len(c.Calls), MaxSessionCalls)
+		return directory.Errorf("session", directory.Exhausted, "%d calls in a frame, at most %d", len(c.Calls),
+			MaxSessionCalls)
 	}
 	for _, call := range c.Calls {
 		if len(call.Request) > MaxSessionItem {
-			return directory.Errorf("session", directory.Exhausted, "request of %d bytes, at most %d", len(call.Request), MaxSessionItem)
+			return directory.Errorf("session", directory.Exhausted, "request of %d bytes, at most %d",
+				len(call.Request), MaxSessionItem)
 		}
 	}
 	return nil

@@ -13,7 +13,9 @@ func TestFramesStay(t *testing.T) {
 	q := marshal(t, Request{Op: OpLookup, ID: [16]byte{9}, Body: marshal(t, "H32.1-1"), AtLeast: 4, Fresh: Linearizable})
 	golden.Check(t, "request-fresh", q)
 	golden.Check(t, "calls", marshal(t, Calls{[]Call{{7, q}, {8, []byte{1}}}}))
-	golden.Check(t, "answers", marshal(t, Answers{Answers: []Answer{{Number: 7, Response: marshal(t, Response{Index: 4})}, {Number: 8, Alone: true}}, Leader: "dir-2"}))
+	golden.Check(t, "answers", marshal(t, Answers{
+		Answers: []Answer{{Number: 7, Response: marshal(t, Response{Index: 4})}, {Number: 8, Alone: true}}, Leader: "dir-2",
+	}))
 	golden.Check(t, "answers-beat", marshal(t, Answers{}))
 }
 

@@ -18,10 +18,11 @@ const Beat = 50 * time.Millisecond
 
 // The times of a session.
 const (
-	quietAtLeast = 150 * time.Millisecond // without a sign of life, and twice the way there, after which a server is silent
-	deadAfter    = 4 * time.Second        // without one, after which the session is given up
-	idleAfter    = time.Minute            // without a call, after which it is closed
-	aloneFor     = 5 * time.Minute        // for which a server that has no sessions is asked call by call
+	// without a sign of life, and twice the way there, after which a server is silent
+	quietAtLeast = 150 * time.Millisecond
+	deadAfter    = 4 * time.Second // without one, after which the session is given up
+	idleAfter    = time.Minute     // without a call, after which it is closed
+	aloneFor     = 5 * time.Minute // for which a server that has no sessions is asked call by call
 )
 
 // sessions are those of one client, by server.

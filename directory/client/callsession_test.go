@@ -330,7 +330,9 @@ func TestChangesGoToWhoLeads(t *testing.T) {
 	play(t, 3, func(s *stage) {
 		for _, a := range s.withSessions().servers {
 			a.does(func(a *actor, sc *script, c Call, q Request) {
-				sc.say(Answers{Leader: "dir-3", Answers: []Answer{{Number: c.Number, Response: marshal(t, Response{Body: q.Body})}}})
+				sc.say(Answers{
+					Leader: "dir-3", Answers: []Answer{{Number: c.Number, Response: marshal(t, Response{Body: q.Body})}},
+				})
 			})
 		}
 		first, third := s.servers[0], s.servers[2]

@@ -103,7 +103,9 @@ func (c *Client) Register(ctx context.Context, a directory.Account) (directory.A
 // to an office that they have a role in. Derive makes the verifier from the password and the parameters it is given
 // (PHC form with an empty sum), which say nothing of whether the login exists. The error is Denied for a wrong login
 // or password, Exhausted after too many of them; one of derive is returned as it is.
-func (c *Client) SignIn(ctx context.Context, login string, derive func(ctx context.Context, params string) (verifier string, err error)) (directory.Account, error) {
+func (c *Client) SignIn(
+	ctx context.Context, login string, derive func(ctx context.Context, params string) (verifier string, err error),
+) (directory.Account, error) {
 	return c.Enter(ctx, login, Device{}, derive)
 }
 

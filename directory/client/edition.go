@@ -146,7 +146,9 @@ var ErrBusy = errors.New("it hands out too many editions just now")
 // AskEdition asks a server or a peer for an edition newer than the one held, for edition.Receive to read; nil if it
 // has none. The other side waits for one as long as is said, at most MaxWait. Coming, unless nil, is called once it
 // begins to come.
-func AskEdition(ctx context.Context, l *link.Link, from replication.Name, held edition.Held, wait time.Duration, coming func()) ([]byte, error) {
+func AskEdition(
+	ctx context.Context, l *link.Link, from replication.Name, held edition.Held, wait time.Duration, coming func(),
+) ([]byte, error) {
 	ctx, cancel := context.WithTimeout(ctx, transferTime)
 	defer cancel()
 	s, err := l.Dial(ctx, from, EditionProtocol)
@@ -202,7 +204,8 @@ func (c *Client) askEditions(ctx context.Context, held edition.Held, wait time.D
 		}
 		c.log.Debug("directory server gave no edition", "peer", server, "err", err)
 	}
-	return nil, directory.Errorf("fetch edition", directory.NoLeader, "no server of the directory can be reached just now: try again later")
+	return nil, directory.Errorf("fetch edition", directory.NoLeader,
+		"no server of the directory can be reached just now: try again later")
 }
 
 // transferTime bounds the transfer of an edition: that of a whole province takes more than two minutes at 512 kbit/s.

@@ -21,15 +21,19 @@ import (
 )
 
 func TestEditionMessagesStay(t *testing.T) {
-	golden.Check(t, "edition-question", marshal(t, EditionQuestion{Held: edition.Held{Number: 7, Body: digest.Of(nil), Epoch: 1}, Wait: 500}))
+	golden.Check(t, "edition-question", marshal(t, EditionQuestion{
+		Held: edition.Held{Number: 7, Body: digest.Of(nil), Epoch: 1}, Wait: 500,
+	}))
 	golden.Check(t, "edition-answer", marshal(t, EditionAnswer{Edition: []byte("edition")}))
 	golden.Check(t, "edition-words", bytes.Join([][]byte{
-		marshal(t, EditionAnswer{Later: true}), marshal(t, EditionAnswer{Busy: true}), marshal(t, EditionAnswer{Coming: true}), marshal(t, EditionAnswer{}),
+		marshal(t, EditionAnswer{Later: true}), marshal(t, EditionAnswer{Busy: true}),
+		marshal(t, EditionAnswer{Coming: true}), marshal(t, EditionAnswer{}),
 	}, nil))
 }
 
 func FuzzEditionMessages(f *testing.F) {
-	for _, v := range []any{EditionQuestion{Held: edition.Held{Number: 7}}, EditionAnswer{Edition: []byte("x")}, EditionAnswer{Later: true}} {
+	for _, v := range []any{EditionQuestion{Held: edition.Held{Number: 7}}, EditionAnswer{Edition: []byte("x")},
+		EditionAnswer{Later: true}} {
 		b, err := wire.Marshal(v)
 		if err != nil {
 			f.Fatal(err)
@@ -103,12 +107,16 @@ func TestAnEditionComesOverASlowLine(t *testing.T) {
 			slowly(s, append(binary.BigEndian.AppendUint32(nil, uint32(len(b))), b...), still)
 		})
 		begin, coming := time.Now(), time.Duration(0)
-		got, err := AskEdition(t.Context(), node, "dir-1", edition.Held{}, MaxWait*time.Millisecond, func() { coming = time.Since(begin) })
-		if err != nil || !bytes.Equal(got, big) || time.Since(begin) < 2*time.Minute || coming < 5*laterEvery || coming > time.Minute {
+		got, err := AskEdition(t.Context(), node, "dir-1", edition.Held{}, MaxWait*time.Millisecond, func() {
+			coming = time.Since(begin)
+		})
+		if err != nil || !bytes.Equal(got, big) || time.Since(begin) < 2*time.Minute || coming < 5*laterEvery ||
+			coming > time.Minute {
 			t.Errorf("%d bytes after %v, coming after %v: %v", len(got), time.Since(begin), coming, err)
 		}
 		still, begin = true, time.Now()
-		if got, err := AskEdition(t.Context(), node, "dir-1", edition.Held{}, 0, nil); err == nil || time.Since(begin) > 4*time.Minute {
+		if got, err := AskEdition(t.Context(), node, "dir-1", edition.Held{}, 0, nil); err == nil ||
+			time.Since(begin) > 4*time.Minute {
 			t.Errorf("from a server that stands still %d bytes after %v: %v", len(got), time.Since(begin), err)
 		}
 		server.Handle(EditionProtocol, link.Known, func(ctx context.Context, from link.Caller, s *link.Stream) {
@@ -116,7 +124,8 @@ func TestAnEditionComesOverASlowLine(t *testing.T) {
 		})
 		time.AfterFunc(4*time.Second, func() { net.Cut("10.0.0.2:7400") })
 		begin = time.Now()
-		if _, err := AskEdition(t.Context(), node, "dir-1", edition.Held{}, MaxWait*time.Millisecond, nil); err == nil || time.Since(begin) > 15*time.Second {
+		if _, err := AskEdition(t.Context(), node, "dir-1", edition.Held{}, MaxWait*time.Millisecond,
+			nil); err == nil || time.Since(begin) > 15*time.Second {
 			t.Errorf("a server that has died is waited for %v: %v", time.Since(begin), err)
 		}
 		net.Heal("10.0.0.2:7400")
@@ -145,7 +154,9 @@ func TestSomeAreServedAtOnce(t *testing.T) {
 		defer node.Close()
 		net.SetWeather(replicationtest.Weather{Latency: 200 * time.Millisecond})
 		one := NewEditions(tray{bytes.Repeat([]byte("x"), 1<<20), make(chan struct{})}, 1)
-		server.Handle(EditionProtocol, link.Known, func(ctx context.Context, from link.Caller, s *link.Stream) { one.Serve(ctx, from, s) })
+		server.Handle(EditionProtocol, link.Known, func(ctx context.Context, from link.Caller, s *link.Stream) {
+			one.Serve(ctx, from, s)
+		})
 		results := make(chan error, 2)
 		for range 2 {
 			go func() {

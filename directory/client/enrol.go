@@ -49,7 +49,9 @@ func Enrol(ctx context.Context, l *link.Link, t directory.Token, a Applicant) (W
 		}
 		errs = append(errs, fmt.Errorf("%s: %w", at.Addr, err))
 	}
-	return Welcome{}, fmt.Errorf("enrol %s: no server of the directory answered: %w; check the line and try again, the token stays good", t.Office, errors.Join(errs...))
+	return Welcome{}, fmt.Errorf(
+		"enrol %s: no server of the directory answered: %w; check the line and try again, the token stays good",
+		t.Office, errors.Join(errs...))
 }
 
 func application(t directory.Token, a Applicant) (EnrolRequest, error) {

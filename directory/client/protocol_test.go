@@ -25,7 +25,9 @@ func token() directory.Token {
 
 func enrolment(t testing.TB) EnrolRequest {
 	t.Helper()
-	q, err := application(token(), Applicant{Identity: directorytest.Identity(100), Addr: "10.1.0.1:7400", Portal: "https://xa.example"})
+	q, err := application(token(), Applicant{
+		Identity: directorytest.Identity(100), Addr: "10.1.0.1:7400", Portal: "https://xa.example",
+	})
 	if err != nil {
 		t.Fatal(err)
 	}
@@ -35,14 +37,17 @@ func enrolment(t testing.TB) EnrolRequest {
 // messages are one of each that crosses the wire.
 func messages(t testing.TB) []golden.Format {
 	return []golden.Format{
-		{Name: "request", Bytes: marshal(t, Request{Op: OpLookup, ID: [16]byte{9}, Body: marshal(t, "H32.1-1"), AtLeast: 4})},
+		{Name: "request", Bytes: marshal(t,
+			Request{Op: OpLookup, ID: [16]byte{9}, Body: marshal(t, "H32.1-1"), AtLeast: 4})},
 		{Name: "response", Bytes: marshal(t, Response{Body: []byte{1}, Index: 4})},
-		{Name: "response-failure", Bytes: marshal(t, Response{Failure: directory.Errorf("lookup", directory.NotFound, "none")})},
+		{Name: "response-failure",
+			Bytes: marshal(t, Response{Failure: directory.Errorf("lookup", directory.NotFound, "none")})},
 		{Name: "place", Bytes: marshal(t, Place{Addr: "10.0.0.1:1", Portal: "https://x"})},
 		{Name: "proof", Bytes: marshal(t, Proof{Code: "N4K7", Check: directory.TrackCheck("N4K7", "1234")})},
 		{Name: "enrol-request", Bytes: marshal(t, enrolment(t))},
 		{Name: "enrol-response", Bytes: marshal(t, EnrolResponse{Genesis: []byte{1}, Edition: []byte{2}})},
-		{Name: "sign-in", Bytes: marshal(t, SignIn{Login: "an.nguyen", Verifier: "$argon2id$v=19$m=19456,t=2,p=1$c2FsdA$aGFzaA"})},
+		{Name: "sign-in", Bytes: marshal(t,
+			SignIn{Login: "an.nguyen", Verifier: "$argon2id$v=19$m=19456,t=2,p=1$c2FsdA$aGFzaA"})},
 	}
 }
 
@@ -80,7 +85,8 @@ func FuzzMessages(f *testing.F) {
 		f.Add(m.Bytes)
 	}
 	f.Fuzz(func(t *testing.T, b []byte) {
-		for _, v := range []any{new(Request), new(Response), new(Place), new(Proof), new(EnrolRequest), new(EnrolResponse), new(SignIn)} {
+		for _, v := range []any{new(Request), new(Response), new(Place), new(Proof), new(EnrolRequest),
+			new(EnrolResponse), new(SignIn)} {
 			_ = wire.Unmarshal(b, v)
 		}
 		var q EnrolRequest

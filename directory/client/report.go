@@ -61,7 +61,8 @@ func (r *reports) join(tracks []directory.Track) (j *joint, mine bool) {
 	for _, t := range tracks {
 		size += trackBytes(t)
 	}
-	if n := len(r.waiting); n > 0 && r.waiting[n-1].size+size <= partBytes && len(r.waiting[n-1].tracks)+len(tracks) <= directory.MaxTrackBatch {
+	if n := len(r.waiting); n > 0 && r.waiting[n-1].size+size <= partBytes &&
+		len(r.waiting[n-1].tracks)+len(tracks) <= directory.MaxTrackBatch {
 		j = r.waiting[n-1]
 	} else {
 		j = &joint{done: make(chan struct{})}

@@ -16,7 +16,9 @@ const mostSights = 5
 // See shows the head of this node's log to a server of the directory, and returns its word that it has seen it: the
 // record of a directory.Seen. Grown returns the head, and the proof that the log was only added to since it had so
 // many entries; none where it is shorter.
-func (c *Client) See(ctx context.Context, grown func(from uint64) (translog.Head, []digest.Digest, error)) (record.Record, error) {
+func (c *Client) See(
+	ctx context.Context, grown func(from uint64) (translog.Head, []digest.Digest, error),
+) (record.Record, error) {
 	from := uint64(0)
 	for range mostSights {
 		log, growth, err := grown(from)
@@ -32,5 +34,6 @@ func (c *Client) See(ctx context.Context, grown func(from uint64) (translog.Head
 		}
 		from = s.From
 	}
-	return record.Record{}, directory.Errorf("show the log", directory.NoLeader, "the servers of the directory keep asking for different proofs: try again later")
+	return record.Record{}, directory.Errorf("show the log", directory.NoLeader,
+		"the servers of the directory keep asking for different proofs: try again later")
 }

@@ -27,7 +27,9 @@ const (
 //
 // On an error what was not sent still waits, and the next exchange goes on from there. A part that is sent again by
 // the same client carries the id it had, and has no second effect.
-func (c *Client) ReportAll(ctx context.Context, pending func(after string, n int) ([]directory.Track, error), sent func([]directory.Track) error) error {
+func (c *Client) ReportAll(
+	ctx context.Context, pending func(after string, n int) ([]directory.Track, error), sent func([]directory.Track) error,
+) error {
 	ctx, cancel := context.WithCancel(ctx)
 	defer cancel()
 	x := &exchange{c: c, cancel: cancel, sent: sent, room: make(chan struct{}, partsAtOnce)}
@@ -64,7 +66,8 @@ func fitting(tracks []directory.Track) int {
 
 // trackBytes is at least the bytes of a track on the way.
 func trackBytes(t directory.Track) int {
-	return 40 + len(t.Code) + len(t.Alias) + len(t.Root) + len(t.Holder) + len(t.State) + len(t.Applicant) + 35*len(t.Checks)
+	return 40 + len(t.Code) + len(t.Alias) + len(t.Root) + len(t.Holder) + len(t.State) + len(t.Applicant) +
+		35*len(t.Checks)
 }
 
 // exchange is one report of everything.

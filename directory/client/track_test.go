@@ -20,8 +20,10 @@ func TestPartsFitTheSharedStream(t *testing.T) {
 		var all []directory.Track
 		for range rapid.IntRange(1, directory.MaxTrackBatch).Draw(t, "tracks") {
 			all = append(all, directory.Track{
-				Code: "A" + text(63), Alias: text(64), Root: directory.OfficeCode(text(44)), Holder: directory.OfficeCode(text(44)), State: text(32), Due: 1 << 40,
-				AsOf: 1 << 50, Applicant: directory.AccountID(text(64)), Checks: make([]digest.Digest, rapid.IntRange(0, 4).Draw(t, "checks")),
+				Code: "A" + text(63), Alias: text(64), Root: directory.OfficeCode(text(44)),
+				Holder: directory.OfficeCode(text(44)), State: text(32), Due: 1 << 40,
+				AsOf: 1 << 50, Applicant: directory.AccountID(text(64)),
+				Checks: make([]digest.Digest, rapid.IntRange(0, 4).Draw(t, "checks")),
 			})
 		}
 		var again []directory.Track

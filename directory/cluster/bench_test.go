@@ -29,7 +29,10 @@ type machines struct {
 func newMachines(b *testing.B, n int) *machines {
 	b.Helper()
 	m, book := &machines{}, replicationtest.NewBook()
-	g := directory.Genesis{Version: 1, Province: directory.Text{VI: "Khánh Hòa"}, Prefix: "H32", GossipKey: make([]byte, directory.GossipKeySize), Created: 1}
+	g := directory.Genesis{
+		Version: 1, Province: directory.Text{VI: "Khánh Hòa"}, Prefix: "H32",
+		GossipKey: make([]byte, directory.GossipKeySize), Created: 1,
+	}
 	var ids []*identity.Private
 	var conns []net.PacketConn
 	for i := range n {
@@ -47,11 +50,15 @@ func newMachines(b *testing.B, n int) *machines {
 		book.Add(replication.Name(name), conn.LocalAddr().String(), id.Public())
 	}
 	for i, member := range g.Members {
-		l, err := link.New(link.Config{Name: replication.Name(member.Name), Identity: ids[i], Resolver: book, Conn: conns[i]})
+		l, err := link.New(link.Config{
+			Name: replication.Name(member.Name), Identity: ids[i], Resolver: book, Conn: conns[i],
+		})
 		if err != nil {
 			b.Fatal(err)
 		}
-		c, err := cluster.Open(cluster.Config{Dir: b.TempDir(), Self: member.Name, Genesis: g, Link: l, Log: slog.New(slog.DiscardHandler)})
+		c, err := cluster.Open(cluster.Config{
+			Dir: b.TempDir(), Self: member.Name, Genesis: g, Link: l, Log: slog.New(slog.DiscardHandler),
+		})
 		if err != nil {
 			b.Fatal(err)
 		}
@@ -74,7 +81,8 @@ func newMachines(b *testing.B, n int) *machines {
 // someAccount is a row of the size that real ones have.
 func someAccount(i int64) *command.PutAccount {
 	return &command.PutAccount{Account: directory.Account{
-		ID: directory.AccountID(fmt.Sprintf("a%09d", i)), Login: fmt.Sprintf("%012d", i), Kind: directory.Citizen, Name: "Nguyễn Thị Minh Khai",
+		ID: directory.AccountID(fmt.Sprintf("a%09d", i)), Login: fmt.Sprintf("%012d", i), Kind: directory.Citizen,
+		Name:     "Nguyễn Thị Minh Khai",
 		Verifier: "$argon2id$v=19$m=19456,t=2,p=1$c29tZXNhbHRzb21lc2FsdA$RdescudvJCsgt3ub+b2dWRWJTmaaJObGRdescudvJCs",
 	}}
 }

@@ -30,7 +30,9 @@ type pair struct {
 }
 
 func newPair(t *testing.T, before ...func(*pair)) *pair {
-	p := &pair{t: t, net: replicationtest.NewNetwork(), genesis: directorytest.Genesis(2), book: replicationtest.NewBook()}
+	p := &pair{
+		t: t, net: replicationtest.NewNetwork(), genesis: directorytest.Genesis(2), book: replicationtest.NewBook(),
+	}
 	t.Cleanup(func() { time.Sleep(time.Second) }) // the last: answers under way end
 	p.net.SetWeather(replicationtest.Weather{Latency: time.Millisecond})
 	for _, m := range p.genesis.Members {
@@ -42,9 +44,13 @@ func newPair(t *testing.T, before ...func(*pair)) *pair {
 	close(p.other.m.stopped)
 	p.other.contacts.gate.opened, p.other.contacts.peers.met = make(chan struct{}), map[string]error{"dir-1": nil}
 	close(p.other.contacts.gate.opened)
-	p.other.trans = transport{fit: func() error { return nil }, NetworkTransport: raft.NewNetworkTransportWithConfig(&raft.NetworkTransportConfig{Stream: p.other.layer, Logger: raftlog.NewLogger(p.other.log)})}
+	p.other.trans = transport{
+		fit: func() error { return nil }, NetworkTransport: raft.NewNetworkTransportWithConfig(
+			&raft.NetworkTransportConfig{Stream: p.other.layer, Logger: raftlog.NewLogger(p.other.log)}),
+	}
 	p.other.cfg.Link.Handle(raftProtocol, link.Known, p.other.layer.serve)
-	p.other.cfg.Link.Handle(askProtocol, link.Known, func(context.Context, link.Caller, *link.Stream) {}) // as before members/1
+	// as before members/1
+	p.other.cfg.Link.Handle(askProtocol, link.Known, func(context.Context, link.Caller, *link.Stream) {})
 	t.Cleanup(func() { p.other.trans.Close() })
 	for _, f := range before {
 		f(p)
@@ -61,7 +67,10 @@ func newPair(t *testing.T, before ...func(*pair)) *pair {
 func (p *pair) link(n byte) *link.Link {
 	p.t.Helper()
 	m := directorytest.Member(n)
-	l, err := link.New(link.Config{Name: replication.Name(m.Name), Identity: directorytest.Identity(10 * n), Resolver: p.book, Conn: p.net.Listen(m.Addr)})
+	l, err := link.New(link.Config{
+		Name: replication.Name(m.Name), Identity: directorytest.Identity(10 * n), Resolver: p.book,
+		Conn: p.net.Listen(m.Addr),
+	})
 	if err != nil {
 		p.t.Fatal(err)
 	}
@@ -161,11 +170,14 @@ func TestAServerEndsInTheMiddleOfASnapshot(t *testing.T) {
 		rest, part := io.Pipe()
 		defer part.Close()
 		go part.Write(make([]byte, 600<<10)) // beyond what Raft gathers before it sends
-		servers := raft.Configuration{Servers: []raft.Server{{ID: "dir-1", Address: "dir-1"}, {ID: "dir-2", Address: "dir-2"}}}
+		servers := raft.Configuration{
+			Servers: []raft.Server{{ID: "dir-1", Address: "dir-1"}, {ID: "dir-2", Address: "dir-2"}},
+		}
 		sent := make(chan error, 1)
 		go func() {
 			sent <- p.other.trans.InstallSnapshot("dir-1", "dir-1", &raft.InstallSnapshotRequest{
-				RPCHeader: raft.RPCHeader{ProtocolVersion: raft.ProtocolVersionMax, ID: []byte("dir-2"), Addr: []byte("dir-2")}, SnapshotVersion: raft.SnapshotVersionMax,
+				RPCHeader: raft.RPCHeader{ProtocolVersion: raft.ProtocolVersionMax, ID: []byte("dir-2"),
+					Addr: []byte("dir-2")}, SnapshotVersion: raft.SnapshotVersionMax,
 				Term: 99, LastLogIndex: 99, LastLogTerm: 99, Size: 1 << 20, Configuration: raft.EncodeConfiguration(servers),
 			}, new(raft.InstallSnapshotResponse), rest)
 		}()

@@ -145,7 +145,8 @@ func (c *Cluster) open() (err error) {
 	}
 	c.contacts.witness.know(c.roster.founding())
 	if l := c.roster.level(); l > c.cfg.Level {
-		return directory.Errorf("open tables", directory.Newer, "the directory is at upgrade level %d, this version understands %d: upgrade this server", l, c.cfg.Level)
+		return directory.Errorf("open tables", directory.Newer,
+			"the directory is at upgrade level %d, this version understands %d: upgrade this server", l, c.cfg.Level)
 	}
 	if err := c.openLog(logs, c.cfg.files, hlog); err != nil {
 		return err
@@ -154,9 +155,10 @@ func (c *Cluster) open() (err error) {
 	if err != nil {
 		return err
 	}
-	c.trans = transport{fit: c.fit, onDisk: c.logs.onDisk, NetworkTransport: raft.NewNetworkTransportWithConfig(&raft.NetworkTransportConfig{
-		Stream: c.layer, MaxPool: maxPool, MaxRPCsInFlight: maxInFlight, Timeout: rpcTimeout, Logger: hlog,
-	})}
+	c.trans = transport{fit: c.fit, onDisk: c.logs.onDisk,
+		NetworkTransport: raft.NewNetworkTransportWithConfig(&raft.NetworkTransportConfig{
+			Stream: c.layer, MaxPool: maxPool, MaxRPCsInFlight: maxInFlight, Timeout: rpcTimeout, Logger: hlog,
+		})}
 	conf := c.raftConfig()
 	conf.Logger = hlog
 	if err := c.bootstrap(conf, cache, c.places); err != nil {

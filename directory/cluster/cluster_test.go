@@ -51,7 +51,8 @@ func newProvince(t *testing.T, n int) *province {
 		ids: map[string]*identity.Private{}, addrs: map[string]string{}, dirs: map[string]string{}, up: map[string]*server{},
 	}
 	p.genesis = directory.Genesis{
-		Version: 1, Province: directory.Text{VI: "Khánh Hòa"}, Prefix: "H32", GossipKey: make([]byte, directory.GossipKeySize), Created: 1,
+		Version: 1, Province: directory.Text{VI: "Khánh Hòa"}, Prefix: "H32",
+		GossipKey: make([]byte, directory.GossipKeySize), Created: 1,
 	}
 	for i := range n {
 		name := fmt.Sprintf("dir-%d", i+1)
@@ -60,7 +61,9 @@ func newProvince(t *testing.T, n int) *province {
 			t.Fatal(err)
 		}
 		p.ids[name], p.addrs[name], p.dirs[name] = id, fmt.Sprintf("10.0.0.%d:7400", i+1), t.TempDir()
-		p.genesis.Members = append(p.genesis.Members, directory.Member{Name: name, Identity: id.Public(), Addr: p.addrs[name]})
+		p.genesis.Members = append(p.genesis.Members, directory.Member{
+			Name: name, Identity: id.Public(), Addr: p.addrs[name],
+		})
 		p.book.Add(replication.Name(name), p.addrs[name], id.Public())
 	}
 	t.Cleanup(func() {
@@ -103,7 +106,9 @@ func (p *province) start(name string) *server {
 
 func (p *province) open(name string) (*server, error) {
 	p.t.Helper()
-	l, err := link.New(link.Config{Name: replication.Name(name), Identity: p.ids[name], Resolver: p.book, Conn: p.net.Listen(p.addrs[name])})
+	l, err := link.New(link.Config{
+		Name: replication.Name(name), Identity: p.ids[name], Resolver: p.book, Conn: p.net.Listen(p.addrs[name]),
+	})
 	if err != nil {
 		p.t.Fatal(err)
 	}
@@ -111,7 +116,9 @@ func (p *province) open(name string) (*server, error) {
 		ahead, _ := p.ahead.LoadOrStore(name, time.Duration(0))
 		return time.Now().Add(ahead.(time.Duration))
 	}
-	cfg := cluster.Config{Dir: p.dirs[name], Self: name, Genesis: p.genesis, Link: l, Log: p.log(name), SnapshotEvery: p.every, Now: now}
+	cfg := cluster.Config{
+		Dir: p.dirs[name], Self: name, Genesis: p.genesis, Link: l, Log: p.log(name), SnapshotEvery: p.every, Now: now,
+	}
 	cfg.SyncFirst = p.syncFirst
 	if f := p.files[name]; f != nil {
 		cfg = cluster.OnFiles(cfg, f)
@@ -183,12 +190,16 @@ func (p *province) found() {
 }
 
 func field(i int) *command.Publish {
-	return &command.Publish{Fields: []directory.Field{{ID: fmt.Sprintf("f%d", i), Name: directory.Text{VI: fmt.Sprint("lĩnh vực ", i)}}}}
+	return &command.Publish{
+		Fields: []directory.Field{{ID: fmt.Sprintf("f%d", i), Name: directory.Text{VI: fmt.Sprint("lĩnh vực ", i)}}},
+	}
 }
 
 // account is changed once by every request that takes effect: its version counts them.
 func (p *province) account() command.Command {
-	return &command.PutAccount{Account: directory.Account{ID: "count", Login: "count", Kind: directory.Citizen, Name: "Đếm", Verifier: "v"}}
+	return &command.PutAccount{
+		Account: directory.Account{ID: "count", Login: "count", Kind: directory.Citizen, Name: "Đếm", Verifier: "v"},
+	}
 }
 
 func (p *province) version(name string, f cluster.Freshness) (v uint64) {
@@ -284,7 +295,9 @@ func TestServersAgreeWhoeverIsAsked(t *testing.T) {
 func TestARequestTakesEffectOnceThroughChangesOfLeader(t *testing.T) {
 	synctest.Test(t, func(t *testing.T) {
 		p := newProvince(t, 3)
-		p.net.SetWeather(replicationtest.Weather{Loss: 0.03, Duplicate: 0.05, Latency: 2 * time.Millisecond, Jitter: 5 * time.Millisecond})
+		p.net.SetWeather(replicationtest.Weather{
+			Loss: 0.03, Duplicate: 0.05, Latency: 2 * time.Millisecond, Jitter: 5 * time.Millisecond,
+		})
 		p.startAll()
 		p.found()
 		const writers, each = 4, 25

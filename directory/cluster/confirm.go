@@ -161,7 +161,9 @@ func (f *confirmer) voters() (others []raft.Server, missing int) {
 		}
 		all++
 	}
-	slices.SortStableFunc(others, func(a, b raft.Server) int { return slices.Index(f.quick, b.ID) - slices.Index(f.quick, a.ID) })
+	slices.SortStableFunc(others, func(a, b raft.Server) int {
+		return slices.Index(f.quick, b.ID) - slices.Index(f.quick, a.ID)
+	})
 	f.quick = nil
 	return others, all/2 + 1 - self
 }

@@ -38,7 +38,8 @@ func TestNoElectionWithoutNeed(t *testing.T) {
 			time.Sleep(5 * time.Second)
 			p.propose(p.other(l), field(i%50))
 			if s := p.up[l].Status(); s.Term != term || s.Leader != l {
-				t.Fatalf("after %v the term goes from %d to %d, the leader from %s to %s", time.Since(start), term, s.Term, l, s.Leader)
+				t.Fatalf("after %v the term goes from %d to %d, the leader from %s to %s", time.Since(start), term,
+					s.Term, l, s.Leader)
 			}
 		}
 	})

@@ -62,7 +62,11 @@ func mixed(t *testing.T) (logs []*raft.Log) {
 	for i := range 400 {
 		switch i % 40 {
 		case 7:
-			add(&command.PutAccount{Account: directory.Account{ID: "a", Login: fmt.Sprint("login-", i/80), Kind: directory.Citizen, Name: fmt.Sprint("An ", i), Verifier: "v"}})
+			add(&command.PutAccount{
+				Account: directory.Account{
+					ID: "a", Login: fmt.Sprint("login-", i/80), Kind: directory.Citizen, Name: fmt.Sprint("An ", i), Verifier: "v",
+				},
+			})
 		case 19:
 			add(&command.CutEdition{Number: uint64(1 + i/40)})
 		case 30:

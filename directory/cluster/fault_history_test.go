@@ -51,7 +51,9 @@ func TestNoFaultIsSeenFromOutside(t *testing.T) {
 	for seed := range seeds {
 		t.Run(fmt.Sprint("seed ", seed), func(t *testing.T) {
 			synctest.Test(t, func(t *testing.T) {
-				r := &trial{province: newProvince(t, 3+2*int(seed%2)), chance: rand.New(rand.NewPCG(seed, 7)), where: map[string]bool{}}
+				r := &trial{
+					province: newProvince(t, 3+2*int(seed%2)), chance: rand.New(rand.NewPCG(seed, 7)), where: map[string]bool{},
+				}
 				r.every = 64
 				r.startAll()
 				r.found()
@@ -112,7 +114,8 @@ func (r *trial) trouble() {
 		}
 	}
 	r.net.SetWeather(replicationtest.Weather{
-		Loss: 0.1 * float64(r.roll(2)), Duplicate: 0.05, Latency: time.Duration(r.roll(10)) * time.Millisecond, Jitter: time.Duration(1+r.roll(20)) * time.Millisecond,
+		Loss: 0.1 * float64(r.roll(2)), Duplicate: 0.05, Latency: time.Duration(r.roll(10)) * time.Millisecond,
+		Jitter: time.Duration(1+r.roll(20)) * time.Millisecond,
 	})
 	if at, s := r.at(); r.roll(2) == 0 {
 		if err := s.Snapshot(); err != nil {
@@ -200,7 +203,11 @@ func (r *trial) put(client int, key, value string) {
 	defer cancel()
 	_, s := r.at()
 	id, called := cluster.NewRequest(), r.tick()
-	c := &command.PutAccount{Account: directory.Account{ID: directory.AccountID(key), Login: "login-" + key, Kind: directory.Citizen, Name: value, Verifier: "v"}}
+	c := &command.PutAccount{
+		Account: directory.Account{
+			ID: directory.AccountID(key), Login: "login-" + key, Kind: directory.Citizen, Name: value, Verifier: "v",
+		},
+	}
 	first, err := s.Propose(ctx, id, c)
 	var out output
 	var a directory.Account

@@ -18,17 +18,22 @@ import (
 func TestFormatsOfSessionsAndPlacesStay(t *testing.T) {
 	body := []byte{0xa1, 1, 7}
 	q := questions{[]numbered{
-		{1, ask{Kind: command.KindCutEdition, Request: command.RequestID{1}, Body: body}}, {2, ask{Read: linearizable}}, {3, ask{Read: wholeTables}},
+		{1, ask{Kind: command.KindCutEdition, Request: command.RequestID{1}, Body: body}},
+		{2, ask{Read: linearizable}}, {3, ask{Read: wholeTables}},
 	}}
 	a := answers{[]answered{
 		{2, reply{Index: 9}}, {1, reply{Result: state.Result{Index: 9, Value: body}}},
-		{3, reply{Result: state.Result{Index: 9, Failure: directory.Errorf("publish", directory.Conflict, "x")}}}, {4, reply{NotLeader: true}}, {5, reply{Index: 9, Size: 100}},
+		{3, reply{Result: state.Result{Index: 9, Failure: directory.Errorf("publish", directory.Conflict, "x")}}},
+		{4, reply{NotLeader: true}}, {5, reply{Index: 9, Size: 100}},
 	}}
 	for name, v := range map[string]any{"questions": q, "answers": a} {
 		golden.Check(t, name, must(wire.Marshal(v)))
 	}
 	servers := raft.Configuration{Servers: []raft.Server{{Suffrage: raft.Voter, ID: "dir-1", Address: "dir-1"}}}
-	p := &place{Version: placeVersion, Index: 9, Term: 2, Servers: raft.EncodeConfiguration(servers), ServersIndex: 1, Stands: 8, Received: 100}
+	p := &place{
+		Version: placeVersion, Index: 9, Term: 2, Servers: raft.EncodeConfiguration(servers), ServersIndex: 1,
+		Stands: 8, Received: 100,
+	}
 	b := must(p.bytes())
 	golden.Check(t, "place", b)
 	got, err := readPlace(b)

@@ -99,7 +99,8 @@ func (f *forwarder) ask(ctx context.Context, op string, a ask) (reply, error) {
 		case <-f.ctx.Done():
 			return reply{}, ErrClosed
 		case <-ctx.Done():
-			return reply{}, directory.Errorf(op, directory.NoLeader, "no majority of the directory's servers can be reached just now: try again later")
+			return reply{}, directory.Errorf(op, directory.NoLeader,
+				"no majority of the directory's servers can be reached just now: try again later")
 		}
 	}
 }

@@ -107,7 +107,8 @@ func (h *healer) catchUp() error {
 		h.restore = true
 		return nil
 	}
-	h.log.Error("the tables were lost: they are fetched from another server, and this one takes no part until then", "tables", have, "log_begins", want)
+	h.log.Error("the tables were lost: they are fetched from another server, and this one takes no part until then",
+		"tables", have, "log_begins", want)
 	return h.heal(want)
 }
 
@@ -133,7 +134,8 @@ func (h *healer) heal(want uint64) error {
 		select {
 		case <-time.After(healPause):
 		case <-patience:
-			return fmt.Errorf("the tables of this server are lost and no other server could give them: start the others first, or restore a backup: %w", errors.Join(all...))
+			return fmt.Errorf("the tables of this server are lost and no other server could give them: "+
+				"start the others first, or restore a backup: %w", errors.Join(all...))
 		}
 	}
 }
@@ -181,7 +183,8 @@ func (h *healer) mayTake(o *origin) error {
 	case o.Genesis != h.genesis:
 		return errors.New("its tables are of another genesis: give every server the same genesis file")
 	case known != (digest.Digest{}) && o.Founding != known:
-		return errors.New("its tables are of another founding or recovery of the same province, whose data must not mix with this server's")
+		return errors.New("its tables are of another founding or recovery of the same province, " +
+			"whose data must not mix with this server's")
 	}
 	return nil
 }

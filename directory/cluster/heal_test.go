@@ -97,7 +97,9 @@ func TestTablesOfAnotherFoundingAreNotFetched(t *testing.T) {
 		for i, p := range []*province{right, wrong} {
 			p.every = 40
 			p.startAll()
-			p.propose("dir-1", &command.Found{Genesis: p.genesis, Secret: bytes.Repeat([]byte{byte(i + 1)}, command.SecretSize)})
+			p.propose("dir-1", &command.Found{
+				Genesis: p.genesis, Secret: bytes.Repeat([]byte{byte(i + 1)}, command.SecretSize),
+			})
 			for i := range 120 {
 				p.propose("dir-1", field(i))
 			}

@@ -165,10 +165,16 @@ func (h *history) check(t *testing.T) {
 // TestTheModelTellsFaults: what the checker is for, it finds.
 func TestTheModelTellsFaults(t *testing.T) {
 	w := func(call, end int64, value string, version uint64) porcupine.Operation {
-		return porcupine.Operation{Input: input{kind: put, key: "a", value: value}, Call: call, Return: end, Output: output{known: true, version: version}}
+		return porcupine.Operation{
+			Input: input{kind: put, key: "a", value: value}, Call: call, Return: end,
+			Output: output{known: true, version: version},
+		}
 	}
 	r := func(call, end int64, value string, version uint64) porcupine.Operation {
-		return porcupine.Operation{Input: input{kind: get, key: "a"}, Call: call, Return: end, Output: output{known: true, value: value, version: version}}
+		return porcupine.Operation{
+			Input: input{kind: get, key: "a"}, Call: call, Return: end,
+			Output: output{known: true, value: value, version: version},
+		}
 	}
 	lost := w(3, math.MaxInt64, "y", 0)
 	lost.Output = output{}
@@ -183,7 +189,9 @@ func TestTheModelTellsFaults(t *testing.T) {
 		"a change lost":                   {[]porcupine.Operation{w(1, 2, "x", 1), r(3, 4, "", 0)}, false},
 		"an unknown change that happened": {[]porcupine.Operation{w(1, 2, "x", 1), lost, r(5, 6, "y", 2)}, true},
 		"an unknown change that did not":  {[]porcupine.Operation{w(1, 2, "x", 1), lost, r(5, 6, "x", 1)}, true},
-		"one that came and went":          {[]porcupine.Operation{w(1, 2, "x", 1), lost, r(5, 6, "y", 2), r(7, 8, "x", 1)}, false},
+		"one that came and went": {
+			[]porcupine.Operation{w(1, 2, "x", 1), lost, r(5, 6, "y", 2), r(7, 8, "x", 1)}, false,
+		},
 	} {
 		if got := porcupine.CheckOperations(model(), c.ops); got != c.ok {
 			t.Errorf("%s: %v, want %v", what, got, c.ok)

@@ -46,7 +46,9 @@ func entry(t testing.TB, index uint64, c command.Command) *raft.Log {
 }
 
 func publish(i int) *command.Publish {
-	return &command.Publish{Fields: []directory.Field{{ID: fmt.Sprint("f", i), Name: directory.Text{VI: strings.Repeat("x", 1000)}}}}
+	return &command.Publish{
+		Fields: []directory.Field{{ID: fmt.Sprint("f", i), Name: directory.Text{VI: strings.Repeat("x", 1000)}}},
+	}
 }
 
 func rows(t testing.TB, db *tables.DB) map[string]string {
@@ -162,7 +164,9 @@ func writtenOut(t testing.TB) ([]byte, map[string]string) {
 	t.Helper()
 	db := openDB(t, t.TempDir())
 	m, shut := openMachine(t, db)
-	m.ApplyBatch([]*raft.Log{entry(t, 2, &command.Found{Genesis: directorytest.Genesis(1)}), entry(t, 3, &command.CutEdition{Number: 1})})
+	m.ApplyBatch([]*raft.Log{
+		entry(t, 2, &command.Found{Genesis: directorytest.Genesis(1)}), entry(t, 3, &command.CutEdition{Number: 1}),
+	})
 	var b bytes.Buffer
 	noError(t, m.t.Read(func(r state.Reader, index uint64) error {
 		_, err := tables.WriteSnapshot(&b, r, index)
@@ -228,7 +232,9 @@ func TestAReaderSeesWholeEntries(t *testing.T) {
 	}
 	m.ApplyBatch([]*raft.Log{entry(t, 1, &command.Found{Genesis: directorytest.Genesis(1)})})
 	for i := uint64(2); i <= n; i += 3 {
-		m.ApplyBatch([]*raft.Log{entry(t, i, publish(int(i))), entry(t, i+1, publish(int(i+1))), entry(t, i+2, publish(int(i+2)))})
+		m.ApplyBatch([]*raft.Log{
+			entry(t, i, publish(int(i))), entry(t, i+1, publish(int(i+1))), entry(t, i+2, publish(int(i+2))),
+		})
 	}
 	close(done)
 	readers.Wait()

@@ -65,7 +65,9 @@ func (l *leaders) replicate() {
 		}
 		return
 	}
-	req := &raft.AppendEntriesRequest{Term: l.term, PrevLogEntry: l.next - 1, PrevLogTerm: l.terms[l.next-2], LeaderCommitIndex: l.commit}
+	req := &raft.AppendEntriesRequest{
+		Term: l.term, PrevLogEntry: l.next - 1, PrevLogTerm: l.terms[l.next-2], LeaderCommitIndex: l.commit,
+	}
 	to := min(l.next+l.upTo(5), l.last())
 	for i := l.next; i <= to; i++ {
 		e := entry(l.t, i, publish(int(i)))

@@ -120,7 +120,8 @@ func (s *logStore) fit() error {
 		return err
 	}
 	if first > p.Index {
-		return fmt.Errorf("%w: the snapshot ends at entry %d, but the log begins at %d; set the data folder aside and let this server join anew", raftlog.ErrDamaged, p.Index, first)
+		return fmt.Errorf("%w: the snapshot ends at entry %d, but the log begins at %d; "+
+			"set the data folder aside and let this server join anew", raftlog.ErrDamaged, p.Index, first)
 	}
 	if last >= p.Index {
 		var l raft.Log

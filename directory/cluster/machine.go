@@ -31,7 +31,10 @@ type machine struct {
 var _ raft.BatchingFSM = (*machine)(nil)
 
 func newMachine(db *tables.DB) (*machine, error) {
-	m := &machine{restored: func() error { return nil }, durable: func(uint64) error { return nil }, changed: make(chan struct{}), stopped: make(chan struct{})}
+	m := &machine{
+		restored: func() error { return nil }, durable: func(uint64) error { return nil },
+		changed: make(chan struct{}), stopped: make(chan struct{}),
+	}
 	var err error
 	if m.applied, err = db.Applied(); err != nil {
 		return nil, err

@@ -64,7 +64,8 @@ func (m *member) wait(ctx context.Context, index uint64) error {
 		case <-m.ctx.Done():
 			return ErrClosed
 		case <-ctx.Done():
-			return directory.Errorf("read", directory.NoLeader, "this server is behind and has not caught up in time: try again, or ask another")
+			return directory.Errorf("read", directory.NoLeader,
+				"this server is behind and has not caught up in time: try again, or ask another")
 		}
 	}
 }

@@ -109,7 +109,8 @@ func (c *contacts) transfer(to string) error {
 	case !slices.ContainsFunc(c.roster.electors(), func(m directory.Member) bool { return m.Name == to }):
 		return directory.Errorf("transfer leadership", directory.NotFound, "%s is none of the voting servers", to)
 	case !c.ready(to):
-		return directory.Errorf("transfer leadership", directory.Conflict, "%s does not answer or is behind: look at motcua directory status", to)
+		return directory.Errorf("transfer leadership", directory.Conflict,
+			"%s does not answer or is behind: look at motcua directory status", to)
 	default:
 		err = c.raft.LeadershipTransferToServer(raft.ServerID(to), raft.ServerAddress(to)).Error()
 	}
@@ -135,7 +136,8 @@ func (c *Cluster) MayLeave(name string) error {
 	}
 	dead := slices.DeleteFunc(slices.Clone(rest), c.contacts.alive)
 	return directory.Errorf("leave", directory.Conflict,
-		"of the %d servers that would stay, %v do not answer, and the rest are not a majority: start them again, or let a new server join first", len(rest), dead)
+		"of the %d servers that would stay, %v do not answer, and the rest are not a majority: "+
+			"start them again, or let a new server join first", len(rest), dead)
 }
 
 // ServerStatus is a server of the directory, as this one sees it.
@@ -164,7 +166,10 @@ func (c *Cluster) Servers() (out []ServerStatus) {
 	commit := c.committed()
 	for _, s := range c.roster.servers() {
 		name := s.Member.Name
-		v := ServerStatus{Name: name, Addr: s.Member.Addr, State: s.State.String(), Role: role(name, leader, in), Alive: c.contacts.alive(name)}
+		v := ServerStatus{
+			Name: name, Addr: s.Member.Addr, State: s.State.String(), Role: role(name, leader, in),
+			Alive: c.contacts.alive(name),
+		}
 		if name == c.cfg.Self {
 			v.Index, v.Version, v.Level = commit, c.cfg.Version, c.cfg.Level
 		} else if seen := c.contacts.witness.seen(name); !seen.At.IsZero() {

@@ -57,7 +57,10 @@ func (c *Cluster) Backup(officesKey *record.Record, size func(int64), to io.Writ
 		return err
 	}
 	defer f.Close()
-	h := BackupHead{Version: 1, Genesis: genesis, Index: index, Created: c.cfg.Now().UnixMilli(), Program: c.cfg.Version, Size: uint64(n)}
+	h := BackupHead{
+		Version: 1, Genesis: genesis, Index: index, Created: c.cfg.Now().UnixMilli(), Program: c.cfg.Version,
+		Size: uint64(n),
+	}
 	h.OfficesKey = officesKey
 	err = c.local(func(r state.Reader, _ uint64) error {
 		done, err := state.Complete(r)

@@ -24,7 +24,8 @@ import (
 
 func TestMemberFormatsStay(t *testing.T) {
 	me := tell{
-		Version: 1, Genesis: digest.Of([]byte("g")), Founding: digest.Of([]byte("f")), Term: 3, Index: 900, Level: 2, Program: "1.2.3",
+		Version: 1, Genesis: digest.Of([]byte("g")), Founding: digest.Of([]byte("f")), Term: 3, Index: 900, Level: 2,
+		Program: "1.2.3",
 	}
 	asks := me
 	asks.Starting, asks.Transfer, asks.Anyone = true, "dir-2", true
@@ -32,23 +33,33 @@ func TestMemberFormatsStay(t *testing.T) {
 	if err != nil {
 		t.Fatal(err)
 	}
-	head, err := BackupHead{Version: 1, Genesis: g, Index: 9, Created: 1_795_000_000_000, Edition: 4, Epoch: 1, Program: "1.2.3", Size: 77}.bytes()
+	head, err := BackupHead{Version: 1, Genesis: g, Index: 9, Created: 1_795_000_000_000, Edition: 4, Epoch: 1,
+		Program: "1.2.3", Size: 77}.bytes()
 	if err != nil {
 		t.Fatal(err)
 	}
 	golden.Check(t, "backup-head", head)
-	now, chain := digest.Of([]byte("now")), []edition.SignedSuccession{directorytest.Succeed(t, edition.TrustOf(directorytest.Genesis(3)), []byte{1, 2, 4}, 1, 2)}
-	left := told{Self: tell{Version: 1, Genesis: me.Genesis, Founding: me.Founding}, Left: 7, Reason: "x", Now: &now, Recovery: &chain[0]}
+	now, chain := digest.Of([]byte("now")), []edition.SignedSuccession{
+		directorytest.Succeed(t, edition.TrustOf(directorytest.Genesis(3)), []byte{1, 2, 4}, 1, 2),
+	}
+	left := told{
+		Self: tell{Version: 1, Genesis: me.Genesis, Founding: me.Founding}, Left: 7, Reason: "x", Now: &now,
+		Recovery: &chain[0],
+	}
 	if b, err := wire.Marshal(left); err != nil || len(b) > maxTold {
 		t.Errorf("an answer about leaving has %d bytes, %v", len(b), err)
 	} else {
 		golden.Check(t, "told-left", b)
 	}
 	golden.Check(t, "witness-founding", must(wire.Marshal(memories{Version: 1, Founding: me.Founding})))
-	golden.Check(t, "reply-origin", must(wire.Marshal(reply{Index: 9, Size: 100, Origin: &origin{me.Genesis, me.Founding}})))
+	golden.Check(t, "reply-origin",
+		must(wire.Marshal(reply{Index: 9, Size: 100, Origin: &origin{me.Genesis, me.Founding}})))
 	for name, v := range map[string]any{
-		"tell":    asks,
-		"told":    told{Self: me, Known: true, Term: 2, Index: 800, Left: 7, Reason: "máy hỏng", Failure: directory.Errorf("transfer leadership", directory.Conflict, "x")},
+		"tell": asks,
+		"told": told{
+			Self: me, Known: true, Term: 2, Index: 800, Left: 7, Reason: "máy hỏng",
+			Failure: directory.Errorf("transfer leadership", directory.Conflict, "x"),
+		},
 		"witness": memories{Version: 1, All: []memory{{Key: digest.Of([]byte("k")), Name: "dir-2", Term: 3, Index: 900}}},
 	} {
 		b, err := wire.Marshal(v)
@@ -69,7 +80,8 @@ func TestAWitnessRemembersTheMost(t *testing.T) {
 	if err != nil {
 		t.Fatal(err)
 	}
-	for _, m := range []memory{{key, "dir-2", 2, 10}, {key, "dir-2", 3, 40}, {key, "dir-2", 3, 20}, {key, "dir-2", 0, 0}} {
+	for _, m := range []memory{{key, "dir-2", 2, 10}, {key, "dir-2", 3, 40}, {key, "dir-2", 3, 20},
+		{key, "dir-2", 0, 0}} {
 		w.remember(m, sighting{At: time.Now(), Index: m.Index})
 	}
 	for i := range 2 * maxRemembered {

@@ -167,7 +167,9 @@ func (o *offline) steps(self string, draw DrawUp) (steps []func() error, err err
 
 // keepPlace has Raft begin at an index with one server.
 func (o *offline) keepPlace(self string, index uint64) error {
-	servers := raft.Configuration{Servers: []raft.Server{{Suffrage: raft.Voter, ID: raft.ServerID(self), Address: raft.ServerAddress(self)}}}
+	servers := raft.Configuration{
+		Servers: []raft.Server{{Suffrage: raft.Voter, ID: raft.ServerID(self), Address: raft.ServerAddress(self)}},
+	}
 	to, err := o.places.Create(raft.SnapshotVersionMax, index, o.term, servers, 1, nil)
 	if err != nil {
 		return err

@@ -61,7 +61,8 @@ type Replaced struct {
 }
 
 func (r *Replaced) Error() string {
-	return fmt.Sprintf("this server's keys were replaced with epoch %d, and the new ones are not here: it takes no part any more; "+
+	return fmt.Sprintf("this server's keys were replaced with epoch %d, and the new ones are not here: "+
+		"it takes no part any more; "+
 		"start it with the identity that it was given then (%s), or dismiss it and let it join anew", r.Epoch, r.By.Short())
 }
 
@@ -211,7 +212,8 @@ func (c *contacts) greet(name string, t tell) error {
 	case t.Genesis != c.genesis:
 		err = errors.New("it has another genesis: give every server the same genesis file")
 	case mine != (digest.Digest{}) && t.Founding != (digest.Digest{}) && mine != t.Founding:
-		err = errors.New("it is of another founding or recovery of the same province, whose data must not mix with this one's: stop the one that is wrong")
+		err = errors.New("it is of another founding or recovery of the same province, " +
+			"whose data must not mix with this one's: stop the one that is wrong")
 	}
 	if c.peers.meet(name, err) {
 		c.log.Error("a server is not of this directory and is turned away", "peer", name, "err", err)
@@ -233,7 +235,9 @@ func (t told) leave() error {
 	if t.Now != nil {
 		return &Replaced{By: *t.Now, Epoch: t.Left}
 	}
-	return fmt.Errorf("this server has left the directory since epoch %d (%s): it takes no part any more; its data folder may be removed, and to come back it must join with a new identity and an empty data folder", t.Left, t.Reason)
+	return fmt.Errorf("this server has left the directory since epoch %d (%s): it takes no part any more; "+
+		"its data folder may be removed, and to come back it must join with a new identity and an empty data folder",
+		t.Left, t.Reason)
 }
 
 // remember keeps what a server has said of itself.

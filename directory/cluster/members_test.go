@@ -20,7 +20,9 @@ func TestTwoFoundingsDoNotMix(t *testing.T) {
 		wrong.genesis, wrong.ids, wrong.book = right.genesis, right.ids, right.book
 		for i, p := range []*province{right, wrong} {
 			p.startAll()
-			p.propose("dir-1", &command.Found{Genesis: p.genesis, Secret: bytes.Repeat([]byte{byte(i + 1)}, command.SecretSize)})
+			p.propose("dir-1", &command.Found{
+				Genesis: p.genesis, Secret: bytes.Repeat([]byte{byte(i + 1)}, command.SecretSize),
+			})
 			p.propose("dir-1", field(1))
 		}
 		wrong.propose("dir-2", field(66))

@@ -68,7 +68,8 @@ func readPlace(b []byte) (*place, error) {
 	}
 	p := new(place)
 	if err := wire.UnmarshalVersioned(b[:n], p, placeVersion); err != nil {
-		return nil, directory.Errorf("read snapshot", directory.Newer, "%v: a later version wrote it: upgrade this server", err)
+		return nil, directory.Errorf("read snapshot", directory.Newer,
+			"%v: a later version wrote it: upgrade this server", err)
 	}
 	return p, nil
 }
@@ -127,12 +128,15 @@ func (s *places) stands() (index uint64, filed bool) {
 }
 
 // Create implements raft.SnapshotStore.
-func (s *places) Create(v raft.SnapshotVersion, index, term uint64, servers raft.Configuration, serversIndex uint64, _ raft.Transport) (raft.SnapshotSink, error) {
+func (s *places) Create(
+	v raft.SnapshotVersion, index, term uint64, servers raft.Configuration, serversIndex uint64, _ raft.Transport,
+) (raft.SnapshotSink, error) {
 	if v != raft.SnapshotVersionMax {
 		return nil, directory.Errorf("take snapshot", directory.Newer, "version %d is not known: upgrade this server", v)
 	}
 	return &sink{s: s, p: &place{
-		Version: placeVersion, Index: index, Term: term, Servers: raft.EncodeConfiguration(servers), ServersIndex: serversIndex,
+		Version: placeVersion, Index: index, Term: term, Servers: raft.EncodeConfiguration(servers),
+		ServersIndex: serversIndex,
 	}}, nil
 }
 

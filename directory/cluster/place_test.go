@@ -34,11 +34,14 @@ func openFollower(t *testing.T, dir string) *follower {
 	logs := filepath.Join(dir, "raft")
 	s, m, shut := openBoth(t, logs, openDB(t, filepath.Join(dir, "tables")))
 	if s.last() == nil {
-		m.ApplyBatch([]*raft.Log{entry(t, 1, &command.Found{Genesis: directorytest.Genesis(1)}), entry(t, 2, publish(2)), entry(t, 3, publish(3))})
+		m.ApplyBatch([]*raft.Log{
+			entry(t, 1, &command.Found{Genesis: directorytest.Genesis(1)}), entry(t, 2, publish(2)), entry(t, 3, publish(3)),
+		})
 		take(t, s, 3, func(k *sink) error { return (&snapshot{m.t, m.applied}).Persist(k) })
 	}
 	conf := raft.DefaultConfig()
-	conf.LocalID, conf.Logger, conf.NoSnapshotRestoreOnStart = "dir-2", raftlog.NewLogger(slog.New(slog.DiscardHandler)), true
+	conf.LocalID, conf.Logger, conf.NoSnapshotRestoreOnStart = "dir-2",
+		raftlog.NewLogger(slog.New(slog.DiscardHandler)), true
 	conf.TrailingLogs = 2
 	w, err := raftlog.Open(logs, testKey, raftlog.DiskFiles(), conf.Logger)
 	if err != nil {
@@ -107,7 +110,9 @@ func (f *follower) trySendTables(leads, index, term uint64) error {
 	}
 	defer file.Close()
 	req := &raft.InstallSnapshotRequest{
-		RPCHeader:       raft.RPCHeader{ProtocolVersion: raft.ProtocolVersionMax, ID: []byte("dir-1"), Addr: []byte("dir-1")},
+		RPCHeader: raft.RPCHeader{
+			ProtocolVersion: raft.ProtocolVersionMax, ID: []byte("dir-1"), Addr: []byte("dir-1"),
+		},
 		SnapshotVersion: raft.SnapshotVersionMax, Term: leads, LastLogIndex: index, LastLogTerm: term, Size: size,
 		Configuration: raft.EncodeConfiguration(raft.Configuration{}), ConfigurationIndex: 1,
 	}

@@ -61,7 +61,9 @@ func (rc *reconciler) nextStep(rows []directory.Server, in map[string]raft.Serve
 	return rc.nextRemoval(rows, in)
 }
 
-func (rc *reconciler) nextRemoval(rows []directory.Server, in map[string]raft.ServerSuffrage) func(index uint64) error {
+func (rc *reconciler) nextRemoval(
+	rows []directory.Server, in map[string]raft.ServerSuffrage,
+) func(index uint64) error {
 	for name, suffrage := range in {
 		i := slices.IndexFunc(rows, func(s directory.Server) bool { return s.Member.Name == name })
 		if i >= 0 && rows[i].State != directory.Left || suffrage == raft.Voter && !rc.canLose(name, in) {

@@ -64,7 +64,8 @@ func TestAServerWithAProvinceInItStarts(t *testing.T) {
 	if err != nil {
 		t.Fatal(err)
 	}
-	t.Logf("%d accounts and %d tracks planted in %v", size.Accounts, size.Tracks, time.Since(began).Round(time.Millisecond))
+	t.Logf("%d accounts and %d tracks planted in %v", size.Accounts, size.Tracks,
+		time.Since(began).Round(time.Millisecond))
 	for range 2 { // the second start finds what the first has left
 		c := exec.Command(os.Args[0], "-test.run=^TestAServerWithAProvinceInItStarts$", "-test.v")
 		c.Env = append(os.Environ(), restartIn+"="+dir)
@@ -91,7 +92,9 @@ func restart(t *testing.T, dir string) {
 		t.Fatal(err)
 	}
 	book := replicationtest.NewBook()
-	l, err := link.New(link.Config{Name: replication.Name(name), Identity: directorytest.Identity(10), Resolver: book, Conn: conn})
+	l, err := link.New(link.Config{
+		Name: replication.Name(name), Identity: directorytest.Identity(10), Resolver: book, Conn: conn,
+	})
 	if err != nil {
 		t.Fatal(err)
 	}

@@ -132,7 +132,8 @@ func (ro *roster) mayPropose(cmd command.Command) error {
 	ro.levelSeen.Store(have) // it does not go down
 	if need > have {
 		return directory.Errorf(cmd.Kind().String(), directory.Conflict,
-			"not before every server is upgraded: it needs upgrade level %d, the directory is at %d; see motcua directory status", need, have)
+			"not before every server is upgraded: it needs upgrade level %d, the directory is at %d; "+
+				"see motcua directory status", need, have)
 	}
 	return nil
 }

@@ -52,7 +52,8 @@ func (l *layer) serve(ctx context.Context, from link.Caller, s *link.Stream) {
 		return
 	}
 	if h.Genesis != l.c.genesis {
-		l.c.log.Error("a server of another genesis was turned away: give every server the same genesis file", "peer", from.Peer.Name)
+		l.c.log.Error("a server of another genesis was turned away: give every server the same genesis file", "peer",
+			from.Peer.Name)
 		s.Cancel()
 		return
 	}

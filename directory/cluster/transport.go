@@ -29,7 +29,9 @@ var errShortened = errors.New("the log was shortened meanwhile")
 
 // AppendEntries implements raft.Transport. Nothing is said to be committed that this server, if it counts itself,
 // might still lose. Raft goes on behind the last entry that the request holds when it returns.
-func (t transport) AppendEntries(id raft.ServerID, to raft.ServerAddress, a *raft.AppendEntriesRequest, r *raft.AppendEntriesResponse) error {
+func (t transport) AppendEntries(
+	id raft.ServerID, to raft.ServerAddress, a *raft.AppendEntriesRequest, r *raft.AppendEntriesResponse,
+) error {
 	if err := t.fit(); err != nil {
 		return err
 	}
@@ -48,7 +50,9 @@ func (t transport) AppendEntries(id raft.ServerID, to raft.ServerAddress, a *raf
 }
 
 // RequestVote implements raft.Transport.
-func (t transport) RequestVote(id raft.ServerID, to raft.ServerAddress, a *raft.RequestVoteRequest, r *raft.RequestVoteResponse) error {
+func (t transport) RequestVote(
+	id raft.ServerID, to raft.ServerAddress, a *raft.RequestVoteRequest, r *raft.RequestVoteResponse,
+) error {
 	if err := t.fit(); err != nil {
 		return err
 	}
@@ -56,7 +60,9 @@ func (t transport) RequestVote(id raft.ServerID, to raft.ServerAddress, a *raft.
 }
 
 // RequestPreVote implements raft.WithPreVote.
-func (t transport) RequestPreVote(id raft.ServerID, to raft.ServerAddress, a *raft.RequestPreVoteRequest, r *raft.RequestPreVoteResponse) error {
+func (t transport) RequestPreVote(
+	id raft.ServerID, to raft.ServerAddress, a *raft.RequestPreVoteRequest, r *raft.RequestPreVoteResponse,
+) error {
 	if err := t.fit(); err != nil {
 		return err
 	}

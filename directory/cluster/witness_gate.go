@@ -46,7 +46,8 @@ func (c *contacts) passGate(mine stands) {
 		}
 		if time.Since(said) > complainEvery {
 			said = time.Now()
-			c.log.Warn("this server waits for others: they must confirm that its data is not an old copy; start them and check the network", "answered", len(answered))
+			c.log.Warn("this server waits for others: they must confirm that its data is not an old copy; "+
+				"start them and check the network", "answered", len(answered))
 		}
 		select {
 		case <-time.After(askPause):
@@ -103,7 +104,10 @@ func (c *contacts) askRound(mine stands, answered map[string]bool) (bool, error)
 		}
 	}
 	if strange >= edition.Majority(len(members)) {
-		return false, errors.New("most of the other servers are of another founding of this province, and this one's data must not mix with theirs: it must join them anew, with a new identity and an empty data folder")
+		return false, errors.New(
+			"most of the other servers are of another founding of this province, " +
+				"and this one's data must not mix with theirs: it must join them anew, " +
+				"with a new identity and an empty data folder")
 	}
 	return false, nil
 }
@@ -132,8 +136,10 @@ func judge(name string, t told, mine stands) error {
 	case t.Left > 0:
 		return t.leave()
 	case t.Known && (t.Term > mine.term || t.Index > mine.index):
-		return fmt.Errorf("this server's data is an old copy or was lost: %s remembers it at entry %d of term %d, it has entry %d of term %d. "+
-			"What it once acknowledged is gone, so it may not vote again: dismiss it with motcua directory leave at another server, "+
+		return fmt.Errorf("this server's data is an old copy or was lost: "+
+			"%s remembers it at entry %d of term %d, it has entry %d of term %d. "+
+			"What it once acknowledged is gone, so it may not vote again: "+
+			"dismiss it with motcua directory leave at another server, "+
 			"and let it join anew with a new identity and an empty data folder", name, t.Index, t.Term, mine.index, mine.term)
 	}
 	return nil

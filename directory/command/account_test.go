@@ -27,7 +27,8 @@ func grant() directory.Grant {
 
 func key() *directory.Factor {
 	return &directory.Factor{
-		ID: "k", Kind: directory.WebAuthn, Label: "khoá", Credential: []byte{1}, PublicKey: []byte{2}, SignCount: 3, Flags: 5,
+		ID: "k", Kind: directory.WebAuthn, Label: "khoá", Credential: []byte{1}, PublicKey: []byte{2},
+		SignCount: 3, Flags: 5,
 		Transports: []string{"usb"}, RP: "xa.example", AAGUID: bytes.Repeat([]byte{9}, 16),
 	}
 }
@@ -43,18 +44,24 @@ func accountCommands() []command.Command {
 		&command.MakeAccount{Account: made, Replace: true},
 		&command.EditAccount{ID: "a1", By: by(), Profile: command.Profile{Login: &login, Name: &name}},
 		&command.SetPassword{ID: "a1", By: by(), Verifier: phc},
-		&command.SetPassword{ID: "a1", By: command.By{Actor: directory.Actor{Office: "H32.22327"}}, Verifier: phc, Code: hash},
+		&command.SetPassword{
+			ID: "a1", By: command.By{Actor: directory.Actor{Office: "H32.22327"}}, Verifier: phc, Code: hash,
+		},
 		&command.ChangeFactor{ID: "a1", By: by(), Add: key(), Recovery: []digest.Digest{hash}},
 		&command.ChangeFactor{ID: "a1", By: by(), Use: hash},
 		&command.ChangeFactor{ID: "a1", Remove: "k"},
-		&command.ChangeGrants{ID: "a1", By: by(), Add: []directory.Grant{grant()}, Remove: []directory.Grant{grant()}, Reason: "QĐ 8"},
+		&command.ChangeGrants{
+			ID: "a1", By: by(), Add: []directory.Grant{grant()}, Remove: []directory.Grant{grant()}, Reason: "QĐ 8",
+		},
 		&command.Delegate{By: by(), Delegation: delegation},
 		&command.Delegate{By: by(), Delegation: directory.Delegation{ID: "d1", From: "a1"}, End: "đã về"},
 		&command.CloseAccount{ID: "a1", By: by(), Reason: "nghỉ hưu"},
 		&command.CloseAccount{ID: "a1", Open: true, Reason: "về"},
 		&command.IssueReset{Login: "an.nguyen", By: by(), Hash: hash, Expires: 1_795_000_000},
 		&command.MergeAccounts{Survivor: "a1", Merged: "a2", Reason: "hai lần"},
-		&command.AccountRules{Policy: &directory.FactorPolicy{Needs: []directory.FactorNeed{{Role: directory.Admin, From: "2027-01-01"}}}},
+		&command.AccountRules{
+			Policy: &directory.FactorPolicy{Needs: []directory.FactorNeed{{Role: directory.Admin, From: "2027-01-01"}}},
+		},
 		&command.AccountRules{Index: 500},
 	}
 }
@@ -114,22 +121,26 @@ func TestWhatAskersChooseIsBounded(t *testing.T) {
 		"a login in capitals":           spoil(func(a *directory.Account) { a.Login = "An" }),
 		"a telephone number with marks": spoil(func(a *directory.Account) { a.Phone = "0905.000.001" }),
 		"an e-mail address without at":  spoil(func(a *directory.Account) { a.Email = "an.example.vn" }),
-		"nobody who asks":               &command.SetPassword{ID: "a1", By: command.By{Actor: directory.Actor{Office: "H32.1", Account: "a1"}}, Verifier: phc},
-		"no verifier":                   &command.SetPassword{ID: "a1", By: by(), Verifier: "secret"},
-		"a code by somebody signed in":  &command.SetPassword{ID: "a1", By: by(), Verifier: phc, Code: hash},
-		"two changes of factors":        &command.ChangeFactor{ID: "a1", By: by(), Add: key(), Remove: "k"},
-		"no change of factors":          &command.ChangeFactor{ID: "a1", By: by()},
-		"a short secret":                factor(func(f *directory.Factor) { *f = directory.Factor{ID: "t", Kind: directory.TOTP, Secret: []byte{1}} }),
-		"a key without relying party":   factor(func(f *directory.Factor) { f.RP = "" }),
-		"a large key":                   factor(func(f *directory.Factor) { f.PublicKey = make([]byte, 2000) }),
-		"a role of no name":             grants(func(g *directory.Grant) { g.Role = "king" }),
-		"a step of no kind":             grants(func(g *directory.Grant) { g.Steps = []string{"approve"} }),
-		"a period that ends before":     grants(func(g *directory.Grant) { g.Valid.To = "2026-11-01" }),
-		"too many fields":               grants(func(g *directory.Grant) { g.Fields = make([]string, 65) }),
-		"an admin of a field":           grants(func(g *directory.Grant) { g.Role = directory.Admin }),
-		"a delegation without end":      delegate(func(d *directory.Delegation) { d.Grant.Valid.To = "" }),
-		"a delegation of two years":     delegate(func(d *directory.Delegation) { d.Grant.Valid.To = "2028-12-01" }),
-		"a delegation to oneself":       delegate(func(d *directory.Delegation) { d.To = "a1" }),
+		"nobody who asks": &command.SetPassword{
+			ID: "a1", By: command.By{Actor: directory.Actor{Office: "H32.1", Account: "a1"}}, Verifier: phc,
+		},
+		"no verifier":                  &command.SetPassword{ID: "a1", By: by(), Verifier: "secret"},
+		"a code by somebody signed in": &command.SetPassword{ID: "a1", By: by(), Verifier: phc, Code: hash},
+		"two changes of factors":       &command.ChangeFactor{ID: "a1", By: by(), Add: key(), Remove: "k"},
+		"no change of factors":         &command.ChangeFactor{ID: "a1", By: by()},
+		"a short secret": factor(func(f *directory.Factor) {
+			*f = directory.Factor{ID: "t", Kind: directory.TOTP, Secret: []byte{1}}
+		}),
+		"a key without relying party": factor(func(f *directory.Factor) { f.RP = "" }),
+		"a large key":                 factor(func(f *directory.Factor) { f.PublicKey = make([]byte, 2000) }),
+		"a role of no name":           grants(func(g *directory.Grant) { g.Role = "king" }),
+		"a step of no kind":           grants(func(g *directory.Grant) { g.Steps = []string{"approve"} }),
+		"a period that ends before":   grants(func(g *directory.Grant) { g.Valid.To = "2026-11-01" }),
+		"too many fields":             grants(func(g *directory.Grant) { g.Fields = make([]string, 65) }),
+		"an admin of a field":         grants(func(g *directory.Grant) { g.Role = directory.Admin }),
+		"a delegation without end":    delegate(func(d *directory.Delegation) { d.Grant.Valid.To = "" }),
+		"a delegation of two years":   delegate(func(d *directory.Delegation) { d.Grant.Valid.To = "2028-12-01" }),
+		"a delegation to oneself":     delegate(func(d *directory.Delegation) { d.To = "a1" }),
 		"a delegation of the admin": delegate(func(d *directory.Delegation) {
 			d.Grant = directory.Grant{Office: "H32.1", Role: directory.Admin, Valid: d.Grant.Valid}
 		}),
@@ -140,7 +151,9 @@ func TestWhatAskersChooseIsBounded(t *testing.T) {
 		"an account twice named":        &command.IssueReset{ID: "a1", Login: "an", By: by(), Hash: hash, Expires: 1},
 		"an account merged into itself": &command.MergeAccounts{Survivor: "a1", Merged: "a1", Reason: "x"},
 		"a policy and an index":         &command.AccountRules{Policy: &directory.FactorPolicy{}, Index: 1},
-		"a policy without a day":        &command.AccountRules{Policy: &directory.FactorPolicy{Needs: []directory.FactorNeed{{Role: directory.Admin}}}},
+		"a policy without a day": &command.AccountRules{
+			Policy: &directory.FactorPolicy{Needs: []directory.FactorNeed{{Role: directory.Admin}}},
+		},
 	} {
 		if _, err := command.Body(c); directory.CodeOf(err) != directory.Invalid {
 			t.Errorf("%s: %v, want invalid", what, err)

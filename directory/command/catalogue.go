@@ -73,10 +73,14 @@ func (c *Publish) Level() uint32 {
 		return LevelAnnex
 	}
 	hours := func(s directory.Step) bool { return s.Acknowledge > 0 }
-	if slices.ContainsFunc(c.Procedures, func(p directory.Procedure) bool { return slices.ContainsFunc(p.Route, hours) }) {
+	if slices.ContainsFunc(c.Procedures, func(p directory.Procedure) bool {
+		return slices.ContainsFunc(p.Route, hours)
+	}) {
 		return 4
 	}
-	past := slices.ContainsFunc(c.Offices, func(o directory.Office) bool { return len(o.Parents)+len(o.Successors)+len(o.Acts) > 0 }) ||
+	past := slices.ContainsFunc(c.Offices, func(o directory.Office) bool {
+		return len(o.Parents)+len(o.Successors)+len(o.Acts) > 0
+	}) ||
 		slices.ContainsFunc(c.Levels, func(l directory.Level) bool { return len(l.Acts) > 0 }) ||
 		c.Calendar != nil && c.Calendar.Decision != ""
 	if past || c.Publication != nil {

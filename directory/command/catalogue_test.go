@@ -17,15 +17,20 @@ func part() command.Part {
 }
 
 func withdrawal() directory.Withdrawal {
-	return directory.Withdrawal{Code: "1.004873", Version: 2, From: "2027-01-01", Decision: "Quyết định 1234/QĐ-UBND", Note: text("Thay bằng 1.004874")}
+	return directory.Withdrawal{
+		Code: "1.004873", Version: 2, From: "2027-01-01", Decision: "Quyết định 1234/QĐ-UBND",
+		Note: text("Thay bằng 1.004874"),
+	}
 }
 
 // catalogueCommands are one of each form of the catalogue.
 func catalogueCommands() map[string]command.Command {
 	p := part()
 	return map[string]command.Command{
-		"publication": &command.Publish{Fields: []directory.Field{{ID: "civil_status", Name: text("Hộ tịch")}}, Publication: &p},
-		"withdraw":    &command.Withdraw{Withdrawals: []directory.Withdrawal{withdrawal()}, Publication: part()},
+		"publication": &command.Publish{
+			Fields: []directory.Field{{ID: "civil_status", Name: text("Hộ tịch")}}, Publication: &p,
+		},
+		"withdraw": &command.Withdraw{Withdrawals: []directory.Withdrawal{withdrawal()}, Publication: part()},
 		"report-open": &command.ReportOpen{Office: "H32.22327", Counts: []directory.OpenCount{
 			{Procedure: "1.004873", Version: 1, Open: 3}, {Procedure: "1.004873", Version: 2, Open: 700},
 		}},
@@ -81,26 +86,37 @@ func TestWhatAnEditorSaysIsBounded(t *testing.T) {
 		counts[i] = directory.OpenCount{Procedure: "1.000000", Version: uint32(i + 1), Open: 1}
 	}
 	bad := map[string]command.Command{
-		"no withdrawal":        &command.Withdraw{Publication: part()},
-		"too many withdrawals": &command.Withdraw{Withdrawals: slices.Repeat([]directory.Withdrawal{withdrawal()}, command.MaxWithdrawals+1), Publication: part()},
-		"too many counts":      &command.ReportOpen{Office: "H32.1", Counts: counts},
-		"counts out of order":  &command.ReportOpen{Office: "H32.1", Counts: []directory.OpenCount{counts[1], counts[0]}},
-		"a count of nothing":   &command.ReportOpen{Office: "H32.1", Counts: []directory.OpenCount{{Procedure: "1.000000", Version: 1}}},
+		"no withdrawal": &command.Withdraw{Publication: part()},
+		"too many withdrawals": &command.Withdraw{
+			Withdrawals: slices.Repeat([]directory.Withdrawal{withdrawal()}, command.MaxWithdrawals+1), Publication: part(),
+		},
+		"too many counts":     &command.ReportOpen{Office: "H32.1", Counts: counts},
+		"counts out of order": &command.ReportOpen{Office: "H32.1", Counts: []directory.OpenCount{counts[1], counts[0]}},
+		"a count of nothing": &command.ReportOpen{
+			Office: "H32.1", Counts: []directory.OpenCount{{Procedure: "1.000000", Version: 1}},
+		},
 		"a number sought": &command.ReportSought{Office: "H32.1", Sought: []directory.Sought{
 			{Words: "0905123456", Month: 202612, Times: 1},
 		}},
 		"an annex of no JSON": &command.Publish{Annexes: []directory.Annex{{Name: "words", Body: []byte("{")}}},
 		"no months":           &command.ReportFigures{Office: "H32.1"},
-		"a month twice":       &command.ReportFigures{Office: "H32.1", Months: []directory.MonthFigures{{Month: 202612}, {Month: 202612}}},
-		"a thirteenth month":  &command.ReportFigures{Office: "H32.1", Months: []directory.MonthFigures{{Month: 202613}}},
-		"a month with a hole": &command.ReportFigures{Office: "H32.1", Months: []directory.MonthFigures{{Month: 202612, Begun: 1}}},
-		"a count of a slash":  &command.ReportOpen{Office: "H32.1", Counts: []directory.OpenCount{{Procedure: "a/b", Version: 1, Open: 1}}},
-		"a malformed office":  &command.ReportOpen{Office: "x"},
-		"part 2 of a withdrawal": &command.Withdraw{Withdrawals: []directory.Withdrawal{withdrawal()}, Publication: func() command.Part {
-			p := part()
-			p.Part, p.Parts = 2, 2
-			return p
-		}()},
+		"a month twice": &command.ReportFigures{
+			Office: "H32.1", Months: []directory.MonthFigures{{Month: 202612}, {Month: 202612}},
+		},
+		"a thirteenth month": &command.ReportFigures{Office: "H32.1", Months: []directory.MonthFigures{{Month: 202613}}},
+		"a month with a hole": &command.ReportFigures{
+			Office: "H32.1", Months: []directory.MonthFigures{{Month: 202612, Begun: 1}},
+		},
+		"a count of a slash": &command.ReportOpen{
+			Office: "H32.1", Counts: []directory.OpenCount{{Procedure: "a/b", Version: 1, Open: 1}},
+		},
+		"a malformed office": &command.ReportOpen{Office: "x"},
+		"part 2 of a withdrawal": &command.Withdraw{Withdrawals: []directory.Withdrawal{withdrawal()},
+			Publication: func() command.Part {
+				p := part()
+				p.Part, p.Parts = 2, 2
+				return p
+			}()},
 	}
 	for what, change := range map[string]func(*command.Part){
 		"no id":         func(p *command.Part) { p.ID = command.RequestID{} },

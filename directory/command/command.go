@@ -80,7 +80,8 @@ func Body(c Command) ([]byte, error) {
 	}
 	b, err := wire.Marshal(c)
 	if err == nil && len(b) > MaxBytes {
-		err = directory.Errorf("propose", directory.Exhausted, "command of %d bytes, at most %d; send less at once", len(b), MaxBytes)
+		err = directory.Errorf("propose", directory.Exhausted, "command of %d bytes, at most %d; send less at once",
+			len(b), MaxBytes)
 	}
 	return b, err
 }
@@ -95,10 +96,12 @@ func Seal(id RequestID, at int64, k Kind, body []byte) ([]byte, error) {
 func Decode(b []byte) (Envelope, Command, error) {
 	var e Envelope
 	if err := wire.UnmarshalKept(b, &e); err != nil {
-		return e, nil, directory.Errorf("read command", directory.Newer, "%v; a later version wrote it or the log is damaged: upgrade this server", err)
+		return e, nil, directory.Errorf("read command", directory.Newer,
+			"%v; a later version wrote it or the log is damaged: upgrade this server", err)
 	}
 	if e.Version != Version {
-		return e, nil, directory.Errorf("read command", directory.Newer, "envelope of format %d, this version reads %d: upgrade this server", e.Version, Version)
+		return e, nil, directory.Errorf("read command", directory.Newer,
+			"envelope of format %d, this version reads %d: upgrade this server", e.Version, Version)
 	}
 	c, err := open(e.Kind, e.Body, wire.UnmarshalKept)
 	return e, c, err
@@ -110,14 +113,16 @@ func Open(k Kind, body []byte) (Command, error) { return open(k, body, wire.Unma
 func open(k Kind, body []byte, read func(b []byte, v any) error) (Command, error) {
 	known, ok := kinds[k]
 	if !ok {
-		return nil, directory.Errorf("read command", directory.Newer, "kind %d is not known to this version: upgrade this server", k)
+		return nil, directory.Errorf("read command", directory.Newer,
+			"kind %d is not known to this version: upgrade this server", k)
 	}
 	if len(body) > MaxBytes {
 		return nil, fmt.Errorf("read command: %d bytes, at most %d: %w", len(body), MaxBytes, wire.ErrMalformed)
 	}
 	c := known.empty()
 	if err := read(body, c); err != nil {
-		return nil, directory.Errorf("read command", directory.Newer, "%v; a later version wrote it: upgrade this server", err)
+		return nil, directory.Errorf("read command", directory.Newer,
+			"%v; a later version wrote it: upgrade this server", err)
 	}
 	return c, nil
 }

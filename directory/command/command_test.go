@@ -20,8 +20,9 @@ func text(s string) directory.Text { return directory.Text{VI: s} }
 func procedure() directory.Procedure {
 	return directory.Procedure{
 		Code: "1.004873", Version: 1, Name: text("Cấp giấy"), Field: "civil_status", Level: "commune",
-		Limit: directory.Limit{Amount: 3, Unit: directory.WorkingDay}, LegalBasis: []string{"Luật Hộ tịch"}, Decision: "QĐ 1",
-		Result: text("Giấy"), Form: []byte(`{"type":"object"}`),
+		Limit: directory.Limit{Amount: 3, Unit: directory.WorkingDay}, LegalBasis: []string{"Luật Hộ tịch"},
+		Decision: "QĐ 1",
+		Result:   text("Giấy"), Form: []byte(`{"type":"object"}`),
 		Route: []directory.Step{
 			{ID: "check", Name: text("Kiểm tra"), Kind: directory.StepCheck},
 			{ID: "return", Name: text("Trả"), Kind: directory.StepReturn},
@@ -30,7 +31,9 @@ func procedure() directory.Procedure {
 }
 
 func account() directory.Account {
-	return directory.Account{ID: "a1", Login: "an.nguyen", Kind: directory.Citizen, Name: "Nguyễn Văn An", Verifier: "$argon2id$"}
+	return directory.Account{
+		ID: "a1", Login: "an.nguyen", Kind: directory.Citizen, Name: "Nguyễn Văn An", Verifier: "$argon2id$",
+	}
 }
 
 // commands are one of each kind.
@@ -44,12 +47,15 @@ func commands(t testing.TB) []command.Command {
 	return []command.Command{
 		&command.Found{Genesis: directorytest.Genesis(3)},
 		&command.Publish{
-			Levels:  []directory.Level{{ID: "commune", Name: text("xã"), Rank: 1}},
-			Offices: []directory.Office{{Code: "H32.22327", Level: "commune", Names: []directory.Named{{Text: text("UBND xã")}}}},
-			Fields:  []directory.Field{{ID: "civil_status", Name: text("Hộ tịch")}},
-			Calendar: &directory.Calendar{Version: 1, Sessions: []directory.Session{{From: 420, To: 690}}, Years: []directory.CalendarYear{
-				{Year: 2026, Decision: "TB 1", Off: []directory.DayOff{{Date: "2026-09-02", Name: text("Quốc khánh")}}},
-			}},
+			Levels: []directory.Level{{ID: "commune", Name: text("xã"), Rank: 1}},
+			Offices: []directory.Office{
+				{Code: "H32.22327", Level: "commune", Names: []directory.Named{{Text: text("UBND xã")}}},
+			},
+			Fields: []directory.Field{{ID: "civil_status", Name: text("Hộ tịch")}},
+			Calendar: &directory.Calendar{Version: 1, Sessions: []directory.Session{{From: 420, To: 690}},
+				Years: []directory.CalendarYear{
+					{Year: 2026, Decision: "TB 1", Off: []directory.DayOff{{Date: "2026-09-02", Name: text("Quốc khánh")}}},
+				}},
 			Procedures: []directory.Procedure{procedure()},
 		},
 		&command.PutAccount{Account: account()},
@@ -102,7 +108,8 @@ func TestFormatsStayAndEveryKindHasOne(t *testing.T) {
 }
 
 func TestALaterFormatStops(t *testing.T) {
-	b, err := command.Seal(command.RequestID{1}, 1, command.KindCutEdition, []byte{0xa2, 1, 5, 2, 6}) // a key this version has not
+	// a key this version has not
+	b, err := command.Seal(command.RequestID{1}, 1, command.KindCutEdition, []byte{0xa2, 1, 5, 2, 6})
 	if err != nil {
 		t.Fatal(err)
 	}
@@ -126,7 +133,10 @@ func TestALargePublicationIsSplitParentsFirst(t *testing.T) {
 		all.Procedures = append(all.Procedures, p)
 	}
 	for i := range 100 { // children before their parents
-		o := directory.Office{Code: directory.OfficeCode(fmt.Sprintf("H32.%d", 1000+i)), Level: "commune", Names: []directory.Named{{Text: text("x")}}}
+		o := directory.Office{
+			Code: directory.OfficeCode(fmt.Sprintf("H32.%d", 1000+i)), Level: "commune",
+			Names: []directory.Named{{Text: text("x")}},
+		}
 		if i < 99 {
 			o.Parent = directory.OfficeCode(fmt.Sprintf("H32.%d", 1001+i))
 		}

@@ -42,7 +42,8 @@ const (
 // Validate checks form and sizes; the signatures are checked where the old key is.
 func (c *TakeKeys) Validate() error {
 	s := c.Rotation
-	if len(s.Body) > maxRotationBody || len(s.Old.Signature) > record.SignatureSize || len(s.New.Signature) > record.SignatureSize || len(s.TLS) > maxTokenSignature {
+	if len(s.Body) > maxRotationBody || len(s.Old.Signature) > record.SignatureSize ||
+		len(s.New.Signature) > record.SignatureSize || len(s.TLS) > maxTokenSignature {
 		return errors.New("rotation: a part is too long")
 	}
 	r, err := s.Read()

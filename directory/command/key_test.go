@@ -20,7 +20,8 @@ func TestKeyCommandsKeepTheirForm(t *testing.T) {
 	if err != nil {
 		t.Fatal(err)
 	}
-	r.Old.Signature, r.New.Signature, r.TLS = make([]byte, record.SignatureSize), make([]byte, record.SignatureSize), make([]byte, 70)
+	r.Old.Signature, r.New.Signature, r.TLS = make([]byte, record.SignatureSize), make([]byte, record.SignatureSize),
+		make([]byte, 70)
 	for name, c := range map[string]command.Command{
 		"kind-40": &command.TakeKeys{Office: "H32.22327", Rotation: r},
 		"kind-100": &command.AddColleague{By: by(), Account: directory.Account{
@@ -40,7 +41,9 @@ func TestKeyCommandsKeepTheirForm(t *testing.T) {
 		},
 		"kind-163": &command.IndexContacts{},
 
-		"kind-5-replace": &command.IssueToken{Hash: digest.Of([]byte("token")), Office: "H32.22327", Expires: 1_800_000_000, Replace: true},
+		"kind-5-replace": &command.IssueToken{
+			Hash: digest.Of([]byte("token")), Office: "H32.22327", Expires: 1_800_000_000, Replace: true,
+		},
 	} {
 		b, err := command.Encode(command.RequestID{1}, 1_795_000_000_000, c)
 		if err != nil {
@@ -54,7 +57,8 @@ func TestKeyCommandsKeepTheirForm(t *testing.T) {
 }
 
 func TestARotationIsBounded(t *testing.T) {
-	good, err := directory.SignRotation(digest.Of(nil), "H32.22327", directorytest.Identity(100), directorytest.Identity(110))
+	good, err := directory.SignRotation(digest.Of(nil), "H32.22327", directorytest.Identity(100),
+		directorytest.Identity(110))
 	if err != nil {
 		t.Fatal(err)
 	}

@@ -347,7 +347,8 @@ func validPlace(addr, portal string) error {
 	if _, err := strconv.ParseUint(addr[i+1:], 10, 16); err != nil || i <= 0 || len(addr) > 200 {
 		return fmt.Errorf("address %.200q: want host:port", addr)
 	}
-	if u, err := url.Parse(portal); err != nil || len(portal) > 200 || portal != "" && (u.Host == "" || u.Scheme != "http" && u.Scheme != "https") {
+	if u, err := url.Parse(portal); err != nil || len(portal) > 200 ||
+		portal != "" && (u.Host == "" || u.Scheme != "http" && u.Scheme != "https") {
 		return fmt.Errorf("portal %q: want a URL with http or https", portal)
 	}
 	return nil
@@ -384,7 +385,8 @@ func (c *CutEdition) Validate() error {
 
 // Validate checks the number; the signature is checked where the edition is.
 func (c *CosignEdition) Validate() error {
-	if c.Number == 0 || c.Member == "" || len(c.Record.Body) > 1024 || len(c.Record.Signature) > record.SignatureSize || len(c.Record.Path) > 0 {
+	if c.Number == 0 || c.Member == "" || len(c.Record.Body) > 1024 ||
+		len(c.Record.Signature) > record.SignatureSize || len(c.Record.Path) > 0 {
 		return errors.New("edition: malformed cosignature")
 	}
 	return nil

@@ -103,7 +103,8 @@ func (o OfficeChange) validate() error {
 	case directory.ActOpen:
 		return o.validateOpened()
 	case directory.ActRename:
-		if o.Name.VI == "" || len(o.Name.VI) > maxName || len(o.Name.EN) > maxName || len(o.Place.VI) > maxName || len(o.Place.EN) > maxName {
+		if o.Name.VI == "" || len(o.Name.VI) > maxName || len(o.Name.EN) > maxName || len(o.Place.VI) > maxName ||
+			len(o.Place.EN) > maxName {
 			return fmt.Errorf("office %s: no Vietnamese name, or one of over %d bytes", o.Office, maxName)
 		}
 	case directory.ActContact:
@@ -131,7 +132,8 @@ func (o OfficeChange) validateOpened() error {
 		return fmt.Errorf("office %s: it opens on the day of the decision, under one name: give no other dates", o.Office)
 	case len(n.Parents)+len(n.Successors)+len(n.Acts) > 0:
 		return fmt.Errorf("office %s: it opens without a past", o.Office)
-	case len(n.Names[0].Text.VI) > maxName || len(n.Place.VI) > maxName || len(n.Address.VI) > maxName || len(n.Phone) > 64 || len(n.Unit) > 16:
+	case len(n.Names[0].Text.VI) > maxName || len(n.Place.VI) > maxName || len(n.Address.VI) > maxName ||
+		len(n.Phone) > 64 || len(n.Unit) > 16:
 		return fmt.Errorf("office %s: a text is too long", o.Office)
 	}
 	return n.Validate()

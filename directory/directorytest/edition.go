@@ -36,9 +36,13 @@ func Edition(t testing.TB, g directory.Genesis, e edition.Edition) []byte {
 
 // See gives the word of the member of a number that it was shown the head of an office's log, at a time in Unix
 // milliseconds.
-func See(t testing.TB, n byte, g directory.Genesis, office directory.OfficeCode, log translog.Head, at int64) record.Record {
+func See(
+	t testing.TB, n byte, g directory.Genesis, office directory.OfficeCode, log translog.Head, at int64,
+) record.Record {
 	t.Helper()
-	r, err := directory.SignSeen(Identity(10*n).Sign, directory.Seen{Version: 1, Genesis: g.Digest(), Office: office, Log: log, At: at})
+	r, err := directory.SignSeen(Identity(10*n).Sign, directory.Seen{
+		Version: 1, Genesis: g.Digest(), Office: office, Log: log, At: at,
+	})
 	if err != nil {
 		t.Fatal(err)
 	}

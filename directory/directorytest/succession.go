@@ -42,6 +42,7 @@ func Sign(t testing.TB, s edition.Succession, signers ...byte) edition.SignedSuc
 func Succeed(t testing.TB, after edition.Trust, members []byte, signers ...byte) edition.SignedSuccession {
 	t.Helper()
 	return Sign(t, edition.Succession{
-		Version: 1, Genesis: after.Genesis, Epoch: after.Epoch + 1, Prev: after.Head, Members: Members(members...), Floor: after.Number,
+		Version: 1, Genesis: after.Genesis, Epoch: after.Epoch + 1, Prev: after.Head, Members: Members(members...),
+		Floor: after.Number,
 	}, signers...)
 }

@@ -56,7 +56,8 @@ var (
 // NewStep compares two bodies. The numbers are those of their editions.
 func NewStep(base uint64, from []byte, number uint64, to []byte) Step {
 	return Step{
-		Base: base, BaseBody: digest.Of(from), Number: number, Body: digest.Of(to), Size: uint64(len(to)), Ops: diff(from, to),
+		Base: base, BaseBody: digest.Of(from), Number: number, Body: digest.Of(to), Size: uint64(len(to)),
+		Ops: diff(from, to),
 	}
 }
 
@@ -66,7 +67,8 @@ func (s Step) Then(next Step) (Step, bool) {
 		return Step{}, false
 	}
 	return Step{
-		Base: s.Base, BaseBody: s.BaseBody, Number: next.Number, Body: next.Body, Size: next.Size, Ops: compose(s.Ops, next.Ops),
+		Base: s.Base, BaseBody: s.BaseBody, Number: next.Number, Body: next.Body, Size: next.Size,
+		Ops: compose(s.Ops, next.Ops),
 	}, true
 }
 
@@ -92,7 +94,8 @@ func ReadStep(b []byte) (s Step, err error) {
 
 func (s Step) validate() error {
 	if s.Size > MaxBody || len(s.Ops) > maxOps || s.Base == 0 || s.Base >= s.Number {
-		return fmt.Errorf("step from %d to %d of %d strokes and %d bytes: %w", s.Base, s.Number, len(s.Ops), s.Size, wire.ErrMalformed)
+		return fmt.Errorf("step from %d to %d of %d strokes and %d bytes: %w", s.Base, s.Number, len(s.Ops), s.Size,
+			wire.ErrMalformed)
 	}
 	return nil
 }

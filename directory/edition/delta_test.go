@@ -25,7 +25,9 @@ func province(t testing.TB, number uint64, change func(*edition.Edition)) []byte
 	return body(t, number, func(e *edition.Edition) {
 		e.Levels, e.Offices, e.Fields, e.Calendar = khanhhoa.Levels(), khanhhoa.Offices(), khanhhoa.Fields(), &calendar
 		e.Procedures = khanhhoa.Procedures()
-		slices.SortFunc(e.Procedures, func(a, b directory.Procedure) int { return bytes.Compare([]byte(a.Code), []byte(b.Code)) })
+		slices.SortFunc(e.Procedures, func(a, b directory.Procedure) int {
+			return bytes.Compare([]byte(a.Code), []byte(b.Code))
+		})
 		e.Nodes = nil
 		for i, o := range e.Offices {
 			n := directory.Node{Office: o.Code, Identity: directorytest.Identity(100).Public(), Addr: "10.1.0.1:7400"}
@@ -83,9 +85,13 @@ func TestADeltaIsSmall(t *testing.T) {
 			e.Procedures = slices.Insert(e.Procedures, i+1, one)
 		}},
 		{"a node elsewhere", 1024, func(e *edition.Edition) { e.Nodes[90].Addr = "10.9.0.1:7400" }},
-		{"a key revoked", 1024, func(e *edition.Edition) { e.Nodes[50].Revoked, e.Nodes[50].Reason = 1_795_000_000, "máy bị mất" }},
+		{"a key revoked", 1024, func(e *edition.Edition) {
+			e.Nodes[50].Revoked, e.Nodes[50].Reason = 1_795_000_000, "máy bị mất"
+		}},
 		{"a node more", 1024 + 3400, func(e *edition.Edition) {
-			e.Nodes = append(e.Nodes, directory.Node{Office: "H32.99999", Identity: directorytest.Identity(120).Public(), Addr: "10.9.0.2:7400"})
+			e.Nodes = append(e.Nodes, directory.Node{
+				Office: "H32.99999", Identity: directorytest.Identity(120).Public(), Addr: "10.9.0.2:7400",
+			})
 		}},
 		{"an office closed", 1024, func(e *edition.Edition) { e.Offices[20].Valid.To = "2026-12-31" }},
 	} {
@@ -101,7 +107,8 @@ func TestADeltaIsSmall(t *testing.T) {
 		if err != nil {
 			t.Fatal(err)
 		}
-		t.Logf("%s: %d bytes, with signatures %d, packed %d, of an edition of %d", c.what, size, len(whole), len(packed), len(after))
+		t.Logf("%s: %d bytes, with signatures %d, packed %d, of an edition of %d", c.what, size, len(whole),
+			len(packed), len(after))
 		if size > c.most {
 			t.Errorf("%s: a delta of %d bytes without its signatures, want at most %d", c.what, size, c.most)
 		}
@@ -198,7 +205,8 @@ func incomings(t *testing.T, six []byte) []incoming {
 		{"given twice", encoded(t, good), edition.Held{Number: 7, Body: digest.Of(seven)}, edition.ErrOld},
 		{"older", encoded(t, good), edition.Held{Number: 8, Body: digest.Of(nil)}, edition.ErrOld},
 		{"from another base", encoded(t, good), edition.Held{Number: 5, Body: digest.Of(nil)}, edition.ErrBase},
-		{"from another body of that number", encoded(t, good), edition.Held{Number: 6, Body: digest.Of(nil)}, edition.ErrBase},
+		{"from another body of that number", encoded(t, good), edition.Held{Number: 6, Body: digest.Of(nil)},
+			edition.ErrBase},
 		{"to a reader with none", encoded(t, good), edition.Held{}, edition.ErrBase},
 		{"signed by one of three", encoded(t, delta(t, six, seven, 6, 7, 1)), held, edition.ErrMinority},
 		{"signed by strangers", encoded(t, delta(t, six, seven, 6, 7, 8, 9)), held, edition.ErrMinority},
@@ -212,7 +220,8 @@ func incomings(t *testing.T, six []byte) []incoming {
 			d.Step.Ops[0].From++
 		}), held, edition.ErrStep},
 		{"beyond the base", with(func(d *edition.Delta) { d.Step.Ops[0].From = 1 << 30 }), held, edition.ErrStep},
-		{"names what it does not make", with(func(d *edition.Delta) { d.Step.Body = digest.Of(nil) }), held, edition.ErrStep},
+		{"names what it does not make", with(func(d *edition.Delta) { d.Step.Body = digest.Of(nil) }), held,
+			edition.ErrStep},
 		{"makes the base again", with(func(d *edition.Delta) {
 			d.Step = edition.NewStep(6, six, 7, six)
 		}), held, edition.ErrForged},

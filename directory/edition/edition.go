@@ -108,8 +108,9 @@ var (
 	ErrForged   = errors.New("edition carries a signature that does not verify")
 	ErrMinority = errors.New("edition is signed by too few of the directory's members")
 	ErrForeign  = errors.New("edition is of another province")
-	ErrFork     = errors.New("two different editions have the same number: report this to the province, one is forged or the directory has split")
-	ErrNewer    = errors.New("edition is of a newer format: upgrade this program")
+	ErrFork     = errors.New(
+		"two different editions have the same number: report this to the province, one is forged or the directory has split")
+	ErrNewer = errors.New("edition is of a newer format: upgrade this program")
 )
 
 // Majority is how many of n members make an edition complete.
@@ -167,7 +168,8 @@ func Read(b []byte) (Signed, error) {
 		return s, fmt.Errorf("edition: %w", err)
 	}
 	if len(s.Cosignatures) > directory.MaxMembers || len(s.Chain) > MaxChain {
-		return s, fmt.Errorf("edition with %d signatures and %d successions: %w", len(s.Cosignatures), len(s.Chain), wire.ErrMalformed)
+		return s, fmt.Errorf("edition with %d signatures and %d successions: %w", len(s.Cosignatures), len(s.Chain),
+			wire.ErrMalformed)
 	}
 	return s, nil
 }
@@ -256,7 +258,8 @@ func headOf(body []byte) (h head, err error) {
 			return h, malformed
 		}
 		if i == 1 && numbers[1] != 0 && numbers[0] != Version {
-			return h, fmt.Errorf("edition %d of format %d, this version reads %d: %w", numbers[1], numbers[0], Version, ErrNewer)
+			return h, fmt.Errorf("edition %d of format %d, this version reads %d: %w", numbers[1], numbers[0],
+				Version, ErrNewer)
 		}
 	}
 	const before, genesis = "\x05\x58\x20", "\x06\x58\x20" // 32 bytes

@@ -20,9 +20,13 @@ func body(t testing.TB, number uint64, change func(*edition.Edition)) []byte {
 	e := &edition.Edition{
 		Version: edition.Version, Number: number, Index: 10 * number, Cut: 1_795_000_000_000, Genesis: g.Digest(),
 		Province: g.Province, Prefix: g.Prefix, Members: g.Members,
-		Levels:   []directory.Level{{ID: "commune", Name: directory.Text{VI: "xã"}, Rank: 1}},
-		Offices:  []directory.Office{{Code: "H32.22327", Level: "commune", Names: []directory.Named{{Text: directory.Text{VI: "UBND"}}}}},
-		Nodes:    []directory.Node{{Office: "H32.22327", Identity: directorytest.Identity(100).Public(), Addr: "10.1.0.1:7400"}},
+		Levels: []directory.Level{{ID: "commune", Name: directory.Text{VI: "xã"}, Rank: 1}},
+		Offices: []directory.Office{
+			{Code: "H32.22327", Level: "commune", Names: []directory.Named{{Text: directory.Text{VI: "UBND"}}}},
+		},
+		Nodes: []directory.Node{
+			{Office: "H32.22327", Identity: directorytest.Identity(100).Public(), Addr: "10.1.0.1:7400"},
+		},
 		Calendar: &directory.Calendar{Version: 1, Sessions: []directory.Session{{From: 420, To: 690}}},
 	}
 	if change != nil {
@@ -105,7 +109,8 @@ func TestOnlyANewerEditionOfAMajorityIsAccepted(t *testing.T) {
 		{"signatures of another purpose", mislabelled, trust(), edition.ErrForged},
 		{"signatures of another number", signed(t, seven, 6, 1, 3), trust(), edition.ErrForged},
 		{"the body is altered", altered, trust(), edition.ErrForged},
-		{"of another province and its members", signed(t, body(t, 7, func(e *edition.Edition) { e.Genesis = digest.Of(nil) }), 7, 8, 9), trust(), edition.ErrForeign},
+		{"of another province and its members", signed(t, body(t, 7,
+			func(e *edition.Edition) { e.Genesis = digest.Of(nil) }), 7, 8, 9), trust(), edition.ErrForeign},
 		{"of another province", signed(t, seven, 7, 1, 3), edition.Trust{Members: trust().Members}, edition.ErrForeign},
 		{"of a later format", later, trust(), edition.ErrNewer},
 		{"cut short", signed(t, seven[:len(seven)-1], 7, 1, 3), trust(), wire.ErrMalformed},

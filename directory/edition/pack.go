@@ -71,7 +71,8 @@ func unpack(b []byte) ([]byte, error) {
 	if len(b) > MaxSigned {
 		return nil, fmt.Errorf("packed edition of %d bytes, at most %d: %w", len(b), MaxSigned, wire.ErrMalformed)
 	}
-	r, err := zstd.NewReader(nil, zstd.WithDecoderConcurrency(1), zstd.WithDecoderMaxMemory(MaxSigned), zstd.WithDecoderMaxWindow(8<<20))
+	r, err := zstd.NewReader(nil, zstd.WithDecoderConcurrency(1), zstd.WithDecoderMaxMemory(MaxSigned),
+		zstd.WithDecoderMaxWindow(8<<20))
 	if err != nil {
 		return nil, fmt.Errorf("unpack edition: %w", err)
 	}
@@ -126,7 +127,8 @@ func readDelta(b []byte) (Delta, error) {
 	case err != nil:
 		return d, fmt.Errorf("delta: %w", err)
 	case len(d.Cosignatures) > directory.MaxMembers || len(d.Chain) > MaxChain:
-		return d, fmt.Errorf("delta with %d signatures and %d successions: %w", len(d.Cosignatures), len(d.Chain), wire.ErrMalformed)
+		return d, fmt.Errorf("delta with %d signatures and %d successions: %w", len(d.Cosignatures), len(d.Chain),
+			wire.ErrMalformed)
 	}
 	return d, d.Step.validate()
 }

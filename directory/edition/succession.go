@@ -56,9 +56,12 @@ type SignedSuccession struct {
 
 // The refusals of successions, beside those of editions.
 var (
-	ErrSkipped = errors.New("succession of the directory's members does not follow the one at hand: one between them is missing, or it is forged")
+	ErrSkipped = errors.New(
+		"succession of the directory's members does not follow the one at hand: " +
+			"one between them is missing, or it is forged")
 	ErrRetired = errors.New("edition is signed by members that others have succeeded")
-	ErrLacking = errors.New("edition is of members that this reader does not know yet, and does not bring their succession")
+	ErrLacking = errors.New(
+		"edition is of members that this reader does not know yet, and does not bring their succession")
 )
 
 // Encode validates the succession and returns its body.
@@ -216,7 +219,9 @@ func (t Trust) checkRecovery(epoch uint64, cosignatures []record.Record, body di
 }
 
 // majority counts the members whose signatures are there, each once; a signature of a stranger counts for nothing.
-func majority(members []directory.Member, cosignatures []record.Record, check func(record.Record, *record.PublicKey) error) error {
+func majority(
+	members []directory.Member, cosignatures []record.Record, check func(record.Record, *record.PublicKey) error,
+) error {
 	signed := map[digest.Digest]bool{}
 	for _, m := range members {
 		keys, err := m.Identity.Keys()

@@ -23,7 +23,8 @@ func withRecovery() directory.Genesis {
 // recover has the recovery key and one member name that member the only one.
 func recovered(t testing.TB, g directory.Genesis, epoch uint64, member byte, keys ...byte) edition.SignedSuccession {
 	s := directorytest.Sign(t, edition.Succession{
-		Version: 1, Genesis: g.Digest(), Epoch: epoch, Members: directorytest.Members(member), Floor: 1_000_000, Recovery: true,
+		Version: 1, Genesis: g.Digest(), Epoch: epoch, Members: directorytest.Members(member), Floor: 1_000_000,
+		Recovery: true,
 	}, member)
 	for _, k := range keys {
 		r, err := edition.SignRecovery(directorytest.RecoveryKey(k), epoch, s.Digest())
@@ -153,7 +154,8 @@ func TestASuccessionThatIsNotEarnedIsRefused(t *testing.T) {
 		{"of another province", from, directorytest.Succeed(t, elsewhere, []byte{1, 2, 4}, 1, 2), edition.ErrForeign},
 		{"recovered", from, recovered(t, g, 900, 2, 200), nil},
 		{"recovered later", next, recovered(t, g, 900, 2, 200), nil},
-		{"recovered before", follow(t, from, recovered(t, g, 901, 2, 200)), recovered(t, g, 900, 3, 200), nil}, // passed over
+		// passed over
+		{"recovered before", follow(t, from, recovered(t, g, 901, 2, 200)), recovered(t, g, 900, 3, 200), nil},
 		{"recovered by a member alone", from, asRecovery, edition.ErrMinority},
 		{"recovered by another key", from, recovered(t, g, 900, 2, 201), edition.ErrMinority},
 		{"recovered where there is no key", none, recovered(t, directorytest.Genesis(3), 900, 2, 200), edition.ErrForged},

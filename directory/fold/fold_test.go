@@ -31,8 +31,10 @@ func TestFold(t *testing.T) {
 
 func TestWhatIsWrittenEitherWayIsAlike(t *testing.T) {
 	for _, same := range [][2]string{
-		{"lý lịch tư pháp", "lí lịch tư pháp"}, {"ly lich", "li lich"}, {"Đăng ký", "đăng kí"}, {"KỸ THUẬT", "kĩ thuật"}, {"quý", "quí"},
-		{"Y tế", "i tế"}, {"Nguyễn Thị Mỹ Vy", "nguyen thi mi vi"}, {"Quỳnh", "quình"}, {norm.NFD.String("Mỹ"), "mĩ"}, {"hoà", "hòa"},
+		{"lý lịch tư pháp", "lí lịch tư pháp"}, {"ly lich", "li lich"}, {"Đăng ký", "đăng kí"},
+		{"KỸ THUẬT", "kĩ thuật"}, {"quý", "quí"},
+		{"Y tế", "i tế"}, {"Nguyễn Thị Mỹ Vy", "nguyen thi mi vi"}, {"Quỳnh", "quình"}, {norm.NFD.String("Mỹ"), "mĩ"},
+		{"hoà", "hòa"},
 	} {
 		if Alike(same[0]) != Alike(same[1]) {
 			t.Errorf("%q and %q are %q and %q", same[0], same[1], Alike(same[0]), Alike(same[1]))
@@ -59,7 +61,8 @@ func TestLineKeepsWhatStandsBetweenWords(t *testing.T) {
 
 func TestKeyJoinsSpellingsAndKeepsWordsApart(t *testing.T) {
 	for _, same := range [][2]string{
-		{"hoà", "hòa"}, {"Khánh Hoà", "KHÁNH HÒA"}, {"thuý", "thúy"}, {"xoè", "xòe"}, {"uỷ ban", "ủy ban"}, {norm.NFD.String("Diên Khánh"), "diên khánh"},
+		{"hoà", "hòa"}, {"Khánh Hoà", "KHÁNH HÒA"}, {"thuý", "thúy"}, {"xoè", "xòe"}, {"uỷ ban", "ủy ban"},
+		{norm.NFD.String("Diên Khánh"), "diên khánh"},
 	} {
 		if Key(same[0]) != Key(same[1]) {
 			t.Errorf("%q and %q have the keys %q and %q", same[0], same[1], Key(same[0]), Key(same[1]))
@@ -76,12 +79,16 @@ func TestKeyJoinsSpellingsAndKeepsWordsApart(t *testing.T) {
 }
 
 func TestSort(t *testing.T) {
-	want := []string{"An Bình", "Ân Thi", "Cam Ranh", "Diên An", "Điện Biên", "Nha Trang", "Phường 2", "Phường 10", "Phước Tân", "Vạn Ninh", "Vĩnh Lương"}
+	want := []string{
+		"An Bình", "Ân Thi", "Cam Ranh", "Diên An", "Điện Biên", "Nha Trang", "Phường 2", "Phường 10", "Phước Tân",
+		"Vạn Ninh", "Vĩnh Lương",
+	}
 	got := slices.Clone(want)
 	slices.Reverse(got)
 	Sort(got, func(s string) string { return s })
 	pos := func(s string) int { return slices.Index(got, s) }
-	for _, p := range [][2]string{{"An Bình", "Ân Thi"}, {"Cam Ranh", "Diên An"}, {"Diên An", "Điện Biên"}, {"Phường 2", "Phường 10"}, {"Vạn Ninh", "Vĩnh Lương"}} {
+	for _, p := range [][2]string{{"An Bình", "Ân Thi"}, {"Cam Ranh", "Diên An"}, {"Diên An", "Điện Biên"},
+		{"Phường 2", "Phường 10"}, {"Vạn Ninh", "Vĩnh Lương"}} {
 		if pos(p[0]) > pos(p[1]) {
 			t.Errorf("%q after %q: %q", p[0], p[1], got)
 		}
@@ -93,7 +100,8 @@ func FuzzFold(f *testing.F) {
 		f.Add(s)
 	}
 	f.Fuzz(func(t *testing.T, q string) {
-		if folded := Fold(q); strings.ContainsFunc(folded, func(r rune) bool { return unicode.Is(unicode.Mn, r) }) || Fold(folded) != folded {
+		if folded := Fold(q); strings.ContainsFunc(folded, func(r rune) bool { return unicode.Is(unicode.Mn, r) }) ||
+			Fold(folded) != folded {
 			t.Errorf("Fold(%q) = %q is not stable", q, folded)
 		}
 	})

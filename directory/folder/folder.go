@@ -38,7 +38,8 @@ func Prepare(dir, format string, earlier ...string) error {
 	}
 	if have := strings.TrimSpace(string(b[:min(len(b), 64)])); have != format && !slices.Contains(earlier, have) {
 		return directory.Errorf("open data folder", directory.Newer,
-			"%s is of format %q, this program reads %q: install the version that wrote it or a later one, or name another folder", dir, have, format)
+			"%s is of format %q, this program reads %q: install the version that wrote it or a later one, "+
+				"or name another folder", dir, have, format)
 	}
 	return nil
 }

@@ -63,7 +63,8 @@ func (f *Follower) keepFork(before, other []byte) {
 		}
 		kept = append(kept, name)
 	}
-	f.cfg.Log.Error("the directory has signed two editions that contradict each other: one is forged, or it has split; report this to the province",
+	f.cfg.Log.Error("the directory has signed two editions that contradict each other: "+
+		"one is forged, or it has split; report this to the province",
 		"edition", f.cfg.Replica.Number(), "files", kept)
 }
 
@@ -82,7 +83,8 @@ func (f *Follower) keepEvidence(b []byte) (path string, err error) {
 		return path, nil
 	}
 	if f.Forks() >= maxForks {
-		return "", fmt.Errorf("keep edition %d: %s holds %d already; move them away once the province has them", o.Number, dir, maxForks)
+		return "", fmt.Errorf("keep edition %d: %s holds %d already; move them away once the province has them",
+			o.Number, dir, maxForks)
 	}
 	return path, disk.WriteFile(path, b)
 }

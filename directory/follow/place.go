@@ -27,7 +27,9 @@ func (f *Follower) KeepPlace(ctx context.Context, office directory.OfficeCode, a
 
 // keepTold tells whenever something is wrong, at most once in announcePause where telling succeeds: the directory cuts
 // an edition for each, and another machine may be telling it the contrary.
-func keepTold(ctx context.Context, wrong func() (bool, <-chan struct{}), tell func(context.Context) error, log *slog.Logger) {
+func keepTold(
+	ctx context.Context, wrong func() (bool, <-chan struct{}), tell func(context.Context) error, log *slog.Logger,
+) {
 	retry := editionRetry
 	for ctx.Err() == nil {
 		bad, again := wrong()

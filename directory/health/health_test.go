@@ -146,7 +146,9 @@ func TestPrometheusFiresEveryAlert(t *testing.T) {
 	promtool(t, sound().Metrics(), "check", "metrics")
 	promtool(t, nil, "check", "config", "../../deploy/prometheus/prometheus.yml")
 	firing := func(name string) string { return `ALERTS{alertstate="firing", alertname="Motcua` + name + `"}` }
-	trials := []object{trial(sound().Metrics(), "ALERTS", 0), trial([]byte(`up{job="motcua"} 0`), firing("NotScraped"), 1)}
+	trials := []object{
+		trial(sound().Metrics(), "ALERTS", 0), trial([]byte(`up{job="motcua"} 0`), firing("NotScraped"), 1),
+	}
 	for _, r := range Rules {
 		trials = append(trials, trial(broken(r.Name).Metrics(), firing(r.Name), 1))
 	}

@@ -80,7 +80,9 @@ var Measures = []Measure{
 		told(func(x Pulse) float64 { return ifKnown(x.BackupAge) })},
 	{"office_disk_free_bytes", "Room on its disk.", told(func(x Pulse) float64 { return ifKnown(x.DiskFree) })},
 	{"office_damages", "Damaged or lost things that are not mended.", told(func(x Pulse) int { return x.Damaged })},
-	{"office_dossiers_open", "Submissions, dossiers and requests in progress.", told(func(x Pulse) int { return x.Open })},
+	{"office_dossiers_open", "Submissions, dossiers and requests in progress.", told(func(x Pulse) int {
+		return x.Open
+	})},
 	{"office_dossiers_overdue", "Those of them past their date.", told(func(x Pulse) int { return x.Overdue })},
 	{"office_unhanded", "Dossiers of a closed office that no successor has acknowledged.",
 		told(func(x Pulse) float64 { return ifKnown(x.Unhanded) })},

@@ -54,7 +54,9 @@ func TestOfficesAreThoseOfTheProvince(t *testing.T) {
 // checkParents: a unit lies in a unit of the next level, a department belongs to the province.
 func checkParents(t *testing.T, all map[directory.OfficeCode]directory.Office) {
 	t.Helper()
-	want := map[directory.LevelID]directory.LevelID{"commune": "district", "district": "province", "department": "province"}
+	want := map[directory.LevelID]directory.LevelID{
+		"commune": "district", "district": "province", "department": "province",
+	}
 	communes := map[directory.OfficeCode]int{}
 	for _, o := range all {
 		if w, ok := want[o.Level]; ok && all[o.Parent].Level != w {
@@ -63,13 +65,15 @@ func checkParents(t *testing.T, all map[directory.OfficeCode]directory.Office) {
 		communes[o.Parent]++
 	}
 	for code, n := range map[directory.OfficeCode]int{
-		"H32.568": 27, "H32.569": 15, "H32.570": 14, "H32.571": 13, "H32.572": 27, "H32.573": 14, "H32.574": 19, "H32.575": 8, "H32.576": 3,
+		"H32.568": 27, "H32.569": 15, "H32.570": 14, "H32.571": 13, "H32.572": 27, "H32.573": 14, "H32.574": 19,
+		"H32.575": 8, "H32.576": 3,
 	} {
 		if communes[code] != n {
 			t.Errorf("%s has %d communes, want %d", code, communes[code], n)
 		}
 	}
-	if o := all["H32.22384"]; o.NameOn(today).VI != "Ủy ban nhân dân xã Vĩnh Lương" || o.Parent != "H32.568" || o.Place.EN != "Vĩnh Lương Commune" {
+	if o := all["H32.22384"]; o.NameOn(today).VI != "Ủy ban nhân dân xã Vĩnh Lương" || o.Parent != "H32.568" ||
+		o.Place.EN != "Vĩnh Lương Commune" {
 		t.Errorf("H32.22384 is %+v", o)
 	}
 }
@@ -118,7 +122,8 @@ func TestCalendar(t *testing.T) {
 	if !slices.Equal(years, []uint16{2024, 2025, 2026, 2027}) {
 		t.Errorf("years %v", years)
 	}
-	if s := c.Sessions; len(s) != 2 || s[0] != (directory.Session{From: 420, To: 690}) || s[1] != (directory.Session{From: 810, To: 1020}) {
+	if s := c.Sessions; len(s) != 2 || s[0] != (directory.Session{From: 420, To: 690}) ||
+		s[1] != (directory.Session{From: 810, To: 1020}) {
 		t.Errorf("sessions %v", s)
 	}
 }

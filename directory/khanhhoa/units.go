@@ -34,7 +34,9 @@ type department struct {
 func officeOf(unit string) directory.OfficeCode { return province + "." + directory.OfficeCode(unit) }
 
 // committee is the People's Committee of the unit.
-func (u unit) committee(level directory.LevelID, parent directory.OfficeCode, valid directory.Period) directory.Office {
+func (u unit) committee(
+	level directory.LevelID, parent directory.OfficeCode, valid directory.Period,
+) directory.Office {
 	name := directory.Text{VI: "Ủy ban nhân dân " + u.Place.VI, EN: "People’s Committee of " + u.Place.EN}
 	return directory.Office{
 		Code: officeOf(u.Code), Unit: u.Code, Level: level, Parent: parent, Place: u.Place, Valid: valid,

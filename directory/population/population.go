@@ -34,8 +34,10 @@ func (s Size) Commands(g directory.Genesis, node identity.Public, now int64, f f
 	for _, c := range []command.Command{
 		&command.Found{Genesis: g},
 		&command.Publish{
-			Levels:  []directory.Level{{ID: "commune", Name: directory.Text{VI: "xã"}, Rank: 3}},
-			Offices: []directory.Office{{Code: Office, Level: "commune", Names: []directory.Named{{Text: directory.Text{VI: "UBND phường Lộc Thọ"}}}}},
+			Levels: []directory.Level{{ID: "commune", Name: directory.Text{VI: "xã"}, Rank: 3}},
+			Offices: []directory.Office{
+				{Code: Office, Level: "commune", Names: []directory.Named{{Text: directory.Text{VI: "UBND phường Lộc Thọ"}}}},
+			},
 		},
 		&command.IssueToken{Hash: token, Office: Office, Expires: now/1000 + 3600},
 		&command.Enrol{Hash: token, Identity: node, Addr: "127.0.0.1:7400"},
@@ -73,7 +75,9 @@ func (s Size) reports(now int64, f func(command.Command) error) error {
 }
 
 func (s Size) track(i int, now int64) directory.Track {
-	t := directory.Track{Code: Code(i), Root: Office, Holder: Office, State: "processing", Due: now/1000 + 864_000, AsOf: now}
+	t := directory.Track{
+		Code: Code(i), Root: Office, Holder: Office, State: "processing", Due: now/1000 + 864_000, AsOf: now,
+	}
 	if s.Accounts > 0 {
 		t.Applicant = AccountID(i % s.Accounts)
 	}

@@ -33,22 +33,24 @@ func (t table) Scan(prefix string, f func(string, []byte) error) error {
 func TestEveryChangeIsAccepted(t *testing.T) {
 	size, rows, index := population.Size{Accounts: 30, Tracks: 1201}, table{}, uint64(0)
 	const now = 1_795_000_000_000
-	err := size.Commands(directorytest.Genesis(3), directorytest.Identity(50).Public(), now, func(c command.Command) error {
-		index++
-		b, err := command.Encode(command.RequestID{byte(index), byte(index >> 8)}, now, c)
-		if err != nil {
+	err := size.Commands(directorytest.Genesis(3), directorytest.Identity(50).Public(), now,
+		func(c command.Command) error {
+			index++
+			b, err := command.Encode(command.RequestID{byte(index), byte(index >> 8)}, now, c)
+			if err != nil {
+				return err
+			}
+			r, err := state.Apply(rows, index, b)
+			if err == nil {
+				err = r.Err()
+			}
 			return err
-		}
-		r, err := state.Apply(rows, index, b)
-		if err == nil {
-			err = r.Err()
-		}
-		return err
-	})
+		})
 	if err != nil {
 		t.Fatal(err)
 	}
-	for code, want := range map[string]bool{population.Code(0): true, population.Code(1200): true, population.Code(1201): false} {
+	for code, want := range map[string]bool{population.Code(0): true, population.Code(1200): true,
+		population.Code(1201): false} {
 		if _, ok := rows["track/"+code]; ok != want {
 			t.Errorf("track %s is there: %v, want %v", code, ok, want)
 		}

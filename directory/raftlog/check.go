@@ -125,7 +125,8 @@ func checkSegment(f types.VFS, dir, name string, sealed bool) error {
 		return err
 	}
 	if err := checkLog(b, sealed); err != nil {
-		return fmt.Errorf("%s: %w: this server's disk has lost what the server had acknowledged: set its data folder aside and let it join anew", name, err)
+		return fmt.Errorf("%s: %w: this server's disk has lost what the server had acknowledged: "+
+			"set its data folder aside and let it join anew", name, err)
 	}
 	return nil
 }

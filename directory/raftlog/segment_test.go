@@ -33,7 +33,9 @@ func (w *logModel) put(t *rapid.T) {
 	var logs []*raft.Log
 	for range rapid.IntRange(1, 5).Draw(t, "entries") {
 		index := w.first + uint64(len(w.terms))
-		logs = append(logs, &raft.Log{Index: index, Term: w.term, Data: make([]byte, rapid.IntRange(0, 300).Draw(t, "bytes"))})
+		logs = append(logs, &raft.Log{
+			Index: index, Term: w.term, Data: make([]byte, rapid.IntRange(0, 300).Draw(t, "bytes")),
+		})
 		w.terms = append(w.terms, w.term)
 	}
 	if err := w.log.StoreLogs(logs); err != nil {
@@ -127,7 +129,8 @@ func TestTheLogIsWhatWasWritten(t *testing.T) {
 		w.open(t)
 		defer func() { w.shut() }()
 		t.Repeat(map[string]func(*rapid.T){
-			"put": w.put, "put more": w.put, "drop the end": w.dropEnd, "drop the beginning": w.dropBeginning, "reopen": w.reopen, "": w.check,
+			"put": w.put, "put more": w.put, "drop the end": w.dropEnd, "drop the beginning": w.dropBeginning,
+			"reopen": w.reopen, "": w.check,
 		})
 	})
 }

@@ -64,7 +64,8 @@ func Open(dir string, g directory.Genesis) (*Replica, error) {
 	r := &Replica{dir: dir, genesis: g, changed: make(chan struct{}), keys: newKeyring()}
 	var err error
 	if r.chain, r.trust, err = readChain(dir, g); err != nil {
-		return nil, fmt.Errorf("open replica: %w; remove the file and the edition beside it, and the node fetches both anew", err)
+		return nil, fmt.Errorf(
+			"open replica: %w; remove the file and the edition beside it, and the node fetches both anew", err)
 	}
 	b, err := os.ReadFile(filepath.Join(dir, editionFile))
 	if errors.Is(err, os.ErrNotExist) {
@@ -80,7 +81,8 @@ func Open(dir string, g directory.Genesis) (*Replica, error) {
 	}
 	v, err := r.reopen(b)
 	if err != nil {
-		return nil, fmt.Errorf("open replica: %s: %w; remove the file, and the node fetches the edition anew", filepath.Join(dir, editionFile), err)
+		return nil, fmt.Errorf("open replica: %s: %w; remove the file, and the node fetches the edition anew",
+			filepath.Join(dir, editionFile), err)
 	}
 	r.now.Store(v)
 	r.steps = readSteps(dir, v.held())

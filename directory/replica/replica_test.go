@@ -24,7 +24,10 @@ func text(s string) directory.Text { return directory.Text{VI: s} }
 func signedEdition(t *testing.T, number uint64, change func(*edition.Edition)) []byte {
 	t.Helper()
 	g := directorytest.Genesis(3)
-	e := &edition.Edition{Version: edition.Version, Number: number, Genesis: g.Digest(), Province: g.Province, Prefix: g.Prefix, Members: g.Members}
+	e := &edition.Edition{
+		Version: edition.Version, Number: number, Genesis: g.Digest(), Province: g.Province, Prefix: g.Prefix,
+		Members: g.Members,
+	}
 	if change != nil {
 		change(e)
 	}
@@ -83,7 +86,8 @@ func TestItNeverGoesBackwards(t *testing.T) {
 	}
 	refused("an older edition", signedEdition(t, 1, nil), edition.ErrOld)
 	refused("the same edition", two, edition.ErrOld)
-	refused("another edition of the same number", signedEdition(t, 2, func(e *edition.Edition) { e.Cut = 5 }), edition.ErrFork)
+	refused("another edition of the same number", signedEdition(t, 2, func(e *edition.Edition) { e.Cut = 5 }),
+		edition.ErrFork)
 	refused("bytes cut short", two[:len(two)-1], wire.ErrMalformed)
 	r = open(t, dir)
 	if r.Number() != 2 {
@@ -134,7 +138,9 @@ func TestQuestionsAreAnsweredByDate(t *testing.T) {
 			{ID: "district", Name: text("huyện"), Rank: 2, Valid: directory.Period{To: "2025-06-30"}},
 			{ID: "commune", Name: text("xã"), Rank: 1},
 		}
-		e.Offices = []directory.Office{office("H32.1", directory.Period{}), office("H32.2", directory.Period{To: "2025-06-30"})}
+		e.Offices = []directory.Office{
+			office("H32.1", directory.Period{}), office("H32.2", directory.Period{To: "2025-06-30"}),
+		}
 		e.Procedures = []directory.Procedure{
 			procedure(1, directory.Period{To: "2026-12-31"}), procedure(2, directory.Period{From: "2026-07-01"}),
 		}
@@ -148,7 +154,8 @@ func TestQuestionsAreAnsweredByDate(t *testing.T) {
 	}{{"2025-06-30", 2, 2, 1}, {"2025-07-01", 1, 1, 1}, {"2026-07-01", 1, 1, 2}, {"2027-01-01", 1, 1, 2}} {
 		p, _ := r.Current("1.000001", c.on)
 		all := r.Procedures(c.on)
-		if len(r.Levels(c.on)) != c.levels || len(r.Offices(c.on)) != c.offices || int(p.Version) != c.procedure || len(all) != 1 || all[0].Version != p.Version {
+		if len(r.Levels(c.on)) != c.levels || len(r.Offices(c.on)) != c.offices || int(p.Version) != c.procedure ||
+			len(all) != 1 || all[0].Version != p.Version {
 			t.Errorf("on %s: %d levels, %d offices, version %d", c.on, len(r.Levels(c.on)), len(r.Offices(c.on)), p.Version)
 		}
 	}
@@ -182,8 +189,10 @@ func TestKeysOnceInUseStayKnown(t *testing.T) {
 		t.Errorf("the key once in use: %+v, %v", p, err)
 	}
 	day := directory.DateOf(time.Unix(1_795_500_000, 0))
-	if n, later, other := r.Predecessors("H32.1", day), r.Predecessors("H32.1", "2026-12-31"), r.Predecessors("H32.404", day); n != 1 || later != 0 || other != 0 {
-		t.Errorf("machines before the present one: %d on the day it was enrolled, %d later, %d elsewhere; want 1, 0, 0", n, later, other)
+	if n, later, other := r.Predecessors("H32.1", day), r.Predecessors("H32.1", "2026-12-31"),
+		r.Predecessors("H32.404", day); n != 1 || later != 0 || other != 0 {
+		t.Errorf("machines before the present one: %d on the day it was enrolled, %d later, %d elsewhere; "+
+			"want 1, 0, 0", n, later, other)
 	}
 	keys, err := before.Keys()
 	if err != nil {

@@ -144,7 +144,9 @@ func (r *Replica) body(v *view) ([]byte, error) {
 }
 
 // nextSteps adds what an edition has changed, and forgets the oldest.
-func nextSteps(have []edition.Step, before edition.Held, body func() ([]byte, error), now edition.Held, next []byte) []edition.Step {
+func nextSteps(
+	have []edition.Step, before edition.Held, body func() ([]byte, error), now edition.Held, next []byte,
+) []edition.Step {
 	if before.Number == 0 {
 		return nil
 	}

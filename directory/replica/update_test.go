@@ -23,7 +23,9 @@ func numbered(t *testing.T, number uint64) []byte {
 	return signedEdition(t, number, func(e *edition.Edition) {
 		for i := range number + 20 {
 			c := directory.OfficeCode("H32." + strings.Repeat("1", int(i)+1))
-			e.Offices = append(e.Offices, directory.Office{Code: c, Level: "commune", Names: []directory.Named{{Text: text("UBND " + string(c))}}})
+			e.Offices = append(e.Offices, directory.Office{
+				Code: c, Level: "commune", Names: []directory.Named{{Text: text("UBND " + string(c))}},
+			})
 		}
 	})
 }
@@ -166,7 +168,8 @@ func TestStepsThatAreDamagedCostNothing(t *testing.T) {
 		t.Fatal(err)
 	}
 	golden.Check(t, "steps", good)
-	for what, b := range map[string][]byte{"empty": {}, "cut short": good[:len(good)-1], "of a later format": append([]byte{0xa2, 1, 2}, good[3:]...)} {
+	for what, b := range map[string][]byte{"empty": {}, "cut short": good[:len(good)-1],
+		"of a later format": append([]byte{0xa2, 1, 2}, good[3:]...)} {
 		if err := os.WriteFile(path, b, 0o600); err != nil {
 			t.Fatal(err)
 		}
@@ -204,11 +207,13 @@ func TestADeltaLeadsAcrossAChangeOfMembers(t *testing.T) {
 	chain := chainOf(t)
 	ahead, behind := open(t, t.TempDir()), open(t, t.TempDir())
 	first := signedEdition(t, 1, nil)
-	if err := errors.Join(ahead.Install(first), behind.Install(first), ahead.Install(ofEpoch(t, 2, 1, []byte{1, 2, 4}, chain[:1]...))); err != nil {
+	if err := errors.Join(ahead.Install(first), behind.Install(first),
+		ahead.Install(ofEpoch(t, 2, 1, []byte{1, 2, 4}, chain[:1]...))); err != nil {
 		t.Fatal(err)
 	}
 	mid := open(t, t.TempDir())
-	if err := errors.Join(mid.Install(ahead.Bytes()), ahead.Install(ofEpoch(t, 3, 2, []byte{2, 4, 5}, chain...))); err != nil {
+	if err := errors.Join(mid.Install(ahead.Bytes()),
+		ahead.Install(ofEpoch(t, 3, 2, []byte{2, 4, 5}, chain...))); err != nil {
 		t.Fatal(err)
 	}
 	size := map[*replica.Replica]int{}

@@ -112,7 +112,9 @@ func newView(e *edition.Edition, keys *keyring) (*view, error) {
 	return v, nil
 }
 
-func (v *view) addPeer(name replication.Name, id identity.Public, addr string, revoked, retired int64, keys *keyring) error {
+func (v *view) addPeer(
+	name replication.Name, id identity.Public, addr string, revoked, retired int64, keys *keyring,
+) error {
 	k, err := keys.parse(id)
 	if err != nil {
 		return fmt.Errorf("keys of %s: %w", name, err)

@@ -41,8 +41,10 @@ func TestVersionsAndWithdrawalsTakeEffectByTheirDates(t *testing.T) {
 			two.Version = 0
 		}
 		p, w, readable := r.Last("1.000002", c.on)
-		if one.Version != c.one || two.Version != c.two || readable != c.readable || len(r.Procedures(c.on)) != c.procedures {
-			t.Errorf("%s: versions %d and %d, readable %v, %d procedures", c.on, one.Version, two.Version, readable, len(r.Procedures(c.on)))
+		if one.Version != c.one || two.Version != c.two || readable != c.readable ||
+			len(r.Procedures(c.on)) != c.procedures {
+			t.Errorf("%s: versions %d and %d, readable %v, %d procedures", c.on, one.Version, two.Version, readable,
+				len(r.Procedures(c.on)))
 		}
 		if readable && (p.Version != 1 || w.Decision != "QĐ 9") {
 			t.Errorf("%s: read as version %d under %q", c.on, p.Version, w.Decision)

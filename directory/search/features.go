@@ -136,7 +136,8 @@ func (x *lexicon) readLine(words []word) features {
 func (ix *Index) readQuestion(words []word) features {
 	spans := ix.lexicon.spans(words, wrongMark)
 	roles := rolesOf(words, spans)
-	spans = slices.Concat(spans, ix.lexicon.inner(words, spans), ix.misspelt(words, roles), ix.lexicon.traces(words, roles))
+	spans = slices.Concat(spans, ix.lexicon.inner(words, spans), ix.misspelt(words, roles),
+		ix.lexicon.traces(words, roles))
 	out := ix.lexicon.features(words, spans, roles)
 	for i, w := range words {
 		switch {

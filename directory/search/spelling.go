@@ -138,7 +138,9 @@ func withoutKeys(typed string) string {
 }
 
 // sameSounds are beginnings that sound alike in some region or in chat, and differ by more than a letter.
-var sameSounds = [][2]string{{"ch", "tr"}, {"d", "gi"}, {"r", "gi"}, {"v", "gi"}, {"z", "gi"}, {"f", "ph"}, {"w", "qu"}}
+var sameSounds = [][2]string{
+	{"ch", "tr"}, {"d", "gi"}, {"r", "gi"}, {"v", "gi"}, {"z", "gi"}, {"f", "ph"}, {"w", "qu"},
+}
 
 // similar returns the known words that differ by one letter, by a swap of two, or by a sound.
 func (s *speller) similar(typed string) (out []string) {

@@ -30,7 +30,8 @@ func (s *accountService) readAccount(t state.Reader, c caller) (any, error) {
 	}
 	if !s.limits.take(pace, string(c.office)) {
 		s.log.Warn("office asks for too many accounts", "office", c.office, "op", c.q.Op)
-		return nil, directory.Errorf("account", directory.Exhausted, "%s asks for accounts too often: wait a moment", c.office)
+		return nil, directory.Errorf("account", directory.Exhausted,
+			"%s asks for accounts too often: wait a moment", c.office)
 	}
 	switch c.q.Op.Older() {
 	case client.OpAllParams:
@@ -66,8 +67,10 @@ func (s *accountService) readAccount(t state.Reader, c caller) (any, error) {
 func older(a directory.Account) directory.Account {
 	limited := func(g directory.Grant) bool { return len(g.Fields)+len(g.Steps) > 0 }
 	return directory.Account{
-		ID: a.ID, Login: a.Login, Kind: a.Kind, Name: a.Name, Identity: a.Identity, Phone: a.Phone, Email: a.Email, Address: a.Address,
-		Verifier: a.Verifier, Grants: slices.DeleteFunc(slices.Clone(a.Grants), limited), Disabled: a.Disabled, Version: a.Version,
+		ID: a.ID, Login: a.Login, Kind: a.Kind, Name: a.Name, Identity: a.Identity, Phone: a.Phone, Email: a.Email,
+		Address:  a.Address,
+		Verifier: a.Verifier, Grants: slices.DeleteFunc(slices.Clone(a.Grants), limited), Disabled: a.Disabled,
+		Version: a.Version,
 	}
 }
 
@@ -102,7 +105,8 @@ func (s *accountService) signIn(t state.Reader, c caller, e client.Entry) (direc
 	}
 	if wait := s.limits.guesses.try(c.office, login, e.Device); wait > 0 {
 		s.log.Warn("too many wrong passwords", "office", c.office)
-		return directory.Account{}, false, directory.Errorf("sign in", directory.Exhausted, "too many wrong passwords for this login: try again in %s", wait)
+		return directory.Account{}, false, directory.Errorf("sign in", directory.Exhausted,
+			"too many wrong passwords for this login: try again in %s", wait)
 	}
 	right, shared, err := opened(t, e)
 	if err != nil {
@@ -111,7 +115,8 @@ func (s *accountService) signIn(t state.Reader, c caller, e client.Entry) (direc
 	if len(right) == 0 {
 		a, _, _ := state.AccountByLogin(t, q.Login) // for the log alone
 		s.log.Info("sign-in refused", "office", c.office, "account", a)
-		return directory.Account{}, false, directory.Errorf("sign in", directory.Denied, "the login or the password is wrong")
+		return directory.Account{}, false,
+			directory.Errorf("sign in", directory.Denied, "the login or the password is wrong")
 	}
 	if !shared { // anybody can name another's telephone, and try passwords there by making each their own
 		s.limits.guesses.right(c.office, login, e.Device)
@@ -150,7 +155,9 @@ func staffOf(t state.Reader, o directory.OfficeCode) ([]directory.Account, error
 	all, err := state.StaffOf(t, o)
 	for i, a := range all {
 		if !a.Serves(o) {
-			all[i] = directory.Account{ID: a.ID, Login: a.Login, Kind: a.Kind, Name: a.Name, Disabled: a.Disabled, Version: a.Version, Since: a.Since}
+			all[i] = directory.Account{
+				ID: a.ID, Login: a.Login, Kind: a.Kind, Name: a.Name, Disabled: a.Disabled, Version: a.Version, Since: a.Since,
+			}
 		}
 	}
 	return all, err

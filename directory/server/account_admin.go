@@ -233,7 +233,8 @@ func (s *accountAdmin) issueReset(ctx context.Context, q ResetRequest) (out Rese
 		q.Hours = resetHours
 	}
 	if q.Hours < 0 || q.Hours > directory.MaxResetHours {
-		return out, directory.Errorf("issue reset", directory.Invalid, "%d hours: want 1 to %d", q.Hours, directory.MaxResetHours)
+		return out, directory.Errorf("issue reset", directory.Invalid, "%d hours: want 1 to %d", q.Hours,
+			directory.MaxResetHours)
 	}
 	a, err := s.store.who(ctx, q.Who)
 	if err != nil {
@@ -243,7 +244,9 @@ func (s *accountAdmin) issueReset(ctx context.Context, q ResetRequest) (out Rese
 	rand.Read(random[:])
 	out.Code = directory.OneTimeCode(random)
 	out.Expires = s.now().Add(time.Duration(q.Hours) * time.Hour).Truncate(time.Second)
-	out.Account, err = s.decree(ctx, &command.IssueReset{ID: a.ID, Hash: directory.ResetHash(out.Code), Expires: out.Expires.Unix()})
+	out.Account, err = s.decree(ctx, &command.IssueReset{
+		ID: a.ID, Hash: directory.ResetHash(out.Code), Expires: out.Expires.Unix(),
+	})
 	return out, err
 }
 

@@ -87,7 +87,8 @@ func accountLevel() uint32 { return command.LevelOf(&command.MakeAccount{}) }
 // joinAsBefore makes an account while some servers are not upgraded yet: people go on registering meanwhile.
 func (s *accountService) joinAsBefore(ctx context.Context, c caller, a directory.Account) (client.Response, error) {
 	if a.Email != "" && !directory.ValidEmail(a.Email) {
-		return client.Response{}, directory.Errorf("make account", directory.Invalid, "account: e-mail address has the wrong form")
+		return client.Response{},
+			directory.Errorf("make account", directory.Invalid, "account: e-mail address has the wrong form")
 	}
 	r, err := s.store.cluster.Propose(ctx, c.q.ID, &command.RegisterAccount{Account: a, From: c.office})
 	if err != nil {
@@ -108,7 +109,8 @@ func (s *accountService) changeAccount(ctx context.Context, c caller) (client.Re
 	}
 	asked, ok := cmd.(command.Asked)
 	if reset, is := cmd.(*command.SetPassword); !ok || asked.Asker().Actor.Account == "" || is && !reset.Code.IsZero() {
-		return client.Response{}, directory.Errorf("change account", directory.Denied, "this is for somebody who signed in, or for province IT")
+		return client.Response{}, directory.Errorf("change account", directory.Denied,
+			"this is for somebody who signed in, or for province IT")
 	}
 	if err := refuseAbroad(cmd, s.store.cluster.Level()); err != nil {
 		return client.Response{}, err
@@ -140,7 +142,8 @@ func (s *accountService) resetPassword(ctx context.Context, c caller) (client.Re
 	}
 	device := string(c.office) + "\n" + directory.NormalLogin(q.Login) + "\n" + string(q.Device.Source[:])
 	if !s.limits.tries.Allow(s.limits.now(), resets.Of(device)) {
-		return client.Response{}, directory.Errorf("reset password", directory.Exhausted, "too many wrong codes: try again in an hour")
+		return client.Response{},
+			directory.Errorf("reset password", directory.Exhausted, "too many wrong codes: try again in an hour")
 	}
 	id, err := s.holderOf(ctx, q)
 	if err == nil {
@@ -150,7 +153,8 @@ func (s *accountService) resetPassword(ctx context.Context, c caller) (client.Re
 		return client.Response{}, err
 	}
 	cmd := &command.SetPassword{
-		ID: id, By: command.By{Actor: directory.Actor{Office: c.office}}, Verifier: q.Verifier, Code: directory.ResetHash(q.Code),
+		ID: id, By: command.By{Actor: directory.Actor{Office: c.office}}, Verifier: q.Verifier,
+		Code: directory.ResetHash(q.Code),
 	}
 	list, index, err := s.proposeAccount(ctx, c, cmd)
 	if err != nil {
@@ -181,7 +185,9 @@ func (s *accountService) holderOf(ctx context.Context, q client.Reset) (id direc
 }
 
 // proposeAccount makes a change and reads the accounts as they then stand, at least one.
-func (s *accountService) proposeAccount(ctx context.Context, c caller, cmd command.Command) ([]directory.Account, uint64, error) {
+func (s *accountService) proposeAccount(
+	ctx context.Context, c caller, cmd command.Command,
+) ([]directory.Account, uint64, error) {
 	if err := refuseProofs(cmd, s.store.cluster.Level()); err != nil {
 		return nil, 0, err
 	}

@@ -54,10 +54,12 @@ func TestAPersonChangesTheOwnAccount(t *testing.T) {
 		by := a.by("nguyenvana", goodSum)
 		stale := b.by("nguyenvana", goodSum)
 		phone := "0905000002"
-		if got := changed(a.EditAccount(ctx, by, command.Profile{Phone: &phone})); got[0].Phone != phone || got[0].Verifier == "" {
+		if got := changed(a.EditAccount(ctx, by, command.Profile{Phone: &phone})); got[0].Phone != phone ||
+			got[0].Verifier == "" {
 			t.Errorf("edited: %v", got)
 		}
-		if got := changed(a.ChangePassword(ctx, by, verifierOf("bmV3"))); got[0].Verifier != verifierOf("bmV3") || got[0].Since == 0 {
+		if got := changed(a.ChangePassword(ctx, by, verifierOf("bmV3"))); got[0].Verifier != verifierOf("bmV3") ||
+			got[0].Since == 0 {
 			t.Errorf("changed: %v", got)
 		}
 		_, err := b.ChangePassword(ctx, stale, verifierOf("bmV3ZXI"))
@@ -66,7 +68,8 @@ func TestAPersonChangesTheOwnAccount(t *testing.T) {
 		denied(t, "the old password", directory.Denied, err)
 		by = b.by("nguyenvana", "bmV3")
 		lines := fine[[]directory.Change](t)(b.History(ctx, by))
-		if len(lines) != 3 || lines[0].Act != directory.ActPassword || lines[0].By.Office != commune || lines[2].Act != directory.ActMade {
+		if len(lines) != 3 || lines[0].Act != directory.ActPassword || lines[0].By.Office != commune ||
+			lines[2].Act != directory.ActMade {
 			t.Errorf("history: %+v", lines)
 		}
 		_, err = b.History(ctx, stale)
@@ -88,14 +91,17 @@ func TestStaffAndTheirOffice(t *testing.T) {
 		changed(a.AddFactor(ctx, nam, totp, codes))
 		changed(a.UseRecovery(ctx, nam, codes[0]))
 		changed(a.NewRecovery(ctx, nam, codes))
-		d := directory.Delegation{ID: "d", From: nam.Account, To: "c-officer", Grant: grantOf(commune, directory.Signatory), Decision: "QĐ 12"}
+		d := directory.Delegation{
+			ID: "d", From: nam.Account, To: "c-officer", Grant: grantOf(commune, directory.Signatory), Decision: "QĐ 12",
+		}
 		d.Grant.Valid = directory.Period{From: "1999-12-01", To: "2000-01-31"}
 		if got := changed(a.Delegate(ctx, nam, d)); len(got) != 2 || len(got[1].Acting) != 1 || got[1].Verifier == "" {
 			t.Errorf("delegated: %v", got)
 		}
 		roster := fine[client.Roster](t)(a.Roster(ctx, commune))
 		for _, x := range roster.Accounts {
-			if x.ID == nam.Account && (len(x.Factors) != 1 || x.Factors[0].Secret == nil || len(x.Given) != 1 || x.Recovery == nil) {
+			if x.ID == nam.Account && (len(x.Factors) != 1 || x.Factors[0].Secret == nil || len(x.Given) != 1 ||
+				x.Recovery == nil) {
 				t.Errorf("the own office has %+v", x.Factors)
 			}
 		}
@@ -110,11 +116,14 @@ func TestStaffAndTheirOffice(t *testing.T) {
 		}
 		changed(a.EndDelegation(ctx, chief, nam.Account, "d", "về"))
 		changed(a.RemoveFactor(ctx, nam, "f"))
-		changed(a.ChangeGrants(ctx, chief, "c-officer", []directory.Grant{grantOf(commune, directory.Specialist)}, nil, "QĐ 1"))
-		_, err = a.ChangeGrants(ctx, chief, chief.Account, []directory.Grant{grantOf(commune, directory.DeskOfficer)}, nil, "")
+		changed(a.ChangeGrants(ctx, chief, "c-officer",
+			[]directory.Grant{grantOf(commune, directory.Specialist)}, nil, "QĐ 1"))
+		_, err = a.ChangeGrants(ctx, chief, chief.Account,
+			[]directory.Grant{grantOf(commune, directory.DeskOfficer)}, nil, "")
 		denied(t, "an admin who grants itself", directory.Denied, err)
 		changed(a.Disable(ctx, chief, "c-officer", "nghỉ"))
-		_, err = a.EditAccount(ctx, client.By{Account: "c-officer", Verifier: verifierOf(goodSum)}, command.Profile{Phone: new(string)})
+		_, err = a.EditAccount(ctx, client.By{Account: "c-officer", Verifier: verifierOf(goodSum)},
+			command.Profile{Phone: new(string)})
 		denied(t, "somebody disabled", directory.Denied, err)
 		changed(a.Enable(ctx, chief, "c-officer", "về"))
 	})
@@ -127,12 +136,14 @@ func TestAResetCodeIsGoodOnce(t *testing.T) {
 		w.staff("chief", grantOf(commune, directory.Admin))
 		chief := a.by("chief", goodSum)
 		const code = "ABCD-EFGH-JKMN-PQRS"
-		got := fine[[]directory.Account](t)(a.IssueReset(ctx, chief, "", "NguyenVanA", code, time.Now().Add(time.Hour).Unix()))
+		got := fine[[]directory.Account](t)(a.IssueReset(ctx, chief, "", "NguyenVanA", code,
+			time.Now().Add(time.Hour).Unix()))
 		if got[0].Verifier != "" || got[0].Name == "" {
 			t.Errorf("the admin at the desk is given %v", got)
 		}
 		since := string(directory.DateOf(time.Now()))
-		list := must[server.AccountList](w, "dir-2", http.MethodGet, "/accounts?resets=1&office="+string(commune)+"&since="+since, nil)
+		list := must[server.AccountList](w, "dir-2", http.MethodGet,
+			"/accounts?resets=1&office="+string(commune)+"&since="+since, nil)
 		if len(list.Resets) != 1 || list.Resets[0].Account != got[0].ID || list.Resets[0].By != chief.Account {
 			t.Errorf("province IT has the list %+v", list.Resets)
 		}
@@ -188,7 +199,8 @@ func TestAnOlderNodeReadsWhatItCan(t *testing.T) {
 		limited.Fields = []string{"land"}
 		w.staff("nam", limited, grantOf(commune, directory.DeskOfficer))
 		nam := a.by("nam", goodSum)
-		_, err := a.AddFactor(t.Context(), nam, directory.Factor{ID: "f", Kind: directory.TOTP, Secret: make([]byte, 20)}, nil)
+		_, err := a.AddFactor(t.Context(), nam,
+			directory.Factor{ID: "f", Kind: directory.TOTP, Secret: make([]byte, 20)}, nil)
 		if err != nil {
 			t.Fatal(err)
 		}
@@ -220,7 +232,8 @@ func TestAnOlderNodeReadsWhatItCan(t *testing.T) {
 		if f := ask(client.OpSelf, "c-nam", &one); f != nil || one.Verifier != "" {
 			t.Errorf("by id: %v", f)
 		}
-		if f := ask(client.OpSignIn, client.SignIn{Login: "nam", Verifier: nam.Verifier}, &one); f != nil || one.Verifier == "" {
+		if f := ask(client.OpSignIn, client.SignIn{Login: "nam", Verifier: nam.Verifier}, &one); f != nil ||
+			one.Verifier == "" {
 			t.Errorf("sign-in: %v", f)
 		}
 		c := citizen("binh")
@@ -262,7 +275,8 @@ func (l *logBook) logger() *slog.Logger {
 
 // planted are particulars that must be in no log.
 var planted = []string{
-	"plantedlogin", "plantedlogin2", "Trần Thị Kín", "056090777777", "0905777777", "kin@planted.vn", "12 Đường Kín", "JKMNPQRSTVWXYZ23",
+	"plantedlogin", "plantedlogin2", "Trần Thị Kín", "056090777777", "0905777777", "kin@planted.vn", "12 Đường Kín",
+	"JKMNPQRSTVWXYZ23",
 	"JKMN-PQRS-TVWX-YZ23", "cGxhbnRlZA", "khoá kín", "lý do kín",
 }
 
@@ -295,7 +309,8 @@ func TestNothingInLogsIdentifiesAPerson(t *testing.T) {
 func everyOperation(t *testing.T, w *world, a *node) {
 	ctx := t.Context()
 	c := citizen("plantedlogin")
-	c.ID, c.Name, c.Identity, c.Phone, c.Email, c.Address = "c-p", planted[2], planted[3], planted[4], planted[5], planted[6]
+	c.ID, c.Name, c.Identity, c.Phone, c.Email, c.Address = "c-p", planted[2], planted[3], planted[4],
+		planted[5], planted[6]
 	c.Verifier = verifierOf("cGxhbnRlZA")
 	fine[directory.Account](t)(a.Register(ctx, c))
 	again := c
@@ -324,7 +339,8 @@ func everyOperation(t *testing.T, w *world, a *node) {
 			return a.ChangePassword(ctx, client.By{Account: "c-p", Verifier: "plantedlogin"}, verifierOf("x"))
 		},
 		func() (any, error) {
-			return a.AddFactor(ctx, nam, directory.Factor{ID: "f", Kind: directory.TOTP, Label: "khoá kín", Secret: []byte("JKMNPQRSTVWXYZ23")}, nil)
+			return a.AddFactor(ctx, nam, directory.Factor{ID: "f", Kind: directory.TOTP, Label: "khoá kín",
+				Secret: []byte("JKMNPQRSTVWXYZ23")}, nil)
 		},
 		func() (any, error) { return a.RemoveFactor(ctx, nam, "f") },
 		func() (any, error) { return a.Disable(ctx, chief, nam.Account, "lý do kín") },
@@ -365,8 +381,12 @@ func byProvince(w *world) {
 		post("/account/reset", server.ResetRequest{Who: who})
 		post("/account/merge", server.MergeRequest{Survivor: who, Merged: "nam", Reason: "lý do kín"})
 		post("/account/factor/remove", server.FactorRequest{Who: who, Factor: "khoá kín"})
-		post("/account/grants", server.GrantsRequest{Who: who, Add: []directory.Grant{grantOf(commune, directory.DeskOfficer)}, Reason: "lý do kín"})
-		post("/account/delegate", server.DelegateRequest{From: who, To: "nam", Grant: grantOf(commune, directory.Signatory), Decision: "lý do kín"})
+		post("/account/grants", server.GrantsRequest{
+			Who: who, Add: []directory.Grant{grantOf(commune, directory.DeskOfficer)}, Reason: "lý do kín",
+		})
+		post("/account/delegate", server.DelegateRequest{
+			From: who, To: "nam", Grant: grantOf(commune, directory.Signatory), Decision: "lý do kín",
+		})
 	}
 }
 
@@ -382,20 +402,24 @@ func TestProvinceITKeepsAccounts(t *testing.T) {
 		login := " Nam.Moi "
 		post("/account/edit", server.EditRequest{Who: "nam", Profile: command.Profile{Login: &login}})
 		limited := directory.Grant{Office: commune, Role: directory.Specialist, Fields: []string{"land"}}
-		if got := post("/account/grants", server.GrantsRequest{Who: "nam.moi", Add: []directory.Grant{limited}}); len(got.Grants) != 2 {
+		if got := post("/account/grants",
+			server.GrantsRequest{Who: "nam.moi", Add: []directory.Grant{limited}}); len(got.Grants) != 2 {
 			t.Errorf("grants: %v", got.Grants)
 		}
 		g := grantOf(commune, directory.Signatory)
 		g.Valid = directory.Period{From: "2000-01-01", To: "2000-01-31"}
 		d := post("/account/delegate", server.DelegateRequest{From: "nam.moi", To: "officer", Grant: g, Decision: "QĐ"})
-		if got := post("/account/delegate", server.DelegateRequest{From: "nam.moi", ID: d.Given[0].ID, End: "về"}); len(got.Given) != 0 {
+		if got := post("/account/delegate",
+			server.DelegateRequest{From: "nam.moi", ID: d.Given[0].ID, End: "về"}); len(got.Given) != 0 {
 			t.Errorf("delegations: %v", got.Given)
 		}
-		r := must[server.ResetAnswer](w, "dir-2", http.MethodPost, "/account/reset", server.ResetRequest{Who: "056090000001", Hours: 2})
+		r := must[server.ResetAnswer](w, "dir-2", http.MethodPost, "/account/reset",
+			server.ResetRequest{Who: "056090000001", Hours: 2})
 		if _, err := a.Reset(t.Context(), "nguyenvana", client.Device{}, r.Code, verifierOf("bmV3")); err != nil {
 			t.Errorf("with the code of province IT: %v", err)
 		}
-		if got := post("/account/merge", server.MergeRequest{Survivor: "nguyenvana", Merged: "twice", Reason: "hai lần"}); len(got.Former) != 1 {
+		if got := post("/account/merge",
+			server.MergeRequest{Survivor: "nguyenvana", Merged: "twice", Reason: "hai lần"}); len(got.Former) != 1 {
 			t.Errorf("merged: %v", got.Former)
 		}
 		list := must[server.AccountList](w, "dir-2", http.MethodGet, "/accounts?office="+string(commune), nil)
@@ -404,13 +428,16 @@ func TestProvinceITKeepsAccounts(t *testing.T) {
 			t.Errorf("%d accounts, history %+v", len(list.Accounts), lines)
 		}
 		p := directory.FactorPolicy{Needs: []directory.FactorNeed{{Role: directory.Signatory, From: "2000-02-01"}}}
-		if got := must[directory.FactorPolicy](w, "dir-2", http.MethodPost, "/account/policy", p); fmt.Sprint(got) != fmt.Sprint(p) {
+		if got := must[directory.FactorPolicy](w, "dir-2", http.MethodPost, "/account/policy",
+			p); fmt.Sprint(got) != fmt.Sprint(p) {
 			t.Errorf("policy %v", got)
 		}
-		if _, status, said := admin[any](w, "dir-2", http.MethodPost, "/account/close", server.CloseRequest{Who: "nam.moi"}); status != http.StatusBadRequest {
+		if _, status, said := admin[any](w, "dir-2", http.MethodPost, "/account/close",
+			server.CloseRequest{Who: "nam.moi"}); status != http.StatusBadRequest {
 			t.Errorf("no reason: %d %s", status, said)
 		}
-		if _, status, _ := admin[any](w, "dir-2", http.MethodGet, "/account?who=nobody", nil); status != http.StatusNotFound {
+		if _, status, _ := admin[any](w, "dir-2", http.MethodGet, "/account?who=nobody",
+			nil); status != http.StatusNotFound {
 			t.Errorf("nobody: %d", status)
 		}
 	})

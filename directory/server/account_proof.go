@@ -73,7 +73,9 @@ func opened(t state.Reader, e client.Entry) (out []directory.Account, shared boo
 }
 
 // findAccounts serves desks, lost passwords and the national identity. Its pace is slow, and each find is logged.
-func (s *accountService) findAccounts(t state.Reader, c caller, name string) (out []directory.Account, _ bool, _ error) {
+func (s *accountService) findAccounts(
+	t state.Reader, c caller, name string,
+) (out []directory.Account, _ bool, _ error) {
 	if len(name) > client.MaxLogin {
 		return nil, true, nil
 	}

@@ -70,7 +70,8 @@ func TestNobodyLearnsWhichLoginsThereAre(t *testing.T) {
 		w, a, b := twoOffices(t)
 		first := a.params("nobody")
 		real := a.params("nguyenvana")
-		if strings.Count(first, "$") != strings.Count(real, "$") || first[:len("$argon2id$v=19$m=19456,t=2,p=1$")] != real[:len("$argon2id$v=19$m=19456,t=2,p=1$")] {
+		if strings.Count(first, "$") != strings.Count(real, "$") ||
+			first[:len("$argon2id$v=19$m=19456,t=2,p=1$")] != real[:len("$argon2id$v=19$m=19456,t=2,p=1$")] {
 			t.Errorf("parameters %q of nobody, %q of somebody", first, real)
 		}
 		if b.params(" Nobody ") != first || a.params("nobody.else") == first {
@@ -133,7 +134,8 @@ func TestAnOfficeIsToldWhoLeft(t *testing.T) {
 		w.staff("officer", directory.Grant{Office: other, Role: directory.DeskOfficer})
 		time.Sleep(time.Second)
 		left, err := a.Staff(t.Context(), commune)
-		if err != nil || len(left) != 1 || left[0].ID != "c-officer" || left[0].Version != 2 || len(left[0].Grants) != 0 || left[0].Verifier != "" {
+		if err != nil || len(left) != 1 || left[0].ID != "c-officer" || left[0].Version != 2 ||
+			len(left[0].Grants) != 0 || left[0].Verifier != "" {
 			t.Errorf("the office that was left has %v, %v", left, err)
 		}
 		come, err := b.Staff(t.Context(), other)

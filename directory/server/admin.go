@@ -149,7 +149,8 @@ func answer[Q, A any](f func(context.Context, Q) (A, error)) http.HandlerFunc {
 	return func(w http.ResponseWriter, r *http.Request) {
 		var q Q
 		if r.Method == http.MethodPost {
-			if err := json.NewDecoder(http.MaxBytesReader(w, r.Body, maxAdminBody)).Decode(&q); err != nil && !errors.Is(err, io.EOF) {
+			if err := json.NewDecoder(http.MaxBytesReader(w, r.Body, maxAdminBody)).Decode(&q); err != nil &&
+				!errors.Is(err, io.EOF) {
 				http.Error(w, "read request: "+err.Error()+"; send one JSON value", http.StatusBadRequest)
 				return
 			}
@@ -170,8 +171,9 @@ func fail(w http.ResponseWriter, err error) {
 		return
 	}
 	status := map[directory.Code]int{
-		directory.Invalid: http.StatusBadRequest, directory.NotFound: http.StatusNotFound, directory.Conflict: http.StatusConflict,
-		directory.Denied: http.StatusForbidden, directory.NoLeader: http.StatusServiceUnavailable,
+		directory.Invalid: http.StatusBadRequest, directory.NotFound: http.StatusNotFound,
+		directory.Conflict: http.StatusConflict,
+		directory.Denied:   http.StatusForbidden, directory.NoLeader: http.StatusServiceUnavailable,
 		directory.Exhausted: http.StatusTooManyRequests,
 	}[directory.CodeOf(err)]
 	if status == 0 {
@@ -184,8 +186,9 @@ func fail(w http.ResponseWriter, err error) {
 func (s *Server) Status() (Status, error) {
 	out := Status{
 		Status: s.store.cluster.Status(), Province: s.cfg.Genesis.Province.VI, Prefix: s.cfg.Genesis.Prefix,
-		Fingerprint: s.cfg.Genesis.Charter().Fingerprint(), Addr: s.member.self.Addr, Listen: s.link.Addr().String(), Astray: s.astray(),
-		Line: s.link.Line(), Started: s.started, Version: s.cfg.Version,
+		Fingerprint: s.cfg.Genesis.Charter().Fingerprint(), Addr: s.member.self.Addr, Listen: s.link.Addr().String(),
+		Astray: s.astray(),
+		Line:   s.link.Line(), Started: s.started, Version: s.cfg.Version,
 	}
 	here := map[string]bool{s.member.self.Name: true}
 	for _, n := range s.link.Connected() {

@@ -59,7 +59,9 @@ func (s *publicAdmin) routes(mux *http.ServeMux) {
 // publish has tables published, in as many commands as it takes. With terms they are the parts of one recorded
 // publication.
 func (s *publicAdmin) publish(ctx context.Context, p Publication) (out Published, err error) {
-	all := command.Publish{Levels: p.Levels, Offices: p.Offices, Fields: p.Fields, Calendar: p.Calendar, Procedures: p.Procedures}
+	all := command.Publish{
+		Levels: p.Levels, Offices: p.Offices, Fields: p.Fields, Calendar: p.Calendar, Procedures: p.Procedures,
+	}
 	all.Annexes = p.Annexes
 	if err := all.Validate(); err != nil {
 		return out, directory.Errorf("publish", directory.Invalid, "%v", err)
@@ -68,7 +70,8 @@ func (s *publicAdmin) publish(ctx context.Context, p Publication) (out Published
 	if err != nil {
 		return out, directory.Errorf("publish", directory.Invalid, "%v", err)
 	}
-	fits := func(r state.Reader, _ uint64) error { return state.FitsEdition(r, &all) } // or some parts would be in, and the others not
+	// or some parts would be in, and the others not
+	fits := func(r state.Reader, _ uint64) error { return state.FitsEdition(r, &all) }
 	if err := s.store.consult(ctx, cluster.Linearizable, fits); err != nil {
 		return out, err
 	}

@@ -66,7 +66,8 @@ func TestNodesTakeDeltas(t *testing.T) {
 				sizes[what] = max(sizes[what], len(b))
 			}
 		}
-		if most := 2*3500 + 1000; sizes["six before"] > most || sizes["none"] <= most || sizes["another of that number"] <= most {
+		if most := 2*3500 + 1000; sizes["six before"] > most || sizes["none"] <= most ||
+			sizes["another of that number"] <= most {
 			t.Errorf("bytes: %v", sizes)
 		}
 		b, err := a.AwaitEdition(t.Context(), held)
@@ -232,7 +233,8 @@ func TestTokensAreListedAndTakenBack(t *testing.T) {
 			t.Errorf("tokens: %v, want %v", got, want)
 		}
 		id := lost.Hash().Short()
-		if _, status, said := admin[server.TokenStatus](w, "dir-1", http.MethodPost, "/void", server.VoidRequest{ID: id[:4]}); status != http.StatusNotFound {
+		if _, status, said := admin[server.TokenStatus](w, "dir-1", http.MethodPost, "/void",
+			server.VoidRequest{ID: id[:4]}); status != http.StatusNotFound {
 			t.Errorf("by four digits: %d %s", status, said)
 		}
 		must[server.TokenStatus](w, "dir-1", http.MethodPost, "/void", server.VoidRequest{ID: id})
@@ -271,7 +273,8 @@ func TestANodeTakesNewKeysThroughAnyServer(t *testing.T) {
 		b.catchUp(b.replica.Number() + 1)
 		old, errOld := b.replica.Identify(tlsIDOf(a))
 		now, errNow := b.replica.Resolve(replication.Name(commune))
-		if errors.Join(errOld, errNow) != nil || old.Name != now.Name || old.Retired.IsZero() || !old.Revoked.IsZero() || !now.Retired.IsZero() || len(b.replica.Nodes()) != 2 {
+		if errors.Join(errOld, errNow) != nil || old.Name != now.Name || old.Retired.IsZero() ||
+			!old.Revoked.IsZero() || !now.Retired.IsZero() || len(b.replica.Nodes()) != 2 {
 			t.Errorf("old %+v, now %+v, %d nodes", old, now, len(b.replica.Nodes()))
 		}
 		if _, err := a.Register(t.Context(), citizen("under.the.old.key")); err != nil {
@@ -319,7 +322,8 @@ func TestAnEditionTooLargeIsToldAndNotTriedAllTheTime(t *testing.T) {
 		before := must[server.Status](w, "dir-1", http.MethodGet, "/status", nil)
 		for i := range 280 {
 			large := landProcedure()
-			large.Code, large.Form = fmt.Sprintf("2.%06d", i), []byte(`{"title":"`+strings.Repeat("x", directory.MaxForm-100)+`"}`)
+			large.Code, large.Form = fmt.Sprintf("2.%06d", i),
+				[]byte(`{"title":"`+strings.Repeat("x", directory.MaxForm-100)+`"}`)
 			p.Procedures = append(p.Procedures, large)
 		}
 		must[server.Published](w, "dir-1", http.MethodPost, "/publish", p)
@@ -329,7 +333,8 @@ func TestAnEditionTooLargeIsToldAndNotTriedAllTheTime(t *testing.T) {
 			t.Errorf("told %d times within five minutes", n)
 		}
 		if s.EditionSize <= s.EditionMost || !s.Pending || before.EditionSize > 1<<20 || before.Pending {
-			t.Errorf("before %d, then %d of %d, pending %v and %v", before.EditionSize, s.EditionSize, s.EditionMost, before.Pending, s.Pending)
+			t.Errorf("before %d, then %d of %d, pending %v and %v", before.EditionSize, s.EditionSize, s.EditionMost,
+				before.Pending, s.Pending)
 		}
 		w.stopAll()
 	})

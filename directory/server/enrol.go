@@ -74,7 +74,8 @@ func (s *enrolService) neverRecovered() error {
 	return s.store.look(func(r state.Reader) error {
 		at, err := state.StandingOf(r)
 		if err == nil && !at.Recovered.IsZero() {
-			err = directory.Errorf("enrol", directory.Newer, "the program on this machine is too old for a recovered directory: upgrade it, and use the token again")
+			err = directory.Errorf("enrol", directory.Newer,
+				"the program on this machine is too old for a recovered directory: upgrade it, and use the token again")
 		}
 		return err
 	})
@@ -101,7 +102,9 @@ func (s *enrolService) refuse(from link.Caller, st *link.Stream, err error) {
 }
 
 // admit makes the applicant the office's machine, and answers with an edition that knows it.
-func (s *enrolService) admit(ctx context.Context, from link.Caller, st *link.Stream, a client.Application, held *edition.Held) {
+func (s *enrolService) admit(
+	ctx context.Context, from link.Caller, st *link.Stream, a client.Application, held *edition.Held,
+) {
 	done, err := s.store.change(ctx, enrolment(a))
 	if err != nil {
 		s.refuse(from, st, err)
@@ -117,7 +120,9 @@ func enrolment(a client.Application) *command.Enrol {
 
 // give sends the genesis, and an edition of the tables as they were at the index, or later. A machine of an earlier
 // version has nil for held: it reads only a whole edition that is not packed.
-func (s *enrolService) give(ctx context.Context, from link.Caller, st *link.Stream, index uint64, held *edition.Held) error {
+func (s *enrolService) give(
+	ctx context.Context, from link.Caller, st *link.Stream, index uint64, held *edition.Held,
+) error {
 	r, err := s.gift(ctx, index, held)
 	if err != nil {
 		s.refuse(from, st, err)
@@ -129,7 +134,9 @@ func (s *enrolService) give(ctx context.Context, from link.Caller, st *link.Stre
 	return err
 }
 
-func (s *enrolService) gift(ctx context.Context, index uint64, held *edition.Held) (r client.EnrolResponse, err error) {
+func (s *enrolService) gift(
+	ctx context.Context, index uint64, held *edition.Held,
+) (r client.EnrolResponse, err error) {
 	ctx, cancel := context.WithTimeout(ctx, enrolTime)
 	defer cancel()
 	if err = s.awaitEdition(ctx, index); err != nil {
@@ -155,7 +162,8 @@ func (s *enrolService) checkApplication(from link.Caller, q client.EnrolRequest)
 	token := directory.Token{Office: a.Office, Secret: q.Secret}
 	switch {
 	case a.Version != 1:
-		return a, directory.Errorf("enrol", directory.Newer, "application of format %d, this server reads 1: upgrade the server", a.Version)
+		return a, directory.Errorf("enrol", directory.Newer,
+			"application of format %d, this server reads 1: upgrade the server", a.Version)
 	case a.Genesis != s.member.genesis.Digest():
 		return a, deny("this token is of another province")
 	case token.Hash() != a.Token:
@@ -188,7 +196,8 @@ func (s *enrolService) awaitEdition(ctx context.Context, index uint64) error {
 		select {
 		case <-changed:
 		case <-ctx.Done():
-			return directory.Errorf("enrol", directory.NoLeader, "the next edition is not signed yet: try again with the same token")
+			return directory.Errorf("enrol", directory.NoLeader,
+				"the next edition is not signed yet: try again with the same token")
 		}
 	}
 	return err

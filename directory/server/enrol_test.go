@@ -108,8 +108,10 @@ func TestAMachineThatRunsIsReplacedOnPurpose(t *testing.T) {
 			}
 		}
 		goesOn("joining")
-		_, status, said := admin[server.TokenAnswer](w, "dir-1", http.MethodPost, "/token", server.TokenRequest{Office: commune})
-		if status != http.StatusConflict || !strings.Contains(said, n.id.Public().ID().Short()) || !strings.Contains(said, "--replace") {
+		_, status, said := admin[server.TokenAnswer](w, "dir-1", http.MethodPost, "/token",
+			server.TokenRequest{Office: commune})
+		if status != http.StatusConflict || !strings.Contains(said, n.id.Public().ID().Short()) ||
+			!strings.Contains(said, "--replace") {
 			t.Errorf("a token for an office whose machine runs: %d %s", status, said)
 		}
 		if _, err := w.apply(early, newIdentity(t), "10.0.1.8:7400"); directory.CodeOf(err) != directory.Conflict {
@@ -141,7 +143,8 @@ func TestAMachineThatRunsIsReplacedOnPurpose(t *testing.T) {
 		}
 		n.link.Close()
 		time.Sleep(time.Minute)
-		if a := must[server.TokenAnswer](w, "dir-1", http.MethodPost, "/token", server.TokenRequest{Office: commune}); a.Replaces == nil || a.Replaces.Connected {
+		if a := must[server.TokenAnswer](w, "dir-1", http.MethodPost, "/token",
+			server.TokenRequest{Office: commune}); a.Replaces == nil || a.Replaces.Connected {
 			t.Errorf("a token for an office whose machine is dead says that it replaces %+v", a.Replaces)
 		}
 	})
@@ -153,7 +156,8 @@ func TestAnEarlierProgramIsNotEnrolledInVain(t *testing.T) {
 		w := found(t, 1)
 		must[server.Published](w, "dir-1", http.MethodPost, "/publish", publication())
 		id := newIdentity(t)
-		if r := w.applyByHand(w.token(commune, 1), id, id.Public(), id, [16]byte{}); r.Failure == nil || r.Failure.Code != directory.Denied {
+		if r := w.applyByHand(w.token(commune, 1), id, id.Public(), id, [16]byte{}); r.Failure == nil ||
+			r.Failure.Code != directory.Denied {
 			t.Errorf("without the secret: %+v", r.Failure)
 		}
 		old := w.token(other, 1)
@@ -169,7 +173,8 @@ func TestAnEarlierProgramIsNotEnrolledInVain(t *testing.T) {
 		if r := w.applyByHand(tok, id, id.Public(), id, tok.Secret); r.Failure == nil || r.Failure.Code != directory.Newer {
 			t.Errorf("at one that was: %+v", r.Failure)
 		}
-		if nodes := must[server.Status](w, "dir-7", http.MethodGet, "/status", nil).Nodes; len(nodes) != 1 || nodes[0].Office != other {
+		if nodes := must[server.Status](w, "dir-7", http.MethodGet, "/status", nil).Nodes; len(nodes) != 1 ||
+			nodes[0].Office != other {
 			t.Errorf("nodes: %+v", nodes)
 		}
 	})

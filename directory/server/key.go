@@ -60,7 +60,9 @@ type keyAdmin struct {
 func (s *keyAdmin) routes(mux *http.ServeMux) {
 	mux.HandleFunc("POST /token", answer(s.issueToken))
 	mux.HandleFunc("POST /revoke", answer(s.revoke))
-	mux.HandleFunc("GET /tokens", answer(func(ctx context.Context, _ struct{}) ([]TokenStatus, error) { return s.tokens(ctx) }))
+	mux.HandleFunc("GET /tokens", answer(func(ctx context.Context, _ struct{}) ([]TokenStatus, error) {
+		return s.tokens(ctx)
+	}))
 	mux.HandleFunc("POST /void", answer(s.voidToken))
 }
 
@@ -111,7 +113,9 @@ func keyOf(r state.Reader, q RevokeRequest) (directory.Node, error) {
 		return n.Office != q.Office || !strings.HasPrefix(n.Identity.ID().String(), strings.ToLower(q.Key))
 	})
 	if err == nil && (len(all) != 1 || len(q.Key) < minKeyDigits) {
-		err = directory.Errorf("revoke key", directory.NotFound, "%d keys of office %s begin with %q: name one by at least %d digits, see motcua key list", len(all), q.Office, q.Key, minKeyDigits)
+		err = directory.Errorf("revoke key", directory.NotFound,
+			"%d keys of office %s begin with %q: name one by at least %d digits, see motcua key list", len(all),
+			q.Office, q.Key, minKeyDigits)
 	}
 	if err != nil {
 		return directory.Node{}, err
@@ -154,9 +158,13 @@ func (s *keyAdmin) voidToken(ctx context.Context, q VoidRequest) (TokenStatus, e
 	if err != nil {
 		return TokenStatus{}, err
 	}
-	found = slices.DeleteFunc(found, func(t state.Token) bool { return !strings.HasPrefix(t.Hash.String(), strings.ToLower(q.ID)) })
+	found = slices.DeleteFunc(found, func(t state.Token) bool {
+		return !strings.HasPrefix(t.Hash.String(), strings.ToLower(q.ID))
+	})
 	if len(found) != 1 || len(q.ID) < minKeyDigits {
-		return TokenStatus{}, directory.Errorf("void token", directory.NotFound, "%d tokens begin with %q: name one by at least %d digits, see motcua office token --list", len(found), q.ID, minKeyDigits)
+		return TokenStatus{}, directory.Errorf("void token", directory.NotFound,
+			"%d tokens begin with %q: name one by at least %d digits, see motcua office token --list", len(found),
+			q.ID, minKeyDigits)
 	}
 	t := found[0]
 	if _, err := s.store.change(ctx, &command.VoidToken{Hash: t.Hash}); err != nil {

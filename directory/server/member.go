@@ -62,7 +62,9 @@ func ReadWelcome(text []byte) (directory.Genesis, *Welcome, error) {
 	}
 	w := new(Welcome)
 	if block.Type != welcomeType || len(block.Bytes) > maxWelcome {
-		return directory.Genesis{}, nil, fmt.Errorf("read welcome: it is a %q, not a %q; take the file that motcua directory join wrote, and if its number is higher, upgrade", block.Type, welcomeType)
+		return directory.Genesis{}, nil,
+			fmt.Errorf("read welcome: it is a %q, not a %q; take the file that motcua directory join wrote, "+
+				"and if its number is higher, upgrade", block.Type, welcomeType)
 	}
 	if err := wire.UnmarshalVersioned(block.Bytes, w, 1); err != nil {
 		return directory.Genesis{}, nil, fmt.Errorf("read welcome: %w", err)
@@ -158,7 +160,9 @@ func (s *membership) whoAmI() (directory.Member, error) {
 	if w := s.welcome; w != nil && w.Self.Identity.ID() == me {
 		return w.Self, nil
 	}
-	return directory.Member{}, errors.New("this identity is none of the genesis' members, and has no welcome: use the identity whose card was given to motcua directory found or join")
+	return directory.Member{},
+		errors.New("this identity is none of the genesis' members, and has no welcome: " +
+			"use the identity whose card was given to motcua directory found or join")
 }
 
 // whoIsNext finds which member the next identity is, and has it take the place of the present one.
@@ -216,8 +220,10 @@ const cardType = "MOTCUA CARD V1"
 // validCard checks what a person has typed before others rely on it: a genesis keeps names and addresses for ever.
 func validCard(m directory.Member) error {
 	host, port, err := net.SplitHostPort(m.Addr)
-	if n, wrong := strconv.ParseUint(port, 10, 16); err != nil || wrong != nil || n == 0 || host == "" || strings.ContainsAny(host, " /") {
-		return fmt.Errorf("address %q: want host:port, at which other machines reach the server, as in dir-1.example.vn:8600", m.Addr)
+	if n, wrong := strconv.ParseUint(port, 10, 16); err != nil || wrong != nil || n == 0 || host == "" ||
+		strings.ContainsAny(host, " /") {
+		return fmt.Errorf("address %q: want host:port, at which other machines reach the server, "+
+			"as in dir-1.example.vn:8600", m.Addr)
 	}
 	return directory.ValidMembers([]directory.Member{m})
 }

@@ -41,13 +41,15 @@ func NewRecoveryKey() (k *record.Key, text []byte, err error) {
 func ReadRecoveryKey(text []byte) (*record.Key, error) {
 	block, _ := pem.Decode(text)
 	if block == nil || block.Type != recoveryType {
-		return nil, errors.New("read recovery key: this is not a recovery key; use the file that motcua directory found wrote")
+		return nil, errors.New(
+			"read recovery key: this is not a recovery key; use the file that motcua directory found wrote")
 	}
 	return record.NewKey(block.Bytes)
 }
 
 // errNoRecoveryKey says what the lack of a recovery key means.
-var errNoRecoveryKey = errors.New("this province was founded without a recovery key, so no node would believe the recovered directory: " +
+var errNoRecoveryKey = errors.New("this province was founded without a recovery key, " +
+	"so no node would believe the recovered directory: " +
 	"found the province anew, publish its tables again, and enrol every node with a new token; nodes keep their dossiers")
 
 // Recovery is what makes one server the only member of its directory.
@@ -173,7 +175,8 @@ func neverHad(r state.Reader, name string) error {
 	}
 	if slices.ContainsFunc(all, func(s directory.Server) bool { return s.Member.Name == name }) ||
 		slices.ContainsFunc(gone, func(d directory.Departed) bool { return d.Name == name }) {
-		return directory.Errorf("restore", directory.Invalid, "a server of the province has had the name %s: choose a name that was never used", name)
+		return directory.Errorf("restore", directory.Invalid,
+			"a server of the province has had the name %s: choose a name that was never used", name)
 	}
 	return nil
 }

@@ -67,7 +67,8 @@ func TestADirectoryIsRecoveredFromTheLossOfItsMajority(t *testing.T) {
 		for _, name := range names {
 			w.stop(name)
 		}
-		if err := server.Recover(w.recovery("dir-2", directorytest.RecoveryKey(201))); err == nil || !strings.Contains(err.Error(), "another province") {
+		if err := server.Recover(w.recovery("dir-2", directorytest.RecoveryKey(201))); err == nil ||
+			!strings.Contains(err.Error(), "another province") {
 			t.Errorf("with another key: %v", err)
 		}
 		if err := server.Recover(w.recovery("dir-2", recoveryKey)); err != nil {
@@ -80,7 +81,8 @@ func TestADirectoryIsRecoveredFromTheLossOfItsMajority(t *testing.T) {
 			t.Error("a node takes the directory for recovered before it was")
 		}
 		w.write("dir-2", 2)
-		if err := r.Install(w.edition("dir-2", before, 1)); err != nil || r.Number() < before+1_000_000 || len(r.Members()) != 1 {
+		if err := r.Install(w.edition("dir-2", before, 1)); err != nil || r.Number() < before+1_000_000 ||
+			len(r.Members()) != 1 {
 			t.Fatalf("edition %d after %d: %v", r.Number(), before, err)
 		}
 		recovered := r.Recovered()
@@ -158,7 +160,8 @@ func TestADirectoryIsRestoredFromNothing(t *testing.T) {
 		if err != nil {
 			t.Fatal(err)
 		}
-		if err := server.Restore(w.recovery("dir-2", recoveryKey), earlier, former); directory.CodeOf(err) != directory.Invalid {
+		if err := server.Restore(w.recovery("dir-2", recoveryKey), earlier,
+			former); directory.CodeOf(err) != directory.Invalid {
 			t.Errorf("under the name of an earlier server: %v", err)
 		}
 		if err := server.Restore(w.recovery("dir-7", recoveryKey), m, kept); err != nil {
@@ -167,7 +170,8 @@ func TestADirectoryIsRestoredFromNothing(t *testing.T) {
 		w.startWith("dir-7", nil)
 		w.ready("dir-7")
 		w.write("dir-7", 3)
-		if err := r.Install(w.edition("dir-7", r.Number(), 1)); err != nil || len(r.Members()) != 1 || r.Members()[0].Name != "dir-7" {
+		if err := r.Install(w.edition("dir-7", r.Number(), 1)); err != nil || len(r.Members()) != 1 ||
+			r.Members()[0].Name != "dir-7" {
 			t.Fatalf("a node with a later edition than the backup: %v", err)
 		}
 		w.grow("dir-7", "dir-8")
@@ -233,7 +237,8 @@ func TestAnOldCopyIsRefused(t *testing.T) {
 		w.stop("dir-3")
 		w.restart("dir-1", "dir-2") // what they remember outlives them
 		current := w.dirs["dir-3"]
-		for what, dir := range map[string]string{"an old copy": old, "an empty folder": filepath.Join(t.TempDir(), "empty")} {
+		for what, dir := range map[string]string{"an old copy": old,
+			"an empty folder": filepath.Join(t.TempDir(), "empty")} {
 			w.dirs["dir-3"] = dir
 			w.startWith("dir-3", nil)
 			if err := w.ends("dir-3"); err == nil || !strings.Contains(err.Error(), "old copy or was lost") {

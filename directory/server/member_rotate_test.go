@@ -68,12 +68,15 @@ func TestKeysThatWereReplacedAreAStrangers(t *testing.T) {
 		w.write("dir-2", 2)
 		book := replicationtest.NewBook()
 		book.Add("dir-2", addrOf("dir-2"), w.ids["dir-2"].Public())
-		l, err := link.New(link.Config{Name: "dir-1", Identity: old, Resolver: book, Conn: w.net.Listen("10.0.0.66:7400"), Log: testLog("thief")})
+		l, err := link.New(link.Config{
+			Name: "dir-1", Identity: old, Resolver: book, Conn: w.net.Listen("10.0.0.66:7400"), Log: testLog("thief"),
+		})
 		if err != nil {
 			t.Fatal(err)
 		}
 		defer l.Close()
-		for _, proto := range []string{"raft/1", "cluster/1", "cluster/2", client.Protocol, client.SessionProtocol, client.EditionProtocol} {
+		for _, proto := range []string{"raft/1", "cluster/1", "cluster/2", client.Protocol, client.SessionProtocol,
+			client.EditionProtocol} {
 			if err := opens(l, "dir-2", proto); !refusedAs(err, link.NotAllowed) {
 				t.Errorf("%s is open to keys that were replaced: %v", proto, err)
 			}
@@ -123,7 +126,8 @@ func TestAServerThatIsAwayWhileItsKeysAreReplaced(t *testing.T) {
 
 		w.stop("dir-1")
 		dir := w.dirs["dir-1"]
-		if err := os.Rename(filepath.Join(dir, server.IdentityFile), filepath.Join(dir, server.NextIdentityFile)); err != nil {
+		if err := os.Rename(filepath.Join(dir, server.IdentityFile),
+			filepath.Join(dir, server.NextIdentityFile)); err != nil {
 			t.Fatal(err)
 		}
 		w.ids["dir-1"] = old

@@ -92,7 +92,8 @@ func (w *world) grow(through, name string) *server.Welcome {
 func (w *world) startWith(name string, welcome *server.Welcome) {
 	w.t.Helper()
 	s, err := server.New(server.Config{
-		Dir: w.dirs[name], Conn: w.net.Listen(cmp.Or(w.at[name], addrOf(name))), Addr: w.at[name], Genesis: w.genesis, Identity: w.ids[name], Welcome: welcome,
+		Dir: w.dirs[name], Conn: w.net.Listen(cmp.Or(w.at[name], addrOf(name))), Addr: w.at[name], Genesis: w.genesis,
+		Identity: w.ids[name], Welcome: welcome,
 		Log: testLog(name), Now: w.now, Free: w.free(name), Level: w.level, OfficeRate: 100_000,
 	})
 	if err != nil {
@@ -193,7 +194,9 @@ func TestAProvinceGrowsReplacesAndShrinks(t *testing.T) {
 			t.Fatalf("voters: %v", v)
 		}
 		w.stop("dir-1") // for ever
-		must[struct{}](w, "dir-2", http.MethodPost, "/leave", server.LeaveRequest{Name: "dir-1", Reason: "its machine is broken"})
+		must[struct{}](w, "dir-2", http.MethodPost, "/leave", server.LeaveRequest{
+			Name: "dir-1", Reason: "its machine is broken",
+		})
 		w.grow("dir-2", "dir-6")
 		w.await("dir-2", "dir-1", "")
 		w.shrink("dir-3", "dir-2")
@@ -244,7 +247,8 @@ func TestNoServerLeavesThatIsNeeded(t *testing.T) {
 		w.stop("dir-3")
 		time.Sleep(5 * time.Second)
 		for name, reason := range map[string]string{"dir-2": "do not answer", "dir-9": "no server dir-9"} {
-			if _, status, said := admin[struct{}](w, "dir-1", http.MethodPost, "/leave", server.LeaveRequest{Name: name}); status == http.StatusOK || !strings.Contains(said, reason) {
+			if _, status, said := admin[struct{}](w, "dir-1", http.MethodPost, "/leave",
+				server.LeaveRequest{Name: name}); status == http.StatusOK || !strings.Contains(said, reason) {
 				t.Errorf("leave %s: %d %s", name, status, said)
 			}
 		}
@@ -253,7 +257,8 @@ func TestNoServerLeavesThatIsNeeded(t *testing.T) {
 		must[struct{}](w, "dir-1", http.MethodPost, "/leave", server.LeaveRequest{Name: "dir-1"})
 		w.await("dir-2", "dir-1", "")
 		w.ends("dir-1")
-		if _, _, said := admin[struct{}](w, "dir-2", http.MethodPost, "/leave", server.LeaveRequest{Name: "dir-2"}); !strings.Contains(said, "") || len(w.voters("dir-2")) != 1 {
+		if _, _, said := admin[struct{}](w, "dir-2", http.MethodPost, "/leave",
+			server.LeaveRequest{Name: "dir-2"}); !strings.Contains(said, "") || len(w.voters("dir-2")) != 1 {
 			t.Errorf("the last server leaves: %s", said)
 		}
 		w.write("dir-2", 1)
@@ -299,7 +304,8 @@ func TestLeadershipIsHandedOver(t *testing.T) {
 				t.Errorf("%s leads, not %s", s.Leader, to)
 			}
 		}
-		if _, status, _ := admin[struct{}](w, "dir-2", http.MethodPost, "/transfer", server.TransferRequest{To: "dir-7"}); status == http.StatusOK {
+		if _, status, _ := admin[struct{}](w, "dir-2", http.MethodPost, "/transfer",
+			server.TransferRequest{To: "dir-7"}); status == http.StatusOK {
 			t.Error("a stranger is to lead")
 		}
 	})
@@ -376,7 +382,10 @@ func TestRollingUpgrade(t *testing.T) {
 		writer.check(t)
 		w.stop("dir-3")
 		w.level = 1
-		_, err = server.New(server.Config{Dir: w.dirs["dir-3"], Conn: w.net.Listen(addrOf("dir-3")), Genesis: w.genesis, Identity: w.ids["dir-3"], Level: 1, Free: w.free("dir-3")})
+		_, err = server.New(server.Config{
+			Dir: w.dirs["dir-3"], Conn: w.net.Listen(addrOf("dir-3")), Genesis: w.genesis, Identity: w.ids["dir-3"],
+			Level: 1, Free: w.free("dir-3"),
+		})
 		if directory.CodeOf(err) != directory.Newer {
 			t.Errorf("an earlier version is started again: %v", err)
 		}

@@ -77,14 +77,17 @@ func (s *publicAdmin) chart() (out Chart, err error) {
 			out.Nodes = append(out.Nodes, n.Office)
 		}
 	}
-	slices.SortFunc(out.Levels, func(a, b directory.Level) int { return cmp.Or(cmp.Compare(a.Rank, b.Rank), cmp.Compare(a.ID, b.ID)) })
+	slices.SortFunc(out.Levels, func(a, b directory.Level) int {
+		return cmp.Or(cmp.Compare(a.Rank, b.Rank), cmp.Compare(a.ID, b.ID))
+	})
 	slices.SortFunc(out.Offices, func(a, b directory.Office) int { return cmp.Compare(a.Code, b.Code) })
 	return out, err
 }
 
 func (s *publicAdmin) changeOffices(ctx context.Context, q OfficeRequest) (out OfficeAnswer, err error) {
 	err = s.store.consult(ctx, cluster.Linearizable, func(r state.Reader, _ uint64) (err error) {
-		if out.Preview, err = state.PreviewOffices(r, &q.ChangeOffices, s.now().UnixMilli()); err != nil || len(q.Ended) == 0 {
+		if out.Preview, err = state.PreviewOffices(r, &q.ChangeOffices, s.now().UnixMilli()); err != nil ||
+			len(q.Ended) == 0 {
 			return err
 		}
 		closing := map[directory.OfficeCode]bool{}
@@ -92,7 +95,9 @@ func (s *publicAdmin) changeOffices(ctx context.Context, q OfficeRequest) (out O
 			closing[o.Code] = !o.Valid.Contains(out.Preview.On)
 		}
 		all, err := state.CountOpen(ctx, r, q.Ended, "")
-		out.Dossiers = slices.DeleteFunc(all, func(t state.OpenTracks) bool { return !closing[t.Root] && !closing[t.Holder] })
+		out.Dossiers = slices.DeleteFunc(all, func(t state.OpenTracks) bool {
+			return !closing[t.Root] && !closing[t.Holder]
+		})
 		return err
 	})
 	if err != nil || q.DryRun {
@@ -120,7 +125,8 @@ func (s *publicAdmin) sendCalendar(w http.ResponseWriter, r *http.Request) {
 		err = s.store.look(func(r state.Reader) error {
 			var ok bool
 			if c, ok, err = state.Calendar(r, uint32(version)); err == nil && !ok {
-				err = directory.Errorf("calendar", directory.NotFound, "version %d of the calendar is not kept here, or none is published yet", version)
+				err = directory.Errorf("calendar", directory.NotFound,
+					"version %d of the calendar is not kept here, or none is published yet", version)
 			}
 			return err
 		})
@@ -130,7 +136,8 @@ func (s *publicAdmin) sendCalendar(w http.ResponseWriter, r *http.Request) {
 
 func (s *publicAdmin) publishCalendar(ctx context.Context, c directory.Calendar) (directory.CalendarReach, error) {
 	if c.Decision == "" {
-		return directory.CalendarReach{}, directory.Errorf("publish calendar", directory.Invalid, "no decision: say which notice it follows")
+		return directory.CalendarReach{},
+			directory.Errorf("publish calendar", directory.Invalid, "no decision: say which notice it follows")
 	}
 	if _, err := s.store.change(ctx, &command.PublishCalendar{Calendar: c}); err != nil {
 		return directory.CalendarReach{}, err

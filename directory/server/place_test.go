@@ -35,7 +35,8 @@ func (n *node) chats() {
 		}
 		return out
 	}
-	g, err := gossip.New(gossip.Config{Name: replication.Name(n.office), Link: n.link, Key: n.w.genesis.GossipKey, Advertise: n.addr, Seeds: seeds}, gossip.Meta{})
+	g, err := gossip.New(gossip.Config{Name: replication.Name(n.office), Link: n.link, Key: n.w.genesis.GossipKey,
+		Advertise: n.addr, Seeds: seeds}, gossip.Meta{})
 	if err != nil {
 		n.w.t.Fatal(err)
 	}
@@ -74,8 +75,12 @@ func TestServersMove(t *testing.T) {
 		moves   []map[string]string // one after the other
 	}{
 		"the only server": {1, []map[string]string{{"dir-1": "10.0.2.1:7500"}, {"dir-1": "10.0.3.1:7500"}}},
-		"one at a time":   {3, []map[string]string{{"dir-1": "10.0.2.1:7400"}, {"dir-2": "10.0.2.2:7400"}, {"dir-3": "10.0.2.3:7400"}}},
-		"all at once":     {3, []map[string]string{{"dir-1": "10.0.2.1:7400", "dir-2": "10.0.2.2:7400", "dir-3": "10.0.2.3:7400"}}},
+		"one at a time": {
+			3, []map[string]string{{"dir-1": "10.0.2.1:7400"}, {"dir-2": "10.0.2.2:7400"}, {"dir-3": "10.0.2.3:7400"}},
+		},
+		"all at once": {
+			3, []map[string]string{{"dir-1": "10.0.2.1:7400", "dir-2": "10.0.2.2:7400", "dir-3": "10.0.2.3:7400"}},
+		},
 	} {
 		t.Run(name, func(t *testing.T) {
 			synctest.Test(t, func(t *testing.T) {

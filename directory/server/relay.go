@@ -30,7 +30,9 @@ type DropRequest struct {
 }
 
 func (s *custody) adminRelay(mux *http.ServeMux) {
-	mux.HandleFunc("GET /relay", answer(func(context.Context, struct{}) (relay.List, error) { return s.relay.List(), nil }))
+	mux.HandleFunc("GET /relay", answer(func(context.Context, struct{}) (relay.List, error) {
+		return s.relay.List(), nil
+	}))
 	mux.HandleFunc("POST /relay/drop", answer(func(_ context.Context, q DropRequest) (relay.Item, error) {
 		i, err := s.relay.Drop(q.Parcel, q.Reason)
 		if err != nil {

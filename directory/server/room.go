@@ -19,7 +19,8 @@ const roomEvery = 5 * time.Second
 // room fails when too little of the disk is left.
 func (s *Server) room() error {
 	if err := disk.Room(s.cfg.Dir, reserve, s.cfg.Free); err != nil {
-		return fmt.Errorf("directory server %s stops before its disk is full: %w; then start it again", s.member.self.Name, err)
+		return fmt.Errorf("directory server %s stops before its disk is full: %w; then start it again",
+			s.member.self.Name, err)
 	}
 	return nil
 }

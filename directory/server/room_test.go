@@ -31,7 +31,8 @@ func TestAServerStopsBeforeItsDiskIsFull(t *testing.T) {
 		delete(w.up, victim)
 		must[server.Published](w, "dir-1", http.MethodPost, "/publish", publication())
 		_, err := server.New(server.Config{
-			Dir: w.dirs[victim], Conn: w.net.Listen(addrOf(victim)), Genesis: w.genesis, Identity: w.ids[victim], Free: w.free(victim),
+			Dir: w.dirs[victim], Conn: w.net.Listen(addrOf(victim)), Genesis: w.genesis, Identity: w.ids[victim],
+			Free: w.free(victim),
 		})
 		if !errors.Is(err, disk.ErrFull) {
 			t.Errorf("started on a full disk: %v", err)

@@ -44,7 +44,10 @@ func newRoster(servers []directory.Server) (*roster, error) {
 
 // update shows servers and nodes. One goroutine at a time.
 func (r *roster) update(servers []directory.Server, nodes []directory.Node) error {
-	n := &names{peers: map[replication.Name]replication.Peer{}, servers: map[replication.Name]bool{}, byTLS: map[digest.Digest]replication.Peer{}, bySign: map[digest.Digest]replication.Peer{}}
+	n := &names{
+		peers: map[replication.Name]replication.Peer{}, servers: map[replication.Name]bool{},
+		byTLS: map[digest.Digest]replication.Peer{}, bySign: map[digest.Digest]replication.Peer{},
+	}
 	for _, s := range servers {
 		n.servers[replication.Name(s.Member.Name)] = true
 		// Keys that were replaced are a stranger's: their holder is told so, and no more. The next ones are its own

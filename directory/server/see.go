@@ -44,7 +44,9 @@ type sight struct {
 
 // openSights reads what a server remembers in a folder; nothing if there is no file.
 func openSights(dir string) (*sights, error) {
-	s := &sights{path: filepath.Join(dir, sightsFile), all: sightsKept{Version: 1, Offices: map[directory.OfficeCode]sight{}}}
+	s := &sights{
+		path: filepath.Join(dir, sightsFile), all: sightsKept{Version: 1, Offices: map[directory.OfficeCode]sight{}},
+	}
 	b, err := os.ReadFile(s.path)
 	if errors.Is(err, os.ErrNotExist) {
 		return s, nil
@@ -68,7 +70,9 @@ func (s *sights) of(office directory.OfficeCode) (sight, bool) {
 
 // take takes in a head of the log on a machine. If it cannot be judged for want of a proof, from is the size from
 // which one is needed. Once it returns, the sight is on the disk.
-func (s *sights) take(office directory.OfficeCode, machine int64, q client.Showing, now int64) (v sight, from uint64, err error) {
+func (s *sights) take(
+	office directory.OfficeCode, machine int64, q client.Showing, now int64,
+) (v sight, from uint64, err error) {
 	s.mu.Lock()
 	defer s.mu.Unlock()
 	before, known := s.all.Offices[office]
@@ -107,7 +111,11 @@ func (s *nodeService) see(c caller) (client.Response, error) {
 		return client.Response{}, directory.Errorf("see the log", directory.Invalid, "it is empty")
 	}
 	var node directory.Node
-	if err := s.store.look(func(r state.Reader) (err error) { node, _, err = state.NodeOf(r, c.office); return err }); err != nil {
+	if err := s.store.look(func(r state.Reader) (err error) {
+		node, _,
+			err = state.NodeOf(r, c.office)
+		return err
+	}); err != nil {
 		return client.Response{}, err
 	}
 	before, _ := s.sights.of(c.office)

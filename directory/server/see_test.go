@@ -55,7 +55,8 @@ func TestAServerSeesALogGrow(t *testing.T) {
 			}
 			s, err := directory.ReadSeen(word)
 			head, _, _ := l.grown(0)
-			if err != nil || s.Log != head || s.Office != commune || s.Genesis != n.replica.Genesis().Digest() || time.Since(time.UnixMilli(s.At)) > time.Minute {
+			if err != nil || s.Log != head || s.Office != commune || s.Genesis != n.replica.Genesis().Digest() ||
+				time.Since(time.UnixMilli(s.At)) > time.Minute {
 				t.Errorf("%+v %v", s, err)
 			}
 			p, ok := n.replica.Signer(word.Signer)
@@ -88,14 +89,18 @@ func TestAServerSeesALogGrow(t *testing.T) {
 		if short := see(two); anew() != short.At {
 			t.Errorf("cut short at %d, the province is told %d", short.At, anew())
 		}
-		if _, err := n.See(t.Context(), func(uint64) (h translog.Head, g []digest.Digest, err error) { return }); directory.CodeOf(err) != directory.Invalid {
+		if _, err := n.See(t.Context(), func(uint64) (h translog.Head, g []digest.Digest,
+			err error) {
+			return
+		}); directory.CodeOf(err) != directory.Invalid {
 			t.Errorf("an empty log: %v", err)
 		}
 
 		w.start("dir-1", w.net.Listen(addrOf("dir-1")))
 		w.start("dir-2", w.net.Listen(addrOf("dir-2")))
 		time.Sleep(time.Minute)
-		must[server.NodeStatus](w, "dir-3", http.MethodPost, "/revoke", server.RevokeRequest{Office: commune, Reason: "broken"})
+		must[server.NodeStatus](w, "dir-3", http.MethodPost, "/revoke",
+			server.RevokeRequest{Office: commune, Reason: "broken"})
 		n = w.join(commune, 2)
 		w.stop("dir-1")
 		w.stop("dir-2")

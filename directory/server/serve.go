@@ -123,7 +123,8 @@ func (s *nodeService) answerChange(ctx context.Context, c caller) (client.Respon
 		s.logTracks(r)
 	}
 	if c.q.Op == client.OpAnnounce && !s.limits.take(moving, string(c.office)) {
-		return client.Response{}, directory.Errorf("announce", directory.Exhausted, "%s moves too often, and every move makes an edition: wait a minute", c.office)
+		return client.Response{}, directory.Errorf("announce", directory.Exhausted,
+			"%s moves too often, and every move makes an edition: wait a minute", c.office)
 	}
 	r, err := s.store.cluster.Propose(ctx, c.q.ID, cmd)
 	if err != nil {
@@ -171,7 +172,8 @@ func (s *nodeService) freshness(ctx context.Context, c caller) (cluster.Freshnes
 	case client.Linearizable:
 		return cluster.Linearizable, nil
 	}
-	return cluster.Freshness{}, directory.Errorf("answer", directory.Newer, "freshness %d is not known to this version: upgrade this server", c.q.Fresh)
+	return cluster.Freshness{}, directory.Errorf("answer", directory.Newer,
+		"freshness %d is not known to this version: upgrade this server", c.q.Fresh)
 }
 
 // answerRead answers a question from this server's tables, as fresh as the caller wants them.
@@ -204,9 +206,10 @@ func (s *nodeService) read(t state.Reader, c caller) (any, error) {
 	case client.OpMandates, client.OpFollow:
 		return readPersons(t, c)
 	case client.OpLookup:
-		return find(c, "lookup", "no dossier has this code, or it was not reported yet", func(code string) (directory.Track, bool, error) {
-			return openTrack(t, code)
-		})
+		return find(c, "lookup", "no dossier has this code, or it was not reported yet",
+			func(code string) (directory.Track, bool, error) {
+				return openTrack(t, code)
+			})
 	case client.OpMine:
 		return find(c, "mine", "", func(id directory.AccountID) ([]directory.Track, bool, error) {
 			all, err := state.TracksOfPerson(t, id)
@@ -239,11 +242,13 @@ func (s *nodeService) read(t state.Reader, c caller) (any, error) {
 			return all, true, err
 		})
 	case client.OpProve:
-		return find(c, "prove", "no dossier has this code, or it was not reported yet", func(p client.Proof) (bool, bool, error) {
-			return s.prove(t, p)
-		})
+		return find(c, "prove", "no dossier has this code, or it was not reported yet",
+			func(p client.Proof) (bool, bool, error) {
+				return s.prove(t, p)
+			})
 	}
-	return nil, directory.Errorf("answer", directory.Newer, "operation %d is not known to this version: upgrade this server", c.q.Op)
+	return nil, directory.Errorf("answer", directory.Newer,
+		"operation %d is not known to this version: upgrade this server", c.q.Op)
 }
 
 // find reads the body of a question and answers it, NotFound if there is nothing.
@@ -275,7 +280,8 @@ func (s *nodeService) prove(t state.Reader, p client.Proof) (right, found bool, 
 		return false, ok, err
 	}
 	if !s.limits.tries.Allow(s.limits.now(), tryCode.Of(v.Code)) {
-		return false, true, directory.Errorf("prove", directory.Exhausted, "too many wrong numbers for this code: try again in an hour, or sign in")
+		return false, true, directory.Errorf("prove", directory.Exhausted,
+			"too many wrong numbers for this code: try again in an hour, or sign in")
 	}
 	for _, d := range v.Checks {
 		if d == p.Check && d != (digest.Digest{}) {

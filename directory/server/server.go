@@ -225,7 +225,8 @@ func (s *Server) prepareFolder() error {
 	case err != nil:
 		return err
 	case !bytes.Equal(have, want):
-		return fmt.Errorf("data folder %s belongs to another genesis: give this server the genesis it began with, or an empty folder", s.cfg.Dir)
+		return fmt.Errorf("data folder %s belongs to another genesis: give this server the genesis it began with, "+
+			"or an empty folder", s.cfg.Dir)
 	}
 	return nil
 }

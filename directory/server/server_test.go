@@ -24,7 +24,9 @@ import (
 func TestAProvinceIsFoundedPublishedAndServed(t *testing.T) {
 	synctest.Test(t, func(t *testing.T) {
 		w := newWorld(t, addrOf)
-		w.net.SetWeather(replicationtest.Weather{Loss: 0.05, Duplicate: 0.05, Latency: 3 * time.Millisecond, Jitter: 5 * time.Millisecond})
+		w.net.SetWeather(replicationtest.Weather{
+			Loss: 0.05, Duplicate: 0.05, Latency: 3 * time.Millisecond, Jitter: 5 * time.Millisecond,
+		})
 		w.startAll()
 		if p := must[server.Published](w, "dir-2", http.MethodPost, "/publish", publication()); p.Changed != 4 {
 			t.Errorf("publication changed %d rows, want 4", p.Changed)
@@ -64,7 +66,8 @@ func (w *world) editionsAgree(number uint64) {
 				if s, err = edition.Read([]byte(said)); err != nil {
 					w.t.Fatal(err)
 				}
-				if e, err := s.Verify(edition.Trust{Genesis: w.genesis.Digest(), Members: w.genesis.Members}); err == nil && e.Number >= number {
+				if e, err := s.Verify(edition.Trust{Genesis: w.genesis.Digest(), Members: w.genesis.Members}); err ==
+					nil && e.Number >= number {
 					break
 				}
 			}
@@ -102,7 +105,8 @@ func accounts(t *testing.T, a, b *node) {
 	if _, err := a.Register(ctx, officer); directory.CodeOf(err) != directory.Invalid {
 		t.Errorf("somebody registers as staff: %v", err)
 	}
-	must[directory.Account](a.w, "dir-1", http.MethodPost, "/account", server.AccountRequest{Account: officer, Verifier: officer.Verifier})
+	must[directory.Account](a.w, "dir-1", http.MethodPost, "/account",
+		server.AccountRequest{Account: officer, Verifier: officer.Verifier})
 	if _, err := b.Staff(ctx, commune); directory.CodeOf(err) != directory.Denied {
 		t.Errorf("the staff of another office: %v, want denied", err)
 	}
@@ -224,7 +228,8 @@ func TestAnApplicantShowsThatTheKeysAreItsOwn(t *testing.T) {
 			"the signing key of another":   {mixed, mine, token.Secret},
 			"a token it knows the hash of": {mine.Public(), mine, [16]byte{}},
 		} {
-			if r := w.applyByHand(token, mine, a.claims, a.signs, a.secret); r.Failure == nil || r.Failure.Code != directory.Denied {
+			if r := w.applyByHand(token, mine, a.claims, a.signs, a.secret); r.Failure == nil ||
+				r.Failure.Code != directory.Denied {
 				t.Errorf("it claims %s: %v, want denied", what, r.Failure)
 			}
 		}
@@ -243,7 +248,8 @@ func TestARevokedNodeIsShownOut(t *testing.T) {
 		if _, err := a.Register(t.Context(), citizen("before")); err != nil {
 			t.Fatal(err)
 		}
-		n := must[server.NodeStatus](w, "dir-2", http.MethodPost, "/revoke", server.RevokeRequest{Office: commune, Reason: "stolen"})
+		n := must[server.NodeStatus](w, "dir-2", http.MethodPost, "/revoke",
+			server.RevokeRequest{Office: commune, Reason: "stolen"})
 		if n.Revoked == nil {
 			t.Error("revoked, but not so marked")
 		}
@@ -330,7 +336,8 @@ func TestAServerSaysWhyItDoesNotStart(t *testing.T) {
 
 	newer := good
 	newer.Dir = t.TempDir()
-	if err := os.WriteFile(filepath.Join(newer.Dir, "VERSION"), []byte("motcua directory server 3\n"), 0o600); err != nil {
+	if err := os.WriteFile(filepath.Join(newer.Dir, "VERSION"), []byte("motcua directory server 3\n"),
+		0o600); err != nil {
 		t.Fatal(err)
 	}
 	refuse("a folder of a newer format", "install the version that wrote it", newer)

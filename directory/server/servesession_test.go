@@ -93,7 +93,9 @@ func codeOf(r client.Response) directory.Code {
 }
 
 func reported(code string) []directory.Track {
-	return []directory.Track{{Code: code, Root: commune, Holder: commune, State: "processing", Due: 1_796_000_000, AsOf: 1}}
+	return []directory.Track{
+		{Code: code, Root: commune, Holder: commune, State: "processing", Due: 1_796_000_000, AsOf: 1},
+	}
 }
 
 // dossierCode is one of the first office.
@@ -119,7 +121,8 @@ func TestTheFourFreshnesses(t *testing.T) {
 			t.Fatal(err)
 		}
 		v := a.talk(alone)
-		v.say(1, lookup(t, dossierCode, client.Local), lookup(t, dossierCode, client.Leader), lookup(t, dossierCode, client.Linearizable),
+		v.say(1, lookup(t, dossierCode, client.Local), lookup(t, dossierCode, client.Leader),
+			lookup(t, dossierCode, client.Linearizable),
 			encoded(t, client.Request{Op: client.OpLookup, Body: encoded(t, dossierCode), AtLeast: 1 << 40}))
 		for n, r := range v.hear(4) {
 			want := map[bool]directory.Code{true: directory.NotFound, false: directory.NoLeader}[n == 1]
@@ -180,7 +183,9 @@ func TestACallThatCannotBeReadFailsAlone(t *testing.T) {
 		v := a.talk("dir-1")
 		v.say(7, grown, []byte("nonsense"), lookup(t, dossierCode, client.Linearizable), lookup(t, dossierCode, 200),
 			encoded(t, client.Request{Op: 255}), encoded(t, client.Request{Op: client.OpReport, Body: []byte{1}}))
-		want := map[uint64]directory.Code{7: directory.Newer, 8: directory.Invalid, 9: "", 10: directory.Newer, 11: directory.Newer, 12: directory.Invalid}
+		want := map[uint64]directory.Code{
+			7: directory.Newer, 8: directory.Invalid, 9: "", 10: directory.Newer, 11: directory.Newer, 12: directory.Invalid,
+		}
 		for n, r := range v.hear(6) {
 			if codeOf(r) != want[n] {
 				t.Errorf("call %d: %v, want %q", n, r.Failure, want[n])

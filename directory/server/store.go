@@ -68,7 +68,9 @@ func (s *store) change(ctx context.Context, c command.Command) (state.Result, er
 }
 
 // consult reads for a tool, which sets no time of its own: without a majority nothing would ever end the wait.
-func (s *store) consult(ctx context.Context, f cluster.Freshness, read func(r state.Reader, index uint64) error) error {
+func (s *store) consult(
+	ctx context.Context, f cluster.Freshness, read func(r state.Reader, index uint64) error,
+) error {
 	ctx, cancel := context.WithTimeout(ctx, proposeTime)
 	defer cancel()
 	return s.cluster.Read(ctx, f, read)
@@ -107,7 +109,9 @@ func (s *store) newestBytes() (b []byte, number uint64, err error) {
 
 // amend proposes a change of accounts and reads them as they then stand. A change that changed nothing has its target
 // alone.
-func (s *store) amend(ctx context.Context, id command.RequestID, cmd command.Command) (list []directory.Account, index uint64, err error) {
+func (s *store) amend(
+	ctx context.Context, id command.RequestID, cmd command.Command,
+) (list []directory.Account, index uint64, err error) {
 	if cmd, err = attributed(ctx, cmd); err != nil {
 		return nil, 0, err
 	}

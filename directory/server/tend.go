@@ -89,7 +89,8 @@ func (s *duties) duty() (d duty, err error) {
 		if d.indexed, err = state.Indexed(r); err != nil {
 			return err
 		}
-		if d.signed, err = state.Signed(r, d.cut.Number, s.member.self.Name); err != nil || d.signed && d.complete.Number >= d.cut.Number {
+		if d.signed, err = state.Signed(r, d.cut.Number, s.member.self.Name); err != nil ||
+			d.signed && d.complete.Number >= d.cut.Number {
 			return err
 		}
 		return s.judgeCut(r, &d)
@@ -208,7 +209,8 @@ func (s *duties) cut(ctx context.Context, c *calm, d duty) (time.Duration, error
 	if !due {
 		return wait, nil
 	}
-	if old := s.now().UnixMilli()-d.cut.Cut > signTime.Milliseconds(); d.complete.Number < d.cut.Number && !d.retired && !old {
+	if old := s.now().UnixMilli()-d.cut.Cut > signTime.Milliseconds(); d.complete.Number < d.cut.Number &&
+		!d.retired && !old {
 		return tendEvery, nil
 	}
 	err := s.store.propose(ctx, &command.CutEdition{Number: d.cut.Number + 1})

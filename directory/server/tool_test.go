@@ -26,7 +26,8 @@ func TestToolsAreAnsweredWithoutAMajority(t *testing.T) {
 			{http.MethodGet, "/catalogue", nil}, {http.MethodGet, "/publications", nil}, {http.MethodGet, "/tokens", nil},
 			{http.MethodPost, "/publish", publication()}, {http.MethodPost, "/token", server.TokenRequest{Office: "H32.22327"}},
 			{http.MethodPost, "/revoke", server.RevokeRequest{Office: "H32.22327", Reason: "stolen"}},
-			{http.MethodGet, "/account?who=hoa.dienan", nil}, {http.MethodGet, "/accounts?office=H32.22327", nil}, {http.MethodGet, "/account/policy", nil},
+			{http.MethodGet, "/account?who=hoa.dienan", nil}, {http.MethodGet, "/accounts?office=H32.22327", nil},
+			{http.MethodGet, "/account/policy", nil},
 		} {
 			begin := time.Now()
 			_, status, said := admin[any](w, names[0], c.method, c.path, c.q)

@@ -31,7 +31,8 @@ func weeks(n int) *backlog {
 	b := &backlog{told: map[string]int{}, after: func(int) {}}
 	for i := range n {
 		b.waits = append(b.waits, directory.Track{
-			Code: fmt.Sprintf("%s-261124-%05d", commune, i), Alias: fmt.Sprintf("AAAA-%05d", i), Root: commune, Holder: commune, State: "accepted",
+			Code: fmt.Sprintf("%s-261124-%05d", commune, i), Alias: fmt.Sprintf("AAAA-%05d", i), Root: commune,
+			Holder: commune, State: "accepted",
 			Due: 1_796_000_000, AsOf: 1_795_000_000_000 + int64(i), Applicant: "a1",
 		})
 	}
@@ -41,7 +42,9 @@ func weeks(n int) *backlog {
 func (b *backlog) pending(after string, n int) ([]directory.Track, error) {
 	b.mu.Lock()
 	defer b.mu.Unlock()
-	i, _ := slices.BinarySearchFunc(b.waits, after, func(t directory.Track, c string) int { return cmp.Compare(t.Code, c) })
+	i, _ := slices.BinarySearchFunc(b.waits, after, func(t directory.Track, c string) int {
+		return cmp.Compare(t.Code, c)
+	})
 	var page []directory.Track
 	for ; i < len(b.waits) && len(page) < n; i++ {
 		if t := b.waits[i]; t.Code != after && b.told[t.Code] == 0 {
@@ -91,8 +94,10 @@ func TestAWeekIsReportedInOneExchange(t *testing.T) {
 			}
 		}
 		time.Sleep(10 * time.Second) // dir-1 counts its own tables, and may be a follower
-		open := must[[]state.OpenTracks](w, "dir-1", http.MethodPost, "/tracks/open", server.TracksRequest{Ended: []string{"returned"}})
-		if none := must[[]state.OpenTracks](w, "dir-1", http.MethodPost, "/tracks/open", server.TracksRequest{Root: other}); len(none) != 0 {
+		open := must[[]state.OpenTracks](w, "dir-1", http.MethodPost, "/tracks/open",
+			server.TracksRequest{Ended: []string{"returned"}})
+		if none := must[[]state.OpenTracks](w, "dir-1", http.MethodPost, "/tracks/open",
+			server.TracksRequest{Root: other}); len(none) != 0 {
 			t.Errorf("another office has %+v", none)
 		}
 		if len(open) != 1 || open[0].Count != week || open[0].Root != commune {
@@ -165,7 +170,8 @@ func TestReportsMadeSideBySideGoTogether(t *testing.T) {
 				t.Errorf("%s: %+v, %v", track.Code, got, err)
 			}
 		}
-		if changes := must[server.Status](w, "dir-1", http.MethodGet, "/status", nil).Applied - before; changes == 0 || changes > 8 {
+		if changes := must[server.Status](w, "dir-1", http.MethodGet, "/status", nil).Applied - before; changes == 0 ||
+			changes > 8 {
 			t.Errorf("64 reports made %d changes", changes)
 		}
 		w.stopAll()

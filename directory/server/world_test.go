@@ -116,7 +116,10 @@ func (w *world) logOf(name string) *slog.Logger {
 
 func (w *world) start(name string, conn net.PacketConn) *running {
 	w.t.Helper()
-	s, err := server.New(server.Config{Dir: w.dirs[name], Conn: conn, Genesis: w.genesis, Identity: w.ids[name], Log: w.logOf(name), Now: w.now, Free: w.free(name), Level: w.level})
+	s, err := server.New(server.Config{
+		Dir: w.dirs[name], Conn: conn, Genesis: w.genesis, Identity: w.ids[name], Log: w.logOf(name), Now: w.now,
+		Free: w.free(name), Level: w.level,
+	})
 	if err != nil {
 		w.t.Fatal(err)
 	}
@@ -207,7 +210,9 @@ func publication() server.Publication {
 	p.Levels = []directory.Level{{ID: "commune", Name: directory.Text{VI: "xã"}, Rank: 1}}
 	p.Fields = []directory.Field{{ID: "land", Name: directory.Text{VI: "đất đai"}}}
 	for _, c := range []directory.OfficeCode{commune, other} {
-		p.Offices = append(p.Offices, directory.Office{Code: c, Level: "commune", Names: []directory.Named{{Text: directory.Text{VI: "UBND " + string(c)}}}})
+		p.Offices = append(p.Offices, directory.Office{
+			Code: c, Level: "commune", Names: []directory.Named{{Text: directory.Text{VI: "UBND " + string(c)}}},
+		})
 	}
 	return p
 }
@@ -258,7 +263,9 @@ func (w *world) apply(t directory.Token, id *identity.Private, addr string) (cli
 
 func (w *world) applyAs(t directory.Token, a client.Applicant) (client.Welcome, error) {
 	w.t.Helper()
-	l, err := link.New(link.Config{Name: replication.Name(t.Office), Identity: a.Identity, Resolver: nobody{}, Conn: w.net.Listen(a.Addr)})
+	l, err := link.New(link.Config{
+		Name: replication.Name(t.Office), Identity: a.Identity, Resolver: nobody{}, Conn: w.net.Listen(a.Addr),
+	})
 	if err != nil {
 		w.t.Fatal(err)
 	}
@@ -269,7 +276,9 @@ func (w *world) applyAs(t directory.Token, a client.Applicant) (client.Welcome, 
 }
 
 // applyByHand connects as one identity and claims another.
-func (w *world) applyByHand(tok directory.Token, as *identity.Private, claims identity.Public, signs *identity.Private, secret [16]byte) (r client.EnrolResponse) {
+func (w *world) applyByHand(
+	tok directory.Token, as *identity.Private, claims identity.Public, signs *identity.Private, secret [16]byte,
+) (r client.EnrolResponse) {
 	w.t.Helper()
 	const addr = "10.0.1.66:7400"
 	l, err := link.New(link.Config{Name: "x", Identity: as, Resolver: nobody{}, Conn: w.net.Listen(addr)})
@@ -277,7 +286,9 @@ func (w *world) applyByHand(tok directory.Token, as *identity.Private, claims id
 		w.t.Fatal(err)
 	}
 	defer l.Close()
-	body, err := wire.Marshal(client.Application{Version: 1, Genesis: tok.Genesis, Token: tok.Hash(), Office: tok.Office, Identity: claims, Addr: addr})
+	body, err := wire.Marshal(client.Application{
+		Version: 1, Genesis: tok.Genesis, Token: tok.Hash(), Office: tok.Office, Identity: claims, Addr: addr,
+	})
 	if err != nil {
 		w.t.Fatal(err)
 	}
@@ -291,7 +302,8 @@ func (w *world) applyByHand(tok directory.Token, as *identity.Private, claims id
 		w.t.Fatal(err)
 	}
 	defer s.Close()
-	if err := errors.Join(s.Send(client.EnrolRequest{Application: rec, Secret: secret}), s.Receive(&r, client.MaxResponse)); err != nil {
+	if err := errors.Join(s.Send(client.EnrolRequest{Application: rec, Secret: secret}),
+		s.Receive(&r, client.MaxResponse)); err != nil {
 		w.t.Fatal(err)
 	}
 	return r
@@ -318,7 +330,9 @@ func (w *world) joinWith(t directory.Token, host int) *node {
 	if err := n.replica.Install(welcome.Edition); err != nil {
 		w.t.Fatal(err)
 	}
-	n.link, err = link.New(link.Config{Name: replication.Name(office), Identity: n.id, Resolver: n.replica, Conn: w.net.Listen(n.addr)})
+	n.link, err = link.New(link.Config{
+		Name: replication.Name(office), Identity: n.id, Resolver: n.replica, Conn: w.net.Listen(n.addr),
+	})
 	if err != nil {
 		w.t.Fatal(err)
 	}
@@ -358,13 +372,18 @@ const goodSum = "aGFzaA"
 // signIn signs in as somebody whose password gives a sum.
 func (n *node) signIn(login, sum string) (directory.Account, error) {
 	n.w.t.Helper()
-	return n.SignIn(n.w.t.Context(), login, func(_ context.Context, params string) (string, error) { return params + sum, nil })
+	return n.SignIn(n.w.t.Context(), login, func(_ context.Context, params string) (string, error) {
+		return params + sum, nil
+	})
 }
 
 // params are the parameters that the directory names for a login.
 func (n *node) params(login string) (params string) {
 	n.w.t.Helper()
-	_, err := n.SignIn(n.w.t.Context(), login, func(_ context.Context, p string) (string, error) { params = p; return "", errEnd })
+	_, err := n.SignIn(n.w.t.Context(), login, func(_ context.Context, p string) (string, error) {
+		params = p
+		return "", errEnd
+	})
 	if !errors.Is(err, errEnd) {
 		n.w.t.Errorf("parameters of %s: %v", login, err)
 	}
@@ -378,7 +397,8 @@ func (w *world) staff(login string, grants ...directory.Grant) directory.Account
 	w.t.Helper()
 	a := citizen(login)
 	a.Kind, a.Grants = directory.Staff, grants
-	return must[directory.Account](w, "dir-1", http.MethodPost, "/account", server.AccountRequest{Account: a, Verifier: a.Verifier})
+	return must[directory.Account](w, "dir-1", http.MethodPost, "/account",
+		server.AccountRequest{Account: a, Verifier: a.Verifier})
 }
 
 func tlsIDOf(n *node) digest.Digest { return identity.TLSID(n.id.Public().TLS) }

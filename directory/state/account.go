@@ -30,8 +30,10 @@ func (t accountTable) putAccount(c *command.PutAccount) (any, error) {
 
 // keepNewer keeps what PutAccount knows nothing of.
 func keepNewer(a, old directory.Account) directory.Account {
-	a.Factors, a.Recovery, a.MustChange, a.Given, a.Acting = old.Factors, old.Recovery, old.MustChange, old.Given, old.Acting
-	a.Closed, a.Merged, a.Former, a.Since, a.Renamed, a.Reset = old.Closed, old.Merged, old.Former, old.Since, old.Renamed, old.Reset
+	a.Factors, a.Recovery, a.MustChange, a.Given, a.Acting = old.Factors, old.Recovery, old.MustChange,
+		old.Given, old.Acting
+	a.Closed, a.Merged, a.Former, a.Since, a.Renamed, a.Reset = old.Closed, old.Merged, old.Former, old.Since,
+		old.Renamed, old.Reset
 	return a
 }
 

@@ -59,7 +59,8 @@ func (s *sheet) mayGrant(c *command.ChangeGrants, a directory.Account) error {
 			return verdict.GrantBeyondAdmin.Refuse()
 		}
 	}
-	if left, _ := removeGrants(slices.Clone(a.Grants), c.Remove); len(c.Add) == 0 && !(directory.Account{Grants: left}).Serves(office) {
+	if left, _ := removeGrants(slices.Clone(a.Grants), c.Remove); len(c.Add) == 0 &&
+		!(directory.Account{Grants: left}).Serves(office) {
 		return verdict.LastRole.Refuse()
 	}
 	return nil
@@ -159,7 +160,8 @@ func (t accountTable) endDelegation(s *sheet, from *draft, c *command.Delegate) 
 	if err != nil {
 		return nil, err
 	}
-	if !c.By.Actor.Province() && by.ID != from.now.ID && !(c.By.Actor.Office == n.Grant.Office && by.HasOwn(n.Grant.Office, directory.Admin, t.today())) {
+	if !c.By.Actor.Province() && by.ID != from.now.ID &&
+		!(c.By.Actor.Office == n.Grant.Office && by.HasOwn(n.Grant.Office, directory.Admin, t.today())) {
 		return nil, verdict.EndDelegationDenied.Refuse()
 	}
 	to, err := s.account(n.To)
@@ -249,5 +251,6 @@ func removeGrants(from, remove []directory.Grant) ([]directory.Grant, bool) {
 }
 
 func sameGrant(a, b directory.Grant) bool {
-	return a.Office == b.Office && a.Role == b.Role && a.Valid == b.Valid && slices.Equal(a.Fields, b.Fields) && slices.Equal(a.Steps, b.Steps)
+	return a.Office == b.Office && a.Role == b.Role && a.Valid == b.Valid && slices.Equal(a.Fields, b.Fields) &&
+		slices.Equal(a.Steps, b.Steps)
 }

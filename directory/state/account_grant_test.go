@@ -37,7 +37,8 @@ func TestAnAdminGivesNoMoreThanTheWorkOfTheOffice(t *testing.T) {
 	s.fails(directory.Denied, take(o, by, role(commune, directory.Specialist, "civil"))) // the last one
 	s.fails(directory.Conflict, take(o, command.By{}, role(commune, directory.Admin)))
 	s.fine(&command.SetPassword{ID: chief, Verifier: verifier("first")})
-	s.fails(directory.Denied, give(o, s.as(chief, commune), role(commune, directory.DeskOfficer))) // before choosing a password
+	// before choosing a password
+	s.fails(directory.Denied, give(o, s.as(chief, commune), role(commune, directory.DeskOfficer)))
 	s.fails(directory.Denied, &command.CloseAccount{ID: o, By: s.as(chief, commune), Reason: "x"})
 }
 
@@ -51,11 +52,13 @@ func TestADelegationIsNeverMoreThanTheDelegatorHas(t *testing.T) {
 	}
 	by := s.as(nam, commune)
 	s.fails(directory.Denied, make(by, delegation("d", nam, lan, role(commune, directory.Signatory), day1, day9)))
-	s.fails(directory.Denied, make(by, delegation("d", nam, lan, role(commune, directory.Specialist, "civil"), day1, day9)))
+	s.fails(directory.Denied,
+		make(by, delegation("d", nam, lan, role(commune, directory.Specialist, "civil"), day1, day9)))
 	s.fails(directory.Denied, make(by, delegation("d", nam, far, own, day1, day9)))
 	s.fails(directory.Denied, make(s.as(lan, commune), delegation("d", nam, lan, own, day1, day9)))
 	s.fails(directory.Denied, make(s.as(chief, commune), delegation("d", nam, chief, own, day1, day9)))
-	s.fails(directory.Denied, make(s.as(chief, commune), delegation("d", nam, lan, own, day1, day9))) // who signs is the signatory's to say
+	// who signs is the signatory's to say
+	s.fails(directory.Denied, make(s.as(chief, commune), delegation("d", nam, lan, own, day1, day9)))
 	s.fails(directory.Invalid, make(by, delegation("d", nam, lan, own, "2026-11-01", "2026-11-17")))
 	s.fine(make(by, delegation("d", nam, lan, own, day1, day9)))
 	s.fails(directory.Conflict, make(by, delegation("d", nam, lan, own, day1, day9)))
@@ -92,17 +95,24 @@ func TestADelegationEnds(t *testing.T) {
 	own := role(commune, directory.Signatory)
 	for what, end := range map[string]func(s *tables){
 		"by the delegator": func(s *tables) {
-			s.fine(&command.Delegate{Delegation: directory.Delegation{ID: "d", From: "nam"}, By: s.as("nam", commune), End: "về"})
+			s.fine(&command.Delegate{
+				Delegation: directory.Delegation{ID: "d", From: "nam"}, By: s.as("nam", commune), End: "về",
+			})
 		},
 		"by the admin": func(s *tables) {
-			s.fine(&command.Delegate{Delegation: directory.Delegation{ID: "d", From: "nam"}, By: s.as("chief", commune), End: "về"})
+			s.fine(&command.Delegate{
+				Delegation: directory.Delegation{ID: "d", From: "nam"}, By: s.as("chief", commune), End: "về",
+			})
 		},
 		"with the delegator": func(s *tables) { s.fine(&command.CloseAccount{ID: "nam", Reason: "nghỉ"}) },
 		"with the delegate": func(s *tables) {
 			s.fine(&command.CloseAccount{ID: "lan", By: s.as("chief", commune), Reason: "nghỉ"})
 		},
 		"with the delegate's last role": func(s *tables) {
-			s.fine(&command.ChangeGrants{ID: "lan", Remove: []directory.Grant{role(commune, directory.DeskOfficer)}, Add: []directory.Grant{role(other, directory.DeskOfficer)}})
+			s.fine(&command.ChangeGrants{
+				ID: "lan", Remove: []directory.Grant{role(commune, directory.DeskOfficer)},
+				Add: []directory.Grant{role(other, directory.DeskOfficer)},
+			})
 		},
 	} {
 		s := enrolled(t)
@@ -110,9 +120,12 @@ func TestADelegationEnds(t *testing.T) {
 		s.hire("lan", role(commune, directory.DeskOfficer))
 		s.hire("chief", role(commune, directory.Admin))
 		s.fine(&command.Delegate{Delegation: delegation("d", "nam", "lan", own, day1, day9), By: s.as("nam", commune)})
-		s.fails(directory.Denied, &command.Delegate{Delegation: directory.Delegation{ID: "d", From: "nam"}, By: s.as("lan", commune), End: "x"})
+		s.fails(directory.Denied, &command.Delegate{
+			Delegation: directory.Delegation{ID: "d", From: "nam"}, By: s.as("lan", commune), End: "x",
+		})
 		end(s)
-		if a, b := s.account("nam"), s.account("lan"); len(a.Given)+len(b.Acting) != 0 || b.Has(commune, directory.Signatory, day1) {
+		if a, b := s.account("nam"), s.account("lan"); len(a.Given)+len(b.Acting) != 0 ||
+			b.Has(commune, directory.Signatory, day1) {
 			t.Errorf("%s: it goes on", what)
 		}
 		for _, id := range []directory.AccountID{"nam", "lan"} {
@@ -127,7 +140,8 @@ func TestADelegationEnds(t *testing.T) {
 func TestDisabledMeansNothing(t *testing.T) {
 	s := enrolled(t)
 	chief := s.hire("chief", role(commune, directory.Admin))
-	o, both := s.hire("o", role(commune, directory.Signatory)), s.hire("both", role(commune, directory.DeskOfficer), role(other, directory.DeskOfficer))
+	o, both := s.hire("o", role(commune, directory.Signatory)),
+		s.hire("both", role(commune, directory.DeskOfficer), role(other, directory.DeskOfficer))
 	a := s.join("a", "")
 	close := func(id directory.AccountID, by command.By) *command.CloseAccount {
 		return &command.CloseAccount{ID: id, By: by, Reason: "nghỉ hưu"}
@@ -139,7 +153,8 @@ func TestDisabledMeansNothing(t *testing.T) {
 	s.fine(close(o, s.as(chief, commune)))
 	s.fails(directory.Conflict, close(o, command.By{}))
 	got := s.account(o)
-	if _, ok := got.May(commune, directory.Signatory, land, day1); ok || got.Has(commune, directory.Signatory, day1) || got.Closed.Reason != "nghỉ hưu" || got.Since != s.at {
+	if _, ok := got.May(commune, directory.Signatory, land, day1); ok || got.Has(commune, directory.Signatory, day1) ||
+		got.Closed.Reason != "nghỉ hưu" || got.Since != s.at {
 		t.Errorf("disabled: %+v", got.Closed)
 	}
 	s.fails(directory.Denied, &command.SetPassword{ID: o, By: by, Verifier: verifier("new")})
@@ -158,9 +173,13 @@ func TestAMergedAccountIsTheOther(t *testing.T) {
 	a, b, c := s.join("a", anIdentity), s.join("b", ""), s.join("c", "056090000002")
 	o := s.hire("o", role(commune, directory.DeskOfficer))
 	track := func(code string, of directory.AccountID) directory.Track {
-		return directory.Track{Code: code, Root: commune, Holder: commune, State: "accepted", AsOf: s.at * 1000, Applicant: of}
+		return directory.Track{
+			Code: code, Root: commune, Holder: commune, State: "accepted", AsOf: s.at * 1000, Applicant: of,
+		}
 	}
-	s.fine(&command.Report{From: commune, Tracks: []directory.Track{track("H32.22327-261118-0001", a), track("H32.22327-261118-0002", b)}})
+	s.fine(&command.Report{
+		From: commune, Tracks: []directory.Track{track("H32.22327-261118-0001", a), track("H32.22327-261118-0002", b)},
+	})
 	merge := func(stays, goes directory.AccountID) *command.MergeAccounts {
 		return &command.MergeAccounts{Survivor: stays, Merged: goes, Reason: "đăng ký hai lần"}
 	}

@@ -140,7 +140,8 @@ func (s *sheet) mayEdit(r relation, a directory.Account, p command.Profile) erro
 		return verdict.StaffEditDenied.Refuse()
 	case p.Identity != nil && a.Identity != "" && *p.Identity != a.Identity:
 		return verdict.IdentityEditDenied.Refuse()
-	case p.Login != nil && *p.Login != a.Login && a.Renamed != 0 && s.seconds()-a.Renamed < int64(renameEvery/time.Second):
+	case p.Login != nil && *p.Login != a.Login && a.Renamed != 0 &&
+		s.seconds()-a.Renamed < int64(renameEvery/time.Second):
 		return verdict.LoginChangedLately.Refuse()
 	}
 	return nil

@@ -125,7 +125,8 @@ func FactorPolicy(r Reader) (directory.FactorPolicy, error) {
 		return p, err
 	}
 	g, _, err := Genesis(r)
-	return directory.DefaultFactorPolicy(directory.DateOf(time.Unix(g.Created, 0).AddDate(0, 0, directory.FactorGrace))), err
+	return directory.DefaultFactorPolicy(directory.DateOf(time.Unix(g.Created, 0).AddDate(0, 0,
+		directory.FactorGrace))), err
 }
 
 // Indexed tells whether every account is entered by its identity number.

@@ -20,7 +20,8 @@ import (
 func TestTheRulesOfAccountsHold(t *testing.T) {
 	base := enrolled(t)
 	for i, id := range staffIDs {
-		base.hire(string(id), role(commune, []directory.Role{directory.Signatory, directory.DeskOfficer, directory.Signatory, directory.Admin}[i]))
+		base.hire(string(id), role(commune,
+			[]directory.Role{directory.Signatory, directory.DeskOfficer, directory.Signatory, directory.Admin}[i]))
 	}
 	for i, id := range citizenIDs {
 		base.join(string(id), append(numbers, "", "", "")[i])
@@ -92,7 +93,10 @@ func anyBy(rt *rapid.T, s *tables) command.By {
 	if !ok || rapid.Bool().Draw(rt, "province") {
 		return command.By{}
 	}
-	return command.By{Actor: directory.Actor{Office: rapid.SampledFrom([]directory.OfficeCode{commune, other}).Draw(rt, "at"), Account: id}, Proof: a.Verifier}
+	return command.By{
+		Actor: directory.Actor{Office: rapid.SampledFrom([]directory.OfficeCode{commune, other}).Draw(rt, "at"),
+			Account: id}, Proof: a.Verifier,
+	}
 }
 
 func anyChange(rt *rapid.T, s *tables) command.Command {
@@ -121,7 +125,9 @@ func anyChange(rt *rapid.T, s *tables) command.Command {
 	case 8:
 		return &command.CloseAccount{ID: staff, By: by, Open: rapid.Bool().Draw(rt, "open"), Reason: "x"}
 	}
-	return &command.MergeAccounts{Survivor: citizen, Merged: rapid.SampledFrom(citizenIDs).Draw(rt, "merged"), Reason: "x"}
+	return &command.MergeAccounts{
+		Survivor: citizen, Merged: rapid.SampledFrom(citizenIDs).Draw(rt, "merged"), Reason: "x",
+	}
 }
 
 // anyDelegation is most often of a grant that the delegator has.
@@ -211,7 +217,8 @@ func delegationRules(rt *rapid.T, accounts map[directory.AccountID]directory.Acc
 	}
 	for _, d := range a.Given {
 		to := accounts[d.To]
-		if d.From != a.ID || !has(to.Acting, d) || !covered(d, a) || a.Disabled || to.Disabled || !to.Serves(d.Grant.Office) || d.Grant.Role == directory.Admin {
+		if d.From != a.ID || !has(to.Acting, d) || !covered(d, a) || a.Disabled || to.Disabled ||
+			!to.Serves(d.Grant.Office) || d.Grant.Role == directory.Admin {
 			rt.Fatalf("delegation %+v of %v is not as it should be", d, a)
 		}
 	}
@@ -230,7 +237,8 @@ func delegationRules(rt *rapid.T, accounts map[directory.AccountID]directory.Acc
 				rt.Fatalf("%v is disabled and may sign", a)
 			}
 			if by.Delegation != nil {
-				if own, ok := accounts[by.Delegation.From].May(office, directory.Signatory, land, on); !ok || own.Delegation != nil {
+				if own, ok := accounts[by.Delegation.From].May(office, directory.Signatory, land, on); !ok ||
+					own.Delegation != nil {
 					rt.Fatalf("%v may sign for %s, who may not", a, by.Delegation.From)
 				}
 			}

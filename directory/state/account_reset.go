@@ -82,7 +82,8 @@ func (s *sheet) codeFits(c *command.SetPassword, a directory.Account) error {
 	if err != nil {
 		return err
 	}
-	if !ok || r.Hash.IsZero() || r.Hash != c.Code || s.seconds() > r.Expires || a.Disabled || !atHome(c.By.Actor.Office, a) {
+	if !ok || r.Hash.IsZero() || r.Hash != c.Code || s.seconds() > r.Expires || a.Disabled ||
+		!atHome(c.By.Actor.Office, a) {
 		return verdict.BadResetCode.Refuse()
 	}
 	return nil

@@ -61,7 +61,8 @@ func (s *sheet) account(id directory.AccountID) (*draft, error) {
 func (s *sheet) add(a directory.Account, made bool) *draft {
 	d := &draft{old: a, now: a, made: made}
 	d.now.Grants, d.now.Given, d.now.Acting = slices.Clone(a.Grants), slices.Clone(a.Given), slices.Clone(a.Acting)
-	d.now.Factors, d.now.Recovery, d.now.Former = slices.Clone(a.Factors), slices.Clone(a.Recovery), slices.Clone(a.Former)
+	d.now.Factors, d.now.Recovery, d.now.Former = slices.Clone(a.Factors), slices.Clone(a.Recovery),
+		slices.Clone(a.Former)
 	s.ids = append(s.ids, a.ID)
 	s.of[a.ID] = d
 	return d
@@ -134,7 +135,8 @@ func (s *sheet) check(d *draft) error {
 func (s *sheet) write(d *draft) error {
 	errs := []error{s.writeIdentity(d.old, d.now), put(s, historyKey(d.now.ID, d.now.Version), d.lines)}
 	if d.now.Merged != "" {
-		errs = append(errs, s.accounts().retireLogin(d.now.Login, d.now.ID), s.accounts().keepThread(d.now), put(s, "account/"+string(d.now.ID), d.now))
+		errs = append(errs, s.accounts().retireLogin(d.now.Login, d.now.ID), s.accounts().keepThread(d.now),
+			put(s, "account/"+string(d.now.ID), d.now))
 		return errors.Join(errs...)
 	}
 	if !d.made && d.old.Login != d.now.Login {

@@ -20,7 +20,10 @@ func verifier(password string) string { return "$argon2id$v=19$m=19456,t=2,p=1$c
 
 // person makes an account whose id, login and password are the name.
 func person(name string) directory.Account {
-	return directory.Account{ID: directory.AccountID(name), Login: "login." + name, Kind: directory.Citizen, Name: "Trần Thị Kín", Verifier: verifier(name)}
+	return directory.Account{
+		ID: directory.AccountID(name), Login: "login." + name, Kind: directory.Citizen, Name: "Trần Thị Kín",
+		Verifier: verifier(name),
+	}
 }
 
 func role(o directory.OfficeCode, r directory.Role, fields ...string) directory.Grant {
@@ -73,7 +76,9 @@ func (s *tables) history(id directory.AccountID) (acts []directory.Act) {
 
 func (s *tables) pass(d time.Duration) { s.at += int64(d / time.Second) }
 
-func delegation(id string, from, to directory.AccountID, g directory.Grant, first, last directory.Date) directory.Delegation {
+func delegation(
+	id string, from, to directory.AccountID, g directory.Grant, first, last directory.Date,
+) directory.Delegation {
 	g.Valid = directory.Period{From: first, To: last}
 	return directory.Delegation{ID: id, From: from, To: to, Grant: g, Decision: "QĐ 12/QĐ-UBND"}
 }
@@ -93,7 +98,8 @@ func TestOneIdentityNumberIsOneAccount(t *testing.T) {
 	again.Identity = anIdentity
 	s.fails(directory.Known, &command.MakeAccount{Account: again, By: directory.Actor{Office: other}})
 	r := s.apply(&command.MakeAccount{Account: again, By: directory.Actor{Office: other}})
-	if m := r.Failure.Message; strings.Contains(m, "login.a") || strings.Contains(m, "Kín") || strings.Contains(m, anIdentity) || !strings.Contains(m, "desk") {
+	if m := r.Failure.Message; strings.Contains(m, "login.a") || strings.Contains(m, "Kín") ||
+		strings.Contains(m, anIdentity) || !strings.Contains(m, "desk") {
 		t.Errorf("a stranger is told %q", m)
 	}
 	staff := again
@@ -225,7 +231,8 @@ func TestPasswordsAndResetCodes(t *testing.T) {
 	before := s.as(a, commune)
 	s.pass(time.Hour)
 	s.fine(&command.SetPassword{ID: a, By: before, Verifier: verifier("new")})
-	s.fails(directory.Denied, &command.SetPassword{ID: a, By: before, Verifier: verifier("newer")}) // an office that was not shown the new one
+	// an office that was not shown the new one
+	s.fails(directory.Denied, &command.SetPassword{ID: a, By: before, Verifier: verifier("newer")})
 	if s.account(a).Since != s.at {
 		t.Error("the sessions of before go on")
 	}
@@ -244,11 +251,17 @@ func TestPasswordsAndResetCodes(t *testing.T) {
 	s.fails(directory.Denied, issue(chief, s.as(chief, commune)))
 	s.fails(directory.Denied, issue(chief, s.as(o, commune)))
 	s.fails(directory.Denied, issue(both, s.as(chief, commune))) // who signs elsewhere
-	s.fails(directory.NotFound, &command.IssueReset{Login: "nobody", By: s.as(chief, commune), Hash: hash, Expires: s.at + 60})
+	s.fails(directory.NotFound, &command.IssueReset{
+		Login: "nobody", By: s.as(chief, commune), Hash: hash, Expires: s.at + 60,
+	})
 	s.fails(directory.Invalid, &command.IssueReset{ID: o, Hash: hash, Expires: s.at + 73*3600})
-	s.fine(&command.IssueReset{Login: "login.a", By: s.as(chief, commune), Hash: hash, Expires: s.at + 3600}) // a citizen at the desk
+	// a citizen at the desk
+	s.fine(&command.IssueReset{Login: "login.a", By: s.as(chief, commune), Hash: hash, Expires: s.at + 3600})
 	use := func(id directory.AccountID, o directory.OfficeCode, code string) *command.SetPassword {
-		return &command.SetPassword{ID: id, By: command.By{Actor: directory.Actor{Office: o}}, Verifier: verifier("reset"), Code: directory.ResetHash(code)}
+		return &command.SetPassword{
+			ID: id, By: command.By{Actor: directory.Actor{Office: o}}, Verifier: verifier("reset"),
+			Code: directory.ResetHash(code),
+		}
 	}
 	s.fails(directory.Denied, use(a, commune, "ABCD-EFGH-JKMN-PQRT"))
 	s.fails(directory.Denied, use(o, commune, "ABCD-EFGH-JKMN-PQRS"))
@@ -297,17 +310,22 @@ func TestAnOfficeIssuesFewCodesToCitizens(t *testing.T) {
 		office directory.OfficeCode
 		since  directory.Date
 		want   int
-	}{{"", "", directory.MaxDeskResets + 2}, {commune, "", directory.MaxDeskResets + 1}, {other, "", 1}, {"", "2026-11-19", 1}, {"", "2026-11-20", 0}} {
+	}{{"", "", directory.MaxDeskResets + 2}, {commune, "", directory.MaxDeskResets + 1}, {other, "", 1},
+		{"", "2026-11-19", 1}, {"", "2026-11-20", 0}} {
 		list, err := state.DeskResets(s, c.office, c.since)
 		if err != nil || len(list) != c.want {
 			t.Errorf("%q since %q: %d codes, %v; want %d", c.office, c.since, len(list), err, c.want)
 		}
-		if len(list) > 1 && list[0].At < list[1].At || c.office == commune && (list[0].Account != last || list[0].By != chief) {
+		if len(list) > 1 && list[0].At < list[1].At ||
+			c.office == commune && (list[0].Account != last || list[0].By != chief) {
 			t.Errorf("%q: the newest is %+v", c.office, list[0])
 		}
 	}
 	s.pass(time.Minute)
-	s.fine(&command.SetPassword{ID: last, By: command.By{Actor: directory.Actor{Office: other}}, Verifier: verifier("reset"), Code: directory.ResetHash("ABCD")})
+	s.fine(&command.SetPassword{
+		ID: last, By: command.By{Actor: directory.Actor{Office: other}}, Verifier: verifier("reset"),
+		Code: directory.ResetHash("ABCD"),
+	})
 	if got := s.account(last).Reset; got == nil || got.Used != s.at || got.By.Account != chief {
 		t.Errorf("a code was used, and the owner is told %+v", got)
 	}
@@ -322,7 +340,9 @@ func TestFactors(t *testing.T) {
 	o, p := s.hire("o", role(commune, directory.Signatory)), s.hire("p", role(commune, directory.Admin))
 	a := s.join("a", "")
 	totp := directory.Factor{ID: "f1", Kind: directory.TOTP, Label: "điện thoại", Secret: bytes.Repeat([]byte{7}, 20)}
-	key := directory.Factor{ID: "f2", Kind: directory.WebAuthn, Credential: []byte{1}, PublicKey: []byte{2}, RP: "xa.example"}
+	key := directory.Factor{
+		ID: "f2", Kind: directory.WebAuthn, Credential: []byte{1}, PublicKey: []byte{2}, RP: "xa.example",
+	}
 	codes := []digest.Digest{directory.RecoveryHash(o, "A"), directory.RecoveryHash(o, "B")}
 	change := func(id directory.AccountID, by command.By, f func(*command.ChangeFactor)) *command.ChangeFactor {
 		c := &command.ChangeFactor{ID: id, By: by}
@@ -396,20 +416,28 @@ func TestAccountFormatsStay(t *testing.T) {
 	s.fine(&command.ChangeFactor{
 		ID: "nam", By: s.as("nam", commune), Recovery: []digest.Digest{directory.RecoveryHash("nam", "A")},
 		Add: &directory.Factor{
-			ID: "k", Kind: directory.WebAuthn, Label: "khoá", Credential: []byte{1}, PublicKey: []byte{2}, SignCount: 3, Flags: 5,
+			ID: "k", Kind: directory.WebAuthn, Label: "khoá", Credential: []byte{1}, PublicKey: []byte{2},
+			SignCount: 3, Flags: 5,
 			Transports: []string{"usb"}, RP: "xa.example", AAGUID: bytes.Repeat([]byte{9}, 16),
 		},
 	})
-	s.fine(&command.ChangeFactor{ID: "nam", By: s.as("nam", commune), Add: &directory.Factor{ID: "t", Kind: directory.TOTP, Label: "điện thoại", Secret: bytes.Repeat([]byte{7}, 20)}})
+	s.fine(&command.ChangeFactor{
+		ID: "nam", By: s.as("nam", commune), Add: &directory.Factor{
+			ID: "t", Kind: directory.TOTP, Label: "điện thoại", Secret: bytes.Repeat([]byte{7}, 20),
+		},
+	})
 	s.fine(&command.IssueReset{ID: "nam", Hash: directory.ResetHash("X"), Expires: s.at + 60})
 	s.join("a", anIdentity)
 	s.join("b", "")
 	s.fine(&command.MergeAccounts{Survivor: "a", Merged: "b", Reason: "hai lần"})
-	s.fine(&command.AccountRules{Policy: &directory.FactorPolicy{Needs: []directory.FactorNeed{{Role: directory.Signatory, From: day1}}}})
+	s.fine(&command.AccountRules{
+		Policy: &directory.FactorPolicy{Needs: []directory.FactorNeed{{Role: directory.Signatory, From: day1}}},
+	})
 	s.fine(&command.AccountRules{Index: 10})
 	var rows []string
 	for _, k := range []string{
-		"account/nam", "account/lan", "account/a", "account/b", "history/nam/00000002", "history/lan/00000002", "history/a/00000002",
+		"account/nam", "account/lan", "account/a", "account/b", "history/nam/00000002", "history/lan/00000002",
+		"history/a/00000002",
 		"reset/nam", "identity/" + anIdentity, "retired/login.b", "meta/factors", "meta/identities",
 	} {
 		b, _ := s.Get(k)
@@ -423,7 +451,10 @@ func TestAccountFormatsStay(t *testing.T) {
 	golden.Check(t, "account-rows", []byte(strings.Join(rows, "")))
 	s.hire("chief", role(commune, directory.Admin))
 	s.fine(&command.IssueReset{ID: "a", By: s.as("chief", commune), Hash: directory.ResetHash("X"), Expires: s.at + 60})
-	s.fine(&command.SetPassword{ID: "a", By: command.By{Actor: directory.Actor{Office: other}}, Verifier: verifier("new"), Code: directory.ResetHash("X")})
+	s.fine(&command.SetPassword{
+		ID: "a", By: command.By{Actor: directory.Actor{Office: other}}, Verifier: verifier("new"),
+		Code: directory.ResetHash("X"),
+	})
 	account, _ := s.Get("account/a")
 	issued, _ := s.Get("desk-resets/" + string(commune) + "/2026-11-18")
 	golden.Check(t, "account-reset-rows", fmt.Appendf(nil, "%x\n%x\n", account, issued))

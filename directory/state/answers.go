@@ -78,7 +78,8 @@ func (t answerTable) remember(id command.RequestID, r answer) error {
 		return err
 	}
 	errs := []error{t.letGo(&q), t.letGoOfRing(&q)}
-	errs = append(errs, put(t, turnKey(q.Next), turn{id[:], t.index, t.at}), put(t, requestKey(id[:]), remembered{t.index, r, true}))
+	errs = append(errs, put(t, turnKey(q.Next), turn{id[:], t.index, t.at}),
+		put(t, requestKey(id[:]), remembered{t.index, r, true}))
 	q.Next++
 	return errors.Join(append(errs, put(t, queueKey, q))...)
 }

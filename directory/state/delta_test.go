@@ -94,10 +94,12 @@ func TestABodyThatIsDamagedDoesNotStopTheNext(t *testing.T) {
 		}
 	}
 	next, _ := s.edited(2)
-	if _, ok, err := state.StepFrom(s, edition.Held{Number: heads[0].Number, Body: heads[0].Digest}, next[1]); ok || err != nil {
+	if _, ok, err := state.StepFrom(s, edition.Held{Number: heads[0].Number, Body: heads[0].Digest}, next[1]); ok ||
+		err != nil {
 		t.Errorf("from a damaged body: %v %v", ok, err)
 	}
-	if _, ok, err := state.StepFrom(s, edition.Held{Number: next[0].Number, Body: next[0].Digest}, next[1]); !ok || err != nil {
+	if _, ok, err := state.StepFrom(s, edition.Held{Number: next[0].Number, Body: next[0].Digest}, next[1]); !ok ||
+		err != nil {
 		t.Errorf("from the one after it: %v %v", ok, err)
 	}
 }

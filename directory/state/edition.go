@@ -76,7 +76,9 @@ func (t editionTable) cut(c *command.CutEdition) error {
 	if err != nil {
 		return err
 	}
-	h := Head{Number: c.Number, Index: t.index, Cut: t.at, Digest: digest.Of(body), Size: uint64(len(body)), Epoch: e.Epoch}
+	h := Head{
+		Number: c.Number, Index: t.index, Cut: t.at, Digest: digest.Of(body), Size: uint64(len(body)), Epoch: e.Epoch,
+	}
 	if err := t.keepStep(prev, h, body); err != nil {
 		return err
 	}

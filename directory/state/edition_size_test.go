@@ -72,17 +72,21 @@ func TestNothingIsTakenThatAnEditionCannotHold(t *testing.T) {
 		o := office(directory.OfficeCode(fmt.Sprintf("H32.4%04d", i)))
 		offices.Offices = append(offices.Offices, command.OfficeChange{Kind: directory.ActOpen, Office: o.Code, Opened: &o})
 	}
-	for _, c := range []command.Command{&command.Publish{Procedures: []directory.Procedure{large}}, &command.PublishCalendar{Calendar: calendar}, offices} {
+	for _, c := range []command.Command{&command.Publish{Procedures: []directory.Procedure{large}},
+		&command.PublishCalendar{Calendar: calendar}, offices} {
 		s.fails(directory.Exhausted, c)
 	}
-	if err := state.FitsEdition(s, &command.Publish{Procedures: []directory.Procedure{large}}); directory.CodeOf(err) != directory.Exhausted {
+	if err := state.FitsEdition(s,
+		&command.Publish{Procedures: []directory.Procedure{large}}); directory.CodeOf(err) != directory.Exhausted {
 		t.Errorf("told before it is published: %v", err)
 	}
 	s.fine(&command.Publish{Fields: []directory.Field{{ID: "civil", Name: text("HT")}}}) // shorter than it was
 	s.fine(rotation(t, commune, 100, 130))
 	s.fill(edition.MaxBody - 256<<10 - 1000)
 	s.fails(directory.Exhausted, rotation(t, commune, 130, 140))
-	s.fine(&command.Revoke{Office: commune, Key: directorytest.Identity(130).Public().ID(), Reason: strings.Repeat("s", 500)})
+	s.fine(&command.Revoke{
+		Office: commune, Key: directorytest.Identity(130).Public().ID(), Reason: strings.Repeat("s", 500),
+	})
 	s.fine(&command.CutEdition{Number: 1})
 }
 

@@ -32,7 +32,9 @@ func FiguresBeneath(r Reader, above directory.OfficeCode, from, to uint32) (out 
 	all, err := list[directory.OfficeFigures](r, "figures/")
 	for _, f := range all {
 		if directory.Beneath(f.Office, above, directory.DateOf(time.UnixMilli(at)), find) {
-			f.Months = slices.DeleteFunc(f.Months, func(m directory.MonthFigures) bool { return m.Month < from || m.Month > to })
+			f.Months = slices.DeleteFunc(f.Months, func(m directory.MonthFigures) bool {
+				return m.Month < from || m.Month > to
+			})
 			out = append(out, f)
 		}
 	}

@@ -37,7 +37,8 @@ func (t nodeTable) takeKeys(c *command.TakeKeys) (any, error) {
 	old := n
 	old.Retired = t.at / 1000
 	n.Identity, n.Rotated = r.To, t.at/1000
-	if err := fits(t, roomForKeys, row{revokedKey(c.Office, old.Identity.ID()), old}, row{"node/" + string(c.Office), n}); err != nil {
+	if err := fits(t, roomForKeys, row{revokedKey(c.Office, old.Identity.ID()), old},
+		row{"node/" + string(c.Office), n}); err != nil {
 		return nil, err
 	}
 	return Enrolled{n}, errors.Join(

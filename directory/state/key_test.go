@@ -14,7 +14,8 @@ import (
 // rotation is the change of an office's keys from one identity to another.
 func rotation(t *testing.T, o directory.OfficeCode, from, to byte) *command.TakeKeys {
 	t.Helper()
-	r, err := directory.SignRotation(directorytest.Genesis(3).Digest(), o, directorytest.Identity(from), directorytest.Identity(to))
+	r, err := directory.SignRotation(directorytest.Genesis(3).Digest(), o, directorytest.Identity(from),
+		directorytest.Identity(to))
 	if err != nil {
 		t.Fatal(err)
 	}
@@ -141,7 +142,9 @@ func TestAStolenMachineHasItsFormerKeysToo(t *testing.T) {
 	s.want(commune, map[byte]string{130: "now", 120: "retired", 100: "revoked"})
 	s.fine(&command.Revoke{Office: commune, Key: directorytest.Identity(130).Public().ID(), Reason: "mất máy"})
 	s.want(commune, map[byte]string{130: "revoked", 120: "revoked", 100: "revoked"})
-	s.denied("a key that the office never had", directory.NotFound, &command.Revoke{Office: commune, Key: digest.Of(nil), Reason: "x"})
+	s.denied("a key that the office never had", directory.NotFound, &command.Revoke{
+		Office: commune, Key: digest.Of(nil), Reason: "x",
+	})
 
 	s = enrolled(t)
 	s.fine(rotation(t, commune, 100, 120))

@@ -110,7 +110,9 @@ func (t memberTable) putServers(all []directory.Server) error {
 
 // depart notes keys that may not come back.
 func (t memberTable) depart(name string, id identity.Public, epoch uint64, reason string) error {
-	return put(t, "departed/"+id.ID().String(), directory.Departed{Name: name, Identity: id, Epoch: epoch, Reason: reason})
+	return put(t, "departed/"+id.ID().String(), directory.Departed{
+		Name: name, Identity: id, Epoch: epoch, Reason: reason,
+	})
 }
 
 func find(all []directory.Server, name string) int {
@@ -123,7 +125,8 @@ func (t memberTable) admit(c *command.Admit) error {
 		return err
 	}
 	if i := find(all, c.Member.Name); i >= 0 {
-		if s := all[i]; s.State == directory.Joining && s.Member.Identity.ID() == c.Member.Identity.ID() && s.Member.Addr == c.Member.Addr {
+		if s := all[i]; s.State == directory.Joining && s.Member.Identity.ID() == c.Member.Identity.ID() &&
+			s.Member.Addr == c.Member.Addr {
 			return nil
 		}
 		return verdict.ServerExists.Refuse(c.Member.Name)

@@ -77,7 +77,9 @@ func Recover(s Store, index uint64, signed edition.SignedSuccession) error {
 	if err := errors.Join(t.members().beginChain(), t.accounts().liftVersions(v)); err != nil {
 		return err
 	}
-	next := Standing{Epoch: v.Epoch, Head: signed.Digest(), Members: v.Members, Floor: v.Floor, Recovered: signed.Digest()}
+	next := Standing{
+		Epoch: v.Epoch, Head: signed.Digest(), Members: v.Members, Floor: v.Floor, Recovered: signed.Digest(),
+	}
 	return errors.Join(
 		put(t, successionKey(v.Epoch), signed),
 		put(t, "meta/standing", next),

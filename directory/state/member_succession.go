@@ -235,7 +235,9 @@ func (t memberTable) install(signed edition.SignedSuccession, s *edition.Success
 	for i := range all {
 		errs = append(errs, t.promote(&all[i], s))
 	}
-	next := Standing{Epoch: s.Epoch, Head: signed.Digest(), Members: s.Members, Floor: s.Floor, Recovered: before.Recovered}
+	next := Standing{
+		Epoch: s.Epoch, Head: signed.Digest(), Members: s.Members, Floor: s.Floor, Recovered: before.Recovered,
+	}
 	return errors.Join(append(errs,
 		t.putServers(all),
 		put(t, successionKey(s.Epoch), signed),

@@ -224,7 +224,8 @@ func TestARecoveryBeginsANewChain(t *testing.T) {
 		}
 		chain, err := state.Chain(s)
 		if err != nil || len(chain) != 1 || chain[0].Digest() != signed.Digest() {
-			t.Fatalf("recovery %d: %d successions, %v: what readers must follow grows with every recovery", i+1, len(chain), err)
+			t.Fatalf("recovery %d: %d successions, %v: what readers must follow grows with every recovery", i+1,
+				len(chain), err)
 		}
 		if now, err := edition.TrustOf(g).Follow(chain); err != nil || now.Epoch != v.Epoch {
 			t.Errorf("recovery %d: a reader of the genesis comes to epoch %d: %v", i+1, now.Epoch, err)
@@ -350,7 +351,8 @@ func TestMemberFormatsStay(t *testing.T) {
 	var all bytes.Buffer
 	for _, c := range []command.Command{
 		&command.Admit{Member: directorytest.Member(4)}, &command.Dismiss{Name: "dir-3", Reason: "máy hỏng"},
-		&command.Succeed{Epoch: 7, Ready: []string{"dir-4"}}, &command.CosignSuccession{Epoch: 7}, &command.Forget{Name: "dir-3"},
+		&command.Succeed{Epoch: 7, Ready: []string{"dir-4"}}, &command.CosignSuccession{Epoch: 7},
+		&command.Forget{Name: "dir-3"},
 		&command.SetLevel{Level: 2}, &command.Rotate{Name: "dir-1", Next: directorytest.Identity(70).Public()},
 	} {
 		b, err := wire.Marshal(c)

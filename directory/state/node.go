@@ -62,7 +62,8 @@ func (t nodeTable) enrol(c *command.Enrol) (any, error) {
 	}
 	k.Node = id
 	n := directory.Node{Office: k.Office, Identity: c.Identity, Addr: c.Addr, Portal: c.Portal, Enrolled: t.at / 1000}
-	if err := fits(t, roomForKeys, row{revokedKey(k.Office, id), n}); err != nil { // the one it replaces stays, under its own key
+	// the one it replaces stays, under its own key
+	if err := fits(t, roomForKeys, row{revokedKey(k.Office, id), n}); err != nil {
 		return nil, err
 	}
 	return Enrolled{n}, errors.Join(

@@ -77,7 +77,8 @@ func TestARevokedKeyStaysKnown(t *testing.T) {
 	s.fails(directory.Denied, &command.Report{From: commune, Tracks: []directory.Track{{Code: "x", AsOf: 1}}})
 	s.enrol(commune, 120)
 	nodes, err := state.Nodes(s)
-	if err != nil || len(nodes) != 3 || nodes[0].Revoked != 0 || nodes[2].Revoked != start || nodes[2].Reason != "stolen" {
+	if err != nil || len(nodes) != 3 || nodes[0].Revoked != 0 || nodes[2].Revoked != start ||
+		nodes[2].Reason != "stolen" {
 		t.Errorf("nodes after a new enrolment: %+v, %v", nodes, err)
 	}
 	s.fine(&command.IssueToken{Hash: key, Office: other, Expires: s.at + 10})

@@ -43,7 +43,9 @@ func today(at int64) directory.Date { return directory.DateOf(time.UnixMilli(at)
 
 // act notes the decision, with the offices it concerns besides. A decision that does the same on the same day again
 // adds to it.
-func (e *editor) act(acts []directory.OfficeAct, k directory.ActKind, others ...directory.OfficeCode) ([]directory.OfficeAct, error) {
+func (e *editor) act(
+	acts []directory.OfficeAct, k directory.ActKind, others ...directory.OfficeCode,
+) ([]directory.OfficeAct, error) {
 	if i := len(acts) - 1; i >= 0 && acts[i].Kind == k && acts[i].On == e.on && acts[i].Decision == e.decision {
 		acts[i].Others = union(slices.Clone(acts[i].Others), others)
 		return acts, nil

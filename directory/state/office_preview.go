@@ -142,7 +142,9 @@ func inForceFrom(all []directory.Procedure, on directory.Date) (out []directory.
 		if !p.Valid.Contains(from) {
 			continue
 		}
-		replaced := slices.ContainsFunc(all[i+1:], func(q directory.Procedure) bool { return q.Code == p.Code && q.Valid.Contains(from) })
+		replaced := slices.ContainsFunc(all[i+1:], func(q directory.Procedure) bool {
+			return q.Code == p.Code && q.Valid.Contains(from)
+		})
 		if !replaced {
 			out = append(out, p)
 		}

@@ -26,7 +26,8 @@ const (
 func charted(t *testing.T) *tables {
 	s := &tables{t: t, memory: memory{}, at: start}
 	p := publication()
-	p.Levels = append(p.Levels, directory.Level{ID: "district", Name: text("huyện"), Rank: 2}, directory.Level{ID: "province", Name: text("tỉnh"), Rank: 3})
+	p.Levels = append(p.Levels, directory.Level{ID: "district", Name: text("huyện"), Rank: 2},
+		directory.Level{ID: "province", Name: text("tỉnh"), Rank: 3})
 	top, middle := office(province), office(district)
 	top.Level, middle.Level, middle.Parent = "province", "district", province
 	for i := range p.Offices {
@@ -34,7 +35,8 @@ func charted(t *testing.T) *tables {
 	}
 	p.Offices = append(p.Offices, top, middle)
 	p.Procedures[0].Route = append([]directory.Step{
-		{ID: "check", Name: text("Kiểm tra"), Kind: directory.StepCheck}, {ID: "decide", Name: text("Quyết định"), Kind: directory.StepDecide, Level: "district"},
+		{ID: "check", Name: text("Kiểm tra"), Kind: directory.StepCheck},
+		{ID: "decide", Name: text("Quyết định"), Kind: directory.StepDecide, Level: "district"},
 	}, p.Procedures[0].Route...)
 	s.fine(&command.Found{Genesis: directorytest.Genesis(3)})
 	s.fine(p)
@@ -78,13 +80,15 @@ func opened(code, parent directory.OfficeCode, unit string) command.OfficeChange
 
 func TestAnOfficeIsWhatItWasOnEveryDay(t *testing.T) {
 	s := charted(t)
-	s.fine(decision(soon, renamed(commune, "UBND phường Bắc Nha Trang"), moved(commune, province), closed(other, commune)))
+	s.fine(decision(soon, renamed(commune, "UBND phường Bắc Nha Trang"), moved(commune, province),
+		closed(other, commune)))
 	s.fine(decision("2028-01-01", moved(commune, district)))
 	c := s.chart()
 	o := c.Offices[commune]
 	for day, want := range map[directory.Date][3]string{
-		"2020-01-01": {"UBND H32.22327", string(district), "H32.568"}, before: {"UBND H32.22327", string(district), "H32.568"},
-		soon: {"UBND phường Bắc Nha Trang", "H32", ""}, "2027-12-31": {"UBND phường Bắc Nha Trang", "H32", ""},
+		"2020-01-01": {"UBND H32.22327", string(district), "H32.568"},
+		before:       {"UBND H32.22327", string(district), "H32.568"},
+		soon:         {"UBND phường Bắc Nha Trang", "H32", ""}, "2027-12-31": {"UBND phường Bắc Nha Trang", "H32", ""},
 		"2028-01-01": {"UBND phường Bắc Nha Trang", string(district), "H32.568"},
 	} {
 		up, _ := directory.Ancestor(commune, "district", day, c.Find)
@@ -99,7 +103,8 @@ func TestAnOfficeIsWhatItWasOnEveryDay(t *testing.T) {
 		t.Errorf("%v stands for what is open", then)
 	}
 	last := c.Offices[commune].Acts
-	if n := len(last); n != 4 || last[2].Kind != directory.ActAbsorb || last[2].Decision != "NQ 1" || last[2].Others[0] != other {
+	if n := len(last); n != 4 || last[2].Kind != directory.ActAbsorb || last[2].Decision != "NQ 1" ||
+		last[2].Others[0] != other {
 		t.Errorf("the decisions are %+v", last)
 	}
 }
@@ -108,7 +113,8 @@ func TestWhatIsToComeIsTakenBackAndWhatHasComeIsNot(t *testing.T) {
 	s := charted(t)
 	was := s.chart().Offices[commune]
 	s.fine(decision(soon, renamed(commune, "UBND x"), renamed(commune, "UBND y"), moved(commune, province)))
-	if name := s.chart().Offices[commune].NameOn(soon).VI; name != "UBND y" || len(s.chart().Offices[commune].Names) != 2 {
+	if name := s.chart().Offices[commune].NameOn(soon).VI; name != "UBND y" ||
+		len(s.chart().Offices[commune].Names) != 2 {
 		t.Errorf("a name put right before its day is %q", name)
 	}
 	s.fails(directory.Conflict, decision("2027-01-01", renamed(commune, "UBND z"))) // a later name stands
@@ -166,7 +172,8 @@ func TestAnOfficeIsDividedByMoreThanOneDecision(t *testing.T) {
 	s.fine(decision(soon, opened("H32.7", province, "7")))
 	s.fine(decision(soon, closed(other, commune)))
 	s.fine(decision(soon, closed(other, "H32.7", commune)))
-	if heirs := directory.Standing(other, soon, s.chart().Find); !slices.Equal(heirs, []directory.OfficeCode{commune, "H32.7"}) {
+	if heirs := directory.Standing(other, soon, s.chart().Find); !slices.Equal(heirs,
+		[]directory.OfficeCode{commune, "H32.7"}) {
 		t.Errorf("heirs: %v", heirs)
 	}
 	s.fails(directory.Conflict, decision("2028-01-01", closed(other, commune))) // it closes before
@@ -185,8 +192,9 @@ func TestAPublicationKeepsWhatDecisionsMade(t *testing.T) {
 func TestAPreviewTellsWhomItConcerns(t *testing.T) {
 	s := charted(t)
 	s.enrol(other, 110)
-	a := directory.Account{ID: "s1", Login: "hoa", Kind: directory.Staff, Name: "Hoa", Verifier: "$argon2id$v=19$m=1,t=1,p=1$c2FsdA$aGFzaA",
-		Grants: []directory.Grant{{Office: other, Role: directory.DeskOfficer}}}
+	a := directory.Account{ID: "s1", Login: "hoa", Kind: directory.Staff, Name: "Hoa",
+		Verifier: "$argon2id$v=19$m=1,t=1,p=1$c2FsdA$aGFzaA",
+		Grants:   []directory.Grant{{Office: other, Role: directory.DeskOfficer}}}
 	s.fine(&command.PutAccount{Account: a})
 	preview := func(c *command.ChangeOffices) state.OfficePreview {
 		t.Helper()
@@ -201,7 +209,8 @@ func TestAPreviewTellsWhomItConcerns(t *testing.T) {
 		t.Errorf("a merger: %+v", p)
 	}
 	p = preview(decision(soon, moved(commune, province)))
-	if !p.Blocked() || len(p.Routes) != 1 || p.Routes[0].Lost != 1 || p.Routes[0].Example != commune || p.Routes[0].Was != district {
+	if !p.Blocked() || len(p.Routes) != 1 || p.Routes[0].Lost != 1 || p.Routes[0].Example != commune ||
+		p.Routes[0].Was != district {
 		t.Errorf("a commune without a district: %+v", p.Routes)
 	}
 	second := opened("H32.9", province, "9")
@@ -222,7 +231,10 @@ func TestCalendarsAreKept(t *testing.T) {
 	s := charted(t)
 	cal := directory.Calendar{
 		Version: 2, Decision: "TB 1", Sessions: []directory.Session{{From: 420, To: 690}},
-		Years: []directory.CalendarYear{{Year: 2027, Decision: "TB 1", Final: true, Off: []directory.DayOff{{Date: "2027-01-01", Name: text("Tết Dương lịch")}}}},
+		Years: []directory.CalendarYear{
+			{Year: 2027, Decision: "TB 1", Final: true,
+				Off: []directory.DayOff{{Date: "2027-01-01", Name: text("Tết Dương lịch")}}},
+		},
 	}
 	s.fine(&command.PublishCalendar{Calendar: cal})
 	s.fails(directory.Conflict, &command.PublishCalendar{Calendar: cal})
@@ -254,9 +266,14 @@ func TestOfficeFormatsStay(t *testing.T) {
 	for name, v := range map[string]any{
 		"office": s.chart().Offices[commune], "office-closed": s.chart().Offices[other],
 		"change-offices": &command.ChangeOffices{On: soon, Decision: "NQ 1", Offices: []command.OfficeChange{
-			opened("H32.7", province, "7"), {Kind: directory.ActRename, Office: commune, Name: text("a"), Place: text("b")}, moved(commune, province), closed(other, commune),
-		}, Levels: []command.LevelChange{{Kind: directory.ActOpen, Level: directory.Level{ID: "x", Name: text("x"), Rank: 1}}}},
-		"publish-calendar": &command.PublishCalendar{Calendar: directory.Calendar{Version: 2, Decision: "TB", Sessions: []directory.Session{{From: 1, To: 2}}}},
+			opened("H32.7", province, "7"), {Kind: directory.ActRename, Office: commune, Name: text("a"),
+				Place: text("b")}, moved(commune, province), closed(other, commune),
+		}, Levels: []command.LevelChange{
+			{Kind: directory.ActOpen, Level: directory.Level{ID: "x", Name: text("x"), Rank: 1}},
+		}},
+		"publish-calendar": &command.PublishCalendar{
+			Calendar: directory.Calendar{Version: 2, Decision: "TB", Sessions: []directory.Session{{From: 1, To: 2}}},
+		},
 	} {
 		b, err := wire.Marshal(v)
 		if err != nil {
@@ -272,7 +289,9 @@ func TestAPublicationKeepsTheCalendarItReplaces(t *testing.T) {
 		if level > 1 {
 			s.fine(&command.SetLevel{Level: level})
 		}
-		s.fine(&command.Publish{Calendar: &directory.Calendar{Version: 2, Sessions: []directory.Session{{From: 420, To: 690}}}})
+		s.fine(&command.Publish{
+			Calendar: &directory.Calendar{Version: 2, Sessions: []directory.Session{{From: 420, To: 690}}},
+		})
 		if c, ok, err := state.Calendar(s, 1); err != nil || ok != kept || ok && c.Version != 1 {
 			t.Errorf("at upgrade level %d the first version is kept: %v (%+v, %v)", level, ok, c, err)
 		}

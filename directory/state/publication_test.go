@@ -58,11 +58,13 @@ func TestNoEditionIsCutBetweenTheParts(t *testing.T) {
 			t.Errorf("an edition after part %d of 3: %v", n, err)
 		}
 	}
-	if p := s.publications(); len(p) != 1 || p[0].Done != 3 || p[0].Parts != 3 || p[0].Changed != 3 || p[0].Terms != terms() {
+	if p := s.publications(); len(p) != 1 || p[0].Done != 3 || p[0].Parts != 3 || p[0].Changed != 3 ||
+		p[0].Terms != terms() {
 		t.Errorf("the record: %+v", p)
 	}
 	rows, err := state.PublishedRows(s, 1)
-	if want := []string{"procedure/1.000001/0000000001", "procedure/1.000002/0000000001", "procedure/1.000003/0000000001"}; err != nil || !slices.Equal(rows, want) {
+	if want := []string{"procedure/1.000001/0000000001", "procedure/1.000002/0000000001",
+		"procedure/1.000003/0000000001"}; err != nil || !slices.Equal(rows, want) {
 		t.Errorf("rows %v, %v", rows, err)
 	}
 }
@@ -172,7 +174,9 @@ func TestTheRowsOfTheCatalogueStay(t *testing.T) {
 	s := enrolled(t)
 	s.fine(part(7, 1, 2))
 	s.fine(withdrawal("2027-01-01"))
-	s.fine(&command.ReportOpen{Office: commune, Counts: []directory.OpenCount{{Procedure: "1.004873", Version: 1, Open: 3}}})
+	s.fine(&command.ReportOpen{
+		Office: commune, Counts: []directory.OpenCount{{Procedure: "1.004873", Version: 1, Open: 3}},
+	})
 	var b bytes.Buffer
 	for _, prefix := range []string{"publication", "part/", "publishing", "withdrawn/", "open/", "meta/publication"} {
 		s.Scan(prefix, func(k string, v []byte) error {
@@ -202,15 +206,23 @@ func TestFiguresAreReadFromAbove(t *testing.T) {
 	s := enrolled(t)
 	province, centre, under := office("H32"), office("H32.01"), office("H32.22333")
 	province.Level, centre.Level, centre.Parent, under.Parent = "province", "province", "H32", "H32"
-	s.fine(&command.Publish{Levels: []directory.Level{{ID: "province", Name: text("tỉnh"), Rank: 4}}, Offices: []directory.Office{province, centre, under}})
+	s.fine(&command.Publish{
+		Levels:  []directory.Level{{ID: "province", Name: text("tỉnh"), Rank: 4}},
+		Offices: []directory.Office{province, centre, under},
+	})
 	report := func(o directory.OfficeCode) *command.ReportFigures {
-		return &command.ReportFigures{Office: o, Months: []directory.MonthFigures{{Month: 202611, Begun: 1, InTime: 1}, {Month: 202612, Carried: 1, Late: 1}}}
+		return &command.ReportFigures{
+			Office: o, Months: []directory.MonthFigures{
+				{Month: 202611, Begun: 1, InTime: 1}, {Month: 202612, Carried: 1, Late: 1},
+			},
+		}
 	}
 	s.fails(directory.Denied, report("H32.22333"))
 	s.enrol("H32.22333", 120)
 	s.fine(report("H32.22333"))
 	s.fine(report(commune))
-	for above, want := range map[directory.OfficeCode]int{commune: 1, other: 0, "H32.22333": 1, "H32": 1, "H32.01": 1, "H32.404": 0} {
+	for above, want := range map[directory.OfficeCode]int{commune: 1, other: 0, "H32.22333": 1, "H32": 1, "H32.01": 1,
+		"H32.404": 0} {
 		all, err := state.FiguresBeneath(s, above, 202612, 202701)
 		if err != nil || len(all) != want {
 			t.Errorf("%s reads those of %d offices, want %d: %v", above, len(all), want, err)

@@ -59,8 +59,9 @@ func office(c directory.OfficeCode) directory.Office {
 func procedure() directory.Procedure {
 	return directory.Procedure{
 		Code: "1.004873", Version: 1, Name: text("Cấp giấy"), Field: "civil", Level: "commune",
-		Limit: directory.Limit{Amount: 3, Unit: directory.WorkingDay}, LegalBasis: []string{"Luật"}, Decision: "QĐ 1", Result: text("Giấy"),
-		Form: []byte(`{}`), Route: []directory.Step{{ID: "return", Name: text("Trả"), Kind: directory.StepReturn}},
+		Limit: directory.Limit{Amount: 3, Unit: directory.WorkingDay}, LegalBasis: []string{"Luật"}, Decision: "QĐ 1",
+		Result: text("Giấy"),
+		Form:   []byte(`{}`), Route: []directory.Step{{ID: "return", Name: text("Trả"), Kind: directory.StepReturn}},
 	}
 }
 
@@ -98,7 +99,9 @@ func (s *tables) enrol(o directory.OfficeCode, id byte) {
 }
 
 func enrolment(hash digest.Digest, id byte) *command.Enrol {
-	return &command.Enrol{Hash: hash, Identity: directorytest.Identity(id).Public(), Addr: fmt.Sprintf("10.1.0.%d:7400", id)}
+	return &command.Enrol{
+		Hash: hash, Identity: directorytest.Identity(id).Public(), Addr: fmt.Sprintf("10.1.0.%d:7400", id),
+	}
 }
 
 // apply applies a command as a new request.
@@ -150,7 +153,8 @@ func (s *tables) fails(code directory.Code, c command.Command) {
 func (s *tables) content() map[string]string {
 	out := map[string]string{}
 	for k, v := range s.memory {
-		memory := k == "meta/answers" || strings.HasPrefix(k, "request/") || strings.HasPrefix(k, "recent/") || strings.HasPrefix(k, "answer/")
+		memory := k == "meta/answers" || strings.HasPrefix(k, "request/") || strings.HasPrefix(k, "recent/") ||
+			strings.HasPrefix(k, "answer/")
 		if !memory {
 			out[k] = string(v)
 		}
@@ -167,7 +171,9 @@ func value[T any](t *testing.T, r state.Result) (v T) {
 }
 
 func citizen(id, login string) directory.Account {
-	return directory.Account{ID: directory.AccountID(id), Login: login, Kind: directory.Citizen, Name: "An", Verifier: "v"}
+	return directory.Account{
+		ID: directory.AccountID(id), Login: login, Kind: directory.Citizen, Name: "An", Verifier: "v",
+	}
 }
 
 func TestAProvinceIsFoundedOnce(t *testing.T) {
@@ -207,7 +213,9 @@ func TestPublicationKeepsHistory(t *testing.T) {
 	s.fails(directory.Conflict, &command.Publish{Offices: []directory.Office{renamed}})
 	renamed = office(commune)
 	renamed.Names[0].Valid.To = "2026-12-31"
-	renamed.Names = append(renamed.Names, directory.Named{Text: text("UBND phường mới"), Valid: directory.Period{From: "2027-01-01"}})
+	renamed.Names = append(renamed.Names, directory.Named{
+		Text: text("UBND phường mới"), Valid: directory.Period{From: "2027-01-01"},
+	})
 	s.fine(&command.Publish{Offices: []directory.Office{renamed}})
 	cal := *publication().Calendar
 	cal.Sessions = []directory.Session{{From: 480, To: 720}}
@@ -226,7 +234,8 @@ func TestPublicationRefersToWhatThereIs(t *testing.T) {
 	}
 	field.Field, level.Level, place.Office = "none", "canton", "H32.8"
 	step.Route = []directory.Step{
-		{ID: "a", Name: text("A"), Kind: directory.StepCheck}, {ID: "b", Name: text("B"), Kind: directory.StepCheck, Level: "canton"}, step.Route[0],
+		{ID: "a", Name: text("A"), Kind: directory.StepCheck},
+		{ID: "b", Name: text("B"), Kind: directory.StepCheck, Level: "canton"}, step.Route[0],
 	}
 	for _, o := range []directory.Office{foreign, orphan, levelless} {
 		s.fails(directory.Invalid, &command.Publish{Offices: []directory.Office{o}})
@@ -261,7 +270,8 @@ func TestAccounts(t *testing.T) {
 	if a := value[directory.Account](t, s.fine(&command.PutAccount{Account: staff})); a.Version != 2 {
 		t.Errorf("changed account has version %d", a.Version)
 	}
-	if all, err := state.StaffOf(s, commune); err != nil || len(all) != 1 || all[0].Version != 2 || all[0].Serves(commune) {
+	if all, err := state.StaffOf(s, commune); err != nil || len(all) != 1 || all[0].Version != 2 ||
+		all[0].Serves(commune) {
 		t.Errorf("the office that was left is not told: %+v, %v", all, err)
 	}
 	if _, ok, err := state.AccountByLogin(s, "officer"); ok || err != nil {
@@ -287,7 +297,9 @@ func TestTracksBelongToTheirRoot(t *testing.T) {
 	}
 	sub := directory.Track{Code: "N4K7-Q2MX-8RTD", Holder: commune, State: "submitted", AsOf: 10, Applicant: "a"}
 	kept("a portal reports a submission", 1, report(other, sub))
-	dossier := directory.Track{Code: "H32.22327-261124-0001", Alias: sub.Code, Root: commune, Holder: commune, State: "accepted", AsOf: 20}
+	dossier := directory.Track{
+		Code: "H32.22327-261124-0001", Alias: sub.Code, Root: commune, Holder: commune, State: "accepted", AsOf: 20,
+	}
 	kept("another office claims the root", 0, report(other, dossier))
 	refused := sub
 	refused.Root, refused.State, refused.AsOf = commune, "refused", 11
@@ -333,7 +345,8 @@ func TestARepeatedRequestHasOneEffectAndOneAnswer(t *testing.T) {
 		t.Errorf("one request, two answers: %+v, %+v", first, second)
 	}
 	failed := s.repeat(command.RequestID{0xff, 2}, &command.CutEdition{Number: 99})
-	if again := s.repeat(command.RequestID{0xff, 2}, &command.CutEdition{Number: 99}); again.Index != failed.Index || again.Err() == nil {
+	if again := s.repeat(command.RequestID{0xff, 2}, &command.CutEdition{Number: 99}); again.Index != failed.Index ||
+		again.Err() == nil {
 		t.Errorf("a failure is not remembered: %+v", again)
 	}
 	s.index += state.Window
@@ -379,7 +392,8 @@ func TestEditionsAreCutSignedAndRead(t *testing.T) {
 	}
 	g := directorytest.Genesis(3)
 	e, err := signed.Verify(edition.Trust{Genesis: g.Digest(), Members: g.Members})
-	if err != nil || len(e.Offices) != 2 || len(e.Nodes) != 2 || len(e.Procedures) != 1 || e.Calendar == nil || e.Index != h.Index {
+	if err != nil || len(e.Offices) != 2 || len(e.Nodes) != 2 || len(e.Procedures) != 1 || e.Calendar == nil ||
+		e.Index != h.Index {
 		t.Errorf("edition: %+v, %v", e, err)
 	}
 }

@@ -54,8 +54,11 @@ var dossierCode = regexp.MustCompile(`^([A-Z0-9.]+)-([0-9]{2})([0-9]{2})([0-9]{2
 // for submissions made to it, and who took over from it when it closed. The portal where a submission was made may
 // report it while nobody has taken it (no root); only the office that it names as the holder can take it then. Old is
 // the track under the code as it was, nil for none.
-func (t reportTable) mayReport(from directory.OfficeCode, n directory.Track) (old *directory.Track, may bool, err error) {
-	if command.ValidTrack(n) != nil || n.Root != "" && n.Root != from || n.Alias == n.Code || n.Root == "" && n.Alias != "" {
+func (t reportTable) mayReport(
+	from directory.OfficeCode, n directory.Track,
+) (old *directory.Track, may bool, err error) {
+	if command.ValidTrack(n) != nil || n.Root != "" && n.Root != from || n.Alias == n.Code ||
+		n.Root == "" && n.Alias != "" {
 		return nil, false, nil
 	}
 	if m := dossierCode.FindStringSubmatch(n.Code); m != nil {
@@ -80,7 +83,9 @@ func (t reportTable) mayReport(from directory.OfficeCode, n directory.Track) (ol
 }
 
 // follows returns the track under a code, nil for none, and whether n may follow it.
-func (t reportTable) follows(code string, n directory.Track, from directory.OfficeCode) (*directory.Track, bool, error) {
+func (t reportTable) follows(
+	code string, n directory.Track, from directory.OfficeCode,
+) (*directory.Track, bool, error) {
 	old, ok, err := get[directory.Track](t, "track/"+code)
 	if err != nil || !ok {
 		return nil, true, err

@@ -18,8 +18,10 @@ import (
 func randomTrack(r *rand.Rand, from directory.OfficeCode) directory.Track {
 	n := r.IntN(40)
 	t := directory.Track{
-		Code: fmt.Sprintf("%s-261124-%04d", from, n), Root: from, Holder: commune, State: []string{"accepted", "waiting", "done", "returned"}[r.IntN(4)],
-		Due: int64(r.IntN(3)) * 86400, AsOf: int64(r.IntN(50)), Applicant: directory.AccountID([]string{"", "a", "b", "b/c"}[r.IntN(4)]),
+		Code: fmt.Sprintf("%s-261124-%04d", from, n), Root: from, Holder: commune,
+		State: []string{"accepted", "waiting", "done", "returned"}[r.IntN(4)],
+		Due:   int64(r.IntN(3)) * 86400, AsOf: int64(r.IntN(50)),
+		Applicant: directory.AccountID([]string{"", "a", "b", "b/c"}[r.IntN(4)]),
 	}
 	switch r.IntN(5) {
 	case 0:
@@ -65,7 +67,8 @@ func BenchmarkReport(b *testing.B) {
 	c := &command.Report{From: commune}
 	for i := range 100 {
 		c.Tracks = append(c.Tracks, directory.Track{
-			Code: fmt.Sprintf("H32.22327-261124-%04d", i), Alias: fmt.Sprintf("AAAA-%04d", i), Root: commune, Holder: commune, State: "accepted",
+			Code: fmt.Sprintf("H32.22327-261124-%04d", i), Alias: fmt.Sprintf("AAAA-%04d", i), Root: commune,
+			Holder: commune, State: "accepted",
 			Due: 1_796_000_000, AsOf: 1, Applicant: directory.AccountID(fmt.Sprintf("a%09d", i)),
 		})
 	}

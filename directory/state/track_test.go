@@ -28,11 +28,15 @@ func (s *tables) stateOf(code string) string {
 const submissionCode = "N4K7-Q2MX-8RTD"
 
 func submitted() directory.Track {
-	return directory.Track{Code: submissionCode, Holder: commune, State: directory.StateSubmitted, AsOf: 10, Applicant: "a"}
+	return directory.Track{
+		Code: submissionCode, Holder: commune, State: directory.StateSubmitted, AsOf: 10, Applicant: "a",
+	}
 }
 
 func accepted() directory.Track {
-	return directory.Track{Code: "H32.22327-261124-0001", Alias: submissionCode, Root: commune, Holder: commune, State: "accepted", AsOf: 20}
+	return directory.Track{
+		Code: "H32.22327-261124-0001", Alias: submissionCode, Root: commune, Holder: commune, State: "accepted", AsOf: 20,
+	}
 }
 
 func TestOneBadTrackDoesNotSpoilItsBatch(t *testing.T) {
@@ -114,7 +118,8 @@ func TestNoOfficeCrowdsAnApplicantsListOut(t *testing.T) {
 		var batch []directory.Track
 		for j := range 300 {
 			batch = append(batch, directory.Track{
-				Code: fmt.Sprintf("AAAA-%04d", i*300+j), Root: other, Holder: other, State: "x", AsOf: int64(1000 + i), Applicant: "a",
+				Code: fmt.Sprintf("AAAA-%04d", i*300+j), Root: other, Holder: other, State: "x", AsOf: int64(1000 + i),
+				Applicant: "a",
 			})
 		}
 		s.report(other, batch...)
@@ -144,7 +149,9 @@ func TestAnApplicantsListIsBoundedByOffice(t *testing.T) {
 	early := submitted() // the other office was its portal, and put it on the list first
 	s.report(other, early)
 	s.report(commune, real)
-	shared := directory.Track{Code: "BBBB-0001", Holder: commune, State: directory.StateSubmitted, AsOf: 1, Applicant: "a"}
+	shared := directory.Track{
+		Code: "BBBB-0001", Holder: commune, State: directory.StateSubmitted, AsOf: 1, Applicant: "a",
+	}
 	s.report(other, shared)
 	shared.Root, shared.State = commune, "refused"
 	s.report(commune, shared)
@@ -152,7 +159,8 @@ func TestAnApplicantsListIsBoundedByOffice(t *testing.T) {
 		var batch []directory.Track
 		for j := range 300 {
 			batch = append(batch, directory.Track{
-				Code: fmt.Sprintf("AAAA-%04d", i*300+j), Root: other, Holder: other, State: "x", AsOf: int64(1000 + i), Applicant: "a",
+				Code: fmt.Sprintf("AAAA-%04d", i*300+j), Root: other, Holder: other, State: "x", AsOf: int64(1000 + i),
+				Applicant: "a",
 			})
 		}
 		s.report(other, batch...)
@@ -206,7 +214,8 @@ func TestWhoTookOverReportsWhatTheClosedOfficeHad(t *testing.T) {
 			t.Errorf("level %d: the closed office's report after that: %+v", level, r)
 		}
 		n, _, err := state.TrackOf(s, submissionCode)
-		if holder := map[uint32]directory.OfficeCode{0: commune, 1: other}[want]; err != nil || n.Root != holder || n.Code != accepted().Code {
+		if holder := map[uint32]directory.OfficeCode{0: commune, 1: other}[want]; err != nil || n.Root != holder ||
+			n.Code != accepted().Code {
 			t.Errorf("level %d: it is %+v at the directory, %v", level, n, err)
 		}
 	}

@@ -31,7 +31,8 @@ func TestTheCacheSaysNothingFalse(t *testing.T) {
 					next[k] = v
 				}
 				for k := range rapid.MapOfN(key, rapid.Just(true), 1, 3).Draw(t, "keys") {
-					next[k] = rapid.SampledFrom([][]byte{nil, {}, []byte("aa"), []byte("bb"), make([]byte, maxCacheRow)}).Draw(t, "value")
+					next[k] = rapid.SampledFrom([][]byte{nil, {}, []byte("aa"), []byte("bb"),
+						make([]byte, maxCacheRow)}).Draw(t, "value")
 					m.set(uint64(len(truth)), k, next[k])
 				}
 				truth = append(truth, next)

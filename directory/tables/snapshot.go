@@ -84,7 +84,8 @@ func CheckSnapshot(r io.Reader) (rows uint64, err error) {
 func openSnapshot(r io.Reader) (*snapshotReader, uint64, error) {
 	s := &snapshotReader{r: bufio.NewReaderSize(r, 1<<20), h: sha256.New()}
 	if magic := s.take(len(SnapshotMagic)); s.err == nil && string(magic) != SnapshotMagic {
-		return nil, 0, directory.Errorf("read snapshot", directory.Newer, "its format is not %q: upgrade this server", SnapshotMagic[:len(SnapshotMagic)-1])
+		return nil, 0, directory.Errorf("read snapshot", directory.Newer, "its format is not %q: upgrade this server",
+			SnapshotMagic[:len(SnapshotMagic)-1])
 	}
 	stands := binary.BigEndian.Uint64(s.take(8))
 	if s.err != nil {

@@ -56,7 +56,8 @@ type Tables struct {
 // New puts tables on top of a database. They call stop when they can write no more. Close them before the database.
 func New(db *DB, stop func(error)) (*Tables, error) {
 	t := &Tables{
-		db: db, active: newMemtable(), moved: make(chan struct{}), kick: make(chan struct{}, 1), closed: make(chan struct{}), stop: stop,
+		db: db, active: newMemtable(), moved: make(chan struct{}), kick: make(chan struct{}, 1),
+		closed: make(chan struct{}), stop: stop,
 	}
 	var err error
 	if t.onDisk, err = db.Applied(); err != nil {
@@ -81,7 +82,8 @@ func (t *Tables) Close() {
 }
 
 // errReplaced is what a reader gets while all rows are replaced.
-var errReplaced = directory.Errorf("read", directory.NoLeader, "this server is fetching its tables anew from another: ask another server, or try again shortly")
+var errReplaced = directory.Errorf("read", directory.NoLeader,
+	"this server is fetching its tables anew from another: ask another server, or try again shortly")
 
 // pin returns the tables as they are. Who has it gives its base back.
 func (t *Tables) pin() (*view, error) {
@@ -251,7 +253,9 @@ func (t *Tables) place(m *memtable) error {
 	t.frozen, t.onDisk = t.frozen[1:], m.last
 	t.cache.move(m)
 	old := t.now.Load()
-	t.now.Store(&view{index: old.index, recent: slices.Clone(old.recent[:len(old.recent)-1]), base: newBase(t.db, m.last, t.cache)})
+	t.now.Store(&view{
+		index: old.index, recent: slices.Clone(old.recent[:len(old.recent)-1]), base: newBase(t.db, m.last, t.cache),
+	})
 	old.base.give()
 	t.signal()
 	return nil

@@ -146,7 +146,10 @@ func TestABatchIsAMap(t *testing.T) {
 func TestASnapshotIsRestoredWholeOrNotAtAll(t *testing.T) {
 	b, want := writtenOut(t)
 	db := openDB(t, t.TempDir())
-	if err := db.Update(func(txn *badger.Txn) error { return txn.Set([]byte(tablePrefix+"old"), []byte("row")) }); err != nil {
+	if err := db.Update(func(txn *badger.Txn) error {
+		return txn.Set([]byte(tablePrefix+"old"),
+			[]byte("row"))
+	}); err != nil {
 		t.Fatal(err)
 	}
 	stands := func() (n uint64) {
@@ -166,7 +169,8 @@ func TestASnapshotIsRestoredWholeOrNotAtAll(t *testing.T) {
 	if _, err := db.Restore(bytes.NewReader(altered), nil); err == nil || stands() != 0 {
 		t.Errorf("altered: %v, tables stand at %d", err, stands())
 	}
-	if at, err := db.Restore(bytes.NewReader(b), nil); err != nil || at != 3 || stands() != 3 || !maps.Equal(rows(t, db), want) {
+	if at, err := db.Restore(bytes.NewReader(b), nil); err != nil || at != 3 || stands() != 3 ||
+		!maps.Equal(rows(t, db), want) {
 		t.Errorf("restored: %v, tables stand at %d", err, stands())
 	}
 	later := slices.Clone(b)
@@ -178,7 +182,8 @@ func TestASnapshotIsRestoredWholeOrNotAtAll(t *testing.T) {
 
 func FuzzReadSnapshot(f *testing.F) {
 	f.Add([]byte(SnapshotMagic))
-	whole, _ := hex.DecodeString(hex.EncodeToString([]byte(SnapshotMagic)) + "0000000000000003" + "00000000" + strings.Repeat("00", 32))
+	whole, _ := hex.DecodeString(hex.EncodeToString([]byte(SnapshotMagic)) + "0000000000000003" + "00000000" +
+		strings.Repeat("00", 32))
 	f.Add(whole)
 	f.Fuzz(func(t *testing.T, b []byte) {
 		s, _, err := openSnapshot(bytes.NewReader(b))

@@ -62,7 +62,8 @@ func TestViewsAreMaps(t *testing.T) {
 // change makes some changes to both.
 func change(t *rapid.T, o *Batch, model map[string]string) {
 	for range rapid.IntRange(0, 6).Draw(t, "changes") {
-		key := fmt.Sprintf("%s/%02d", rapid.SampledFrom([]string{"a", "b"}).Draw(t, "table"), rapid.IntRange(0, 12).Draw(t, "key"))
+		key := fmt.Sprintf("%s/%02d", rapid.SampledFrom([]string{"a", "b"}).Draw(t, "table"),
+			rapid.IntRange(0, 12).Draw(t, "key"))
 		if rapid.IntRange(0, 3).Draw(t, "delete") == 0 {
 			o.Delete(key)
 			delete(model, key)
@@ -86,7 +87,9 @@ func sameRows(t *rapid.T, v *view, want map[string]string) {
 		if err != nil {
 			t.Fatal(err)
 		}
-		ours := slices.DeleteFunc(slices.Sorted(maps.Keys(want)), func(k string) bool { return !strings.HasPrefix(k, prefix) })
+		ours := slices.DeleteFunc(slices.Sorted(maps.Keys(want)), func(k string) bool {
+			return !strings.HasPrefix(k, prefix)
+		})
 		if !slices.Equal(keys, ours) {
 			t.Errorf("scan %q: keys %v, want %v", prefix, keys, ours)
 		}

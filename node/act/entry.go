@@ -67,7 +67,8 @@ const (
 	Route                   // moves the dossier along its route; where it is forbidden, the page says why
 	Aside                   // belongs to no step; it is shown where it can be done, or was done too often
 	Fee                     // stands with the bill; whoever accepts or returns dossiers of the procedure does it
-	Papers                  // stands with the papers, and has its own pages; the desk does it, or who has the step at hand
+	// stands with the papers, and has its own pages; the desk does it, or who has the step at hand
+	Papers
 )
 
 // Detail is what a history adds to the name of an event, beyond an outcome, amount, method or cause.

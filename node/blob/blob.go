@@ -179,7 +179,9 @@ func (s *Store) Has(ctx context.Context, blob digest.Digest) (bool, error) {
 
 // Sweep removes the files that nobody keeps and that were last written, or said to be held, before a time, so that one
 // whose act is not yet committed is spared: an hour ago is right. It returns how many went.
-func (s *Store) Sweep(ctx context.Context, before time.Time, keep func(digest.Digest) (bool, error)) (removed int, err error) {
+func (s *Store) Sweep(
+	ctx context.Context, before time.Time, keep func(digest.Digest) (bool, error),
+) (removed int, err error) {
 	err = s.shelf.Each(ctx, func(e Entry) error {
 		if !e.Modified.Before(before) {
 			return nil

@@ -150,7 +150,8 @@ func TestWhatIsPutComesBack(t *testing.T) {
 			t.Fatal(err)
 		}
 		cipher, err := io.ReadAll(raw)
-		if err := errors.Join(err, raw.Close()); err != nil || digest.Of(cipher) != f.Blob || int64(len(cipher)) != f.Sealed {
+		if err := errors.Join(err, raw.Close()); err != nil || digest.Of(cipher) != f.Blob ||
+			int64(len(cipher)) != f.Sealed {
 			t.Errorf("%d bytes: the file is not the one that was named: %v", n, err)
 		}
 		if n >= 16 && bytes.Contains(cipher, plain[:16]) {
@@ -233,9 +234,11 @@ func TestAlteredFilesFail(t *testing.T) {
 	flip := func(i int) []byte { b := slices.Clone(good); b[i] ^= 1; return b }
 	swapped := slices.Concat(good[sealedChunk:2*sealedChunk], good[:sealedChunk], good[2*sealedChunk:])
 	for what, b := range map[string][]byte{
-		"first byte": flip(0), "middle byte": flip(sealedChunk + 9), "last byte": flip(len(good) - 1), "empty": {}, "a few bytes": good[:5],
+		"first byte": flip(0), "middle byte": flip(sealedChunk + 9), "last byte": flip(len(good) - 1), "empty": {},
+		"a few bytes":    good[:5],
 		"cut at a chunk": good[:2*sealedChunk], "cut off": good[:len(good)-1], "a byte more": append(slices.Clone(good), 0),
-		"chunks swapped": swapped, "a chunk too many": append(slices.Clone(good), good[2*sealedChunk:]...), "sixteen bytes more": append(slices.Clone(good), make([]byte, 16)...),
+		"chunks swapped": swapped, "a chunk too many": append(slices.Clone(good), good[2*sealedChunk:]...),
+		"sixteen bytes more": append(slices.Clone(good), make([]byte, 16)...),
 	} {
 		var got []byte
 		r, err := newReader(opened{bytes.NewReader(b)}, seal.Key(f.Key))
@@ -272,18 +275,28 @@ func TestNothingIsLeftOfWhatFailed(t *testing.T) {
 	for what, c := range map[string]struct {
 		err, want error
 	}{
-		"too large":                         {second(s.Put(ctx, bytes.NewReader(pdf), int64(len(pdf)-1))), ErrTooLarge},
-		"too large, endless":                {second(s.Put(ctx, zeros{}, 1<<20)), ErrTooLarge},
-		"a broken line":                     {second(s.Put(ctx, io.MultiReader(bytes.NewReader(pdf), iotest.ErrReader(broken)), 1<<30)), broken},
+		"too large":          {second(s.Put(ctx, bytes.NewReader(pdf), int64(len(pdf)-1))), ErrTooLarge},
+		"too large, endless": {second(s.Put(ctx, zeros{}, 1<<20)), ErrTooLarge},
+		"a broken line": {
+			second(s.Put(ctx, io.MultiReader(bytes.NewReader(pdf), iotest.ErrReader(broken)), 1<<30)), broken,
+		},
 		"a broken line of a paper, at once": {second(s.PutPaper(ctx, iotest.ErrReader(broken), 1<<30)), broken},
 		"somebody who left":                 {second(s.Put(cancelled, bytes.NewReader(pdf), 1<<30)), context.Canceled},
 		"a page of HTML":                    {second(s.PutPaper(ctx, strings.NewReader("<html><script>"), 1<<30)), ErrKind},
 		"an empty paper":                    {second(s.PutPaper(ctx, strings.NewReader(""), 1<<30)), ErrKind},
-		"sealed, another":                   {s.PutSealed(ctx, bytes.NewReader(pdf), digest.Of([]byte("x")), int64(len(pdf))), ErrMismatch},
-		"sealed, too short":                 {s.PutSealed(ctx, bytes.NewReader(pdf), digest.Of(pdf), int64(len(pdf)+1)), ErrMismatch},
-		"sealed, too long":                  {s.PutSealed(ctx, bytes.NewReader(pdf), digest.Of(pdf), int64(len(pdf)-1)), ErrMismatch},
-		"sealed, endless":                   {s.PutSealed(ctx, zeros{}, digest.Of(pdf), 1<<20), ErrMismatch},
-		"sealed, left":                      {s.PutSealed(cancelled, bytes.NewReader(pdf), digest.Of(pdf), int64(len(pdf))), context.Canceled},
+		"sealed, another": {
+			s.PutSealed(ctx, bytes.NewReader(pdf), digest.Of([]byte("x")), int64(len(pdf))), ErrMismatch,
+		},
+		"sealed, too short": {
+			s.PutSealed(ctx, bytes.NewReader(pdf), digest.Of(pdf), int64(len(pdf)+1)), ErrMismatch,
+		},
+		"sealed, too long": {
+			s.PutSealed(ctx, bytes.NewReader(pdf), digest.Of(pdf), int64(len(pdf)-1)), ErrMismatch,
+		},
+		"sealed, endless": {s.PutSealed(ctx, zeros{}, digest.Of(pdf), 1<<20), ErrMismatch},
+		"sealed, left": {
+			s.PutSealed(cancelled, bytes.NewReader(pdf), digest.Of(pdf), int64(len(pdf))), context.Canceled,
+		},
 	} {
 		if !errors.Is(c.err, c.want) {
 			t.Errorf("%s: want %v, have %v", what, c.want, c.err)
@@ -356,7 +369,8 @@ func TestSweepSparesWhatIsNeededOrNew(t *testing.T) {
 	s, ctx := New(shelf), context.Background()
 	long := time.Now().Add(-2 * time.Hour)
 	shelf.now = func() time.Time { return long }
-	needed, orphan, asked, large := put(t, s, []byte("needed")), put(t, s, []byte("orphan")), put(t, s, []byte("asked for")), put(t, s, noise(packable))
+	needed, orphan, asked, large := put(t, s, []byte("needed")), put(t, s, []byte("orphan")),
+		put(t, s, []byte("asked for")), put(t, s, noise(packable))
 	shelf.now = time.Now
 	fresh := put(t, s, []byte("fresh"))
 	s = New(shelf) // another day: what was put is forgotten
@@ -381,7 +395,8 @@ func TestSweepSparesWhatIsNeededOrNew(t *testing.T) {
 	if n != 2 || err != nil {
 		t.Errorf("%d removed: %v", n, err)
 	}
-	for f, want := range map[digest.Digest]bool{needed.Blob: true, orphan.Blob: false, large.Blob: false, fresh.Blob: true, asked.Blob: true} {
+	for f, want := range map[digest.Digest]bool{needed.Blob: true, orphan.Blob: false, large.Blob: false,
+		fresh.Blob: true, asked.Blob: true} {
 		if held, err := s.Has(ctx, f); err != nil || held != want {
 			t.Errorf("%s held: %v, want %v: %v", f.Short(), held, want, err)
 		}
@@ -459,7 +474,8 @@ func TestSniff(t *testing.T) {
 	for head, want := range map[string]string{
 		"%PDF-1.7\n": PDF, "\xff\xd8\xff\xe0": JPEG, "\x89PNG\r\n\x1a\n....": PNG,
 		zip("[Content_Types].xml"): DOCX, zip("word/document.xml"): DOCX, zip("mimetype" + ODT): ODT,
-		"": "", "PK\x03\x04": "", zip("evil.exe"): "", zip("mimetypeapplication/epub+zip"): "", "<svg onload=x>": "", "<!DOCTYPE html>": "", "GIF89a": "",
+		"": "", "PK\x03\x04": "", zip("evil.exe"): "", zip("mimetypeapplication/epub+zip"): "", "<svg onload=x>": "",
+		"<!DOCTYPE html>": "", "GIF89a": "",
 		" %PDF-1.7": PDF, "MZ\x90": "", "\x7fELF": "", "%PDF": "",
 	} {
 		if got, ok := Sniff([]byte(head)); got != want || ok != (want != "") {

@@ -217,7 +217,8 @@ func TestAfterAFaultAnotherPackIsWritten(t *testing.T) {
 		t.Errorf("a write that failed: %v", err)
 	}
 	stop()
-	if err := keep(t, f, named(2), "after"); err != nil || text(t, f, named(2)) != "after" || text(t, f, named(1)) != "before" {
+	if err := keep(t, f, named(2), "after"); err != nil || text(t, f, named(2)) != "after" ||
+		text(t, f, named(1)) != "before" {
 		t.Errorf("after a fault: %v", err)
 	}
 }
@@ -225,7 +226,8 @@ func TestAfterAFaultAnotherPackIsWritten(t *testing.T) {
 func TestASmallFileOutsideThePacksStays(t *testing.T) {
 	f := folder(t, t.TempDir())
 	path := f.path(named(1))
-	if err := errors.Join(os.MkdirAll(filepath.Dir(path), 0o700), os.WriteFile(path, []byte("earlier"), 0o600)); err != nil {
+	if err := errors.Join(os.MkdirAll(filepath.Dir(path), 0o700),
+		os.WriteFile(path, []byte("earlier"), 0o600)); err != nil {
 		t.Fatal(err)
 	}
 	if err := keep(t, f, named(1), "later"); err != nil || text(t, f, named(1)) != "earlier" {
@@ -237,7 +239,8 @@ func TestGoldenPack(t *testing.T) {
 	dir := t.TempDir()
 	f := folder(t, dir)
 	f.now = func() time.Time { return time.Unix(1_800_000_000, 5) }
-	if err := errors.Join(keep(t, f, named(1), "một giấy tờ"), keep(t, f, named(2), "hai"), f.Remove(t.Context(), named(2)), f.Close()); err != nil {
+	if err := errors.Join(keep(t, f, named(1), "một giấy tờ"), keep(t, f, named(2), "hai"),
+		f.Remove(t.Context(), named(2)), f.Close()); err != nil {
 		t.Fatal(err)
 	}
 	for name, suffix := range map[string]string{"pack-2": "", "pack-2-index": indexSuffix} {
@@ -258,7 +261,8 @@ func TestAPackOfTheFirstFormatIsRead(t *testing.T) {
 		}
 		for _, name := range names {
 			file := strings.Replace(name, "pack-index", "00000001"+indexSuffix, 1)
-			if err := os.WriteFile(filepath.Join(dir, "packs", strings.Replace(file, "pack", "00000001", 1)), golden.Read(t, name), 0o600); err != nil {
+			if err := os.WriteFile(filepath.Join(dir, "packs", strings.Replace(file, "pack", "00000001", 1)),
+				golden.Read(t, name), 0o600); err != nil {
 				t.Fatal(err)
 			}
 		}
@@ -288,7 +292,8 @@ func TestAPackOfALaterFormatIsRefused(t *testing.T) {
 	}
 	for _, index := range []string{"with", "without"} {
 		_, err = OpenFolder(dir)
-		if now, _ := os.ReadFile(path); !errors.Is(err, disk.ErrNewer) || !strings.Contains(err.Error(), "format 3") || !bytes.Equal(now, b) {
+		if now, _ := os.ReadFile(path); !errors.Is(err, disk.ErrNewer) || !strings.Contains(err.Error(), "format 3") ||
+			!bytes.Equal(now, b) {
 			t.Errorf("%s its index: %v", index, err)
 		}
 		os.Remove(path + indexSuffix)

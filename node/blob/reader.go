@@ -30,7 +30,8 @@ func newReader(f io.ReadSeekCloser, k seal.Key) (*reader, error) {
 	if n == 0 || size < 0 || sealed-(n-1)*sealedChunk < seal.Overhead {
 		return nil, seal.ErrOpen
 	}
-	return &reader{f: f, c: seal.NewCipher(k), sealed: sealed, size: size, next: -1, index: -1, buf: make([]byte, sealedChunk)}, nil
+	return &reader{f: f, c: seal.NewCipher(k), sealed: sealed, size: size, next: -1, index: -1,
+		buf: make([]byte, sealedChunk)}, nil
 }
 
 // Read yields only what has been authenticated. The end is reported only after the last chunk has been, so a file cut

@@ -141,7 +141,9 @@ func firstTaker(p *placing, s dossier.Submission) string {
 
 func (p *placing) submission(ctx context.Context, f national.Filing) (s dossier.Submission, err error) {
 	to, err := p.addressee()
-	err = cmp.Or(err, requireFields(p, map[string]bool{"ChuHoSo": f.Applicant != "", "NgayNopHoSo": f.Filed.Millis() > 0}))
+	err = cmp.Or(err, requireFields(p, map[string]bool{
+		"ChuHoSo": f.Applicant != "", "NgayNopHoSo": f.Filed.Millis() > 0,
+	}))
 	proc, inForce := p.Catalogue.Current(input.Code(f.Procedure), p.Today())
 	switch {
 	case err != nil:

@@ -193,7 +193,8 @@ func (c *Calendar) Due(received time.Time, limit directory.Limit) (time.Time, Ex
 	case limit.Unit == directory.WorkingHour:
 		due = c.add(start, time.Duration(limit.Amount)*time.Hour, &x)
 	default:
-		return time.Time{}, x, fmt.Errorf("due date: time limit in %q: this version knows working_day, day and working_hour; upgrade", limit.Unit)
+		return time.Time{}, x, fmt.Errorf(
+			"due date: time limit in %q: this version knows working_day, day and working_hour; upgrade", limit.Unit)
 	}
 	x.Due = due
 	return due, x, nil

@@ -24,7 +24,8 @@ func published() directory.Calendar {
 		Sessions: []directory.Session{{From: 7 * 60, To: 11*60 + 30}, {From: 13*60 + 30, To: 17 * 60}},
 		Years: []directory.CalendarYear{
 			{Year: 2026, Decision: "9441/TB-BNV", Final: true, Worked: []directory.Date{"2026-01-10", "2026-08-22"},
-				Off: off("2026-01-01", "2026-01-02", "2026-02-16", "2026-02-17", "2026-02-18", "2026-02-19", "2026-02-20", "2026-04-27",
+				Off: off("2026-01-01", "2026-01-02", "2026-02-16", "2026-02-17", "2026-02-18", "2026-02-19",
+					"2026-02-20", "2026-04-27",
 					"2026-04-30", "2026-05-01", "2026-08-31", "2026-09-01", "2026-09-02", "2026-11-24")},
 			{Year: 2027, Decision: "computed", Off: off("2027-01-01")},
 		},
@@ -79,7 +80,8 @@ func TestDue(t *testing.T) {
 	} {
 		got, x, err := open(t).Due(moment(t, c.received), c.limit)
 		if err != nil || !got.Equal(moment(t, c.due)) {
-			t.Errorf("received %s, %d %s: due %v %v, want %s\n%+v", c.received, c.limit.Amount, c.limit.Unit, got, err, c.due, x)
+			t.Errorf("received %s, %d %s: due %v %v, want %s\n%+v", c.received, c.limit.Amount, c.limit.Unit, got,
+				err, c.due, x)
 		}
 	}
 }
@@ -105,7 +107,8 @@ func TestUnknownYearIsProvisional(t *testing.T) {
 			t.Errorf("received %s: %v %v %+v", received, due, err, x)
 		}
 	}
-	if _, _, err := open(t).Due(moment(t, "2026-11-25 09:00"), directory.Limit{Amount: 1, Unit: "fortnight"}); err == nil {
+	if _, _, err := open(t).Due(moment(t, "2026-11-25 09:00"),
+		directory.Limit{Amount: 1, Unit: "fortnight"}); err == nil {
 		t.Error("an unknown unit was counted")
 	}
 }
@@ -126,7 +129,8 @@ func TestProperties(t *testing.T) {
 	rapid.Check(t, func(t *rapid.T) {
 		a := base.Add(time.Duration(rapid.IntRange(0, 400*24*60).Draw(t, "minute")) * time.Minute)
 		b := a.Add(time.Duration(rapid.IntRange(0, 5000).Draw(t, "later")) * time.Minute)
-		unit := rapid.SampledFrom([]directory.TimeUnit{directory.WorkingDay, directory.Day, directory.WorkingHour}).Draw(t, "unit")
+		unit := rapid.SampledFrom([]directory.TimeUnit{directory.WorkingDay, directory.Day,
+			directory.WorkingHour}).Draw(t, "unit")
 		limit := directory.Limit{Amount: uint16(rapid.IntRange(0, 60).Draw(t, "amount")), Unit: unit}
 		dueA, x, _ := c.Due(a, limit)
 		dueB, _, _ := c.Due(b, limit)
@@ -136,7 +140,8 @@ func TestProperties(t *testing.T) {
 		if !c.Working(directory.DateOf(dueA)) || !c.Roll(dueA.Add(-time.Minute)).Before(dueA) && !c.Roll(dueA).Equal(dueA) {
 			t.Fatalf("%v is due at %v, no working moment", a, dueA)
 		}
-		if unit == directory.WorkingDay && limit.Amount > 0 && c.Left(x.Start, dueA) != time.Duration(limit.Amount)*8*time.Hour {
+		if unit == directory.WorkingDay && limit.Amount > 0 &&
+			c.Left(x.Start, dueA) != time.Duration(limit.Amount)*8*time.Hour {
 			t.Fatalf("%v to %v is %v of work, not %d days", x.Start, dueA, c.Left(x.Start, dueA), limit.Amount)
 		}
 	})

@@ -31,7 +31,8 @@ func swappedCalendar(t rapid.TB) *Calendar {
 func TestWhatASwapMoves(t *testing.T) {
 	old, next := open(t), swappedCalendar(t)
 	days := Changed(old, next, "2026-11-01", "2026-12-31")
-	if len(days) != 2 || days[0].Date != "2026-11-23" || days[0].Worked || days[0].Name.VI == "" || days[1].Date != "2026-11-28" || !days[1].Worked {
+	if len(days) != 2 || days[0].Date != "2026-11-23" || days[0].Worked || days[0].Name.VI == "" ||
+		days[1].Date != "2026-11-28" || !days[1].Worked {
 		t.Errorf("days: %+v", days)
 	}
 	limits, err := ChangedLimits(old, next, moment(t, "2026-11-20 09:00"), 30)
@@ -41,11 +42,13 @@ func TestWhatASwapMoves(t *testing.T) {
 	}
 	// Friday the 20th: by the swap, day 1 is Wednesday the 25th instead of Monday; from day 5 on the Saturday has made
 	// up for it.
-	if err != nil || !slices.Equal(changed, []int{1, 2, 3, 4}) || directory.DateOf(limits[0].Will) != "2026-11-25" || directory.DateOf(limits[3].Will) != "2026-11-28" {
+	if err != nil || !slices.Equal(changed, []int{1, 2, 3, 4}) || directory.DateOf(limits[0].Will) != "2026-11-25" ||
+		directory.DateOf(limits[3].Will) != "2026-11-28" {
 		t.Errorf("limits: %+v, %v", limits, err)
 	}
 	for due, want := range map[directory.Date]directory.Date{
-		"2026-11-18": "2026-11-18", "2026-11-20": "2026-11-20", "2026-11-23": "2026-11-25", "2026-11-27": "2026-11-28", "2026-11-30": "2026-11-30",
+		"2026-11-18": "2026-11-18", "2026-11-20": "2026-11-20", "2026-11-23": "2026-11-25", "2026-11-27": "2026-11-28",
+		"2026-11-30": "2026-11-30",
 	} {
 		if got := Shifted(old, next, "2026-11-20", due); got != want {
 			t.Errorf("due %s would be %s, want %s", due, got, want)

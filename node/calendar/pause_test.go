@@ -17,8 +17,10 @@ func TestResume(t *testing.T) {
 		due, from, to, end string
 	}{
 		{wd, "2026-11-20 09:15", "2026-11-17 09:15", "2026-11-17 09:15", "2026-11-20 09:15"}, // not at all
-		{wd, "2026-11-20 09:15", "2026-11-17 09:15", "2026-11-19 09:15", "2026-11-25 09:15"}, // two days, over a weekend and a holiday
-		{wd, "2026-11-20 09:15", "2026-11-17 09:15", "2026-11-21 20:00", "2026-11-26 17:00"}, // completed on a Saturday night
+		// two days, over a weekend and a holiday
+		{wd, "2026-11-20 09:15", "2026-11-17 09:15", "2026-11-19 09:15", "2026-11-25 09:15"},
+		// completed on a Saturday night
+		{wd, "2026-11-20 09:15", "2026-11-17 09:15", "2026-11-21 20:00", "2026-11-26 17:00"},
 		{wd, "2026-11-20 09:15", "2026-11-23 08:00", "2026-11-30 08:00", "2026-11-20 09:15"}, // overdue when it was asked
 		{wd, "2026-11-20 13:30", "2026-11-17 09:15", "2026-11-17 09:16", "2026-11-20 13:31"},
 		{wd, "2026-11-20 07:00", "2026-11-19 18:00", "2026-11-21 09:00", "2026-11-23 17:00"}, // no working time was left
@@ -39,8 +41,12 @@ func TestResume(t *testing.T) {
 func TestResumeProperties(t *testing.T) {
 	c := open(t)
 	rapid.Check(t, func(rt *rapid.T) {
-		received := moment(t, "2026-01-05 07:00").Add(time.Duration(rapid.IntRange(0, 300*24*60).Draw(rt, "received")) * time.Minute)
-		limit := directory.Limit{Amount: uint16(rapid.IntRange(1, 30).Draw(rt, "limit")), Unit: rapid.SampledFrom([]directory.TimeUnit{directory.WorkingDay, directory.Day, directory.WorkingHour}).Draw(rt, "unit")}
+		received := moment(t, "2026-01-05 07:00").Add(time.Duration(rapid.IntRange(0, 300*24*60).Draw(rt,
+			"received")) * time.Minute)
+		limit := directory.Limit{
+			Amount: uint16(rapid.IntRange(1, 30).Draw(rt, "limit")), Unit: rapid.SampledFrom(
+				[]directory.TimeUnit{directory.WorkingDay, directory.Day, directory.WorkingHour}).Draw(rt, "unit"),
+		}
 		due, _, err := c.Due(received, limit)
 		if err != nil {
 			rt.Fatal(err)

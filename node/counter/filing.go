@@ -99,7 +99,9 @@ func (r *Reception) submission(f *filing, p directory.Procedure) dossier.Submiss
 	}
 }
 
-func (r *Reception) plan(p directory.Procedure, office directory.OfficeCode, s dossier.Submission) (dossier.Plan, error) {
+func (r *Reception) plan(
+	p directory.Procedure, office directory.OfficeCode, s dossier.Submission,
+) (dossier.Plan, error) {
 	if !r.Drafts.InCharge(p, office) {
 		return dossier.Plan{}, refusal(RuleInCharge, "Chọn cơ quan có thẩm quyền giải quyết thủ tục này.",
 			"Choose an office that is in charge of this procedure.")

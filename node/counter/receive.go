@@ -62,7 +62,9 @@ func (f *Fault) Error() string { return fmt.Sprintf("person %d: %v", f.Visit+1, 
 func (f *Fault) Unwrap() error { return f.Err }
 
 // Receive is [Reception.ReceiveAll] for one visit.
-func (r *Reception) Receive(ctx context.Context, actor directory.Account, v Visit, token string) (dossier.State, error) {
+func (r *Reception) Receive(
+	ctx context.Context, actor directory.Account, v Visit, token string,
+) (dossier.State, error) {
 	all, err := r.ReceiveAll(ctx, actor, []Visit{v}, token)
 	if err != nil {
 		return dossier.State{}, err

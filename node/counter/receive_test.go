@@ -132,7 +132,8 @@ func TestWhatIsRefusedUsesNoCode(t *testing.T) {
 		}
 	}
 	specialist := p.Staff("specialist", commune, directory.Specialist)
-	if _, err := n.Reception.Receive(t.Context(), specialist, visit(birth), ""); !officetest.Forbidden(err, dossier.RuleRole) {
+	if _, err := n.Reception.Receive(t.Context(), specialist, visit(birth), ""); !officetest.Forbidden(err,
+		dossier.RuleRole) {
 		t.Errorf("a specialist: %v", err)
 	}
 	s, err := n.Reception.Receive(t.Context(), officer, visit(birth), "form")
@@ -178,7 +179,8 @@ func TestCopiesForSeveralPeopleAreAllDoneOrNone(t *testing.T) {
 func TestARefusalAtTheCounterIsRecorded(t *testing.T) {
 	v := visit(birth)
 	v.Refusal = "Không thuộc thẩm quyền"
-	if s := receive(newProvince(t), commune, v); s.Status != dossier.StatusRefused || s.Code != "" || s.Reason != v.Refusal {
+	if s := receive(newProvince(t), commune, v); s.Status != dossier.StatusRefused || s.Code != "" ||
+		s.Reason != v.Refusal {
 		t.Errorf("%s, code %q, reason %q", s.Status, s.Code, s.Reason)
 	}
 }

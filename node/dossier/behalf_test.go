@@ -18,12 +18,15 @@ func principal() Principal {
 // may do oneself is done in one's own name, in the format of always.
 func TestActsOnBehalf(t *testing.T) {
 	s := story(t).run("xa accept")
-	a := Act{At: s.at, Account: "o1", Name: "Trần Văn Bình", Office: xa, Acting: []Acting{{directory.Specialist, principal()}}}
+	a := Act{
+		At: s.at, Account: "o1", Name: "Trần Văn Bình", Office: xa, Acting: []Acting{{directory.Specialist, principal()}},
+	}
 	e, err := Record(act.StepDone, s.root, s.plan, a, "đủ")
 	if err != nil {
 		t.Fatal(err)
 	}
-	if e.Version != byDelegation || e.Actor.For == nil || *e.Actor.For != principal() || e.Actor.Account != "o1" || e.Actor.Role != "specialist" {
+	if e.Version != byDelegation || e.Actor.For == nil || *e.Actor.For != principal() || e.Actor.Account != "o1" ||
+		e.Actor.Role != "specialist" {
 		t.Errorf("got %+v", e.Actor)
 	}
 	signed, err := Sign(keyFor(xa), e)
@@ -39,7 +42,8 @@ func TestActsOnBehalf(t *testing.T) {
 		t.Error(err)
 	}
 	a.Roles = []directory.Role{directory.DeskOfficer}
-	if e, err = Record(act.StepDone, s.root, s.plan, a, ""); err != nil || e.Version != 1 || e.Actor.For != nil || e.Actor.Role != "desk" {
+	if e, err = Record(act.StepDone, s.root, s.plan, a, ""); err != nil || e.Version != 1 || e.Actor.For != nil ||
+		e.Actor.Role != "desk" {
 		t.Errorf("who may do it himself acts for another: %+v, %v", e.Actor, err)
 	}
 	a.Roles, a.Acting = nil, []Acting{{directory.Admin, principal()}}
@@ -51,7 +55,8 @@ func TestActsOnBehalf(t *testing.T) {
 // TestMalformedBehalfIsRefused: a delegation without its parts, and one in the format that knows none, are no events.
 func TestMalformedBehalfIsRefused(t *testing.T) {
 	s := story(t).run("xa accept")
-	e, err := Record(act.StepDone, s.root, s.plan, Act{At: s.at, Account: "o1", Office: xa, Acting: []Acting{{directory.Specialist, principal()}}}, "")
+	e, err := Record(act.StepDone, s.root, s.plan,
+		Act{At: s.at, Account: "o1", Office: xa, Acting: []Acting{{directory.Specialist, principal()}}}, "")
 	if err != nil {
 		t.Fatal(err)
 	}

@@ -93,7 +93,8 @@ func (s Submission) Validate() error {
 	case s.Applicant.Account != "" && !accountForm.MatchString(string(s.Applicant.Account)):
 		return errors.New("submission: the applicant's account is no account id")
 	}
-	if err := errors.Join(directory.OfficeCode(s.Office).Validate(), directory.OfficeCode(s.Portal).Validate()); err != nil {
+	if err := errors.Join(directory.OfficeCode(s.Office).Validate(),
+		directory.OfficeCode(s.Portal).Validate()); err != nil {
 		return fmt.Errorf("submission: %w", err)
 	}
 	a := s.Applicant
@@ -117,7 +118,8 @@ func validFiles(as []Attachment) error {
 		if a.Blob.IsZero() || a.Size < 0 || a.Size > MaxFile || a.Sealed < a.Size || a.Sealed > 2*MaxFile {
 			return errors.New("a file without a proper size and name")
 		}
-		if len(a.Key) != seal.KeySize || a.Name == "" || len(a.Name) > MaxName || len(a.MediaType) > 128 || len(a.Requirement) > 40 {
+		if len(a.Key) != seal.KeySize || a.Name == "" || len(a.Name) > MaxName || len(a.MediaType) > 128 ||
+			len(a.Requirement) > 40 {
 			return errors.New("a file without a proper key, name or type")
 		}
 	}
@@ -164,12 +166,14 @@ func (b Requested) Validate() error {
 	if b.Due <= 0 {
 		return errors.New("no due date")
 	}
-	return errors.Join(directory.OfficeCode(b.To).Validate(), validStep(b.First, b.Last), validText("note", b.Note, false))
+	return errors.Join(directory.OfficeCode(b.To).Validate(), validStep(b.First, b.Last),
+		validText("note", b.Note, false))
 }
 
 // Validate checks form and bounds.
 func (b Received) Validate() error {
-	if b.Root.IsZero() || b.Request.IsZero() || b.Due <= 0 || b.Procedure == "" || len(b.Procedure) > 64 || b.ProcVersion == 0 {
+	if b.Root.IsZero() || b.Request.IsZero() || b.Due <= 0 || b.Procedure == "" || len(b.Procedure) > 64 ||
+		b.ProcVersion == 0 {
 		return errors.New("no request, due date or procedure")
 	}
 	return errors.Join(validStep(b.First, b.Last), validStep(b.Granted...), validText("question", b.Question, false))

@@ -301,7 +301,9 @@ func foldCharged(s State, _ Signed, b Charged) (State, error) {
 }
 
 func foldPaid(s State, e Signed, b Paid) (State, error) {
-	s.Bill.Payments = append(slices.Clip(s.Bill.Payments), Payment{Paid: b, ID: e.ID(), At: e.Event.At, Office: e.Event.Office})
+	s.Bill.Payments = append(slices.Clip(s.Bill.Payments), Payment{
+		Paid: b, ID: e.ID(), At: e.Event.At, Office: e.Event.Office,
+	})
 	return s, s.charges()
 }
 

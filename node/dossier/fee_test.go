@@ -92,7 +92,8 @@ func TestAFeeIsChargedAndPaid(t *testing.T) {
 		xa pay without receipt !receipt
 		xa pay`)
 	b := s.plan.Bill(s.root)
-	if b.Total() != 21_000 || b.Received() != 15_000 || b.Left() != 6000 || b.Settled() || b.Payments[0].Receipt() != "AA/26P 0001234" {
+	if b.Total() != 21_000 || b.Received() != 15_000 || b.Left() != 6000 || b.Settled() ||
+		b.Payments[0].Receipt() != "AA/26P 0001234" {
 		t.Errorf("paid in part: %+v", b)
 	}
 	s.run("xa step\nxa forward\nhuyen receive\nhuyen pay !root_only\nxa pay the rest\nxa pay !settled")
@@ -100,7 +101,8 @@ func TestAFeeIsChargedAndPaid(t *testing.T) {
 		t.Errorf("paid while the district works on it: %+v", b)
 	}
 	s.run("xa refund without reason !reason\nxa refund another !no_payment\nxa refund")
-	if b = s.plan.Bill(s.root); b.Left() != 6000 || b.Payments[1].Back == 0 || b.Payments[1].Reason != "Ghi nhầm số biên lai" {
+	if b = s.plan.Bill(s.root); b.Left() != 6000 || b.Payments[1].Back == 0 ||
+		b.Payments[1].Reason != "Ghi nhầm số biên lai" {
 		t.Errorf("taken back: %+v", b)
 	}
 	s.run("xa exempt")
@@ -114,7 +116,9 @@ func TestAFeeIsChargedAndPaid(t *testing.T) {
 // TestAFeeMayBeSettledAfterTheEnd: somebody pays late, or a receipt was written down wrongly; nothing else follows an
 // end.
 func TestAFeeMayBeSettledAfterTheEnd(t *testing.T) {
-	s := paying(t, fees...).run("xa accept\nxa step\nxa forward\nhuyen receive\nhuyen step\nhuyen reject\nhuyen report\nxa note\nxa return !owed\nxa return unpaid")
+	s := paying(t, fees...).run(
+		"xa accept\nxa step\nxa forward\nhuyen receive\nhuyen step\nhuyen reject\nhuyen report\nxa note\n" +
+			"xa return !owed\nxa return unpaid")
 	ended := s.root.EndedAt
 	s.run("xa charge\nxa pay\nxa step !ended\nxa refund\nxa hand over !ended")
 	if s.root.Status != StatusReturned || s.root.EndedAt != ended || ended == 0 || s.root.At == ended {
@@ -130,7 +134,8 @@ func TestTheCatalogueSaysWhatIsOwed(t *testing.T) {
 		fees []directory.Fee
 		said bool
 		left uint64
-	}{{nil, true, 0}, {[]directory.Fee{fixed}, true, 50_000}, {[]directory.Fee{fixed, fixed}, false, 0}, {fees[:1], false, 0}, {fees[1:], false, 0}} {
+	}{{nil, true, 0}, {[]directory.Fee{fixed}, true, 50_000}, {[]directory.Fee{fixed, fixed}, false, 0},
+		{fees[:1], false, 0}, {fees[1:], false, 0}} {
 		s := paying(t, c.fees...).run("xa accept")
 		if b := s.plan.Bill(s.root); b.Said != c.said || b.Left() != c.left {
 			t.Errorf("%v: %+v", c.fees, b)
@@ -149,7 +154,8 @@ func TestTheCatalogueSaysWhatIsOwed(t *testing.T) {
 		}
 	}
 	for why, want := range map[string]bool{"": false, "Ba bộ hồ sơ": true} {
-		if _, err := Impose(s.root, s.plan, a, Charged{Items: []Charge{{"Phí", 500_000, 1}}, Reason: why}); (err == nil) != want {
+		if _, err := Impose(s.root, s.plan, a,
+			Charged{Items: []Charge{{"Phí", 500_000, 1}}, Reason: why}); (err == nil) != want {
 			t.Errorf("ten times the fixed fee for the reason %q: %v", why, err)
 		}
 	}
@@ -178,7 +184,10 @@ func TestMoneyIsOnlyOnADossier(t *testing.T) {
 		"more than there is":       {s.root, act.Charged, Charged{Items: []Charge{{"Phí", MaxMoney + 1, 0}}}},
 		"an exemption for nothing": {s.root, act.Charged, Charged{}},
 	} {
-		e := Event{Version: 1, Chain: c.state.Chain, Seq: c.state.Length, Prev: c.state.Head, Office: c.state.Office, At: c.state.At, Kind: c.kind}
+		e := Event{
+			Version: 1, Chain: c.state.Chain, Seq: c.state.Length, Prev: c.state.Head, Office: c.state.Office,
+			At: c.state.At, Kind: c.kind,
+		}
 		if _, err := Apply(c.state, forge(t, c.state.Office, e, c.body)); (err == nil) != (what == "") {
 			t.Errorf("%s: %v", what, err)
 		}
@@ -198,8 +207,9 @@ func TestABillStaysShort(t *testing.T) {
 
 func TestReferences(t *testing.T) {
 	for code, want := range map[string]string{
-		"H32.22327-261124-0007": "HS223272611240007", "H32-261124-12345": "HSH3226112412345", "H32.ABCDEFGH-261124-123456789": "HSABCDEFGH261124123456789",
-		"N4K7-Q2MX-8RTD": "",
+		"H32.22327-261124-0007": "HS223272611240007", "H32-261124-12345": "HSH3226112412345",
+		"H32.ABCDEFGH-261124-123456789": "HSABCDEFGH261124123456789",
+		"N4K7-Q2MX-8RTD":                "",
 	} {
 		if c, err := ParseCode(code); err == nil && want != "" && Referred(" "+strings.ToLower(want), c.Office) != code {
 			t.Errorf("%s is found as %q", want, Referred(want, c.Office))

@@ -21,10 +21,12 @@ import (
 func formats(t testing.TB) (out []golden.Format) {
 	s := story(t).run(wholeLife)
 	out = append(out, golden.Format{Name: "submission", Bytes: s.sub.Body})
-	chains := [][]Signed{s.chain, s.chains[s.root.Children[0].ID], story(t).run("xa refuse").chain, story(t).run("xa accept\nxa hand over\nmoi take").chain,
+	chains := [][]Signed{s.chain, s.chains[s.root.Children[0].ID], story(t).run("xa refuse").chain,
+		story(t).run("xa accept\nxa hand over\nmoi take").chain,
 		story(t).run("xa submit for successor\nxa hand over\nmoi take\nmoi accept").chain}
 	back := story(t).run(completed)
-	chains = append(chains, back.chain, back.chains[back.root.Children[0].ID], story(t).run("xa enter\nxa ask\nxa late\nxa give up").chain)
+	chains = append(chains, back.chain, back.chains[back.root.Children[0].ID],
+		story(t).run("xa enter\nxa ask\nxa late\nxa give up").chain)
 	chains = append(chains, paying(t, fees...).run(paid).chain)
 	for i, chain := range chains {
 		for _, e := range chain {
@@ -113,7 +115,8 @@ func TestASubmissionFitsItsTrack(t *testing.T) {
 	rapid.Check(t, func(t *rapid.T) {
 		s := submission()
 		s.At = rapid.OneOf(rapid.Int64(), rapid.Int64Range(-2, 2)).Draw(t, "at")
-		s.Applicant.Account = directory.AccountID(rapid.OneOf(rapid.String(), rapid.StringMatching(`[a-z/:]{0,70}`)).Draw(t, "account"))
+		s.Applicant.Account = directory.AccountID(rapid.OneOf(rapid.String(),
+			rapid.StringMatching(`[a-z/:]{0,70}`)).Draw(t, "account"))
 		if s.Validate() != nil {
 			return
 		}
@@ -183,7 +186,8 @@ func TestSubmissionCodes(t *testing.T) {
 // TestRandomActs: whatever is tried in whatever order, nothing panics, what is decided is applied, replay equals the
 // state folded step by step (both in scenario.add), and only a Rule forbids.
 func TestRandomActs(t *testing.T) {
-	verbs := []string{"accept", "refuse", "step", "forward", "receive", "approve", "reject", "report", "note", "return", "hand over", "take",
+	verbs := []string{"accept", "refuse", "step", "forward", "receive", "approve", "reject", "report", "note",
+		"return", "hand over", "take",
 		"enter", "ask", "complete", "extend", "withdraw", "withdraw at a portal", "late", "give up", "send back",
 		"charge", "exempt", "pay", "pay the rest", "refund", "return unpaid"}
 	rapid.Check(t, func(rt *rapid.T) {
@@ -205,7 +209,8 @@ func TestRandomActs(t *testing.T) {
 // sensible finds something that is allowed, so that random lives get far.
 func sensible(s *scenario, otherwise string) (who, verb string) {
 	words := map[act.Kind]string{
-		act.Accepted: "accept", act.StepDone: "step", act.Requested: "forward", act.Decided: "approve", act.Reported: "report", act.Returned: "return unpaid",
+		act.Accepted: "accept", act.StepDone: "step", act.Requested: "forward", act.Decided: "approve",
+		act.Reported: "report", act.Returned: "return unpaid",
 		act.Supplemented: "complete",
 	}
 	asked, open := s.root.Open()

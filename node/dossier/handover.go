@@ -20,7 +20,8 @@ type Closing struct {
 
 // allows tells whether an act may hand over: it is the closed office's, and dated after its last day.
 func (c Closing) allows(a Act) bool {
-	return c.Office == a.Office && c.To != "" && c.To != a.Office && c.Closed != "" && directory.DateOf(time.UnixMilli(a.At)) > c.Closed
+	return c.Office == a.Office && c.To != "" && c.To != a.Office && c.Closed != "" &&
+		directory.DateOf(time.UnixMilli(a.At)) > c.Closed
 }
 
 // HandOver ends the office's part of a chain that is in progress, whatever it waits for: who takes over waits for it.

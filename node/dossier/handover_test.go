@@ -66,7 +66,8 @@ func TestASubmissionThatNobodyAccepted(t *testing.T) {
 		moi step !not_begun
 		moi forward !not_begun
 		moi return !not_begun`)
-	if s.root.Status != StatusSubmitted || s.root.Code != "" || s.root.Submission.Code != submission().Code || !s.root.Holds(moi) {
+	if s.root.Status != StatusSubmitted || s.root.Code != "" || s.root.Submission.Code != submission().Code ||
+		!s.root.Holds(moi) {
 		t.Errorf("taken over: %+v", s.root)
 	}
 	if _, left := s.plan.Next(s.root); left || s.plan.StatusIn(s.root) != StatusSubmitted {
@@ -78,7 +79,8 @@ func TestASubmissionThatNobodyAccepted(t *testing.T) {
 	}
 	s.run("moi accept\nmoi accept !begun\nmoi refuse !begun\nxa accept !begun")
 	last := s.chain[len(s.chain)-1].Event
-	if c, err := ParseCode(s.root.Code); err != nil || c.Office != moi || s.root.Origin != moi || s.root.Begun != last.At || s.root.Status != StatusAccepted {
+	if c, err := ParseCode(s.root.Code); err != nil || c.Office != moi || s.root.Origin != moi ||
+		s.root.Begun != last.At || s.root.Status != StatusAccepted {
 		t.Errorf("accepted as %s of %s: %v", s.root.Code, s.root.Origin, err)
 	}
 }
@@ -89,7 +91,10 @@ func TestASubmissionIsDecidedOnce(t *testing.T) {
 	accepted := story(t).run("xa submit for successor\nxa hand over\nmoi take\nmoi accept")
 	straight := story(t).run("xa accept")
 	next := func(s *scenario, by string, k act.Kind, body any) Signed {
-		e := Event{Version: 1, Chain: s.root.Chain, Seq: s.root.Length, Prev: s.root.Head, Office: by, At: s.at + 1, Kind: k, Actor: Actor{Role: SystemRole}}
+		e := Event{
+			Version: 1, Chain: s.root.Chain, Seq: s.root.Length, Prev: s.root.Head, Office: by, At: s.at + 1, Kind: k,
+			Actor: Actor{Role: SystemRole},
+		}
 		return forge(t, by, e, body)
 	}
 	acceptance := Accepted{Code: NewCode(moi, "2026-11-25", 2), Submission: taken.sub, Due: 1_796_000_000}
@@ -97,12 +102,14 @@ func TestASubmissionIsDecidedOnce(t *testing.T) {
 		s *scenario
 		e Signed
 	}{
-		"accepted twice":                     {accepted, next(accepted, moi, act.Accepted, acceptance)},
-		"refused once accepted":              {accepted, next(accepted, moi, act.Refused, Refused{taken.sub, "không"})},
-		"entered once accepted":              {straight, next(straight, xa, act.Submitted, Submitted{taken.sub})},
-		"entered twice":                      {taken, next(taken, moi, act.Submitted, Submitted{taken.sub})},
-		"a step before it is accepted":       {taken, next(taken, moi, act.StepDone, StepDone{Step: "check"})},
-		"accepted by who handed it over":     {taken, next(taken, xa, act.Accepted, Accepted{Code: NewCode(xa, "2026-11-25", 2), Submission: taken.sub, Due: 1})},
+		"accepted twice":               {accepted, next(accepted, moi, act.Accepted, acceptance)},
+		"refused once accepted":        {accepted, next(accepted, moi, act.Refused, Refused{taken.sub, "không"})},
+		"entered once accepted":        {straight, next(straight, xa, act.Submitted, Submitted{taken.sub})},
+		"entered twice":                {taken, next(taken, moi, act.Submitted, Submitted{taken.sub})},
+		"a step before it is accepted": {taken, next(taken, moi, act.StepDone, StepDone{Step: "check"})},
+		"accepted by who handed it over": {
+			taken, next(taken, xa, act.Accepted, Accepted{Code: NewCode(xa, "2026-11-25", 2), Submission: taken.sub, Due: 1}),
+		},
 		"received as if it were a request":   {taken, next(taken, moi, act.Received, Received{})},
 		"accepted in the place of the start": {straight, next(straight, xa, act.Accepted, acceptance)},
 	} {
@@ -146,7 +153,8 @@ func TestHandOverIsOnlyForWhoClosed(t *testing.T) {
 	if a := s.chain[1].Event.Actor; a.Role != string(directory.Admin) || a.Account != "o1" {
 		t.Errorf("who handed over is not recorded: %+v", a)
 	}
-	if e, err := HandOver(story(t).run("xa accept").root, Act{Office: xa, At: s.at}, closed(xa)); err != nil || e.Actor.Role != SystemRole {
+	if e, err := HandOver(story(t).run("xa accept").root, Act{Office: xa, At: s.at}, closed(xa)); err != nil ||
+		e.Actor.Role != SystemRole {
 		t.Errorf("the node by itself: %+v %v", e.Actor, err)
 	}
 }
@@ -158,7 +166,10 @@ func TestNoOtherChangeOfOffice(t *testing.T) {
 	handed := story(t).run("xa accept\nxa hand over")
 	taken := story(t).run("xa accept\nxa hand over\nmoi take")
 	after := func(s *scenario, by string, k act.Kind, body any) Signed {
-		e := Event{Version: 1, Chain: s.root.Chain, Seq: s.root.Length, Prev: s.root.Head, Office: by, At: s.at + 1, Kind: k, Actor: Actor{Role: SystemRole}}
+		e := Event{
+			Version: 1, Chain: s.root.Chain, Seq: s.root.Length, Prev: s.root.Head, Office: by, At: s.at + 1, Kind: k,
+			Actor: Actor{Role: SystemRole},
+		}
 		return forge(t, by, e, body)
 	}
 	over := HandedOver{To: huyen, Decision: "QĐ", Closed: "2026-11-20"}
@@ -184,13 +195,18 @@ func TestNoOtherChangeOfOffice(t *testing.T) {
 		}
 	}
 	for what, e := range map[string]Signed{
-		"to the office itself":   after(held, xa, act.HandedOver, HandedOver{To: xa, Decision: "QĐ", Closed: "2026-11-20"}),
-		"without a decision":     after(held, xa, act.HandedOver, HandedOver{To: moi, Closed: "2026-11-20"}),
-		"without a day":          after(held, xa, act.HandedOver, HandedOver{To: moi, Decision: "QĐ"}),
-		"from somebody else":     after(handed, moi, act.Taken, Taken{From: huyen}),
-		"to what is no office":   after(held, xa, act.HandedOver, HandedOver{To: "moi", Decision: "QĐ", Closed: "2026-11-20"}),
-		"with a huge decision":   after(held, xa, act.HandedOver, HandedOver{To: moi, Decision: string(make([]byte, MaxDecision+1)), Closed: "2026-11-20"}),
-		"as the first of events": forge(t, moi, Event{Version: 1, Chain: held.root.Chain, Office: moi, At: 1, Kind: act.Taken}, Taken{From: xa}),
+		"to the office itself": after(held, xa, act.HandedOver, HandedOver{To: xa, Decision: "QĐ", Closed: "2026-11-20"}),
+		"without a decision":   after(held, xa, act.HandedOver, HandedOver{To: moi, Closed: "2026-11-20"}),
+		"without a day":        after(held, xa, act.HandedOver, HandedOver{To: moi, Decision: "QĐ"}),
+		"from somebody else":   after(handed, moi, act.Taken, Taken{From: huyen}),
+		"to what is no office": after(held, xa, act.HandedOver, HandedOver{
+			To: "moi", Decision: "QĐ", Closed: "2026-11-20",
+		}),
+		"with a huge decision": after(held, xa, act.HandedOver, HandedOver{
+			To: moi, Decision: string(make([]byte, MaxDecision+1)), Closed: "2026-11-20",
+		}),
+		"as the first of events": forge(t, moi,
+			Event{Version: 1, Chain: held.root.Chain, Office: moi, At: 1, Kind: act.Taken}, Taken{From: xa}),
 	} {
 		at := held.root
 		if e.Event.Kind == act.Taken {
@@ -205,7 +221,10 @@ func TestNoOtherChangeOfOffice(t *testing.T) {
 // TestOneWriterAtAllTimes: whatever is tried, of all offices at most one may write a chain that is in progress, and
 // each event was written by the one that could.
 func TestOneWriterAtAllTimes(t *testing.T) {
-	verbs := []string{"accept", "submit for successor", "refuse", "step", "forward", "receive", "receive for successor", "approve", "report", "note", "hand over", "take"}
+	verbs := []string{
+		"accept", "submit for successor", "refuse", "step", "forward", "receive", "receive for successor", "approve",
+		"report", "note", "hand over", "take",
+	}
 	rapid.Check(t, func(rt *rapid.T) {
 		s := story(t)
 		for range rapid.IntRange(1, 40).Draw(rt, "acts") {

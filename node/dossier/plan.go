@@ -119,7 +119,8 @@ func (p Plan) finalDecision(i int) bool {
 
 // fits tells whether the plan is that of the chain.
 func (p Plan) fits(s State) bool {
-	return len(p.Places) == len(p.Procedure.Route) && p.Procedure.Code == s.Procedure && p.Procedure.Version == s.ProcVersion
+	return len(p.Places) == len(p.Procedure.Route) && p.Procedure.Code == s.Procedure &&
+		p.Procedure.Version == s.ProcVersion
 }
 
 // completes checks that a child chain has done the steps it was asked for, each once, in the order of the route and by

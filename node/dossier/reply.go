@@ -17,9 +17,10 @@ const ReplyLabel = "motcua reply v1"
 // Reply is what an applicant hands in to complete a dossier, or his wish to withdraw it. It is signed by the node of
 // the portal where he did, under ReplyLabel.
 type Reply struct {
-	Version uint8               `cbor:"1,keyasint"`          // 1
-	Chain   digest.Digest       `cbor:"2,keyasint"`          // root chain
-	Ask     digest.Digest       `cbor:"3,keyasint,omitzero"` // ID of the Asked event that it answers; zero for a withdrawal
+	Version uint8         `cbor:"1,keyasint"` // 1
+	Chain   digest.Digest `cbor:"2,keyasint"` // root chain
+	// ID of the Asked event that it answers; zero for a withdrawal
+	Ask     digest.Digest       `cbor:"3,keyasint,omitzero"`
 	Portal  string              `cbor:"4,keyasint"`
 	At      int64               `cbor:"5,keyasint"` // Unix milliseconds
 	Edition uint64              `cbor:"6,keyasint"`
@@ -92,5 +93,6 @@ func (r Reply) Validate() error {
 	case r.Account != "" && !accountForm.MatchString(string(r.Account)):
 		return errors.New("reply: the applicant's account is no account id")
 	}
-	return errors.Join(directory.OfficeCode(r.Portal).Validate(), validText("note", r.Note, false), validFiles(r.Attachments))
+	return errors.Join(directory.OfficeCode(r.Portal).Validate(), validText("note", r.Note, false),
+		validFiles(r.Attachments))
 }

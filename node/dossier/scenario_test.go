@@ -102,8 +102,9 @@ func story(t testing.TB) *scenario {
 	if err != nil {
 		t.Fatal(err)
 	}
-	return &scenario{t: t, plan: planFor(t), sub: sub, kids: map[digest.Digest]State{}, chains: map[digest.Digest][]Signed{},
-		at: 1_795_500_100_000, roles: everyone, result: true}
+	return &scenario{t: t, plan: planFor(t), sub: sub, kids: map[digest.Digest]State{},
+		chains: map[digest.Digest][]Signed{},
+		at:     1_795_500_100_000, roles: everyone, result: true}
 }
 
 // run tells a story.
@@ -336,9 +337,11 @@ func TestStatusesOnTheWay(t *testing.T) {
 		want Status
 		next string
 	}{
-		{"xa accept", StatusAccepted, "check"}, {"xa step", StatusProcessing, "appraise"}, {"xa forward", StatusWaiting, "appraise"},
+		{"xa accept", StatusAccepted, "check"}, {"xa step", StatusProcessing, "appraise"},
+		{"xa forward", StatusWaiting, "appraise"},
 		{"huyen receive\nhuyen step\nhuyen approve\nhuyen report\nxa note", StatusDecided, "issue"},
-		{"xa forward\ntinh receive\ntinh approve\ntinh report\nxa note", StatusDone, "hand"}, {"xa return", StatusReturned, ""},
+		{"xa forward\ntinh receive\ntinh approve\ntinh report\nxa note", StatusDone, "hand"},
+		{"xa return", StatusReturned, ""},
 	} {
 		s.run(c.line)
 		next := ""

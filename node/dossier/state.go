@@ -204,7 +204,8 @@ func follows(s State, e Event) error {
 	case s.Length > 0 && e.Chain != s.Chain:
 		return fmt.Errorf("of another chain: %w", ErrChain)
 	case !inPlace(s, place):
-		return fmt.Errorf("only the first event starts a chain, and a submission is accepted or refused before anything else: %w", ErrChain)
+		return fmt.Errorf("only the first event starts a chain, and a submission is accepted or refused before "+
+			"anything else: %w", ErrChain)
 	case e.At < s.At:
 		return fmt.Errorf("dated before the event it follows: %w", ErrChain)
 	case s.Ended() && place < act.BeyondEnd:

@@ -86,7 +86,8 @@ func validWants(ws []Want) error {
 		return fmt.Errorf("%d things are asked for, at most %d", len(ws), MaxWants)
 	}
 	for _, w := range ws {
-		if n := len(w.Requirement) + len(w.Field) + len(w.Title); n == 0 || n != max(len(w.Requirement), len(w.Field), len(w.Title)) {
+		if n := len(w.Requirement) + len(w.Field) + len(w.Title); n == 0 ||
+			n != max(len(w.Requirement), len(w.Field), len(w.Title)) {
 			return errors.New("a paper or an answer is asked for, one at a time")
 		}
 		if len(w.Requirement) > 40 || len(w.Field) > 40 || len(w.Title) > MaxName || !utf8.ValidString(w.Title) {
@@ -347,12 +348,15 @@ func foldSupplemented(s State, e Signed, b Supplemented) (State, error) {
 		return s, err
 	}
 	if s.Status == StatusSubmitted && b.Due != 0 || b.Due < s.Due || !s.Paused() && b.Due != s.Due {
-		return s, fmt.Errorf("a reply never brings the due date forward, and one that is late does not move it: %w", ErrChain)
+		return s, fmt.Errorf("a reply never brings the due date forward, and one that is late does not move it: %w",
+			ErrChain)
 	}
 	if len(v.Answers) > 0 && s.Paused() {
 		s.Submission.Answers = v.Answers
 	}
-	s.Supplements = append(slices.Clip(s.Supplements), Supplement{At: e.Event.At, Note: v.Note, Attachments: v.Attachments})
+	s.Supplements = append(slices.Clip(s.Supplements), Supplement{
+		At: e.Event.At, Note: v.Note, Attachments: v.Attachments,
+	})
 	if len(b.Open) > 0 {
 		return keepOpen(s, e, b)
 	}

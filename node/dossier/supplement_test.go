@@ -35,7 +35,10 @@ const completed = `
 
 // withApplicant does the acts that belong to no step, and sends a child back.
 func (s *scenario) withApplicant(st State, pl Plan, a Act, verb string) (e Event, known bool, err error) {
-	wants := []Want{{Requirement: "form", Reason: "Thiếu chữ ký"}, {Field: "reason", Reason: "Ghi rõ"}, {Title: "Bản vẽ", Reason: "Chưa có"}}
+	wants := []Want{
+		{Requirement: "form", Reason: "Thiếu chữ ký"}, {Field: "reason", Reason: "Ghi rõ"},
+		{Title: "Bản vẽ", Reason: "Chưa có"},
+	}
 	switch verb {
 	case "ask":
 		e, err = Ask(st, pl, a, Asked{Wants: wants, Until: a.At/1000 + 86_400})
@@ -83,7 +86,8 @@ func (s *scenario) reply(st State, withdraw bool) record.Record {
 	if !withdraw {
 		v.Ask, v.Answers, v.Attachments = st.LastAsk, []byte(`{"reason":"mất thẻ"}`), []Attachment{paper(5)}
 	}
-	if st.Chain.IsZero() || v.Ask.IsZero() && !withdraw { // there is nothing to reply to, and what is said of it must be a rule
+	// there is nothing to reply to, and what is said of it must be a rule
+	if st.Chain.IsZero() || v.Ask.IsZero() && !withdraw {
 		v.Chain, v.Ask = s.sub.ID(), s.sub.ID()
 		if withdraw {
 			v.Ask = [32]byte{}
@@ -114,7 +118,8 @@ func TestAnApplicantCompletesADossier(t *testing.T) {
 		t.Errorf("asked: %+v", s.root)
 	}
 	s.run("xa complete")
-	if s.root.Paused() || s.root.Due != due+3600 || string(s.root.Submission.Answers) != `{"reason":"mất thẻ"}` || len(s.root.Papers()) != 2 {
+	if s.root.Paused() || s.root.Due != due+3600 || string(s.root.Submission.Answers) != `{"reason":"mất thẻ"}` ||
+		len(s.root.Papers()) != 2 {
 		t.Errorf("completed: %+v", s.root)
 	}
 	late := s.root
@@ -137,7 +142,9 @@ func TestASubmissionIsCompletedBeforeItIsAccepted(t *testing.T) {
 		t.Errorf("asked: %+v", s.root)
 	}
 	s.run("xa complete\nxa accept")
-	if s.root.Due != 1_796_000_000 || s.root.Asks != 0 || string(s.root.Submission.Answers) != `{"reason":"mất thẻ"}` || len(s.root.Papers()) != 2 || s.root.AcceptedAt() == 0 {
+	if s.root.Due != 1_796_000_000 || s.root.Asks != 0 ||
+		string(s.root.Submission.Answers) != `{"reason":"mất thẻ"}` || len(s.root.Papers()) != 2 ||
+		s.root.AcceptedAt() == 0 {
 		t.Errorf("accepted: %+v", s.root)
 	}
 	if r := story(t).run("xa enter\nxa ask\nxa refuse\nxa complete !ended"); r.plan.StatusIn(r.root) != StatusRefused {
@@ -166,7 +173,8 @@ func TestAnAskedOfficeSendsBack(t *testing.T) {
 		huyen approve !ended
 		xa note`)
 	i, _ := s.plan.Next(s.root)
-	if next := s.plan.Procedure.Route[i].ID; next != "approve" || len(s.root.Wished) != 3 || s.root.Status != StatusProcessing {
+	if next := s.plan.Procedure.Route[i].ID; next != "approve" || len(s.root.Wished) != 3 ||
+		s.root.Status != StatusProcessing {
 		t.Errorf("sent back: next %s, %+v", next, s.root)
 	}
 	s.run("xa ask\nxa complete\nxa forward\nhuyen receive\nhuyen approve\nhuyen report\nxa note")
@@ -203,7 +211,9 @@ func TestAnApplicantWithdraws(t *testing.T) {
 // TestAReplyChangesOnlyWhatWasAsked: not even its own office can put other answers into a dossier by it.
 func TestAReplyChangesOnlyWhatWasAsked(t *testing.T) {
 	s := story(t).run("xa accept\nxa ask")
-	honest := Reply{Version: 1, Chain: s.root.Chain, Ask: s.root.Pause.Ask, Portal: huyen, At: s.at, Answers: []byte(`{"reason":"x"}`)}
+	honest := Reply{
+		Version: 1, Chain: s.root.Chain, Ask: s.root.Pause.Ask, Portal: huyen, At: s.at, Answers: []byte(`{"reason":"x"}`),
+	}
 	for what, r := range map[string]Reply{
 		"":                   honest,
 		"another answer":     altered(honest, func(r *Reply) { r.Answers = []byte(`{"name":"ai đó","reason":"x"}`) }),
@@ -216,7 +226,10 @@ func TestAReplyChangesOnlyWhatWasAsked(t *testing.T) {
 			t.Fatal(err)
 		}
 		_, decided := Complete(s.root, s.plan, signed, Act{At: s.at, Office: xa}, Resumption{Due: s.root.Due})
-		e := Event{Version: 1, Chain: s.root.Chain, Seq: s.root.Length, Prev: s.root.Head, Office: xa, At: s.root.At, Kind: act.Supplemented}
+		e := Event{
+			Version: 1, Chain: s.root.Chain, Seq: s.root.Length, Prev: s.root.Head, Office: xa, At: s.root.At,
+			Kind: act.Supplemented,
+		}
 		_, folded := Apply(s.root, forge(t, xa, e, Supplemented{Reply: signed, Due: s.root.Due}))
 		if (decided == nil) != (what == "") || (folded == nil) != (what == "") {
 			t.Errorf("%s: decided %v, folded %v", what, decided, folded)
@@ -226,8 +239,12 @@ func TestAReplyChangesOnlyWhatWasAsked(t *testing.T) {
 	if err != nil {
 		t.Fatal(err)
 	}
-	e := Event{Version: 1, Chain: s.root.Chain, Seq: s.root.Length, Prev: s.root.Head, Office: xa, At: s.root.At, Kind: act.Supplemented}
-	if Verify(append(s.chain[:len(s.chain):len(s.chain)], forge(t, xa, e, Supplemented{Reply: forged, Due: s.root.Due})), keys) == nil {
+	e := Event{
+		Version: 1, Chain: s.root.Chain, Seq: s.root.Length, Prev: s.root.Head, Office: xa, At: s.root.At,
+		Kind: act.Supplemented,
+	}
+	if Verify(append(s.chain[:len(s.chain):len(s.chain)],
+		forge(t, xa, e, Supplemented{Reply: forged, Due: s.root.Due})), keys) == nil {
 		t.Error("a reply that its portal did not sign verifies")
 	}
 }

@@ -45,16 +45,18 @@ func TestApplyRefusesWhatDoesNotFollow(t *testing.T) {
 		body   any
 		change func(*Event)
 	}{
-		"another writer":   {free, act.Returned, ret, func(e *Event) { e.Office = huyen }},
-		"no writer":        {free, act.Returned, ret, func(e *Event) { e.Office = "" }},
-		"a gap":            {free, act.Returned, ret, func(e *Event) { e.Seq++ }},
-		"another parent":   {free, act.Returned, ret, func(e *Event) { e.Prev = free.Chain }},
-		"another chain":    {free, act.Returned, ret, func(e *Event) { e.Chain = free.Head }},
-		"back in time":     {free, act.Returned, ret, func(e *Event) { e.At-- }},
-		"after the end":    {ended, act.Returned, ret, nil},
-		"a second start":   {free, act.Refused, Refused{Submission: forgedSubmission(t), Reason: "x"}, nil},
-		"while it waits":   {waits, act.Returned, ret, nil},
-		"asked twice":      {waits, act.Requested, Requested{ChildID(waits.Chain, 1), huyen, "appraise", "approve", "", 1, false, false}, nil},
+		"another writer": {free, act.Returned, ret, func(e *Event) { e.Office = huyen }},
+		"no writer":      {free, act.Returned, ret, func(e *Event) { e.Office = "" }},
+		"a gap":          {free, act.Returned, ret, func(e *Event) { e.Seq++ }},
+		"another parent": {free, act.Returned, ret, func(e *Event) { e.Prev = free.Chain }},
+		"another chain":  {free, act.Returned, ret, func(e *Event) { e.Chain = free.Head }},
+		"back in time":   {free, act.Returned, ret, func(e *Event) { e.At-- }},
+		"after the end":  {ended, act.Returned, ret, nil},
+		"a second start": {free, act.Refused, Refused{Submission: forgedSubmission(t), Reason: "x"}, nil},
+		"while it waits": {waits, act.Returned, ret, nil},
+		"asked twice": {
+			waits, act.Requested, Requested{ChildID(waits.Chain, 1), huyen, "appraise", "approve", "", 1, false, false}, nil,
+		},
 		"another's body":   {free, act.Noted, ret, nil},
 		"a foreign child":  {waits, act.Noted, Noted{Child: waits.Chain, Head: waits.Head}, nil},
 		"a report at root": {free, act.Reported, Reported{}, nil},
@@ -111,7 +113,8 @@ func TestNoteTakesOnlyWholeAnswers(t *testing.T) {
 
 // TestNoteWantsTheResult: the approval that concludes the route carries its result, on whichever chain it is made.
 func TestNoteWantsTheResult(t *testing.T) {
-	s := story(t).run("xa accept\nxa step\nxa forward\nhuyen receive\nhuyen step\nhuyen approve\nhuyen report\nxa note\nxa forward\ntinh receive")
+	s := story(t).run("xa accept\nxa step\nxa forward\nhuyen receive\nhuyen step\nhuyen approve\nhuyen report\n" +
+		"xa note\nxa forward\ntinh receive")
 	asked, _ := s.root.Open()
 	for n, want := range map[int]RuleCode{0: RuleResult, 1: ""} {
 		d := Decided{Step: "issue", Outcome: Approved, Results: []Attachment{paper(9)}[:n]}
@@ -121,7 +124,8 @@ func TestNoteWantsTheResult(t *testing.T) {
 		}
 	}
 	s.plan.Procedure.Version++
-	child := apply(t, apply(t, s.kids[asked.ID], Decided{Step: "issue", Outcome: Approved, Results: []Attachment{paper(9)}}), Reported{})
+	child := apply(t, apply(t, s.kids[asked.ID],
+		Decided{Step: "issue", Outcome: Approved, Results: []Attachment{paper(9)}}), Reported{})
 	if got := noted(s.root, child, s.plan); got != RuleProcedure {
 		t.Errorf("by the plan of another version: rule %q", got)
 	}
@@ -188,14 +192,21 @@ func TestVerifyFindsTampering(t *testing.T) {
 	tamper := func(f func(c []Signed) []Signed) []Signed { return f(append([]Signed(nil), honest...)) }
 	last := honest[len(honest)-1]
 	for name, chain := range map[string][]Signed{
-		"dropped":        tamper(func(c []Signed) []Signed { return append(c[:1], c[2:]...) }),
-		"swapped":        tamper(func(c []Signed) []Signed { c[1], c[2] = c[2], c[1]; return c }),
-		"cut at front":   honest[1:],
-		"changed":        tamper(func(c []Signed) []Signed { c[1].Record.Body = append([]byte(nil), c[2].Record.Body...); return c }),
+		"dropped":      tamper(func(c []Signed) []Signed { return append(c[:1], c[2:]...) }),
+		"swapped":      tamper(func(c []Signed) []Signed { c[1], c[2] = c[2], c[1]; return c }),
+		"cut at front": honest[1:],
+		"changed": tamper(func(c []Signed) []Signed {
+			c[1].Record.Body = append([]byte(nil), c[2].Record.Body...)
+			return c
+		}),
 		"other's key":    append(honest[:len(honest)-1:len(honest)-1], forge(t, huyen, last.Event, nil)),
 		"unknown office": {forge(t, la, altered(honest[0].Event, func(e *Event) { e.Office = la }), nil)},
 		"empty":          nil,
-		"forged portal":  {forge(t, xa, honest[0].Event, Accepted{Code: NewCode(xa, "2026-11-25", 1), Submission: forgedSubmission(t), Due: 1})},
+		"forged portal": {
+			forge(t, xa, honest[0].Event, Accepted{
+				Code: NewCode(xa, "2026-11-25", 1), Submission: forgedSubmission(t), Due: 1,
+			}),
+		},
 	} {
 		if err := Verify(chain, keys); err == nil {
 			t.Errorf("%s: verified", name)
@@ -232,7 +243,10 @@ func TestFork(t *testing.T) {
 
 func TestUnknownKindsAndVersionsStop(t *testing.T) {
 	s := story(t).run("xa accept")
-	e := Event{Version: 1, Chain: s.root.Chain, Seq: 1, Prev: s.root.Head, Office: xa, At: s.at, Kind: act.Returned, Body: wire.Raw{0xa0}}
+	e := Event{
+		Version: 1, Chain: s.root.Chain, Seq: 1, Prev: s.root.Head, Office: xa, At: s.at, Kind: act.Returned,
+		Body: wire.Raw{0xa0},
+	}
 	for _, c := range []struct {
 		odd   Event
 		newer bool
@@ -248,7 +262,8 @@ func TestUnknownKindsAndVersionsStop(t *testing.T) {
 			t.Errorf("version %d, kind %d, newer should be %t: %v", c.odd.Version, c.odd.Kind, c.newer, err)
 		}
 	}
-	if _, err := Apply(s.root, forge(t, xa, altered(e, func(e *Event) { e.Kind = 99 }), nil)); !errors.Is(err, ErrMalformed) {
+	if _, err := Apply(s.root, forge(t, xa, altered(e, func(e *Event) { e.Kind = 99 }), nil)); !errors.Is(err,
+		ErrMalformed) {
 		t.Errorf("an unknown kind was folded: %v", err)
 	}
 }
@@ -277,7 +292,8 @@ func TestRecordsOfANewerVersionAreToldFromBadOnes(t *testing.T) {
 	sub := func(b []byte) error { _, err := ReadSubmission(record.Record{Body: b}); return err }
 	event := func(b []byte) error { _, err := ReadEvent(record.Record{Body: b}); return err }
 	body := func(k act.Kind, b []byte) error {
-		_, err := Apply(s.root, forge(t, xa, Event{Version: 1, Chain: s.root.Chain, Seq: 2, Prev: s.root.Head, Office: xa, At: s.at, Kind: k, Body: b}, nil))
+		_, err := Apply(s.root, forge(t, xa, Event{Version: 1, Chain: s.root.Chain, Seq: 2, Prev: s.root.Head,
+			Office: xa, At: s.at, Kind: k, Body: b}, nil))
 		return err
 	}
 	plain := func(v any) []byte { b, _ := wire.Marshal(v); return b }
@@ -288,7 +304,9 @@ func TestRecordsOfANewerVersionAreToldFromBadOnes(t *testing.T) {
 		"a key of a body":          body(act.Returned, withKey(t, Returned{Method: AtDesk}, 3)),
 		"a way of returning":       body(act.Returned, plain(Returned{Method: "locker"})),
 		"an outcome":               body(act.Decided, plain(Decided{Step: "approve", Outcome: Rejected + 1})),
-		"a noted outcome":          body(act.Noted, plain(Noted{Child: s.root.Chain, Head: s.root.Head, Outcome: Rejected + 1})),
+		"a noted outcome": body(act.Noted, plain(Noted{
+			Child: s.root.Chain, Head: s.root.Head, Outcome: Rejected + 1,
+		})),
 	} {
 		if !errors.Is(err, wire.ErrNewer) || !errors.Is(err, ErrMalformed) {
 			t.Errorf("%s to come: %v", what, err)

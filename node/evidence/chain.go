@@ -95,7 +95,8 @@ func (c *checker) end(s dossier.State) {
 func (c *checker) list(chain int, e dossier.Signed) {
 	v := e.Event
 	out := Event{
-		ID: e.ID(), Chain: chain, Seq: v.Seq, Kind: v.Kind, At: moment(v.At), Office: c.office(v.Office, v.At), By: Plain(v.Actor.Name), Role: Plain(v.Actor.Role),
+		ID: e.ID(), Chain: chain, Seq: v.Seq, Kind: v.Kind, At: moment(v.At), Office: c.office(v.Office, v.At),
+		By: Plain(v.Actor.Name), Role: Plain(v.Actor.Role),
 		Key: e.Record.Signer,
 	}
 	if v.Actor.For != nil {
@@ -154,7 +155,8 @@ func (c *checker) tree() {
 // answers tells whether a child chain was begun by the office that was asked, for what it was asked, and ended as the
 // root has noted. An office that has taken over from the one that was asked goes on with the chain of that one.
 func answers(child dossier.State, asked dossier.Child) bool {
-	return child.IsChild && child.Request == asked.Request && child.Origin == asked.To && child.First == asked.First && child.Last == asked.Last &&
+	return child.IsChild && child.Request == asked.Request && child.Origin == asked.To && child.First == asked.First &&
+		child.Last == asked.Last &&
 		child.Question == asked.Question && (!asked.Noted || asked.Lapsed ||
 		child.End == asked.Head && child.Outcome == asked.Outcome && child.Opinion == asked.Opinion)
 }

@@ -203,7 +203,8 @@ func (c *checker) submission() error {
 
 // about says what the dossier is, in the words of its submission.
 func (c *checker) about(s dossier.Submission) {
-	c.r.Submission, c.r.Applicant, c.r.Procedure = Plain(s.Code), Plain(s.Applicant.Name), directory.Text{VI: Plain(s.Procedure)}
+	c.r.Submission, c.r.Applicant, c.r.Procedure = Plain(s.Code), Plain(s.Applicant.Name),
+		directory.Text{VI: Plain(s.Procedure)}
 	if s.At > 0 {
 		c.r.Filed, c.r.Portal = moment(s.At), c.office(s.Portal, s.At)
 	}
@@ -218,7 +219,9 @@ func (c *checker) procedure(s dossier.Submission) (p directory.Procedure, ok boo
 		return p, false
 	}
 	all := c.keys.edition.Procedures
-	i := slices.IndexFunc(all, func(p directory.Procedure) bool { return p.Code == s.Procedure && p.Version == s.ProcVersion })
+	i := slices.IndexFunc(all, func(p directory.Procedure) bool {
+		return p.Code == s.Procedure && p.Version == s.ProcVersion
+	})
 	if i < 0 {
 		return p, false
 	}

@@ -25,7 +25,9 @@ func (w *world) alone() *Evidence {
 	sub, _ := dossier.SubmissionOf(w.root[0])
 	e := w.evidence()
 	e.Chains, e.Entries, e.Seen, e.Submission = nil, nil, nil, &sub
-	w.must(e.Sign(identityOf(huyen).Sign, Statement{Office: huyen, At: began.Add(time.Minute).UnixMilli(), Submission: sub.ID()}))
+	w.must(e.Sign(identityOf(huyen).Sign, Statement{
+		Office: huyen, At: began.Add(time.Minute).UnixMilli(), Submission: sub.ID(),
+	}))
 	return e
 }
 
@@ -40,10 +42,13 @@ func TestWhatIsSignedCanBeDoubtful(t *testing.T) {
 		note Code
 	}{
 		{"nothing is wrong", func(w *world) *Evidence { return w.seenOn(w.at.Add(time.Hour)) }, nil, NoteLater},
-		{"the machine was off over the weekend", func(w *world) *Evidence { return w.seenOn(w.at.Add(62 * time.Hour)) }, nil, NoteLater},
+		{"the machine was off over the weekend",
+			func(w *world) *Evidence { return w.seenOn(w.at.Add(62 * time.Hour)) }, nil, NoteLater},
 		{"a submission by itself has no witness", (*world).alone, nil, NoteUnseen},
-		{"all is seen half a year later", func(w *world) *Evidence { return w.seenOn(w.at.AddDate(0, 6, 0)) }, // and of the part of the district its end, which came by itself
-			[]Finding{{Code: DoubtDate, Event: 0}, {Code: DoubtDate, Event: 1}, {Code: DoubtDate, Event: 2}, {Code: DoubtDate, Event: 3}, {Code: DoubtDate, Event: 4}, {Code: DoubtDate, Event: 7}}, NoteLater},
+		// and of the part of the district its end, which came by itself
+		{"all is seen half a year later", func(w *world) *Evidence { return w.seenOn(w.at.AddDate(0, 6, 0)) },
+			[]Finding{{Code: DoubtDate, Event: 0}, {Code: DoubtDate, Event: 1}, {Code: DoubtDate, Event: 2},
+				{Code: DoubtDate, Event: 3}, {Code: DoubtDate, Event: 4}, {Code: DoubtDate, Event: 7}}, NoteLater},
 		{"the district's key was revoked later, and nobody had seen its part", func(w *world) *Evidence {
 			w.nodes[1].Revoked = later(24 * time.Hour)
 			return w.evidence()
@@ -61,8 +66,10 @@ func TestWhatIsSignedCanBeDoubtful(t *testing.T) {
 			e := w.evidence()
 			e.Seen = nil
 			return e
-		}, []Finding{{Code: DoubtKey, Event: 5}, {Code: DoubtKey, Event: 6}, {Code: DoubtKey, Event: 7}, {Code: DoubtKey, Event: submission}}, NoteUnseen},
-		{"the ward decides what is the district's", func(w *world) *Evidence { return w.decidedHere() }, []Finding{{Code: DoubtPlace, Event: 2}}, NoteLater},
+		}, []Finding{{Code: DoubtKey, Event: 5}, {Code: DoubtKey, Event: 6}, {Code: DoubtKey, Event: 7},
+			{Code: DoubtKey, Event: submission}}, NoteUnseen},
+		{"the ward decides what is the district's", func(w *world) *Evidence { return w.decidedHere() },
+			[]Finding{{Code: DoubtPlace, Event: 2}}, NoteLater},
 		{"dated before the office had its key", func(w *world) *Evidence {
 			w.nodes[1].Enrolled = later(10 * 24 * time.Hour)
 			return w.alone()
@@ -79,7 +86,9 @@ func TestWhatIsSignedCanBeDoubtful(t *testing.T) {
 		for _, d := range r.Doubts {
 			got = append(got, Finding{Code: d.Code, Event: d.Event})
 		}
-		if !r.Good || !slices.Equal(got, c.want) || !slices.ContainsFunc(r.Notes, func(n Finding) bool { return n.Code == c.note }) {
+		if !r.Good || !slices.Equal(got, c.want) || !slices.ContainsFunc(r.Notes, func(n Finding) bool {
+			return n.Code == c.note
+		}) {
 			t.Errorf("%s: good %t, doubts %+v, want %+v; notes %+v", c.name, r.Good, got, c.want, r.Notes)
 		}
 		tone := text.Good
@@ -90,7 +99,8 @@ func TestWhatIsSignedCanBeDoubtful(t *testing.T) {
 			told := r.Tell(l)
 			file, _ := r.TellFile(l, "a.pdf", digest.Of([]byte("%PDF tờ khai")))
 			words := strings.Join(append(told.Doubts, told.Notes...), " ") + told.Verdict.Means + file
-			if told.Verdict.Tone != tone || len(told.Doubts) != len(c.want) || strings.Contains(words, "⟦") || strings.Contains(words, "%!") ||
+			if told.Verdict.Tone != tone || len(told.Doubts) != len(c.want) || strings.Contains(words, "⟦") ||
+				strings.Contains(words, "%!") ||
 				strings.Contains(file, l.T("evidence.is_doubtful")) != (len(c.want) > 0) {
 				t.Errorf("%s is told in %s as %q: %s", c.name, l, told.Verdict.Label, words)
 			}

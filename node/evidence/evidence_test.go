@@ -26,7 +26,8 @@ func TestHonestEvidenceIsGood(t *testing.T) {
 	w := newWorld(t).live()
 	r, err := w.again(w.evidence()).Check(known())
 	w.must(err)
-	if !r.Good || !r.Known || r.Code != "H32.22327-261125-0001" || r.Applicant != "Nguyễn Thị Ánh" || r.Status != dossier.StatusReturned || len(r.Events) != 8 {
+	if !r.Good || !r.Known || r.Code != "H32.22327-261125-0001" || r.Applicant != "Nguyễn Thị Ánh" ||
+		r.Status != dossier.StatusReturned || len(r.Events) != 8 {
 		t.Fatalf("%+v", r)
 	}
 	for i, e := range r.Events { // the first three were seen; what came later, and the district's, not yet
@@ -55,10 +56,18 @@ var forgeries = []struct {
 		r := &e.Chains[0][1]
 		r.Body = bytes.Replace(r.Body, []byte("đủ giấy tờ"), []byte("đủ giấy bờ"), 1)
 	}},
-	{"a word is changed, and signed by a stranger", BadKey, func(w *world, e *Evidence) { e.Chains[0][1] = resigned(w, 1, directorytest.Identity(200).Sign) }},
-	{"an office signs for another", BadKey, func(w *world, e *Evidence) { e.Chains[0][1] = resigned(w, 1, identityOf(huyen).Sign) }},
-	{"an event in the middle is left out", BadGap, func(_ *world, e *Evidence) { e.Chains[0] = slices.Delete(e.Chains[0], 1, 2) }},
-	{"an event takes the place of another", BadOrder, func(w *world, e *Evidence) { e.Chains[0][1] = resigned(w, 1, identityOf(xa).Sign) }},
+	{"a word is changed, and signed by a stranger", BadKey, func(w *world, e *Evidence) {
+		e.Chains[0][1] = resigned(w, 1, directorytest.Identity(200).Sign)
+	}},
+	{"an office signs for another", BadKey, func(w *world, e *Evidence) {
+		e.Chains[0][1] = resigned(w, 1, identityOf(huyen).Sign)
+	}},
+	{"an event in the middle is left out", BadGap, func(_ *world, e *Evidence) {
+		e.Chains[0] = slices.Delete(e.Chains[0], 1, 2)
+	}},
+	{"an event takes the place of another", BadOrder, func(w *world, e *Evidence) {
+		e.Chains[0][1] = resigned(w, 1, identityOf(xa).Sign)
+	}},
 	{"the end is cut off", BadEnd, func(_ *world, e *Evidence) { e.Chains[0] = e.Chains[0][:3] }},
 	{"the end is cut off, and the statement fits", BadStatement, func(w *world, e *Evidence) {
 		e.Chains[0] = e.Chains[0][:3]
@@ -71,13 +80,17 @@ var forgeries = []struct {
 		*e = *w.seenOn(w.at)
 		e.Chains = append(e.Chains, e.Chains[0][3:4])
 	}},
-	{"the ward does the part of the district", BadChain, func(w *world, e *Evidence) { *e = *newWorld(w.t).live().usurped() }},
+	{"the ward does the part of the district", BadChain, func(w *world, e *Evidence) {
+		*e = *newWorld(w.t).live().usurped()
+	}},
 	{"too few servers signed the edition", BadEdition, func(w *world, e *Evidence) {
 		e.Edition = w.minority()
 	}},
 	{"it is another province's", BadProvince, func(_ *world, e *Evidence) { e.Charter.Created++ }},
 	{"the log has no such place", BadLog, func(_ *world, e *Evidence) { e.Entries[0].Place.Index++ }},
-	{"the log that was seen has no such place", BadLog, func(_ *world, e *Evidence) { e.Seen[0].Entries[1].Event = e.Entries[0].Event }},
+	{"the log that was seen has no such place", BadLog, func(_ *world, e *Evidence) {
+		e.Seen[0].Entries[1].Event = e.Entries[0].Event
+	}},
 	{"the log was seen earlier", BadLog, func(w *world, e *Evidence) {
 		s, err := directory.ReadSeen(e.Seen[0].Head)
 		w.must(err)
@@ -123,7 +136,8 @@ func TestEveryForgeryIsNamed(t *testing.T) {
 		}
 		for _, l := range text.Langs() {
 			told := r.Tell(l)
-			if words := strings.Join(told.Faults, " ") + told.Verdict.Means; strings.Contains(words, "⟦") || strings.Contains(words, "%!") || told.Verdict.Tone != text.Bad {
+			if words := strings.Join(told.Faults, " ") + told.Verdict.Means; strings.Contains(words, "⟦") ||
+				strings.Contains(words, "%!") || told.Verdict.Tone != text.Bad {
 				t.Errorf("%s is told in %s as %q", f.name, l, words)
 			}
 		}
@@ -200,8 +214,10 @@ func TestAFileThatIsNotWhole(t *testing.T) {
 		b    []byte
 		want error
 	}{
-		{"empty", nil, ErrForeign}, {"a PDF", result, ErrForeign}, {"its first line", []byte(magic), ErrShort}, {"half", b[:len(b)/2], ErrShort},
-		{"one byte less", b[:len(b)-1], ErrShort}, {"one byte more", append(slices.Clone(b), 0), ErrDamaged}, {"damaged", damaged, ErrDamaged},
+		{"empty", nil, ErrForeign}, {"a PDF", result, ErrForeign}, {"its first line", []byte(magic), ErrShort},
+		{"half", b[:len(b)/2], ErrShort},
+		{"one byte less", b[:len(b)-1], ErrShort}, {"one byte more", append(slices.Clone(b), 0), ErrDamaged},
+		{"damaged", damaged, ErrDamaged},
 		{"of a newer format", wrap(newer), wire.ErrNewer}, {"nothing in it", wrap([]byte{0xa0}), ErrDamaged},
 	} {
 		if _, err := Read(c.b); !errors.Is(err, c.want) {

@@ -32,7 +32,10 @@ func openKeys(c directory.Charter, b []byte) (k keys, err error) {
 	if err != nil {
 		return k, err
 	}
-	k = keys{nodes: map[digest.Digest]directory.Node{}, servers: map[digest.Digest]directory.Member{}, parsed: map[digest.Digest]*record.PublicKey{}}
+	k = keys{
+		nodes: map[digest.Digest]directory.Node{}, servers: map[digest.Digest]directory.Member{},
+		parsed: map[digest.Digest]*record.PublicKey{},
+	}
 	trust := edition.TrustIn(c)
 	k.admit(trust.Members)
 	for i := range s.Chain {

@@ -19,7 +19,8 @@ func emptied(n int) []byte {
 func TestAFileThatWouldFillTheMemory(t *testing.T) {
 	w := newWorld(t).live()
 	many := emptied(100_000)
-	if _, err := Read(wrap(append([]byte{0xa2, 1, 1, 4, 0x81}, many...))); !errors.Is(err, ErrDamaged) || !strings.Contains(err.Error(), "more values") {
+	if _, err := Read(wrap(append([]byte{0xa2, 1, 1, 4, 0x81}, many...))); !errors.Is(err, ErrDamaged) ||
+		!strings.Contains(err.Error(), "more values") {
 		t.Errorf("in the chains: %v", err)
 	}
 	for name, put := range map[string]func(*Evidence){
@@ -37,12 +38,14 @@ func TestAFileThatWouldFillTheMemory(t *testing.T) {
 	e, err := w.evidence(), error(nil)
 	e.Edition, err = edition.Pack(append([]byte{0xa2, 1, 0x40, 2}, many...))
 	w.must(err)
-	if r, err := e.Check(known()); err != nil || r.Good || r.Faults[0].Code != BadEdition || !strings.Contains(r.Faults[0].Detail, "more values") {
+	if r, err := e.Check(known()); err != nil || r.Good || r.Faults[0].Code != BadEdition ||
+		!strings.Contains(r.Faults[0].Detail, "more values") {
 		t.Errorf("in the edition: %v %+v", err, r.Faults)
 	}
 	e = w.evidence()
 	e.Charter.Created++
-	if r, err := w.again(e).Check(known()); err != nil || len(r.Faults) != 1 || r.Faults[0].Code != BadProvince || r.Edition != 0 || len(r.Events) > 0 {
+	if r, err := w.again(e).Check(known()); err != nil || len(r.Faults) != 1 || r.Faults[0].Code != BadProvince ||
+		r.Edition != 0 || len(r.Events) > 0 {
 		t.Errorf("what another province has signed is opened: %v %+v", err, r)
 	}
 }

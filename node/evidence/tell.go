@@ -42,7 +42,10 @@ type Act struct {
 
 // Tell puts the report into words.
 func (r Report) Tell(l text.Lang) Told {
-	t := Told{Verdict: text.StateWords{Label: l.T("evidence.bad"), Means: l.T("evidence.bad_means"), Tone: text.Bad}, Rows: r.rows(l)}
+	t := Told{
+		Verdict: text.StateWords{Label: l.T("evidence.bad"), Means: l.T("evidence.bad_means"), Tone: text.Bad},
+		Rows:    r.rows(l),
+	}
 	switch {
 	case r.Good && r.Known && len(r.Doubts) > 0:
 		t.Verdict = text.StateWords{Label: l.T("evidence.doubtful"), Means: l.T("evidence.doubtful_means"), Tone: text.Wait}
@@ -220,7 +223,8 @@ func (r Report) tellFile(l text.Lang, name string, d digest.Digest) (words strin
 		return "“" + name + "”: " + f.Words(l), false
 	case f.Result:
 		e := r.Events[f.Event]
-		return l.T("evidence.is_result", name, code, strings.TrimPrefix(e.By+", ", ", ")+in(l, e.Office.Name), l.Date(e.At)), true
+		return l.T("evidence.is_result", name, code, strings.TrimPrefix(e.By+", ", ", ")+in(l, e.Office.Name),
+			l.Date(e.At)), true
 	}
 	return l.T("evidence.is_paper", name, code), true
 }

@@ -50,16 +50,19 @@ type world struct {
 
 func newWorld(t testing.TB) *world {
 	w := &world{t: t, at: began}
-	p := directory.Procedure{Code: "1.001776", Version: 1, Name: directory.Text{VI: "Trợ cấp xã hội"}, Route: []directory.Step{
-		{ID: "check", Name: directory.Text{VI: "Kiểm tra"}, Kind: directory.StepCheck, Budget: 2},
-		{ID: "approve", Name: directory.Text{VI: "Duyệt"}, Kind: directory.StepDecide, Level: "district", Budget: 4},
-		{ID: "hand", Name: directory.Text{VI: "Trả"}, Kind: directory.StepReturn},
-	}}
+	p := directory.Procedure{Code: "1.001776", Version: 1, Name: directory.Text{VI: "Trợ cấp xã hội"},
+		Route: []directory.Step{
+			{ID: "check", Name: directory.Text{VI: "Kiểm tra"}, Kind: directory.StepCheck, Budget: 2},
+			{ID: "approve", Name: directory.Text{VI: "Duyệt"}, Kind: directory.StepDecide, Level: "district", Budget: 4},
+			{ID: "hand", Name: directory.Text{VI: "Trả"}, Kind: directory.StepReturn},
+		}}
 	var err error
 	w.plan, err = dossier.NewPlan(p, string(xa), func(directory.LevelID) (string, error) { return string(huyen), nil })
 	w.must(err)
 	for _, c := range []directory.OfficeCode{xa, huyen} {
-		w.nodes = append(w.nodes, directory.Node{Office: c, Identity: identityOf(c).Public(), Enrolled: began.AddDate(0, -1, 0).Unix()})
+		w.nodes = append(w.nodes, directory.Node{
+			Office: c, Identity: identityOf(c).Public(), Enrolled: began.AddDate(0, -1, 0).Unix(),
+		})
 	}
 	return w
 }
@@ -96,12 +99,16 @@ func (w *world) sign(chain *[]dossier.Signed, e dossier.Event, err error) dossie
 // live lets the dossier go its way: accepted, checked, decided at the district, returned.
 func (w *world) live() *world {
 	sub, err := dossier.SignSubmission(identityOf(huyen).Sign, dossier.Submission{
-		Version: 1, Code: dossier.SubmissionCode([8]byte{1, 2, 3, 4, 5, 6, 7, 8}), Procedure: "1.001776", ProcVersion: 1, Office: string(xa), Portal: string(huyen),
-		At: began.UnixMilli(), Edition: 7, Lang: "vi", Answers: []byte(`{}`), Applicant: dossier.Applicant{Account: "a1", Name: "Nguyễn Thị Ánh"},
+		Version: 1, Code: dossier.SubmissionCode([8]byte{1, 2, 3, 4, 5, 6, 7, 8}), Procedure: "1.001776",
+		ProcVersion: 1, Office: string(xa), Portal: string(huyen),
+		At: began.UnixMilli(), Edition: 7, Lang: "vi", Answers: []byte(`{}`),
+		Applicant:   dossier.Applicant{Account: "a1", Name: "Nguyễn Thị Ánh"},
 		Attachments: []dossier.Attachment{file("tờ khai.pdf", []byte("%PDF tờ khai"))},
 	})
 	w.must(err)
-	e, err := dossier.Accept(dossier.State{}, sub, w.plan, w.act(xa), dossier.Acceptance{Code: "H32.22327-261125-0001", Due: 1_796_000_000, Calendar: 3})
+	e, err := dossier.Accept(dossier.State{}, sub, w.plan, w.act(xa), dossier.Acceptance{
+		Code: "H32.22327-261125-0001", Due: 1_796_000_000, Calendar: 3,
+	})
 	s := w.sign(&w.root, e, err)
 	e, err = dossier.Record(act.StepDone, s, w.plan, w.act(xa), "đủ giấy tờ")
 	s = w.sign(&w.root, e, err)
@@ -109,7 +116,9 @@ func (w *world) live() *world {
 	s = w.sign(&w.root, e, err)
 	e, err = dossier.Receive(s, s.Children[0].ID, w.act(huyen))
 	c := w.sign(&w.child, e, err)
-	e, err = dossier.Decide(c, w.plan.Asked(c), w.act(huyen), dossier.Decision{Outcome: dossier.Approved, Results: []dossier.Attachment{file("quyết định.pdf", result)}})
+	e, err = dossier.Decide(c, w.plan.Asked(c), w.act(huyen), dossier.Decision{
+		Outcome: dossier.Approved, Results: []dossier.Attachment{file("quyết định.pdf", result)},
+	})
 	c = w.sign(&w.child, e, err)
 	e, err = dossier.Record(act.Reported, c, w.plan.Asked(c), w.act(huyen), "")
 	c = w.sign(&w.child, e, err)
@@ -154,18 +163,23 @@ func (w *world) usurped() *Evidence {
 func (w *world) decidedHere() *Evidence {
 	sub, _ := dossier.SubmissionOf(w.root[0])
 	w.plan.Places[1], w.root, w.child, w.log = string(xa), nil, nil, nil
-	e, err := dossier.Accept(dossier.State{}, sub, w.plan, w.act(xa), dossier.Acceptance{Code: "H32.22327-261125-0001", Due: 1_796_000_000, Calendar: 3})
+	e, err := dossier.Accept(dossier.State{}, sub, w.plan, w.act(xa), dossier.Acceptance{
+		Code: "H32.22327-261125-0001", Due: 1_796_000_000, Calendar: 3,
+	})
 	s := w.sign(&w.root, e, err)
 	e, err = dossier.Record(act.StepDone, s, w.plan, w.act(xa), "đủ giấy tờ")
 	s = w.sign(&w.root, e, err)
-	e, err = dossier.Decide(s, w.plan, w.act(xa), dossier.Decision{Outcome: dossier.Approved, Results: []dossier.Attachment{file("quyết định.pdf", result)}})
+	e, err = dossier.Decide(s, w.plan, w.act(xa), dossier.Decision{
+		Outcome: dossier.Approved, Results: []dossier.Attachment{file("quyết định.pdf", result)},
+	})
 	w.sign(&w.root, e, err)
 	return w.evidence()
 }
 
 func file(name string, b []byte) dossier.Attachment {
 	return dossier.Attachment{
-		Blob: digest.Of(append([]byte("sealed"), b...)), Plain: digest.Of(b), Size: int64(len(b)), Sealed: int64(len(b)) + 16, Name: name, MediaType: "application/pdf",
+		Blob: digest.Of(append([]byte("sealed"), b...)), Plain: digest.Of(b), Size: int64(len(b)),
+		Sealed: int64(len(b)) + 16, Name: name, MediaType: "application/pdf",
 		Key: bytes.Repeat([]byte{1}, 32), Requirement: "form",
 	}
 }
@@ -203,7 +217,9 @@ func (w *world) entries(size, from, to int) (out []Entry) {
 	for i := from; i < to; i++ {
 		path, err := translog.Subtree(w.subtree).Path(uint64(size), uint64(i))
 		w.must(err)
-		out = append(out, Entry{Event: w.log[i], Place: translog.Entry{Index: uint64(i), Salt: [16]byte{byte(i)}, Path: path}})
+		out = append(out, Entry{
+			Event: w.log[i], Place: translog.Entry{Index: uint64(i), Salt: [16]byte{byte(i)}, Path: path},
+		})
 	}
 	return out
 }
@@ -238,7 +254,10 @@ func (w *world) edition(number uint64) []byte {
 	name := func(s string) []directory.Named { return []directory.Named{{Text: directory.Text{VI: s}}} }
 	return directorytest.Edition(w.t, directorytest.Genesis(3), edition.Edition{
 		Number: number, Cut: w.at.UnixMilli(), Nodes: w.nodes, Procedures: []directory.Procedure{w.plan.Procedure},
-		Offices: []directory.Office{{Code: xa, Level: "commune", Names: name("UBND phường Vĩnh Hòa")}, {Code: huyen, Level: "district", Names: name("UBND thành phố Nha Trang")}},
+		Offices: []directory.Office{
+			{Code: xa, Level: "commune", Names: name("UBND phường Vĩnh Hòa")},
+			{Code: huyen, Level: "district", Names: name("UBND thành phố Nha Trang")},
+		},
 	})
 }
 

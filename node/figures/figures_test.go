@@ -46,7 +46,8 @@ func busy(p *officetest.Province, dossiers int) {
 	for n := range dossiers * 12 {
 		p.Now = p.Now.Add(time.Duration(r.IntN(200)) * time.Minute)
 		err := anything(p, r, chains[r.IntN(dossiers)], fmt.Sprint("n", n))
-		if _, forbidden := errors.AsType[*dossier.Rule](err); err != nil && !forbidden && directory.CodeOf(err) != directory.NotFound {
+		if _, forbidden := errors.AsType[*dossier.Rule](err); err != nil && !forbidden &&
+			directory.CodeOf(err) != directory.NotFound {
 			p.T.Fatal(err)
 		}
 	}
@@ -64,9 +65,12 @@ func anything(p *officetest.Province, r *rand.Rand, chain digest.Digest, token s
 	case 7, 8:
 		return o.Acts.Return(ctx, who, chain, dossier.AtDesk, token)
 	case 9:
-		return o.Acts.Ask(ctx, who, chain, office.Demand{Wants: []dossier.Want{{Title: "Sổ", Reason: "thiếu"}}, Until: o.Acts.NextDay(3)}, token)
+		return o.Acts.Ask(ctx, who, chain,
+			office.Demand{Wants: []dossier.Want{{Title: "Sổ", Reason: "thiếu"}}, Until: o.Acts.NextDay(3)}, token)
 	case 10:
-		return o.Acts.Complete(ctx, who, chain, url.Values{"note": {"đủ"}}, func() (*blob.Upload, error) { return nil, nil }, token)
+		return o.Acts.Complete(ctx, who, chain, url.Values{"note": {"đủ"}}, func() (*blob.Upload, error) {
+			return nil, nil
+		}, token)
 	}
 	if r.IntN(2) == 0 {
 		return o.Acts.Extend(ctx, who, chain, o.Acts.NextDay(20), "bận", token)
@@ -81,7 +85,9 @@ func districtWorks(p *officetest.Province, token string) error {
 	page, err := o.Lists.List(ctx, who, view.Filter{Bucket: ledger.BucketArrived})
 	for i, l := range page.Lines {
 		t := fmt.Sprint(token, i)
-		err = errors.Join(err, o.Acts.Receive(ctx, who, l.Chain, t+"r"), o.Acts.Decide(ctx, who, l.Chain, dossier.Approved, "", &blob.Upload{Name: "a.pdf", Body: bytes.NewReader(officetest.PDF)}, t+"d"), o.Acts.Report(ctx, who, l.Chain, "", t+"b"))
+		err = errors.Join(err, o.Acts.Receive(ctx, who, l.Chain, t+"r"),
+			o.Acts.Decide(ctx, who, l.Chain, dossier.Approved, "", &blob.Upload{Name: "a.pdf",
+				Body: bytes.NewReader(officetest.PDF)}, t+"d"), o.Acts.Report(ctx, who, l.Chain, "", t+"b"))
 	}
 	p.Carry()
 	return err
@@ -93,12 +99,15 @@ func TestEveryNumberIsItsList(t *testing.T) {
 	busy(p, 24)
 	root, district := p.Offices[xa], p.Offices[huyen]
 	first, last := directory.Date("2026-11-25"), directory.DateOf(p.Now)
-	for _, in := range []figures.Query{{From: first, To: last}, {From: first.AddDays(10), To: first.AddDays(20)}, {From: first, To: first.AddDays(12)}, {From: last.AddDays(1), To: last.AddDays(9)}, {From: first, To: last, Field: "social"}} {
+	for _, in := range []figures.Query{{From: first, To: last}, {From: first.AddDays(10), To: first.AddDays(20)},
+		{From: first, To: first.AddDays(12)}, {From: last.AddDays(1), To: last.AddDays(9)},
+		{From: first, To: last, Field: "social"}} {
 		root.CheckFigures(in)
 	}
 	whole := figures.Query{From: first, To: last}
 	n := root.CheckFigures(whole)
-	if n[report.Received] != 24 || n[report.Late] == 0 || n[report.Before] == 0 || n[report.Open] == 0 || n[report.Ended] == 0 || n[report.Apologised] == 0 {
+	if n[report.Received] != 24 || n[report.Late] == 0 || n[report.Before] == 0 || n[report.Open] == 0 ||
+		n[report.Ended] == 0 || n[report.Apologised] == 0 {
 		t.Fatalf("too little has happened: %v", n)
 	}
 	if n := district.CheckFigures(whole); n[report.Received] != 0 {
@@ -117,7 +126,9 @@ func TestEveryNumberIsItsList(t *testing.T) {
 // forgetsFigures takes the figures from the rows of an office, and has them made anew.
 func forgetsFigures(p *officetest.Province, n *officetest.Node) {
 	p.T.Helper()
-	who, all := p.Officer(n.Code), []figures.Query{{From: "2026-11-25", To: "2027-02-01"}, {From: "2026-11-25", To: "2027-02-01", Requests: true}}
+	who, all := p.Officer(n.Code), []figures.Query{
+		{From: "2026-11-25", To: "2027-02-01"}, {From: "2026-11-25", To: "2027-02-01", Requests: true},
+	}
 	var want []figures.Table
 	for _, in := range all {
 		f, err := n.Figures.Count(who, in)
@@ -178,11 +189,16 @@ func BenchmarkFigures(b *testing.B) {
 		err := s.Update(b.Context(), func(t *store.Tx) error {
 			for i := n; i < n+500; i++ {
 				begun := now.Add(-time.Duration(all-i) * every)
-				f := report.Item{Begun: begun.UnixMilli(), Settled: begun.Add(9 * 24 * time.Hour).UnixMilli(), Due: begun.Add(10 * 24 * time.Hour).UnixMilli(), Worked: 40 * time.Hour, Marks: report.Early, Procedure: fmt.Sprintf("1.00%04d", i%70), Version: 1}
+				f := report.Item{
+					Begun: begun.UnixMilli(), Settled: begun.Add(9 * 24 * time.Hour).UnixMilli(),
+					Due: begun.Add(10 * 24 * time.Hour).UnixMilli(), Worked: 40 * time.Hour, Marks: report.Early,
+					Procedure: fmt.Sprintf("1.00%04d", i%70), Version: 1,
+				}
 				if f.Settled > now.UnixMilli() || i%500 == 0 {
 					f.Settled, f.Marks = report.Never, 0
 				}
-				if err := t.Rows().Put(store.Row{Chain: digest.Of(fmt.Append(nil, i)), Kind: store.RowRoot, Figure: f.Pack()}); err != nil {
+				if err := t.Rows().Put(store.Row{Chain: digest.Of(fmt.Append(nil, i)), Kind: store.RowRoot,
+					Figure: f.Pack()}); err != nil {
 					return err
 				}
 			}
@@ -204,7 +220,8 @@ func BenchmarkFigures(b *testing.B) {
 		who.Grants = append(who.Grants, directory.Grant{Office: xa, Role: r})
 	}
 	for name, in := range map[string]figures.Query{
-		"this-quarter": {From: "2026-09-15", To: "2026-12-14"}, "this-year": {From: "2025-12-15", To: "2026-12-14"}, "four-years-ago": {From: "2022-09-15", To: "2022-12-14"},
+		"this-quarter": {From: "2026-09-15", To: "2026-12-14"}, "this-year": {From: "2025-12-15", To: "2026-12-14"},
+		"four-years-ago": {From: "2022-09-15", To: "2022-12-14"},
 	} {
 		b.Run(name, func(b *testing.B) {
 			for b.Loop() {
@@ -260,8 +277,10 @@ func TestMonthsAreToldAndReadFromAbove(t *testing.T) {
 	}
 	p.Cut[huyen], p.Now = false, report.TermOf("2026-12-01", report.Year, -1).From.Time().Add(8*time.Hour)
 	for before, want := range []int{0, 1} {
-		if all, _, err := district.Figures.Beneath(t.Context(), who, report.TermOf(directory.DateOf(p.Now), report.Year, before)); err != nil || len(all) != want {
-			t.Errorf("%d years before: %+v %v, want %d offices: one that has told nothing since the year began is not one without dossiers", before, all, err, want)
+		if all, _, err := district.Figures.Beneath(t.Context(), who,
+			report.TermOf(directory.DateOf(p.Now), report.Year, before)); err != nil || len(all) != want {
+			t.Errorf("%d years before: %+v %v, want %d offices: one that has told nothing since the year began is "+
+				"not one without dossiers", before, all, err, want)
 		}
 	}
 	if _, _, err := district.Figures.Beneath(t.Context(), p.Officer(xa),

@@ -144,7 +144,9 @@ func (cr *Carrier) Begin(ctx context.Context, c premises.Citizen, old ledger.Dra
 
 // Again begins a draft with the answers and papers of a dossier that has ended. Whole is false where a paper could not
 // be fetched.
-func (cr *Carrier) Again(ctx context.Context, c premises.Citizen, code, token string) (id string, whole bool, _ error) {
+func (cr *Carrier) Again(
+	ctx context.Context, c premises.Citizen, code, token string,
+) (id string, whole bool, _ error) {
 	v, err := cr.Portal.MyDossier(ctx, c, code)
 	switch {
 	case err != nil:

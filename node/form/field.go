@@ -156,7 +156,8 @@ func (r rawField) settleNumber(f *Field) error {
 }
 
 func (r rawField) settleBounds(f *Field) error {
-	if r.Minimum == nil || r.Maximum == nil || *r.Minimum > *r.Maximum || *r.Minimum < -maxNumber || *r.Maximum > maxNumber {
+	if r.Minimum == nil || r.Maximum == nil || *r.Minimum > *r.Maximum || *r.Minimum < -maxNumber ||
+		*r.Maximum > maxNumber {
 		return errors.New("an integer or number needs minimum and maximum, whole, in order and in reach")
 	}
 	if r.Widget != "" {
@@ -229,7 +230,8 @@ const radioUpTo = 6
 
 func (r rawField) settleChoice(f *Field) error {
 	f.Kind = Choice
-	if (r.Enum == nil) == (r.OneOf == nil) || r.MinLength != nil || r.MaxLength != nil || r.Pattern != "" || r.Format != "" {
+	if (r.Enum == nil) == (r.OneOf == nil) || r.MinLength != nil || r.MaxLength != nil || r.Pattern != "" ||
+		r.Format != "" {
 		return errors.New("a choice has either enum or oneOf, and no length, pattern or format")
 	}
 	for _, v := range r.Enum {
@@ -270,7 +272,8 @@ func compileOption(b []byte) (Option, error) {
 func lintOptions(options []Option) error {
 	seen := map[string]bool{}
 	for _, o := range options {
-		if o.Value == "" || o.Label.VI == "" || seen[o.Value] || len(o.Value) > maxLabel || len(o.Label.VI) > maxLabel || len(o.Label.EN) > maxLabel {
+		if o.Value == "" || o.Label.VI == "" || seen[o.Value] || len(o.Value) > maxLabel ||
+			len(o.Label.VI) > maxLabel || len(o.Label.EN) > maxLabel {
 			return fmt.Errorf("option %q: empty, repeated, too long, or without a Vietnamese label", o.Value)
 		}
 		seen[o.Value] = true

@@ -82,8 +82,10 @@ func TestProblemsAreWordedAndKeepWhatWasTyped(t *testing.T) {
 	for _, c := range []struct{ field, typed, vi, en string }{
 		{"full_name", "", "Nhập họ và tên", "Enter full name"},
 		{"full_name", "X", "Họ và tên phải có ít nhất 2 ký tự", "Full name must be 2 characters or more"},
-		{"born", "31/02/2020", "Nhập ngày sinh theo dạng ngày/tháng/năm, ví dụ 24/11/2026", "Enter date of birth as day/month/year, for example 24/11/2026"},
-		{"born", "0001-01-01", "Nhập ngày sinh theo dạng ngày/tháng/năm, ví dụ 24/11/2026", "Enter date of birth as day/month/year, for example 24/11/2026"},
+		{"born", "31/02/2020", "Nhập ngày sinh theo dạng ngày/tháng/năm, ví dụ 24/11/2026",
+			"Enter date of birth as day/month/year, for example 24/11/2026"},
+		{"born", "0001-01-01", "Nhập ngày sinh theo dạng ngày/tháng/năm, ví dụ 24/11/2026",
+			"Enter date of birth as day/month/year, for example 24/11/2026"},
 		{"sex", "", "Chọn giới tính", "Select sex"},
 		{"sex", "x", "Chọn giới tính trong danh sách", "Select sex from the list"},
 		{"number", "12", "Số căn cước gồm 12 chữ số", "An ID number has 12 digits"},
@@ -95,7 +97,8 @@ func TestProblemsAreWordedAndKeepWhatWasTyped(t *testing.T) {
 		v := good()
 		v.Set(c.field, c.typed)
 		answers, problems := f.Decode(v)
-		if len(problems) != 1 || problems[0].Field != c.field || problems[0].Message.VI != c.vi || problems[0].Message.EN != c.en {
+		if len(problems) != 1 || problems[0].Field != c.field || problems[0].Message.VI != c.vi ||
+			problems[0].Message.EN != c.en {
 			t.Errorf("%s = %q: problems %+v, want %q / %q", c.field, c.typed, problems, c.vi, c.en)
 		}
 		if got := f.Values(answers)[c.field]; got != strings.TrimSpace(c.typed) {
@@ -120,7 +123,8 @@ func TestValidateRefusesWhatDecodeNeverMakes(t *testing.T) {
 	f := mustCompile(t, sample)
 	swap := func(old, new string) string { return strings.Replace(golden, old, new, 1) }
 	for name, answers := range map[string]string{
-		"unknown member": swap(`{`, `{"spy":"x",`), "blank": swap(`"Nguyễn Thị Hoà"`, `"   "`), "control": swap("một", `\u0007`), "unticked": swap(`"agree":true,`, ``),
+		"unknown member": swap(`{`, `{"spy":"x",`), "blank": swap(`"Nguyễn Thị Hoà"`, `"   "`),
+		"control": swap("một", `\u0007`), "unticked": swap(`"agree":true,`, ``),
 		"wrong type": swap(`1250`, `"1250"`), "date of another form": swap("1985-02-03", "03/02/1985"),
 	} {
 		if p, err := f.Validate([]byte(answers)); err != nil || len(p) == 0 {
@@ -129,7 +133,8 @@ func TestValidateRefusesWhatDecodeNeverMakes(t *testing.T) {
 	}
 	for name, answers := range map[string]string{
 		"array": "[]", "nested": swap(`1250`, `{}`), "null": swap(`1250`, `null`), "repeated": swap(`{`, `{"agree":true,`),
-		"trailing": golden + "{}", "fraction": swap("1250", "1250.0"), "bomb": swap("1250", "1e999999999"), "cut": golden[:40],
+		"trailing": golden + "{}", "fraction": swap("1250", "1250.0"), "bomb": swap("1250", "1e999999999"),
+		"cut":   golden[:40],
 		"large": `{"note":"` + strings.Repeat("x", MaxAnswers) + `"}`, "empty": "",
 	} {
 		if _, err := f.Validate([]byte(answers)); !errors.Is(err, ErrAnswers) {
@@ -145,7 +150,8 @@ func TestShow(t *testing.T) {
 		got = append(got, r.Label.In("en")+"="+r.Value.VI+"|"+r.Value.In("en"))
 	}
 	want := []string{
-		"Full name=Nguyễn Thị Hoà|Nguyễn Thị Hoà", "Date of birth=03/02/1985|03/02/1985", "Sex=Nữ|Nữ", "ID number=056185000123|056185000123",
+		"Full name=Nguyễn Thị Hoà|Nguyễn Thị Hoà", "Date of birth=03/02/1985|03/02/1985", "Sex=Nữ|Nữ",
+		"ID number=056185000123|056185000123",
 		"Copies=1.250|1,250", "Note=một\nhai <b>|một\nhai <b>", "By post=Không|No", "I declare=Có|Yes",
 	}
 	if strings.Join(got, ";") != strings.Join(want, ";") {
@@ -164,7 +170,8 @@ const plot = `{"type": "object", "additionalProperties": false, "properties": {
 func TestANumberKeepsItsDecimalsExactly(t *testing.T) {
 	f := mustCompile(t, plot)
 	for typed, want := range map[string]string{
-		"250,5": "250.5", "250.5": "250.5", "250,50": "250.5", "250,00": "250", "0,07": "0.07", "1.250": "1250", "1.250,25": "1250.25",
+		"250,5": "250.5", "250.5": "250.5", "250,50": "250.5", "250,00": "250", "0,07": "0.07", "1.250": "1250",
+		"1.250,25": "1250.25",
 		"1,250.25": "1250.25", "1 250,5": "1250.5", "007,10": "7.1", "8.123.456,78": "8123456.78", "0": "0", "-0": "0",
 	} {
 		answers, problems := f.Decode(url.Values{"area": {typed}})
@@ -175,8 +182,10 @@ func TestANumberKeepsItsDecimalsExactly(t *testing.T) {
 			t.Errorf("%q is shown as %q, which decodes to %s", typed, f.Values(answers)["area"], again)
 		}
 	}
-	const vi, en = "Diện tích phải là số từ 0 đến 10.000.000, tối đa 2 chữ số thập phân", "Area must be a number from 0 to 10,000,000, with at most two decimals"
-	for _, typed := range []string{"250,505", "1,250", "12,", ",5", "1.25.0", "-1", "10000000,01", "1e3", "99999999999999999"} {
+	const vi, en = "Diện tích phải là số từ 0 đến 10.000.000, tối đa 2 chữ số thập phân",
+		"Area must be a number from 0 to 10,000,000, with at most two decimals"
+	for _, typed := range []string{"250,505", "1,250", "12,", ",5", "1.25.0", "-1", "10000000,01", "1e3",
+		"99999999999999999"} {
 		answers, problems := f.Decode(url.Values{"area": {typed}})
 		if len(problems) != 1 || problems[0].Message.VI != vi || problems[0].Message.EN != en {
 			t.Errorf("%q: %s, problems %v", typed, answers, problems)
@@ -198,7 +207,8 @@ func TestNumbersAreShownInTheDigitsOfTheLanguage(t *testing.T) {
 	if v := rows[1].Value; v.VI != "1850" || v.EN != "1850" {
 		t.Errorf("a year shows as %+v", v)
 	}
-	if _, p := f.Decode(url.Values{"since": {"1840"}}); len(p) != 1 || p[0].Message.VI != "Năm phải là số nguyên từ 1850 đến 2100" {
+	if _, p := f.Decode(url.Values{"since": {"1840"}}); len(p) != 1 ||
+		p[0].Message.VI != "Năm phải là số nguyên từ 1850 đến 2100" {
 		t.Errorf("a year out of bounds: %v", p)
 	}
 	if area, _ := f.Field("area"); !strings.Contains(area.Hint.VI, "250,5") || area.InputMode != "decimal" {
@@ -246,7 +256,8 @@ func TestCompileLints(t *testing.T) {
 
 func TestCompileLintsNumbers(t *testing.T) {
 	for name, edit := range map[string][2]string{
-		"three decimals": {"0.01", "0.001"}, "no step": {`"multipleOf": 0.01, `, ``}, "unbounded": {`"maximum": 10000000, `, ``}, "plain": {`"multipleOf": 0.01`, `"multipleOf": 0.01, "x-plain": true`},
+		"three decimals": {"0.01", "0.001"}, "no step": {`"multipleOf": 0.01, `, ``},
+		"unbounded": {`"maximum": 10000000, `, ``}, "plain": {`"multipleOf": 0.01`, `"multipleOf": 0.01, "x-plain": true`},
 	} {
 		s := strings.Replace(plot, edit[0], edit[1], 1)
 		if _, err := Compile([]byte(s)); err == nil || s == plot {
@@ -257,7 +268,8 @@ func TestCompileLintsNumbers(t *testing.T) {
 
 func FuzzCompile(f *testing.F) {
 	f.Add([]byte(sample))
-	f.Add([]byte(`{"type":"object","additionalProperties":false,"properties":{"a":{"type":"string","enum":["x"],"title":"A"}}}`))
+	f.Add([]byte(
+		`{"type":"object","additionalProperties":false,"properties":{"a":{"type":"string","enum":["x"],"title":"A"}}}`))
 	f.Add([]byte(`{"$ref":"#"}`))
 	f.Add([]byte(plot))
 	f.Fuzz(func(t *testing.T, b []byte) {
@@ -278,7 +290,9 @@ func FuzzCompile(f *testing.F) {
 }
 
 func FuzzValidate(f *testing.F) {
-	form := mustCompile(f, strings.Replace(sample, `"post":`, `"area": {"type": "number", "multipleOf": 0.01, "minimum": -9, "maximum": 9, "title": "Diện tích"}, "post":`, 1))
+	form := mustCompile(f,
+		strings.Replace(sample, `"post":`,
+			`"area": {"type": "number", "multipleOf": 0.01, "minimum": -9, "maximum": 9, "title": "Diện tích"}, "post":`, 1))
 	f.Add([]byte(golden))
 	f.Add([]byte(strings.Replace(golden, `"born"`, `"area":-0.5,"born"`, 1)))
 	f.Add([]byte(`{"agree":true}`))

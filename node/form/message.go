@@ -17,8 +17,10 @@ var (
 		VI: "Nội dung tờ khai quá dài. Hãy rút gọn, phần còn lại gửi kèm dưới dạng tệp.",
 		EN: "The form is too long. Shorten it, and attach the rest as a file.",
 	}
-	wholeHint     = directory.Text{VI: "Số nguyên", EN: "A whole number"}
-	decimalHint   = directory.Text{VI: "Có thể có phần thập phân, ví dụ 250,5", EN: "Decimals are allowed, for example 250.5"}
+	wholeHint   = directory.Text{VI: "Số nguyên", EN: "A whole number"}
+	decimalHint = directory.Text{
+		VI: "Có thể có phần thập phân, ví dụ 250,5", EN: "Decimals are allowed, for example 250.5",
+	}
 	unknownAnswer = directory.Text{
 		VI: "Tờ khai có mục không thuộc thủ tục này. Tải lại trang và điền lại.",
 		EN: "The form holds an answer that this procedure does not ask for. Reload the page and fill it in again.",
@@ -52,7 +54,8 @@ func malformed(f Field, fault jsonschema.ErrorKind) directory.Text {
 	}
 	switch f.Kind {
 	case Date:
-		return about(f.Label, "Nhập %s theo dạng ngày/tháng/năm, ví dụ 24/11/2026", "Enter %s as day/month/year, for example 24/11/2026")
+		return about(f.Label, "Nhập %s theo dạng ngày/tháng/năm, ví dụ 24/11/2026",
+			"Enter %s as day/month/year, for example 24/11/2026")
 	case Integer:
 		return f.ranged("%s phải là số nguyên từ %s đến %s", "%s must be a whole number from %s to %s")
 	case Number:

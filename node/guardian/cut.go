@@ -55,7 +55,8 @@ func (s *Streamer) begin(st *state) error {
 		return err
 	}
 	*st = state{
-		Version: 1, Guardian: st.Guardian, Start: &r, Key: data, Recovery: sealing.ID(), Signer: id.Sign.Public().ID(), Head: v.Head(r.ID()),
+		Version: 1, Guardian: st.Guardian, Start: &r, Key: data, Recovery: sealing.ID(), Signer: id.Sign.Public().ID(),
+		Head:   v.Head(r.ID()),
 		Newest: max(st.newest(), v.Made),
 	}
 	s.log.Info("backup begins", "guardian", st.Guardian, "key", key.Number)
@@ -72,7 +73,10 @@ func sign(k *record.Key, label string, v any) (record.Record, error) {
 
 // cut makes the next segment of what was written since the last, false if there is nothing.
 func (s *Streamer) cut(ctx context.Context, st *state) (bool, error) {
-	seg := guardian.Segment{Version: 1, Office: s.cfg.Self, Stream: st.Head.Stream, Number: st.Head.Number + 1, Prev: st.Head.ID, Made: s.cfg.Now().Unix()}
+	seg := guardian.Segment{
+		Version: 1, Office: s.cfg.Self, Stream: st.Head.Stream, Number: st.Head.Number + 1, Prev: st.Head.ID,
+		Made: s.cfg.Now().Unix(),
+	}
 	rand.Read(seg.Salt[:])
 	key, err := segmentKey(st.Key, seg.Salt, seg.Number)
 	if err != nil {
@@ -93,7 +97,9 @@ func (s *Streamer) cut(ctx context.Context, st *state) (bool, error) {
 }
 
 // write writes the sealed rows into the segment's file, durably.
-func (s *Streamer) write(ctx context.Context, key seal.Key, seg *guardian.Segment, since uint64) (until uint64, rows int, err error) {
+func (s *Streamer) write(
+	ctx context.Context, key seal.Key, seg *guardian.Segment, since uint64,
+) (until uint64, rows int, err error) {
 	room := uint64(store.Reserve) // as long as acts are stored, they are backed up
 	if since == 0 {
 		room = reserve

@@ -106,7 +106,9 @@ func (w *world) keeper(name replication.Name, quota int64) *machine {
 
 func (m *machine) keep(quota int64) *keeping.Guardian {
 	g, err := keeping.Open(keeping.Config{
-		Dir: filepath.Join(m.dir, "kept"), Link: m.link, Resolver: m.w.book, Serves: func(n replication.Name) bool { return n != "stranger" },
+		Dir: filepath.Join(m.dir, "kept"), Link: m.link, Resolver: m.w.book, Serves: func(n replication.Name) bool {
+			return n != "stranger"
+		},
 		Key: m.keyFile(), Quota: quota, Reserve: 1,
 	})
 	m.w.fatal(err)
@@ -136,7 +138,8 @@ func (o *office) open() {
 	o.blobs, err = blob.Open(filepath.Join(o.dir, "blobs"))
 	o.w.fatal(err)
 	o.stream, err = guardian.New(guardian.Config{
-		Dir: filepath.Join(o.dir, "backup"), Self: o.name, Ring: identity.NewRing(o.id), Link: o.link, Key: o.keyFile(), Store: o.store, Blobs: o.blobs, Now: time.Now,
+		Dir: filepath.Join(o.dir, "backup"), Self: o.name, Ring: identity.NewRing(o.id), Link: o.link,
+		Key: o.keyFile(), Store: o.store, Blobs: o.blobs, Now: time.Now,
 		Guardians: func() []replication.Name { return append([]replication.Name(nil), o.w.keepers...) },
 		PutBack:   func(_ context.Context, until time.Time) error { o.copies = append(o.copies, until); return nil },
 	})
@@ -203,7 +206,8 @@ func (o *office) burn() *machine {
 
 func (m *machine) source(blobs *blob.Store) guardian.Source {
 	return guardian.Source{
-		Dir: filepath.Join(m.dir, "restore"), Self: m.name, Identity: m.id, Link: m.link, Guardians: m.w.keepers, Resolver: m.w.book, Blobs: blobs,
+		Dir: filepath.Join(m.dir, "restore"), Self: m.name, Identity: m.id, Link: m.link, Guardians: m.w.keepers,
+		Resolver: m.w.book, Blobs: blobs,
 	}
 }
 
@@ -228,8 +232,9 @@ func (m *machine) restore() (*office, guardian.Found) {
 
 func (m *machine) opening() guardian.Opening {
 	return guardian.Opening{
-		Dir: filepath.Join(m.dir, "restore"), Store: filepath.Join(m.dir, "store"), Self: m.name, Identity: m.id, Resolver: m.w.book,
-		Options: store.Options{NoMerging: true},
+		Dir: filepath.Join(m.dir, "restore"), Store: filepath.Join(m.dir, "store"), Self: m.name, Identity: m.id,
+		Resolver: m.w.book,
+		Options:  store.Options{NoMerging: true},
 	}
 }
 

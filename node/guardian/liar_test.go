@@ -73,8 +73,12 @@ func TestLyingGuardian(t *testing.T) {
 			"records swapped": func() map[string][]byte {
 				return map[string][]byte{records[2]: read(w, records[3]), records[3]: read(w, records[2])}
 			},
-			"the start of another office": func() map[string][]byte { return map[string][]byte{records[0]: read(w, foreign[0])} },
-			"a record of another office":  func() map[string][]byte { return map[string][]byte{records[3]: read(w, foreign[3])} },
+			"the start of another office": func() map[string][]byte {
+				return map[string][]byte{records[0]: read(w, foreign[0])}
+			},
+			"a record of another office": func() map[string][]byte {
+				return map[string][]byte{records[3]: read(w, foreign[3])}
+			},
 			"a signature altered": func() map[string][]byte {
 				b := read(w, records[1])
 				i := bytes.LastIndexByte(b, b[len(b)-200])

@@ -65,7 +65,8 @@ func (s Source) Fetch(ctx context.Context) (f Found, err error) {
 	errs := []error{ErrNoBackup}
 	for _, name := range s.Guardians {
 		h, err := s.newest(ctx, name)
-		for range askedAgain { // a bad line lets an attempt fail now and then, and another guardian may have only an old backup
+		// a bad line lets an attempt fail now and then, and another guardian may have only an old backup
+		for range askedAgain {
 			if err != nil && ctx.Err() == nil {
 				h, err = s.newest(ctx, name)
 			}
@@ -135,7 +136,8 @@ func (s Source) fetch(ctx context.Context, f *Found, best guardian.Head) error {
 	}
 	f.Segments, f.Until = len(b.segments), time.Unix(b.segments[len(b.segments)-1].Made, 0)
 	f.Request, err = wire.Marshal(recovery.Request{
-		Version: 1, Office: string(s.Self), Machine: s.Identity.Public(), Key: b.start.Recovery, Sealed: b.start.Province, Purpose: guardian.Purpose, Until: f.Until.Unix(),
+		Version: 1, Office: string(s.Self), Machine: s.Identity.Public(), Key: b.start.Recovery,
+		Sealed: b.start.Province, Purpose: guardian.Purpose, Until: f.Until.Unix(),
 	})
 	return err
 }
@@ -153,7 +155,8 @@ func (b *backup) verify(office replication.Name, r replication.Resolver) error {
 	for i, rec := range b.Records {
 		signer, err := replication.SignerOf(r, office, rec.Signer)
 		if err != nil || signer.Keys == nil {
-			return fmt.Errorf("record %d of the backup: signed by a key that was never this office's: %w", i, errors.Join(err, guardian.ErrMalformed))
+			return fmt.Errorf("record %d of the backup: signed by a key that was never this office's: %w", i,
+				errors.Join(err, guardian.ErrMalformed))
 		}
 		if i == 0 {
 			if err := rec.Verify(signer.Keys.Sign, guardian.StartLabel); err != nil {
@@ -306,7 +309,8 @@ func (o Opening) Open(ctx context.Context, answer []byte) (until time.Time, err 
 
 func (o Opening) open(ctx context.Context, key seal.Key) (until time.Time, err error) {
 	if store.Exists(o.Store) {
-		return until, fmt.Errorf("%s is there already: this node has begun to work; restore into the folder of a new one", o.Store)
+		return until, fmt.Errorf(
+			"%s is there already: this node has begun to work; restore into the folder of a new one", o.Store)
 	}
 	kept, err := os.ReadFile(filepath.Join(o.Dir, recordsFile))
 	if err != nil {

@@ -200,7 +200,8 @@ func (s *Streamer) recognise(ctx context.Context, st *state, heads []guardian.He
 	if known := st.newest(); known > 0 {
 		until = time.Unix(known, 0)
 	}
-	s.log.Warn("this folder is an old copy: the guardian has a newer backup than it remembers", "guardian", st.Guardian, "until", until)
+	s.log.Warn("this folder is an old copy: the guardian has a newer backup than it remembers", "guardian",
+		st.Guardian, "until", until)
 	if s.cfg.PutBack != nil {
 		if err := s.cfg.PutBack(ctx, until); err != nil {
 			return err

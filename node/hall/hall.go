@@ -81,7 +81,9 @@ func (q Queue) Take(line uint8, priority bool, at int64) (Ticket, error) {
 
 // Waiting are those of some lines who wait, in the order in which they are called.
 func (q Queue) Waiting(lines ...uint8) Queue {
-	out := slices.DeleteFunc(slices.Clone(q), func(t Ticket) bool { return !t.waits() || !slices.Contains(lines, t.Line) })
+	out := slices.DeleteFunc(slices.Clone(q), func(t Ticket) bool {
+		return !t.waits() || !slices.Contains(lines, t.Line)
+	})
 	slices.SortFunc(out, func(a, b Ticket) int {
 		if a.Priority != b.Priority {
 			if a.Priority {

@@ -52,12 +52,14 @@ func TestAnEndedDossierIsFoundAtTheSuccessor(t *testing.T) {
 	n, who := p.Offices[moi], p.Officer(moi)
 	for _, words := range []string{code, h.State.Submission.Code, "nguyen thi anh"} {
 		page, err := n.Lists.List(ctx, who, view.Filter{Search: words})
-		if i := slices.IndexFunc(page.Lines, func(l view.Line) bool { return l.Code == code }); err != nil || i < 0 || page.Lines[i].Root.Code != moi || page.Lines[i].Overdue {
+		if i := slices.IndexFunc(page.Lines, func(l view.Line) bool { return l.Code == code }); err != nil || i < 0 ||
+			page.Lines[i].Root.Code != moi || page.Lines[i].Overdue {
 			t.Errorf("looked for %q: %+v %v", words, page, err)
 		}
 	}
 	v, err := n.Desk.Dossier(ctx, who, h.State.Chain)
-	if err != nil || v.Status != dossier.StatusReturned || v.EndedAt.Code != xa || v.Office.Code != moi || len(v.Results) != 1 || !v.Results[0].Here || !v.Papers[0].Here {
+	if err != nil || v.Status != dossier.StatusReturned || v.EndedAt.Code != xa || v.Office.Code != moi ||
+		len(v.Results) != 1 || !v.Results[0].Here || !v.Papers[0].Here {
 		t.Fatalf("at the successor's desk: %+v %v", v, err)
 	}
 	for _, a := range v.Allowed {
@@ -74,7 +76,8 @@ func TestAnEndedDossierIsFoundAtTheSuccessor(t *testing.T) {
 			p.CheckKeptResult(n, c, code)
 		}
 	}
-	if v, err := n.Portal.MyDossier(ctx, c, refused); err != nil || v.Status != dossier.StatusRefused || v.Reason == "" || v.Office.Code != moi {
+	if v, err := n.Portal.MyDossier(ctx, c, refused); err != nil || v.Status != dossier.StatusRefused ||
+		v.Reason == "" || v.Office.Code != moi {
 		t.Errorf("what was refused: %s of %s, %v", v.Status, v.Office.Code, err)
 	}
 	p.SameEverywhere(h.State.Chain)
@@ -100,7 +103,8 @@ func TestTheUnfinishedGoesFirst(t *testing.T) {
 	p.Now = p.Now.Add(time.Hour)
 	arrived(p, old, c)
 	must(t, old.Giver.GiveAll(ctx))
-	if got, want := kindsFor(p, old, moi), slices.Concat([]string{"hand_over", "hand_over"}, slices.Repeat([]string{"ended"}, atOnce)); !slices.Equal(got, want) {
+	if got, want := kindsFor(p, old, moi), slices.Concat([]string{"hand_over", "hand_over"},
+		slices.Repeat([]string{"ended"}, atOnce)); !slices.Equal(got, want) {
 		t.Errorf("in the outbox: %v", got)
 	}
 	for range 3 {
@@ -169,7 +173,8 @@ func TestEndedDossiersOutliveReformsAndLosses(t *testing.T) {
 	}
 	p.Report()
 	heir, who := p.Offices[moi], p.Officer(moi)
-	if v, err := heir.Desk.Dossier(ctx, who, kid); err != nil || v.EndedAt.Code != huyen || v.Status != dossier.StatusReported || !v.Results[0].Here {
+	if v, err := heir.Desk.Dossier(ctx, who, kid); err != nil || v.EndedAt.Code != huyen ||
+		v.Status != dossier.StatusReported || !v.Results[0].Here {
 		t.Errorf("the district's part: %+v %v", v, err)
 	}
 	p.CheckKeptResult(heir, c, code)
@@ -182,7 +187,8 @@ func TestEndedDossiersOutliveReformsAndLosses(t *testing.T) {
 		t.Errorf("handed on: %+v", v)
 	}
 	last := p.Offices[bien]
-	if v, err := last.Desk.Dossier(ctx, p.Officer(bien), h.State.Chain); err != nil || v.EndedAt.Code != xa || v.Office.Code != bien || !v.Results[0].Here || v.Papers[0].Here {
+	if v, err := last.Desk.Dossier(ctx, p.Officer(bien), h.State.Chain); err != nil || v.EndedAt.Code != xa ||
+		v.Office.Code != bien || !v.Results[0].Here || v.Papers[0].Here {
 		t.Errorf("at the last successor: %+v %v", v, err)
 	}
 	p.SameEverywhere(h.State.Chain)
@@ -197,7 +203,8 @@ func TestOnlyWhatHasEndedIsKept(t *testing.T) {
 	p.Carry()
 	p.CloseOffices(map[directory.OfficeCode]directory.OfficeCode{xa: moi})
 	body := content.HandOver{Chain: ledger.Records(h.Chain)}
-	if r, err := p.Send(xa, moi, content.KindEnded, body, h.State.Submission.Attachments...); err != nil || r.Refusal != replication.Unwelcome {
+	if r, err := p.Send(xa, moi, content.KindEnded, body, h.State.Submission.Attachments...); err != nil ||
+		r.Refusal != replication.Unwelcome {
 		t.Errorf("an unfinished chain: %+v %v", r, err)
 	}
 	q := officetest.NewProvince(t)

@@ -47,7 +47,8 @@ func TestWhatAClosedOfficeHadReachesItsResult(t *testing.T) {
 	p.CloseOffices(map[directory.OfficeCode]directory.OfficeCode{xa: moi})
 	must(t, p.Offices[huyen].Acts.Receive(ctx, leader, asked.ID, "d1"))
 	p.HandOver(xa, moi)
-	if v := p.Offices[xa].Closure(); v.Left != 0 || v.UnderWay != 1 || v.Taken != 0 || v.Decision != "NQ 1667/NQ-UBTVQH15" {
+	if v := p.Offices[xa].Closure(); v.Left != 0 || v.UnderWay != 1 || v.Taken != 0 ||
+		v.Decision != "NQ 1667/NQ-UBTVQH15" {
 		t.Errorf("under way: %+v", v)
 	}
 	if who := holders(p, h.State.Chain); len(who) != 0 {
@@ -58,11 +59,13 @@ func TestWhatAClosedOfficeHadReachesItsResult(t *testing.T) {
 			t.Errorf("under way, seen at %s: %s, fresh %v, %v", at, v.Office.Code, v.Fresh, err)
 		}
 	}
-	if err := p.Offices[xa].Acts.Return(ctx, p.Officer(xa), h.State.Chain, dossier.AtDesk, "x"); !officetest.Forbidden(err, dossier.RuleHandedOver) {
+	if err := p.Offices[xa].Acts.Return(ctx, p.Officer(xa), h.State.Chain, dossier.AtDesk,
+		"x"); !officetest.Forbidden(err, dossier.RuleHandedOver) {
 		t.Errorf("the former office goes on: %v", err)
 	}
 	result := blob.Upload{Name: "quyết định.pdf", Body: bytes.NewReader(officetest.PDF)}
-	must(t, p.Offices[huyen].Acts.Decide(ctx, leader, asked.ID, dossier.Approved, "", &result, "d2"), p.Offices[huyen].Acts.Report(ctx, leader, asked.ID, "", "d3"))
+	must(t, p.Offices[huyen].Acts.Decide(ctx, leader, asked.ID, dossier.Approved, "", &result, "d2"),
+		p.Offices[huyen].Acts.Report(ctx, leader, asked.ID, "", "d3"))
 	p.Offices[xa].ReceiptsToLose = 1 // the receipt for the hand-over
 	for p.Carry() > 0 {
 	}
@@ -94,14 +97,16 @@ func endedAt(p *officetest.Province, c premises.Citizen, code string, was dossie
 	t, ctx := p.T, p.T.Context()
 	for at, n := range p.Offices {
 		v, err := n.Portal.MyDossier(ctx, c, code)
-		if err != nil || !v.Fresh || v.Status != dossier.StatusReturned || v.Office.Code != moi || len(v.Results) != 1 || v.Due.Time().Unix() != was.Due {
+		if err != nil || !v.Fresh || v.Status != dossier.StatusReturned || v.Office.Code != moi ||
+			len(v.Results) != 1 || v.Due.Time().Unix() != was.Due {
 			t.Errorf("seen at %s: %+v %v", at, v, err)
 		}
 		kinds := map[act.Kind]directory.OfficeCode{}
 		for _, e := range v.History {
 			kinds[e.Kind] = e.Office.Code
 		}
-		if kinds[act.Accepted] != xa || kinds[act.HandedOver] != xa || kinds[act.Taken] != moi || kinds[act.Returned] != moi {
+		if kinds[act.Accepted] != xa || kinds[act.HandedOver] != xa || kinds[act.Taken] != moi ||
+			kinds[act.Returned] != moi {
 			t.Errorf("the history at %s: %+v", at, v.History)
 		}
 		if tr, err := n.Portal.Track(ctx, code, "4567"); err != nil || tr.Status != dossier.StatusReturned ||
@@ -237,7 +242,9 @@ func TestADecisionPublishedLate(t *testing.T) {
 // fullSpool has no room left.
 type fullSpool struct{ office.Spool }
 
-func (fullSpool) Pack(spool.Draft, *record.Key, *seal.PublicKey, []byte, []replication.File) (replication.Parcel, error) {
+func (fullSpool) Pack(
+	spool.Draft, *record.Key, *seal.PublicKey, []byte, []replication.File,
+) (replication.Parcel, error) {
 	return replication.Parcel{}, syscall.ENOSPC
 }
 
@@ -279,7 +286,8 @@ func TestADividedOffice(t *testing.T) {
 	p.CloseOffices(nil)
 	p.Closed[xa] = []directory.OfficeCode{moi, bien}
 	for what, wrong := range map[string][]string{
-		"one unknown here": {codes[0], "H32.22327-261125-0099"}, "no code": {codes[0], "hồ sơ"}, "too many": slices.Repeat(codes, handover.MaxHandedOver),
+		"one unknown here": {codes[0], "H32.22327-261125-0099"}, "no code": {codes[0], "hồ sơ"},
+		"too many": slices.Repeat(codes, handover.MaxHandedOver),
 	} {
 		if err := n.Giver.Give(ctx, p.Admin(xa), moi, wrong); directory.CodeOf(err) != directory.Invalid {
 			t.Errorf("%s: %v", what, err)

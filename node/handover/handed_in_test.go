@@ -78,8 +78,10 @@ func seenEverywhere(
 	p.T.Helper()
 	for seen, n := range p.Offices {
 		v, err := n.Portal.MyDossier(p.T.Context(), c, alias)
-		if err != nil || !v.Fresh || v.Status != want || v.Office.Code != at || v.Holder.Code != at || v.Alias != alias || v.Accepted.IsZero() != (want == dossier.StatusSubmitted) {
-			p.T.Errorf("%s, seen at %s: %s of %s, fresh %v, accepted %s, %v", alias, seen, v.Status, v.Office.Code, v.Fresh, v.Accepted.Time(), err)
+		if err != nil || !v.Fresh || v.Status != want || v.Office.Code != at || v.Holder.Code != at ||
+			v.Alias != alias || v.Accepted.IsZero() != (want == dossier.StatusSubmitted) {
+			p.T.Errorf("%s, seen at %s: %s of %s, fresh %v, accepted %s, %v", alias, seen, v.Status, v.Office.Code,
+				v.Fresh, v.Accepted.Time(), err)
 		}
 		if !slices.ContainsFunc(v.History, func(e sheet.Event) bool {
 			return e.Kind == act.Taken && e.Office.Code == at
@@ -91,7 +93,10 @@ func seenEverywhere(
 			p.T.Errorf("%s, tracked at %s: %+v %v", alias, seen, tr, err)
 		}
 		list, _, err := n.Portal.MyDossiers(p.T.Context(), c)
-		if i := slices.IndexFunc(list, func(m view.Track) bool { return m.Alias == alias || m.Code == alias }); err != nil || i < 0 || list[i].Status != want || list[i].Office.Code != at {
+		if i := slices.IndexFunc(list, func(m view.Track) bool {
+			return m.Alias == alias ||
+				m.Code == alias
+		}); err != nil || i < 0 || list[i].Status != want || list[i].Office.Code != at {
 			p.T.Errorf("%s in the list at %s: %+v %v", alias, seen, list, err)
 		}
 	}
@@ -106,7 +111,8 @@ func toItsResult(p *officetest.Province, c premises.Citizen, alias string) {
 	p.Carry()
 	kid := p.Offices[huyen].Only(ledger.BucketArrived).Chain
 	result := blob.Upload{Name: "quyết định.pdf", Body: bytes.NewReader(officetest.PDF)}
-	must(p.T, p.Offices[huyen].Acts.Receive(ctx, leader, kid, "r"+alias), p.Offices[huyen].Acts.Decide(ctx, leader, kid, dossier.Approved, "", &result, "d"+alias),
+	must(p.T, p.Offices[huyen].Acts.Receive(ctx, leader, kid, "r"+alias),
+		p.Offices[huyen].Acts.Decide(ctx, leader, kid, dossier.Approved, "", &result, "d"+alias),
 		p.Offices[huyen].Acts.Report(ctx, leader, kid, "", "e"+alias))
 	p.Carry()
 	must(p.T, n.Acts.Return(ctx, who, chain, dossier.Electronic, "h"+alias))
@@ -139,7 +145,8 @@ func TestASubmissionIsHandedOnAndRefused(t *testing.T) {
 	}
 	p.Report()
 	for at, n := range p.Offices {
-		if v, err := n.Portal.MyDossier(ctx, c, alias); err != nil || v.Status != dossier.StatusRefused || v.Reason == "" || !v.Accepted.IsZero() {
+		if v, err := n.Portal.MyDossier(ctx, c, alias); err != nil || v.Status != dossier.StatusRefused ||
+			v.Reason == "" || !v.Accepted.IsZero() {
 			t.Errorf("seen at %s: %s %q %v", at, v.Status, v.Reason, err)
 		}
 	}

@@ -24,7 +24,8 @@ func TestExtrasSayWhatTheyAre(t *testing.T) {
 		first string
 		want  Extra
 	}{
-		{store.RowRoot, string(first), Extra{Bill: bill}}, {store.RowChild, "H32.22327-261124-0001", Extra{Asked: "H32.22327-261124-0001"}},
+		{store.RowRoot, string(first), Extra{Bill: bill}},
+		{store.RowChild, "H32.22327-261124-0001", Extra{Asked: "H32.22327-261124-0001"}},
 		{store.RowSubmission, "twin", Extra{SharesCode: true}}, {store.RowSubmission, "", Extra{}},
 	} {
 		for _, b := range [][]byte{[]byte(c.first), c.want.Pack()} {

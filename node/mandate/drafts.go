@@ -21,7 +21,9 @@ func (ac *Access) elsewhere(ctx context.Context, roles []premises.Citizen) (all 
 }
 
 // Bring moves a giver's draft here from the office where a colleague wrote it, and returns its id here.
-func (ac *Access) Bring(ctx context.Context, c premises.Citizen, giver directory.AccountID, id string) (string, error) {
+func (ac *Access) Bring(
+	ctx context.Context, c premises.Citizen, giver directory.AccountID, id string,
+) (string, error) {
 	roles, err := ac.rolesFor(ctx, c, giver)
 	if err != nil {
 		return "", err

@@ -68,7 +68,8 @@ func (m MailServer) dial(ctx context.Context, u *url.URL) (net.Conn, *hearing, e
 	if u.Scheme == "smtps" {
 		port = "465"
 	}
-	conn, err := (&net.Dialer{Timeout: dialTime}).DialContext(ctx, "tcp", net.JoinHostPort(u.Hostname(), cmp.Or(u.Port(), port)))
+	conn, err := (&net.Dialer{Timeout: dialTime}).DialContext(ctx, "tcp",
+		net.JoinHostPort(u.Hostname(), cmp.Or(u.Port(), port)))
 	if err != nil {
 		return nil, nil, err
 	}
@@ -201,7 +202,9 @@ func (l *mailLine) refused(err error, address bool) error {
 		return fmt.Errorf("mail server: %w", err)
 	}
 	detail := enhanced.FindString(e.Msg)
-	r := &Refusal{Code: strings.TrimSpace(fmt.Sprint(e.Code, " ", detail)), Final: address && unknown(e.Code, detail), words: e.Msg}
+	r := &Refusal{
+		Code: strings.TrimSpace(fmt.Sprint(e.Code, " ", detail)), Final: address && unknown(e.Code, detail), words: e.Msg,
+	}
 	if e.Code == 421 {
 		return fmt.Errorf("mail server: it hangs up with %s", r.Code)
 	}
@@ -216,7 +219,8 @@ func unknown(code int, detail string) bool {
 	if detail == "" {
 		return code >= 550 && code <= 553
 	}
-	return detail != "5.1.7" && detail != "5.1.8" && (strings.HasPrefix(detail, "5.1.") || strings.HasPrefix(detail, "5.2."))
+	return detail != "5.1.7" && detail != "5.1.8" &&
+		(strings.HasPrefix(detail, "5.1.") || strings.HasPrefix(detail, "5.2."))
 }
 
 // enhanced is the second code of an answer (RFC 3463).

@@ -79,7 +79,8 @@ const (
 var names = map[News]string{
 	PartReady: "part", DutySet: "duty", Resumed: "resumed",
 	Filed:    "filed",
-	Accepted: "accepted", Refused: "refused", Asked: "asked", Completed: "completed", Extended: "extended", Ready: "ready", Returned: "returned",
+	Accepted: "accepted", Refused: "refused", Asked: "asked", Completed: "completed", Extended: "extended",
+	Ready: "ready", Returned: "returned",
 	Stopped: "stopped", Moved: "moved", Arrived: "arrived", Amended: "amended", trial: "trial",
 	Reopened: "reopened", Complaint: "complaint",
 }

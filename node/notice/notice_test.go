@@ -26,7 +26,8 @@ import (
 )
 
 var asked = notice.Notice{
-	Event: digest.Of([]byte("asked")), At: time.Date(2026, 11, 25, 9, 0, 0, 0, directory.Zone), News: notice.Asked, Lang: text.VI,
+	Event: digest.Of([]byte("asked")), At: time.Date(2026, 11, 25, 9, 0, 0, 0, directory.Zone), News: notice.Asked,
+	Lang: text.VI,
 	Code: "H32.22693-261118-0001", Office: "Ủy ban nhân dân xã Diên An", Desk: "Thôn Phú Ân Nam 2 · 0258 3850 123",
 	Until: time.Date(2026, 12, 4, 17, 0, 0, 0, directory.Zone), Portal: "https://dien-an.example.vn",
 }
@@ -78,8 +79,9 @@ func certified(t *testing.T) (*tls.Config, string) {
 		t.Fatal(err)
 	}
 	c := &x509.Certificate{
-		SerialNumber: big.NewInt(1), NotAfter: time.Now().Add(time.Hour), DNSNames: []string{"mail.test"}, IPAddresses: []net.IP{net.IPv4(127, 0, 0, 1)},
-		IsCA: true, BasicConstraintsValid: true,
+		SerialNumber: big.NewInt(1), NotAfter: time.Now().Add(time.Hour), DNSNames: []string{"mail.test"},
+		IPAddresses: []net.IP{net.IPv4(127, 0, 0, 1)},
+		IsCA:        true, BasicConstraintsValid: true,
 	}
 	der, err := x509.CreateCertificate(rand.Reader, c, c, key.Public(), key)
 	if err != nil {
@@ -108,8 +110,12 @@ func TestAMessageArrivesAsItWasWritten(t *testing.T) {
 	for _, mechanism := range []string{"PLAIN", "LOGIN"} {
 		certificate, roots := certified(t)
 		l := listen(t)
-		got := taken(t, &mailbox.Box{User: "dien-an", Secret: "bí mật", Mechanism: mechanism}, tls.NewListener(l, certificate))
-		server := notice.MailServer{Server: "smtps://" + l.Addr().String(), From: "motcua@dien-an.example.vn", User: "dien-an", Secret: write(t, "secret", "bí mật\n"), Roots: roots}
+		got := taken(t, &mailbox.Box{User: "dien-an", Secret: "bí mật", Mechanism: mechanism},
+			tls.NewListener(l, certificate))
+		server := notice.MailServer{
+			Server: "smtps://" + l.Addr().String(), From: "motcua@dien-an.example.vn", User: "dien-an",
+			Secret: write(t, "secret", "bí mật\n"), Roots: roots,
+		}
 		line, err := open(t, notice.Settings{Mail: &server}, notice.Email)
 		if err != nil {
 			t.Fatal(err)
@@ -123,14 +129,17 @@ func TestAMessageArrivesAsItWasWritten(t *testing.T) {
 			t.Fatalf("%s: %d messages, want 2 with one identity: %+v", mechanism, len(*got), *got)
 		}
 		m := (*got)[0]
-		if m.Subject != "Hồ sơ H32.22693-261118-0001 cần bổ sung, chậm nhất ngày 04/12/2026" || m.Text != strings.ReplaceAll(asked.Text(), "\n", "\r\n") && m.Text != asked.Text() {
+		if m.Subject != "Hồ sơ H32.22693-261118-0001 cần bổ sung, chậm nhất ngày 04/12/2026" ||
+			m.Text != strings.ReplaceAll(asked.Text(), "\n", "\r\n") && m.Text != asked.Text() {
 			t.Errorf("subject %q, text %q", m.Subject, m.Text)
 		}
 		from, err := m.Header.AddressList("From")
-		if err != nil || from[0].Name != asked.Office || from[0].Address != server.From || m.From != server.From || m.To != "an@vidu.vn" {
+		if err != nil || from[0].Name != asked.Office || from[0].Address != server.From || m.From != server.From ||
+			m.To != "an@vidu.vn" {
 			t.Errorf("from %v %v, in the envelope %s to %s", from, err, m.From, m.To)
 		}
-		if at, err := m.Header.Date(); err != nil || !at.Equal(asked.At) || m.Header.Get("Auto-Submitted") != "auto-generated" {
+		if at, err := m.Header.Date(); err != nil || !at.Equal(asked.At) ||
+			m.Header.Get("Auto-Submitted") != "auto-generated" {
 			t.Errorf("dated %s, %v: %v", at, err, m.Header)
 		}
 	}
@@ -141,20 +150,24 @@ func TestNothingGoesInClear(t *testing.T) {
 	certificate, roots := certified(t)
 	l := listen(t)
 	taken(t, &mailbox.Box{}, tls.NewListener(l, certificate))
-	if _, err := open(t, notice.Settings{Mail: &notice.MailServer{Server: "smtps://" + l.Addr().String(), From: "a@b.vn"}}, notice.Email); err == nil {
+	if _, err := open(t, notice.Settings{Mail: &notice.MailServer{Server: "smtps://" + l.Addr().String(),
+		From: "a@b.vn"}}, notice.Email); err == nil {
 		t.Error("a certificate that nobody vouches for is believed")
 	}
-	if _, err := open(t, notice.Settings{Mail: &notice.MailServer{Server: "smtps://" + l.Addr().String(), From: "a@b.vn", Roots: roots}}, notice.Email); err != nil {
+	if _, err := open(t, notice.Settings{Mail: &notice.MailServer{Server: "smtps://" + l.Addr().String(),
+		From: "a@b.vn", Roots: roots}}, notice.Email); err != nil {
 		t.Error(err)
 	}
 	plain := listen(t)
 	taken(t, &mailbox.Box{}, plain)
-	if _, err := open(t, notice.Settings{Mail: &notice.MailServer{Server: "smtp://" + plain.Addr().String(), From: "a@b.vn", Roots: roots}}, notice.Email); err == nil || !strings.Contains(err.Error(), "STARTTLS") {
+	if _, err := open(t, notice.Settings{Mail: &notice.MailServer{Server: "smtp://" + plain.Addr().String(),
+		From: "a@b.vn", Roots: roots}}, notice.Email); err == nil || !strings.Contains(err.Error(), "STARTTLS") {
 		t.Errorf("a server without encryption: %v", err)
 	}
 	later := listen(t)
 	got := taken(t, &mailbox.Box{TLS: certificate, User: "a", Secret: "b"}, later)
-	line, err := open(t, notice.Settings{Mail: &notice.MailServer{Server: "smtp://" + later.Addr().String(), From: "a@b.vn", Roots: roots, User: "a", Secret: write(t, "secret", "b")}}, notice.Email)
+	line, err := open(t, notice.Settings{Mail: &notice.MailServer{Server: "smtp://" + later.Addr().String(),
+		From: "a@b.vn", Roots: roots, User: "a", Secret: write(t, "secret", "b")}}, notice.Email)
 	if err != nil || line.Send(t.Context(), "an@vidu.vn", asked) != nil || len(*got) != 1 {
 		t.Errorf("by STARTTLS: %v", err)
 	}
@@ -189,7 +202,8 @@ func TestARefusalIsOfOneMessage(t *testing.T) {
 		}[to]
 	}, Take: func(mailbox.Message) error { return text }}
 	serve(t, b, l)
-	line, err := open(t, notice.Settings{Mail: &notice.MailServer{Server: "smtp://" + l.Addr().String(), From: "a@b.vn"}}, notice.Email)
+	line, err := open(t, notice.Settings{Mail: &notice.MailServer{Server: "smtp://" + l.Addr().String(),
+		From: "a@b.vn"}}, notice.Email)
 	if err != nil {
 		t.Fatal(err)
 	}
@@ -214,7 +228,8 @@ func TestARefusalIsOfOneMessage(t *testing.T) {
 		t.Error("a refusal spoilt the line")
 	}
 	err = line.Send(t.Context(), "late@vidu.vn", asked)
-	if _, ok := errors.AsType[*notice.Refusal](err); ok || err == nil || strings.Contains(err.Error(), "vidu") || !strings.Contains(err.Error(), "421 4.3.2") {
+	if _, ok := errors.AsType[*notice.Refusal](err); ok || err == nil || strings.Contains(err.Error(), "vidu") ||
+		!strings.Contains(err.Error(), "421 4.3.2") {
 		t.Errorf("a server that hangs up: %v", err)
 	}
 	b.Cut()
@@ -243,7 +258,8 @@ func TestAnAnswerHasAnEnd(t *testing.T) {
 		}
 		said <- n
 	}()
-	_, err := open(t, notice.Settings{Mail: &notice.MailServer{Server: "smtp://" + l.Addr().String(), From: "a@b.vn"}}, notice.Email)
+	_, err := open(t, notice.Settings{Mail: &notice.MailServer{Server: "smtp://" + l.Addr().String(), From: "a@b.vn"}},
+		notice.Email)
 	if n := <-said; err == nil || !strings.Contains(err.Error(), "no end") || n >= 64<<20 {
 		t.Errorf("after %d bytes: %v", n, err)
 	}
@@ -271,7 +287,8 @@ func answered(t *testing.T, command string, answer func(*textproto.Conn)) notice
 			s.PrintfLine("250 go on")
 		}
 	}()
-	line, err := open(t, notice.Settings{Mail: &notice.MailServer{Server: "smtp://" + l.Addr().String(), From: "dien-an@khanhhoa.example.vn"}}, notice.Email)
+	line, err := open(t, notice.Settings{Mail: &notice.MailServer{Server: "smtp://" + l.Addr().String(),
+		From: "dien-an@khanhhoa.example.vn"}}, notice.Email)
 	if err != nil {
 		t.Fatal(err)
 	}
@@ -319,20 +336,23 @@ func TestAnSMSGoesToTheGateway(t *testing.T) {
 	srv := httptest.NewServer(b)
 	defer srv.Close()
 	send := func(secret string) error {
-		line, err := open(t, notice.Settings{SMS: &notice.Gateway{URL: srv.URL + "/sms", Secret: write(t, "token", secret)}}, notice.SMS)
+		line, err := open(t, notice.Settings{SMS: &notice.Gateway{URL: srv.URL + "/sms",
+			Secret: write(t, "token", secret)}}, notice.SMS)
 		if err != nil {
 			return err
 		}
 		return line.Send(t.Context(), "0905123456", asked)
 	}
-	if err := send("khóa"); err != nil || len(got) != 1 || got[0].To != "84905123456" || got[0].ID != asked.ID() || got[0].Text != asked.Short() {
+	if err := send("khóa"); err != nil || len(got) != 1 || got[0].To != "84905123456" || got[0].ID != asked.ID() ||
+		got[0].Text != asked.Short() {
 		t.Errorf("%+v %v", got, err)
 	}
 	if err := send("sai"); err == nil || errors.As(err, new(*notice.Refusal)) {
 		t.Errorf("a wrong token: %v", err)
 	}
 	fault = &textproto.Error{Code: 422, Msg: "no such number 84905123456"}
-	if r, ok := errors.AsType[*notice.Refusal](send("khóa")); !ok || !r.Final || !strings.Contains(notice.Explain(r), "no such number") {
+	if r, ok := errors.AsType[*notice.Refusal](send("khóa")); !ok || !r.Final ||
+		!strings.Contains(notice.Explain(r), "no such number") {
 		t.Errorf("a bad number: %+v", r)
 	}
 	fault = errors.New("busy")
@@ -353,7 +373,8 @@ func TestWordsOfEveryNews(t *testing.T) {
 					t.Errorf("%s, %s: %s", l, news, s)
 				}
 			}
-			if len(short) > 160 || strings.Trim(short, " ,.:/-0123456789abcdefghijklmnopqrstuvwxyzABCDEFGHIJKLMNOPQRSTUVWXYZ") != "" {
+			if len(short) > 160 ||
+				strings.Trim(short, " ,.:/-0123456789abcdefghijklmnopqrstuvwxyzABCDEFGHIJKLMNOPQRSTUVWXYZ") != "" {
 				t.Errorf("%s, %s: no SMS of one part: %q", l, news, short)
 			}
 			if got := notice.ParseNews(news.String()); got != news {
@@ -361,8 +382,9 @@ func TestWordsOfEveryNews(t *testing.T) {
 			}
 		}
 	}
-	if got, want := asked.Short(), "UBND xa Dien An: Ho so H32.22693-261118-0001 can bo sung, cham nhat ngay 04/12/2026. "+
-		"Gui qua mang hoac tai quay. Xem: https://dien-an.example.vn/vi/track"; got != want {
+	if got, want := asked.Short(),
+		"UBND xa Dien An: Ho so H32.22693-261118-0001 can bo sung, cham nhat ngay 04/12/2026. "+
+			"Gui qua mang hoac tai quay. Xem: https://dien-an.example.vn/vi/track"; got != want {
 		t.Errorf("%q, want %q", got, want)
 	}
 	if notice.SMS.Reachable("02583850123") || !notice.SMS.Reachable("0905123456") || notice.Email.Reachable("") {

@@ -85,7 +85,8 @@ func (m MailServer) validate() error {
 		return checkFolder(dir)
 	}
 	u, err := url.Parse(m.Server)
-	if err != nil || u.Scheme != "smtp" && u.Scheme != "smtps" || u.Hostname() == "" || u.User != nil || strings.Trim(u.Path, "/") != "" {
+	if err != nil || u.Scheme != "smtp" && u.Scheme != "smtps" || u.Hostname() == "" || u.User != nil ||
+		strings.Trim(u.Path, "/") != "" {
 		return fmt.Errorf("mail server %q: want smtps://HOST:465 or smtp://HOST:587", m.Server)
 	}
 	if a, err := mail.ParseAddress(m.From); err != nil || a.Address != m.From {
@@ -107,7 +108,8 @@ func (g Gateway) validate() error {
 		return checkFolder(dir)
 	}
 	u, err := url.Parse(g.URL)
-	if err != nil || u.Hostname() == "" || u.User != nil || u.Scheme != "https" && (u.Scheme != "http" || !local(u.Hostname())) {
+	if err != nil || u.Hostname() == "" || u.User != nil ||
+		u.Scheme != "https" && (u.Scheme != "http" || !local(u.Hostname())) {
 		return fmt.Errorf("SMS gateway %q: want https://HOST/PATH", g.URL)
 	}
 	return readable(g.Secret, g.Roots)

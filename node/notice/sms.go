@@ -36,7 +36,8 @@ func (g Gateway) open(context.Context) (Line, error) {
 	}
 	return &smsLine{g.URL, token, &http.Client{
 		Timeout: smsTime, Transport: &http.Transport{TLSClientConfig: c, Proxy: http.ProxyFromEnvironment},
-		CheckRedirect: func(*http.Request, []*http.Request) error { return http.ErrUseLastResponse }, // the token is for this address alone
+		// the token is for this address alone
+		CheckRedirect: func(*http.Request, []*http.Request) error { return http.ErrUseLastResponse },
 	}}, nil
 }
 
@@ -99,5 +100,6 @@ func (c Channel) Reachable(to string) bool {
 	if c == Email {
 		return directory.Mailable(to)
 	}
-	return len(to) == 10 && to[0] == '0' && strings.ContainsRune("35789", rune(to[1])) && strings.Trim(to, "0123456789") == ""
+	return len(to) == 10 && to[0] == '0' && strings.ContainsRune("35789", rune(to[1])) &&
+		strings.Trim(to, "0123456789") == ""
 }

@@ -126,5 +126,8 @@ func gsm(s string) string {
 
 // Trial is a notice about nothing, to try the settings. No two are the same.
 func Trial(l text.Lang, office, portal string, at time.Time) Notice {
-	return Notice{Event: digest.Of([]byte(at.String())), At: at, News: trial, Lang: l, Code: "THU-0000", Office: office, Portal: portal}
+	return Notice{
+		Event: digest.Of([]byte(at.String())), At: at, News: trial, Lang: l, Code: "THU-0000", Office: office,
+		Portal: portal,
+	}
 }

@@ -55,7 +55,9 @@ func tells(p *officetest.Province) *letterbox {
 }
 
 func (b *letterbox) settle(sms *notice.Gateway) {
-	b.post.Set(notice.Settings{Mail: &notice.MailServer{Server: "smtp://" + b.mail.Addr().String(), From: "motcua@xa.example.vn"}, SMS: sms})
+	b.post.Set(notice.Settings{
+		Mail: &notice.MailServer{Server: "smtp://" + b.mail.Addr().String(), From: "motcua@xa.example.vn"}, SMS: sms,
+	})
 }
 
 func (b *letterbox) listen() {
@@ -117,7 +119,8 @@ func toldAt(n *officetest.Node, code string) []notify.ToldView {
 func TestAnApplicantIsToldWhatConcernsHim(t *testing.T) {
 	p := officetest.NewProvince(t)
 	b := tells(p)
-	ctx, root, district, officer, leader, c := t.Context(), p.Offices[xa], p.Offices[huyen], p.Officer(xa), p.Officer(huyen), addressed(p)
+	ctx, root, district, officer, leader, c := t.Context(), p.Offices[xa], p.Offices[huyen], p.Officer(xa),
+		p.Officer(huyen), addressed(p)
 	alias := p.Submit(bien, c)
 	p.Carry()
 	code, err := root.Acts.Accept(ctx, officer, alias, "a")
@@ -129,7 +132,8 @@ func TestAnApplicantIsToldWhatConcernsHim(t *testing.T) {
 		root.Acts.Ask(ctx, officer, chain, officetest.Demand(officetest.NoForm), "b"))
 	tellAll(root, ctx)
 	tellAll(root, ctx)
-	b.says("anh@vidu.vn Hồ sơ "+code+" cần bổ sung, chậm nhất ngày 04/12/2026", "84901234567 UBND phuong Vinh Hoa: Ho so "+code+" can bo sung")
+	b.says("anh@vidu.vn Hồ sơ "+code+" cần bổ sung, chậm nhất ngày 04/12/2026",
+		"84901234567 UBND phuong Vinh Hoa: Ho so "+code+" can bo sung")
 	p.Carry()
 	p.Report()
 	p.Replies(bien, c, code)
@@ -141,7 +145,8 @@ func TestAnApplicantIsToldWhatConcernsHim(t *testing.T) {
 	kid := district.Only(ledger.BucketArrived).Chain
 	result := blob.Upload{Name: "qđ.pdf", Body: bytes.NewReader(officetest.PDF)}
 	p.Now = time.Date(2026, 11, 25, 22, 0, 0, 0, directory.Zone)
-	must(t, district.Acts.Receive(ctx, leader, kid, "e"), district.Acts.Decide(ctx, leader, kid, dossier.Approved, "", &result, "f"), district.Acts.Report(ctx, leader, kid, "", "g"))
+	must(t, district.Acts.Receive(ctx, leader, kid, "e"), district.Acts.Decide(ctx, leader, kid, dossier.Approved, "",
+		&result, "f"), district.Acts.Report(ctx, leader, kid, "", "g"))
 	p.Carry()
 	for _, n := range p.Offices {
 		tellAll(n, ctx)
@@ -153,7 +158,8 @@ func TestAnApplicantIsToldWhatConcernsHim(t *testing.T) {
 	must(t, root.Acts.Return(ctx, officer, chain, dossier.Electronic, "h"))
 	tellAll(root, ctx)
 	b.says("đã được trả kết quả")
-	if told := toldAt(root, code); len(told) != 7 || told[0].News != notice.Returned || told[6].News != notice.Accepted || told[0].State != store.NoticeSent || told[0].To != c.Email {
+	if told := toldAt(root, code); len(told) != 7 || told[0].News != notice.Returned ||
+		told[6].News != notice.Accepted || told[0].State != store.NoticeSent || told[0].To != c.Email {
 		t.Errorf("seen at the desk: %+v", told)
 	}
 	if told := toldAt(district, code); len(told) != 0 {
@@ -170,7 +176,8 @@ func TestWhatWaitedIsStillTrueWhenItGoes(t *testing.T) {
 	ctx, root, officer, c := t.Context(), p.Offices[xa], p.Officer(xa), addressed(p)
 	first, second, third := untold(p, c), untold(p, c), untold(p, c)
 	b.die()
-	must(t, root.Acts.Ask(ctx, officer, root.ChainOf(first), officetest.Demand(officetest.NoForm), "a"), root.Acts.Ask(ctx, officer, root.ChainOf(second), officetest.Demand(officetest.NoForm), "b"))
+	must(t, root.Acts.Ask(ctx, officer, root.ChainOf(first), officetest.Demand(officetest.NoForm), "a"),
+		root.Acts.Ask(ctx, officer, root.ChainOf(second), officetest.Demand(officetest.NoForm), "b"))
 	tellAll(root, ctx)
 	if w := officetest.MustOf(root.Notifier.Channels()); w[0].Waiting != 2 || w[0].Shut == "" ||
 		strings.Contains(w[0].Shut, "vidu") {
@@ -187,7 +194,8 @@ func TestWhatWaitedIsStillTrueWhenItGoes(t *testing.T) {
 		return strings.Compare(x.Subject[len(x.Subject)-20:], y.Subject[len(y.Subject)-20:])
 	})
 	said := fmt.Sprint(b.got)
-	if len(b.got) != 3 || !strings.Contains(said, first+" đã được bổ sung") || !strings.Contains(said, second+" cần bổ sung") || !strings.Contains(said, third+" không được tiếp nhận") {
+	if len(b.got) != 3 || !strings.Contains(said, first+" đã được bổ sung") ||
+		!strings.Contains(said, second+" cần bổ sung") || !strings.Contains(said, third+" không được tiếp nhận") {
 		t.Errorf("told after three days: %v", said)
 	}
 	for _, m := range b.got {
@@ -216,7 +224,8 @@ func TestOldNewsIsNoNews(t *testing.T) {
 	b.listen()
 	tellAll(root, ctx)
 	b.says("đã được tiếp nhận")
-	if v := officetest.MustOf(root.Desk.Submission(ctx, officer, asked)).Told; len(v) != 1 || v[0].State != store.NoticeLate || v[0].Heard {
+	if v := officetest.MustOf(root.Desk.Submission(ctx, officer, asked)).Told; len(v) != 1 ||
+		v[0].State != store.NoticeLate || v[0].Heard {
 		t.Errorf("asked for too late: %+v", v)
 	}
 	must(t, root.Acts.Extend(ctx, officer, root.ChainOf(code), "2026-12-18", "Chờ xác minh", "c"))
@@ -281,7 +290,8 @@ func TestABadAddressIsShownAndLeftAlone(t *testing.T) {
 		tellAll(root, ctx)
 	}
 	b.says("anh@vidu.vn")
-	if v := toldAt(root, codes[0]); len(v) != 1 || v[0].State != store.NoticeRefused || v[0].Heard || v[0].To != bad.Email || v[0].Code != "550 5.1.1" {
+	if v := toldAt(root, codes[0]); len(v) != 1 || v[0].State != store.NoticeRefused || v[0].Heard ||
+		v[0].To != bad.Email || v[0].Code != "550 5.1.1" {
 		t.Errorf("a bad address, at the desk: %+v", v)
 	}
 	if tries[bad.Email] != 1 || tries[grey.Email] != 1 {
@@ -291,7 +301,8 @@ func TestABadAddressIsShownAndLeftAlone(t *testing.T) {
 		p.Now = p.Now.Add(notify.NoticeRest)
 		tellAll(root, ctx)
 	}
-	if v := toldAt(root, codes[1]); len(v) != 1 || v[0].State != store.NoticeRefused || tries[grey.Email] != notify.NoticeTries || tries[bad.Email] != 1 {
+	if v := toldAt(root, codes[1]); len(v) != 1 || v[0].State != store.NoticeRefused ||
+		tries[grey.Email] != notify.NoticeTries || tries[bad.Email] != 1 {
 		t.Errorf("in the end: %+v, tries %v", v, tries)
 	}
 }
@@ -348,7 +359,8 @@ func TestWhoTakesOverTells(t *testing.T) {
 	b.says()
 	tellAll(p.Offices[moi], ctx)
 	said := fmt.Sprint(b.got)
-	if len(b.got) != 2 || !strings.Contains(said, asked+" cần bổ sung") || !strings.Contains(said, code+" đã chuyển cơ quan giải quyết") {
+	if len(b.got) != 2 || !strings.Contains(said, asked+" cần bổ sung") ||
+		!strings.Contains(said, code+" đã chuyển cơ quan giải quyết") {
 		t.Errorf("told by the successor: %s", said)
 	}
 }
@@ -398,7 +410,8 @@ func TestOneMessageHoldsUpNoOther(t *testing.T) {
 	tellAll(root, ctx)
 	b.says()
 	w := officetest.MustOf(root.Notifier.Channels())
-	if w[0].Waiting != 2 || !w[0].Since.Equal(p.Now.Add(-time.Minute)) || w[0].Shut == "" || strings.Contains(w[0].Shut, "vidu") {
+	if w[0].Waiting != 2 || !w[0].Since.Equal(p.Now.Add(-time.Minute)) || w[0].Shut == "" ||
+		strings.Contains(w[0].Shut, "vidu") {
 		t.Errorf("after the first look: %+v", w[0])
 	}
 	tellAll(root, ctx)
@@ -461,7 +474,8 @@ func TestWhoIsToBeCalledIsNotLostInTheCrowd(t *testing.T) {
 	must(t, root.Store.Update(ctx, func(tx *store.Tx) error {
 		for i := range view.MaxPage {
 			n := store.Notice{
-				Chain: digest.Of([]byte{byte(i)}), Channel: uint8(notice.Email), News: uint8(notice.Accepted), State: store.NoticeRefused, When: p.Now.Add(time.Minute).UnixMilli(),
+				Chain: digest.Of([]byte{byte(i)}), Channel: uint8(notice.Email), News: uint8(notice.Accepted),
+				State: store.NoticeRefused, When: p.Now.Add(time.Minute).UnixMilli(),
 			}
 			if err := tx.Notices().Put(n); err != nil {
 				return err
@@ -477,7 +491,9 @@ func TestWhoIsToBeCalledIsNotLostInTheCrowd(t *testing.T) {
 func TestTheDateIsToldWhenTheDossierHasArrived(t *testing.T) {
 	p := officetest.NewProvince(t)
 	b, here := tells(p), p.Offices[bien]
-	v := counter.Visit{Procedure: "1.001776", InCharge: xa, Applicant: dossier.Applicant{Name: "Sáu", Phone: "0901234567"}}
+	v := counter.Visit{
+		Procedure: "1.001776", InCharge: xa, Applicant: dossier.Applicant{Name: "Sáu", Phone: "0901234567"},
+	}
 	s, err := here.Reception.Receive(t.Context(), p.Officer(bien), v, "")
 	must(t, err)
 	tellAll(here, t.Context())

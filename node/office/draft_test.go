@@ -39,7 +39,9 @@ type meanwhile struct {
 	happens func()
 }
 
-func (m meanwhile) Pack(d spool.Draft, signer *record.Key, to *seal.PublicKey, body []byte, files []replication.File) (replication.Parcel, error) {
+func (m meanwhile) Pack(
+	d spool.Draft, signer *record.Key, to *seal.PublicKey, body []byte, files []replication.File,
+) (replication.Parcel, error) {
 	m.happens()
 	return m.Spool.Pack(d, signer, to, body, files)
 }
@@ -113,7 +115,8 @@ func TestDraftsAreBounded(t *testing.T) {
 		return nil
 	}))
 	other := started(p, n, c)
-	if err := n.Drafts.Attach(ctx, c, other, "form", blob.Upload{Name: "a.pdf", Body: bytes.NewReader(officetest.PDF)}); directory.CodeOf(err) != directory.Exhausted {
+	if err := n.Drafts.Attach(ctx, c, other, "form", blob.Upload{Name: "a.pdf",
+		Body: bytes.NewReader(officetest.PDF)}); directory.CodeOf(err) != directory.Exhausted {
 		t.Errorf("over the bound: %v", err)
 	}
 	must(t, n.Drafts.Delete(ctx, c, id),
@@ -139,13 +142,17 @@ func TestDrafts(t *testing.T) {
 	if err != nil || len(problems) != 1 || problems[0].Field != "reason" {
 		t.Errorf("problems: %+v %v", problems, err)
 	}
-	if err := n.Drafts.Attach(ctx, c, id, "form", blob.Upload{Name: "virus.exe", Body: strings.NewReader("MZ\x90\x00")}); !errors.Is(err, blob.ErrKind) {
+	if err := n.Drafts.Attach(ctx, c, id, "form",
+		blob.Upload{Name: "virus.exe", Body: strings.NewReader("MZ\x90\x00")}); !errors.Is(err, blob.ErrKind) {
 		t.Errorf("a program: %v", err)
 	}
-	if err := n.Drafts.Attach(ctx, c, id, "form", blob.Upload{Name: "a.pdf", Body: bytes.NewReader(append(officetest.PDF, make([]byte, office.MaxPaper)...))}); !errors.Is(err, blob.ErrTooLarge) {
+	if err := n.Drafts.Attach(ctx, c, id, "form",
+		blob.Upload{Name: "a.pdf", Body: bytes.NewReader(append(officetest.PDF,
+			make([]byte, office.MaxPaper)...))}); !errors.Is(err, blob.ErrTooLarge) {
 		t.Errorf("too large: %v", err)
 	}
-	if err := n.Drafts.Attach(ctx, c, id, "other", blob.Upload{Name: "a.pdf", Body: bytes.NewReader(officetest.PDF)}); directory.CodeOf(err) != directory.Invalid {
+	if err := n.Drafts.Attach(ctx, c, id, "other", blob.Upload{Name: "a.pdf",
+		Body: bytes.NewReader(officetest.PDF)}); directory.CodeOf(err) != directory.Invalid {
 		t.Errorf("a paper nobody asked for: %v", err)
 	}
 	must(t, n.Drafts.Attach(ctx, c, id, "form", blob.Upload{Name: "a.pdf", Body: bytes.NewReader(officetest.PDF)}))

@@ -150,7 +150,9 @@ type mortalSpool struct {
 	v *sufferer
 }
 
-func (s mortalSpool) Pack(d spool.Draft, signer *record.Key, to *seal.PublicKey, body []byte, files []replication.File) (p replication.Parcel, err error) {
+func (s mortalSpool) Pack(
+	d spool.Draft, signer *record.Key, to *seal.PublicKey, body []byte, files []replication.File,
+) (p replication.Parcel, err error) {
 	if err = s.v.step("pack"); err == nil {
 		p, err = s.Spool.Pack(d, signer, to, body, files)
 	}
@@ -162,7 +164,9 @@ type mortalInbox struct {
 	v *sufferer
 }
 
-func (in mortalInbox) Take(ctx context.Context, p replication.Parcel, c replication.Content) (r record.Record, err error) {
+func (in mortalInbox) Take(
+	ctx context.Context, p replication.Parcel, c replication.Content,
+) (r record.Record, err error) {
 	if err = in.v.step("take"); err == nil {
 		r, err = in.Inbox.Take(ctx, p, c)
 	}
@@ -185,7 +189,9 @@ func (b mortalOutbox) Settle(ctx context.Context, p replication.Parcel, r record
 // deaf is a directory that takes every report and answers nothing.
 type deaf struct{ servers }
 
-func (deaf) ReportAll(_ context.Context, pending func(string, int) ([]directory.Track, error), sent func([]directory.Track) error) error {
+func (deaf) ReportAll(
+	_ context.Context, pending func(string, int) ([]directory.Track, error), sent func([]directory.Track) error,
+) error {
 	for {
 		page, err := pending("", 100)
 		if err != nil || len(page) == 0 {
@@ -234,9 +240,13 @@ func (s near) Ask(
 
 func newOrdeal(t *testing.T, seed uint64, ids map[directory.OfficeCode]*identity.Private) *ordeal {
 	w := &ordeal{
-		Province: &officetest.Province{T: t, Book: replicationtest.NewBook(), Offices: map[directory.OfficeCode]*officetest.Node{}, Version: 1, Accounts: map[string]directory.Account{}},
-		net:      replicationtest.NewNetwork(), rand: rand.New(rand.NewPCG(seed, 5)), ends: map[directory.OfficeCode]*sufferer{},
-		log: []string{fmt.Sprint("schedule ", seed)},
+		Province: &officetest.Province{
+			T: t, Book: replicationtest.NewBook(), Offices: map[directory.OfficeCode]*officetest.Node{}, Version: 1,
+			Accounts: map[string]directory.Account{},
+		},
+		net: replicationtest.NewNetwork(), rand: rand.New(rand.NewPCG(seed, 5)),
+		ends: map[directory.OfficeCode]*sufferer{},
+		log:  []string{fmt.Sprint("schedule ", seed)},
 	}
 	w.net.Watch(func(b []byte) {
 		if bytes.Contains(b, secret) {
@@ -244,7 +254,10 @@ func newOrdeal(t *testing.T, seed uint64, ids map[directory.OfficeCode]*identity
 		}
 	})
 	for i, c := range []directory.OfficeCode{xa, huyen} {
-		v := &sufferer{Node: &officetest.Node{Dir: t.TempDir(), Identity: ids[c], Province: w.Province}, w: w, addr: fmt.Sprintf("10.0.0.%d:7400", i+1), died: make(chan chan struct{})}
+		v := &sufferer{
+			Node: &officetest.Node{Dir: t.TempDir(), Identity: ids[c], Province: w.Province}, w: w,
+			addr: fmt.Sprintf("10.0.0.%d:7400", i+1), died: make(chan chan struct{}),
+		}
 		w.Book.Add(replication.Name(c), v.addr, ids[c].Public())
 		w.ends[c], w.Offices[c] = v, v.Node
 	}
@@ -282,13 +295,19 @@ func (v *sufferer) begin(c directory.OfficeCode) {
 	v.Office = office.New(office.Config{
 		Code: c, Identity: v.Identity, Store: st, Blobs: bl, Spool: mortalSpool{v.Spool, v}, Directory: v.w.Tables(),
 		Catalogue: v.w.Tables(), Calls: callsOf(deaf{}), Peers: near{v.w, c},
-		Passwords: officetest.PlainPasswords{}, Log: testLog(c), Now: func() time.Time { return time.Now().Add(time.Duration(v.skew.Load())) }, Wake: func(to replication.Name) { post.Wake(to) },
+		Passwords: officetest.PlainPasswords{}, Log: testLog(c),
+		Now: func() time.Time { return time.Now().Add(time.Duration(v.skew.Load())) }, Wake: func(to replication.Name) {
+			post.Wake(to)
+		},
 		Offices: func() []replication.Name { return []replication.Name{replication.Name(xa), replication.Name(huyen)} },
 	})
-	l, err := link.New(link.Config{Name: replication.Name(c), Identity: v.Identity, Resolver: v.w.Book, Conn: v.w.net.Listen(v.addr)})
+	l, err := link.New(link.Config{
+		Name: replication.Name(c), Identity: v.Identity, Resolver: v.w.Book, Conn: v.w.net.Listen(v.addr),
+	})
 	must(t, err)
 	post = courier.New(courier.Config{
-		Self: replication.Name(c), Identity: v.Identity, Link: l, Spool: v.Spool, Outbox: mortalOutbox{v.Post.Outbox(), v}, Inbox: mortalInbox{v.Arrivals.Inbox(), v}, Resolver: v.w.Book,
+		Self: replication.Name(c), Identity: v.Identity, Link: l, Spool: v.Spool,
+		Outbox: mortalOutbox{v.Post.Outbox(), v}, Inbox: mortalInbox{v.Arrivals.Inbox(), v}, Resolver: v.w.Book,
 	})
 	ctx, cancel := context.WithCancel(context.Background())
 	var work sync.WaitGroup
@@ -384,13 +403,15 @@ func (w *ordeal) step() {
 		w.during(w.begins)
 	case 3:
 		w.net.SetWeather(replicationtest.Weather{
-			Loss: w.rand.Float64() * 0.3, Duplicate: w.rand.Float64() * 0.3, Latency: time.Duration(w.rand.IntN(300)) * time.Millisecond,
-			Jitter: time.Duration(w.rand.IntN(100)) * time.Millisecond,
+			Loss: w.rand.Float64() * 0.3, Duplicate: w.rand.Float64() * 0.3,
+			Latency: time.Duration(w.rand.IntN(300)) * time.Millisecond,
+			Jitter:  time.Duration(w.rand.IntN(100)) * time.Millisecond,
 		})
 	case 4:
 		w.net.Cut(v.addr)
 		w.works()
-		w.pass([]time.Duration{time.Second, time.Minute, time.Hour, 36 * time.Hour, 15 * 24 * time.Hour}[min(w.rand.IntN(10)/2, w.rand.IntN(5))])
+		w.pass([]time.Duration{time.Second, time.Minute, time.Hour, 36 * time.Hour,
+			15 * 24 * time.Hour}[min(w.rand.IntN(10)/2, w.rand.IntN(5))])
 		w.net.Heal(v.addr)
 	case 5:
 		v.dies(nil)
@@ -508,7 +529,9 @@ func (w *ordeal) workOn(c directory.OfficeCode, b ledger.Bucket) {
 }
 
 // misses asks for more than there is, once of every dossier: before it is accepted, or by the district.
-func misses(ctx context.Context, o *office.Office, officer directory.Account, b ledger.Bucket, l view.Line, token string) (asked bool, err error) {
+func misses(
+	ctx context.Context, o *office.Office, officer directory.Account, b ledger.Bucket, l view.Line, token string,
+) (asked bool, err error) {
 	if b == ledger.BucketNew && l.Status == dossier.StatusSubmitted {
 		return true, o.Acts.Ask(ctx, officer, l.Chain, office.Demand{
 			Wants: []dossier.Want{officetest.NoForm}, Until: o.Acts.NextDay(office.ReplyDays),
@@ -550,7 +573,9 @@ func reply(ctx context.Context, o *office.Office, c premises.Citizen, code strin
 		if err == nil && want.Field != "" {
 			_, err = o.Drafts.SaveAnswers(ctx, c, id, url.Values{want.Field: {"Hộ nghèo"}})
 		} else if err == nil {
-			err = o.Drafts.Attach(ctx, c, id, view.Slot(i, want), blob.Upload{Name: "giấy.pdf", Body: bytes.NewReader(append(bytes.Clone(officetest.PDF), secret...))})
+			err = o.Drafts.Attach(ctx, c, id, view.Slot(i, want), blob.Upload{
+				Name: "giấy.pdf", Body: bytes.NewReader(append(bytes.Clone(officetest.PDF), secret...)),
+			})
 		}
 	}
 	if err == nil {
@@ -577,7 +602,8 @@ func actOn(
 		case err != nil:
 			return err
 		case s.IsChild && s.Outcome == 0:
-			return o.Acts.Decide(ctx, officer, l.Chain, dossier.Approved, "", &blob.Upload{Name: "kết quả.pdf", Body: bytes.NewReader(append(bytes.Clone(officetest.PDF), secret...))}, token)
+			return o.Acts.Decide(ctx, officer, l.Chain, dossier.Approved, "", &blob.Upload{Name: "kết quả.pdf",
+				Body: bytes.NewReader(append(bytes.Clone(officetest.PDF), secret...))}, token)
 		case s.IsChild:
 			return o.Acts.Report(ctx, officer, l.Chain, "", token)
 		case len(s.Steps) == 0:
@@ -741,7 +767,8 @@ func (w *ordeal) checkTold() {
 				return nil
 			}
 			if err != nil || len(rs) == 0 || rs[0].ID() != told.head.ID {
-				w.T.Errorf("%s has lost event %d of chain %s: %v: %v", told.office, told.head.Length-1, told.chain.Short(), err, w.log)
+				w.T.Errorf("%s has lost event %d of chain %s: %v: %v", told.office, told.head.Length-1,
+					told.chain.Short(), err, w.log)
 			}
 			return ferr
 		}))

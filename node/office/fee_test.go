@@ -23,7 +23,9 @@ import (
 )
 
 // copies is a fee that depends on how many are asked for.
-var copies = directory.Fee{Name: directory.Text{VI: "Phí cấp bản sao"}, Amount: 8000, Note: directory.Text{VI: "Mỗi bản sao"}}
+var copies = directory.Fee{
+	Name: directory.Text{VI: "Phí cấp bản sao"}, Amount: 8000, Note: directory.Text{VI: "Mỗi bản sao"},
+}
 
 // costly is a dossier of xa that costs something, handed in at bien.
 func costly(p *officetest.Province, c premises.Citizen) (code string, chain digest.Digest) {
@@ -65,14 +67,16 @@ func TestAFeeIsPaidAtTheDesk(t *testing.T) {
 	p.Carry()
 	p.Cut[xa] = true
 	v, err := p.Offices[bien].Portal.MyDossier(ctx, c, code)
-	if err != nil || v.Bill == nil || v.Bill.Received() != 10_000 || v.Bill.Left() != 6000 || v.Bill.Payments[0].Receipt() != "AA/26P 0000001" {
+	if err != nil || v.Bill == nil || v.Bill.Received() != 10_000 || v.Bill.Left() != 6000 ||
+		v.Bill.Payments[0].Receipt() != "AA/26P 0000001" {
 		t.Fatalf("seen at its portal with the office cut off: %+v %v", v.Bill, err)
 	}
 	must(t, root.Acts.Refund(ctx, officer, chain, v.Bill.Payments[0].ID, "Ghi nhầm số biên lai", "d"))
 	must(t, root.Acts.Pay(ctx, officer, chain, receipt("0000002", 16_000), "e"))
 	p.Cut[xa] = false
 	p.Carry()
-	if v, err = p.Offices[bien].Portal.MyDossier(ctx, c, code); err != nil || !v.Bill.Settled() || v.Bill.Payments[0].Back == 0 || !v.Fresh {
+	if v, err = p.Offices[bien].Portal.MyDossier(ctx, c, code); err != nil || !v.Bill.Settled() ||
+		v.Bill.Payments[0].Back == 0 || !v.Fresh {
 		t.Errorf("settled: %+v %v", v.Bill, err)
 	}
 	if s, err := root.Desk.Slip(ctx, officer, code); err != nil || !s.Bill.Settled() {
@@ -91,10 +95,12 @@ func TestAReceiptIsGivenOnce(t *testing.T) {
 	other.Name = "Lê Văn Bình"
 	_, second := costly(p, other)
 	for _, chain := range []digest.Digest{first, second} {
-		must(t, root.Acts.Charge(ctx, officer, chain, []dossier.Charge{{Name: copies.Name.VI, Amount: 8000}}, "", "charge"+chain.String()))
+		must(t, root.Acts.Charge(ctx, officer, chain, []dossier.Charge{{Name: copies.Name.VI, Amount: 8000}}, "",
+			"charge"+chain.String()))
 	}
 	must(t, root.Acts.Pay(ctx, officer, first, receipt("0000007", 8000), "a"))
-	if err := root.Acts.Pay(ctx, officer, second, receipt("0000007", 8000), "b"); !officetest.Forbidden(err, dossier.RuleReceipt) || !strings.Contains(err.Error(), code) {
+	if err := root.Acts.Pay(ctx, officer, second, receipt("0000007", 8000), "b"); !officetest.Forbidden(err,
+		dossier.RuleReceipt) || !strings.Contains(err.Error(), code) {
 		t.Fatalf("the same receipt for somebody else: %v", err)
 	}
 	namesake := p.Citizen("so-tam") // whose name is found by the same word, and who has not paid anything
@@ -106,7 +112,8 @@ func TestAReceiptIsGivenOnce(t *testing.T) {
 	must(t, root.Acts.Refund(ctx, officer, second, paymentOf(p, second, 0), "Thử", "y"))
 	must(t, root.Acts.Refund(ctx, officer, first, paymentOf(p, first, 0), "Ghi nhầm", "c"))
 	must(t, root.Acts.Pay(ctx, officer, second, receipt("0000007", 8000), "d"))
-	if s, other := lastSeries(root, officer), lastSeries(root, p.Staff("khac", xa, directory.DeskOfficer)); s != "AA/26P" || other != "" {
+	if s, other := lastSeries(root, officer),
+		lastSeries(root, p.Staff("khac", xa, directory.DeskOfficer)); s != "AA/26P" || other != "" {
 		t.Errorf("the series used last is %q, by somebody else %q", s, other)
 	}
 	for _, words := range []string{"0000007", "7", dossier.Reference(code), strings.ToLower(dossier.Reference(code))} {
@@ -127,7 +134,8 @@ func TestAReceiptIsCountedOnce(t *testing.T) {
 	other.Name = "Lê Văn Bình"
 	_, second := costly(p, other)
 	for _, chain := range []digest.Digest{first, second} {
-		must(t, root.Acts.Charge(ctx, officer, chain, []dossier.Charge{{Name: copies.Name.VI, Amount: 24_000}}, "", "charge"+chain.String()))
+		must(t, root.Acts.Charge(ctx, officer, chain, []dossier.Charge{{Name: copies.Name.VI, Amount: 24_000}}, "",
+			"charge"+chain.String()))
 	}
 	must(t, root.Acts.Pay(ctx, officer, first, receipt("0000007", 8000), "a"))
 	for token, chain := range map[string]digest.Digest{"b": first, "c": second} {
@@ -162,7 +170,8 @@ func TestALongNameIsFoundAfterPayments(t *testing.T) {
 	}
 	must(t, root.Store.Update(ctx, func(tx *store.Tx) error {
 		r, err := tx.Rows().Get(chain)
-		r.Terms = slices.DeleteFunc(r.Terms, func(w string) bool { return strings.EqualFold(w, dossier.Reference(code)) }) // as before fees were taken here
+		// as before fees were taken here
+		r.Terms = slices.DeleteFunc(r.Terms, func(w string) bool { return strings.EqualFold(w, dossier.Reference(code)) })
 		return errors.Join(err, tx.Rows().Put(r))
 	}))
 	for _, words := range []string{"Khánh Hòa", dossier.Reference(code)} {
@@ -195,13 +204,15 @@ func TestAFeeIsTransferred(t *testing.T) {
 	if err := root.Till.SetFeeAccount(ctx, officer, to); directory.CodeOf(err) != directory.Denied {
 		t.Errorf("set by no admin: %v", err)
 	}
-	if err := root.Till.SetFeeAccount(ctx, admin, vietqr.Account{Bank: "123456", Number: "1234", Holder: "A"}); !errors.Is(err, vietqr.ErrBank) {
+	if err := root.Till.SetFeeAccount(ctx, admin,
+		vietqr.Account{Bank: "123456", Number: "1234", Holder: "A"}); !errors.Is(err, vietqr.ErrBank) {
 		t.Errorf("at no bank: %v", err)
 	}
 	must(t, root.Till.SetFeeAccount(ctx, admin, to))
 	p.Carry()
 	v, err := p.Offices[bien].Portal.MyDossier(ctx, c, code)
-	if err != nil || v.Giro == nil || v.Giro.Amount != 24_000 || v.Giro.Number != "0123456789" || v.Giro.Purpose != "HS223272611250001" || !strings.Contains(v.Giro.Code, v.Giro.Purpose) {
+	if err != nil || v.Giro == nil || v.Giro.Amount != 24_000 || v.Giro.Number != "0123456789" ||
+		v.Giro.Purpose != "HS223272611250001" || !strings.Contains(v.Giro.Code, v.Giro.Purpose) {
 		t.Fatalf("at another portal: %+v %v", v.Giro, err)
 	}
 	must(t, root.Acts.Pay(ctx, officer, chain, receipt("0000003", 24_000), "b"))
@@ -219,13 +230,16 @@ func TestAFeeIsTransferred(t *testing.T) {
 func TestEveryAccountIsRemembered(t *testing.T) {
 	p := officetest.NewProvince(t)
 	ctx, n := t.Context(), p.Offices[xa]
-	own, other := vietqr.Account{Bank: "970436", Number: "1111111", Holder: "UBND"}, vietqr.Account{Bank: "970436", Number: "2222222", Holder: "TRAN VAN A"}
+	own, other := vietqr.Account{Bank: "970436", Number: "1111111", Holder: "UBND"}, vietqr.Account{
+		Bank: "970436", Number: "2222222", Holder: "TRAN VAN A",
+	}
 	for _, a := range []vietqr.Account{own, other, own, own} {
 		must(t, n.Till.SetFeeAccount(ctx, p.Admin(xa), a))
 		p.Now = p.Now.Add(time.Minute)
 	}
 	all, doubtful, err := n.Till.FeeAccounts()
-	if err != nil || doubtful || len(all) != 3 || all[1].Account != other || all[1].Who != p.Admin(xa).ID || all[1].At == 0 {
+	if err != nil || doubtful || len(all) != 3 || all[1].Account != other || all[1].Who != p.Admin(xa).ID ||
+		all[1].At == 0 {
 		t.Fatalf("changes: %+v %v %v", all, doubtful, err)
 	}
 	must(t, n.Store.Update(ctx, func(tx *store.Tx) error { return regain.MarkRestored(tx, p.Now) }))
@@ -243,10 +257,12 @@ func TestTakingsCloseTheDay(t *testing.T) {
 	p := officetest.NewProvince(t)
 	ctx, root, officer := t.Context(), p.Offices[xa], p.Officer(xa)
 	_, chain := costly(p, p.Citizen("anh"))
-	must(t, root.Acts.Charge(ctx, officer, chain, []dossier.Charge{{Name: copies.Name.VI, Amount: 24_000}}, "", "a"), root.Acts.Pay(ctx, officer, chain, receipt("1", 8000), "b"))
+	must(t, root.Acts.Charge(ctx, officer, chain, []dossier.Charge{{Name: copies.Name.VI, Amount: 24_000}}, "", "a"),
+		root.Acts.Pay(ctx, officer, chain, receipt("1", 8000), "b"))
 	today := root.Today()
 	p.Now = p.Now.AddDate(0, 0, 1)
-	must(t, root.Acts.Pay(ctx, officer, chain, receipt("2", 16_000), "c"), root.Acts.Refund(ctx, officer, chain, paymentOf(p, chain, 0), "Trả lại", "d"))
+	must(t, root.Acts.Pay(ctx, officer, chain, receipt("2", 16_000), "c"),
+		root.Acts.Refund(ctx, officer, chain, paymentOf(p, chain, 0), "Trả lại", "d"))
 	sum := func(from, to directory.Date) (n int, sum int64) {
 		t.Helper()
 		all, whole, err := root.Till.Takings(officer, from, to)
@@ -263,15 +279,21 @@ func TestTakingsCloseTheDay(t *testing.T) {
 		from, to directory.Date
 		n        int
 		sum      int64
-	}{{today, today, 1, 8000}, {today.AddDays(1), today.AddDays(1), 2, 8000}, {today, today.AddDays(1), 3, 16_000}, {today.AddDays(2), today.AddDays(3), 0, 0}} {
+	}{{today, today, 1, 8000}, {today.AddDays(1), today.AddDays(1), 2, 8000}, {today, today.AddDays(1), 3, 16_000},
+		{today.AddDays(2), today.AddDays(3), 0, 0}} {
 		if n, s := sum(c.from, c.to); n != c.n || s != c.sum {
 			t.Errorf("%s to %s: %d lines of %d, want %d of %d", c.from, c.to, n, s, c.n, c.sum)
 		}
 	}
-	if _, _, err := root.Till.Takings(officer, today, today.AddDays(till.MaxTakingDays)); directory.CodeOf(err) != directory.Invalid {
+	if _, _, err := root.Till.Takings(officer, today,
+		today.AddDays(till.MaxTakingDays)); directory.CodeOf(err) != directory.Invalid {
 		t.Errorf("too long a period: %v", err)
 	}
-	land := directory.Account{ID: "dat-dai", Kind: directory.Staff, Grants: []directory.Grant{{Office: xa, Role: directory.DeskOfficer, Fields: []string{"land"}}}}
+	land := directory.Account{
+		ID: "dat-dai", Kind: directory.Staff, Grants: []directory.Grant{
+			{Office: xa, Role: directory.DeskOfficer, Fields: []string{"land"}},
+		},
+	}
 	if got, whole, err := root.Till.Takings(land, today, today); err != nil || len(got) != 0 || whole {
 		t.Errorf("shown to somebody of another field: %+v %v %v", got, whole, err)
 	}
@@ -288,8 +310,13 @@ func TestAFeeIsSettledAfterTheReturn(t *testing.T) {
 	code, chain := costly(p, p.Citizen("anh"))
 	must(t, root.Acts.Charge(ctx, officer, chain, []dossier.Charge{{Name: copies.Name.VI, Amount: 8000}}, "", "a"))
 	must(t, root.Acts.FinishStep(ctx, officer, chain, "", "b"), root.Acts.Forward(ctx, officer, chain, "", "c"))
-	cashier := directory.Account{ID: "thu-ngan", Name: "Thu ngân", Kind: directory.Staff, Grants: []directory.Grant{{Office: xa, Role: directory.DeskOfficer, Steps: []string{"accept"}}}}
-	if v, err := root.Desk.Dossier(ctx, cashier, chain); err != nil || officetest.WhyNot(v.Allowed, act.Paid) != nil || officetest.WhyNot(v.Allowed, act.Stopped) == nil {
+	cashier := directory.Account{
+		ID: "thu-ngan", Name: "Thu ngân", Kind: directory.Staff, Grants: []directory.Grant{
+			{Office: xa, Role: directory.DeskOfficer, Steps: []string{"accept"}},
+		},
+	}
+	if v, err := root.Desk.Dossier(ctx, cashier, chain); err != nil || officetest.WhyNot(v.Allowed, act.Paid) != nil ||
+		officetest.WhyNot(v.Allowed, act.Stopped) == nil {
 		t.Errorf("what a cashier may do while the district works on it: %+v %v", v.Allowed, err)
 	}
 	p.Carry()
@@ -302,7 +329,8 @@ func TestAFeeIsSettledAfterTheReturn(t *testing.T) {
 	p.Now = p.Now.AddDate(0, 0, 1)
 	must(t, root.Acts.Pay(ctx, cashier, chain, receipt("0000009", 8000), "f"))
 	v, err := root.Desk.Dossier(ctx, officer, chain)
-	if err != nil || !v.Bill.Settled() || v.Status != dossier.StatusReturned || v.Returned.Time().After(returned.Add(1e9)) {
+	if err != nil || !v.Bill.Settled() || v.Status != dossier.StatusReturned ||
+		v.Returned.Time().After(returned.Add(1e9)) {
 		t.Errorf("paid after the return: %+v %v", v, err)
 	}
 }
@@ -321,7 +349,8 @@ func TestAPortalLearnsOfNothingButTheFee(t *testing.T) {
 		t.Errorf("the portal holds %d events: %v", len(held.Chain), err)
 	}
 	p.Cut[xa] = true
-	if v, err := p.Offices[bien].Portal.MyDossier(ctx, c, code); err != nil || v.Bill.Left() != 16_000 || v.Bill.Payments[0].Receipt() != "AA/26P 1" {
+	if v, err := p.Offices[bien].Portal.MyDossier(ctx, c, code); err != nil || v.Bill.Left() != 16_000 ||
+		v.Bill.Payments[0].Receipt() != "AA/26P 1" {
 		t.Errorf("and shows %+v: %v", v.Bill, err)
 	}
 }
@@ -385,7 +414,8 @@ func TestAFeeGoesOnWithItsDossier(t *testing.T) {
 	binh.Name = "Lê Văn Bình"
 	_, ended := costly(p, binh)
 	for number, c := range map[string]digest.Digest{"1": chain, "4": ended} {
-		must(t, root.Acts.Charge(ctx, officer, c, []dossier.Charge{{Name: copies.Name.VI, Amount: 24_000}}, "", "a"+number), root.Acts.Pay(ctx, officer, c, receipt(number, 8000), "b"+number))
+		must(t, root.Acts.Charge(ctx, officer, c, []dossier.Charge{{Name: copies.Name.VI, Amount: 24_000}}, "",
+			"a"+number), root.Acts.Pay(ctx, officer, c, receipt(number, 8000), "b"+number))
 	}
 	must(t, root.Acts.Stop(ctx, officer, ended, dossier.Withdrawn, "", "c"))
 	must(t, root.Acts.Pay(ctx, officer, ended, receipt("2", 8000), "d"))
@@ -398,12 +428,14 @@ func TestAFeeGoesOnWithItsDossier(t *testing.T) {
 	for p.Carry() > 0 {
 	}
 	next, cashier := p.Offices[moi], p.Officer(moi)
-	must(t, next.Acts.Pay(ctx, cashier, chain, receipt("4", 16_000), "f")) // of its own receipts, which may be numbered as the former office's were
+	// of its own receipts, which may be numbered as the former office's were
+	must(t, next.Acts.Pay(ctx, cashier, chain, receipt("4", 16_000), "f"))
 	v, err := next.Desk.Dossier(ctx, cashier, chain)
 	if err != nil || !v.Bill.Settled() || len(v.Bill.Payments) != 2 {
 		t.Errorf("at the successor: %+v %v", v.Bill, err)
 	}
-	if got, _, err := next.Till.Takings(cashier, "2026-12-01", "2026-12-01"); err != nil || len(got) != 1 || got[0].Sum != 16_000 {
+	if got, _, err := next.Till.Takings(cashier, "2026-12-01", "2026-12-01"); err != nil || len(got) != 1 ||
+		got[0].Sum != 16_000 {
 		t.Errorf("taken by the successor: %+v %v", got, err)
 	}
 	if got, _, err := next.Till.Takings(cashier, "2026-11-25", "2026-11-25"); err != nil || len(got) != 0 {
@@ -419,7 +451,8 @@ func TestAFormerOfficeShowsWhatItKnowsOfAFee(t *testing.T) {
 	p.Fees = []directory.Fee{copies}
 	ctx, root, officer, c := t.Context(), p.Offices[xa], p.Officer(xa), p.Citizen("anh")
 	code, err := root.Acts.Accept(ctx, officer, p.Submit(xa, c), "a")
-	must(t, err, root.Acts.Charge(ctx, officer, root.ChainOf(code), []dossier.Charge{{Name: copies.Name.VI, Amount: 24_000}}, "", "b"))
+	must(t, err, root.Acts.Charge(ctx, officer, root.ChainOf(code),
+		[]dossier.Charge{{Name: copies.Name.VI, Amount: 24_000}}, "", "b"))
 	p.CloseOffices(map[directory.OfficeCode]directory.OfficeCode{xa: moi})
 	p.HandOver(xa, moi)
 	for p.Carry() > 0 {

@@ -28,7 +28,10 @@ import (
 func formats(t testing.TB) (out []golden.Format) {
 	sub, ev := officetest.FixedRecord(t, dossier.SubmissionLabel, "submission"),
 		officetest.FixedRecord(t, dossier.EventLabel, "event")
-	tr := directory.Track{Code: "H32.22327-261125-0001", Alias: "0G30-G2GC-1R8B", Root: xa, Holder: huyen, State: "waiting", Due: 5, AsOf: 6, Applicant: "a1"}
+	tr := directory.Track{
+		Code: "H32.22327-261125-0001", Alias: "0G30-G2GC-1R8B", Root: xa, Holder: huyen, State: "waiting", Due: 5,
+		AsOf: 6, Applicant: "a1",
+	}
 	for _, c := range []struct {
 		kind content.Kind
 		body any
@@ -42,7 +45,11 @@ func formats(t testing.TB) (out []golden.Format) {
 		},
 		{content.KindReport, content.Report{Child: []record.Record{ev}}},
 		{content.KindStatus, content.Status{Chain: []record.Record{ev}, Track: tr, Bill: nil}},
-		{content.KindHandOver, content.HandOver{Chain: []record.Record{ev}, Root: []record.Record{ev}, Chains: [][]record.Record{{ev}}, Looks: []sheet.Look{{Chain: digest.Of([]byte("root")), At: 1, Account: "a1", Office: string(xa)}}}},
+		{content.KindHandOver,
+			content.HandOver{
+				Chain: []record.Record{ev}, Root: []record.Record{ev}, Chains: [][]record.Record{{ev}},
+				Looks: []sheet.Look{{Chain: digest.Of([]byte("root")), At: 1, Account: "a1", Office: string(xa)}},
+			}},
 		{content.KindEnded, content.HandOver{Chain: []record.Record{ev}}},
 		{content.KindReply, content.Reply{Reply: sub}},
 	} {
@@ -56,42 +63,77 @@ func formats(t testing.TB) (out []golden.Format) {
 		Blob: digest.Of([]byte("f")), Name: "đơn.pdf", MediaType: "application/pdf", Size: 9, Requirement: "form",
 	}
 	whole := sheet.Sheet{
-		Version: 1, Chain: digest.Of([]byte("root")), Code: tr.Code, Alias: tr.Alias, Status: "waiting", ProcCode: "1.001776", ProcVersion: 2,
-		Office: sheet.Ref{Code: xa}, Holder: sheet.Ref{Code: huyen}, Portal: sheet.Ref{Code: bien}, Applicant: dossier.Applicant{Name: "Ánh"}, Answers: []byte("{}"),
-		Submitted: 1, Accepted: 2, Due: 3, Decided: 4, Returned: 5, Outcome: 1, Reason: "r", Papers: []sheet.File{file}, Results: []sheet.File{file},
+		Version: 1, Chain: digest.Of([]byte("root")), Code: tr.Code, Alias: tr.Alias, Status: "waiting",
+		ProcCode: "1.001776", ProcVersion: 2,
+		Office: sheet.Ref{Code: xa}, Holder: sheet.Ref{Code: huyen}, Portal: sheet.Ref{Code: bien},
+		Applicant: dossier.Applicant{Name: "Ánh"}, Answers: []byte("{}"),
+		Submitted: 1, Accepted: 2, Due: 3, Decided: 4, Returned: 5, Outcome: 1, Reason: "r",
+		Papers: []sheet.File{file}, Results: []sheet.File{file},
 		Steps: []sheet.Step{{Office: sheet.Ref{Code: xa}, State: sheet.StepDone, At: 1, By: "b", Note: "n", For: ""}},
 		History: []sheet.Event{{
-			At: 1, Office: sheet.Ref{Code: xa}, Actor: "b", Role: "desk", Kind: 4, StepID: "check", Note: "n", Outcome: 1, To: sheet.Ref{Code: huyen}, Due: 2, Method: "desk", Child: true,
+			At: 1, Office: sheet.Ref{Code: xa}, Actor: "b", Role: "desk", Kind: 4, StepID: "check", Note: "n",
+			Outcome: 1, To: sheet.Ref{Code: huyen}, Due: 2, Method: "desk", Child: true,
 		}}, Written: 7,
 	}
 	wants := []dossier.Want{{Requirement: "form", Reason: "r"}, {Field: "f", Reason: "r"}, {Title: "t", Reason: "r"}}
 	bill := &dossier.Bill{
-		Charged: dossier.Charged{Items: []dossier.Charge{{Name: "Phí", Amount: 8000, Fee: 1}}, Reason: "r"}, Said: true, Over: true,
-		Payments: []dossier.Payment{{Paid: receipt("0000007", 8000), ID: digest.Of([]byte("p")), At: 5, Back: 6, Reason: "r", Office: string(xa)}},
+		Charged: dossier.Charged{Items: []dossier.Charge{{Name: "Phí", Amount: 8000, Fee: 1}}, Reason: "r"},
+		Said:    true, Over: true,
+		Payments: []dossier.Payment{
+			{Paid: receipt("0000007", 8000), ID: digest.Of([]byte("p")), At: 5, Back: 6, Reason: "r", Office: string(xa)},
+		},
 	}
 	for name, m := range map[string]any{
-		"question": peer.Question{Version: 1, Kind: peer.AskFile, Code: tr.Code, LastFour: "4567", Blob: digest.Of([]byte("f")), Behalf: &peer.SignedBehalf{Body: []byte("b"), Signature: []byte("s")}},
-		"answer":   peer.Answer{Version: 1, Error: directory.Errorf("ask", directory.Denied, "no"), Track: &tr, Procedure: "1.001776", ProcVersion: 2, Sheet: &whole, File: &peer.File{Name: "đơn.pdf", MediaType: "application/pdf", Size: 9}, Holding: nil, Chain: nil, Submission: nil},
+		"question": peer.Question{
+			Version: 1, Kind: peer.AskFile, Code: tr.Code, LastFour: "4567", Blob: digest.Of([]byte("f")),
+			Behalf: &peer.SignedBehalf{Body: []byte("b"), Signature: []byte("s")},
+		},
+		"answer": peer.Answer{
+			Version: 1, Error: directory.Errorf("ask", directory.Denied, "no"), Track: &tr, Procedure: "1.001776",
+			ProcVersion: 2, Sheet: &whole, File: &peer.File{Name: "đơn.pdf", MediaType: "application/pdf", Size: 9},
+			Holding: nil, Chain: nil, Submission: nil,
+		},
 		"lost?": peer.Question{
-			Version: 1, Kind: peer.AskHeld, Since: 5, After: "c", Chain: digest.Of([]byte("root")), Seq: 7, Parcels: []digest.Digest{digest.Of([]byte("p"))},
+			Version: 1, Kind: peer.AskHeld, Since: 5, After: "c", Chain: digest.Of([]byte("root")), Seq: 7,
+			Parcels: []digest.Digest{digest.Of([]byte("p"))},
 		},
 		"held": peer.Answer{
 			Version: 1, Chain: []record.Record{ev}, Submission: &sub,
-			Holding: &peer.Holding{Chains: []peer.Kept{{Chain: digest.Of([]byte("root")), Length: 3, Head: digest.Of([]byte("h"))}}, Parcels: []digest.Digest{digest.Of([]byte("p"))}, Next: "n"},
+			Holding: &peer.Holding{
+				Chains:  []peer.Kept{{Chain: digest.Of([]byte("root")), Length: 3, Head: digest.Of([]byte("h"))}},
+				Parcels: []digest.Digest{digest.Of([]byte("p"))}, Next: "n",
+			},
 		},
-		"behalf":      peer.Behalf{Version: 1, Account: "a1", Code: tr.Code, To: replication.Name(xa), SignedInAt: bien, Expires: 5},
-		"draft":       ledger.Draft{Version: 1, Code: tr.Alias, Procedure: "1.001776", ProcVersion: 2, Office: string(xa), Answers: []byte("{}"), Papers: nil, Reply: nil},
-		"draft-reply": ledger.Draft{Version: 1, Code: tr.Alias, Reply: &ledger.ReplyTo{Chain: digest.Of([]byte("root")), Ask: digest.Of([]byte("a")), Code: tr.Code, Wants: wants, Until: 5, Before: []byte("{}")}},
+		"behalf": peer.Behalf{
+			Version: 1, Account: "a1", Code: tr.Code, To: replication.Name(xa), SignedInAt: bien, Expires: 5,
+		},
+		"draft": ledger.Draft{
+			Version: 1, Code: tr.Alias, Procedure: "1.001776", ProcVersion: 2, Office: string(xa),
+			Answers: []byte("{}"), Papers: nil, Reply: nil,
+		},
+		"draft-reply": ledger.Draft{
+			Version: 1, Code: tr.Alias, Reply: &ledger.ReplyTo{
+				Chain: digest.Of([]byte("root")), Ask: digest.Of([]byte("a")), Code: tr.Code, Wants: wants, Until: 5,
+				Before: []byte("{}"),
+			},
+		},
 		"sheet-asked": sheet.Sheet{
-			Version: 1, Ask: sheet.Ask{ID: digest.Of([]byte("a")), Since: 1, Until: 2, Wants: wants, Note: "n"}, Cause: dossier.Withdrawn, Papers: []sheet.File{{Added: 3}},
+			Version: 1, Ask: sheet.Ask{ID: digest.Of([]byte("a")), Since: 1, Until: 2, Wants: wants, Note: "n"},
+			Cause: dossier.Withdrawn, Papers: []sheet.File{{Added: 3}},
 			History: []sheet.Event{{Wants: wants, Cause: dossier.Withdrawn}},
 		},
 		"status-owed": content.Status{Chain: []record.Record{ev}, Track: tr, Bill: bill},
 		"sheet-owed": sheet.Sheet{
-			Version: 1, Bill: bill, FeeAccount: &vietqr.Account{Bank: "970436", Number: "0123456789", Holder: "UBND"}, History: []sheet.Event{{Amount: 8000, Receipt: "AA/26P 0000007"}},
+			Version: 1, Bill: bill, FeeAccount: &vietqr.Account{Bank: "970436", Number: "0123456789", Holder: "UBND"},
+			History: []sheet.Event{{Amount: 8000, Receipt: "AA/26P 0000007"}},
 		},
-		"accounts": []till.AccountSet{{Account: vietqr.Account{Bank: "970436", Number: "0123456789", Holder: "UBND"}, By: "b", At: 5, Who: "a1"}},
-		"trouble":  ledger.Trouble{Parcel: digest.Of([]byte("p")), To: string(xa), Kind: "request", About: digest.Of([]byte("c")), Refusal: "unwelcome", Note: "n", At: 8},
+		"accounts": []till.AccountSet{
+			{Account: vietqr.Account{Bank: "970436", Number: "0123456789", Holder: "UBND"}, By: "b", At: 5, Who: "a1"},
+		},
+		"trouble": ledger.Trouble{
+			Parcel: digest.Of([]byte("p")), To: string(xa), Kind: "request", About: digest.Of([]byte("c")),
+			Refusal: "unwelcome", Note: "n", At: 8,
+		},
 	} {
 		b, err := wire.Marshal(m)
 		if err != nil {
@@ -149,7 +191,9 @@ func FuzzQuestion(f *testing.F) {
 			return
 		}
 		p := &officetest.Province{Version: 1, Book: replicationtest.NewBook()}
-		o := office.Assemble(office.Config{Code: xa, Directory: p.Tables(), Catalogue: p.Tables(), Now: time.Now, Ring: identity.NewRing(fuzzIdentity())})
+		o := office.Assemble(office.Config{
+			Code: xa, Directory: p.Tables(), Catalogue: p.Tables(), Now: time.Now, Ring: identity.NewRing(fuzzIdentity()),
+		})
 		if a.Sheet != nil {
 			o.Sheets.View(*a.Sheet) // a peer's sheet never breaks a page
 		}

@@ -67,7 +67,8 @@ func TestLaterFormatsAreNotRefused(t *testing.T) {
 			content.Submission
 			More string `cbor:"99,keyasint"`
 		}{submission(sub), "new"}},
-		"an event of a new kind": {xa, huyen, content.KindRequest, content.Request{Root: append(ledger.Records(h.Chain), next.Record), Child: asked.ID}},
+		"an event of a new kind": {xa, huyen, content.KindRequest,
+			content.Request{Root: append(ledger.Records(h.Chain), next.Record), Child: asked.ID}},
 		"a status of a new name": {xa, bien, content.KindStatus,
 			content.Status{Chain: ledger.Records(h.Chain[:1]), Track: directory.Track{
 				Code: h.State.Code, Root: xa, Holder: xa, State: "archived", AsOf: h.State.At}, Bill: nil}},
@@ -97,7 +98,8 @@ func TestStatusIsOfItsDossier(t *testing.T) {
 	} {
 		tr := good
 		change(&tr)
-		if r, err := p.Send(xa, bien, content.KindStatus, content.Status{Chain: ledger.Records(h.Chain[:1]), Track: tr, Bill: nil}); err != nil || r.Refusal != replication.Unwelcome {
+		if r, err := p.Send(xa, bien, content.KindStatus, content.Status{Chain: ledger.Records(h.Chain[:1]), Track: tr,
+			Bill: nil}); err != nil || r.Refusal != replication.Unwelcome {
 			t.Errorf("%s: %+v %v", name, r, err)
 		}
 	}
@@ -107,7 +109,8 @@ func TestStatusIsOfItsDossier(t *testing.T) {
 		content.Status{Chain: ledger.Records(h.Chain[:1]), Track: ahead, Bill: nil}); err == nil {
 		t.Errorf("a word that would outlast all others: %+v", r)
 	}
-	if r, err := p.Send(xa, bien, content.KindStatus, content.Status{Chain: ledger.Records(h.Chain[:1]), Track: good, Bill: nil}); err != nil || r.Outcome != replication.Delivered {
+	if r, err := p.Send(xa, bien, content.KindStatus, content.Status{Chain: ledger.Records(h.Chain[:1]), Track: good,
+		Bill: nil}); err != nil || r.Outcome != replication.Delivered {
 		t.Errorf("%+v %v", r, err)
 	}
 }
@@ -179,7 +182,8 @@ func TestLooksTravel(t *testing.T) {
 	_, err = p.Offices[xa].Desk.Slip(ctx, printer, code)
 	must(t, err)
 	must(t, p.Offices[huyen].Acts.Receive(ctx, leader, asked.ID, "r"),
-		p.Offices[huyen].Acts.Decide(ctx, leader, asked.ID, dossier.Rejected, "Chưa đủ tuổi", nil, "d"), p.Offices[huyen].Acts.Report(ctx, leader, asked.ID, "", "e"))
+		p.Offices[huyen].Acts.Decide(ctx, leader, asked.ID, dossier.Rejected, "Chưa đủ tuổi", nil, "d"),
+		p.Offices[huyen].Acts.Report(ctx, leader, asked.ID, "", "e"))
 	p.Carry()
 	v, err := p.Offices[bien].Portal.MyDossier(ctx, c, h.State.Code)
 	must(t, err)
@@ -302,12 +306,15 @@ func TestSquattedCode(t *testing.T) {
 	sub := dossier.Submission{
 		Version: 1, Code: alias, Procedure: "1.001776", ProcVersion: 1, Office: string(xa),
 		Portal: string(huyen), At: 1,
-		Answers: []byte("{}"), Attachments: []dossier.Attachment{}, Applicant: dossier.Applicant{Account: "kẻ", Name: "Kẻ Gian", Identity: "056199000009", Phone: "0909999999"},
+		Answers: []byte("{}"), Attachments: []dossier.Attachment{}, Applicant: dossier.Applicant{
+			Account: "kẻ", Name: "Kẻ Gian", Identity: "056199000009", Phone: "0909999999",
+		},
 	}
 	sub.Applicant.Account = "h1"
 	r, err := dossier.SignSubmission(p.Offices[huyen].Key(), sub)
 	must(t, err)
-	if got, err := p.Send(huyen, xa, content.KindSubmission, content.Submission{Submission: r}); err != nil || got.Outcome != replication.Delivered {
+	if got, err := p.Send(huyen, xa, content.KindSubmission, content.Submission{Submission: r}); err != nil ||
+		got.Outcome != replication.Delivered {
 		t.Fatal(got, err)
 	}
 	if p.Carry() != 1 {

@@ -116,7 +116,9 @@ func TestWhoMay(t *testing.T) {
 		_, _, e6 := n.Desk.File(ctx, a, chain, chain)
 		_, _, e7 := n.Sendings.ForDesk(a)
 		_, e8 := n.Desk.Slip(ctx, a, alias)
-		all := []error{e1, e2, e3, e4, e5, e6, e7, e8, n.Acts.Refuse(ctx, a, alias, "x", "y"), n.Acts.FinishStep(ctx, a, chain, "", "z")}
+		all := []error{
+			e1, e2, e3, e4, e5, e6, e7, e8, n.Acts.Refuse(ctx, a, alias, "x", "y"), n.Acts.FinishStep(ctx, a, chain, "", "z"),
+		}
 		for i, err := range all {
 			if directory.CodeOf(err) != directory.Denied {
 				t.Errorf("use case %d for %s: %v", i, a, err)

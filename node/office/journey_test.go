@@ -68,7 +68,8 @@ func seenByCitizen(p *officetest.Province, c premises.Citizen, code, alias strin
 			}
 		}
 		list, complete, err := n.Portal.MyDossiers(ctx, c)
-		if err != nil || !complete || len(list) != 1 || list[0].Status != dossier.StatusReturned || !list[0].Fresh || list[0].Procedure.VI == "" {
+		if err != nil || !complete || len(list) != 1 || list[0].Status != dossier.StatusReturned || !list[0].Fresh ||
+			list[0].Procedure.VI == "" {
 			t.Errorf("at %s, my dossiers: %+v %v", at, list, err)
 		}
 		stranger := premises.Citizen{Account: directory.Account{ID: "stranger"}, SignedInAt: at}

@@ -155,7 +155,10 @@ func checkKilled(t *testing.T, dir string, said map[directory.OfficeCode]map[dig
 
 // knownOffices are the offices of a folder, not opened.
 func knownOffices(t *testing.T, dir string) *officetest.Province {
-	p := &officetest.Province{T: t, Book: replicationtest.NewBook(), Offices: map[directory.OfficeCode]*officetest.Node{}, Version: 1, Accounts: map[string]directory.Account{}, Now: time.Now()}
+	p := &officetest.Province{
+		T: t, Book: replicationtest.NewBook(), Offices: map[directory.OfficeCode]*officetest.Node{}, Version: 1,
+		Accounts: map[string]directory.Account{}, Now: time.Now(),
+	}
 	for _, c := range []directory.OfficeCode{xa, huyen} {
 		id, err := identity.Load(filepath.Join(dir, string(c)+".identity"))
 		must(t, err)
@@ -182,7 +185,8 @@ func beOffice(t *testing.T, dir string, c directory.OfficeCode) {
 	l, err := link.New(link.Config{Name: replication.Name(c), Identity: n.Identity, Resolver: p.Book, Conn: conn})
 	must(t, err)
 	post := courier.New(courier.Config{
-		Self: replication.Name(c), Identity: n.Identity, Link: l, Spool: n.Spool, Outbox: n.Post.Outbox(), Inbox: n.Arrivals.Inbox(), Resolver: p.Book,
+		Self: replication.Name(c), Identity: n.Identity, Link: l, Spool: n.Spool, Outbox: n.Post.Outbox(),
+		Inbox: n.Arrivals.Inbox(), Resolver: p.Book,
 	})
 	n.Post.Wake = func(to replication.Name) { post.Wake(to) }
 	go post.Run(context.Background())
@@ -202,7 +206,8 @@ func workUntilKilled(p *officetest.Province, n *officetest.Node) {
 		for _, b := range []ledger.Bucket{ledger.BucketNew, ledger.BucketArrived, ledger.BucketWork} {
 			did = workOne(n, ctx, officer, b) || did
 		}
-		if waiting, err := n.Store.Waiting(); did || waiting > 0 || err != nil || n.Code == huyen && len(n.Rows()) < 2*killedAfter {
+		if waiting, err := n.Store.Waiting(); did || waiting > 0 || err != nil ||
+			n.Code == huyen && len(n.Rows()) < 2*killedAfter {
 			quiet = 0
 			continue
 		}

@@ -34,7 +34,8 @@ func TestAReportThatWaitsGoesToTheSuccessor(t *testing.T) {
 		p.Carry()
 		result := blob.Upload{Name: "quyết định.pdf", Body: bytes.NewReader(officetest.PDF)}
 		p.Cut[huyen] = true
-		must(t, district.Acts.Receive(ctx, leader, asked.ID, "a"), district.Acts.Decide(ctx, leader, asked.ID, dossier.Approved, "", &result, "b"), district.Acts.Report(ctx, leader, asked.ID, "", "c"))
+		must(t, district.Acts.Receive(ctx, leader, asked.ID, "a"), district.Acts.Decide(ctx, leader, asked.ID,
+			dossier.Approved, "", &result, "b"), district.Acts.Report(ctx, leader, asked.ID, "", "c"))
 		p.CloseOffices(c.heirs)
 		heir := c.heirs[xa]
 		p.HandOver(xa, heir)
@@ -107,23 +108,28 @@ func TestHandOverRules(t *testing.T) {
 	}
 	p.Closed = closed
 	body := content.HandOver{Chain: ledger.Records(h.Chain)}
-	if r, err := p.Send(xa, moi, content.KindHandOver, body, h.State.Submission.Attachments...); err != nil || r.Refusal != replication.Unwelcome {
+	if r, err := p.Send(xa, moi, content.KindHandOver, body, h.State.Submission.Attachments...); err != nil ||
+		r.Refusal != replication.Unwelcome {
 		t.Errorf("a chain that is not handed over: %+v %v", r, err)
 	}
 	if chain, _, err := n.Ledger.ChainHere(h.State.Chain); err != nil {
 		t.Error(err)
-	} else if r, err := p.Send(huyen, moi, content.KindHandOver, content.HandOver{Chain: ledger.Records(chain)}, h.State.Submission.Attachments...); err != nil || r.Refusal != replication.Unwelcome {
+	} else if r, err := p.Send(huyen, moi, content.KindHandOver, content.HandOver{Chain: ledger.Records(chain)},
+		h.State.Submission.Attachments...); err != nil || r.Refusal != replication.Unwelcome {
 		t.Errorf("sent on by another office: %+v %v", r, err)
 	}
 	if r, err := p.Take(xa, moi, ps[0]); err != nil || r.Outcome != replication.TakenOver || r.Log == nil {
 		t.Errorf("the receipt of a chain that was taken over: %+v %v", r, err)
 	}
-	anew, err := n.Post.PackAnew(ctx, store.Waiting{ID: ps[0].ID(), Outgoing: store.Outgoing{To: "H32.22333", About: h.State.Chain, Kind: content.KindHandOver.String()}})
+	anew, err := n.Post.PackAnew(ctx, store.Waiting{
+		ID: ps[0].ID(), Outgoing: store.Outgoing{To: "H32.22333", About: h.State.Chain, Kind: content.KindHandOver.String()},
+	})
 	must(t, err)
 	if r, err := p.Take(xa, moi, anew.Parcel); err != nil || r.Outcome != replication.TakenOver {
 		t.Errorf("packed anew: %+v %v", r, err)
 	}
-	if chain, s, err := p.Offices[moi].Ledger.ChainHere(h.State.Chain); err != nil || len(chain) != len(h.Chain)+2 || s.Office != string(moi) {
+	if chain, s, err := p.Offices[moi].Ledger.ChainHere(h.State.Chain); err != nil || len(chain) != len(h.Chain)+2 ||
+		s.Office != string(moi) {
 		t.Errorf("after both: %d events, %v", len(chain), err)
 	}
 }

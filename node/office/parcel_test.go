@@ -77,11 +77,22 @@ func TestUnwelcomeContents(t *testing.T) {
 		"a report on nothing": {
 			huyen, xa, content.KindReport, content.Report{Child: honest.Root}, nil, replication.Unwelcome,
 		},
-		"a status of another office":      {huyen, bien, content.KindStatus, content.Status{Chain: honest.Root[:1], Track: directory.Track{}, Bill: nil}, nil, replication.Unwelcome},
-		"a status with too much":          {xa, bien, content.KindStatus, content.Status{Chain: honest.Root, Track: directory.Track{}, Bill: nil}, nil, replication.Unwelcome},
-		"a submission of another portal":  {huyen, xa, content.KindSubmission, content.Submission{Submission: stolen}, nil, replication.Unwelcome},
-		"a submission to the wrong place": {bien, huyen, content.KindSubmission, content.Submission{Submission: first.Submission}, papers, replication.Unwelcome},
-		"another kind's body":             {bien, huyen, content.KindReport, content.Submission{Submission: stolen}, nil, replication.Unreadable},
+		"a status of another office": {
+			huyen, bien, content.KindStatus, content.Status{Chain: honest.Root[:1], Track: directory.Track{},
+				Bill: nil}, nil, replication.Unwelcome,
+		},
+		"a status with too much": {
+			xa, bien, content.KindStatus, content.Status{Chain: honest.Root, Track: directory.Track{}, Bill: nil}, nil,
+			replication.Unwelcome,
+		},
+		"a submission of another portal": {
+			huyen, xa, content.KindSubmission, content.Submission{Submission: stolen}, nil, replication.Unwelcome,
+		},
+		"a submission to the wrong place": {bien, huyen, content.KindSubmission,
+			content.Submission{Submission: first.Submission}, papers, replication.Unwelcome},
+		"another kind's body": {
+			bien, huyen, content.KindReport, content.Submission{Submission: stolen}, nil, replication.Unreadable,
+		},
 	} {
 		r, err := p.Send(v.from, v.to, v.kind, v.body, v.files...)
 		if err != nil || r.Outcome != replication.Refused || r.Refusal != v.want || r.Note == "" {
@@ -92,7 +103,8 @@ func TestUnwelcomeContents(t *testing.T) {
 	if p.Carry() == 0 || p.Offices[huyen].Only(ledger.BucketArrived).Code != code {
 		t.Error("the honest request no longer arrives")
 	}
-	if r, err := p.Send(huyen, xa, content.KindSubmission, content.Submission{Submission: first.Submission}, papers...); err != nil || r.Refusal != replication.Unwelcome {
+	if r, err := p.Send(huyen, xa, content.KindSubmission, content.Submission{Submission: first.Submission},
+		papers...); err != nil || r.Refusal != replication.Unwelcome {
 		t.Errorf("a submission sent on by another office: %+v %v", r, err)
 	}
 }
@@ -104,7 +116,8 @@ func TestLateAndRepeatedContents(t *testing.T) {
 	ctx, leader := t.Context(), p.Officer(huyen)
 	_, code, h, asked := p.UnderWay()
 	p.Carry()
-	must(t, p.Offices[huyen].Acts.Receive(ctx, leader, asked.ID, "d"), p.Offices[huyen].Acts.Decide(ctx, leader, asked.ID, dossier.Rejected, "Chưa đủ tuổi", nil, "e"))
+	must(t, p.Offices[huyen].Acts.Receive(ctx, leader, asked.ID, "d"),
+		p.Offices[huyen].Acts.Decide(ctx, leader, asked.ID, dossier.Rejected, "Chưa đủ tuổi", nil, "e"))
 	early, err := p.Offices[huyen].Ledger.Load("test", asked.ID)
 	must(t, err)
 	must(t, p.Offices[huyen].Acts.Report(ctx, leader, asked.ID, "", "f"))
@@ -129,7 +142,8 @@ func TestLateAndRepeatedContents(t *testing.T) {
 			t.Errorf("%s: outcome %d", name, got)
 		}
 	}
-	if tell(bien, xa, content.KindSubmission, content.Submission{Submission: first.Submission}) != replication.Delivered || p.Offices[xa].Only(ledger.BucketWait).Code != code {
+	if tell(bien, xa, content.KindSubmission, content.Submission{Submission: first.Submission}) !=
+		replication.Delivered || p.Offices[xa].Only(ledger.BucketWait).Code != code {
 		t.Error("the submission, come again, set its dossier back")
 	}
 	for name, got := range map[string]replication.Outcome{
@@ -165,7 +179,8 @@ func TestNotNow(t *testing.T) {
 	p.Book.Add(replication.Name(bien), "", p.Offices[bien].Identity.Public())
 	b, err := wire.Marshal(content.Envelope{Version: 1, Kind: 255, Body: wire.Raw{0xa0}})
 	must(t, err)
-	later, err := p.Offices[bien].Post.Spool.Pack(draftFor(p, bien, xa), p.Offices[bien].Key(), p.Offices[xa].Identity.Seal.Public(), b, nil)
+	later, err := p.Offices[bien].Post.Spool.Pack(draftFor(p, bien, xa), p.Offices[bien].Key(),
+		p.Offices[xa].Identity.Seal.Public(), b, nil)
 	must(t, err)
 	if _, err := p.Take(bien, xa, later); !errors.Is(err, wire.ErrNewer) {
 		t.Errorf("of a kind of a later version: %v", err)
@@ -215,7 +230,8 @@ func TestForkIsKept(t *testing.T) {
 	must(t, err)
 	forked := append(ledger.Records(before.Chain), other.Record)
 	asked, _ := dossier.BodyOf[dossier.Requested](e)
-	r, err := p.Send(xa, huyen, content.KindRequest, content.Request{Root: forked, Child: asked.Child}, before.State.Submission.Attachments...)
+	r, err := p.Send(xa, huyen, content.KindRequest, content.Request{Root: forked, Child: asked.Child},
+		before.State.Submission.Attachments...)
 	if err != nil || r.Outcome != replication.Delivered {
 		t.Fatalf("%+v %v", r, err)
 	}
@@ -230,7 +246,9 @@ func TestForkIsKept(t *testing.T) {
 }
 
 func draftFor(p *officetest.Province, from, to directory.OfficeCode) (d spool.Draft) {
-	return spool.Draft{From: replication.Name(from), To: replication.Name(to), Created: p.Now, Expires: p.Now.Add(time.Hour)}
+	return spool.Draft{
+		From: replication.Name(from), To: replication.Name(to), Created: p.Now, Expires: p.Now.Add(time.Hour),
+	}
 }
 
 // TestPortalHearsOfADecisionElsewhere: when the district has decided, the portal knows that the result is ready, with
@@ -243,12 +261,14 @@ func TestPortalHearsOfADecisionElsewhere(t *testing.T) {
 	p.Carry()
 	code := p.Accepted(alias)
 	chain := p.Offices[xa].ChainOf(code)
-	must(t, p.Offices[xa].Acts.FinishStep(ctx, p.Officer(xa), chain, "", "a"), p.Offices[xa].Acts.Forward(ctx, p.Officer(xa), chain, "", "b"))
+	must(t, p.Offices[xa].Acts.FinishStep(ctx, p.Officer(xa), chain, "", "a"),
+		p.Offices[xa].Acts.Forward(ctx, p.Officer(xa), chain, "", "b"))
 	p.Carry()
 	p.Now = p.Now.Add(time.Hour)
 	kid := p.Offices[huyen].Only(ledger.BucketArrived).Chain
 	must(t, p.Offices[huyen].Acts.Receive(ctx, leader, kid, "c"))
-	must(t, p.Offices[huyen].Acts.Decide(ctx, leader, kid, dossier.Approved, "", &blob.Upload{Name: "kết quả.pdf", Body: bytes.NewReader(officetest.PDF)}, "d"))
+	must(t, p.Offices[huyen].Acts.Decide(ctx, leader, kid, dossier.Approved, "",
+		&blob.Upload{Name: "kết quả.pdf", Body: bytes.NewReader(officetest.PDF)}, "d"))
 	must(t, p.Offices[huyen].Acts.Report(ctx, leader, kid, "", "e"))
 	p.Carry()
 	p.Carry()

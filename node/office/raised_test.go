@@ -58,7 +58,8 @@ func TestAPersonSendsOn(t *testing.T) {
 	if !overdue() {
 		t.Error("it is not past its lifetime")
 	}
-	if err := n.Post.KeepSending(t.Context(), directory.Account{ID: "anh", Kind: directory.Citizen}, parcel); directory.CodeOf(err) != directory.Denied {
+	if err := n.Post.KeepSending(t.Context(), directory.Account{ID: "anh", Kind: directory.Citizen},
+		parcel); directory.CodeOf(err) != directory.Denied {
 		t.Errorf("a citizen decides: %v", err)
 	}
 	must(t, n.Post.KeepSending(t.Context(), officer, parcel))

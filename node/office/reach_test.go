@@ -30,7 +30,9 @@ func (m *mute) wait(ctx context.Context) {
 	}
 }
 
-func (m *mute) SignIn(ctx context.Context, login string, derive func(context.Context, string) (string, error)) (directory.Account, error) {
+func (m *mute) SignIn(
+	ctx context.Context, login string, derive func(context.Context, string) (string, error),
+) (directory.Account, error) {
 	m.wait(ctx)
 	return m.servers.SignIn(ctx, login, derive)
 }
@@ -89,7 +91,8 @@ func TestOnePageWaits(t *testing.T) {
 			t.Helper()
 			begun, asked := time.Now(), m.asked.Load()
 			err := pages[page]()
-			if got := time.Since(begun); got != want || page == "unknown" && directory.CodeOf(err) == "" || page != "unknown" && err != nil {
+			if got := time.Since(begun); got != want || page == "unknown" && directory.CodeOf(err) == "" ||
+				page != "unknown" && err != nil {
 				t.Errorf("%s took %v, want %v: %v", page, got, want, err)
 			}
 			if want == atOnce && p.Cut[bien] && m.asked.Load() != asked {

@@ -78,7 +78,8 @@ func TestPackedAnewBehindManyOthers(t *testing.T) {
 	p := officetest.NewProvince(t)
 	n := p.Offices[xa]
 	for range view.MaxPage + 1 {
-		out, err := n.Post.Pack(t.Context(), string(huyen), digest.Of([]byte("a chain that is not here")), content.KindRequest, content.Request{}, nil)
+		out, err := n.Post.Pack(t.Context(), string(huyen), digest.Of([]byte("a chain that is not here")),
+			content.KindRequest, content.Request{}, nil)
 		must(t, err)
 		_, err = n.Post.Commit(t.Context(), ledger.Change{Sends: []ledger.Outgoing{out}})
 		must(t, err)

@@ -20,7 +20,9 @@ type counting struct {
 	exchanges, tracks *atomic.Int64
 }
 
-func (c counting) ReportAll(_ context.Context, pending func(string, int) ([]directory.Track, error), sent func([]directory.Track) error) error {
+func (c counting) ReportAll(
+	_ context.Context, pending func(string, int) ([]directory.Track, error), sent func([]directory.Track) error,
+) error {
 	c.exchanges.Add(1)
 	page, err := pending("", directory.MaxTrackBatch)
 	c.tracks.Add(int64(len(page)))
@@ -39,11 +41,16 @@ func TestReportsAreCoalesced(t *testing.T) {
 		}
 		defer st.Close()
 		var exchanges, tracks atomic.Int64
-		o := office.Assemble(office.Config{Code: xa, Store: st, Calls: callsOf(counting{exchanges: &exchanges, tracks: &tracks}), Now: time.Now, Log: slog.New(slog.DiscardHandler)})
+		o := office.Assemble(office.Config{
+			Code: xa, Store: st, Calls: callsOf(counting{exchanges: &exchanges, tracks: &tracks}), Now: time.Now,
+			Log: slog.New(slog.DiscardHandler),
+		})
 		ctx, stop := context.WithCancel(t.Context())
 		go o.RunReports(ctx)
 		for i := range 600 {
-			tr := directory.Track{Code: fmt.Sprintf("%s-261124-%04d", xa, i%5), Root: xa, Holder: xa, State: fmt.Sprint(i), AsOf: int64(i + 1)}
+			tr := directory.Track{
+				Code: fmt.Sprintf("%s-261124-%04d", xa, i%5), Root: xa, Holder: xa, State: fmt.Sprint(i), AsOf: int64(i + 1),
+			}
 			if err := st.Update(ctx, func(t *store.Tx) error { return t.Tracks().Queue(tr) }); err != nil {
 				t.Fatal(err)
 			}

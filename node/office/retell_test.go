@@ -21,7 +21,9 @@ type hearing struct {
 	tracks *int
 }
 
-func (h hearing) ReportAll(_ context.Context, pending func(string, int) ([]directory.Track, error), sent func([]directory.Track) error) error {
+func (h hearing) ReportAll(
+	_ context.Context, pending func(string, int) ([]directory.Track, error), sent func([]directory.Track) error,
+) error {
 	all, err := pending("", 1<<20)
 	*h.tracks += len(all)
 	return errors.Join(err, sent(all))
@@ -37,11 +39,17 @@ func TestARecoveredDirectoryIsToldAgain(t *testing.T) {
 	const count = office.RetellPage + 7
 	heard := 0
 	start := func() *office.Office {
-		return office.Assemble(office.Config{Code: xa, Store: st, Calls: callsOf(hearing{tracks: &heard}), Now: time.Now, Log: slog.New(slog.DiscardHandler)})
+		return office.Assemble(office.Config{
+			Code: xa, Store: st, Calls: callsOf(hearing{tracks: &heard}), Now: time.Now, Log: slog.New(slog.DiscardHandler),
+		})
 	}
 	o := start()
 	waiting := func() (all []directory.Track) {
-		if err := st.View(func(t *store.Tx) (err error) { all, err = t.Tracks().Pending("", 2*count); return err }); err != nil {
+		if err := st.View(func(t *store.Tx) (err error) {
+			all,
+				err = t.Tracks().Pending("", 2*count)
+			return err
+		}); err != nil {
 			t.Fatal(err)
 		}
 		return all

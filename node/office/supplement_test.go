@@ -30,11 +30,14 @@ func TestAnApplicantCompletesASubmission(t *testing.T) {
 	alias := p.Submit(bien, c)
 	p.Carry()
 	chain := root.ChainOf(alias)
-	if err := root.Acts.Ask(ctx, officer, chain, officetest.Demand(dossier.Want{Field: "salary", Reason: "x"}), "a0"); directory.CodeOf(err) != directory.Invalid {
+	if err := root.Acts.Ask(ctx, officer, chain, officetest.Demand(dossier.Want{Field: "salary", Reason: "x"}),
+		"a0"); directory.CodeOf(err) != directory.Invalid {
 		t.Fatalf("asked for what the form has not: %v", err)
 	}
-	must(t, root.Acts.Ask(ctx, officer, chain, officetest.Demand(officetest.NoForm, officetest.NoReason), "a1"), root.Acts.Ask(ctx, officer, chain, officetest.Demand(officetest.NoForm, officetest.NoReason), "a1"))
-	if l := root.Only(ledger.BucketAsked); l.Status != dossier.StatusSupplement || l.Code != alias || directory.DateOf(l.Due) != "2026-12-04" {
+	must(t, root.Acts.Ask(ctx, officer, chain, officetest.Demand(officetest.NoForm, officetest.NoReason), "a1"),
+		root.Acts.Ask(ctx, officer, chain, officetest.Demand(officetest.NoForm, officetest.NoReason), "a1"))
+	if l := root.Only(ledger.BucketAsked); l.Status != dossier.StatusSupplement || l.Code != alias ||
+		directory.DateOf(l.Due) != "2026-12-04" {
 		t.Errorf("asked: %+v", l)
 	}
 	if _, err := root.Acts.Accept(ctx, officer, alias, "a2"); !officetest.Forbidden(err, dossier.RuleAsked) {
@@ -44,7 +47,8 @@ func TestAnApplicantCompletesASubmission(t *testing.T) {
 	p.Report()
 	p.Cut[xa] = true
 	v, err := p.Offices[bien].Portal.MyDossier(ctx, c, alias)
-	if err != nil || v.Status != dossier.StatusSupplement || len(v.Ask.Wants) != 2 || v.Ask.Wants[1] != officetest.NoReason || v.Ask.Note == "" {
+	if err != nil || v.Status != dossier.StatusSupplement || len(v.Ask.Wants) != 2 ||
+		v.Ask.Wants[1] != officetest.NoReason || v.Ask.Note == "" {
 		t.Fatalf("seen at its portal: %+v %v", v, err)
 	}
 	p.Replies(bien, c, alias)
@@ -54,7 +58,8 @@ func TestAnApplicantCompletesASubmission(t *testing.T) {
 	if l := root.Only(ledger.BucketNew); l.Status != dossier.StatusResubmitted || !l.Due.IsZero() {
 		t.Errorf("completed: %+v", l)
 	}
-	if v, err = root.Desk.Submission(ctx, officer, alias); err != nil || len(v.Papers) != 2 || !v.Papers[1].Here || v.Papers[1].Added.IsZero() || !bytes.Contains(v.Answers, []byte("hộ nghèo")) {
+	if v, err = root.Desk.Submission(ctx, officer, alias); err != nil || len(v.Papers) != 2 || !v.Papers[1].Here ||
+		v.Papers[1].Added.IsZero() || !bytes.Contains(v.Answers, []byte("hộ nghèo")) {
 		t.Errorf("at the desk: %+v %v", v, err)
 	}
 	if tr, err := p.Offices[huyen].Portal.Track(ctx, alias, "4567"); err != nil ||
@@ -65,7 +70,8 @@ func TestAnApplicantCompletesASubmission(t *testing.T) {
 	must(t, err)
 	p.Carry()
 	p.Report()
-	if v, err = p.Offices[bien].Portal.MyDossier(ctx, c, code); err != nil || v.Status != dossier.StatusAccepted || len(v.Papers) != 2 || !bytes.Contains(v.Answers, []byte("hộ nghèo")) {
+	if v, err = p.Offices[bien].Portal.MyDossier(ctx, c, code); err != nil || v.Status != dossier.StatusAccepted ||
+		len(v.Papers) != 2 || !bytes.Contains(v.Answers, []byte("hộ nghèo")) {
 		t.Errorf("accepted, at the portal: %+v %v", v, err)
 	}
 	p.SameEverywhere(chain)
@@ -88,7 +94,8 @@ func TestTheClockStandsWhileTheApplicantIsAsked(t *testing.T) {
 		district.Acts.SendBack(ctx, leader, kid, []dossier.Want{officetest.NoPlan}, "", "e"))
 	p.Carry()
 	v, err := root.Desk.Dossier(ctx, officer, chain)
-	if err != nil || !slices.Equal(v.Wished, []dossier.Want{officetest.NoPlan}) || v.Next.Step.ID != "approve" || root.Only(ledger.BucketWork).Chain != chain {
+	if err != nil || !slices.Equal(v.Wished, []dossier.Want{officetest.NoPlan}) || v.Next.Step.ID != "approve" ||
+		root.Only(ledger.BucketWork).Chain != chain {
 		t.Fatalf("sent back: %+v %v", v, err)
 	}
 	must(t, root.Acts.Ask(ctx, officer, chain, officetest.Demand(v.Wished...), "f"))
@@ -97,24 +104,28 @@ func TestTheClockStandsWhileTheApplicantIsAsked(t *testing.T) {
 	p.Carry()
 	v, err = root.Desk.Dossier(ctx, officer, chain)
 	want := time.Date(2026, 12, 15, 9, 0, 0, 0, directory.Zone) // the 9th, and four days
-	if err != nil || !v.Due.Time().Equal(want) || len(v.Moves) != 1 || !v.Moves[0].Was.Equal(want.AddDate(0, 0, -6)) || v.Explanation.Due.IsZero() {
+	if err != nil || !v.Due.Time().Equal(want) || len(v.Moves) != 1 || !v.Moves[0].Was.Equal(want.AddDate(0, 0, -6)) ||
+		v.Explanation.Due.IsZero() {
 		t.Fatalf("due %s, want %s: %+v %v", v.Due.Time(), want, v.Moves, err)
 	}
 	if f := v.Papers[len(v.Papers)-1]; f.Name != "Bản vẽ: tầng 1-2.pdf" || f.Requirement != "" || !f.Here {
 		t.Errorf("the paper that the procedure does not know: %+v", f)
 	}
-	must(t, root.Acts.Extend(ctx, officer, chain, "2026-12-18", "Chờ xác minh thực địa", "g"), root.Acts.Forward(ctx, officer, chain, "", "h"))
+	must(t, root.Acts.Extend(ctx, officer, chain, "2026-12-18", "Chờ xác minh thực địa", "g"),
+		root.Acts.Forward(ctx, officer, chain, "", "h"))
 	p.Carry()
 	kid = district.Only(ledger.BucketArrived).Chain
 	if v, err = district.Desk.Dossier(ctx, leader, kid); err != nil || len(v.Papers) != 2 || !v.Papers[1].Here {
 		t.Errorf("at the district, again: %+v %v", v.Papers, err)
 	}
 	result := blob.Upload{Name: "qđ.pdf", Body: bytes.NewReader(officetest.PDF)}
-	must(t, district.Acts.Receive(ctx, leader, kid, "i"), district.Acts.Decide(ctx, leader, kid, dossier.Approved, "", &result, "j"), district.Acts.Report(ctx, leader, kid, "", "k"))
+	must(t, district.Acts.Receive(ctx, leader, kid, "i"), district.Acts.Decide(ctx, leader, kid, dossier.Approved, "",
+		&result, "j"), district.Acts.Report(ctx, leader, kid, "", "k"))
 	p.Carry()
 	must(t, root.Acts.Return(ctx, officer, chain, dossier.AtDesk, "l"))
 	p.Report()
-	if v, err = p.Offices[bien].Portal.MyDossier(ctx, c, code); err != nil || v.Status != dossier.StatusReturned || len(v.Moves) != 2 || v.Moves[1].Reason == "" || len(v.Results) != 1 {
+	if v, err = p.Offices[bien].Portal.MyDossier(ctx, c, code); err != nil || v.Status != dossier.StatusReturned ||
+		len(v.Moves) != 2 || v.Moves[1].Reason == "" || len(v.Results) != 1 {
 		t.Errorf("in the end: %+v %v", v, err)
 	}
 	p.SameEverywhere(chain)
@@ -139,17 +150,20 @@ func TestWhatIsBroughtToTheDesk(t *testing.T) {
 			return f, nil
 		}
 	}
-	if err := root.Acts.Complete(ctx, officer, chain, url.Values{"reason": {"Người cao tuổi"}}, brought(), "c"); directory.CodeOf(err) != directory.Invalid {
+	if err := root.Acts.Complete(ctx, officer, chain, url.Values{"reason": {"Người cao tuổi"}}, brought(),
+		"c"); directory.CodeOf(err) != directory.Invalid {
 		t.Errorf("nothing was brought: %v", err)
 	}
 	var bad *office.BadAnswers
-	if err := root.Acts.Complete(ctx, officer, chain, url.Values{"reason": {""}}, brought(), "d"); !errors.As(err, &bad) || bad.Problems[0].Field != "reason" {
+	if err := root.Acts.Complete(ctx, officer, chain, url.Values{"reason": {""}}, brought(), "d"); !errors.As(err,
+		&bad) || bad.Problems[0].Field != "reason" {
 		t.Errorf("an empty answer: %v", err)
 	}
 	plan := &blob.Upload{Field: view.Slot(1, officetest.NoPlan), Name: "x.pdf", Body: bytes.NewReader(officetest.PDF)}
 	must(t, root.Acts.Complete(ctx, officer, chain, url.Values{"reason": {"Hộ nghèo"}}, brought(plan), "e"))
 	v, err := root.Desk.Dossier(ctx, officer, chain)
-	if err != nil || v.Status != dossier.StatusAccepted || len(v.Papers) != 2 || v.History[len(v.History)-1].Actor != officer.Name {
+	if err != nil || v.Status != dossier.StatusAccepted || len(v.Papers) != 2 ||
+		v.History[len(v.History)-1].Actor != officer.Name {
 		t.Errorf("completed at the desk: %+v %v", v, err)
 	}
 	p.SameEverywhere(chain)
@@ -176,7 +190,8 @@ func TestADossierIsWithdrawn(t *testing.T) {
 	p.Carry()
 	p.Carry()
 	p.Report()
-	for alias, cause := range map[string]dossier.Cause{one: dossier.Withdrawn, two: dossier.Withdrawn, three: dossier.Unanswered} {
+	for alias, cause := range map[string]dossier.Cause{one: dossier.Withdrawn, two: dossier.Withdrawn,
+		three: dossier.Unanswered} {
 		for at, n := range p.Offices {
 			v, err := n.Portal.MyDossier(ctx, c, alias)
 			if err != nil || v.Status != dossier.StatusStopped || v.Cause != cause {
@@ -202,7 +217,9 @@ func TestAReplyIsOfTheApplicant(t *testing.T) {
 	chain := root.ChainOf(p.Submit(xa, c))
 	must(t, root.Acts.Ask(ctx, officer, chain, officetest.Demand(officetest.NoForm), "a"))
 	ask := officetest.MustOf(root.Portal.MyDossier(ctx, c, root.Only(ledger.BucketAsked).Code)).Ask.ID
-	good := dossier.Reply{Version: 1, Chain: chain, Ask: ask, Portal: string(bien), At: p.Now.UnixMilli(), Account: c.ID, Note: "đây"}
+	good := dossier.Reply{
+		Version: 1, Chain: chain, Ask: ask, Portal: string(bien), At: p.Now.UnixMilli(), Account: c.ID, Note: "đây",
+	}
 	for what, r := range map[string]dossier.Reply{
 		"of a stranger":        altered(good, func(r *dossier.Reply) { r.Account = "stranger" }),
 		"of nobody":            altered(good, func(r *dossier.Reply) { r.Account = "" }),
@@ -245,7 +262,8 @@ func TestAReplyFindsTheSuccessor(t *testing.T) {
 	p.Carry()
 	code, err := root.Acts.Accept(ctx, officer, alias, "a")
 	must(t, err)
-	must(t, root.Acts.Ask(ctx, officer, root.ChainOf(code), officetest.Demand(officetest.NoForm), "b"), root.Acts.Ask(ctx, officer, root.ChainOf(early), officetest.Demand(officetest.NoReason), "c"),
+	must(t, root.Acts.Ask(ctx, officer, root.ChainOf(code), officetest.Demand(officetest.NoForm), "b"),
+		root.Acts.Ask(ctx, officer, root.ChainOf(early), officetest.Demand(officetest.NoReason), "c"),
 		root.Acts.Ask(ctx, officer, root.ChainOf(other), officetest.Demand(officetest.NoForm), "d"))
 	p.Carry()
 	p.Report()
@@ -295,7 +313,8 @@ func TestARefusalEndsTheQuestion(t *testing.T) {
 	ctx, root, officer, c := t.Context(), p.Offices[xa], p.Officer(xa), p.Citizen("anh")
 	alias := p.Submit(bien, c)
 	p.Carry()
-	must(t, root.Acts.Ask(ctx, officer, root.ChainOf(alias), officetest.Demand(officetest.NoForm), "a"), root.Acts.Refuse(ctx, officer, alias, "Không thuộc diện", "b"))
+	must(t, root.Acts.Ask(ctx, officer, root.ChainOf(alias), officetest.Demand(officetest.NoForm), "a"),
+		root.Acts.Refuse(ctx, officer, alias, "Không thuộc diện", "b"))
 	p.Carry()
 	p.Report()
 	for at, n := range p.Offices {
@@ -346,7 +365,8 @@ func TestAReplyThatComesTooLate(t *testing.T) {
 	one, two := p.Submit(bien, c), p.Submit(bien, c)
 	p.Carry()
 	first, second := root.ChainOf(one), root.ChainOf(two)
-	must(t, root.Acts.Ask(ctx, officer, first, officetest.Demand(officetest.NoForm, officetest.NoPlan), "a"), root.Acts.Ask(ctx, officer, second, officetest.Demand(officetest.NoForm), "b"))
+	must(t, root.Acts.Ask(ctx, officer, first, officetest.Demand(officetest.NoForm, officetest.NoPlan), "a"),
+		root.Acts.Ask(ctx, officer, second, officetest.Demand(officetest.NoForm), "b"))
 	p.Carry()
 	p.Cut[bien] = true
 	p.Replies(bien, c, one)
@@ -357,7 +377,8 @@ func TestAReplyThatComesTooLate(t *testing.T) {
 	p.Cut[bien] = false
 	for p.Carry() > 0 {
 	}
-	if v, err := root.Desk.Submission(ctx, officer, one); err != nil || v.Status != dossier.StatusResubmitted || len(v.Papers) != 3 || !v.Papers[2].Here {
+	if v, err := root.Desk.Submission(ctx, officer, one); err != nil || v.Status != dossier.StatusResubmitted ||
+		len(v.Papers) != 3 || !v.Papers[2].Here {
 		t.Errorf("beside what was brought: %+v %v", v, err)
 	}
 	if _, lost, err := portal.Drafts.LostReply(c, first); lost || err != nil {
@@ -374,7 +395,8 @@ func TestDaysThatCanBeChosen(t *testing.T) {
 	code, err := root.Acts.Accept(ctx, officer, p.Submit(xa, p.Citizen("anh")), "a")
 	must(t, err)
 	chain := root.ChainOf(code)
-	for _, day := range []directory.Date{"", "2026-11-24", "2026-12-20", "9999-12-20"} { // none, yesterday, a Sunday, hardly ever
+	// none, yesterday, a Sunday, hardly ever
+	for _, day := range []directory.Date{"", "2026-11-24", "2026-12-20", "9999-12-20"} {
 		if err := root.Acts.Extend(ctx, officer, chain, day, "Chờ", "b"+string(day)); !officetest.Forbidden(err,
 			dossier.RuleDate) {
 			t.Errorf("put off to %q: %v", day, err)

@@ -18,8 +18,10 @@ func notice() *blob.Upload { return &blob.Upload{Name: "tb.pdf", Body: bytes.New
 // ordered declares that a system has been down for some time, orders that this does not count, and carries it out.
 func ordered(p *ot.Province, at directory.OfficeCode, system string, d time.Duration, fields ...string) (moved int) {
 	ctx, n, head := p.T.Context(), p.Offices[at], p.Officer(at)
-	id := ot.MustOf(n.Outages.Declare(ctx, head, outage.Outage{System: system, From: p.Now.Add(-d).UnixMilli()}, notice()))
-	ot.Must(p.T, n.Outages.Order(ctx, head, id, outage.Order{Number: "12/TB", Fields: fields}, nil), n.Clocks.CarryOut(ctx),
+	id := ot.MustOf(n.Outages.Declare(ctx, head,
+		outage.Outage{System: system, From: p.Now.Add(-d).UnixMilli()}, notice()))
+	ot.Must(p.T, n.Outages.Order(ctx, head, id, outage.Order{Number: "12/TB", Fields: fields}, nil),
+		n.Clocks.CarryOut(ctx),
 		n.Outages.End(ctx, head, id, p.Now.UnixMilli()), n.Clocks.CarryOut(ctx), n.Clocks.CarryOut(ctx))
 	return ot.MustOf(n.Outages.Get(head, id)).Order.Moved
 }

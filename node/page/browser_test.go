@@ -49,8 +49,10 @@ func tools(t *testing.T) (chromium, axe string) {
 // browser starts Chromium, talking to nobody but the loopback.
 func browser(t *testing.T, chromium string) context.Context {
 	t.Helper()
-	opts := append(chromedp.DefaultExecAllocatorOptions[:], chromedp.ExecPath(chromium), chromedp.Flag("no-sandbox", os.Geteuid() == 0),
-		chromedp.UserDataDir(t.TempDir()), chromedp.Flag("disable-quic", true), chromedp.Flag("disable-component-update", true),
+	opts := append(chromedp.DefaultExecAllocatorOptions[:], chromedp.ExecPath(chromium),
+		chromedp.Flag("no-sandbox", os.Geteuid() == 0),
+		chromedp.UserDataDir(t.TempDir()), chromedp.Flag("disable-quic", true),
+		chromedp.Flag("disable-component-update", true),
 		chromedp.Flag("disable-background-networking", true), chromedp.DisableGPU)
 	ctx, cancel := chromedp.NewExecAllocator(t.Context(), opts...)
 	t.Cleanup(cancel)
@@ -113,7 +115,8 @@ func TestPagesInABrowser(t *testing.T) {
 // violations opens a page on a phone and asks axe.
 func violations(t *testing.T, ctx context.Context, url, axe string) string {
 	t.Helper()
-	if err := chromedp.Do(ctx, chromedp.EmulateViewport(360, 800), chromedp.Navigate(url), chromedp.Evaluate[chromedp.Void](axe+";0")); err != nil {
+	if err := chromedp.Do(ctx, chromedp.EmulateViewport(360, 800), chromedp.Navigate(url),
+		chromedp.Evaluate[chromedp.Void](axe+";0")); err != nil {
 		t.Fatalf("%s: %v", url, err)
 	}
 	found, err := chromedp.Run(ctx, chromedp.Evaluate[string](runAxe, chromedp.EvalAwaitPromise))
@@ -163,7 +166,9 @@ func shoot(t *testing.T, ctx context.Context, name string) {
 // TestAxeSeesFaults sees the browser check fail once.
 func TestAxeSeesFaults(t *testing.T) {
 	chromium, axe := tools(t)
-	base, ctx := serve(t, map[string]string{"bad": `<html><head><title>x</title></head><body><img src="x"><input></body></html>`}), browser(t, chromium)
+	base, ctx := serve(t,
+		map[string]string{"bad": `<html><head><title>x</title></head><body><img src="x"><input></body></html>`}),
+		browser(t, chromium)
 	found := violations(t, ctx, base+"/bad", axe)
 	for _, rule := range []string{"image-alt", "html-has-lang", "label"} {
 		if !strings.Contains(found, `"`+rule+`"`) {

@@ -19,9 +19,11 @@ func TestContrast(t *testing.T) {
 		ink, ground string
 		want        float64
 	}{
-		{"ink", "paper", 7}, {"ink", "mist", 7}, {"ink", "sea-soft", 7}, {"ink", "sun-soft", 7}, {"ink", "green-soft", 7}, {"ink", "red-soft", 7},
+		{"ink", "paper", 7}, {"ink", "mist", 7}, {"ink", "sea-soft", 7}, {"ink", "sun-soft", 7},
+		{"ink", "green-soft", 7}, {"ink", "red-soft", 7},
 		{"muted", "paper", 4.5}, {"muted", "mist", 4.5}, {"muted", "sea-soft", 4.5}, {"muted", "green-soft", 4.5},
-		{"sea", "paper", 4.5}, {"sea", "mist", 4.5}, {"sea", "sea-soft", 4.5}, {"paper", "sea", 4.5}, {"paper", "sea-deep", 4.5}, {"sea-deep", "sea-soft", 4.5},
+		{"sea", "paper", 4.5}, {"sea", "mist", 4.5}, {"sea", "sea-soft", 4.5}, {"paper", "sea", 4.5},
+		{"paper", "sea-deep", 4.5}, {"sea-deep", "sea-soft", 4.5},
 		{"red", "paper", 4.5}, {"red", "mist", 4.5}, {"red", "red-soft", 4.5}, {"paper", "red", 4.5},
 		{"amber", "sun-soft", 4.5}, {"green", "green-soft", 4.5}, {"paper", "green", 4.5},
 		{"edge", "paper", 3}, {"edge", "mist", 3}, {"sun", "sea", 3}, {"sun", "sea-deep", 3},

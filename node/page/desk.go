@@ -42,7 +42,8 @@ type Case struct {
 	Left                                    string
 	Late                                    bool
 	Owed                                    string // what is still to be paid, "" for nothing
-	Who                                     string // what tells the applicant from others of the name, "" where nobody looks for one
+	// what tells the applicant from others of the name, "" where nobody looks for one
+	Who string
 
 	// Only a WorkTable shows the rest.
 	Received                            time.Time

@@ -63,7 +63,8 @@ func PayFields(l text.Lang, amount, means, series, number string) []Field {
 	return []Field{
 		{Name: "amount", Label: l.T("fee.amount"), Kind: NumberField, Value: amount, Width: "m", Auto: "off"},
 		{Name: "means", Label: l.T("fee.means"), Kind: RadioField, Options: []Option{
-			{Value: "1", Label: l.T("fee.in_cash"), Chosen: means == "1"}, {Value: "2", Label: l.T("fee.transferred"), Chosen: means == "2"},
+			{Value: "1", Label: l.T("fee.in_cash"), Chosen: means == "1"},
+			{Value: "2", Label: l.T("fee.transferred"), Chosen: means == "2"},
 		}},
 		{Name: "series", Label: l.T("fee.series"), Kind: TextField, Value: series, Width: "m", Auto: "off"},
 		{Name: "number", Label: l.T("fee.number"), Kind: NumberField, Value: number, Width: "m", Auto: "off"},

@@ -42,13 +42,15 @@ func TrackFields(l text.Lang, code, last string) []Field {
 
 // ReasonField asks why a submission is refused.
 func ReasonField(l text.Lang, value string) Field {
-	return Field{Name: "reason", Label: l.T("act.refuse_reason"), Hint: l.T("act.refuse_hint"), Kind: AreaField, Value: value, Max: 4000,
+	return Field{Name: "reason", Label: l.T("act.refuse_reason"), Hint: l.T("act.refuse_hint"), Kind: AreaField,
+		Value: value, Max: 4000,
 		MaxBytes: dossier.MaxNote}
 }
 
 // NoteField asks for an optional note.
 func NoteField(l text.Lang, value string) Field {
-	return Field{Name: "note", Label: l.T("act.note"), Hint: l.T("act.note_hint"), Kind: AreaField, Value: value, Max: 4000,
+	return Field{Name: "note", Label: l.T("act.note"), Hint: l.T("act.note_hint"), Kind: AreaField,
+		Value: value, Max: 4000,
 		MaxBytes: dossier.MaxNote, Optional: true}
 }
 

@@ -9,12 +9,14 @@ import (
 
 // PasswordFields ask for the present password and a new one, twice.
 func PasswordFields(l text.Lang) []Field {
-	return append([]Field{{Name: "old", Label: l.T("password.old"), Kind: PassField, Auto: "current-password", Width: "m"}}, newPassword(l)...)
+	return append([]Field{{Name: "old", Label: l.T("password.old"), Kind: PassField, Auto: "current-password",
+		Width: "m"}}, newPassword(l)...)
 }
 
 func newPassword(l text.Lang) []Field {
 	return []Field{
-		{Name: "new", Label: l.T("password.new"), Hint: l.T("register.password_hint"), Kind: PassField, Auto: "new-password", Width: "m"},
+		{Name: "new", Label: l.T("password.new"), Hint: l.T("register.password_hint"), Kind: PassField,
+			Auto: "new-password", Width: "m"},
 		{Name: "again", Label: l.T("password.again"), Kind: PassField, Auto: "new-password", Width: "m"},
 	}
 }
@@ -34,8 +36,10 @@ func DecisionField(l text.Lang, label, value string) Field {
 
 func periodFields(l text.Lang, v url.Values, optional bool) []Field {
 	return []Field{
-		{Name: "from", Label: l.T("delegation.from"), Hint: l.T("delegation.day"), Kind: DateField, Value: v.Get("from"), Auto: "off", Width: "s", Optional: optional},
-		{Name: "until", Label: l.T("delegation.to"), Hint: l.T("delegation.day"), Kind: DateField, Value: v.Get("until"), Auto: "off", Width: "s", Optional: optional},
+		{Name: "from", Label: l.T("delegation.from"), Hint: l.T("delegation.day"), Kind: DateField,
+			Value: v.Get("from"), Auto: "off", Width: "s", Optional: optional},
+		{Name: "until", Label: l.T("delegation.to"), Hint: l.T("delegation.day"), Kind: DateField,
+			Value: v.Get("until"), Auto: "off", Width: "s", Optional: optional},
 	}
 }
 
@@ -44,7 +48,8 @@ func DelegationFields(l text.Lang, v url.Values, who, what, fields []Option) []F
 	out := []Field{
 		{Name: "to", Label: l.T("delegation.who"), Kind: SelectField, Options: who},
 		{Name: "grant", Label: l.T("delegation.what"), Kind: RadioField, Options: what},
-		{Name: "field", Label: l.T("delegation.field"), Hint: l.T("delegation.whole"), Kind: SelectField, Options: fields, Optional: true},
+		{Name: "field", Label: l.T("delegation.field"), Hint: l.T("delegation.whole"), Kind: SelectField,
+			Options: fields, Optional: true},
 	}
 	return append(append(out, periodFields(l, v, false)...), DecisionField(l, "delegation.reason", v.Get("reason")))
 }
@@ -55,10 +60,17 @@ func GrantFields(l text.Lang, v url.Values, fields []Option) []Field {
 	for _, r := range []directory.Role{directory.DeskOfficer, directory.Specialist} {
 		role.Options = append(role.Options, Option{Value: string(r), Label: l.Role(r), Chosen: string(r) == v.Get("role")})
 	}
-	step := Field{Name: "step", Label: l.T("staff.steps"), Hint: l.T("staff.all_steps"), Kind: SelectField, Optional: true}
-	for _, s := range []directory.StepKind{directory.StepAccept, directory.StepCheck, directory.StepReturn} {
-		step.Options = append(step.Options, Option{Value: string(s), Label: text.Upper(l.T("grant." + string(s))), Chosen: string(s) == v.Get("step")})
+	step := Field{
+		Name: "step", Label: l.T("staff.steps"), Hint: l.T("staff.all_steps"), Kind: SelectField, Optional: true,
 	}
-	field := Field{Name: "field", Label: l.T("search.field"), Hint: l.T("delegation.all"), Kind: SelectField, Options: fields, Optional: true}
+	for _, s := range []directory.StepKind{directory.StepAccept, directory.StepCheck, directory.StepReturn} {
+		step.Options = append(step.Options, Option{
+			Value: string(s), Label: text.Upper(l.T("grant." + string(s))), Chosen: string(s) == v.Get("step"),
+		})
+	}
+	field := Field{
+		Name: "field", Label: l.T("search.field"), Hint: l.T("delegation.all"), Kind: SelectField, Options: fields,
+		Optional: true,
+	}
 	return append([]Field{role, field, step}, periodFields(l, v, true)...)
 }

@@ -17,7 +17,8 @@ import (
 // on by itself.
 func TestAScreenOutlivesItsServer(t *testing.T) {
 	chromium, _ := tools(t)
-	screen := strings.NewReplacer(`data-renew="4"`, `data-renew="1"`, `data-to="/x"`, `data-to="/hall"`).Replace(render(t)["vi-numbers"])
+	screen := strings.NewReplacer(`data-renew="4"`, `data-renew="1"`, `data-to="/x"`,
+		`data-to="/hall"`).Replace(render(t)["vi-numbers"])
 	var away atomic.Bool
 	asked, shown := make(chan struct{}), make(chan struct{}, 100)
 	srv := httptest.NewServer(http.HandlerFunc(func(w http.ResponseWriter, r *http.Request) {
@@ -54,7 +55,8 @@ func TestAScreenOutlivesItsServer(t *testing.T) {
 	away.Store(true)
 	wait(asked)
 	wait(asked)
-	if at, err := chromedp.Run(ctx, chromedp.Evaluate[string]("location.pathname + document.querySelector('h1').innerText")); err != nil || at != "/hallMời đến quầy" {
+	if at, err := chromedp.Run(ctx, chromedp.Evaluate[string](
+		"location.pathname + document.querySelector('h1').innerText")); err != nil || at != "/hallMời đến quầy" {
 		t.Errorf("with its server away the screen shows %q, %v", at, err)
 	}
 	for len(shown) > 0 {

@@ -103,7 +103,9 @@ func (in *inspection) fault(format string, a ...any) {
 
 // inspect returns what is wrong with a page.
 func inspect(src string) []string {
-	in := &inspection{ids: map[string]bool{}, labels: map[string]bool{}, refs: map[string]string{}, controls: map[string]string{}}
+	in := &inspection{
+		ids: map[string]bool{}, labels: map[string]bool{}, refs: map[string]string{}, controls: map[string]string{},
+	}
 	z := html.NewTokenizer(strings.NewReader(src))
 	for tt := z.Next(); tt != html.ErrorToken; tt = z.Next() {
 		tok := z.Token()
@@ -155,7 +157,8 @@ func (in *inspection) element(name string, attr map[string]string) {
 	case "h1":
 		in.h1++
 	case "script":
-		if src := attr["src"]; src != page.Script().Path && src != page.HallScript().Path && src != page.CounterScript().Path &&
+		if src := attr["src"]; src != page.Script().Path && src != page.HallScript().Path &&
+			src != page.CounterScript().Path &&
 			src != page.UploadScript().Path { // nothing inside a page
 			in.fault("script element")
 		}

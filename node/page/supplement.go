@@ -38,11 +38,16 @@ func AskFields(l text.Lang, papers, answers []Field, others int, typed func(name
 	}
 	for i := range others {
 		n := string(rune('0' + i))
-		title := Field{Name: "title-" + n, Label: l.T("ask.other"), Kind: TextField, Max: 200, Value: typed("title-" + n), Optional: true}
+		title := Field{
+			Name: "title-" + n, Label: l.T("ask.other"), Kind: TextField, Max: 200, Value: typed("title-" + n), Optional: true,
+		}
 		if i == 0 {
 			title.Section = l.T("ask.others")
 		}
-		out = append(out, title, Field{Name: "other-" + n, Label: l.T("ask.other_why"), Kind: TextField, Max: 1000, Value: typed("other-" + n), Optional: true})
+		out = append(out, title, Field{
+			Name: "other-" + n, Label: l.T("ask.other_why"), Kind: TextField, Max: 1000, Value: typed("other-" + n),
+			Optional: true,
+		})
 	}
 	return out
 }
@@ -61,6 +66,7 @@ func DayField(l text.Lang, name, label, value string) Field {
 
 // WhyField asks for the reason that the applicant reads.
 func WhyField(l text.Lang, value string, optional bool) Field {
-	return Field{Name: "reason", Label: l.T("act.why"), Hint: l.T("act.why_hint"), Kind: AreaField, Value: value, Max: 4000,
+	return Field{Name: "reason", Label: l.T("act.why"), Hint: l.T("act.why_hint"), Kind: AreaField,
+		Value: value, Max: 4000,
 		MaxBytes: dossier.MaxNote, Optional: optional}
 }

@@ -18,7 +18,8 @@ func (p Trouble) title(l text.Lang) string { return p.Heading }
 
 // NewTrouble words the page for an HTTP status; Link goes home unless the caller sets another.
 func NewTrouble(l text.Lang, status int) Trouble {
-	key := map[int]string{400: "400", 403: "403", 404: "404", 409: "409", 413: "413", 429: "429", 503: "503", 507: "507"}[status]
+	key := map[int]string{400: "400", 403: "403", 404: "404", 409: "409", 413: "413", 429: "429", 503: "503",
+		507: "507"}[status]
 	if key == "" {
 		key = "500"
 	}

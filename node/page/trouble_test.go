@@ -15,7 +15,8 @@ func TestAnOfficeWithoutATelephoneAsksNobodyToCall(t *testing.T) {
 		if !strings.HasSuffix(name, "-mute") {
 			continue
 		}
-		for _, bad := range []string{"tel:", text.VI.T("foot.phone"), text.EN.T("foot.phone"), text.VI.T("problem.call"), text.EN.T("problem.call")} {
+		for _, bad := range []string{"tel:", text.VI.T("foot.phone"), text.EN.T("foot.phone"),
+			text.VI.T("problem.call"), text.EN.T("problem.call")} {
 			if strings.Contains(src, bad) {
 				t.Errorf("%s says %q", name, bad)
 			}
@@ -45,10 +46,12 @@ func TestNobodyIsToldToRemoveAFilterThatIsNotThere(t *testing.T) {
 // TestEnglishPagesSayInEnglishThatNoDecisionIsMade: the decision itself is a name and stays as it is.
 func TestEnglishPagesSayInEnglishThatNoDecisionIsMade(t *testing.T) {
 	pages := render(t)
-	if src := pages["en-procedure-short"]; strings.Contains(src, "chưa có") || !strings.Contains(src, text.EN.T("procedure.undecided")) {
+	if src := pages["en-procedure-short"]; strings.Contains(src, "chưa có") ||
+		!strings.Contains(src, text.EN.T("procedure.undecided")) {
 		t.Error("an English page says in Vietnamese that there is no decision")
 	}
-	if !strings.Contains(pages["vi-procedure-short"], "chưa có (danh mục") || !strings.Contains(pages["en-procedure"], "QĐ 1131/QĐ-UBND") {
+	if !strings.Contains(pages["vi-procedure-short"], "chưa có (danh mục") ||
+		!strings.Contains(pages["en-procedure"], "QĐ 1131/QĐ-UBND") {
 		t.Error("a decision is not named as it stands in the catalogue")
 	}
 }
@@ -58,7 +61,8 @@ func TestTroubleSaysWhatItIs(t *testing.T) {
 	for _, l := range text.Langs() {
 		seen := map[string]bool{}
 		for _, p := range []page.Trouble{
-			page.NewTrouble(l, 409), page.NewTrouble(l, 500), page.NewTrouble(l, 503), page.NewTrouble(l, 507), page.BrokenRule(l, "x"), page.Absent(l, "x"), page.Submitted(l, "N4K7-Q2MX-8RTD"),
+			page.NewTrouble(l, 409), page.NewTrouble(l, 500), page.NewTrouble(l, 503), page.NewTrouble(l, 507),
+			page.BrokenRule(l, "x"), page.Absent(l, "x"), page.Submitted(l, "N4K7-Q2MX-8RTD"),
 			page.Unreached(l), page.NoRole(l, "x"),
 		} {
 			if p.What == "" || p.Do == "" || p.Link.URL == "" || seen[p.Heading] {
@@ -70,7 +74,8 @@ func TestTroubleSaysWhatItIs(t *testing.T) {
 			t.Errorf("%s: a draft that was sent leads to %q", l, p.Link.URL)
 		}
 	}
-	if p := page.TooMany(text.VI, 0); p.Do != "Đợi một lúc rồi thử lại." || page.TooMany(text.VI, 1).Do != "Đợi 1 phút rồi thử lại." {
+	if p := page.TooMany(text.VI, 0); p.Do != "Đợi một lúc rồi thử lại." ||
+		page.TooMany(text.VI, 1).Do != "Đợi 1 phút rồi thử lại." {
 		t.Errorf("waits are worded %q and %q", p.Do, page.TooMany(text.VI, 1).Do)
 	}
 }

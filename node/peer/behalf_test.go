@@ -22,7 +22,10 @@ func stated(
 	p *officetest.Province, signer directory.OfficeCode, c premises.Citizen, code string, change func(*peer.Behalf),
 ) *peer.SignedBehalf {
 	p.T.Helper()
-	b := peer.Behalf{Version: 1, Account: c.ID, Code: code, To: replication.Name(xa), SignedInAt: bien, Expires: p.Now.Add(peer.BehalfLife).Unix()}
+	b := peer.Behalf{
+		Version: 1, Account: c.ID, Code: code, To: replication.Name(xa), SignedInAt: bien,
+		Expires: p.Now.Add(peer.BehalfLife).Unix(),
+	}
 	if change != nil {
 		change(&b)
 	}
@@ -56,7 +59,8 @@ func TestServeAsksForProof(t *testing.T) {
 		{sheet(stated(p, huyen, c, code, nil)), directory.Denied}, // another office's, sent on
 		{sheet(stated(p, bien, c, code, func(b *peer.Behalf) { b.To = replication.Name(huyen) })), directory.Denied},
 		{sheet(stated(p, bien, c, code, func(b *peer.Behalf) { b.Code = "H32.22327-261125-0002" })), directory.Denied},
-		{sheet(stated(p, bien, c, code, func(b *peer.Behalf) { b.Expires = p.Now.Add(-10 * time.Minute).Unix() })), directory.Denied},
+		{sheet(stated(p, bien, c, code, func(b *peer.Behalf) { b.Expires = p.Now.Add(-10 * time.Minute).Unix() })),
+			directory.Denied},
 		{
 			sheet(stated(p, bien, c, code, func(b *peer.Behalf) { b.Expires = p.Now.Add(time.Hour).Unix() })),
 			directory.Denied,
@@ -88,7 +92,8 @@ func TestServeAsksForProof(t *testing.T) {
 			t.Errorf("question %d: %+v, want %q", i, a.Error, v.want)
 		}
 	}
-	if a, _ := p.Offices[bien].Answers.Serve(t.Context(), replication.Name(huyen), peer.Question{Version: 1, Kind: peer.AskTrack, Code: code, LastFour: "4567"}); a.Error == nil {
+	if a, _ := p.Offices[bien].Answers.Serve(t.Context(), replication.Name(huyen),
+		peer.Question{Version: 1, Kind: peer.AskTrack, Code: code, LastFour: "4567"}); a.Error == nil {
 		t.Error("a portal answers for a dossier of another office")
 	}
 }
@@ -110,7 +115,8 @@ func TestEveryLookOfAnApplicantIsSeen(t *testing.T) {
 	see(xa, forged) // the same account seconds later, signed in by another office
 	see(bien, c)
 	see(huyen, forged) // and through that office's own node
-	_, r, err := p.Offices[xa].Portal.File(ctx, premises.Citizen{Account: c.Account, SignedInAt: xa}, code, h.State.Submission.Attachments[0].Blob)
+	_, r, err := p.Offices[xa].Portal.File(ctx, premises.Citizen{Account: c.Account, SignedInAt: xa}, code,
+		h.State.Submission.Attachments[0].Blob)
 	must(t, err)
 	must(t, r.Close())
 	see(xa, c) // again within ten minutes: the same look
@@ -122,7 +128,8 @@ func TestEveryLookOfAnApplicantIsSeen(t *testing.T) {
 			got[fmt.Sprint(l.ShownBy.Code, " by ", l.SignedInAt.Code)]++
 		}
 	}
-	for _, want := range []string{"H32.22327 by H32.22736", "H32.22327 by H32.568", "H32.22736 by H32.22736", "H32.568 by H32.568", "H32.22327 by H32.22327"} {
+	for _, want := range []string{"H32.22327 by H32.22736", "H32.22327 by H32.568", "H32.22736 by H32.22736",
+		"H32.568 by H32.568", "H32.22327 by H32.22327"} {
 		if got[want] != 1 {
 			t.Errorf("looks through %s: %d, want 1, of %v", want, got[want], got)
 		}
@@ -148,7 +155,9 @@ func TestLooksAtThePortal(t *testing.T) {
 	seen := func(when string) {
 		t.Helper()
 		v, err := p.Offices[bien].Portal.MyDossier(t.Context(), c, alias)
-		if err != nil || !slices.ContainsFunc(v.Looks, func(l view.Look) bool { return l.ShownBy.Code == bien && l.SignedInAt.Code == huyen }) {
+		if err != nil || !slices.ContainsFunc(v.Looks, func(l view.Look) bool {
+			return l.ShownBy.Code == bien && l.SignedInAt.Code == huyen
+		}) {
 			t.Errorf("%s: %+v %v", when, v.Looks, err)
 		}
 	}
@@ -170,7 +179,9 @@ func TestOneOfficeCannotAskForEverybody(t *testing.T) {
 		}
 	}
 	ask := func(from directory.OfficeCode) directory.Code {
-		a, _ := n.Answers.Serve(t.Context(), replication.Name(from), peer.Question{Version: 1, Kind: peer.AskSheet, Code: code, Behalf: stated(p, from, c, code, nil)})
+		a, _ := n.Answers.Serve(t.Context(), replication.Name(from), peer.Question{
+			Version: 1, Kind: peer.AskSheet, Code: code, Behalf: stated(p, from, c, code, nil),
+		})
 		if a.Error == nil {
 			return ""
 		}

@@ -95,7 +95,8 @@ func TestConflictsDoNotStarveOthers(t *testing.T) {
 	p.Cut[xa] = true
 	register := func(login string) directory.Account {
 		a, provisional, err := n.Accounts.Register(ctx, people.Registration{
-			Kind: directory.Citizen, Login: login, Password: "mật khẩu 2", Name: "Bình", Identity: "056199000002", Phone: "0901234568",
+			Kind: directory.Citizen, Login: login, Password: "mật khẩu 2", Name: "Bình", Identity: "056199000002",
+			Phone: "0901234568",
 		})
 		if err != nil || !provisional {
 			t.Fatal(provisional, err)
@@ -146,14 +147,18 @@ func TestSignInWithTheLineCut(t *testing.T) {
 	}{
 		{"cb", "mật khẩu", true, ""}, {"cb", "sai", true, directory.Denied},
 		{"cb", "mật khẩu", false, directory.Denied},
-		{"cb2", "mật khẩu", true, directory.NoLeader}, {"anh", "mật khẩu 1", false, ""}, {"anh", "mật khẩu 1", true, directory.Denied},
+		{"cb2", "mật khẩu", true, directory.NoLeader}, {"anh", "mật khẩu 1", false, ""},
+		{"anh", "mật khẩu 1", true, directory.Denied},
 		{"anh", "", false, directory.Denied}, {"nobody", "x", false, directory.NoLeader},
 	} {
 		if _, err := n.Accounts.Authenticate(ctx, v.login, v.password, v.staff); directory.CodeOf(err) != v.want {
 			t.Errorf("%s with %q, staff %v: %v, want %q", v.login, v.password, v.staff, err, v.want)
 		}
 	}
-	in := people.Registration{Kind: directory.Citizen, Login: "binh", Password: "mật khẩu 2", Name: "Bình", Identity: "056199000002", Phone: "0901234568"}
+	in := people.Registration{
+		Kind: directory.Citizen, Login: "binh", Password: "mật khẩu 2", Name: "Bình", Identity: "056199000002",
+		Phone: "0901234568",
+	}
 	a, provisional, err := n.Accounts.Register(ctx, in)
 	if err != nil || !provisional {
 		t.Fatal(provisional, err)
@@ -182,7 +187,10 @@ func TestSignInWithTheLineCut(t *testing.T) {
 
 func TestRegistrationIsChecked(t *testing.T) {
 	p := officetest.NewProvince(t)
-	good := people.Registration{Kind: directory.Citizen, Login: "anh", Password: "mật khẩu", Name: "Ánh", Identity: "056199000001", Phone: "0901234567"}
+	good := people.Registration{
+		Kind: directory.Citizen, Login: "anh", Password: "mật khẩu", Name: "Ánh", Identity: "056199000001",
+		Phone: "0901234567",
+	}
 	for name, f := range map[string]func(*people.Registration){
 		"login":    func(r *people.Registration) { r.Login = "a" },
 		"password": func(r *people.Registration) { r.Password = "ngắn" },

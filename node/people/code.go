@@ -97,7 +97,9 @@ func (cd *Codes) AskToConfirm(
 
 // AskToRecover sends a code to the confirmed contact of each account that a name means. Its answer is the same where
 // there is none.
-func (cd *Codes) AskToRecover(ctx context.Context, l text.Lang, name string, w directory.Way) (ticket string, _ error) {
+func (cd *Codes) AskToRecover(
+	ctx context.Context, l text.Lang, name string, w directory.Way,
+) (ticket string, _ error) {
 	// The directory finds only so many accounts for an office. Strangers must leave some to the desk.
 	if cd.limiter.Write(string(w)+cmp.Or(directory.Alias(name), name)) > 0 || cd.limiter.Spend("find") > 0 {
 		return "", ErrManyCodes

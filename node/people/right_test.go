@@ -29,18 +29,25 @@ func TestRolesByFieldAndStep(t *testing.T) {
 	p := officetest.NewProvince(t)
 	ctx, n := t.Context(), p.Offices[xa]
 	alias := p.Submit(xa, p.Citizen("anh"))
-	accepts := limited(p, "hoa", directory.Grant{Office: xa, Role: directory.DeskOfficer, Fields: []string{"social"}, Steps: []string{"accept"}})
+	accepts := limited(p, "hoa", directory.Grant{
+		Office: xa, Role: directory.DeskOfficer, Fields: []string{"social"}, Steps: []string{"accept"},
+	})
 	returns := limited(p, "lan", directory.Grant{Office: xa, Role: directory.DeskOfficer, Steps: []string{"return"}})
-	checks := limited(p, "nam", directory.Grant{Office: xa, Role: directory.Specialist, Fields: []string{"social"}, Steps: []string{"check"}})
+	checks := limited(p, "nam", directory.Grant{
+		Office: xa, Role: directory.Specialist, Fields: []string{"social"}, Steps: []string{"check"},
+	})
 	land := limited(p, "dat", directory.Grant{Office: xa, Role: directory.DeskOfficer, Fields: []string{"land"}})
-	late := limited(p, "moi", directory.Grant{Office: xa, Role: directory.DeskOfficer, Valid: directory.Period{From: "2027-01-01"}})
+	late := limited(p, "moi", directory.Grant{
+		Office: xa, Role: directory.DeskOfficer, Valid: directory.Period{From: "2027-01-01"},
+	})
 	p.Report()
 
 	for name, c := range map[string]struct {
 		who  directory.Account
 		new  int
 		sees bool
-	}{"accepts": {accepts, 1, true}, "returns": {returns, 0, true}, "checks": {checks, 0, true}, "land": {land, 0, false}} {
+	}{"accepts": {accepts, 1, true}, "returns": {returns, 0, true}, "checks": {checks, 0, true},
+		"land": {land, 0, false}} {
 		v, err := n.Lists.Today(ctx, c.who)
 		must(t, err)
 		mine, err := n.Lists.List(ctx, c.who, view.Filter{Bucket: ledger.BucketNew})
@@ -49,8 +56,10 @@ func TestRolesByFieldAndStep(t *testing.T) {
 		must(t, err)
 		all, err := n.Lists.List(ctx, c.who, view.Filter{Bucket: ledger.BucketNew, All: true})
 		must(t, err)
-		if v.Groups[0].Count != c.new || len(mine.Lines) != c.new || (len(found.Lines) == 1) != c.sees || (len(all.Lines) == 1) != c.sees {
-			t.Errorf("%s: today %d, listed %d, found %d, all %d", name, v.Groups[0].Count, len(mine.Lines), len(found.Lines), len(all.Lines))
+		if v.Groups[0].Count != c.new || len(mine.Lines) != c.new || (len(found.Lines) == 1) != c.sees ||
+			(len(all.Lines) == 1) != c.sees {
+			t.Errorf("%s: today %d, listed %d, found %d, all %d", name, v.Groups[0].Count, len(mine.Lines),
+				len(found.Lines), len(all.Lines))
 		}
 		_, err = n.Desk.Submission(ctx, c.who, alias)
 		_, other := errors.AsType[*people.NotMine](err)
@@ -63,7 +72,8 @@ func TestRolesByFieldAndStep(t *testing.T) {
 	}
 	_, err := n.Acts.Accept(ctx, returns, alias, "t1")
 	rule, ok := errors.AsType[*dossier.Rule](err)
-	if !ok || !strings.Contains(rule.Message.VI, "Cán bộ Một cửa") || !strings.Contains(rule.Message.VI, "Cán bộ hoa") || strings.Contains(rule.Message.VI, "dat") {
+	if !ok || !strings.Contains(rule.Message.VI, "Cán bộ Một cửa") ||
+		!strings.Contains(rule.Message.VI, "Cán bộ hoa") || strings.Contains(rule.Message.VI, "dat") {
 		t.Errorf("who may is not named: %v", err)
 	}
 	if _, err := n.Acts.Accept(ctx, land, alias, "t2"); directory.CodeOf(err) != directory.Denied {
@@ -87,7 +97,10 @@ func TestActsOnBehalf(t *testing.T) {
 	deputy := p.Staff("pho", xa, directory.DeskOfficer)
 	delegation := directory.Delegation{
 		ID: "d1", From: chief.ID, To: deputy.ID, Decision: "QĐ 12/QĐ-UBND",
-		Grant: directory.Grant{Office: xa, Role: directory.Specialist, Fields: []string{"social"}, Valid: directory.Period{From: "2026-11-20", To: "2026-11-30"}},
+		Grant: directory.Grant{
+			Office: xa, Role: directory.Specialist, Fields: []string{"social"},
+			Valid: directory.Period{From: "2026-11-20", To: "2026-11-30"},
+		},
 	}
 	deputy.Grants[0].Steps = []string{"accept", "return"}
 	deputy.Acting, deputy.Version = []directory.Delegation{delegation}, 2
@@ -101,7 +114,8 @@ func TestActsOnBehalf(t *testing.T) {
 	v, err := n.Desk.Dossier(ctx, deputy, chain)
 	must(t, err)
 	accepted, checked := v.History[0], v.History[1]
-	if accepted.For != "" || checked.For != chief.Name || checked.Decision != "QĐ 12/QĐ-UBND" || checked.Role != "specialist" {
+	if accepted.For != "" || checked.For != chief.Name || checked.Decision != "QĐ 12/QĐ-UBND" ||
+		checked.Role != "specialist" {
 		t.Errorf("history: %+v", v.History[:2])
 	}
 	over := p.Now

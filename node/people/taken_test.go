@@ -13,7 +13,8 @@ import (
 func registered(n *officetest.Node, login, password string) premises.Citizen {
 	n.Province.T.Helper()
 	a, provisional, err := n.Accounts.Register(n.Province.T.Context(), people.Registration{
-		Kind: directory.Citizen, Login: login, Password: password, Name: "Lê Văn Bình", Identity: "056199000002", Phone: "0901234568",
+		Kind: directory.Citizen, Login: login, Password: password, Name: "Lê Văn Bình", Identity: "056199000002",
+		Phone: "0901234568",
 	})
 	if err != nil || !provisional {
 		n.Province.T.Fatal(provisional, err)
@@ -45,7 +46,8 @@ func TestTakenLogin(t *testing.T) {
 		want     directory.AccountID
 	}{
 		{"mật khẩu 1", false, other.ID}, // which moves the login to the directory's account
-		{"mật khẩu 2", false, c.ID}, {"mật khẩu 2", true, c.ID}, {"mật khẩu 1", true, other.ID}, {"mật khẩu 3", false, ""}, {"mật khẩu 3", true, ""},
+		{"mật khẩu 2", false, c.ID}, {"mật khẩu 2", true, c.ID}, {"mật khẩu 1", true, other.ID},
+		{"mật khẩu 3", false, ""}, {"mật khẩu 3", true, ""},
 	} {
 		p.Cut[xa] = v.cut
 		a, err := n.Accounts.Authenticate(ctx, "Anh", v.password, false)

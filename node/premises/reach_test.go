@@ -26,9 +26,11 @@ func TestSilence(t *testing.T) {
 			err  error
 			want bool
 		}{
-			"waited for": {t.Context(), premises.AskTime, false, no, true}, "a fault of the line": {t.Context(), premises.AskTime, false, io.EOF, true},
-			"at once": {t.Context(), 0, false, no, false}, "walked away": {gone, premises.AskTime, false, no, false},
-			"a word meanwhile": {t.Context(), premises.AskTime, true, no, false},
+			"waited for":          {t.Context(), premises.AskTime, false, no, true},
+			"a fault of the line": {t.Context(), premises.AskTime, false, io.EOF, true},
+			"at once":             {t.Context(), 0, false, no, false},
+			"walked away":         {gone, premises.AskTime, false, no, false},
+			"a word meanwhile":    {t.Context(), premises.AskTime, true, no, false},
 			"a no": {
 				t.Context(), premises.AskTime, false, directory.Errorf("ask", directory.Denied, "no"), false,
 			},

@@ -66,7 +66,10 @@ func planned(r reformed, accepted, now directory.Date) (dossier.Plan, error) {
 		Code: xa, Directory: r, Catalogue: r, Now: func() time.Time { return now.Time().Add(9 * time.Hour) },
 	}
 	o.Prepare()
-	return o.Routes.PlanOf(dossier.State{Office: string(xa), Origin: string(xa), Submission: dossier.Submission{Office: string(xa)}, Procedure: "1.001776", ProcVersion: 1, Begun: accepted.Time().UnixMilli()})
+	return o.Routes.PlanOf(dossier.State{
+		Office: string(xa), Origin: string(xa), Submission: dossier.Submission{Office: string(xa)},
+		Procedure: "1.001776", ProcVersion: 1, Begun: accepted.Time().UnixMilli(),
+	})
 }
 
 func TestStepsAreDoneWhereTheDayOfAcceptanceSays(t *testing.T) {
@@ -87,7 +90,8 @@ func TestStepsAreDoneWhereTheDayOfAcceptanceSays(t *testing.T) {
 		"accepted before, done after, with two heirs":            {divided, old, reformDay, huyen, so},
 	} {
 		pl, err := planned(c.r, c.accepted, c.now)
-		if want := []string{string(xa), string(c.appraise), string(c.opinion), string(xa)}; err != nil || !slices.Equal(pl.Places, want) {
+		if want := []string{string(xa), string(c.appraise), string(c.opinion), string(xa)}; err != nil ||
+			!slices.Equal(pl.Places, want) {
 			t.Errorf("%s: %v, want %v; %v", what, pl.Places, want, err)
 		}
 	}
@@ -115,7 +119,10 @@ func TestWhatWasAskedForStaysWhereItWas(t *testing.T) {
 }
 
 func TestWhoTookOverIsInCharge(t *testing.T) {
-	o := &premises.Premises{Code: xa, Directory: afterReform(tinh, tinh), Catalogue: afterReform(tinh, tinh), Now: func() time.Time { return reformDay.Time() }}
+	o := &premises.Premises{Code: xa, Directory: afterReform(tinh, tinh), Catalogue: afterReform(tinh, tinh),
+		Now: func() time.Time {
+			return reformDay.Time()
+		}}
 	o.Prepare()
 	p := directory.Procedure{Level: "department", Office: so}
 	if !(&office.Drafts{Premises: o}).InCharge(p, tinh) || (&office.Drafts{Premises: o}).InCharge(p, so) {

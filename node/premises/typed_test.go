@@ -11,7 +11,8 @@ func TestFileNames(t *testing.T) {
 	for _, v := range []struct{ in, kind, want string }{
 		{`C:\a\đơn.pdf`, blob.PDF, "đơn.pdf"}, {"../../etc/passwd", blob.PNG, "passwd.png"}, {"", blob.PDF, "file.pdf"},
 		{"..", blob.ODT, "file.odt"}, {"a\x00b\".pdf", blob.PDF, "ab.pdf"}, {"a\n.pdf", "", "a.pdf"},
-		{"virus.exe", blob.PDF, "virus.pdf"}, {"virus.pdf.exe", blob.PDF, "virus.pdf"}, {"virus.exe. ", blob.PDF, "virus.pdf"},
+		{"virus.exe", blob.PDF, "virus.pdf"}, {"virus.pdf.exe", blob.PDF, "virus.pdf"},
+		{"virus.exe. ", blob.PDF, "virus.pdf"},
 		{"ảnh.JPEG", blob.JPEG, "ảnh.JPEG"}, {"ảnh.png", blob.JPEG, "ảnh.jpg"}, {"đơn.doc", blob.DOCX, "đơn.docx"},
 		{"Công văn 12.2026", blob.PDF, "Công văn 12.2026.pdf"}, {".exe", blob.PDF, ".exe.pdf"},
 		{"a.exe", "x/later", "a.exe"},

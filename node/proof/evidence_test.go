@@ -44,7 +44,8 @@ func TestEvidenceOfAWholeLife(t *testing.T) {
 	for at, n := range p.Offices {
 		info, r, err := n.Prover.MyEvidence(t.Context(), c, code)
 		v := officetest.CheckEvidence(t, known, info, r, err)
-		if !v.Good || !v.Known || v.Code != code || v.Status != dossier.StatusReturned || len(v.Events) != 8 || info.Name != code+".motcua" {
+		if !v.Good || !v.Known || v.Code != code || v.Status != dossier.StatusReturned || len(v.Events) != 8 ||
+			info.Name != code+".motcua" {
 			t.Fatalf("asked for at %s: %+v", at, v)
 		}
 		for i, e := range v.Events {
@@ -63,7 +64,8 @@ func TestEvidenceOfAWholeLife(t *testing.T) {
 		v.Status == dossier.StatusReturned {
 		t.Errorf("as the district has it: %+v", v)
 	}
-	if _, _, err := p.Offices[xa].Prover.Evidence(t.Context(), p.Officer(huyen), chain); directory.CodeOf(err) != directory.Denied {
+	if _, _, err := p.Offices[xa].Prover.Evidence(t.Context(), p.Officer(huyen),
+		chain); directory.CodeOf(err) != directory.Denied {
 		t.Errorf("for staff of another office: %v", err)
 	}
 	looks, err := p.Offices[xa].Desk.Dossier(t.Context(), p.Officer(xa), chain)
@@ -84,7 +86,8 @@ func TestEvidenceWithTheLineCut(t *testing.T) {
 	p.Cut[xa] = true
 	info, r, err := p.Offices[xa].Prover.MyEvidence(t.Context(), c, code)
 	v := officetest.CheckEvidence(t, known, info, r, err)
-	if i := slices.IndexFunc(v.Notes, func(n evidence.Finding) bool { return n.Code == evidence.NoteUnseen }); !v.Good || i < 0 || v.Notes[i].Count != 1 {
+	if i := slices.IndexFunc(v.Notes,
+		func(n evidence.Finding) bool { return n.Code == evidence.NoteUnseen }); !v.Good || i < 0 || v.Notes[i].Count != 1 {
 		t.Errorf("unseen events: %+v", v)
 	}
 	p.Book.Remove(replication.Name(xa))
@@ -106,7 +109,8 @@ func TestTheLogIsShownWithinTheHour(t *testing.T) {
 		after time.Duration
 		act   bool
 		want  int
-	}{{0, false, 0}, {0, true, 1}, {time.Minute, true, 1}, {50 * time.Minute, true, 1}, {10 * time.Minute, false, 2}, {5 * time.Hour, false, 2}, {0, true, 3}} {
+	}{{0, false, 0}, {0, true, 1}, {time.Minute, true, 1}, {50 * time.Minute, true, 1}, {10 * time.Minute, false, 2},
+		{5 * time.Hour, false, 2}, {0, true, 3}} {
 		p.Now = p.Now.Add(step.after)
 		if step.act {
 			_, err := root.Acts.Accept(t.Context(), p.Officer(xa), p.Submit(xa, c), fmt.Sprint(i))

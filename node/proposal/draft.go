@@ -118,7 +118,9 @@ func (ds *Drafts) edited(ctx context.Context, c *Case, e Edit) (Proposal, error)
 }
 
 // compose fills the dossier's data into an upload, the file that was uploaded before, or the template.
-func (ds *Drafts) compose(ctx context.Context, c *Case, p Proposal, u *blob.Upload) (name string, b []byte, err error) {
+func (ds *Drafts) compose(
+	ctx context.Context, c *Case, p Proposal, u *blob.Upload,
+) (name string, b []byte, err error) {
 	switch {
 	case u != nil:
 		name = u.Name

@@ -93,7 +93,8 @@ func TestManyChainsBehind(t *testing.T) {
 		kept := backup(n)
 		for _, code := range codes[1:] {
 			chain := n.ChainOf(code)
-			must(t, n.Acts.FinishStep(t.Context(), officer, chain, "", "a"+code), n.Acts.Forward(t.Context(), officer, chain, "", "b"+code))
+			must(t, n.Acts.FinishStep(t.Context(), officer, chain, "", "a"+code),
+				n.Acts.Forward(t.Context(), officer, chain, "", "b"+code))
 			p.Now = p.Now.Add(time.Second)
 		}
 		p.Carry()
@@ -127,7 +128,8 @@ func TestManyChainsBehind(t *testing.T) {
 // goes on with what it had signed, and notes nothing anew. So it does where the line was cut at the start and that
 // office has just come into reach.
 func TestAParcelOfTheSameSeconds(t *testing.T) {
-	for _, v := range []struct{ answer, cut time.Duration }{{answer: 4 * time.Second}, {answer: 2 * regain.TakeAskTime}, {answer: 4 * time.Second, cut: 8 * time.Second}} {
+	for _, v := range []struct{ answer, cut time.Duration }{{answer: 4 * time.Second},
+		{answer: 2 * regain.TakeAskTime}, {answer: 4 * time.Second, cut: 8 * time.Second}} {
 		inVirtualTime(t, func(t *testing.T, p *officetest.Province) {
 			p.DecidesTwice = true
 			n, district := p.Offices[xa], p.Offices[huyen]
@@ -137,13 +139,15 @@ func TestAParcelOfTheSameSeconds(t *testing.T) {
 			p.Decided(asked.ID)
 			district.ReceiptsToLose = 1
 			p.CarryFrom(huyen)
-			must(t, n.Acts.FinishStep(t.Context(), p.Officer(xa), h.State.Chain, "", "y"), n.Acts.Forward(t.Context(), p.Officer(xa), h.State.Chain, "", "z"))
+			must(t, n.Acts.FinishStep(t.Context(), p.Officer(xa), h.State.Chain, "", "y"),
+				n.Acts.Forward(t.Context(), p.Officer(xa), h.State.Chain, "", "z"))
 			p.CarryFrom(xa)
 			before, _ := n.LengthAt(h.State.Chain)
 			p.Now = p.Now.Add(time.Minute)
 			code, err := n.Acts.Accept(t.Context(), p.Officer(xa), p.Submit(xa, c), "later")
 			must(t, err)
-			must(t, n.Acts.FinishStep(t.Context(), p.Officer(xa), n.ChainOf(code), "", "later 1"), n.Acts.Forward(t.Context(), p.Officer(xa), n.ChainOf(code), "", "later 2"))
+			must(t, n.Acts.FinishStep(t.Context(), p.Officer(xa), n.ChainOf(code), "", "later 1"),
+				n.Acts.Forward(t.Context(), p.Officer(xa), n.ChainOf(code), "", "later 2"))
 			p.CarryFrom(xa)
 			heals := time.Now().Add(v.cut)
 			p.Line = func(peer.Question) (time.Duration, error) {
@@ -229,7 +233,8 @@ func forwards(p *officetest.Province, alias, token string) {
 	n, officer := p.Offices[xa], p.Officer(xa)
 	code, err := n.Acts.Accept(p.T.Context(), officer, alias, token)
 	must(p.T, err)
-	must(p.T, n.Acts.FinishStep(p.T.Context(), officer, n.ChainOf(code), "", token+"1"), n.Acts.Forward(p.T.Context(), officer, n.ChainOf(code), "", token+"2"))
+	must(p.T, n.Acts.FinishStep(p.T.Context(), officer, n.ChainOf(code), "", token+"1"),
+		n.Acts.Forward(p.T.Context(), officer, n.ChainOf(code), "", token+"2"))
 	p.Carry()
 }
 

@@ -43,7 +43,8 @@ func TestDataPutBackGiveNoCodeTwice(t *testing.T) {
 	if next := accept(); next != "H32.22327-261125-0002" {
 		t.Errorf("the code after a start where nothing was moved is %s", next)
 	}
-	if err := o.Store.Update(t.Context(), func(t *store.Tx) error { return t.Set("place", []byte("the disk that burnt")) }); err != nil {
+	if err := o.Store.Update(t.Context(),
+		func(t *store.Tx) error { return t.Set("place", []byte("the disk that burnt")) }); err != nil {
 		t.Fatal(err)
 	}
 	o.Auditor.NotePlace()

@@ -134,7 +134,9 @@ func TestRestoredPortalGoesOn(t *testing.T) {
 	alias := p.Submit(bien, c)
 	p.Carry()
 	restore(n, kept)
-	must(t, n.Store.Update(t.Context(), func(tx *store.Tx) error { return regain.MarkRestored(tx, p.Now) }), n.Regainer.BeginRegain(t.Context())) // else strangers are not asked
+	// else strangers are not asked
+	must(t, n.Store.Update(t.Context(), func(tx *store.Tx) error { return regain.MarkRestored(tx, p.Now) }),
+		n.Regainer.BeginRegain(t.Context()))
 	if asksAround(n); n.ChainOf(alias) == (digest.Digest{}) {
 		t.Error("it is not here")
 	}
@@ -236,16 +238,19 @@ func TestNothingIsToldToOthers(t *testing.T) {
 	}
 	paper := h.State.Submission.Attachments[0].Blob
 	for _, q := range []peer.Question{
-		{Version: 1, Kind: peer.AskHeld}, {Version: 1, Kind: peer.AskChain, Chain: h.State.Chain}, {Version: 1, Kind: peer.AskSealed, Chain: h.State.Chain, Blob: paper},
+		{Version: 1, Kind: peer.AskHeld}, {Version: 1, Kind: peer.AskChain, Chain: h.State.Chain},
+		{Version: 1, Kind: peer.AskSealed, Chain: h.State.Chain, Blob: paper},
 	} {
 		if a := ask(xa, huyen, q); a.Error != nil || len(a.Chain) == 0 && a.Holding == nil && a.File == nil {
 			t.Errorf("question %d: the root is not told: %+v", q.Kind, a)
 		}
-		if a := ask(bien, huyen, q); len(a.Chain) > 0 || a.Submission != nil || a.File != nil || a.Holding != nil && len(a.Holding.Chains)+len(a.Holding.Parcels) > 0 {
+		if a := ask(bien, huyen, q); len(a.Chain) > 0 || a.Submission != nil || a.File != nil ||
+			a.Holding != nil && len(a.Holding.Chains)+len(a.Holding.Parcels) > 0 {
 			t.Errorf("question %d: another is told: %+v", q.Kind, a)
 		}
 	}
-	if a := ask(huyen, xa, peer.Question{Version: 1, Kind: peer.AskAnew, Parcels: make([]digest.Digest, regain.MaxAnew+1)}); directory.CodeOf(a.Error) != directory.Invalid {
+	if a := ask(huyen, xa, peer.Question{Version: 1, Kind: peer.AskAnew,
+		Parcels: make([]digest.Digest, regain.MaxAnew+1)}); directory.CodeOf(a.Error) != directory.Invalid {
 		t.Errorf("%+v", a)
 	}
 }

@@ -71,7 +71,8 @@ func TestThePartsAddUpToTheWhole(t *testing.T) {
 		for _, h := range holds {
 			sum += h.Time
 		}
-		if want := left(l.days, i.Begun, min(i.Settled, l.now.UnixMilli())).Round(time.Minute); sum != want || whole != want {
+		if want := left(l.days, i.Begun, min(i.Settled, l.now.UnixMilli())).Round(time.Minute); sum != want ||
+			whole != want {
 			t.Fatalf("%v add up to %v, want %v", holds, sum, want)
 		}
 		for _, leg := range l.legs() {

@@ -64,7 +64,8 @@ func (p Period) Beyond(b []byte) []byte {
 // Unpack reads the stored form.
 func Unpack(b []byte) (i Item, err error) {
 	if len(b) < packedHead || b[0] != packedDossier && b[0] != packedRequest {
-		return i, fmt.Errorf("stored figures of %d bytes: %w: install the version that wrote them or a later one", len(b), wire.ErrNewer)
+		return i, fmt.Errorf("stored figures of %d bytes: %w: install the version that wrote them or a later one",
+			len(b), wire.ErrNewer)
 	}
 	number := func(at int) int64 { return int64(binary.BigEndian.Uint64(b[at:])) }
 	return Item{

@@ -48,7 +48,8 @@ const lastDay = 14
 func Told(t Term, n Count) directory.MonthFigures {
 	u := func(c Cell) uint32 { return uint32(n[c]) }
 	return directory.MonthFigures{
-		Month: uint32(t.Year*100 + t.N), Carried: u(Carried), Begun: u(Begun), Before: u(Before), OnTime: u(OnTime), Late: u(Late), InTime: u(InTime), Overdue: u(Overdue),
+		Month: uint32(t.Year*100 + t.N), Carried: u(Carried), Begun: u(Begun), Before: u(Before), OnTime: u(OnTime),
+		Late: u(Late), InTime: u(InTime), Overdue: u(Overdue),
 		OnPaper: u(Counter),
 	}
 }

@@ -81,7 +81,10 @@ const Never = math.MaxInt64
 
 // OfDossier measures a root chain that was accepted.
 func OfDossier(s dossier.State, pl dossier.Plan, c *calendar.Calendar) Item {
-	i := Item{Begun: s.AcceptedAt(), Settled: settled(s, pl), Due: due(s, pl.Procedure.Limit, c), Procedure: s.Procedure, Version: s.ProcVersion}
+	i := Item{
+		Begun: s.AcceptedAt(), Settled: settled(s, pl), Due: due(s, pl.Procedure.Limit, c), Procedure: s.Procedure,
+		Version: s.ProcVersion,
+	}
 	if s.Extended {
 		i.Marks |= Excused
 	}
@@ -138,7 +141,10 @@ func paidOnline(p dossier.Payment) bool { return p.Means != dossier.Cash && p.Ba
 // OfRequest measures work that a root chain asks of an office; child is the zero State until it is taken in hand
 // there.
 func OfRequest(root dossier.State, asked dossier.Child, child dossier.State, c *calendar.Calendar) Item {
-	i := Item{Asked: true, Begun: asked.At, Settled: Never, Due: asked.Due * 1000, Procedure: root.Procedure, Version: root.ProcVersion}
+	i := Item{
+		Asked: true, Begun: asked.At, Settled: Never, Due: asked.Due * 1000, Procedure: root.Procedure,
+		Version: root.ProcVersion,
+	}
 	if child.Length > 0 && root.Submission.ForAnother() != "" && asked.ID == root.Children[0].ID {
 		i.Begun, i.Due = child.Begun, child.Due*1000 // the clock started on arrival
 	}

@@ -34,7 +34,9 @@ var key = func() *record.Key {
 }()
 
 func days(t rapid.TB) *calendar.Calendar {
-	c, err := calendar.New(directory.Calendar{Version: 1, Sessions: []directory.Session{{From: 7 * 60, To: 11*60 + 30}, {From: 13*60 + 30, To: 17 * 60}}})
+	c, err := calendar.New(directory.Calendar{
+		Version: 1, Sessions: []directory.Session{{From: 7 * 60, To: 11*60 + 30}, {From: 13*60 + 30, To: 17 * 60}},
+	})
 	if err != nil {
 		t.Fatal(err)
 	}
@@ -55,7 +57,8 @@ type life struct {
 
 func accepted(t rapid.TB, at time.Time, limit directory.Limit, papers int) *life {
 	p := directory.Procedure{Code: "1.001776", Version: 2, Limit: limit, Route: []directory.Step{
-		{ID: "check", Kind: directory.StepCheck}, {ID: "appraise", Kind: directory.StepCheck, Level: "district"}, {ID: "decide", Kind: directory.StepDecide}, {ID: "hand", Kind: directory.StepReturn},
+		{ID: "check", Kind: directory.StepCheck}, {ID: "appraise", Kind: directory.StepCheck, Level: "district"},
+		{ID: "decide", Kind: directory.StepDecide}, {ID: "hand", Kind: directory.StepReturn},
 	}}
 	pl, err := dossier.NewPlan(p, xa, func(directory.LevelID) (string, error) { return huyen, nil })
 	if err != nil {
@@ -63,7 +66,8 @@ func accepted(t rapid.TB, at time.Time, limit directory.Limit, papers int) *life
 	}
 	l := &life{t: t, days: days(t), plan: pl, now: at}
 	sub := dossier.Submission{
-		Version: 1, Code: dossier.SubmissionCode([8]byte{1}), Procedure: p.Code, ProcVersion: p.Version, Office: xa, Portal: xa, At: at.UnixMilli(), Lang: "vi",
+		Version: 1, Code: dossier.SubmissionCode([8]byte{1}), Procedure: p.Code, ProcVersion: p.Version, Office: xa,
+		Portal: xa, At: at.UnixMilli(), Lang: "vi",
 		Answers: []byte(`{}`), Applicant: dossier.Applicant{Name: "Ánh", Identity: "056199000001", Phone: "0901234567"},
 	}
 	for range papers {
@@ -83,7 +87,10 @@ func accepted(t rapid.TB, at time.Time, limit directory.Limit, papers int) *life
 }
 
 func paper(requirement string) dossier.Attachment {
-	return dossier.Attachment{Blob: digest.Of([]byte{1}), Plain: digest.Of([]byte{2}), Size: 3, Sealed: 19, Name: "a.pdf", MediaType: "application/pdf", Key: make([]byte, 32), Requirement: requirement}
+	return dossier.Attachment{
+		Blob: digest.Of([]byte{1}), Plain: digest.Of([]byte{2}), Size: 3, Sealed: 19, Name: "a.pdf",
+		MediaType: "application/pdf", Key: make([]byte, 32), Requirement: requirement,
+	}
 }
 
 func (l *life) act(office string) dossier.Act {
@@ -122,7 +129,9 @@ func (l *life) add(e dossier.Event, err error) bool {
 }
 
 // acts are what can become of a dossier.
-var acts = []string{"step", "forward", "answer", "decide", "reject", "return", "ask", "reply", "extend", "withdraw", "give up"}
+var acts = []string{
+	"step", "forward", "answer", "decide", "reject", "return", "ask", "reply", "extend", "withdraw", "give up",
+}
 
 // do does one of them, if it is allowed.
 func (l *life) do(what string) bool {
@@ -137,7 +146,9 @@ func (l *life) do(what string) bool {
 	case "answer":
 		return l.answer()
 	case "decide":
-		return l.add(dossier.Decide(s, pl, a, dossier.Decision{Outcome: dossier.Approved, Results: []dossier.Attachment{paper("")}}))
+		return l.add(dossier.Decide(s, pl, a, dossier.Decision{
+			Outcome: dossier.Approved, Results: []dossier.Attachment{paper("")},
+		}))
 	case "reject":
 		return l.add(dossier.Decide(s, pl, a, dossier.Decision{Outcome: dossier.Rejected, Reason: "x"}))
 	case "return":
@@ -178,7 +189,9 @@ func (l *life) reply() bool {
 	if !s.Paused() {
 		return false
 	}
-	r, err := dossier.SignReply(key, dossier.Reply{Version: 1, Chain: s.Chain, Ask: s.LastAsk, Portal: xa, At: l.now.UnixMilli(), Note: "đây"})
+	r, err := dossier.SignReply(key, dossier.Reply{
+		Version: 1, Chain: s.Chain, Ask: s.LastAsk, Portal: xa, At: l.now.UnixMilli(), Note: "đây",
+	})
 	if err != nil {
 		l.t.Fatal(err)
 	}
@@ -207,9 +220,12 @@ func at(day string, clock ...int) time.Time {
 // lives draws dossiers of a few months.
 func lives(t *rapid.T) (out []*life) {
 	start := at("2026-09-01")
-	limits := []directory.Limit{{Amount: 3, Unit: directory.WorkingDay}, {Amount: 10, Unit: directory.Day}, {Amount: 0, Unit: directory.WorkingDay}}
+	limits := []directory.Limit{
+		{Amount: 3, Unit: directory.WorkingDay}, {Amount: 10, Unit: directory.Day}, {Amount: 0, Unit: directory.WorkingDay},
+	}
 	for range rapid.IntRange(1, 8).Draw(t, "dossiers") {
-		l := accepted(t, start.Add(time.Duration(rapid.IntRange(0, 60*86_400).Draw(t, "accepted"))*time.Second), rapid.SampledFrom(limits).Draw(t, "limit"), rapid.IntRange(0, 1).Draw(t, "papers"))
+		l := accepted(t, start.Add(time.Duration(rapid.IntRange(0, 60*86_400).Draw(t, "accepted"))*time.Second),
+			rapid.SampledFrom(limits).Draw(t, "limit"), rapid.IntRange(0, 1).Draw(t, "papers"))
 		for range rapid.IntRange(0, 30).Draw(t, "acts") {
 			l.now = l.now.Add(time.Duration(rapid.IntRange(1, 3*86_400).Draw(t, "after")) * time.Second)
 			l.do(rapid.SampledFrom(acts).Draw(t, "act"))
@@ -266,7 +282,8 @@ func TestMonthsAddUp(t *testing.T) {
 			}
 		}
 		if from, to := whole.Months(); from != months[0].Month || to != months[len(months)-1].Month {
-			t.Fatalf("%+v has the months %d to %d, want %d to %d", whole, months[0].Month, months[len(months)-1].Month, from, to)
+			t.Fatalf("%+v has the months %d to %d, want %d to %d", whole, months[0].Month,
+				months[len(months)-1].Month, from, to)
 		}
 		if err := directory.ValidMonths(months); err != nil {
 			t.Fatal(err)
@@ -298,7 +315,10 @@ func addsUp(t *rapid.T, n Count) {
 
 // TestItemsAreStored as bytes that do not change, in an order in which a period finds all that it counts.
 func TestItemsAreStored(t *testing.T) {
-	i := Item{Settled: 1_795_500_000_000, Begun: 1_795_400_000_000, Due: Never, Worked: 90 * time.Minute, Marks: Tardy | Approved, Procedure: "1.001776", Version: 3}
+	i := Item{
+		Settled: 1_795_500_000_000, Begun: 1_795_400_000_000, Due: Never, Worked: 90 * time.Minute,
+		Marks: Tardy | Approved, Procedure: "1.001776", Version: 3,
+	}
 	request := i
 	request.Asked, request.Settled = true, Never
 	golden.Check(t, "figures", append(i.Pack(), request.Pack()...))
@@ -352,9 +372,10 @@ func TestWhatIsLate(t *testing.T) {
 		"":                      "open overdue late-here",
 		"step 2 8":              "open overdue late-here",
 		"step 2 8, forward 2 9": "open overdue late-elsewhere",
-		"step 2 8, forward 2 9, answer 3 8, decide 3 16":             "settled before results granted",
-		"step 2 8, forward 2 9, answer 3 8, decide 4 8":              "settled on-time results granted",
-		"step 2 8, forward 2 9, answer 3 8, decide 3 9, return 28 9": "settled before results granted", // he was slow to fetch it
+		"step 2 8, forward 2 9, answer 3 8, decide 3 16": "settled before results granted",
+		"step 2 8, forward 2 9, answer 3 8, decide 4 8":  "settled on-time results granted",
+		// he was slow to fetch it
+		"step 2 8, forward 2 9, answer 3 8, decide 3 9, return 28 9": "settled before results granted",
 		"step 2 8, forward 2 9, answer 4 9, decide 4 10":             "settled late late-elsewhere results granted",
 		"step 2 8, forward 2 9, answer 3 9, decide 4 9":              "settled late late-here results granted",
 		"step 2 8, forward 2 9, answer 3 9, reject 3 10":             "settled before",
@@ -404,7 +425,8 @@ func TestWorkThatIsSentBack(t *testing.T) {
 		asked, _ := l.root().Open()
 		l.add(dossier.Receive(l.root(), asked.ID, l.act(huyen)))
 		if want == Ended {
-			l.add(dossier.SendBack(l.child, l.plan.Asked(l.child), l.act(huyen), []dossier.Want{{Title: "Sổ hộ khẩu", Reason: "thiếu"}}, ""))
+			l.add(dossier.SendBack(l.child, l.plan.Asked(l.child), l.act(huyen),
+				[]dossier.Want{{Title: "Sổ hộ khẩu", Reason: "thiếu"}}, ""))
 		} else {
 			l.add(dossier.Record(act.StepDone, l.child, l.plan.Asked(l.child), l.act(huyen), ""))
 			l.add(dossier.Record(act.Reported, l.child, l.plan.Asked(l.child), l.act(huyen), ""))
@@ -424,8 +446,10 @@ func TestReportingPeriods(t *testing.T) {
 		before int
 		want   string
 	}{
-		{"2026-12-14", Quarter, 0, "4/2026 2026-09-15 2026-12-14"}, {"2026-12-15", Quarter, 0, "1/2027 2026-12-15 2027-03-14"},
-		{"2026-12-15", Quarter, 1, "4/2026 2026-09-15 2026-12-14"}, {"2027-01-10", Quarter, 1, "4/2026 2026-09-15 2026-12-14"},
+		{"2026-12-14", Quarter, 0, "4/2026 2026-09-15 2026-12-14"},
+		{"2026-12-15", Quarter, 0, "1/2027 2026-12-15 2027-03-14"},
+		{"2026-12-15", Quarter, 1, "4/2026 2026-09-15 2026-12-14"},
+		{"2027-01-10", Quarter, 1, "4/2026 2026-09-15 2026-12-14"},
 		{"2026-11-25", Month, 0, "12/2026 2026-11-15 2026-12-14"}, {"2027-01-31", Month, 0, "2/2027 2027-01-15 2027-02-14"},
 		{"2027-01-31", Month, 2, "12/2026 2026-11-15 2026-12-14"}, {"2026-12-20", Year, 0, "1/2027 2026-12-15 2027-12-14"},
 	} {

@@ -85,8 +85,11 @@ type Status struct {
 // Status asks the node how it is.
 func (n *Server) Status() (Status, error) {
 	s := Status{
-		Office: string(n.enrolment.Office), Portal: n.enrolment.Portal, Fingerprint: n.genesis.Charter().Fingerprint(), Version: n.cfg.Version, Started: n.started.Unix(),
-		Line: n.link.Line(), Edition: n.replica.Number(), Connected: []string{}, Seen: len(n.gossip.Members()), Directory: n.DirectoryInReach(), Ahead: n.office.Prover.ClockAhead(), Forks: n.follower.Forks(), Keys: n.rotation.keyStatus(), Backup: n.backup.Status(),
+		Office: string(n.enrolment.Office), Portal: n.enrolment.Portal, Fingerprint: n.genesis.Charter().Fingerprint(),
+		Version: n.cfg.Version, Started: n.started.Unix(),
+		Line: n.link.Line(), Edition: n.replica.Number(), Connected: []string{}, Seen: len(n.gossip.Members()),
+		Directory: n.DirectoryInReach(), Ahead: n.office.Prover.ClockAhead(), Forks: n.follower.Forks(),
+		Keys: n.rotation.keyStatus(), Backup: n.backup.Status(),
 	}
 	s.HTTPS, s.Settings = httpsStatus(n.parts), n.setup.Status()
 	s.Signing = n.office.Signing.Status(context.Background())
@@ -212,7 +215,8 @@ func number(s string) int {
 func (n *Server) adminReadBundle(w http.ResponseWriter, r *http.Request) {
 	rep, err := bundle.Read(r.Context(), r.Body, sink{n})
 	out := BundleReport{
-		From: string(rep.Index.From), Parcels: rep.Parcels, Receipts: rep.Receipts, Passed: rep.Passed, Edition: rep.Edition, Complete: rep.Complete,
+		From: string(rep.Index.From), Parcels: rep.Parcels, Receipts: rep.Receipts, Passed: rep.Passed,
+		Edition: rep.Edition, Complete: rep.Complete,
 	}
 	for _, f := range rep.Faults {
 		if errors.Is(f.Err, replication.ErrMalformed) { // the stick, rather than the sender: it checks what it writes

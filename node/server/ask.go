@@ -22,7 +22,9 @@ const (
 type peers struct{ link *link.Link }
 
 // Ask implements peer.Peers.
-func (p peers) Ask(ctx context.Context, to replication.Name, q peer.Question) (a peer.Answer, r io.ReadCloser, err error) {
+func (p peers) Ask(
+	ctx context.Context, to replication.Name, q peer.Question,
+) (a peer.Answer, r io.ReadCloser, err error) {
 	s, err := p.link.Dial(ctx, to, peer.Protocol)
 	if err != nil {
 		return a, nil, err

@@ -92,7 +92,8 @@ func TestAnswersWithoutFile(t *testing.T) {
 	if err != nil || r != nil || a.Procedure != "c" {
 		t.Errorf("%+v %v %v", a, r, err)
 	}
-	if _, _, err := (peers{asking}).Ask(t.Context(), "H32.3", peer.Question{Version: 1}); !errors.Is(err, replication.ErrUnknown) {
+	if _, _, err := (peers{asking}).Ask(t.Context(), "H32.3", peer.Question{Version: 1}); !errors.Is(err,
+		replication.ErrUnknown) {
 		t.Errorf("asking nobody: %v", err)
 	}
 }

@@ -51,7 +51,8 @@ func (n *Server) openBackup() (err error) {
 		return err
 	}
 	n.backup, err = guardian.New(guardian.Config{
-		Dir: n.path(backupFolder), Self: replication.Name(n.enrolment.Office), Ring: n.ring, Link: n.link, Guardians: n.guardians, Key: n.backupKey,
+		Dir: n.path(backupFolder), Self: replication.Name(n.enrolment.Office), Ring: n.ring, Link: n.link,
+		Guardians: n.guardians, Key: n.backupKey,
 		Store: n.store, Blobs: n.blobs, Now: n.cfg.Now, Log: n.log, PutBack: n.office.Regainer.PutBack,
 	})
 	return err
@@ -105,7 +106,8 @@ var ErrRestoring = errors.New("a backup is being restored into it: finish that w
 
 // checkRestored refuses to begin anew where a backup is being restored.
 func checkRestored(dir string) error {
-	if _, err := os.Stat(filepath.Join(dir, restoreFolder)); err == nil && !store.Exists(filepath.Join(dir, storeFolder)) {
+	if _, err := os.Stat(filepath.Join(dir, restoreFolder)); err == nil &&
+		!store.Exists(filepath.Join(dir, storeFolder)) {
 		return fmt.Errorf("open node %s: %w", dir, ErrRestoring)
 	}
 	return nil
@@ -143,7 +145,8 @@ func (r Restoration) Fetch(ctx context.Context) (f guardian.Found, err error) {
 	}
 	defer lock.Close()
 	if store.Exists(filepath.Join(r.Dir, storeFolder)) {
-		return f, fmt.Errorf("restore: %s: this node has begun to work already; restore into an empty folder, with a new token", r.Dir)
+		return f, fmt.Errorf(
+			"restore: %s: this node has begun to work already; restore into an empty folder, with a new token", r.Dir)
 	}
 	for {
 		if f, err = r.fetch(ctx, e, g); err == nil {
@@ -203,7 +206,8 @@ func (r Restoration) fetch(ctx context.Context, e enrolment, g directory.Genesis
 	defer l.Close()
 	places := newServer(&parts{enrolment: e, replica: known, cfg: Config{Now: time.Now}})
 	return guardian.Source{
-		Dir: filepath.Join(r.Dir, restoreFolder), Self: self, Identity: id, Link: l, Guardians: places.guardians(), Resolver: known, Blobs: blobs,
+		Dir: filepath.Join(r.Dir, restoreFolder), Self: self, Identity: id, Link: l, Guardians: places.guardians(),
+		Resolver: known, Blobs: blobs,
 		At: r.At, Progress: r.Progress,
 	}.Fetch(ctx)
 }

@@ -41,7 +41,8 @@ func TestWhomABundleIsFor(t *testing.T) {
 		{"an edition that is here", bundle.Index{Edition: 1}, "an edition alone"},
 	} {
 		err := sink{n}.Index(c.index)
-		if errors.Is(err, bundle.ErrForeign) != (c.foreign != "") || err != nil && !strings.Contains(err.Error(), c.foreign) {
+		if errors.Is(err, bundle.ErrForeign) != (c.foreign != "") ||
+			err != nil && !strings.Contains(err.Error(), c.foreign) {
 			t.Errorf("%s: %v", c.what, err)
 		}
 	}

@@ -66,7 +66,8 @@ func (tl *tools) adminInstallEdition(w http.ResponseWriter, r *http.Request) {
 		taken, err = tl.follower.Install(b)
 	}
 	if errors.Is(err, wire.ErrMalformed) {
-		err = fmt.Errorf("this is no edition, or one that was cut short: write the file again, from a server or another office (%w)", err)
+		err = fmt.Errorf("this is no edition, or one that was cut short: "+
+			"write the file again, from a server or another office (%w)", err)
 	}
 	answer(w, EditionReport{tl.replica.Number(), taken}, err)
 }

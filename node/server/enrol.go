@@ -69,13 +69,17 @@ func Enrol(ctx context.Context, e Enrolment) error {
 	if err != nil {
 		return fmt.Errorf("enrol: %w", err)
 	}
-	l, err := link.New(link.Config{Name: replication.Name(e.Token.Office), Identity: id, Resolver: nobody{}, Conn: e.Conn})
+	l, err := link.New(link.Config{
+		Name: replication.Name(e.Token.Office), Identity: id, Resolver: nobody{}, Conn: e.Conn,
+	})
 	if err != nil {
 		return fmt.Errorf("enrol: %w", err)
 	}
 	defer l.Close()
 	keep := func(w client.Welcome) error { return keepEdition(e.Dir, w) }
-	welcome, err := client.Enrol(ctx, l, e.Token, client.Applicant{Identity: id, Addr: e.Addr, Portal: e.Portal, Keep: keep})
+	welcome, err := client.Enrol(ctx, l, e.Token, client.Applicant{
+		Identity: id, Addr: e.Addr, Portal: e.Portal, Keep: keep,
+	})
 	if err == nil {
 		err = keep(welcome)
 	}
@@ -158,7 +162,8 @@ func loadEnrolment(dir string) (e enrolment, g directory.Genesis, err error) {
 	}
 	b, err := os.ReadFile(filepath.Join(dir, enrolmentFile))
 	if errors.Is(err, fs.ErrNotExist) {
-		return e, g, fmt.Errorf("open node %s: it is not enrolled; get a token from the province and use motcua node enrol", dir)
+		return e, g, fmt.Errorf(
+			"open node %s: it is not enrolled; get a token from the province and use motcua node enrol", dir)
 	}
 	if err != nil {
 		return e, g, fmt.Errorf("open node: %w", err)
@@ -167,7 +172,9 @@ func loadEnrolment(dir string) (e enrolment, g directory.Genesis, err error) {
 		return e, g, fmt.Errorf("open node %s: enrolment: %w", dir, err)
 	}
 	if e.Version != 1 {
-		return e, g, fmt.Errorf("open node %s: its enrolment is of format %d, this program reads format 1; use the program that made it, or a newer one", dir, e.Version)
+		return e, g, fmt.Errorf(
+			"open node %s: its enrolment is of format %d, this program reads format 1; "+
+				"use the program that made it, or a newer one", dir, e.Version)
 	}
 	g, err = directory.ReadGenesis(e.Genesis)
 	return e, g, err

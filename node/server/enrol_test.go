@@ -28,7 +28,8 @@ func TestEnrolmentIsKeptInOneForm(t *testing.T) {
 	if b, err = os.ReadFile(filepath.Join(dir, enrolmentFile)); err != nil || wire.Unmarshal(b, &moved) != nil {
 		t.Fatalf("after a move: %v", err)
 	}
-	if moved.Addr != "dien-an.example.vn:8600" || moved.Portal != "https://moi.example.vn" || string(moved.Genesis) != "genesis" {
+	if moved.Addr != "dien-an.example.vn:8600" || moved.Portal != "https://moi.example.vn" ||
+		string(moved.Genesis) != "genesis" {
 		t.Errorf("after a move: %+v", moved)
 	}
 }

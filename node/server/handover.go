@@ -38,7 +38,8 @@ func (h HandOver) Done() bool {
 func (tl *tools) adminHandOver(w http.ResponseWriter, _ *http.Request) {
 	c, closes, err := tl.office.Giver.Closure()
 	if err == nil && !closes {
-		err = fmt.Errorf("hand over: edition %d of the directory does not say that office %s closes; only an office that does hands over", tl.replica.Number(), tl.enrolment.Office)
+		err = fmt.Errorf("hand over: edition %d of the directory does not say that office %s closes; "+
+			"only an office that does hands over", tl.replica.Number(), tl.enrolment.Office)
 	}
 	answer(w, handOverOf(c), err)
 }
@@ -47,7 +48,8 @@ func handOverOf(c handover.Closure) HandOver {
 	h := HandOver{
 		Closed: string(c.Closed), Decision: c.Decision, Past: c.Past, Successors: []string{}, To: string(c.Ordered.Code),
 		Planned: c.Planned,
-		Left:    c.Left, UnderWay: c.UnderWay, Taken: c.Taken, Submissions: c.Submissions, Ended: c.Ended, EndedTaken: c.EndedTaken, Hindrance: c.Hindrance,
+		Left:    c.Left, UnderWay: c.UnderWay, Taken: c.Taken, Submissions: c.Submissions, Ended: c.Ended,
+		EndedTaken: c.EndedTaken, Hindrance: c.Hindrance,
 	}
 	for _, to := range c.To {
 		h.Successors = append(h.Successors, string(to.Code))

@@ -52,7 +52,9 @@ func retired(t *testing.T, number uint64, to identity.Public, at int64, former .
 	return signedEdition(t, number, func(e *edition.Edition) {
 		e.Nodes[0].Identity, e.Nodes[0].Rotated = to, at
 		for _, f := range former {
-			e.Nodes = append(e.Nodes, directory.Node{Office: own, Identity: directorytest.Identity(f).Public(), Addr: "x:1", Retired: at})
+			e.Nodes = append(e.Nodes, directory.Node{
+				Office: own, Identity: directorytest.Identity(f).Public(), Addr: "x:1", Retired: at,
+			})
 		}
 	})
 }
@@ -69,7 +71,8 @@ func TestNewKeysAreTakenWhateverComesBetween(t *testing.T) {
 		},
 		"the new keys in their place": func(dir string) error {
 			n := keyNode(t, dir, time.Now())
-			return errors.Join(n.rotation.keepFormer(directorytest.Identity(100)), os.Rename(n.path(nextFile), n.path(identityFile)))
+			return errors.Join(n.rotation.keepFormer(directorytest.Identity(100)),
+				os.Rename(n.path(nextFile), n.path(identityFile)))
 		},
 	} {
 		dir := keyFolder(t)
@@ -77,7 +80,8 @@ func TestNewKeysAreTakenWhateverComesBetween(t *testing.T) {
 			t.Fatal(err)
 		}
 		n := keyNode(t, dir, time.Now())
-		if err := n.rotation.adopt(); err != nil || n.ring.Now().Public().ID() != directorytest.Identity(100).Public().ID() || len(n.ring.All()) != 2 {
+		if err := n.rotation.adopt(); err != nil ||
+			n.ring.Now().Public().ID() != directorytest.Identity(100).Public().ID() || len(n.ring.All()) != 2 {
 			t.Fatalf("%s: before the directory has named them: %v", name, err)
 		}
 		if err := errors.Join(n.replica.Install(retired(t, 2, next.Public(), 1_795_000_000, 100)), done(dir)); err != nil {
@@ -89,7 +93,8 @@ func TestNewKeysAreTakenWhateverComesBetween(t *testing.T) {
 		}
 		for range 2 { // and after a restart
 			s := n.rotation.keyStatus()
-			if s.Key != next.Public().ID().Short() || s.Former != 1 || s.Next != "" || n.ring.All()[1].Public().ID() != directorytest.Identity(100).Public().ID() {
+			if s.Key != next.Public().ID().Short() || s.Former != 1 || s.Next != "" ||
+				n.ring.All()[1].Public().ID() != directorytest.Identity(100).Public().ID() {
 				t.Errorf("%s: %+v", name, s)
 			}
 			n = keyNode(t, dir, time.Now())
@@ -135,7 +140,8 @@ func TestFormerKeysAreForgottenInTheEnd(t *testing.T) {
 	at := time.Unix(1_795_000_000, 0)
 	n := keyNode(t, dir, at)
 	if err := errors.Join(
-		n.rotation.keepFormer(directorytest.Identity(120)), n.replica.Install(retired(t, 2, directorytest.Identity(100).Public(), at.Unix(), 120)),
+		n.rotation.keepFormer(directorytest.Identity(120)),
+		n.replica.Install(retired(t, 2, directorytest.Identity(100).Public(), at.Unix(), 120)),
 	); err != nil {
 		t.Fatal(err)
 	}
@@ -158,7 +164,8 @@ func TestPeopleStaySignedInWhenANodeTakesNewKeys(t *testing.T) {
 	now := time.Date(2026, 11, 24, 12, 0, 0, 0, directory.Zone)
 	n := offline(t, now)
 	issue := func(key byte, office directory.OfficeCode) string {
-		token, err := session.Issue(directorytest.Identity(key), office, directory.Account{ID: "a", Kind: directory.Citizen}, now)
+		token, err := session.Issue(directorytest.Identity(key), office,
+			directory.Account{ID: "a", Kind: directory.Citizen}, now)
 		if err != nil {
 			t.Fatal(err)
 		}
@@ -168,15 +175,21 @@ func TestPeopleStaySignedInWhenANodeTakesNewKeys(t *testing.T) {
 		return signedEdition(t, number, func(e *edition.Edition) {
 			e.Nodes[1].Identity = directorytest.Identity(130).Public()
 			e.Nodes = append(e.Nodes,
-				directory.Node{Office: other, Identity: directorytest.Identity(110).Public(), Addr: "x:1", Retired: now.Unix() + 60, Revoked: revoked},
+				directory.Node{
+					Office: other, Identity: directorytest.Identity(110).Public(), Addr: "x:1",
+					Retired: now.Unix() + 60, Revoked: revoked,
+				},
 				directory.Node{Office: other, Identity: directorytest.Identity(140).Public(), Addr: "x:1", Retired: now.Unix()},
-				directory.Node{Office: other, Identity: directorytest.Identity(160).Public(), Addr: "x:1", Retired: now.Unix() - 2*3600})
+				directory.Node{
+					Office: other, Identity: directorytest.Identity(160).Public(), Addr: "x:1", Retired: now.Unix() - 2*3600,
+				})
 		})
 	}
 	if err := n.replica.Install(moved(2, 0)); err != nil {
 		t.Fatal(err)
 	}
-	for key, want := range map[byte]error{130: nil, 110: nil, 140: nil, 150: session.ErrInvalid, 160: session.ErrInvalid, 100: session.ErrInvalid} {
+	for key, want := range map[byte]error{130: nil, 110: nil, 140: nil, 150: session.ErrInvalid,
+		160: session.ErrInvalid, 100: session.ErrInvalid} {
 		if _, err := n.Session(issue(key, other)); !errors.Is(err, want) {
 			t.Errorf("signed by key %d: %v, want %v", key, err, want)
 		}

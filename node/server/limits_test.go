@@ -38,7 +38,10 @@ func TestLimitsOutliveARestart(t *testing.T) {
 	if code := set(`{"rate":250000,"to":{"H32.9":32000}}`); code == 200 {
 		t.Error("a limit to an office that does not exist is taken")
 	}
-	want := courier.Limits{Rate: 250000, To: map[replication.Name]int64{replication.Name(other): 32000}, From: 1200, Until: 360, Zone: directory.Zone}
+	want := courier.Limits{
+		Rate: 250000, To: map[replication.Name]int64{replication.Name(other): 32000}, From: 1200, Until: 360,
+		Zone: directory.Zone,
+	}
 	for _, n := range []*Server{n, start()} {
 		if got := n.courier.Limits(); !reflect.DeepEqual(got, want) {
 			t.Errorf("%+v, want %+v", got, want)

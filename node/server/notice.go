@@ -30,7 +30,9 @@ func (st *settings) noticeStatus() (out []NoticeStatus, err error) {
 	all, err := st.office.Notifier.Channels()
 	for _, v := range all {
 		on := v.Channel == notice.Email && s.Mail != nil || v.Channel == notice.SMS && s.SMS != nil
-		out = append(out, NoticeStatus{Channel: v.Channel.String(), On: on, Waiting: v.Waiting, Since: unix(v.Since), Failed: v.Failed, Problem: v.Shut})
+		out = append(out, NoticeStatus{
+			Channel: v.Channel.String(), On: on, Waiting: v.Waiting, Since: unix(v.Since), Failed: v.Failed, Problem: v.Shut,
+		})
 	}
 	return out, err
 }

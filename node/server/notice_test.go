@@ -24,11 +24,14 @@ func TestNoticesAreSetForGood(t *testing.T) {
 	if code, out := set(`{"mail":{"server":"smtp://mail.example.vn","from":"a@example.vn"}}`); code != 200 {
 		t.Fatalf("answer %d %s", code, out)
 	}
-	if code, out := set(`{"mail":{"server":"smtp://mail.example.vn","from":"a@example.vn","user":"a","secret":"/no/such/file"}}`); code == 200 || !strings.Contains(out, "/no/such/file") {
+	if code, out := set(
+		`{"mail":{"server":"smtp://mail.example.vn","from":"a@example.vn","user":"a","secret":"/no/such/file"}}`); code == 200 || !strings.Contains(out,
+		"/no/such/file") {
 		t.Errorf("a secret that is not there: %d %s", code, out)
 	}
 	for _, n := range []*Server{n, start()} {
-		if !n.post.Takes(notice.Email, notice.Accepted) || n.post.Takes(notice.SMS, notice.Asked) || n.post.Settings().Mail.User != "" {
+		if !n.post.Takes(notice.Email, notice.Accepted) || n.post.Takes(notice.SMS, notice.Asked) ||
+			n.post.Settings().Mail.User != "" {
 			t.Errorf("%+v", n.post.Settings())
 		}
 	}

@@ -26,15 +26,19 @@ var officeQuota = relay.Quota{
 // openRelays makes the client of the relays. Its courier is made after it.
 func (n *Server) openRelays() {
 	n.relays = relay.NewClient(relay.ClientConfig{
-		Link: n.link, Relays: n.relaysFor, Own: func() []replication.Name { return n.relaysFor(replication.Name(n.enrolment.Office)) },
-		Settle: func(ctx context.Context, rs ...record.Record) (int, error) { return n.courier.Settle(ctx, rs...) }, Log: n.log,
+		Link: n.link, Relays: n.relaysFor, Own: func() []replication.Name {
+			return n.relaysFor(replication.Name(n.enrolment.Office))
+		},
+		Settle: func(ctx context.Context, rs ...record.Record) (int, error) { return n.courier.Settle(ctx, rs...) },
+		Log:    n.log,
 	})
 }
 
 // openRelay makes this node a relay for the offices below it.
 func (n *Server) openRelay() (err error) {
 	n.relay, err = relay.Open(relay.Config{
-		Dir: n.path(relayFolder), Self: replication.Name(n.enrolment.Office), Identity: n.ring.Now(), Ring: n.ring, Link: n.link,
+		Dir: n.path(relayFolder), Self: replication.Name(n.enrolment.Office), Identity: n.ring.Now(),
+		Ring: n.ring, Link: n.link,
 		Resolver: n.replica, Serves: n.keepsFor, Quota: officeQuota, Now: n.cfg.Now, Log: n.log,
 	})
 	return err
@@ -51,7 +55,8 @@ func (n *Server) relaysFor(to replication.Name) (names []replication.Name) {
 		return bytes.Compare(x[:], y[:])
 	})
 	above := replication.Name(n.above(directory.OfficeCode(to)))
-	if p, err := n.replica.Resolve(above); err == nil && p.Revoked.IsZero() && above != replication.Name(n.enrolment.Office) {
+	if p, err := n.replica.Resolve(above); err == nil && p.Revoked.IsZero() &&
+		above != replication.Name(n.enrolment.Office) {
 		names = append(names, above)
 	}
 	return names

@@ -226,17 +226,22 @@ func (n *Server) openStores() (err error) {
 // connect joins the rooms over the link.
 func (n *Server) connect() (err error) {
 	self := replication.Name(n.enrolment.Office)
-	n.link, err = link.New(link.Config{Name: self, Identity: n.ring.Now(), Ring: n.ring, Resolver: n.replica, Conn: n.cfg.Conn, Listener: n.cfg.TCP, Log: n.log})
+	n.link, err = link.New(link.Config{
+		Name: self, Identity: n.ring.Now(), Ring: n.ring, Resolver: n.replica, Conn: n.cfg.Conn,
+		Listener: n.cfg.TCP, Log: n.log,
+	})
 	if err != nil {
 		return fmt.Errorf("open node: %w", err)
 	}
 	n.opened(n.link.Close)
 	n.calls = client.New(n.link, n.replica)
 	n.office = office.New(office.Config{
-		Code: n.enrolment.Office, Identity: n.ring.Now(), Ring: n.ring, Store: n.store, Blobs: n.blobs, Spool: n.spool, Directory: n.replica,
+		Code: n.enrolment.Office, Identity: n.ring.Now(), Ring: n.ring, Store: n.store, Blobs: n.blobs, Spool: n.spool,
+		Directory: n.replica,
 		Catalogue: n.replica, Calls: office.CallsOf(n.calls),
 		Nodes: n.replica, Procedures: n.replica.Procedures, OpenOffices: n.replica.Offices,
-		Province: n.replica, Witness: n.calls, Peers: peers{n.link}, Offices: n.offices, Passwords: session.NewPasswords(checksAtOnce), Carrier: &n.post, Portal: n.enrolment.Portal,
+		Province: n.replica, Witness: n.calls, Peers: peers{n.link}, Offices: n.offices,
+		Passwords: session.NewPasswords(checksAtOnce), Carrier: &n.post, Portal: n.enrolment.Portal,
 		Backup: func(ctx context.Context, blob digest.Digest, size int64, w io.Writer) error {
 			return n.backup.File(ctx, blob, size, w)
 		},
@@ -250,7 +255,8 @@ func (n *Server) connect() (err error) {
 	n.office.Reach.SetRecovery(n.replica.Recovered())
 	n.openRelays()
 	n.courier = courier.New(courier.Config{
-		Self: self, Identity: n.ring.Now(), Ring: n.ring, Link: n.link, Spool: n.spool, Outbox: n.office.Post.Outbox(), Inbox: n.office.Arrivals.Inbox(),
+		Self: self, Identity: n.ring.Now(), Ring: n.ring, Link: n.link, Spool: n.spool, Outbox: n.office.Post.Outbox(),
+		Inbox:    n.office.Arrivals.Inbox(),
 		Resolver: n.replica, Relay: n.relays, Log: n.log,
 	})
 	if err := errors.Join(n.openRelay(), n.openBackup()); err != nil {
@@ -269,7 +275,8 @@ func (n *Server) connect() (err error) {
 	n.link.Handle(health.Protocol, link.Known, n.servePulse)
 	n.link.Handle(peer.Protocol, link.Known, n.answer)
 	n.gossip, err = gossip.New(gossip.Config{
-		Name: self, Link: n.link, Key: n.genesis.GossipKey, Advertise: n.enrolment.Addr, Seeds: n.seeds, OnPeer: n.seen, Log: n.log,
+		Name: self, Link: n.link, Key: n.genesis.GossipKey, Advertise: n.enrolment.Addr, Seeds: n.seeds,
+		OnPeer: n.seen, Log: n.log,
 	}, n.meta())
 	if err != nil {
 		return fmt.Errorf("open node: %w", err)

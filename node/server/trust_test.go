@@ -25,7 +25,8 @@ func signedEdition(t *testing.T, number uint64, change func(*edition.Edition)) [
 	t.Helper()
 	g := directorytest.Genesis(3)
 	e := &edition.Edition{
-		Version: edition.Version, Number: number, Index: number, Cut: 1_795_000_000_000, Genesis: g.Digest(), Members: g.Members,
+		Version: edition.Version, Number: number, Index: number, Cut: 1_795_000_000_000, Genesis: g.Digest(),
+		Members: g.Members,
 		Nodes: []directory.Node{
 			{Office: own, Identity: directorytest.Identity(100).Public(), Addr: "10.1.0.1:7400"},
 			{Office: other, Identity: directorytest.Identity(110).Public(), Addr: "10.1.0.2:7400"},
@@ -88,7 +89,8 @@ func TestOnlyOfficesSignPeopleIn(t *testing.T) {
 		{"an office in another's name", 110, own, session.ErrInvalid},
 		{"nobody", 130, "H32.1", session.ErrInvalid},
 	} {
-		token, err := session.Issue(directorytest.Identity(c.key), c.office, directory.Account{ID: "a", Kind: directory.Citizen}, now)
+		token, err := session.Issue(directorytest.Identity(c.key), c.office,
+			directory.Account{ID: "a", Kind: directory.Citizen}, now)
 		if err != nil {
 			t.Fatal(err)
 		}

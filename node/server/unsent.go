@@ -49,12 +49,16 @@ func (st *settings) unsettled() (unsent []Unsent, refused []Refused, err error) 
 	unsent, refused = []Unsent{}, []Refused{}
 	for _, s := range sending {
 		unsent = append(unsent, Unsent{
-			Parcel: s.Parcel.Short(), To: string(s.To.Code), Kind: s.Kind, Since: s.Since.Unix(), Attempts: s.Attempts, Tried: unix(s.Tried), Reason: string(s.Reason),
-			Carrier: string(s.Carrier), Sending: s.Sending, Done: s.Done, Bytes: s.Bytes, Next: unix(s.Next), Closed: s.Closed, Raised: s.Raised, Overdue: s.Overdue,
+			Parcel: s.Parcel.Short(), To: string(s.To.Code), Kind: s.Kind, Since: s.Since.Unix(), Attempts: s.Attempts,
+			Tried: unix(s.Tried), Reason: string(s.Reason),
+			Carrier: string(s.Carrier), Sending: s.Sending, Done: s.Done, Bytes: s.Bytes, Next: unix(s.Next),
+			Closed: s.Closed, Raised: s.Raised, Overdue: s.Overdue,
 		})
 	}
 	for _, t := range troubles {
-		refused = append(refused, Refused{Parcel: t.Parcel.Short(), To: string(t.To.Code), Kind: t.Kind, Refusal: t.Refusal, Note: t.Note, At: t.At.Unix()})
+		refused = append(refused, Refused{
+			Parcel: t.Parcel.Short(), To: string(t.To.Code), Kind: t.Kind, Refusal: t.Refusal, Note: t.Note, At: t.At.Unix(),
+		})
 	}
 	return unsent, refused, err
 }
@@ -105,7 +109,8 @@ func (st *settings) knowsLimited(l courier.Limits) error {
 			continue
 		}
 		if _, err := st.replica.Resolve(name); err != nil {
-			return fmt.Errorf("limits: nobody is called %s in edition %d; name offices by their codes", name, st.replica.Number())
+			return fmt.Errorf("limits: nobody is called %s in edition %d; name offices by their codes", name,
+				st.replica.Number())
 		}
 	}
 	return nil

@@ -56,7 +56,8 @@ func grouped(s string, n int, by string) string {
 func SecretURI(secret []byte, issuer, account string) string {
 	q := url.Values{"secret": {base32NoPad.EncodeToString(secret)}, "issuer": {issuer}}
 	// Some programs show a plus sign for a space, so spaces are written %20.
-	return "otpauth://totp/" + url.PathEscape(issuer) + ":" + url.PathEscape(account) + "?" + strings.ReplaceAll(q.Encode(), "+", "%20")
+	return "otpauth://totp/" + url.PathEscape(issuer) + ":" + url.PathEscape(account) + "?" +
+		strings.ReplaceAll(q.Encode(), "+", "%20")
 }
 
 // CheckCode tells whether a code is right now, and for which step. A step that is not after last was used before and
@@ -69,7 +70,9 @@ func CheckCode(secret []byte, code string, last int64, now time.Time) (step int6
 	text, at := base32NoPad.EncodeToString(secret), now.Unix()/codeStep
 	for s := at - codeSkew; s <= at+codeSkew; s++ {
 		// Each step is tried, so that the time an answer takes says nothing.
-		good, err := hotp.ValidateCustom(code, uint64(s), text, hotp.ValidateOpts{Digits: codeDigits, Algorithm: otp.AlgorithmSHA1})
+		good, err := hotp.ValidateCustom(code, uint64(s), text, hotp.ValidateOpts{
+			Digits: codeDigits, Algorithm: otp.AlgorithmSHA1,
+		})
 		if err == nil && good && s > last && !ok {
 			step, ok = s, true
 		}

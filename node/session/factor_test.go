@@ -20,7 +20,8 @@ import (
 func TestCodes(t *testing.T) {
 	secret := NewSecret()
 	at := func(steps int) string {
-		code, err := totp.GenerateCode(strings.ReplaceAll(SecretText(secret), " ", ""), noon.Add(time.Duration(steps)*codeStep*time.Second))
+		code, err := totp.GenerateCode(strings.ReplaceAll(SecretText(secret), " ", ""),
+			noon.Add(time.Duration(steps)*codeStep*time.Second))
 		if err != nil {
 			t.Fatal(err)
 		}
@@ -54,7 +55,8 @@ func TestCodes(t *testing.T) {
 
 // TestKnownCodes holds the codes to those of RFC 6238, appendix B, of which ours are the last six digits.
 func TestKnownCodes(t *testing.T) {
-	for at, want := range map[int64]string{59: "287082", 1111111109: "081804", 1234567890: "005924", 2000000000: "279037"} {
+	for at, want := range map[int64]string{59: "287082", 1111111109: "081804", 1234567890: "005924",
+		2000000000: "279037"} {
 		if _, ok := CheckCode([]byte("12345678901234567890"), want, 0, time.Unix(at, 0)); !ok {
 			t.Errorf("%s at %d was not taken", want, at)
 		}
@@ -81,7 +83,8 @@ func TestSecretsAreTypedAndScanned(t *testing.T) {
 
 func TestRecoveryCodes(t *testing.T) {
 	codes, hashes := NewRecovery("a1")
-	if len(codes) != RecoveryCodes || len(hashes) != RecoveryCodes || len(slices.Compact(slices.Sorted(slices.Values(codes)))) != RecoveryCodes {
+	if len(codes) != RecoveryCodes || len(hashes) != RecoveryCodes ||
+		len(slices.Compact(slices.Sorted(slices.Values(codes)))) != RecoveryCodes {
 		t.Fatalf("%d codes, %d hashes", len(codes), len(hashes))
 	}
 	for i, c := range codes {
@@ -102,7 +105,8 @@ func TestRecoveryCodes(t *testing.T) {
 // TestSitesOfKeys: keys are for names that are reached safely.
 func TestSitesOfKeys(t *testing.T) {
 	for origin, want := range map[string]bool{
-		"https://xa.example.vn": true, "http://xa.example.vn": false, "http://localhost:8080": true, "https://10.0.0.1": false, "http://127.0.0.1:8080": false,
+		"https://xa.example.vn": true, "http://xa.example.vn": false, "http://localhost:8080": true,
+		"https://10.0.0.1": false, "http://127.0.0.1:8080": false,
 	} {
 		_, host, _ := strings.Cut(origin, "://")
 		host, _, _ = strings.Cut(host, ":")
@@ -241,7 +245,8 @@ func TestProvenSession(t *testing.T) {
 		t.Fatal(err)
 	}
 	p, err := Verify(token, find, noon.Add(time.Hour))
-	if err != nil || p.Nonce != s.Nonce || p.Expires != s.Expires || !p.Proven(time.Minute, noon.Add(time.Hour)) || p.Proven(time.Minute, noon.Add(2*time.Hour)) {
+	if err != nil || p.Nonce != s.Nonce || p.Expires != s.Expires || !p.Proven(time.Minute, noon.Add(time.Hour)) ||
+		p.Proven(time.Minute, noon.Add(2*time.Hour)) {
 		t.Errorf("%+v, %v", p, err)
 	}
 	for name, x := range map[string]Session{

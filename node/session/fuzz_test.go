@@ -8,11 +8,14 @@ import (
 
 // FuzzKeyAnswer: whatever a browser sends as a security key's answer, it proves nothing and breaks nothing.
 func FuzzKeyAnswer(f *testing.F) {
-	for _, s := range []string{"", "{}", `{"id":"AQ","rawId":"AQ","type":"public-key","response":{"clientDataJSON":"e30","attestationObject":"oA","authenticatorData":"","signature":"","transports":["usb"]}}`} {
+	for _, s := range []string{"", "{}",
+		`{"id":"AQ","rawId":"AQ","type":"public-key","response":{"clientDataJSON":"e30","attestationObject":"oA","authenticatorData":"","signature":"","transports":["usb"]}}`} {
 		f.Add(s)
 	}
 	site := Site{Host: "xa.example.vn", Origin: "https://xa.example.vn", Name: "Xã"}
-	key := directory.Factor{ID: "k", Kind: directory.WebAuthn, Credential: []byte{1}, PublicKey: []byte{0xa0}, RP: site.Host}
+	key := directory.Factor{
+		ID: "k", Kind: directory.WebAuthn, Credential: []byte{1}, PublicKey: []byte{0xa0}, RP: site.Host,
+	}
 	a := directory.Account{ID: "a1", Login: "hoa", Name: "Hoa", Factors: []directory.Factor{key}}
 	begun, err := BeginKey(site, a)
 	if err != nil {

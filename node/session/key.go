@@ -46,7 +46,8 @@ func (s Site) Usable() bool {
 
 func (s Site) party() (*webauthn.WebAuthn, error) {
 	return webauthn.New(&webauthn.Config{
-		RPID: s.Host, RPDisplayName: s.Name, RPOrigins: []string{s.Origin}, AttestationPreference: protocol.PreferNoAttestation,
+		RPID: s.Host, RPDisplayName: s.Name, RPOrigins: []string{s.Origin},
+		AttestationPreference:  protocol.PreferNoAttestation,
 		AuthenticatorSelection: s.selection(),
 	})
 }
@@ -119,7 +120,8 @@ func (c *Ceremony) EndKey(answer string) (directory.Factor, error) {
 		return directory.Factor{}, fmt.Errorf("%w: %w", ErrKey, err)
 	}
 	f := directory.Factor{
-		Kind: directory.WebAuthn, Credential: made.ID, PublicKey: made.PublicKey, RP: c.site.Host, AAGUID: made.Authenticator.AAGUID,
+		Kind: directory.WebAuthn, Credential: made.ID, PublicKey: made.PublicKey, RP: c.site.Host,
+		AAGUID:    made.Authenticator.AAGUID,
 		SignCount: made.Authenticator.SignCount, Flags: uint8(parsed.Response.AttestationObject.AuthData.Flags),
 	}
 	for _, t := range made.Transport[:min(len(made.Transport), maxTransports)] {

@@ -82,7 +82,8 @@ func TestManyAddressesAreOneGuesser(t *testing.T) {
 			spread += wrong(l, "lan", fmt.Sprintf("10.0.1.%d", i), 1)
 		}
 		if rotated != pairPace.Free || sprayed != placePace.Free || spread != loginPace.Free {
-			t.Errorf("%d, %d and %d were checked; want %d, %d and %d", rotated, sprayed, spread, pairPace.Free, placePace.Free, loginPace.Free)
+			t.Errorf("%d, %d and %d were checked; want %d, %d and %d", rotated, sprayed, spread, pairPace.Free,
+				placePace.Free, loginPace.Free)
 		}
 		if l.Try("lan", "10.0.2.1") == 0 {
 			t.Error("one more address tries at once")

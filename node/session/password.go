@@ -50,7 +50,8 @@ type Passwords struct{ anyone, desk lane }
 const maxWaiting = 32
 
 // ErrBusy is returned where too many wait already. Its code is Exhausted.
-var ErrBusy = directory.Errorf("check password", directory.Exhausted, "too many people are signing in at this moment; try again in a few seconds")
+var ErrBusy = directory.Errorf("check password", directory.Exhausted,
+	"too many people are signing in at this moment; try again in a few seconds")
 
 // lane is slots and who waits for one.
 type lane struct {
@@ -178,7 +179,8 @@ type verifier struct {
 
 func (v verifier) String() string {
 	b := base64.RawStdEncoding
-	return fmt.Sprintf("$argon2id$v=%d$m=%d,t=%d,p=%d$%s$%s", argon2.Version, v.memory, v.passes, v.lanes, b.EncodeToString(v.salt), b.EncodeToString(v.sum))
+	return fmt.Sprintf("$argon2id$v=%d$m=%d,t=%d,p=%d$%s$%s", argon2.Version, v.memory, v.passes, v.lanes,
+		b.EncodeToString(v.salt), b.EncodeToString(v.sum))
 }
 
 func parse(text string) (verifier, error) {
@@ -202,7 +204,8 @@ func parseParams(text string) (verifier, error) {
 	var err1, err2 error
 	v.salt, err1 = base64.RawStdEncoding.DecodeString(parts[4])
 	v.sum, err2 = base64.RawStdEncoding.DecodeString(parts[5])
-	fits := v.memory >= 8 && v.memory <= maxMemoryKiB && v.passes >= 1 && v.passes <= 10 && v.lanes >= 1 && v.lanes <= 4 &&
+	fits := v.memory >= 8 && v.memory <= maxMemoryKiB && v.passes >= 1 && v.passes <= 10 && v.lanes >= 1 &&
+		v.lanes <= 4 &&
 		len(v.salt) >= 8 && len(v.salt) <= 64
 	if err1 != nil || err2 != nil || !fits {
 		return verifier{}, errVerifier

@@ -56,7 +56,8 @@ func TestSessionHoldsAtEveryOffice(t *testing.T) {
 	if _, err := Verify(token, find, noon.Add(-time.Hour)); !errors.Is(err, ErrExpired) {
 		t.Errorf("before it was issued: %v", err)
 	}
-	if _, err := Verify(token, func(directory.OfficeCode) (*identity.Keys, error) { return other, nil }, noon); !errors.Is(err, ErrInvalid) {
+	if _, err := Verify(token, func(directory.OfficeCode) (*identity.Keys, error) { return other, nil },
+		noon); !errors.Is(err, ErrInvalid) {
 		t.Errorf("under another office's key: %v", err)
 	}
 	long := s
@@ -104,7 +105,8 @@ func TestPasswords(t *testing.T) {
 			t.Errorf("Check(%q) = %v, %v", password, got, err)
 		}
 	}
-	for _, bad := range []string{"", "x", strings.Replace(v, "m=19456", "m=999999999", 1), strings.Replace(v, "argon2id", "argon2i", 1)} {
+	for _, bad := range []string{"", "x", strings.Replace(v, "m=19456", "m=999999999", 1),
+		strings.Replace(v, "argon2id", "argon2i", 1)} {
 		if got, err := p.Check(ctx, bad, "mật khẩu Nha Trang"); got || err != nil {
 			t.Errorf("verifier %q: %v, %v", bad, got, err)
 		}
@@ -182,7 +184,8 @@ func TestStrangersDoNotKeepTheDeskOut(t *testing.T) {
 			}()
 		}
 		synctest.Wait()
-		if _, err := p.Check(ctx, "", "mật khẩu Nha Trang"); !errors.Is(err, ErrBusy) || directory.CodeOf(err) != directory.Exhausted {
+		if _, err := p.Check(ctx, "", "mật khẩu Nha Trang"); !errors.Is(err, ErrBusy) ||
+			directory.CodeOf(err) != directory.Exhausted {
 			t.Errorf("one more than may wait: %v", err)
 		}
 		if _, err := p.Check(AtDesk(ctx), "", "mật khẩu Nha Trang"); err != nil {

@@ -56,7 +56,10 @@ type Keys func(directory.OfficeCode) (*identity.Keys, error)
 
 // Issue signs a session of an account at an office and returns its text, for a cookie.
 func Issue(id *identity.Private, office directory.OfficeCode, a directory.Account, now time.Time) (string, error) {
-	s := Session{Version: 1, Account: a.ID, Kind: a.Kind, Name: a.Name, Office: office, Issued: now.Unix(), Expires: now.Add(lifeOf(a.Kind)).Unix()}
+	s := Session{
+		Version: 1, Account: a.ID, Kind: a.Kind, Name: a.Name, Office: office, Issued: now.Unix(),
+		Expires: now.Add(lifeOf(a.Kind)).Unix(),
+	}
 	rand.Read(s.Nonce[:])
 	return s.sign(id)
 }
@@ -103,7 +106,8 @@ func Verify(token string, keys Keys, now time.Time) (Session, error) {
 	var t signed
 	var s Session
 	raw, err := base64.RawURLEncoding.DecodeString(token)
-	if err != nil || len(token) > maxToken || wire.Unmarshal(raw, &t) != nil || wire.Unmarshal(t.Body, &s) != nil || s.Version != 1 {
+	if err != nil || len(token) > maxToken || wire.Unmarshal(raw, &t) != nil || wire.Unmarshal(t.Body, &s) != nil ||
+		s.Version != 1 {
 		return Session{}, ErrInvalid
 	}
 	k, err := keys(s.Office)

@@ -79,7 +79,8 @@ func doneSteps(pl dossier.Plan, root []dossier.Signed, kids map[digest.Digest][]
 					out[st.ID] = cmp.Or(out[st.ID], Step{Office: v.Office, At: v.At, By: v.Actor, For: v.For})
 				}
 			}
-			if v.StepID != "" && v.Kind != act.Requested && v.Kind != act.PartReturned && v.Kind != act.Reopened && v.At >= out[v.StepID].At {
+			if v.StepID != "" && v.Kind != act.Requested && v.Kind != act.PartReturned && v.Kind != act.Reopened &&
+				v.At >= out[v.StepID].At {
 				out[v.StepID] = Step{Office: v.Office, At: v.At, By: v.Actor, Note: v.Note, For: v.For}
 			}
 		}

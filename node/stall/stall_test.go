@@ -106,7 +106,9 @@ var points = []point{
 		l.add(dossier.Forward(l.root, l.plan, l.by(commune), "", l.minutes[l.partDue]/1000))
 	}},
 	{district, Unreceived, 240, func(l *life) { l.add(dossier.Receive(l.root, l.root.Children[0].ID, l.by(district))) }},
-	{district, Unfinished, 600, func(l *life) { l.add(dossier.Record(act.StepDone, l.child, l.plan, l.by(district), "")) }},
+	{district, Unfinished, 600, func(l *life) {
+		l.add(dossier.Record(act.StepDone, l.child, l.plan, l.by(district), ""))
+	}},
 	{district, Unsent, 240, func(l *life) {
 		l.add(dossier.Record(act.Reported, l.child, l.plan, l.by(district), ""))
 		l.add(dossier.Note(l.root, l.child, l.plan, dossier.Act{At: l.minutes[l.now], Office: commune}))

@@ -29,7 +29,8 @@ func (t *Tx) Append(chain, expected digest.Digest, events []dossier.Signed) erro
 		return t.fail(err)
 	}
 	if h.ID != expected {
-		return t.fail(fmt.Errorf("append to chain %s: head is %s, not %s: %w", chain.Short(), h.ID.Short(), expected.Short(), ErrHeadMoved))
+		return t.fail(fmt.Errorf("append to chain %s: head is %s, not %s: %w", chain.Short(), h.ID.Short(),
+			expected.Short(), ErrHeadMoved))
 	}
 	for _, e := range events {
 		if h, err = t.link(chain, h, e); err != nil {

@@ -29,7 +29,10 @@ func writeAct(s *Store, writer, n int, note []byte) error {
 		r := record.Record{Body: note, Signer: chain, Signature: note, Size: 1}
 		return errors.Join(
 			tx.PutSubmission(r),
-			tx.Rows().Put(Row{Chain: chain, Kind: RowRoot, Code: fmt.Sprintf("H32-261124-%04d", number), Bucket: "today", Due: int64(n), Updated: int64(n)}),
+			tx.Rows().Put(Row{
+				Chain: chain, Kind: RowRoot, Code: fmt.Sprintf("H32-261124-%04d", number), Bucket: "today",
+				Due: int64(n), Updated: int64(n),
+			}),
 			tx.SetOnce(fmt.Sprint(writer, "/", n), fmt.Sprint(number)),
 		)
 	})
@@ -186,7 +189,8 @@ func TestALogWithoutAByteIsNoObstacle(t *testing.T) {
 	for _, name := range []string{"00099.mem", "000099.vlog"} {
 		dir := t.TempDir()
 		s := open(t, dir)
-		if err := errors.Join(writeAct(s, 1, 1, []byte("kept")), s.Close(), os.WriteFile(filepath.Join(dir, "db", name), nil, 0o600)); err != nil {
+		if err := errors.Join(writeAct(s, 1, 1, []byte("kept")), s.Close(),
+			os.WriteFile(filepath.Join(dir, "db", name), nil, 0o600)); err != nil {
 			t.Fatal(err)
 		}
 		again, err := Open(dir, quiet())

@@ -42,7 +42,10 @@ func shortText(s string) string { return strings.ToValidUTF8(s[:min(len(s), maxD
 // between, and its code if the later note has none. What was settled stays so.
 func (t *Tx) NoteDamage(d damage.Damage) error {
 	k := damageKey(d.Kind, d.Key)
-	r := damageRow{Kind: d.Kind, Key: shortText(d.Key), Code: shortText(d.Code), Since: d.Since.UnixMilli(), Detail: shortText(d.Detail)}
+	r := damageRow{
+		Kind: d.Kind, Key: shortText(d.Key), Code: shortText(d.Code), Since: d.Since.UnixMilli(),
+		Detail: shortText(d.Detail),
+	}
 	if !d.After.IsZero() {
 		r.After = d.After.UnixMilli()
 	}

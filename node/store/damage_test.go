@@ -58,7 +58,8 @@ func TestDamagesAreBounded(t *testing.T) {
 		t.Helper()
 		view(t, s, func(tx *Tx) error {
 			all, err := tx.Damages()
-			if has := slices.ContainsFunc(all, func(d damage.Damage) bool { return d.Key == fmt.Sprint(i) }); has != want || len(all) != MaxDamages {
+			if has := slices.ContainsFunc(all,
+				func(d damage.Damage) bool { return d.Key == fmt.Sprint(i) }); has != want || len(all) != MaxDamages {
 				t.Errorf("%d of %d: %v, want %v", i, len(all), has, want)
 			}
 			return err

@@ -115,7 +115,9 @@ func TestGoldenDump(t *testing.T) {
 		t.Errorf("a dump of the first release: %v", err)
 	}
 	for n := range b.Len() {
-		err := Fill(t.Context(), filepath.Join(t.TempDir(), "s"), Options{NoMerging: true}, func() (io.Reader, error) { return bytes.NewReader(b.Bytes()[:n]), nil })
+		err := Fill(t.Context(), filepath.Join(t.TempDir(), "s"), Options{NoMerging: true}, func() (io.Reader, error) {
+			return bytes.NewReader(b.Bytes()[:n]), nil
+		})
 		if !errors.Is(err, ErrDump) {
 			t.Fatalf("the first %d bytes are taken: %v", n, err)
 		}

@@ -31,7 +31,8 @@ func TestAFailedSyncIsTheLast(t *testing.T) {
 			default:
 				t.Error("the store does not say that it has failed")
 			}
-			if err := s.Update(context.Background(), func(tx *Tx) error { return tx.Set("later", note) }); !errors.Is(err, ErrFailed) {
+			if err := s.Update(context.Background(),
+				func(tx *Tx) error { return tx.Set("later", note) }); !errors.Is(err, ErrFailed) {
 				t.Errorf("an update after the failure: %v", err)
 			}
 			if s.Err() == nil {

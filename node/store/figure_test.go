@@ -17,7 +17,8 @@ func TestRowsAreListedByTheirFigure(t *testing.T) {
 	update(t, s, func(tx *Tx) error { return tx.Rows().putStanding(standing{Number: firstRows}) })
 	row := func(chain, figure string) Row { return Row{Chain: name(chain), Kind: RowRoot, Figure: []byte(figure)} }
 	update(t, s, func(tx *Tx) error {
-		err := errors.Join(tx.Rows().Put(row("a", "1x")), tx.Rows().Put(row("b", "1b")), tx.Rows().Put(row("c", "2a")), tx.Rows().Put(row("d", "")))
+		err := errors.Join(tx.Rows().Put(row("a", "1x")), tx.Rows().Put(row("b", "1b")), tx.Rows().Put(row("c", "2a")),
+			tx.Rows().Put(row("d", "")))
 		var dump bytes.Buffer
 		for _, k := range tx.pending(nil, nil) {
 			if table(k[0]) == tRowFigure || table(k[0]) == tRow {
@@ -44,12 +45,16 @@ func TestRowsAreListedByTheirFigure(t *testing.T) {
 		prefix, from string
 		n            int
 		want         []string
-	}{{"", "", 9, []string{"1a", "1b", "2a"}}, {"1", "", 9, []string{"1a", "1b"}}, {"1", "1b", 9, []string{"1b"}}, {"", "", 1, []string{"1a"}}, {"1", "2", 9, nil}} {
+	}{{"", "", 9, []string{"1a", "1b", "2a"}}, {"1", "", 9, []string{"1a", "1b"}}, {"1", "1b", 9, []string{"1b"}},
+		{"", "", 1, []string{"1a"}}, {"1", "2", 9, nil}} {
 		if got := list(c.prefix, c.from, c.n); !slices.Equal(got, c.want) {
 			t.Errorf("%q from %q: %q, want %q", c.prefix, c.from, got, c.want)
 		}
 	}
-	if err := s.Update(t.Context(), func(tx *Tx) error { return tx.Rows().Put(row("e", string(make([]byte, MaxFigure+1)))) }); !errors.Is(err, ErrTooLarge) {
+	if err := s.Update(t.Context(), func(tx *Tx) error {
+		return tx.Rows().Put(row("e",
+			string(make([]byte, MaxFigure+1))))
+	}); !errors.Is(err, ErrTooLarge) {
 		t.Errorf("a figure without an end: %v", err)
 	}
 }

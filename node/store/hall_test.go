@@ -14,7 +14,8 @@ func TestTicketsOfADay(t *testing.T) {
 	late := hall.Ticket{Line: 1, Number: 12, Priority: true, Taken: 1, Called: 2, Counter: 3, Over: 4, Missed: true}
 	update(t, s, func(tx *Tx) error {
 		for _, err := range []error{
-			tx.PutTicket("2026-11-23", hall.Ticket{Number: 1}), tx.PutTicket("2026-11-24", hall.Ticket{Line: 1, Number: 12, Taken: 1}), tx.PutTicket("2026-11-24", late),
+			tx.PutTicket("2026-11-23", hall.Ticket{Number: 1}), tx.PutTicket("2026-11-24",
+				hall.Ticket{Line: 1, Number: 12, Taken: 1}), tx.PutTicket("2026-11-24", late),
 		} {
 			if err != nil {
 				return err

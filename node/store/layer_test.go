@@ -27,7 +27,9 @@ func TestUpdatesAreBounded(t *testing.T) {
 	}
 	for what, fn := range map[string]func(*Tx) error{
 		"keys": many(maxCount+1, 1), "bytes": many(maxBytes/2000+1, 2000), "long bytes": many(maxLong/maxValue+2, maxValue),
-		"one value": many(1, maxValue+1), "one key": func(tx *Tx) error { return tx.Set(strings.Repeat("k", maxKey+1), nil) },
+		"one value": many(1, maxValue+1), "one key": func(tx *Tx) error {
+			return tx.Set(strings.Repeat("k", maxKey+1), nil)
+		},
 	} {
 		if err := try(fn); !errors.Is(err, ErrTooLarge) {
 			t.Errorf("%s: want ErrTooLarge, have %v", what, err)
@@ -120,7 +122,8 @@ func TestScansSeeEveryLayer(t *testing.T) {
 					return err
 				}
 			}
-			check(t, tx, trial, rapid.SampledFrom([]string{"", "a", "ab"}).Draw(t, "prefix"), rapid.SampledFrom([]string{"", "a", "b"}).Draw(t, "start"))
+			check(t, tx, trial, rapid.SampledFrom([]string{"", "a", "ab"}).Draw(t, "prefix"),
+				rapid.SampledFrom([]string{"", "a", "b"}).Draw(t, "start"))
 			if fails {
 				return errors.New("fails")
 			}

@@ -337,7 +337,8 @@ func (rs Rows) merge(ways []key, start key, n int, fn func(k, tail key) (more bo
 	for {
 		least := -1
 		for i := range ways {
-			if len(ahead[i]) > 0 && (least < 0 || bytes.Compare(ahead[i][0][len(ways[i]):], ahead[least][0][len(ways[least]):]) < 0) {
+			if len(ahead[i]) > 0 &&
+				(least < 0 || bytes.Compare(ahead[i][0][len(ways[i]):], ahead[least][0][len(ways[least]):]) < 0) {
 				least = i
 			}
 		}

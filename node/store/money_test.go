@@ -26,7 +26,8 @@ func TestMoneyIsFoundByDayAndReceipt(t *testing.T) {
 	paid := dossier.Paid{Amount: 8000, Means: dossier.Cash, Series: "AA/26P", Number: "0000007"}
 	update(t, s, func(tx *Tx) error {
 		for _, e := range []dossier.Event{
-			took(one, "H32.1", 10, act.Paid, paid), took(one, "H32.1", 11, act.Refunded, dossier.Refunded{Payment: one, Reason: "x"}),
+			took(one, "H32.1", 10, act.Paid, paid),
+			took(one, "H32.1", 11, act.Refunded, dossier.Refunded{Payment: one, Reason: "x"}),
 			took(other, "H32.1", 20, act.Paid, paid), took(other, "H32.10", 12, act.Paid, paid),
 		} {
 			if err := tx.Rows().indexMoney(e); err != nil {

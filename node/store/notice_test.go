@@ -13,7 +13,10 @@ import (
 func TestNoticesStandInTheirLists(t *testing.T) {
 	s := open(t, t.TempDir())
 	one := Notice{Chain: name("chain"), Event: name("one"), Channel: 1, News: 3, At: 5, State: NoticeWaits, When: 10}
-	other := Notice{Chain: name("chain"), Event: name("other"), Channel: 1, News: 6, At: 6, State: NoticeWaits, When: 20, Tries: 2, Code: "451 4.7.1"}
+	other := Notice{
+		Chain: name("chain"), Event: name("other"), Channel: 1, News: 6, At: 6, State: NoticeWaits, When: 20, Tries: 2,
+		Code: "451 4.7.1",
+	}
 	text := one
 	text.Channel = 2
 	var dump bytes.Buffer
@@ -32,7 +35,8 @@ func TestNoticesStandInTheirLists(t *testing.T) {
 	same := func(what string, read func(*Tx) ([]Notice, error), want ...Notice) {
 		t.Helper()
 		var got []Notice
-		if err := s.View(func(tx *Tx) (err error) { got, err = read(tx); return err }); err != nil || fmt.Sprint(got) != fmt.Sprint(want) {
+		if err := s.View(func(tx *Tx) (err error) { got, err = read(tx); return err }); err != nil ||
+			fmt.Sprint(got) != fmt.Sprint(want) {
 			t.Errorf("%s: %v, want %v: %v", what, got, want, err)
 		}
 	}

@@ -162,7 +162,8 @@ func openLocked(dir string, o Options) (*Store, error) {
 	}
 	quick := takeSound(dir)
 	if err := mendFiles(dir, secret, o.Log, quick); err != nil {
-		return nil, fmt.Errorf("open store: %w: if store.key is another folder's, put the right one back; else restore from the guardian"+
+		return nil, fmt.Errorf("open store: %w: if store.key is another folder's, put the right one back; "+
+			"else restore from the guardian"+
 			" (motcua node restore)", err)
 	}
 	failed, tables := dbfiles.NewFailure(dir), dbfiles.Tables{Dir: dir, Secret: secret, Log: o.Log}
@@ -170,7 +171,9 @@ func openLocked(dir string, o Options) (*Store, error) {
 	b := settings(dir, secret, o).WithLogger(merges)
 	db, last, err := dbfiles.OpenMarked(dir, b, badger.NewEntry(tFiller.key(), mark))
 	if err != nil {
-		return nil, fmt.Errorf("open store: %s: %w: if store.key is another folder's, put the right one back; else restore from the backup", dir, err)
+		return nil, fmt.Errorf(
+			"open store: %s: %w: if store.key is another folder's, put the right one back; "+
+				"else restore from the backup", dir, err)
 	}
 	m, err := newMapped(filepath.Join(dir, "db"))
 	if err != nil {
@@ -253,7 +256,8 @@ func checkVersion(dir string) (fresh bool, err error) {
 		return false, disk.WriteFile(filepath.Join(dir, "VERSION"), []byte(version))
 	}
 	if string(b) != version {
-		return false, fmt.Errorf("%s is of format %q, this program reads %q: %w: install the version that wrote it or a later one",
+		return false, fmt.Errorf("%s is of format %q, this program reads %q: %w: "+
+			"install the version that wrote it or a later one",
 			dir, strings.TrimSpace(string(b[:min(len(b), 64)])), strings.TrimSpace(version), ErrNewer)
 	}
 	return false, nil

@@ -281,9 +281,12 @@ type Outbox struct{ s *Store }
 var _ replication.Outbox = (*Outbox)(nil)
 
 // Settle stores the verified receipt and takes the parcel off the outbox, durably.
-func (o *Outbox) Settle(ctx context.Context, p replication.Parcel, receipt record.Record, r replication.Receipt) error {
+func (o *Outbox) Settle(
+	ctx context.Context, p replication.Parcel, receipt record.Record, r replication.Receipt,
+) error {
 	if r.Parcel != p.ID() {
-		return fmt.Errorf("settle parcel %s: the receipt is for %s: %w", p.ID().Short(), r.Parcel.Short(), replication.ErrMalformed)
+		return fmt.Errorf("settle parcel %s: the receipt is for %s: %w", p.ID().Short(), r.Parcel.Short(),
+			replication.ErrMalformed)
 	}
 	err := o.s.Update(ctx, func(t *Tx) error { _, err := t.Parcels().Settle(receipt, r); return err })
 	if err == nil {

@@ -18,7 +18,8 @@ import (
 // parcelTo makes a parcel as a sender would, n tells one from another and is its date.
 func parcelTo(t testing.TB, to replication.Name, n int64) replication.Parcel {
 	t.Helper()
-	m := replication.Manifest{Version: 1, From: "H32.22327", To: to, Created: n, Expires: n + 100, Nonce: [16]byte{byte(n)}, Key: []byte{1},
+	m := replication.Manifest{Version: 1, From: "H32.22327", To: to, Created: n, Expires: n + 100,
+		Nonce: [16]byte{byte(n)}, Key: []byte{1},
 		Chunks: []replication.Chunk{{Hash: name("chunk"), Size: 20}}, Edition: 1}
 	b, err := wire.Marshal(m)
 	if err != nil {
@@ -32,7 +33,9 @@ func parcelTo(t testing.TB, to replication.Name, n int64) replication.Parcel {
 }
 
 func receiptFor(p replication.Parcel) (record.Record, replication.Receipt) {
-	r := replication.Receipt{Version: 1, Parcel: p.ID(), From: p.Manifest.To, To: p.Manifest.From, Outcome: replication.Delivered, At: 77}
+	r := replication.Receipt{
+		Version: 1, Parcel: p.ID(), From: p.Manifest.To, To: p.Manifest.From, Outcome: replication.Delivered, At: 77,
+	}
 	b, _ := wire.Marshal(r)
 	return record.Record{Body: b, Signature: []byte{1}, Size: 1}, r
 }
@@ -40,7 +43,9 @@ func receiptFor(p replication.Parcel) (record.Record, replication.Receipt) {
 func TestParcelsWaitForTheirReceipt(t *testing.T) {
 	s, ctx := open(t, t.TempDir()), context.Background()
 	box := s.Outbox()
-	ps := []replication.Parcel{parcelTo(t, "H32.2", 3), parcelTo(t, "H32.2", 1), parcelTo(t, "H32.10", 2), parcelTo(t, "H32", 4)}
+	ps := []replication.Parcel{
+		parcelTo(t, "H32.2", 3), parcelTo(t, "H32.2", 1), parcelTo(t, "H32.10", 2), parcelTo(t, "H32", 4),
+	}
 	for range 2 { // the second time has no effect
 		update(t, s, func(tx *Tx) error {
 			for _, p := range ps {

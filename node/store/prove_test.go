@@ -35,7 +35,8 @@ func TestEveryEntryIsProven(t *testing.T) {
 	for i, head := range heads {
 		size := head.Size
 		for n, id := range ids[:size] {
-			if e, err := s.LoggedBy(size, proven[id]); err != nil || e.Index != uint64(n) || e.Check(head, id) != nil || e.Check(head, stranger) == nil {
+			if e, err := s.LoggedBy(size, proven[id]); err != nil || e.Index != uint64(n) ||
+				e.Check(head, id) != nil || e.Check(head, stranger) == nil {
 				t.Fatalf("entry %d in a log of %d: %+v %v", n, size, e, err)
 			}
 		}
@@ -43,7 +44,8 @@ func TestEveryEntryIsProven(t *testing.T) {
 		if err != nil || translog.CheckGrowth(head, last, growth) != nil {
 			t.Fatalf("growth from %d to %d: %v", size, last.Size, err)
 		}
-		if forged := (translog.Head{Size: size, Root: stranger}); i < len(heads)-1 && translog.CheckGrowth(forged, last, growth) == nil {
+		if forged := (translog.Head{Size: size, Root: stranger}); i < len(heads)-1 &&
+			translog.CheckGrowth(forged, last, growth) == nil {
 			t.Fatalf("another log of %d entries has grown into this one", size)
 		}
 	}

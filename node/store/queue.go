@@ -37,7 +37,8 @@ type queued struct {
 }
 
 func (q queued) compare(o queued) int {
-	return cmp.Or(later(q.last, o.last), later(q.large, o.large), cmp.Compare(q.created, o.created), bytes.Compare(q.id[:], o.id[:]))
+	return cmp.Or(later(q.last, o.last), later(q.large, o.large), cmp.Compare(q.created, o.created),
+		bytes.Compare(q.id[:], o.id[:]))
 }
 
 // later orders what is behind what is not.

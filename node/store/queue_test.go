@@ -23,7 +23,9 @@ func TestTheOutboxKeepsItsPromises(t *testing.T) {
 		return replicationtest.OutboxUnderTest{
 			Outbox: s.Outbox(), Self: "H32",
 			Put: func(p replication.Parcel) error {
-				return s.Update(context.Background(), func(tx *Tx) error { return tx.Parcels().PutOutgoing(p, digest.Digest{}, "test") })
+				return s.Update(context.Background(), func(tx *Tx) error {
+					return tx.Parcels().PutOutgoing(p, digest.Digest{}, "test")
+				})
 			},
 			Reopen: func() replication.Outbox {
 				s.Close()

@@ -13,7 +13,8 @@ type Rating struct {
 	Grade   uint8         `cbor:"3,keyasint"`
 	Reasons uint32        `cbor:"4,keyasint,omitempty"`
 	Words   string        `cbor:"5,keyasint,omitempty"`
-	Before  uint8         `cbor:"6,keyasint,omitempty"` // the highest grade among those that it replaced; PutRating sets it
+	// the highest grade among those that it replaced; PutRating sets it
+	Before uint8 `cbor:"6,keyasint,omitempty"`
 }
 
 // PutRating stores a rating in the place of the one before.

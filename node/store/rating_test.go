@@ -30,7 +30,8 @@ func TestTheLastRatingCounts(t *testing.T) {
 			from, to int64
 			n        int
 			want     []Rating
-		}{{0, 20, 9, []Rating{{Chain: b, At: 7, Grade: 2}}}, {7, 21, 9, []Rating{{Chain: b, At: 7, Grade: 2}, last}}, {0, 99, 1, []Rating{{Chain: b, At: 7, Grade: 2}}}, {8, 20, 9, nil}} {
+		}{{0, 20, 9, []Rating{{Chain: b, At: 7, Grade: 2}}}, {7, 21, 9, []Rating{{Chain: b, At: 7, Grade: 2}, last}},
+			{0, 99, 1, []Rating{{Chain: b, At: 7, Grade: 2}}}, {8, 20, 9, nil}} {
 			if got, err := tx.Ratings(c.from, c.to, c.n); err != nil || fmt.Sprint(got) != fmt.Sprint(c.want) {
 				t.Errorf("from %d to %d: %v, %v; want %v", c.from, c.to, got, err, c.want)
 			}

@@ -15,7 +15,8 @@ import (
 // asFirstRelease are rows as the first release wrote them: words folded its way among the terms.
 func asFirstRelease(i int, who string, updated int64) Row {
 	return Row{
-		Chain: name(fmt.Sprint("old", i)), Kind: RowRoot, Applicant: who, Procedure: "1.000000", ProcVersion: 1, Bucket: "work", Due: int64(100 + i), Updated: updated,
+		Chain: name(fmt.Sprint("old", i)), Kind: RowRoot, Applicant: who, Procedure: "1.000000", ProcVersion: 1,
+		Bucket: "work", Due: int64(100 + i), Updated: updated,
 		Account: "me", Terms: append(firstRows.wordsOf(who), fmt.Sprintf("h32-%d", i)), Figure: []byte("old"),
 	}
 }
@@ -132,14 +133,16 @@ func testSearches(t *testing.T, g generation) {
 	words := []string{"Ngân", "Nga", "Ngọc", "Nguyễn", "Ly", "Lý", "Quý", "Quyền", "An"}
 	rapid.Check(t, func(t *rapid.T) {
 		who := strings.Join(rapid.SliceOfN(rapid.SampledFrom(words), 1, 3).Draw(t, "name"), " ")
-		r := Row{Chain: name(fmt.Sprint(rapid.IntRange(0, 30).Draw(t, "row"))), Kind: RowRoot, Applicant: who, Updated: rapid.Int64Range(0, 9).Draw(t, "updated"),
+		r := Row{Chain: name(fmt.Sprint(rapid.IntRange(0, 30).Draw(t, "row"))), Kind: RowRoot, Applicant: who,
+			Updated:   rapid.Int64Range(0, 9).Draw(t, "updated"),
 			Procedure: rapid.SampledFrom([]string{"1", "2"}).Draw(t, "procedure"), ProcVersion: 1}
 		r.Terms = append(firstRows.wordsOf(who), "h32-"+r.Chain.Short())
 		if err := s.Update(t.Context(), func(tx *Tx) error { return tx.Rows().Put(r) }); err != nil {
 			t.Fatal(err)
 		}
 		model[r.Chain] = r
-		typed := rapid.SliceOfN(rapid.SampledFrom([]string{"n", "ng", "nga", "ngoc", "quy", "l", "ly", "an", "nguyen"}), 1, 2).Draw(t, "typed")
+		typed := rapid.SliceOfN(rapid.SampledFrom([]string{"n", "ng", "nga", "ngoc", "quy", "l", "ly", "an",
+			"nguyen"}), 1, 2).Draw(t, "typed")
 		q := Search{Name: strings.Join(typed, " "), Sees: func(r Row) bool { return r.Procedure == "1" }}
 		want := map[digest.Digest]bool{}
 		for _, r := range model {

@@ -37,7 +37,8 @@ func sign(jobs []*job) {
 		for _, j := range jobs {
 			switch {
 			case j.statement == nil:
-			case len(same) == 0 || len(same) < maxShared && j.statement.Key == same[0].statement.Key && j.statement.Label == same[0].statement.Label:
+			case len(same) == 0 || len(same) < maxShared && j.statement.Key == same[0].statement.Key &&
+				j.statement.Label == same[0].statement.Label:
 				same, bodies = append(same, j), append(bodies, j.statement.Body)
 			default:
 				rest = append(rest, j)

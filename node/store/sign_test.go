@@ -30,7 +30,8 @@ func TestACommitSignsOnce(t *testing.T) {
 		if j.statement == nil {
 			continue
 		}
-		if err := j.signed.Verify(j.statement.Key.Public(), j.statement.Label); err != nil || string(j.signed.Body) != string(j.statement.Body) {
+		if err := j.signed.Verify(j.statement.Key.Public(), j.statement.Label); err != nil ||
+			string(j.signed.Body) != string(j.statement.Body) {
 			t.Errorf("%s: %v", j.statement.Body, err)
 		}
 		signatures[string(j.signed.Signature)] = true
@@ -40,10 +41,12 @@ func TestACommitSignsOnce(t *testing.T) {
 	}
 	no := errors.New("no")
 	st := Statement{key, "a test v1", []byte("one")}
-	if err := s.UpdateSigned(t.Context(), st, func(tx *Tx, r record.Record) error { return errors.Join(tx.Set("it", r.Body), no) }); !errors.Is(err, no) {
+	if err := s.UpdateSigned(t.Context(), st,
+		func(tx *Tx, r record.Record) error { return errors.Join(tx.Set("it", r.Body), no) }); !errors.Is(err, no) {
 		t.Errorf("an update that fails: %v", err)
 	}
-	if err := s.UpdateSigned(t.Context(), st, func(tx *Tx, r record.Record) error { return tx.Set("that", r.Signature) }); err != nil {
+	if err := s.UpdateSigned(t.Context(), st,
+		func(tx *Tx, r record.Record) error { return tx.Set("that", r.Signature) }); err != nil {
 		t.Error(err)
 	}
 	view(t, s, func(tx *Tx) error {

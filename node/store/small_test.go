@@ -31,7 +31,8 @@ func TestTracksWaitUntilTold(t *testing.T) {
 		})
 	}
 	update(t, s, func(tx *Tx) error {
-		return errors.Join(tx.Tracks().Queue(at("b", 1)), tx.Tracks().Queue(at("a", 1)), tx.Tracks().Queue(at("b", 3)), tx.Tracks().Queue(at("b", 2)))
+		return errors.Join(tx.Tracks().Queue(at("b", 1)), tx.Tracks().Queue(at("a", 1)), tx.Tracks().Queue(at("b", 3)),
+			tx.Tracks().Queue(at("b", 2)))
 	})
 	pending(at("a", 1), at("b", 3))
 	update(t, s, func(tx *Tx) error { return tx.Tracks().Queue(at("b", 4)) }) // while the report of 3 is on its way
@@ -46,7 +47,9 @@ func TestTracksWaitUntilTold(t *testing.T) {
 func TestAccountsAreCopiesOfTheDirectorys(t *testing.T) {
 	s := open(t, t.TempDir())
 	account := func(id, login string, v uint64) directory.Account {
-		return directory.Account{ID: directory.AccountID(id), Login: login, Kind: directory.Citizen, Name: "n", Verifier: fmt.Sprint(v), Version: v}
+		return directory.Account{
+			ID: directory.AccountID(id), Login: login, Kind: directory.Citizen, Name: "n", Verifier: fmt.Sprint(v), Version: v,
+		}
 	}
 	owner := func(login, want string, wantProvisional bool) {
 		t.Helper()
@@ -59,7 +62,8 @@ func TestAccountsAreCopiesOfTheDirectorys(t *testing.T) {
 				return nil
 			}
 			if err != nil || a.Verifier != want || provisional != wantProvisional {
-				t.Errorf("login %s: verifier %q provisional %v, want %q %v: %v", login, a.Verifier, provisional, want, wantProvisional, err)
+				t.Errorf("login %s: verifier %q provisional %v, want %q %v: %v", login, a.Verifier, provisional, want,
+					wantProvisional, err)
 			}
 			return nil
 		})
@@ -119,19 +123,27 @@ func TestSmallTables(t *testing.T) {
 		if first != 1 || second != 2 || other != 1 {
 			t.Errorf("numbers %d %d %d", first, second, other)
 		}
-		return errors.Join(err1, err2, err3, tx.SetOnce("token", "answer"), tx.HoldBlob(name("f"), "draft"), tx.HoldBlob(name("f"), "chain"),
-			tx.PutLook(sheet.Look{Chain: name("a"), At: 1, Account: "x"}), tx.PutLook(sheet.Look{Chain: name("a"), At: 2, Account: "y"}), tx.PutLook(sheet.Look{Chain: name("b"), At: 3}),
-			tx.Drafts().Put(Draft{ID: "1", Account: "me", Updated: 1}), tx.Drafts().Put(Draft{ID: "2", Account: "me", Updated: 5}), tx.Drafts().Put(Draft{ID: "3", Account: "you", Updated: 6}),
+		return errors.Join(err1, err2, err3, tx.SetOnce("token", "answer"), tx.HoldBlob(name("f"), "draft"),
+			tx.HoldBlob(name("f"), "chain"),
+			tx.PutLook(sheet.Look{Chain: name("a"), At: 1, Account: "x"}), tx.PutLook(sheet.Look{Chain: name("a"),
+				At: 2, Account: "y"}), tx.PutLook(sheet.Look{Chain: name("b"), At: 3}),
+			tx.Drafts().Put(Draft{ID: "1", Account: "me", Updated: 1}), tx.Drafts().Put(Draft{ID: "2", Account: "me",
+				Updated: 5}), tx.Drafts().Put(Draft{ID: "3", Account: "you", Updated: 6}),
 			tx.PutRequest(name("child"), []byte("request")), tx.PutSubmission(record.Record{Body: []byte("s"), Size: 1}))
 	})
-	if err := s.Update(context.Background(), func(tx *Tx) error { return tx.SetOnce("token", "another") }); !errors.Is(err, ErrTaken) {
+	if err := s.Update(context.Background(),
+		func(tx *Tx) error { return tx.SetOnce("token", "another") }); !errors.Is(err, ErrTaken) {
 		t.Errorf("a second answer to one token: %v", err)
 	}
-	if err := s.Update(context.Background(), func(tx *Tx) error { return tx.Drafts().Put(Draft{ID: "4", Body: make([]byte, MaxDraft+1)}) }); !errors.Is(err, ErrTooLarge) {
+	if err := s.Update(context.Background(), func(tx *Tx) error {
+		return tx.Drafts().Put(Draft{ID: "4",
+			Body: make([]byte, MaxDraft+1)})
+	}); !errors.Is(err, ErrTooLarge) {
 		t.Errorf("a draft too large: %v", err)
 	}
 	update(t, s, func(tx *Tx) error {
-		return errors.Join(tx.ReleaseBlob(name("f"), "draft"), tx.Drafts().Put(Draft{ID: "1", Account: "me", Updated: 9}), tx.Drafts().Delete("2"), tx.Drafts().Delete("none"))
+		return errors.Join(tx.ReleaseBlob(name("f"), "draft"), tx.Drafts().Put(Draft{ID: "1", Account: "me",
+			Updated: 9}), tx.Drafts().Delete("2"), tx.Drafts().Delete("none"))
 	})
 	view(t, s, func(tx *Tx) error {
 		answer, _, err1 := tx.Once("token")
@@ -141,7 +153,8 @@ func TestSmallTables(t *testing.T) {
 		drafts, err5 := tx.Drafts().Of("me", 9)
 		request, err6 := tx.Request(name("child"))
 		submission, err7 := tx.Submission(name("s"))
-		if answer != "answer" || !held || none || len(looks) != 2 || looks[0].At != 2 || len(drafts) != 1 || drafts[0].Updated != 9 ||
+		if answer != "answer" || !held || none || len(looks) != 2 || looks[0].At != 2 || len(drafts) != 1 ||
+			drafts[0].Updated != 9 ||
 			string(request) != "request" || string(submission.Body) != "s" {
 			t.Errorf("%q %v %v %v %v %q", answer, held, none, looks, drafts, request)
 		}
@@ -164,7 +177,8 @@ func TestSmallTables(t *testing.T) {
 func TestOldDrafts(t *testing.T) {
 	s := open(t, t.TempDir())
 	update(t, s, func(tx *Tx) error {
-		return errors.Join(tx.Drafts().Put(Draft{"a", "me", 5, nil}), tx.Drafts().Put(Draft{"b", "me", 9, nil}), tx.Drafts().Put(Draft{"c", "you", 4, nil}),
+		return errors.Join(tx.Drafts().Put(Draft{"a", "me", 5, nil}), tx.Drafts().Put(Draft{"b", "me", 9, nil}),
+			tx.Drafts().Put(Draft{"c", "you", 4, nil}),
 			tx.Drafts().Put(Draft{"a", "me", 6, nil}))
 	})
 	view(t, s, func(tx *Tx) error {
@@ -188,7 +202,8 @@ func TestRefusedAndCompletedAccounts(t *testing.T) {
 	b := directory.Account{ID: "2", Login: "binh", Kind: directory.Citizen, Name: "B", Version: 3}
 	with := func(v string) directory.Account { b := b; b.Verifier = v; return b }
 	update(t, s, func(tx *Tx) error {
-		return errors.Join(tx.Accounts().PutProvisional(a), tx.Accounts().RefuseProvisional("1"), tx.Accounts().RefuseProvisional("none"),
+		return errors.Join(tx.Accounts().PutProvisional(a), tx.Accounts().RefuseProvisional("1"),
+			tx.Accounts().RefuseProvisional("none"),
 			tx.Accounts().Put(b), tx.Accounts().Put(with("first")), tx.Accounts().Put(with("second")), tx.Accounts().Put(b))
 	})
 	view(t, s, func(tx *Tx) error {

@@ -113,7 +113,10 @@ func TestCopiesNeverShorten(t *testing.T) {
 				source = forked
 			}
 			var did Copied
-			err := s.Update(context.Background(), func(tx *Tx) (err error) { did, err = tx.PutCopy(chain, source[from:to]); return err })
+			err := s.Update(context.Background(), func(tx *Tx) (err error) {
+				did, err = tx.PutCopy(chain, source[from:to])
+				return err
+			})
 			switch {
 			case from == to || !lie && from <= held:
 				if err != nil || did.Forked || did.Added != max(0, to-held)*btoi(from != to) {
@@ -230,7 +233,10 @@ func testLists(t *testing.T, g generation) {
 }
 
 // sameList pages through a list and compares it with the rows of the model that belong in it.
-func sameList(t *rapid.T, model map[digest.Digest]Row, in func(Row) bool, order func(a, b Row) int, page int, list func(Cursor, int) ([]Row, Cursor, error)) {
+func sameList(
+	t *rapid.T, model map[digest.Digest]Row, in func(Row) bool, order func(a, b Row) int, page int,
+	list func(Cursor, int) ([]Row, Cursor, error),
+) {
 	t.Helper()
 	want := map[digest.Digest]bool{}
 	for _, r := range model {
@@ -271,12 +277,14 @@ func TestDeletedEntriesThatComeBack(t *testing.T) {
 	p, live := parcelTo(t, "H32.1", 1), parcelTo(t, "H32.2", 2)
 	tr := directory.Track{Code: "H32-1", AsOf: 1}
 	update(t, s, func(tx *Tx) error {
-		return errors.Join(tx.Rows().Put(old), tx.Parcels().PutOutgoing(p, name("a"), "request"), tx.Parcels().PutOutgoing(live, name("a"), "request"),
+		return errors.Join(tx.Rows().Put(old), tx.Parcels().PutOutgoing(p, name("a"), "request"),
+			tx.Parcels().PutOutgoing(live, name("a"), "request"),
 			tx.Tracks().Queue(tr), tx.Drafts().Put(Draft{ID: "d", Account: "me", Updated: 1}))
 	})
 	update(t, s, func(tx *Tx) error {
 		_, err := tx.Parcels().Settle(receiptFor(p))
-		return errors.Join(err, tx.Rows().Put(moved), tx.Tracks().Sent([]directory.Track{tr}), tx.Drafts().Put(Draft{ID: "d", Account: "me", Updated: 2}))
+		return errors.Join(err, tx.Rows().Put(moved), tx.Tracks().Sent([]directory.Track{tr}),
+			tx.Drafts().Put(Draft{ID: "d", Account: "me", Updated: 2}))
 	})
 	update(t, s, func(tx *Tx) error {
 		for k := range newestRows.entries(old) {
@@ -298,8 +306,10 @@ func TestDeletedEntriesThatComeBack(t *testing.T) {
 		waits, err5 := tx.Parcels().WaitingFor("", 9)
 		tracks, err6 := tx.Tracks().Pending("", 9)
 		drafts, err7 := tx.Drafts().Of("me", 9)
-		if len(rows) != 0 || len(mine) != 1 || len(found) != 0 || len(peers) != 1 || len(waits) != 1 || waits[0].ID != live.ID() || len(tracks) != 0 || len(drafts) != 1 {
-			t.Errorf("stale entries show: %d %d %d %d %d %d %d", len(rows), len(mine), len(found), len(peers), len(waits), len(tracks), len(drafts))
+		if len(rows) != 0 || len(mine) != 1 || len(found) != 0 || len(peers) != 1 || len(waits) != 1 ||
+			waits[0].ID != live.ID() || len(tracks) != 0 || len(drafts) != 1 {
+			t.Errorf("stale entries show: %d %d %d %d %d %d %d", len(rows), len(mine), len(found), len(peers),
+				len(waits), len(tracks), len(drafts))
 		}
 		return errors.Join(err1, err2, err3, err4, err5, err6, err7)
 	})

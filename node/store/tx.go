@@ -15,12 +15,13 @@ import (
 
 // Tx is one update or view. It is valid within its function only, on that goroutine.
 type Tx struct {
-	txn      *badger.Txn
-	before   *layer            // what the commit under way writes; it may be nil
-	below    *layer            // what earlier updates wrote that is not in Badger yet; it may be nil
-	own      *layer            // what this update wrote; nil in a view
-	read     map[string][]byte // what the updates of one commit have read from txn, nil for none; nil in a view
-	failed   error             // the first write that failed, so that an update whose function drops an error is not stored
+	txn    *badger.Txn
+	before *layer            // what the commit under way writes; it may be nil
+	below  *layer            // what earlier updates wrote that is not in Badger yet; it may be nil
+	own    *layer            // what this update wrote; nil in a view
+	read   map[string][]byte // what the updates of one commit have read from txn, nil for none; nil in a view
+	// the first write that failed, so that an update whose function drops an error is not stored
+	failed   error
 	rows     standing
 	suspects *suspects // told of damage that is met; it may be nil
 
@@ -100,7 +101,8 @@ func (t *Tx) set(k key, v []byte) error {
 	if err == nil {
 		t.own.set(string(k), v)
 		if !new(layer).fits(t.own) {
-			err = fmt.Errorf("store: update of %d keys and %d KiB: %w", len(t.own.writes), (t.own.bytes+t.own.long)>>10, ErrTooLarge)
+			err = fmt.Errorf("store: update of %d keys and %d KiB: %w", len(t.own.writes),
+				(t.own.bytes+t.own.long)>>10, ErrTooLarge)
 		}
 	}
 	if err != nil && t.failed == nil {
@@ -195,7 +197,8 @@ func load[T any](t *Tx, k key) (T, bool, error) {
 func decode[T any](b []byte) (T, error) {
 	var v T
 	if len(b) == 0 || b[0] != format {
-		return v, fmt.Errorf("store: value of format %v, this program reads format %d: %w: install that version or a later one",
+		return v, fmt.Errorf("store: value of format %v, this program reads format %d: %w: "+
+			"install that version or a later one",
 			b[:min(1, len(b))], format, ErrNewer)
 	}
 	if err := wire.UnmarshalKept(b[1:], &v); err != nil {

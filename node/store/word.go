@@ -110,7 +110,9 @@ func (rs Rows) searching(s Search) (*searching, error) {
 	if err != nil || len(words) == 0 {
 		return nil, err
 	}
-	out := &searching{Search: s, t: rs.tx, g: now.Number, words: words[:len(words)-1], last: words[len(words)-1:], sees: map[string]bool{}}
+	out := &searching{
+		Search: s, t: rs.tx, g: now.Number, words: words[:len(words)-1], last: words[len(words)-1:], sees: map[string]bool{},
+	}
 	if typed := fold.Words(s.Name); typed[len(typed)-1] != out.last[0] {
 		out.last = append(out.last, typed[len(typed)-1]) // "quy" may become "quyền"
 	}
@@ -248,7 +250,8 @@ func (s *searching) longer(begin string) (out []key, err error) {
 		}
 		n := bytes.IndexByte(next[0][len(table):], 0)
 		word := next[0][:len(table)+n+1]
-		if w := string(word[len(table) : len(word)-1]); w != s.last[0] && !strings.Contains(w, "-") { // which is in codes of the first release
+		// which is in codes of the first release
+		if w := string(word[len(table) : len(word)-1]); w != s.last[0] && !strings.Contains(w, "-") {
 			out = append(out, word)
 		}
 		start = end(word)

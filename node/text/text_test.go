@@ -41,7 +41,8 @@ func TestBothLanguages(t *testing.T) {
 		}
 	}
 	for want, p := range map[string]phrase{
-		"missing": {"Xin chào", ""}, "verbs": {"%s ngày", "days"}, "NFC": {"Đa\u0306ng", "x"}, "plural": {"%s ngày", "%s day|days"}, "space": {"Xin chào ", "Hello"},
+		"missing": {"Xin chào", ""}, "verbs": {"%s ngày", "days"}, "NFC": {"Đa\u0306ng", "x"},
+		"plural": {"%s ngày", "%s day|days"}, "space": {"Xin chào ", "Hello"},
 	} {
 		if got := strings.Join(faults(p), ";"); !strings.Contains(got, want) {
 			t.Errorf("a phrase with fault %q passes as %q", want, got)
@@ -87,7 +88,11 @@ var keyUse = regexp.MustCompile(`\b(?:t|n|vi) "([a-z0-9_.]+)"`)
 // TestKeys holds that templates and Go files of node ask only for keys that are here, and that no key is left over.
 // Keys that are put together at run time begin with a prefix listed here.
 func TestKeys(t *testing.T) {
-	made := []string{"weekday.", "limit.", "state.", "act.", "role.", "subject.", "method.", "notice.", "problem.", "parcel.", "letter.", "outcome.", "look.", "history.", "grant.", "evidence.bad.", "evidence.note.", "evidence.doubt.", "account.kind.", "cell.", "told."}
+	made := []string{
+		"weekday.", "limit.", "state.", "act.", "role.", "subject.", "method.", "notice.", "problem.", "parcel.",
+		"letter.", "outcome.", "look.", "history.", "grant.", "evidence.bad.", "evidence.note.", "evidence.doubt.",
+		"account.kind.", "cell.", "told.",
+	}
 	made = append(made, "complaint.kind.", "complaint.did.", "complaint.do.", "complaint.finding.", "complaint.further.")
 	made = append(made, "stamp.", "work.col_", "work.do_", "work.due_", "work.news_", "work.no_", "work.tab_")
 	made = append(made, "national.state.", "national.cause.", "national.field.", "national.kind.")
@@ -182,7 +187,8 @@ func scanGo(path string, used map[string]bool) error {
 // TestEveryStateHasWords holds that each status of a dossier says what it means and what to do.
 func TestEveryStateHasWords(t *testing.T) {
 	all := []dossier.Status{
-		dossier.StatusSubmitted, dossier.StatusProcessing, dossier.StatusAccepted, dossier.StatusWaiting, dossier.StatusDecided,
+		dossier.StatusSubmitted, dossier.StatusProcessing, dossier.StatusAccepted, dossier.StatusWaiting,
+		dossier.StatusDecided,
 		dossier.StatusDone, dossier.StatusReturned, dossier.StatusRefused, dossier.StatusRequested, dossier.StatusReported,
 		dossier.StatusSupplement, dossier.StatusResubmitted, dossier.StatusStopped,
 	}
@@ -256,20 +262,24 @@ func TestFormats(t *testing.T) {
 func TestNobodyReadsACode(t *testing.T) {
 	roles := []directory.Role{
 		directory.DeskOfficer, directory.Specialist, directory.Signatory, directory.Admin, dossier.SystemRole,
-		directory.Role(directory.Citizen), directory.Role(directory.Business), directory.Role(directory.Staff), "applicant", "from_the_future",
+		directory.Role(directory.Citizen), directory.Role(directory.Business), directory.Role(directory.Staff),
+		"applicant", "from_the_future",
 	}
 	refusals := []replication.Refusal{
-		replication.BadSignature, replication.UnknownSender, replication.RevokedSender, replication.NotForMe, replication.Unreadable,
+		replication.BadSignature, replication.UnknownSender, replication.RevokedSender, replication.NotForMe,
+		replication.Unreadable,
 		replication.Unwelcome, "from_the_future",
 	}
 	for _, l := range Langs() {
 		for _, r := range roles {
-			if s := l.Role(r); s == string(r) || s == "" || strings.Contains(s, "⟦") || (s == l.T("role.other")) != (r == "from_the_future") {
+			if s := l.Role(r); s == string(r) || s == "" || strings.Contains(s, "⟦") ||
+				(s == l.T("role.other")) != (r == "from_the_future") {
 				t.Errorf("%s: role %q reads %q", l, r, s)
 			}
 		}
 		for _, r := range refusals {
-			if s := l.Refusal(string(r)); s == string(r) || strings.Contains(s, "⟦") || (s == l.T("parcel.refused.other")) != (r == "from_the_future") {
+			if s := l.Refusal(string(r)); s == string(r) || strings.Contains(s, "⟦") ||
+				(s == l.T("parcel.refused.other")) != (r == "from_the_future") {
 				t.Errorf("%s: refusal %q reads %q", l, r, s)
 			}
 		}
@@ -298,7 +308,8 @@ func TestTheDayOfReceiptCountsWithinADay(t *testing.T) {
 		{Unit: directory.WorkingDay}: true, {Amount: 4, Unit: directory.WorkingHour}: true,
 		{Amount: 1, Unit: directory.WorkingDay}: false, {Amount: 30, Unit: directory.Day}: false,
 	} {
-		if lines := strings.Join(VI.Explain(calendar.Explanation{Limit: limit}), "\n"); strings.Contains(lines, "không tính ngày tiếp nhận") == counts {
+		if lines := strings.Join(VI.Explain(calendar.Explanation{Limit: limit}), "\n"); strings.Contains(lines,
+			"không tính ngày tiếp nhận") == counts {
 			t.Errorf("%+v: %s", limit, lines)
 		}
 	}
@@ -308,11 +319,13 @@ func TestTheDayOfReceiptCountsWithinADay(t *testing.T) {
 func TestExplainNamesEverything(t *testing.T) {
 	at := time.Date(2026, 11, 23, 17, 30, 0, 0, directory.Zone)
 	lines := strings.Join(VI.Explain(calendar.Explanation{
-		Received: at, Start: at.Add(14 * time.Hour), Due: at.Add(96 * time.Hour), Limit: directory.Limit{Amount: 2, Unit: directory.WorkingDay},
+		Received: at, Start: at.Add(14 * time.Hour), Due: at.Add(96 * time.Hour),
+		Limit:    directory.Limit{Amount: 2, Unit: directory.WorkingDay},
 		Weekends: 2, Holidays: []directory.DayOff{{Date: "2026-11-24", Name: directory.Text{VI: "Ngày Văn hóa Việt Nam"}}},
 		Swapped: []directory.Date{"2026-08-22"}, NextDay: true, Moved: true, Provisional: []int{2027},
 	}), "\n")
-	for _, want := range []string{"23/11/2026 17:30", "24/11/2026 07:30", "2 ngày làm việc", "2 ngày cuối tuần", "Ngày Văn hóa", "22/08/2026", "15:00", "chuyển sang", "2027", "27/11/2026"} {
+	for _, want := range []string{"23/11/2026 17:30", "24/11/2026 07:30", "2 ngày làm việc", "2 ngày cuối tuần",
+		"Ngày Văn hóa", "22/08/2026", "15:00", "chuyển sang", "2027", "27/11/2026"} {
 		if !strings.Contains(lines, want) {
 			t.Errorf("the explanation does not say %q:\n%s", want, lines)
 		}

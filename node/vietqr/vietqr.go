@@ -57,11 +57,14 @@ func Text(to Account, amount uint64, what string) (string, error) {
 		return "", fmt.Errorf("write VietQR: %w", err)
 	}
 	if amount == 0 || !purpose.MatchString(what) {
-		return "", fmt.Errorf("write VietQR: no amount, or a purpose that is not of up to %d of A-Z, 0-9 and spaces", MaxPurpose)
+		return "", fmt.Errorf("write VietQR: no amount, or a purpose that is not of up to %d of A-Z, 0-9 and spaces",
+			MaxPurpose)
 	}
 	s := field("00", "01") + // version of the format
 		field("01", "12") + // for one payment
-		field("38", field("00", "A000000727")+field("01", field("00", to.Bank)+field("01", to.Number))+field("02", "QRIBFTTA")) + // to an account
+		// to an account
+		field("38", field("00", "A000000727")+field("01", field("00", to.Bank)+field("01", to.Number))+field("02",
+			"QRIBFTTA")) +
 		field("53", "704") + // đồng (ISO 4217)
 		field("54", strconv.FormatUint(amount, 10)) +
 		field("58", "VN") +

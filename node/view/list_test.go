@@ -134,7 +134,10 @@ func TestEveryListOfTheDeskIsWholeAndInOrder(t *testing.T) {
 	all, late := map[digest.Digest]store.Row{}, map[digest.Digest]store.Row{}
 	for _, b := range ledger.Buckets() {
 		rows := fill(n, func(i int) store.Row {
-			r := store.Row{Kind: store.RowRoot, Bucket: string(b), Status: string(dossier.StatusProcessing), Updated: now.Add(-time.Duration(i) * time.Minute).UnixMilli()}
+			r := store.Row{
+				Kind: store.RowRoot, Bucket: string(b), Status: string(dossier.StatusProcessing),
+				Updated: now.Add(-time.Duration(i) * time.Minute).UnixMilli(),
+			}
 			if b == ledger.BucketNew {
 				r.Kind, r.Status = store.RowSubmission, string(dossier.StatusSubmitted)
 			} else {
@@ -181,7 +184,9 @@ func TestPeopleOfOneNameAreAllFound(t *testing.T) {
 		}
 		s := dossier.Submission{Code: fmt.Sprintf("h32-%d", i), Applicant: dossier.Applicant{Name: who}}
 		terms := p.Offices[xa].Ledger.SubmissionRow(digest.Digest{}, s).Terms
-		return store.Row{Kind: store.RowRoot, Applicant: who, Updated: p.Now.Add(-time.Duration(i) * time.Minute).UnixMilli(), Terms: terms}
+		return store.Row{
+			Kind: store.RowRoot, Applicant: who, Updated: p.Now.Add(-time.Duration(i) * time.Minute).UnixMilli(), Terms: terms,
+		}
 	})
 	for chain, r := range rows {
 		if r.Applicant != "Nguyễn Thị Lý" {
@@ -195,7 +200,8 @@ func TestPeopleOfOneNameAreAllFound(t *testing.T) {
 
 func TestYearOfBirthOfANumber(t *testing.T) {
 	l := ledger.Ledger{Premises: &premises.Premises{}}
-	for id, want := range map[string]int{"056190000001": 1990, "056085000001": 1985, "056201000001": 2001, "056315000001": 2015, "4200123456": 0, "05619000000x": 0, "": 0} {
+	for id, want := range map[string]int{"056190000001": 1990, "056085000001": 1985, "056201000001": 2001,
+		"056315000001": 2015, "4200123456": 0, "05619000000x": 0, "": 0} {
 		s := dossier.Submission{Applicant: dossier.Applicant{Identity: id}}
 		if got := l.SubmissionRow(digest.Digest{}, s).Born; got != want {
 			t.Errorf("%s: %d, want %d", id, got, want)
@@ -211,7 +217,8 @@ func TestSearchAtTheDesk(t *testing.T) {
 	code, err := n.Acts.Accept(ctx, officer, alias, "a")
 	must(t, err)
 	for q, want := range map[string]int{
-		code: 1, strings.ToLower(code): 1, alias: 1, "nguyen anh": 1, "ánh nguyễn": 1, "ngu": 1, "nguyen ba": 0, "H32.1-261125-0001": 0, "?": 0,
+		code: 1, strings.ToLower(code): 1, alias: 1, "nguyen anh": 1, "ánh nguyễn": 1, "ngu": 1, "nguyen ba": 0,
+		"H32.1-261125-0001": 0, "?": 0,
 	} {
 		page, err := n.Lists.List(ctx, officer, view.Filter{Search: q})
 		if err != nil || len(page.Lines) != want {
@@ -220,7 +227,8 @@ func TestSearchAtTheDesk(t *testing.T) {
 	}
 	p.Now = p.Now.AddDate(0, 1, 0)
 	v, err := n.Lists.Today(ctx, officer)
-	if err != nil || v.Groups[2].Bucket != ledger.BucketWork || v.Groups[2].Count != 1 || v.Groups[2].Overdue != 1 || !v.Groups[2].Lines[0].Overdue {
+	if err != nil || v.Groups[2].Bucket != ledger.BucketWork || v.Groups[2].Count != 1 || v.Groups[2].Overdue != 1 ||
+		!v.Groups[2].Lines[0].Overdue {
 		t.Errorf("a month later: %+v %v", v, err)
 	}
 }
@@ -233,7 +241,8 @@ func TestSearchByCodeFindsOwnWork(t *testing.T) {
 	alias := p.Submit(xa, p.Citizen("anh"))
 	code := p.Accepted(alias)
 	chain := p.Offices[xa].ChainOf(code)
-	must(t, p.Offices[xa].Acts.FinishStep(ctx, p.Officer(xa), chain, "", "a"), p.Offices[xa].Acts.Forward(ctx, p.Officer(xa), chain, "", "b"))
+	must(t, p.Offices[xa].Acts.FinishStep(ctx, p.Officer(xa), chain, "", "a"),
+		p.Offices[xa].Acts.Forward(ctx, p.Officer(xa), chain, "", "b"))
 	p.Carry()
 	kid := p.Offices[huyen].Only(ledger.BucketArrived).Chain
 	for at, want := range map[directory.OfficeCode][]digest.Digest{huyen: {kid}, xa: {chain}} {

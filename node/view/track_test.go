@@ -18,7 +18,8 @@ func TestGuessing(t *testing.T) {
 	p := officetest.NewProvince(t)
 	alias := p.Submit(xa, p.Citizen("anh"))
 	for i := range view.Guessing.Most {
-		if _, err := p.Offices[xa].Portal.Track(t.Context(), alias, fmt.Sprintf("9%03d", i)); directory.CodeOf(err) != directory.Denied {
+		if _, err := p.Offices[xa].Portal.Track(t.Context(), alias,
+			fmt.Sprintf("9%03d", i)); directory.CodeOf(err) != directory.Denied {
 			t.Fatal(err)
 		}
 	}
@@ -37,7 +38,9 @@ func TestGuessingElsewhere(t *testing.T) {
 	p := officetest.NewProvince(t)
 	_, code, _, _ := p.UnderWay()
 	ask := func(from directory.OfficeCode, digits string) directory.Code {
-		a, _ := p.Offices[xa].Answers.Serve(t.Context(), replication.Name(from), peer.Question{Version: 1, Kind: peer.AskTrack, Code: code, LastFour: digits})
+		a, _ := p.Offices[xa].Answers.Serve(t.Context(), replication.Name(from), peer.Question{
+			Version: 1, Kind: peer.AskTrack, Code: code, LastFour: digits,
+		})
 		if a.Error == nil {
 			return ""
 		}
@@ -65,7 +68,8 @@ func TestTrackAsksTheOfficeInTheCode(t *testing.T) {
 	code := p.Accepted(p.Submit(xa, p.Citizen("anh")))
 	n.Portal.Tracks = p.Calls("cut")
 	p.Cut["cut"] = true
-	if v, err := n.Portal.Track(ctx, code, "4567"); err != nil || !v.Fresh || v.Status != dossier.StatusAccepted || v.Code != code {
+	if v, err := n.Portal.Track(ctx, code, "4567"); err != nil || !v.Fresh || v.Status != dossier.StatusAccepted ||
+		v.Code != code {
 		t.Errorf("%+v %v", v, err)
 	}
 	if _, err := n.Portal.Track(ctx, code, "0000"); directory.CodeOf(err) != directory.Denied {

@@ -107,7 +107,9 @@ func (h *accountPages) staffSelf(c *call, a directory.Account, out *page.Account
 	}
 	out.CodesLeft = left
 	for _, f := range factors {
-		out.Factors = append(out.Factors, page.FactorRow{ID: f.ID, Label: f.Label, Kind: c.l.T("account.kind." + string(f.Kind)), Added: f.Added, Used: f.Used})
+		out.Factors = append(out.Factors, page.FactorRow{
+			ID: f.ID, Label: f.Label, Kind: c.l.T("account.kind." + string(f.Kind)), Added: f.Added, Used: f.Used,
+		})
 	}
 	if from := h.accounts.NeedsFactor(a); from != "" {
 		out.MustFrom = c.l.T("add_factor.soon", c.l.Date(from.Time()))
@@ -163,7 +165,10 @@ func (h *accountPages) profile(c *call, a directory.Account) error {
 }
 
 func askProfile(c *call, a directory.Account, in people.Contact, faults []page.Problem) error {
-	p := page.Ask{Heading: c.l.T("profile.title"), Button: c.l.T("profile.do"), Back: c.base() + c.account(), Fields: page.ContactFields(c.l, in.Phone, in.Email, in.Address)}
+	p := page.Ask{
+		Heading: c.l.T("profile.title"), Button: c.l.T("profile.do"), Back: c.base() + c.account(),
+		Fields: page.ContactFields(c.l, in.Phone, in.Email, in.Address),
+	}
 	if a.Kind == directory.Staff {
 		p.Help = c.l.T("profile.staff")
 	}
@@ -191,7 +196,10 @@ func (h *accountPages) profileDo(c *call, a directory.Account) error {
 func (h *accountPages) password(c *call, a directory.Account) error { return askPassword(c, a, nil) }
 
 func askPassword(c *call, a directory.Account, faults []page.Problem) error {
-	p := page.Ask{Heading: c.l.T("password.title"), Button: c.l.T("password.do"), Back: c.base() + c.account(), Fields: page.PasswordFields(c.l)}
+	p := page.Ask{
+		Heading: c.l.T("password.title"), Button: c.l.T("password.do"), Back: c.base() + c.account(),
+		Fields: page.PasswordFields(c.l),
+	}
 	p.Action = entranceOf(c).To(pathOf(c))
 	if a.MustChange {
 		p.Back, p.Warning = "", c.l.T("password.must")

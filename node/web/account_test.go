@@ -37,7 +37,8 @@ func (p *province) later(d time.Duration) {
 // code is what an authenticator shows, some steps from now.
 func (p *province) code(secret string, ahead int) string {
 	p.t.Helper()
-	code, err := totp.GenerateCode(strings.ReplaceAll(secret, " ", ""), p.clock().Add(time.Duration(ahead)*30*time.Second))
+	code, err := totp.GenerateCode(strings.ReplaceAll(secret, " ", ""),
+		p.clock().Add(time.Duration(ahead)*30*time.Second))
 	must(p.t, err)
 	return code
 }
@@ -68,7 +69,8 @@ func TestTheAdminLooksAfterStaff(t *testing.T) {
 	p.staff("lan", commune)
 	n := p.nodes[commune]
 	hoa, lan := n.officer(t, "hoa"), n.officer(t, "lan")
-	for _, at := range []string{"/vi/desk/staff", "/vi/desk/staff/id-lan", "/vi/desk/staff/id-lan/grant", "/vi/desk/staff/reset"} {
+	for _, at := range []string{"/vi/desk/staff", "/vi/desk/staff/id-lan", "/vi/desk/staff/id-lan/grant",
+		"/vi/desk/staff/reset"} {
 		if hoa.get(at); hoa.status != http.StatusForbidden {
 			t.Errorf("%s: %d for who is no admin", at, hoa.status)
 		}
@@ -81,13 +83,17 @@ func TestTheAdminLooksAfterStaff(t *testing.T) {
 	}
 	b.get("/vi/desk/staff/id-lan")
 	b.link("/grant").fill("/grant", "role", "", "reason", "").says("Nhập số văn bản hoặc lý do")
-	b.fill("/grant", "role", "specialist", "field", fieldOf(t, p), "step", "check", "from", "1/12/2026", "until", "31/12/2026", "reason", "QĐ 5").
+	b.fill("/grant", "role", "specialist", "field", fieldOf(t, p), "step", "check", "from", "1/12/2026", "until",
+		"31/12/2026", "reason", "QĐ 5").
 		sees("Đã giao vai trò", "bước: thẩm định; từ 01/12/2026; đến hết 31/12/2026")
 	b.link("ungrant?n=0").sees("Thu hồi vai trò").fill("/ungrant", "reason", "đổi việc").sees("Đã thu hồi vai trò")
-	b.link("/delegate").fill("/delegate", "to", "id-hoa", "grant", "0", "from", "25/11/2026", "until", "20/11/2026", "reason", "QĐ 6").says("Ngày kết thúc")
-	b.fill("/delegate", "to", "id-hoa", "grant", "1", "from", "25/11/2026", "until", "30/11/2026", "reason", "QĐ 6").sees("Đã ủy quyền", "theo QĐ 6")
+	b.link("/delegate").fill("/delegate", "to", "id-hoa", "grant", "0", "from", "25/11/2026", "until", "20/11/2026",
+		"reason", "QĐ 6").says("Ngày kết thúc")
+	b.fill("/delegate", "to", "id-hoa", "grant", "1", "from", "25/11/2026", "until", "30/11/2026", "reason",
+		"QĐ 6").sees("Đã ủy quyền", "theo QĐ 6")
 	hoa.get("/vi/desk/account").sees("Được ủy quyền", "Cán bộ lan")
-	lan.get("/vi/desk/account").sees("Đang ủy quyền cho", "Cán bộ hoa").link("/end").fill("/end", "reason", "đã về").sees("Đã chấm dứt ủy quyền")
+	lan.get("/vi/desk/account").sees("Đang ủy quyền cho", "Cán bộ hoa").link("/end").fill("/end", "reason",
+		"đã về").sees("Đã chấm dứt ủy quyền")
 	if hoa.get("/vi/desk/account"); strings.Contains(hoa.text(), "Được ủy quyền") {
 		t.Error("a delegation goes on after its end")
 	}
@@ -97,10 +103,13 @@ func TestTheAdminLooksAfterStaff(t *testing.T) {
 		t.Error("the code is shown twice")
 	}
 	out := n.browser(t).get("/vi/desk/reset")
-	out.fill("/reset", "login", "lan", "code", "AAAA-BBBB-CCCC-DDDD", "new", "mật khẩu mới 1", "again", "mật khẩu mới 2").says("không giống nhau")
-	out.fill("/reset", "login", "lan", "code", strings.ToLower(code), "new", "mật khẩu mới 1", "again", "mật khẩu mới 1").sees("Đã đặt mật khẩu mới")
+	out.fill("/reset", "login", "lan", "code", "AAAA-BBBB-CCCC-DDDD", "new", "mật khẩu mới 1", "again",
+		"mật khẩu mới 2").says("không giống nhau")
+	out.fill("/reset", "login", "lan", "code", strings.ToLower(code), "new", "mật khẩu mới 1", "again",
+		"mật khẩu mới 1").sees("Đã đặt mật khẩu mới")
 	out.fill("/desk/sign-in", "login", "lan", "password", "mật khẩu mới 1").sees("Hôm nay")
-	b.get("/vi/desk/staff/id-lan").link("/disable").fill("/disable", "reason", "Nghỉ hưu").sees("Đã khóa tài khoản", "Nghỉ hưu")
+	b.get("/vi/desk/staff/id-lan").link("/disable").fill("/disable", "reason",
+		"Nghỉ hưu").sees("Đã khóa tài khoản", "Nghỉ hưu")
 	if out.get("/vi/desk"); !strings.Contains(out.path, "/sign-in") {
 		t.Errorf("a disabled account goes on at %s", out.path)
 	}
@@ -119,7 +128,11 @@ func TestChangesOfAccountsAskAgain(t *testing.T) {
 	p.admin("quan.tri", commune)
 	p.staff("lan", commune)
 	b := p.nodes[commune].officer(t, "quan.tri")
-	at := []string{"account/factors/add", "account/factors/totp", "account/factors/key", "account/factors/f/remove", "account/recovery", "account/delegate", "account/delegations/d/end", "staff/reset", "staff/id-lan/delegations/d/end", "hand-over/order"}
+	at := []string{
+		"account/factors/add", "account/factors/totp", "account/factors/key", "account/factors/f/remove",
+		"account/recovery", "account/delegate", "account/delegations/d/end", "staff/reset",
+		"staff/id-lan/delegations/d/end", "hand-over/order",
+	}
 	for _, act := range []string{"grant", "delegate", "disable", "enable", "reset"} {
 		at = append(at, "staff/id-lan/"+act)
 	}
@@ -136,7 +149,8 @@ func TestChangesOfAccountsAskAgain(t *testing.T) {
 	}
 	p.later(people.FormGrace)
 	for _, path := range at[1:] {
-		if b.send(formSeen{action: "/vi/desk/" + path, post: true, values: url.Values{}}, "", nil); !strings.Contains(b.path, "/sign-in") {
+		if b.send(formSeen{action: "/vi/desk/" + path, post: true, values: url.Values{}}, "",
+			nil); !strings.Contains(b.path, "/sign-in") {
 			t.Errorf("%s is done after a while: %d at %s", path, b.status, b.path)
 		}
 	}
@@ -153,16 +167,21 @@ func TestTheOwnerIsToldOfACode(t *testing.T) {
 	admin := n.officer(t, "quan.tri")
 	admin.get("/vi/desk/staff/reset").fill("/reset", "login", "hai").sees("Mã đặt lại mật khẩu")
 	code := codeText.FindString(admin.text())
-	b := n.browser(t).get("/vi/sign-in").fill("/sign-in", "login", "hai", "password", password).sees("Gần đây có mã đặt lại mật khẩu")
+	b := n.browser(t).get("/vi/sign-in").fill("/sign-in", "login", "hai", "password",
+		password).sees("Gần đây có mã đặt lại mật khẩu")
 	if b.get("/vi/dossiers"); strings.Contains(b.text(), "Gần đây có mã") {
 		t.Error("told on every page")
 	}
-	b.get("/vi/account").sees("Có mã đặt lại mật khẩu được cấp", "Nơi cấp: ", "Mã chưa được dùng", "Nếu ông/bà không yêu cầu")
-	n.browser(t).get("/vi/reset").fill("/reset", "login", "hai", "code", code, "new", "mật khẩu mới 1", "again", "mật khẩu mới 1").sees("Đã đặt mật khẩu mới")
-	b = n.browser(t).get("/vi/sign-in").fill("/sign-in", "login", "hai", "password", "mật khẩu mới 1").sees("Gần đây có mã đặt lại mật khẩu")
+	b.get("/vi/account").sees("Có mã đặt lại mật khẩu được cấp", "Nơi cấp: ", "Mã chưa được dùng",
+		"Nếu ông/bà không yêu cầu")
+	n.browser(t).get("/vi/reset").fill("/reset", "login", "hai", "code", code, "new", "mật khẩu mới 1", "again",
+		"mật khẩu mới 1").sees("Đã đặt mật khẩu mới")
+	b = n.browser(t).get("/vi/sign-in").fill("/sign-in", "login", "hai", "password",
+		"mật khẩu mới 1").sees("Gần đây có mã đặt lại mật khẩu")
 	b.get("/en/account").sees("a new password was set with it")
 	p.later(31 * 24 * time.Hour)
-	b = n.browser(t).get("/vi/sign-in").fill("/sign-in", "login", "hai", "password", "mật khẩu mới 1").get("/vi/account").sees("Thông tin của tôi")
+	b = n.browser(t).get("/vi/sign-in").fill("/sign-in", "login", "hai", "password",
+		"mật khẩu mới 1").get("/vi/account").sees("Thông tin của tôi")
 	if strings.Contains(b.text(), "Mã được cấp lúc") {
 		t.Error("told for ever")
 	}
@@ -185,14 +204,17 @@ func TestFirstPasswordAndFactor(t *testing.T) {
 	n := p.nodes[commune]
 	n.background(t)
 	b := n.browser(t).get("/vi/desk").fill("/desk/sign-in", "login", "hoa", "password", password).sees("mật khẩu tạm")
-	for _, at := range []string{"/vi/desk", "/vi/desk/list", "/vi/desk/account", "/vi/desk/account/factors/add", "/vi/desk/account/delegate"} {
+	for _, at := range []string{"/vi/desk", "/vi/desk/list", "/vi/desk/account", "/vi/desk/account/factors/add",
+		"/vi/desk/account/delegate"} {
 		if b.get(at); b.path != "/vi/desk/account/password" {
 			t.Errorf("%s opens %s", at, b.path)
 		}
 	}
-	b.fill("/password", "old", "sai", "new", "mật khẩu mới 1", "again", "mật khẩu mới 1").says("Mật khẩu hiện tại không đúng")
+	b.fill("/password", "old", "sai", "new", "mật khẩu mới 1", "again",
+		"mật khẩu mới 1").says("Mật khẩu hiện tại không đúng")
 	b.fill("/password", "old", password, "new", password, "again", password).says("phải khác")
-	b.fill("/password", "old", password, "new", "mật khẩu mới 1", "again", "mật khẩu mới 1").sees("bắt buộc có xác thực bước hai từ ngày 25/11/2026")
+	b.fill("/password", "old", password, "new", "mật khẩu mới 1", "again",
+		"mật khẩu mới 1").sees("bắt buộc có xác thực bước hai từ ngày 25/11/2026")
 	for _, at := range []string{"/vi/desk", "/vi/desk/account", "/vi/desk/account/password", "/vi/desk/staff"} {
 		if b.get(at); b.path != "/vi/desk/account/factors/add" {
 			t.Errorf("%s opens %s", at, b.path)
@@ -200,7 +222,8 @@ func TestFirstPasswordAndFactor(t *testing.T) {
 	}
 	secret, _ := n.enrol(b)
 	b.get("/vi/desk").sees("Hôm nay")
-	fresh := n.browser(t).get("/vi/desk").fill("/desk/sign-in", "login", "hoa", "password", "mật khẩu mới 1").sees("Xác thực bước hai")
+	fresh := n.browser(t).get("/vi/desk").fill("/desk/sign-in", "login", "hoa", "password",
+		"mật khẩu mới 1").sees("Xác thực bước hai")
 	fresh.fill("/confirm", "code", p.code(secret, 1)).sees("Hôm nay")
 }
 
@@ -243,7 +266,8 @@ func TestSignedInElsewhere(t *testing.T) {
 	n := p.nodes[commune]
 	one := n.registered(t, "hai")
 	p.later(time.Second)
-	two := n.browser(t).get("/vi/sign-in").fill("/sign-in", "login", "hai", "password", "sai mật khẩu này").says("không đúng")
+	two := n.browser(t).get("/vi/sign-in").fill("/sign-in", "login", "hai", "password",
+		"sai mật khẩu này").says("không đúng")
 	two.fill("/sign-in", "login", "hai", "password", password).sees("có người đã nhập sai mật khẩu")
 	two.get("/vi/dossiers")
 	if strings.Contains(two.text(), "nhập sai") {
@@ -260,13 +284,17 @@ func TestSignedInElsewhere(t *testing.T) {
 	}
 	two.fill("/sign-in", "login", "hai", "password", password).sees("Tài khoản")
 	p.later(time.Second)
-	one.get("/vi/account/password").fill("/password", "old", password, "new", "mật khẩu mới 1", "again", "mật khẩu mới 1").sees("Đã đổi mật khẩu")
+	one.get("/vi/account/password").fill("/password", "old", password, "new", "mật khẩu mới 1", "again",
+		"mật khẩu mới 1").sees("Đã đổi mật khẩu")
 	if two.get("/vi/account"); !strings.Contains(two.path, "/sign-in") {
 		t.Errorf("the other outlives the password at %s", two.path)
 	}
-	one.get("/vi/account/profile").fill("/profile", "phone", "12", "email", "x").says("Nhập số điện thoại", "Nhập địa chỉ thư điện tử")
-	one.fill("/profile", "phone", "+84 905 999 888", "email", "Hai@Vidu.VN", "address", "Vĩnh Lương").sees("Đã lưu thông tin", "0905999888", "hai@vidu.vn")
-	one.get("/vi/account/history").sees("Giao vai trò: Người ký duyệt", "Sửa thông tin: số điện thoại", "phiên bản phần mềm mới hơn")
+	one.get("/vi/account/profile").fill("/profile", "phone", "12", "email", "x").says("Nhập số điện thoại",
+		"Nhập địa chỉ thư điện tử")
+	one.fill("/profile", "phone", "+84 905 999 888", "email", "Hai@Vidu.VN", "address",
+		"Vĩnh Lương").sees("Đã lưu thông tin", "0905999888", "hai@vidu.vn")
+	one.get("/vi/account/history").sees("Giao vai trò: Người ký duyệt", "Sửa thông tin: số điện thoại",
+		"phiên bản phần mềm mới hơn")
 	p.setLine(commune, false)
 	one.get("/vi/account/profile").fill("/profile", "phone", "0905111222").says("cần liên lạc với máy chủ của tỉnh")
 	p.setLine(commune, true)
@@ -287,14 +315,16 @@ func TestATakenLoginIsChosenAnew(t *testing.T) {
 	p.nodes[island].registered(t, "hai")
 	p.setLine(commune, true)
 	n.background(t)
-	for deadline := time.Now().Add(20 * time.Second); !strings.Contains(b.get("/vi/account").text(), "Tên đăng nhập đã có người dùng"); {
+	for deadline := time.Now().Add(20 * time.Second); !strings.Contains(b.get("/vi/account").text(),
+		"Tên đăng nhập đã có người dùng"); {
 		if time.Now().After(deadline) {
 			t.Fatalf("never told: %s", b.text())
 		}
 	}
 	b.link("/account/login").fill("/login", "login", "hai").says("đã có người dùng")
 	b.fill("/login", "login", "hai.vinhluong").sees("Đã đổi tên đăng nhập", "hai.vinhluong")
-	p.nodes[district].browser(t).get("/vi/sign-in").fill("/sign-in", "login", "hai.vinhluong", "password", password).sees("Hồ sơ của tôi")
+	p.nodes[district].browser(t).get("/vi/sign-in").fill("/sign-in", "login", "hai.vinhluong", "password",
+		password).sees("Hồ sơ của tôi")
 	n.browser(t).get("/vi/sign-in").fill("/sign-in", "login", "hai.vinhluong", "password", password).sees("Hồ sơ của tôi")
 }
 
@@ -304,8 +334,10 @@ func TestScriptsRunOnTheKeyPagesAlone(t *testing.T) {
 	p.staff("hoa", commune)
 	n := p.nodes[commune]
 	b := n.officer(t, "hoa")
-	for _, at := range []string{"/vi/desk", "/vi/desk/account", "/vi/desk/account/factors/add", "/vi/desk/account/factors/totp"} {
-		if csp := b.get(at).header.Get("Content-Security-Policy"); strings.Contains(csp, "script-src") || !strings.Contains(csp, "default-src 'none'") {
+	for _, at := range []string{"/vi/desk", "/vi/desk/account", "/vi/desk/account/factors/add",
+		"/vi/desk/account/factors/totp"} {
+		if csp := b.get(at).header.Get("Content-Security-Policy"); strings.Contains(csp, "script-src") ||
+			!strings.Contains(csp, "default-src 'none'") {
 			t.Errorf("%s: %s", at, csp)
 		}
 	}
@@ -335,14 +367,17 @@ func TestLogsNameNobody(t *testing.T) {
 	b.get("/vi/desk/staff/id-hoa.tran/reset").fill("/reset")
 	reset := codeText.FindString(b.text())
 	hai := n.registered(t, "hai.nguyen")
-	hai.get("/vi/account/profile").fill("/profile", "phone", "0905999888", "email", "hai@vidu.vn", "address", "Thôn Văn Đăng")
+	hai.get("/vi/account/profile").fill("/profile", "phone", "0905999888", "email", "hai@vidu.vn", "address",
+		"Thôn Văn Đăng")
 	n.browser(t).get("/vi/sign-in").fill("/sign-in", "login", "hai.nguyen", "password", "sai mật khẩu này")
 	p.setLine(commune, false)
 	hai.get("/vi/account/profile").fill("/profile", "phone", "0905111222")
 	hai.get("/vi/account/password").fill("/password", "old", password, "new", "mật khẩu mới 1", "again", "mật khẩu mới 1")
-	n.browser(t).get("/vi/reset").fill("/reset", "login", "hai.nguyen", "code", reset, "new", "mật khẩu mới 1", "again", "mật khẩu mới 1")
+	n.browser(t).get("/vi/reset").fill("/reset", "login", "hai.nguyen", "code", reset, "new", "mật khẩu mới 1",
+		"again", "mật khẩu mới 1")
 	for _, planted := range []string{
-		"hoa.tran ", "login=", "hai.nguyen", "Nguyễn Văn Hải", "Cán bộ", "0905", "056185000123", "vidu.vn", "Văn Đăng", password, "mật khẩu mới", "sai mật khẩu", "Nghỉ hưu",
+		"hoa.tran ", "login=", "hai.nguyen", "Nguyễn Văn Hải", "Cán bộ", "0905", "056185000123", "vidu.vn", "Văn Đăng",
+		password, "mật khẩu mới", "sai mật khẩu", "Nghỉ hưu",
 		strings.ReplaceAll(secret, " ", ""), codes[0], reset, "argon2", "127.0.0.1",
 	} {
 		if planted != "" && strings.Contains(p.log.String(), planted) {

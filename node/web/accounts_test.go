@@ -14,7 +14,9 @@ import (
 type accounts struct{ calls }
 
 // of finds an account by its id and changes it.
-func (s accounts) of(by client.By, id directory.AccountID, change func(*directory.Account)) ([]directory.Account, error) {
+func (s accounts) of(
+	by client.By, id directory.AccountID, change func(*directory.Account),
+) ([]directory.Account, error) {
 	if err := s.p.line(s.from); err != nil {
 		return nil, err
 	}
@@ -45,7 +47,9 @@ func (p *province) byID(id directory.AccountID) (directory.Account, bool) {
 	return directory.Account{}, id == ""
 }
 
-func (s accounts) Enter(ctx context.Context, login string, _ client.Device, derive func(context.Context, string) (string, error)) (directory.Account, error) {
+func (s accounts) Enter(
+	ctx context.Context, login string, _ client.Device, derive func(context.Context, string) (string, error),
+) (directory.Account, error) {
 	return s.SignIn(ctx, login, derive)
 }
 
@@ -61,7 +65,9 @@ func (s accounts) Roster(_ context.Context, o directory.OfficeCode) (r client.Ro
 	return r, nil
 }
 
-func (s accounts) Reset(_ context.Context, login string, _ client.Device, code, verifier string) (directory.Account, error) {
+func (s accounts) Reset(
+	_ context.Context, login string, _ client.Device, code, verifier string,
+) (directory.Account, error) {
 	s.p.mu.Lock()
 	a, ok := s.p.accounts[login]
 	fits := ok && s.p.resets[login] == directory.NormalCode(code)
@@ -84,18 +90,22 @@ func (s accounts) Reset(_ context.Context, login string, _ client.Device, code, 
 func (s accounts) History(context.Context, client.By) ([]directory.Change, error) {
 	g := directory.Grant{Office: s.from, Role: directory.Signatory}
 	return []directory.Change{
-		{At: 2, Act: directory.ActGranted, Grants: []directory.Grant{g}, Reason: "QĐ 1"}, {At: 1, Act: directory.ActEdited, Fields: []string{"phone"}, By: directory.Actor{Account: "x", Office: s.from}},
+		{At: 2, Act: directory.ActGranted, Grants: []directory.Grant{g}, Reason: "QĐ 1"}, {At: 1,
+			Act: directory.ActEdited, Fields: []string{"phone"}, By: directory.Actor{Account: "x", Office: s.from}},
 		{At: 1, Act: "of a newer version"},
 	}, nil
 }
 
 func (s accounts) ChangePassword(_ context.Context, by client.By, v string) ([]directory.Account, error) {
-	return s.of(by, by.Account, func(a *directory.Account) { a.Verifier, a.MustChange, a.Since = v, false, s.p.now.Unix() })
+	return s.of(by, by.Account, func(a *directory.Account) {
+		a.Verifier, a.MustChange, a.Since = v, false, s.p.now.Unix()
+	})
 }
 
 func (s accounts) EditAccount(_ context.Context, by client.By, p command.Profile) ([]directory.Account, error) {
 	return s.of(by, by.Account, func(a *directory.Account) {
-		for at, v := range map[*string]*string{&a.Phone: p.Phone, &a.Email: p.Email, &a.Address: p.Address, &a.Login: p.Login} {
+		for at, v := range map[*string]*string{&a.Phone: p.Phone, &a.Email: p.Email, &a.Address: p.Address,
+			&a.Login: p.Login} {
 			if v != nil {
 				*at = *v
 			}
@@ -103,7 +113,9 @@ func (s accounts) EditAccount(_ context.Context, by client.By, p command.Profile
 	})
 }
 
-func (s accounts) AddFactor(_ context.Context, by client.By, f directory.Factor, codes []digest.Digest) ([]directory.Account, error) {
+func (s accounts) AddFactor(
+	_ context.Context, by client.By, f directory.Factor, codes []digest.Digest,
+) ([]directory.Account, error) {
 	return s.of(by, by.Account, func(a *directory.Account) {
 		if a.Factors = append(slices.Clone(a.Factors), f); codes != nil {
 			a.Recovery = codes
@@ -127,7 +139,9 @@ func (s accounts) UseRecovery(_ context.Context, by client.By, code digest.Diges
 	})
 }
 
-func (s accounts) ChangeGrants(_ context.Context, by client.By, id directory.AccountID, add, remove []directory.Grant, _ string) ([]directory.Account, error) {
+func (s accounts) ChangeGrants(
+	_ context.Context, by client.By, id directory.AccountID, add, remove []directory.Grant, _ string,
+) ([]directory.Account, error) {
 	return s.of(by, id, func(a *directory.Account) {
 		a.Grants = append(slices.Clone(a.Grants), add...)
 		for _, g := range remove {
@@ -148,7 +162,9 @@ func (s accounts) Delegate(_ context.Context, by client.By, d directory.Delegati
 	return append(from, to...), err
 }
 
-func (s accounts) EndDelegation(_ context.Context, by client.By, from directory.AccountID, id, _ string) ([]directory.Account, error) {
+func (s accounts) EndDelegation(
+	_ context.Context, by client.By, from directory.AccountID, id, _ string,
+) ([]directory.Account, error) {
 	var to directory.AccountID
 	is := func(d directory.Delegation) bool { to = d.To; return d.ID == id }
 	out, err := s.of(by, from, func(a *directory.Account) { a.Given = slices.DeleteFunc(slices.Clone(a.Given), is) })
@@ -159,17 +175,23 @@ func (s accounts) EndDelegation(_ context.Context, by client.By, from directory.
 	return append(out, other...), err
 }
 
-func (s accounts) Disable(_ context.Context, by client.By, id directory.AccountID, reason string) ([]directory.Account, error) {
+func (s accounts) Disable(
+	_ context.Context, by client.By, id directory.AccountID, reason string,
+) ([]directory.Account, error) {
 	return s.of(by, id, func(a *directory.Account) {
 		a.Disabled, a.Closed = true, &directory.Closed{Reason: reason, At: s.p.now.Unix()}
 	})
 }
 
-func (s accounts) Enable(_ context.Context, by client.By, id directory.AccountID, _ string) ([]directory.Account, error) {
+func (s accounts) Enable(
+	_ context.Context, by client.By, id directory.AccountID, _ string,
+) ([]directory.Account, error) {
 	return s.of(by, id, func(a *directory.Account) { a.Disabled, a.Closed = false, nil })
 }
 
-func (s accounts) IssueReset(_ context.Context, by client.By, id directory.AccountID, login, code string, _ int64) ([]directory.Account, error) {
+func (s accounts) IssueReset(
+	_ context.Context, by client.By, id directory.AccountID, login, code string, _ int64,
+) ([]directory.Account, error) {
 	s.p.mu.Lock()
 	named, ok := s.p.accounts[login]
 	s.p.mu.Unlock()

@@ -89,7 +89,9 @@ func (b *browser) read() {
 		case tok.Data == "a":
 			b.links = append(b.links, attr["href"])
 		case tok.Data == "form":
-			b.forms = append(b.forms, formSeen{attr["action"], attr["method"] == "post", attr["enctype"] == "multipart/form-data", url.Values{}, ""})
+			b.forms = append(b.forms, formSeen{
+				attr["action"], attr["method"] == "post", attr["enctype"] == "multipart/form-data", url.Values{}, "",
+			})
 		case tok.Data == "textarea":
 			area = attr["name"]
 			b.last().values.Set(area, "")

@@ -59,7 +59,8 @@ func editionOfMany(t *testing.T, n int) []byte {
 	}
 	for i := range n {
 		p := like[i%len(like)]
-		p.Code, p.Name.VI, p.Valid = fmt.Sprintf("1.%06d", i), fmt.Sprintf("%s, trường hợp %d", p.Name.VI, i), directory.Period{From: "2027-01-01"}
+		p.Code, p.Name.VI, p.Valid = fmt.Sprintf("1.%06d", i), fmt.Sprintf("%s, trường hợp %d", p.Name.VI, i),
+			directory.Period{From: "2027-01-01"}
 		e.Procedures = append(e.Procedures, p)
 	}
 	body, err := e.Encode()

@@ -45,7 +45,8 @@ func (h *delegatePages) askDelegate(c *call, from directory.Account, v url.Value
 		})
 	}
 	p := page.Ask{
-		Heading: c.l.T("delegation.title"), Text: c.l.T("delegation.text"), Button: c.l.T("delegation.do"), Back: c.base() + c.account(),
+		Heading: c.l.T("delegation.title"), Text: c.l.T("delegation.text"), Button: c.l.T("delegation.do"),
+		Back:   c.base() + c.account(),
 		Fields: page.DelegationFields(c.l, v, who, what, h.lookup.fieldOptions(c, grants, v.Get("field"))),
 	}
 	if from.ID != c.signed.Account {

@@ -133,7 +133,9 @@ func (c calls) Register(_ context.Context, a directory.Account) (directory.Accou
 	})
 }
 
-func (c calls) SignIn(ctx context.Context, login string, derive func(context.Context, string) (string, error)) (directory.Account, error) {
+func (c calls) SignIn(
+	ctx context.Context, login string, derive func(context.Context, string) (string, error),
+) (directory.Account, error) {
 	a, err := c.account(func(x directory.Account) bool { return x.Login == login })
 	if err == nil {
 		var v string
@@ -170,7 +172,9 @@ func (c calls) Staff(context.Context, directory.OfficeCode) ([]directory.Account
 	return nil, c.p.line(c.from)
 }
 
-func (c calls) ReportAll(ctx context.Context, pending func(string, int) ([]directory.Track, error), sent func([]directory.Track) error) error {
+func (c calls) ReportAll(
+	ctx context.Context, pending func(string, int) ([]directory.Track, error), sent func([]directory.Track) error,
+) error {
 	ts, err := pending("", directory.MaxTrackBatch)
 	if err == nil {
 		err = c.Report(ctx, ts)

@@ -44,7 +44,8 @@ func TestADeskTrustsItsOwnKeyAlone(t *testing.T) {
 	if own := here.forged(t, here, officer, cookie).get("/vi/desk"); own.path != "/vi/desk" {
 		t.Errorf("its own session leads to %s", own.path)
 	}
-	if evil := here.forged(t, p.nodes[island], officer, cookie).get("/vi/desk"); !strings.HasPrefix(evil.path, "/vi/desk/sign-in") {
+	if evil := here.forged(t, p.nodes[island], officer, cookie).get("/vi/desk"); !strings.HasPrefix(evil.path,
+		"/vi/desk/sign-in") {
 		t.Errorf("a forged session of a known officer leads to %s", evil.path)
 	}
 }
@@ -57,7 +58,8 @@ func TestRegisteringIsNoWayToGuess(t *testing.T) {
 	b := n.browser(t)
 	try := func(guess string) *browser {
 		b.get("/vi/register")
-		return b.fill("/register", "name", "Kẻ Gian", "identity", "056185000123", "phone", "0905123456", "login", "hai", "password", guess)
+		return b.fill("/register", "name", "Kẻ Gian", "identity", "056185000123", "phone", "0905123456", "login",
+			"hai", "password", guess)
 	}
 	for range 5 {
 		try("sai mật khẩu này").says("đã có người dùng")
@@ -76,7 +78,8 @@ func TestAccountsComeAtAPace(t *testing.T) {
 	var refused *browser
 	for i := range 40 {
 		b.get("/vi/register")
-		b.fill("/register", "name", "Kẻ Gian", "identity", "056185000123", "phone", "0905123456", "login", fmt.Sprintf("ke.gian.%d", i), "password", password)
+		b.fill("/register", "name", "Kẻ Gian", "identity", "056185000123", "phone", "0905123456", "login",
+			fmt.Sprintf("ke.gian.%d", i), "password", password)
 		if b.status != http.StatusOK {
 			refused = b.says("Quá nhiều lần thử")
 			break
@@ -97,7 +100,8 @@ func TestNamesStayOutOfAddresses(t *testing.T) {
 	xa := p.nodes[commune].officer(t, "xa").get("/vi/desk/list?view=new")
 	xa.fill("/desk/list", "q", "văn hải").sees(code)
 	found := xa.path
-	if !strings.Contains(found, "view=new") || strings.Contains(found, "q=") || xa.get(found).sees(code).form("/desk/list").values.Get("q") != "văn hải" {
+	if !strings.Contains(found, "view=new") || strings.Contains(found, "q=") ||
+		xa.get(found).sees(code).form("/desk/list").values.Get("q") != "văn hải" {
 		t.Errorf("found at %s", found)
 	}
 	if xa.fill("/desk/list", "q", "nguyễn thị khác"); strings.Contains(xa.body, code) {
@@ -112,7 +116,8 @@ func TestNamesStayOutOfAddresses(t *testing.T) {
 	}
 	f := xa.form("/desk/list")
 	xa.client.Jar, _ = cookiejar.New(nil)
-	if xa.send(f, "", nil, "q", "văn hải"); !strings.HasPrefix(xa.path, "/vi/desk/sign-in") || strings.Contains(xa.path, "h%E1%BA%A3i") {
+	if xa.send(f, "", nil, "q", "văn hải"); !strings.HasPrefix(xa.path, "/vi/desk/sign-in") ||
+		strings.Contains(xa.path, "h%E1%BA%A3i") {
 		t.Errorf("without a session the search leads to %s", xa.path)
 	}
 }

@@ -153,7 +153,8 @@ func (m *madeFiles) forget(id digest.Digest) {
 
 // sendEvidence sends a file of evidence.
 func (m *madeFiles) sendEvidence(c *call, info peer.File, body io.ReadCloser, err error) error {
-	if k := directory.CodeOf(err); k == directory.NoLeader || k == directory.Newer { // an older node does not know the question
+	// an older node does not know the question
+	if k := directory.CodeOf(err); k == directory.NoLeader || k == directory.Newer {
 		return &stop{http.StatusServiceUnavailable, page.Unreached(c.l)}
 	}
 	if err != nil {

@@ -126,7 +126,9 @@ func (dp *draftPages) questions(c *call, who premises.Citizen) error {
 	return showQuestions(c, f, d, head, dp.whom.fillIn(who, d, f, savedValues(c.l, f, d.Answers)), nil)
 }
 
-func showQuestions(c *call, f *form.Form, d view.Draft, head page.Draft, values map[string]string, faults []page.Problem) error {
+func showQuestions(
+	c *call, f *form.Form, d view.Draft, head page.Draft, values map[string]string, faults []page.Problem,
+) error {
 	out := page.Questions{Form: page.Form{Once: newOnce(), Problems: faults}, Draft: head, Seen: f.Seen(d.Answers)}
 	for _, q := range f.Fields() {
 		field, asked := questionField(c, q, values[q.ID]), !head.Asked()
@@ -222,7 +224,9 @@ func questionField(c *call, q form.Field, value string) page.Field {
 
 // paperSlots puts files with the papers they answer, and those that answer none at the end. Where link is nil files
 // are named but not linked.
-func paperSlots(c *call, rs []directory.Requirement, files []sheet.File, link func(digest.Digest) string) (out []page.Slot) {
+func paperSlots(
+	c *call, rs []directory.Requirement, files []sheet.File, link func(digest.Digest) string,
+) (out []page.Slot) {
 	for _, r := range rs {
 		s := page.Slot{
 			ID: r.ID, Name: c.in(r.Name), Count: copiesWords(c.l, r), Note: c.in(r.Note), Optional: r.Optional,
@@ -350,7 +354,8 @@ func (dp *draftPages) drop(c *call, who premises.Citizen) error {
 	}
 	id := c.r.PathValue("id")
 	err := dp.drafts.Delete(c.r.Context(), who, id)
-	if _, _, sent, _ := dp.drafts.Submitted(who, id); err != nil && (sent || directory.CodeOf(err) != directory.NotFound) {
+	if _, _, sent, _ := dp.drafts.Submitted(who, id); err != nil &&
+		(sent || directory.CodeOf(err) != directory.NotFound) {
 		return err
 	}
 	return c.seeDone("/dossiers", "drop")

@@ -30,22 +30,26 @@ func TestAnOutsiderChecksAResult(t *testing.T) {
 	atDesk := xa.get(at).link("/desk/evidence/").body
 
 	given := hai.get("/vi/dossiers/H32.22327-261125-0001").sees("Tải bằng chứng").link("/evidence")
-	if d := given.header.Get("Content-Disposition"); given.status != http.StatusOK || d != "attachment; filename=H32.22327-261125-0001.motcua" {
+	if d := given.header.Get("Content-Disposition"); given.status != http.StatusOK ||
+		d != "attachment; filename=H32.22327-261125-0001.motcua" {
 		t.Fatalf("downloaded: %d, %s", given.status, d)
 	}
 	evidence, stranger := given.body, p.nodes[island].browser(t)
 	whole := hai.at(p.nodes[district]).get("/vi/dossiers/H32.22327-261125-0001/evidence/whole")
 	packed := unzipped(t, whole.body)
-	if len(packed) != 3 || packed["ket-qua/01 quyết định.pdf"] != string(pdf) || packed["giay-to/01 to khai.pdf"] != string(pdf) {
+	if len(packed) != 3 || packed["ket-qua/01 quyết định.pdf"] != string(pdf) ||
+		packed["giay-to/01 to khai.pdf"] != string(pdf) {
 		t.Errorf("the whole dossier: %v", slices.Collect(maps.Keys(packed)))
 	}
 	check(t, stranger, packed["H32.22327-261125-0001.motcua"], "", nil).sees("Hợp lệ")
 	if deskWhole := unzipped(t, xa.get(at).link("/whole").body); len(deskWhole) != 3 {
 		t.Errorf("the whole dossier from the desk: %v", slices.Collect(maps.Keys(deskWhole)))
 	}
-	check(t, stranger, evidence, "", nil).sees("Hợp lệ", "Nguyễn Văn Hải", "Tiếp nhận hồ sơ", "Quyết định: Phê duyệt", "quyết định.pdf", "Phần việc của")
+	check(t, stranger, evidence, "", nil).sees("Hợp lệ", "Nguyễn Văn Hải", "Tiếp nhận hồ sơ", "Quyết định: Phê duyệt",
+		"quyết định.pdf", "Phần việc của")
 	check(t, stranger, atDesk, "qd.pdf", pdf).sees("Hợp lệ", "“qd.pdf” đúng là")
-	check(t, stranger, evidence, "qd.pdf", append([]byte{}, pdf[1:]...)).sees("Hợp lệ", "“qd.pdf” không phải giấy tờ hay kết quả của hồ sơ này")
+	check(t, stranger, evidence, "qd.pdf", append([]byte{}, pdf[1:]...)).sees("Hợp lệ",
+		"“qd.pdf” không phải giấy tờ hay kết quả của hồ sơ này")
 	for _, c := range []struct{ evidence, words string }{
 		{"", "Chọn một tệp"}, {string(pdf), "không phải tệp bằng chứng"}, {evidence[:len(evidence)/2], "thiếu phần cuối"},
 		{evidence[:len(evidence)-1] + "x", "bị hỏng"}, {strings.Repeat("x", 33<<20), "quá lớn"},
@@ -61,7 +65,8 @@ func TestAnOutsiderChecksAResult(t *testing.T) {
 // check sends evidence and a file to the page for everybody.
 func check(t *testing.T, b *browser, evidence, name string, file []byte) *browser {
 	t.Helper()
-	return b.attach(b.get("/vi/verify").sees("Mã xác thực của tỉnh này").form("/verify"), name, file, "evidence", evidence)
+	return b.attach(b.get("/vi/verify").sees("Mã xác thực của tỉnh này").form("/verify"), name, file,
+		"evidence", evidence)
 }
 
 // unzipped are the files of a ZIP file by name.
@@ -88,7 +93,8 @@ func TestStrangersShareTheRoomForEvidence(t *testing.T) {
 	_, errLong := m.read(strings.NewReader(full + "x"))
 	two, errTwo := m.read(strings.NewReader(full))
 	_, errFull := m.read(strings.NewReader("x"))
-	if errOne != nil || errTwo != nil || !errors.Is(errLong, errTooLong) || !errors.Is(errFull, errNoRoom) || m.taken.Load() != allRoom {
+	if errOne != nil || errTwo != nil || !errors.Is(errLong, errTooLong) || !errors.Is(errFull, errNoRoom) ||
+		m.taken.Load() != allRoom {
 		t.Errorf("%v, %v, %v, %v; %d bytes are taken", errOne, errLong, errTwo, errFull, m.taken.Load())
 	}
 	m.give(one)

@@ -77,7 +77,10 @@ func (fp *factorPages) showConfirm(c *call, a directory.Account, next string, fa
 	if !a.SecondFactor() {
 		return c.see("/desk")
 	}
-	out := page.Factor{Form: page.Form{Once: newOnce(), Problems: faults}, Again: c.signed.Factor != 0, Next: next, Action: c.base() + "/desk/confirm"}
+	out := page.Factor{
+		Form: page.Form{Once: newOnce(), Problems: faults}, Again: c.signed.Factor != 0, Next: next,
+		Action: c.base() + "/desk/confirm",
+	}
 	code := page.CodeField(c.l, "factor.code", "factor.code_hint")
 	if !hasCode(a) {
 		code = page.CodeField(c.l, "factor.code", "factor.code_only")
@@ -195,7 +198,10 @@ func (fp *factorPages) answered(c *call, a directory.Account, v url.Values) (ok 
 
 // addFactor offers the ways.
 func (fp *factorPages) addFactor(c *call, a directory.Account) error {
-	out := page.AddFactor{TOTP: c.base() + "/desk/account/factors/totp", Key: c.base() + "/desk/account/factors/key", Back: c.base() + "/desk/account"}
+	out := page.AddFactor{
+		TOTP: c.base() + "/desk/account/factors/totp", Key: c.base() + "/desk/account/factors/key",
+		Back: c.base() + "/desk/account",
+	}
 	if from := fp.accounts.NeedsFactor(a); from != "" {
 		out.Why = c.l.T("add_factor.soon", c.l.Date(from.Time()))
 		if out.Must = fp.accounts.MustAddFactor(a); out.Must {

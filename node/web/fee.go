@@ -178,7 +178,9 @@ func chargeFields(x *actCall) (out []page.Field) {
 		in = beforeRelief(c.l, v)
 	}
 	for i, f := range v.Procedure.Fees {
-		q := page.Field{Name: "fee-" + strconv.Itoa(i), Label: c.in(f.Name), Hint: c.in(f.Note), Kind: page.NumberField, Width: "m"}
+		q := page.Field{
+			Name: "fee-" + strconv.Itoa(i), Label: c.in(f.Name), Hint: c.in(f.Note), Kind: page.NumberField, Width: "m",
+		}
 		if !f.ByRule {
 			q.Hint = strings.TrimSpace(c.l.T("fee.item_hint", c.l.Money(f.Amount)) + " " + q.Hint)
 		}
@@ -195,7 +197,10 @@ func chargeFields(x *actCall) (out []page.Field) {
 		}
 		out = append(out, q)
 	}
-	relief := page.Field{Name: "reason", Label: c.l.T("fee.relief"), Hint: c.l.T("fee.relief_hint"), Kind: page.TextField, Max: 1000, Optional: true}
+	relief := page.Field{
+		Name: "reason", Label: c.l.T("fee.relief"), Hint: c.l.T("fee.relief_hint"), Kind: page.TextField, Max: 1000,
+		Optional: true,
+	}
 	relief.Value = in.Get("reason")
 	if len(in) == 0 && v.Bill != nil {
 		relief.Value = v.Bill.Reason
@@ -441,7 +446,8 @@ func (h *feePages) feeAccountDo(c *call, a directory.Account) error {
 		return h.askFeeAccount(c, in, faults)
 	}
 	err = h.till.SetFeeAccount(c.r.Context(), a, in)
-	for fault, key := range map[error]string{vietqr.ErrBank: "fault.bank", vietqr.ErrNumber: "fault.number", vietqr.ErrHolder: "fault.holder"} {
+	for fault, key := range map[error]string{vietqr.ErrBank: "fault.bank", vietqr.ErrNumber: "fault.number",
+		vietqr.ErrHolder: "fault.holder"} {
 		if errors.Is(err, fault) {
 			return h.askFeeAccount(c, in, []page.Problem{{Field: strings.TrimPrefix(key, "fault."), Text: c.l.T(key)}})
 		}

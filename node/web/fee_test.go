@@ -21,7 +21,8 @@ const copies = "2.000635" // extracts of the civil register: 8.000 đồng each
 // fileCopies hands in a request for copies at one's own commune and returns the submission code.
 func fileCopies(t *testing.T, b *browser) string {
 	t.Helper()
-	b.get("/vi/procedures/"+copies+"/start").fill("/start", "office", "H32.22327").sees("Các phần cần hoàn thành").link("/form")
+	b.get("/vi/procedures/"+copies+"/start").fill("/start", "office",
+		"H32.22327").sees("Các phần cần hoàn thành").link("/form")
 	f := b.form("/form")
 	typed := []string{}
 	for name := range f.values {
@@ -36,7 +37,8 @@ func fileCopies(t *testing.T, b *browser) string {
 		typed = append(typed, name, first)
 	}
 	b.fill("/form", append(typed, "copies", "3")...).sees("Đã lưu")
-	b.get(strings.TrimSuffix(b.path, "/papers")+"/check").fill("/submit").sees("Đã nộp hồ sơ", "Thủ tục này có thu phí, lệ phí")
+	b.get(strings.TrimSuffix(b.path, "/papers")+"/check").fill("/submit").sees("Đã nộp hồ sơ",
+		"Thủ tục này có thu phí, lệ phí")
 	return regexp.MustCompile(`[0-9A-Z]{4}-[0-9A-Z]{4}-[0-9A-Z]{4}`).FindString(b.text())
 }
 
@@ -50,30 +52,37 @@ func TestAFeeIsPaidThroughThePages(t *testing.T) {
 	alias := fileCopies(t, hai)
 	p.carry()
 	xa := p.nodes[commune].officer(t, "xa")
-	xa.get("/vi/desk/staff").link("/fee-account").sees("Tài khoản thu phí").fill("/fee-account", "bank", "970436", "number", "12", "holder", "UBND phường Vĩnh Hòa").says("Số tài khoản có từ 4")
+	xa.get("/vi/desk/staff").link("/fee-account").sees("Tài khoản thu phí").fill("/fee-account", "bank", "970436",
+		"number", "12", "holder", "UBND phường Vĩnh Hòa").says("Số tài khoản có từ 4")
 	xa.fill("/fee-account", "number", "0123 456 789").sees("Đã lưu tài khoản thu phí")
-	xa.get("/vi/desk/submissions/"+alias).fill("/accept").sees("Xác định số tiền phải nộp", "H32.22327-261125-0001", "Phí cấp bản sao", "Mức trong danh mục: 8.000")
+	xa.get("/vi/desk/submissions/"+alias).fill("/accept").sees("Xác định số tiền phải nộp", "H32.22327-261125-0001",
+		"Phí cấp bản sao", "Mức trong danh mục: 8.000")
 	dossier := strings.TrimSuffix(xa.path, "/charge")
 	xa.get(dossier).sees("Phí, lệ phí", "Chưa xác định số tiền").link("/charge")
 	xa.fill("/charge", "fee-0", "hai tư nghìn").says("Nhập số tiền bằng chữ số")
 	xa.fill("/charge", "fee-0", "").says("Nhập số tiền phải nộp, hoặc ghi lý do miễn, giảm")
 	xa.fill("/charge", "fee-0", "24.000").sees("Đã lưu số tiền phải nộp", "Còn phải nộp: 24.000")
 	p.carry()
-	hai.get("/vi/dossiers").link("/dossiers/H32").sees("Còn phải nộp 24.000", "Nộp bằng chuyển khoản", "Vietcombank", "0123456789", "HS223272611250001")
+	hai.get("/vi/dossiers").link("/dossiers/H32").sees("Còn phải nộp 24.000", "Nộp bằng chuyển khoản", "Vietcombank",
+		"0123456789", "HS223272611250001")
 
 	xa.fill("/pay", "number", "7", "amount", "30.000", "means", "1", "series", "AA/26P").says("không quá số còn phải nộp")
 	xa.fill("/pay", "number", "", "amount", "8.000").says("Nhập ký hiệu và số biên lai")
 	pay := xa.form("/pay")
-	xa.send(pay, "", nil, "number", "0000007", "amount", "8 000", "means", "2").sees("Đã ghi nhận khoản thu", "Còn phải nộp 16.000", "biên lai AA/26P 0000007")
+	xa.send(pay, "", nil, "number", "0000007", "amount", "8 000", "means", "2").sees("Đã ghi nhận khoản thu",
+		"Còn phải nộp 16.000", "biên lai AA/26P 0000007")
 	if xa.send(pay, "", nil).sees("Còn phải nộp 16.000"); strings.Count(xa.text(), "Thu phí, lệ phí: 8.000") != 1 {
 		t.Errorf("paid twice with one form: %s", xa.text())
 	}
 	corrected := pay
 	corrected.values = maps.Clone(pay.values)
 	corrected.values.Set("number", "0000017")
-	xa.send(corrected, "", nil).stuck(http.StatusConflict, "đã được gửi trước đó").get(dossier).sees("biên lai AA/26P 0000007", "Còn phải nộp 16.000")
-	xa.link("/desk/slips/").sees("Đã thu 8.000 ₫ (biên lai AA/26P 0000007); còn phải nộp 16.000 ₫; chuyển khoản Vietcombank").get(dossier)
-	if f := xa.link("/pay").form("/pay"); f.values.Get("series") != "AA/26P" || f.values.Get("amount") != "16.000" || f.values.Get("means") != "" {
+	xa.send(corrected, "", nil).stuck(http.StatusConflict,
+		"đã được gửi trước đó").get(dossier).sees("biên lai AA/26P 0000007", "Còn phải nộp 16.000")
+	xa.link("/desk/slips/").sees(
+		"Đã thu 8.000 ₫ (biên lai AA/26P 0000007); còn phải nộp 16.000 ₫; chuyển khoản Vietcombank").get(dossier)
+	if f := xa.link("/pay").form("/pay"); f.values.Get("series") != "AA/26P" || f.values.Get("amount") != "16.000" ||
+		f.values.Get("means") != "" {
 		t.Errorf("the next payment is to be typed anew: %v", f.values)
 	}
 	xa.fill("/pay", "number", "0000008", "means", "1").sees("Đã nộp đủ")
@@ -85,8 +94,10 @@ func TestAFeeIsPaidThroughThePages(t *testing.T) {
 	if strings.Contains(xa.text(), "Còn phải nộp") {
 		t.Errorf("the list says that money is owed: %s", xa.text())
 	}
-	xa.get(dossier).link("/refund").fill("/refund", "payment", paymentNamed(t, xa, "0000008"), "reason", "").says("Nhập lý do")
-	xa.fill("/refund", "payment", paymentNamed(t, xa, "0000008"), "reason", "Ghi nhầm số").sees("Đã hủy khoản thu", "Còn phải nộp 16.000", "đã hủy hoặc hoàn trả lúc")
+	xa.get(dossier).link("/refund").fill("/refund", "payment", paymentNamed(t, xa, "0000008"), "reason",
+		"").says("Nhập lý do")
+	xa.fill("/refund", "payment", paymentNamed(t, xa, "0000008"), "reason", "Ghi nhầm số").sees("Đã hủy khoản thu",
+		"Còn phải nộp 16.000", "đã hủy hoặc hoàn trả lúc")
 
 	xa.get("/vi/desk/list?view=work").sees("Còn phải nộp 16.000")
 	xa.get(dossier).link("/stop").sees("Đã thu 8.000")
@@ -96,16 +107,20 @@ func TestAFeeIsPaidThroughThePages(t *testing.T) {
 	hai.get("/vi/dossiers").link("/dossiers/H32").sees("mang theo giấy hẹn", "Nộp phí, lệ phí còn thiếu")
 	xa.link("/return").sees("chưa thu đủ phí", "còn phải nộp 16.000")
 	xa.fill("/return", "method", "desk").says("Thu phí trước, hoặc ghi lý do")
-	xa.fill("/return", "method", "desk", "reason", "Chuyển khoản trong ngày").sees("Đã ghi nhận trả kết quả", "Chuyển khoản trong ngày")
+	xa.fill("/return", "method", "desk", "reason", "Chuyển khoản trong ngày").sees("Đã ghi nhận trả kết quả",
+		"Chuyển khoản trong ngày")
 	xa.link("/pay").fill("/pay", "number", "0000009", "means", "2").sees("Đã nộp đủ", "Đã trả kết quả")
 	p.carry()
 	hai.get("/vi/dossiers").link("/dossiers/H32").sees("Đã nộp đủ", "biên lai AA/26P 0000009")
 
-	xa.get("/vi/desk").link("/takings").sees("Sổ thu phí", "Nguyễn Văn Hải", "Hủy, hoàn trả: Ghi nhầm số", "−16.000", "Tất cả 24.000", "Tiền mặt 0", "Chuyển khoản 24.000")
-	xa.sees("phường Vĩnh Hòa, từ ngày 25/11/2026 đến ngày 25/11/2026", "Thủ quỹ", "Vietcombank 0123456789, UBND phường Vĩnh Hòa – Cán bộ xa đặt lúc")
+	xa.get("/vi/desk").link("/takings").sees("Sổ thu phí", "Nguyễn Văn Hải", "Hủy, hoàn trả: Ghi nhầm số", "−16.000",
+		"Tất cả 24.000", "Tiền mặt 0", "Chuyển khoản 24.000")
+	xa.sees("phường Vĩnh Hòa, từ ngày 25/11/2026 đến ngày 25/11/2026", "Thủ quỹ",
+		"Vietcombank 0123456789, UBND phường Vĩnh Hòa – Cán bộ xa đặt lúc")
 	xa.link("/takings/table")
 	book, err := sheet.ReadXLSX("x.xlsx", []byte(xa.body))
-	if err != nil || len(book.Sheets) != 1 || len(book.Sheets[0].Rows) != 5 || book.Sheets[0].Rows[1][2] != "0000007" || book.Sheets[0].Rows[1][3] != "8000" {
+	if err != nil || len(book.Sheets) != 1 || len(book.Sheets[0].Rows) != 5 ||
+		book.Sheets[0].Rows[1][2] != "0000007" || book.Sheets[0].Rows[1][3] != "8000" {
 		t.Errorf("the table: %+v %v", book, err)
 	}
 	if !bytes.Contains([]byte(xa.header.Get("Content-Disposition")), []byte(".xlsx")) {
@@ -116,7 +131,8 @@ func TestAFeeIsPaidThroughThePages(t *testing.T) {
 	land.Grants = []directory.Grant{{Office: commune, Role: directory.DeskOfficer, Fields: []string{"land"}}}
 	p.accounts["dat"] = land
 	part, err := sheet.ReadXLSX("x.xlsx", []byte(p.nodes[commune].officer(t, "dat").get("/vi/desk/takings/table").body))
-	if err != nil || len(part.Sheets[0].Rows) != 2 || !strings.Contains(strings.Join(part.Sheets[0].Rows[1], ""), "Chỉ gồm hồ sơ") {
+	if err != nil || len(part.Sheets[0].Rows) != 2 ||
+		!strings.Contains(strings.Join(part.Sheets[0].Rows[1], ""), "Chỉ gồm hồ sơ") {
 		t.Errorf("the table of somebody who does not see all: %+v %v", part, err)
 	}
 	xa.get("/vi/desk/takings?from=01/01/2026&to=25/11/2026").says("Chọn khoảng thời gian")
@@ -145,8 +161,10 @@ func TestAPovertyExemptionIsWrittenDown(t *testing.T) {
 	hai := p.nodes[commune].registered(t, "hai.nguyen")
 	alias := fileCopies(t, hai)
 	xa := p.nodes[commune].officer(t, "xa")
-	xa.get("/vi/desk/submissions/"+alias).fill("/accept").fill("/charge", "fee-0", "", "reason", "Hộ nghèo").sees("Không phải nộp", "Hộ nghèo")
-	hai.get("/vi/dossiers").link("/dossiers/H32").sees("Không phải nộp", "Lý do miễn, giảm hoặc điều chỉnh mức thu: Hộ nghèo")
+	xa.get("/vi/desk/submissions/"+alias).fill("/accept").fill("/charge", "fee-0", "", "reason",
+		"Hộ nghèo").sees("Không phải nộp", "Hộ nghèo")
+	hai.get("/vi/dossiers").link("/dossiers/H32").sees("Không phải nộp",
+		"Lý do miễn, giảm hoặc điều chỉnh mức thu: Hộ nghèo")
 	if strings.Contains(hai.body, "chuyển khoản") {
 		t.Error("an applicant who is exempt is asked for money")
 	}
@@ -160,12 +178,14 @@ func TestAWithdrawnDossierCostsNothingMore(t *testing.T) {
 	hai := p.nodes[commune].registered(t, "hai.nguyen")
 	alias := fileCopies(t, hai)
 	xa := p.nodes[commune].officer(t, "xa")
-	xa.get("/vi/desk/staff").link("/fee-account").fill("/fee-account", "bank", "970436", "number", "0123456789", "holder", "UBND")
+	xa.get("/vi/desk/staff").link("/fee-account").fill("/fee-account", "bank", "970436", "number", "0123456789",
+		"holder", "UBND")
 	at := xa.get("/vi/desk/submissions/"+alias).fill("/accept").fill("/charge", "fee-0", "24.000").path
 	hai.get("/vi/dossiers").link("/dossiers/H32").sees("Nộp phí, lệ phí còn thiếu").link("/withdraw").fill("/withdraw")
 	hai.get("/vi/dossiers").link("/dossiers/H32").sees("Đã dừng giải quyết", "Nếu vẫn có nhu cầu", "Không thu thêm")
 	for _, b := range []*browser{hai, xa.get(strings.TrimSuffix(at, "/pay")), xa.get("/vi/desk/list?view=all")} {
-		if s := b.text(); strings.Contains(s, "còn thiếu") || strings.Contains(s, "0123456789") || strings.Contains(s, "Còn phải nộp") {
+		if s := b.text(); strings.Contains(s, "còn thiếu") || strings.Contains(s, "0123456789") ||
+			strings.Contains(s, "Còn phải nộp") {
 			t.Errorf("money is asked for after the withdrawal: %s", s)
 		}
 	}
@@ -173,13 +193,15 @@ func TestAWithdrawnDossierCostsNothingMore(t *testing.T) {
 
 func TestAmountsAreReadAsPeopleWriteThem(t *testing.T) {
 	for typed, want := range map[string]uint64{
-		"50000": 50_000, "50.000": 50_000, " 1,250,000 ₫": 1_250_000, "8 000 đồng": 8000, "8\u00a0000đ": 8000, "0": 0, "1.000.000.000.000": 1_000_000_000_000,
+		"50000": 50_000, "50.000": 50_000, " 1,250,000 ₫": 1_250_000, "8 000 đồng": 8000, "8\u00a0000đ": 8000, "0": 0,
+		"1.000.000.000.000": 1_000_000_000_000,
 	} {
 		if n, ok := typedMoney(url.Values{"x": {typed}}, "x"); !ok || n != want {
 			t.Errorf("%q is read as %d, %v", typed, n, ok)
 		}
 	}
-	for _, typed := range []string{"", "-5", "5.00", "1.500,00", "1.500,000", "1,5 triệu", "50k", "1000.000", "2.000.000.000.000", "99999999999999999999"} {
+	for _, typed := range []string{"", "-5", "5.00", "1.500,00", "1.500,000", "1,5 triệu", "50k", "1000.000",
+		"2.000.000.000.000", "99999999999999999999"} {
 		if n, ok := typedMoney(url.Values{"x": {typed}}, "x"); ok {
 			t.Errorf("%q is read as %d", typed, n)
 		}
@@ -197,9 +219,11 @@ func TestNobodyPaysForWhatIsFree(t *testing.T) {
 		if xa.get(at + "/" + act); xa.status == http.StatusOK {
 			t.Errorf("%s is offered: %s", act, xa.text())
 		}
-		for _, typed := range []url.Values{{}, {"amount": {"5"}, "means": {"1"}, "series": {"A"}, "number": {"1"}, "payment": {strings.Repeat("ab", 32)}, "reason": {"x"}}} {
+		for _, typed := range []url.Values{{}, {"amount": {"5"}, "means": {"1"}, "series": {"A"}, "number": {"1"},
+			"payment": {strings.Repeat("ab", 32)}, "reason": {"x"}}} {
 			typed.Set("once", newOnce())
-			if xa.send(formSeen{action: at + "/" + act, post: true, values: typed}, "", nil); xa.status < 400 || xa.status >= 500 {
+			if xa.send(formSeen{action: at + "/" + act, post: true, values: typed}, "", nil); xa.status < 400 ||
+				xa.status >= 500 {
 				t.Errorf("%s with %v: status %d", act, typed, xa.status)
 			}
 		}

@@ -30,7 +30,10 @@ type figurePages struct {
 // askedFigures is what the address asks for: the present reporting quarter unless it names days.
 func askedFigures(c *call, q url.Values) (in figures.Query, faults []page.Problem) {
 	now := report.TermOf(c.date(), report.Quarter, 0)
-	in = figures.Query{From: now.From, To: now.To, Field: typed(q, "field"), Procedure: typed(q, "procedure"), Requests: q.Get("requests") != ""}
+	in = figures.Query{
+		From: now.From, To: now.To, Field: typed(q, "field"), Procedure: typed(q, "procedure"),
+		Requests: q.Get("requests") != "",
+	}
 	for name, day := range map[string]*directory.Date{"from": &in.From, "to": &in.To} {
 		if typed(q, name) == "" {
 			continue
@@ -58,7 +61,8 @@ func figuresURL(c *call, at string, in figures.Query, more ...string) string {
 	for i := 0; i+1 < len(more); i += 2 {
 		v.Set(more[i], more[i+1])
 	}
-	return c.base() + "/desk/figures" + at + "?" + strings.ReplaceAll(v.Encode(), "%2F", "/") // a slash is nothing special there
+	// a slash is nothing special there
+	return c.base() + "/desk/figures" + at + "?" + strings.ReplaceAll(v.Encode(), "%2F", "/")
 }
 
 // overview shows the numbers of a period.
@@ -195,7 +199,9 @@ func figureFacts(c *call, in figures.Query, f figures.Table) (out []page.Fact) {
 		})
 	}
 	if f.Median > 0 {
-		out = append(out, page.Fact{Label: c.l.T("figures.median"), Text: c.l.T("figures.half", c.l.Worked(max(time.Hour, f.Median)))})
+		out = append(out, page.Fact{
+			Label: c.l.T("figures.median"), Text: c.l.T("figures.half", c.l.Worked(max(time.Hour, f.Median))),
+		})
 	}
 	if f.Total[report.Ended] > 0 {
 		n := figureCells(c, in, f.Total, report.Ended)
@@ -211,7 +217,8 @@ func indexFacts(c *call, in figures.Query, n report.Count) (out []page.Fact) {
 		part, all   report.Cell
 	}{
 		{"figures.timely", "", report.Timely, report.Settled}, {"figures.unlate", "", report.InTime, report.Open},
-		{"figures.by_portal", "figures.portal_all", report.Online, report.Begun}, {"figures.scanned", "", report.Files, report.Begun},
+		{"figures.by_portal", "figures.portal_all", report.Online, report.Begun},
+		{"figures.scanned", "", report.Files, report.Begun},
 		{"figures.approved", "figures.result_all", report.Results, report.Granted},
 	} {
 		if n[x.all] == 0 {
@@ -264,8 +271,9 @@ func (fp *figurePages) counted(c *call, a directory.Account) error {
 
 func (fp *figurePages) countedCase(c *call, l figures.CountedLine) page.CountedCase {
 	out := page.CountedCase{
-		Code: l.Code, URL: c.base() + "/desk/dossiers/" + l.Chain.String(), Applicant: l.Applicant, Procedure: c.in(l.Line.Procedure),
-		Begun: time.UnixMilli(l.Begun), Late: l.Late,
+		Code: l.Code, URL: c.base() + "/desk/dossiers/" + l.Chain.String(), Applicant: l.Applicant,
+		Procedure: c.in(l.Line.Procedure),
+		Begun:     time.UnixMilli(l.Begun), Late: l.Late,
 	}
 	if l.Item.Due != report.Never {
 		out.Due = time.UnixMilli(l.Item.Due)

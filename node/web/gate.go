@@ -307,12 +307,14 @@ func (c *call) setCookie(token string, life time.Duration) {
 
 // agents are browsers by a word in what they say of themselves, the more particular first.
 var agents = [][2]string{
-	{"Edg/", "Edge"}, {"OPR/", "Opera"}, {"coc_coc_browser", "Cốc Cốc"}, {"Firefox/", "Firefox"}, {"Chrome/", "Chrome"}, {"Safari/", "Safari"},
+	{"Edg/", "Edge"}, {"OPR/", "Opera"}, {"coc_coc_browser", "Cốc Cốc"}, {"Firefox/", "Firefox"},
+	{"Chrome/", "Chrome"}, {"Safari/", "Safari"},
 }
 
 // systems are those that browsers run on.
 var systems = [][2]string{
-	{"Android", "Android"}, {"iPhone", "iPhone"}, {"iPad", "iPad"}, {"Windows", "Windows"}, {"Mac OS X", "macOS"}, {"Linux", "Linux"},
+	{"Android", "Android"}, {"iPhone", "iPhone"}, {"iPad", "iPad"}, {"Windows", "Windows"}, {"Mac OS X", "macOS"},
+	{"Linux", "Linux"},
 }
 
 // agent names a browser in a word or two.

@@ -10,7 +10,8 @@ import (
 )
 
 // policy lets a page take its style sheet and nothing else, run nothing, and send forms only back here.
-const policy = "default-src 'none'; style-src 'self'; img-src 'self'; form-action 'self'; base-uri 'none'; frame-ancestors 'none'"
+const policy = "default-src 'none'; style-src 'self'; img-src 'self'; form-action 'self'; base-uri 'none'; " +
+	"frame-ancestors 'none'"
 
 // scripted is the policy of the few pages that ask a security key: they may run the one script of this server's own.
 const scripted = policy + "; script-src 'self'"

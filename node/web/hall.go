@@ -63,7 +63,9 @@ func (hp *hallPages) numbers(c *call) error {
 	out := page.Numbers{Renew: again, Waiting: len(h.Queue.Waiting(h.Numbers()...))}
 	for _, t := range h.Queue.Shown() {
 		if len(out.Called) < shownCalls {
-			out.Called = append(out.Called, page.Called{Name: t.Name(), Counter: c.l.T("hall.counter", t.Counter), New: c.now().Sub(time.UnixMilli(t.Called)) < newCall})
+			out.Called = append(out.Called, page.Called{
+				Name: t.Name(), Counter: c.l.T("hall.counter", t.Counter), New: c.now().Sub(time.UnixMilli(t.Called)) < newCall,
+			})
 		}
 	}
 	return c.show(out)
@@ -95,7 +97,8 @@ const (
 // rememberDevice has a device keep something for as long as browsers do, from the last time on that it is said.
 func rememberDevice(c *call, name, value string) {
 	http.SetCookie(c.w, &http.Cookie{
-		Name: name, Value: value, Path: "/", MaxAge: int((400 * 24 * time.Hour).Seconds()), HttpOnly: true, SameSite: http.SameSiteStrictMode, Secure: c.r.TLS != nil,
+		Name: name, Value: value, Path: "/", MaxAge: int((400 * 24 * time.Hour).Seconds()), HttpOnly: true,
+		SameSite: http.SameSiteStrictMode, Secure: c.r.TLS != nil,
 	})
 }
 
@@ -297,8 +300,13 @@ func (hp *hallPages) showCaller(
 	out := page.Caller{
 		Form: page.Form{Once: newOnce(), Problems: faults}, Lines: hallLines(c, h, h.Numbers()),
 		Waiting: len(h.Queue.Waiting(at.Lines...)), Settings: settings(at, h),
-		Counter: page.Field{Name: "counter", Label: c.l.T("hall.this_counter"), Kind: page.NumberField, Width: "s", Auto: "off"},
-		Number:  page.Field{Name: "call", Label: c.l.T("hall.which"), Hint: c.l.T("hall.which_hint"), Kind: page.TextField, Value: called, Width: "s", Auto: "off"},
+		Counter: page.Field{
+			Name: "counter", Label: c.l.T("hall.this_counter"), Kind: page.NumberField, Width: "s", Auto: "off",
+		},
+		Number: page.Field{
+			Name: "call", Label: c.l.T("hall.which"), Hint: c.l.T("hall.which_hint"), Kind: page.TextField,
+			Value: called, Width: "s", Auto: "off",
+		},
 	}
 	out.Number, out.Counter = out.Number.With(faults), out.Counter.With(faults)
 	for i := range out.Lines {

@@ -30,12 +30,14 @@ func TestTheHallThroughThePages(t *testing.T) {
 	n := p.nodes[commune]
 	screen, one, two := n.browser(t), n.officer(t, "xa"), n.officer(t, "dat")
 	screen.get("/vi/hall").sees("Mời đến quầy", "Chưa gọi số nào")
-	if r := renews(screen); r != "4; url=/vi/hall" || !strings.HasSuffix(screen.header.Get("Content-Security-Policy"), "; script-src 'self'; connect-src 'self'") {
+	if r := renews(screen); r != "4; url=/vi/hall" ||
+		!strings.HasSuffix(screen.header.Get("Content-Security-Policy"), "; script-src 'self'; connect-src 'self'") {
 		t.Errorf("the screen stands still: %q, %v", r, screen.header)
 	}
 	screen.get("/vi/hall/take").sees("Chưa gọi số nào") // no kiosk
 
-	one.get("/vi/desk").link("/desk/hall").sees("Gọi số").link("/hall/lines").fill("/hall/lines", "line-0", "Hộ tịch", "line-1", "Đất đai").sees("Đã lưu", "Hộ tịch", "Đất đai")
+	one.get("/vi/desk").link("/desk/hall").sees("Gọi số").link("/hall/lines").fill("/hall/lines", "line-0", "Hộ tịch",
+		"line-1", "Đất đai").sees("Đã lưu", "Hộ tịch", "Đất đai")
 	two.get("/vi/desk/hall/lines").stuck(http.StatusForbidden)
 
 	kiosk := n.officer(t, "dat")
@@ -60,7 +62,8 @@ func TestTheHallThroughThePages(t *testing.T) {
 		t.Helper()
 		b.send(b.form(b.path), "", nil, name, value).sees(want...)
 	}
-	if one.get("/vi/desk/hall").sees("Nhập số của quầy ông/bà đang ngồi"); strings.Contains(one.body, "Gọi số tiếp theo") {
+	if one.get("/vi/desk/hall").sees("Nhập số của quầy ông/bà đang ngồi"); strings.Contains(one.body,
+		"Gọi số tiếp theo") {
 		t.Error("an officer calls to a counter that he has not named")
 	}
 	one.get("/vi/desk/hall?counter=99").says("Nhập số quầy từ 1 đến 40")

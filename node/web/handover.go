@@ -99,10 +99,14 @@ func (h *handOverPages) askHandOver(c *call, codes string, faults []page.Problem
 	}
 	fields := []page.Field{to}
 	if len(v.To) > 1 {
-		fields = append(fields, page.Field{Name: "codes", Label: c.l.T("handover.codes"), Hint: c.l.T("handover.codes_hint"), Kind: page.AreaField, Optional: true, Value: codes})
+		fields = append(fields, page.Field{
+			Name: "codes", Label: c.l.T("handover.codes"), Hint: c.l.T("handover.codes_hint"), Kind: page.AreaField,
+			Optional: true, Value: codes,
+		})
 	}
 	return c.askForm(page.Ask{
-		Heading: c.l.T("handover.title"), Text: c.l.T("handover.ask", c.l.Number(int64(v.Left))), Warning: c.l.T("handover.how"), Button: c.l.T("handover.do"),
+		Heading: c.l.T("handover.title"), Text: c.l.T("handover.ask", c.l.Number(int64(v.Left))),
+		Warning: c.l.T("handover.how"), Button: c.l.T("handover.do"),
 		Back: c.base() + "/desk/hand-over", Fields: fields,
 	}, faults)
 }

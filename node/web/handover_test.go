@@ -60,15 +60,18 @@ func TestAnOfficeClosesThroughThePages(t *testing.T) {
 		<-time.After(5 * time.Millisecond)
 	}
 	admin.get("/vi/desk/outbox").sees("Hồ sơ bàn giao", "H32.22327-261125-0001")
-	admin.get("/vi/desk/list?view=all").link("/desk/dossiers/").sees("Bàn giao hồ sơ", "Hồ sơ đã bàn giao", "Đang chờ gửi")
+	admin.get("/vi/desk/list?view=all").link("/desk/dossiers/").sees("Bàn giao hồ sơ", "Hồ sơ đã bàn giao",
+		"Đang chờ gửi")
 	for p.carry() > 0 {
 	}
 	admin.get("/vi/desk/hand-over").sees("Đã bàn giao xong", "đã nhận 1")
 	b := heir.officer(t, "moi")
-	b.get("/vi/desk/list?view=taken").sees("H32.22327-261125-0001", "Nguyễn Văn Hải").link("/desk/dossiers/").sees("Tiếp nhận bàn giao hồ sơ", "theo NQ 1667/NQ-UBTVQH15")
+	b.get("/vi/desk/list?view=taken").sees("H32.22327-261125-0001",
+		"Nguyễn Văn Hải").link("/desk/dossiers/").sees("Tiếp nhận bàn giao hồ sơ", "theo NQ 1667/NQ-UBTVQH15")
 	b.link("/step").fill("/step", "note", "Đã đối chiếu").sees("Đã ghi nhận bước xử lý")
 	hai = p.nodes[district].browser(t).get("/vi/sign-in").fill("/sign-in", "login", "hai.nguyen", "password", password)
-	hai.get("/vi/dossiers").link("/dossiers/H32").sees("Tiếp nhận bàn giao hồ sơ", "Trường Sa", "Vĩnh Hòa", "Đã đối chiếu")
+	hai.get("/vi/dossiers").link("/dossiers/H32").sees("Tiếp nhận bàn giao hồ sơ", "Trường Sa", "Vĩnh Hòa",
+		"Đã đối chiếu")
 	if strings.Contains(p.log.String(), "Nguyễn Văn Hải") {
 		t.Error("the log names the applicant")
 	}
@@ -91,10 +94,12 @@ func TestANewSubmissionOfAClosedOfficeThroughThePages(t *testing.T) {
 	old.officer(t, "xa").get("/vi/desk/submissions/" + alias).sees("đã bàn giao cho cơ quan tiếp nhận bàn giao")
 	for p.carry() > 0 {
 	}
-	old.officer(t, "xa").get("/vi/desk/list?view=all").link("/desk/dossiers/").sees(alias, "đã bàn giao cho cơ quan tiếp nhận bàn giao")
+	old.officer(t, "xa").get("/vi/desk/list?view=all").link("/desk/dossiers/").sees(alias,
+		"đã bàn giao cho cơ quan tiếp nhận bàn giao")
 	hai = p.nodes[district].browser(t).get("/vi/sign-in").fill("/sign-in", "login", "hai.nguyen", "password", password)
 	hai.get("/vi/dossiers").link("/dossiers/"+alias).sees("Tiếp nhận bàn giao hồ sơ", "Trường Sa")
-	heir.officer(t, "moi").get("/vi/desk/submissions/"+alias).fill("/accept").sees("H32.22736-261201-0001", "Ghi nhận hồ sơ mới nộp, chưa tiếp nhận")
+	heir.officer(t, "moi").get("/vi/desk/submissions/"+alias).fill("/accept").sees("H32.22736-261201-0001",
+		"Ghi nhận hồ sơ mới nộp, chưa tiếp nhận")
 	for p.carry() > 0 {
 	}
 	hai.get("/vi/dossiers").link("/dossiers/H32.22736-261201-0001").sees("Trường Sa", alias)

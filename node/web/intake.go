@@ -126,7 +126,8 @@ func (h *intakePages) refuse(c *call, a directory.Account) error {
 		return h.refuseAgain(c, a, reason, faults[0].Text)
 	}
 	err = h.acts.Refuse(c.r.Context(), a, c.r.PathValue("code"), reason, c.token(a, v))
-	if rule, ok := errors.AsType[*dossier.Rule](err); ok && (rule.Code == dossier.RuleReason || rule.Code == dossier.RuleText) {
+	if rule, ok := errors.AsType[*dossier.Rule](err); ok &&
+		(rule.Code == dossier.RuleReason || rule.Code == dossier.RuleText) {
 		return h.refuseAgain(c, a, reason, c.in(rule.Message))
 	}
 	if err != nil {

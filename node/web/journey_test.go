@@ -15,7 +15,8 @@ var pdf = append([]byte("%PDF-1.7\n"), bytes.Repeat([]byte("một cửa "), 2000
 // registered is somebody new, signed in.
 func (n *node) registered(t *testing.T, login string) *browser {
 	b := n.browser(t).get("/vi/register")
-	b.fill("/register", "name", "Nguyễn Văn Hải", "identity", "056185000123", "phone", "0905 123 456", "login", login, "password", password)
+	b.fill("/register", "name", "Nguyễn Văn Hải", "identity", "056185000123", "phone", "0905 123 456", "login", login,
+		"password", password)
 	return b.sees("Đã tạo tài khoản")
 }
 
@@ -37,22 +38,27 @@ func TestJourney(t *testing.T) {
 	p.carry()
 
 	xa, huyen := p.nodes[commune].officer(t, "xa"), p.nodes[district].officer(t, "huyen")
-	xa.get("/vi/desk").sees("Nguyễn Văn Hải", code).link("/desk/submissions/").sees("Nguyễn Văn Hải", "0905123456", "Tiếp nhận")
+	xa.get("/vi/desk").sees("Nguyễn Văn Hải", code).link("/desk/submissions/").sees("Nguyễn Văn Hải",
+		"0905123456", "Tiếp nhận")
 	xa.link("/desk/files/")
 	if !bytes.Equal([]byte(xa.body), pdf) || !strings.HasPrefix(xa.header.Get("Content-Disposition"), "attachment;") {
 		t.Fatalf("the desk reads another file: %d, %v", len(xa.body), xa.header)
 	}
 	xa.get("/vi/desk/submissions/"+code).fill("/accept").sees("H32.22327-261125-0001", "In giấy tiếp nhận")
 	dossier := xa.path
-	xa.link("/desk/slips/").sees("Giấy tiếp nhận hồ sơ và hẹn trả kết quả", "CỘNG HÒA XÃ HỘI CHỦ NGHĨA VIỆT NAM", "09 giờ 00 phút, ngày 25/11/2026")
+	xa.link("/desk/slips/").sees("Giấy tiếp nhận hồ sơ và hẹn trả kết quả", "CỘNG HÒA XÃ HỘI CHỦ NGHĨA VIỆT NAM",
+		"09 giờ 00 phút, ngày 25/11/2026")
 	p.carry()
-	xa.get(dossier).link("/step").fill("/step", "note", "Đã đối chiếu bản chính").sees("Đã ghi nhận bước xử lý", "Đã đối chiếu bản chính")
+	xa.get(dossier).link("/step").fill("/step", "note", "Đã đối chiếu bản chính").sees("Đã ghi nhận bước xử lý",
+		"Đã đối chiếu bản chính")
 
 	crossToDistrict(t, p, xa, huyen)
 
-	xa.get(dossier).sees("quyết định.pdf").link("/return").fill("/return", "method", "electronic").sees("Đã ghi nhận trả kết quả", "Mở lại hồ sơ")
+	xa.get(dossier).sees("quyết định.pdf").link("/return").fill("/return", "method",
+		"electronic").sees("Đã ghi nhận trả kết quả", "Mở lại hồ sơ")
 	p.carry()
-	third := hai.at(p.nodes[district]).get("/vi/dossiers").sees("H32.22327-261125-0001", "Đã trả kết quả").link("/dossiers/H32")
+	third := hai.at(p.nodes[district]).get("/vi/dossiers").sees("H32.22327-261125-0001",
+		"Đã trả kết quả").link("/dossiers/H32")
 	third.sees("Đã đối chiếu bản chính", "quyết định.pdf", "Phê duyệt", "Tiếp nhận lúc 25/11/2026").link("/files/")
 	if !bytes.Equal([]byte(third.body), pdf) {
 		t.Fatalf("the result is another: %d bytes, %d", len(third.body), third.status)
@@ -81,11 +87,13 @@ func crossToDistrict(t *testing.T, p *province, xa, huyen *browser) {
 	p.setLine(commune, true)
 	p.carry()
 
-	huyen.get("/vi/desk").sees("H32.22327-261125-0001").link("/desk/dossiers/").link("/receive").fill("/receive").sees("Đã nhận yêu cầu")
+	huyen.get("/vi/desk").sees("H32.22327-261125-0001").link("/desk/dossiers/").link("/receive").fill("/receive").sees(
+		"Đã nhận yêu cầu")
 	huyen.link("/decide")
 	huyen.attach(huyen.form("/decide"), "", nil).says("Chọn quyết định")
 	huyen.attach(huyen.form("/decide"), "", nil, "outcome", "approved").says("Đính kèm kết quả")
-	huyen.attach(huyen.form("/decide"), "quyết định.pdf", pdf, "outcome", "approved").sees("Đã ghi nhận quyết định", "quyết định.pdf")
+	huyen.attach(huyen.form("/decide"), "quyết định.pdf", pdf, "outcome", "approved").sees("Đã ghi nhận quyết định",
+		"quyết định.pdf")
 	huyen.link("/report").fill("/report").sees("Đã báo kết quả")
 	p.carry()
 }
@@ -93,7 +101,8 @@ func crossToDistrict(t *testing.T, p *province, xa, huyen *browser) {
 // file goes from the first page to the confirmation and returns the submission code.
 func file(t *testing.T, b *browser, place string) string {
 	t.Helper()
-	b.get("/vi/search?q=mai+tang").sees("mai táng").link("/procedures/"+funeral).sees("Thời hạn", "Nộp hồ sơ").link("/start")
+	b.get("/vi/search?q=mai+tang").sees("mai táng").link("/procedures/"+funeral).sees("Thời hạn",
+		"Nộp hồ sơ").link("/start")
 	b.sees("Chọn cơ quan giải quyết")
 	b.fill("/start", "office", "").says("Chọn cơ quan giải quyết", "Có nội dung cần sửa")
 	if place == "Vĩnh Hòa" {
@@ -164,7 +173,9 @@ func TestRepeats(t *testing.T) {
 	p.staff("xa", commune)
 	b := p.nodes[commune].browser(t).get("/vi/register")
 	f := b.form("/register")
-	typed := []string{"name", "Nguyễn Văn Hải", "identity", "056185000123", "phone", "0905123456", "login", "hai", "password", password}
+	typed := []string{
+		"name", "Nguyễn Văn Hải", "identity", "056185000123", "phone", "0905123456", "login", "hai", "password", password,
+	}
 	b.send(f, "", nil, typed...).sees("Đã tạo tài khoản")
 	b.send(f, "", nil, typed...).sees("Đã tạo tài khoản")
 	b.send(f, "", nil, append(typed, "password", "mật khẩu của người khác")...).says("đã có người dùng")
@@ -217,7 +228,8 @@ func TestDoors(t *testing.T) {
 		}
 	}
 	other := p.nodes[commune].registered(t, "binh")
-	for _, path := range []string{"/vi/dossiers/" + code, "/vi/submissions/" + code, "/vi/dossiers/" + code + "/files/" + strings.Repeat("ab", 32)} {
+	for _, path := range []string{"/vi/dossiers/" + code, "/vi/submissions/" + code,
+		"/vi/dossiers/" + code + "/files/" + strings.Repeat("ab", 32)} {
 		if other.get(path); other.status != http.StatusNotFound {
 			t.Errorf("%s shows somebody else's dossier: %d", path, other.status)
 		}
@@ -258,7 +270,8 @@ func TestBadInput(t *testing.T) {
 	b := n.registered(t, "hai")
 	for path, want := range map[string]int{
 		"/vi/nothing": 404, "/fr/": 404, "/vi/procedures/9.999999": 404, "/vi/drafts/none": 404, "/vi/dossiers/garbage": 404,
-		"/en/dossiers/H32.22327-261125-0099": 404, "/en/desk/nothing": 404, "/vi/search?from=-5": 200, "/vi/search?from=99999&q=%ff": 200,
+		"/en/dossiers/H32.22327-261125-0099": 404, "/en/desk/nothing": 404, "/vi/search?from=-5": 200,
+		"/vi/search?from=99999&q=%ff": 200,
 	} {
 		if b.get(path); b.status != want || !strings.Contains(b.body, "<h1>") {
 			t.Errorf("%s: %d, want %d", path, b.status, want)

@@ -97,7 +97,8 @@ func (h *leadPages) addRaised(c *call, a directory.Account, out *page.Board) err
 	if s.Title = c.l.T("raised.title"); len(own) > leadRows {
 		s.More = page.Link{URL: c.base() + "/desk/raised", Label: c.l.N("lead.all", len(own))}
 	}
-	out.Sections, out.Tiles = append(out.Sections, s), append(out.Tiles, countTile(c, "raised.title", "#raised", len(own)))
+	out.Sections, out.Tiles = append(out.Sections, s),
+		append(out.Tiles, countTile(c, "raised.title", "#raised", len(own)))
 	if len(below) > 0 {
 		out.Tiles = append(out.Tiles, countTile(c, "raised.below", c.base()+"/desk/raised#below", len(below)))
 	}
@@ -194,7 +195,8 @@ func (h *leadPages) addQuality(c *call, a directory.Account, in figures.Query, o
 	out.Tiles = append(out.Tiles,
 		page.Tile{Figure: pointsOf(c, d.Index.Score(q.Numbers)), Label: c.l.T("lead.index"), URL: "#index"})
 	index := indexSection(c, in, d.Index, q.Numbers)
-	index.Notes = append(index.Notes, figuresNotes(c, in, figures.Table{AsOf: c.now(), Whole: q.Whole, Ready: q.Ready})...)
+	index.Notes = append(index.Notes,
+		figuresNotes(c, in, figures.Table{AsOf: c.now(), Whole: q.Whole, Ready: q.Ready})...)
 	out.Sections = append(out.Sections, paceSection(c, in, q, d.Shorter), index)
 	return err
 }

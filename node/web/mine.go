@@ -54,7 +54,8 @@ func (h *myPages) confirmation(c *call, who premises.Citizen) error {
 		return err
 	}
 	return c.show(page.Confirmation{
-		Code: v.Alias, Procedure: c.in(v.Procedure.Name), Office: c.name(v.Office), At: v.Submitted.Time(), Local: v.Office.Code == c.here, Fee: !v.Procedure.Free(),
+		Code: v.Alias, Procedure: c.in(v.Procedure.Name), Office: c.name(v.Office), At: v.Submitted.Time(),
+		Local: v.Office.Code == c.here, Fee: !v.Procedure.Free(),
 		Contacts: h.lookup.contacts(c, v.Office), Complain: complainURL(c, v.Alias, v.Office.Code),
 	})
 }
@@ -78,14 +79,18 @@ func (h *myPages) receiptOf(c *call, who premises.Citizen) (page.Receipt, error)
 		return page.Receipt{}, err
 	}
 	vi := text.VI
-	out := page.Receipt{Code: v.Alias, Portal: letter.HeadAt(v.Portal.Code, v.Submitted.Time(), h.offices.Office).Name, QR: qr}
+	out := page.Receipt{
+		Code: v.Alias, Portal: letter.HeadAt(v.Portal.Code, v.Submitted.Time(), h.offices.Office).Name, QR: qr,
+	}
 	sender := v.Applicant
 	if v.Filer != nil {
 		sender, out.Rows = v.Filer.Person, []page.Row{{Label: vi.T("counter.subject"), Value: v.Applicant.Name}}
 	}
 	out.Rows = append(out.Rows,
 		page.Row{Label: vi.T("label.procedure"), Value: v.Procedure.Name.VI},
-		page.Row{Label: vi.T("label.office"), Value: letter.HeadAt(v.Office.Code, v.Submitted.Time(), h.offices.Office).Name},
+		page.Row{
+			Label: vi.T("label.office"), Value: letter.HeadAt(v.Office.Code, v.Submitted.Time(), h.offices.Office).Name,
+		},
 		page.Row{Label: vi.T("label.submitted"), Value: vi.Time(v.Submitted.Time())},
 		page.Row{Label: vi.T("check.applicant"), Value: sender.Name},
 		page.Row{Label: vi.T("register.phone"), Value: sender.Phone})
@@ -131,7 +136,9 @@ func (h *myPages) dossiers(c *call, who premises.Citizen) error {
 			name = c.l.T("label.dossier") + " " + m.Code
 		}
 		name = withSubject(name, m.Subject, who)
-		f := page.Filed{Code: m.Code, Procedure: name, Holder: c.name(m.Holder), Tag: page.StateTag(c.l, m.Status), Due: m.Due}
+		f := page.Filed{
+			Code: m.Code, Procedure: name, Holder: c.name(m.Holder), Tag: page.StateTag(c.l, m.Status), Due: m.Due,
+		}
 		if m.Status == dossier.StatusSupplement {
 			f.DueLabel = c.l.T("ask.until")
 		}
@@ -156,7 +163,8 @@ func (h *myPages) dossier(c *call, who premises.Citizen) error {
 		code = v.Alias
 	}
 	out := page.Dossier{
-		Code: code, Procedure: c.in(v.Procedure.Name), Root: c.name(v.Office), Holder: c.name(v.Holder), Accepted: v.Code != "" && v.Code != v.Alias,
+		Code: code, Procedure: c.in(v.Procedure.Name), Root: c.name(v.Office), Holder: c.name(v.Holder),
+		Accepted:  v.Code != "" && v.Code != v.Alias,
 		Submitted: v.Submitted.Time(), AcceptedAt: v.Accepted.Time(), Standing: c.l.State(v.Status), Due: dueOf(c, v),
 		AsOf: v.AsOf, Fresh: v.Fresh, Steps: stepsOf(c, v), Groups: filedGroups(c, v),
 		Bill: billOf(c, v), Prints: myLetterLinks(c, code, v),
@@ -316,12 +324,17 @@ func stepsOf(c *call, v view.Dossier) []page.Step {
 			By: actorName(c.l, e.Actor, e.For),
 		}
 		if e.Kind == act.Refused {
-			return []page.Step{{Title: s.Title, Where: s.Where, State: page.StepBad, At: s.At, By: s.By, Label: c.l.State(dossier.StatusRefused).Label}}
+			return []page.Step{
+				{Title: s.Title, Where: s.Where, State: page.StepBad, At: s.At, By: s.By,
+					Label: c.l.State(dossier.StatusRefused).Label},
+			}
 		}
 		out = append(out, s)
 	}
 	if len(out) == 0 {
-		out = append(out, page.Step{Title: c.l.Act(act.Accepted), Where: c.name(v.Office), State: page.StepNow, Label: c.l.T("step.todo")})
+		out = append(out, page.Step{
+			Title: c.l.Act(act.Accepted), Where: c.name(v.Office), State: page.StepNow, Label: c.l.T("step.todo"),
+		})
 	}
 	for _, s := range v.Steps {
 		if s.State == sheet.StepSkipped {
@@ -348,13 +361,18 @@ func withTakings(c *call, out []page.Step, v view.Dossier) []page.Step {
 		if i < 0 {
 			i = len(out)
 		}
-		out = slices.Insert(out, i, page.Step{Title: c.l.Act(e.Kind), Where: c.name(e.Office), State: page.StepDone, At: e.At.Time()})
+		out = slices.Insert(out, i, page.Step{
+			Title: c.l.Act(e.Kind), Where: c.name(e.Office), State: page.StepDone, At: e.At.Time(),
+		})
 	}
 	return out
 }
 
 func stepOf(c *call, v view.Dossier, s sheet.Step) page.Step {
-	out := page.Step{Title: c.in(s.Step.Name), Where: c.name(s.Office), At: s.At.Time(), By: actorName(c.l, s.By, s.For), Note: s.Note, State: page.StepTodo}
+	out := page.Step{
+		Title: c.in(s.Step.Name), Where: c.name(s.Office), At: s.At.Time(), By: actorName(c.l, s.By, s.For),
+		Note: s.Note, State: page.StepTodo,
+	}
 	switch s.State {
 	case sheet.StepDone:
 		out.State = page.StepDone

@@ -14,13 +14,16 @@ func (heirs) Formerly(code directory.OfficeCode) []directory.Office {
 	if code != "H32.22333" {
 		return nil
 	}
-	return []directory.Office{{Code: "H32.22327", Names: []directory.Named{{Text: directory.Text{VI: "UBND phường Vĩnh Hòa"}}}}}
+	return []directory.Office{
+		{Code: "H32.22327", Names: []directory.Named{{Text: directory.Text{VI: "UBND phường Vĩnh Hòa"}}}},
+	}
 }
 
 func TestOldNamesAndThoseOfPredecessorsFindAnOffice(t *testing.T) {
 	o := directory.Office{Code: "H32.22333", Names: []directory.Named{
 		{Text: directory.Text{VI: "UBND phường Vĩnh Phước"}, Valid: directory.Period{To: "2025-06-30"}},
-		{Text: directory.Text{VI: "UBND phường Bắc Nha Trang"}, Valid: directory.Period{From: "2025-07-01"}, Place: directory.Text{VI: "phường Bắc Nha Trang"}},
+		{Text: directory.Text{VI: "UBND phường Bắc Nha Trang"}, Valid: directory.Period{From: "2025-07-01"},
+			Place: directory.Text{VI: "phường Bắc Nha Trang"}},
 	}}
 	start := &startPages{offices: heirs{}}
 	all := []directory.Office{o, {Code: "H32.1", Names: []directory.Named{{Text: directory.Text{VI: "UBND xã Diên An"}}}}}

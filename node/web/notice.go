@@ -24,8 +24,10 @@ var notices = []string{
 	"draft_saved", "proposed", "draft_back", "template",
 	"ask_password", "sign_out_here", "recovered", "contact", "proved", "passkey", "passkey_gone", "tool_gone",
 	"welcome", "in_store", "sign_out", "drop", "saved", "attached", "detached",
-	"profile", "login", "password", "reset", "factor_add", "factor_gone", "ended", "ended_all", "delegated", "undelegated", "granted", "ungranted",
-	"disabled", "enabled", "failures", "recovery", "code_issued", "retry", "keep", "hand_over", "stick_taken", "stick_known",
+	"profile", "login", "password", "reset", "factor_add", "factor_gone", "ended", "ended_all", "delegated",
+	"undelegated", "granted", "ungranted",
+	"disabled", "enabled", "failures", "recovery", "code_issued", "retry", "keep", "hand_over", "stick_taken",
+	"stick_known",
 	"mandate_given", "mandate_taken", "mandate_ended", "reused",
 	"supplemented", "withdrawn", "account", "rated",
 }
@@ -39,7 +41,9 @@ func noticeFor(uri, done string) string { return done + "." + digest.Of([]byte(u
 
 // tell has the next page at an address say what was done; nothing to say takes the notice back.
 func (c *call) tell(uri, done string) {
-	k := &http.Cookie{Name: noticeCookie, Path: "/", MaxAge: -1, HttpOnly: true, SameSite: http.SameSiteLaxMode, Secure: c.r.TLS != nil}
+	k := &http.Cookie{
+		Name: noticeCookie, Path: "/", MaxAge: -1, HttpOnly: true, SameSite: http.SameSiteLaxMode, Secure: c.r.TLS != nil,
+	}
 	if done != "" {
 		k.Value, k.MaxAge = noticeFor(uri, done), noticeLife
 	}

@@ -33,7 +33,8 @@ type officeTerm struct {
 }
 
 var officeTerms = []officeTerm{
-	{"month", report.Month, 0}, {"last-month", report.Month, 1}, {"quarter", report.Quarter, 0}, {"last-quarter", report.Quarter, 1},
+	{"month", report.Month, 0}, {"last-month", report.Month, 1}, {"quarter", report.Quarter, 0},
+	{"last-quarter", report.Quarter, 1},
 	{"year", report.Year, 0}, {"last-year", report.Year, 1},
 }
 
@@ -47,9 +48,15 @@ type officeColumn struct {
 
 func officeColumns() []officeColumn {
 	cell := func(name, label string, x report.Cell) officeColumn {
-		return officeColumn{name, label, func(c *call, n report.Count) string { return c.l.Number(int64(n[x])) }, func(n report.Count) int { return n[x] }}
+		return officeColumn{name, label, func(c *call, n report.Count) string { return c.l.Number(int64(n[x])) },
+			func(n report.Count) int {
+				return n[x]
+			}}
 	}
-	timely := officeColumn{"timely", "offices.timely", func(c *call, n report.Count) string { return c.l.Share(n[report.Timely], n[report.Settled]) }, func(n report.Count) int {
+	timely := officeColumn{"timely", "offices.timely", func(c *call,
+		n report.Count) string {
+		return c.l.Share(n[report.Timely], n[report.Settled])
+	}, func(n report.Count) int {
 		return n[report.Timely] * 1_000_000 / max(1, n[report.Settled])
 	}}
 	return []officeColumn{

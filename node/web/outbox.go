@@ -107,10 +107,12 @@ func (op *outboxPages) parcelOf(c *call, s view.Sending) page.Parcel {
 		To: c.name(s.To), What: parcelWords(c.l, s.Kind), Code: s.Code, Since: s.Since, Last: s.Tried,
 		Tries: s.Attempts, Why: undelivered(c.l, s.Reason),
 		Raised: s.Raised, Within: s.Within, Done: s.Done, Bytes: s.Bytes, Office: string(s.To.Code),
-		Keep: c.base() + "/desk/outbox/" + s.Parcel.String() + "/keep", Stick: c.base() + "/desk/outbox/stick?" + url.Values{"to": {string(s.To.Code)}}.Encode(),
+		Keep:  c.base() + "/desk/outbox/" + s.Parcel.String() + "/keep",
+		Stick: c.base() + "/desk/outbox/stick?" + url.Values{"to": {string(s.To.Code)}}.Encode(),
 	}
 	switch {
-	case s.Sending && (!op.line.Line() || op.reached() == 0): // an attempt that still waits for an answer which cannot come
+	case s.Sending && (!op.line.Line() || op.reached() == 0):
+		// an attempt that still waits for an answer which cannot come
 		p.Next = c.l.T("outbox.no_line")
 	case s.Sending:
 		p.Next = c.l.T("outbox.sending")
@@ -200,8 +202,10 @@ func stickFault(l text.Lang, err error) string {
 		key string
 	}{
 		{unsent.ErrGone, "fault.file_gone"},
-		{bundle.ErrNotBundle, "fault.stick_not"}, {bundle.ErrForeign, "fault.stick_foreign"}, {bundle.ErrNewer, "fault.stick_newer"},
-		{replication.ErrTooNew, "fault.stick_newer"}, {bundle.ErrTruncated, "fault.stick_damaged"}, {bundle.ErrDamaged, "fault.stick_damaged"},
+		{bundle.ErrNotBundle, "fault.stick_not"}, {bundle.ErrForeign, "fault.stick_foreign"},
+		{bundle.ErrNewer, "fault.stick_newer"},
+		{replication.ErrTooNew, "fault.stick_newer"}, {bundle.ErrTruncated, "fault.stick_damaged"},
+		{bundle.ErrDamaged, "fault.stick_damaged"},
 		{replication.ErrMalformed, "fault.stick_damaged"},
 	} {
 		if errors.Is(err, f.err) {

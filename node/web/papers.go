@@ -90,7 +90,9 @@ func (h *paperPages) attach(c *call, who premises.Citizen) error {
 
 // attachFile saves one file, or words why not. A repeat of the same form with the same file is answered like the
 // first.
-func (h *paperPages) attachFile(c *call, who premises.Citizen, once string, f *uploadReader) (fault string, err error) {
+func (h *paperPages) attachFile(
+	c *call, who premises.Citizen, once string, f *uploadReader,
+) (fault string, err error) {
 	ctx, id := c.r.Context(), c.r.PathValue("id")
 	key := strings.Join([]string{"attach", string(who.ID), id, once, f.slot(), f.Name}, "/")
 	for _, x := range c.parts.files {

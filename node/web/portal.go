@@ -98,7 +98,8 @@ func (h *portalPages) procedure(c *call) error {
 		Back: cameFrom(c, "/search", "/life/"),
 		Code: p.Code, Name: c.in(p.Name), Where: h.decides(c, p), Limit: p.Limit, Today: h.ifToday(c, p.Limit),
 		Who:        subjectWords(c.l, p.Subjects),
-		Conditions: c.in(p.Conditions), Result: c.in(p.Result), Legal: p.LegalBasis, Version: p.Version, Decision: p.Decision, From: p.Valid.From,
+		Conditions: c.in(p.Conditions), Result: c.in(p.Result), Legal: p.LegalBasis, Version: p.Version,
+		Decision: p.Decision, From: p.Valid.From,
 		Papers: paperList(c, p.Requirements),
 	}
 	if ends {

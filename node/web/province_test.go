@@ -84,7 +84,8 @@ func newProvince(t *testing.T) *province {
 		Book: replicationtest.NewBook(), t: t, nodes: map[directory.OfficeCode]*node{},
 		now:      time.Date(2026, 11, 25, 9, 0, 0, 0, directory.Zone),
 		accounts: map[string]directory.Account{}, tracks: map[string]directory.Track{}, cut: map[directory.OfficeCode]bool{},
-		months: map[directory.OfficeCode][]directory.MonthFigures{}, resets: map[string]string{}, gone: map[directory.OfficeCode]bool{}, full: map[directory.OfficeCode]bool{},
+		months: map[directory.OfficeCode][]directory.MonthFigures{}, resets: map[string]string{},
+		gone: map[directory.OfficeCode]bool{}, full: map[directory.OfficeCode]bool{},
 	}
 	for _, c := range []directory.OfficeCode{commune, district, island} {
 		id, err := identity.Generate()
@@ -99,7 +100,9 @@ func newProvince(t *testing.T) *province {
 
 func (p *province) open(c directory.OfficeCode, id *identity.Private) *node {
 	t, dir := p.t, p.t.TempDir()
-	st, err := store.Open(filepath.Join(dir, "store"), store.Options{Free: func(string) (uint64, error) { return p.room(c), nil }})
+	st, err := store.Open(filepath.Join(dir, "store"), store.Options{Free: func(string) (uint64, error) {
+		return p.room(c), nil
+	}})
 	must(t, err)
 	bl, err := blob.Open(filepath.Join(dir, "blob"))
 	must(t, err)
@@ -111,7 +114,8 @@ func (p *province) open(c directory.OfficeCode, id *identity.Private) *node {
 	n.Office = office.New(office.Config{
 		Code: c, Identity: id, Store: st, Blobs: bl, Spool: sp, Directory: p, Catalogue: p,
 		Calls: office.Calls{People: servers, Tracks: a, Reports: a, Numbers: a}, Peers: peers{p, c}, Province: p,
-		Passwords: session.NewPasswords(2), Now: p.clock, Log: slog.New(slog.NewTextHandler(&p.log, &slog.HandlerOptions{Level: slog.LevelDebug})),
+		Passwords: session.NewPasswords(2), Now: p.clock,
+		Log: slog.New(slog.NewTextHandler(&p.log, &slog.HandlerOptions{Level: slog.LevelDebug})),
 	})
 	persons := officetest.Persons{
 		Tables: &p.persons, From: c, Now: p.clock, Line: func() error { return a.locked(func() error { return nil }) },
@@ -213,7 +217,10 @@ func (p *province) setLine(c directory.OfficeCode, up bool) {
 func (p *province) staff(login string, c directory.OfficeCode) {
 	v, err := session.NewPasswords(1).Hash(p.t.Context(), password)
 	must(p.t, err)
-	a := directory.Account{ID: directory.AccountID("id-" + login), Login: login, Kind: directory.Staff, Name: "Cán bộ " + login, Verifier: v, Version: 1}
+	a := directory.Account{
+		ID: directory.AccountID("id-" + login), Login: login, Kind: directory.Staff, Name: "Cán bộ " + login,
+		Verifier: v, Version: 1,
+	}
 	for _, r := range []directory.Role{directory.DeskOfficer, directory.Specialist, directory.Signatory} {
 		a.Grants = append(a.Grants, directory.Grant{Office: c, Role: r})
 	}
@@ -240,7 +247,10 @@ func (n *node) Line() bool { return n.p.line(n.code) == nil }
 func (n *node) Reach() (up, known int) { return 2, 2 }
 
 func (n *node) Bundle([]string) (string, func(io.Writer) error, error) {
-	return "motcua-" + string(n.code) + ".bundle", func(w io.Writer) error { _, err := io.WriteString(w, "MOTCUA BUNDLE"); return err }, nil
+	return "motcua-" + string(n.code) + ".bundle", func(w io.Writer) error {
+		_, err := io.WriteString(w, "MOTCUA BUNDLE")
+		return err
+	}, nil
 }
 
 func (n *node) Revoked() bool {

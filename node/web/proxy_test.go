@@ -83,7 +83,8 @@ func TestBehindAProxy(t *testing.T) {
 	slow, _ := signIn("203.0.113.7", password)
 	slow.says("Quá nhiều lần thử")
 	_, way := signIn("203.0.113.8", password)
-	if len(way.cookies) != 2 || !strings.HasPrefix(way.cookies[1].Value, "failures.") || way.cookies[0].Value == "" || !way.cookies[0].Secure {
+	if len(way.cookies) != 2 || !strings.HasPrefix(way.cookies[1].Value, "failures.") || way.cookies[0].Value == "" ||
+		!way.cookies[0].Secure {
 		t.Errorf("from another address: %v", way.cookies)
 	}
 }

@@ -33,7 +33,8 @@ var complaints = []struct {
 	name, words string
 	what        peer.Complaint
 }{
-	{"late", "rate.late", peer.TooLate}, {"visits", "rate.visits", peer.TooManyVisits}, {"papers", "rate.papers", peer.UnlistedPapers},
+	{"late", "rate.late", peer.TooLate}, {"visits", "rate.visits", peer.TooManyVisits},
+	{"papers", "rate.papers", peer.UnlistedPapers},
 	{"unkind", "rate.unkind", peer.Unkind}, {"money", "rate.money", peer.UnlistedMoney},
 }
 
@@ -47,7 +48,9 @@ func askOpinion(c *call, v url.Values, faults []page.Problem) error {
 	grade := page.Field{Name: "grade", Label: c.l.T("rate.grade"), Kind: page.RadioField}
 	for _, g := range []peer.Grade{peer.VerySatisfied, peer.Satisfied, peer.Dissatisfied} {
 		n := strconv.Itoa(int(g))
-		grade.Options = append(grade.Options, page.Option{Value: n, Label: c.l.T("rate.grade_" + n), Chosen: v.Get("grade") == n})
+		grade.Options = append(grade.Options, page.Option{
+			Value: n, Label: c.l.T("rate.grade_" + n), Chosen: v.Get("grade") == n,
+		})
 	}
 	fields := append([]page.Field{grade}, page.TrackFields(c.l, v.Get("code"), v.Get("last"))...)
 	for i, x := range complaints {
@@ -58,7 +61,8 @@ func askOpinion(c *call, v url.Values, faults []page.Problem) error {
 		fields = append(fields, f)
 	}
 	fields = append(fields, opinionField(c.l, v))
-	return c.askForm(page.Ask{Heading: c.l.T("rate.title"), Text: c.l.T("rate.lead"), Button: c.l.T("rate.do"), Action: c.base() + "/rate", Fields: fields}, faults)
+	return c.askForm(page.Ask{Heading: c.l.T("rate.title"), Text: c.l.T("rate.lead"), Button: c.l.T("rate.do"),
+		Action: c.base() + "/rate", Fields: fields}, faults)
 }
 
 func opinionField(l text.Lang, v url.Values) page.Field {

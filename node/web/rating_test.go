@@ -27,16 +27,19 @@ func TestAnApplicantIsHeard(t *testing.T) {
 	who.get("/vi/rate?code="+alias).fill("/rate", "last", last, "grade", "1").says("chưa kết thúc")
 	xa.get("/vi/desk/submissions/"+alias).fill("/refuse", "reason", "Không thuộc thẩm quyền")
 	p.carry()
-	who.get("/vi/track").fill("/track", "code", alias, "last", last).fill("/rate", "begin", "1").sees("Ông/bà có hài lòng không?")
+	who.get("/vi/track").fill("/track", "code", alias, "last", last).fill("/rate", "begin",
+		"1").sees("Ông/bà có hài lòng không?")
 	who.fill("/rate").says("Chọn một mức hài lòng")
 	who.fill("/rate", "last", "0000", "grade", "3").says("Không có hồ sơ nào khớp")
 	who.fill("/rate", "last", last, "grade", "3", "late", "true", "words", "Phải chờ lâu").sees("Đã gửi đánh giá")
 	hai.get("/vi/dossiers").link("/dossiers/").link("/rate?code=").sees("Gửi đánh giá")
 	lead := p.nodes[commune].officer(t, "ct")
-	lead.get("/vi/desk").link("/desk/opinions").sees("Đánh giá của người dân", "Không hài lòng 1 (100 %)", "Trả kết quả chậm", "Phải chờ lâu")
+	lead.get("/vi/desk").link("/desk/opinions").sees("Đánh giá của người dân", "Không hài lòng 1 (100 %)",
+		"Trả kết quả chậm", "Phải chờ lâu")
 	xa.get("/vi/desk/opinions").stuck(http.StatusForbidden)
 	p.setLine(island, false)
-	who.get("/vi/rate?code="+alias).fill("/rate", "last", last, "grade", "3", "words", "Xin xem lại").says("Chưa gửi được đánh giá", "Xin xem lại")
+	who.get("/vi/rate?code="+alias).fill("/rate", "last", last, "grade", "3", "words",
+		"Xin xem lại").says("Chưa gửi được đánh giá", "Xin xem lại")
 	p.setLine(island, true)
 	p.later(5 * 24 * time.Hour)
 	who.get("/vi/rate?code="+alias).fill("/rate", "last", last, "grade", "1")

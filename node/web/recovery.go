@@ -15,7 +15,10 @@ func askRemove(c *call, a directory.Account, faults []page.Problem) error {
 		if f.ID != c.r.PathValue("factor") {
 			continue
 		}
-		p := page.Ask{Heading: c.l.T("remove.title"), Text: c.l.T("remove.text", f.Label), Button: c.l.T("remove.do"), Danger: true, Back: c.base() + "/desk/account"}
+		p := page.Ask{
+			Heading: c.l.T("remove.title"), Text: c.l.T("remove.text", f.Label), Button: c.l.T("remove.do"),
+			Danger: true, Back: c.base() + "/desk/account",
+		}
 		if len(a.Factors) == 1 {
 			p.Warning = c.l.T("remove.last")
 		}
@@ -46,7 +49,8 @@ func askRecovery(c *call, a directory.Account, faults []page.Problem) error {
 		return c.see("/desk/account")
 	}
 	return c.askForm(page.Ask{
-		Heading: c.l.T("codes.title"), Text: c.l.T("codes.text"), Warning: c.l.T("codes.new_text"), Button: c.l.T("codes.new_do"), Back: c.base() + "/desk/account",
+		Heading: c.l.T("codes.title"), Text: c.l.T("codes.text"), Warning: c.l.T("codes.new_text"),
+		Button: c.l.T("codes.new_do"), Back: c.base() + "/desk/account",
 	}, faults)
 }
 

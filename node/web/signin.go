@@ -218,7 +218,8 @@ func (h *signInPages) registerDo(c *call) error {
 	in, faults := typedRegistration(c.l, v)
 	again := func() error {
 		return c.show(page.Register{
-			Form: page.Form{Once: newOnce(), Problems: faults}, Next: c.next(v.Get("next")), Fields: page.Beside(page.RegisterFields(c.l, typedAll(v)), faults),
+			Form: page.Form{Once: newOnce(), Problems: faults}, Next: c.next(v.Get("next")),
+			Fields: page.Beside(page.RegisterFields(c.l, typedAll(v)), faults),
 		})
 	}
 	if len(faults) == 0 && h.limiter.Join(c.address()) > 0 {

@@ -173,7 +173,8 @@ func (h *staffPages) showMemberAct(
 	case "delegate":
 		return h.delegatePages.askDelegate(c, x, v, faults)
 	case "disable":
-		p.Heading, p.Button, p.Danger, p.Warning, p.Fields = c.l.T("staff.disable"), c.l.T("staff.disable_do"), true, c.l.T("staff.disable_text"), []page.Field{why}
+		p.Heading, p.Button, p.Danger, p.Warning, p.Fields = c.l.T("staff.disable"), c.l.T("staff.disable_do"), true,
+			c.l.T("staff.disable_text"), []page.Field{why}
 	case "enable":
 		p.Heading, p.Button, p.Fields = c.l.T("staff.enable"), c.l.T("staff.enable_do"), []page.Field{why}
 	case "reset":
@@ -279,7 +280,8 @@ func typedPeriod(l text.Lang, v url.Values, both bool) (p directory.Period, faul
 		day, bad := typedDay(l, v, d.name)
 		*d.at, faults = day, append(faults, bad...)
 	}
-	if len(faults) == 0 && p.To != "" && p.From != "" && (p.To < p.From || both && p.To.Time().Sub(p.From.Time()) >= directory.MaxDelegated*24*time.Hour) {
+	if len(faults) == 0 && p.To != "" && p.From != "" &&
+		(p.To < p.From || both && p.To.Time().Sub(p.From.Time()) >= directory.MaxDelegated*24*time.Hour) {
 		faults = append(faults, page.Problem{Field: "until", Text: l.T("fault.date_order")})
 	}
 	return p, faults
@@ -357,7 +359,8 @@ func (h *staffPages) showReset(c *call, a directory.Account, of string) error {
 
 func askCitizenReset(c *call, login string, faults []page.Problem) error {
 	return c.askForm(page.Ask{
-		Heading: c.l.T("staff.citizen_reset"), Text: c.l.T("reset.citizen"), Button: c.l.T("reset.issue_do"), Back: c.base() + "/desk/staff",
+		Heading: c.l.T("staff.citizen_reset"), Text: c.l.T("reset.citizen"), Button: c.l.T("reset.issue_do"),
+		Back:   c.base() + "/desk/staff",
 		Fields: []page.Field{*page.Named(page.SignInFields(c.l, login), "login")},
 	}, faults)
 }

@@ -65,7 +65,9 @@ func (h *startPages) showStart(c *call, who premises.Citizen, whom string, fault
 			hint = c.in(cmp.Or(up.PlaceOn(c.date()), up.NameOn(c.date())))
 		}
 		chosen := len(found) == 1 || len(here) == 1 && o.Code == here[0]
-		out.Offices.Options = append(out.Offices.Options, page.Option{Value: string(o.Code), Label: c.in(o.NameOn(c.date())), Hint: hint, Chosen: chosen})
+		out.Offices.Options = append(out.Offices.Options, page.Option{
+			Value: string(o.Code), Label: c.in(o.NameOn(c.date())), Hint: hint, Chosen: chosen,
+		})
 	}
 	out.Offices = out.Offices.With(faults)
 	return c.show(out)

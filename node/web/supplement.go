@@ -112,7 +112,9 @@ func askFields(x *actCall) []page.Field {
 	}
 	if f, err := form.Compile(v.Procedure.Form); err == nil {
 		for _, r := range f.Show(v.Answers) {
-			answers = append(answers, page.Field{Name: "answer-" + r.ID, Label: c.in(r.Label), Hint: c.l.T("ask.stated", orDash(c.in(r.Value)))})
+			answers = append(answers, page.Field{
+				Name: "answer-" + r.ID, Label: c.in(r.Label), Hint: c.l.T("ask.stated", orDash(c.in(r.Value))),
+			})
 		}
 	}
 	typedOr := func(name string) string {
@@ -211,7 +213,9 @@ func completeFields(x *actCall) (out []page.Field) {
 	}
 	for i, it := range wantedItems(c, v.Procedure, v.Ask.Wants) {
 		if w := v.Ask.Wants[i]; w.Field == "" {
-			files = append(files, page.Field{Name: "file-" + view.Slot(i, w), Label: it.Name, Hint: it.Reason, Kind: page.FileField, Optional: true})
+			files = append(files, page.Field{
+				Name: "file-" + view.Slot(i, w), Label: it.Name, Hint: it.Reason, Kind: page.FileField, Optional: true,
+			})
 		}
 	}
 	if len(v.Ask.Wants) > 1 {
@@ -238,7 +242,9 @@ func causeFields(x *actCall) []page.Field {
 			continue
 		}
 		n := strconv.Itoa(int(k))
-		f.Options = append(f.Options, page.Option{Value: n, Label: text.Upper(c.l.T("act.cause_" + n)), Chosen: in.Get("cause") == n})
+		f.Options = append(f.Options, page.Option{
+			Value: n, Label: text.Upper(c.l.T("act.cause_" + n)), Chosen: in.Get("cause") == n,
+		})
 	}
 	return []page.Field{f}
 }

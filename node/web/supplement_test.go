@@ -29,12 +29,14 @@ func TestMoreIsAskedThroughThePages(t *testing.T) {
 	xa.get("/vi/desk/submissions/" + alias).sees("Chưa đủ để tiếp nhận?").link("/ask")
 	xa.fill("/ask").says("Chọn ít nhất một nội dung cần bổ sung")
 	xa.fill("/ask", "title-0", "Bản vẽ").says("Nhập lý do")
-	xa.fill("/ask", wantPaper(t, xa, "/ask"), "Thiếu chữ ký của người khai", "title-0", "Giấy chứng tử", "other-0", "Chưa nộp").sees("Đã gửi yêu cầu bổ sung", "Thiếu chữ ký", "Đang chờ người nộp bổ sung")
+	xa.fill("/ask", wantPaper(t, xa, "/ask"), "Thiếu chữ ký của người khai", "title-0", "Giấy chứng tử", "other-0",
+		"Chưa nộp").sees("Đã gửi yêu cầu bổ sung", "Thiếu chữ ký", "Đang chờ người nộp bổ sung")
 	xa.link("/letters/").sees("Phiếu yêu cầu bổ sung, hoàn thiện hồ sơ", "Thiếu chữ ký của người khai", "Giấy chứng tử")
 	xa.get("/vi/desk").sees("Chờ người nộp bổ sung")
 	p.carry()
 
-	hai.get("/vi/dossiers").sees("Cần bổ sung hồ sơ", "Bổ sung trước").link("/dossiers/"+alias).sees("Thiếu chữ ký của người khai", "Giấy chứng tử")
+	hai.get("/vi/dossiers").sees("Cần bổ sung hồ sơ",
+		"Bổ sung trước").link("/dossiers/"+alias).sees("Thiếu chữ ký của người khai", "Giấy chứng tử")
 	hai.fill("/reply").sees("Bổ sung hồ sơ", "Cho hồ sơ "+alias).link("/papers").sees("Thiếu chữ ký")
 	hai.attach(hai.forms[uploadForm(hai)], "to khai moi.pdf", pdf).sees("to khai moi.pdf")
 	hai.fill("/papers", "continue", "true").sees("Chưa bổ sung: Giấy chứng tử")
@@ -47,7 +49,8 @@ func TestMoreIsAskedThroughThePages(t *testing.T) {
 	hai.fill("/submit").says("Chưa có nội dung nào được bổ sung").fill("/submit", "why", "Xã chưa cấp").sees("Đã gửi")
 	p.carry()
 	xa.get("/vi/desk").sees("Đã bổ sung, chờ tiếp nhận")
-	xa.get("/vi/desk/submissions/"+alias).sees("to khai moi.pdf", "bổ sung lúc").fill("/accept").sees("H32.22327-261125-0001")
+	xa.get("/vi/desk/submissions/"+alias).sees("to khai moi.pdf",
+		"bổ sung lúc").fill("/accept").sees("H32.22327-261125-0001")
 	dossier := xa.path
 
 	xa.link("/ask").fill("/ask", "title-0", "Giấy chứng tử", "other-0", "Vẫn thiếu").sees("Thời hạn giải quyết tạm dừng")
@@ -55,10 +58,13 @@ func TestMoreIsAskedThroughThePages(t *testing.T) {
 	xa.attach(xa.form("/complete"), "", nil).says("Chưa có nội dung nào được bổ sung")
 	xa.attach(xa.form("/complete"), "scan.pdf", pdf).sees("Đã ghi nhận bổ sung", "Giấy chứng tử.pdf")
 	xa.link("/extend").fill("/extend", "until", "25/12/2026").says("Nhập lý do")
-	xa.fill("/extend", "until", "25/12/2026", "reason", "Chờ xác minh").sees("Đã hẹn lại ngày trả kết quả", "25/12/2026 17:00")
-	xa.link("/letters/"+strings.TrimPrefix(dossier, "/vi/desk/dossiers/")+"/extend").sees("Phiếu xin lỗi", "Chờ xác minh", "17 giờ 00 phút, ngày 25/12/2026")
+	xa.fill("/extend", "until", "25/12/2026", "reason", "Chờ xác minh").sees("Đã hẹn lại ngày trả kết quả",
+		"25/12/2026 17:00")
+	xa.link("/letters/"+strings.TrimPrefix(dossier, "/vi/desk/dossiers/")+"/extend").sees("Phiếu xin lỗi",
+		"Chờ xác minh", "17 giờ 00 phút, ngày 25/12/2026")
 	p.carry()
-	hai.get("/vi/dossiers").link("/dossiers/H32").sees("Ngày 25/11/2026, cơ quan hẹn lại hạn trả", "Chờ xác minh", "Giấy chứng tử.pdf")
+	hai.get("/vi/dossiers").link("/dossiers/H32").sees("Ngày 25/11/2026, cơ quan hẹn lại hạn trả", "Chờ xác minh",
+		"Giấy chứng tử.pdf")
 }
 
 // TestAnApplicantWithdrawsThroughThePages: nobody needs to go there for it.
@@ -75,7 +81,8 @@ func TestAnApplicantWithdrawsThroughThePages(t *testing.T) {
 	if strings.Contains(hai.body, alias+"/withdraw") {
 		t.Error("it can be withdrawn again")
 	}
-	p.nodes[commune].officer(t, "xa").get("/vi/desk/list?view=all").link("/desk/dossiers/").sees("người nộp rút hồ sơ", "Nộp nhầm nơi")
+	p.nodes[commune].officer(t, "xa").get("/vi/desk/list?view=all").link("/desk/dossiers/").sees("người nộp rút hồ sơ",
+		"Nộp nhầm nơi")
 }
 
 // TestADistrictSendsBackThroughThePages: what it misses stands first at the commune's desk, with the act that asks for
@@ -92,13 +99,15 @@ func TestADistrictSendsBackThroughThePages(t *testing.T) {
 	xa.link("/step").fill("/step").link("/forward").fill("/forward")
 	p.carry()
 	huyen.get("/vi/desk").link("/desk/dossiers/").link("/receive").fill("/receive").link("/send_back")
-	huyen.fill("/send_back", "title-0", "Sổ hộ khẩu", "other-0", "Để đối chiếu").sees("Đã trả lại cơ quan tiếp nhận hồ sơ", "Trả lại để yêu cầu bổ sung")
+	huyen.fill("/send_back", "title-0", "Sổ hộ khẩu", "other-0",
+		"Để đối chiếu").sees("Đã trả lại cơ quan tiếp nhận hồ sơ", "Trả lại để yêu cầu bổ sung")
 	p.carry()
 	xa.get(dossier).sees("đề nghị yêu cầu người nộp bổ sung", "Để đối chiếu", "Nhận lại hồ sơ để yêu cầu bổ sung")
 	if ask, on := strings.Index(xa.body, "/ask\""), strings.Index(xa.body, "/forward\""); ask < 0 || on < ask {
 		t.Errorf("the act that the district waits for does not come first: %d, %d", ask, on)
 	}
-	if f := xa.link("/ask").form("/ask"); f.values.Get("title-0") != "Sổ hộ khẩu" || f.values.Get("other-0") != "Để đối chiếu" {
+	if f := xa.link("/ask").form("/ask"); f.values.Get("title-0") != "Sổ hộ khẩu" ||
+		f.values.Get("other-0") != "Để đối chiếu" {
 		t.Errorf("what the district misses is to be typed again: %v", f.values)
 	}
 }

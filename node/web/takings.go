@@ -146,7 +146,8 @@ func (h *takingsPages) takingsTable(c *call, a directory.Account) error {
 		return err
 	}
 	var head []string
-	for _, key := range []string{"takings.at", "fee.series", "fee.number", "takings.sum", "fee.means", "col.code", "col.applicant", "col.procedure", "takings.by", "takings.note"} {
+	for _, key := range []string{"takings.at", "fee.series", "fee.number", "takings.sum", "fee.means", "col.code",
+		"col.applicant", "col.procedure", "takings.by", "takings.note"} {
 		head = append(head, c.l.T(key))
 	}
 	var rows [][]any
@@ -155,7 +156,9 @@ func (h *takingsPages) takingsTable(c *call, a directory.Account) error {
 	}
 	for _, t := range lines {
 		x := takingRow(c, t)
-		rows = append(rows, []any{c.l.Time(t.At), t.Series, t.Number, t.Sum, x.Means, t.Code, t.Applicant, c.in(t.Procedure), t.By, x.Back})
+		rows = append(rows, []any{
+			c.l.Time(t.At), t.Series, t.Number, t.Sum, x.Means, t.Code, t.Applicant, c.in(t.Procedure), t.By, x.Back,
+		})
 	}
 	b, err := sheet.Table(c.l.T("takings.sheet"), head, []float64{18, 14, 12, 16, 14, 26, 30, 50, 24, 40}, rows)
 	if err != nil {

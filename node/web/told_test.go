@@ -40,7 +40,8 @@ func TestTheDeskSeesWhoWasNotTold(t *testing.T) {
 	if to := <-asked; to != "hai@nham.vn" {
 		t.Errorf("written to %q", to)
 	}
-	for deadline := time.Now().Add(time.Minute); !strings.Contains(xa.get("/vi/desk/submissions/"+alias).text(), "không đến được hai@nham.vn"); {
+	for deadline := time.Now().Add(time.Minute); !strings.Contains(xa.get("/vi/desk/submissions/"+alias).text(),
+		"không đến được hai@nham.vn"); {
 		if time.Now().After(deadline) {
 			t.Fatalf("the desk sees nothing: %s", xa.text())
 		}

@@ -67,7 +67,9 @@ func (h *trackPages) trackDo(c *call) error {
 		}
 	}
 	if len(faults) > 0 {
-		return c.show(page.Track{Form: page.Form{Once: newOnce(), Problems: faults}, Fields: page.Beside(page.TrackFields(c.l, code, last), faults)})
+		return c.show(page.Track{
+			Form: page.Form{Once: newOnce(), Problems: faults}, Fields: page.Beside(page.TrackFields(c.l, code, last), faults),
+		})
 	}
 	if v.Has("calendar") {
 		return sendCalendar(c, t, h.lookup)

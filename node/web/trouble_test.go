@@ -72,7 +72,8 @@ func TestFullDisk(t *testing.T) {
 	start := hai.get("/vi/procedures/" + funeral + "/start").form("/start")
 	step := xa.get(at + "/step").form("/step")
 	p.setFull(commune, true)
-	xa.send(step, "", nil, "note", "x").stuck(http.StatusInsufficientStorage, "đã đầy đĩa", "chưa được lưu", "Báo cho cơ quan")
+	xa.send(step, "", nil, "note", "x").stuck(http.StatusInsufficientStorage, "đã đầy đĩa", "chưa được lưu",
+		"Báo cho cơ quan")
 	hai.send(start, "", nil, "office", string(commune)).stuck(http.StatusInsufficientStorage, "đã đầy đĩa")
 	p.staff("ba", commune)
 	ba := p.nodes[commune].officer(t, "ba").get(at).sees("Nguyễn Văn Hải", "chỉ đăng nhập và xem được")
@@ -97,7 +98,8 @@ func TestALostPaperIsExplained(t *testing.T) {
 		t.Fatalf("%d files lost: %v", n, err)
 	}
 	words := []string{"Chưa mở được tệp này", "đang tìm bản nguyên vẹn", "Thử lại sau vài phút"}
-	xa.get(xa.path).sees("Bị hỏng hoặc mất trên máy của cơ quan").link("/files/").stuck(http.StatusServiceUnavailable, words...)
+	xa.get(xa.path).sees("Bị hỏng hoặc mất trên máy của cơ quan").link("/files/").stuck(http.StatusServiceUnavailable,
+		words...)
 	hai := p.nodes[commune].browser(t).get("/vi/sign-in").fill("/sign-in", "login", "hai", "password", password)
 	hai.get("/vi/dossiers/"+code).link("/files/").stuck(http.StatusServiceUnavailable, words...)
 	p.carry()
@@ -138,7 +140,8 @@ func TestOfficeWithoutANode(t *testing.T) {
 		}
 	}
 	xa.get(at+"/forward").stuck(http.StatusConflict, "chưa có máy chủ", "Chuyển bằng giấy")
-	xa.send(forward, "", nil).stuck(http.StatusConflict, "Ủy ban nhân dân", "chưa có máy chủ").link(at).sees("Nguyễn Văn Hải")
+	xa.send(forward, "", nil).stuck(http.StatusConflict, "Ủy ban nhân dân",
+		"chưa có máy chủ").link(at).sees("Nguyễn Văn Hải")
 	p.leave(commune)
 	hai.get(draft+"/check").fill("/submit").stuck(http.StatusConflict, "chưa có máy chủ", "Bản nháp vẫn được giữ")
 	hai.get(draft + "/check").sees("Kiểm tra trước khi nộp")
@@ -198,7 +201,8 @@ func TestARequestIsNotExplainedByItsDossier(t *testing.T) {
 func TestNoticesAreEarned(t *testing.T) {
 	p := newProvince(t)
 	xa, _ := accepted(t, p)
-	if at := xa.says("Đã tiếp nhận hồ sơ. In giấy").path; strings.Contains(xa.get(at).text(), "Đã tiếp nhận hồ sơ. In giấy") {
+	if at := xa.says("Đã tiếp nhận hồ sơ. In giấy").path; strings.Contains(xa.get(at).text(),
+		"Đã tiếp nhận hồ sơ. In giấy") {
 		t.Error("said again")
 	}
 	for _, path := range []string{"/vi/desk?done=accept", "/vi/?done=welcome"} {

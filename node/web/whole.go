@@ -68,7 +68,9 @@ func (h *wholePages) deskWhole(c *call, a directory.Account) error {
 
 // whole sends the evidence with the papers and results, as one ZIP file. What is not at hand is left out: the evidence
 // names it.
-func (h *wholePages) whole(c *call, info peer.File, evidence io.ReadCloser, err error, v view.Dossier, open opener) error {
+func (h *wholePages) whole(
+	c *call, info peer.File, evidence io.ReadCloser, err error, v view.Dossier, open opener,
+) error {
 	if err != nil {
 		return h.made.sendEvidence(c, info, evidence, err)
 	}

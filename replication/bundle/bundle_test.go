@@ -96,7 +96,9 @@ func contents(t testing.TB) Contents {
 		Edition: []byte("the edition"), EditionNumber: 12,
 	}
 	for i, n := range []int{20, 2*replication.ChunkSize + 50} {
-		d := spool.Draft{From: "H32.1", To: replication.Name(fmt.Sprint("H32.", i+2)), Created: c.Created, Expires: c.Created}
+		d := spool.Draft{
+			From: "H32.1", To: replication.Name(fmt.Sprint("H32.", i+2)), Created: c.Created, Expires: c.Created,
+		}
 		p, err := s.Pack(d, replicationtest.Key(t, "sender"), to.Public(), bytes.Repeat([]byte("Nguyen "), n/7), nil)
 		if err != nil {
 			t.Fatal(err)
@@ -113,7 +115,11 @@ func contents(t testing.TB) Contents {
 func TestABundleOfANewerVersionIsNotCalledDamaged(t *testing.T) {
 	for what, parts := range map[string]map[kind]any{
 		"a key of the index": {kindIndex: map[uint64]any{1: "H32.1", 2: []string{}, 3: 1, 4: 0, 5: 0, 7: true}},
-		"a key of a record":  {kindIndex: Index{From: "H32.1"}, kindReceipt: map[uint64]any{1: []byte{1}, 2: make([]byte, 32), 3: []byte{2}, 5: 1, 9: true}},
+		"a key of a record": {
+			kindIndex: Index{From: "H32.1"}, kindReceipt: map[uint64]any{
+				1: []byte{1}, 2: make([]byte, 32), 3: []byte{2}, 5: 1, 9: true,
+			},
+		},
 	} {
 		b := bytes.NewBufferString(magic + version + "\n")
 		for k := kindIndex; k <= kindReceipt; k++ {
@@ -165,7 +171,8 @@ func TestAParcelOfANewerVersionIsPassedOver(t *testing.T) {
 	if err != nil || !rep.Complete || rep.Parcels != 1 || len(s.parcels[p.ID()]) != len(p.Manifest.Chunks) {
 		t.Errorf("%+v, %v", rep, err)
 	}
-	if len(rep.Faults) != 1 || rep.Faults[0].Parcel != tooNew.ID() || !errors.Is(rep.Faults[0].Err, replication.ErrTooNew) {
+	if len(rep.Faults) != 1 || rep.Faults[0].Parcel != tooNew.ID() ||
+		!errors.Is(rep.Faults[0].Err, replication.ErrTooNew) {
 		t.Errorf("faults %+v", rep.Faults)
 	}
 	writeSection(stray, kindChunk, make([]byte, 100))
@@ -180,7 +187,8 @@ func TestMoreThanABundleHoldsIsShared(t *testing.T) {
 	const offices, most = 12, 100
 	var c Contents
 	for i := range offices {
-		in := replicationtest.Parcel(t, replicationtest.Key(t, "other"), replication.Name(fmt.Sprint("H32.", i)), "H32.1", time.Unix(1, 0))
+		in := replicationtest.Parcel(t, replicationtest.Key(t, "other"), replication.Name(fmt.Sprint("H32.", i)),
+			"H32.1", time.Unix(1, 0))
 		r, _ := replicationtest.Receipt(t, in, replicationtest.Key(t, "sender"))
 		for n := range 100 {
 			if i == 0 && n >= 3 {
@@ -231,10 +239,14 @@ func TestWhatIsWrittenIsRead(t *testing.T) {
 	}
 	var got basket
 	report, err := Read(t.Context(), bytes.NewReader(file), &got)
-	if err != nil || !report.Complete || report.Parcels != 2 || report.Receipts != 1 || !report.Edition || len(report.Faults) != 0 {
+	if err != nil || !report.Complete || report.Parcels != 2 || report.Receipts != 1 || !report.Edition ||
+		len(report.Faults) != 0 {
 		t.Fatalf("report %+v, %v", report, err)
 	}
-	want := Index{From: "H32.1", To: []replication.Name{"H32.2", "H32.3", "H32.9"}, Created: c.Created.Unix(), Parcels: 2, Receipts: 1, Edition: 12}
+	want := Index{
+		From: "H32.1", To: []replication.Name{"H32.2", "H32.3", "H32.9"}, Created: c.Created.Unix(), Parcels: 2,
+		Receipts: 1, Edition: 12,
+	}
 	if fmt.Sprint(got.index) != fmt.Sprint(want) {
 		t.Errorf("index %+v, want %+v", got.index, want)
 	}
@@ -301,19 +313,22 @@ func TestFilesThatAreNoGoodBundles(t *testing.T) {
 		file string
 		want error
 	}{
-		"empty":                {"", ErrNotBundle},
-		"a photograph":         {"\xff\xd8\xff\xe0 and so on and so forth, without any newline", ErrNotBundle},
-		"a newer version":      {magic + "2\n", ErrNewer},
-		"a newer section":      {head + index + "\x63\x00\x00\x00\x00", ErrNewer},
-		"no index":             {head + "\x06\x00\x00\x00\x00", ErrDamaged},
-		"two indexes":          {head + index + index, ErrDamaged},
-		"a chunk of nothing":   {head + index + "\x05\x00\x00\x00\x01x", ErrDamaged},
-		"a huge section":       {head + index + "\x04\xff\xff\xff\xff", ErrDamaged},
-		"a parcel of garbage":  {head + index + section(kindParcel, record.Record{Body: []byte("garbage"), Size: 1}), ErrDamaged},
-		"a record of garbage":  {head + index + section(kindReceipt, "garbage"), ErrDamaged},
-		"an index of nobody":   {head + section(kindIndex, Index{}), ErrDamaged},
-		"no end":               {head + index, ErrTruncated},
-		"parcel without chunk": {head + index + section(kindParcel, contents(t).Parcels[0].Record) + "\x06\x00\x00\x00\x00", ErrDamaged},
+		"empty":              {"", ErrNotBundle},
+		"a photograph":       {"\xff\xd8\xff\xe0 and so on and so forth, without any newline", ErrNotBundle},
+		"a newer version":    {magic + "2\n", ErrNewer},
+		"a newer section":    {head + index + "\x63\x00\x00\x00\x00", ErrNewer},
+		"no index":           {head + "\x06\x00\x00\x00\x00", ErrDamaged},
+		"two indexes":        {head + index + index, ErrDamaged},
+		"a chunk of nothing": {head + index + "\x05\x00\x00\x00\x01x", ErrDamaged},
+		"a huge section":     {head + index + "\x04\xff\xff\xff\xff", ErrDamaged},
+		"a parcel of garbage": {
+			head + index + section(kindParcel, record.Record{Body: []byte("garbage"), Size: 1}), ErrDamaged,
+		},
+		"a record of garbage": {head + index + section(kindReceipt, "garbage"), ErrDamaged},
+		"an index of nobody":  {head + section(kindIndex, Index{}), ErrDamaged},
+		"no end":              {head + index, ErrTruncated},
+		"parcel without chunk": {head + index + section(kindParcel, contents(t).Parcels[0].Record) +
+			"\x06\x00\x00\x00\x00", ErrDamaged},
 	} {
 		if _, err := Read(t.Context(), strings.NewReader(c.file), &basket{}); !errors.Is(err, c.want) {
 			t.Errorf("%s: got %v, want %v", name, err, c.want)
@@ -329,11 +344,15 @@ func TestGoldenBundle(t *testing.T) {
 		t.Fatal(err)
 	}
 	r.Body = body
-	file := written(t, Contents{From: "B", Created: time.Unix(1000, 0), Receipts: []record.Record{r}, Edition: []byte{9}, EditionNumber: 3})
+	file := written(t, Contents{
+		From: "B", Created: time.Unix(1000, 0), Receipts: []record.Record{r}, Edition: []byte{9}, EditionNumber: 3,
+	})
 	want := hex.EncodeToString([]byte("MOTCUA BUNDLE 1\n")) +
 		"01" + "00000012" + "a6" + "016142" + "02816141" + "031903e8" + "0400" + "0501" + "0603" + // index
 		"02" + "00000001" + "09" + // edition
-		"03" + "0000005c" + "a4" + "015830" + hex.EncodeToString(body) + "025820" + digest.Of(nil).String() + "034102" + "0501" + // receipt
+		// receipt
+		"03" + "0000005c" + "a4" + "015830" + hex.EncodeToString(body) + "025820" + digest.Of(nil).String() +
+		"034102" + "0501" +
 		"06" + "00000000" // end
 	if got := hex.EncodeToString(file); got != want {
 		t.Errorf("got  %s\nwant %s", got, want)
@@ -389,7 +408,8 @@ func FuzzRead(f *testing.F) {
 		if (err == nil) != report.Complete {
 			t.Errorf("complete %t, %v", report.Complete, err)
 		}
-		known := errors.Is(err, ErrNotBundle) || errors.Is(err, ErrNewer) || errors.Is(err, ErrTruncated) || errors.Is(err, ErrDamaged)
+		known := errors.Is(err, ErrNotBundle) || errors.Is(err, ErrNewer) || errors.Is(err, ErrTruncated) ||
+			errors.Is(err, ErrDamaged)
 		if err != nil && !known {
 			t.Errorf("%v", err)
 		}

@@ -15,7 +15,9 @@ import (
 )
 
 // machine is one office on a real socket and disk.
-func machine(b *testing.B, name replication.Name, book *replicationtest.Book) (*courier.Courier, *spool.Spool, *replicationtest.Outbox, *identity.Private) {
+func machine(
+	b *testing.B, name replication.Name, book *replicationtest.Book,
+) (*courier.Courier, *spool.Spool, *replicationtest.Outbox, *identity.Private) {
 	id, err := identity.Generate()
 	if err != nil {
 		b.Fatal(err)

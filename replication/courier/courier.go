@@ -18,16 +18,17 @@ import (
 
 // The measures of retrying and of what is served at once.
 const (
-	atOnce        = 4                // small parcels under way to one peer, until it has shown that it takes more
-	mostAtOnce    = 32               // then
-	largeAtOnce   = 2                // large parcels under way to one peer
-	fetch         = 64               // parcels looked at per peer, beside those held back and under way
-	firstWait     = time.Second      // after a failure
-	longestWait   = 2 * time.Minute  // between attempts
-	parkedWait    = time.Hour        // between attempts of a parcel that waits for an upgrade behind another
-	wakeFloor     = time.Second / 4  // a wake-up does not repeat a failure sooner than this
-	stallTime     = 20 * time.Second // a transfer that does not move for so long is broken off, to go on over a fresh connection
-	commitTime    = 2 * time.Minute  // for the recipient to commit
+	atOnce      = 4               // small parcels under way to one peer, until it has shown that it takes more
+	mostAtOnce  = 32              // then
+	largeAtOnce = 2               // large parcels under way to one peer
+	fetch       = 64              // parcels looked at per peer, beside those held back and under way
+	firstWait   = time.Second     // after a failure
+	longestWait = 2 * time.Minute // between attempts
+	parkedWait  = time.Hour       // between attempts of a parcel that waits for an upgrade behind another
+	wakeFloor   = time.Second / 4 // a wake-up does not repeat a failure sooner than this
+	// a transfer that does not move for so long is broken off, to go on over a fresh connection
+	stallTime     = 20 * time.Second
+	commitTime    = 2 * time.Minute // for the recipient to commit
 	stalePartials = 30 * 24 * time.Hour
 	lookAgain     = 10 * time.Minute // between looks at the outbox for names that nobody woke
 )
@@ -77,7 +78,8 @@ func New(cfg Config) *Courier {
 	}
 	c := &Courier{
 		cfg: cfg, log: cfg.Log,
-		workers: map[replication.Name]*worker{}, traffic: newTraffic(), board: newBoard(), busy: map[digest.Digest]chan struct{}{},
+		workers: map[replication.Name]*worker{}, traffic: newTraffic(), board: newBoard(),
+		busy:  map[digest.Digest]chan struct{}{},
 		aside: aside{dark: map[replication.Name]time.Time{}, given: map[digest.Digest]gift{}},
 	}
 	if cfg.Inbox != nil {
@@ -236,7 +238,8 @@ func reason(err error) replication.Reason {
 		return replication.ReplyTooNew
 	case errors.Is(err, replication.ErrReceipt):
 		return replication.BadReceipt
-	case errors.Is(err, link.ErrUnreachable), errors.Is(err, context.DeadlineExceeded), errors.Is(err, os.ErrDeadlineExceeded):
+	case errors.Is(err, link.ErrUnreachable), errors.Is(err, context.DeadlineExceeded),
+		errors.Is(err, os.ErrDeadlineExceeded):
 		return replication.Unreachable
 	}
 	return replication.Fault

@@ -20,7 +20,9 @@ import (
 func TestParcelsArriveOnceInFoulWeather(t *testing.T) {
 	in(t, func(t *testing.T, p *province) {
 		a, b := p.office("A"), p.office("B")
-		p.net.SetWeather(replicationtest.Weather{Loss: 0.1, Duplicate: 0.2, Latency: 30 * time.Millisecond, Jitter: 50 * time.Millisecond})
+		p.net.SetWeather(replicationtest.Weather{
+			Loss: 0.1, Duplicate: 0.2, Latency: 30 * time.Millisecond, Jitter: 50 * time.Millisecond,
+		})
 		file := noise(700 << 10)
 		type sent struct {
 			from, to *office
@@ -214,7 +216,8 @@ func TestRefusalsSettle(t *testing.T) {
 	in(t, func(t *testing.T, p *province) {
 		a, b := p.office("A"), p.office("B")
 		q := a.send(b, "unwelcome")
-		if v := a.settled(q, time.Minute); v.Outcome != replication.Refused || v.Refusal != replication.Unwelcome || v.Note == "" {
+		if v := a.settled(q, time.Minute); v.Outcome != replication.Refused || v.Refusal != replication.Unwelcome ||
+			v.Note == "" {
 			t.Errorf("breaks a rule: %+v", v)
 		}
 		// Malformed inside: B can never read it.
@@ -346,7 +349,8 @@ func TestAStickBridgesACutLine(t *testing.T) {
 		time.Sleep(3 * time.Minute) // until both have noticed
 		var file bytes.Buffer
 		waiting := replicationtest.Waiting(t, a.outbox, "B", 10)
-		if err := bundle.Write(&file, bundle.Contents{From: "A", Created: time.Now(), Parcels: waiting, Chunk: a.spool.Chunk}); err != nil {
+		if err := bundle.Write(&file,
+			bundle.Contents{From: "A", Created: time.Now(), Parcels: waiting, Chunk: a.spool.Chunk}); err != nil {
 			t.Fatal(err)
 		}
 		s := &stick{o: b}

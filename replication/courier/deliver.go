@@ -18,7 +18,9 @@ import (
 // for a parcel to ourselves. An error
 // that is or wraps a *replication.NotNow settles nothing and leaves no effect, though chunks that came are kept
 // for the next time; so does an error of chunk or of the context.
-func (c *Courier) Deliver(ctx context.Context, p replication.Parcel, chunk func(i int) ([]byte, error)) (record.Record, error) {
+func (c *Courier) Deliver(
+	ctx context.Context, p replication.Parcel, chunk func(i int) ([]byte, error),
+) (record.Record, error) {
 	return c.deliver(ctx, p, func(t *spool.Partial) error {
 		have := t.Have()
 		for i := range p.Manifest.Chunks {
@@ -58,7 +60,9 @@ func put(t *spool.Partial, i int, b []byte) error {
 }
 
 // deliver is every parcel's way in. fill brings the chunks that a partial lacks.
-func (c *Courier) deliver(ctx context.Context, p replication.Parcel, fill func(*spool.Partial) error) (record.Record, error) {
+func (c *Courier) deliver(
+	ctx context.Context, p replication.Parcel, fill func(*spool.Partial) error,
+) (record.Record, error) {
 	id := p.ID()
 	if p.Manifest.To != c.cfg.Self {
 		return record.Record{}, &replication.NotNow{Obstacle: replication.WrongHouse}
@@ -193,7 +197,9 @@ func (c *Courier) take(ctx context.Context, p replication.Parcel, key seal.Key) 
 	return r, nil
 }
 
-func (c *Courier) refuse(ctx context.Context, p replication.Parcel, why replication.Refusal, note string) (record.Record, error) {
+func (c *Courier) refuse(
+	ctx context.Context, p replication.Parcel, why replication.Refusal, note string,
+) (record.Record, error) {
 	r, err := c.cfg.Inbox.Refuse(ctx, p, why, note)
 	if err != nil {
 		return r, failed(err)
@@ -253,7 +259,9 @@ func (c *Courier) answer(ctx context.Context, from link.Caller, s *link.Stream) 
 	s.Send(reply)
 }
 
-func (c *Courier) takeOffer(ctx context.Context, from replication.Name, s *link.Stream, o replication.Offer) (record.Record, error) {
+func (c *Courier) takeOffer(
+	ctx context.Context, from replication.Name, s *link.Stream, o replication.Offer,
+) (record.Record, error) {
 	p, err := replication.Read(o.Record)
 	if errors.Is(err, replication.ErrTooNew) {
 		return record.Record{}, notNow(replication.TooNew, err)

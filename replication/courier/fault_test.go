@@ -130,7 +130,9 @@ func (d diesInTake) Take(ctx context.Context, p replication.Parcel, c replicatio
 	return r, err
 }
 
-func (d diesInTake) Refuse(ctx context.Context, p replication.Parcel, why replication.Refusal, note string) (record.Record, error) {
+func (d diesInTake) Refuse(
+	ctx context.Context, p replication.Parcel, why replication.Refusal, note string,
+) (record.Record, error) {
 	return d.v.inbox.Refuse(ctx, p, why, note)
 }
 
@@ -155,7 +157,8 @@ func newFaults(t *testing.T, seed uint64, ids []*identity.Private) *faults {
 	for i, id := range ids {
 		w.next++
 		o := &office{
-			p: w.province, name: replication.Name(fmt.Sprint("H32.", i)), id: id, dir: t.TempDir(), addr: fmt.Sprintf("10.0.0.%d:7400", w.next),
+			p: w.province, name: replication.Name(fmt.Sprint("H32.", i)), id: id, dir: t.TempDir(),
+			addr:   fmt.Sprintf("10.0.0.%d:7400", w.next),
 			outbox: replicationtest.NewOutbox(), inbox: replicationtest.NewInbox(id.Sign),
 		}
 		o.inbox.Accept = o.read
@@ -223,7 +226,9 @@ func (w *faults) send(v *victim) {
 	if w.rand.IntN(3) == 0 {
 		file = append(file, replicationtest.File(noise(w.rand.IntN(900<<10))))
 	}
-	d := spool.Draft{From: v.name, To: to.name, Created: time.Now().Add(v.skew), Expires: time.Now().Add(v.skew + time.Hour)}
+	d := spool.Draft{
+		From: v.name, To: to.name, Created: time.Now().Add(v.skew), Expires: time.Now().Add(v.skew + time.Hour),
+	}
 	p, err := v.spool.Pack(d, v.id.Sign, to.id.Seal.Public(), []byte(body), file)
 	if err != nil {
 		w.t.Fatal(err)
@@ -239,8 +244,9 @@ func (w *faults) send(v *victim) {
 
 func (w *faults) weather() {
 	w.net.SetWeather(replicationtest.Weather{
-		Loss: w.rand.Float64() * 0.3, Duplicate: w.rand.Float64() * 0.3, Latency: time.Duration(w.rand.IntN(300)) * time.Millisecond,
-		Jitter: time.Duration(w.rand.IntN(100)) * time.Millisecond,
+		Loss: w.rand.Float64() * 0.3, Duplicate: w.rand.Float64() * 0.3,
+		Latency: time.Duration(w.rand.IntN(300)) * time.Millisecond,
+		Jitter:  time.Duration(w.rand.IntN(100)) * time.Millisecond,
 	})
 }
 
@@ -265,7 +271,10 @@ func (v *victim) reboot() {
 
 func (v *victim) begin() {
 	v.start()
-	_, err := v.spool.Sweep(func(id digest.Digest) bool { _, err := v.outbox.Parcel(context.Background(), id); return err == nil })
+	_, err := v.spool.Sweep(func(id digest.Digest) bool {
+		_, err := v.outbox.Parcel(context.Background(), id)
+		return err == nil
+	})
 	if err != nil {
 		v.p.t.Fatal(err)
 	}

@@ -18,8 +18,13 @@ func TestAnEndlessStreamEndsSoon(t *testing.T) {
 		a, b, x := p.office("A"), p.office("B"), p.office("X")
 		q, other := x.pack(b, "endless", noise(900<<10)), x.pack(b, "other", noise(900<<10))
 		for name, piece := range map[string]func(n int) replication.Piece{
-			"the same chunk for ever": func(int) replication.Piece { c, _ := x.spool.Chunk(q.ID(), 0); return replication.Piece{Bytes: c} },
-			"beyond the last":         func(n int) replication.Piece { return replication.Piece{Index: uint32(n + 99), Bytes: noise(100)} },
+			"the same chunk for ever": func(int) replication.Piece {
+				c, _ := x.spool.Chunk(q.ID(), 0)
+				return replication.Piece{Bytes: c}
+			},
+			"beyond the last": func(n int) replication.Piece {
+				return replication.Piece{Index: uint32(n + 99), Bytes: noise(100)}
+			},
 			"another parcel's": func(n int) replication.Piece {
 				c, _ := x.spool.Chunk(other.ID(), n%3)
 				return replication.Piece{Index: uint32(n % 3), Bytes: c}
@@ -43,7 +48,9 @@ func TestAnEndlessStreamEndsSoon(t *testing.T) {
 
 // flood offers a parcel and sends pieces until the recipient takes no more. It returns how many it took and its last
 // word.
-func (o *office) flood(t *testing.T, to replication.Name, q replication.Parcel, piece func(n int) replication.Piece) (sent int, r replication.Reply) {
+func (o *office) flood(
+	t *testing.T, to replication.Name, q replication.Parcel, piece func(n int) replication.Piece,
+) (sent int, r replication.Reply) {
 	t.Helper()
 	s, err := o.link.Begin(t.Context(), to, replication.TransferProtocol)
 	if err != nil {

@@ -25,8 +25,9 @@ type Carrier interface {
 
 // The measures of asking for a relay.
 const (
-	darkTime   = 3 * time.Minute // for which a recipient is out of reach before
-	giveAgain  = 6 * time.Hour   // after which a parcel that is kept is offered again, to another: the first may have lost it
+	darkTime = 3 * time.Minute // for which a recipient is out of reach before
+	// after which a parcel that is kept is offered again, to another: the first may have lost it
+	giveAgain  = 6 * time.Hour
 	giveRetry  = 5 * time.Minute // after nobody took it
 	giveLook   = 20 * time.Second
 	giveFetch  = 256     // parcels looked at per recipient, beside those given
@@ -51,7 +52,8 @@ type gift struct {
 func (a *aside) note(to replication.Name, err error) {
 	a.mu.Lock()
 	defer a.mu.Unlock()
-	away := errors.Is(err, link.ErrUnreachable) || errors.Is(err, context.DeadlineExceeded) || errors.Is(err, link.ErrImpostor)
+	away := errors.Is(err, link.ErrUnreachable) || errors.Is(err, context.DeadlineExceeded) ||
+		errors.Is(err, link.ErrImpostor)
 	switch since := a.dark[to]; {
 	case !away:
 		delete(a.dark, to)
@@ -134,7 +136,9 @@ func (c *Courier) giveFor(ctx context.Context, to replication.Name, large bool) 
 		return
 	}
 	ps = slices.DeleteFunc(ps, func(p replication.Parcel) bool { return (p.Manifest.Bytes() > giveLittle) != large })
-	slices.SortStableFunc(ps, func(p, q replication.Parcel) int { return cmp.Compare(p.Manifest.Bytes(), q.Manifest.Bytes()) })
+	slices.SortStableFunc(ps, func(p, q replication.Parcel) int {
+		return cmp.Compare(p.Manifest.Bytes(), q.Manifest.Bytes())
+	})
 	for _, p := range ps {
 		now := time.Now()
 		if ctx.Err() != nil || !slices.Contains(c.aside.away(now), to) {

@@ -89,7 +89,9 @@ func held(p replication.Parcel, have replication.Bitmap) (n int64) {
 }
 
 // supply sends the chunks that the recipient lacks.
-func (c *Courier) supply(ctx context.Context, s *link.Stream, p replication.Parcel, have replication.Bitmap) (replication.Reply, error) {
+func (c *Courier) supply(
+	ctx context.Context, s *link.Stream, p replication.Parcel, have replication.Bitmap,
+) (replication.Reply, error) {
 	s.SetStall(stallTime)
 	if !p.Manifest.Small() {
 		s.SetPace(func(int) error { return c.traffic.pace(ctx, p.Manifest.To) })

@@ -18,7 +18,8 @@ func (c *Courier) settle(ctx context.Context, p replication.Parcel, r record.Rec
 	case err != nil:
 		return err
 	case !recipient.Revoked.IsZero() && !handed:
-		return fmt.Errorf("receipt for parcel %s is signed by a key that is no longer trusted: %w", p.ID().Short(), replication.ErrReceipt)
+		return fmt.Errorf("receipt for parcel %s is signed by a key that is no longer trusted: %w", p.ID().Short(),
+			replication.ErrReceipt)
 	}
 	v, err := replication.VerifyReceipt(p, r, recipient)
 	if err != nil {

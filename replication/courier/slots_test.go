@@ -52,7 +52,8 @@ func (o *office) dawdle(ctx context.Context, to replication.Name, q replication.
 	defer pause.Stop()
 	if s, err := o.link.Begin(ctx, to, replication.TransferProtocol); err == nil {
 		defer s.Cancel()
-		if s.Send(replication.Offer{Record: q.Record}) == nil && s.Receive(&r, replication.MaxReply) == nil && r.NotNow != "" {
+		if s.Send(replication.Offer{Record: q.Record}) == nil && s.Receive(&r, replication.MaxReply) == nil &&
+			r.NotNow != "" {
 			pause.Reset(time.Second / 10)
 		}
 	}

@@ -59,7 +59,8 @@ func TestSticksInAnyOrder(t *testing.T) {
 // sticks are some of the bundles of what waits, in some order, some twice, some cut off.
 func sticks(t *testing.T, from, to *office, dice *rand.Rand) (out [][]byte) {
 	all := bundle.Contents{
-		From: from.name, Created: time.Now(), Chunk: from.spool.Chunk, Parcels: replicationtest.Waiting(t, from.outbox, to.name, 100),
+		From: from.name, Created: time.Now(), Chunk: from.spool.Chunk,
+		Parcels: replicationtest.Waiting(t, from.outbox, to.name, 100),
 	}
 	_, parts := all.Part(1, 1<<20)
 	if len(all.Parcels) == 9 && parts < 3 {

@@ -76,7 +76,8 @@ func TestLargeParcelsKeepTheirHours(t *testing.T) {
 	in(t, func(t *testing.T, p *province) {
 		a, b := p.office("A"), p.office("B")
 		p.net.SetWeather(replicationtest.Weather{Latency: 30 * time.Millisecond})
-		night := courier.Limits{Rate: 4 << 10, From: 22 * 60, Until: 22*60 + 30} // the clock of the test begins at midnight, UTC
+		// the clock of the test begins at midnight, UTC
+		night := courier.Limits{Rate: 4 << 10, From: 22 * 60, Until: 22*60 + 30}
 		time.Sleep(8 * time.Hour)
 		if err := a.courier.SetLimits(night); err != nil {
 			t.Fatal(err)
@@ -128,11 +129,13 @@ func TestReceiptsTellTheLogUnderEveryNameOfTheProtocol(t *testing.T) {
 		}
 		defer s.Close()
 		var reply replication.Reply
-		if err := errors.Join(s.Send(replication.Offer{Record: q.Record}), s.Receive(&reply, replication.MaxReply)); err != nil || reply.Receipt == nil {
+		if err := errors.Join(s.Send(replication.Offer{Record: q.Record}),
+			s.Receive(&reply, replication.MaxReply)); err != nil || reply.Receipt == nil {
 			t.Fatalf("%+v, %v", reply, err)
 		}
 		recipient, _ := p.book.Resolve("B")
-		if v, err := replication.VerifyReceipt(q, *reply.Receipt, recipient); err != nil || v.Log == nil || v.Outcome != replication.Delivered {
+		if v, err := replication.VerifyReceipt(q, *reply.Receipt, recipient); err != nil || v.Log == nil ||
+			v.Outcome != replication.Delivered {
 			t.Errorf("%+v, %v", v, err)
 		}
 	})
@@ -142,16 +145,19 @@ func TestLimits(t *testing.T) {
 	night := courier.Limits{From: 22 * 60, Until: 5*60 + 30}
 	day := time.Date(2026, 11, 24, 0, 0, 0, 0, time.UTC)
 	for at, want := range map[time.Duration]time.Duration{
-		0: 0, 5 * time.Hour: 5 * time.Hour, 5*time.Hour + 30*time.Minute: 22 * time.Hour, 12 * time.Hour: 22 * time.Hour, 23 * time.Hour: 23 * time.Hour,
+		0: 0, 5 * time.Hour: 5 * time.Hour, 5*time.Hour + 30*time.Minute: 22 * time.Hour,
+		12 * time.Hour: 22 * time.Hour, 23 * time.Hour: 23 * time.Hour,
 	} {
 		if got := night.Opens(day.Add(at)); !got.Equal(day.Add(want)) {
 			t.Errorf("at %s they open at %s, want %s", at, got.Sub(day), want)
 		}
 	}
-	if noon := (courier.Limits{From: 12 * 60, Until: 13 * 60}); !noon.Opens(day.Add(14 * time.Hour)).Equal(day.Add(36 * time.Hour)) {
+	if noon := (courier.Limits{From: 12 * 60, Until: 13 * 60}); !noon.Opens(day.Add(14 * time.Hour)).Equal(
+		day.Add(36 * time.Hour)) {
 		t.Error("after the hours they open the next day")
 	}
-	for _, bad := range []courier.Limits{{Rate: 1}, {Rate: -1}, {From: 1440}, {Until: -1}, {To: map[replication.Name]int64{"B": 5}}} {
+	for _, bad := range []courier.Limits{{Rate: 1}, {Rate: -1}, {From: 1440}, {Until: -1},
+		{To: map[replication.Name]int64{"B": 5}}} {
 		if bad.Validate() == nil {
 			t.Errorf("%+v is taken", bad)
 		}

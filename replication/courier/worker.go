@@ -74,7 +74,8 @@ func (w *worker) launch(ctx context.Context) (left bool, err error) {
 	if ctx.Err() != nil || now.Before(w.until) {
 		return true, nil
 	}
-	waiting, err := w.c.cfg.Outbox.Queue(ctx, w.to, fetch+len(w.held)+len(w.flying)) // those held back stand before the others
+	// those held back stand before the others
+	waiting, err := w.c.cfg.Outbox.Queue(ctx, w.to, fetch+len(w.held)+len(w.flying))
 	if err != nil {
 		return true, err
 	}

@@ -30,7 +30,10 @@ type carrier struct {
 var _ memberlist.NodeAwareTransport = (*carrier)(nil)
 
 func newCarrier(ctx context.Context, cfg Config) *carrier {
-	c := &carrier{cfg: cfg, closing: ctx, packets: make(chan *memberlist.Packet), streams: make(chan net.Conn), done: make(chan struct{})}
+	c := &carrier{
+		cfg: cfg, closing: ctx, packets: make(chan *memberlist.Packet), streams: make(chan net.Conn),
+		done: make(chan struct{}),
+	}
 	// Its own context: memberlist still says goodbye when gossip is stopping.
 	c.ctx, c.stop = context.WithCancel(context.WithoutCancel(ctx))
 	cfg.Link.Handle(protocol, link.Known, c.serve)

@@ -112,7 +112,10 @@ func New(cfg Config, meta Meta) (*Gossip, error) {
 	if cfg.Log == nil {
 		cfg.Log = slog.New(slog.DiscardHandler)
 	}
-	g := &Gossip{cfg: cfg, log: cfg.Log, changed: make(chan struct{}, 1), meta: meta, there: map[replication.Name]Member{}, answered: map[replication.Name]time.Time{}}
+	g := &Gossip{
+		cfg: cfg, log: cfg.Log, changed: make(chan struct{}, 1), meta: meta, there: map[replication.Name]Member{},
+		answered: map[replication.Name]time.Time{},
+	}
 	g.ctx, g.stop = context.WithCancel(context.Background())
 	carrier := newCarrier(g.ctx, cfg)
 	list, err := memberlist.Create(g.config(carrier))

@@ -28,7 +28,9 @@ type hamlet struct {
 }
 
 func newHamlet(t *testing.T, n int) *hamlet {
-	h := &hamlet{t: t, net: replicationtest.NewNetwork(), book: replicationtest.NewBook(), seen: make(chan replication.Name, 10000)}
+	h := &hamlet{
+		t: t, net: replicationtest.NewNetwork(), book: replicationtest.NewBook(), seen: make(chan replication.Name, 10000),
+	}
 	h.net.SetWeather(replicationtest.Weather{Loss: 0.05, Latency: 20 * time.Millisecond, Jitter: 10 * time.Millisecond})
 	for i := range n {
 		id, err := identity.Generate()

@@ -67,7 +67,8 @@ func (f *KeyFile) Record() *record.Record {
 // Take takes a key if it is newer than the one in force. It tells whether it was.
 func (f *KeyFile) Take(r record.Record) (bool, error) {
 	if f.province == nil {
-		return false, errors.New("take recovery key of backups: this province was founded without a recovery key, which would have to sign it")
+		return false, errors.New(
+			"take recovery key of backups: this province was founded without a recovery key, which would have to sign it")
 	}
 	k, sealing, err := recovery.ReadKey(r, f.province)
 	if err != nil {
@@ -98,7 +99,8 @@ func (f *KeyFile) TakeBytes(b []byte) (bool, error) {
 	}
 	newer, err := f.Take(v)
 	if now, _, _ := f.Now(); err == nil && !newer && f.Record().ID() != v.ID() {
-		err = fmt.Errorf("another key is in force, number %d of %s, and this one is not newer: backups will not be sealed to it; make one with --number %d, and keep the shares of the present key",
+		err = fmt.Errorf("another key is in force, number %d of %s, and this one is not newer: "+
+			"backups will not be sealed to it; make one with --number %d, and keep the shares of the present key",
 			now.Number, time.Unix(now.Made, 0).UTC().Format("2006-01-02 15:04 MST"), now.Number+1)
 	}
 	return newer, err

@@ -41,8 +41,10 @@ func TestAnotherKeyOfTheSameNumber(t *testing.T) {
 		newer bool
 		says  string
 	}{
-		{"the first", first, true, ""}, {"the same again", first, false, ""}, {"another of its number", again, false, "make one with --number 2"},
-		{"the second", second, true, ""}, {"the first once more", first, false, "number 2 of 2023-11-14"}, {"a letter", []byte("PK"), false, "backup.key"},
+		{"the first", first, true, ""}, {"the same again", first, false, ""},
+		{"another of its number", again, false, "make one with --number 2"},
+		{"the second", second, true, ""}, {"the first once more", first, false, "number 2 of 2023-11-14"},
+		{"a letter", []byte("PK"), false, "backup.key"},
 	} {
 		newer, err := f.TakeBytes(c.key)
 		if newer != c.newer || (err != nil) != (c.says != "") || err != nil && !strings.Contains(err.Error(), c.says) {

@@ -106,8 +106,9 @@ type Reply struct {
 	Have    bool            `cbor:"5,keyasint,omitempty"` // the file is here already, whole
 	From    int64           `cbor:"6,keyasint,omitempty"` // where its bytes are to go on
 	Records []record.Record `cbor:"7,keyasint,omitempty"` // at most MaxRecords; none beyond the last
-	Files   []File          `cbor:"8,keyasint,omitempty"` // attachments, in the order of their names; fewer than MaxNames are the last
-	Size    int64           `cbor:"9,keyasint,omitempty"` // of the file whose bytes follow
+	// attachments, in the order of their names; fewer than MaxNames are the last
+	Files []File `cbor:"8,keyasint,omitempty"`
+	Size  int64  `cbor:"9,keyasint,omitempty"` // of the file whose bytes follow
 }
 
 // The bounds of the messages.

@@ -18,8 +18,14 @@ func sampleRecord(text string) *record.Record {
 func TestGolden(t *testing.T) {
 	name, stream := digest.Of([]byte("file")), StreamID{1, 2, 3}
 	for file, v := range map[string]any{
-		"start":          Start{Version: 1, Office: "H32.1", Stream: stream, Made: 1700000000, Recovery: name, Province: []byte("sealed"), Own: []byte("too")},
-		"segment":        Segment{Version: 1, Office: "H32.1", Stream: stream, Number: 7, Prev: name, Made: 1700000000, Salt: [16]byte{9}, File: name, Size: 1234},
+		"start": Start{
+			Version: 1, Office: "H32.1", Stream: stream, Made: 1700000000, Recovery: name, Province: []byte("sealed"),
+			Own: []byte("too"),
+		},
+		"segment": Segment{
+			Version: 1, Office: "H32.1", Stream: stream, Number: 7, Prev: name, Made: 1700000000, Salt: [16]byte{9},
+			File: name, Size: 1234,
+		},
 		"request-heads":  Request{Heads: true, Key: sampleRecord("key")},
 		"request-start":  Request{Start: sampleRecord("start")},
 		"request-miss":   Request{Missing: []digest.Digest{name}},
@@ -29,12 +35,14 @@ func TestGolden(t *testing.T) {
 		"request-files":  Request{Files: &name},
 		"request-get":    Request{Get: &Range{Name: name, From: 3, Segment: true}},
 		"reply-no":       Reply{No: Full},
-		"reply-heads":    Reply{Heads: []Head{{Stream: stream, Number: 7, ID: name, Made: 1700000000}}, Key: sampleRecord("key")},
-		"reply-missing":  Reply{Missing: []digest.Digest{name}},
-		"reply-have":     Reply{Have: true, Size: 5},
-		"reply-from":     Reply{From: 3},
-		"reply-records":  Reply{Records: []record.Record{*sampleRecord("segment")}},
-		"reply-files":    Reply{Files: []File{{Name: name, Size: 5}}},
+		"reply-heads": Reply{
+			Heads: []Head{{Stream: stream, Number: 7, ID: name, Made: 1700000000}}, Key: sampleRecord("key"),
+		},
+		"reply-missing": Reply{Missing: []digest.Digest{name}},
+		"reply-have":    Reply{Have: true, Size: 5},
+		"reply-from":    Reply{From: 3},
+		"reply-records": Reply{Records: []record.Record{*sampleRecord("segment")}},
+		"reply-files":   Reply{Files: []File{{Name: name, Size: 5}}},
 	} {
 		b, err := wire.Marshal(v)
 		if err != nil {
@@ -48,7 +56,8 @@ func TestGolden(t *testing.T) {
 func FuzzMessages(f *testing.F) {
 	name := digest.Of([]byte("file"))
 	for _, v := range []any{
-		Request{Put: &File{Name: name, Size: 5}}, Reply{Heads: []Head{{Number: 7, ID: name}}}, Start{Version: 1, Office: "O"}, Segment{Version: 1, Number: 1, Size: 1},
+		Request{Put: &File{Name: name, Size: 5}}, Reply{Heads: []Head{{Number: 7, ID: name}}},
+		Start{Version: 1, Office: "O"}, Segment{Version: 1, Number: 1, Size: 1},
 	} {
 		b, err := wire.Marshal(v)
 		if err != nil {

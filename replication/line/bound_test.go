@@ -31,7 +31,8 @@ func pass(now time.Time, from, to *Line) {
 func TestBoundHolds(t *testing.T) {
 	const bound, size = 512 << 10, 256 << 10
 	now := time.Unix(1, 0)
-	a, b := New(Config{Dialler: true, RTT: time.Millisecond, Window: 4 << 20}, now), New(Config{RTT: time.Millisecond}, now)
+	a, b := New(Config{Dialler: true, RTT: time.Millisecond, Window: 4 << 20}, now),
+		New(Config{RTT: time.Millisecond}, now)
 	b.Bound(bound)
 	written := map[uint64]int{}
 	for range MaxStreams {

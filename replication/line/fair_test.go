@@ -157,7 +157,8 @@ func TestSharing(t *testing.T) {
 				w.run(never, 70*time.Second)
 				d1, d2, d3 := float64(r1()-s1), float64(r2()-s2), float64(tcp.arrived-s3)*1448
 				total := d1 + d2 + d3
-				t.Logf("seed %d: ours %.2f %.2f, TCP %.2f, all %.2f of the line; %+v", seed, d1/total, d2/total, d3/total, total/70/(c.rate/8), x1.l.State())
+				t.Logf("seed %d: ours %.2f %.2f, TCP %.2f, all %.2f of the line; %+v", seed, d1/total, d2/total,
+					d3/total, total/70/(c.rate/8), x1.l.State())
 				for i, d := range []float64{d1, d2, d3} {
 					sum[i] += d / total / 3
 				}

@@ -11,12 +11,13 @@ import (
 const (
 	framePadding = 0 // to the end of the packet
 	framePing    = 1 // asks for an acknowledgement
-	frameAck     = 2 // largest number, delay in units of ackUnit, count, then per range from the largest down: length-1, gap-1 to the next
-	frameCredit  = 3 // stream, offset up to which the peer may write
-	frameData    = 4 // stream, offset, length, bytes
-	frameEnd     = 5 // the same, and the stream ends behind them
-	frameReset   = 6 // stream: no more will come
-	frameStop    = 7 // stream: no more is wanted
+	// largest number, delay in units of ackUnit, count, then per range from the largest down: length-1, gap-1 to the next
+	frameAck    = 2
+	frameCredit = 3 // stream, offset up to which the peer may write
+	frameData   = 4 // stream, offset, length, bytes
+	frameEnd    = 5 // the same, and the stream ends behind them
+	frameReset  = 6 // stream: no more will come
+	frameStop   = 7 // stream: no more is wanted
 )
 
 // ackUnit is the unit of the delay of an acknowledgement.

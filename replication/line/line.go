@@ -105,7 +105,9 @@ type Line struct {
 
 // New begins a line.
 func New(c Config, now time.Time) *Line {
-	return &Line{cfg: c, throttle: newThrottle(c), room: smallPacket, reorder: reorder, heard: now, waiting: now, began: now}
+	return &Line{
+		cfg: c, throttle: newThrottle(c), room: smallPacket, reorder: reorder, heard: now, waiting: now, began: now,
+	}
 }
 
 // Err is why the line has ended, nil while it lives.

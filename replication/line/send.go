@@ -39,7 +39,8 @@ func (l *Line) assemble(now time.Time, n uint64) []byte {
 	var s sent
 	b := make([]byte, 0, l.room)
 	overdue := l.overdue(now)
-	if l.ackWanted(now) || overdue && len(l.got) > 0 { // a probe that is the first to pass tells what need not be sent again
+	// a probe that is the first to pass tells what need not be sent again
+	if l.ackWanted(now) || overdue && len(l.got) > 0 {
 		b = appendAck(b, l.got, now.Sub(l.gotAt))
 	}
 	bare := len(b)
@@ -245,7 +246,8 @@ func (l *Line) copy(b []byte, p *sent, of *sent) []byte {
 
 // largeDue tells whether to try whether large packets pass, once the line is known to work.
 func (l *Line) largeDue() bool {
-	return l.room < largePacket && l.tries < largeTries && l.largest > 0 && l.sendable() && l.largest >= uint64(l.tries)*largeGap
+	return l.room < largePacket && l.tries < largeTries && l.largest > 0 && l.sendable() &&
+		l.largest >= uint64(l.tries)*largeGap
 }
 
 // expecting tells whether the peer owes us anything.

@@ -89,7 +89,8 @@ func (s *stream) write(p []byte) int {
 
 // fresh tells whether there are bytes that were never sent and that the peer has room for. The end needs no room.
 func (s *stream) fresh() bool {
-	return s.outErr == nil && s.next < s.written() && s.next <= s.limit && (s.next < s.limit || s.next == s.written()-1 && s.ended)
+	return s.outErr == nil && s.next < s.written() && s.next <= s.limit &&
+		(s.next < s.limit || s.next == s.written()-1 && s.ended)
 }
 
 // cut returns the bytes of lo to hi-1 that are data, and whether the end is among them.

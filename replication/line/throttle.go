@@ -7,26 +7,27 @@ import (
 
 // The measures of the throttle.
 const (
-	firstBurst   = 32.0                  // packets sent at once on a line of which nothing is known, as QUIC does
-	firstFlight  = 128                   // and at most so many before the first is acknowledged
-	firstRate    = 250_000               // at so many bytes per second
-	leastWindow  = 4                     // packets
-	keepQueued   = 4                     // packets of ours that wait in the narrowest queue; more on a fast line
-	queueShare   = 32                    // namely this part of what is under way
-	filledShare  = 0.9                   // of the window: it was of use
-	mostJitter   = 50 * time.Millisecond // that is outlasted
-	leastSpan    = 20 * time.Millisecond // over which a rate is measured; shorter shows how timers group packets
-	noDelay      = 2 * time.Millisecond  // less is no sign of a queue
-	rivalDelay   = 5 * time.Millisecond  // less is no sign of others
-	givenWay     = 0.75                  // of what the line held at best
-	rivalRounds  = 4                     // for so many round trips
-	drainEvery   = time.Minute           // in company, look so often whether it has gone
-	forgetRTT    = time.Minute           // a least round trip older than this is measured anew
-	lossSample   = 100                   // packets over which loss is judged
-	excessLoss   = 0.10                  // loss above the least of late that is no accident of the line
-	cubicShrink  = 0.8                   // CUBIC has 0.7; stepping once a round and draining, we would get less than a share with it
-	cubicGrowth  = 0.4                   // RFC 9438, section 4.2: packets per second cubed
-	steadyPacing = 1.2                   // the pace by which what may be under way is reached
+	firstBurst  = 32.0                  // packets sent at once on a line of which nothing is known, as QUIC does
+	firstFlight = 128                   // and at most so many before the first is acknowledged
+	firstRate   = 250_000               // at so many bytes per second
+	leastWindow = 4                     // packets
+	keepQueued  = 4                     // packets of ours that wait in the narrowest queue; more on a fast line
+	queueShare  = 32                    // namely this part of what is under way
+	filledShare = 0.9                   // of the window: it was of use
+	mostJitter  = 50 * time.Millisecond // that is outlasted
+	leastSpan   = 20 * time.Millisecond // over which a rate is measured; shorter shows how timers group packets
+	noDelay     = 2 * time.Millisecond  // less is no sign of a queue
+	rivalDelay  = 5 * time.Millisecond  // less is no sign of others
+	givenWay    = 0.75                  // of what the line held at best
+	rivalRounds = 4                     // for so many round trips
+	drainEvery  = time.Minute           // in company, look so often whether it has gone
+	forgetRTT   = time.Minute           // a least round trip older than this is measured anew
+	lossSample  = 100                   // packets over which loss is judged
+	excessLoss  = 0.10                  // loss above the least of late that is no accident of the line
+	// CUBIC has 0.7; stepping once a round and draining, we would get less than a share with it
+	cubicShrink  = 0.8
+	cubicGrowth  = 0.4 // RFC 9438, section 4.2: packets per second cubed
+	steadyPacing = 1.2 // the pace by which what may be under way is reached
 )
 
 // mood is how the throttle behaves.

@@ -18,8 +18,9 @@ type Ceilings struct {
 
 // The grain of ceilings.
 const (
-	ceilingStep  = 4 << 10               // bytes that are let through at a time, so that all who wait get the same
-	ceilingSlack = 50 * time.Millisecond // worth of bytes that may be made up for, so that late timers do not slow us down
+	ceilingStep = 4 << 10 // bytes that are let through at a time, so that all who wait get the same
+	// worth of bytes that may be made up for, so that late timers do not slow us down
+	ceilingSlack = 50 * time.Millisecond
 )
 
 // SetCeilings puts other bounds in force, also for what is under way.

@@ -128,7 +128,8 @@ func (d *dialer) shun(t target, revoked bool) {
 
 // begin opens a stream on a connection and says which protocol it is for.
 func (c *conn) begin(ctx context.Context, proto string, wait bool) (*Stream, error) {
-	ctx, cancel := context.WithTimeoutCause(ctx, dialTimeout, fmt.Errorf("%w: no answer within %s", ErrUnreachable, dialTimeout))
+	ctx, cancel := context.WithTimeoutCause(ctx, dialTimeout,
+		fmt.Errorf("%w: no answer within %s", ErrUnreachable, dialTimeout))
 	defer cancel()
 	q, err := c.s.OpenStream(ctx)
 	if err != nil {
@@ -218,7 +219,8 @@ func (d *dialer) handshake(t target) (*conn, error) {
 }
 
 func (d *dialer) handshakeAt(t target, addr string) (*conn, error) {
-	ctx, cancel := context.WithTimeoutCause(d.ctx, dialTimeout, fmt.Errorf("%w: no answer from %s within %s", ErrUnreachable, addr, dialTimeout))
+	ctx, cancel := context.WithTimeoutCause(d.ctx, dialTimeout,
+		fmt.Errorf("%w: no answer from %s within %s", ErrUnreachable, addr, dialTimeout))
 	defer cancel()
 	to, err := Lookup(ctx, addr)
 	if err != nil {

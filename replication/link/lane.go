@@ -189,7 +189,8 @@ func (n *lane) pump() {
 		if !ok {
 			break
 		}
-		n.table.quic.WriteTo(n.out.Seal(make([]byte, 0, len(b)+line.Overhead), number, b), n.addr) // lost packets are sent again
+		// lost packets are sent again
+		n.table.quic.WriteTo(n.out.Seal(make([]byte, 0, len(b)+line.Overhead), number, b), n.addr)
 		n.spend(now, len(b)+line.Overhead)
 	}
 	n.announce()

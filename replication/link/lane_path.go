@@ -78,7 +78,8 @@ func (n *lane) sendPath(kind byte, token []byte, to net.Addr) {
 	}
 	n.paths.sent++
 	b := pathPacket(kind, token)
-	n.table.quic.WriteTo(n.out.Seal(make([]byte, 0, len(b)+line.Overhead), line.Reserved+n.paths.sent, b), to) // it is asked again
+	// it is asked again
+	n.table.quic.WriteTo(n.out.Seal(make([]byte, 0, len(b)+line.Overhead), line.Reserved+n.paths.sent, b), to)
 }
 
 func pathPacket(kind byte, token []byte) []byte { return append([]byte{kind}, token...) }

@@ -66,7 +66,9 @@ func lanePair(t *testing.T, weather replicationtest.Weather) (w *world, a, b *li
 
 func TestBulkGoesByLaneOnALongLossyLine(t *testing.T) {
 	synctest.Test(t, func(t *testing.T) {
-		_, a, b := lanePair(t, replicationtest.Weather{Latency: 100 * time.Millisecond, Loss: 0.1, Duplicate: 0.05, Jitter: 5 * time.Millisecond})
+		_, a, b := lanePair(t, replicationtest.Weather{
+			Latency: 100 * time.Millisecond, Loss: 0.1, Duplicate: 0.05, Jitter: 5 * time.Millisecond,
+		})
 		began := time.Now()
 		for range 3 {
 			if err := ship(t.Context(), a, noise(3<<20)); err != nil {
@@ -84,8 +86,10 @@ func TestBulkGoesByLaneOnALongLossyLine(t *testing.T) {
 
 // TestBulkIsAPlainStreamOnAShortLine: on a line between two rooms not even losses call for a lane.
 func TestBulkIsAPlainStreamOnAShortLine(t *testing.T) {
-	const jitter = 200 * time.Microsecond // as every line has: by none at all a round trip looks like one that was never measured
-	for _, weather := range []replicationtest.Weather{{Latency: time.Millisecond, Jitter: jitter}, {Latency: time.Millisecond, Jitter: jitter, Loss: 0.02}} {
+	// as every line has: by none at all a round trip looks like one that was never measured
+	const jitter = 200 * time.Microsecond
+	for _, weather := range []replicationtest.Weather{{Latency: time.Millisecond, Jitter: jitter},
+		{Latency: time.Millisecond, Jitter: jitter, Loss: 0.02}} {
 		synctest.Test(t, func(t *testing.T) {
 			_, a, _ := lanePair(t, weather)
 			for range 3 {
@@ -204,7 +208,9 @@ func TestALaneThatDoesNotPassIsLeft(t *testing.T) {
 		b := w.join("b", "10.0.0.2:1")
 		b.Handle("digest/1", link.Known, digestOf)
 		w.book.Add("a", "10.0.0.1:1", w.identity("a").Public())
-		a, err := link.New(link.Config{Name: "a", Identity: w.identity("a"), Resolver: w.book, Conn: picky{w.net.Listen("10.0.0.1:1")}})
+		a, err := link.New(link.Config{
+			Name: "a", Identity: w.identity("a"), Resolver: w.book, Conn: picky{w.net.Listen("10.0.0.1:1")},
+		})
 		if err != nil {
 			t.Fatal(err)
 		}

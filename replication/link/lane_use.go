@@ -49,7 +49,8 @@ func (n *lane) better() bool {
 		return false
 	}
 	s := n.base.udp().ConnectionStats()
-	return !known || rtt >= laneRTT || s.PacketsSent >= laneSample && float64(s.PacketsLost) >= laneLoss*float64(s.PacketsSent)
+	return !known || rtt >= laneRTT || s.PacketsSent >= laneSample &&
+		float64(s.PacketsLost) >= laneLoss*float64(s.PacketsSent)
 }
 
 // measured is the least round trip of the connection; false while none was measured, which happens only where packets

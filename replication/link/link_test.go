@@ -26,7 +26,10 @@ type world struct {
 }
 
 func newWorld(t *testing.T) *world {
-	return &world{t: t, net: replicationtest.NewNetwork(), book: replicationtest.NewBook(), ids: map[replication.Name]*identity.Private{}}
+	return &world{
+		t: t, net: replicationtest.NewNetwork(), book: replicationtest.NewBook(),
+		ids: map[replication.Name]*identity.Private{},
+	}
 }
 
 func (w *world) identity(name replication.Name) *identity.Private {
@@ -99,7 +102,9 @@ func TestMessagesArriveInFoulWeather(t *testing.T) {
 		a, b := w.join("A", addrA), w.join("B", addrB)
 		a.Handle("echo/1", link.Known, echo)
 		b.Handle("echo/1", link.Known, echo)
-		w.net.SetWeather(replicationtest.Weather{Loss: 0.1, Duplicate: 0.1, Latency: 20 * time.Millisecond, Jitter: 30 * time.Millisecond})
+		w.net.SetWeather(replicationtest.Weather{
+			Loss: 0.1, Duplicate: 0.1, Latency: 20 * time.Millisecond, Jitter: 30 * time.Millisecond,
+		})
 		big := string(bytes.Repeat([]byte("x"), 600<<10))
 		var all sync.WaitGroup
 		for i := range 20 {

@@ -94,7 +94,8 @@ func TestAThirdMachineIsBounded(t *testing.T) {
 		}
 		time.Sleep(2 * spliceStall)
 		porchEmpties(t, b)
-		for _, name := range []replication.Name{"A", "D", "nobody"} { // oneself, the machine itself, and one that it does not know
+		// oneself, the machine itself, and one that it does not know
+		for _, name := range []replication.Name{"A", "D", "nobody"} {
 			s, err := a.Dial(t.Context(), "D", spliceProtocol)
 			if err != nil {
 				t.Fatal(fmt.Errorf("%s: %w", name, err))

@@ -16,13 +16,16 @@ func TestLinkAndPagesOnOnePort(t *testing.T) {
 	synctest.Test(t, func(t *testing.T) {
 		w := newTown(t)
 		forLink, forPages := Split(w.net.ListenTCP(addrB))
-		pages := &http.Server{Handler: http.HandlerFunc(func(rw http.ResponseWriter, r *http.Request) { io.WriteString(rw, "trang "+r.URL.Path) })}
+		pages := &http.Server{Handler: http.HandlerFunc(func(rw http.ResponseWriter, r *http.Request) {
+			io.WriteString(rw, "trang "+r.URL.Path)
+		})}
 		go pages.Serve(forPages)
 		a := w.open("A", addrA, true)
 		w.openBoth(w.net.Listen(addrB), forLink, "B", addrB, true)
 		w.net.BlockUDP(addrB, true)
 		over(t, a, "B", false, 3*time.Second)
-		browser := http.Client{Transport: &http.Transport{DialContext: func(ctx context.Context, _, addr string) (net.Conn, error) {
+		browser := http.Client{Transport: &http.Transport{DialContext: func(ctx context.Context, _,
+			addr string) (net.Conn, error) {
 			return w.net.DialTCP(addrC)(ctx, addr)
 		}}}
 		defer browser.CloseIdleConnections()

@@ -11,9 +11,10 @@ import (
 
 // The times of connections that carry nothing.
 const (
-	unusedTime = time.Minute      // without a stream, after which a connection is closed by the side that dialled
-	stayFirst  = 15 * time.Second // how often those that are kept are looked after; twice as long each time one cannot be had
-	stayLast   = 2 * time.Minute
+	unusedTime = time.Minute // without a stream, after which a connection is closed by the side that dialled
+	// how often those that are kept are looked after; twice as long each time one cannot be had
+	stayFirst = 15 * time.Second
+	stayLast  = 2 * time.Minute
 )
 
 // Stay keeps connections to these names open from now on, and dials again where one has ended. names is asked again

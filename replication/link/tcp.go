@@ -54,7 +54,9 @@ func (e *endpoint) newTCPSession(c *tls.Conn, client, known bool) (*tcpSession, 
 		return nil, err
 	}
 	ctx, end := context.WithCancel(e.ctx)
-	s := &tcpSession{Session: y, link: e, conn: c, ctx: ctx, ended: make(chan struct{}), room: make(chan struct{}, tcpStreams)}
+	s := &tcpSession{
+		Session: y, link: e, conn: c, ctx: ctx, ended: make(chan struct{}), room: make(chan struct{}, tcpStreams),
+	}
 	e.work.Go(func() {
 		defer close(s.ended)
 		defer end()

@@ -48,6 +48,7 @@ func (c *tcpConn) Close() error {
 		c.SetReadDeadline(time.Now().Add(lingerTime))
 		return half.CloseWrite()
 	}
-	c.SetWriteDeadline(time.Now()) // a write under way ends, as it does on a socket: on a stream to another machine it would go on
+	// a write under way ends, as it does on a socket: on a stream to another machine it would go on
+	c.SetWriteDeadline(time.Now())
 	return c.Conn.Close()
 }

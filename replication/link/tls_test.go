@@ -49,7 +49,8 @@ func TestCertificatesAreRenewedByThemselves(t *testing.T) {
 		}
 		ahead.Store(int64(61 * 24 * time.Hour))
 		_, second := dial(t, c)
-		if left := second.NotAfter.Sub(time.Now().Add(time.Duration(ahead.Load()))); second.Equal(first) || left < 89*24*time.Hour || left > 91*24*time.Hour {
+		if left := second.NotAfter.Sub(time.Now().Add(time.Duration(ahead.Load()))); second.Equal(first) ||
+			left < 89*24*time.Hour || left > 91*24*time.Hour {
 			t.Errorf("after 61 days a certificate is presented that ends in %v", left)
 		}
 		echo(t, long, "after")
@@ -98,7 +99,8 @@ func TestAPeerThatKnowsOnlyTheOldKeysIsMet(t *testing.T) {
 			}
 		}
 		a.cfg.Ring.Forget(ids["A"].Public().ID())
-		if cert, err := a.certs.wanted(serverName(identity.TLSID(ids["A"].Public().TLS))); err != nil || cert.PrivateKey != next.TLS {
+		if cert, err := a.certs.wanted(serverName(identity.TLSID(ids["A"].Public().TLS))); err != nil ||
+			cert.PrivateKey != next.TLS {
 			t.Errorf("a key that was forgotten is presented: %v", err)
 		}
 	})

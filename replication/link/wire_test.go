@@ -52,7 +52,8 @@ func FuzzOpening(f *testing.F) {
 		if err == nil && !bytes.Equal(frame(t, o), b[:len(b)-r.Len()]) {
 			t.Errorf("%x reads as %+v, which is written otherwise", b, o)
 		}
-		known := errors.Is(err, ErrTooLarge) || errors.Is(err, wire.ErrMalformed) || errors.Is(err, io.EOF) || errors.Is(err, io.ErrUnexpectedEOF)
+		known := errors.Is(err, ErrTooLarge) || errors.Is(err, wire.ErrMalformed) || errors.Is(err, io.EOF) ||
+			errors.Is(err, io.ErrUnexpectedEOF)
 		if err != nil && !known {
 			t.Errorf("%x: %v", b, err)
 		}

@@ -84,7 +84,9 @@ func (c *Client) call(ctx context.Context, name replication.Name) error {
 }
 
 // Carry gives a parcel to the first relay that takes it; each turn begins with another.
-func (c *Client) Carry(ctx context.Context, p replication.Parcel, turn int, chunk func(i int) ([]byte, error)) (*record.Record, error) {
+func (c *Client) Carry(
+	ctx context.Context, p replication.Parcel, turn int, chunk func(i int) ([]byte, error),
+) (*record.Record, error) {
 	names := c.cfg.Relays(p.Manifest.To)
 	errs := []error{fmt.Errorf("no relay for %s", p.Manifest.To)}
 	for i := range names {
@@ -98,7 +100,9 @@ func (c *Client) Carry(ctx context.Context, p replication.Parcel, turn int, chun
 	return nil, errors.Join(errs...)
 }
 
-func (c *Client) offer(ctx context.Context, name replication.Name, p replication.Parcel, chunk func(i int) ([]byte, error)) (*record.Record, error) {
+func (c *Client) offer(
+	ctx context.Context, name replication.Name, p replication.Parcel, chunk func(i int) ([]byte, error),
+) (*record.Record, error) {
 	s, err := c.cfg.Link.BeginBulk(ctx, name, Protocol)
 	if err != nil {
 		return nil, err
@@ -131,7 +135,9 @@ func (c *Client) offer(ctx context.Context, name replication.Name, p replication
 }
 
 // supply sends the chunks that the relay lacks.
-func supply(s *link.Stream, p replication.Parcel, have replication.Bitmap, chunk func(i int) ([]byte, error)) (reply, error) {
+func supply(
+	s *link.Stream, p replication.Parcel, have replication.Bitmap, chunk func(i int) ([]byte, error),
+) (reply, error) {
 	for i := range p.Manifest.Chunks {
 		if have.Has(i) {
 			continue

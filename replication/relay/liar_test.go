@@ -115,7 +115,8 @@ func TestRelayThatLies(t *testing.T) {
 		p.until("all lies are told", 10*time.Hour, told.Load)
 		time.Sleep(time.Hour)
 		if a.outbox.Unsettled() != 1 || b.inbox.Effects(q.ID()) != 0 || c.inbox.Effects(q.ID()) != 0 {
-			t.Errorf("a lie had an effect: %d unsettled, %d and %d effects", a.outbox.Unsettled(), b.inbox.Effects(q.ID()), c.inbox.Effects(q.ID()))
+			t.Errorf("a lie had an effect: %d unsettled, %d and %d effects", a.outbox.Unsettled(),
+				b.inbox.Effects(q.ID()), c.inbox.Effects(q.ID()))
 		}
 		m.stop()
 		b.start()
@@ -149,7 +150,8 @@ func (m *machine) offer(to *machine, q replication.Parcel, chunk []byte) {
 	}
 	defer s.Close()
 	var r replication.Reply
-	if s.Send(replication.Offer{Record: q.Record, Eager: chunk}) != nil || s.Receive(&r, replication.MaxReply) != nil || r.Receipt != nil {
+	if s.Send(replication.Offer{Record: q.Record, Eager: chunk}) != nil ||
+		s.Receive(&r, replication.MaxReply) != nil || r.Receipt != nil {
 		m.p.t.Errorf("%s answers %v", to.name, r)
 	}
 }

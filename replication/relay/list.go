@@ -40,7 +40,8 @@ func (r *Relay) List() List {
 	now := r.cfg.Now()
 	for _, i := range r.shelf.list(func(*item) bool { return true }) {
 		v := Item{
-			Parcel: i.id.String(), From: i.from, To: i.to, State: i.state, Bytes: i.bytes, Kept: time.Unix(i.kept, 0), Expires: time.Unix(i.expires, 0),
+			Parcel: i.id.String(), From: i.from, To: i.to, State: i.state, Bytes: i.bytes, Kept: time.Unix(i.kept, 0),
+			Expires: time.Unix(i.expires, 0),
 			Overdue: i.overdue(now, longestWait), Attempts: i.attempts, Why: i.why, Reason: i.reason,
 		}
 		if i.ended != 0 {
@@ -59,14 +60,16 @@ func (r *Relay) List() List {
 // told when it offers the parcel again; the entry stays for some months.
 func (r *Relay) Drop(id, reason string) (Item, error) {
 	if len(id) < 8 {
-		return Item{}, fmt.Errorf("drop parcel: %q is too short: give at least 8 digits of its id, as relay list --json shows it", id)
+		return Item{}, fmt.Errorf(
+			"drop parcel: %q is too short: give at least 8 digits of its id, as relay list --json shows it", id)
 	}
 	if reason = strings.TrimSpace(reason); reason == "" || len(reason) > maxReason {
 		return Item{}, fmt.Errorf("drop parcel %s: give a reason of at most %d bytes", id, maxReason)
 	}
 	found := r.shelf.list(func(i *item) bool { return i.state == Waiting && strings.HasPrefix(i.id.String(), id) })
 	if len(found) != 1 {
-		return Item{}, fmt.Errorf("drop parcel %s: this matches the ids of %d waiting parcels; relay list shows them", id, len(found))
+		return Item{}, fmt.Errorf("drop parcel %s: this matches the ids of %d waiting parcels; relay list shows them",
+			id, len(found))
 	}
 	i := found[0]
 	err := r.shelf.write(i.id, entry{
@@ -80,5 +83,6 @@ func (r *Relay) Drop(id, reason string) (Item, error) {
 	}
 	r.log.Warn("parcel dropped from the relay", "parcel", i.id.Short(), "from", i.from, "to", i.to, "reason", reason)
 	at := r.cfg.Now()
-	return Item{Parcel: i.id.String(), From: i.from, To: i.to, State: Removed, Bytes: i.bytes, Kept: time.Unix(i.kept, 0), Ended: &at, Reason: reason}, nil
+	return Item{Parcel: i.id.String(), From: i.from, To: i.to, State: Removed, Bytes: i.bytes,
+		Kept: time.Unix(i.kept, 0), Ended: &at, Reason: reason}, nil
 }

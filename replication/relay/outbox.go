@@ -60,7 +60,8 @@ func (o outbox) Settle(_ context.Context, p replication.Parcel, receipt record.R
 		return nil
 	}
 	err := o.r.shelf.write(p.ID(), entry{
-		From: i.from, To: i.to, Bytes: i.bytes, Kept: i.kept, Expires: i.expires, Receipt: &receipt, Ended: o.r.cfg.Now().Unix(),
+		From: i.from, To: i.to, Bytes: i.bytes, Kept: i.kept, Expires: i.expires, Receipt: &receipt,
+		Ended: o.r.cfg.Now().Unix(),
 	})
 	if err == nil {
 		o.r.tell(i.from)

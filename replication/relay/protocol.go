@@ -42,7 +42,8 @@ func (r reply) validate(chunks int) error {
 		return fmt.Errorf("reply of a relay says %d things: %w", said, replication.ErrMalformed)
 	}
 	if r.Want != nil && len(r.Want.Have) != len(replication.NewBitmap(chunks)) {
-		return fmt.Errorf("reply of a relay has a bitmap of %d bytes for %d chunks: %w", len(r.Want.Have), chunks, replication.ErrMalformed)
+		return fmt.Errorf("reply of a relay has a bitmap of %d bytes for %d chunks: %w", len(r.Want.Have), chunks,
+			replication.ErrMalformed)
 	}
 	return nil
 }

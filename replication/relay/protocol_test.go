@@ -23,17 +23,23 @@ func TestGolden(t *testing.T) {
 	want := replication.NewBitmap(9)
 	want.Set(8)
 	for name, v := range map[string]any{
-		"request-offer":  request{Offer: &replication.Offer{Record: p, Eager: []byte("chunk")}},
-		"request-here":   request{Here: true},
-		"reply-want":     reply{Want: &replication.Want{Have: want}},
-		"reply-kept":     reply{Kept: true},
-		"reply-receipt":  reply{Receipt: &r},
-		"reply-no":       reply{No: Full},
-		"delivery":       delivery{Receipts: []record.Record{r}},
-		"thanks":         thanks{Parcels: []digest.Digest{digest.Of([]byte("p"))}},
-		"entry-waiting":  entry{Version: 1, From: "A", To: "B", Bytes: 21, Kept: 1700000000, Expires: 1800000000, Parcel: &p},
-		"entry-answered": entry{Version: 1, From: "A", To: "B", Bytes: 21, Kept: 1700000000, Expires: 1800000000, Receipt: &r, Ended: 1700000100},
-		"entry-dropped":  entry{Version: 1, From: "A", To: "B", Bytes: 21, Kept: 1700000000, Expires: 1800000000, Ended: 1700000100, Reason: "why"},
+		"request-offer": request{Offer: &replication.Offer{Record: p, Eager: []byte("chunk")}},
+		"request-here":  request{Here: true},
+		"reply-want":    reply{Want: &replication.Want{Have: want}},
+		"reply-kept":    reply{Kept: true},
+		"reply-receipt": reply{Receipt: &r},
+		"reply-no":      reply{No: Full},
+		"delivery":      delivery{Receipts: []record.Record{r}},
+		"thanks":        thanks{Parcels: []digest.Digest{digest.Of([]byte("p"))}},
+		"entry-waiting": entry{
+			Version: 1, From: "A", To: "B", Bytes: 21, Kept: 1700000000, Expires: 1800000000, Parcel: &p,
+		},
+		"entry-answered": entry{
+			Version: 1, From: "A", To: "B", Bytes: 21, Kept: 1700000000, Expires: 1800000000, Receipt: &r, Ended: 1700000100,
+		},
+		"entry-dropped": entry{
+			Version: 1, From: "A", To: "B", Bytes: 21, Kept: 1700000000, Expires: 1800000000, Ended: 1700000100, Reason: "why",
+		},
 	} {
 		b, err := wire.Marshal(v)
 		if err != nil {
@@ -72,7 +78,8 @@ func TestEntryOfALaterVersion(t *testing.T) {
 
 // FuzzMessages: whatever a peer sends decodes to a message that encodes to the same bytes, or to an error.
 func FuzzMessages(f *testing.F) {
-	for _, v := range []any{request{Here: true}, reply{No: Full}, delivery{Receipts: []record.Record{sampleRecord("r")}}, thanks{}} {
+	for _, v := range []any{request{Here: true}, reply{No: Full},
+		delivery{Receipts: []record.Record{sampleRecord("r")}}, thanks{}} {
 		b, err := wire.Marshal(v)
 		if err != nil {
 			f.Fatal(err)

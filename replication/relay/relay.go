@@ -91,7 +91,8 @@ func Open(cfg Config) (*Relay, error) {
 		return nil, fmt.Errorf("open relay: %w", err)
 	}
 	r.courier = courier.New(courier.Config{
-		Self: cfg.Self, Identity: cfg.Identity, Ring: cfg.Ring, Link: cfg.Link, Spool: r.spool, Outbox: outbox{r}, Resolver: cfg.Resolver, Log: cfg.Log,
+		Self: cfg.Self, Identity: cfg.Identity, Ring: cfg.Ring, Link: cfg.Link, Spool: r.spool, Outbox: outbox{r},
+		Resolver: cfg.Resolver, Log: cfg.Log,
 	})
 	cfg.Link.Handle(Protocol, link.Known, r.serve)
 	cfg.Link.OnContact(r.tell)
@@ -187,7 +188,8 @@ func (r *Relay) keep(from replication.Name, s *link.Stream, o replication.Offer)
 	}
 	// A crash before this leaves chunks that nobody has said yes about: they are swept, or go on with the next offer.
 	err = r.shelf.write(p.ID(), entry{
-		From: p.Manifest.From, To: p.Manifest.To, Bytes: p.Manifest.Bytes(), Kept: r.cfg.Now().Unix(), Expires: p.Manifest.Expires, Parcel: &p.Record,
+		From: p.Manifest.From, To: p.Manifest.To, Bytes: p.Manifest.Bytes(), Kept: r.cfg.Now().Unix(),
+		Expires: p.Manifest.Expires, Parcel: &p.Record,
 	})
 	if err != nil {
 		return reply{}, deny(Failed, err)

@@ -138,7 +138,8 @@ func (m *machine) open(ctx context.Context, work *sync.WaitGroup) {
 		Settle: func(ctx context.Context, rs ...record.Record) (int, error) { return m.courier.Settle(ctx, rs...) },
 	})
 	m.courier = courier.New(courier.Config{
-		Self: m.name, Identity: m.id, Link: m.link, Spool: m.spool, Outbox: m.outbox, Inbox: m.inbox, Resolver: m.p.book, Relay: client,
+		Self: m.name, Identity: m.id, Link: m.link, Spool: m.spool, Outbox: m.outbox, Inbox: m.inbox,
+		Resolver: m.p.book, Relay: client,
 	})
 	work.Go(func() { m.courier.Run(ctx) })
 	work.Go(func() { client.Run(ctx) })
@@ -212,7 +213,9 @@ func TestNeverUpTogether(t *testing.T) {
 		a.stop()
 		time.Sleep(time.Hour)
 		b.start()
-		p.until("the recipient has both", 3*time.Minute, func() bool { return b.inbox.Effects(small.ID()) == 1 && b.inbox.Effects(large.ID()) == 1 })
+		p.until("the recipient has both", 3*time.Minute, func() bool {
+			return b.inbox.Effects(small.ID()) == 1 && b.inbox.Effects(large.ID()) == 1
+		})
 		p.until("nothing waits", time.Minute, r.keeps(0))
 		b.stop()
 		if a.outbox.Unsettled() != 2 {
@@ -277,7 +280,9 @@ func TestRestartsAnywhere(t *testing.T) {
 		in(t, func(t *testing.T, p *province) {
 			r := p.relay("r1", relay.Quota{})
 			a, b := p.office("A"), p.office("B")
-			p.net.SetWeather(replicationtest.Weather{Latency: 50 * time.Millisecond, Loss: 0.05, Duplicate: 0.02, Jitter: 20 * time.Millisecond})
+			p.net.SetWeather(replicationtest.Weather{
+				Latency: 50 * time.Millisecond, Loss: 0.05, Duplicate: 0.02, Jitter: 20 * time.Millisecond,
+			})
 			p.net.Part(a.addr, b.addr)
 			var sent []replication.Parcel
 			for i := range 6 {
@@ -302,7 +307,9 @@ func TestRestartsAnywhere(t *testing.T) {
 // goes to another relay.
 func TestQuota(t *testing.T) {
 	in(t, func(t *testing.T, p *province) {
-		r := p.relay("r1", relay.Quota{SenderParcels: 2, RecipientParcels: 3, Parcels: 4, SenderBytes: 1 << 20, RecipientBytes: 4 << 20, Bytes: 8 << 20})
+		r := p.relay("r1", relay.Quota{
+			SenderParcels: 2, RecipientParcels: 3, Parcels: 4, SenderBytes: 1 << 20, RecipientBytes: 4 << 20, Bytes: 8 << 20,
+		})
 		a, b, c, d := p.office("A"), p.office("B"), p.office("C"), p.office("D")
 		for _, m := range []*machine{c, d} {
 			m.stop()
@@ -351,7 +358,8 @@ func TestOverdueGoesToAPerson(t *testing.T) {
 			}
 		}
 		id := dropped.ID().String()
-		for _, bad := range [][2]string{{id, " "}, {id[:4], "why"}, {strings.Repeat("0", 64), "why"}, {id, strings.Repeat("x", 400)}} {
+		for _, bad := range [][2]string{{id, " "}, {id[:4], "why"}, {strings.Repeat("0", 64), "why"},
+			{id, strings.Repeat("x", 400)}} {
 			if _, err := r.relay.Drop(bad[0], bad[1]); err == nil {
 				t.Errorf("dropped %q for %q", bad[0], bad[1])
 			}

@@ -59,7 +59,10 @@ const (
 )
 
 func itemOf(id digest.Digest, e entry) *item {
-	i := &item{id: id, from: e.From, to: e.To, bytes: e.Bytes, kept: e.Kept, expires: e.Expires, state: Waiting, ended: e.Ended, reason: e.Reason}
+	i := &item{
+		id: id, from: e.From, to: e.To, bytes: e.Bytes, kept: e.Kept, expires: e.Expires, state: Waiting,
+		ended: e.Ended, reason: e.Reason,
+	}
 	switch {
 	case e.Receipt != nil:
 		i.state = Answered
@@ -201,7 +204,8 @@ func (s *shelf) reserve(p replication.Parcel) bool {
 		count(i)
 	}
 	q := s.quota
-	if from.over(q.SenderParcels, q.SenderBytes) || to.over(q.RecipientParcels, q.RecipientBytes) || all.over(q.Parcels, q.Bytes) {
+	if from.over(q.SenderParcels, q.SenderBytes) || to.over(q.RecipientParcels, q.RecipientBytes) ||
+		all.over(q.Parcels, q.Bytes) {
 		return false
 	}
 	s.pending[p.ID()] = &item{from: m.From, to: m.To, bytes: m.Bytes(), state: Waiting}

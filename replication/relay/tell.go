@@ -97,7 +97,8 @@ func (r *Relay) look() {
 		}
 	}
 	for _, i := range r.shelf.warn(now, longestWait) {
-		r.log.Warn("parcel is overdue at this relay: see motcua relay list", "parcel", i.id.Short(), "from", i.from, "to", i.to)
+		r.log.Warn("parcel is overdue at this relay: see motcua relay list", "parcel", i.id.Short(), "from",
+			i.from, "to", i.to)
 	}
 }
 

@@ -14,7 +14,8 @@ func TestFreeze(t *testing.T) {
 	holes := make([]byte, 300<<10)
 	copy(holes[200<<10:], "kept")
 	for name, b := range map[string][]byte{"empty": nil, "holes": holes, "deep/small": []byte("secret")} {
-		if err := errors.Join(os.MkdirAll(filepath.Dir(filepath.Join(from, name)), 0o700), os.WriteFile(filepath.Join(from, name), b, 0o600)); err != nil {
+		if err := errors.Join(os.MkdirAll(filepath.Dir(filepath.Join(from, name)), 0o700),
+			os.WriteFile(filepath.Join(from, name), b, 0o600)); err != nil {
 			t.Fatal(err)
 		}
 		defer func() {

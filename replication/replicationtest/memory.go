@@ -191,7 +191,9 @@ func (b *Inbox) Take(ctx context.Context, p replication.Parcel, c replication.Co
 }
 
 // Refuse implements replication.Inbox.
-func (b *Inbox) Refuse(_ context.Context, p replication.Parcel, why replication.Refusal, note string) (record.Record, error) {
+func (b *Inbox) Refuse(
+	_ context.Context, p replication.Parcel, why replication.Refusal, note string,
+) (record.Record, error) {
 	b.mu.Lock()
 	defer b.mu.Unlock()
 	if r, ok := b.receipts[p.ID()]; ok {
@@ -214,7 +216,10 @@ func (b *Inbox) answer(p replication.Parcel, why replication.Refusal, note strin
 func (b *Inbox) Clone() *Inbox {
 	b.mu.Lock()
 	defer b.mu.Unlock()
-	return &Inbox{key: b.key, Accept: b.Accept, receipts: maps.Clone(b.receipts), effects: maps.Clone(b.effects), bodies: maps.Clone(b.bodies)}
+	return &Inbox{
+		key: b.key, Accept: b.Accept, receipts: maps.Clone(b.receipts), effects: maps.Clone(b.effects),
+		bodies: maps.Clone(b.bodies),
+	}
 }
 
 // Effects is how often a parcel took effect.

@@ -35,7 +35,8 @@ type Network struct {
 func NewNetwork() *Network {
 	return &Network{
 		cut: map[netip.AddrPort]bool{}, parted: map[[2]netip.AddrPort]bool{}, endpoints: map[netip.AddrPort]*endpoint{},
-		noUDP: map[netip.AddrPort]bool{}, listeners: map[netip.AddrPort]*listener{}, sent: map[netip.AddrPort]int64{}, moved: map[netip.AddrPort]netip.AddrPort{},
+		noUDP: map[netip.AddrPort]bool{}, listeners: map[netip.AddrPort]*listener{}, sent: map[netip.AddrPort]int64{},
+		moved: map[netip.AddrPort]netip.AddrPort{},
 	}
 }
 

@@ -234,7 +234,9 @@ func Large(t testing.TB, from *record.Key, sender, recipient replication.Name, a
 	return sized(t, from, sender, recipient, at, 3, replication.ChunkSize+16)
 }
 
-func sized(t testing.TB, from *record.Key, sender, recipient replication.Name, at time.Time, chunks int, size uint32) replication.Parcel {
+func sized(
+	t testing.TB, from *record.Key, sender, recipient replication.Name, at time.Time, chunks int, size uint32,
+) replication.Parcel {
 	nonce := digest.Of([]byte(string(sender) + string(recipient) + at.String()))
 	m := replication.Manifest{
 		Version: 1, From: sender, To: recipient, Created: at.Unix(), Expires: at.Add(24 * time.Hour).Unix(),

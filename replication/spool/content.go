@@ -51,7 +51,8 @@ func (h header) size(prefix int64) int64 {
 func encodeHeader(body []byte, files []replication.File) ([]byte, header, error) {
 	h := header{Version: 1, Body: uint32(len(body))}
 	if len(body) > replication.MaxBody || len(files) > replication.MaxFiles {
-		return nil, h, fmt.Errorf("body of %d bytes and %d files, at most %d and %d", len(body), len(files), replication.MaxBody, replication.MaxFiles)
+		return nil, h, fmt.Errorf("body of %d bytes and %d files, at most %d and %d", len(body), len(files),
+			replication.MaxBody, replication.MaxFiles)
 	}
 	for _, f := range files {
 		if f.Size < 0 || f.Size > maxFile {
@@ -129,9 +130,10 @@ func (s *Spool) Unpack(p replication.Parcel, key seal.Key) (replication.Content,
 	at += int64(h.Body)
 	for _, e := range h.Files {
 		start := at
-		c.Files = append(c.Files, replication.File{Digest: e.Digest, Size: int64(e.Size), Open: func() (io.ReadCloser, error) {
-			return io.NopCloser(&checked{r: v.reader(start, int64(e.Size)), want: e.Digest, hash: sha256.New()}), nil
-		}})
+		c.Files = append(c.Files,
+			replication.File{Digest: e.Digest, Size: int64(e.Size), Open: func() (io.ReadCloser, error) {
+				return io.NopCloser(&checked{r: v.reader(start, int64(e.Size)), want: e.Digest, hash: sha256.New()}), nil
+			}})
 		at += int64(e.Size)
 	}
 	return c, nil

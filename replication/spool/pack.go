@@ -30,7 +30,9 @@ type Draft struct {
 
 // Pack makes a parcel: content encrypted under a fresh key, the key sealed to the recipient, the manifest signed. Its
 // chunks are durable when Pack returns. The file readers are read once, and must be what their digests say.
-func (s *Spool) Pack(d Draft, signer *record.Key, to *seal.PublicKey, body []byte, files []replication.File) (replication.Parcel, error) {
+func (s *Spool) Pack(
+	d Draft, signer *record.Key, to *seal.PublicKey, body []byte, files []replication.File,
+) (replication.Parcel, error) {
 	p, err := s.pack(d, signer, to, body, files)
 	if errors.Is(err, syscall.ENOSPC) {
 		err = fmt.Errorf("%w: the disk is full; free some space: %w", ErrNoRoom, err)
@@ -41,8 +43,12 @@ func (s *Spool) Pack(d Draft, signer *record.Key, to *seal.PublicKey, body []byt
 	return p, nil
 }
 
-func (s *Spool) pack(d Draft, signer *record.Key, to *seal.PublicKey, body []byte, files []replication.File) (p replication.Parcel, err error) {
-	m := replication.Manifest{Version: 1, From: d.From, To: d.To, Created: d.Created.Unix(), Expires: d.Expires.Unix(), Edition: d.Edition}
+func (s *Spool) pack(
+	d Draft, signer *record.Key, to *seal.PublicKey, body []byte, files []replication.File,
+) (p replication.Parcel, err error) {
+	m := replication.Manifest{
+		Version: 1, From: d.From, To: d.To, Created: d.Created.Unix(), Expires: d.Expires.Unix(), Edition: d.Edition,
+	}
 	rand.Read(m.Nonce[:])
 	key := seal.NewKey()
 	if m.Key, err = seal.SealKey(to, purpose, key); err != nil {
@@ -74,7 +80,9 @@ const maxSmallPlain = replication.MaxSmall - 2*seal.Overhead
 var contents = sync.Pool{New: func() any { return new(bytes.Buffer) }}
 
 // packSmall encrypts in memory and writes together with others.
-func (s *Spool) packSmall(m replication.Manifest, key seal.Key, c plain, signer *record.Key) (p replication.Parcel, err error) {
+func (s *Spool) packSmall(
+	m replication.Manifest, key seal.Key, c plain, signer *record.Key,
+) (p replication.Parcel, err error) {
 	read := contents.Get().(*bytes.Buffer)
 	defer contents.Put(read)
 	read.Reset()
@@ -105,7 +113,9 @@ func (s *Spool) packSmall(m replication.Manifest, key seal.Key, c plain, signer 
 }
 
 // packLarge encrypts into a file, a chunk in memory at a time.
-func (s *Spool) packLarge(m replication.Manifest, key seal.Key, c plain, signer *record.Key) (p replication.Parcel, err error) {
+func (s *Spool) packLarge(
+	m replication.Manifest, key seal.Key, c plain, signer *record.Key,
+) (p replication.Parcel, err error) {
 	f, err := os.CreateTemp(s.outDir(), temporaryPrefix+"*")
 	if err != nil {
 		return p, err

@@ -153,7 +153,8 @@ func smallText(s *Spool, id digest.Digest) string {
 func withSmallFile(t *testing.T, b []byte) (*Spool, error) {
 	t.Helper()
 	dir := t.TempDir()
-	if err := errors.Join(os.Mkdir(filepath.Join(dir, "out"), 0o700), os.WriteFile(filepath.Join(dir, "out", "small-00000000"), b, 0o600)); err != nil {
+	if err := errors.Join(os.Mkdir(filepath.Join(dir, "out"), 0o700),
+		os.WriteFile(filepath.Join(dir, "out", "small-00000000"), b, 0o600)); err != nil {
 		t.Fatal(err)
 	}
 	return Open(dir)

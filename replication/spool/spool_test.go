@@ -108,7 +108,8 @@ func TestContentArrivesAsItWasSent(t *testing.T) {
 		body  int
 		files []int
 	}{
-		{0, nil}, {100, nil}, {100, []int{0}}, {chunk - 100, []int{50, 0, 50, 1}}, {3*chunk + 17, []int{chunk, 2 * chunk, 5}},
+		{0, nil}, {100, nil}, {100, []int{0}}, {chunk - 100, []int{50, 0, 50, 1}},
+		{3*chunk + 17, []int{chunk, 2 * chunk, 5}},
 		{5, []int{3 * chunk}},
 	} {
 		body := noise(c.body)
@@ -132,7 +133,8 @@ func TestContentArrivesAsItWasSent(t *testing.T) {
 					t.Fatal(err)
 				}
 				back, err := io.ReadAll(r)
-				if err != nil || !bytes.Equal(back, files[i]) || f.Digest != digest.Of(files[i]) || f.Size != int64(len(files[i])) {
+				if err != nil || !bytes.Equal(back, files[i]) || f.Digest != digest.Of(files[i]) ||
+					f.Size != int64(len(files[i])) {
 					t.Errorf("%+v: file %d: %d bytes, %v", c, i, len(back), err)
 				}
 			}
@@ -167,7 +169,8 @@ func TestNothingIsInClear(t *testing.T) {
 	secret := bytes.Repeat([]byte("Nguyen Van A "), 50)
 	p := pack(t, s, sealing(t), secret, secret)
 	b, err := os.ReadFile(filepath.Join(s.outDir(), firstPack))
-	if err != nil || len(b) < len(secret) || bytes.Contains(b, []byte("Nguyen")) || bytes.Contains(p.Record.Body, []byte("Nguyen")) {
+	if err != nil || len(b) < len(secret) || bytes.Contains(b, []byte("Nguyen")) ||
+		bytes.Contains(p.Record.Body, []byte("Nguyen")) {
 		t.Errorf("content is readable on disk or in the manifest, %v", err)
 	}
 }
@@ -261,7 +264,9 @@ func TestSenderMayFillItsShareAndNoMore(t *testing.T) {
 
 // begun makes as much of a parcel as its recipient knows before the first chunk.
 func begun(from replication.Name, n, chunks int) replication.Parcel {
-	p := replication.Parcel{Record: record.Record{Body: fmt.Append(nil, from, n)}, Manifest: replication.Manifest{From: from}}
+	p := replication.Parcel{
+		Record: record.Record{Body: fmt.Append(nil, from, n)}, Manifest: replication.Manifest{From: from},
+	}
 	for range chunks {
 		p.Manifest.Chunks = append(p.Manifest.Chunks, replication.Chunk{Size: chunkStride})
 	}
@@ -388,7 +393,8 @@ func TestPackRefusesFilesThatAreNotWhatTheySay(t *testing.T) {
 	huge := replicationtest.File(nil)
 	huge.Size = maxFile + 1
 	for _, f := range []replication.File{short, other, huge} {
-		if _, err := s.Pack(draft(), replicationtest.Key(t, "sender"), sealing(t).Public(), nil, []replication.File{f}); err == nil {
+		if _, err := s.Pack(draft(), replicationtest.Key(t, "sender"), sealing(t).Public(), nil,
+			[]replication.File{f}); err == nil {
 			t.Errorf("packed a file of %d bytes with digest %s", f.Size, f.Digest.Short())
 		}
 	}
@@ -440,7 +446,8 @@ func TestHeaderOfANewerFormatIsNotMisread(t *testing.T) {
 			t.Fatal(err)
 		}
 		b = append([]byte{0, 0, 0, byte(len(b))}, b...)
-		if _, _, err := decodeHeader(b, int64(len(b))); !errors.Is(err, replication.ErrTooNew) || errors.Is(err, ErrUnreadable) {
+		if _, _, err := decodeHeader(b, int64(len(b))); !errors.Is(err, replication.ErrTooNew) ||
+			errors.Is(err, ErrUnreadable) {
 			t.Errorf("%s: %v", what, err)
 		}
 	}

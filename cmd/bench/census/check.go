@@ -44,7 +44,8 @@ func checkOneWriter(c *Census) error {
 			want := c.writer(id)
 			for _, e := range chain {
 				if e.Event.Office != want {
-					errs = append(errs, fmt.Errorf("event %d of chain %s, %s's, was written by %s", e.Event.Seq, id.Short(), want, e.Event.Office))
+					errs = append(errs, fmt.Errorf("event %d of chain %s, %s's, was written by %s", e.Event.Seq,
+						id.Short(), want, e.Event.Office))
 				}
 				if b, err := dossier.BodyOf[dossier.HandedOver](e.Event); e.Event.Kind == act.HandedOver && err == nil {
 					want = b.To
@@ -83,7 +84,9 @@ func checkKept(c *Census) error {
 		code, accepted := c.Said.Accepted[v.Alias]
 		by, _ := dossier.ParseCode(code) // another than it was for, where that has closed
 		h := c.Offices[by.Office]
-		if accepted && h != nil && !slices.ContainsFunc(h.Rows, func(r store.Row) bool { return r.Alias == v.Alias && r.Code == code }) {
+		if accepted && h != nil && !slices.ContainsFunc(h.Rows, func(r store.Row) bool {
+			return r.Alias == v.Alias && r.Code == code
+		}) {
 			lost("dossier %s is not at %s", code, by.Office)
 		}
 	}
@@ -122,7 +125,8 @@ func checkOnce(c *Census) error {
 	}
 	for _, v := range c.Said.Handed {
 		if want := len(c.Said.Accepted[v.Alias]); byAlias[v.Alias] != min(want, 1) {
-			errs = append(errs, fmt.Errorf("%d chains for submission %s, accepted as %q", byAlias[v.Alias], v.Alias, c.Said.Accepted[v.Alias]))
+			errs = append(errs, fmt.Errorf("%d chains for submission %s, accepted as %q", byAlias[v.Alias], v.Alias,
+				c.Said.Accepted[v.Alias]))
 		}
 	}
 	for id := range c.chainIDs() {
@@ -186,14 +190,16 @@ func checkCopies(c *Census) error {
 		for code, h := range c.Offices {
 			held := h.Chains[id]
 			if len(held) > len(own) {
-				errs = append(errs, fmt.Errorf("%s holds %d events of chain %s, its writer %d", code, len(held), id.Short(), len(own)))
+				errs = append(errs, fmt.Errorf("%s holds %d events of chain %s, its writer %d", code, len(held),
+					id.Short(), len(own)))
 				continue
 			}
 			if i := slices.IndexFunc(held, func(e dossier.Signed) bool { return !same(e, own[e.Event.Seq]) }); i >= 0 {
 				errs = append(errs, fmt.Errorf("%s holds another event %d of chain %s than its writer", code, i, id.Short()))
 			}
 			if want := reach[string(code)]; len(held) < want {
-				errs = append(errs, fmt.Errorf("%s holds %d events of chain %s, the last parcel had %d", code, len(held), id.Short(), want))
+				errs = append(errs, fmt.Errorf("%s holds %d events of chain %s, the last parcel had %d", code,
+					len(held), id.Short(), want))
 			}
 		}
 	}
@@ -251,7 +257,8 @@ func checkTracks(c *Census) error {
 	for code, answers := range c.Tracks {
 		for who, a := range answers {
 			if a != answers[c.Servers[0]] {
-				errs = append(errs, fmt.Errorf("of %s, %s says %q and %s says %q", code, c.Servers[0], answers[c.Servers[0]], who, a))
+				errs = append(errs, fmt.Errorf("of %s, %s says %q and %s says %q", code, c.Servers[0],
+					answers[c.Servers[0]], who, a))
 			}
 		}
 		if len(answers) < c.Asked {
@@ -279,7 +286,8 @@ func checkSent(c *Census) error {
 	for code, h := range c.Offices {
 		for _, p := range h.Sent {
 			if !p.Found || !p.Settled || !p.Taken {
-				errs = append(errs, fmt.Errorf("%s: %s: found %v, settled %v, taken %v", code, p.What, p.Found, p.Settled, p.Taken))
+				errs = append(errs, fmt.Errorf("%s: %s: found %v, settled %v, taken %v", code, p.What, p.Found,
+					p.Settled, p.Taken))
 			}
 		}
 	}
@@ -309,8 +317,10 @@ func checkRows(c *Census) error {
 			switch {
 			case s.Length == 0:
 				errs = append(errs, fmt.Errorf("%s has a row without a chain: %s", code, r.Alias))
-			case r.Kind == store.RowRoot && (r.Code != s.Code || r.Root != at && (s.Office == string(code) || !slices.Contains(s.Former, r.Root))):
-				errs = append(errs, fmt.Errorf("%s lists %s of %s, its chain says %s of %s", code, r.Code, r.Root, s.Code, s.Office))
+			case r.Kind == store.RowRoot &&
+				(r.Code != s.Code || r.Root != at && (s.Office == string(code) || !slices.Contains(s.Former, r.Root))):
+				errs = append(errs, fmt.Errorf("%s lists %s of %s, its chain says %s of %s", code, r.Code, r.Root,
+					s.Code, s.Office))
 			case r.Root == string(code) && r.Status != string(s.Status):
 				errs = append(errs, fmt.Errorf("%s lists %s as %s, its chain is %s", code, r.Code, r.Status, s.Status))
 			}
@@ -330,7 +340,8 @@ func checkFigures(c *Census) error {
 				continue
 			}
 			i, err := report.Unpack(r.Figure)
-			if at := counted[r.Chain]; err != nil || at != "" || i.Asked != (r.Kind == store.RowChild) || i.Procedure != r.Procedure {
+			if at := counted[r.Chain]; err != nil || at != "" || i.Asked != (r.Kind == store.RowChild) ||
+				i.Procedure != r.Procedure {
 				errs = append(errs, fmt.Errorf("%s counts %s as %+v, %q too: %w", code, r.Chain.Short(), i, at, err))
 			}
 			counted[r.Chain] = string(code)

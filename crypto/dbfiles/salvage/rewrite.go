@@ -12,8 +12,9 @@ import (
 // Survey is what is wrong with the log of a memtable.
 type Survey struct {
 	Holes []Hole
-	Torn  uint64 // version of the transaction that was under way at a power cut, 0 if there was none: it counts for nothing
-	last  uint64
+	// version of the transaction that was under way at a power cut, 0 if there was none: it counts for nothing
+	Torn uint64
+	last uint64
 }
 
 // Damaged tells whether something is lost that had been written whole.
@@ -51,7 +52,8 @@ func (l *Log) Rewrite(w io.Writer, s Survey, number uint64, iv [12]byte) error {
 	open := uint64(0) // the transaction that was begun
 	_, err := l.Walk(func(e Entry) error {
 		v := e.Version()
-		if v == s.Torn || e.Meta&metaEndTxn != 0 && open != v { // a mark alone, whose entries were in a hole, ends the log for Badger
+		// a mark alone, whose entries were in a hole, ends the log for Badger
+		if v == s.Torn || e.Meta&metaEndTxn != 0 && open != v {
 			return nil
 		}
 		if open != 0 && open != v {

@@ -32,7 +32,8 @@ func dates(f *excelize.File, s catalogue.Sheet) (map[catalogue.Cell]catalogue.Da
 			if err != nil {
 				return nil, err
 			}
-			if kind, err := f.GetCellType(s.Name, at); err != nil || kind == excelize.CellTypeSharedString || kind == excelize.CellTypeInlineString {
+			if kind, err := f.GetCellType(s.Name, at); err != nil || kind == excelize.CellTypeSharedString ||
+				kind == excelize.CellTypeInlineString {
 				continue
 			}
 			style, err := f.GetCellStyle(s.Name, at)
@@ -49,7 +50,9 @@ func dates(f *excelize.File, s catalogue.Sheet) (map[catalogue.Cell]catalogue.Da
 			}
 			days, _ := strconv.ParseFloat(v, 64)
 			day := time.Date(1899, 12, 30, 0, 0, 0, 0, time.UTC).AddDate(0, 0, int(math.Floor(days))+s.Epoch)
-			out[catalogue.Cell{Row: i, Column: j}] = catalogue.DateCell{Date: directory.Date(day.Format(time.DateOnly)), Typed: day.Format(form)}
+			out[catalogue.Cell{Row: i, Column: j}] = catalogue.DateCell{
+				Date: directory.Date(day.Format(time.DateOnly)), Typed: day.Format(form),
+			}
 		}
 	}
 	return out, nil
@@ -69,7 +72,8 @@ func dateForm(f *excelize.File, style int) string {
 	switch {
 	case s.CustomNumFmt != nil:
 		form = strings.ToLower(unread.ReplaceAllString(*s.CustomNumFmt, ""))
-	case s.NumFmt == 14 || s.NumFmt == 15 || s.NumFmt == 22 || s.NumFmt >= 27 && s.NumFmt <= 36 || s.NumFmt >= 50 && s.NumFmt <= 58:
+	case s.NumFmt == 14 || s.NumFmt == 15 || s.NumFmt == 22 || s.NumFmt >= 27 && s.NumFmt <= 36 ||
+		s.NumFmt >= 50 && s.NumFmt <= 58:
 		form = "dmy"
 	case s.NumFmt == 16:
 		form = "dm"

@@ -29,7 +29,9 @@ func TestDaysOfAWorkbook(t *testing.T) {
 			value int
 			style excelize.Style
 		}{
-			{first, excelize.Style{NumFmt: 14}}, {month, excelize.Style{NumFmt: 17}}, {month, excelize.Style{NumFmt: 16}}, {first, excelize.Style{CustomNumFmt: &form}}, {46569, excelize.Style{}}, {5, excelize.Style{NumFmt: 14}},
+			{first, excelize.Style{NumFmt: 14}}, {month, excelize.Style{NumFmt: 17}},
+			{month, excelize.Style{NumFmt: 16}}, {first, excelize.Style{CustomNumFmt: &form}},
+			{46569, excelize.Style{}}, {5, excelize.Style{NumFmt: 14}},
 		} {
 			at, _ := excelize.CoordinatesToCellName(i+1, 1)
 			style, err := f.NewStyle(&c.style)
@@ -47,7 +49,10 @@ func TestDaysOfAWorkbook(t *testing.T) {
 		if err != nil {
 			t.Fatal(err)
 		}
-		want := map[int]catalogue.DateCell{0: {Date: "2027-07-01", Typed: "01/07/2027"}, 1: {Date: "2026-12-01", Typed: "12/2026"}, 2: {Date: "2026-12-01", Typed: "1/12"}, 3: {Date: "2027-07-01", Typed: "01/07/2027"}}
+		want := map[int]catalogue.DateCell{
+			0: {Date: "2027-07-01", Typed: "01/07/2027"}, 1: {Date: "2026-12-01", Typed: "12/2026"},
+			2: {Date: "2026-12-01", Typed: "1/12"}, 3: {Date: "2027-07-01", Typed: "01/07/2027"},
+		}
 		got := book.Sheets[0].Dates
 		if len(got) != len(want) {
 			t.Errorf("since 1904 %v: %v", since1904, got)
@@ -73,11 +78,13 @@ func TestTooManyRowsAreRefused(t *testing.T) {
 			w.Write([]byte("<sheetData>" + strings.Repeat(`<row r="1"></row><row/><x:row></x:row><rowBreaks/>`, (rows+5)/6)))
 		}
 		z.Close()
-		if _, err := sheet.ReadXLSX("x.xlsx", b.Bytes()); err == nil || strings.Contains(err.Error(), "divide the workbook") != refused {
+		if _, err := sheet.ReadXLSX("x.xlsx", b.Bytes()); err == nil ||
+			strings.Contains(err.Error(), "divide the workbook") != refused {
 			t.Errorf("%d rows: %v", rows, err)
 		}
 	}
-	if _, err := sheet.ReadCSV("x.csv", []byte(strings.Repeat("a,b\n", catalogue.MaxRows+2))); err == nil || !strings.Contains(err.Error(), "divide the workbook") {
+	if _, err := sheet.ReadCSV("x.csv", []byte(strings.Repeat("a,b\n", catalogue.MaxRows+2))); err == nil ||
+		!strings.Contains(err.Error(), "divide the workbook") {
 		t.Errorf("a table: %v", err)
 	}
 }

@@ -79,7 +79,10 @@ func (f Form) XLSX() ([]byte, error) {
 	p := &formWriter{f: x, sheet: f.Name, last: len(columns(f.Head, ""))}
 	var out bytes.Buffer
 	for _, step := range []func() error{
-		func() error { return x.SetSheetName("Sheet1", f.Name) }, p.styles, func() error { return p.write(f) }, func() error { return x.Write(&out) },
+		func() error { return x.SetSheetName("Sheet1", f.Name) }, p.styles, func() error { return p.write(f) },
+		func() error {
+			return x.Write(&out)
+		},
 	} {
 		if err := step(); err != nil {
 			return nil, fmt.Errorf("write form: %w", err)
@@ -208,5 +211,7 @@ func (w *formWriter) layout(f Form) error {
 	if err := w.f.SetSheetProps(w.sheet, &excelize.SheetPropsOptions{FitToPage: &fit}); err != nil {
 		return err
 	}
-	return w.f.SetPageLayout(w.sheet, &excelize.PageLayoutOptions{Orientation: &across, Size: &a4, FitToWidth: &wide, FitToHeight: &tall})
+	return w.f.SetPageLayout(w.sheet, &excelize.PageLayoutOptions{
+		Orientation: &across, Size: &a4, FitToWidth: &wide, FitToHeight: &tall,
+	})
 }

@@ -12,7 +12,8 @@ import (
 	"motcua/directory/catalogue"
 )
 
-var errRows = fmt.Errorf("more than %d rows; delete the empty ones below the table, or divide the workbook", catalogue.MaxRows)
+var errRows = fmt.Errorf("more than %d rows; delete the empty ones below the table, or divide the workbook",
+	catalogue.MaxRows)
 
 // checkRows refuses a workbook with too many rows before it is read as a whole, which takes a gigabyte for a million
 // of them. What is no workbook is left to the reader to name.

@@ -39,7 +39,9 @@ func ReadXLSX(name string, b []byte) (out catalogue.Book, err error) {
 		return out, fmt.Errorf("read %s: %d bytes, at most %d; divide the workbook", name, len(b), MaxPacked)
 	}
 	if bytes.HasPrefix(b, []byte(oldWorkbook)) {
-		return out, fmt.Errorf("read %s: it is a workbook in the old format (.xls), or has a password: open it in a spreadsheet, and save it as .xlsx without one", name)
+		return out, fmt.Errorf(
+			"read %s: it is a workbook in the old format (.xls), or has a password: "+
+				"open it in a spreadsheet, and save it as .xlsx without one", name)
 	}
 	if err := checkRows(b); err != nil {
 		return out, fmt.Errorf("read %s: %w", name, err)
@@ -49,7 +51,9 @@ func ReadXLSX(name string, b []byte) (out catalogue.Book, err error) {
 			err = fmt.Errorf("read %s: the workbook is damaged (%v); open it in a spreadsheet and save it again", name, r)
 		}
 	}()
-	f, err := excelize.OpenReader(bytes.NewReader(b), excelize.Options{RawCellValue: true, UnzipSizeLimit: MaxUnpacked, UnzipXMLSizeLimit: maxPart})
+	f, err := excelize.OpenReader(bytes.NewReader(b), excelize.Options{
+		RawCellValue: true, UnzipSizeLimit: MaxUnpacked, UnzipXMLSizeLimit: maxPart,
+	})
 	if err != nil {
 		return out, fmt.Errorf("read %s: %w; want a workbook in the format .xlsx, without a password", name, err)
 	}
@@ -110,7 +114,8 @@ func ReadCSV(name string, b []byte) (catalogue.Book, error) {
 			return catalogue.Book{}, fmt.Errorf("read %s: %w; save the table as CSV UTF-8", name, err)
 		}
 		line, _ := r.FieldPos(0)
-		for len(s.Rows) < line-1 && line < catalogue.MaxRows { // blank lines count, so that rows are where the editor sees them
+		// blank lines count, so that rows are where the editor sees them
+		for len(s.Rows) < line-1 && line < catalogue.MaxRows {
 			s.Rows = append(s.Rows, nil)
 		}
 		s.Rows = append(s.Rows, row)

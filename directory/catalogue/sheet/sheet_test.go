@@ -21,7 +21,9 @@ import (
 )
 
 func tables() catalogue.Tables {
-	return catalogue.Tables{Levels: khanhhoa.Levels(), Offices: khanhhoa.Offices(), Fields: khanhhoa.Fields(), On: "2026-11-24"}
+	return catalogue.Tables{
+		Levels: khanhhoa.Levels(), Offices: khanhhoa.Offices(), Fields: khanhhoa.Fields(), On: "2026-11-24",
+	}
 }
 
 func own() (c catalogue.Catalogue) {
@@ -95,7 +97,8 @@ func TestAWorkbookHelpsToFillItIn(t *testing.T) {
 		t.Fatal(err)
 	}
 	defer f.Close()
-	if want := []string{"Hướng dẫn", "Danh mục", "Thủ tục", "Thành phần hồ sơ", "Quy trình", "Phí, lệ phí", "Văn bản dài"}; !slices.Equal(f.GetSheetList(), want) {
+	if want := []string{"Hướng dẫn", "Danh mục", "Thủ tục", "Thành phần hồ sơ", "Quy trình", "Phí, lệ phí",
+		"Văn bản dài"}; !slices.Equal(f.GetSheetList(), want) {
 		t.Errorf("sheets %v", f.GetSheetList())
 	}
 	validations, err := f.GetDataValidations("Thủ tục")
@@ -128,13 +131,17 @@ func office(t *testing.T) []byte {
 	rows := [][]any{
 		{"DANH MUC THU TUC HANH CHINH CUA SO TU PHAP"},
 		{},
-		{"STT", "Tên TTHC", "MA SO TTHC", "Thoi han giai quyet", "Phí, lệ phí (nếu có)", "Thành phần hồ sơ", "Kết quả", "Cơ quan thực hiện", "Căn cứ pháp lý", "Địa điểm"},
+		{"STT", "Tên TTHC", "MA SO TTHC", "Thoi han giai quyet", "Phí, lệ phí (nếu có)", "Thành phần hồ sơ", "Kết quả",
+			"Cơ quan thực hiện", "Căn cứ pháp lý", "Địa điểm"},
 		{"(1)", "(2)", "(3)", "(4)", "(5)", "(6)", "(7)", "(8)", "(9)", "(10)"},
 		{"I", "LĨNH VỰC CHỨNG THỰC"},
-		{1, "Chứng thực bản sao", 2.00081, "Trong ngày", "Lệ phí: 2.000 đồng (mỗi trang)", "- Bản chính giấy tờ (01 bản chính)", "Bản sao có chứng thực", "UBND cấp xã", "Nghị định 23/2015/NĐ-CP", "Bộ phận Một cửa"},
+		{1, "Chứng thực bản sao", 2.00081, "Trong ngày", "Lệ phí: 2.000 đồng (mỗi trang)",
+			"- Bản chính giấy tờ (01 bản chính)", "Bản sao có chứng thực", "UBND cấp xã", "Nghị định 23/2015/NĐ-CP",
+			"Bộ phận Một cửa"},
 		{},
 		{"II", "Lĩnh vực: Luật sư"},
-		{2, "Cấp thẻ luật sư", "1.002010", "10 ngày làm việc", "Không", "Đơn đề nghị (02 bản chính)", "Thẻ", "Sở Tư pháp", "Luật Luật sư", ""},
+		{2, "Cấp thẻ luật sư", "1.002010", "10 ngày làm việc", "Không", "Đơn đề nghị (02 bản chính)", "Thẻ",
+			"Sở Tư pháp", "Luật Luật sư", ""},
 		{"", "", "", "", "", "Ảnh 3x4 (2 bản chụp)", "", "", "", ""},
 		{3, "Xóa đăng ký", "1,002011", 5, "", "Đơn", "Quyết định", "Sở Nông lâm", "Luật", ""},
 	}
@@ -175,23 +182,27 @@ func checkOffice(t *testing.T, c catalogue.Catalogue, row int) {
 		t.Fatalf("%d procedures", len(c.Entries))
 	}
 	copied, lawyer, none := c.Entries[0], c.Entries[1], c.Entries[2]
-	if copied.Code != "2.000810" || copied.Field != "authentication" || copied.Level != "commune" || copied.Limit != (directory.Limit{Unit: directory.WorkingDay}) || copied.Place.Row != row {
+	if copied.Code != "2.000810" || copied.Field != "authentication" || copied.Level != "commune" ||
+		copied.Limit != (directory.Limit{Unit: directory.WorkingDay}) || copied.Place.Row != row {
 		t.Errorf("%+v at %+v", copied.Procedure, copied.Place)
 	}
 	if f := copied.Fees; len(f) != 1 || f[0].Amount != 2000 || f[0].Note.VI != "mỗi trang" || f[0].Name.VI != "Lệ phí" {
 		t.Errorf("fees %+v", f)
 	}
-	if q := copied.Requirements; len(q) != 1 || q[0].Name.VI != "Bản chính giấy tờ (01 bản chính)" || q[0].Originals != 1 || q[0].Copies != 0 {
+	if q := copied.Requirements; len(q) != 1 || q[0].Name.VI != "Bản chính giấy tờ (01 bản chính)" ||
+		q[0].Originals != 1 || q[0].Copies != 0 {
 		t.Errorf("papers %+v", q)
 	}
-	if q := lawyer.Requirements; len(q) != 2 || q[0].Originals != 2 || q[1].Copies != 2 || lawyer.Field != "luat_su" || lawyer.Office != "H32.02" || !lawyer.Free() {
+	if q := lawyer.Requirements; len(q) != 2 || q[0].Originals != 2 || q[1].Copies != 2 || lawyer.Field != "luat_su" ||
+		lawyer.Office != "H32.02" || !lawyer.Free() {
 		t.Errorf("%+v", lawyer.Procedure)
 	}
 	var faults []string
 	for _, f := range none.Found {
 		faults = append(faults, string(f.Code))
 	}
-	if want := []string{"code-mended", "new-field", "no-subject", "unknown-agency", "limit-no-unit"}; none.Code != "1.002011" || !reflect.DeepEqual(faults, want) || none.Raw["office"] != "Sở Nông lâm" {
+	if want := []string{"code-mended", "new-field", "no-subject", "unknown-agency", "limit-no-unit"}; none.Code !=
+		"1.002011" || !reflect.DeepEqual(faults, want) || none.Raw["office"] != "Sở Nông lâm" {
 		t.Errorf("%s: %v, %v", none.Code, faults, none.Raw)
 	}
 	said := fmt.Sprint(c.Found)
@@ -204,9 +215,12 @@ func checkOffice(t *testing.T, c catalogue.Catalogue, row int) {
 
 func TestATableInCSV(t *testing.T) {
 	lines := []string{
-		"\ufeffSTT;Tên TTHC;Mã số TTHC;Thời hạn giải quyết;Phí;Thành phần hồ sơ;Kết quả;Cơ quan thực hiện;Căn cứ pháp lý;Địa điểm;Lĩnh vực",
-		"1;Chứng thực bản sao;2.00081;Trong ngày;Lệ phí: 2.000 đồng (mỗi trang);- Bản chính giấy tờ (01 bản chính);Bản sao;UBND cấp xã;NĐ 23;x;Chứng thực",
-		"2;Cấp thẻ luật sư;1.002010;10 ngày làm việc;Không;\"Đơn đề nghị (02 bản chính)\nẢnh 3x4 (2 bản chụp)\";Thẻ;Sở Tư pháp;Luật;;Luật sư",
+		"\ufeffSTT;Tên TTHC;Mã số TTHC;Thời hạn giải quyết;Phí;Thành phần hồ sơ;Kết quả;Cơ quan thực hiện;Căn cứ " +
+			"pháp lý;Địa điểm;Lĩnh vực",
+		"1;Chứng thực bản sao;2.00081;Trong ngày;Lệ phí: 2.000 đồng (mỗi trang);- Bản chính giấy tờ (01 bản " +
+			"chính);Bản sao;UBND cấp xã;NĐ 23;x;Chứng thực",
+		"2;Cấp thẻ luật sư;1.002010;10 ngày làm việc;Không;\"Đơn đề nghị (02 bản chính)\n" +
+			"Ảnh 3x4 (2 bản chụp)\";Thẻ;Sở Tư pháp;Luật;;Luật sư",
 		"", "3;Xóa đăng ký;1,002011;5;;Đơn;Quyết định;Sở Nông lâm;Luật;;Luật sư",
 	}
 	text := strings.Join(lines, "\r\n")
@@ -214,7 +228,8 @@ func TestATableInCSV(t *testing.T) {
 	if err != nil {
 		t.Fatal(err)
 	}
-	wide, err := unicode.UTF16(unicode.LittleEndian, unicode.UseBOM).NewEncoder().String(strings.TrimPrefix(text, "\ufeff"))
+	wide, err := unicode.UTF16(unicode.LittleEndian,
+		unicode.UseBOM).NewEncoder().String(strings.TrimPrefix(text, "\ufeff"))
 	if err != nil {
 		t.Fatal(err)
 	}
@@ -238,7 +253,9 @@ func vietnamese1258(s string) string {
 			continue
 		}
 		parts := []rune(norm.NFD.String(string(r)))
-		tone := slices.IndexFunc(parts[1:], func(r rune) bool { return strings.ContainsRune("\u0300\u0301\u0303\u0309\u0323", r) }) + 1
+		tone := slices.IndexFunc(parts[1:], func(r rune) bool {
+			return strings.ContainsRune("\u0300\u0301\u0303\u0309\u0323", r)
+		}) + 1
 		b.WriteString(norm.NFC.String(string(slices.Delete(slices.Clone(parts), tone, tone+1))) + string(parts[tone]))
 	}
 	return b.String()
@@ -246,7 +263,8 @@ func vietnamese1258(s string) string {
 
 func TestAnOldWorkbookIsNamed(t *testing.T) {
 	old := []byte("\xd0\xcf\x11\xe0\xa1\xb1\x1a\xe1")
-	if _, err := sheet.ReadXLSX("x.xls", old); !sheet.Workbook(old) || err == nil || !strings.Contains(err.Error(), "save it as .xlsx") {
+	if _, err := sheet.ReadXLSX("x.xls", old); !sheet.Workbook(old) || err == nil ||
+		!strings.Contains(err.Error(), "save it as .xlsx") {
 		t.Errorf("%v", err)
 	}
 }
@@ -256,12 +274,14 @@ func TestWhatIsNoWorkbookIsRefused(t *testing.T) {
 	if err != nil {
 		t.Fatal(err)
 	}
-	for what, b := range map[string][]byte{"nothing": nil, "a text": []byte("xin chào"), "half a workbook": good[:len(good)/2], "another archive": archive(t)} {
+	for what, b := range map[string][]byte{"nothing": nil, "a text": []byte("xin chào"),
+		"half a workbook": good[:len(good)/2], "another archive": archive(t)} {
 		if book, err := sheet.ReadXLSX("x.xlsx", b); err == nil && len(book.Sheets) > 0 {
 			t.Errorf("%s is read: %d sheets", what, len(book.Sheets))
 		}
 	}
-	if _, err := catalogue.ReadBook("x", catalogue.Book{Sheets: []catalogue.Sheet{{Name: "x", Rows: [][]string{{"a", "b"}}}}}, catalogue.NewMap(tables()), nil); err == nil {
+	if _, err := catalogue.ReadBook("x", catalogue.Book{Sheets: []catalogue.Sheet{{Name: "x",
+		Rows: [][]string{{"a", "b"}}}}}, catalogue.NewMap(tables()), nil); err == nil {
 		t.Error("a workbook without headings is read")
 	}
 }
@@ -279,7 +299,8 @@ func archive(t *testing.T) []byte {
 }
 
 func FuzzReadXLSX(f *testing.F) {
-	b, err := sheet.WriteXLSX(catalogue.Book{Sheets: []catalogue.Sheet{{Name: "Thủ tục", Rows: [][]string{{"Mã thủ tục", "Tên thủ tục"}, {"1.000001", "x"}}}}}, catalogue.Tables{}, nil)
+	b, err := sheet.WriteXLSX(catalogue.Book{Sheets: []catalogue.Sheet{{Name: "Thủ tục",
+		Rows: [][]string{{"Mã thủ tục", "Tên thủ tục"}, {"1.000001", "x"}}}}}, catalogue.Tables{}, nil)
 	if err != nil {
 		f.Fatal(err)
 	}

@@ -45,7 +45,9 @@ func (w *writer) styles() (err error) {
 		return err
 	}
 	text := "@" // as text: a code is no number
-	w.wrap, err = w.f.NewStyle(&excelize.Style{CustomNumFmt: &text, Alignment: &excelize.Alignment{WrapText: true, Vertical: "top"}})
+	w.wrap, err = w.f.NewStyle(&excelize.Style{
+		CustomNumFmt: &text, Alignment: &excelize.Alignment{WrapText: true, Vertical: "top"},
+	})
 	return err
 }
 
@@ -73,7 +75,8 @@ func (w *writer) guide(intro []string) error {
 			return err
 		}
 	}
-	for _, k := range []catalogue.SheetKind{catalogue.Procedures, catalogue.Requirements, catalogue.Steps, catalogue.Fees} {
+	for _, k := range []catalogue.SheetKind{catalogue.Procedures, catalogue.Requirements, catalogue.Steps,
+		catalogue.Fees} {
 		row++
 		for _, c := range catalogue.Columns(k) {
 			if err := line(catalogue.SheetName(k), c.Heading, c.Note); err != nil {
@@ -133,7 +136,8 @@ func (w *writer) sheet(s catalogue.Sheet) error {
 			return err
 		}
 	}
-	if err := out.SetPanes(&excelize.Panes{Freeze: true, XSplit: 1, YSplit: 1, TopLeftCell: "B2", ActivePane: "bottomRight"}); err != nil {
+	if err := out.SetPanes(&excelize.Panes{Freeze: true, XSplit: 1, YSplit: 1, TopLeftCell: "B2",
+		ActivePane: "bottomRight"}); err != nil {
 		return err
 	}
 	for i, cells := range s.Rows {

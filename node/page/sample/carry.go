@@ -21,12 +21,18 @@ func sampleCarrying(s *sampler) {
 		p.Fields = page.Beside(slices.Clone(p.Fields), p.Problems)
 		s.put("carry-"+name+"-wrong", f, p)
 	}
-	ask("guest", s.frame(page.Portal, ""), page.GuestDetails(l, nil, "/x"), page.Problem{Field: "phone", Text: l.T("fault.phone")})
-	ask("open", s.frame(page.Portal, ""), page.OpenByCode(l, "", ""), page.Problem{Field: "code", Text: l.T("open.bad_code")})
-	ask("confirm", s.frame(page.Portal, ""), page.OpenConfirm(l, d.Code, nil), page.Problem{Field: "", Text: l.T("open.wrong")})
+	ask("guest", s.frame(page.Portal, ""), page.GuestDetails(l, nil, "/x"),
+		page.Problem{Field: "phone", Text: l.T("fault.phone")})
+	ask("open", s.frame(page.Portal, ""), page.OpenByCode(l, "", ""),
+		page.Problem{Field: "code", Text: l.T("open.bad_code")})
+	ask("confirm", s.frame(page.Portal, ""), page.OpenConfirm(l, d.Code, nil),
+		page.Problem{Field: "", Text: l.T("open.wrong")})
 	ask("file", guest, page.OpenFile(l), page.Problem{Field: "file", Text: l.T("open.unreadable")})
-	ask("desk", s.frame(page.Desk, "Trần Thị Hoa"), page.OpenAtDesk(l, "", ""), page.Problem{Field: "", Text: l.T("open.cut")})
-	s.add("carry-sign-in", "", page.SignIn{Form: page.Form{Once: "g2"}, Next: "/x/start", Fields: page.SignInFields(l, "")})
+	ask("desk", s.frame(page.Desk, "Trần Thị Hoa"), page.OpenAtDesk(l, "", ""),
+		page.Problem{Field: "", Text: l.T("open.cut")})
+	s.add("carry-sign-in", "", page.SignIn{
+		Form: page.Form{Once: "g2"}, Next: "/x/start", Fields: page.SignInFields(l, ""),
+	})
 	qr, err := page.NewQR(strings.Repeat("0018079", 200)) // the longest
 	if err != nil {
 		panic(err)

@@ -17,5 +17,7 @@ func sampleColleagues(s *sampler) {
 		page.Problem{Text: l.T("colleague.row", "4", l.T("colleague.bad_role", "Chủ tịch"))})
 	row := []page.TillCell{{Text: name, Small: "ngocttb.22693"}, {Text: l.Role("desk")}, {Text: l.T("colleague.made")}}
 	put("colleague-letters", page.AddedColleagues(l, [][]page.TillCell{row}, 1, 1))
-	put("colleague-roles", page.NarrowRoles(l, []page.Field{{Name: "of-1", Label: name, Kind: page.CheckField, Value: "true"}}))
+	put("colleague-roles", page.NarrowRoles(l, []page.Field{
+		{Name: "of-1", Label: name, Kind: page.CheckField, Value: "true"},
+	}))
 }

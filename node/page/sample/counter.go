@@ -40,7 +40,8 @@ func sampleCounter(s *sampler) {
 	form := page.Growing{Form: page.Form{Once: "sample"}, Button: s.l.T("counter.next")}
 	s.addDesk("counter-empty", page.Counter{Growing: form, Parts: s.counterTop("", "", "")})
 	s.addDesk("counter-garbled", page.Counter{Growing: form, Known: true,
-		Parts: s.counterTop("056090123456", "Nguyn Vn Hi", "", page.Tag{Label: s.l.T("counter.scan_garbled"), Tone: text.Wait})})
+		Parts: s.counterTop("056090123456", "Nguyn Vn Hi", "",
+			page.Tag{Label: s.l.T("counter.scan_garbled"), Tone: text.Wait})})
 	sampleCounterFilled(s, form)
 	form.Given = []page.Given{{
 		Heading: s.l.T("counter.received"), Code: sampleCounterCode, URL: "/x",
@@ -73,13 +74,19 @@ func sampleCounterFilled(s *sampler, form page.Growing) {
 	for _, kind := range []string{"originals", "certified", "plain"} {
 		paper.Counts = append(paper.Counts, s.typedLine(kind, "counter.count."+kind, "1"))
 	}
-	held := page.PaperRow{Paper: page.Field{Name: "held", Label: l.T("counter.held", title), Kind: page.CheckField}, Held: "/x"}
+	held := page.PaperRow{
+		Paper: page.Field{Name: "held", Label: l.T("counter.held", title), Kind: page.CheckField}, Held: "/x",
+	}
 	form.Button, form.Ready = l.T("counter.outcome.accept"), true
-	form.Sums = []page.Row{{Label: l.T("due.title"), Value: l.Time(s.now)}, {Label: l.T("counter.fee"), Value: l.T("fee.free")}}
+	form.Sums = []page.Row{
+		{Label: l.T("due.title"), Value: l.Time(s.now)}, {Label: l.T("counter.fee"), Value: l.T("fee.free")},
+	}
 	p := page.Counter{Growing: form, Known: true, Parts: append(
 		s.counterTop("056090123456", "Nguyễn Văn Hải", "khai sinh", page.Tag{Label: l.T("counter.known"), Tone: text.Good}),
 		page.Part{Title: l.T("counter.papers"), Papers: []page.PaperRow{paper, held}},
-		page.Part{Title: l.T("counter.more"), Folded: true, Fields: []page.Field{s.typedLine("helper", "counter.helper", "")}},
+		page.Part{
+			Title: l.T("counter.more"), Folded: true, Fields: []page.Field{s.typedLine("helper", "counter.helper", "")},
+		},
 		page.Part{Fields: []page.Field{s.counterChoice("outcome", "accept", "ask", "refuse")}},
 	)}
 	s.addDesk("counter-ready", p)

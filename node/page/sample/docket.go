@@ -39,7 +39,9 @@ func sampleComplaints(s *sampler) {
 	some.Rows = [][]page.TillCell{{{Text: code, URL: "/x", Small: one.Heading}, {Text: words}}}
 	s.addDesk("complaint-list-none", page.Docket{Heading: l.T("complaint.title"), List: &none})
 	s.addDesk("complaint-list", page.Docket{
-		Heading: l.T("complaint.title"), List: &some, Query: []page.Field{page.DayField(l, "from", "takings.from", "01/10/2026")},
+		Heading: l.T("complaint.title"), List: &some, Query: []page.Field{
+			page.DayField(l, "from", "takings.from", "01/10/2026"),
+		},
 	})
 }
 
@@ -47,14 +49,17 @@ func sampleDelivery(s *sampler) {
 	l, office := s.l, s.frame(page.Portal, "").Office
 	s.add("delivery", "", page.Ask{
 		Form: page.Form{Once: "x"}, Heading: l.T("delivery.title"), Button: l.T("act.delivery_do"), Action: "/x", Back: "/x",
-		Fields: page.DeliveryFields(l, office.Name, "desk", office.Address, []page.Option{{Value: "x", Label: office.Place}}),
+		Fields: page.DeliveryFields(l, office.Name, "desk", office.Address,
+			[]page.Option{{Value: "x", Label: office.Place}}),
 	})
 	wrong := []page.Problem{{Field: "collector", Text: l.T("delivery.no_identity")}}
 	who := page.Beside(page.CollectorFields(l, func(string) string { return "" }), wrong)
 	who[1].Section = ""
 	s.addDesk("hand-out-wrong", page.Docket{
 		Form: page.Form{Once: "x", Problems: wrong}, Heading: l.T("act.return"), Code: office.Code + "-261123-0001",
-		Warnings: []string{l.T("delivery.unpaid", office.Name)}, Rows: []page.Row{{Label: l.T("label.root"), Value: office.Name}},
+		Warnings: []string{l.T("delivery.unpaid", office.Name)}, Rows: []page.Row{
+			{Label: l.T("label.root"), Value: office.Name},
+		},
 		FilesTitle: l.T("delivery.print"),
 		Files:      []page.Download{{File: sheet.File{Name: "quyết định.pdf", Size: 48_000}, URL: "/x", Type: "PDF"}},
 		Ask: &page.TillForm{

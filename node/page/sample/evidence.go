@@ -28,7 +28,9 @@ func sampleEvidence(s *sampler) {
 	s.add("verify-good", "", p)
 
 	r.Events[1].Seen, r.Events[6].Seen = s.now, time.Time{}
-	r.Doubts = []evidence.Finding{{Code: evidence.DoubtDate, Event: 1, At: s.now}, {Code: evidence.DoubtKey, Event: 6, At: s.now}}
+	r.Doubts = []evidence.Finding{
+		{Code: evidence.DoubtDate, Event: 1, At: s.now}, {Code: evidence.DoubtKey, Event: 6, At: s.now},
+	}
 	p.Checked = &page.Checked{Told: r.Tell(s.l)}
 	p.Checked.File, p.Checked.FileGood = r.TellFile(s.l, "QD-1207.pdf", digest.Of([]byte("1")))
 	s.add("verify-doubt", "", p)
@@ -44,16 +46,23 @@ func sampleEvidence(s *sampler) {
 // report is of a dossier that two offices have worked on.
 func (s *sampler) report() evidence.Report {
 	root := evidence.Office{Code: "H32.22327", Name: directory.Text{VI: "UBND xã Vĩnh Lương", EN: "Vĩnh Lương Commune"}}
-	district := evidence.Office{Code: "H32.568", Name: directory.Text{VI: "UBND thành phố Nha Trang", EN: "Nha Trang City"}}
+	district := evidence.Office{
+		Code: "H32.568", Name: directory.Text{VI: "UBND thành phố Nha Trang", EN: "Nha Trang City"},
+	}
 	at := func(quarter int) time.Time { // four a day, from Friday on
 		return s.now.AddDate(0, 0, quarter/4-3).Add(time.Duration(quarter%4*90-45) * time.Minute)
 	}
 	event := func(chain int, k act.Kind, quarter int, o evidence.Office, by string, role directory.Role) evidence.Event {
-		return evidence.Event{Chain: chain, Kind: k, At: at(quarter), Office: o, By: by, Role: string(role), Good: true, Seen: at(quarter).Add(40 * time.Minute)}
+		return evidence.Event{
+			Chain: chain, Kind: k, At: at(quarter), Office: o, By: by, Role: string(role), Good: true,
+			Seen: at(quarter).Add(40 * time.Minute),
+		}
 	}
 	r := evidence.Report{
-		Good: true, Known: true, Province: directory.Text{VI: "tỉnh Khánh Hòa", EN: "Khánh Hòa Province"}, Maker: root, Made: s.now,
-		Code: "H32.22327-261120-0007", Submission: "N4K7-Q2MX-8RTD", Applicant: "Nguyễn Văn Hải", Status: dossier.StatusReturned, Filed: at(-1), Portal: root,
+		Good: true, Known: true, Province: directory.Text{VI: "tỉnh Khánh Hòa", EN: "Khánh Hòa Province"},
+		Maker: root, Made: s.now,
+		Code: "H32.22327-261120-0007", Submission: "N4K7-Q2MX-8RTD", Applicant: "Nguyễn Văn Hải",
+		Status: dossier.StatusReturned, Filed: at(-1), Portal: root,
 		Procedure: directory.Text{VI: "Trợ cấp thờ cúng liệt sĩ", EN: "Worship allowance for martyrs"},
 		Events: []evidence.Event{
 			event(0, act.Accepted, 0, root, "Trần Thị Bích Ngọc", directory.DeskOfficer),
@@ -69,7 +78,10 @@ func (s *sampler) report() evidence.Report {
 			{Name: "Bằng Tổ quốc ghi công.pdf", Digest: digest.Of([]byte("0")), Size: 812_000},
 			{Name: "Quyết định trợ cấp.pdf", Digest: digest.Of([]byte("1")), Size: 245_000, Result: true, Event: 6},
 		},
-		Notes: []evidence.Finding{{Code: evidence.NoteLater, Event: -1, At: s.now}, {Code: evidence.NoteKeys, Event: -1, At: s.now}, {Code: evidence.NoteUnseen, Event: -1, Count: 2}},
+		Notes: []evidence.Finding{
+			{Code: evidence.NoteLater, Event: -1, At: s.now}, {Code: evidence.NoteKeys, Event: -1, At: s.now},
+			{Code: evidence.NoteUnseen, Event: -1, Count: 2},
+		},
 	}
 	r.Events[1].Step, r.Events[2].To = directory.Text{VI: "Kiểm tra, xác nhận hồ sơ", EN: "Check and confirm"}, &district
 	r.Events[6].Outcome, r.Events[4].Seen, r.Events[3].Seen = dossier.Approved, time.Time{}, time.Time{}

@@ -9,16 +9,26 @@ import (
 )
 
 // columns are those of the statutory table.
-var columns = []string{"received", "online", "counter", "carried", "settled", "before", "on-time", "late", "open", "in-time", "overdue"}
+var columns = []string{
+	"received", "online", "counter", "carried", "settled", "before", "on-time", "late", "open", "in-time", "overdue",
+}
 
 // sampleFigures are the pages about the office's numbers.
 func sampleFigures(s *sampler) {
 	l := s.l
-	fields := []page.Field{page.DayField(l, "from", "takings.from", "15/09/2026"), page.DayField(l, "to", "takings.to", "14/12/2026")}
+	fields := []page.Field{
+		page.DayField(l, "from", "takings.from", "15/09/2026"), page.DayField(l, "to", "takings.to", "14/12/2026"),
+	}
 	page.Named(fields, "from").Hint, page.Named(fields, "to").Hint = "", ""
-	terms := []page.View{{Label: l.T("figures.month", 12, 2026, "15/11", "14/12"), URL: "/x", N: -1, Here: false}, {Label: l.T("figures.quarter", 4, 2026, "15/09", "14/12"), URL: "/x", N: -1, Here: true}, {Label: l.T("figures.quarter", 3, 2026, "15/06", "14/09"), URL: "/x", N: -1, Here: false}, {Label: l.T("figures.year", 2026, "15/12", "14/12"), URL: "/x", N: -1, Here: false}}
+	terms := []page.View{
+		{Label: l.T("figures.month", 12, 2026, "15/11", "14/12"), URL: "/x", N: -1, Here: false},
+		{Label: l.T("figures.quarter", 4, 2026, "15/09", "14/12"), URL: "/x", N: -1, Here: true},
+		{Label: l.T("figures.quarter", 3, 2026, "15/06", "14/09"), URL: "/x", N: -1, Here: false},
+		{Label: l.T("figures.year", 2026, "15/12", "14/12"), URL: "/x", N: -1, Here: false},
+	}
 	p := page.Figures{
-		Fields: fields, Terms: terms, Heading: s.t("UBND xã Vĩnh Lương", "Vĩnh Lương Commune") + ", " + l.T("takings.period", "15/09/2026", "14/12/2026"), XLSX: "/x", CSV: "/x",
+		Fields: fields, Terms: terms, Heading: s.t("UBND xã Vĩnh Lương", "Vĩnh Lương Commune") + ", " +
+			l.T("takings.period", "15/09/2026", "14/12/2026"), XLSX: "/x", CSV: "/x",
 		Notes: []string{l.T("figures.until_now", l.Time(s.now)), l.T("takings.part")},
 	}
 	var d report.Definitions
@@ -26,12 +36,16 @@ func sampleFigures(s *sampler) {
 	form := d.FormOn("2026-12-14")
 	p.FormTitle, p.Basis, p.Heads = form.Title.In(string(l)), form.Basis.In(string(l)), page.HeadsOf(l, form.Columns)
 	names := []string{
-		s.t("Hộ tịch", "Civil status"), s.t("Bảo trợ xã hội", "Social protection"), s.t("Đất đai", "Land"), s.t("Người có công", "Merits"),
+		s.t("Hộ tịch", "Civil status"), s.t("Bảo trợ xã hội", "Social protection"), s.t("Đất đai", "Land"),
+		s.t("Người có công", "Merits"),
 		s.t("Thành lập và hoạt động của hộ kinh doanh", "Household businesses"), s.t("Chứng thực", "Certification"),
 	}
 	sum := make([]int, len(columns))
 	for i, name := range names {
-		n := []int{1204 / (i + 1), 1160 / (i + 1), 0, 44 / (i + 1), 1180 / (i + 1), 1011 / (i + 1), 161 / (i + 1), 8 / (i + 1), 24 / (i + 1), 22 / (i + 1), 2 / (i + 1)}
+		n := []int{
+			1204 / (i + 1), 1160 / (i + 1), 0, 44 / (i + 1), 1180 / (i + 1), 1011 / (i + 1), 161 / (i + 1),
+			8 / (i + 1), 24 / (i + 1), 22 / (i + 1), 2 / (i + 1),
+		}
 		for j := range n {
 			sum[j] += n[j]
 		}
@@ -41,11 +55,14 @@ func sampleFigures(s *sampler) {
 	p.Facts = []page.Fact{
 		{Label: l.T("figures.lateness"), Numbers: s.numbers([]int{9, 11, 4}, "late-here", "late-elsewhere", "apologised")},
 		{Label: l.T("figures.median"), Text: l.T("figures.half", l.Worked(20*time.Hour))},
-		{Label: l.T("figures.requests"), Numbers: s.numbers([]int{45, 40, 2, 5, 0}, "received", "settled", "late", "open", "overdue")},
+		{Label: l.T("figures.requests"),
+			Numbers: s.numbers([]int{45, 40, 2, 5, 0}, "received", "settled", "late", "open", "overdue")},
 	}
 	p.Index = []page.Fact{
-		{Label: l.T("figures.timely"), Part: l.Share(2841, 2860), Numbers: s.numbers([]int{2841, 2860}, "timely", "settled")},
-		{Label: l.T("figures.by_portal"), Part: l.Share(2816, 2816), Text: l.T("figures.portal_all"), Numbers: s.numbers([]int{2816, 2816}, "online", "begun")},
+		{Label: l.T("figures.timely"), Part: l.Share(2841, 2860),
+			Numbers: s.numbers([]int{2841, 2860}, "timely", "settled")},
+		{Label: l.T("figures.by_portal"), Part: l.Share(2816, 2816), Text: l.T("figures.portal_all"),
+			Numbers: s.numbers([]int{2816, 2816}, "online", "begun")},
 	}
 	p.Beneath = "/x"
 	s.addDesk("figures", p)
@@ -53,7 +70,9 @@ func sampleFigures(s *sampler) {
 	p.Lines, p.Index = p.Lines[1:], nil
 	s.addDesk("figures-field", p)
 	s.addDesk("figures-none", page.Figures{Fields: fields, Terms: terms})
-	wrong := page.Figures{Form: page.Form{Problems: []page.Problem{{Field: "to", Text: l.T("fault.period", 366)}}}, Terms: terms}
+	wrong := page.Figures{
+		Form: page.Form{Problems: []page.Problem{{Field: "to", Text: l.T("fault.period", 366)}}}, Terms: terms,
+	}
 	wrong.Fields = page.Beside(fields, wrong.Problems)
 	s.addDesk("figures-wrong", wrong)
 	s.counted()
@@ -69,10 +88,18 @@ func (s *sampler) numbers(n []int, cells ...string) (out []page.Figure) {
 
 func (s *sampler) counted() {
 	l := s.l
-	p := page.Counted{Heading: l.T("cell.late"), Lead: s.t("Đất đai", "Land") + ": " + l.N("figures.dossiers", 52) + ", " + l.T("takings.period", "15/09/2026", "14/12/2026"), Back: "/x", More: "/x"}
-	held := l.T("figures.held", s.t("UBND xã Vĩnh Lương", "Vĩnh Lương Commune")+" "+l.Worked(51*time.Hour)+"; "+s.t("UBND thành phố Nha Trang", "Nha Trang City")+" "+l.Worked(88*time.Hour)+"; "+l.T("why.applicant")+" "+l.Worked(16*time.Hour))
+	p := page.Counted{
+		Heading: l.T("cell.late"), Lead: s.t("Đất đai", "Land") + ": " + l.N("figures.dossiers", 52) + ", " +
+			l.T("takings.period", "15/09/2026", "14/12/2026"), Back: "/x", More: "/x",
+	}
+	held := l.T("figures.held", s.t("UBND xã Vĩnh Lương", "Vĩnh Lương Commune")+" "+l.Worked(51*time.Hour)+
+		"; "+s.t("UBND thành phố Nha Trang", "Nha Trang City")+" "+l.Worked(88*time.Hour)+"; "+l.T("why.applicant")+
+		" "+l.Worked(16*time.Hour))
 	for i, c := range s.cases("", 5) {
-		x := page.CountedCase{Code: c.Code, URL: "/x", Applicant: c.Applicant, Procedure: c.Procedure, Begun: s.now.AddDate(0, 0, -30), Due: s.now.AddDate(0, 0, -9), Done: s.now.AddDate(0, 0, -i), Late: true, Held: held}
+		x := page.CountedCase{
+			Code: c.Code, URL: "/x", Applicant: c.Applicant, Procedure: c.Procedure, Begun: s.now.AddDate(0, 0, -30),
+			Due: s.now.AddDate(0, 0, -9), Done: s.now.AddDate(0, 0, -i), Late: true, Held: held,
+		}
 		if i == 3 {
 			x.Done, x.Late, x.Due, x.Held = time.Time{}, false, time.Time{}, ""
 		}
@@ -84,19 +111,34 @@ func (s *sampler) counted() {
 
 func (s *sampler) beneath(terms []page.View) {
 	l := s.l
-	p := page.Offices{Terms: terms, Lead: l.T("offices.lead", l.Time(s.now)), Notes: []string{l.T("offices.silent", s.t("UBND xã Trường Sa", "Trường Sa Commune")), l.N("offices.absent", 137)}}
-	for _, key := range []string{"offices.office", "figures.received", "figures.settled", "offices.timely", "figures.open", "offices.overdue"} {
+	p := page.Offices{
+		Terms: terms, Lead: l.T("offices.lead", l.Time(s.now)), Notes: []string{
+			l.T("offices.silent", s.t("UBND xã Trường Sa", "Trường Sa Commune")), l.N("offices.absent", 137),
+		},
+	}
+	for _, key := range []string{"offices.office", "figures.received", "figures.settled", "offices.timely",
+		"figures.open", "offices.overdue"} {
 		p.Heads = append(p.Heads, page.SortHead{Label: l.T(key), URL: "/x"})
 	}
 	p.Heads[5].Order = "descending"
-	for i, name := range []string{s.t("UBND thành phố Nha Trang", "Nha Trang City"), s.t("UBND huyện Diên Khánh", "Diên Khánh District"), s.t("UBND xã Vĩnh Lương", "Vĩnh Lương Commune")} {
-		r := page.OfficeRow{Name: name, Numbers: []string{l.Number(int64(4200 - i*1900)), l.Number(int64(4100 - i*1900)), l.Share(980-i, 1000), l.Number(100), l.Number(int64(9 - i*4))}}
+	for i, name := range []string{s.t("UBND thành phố Nha Trang", "Nha Trang City"),
+		s.t("UBND huyện Diên Khánh", "Diên Khánh District"), s.t("UBND xã Vĩnh Lương", "Vĩnh Lương Commune")} {
+		r := page.OfficeRow{
+			Name: name, Numbers: []string{
+				l.Number(int64(4200 - i*1900)), l.Number(int64(4100 - i*1900)), l.Share(980-i, 1000), l.Number(100),
+				l.Number(int64(9 - i*4)),
+			},
+		}
 		if i == 1 {
 			r.AsOf = l.T("offices.as_of", l.Time(s.now.AddDate(0, 0, -3)))
 		}
 		p.Rows = append(p.Rows, r)
 	}
-	p.Rows = append(p.Rows, page.OfficeRow{Name: l.T("figures.sum"), Sum: true, Numbers: []string{l.Number(6900), l.Number(6600), l.Share(979, 1000), l.Number(300), l.Number(15)}})
+	p.Rows = append(p.Rows, page.OfficeRow{
+		Name: l.T("figures.sum"), Sum: true, Numbers: []string{
+			l.Number(6900), l.Number(6600), l.Share(979, 1000), l.Number(300), l.Number(15),
+		},
+	})
 	s.addDesk("offices", p)
 	s.cut("offices-cut", page.Desk, page.Offices{Terms: terms, Trouble: l.T("offices.unknown")})
 }

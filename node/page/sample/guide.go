@@ -5,8 +5,12 @@ import "motcua/node/page"
 func sampleGuides(s *sampler) {
 	l, all := s.l, s.services()
 	name := s.t("Có người thân qua đời", "Somebody has died")
-	events := []page.LifeEvent{{ID: "birth", Name: s.t("Gia đình có em bé", "A child is born")}, {ID: "death", Name: name}}
-	court := page.Matter{Name: s.t("Ly hôn", "Divorce"), Whose: s.t("Việc này do Tòa án giải quyết.", "This is a matter for the court.")}
+	events := []page.LifeEvent{
+		{ID: "birth", Name: s.t("Gia đình có em bé", "A child is born")}, {ID: "death", Name: name},
+	}
+	court := page.Matter{
+		Name: s.t("Ly hôn", "Divorce"), Whose: s.t("Việc này do Tòa án giải quyết.", "This is a matter for the court."),
+	}
 	fields := []page.Subject{{ID: "ht", Name: s.t("Hộ tịch", "Civil status"), Count: 12}}
 	s.add("home-life", "", page.Home{Common: all, Events: events})
 	s.add("search-life", "", page.Search{Query: "ba tôi mất", Hits: all, Total: len(all), Events: events[1:]})

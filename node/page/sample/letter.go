@@ -57,13 +57,15 @@ func sampleLetters(s *sampler) {
 
 func (s *sampler) registers() {
 	p := page.Registers{Basis: "Thông tư số 13/2026/TT-BTP", Forms: []page.FormInForce{
-		{Name: "Phiếu từ chối tiếp nhận giải quyết hồ sơ, Mẫu số 03", Unconfirmed: false}, {Name: "Sổ theo dõi hồ sơ, Mẫu số 08", Unconfirmed: true},
+		{Name: "Phiếu từ chối tiếp nhận giải quyết hồ sơ, Mẫu số 03", Unconfirmed: false},
+		{Name: "Sổ theo dõi hồ sơ, Mẫu số 08", Unconfirmed: true},
 	}}
 	s.addDesk("registers-empty", p)
 	p.Made = &page.Print{Label: "Sổ theo dõi hồ sơ – Số: 03/STD-TTPVHCC", Hint: "Hộ tịch", A4: "/x", Roll: "/x?paper=80"}
 	p.Issued = []page.Print{*p.Made}
 	s.addDesk("registers", p)
-	book := page.BookForm(s.l, []page.Option{{Value: "x", Label: s.t("Hộ tịch", "Civil status")}}, "01/11/2026", "23/11/2026")
+	book := page.BookForm(s.l, []page.Option{{Value: "x", Label: s.t("Hộ tịch", "Civil status")}},
+		"01/11/2026", "23/11/2026")
 	carry := page.HandOverForm(s.l, nil, []page.Field{
 		{Name: "x", Kind: page.CheckField, Label: sampleLetterCode + " – Nguyễn Văn Hải"},
 	})

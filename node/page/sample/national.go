@@ -27,7 +27,9 @@ func (s *sampler) national() {
 	s.put("national-down", desk, board)
 	s.put("pay-platform-down", portal, page.TillPage{
 		Form: page.Form{Once: "x1"}, Heading: l.T("credit.pay"), Back: "/x", Text: l.T("credit.pay_text"),
-		Warnings: []string{l.T("credit.platform_down")}, Rows: []page.Row{{Label: l.T("credit.amount"), Value: l.Money(24_000)}},
+		Warnings: []string{l.T("credit.platform_down")}, Rows: []page.Row{
+			{Label: l.T("credit.amount"), Value: l.Money(24_000)},
+		},
 		Ask: &page.TillForm{Action: "/x", Button: l.T("credit.go")},
 	})
 }

@@ -11,17 +11,22 @@ import (
 
 func sampleProposals(s *sampler) {
 	l, at := s.l, "/"+string(s.l)+"/desk/signing"
-	good, back := page.Tag{Label: l.Outcome(dossier.Approved), Tone: text.Good}, page.Tag{Label: l.T("proposal.stage.back"), Tone: text.Bad}
+	good, back := page.Tag{Label: l.Outcome(dossier.Approved), Tone: text.Good}, page.Tag{
+		Label: l.T("proposal.stage.back"), Tone: text.Bad,
+	}
 	sources := []page.Option{{Value: "template", Label: l.T("proposal.from_template")}, {Value: "file", Label: "qd.docx"}}
 	typed := url.Values{"outcome": {"approved"}, "title": {"Quyết định"}, "source": {"template"}}
 	faults := []page.Problem{{Field: "number", Text: l.T("proposal.need_number")}}
 	p := page.Proposal{
-		Form: page.Form{Once: "once", Problems: faults}, Bar: s.bar(dossier.StatusProcessing, false), Heading: l.T("proposal.draft"),
-		Back: at, Stage: back, Groups: s.groups(), Warnings: []string{l.T("proposal.doubt.person")},
+		Form: page.Form{Once: "once", Problems: faults}, Bar: s.bar(dossier.StatusProcessing, false),
+		Heading: l.T("proposal.draft"),
+		Back:    at, Stage: back, Groups: s.groups(), Warnings: []string{l.T("proposal.doubt.person")},
 		PDF: at + "/pdf", Source: at + "/source", Links: []page.Link{{URL: at, Label: l.T("proposal.queue")}},
 		Forms: []page.ProposalForm{{
 			Action: at, Fields: page.Beside(page.ProposalFields(l, typed, sources), faults),
-			Buttons: []page.ProposalButton{{Label: l.T("proposal.save")}, {Label: l.T("proposal.propose"), Action: at, Main: true, Key: "S"}},
+			Buttons: []page.ProposalButton{
+				{Label: l.T("proposal.save")}, {Label: l.T("proposal.propose"), Action: at, Main: true, Key: "S"},
+			},
 		}},
 	}
 	s.addDesk("proposal-draft-errors", p)
@@ -36,7 +41,9 @@ func sampleProposals(s *sampler) {
 		Buttons: []page.ProposalButton{{Label: l.T("proposal.sign")}},
 	}
 	p.Problems, p.Warnings, p.PDF, p.Source, p.NoDraft = nil, nil, "", "", l.T("proposal.no_file")
-	p.Heading, p.Rows = l.T("proposal.review"), []page.Row{{Label: l.T("proposal.outcome"), Value: l.Outcome(dossier.Rejected)}}
+	p.Heading, p.Rows = l.T("proposal.review"), []page.Row{
+		{Label: l.T("proposal.outcome"), Value: l.Outcome(dossier.Rejected)},
+	}
 	p.Forms = []page.ProposalForm{sign, {
 		Title: l.T("proposal.back"), Action: at, Fields: []page.Field{page.BackField(l, "")},
 		Buttons: []page.ProposalButton{{Label: l.T("proposal.back")}},
@@ -48,7 +55,8 @@ func sampleProposals(s *sampler) {
 	for i, c := range s.cases(dossier.StatusProcessing, 3) {
 		line := page.QueueLine{URL: c.URL, Code: c.Code, Applicant: c.Applicant, Procedure: c.Procedure, Tag: back}
 		q.Others, q.Decided = append(q.Others, line), append(q.Decided, page.Link{URL: c.URL, Label: c.Code})
-		line.Choice, line.Ticked, line.Tag, line.Draft = c.Code, i > 0, good, page.Link{URL: at, Label: "Quyết định 125/QĐ-UBND"}
+		line.Choice, line.Ticked, line.Tag, line.Draft = c.Code, i > 0, good,
+			page.Link{URL: at, Label: "Quyết định 125/QĐ-UBND"}
 		q.Ready = append(q.Ready, line)
 	}
 	q.Ready[0].Warnings = []string{l.T("proposal.doubt.changed")}

@@ -27,7 +27,8 @@ func (s *sampler) signed() evidence.Signed {
 
 // sampleSigning is the page on which a result is signed.
 func sampleSigning(s *sampler, decide page.Do) {
-	decide.Fields = append(page.DecideFields(s.l, "approved", ""), page.SignFields(s.l, url.Values{"role": {"CHỦ TỊCH"}})...)
+	decide.Fields = append(page.DecideFields(s.l, "approved", ""),
+		page.SignFields(s.l, url.Values{"role": {"CHỦ TỊCH"}})...)
 	decide.Preview, decide.Problems = true, []page.Problem{{Field: "pin", Text: s.l.T("signer.wrong_pin")}}
 	decide.Fields = page.Beside(decide.Fields, decide.Problems)
 	s.addDesk("act-sign", decide)

@@ -70,7 +70,8 @@ func All() []Sample {
 
 func (s *sampler) frame(site page.Site, user string) page.Frame {
 	f := page.Frame{
-		Lang: s.l, Site: site, Path: "/sample", Province: s.t("tỉnh Khánh Hòa", "Khánh Hòa Province"), User: user, Now: s.now,
+		Lang: s.l, Site: site, Path: "/sample", Province: s.t("tỉnh Khánh Hòa", "Khánh Hòa Province"),
+		User: user, Now: s.now,
 		Office: page.Office{
 			Code: "H32.22327", Name: s.t("Ủy ban nhân dân xã Vĩnh Lương", "People’s Committee of Vĩnh Lương Commune"),
 			Place: s.t("xã Vĩnh Lương", "Vĩnh Lương Commune"), Phone: "0258 372 7001",
@@ -121,7 +122,10 @@ func sampleMutes(s *sampler) {
 	s.mute("track", page.Track{Form: page.Form{Once: "k1"}, Fields: page.TrackFields(s.l, "", "")})
 	s.mute("search-none", page.Search{Query: "xyz"})
 	s.mute("confirmation",
-		page.Confirmation{Code: "N4K7-Q2MX-8RTD", Procedure: s.draft().Procedure, Office: s.draft().Office, At: s.now, Local: true, Fee: false, Contacts: nil, Complain: ""})
+		page.Confirmation{
+			Code: "N4K7-Q2MX-8RTD", Procedure: s.draft().Procedure, Office: s.draft().Office, At: s.now, Local: true,
+			Fee: false, Contacts: nil, Complain: "",
+		})
 	s.mute("trouble", page.NewTrouble(s.l, 500))
 }
 
@@ -131,14 +135,19 @@ func (s *sampler) services() []page.Service {
 	names := []directory.Text{
 		{VI: "Đăng ký khai sinh", EN: "Birth registration"},
 		{VI: "Trợ cấp thờ cúng liệt sĩ", EN: "Worship allowance for martyrs"},
-		{VI: "Đăng ký, cấp Giấy chứng nhận quyền sử dụng đất, quyền sở hữu tài sản gắn liền với đất lần đầu", EN: "First registration and certificate of land-use rights and of assets attached to land"},
+		{VI: "Đăng ký, cấp Giấy chứng nhận quyền sử dụng đất, quyền sở hữu tài sản gắn liền với đất lần đầu",
+			EN: "First registration and certificate of land-use rights and of assets attached to land"},
 		{VI: "Đăng ký thành lập hộ kinh doanh", EN: "Registration of a household business"},
 		{VI: "Xác nhận tình trạng hôn nhân", EN: "Confirmation of marital status"},
 	}
 	codes := []string{"1.001193", "1.010803", "1.013978", "1.001612", "1.004873"}
 	out := make([]page.Service, len(names))
 	for i, n := range names {
-		out[i] = page.Service{Code: codes[i], Name: n.In(string(s.l)), Level: s.t("Cấp xã", "Commune"), Limit: s.l.Limit(directory.Limit{Amount: uint16(i * 5), Unit: directory.WorkingDay}), Free: i%2 == 0, Interlinked: i == 1 || i == 2}
+		out[i] = page.Service{
+			Code: codes[i], Name: n.In(string(s.l)), Level: s.t("Cấp xã", "Commune"),
+			Limit: s.l.Limit(directory.Limit{Amount: uint16(i * 5), Unit: directory.WorkingDay}), Free: i%2 == 0,
+			Interlinked: i == 1 || i == 2,
+		}
 	}
 	return out
 }
@@ -149,50 +158,83 @@ func (s *sampler) due(late bool) *page.Due {
 		at = s.now.Add(-49 * time.Hour)
 	}
 	return &page.Due{At: at, Late: late, Lines: []string{
-		s.l.T("due.from", s.l.Time(s.now)), s.l.T("due.limit", s.l.Limit(directory.Limit{Amount: 11, Unit: directory.WorkingDay})),
+		s.l.T("due.from", s.l.Time(s.now)),
+		s.l.T("due.limit", s.l.Limit(directory.Limit{Amount: 11, Unit: directory.WorkingDay})),
 		s.l.N("due.weekends", 4), s.l.T("due.holiday", "24/11/2026", s.t("Ngày Văn hóa Việt Nam", "Viet Nam Culture Day")),
 	}}
 }
 
 func samplePortal(s *sampler) {
 	l := s.l
-	home := page.Home{Common: s.services(), Fields: []page.Subject{{ID: "ht", Name: s.t("Hộ tịch", "Civil status"), Count: 12}, {ID: "dd", Name: s.t("Đất đai", "Land"), Count: 9}, {ID: "btxh", Name: s.t("Bảo trợ xã hội", "Social protection"), Count: 7}, {ID: "kd", Name: s.t("Kinh doanh", "Business"), Count: 6}, {ID: "xd", Name: s.t("Xây dựng", "Construction"), Count: 1}}}
+	home := page.Home{
+		Common: s.services(), Fields: []page.Subject{
+			{ID: "ht", Name: s.t("Hộ tịch", "Civil status"), Count: 12},
+			{ID: "dd", Name: s.t("Đất đai", "Land"), Count: 9},
+			{ID: "btxh", Name: s.t("Bảo trợ xã hội", "Social protection"), Count: 7},
+			{ID: "kd", Name: s.t("Kinh doanh", "Business"), Count: 6},
+			{ID: "xd", Name: s.t("Xây dựng", "Construction"), Count: 1},
+		},
+	}
 	s.add("home", "", home)
 	s.add("home-empty", "", page.Home{})
 	s.cut("home-cut", page.Portal, home)
 	s.revoked("home-revoked", home)
-	fields := []page.Option{{Value: "ht", Label: s.t("Hộ tịch", "Civil status")}, {Value: "dd", Label: s.t("Đất đai", "Land"), Chosen: true}}
-	s.add("search", "Nguyễn Văn Hải", page.Search{Query: "so do", Fields: fields, Hits: s.services(), Total: 45, More: "/" + string(l) + "/search?q=so+do&from=20"})
+	fields := []page.Option{
+		{Value: "ht", Label: s.t("Hộ tịch", "Civil status")}, {Value: "dd", Label: s.t("Đất đai", "Land"), Chosen: true},
+	}
+	s.add("search", "Nguyễn Văn Hải", page.Search{
+		Query: "so do", Fields: fields, Hits: s.services(), Total: 45, More: "/" + string(l) + "/search?q=so+do&from=20",
+	})
 	long := []page.Problem{{Field: "", Text: l.N("fault.too_long", 12, l.T("search.words"))}}
 	s.add("search-long", "", page.Search{Form: page.Form{Problems: long}, Query: "so do", Fields: fields})
 	s.add("search-none", "", page.Search{Query: "xyz <b>&", Fields: fields})
 	s.add("procedure", "", s.procedure())
-	s.add("procedure-short", "", page.Procedure{Code: "1.004873", Name: s.t("Xác nhận tình trạng hôn nhân", "Confirmation of marital status"), Field: s.t("Hộ tịch", "Civil status"), Where: s.t("Cấp xã", "Commune"), Limit: directory.Limit{Amount: 3, Unit: directory.WorkingDay}, Total: 15000, Fees: []page.Fee{{Name: s.t("Lệ phí", "Fee"), Amount: 15000}}, Who: l.T("subject.citizen"), Version: 1, Decision: "chưa có (danh mục dùng để trình diễn)", Result: s.t("Giấy xác nhận", "Certificate"), Legal: []string{"Luật Hộ tịch 60/2014/QH13"}})
+	s.add("procedure-short", "", page.Procedure{
+		Code: "1.004873", Name: s.t("Xác nhận tình trạng hôn nhân", "Confirmation of marital status"),
+		Field: s.t("Hộ tịch", "Civil status"), Where: s.t("Cấp xã", "Commune"),
+		Limit: directory.Limit{Amount: 3, Unit: directory.WorkingDay}, Total: 15000,
+		Fees: []page.Fee{{Name: s.t("Lệ phí", "Fee"), Amount: 15000}}, Who: l.T("subject.citizen"), Version: 1,
+		Decision: "chưa có (danh mục dùng để trình diễn)", Result: s.t("Giấy xác nhận", "Certificate"),
+		Legal: []string{"Luật Hộ tịch 60/2014/QH13"},
+	})
 	ends := s.procedure()
-	ends.Ends, ends.EndedBy, ends.EndNote = "2027-01-01", "Quyết định 1234/QĐ-UBND", s.t("Thay bằng thủ tục 1.010815.", "Procedure 1.010815 takes its place.")
+	ends.Ends, ends.EndedBy, ends.EndNote = "2027-01-01", "Quyết định 1234/QĐ-UBND",
+		s.t("Thay bằng thủ tục 1.010815.", "Procedure 1.010815 takes its place.")
 	s.add("procedure-ends", "", ends)
 	ends.Ended, ends.Today = true, nil
 	s.add("procedure-ended", "", ends)
 	next := "/" + string(l) + "/procedures/1.010803/start"
 	s.add("register", "", page.Register{Form: page.Form{Once: "r1"}, Next: next, Fields: page.RegisterFields(l, nil)})
-	wrong := []page.Problem{{Field: "name", Text: l.T("fault.name")}, {Field: "identity", Text: l.T("fault.identity")}, {Field: "password", Text: l.T("fault.password")}}
+	wrong := []page.Problem{
+		{Field: "name", Text: l.T("fault.name")}, {Field: "identity", Text: l.T("fault.identity")},
+		{Field: "password", Text: l.T("fault.password")},
+	}
 	kept := map[string]string{"identity": "0561850", "phone": "0905123456", "login": "hai.nguyen"}
-	s.add("register-wrong", "", page.Register{Form: page.Form{Once: "r1", Problems: wrong}, Fields: page.Beside(page.RegisterFields(l, kept), wrong)})
+	s.add("register-wrong", "", page.Register{
+		Form: page.Form{Once: "r1", Problems: wrong}, Fields: page.Beside(page.RegisterFields(l, kept), wrong),
+	})
 	s.add("sign-in", "", page.SignIn{Form: page.Form{Once: "s1"}, Next: next, Fields: page.SignInFields(l, "")})
 	bad := []page.Problem{{Field: "login", Text: l.T("fault.sign_in")}}
-	s.add("sign-in-wrong", "", page.SignIn{Form: page.Form{Once: "s1", Problems: bad}, Fields: page.Beside(page.SignInFields(l, "hai.nguyen"), bad)})
-	s.put("desk-sign-in", s.frame(page.Desk, ""), page.SignIn{Form: page.Form{Once: "s1"}, Fields: page.SignInFields(l, "")})
+	s.add("sign-in-wrong", "", page.SignIn{
+		Form: page.Form{Once: "s1", Problems: bad}, Fields: page.Beside(page.SignInFields(l, "hai.nguyen"), bad),
+	})
+	s.put("desk-sign-in", s.frame(page.Desk, ""), page.SignIn{
+		Form: page.Form{Once: "s1"}, Fields: page.SignInFields(l, ""),
+	})
 }
 
 func (s *sampler) procedure() page.Procedure {
 	return page.Procedure{
-		Code: "1.010803", Name: s.t("Trợ cấp thờ cúng liệt sĩ", "Worship allowance for martyrs"), Field: s.t("Người có công", "Merits"),
+		Code: "1.010803", Name: s.t("Trợ cấp thờ cúng liệt sĩ", "Worship allowance for martyrs"),
+		Field: s.t("Người có công", "Merits"),
 		Where: s.t("Cấp xã", "Commune"), Limit: directory.Limit{Amount: 15, Unit: directory.WorkingDay},
 		Today: s.due(false), Who: s.l.T("subject.citizen"),
-		Conditions: s.t("Người được ủy quyền thờ cúng liệt sĩ không còn thân nhân hưởng trợ cấp hằng tháng.", "The person entrusted with the worship of a martyr who has no relative drawing a monthly allowance."),
+		Conditions: s.t("Người được ủy quyền thờ cúng liệt sĩ không còn thân nhân hưởng trợ cấp hằng tháng.",
+			"The person entrusted with the worship of a martyr who has no relative drawing a monthly allowance."),
 		Papers: []page.Paper{
 			{Name: s.t("Đơn đề nghị (Mẫu số 18)", "Application (form 18)"), Count: s.l.N("paper.originals", 1)},
-			{Name: s.t("Biên bản ủy quyền của những người thân", "Authorisation signed by the relatives"), Count: s.l.N("paper.originals", 1), Note: s.t("có xác nhận của UBND xã", "confirmed by the commune")},
+			{Name: s.t("Biên bản ủy quyền của những người thân", "Authorisation signed by the relatives"),
+				Count: s.l.N("paper.originals", 1), Note: s.t("có xác nhận của UBND xã", "confirmed by the commune")},
 			{Name: s.t("Bằng “Tổ quốc ghi công”", "Certificate of merit"), Count: s.l.N("paper.copies", 2), Optional: true},
 		},
 		Route: []page.RouteStep{
@@ -200,7 +242,9 @@ func (s *sampler) procedure() page.Procedure {
 			{Name: s.t("Thẩm định và quyết định", "Appraise and decide"), Where: s.t("Cấp huyện", "District"), Budget: 40},
 			{Name: s.t("Trả kết quả", "Return the result"), Where: s.l.T("procedure.root"), Budget: 2},
 		},
-		Result: s.t("Quyết định trợ cấp thờ cúng liệt sĩ", "Decision on the allowance"), Legal: []string{"Pháp lệnh 02/2020/UBTVQH14", "Nghị định 131/2021/NĐ-CP"},
+		Result: s.t("Quyết định trợ cấp thờ cúng liệt sĩ", "Decision on the allowance"), Legal: []string{
+			"Pháp lệnh 02/2020/UBTVQH14", "Nghị định 131/2021/NĐ-CP",
+		},
 		Version: 3, Decision: "QĐ 1131/QĐ-UBND", From: "2024-07-01",
 	}
 }
@@ -215,7 +259,8 @@ func sampleTrouble(s *sampler) {
 	}
 	office := s.t("Ủy ban nhân dân xã Trường Sa", "People’s Committee of Trường Sa Commune")
 	s.add("trouble-wait", "", page.TooMany(s.l, 15*time.Minute))
-	s.addDesk("trouble-rule", page.BrokenRule(s.l, s.t("Phải hoàn thành các bước trước đã.", "The steps before this must be finished first.")))
+	s.addDesk("trouble-rule", page.BrokenRule(s.l,
+		s.t("Phải hoàn thành các bước trước đã.", "The steps before this must be finished first.")))
 	s.addDesk("trouble-absent", page.Absent(s.l, office))
 	s.add("trouble-submitted", "Nguyễn Văn Hải", page.Submitted(s.l, "N4K7-Q2MX-8RTD"))
 	s.add("trouble-unreached", "Nguyễn Văn Hải", page.Unreached(s.l))

@@ -16,7 +16,9 @@ func sampleScans(s *sampler) {
 		pages[i].ID, pages[i].N, pages[i].URL = strconv.Itoa(i), i+1, "/favicon.svg?turn=0"
 	}
 	kind := s.t("Giấy chứng sinh", "Certificate of birth")
-	paper := page.Field{Name: "paper", Label: l.T("scan.requirement"), Kind: page.SelectField, Options: []page.Option{{Label: kind}}}
+	paper := page.Field{
+		Name: "paper", Label: l.T("scan.requirement"), Kind: page.SelectField, Options: []page.Option{{Label: kind}},
+	}
 	p := page.Scan{
 		Form: form, Bar: s.bar(dossier.StatusAccepted, false), Back: "/x", Action: "/x",
 		Folder: page.ScanFolder{Note: l.T("scan.no_folder")}, File: page.Field{Name: "file", Label: l.T("scan.file")},
@@ -28,18 +30,24 @@ func sampleScans(s *sampler) {
 	qr, _ := page.NewQR(link)
 	until := s.now.Add(10 * time.Minute)
 	paper.Name = "as-1"
-	p.Phone, p.Held = &page.PhoneCode{URL: link, QR: &qr, Until: until}, []page.HeldPaper{{ID: "1", URL: "/x", Title: kind, Detail: "12/2026", As: paper}}
+	p.Phone, p.Held = &page.PhoneCode{URL: link, QR: &qr, Until: until}, []page.HeldPaper{
+		{ID: "1", URL: "/x", Title: kind, Detail: "12/2026", As: paper},
+	}
 	p.Folder = page.ScanFolder{Files: []page.FoundFile{
-		{ID: "b", Name: "scan0013.pdf", Writing: true}, {ID: "a", Name: "scan0012.pdf", Thumbnail: "/favicon.svg", At: s.now, Size: 800 << 10, Writing: false},
+		{ID: "b", Name: "scan0013.pdf", Writing: true},
+		{ID: "a", Name: "scan0012.pdf", Thumbnail: "/favicon.svg", At: s.now, Size: 800 << 10, Writing: false},
 	}}
 	p.Pages, p.Blanks, p.Findings = pages, true, []string{l.T("scan.blank_pages", "2")}
 	p.Keep = &page.Field{Name: "keep", Label: l.T("scan.keep"), Kind: page.CheckField}
 	s.addDesk("scan-pages", p)
-	p.Problems, p.Phone, p.MoreOpen = []page.Problem{{Field: "pages", Text: l.T("scan.fault_flawed")}}, &page.PhoneCode{URL: link}, true
+	p.Problems, p.Phone, p.MoreOpen = []page.Problem{{Field: "pages", Text: l.T("scan.fault_flawed")}},
+		&page.PhoneCode{URL: link}, true
 	s.addDesk("scan-wrong", p)
 
 	s.add("scan-phone", "", page.Phone{Form: form, Action: "/x", Until: until, Pages: pages, Finding: p.Findings[0]})
-	s.add("scan-phone-wrong", "", page.Phone{Form: page.Form{Once: "x", Problems: []page.Problem{{Field: "file", Text: l.T("fault.file_heic")}}}, Until: until})
+	s.add("scan-phone-wrong", "", page.Phone{
+		Form: page.Form{Once: "x", Problems: []page.Problem{{Field: "file", Text: l.T("fault.file_heic")}}}, Until: until,
+	})
 	s.add("scan-phone-over", "", page.Phone{Over: l.T("phone.over")})
 	sampleViewer(s, kind)
 }
@@ -49,7 +57,10 @@ func sampleViewer(s *sampler, name string) {
 	v := page.Viewer{
 		Name: name + ".pdf", Place: l.T("viewer.paper", 1, 2), Self: "/x", Next: "/x", Turn: "/x", Zoom: "/x",
 		Picture: "/favicon.svg", Rows: []page.Row{{Label: l.T("scan.number"), Value: "12/2026"}},
-		Thumbnails: []page.Thumbnail{{URL: "/x", Picture: "/favicon.svg", Label: "1.1", Name: name, Here: true}, {URL: "/x", Picture: "/favicon.svg", Label: "2.1", Name: name, Here: false}},
+		Thumbnails: []page.Thumbnail{
+			{URL: "/x", Picture: "/favicon.svg", Label: "1.1", Name: name, Here: true},
+			{URL: "/x", Picture: "/favicon.svg", Label: "2.1", Name: name, Here: false},
+		},
 	}
 	s.addDesk("scan-viewer", v)
 	v.Picture, v.Paragraphs, v.Note, v.Download = "", []string{name}, l.T("viewer.text_only"), "/x"
@@ -58,6 +69,8 @@ func sampleViewer(s *sampler, name string) {
 	f.Viewer = "/" + string(l) + "-scan-viewer"
 	s.put("scan-beside", f, page.Ask{
 		Form: page.Form{Once: "x"}, Heading: l.T("act.strike"), Text: l.T("scan.strike", v.Name), Danger: true,
-		Button: l.T("act.strike_do"), Fields: []page.Field{{Name: "reason", Label: l.T("label.reason"), Kind: page.AreaField}},
+		Button: l.T("act.strike_do"), Fields: []page.Field{
+			{Name: "reason", Label: l.T("label.reason"), Kind: page.AreaField},
+		},
 	})
 }

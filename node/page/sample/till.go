@@ -14,16 +14,21 @@ func (s *sampler) till() {
 		Heading: l.T("bl.title"), Back: "/x", Warnings: []string{l.T("bl.warn_soon")}, Query: day,
 		Lists: []page.TillList{list}, Links: []page.Link{{URL: "/x", Label: l.T("bl.setup")}},
 	})
-	list.Rows = [][]page.TillCell{{{Text: number, URL: "/x", Small: l.Time(s.now)}, {Text: l.T("bl.unsigned")}, {Text: l.Number(24_000)}}}
+	list.Rows = [][]page.TillCell{
+		{{Text: number, URL: "/x", Small: l.Time(s.now)}, {Text: l.T("bl.unsigned")}, {Text: l.Number(24_000)}},
+	}
 	list.Notes = []string{l.T("bl.gap_lost", "27TAA 00000003", "00000011", l.Date(s.now))}
 	s.addDesk("receipts", page.TillPage{
 		Heading: l.T("bl.title"), Back: "/x", Query: day, Rows: []page.Row{{Label: l.T("bl.next"), Value: number}},
 		Lists: []page.TillList{list},
-		Ask:   &page.TillForm{Text: l.T("bl.report_text"), Action: "/x", Button: l.T("bl.report")}, Form: page.Form{Once: "x2"},
+		Ask:   &page.TillForm{Text: l.T("bl.report_text"), Action: "/x", Button: l.T("bl.report")},
+		Form:  page.Form{Once: "x2"},
 	})
 	s.add("money-receipt", "", page.TillPage{
 		Heading: l.T("bl.one", number), Warnings: []string{l.T("bl.replaced_by", "27TAA 00000013")},
-		Rows: []page.Row{{Label: l.T("bl.total"), Value: l.Money(24_000)}}, Buttons: []page.Link{{URL: "/x", Label: l.T("bl.a4")}, {URL: "/x", Label: l.T("bl.xml")}},
+		Rows: []page.Row{{Label: l.T("bl.total"), Value: l.Money(24_000)}}, Buttons: []page.Link{
+			{URL: "/x", Label: l.T("bl.a4")}, {URL: "/x", Label: l.T("bl.xml")},
+		},
 	})
 	for _, problems := range [][]page.Problem{nil, {{Field: "reason", Text: l.T("cash.why")}}} {
 		name := "cash"

@@ -10,7 +10,9 @@ func sampleUnsent(s *sampler) {
 	s.add("unsent-others", name, page.OthersForm(s.l))
 	f := s.frame(page.Portal, name)
 	f.Unsent = page.Unsent{Waits: true}
-	s.put("unsent-waits", f, page.Papers{Form: page.Form{Once: "p1"}, Draft: s.draft(), Slots: s.slots(false), Max: 20_000_000})
+	s.put("unsent-waits", f, page.Papers{
+		Form: page.Form{Once: "p1"}, Draft: s.draft(), Slots: s.slots(false), Max: 20_000_000,
+	})
 	f.Unsent = page.Unsent{Texts: []string{"Gia đình đã nộp hồ sơ ở nơi khác.\nXin rút hồ sơ này."}}
 	s.put("unsent-too-late", f, page.NewTrouble(s.l, 409))
 }

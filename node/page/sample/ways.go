@@ -43,15 +43,19 @@ func sampleWays(s *sampler) {
 	put("card", page.FindByCard(l, nil))
 	put("card-none", page.CardHolder(l, directory.Account{}, card))
 	put("card-wrong", page.CardHolder(l, a, card), page.Problem{Field: "seen", Text: l.T("link.not_seen")})
-	list := []page.WayItem{{Name: tool, Note: l.T("tools.staff"), Do: page.Link{URL: "/sample", Label: l.T("account.factor_remove")}}}
-	put("tools", page.Tools(l, "https://xa.example.vn/oidc", list, []page.Row{{Label: "client_secret", Value: strings.Repeat("A", 52)}}, nil))
+	list := []page.WayItem{
+		{Name: tool, Note: l.T("tools.staff"), Do: page.Link{URL: "/sample", Label: l.T("account.factor_remove")}},
+	}
+	put("tools", page.Tools(l, "https://xa.example.vn/oidc", list,
+		[]page.Row{{Label: "client_secret", Value: strings.Repeat("A", 52)}}, nil))
 }
 
 func sampleAccess(s *sampler, e page.Entrance, a directory.Account) {
 	put := func(name string) {
 		s.put("ways-account-"+name, s.frame(page.Portal, a.Name), page.Account{
-			Form: page.Form{Once: "sample"}, Base: e.To("/account"), Profile: []page.Row{{Label: e.T("register.name"), Value: a.Name}},
-			Access: e.Access(a, func(directory.Account, directory.Way) bool { return true }),
+			Form: page.Form{Once: "sample"}, Base: e.To("/account"),
+			Profile: []page.Row{{Label: e.T("register.name"), Value: a.Name}},
+			Access:  e.Access(a, func(directory.Account, directory.Way) bool { return true }),
 		})
 	}
 	a.Proofs = directory.Proofs{Identity: directory.ByNational, At: s.now.Unix(), Phone: true}

@@ -18,7 +18,9 @@ func sampleWhom(s *sampler) {
 	s.add("whom-mandates-empty", user, list)
 	list.Warnings = []string{l.T("mandate.as_of", l.Time(s.now))}
 	list.Sections = []page.CardSection{{Title: l.T("mandate.people"), Cards: []page.Card{{
-		Title: l.T("mandate.between", user, firm), Code: code, Tag: page.Tag{Label: l.T("mandate.in_force"), Tone: text.Good},
+		Title: l.T("mandate.between", user, firm), Code: code, Tag: page.Tag{
+			Label: l.T("mandate.in_force"), Tone: text.Good,
+		},
 		Lines: []string{l.T("mandate.all"), l.T("mandate.send")}, Advice: l.T("mandate.pass_code"),
 		Links: []page.Link{{URL: "/x", Label: l.T("mandate.open")}, {URL: "/x", Label: l.T("mandate.end")}},
 	}}}}

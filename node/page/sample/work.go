@@ -27,7 +27,10 @@ func sampleLists(s *sampler) {
 	p := page.List{
 		Form: page.Form{Once: "l1"}, Heading: l.T("today.work"), View: "work", Total: l.N("list.total", 3000), More: "/x",
 		Table: s.workTable(dossier.StatusProcessing, 8), Screen: "/x", Clear: "/x",
-		Scopes: []page.View{{Label: l.T("list.scope_mine"), URL: "/x", N: 27, Here: true}, {Label: l.T("list.scope_all"), URL: "/x", N: 214, Here: false}},
+		Scopes: []page.View{
+			{Label: l.T("list.scope_mine"), URL: "/x", N: 27, Here: true},
+			{Label: l.T("list.scope_all"), URL: "/x", N: 214, Here: false},
+		},
 		Filters: []page.Field{
 			{Name: "since", Label: l.T("work.since"), Kind: page.DateField, Value: "01/11/2026"},
 			{Name: "holder", Label: l.T("work.col_holder"), Kind: page.SelectField},
@@ -42,7 +45,9 @@ func sampleLists(s *sampler) {
 	whole.Whole, whole.More = true, ""
 	s.addDesk("list-whole", whole)
 	p.Many = []page.Option{{Value: "assign", Label: l.T("work.do_assign")}, {Value: "step", Label: l.T("work.do_step")}}
-	p.Table.Ticks, p.Tools = true, []page.Link{{URL: "/x", Label: l.T("work.print")}, {URL: "/x", Label: l.T("work.export")}}
+	p.Table.Ticks, p.Tools = true, []page.Link{
+		{URL: "/x", Label: l.T("work.print")}, {URL: "/x", Label: l.T("work.export")},
+	}
 	s.addDesk("list", p)
 	p.Many, p.Tools, p.Table, p.More, p.Query, p.Total = nil, nil, page.WorkTable{}, "", "zzz", l.N("list.total", 0)
 	s.addDesk("list-none", p)
@@ -60,23 +65,29 @@ func sampleLists(s *sampler) {
 
 func sampleTeamwork(s *sampler, p page.DeskDossier) {
 	l, who := s.l, "Lê Quang Minh"
-	note := page.Step{At: s.now, By: who, Note: s.t("Đã gọi trưởng thôn để xác minh.", "Called the village head to check.")}
+	note := page.Step{
+		At: s.now, By: who, Note: s.t("Đã gọi trưởng thôn để xác minh.", "Called the village head to check."),
+	}
 	p.Team = page.Teamwork{
 		Once: "t1", At: "/x", News: l.T("work.news_reply"), Holder: l.T("work.nobody"), InProgress: true,
 		MayClaim: true, MayAssign: true, Journal: []page.Step{note}, Latest: &note,
 	}
 	f := s.frame(page.Desk, "Trần Thị Bích Ngọc")
 	f.Notice, f.Around = l.T("notice.step"), page.Around{
-		List: page.Link{URL: "/x", Label: l.T("today.work")}, Next: "/x", Left: page.Link{URL: "/x", Label: "H32.22327-261120-0006"},
+		List: page.Link{URL: "/x", Label: l.T("today.work")}, Next: "/x",
+		Left:    page.Link{URL: "/x", Label: "H32.22327-261120-0006"},
 		Viewers: []string{l.T("work.also_open", who, l.Clock(s.now))},
 	}
 	s.put("case-shared", f, p)
 	counts := s.counts(true)
 	s.addDesk("team", page.Team{
-		Form: page.Form{Once: "t2"}, Fields: []page.Field{{Name: "deputy", Label: l.T("work.deputy"), Kind: page.SelectField}},
+		Form: page.Form{Once: "t2"}, Fields: []page.Field{
+			{Name: "deputy", Label: l.T("work.deputy"), Kind: page.SelectField},
+		},
 		Rows: []page.Colleague{
 			{Name: f.User, Open: counts[2], Late: counts[3], Away: "", Back: "", Uncovered: 0},
-			{Name: who, Open: counts[0], Late: page.Count{}, Away: l.T("work.away", "24/11/2026", "27/11/2026", f.User), Back: "/x", Uncovered: 2},
+			{Name: who, Open: counts[0], Late: page.Count{},
+				Away: l.T("work.away", "24/11/2026", "27/11/2026", f.User), Back: "/x", Uncovered: 2},
 		},
 	})
 }
