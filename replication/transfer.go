@@ -183,7 +183,7 @@ func (v Receipt) Sign(key *record.Key) (record.Record, error) {
 	if err != nil {
 		return record.Record{}, err
 	}
-	return record.SignAmong(key, ReceiptLabel, b)
+	return record.SignAmong(key, ReceiptLabel, b, nil)
 }
 
 // Verify checks that the parcel is what its sender signed. It does not ask whether the sender's key was revoked.

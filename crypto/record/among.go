@@ -1,21 +1,20 @@
 package record
 
-import (
-	"runtime"
-	"sync"
-)
+import "sync"
 
 // SignAmong signs a single statement together with those that others sign with the same key at this moment, under one
 // signature. It saves most of the signatures of a busy machine and nobody waits for company: what comes while a
 // signature is being made is signed with the next. The record holds digests of its neighbours' bodies, so it is for
 // statements that cannot be guessed from their digest.
-func SignAmong(k *Key, label string, body []byte) (Record, error) {
+//
+// giveWay lets others run who are ready to, so that they can join: runtime.Gosched. It may be nil.
+func SignAmong(k *Key, label string, body []byte, giveWay func()) (Record, error) {
 	c := &call{label: label, body: body}
 	k.gathered.enter(c)
 	k.gathered.turn.Lock()
 	defer k.gathered.turn.Unlock()
 	for !c.done { // whose turn it is signs for all who wait by then; more than once if more than a batch came before it
-		k.gathered.giveWay()
+		k.gathered.letIn(giveWay)
 		k.gathered.sign(k, label)
 	}
 	return c.record, c.err
@@ -47,10 +46,13 @@ func (g *gathered) enter(c *call) {
 	g.calls = append(g.calls, c)
 }
 
-// giveWay lets those run who are ready to, for as long as that brings more statements. Alone, it returns at once.
-func (g *gathered) giveWay() {
+// letIn gives way for as long as that brings more statements.
+func (g *gathered) letIn(giveWay func()) {
+	if giveWay == nil {
+		return
+	}
 	for before, now := 0, g.waiting(); now > before && now < maxGathered; before, now = now, g.waiting() {
-		runtime.Gosched()
+		giveWay()
 	}
 }
 

@@ -322,7 +322,7 @@ func TestSignedAmongOthers(t *testing.T) {
 				l = "motcua other v1"
 			}
 			var err error
-			if out[i], err = SignAmong(k, l, []byte(fmt.Sprint("body ", i))); err != nil {
+			if out[i], err = SignAmong(k, l, []byte(fmt.Sprint("body ", i)), nil); err != nil {
 				t.Error(err)
 			}
 		})

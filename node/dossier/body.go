@@ -36,13 +36,15 @@ func ChildID(root digest.Digest, n int) digest.Digest {
 }
 
 // Sign encodes and signs an event.
-// Events that are signed at the same moment share one signature: see [record.SignAmong].
-func Sign(key *record.Key, e Event) (Signed, error) {
+func Sign(key *record.Key, e Event) (Signed, error) { return SignAmong(key, e, nil) }
+
+// SignAmong is Sign on a busy machine. Events of the same moment share one signature: see [record.SignAmong].
+func SignAmong(key *record.Key, e Event, giveWay func()) (Signed, error) {
 	b, err := wire.Marshal(e)
 	if err != nil {
 		return Signed{}, fmt.Errorf("sign event: %w", err)
 	}
-	r, err := record.SignAmong(key, EventLabel, b)
+	r, err := record.SignAmong(key, EventLabel, b, giveWay)
 	if err != nil {
 		return Signed{}, fmt.Errorf("sign event: %w", err)
 	}

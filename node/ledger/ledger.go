@@ -2,6 +2,7 @@ package ledger
 
 import (
 	"errors"
+	"runtime"
 
 	"motcua/crypto/digest"
 	"motcua/crypto/record"
@@ -104,7 +105,7 @@ func (l *Ledger) EntryEvent(act dossier.Act, closing dossier.Closing, id digest.
 
 // Sign signs a decided event and folds it.
 func (l *Ledger) Sign(s dossier.State, e dossier.Event) (dossier.Signed, dossier.State, error) {
-	signed, err := dossier.Sign(l.Key(), e)
+	signed, err := dossier.SignAmong(l.Key(), e, runtime.Gosched)
 	if err != nil {
 		return signed, s, err
 	}

@@ -28,9 +28,6 @@ type Tx struct {
 	unnumbered unnumbered
 }
 
-// layers are those above Badger, the topmost first. Some may be nil.
-func (t *Tx) layers() [3]*layer { return [...]*layer{t.own, t.below, t.before} }
-
 // layer is a set of writes not yet in Badger. A nil value is a deletion.
 type layer struct {
 	writes map[string][]byte
@@ -259,7 +256,7 @@ func nextKey(it *badger.Iterator, prefix key, pending *[]string) key {
 // pending are the keys of all layers under prefix from start on, sorted, each once.
 func (t *Tx) pending(prefix, start key) []string {
 	var out []string
-	for _, l := range t.layers() {
+	for _, l := range []*layer{t.own, t.below, t.before} {
 		if l == nil {
 			continue
 		}
@@ -275,7 +272,7 @@ func (t *Tx) pending(prefix, start key) []string {
 
 // unstored is the value of a key in the topmost layer that has written it; nil is a deletion.
 func (t *Tx) unstored(k key) (v []byte, written bool) {
-	for _, l := range t.layers() {
+	for _, l := range []*layer{t.own, t.below, t.before} {
 		if l == nil {
 			continue
 		}

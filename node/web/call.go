@@ -75,7 +75,7 @@ func (c *call) showAs(status int, p page.Page) error {
 	if c.atWork {
 		f.Alarms = c.framer.alarms(c, p)
 	}
-	body, err := c.body(f, p)
+	body, err := bodyOf(c, f, p)
 	if err != nil {
 		return err
 	}
@@ -122,8 +122,8 @@ func (c *call) showAs(status int, p page.Page) error {
 	return nil
 }
 
-// body is a page as it is sent, compressed if the browser takes that.
-func (c *call) body(f page.Frame, p page.Page) ([]byte, error) {
+// bodyOf is a page as it is sent, compressed if the browser takes that.
+func bodyOf(c *call, f page.Frame, p page.Page) ([]byte, error) {
 	if !zips(c.r) {
 		return c.kept.render(c, f, p)
 	}

@@ -147,7 +147,7 @@ func sign(m replication.Manifest, signer *record.Key) (replication.Parcel, error
 	if err != nil {
 		return replication.Parcel{}, err
 	}
-	r, err := record.SignAmong(signer, replication.ManifestLabel, b)
+	r, err := record.SignAmong(signer, replication.ManifestLabel, b, nil)
 	if err != nil {
 		return replication.Parcel{}, err
 	}
