@@ -1,6 +1,7 @@
 package store
 
 import (
+	"cmp"
 	"errors"
 	"fmt"
 
@@ -16,12 +17,12 @@ type batch struct {
 	read   map[string][]byte // what they have read of it
 	before *layer            // what the batch before wrote, if base does not have it
 	all    *layer            // what those that succeeded wrote, and what a full disk has held back
-	jobs   []*job            // those, in order
+	jobs   []*job            // all that have run, in order
 	full   error             // why the disk takes no ordinary update, nil if it does
 	short  bool              // the disk is full, or was
 
 	written chan struct{} // closed when all are answered
-	err     error         // their answer
+	err     error         // of the commit
 }
 
 // newBatch begins a batch behind the one that is being written, which may be nil.
@@ -82,7 +83,7 @@ func (b *batch) commit() {
 func (b *batch) answer(err error) {
 	b.err = err
 	for _, j := range b.jobs {
-		j.done <- answer{err: err}
+		j.done <- answer{err: cmp.Or(err, j.refused)}
 	}
 	close(b.written)
 }

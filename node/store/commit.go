@@ -31,6 +31,7 @@ type job struct {
 	state      atomic.Int32
 	done       chan answer
 	evenIfFull bool
+	refused    error // by fn
 	// Of UpdateSigned: what is to be signed before fn runs, and what came of it.
 	statement *Statement
 	signed    record.Record
@@ -50,7 +51,8 @@ type answer struct {
 }
 
 // Update runs fn in the database's one sequence of updates and commits what it wrote, durably, before it returns nil.
-// What fn reads includes every update before it. When fn fails, its error is returned and nothing of it is stored.
+// What fn reads includes every update before it. When fn fails, nothing of it is stored, and its error is returned
+// once all that it has read is durable.
 //
 // fn must be quick, must not block and must not call Update. It runs once, on another goroutine. ctx ends the wait
 // for its turn; once fn has begun, Update waits for the true answer.
@@ -131,7 +133,7 @@ func (s *Store) commit() {
 	}
 }
 
-// run runs one update over all before it, and joins it to the open batch if it succeeds.
+// run runs one update over all before it, and joins it to the open batch.
 func (c *committer) run(j *job) {
 	if !j.state.CompareAndSwap(waiting, running) {
 		return
@@ -145,8 +147,12 @@ func (c *committer) run(j *job) {
 	b := c.open
 	own, a := b.call(j)
 	switch {
-	case a.err != nil || a.panic != nil:
+	case a.panic != nil:
 		j.done <- a
+	case a.err != nil:
+		// What has refused it may not be on the disk yet. Its caller must find that when it looks again.
+		j.refused = a.err
+		b.jobs = append(b.jobs, j)
 	case b.full != nil && len(own.writes) > 0 && (!j.evenIfFull || !b.all.fits(own)):
 		j.done <- answer{err: fmt.Errorf("store: %w", b.full)}
 	case b.all.fits(own):

@@ -61,6 +61,28 @@ func TestUpdatesRunWhileTheDiskIsWaitedFor(t *testing.T) {
 	})
 }
 
+// Who is refused looks again, and must then find why: a form that was sent twice gets its first answer that way.
+func TestARefusalWaitsForItsGround(t *testing.T) {
+	dir := t.TempDir()
+	synctest.Test(t, func(t *testing.T) {
+		s := open(t, dir)
+		sync := slowDisk(t, s)
+		begin(t, s, "a")
+		seen := make(chan string, 1)
+		go func() {
+			if err := s.Update(t.Context(), func(*Tx) error { return ErrTaken }); !errors.Is(err, ErrTaken) {
+				t.Errorf("the refused update got %v", err)
+			}
+			seen <- wordIn(t, s)
+		}()
+		synctest.Wait()
+		sync <- nil
+		if word := <-seen; word != "a" {
+			t.Errorf("after its refusal the caller sees %q", word)
+		}
+	})
+}
+
 // An update that only reads is answered with the one that it has read: its caller may pass on what it saw.
 func TestWhatBuildsOnAFailedCommitFails(t *testing.T) {
 	dir := t.TempDir()
