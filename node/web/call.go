@@ -131,7 +131,7 @@ func bodyOf(c *call, f page.Frame, p page.Page) ([]byte, error) {
 		b, err := c.kept.render(c, f, p)
 		return zipped(b), err
 	}
-	if c.finished == nil || c.user != "" || c.signed.Account != "" {
+	if c.finished == nil || c.user != "" || c.signed.Account != "" || c.r.URL.RawQuery != "" {
 		return finish()
 	}
 	return c.finished.page(f, p, finish)
