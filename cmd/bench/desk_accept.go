@@ -10,8 +10,6 @@ import (
 	"os"
 	"sync/atomic"
 	"time"
-
-	"motcua/cmd/scratchpg"
 )
 
 // deskGoals are the numbers of desks that accept at once, each with its goal against PostgreSQL's transaction.
@@ -26,7 +24,7 @@ const mostDesks = 64
 type acceptRun struct {
 	Config
 	office        *deskOffice
-	peer          *postgresDesks // nil where the machine has none
+	peer          *postgresDesks // nil where it cannot be started
 	rounds, count int            // count is the acceptances of one turn
 	emit          func(Measure) error
 }
@@ -55,12 +53,9 @@ func inScratch(dir string, f func(dir string) error) error {
 
 func (r *acceptRun) run(ctx context.Context, dir string) (err error) {
 	r.Progress("start PostgreSQL")
-	switch r.peer, err = openPostgresDesks(ctx, r.Dir, mostDesks); {
-	case errors.Is(err, scratchpg.ErrMissing):
+	if r.peer, err = openPostgresDesks(ctx, r.Dir, mostDesks); err != nil {
 		r.Progress(fmt.Sprintf("no peer: %v\n", err))
-	case err != nil:
-		return err
-	default:
+	} else {
 		defer func() { err = errors.Join(err, r.peer.close()) }()
 	}
 	r.Progress("enrol an office")
@@ -76,7 +71,7 @@ func (r *acceptRun) run(ctx context.Context, dir string) (err error) {
 			return err
 		}
 	}
-	return r.diskOfADossier(ctx)
+	return r.bytesOfADossier(ctx)
 }
 
 // turn has desks make count calls between them, and returns the calls a second.
@@ -147,7 +142,7 @@ func (r *acceptRun) compare(ctx context.Context, desks int, goal float64) error 
 			return fmt.Errorf("%d desks: %w", desks, err)
 		}
 	}
-	m := Measure{Name: fmt.Sprint("acceptances/", desks), Unit: "1/s", Value: round(median(ours))}
+	m := Measure{Name: fmt.Sprint("acceptances with the line cut/", desks), Unit: "1/s", Value: round(median(ours))}
 	all := []Measure{m}
 	if r.peer != nil {
 		all = []Measure{
@@ -168,9 +163,9 @@ func emitAll(emit func(Measure) error, all ...Measure) error {
 	return nil
 }
 
-// diskOfADossier measures the keys and values that the store keeps of a dossier with four events. Its papers are
+// bytesOfADossier measures the keys and values that the store keeps of a dossier with four events. Its papers are
 // elsewhere.
-func (r *acceptRun) diskOfADossier(ctx context.Context) error {
+func (r *acceptRun) bytesOfADossier(ctx context.Context) error {
 	for _, desks := range []int{1, mostDesks} {
 		r.Progress(fmt.Sprintf("whole dossiers at %d desks", desks))
 		before, _, err := r.office.Store.Dump(ctx, io.Discard, math.MaxUint64)
@@ -187,7 +182,7 @@ func (r *acceptRun) diskOfADossier(ctx context.Context) error {
 		if err = errors.Join(err, errAfter); err != nil {
 			return err
 		}
-		name := fmt.Sprint("disk of a dossier with four events/", desks)
+		name := fmt.Sprint("keys and values of a dossier with four events/", desks)
 		size := Measure{Name: name, Unit: "KB", Value: round(float64(rows.Len()) / 1000 / float64(n))}
 		if err := r.emit(size.atMost(12)); err != nil {
 			return err

@@ -69,7 +69,10 @@ func (s *Server) create(initdb string) error {
 	if err != nil {
 		return err
 	}
-	if said, err := cmd.CombinedOutput(); err != nil {
+	switch said, err := cmd.CombinedOutput(); {
+	case errors.Is(err, os.ErrPermission):
+		return fmt.Errorf("%w; started by root it runs as nobody, who must be able to enter %s", err, s.dir)
+	case err != nil:
 		return fmt.Errorf("%w: %s", err, said)
 	}
 	return nil
