@@ -72,6 +72,14 @@ func (w *Wire) Close() {
 	w.work.Wait()
 }
 
+// Bytes is how many bytes of IP packets were sent in a direction, 0 there or 1 back, whatever became of them.
+func (w *Wire) Bytes(direction int) int {
+	way := w.ways[direction]
+	way.mu.Lock()
+	defer way.mu.Unlock()
+	return way.bytes
+}
+
 // Late is by how much packets came later than the line would have had it, on average: the machine is to blame.
 func (w *Wire) Late() time.Duration {
 	n, late := 0, time.Duration(0)

@@ -49,7 +49,6 @@ type session struct {
 	ended   bool
 	calls   calls.Pending[*waiting]
 	size    int // of their requests
-	last    uint64
 	heard   time.Time // while calls wait: when a frame last came, or since when one could
 	quiet   time.Duration
 	started bool // the server has agreed

@@ -6,11 +6,13 @@ import (
 	"motcua/directory"
 )
 
-// The reform that ended the districts and joined Ninh Thuận to Khánh Hòa.
+// ReformDay is the day of the reform that ended the districts and joined Ninh Thuận to Khánh Hòa.
+const ReformDay directory.Date = "2025-07-01"
+
+// The decrees of that reform.
 const (
-	ReformDay      directory.Date = "2025-07-01"
-	ProvinceDecree                = "Nghị quyết 202/2025/QH15"
-	CommuneDecree                 = "Nghị quyết 1667/NQ-UBTVQH15"
+	ProvinceDecree = "Nghị quyết 202/2025/QH15"
+	CommuneDecree  = "Nghị quyết 1667/NQ-UBTVQH15"
 )
 
 const province directory.OfficeCode = "H32"

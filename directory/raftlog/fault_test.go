@@ -268,10 +268,3 @@ func must[T any](v T, err error) T {
 	}
 	return v
 }
-
-func noError(t testing.TB, errs ...error) {
-	t.Helper()
-	if err := errors.Join(errs...); err != nil {
-		t.Fatal(err)
-	}
-}
