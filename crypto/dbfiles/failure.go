@@ -37,17 +37,15 @@ type Failure struct {
 // With an empty dir it belongs to no database, and serves [Failure.Watch] alone.
 func NewFailure(dir string) *Failure { return &Failure{dir: dir, done: make(chan struct{})} }
 
-// Set notes a failed write. Only the first counts.
+// Set notes a failed write. Only the first counts. Who
+// learns of it by Err finds the note on the disk, and Done closed.
 func (f *Failure) Set(why error) {
 	f.mu.Lock()
-	first := f.why == nil
-	if first {
-		f.why = fmt.Errorf("%w: %w", ErrFailed, why)
-	}
-	f.mu.Unlock()
-	if !first {
+	defer f.mu.Unlock()
+	if f.why != nil {
 		return
 	}
+	f.why = fmt.Errorf("%w: %w", ErrFailed, why)
 	// The file needs no sync: it matters only as long as the system's cache lasts. Where this fails too, the logs
 	// stay as they are.
 	if f.dir != "" {
