@@ -48,7 +48,7 @@ type session struct {
 	mu      sync.Mutex
 	ended   bool
 	calls   calls.Pending[*waiting]
-	size    int // of their requests
+	size    int       // of their requests
 	heard   time.Time // while calls wait: when a frame last came, or since when one could
 	quiet   time.Duration
 	started bool // the server has agreed
