@@ -65,7 +65,7 @@ func (in Inbox) take(ctx context.Context, p replication.Parcel, c replication.Co
 	// If the chain has just come back, its head has moved.
 	r, err := in.settle(ctx, p, "", "", ch)
 	if err == nil {
-		in.arrivals.Reach.Heard()
+		in.arrivals.Reach.HeardFrom(p.Manifest.From)
 		in.arrivals.Log.Info("parcel taken", "trace", in.arrivals.Post.traceOf(ch.Chain, ch.Rows...),
 			"parcel", p.ID().Short(), "from", p.Manifest.From)
 		in.arrivals.Post.announce(ch, false)

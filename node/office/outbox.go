@@ -37,7 +37,7 @@ func (b Outbox) Settle(ctx context.Context, p replication.Parcel, r record.Recor
 		}
 		err := b.Outbox.Settle(ctx, p, r, v)
 		if err == nil {
-			b.post.Reach.Heard()
+			b.post.Reach.HeardFrom(p.Manifest.To)
 		}
 		return err
 	case v.Refusal == replication.HandedOver:

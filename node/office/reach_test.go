@@ -133,3 +133,28 @@ func handed(p *officetest.Province, c premises.Citizen) (alias string) {
 	p.Carry()
 	return alias
 }
+
+// TestASilentOfficeIsNotWaitedForWhileOthersAnswer: their words say nothing of it, unless the directory was silent too.
+func TestASilentOfficeIsNotWaitedForWhileOthersAnswer(t *testing.T) {
+	synctest.Test(t, func(t *testing.T) {
+		r, away := officetest.NewProvince(t).Offices[bien].Reach, replication.Name(xa)
+		fail := func(who replication.Name) {
+			q, _ := r.Begin(who)
+			time.Sleep(premises.AskTime)
+			r.End(t.Context(), q, context.DeadlineExceeded)
+		}
+		fail(away)
+		r.HeardFrom("H32.1")
+		if err := r.Consult(t.Context(), func(context.Context) error { return nil }); err != nil || !r.IsSilent(away) {
+			t.Errorf("it is waited for again after words of others: %v", err)
+		}
+		if r.HeardFrom(away); r.IsSilent(away) {
+			t.Error("it is silent after its own word")
+		}
+		fail(away)
+		fail(premises.TheDirectory)
+		if r.HeardFrom("H32.1"); r.IsSilent(away) || r.IsSilent(premises.TheDirectory) {
+			t.Error("the silence outlasts the cut of this node's line")
+		}
+	})
+}

@@ -69,7 +69,7 @@ func (o *Office) ReportTracks(ctx context.Context) error {
 	sent := func(part []directory.Track) error {
 		// A crash here: they are reported again, which changes nothing at the directory.
 		fault = o.Store.Update(ctx, func(t *store.Tx) error { return t.Tracks().Sent(part) })
-		o.Reach.Heard()
+		o.Reach.HeardFrom(premises.TheDirectory)
 		return fault
 	}
 	err := o.Reach.Insist(ctx, exchangeTime, func(ctx context.Context) error {

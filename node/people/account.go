@@ -228,6 +228,6 @@ func (ac *Accounts) fetchAccount(ctx context.Context, id directory.AccountID) (d
 	if err != nil {
 		return a, err
 	}
-	ac.Reach.Heard()
+	ac.Reach.HeardFrom(premises.TheDirectory)
 	return a, ac.Store.UpdateEvenIfFull(ctx, func(t *store.Tx) error { return keep(t, a) })
 }

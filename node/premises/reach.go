@@ -23,7 +23,7 @@ type Reach struct {
 
 	mu     sync.Mutex
 	silent map[replication.Name]time.Time // until when
-	words  uint64                         // heard from outside
+	words  uint64                         // how often all silence has ended
 }
 
 // How long people wait for others, in real time.
@@ -69,10 +69,10 @@ func (r *Reach) asking(ctx context.Context, q question, within time.Duration, as
 	asked, cancel := context.WithTimeout(ctx, within)
 	defer cancel()
 	err := ask(asked)
-	r.End(ctx, q, err)
 	if err == nil {
-		r.Heard()
+		r.HeardFrom(TheDirectory)
 	}
+	r.End(ctx, q, err)
 	return err
 }
 
@@ -98,7 +98,7 @@ func (r *Reach) Begin(who replication.Name) (question, bool) {
 	return q, true
 }
 
-// End learns from how a question ended. A failure says nothing if somebody walked away, or if a word has come
+// End learns from how a question ended. A failure says nothing if somebody walked away, or if the line has come back
 // meanwhile.
 func (r *Reach) End(ctx context.Context, q question, err error) {
 	r.mu.Lock()
@@ -152,6 +152,18 @@ func OutOfReach(err error) bool {
 func (r *Reach) Heard() {
 	r.HeardOffice()
 	r.forgetSilence()
+}
+
+// HeardFrom notes a word from an office or TheDirectory. Other offices stay silent, unless the directory was so too:
+// then it was most likely this node's line that was cut.
+func (r *Reach) HeardFrom(who replication.Name) {
+	r.mu.Lock()
+	_, wasCut := r.silent[TheDirectory]
+	delete(r.silent, who)
+	r.mu.Unlock()
+	if r.HeardOffice(); wasCut {
+		r.forgetSilence()
+	}
 }
 
 // HeardOffice notes the answer of one office, which says nothing of whether others are in reach.

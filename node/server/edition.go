@@ -35,7 +35,7 @@ func (n *Server) useEdition() error {
 
 // seen is called by gossip for a peer that is there.
 func (n *parts) seen(name replication.Name, m gossip.Meta) {
-	n.office.Reach.Heard()
+	n.office.Reach.HeardFrom(name)
 	n.courier.Wake(name)
 	n.relay.Seen(name)
 	n.follower.Seen(name, m.Edition)
