@@ -155,7 +155,7 @@ func (c *Cluster) open() (err error) {
 	if err != nil {
 		return err
 	}
-	c.trans = transport{fit: c.fit, onDisk: c.logs.onDisk,
+	c.trans = transport{fit: c.fit, onDisk: c.logs.onDisk, doze: &doze{setHeartbeat: c.setHeartbeat},
 		NetworkTransport: raft.NewNetworkTransportWithConfig(&raft.NetworkTransportConfig{
 			Stream: c.layer, MaxPool: maxPool, MaxRPCsInFlight: maxInFlight, Timeout: rpcTimeout, Logger: hlog,
 		})}

@@ -94,7 +94,8 @@ func (m *member) watchSilence() {
 	patience := heartbeat + rand.N(silenceSpread)
 	for {
 		wait := patience
-		if name, self := m.Leader(); name != "" && !self && m.raft.State() == raft.Follower {
+		name, self := m.Leader()
+		if m.trans.doze.look(self); name != "" && !self && m.raft.State() == raft.Follower {
 			silence := time.Since(m.raft.LastContact())
 			if wait -= silence; wait <= 0 {
 				m.lookNow()
@@ -112,12 +113,20 @@ func (m *member) watchSilence() {
 
 // lookNow wakes Raft: it looks again whenever the time of a heartbeat is made shorter.
 func (m *member) lookNow() {
+	m.setHeartbeat(heartbeat + 1)
+	m.setHeartbeat(heartbeat)
+}
+
+// awake is Raft for a transfer of leadership, which may hold up all changes for the time of an election.
+func (m *member) awake() *raft.Raft {
+	m.trans.doze.work()()
+	return m.raft
+}
+
+func (m *member) setHeartbeat(t time.Duration) {
 	r := m.raft.ReloadableConfig()
-	for _, t := range []time.Duration{heartbeat + 1, heartbeat} {
-		r.HeartbeatTimeout = t
-		if err := m.raft.ReloadConfig(r); err != nil {
-			m.log.Error("raft's heartbeat could not be changed", "err", err)
-			return
-		}
+	r.HeartbeatTimeout, r.ElectionTimeout = t, max(t, heartbeat+1)
+	if err := m.raft.ReloadConfig(r); err != nil {
+		m.log.Error("raft's heartbeat could not be changed", "err", err)
 	}
 }

@@ -96,8 +96,7 @@ func (c *contacts) report() tell {
 }
 
 // tellAll tells every other server, each in its own time: one that is away does not hold up the rest.
-func (c *contacts) tellAll() {
-	mine := c.report()
+func (c *contacts) tellAll(mine tell) {
 	for _, s := range c.roster.servers() {
 		name := s.Member.Name
 		if name == c.cfg.Self || !c.busy.take(name) {

@@ -2,6 +2,7 @@ package cluster
 
 import (
 	"errors"
+	"io"
 
 	"github.com/hashicorp/raft"
 )
@@ -17,6 +18,7 @@ type transport struct {
 	*raft.NetworkTransport
 	fit    func() error
 	onDisk func(uint64) uint64
+	doze   *doze
 }
 
 var (
@@ -46,7 +48,23 @@ func (t transport) AppendEntries(
 			break
 		}
 	}
-	return t.NetworkTransport.AppendEntries(id, to, a, r)
+	if len(a.Entries) > 0 {
+		defer t.doze.work()()
+	}
+	err := t.NetworkTransport.AppendEntries(id, to, a, r)
+	if err != nil || !r.Success {
+		t.doze.work()()
+	}
+	return err
+}
+
+// InstallSnapshot implements raft.Transport.
+func (t transport) InstallSnapshot(
+	id raft.ServerID, to raft.ServerAddress, a *raft.InstallSnapshotRequest, r *raft.InstallSnapshotResponse,
+	tables io.Reader,
+) error {
+	defer t.doze.work()()
+	return t.NetworkTransport.InstallSnapshot(id, to, a, r, tables)
 }
 
 // RequestVote implements raft.Transport.
