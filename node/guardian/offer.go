@@ -10,7 +10,7 @@ import (
 )
 
 // guardiansEvery is how often a streamer that waits looks whether the possible guardians have changed.
-const guardiansEvery = 10 * time.Second
+const guardiansEvery = 30 * time.Second
 
 // pause waits between two rounds, and returns the possible guardians in order of their names. It ends early when they
 // are not the known ones, and then offers each the province's key: a directory server that has joined, or was restored

@@ -11,8 +11,11 @@ import (
 	"motcua/replication/gossip"
 )
 
-// tellInterval is how often others are told of what changes by itself.
-const tellInterval = 5 * time.Minute
+// How often others are told of what changes by itself. Each word reaches every node of the province a dozen times.
+const (
+	tellInterval    = 5 * time.Minute // the age of the oldest parcel
+	tellLogInterval = time.Hour       // the size of the log
+)
 
 // keeps are the names to which this node keeps a connection, so that it is reached where it cannot be dialled: the
 // servers of the directory, and the office above, which is where its guardian is.
@@ -26,10 +29,14 @@ func (n *Server) keeps() []replication.Name {
 
 // tell keeps what this node says of itself up to date until ctx ends.
 func (n *Server) tell(ctx context.Context) {
-	for {
+	for told, at := n.meta(), time.Now(); ; {
 		select {
 		case <-time.After(tellInterval - rand.N(tellInterval/4)):
-			n.gossip.SetMeta(n.meta())
+			m := n.meta()
+			if m.Oldest > 0 || told.Oldest > 0 || time.Since(at) >= tellLogInterval {
+				n.gossip.SetMeta(m)
+				told, at = m, time.Now()
+			}
 		case <-ctx.Done():
 			return
 		}

@@ -20,10 +20,17 @@ import (
 )
 
 // Linger is how long after Close a last goroutine may wait for an answer to its probe.
-const Linger = probeInterval * maxAwareness
+const Linger = slowerAmongMany * probeInterval * maxAwareness
 
 // maxAwareness is how much slower a member probes whose own line seems to be bad.
 const maxAwareness = 4
+
+// Among more than manyMembers, probes are half of what an idle node does. There it sends fewer, and suspects a member
+// for just as long before it gives it up.
+const (
+	manyMembers     = 50
+	slowerAmongMany = 2
+)
 
 // KeySize is the length of the province's gossip key in bytes.
 const KeySize = 32
@@ -32,8 +39,8 @@ const KeySize = 32
 const (
 	probeInterval  = 5 * time.Second
 	probeTimeout   = 3 * time.Second
-	gossipInterval = time.Second
-	gossipNodes    = 8               // that are told each time
+	gossipInterval = probeInterval   // so that one timer wakes an idle node for both
+	gossipNodes    = 12              // that are told each time: as often as memberlist tells news among 170
 	pushPull       = 3 * time.Minute // memberlist makes it four times as long among 170 members
 	rejoinInterval = 20 * time.Second
 	settleInterval = 8 * time.Second // while the members that are seen become more
@@ -138,6 +145,9 @@ func (g *Gossip) config(t memberlist.NodeAwareTransport) *memberlist.Config {
 	c.ProbeInterval, c.ProbeTimeout = probeInterval, probeTimeout
 	c.GossipInterval, c.PushPullInterval = gossipInterval, pushPull
 	c.GossipNodes = gossipNodes
+	if len(g.cfg.Seeds()) > manyMembers {
+		c.ProbeInterval, c.SuspicionMult = slowerAmongMany*probeInterval, c.SuspicionMult/slowerAmongMany
+	}
 	c.EnableCompression = false // it allocates 70 KB for each packet; compressed ones are still read
 	c.AwarenessMaxMultiplier = maxAwareness
 	c.DeadNodeReclaimTime = reclaimTime

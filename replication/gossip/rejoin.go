@@ -2,11 +2,9 @@ package gossip
 
 import (
 	"math/rand/v2"
-	"slices"
 	"sync"
 	"time"
 
-	"motcua/replication"
 	"motcua/replication/link"
 )
 
@@ -41,17 +39,17 @@ func (g *Gossip) run() {
 				next.Reset(settleInterval)
 				continue
 			}
-			there := g.Members()
-			if len(there) > seen+seen/10 { // many are back, and what one of them is told may be lost
+			there := g.Count()
+			if there > seen+seen/10 { // many are back, and what one of them is told may be lost
 				settling = settleRounds
 			}
-			seen = len(there)
+			seen = there
 			g.rejoin(there)
 			wait := rejoinInterval
 			if settling > 0 {
 				settling--
 				wait = settleInterval
-				g.compare(there)
+				g.compare(g.Members())
 			}
 			next.Reset(wait*3/4 + rand.N(wait/2))
 		case <-g.changed:
@@ -64,13 +62,14 @@ func (g *Gossip) run() {
 
 // rejoin tries a few of the seeds that are not there: fewer if many others do so too, because dialling what does not
 // answer costs a line more than all else.
-func (g *Gossip) rejoin(there []Member) {
-	known := map[replication.Name]bool{g.cfg.Name: true}
-	for _, m := range there {
-		known[m.Name] = true
+func (g *Gossip) rejoin(there int) {
+	var missing []Seed
+	for _, s := range g.cfg.Seeds() {
+		if s.Addr != "" && s.Name != g.cfg.Name && !g.IsUp(s.Name) {
+			missing = append(missing, s)
+		}
 	}
-	missing := slices.DeleteFunc(slices.Clone(g.cfg.Seeds()), func(s Seed) bool { return known[s.Name] || s.Addr == "" })
-	tries := min(rejoinAtOnce, float64(rejoinAtOnce*len(missing))/float64(len(known)))
+	tries := min(rejoinAtOnce, float64(rejoinAtOnce*len(missing))/float64(there+1))
 	rand.Shuffle(len(missing), func(i, j int) { missing[i], missing[j] = missing[j], missing[i] })
 	var all sync.WaitGroup
 	for _, s := range missing[:min(len(missing), int(tries+rand.Float64()))] {
