@@ -23,22 +23,24 @@ type process struct {
 	allocated func() uint64          // bytes since the start
 	collected func() <-chan struct{} // closed after the next garbage collection
 	release   func()
+	doze      func() (wake func())
 }
 
-// Run releases memory each time the process has become idle, until ctx ends.
-func Run(ctx context.Context) { process{allocated, nextCollection, release}.run(ctx) }
+// Run releases memory and dozes each time the process has become idle, until ctx ends.
+func Run(ctx context.Context) { process{allocated, nextCollection, release, doze}.run(ctx) }
 
 func (p process) run(ctx context.Context) {
 	for released, quiet := uint64(0), firstQuiet; p.awaitIdle(ctx, quiet); quiet = quietTime {
 		if p.allocated()-released >= worthBytes {
 			p.release()
 			released = p.allocated()
-			continue // light work may go on
 		}
+		collected, wake := p.collected(), p.doze()
 		select {
-		case <-p.collected():
+		case <-collected:
 		case <-ctx.Done():
 		}
+		wake()
 	}
 }
 

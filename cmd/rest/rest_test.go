@@ -1,6 +1,9 @@
 package rest
 
 import (
+	"runtime"
+	"runtime/debug"
+	"runtime/metrics"
 	"sync/atomic"
 	"testing"
 	"testing/synctest"
@@ -11,7 +14,10 @@ func TestMemoryIsReleasedOnceAfterWork(t *testing.T) {
 	synctest.Test(t, func(t *testing.T) {
 		var bytes, releases atomic.Uint64
 		collected := make(chan struct{})
-		go process{bytes.Load, func() <-chan struct{} { return collected }, func() { releases.Add(1) }}.run(t.Context())
+		go process{
+			bytes.Load, func() <-chan struct{} { return collected }, func() { releases.Add(1) },
+			func() func() { return func() {} },
+		}.run(t.Context())
 		for i, step := range []struct{ perSecond, want uint64 }{{1 << 25, 0}, {0, 1}, {1 << 10, 1}, {1 << 25, 1}, {0, 2}} {
 			for range 120 {
 				bytes.Add(step.perSecond)
@@ -34,5 +40,28 @@ func TestTheRuntimeTellsOfCollections(t *testing.T) {
 	<-collected
 	if allocated() <= before {
 		t.Error("allocations are not counted")
+	}
+}
+
+var garbage []byte
+
+func TestWorkEndsADoze(t *testing.T) {
+	settings := func() [3]int64 {
+		s := []metrics.Sample{{Name: "/gc/gogc:percent"}}
+		metrics.Read(s)
+		return [3]int64{int64(runtime.GOMAXPROCS(0)), debug.SetMemoryLimit(-1), int64(s[0].Value.Uint64())}
+	}
+	release()
+	awake := settings()
+	collected, wake := nextCollection(), doze()
+	if now := settings(); now[0] != 1 || now[2] != -1 {
+		t.Errorf("dozes with %v", now)
+	}
+	for range 4 * dozeBytes >> 16 {
+		garbage = make([]byte, 1<<16)
+	}
+	<-collected
+	if wake(); settings() != awake {
+		t.Errorf("wakes with %v, was %v", settings(), awake)
 	}
 }

@@ -1,0 +1,26 @@
+package rest
+
+import (
+	"runtime"
+	"runtime/debug"
+	"runtime/metrics"
+)
+
+// dozeBytes may be allocated before the next garbage collection, which ends a doze.
+const dozeBytes = 8 << 20
+
+// doze makes the timers and packets of an idle process cheap, until wake is called. With one processor the runtime
+// wakes no second thread to look for work. With a memory limit in place of GOGC it does not collect every two minutes.
+func doze() (wake func()) {
+	s := []metrics.Sample{{Name: "/memory/classes/total:bytes"}, {Name: "/memory/classes/heap/released:bytes"}}
+	metrics.Read(s)
+	used := int64(s[0].Value.Uint64() - s[1].Value.Uint64())
+	limit := debug.SetMemoryLimit(-1)
+	debug.SetMemoryLimit(min(limit, used+used/16+dozeBytes)) // the collector keeps 3 % away from a limit
+	percent, processors := debug.SetGCPercent(-1), runtime.GOMAXPROCS(1)
+	return func() {
+		runtime.GOMAXPROCS(processors)
+		debug.SetGCPercent(percent)
+		debug.SetMemoryLimit(limit)
+	}
+}
