@@ -118,7 +118,8 @@ func (m *mender) mendHead(f *os.File) (key []byte, err error) {
 		return nil, err
 	}
 	name, found := filepath.Base(f.Name()), salvage.ReadAll(f, salvage.HeadSize)
-	head := salvage.FindHead(remapping{f, info.Size()}, info.Size(), m.heads[name], m.dataKey)
+	size := usedOf(f, info.Size())
+	head := salvage.FindHead(remapping{f, size}, size, m.heads[name], m.dataKey)
 	if head == nil {
 		return nil, errHead
 	}

@@ -300,8 +300,8 @@ func (m *mender) mendLog(f *os.File) (*salvage.Log, error) {
 	if err != nil {
 		return nil, err
 	}
-	for wrong := 0; ; {
-		l, err := salvage.OpenLog(remapping{f, info.Size()}, info.Size(), key)
+	for wrong, size := 0, usedOf(f, info.Size()); ; {
+		l, err := salvage.OpenLog(remapping{f, size}, size, key)
 		if err != nil {
 			return nil, err
 		}

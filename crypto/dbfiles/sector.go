@@ -4,13 +4,20 @@ import (
 	"bytes"
 	"errors"
 	"io"
+	"os"
 	"syscall"
+
+	"motcua/crypto/disk"
 )
 
 const (
 	pageSize  = 4096
 	readTries = 3
 )
+
+// usedOf is how much of a log has to be read. A process that was killed leaves 128 MB, most of it a hole. A checksum
+// may end with zeros, and those may lie in the hole.
+func usedOf(log *os.File, size int64) int64 { return min(size, disk.DataEnd(log, size)+pageSize) }
 
 type readerWriterAt interface {
 	io.ReaderAt
