@@ -16,8 +16,8 @@ func funcs(l text.Lang) template.FuncMap {
 		"n": l.Count,
 		// vi is for letters and slips, which are in Vietnamese whatever the reader chose.
 		"vi":      text.VI.Message,
-		"base":    func() string { return "/" + string(l) },
-		"desk":    func() string { return "/" + string(l) + "/desk" },
+		"base":    func() string { return baseOf(l) },
+		"desk":    func() string { return deskOf(l) },
 		"lang":    func() text.Lang { return l },
 		"date":    l.Date,
 		"time":    l.Time,
@@ -41,6 +41,9 @@ func funcs(l text.Lang) template.FuncMap {
 		"tel":     func(s string) string { return strings.Map(digit, s) },
 	}
 }
+
+func baseOf(l text.Lang) string { return "/" + string(l) }
+func deskOf(l text.Lang) string { return baseOf(l) + "/desk" }
 
 // lines splits a value that may have several; an empty one has none.
 func lines(s string) []string {

@@ -10,6 +10,7 @@ import (
 	"strings"
 	"sync"
 	texttemplate "text/template"
+	tree "text/template/parse"
 
 	"motcua/node/text"
 )
@@ -31,13 +32,18 @@ type Set struct {
 // Templates returns the templates. All callers share them.
 func Templates() *Set { return sharedSet() }
 
-var sharedSet = sync.OnceValue(func() *Set {
+var sharedSet = sync.OnceValue(func() *Set { return newSet(constants.writeInto) })
+
+// preparation changes a template before it is first used.
+type preparation func(constants, *tree.ListNode)
+
+func newSet(prepare preparation) *Set {
 	s := &Set{map[text.Lang]func() (*template.Template, error){}}
 	for _, l := range text.Langs() {
-		s.byLang[l] = sync.OnceValues(func() (*template.Template, error) { return parse(l) })
+		s.byLang[l] = sync.OnceValues(func() (*template.Template, error) { return parse(l, prepare) })
 	}
 	return s
-})
+}
 
 func (s *Set) in(l text.Lang) (*template.Template, error) {
 	if s.byLang[l] == nil {
@@ -46,7 +52,7 @@ func (s *Set) in(l text.Lang) (*template.Template, error) {
 	return s.byLang[l]()
 }
 
-func parse(l text.Lang) (*template.Template, error) {
+func parse(l text.Lang, prepare preparation) (*template.Template, error) {
 	files, err := templates.ReadDir("tmpl")
 	if err != nil {
 		return nil, err
@@ -60,6 +66,11 @@ func parse(l text.Lang) (*template.Template, error) {
 		}
 		if err := addFile(set, file); err != nil {
 			return nil, err
+		}
+	}
+	for _, t := range set.Templates() {
+		if t.Tree != nil {
+			prepare(constants{l}, t.Tree.Root)
 		}
 	}
 	return set, nil
@@ -93,14 +104,14 @@ type view struct {
 	Faults []Problem
 
 	set *template.Template
-	out bytes.Buffer
+	out *bytes.Buffer
 }
 
 // Slot writes what the page defines under a name, if anything. It writes to the output itself and returns no text, so
 // a layout may call it between elements only.
 func (v *view) Slot(name string) (string, error) {
 	if t := v.slot(name); t != nil {
-		return "", t.Execute(&v.out, v)
+		return "", t.Execute(v.out, v)
 	}
 	return "", nil
 }
@@ -109,13 +120,15 @@ func (v *view) slot(name string) *template.Template { return v.set.Lookup(v.P.fi
 
 func (v *view) render() error {
 	if own := v.slot("layout"); own != nil {
-		return own.Execute(&v.out, v)
+		return own.Execute(v.out, v)
 	}
 	if v.slot("main") == nil {
 		return fmt.Errorf(`tmpl/%s.html defines no "main"`, v.P.file())
 	}
-	return v.set.ExecuteTemplate(&v.out, "_layout/layout", v)
+	return v.set.ExecuteTemplate(v.out, "_layout/layout", v)
 }
+
+var buffers = sync.Pool{New: func() any { return new(bytes.Buffer) }}
 
 // Render writes a page. Nothing is written when it fails.
 func (s *Set) Render(w io.Writer, f Frame, p Page) error {
@@ -123,7 +136,9 @@ func (s *Set) Render(w io.Writer, f Frame, p Page) error {
 	if err != nil {
 		return fmt.Errorf("render page %s: %w", p.file(), err)
 	}
-	v := &view{Frame: f, P: p, Title: p.title(f.Lang), set: set}
+	v := &view{Frame: f, P: p, Title: p.title(f.Lang), set: set, out: buffers.Get().(*bytes.Buffer)}
+	defer buffers.Put(v.out)
+	v.out.Reset()
 	if form, ok := p.(interface{ faults() []Problem }); ok {
 		v.Faults = form.faults()
 	}

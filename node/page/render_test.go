@@ -37,7 +37,7 @@ func TestEachDefinitionIsParsedOnce(t *testing.T) {
 		source, _ := templates.ReadFile("tmpl/" + f.Name())
 		defined += bytes.Count(source, []byte(`define "`))
 	}
-	set, err := parse(text.VI)
+	set, err := parse(text.VI, constants.writeInto)
 	if err != nil {
 		t.Fatal(err)
 	}
@@ -56,5 +56,12 @@ func TestOnlySlotsMayBeDefinedTwice(t *testing.T) {
 	}
 	if err := define("b.html", "row"); err == nil || !strings.Contains(err.Error(), "a.html and b.html") {
 		t.Errorf("a part in two files: %v", err)
+	}
+}
+
+func TestStylesAreSqueezed(t *testing.T) {
+	const css, want = "/* a { */\n a b { c: d e ; /**/ } f /* g */ h\n", "a b{c: d e;}f h\n"
+	if got := string(squeezed([]byte(css))); got != want {
+		t.Errorf("%q, want %q", got, want)
 	}
 }

@@ -1,11 +1,11 @@
 package page
 
 import (
+	"bytes"
 	"crypto/sha256"
 	"embed"
 	"encoding/hex"
 	"io/fs"
-	"regexp"
 	"sync"
 )
 
@@ -39,8 +39,24 @@ func joinStyles(patterns ...string) Style {
 			all = append(all, source...)
 		}
 	}
-	all = regexp.MustCompile(`(?s)/\*.*?\*/\s*`).ReplaceAll(all, nil)
-	all = regexp.MustCompile(` *([{};]) *`).ReplaceAll(all, []byte("$1"))
+	all = squeezed(all)
 	sum := sha256.Sum256(all)
 	return Style{"/static/motcua-" + hex.EncodeToString(sum[:6]) + ".css", all}
+}
+
+// squeezed leaves out comments, and spaces around braces and semicolons. Regular expressions would take a tenth of a
+// node's start for it.
+func squeezed(css []byte) (out []byte) {
+	for len(css) > 0 {
+		switch c := css[0]; {
+		case bytes.HasPrefix(css, []byte("/*")):
+			_, css, _ = bytes.Cut(css[2:], []byte("*/"))
+			css = bytes.TrimLeft(css, " \t\r\n")
+		case c == '{' || c == '}' || c == ';':
+			out, css = append(bytes.TrimRight(out, " "), c), bytes.TrimLeft(css[1:], " ")
+		default:
+			out, css = append(out, c), css[1:]
+		}
+	}
+	return out
 }

@@ -10,7 +10,9 @@ package text
 
 import (
 	"fmt"
+	"maps"
 	"strings"
+	"sync"
 )
 
 // Lang is a language of the pages, as it stands in the URL and in the lang attribute.
@@ -102,13 +104,22 @@ func tables() []map[string]phrase {
 
 // lookup returns the phrase of a key.
 func lookup(key string) (phrase, bool) {
-	for _, t := range tables() {
-		if p, ok := t[key]; ok {
-			return p, true
-		}
-	}
-	return phrase{}, false
+	p, ok := phrases()[key]
+	return p, ok
 }
+
+// phrases are all tables in one.
+var phrases = sync.OnceValue(func() map[string]phrase {
+	n := 0
+	for _, t := range tables() {
+		n += len(t)
+	}
+	all := make(map[string]phrase, n)
+	for _, t := range tables() {
+		maps.Copy(all, t)
+	}
+	return all
+})
 
 // Message returns the message of a key with its arguments filled in. It fails for a key that is not in the table.
 func (l Lang) Message(key string, args ...any) (string, error) {
