@@ -46,6 +46,8 @@ require (
 	rsc.io/qr v0.2.0
 )
 
+require github.com/hashicorp/golang-lru/v2 v2.0.7
+
 require (
 	github.com/bwesterb/go-ristretto v1.2.4 // indirect
 	github.com/digitorus/pkcs7 v0.0.0-20250730155240-ffadbf3f398c // indirect

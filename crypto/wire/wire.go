@@ -137,6 +137,10 @@ func UnmarshalKept(b []byte, v any) error {
 // UnmarshalVersioned is Unmarshal for a struct whose key 1 is the number of its format. A number above newest is
 // ErrNewer, whatever else the bytes hold: a later format may give another type to a key.
 func UnmarshalVersioned(b []byte, v any, newest uint64) error {
+	const smallMap, small = 0xa0, 24 // below 24, a length or a number is a part of its first byte
+	if len(b) > 2 && b[0]-smallMap < small && b[1] == 1 && b[2] < small && uint64(b[2]) <= newest {
+		return Unmarshal(b, v)
+	}
 	var head struct {
 		Version uint64 `cbor:"1,keyasint"`
 	}

@@ -16,6 +16,7 @@ package fold
 import (
 	"slices"
 	"strings"
+	"sync"
 	"unicode"
 
 	"golang.org/x/text/collate"
@@ -99,6 +100,8 @@ func toneLast(w string) string {
 	return letters.String() + tone.String()
 }
 
+var collators = sync.Pool{New: func() any { return collate.New(language.Vietnamese, collate.Numeric) }}
+
 // Sort sorts in Vietnamese alphabetical order of the names (a ă â … d đ e ê …), numbers by value (Phường 2 before
 // Phường 10); names that sort alike keep their order.
 func Sort[T any](items []T, name func(T) string) {
@@ -106,7 +109,8 @@ func Sort[T any](items []T, name func(T) string) {
 		key  []byte
 		item T
 	}
-	c := collate.New(language.Vietnamese, collate.Numeric)
+	c := collators.Get().(*collate.Collator)
+	defer collators.Put(c)
 	var buf collate.Buffer
 	rows := make([]keyed, len(items))
 	for i, it := range items {

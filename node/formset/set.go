@@ -5,6 +5,7 @@ import (
 	"encoding/json"
 	"errors"
 	"maps"
+	"sync"
 
 	"motcua/directory"
 	"motcua/node/letter"
@@ -83,13 +84,35 @@ type change struct {
 }
 
 // BuiltinOn is the set that the program brings for a day.
-func BuiltinOn(day directory.Date) (s Set) {
-	var changes []change
-	err := errors.Join(json.Unmarshal(latest, &s), json.Unmarshal(earlier, &changes))
+func BuiltinOn(day directory.Date) Set {
+	n := 0
+	for n < len(changes()) && day < changes()[n].Before {
+		n++
+	}
+	s := builtins()[n]()
+	s.Phrases, s.Forms = maps.Clone(s.Phrases), maps.Clone(s.Forms)
+	return s
+}
+
+var changes = sync.OnceValue(func() (all []change) {
+	if err := json.Unmarshal(earlier, &all); err != nil {
+		panic(err) // an embedded file: a fault shows in every test
+	}
+	return all
+})
+
+// builtins are the latest set and those before it. Each is read when it is first needed.
+var builtins = sync.OnceValue(func() (all []func() Set) {
+	for n := range len(changes()) + 1 {
+		all = append(all, sync.OnceValue(func() Set { return latestBefore(changes()[:n]) }))
+	}
+	return all
+})
+
+// latestBefore is the latest set with some changes taken back.
+func latestBefore(changes []change) (s Set) {
+	err := json.Unmarshal(latest, &s)
 	for _, c := range changes {
-		if day >= c.Before {
-			break
-		}
 		s.Basis = c.Basis
 		maps.Copy(s.Phrases, c.Phrases)
 		for k, members := range c.Forms {

@@ -2,6 +2,7 @@ package paperkind
 
 import (
 	"slices"
+	"strings"
 
 	"motcua/directory"
 	"motcua/directory/fold"
@@ -13,7 +14,10 @@ import (
 type Fact []string
 
 func (f Fact) has(procedure, field string) bool {
-	return slices.Contains(f, field) || slices.Contains(f, procedure+"/"+field)
+	return slices.ContainsFunc(f, func(id string) bool {
+		before, ends := strings.CutSuffix(id, field)
+		return ends && (before == "" || before == procedure+"/")
+	})
 }
 
 // Details are the fields that ask for what is known of the person or organisation concerned.
@@ -34,8 +38,10 @@ type Topic struct {
 // Source returns the field of an earlier dossier that answers a field of a procedure, "" for none.
 func (t Topic) Source(procedure, field, earlier string, answered []string) string {
 	for _, f := range t.Facts {
-		i := slices.IndexFunc(answered, func(id string) bool { return f.has(earlier, id) })
-		if i >= 0 && f.has(procedure, field) {
+		if !f.has(procedure, field) {
+			continue
+		}
+		if i := slices.IndexFunc(answered, func(id string) bool { return f.has(earlier, id) }); i >= 0 {
 			return answered[i]
 		}
 	}

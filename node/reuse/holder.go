@@ -33,6 +33,8 @@ type Holder struct {
 	Mender interface {
 		OpenWhole(context.Context, dossier.Attachment) (io.ReadCloser, error)
 	}
+
+	listed remembered
 }
 
 // The bounds of one claim.
@@ -75,7 +77,7 @@ func (h *Holder) List(ctx context.Context, from string, c Claim) (out []Past, _ 
 			continue
 		}
 		seen[r.Chain] = true
-		d, err := h.read(r)
+		p, err := h.pastOf(c, r)
 		if err != nil { // the others are offered all the same
 			h.Log.Warn("papers of a dossier not offered", "chain", r.Chain.Short(), "err", err)
 			continue
@@ -85,7 +87,7 @@ func (h *Holder) List(ctx context.Context, from string, c Claim) (out []Past, _ 
 				return nil, err
 			}
 		}
-		out = append(out, h.past(c, d))
+		out = append(out, p)
 	}
 	return out, err
 }

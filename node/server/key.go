@@ -275,7 +275,7 @@ func (ro *rotation) adminRotate(w http.ResponseWriter, r *http.Request) {
 // signed in when a node takes new keys. What a key signed after it was replaced is no session, but for the time in
 // which its node learns that it was: somebody else may have a copy of it.
 func (n *Server) Session(token string) (s session.Session, err error) {
-	s, err = session.Verify(token, n.keys, n.cfg.Now())
+	s, err = n.sessions.Verify(token, n.keys, n.cfg.Now())
 	for i := 0; errors.Is(err, session.ErrInvalid); i++ {
 		more, former := false, time.Time{}
 		before := func(code directory.OfficeCode) (*identity.Keys, error) {

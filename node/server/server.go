@@ -112,6 +112,7 @@ type Server struct {
 	settings settings
 	tools    tools
 	updates  *update.Taker
+	sessions session.Verified
 
 	ready   chan struct{}
 	started time.Time

@@ -238,3 +238,24 @@ func FuzzParams(f *testing.F) {
 		}
 	})
 }
+
+func TestAVerifiedTokenHoldsOnlyUnderItsKeyAndInItsTime(t *testing.T) {
+	id, keys := newOffice(t)
+	_, next := newOffice(t)
+	token, err := Issue(id, "H32.22693", directory.Account{ID: "a1", Kind: directory.Citizen}, noon)
+	if err != nil {
+		t.Fatal(err)
+	}
+	var v Verified
+	for i, step := range []struct {
+		keys  *identity.Keys
+		after time.Duration
+		want  error
+	}{{next, 0, ErrInvalid}, {next, 0, ErrInvalid}, {keys, 0, nil}, {keys, 0, nil}, {next, 0, ErrInvalid},
+		{keys, CitizenLife, ErrExpired}} {
+		find := func(directory.OfficeCode) (*identity.Keys, error) { return step.keys, nil }
+		if _, err := v.Verify(token, find, noon.Add(step.after)); !errors.Is(err, step.want) {
+			t.Errorf("step %d: %v, want %v", i, err, step.want)
+		}
+	}
+}

@@ -103,6 +103,11 @@ const skew = 5 * time.Minute
 // Verify reads a token. The error is ErrInvalid or ErrExpired. A session whose own time is over is returned with
 // ErrExpired: the node where it was used may have prolonged it.
 func Verify(token string, keys Keys, now time.Time) (Session, error) {
+	return new(Verified).Verify(token, keys, now)
+}
+
+// Verify is the function [Verify], but checks a signature only once.
+func (v *Verified) Verify(token string, keys Keys, now time.Time) (Session, error) {
 	var t signed
 	var s Session
 	raw, err := base64.RawURLEncoding.DecodeString(token)
@@ -111,7 +116,7 @@ func Verify(token string, keys Keys, now time.Time) (Session, error) {
 		return Session{}, ErrInvalid
 	}
 	k, err := keys(s.Office)
-	if err != nil || !k.VerifyToken(Label, t.Body, t.Signature) {
+	if err != nil || !v.check(token, t, k) {
 		return Session{}, ErrInvalid
 	}
 	if s.Expires-s.Issued > int64(lifeOf(s.Kind).Seconds()) {

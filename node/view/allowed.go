@@ -2,6 +2,7 @@ package view
 
 import (
 	"errors"
+	"slices"
 
 	"motcua/directory"
 	"motcua/node/act"
@@ -15,13 +16,14 @@ func (dk *Desk) allowed(a directory.Account, s dossier.State, pl dossier.Plan) [
 	var out []dossier.Action
 	for _, k := range []act.Kind{act.StepDone, act.Scanned, act.Paid} {
 		works := people.WorksFor(k, pl, s)
-		for _, x := range dk.named(a, dossier.Allowed(s, pl, dk.Rights.ActOn(a, works...)), works...) {
-			if x.Kind.OfFee() == k.OfFee() && x.Kind.OfPapers() == k.OfPapers() {
-				if x.Why == nil {
-					x.Why = dk.FeeClosed(x.Kind, s)
-				}
-				out = append(out, x)
+		alike := slices.DeleteFunc(dossier.Allowed(s, pl, dk.Rights.ActOn(a, works...)), func(x dossier.Action) bool {
+			return x.Kind.OfFee() != k.OfFee() || x.Kind.OfPapers() != k.OfPapers()
+		})
+		for _, x := range dk.named(a, alike, works...) {
+			if x.Why == nil {
+				x.Why = dk.FeeClosed(x.Kind, s)
 			}
+			out = append(out, x)
 		}
 	}
 	return out
