@@ -52,17 +52,15 @@ func Province(ctx context.Context, c ProvinceConfig, emit func(Measure) error) e
 	if err := c.checkRoom(); err != nil {
 		return err
 	}
-	began, whole := time.Now(), &provinceRun{ProvinceConfig: c, watch: time.Minute}
+	began, whole := time.Now(), &provinceRun{ProvinceConfig: c, watch: restWatch}
 	var peers []*provinceRun
 	if c.Short {
 		whole.watch = 2 * time.Second
 	} else {
 		peers = c.smaller()
 	}
-	for _, runs := range [][]*provinceRun{peers, {whole}} {
-		if err := runProvinces(ctx, runs); err != nil {
-			return fmt.Errorf("bench province: %w", err)
-		}
+	if err := runProvinces(ctx, append(peers, whole)); err != nil {
+		return fmt.Errorf("bench province: %w", err)
 	}
 	all := whole.measures()
 	if peers != nil {
@@ -89,10 +87,11 @@ func (c ProvinceConfig) checkRoom() error {
 }
 
 func (c ProvinceConfig) smaller() []*provinceRun {
+	c.Port += c.Offices + 10
 	c.Offices, c.Dossiers = max(c.Offices/10, FewestOffices), max(c.Dossiers/10, 1)
 	quiet := c
 	quiet.Dossiers, quiet.Port = max(c.Dossiers/10, 1), c.Port+c.Offices+10
-	return []*provinceRun{{ProvinceConfig: c, watch: 15 * time.Second}, {ProvinceConfig: quiet, watch: 15 * time.Second}}
+	return []*provinceRun{{ProvinceConfig: c, watch: restWatch}, {ProvinceConfig: quiet, watch: restWatch}}
 }
 
 // runProvinces takes provinces through all steps. They work in turns, and wait together.

@@ -22,10 +22,13 @@ import (
 
 const (
 	workingHours = 8
-	peopleAtOnce = 16
+	peopleAtOnce = 8
 	faultsFrom   = workingHours / 4 // the hour at which lines are cut and a node is killed
 	// A province has come to rest when all nodes see each other and all processes use less than this share of a core.
 	restingBelow = 0.5
+	// What a province uses at rest is watched for restWatch, from restFrom after its offices are ready at the earliest.
+	restFrom  = time.Minute
+	restWatch = 30 * time.Second
 	// provincePatience bounds each wait for the province.
 	provincePatience = 5 * time.Minute
 )
@@ -42,7 +45,7 @@ type provinceRun struct {
 	cut              []*workday.Office
 	down             *workday.Office
 	isDown           bool
-	began            time.Time
+	began, ready     time.Time
 	got              provinceFigures
 }
 
@@ -67,7 +70,8 @@ func (r *provinceRun) open(ctx context.Context) (err error) {
 	if err := r.demo.StartOffices(); err != nil {
 		return err
 	}
-	r.got.ready = time.Since(r.began).Seconds() - r.got.founded
+	r.ready = time.Now()
+	r.got.ready = r.ready.Sub(r.began).Seconds() - r.got.founded
 	r.cast()
 	r.tools = map[string]*admin.Client{}
 	for _, name := range slices.Concat(r.offices, r.servers) {
@@ -182,7 +186,9 @@ func (r *provinceRun) settle(ctx context.Context) error {
 }
 
 func (r *provinceRun) rest(ctx context.Context) (err error) {
-	r.say("at rest")
+	if r.say("at rest"); !r.Short {
+		pause(ctx, time.Until(r.ready.Add(restFrom)))
+	}
 	before, errBefore := r.take(ctx)
 	nodes, servers, errLoad := r.load(ctx, r.watch)
 	r.got.morning, err = r.take(ctx)

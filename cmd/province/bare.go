@@ -55,7 +55,7 @@ func (b *Bare) found(ctx context.Context, o Options, offices int) error {
 	if err = cmp.Or(errCentre, errHash, err); err != nil {
 		return err
 	}
-	return inTurns(all[1:], 4, func(o OfficePlan) error { // the directory serves few strangers of one address
+	return inTurns(all[1:], 12, func(o OfficePlan) error { // the directory serves few strangers of one address
 		return cmp.Or(addStaff(ctx, tool, o, verifier), f.enrol(ctx, tool, o))
 	})
 }

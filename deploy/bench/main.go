@@ -3,6 +3,8 @@
 //
 //	go run -C deploy/bench . directory --json
 //	go run -C deploy/bench . transfer --json
+//	go run -C deploy/bench . desk --json
+//	go run -C deploy/bench . portal --json
 //
 // For the directory it builds motcua from this tree and the peers from their published modules, starts three processes
 // of each on this machine with their data on one disk, and has them take turns. Every peer keeps a write on the disks
@@ -12,6 +14,8 @@
 // For transfers every contender has a line of its own that is alike, all at once: the kernel's TCP and rsync by way of
 // two network namespaces, whose packets cross the same simulated line as QUIC's, which needs Linux, root,
 // /dev/net/tun, ip, and rsync; and the TCP of gVisor in this process, which needs nothing.
+//
+// The desk is measured beside this machine's PostgreSQL, and the portal beside Go's HTTP server with the bytes ready.
 //
 // A peer that cannot be had here is left out, loudly.
 package main
@@ -48,7 +52,9 @@ func main() {
 var errWords = errors.New("wrong words")
 
 const usage = `usage: go run -C deploy/bench . directory [--json] [--short] [--dir FOLDER] [--peers etcd,etcd-clear,bare,bare-clear,rqlite]
-       go run -C deploy/bench . transfer  [--json] [--short] [--line NAME ...] [--peers cubic,bbr,gvisor,rsync]`
+       go run -C deploy/bench . transfer  [--json] [--short] [--line NAME ...] [--peers cubic,bbr,gvisor,rsync]
+       go run -C deploy/bench . desk      [--json] [--short] [--dir FOLDER]
+       go run -C deploy/bench . portal    [--json] [--short] [--dir FOLDER]`
 
 func run(ctx context.Context, args []string) error {
 	if len(args) > 0 {
@@ -57,6 +63,10 @@ func run(ctx context.Context, args []string) error {
 			return runDirectory(ctx, args[1:])
 		case "transfer":
 			return runTransfer(ctx, args[1:])
+		case "desk":
+			return runNode(ctx, args, bench.Acceptances)
+		case "portal":
+			return runNode(ctx, args, bench.Portal)
 		case bareWord:
 			return serveBare(args[1:])
 		}
