@@ -7,6 +7,9 @@ import (
 	"log"
 	"log/slog"
 	"maps"
+	"math/rand/v2"
+	"net"
+	"net/netip"
 	"slices"
 	"strings"
 	"sync"
@@ -20,17 +23,10 @@ import (
 )
 
 // Linger is how long after Close a last goroutine may wait for an answer to its probe.
-const Linger = slowerAmongMany * probeInterval * maxAwareness
+const Linger = 2 * probeInterval * maxAwareness
 
 // maxAwareness is how much slower a member probes whose own line seems to be bad.
 const maxAwareness = 4
-
-// Among more than manyMembers, probes are half of what an idle node does. There it sends fewer, and suspects a member
-// for just as long before it gives it up.
-const (
-	manyMembers     = 50
-	slowerAmongMany = 2
-)
 
 // KeySize is the length of the province's gossip key in bytes.
 const KeySize = 32
@@ -39,8 +35,8 @@ const KeySize = 32
 const (
 	probeInterval  = 5 * time.Second
 	probeTimeout   = 3 * time.Second
-	gossipInterval = probeInterval   // so that one timer wakes an idle node for both
-	gossipNodes    = 12              // that are told each time: as often as memberlist tells news among 170
+	gossipInterval = time.Second
+	gossipNodes    = 8               // that are told each time
 	pushPull       = 3 * time.Minute // memberlist makes it four times as long among 170 members
 	rejoinInterval = 20 * time.Second
 	settleInterval = 8 * time.Second // while the members that are seen become more
@@ -50,6 +46,7 @@ const (
 	answeredTime   = 5 * time.Minute
 	reclaimTime    = 10 * time.Second // after which a dead peer may come back elsewhere
 	leaveTime      = time.Second
+	waved          = 12 // members; memberlist tells news at most so often among a thousand
 	updateTime     = 5 * time.Second
 	packetSize     = link.MaxPacket - 64
 )
@@ -145,8 +142,8 @@ func (g *Gossip) config(t memberlist.NodeAwareTransport) *memberlist.Config {
 	c.ProbeInterval, c.ProbeTimeout = probeInterval, probeTimeout
 	c.GossipInterval, c.PushPullInterval = gossipInterval, pushPull
 	c.GossipNodes = gossipNodes
-	if len(g.cfg.Seeds()) > manyMembers {
-		c.ProbeInterval, c.SuspicionMult = slowerAmongMany*probeInterval, c.SuspicionMult/slowerAmongMany
+	if len(g.cfg.Seeds()) >= manyMembers {
+		slowDown(c)
 	}
 	c.EnableCompression = false // it allocates 70 KB for each packet; compressed ones are still read
 	c.AwarenessMaxMultiplier = maxAwareness
@@ -159,6 +156,17 @@ func (g *Gossip) config(t memberlist.NodeAwareTransport) *memberlist.Config {
 	c.Logger = log.New(logWriter{g.log}, "", 0)
 	c.DNSConfigPath = "" // addresses are looked up by the link
 	return c
+}
+
+// manyMembers is from how many on a member slows down.
+const manyMembers = 30
+
+// slowDown is for a member among many, who pass its news on. Gossip would be most of what it does when idle. So it
+// gossips less often with more of them, and each second time the same timer wakes it for a probe. It suspects a member
+// for just as long before it gives it up.
+func slowDown(c *memberlist.Config) {
+	c.GossipInterval, c.GossipNodes, c.RetransmitMult = probeInterval, 30, 3
+	c.ProbeInterval, c.SuspicionMult = 2*probeInterval, c.SuspicionMult/2
 }
 
 // mayStream tells whether a member that has not answered a packet is asked by stream too. That is what finds out where
@@ -244,6 +252,16 @@ func (g *Gossip) Close() error {
 	return nil
 }
 
+// wave pings some members, so that the goodbye goes with the pings. Among many, the next gossip comes too late.
+func (g *Gossip) wave() {
+	there := g.Members()
+	for _, i := range rand.Perm(len(there))[:min(len(there), waved)] {
+		if at, err := netip.ParseAddrPort(there[i].Addr); err == nil {
+			go g.list.Ping(string(there[i].Name), net.UDPAddrFromAddrPort(at))
+		}
+	}
+}
+
 func decodeMeta(b []byte) (Meta, error) {
 	var m Meta
 	err := wire.Unmarshal(b, &m)
@@ -302,6 +320,9 @@ func (e *events) NotifyLeave(n *memberlist.Node) {
 	delete(e.answered, replication.Name(n.Name))
 	e.mu.Unlock()
 	e.log.Debug("peer is gone", "peer", n.Name)
+	if replication.Name(n.Name) == e.cfg.Name {
+		(*Gossip)(e).wave()
+	}
 }
 
 func (e *events) seen(n *memberlist.Node) {

@@ -14,8 +14,9 @@ var members = flag.Int("members", 34, "how many members the province has; in ear
 
 // The promises to the province.
 const (
-	healed    = time.Minute // after which all see all again, whatever was before
-	idleBytes = 300         // a second, which a member sends at most when nothing happens, all headers included
+	healed    = time.Minute      // after which all see all again, whatever was before
+	news      = 20 * time.Second // after which all know that one has come or said goodbye
+	idleBytes = 300              // a second, which a member sends at most when nothing happens, all headers included
 )
 
 func TestProvince(t *testing.T) {
@@ -27,6 +28,10 @@ func TestProvince(t *testing.T) {
 		}
 		h.converge(healed)
 		h.idle()
+		h.stop(0) // in good order
+		h.converge(news)
+		h.start(0, 1)
+		h.converge(news)
 		h.split()
 		h.converge(healed)
 		for i, s := range h.seeds { // the power goes: nobody says goodbye
