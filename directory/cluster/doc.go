@@ -60,10 +60,10 @@
 // servers before it removes any. A joining server first gets the log without a vote. It votes when it is alive, has
 // caught up, and a signed succession names it. A leaving server is removed after the succession without it.
 //
-// Twice a second the servers tell each other how far they are. A starting server first asks what the others remember
-// of it. It takes part in Raft only when a majority, itself included, knows of nothing that it lacks. So a server
-// restored from an old copy stops before it can vote. This check misses the server's last second, and whatever only
-// absent servers know. Do not restore servers from copies.
+// The servers tell each other how far they are, twice a second while that changes. A starting server first asks what
+// the others remember of it. It takes part in Raft only when a majority, itself included, knows of nothing that it
+// lacks. So a server restored from an old copy stops before it can vote. This check misses the server's last second,
+// and whatever only absent servers know. Do not restore servers from copies.
 //
 // The same exchange turns away servers of another genesis, founding or recovery. A server never takes their tables.
 // It believes that it has left the directory only if a server of its own founding says so, or one that shows a

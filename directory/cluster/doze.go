@@ -10,6 +10,8 @@ import (
 // leader dozes while there are no entries and no failures: it sends a third as many requests, and is missed as soon.
 const (
 	dozeAfter = time.Second
+	// After failures, Raft waits up to 10.24 s with the second kind. A follower that is back needs heartbeats meanwhile.
+	dozeAfterFailure = 12 * time.Second
 	// dozingHeartbeat stands in the place of heartbeat. Raft sends five to ten heartbeats in that time.
 	dozingHeartbeat = 5 * time.Second
 )
@@ -20,7 +22,7 @@ type doze struct {
 
 	mu     sync.Mutex
 	busy   int       // requests under way that may take long
-	last   time.Time // when one of them ended
+	until  time.Time // it stays awake
 	dozing bool
 }
 
@@ -36,7 +38,25 @@ func (d *doze) work() (done func()) {
 	return func() {
 		d.mu.Lock()
 		defer d.mu.Unlock()
-		d.busy, d.last = d.busy-1, time.Now()
+		d.busy--
+		d.extend(dozeAfter)
+	}
+}
+
+// wake wakes the leader for a time.
+func (d *doze) wake(lasting time.Duration) {
+	if d == nil {
+		return
+	}
+	d.mu.Lock()
+	defer d.mu.Unlock()
+	d.extend(lasting)
+	d.set(false)
+}
+
+func (d *doze) extend(by time.Duration) {
+	if until := time.Now().Add(by); until.After(d.until) {
+		d.until = until
 	}
 }
 
@@ -45,9 +65,9 @@ func (d *doze) look(leads bool) {
 	d.mu.Lock()
 	defer d.mu.Unlock()
 	if !leads {
-		d.last = time.Now()
+		d.extend(dozeAfter)
 	}
-	d.set(d.busy == 0 && time.Since(d.last) >= dozeAfter)
+	d.set(d.busy == 0 && time.Now().After(d.until))
 }
 
 func (d *doze) set(dozing bool) {

@@ -18,7 +18,7 @@ func TestAnIdleLeaderSendsLittleAndIsMissedAsSoon(t *testing.T) {
 			time.Sleep(10 * time.Second)
 			return (p.net.Sent(p.addrs[l]) - before) / 10
 		}
-		sent()
+		time.Sleep(20 * time.Second)
 		idle := sent()
 		if t.Logf("%d bytes a second", idle); idle > 12_000 || p.up[l].Status().Term != term {
 			t.Errorf("an idle leader of term %d sends %d bytes a second in term %d", term, idle, p.up[l].Status().Term)
@@ -33,5 +33,28 @@ func TestAnIdleLeaderSendsLittleAndIsMissedAsSoon(t *testing.T) {
 		}
 		p.net.Heal(p.addrs[l])
 		p.propose(l, field(1))
+	})
+}
+
+func TestAFollowerThatIsBackKeepsItsLeader(t *testing.T) {
+	synctest.Test(t, func(t *testing.T) {
+		p := newProvince(t, 3)
+		p.startAll()
+		p.found()
+		l := p.leader()
+		for i := range 3 { // at different moments of Raft's wait
+			away := p.other(l)
+			p.stop(away)
+			time.Sleep(3*time.Minute + time.Duration(i)*3*time.Second)
+			p.start(away)
+			for knew, end := false, time.Now().Add(30*time.Second); time.Now().Before(end); {
+				name, _ := p.up[away].Leader()
+				if knew && name != l {
+					t.Fatalf("%s follows %q, not %s", away, name, l)
+				}
+				knew = name == l
+				time.Sleep(20 * time.Millisecond)
+			}
+		}
 	})
 }

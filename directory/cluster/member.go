@@ -119,7 +119,7 @@ func (m *member) lookNow() {
 
 // awake is Raft for a transfer of leadership, which may hold up all changes for the time of an election.
 func (m *member) awake() *raft.Raft {
-	m.trans.doze.work()()
+	m.trans.doze.wake(dozeAfter)
 	return m.raft
 }
 

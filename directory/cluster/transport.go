@@ -53,7 +53,7 @@ func (t transport) AppendEntries(
 	}
 	err := t.NetworkTransport.AppendEntries(id, to, a, r)
 	if err != nil || !r.Success {
-		t.doze.work()()
+		t.doze.wake(dozeAfterFailure)
 	}
 	return err
 }
@@ -64,6 +64,7 @@ func (t transport) InstallSnapshot(
 	tables io.Reader,
 ) error {
 	defer t.doze.work()()
+	defer t.doze.wake(dozeAfterFailure) // it may fail
 	return t.NetworkTransport.InstallSnapshot(id, to, a, r, tables)
 }
 
