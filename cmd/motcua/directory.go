@@ -13,6 +13,7 @@ import (
 	"time"
 
 	"motcua/cmd/doctor"
+	"motcua/cmd/rest"
 	"motcua/crypto/identity"
 	"motcua/directory"
 	"motcua/directory/server"
@@ -207,7 +208,7 @@ func directoryServeCommand() *command {
 				return err
 			}
 			metrics.of.Store(s)
-			if err = serve(ctx, std, *dir, s, *untilEOF, *listen); !errors.Is(err, server.ErrRotated) {
+			if err = serve(ctx, std, *dir, s, *untilEOF, *listen, rest.Run); !errors.Is(err, server.ErrRotated) {
 				return err
 			}
 			fmt.Fprintln(std.err, "this server's keys were replaced; it starts again with the new ones")

@@ -11,6 +11,7 @@ import (
 	"time"
 
 	"motcua/cmd/doctor"
+	"motcua/cmd/rest"
 	"motcua/directory"
 	"motcua/node/api"
 	"motcua/node/finder"
@@ -84,7 +85,7 @@ func nodeServeCommand() *command {
 		if err != nil {
 			return err
 		}
-		return serve(ctx, std, *dir, n, *untilEOF, "http://"+*pages)
+		return serve(ctx, std, *dir, n, *untilEOF, "http://"+*pages, rest.Doze)
 	}
 	c.run = func(ctx context.Context, std stdio, _ []string) error {
 		if err := requireData(c.name, *dir); err != nil {

@@ -15,6 +15,7 @@ import (
 
 	"motcua/cmd/admin"
 	"motcua/cmd/builtin"
+	"motcua/cmd/rest"
 	"motcua/directory"
 	editions "motcua/directory/edition"
 	"motcua/directory/khanhhoa"
@@ -43,7 +44,9 @@ func startDirectory(t *testing.T) (dir string, g directory.Genesis) {
 	}
 	ctx, stop := context.WithCancel(t.Context())
 	done := make(chan error, 1)
-	go func() { done <- serve(ctx, stdio{strings.NewReader(""), io.Discard, io.Discard}, dir, s, false, "") }()
+	go func() {
+		done <- serve(ctx, stdio{strings.NewReader(""), io.Discard, io.Discard}, dir, s, false, "", rest.Run)
+	}()
 	t.Cleanup(func() {
 		stop()
 		if err := <-done; err != nil {

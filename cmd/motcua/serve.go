@@ -12,7 +12,6 @@ import (
 	"syscall"
 
 	"motcua/cmd/admin"
-	"motcua/cmd/rest"
 )
 
 // identityFile is kept in every data folder.
@@ -29,8 +28,10 @@ type daemon interface {
 }
 
 // serve runs a server with its admin socket until ctx ends or, when untilEOF, its standard input closes. It prints
-// one line on standard output when the server answers.
-func serve(ctx context.Context, std stdio, dir string, s daemon, untilEOF bool, address string) error {
+// one line on standard output when the server answers, and runs rest from then on.
+func serve(
+	ctx context.Context, std stdio, dir string, s daemon, untilEOF bool, address string, rest func(context.Context),
+) error {
 	ctx, stop := context.WithCancelCause(ctx)
 	defer stop(nil)
 	if untilEOF {
@@ -50,7 +51,7 @@ func serve(ctx context.Context, std stdio, dir string, s daemon, untilEOF bool, 
 		select {
 		case <-s.Ready():
 			fmt.Fprintln(std.out, "ready "+address)
-			rest.Run(ctx)
+			rest(ctx)
 		case <-ctx.Done():
 		}
 	}()

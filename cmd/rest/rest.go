@@ -26,8 +26,14 @@ type process struct {
 	doze      func() (wake func())
 }
 
-// Run releases memory and dozes each time the process has become idle, until ctx ends.
-func Run(ctx context.Context) { process{allocated, nextCollection, release, doze}.run(ctx) }
+// Run releases memory each time the process has become idle, until ctx ends.
+func Run(ctx context.Context) { process{allocated, nextCollection, release, stayAwake}.run(ctx) }
+
+// Doze is Run, and also dozes on one processor then. A slow read of a mapped file may hold up all timers meanwhile, so
+// it is not for a server of Raft.
+func Doze(ctx context.Context) { process{allocated, nextCollection, release, doze}.run(ctx) }
+
+func stayAwake() (wake func()) { return func() {} }
 
 func (p process) run(ctx context.Context) {
 	for released, quiet := uint64(0), firstQuiet; p.awaitIdle(ctx, quiet); quiet = quietTime {

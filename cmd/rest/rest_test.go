@@ -14,10 +14,8 @@ func TestMemoryIsReleasedOnceAfterWork(t *testing.T) {
 	synctest.Test(t, func(t *testing.T) {
 		var bytes, releases atomic.Uint64
 		collected := make(chan struct{})
-		go process{
-			bytes.Load, func() <-chan struct{} { return collected }, func() { releases.Add(1) },
-			func() func() { return func() {} },
-		}.run(t.Context())
+		p := process{bytes.Load, func() <-chan struct{} { return collected }, func() { releases.Add(1) }, stayAwake}
+		go p.run(t.Context())
 		for i, step := range []struct{ perSecond, want uint64 }{{1 << 25, 0}, {0, 1}, {1 << 10, 1}, {1 << 25, 1}, {0, 2}} {
 			for range 120 {
 				bytes.Add(step.perSecond)
