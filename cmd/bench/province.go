@@ -40,7 +40,7 @@ type provinceFigures struct {
 	nodesLoad, serversLoad, idleWire   float64
 	filing, day, caughtUp              float64
 	soundFiling                        float64 // dossiers a second before the faults
-	morning, evening                   footprint
+	morning, opening, evening          footprint
 	disk, allDisks, tables             float64
 	laws                               map[string]error
 }
@@ -94,21 +94,26 @@ func (c ProvinceConfig) smaller() []*provinceRun {
 	return []*provinceRun{{ProvinceConfig: c, watch: restWatch}, {ProvinceConfig: quiet, watch: restWatch}}
 }
 
-// runProvinces takes provinces through all steps. They work in turns, and wait together.
+// runProvinces takes provinces through all steps. They work in turns, and wait together. The last starts last, so that
+// nothing disturbs its coming to rest, and works first, so that the others do not idle between their day and evening.
 func runProvinces(ctx context.Context, runs []*provinceRun) error {
 	for _, r := range runs {
 		defer r.close()
 	}
-	inTurns, atOnce := 1, len(runs)
+	inTurns, atOnce, lastFirst := 1, len(runs), slices.Clone(runs)
+	slices.Reverse(lastFirst)
+	if err := each(len(runs), inTurns, func(i int) error { return runs[i].open(ctx) }); err != nil {
+		return err
+	}
 	for _, step := range []struct {
 		do    func(*provinceRun, context.Context) error
 		width int
 	}{
-		{(*provinceRun).open, inTurns}, {(*provinceRun).settle, atOnce}, {(*provinceRun).rest, atOnce},
+		{(*provinceRun).settle, atOnce}, {(*provinceRun).rest, atOnce},
 		{(*provinceRun).workDay, inTurns}, {(*provinceRun).catchUp, atOnce}, {(*provinceRun).evening, atOnce},
 		{(*provinceRun).firstPage, inTurns}, {(*provinceRun).checkLaws, atOnce},
 	} {
-		if err := each(len(runs), step.width, func(i int) error { return step.do(runs[i], ctx) }); err != nil {
+		if err := each(len(runs), step.width, func(i int) error { return step.do(lastFirst[i], ctx) }); err != nil {
 			return err
 		}
 	}
@@ -119,12 +124,14 @@ func provinceFigure(name, unit string, value float64) Measure {
 	return Measure{Name: name, Unit: unit, Value: round(value)}
 }
 
+const atRestAfter = "at rest after"
+
 func (r *provinceRun) measures() []Measure {
 	g, figure := r.got, provinceFigure
 	all := []Measure{
 		figure("founded and enrolled", "s", g.founded),
 		figure("all offices ready", "s", g.ready).atMost(30),
-		figure("at rest after", "s", g.settled).atMost(60),
+		figure(atRestAfter, "s", g.settled).atMost(60),
 		figure("at rest/processor", "% of a core", 100*(g.nodesLoad+g.serversLoad)).atMost(10),
 		figure("at rest/processor of the directory", "% of a core", 100*g.serversLoad),
 		figure("at rest/memory of all", "GB", g.morning.all/1000).atMost(9),
@@ -163,7 +170,7 @@ func (r *provinceRun) filedWhileCut() (n float64) {
 func (r *provinceRun) needs() []Measure {
 	return []Measure{
 		provinceFigure("memory", "MB", r.got.evening.resident), provinceFigure("disk", "MB", r.got.disk/1e6),
-		provinceFigure("bytes sent", "MB", (r.got.evening.sent-r.got.morning.sent)/1e6),
+		provinceFigure("bytes sent", "MB", (r.got.evening.sent-r.got.opening.sent)/1e6),
 	}
 }
 
@@ -171,7 +178,9 @@ func (r *provinceRun) needs() []Measure {
 func (r *provinceRun) beside(peer *provinceRun, figures func(*provinceRun) []Measure) []Measure {
 	ours := figures(r)
 	for i, theirs := range figures(peer) {
-		ours[i] = ours[i].against(fmt.Sprintf("%d offices, %d dossiers", peer.Offices, peer.Dossiers), theirs.Value)
+		if theirs.Name != atRestAfter { // the peer came to rest while the others started
+			ours[i] = ours[i].against(fmt.Sprintf("%d offices, %d dossiers", peer.Offices, peer.Dossiers), theirs.Value)
+		}
 	}
 	return ours
 }

@@ -260,9 +260,12 @@ func (r *provinceRun) order(ctx context.Context, verb string, offices ...*workda
 }
 
 // workDay runs the hours without a pause. Cut lines stay so until the evening.
-func (r *provinceRun) workDay(ctx context.Context) error {
+func (r *provinceRun) workDay(ctx context.Context) (err error) {
+	if r.got.opening, err = r.take(ctx); err != nil {
+		return err
+	}
 	r.say("signing in")
-	err := r.atWork(func(o *workday.Office) error { return r.day.SignIn(ctx, o, r.demo.Password) })
+	err = r.atWork(func(o *workday.Office) error { return r.day.SignIn(ctx, o, r.demo.Password) })
 	began := time.Now()
 	for hour := 0; hour < workingHours && err == nil; hour++ {
 		r.say("hour %d of %d", hour+1, workingHours)
