@@ -134,7 +134,6 @@ func handed(p *officetest.Province, c premises.Citizen) (alias string) {
 	return alias
 }
 
-// TestASilentOfficeIsNotWaitedForWhileOthersAnswer: their words say nothing of it, unless the directory was silent too.
 func TestASilentOfficeIsNotWaitedForWhileOthersAnswer(t *testing.T) {
 	synctest.Test(t, func(t *testing.T) {
 		r, away := officetest.NewProvince(t).Offices[bien].Reach, replication.Name(xa)

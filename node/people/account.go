@@ -133,7 +133,7 @@ func (ac *Accounts) ConfirmProvisional(ctx context.Context) error {
 			c != directory.Invalid {
 			return err
 		}
-		ac.Reach.Heard()
+		ac.Reach.HeardFrom(premises.TheDirectory)
 		err = ac.Store.Update(ctx, func(t *store.Tx) error {
 			if err != nil {
 				// The login was taken meanwhile: the account goes on at this office alone, until its owner chooses

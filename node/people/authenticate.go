@@ -122,7 +122,7 @@ func (ac *Accounts) signIn(
 		return err
 	})
 	if !premises.OutOfReach(err) {
-		ac.Reach.Heard()
+		ac.Reach.HeardFrom(premises.TheDirectory)
 	}
 	return a, busy, err
 }

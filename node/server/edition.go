@@ -10,6 +10,7 @@ import (
 	"motcua/crypto/wire"
 	"motcua/directory/edition"
 	"motcua/directory/follow"
+	"motcua/node/premises"
 	"motcua/replication"
 	"motcua/replication/gossip"
 )
@@ -18,7 +19,7 @@ import (
 func (n *Server) openFollower() {
 	n.follower = follow.New(follow.Config{
 		Replica: n.replica, Link: n.link, Client: n.calls, Dir: n.cfg.Dir, Log: n.log,
-		Installed: n.useEdition, Answered: n.office.Reach.Heard,
+		Installed: n.useEdition, Answered: func() { n.office.Reach.HeardFrom(premises.TheDirectory) },
 	})
 }
 

@@ -29,14 +29,16 @@ func (n *Server) keeps() []replication.Name {
 
 // tell keeps what this node says of itself up to date until ctx ends.
 func (n *Server) tell(ctx context.Context) {
-	for told, at := n.meta(), time.Now(); ; {
+	for logTold := time.Now(); ; {
 		select {
 		case <-time.After(tellInterval - rand.N(tellInterval/4)):
 			m := n.meta()
-			if m.Oldest > 0 || told.Oldest > 0 || time.Since(at) >= tellLogInterval {
-				n.gossip.SetMeta(m)
-				told, at = m, time.Now()
+			if time.Since(logTold) < tellLogInterval {
+				m.Log = n.gossip.Meta().Log
+			} else {
+				logTold = time.Now()
 			}
+			n.gossip.SetMeta(m)
 		case <-ctx.Done():
 			return
 		}

@@ -31,7 +31,7 @@ const maxAwareness = 4
 // KeySize is the length of the province's gossip key in bytes.
 const KeySize = 32
 
-// The measures of gossip. They suit offices on slow lines: a dead peer is noticed in about half a minute.
+// The measures of gossip. They suit offices on slow lines: among few, a dead peer is noticed in half a minute.
 const (
 	probeInterval  = 5 * time.Second
 	probeTimeout   = 3 * time.Second
@@ -162,8 +162,8 @@ func (g *Gossip) config(t memberlist.NodeAwareTransport) *memberlist.Config {
 const manyMembers = 30
 
 // slowDown is for a member among many, who pass its news on. Gossip would be most of what it does when idle. So it
-// gossips less often with more of them, and each second time the same timer wakes it for a probe. It suspects a member
-// for just as long before it gives it up.
+// gossips less often with more of them, and each second time the same timer wakes it for a probe. The least and the
+// most time for which it suspects a member stay the same.
 func slowDown(c *memberlist.Config) {
 	c.GossipInterval, c.GossipNodes, c.RetransmitMult = probeInterval, 30, 3
 	c.ProbeInterval, c.SuspicionMult = 2*probeInterval, c.SuspicionMult/2
@@ -183,6 +183,13 @@ func (g *Gossip) mayStream(name replication.Name) bool {
 	}
 	g.streamed = time.Now()
 	return true
+}
+
+// Meta is what we say of ourselves.
+func (g *Gossip) Meta() Meta {
+	g.mu.Lock()
+	defer g.mu.Unlock()
+	return g.meta
 }
 
 // SetMeta changes what we say of ourselves; others hear of it within seconds.
