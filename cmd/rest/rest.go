@@ -37,11 +37,15 @@ func stayAwake() (wake func()) { return func() {} }
 
 func (p process) run(ctx context.Context) {
 	for released, quiet := uint64(0), firstQuiet; p.awaitIdle(ctx, quiet); quiet = quietTime {
-		if p.allocated()-released >= worthBytes {
+		worth := p.allocated()-released >= worthBytes
+		if worth {
 			p.release()
 			released = p.allocated()
 		}
 		collected, wake := p.collected(), p.doze()
+		if worth {
+			releaseProgram() // last, for the steps before use pages of it
+		}
 		select {
 		case <-collected:
 		case <-ctx.Done():
@@ -80,5 +84,4 @@ func nextCollection() <-chan struct{} {
 func release() {
 	runtime.GC() // a sync.Pool keeps its buffers through one collection
 	debug.FreeOSMemory()
-	releaseProgram()
 }
