@@ -18,8 +18,7 @@ import (
 const EditionProtocol = "edition/2"
 
 // EditionQuestion asks for an edition newer than the one held; if there is none, the other side waits for it at most
-// Wait milliseconds. A Wait above MaxWait also asks for quiet: one word Later at once, and none after it. The first
-// release waits for MaxWait then, and goes on with its words.
+// Wait milliseconds.
 type EditionQuestion struct {
 	Held edition.Held `cbor:"1,keyasint"`
 	Wait uint32       `cbor:"2,keyasint,omitempty"`
@@ -101,11 +100,8 @@ func (e *Editions) Serve(ctx context.Context, from link.Caller, s *link.Stream) 
 // await waits for an edition that is newer, and says every now and then that it does.
 func (e *Editions) await(ctx context.Context, s *link.Stream, q EditionQuestion) ([]byte, error) {
 	end := time.After(time.Duration(min(q.Wait, MaxWait)) * time.Millisecond)
-	quiet, word := q.Wait > MaxWait, time.NewTimer(laterEvery)
+	word := time.NewTicker(laterEvery)
 	defer word.Stop()
-	if quiet {
-		word.Reset(0)
-	}
 	for {
 		changed := e.shelf.Changed()
 		b, err := e.shelf.Update(q.Held)
@@ -117,9 +113,6 @@ func (e *Editions) await(ctx context.Context, s *link.Stream, q EditionQuestion)
 		case <-word.C:
 			if err := s.Send(EditionAnswer{Later: true}); err != nil {
 				return nil, err
-			}
-			if !quiet {
-				word.Reset(laterEvery)
 			}
 		case <-end:
 			return nil, nil
@@ -151,8 +144,8 @@ func (e *Editions) leave(name replication.Name) {
 var ErrBusy = errors.New("it hands out too many editions just now")
 
 // AskEdition asks a server or a peer for an edition newer than the one held, for edition.Receive to read; nil if it
-// has none. The other side waits for one as long as is said: see [EditionQuestion]. Coming, unless nil, is called once
-// it begins to come.
+// has none. The other side waits for one as long as is said, at most MaxWait. Coming, unless nil, is called once it
+// begins to come.
 func AskEdition(
 	ctx context.Context, l *link.Link, from replication.Name, held edition.Held, wait time.Duration, coming func(),
 ) ([]byte, error) {
@@ -183,17 +176,15 @@ func AskEdition(
 			}
 		case !a.Later:
 			return a.Edition, nil
-		case wait > MaxWait*time.Millisecond:
-			s.SetStall(wait + silence)
 		}
 	}
 }
 
 // AwaitEdition asks the servers of the directory for an edition newer than the one held, for the replica to verify and
 // install; nil if there is none within half a minute. A node that asks again and again has each new edition within a
-// second. The wait is quiet, so a server that dies is waited for to its end; gossip brings editions meanwhile.
+// second.
 func (c *Client) AwaitEdition(ctx context.Context, held edition.Held) ([]byte, error) {
-	return c.askEditions(ctx, held, (MaxWait+1)*time.Millisecond)
+	return c.askEditions(ctx, held, MaxWait*time.Millisecond)
 }
 
 // FetchEdition is AwaitEdition without the wait.

@@ -180,30 +180,3 @@ type members []directory.Member
 func (m members) Members() []directory.Member { return m }
 
 func (m members) Epoch() uint64 { return 0 }
-
-func TestAQuietWaitHasOneWord(t *testing.T) {
-	synctest.Test(t, func(t *testing.T) {
-		node, server, net := pairOf(t)
-		defer server.Close()
-		defer node.Close()
-		server.Handle(EditionProtocol, link.Known, func(ctx context.Context, from link.Caller, s *link.Stream) {
-			NewEditions(tray{nil, make(chan struct{})}, 1).Serve(ctx, from, s)
-		})
-		const longest = MaxWait * time.Millisecond
-		wait := func(d time.Duration) (sent int64, took time.Duration, err error) {
-			before, begin := net.Sent("10.0.0.2:7400"), time.Now()
-			_, err = AskEdition(t.Context(), node, "dir-1", edition.Held{}, d, nil)
-			return net.Sent("10.0.0.2:7400") - before, time.Since(begin), err
-		}
-		wait(0) // the handshake
-		loud, _, _ := wait(longest)
-		if quiet, took, err := wait(longest + time.Millisecond); err != nil || took < longest || 3*quiet > 2*loud {
-			t.Errorf("%d bytes in %v, against %d: %v", quiet, took, loud, err)
-		}
-		time.AfterFunc(time.Second, func() { net.Cut("10.0.0.2:7400") })
-		if _, took, err := wait(longest + time.Millisecond); err == nil || took > longest+2*silence {
-			t.Errorf("a server that has died is waited for %v: %v", took, err)
-		}
-		net.Heal("10.0.0.2:7400")
-	})
-}

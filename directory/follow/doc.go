@@ -1,9 +1,8 @@
 // Package follow keeps a node's copy of the directory up to date.
 //
-// A [Follower] waits at a directory server for the next edition, and has it within a second. It notices a server
-// that has died only after that wait, in 40 s. Meanwhile, and when no server is in reach, it takes the editions that
-// gossip tells of. It also hands its own edition to nodes that ask. Package replica checks the signatures of every
-// edition, so the follower need not trust whoever brings one.
+// A [Follower] waits at a directory server for the next edition, and has it within a second. When no server is in
+// reach, it takes editions from other nodes. It also hands its own edition to nodes that ask. Package replica checks
+// the signatures of every edition, so the follower need not trust whoever brings one.
 //
 // Two signed editions that contradict each other are evidence against the directory. The follower keeps both as files
 // and logs an error.

@@ -158,9 +158,8 @@ func TestManyEpochsAreOneDelta(t *testing.T) {
 	})
 }
 
-// TestAServerThatDiesIsLeftAfterOneWait: a node that waits at it then asks the next. What gossip tells of meanwhile is
-// fetched at once: see package follow.
-func TestAServerThatDiesIsLeftAfterOneWait(t *testing.T) {
+// TestAServerThatDiesIsNotWaitedFor: a node that waits at it asks the next within seconds.
+func TestAServerThatDiesIsNotWaitedFor(t *testing.T) {
 	synctest.Test(t, func(t *testing.T) {
 		w := newWorld(t, addrOf)
 		w.startAll()
@@ -175,7 +174,7 @@ func TestAServerThatDiesIsLeftAfterOneWait(t *testing.T) {
 			must[server.Published](w, "dir-2", http.MethodPost, "/publish", p)
 		})
 		b, err := a.AwaitEdition(t.Context(), a.replica.Held())
-		if err != nil || len(b) == 0 || time.Since(begin) > 40*time.Second {
+		if err != nil || len(b) == 0 || time.Since(begin) > 15*time.Second {
 			t.Errorf("%d bytes after %v, %v", len(b), time.Since(begin), err)
 		}
 		w.net.Heal(addrOf("dir-1"))

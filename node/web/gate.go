@@ -46,8 +46,7 @@ type gate struct {
 	signIns interface {
 		Over(directory.Account, session.Session) bool
 	}
-	signer    Signer
-	followUps followUps
+	signer Signer
 
 	// acting puts an agent into the account of the draft or dossier that an address names.
 	acting func(*call, premises.Citizen) (premises.Citizen, error)
@@ -165,8 +164,7 @@ func (gt *gate) session(c *call) (session.Session, bool) {
 
 // holds returns the account of a session as it stands, and whether the session still opens it. If so, it is prolonged.
 func (gt *gate) holds(c *call, s session.Session) (directory.Account, bool) {
-	if !gt.followUps.is(c, s) && gt.line.Line() && gt.line.DirectoryInReach() &&
-		!gt.signIns.Over(gt.sessions.Account(s), s) {
+	if gt.line.Line() && gt.line.DirectoryInReach() && !gt.signIns.Over(gt.sessions.Account(s), s) {
 		gt.sessions.Refresh(c.r.Context(), s.Account)
 	}
 	a := gt.sessions.Account(s)

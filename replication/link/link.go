@@ -165,8 +165,8 @@ func quicConfig() *quic.Config {
 	return &quic.Config{
 		HandshakeIdleTimeout:           handshakeTime,
 		MaxIdleTimeout:                 60 * time.Second,
-		KeepAlivePeriod:                25 * time.Second, // routers forget a flow of UDP after 30 s
-		InitialStreamReceiveWindow:     512 << 10,        // a small parcel's offer goes without waiting for credit
+		KeepAlivePeriod:                15 * time.Second,
+		InitialStreamReceiveWindow:     512 << 10, // a small parcel's offer goes without waiting for credit
 		MaxStreamReceiveWindow:         1 << 20,
 		InitialConnectionReceiveWindow: 1 << 20,
 		MaxConnectionReceiveWindow:     4 << 20,

@@ -41,7 +41,7 @@ func TestTransfersGoOnAtAnotherAddress(t *testing.T) {
 		if n, err := s.Read(got); n != 0 || err != io.EOF {
 			t.Errorf("%d bytes more, %v", n, err)
 		}
-		time.Sleep(30 * time.Second)       // a sign of life has come from there
+		time.Sleep(20 * time.Second)       // a sign of life has come from there
 		over(t, b, "A", true, time.Second) // by the connection that moved
 	})
 }
