@@ -211,3 +211,18 @@ func FuzzBook(f *testing.F) {
 		checkJudged(t, len(c.Entries), c, catalogue.Judge(c, tables(), nil, nil))
 	})
 }
+
+func TestAFieldInAnotherEncodingIsTheSameField(t *testing.T) {
+	for _, c := range []struct{ written, id string }{
+		{"V¨n b¶n cña ®¹i lý", "van_ban_cua_dai_ly"}, {"Thuû tuïc ñaêng kyù", "thu_tuc_dang_ky"}, {"Thá»§ tá»¥c", "thu_tuc"},
+	} {
+		record := fmt.Sprintf(`{"code": "1.000001", "name": "Đăng ký", "field": %q}`, c.written)
+		got, err := catalogue.Read("x", []byte(record+"\n"), catalogue.NewMap(tables()), nil)
+		if err != nil {
+			t.Fatal(err)
+		}
+		if e := got.Entries[0]; e.Field != c.id || !slices.Contains(e.Check, catalogue.MarkText) {
+			t.Errorf("%q is the field %q with the marks %v", c.written, e.Field, e.Check)
+		}
+	}
+}

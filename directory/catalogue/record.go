@@ -200,8 +200,21 @@ func (e *Entry) readName(s string) {
 	}
 }
 
+// mendField brings the name of a field to Unicode before it becomes an id. No later step looks at it.
+func (e *Entry) mendField(name string) string {
+	better, mended := mend(name)
+	if !mended {
+		better, _ = asMeant(name, "")
+	}
+	if better != name {
+		e.find(EncodingMended, "field", excerpt(better))
+		e.mark(MarkText)
+	}
+	return better
+}
+
 func (e *Entry) readField(s source, m *Map) {
-	name := Clean(s.text("field"))
+	name := Clean(e.mendField(s.text("field")))
 	if name == "" {
 		return
 	}
