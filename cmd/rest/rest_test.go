@@ -14,19 +14,26 @@ func TestMemoryIsReleasedOnceAfterWork(t *testing.T) {
 	synctest.Test(t, func(t *testing.T) {
 		var bytes, releases atomic.Uint64
 		collected := make(chan struct{})
-		p := process{bytes.Load, func() <-chan struct{} { return collected }, func() { releases.Add(1) }, stayAwake}
+		var dozes atomic.Bool
+		doze := func() func() { dozes.Store(true); return func() { dozes.Store(false) } }
+		p := process{bytes.Load, func() <-chan struct{} { return collected }, func() { releases.Add(1) }, doze}
 		go p.run(t.Context())
 		for i, step := range []struct{ perSecond, want uint64 }{{1 << 25, 0}, {0, 1}, {1 << 10, 1}, {1 << 25, 1}, {0, 2}} {
 			for range 120 {
 				bytes.Add(step.perSecond)
-				select {
-				case collected <- struct{}{}:
-				default:
+				if step.perSecond > 0 {
+					select {
+					case collected <- struct{}{}:
+					default:
+					}
 				}
 				time.Sleep(time.Second)
 			}
 			if n := releases.Load(); n != step.want {
 				t.Fatalf("step %d: %d releases, want %d", i, n, step.want)
+			}
+			if busy := step.perSecond > quietRate; busy && dozes.Load() || step.perSecond == 0 && !dozes.Load() {
+				t.Fatalf("step %d: dozes: %v", i, dozes.Load())
 			}
 		}
 	})

@@ -147,3 +147,26 @@ func TestPointersOutliveALostSecretAndAClosedOffice(t *testing.T) {
 	officetest.Must(t, p.Offices[officetest.Successor].Whom.Pointers.Tell(ctx))
 	p.offered(c, "identity")
 }
+
+func TestARecallHoldsOnTheDayOfAListing(t *testing.T) {
+	p, c, code := withRecord(t)
+	p.offered(c, "identity criminal_record")
+	n := p.Offices[district]
+	d, err := n.Ledger.ReadTree("test", n.ChainOf(code))
+	officetest.Must(t, err,
+		n.Results.Recall(t.Context(), p.Officer(district), d.Root.Chain, d.Results()[0].Blob, "sai", "r"))
+	p.offered(c, "identity")
+}
+
+func TestADeskIsNotListedWhatTheOwnerWas(t *testing.T) {
+	p := officetest.NewProvince(t)
+	c, n := p.Citizen("anh"), p.Offices[commune]
+	p.Accepted(p.Submit(commune, c))
+	desk := reuse.ClaimAtDesk(p.Officer(commune), dossier.Applicant{Name: c.Name, Identity: c.Identity})
+	for i, claim := range []reuse.Claim{reuse.ClaimOf(c), desk, reuse.ClaimOf(c)} {
+		all, err := n.Whom.Holder.List(t.Context(), string(commune), claim)
+		if owner := i != 1; err != nil || len(all) != 1 || (all[0].Subject.Account == c.ID) != owner {
+			t.Errorf("listing %d: %+v, %v", i, all, err)
+		}
+	}
+}
