@@ -94,8 +94,8 @@ func (c ProvinceConfig) smaller() []*provinceRun {
 	return []*provinceRun{{ProvinceConfig: c, watch: restWatch}, {ProvinceConfig: quiet, watch: restWatch}}
 }
 
-// runProvinces takes provinces through all steps. They work in turns, and wait together. The last starts last, so that
-// nothing disturbs its coming to rest, and works first, so that the others do not idle between their day and evening.
+// runProvinces takes provinces through all steps. They work in turns, and wait together. Pass the largest last. It
+// starts last, so that no other start disturbs it. It works first, so that no other idles long before its evening.
 func runProvinces(ctx context.Context, runs []*provinceRun) error {
 	for _, r := range runs {
 		defer r.close()

@@ -26,7 +26,7 @@ const (
 	faultsFrom   = workingHours / 4 // the hour at which lines are cut and a node is killed
 	// A province has come to rest when all nodes see each other and all processes use less than this share of a core.
 	restingBelow = 0.5
-	// What a province uses at rest is watched for restWatch, from restFrom after its offices are ready at the earliest.
+	// A province at rest is watched for restWatch. That begins no sooner than restFrom after its offices are ready.
 	restFrom  = time.Minute
 	restWatch = 30 * time.Second
 	// provincePatience bounds each wait for the province.
@@ -186,7 +186,8 @@ func (r *provinceRun) settle(ctx context.Context) error {
 }
 
 func (r *provinceRun) rest(ctx context.Context) (err error) {
-	if r.say("at rest"); !r.Short {
+	r.say("at rest")
+	if !r.Short {
 		pause(ctx, time.Until(r.ready.Add(restFrom)))
 	}
 	before, errBefore := r.take(ctx)

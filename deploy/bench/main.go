@@ -51,7 +51,8 @@ func main() {
 // errWords: the command line is wrong, and that has been said.
 var errWords = errors.New("wrong words")
 
-const usage = `usage: go run -C deploy/bench . directory [--json] [--short] [--dir FOLDER] [--peers etcd,etcd-clear,bare,bare-clear,rqlite]
+const usage = `usage: go run -C deploy/bench . directory [--json] [--short] [--dir FOLDER]
+                                        [--peers etcd,etcd-clear,bare,bare-clear,rqlite]
        go run -C deploy/bench . transfer  [--json] [--short] [--line NAME ...] [--peers cubic,bbr,gvisor,rsync]
        go run -C deploy/bench . desk      [--json] [--short] [--dir FOLDER]
        go run -C deploy/bench . portal    [--json] [--short] [--dir FOLDER]`

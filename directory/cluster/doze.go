@@ -7,7 +7,8 @@ import (
 
 // Raft's leader sends each follower two kinds of requests: heartbeats, and every 50 to 100 ms one that tells what is
 // committed. The second kind keeps follower and lease alive too, unless it waits for a disk or after a failure. So a
-// leader dozes while there are no entries and no failures: it sends a third as many requests, and is missed as soon.
+// leader dozes while there are no entries and no failures: it sends few heartbeats. Followers notice its death
+// no later.
 const (
 	dozeAfter = time.Second
 	// After failures, Raft waits up to 10.24 s with the second kind. A follower that is back needs heartbeats meanwhile.
@@ -22,7 +23,7 @@ type doze struct {
 
 	mu     sync.Mutex
 	busy   int       // requests under way that may take long
-	until  time.Time // it stays awake
+	until  time.Time // before which it does not doze
 	dozing bool
 }
 

@@ -95,7 +95,8 @@ func (m *member) watchSilence() {
 	for {
 		wait := patience
 		name, self := m.Leader()
-		if m.trans.doze.look(self); name != "" && !self && m.raft.State() == raft.Follower {
+		m.trans.doze.look(self)
+		if name != "" && !self && m.raft.State() == raft.Follower {
 			silence := time.Since(m.raft.LastContact())
 			if wait -= silence; wait <= 0 {
 				m.lookNow()
@@ -117,7 +118,8 @@ func (m *member) lookNow() {
 	m.setHeartbeat(heartbeat)
 }
 
-// awake is Raft for a transfer of leadership, which may hold up all changes for the time of an election.
+// awake wakes the leader and returns Raft, for a transfer of leadership. A transfer that fails holds up all changes
+// for ElectionTimeout, which is long while the leader dozes.
 func (m *member) awake() *raft.Raft {
 	m.trans.doze.wake(dozeAfter)
 	return m.raft

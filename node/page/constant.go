@@ -8,7 +8,7 @@ import (
 )
 
 // constants writes into templates what is the same on every page of a language: {{base}}, {{desk}}, and messages
-// without arguments. They are half of all actions, and each would cost two calls by reflection, one to escape it.
+// without arguments. Each would cost two calls by reflection: one for its value, and one to escape that.
 type constants struct{ l text.Lang }
 
 // escaped are the characters that html/template changes in text and in quoted attributes.

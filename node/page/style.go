@@ -44,8 +44,8 @@ func joinStyles(patterns ...string) Style {
 	return Style{"/static/motcua-" + hex.EncodeToString(sum[:6]) + ".css", all}
 }
 
-// squeezed leaves out comments, and spaces around braces and semicolons. Regular expressions would take a tenth of a
-// node's start for it.
+// squeezed leaves out comments, and spaces around braces and semicolons. Regular expressions would slow a node's
+// start.
 func squeezed(css []byte) (out []byte) {
 	for len(css) > 0 {
 		switch c := css[0]; {

@@ -2,7 +2,6 @@ package paperkind
 
 import (
 	"slices"
-	"strings"
 
 	"motcua/directory"
 	"motcua/directory/fold"
@@ -14,10 +13,7 @@ import (
 type Fact []string
 
 func (f Fact) has(procedure, field string) bool {
-	return slices.ContainsFunc(f, func(id string) bool {
-		before, ends := strings.CutSuffix(id, field)
-		return ends && (before == "" || before == procedure+"/")
-	})
+	return slices.Contains(f, field) || slices.Contains(f, procedure+"/"+field)
 }
 
 // Details are the fields that ask for what is known of the person or organisation concerned.

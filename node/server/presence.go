@@ -11,7 +11,7 @@ import (
 	"motcua/replication/gossip"
 )
 
-// How often others are told of what changes by itself. Each word reaches every node of the province a dozen times.
+// How often others are told of what changes by itself. Each change reaches every node several times.
 const (
 	tellInterval    = 5 * time.Minute // the age of the oldest parcel
 	tellLogInterval = time.Hour       // the size of the log

@@ -46,7 +46,7 @@ const (
 	answeredTime   = 5 * time.Minute
 	reclaimTime    = 10 * time.Second // after which a dead peer may come back elsewhere
 	leaveTime      = time.Second
-	waved          = 12 // members; memberlist tells news at most so often among a thousand
+	waved          = 12 // members that hear a goodbye at once
 	updateTime     = 5 * time.Second
 	packetSize     = link.MaxPacket - 64
 )
@@ -161,9 +161,8 @@ func (g *Gossip) config(t memberlist.NodeAwareTransport) *memberlist.Config {
 // manyMembers is from how many on a member slows down.
 const manyMembers = 30
 
-// slowDown is for a member among many, who pass its news on. Gossip would be most of what it does when idle. So it
-// gossips less often with more of them, and each second time the same timer wakes it for a probe. The least and the
-// most time for which it suspects a member stay the same.
+// slowDown makes a member of a large province wake less often. It gossips in rarer rounds, each to more members. It
+// probes in every second round. The shortest and the longest time of a suspicion stay the same.
 func slowDown(c *memberlist.Config) {
 	c.GossipInterval, c.GossipNodes, c.RetransmitMult = probeInterval, 30, 3
 	c.ProbeInterval, c.SuspicionMult = 2*probeInterval, c.SuspicionMult/2
