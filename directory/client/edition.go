@@ -100,8 +100,6 @@ func (e *Editions) Serve(ctx context.Context, from link.Caller, s *link.Stream) 
 // await waits for an edition that is newer, and says every now and then that it does.
 func (e *Editions) await(ctx context.Context, s *link.Stream, q EditionQuestion) ([]byte, error) {
 	end := time.After(time.Duration(min(q.Wait, MaxWait)) * time.Millisecond)
-	word := time.NewTicker(laterEvery)
-	defer word.Stop()
 	for {
 		changed := e.shelf.Changed()
 		b, err := e.shelf.Update(q.Held)
@@ -110,7 +108,7 @@ func (e *Editions) await(ctx context.Context, s *link.Stream, q EditionQuestion)
 		}
 		select {
 		case <-changed:
-		case <-word.C:
+		case <-time.After(untilWord(time.Now())):
 			if err := s.Send(EditionAnswer{Later: true}); err != nil {
 				return nil, err
 			}
@@ -121,6 +119,9 @@ func (e *Editions) await(ctx context.Context, s *link.Stream, q EditionQuestion)
 		}
 	}
 }
+
+// untilWord is the time to the next word. All who wait get theirs at the same moment, so a server wakes once for them.
+func untilWord(now time.Time) time.Duration { return now.Truncate(laterEvery).Add(laterEvery).Sub(now) }
 
 func (e *Editions) enter(name replication.Name) bool {
 	e.mu.Lock()

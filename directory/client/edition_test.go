@@ -132,6 +132,36 @@ func TestAnEditionComesOverASlowLine(t *testing.T) {
 	})
 }
 
+func TestAllWhoWaitGetTheirWordAtOnce(t *testing.T) {
+	synctest.Test(t, func(t *testing.T) {
+		node, server, _ := pairOf(t)
+		defer server.Close()
+		defer node.Close()
+		editions, heard := NewEditions(tray{nil, make(chan struct{})}, 1), make(chan time.Time)
+		server.Handle(EditionProtocol, link.Known, func(ctx context.Context, from link.Caller, s *link.Stream) {
+			editions.Serve(ctx, from, s)
+		})
+		for range asksEach {
+			s, err := node.Dial(t.Context(), "dir-1", EditionProtocol)
+			if err != nil || s.Send(EditionQuestion{Wait: MaxWait}) != nil {
+				t.Fatal("not asked: ", err)
+			}
+			defer s.Cancel()
+			go func() {
+				var a EditionAnswer
+				if err := s.Receive(&a, 100); err != nil || !a.Later {
+					t.Errorf("the first word is %+v: %v", a, err)
+				}
+				heard <- time.Now()
+			}()
+			time.Sleep(laterEvery / 3)
+		}
+		if first, second := <-heard, <-heard; second.Sub(first).Abs() > laterEvery/100 {
+			t.Errorf("the words came at %v and %v", first, second)
+		}
+	})
+}
+
 // slowly writes at the pace of a line of 256 kbit/s; still: it stops in the middle.
 func slowly(s *link.Stream, b []byte, still bool) {
 	for half := len(b) / 2; len(b) > 0; time.Sleep(time.Second) {
