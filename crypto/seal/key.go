@@ -46,11 +46,25 @@ type PublicKey struct {
 
 // ParsePublicKey reads the bytes that Bytes returns.
 func ParsePublicKey(b []byte) (*PublicKey, error) {
-	// The expanded key is not kept: it takes 8 KB for each office, and an exchange needs it once.
-	if _, err := xwing.UnmarshalBinaryPublicKey(b); err != nil {
-		return nil, fmt.Errorf("%w: %v", ErrKey, err)
+	if len(b) != xwing.PublicKeySize() {
+		return nil, fmt.Errorf("%w: want %d bytes, have %d", ErrKey, xwing.PublicKeySize(), len(b))
+	}
+	if !reduced(b) {
+		return nil, fmt.Errorf("%w: a coefficient is out of range", ErrKey)
 	}
 	return &PublicKey{id: digest.Of(b), bytes: slices.Clone(b)}, nil
+}
+
+// reduced is the modulus check of FIPS 203, section 7.2. circl makes it only while it expands the key to 8 KB.
+// A node reads the keys of all offices at its start, and seals to few of them.
+func reduced(key []byte) bool {
+	const coefficients, modulus = 768, 3329 // of 12 bits each, at the start of the key
+	for b := range slices.Chunk(key[:coefficients*3/2], 3) {
+		if pair := int(b[0]) | int(b[1])<<8 | int(b[2])<<16; pair&0xfff >= modulus || pair>>12 >= modulus {
+			return false
+		}
+	}
+	return true
 }
 
 // Bytes returns the encoding of the key.
