@@ -73,6 +73,9 @@ func sign(k *record.Key, label string, v any) (record.Record, error) {
 
 // cut makes the next segment of what was written since the last, false if there is nothing.
 func (s *Streamer) cut(ctx context.Context, st *state) (bool, error) {
+	if s.cfg.Store.Unchanged(st.Until) {
+		return false, nil
+	}
 	seg := guardian.Segment{
 		Version: 1, Office: s.cfg.Self, Stream: st.Head.Stream, Number: st.Head.Number + 1, Prev: st.Head.ID,
 		Made: s.cfg.Now().Unix(),

@@ -72,6 +72,13 @@ func (s *Store) Dump(ctx context.Context, w io.Writer, since uint64) (until uint
 	return until, rows, nil
 }
 
+// Unchanged tells that no update has returned since the [Store.Dump] that gave a version.
+func (s *Store) Unchanged(version uint64) bool {
+	now := s.snapshots.take()
+	defer now.release()
+	return version > 0 && now.txn.ReadTs() == version
+}
+
 // dumpRow writes a row. One that the disk has damaged is left out: an earlier dump may have it whole.
 func dumpRow(w *bufio.Writer, item *badger.Item) error {
 	v, err := item.ValueCopy(nil)
