@@ -48,6 +48,10 @@ func (rt *Rights) missingRole(r *dossier.Rule, k act.Kind, ws []directory.Work, 
 	vi, en := &strings.Builder{}, &strings.Builder{}
 	vi.WriteString("Việc này cần vai trò " + roleNames(roles, "vi") + rt.inField(ws[0].Field, "vi") + ".")
 	en.WriteString("This needs the role of " + roleNames(roles, "en") + rt.inField(ws[0].Field, "en") + ".")
+	if k == act.StepDone || k == act.StepUndone {
+		vi.WriteString(" Cán bộ Một cửa chỉ được giao tiếp nhận và trả kết quả thì không làm bước này.")
+		en.WriteString(" A desk officer who only receives and returns dossiers does not do this step.")
+	}
 	if len(who) > 0 {
 		vi.WriteString(" Người có vai trò này: " + strings.Join(who, ", ") + ".")
 		en.WriteString(" Who has it: " + strings.Join(who, ", ") + ".")

@@ -82,8 +82,11 @@ func TestRolesByFieldAndStep(t *testing.T) {
 	code, err := n.Acts.Accept(ctx, accepts, alias, "t3")
 	must(t, err)
 	chain := n.ChainOf(code)
-	if err := n.Acts.FinishStep(ctx, accepts, chain, "", "t4"); !officetest.Forbidden(err, dossier.RuleRole) {
+	err = n.Acts.FinishStep(ctx, accepts, chain, "", "t4")
+	if !officetest.Forbidden(err, dossier.RuleRole) {
 		t.Errorf("who accepts checks too: %v", err)
+	} else if rule, _ := errors.AsType[*dossier.Rule](err); !strings.Contains(rule.Message.EN, "who only receives") {
+		t.Errorf("a desk officer is not told why that role is not enough: %s", rule.Message.EN)
 	}
 	must(t, n.Acts.FinishStep(ctx, checks, chain, "đủ", "t5"))
 }
