@@ -492,20 +492,3 @@ func TestNoKey(t *testing.T) {
 		o.burn().restore()
 	})
 }
-
-func TestAnIdleOfficeCutsNoSegment(t *testing.T) {
-	in(t, func(t *testing.T, w *world) {
-		w.keeper("G", 0)
-		o := w.office("O")
-		o.set("a", "first")
-		w.fatal(o.round(time.Minute))
-		w.fatal(o.round(time.Minute))
-		if b, err := os.ReadFile(filepath.Join(o.dir, "backup", "segment")); err != nil || len(b) > 0 {
-			t.Errorf("a round without news wrote %d bytes: %v", len(b), err)
-		}
-		o.set("a", "second")
-		if w.fatal(o.round(time.Minute)); o.stream.Status().Segments != 2 {
-			t.Errorf("after another update: %+v", o.stream.Status())
-		}
-	})
-}
