@@ -10,8 +10,6 @@ import (
 	"os"
 	"sync/atomic"
 	"time"
-
-	"motcua/cmd/rest"
 )
 
 // deskGoals are the numbers of desks that accept at once, each with its goal against PostgreSQL's transaction.
@@ -95,7 +93,6 @@ func turn(ctx context.Context, desks, count int, call func(desk, n int) error) (
 // ourTurn returns the acceptances a second, and the milliseconds of processor time for each. Those include what the
 // node does about them afterwards.
 func (r *acceptRun) ourTurn(ctx context.Context, desks, count int) (rate, cost float64, err error) {
-	defer rest.SlackenTimers()() // as node serve does; PostgreSQL's clients are left as they are
 	codes, err := r.office.fileAll(ctx, count, mostDesks)
 	if err != nil {
 		return 0, 0, err

@@ -81,7 +81,6 @@ func nodeServeCommand() *command {
 			}
 			defer cfg.Phones.Close()
 		}
-		defer rest.SlackenTimers()()
 		n, err := openNode(std, cfg, *listen, *pages, *debug)
 		if err != nil {
 			return err
