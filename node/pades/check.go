@@ -109,6 +109,9 @@ func Check(file []byte, t Trust, now time.Time) ([]Signature, error) {
 			all[i].Integrity, all[i].Cover = s.since(f, file, later)
 		}
 	}
+	if err := f.RevisionsErr(); err != nil {
+		return nil, err
+	}
 	return all, nil
 }
 

@@ -31,7 +31,7 @@ func (s Signature) since(f *pdf.File, file []byte, later []Signature) (Integrity
 	if len(tail) == 0 {
 		return Intact, Uncovered
 	}
-	old, err := pdf.Open(file[:s.Length])
+	old, err := f.Revision(s.Length)
 	if err != nil || f.Start < s.Length || !endsProperly(tail) {
 		return Amended, Uncovered
 	}

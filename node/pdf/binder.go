@@ -52,6 +52,9 @@ func (b *Binder) AddPage(page Dict) {
 // CopyPage adds a page of a file, turned clockwise by a multiple of 90 degrees. Pictures that only other pages draw
 // stay behind: those may be another person's. So do actions.
 func (b *Binder) CopyPage(from *File, p Page, degrees int) error {
+	if from.Encrypted() {
+		return ErrEncrypted
+	}
 	if b.from != from {
 		b.from, b.copied = from, map[Ref]Ref{}
 	}

@@ -5,10 +5,14 @@
 //
 // A [Binder] copies pages into a file of their own, for scans.
 //
-// It neither draws nor decrypts, and of the filters it knows Flate alone.
+// It does not draw, and of the filters it knows Flate alone. [View] decrypts the streams of a file that opens without a
+// password. Nothing else reads an encrypted file, and nothing changes one.
 package pdf
 
-import "errors"
+import (
+	"errors"
+	"fmt"
+)
 
 // Why a file is not read.
 var (
@@ -16,6 +20,11 @@ var (
 	ErrEncrypted = errors.New("the PDF is encrypted")
 	ErrTooLarge  = errors.New("the PDF is too complex to read")
 	ErrFilter    = errors.New("the PDF stream has an unknown filter")
+
+	ErrLocked    = fmt.Errorf("%w, and opens only with a password or a certificate", ErrEncrypted)
+	ErrCutShort  = fmt.Errorf("%w: its end is missing", ErrMalformed)
+	ErrNoPages   = fmt.Errorf("%w: it has no pages, or nothing that leads to them", ErrMalformed)
+	ErrNoObjects = fmt.Errorf("%w: it has only the first line of one", ErrMalformed)
 )
 
 // Object is nil, a bool, int64, float64, or one of the types below.

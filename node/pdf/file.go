@@ -28,25 +28,28 @@ type File struct {
 	work    int
 	err     error
 
+	crypt *crypt // nil unless the file is encrypted
+	// meter is told of all work before it is counted, and stops it by an error. It is nil for none.
+	meter func(work int) error
+	// revisionWork is the work on all earlier revisions together.
+	revisionWork int
+
 	strict      bool // see Scanner
 	listedTwice int  // the offset of the last section that lists a number twice
 }
 
-// Is tells whether bytes begin like a PDF.
-func Is(b []byte) bool { return bytes.Contains(b[:min(len(b), 1024)], []byte("%PDF-")) }
+// Is tells whether the header of a PDF begins in the first 1,024 bytes.
+func Is(b []byte) bool { return bytes.Contains(b[:min(len(b), 1023+len("%PDF-"))], []byte("%PDF-")) }
 
 // Open reads where the objects are. The file keeps b.
-func Open(b []byte) (*File, error) {
-	if !Is(b) {
+func Open(b []byte) (*File, error) { return (&File{b: b}).open() }
+
+func (f *File) open() (*File, error) {
+	if !Is(f.b) {
 		return nil, ErrMalformed
 	}
-	f := &File{b: b}
 	for _, index := range []func() error{f.readSections, f.search} {
-		f.places, f.objects, f.packs = map[int]place{}, map[int]Object{}, map[int]*pack{}
-		f.Trailer, f.Start = nil, 0
-		err := index()
-		clear(f.objects) // some were asked for before their place was known
-		f.err = nil
+		err := f.locate(index)
 		switch {
 		case f.work > maxWork:
 			return nil, ErrTooLarge
@@ -59,10 +62,80 @@ func Open(b []byte) (*File, error) {
 	return nil, ErrMalformed
 }
 
+// locate finds the objects anew, in one way.
+func (f *File) locate(index func() error) error {
+	f.places, f.objects, f.packs = map[int]place{}, map[int]Object{}, map[int]*pack{}
+	f.Trailer, f.Start = nil, 0
+	err := index()
+	clear(f.objects) // some were asked for before their place was known
+	f.err = nil
+	return err
+}
+
+// View opens a file to show its pages, and lists them. Unlike [Open], it takes an encrypted file that opens without a
+// password, and fails with [ErrLocked] for any other. Meter is told of all work, in bytes; its error ends the reading
+// with [ErrTooLarge]. The file keeps b.
+func View(b []byte, meter func(work int) error) (*File, []Page, error) {
+	f := &File{b: b, meter: meter}
+	why := ErrMalformed
+	for _, index := range []func() error{f.readSections, f.search} {
+		pages, err := f.view(index)
+		switch {
+		case f.work > maxWork:
+			return nil, nil, ErrTooLarge
+		case err == nil:
+			return f, pages, nil
+		case err == ErrLocked:
+			why = err
+		}
+	}
+	return nil, nil, why
+}
+
+func (f *File) view(index func() error) ([]Page, error) {
+	f.crypt = nil
+	err := f.locate(index)
+	if err == nil && f.Trailer["Encrypt"] != nil {
+		f.crypt, err = f.unlock()
+	}
+	if err == nil && f.crypt != nil && f.Start == 0 { // the search could not look into object streams
+		err = f.locate(index)
+	}
+	if err != nil {
+		return nil, err
+	}
+	clear(f.objects) // none that was read without the key may stay
+	clear(f.packs)
+	return f.Pages()
+}
+
+// Encrypted tells whether the file is. Its pages cannot be copied.
+func (f *File) Encrypted() bool { return f.crypt != nil }
+
+// Revision opens the file as it was when it had so many bytes. All revisions together may cost as much as one file:
+// beyond that, [File.RevisionsErr] fails.
+func (f *File) Revision(length int) (*File, error) {
+	return (&File{b: f.b[:length], meter: func(work int) error {
+		f.revisionWork = min(f.revisionWork+work, maxWork+1)
+		return f.RevisionsErr()
+	}}).open()
+}
+
+// RevisionsErr is [ErrTooLarge] once the revisions have cost too much. What was read of them is then incomplete.
+func (f *File) RevisionsErr() error {
+	if f.revisionWork > maxWork {
+		return ErrTooLarge
+	}
+	return nil
+}
+
 // Err tells why an object that was asked for came out as nil though the file lists it.
 func (f *File) Err() error { return f.err }
 
 func (f *File) spend(n int) error {
+	if f.meter != nil && f.meter(n) != nil {
+		n = maxWork + 1
+	}
 	if f.work = min(f.work+n, maxWork+1); f.work > maxWork {
 		return ErrTooLarge
 	}
@@ -109,7 +182,10 @@ func (f *File) load(ref Ref, p place) (Object, error) {
 	if err == nil && found != ref {
 		err = ErrMalformed
 	}
-	return o, err
+	if err != nil {
+		return o, err
+	}
+	return f.decrypted(ref, o)
 }
 
 // objectAt reads "1 0 obj …".

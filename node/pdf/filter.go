@@ -2,6 +2,7 @@ package pdf
 
 import (
 	"bytes"
+	"cmp"
 	"compress/zlib"
 	"fmt"
 	"io"
@@ -36,14 +37,25 @@ func (f *File) inflate(b []byte) ([]byte, error) {
 	if err != nil {
 		return nil, ErrMalformed
 	}
-	b, err = io.ReadAll(io.LimitReader(r, maxStream+1))
+	b, err = io.ReadAll(io.LimitReader(spending{r, f}, maxStream+1))
 	switch {
-	case f.spend(len(b)) != nil || len(b) > maxStream:
+	case f.work > maxWork || len(b) > maxStream:
 		return nil, ErrTooLarge
 	case err != nil:
 		return nil, ErrMalformed
 	}
 	return b, nil
+}
+
+// spending counts what is read through it as work on a file.
+type spending struct {
+	r io.Reader
+	f *File
+}
+
+func (s spending) Read(p []byte) (int, error) {
+	n, err := s.r.Read(p)
+	return n, cmp.Or(s.f.spend(n), err)
 }
 
 // unpredict undoes the predictors of PNG, in place.

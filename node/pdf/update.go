@@ -20,6 +20,9 @@ type Update struct {
 
 // Update begins a revision. A file with damaged cross-references takes none.
 func (f *File) Update() (*Update, error) {
+	if f.Encrypted() {
+		return nil, ErrEncrypted
+	}
 	if _, ok := f.Trailer["Root"].(Ref); !ok || f.Start == 0 {
 		return nil, ErrMalformed
 	}
