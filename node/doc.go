@@ -22,6 +22,9 @@
 // [motcua/node/peer.File], and is reported to whoever checks the evidence as a [motcua/node/evidence.File]. Each but
 // the first is a format that others read.
 //
+// [motcua/node/blob.Judge] refuses a file that nobody can open. Work on the contents of files runs in one bounded pool
+// ([motcua/node/internal/heavy]).
+//
 // The root office also sends the applicant news by e-mail and SMS ([motcua/node/notice]). A notice is stored with its
 // event. It is sent when the line allows, if it is still true by then.
 //

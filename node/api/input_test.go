@@ -16,7 +16,9 @@ import (
 	"motcua/directory"
 	"motcua/directory/khanhhoa"
 	"motcua/node/form"
+	"motcua/node/internal/papertest"
 	ot "motcua/node/office/officetest"
+	"motcua/node/scan"
 )
 
 // withCatalogue is a province that also has the procedures of the demo.
@@ -140,4 +142,20 @@ func TestCursorsGiveEverythingOnce(t *testing.T) {
 		g.get("/procedures/"+p.Code).is(200, "name.vi", p.Name.VI, "form.type", "object")
 	}
 	g.get("/procedures/1.001776?version=9").is(404)
+}
+
+func TestAFileThatNobodyCanOpenIsRefusedWithItsReason(t *testing.T) {
+	g := newProgram(ot.NewProvince(t), ot.Commune)
+	reasons := map[error]string{
+		scan.ErrCutShort: "end is missing", scan.ErrUnreadable: "damaged", scan.ErrLocked: "password",
+		scan.ErrTooLarge: "too many pixels",
+	}
+	for _, p := range papertest.Papers() {
+		answer := g.post("/files", string(p.Bytes))
+		if p.Want == nil {
+			answer.is(201)
+		} else if said := answer.is(415, "code", "file_kind").Body.String(); !strings.Contains(said, reasons[p.Want]) {
+			t.Errorf("%s: %s", p.Name, said)
+		}
+	}
 }

@@ -15,6 +15,7 @@ import (
 	"motcua/node/apikey"
 	"motcua/node/blob"
 	"motcua/node/dossier"
+	"motcua/node/internal/heavy"
 	"motcua/node/ledger"
 	"motcua/node/people"
 	"motcua/node/store"
@@ -71,6 +72,7 @@ var sentinels = []struct {
 	{apikey.ErrRevoked, 401, "key_revoked", "ask the office's admin for another"},
 	{apikey.ErrExpired, 401, "key_expired", "ask the office's admin for another"},
 	{blob.ErrTooLarge, 413, "too_large", "a paper may have 20 MiB and a result 50 MiB"},
+	{heavy.ErrBusy, 503, "busy", "send the request again in a moment"},
 	{store.ErrHeadMoved, 409, "conflict", "read the dossier again"},
 	{disk.ErrFull, 507, "disk_full", "tell the office's admin, and send the request again later"},
 	{spool.ErrNoRoom, 507, "disk_full", "tell the office's admin, and send the request again later"},

@@ -16,6 +16,7 @@ import (
 	"motcua/crypto/digest"
 	"motcua/crypto/seal"
 	"motcua/node/dossier"
+	"motcua/node/internal/heavy"
 )
 
 // ChunkSize is the plain size of every chunk but the last, in bytes.
@@ -25,6 +26,9 @@ const sealedChunk = ChunkSize + seal.Overhead
 
 // Store seals files onto a shelf and opens them. It is safe for concurrent use.
 type Store struct {
+	// Heavy is the node's pool for work on the contents of files.
+	Heavy heavy.Pool
+
 	shelf Shelf
 
 	mu   sync.Mutex

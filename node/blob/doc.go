@@ -8,6 +8,7 @@
 //   - Raw and Open read a file through before they yield its first byte, so nobody gets a damaged one. A damaged file
 //     is set aside, and can be put again.
 //   - What Open yields has been authenticated, chunk by chunk.
+//   - [Store.PutPaper] takes no file that [Judge] refuses.
 //   - Nobody reads a file without its key, which this package does not keep.
 //
 // # What is not

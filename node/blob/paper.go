@@ -3,6 +3,7 @@ package blob
 import (
 	"archive/zip"
 	"bufio"
+	"cmp"
 	"context"
 	"errors"
 	"fmt"
@@ -10,6 +11,9 @@ import (
 	"strings"
 
 	"motcua/node/dossier"
+	"motcua/node/internal/heavy"
+	"motcua/node/internal/zipfile"
+	"motcua/node/scan"
 )
 
 // Why a paper is refused, where that is known. Each of them is also ErrKind.
@@ -19,83 +23,118 @@ var (
 	ErrPicture  = fmt.Errorf("%w: a WebP, AVIF, GIF, TIFF or BMP picture; export it as JPEG", ErrKind)
 	ErrWorkbook = fmt.Errorf("%w: a workbook or slides; export it as PDF", ErrKind)
 	ErrOldWord  = fmt.Errorf("%w: an Office file that is old, locked or has macros; export it as PDF", ErrKind)
-	ErrCutShort = fmt.Errorf("%w: a document whose end is missing; save it again", ErrKind)
+	ErrCutShort = fmt.Errorf("%w: a file whose end is missing; save it again", ErrKind)
+	ErrCorrupt  = fmt.Errorf("%w: a damaged file that cannot be opened; save or scan it again", ErrKind)
+	ErrLocked   = fmt.Errorf("%w: a PDF that opens only with a password; save a copy without one", ErrKind)
+	ErrPixels   = fmt.Errorf("%w: a picture with too many pixels or scans; save it in a smaller size", ErrKind)
 )
 
-// PutPaper is Put for files from the public. It refuses with ErrKind, and stores nothing of, a file that is not of one
-// of the kinds of Sniff.
+// PutPaper is Put for files from people and programs. It refuses with ErrKind, and keeps nothing of, a file that
+// [Judge] refuses. It waits for its turn in the pool, so a job of the pool must not call it.
 func (s *Store) PutPaper(ctx context.Context, r io.Reader, maxBytes int64) (dossier.Attachment, error) {
+	a, err := s.PutCopy(ctx, r, maxBytes)
+	if err != nil {
+		return a, err
+	}
+	open := func() (io.ReadCloser, error) { return s.Open(ctx, a.Blob, a.Key) }
+	err = s.Heavy.Read(ctx, a.Size, open, func(t *heavy.Turn, b []byte) error { return judge(t, b) })
+	if err != nil {
+		s.shelf.Remove(context.WithoutCancel(ctx), a.Blob) // if that fails, a sweep removes it
+		return dossier.Attachment{}, fmt.Errorf("attachment: %w", err)
+	}
+	return a, nil
+}
+
+// PutCopy is Put for a paper that an office has taken already, or has made. It looks only at the first bytes: it
+// refuses with ErrKind, and stores nothing of, a file that is not of one of the kinds of Sniff.
+func (s *Store) PutCopy(ctx context.Context, r io.Reader, maxBytes int64) (dossier.Attachment, error) {
 	br := bufio.NewReaderSize(r, sniffSize)
 	head, err := br.Peek(sniffSize)
 	if err != nil && err != io.EOF {
 		return dossier.Attachment{}, fmt.Errorf("read attachment: %w", err)
 	}
-	kind, ok := Sniff(head)
-	switch {
-	case kind == DOCX:
-		return s.Put(ctx, &wordReader{r: br}, maxBytes)
-	case ok:
-		return s.Put(ctx, br, maxBytes)
+	if _, ok := Sniff(head); !ok {
+		return dossier.Attachment{}, fmt.Errorf("attachment: %w", whyUnknown(head))
 	}
-	if err := WhyRefused(head); err != nil {
-		return dossier.Attachment{}, fmt.Errorf("attachment: %w", err)
-	}
-	return dossier.Attachment{}, fmt.Errorf("attachment: %w: give a PDF, JPEG, PNG, DOCX or ODT file", ErrKind)
+	return s.Put(ctx, br, maxBytes)
 }
 
-// tailSize is how much of the end of an archive is kept, in bytes: the names of some 3,000 entries.
-const tailSize = 256 << 10
-
-// wordReader passes an Office Open XML file on, and fails at its end unless it is a Word document. Documents,
-// workbooks and slides begin alike; the list of entries at the end of the archive tells them apart.
-type wordReader struct {
-	r    io.Reader
-	size int64 // read so far
-	tail []byte
+func whyUnknown(head []byte) error {
+	return cmp.Or(WhyRefused(head), fmt.Errorf("%w: give a PDF, JPEG, PNG, DOCX or ODT file", ErrKind))
 }
 
-func (w *wordReader) Read(p []byte) (int, error) {
-	n, err := w.r.Read(p)
-	w.size += int64(n)
-	if w.tail = append(w.tail, p[:n]...); len(w.tail) > 2*tailSize {
-		w.tail = append(w.tail[:0], w.tail[len(w.tail)-tailSize:]...)
+// Judge tells why a file is not taken as a paper: it is of another kind, nobody can open it, or it is a picture beyond
+// the bounds of package scan. The error is ErrKind, and one of the reasons above where that is known.
+func Judge(file []byte) error { return judge(nil, file) }
+
+func judge(m scan.Meter, file []byte) error {
+	budget := &scan.Budget{Pixels: scan.MaxPixels, Meter: m}
+	switch kind, ok := Sniff(file); {
+	case !ok:
+		return whyUnknown(file)
+	case kind == DOCX || kind == ODT:
+		return judgeDocument(budget, kind, file)
 	}
-	if err == io.EOF {
-		if err := w.check(); err != nil {
-			return n, err
-		}
+	switch err := budget.Judge(file); {
+	case err == nil:
+		return nil
+	case errors.Is(err, scan.ErrCutShort):
+		return ErrCutShort
+	case errors.Is(err, scan.ErrLocked):
+		return ErrLocked
+	case errors.Is(err, scan.ErrTooLarge):
+		return ErrPixels
 	}
-	return n, err
+	return ErrCorrupt
 }
 
-// ReadAt reads from the end of the file, as far as it is kept.
-func (w *wordReader) ReadAt(p []byte, at int64) (int, error) {
-	at -= w.size - int64(len(w.tail))
-	if at < 0 || at > int64(len(w.tail)) {
-		return 0, io.ErrUnexpectedEOF
-	}
-	if n := copy(p, w.tail[at:]); n < len(p) {
-		return n, io.EOF
-	}
-	return len(p), nil
-}
+// maxText bounds what is unpacked of a document's text to find damage, in bytes.
+const maxText = 32 << 20
 
-func (w *wordReader) check() error {
-	archive, err := zip.NewReader(w, w.size)
-	if err != nil && !errors.Is(err, zip.ErrInsecurePath) { // nothing is unpacked
+// judgeDocument reads the list of entries, which tells documents from workbooks and slides, and unpacks the text.
+func judgeDocument(budget *scan.Budget, kind string, file []byte) error {
+	archive, err := zipfile.Open(file)
+	if errors.Is(err, zipfile.ErrTooLarge) {
+		return fmt.Errorf("%w: %w", ErrCorrupt, err)
+	}
+	if err != nil {
 		return ErrCutShort
 	}
-	err = ErrKind
+	var text *zip.File
 	for _, f := range archive.File {
-		folder, name, _ := strings.Cut(strings.ToLower(strings.ReplaceAll(f.Name, `\`, "/")), "/")
+		path := strings.ToLower(strings.ReplaceAll(f.Name, `\`, "/"))
+		folder, name, _ := strings.Cut(path, "/")
 		switch {
 		case folder == "xl", folder == "ppt":
 			return ErrWorkbook
-		case folder == "word" && name == "vbaproject.bin":
+		case path == "word/vbaproject.bin":
 			return ErrOldWord
-		case folder == "word" && strings.HasSuffix(name, ".xml"):
-			err = nil
+		case kind == ODT && path == "content.xml", path == "word/document.xml":
+			text = f
+		case kind == DOCX && folder == "word" && strings.HasSuffix(name, ".xml"): // the text may have another name
+			text = cmp.Or(text, f)
 		}
 	}
-	return err
+	if text == nil {
+		return ErrKind
+	}
+	if err := budget.Spend(0, int64(min(text.UncompressedSize64, maxText))/4); err != nil {
+		return err
+	}
+	return unpacks(text)
+}
+
+func unpacks(f *zip.File) error {
+	r, err := f.Open()
+	if errors.Is(err, zip.ErrAlgorithm) { // a word processor may know it
+		return nil
+	}
+	if err == nil {
+		defer r.Close()
+		_, err = io.Copy(io.Discard, io.LimitReader(r, maxText))
+	}
+	if err != nil {
+		return ErrCorrupt
+	}
+	return nil
 }

@@ -4,9 +4,10 @@ import (
 	"archive/zip"
 	"bytes"
 	"errors"
-	"io"
 	"strings"
 	"testing"
+
+	"motcua/node/internal/papertest"
 )
 
 // archiveOf is a ZIP file whose entries have a size each.
@@ -28,7 +29,7 @@ func archiveOf(t testing.TB, size int, names ...string) string {
 
 func TestPapersAreToldByTheirBytes(t *testing.T) {
 	const types = "[Content_Types].xml"
-	word := archiveOf(t, tailSize, types, "word/document.xml", "word/embeddings/a.xlsx")
+	word := archiveOf(t, 4*ChunkSize, types, "word/document.xml", "word/embeddings/a.xlsx")
 	s, taken := New(folder(t, t.TempDir())), 0
 	for _, c := range []struct {
 		name, file, kind string
@@ -50,7 +51,7 @@ func TestPapersAreToldByTheirBytes(t *testing.T) {
 		{"document in another order", archiveOf(t, 1, "customXml/item1.xml", "word/document2.xml"), DOCX, nil},
 		{"half a document", word[:len(word)/2], "", ErrCutShort},
 		{"macros", archiveOf(t, 1, types, "word/document.xml", "word/vbaProject.bin"), "", ErrOldWord},
-		{"workbook", archiveOf(t, tailSize, types, "_rels/.rels", "xl/workbook.xml"), "", ErrWorkbook},
+		{"workbook", archiveOf(t, 4*ChunkSize, types, "_rels/.rels", "xl/workbook.xml"), "", ErrWorkbook},
 		{"workbook in another order", archiveOf(t, 1, "xl/workbook.xml", types), "", ErrWorkbook},
 		{"slides", archiveOf(t, 1, types, "ppt/presentation.xml"), "", ErrWorkbook},
 		{"other package", archiveOf(t, 1, types, "visio/document.xml"), "", ErrKind},
@@ -68,12 +69,30 @@ func TestPapersAreToldByTheirBytes(t *testing.T) {
 	}
 }
 
-func FuzzWordReader(f *testing.F) {
+func FuzzJudge(f *testing.F) {
 	f.Add([]byte(archiveOf(f, 1, "word/document.xml")))
 	f.Fuzz(func(t *testing.T, b []byte) {
-		got, err := io.ReadAll(&wordReader{r: bytes.NewReader(b)})
-		if !bytes.Equal(got, b) || err != nil && !errors.Is(err, ErrKind) {
-			t.Fatalf("%d of %d bytes, %v", len(got), len(b), err)
+		if err := Judge(b); err != nil && !errors.Is(err, ErrKind) {
+			t.Fatal(err)
 		}
 	})
+}
+
+func TestADamagedPaperIsRefusedAndAnAcceptedOneIsStillCopied(t *testing.T) {
+	word := archiveOf(t, 100, "word/document.xml")
+	text := archiveOf(t, 0, "mimetype"+ODT, "content.xml")
+	s := New(folder(t, t.TempDir()))
+	for file, want := range map[string]error{
+		word[:60] + "damage" + word[66:]:                   ErrCorrupt,
+		text[:len(text)-30]:                                ErrCutShort,
+		string(papertest.DOCX("", 0, 5000)):                ErrCorrupt,
+		archiveOf(t, 0, "word/"+strings.Repeat("a/", 300)): ErrCorrupt,
+		string(papertest.Encrypted("user-rc4-40.pdf")):     ErrLocked,
+	} {
+		_, err := s.PutPaper(t.Context(), strings.NewReader(file), 1<<20)
+		_, copied := s.PutCopy(t.Context(), strings.NewReader(file), 1<<20)
+		if !errors.Is(err, want) || copied != nil {
+			t.Errorf("%.50q: %v, want %v; copied: %v", file, err, want, copied)
+		}
+	}
 }

@@ -40,6 +40,13 @@ func ReadReform(
 	if err != nil {
 		return nil, err
 	}
+	return ReformOf(ctx, tool, plans, today)
+}
+
+// ReformOf is [ReadReform] for the plans of a workbook that has been read.
+func ReformOf(
+	ctx context.Context, tool steward.Tool, plans []reform.Plan, today directory.Date,
+) (*command.Reform, error) {
 	standing, err := StandingPlans(ctx, tool)
 	last := plans[len(plans)-1].On
 	if last <= today && slices.ContainsFunc(standing, func(p reform.Plan) bool { return p.On == last }) {

@@ -186,7 +186,7 @@ func (rs *Returns) move(ctx context.Context, tree ledger.Tree, was, next placed)
 func (rs *Returns) sheets(ctx context.Context, tree ledger.Tree) (out []dossier.Attachment, err error) {
 	printed, err := rs.Press.ForReturn(ctx, tree)
 	for _, f := range printed {
-		a, err := rs.Blobs.PutPaper(ctx, bytes.NewReader(f.Bytes), dossier.MaxFile)
+		a, err := rs.Blobs.PutCopy(ctx, bytes.NewReader(f.Bytes), dossier.MaxFile)
 		if err != nil {
 			return nil, err
 		}

@@ -13,6 +13,8 @@ import (
 	"strings"
 
 	"github.com/beevik/etree"
+
+	"motcua/node/internal/zipfile"
 )
 
 // MaxXML bounds all XML that is read of one file, in bytes. A page of text has some 30 KB.
@@ -52,7 +54,10 @@ type File struct {
 
 // Open reads a document. Its errors are of type [Fault].
 func Open(b []byte) (*File, error) {
-	archive, err := zip.NewReader(bytes.NewReader(b), int64(len(b)))
+	archive, err := zipfile.Open(b)
+	if errors.Is(err, zipfile.ErrTooLarge) {
+		return nil, ErrTooLarge
+	}
 	if err != nil {
 		return nil, ErrMalformed
 	}

@@ -2,6 +2,7 @@ package docx
 
 import (
 	"bytes"
+	"errors"
 	"image"
 	"image/color"
 	_ "image/gif" // emblems from the web
@@ -13,6 +14,7 @@ import (
 	"golang.org/x/image/draw"
 
 	"motcua/node/printout"
+	"motcua/node/scan"
 )
 
 // The bounds of all pictures of one document together.
@@ -82,7 +84,8 @@ func (ps *pictures) decode(part string) (_ image.Image, format string, _ error) 
 		return nil, "", ErrPicture
 	}
 	ps.bytes, ps.pixels = ps.bytes+int64(len(b)), ps.pixels+int64(size.Width)*int64(size.Height)
-	if ps.bytes > maxPictureBytes || ps.pixels > maxPixels {
+	_, err = scan.Open(b) // it bounds the scans of a JPEG
+	if ps.bytes > maxPictureBytes || ps.pixels > maxPixels || errors.Is(err, scan.ErrTooLarge) {
 		return nil, "", ErrTooLarge
 	}
 	src, _, err := image.Decode(bytes.NewReader(b))

@@ -5,6 +5,7 @@ import (
 	"bytes"
 	"cmp"
 	"context"
+	"crypto/sha256"
 	"errors"
 	"fmt"
 	"io"
@@ -14,6 +15,7 @@ import (
 	"motcua/directory"
 	"motcua/node/blob"
 	"motcua/node/dossier"
+	"motcua/node/internal/heavy"
 	"motcua/node/ledger"
 	"motcua/node/premises"
 	"motcua/node/view"
@@ -84,14 +86,40 @@ func (cr *Carrier) Read(ctx context.Context, r io.Reader) (ledger.Draft, error) 
 		if h, err := archive.Next(); err != nil || h.Typeflag != tar.TypeReg || sparse(h) {
 			return ledger.Draft{}, ErrUnreadable
 		}
-		if d.Papers[i], err = seal(ctx, cr.Premises, archive, f); errors.Is(err, blob.ErrFull) {
+		if d.Papers[i], err = cr.take(ctx, archive, f); err != nil {
 			return ledger.Draft{}, err
-		} else if err != nil || d.Papers[i].Plain != f.Plain {
-			return ledger.Draft{}, ErrUnreadable
 		}
 	}
 	d.From = nil
 	return d, err
+}
+
+// BadPaper tells that the file of a draft is whole, and has a paper that is refused. It is also [ErrUnreadable].
+type BadPaper struct {
+	Name string
+	Why  error // of [blob.Judge]
+}
+
+func (e *BadPaper) Error() string { return "a paper of the draft: " + e.Why.Error() }
+
+// Unwrap returns ErrUnreadable.
+func (e *BadPaper) Unwrap() error { return ErrUnreadable }
+
+// take judges and seals a paper of a draft's file. Anybody can write such a file.
+func (cr *Carrier) take(ctx context.Context, r io.Reader, like dossier.Attachment) (dossier.Attachment, error) {
+	sum := sha256.New()
+	f, err := cr.Blobs.PutPaper(ctx, io.TeeReader(r, sum), ledger.MaxPaper)
+	whole := digest.Digest(sum.Sum(nil)) == like.Plain
+	switch {
+	case errors.Is(err, blob.ErrFull), errors.Is(err, heavy.ErrBusy):
+		return f, err
+	case whole && errors.Is(err, blob.ErrKind):
+		return f, &BadPaper{premises.FileName(like.Name, like.MediaType), err}
+	case !whole || err != nil:
+		return f, ErrUnreadable
+	}
+	f.Name, f.Requirement = premises.FileName(like.Name, f.MediaType), like.Requirement
+	return f, nil
 }
 
 // sparse tells an entry that may unpack to more than was sent. Ours say nothing in PAX records but their names.

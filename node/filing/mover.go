@@ -135,10 +135,10 @@ func (m *Mover) copyOf(ctx context.Context, at ledger.DraftPlace) (ledger.Draft,
 	return d, nil
 }
 
-// seal stores a paper under the name and for the requirement of another.
+// seal stores a paper that an office has taken or made, under the name and for the requirement of another.
 func seal(ctx context.Context, here *premises.Premises, r io.Reader,
 	like dossier.Attachment) (dossier.Attachment, error) {
-	f, err := here.Blobs.PutPaper(ctx, r, ledger.MaxPaper)
+	f, err := here.Blobs.PutCopy(ctx, r, ledger.MaxPaper)
 	f.Name, f.Requirement = premises.FileName(like.Name, f.MediaType), like.Requirement
 	return f, err
 }

@@ -11,8 +11,8 @@ import (
 	"motcua/directory"
 	"motcua/node/blob"
 	"motcua/node/dossier"
+	"motcua/node/internal/heavy"
 	"motcua/node/ledger"
-	"motcua/node/pdf"
 	"motcua/node/premises"
 	"motcua/node/scan"
 )
@@ -22,8 +22,6 @@ type Uploads struct {
 	*premises.Premises
 	Drafts Drafts
 	Attach func(ctx context.Context, c premises.Citizen, id, requirement string, u blob.Upload) error
-
-	joining sync.Mutex // one paper at a time is in memory
 }
 
 // Transfer is a file that comes in pieces. They are kept with the draft, for one file at a time.
@@ -76,7 +74,7 @@ func (u *Uploads) Put(ctx context.Context, c premises.Citizen, tr Transfer, at i
 	return have, err
 }
 
-// Finish makes a paper of the pieces. They are dropped even if it is refused.
+// Finish makes a paper of the pieces. They are dropped even if it is refused, but stay if the node is busy.
 func (u *Uploads) Finish(ctx context.Context, c premises.Citizen, tr Transfer) error {
 	ctx = context.WithoutCancel(ctx) // all is here: a line that is cut at this moment costs nothing
 	d, err := u.Drafts.Load(c, tr.Draft)
@@ -90,6 +88,9 @@ func (u *Uploads) Finish(ctx context.Context, c premises.Citizen, tr Transfer) e
 	err = u.Attach(ctx, c, tr.Draft, tr.Slot, blob.Upload{Name: tr.Name, Body: r})
 	r.Close()
 	writing.Wait()
+	if errors.Is(err, heavy.ErrBusy) {
+		return err
+	}
 	return errors.Join(err, u.Drafts.Edit(ctx, c, tr.Draft, func(d *ledger.Draft) error { d.Pieces = nil; return nil }))
 }
 
@@ -107,9 +108,6 @@ func (u *Uploads) write(ctx context.Context, w io.Writer, files ...dossier.Attac
 	return nil
 }
 
-// smallerSide is the long side of pictures that are too large together, in pixels: A4 at 200 dpi.
-const smallerSide = 2340
-
 // Join makes one PDF of the pictures of a paper, if it has several, in the order in which they came. After an error
 // they are as they were.
 func (u *Uploads) Join(ctx context.Context, c premises.Citizen, id, slot, name string) error {
@@ -121,16 +119,15 @@ func (u *Uploads) Join(ctx context.Context, c premises.Citizen, id, slot, name s
 	if err != nil || len(pictures) < 2 {
 		return err
 	}
-	u.joining.Lock()
-	defer u.joining.Unlock()
-	b, err := u.bind(ctx, pictures, false)
-	if errors.Is(err, blob.ErrTooLarge) {
-		b, err = u.bind(ctx, pictures, true)
-	}
-	if err != nil {
+	var joined dossier.Attachment
+	err = u.Blobs.Heavy.Do(ctx, func(t *heavy.Turn) error {
+		j := joiner{u.Blobs, t, &scan.Budget{Pixels: joinPixels, Meter: t}}
+		b, err := j.join(ctx, pictures)
+		if err == nil {
+			joined, err = seal(ctx, u.Premises, bytes.NewReader(b), dossier.Attachment{Name: name, Requirement: slot})
+		}
 		return err
-	}
-	joined, err := seal(ctx, u.Premises, bytes.NewReader(b), dossier.Attachment{Name: name, Requirement: slot})
+	})
 	if err != nil {
 		return err
 	}
@@ -140,36 +137,4 @@ func (u *Uploads) Join(ctx context.Context, c premises.Citizen, id, slot, name s
 		}
 		return nil
 	})
-}
-
-func (u *Uploads) bind(ctx context.Context, pictures []dossier.Attachment, smaller bool) ([]byte, error) {
-	out := pdf.NewBinder()
-	for _, f := range pictures {
-		var b bytes.Buffer
-		if err := u.write(ctx, &b, f); err != nil {
-			return nil, err
-		}
-		page, err := scan.Open(b.Bytes())
-		if err == nil && smaller {
-			page, err = reduced(page)
-		}
-		if err == nil {
-			err = page.Bind(out, 0, 0)
-		}
-		if err != nil {
-			return nil, err
-		}
-		if out.Size() > ledger.MaxPaper-64<<10 { // the rest is for the list of its pages
-			return nil, blob.ErrTooLarge
-		}
-	}
-	return out.Bytes(), nil
-}
-
-func reduced(page *scan.Document) (*scan.Document, error) {
-	b, err := page.Draw(0, 0, smallerSide)
-	if err != nil {
-		return nil, err
-	}
-	return scan.Open(b)
 }

@@ -1,6 +1,7 @@
 package movein
 
 import (
+	"errors"
 	"io"
 	"io/fs"
 	"path"
@@ -32,11 +33,24 @@ func (r *Report) CheckScans(d *Dossier, folder fs.FS) {
 			spot{r, p.Place}.fail("file", "movein.no_file", p.File)
 			continue
 		}
-		first, _ := io.ReadAll(io.LimitReader(f, 4096))
-		info, err := f.Stat()
-		if _, known := blob.Sniff(first); err != nil || !known || info.Size() > MaxScan {
+		b, err := io.ReadAll(io.LimitReader(f, MaxScan+1))
+		if err != nil || len(b) > MaxScan {
 			spot{r, p.Place}.fail("file", "movein.bad_file", p.File)
+		} else if err := blob.Judge(b); err != nil {
+			spot{r, p.Place}.fail("file", scanFault(err), p.File)
 		}
 		f.Close()
 	}
+}
+
+func scanFault(err error) (key string) {
+	switch {
+	case errors.Is(err, blob.ErrLocked):
+		return "movein.locked_file"
+	case errors.Is(err, blob.ErrCutShort), errors.Is(err, blob.ErrCorrupt):
+		return "movein.damaged_file"
+	case errors.Is(err, blob.ErrPixels):
+		return "movein.large_picture"
+	}
+	return "movein.bad_file"
 }

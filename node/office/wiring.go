@@ -52,7 +52,6 @@ func assemble(c Config) *Office {
 	o.Accounts.Prepare()
 	o.Till.Prepare()
 	o.Notifier.Prepare()
-	o.Prover.Prepare()
 	o.Feed.Prepare()
 	o.Webhooks.Prepare()
 	o.Regainer.Prepare()
@@ -119,7 +118,7 @@ func (o *Office) wireViews(c Config) {
 
 // wirePapers makes the room that digitises papers and shows them.
 func (o *Office) wirePapers(c Config) {
-	o.Viewer = papers.Viewer{Desk: &o.Desk, Mender: &o.Mender}
+	o.Viewer = papers.Viewer{Desk: &o.Desk, Mender: &o.Mender, Heavy: &o.Blobs.Heavy}
 	o.Viewer.Prepare()
 	o.Trays = papers.Trays{
 		Premises: o.Premises, Ledger: &o.Ledger, Holdings: &o.Holdings, Acts: &o.Acts, Rights: &o.Rights,

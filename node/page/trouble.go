@@ -78,5 +78,8 @@ func OtherField(l text.Lang, field string) Trouble { return worded(l, "field", f
 // LostFile is the page for a paper or result that is damaged or missing where it is kept (status 503).
 func LostFile(l text.Lang) Trouble { return worded(l, "lost") }
 
+// Busy is the page for a file that got no turn to be read (status 503).
+func Busy(l text.Lang) Trouble { return worded(l, "busy") }
+
 // NoRole is the page for a member of staff who has no role at the office (status 403).
 func NoRole(l text.Lang, office string) Trouble { return worded(l, "no_role", office) }

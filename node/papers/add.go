@@ -7,11 +7,13 @@ import (
 	"errors"
 	"fmt"
 	"io"
+	"os"
 	"slices"
 
 	"motcua/crypto/digest"
 	"motcua/node/blob"
 	"motcua/node/dossier"
+	"motcua/node/internal/heavy"
 	"motcua/node/scan"
 )
 
@@ -53,13 +55,12 @@ func (t *Tray) AddFound(ctx context.Context, id digest.Digest) ([]Page, error) {
 
 // DrawFound returns a thumbnail of the first page of a file of the scanner's folder, nil where there is none.
 func (t *Tray) DrawFound(ctx context.Context, id digest.Digest) []byte {
-	d, _ := t.room.decoder.draw(ctx, id, Drawing{Side: Thumbnail}, func() ([]byte, error) {
-		f, err := t.room.Folder.find(id)
-		if err != nil {
-			return nil, err
-		}
-		return t.room.Folder.read(f)
-	})
+	f, err := t.room.Folder.find(id)
+	if err != nil {
+		return nil
+	}
+	open := func() (io.ReadCloser, error) { return os.OpenInRoot(t.room.Folder.Path, f.Name) }
+	d, _ := t.room.decoder.draw(ctx, id, Drawing{Side: Thumbnail}, input{f.Size, open})
 	return d.jpeg
 }
 
@@ -68,7 +69,15 @@ func (t *Tray) add(ctx context.Context, r io.Reader, s *source) (pages []Page, e
 		return nil, err
 	}
 	s.sent = s.sealed.Plain
-	err = t.room.decoder.inTurn(ctx, func() (err error) { pages, err = t.room.check(ctx, s); return err })
+	if s.way == dossier.FromPhone && s.sealed.MediaType == blob.JPEG {
+		if err := t.room.repack(ctx, s); err != nil {
+			return nil, err
+		}
+	}
+	err = t.room.decoder.with(ctx, s.sealed, func(turn *heavy.Turn, b []byte) (err error) {
+		pages, err = t.room.check(turn, s, b)
+		return err
+	})
 	if err != nil {
 		return nil, err
 	}
@@ -90,16 +99,9 @@ func (t *Tray) add(ctx context.Context, r io.Reader, s *source) (pages []Page, e
 	return pages, nil
 }
 
-// check counts and judges the pages of a file. It is called in turn.
-func (ts *Trays) check(ctx context.Context, s *source) (pages []Page, err error) {
-	b, err := ts.decoder.read(ctx, s.sealed)
-	if err == nil && s.way == dossier.FromPhone && s.sealed.MediaType == blob.JPEG {
-		b, err = ts.repack(ctx, s, b)
-	}
-	if err != nil {
-		return nil, err
-	}
-	doc, err := scan.Open(b)
+// check counts and judges the pages of a file.
+func (ts *Trays) check(t *heavy.Turn, s *source, b []byte) (pages []Page, err error) {
+	doc, err := budgetOf(t).Open(b)
 	switch {
 	case errors.Is(err, scan.ErrKind):
 		return nil, errors.Join(err, blob.WhyRefused(b))
@@ -109,26 +111,34 @@ func (ts *Trays) check(ctx context.Context, s *source) (pages []Page, err error)
 		return nil, ErrFull
 	}
 	s.pages, s.signed = doc.Pages(), doc.IsPDF() && bytes.Contains(b, []byte("/ByteRange"))
+	s.onlyWhole = doc.OnlyWhole()
 	for i := range s.pages {
 		flaw, thumbnail, err := doc.Check(i, Thumbnail)
-		if err = cmp.Or(err, ctx.Err()); err != nil {
+		if err = cmp.Or(err, t.Pause()); err != nil {
 			return nil, err
 		}
 		ts.decoder.remember(drawn{s.sealed.Blob, Drawing{Page: i, Side: Thumbnail}, thumbnail, s.pages})
-		pages = append(pages, Page{ID: fmt.Sprintf("%x-%d", s.sealed.Blob[:6], i), Flaw: flaw, from: s, index: i})
+		id := fmt.Sprintf("%x-%d", s.sealed.Blob[:6], i)
+		_, work := doc.Work(i)
+		pages = append(pages, Page{ID: id, Flaw: flaw, from: s, index: i, work: work})
 	}
 	return pages, nil
 }
 
-func (ts *Trays) repack(ctx context.Context, s *source, photo []byte) ([]byte, error) {
-	doc, err := scan.Open(photo)
-	if err != nil {
-		return nil, err
-	}
-	smaller, err := doc.Draw(0, 0, photoSide)
-	if err != nil || len(smaller) >= len(photo) {
-		return photo, err
-	}
-	s.sealed, err = ts.Blobs.Put(ctx, bytes.NewReader(smaller), MaxFile)
-	return smaller, err
+// repack puts a smaller file in the place of a phone's photo, if it can make one.
+func (ts *Trays) repack(ctx context.Context, s *source) error {
+	return ts.decoder.with(ctx, s.sealed, func(t *heavy.Turn, photo []byte) error {
+		doc, err := budgetOf(t).Open(photo)
+		if err = cmp.Or(err, t.Large()); err != nil { // the copy takes more memory than the photo
+			return err
+		}
+		smaller, err := doc.Draw(0, 0, photoSide)
+		if errors.Is(err, scan.ErrNotPicture) {
+			return nil
+		}
+		if err == nil && len(smaller) < len(photo) {
+			s.sealed, err = ts.Blobs.Put(ctx, bytes.NewReader(smaller), MaxFile)
+		}
+		return err
+	})
 }

@@ -8,6 +8,7 @@ import (
 
 	"motcua/crypto/digest"
 	"motcua/node/dossier"
+	"motcua/node/internal/heavy"
 	"motcua/node/scan"
 )
 
@@ -27,10 +28,10 @@ type Drawing struct {
 	Side  int // Thumbnail or Screen
 }
 
-// decoder lets one file be in memory at a time, and remembers what was drawn last: no browser may keep that.
+// decoder reads files in the pool of heavy work, and remembers what was drawn last: no browser may keep that.
 type decoder struct {
 	open func(context.Context, dossier.Attachment) (io.ReadCloser, error)
-	turn chan struct{}
+	pool *heavy.Pool
 
 	mu     sync.Mutex
 	recent []drawn // oldest first
@@ -49,67 +50,47 @@ const (
 	recentCount = 512
 )
 
-func newDecoder(open func(context.Context, dossier.Attachment) (io.ReadCloser, error)) *decoder {
-	return &decoder{open: open, turn: make(chan struct{}, 1)}
+// input is a file that can be opened again and again.
+type input struct {
+	size int64
+	open func() (io.ReadCloser, error)
 }
 
-// inTurn waits until no other file is decoded, and calls do.
-func (d *decoder) inTurn(ctx context.Context, do func() error) error {
-	select {
-	case d.turn <- struct{}{}:
-		defer func() { <-d.turn }()
-		return do()
-	case <-ctx.Done():
-		return ctx.Err()
-	}
+func (d *decoder) sealed(ctx context.Context, a dossier.Attachment) input {
+	size := min(a.Size, MaxFile) // a larger one is cut short, and so not decoded
+	return input{size, func() (io.ReadCloser, error) { return d.open(ctx, a) }}
 }
 
-// read is called in turn.
-func (d *decoder) read(ctx context.Context, a dossier.Attachment) ([]byte, error) {
-	r, err := d.open(ctx, a)
-	if err != nil {
-		return nil, err
-	}
-	defer r.Close()
-	b := make([]byte, min(a.Size, MaxFile)) // a larger one is cut short, and so not decoded
-	_, err = io.ReadFull(r, b)
-	return b, err
+// with runs a job on the bytes of a file: see [heavy.Pool.Read].
+func (d *decoder) with(ctx context.Context, a dossier.Attachment, work func(*heavy.Turn, []byte) error) error {
+	in := d.sealed(ctx, a)
+	return d.pool.Read(ctx, in.size, in.open, work)
 }
 
-// document is called in turn.
-func (d *decoder) document(ctx context.Context, a dossier.Attachment) (*scan.Document, error) {
-	b, err := d.read(ctx, a)
-	if err != nil {
-		return nil, err
-	}
-	return scan.Open(b)
-}
+// budgetOf is the budget of a job on one file, or for one PDF.
+func budgetOf(t *heavy.Turn) *scan.Budget { return &scan.Budget{Pixels: scan.MaxPixels, Meter: t} }
 
 func (d *decoder) drawSealed(ctx context.Context, a dossier.Attachment, how Drawing) (drawn, error) {
-	return d.draw(ctx, a.Blob, how, func() ([]byte, error) { return d.read(ctx, a) })
+	return d.draw(ctx, a.Blob, how, d.sealed(ctx, a))
 }
 
-// draw fails only where the file cannot be had.
-func (d *decoder) draw(
-	ctx context.Context, id digest.Digest, how Drawing, read func() ([]byte, error),
-) (drawn, error) {
+// draw fails only where the file, or a turn in the pool, cannot be had.
+func (d *decoder) draw(ctx context.Context, id digest.Digest, how Drawing, in input) (drawn, error) {
 	out, ok := d.recall(id, how)
 	if ok {
 		return out, nil
 	}
-	err := d.inTurn(ctx, func() error {
-		b, err := read()
-		if err != nil {
-			return err
-		}
-		if doc, err := scan.Open(b); err == nil {
+	err := d.pool.Read(ctx, in.size, in.open, func(t *heavy.Turn, b []byte) error {
+		if doc, err := budgetOf(t).Open(b); err == nil {
 			if out.pages = doc.Pages(); how.Page >= 0 && how.Page < out.pages {
 				out.jpeg, _ = doc.Draw(how.Page, how.Turns, how.Side)
 			}
 		}
-		d.remember(out)
 		return nil
 	})
+	if err == nil {
+		d.remember(out)
+	}
 	return out, err
 }
 

@@ -10,7 +10,7 @@
 //   - A page is sealed before it touches the node's disk. A file leaves the scanner's folder only after the dossier
 //     has all its pages but the blank ones.
 //   - A phone's link adds pages to one tray, for [LinkLife]. It reads nothing of the dossier and saves nothing to it.
-//   - Trays and viewer each decode one file at a time, within the bounds of package scan.
+//   - Trays and viewer decode in the node's pool of heavy work, within the bounds of package scan.
 //
 // # What is not
 //

@@ -17,6 +17,7 @@ import (
 	"motcua/crypto/digest"
 	"motcua/directory"
 	"motcua/node/dossier"
+	"motcua/node/internal/papertest"
 	"motcua/node/office/officetest"
 	"motcua/node/papers"
 	"motcua/node/scan"
@@ -288,5 +289,17 @@ func TestAPageThatWasRemovedComesBackWithItsFile(t *testing.T) {
 		if got := of(c.Show(t.Context())).Pages; !slices.Equal(got, pages[1:]) {
 			t.Errorf("the tray has %v, want %v", got, pages[1:])
 		}
+	}
+}
+
+func TestAProtectedPDFIsSavedWholeAndNeverTakenApart(t *testing.T) {
+	c, file := underWay(t), papertest.Encrypted("owner-aes-256-r6.pdf")
+	pages := c.add(file)
+	fails(t, c.save(pages[0]), scan.ErrOnlyWhole)
+	p := papers.Paper{Particulars: dossier.Particulars{Title: "Trích lục", Owner: "A"}, KeepFlawed: true}
+	p.Pages = []string{pages[0].ID, pages[1].ID}
+	must(t, c.Save(t.Context(), c.officer, p, "whole"))
+	if f, kept := c.last(xa, c.chain); !bytes.Equal(kept, file) || f.Scan.Pages != 2 {
+		t.Errorf("%d of %d bytes are kept, as %d pages", len(kept), len(file), f.Scan.Pages)
 	}
 }

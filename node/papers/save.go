@@ -2,6 +2,7 @@ package papers
 
 import (
 	"bytes"
+	"cmp"
 	"context"
 	"slices"
 	"strings"
@@ -10,6 +11,7 @@ import (
 	"motcua/node/act"
 	"motcua/node/blob"
 	"motcua/node/dossier"
+	"motcua/node/internal/heavy"
 	"motcua/node/ledger"
 	"motcua/node/pdf"
 	"motcua/node/premises"
@@ -67,6 +69,9 @@ func (t *Tray) scanned(ctx context.Context, pages []Page, p Paper) (in dossier.S
 		if s.signed && !whole {
 			return in, ErrSigned
 		}
+		if s.onlyWhole && !whole {
+			return in, scan.ErrOnlyWhole
+		}
 		if s.way == dossier.FromScanner && t.room.Folder.changed(s.found) {
 			t.pages = slices.DeleteFunc(t.pages, func(x Page) bool { return x.from == s })
 			return in, ErrChanged
@@ -101,35 +106,64 @@ func isWholePDF(pages []Page) bool {
 	return s.sealed.MediaType == blob.PDF && len(pages) == s.pages
 }
 
-func (ts *Trays) bind(ctx context.Context, pages []Page) ([]byte, error) {
-	b := pdf.NewBinder()
-	err := ts.decoder.inTurn(ctx, func() (err error) {
+// bind makes one PDF of pages. It refuses too many pixels before it decodes any.
+func (ts *Trays) bind(ctx context.Context, pages []Page) (out []byte, err error) {
+	var work int64
+	for _, p := range pages {
+		work += p.work
+	}
+	if work > scan.MaxPixels {
+		return nil, scan.ErrTooLarge
+	}
+	err = ts.Blobs.Heavy.Do(ctx, func(t *heavy.Turn) (err error) {
 		var doc *scan.Document
+		b, budget := pdf.NewBinder(), budgetOf(t)
 		for i, p := range pages {
 			if i == 0 || p.from != pages[i-1].from {
-				if doc, err = ts.decoder.document(ctx, p.from.sealed); err != nil {
+				if doc, err = ts.document(ctx, t, budget, p.from.sealed); err != nil {
 					return err
 				}
 			}
-			if err = doc.Bind(b, p.index, p.Turns); b.Size() > MaxFile {
-				return blob.ErrTooLarge
-			}
-			if err != nil {
+			if err = cmp.Or(doc.Bind(b, p.index, p.Turns), t.Pause()); err != nil {
 				return err
 			}
+			if b.Size() > MaxFile {
+				return blob.ErrTooLarge
+			}
 		}
+		out = b.Bytes()
 		return nil
 	})
-	return b.Bytes(), err
+	return out, err
 }
 
-// PDF returns one page as a PDF, for a browser to show what [Tray.Draw] cannot.
-func (t *Tray) PDF(ctx context.Context, id string) ([]byte, error) {
+func (ts *Trays) document(
+	ctx context.Context, t *heavy.Turn, budget *scan.Budget, a dossier.Attachment,
+) (*scan.Document, error) {
+	r, err := ts.open(ctx, a)
+	if err != nil {
+		return nil, err
+	}
+	defer r.Close()
+	b, err := t.Read(r, a.Size)
+	if err != nil {
+		return nil, err
+	}
+	return budget.Open(b)
+}
+
+// PDF returns one page as a PDF, for a browser to show what [Tray.Draw] cannot. Of a file that is only kept
+// whole, it returns all pages.
+func (t *Tray) PDF(ctx context.Context, id string) (out []byte, err error) {
 	t.mu.Lock()
 	defer t.mu.Unlock()
 	pages, err := t.chosen([]string{id})
 	if err != nil {
 		return nil, err
+	}
+	if s := pages[0].from; s.onlyWhole {
+		err = t.room.decoder.with(ctx, s.sealed, func(_ *heavy.Turn, b []byte) error { out = b; return nil })
+		return out, err
 	}
 	return t.room.bind(ctx, pages)
 }

@@ -33,17 +33,19 @@ type Page struct {
 
 	from  *source
 	index int
+	work  int64 // of binding it, in pixels
 }
 
 // source is a file that has brought pages.
 type source struct {
-	sealed dossier.Attachment
-	sent   digest.Digest // of the bytes as they came
-	way    dossier.Source
-	found  Found // in the scanner's folder
-	link   *Link // of the phone
-	pages  int
-	signed bool // a PDF with a digital signature
+	sealed    dossier.Attachment
+	sent      digest.Digest // of the bytes as they came
+	way       dossier.Source
+	found     Found // in the scanner's folder
+	link      *Link // of the phone
+	pages     int
+	signed    bool // a PDF with a digital signature
+	onlyWhole bool // see scan.ErrOnlyWhole
 
 	saved   int    // pages that the dossier has
 	removed []Page // from the tray, unsaved

@@ -32,7 +32,7 @@ type Trays struct {
 		RequireSight(op string, a directory.Account, procedure string, version uint32) error
 	}
 
-	decoder *decoder // its own: checking a thick file must not hold up who looks at papers
+	decoder *decoder
 
 	mu    sync.Mutex
 	trays map[trayKey]*Tray
@@ -50,9 +50,11 @@ const trayLife = time.Hour
 // Prepare is called once the fields are set.
 func (ts *Trays) Prepare() {
 	ts.trays, ts.links = map[trayKey]*Tray{}, map[digest.Digest]*Link{}
-	ts.decoder = newDecoder(func(ctx context.Context, a dossier.Attachment) (io.ReadCloser, error) {
-		return ts.Blobs.Open(ctx, a.Blob, a.Key)
-	})
+	ts.decoder = &decoder{pool: &ts.Blobs.Heavy, open: ts.open}
+}
+
+func (ts *Trays) open(ctx context.Context, a dossier.Attachment) (io.ReadCloser, error) {
+	return ts.Blobs.Open(ctx, a.Blob, a.Key)
 }
 
 // Open returns the actor's tray for a dossier, or the rule that forbids scanning for it.

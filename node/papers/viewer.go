@@ -1,6 +1,7 @@
 package papers
 
 import (
+	"cmp"
 	"context"
 	"io"
 
@@ -8,6 +9,7 @@ import (
 	"motcua/directory"
 	"motcua/node/blob"
 	"motcua/node/dossier"
+	"motcua/node/internal/heavy"
 	"motcua/node/pdf"
 	"motcua/node/scan"
 )
@@ -20,12 +22,16 @@ type Viewer struct {
 	Mender interface {
 		OpenWhole(context.Context, dossier.Attachment) (io.ReadCloser, error)
 	}
+	// Heavy is the node's pool. Without one, the viewer makes its own.
+	Heavy *heavy.Pool
 
 	decoder *decoder
 }
 
 // Prepare is called once the fields are set.
-func (v *Viewer) Prepare() { v.decoder = newDecoder(v.Mender.OpenWhole) }
+func (v *Viewer) Prepare() {
+	v.decoder = &decoder{open: v.Mender.OpenWhole, pool: cmp.Or(v.Heavy, new(heavy.Pool))}
+}
 
 // Sight is a page of a file. What cannot be made of the file is zero.
 type Sight struct {
@@ -46,10 +52,11 @@ func (v *Viewer) Look(
 		d, err := v.decoder.drawSealed(ctx, a, how)
 		return Sight{Pages: d.pages, JPEG: d.jpeg}, err
 	}
-	err = v.decoder.inTurn(ctx, func() error {
-		b, err := v.decoder.read(ctx, a)
-		out.Paragraphs, _ = scan.Paragraphs(b)
-		return err
+	err = v.decoder.with(ctx, a, func(t *heavy.Turn, b []byte) error {
+		if t.Large() == nil {
+			out.Paragraphs, _ = scan.Paragraphs(b)
+		}
+		return nil
 	})
 	return out, err
 }
@@ -62,16 +69,15 @@ func (v *Viewer) Turned(
 	if err != nil {
 		return nil, err
 	}
-	err = v.decoder.inTurn(ctx, func() error {
-		b, err := v.decoder.read(ctx, a)
-		out = turned(b, turns)
-		return err
+	err = v.decoder.with(ctx, a, func(t *heavy.Turn, b []byte) error {
+		out = turned(budgetOf(t), b, turns)
+		return nil
 	})
 	return out, err
 }
 
-func turned(file []byte, turns int) []byte {
-	doc, err := scan.Open(file)
+func turned(budget *scan.Budget, file []byte, turns int) []byte {
+	doc, err := budget.Open(file)
 	if err != nil || !doc.IsPDF() {
 		return nil
 	}

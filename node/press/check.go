@@ -6,6 +6,7 @@ import (
 
 	"motcua/directory"
 	"motcua/directory/edition"
+	"motcua/node/internal/heavy"
 	"motcua/node/premises"
 	"motcua/node/proof"
 	"motcua/node/result"
@@ -55,7 +56,8 @@ func (c *Checker) Check(ctx context.Context, brought []byte) (stamp.Report, erro
 	if err != nil {
 		return stamp.Report{}, err
 	}
-	r, err := k.Examine(brought)
+	var r stamp.Report
+	err = c.Blobs.Heavy.Do(ctx, func(t *heavy.Turn) (err error) { r, err = k.ExamineWith(t, brought); return err })
 	if err != nil || r.Claim == nil || r.Claim.Kind != result.StampKind {
 		return r, err
 	}

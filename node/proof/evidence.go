@@ -18,6 +18,7 @@ import (
 	"motcua/directory/edition"
 	"motcua/node/dossier"
 	"motcua/node/evidence"
+	"motcua/node/internal/heavy"
 	"motcua/node/ledger"
 	"motcua/node/peer"
 	"motcua/node/premises"
@@ -44,16 +45,13 @@ type Prover struct {
 		WhereIs(context.Context, premises.Citizen, string, store.Row, bool) (string, directory.Track, bool, error)
 	}
 
-	proving  sync.Mutex // held while evidence is made
-	checking chan struct{}
-	shown    atomic.Int64 // Unix milliseconds of when the log was last shown to the directory
-	ahead    atomic.Pointer[time.Duration]
+	proving sync.Mutex   // held while evidence is made
+	shown   atomic.Int64 // Unix milliseconds of when the log was last shown to the directory
+	ahead   atomic.Pointer[time.Duration]
 }
 
-// Prepare is called once the fields are set, before any other method.
-func (pv *Prover) Prepare() {
-	pv.checking = make(chan struct{}, 1)
-}
+// Prepare does nothing: a Prover is ready once its fields are set. It stays for programs that call it.
+func (pv *Prover) Prepare() {}
 
 // Province is what outsiders check evidence by.
 type Province interface {
@@ -292,7 +290,8 @@ func (pv *Prover) proveLogged(p *proof) error {
 // CheckEvidence checks a file by what this node knows of the province, at least as new as the last edition that it has
 // had, and asks whether its results still hold.
 func (pv *Prover) CheckEvidence(ctx context.Context, b []byte) (evidence.Report, error) {
-	r, err := pv.check(ctx, b)
+	var r evidence.Report
+	err := pv.Blobs.Heavy.DoLarge(ctx, func(*heavy.Turn) (err error) { r, err = pv.check(b); return err })
 	if err != nil {
 		return r, err
 	}
@@ -301,16 +300,9 @@ func (pv *Prover) CheckEvidence(ctx context.Context, b []byte) (evidence.Report,
 	})
 }
 
-// check checks one file at a time: who else comes waits until ctx ends.
-func (pv *Prover) check(ctx context.Context, b []byte) (r evidence.Report, err error) {
+func (pv *Prover) check(b []byte) (r evidence.Report, err error) {
 	if pv.Province == nil {
 		return r, directory.Errorf("check evidence", directory.NotFound, "this node knows no province")
-	}
-	select {
-	case pv.checking <- struct{}{}:
-		defer func() { <-pv.checking }()
-	case <-ctx.Done():
-		return r, ctx.Err()
 	}
 	e, err := evidence.Read(b)
 	if err != nil {

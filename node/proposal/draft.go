@@ -109,7 +109,7 @@ func (ds *Drafts) edited(ctx context.Context, c *Case, e Edit) (Proposal, error)
 	}
 	name, draft, err := ds.compose(ctx, c, p, e.File)
 	if p.Own = p.Source == FromFile; err == nil && (e.Propose || p.Own) {
-		p.Doubts, err = ds.Templates.proofread(draft, c.Root, p.Number)
+		p.Doubts, err = ds.Templates.proofread(ctx, draft, c.Root, p.Number)
 	}
 	if err == nil {
 		p.File, err = ds.Templates.seal(ctx, name, draft)
@@ -137,7 +137,10 @@ func (ds *Drafts) compose(
 	}
 	p.Text = cmp.Or(p.Text, ds.SuggestedText(c))
 	fields := ds.Templates.dossierFields(c.Root, c.Plan.Procedure, p.Content)
-	err = ds.Templates.filled(b, fields, func(f *docx.File, _ []string) (err error) { b, err = f.Bytes(); return err })
+	err = ds.Templates.filled(ctx, b, fields, func(f *docx.File, _ []string) (err error) {
+		b, err = f.Bytes()
+		return err
+	})
 	return name, b, err
 }
 
@@ -199,7 +202,7 @@ func (ds *Drafts) PDF(ctx context.Context, actor directory.Account, c *Case, by 
 	if err != nil {
 		return nil, err
 	}
-	return ds.Templates.print(b, c.Proposal.Number, by)
+	return ds.Templates.print(ctx, b, c.Proposal.Number, by)
 }
 
 // Drawings is [Drafts.PDF] for the screen. A draft that came as a PDF has none.
@@ -211,7 +214,7 @@ func (ds *Drafts) Drawings(
 		return nil, err
 	}
 	draw := func(d printout.Document) error { pages, err = d.Drawings(); return err }
-	err = ds.Templates.laidOut(b, c.Proposal.Number, by, draw)
+	err = ds.Templates.laidOut(ctx, b, c.Proposal.Number, by, draw)
 	return pages, err
 }
 

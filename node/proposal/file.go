@@ -13,6 +13,7 @@ import (
 	"motcua/node/blob"
 	"motcua/node/docx"
 	"motcua/node/dossier"
+	"motcua/node/internal/heavy"
 	"motcua/node/pades"
 	"motcua/node/pdf"
 	"motcua/node/premises"
@@ -50,9 +51,13 @@ func (ts *Templates) read(ctx context.Context, a dossier.Attachment) ([]byte, er
 }
 
 // filled opens a DOCX, fills it in, and gives it to use with the names of the fields that are left.
-func (ts *Templates) filled(b []byte, fields []Field, use func(f *docx.File, left []string) error) error {
-	ts.parsing.Lock()
-	defer ts.parsing.Unlock()
+func (ts *Templates) filled(
+	ctx context.Context, b []byte, fields []Field, use func(f *docx.File, left []string) error,
+) error {
+	return ts.Blobs.Heavy.DoLarge(ctx, func(*heavy.Turn) error { return fill(b, fields, use) })
+}
+
+func fill(b []byte, fields []Field, use func(f *docx.File, left []string) error) error {
 	f, err := docx.Open(b)
 	if err != nil {
 		return refusalOf(err)
@@ -72,16 +77,18 @@ func unknownFields(names []string) error {
 }
 
 // print makes the PDF of a draft. The same arguments give the same bytes.
-func (ts *Templates) print(draft []byte, number string, by Signatory) (out []byte, err error) {
+func (ts *Templates) print(ctx context.Context, draft []byte, number string, by Signatory) (out []byte, err error) {
 	if isPDF(draft) {
 		return draft, nil
 	}
-	err = ts.laidOut(draft, number, by, func(d printout.Document) error { out, err = d.PDF(); return err })
+	err = ts.laidOut(ctx, draft, number, by, func(d printout.Document) error { out, err = d.PDF(); return err })
 	return out, err
 }
 
-func (ts *Templates) laidOut(draft []byte, number string, by Signatory, use func(printout.Document) error) error {
-	return ts.filled(draft, signingFields(number, by), func(f *docx.File, left []string) error {
+func (ts *Templates) laidOut(
+	ctx context.Context, draft []byte, number string, by Signatory, use func(printout.Document) error,
+) error {
+	return ts.filled(ctx, draft, signingFields(number, by), func(f *docx.File, left []string) error {
 		d, err := f.Layout()
 		if err = cmp.Or(err, unknownFields(left)); err != nil {
 			return err
@@ -132,13 +139,19 @@ func wordsOf(file []byte) (string, error) {
 }
 
 // proofread prints a draft as it would be signed. It finds the file of another dossier, and fields left in a PDF.
-func (ts *Templates) proofread(draft []byte, root dossier.State, number string) (doubts []Doubt, err error) {
-	file, err := ts.print(draft, number, Signatory{Day: ts.Today()})
+func (ts *Templates) proofread(
+	ctx context.Context, draft []byte, root dossier.State, number string,
+) (doubts []Doubt, err error) {
+	file, err := ts.print(ctx, draft, number, Signatory{Day: ts.Today()})
 	if err != nil {
 		return nil, err
 	}
-	words, err := wordsOf(file)
-	switch err = cmp.Or(err, result.Draft{PDF: file}.CheckSignatures(ts.Now())); {
+	var words string
+	err = ts.Blobs.Heavy.DoLarge(ctx, func(*heavy.Turn) (err error) {
+		words, err = wordsOf(file)
+		return cmp.Or(err, result.Draft{PDF: file}.CheckSignatures(ts.Now()))
+	})
+	switch {
 	case err != nil:
 		return nil, refusalOf(err)
 	case strings.Contains(words, "{{"):

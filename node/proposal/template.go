@@ -6,7 +6,6 @@ import (
 	"errors"
 	"io"
 	"math"
-	"sync"
 
 	"motcua/directory"
 	"motcua/node/blob"
@@ -35,8 +34,6 @@ type Templates struct {
 	Files  interface {
 		OpenWhole(context.Context, dossier.Attachment) (io.ReadCloser, error)
 	}
-
-	parsing sync.Mutex // an opened DOCX takes many times its size
 }
 
 // Template is the office's template for one procedure or, with the code "", for all that have none.
@@ -111,7 +108,7 @@ func (ts *Templates) take(
 	if err != nil {
 		return file, "", err
 	}
-	err = ts.filled(b, ts.Fields(p), func(f *docx.File, left []string) error {
+	err = ts.filled(ctx, b, ts.Fields(p), func(f *docx.File, left []string) error {
 		_, err := f.Layout()
 		fault, _ = errors.AsType[docx.Fault](err)
 		return unknownFields(left)

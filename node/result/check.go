@@ -11,6 +11,7 @@ import (
 	"motcua/directory"
 	"motcua/node/dossier"
 	"motcua/node/evidence"
+	"motcua/node/internal/heavy"
 	"motcua/node/ledger"
 	"motcua/node/pades"
 	"motcua/node/pdf"
@@ -31,29 +32,19 @@ type Checker struct {
 		OpenWhole(context.Context, dossier.Attachment) (io.ReadCloser, error)
 	}
 
-	// One file at a time is in memory for the desk, and one for strangers.
-	desk, public chan struct{}
-
 	mu    sync.Mutex
 	known map[paperKey]Paper
 }
 
 // Prepare is called once the fields are set, before any other method.
-func (ck *Checker) Prepare() {
-	ck.desk, ck.public, ck.known = make(chan struct{}, 1), make(chan struct{}, 1), map[paperKey]Paper{}
-}
+func (ck *Checker) Prepare() { ck.known = map[paperKey]Paper{} }
 
-// File checks a PDF that anybody brings. The error is the context's, or one of package pdf.
-func (ck *Checker) File(ctx context.Context, file []byte) (evidence.Signed, error) {
-	select {
-	case ck.public <- struct{}{}:
-	case <-ctx.Done():
-		return evidence.Signed{}, ctx.Err()
-	}
-	s, err := func() (evidence.Signed, error) {
-		defer func() { <-ck.public }()
-		return evidence.CheckSigned(file, ck.Keys.Roots().Trust, ck.Now())
-	}()
+// File checks a PDF that anybody brings. The error is the context's, the pool's, or one of package pdf.
+func (ck *Checker) File(ctx context.Context, file []byte) (s evidence.Signed, err error) {
+	err = ck.Blobs.Heavy.DoLarge(ctx, func(*heavy.Turn) (err error) {
+		s, err = evidence.CheckSigned(file, ck.Keys.Roots().Trust, ck.Now())
+		return err
+	})
 	if err != nil {
 		return s, err
 	}
@@ -106,7 +97,7 @@ func (ck *Checker) Papers(ctx context.Context, chain digest.Digest) (map[digest.
 		if a.MediaType != "application/pdf" {
 			continue
 		}
-		p := ck.paper(ctx, soon.Done(), a)
+		p := ck.paper(ctx, soon, a)
 		if a.Requirement == "" { // of its own results the dossier knows whether they hold
 			p.Ref = ""
 		}
@@ -120,7 +111,8 @@ func (ck *Checker) Papers(ctx context.Context, chain digest.Digest) (map[digest.
 	return out, nil
 }
 
-func (ck *Checker) paper(ctx context.Context, late <-chan struct{}, a dossier.Attachment) Paper {
+// paper checks a file if its turn comes before soon ends.
+func (ck *Checker) paper(ctx, soon context.Context, a dossier.Attachment) Paper {
 	roots := ck.Keys.Roots()
 	key := paperKey{a.Blob, roots.Version, ck.Today()}
 	ck.mu.Lock()
@@ -129,20 +121,21 @@ func (ck *Checker) paper(ctx context.Context, late <-chan struct{}, a dossier.At
 	if ok {
 		return p
 	}
-	select {
-	case ck.desk <- struct{}{}:
-		defer func() { <-ck.desk }()
-	case <-late:
+	switch {
+	case a.Size > maxPaper:
+		return Paper{Err: pdf.ErrTooLarge}
+	case soon.Err() != nil:
 		return Paper{Later: true}
 	}
-	file, err := ck.read(ctx, a)
-	switch {
-	case errors.Is(err, pdf.ErrTooLarge):
-		p.Err = err
-	case err != nil:
-		return p // the page says that the file is not here
-	case pades.LooksSigned(file):
-		p.Signed, p.Err = evidence.CheckSigned(file, roots.Trust, ck.Now())
+	open := func() (io.ReadCloser, error) { return ck.Files.OpenWhole(ctx, a) }
+	err := ck.Blobs.Heavy.Read(soon, a.Size, open, func(t *heavy.Turn, file []byte) error {
+		if pades.LooksSigned(file) && t.Large() == nil {
+			p.Signed, p.Err = evidence.CheckSigned(file, roots.Trust, ck.Now())
+		}
+		return nil
+	})
+	if err != nil { // or else the page says that the file is not here
+		return Paper{Later: errors.Is(err, context.DeadlineExceeded) || errors.Is(err, heavy.ErrBusy)}
 	}
 	ck.mu.Lock()
 	defer ck.mu.Unlock()
@@ -151,18 +144,4 @@ func (ck *Checker) paper(ctx context.Context, late <-chan struct{}, a dossier.At
 	}
 	ck.known[key] = p
 	return p
-}
-
-func (ck *Checker) read(ctx context.Context, a dossier.Attachment) ([]byte, error) {
-	if a.Size > maxPaper {
-		return nil, pdf.ErrTooLarge
-	}
-	r, err := ck.Files.OpenWhole(ctx, a)
-	if err != nil {
-		return nil, err
-	}
-	defer r.Close()
-	file := make([]byte, a.Size)
-	_, err = io.ReadFull(r, file)
-	return file, err
 }

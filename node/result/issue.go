@@ -13,6 +13,7 @@ import (
 	"motcua/directory"
 	"motcua/directory/fold"
 	"motcua/node/dossier"
+	"motcua/node/internal/heavy"
 	"motcua/node/ledger"
 	"motcua/node/letter"
 	"motcua/node/pades"
@@ -109,7 +110,7 @@ func (is *Issuer) Preview(actor directory.Account, c Case, d Draft) ([]byte, err
 // Sign returns the result with both signatures. Its error wraps a [signer.Refusal], pades.ErrCertified,
 // [ErrSignedDraft], or an error of package pdf about the draft.
 func (is *Issuer) Sign(ctx context.Context, actor directory.Account, c Case, d Draft, pin string) ([]byte, error) {
-	if err := d.CheckSignatures(is.Now()); err != nil {
+	if err := is.reading(ctx, d, func() error { return d.CheckSignatures(is.Now()) }); err != nil {
 		return nil, err
 	}
 	keys, err := is.keys(ctx, signing.Purpose{Actor: actor, What: "result", Subject: c.Code}, pin)
@@ -118,8 +119,13 @@ func (is *Issuer) Sign(ctx context.Context, actor directory.Account, c Case, d D
 	}
 	now := is.Now().In(directory.Zone)
 	claim := stamp.Claim{Kind: StampKind, Number: d.Number, Code: c.Code, Name: c.Applicant, At: now, Ref: c.Ref}
-	file, at, err := layOut(d.PDF, is.sheet(actor, c, d), func(s printout.Sheet) (printout.Sheet, error) {
-		return stamp.Put(is.Key(), s, claim)
+	var file []byte
+	var at place
+	err = is.reading(ctx, d, func() (err error) {
+		file, at, err = layOut(d.PDF, is.sheet(actor, c, d), func(s printout.Sheet) (printout.Sheet, error) {
+			return stamp.Put(is.Key(), s, claim)
+		})
+		return err
 	})
 	if err != nil {
 		return nil, err
@@ -145,6 +151,14 @@ func (is *Issuer) Sign(ctx context.Context, actor directory.Account, c Case, d D
 	}
 	o.Next = nil
 	return signWith(file, o, keys[1], seal, at.seal(hand, seal))
+}
+
+// reading does work on a draft: in the pool of heavy work if the draft is a PDF.
+func (is *Issuer) reading(ctx context.Context, d Draft, work func() error) error {
+	if d.PDF == nil {
+		return work()
+	}
+	return is.Blobs.Heavy.DoLarge(ctx, func(*heavy.Turn) error { return work() })
 }
 
 // maxList bounds a revocation list that is kept in a result, in bytes.

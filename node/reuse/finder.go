@@ -188,5 +188,5 @@ func (f *Finder) fetch(ctx context.Context, office directory.OfficeCode, w Wish)
 		return none, errors.Join(errNotHeld, err)
 	}
 	defer r.Close()
-	return f.Blobs.PutPaper(ctx, r, dossier.MaxFile)
+	return f.Blobs.PutCopy(ctx, r, dossier.MaxFile)
 }

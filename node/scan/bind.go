@@ -13,6 +13,9 @@ const a4Inches = 297 / 25.4
 // Bind adds a page to a PDF, upright and then turned clockwise by quarters, in the size of the paper. PDF pages, JPEGs
 // and black-and-white pictures keep every pixel; other pictures become JPEGs with as many pixels.
 func (d *Document) Bind(b *pdf.Binder, page, turns int) error {
+	if d.OnlyWhole() {
+		return ErrOnlyWhole
+	}
 	if d.IsPDF() {
 		if err := b.CopyPage(d.pdf, d.pdfPages[page], 90*turns); err != nil {
 			return fmt.Errorf("%w: %w", ErrUnreadable, err)
@@ -20,7 +23,7 @@ func (d *Document) Bind(b *pdf.Binder, page, turns int) error {
 		return nil
 	}
 	p := d.pictures[page]
-	s, err := p.stream()
+	s, err := p.stream(d.budget)
 	if err != nil {
 		return err
 	}
@@ -41,7 +44,7 @@ func (d *Document) Bind(b *pdf.Binder, page, turns int) error {
 	return nil
 }
 
-func (p picture) stream() (pdf.Stream, error) {
+func (p picture) stream(budget *Budget) (pdf.Stream, error) {
 	d := pdf.Dict{
 		"Type": pdf.Name("XObject"), "Subtype": pdf.Name("Image"), "Width": p.w, "Height": p.h,
 		"BitsPerComponent": 8, "ColorSpace": p.colours, "Filter": pdf.Name("DCTDecode"),
@@ -49,13 +52,13 @@ func (p picture) stream() (pdf.Stream, error) {
 	if p.jpeg != nil {
 		return pdf.Stream{Dict: d, Raw: p.jpeg}, nil
 	}
-	m, err := p.pixels()
+	m, err := p.pixels(budget)
 	if err != nil {
 		return pdf.Stream{}, err
 	}
 	d["ColorSpace"] = pdf.Name("DeviceGray")
 	if grey, ok := m.(*image.Gray); !ok {
-		m, d["ColorSpace"] = reduce(m, maxSide), pdf.Name("DeviceRGB")
+		m, d["ColorSpace"] = opaque(m), pdf.Name("DeviceRGB")
 	} else if bits := blackAndWhite(grey); bits != nil {
 		d["BitsPerComponent"] = 1
 		return pdf.Deflate(d, bits), nil

@@ -18,11 +18,13 @@ var (
 	ErrLocked     = errors.New("the PDF has a password")
 	ErrTooLarge   = errors.New("the file has too many pixels or pages")
 	ErrNotPicture = errors.New("the page is not a single picture")
+	ErrOnlyWhole  = errors.New("the PDF is protected, or cannot be taken apart")
 )
 
 // The bounds of a file.
 const (
 	maxMemory = 192 << 20 // bytes that decoding one picture may take: a photo of 50 megapixels fits
+	leastCost = 2         // bytes a pixel that any picture counts as: who searches it needs a copy in grey
 	maxSide   = 20_000    // pixels
 	maxPages  = 2000
 )
@@ -30,9 +32,11 @@ const (
 // Document is an open file. It is not safe for concurrent use.
 type Document struct {
 	bytes    []byte
+	budget   *Budget
 	pictures []picture // of a JPEG, PNG or TIFF
 	pdf      *pdf.File
 	pdfPages []pdf.Page
+	unread   int // pages of a PDF that only a viewer can read
 }
 
 // picture is a page that is not decoded yet.
@@ -41,29 +45,39 @@ type picture struct {
 	dpiX, dpiY float64 // 0 where the file does not say
 	pose       pose
 	cost       float64 // bytes a pixel that decoding takes
-	decode     func() (image.Image, error)
+	scans      int     // of a JPEG
+	endless    bool    // the mark of its end is missing, and maybe more
+	decode     func(*Budget) (image.Image, error)
 	jpeg       []byte   // what a PDF can hold as it is, nil for nothing
 	colours    pdf.Name // of jpeg
 }
 
-// Open counts the pages of a file, and decodes none. It keeps b.
-func Open(b []byte) (_ *Document, err error) {
-	d, p := &Document{bytes: b}, picture{}
+func isPicture(b []byte) bool {
+	return bytes.HasPrefix(b, []byte(jpegMark)) || bytes.HasPrefix(b, []byte(pngMark)) || isTIFF(b)
+}
+
+// Open counts the pages of a file, and decodes none. The document keeps the file, and spends from the budget.
+func (b *Budget) Open(file []byte) (_ *Document, err error) {
+	d, p := &Document{bytes: file, budget: b}, picture{}
 	switch {
-	case bytes.HasPrefix(b, []byte(jpegMark)):
-		p, err = readJPEG(b)
+	case bytes.HasPrefix(file, []byte(jpegMark)):
+		p, err = readJPEG(file)
 		d.pictures = []picture{p}
-	case bytes.HasPrefix(b, []byte(pngMark)):
-		p, err = readPNG(b)
+	case bytes.HasPrefix(file, []byte(pngMark)):
+		p, err = readPNG(file)
 		d.pictures = []picture{p}
-	case isTIFF(b):
-		d.pictures, err = readTIFF(b)
-	case pdf.Is(b):
+	case isTIFF(file):
+		d.pictures, err = readTIFF(file)
+	case pdf.Is(file):
 		err = d.readPDF()
 	default:
 		err = ErrKind
 	}
-	if err == nil && d.Pages() > maxPages {
+	var pixels int64
+	for _, p := range d.pictures {
+		pixels += p.work()
+	}
+	if err == nil && (d.Pages() > maxPages || len(d.pictures) > 1 && pixels > MaxPixels) {
 		err = ErrTooLarge
 	}
 	if err != nil {
@@ -73,10 +87,25 @@ func Open(b []byte) (_ *Document, err error) {
 }
 
 // Pages is the number of pages, at least 1. The methods below count them from 0.
-func (d *Document) Pages() int { return len(d.pictures) + len(d.pdfPages) }
+func (d *Document) Pages() int { return len(d.pictures) + len(d.pdfPages) + d.unread }
 
 // IsPDF tells whether the file is a PDF.
-func (d *Document) IsPDF() bool { return d.pdf != nil }
+func (d *Document) IsPDF() bool { return d.pictures == nil }
+
+// OnlyWhole tells whether the file is a PDF whose pages cannot be bound: see [ErrOnlyWhole].
+func (d *Document) OnlyWhole() bool { return d.IsPDF() && (d.pdf == nil || d.pdf.Encrypted()) }
+
+// Work is what drawing and what binding a page of a picture file spend, in pixels. Both are 0 for a PDF.
+func (d *Document) Work(page int) (draw, bind int64) {
+	if d.IsPDF() {
+		return 0, 0
+	}
+	p := d.pictures[page]
+	if p.jpeg != nil {
+		return p.work(), 0
+	}
+	return p.work(), p.work()
+}
 
 func (d *Document) picture(page int) (picture, error) {
 	if d.IsPDF() {
@@ -85,18 +114,36 @@ func (d *Document) picture(page int) (picture, error) {
 	return d.pictures[page], nil
 }
 
-func (p picture) pixels() (image.Image, error) {
+// scansPerDecoding is how many scans of a JPEG take as long as decoding its pixels.
+const scansPerDecoding = 8
+
+// work is the time that decoding takes, as pixels.
+func (p picture) work() int64 {
+	pixels := int64(min(p.w, maxSide+1)) * int64(min(p.h, maxSide+1))
+	return pixels + pixels*int64(max(p.scans-1, 0))/scansPerDecoding
+}
+
+func (p picture) pixels(b *Budget) (image.Image, error) {
+	memory := float64(p.w) * float64(p.h) * max(p.cost, leastCost)
 	switch {
 	case p.w <= 0 || p.h <= 0:
 		return nil, ErrUnreadable
-	case max(p.w, p.h) > maxSide || float64(p.w*p.h)*p.cost > maxMemory:
+	case max(p.w, p.h) > maxSide || memory > maxMemory:
 		return nil, ErrTooLarge
 	}
-	m, err := p.decode()
-	if err != nil {
-		return nil, fmt.Errorf("%w: %w", ErrUnreadable, err)
+	if err := b.Spend(int64(memory), p.work()); err != nil {
+		return nil, err
 	}
-	return m, nil
+	m, err := p.decode(b)
+	switch {
+	case err == nil:
+		return m, nil
+	case p.endless:
+		return nil, ErrCutShort
+	case errors.Is(err, ErrNotPicture):
+		return nil, err
+	}
+	return nil, fmt.Errorf("%w: %w", ErrUnreadable, err)
 }
 
 // Draw returns a page as a JPEG: upright, then turned clockwise by quarters, and no side longer than side pixels.
@@ -111,7 +158,7 @@ func (d *Document) Draw(page, turns, side int) ([]byte, error) {
 
 func (d *Document) decode(page int) (p picture, m image.Image, err error) {
 	if p, err = d.picture(page); err == nil {
-		m, err = p.pixels()
+		m, err = p.pixels(d.budget)
 	}
 	if err != nil && d.IsPDF() {
 		err = fmt.Errorf("%w: %w", ErrNotPicture, err) // a browser may well show it

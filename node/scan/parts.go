@@ -22,6 +22,9 @@ const maxParts = 8
 // Parts decodes the pictures among the resources of a PDF's page, as far as it can. The page need not show them.
 func (d *Document) Parts(page int) iter.Seq[image.Image] {
 	return func(yield func(image.Image) bool) {
+		if d.pdf == nil {
+			return
+		}
 		objects := d.objectsOf(d.pdfPages[page].Dict)
 		for i := 0; i < min(len(objects), maxParts); i++ {
 			s, _ := d.pdf.Resolve(objects[i]).(pdf.Stream)
@@ -50,5 +53,5 @@ func (d *Document) part(s pdf.Stream) (image.Image, error) {
 	if err != nil {
 		return nil, err
 	}
-	return p.pixels()
+	return p.pixels(d.budget)
 }

@@ -1,29 +1,21 @@
 package scan
 
 import (
-	"bytes"
-	"errors"
 	"image"
 	"math"
 
 	"motcua/node/pdf"
 )
 
-func (d *Document) readPDF() (err error) {
-	tail := bytes.TrimRight(d.bytes, "\x00 \r\n")
-	if !bytes.Contains(tail[max(0, len(tail)-1024):], []byte("%%EOF")) {
-		return ErrCutShort
+func (d *Document) readPDF() error {
+	pages, err := pdf.Inspect(d.bytes)
+	if err == nil {
+		d.pdf, d.pdfPages, err = pdf.View(d.bytes, d.budget.PDFMeter(d.bytes))
 	}
-	if d.pdf, err = pdf.Open(d.bytes); err == nil {
-		d.pdfPages, err = d.pdf.Pages()
+	if err != nil {
+		d.unread = pages
 	}
-	switch {
-	case errors.Is(err, pdf.ErrEncrypted):
-		return ErrLocked
-	case err != nil:
-		return ErrUnreadable
-	}
-	return nil
+	return refusalOf(err)
 }
 
 // graphics is as much of the graphics state (ISO 32000-1, 8.4) as tells where a picture lies.
@@ -106,7 +98,11 @@ const pointsPerInch = 72
 
 // pdfPicture finds the picture that is all that a page shows. A stamp or a note above it must not go unseen.
 func (d *Document) pdfPicture(page int) (picture, error) {
-	f, err := pdf.Open(d.bytes) // anew: the reader bounds the work on a file, and one picture may take much of it
+	if d.pdf == nil {
+		return picture{}, ErrNotPicture
+	}
+	// It is opened anew: the reader bounds the work on a file, and one picture may take much of it.
+	f, _, err := pdf.View(d.bytes, d.budget.PDFMeter(d.bytes))
 	if err != nil {
 		return picture{}, err
 	}
@@ -135,6 +131,6 @@ func (d *Document) pdfPicture(page int) (picture, error) {
 
 func emptyPage() picture {
 	const w, h = 827, 1169 // A4 at 100 dpi
-	decode := func() (image.Image, error) { return image.NewRGBA(image.Rect(0, 0, w, h)), nil }
+	decode := func(*Budget) (image.Image, error) { return image.NewRGBA(image.Rect(0, 0, w, h)), nil }
 	return picture{w: w, h: h, decode: decode}
 }

@@ -39,9 +39,10 @@ func pdfImage(f *pdf.File, s pdf.Stream) (picture, error) {
 	case packing == "DCTDecode":
 		return readJPEG(data)
 	case packing == "CCITTFaxDecode":
-		p.decode = func() (image.Image, error) { return r.fax(f, f.Dict(at(f.List(d["DecodeParms"]), last)), data) }
+		parameters := f.Dict(at(f.List(d["DecodeParms"]), last))
+		p.decode = func(*Budget) (image.Image, error) { return r.fax(f, parameters, data) }
 	default:
-		p.decode = func() (image.Image, error) { return r.image(data) }
+		p.decode = func(*Budget) (image.Image, error) { return r.image(data) }
 	}
 	return p, nil
 }

@@ -2,6 +2,7 @@ package scan
 
 import (
 	"image"
+	"image/color"
 	"image/draw"
 )
 
@@ -66,6 +67,39 @@ func reduce(m image.Image, side int) *image.RGBA {
 		}
 	}
 	return out
+}
+
+// opaque lays a picture on white. It changes the picture itself where that spares a copy.
+func opaque(m image.Image) image.Image {
+	switch m := m.(type) {
+	case *image.YCbCr:
+		return m
+	case *image.Paletted:
+		for i, c := range m.Palette {
+			r, g, b, a := c.RGBA()
+			white := 0xffff - a
+			m.Palette[i] = color.RGBA64{R: uint16(r + white), G: uint16(g + white), B: uint16(b + white), A: 0xffff}
+		}
+		return m
+	case *image.RGBA:
+		return onWhiteInPlace(m, m)
+	case *image.NRGBA:
+		return onWhiteInPlace(&image.RGBA{Pix: m.Pix, Stride: m.Stride, Rect: m.Rect}, m)
+	}
+	return reduce(m, maxSide)
+}
+
+// onWhiteInPlace writes a picture row by row to one that shares its memory.
+func onWhiteInPlace(to *image.RGBA, m image.Image) *image.RGBA {
+	if to.Opaque() {
+		return to
+	}
+	row := image.NewRGBA(image.Rect(0, 0, to.Rect.Dx(), 1))
+	for y := to.Rect.Min.Y; y < to.Rect.Max.Y; y++ {
+		onWhite(row, m, image.Pt(to.Rect.Min.X, y))
+		copy(to.Pix[to.PixOffset(to.Rect.Min.X, y):], row.Pix)
+	}
+	return to
 }
 
 func onWhite(to *image.RGBA, m image.Image, from image.Point) {

@@ -3,12 +3,16 @@ package scan
 import (
 	"bytes"
 	"cmp"
+	"compress/zlib"
 	"encoding/binary"
+	"errors"
 	"image"
 	"image/draw"
+	"io"
 	"slices"
 
 	"golang.org/x/image/tiff"
+	"golang.org/x/image/tiff/lzw"
 )
 
 // Package x/image/tiff decodes the first page of a file, and none that is packed as JPEG. This file finds the other
@@ -147,8 +151,8 @@ func readTIFF(b []byte) (out []picture, err error) {
 
 // strips are the packed pixels, nil if any are missing.
 func (t tiffPage) strips() (out [][]byte) {
-	at := append(t.numbers(tagStrips, maxSide), t.numbers(tagTiles, maxSide)...)
-	n := append(t.numbers(tagStripBytes, maxSide), t.numbers(tagTileBytes, maxSide)...)
+	at := append(t.numbers(tagStrips, maxSide+1), t.numbers(tagTiles, maxSide+1)...)
+	n := append(t.numbers(tagStripBytes, maxSide+1), t.numbers(tagTileBytes, maxSide+1)...)
 	total := 0
 	for i := range min(len(at), len(n)) {
 		strip := t.part(at[i], n[i])
@@ -177,9 +181,13 @@ func (t tiffPage) picture() picture {
 type repointed struct {
 	*bytes.Reader
 	header []byte
+	budget *Budget
 }
 
 func (r repointed) ReadAt(p []byte, at int64) (int, error) {
+	if err := r.budget.Spend(0, 0); err != nil {
+		return 0, err
+	}
 	n, err := r.Reader.ReadAt(p, at)
 	if n > 0 && at < tiffHeader {
 		copy(p, r.header[at:])
@@ -187,8 +195,11 @@ func (r repointed) ReadAt(p []byte, at int64) (int, error) {
 	return n, err
 }
 
-func (t tiffPage) decode() (image.Image, error) {
-	r := repointed{bytes.NewReader(t.file), bytes.Clone(t.file[:tiffHeader])}
+func (t tiffPage) decode(b *Budget) (image.Image, error) {
+	if t.overflows() {
+		return nil, errors.New("its strips hold more than its pixels")
+	}
+	r := repointed{bytes.NewReader(t.file), bytes.Clone(t.file[:tiffHeader]), b}
 	t.order.PutUint32(r.header[4:], t.at)
 	c, err := tiff.DecodeConfig(r)
 	planar := t.number(tagPlanes) == 2 && t.number(tagSamples) > 1 // the library would take it for interleaved
@@ -205,11 +216,48 @@ func (t tiffPage) decode() (image.Image, error) {
 	return m, err
 }
 
+// overflows tells whether the strips unpack to much more than the picture. The library would keep eight bytes a pixel
+// of them, whatever the picture's kind.
+func (t tiffPage) overflows() bool {
+	bits := int64(min(max(t.number(tagBits), 1), 16) * min(max(t.number(tagSamples), 1), 4))
+	left := int64(t.number(tagWidth))*int64(t.number(tagHeight))*bits/8*5/4 + 8<<20 // tiles reach over the edges
+	strips, packing := t.strips(), t.number(tagCompression)
+	for _, strip := range strips {
+		if left -= unpackedSize(packing, strip, left+1); left < 0 {
+			return true
+		}
+	}
+	return len(strips) > maxSide
+}
+
+// unpackedSize counts the bytes that a strip unpacks to, up to about most.
+func unpackedSize(packing int, strip []byte, most int64) (n int64) {
+	const asLZW, asDeflate, asOldDeflate, asPackBits = 5, 8, 32946, 32773
+	switch packing {
+	case asLZW:
+		n, _ = io.CopyN(io.Discard, lzw.NewReader(bytes.NewReader(strip), lzw.MSB, 8), most)
+	case asDeflate, asOldDeflate:
+		if r, err := zlib.NewReader(bytes.NewReader(strip)); err == nil {
+			n, _ = io.CopyN(io.Discard, r, most)
+		}
+	case asPackBits:
+		for i := 0; i < len(strip); i++ {
+			switch run := int(int8(strip[i])); {
+			case run >= 0:
+				n, i = n+int64(run+1), i+run+1
+			case run > -128:
+				n, i = n+int64(1-run), i+1
+			}
+		}
+	}
+	return n
+}
+
 // maxTables bounds the tables that JPEG strips share, in bytes.
 const maxTables = 4096
 
 // decodeJPEG joins strips that are each a JPEG without its tables (TIFF Technical Note 2).
-func (t tiffPage) decodeJPEG() (image.Image, error) {
+func (t tiffPage) decodeJPEG(b *Budget) (image.Image, error) {
 	out, y := image.NewRGBA(image.Rect(0, 0, t.number(tagWidth), t.number(tagHeight))), 0
 	tables, _ := t.value(tagJPEGTables)
 	for _, strip := range t.strips() {
@@ -220,7 +268,10 @@ func (t tiffPage) decodeJPEG() (image.Image, error) {
 		if err != nil || p.w != out.Rect.Dx() || y >= out.Rect.Dy() || p.h > out.Rect.Dy()+16 {
 			return nil, cmp.Or(err, ErrUnreadable)
 		}
-		m, err := p.pixels()
+		if p.cost > 8 { // the page was admitted for less
+			return nil, ErrTooLarge
+		}
+		m, err := p.decode(b)
 		if err != nil {
 			return nil, err
 		}

@@ -1,11 +1,11 @@
 package scan
 
 import (
-	"archive/zip"
-	"bytes"
 	"encoding/xml"
 	"io"
 	"strings"
+
+	"motcua/node/internal/zipfile"
 )
 
 // The bounds of Paragraphs, in bytes.
@@ -16,7 +16,7 @@ const (
 
 // Paragraphs returns the bare text of the body of a DOCX or ODT file. Where it is cut off, the last one is "…".
 func Paragraphs(b []byte) ([]string, error) {
-	archive, err := zip.NewReader(bytes.NewReader(b), int64(len(b)))
+	archive, err := zipfile.Open(b)
 	if err != nil {
 		return nil, ErrUnreadable
 	}

@@ -10,6 +10,7 @@ import (
 	"motcua/crypto/record"
 	"motcua/node/pdf"
 	"motcua/node/printout"
+	"motcua/node/scan"
 )
 
 // A sealed PDF has comments before its last "startxref", where they move no object: the printed fields, deflated, and
@@ -55,9 +56,11 @@ func comment(file []byte, name string) (value []byte) {
 }
 
 // InPDF is the stamp that a PDF of package printout names as its subject.
-func InPDF(file []byte) (Stamp, error) {
-	f, err := pdf.Open(file)
-	if err != nil {
+func InPDF(file []byte) (Stamp, error) { return inPDF(&scan.Budget{Pixels: maxWork}, file) }
+
+func inPDF(budget *scan.Budget, file []byte) (Stamp, error) {
+	f, _, err := pdf.View(file, budget.PDFMeter(file))
+	if err != nil || f.Encrypted() {
 		return Stamp{}, ErrNone
 	}
 	return Parse(f.Str(f.Dict(f.Trailer["Info"])["Subject"]).Text())

@@ -15,6 +15,7 @@ import (
 	"github.com/makiuchi-d/gozxing/qrcode/detector"
 
 	"motcua/node/pdf"
+	"motcua/node/scan"
 	"motcua/node/text"
 )
 
@@ -22,7 +23,9 @@ import (
 const (
 	MaxFile   = 16 << 20   // bytes
 	maxPixels = 26_000_000 // a larger picture is halved, and no picture is begun after so many
-	maxPages  = 2          // both sides of a sheet
+	// maxWork bounds decoding and searching together, as the pixels that take as long to decode.
+	maxWork  = 250_000_000
+	maxPages = 2 // both sides of a sheet
 )
 
 // The reasons for which a file gives no stamp, beside those of a text.
@@ -37,17 +40,21 @@ func IsPicture(b []byte) bool {
 }
 
 // Examine checks what somebody has of a sheet: the text of its code, its PDF, a picture of it, or a scanner's PDF.
-func (k Keys) Examine(b []byte) (Report, error) {
+func (k Keys) Examine(b []byte) (Report, error) { return k.ExamineWith(nil, b) }
+
+// ExamineWith is Examine with a meter, which may stop the work. The answer is then of no use.
+func (k Keys) ExamineWith(m scan.Meter, b []byte) (Report, error) {
+	budget := &scan.Budget{Pixels: maxWork, Meter: m}
 	switch {
 	case len(b) > MaxFile:
 		return Report{}, ErrTooLarge
 	case IsPicture(b):
-		return k.checkPhoto(b)
+		return k.checkPhoto(budget, b)
 	case pdf.Is(b):
-		if s, err := InPDF(b); err == nil {
+		if s, err := inPDF(budget, b); err == nil {
 			return k.CheckPDF(s, b), nil
 		}
-		return k.checkPages(b)
+		return k.checkPages(budget, b)
 	}
 	s, err := Parse(string(b))
 	if err != nil {
@@ -69,15 +76,21 @@ func Why(l text.Lang, err error) string {
 	return ""
 }
 
+// searchedPerDecoded is how many pixels are searched in the time that decoding one takes.
+const searchedPerDecoded = 2
+
 // inPicture tries a picture at several sizes, for shrinking evens out a copier's grain; and in overlapping parts, for
 // the text of a whole page misleads the reader.
-func inPicture(picture image.Image) (Stamp, error) {
+func inPicture(budget *scan.Budget, picture image.Image) (Stamp, error) {
 	whole, why := grey(picture), ErrUnreadable
 	for area(whole) > maxPixels {
 		whole = shrunk(whole, 2)
 	}
 	for _, by := range []int{2, 3, 1, 5, 8} {
 		for _, part := range parts(shrunk(whole, by)) {
+			if budget.Spend(0, int64(part.GetWidth()*part.GetHeight())/searchedPerDecoded) != nil {
+				return Stamp{}, why
+			}
 			if code, ok := read(part); ok {
 				s, err := Parse(code)
 				if why = err; !errors.Is(err, ErrNone) {

@@ -10,9 +10,9 @@ import (
 )
 
 // checkPhoto checks the stamp in a JPEG or PNG file.
-func (k Keys) checkPhoto(b []byte) (Report, error) {
+func (k Keys) checkPhoto(budget *scan.Budget, b []byte) (Report, error) {
 	var picture image.Image
-	doc, err := scan.Open(b)
+	doc, err := budget.Open(b)
 	if err == nil {
 		picture, err = doc.Pixels(0)
 	}
@@ -22,7 +22,7 @@ func (k Keys) checkPhoto(b []byte) (Report, error) {
 	case err != nil:
 		return Report{}, ErrUnreadable
 	}
-	s, err := inPicture(picture)
+	s, err := inPicture(budget, picture)
 	if err != nil {
 		return Report{}, err
 	}
@@ -30,14 +30,14 @@ func (k Keys) checkPhoto(b []byte) (Report, error) {
 }
 
 // checkPages checks the first stamp in the pictures of a PDF. A scan counts as a photo, any other page as resaved.
-func (k Keys) checkPages(b []byte) (Report, error) {
-	doc, err := scan.Open(b)
+func (k Keys) checkPages(budget *scan.Budget, b []byte) (Report, error) {
+	doc, err := budget.Open(b)
 	if err != nil {
 		return Report{}, ErrNone
 	}
 	why, pixels := ErrNone, 0
 	for picture, wholePage := range pictures(doc) {
-		s, err := inPicture(picture)
+		s, err := inPicture(budget, picture)
 		switch {
 		case err == nil && wholePage:
 			return k.Check(s), nil

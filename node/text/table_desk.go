@@ -365,7 +365,13 @@ var fault = map[string]phrase{
 		"Báo cho bộ phận kỹ thuật của tỉnh. Nếu hồ sơ không được khôi phục, đề nghị người nộp nộp lại giấy tờ.",
 		"Tell province IT. If the dossier does not come back, ask the applicant to hand in the papers again.",
 	},
-	"problem.lost": {"Chưa mở được tệp này", "This file cannot be opened now"},
+	"problem.busy": {"Máy chủ đang bận", "The server is busy"},
+	"problem.busy.what": {
+		"Đang có nhiều tệp cần xử lý, chưa đến lượt tệp này. Những gì đã lưu trước đó vẫn còn nguyên.",
+		"Many files are being read, and this one got no turn. What was saved before is untouched.",
+	},
+	"problem.busy.do": {"Đợi một phút rồi thử lại.", "Wait a minute, then try again."},
+	"problem.lost":    {"Chưa mở được tệp này", "This file cannot be opened now"},
 	"problem.lost.what": {
 		"Tệp bị hỏng hoặc mất trên máy của cơ quan đang giữ. Máy đang tìm bản nguyên vẹn ở các cơ quan đã xử lý hồ " +
 			"sơ và ở bản sao lưu.",

@@ -102,6 +102,11 @@ var filing = map[string]phrase{
 		"Hồ sơ này đã được nộp. Hãy tìm theo mã, không cần tiếp nhận lại.",
 		"This was handed in already. Search for its code; do not receive it again.",
 	},
+	"open.bad_paper": {
+		"Bản nháp có tệp “%s” không nhận được. %s. Thay tệp đó ở nơi lập bản nháp, rồi tải lại bản nháp.",
+		"The draft has the file “%s”, which is refused. %s. Replace it where the draft was made, and save the " +
+			"draft again.",
+	},
 	"open.unreadable": {
 		"Đây không phải bản nháp, hoặc bị thiếu một phần. Hãy tải lại tệp hoặc quét lại mã.",
 		"This is no draft, or a part of it is missing. Save the file again, or scan again.",
@@ -210,6 +215,10 @@ var filing = map[string]phrase{
 	"upload.join": {
 		"Ghép các ảnh của cùng một giấy tờ thành một tệp PDF",
 		"Join the pictures of each paper into one PDF",
+	},
+	"notice.not_joined_busy": {
+		"Đã lưu tệp. Máy chủ đang bận nên chưa ghép được ảnh; ảnh sẽ được gửi riêng từng ảnh.",
+		"Saved. The server is too busy to join the pictures, so they go one by one.",
 	},
 	"notice.not_joined": {
 		"Đã lưu tệp. Có ảnh bị lỗi hoặc quá lớn để ghép, nên sẽ được gửi riêng từng ảnh.",

@@ -268,6 +268,18 @@ var moveIn = map[string]phrase{
 		"không mở được “%s” trong thư mục chứa bảng (hoặc --scans)",
 		"“%s” cannot be opened within the folder of the workbook (or --scans)",
 	},
+	"movein.locked_file": {
+		"“%s” phải có mật khẩu mới mở được. Lưu một bản không có mật khẩu",
+		"“%s” opens only with a password. Save a copy without one",
+	},
+	"movein.damaged_file": {
+		"“%s” bị hỏng hoặc thiếu phần cuối. Chép lại hoặc quét lại",
+		"“%s” is damaged, or its end is missing. Copy or scan it again",
+	},
+	"movein.large_picture": {
+		"“%s” có quá nhiều điểm ảnh. Lưu lại ở cỡ nhỏ hơn",
+		"“%s” has too many pixels. Save it in a smaller size",
+	},
 	"movein.bad_file": {
 		"“%s” không phải PDF, ảnh hay DOCX, hoặc lớn hơn 50 MB",
 		"“%s” is no PDF, picture or DOCX, or is over 50 MB",

@@ -58,8 +58,8 @@ var results = map[string]phrase{
 	"result.needed":  {"Để ký số, cần nhập: %s.", "To sign, enter: %s."},
 	"result.either":  {"Nhập nội dung hoặc chọn tệp PDF, chỉ một trong hai.", "Type the text or choose a PDF, not both."},
 	"result.bad_draft": {
-		"Không ký được tệp này. Hãy lưu lại thành PDF không có mật khẩu rồi chọn lại.",
-		"This file cannot be signed. Save it anew as a PDF without a password, and choose it again.",
+		"Không ký được tệp này. Hãy lưu lại thành PDF không có mật khẩu, không hạn chế chỉnh sửa, rồi chọn lại.",
+		"This file cannot be signed. Save it anew as a PDF without a password or protection, and choose it again.",
 	},
 	"result.signed_draft": {
 		"Tệp này là một kết quả đã cấp, hoặc có chữ ký số không hợp lệ. Hãy chọn bản chưa ký.",

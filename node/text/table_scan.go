@@ -145,6 +145,10 @@ var scans = map[string]phrase{
 		"Tệp PDF có mật khẩu. Lưu một bản không có mật khẩu",
 		"The PDF has a password. Save a copy without one",
 	},
+	"scan.fault_whole": {
+		"Tệp PDF này bị hạn chế chỉnh sửa hoặc không tách trang được. Lưu riêng và nguyên vẹn, không xoay hay ghép",
+		"This PDF is protected against changes, or cannot be taken apart. Save it whole, unrotated and by itself",
+	},
 	"scan.fault_pixels": {
 		"Tệp có quá nhiều điểm ảnh hoặc trang. Quét ở 200 đến 300 dpi, hoặc chụp cỡ nhỏ hơn",
 		"The file has too many pixels or pages. Scan at 200 to 300 dpi, or take a smaller picture",

@@ -19,8 +19,24 @@ var uploads = map[string]phrase{
 		"This Office file is of the old kind (.doc, .xls), or has a password or macros. Open it and save it as PDF",
 	},
 	"fault.file_cut_short": {
-		"Văn bản này bị hỏng hoặc thiếu phần cuối. Mở bản gốc, lưu lại rồi chọn lại",
-		"This document is damaged, or its end is missing. Open the original, save it again, and choose that",
+		"Tệp này bị hỏng hoặc thiếu phần cuối. Mở bản gốc, lưu lại rồi chọn lại",
+		"This file is damaged, or its end is missing. Open the original, save it again, and choose that",
+	},
+	"fault.file_corrupt": {
+		"Tệp này bị hỏng, không mở được. Lưu lại, quét lại hoặc chụp lại rồi chọn lại",
+		"This file is damaged and cannot be opened. Save, scan or photograph it again, and choose that",
+	},
+	"fault.file_locked": {
+		"Tệp PDF này phải có mật khẩu mới mở được. Mở tệp, in ra thành PDF không có mật khẩu rồi chọn lại",
+		"This PDF opens only with a password. Open it, print it to a PDF without one, and choose that",
+	},
+	"fault.file_pixels": {
+		"Ảnh này có quá nhiều điểm ảnh. Chụp hoặc lưu lại ở cỡ nhỏ hơn: 12 megapixel là đủ",
+		"This picture has too many pixels. Take or save it in a smaller size: 12 megapixels are enough",
+	},
+	"fault.busy": {
+		"Máy chủ đang bận xử lý nhiều tệp nên chưa nhận tệp này. Đợi một phút rồi gửi lại",
+		"The server is busy with many files and has not taken this one. Wait a minute, then send it again",
 	},
 	"fault.file_gone": {
 		"Tệp đã chọn trước đó không còn được giữ. Chọn lại tệp",

@@ -10,6 +10,7 @@ import (
 	"time"
 
 	"motcua/directory"
+	"motcua/node/internal/heavy"
 	"motcua/node/page"
 	"motcua/node/session"
 	"motcua/node/sheet"
@@ -162,6 +163,7 @@ type call struct {
 	log    *slog.Logger
 	framer *framer
 	kept   *keeper
+	pool   *heavy.Pool
 	// finished is set by the handler of a page that is the same for many visitors.
 	finished *finishedPages
 

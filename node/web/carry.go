@@ -90,7 +90,11 @@ func (h *carryPages) takeFile(c *call, who premises.Citizen) error {
 		return c.askForm(page.OpenFile(c.l), []page.Problem{{Field: "file", Text: c.l.T("fault.file")}})
 	}
 	d, err := h.carrier.Read(c.r.Context(), file.Body)
-	if c.drain(); errors.Is(err, filing.ErrUnreadable) {
+	c.drain()
+	if faults := c.badPaperFault(err); faults != nil {
+		return c.askForm(page.OpenFile(c.l), faults)
+	}
+	if errors.Is(err, filing.ErrUnreadable) {
 		return c.askForm(page.OpenFile(c.l), []page.Problem{{Field: "file", Text: c.l.T("open.unreadable")}})
 	} else if err != nil {
 		return err

@@ -15,6 +15,7 @@ import (
 	plans "motcua/directory/reform/workbook"
 	"motcua/directory/steward"
 	"motcua/node/centre"
+	"motcua/node/internal/heavy"
 	"motcua/node/page"
 )
 
@@ -161,6 +162,8 @@ func (s stewardCall) faults(err error) (out []page.Problem) {
 	switch {
 	case errors.Is(err, centre.ErrTooLarge):
 		words = s.l.T("centre.too_large")
+	case errors.Is(err, heavy.ErrBusy):
+		words = s.l.T("fault.busy")
 	case directory.CodeOf(err) == directory.NoLeader:
 		words = s.l.T("centre.no_directory")
 	}

@@ -9,6 +9,7 @@ import (
 	"motcua/directory"
 	"motcua/directory/command"
 	"motcua/directory/reform"
+	plans "motcua/directory/reform/workbook"
 	"motcua/node/centre"
 	"motcua/node/page"
 )
@@ -138,8 +139,16 @@ func fileForReform(d draftCall) (fault error) {
 
 func takeReformFile(d draftCall) error {
 	name, b, err := uploadedFile(d)
+	if err != nil {
+		return err
+	}
+	var read []reform.Plan
+	t, err := tablesInForce(d.stewardCall)
 	if err == nil {
-		d.draft.Reform, err = centre.ReadReform(d.ctx, d.tool, name, b, d.date())
+		err = d.inPool(func() (err error) { read, err = plans.Read(name, b, t); return err })
+	}
+	if err == nil {
+		d.draft.Reform, err = centre.ReformOf(d.ctx, d.tool, read, d.date())
 	}
 	if err != nil {
 		return err

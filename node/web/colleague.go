@@ -113,9 +113,13 @@ func (h *colleaguePages) addMany(c *call, a directory.Account) error {
 	if c.drain(); err != nil {
 		return err
 	}
-	rows, err := colleague.Read(b)
+	var rows []colleague.Row
+	err = c.inPool(func() (err error) { rows, err = colleague.Read(b); return err })
 	if fault, ok := errors.AsType[colleague.Fault](err); ok {
 		return h.showForm(c, a, v, colleagueFaults(c.l, fault))
+	}
+	if err != nil {
+		return err
 	}
 	return h.add(c, a, v, rows)
 }

@@ -90,6 +90,9 @@ func notOpened(c *call, v url.Values, why error) error {
 	if err != nil {
 		return err
 	}
+	if bad := c.badPaperFault(why); bad != nil {
+		faults = bad
+	}
 	return c.askForm(page.OpenAtDesk(c.l, typed(v, "code"), typed(v, "phone")), faults)
 }
 

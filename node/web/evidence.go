@@ -15,6 +15,7 @@ import (
 	"motcua/directory/input"
 	"motcua/node/dossier"
 	"motcua/node/evidence"
+	"motcua/node/internal/heavy"
 	"motcua/node/pades"
 	"motcua/node/page"
 	"motcua/node/peer"
@@ -149,7 +150,7 @@ func (h *evidencePages) verifyDo(c *call) error {
 		return h.verifySigned(c, sent.evidence)
 	}
 	r, err := h.prover.CheckEvidence(ctx, sent.evidence)
-	if errors.Is(err, context.DeadlineExceeded) {
+	if errors.Is(err, context.DeadlineExceeded) || errors.Is(err, heavy.ErrBusy) {
 		return fault("evidence.busy")
 	}
 	if err != nil {

@@ -13,6 +13,7 @@ import (
 	"motcua/directory"
 	"motcua/node/blob"
 	"motcua/node/dossier"
+	"motcua/node/internal/heavy"
 	"motcua/node/ledger"
 	"motcua/node/page"
 	"motcua/node/people"
@@ -94,6 +95,11 @@ func (h *failPages) fail(c *call, err error) {
 	}
 	if _, ok := errors.AsType[*ledger.FileLost](err); ok {
 		showTrouble(c, http.StatusServiceUnavailable, page.LostFile(c.l))
+		return
+	}
+	if errors.Is(err, heavy.ErrBusy) {
+		c.w.Header().Set("Retry-After", "5")
+		showTrouble(c, http.StatusServiceUnavailable, page.Busy(c.l))
 		return
 	}
 	if errors.Is(err, store.ErrDamaged) {

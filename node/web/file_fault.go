@@ -5,6 +5,9 @@ import (
 	"net/http"
 
 	"motcua/node/blob"
+	"motcua/node/filing"
+	"motcua/node/internal/heavy"
+	"motcua/node/page"
 	"motcua/node/unsent"
 )
 
@@ -19,6 +22,9 @@ var kindFaults = []struct {
 	{blob.ErrWorkbook, "fault.file_workbook"},
 	{blob.ErrOldWord, "fault.file_old_word"},
 	{blob.ErrCutShort, "fault.file_cut_short"},
+	{blob.ErrCorrupt, "fault.file_corrupt"},
+	{blob.ErrLocked, "fault.file_locked"},
+	{blob.ErrPixels, "fault.file_pixels"},
 	{blob.ErrKind, "fault.file_type"},
 }
 
@@ -32,6 +38,9 @@ func (c *call) fileFault(err error, max int64) (string, error) {
 	case errors.Is(err, blob.ErrFull):
 		c.code = http.StatusInsufficientStorage
 		return c.l.T("fault.full"), nil
+	case errors.Is(err, heavy.ErrBusy):
+		c.code = http.StatusServiceUnavailable
+		return c.l.T("fault.busy"), nil
 	}
 	for _, f := range kindFaults {
 		if errors.Is(err, f.err) {
@@ -39,4 +48,14 @@ func (c *call) fileFault(err error, max int64) (string, error) {
 		}
 	}
 	return "", err
+}
+
+// badPaperFault words why a paper in the file of a draft is refused, nil for any other error.
+func (c *call) badPaperFault(err error) []page.Problem {
+	bad, ok := errors.AsType[*filing.BadPaper](err)
+	if !ok {
+		return nil
+	}
+	why, _ := c.fileFault(bad.Why, 0)
+	return []page.Problem{{Field: "file", Text: c.l.T("open.bad_paper", bad.Name, why)}}
 }

@@ -5,6 +5,7 @@ import (
 	"strconv"
 	"strings"
 
+	"motcua/node/internal/heavy"
 	"motcua/node/page"
 	"motcua/node/text"
 )
@@ -55,7 +56,10 @@ func langOf(r *http.Request) text.Lang {
 func cutPattern(p string) (method, path string, ok bool) { return strings.Cut(p, " ") }
 
 func (s *site) newCall(w http.ResponseWriter, r *http.Request, l text.Lang, door page.Site) *call {
-	return &call{here: s.here, now: s.now, log: s.log, framer: s.framer, kept: s.kept, w: w, r: r, l: l, door: door}
+	return &call{
+		here: s.here, now: s.now, log: s.log, framer: s.framer, kept: s.kept, pool: s.pool,
+		w: w, r: r, l: l, door: door,
+	}
 }
 
 // maxForm bounds the body of a form without files, in bytes: the answers of a form, encoded for the wire.
@@ -65,6 +69,7 @@ const maxForm = 512 << 10
 func (s *site) handle(l text.Lang, door page.Site, h handler) http.Handler {
 	return http.HandlerFunc(func(w http.ResponseWriter, r *http.Request) {
 		c := s.newCall(w, r, l, door)
+		c.r = r.WithContext(heavy.WithSender(r.Context(), c.sender))
 		defer c.parts.close()
 		w.Header().Set("Cache-Control", "no-store")
 		if err := h(c); err != nil {

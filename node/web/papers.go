@@ -76,16 +76,27 @@ func (h *paperPages) attach(c *call, who premises.Citizen) error {
 		return h.showPapers(c, who, faults)
 	case v.Has("remove"):
 		return c.seeDone(here, "detached")
-	case v.Has("continue") && v.Has("join") && !h.join(c, who):
-		return c.seeDone(at+"/check", "not_joined")
-	case v.Has("continue") && some:
-		return c.seeDone(at+"/check", "attached")
 	case v.Has("continue"):
-		return c.see(at + "/check")
+		return h.seeCheck(c, who, v.Has("join"), some)
 	case some:
 		return c.seeDone(here, "attached")
 	}
 	return h.showPapers(c, who, []page.Problem{{Field: v.Get("requirement"), Text: c.l.T("fault.file")}})
+}
+
+// seeCheck leads on to the page that checks the draft, and says what has happened to its files.
+func (h *paperPages) seeCheck(c *call, who premises.Citizen, join, attached bool) error {
+	check, notice := "/drafts/"+c.r.PathValue("id")+"/check", ""
+	if join {
+		notice = h.join(c, who)
+	}
+	switch {
+	case notice != "":
+		return c.seeDone(check, notice)
+	case attached:
+		return c.seeDone(check, "attached")
+	}
+	return c.see(check)
 }
 
 // attachFile saves one file, or words why not. A repeat of the same form with the same file is answered like the

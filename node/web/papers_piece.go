@@ -1,6 +1,7 @@
 package web
 
 import (
+	"context"
 	"encoding/json"
 	"errors"
 	"fmt"
@@ -10,6 +11,7 @@ import (
 	"motcua/crypto/digest"
 	"motcua/node/blob"
 	"motcua/node/filing"
+	"motcua/node/internal/heavy"
 	"motcua/node/premises"
 )
 
@@ -46,6 +48,9 @@ func (h *paperPages) piece(c *call, who premises.Citizen) error {
 		_, err = h.repeats.once(ctx, key, func() (string, error) { return "", h.uploads.Finish(ctx, who, tr) })
 		out.Done = err == nil
 	}
+	if errors.Is(err, heavy.ErrBusy) {
+		return err // the script asks again by itself
+	}
 	if out.Fault, err = paperFault(c, err); err != nil {
 		return err
 	}
@@ -53,13 +58,21 @@ func (h *paperPages) piece(c *call, who premises.Citizen) error {
 	return json.NewEncoder(c.w).Encode(out)
 }
 
-// join makes one PDF of the pictures of each paper, and tells whether all went well. Others stay as they are.
-func (h *paperPages) join(c *call, who premises.Citizen) bool {
+// join makes one PDF of the pictures of each paper. Where some stay as they are, it returns the notice that says why.
+func (h *paperPages) join(c *call, who premises.Citizen) (notice string) {
+	ctx, cancel := context.WithTimeoutCause(c.r.Context(), heavy.VisitorTime, heavy.ErrBusy) // for all papers together
+	defer cancel()
 	d, _, err := h.draftPages.openDraft(c, who)
 	for _, s := range draftSlots(c, d) {
 		words := strings.Fields(strings.ReplaceAll(s.Name, "/", "-"))
 		name := strings.TrimRight(strings.Join(words[:min(len(words), 12)], " "), ",.;:")
-		err = errors.Join(err, h.uploads.Join(c.r.Context(), who, d.ID, s.ID, name+".pdf"))
+		err = errors.Join(err, h.uploads.Join(ctx, who, d.ID, s.ID, name+".pdf"))
 	}
-	return err == nil
+	switch {
+	case errors.Is(err, heavy.ErrBusy):
+		return "not_joined_busy"
+	case err != nil:
+		return "not_joined"
+	}
+	return ""
 }

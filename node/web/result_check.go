@@ -14,6 +14,8 @@ import (
 	"motcua/directory"
 	"motcua/directory/input"
 	"motcua/node/evidence"
+	"motcua/node/internal/heavy"
+	"motcua/node/internal/zipfile"
 	"motcua/node/office"
 	"motcua/node/pades"
 	"motcua/node/page"
@@ -121,7 +123,7 @@ func (h *evidencePages) verifySigned(c *call, file []byte) error {
 	s, err := h.checker.File(ctx, file)
 	if err != nil {
 		why := pades.Why(c.l, err)
-		if ctx.Err() != nil {
+		if ctx.Err() != nil || errors.Is(err, heavy.ErrBusy) {
 			why = c.l.T("evidence.busy")
 		}
 		return h.showVerify(c, nil, []page.Problem{{Field: "evidence", Text: why}})
@@ -138,10 +140,7 @@ func (s sentEvidence) unpacked() (_ sentEvidence, ok bool) {
 	if !bytes.HasPrefix(packed, []byte("PK\x03\x04")) {
 		return s, true
 	}
-	if bytes.Count(packed, []byte("PK\x01\x02")) > 1000 { // each entry costs memory
-		return s, false
-	}
-	z, err := zip.NewReader(bytes.NewReader(packed), int64(len(packed)))
+	z, err := zipfile.Open(packed)
 	if err != nil || len(z.File) != 2 || z.File[0].Method != zip.Store || path.Ext(z.File[0].Name) != evidence.Extension {
 		return s, false
 	}

@@ -84,7 +84,8 @@ func withResult(do func(context.Context, *actCall, string) error) actHandler {
 			return errNotFound
 		}
 		c := result.Case{Code: x.shown.Code, Applicant: x.shown.Applicant.Name, Procedure: x.shown.Procedure.Name.VI}
-		file, err := x.results.Issuer.Preview(x.actor, c, *d)
+		var file []byte
+		err = x.inPool(func() (err error) { file, err = x.results.Issuer.Preview(x.actor, c, *d); return err })
 		if err != nil {
 			return err
 		}

@@ -257,6 +257,7 @@ var scanFaults = []struct {
 	{scan.ErrKind, "scan.fault_kind"},
 	{scan.ErrCutShort, "scan.fault_cut"},
 	{scan.ErrLocked, "scan.fault_locked"},
+	{scan.ErrOnlyWhole, "scan.fault_whole"},
 	{scan.ErrTooLarge, "scan.fault_pixels"},
 	{scan.ErrUnreadable, "scan.fault_unreadable"},
 	{papers.ErrWriting, "scan.writing"},

@@ -90,7 +90,8 @@ func phoneDo(c *call, l *papers.Link) error {
 	if err != nil {
 		return err
 	}
-	faults, err := addUploads(c, next, func(u *blob.Upload) error { return l.Add(c.r.Context(), u.Body) })
+	ctx := forStaff(c.r.Context())
+	faults, err := addUploads(c, next, func(u *blob.Upload) error { return l.Add(ctx, u.Body) })
 	l.Remove(v.Get("remove"))
 	switch {
 	case err != nil:

@@ -7,6 +7,7 @@ import (
 	"net/url"
 	"strings"
 
+	"motcua/node/internal/heavy"
 	"motcua/node/pades"
 	"motcua/node/page"
 	"motcua/node/pocket"
@@ -20,7 +21,6 @@ type stampPages struct {
 	limiter *session.Limiter
 	made    *madeFiles
 	room    *room
-	turn    chan struct{} // held while a file is searched or the keys are packed: either takes tens of megabytes
 	signed  interface {
 		verifySigned(*call, []byte) error
 	}
@@ -55,8 +55,10 @@ func (h *stampPages) checkDo(c *call) error {
 	case len(file) == 0:
 		field = "text"
 		r, err = h.checker.Check(c.r.Context(), []byte(strings.ToValidUTF8(typed, ""))) // so it is no picture
+	case h.limiter.Ask(c.address()) > 0:
+		err = errNoRoom
 	default:
-		err = h.inTurn(c, func() (err error) { r, err = h.checker.Check(c.r.Context(), file); return err })
+		r, err = h.checker.Check(c.r.Context(), file)
 	}
 	if err != nil {
 		return h.refuse(c, field, typed, err)
@@ -67,7 +69,7 @@ func (h *stampPages) checkDo(c *call) error {
 // refuse says beside a field why nothing was checked.
 func (h *stampPages) refuse(c *call, field, typed string, err error) error {
 	why := stamp.Why(c.l, err)
-	if errors.Is(err, errNoRoom) {
+	if errors.Is(err, errNoRoom) || errors.Is(err, heavy.ErrBusy) {
 		why = c.l.T("evidence.busy")
 	}
 	if why == "" {
@@ -75,22 +77,6 @@ func (h *stampPages) refuse(c *call, field, typed string, err error) error {
 	}
 	c.drain()
 	return h.show(c, nil, strings.ToValidUTF8(typed, ""), []page.Problem{{Field: field, Text: why}})
-}
-
-// inTurn does costly work for one visitor at a time. It fails with errNoRoom for who asks too often or waits too long.
-func (h *stampPages) inTurn(c *call, work func() error) error {
-	if h.limiter.Ask(c.address()) > 0 {
-		return errNoRoom
-	}
-	ctx, cancel := context.WithTimeout(c.r.Context(), checkTime)
-	defer cancel()
-	select {
-	case h.turn <- struct{}{}:
-		defer func() { <-h.turn }()
-		return work()
-	case <-ctx.Done():
-		return errNoRoom
-	}
 }
 
 // read reads the form. The file is to be given back to the room.
@@ -127,8 +113,11 @@ func (h *stampPages) read(c *call) (typed string, file []byte, err error) {
 }
 
 func (h *stampPages) keyFile(c *call) error {
+	if h.limiter.Ask(c.address()) > 0 {
+		return h.refuse(c, "", "", errNoRoom)
+	}
 	var b []byte
-	err := h.inTurn(c, func() error {
+	err := c.inPool(func() error { // packing the keys takes tens of megabytes
 		f, err := h.checker.KeyFile()
 		if err == nil {
 			b, err = f.Encode()

@@ -6,6 +6,7 @@ import (
 	"time"
 
 	"motcua/directory"
+	"motcua/node/internal/heavy"
 	"motcua/node/office"
 	"motcua/node/page"
 	"motcua/node/people"
@@ -30,6 +31,7 @@ type site struct {
 	now  func() time.Time
 	log  *slog.Logger
 	kept *keeper
+	pool *heavy.Pool
 
 	// What topics share.
 	limiter  *session.Limiter
@@ -110,7 +112,7 @@ type site struct {
 func newSite(o *office.Office, n Node) *site {
 	s := &site{
 		here: o.Code, now: o.Now, log: visitor.Hide(o.Log), repeats: newRepeats(), made: new(madeFiles),
-		limiter: session.NewLimiter(o.Now), sessions: people.NewSessions(&o.Accounts),
+		limiter: session.NewLimiter(o.Now), sessions: people.NewSessions(&o.Accounts), pool: &o.Blobs.Heavy,
 	}
 	s.lookup = &lookup{edition: n.Edition, offices: n.Offices, procedures: n.Procedures}
 	s.framer = &framer{
@@ -222,7 +224,6 @@ func (s *site) wirePrinting(o *office.Office, n Node) {
 	s.stamps = &stampPages{
 		signed:  s.evidence,
 		checker: &o.Checker, gate: s.gate, limiter: s.limiter, made: s.made, room: &s.evidence.room,
-		turn: make(chan struct{}, 1),
 	}
 }
 

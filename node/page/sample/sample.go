@@ -258,6 +258,7 @@ func sampleTrouble(s *sampler) {
 		s.add("trouble-"+string(rune('0'+status/100))+string(rune('0'+status/10%10))+string(rune('0'+status%10)), "", p)
 	}
 	office := s.t("Ủy ban nhân dân xã Trường Sa", "People’s Committee of Trường Sa Commune")
+	s.add("trouble-busy", "", page.Busy(s.l))
 	s.add("trouble-wait", "", page.TooMany(s.l, 15*time.Minute))
 	s.addDesk("trouble-rule", page.BrokenRule(s.l,
 		s.t("Phải hoàn thành các bước trước đã.", "The steps before this must be finished first.")))

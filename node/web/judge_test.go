@@ -1,0 +1,81 @@
+package web
+
+import (
+	"fmt"
+	"net/http"
+	"net/http/httptest"
+	"strconv"
+	"strings"
+	"testing"
+
+	"motcua/node/internal/heavy"
+	"motcua/node/internal/papertest"
+	"motcua/node/page"
+	"motcua/node/scan"
+	"motcua/node/session"
+	"motcua/node/text"
+)
+
+// reasons are words that every page has for a refusal.
+var reasons = map[error]string{
+	scan.ErrCutShort: "is missing", scan.ErrUnreadable: "is damaged", scan.ErrLocked: "password",
+	scan.ErrTooLarge: "too many pixels",
+}
+
+func TestEveryWayInJudgesAPaperAlike(t *testing.T) {
+	p, citizen, desk, at := scanning(t)
+	portal := citizen.get("/en/procedures/"+funeral+"/start").fill("/start", "office", string(commune)).link("/papers").path
+	link := desk.fill("/scan", "do", "phone").first(`(/en/phone/\w+)`)
+	phone := p.nodes[commune].browser(t)
+	ways := map[string]func(papertest.Paper) *browser{
+		"portal": func(x papertest.Paper) *browser {
+			f := citizen.get(portal).form("/papers")
+			f.file = "file-death_record"
+			return citizen.attach(f, x.Name, x.Bytes)
+		},
+		"scan": func(x papertest.Paper) *browser {
+			return desk.attach(desk.get(at+"/scan").form("/scan"), x.Name, x.Bytes)
+		},
+		"phone": func(x papertest.Paper) *browser { return phone.attach(phone.get(link).form(link), x.Name, x.Bytes) },
+	}
+	for way, send := range ways {
+		for _, x := range papertest.Papers() {
+			b := send(x)
+			if taken := b.status == http.StatusOK; taken != (x.Want == nil) || !strings.Contains(b.text(), reasons[x.Want]) {
+				t.Errorf("%s at the %s: %d, want %v: %.300s", x.Name, way, b.status, x.Want, b.text())
+			}
+		}
+	}
+	locked := papertest.Encrypted("user-aes-256-r6.pdf")
+	f := citizen.get(portal).form("/papers")
+	f.action, f.file = f.action+"/piece", ""
+	citizen.attach(f, "a", locked, "slot", "death_record", "at", "0", "size", strconv.Itoa(len(locked)))
+	if !strings.Contains(citizen.body, "password") {
+		t.Errorf("in pieces: %d %.200s", citizen.status, citizen.body)
+	}
+	desk.get(at+"/ask").fill("/ask", "title-0", "Giấy chứng tử", "other-0", "Thiếu").link("/complete")
+	desk.attach(desk.form("/complete"), "a.pdf", locked).says("opens only with a password")
+	desk.attach(desk.form("/complete"), "a.pdf", papertest.Encrypted("owner-rc4-40.pdf")).sees("Giấy chứng tử.pdf")
+}
+
+func TestOnlyWhoIsSignedInAtTheDeskGoesFirst(t *testing.T) {
+	r := httptest.NewRequest(http.MethodPost, "/", nil)
+	r.RemoteAddr = "[2001:db8::7]:1234"
+	signed := session.Session{Account: "a"}
+	for _, c := range []*call{{r: r, door: page.Desk}, {r: r, door: page.Portal, signed: signed}} {
+		if got := c.sender(); !got.Visitor || got.Address != "2001:db8::" {
+			t.Errorf("%+v", got)
+		}
+	}
+	if got := (&call{r: r, door: page.Desk, signed: signed}).sender(); got.Visitor {
+		t.Errorf("an officer: %+v", got)
+	}
+}
+
+func TestAFileThatGotNoTurnIsToldSo(t *testing.T) {
+	c := &call{l: text.EN}
+	fault, err := c.fileFault(fmt.Errorf("attachment: %w", heavy.ErrBusy), 0)
+	if !strings.Contains(fault, "busy") || err != nil || c.code != http.StatusServiceUnavailable {
+		t.Errorf("%q, %v, status %d", fault, err, c.code)
+	}
+}
