@@ -5,8 +5,8 @@
 //
 // A [Binder] copies pages into a file of their own, for scans.
 //
-// It does not draw, and of the filters it knows Flate alone. [View] decrypts the streams of a file that opens without a
-// password. Nothing else reads an encrypted file, and nothing changes one.
+// It does not draw, and of the filters it knows Flate alone. [View] decrypts the streams of a file that opens without
+// a password. Nothing else reads an encrypted file, and nothing changes one.
 package pdf
 
 import (

@@ -7,8 +7,8 @@ import (
 	"regexp"
 )
 
-// Viewers repair much that this package cannot read. So Inspect parses nothing: it looks for the parts without which no
-// viewer shows a page.
+// Viewers repair much that this package cannot read. So Inspect parses nothing: it looks for the parts without which
+// no viewer shows a page.
 
 // The bounds of the search in object streams.
 const (

@@ -6,6 +6,6 @@
 // [Budget.Judge] tells whether anybody can open a file.
 //
 // It is no PDF renderer. It draws a PDF page that is one picture, as scanners make them, with or without hidden
-// text. Any other page is counted and bound as it is, and is [ErrNotPicture] to draw and [Unchecked] to check. The pages
-// of a PDF that is encrypted, or too odd to be read here, are not bound: such a file is kept whole.
+// text. Any other page is counted and bound as it is, and is [ErrNotPicture] to draw and [Unchecked] to check.
+// The pages of a PDF that is encrypted, or too odd to be read here, are not bound: such a file is kept whole.
 package scan

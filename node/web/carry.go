@@ -91,7 +91,7 @@ func (h *carryPages) takeFile(c *call, who premises.Citizen) error {
 	}
 	d, err := h.carrier.Read(c.r.Context(), file.Body)
 	c.drain()
-	if faults := c.badPaperFault(err); faults != nil {
+	if faults := badPaperFault(c, err); faults != nil {
 		return c.askForm(page.OpenFile(c.l), faults)
 	}
 	if errors.Is(err, filing.ErrUnreadable) {

@@ -296,7 +296,7 @@ func takeCatalogueFile(d draftCall) error {
 	}
 	t, err := tablesInForce(d.stewardCall)
 	if err == nil {
-		err = d.inPool(func() error { return d.draft.AddFile(name, b, t) })
+		err = inPool(d.call, func() error { return d.draft.AddFile(name, b, t) })
 	}
 	if err != nil {
 		return err

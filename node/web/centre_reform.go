@@ -145,7 +145,7 @@ func takeReformFile(d draftCall) error {
 	var read []reform.Plan
 	t, err := tablesInForce(d.stewardCall)
 	if err == nil {
-		err = d.inPool(func() (err error) { read, err = plans.Read(name, b, t); return err })
+		err = inPool(d.call, func() (err error) { read, err = plans.Read(name, b, t); return err })
 	}
 	if err == nil {
 		d.draft.Reform, err = centre.ReformOf(d.ctx, d.tool, read, d.date())

@@ -114,7 +114,7 @@ func (h *colleaguePages) addMany(c *call, a directory.Account) error {
 		return err
 	}
 	var rows []colleague.Row
-	err = c.inPool(func() (err error) { rows, err = colleague.Read(b); return err })
+	err = inPool(c, func() (err error) { rows, err = colleague.Read(b); return err })
 	if fault, ok := errors.AsType[colleague.Fault](err); ok {
 		return h.showForm(c, a, v, colleagueFaults(c.l, fault))
 	}

@@ -90,7 +90,7 @@ func notOpened(c *call, v url.Values, why error) error {
 	if err != nil {
 		return err
 	}
-	if bad := c.badPaperFault(why); bad != nil {
+	if bad := badPaperFault(c, why); bad != nil {
 		faults = bad
 	}
 	return c.askForm(page.OpenAtDesk(c.l, typed(v, "code"), typed(v, "phone")), faults)

@@ -51,7 +51,7 @@ func (c *call) fileFault(err error, max int64) (string, error) {
 }
 
 // badPaperFault words why a paper in the file of a draft is refused, nil for any other error.
-func (c *call) badPaperFault(err error) []page.Problem {
+func badPaperFault(c *call, err error) []page.Problem {
 	bad, ok := errors.AsType[*filing.BadPaper](err)
 	if !ok {
 		return nil

@@ -69,7 +69,7 @@ const maxForm = 512 << 10
 func (s *site) handle(l text.Lang, door page.Site, h handler) http.Handler {
 	return http.HandlerFunc(func(w http.ResponseWriter, r *http.Request) {
 		c := s.newCall(w, r, l, door)
-		c.r = r.WithContext(heavy.WithSender(r.Context(), c.sender))
+		c.r = r.WithContext(heavy.WithSender(r.Context(), func() heavy.Sender { return senderOf(c) }))
 		defer c.parts.close()
 		w.Header().Set("Cache-Control", "no-store")
 		if err := h(c); err != nil {

@@ -8,8 +8,8 @@ import (
 	"motcua/node/page"
 )
 
-// sender tells the pool of heavy work whose request this is.
-func (c *call) sender() heavy.Sender {
+// senderOf tells the pool of heavy work whose request this is.
+func senderOf(c *call) heavy.Sender {
 	if c.door == page.Desk && c.signed.Account != "" {
 		return heavy.Sender{}
 	}
@@ -26,6 +26,6 @@ func forStaff(ctx context.Context) context.Context {
 }
 
 // inPool reads a file in the pool of heavy work, with a reader that cannot tell beforehand what it takes.
-func (c *call) inPool(read func() error) error {
+func inPool(c *call, read func() error) error {
 	return c.pool.DoLarge(c.r.Context(), func(*heavy.Turn) error { return read() })
 }

@@ -41,7 +41,8 @@ func TestEveryWayInJudgesAPaperAlike(t *testing.T) {
 	for way, send := range ways {
 		for _, x := range papertest.Papers() {
 			b := send(x)
-			if taken := b.status == http.StatusOK; taken != (x.Want == nil) || !strings.Contains(b.text(), reasons[x.Want]) {
+			taken := b.status == http.StatusOK
+			if taken != (x.Want == nil) || !strings.Contains(b.text(), reasons[x.Want]) {
 				t.Errorf("%s at the %s: %d, want %v: %.300s", x.Name, way, b.status, x.Want, b.text())
 			}
 		}
@@ -63,11 +64,11 @@ func TestOnlyWhoIsSignedInAtTheDeskGoesFirst(t *testing.T) {
 	r.RemoteAddr = "[2001:db8::7]:1234"
 	signed := session.Session{Account: "a"}
 	for _, c := range []*call{{r: r, door: page.Desk}, {r: r, door: page.Portal, signed: signed}} {
-		if got := c.sender(); !got.Visitor || got.Address != "2001:db8::" {
+		if got := senderOf(c); !got.Visitor || got.Address != "2001:db8::" {
 			t.Errorf("%+v", got)
 		}
 	}
-	if got := (&call{r: r, door: page.Desk, signed: signed}).sender(); got.Visitor {
+	if got := senderOf(&call{r: r, door: page.Desk, signed: signed}); got.Visitor {
 		t.Errorf("an officer: %+v", got)
 	}
 }

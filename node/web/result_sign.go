@@ -85,7 +85,7 @@ func withResult(do func(context.Context, *actCall, string) error) actHandler {
 		}
 		c := result.Case{Code: x.shown.Code, Applicant: x.shown.Applicant.Name, Procedure: x.shown.Procedure.Name.VI}
 		var file []byte
-		err = x.inPool(func() (err error) { file, err = x.results.Issuer.Preview(x.actor, c, *d); return err })
+		err = inPool(x.call, func() (err error) { file, err = x.results.Issuer.Preview(x.actor, c, *d); return err })
 		if err != nil {
 			return err
 		}

@@ -117,7 +117,7 @@ func (h *stampPages) keyFile(c *call) error {
 		return h.refuse(c, "", "", errNoRoom)
 	}
 	var b []byte
-	err := c.inPool(func() error { // packing the keys takes tens of megabytes
+	err := inPool(c, func() error { // packing the keys takes tens of megabytes
 		f, err := h.checker.KeyFile()
 		if err == nil {
 			b, err = f.Encode()
