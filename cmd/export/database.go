@@ -30,6 +30,7 @@ type dialect struct {
 	literal  func(dataset.Type, string) string
 	comments bool
 	bytewise string // makes a column sort as the node sorts ids, whatever the language of the database
+	guard    string // the query that has a row if the schema has the Guard; "" where there can be none
 }
 
 // database is a sink that speaks SQL.
@@ -41,6 +42,9 @@ type database struct {
 	has    map[string][]string // the columns of all its tables
 	listed []string            // the tables in its dictionary
 	worded map[string]int      // by table: how many of its columns this sweep has entered in the dictionary
+
+	guarded bool // the role is admitted under the Guard
+	shared  bool // another office exports to it too
 }
 
 // progressTable has a row for each office.
@@ -78,6 +82,9 @@ func (d *database) inspect(ctx context.Context) error {
 }
 
 func (d *database) begin(ctx context.Context, rebuild bool) (string, error) {
+	if err := d.findGuard(ctx); err != nil {
+		return "", err
+	}
 	if err := d.inspect(ctx); err != nil || !slices.Contains(d.has[dataset.ProgressTable], "vi_tri") {
 		return "", err
 	}
@@ -88,6 +95,8 @@ func (d *database) begin(ctx context.Context, rebuild bool) (string, error) {
 		}
 		if r[0] == string(d.terms.Office) {
 			d.stored = r[3]
+		} else {
+			d.shared = true
 		}
 	}
 	if rebuild || len(d.dropped()) > 0 {
@@ -95,6 +104,9 @@ func (d *database) begin(ctx context.Context, rebuild bool) (string, error) {
 	}
 	return d.stored, err
 }
+
+// unguarded tells whether the role can change the rows of other offices, though the database could prevent it.
+func (d *database) unguarded() bool { return d.guard != "" && d.shared && !d.guarded }
 
 // dropped are the tables that somebody has removed.
 func (d *database) dropped() []string {
@@ -130,7 +142,7 @@ func (d *database) write(ctx context.Context, b dataset.Batch) (string, bool, er
 
 // script words a batch.
 func (d *database) script(b dataset.Batch) (*script, error) {
-	s := &script{dialect: d.dialect, worded: maps.Clone(d.worded)}
+	s := &script{dialect: d.dialect, guarded: d.guarded, worded: maps.Clone(d.worded)}
 	own := progressTable(progressOf(d.terms, b.Cursor), time.Now())
 	for _, t := range append([]dataset.Table{dataset.Dictionary(), own}, b.Tables...) {
 		has := d.has[t.Name]
@@ -145,7 +157,7 @@ func (d *database) script(b dataset.Batch) (*script, error) {
 	}
 	s.advance(own, d.stored)
 	for _, name := range d.dropped() {
-		if b.Sweep == nil || !b.Sweep.After.IsZero() {
+		if d.guarded || b.Sweep == nil || !b.Sweep.After.IsZero() {
 			return nil, fmt.Errorf("the table %s was dropped; the next attempt makes it again", name)
 		}
 		s.refill(name, b, string(d.terms.Office))
@@ -156,7 +168,7 @@ func (d *database) script(b dataset.Batch) (*script, error) {
 		}
 	}
 	for _, t := range b.Tables {
-		s.upsert(t, "WHERE (excluded.thu_hang, excluded.nguon) >= (kept.thu_hang, kept.nguon)")
+		s.upsert(t, s.replaces(t))
 	}
 	return s, nil
 }

@@ -5,6 +5,7 @@
 //
 //   - A batch and its cursor are one transaction. Killed at any moment, an export goes on where the database is.
 //   - Many offices may write to one database. A dossier that two of them hold has one row.
+//   - Under the [Guard], PostgreSQL lets no office change what another has exported of its own work.
 //   - A database has one purpose, so personal data never joins tables that were opened to statisticians.
 //   - Tables of others are left alone. No error holds a password.
 //

@@ -85,6 +85,8 @@ type Report struct {
 	Dossiers int             `json:"dossiers"` // written, each as often as it was
 	Whole    bool            `json:"whole"`    // all dossiers were gone through
 	Waiting  []string        `json:"waiting"`  // dossiers that cannot be read, with the cause
+	// Unguarded tells that other offices export to the same PostgreSQL schema, and this role can change their rows.
+	Unguarded bool `json:"unguarded,omitempty"`
 }
 
 // refusal is an error that trying again does not mend.
@@ -147,6 +149,9 @@ func (j *Job) session(ctx context.Context) error {
 // update writes batches until none is left.
 func (j *Job) update(ctx context.Context, to sink, r *dataset.Request) (Report, error) {
 	report := Report{Office: string(r.Office), Target: r.Target, Purpose: r.Purpose, Waiting: []string{}}
+	if db, ok := to.(*database); ok {
+		report.Unguarded = db.unguarded()
+	}
 	for ; ; r.Wait = false {
 		b, err := j.Node.Next(ctx, *r)
 		more := false

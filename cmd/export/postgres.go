@@ -66,6 +66,8 @@ var postgresDialect = dialect{
 	literal:  func(_ dataset.Type, s string) string { return pq.QuoteLiteral(s) },
 	comments: true,
 	bytewise: ` COLLATE "C"`,
+	guard: "SELECT proname FROM pg_proc p JOIN pg_namespace n ON n.oid = p.pronamespace " +
+		"WHERE n.nspname = current_schema() AND proname = 'motcua_offices'",
 }
 
 type postgres struct{ db *sql.DB }
@@ -104,8 +106,8 @@ func (p postgres) close() { p.db.Close() }
 var remedies = map[string]string{
 	"28P01": "give the password in PGPASSWORD or ~/.pgpass",
 	"3D000": "make it with createdb",
-	"3F000": "make the schema that search_path names",
-	"42501": "the user must own the schema and its tables; see deploy/databases.md",
+	"3F000": "make the schema that search_path names; a guarded one must admit the user",
+	"42501": "the user must own the schema and its tables, or be admitted by motcua_admit; see deploy/databases.md",
 	"22P05": "make the database with the encoding UTF8",
 }
 

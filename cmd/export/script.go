@@ -12,6 +12,7 @@ import (
 type script struct {
 	strings.Builder
 	dialect
+	guarded bool           // that of the database
 	defines bool           // it changes tables or the dictionary
 	worded  map[string]int // that of the database, once it has run
 }
@@ -31,14 +32,21 @@ func (s *script) text(text string) string { return s.value(dataset.Text, text) }
 
 // define makes a table, or adds the columns that it lacks, and enters them in the dictionary.
 func (s *script) define(t dataset.Table, has []string) {
-	t.Columns = slices.DeleteFunc(slices.Clone(t.Columns), func(c dataset.Column) bool {
+	missing := slices.DeleteFunc(slices.Clone(t.Columns), func(c dataset.Column) bool {
 		return slices.Contains(has, c.Name)
 	})
-	if has == nil {
+	if len(missing) == 0 {
+		return
+	}
+	if s.defines = true; s.guarded {
+		s.defineGuarded(t)
+		return
+	}
+	if t.Columns = missing; has == nil {
 		s.create(t)
 	}
 	for _, c := range t.Columns {
-		if s.defines = true; has != nil {
+		if has != nil {
 			s.add("ALTER TABLE %s ADD COLUMN %s %s", quote(t.Name), quote(c.Name), s.typeName(c.Type))
 		}
 		if s.comments {
@@ -50,6 +58,10 @@ func (s *script) define(t dataset.Table, has []string) {
 
 // describe enters columns in the dictionary.
 func (s *script) describe(t dataset.Table) {
+	if s.guarded {
+		s.defineGuarded(t)
+		return
+	}
 	s.worded[t.Name] = max(s.worded[t.Name], len(t.Columns))
 	s.upsert(dataset.Dictionary(t), "")
 }

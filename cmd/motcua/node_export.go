@@ -27,7 +27,13 @@ func nodeExportCommand() *command {
 	c.flags.BoolVar(&job.Rebuild, "rebuild", false, "make all rows of this office again from the chains")
 	every := c.flags.Duration("every", 0, "least `time` between two updates (default 250ms; for Parquet 1m)")
 	asJSON := c.flags.Bool("json", false, "print a line of JSON for each update")
+	guard := c.flags.Bool("print-guard", false,
+		"print the SQL that keeps the offices of one PostgreSQL schema from changing each other's rows, and end")
 	c.run = func(ctx context.Context, std stdio, _ []string) (err error) {
+		if *guard {
+			_, err := fmt.Fprint(std.out, export.Guard)
+			return err
+		}
 		if job.Target, err = export.ParseTarget(*to); err != nil {
 			return usagef("node export: --to: %v", err)
 		}
@@ -52,7 +58,13 @@ func nodeExportCommand() *command {
 }
 
 func exportPrinter(std stdio, follows bool) func(export.Report) {
+	warned := false
 	return func(r export.Report) {
+		if r.Unguarded && !warned {
+			fmt.Fprintln(std.err, "Other offices export to this schema, and this role can change their rows. "+
+				"The schema's owner prevents that with --print-guard; see deploy/databases.md.")
+			warned = true
+		}
 		fmt.Fprintf(std.out, "%s is up to date (%s, %s). Dossiers written: %d.\n",
 			r.Target, r.Office, r.Purpose, r.Dossiers)
 		for _, w := range r.Waiting {
