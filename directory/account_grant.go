@@ -78,6 +78,15 @@ func (a Account) Has(office OfficeCode, role Role, on Date) bool {
 	})
 }
 
+// In returns the account with only those grants and delegations that cover a field of work. For "" it keeps those
+// that cover all fields.
+func (a Account) In(field string) Account {
+	foreign := func(g Grant) bool { return len(g.Fields) > 0 && !slices.Contains(g.Fields, field) }
+	a.Grants = slices.DeleteFunc(slices.Clone(a.Grants), foreign)
+	a.Acting = slices.DeleteFunc(slices.Clone(a.Acting), func(d Delegation) bool { return foreign(d.Grant) })
+	return a
+}
+
 // HasOwn is Has without delegations.
 func (a Account) HasOwn(office OfficeCode, role Role, on Date) bool {
 	return slices.ContainsFunc(a.authorities(office, role), func(by Authority) bool {

@@ -1,15 +1,23 @@
 package directory
 
-import "strings"
+import (
+	"encoding/binary"
+	"fmt"
+	"strconv"
+	"strings"
 
-// Two kinds of tracks describe no dossier. An office leaves them with the directory for the day on which its own data
-// are put back to an older copy. They are tracks so that servers of every version keep them, under the rules of all
-// tracks: only the office writes them, and a lower AsOf never replaces a higher one. They have no applicant, checks or
-// due date, so no person is shown them and no figure counts them.
+	"motcua/crypto/digest"
+)
+
+// Three kinds of tracks describe no dossier. An office leaves them with the directory for the day on which its own
+// data are put back to an older copy. They are tracks so that servers of every version keep them, under the rules of
+// all tracks: only the office writes them, and a lower AsOf never replaces a higher one. They have no applicant,
+// checks or due date, so no person is shown them and no figure counts them.
 
 const (
 	stateReserved = "reserved " // followed by the submission code
 	stateBookmark = "bookmark"
+	stateRevoked  = "revoked " // followed by Unix seconds
 )
 
 // Reservation says that an office is about to give a dossier code to a submission. The dossier's track replaces it.
@@ -39,6 +47,26 @@ func Bookmark(office OfficeCode, reports int64) Track {
 
 // BookmarkCode is the code of an office's bookmark. No dossier has it: its day does not exist.
 func BookmarkCode(office OfficeCode) string { return string(office) + "-000000-0000" }
+
+// Revocations says how often an office has revoked a credential, and when it last did, in Unix seconds. AsOf is the
+// count. The track has no root, so no server lists it among the office's dossiers.
+func Revocations(office OfficeCode, credential string, count, at int64) Track {
+	sum := digest.Of([]byte("motcua revocations v1\n" + credential))
+	return Track{
+		Code:   fmt.Sprintf("%s-000000-%020d", office, binary.BigEndian.Uint64(sum[:])),
+		Holder: office, State: stateRevoked + strconv.FormatInt(at, 10), AsOf: count,
+	}
+}
+
+// Revocations reads a track that the function Revocations has made. Of any other, both are 0.
+func (t Track) Revocations() (count, at int64) {
+	seconds, ok := strings.CutPrefix(t.State, stateRevoked)
+	at, err := strconv.ParseInt(seconds, 10, 64)
+	if !ok || err != nil {
+		return 0, 0
+	}
+	return t.AsOf, at
+}
 
 // TrackPage is a part of the tracks of one office.
 type TrackPage struct {

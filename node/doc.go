@@ -59,6 +59,7 @@
 //   - [motcua/node/premises]: what all share: name, keys, stores, clock, the copy of the directory, who is in reach.
 //   - [motcua/node/content]: what parcels carry.
 //   - [motcua/node/ledger]: chains in the store, their rows and tracks, and who has looked at them.
+//   - [motcua/node/internal/revocation]: keeps revocations in force when the data are put back to an older copy.
 //   - [motcua/node/people]: accounts, sessions and rights.
 //   - [motcua/node/team]: who has which dossier, deputies, and notes that stay in the office.
 //   - [motcua/node/colleague]: the accounts that the office's admin makes, and their letters.

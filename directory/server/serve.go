@@ -301,7 +301,7 @@ func decodeValue[T any](r state.Result) (v T, err error) {
 // logTracks notes under its trace that an office has told of a dossier. A flood is left out.
 func (s *nodeService) logTracks(r *command.Report) {
 	for _, t := range r.Tracks {
-		if t.IsReservation() { // its state holds a code
+		if count, _ := t.Revocations(); count > 0 || t.IsReservation() { // a reservation's state holds a code
 			continue
 		}
 		if !s.limits.take(tracing, string(r.From)) {

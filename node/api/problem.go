@@ -71,6 +71,7 @@ var sentinels = []struct {
 	{apikey.ErrUnknown, 401, "key_unknown", "a key works only at the office that made it"},
 	{apikey.ErrRevoked, 401, "key_revoked", "ask the office's admin for another"},
 	{apikey.ErrExpired, 401, "key_expired", "ask the office's admin for another"},
+	{apikey.ErrUnsure, 503, "key_unconfirmed", "try again when the line is back, or ask the admin for another key"},
 	{blob.ErrTooLarge, 413, "too_large", "a paper may have 20 MiB and a result 50 MiB"},
 	{heavy.ErrBusy, 503, "busy", "send the request again in a moment"},
 	{store.ErrHeadMoved, 409, "conflict", "read the dossier again"},

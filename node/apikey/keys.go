@@ -14,6 +14,7 @@ import (
 	"motcua/crypto/wire"
 	"motcua/directory"
 	"motcua/directory/input"
+	"motcua/node/internal/revocation"
 	"motcua/node/premises"
 	"motcua/node/store"
 )
@@ -26,6 +27,7 @@ type Keys struct {
 		Leads(directory.Account) bool
 		RequireAdmin(op string, a directory.Account) error
 	}
+	Revocations *revocation.Register // may be nil
 }
 
 // Why a key opens nothing.
@@ -33,6 +35,8 @@ var (
 	ErrUnknown = errors.New("this office has no such key")
 	ErrRevoked = errors.New("the key was revoked")
 	ErrExpired = errors.New("the key's last day is over")
+	// ErrUnsure holds a key back after a restore, until the directory has told whether it was revoked since.
+	ErrUnsure = revocation.ErrUnsure
 )
 
 const (
@@ -90,7 +94,8 @@ func (ks *Keys) add(t *store.Tx, k Key) error {
 	if inForce >= MaxInForce {
 		return directory.Errorf("make key", directory.Exhausted, "%d keys are in force; revoke one first", inForce)
 	}
-	return errors.Join(write(t, k), t.Set(indexName, []byte(strings.Join(append(ids, k.ID), " "))))
+	return errors.Join(write(t, k), ks.Revocations.Give(t, settingName(k.ID)),
+		t.Set(indexName, []byte(strings.Join(append(ids, k.ID), " "))))
 }
 
 // List returns all keys that the office ever made, the newest first, to its admins and signatories.
@@ -99,6 +104,11 @@ func (ks *Keys) List(actor directory.Account) (all []Key, err error) {
 		return nil, directory.Errorf("keys", directory.Denied, "only an admin or a signatory of %s may", ks.Code)
 	}
 	err = ks.Store.View(func(t *store.Tx) error { all, err = readAll(t); return err })
+	for i, k := range all {
+		if now, err := ks.compared(context.Background(), k); err == nil {
+			all[i] = now
+		}
+	}
 	slices.Reverse(all)
 	return all, err
 }
@@ -108,11 +118,12 @@ func (ks *Keys) Revoke(ctx context.Context, admin directory.Account, id string) 
 	if err := ks.Rights.RequireAdmin("revoke key", admin); err != nil {
 		return err
 	}
-	return ks.change(ctx, id, func(k *Key) error {
+	defer ks.Revocations.Tell(ctx, settingName(id))
+	return ks.change(ctx, id, func(t *store.Tx, k *Key) error {
 		if k.Revoked == nil {
 			k.Revoked = new(ks.stamp(admin))
 		}
-		return nil
+		return ks.Revocations.Revoke(t, settingName(id))
 	})
 }
 
@@ -120,7 +131,10 @@ func (ks *Keys) Revoke(ctx context.Context, admin directory.Account, id string) 
 func (ks *Keys) GiveMandate(ctx context.Context, signatory directory.Account, id, decision string) error {
 	const op = "give mandate"
 	decision = input.Line(decision)
-	return ks.change(ctx, id, func(k *Key) error {
+	if _, err := ks.byID(id); err == nil {
+		_ = ks.checkMandate(ctx, id) // else a forgotten end of an earlier mandate ends this one
+	}
+	return ks.change(ctx, id, func(t *store.Tx, k *Key) error {
 		switch {
 		case !ks.MayMandate(signatory, *k):
 			return directory.Errorf(op, directory.Denied, "only a signatory in a field of the key may")
@@ -130,22 +144,26 @@ func (ks *Keys) GiveMandate(ctx context.Context, signatory directory.Account, id
 			return directory.Errorf(op, directory.Invalid, "name the decision in 1 to %d characters", MaxDecision)
 		}
 		k.Mandate = &Mandate{By: ks.stamp(signatory), Decision: decision}
-		return nil
+		return ks.Revocations.Give(t, mandateName(id))
 	})
 }
 
 // EndMandate takes a mandate back. Who gave it may, and an admin.
 func (ks *Keys) EndMandate(ctx context.Context, actor directory.Account, id string) error {
-	return ks.change(ctx, id, func(k *Key) error {
-		if k.Mandate != nil && k.Mandate.By.Account != actor.ID && !ks.Rights.IsAdmin(actor) {
+	defer ks.Revocations.Tell(ctx, mandateName(id))
+	return ks.change(ctx, id, func(t *store.Tx, k *Key) error {
+		if k.Mandate == nil {
+			return nil
+		}
+		if k.Mandate.By.Account != actor.ID && !ks.Rights.IsAdmin(actor) {
 			return directory.Errorf("end mandate", directory.Denied, "only who gave it, or an admin, may")
 		}
 		k.Mandate = nil
-		return nil
+		return ks.Revocations.Revoke(t, mandateName(id))
 	})
 }
 
-// Check returns the key of a secret, or ErrUnknown, ErrRevoked or ErrExpired. It notes that the key was used.
+// Check returns the key of a secret, or ErrUnknown, ErrRevoked, ErrExpired or ErrUnsure. It notes the use.
 func (ks *Keys) Check(ctx context.Context, secret string) (Key, error) {
 	id, _, _ := strings.Cut(strings.TrimPrefix(secret, secretPrefix), "_")
 	k, err := ks.byID(id)
@@ -155,11 +173,11 @@ func (ks *Keys) Check(ctx context.Context, secret string) (Key, error) {
 	if hash := digest.Of([]byte(secret)); subtle.ConstantTimeCompare(hash[:], k.Hash[:]) != 1 {
 		return Key{}, ErrUnknown
 	}
-	if err := ks.whyEnded(k); err != nil {
+	if k, err = ks.inForce(ctx, k); err != nil {
 		return Key{}, err
 	}
 	if now := ks.Now().UnixMilli(); now-k.Used >= usedEvery.Milliseconds() {
-		if err := ks.change(ctx, id, func(k *Key) error { k.Used = now; return nil }); err != nil {
+		if err := ks.change(ctx, id, func(_ *store.Tx, k *Key) error { k.Used = now; return nil }); err != nil {
 			ks.Log.Warn("use of a key not noted", "key", id, "err", err)
 		}
 	}
@@ -172,17 +190,21 @@ func (ks *Keys) Current(id string) (Key, error) {
 	if err != nil {
 		return k, err
 	}
-	return k, ks.whyEnded(k)
+	return ks.inForce(context.Background(), k)
 }
 
-func (ks *Keys) whyEnded(k Key) error {
-	switch {
+// inForce returns a key as it stands, and why it opens nothing.
+func (ks *Keys) inForce(ctx context.Context, k Key) (Key, error) {
+	switch k, err := ks.compared(ctx, k); {
+	case err != nil:
+		return k, err
 	case k.Revoked != nil:
-		return ErrRevoked
+		return k, ErrRevoked
 	case !k.InForce(ks.Today()):
-		return ErrExpired
+		return k, ErrExpired
+	default:
+		return k, nil
 	}
-	return nil
 }
 
 func (ks *Keys) byID(id string) (k Key, err error) {
@@ -190,20 +212,22 @@ func (ks *Keys) byID(id string) (k Key, err error) {
 	return k, err
 }
 
-func (ks *Keys) change(ctx context.Context, id string, f func(*Key) error) error {
-	return ks.Store.UpdateEvenIfFull(ctx, func(t *store.Tx) error {
-		k, err := read(t, id)
-		if errors.Is(err, ErrUnknown) {
-			return directory.Errorf("change key", directory.NotFound, "%v", err)
-		}
-		if err != nil {
-			return err
-		}
-		if err := f(&k); err != nil {
-			return err
-		}
-		return write(t, k)
-	})
+func (ks *Keys) change(ctx context.Context, id string, f func(*store.Tx, *Key) error) error {
+	return ks.Store.UpdateEvenIfFull(ctx, func(t *store.Tx) error { return changeIn(t, id, f) })
+}
+
+func changeIn(t *store.Tx, id string, f func(*store.Tx, *Key) error) error {
+	k, err := read(t, id)
+	if errors.Is(err, ErrUnknown) {
+		return directory.Errorf("change key", directory.NotFound, "%v", err)
+	}
+	if err != nil {
+		return err
+	}
+	if err := f(t, &k); err != nil {
+		return err
+	}
+	return write(t, k)
 }
 
 func (ks *Keys) stamp(a directory.Account) Stamp {

@@ -199,3 +199,15 @@ func TestABridgeThatComesAfterAMergerRepeatsNothing(t *testing.T) {
 	w.shows(origin, national.Processing)
 	equal(t, "dossiers at the nation", len(w.nation.Dossiers()), 3)
 }
+
+func TestADeskHandsOutOnlyTheMinistriesResultsOfItsField(t *testing.T) {
+	w := newWorld(t)
+	done := national.Dossier{Applicant: "Người khác", Procedure: "1.001776", State: national.Done}
+	code := w.nation.Ministry(string(ot.Commune), done)
+	w.agree()
+	hand := func(field string) error {
+		return w.commune.Mirrors.Hand(t.Context(), ot.OnlyIn(w.officer, directory.DeskOfficer, field), code, "An", "")
+	}
+	equal(t, "the desk for land", directory.CodeOf(hand("land")), directory.Denied)
+	ot.Must(t, hand("social"))
+}

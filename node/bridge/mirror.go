@@ -168,6 +168,14 @@ func (ms *Mirrors) MayHand(a directory.Account) bool {
 	return a.Has(ms.Code, directory.DeskOfficer, ms.Today())
 }
 
+// MayHandOut tells whether somebody gives out this result: the desk of its field does.
+func (ms *Mirrors) MayHandOut(a directory.Account, m Mirror) bool {
+	if p, known := ms.Catalogue.Current(m.Procedure, ms.Today()); known {
+		a = a.In(p.Field)
+	}
+	return ms.MayHand(a)
+}
+
 func (ms *Mirrors) each(b store.Book[Mirror], a directory.Account, f func(Mirror)) error {
 	return ms.Store.View(func(t *store.Tx) error {
 		return b.Each(t, "", "", func(_ string, m Mirror) (bool, error) {
@@ -241,8 +249,8 @@ func (ms *Mirrors) Hand(ctx context.Context, a directory.Account, code, to, toke
 	switch {
 	case err != nil:
 		return err
-	case !ms.MayHand(a):
-		return directory.Errorf("hand over", directory.Denied, "results are given out by the desk")
+	case !ms.MayHandOut(a, m):
+		return directory.Errorf("hand over", directory.Denied, "results are given out by the desk of their field")
 	case handed.To == "":
 		return refusal("ministry.no_taker")
 	}

@@ -237,6 +237,9 @@ func (cs *Credits) book(ctx context.Context, by directory.Account, c Credit, cod
 	if err != nil {
 		return err
 	}
+	if by.ID != "" && !cs.MaySee(by.In(h.Plan.Procedure.Field)) {
+		return refusal("credit.other_field", h.State.Code)
+	}
 	use := func(t *store.Tx, p dossier.Payment) error {
 		c.Uses = append(c.Uses, Use{h.State.Chain, h.State.Code, p.Amount, p.Receipt()})
 		c.Why = refusal("credit.too_much").Message

@@ -176,3 +176,17 @@ func TestATransferToAClosedOfficeIsBookedAtItsSuccessor(t *testing.T) {
 	p.Carry()
 	heir.stands(s, 8000, "")
 }
+
+func TestADeskAssignsTransfersOnlyInItsField(t *testing.T) {
+	d, ctx := newDesk(t), t.Context()
+	d.SetUpReceipts()
+	s := d.receive()
+	d.bank.Transfer(account, 8000, "nop phi")
+	ot.Must(t, d.Acts.Pay(ctx, d.officer, s.Chain, dossier.Paid{Amount: 8000, Means: dossier.Transfer}, ""))
+	name := d.stands(s, 8000, "No code")
+	other := ot.OnlyIn(ot.OnlyIn(d.officer, directory.DeskOfficer, "land"), directory.Signatory, "land")
+	if err := d.Credits.Assign(ctx, other, name, s.Code); !strings.Contains(fmt.Sprint(err), "another field") {
+		t.Errorf("the desk for land: %v", err)
+	}
+	ot.Must(t, d.Credits.Assign(ctx, d.officer, name, s.Code))
+}

@@ -164,3 +164,18 @@ func TestWhoMayHandOutAndToWhom(t *testing.T) {
 	s.carry()
 	must(t, s.handOut(inPerson, ""))
 }
+
+func TestADeskFetchesOnlyTheResultsOfItsField(t *testing.T) {
+	s := begin(t)
+	fetch := func(field string) error {
+		desk := officetest.OnlyIn(s.Officer(district), directory.DeskOfficer, field)
+		_, _, err := s.Offices[district].Shelf.Fetch(t.Context(), desk, s.code, s.who.Identity)
+		return err
+	}
+	if err := fetch("land"); !officetest.Forbidden(err, dossier.RuleRole) {
+		t.Errorf("the desk for land: %v", err)
+	}
+	s.wantWaiting(island, 1)
+	must(t, fetch("social"))
+	s.wantWaiting(district, 1)
+}

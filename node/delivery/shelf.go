@@ -117,8 +117,8 @@ func (sh *Shelf) Waiting(a directory.Account) (out []Item, err error) {
 
 func denied() error { return refusal(dossier.RuleRole, "delivery.desk_only") }
 
-// Fetch has the result of any dossier of the province sent to this desk, for somebody who stands at it. Number is
-// the applicant's identity or phone number. Own tells that the dossier is this office's, and nothing was changed.
+// Fetch has the result of a dossier of the officer's fields sent to this desk, for somebody who stands at it. Number
+// is the applicant's identity or phone number. Own tells that the dossier is this office's, and nothing was changed.
 func (sh *Shelf) Fetch(ctx context.Context, a directory.Account, code, number string) (g Granted, own bool, _ error) {
 	if !slices.Contains(sh.Roles(a), directory.DeskOfficer) {
 		return g, false, denied()
@@ -131,6 +131,13 @@ func (sh *Shelf) Fetch(ctx context.Context, a directory.Account, code, number st
 	if at.Office.Code == sh.Code {
 		h, err := sh.Returns.proven(string(sh.Code), w)
 		return Granted{Chain: h.State.Chain}, true, err
+	}
+	switch {
+	case sh.mayReturn(a, Offer{Procedure: at.ProcCode, ProcVersion: at.ProcVersion}):
+	case at.ProcCode == "": // its office has not said of which field it is
+		return g, false, refusal(RuleDelivery, "delivery.cut")
+	default:
+		return g, false, refusal(dossier.RuleRole, "delivery.other_field")
 	}
 	g, err = sh.Returns.wish(ctx, at.Office.Code, w)
 	return g, false, err

@@ -71,15 +71,45 @@ func (ws *Webhooks) Remove(ctx context.Context, key string) error {
 }
 
 func (ws *Webhooks) replace(ctx context.Context, key string, by func(store.Webhook) store.Webhook) error {
+	if err := ws.check(ctx, key); err != nil {
+		return err
+	}
+	revocations, revoked := ws.Feed.Keys.Revocations, false
+	defer ws.wake()
 	err := ws.Feed.Store.Update(ctx, func(t *store.Tx) error {
 		old, err := t.Feed().Webhook(key)
 		w := by(old)
 		w.Key, w.Revision = key, old.Revision+1
+		if revoked = old.URL != "" && old.URL != w.URL; revoked {
+			err = errors.Join(err, revocations.Revoke(t, webhookName(key)))
+		}
 		return errors.Join(err, t.Feed().PutWebhook(w))
 	})
+	if revoked {
+		revocations.Tell(ctx, webhookName(key))
+	}
+	return err
+}
+
+func (ws *Webhooks) wake() {
 	select {
 	case ws.changed <- struct{}{}:
 	default:
+	}
+}
+
+func webhookName(key string) string { return "webhook/" + key }
+
+// check removes a webhook that a restore has brought back after its program had removed or replaced it.
+func (ws *Webhooks) check(ctx context.Context, key string) error {
+	removed := false
+	err := ws.Feed.Keys.Revocations.Check(ctx, webhookName(key), func(t *store.Tx, _ time.Time) error {
+		old, err := t.Feed().Webhook(key)
+		removed = true
+		return errors.Join(err, t.Feed().PutWebhook(store.Webhook{Key: key, Revision: old.Revision + 1, Taken: old.Taken}))
+	})
+	if removed {
+		ws.wake()
 	}
 	return err
 }
@@ -148,7 +178,8 @@ func (d *delivery) run(ctx context.Context) {
 		if err == nil {
 			err = r.Follow(ctx, func(events []cloudevent.Event) error { return d.deliver(ctx, events) })
 		}
-		if ctx.Err() != nil || errors.Is(err, apikey.ErrRevoked) || errors.Is(err, apikey.ErrExpired) {
+		ended := errors.Is(err, apikey.ErrRevoked) || errors.Is(err, apikey.ErrExpired) || errors.Is(err, errReplaced)
+		if ctx.Err() != nil || ended {
 			return
 		}
 		if d.failure.Since.IsZero() {
@@ -164,11 +195,28 @@ func (d *delivery) run(ctx context.Context) {
 	}
 }
 
+var errReplaced = errors.New("the webhook was removed or replaced")
+
+// wanted tells why nothing may be sent.
+func (d *delivery) wanted(ctx context.Context) error {
+	if _, err := d.Feed.Keys.Current(d.hook.Key); err != nil {
+		return err
+	}
+	if err := d.check(ctx, d.hook.Key); err != nil {
+		return err
+	}
+	stored, _, err := d.Get(d.hook.Key)
+	if err == nil && stored.Revision != d.hook.Revision {
+		return errReplaced
+	}
+	return err
+}
+
 // deliver sends events in their order, each request after the answer to the one before.
 func (d *delivery) deliver(ctx context.Context, events []cloudevent.Event) (err error) {
 	before := d.hook.Taken
 	for some := range slices.Chunk(events, max(1, d.hook.Batch)) {
-		if _, err = d.Feed.Keys.Current(d.hook.Key); err == nil {
+		if err = d.wanted(ctx); err == nil {
 			err = d.post(ctx, some)
 		}
 		if err != nil {

@@ -1,8 +1,8 @@
 // Package filing lets an applicant go on from anywhere: without an account, at another office, after a cut line.
 //
 //   - [Guests] are people without an account. Each has a random id that stands where an account's would. The
-//     submission code and the whole telephone number open what was filed under it, until an account claims it.
-//     [Guests.NeedsCode] tells where a one-time code must come with them.
+//     submission code and the whole telephone number open one draft or dossier to a [Visit], until an account claims
+//     it. [Guests.NeedsCode] tells where a one-time code must come with them.
 //   - [Pointers] tell which offices hold drafts of an account. [Mover] lists those drafts and brings one here.
 //   - [Carrier] writes a draft as a file and reads it back; [Ticket] is a draft in a QR code. It also begins a draft
 //     with what an earlier dossier had.

@@ -10,6 +10,7 @@ import (
 	"motcua/crypto/limit"
 	"motcua/directory"
 	"motcua/node/dossier"
+	"motcua/node/internal/revocation"
 	"motcua/node/ledger"
 	"motcua/node/peer"
 	"motcua/node/premises"
@@ -31,6 +32,11 @@ type Guests struct {
 		Link(context.Context, ledger.Held, dossier.Act, dossier.Linked) error
 	}
 	Notifier interface{ SendsCodes(dossier.Applicant) bool }
+	Drafts   interface {
+		Load(c premises.Citizen, id string) (ledger.Draft, error)
+		Submitted(c premises.Citizen, id string) (code string, reply, ok bool, err error)
+	}
+	Revocations *revocation.Register // may be nil
 
 	guesses limit.Limiter
 }
@@ -44,8 +50,9 @@ func (g *Guests) Prepare(topics peer.Topics) {
 const VisitLife = 24 * time.Hour
 
 type visit struct {
-	Who   dossier.Applicant `cbor:"1,keyasint"`
-	Until int64             `cbor:"2,keyasint"` // Unix seconds
+	Who    dossier.Applicant `cbor:"1,keyasint"`
+	Until  int64             `cbor:"2,keyasint"` // Unix seconds
+	Opened []opening         `cbor:"3,keyasint,omitempty"`
 }
 
 // visits are kept by the digests of their tokens.
@@ -55,8 +62,14 @@ func visitName(token string) string { return digest.Of([]byte(token)).String() }
 
 // Enter begins a visit and returns its secret token. A person without an id gets one.
 func (g *Guests) Enter(ctx context.Context, who dossier.Applicant) (premises.Citizen, string, error) {
+	return g.enter(ctx, who)
+}
+
+func (g *Guests) enter(
+	ctx context.Context, who dossier.Applicant, opened ...opening,
+) (premises.Citizen, string, error) {
 	if who.Account == "" {
-		who.Account = directory.AccountID(directory.GuestPrefix + strings.ToLower(rand.Text()))
+		who.Account = newGuestID()
 	}
 	if !who.Account.IsGuest() {
 		return premises.Citizen{}, "", directory.Errorf("enter", directory.Denied, "an account needs its sign-in")
@@ -68,22 +81,41 @@ func (g *Guests) Enter(ctx context.Context, who dossier.Applicant) (premises.Cit
 		if _, err := sweep(t, visits, name[:1], g.isOver); ledger.UnlessDamaged(err) != nil {
 			return err
 		}
-		return visits.Put(t, name, visit{who, g.Now().Add(VisitLife).Unix()})
+		return visits.Put(t, name, visit{who, g.Now().Add(VisitLife).Unix(), opened})
 	})
+}
+
+func newGuestID() directory.AccountID {
+	return directory.AccountID(directory.GuestPrefix + strings.ToLower(rand.Text()))
 }
 
 func (g *Guests) isOver(v visit) bool { return v.Until <= g.Now().Unix() }
 
 // Visitor returns the guest of a token, false if the visit is over.
 func (g *Guests) Visitor(token string) (premises.Citizen, bool) {
+	v, ok := g.Visit(token)
+	return v.Citizen, ok
+}
+
+// Visit returns the visit of a token, false if it is over.
+func (g *Guests) Visit(token string) (Visit, bool) {
 	var v visit
 	err := g.Store.View(func(t *store.Tx) (err error) { v, _, err = visits.Get(t, visitName(token)); return err })
-	return g.AsCitizen(v.Who), err == nil && !g.isOver(v)
+	began := v.Until - int64(VisitLife/time.Second)
+	if err != nil || g.isOver(v) || g.Revocations.MayHaveEnded(revocation.Visits, began) {
+		return Visit{}, false
+	}
+	return Visit{g.AsCitizen(v.Who), token, v.Opened}, true
 }
 
 // Leave ends a visit.
 func (g *Guests) Leave(ctx context.Context, token string) error {
-	return g.Store.Update(ctx, func(t *store.Tx) error { return visits.Delete(t, visitName(token)) })
+	_, open := g.Visit(token)
+	err := g.Store.UpdateEvenIfFull(ctx, func(t *store.Tx) error { return visits.Delete(t, visitName(token)) })
+	if err != nil || !open {
+		return err
+	}
+	return g.Revocations.SignOut(ctx, revocation.Visits)
 }
 
 // AsCitizen is a guest as drafts and dossiers know their owners.
@@ -94,23 +126,7 @@ func (g *Guests) AsCitizen(a dossier.Applicant) premises.Citizen {
 	}}
 }
 
-// PassDrafts gives the drafts that a guest has here to another owner. Replies go to an account alone, as their
-// dossiers do.
+// PassDrafts is PassVisit for all that a guest has here.
 func (g *Guests) PassDrafts(ctx context.Context, guest, to premises.Citizen) error {
-	defer g.Pointers.Wake()
-	var all []store.Draft
-	err := g.Store.View(func(t *store.Tx) (err error) {
-		all, err = t.Drafts().Of(string(guest.ID), ledger.MaxDrafts)
-		return err
-	})
-	for i := 0; err == nil && i < len(all); i++ {
-		err = g.Store.Update(ctx, func(t *store.Tx) error {
-			d, _, err := ledger.GetDraft(t, guest, all[i].ID)
-			if err != nil || d.Reply != nil && to.ID.IsGuest() {
-				return err
-			}
-			return ledger.PutDraft(t, to, all[i].ID, d, g.Now())
-		})
-	}
-	return err
+	return g.PassVisit(ctx, Visit{Citizen: guest}, to)
 }

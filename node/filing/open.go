@@ -3,6 +3,7 @@ package filing
 import (
 	"cmp"
 	"context"
+	"slices"
 
 	"motcua/directory"
 	"motcua/node/dossier"
@@ -110,7 +111,22 @@ func (g *Guests) NeedsCode(ctx context.Context, found Opened) bool {
 		return reached
 	}
 	filed, _, err := g.Portal.MyDossiers(ctx, g.AsCitizen(found.Who))
-	return err != nil || len(filed) > 0
+	return err != nil || len(filed) > 0 || g.hasFiled(found.Who.Identity)
+}
+
+// hasFiled tells whether this portal has a dossier that a person has filed as a guest, under whichever id. Their
+// drafts show the identity number that is asked for with the one-time code.
+func (g *Guests) hasFiled(identity string) (filed bool) {
+	const latest = 50
+	err := g.Store.View(func(t *store.Tx) error {
+		own, errOwn := ledger.RowsOf(t, identity, latest)
+		forOthers, err := ledger.RowsFiledBy(t, identity, latest)
+		filed = slices.ContainsFunc(append(own, forOthers...), func(r store.Row) bool {
+			return directory.AccountID(r.Account).IsGuest()
+		})
+		return cmp.Or(errOwn, err)
+	})
+	return filed || err != nil
 }
 
 func (g *Guests) draftOf(ctx context.Context, code string) (found Opened, err error) {
@@ -165,15 +181,37 @@ var errOthers = directory.Errorf("claim", directory.Conflict, "the account has a
 // Claim puts a guest's dossiers, and the drafts here, into an account with the same identity number; the error's code
 // is Conflict for another. What an office out of reach holds stays the guest's, and can be claimed later.
 func (g *Guests) Claim(ctx context.Context, guest, into premises.Citizen) error {
-	if guest.Identity != into.Identity {
+	return g.ClaimVisit(ctx, Visit{Citizen: guest}, into)
+}
+
+// ClaimOpened is Claim for the one draft or dossier that a proof opens.
+func (g *Guests) ClaimOpened(ctx context.Context, p Proof, found Opened, into premises.Citizen) error {
+	v := Visit{Citizen: g.AsCitizen(found.Who), opened: []opening{openingOf(p, found)}}
+	v.ID = newGuestID()
+	return g.ClaimVisit(ctx, v, into)
+}
+
+// ClaimVisit is Claim for what a visit has.
+func (g *Guests) ClaimVisit(ctx context.Context, v Visit, into premises.Citizen) (err error) {
+	if v.Identity != into.Identity {
 		return errOthers
 	}
-	if err := g.PassDrafts(ctx, guest, into); err != nil {
+	if err := g.PassVisit(ctx, v, into); err != nil {
 		return err
 	}
+	for _, guest := range append(v.Others(), v.Citizen) {
+		err = cmp.Or(g.claimDossiers(ctx, v, guest, into), err)
+	}
+	return err
+}
+
+func (g *Guests) claimDossiers(ctx context.Context, v Visit, guest, into premises.Citizen) error {
 	all, _, err := g.Portal.MyDossiers(ctx, guest)
 	for _, tr := range all {
 		q := claim{cmp.Or(tr.Alias, tr.Code), guest.ID, into.ID}
+		if !v.HasDossier(guest.ID, q.Code) {
+			continue
+		}
 		if _, failed := ask(ctx, g.Asker, string(tr.Office.Code), topicClaim, q, g.claim); failed != nil {
 			err = directory.Errorf("claim", directory.NoLeader, "office %s: %v", tr.Office.Code, failed)
 		} else {

@@ -8,10 +8,12 @@ import (
 	"errors"
 	"slices"
 	"strings"
+	"time"
 
 	"motcua/crypto/wire"
 	"motcua/directory"
 	"motcua/node/hall"
+	"motcua/node/internal/revocation"
 	"motcua/node/premises"
 	"motcua/node/store"
 )
@@ -24,6 +26,7 @@ type Lobby struct {
 	Rights interface {
 		RequireAdmin(op string, a directory.Account) error
 	}
+	Revocations *revocation.Register // may be nil
 }
 
 // Names in the settings: what the lines of the hall are called, and what a device shows that gives numbers.
@@ -127,8 +130,18 @@ func (l *Lobby) CloseKiosks(ctx context.Context, actor directory.Account) error 
 	if err := l.Rights.RequireAdmin("close kiosks", actor); err != nil {
 		return err
 	}
-	return l.Store.Update(ctx, func(t *store.Tx) error { return t.Set(hallKeyName, []byte(newKioskKey())) })
+	defer l.Revocations.Tell(ctx, hallKeyName)
+	return l.Store.UpdateEvenIfFull(ctx, func(t *store.Tx) error {
+		return errors.Join(renewKioskKey(t), l.Revocations.Revoke(t, hallKeyName))
+	})
 }
+
+// CheckKiosks closes the devices again if a restore has undone CloseKiosks.
+func (l *Lobby) CheckKiosks(ctx context.Context) error {
+	return l.Revocations.Check(ctx, hallKeyName, func(t *store.Tx, _ time.Time) error { return renewKioskKey(t) })
+}
+
+func renewKioskKey(t *store.Tx) error { return t.Set(hallKeyName, []byte(newKioskKey())) }
 
 func newKioskKey() string {
 	var random [16]byte

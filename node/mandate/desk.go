@@ -8,14 +8,27 @@ import (
 
 	"motcua/directory"
 	"motcua/node/dossier"
+	"motcua/node/text"
 )
 
 // Desk is the register for desk officers, who see the person with the identity card.
 type Desk struct{ Register *Register }
 
-// Of lists the mandates by or to an identity number.
+func (d Desk) isOfficer(a directory.Account) bool {
+	return slices.Contains(d.Register.Roles(a), directory.DeskOfficer)
+}
+
+// serves tells whether all that a mandate covers is in the fields of an officer's desk.
+func (d Desk) serves(officer directory.Account, m directory.Mandate) bool {
+	if p, ok := d.Register.Catalogue.Current(m.Procedure, d.Register.Today()); ok && m.Procedure != "" {
+		m.Field = p.Field
+	}
+	return d.isOfficer(officer.In(m.Field))
+}
+
+// Of lists the mandates by or to an identity number, of all fields: a party may end one at any desk.
 func (d Desk) Of(ctx context.Context, officer directory.Account, identity string) (List, error) {
-	if !slices.Contains(d.Register.Roles(officer), directory.DeskOfficer) {
+	if !d.isOfficer(officer) {
 		return List{}, directory.Errorf("mandates", directory.Denied, "only a desk officer may")
 	}
 	return d.Register.under(ctx, identity), nil
@@ -26,6 +39,10 @@ func (d Desk) Give(ctx context.Context, officer directory.Account, m directory.M
 	l, err := d.Of(ctx, officer, m.Giver.Identity)
 	if err != nil {
 		return err
+	}
+	if !d.serves(officer, m) {
+		const key = "mandate.other_field"
+		return refusal(RuleOther, text.VI.T(key), text.EN.T(key))
 	}
 	if m.Agent.Identity == officer.Identity {
 		return refusal(RuleAgent, "Ủy quyền cho chính cán bộ phải do một cán bộ khác ghi nhận.",

@@ -148,3 +148,17 @@ func TestAManagerGivesNoMoreThanTheOwnMandate(t *testing.T) {
 	officetest.Must(t, s.here.End(ctx, s.lan.Account, his))
 	s.holds(s.minh, 0)
 }
+
+func TestADeskRecordsMandatesOnlyForItsField(t *testing.T) {
+	s := newScene(t)
+	officer := officetest.OnlyIn(s.Officer(officetest.Commune), directory.DeskOfficer, "land")
+	give := func(field, procedure string) error {
+		m := terms(s.lan, directory.MaySend, field)
+		m.Giver, m.Procedure = directory.Party{Name: s.minh.Name, Identity: s.minh.Identity}, procedure
+		return mandate.Desk{Register: s.here}.Give(t.Context(), officer, m, "token")
+	}
+	for _, matter := range [][2]string{{}, {"civil_status"}, {"land", "1.001776"}} {
+		refused(t, give(matter[0], matter[1]), mandate.RuleOther)
+	}
+	officetest.Must(t, give("land", ""))
+}

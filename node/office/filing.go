@@ -31,6 +31,7 @@ func (o *Office) wireFiling(c Config) {
 	f.Pointers = filing.Pointers{Premises: o.Premises, Asker: &o.Asker, Offices: c.Offices}
 	f.Mover = filing.Mover{Premises: o.Premises, Asker: &o.Asker, Pointers: &f.Pointers, Drafts: &o.Drafts}
 	f.Guests = filing.Guests{
+		Drafts: &o.Drafts, Revocations: o.Revocations,
 		Premises: o.Premises, Asker: &o.Asker, Ledger: &o.Ledger, Pointers: &f.Pointers, Portal: &o.Portal,
 		Accounts: &o.Accounts, Acts: &o.Acts, Notifier: &o.Notifier,
 	}

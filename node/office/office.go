@@ -24,6 +24,7 @@ import (
 	"motcua/node/figures"
 	"motcua/node/finder"
 	"motcua/node/handover"
+	"motcua/node/internal/revocation"
 	"motcua/node/ledger"
 	"motcua/node/liaison"
 	"motcua/node/lobby"
@@ -70,6 +71,9 @@ type Office struct {
 	Reporter till.Reporter
 	Cash     till.Cash
 	Lobby    lobby.Lobby
+
+	Revocations *revocation.Register // nil in a simulation
+
 	Notifier notify.Notifier
 	Sendings view.Sendings
 	Lists    view.Lists

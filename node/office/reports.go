@@ -6,6 +6,7 @@ import (
 	"time"
 
 	"motcua/directory"
+	"motcua/node/internal/revocation"
 	"motcua/node/premises"
 	"motcua/node/store"
 )
@@ -57,6 +58,9 @@ func (o *Office) ReportTracks(ctx context.Context) error {
 		if report, err := o.Auditor.Check(ctx); !report {
 			return err
 		}
+		if err := o.checkRevocations(ctx); err != nil {
+			o.Log.Debug("revocations not compared yet", "err", err)
+		}
 	}
 	pending := func(after string, n int) (page []directory.Track, err error) {
 		err = o.Store.View(func(t *store.Tx) (err error) { page, err = t.Tracks().Pending(after, n); return err })
@@ -79,4 +83,11 @@ func (o *Office) ReportTracks(ctx context.Context) error {
 		return nil
 	})
 	return errors.Join(err, fault)
+}
+
+// checkRevocations compares those credentials with the directory whose pages do not wait for it. It comes before the
+// report, which would replace the directory's counts.
+func (o *Office) checkRevocations(ctx context.Context) error {
+	return errors.Join(o.Revocations.Check(ctx, revocation.Sessions, nil),
+		o.Revocations.Check(ctx, revocation.Visits, nil), o.Lobby.CheckKiosks(ctx))
 }

@@ -8,6 +8,7 @@ import (
 	"motcua/node/figures"
 	"motcua/node/finder"
 	"motcua/node/handover"
+	"motcua/node/internal/revocation"
 	"motcua/node/ledger"
 	"motcua/node/lobby"
 	"motcua/node/notify"
@@ -64,7 +65,8 @@ func (o *Office) wireGround(c Config) {
 	o.Looks = ledger.Looks{Premises: o.Premises}
 	o.Ledger = ledger.Ledger{Premises: o.Premises}
 	o.Rights = people.Rights{Premises: o.Premises}
-	o.SignIns = people.SignIns{Premises: o.Premises}
+	o.Revocations = revocation.New(o.Premises, c.Registry)
+	o.SignIns = people.SignIns{Premises: o.Premises, Revocations: o.Revocations}
 	o.Accounts = people.Accounts{
 		Premises: o.Premises, Rights: &o.Rights, SignIns: &o.SignIns, Servers: c.People, Passwords: c.Passwords,
 	}
@@ -72,13 +74,13 @@ func (o *Office) wireGround(c Config) {
 	o.Team = team.Team{Premises: o.Premises, Ledger: &o.Ledger, Rights: &o.Rights, Staff: &o.Staff}
 	o.Centre = centre.Centre{Premises: o.Premises, As: c.Steward}
 	o.Signing.Premises = o.Premises
-	o.Keys = apikey.Keys{Premises: o.Premises, Rights: &o.Rights}
+	o.Keys = apikey.Keys{Premises: o.Premises, Rights: &o.Rights, Revocations: o.Revocations}
 	o.Asker = peer.Asker{Premises: o.Premises, Peers: c.Peers}
 	o.Till = till.Till{Premises: o.Premises, Rights: &o.Rights, Press: &o.Press}
 	o.Receipts = till.Receipts{Till: &o.Till, Looks: &o.Looks, Keys: &o.Signing, Portal: c.Portal}
 	o.Reporter = till.Reporter{Till: &o.Till, Receipts: &o.Receipts}
 	o.Cash = till.Cash{Till: &o.Till, Reporter: &o.Reporter}
-	o.Lobby = lobby.Lobby{Premises: o.Premises, Rights: &o.Rights}
+	o.Lobby = lobby.Lobby{Premises: o.Premises, Rights: &o.Rights, Revocations: o.Revocations}
 	o.Notifier = notify.Notifier{Premises: o.Premises, Ledger: &o.Ledger, Carrier: c.Carrier, Portal: c.Portal}
 }
 

@@ -134,7 +134,8 @@ func (p *Provider[S]) authorize(w http.ResponseWriter, r *http.Request) {
 	q, fault := readRequest(r.Form, p.Scopes, p.Now())
 	switch c, known := p.Client(q.Client); {
 	case !known:
-		refuse(w, http.StatusBadRequest, "invalid_client", "this client_id is not registered; ask the office's admin")
+		refuse(w, http.StatusBadRequest, "invalid_client",
+			"this client_id is not registered, or waits for the line after a restore; ask the office's admin")
 	case !c.Returns(q.address):
 		refuse(w, http.StatusBadRequest, "invalid_request", "this redirect_uri is not registered, letter for letter")
 	case fault != "":

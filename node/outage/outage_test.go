@@ -80,3 +80,15 @@ func TestAnOrderTakesTheHeadAndTheAnnouncement(t *testing.T) {
 		t.Errorf("without the announcement: %v", err)
 	}
 }
+
+func TestAHeadOrdersOnlyForTheirFields(t *testing.T) {
+	p, ctx := ot.NewProvince(t), t.Context()
+	n, head := p.Offices[ot.Commune], ot.OnlyIn(p.Officer(ot.Commune), directory.Signatory, "land")
+	id := ot.MustOf(n.Outages.Declare(ctx, head, outage.Outage{System: "Điện", From: p.Now.UnixMilli() - 9000}, notice()))
+	for _, fields := range [][]string{nil, {"social"}} {
+		if err := n.Outages.Order(ctx, head, id, outage.Order{Number: "1", Fields: fields}, nil); err != outage.BadFields {
+			t.Errorf("for %v: %v", fields, err)
+		}
+	}
+	ot.Must(t, n.Outages.Order(ctx, head, id, outage.Order{Number: "1", Fields: []string{"land"}}, nil))
+}

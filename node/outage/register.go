@@ -223,7 +223,9 @@ func (r *Register) checkOrder(head directory.Account, o Order) error {
 	if o.Number == "" || len(o.Number) > dossier.MaxName {
 		return BadNumber
 	}
-	foreign := func(field string) bool { return !r.Rights.Sees(head, directory.Procedure{Field: field}) }
+	foreign := func(field string) bool {
+		return !r.Rights.Sees(head, directory.Procedure{Field: field}) || !r.IsHead(head.In(field))
+	}
 	if slices.Contains(o.Fields, "") || slices.ContainsFunc(o.Fields, foreign) || len(o.Fields) == 0 && foreign("") {
 		return BadFields
 	}

@@ -37,13 +37,19 @@ type Link struct {
 
 	tray         *Tray
 	officer      netip.Addr
+	holds        func() bool
 	files, bytes atomic.Int64
 }
 
 // OpenLink opens a link in the place of the tray's last one. Officer is where the officer's request came from.
 func (t *Tray) OpenLink(officer netip.Addr) *Link {
+	return t.OpenLinkWhile(officer, func() bool { return true })
+}
+
+// OpenLinkWhile is OpenLink for a link that closes once holds is false: when its officer may not scan any more.
+func (t *Tray) OpenLinkWhile(officer netip.Addr, holds func() bool) *Link {
 	t.CloseLink()
-	l := &Link{Token: rand.Text(), Until: t.room.Now().Add(LinkLife), tray: t, officer: officer}
+	l := &Link{Token: rand.Text(), Until: t.room.Now().Add(LinkLife), tray: t, officer: officer, holds: holds}
 	t.room.mu.Lock()
 	defer t.room.mu.Unlock()
 	t.room.links[digest.Of([]byte(l.Token))] = l
@@ -68,12 +74,26 @@ func (ts *Trays) linkOf(t *Tray) *Link {
 	return nil
 }
 
+// isOpen closes a link that does not hold, and tells whether it is open. L may be nil. It is called without a lock.
+func (l *Link) isOpen() bool {
+	if l == nil {
+		return false
+	}
+	holds, room := l.holds(), l.tray.room
+	room.mu.Lock()
+	defer room.mu.Unlock()
+	if !holds {
+		delete(room.links, digest.Of([]byte(l.Token)))
+	}
+	return room.linkOf(l.tray) == l
+}
+
 // Link finds an open link for a phone. That must have a private address, or one in the officer's network.
 func (ts *Trays) Link(token string, phone netip.Addr) (*Link, error) {
 	ts.mu.Lock()
-	defer ts.mu.Unlock()
 	l := ts.links[digest.Of([]byte(token))]
-	if l == nil || !ts.Now().Before(l.Until) {
+	ts.mu.Unlock()
+	if !l.isOpen() {
 		return nil, ErrNoLink
 	}
 	bits := 64
@@ -106,6 +126,9 @@ func (r linkReader) Read(p []byte) (int, error) {
 	n, err := r.r.Read(p)
 	if r.link.bytes.Add(int64(n)) > linkBytes {
 		return 0, ErrFull
+	}
+	if err == io.EOF && !r.link.isOpen() {
+		return 0, ErrNoLink
 	}
 	room := r.link.tray.room
 	room.mu.Lock()

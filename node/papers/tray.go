@@ -78,6 +78,9 @@ func (t *Tray) Show(ctx context.Context) (Contents, error) {
 	t.shown = t.room.Now()
 	link := t.room.linkOf(t)
 	t.room.mu.Unlock()
+	if !link.isOpen() {
+		link = nil
+	}
 	t.mu.Lock()
 	defer t.mu.Unlock()
 	for s := range sourcesOf(t.pages) {

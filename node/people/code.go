@@ -163,7 +163,7 @@ func (cd *Codes) message(l text.Lang, purpose, code string, a directory.Account)
 }
 
 // use does something for the account whose code was typed. The code stays good if that fails.
-func (cd *Codes) use(ticket, purpose, typed string, do func(directory.AccountID, directory.Way, string) error) error {
+func (cd *Codes) use(ticket, purpose, typed string, do func(directory.Account, directory.Way, string) error) error {
 	s, ok := cd.sent.Get(ticket)
 	if !ok || s.purpose != purpose || s.tries.Add(1) > codeTries {
 		return ErrOldCode
@@ -173,7 +173,7 @@ func (cd *Codes) use(ticket, purpose, typed string, do func(directory.AccountID,
 			continue
 		}
 		to, _ := a.Contact(s.way)
-		if err := do(a.ID, s.way, to); err != nil {
+		if err := do(a, s.way, to); err != nil {
 			s.tries.Add(-1)
 			return err
 		}
@@ -185,18 +185,21 @@ func (cd *Codes) use(ticket, purpose, typed string, do func(directory.AccountID,
 
 // Confirm takes the code of AskToConfirm.
 func (cd *Codes) Confirm(ctx context.Context, a directory.Account, ticket, code string) error {
-	return cd.use(ticket, toConfirm, code, func(id directory.AccountID, w directory.Way, to string) error {
-		if now, _ := a.Contact(w); id != a.ID || to != now {
+	return cd.use(ticket, toConfirm, code, func(asked directory.Account, w directory.Way, to string) error {
+		if now, _ := a.Contact(w); asked.ID != a.ID || to != now {
 			return ErrOldCode
 		}
-		return cd.proofs.change(ctx, a, &command.ChangeAccess{ID: id, Confirm: to})
+		return cd.proofs.change(ctx, a, &command.ChangeAccess{ID: a.ID, Confirm: to})
 	})
 }
 
-// Recover takes the code of AskToRecover, and sets the password.
+// Recover takes the code of AskToRecover, and sets the password. A code ends with the sessions of its account.
 func (cd *Codes) Recover(ctx context.Context, ticket, code, password string) (a directory.Account, err error) {
-	err = cd.use(ticket, toRecover, code, func(id directory.AccountID, w directory.Way, to string) error {
-		if a, err = cd.proofs.Recover(ctx, id, w, to, password); directory.CodeOf(err) == directory.Denied {
+	err = cd.use(ticket, toRecover, code, func(asked directory.Account, w directory.Way, to string) error {
+		if now, err := cd.proofs.Current(ctx, asked.ID); err != nil || now.Since > asked.Since {
+			return cmp.Or(err, ErrOldCode)
+		}
+		if a, err = cd.proofs.Recover(ctx, asked.ID, w, to, password); directory.CodeOf(err) == directory.Denied {
 			return ErrOldCode // the contact was changed meanwhile
 		}
 		return err

@@ -36,5 +36,5 @@ func (cd *Codes) Open(guest directory.Account, ticket, code, last string) error 
 	if len(last) < 4 || !strings.HasSuffix(guest.Identity, last) {
 		code = "" // it counts as a try
 	}
-	return cd.use(ticket, toOpen, code, func(directory.AccountID, directory.Way, string) error { return nil })
+	return cd.use(ticket, toOpen, code, func(directory.Account, directory.Way, string) error { return nil })
 }

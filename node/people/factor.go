@@ -78,8 +78,9 @@ func (si *SignIns) ShowKey(ctx context.Context, a directory.Account, factor stri
 	if i < 0 {
 		return false, nil
 	}
+	synced := session.MadeSynced(keys[i]) || si.isSynced(a.ID, factor)
 	return si.changeStanding(ctx, a.ID, func(st *standing) bool {
-		if session.Copied(max(keys[i].SignCount, st.Counts[factor]), count) {
+		if !synced && session.Copied(max(keys[i].SignCount, st.Counts[factor]), count) {
 			si.Log.Warn("security key refused: its count has not grown", "account", a.ID)
 			return false
 		}
@@ -87,6 +88,27 @@ func (si *SignIns) ShowKey(ctx context.Context, a directory.Account, factor stri
 		st.Counts = set(st.Counts, factor, count)
 		return true
 	})
+}
+
+// syncedKeys are the keys that have said at this node that they are synced, by account and factor.
+const syncedKeys = store.Book[bool]("people/synced-keys")
+
+// NoteSynced comes before ShowKey for a key that says that it is synced. From then on its count shows nothing.
+func (si *SignIns) NoteSynced(ctx context.Context, id directory.AccountID, factor string) error {
+	if si.isSynced(id, factor) {
+		return nil
+	}
+	return si.Store.UpdateEvenIfFull(ctx, func(t *store.Tx) error {
+		return syncedKeys.Put(t, string(id)+"/"+factor, true)
+	})
+}
+
+func (si *SignIns) isSynced(id directory.AccountID, factor string) (synced bool) {
+	err := si.Store.View(func(t *store.Tx) (err error) {
+		synced, _, err = syncedKeys.Get(t, string(id)+"/"+factor)
+		return err
+	})
+	return synced && err == nil
 }
 
 // ShowRecovery takes one of an account's recovery codes, once. The directory is told now, or when it is in reach.

@@ -8,6 +8,7 @@ import (
 	"motcua/crypto/limit"
 	"motcua/directory"
 	"motcua/directory/client"
+	"motcua/node/internal/revocation"
 	"motcua/node/premises"
 	"motcua/node/session"
 )
@@ -76,6 +77,9 @@ func (s *Sessions) compare(ctx context.Context, held directory.Account) (answere
 	asked := o.Now()
 	version, err := o.Servers.Own.AccountVersion(short, held.ID)
 	s.noteSpeed(asked, o.Now())
+	if err == nil {
+		_ = o.SignIns.Revocations.Check(ctx, revocation.Sessions, nil) // without an answer, the next report asks
+	}
 	if err == nil && version > held.Version {
 		err = o.Reach.Consult(ctx, func(ctx context.Context) error { return s.fetch(ctx, held) })
 	}
@@ -140,7 +144,7 @@ func (s *Sessions) Prolong(ctx context.Context, in session.Session, from Origin)
 // End ends a session at this node, wherever it was signed.
 func (s *Sessions) End(ctx context.Context, in session.Session) error {
 	a, now := s.Account(in), s.accounts.Now()
-	_, err := s.accounts.SignIns.changeStanding(ctx, in.Account, func(st *standing) bool {
+	return s.accounts.SignIns.end(ctx, in.Account, func(st *standing) bool {
 		x := st.of(in)
 		if !x.holds(a, now) {
 			return false
@@ -149,7 +153,6 @@ func (s *Sessions) End(ctx context.Context, in session.Session) error {
 		st.put(x, now)
 		return true
 	})
-	return err
 }
 
 // EndAll ends all sessions of an account at this node, and tells whether the directory has ended the others too.

@@ -10,6 +10,7 @@ import (
 	"motcua/crypto/digest"
 	"motcua/crypto/wire"
 	"motcua/directory"
+	"motcua/node/internal/revocation"
 	"motcua/node/premises"
 	"motcua/node/session"
 	"motcua/node/store"
@@ -18,6 +19,7 @@ import (
 // SignIns keeps what this node knows of sessions and of the second factors that were shown.
 type SignIns struct {
 	*premises.Premises
+	Revocations *revocation.Register // may be nil
 
 	spend atomic.Bool // a recovery code was used and the directory may not know
 }
@@ -138,14 +140,14 @@ func (si *SignIns) SignedIn(ctx context.Context, a directory.Account, s session.
 }
 
 // Over tells whether a session is over: because it was not used for too long, because the password was changed or
-// access taken, or because its owner ended it.
+// access taken, or because its owner ended it. After a restore it is enough that the owner may have.
 func (si *SignIns) Over(a directory.Account, s session.Session) bool {
 	st, err := si.standing(s.Account)
 	if err != nil {
 		si.Log.Error("standing not read", "account", s.Account, "err", err)
 		return true
 	}
-	return a.Disabled || !st.of(s).holds(a, si.Now())
+	return a.Disabled || !st.of(s).holds(a, si.Now()) || si.Revocations.MayHaveEnded(revocation.Sessions, s.Issued)
 }
 
 // Ended tells whether a session was ended here by its owner. One that is merely too old here may hold elsewhere.
@@ -165,7 +167,7 @@ type SignInView struct {
 func (si *SignIns) List(a directory.Account) (out []SignInView, err error) {
 	st, err := si.standing(a.ID)
 	for _, x := range slices.Backward(st.SignIns) {
-		if x.holds(a, si.Now()) {
+		if x.holds(a, si.Now()) && !si.Revocations.MayHaveEnded(revocation.Sessions, x.At) {
 			out = append(out, SignInView{signInID(x.Nonce), time.Unix(x.At, 0), x.Agent, x.Place})
 		}
 	}
@@ -179,7 +181,7 @@ func SignInID(s session.Session) string { return signInID(s.Nonce) }
 
 // End ends one of an account's sessions at this node.
 func (si *SignIns) End(ctx context.Context, id directory.AccountID, which string) error {
-	_, err := si.changeStanding(ctx, id, func(st *standing) (found bool) {
+	return si.end(ctx, id, func(st *standing) (found bool) {
 		for i, x := range st.SignIns {
 			if signInID(x.Nonce) == which {
 				st.SignIns[i].Ended, found = true, true
@@ -187,12 +189,20 @@ func (si *SignIns) End(ctx context.Context, id directory.AccountID, which string
 		}
 		return found
 	})
-	return err
+}
+
+// end is changeStanding for a change that ends sessions.
+func (si *SignIns) end(ctx context.Context, id directory.AccountID, change func(*standing) bool) error {
+	if done, err := si.changeStanding(ctx, id, change); !done {
+		return err
+	}
+	// A crash here leaves them ended, unless the data are put back too.
+	return si.Revocations.SignOut(ctx, revocation.Sessions)
 }
 
 // endAll ends all of them, those signed elsewhere and shown here too: what is issued from now on holds.
 func (si *SignIns) endAll(ctx context.Context, id directory.AccountID) error {
-	_, err := si.changeStanding(ctx, id, func(st *standing) bool {
+	return si.end(ctx, id, func(st *standing) bool {
 		// One that was issued in this very second is listed and ended by itself.
 		for i := range st.SignIns {
 			st.SignIns[i].Ended = true
@@ -200,5 +210,4 @@ func (si *SignIns) endAll(ctx context.Context, id directory.AccountID) error {
 		st.Since = max(st.Since, si.Now().Unix())
 		return true
 	})
-	return err
 }

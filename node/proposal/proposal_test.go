@@ -15,6 +15,7 @@ import (
 	"motcua/node/blob"
 	"motcua/node/dossier"
 	"motcua/node/office"
+	"motcua/node/office/officetest"
 	"motcua/node/pades"
 	"motcua/node/people"
 	"motcua/node/printout/printtest"
@@ -188,4 +189,15 @@ func TestTheDeskReceivesAndReturns(t *testing.T) {
 	c.signs(1, decided)
 	must(t, c.Acts.Stop(ctx, desk, chain, dossier.Withdrawn, "", ""),
 		c.Acts.Return(ctx, desk, decided.Chain, "desk", ""))
+}
+
+func TestAHeadSetsOnlyTheTemplatesOfTheirField(t *testing.T) {
+	p := officetest.NewProvince(t)
+	n := p.Offices[officetest.Commune]
+	head := officetest.OnlyIn(p.Staff("ct", n.Code, directory.Signatory), directory.Signatory, "land")
+	for field, want := range map[string]bool{"land": true, "civil_status": false, "": false} {
+		if got := n.Proposals.Drafts.Templates.MayChange(head, directory.Procedure{Field: field}); got != want {
+			t.Errorf("for %q: %t", field, got)
+		}
+	}
 }

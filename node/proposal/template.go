@@ -73,9 +73,10 @@ func (ts *Templates) For(ctx context.Context, procedure string) ([]byte, error) 
 	return docx.Pack(builtinDocument, builtinStyles)
 }
 
-// MayChange tells whether somebody leads the office, or is a specialist of the procedure.
+// MayChange tells whether somebody leads the field of a procedure, or is its specialist. The general template is for
+// who leads all fields.
 func (ts *Templates) MayChange(actor directory.Account, p directory.Procedure) bool {
-	return ts.Rights.Leads(actor) || hasRole(ts.Rights, actor, p, p.Route, directory.Specialist)
+	return ts.Rights.Leads(actor.In(p.Field)) || hasRole(ts.Rights, actor, p, p.Route, directory.Specialist)
 }
 
 // Put sets the template of a procedure, and the general one for the zero Procedure. A nil file removes it. Drafts

@@ -15,7 +15,7 @@ func newCeremony(options any, data *webauthn.SessionData, s Site, u keyUser) (*C
 	if err != nil {
 		return nil, fmt.Errorf("ask security key: %w", err)
 	}
-	return &Ceremony{string(b), *data, s, u}, nil
+	return &Ceremony{Options: string(b), data: *data, site: s, user: u}, nil
 }
 
 // ceremonyLife bounds how long one stays open.

@@ -24,6 +24,7 @@ type Ceremony struct {
 	data    webauthn.SessionData
 	site    Site
 	user    keyUser
+	synced  bool
 }
 
 // Site is the place that keys are made for and used at: the portal of one office.
@@ -163,7 +164,8 @@ func (c *Ceremony) EndProof(answer string) (factor string, count uint32, err err
 	if err != nil {
 		return "", 0, fmt.Errorf("%w: %w", ErrKey, err)
 	}
-	used, err := p.ValidateLogin(c.user, c.data, parsed)
+	flags := parsed.Response.AuthenticatorData.Flags
+	used, err := p.ValidateLogin(c.user.withBackupFlags(flags), c.data, parsed)
 	if err != nil {
 		return "", 0, fmt.Errorf("%w: %w", ErrKey, err)
 	}
@@ -172,9 +174,31 @@ func (c *Ceremony) EndProof(answer string) (factor string, count uint32, err err
 			factor = k.ID
 		}
 	}
+	c.synced = flags.HasBackupEligible()
 	return factor, parsed.Response.AuthenticatorData.Counter, nil
 }
 
+// withBackupFlags gives the keys the backup flags of an answer, for the library refuses a change of them. Providers do
+// change them: at the first sync, with an update, or on an import. WebAuthn leaves that check to the site (level 3,
+// section 7.2), and no right depends on these flags here.
+func (u keyUser) withBackupFlags(flags protocol.AuthenticatorFlags) keyUser {
+	const backup = uint8(protocol.FlagBackupEligible | protocol.FlagBackupState)
+	u.keys = slices.Clone(u.keys)
+	for i := range u.keys {
+		u.keys[i].Flags = u.keys[i].Flags&^backup | uint8(flags)&backup
+	}
+	return u
+}
+
+// Synced tells whether the key that EndProof has accepted says that it may be on several devices.
+func (c *Ceremony) Synced() bool { return c.synced }
+
+// MadeSynced tells whether a key said so when it was made.
+func MadeSynced(f directory.Factor) bool {
+	return protocol.AuthenticatorFlags(f.Flags).HasBackupEligible()
+}
+
 // Copied tells whether a count of signatures shows that there are two of a key: it has not grown. Keys that count
-// nothing always say 0 (WebAuthn level 3, section 6.1.1).
+// nothing always say 0 (WebAuthn level 3, section 6.1.1). It does not apply to a synced key, whose devices each
+// count for themselves, or not at all.
 func Copied(before, now uint32) bool { return (before != 0 || now != 0) && now <= before }

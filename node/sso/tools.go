@@ -12,10 +12,12 @@ import (
 	"slices"
 	"strings"
 	"sync"
+	"time"
 	"unicode/utf8"
 
 	"motcua/crypto/digest"
 	"motcua/directory"
+	"motcua/node/internal/revocation"
 	"motcua/node/ledger"
 	"motcua/node/openid"
 	"motcua/node/premises"
@@ -64,6 +66,7 @@ type Tools struct {
 	Rights interface {
 		RequireAdmin(string, directory.Account) error
 	}
+	Revocations *revocation.Register // may be nil
 
 	mu sync.Mutex // while the key is made
 }
@@ -74,6 +77,11 @@ func (ts *Tools) List(admin directory.Account) (out []Tool, err error) {
 		return nil, err
 	}
 	err = ts.Store.View(func(t *store.Tx) (err error) { out, err = tools.List(t, "", MaxTools); return err })
+	out = slices.DeleteFunc(out, func(t Tool) bool {
+		_ = ts.check(t.ID) // one that is held back stays in the list
+		_, kept := ts.stored(t.ID)
+		return !kept
+	})
 	slices.SortStableFunc(out, func(a, b Tool) int { return cmp.Compare(a.At, b.At) })
 	return out, err
 }
@@ -93,7 +101,7 @@ func (ts *Tools) Add(ctx context.Context, admin directory.Account, tool Tool) (i
 		if len(all) == MaxTools {
 			return directory.Errorf("add tool", directory.Invalid, "at most %d tools: remove one first", MaxTools)
 		}
-		return errors.Join(err, tools.Put(t, id, tool))
+		return errors.Join(err, tools.Put(t, id, tool), ts.Revocations.Give(t, toolName(id)))
 	})
 }
 
@@ -102,11 +110,34 @@ func (ts *Tools) Remove(ctx context.Context, admin directory.Account, id string)
 	if err := ts.Rights.RequireAdmin("remove tool", admin); err != nil {
 		return err
 	}
-	return ts.Store.UpdateEvenIfFull(ctx, func(t *store.Tx) error { return tools.Delete(t, id) })
+	defer ts.Revocations.Tell(ctx, toolName(id))
+	return ts.Store.UpdateEvenIfFull(ctx, func(t *store.Tx) error {
+		return errors.Join(tools.Delete(t, id), ts.Revocations.Revoke(t, toolName(id)))
+	})
 }
 
-// Get returns a tool, false if there is none.
+func toolName(id string) string { return "tool/" + id }
+
+// check removes a tool that a restore has brought back.
+func (ts *Tools) check(id string) error {
+	return ts.Revocations.Check(context.Background(), toolName(id), func(t *store.Tx, _ time.Time) error {
+		return tools.Delete(t, id)
+	})
+}
+
+// Get returns a tool, false if there is none. After a restore it is false until the directory has answered.
 func (ts *Tools) Get(id string) (tool Tool, ok bool) {
+	if _, ok := ts.stored(id); !ok {
+		return tool, false
+	}
+	if err := ts.check(id); err != nil {
+		ts.Log.Warn("tool held back", "err", err)
+		return tool, false
+	}
+	return ts.stored(id)
+}
+
+func (ts *Tools) stored(id string) (tool Tool, ok bool) {
 	if len(id) > 64 {
 		return tool, false
 	}
@@ -156,7 +187,8 @@ func (ts *Tools) Claims(q openid.Request, a directory.Account) map[string]any {
 	}
 	out := map[string]any{"sub": a.ID}
 	if staff {
-		out["office"], out["roles"] = ts.Code, ts.Roles(a)
+		grants := ts.grants(a)
+		out["office"], out["roles"], out["grants"] = ts.Code, roleNames(grants), grants
 	}
 	for _, scope := range q.Scopes {
 		switch {

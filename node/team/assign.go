@@ -29,35 +29,35 @@ func (r Refusal) Error() string { return "refused by the rules of the team: " + 
 
 // Claim takes a chain from the common queue. Of two who claim it at once, one gets ErrHeld.
 func (tm *Team) Claim(ctx context.Context, actor directory.Account, chain digest.Digest, token string) error {
-	return tm.reassign(ctx, actor, chain, Entry{To: actor.ID}, token, func(holder *directory.Account) error {
-		if holder != nil && holder.ID != actor.ID {
-			return ErrHeld
-		}
-		return nil
-	})
+	return tm.reassign(ctx, actor, chain, Entry{To: actor.ID}, token, isFreeOrOwn)
+}
+
+func isFreeOrOwn(actor directory.Account, holder *directory.Account) bool {
+	return holder == nil || holder.ID == actor.ID
 }
 
 // Assign gives a chain to an officer, or with "" to the common queue. Anybody may give out what is in the common queue
-// or pass on their own; only who leads may take a chain from a colleague. The note may be empty.
+// or pass on their own; only who leads its field may take a chain from a colleague. The note may be empty.
 func (tm *Team) Assign(
 	ctx context.Context, actor directory.Account, chain digest.Digest, to directory.AccountID, note, token string,
 ) error {
-	return tm.reassign(ctx, actor, chain, Entry{To: to, Text: note}, token, func(holder *directory.Account) error {
-		if !tm.MayAssign(actor, holder) {
-			return ErrHeld
-		}
-		return nil
-	})
+	return tm.reassign(ctx, actor, chain, Entry{To: to, Text: note}, token, tm.MayAssign)
 }
 
 // MayAssign tells whether somebody may assign what a holder has. A nil holder is the common queue.
 func (tm *Team) MayAssign(actor directory.Account, holder *directory.Account) bool {
-	return holder == nil || holder.ID == actor.ID || tm.Rights.Leads(actor)
+	return isFreeOrOwn(actor, holder) || tm.Rights.Leads(actor)
+}
+
+// inFieldOf is an account with the roles that it has in the field of a row.
+func (tm *Team) inFieldOf(a directory.Account, row store.Row) directory.Account {
+	p, _ := tm.Catalogue.Procedure(row.Procedure, row.ProcVersion)
+	return a.In(p.Field)
 }
 
 func (tm *Team) reassign(
 	ctx context.Context, actor directory.Account, chain digest.Digest, e Entry, token string,
-	mayTakeFrom func(holder *directory.Account) error,
+	mayTakeFrom func(actor directory.Account, holder *directory.Account) bool,
 ) error {
 	return tm.once("assign", token, func(token string) error {
 		row, err := tm.Row(actor, chain)
@@ -76,8 +76,8 @@ func (tm *Team) reassign(
 		case to != nil && !tm.Rights.WorksOn(*to, row):
 			return ErrUnfit
 		}
-		if err := mayTakeFrom(ro.Holder(&row)); err != nil {
-			return err
+		if !mayTakeFrom(tm.inFieldOf(actor, row), ro.Holder(&row)) {
+			return ErrHeld
 		}
 		e.Assigns = true
 		return tm.enter(ctx, actor, row, e, token)

@@ -111,7 +111,7 @@ func (tm *Team) Open(ctx context.Context, actor directory.Account, chain digest.
 		return s, err
 	}
 	mine := ro.Mine(actor)(&s.Row)
-	if s.Holder = ro.Holder(&s.Row); s.Row.Bucket != "" && tm.MayAssign(actor, s.Holder) {
+	if s.Holder = ro.Holder(&s.Row); s.Row.Bucket != "" && tm.MayAssign(tm.inFieldOf(actor, s.Row), s.Holder) {
 		s.MayClaim = mine && s.Holder == nil
 		unfit := func(a directory.Account) bool { return !tm.Rights.WorksOn(a, s.Row) }
 		s.Fit = slices.DeleteFunc(slices.Clone(ro.Members), unfit)

@@ -148,3 +148,11 @@ func TestNotesStayInTheOfficeAndAnswersStandOut(t *testing.T) {
 		}
 	}
 }
+
+func TestAHeadTakesWorkAwayOnlyInTheirField(t *testing.T) {
+	c, ctx := newCommune(t), t.Context()
+	c.gets(nil, c.Team.Claim(ctx, c.an, c.chain, ""))
+	in := func(field string) directory.Account { return officetest.OnlyIn(c.head, directory.Signatory, field) }
+	c.gets(team.ErrHeld, c.Team.Assign(ctx, in("land"), c.chain, c.binh.ID, "", ""))
+	c.gets(nil, c.Team.Assign(ctx, in("social"), c.chain, c.binh.ID, "", ""))
+}

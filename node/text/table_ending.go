@@ -108,6 +108,10 @@ var endings = map[string]phrase{
 	"delivery.absent": {"Kết quả không có tại quầy này: đang được chuyển đến, hoặc cơ quan tiếp nhận đã rút lại.",
 		"The result is not at this desk: it is on its way, or its office has taken it back."},
 	"delivery.desk_only": {"Chỉ công chức Một cửa được trả kết quả này.", "Only the desk may hand out this result."},
+	"delivery.other_field": {
+		"Hồ sơ này thuộc lĩnh vực mà bạn không được phân công trả kết quả. Hãy mời người dân đến quầy của lĩnh vực đó.",
+		"This dossier is in a field whose results you do not return. Send the person to the desk of that field.",
+	},
 	"delivery.part": {"Đây là một phần kết quả. Phần còn lại sẽ đến sau.",
 		"This is a part. The rest comes later."},
 	"delivery.on_paper": {"%s không có bản điện tử. Liên hệ %s để chuyển bản gốc.",

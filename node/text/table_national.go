@@ -200,6 +200,8 @@ var nation = map[string]phrase{
 		"Enter either a code or a reason."},
 	"credit.no_dossier": {"Không thấy mã hồ sơ nào của cơ quan này.",
 		"No code of a dossier of this office was found."},
+	"credit.other_field": {"Hồ sơ %s thuộc lĩnh vực khác. Hãy nhờ công chức của lĩnh vực đó ghi thu.",
+		"Dossier %s is in another field. Ask an officer of that field to book it."},
 	"credit.several": {"Nội dung có nhiều mã hồ sơ. Ghi thu lần lượt cho từng hồ sơ.",
 		"The text names several dossiers. Book it for one after the other."},
 	"credit.too_much": {"Tiền về nhiều hơn số phải nộp.", "More came than was owed."},

@@ -195,6 +195,10 @@ var forWhom = map[string]phrase{
 		"I have compared the person with the identity card and, for an organisation, seen that they represent it",
 	},
 	"mandate.not_seen": {"Đối chiếu giấy tờ rồi đánh dấu vào ô này.", "Check the card, then tick this box."},
+	"mandate.other_field": {
+		"Ủy quyền này vượt quá lĩnh vực bạn được phân công. Hãy chọn phạm vi hẹp hơn, hoặc nhờ công chức có đủ quyền.",
+		"This mandate goes beyond your fields. Choose a narrower matter, or ask an officer who has them all.",
+	},
 	"mandate.desk_give": {
 		"Bên ủy quyền có số %s. Hãy đọc lại nội dung cho người ủy quyền nghe trước khi lập.",
 		"The giver has the number %s. Read the terms aloud to the giver before you enter them.",

@@ -139,7 +139,7 @@ func (pt *Portal) askTrack(ctx context.Context, office, code, lastFour string) (
 		return Track{}, directory.Errorf("track", directory.Internal, "office %s gave no track", office)
 	}
 	out := pt.trackOf(*a.Track)
-	out.Fresh, out.Source = true, FromHolder
+	out.Fresh, out.Source, out.ProcCode, out.ProcVersion = true, FromHolder, a.Procedure, a.ProcVersion
 	if p, ok := pt.Catalogue.Procedure(a.Procedure, a.ProcVersion); ok {
 		out.Procedure = p.Name
 	}
@@ -223,7 +223,9 @@ type Track struct {
 	Holder sheet.Ref
 	Due    time.Time // zero before acceptance
 	// Procedure is known where this node holds the dossier or its holder answered.
-	Procedure directory.Text
+	Procedure   directory.Text
+	ProcCode    string // with ProcVersion, only where another office has answered Portal.Track
+	ProcVersion uint32
 
 	Subject string // the person concerned; only in a citizen's own list, and where this node has the dossier
 }

@@ -156,5 +156,5 @@ func (w *Watch) FromBelow(a directory.Account) (all []stall.Case, err error) {
 			return true, nil
 		})
 	})
-	return stall.Merge(slices.DeleteFunc(all, func(c stall.Case) bool { return !w.sees(a, c) })), err
+	return stall.Merge(slices.DeleteFunc(all, func(c stall.Case) bool { return !w.heads(a, c) })), err
 }

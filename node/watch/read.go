@@ -22,9 +22,10 @@ type Raised struct {
 	Holder string // the name of the officer who has it; "" in the common queue
 }
 
-func (w *Watch) sees(a directory.Account, c stall.Case) bool {
+// heads tells whether a head is one in the field of a case.
+func (w *Watch) heads(a directory.Account, c stall.Case) bool {
 	p, _ := w.Catalogue.Procedure(c.Procedure, c.Version)
-	return c.Stall.Kind == stall.Unheeded || w.Rights.Sees(a, p)
+	return c.Stall.Kind == stall.Unheeded || w.Rights.Sees(a, p) && w.IsHead(a.In(p.Field))
 }
 
 // To returns what is raised to somebody, the oldest first: one's own work, and for a head all that has reached
@@ -48,7 +49,7 @@ func (w *Watch) To(a directory.Account) (out []Raised, err error) {
 	}
 	for _, r := range rows {
 		for _, c := range w.standing(r, s.rows[r.Chain]) {
-			if !mine(r) && !(head && c.Level() >= stall.Head && w.sees(a, c)) {
+			if !mine(r) && !(head && c.Level() >= stall.Head && w.heads(a, c)) {
 				continue
 			}
 			out = append(out, Raised{Case: c, Row: r})

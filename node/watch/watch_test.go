@@ -102,3 +102,17 @@ func TestOneListWaitsBehindACutLine(t *testing.T) {
 		t.Errorf("%d parcels waited, and brought %d cases", waiting, len(above(p)))
 	}
 }
+
+func TestAHeadHearsOnlyOfTheirField(t *testing.T) {
+	p := ot.NewProvince(t)
+	p.HandedIn(p.Citizen("anh"))
+	for range 5 {
+		passes(p, 4, ot.Commune, ot.Island)
+	}
+	for field, want := range map[string]int{"land": 0, "social": 1} {
+		head := ot.OnlyIn(p.Officer(ot.District), directory.Signatory, field)
+		if got := ot.MustOf(p.Offices[ot.District].Watch.FromBelow(head)); len(got) != want {
+			t.Errorf("the head for %s hears of %d, want %d", field, len(got), want)
+		}
+	}
+}

@@ -10,6 +10,7 @@ import (
 	"time"
 
 	"motcua/directory"
+	"motcua/node/filing"
 	"motcua/node/internal/heavy"
 	"motcua/node/page"
 	"motcua/node/session"
@@ -173,7 +174,8 @@ type call struct {
 	door page.Site
 	// user is the name of who is signed in, set by citizen and officer.
 	user  string
-	guest bool // that is somebody without an account
+	guest bool         // that is somebody without an account
+	visit filing.Visit // of that guest, on the pages of drafts and dossiers
 	// signed is the session, set by who and officer; admin tells that the office's admin is signed in.
 	signed      session.Session
 	admin, head bool

@@ -159,6 +159,9 @@ func (h *carryPages) again(c *call, who premises.Citizen) error {
 		return err
 	}
 	id, whole, err := h.carrier.Again(c.r.Context(), who, c.r.PathValue("code"), v.Get("once"))
+	if err == nil {
+		err = h.carrier.Guests.AddDraft(c.r.Context(), c.visit, who, id)
+	}
 	switch {
 	case err != nil:
 		return err

@@ -15,6 +15,7 @@ import (
 	"motcua/node/form"
 	"motcua/node/ledger"
 	"motcua/node/page"
+	"motcua/node/people"
 	"motcua/node/persons"
 	"motcua/node/premises"
 	"motcua/node/view"
@@ -22,8 +23,9 @@ import (
 
 // broughtPages open a draft that somebody brings to the counter. The officer holds a copy until it is received.
 type broughtPages struct {
-	carrier *filing.Carrier
-	drafts  interface {
+	carrier   *filing.Carrier
+	catalogue premises.Catalogue
+	drafts    interface {
 		Delete(ctx context.Context, c premises.Citizen, id string) error
 		List(context.Context, premises.Citizen) ([]view.Draft, error)
 		Load(c premises.Citizen, id string) (ledger.Draft, error)
@@ -100,6 +102,10 @@ func notOpened(c *call, v url.Values, why error) error {
 const maxBrought = 2
 
 func (h *broughtPages) hold(c *call, officer premises.Citizen, d ledger.Draft, done string) error {
+	p, _ := h.catalogue.Procedure(d.Procedure, d.ProcVersion)
+	if !slices.Contains(h.roles(officer.In(p.Field)), directory.DeskOfficer) {
+		return &people.NotMine{Field: p.Field, Op: "open draft"}
+	}
 	older, err := h.drafts.List(c.r.Context(), officer)
 	for i := maxBrought; err == nil && i < len(older); i++ {
 		err = h.drafts.Delete(c.r.Context(), officer, older[i].ID)

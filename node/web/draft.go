@@ -302,6 +302,9 @@ func (dp *draftPages) submit(c *call, who premises.Citizen) error {
 	if _, reply, _, err := dp.drafts.Submitted(who, c.r.PathValue("id")); err == nil && reply {
 		return c.seeDone("/dossiers/"+code, "supplemented")
 	}
+	if err := dp.gate.guests.AddDossier(c.r.Context(), c.visit, who, code); err != nil {
+		return err
+	}
 	return c.see("/submissions/" + code)
 }
 

@@ -48,7 +48,8 @@ func wireEntrance(s *site, o *office.Office, n Node) *entrancePages {
 		codes: session.NewShelf[people.ResetCode](o.Now, people.AccountFresh), door: e.door, links: &o.Links,
 		proofs: &o.Proofs, repeats: s.repeats, roles: o.Roles,
 	}
-	e.tools = newToolPages(&sso.Tools{Premises: o.Premises, Rights: &o.Rights}, e.door, s.repeats)
+	tools := &sso.Tools{Premises: o.Premises, Rights: &o.Rights, Revocations: o.Revocations}
+	e.tools = newToolPages(tools, e.door, s.repeats)
 	s.signIn.door, s.signIn.national, s.signIn.passkeys = e.door, e.national, e.passkeys
 	s.account.door, s.framer.door = e.door, e.door.address
 	s.menu.link(menuWork, "card.title", "/desk/identity", e.cards.atDesk)

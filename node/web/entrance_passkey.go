@@ -91,7 +91,7 @@ func (h *passkeyPages) owner(c *call, v url.Values) (a directory.Account, fault 
 	if a.Disabled {
 		return a, "fault.closed", nil
 	}
-	if ok, err := h.factors.signIns.ShowKey(c.r.Context(), a, key, count); !ok {
+	if ok, err := h.factors.takeKey(c, a, k, key, count); !ok {
 		return a, "passkey.refused", err
 	}
 	return a, "", nil

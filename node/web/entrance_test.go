@@ -20,6 +20,7 @@ func TestTheWaysIn(t *testing.T) {
 	w := newEntranceWorld(t)
 	t.Run("by any name", w.byAnyName)
 	t.Run("lost password by code", w.lostPasswordByCode)
+	t.Run("a code ends with a change of the password", w.codeAfterAnotherPassword)
 	t.Run("lost password at a desk", w.lostPasswordAtADesk)
 	t.Run("a desk takes the number from a claimer", w.deskAgainstClaimer)
 	t.Run("mandates are told and reviewed", w.mandatesAfterRecovery)

@@ -1,6 +1,7 @@
 package web
 
 import (
+	"context"
 	"fmt"
 	"net/http"
 	"net/url"
@@ -60,9 +61,9 @@ func (h *toolPages) ask(w http.ResponseWriter, r *http.Request, ticket string, q
 }
 
 func (h *toolPages) claims(q openid.Request, s session.Session) map[string]any {
-	a := h.gate.sessions.Account(s)
+	a, ok := h.gate.current(context.Background(), s)
 	claims := h.tools.Claims(q, a)
-	if claims == nil || h.gate.signIns.Over(a, s) {
+	if claims == nil || !ok {
 		return nil
 	}
 	if claims["auth_time"] = s.Issued; s.Factor != 0 {
@@ -203,10 +204,12 @@ func (h *toolPages) list(c *call, admin directory.Account) (err error) {
 }
 
 func (h *toolPages) remove(c *call, admin directory.Account) error {
-	t, ok := h.tools.Get(c.r.PathValue("tool"))
-	if !ok || !c.admin {
+	all, _ := h.tools.List(admin) // none for who is no admin
+	i := slices.IndexFunc(all, func(t sso.Tool) bool { return t.ID == c.r.PathValue("tool") })
+	if i < 0 {
 		return c.see("/desk/tools")
 	}
+	t := all[i]
 	p := page.Ask{
 		Heading: c.l.T("tools.remove"), Text: c.l.T("tools.remove_text", t.Name), Danger: true,
 		Button: c.l.T("tools.remove"), Back: c.base() + "/desk/tools",

@@ -48,8 +48,8 @@ type entranceWorld struct {
 
 type realNode struct {
 	*nodeserver.Server
-	url  string
-	stop func()
+	url, dir, addr string
+	stop           func()
 }
 
 const (
@@ -159,6 +159,10 @@ func (w *entranceWorld) node(code directory.OfficeCode, host int) *realNode {
 	must(w.t, err, nodeserver.Enrol(w.t.Context(), nodeserver.Enrolment{
 		Dir: dir, Conn: w.udp(), Token: token, Addr: conn.LocalAddr().String(), Portal: portal,
 	}), nodeserver.KeepNotices(dir, w.notices))
+	return w.serve(dir, conn, pages)
+}
+
+func (w *entranceWorld) serve(dir string, conn net.PacketConn, pages net.Listener) *realNode {
 	n, err := nodeserver.Open(nodeserver.Config{
 		Dir: dir, Conn: conn, HTTP: pages, Pages: func(o *office.Office, n *nodeserver.Server) (http.Handler, error) {
 			r := n.Replica()
@@ -168,7 +172,7 @@ func (w *entranceWorld) node(code directory.OfficeCode, host int) *realNode {
 		},
 	})
 	must(w.t, err)
-	out := &realNode{n, portal, w.run(n.Run, n.Ready())}
+	out := &realNode{n, "http://" + pages.Addr().String(), dir, conn.LocalAddr().String(), w.run(n.Run, n.Ready())}
 	n.Office().Accounts.RefreshStaff(w.t.Context())
 	return out
 }

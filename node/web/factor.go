@@ -29,6 +29,7 @@ type factorPages struct {
 	repeats    *repeats
 	secrets    *repeats
 	signIns    interface {
+		NoteSynced(ctx context.Context, id directory.AccountID, factor string) error
 		ShowCode(ctx context.Context, a directory.Account, code string) (bool, error)
 		ShowKey(ctx context.Context, a directory.Account, factor string, count uint32) (bool, error)
 		ShowRecovery(ctx context.Context, a directory.Account, code string) (bool, error)
@@ -192,8 +193,20 @@ func (fp *factorPages) answered(c *call, a directory.Account, v url.Values) (ok 
 	if err != nil {
 		return false, "", err
 	}
-	ok, err = fp.signIns.ShowKey(c.r.Context(), a, factor, count)
+	ok, err = fp.takeKey(c, a, k, factor, count)
 	return ok, "fault.key", err
+}
+
+// takeKey takes the key that has signed in a ceremony, unless its count shows a copy.
+func (fp *factorPages) takeKey(
+	c *call, a directory.Account, k *session.Ceremony, factor string, count uint32,
+) (bool, error) {
+	if k.Synced() {
+		if err := fp.signIns.NoteSynced(c.r.Context(), a.ID, factor); err != nil {
+			return false, err
+		}
+	}
+	return fp.signIns.ShowKey(c.r.Context(), a, factor, count)
 }
 
 // addFactor offers the ways.

@@ -34,7 +34,9 @@ func (s *site) wireFiling(o *office.Office) {
 			mover: &f.Mover,
 		},
 		calendar: &calendarPages{lookup: s.lookup, portal: &o.Portal},
-		brought:  &broughtPages{carrier: &f.Carrier, drafts: &o.Drafts, mover: &f.Mover, roles: o.Roles},
+		brought: &broughtPages{
+			carrier: &f.Carrier, catalogue: o.Catalogue, drafts: &o.Drafts, mover: &f.Mover, roles: o.Roles,
+		},
 	}
 	s.mine.elsewhere, s.counter.brought = s.filing.carry.elsewhere, s.filing.brought
 }

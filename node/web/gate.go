@@ -162,13 +162,19 @@ func (gt *gate) session(c *call) (session.Session, bool) {
 	return s, true
 }
 
-// holds returns the account of a session as it stands, and whether the session still opens it. If so, it is prolonged.
-func (gt *gate) holds(c *call, s session.Session) (directory.Account, bool) {
+// current returns the account of a session as it stands, and whether the session still opens it.
+func (gt *gate) current(ctx context.Context, s session.Session) (directory.Account, bool) {
 	if gt.line.Line() && gt.line.DirectoryInReach() && !gt.signIns.Over(gt.sessions.Account(s), s) {
-		gt.sessions.Refresh(c.r.Context(), s.Account)
+		gt.sessions.Refresh(ctx, s.Account)
 	}
 	a := gt.sessions.Account(s)
-	if gt.signIns.Over(a, s) {
+	return a, !gt.signIns.Over(a, s)
+}
+
+// holds is current for a request of the session's own browser, which prolongs it.
+func (gt *gate) holds(c *call, s session.Session) (directory.Account, bool) {
+	a, ok := gt.current(c.r.Context(), s)
+	if !ok {
 		return a, false
 	}
 	longer, err := gt.sessions.Prolong(c.r.Context(), s, c.origin())

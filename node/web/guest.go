@@ -18,6 +18,7 @@ import (
 	"motcua/node/premises"
 	"motcua/node/session"
 	"motcua/node/text"
+	"motcua/node/view"
 )
 
 // guestPages let people file without an account, and come back with code and phone.
@@ -42,13 +43,11 @@ func setGuestCookie(c *call, token string, life time.Duration) {
 }
 
 // guest is who uses the portal without an account.
-func (gt *gate) guest(c *call) (premises.Citizen, bool) {
+func (gt *gate) guest(c *call) (filing.Visit, bool) {
 	if k, err := c.r.Cookie(guestCookie(c)); err == nil && c.door == page.Portal {
-		if who, ok := gt.guests.Visitor(k.Value); ok {
-			return who, true
-		}
+		return gt.guests.Visit(k.Value)
 	}
-	return premises.Citizen{}, false
+	return filing.Visit{}, false
 }
 
 // applicant is citizen for the pages of drafts and dossiers, which let guests in too.
@@ -65,9 +64,40 @@ func (gt *gate) applicant(h func(*call, premises.Citizen) error) handler {
 			return gt.citizen(h)(c)
 		}
 		c.admit(who.Account, session.Session{Account: who.ID})
-		c.guest = true
-		return h(c, who)
+		c.guest, c.visit = true, who
+		return h(c, gt.guestOwner(c))
 	}
+}
+
+// guestOwner returns as whom a guest asks for the draft or dossier of an address.
+func (gt *gate) guestOwner(c *call) premises.Citizen {
+	switch route := c.r.Pattern; {
+	case strings.Contains(route, "/drafts/{id}"):
+		return gt.guests.OwnerOfDraft(c.r.Context(), c.visit, c.r.PathValue("id"))
+	case strings.Contains(route, "/dossiers/{code}"), strings.Contains(route, "/submissions/{code}"):
+		return gt.guests.OwnerOfDossier(c.r.Context(), c.visit, c.r.PathValue("code"))
+	}
+	return c.visit.Citizen
+}
+
+// listOpened returns the dossiers and drafts that a guest has opened by their codes.
+func (h *myPages) listOpened(c *call) (dossiers []view.Track, drafts []view.Draft, complete bool, _ error) {
+	complete = true
+	for _, owner := range c.visit.Others() {
+		filed, whole, errFiled := h.portal.MyDossiers(c.r.Context(), owner)
+		begun, err := h.drafts.List(c.r.Context(), owner)
+		if err = cmp.Or(errFiled, err); err != nil {
+			return nil, nil, false, err
+		}
+		complete = complete && whole
+		dossiers = append(dossiers, slices.DeleteFunc(filed, func(t view.Track) bool {
+			return !c.visit.HasDossier(owner.ID, cmp.Or(t.Alias, t.Code))
+		})...)
+		drafts = append(drafts, slices.DeleteFunc(begun, func(d view.Draft) bool {
+			return !c.visit.HasDraft(owner.ID, d.ID, d.Alias)
+		})...)
+	}
+	return dossiers, drafts, complete, nil
 }
 
 // endVisit ends the visit of a guest, if the browser has one.
@@ -84,7 +114,7 @@ func (gt *gate) endVisit(c *call) error {
 // computer the guest may be somebody else: then the visit just ends.
 func (gt *gate) claimVisit(c *call, a directory.Account) (done string, _ error) {
 	if guest, ok := gt.guest(c); ok {
-		done = claimNotice(gt.guests.Claim(c.r.Context(), guest, premises.Citizen{Account: a}))
+		done = claimNotice(gt.guests.ClaimVisit(c.r.Context(), guest, premises.Citizen{Account: a}))
 	}
 	return done, gt.endVisit(c)
 }
@@ -143,15 +173,22 @@ func (h *guestPages) detailsDo(c *call) error {
 	if len(faults) > 0 {
 		return askGuest(c, typedAll(v), next, faults)
 	}
-	who, err := h.enter(c, person)
+	to := cmp.Or(strings.TrimPrefix(next, c.base()), "/dossiers")
+	if person.Account != "" { // nothing has changed, and the visit goes on
+		return c.see(to)
+	}
+	who, token, err := h.guests.Enter(c.r.Context(), person)
+	if err == nil {
+		err = h.replaceVisit(c, token)
+	}
 	mended := who.Identity == before.Identity || strings.HasPrefix(next, c.base()+"/drafts/")
 	if err == nil && visiting && mended {
-		err = h.guests.PassDrafts(c.r.Context(), before, who)
+		err = h.guests.PassVisit(c.r.Context(), before, who)
 	}
 	if err != nil {
 		return err
 	}
-	return c.see(cmp.Or(strings.TrimPrefix(next, c.base()), "/dossiers"))
+	return c.see(to)
 }
 
 func typedGuest(l text.Lang, v url.Values) (dossier.Applicant, []page.Problem) {
@@ -165,13 +202,11 @@ func typedGuest(l text.Lang, v url.Values) (dossier.Applicant, []page.Problem) {
 		faultIf(who.Name == "", "name", l.T("fault.name")), badIdentity, badContact)
 }
 
-func (h *guestPages) enter(c *call, person dossier.Applicant) (premises.Citizen, error) {
-	who, token, err := h.guests.Enter(c.r.Context(), person)
-	if err == nil {
-		err = h.gate.endVisit(c)
-		setGuestCookie(c, token, filing.VisitLife)
-	}
-	return who, err
+// replaceVisit gives the browser the token of another visit.
+func (h *guestPages) replaceVisit(c *call, token string) error {
+	err := h.gate.endVisit(c)
+	setGuestCookie(c, token, filing.VisitLife)
+	return err
 }
 
 func (h *guestPages) open(c *call) error {
@@ -222,7 +257,7 @@ func (h *guestPages) find(c *call, proof filing.Proof, once string) error {
 	guest := h.guests.AsCitizen(found.Who).Account
 	visitor, _ := h.gate.guest(c)
 	who, signedIn := h.gate.who(c)
-	known := visitor.ID == guest.ID || signedIn && who.Proved() && who.Identity == guest.Identity
+	known := visitor.Has(proof, found) || signedIn && who.Proved() && who.Identity == guest.Identity
 	if known || !h.guests.NeedsCode(c.r.Context(), found) {
 		return h.goOn(c, proof, found)
 	}
@@ -269,22 +304,28 @@ func (h *guestPages) takeCode(c *call, o opening, v url.Values) error {
 	return h.goOn(c, o.proof, found)
 }
 
-// goOn leads to what a proof opens. It goes into the account that is signed in, if that is the same person's.
+// goOn leads to what a proof opens, and to nothing else of that guest. It goes into the account that is signed in, if
+// that is the same person's.
 func (h *guestPages) goOn(c *call, proof filing.Proof, found filing.Opened) error {
 	ctx, at, guest := c.r.Context(), "/dossiers/"+proof.Code, h.guests.AsCitizen(found.Who)
 	if found.Draft != "" {
 		id, err := h.mover.Bring(ctx, guest, found.Office, found.Draft)
-		if at = "/drafts/" + id; err != nil {
+		if found.Draft, at = id, "/drafts/"+id; err != nil {
 			return err
 		}
 	}
 	if who, ok := h.gate.who(c); ok && who.Identity == guest.Identity {
-		if err := h.gate.endVisit(c); err != nil {
+		if _, err := h.gate.claimVisit(c, who.Account); err != nil {
 			return err
 		}
-		return c.seeDone("/dossiers", claimNotice(h.guests.Claim(ctx, guest, who)))
+		return c.seeDone("/dossiers", claimNotice(h.guests.ClaimOpened(ctx, proof, found, who)))
 	}
-	if _, err := h.enter(c, found.Who); err != nil {
+	visit, _ := h.gate.guest(c)
+	token, err := h.guests.Admit(ctx, visit, proof, found)
+	if err == nil && token != "" {
+		err = h.replaceVisit(c, token)
+	}
+	if err != nil {
 		return err
 	}
 	return c.see(at)

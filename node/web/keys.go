@@ -91,7 +91,11 @@ func (h *keyPages) card(c *call, a directory.Account, k apikey.Key) page.Program
 	switch {
 	case k.Revoked != nil:
 		out.Tag = tag(c.l, "keys.revoked", text.Quiet)
-		out.Rows = append(out.Rows, page.Row{Label: out.Tag.Label, Value: keyStamp(c.l, *k.Revoked)})
+		when := keyStamp(c.l, *k.Revoked)
+		if k.Revoked.Account == "" { // the directory has told it after a restore, and knows no name
+			when = c.l.Time(time.UnixMilli(k.Revoked.At))
+		}
+		out.Rows = append(out.Rows, page.Row{Label: out.Tag.Label, Value: when})
 	case !k.InForce(c.date()):
 		out.Tag = tag(c.l, "keys.expired", text.Quiet)
 	case !k.InForce(c.date().AddDays(keyEndsSoon)):

@@ -117,6 +117,11 @@ func (h *myPages) dossiers(c *call, who premises.Citizen) error {
 	if err != nil {
 		return err
 	}
+	filed, begun, whole, err := h.listOpened(c)
+	if err != nil {
+		return err
+	}
+	mine, drafts, complete = append(mine, filed...), append(drafts, begun...), complete && whole
 	if !complete {
 		out.AsOf = c.l.T("mine.asof")
 	}

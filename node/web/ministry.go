@@ -139,7 +139,7 @@ func (h *ministryPages) showOne(c *call, a directory.Account, v url.Values, faul
 			"ministry.note", m.Note, "national.field.ngaytra", momentOrNone(l, m.Handed.At),
 			"ministry.taker", m.Handed.To, "ministry.giver", m.Handed.By),
 	}
-	if m.Standing() == national.Done && h.mirrors.MayHand(a) {
+	if m.Standing() == national.Done && h.mirrors.MayHandOut(a, m) {
 		if v != nil {
 			m.Applicant = v.Get("to")
 		}

@@ -29,6 +29,7 @@ type scanPages struct {
 	dossierPages interface {
 		load(*call, directory.Account) (view.Dossier, error)
 	}
+	gate     *gate
 	holdings *papers.Holdings
 	repeats  *repeats
 	trays    *papers.Trays
@@ -37,7 +38,8 @@ type scanPages struct {
 func (s *site) wireScans(o *office.Office) {
 	s.viewer = &viewerPages{desk: &o.Desk, dossierPages: s.dossiers, viewer: &o.Viewer}
 	s.scans = &scanPages{
-		acts: &o.Acts, dossierPages: s.dossiers, holdings: &o.Holdings, repeats: s.repeats, trays: &o.Trays,
+		acts: &o.Acts, dossierPages: s.dossiers, gate: s.gate, holdings: &o.Holdings, repeats: s.repeats,
+		trays: &o.Trays,
 	}
 }
 
@@ -211,7 +213,7 @@ func (x *scanCall) obey() (anchor string, err error) {
 		pick := papers.Pick{ID: id, Requirement: requirementOf(x.typed.Get("as-" + id))}
 		return "", x.tray.Reuse(x.r.Context(), x.actor, pick, x.token(x.actor, x.typed))
 	case "phone":
-		x.tray.OpenLink(addressOf(x.call))
+		x.tray.OpenLinkWhile(addressOf(x.call), mayStillScan(x.gate, x.trays, x.signed, x.dossier.Chain))
 		return "#phone", nil
 	case "close":
 		x.tray.CloseLink()

@@ -1,15 +1,18 @@
 package web
 
 import (
+	"context"
 	"errors"
 	"net/http"
 	"net/netip"
 	"regexp"
 	"strconv"
 
+	"motcua/crypto/digest"
 	"motcua/node/blob"
 	"motcua/node/page"
 	"motcua/node/papers"
+	"motcua/node/session"
 )
 
 var phonePath = regexp.MustCompile(`^/([a-z]{2}/phone/[A-Z0-9]*|static/[a-z0-9-]+\.(css|js)|favicon\.svg)$`)
@@ -45,6 +48,18 @@ func (h *scanPages) phoneCode(c *call, l *papers.Link) *page.PhoneCode {
 		out.QR = &qr
 	}
 	return out
+}
+
+// mayStillScan is what a phone's link lives by: the session in which it was opened, and its officer's right to scan.
+func mayStillScan(gt *gate, trays *papers.Trays, s session.Session, chain digest.Digest) func() bool {
+	return func() bool {
+		a, ok := gt.current(context.Background(), s)
+		if !ok {
+			return false
+		}
+		_, err := trays.Open(a, chain)
+		return err == nil
+	}
 }
 
 // linked lets in a phone whose link is open.

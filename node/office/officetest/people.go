@@ -2,6 +2,7 @@ package officetest
 
 import (
 	"context"
+	"slices"
 	"strings"
 
 	"motcua/directory"
@@ -26,6 +27,17 @@ func (p *Province) Staff(login string, office directory.OfficeCode, roles ...dir
 func (p *Province) Officer(c directory.OfficeCode) directory.Account {
 	return p.Staff("cb-"+strings.ToLower(string(c)), c, directory.DeskOfficer, directory.Specialist,
 		directory.Signatory)
+}
+
+// OnlyIn returns an account whose grants for a role are limited to one field of work.
+func OnlyIn(a directory.Account, role directory.Role, field string) directory.Account {
+	a.Grants = slices.Clone(a.Grants)
+	for i, g := range a.Grants {
+		if g.Role == role {
+			a.Grants[i].Fields = []string{field}
+		}
+	}
+	return a
 }
 
 // Admin returns the admin of an office.

@@ -1,0 +1,139 @@
+package web
+
+import (
+	"net/http"
+	"slices"
+	"strings"
+	"testing"
+
+	"motcua/node/scan/scantest"
+)
+
+// files hands in a draft, and returns the submission code.
+func (b *browser) files() string {
+	b.t.Helper()
+	at, code := b.drafts()
+	b.get(at + "/check").fill("/submit").sees(code)
+	return code
+}
+
+func (b *browser) findsNone(paths ...string) {
+	b.t.Helper()
+	for _, path := range paths {
+		if b.get(path).status != http.StatusNotFound {
+			b.t.Errorf("%s answers %d at %s", path, b.status, b.path)
+		}
+	}
+}
+
+func TestTheCodeOfADraftOpensThatDraftAlone(t *testing.T) {
+	p := filingProvince(t)
+	n := p.nodes[commune]
+	hai := n.asGuest(t)
+	shared, code := hai.drafts()
+	other, otherCode := hai.drafts()
+	helper := n.browser(t).opens(code, haiPhone).get(shared + "/check").hasThePaper()
+
+	later := hai.files()
+	p.carry()
+	n.officer(t, "xa").get("/vi/desk/submissions/" + later).fill("/accept")
+	hai.get("/vi/dossiers/" + firstCode).hasThePaper()
+	helper.get("/vi/dossiers").sees().omits(later).omits(firstCode).omits(other).link(shared)
+	helper.findsNone("/vi/dossiers/"+later, "/vi/dossiers/"+firstCode, "/vi/submissions/"+later+"/receipt", other,
+		other+"/file", "/vi/dossiers/"+later+"/evidence", "/vi/dossiers/"+later+"/withdraw")
+
+	own, _ := helper.drafts()
+	hai.findsNone(own)
+	helper.opens(otherCode, haiPhone).get("/vi/dossiers").sees().omits(firstCode)
+	for _, at := range []string{shared, other, own} {
+		helper.get("/vi/dossiers").link(at).sees()
+	}
+
+	check := helper.get(shared + "/check").form("/submit")
+	hai.get(shared + "/check").fill("/submit").sees(code)
+	helper.send(check, "", nil).omits(code).findsNone("/vi/dossiers/"+code, shared)
+}
+
+func TestACodeOpensOneDossierAtEveryPortalAndForAnAccount(t *testing.T) {
+	p := filingProvince(t)
+	hai := p.nodes[commune].asGuest(t)
+	first, second := hai.files(), hai.files()
+	draft, _ := hai.drafts()
+	p.carry()
+	p.nodes[commune].officer(t, "xa").get("/vi/desk/submissions/" + second).fill("/accept")
+	p.carry()
+	for _, n := range p.nodes {
+		b := n.browser(t).opens(first, haiPhone).hasThePaper()
+		b.findsNone("/vi/dossiers/"+second, "/vi/dossiers/"+firstCode, draft)
+		b.opens(second, haiPhone).get("/vi/dossiers").sees(first).link("/dossiers/" + firstCode).hasThePaper()
+	}
+
+	b := p.nodes[commune].browser(t).opens(first, haiPhone)
+	b.get("/vi/dossiers").link("/register").fill("/register", "login", "hai.nguyen", "password", password)
+	b.sees("đã được đưa vào tài khoản", first).omits(firstCode).omits(draft)
+	b.opens(second, haiPhone).sees(firstCode).omits(draft)
+	hai.get(draft).sees()
+}
+
+// limit gives a member of staff the roles that they have for one field alone.
+func (p *province) limit(login, field string) {
+	p.mu.Lock()
+	defer p.mu.Unlock()
+	a := p.accounts[login]
+	a.Grants, a.Version = slices.Clone(a.Grants), a.Version+1
+	for i := range a.Grants {
+		a.Grants[i].Fields = []string{field}
+	}
+	p.accounts[login] = a
+}
+
+func TestADeskOpensNoDraftOfAnotherField(t *testing.T) {
+	p := filingProvince(t)
+	p.limit("xa", "land")
+	_, code := p.nodes[commune].asGuest(t).drafts()
+	desk := p.nodes[commune].officer(t, "xa").get(counterPath+"/draft").enter("code", code, "phone", haiPhone)
+	desk.omits("Nguyễn Văn Hải").stuck(http.StatusForbidden)
+}
+
+func TestAPhonesLinkEndsWithItsOfficersSessionOrRight(t *testing.T) {
+	for why, end := range map[string]func(p *province, desk *browser){
+		"sign-out": func(_ *province, desk *browser) { desk.get("/en/desk").fill("/sign-out") },
+		"password": func(_ *province, desk *browser) {
+			desk.get("/en/desk/account/password").
+				fill("/password", "old", password, "new", nextPassword, "again", nextPassword).sees()
+		},
+		"another field": func(p *province, _ *browser) { p.limit("xa", "land") },
+		"closed account": func(p *province, _ *browser) {
+			p.mu.Lock()
+			defer p.mu.Unlock()
+			a := p.accounts["xa"]
+			a.Disabled, a.Version = true, a.Version+1
+			p.accounts["xa"] = a
+		},
+	} {
+		t.Run(why, func(t *testing.T) {
+			p, _, desk, at := scanning(t)
+			n := p.nodes[commune]
+			link := desk.fill("/scan", "do", "phone").first(`(/en/phone/\w+)`)
+			phone := n.browser(t).get(link).sees("Take page 1")
+			f := phone.form(link)
+			end(p, desk)
+			n.Accounts.RefreshStaff(t.Context())
+			if phone.attach(f, "late.jpg", scantest.Written("Mat sau")).status != http.StatusGone {
+				t.Errorf("the link answers %d", phone.status)
+			}
+			if why == "sign-out" && strings.Contains(n.officer(t, "xa").get(at+"/scan").sees("No pages").body, link) {
+				t.Error("the next session shows the link")
+			}
+		})
+	}
+}
+
+func (w *entranceWorld) codeAfterAnotherPassword(t *testing.T) {
+	owner := w.a.register(t, ownerName, "056190000771", "0905000771")
+	owner.get("/en/account").link("/confirm/phone").fill("phone").submit("code", w.code(t, "84905000771")).sees()
+	thief := w.b.browser(t).get("/en/account").link("/forgot").submit("login", "056190000771", "way", "phone")
+	code := w.code(t, "84905000771")
+	owner.get("/en/account/password").submit("old", password, "new", nextPassword, "again", nextPassword).sees()
+	thief.submit("code", code, "new", password, "again", password).says("has ended")
+}
