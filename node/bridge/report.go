@@ -80,7 +80,7 @@ func (br *Branch) recordOf(d ledger.Tree) (record, error) {
 }
 
 func (br *Branch) describe(s dossier.State, p directory.Procedure) national.Dossier {
-	sub, on := s.Submission, directory.DateOf(premises.Millis(s.At))
+	sub, on := s.Submission, directory.DateOf(premises.Millis(s.Dated()))
 	who, contact := sub.Applicant, dossier.Contact(sub.Applicant, sub.Handing())
 	d := national.Dossier{
 		Code: s.Code, Slip: s.Code, Procedure: s.Procedure, Title: p.Name.VI, Field: p.Field, FieldName: p.Field,
@@ -177,7 +177,7 @@ func (r *record) addHistory(d ledger.Tree) error {
 			return err
 		}
 		step := national.Step{
-			By: cmp.Or(e.Event.Actor.Name, text.VI.T("national.by_system")), At: national.TimeOf(s.At),
+			By: cmp.Or(e.Event.Actor.Name, text.VI.T("national.by_system")), At: national.TimeOf(s.Dated()),
 			What: stepWords(e.Event, d.Plan.Procedure), State: stateOf(s, d.Plan),
 		}
 		if !slices.Contains(r.Steps, step) {

@@ -69,7 +69,7 @@ func foldArrived(s State, e Signed, b Arrived) (State, error) {
 	if _, open := s.Open(); !open || !s.OnItsWay() {
 		return s, fmt.Errorf("only a dossier that is on its way arrives: %w", ErrChain)
 	}
-	if b.At < s.Begun/1000 || b.At > e.Event.At/1000 {
+	if b.At < min(s.Begun, e.Event.At)/1000 || b.At > e.Event.At/1000 {
 		return s, fmt.Errorf("it arrives after its acceptance, and not in the future: %w", ErrChain)
 	}
 	s.Due, s.Calendar, s.ArrivedAt = b.Due, b.Calendar, b.At*1000

@@ -16,7 +16,7 @@ import (
 // Act is who does something, when and where. Roles are those the actor has of his own, in the office, on that day, for
 // the work at hand; Acting are those that others have delegated to him.
 type Act struct {
-	At      int64 // Unix milliseconds; an event is always dated after the one it follows
+	At      int64 // Unix milliseconds; see After
 	Account directory.AccountID
 	Name    string
 	Roles   []directory.Role
@@ -249,9 +249,21 @@ func (a Act) event(s State, k act.Kind, body interface{ Validate() error }) (Eve
 		actor = Actor{Role: role}
 	}
 	e := Event{
-		Chain: s.Chain, Seq: s.Length, Prev: s.Head, Office: a.Office, At: max(a.At, s.At+1),
+		Chain: s.Chain, Seq: s.Length, Prev: s.Head, Office: a.Office, At: a.After(s),
 		Actor: actor, Edition: a.Edition, Kind: k, Body: b,
 	}
-	e.Version = e.format()
+	e.Version, e.Back = e.format(), s.Length > 0 && e.At < s.Dated()
 	return e, nil
+}
+
+// clocksApart is how far the clocks of two offices may differ while both are believed, in milliseconds.
+const clocksApart = 10 * 60 * 1000
+
+// After is the date of the act's event behind a state. It lies after the last event, unless that one is dated so far
+// ahead that its clock was wrong: then the act keeps its own time.
+func (a Act) After(s State) int64 {
+	if last := s.Dated(); last-a.At <= clocksApart {
+		return max(a.At, last+1)
+	}
+	return a.At
 }

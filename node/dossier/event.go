@@ -101,6 +101,9 @@ type Event struct {
 	Edition uint64        `cbor:"8,keyasint"` // of the directory, that the act was decided under
 	Kind    act.Kind      `cbor:"9,keyasint"`
 	Body    wire.Raw      `cbor:"10,keyasint"` // the struct of the Kind, below
+	// Back says that At lies before the date of the event before: that one had a wrong clock. The key makes an older
+	// node wait for its upgrade.
+	Back bool `cbor:"33,keyasint,omitempty"`
 }
 
 // Attachment is a paper or result kept as a sealed file.

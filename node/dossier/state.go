@@ -56,9 +56,11 @@ type State struct {
 	Former []string // the writers before it, the first of them first
 	// Successor is the office that it was handed over to and that has not taken it; "" for none. As long, nobody writes.
 	Successor string
-	At        int64 // of the last event, Unix milliseconds
-	EndedAt   int64 // Unix milliseconds, 0 before
-	Status    Status
+	// At orders the states of a chain, and never falls. It is the date of the last event in Unix milliseconds, unless
+	// an earlier one is dated ahead of that: then BackAt is. See Dated.
+	At, BackAt int64
+	EndedAt    int64 // Unix milliseconds, 0 before
+	Status     Status
 
 	Procedure   string
 	ProcVersion uint32
@@ -125,6 +127,9 @@ type State struct {
 	Wished []Want
 }
 
+// Dated is the date of the last event, Unix milliseconds.
+func (s State) Dated() int64 { return cmp.Or(s.BackAt, s.At) }
+
 // Ended tells whether nothing can follow but what is about the fee or the papers.
 func (s State) Ended() bool { return s.Status.Ended() }
 
@@ -154,8 +159,8 @@ func (s State) Answers() string { return cmp.Or(s.Successor, s.Office) }
 var ErrChain = errors.New("event does not follow")
 
 // Apply folds the next event into the state of its chain. It refuses, with an error that wraps ErrChain or
-// ErrMalformed, an event that does not hang on the head, that another office wrote, that goes back in time or that its
-// kind does not allow here. It does not check signatures: see Verify.
+// ErrMalformed, an event that does not hang on the head, that another office wrote, that goes back in time without
+// saying so, or that its kind does not allow here. It does not check signatures: see Verify.
 func Apply(s State, e Signed) (State, error) {
 	v := e.Event
 	if err := follows(s, v); err != nil {
@@ -168,7 +173,10 @@ func Apply(s State, e Signed) (State, error) {
 	if err != nil {
 		return s, fmt.Errorf("event %d of chain %s, kind %d: %w", v.Seq, v.Chain.Short(), v.Kind, err)
 	}
-	next.Head, next.Length, next.At = e.ID(), s.Length+1, v.At
+	next.Head, next.Length, next.At, next.BackAt = e.ID(), s.Length+1, v.At, 0
+	if v.Back || s.BackAt != 0 && v.At <= s.At {
+		next.At, next.BackAt = s.At+1, v.At
+	}
 	if next.Ended() && !s.Ended() {
 		next.End, next.EndedAt = next.Head, v.At
 	}
@@ -206,8 +214,10 @@ func follows(s State, e Event) error {
 	case !inPlace(s, place):
 		return fmt.Errorf("only the first event starts a chain, and a submission is accepted or refused before "+
 			"anything else: %w", ErrChain)
-	case e.At < s.At:
+	case e.At < s.Dated() && !e.Back:
 		return fmt.Errorf("dated before the event it follows: %w", ErrChain)
+	case e.Back && (e.At <= 0 || s.Dated()-e.At <= clocksApart):
+		return fmt.Errorf("it says that the event before is dated ahead, which is not so: %w", ErrChain)
 	case s.Ended() && place < act.BeyondEnd:
 		return fmt.Errorf("the chain has ended: %w", ErrChain)
 	}

@@ -58,7 +58,7 @@ func (ar *Arrivals) beginOnArrival(
 		return request, err
 	}
 	by := ar.System()
-	by.At = max(by.At, root.At+1)
+	by.At = by.After(root)
 	in, err := arrivalAt(ar.Premises, pl, time.Unix(by.At/1000, 0))
 	if err != nil {
 		return request, err
@@ -100,7 +100,8 @@ func (ar *Arrivals) startClock(ctx context.Context, chain digest.Digest, at int6
 		return err
 	}
 	by := ar.System()
-	in, err := arrivalAt(ar.Premises, h.Plan, time.Unix(max(h.State.Begun/1000, min(at, by.At/1000)), 0))
+	now := by.After(h.State) / 1000
+	in, err := arrivalAt(ar.Premises, h.Plan, time.Unix(min(max(h.State.Begun/1000, at), now), 0))
 	if err != nil {
 		return err
 	}

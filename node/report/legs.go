@@ -3,7 +3,6 @@ package report
 import (
 	"cmp"
 	"slices"
-	"sort"
 	"time"
 
 	"motcua/node/calendar"
@@ -84,7 +83,7 @@ func (w walk) cuts(asked, now int64) []int64 {
 	from, to := cmp.Or(asked, w.last.AcceptedAt(), now), min(now, settled(w.last, w.plan), cmp.Or(w.last.EndedAt, Never))
 	all := []int64{from, to, w.last.ArrivedAt}
 	for _, s := range w.states[1:] {
-		all = append(all, s.At, w.postedUntil(s))
+		all = append(all, s.Dated(), w.postedUntil(s))
 	}
 	for _, x := range dossier.Uncounted(w.last) {
 		all = append(all, x.From, x.To)
@@ -106,7 +105,10 @@ func (w walk) postedUntil(s dossier.State) int64 {
 
 // legFrom tells who had the chain right after a moment.
 func (w walk) legFrom(at int64) Leg {
-	n := sort.Search(len(w.chain), func(i int) bool { return w.chain[i].Event.At > at })
+	n := len(w.chain)
+	for n > 0 && w.chain[n-1].Event.At > at { // dates may go back after a wrong clock
+		n--
+	}
 	s := w.states[n]
 	if k, stands := w.stoodFor(s, at); stands {
 		return Leg{Keeper: k}

@@ -80,7 +80,7 @@ func OfSubmission(id digest.Digest, s dossier.Submission) Sheet {
 // what it has from its ledger: Holder, Results, LookLog, Bill and FeeAccount.
 func Of(s dossier.State, pl dossier.Plan, chain []dossier.Signed, kids map[digest.Digest][]dossier.Signed) Sheet {
 	out := OfSubmission(s.Chain, s.Submission)
-	out.Code, out.Status, out.Office, out.Written = s.Code, pl.StatusIn(s), RefTo(s.Office), Millis(s.At)
+	out.Code, out.Status, out.Office, out.Written = s.Code, pl.StatusIn(s), RefTo(s.Office), Millis(s.Dated())
 	out.Accepted, out.Due, out.Decided = Millis(s.AcceptedAt()), Seconds(s.Due), Millis(s.DecidedAt)
 	out.Outcome, out.Reason, out.Cause, out.Arrived = s.Outcome, s.Reason, s.Cause, Millis(s.ArrivedAt)
 	if out.Earlier != nil {

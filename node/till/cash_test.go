@@ -2,6 +2,7 @@ package till_test
 
 import (
 	"testing"
+	"time"
 
 	"motcua/directory"
 	"motcua/node/dossier"
@@ -13,6 +14,19 @@ import (
 func (d *desk) logSize() (n uint64) {
 	must(d.t, d.Store.View(func(t *store.Tx) error { h, err := t.LogHead(); n = h.Size; return err }))
 	return n
+}
+
+func TestCashIsInTodaysBookAfterAnActWithAWrongClock(t *testing.T) {
+	const ahead = 40 * 24 * time.Hour // in the next year
+	d := newDesk(t)
+	d.wait(ahead)
+	must(t, d.Acts.FinishStep(t.Context(), d.officer, d.chain, "", "a"))
+	d.wait(time.Minute - ahead)
+	d.pay("26TAA 00000001")
+	_, open, err := d.Cash.Day(d.officer, d.Today())
+	if err != nil || len(open) != 1 || open[0].Sum(dossier.Cash) != 8000 {
+		t.Errorf("today's till: %+v, %v", open, err)
+	}
 }
 
 func TestEachTakingIsClosedOnce(t *testing.T) {

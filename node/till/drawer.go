@@ -106,7 +106,7 @@ func (d *Drawer) Pay(
 		return s, refusal(dossier.RuleText, "till.bad_payer")
 	}
 	p := payment{plan: pl, payer: in.Payer}
-	day := directory.DateOf(premises.Millis(max(a.At, s.At+1))) // that of the event
+	day := directory.DateOf(premises.Millis(a.After(s))) // that of the event
 	if in.Number != "" {
 		err = d.till.admitOutside(in.Paid, day)
 	} else if p.numbering, p.ref, err = d.number(ctx, day); p.ref.Number > 0 {

@@ -154,7 +154,7 @@ func (dk *Desk) addRoot(v *Dossier, d ledger.Tree, row store.Row, actor director
 	dk.stepAtHand(v, d.Root, d.Plan)
 	dk.addLiaison(v, actor, d.Root, d.Plan)
 	v.Letters = letter.All(d.Chain, d.Kids)
-	v.Freshness = Freshness{AsOf: premises.Millis(row.Updated), Source: FromCopy}
+	v.Freshness = Freshness{AsOf: changed(row, dk.Now()), Source: FromCopy}
 	if row.Root == string(dk.Code) {
 		v.Freshness = Freshness{AsOf: dk.Now(), Fresh: true, Source: FromHolder}
 	}

@@ -35,13 +35,19 @@ type Line struct {
 	Viewers []team.Visit
 }
 
+// changed is when a row last changed, for people. After an act with a wrong clock, the row's own time lies ahead.
+func changed(r store.Row, now time.Time) time.Time {
+	return premises.Millis(min(r.Updated, now.UnixMilli()))
+}
+
 // Line is a row of the store as a list shows it. It does not check who may see it.
 func (ls *Lists) Line(r store.Row) Line {
-	on := directory.DateOf(premises.Millis(r.Updated))
+	updated := changed(r, ls.Now())
+	on := directory.DateOf(updated)
 	l := Line{
 		Row: r, Chain: r.Chain, Kind: r.Kind, Code: ledger.LineCode(r), Applicant: r.Applicant,
 		Status: dossier.Status(r.Status), Root: ls.Ref(r.Root, on), Holder: ls.Ref(r.Holder, on),
-		Updated: premises.Millis(r.Updated), Procedure: directory.Text{VI: r.Procedure},
+		Updated: updated, Procedure: directory.Text{VI: r.Procedure},
 	}
 	if p, ok := ls.Catalogue.Procedure(r.Procedure, r.ProcVersion); ok {
 		l.Procedure, l.Step = p.Name, sheet.StepName(p, r.Step)

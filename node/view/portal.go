@@ -178,7 +178,7 @@ func (pt *Portal) copyOf(ctx context.Context, c premises.Citizen, row store.Row,
 		return Dossier{}, err
 	}
 	s.Status, s.Holder = dossier.Status(row.Status), sheet.RefTo(row.Holder)
-	s.Due, s.Written = sheet.Seconds(row.Due), sheet.Millis(row.Updated)
+	s.Due, s.Written = sheet.Seconds(row.Due), sheet.Millis(changed(row, pt.Now()).UnixMilli())
 	if err := pt.Sheets.putRowBill(&s, row); err != nil {
 		return Dossier{}, err
 	}
