@@ -97,7 +97,7 @@ func (a *acceptor) welcome(s session) {
 	case err != nil:
 		a.entertain(c)
 		return
-	case !p.Trusted(time.Now()):
+	case !a.trusts(p):
 		a.log.Warn("revoked key turned away", "peer", p.Name, "addr", s.RemoteAddr().String())
 		c.refuse(Revoked)
 		return
@@ -189,7 +189,7 @@ func (a *acceptor) take(c *conn, s *Stream) {
 	from := Caller{TLSPoint: c.point, Addr: c.s.RemoteAddr().String()}
 	p, err := a.cfg.Resolver.Identify(c.id)
 	switch {
-	case err == nil && !p.Trusted(time.Now()):
+	case err == nil && !a.trusts(p):
 		c.refuse(Revoked)
 		return
 	case err == nil:

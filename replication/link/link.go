@@ -35,6 +35,8 @@ type Config struct {
 	// DialTCP goes out by TCP to an address where UDP does not pass. By default it is that of a net.Dialer where Conn
 	// is a UDP socket, and none where it is simulated.
 	DialTCP func(ctx context.Context, addr string) (net.Conn, error)
+	// Now tells when a replaced key's time is over; time.Now by default.
+	Now func() time.Time
 	// Log defaults to nothing.
 	Log *slog.Logger
 }
@@ -98,6 +100,15 @@ type endpoint struct {
 	work    sync.WaitGroup
 	closing sync.Mutex
 	closed  bool
+}
+
+// trusts tells whether a peer's key opens connections. A revoked one never does, however far the clock is behind.
+func (e *endpoint) trusts(p replication.Peer) bool {
+	now := time.Now
+	if e.cfg.Now != nil {
+		now = e.cfg.Now
+	}
+	return p.Revoked.IsZero() && p.Trusted(now())
 }
 
 // newLink connects the parts. It starts nothing.
@@ -239,7 +250,7 @@ func (l *Link) Recheck() {
 	for _, c := range append(l.pool.all(), l.lanes.laneConns()...) {
 		p, err := l.cfg.Resolver.Identify(c.id)
 		switch {
-		case err == nil && !p.Trusted(time.Now()):
+		case err == nil && !l.trusts(p):
 			c.refuse(Revoked)
 		case err != nil && c.known.Load():
 			c.refuse(NotAllowed)

@@ -472,3 +472,14 @@ func TestCloseEndsHandlers(t *testing.T) {
 		}
 	})
 }
+
+func TestARevokedKeyIsShownOutThoughTheClockIsBehind(t *testing.T) {
+	synctest.Test(t, func(t *testing.T) {
+		w := newWorld(t)
+		a, b := w.join("A", addrA), w.join("B", addrB)
+		b.Handle("echo/1", link.Known, echo)
+		w.book.Revoke("A", time.Now().AddDate(16, 0, 0))
+		_, err := ask(t.Context(), a, "B", "hello")
+		refused(t, err, link.Revoked)
+	})
+}
