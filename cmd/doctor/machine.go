@@ -79,11 +79,12 @@ const (
 	farOff     = 10 * time.Minute
 )
 
+const setClock = "have a time service keep it: timedatectl set-ntp true"
+
 func (m Machine) clock(ahead *time.Duration) Finding {
-	const todo = "have a time service keep it: timedatectl set-ntp true"
 	f := Finding{Check: "clock", Grade: Fine, Words: "kept by a time service"}
 	if m.Adrift {
-		f.Grade, f.Words, f.Do = Doubt, "no time service keeps it", todo
+		f.Grade, f.Words, f.Do = Doubt, "no time service keeps it", setClock
 	}
 	if ahead == nil {
 		return f
@@ -102,6 +103,6 @@ func (m Machine) clock(ahead *time.Duration) Finding {
 		f.Grade = Wrong
 	}
 	f.Words, f.Do = fmt.Sprintf("%s %s the directory's when they were last compared", age(off), side),
-		todo+"; they are compared again within an hour after the office has signed something"
+		setClock+"; they are compared every ten minutes"
 	return f
 }

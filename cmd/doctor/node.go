@@ -3,25 +3,49 @@ package doctor
 import (
 	"fmt"
 	"slices"
+	"strings"
 	"time"
 
+	"motcua/directory"
 	"motcua/node/guardian"
 	"motcua/node/server"
 )
 
 // Node judges the node of an office.
 func Node(s server.Status, now time.Time) []Finding {
+	if s.Clock != nil {
+		now = s.Clock.Now
+	}
 	return append([]Finding{
 		running(s.Version, time.Unix(s.Started, 0), now), keys(s.Keys), reach(s), edition(s), calendar(s.Calendar),
 		parcels(s, now), refused(s.Refused), notices(s.Notices, now), backup(s.Backup, now),
-	}, slices.Concat(contacts(s.NoContact), receipts(s.Receipts), Signing(s.Signing, now), Data(s.Data, now),
-		Upkeep(s, now))...)
+	}, slices.Concat(clockDoubt(s.Clock), contacts(s.NoContact), receipts(s.Receipts), Signing(s.Signing, now),
+		Data(s.Data, now), Upkeep(s, now))...)
 }
 
 // Upkeep judges what a node keeps up by itself.
 func Upkeep(s server.Status, now time.Time) []Finding {
 	return slices.Concat(Drills(s.Drills, now), HTTPS(s.HTTPS, now), Settings(s.Settings),
 		[]Finding{Updates(s.Update, now)})
+}
+
+func clockDoubt(d *server.ClockDoubt) []Finding {
+	if d == nil {
+		return nil
+	}
+	const layout = "02/01/2006 15:04"
+	shows, now := "it shows "+d.Machine.In(directory.Zone).Format(layout), d.Now.In(directory.Zone).Format(layout)
+	f := Finding{Check: "clock", Grade: Wrong, Do: setClock + ". If it is wrong after each start, replace its battery"}
+	switch d.Source {
+	case "province":
+		f.Words = shows + "; the office goes by the province's time, " + now
+	case "officer":
+		f.Words = shows + "; the office goes by the time that " + d.By + " has confirmed, " + now
+	default:
+		f.Words = shows + " and is in doubt (" + strings.ReplaceAll(d.Cause, "_", " ") + "); nothing is dated"
+		f.Do = "have an officer confirm the time at /vi/desk/clock; " + f.Do
+	}
+	return []Finding{f}
 }
 
 func keys(k server.KeyStatus) Finding {

@@ -5,6 +5,7 @@ import (
 	"errors"
 	"fmt"
 	"io"
+	"slices"
 	"strings"
 	"text/tabwriter"
 	"time"
@@ -59,7 +60,10 @@ func doctorCommand[T any](
 			found, ahead = judge(s, time.Now())
 		}
 		if !tool.Remote { // an engineer's machine says nothing of the server's
-			found = append(found, machine.Check(ahead)...)
+			told := func(f doctor.Finding) bool { // the server knows more of its clock than the kernel does
+				return f.Check == "clock" && slices.ContainsFunc(found, func(g doctor.Finding) bool { return g.Check == f.Check })
+			}
+			found = append(found, slices.DeleteFunc(machine.Check(ahead), told)...)
 		}
 		if *asJSON {
 			err = printJSON(std.out, found)

@@ -8,6 +8,7 @@ import (
 	"io"
 	"os"
 	"path/filepath"
+	"slices"
 
 	"motcua/crypto/digest"
 	"motcua/directory"
@@ -178,7 +179,7 @@ func (v *verification) print(w io.Writer) {
 	for _, f := range t.Faults {
 		fmt.Fprintf(w, "  ✗ %s\n", f)
 	}
-	for _, d := range append(t.Doubts, t.Amended...) {
+	for _, d := range slices.Concat(t.Doubts, t.Amended, t.Dates) {
 		fmt.Fprintf(w, "  ! %s\n", d)
 	}
 	for _, c := range v.Compared {

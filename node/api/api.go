@@ -109,6 +109,11 @@ func (s *service) admit(w http.ResponseWriter, r *http.Request, handle func(*cal
 		return refuse(http.StatusTooManyRequests, "busy",
 			"the key has %d requests in progress; wait for an answer before you send more", maxRunning)
 	}
+	if r.Method != http.MethodGet {
+		if err := s.office.Clock.Ready(); err != nil {
+			return err
+		}
+	}
 	c := &call{ctx: r.Context(), w: w, r: r, key: key}
 	defer c.close()
 	return handle(c)

@@ -127,6 +127,9 @@ func (r *Register) Do(ctx context.Context, a directory.Account, code string, e E
 
 // append is the change that adds an entry, and sends the case to its holder and its portal.
 func (r *Register) append(ctx context.Context, c Case, e Entry) (ch ledger.Change, err error) {
+	if err := r.Clock.Ready(); err != nil {
+		return ch, err
+	}
 	if e.Office = string(r.Code); e.At == 0 {
 		e.At = r.Now().UnixMilli()
 	}

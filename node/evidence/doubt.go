@@ -12,6 +12,9 @@ import (
 // over a weekend.
 const soon = 72 * time.Hour
 
+// ahead is how far a date may lie after the directory saw the act, where nothing is wrong: clocks differ.
+const ahead = 10 * time.Minute
+
 // doubts looks at everything whose signature is good, for what a stolen key or a wrong date would look like.
 func (c *checker) doubts() {
 	submitted, seen := c.e.Submission, time.Time{}
@@ -25,6 +28,7 @@ func (c *checker) doubts() {
 			}
 		}
 		c.doubt(i, e.Key, e.At, e.Seen, c.logged[e.ID])
+		c.goesBack(i)
 	}
 	if len(c.e.Chains) > 0 && len(c.r.Events) > 0 {
 		if first, err := dossier.ReadEvent(c.e.Chains[0][0]); err == nil {
@@ -38,6 +42,38 @@ func (c *checker) doubts() {
 	}
 	if c.said != nil {
 		c.doubt(making, c.e.Statement.Signer, c.r.Made, time.Time{}, false)
+		c.borrowed()
+	}
+}
+
+// goesBack doubts an event that is dated before the one that it follows, unless that one is known to be dated ahead.
+func (c *checker) goesBack(i int) {
+	e := c.r.Events[i]
+	if i == 0 || c.r.Events[i-1].Chain != e.Chain {
+		return
+	}
+	if before := c.r.Events[i-1]; e.At.Before(before.At) && (!isAhead(before.At, before.Seen) || e.Seen.IsZero()) {
+		c.r.Doubts = append(c.r.Doubts, Finding{Code: DoubtBack, Event: i, At: before.At})
+	}
+}
+
+func isAhead(at, seen time.Time) bool { return !seen.IsZero() && at.Sub(seen) > ahead }
+
+// borrowed notes the events that the office's own clock did not date, once for each source of their time.
+func (c *checker) borrowed() {
+	notes := map[string]int{}
+	for _, b := range c.said.Borrowed {
+		event, known := c.events[b.Event]
+		if !known {
+			continue
+		}
+		if _, noted := notes[b.Officer]; !noted && len(notes) < maxFaults {
+			notes[b.Officer] = len(c.r.Notes)
+			c.note(Finding{Code: NoteBorrowed, Event: event, Detail: Plain(b.Officer)})
+		}
+		if i, noted := notes[b.Officer]; noted {
+			c.r.Notes[i].Count++
+		}
 	}
 }
 
@@ -54,6 +90,8 @@ func (c *checker) doubt(what int, key digest.Digest, at, seen time.Time, logged 
 		return
 	case at.Add(soon).Before(had):
 		f.Code, f.At = DoubtEarly, had
+	case isAhead(at, seen):
+		f.Code, f.At = DoubtAhead, seen
 	case logged && seen.Sub(at) > soon:
 		f.Code, f.At = DoubtDate, seen
 	default:

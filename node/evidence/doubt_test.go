@@ -20,6 +20,16 @@ func (w *world) seenOn(at time.Time) *Evidence {
 	return e
 }
 
+// returnedOn gives the last event another time.
+func (w *world) returnedOn(at time.Time) *world {
+	w.root, w.log, w.at = w.root[:len(w.root)-1], w.log[:len(w.log)-1], at.Add(-time.Hour)
+	s, err := dossier.Replay(w.root)
+	w.must(err)
+	e, err := dossier.Return(s, w.plan, w.act(xa), dossier.AtDesk, "")
+	w.sign(&w.root, e, err)
+	return w
+}
+
 // alone is evidence of the submission, which the district has signed, and which it gives for itself.
 func (w *world) alone() *Evidence {
 	sub, _ := dossier.SubmissionOf(w.root[0])
@@ -44,6 +54,16 @@ func TestWhatIsSignedCanBeDoubtful(t *testing.T) {
 		{"nothing is wrong", func(w *world) *Evidence { return w.seenOn(w.at.Add(time.Hour)) }, nil, NoteLater},
 		{"the machine was off over the weekend",
 			func(w *world) *Evidence { return w.seenOn(w.at.Add(62 * time.Hour)) }, nil, NoteLater},
+		{"the clock was ahead for the last acts", func(w *world) *Evidence { return w.seenOn(w.at.Add(-90 * time.Minute)) },
+			[]Finding{{Code: DoubtAhead, Event: 3}, {Code: DoubtAhead, Event: 4}}, NoteLater},
+		{"clocks differ by minutes",
+			func(w *world) *Evidence { return w.seenOn(w.at.Add(-9 * time.Minute)) }, nil, NoteLater},
+		{"the return is dated before the act that it follows", func(w *world) *Evidence {
+			return w.returnedOn(w.at.Add(-5 * time.Hour)).seenOn(w.at.Add(6 * time.Hour))
+		}, []Finding{{Code: DoubtBack, Event: 4}}, NoteLater},
+		{"that act is known to be dated ahead", func(w *world) *Evidence {
+			return w.returnedOn(w.at.Add(-90 * time.Minute)).seenOn(w.at)
+		}, []Finding{{Code: DoubtAhead, Event: 3}}, NoteLater},
 		{"a submission by itself has no witness", (*world).alone, nil, NoteUnseen},
 		// and of the part of the district its end, which came by itself
 		{"all is seen half a year later", func(w *world) *Evidence { return w.seenOn(w.at.AddDate(0, 6, 0)) },

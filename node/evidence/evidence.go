@@ -89,6 +89,14 @@ type Statement struct {
 	Submission digest.Digest        `cbor:"6,keyasint,omitzero"`
 	Log        translog.Head        `cbor:"7,keyasint"`
 	Slim       *Slim                `cbor:"55,keyasint,omitempty"`
+	Borrowed   []Borrowed           `cbor:"8,keyasint,omitempty"`
+}
+
+// Borrowed names an event of the office that was dated while its own clock was wrong: by the time that an officer had
+// confirmed, or by the province's where Officer is "".
+type Borrowed struct {
+	Event   digest.Digest `cbor:"1,keyasint"`
+	Officer string        `cbor:"2,keyasint,omitempty"`
 }
 
 // End is where a chain ended.

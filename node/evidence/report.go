@@ -125,6 +125,8 @@ const (
 	DoubtEarly Code = "early_key" // dated before the office had the key
 	DoubtDate  Code = "late_seen" // the directory saw it days after its date
 	DoubtPlace Code = "place"     // the procedure has another office do this step, or has no such step
+	DoubtAhead Code = "ahead"     // dated after the directory saw it
+	DoubtBack  Code = "back"      // dated before the event that it follows; the time is that one's
 )
 
 // The notes.
@@ -136,6 +138,10 @@ const (
 	NoteClock   Code = "clock"   // the clock of a new machine was slow; it was seen soon after
 	NoteEarlier Code = "earlier" // it was moved in; what the system before did was not signed
 	NotePart    Code = "part"    // the events of a part that another office does are not in it
+
+	// NoteBorrowed: Count events, from this one on, were not dated by the office's clock. Detail is the officer who had
+	// confirmed the time, "" for the province's time.
+	NoteBorrowed Code = "borrowed"
 )
 
 // FileOf finds the result that has these bytes, else the paper that has.

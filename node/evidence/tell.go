@@ -16,6 +16,7 @@ type Told struct {
 	Faults  []string
 	Doubts  []string
 	Amended []string // results that were corrected or recalled
+	Dates   []string // acts that the office's own clock did not date; the verdict does not depend on them
 	Rows    []Row
 	Parts   []Part
 	Files   []string
@@ -78,7 +79,10 @@ func (r Report) Tell(l text.Lang) Told {
 		t.Files = append(t.Files, text.Address(f.Name, kind, l.Size(f.Size)))
 	}
 	for _, n := range r.Notes {
-		if n.Code != NoteUnknown || !r.Good { // else the verdict says it
+		switch {
+		case n.Code == NoteBorrowed:
+			t.Dates = append(t.Dates, r.borrowed(l, n))
+		case n.Code != NoteUnknown || !r.Good: // else the verdict says it
 			t.Notes = append(t.Notes, r.noted(l, n))
 		}
 	}
@@ -178,6 +182,17 @@ func (r Report) doubted(l text.Lang, d Finding) string {
 		return l.T(key, what, office)
 	}
 	return l.T(key, what, office, l.Time(d.At))
+}
+
+func (r Report) borrowed(l text.Lang, n Finding) string {
+	what, office := r.event(l, n)
+	if n.Count > 1 {
+		what = l.N("evidence.and_later", int(n.Count-1), what)
+	}
+	if n.Detail == "" {
+		return l.T("evidence.borrowed.province", what, office)
+	}
+	return l.T("evidence.borrowed.officer", what, office, n.Detail)
 }
 
 func (r Report) noted(l text.Lang, n Finding) string {

@@ -162,7 +162,7 @@ func (w *world) usurped() *Evidence {
 // decidedHere is a dossier that the ward decides without asking the district.
 func (w *world) decidedHere() *Evidence {
 	sub, _ := dossier.SubmissionOf(w.root[0])
-	w.plan.Places[1], w.root, w.child, w.log = string(xa), nil, nil, nil
+	w.plan.Places[1], w.root, w.child, w.log, w.at = string(xa), nil, nil, nil, began
 	e, err := dossier.Accept(dossier.State{}, sub, w.plan, w.act(xa), dossier.Acceptance{
 		Code: "H32.22327-261125-0001", Due: 1_796_000_000, Calendar: 3,
 	})

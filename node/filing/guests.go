@@ -78,7 +78,8 @@ func (g *Guests) enter(
 	name := visitName(token)
 	return g.AsCitizen(who), token, g.Store.Update(ctx, func(t *store.Tx) error {
 		// Each visit sweeps a sixteenth of the others.
-		if _, err := sweep(t, visits, name[:1], g.isOver); ledger.UnlessDamaged(err) != nil {
+		over := func(v visit) bool { return g.isOver(v) && g.Clock.MaySweep() }
+		if _, err := sweep(t, visits, name[:1], over); ledger.UnlessDamaged(err) != nil {
 			return err
 		}
 		return visits.Put(t, name, visit{who, g.Now().Add(VisitLife).Unix(), opened})

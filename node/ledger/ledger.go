@@ -3,6 +3,7 @@ package ledger
 import (
 	"errors"
 	"runtime"
+	"time"
 
 	"motcua/crypto/digest"
 	"motcua/crypto/record"
@@ -105,6 +106,9 @@ func (l *Ledger) EntryEvent(act dossier.Act, closing dossier.Closing, id digest.
 
 // Sign signs a decided event and folds it.
 func (l *Ledger) Sign(s dossier.State, e dossier.Event) (dossier.Signed, dossier.State, error) {
+	if err := l.Clock.Vouch(time.UnixMilli(e.At)); err != nil {
+		return dossier.Signed{}, s, err
+	}
 	signed, err := dossier.SignAmong(l.Key(), e, runtime.Gosched)
 	if err != nil {
 		return signed, s, err

@@ -46,6 +46,44 @@ func TestAnyWalkCanBeFinished(t *testing.T) {
 	}
 }
 
+// TestAWalkWithWrongClocksCanBeFinished does some of the acts with a clock that is ten days ahead. The acts after them
+// have their own dates, and every office takes them.
+func TestAWalkWithWrongClocksCanBeFinished(t *testing.T) {
+	const ahead = 240 * time.Hour
+	seeds, back := uint64(len(matters)), 0
+	if os.Getenv("MOTCUA_LONG") != "" {
+		seeds = 200
+	}
+	for seed := range seeds {
+		t.Run(fmt.Sprint(seed), func(t *testing.T) {
+			w := newWalk(t, seed)
+			for range 30 {
+				wrong := time.Duration(w.IntN(5)/4) * ahead
+				w.Now = w.Now.Add(wrong)
+				w.turn()
+				w.Now = w.Now.Add(-wrong)
+			}
+			w.finish()
+			w.checkResults()
+			for _, p := range w.parts(w.root, "root") {
+				for i, e := range p.held.Chain[1:] {
+					if e.Event.Back {
+						back++
+					} else if before := p.held.Chain[i].Event; e.Event.At < before.At {
+						t.Errorf("%s: event %d goes back without saying so", p.path, i+1)
+					}
+				}
+			}
+			if root := w.parts(w.root, "root")[0].held.State; !root.Ended() {
+				t.Errorf("the dossier is left %s", root.Status)
+			}
+		})
+	}
+	if back == 0 {
+		t.Error("no act followed a wrong one")
+	}
+}
+
 // matters are procedures with the office in charge.
 var matters = []struct {
 	procedure string

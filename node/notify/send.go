@@ -132,7 +132,7 @@ func (w *teller) close() {
 // tell sends a notice and returns what became of it, also with an error. That means that the way is closed for all.
 func (w *teller) tell(ctx context.Context, n store.Notice) (store.Notice, error) {
 	now := w.notifier.Now()
-	if now.Sub(premises.Millis(n.At)) > noticeLife {
+	if now.Sub(premises.Millis(n.At)) > noticeLife && w.notifier.Clock.MaySweep() {
 		return become(n, store.NoticeLate, now), nil
 	}
 	msg, to, state, err := w.notifier.written(n, now)

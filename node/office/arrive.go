@@ -4,7 +4,6 @@ import (
 	"context"
 	"errors"
 	"fmt"
-	"time"
 
 	"motcua/crypto/digest"
 	"motcua/crypto/record"
@@ -12,6 +11,7 @@ import (
 	"motcua/directory"
 	"motcua/node/content"
 	"motcua/node/dossier"
+	"motcua/node/internal/clock"
 	"motcua/node/ledger"
 	"motcua/node/premises"
 	"motcua/node/store"
@@ -244,9 +244,9 @@ func (ar *Arrivals) takeStatus(from string, b content.Status) (ledger.Change, er
 	}, nil
 }
 
-// statusAhead is how far the clock of an office may be ahead before its word waits until that time has come: taken at
-// once, it would outlast every later word.
-const statusAhead = 24 * time.Hour
+// statusAhead is how far ahead a status may be dated before it waits. One act with a clock that was believed by
+// mistake puts all later statuses of its dossier so far ahead, for their times only order them.
+const statusAhead = clock.LongestStop
 
 // rootStatus tells whether this version knows a status of a chain that has begun.
 func rootStatus(s string) bool {
@@ -273,7 +273,7 @@ func (ar *Arrivals) validStatus(root dossier.State, tr directory.Track) error {
 	case !rootStatus(tr.State):
 		return fmt.Errorf("status %.40q is not known to this version: %w", tr.State, wire.ErrNewer)
 	case tr.AsOf > ar.Now().Add(statusAhead).UnixMilli():
-		return fmt.Errorf("the status is dated a day ahead: the clock of office %s or of this one is wrong",
+		return fmt.Errorf("the status is dated months ahead: the clock of office %s or of this one is wrong",
 			root.Office)
 	}
 	return nil

@@ -74,13 +74,21 @@ func (o *Office) Background(ctx context.Context) {
 				o.Log.Debug("log not shown to the directory yet", "err", err)
 			}
 		case <-sweep.C:
-			o.Drafts.sweepDrafts(ctx)
-			if err := o.Post.sweepMessages(ctx); err != nil {
-				o.Log.Warn("copies of old messages not removed", "err", err)
-			}
-			o.sweepBlobs(ctx, time.Now().Add(-orphanAge))
+			o.sweep(ctx)
 		}
 	}
+}
+
+// sweep deletes what is too old, if the time is sure.
+func (o *Office) sweep(ctx context.Context) {
+	if !o.Clock.MaySweep() {
+		return
+	}
+	o.Drafts.sweepDrafts(ctx)
+	if err := o.Post.sweepMessages(ctx); err != nil {
+		o.Log.Warn("copies of old messages not removed", "err", err)
+	}
+	o.sweepBlobs(ctx, time.Now().Add(-orphanAge))
 }
 
 // sweepBlobs removes the sealed files that nothing names and that were last used before a time.

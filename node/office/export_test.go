@@ -47,3 +47,5 @@ func (ps *Post) Repack(ctx context.Context) { ps.repack(ctx) }
 func (ps *Post) Stranded(p replication.Parcel) bool { return ps.stranded(p) }
 
 func (o *Office) SweepBlobs(ctx context.Context, before time.Time) { o.sweepBlobs(ctx, before) }
+
+func (o *Office) Sweep(ctx context.Context) { o.sweep(ctx) }

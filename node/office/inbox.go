@@ -38,6 +38,9 @@ const attempts = 5
 // Take commits the effect of a parcel once and returns the signed receipt. Files are stored before the commit: a crash
 // in between leaves files that a sweep removes, and the parcel is sent again.
 func (in Inbox) Take(ctx context.Context, p replication.Parcel, c replication.Content) (record.Record, error) {
+	if err := in.arrivals.Clock.Ready(); err != nil { // a receipt is dated; the parcel comes again
+		return record.Record{}, err
+	}
 	in.arrivals.Regainer.AwaitOffice(ctx, p.Manifest.From)
 	for range attempts {
 		r, err := in.take(ctx, p, c)
@@ -78,6 +81,9 @@ func (in Inbox) take(ctx context.Context, p replication.Parcel, c replication.Co
 func (in Inbox) Refuse(
 	ctx context.Context, p replication.Parcel, why replication.Refusal, note string,
 ) (record.Record, error) {
+	if err := in.arrivals.Clock.Ready(); err != nil {
+		return record.Record{}, err
+	}
 	return in.settle(ctx, p, why, note, ledger.Change{})
 }
 

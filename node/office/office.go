@@ -24,6 +24,7 @@ import (
 	"motcua/node/figures"
 	"motcua/node/finder"
 	"motcua/node/handover"
+	"motcua/node/internal/clock"
 	"motcua/node/internal/revocation"
 	"motcua/node/ledger"
 	"motcua/node/liaison"
@@ -161,7 +162,7 @@ func New(c Config) *Office {
 }
 
 // Config is what an office works with. All fields but Ring, Province, Witness, Offices, Carrier, Portal, Backup, Now,
-// Log, Registry, Wake and Progress are required.
+// Clock, Log, Registry, Wake and Progress are required.
 type Config struct {
 	Code     directory.OfficeCode
 	Identity *identity.Private
@@ -199,8 +200,9 @@ type Config struct {
 	// Scans is the folder into which the scanner writes, and Addresses where phones reach the node. Both may be zero.
 	Scans     string
 	Addresses papers.Addresses
-	// Now is the clock, time.Now by default.
-	Now func() time.Time
+	// Now is the time, time.Now by default. Clock tells when it is in doubt; nil: never.
+	Now   func() time.Time
+	Clock *clock.Clock
 	// Log defaults to nothing.
 	Log *slog.Logger
 	// Wake is called with the recipient of a parcel just committed. It must not block.

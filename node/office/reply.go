@@ -5,6 +5,7 @@ import (
 	"context"
 	"errors"
 	"slices"
+	"time"
 
 	"motcua/crypto/digest"
 	"motcua/crypto/record"
@@ -124,6 +125,9 @@ func (dr *Drafts) Withdraw(ctx context.Context, c premises.Citizen, code, reason
 func (dr *Drafts) sendReply(
 	ctx context.Context, r dossier.Reply, to, token, answer string, extra func(*store.Tx) error,
 ) (string, error) {
+	if err := dr.Clock.Vouch(time.UnixMilli(r.At)); err != nil {
+		return "", err
+	}
 	signed, err := dossier.SignReply(dr.Key(), r)
 	if err != nil {
 		return "", err

@@ -120,6 +120,9 @@ func (dr *Drafts) isComplete(d ledger.Draft) error {
 func (dr *Drafts) signSubmission(
 	c premises.Citizen, d ledger.Draft, lang string,
 ) (record.Record, dossier.Submission, error) {
+	if err := dr.Clock.Ready(); err != nil {
+		return record.Record{}, dossier.Submission{}, err
+	}
 	s := dossier.Submission{
 		Version: 1, Code: d.Code, Procedure: d.Procedure, ProcVersion: d.ProcVersion, Office: d.Office,
 		Portal: string(dr.Code),

@@ -30,7 +30,7 @@ func assemble(c Config) *Office {
 	o := &Office{Reports: c.Reports}
 	o.Premises = &premises.Premises{
 		Code: c.Code, Ring: c.Ring, Store: c.Store, Blobs: c.Blobs, Directory: c.Directory, Catalogue: c.Catalogue,
-		Now: c.Now, Log: c.Log,
+		Now: c.Now, Clock: c.Clock, Log: c.Log,
 	}
 	o.Premises.Prepare()
 	o.wireGround(c)

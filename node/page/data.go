@@ -55,6 +55,7 @@ type Alarm struct {
 	Codes []string
 	More  bool // there are further codes
 	Link  bool // the page of stored data says more
+	Do    Link // where somebody can mend it; zero for nowhere
 }
 
 // DamageAlarms words the open damage.

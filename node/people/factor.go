@@ -55,11 +55,28 @@ func (si *SignIns) Factors(a directory.Account) (out []FactorView, left int, err
 // ShowCode takes a code of one of an account's authenticators. It is true once for each code, and only after it is
 // durably noted as used.
 func (si *SignIns) ShowCode(ctx context.Context, a directory.Account, code string) (bool, error) {
+	now, exact := si.Clock.Exact()
+	if !exact {
+		now = si.Now()
+	}
+	return si.showCode(ctx, a, code, now, exact)
+}
+
+// ShowCodeAt is ShowCode at a time that the person has told, for an office whose clock is in doubt.
+func (si *SignIns) ShowCodeAt(ctx context.Context, a directory.Account, code string, now time.Time) (bool, error) {
+	return si.showCode(ctx, a, code, now, false)
+}
+
+func (si *SignIns) showCode(
+	ctx context.Context, a directory.Account, code string, now time.Time, exact bool,
+) (bool, error) {
 	return si.changeStanding(ctx, a.ID, func(st *standing) bool {
 		for _, f := range a.Factors {
-			step, ok := session.CheckCode(f.Secret, code, st.Steps[f.ID], si.Now())
-			if f.Kind == directory.TOTP && ok {
-				st.used(f.ID, si.Now())
+			if f.Kind != directory.TOTP {
+				continue
+			}
+			if step, ok := si.drifts.check(a.ID, f, code, st.Steps[f.ID], now, exact); ok {
+				st.used(f.ID, now)
 				st.Steps = set(st.Steps, f.ID, step)
 				return true
 			}

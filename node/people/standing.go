@@ -21,7 +21,8 @@ type SignIns struct {
 	*premises.Premises
 	Revocations *revocation.Register // may be nil
 
-	spend atomic.Bool // a recovery code was used and the directory may not know
+	spend  atomic.Bool // a recovery code was used and the directory may not know
+	drifts drifts
 }
 
 // standing is what this node alone knows of an account: who is signed in here, and how far its second factors were

@@ -13,6 +13,7 @@ import (
 	"motcua/directory"
 	"motcua/node/blob"
 	"motcua/node/calendar"
+	"motcua/node/internal/clock"
 	"motcua/node/store"
 	"motcua/replication"
 )
@@ -26,8 +27,10 @@ type Premises struct {
 	Blobs     *blob.Store
 	Directory Directory
 	Catalogue Catalogue
-	Now       func() time.Time
-	Log       *slog.Logger
+	// Now is the office's time. Whatever is signed with it asks Clock first, which is nil in a simulation.
+	Now   func() time.Time
+	Clock *clock.Clock
+	Log   *slog.Logger
 	// Reach and Routes are made by Prepare.
 	Reach  *Reach
 	Routes *Routes

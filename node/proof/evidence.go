@@ -159,6 +159,9 @@ func (pv *Prover) ProofOf(ctx context.Context, root, result digest.Digest) (peer
 		return peer.File{}, nil, directory.Errorf("evidence", directory.NoLeader,
 			"edition %d does not have this office's key yet; try again in a few minutes", pv.Directory.Number())
 	}
+	if err := pv.Clock.Ready(); err != nil {
+		return peer.File{}, nil, err
+	}
 	if err := pv.ShowLog(ctx, 0); err != nil {
 		pv.Log.Debug("evidence goes without a newer witness", "err", err)
 	}
@@ -181,7 +184,7 @@ type proof struct {
 	evidence.Evidence
 	said evidence.Statement
 	code string
-	own  []digest.Digest // events that this office has written
+	own  []dossier.Signed // events that this office has written
 }
 
 // prove collects what goes into the file, and signs it.
@@ -217,7 +220,18 @@ func (pv *Prover) prove(p *proof, root, result digest.Digest) (err error) {
 	if err != nil {
 		return err
 	}
+	p.said.Borrowed = pv.borrowed(p.own)
 	return p.Sign(pv.Key(), p.said)
+}
+
+// borrowed are those of this office's events that its own clock did not date.
+func (pv *Prover) borrowed(own []dossier.Signed) (out []evidence.Borrowed) {
+	for _, e := range own {
+		if span, ok := pv.Clock.SpanOf(time.UnixMilli(e.Event.At)); ok {
+			out = append(out, evidence.Borrowed{Event: e.ID(), Officer: span.By})
+		}
+	}
+	return out
 }
 
 // submission enters a submission that has no chain.
@@ -236,7 +250,7 @@ func (p *proof) chain(chain []dossier.Signed, own directory.OfficeCode) {
 	var rs []record.Record
 	for _, x := range chain {
 		if rs = append(rs, x.Record); x.Event.Office == string(own) {
-			p.own = append(p.own, x.ID())
+			p.own = append(p.own, x)
 		}
 	}
 	last := chain[len(chain)-1]
@@ -249,14 +263,18 @@ func (p *proof) chain(chain []dossier.Signed, own directory.OfficeCode) {
 // proveLogged enters the places of this office's events in its node's log: each in the first log that a server of the
 // directory has seen it in, and what none has seen yet in the log as it is.
 func (pv *Prover) proveLogged(p *proof) error {
-	head, places, err := pv.Store.Logged(p.own)
+	var own []digest.Digest
+	for _, e := range p.own {
+		own = append(own, e.ID())
+	}
+	head, places, err := pv.Store.Logged(own)
 	if err != nil {
 		return err
 	}
 	p.said.Log = head
 	seen := map[uint64]*evidence.Seen{}
 	err = pv.Store.View(func(t *store.Tx) error {
-		for _, id := range p.own {
+		for _, id := range own {
 			at, logged := places[id]
 			if !logged {
 				continue

@@ -26,7 +26,7 @@ func (p *proof) slim(t *store.Tx, root, file digest.Digest) error {
 		}
 		if is, ok := dossier.IssueOf(state.Issues, file); ok {
 			e := chain[is.Seq]
-			p.code, p.Result, p.own = s.Code+"-ket-qua", &e.Record, []digest.Digest{e.ID()}
+			p.code, p.Result, p.own = s.Code+"-ket-qua", &e.Record, []dossier.Signed{e}
 			p.said.Slim = &evidence.Slim{
 				Event: e.ID(), Code: s.Code, Procedure: s.Procedure, ProcVersion: s.ProcVersion, Amended: is.Amended,
 			}

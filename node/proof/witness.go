@@ -41,7 +41,7 @@ func (pv *Prover) ShowLog(ctx context.Context, older time.Duration) error {
 		_, _, seen, err = t.SeenWith(log.Size - 1)
 		return err
 	})
-	if err != nil || seen || pv.Now().Sub(time.UnixMilli(pv.shown.Load())) < older {
+	if err != nil || seen || pv.Now().Sub(time.UnixMilli(pv.shown.Load())).Abs() < older {
 		return err
 	}
 	grown := func(from uint64) (head translog.Head, growth []digest.Digest, err error) {

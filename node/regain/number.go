@@ -28,6 +28,9 @@ const reserveTime = 1500 * time.Millisecond
 func (a *Auditor) CodeFor(
 	ctx context.Context, c *ledger.Change, name digest.Digest, submission string,
 ) (string, error) {
+	if err := a.Clock.Ready(); err != nil {
+		return "", err
+	}
 	for taken := ""; ; {
 		n, err := a.count.take(a.Premises, name, taken)
 		if err != nil {

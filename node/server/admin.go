@@ -48,6 +48,8 @@ type Status struct {
 	// Ahead is by how many nanoseconds this clock was ahead of the directory's when they were last compared, within
 	// some seconds.
 	Ahead *time.Duration `json:"ahead,omitempty"`
+	// Clock is set while the machine's clock is in doubt.
+	Clock *ClockDoubt `json:"clock,omitempty"`
 	// Forks counts the editions kept as evidence that the directory contradicts itself; 0 where all is well.
 	Forks int       `json:"forks,omitempty"`
 	Keys  KeyStatus `json:"keys"`
@@ -86,11 +88,12 @@ type Status struct {
 func (n *Server) Status() (Status, error) {
 	s := Status{
 		Office: string(n.enrolment.Office), Portal: n.enrolment.Portal, Fingerprint: n.genesis.Charter().Fingerprint(),
-		Version: n.cfg.Version, Started: n.started.Unix(),
+		Version: n.cfg.Version, Started: n.cfg.Now().Add(-running(n)).Unix(),
 		Line: n.link.Line(), Edition: n.replica.Number(), Connected: []string{}, Seen: len(n.gossip.Members()),
-		Directory: n.DirectoryInReach(), Ahead: n.office.Prover.ClockAhead(), Forks: n.follower.Forks(),
+		Directory: n.DirectoryInReach(), Forks: n.follower.Forks(),
 		Keys: n.rotation.keyStatus(), Backup: n.backup.Status(),
 	}
+	s.Ahead, s.Clock = clockStatus(n)
 	s.HTTPS, s.Settings = httpsStatus(n.parts), n.setup.Status()
 	s.Signing = n.office.Signing.Status(context.Background())
 	s.Keys.Revoked, s.Sent = n.Revoked(), n.link.Sent()

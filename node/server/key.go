@@ -211,6 +211,9 @@ func (ro *rotation) giveUp(next *identity.Private, why error) error {
 
 // prune forgets former keys to which nothing under way can be sealed any more.
 func (ro *rotation) prune() {
+	if !ro.clock.MaySweep() {
+		return
+	}
 	for _, p := range ro.replica.Retired(ro.enrolment.Office) {
 		if p.Retired.IsZero() || ro.cfg.Now().Before(p.Retired.Add(formerLife)) {
 			continue

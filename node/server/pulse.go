@@ -28,7 +28,7 @@ func (n *Server) servePulse(ctx context.Context, from link.Caller, st *link.Stre
 		return
 	}
 	p := health.Pulse{
-		Version: n.cfg.Version, Edition: n.replica.Number(), Running: int64(n.cfg.Now().Sub(n.started).Seconds()),
+		Version: n.cfg.Version, Edition: n.replica.Number(), Running: int64(running(n).Seconds()),
 	}
 	err := cmp.Or(n.pulseOfPost(&p), n.pulseOfWork(&p), n.pulseOfData(&p), pulseOfDrills(n.parts, &p))
 	if err != nil {
@@ -38,7 +38,7 @@ func (n *Server) servePulse(ctx context.Context, from link.Caller, st *link.Stre
 	n.pulseOfSigning(ctx, &p)
 	pulseOfHTTPS(n.parts, &p)
 	pulseOfUpdates(&p, n.updates.Status())
-	p.Clock = n.cfg.Now().UnixMilli()
+	p.Clock = n.clock.Status().Machine.UnixMilli()
 	st.SetDeadline(time.Now().Add(pulseTime))
 	if err := st.Send(p); err != nil {
 		n.log.Debug("pulse not sent", "peer", from.Peer.Name, "err", err)

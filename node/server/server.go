@@ -24,6 +24,7 @@ import (
 	"motcua/node/drill"
 	"motcua/node/guardian"
 	"motcua/node/https"
+	"motcua/node/internal/clock"
 	"motcua/node/notice"
 	"motcua/node/office"
 	"motcua/node/papers"
@@ -70,7 +71,7 @@ type Config struct {
 	Program, Release string
 	// Version of the program, told to peers.
 	Version string
-	Now     func() time.Time // default time.Now
+	Now     func() time.Time // the machine's clock; default time.Now
 	Log     *slog.Logger     // default: nothing
 }
 
@@ -82,6 +83,7 @@ type parts struct {
 	genesis   directory.Genesis
 	ring      *identity.Ring
 
+	clock    *clock.Clock // once it is open, cfg.Now is the office's time and not the machine's
 	replica  *replica.Replica
 	store    *store.Store
 	blobs    *blob.Store
@@ -226,10 +228,11 @@ func (n *Server) openStores() (err error) {
 
 // connect joins the rooms over the link.
 func (n *Server) connect() (err error) {
+	openClock(n)
 	self := replication.Name(n.enrolment.Office)
 	n.link, err = link.New(link.Config{
 		Name: self, Identity: n.ring.Now(), Ring: n.ring, Resolver: n.replica, Conn: n.cfg.Conn,
-		Listener: n.cfg.TCP, Log: n.log,
+		Listener: n.cfg.TCP, Now: n.cfg.Now, Log: n.log,
 	})
 	if err != nil {
 		return fmt.Errorf("open node: %w", err)
@@ -249,8 +252,8 @@ func (n *Server) connect() (err error) {
 		Scans: n.cfg.Scans, Addresses: papers.Addresses{
 			Phones: n.cfg.Phones, Pages: n.cfg.HTTP, Portal: n.enrolment.Portal, Interfaces: net.InterfaceAddrs,
 		},
-		Registry: n.calls,
-		Now:      n.cfg.Now, Log: n.log, Wake: func(to replication.Name) { n.courier.Wake(to) },
+		Registry: n.calls, Clock: n.clock,
+		Now: n.cfg.Now, Log: n.log, Wake: func(to replication.Name) { n.courier.Wake(to) },
 		Progress: func(to replication.Name, q replication.Queued) replication.Progress { return n.courier.Progress(to, q) },
 	})
 	n.office.Reach.SetRecovery(n.replica.Recovered())
@@ -273,6 +276,7 @@ func (n *Server) connect() (err error) {
 	n.link.Stay(n.keeps)
 	n.link.Splice()
 	n.openUpdates()
+	client.ServeTime(n.link, func() time.Time { return sureTime(n.clock.Status()) })
 	n.link.Handle(health.Protocol, link.Known, n.servePulse)
 	n.link.Handle(peer.Protocol, link.Known, n.answer)
 	n.gossip, err = gossip.New(gossip.Config{
@@ -357,6 +361,7 @@ func (n *Server) Run(ctx context.Context) error {
 	errs := make(chan error, 4)
 	claim := seat.NewClaim(n.link, n.started, n.servers)
 	work.Go(func() { errs <- n.keepSeat(ctx, claim) })
+	work.Go(func() { n.clock.Run(ctx, otherClocks(n)) })
 	work.Go(func() { n.upkeep.Run(ctx) })
 	work.Go(func() { n.upkeep.AwaitRefill(ctx); n.office.Background(ctx) }) // acts wait for Background
 	work.Go(func() { n.follower.Run(ctx, n.gossip) })

@@ -19,6 +19,7 @@ func (n *Server) openUpdates() {
 		Folder: update.Folder(n.cfg.Dir), Program: n.cfg.Program, Version: n.cfg.Release, Office: n.enrolment.Office,
 		Recovery: n.genesis.Recovery, Edition: n.replica, Depot: depot.Client{Link: n.link, Servers: n.servers},
 		InReach: n.DirectoryInReach, Signed: func() uint64 { return signedIn(n.store) }, Now: n.cfg.Now, Log: n.log,
+		Clock: n.clock,
 	})
 }
 

@@ -63,12 +63,30 @@ func SecretURI(secret []byte, issuer, account string) string {
 // CheckCode tells whether a code is right now, and for which step. A step that is not after last was used before and
 // is refused: each code is good once. The caller keeps the step, durably, before it says yes.
 func CheckCode(secret []byte, code string, last int64, now time.Time) (step int64, ok bool) {
+	return findCode(secret, code, last, now, codeSkew)
+}
+
+// MaxDrift is how far the clocks of a node and a phone may be apart for CheckDriftedCode.
+const MaxDrift = 15 * time.Minute
+
+// CheckDriftedCode is CheckCode for all steps within MaxDrift (RFC 6238, section 6). A guess is 20 times as likely to
+// be right, so the caller allows few.
+func CheckDriftedCode(secret []byte, code string, last int64, now time.Time) (step int64, ok bool) {
+	return findCode(secret, code, last, now, int64(MaxDrift.Seconds())/codeStep)
+}
+
+// Drift is how far a phone that shows the code of a step is ahead of a time.
+func Drift(step int64, now time.Time) time.Duration {
+	return time.Unix(step*codeStep+codeStep/2, 0).Sub(now)
+}
+
+func findCode(secret []byte, code string, last int64, now time.Time, skew int64) (step int64, ok bool) {
 	code = strings.Join(strings.Fields(code), "")
 	if len(code) != codeDigits.Length() || len(secret) == 0 {
 		return 0, false
 	}
 	text, at := base32NoPad.EncodeToString(secret), now.Unix()/codeStep
-	for s := at - codeSkew; s <= at+codeSkew; s++ {
+	for s := at - skew; s <= at+skew; s++ {
 		// Each step is tried, so that the time an answer takes says nothing.
 		good, err := hotp.ValidateCustom(code, uint64(s), text, hotp.ValidateOpts{
 			Digits: codeDigits, Algorithm: otp.AlgorithmSHA1,

@@ -27,6 +27,9 @@ type Use struct {
 }
 
 func (ks *Keys) record(ctx context.Context, u Use) error {
+	if err := ks.Clock.Ready(); err != nil {
+		return err
+	}
 	u.At = ks.Now().UnixMilli()
 	body, err := wire.Marshal(u)
 	if err != nil {

@@ -185,6 +185,23 @@ var evidence = map[string]phrase{
 		"%s: theo quy trình của thủ tục, %s không phải cơ quan thực hiện bước này.",
 		"%s: by the procedure, %s is not the office that does this step.",
 	},
+	"evidence.doubt.ahead": {
+		"%s, của %s: tỉnh đã ghi nhận việc này từ %s, trước thời điểm được ghi. Đồng hồ của cơ quan chạy nhanh.",
+		"%s, by %s: the province saw it on %s, before its date. The office's clock was ahead.",
+	},
+	"evidence.doubt.back": {
+		"%s, của %s: ghi thời điểm sớm hơn việc liền trước (%s). Một trong hai thời điểm bị sai.",
+		"%s, by %s: dated earlier than the act before it (%s). One of the two dates is wrong.",
+	},
+	"evidence.and_later": {"%[2]s và %[1]s việc sau đó", "%[2]s and %[1]s later act|%[2]s and %[1]s later acts"},
+	"evidence.borrowed.province": {
+		"%s: khi đó đồng hồ của %s bị sai, nên thời điểm được ghi theo giờ của tỉnh.",
+		"%s: the clock of %s was wrong then, so the province's time was used.",
+	},
+	"evidence.borrowed.officer": {
+		"%s: khi đó đồng hồ của %s bị sai, nên thời điểm được ghi theo giờ do %s xác nhận.",
+		"%s: the clock of %s was wrong then, so the time that %s had confirmed was used.",
+	},
 	"evidence.doubt.late_seen": {"%s, của %s: đến %s tỉnh mới ghi nhận. Đường truyền bị gián đoạn nhiều ngày, " +
 		"hoặc thời điểm bị ghi lùi.",
 		"%s, by %s: the province saw it only on %s. A line was down for days, or it was dated back."},

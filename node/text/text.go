@@ -51,6 +51,7 @@ func tables() []map[string]phrase {
 		arrival,
 		moveIn,
 		citizen,
+		clocks,
 		closed,
 		common,
 		complaints,

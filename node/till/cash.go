@@ -206,7 +206,7 @@ func (in Handing) closing(own []Closing) (Closing, error) {
 
 func (ca *Cash) putSigned(t *store.Tx, book store.Book[record.Record], name, label string, v any) error {
 	body, err := wire.Marshal(v)
-	if err != nil {
+	if err = cmp.Or(err, ca.Clock.Ready()); err != nil {
 		return err
 	}
 	r, err := record.SignOne(ca.Key(), label, body)

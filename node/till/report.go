@@ -82,6 +82,9 @@ func (rp *Reporter) Run(ctx context.Context) {
 
 // Work does once all that is due. Whatever fails stays for the next time.
 func (rp *Reporter) Work(ctx context.Context) error {
+	if err := rp.Clock.Ready(); err != nil {
+		return err
+	}
 	until := rp.Today()
 	if rp.Now().In(directory.Zone).Hour() < eveningHour {
 		until = until.AddDays(-1)

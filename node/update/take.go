@@ -15,6 +15,7 @@ import (
 
 	"motcua/directory"
 	"motcua/directory/release"
+	"motcua/node/internal/clock"
 )
 
 // ErrRestart ends a node whose next start has a change to carry out.
@@ -56,6 +57,7 @@ type Config struct {
 	InReach          func() bool   // a server of the directory answers
 	Signed           func() uint64 // records in the node's log
 	Now              func() time.Time
+	Clock            *clock.Clock // tells when Now is in doubt; nil: never
 	Log              *slog.Logger
 }
 
@@ -332,7 +334,7 @@ func (t *Taker) Stopped() error {
 
 // expireSnapshot removes an old snapshot: it holds drafts and papers that the office has deleted since.
 func (t *Taker) expireSnapshot(s State) error {
-	if t.cfg.Now().Sub(s.Since) < snapshotLife {
+	if t.cfg.Now().Sub(s.Since) < snapshotLife || !t.cfg.Clock.MaySweep() {
 		return nil
 	}
 	if err := t.edit(func(s *State) error { s.Snapshot = nil; return nil }); err != nil {

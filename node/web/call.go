@@ -11,6 +11,7 @@ import (
 
 	"motcua/directory"
 	"motcua/node/filing"
+	"motcua/node/internal/clock"
 	"motcua/node/internal/heavy"
 	"motcua/node/page"
 	"motcua/node/session"
@@ -76,6 +77,9 @@ func (c *call) showAs(status int, p page.Page) error {
 	f.Steward, f.StewardOnly = c.steward, c.stewardOnly
 	if c.atWork {
 		f.Alarms = c.framer.alarms(c, p)
+	}
+	if c.door == page.Desk && pathOf(c) != clockPath {
+		f.Alarms = append(clockAlarm(c), f.Alarms...)
 	}
 	body, err := bodyOf(c, f, p)
 	if err != nil {
@@ -161,6 +165,7 @@ type call struct {
 	// here is the office that is asked.
 	here   directory.OfficeCode
 	now    func() time.Time
+	clock  *clock.Clock
 	log    *slog.Logger
 	framer *framer
 	kept   *keeper
@@ -182,6 +187,8 @@ type call struct {
 	noCounter   bool
 	// steward tells that they have a role of the province; stewardOnly, that they have none of the office.
 	steward, stewardOnly bool
+	// undated tells that a form was sent while the office has no time.
+	undated bool
 	// atWork tells that a member of staff has passed every stage of signing in.
 	atWork bool
 	// path replaces the address offered in the other language where the request's own has no page.

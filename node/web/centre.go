@@ -40,9 +40,8 @@ type stewardCall struct {
 
 // openToStewards tells whether a page of the desk is for somebody without a role in the office.
 func openToStewards(c *call) bool {
-	return slices.ContainsFunc([]string{provincePath, "/desk/account", "/desk/confirm"}, func(at string) bool {
-		return strings.HasPrefix(pathOf(c), at)
-	})
+	open := []string{provincePath, "/desk/account", "/desk/confirm", clockPath}
+	return slices.ContainsFunc(open, func(at string) bool { return strings.HasPrefix(pathOf(c), at) })
 }
 
 func (h *centrePages) routes(gt *gate, add func(string, handler)) {

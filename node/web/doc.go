@@ -59,7 +59,7 @@
 //	/desk/cash  /desk/cash/NAME  …/pdf  /desk/summaries/NAME  …/{xml,xlsx}
 //	/desk/receipts  /desk/receipts/setup  /desk/receipts/PAYMENT  …/{pdf,xml,replace}
 //	/desk/takings  /desk/takings/table  /desk/figures  /desk/figures/{list,table,offices}
-//	/desk/hall  /desk/hall/kiosk  /desk/hall/lines  /desk/opinions  /desk/data  /desk/data/KIND
+//	/desk/hall  /desk/hall/kiosk  /desk/hall/lines  /desk/opinions  /desk/data  /desk/data/KIND  /desk/clock
 //
 // For the people of the province, below /desk/province:
 //

@@ -39,6 +39,7 @@ import (
 type entranceWorld struct {
 	t             *testing.T
 	directory     http.Handler
+	stopDirectory func()
 	a, b          *realNode
 	door, nation  string
 	doorOff, dark atomic.Bool
@@ -48,8 +49,9 @@ type entranceWorld struct {
 
 type realNode struct {
 	*nodeserver.Server
-	url, dir, addr string
-	stop           func()
+	url       string
+	stop      func()
+	dir, addr string
 }
 
 const (
@@ -136,7 +138,7 @@ func (w *entranceWorld) found() {
 	s, errServer := dirserver.New(dirserver.Config{Dir: w.t.TempDir(), Conn: conn, Genesis: genesis, Identity: id})
 	verifier, err := session.NewPasswords(1).Hash(w.t.Context(), password)
 	must(w.t, errID, errGenesis, errServer, err)
-	w.run(s.Run, s.Ready())
+	w.stopDirectory = w.run(s.Run, s.Ready())
 	w.directory = s.Admin()
 	w.order(w.directory, "/publish", dirserver.Publication{
 		Levels: khanhhoa.Levels(), Offices: khanhhoa.Offices(), Calendar: new(khanhhoa.Calendar()),
@@ -159,12 +161,16 @@ func (w *entranceWorld) node(code directory.OfficeCode, host int) *realNode {
 	must(w.t, err, nodeserver.Enrol(w.t.Context(), nodeserver.Enrolment{
 		Dir: dir, Conn: w.udp(), Token: token, Addr: conn.LocalAddr().String(), Portal: portal,
 	}), nodeserver.KeepNotices(dir, w.notices))
-	return w.serve(dir, conn, pages)
+	n := w.serve(dir, conn, pages, nil)
+	n.Office().Accounts.RefreshStaff(w.t.Context())
+	return n
 }
 
-func (w *entranceWorld) serve(dir string, conn net.PacketConn, pages net.Listener) *realNode {
+// serve runs an enrolled node. Now is its machine's clock, nil for this one's.
+func (w *entranceWorld) serve(dir string, conn net.PacketConn, pages net.Listener, now func() time.Time) *realNode {
 	n, err := nodeserver.Open(nodeserver.Config{
-		Dir: dir, Conn: conn, HTTP: pages, Pages: func(o *office.Office, n *nodeserver.Server) (http.Handler, error) {
+		Now: now, Dir: dir, Conn: conn, HTTP: pages,
+		Pages: func(o *office.Office, n *nodeserver.Server) (http.Handler, error) {
 			r := n.Replica()
 			return New(o, Node{
 				Edition: r, Offices: r, Procedures: r, Finder: finder.New(r, o.Log), Signer: n, Line: n, Sticks: n,
@@ -172,9 +178,7 @@ func (w *entranceWorld) serve(dir string, conn net.PacketConn, pages net.Listene
 		},
 	})
 	must(w.t, err)
-	out := &realNode{n, "http://" + pages.Addr().String(), dir, conn.LocalAddr().String(), w.run(n.Run, n.Ready())}
-	n.Office().Accounts.RefreshStaff(w.t.Context())
-	return out
+	return &realNode{n, "http://" + pages.Addr().String(), w.run(n.Run, n.Ready()), dir, conn.LocalAddr().String()}
 }
 
 func (w *entranceWorld) openNation() {

@@ -7,6 +7,7 @@ import (
 	"net/http"
 	"net/url"
 	"strings"
+	"time"
 
 	"motcua/directory"
 	"motcua/node/page"
@@ -31,6 +32,7 @@ type factorPages struct {
 	signIns    interface {
 		NoteSynced(ctx context.Context, id directory.AccountID, factor string) error
 		ShowCode(ctx context.Context, a directory.Account, code string) (bool, error)
+		ShowCodeAt(ctx context.Context, a directory.Account, code string, now time.Time) (bool, error)
 		ShowKey(ctx context.Context, a directory.Account, factor string, count uint32) (bool, error)
 		ShowRecovery(ctx context.Context, a directory.Account, code string) (bool, error)
 	}
@@ -71,7 +73,11 @@ func (fp *factorPages) keyForm(c *call, k *session.Ceremony, action, next, butto
 }
 
 func (fp *factorPages) confirm(c *call, a directory.Account) error {
-	return fp.showConfirm(c, a, c.next(c.r.URL.Query().Get("next")), nil)
+	next := c.next(c.r.URL.Query().Get("next"))
+	if hasCode(a) && c.clock.Ready() != nil { // a code cannot be checked without the time
+		return c.see(clockPath + "?next=" + url.QueryEscape(next))
+	}
+	return fp.showConfirm(c, a, next, nil)
 }
 
 func (fp *factorPages) showConfirm(c *call, a directory.Account, next string, faults []page.Problem) error {
@@ -126,7 +132,7 @@ func (fp *factorPages) confirmDo(c *call, a directory.Account) error {
 		return err
 	}
 	next := c.next(v.Get("next"))
-	done, fault, err := fp.showFactor(c, a, v)
+	done, fault, err := fp.showFactor(c, a, v, time.Time{})
 	if err != nil {
 		return err
 	}
@@ -153,8 +159,10 @@ func (fp *factorPages) confirmDo(c *call, a directory.Account) error {
 }
 
 // showFactor checks a second factor within the bounds of guessing. The fault is the words for a no, done a notice for
-// a yes.
-func (fp *factorPages) showFactor(c *call, a directory.Account, v url.Values) (done, fault string, err error) {
+// a yes. Told is the time by the person's own word, zero where the office knows it.
+func (fp *factorPages) showFactor(
+	c *call, a directory.Account, v url.Values, told time.Time,
+) (done, fault string, err error) {
 	if fp.limiter.TryCode(string(a.ID), c.address()) > 0 {
 		return "", "fault.too_many", nil
 	}
@@ -166,6 +174,8 @@ func (fp *factorPages) showFactor(c *call, a directory.Account, v url.Values) (d
 	case len(code) > 8:
 		done = "recovery"
 		ok, err = fp.signIns.ShowRecovery(c.r.Context(), a, code)
+	case !told.IsZero():
+		ok, err = fp.signIns.ShowCodeAt(c.r.Context(), a, code, told)
 	default:
 		ok, err = fp.signIns.ShowCode(c.r.Context(), a, code)
 	}
@@ -262,7 +272,7 @@ func (fp *factorPages) addTOTPDo(c *call, a directory.Account) error {
 	}
 	label := typed(v, "label")
 	faults := page.Overlong(c.l, page.LabelField(c.l, label))
-	step, right := session.CheckCode(secret, directory.NormalCode(v.Get("code")), 0, c.now())
+	step, right := session.CheckDriftedCode(secret, directory.NormalCode(v.Get("code")), 0, c.now())
 	if !right {
 		faults = append(faults, page.Problem{Field: "code", Text: c.l.T("fault.first_code")})
 	}

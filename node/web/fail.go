@@ -13,6 +13,7 @@ import (
 	"motcua/directory"
 	"motcua/node/blob"
 	"motcua/node/dossier"
+	"motcua/node/internal/clock"
 	"motcua/node/internal/heavy"
 	"motcua/node/ledger"
 	"motcua/node/page"
@@ -100,6 +101,10 @@ func (h *failPages) fail(c *call, err error) {
 	if errors.Is(err, heavy.ErrBusy) {
 		c.w.Header().Set("Retry-After", "5")
 		showTrouble(c, http.StatusServiceUnavailable, page.Busy(c.l))
+		return
+	}
+	if errors.Is(err, clock.ErrInDoubt) {
+		showTrouble(c, http.StatusServiceUnavailable, noTime(c))
 		return
 	}
 	if errors.Is(err, store.ErrDamaged) {

@@ -274,6 +274,9 @@ func (gt *gate) person(at stage, h func(*call, directory.Account) error) handler
 		if c.stewardOnly && !openToStewards(c) {
 			return c.see(provincePath)
 		}
+		if at == stageNone && needsTime(c) {
+			return c.askWho(clockPath)
+		}
 		c.admin, c.atWork = gt.rights.IsAdmin(a), at == stageNone && !c.stewardOnly
 		c.head = slices.Contains(gt.roles(a), directory.Signatory)
 		c.noCounter = !slices.Contains(gt.roles(a), directory.DeskOfficer)

@@ -22,7 +22,8 @@ func (w *entranceWorld) whileDown(n *realNode, do func(dir string)) {
 	conn, err := net.ListenPacket("udp", n.addr)
 	must(w.t, errPages, err)
 	http.DefaultTransport.(*http.Transport).CloseIdleConnections()
-	*n = *w.serve(n.dir, conn, pages)
+	*n = *w.serve(n.dir, conn, pages, nil)
+	n.Office().Accounts.RefreshStaff(w.t.Context())
 }
 
 // putBack gives a store the files of a copy. Its key stays the same file, as on a disk that is put back: so the node

@@ -120,6 +120,9 @@ func (s *site) deskRoutes(add func(string, handler)) {
 	add("POST /desk/reset", s.reset.resetDo)
 	add("GET /desk/confirm", person(stageFactor, s.factors.confirm))
 	add("POST /desk/confirm", person(stageFactor, s.factors.confirmDo))
+	clocks := clockPages{factors: s.factors, signIn: s.signIn}
+	add("GET "+clockPath, person(stageFactor, clocks.ask))
+	add("POST "+clockPath, person(stageFactor, clocks.confirm))
 	s.selfRoutes("/desk/account", person, add)
 	s.keyRoutes(add)
 	s.counterRoutes(add)

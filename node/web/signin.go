@@ -144,17 +144,22 @@ func (h *signInPages) shut(c *call, name string, err error) string {
 	return "fault.other_door"
 }
 
+// openSession makes a session the request's, and returns its token.
+func (h *signInPages) openSession(c *call, a directory.Account) (token string, err error) {
+	if token, err = h.signer.Issue(a); err != nil {
+		return "", err
+	}
+	if c.signed, err = h.signer.Session(token); err != nil {
+		return "", err
+	}
+	return token, h.signIns.SignedIn(c.r.Context(), a, c.signed, c.origin())
+}
+
 // enter opens a session and goes on.
 func (h *signInPages) enter(c *call, a directory.Account, next, done string) error {
 	h.national.forget(c)
-	token, err := h.signer.Issue(a)
+	token, err := h.openSession(c, a)
 	if err != nil {
-		return err
-	}
-	if c.signed, err = h.signer.Session(token); err != nil {
-		return err
-	}
-	if err := h.signIns.SignedIn(c.r.Context(), a, c.signed, c.origin()); err != nil {
 		return err
 	}
 	c.setSession(token, c.signed)

@@ -6,6 +6,7 @@ import (
 	"time"
 
 	"motcua/directory"
+	"motcua/node/internal/clock"
 	"motcua/node/internal/heavy"
 	"motcua/node/office"
 	"motcua/node/page"
@@ -27,11 +28,12 @@ func New(o *office.Office, n Node) (http.Handler, error) {
 
 // site is the topics of one node's pages. Only the routes see it. It is safe for concurrent use.
 type site struct {
-	here directory.OfficeCode
-	now  func() time.Time
-	log  *slog.Logger
-	kept *keeper
-	pool *heavy.Pool
+	here  directory.OfficeCode
+	now   func() time.Time
+	clock *clock.Clock
+	log   *slog.Logger
+	kept  *keeper
+	pool  *heavy.Pool
 
 	// What topics share.
 	limiter  *session.Limiter
@@ -111,7 +113,7 @@ type site struct {
 // newSite gives each topic what it needs. A topic is made after those that it uses.
 func newSite(o *office.Office, n Node) *site {
 	s := &site{
-		here: o.Code, now: o.Now, log: visitor.Hide(o.Log), repeats: newRepeats(), made: new(madeFiles),
+		here: o.Code, now: o.Now, clock: o.Clock, log: visitor.Hide(o.Log), repeats: newRepeats(), made: new(madeFiles),
 		limiter: session.NewLimiter(o.Now), sessions: people.NewSessions(&o.Accounts), pool: &o.Blobs.Heavy,
 	}
 	s.lookup = &lookup{edition: n.Edition, offices: n.Offices, procedures: n.Procedures}

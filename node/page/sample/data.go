@@ -34,6 +34,10 @@ func sampleStoredData(s *sampler) {
 	s.put("data-settle", f, ask)
 	f.Alarms = []page.Alarm{{Text: s.l.T("data.full")}}
 	s.put("data-disk-full", f, page.NewStoredData(s.l, nil, time.Time{}))
+	f.Alarms = []page.Alarm{{
+		Text: s.l.T("clock.none", "01/01/2010 07:00"), Do: page.Link{URL: ask.Back, Label: s.l.T("clock.title")},
+	}}
+	s.put("data-clock-in-doubt", f, page.NewStoredData(s.l, nil, time.Time{}))
 	f.Alarms = page.DamageAlarms(s.l, groups, s.now)
 	s.put("data-dossier-damaged", f, page.DamagedRecords(s.l, page.Desk))
 	s.add("data-my-dossier-damaged", "Nguyễn Văn Hải", page.DamagedRecords(s.l, page.Portal))
