@@ -29,7 +29,9 @@ func Inspect(b []byte) (pages int, err error) {
 		return 0, ErrNoObjects
 	}
 	hasRoot := has(b, "/Root")
-	if !endsAfter(b[last:]) || !hasRoot && !has(b[last:], "%%EOF") {
+	// A linearized file has a trailer at its beginning too, so viewers do without its last cross-reference stream.
+	ends := endsAfter(b[last:]) || has(b[:min(len(b), 2048)], "/Linearized") && has(b[last:], "/XRef")
+	if !ends || !hasRoot && !has(b[last:], "%%EOF") {
 		return 0, ErrCutShort
 	}
 	packed, all := unpackAll(b)

@@ -23,8 +23,8 @@ var uploads = map[string]phrase{
 		"This file is damaged, or its end is missing. Open the original, save it again, and choose that",
 	},
 	"fault.file_corrupt": {
-		"Tệp này bị hỏng, không mở được. Lưu lại, quét lại hoặc chụp lại rồi chọn lại",
-		"This file is damaged and cannot be opened. Save, scan or photograph it again, and choose that",
+		"Tệp này bị hỏng, hoặc nén theo cách không mở được. Lưu lại, quét lại hoặc chụp lại rồi chọn lại",
+		"This file is damaged, or packed so that it cannot be opened. Save, scan or photograph it again",
 	},
 	"fault.file_locked": {
 		"Tệp PDF này phải có mật khẩu mới mở được. Mở tệp, in ra thành PDF không có mật khẩu rồi chọn lại",

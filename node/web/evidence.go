@@ -142,7 +142,13 @@ func (h *evidencePages) verifyDo(c *call) error {
 	}
 	ctx, cancel := context.WithTimeout(c.r.Context(), checkTime)
 	defer cancel()
-	sent, ok := sent.unpacked()
+	ok := true
+	if isZIP(sent.evidence) {
+		err = inPool(c, func() error { sent, ok = sent.unpacked(); return nil })
+	}
+	if err != nil {
+		return fault("evidence.busy")
+	}
 	if !ok {
 		return fault("result.only_slim")
 	}

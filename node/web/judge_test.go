@@ -24,7 +24,8 @@ var reasons = map[error]string{
 
 func TestEveryWayInJudgesAPaperAlike(t *testing.T) {
 	p, citizen, desk, at := scanning(t)
-	portal := citizen.get("/en/procedures/"+funeral+"/start").fill("/start", "office", string(commune)).link("/papers").path
+	citizen.get("/en/procedures/"+funeral+"/start").fill("/start", "office", string(commune))
+	portal := citizen.link("/papers").path
 	link := desk.fill("/scan", "do", "phone").first(`(/en/phone/\w+)`)
 	phone := p.nodes[commune].browser(t)
 	ways := map[string]func(papertest.Paper) *browser{

@@ -133,13 +133,12 @@ func (h *evidencePages) verifySigned(c *call, file []byte) error {
 	return c.show(out)
 }
 
+func isZIP(b []byte) bool { return bytes.HasPrefix(b, []byte("PK\x03\x04")) }
+
 // unpacked reads the ZIP file of a slim proof as if its two files had been sent. A file that was sent beside it is
 // the one to compare. The proof must be stored as a node stores it, so nothing is inflated into memory.
 func (s sentEvidence) unpacked() (_ sentEvidence, ok bool) {
 	packed := s.evidence
-	if !bytes.HasPrefix(packed, []byte("PK\x03\x04")) {
-		return s, true
-	}
 	z, err := zipfile.Open(packed)
 	if err != nil || len(z.File) != 2 || z.File[0].Method != zip.Store || path.Ext(z.File[0].Name) != evidence.Extension {
 		return s, false

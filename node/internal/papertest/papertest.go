@@ -69,11 +69,12 @@ func encryptedPDFs() (out []Paper) {
 		out = append(out, p)
 	}
 	owner, user := Encrypted("owner-aes-128.pdf"), Encrypted("user-aes-128.pdf")
-	packed := Encrypted("owner-aes-256-r6.pdf")
+	packed, linear := Encrypted("owner-aes-256-r6.pdf"), Encrypted("owner-linearized.pdf")
 	return append(out,
 		Paper{"owner, wrong startxref.pdf", replace(owner, `startxref\n\d+`, "startxref\n77"), nil},
 		Paper{"owner, leading bytes.pdf", slices.Concat([]byte("\r\n\r\n"), packed), nil},
 		Paper{"owner, cut in its table.pdf", packed[:len(packed)-50], scan.ErrCutShort},
+		Paper{"owner, linearized, cut in its table.pdf", linear[:len(linear)-50], nil},
 		Paper{"user, wrong startxref.pdf", replace(user, `startxref\n\d+`, "startxref\n77"), scan.ErrLocked},
 	)
 }
