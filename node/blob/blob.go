@@ -74,6 +74,9 @@ func (s *Store) put(ctx context.Context, r io.Reader, maxBytes int64) (dossier.A
 	if err != nil {
 		return dossier.Attachment{}, err
 	}
+	if meter, _ := ctx.Value(meterKey{}).(func(Pending) Pending); meter != nil {
+		p = meter(p)
+	}
 	defer p.Drop()
 	key := seal.NewKey()
 	in := &meter{r: io.LimitReader(r, maxBytes+1), hash: sha256.New()}
@@ -100,6 +103,14 @@ func (s *Store) put(ctx context.Context, r io.Reader, maxBytes int64) (dossier.A
 	}
 	s.use(out.Blob)
 	return out, p.Keep(out.Blob)
+}
+
+type meterKey struct{}
+
+// Metered returns a context under which each file that Put seals is written through a meter, which may refuse it. Nil
+// takes the meter away.
+func Metered(ctx context.Context, meter func(Pending) Pending) context.Context {
+	return context.WithValue(ctx, meterKey{}, meter)
 }
 
 // use keeps a file from being swept for a while, before anybody is told that it is there.
@@ -204,6 +215,17 @@ func (s *Store) Sweep(
 		err = fmt.Errorf("sweep attachments: %w", err)
 	}
 	return removed, err
+}
+
+// Remove removes a file at once. The caller knows that nothing names it, and that nothing is about to.
+func (s *Store) Remove(ctx context.Context, blob digest.Digest) error {
+	return s.shelf.Remove(ctx, blob)
+}
+
+// IsWhole reads a file through, and tells whether it is here and undamaged.
+func (s *Store) IsWhole(ctx context.Context, blob digest.Digest) bool {
+	r, err := s.Raw(ctx, blob)
+	return err == nil && r.Close() == nil
 }
 
 // remove removes a file unless somebody was told meanwhile that it is there.

@@ -9,6 +9,7 @@ import (
 	"errors"
 	"fmt"
 	"io"
+	"slices"
 
 	"motcua/crypto/digest"
 	"motcua/crypto/wire"
@@ -16,8 +17,10 @@ import (
 	"motcua/node/blob"
 	"motcua/node/dossier"
 	"motcua/node/internal/heavy"
+	"motcua/node/internal/quota"
 	"motcua/node/ledger"
 	"motcua/node/premises"
+	"motcua/node/sheet"
 	"motcua/node/view"
 )
 
@@ -111,7 +114,7 @@ func (cr *Carrier) take(ctx context.Context, r io.Reader, like dossier.Attachmen
 	f, err := cr.Blobs.PutPaper(ctx, io.TeeReader(r, sum), ledger.MaxPaper)
 	whole := digest.Digest(sum.Sum(nil)) == like.Plain
 	switch {
-	case errors.Is(err, blob.ErrFull), errors.Is(err, heavy.ErrBusy):
+	case lacksRoom(err), errors.Is(err, heavy.ErrBusy):
 		return f, err
 	case whole && errors.Is(err, blob.ErrKind):
 		return f, &BadPaper{premises.FileName(like.Name, like.MediaType), err}
@@ -120,6 +123,12 @@ func (cr *Carrier) take(ctx context.Context, r io.Reader, like dossier.Attachmen
 	}
 	f.Name, f.Requirement = premises.FileName(like.Name, f.MediaType), like.Requirement
 	return f, nil
+}
+
+// lacksRoom tells that a file was refused for want of room, and may well be sound.
+func lacksRoom(err error) bool {
+	_, refused := errors.AsType[*quota.Refusal](err)
+	return refused || errors.Is(err, blob.ErrFull)
 }
 
 // sparse tells an entry that may unpack to more than was sent. Ours say nothing in PAX records but their names.
@@ -191,16 +200,45 @@ func (cr *Carrier) Again(
 	if v.Intake != nil {
 		d.Office = cmp.Or(v.Intake.InCharge, d.Office)
 	}
+	here := cr.filesHere(c, code)
 	for _, f := range v.Papers[:min(len(v.Papers), ledger.MaxPapers)] {
-		_, r, err := cr.Portal.File(ctx, c, code, f.Blob)
-		if err != nil {
-			continue
+		paper, err := cr.paperAgain(ctx, c, code, f, here)
+		if lacksRoom(err) {
+			return "", false, err
 		}
-		paper, err := seal(ctx, cr.Premises, r, dossier.Attachment{Name: f.Name, Requirement: f.Requirement})
-		if r.Close(); err == nil && paper.Size == f.Size {
+		if err == nil && paper.Size == f.Size {
 			d.Papers = append(d.Papers, paper)
 		}
 	}
 	id, err = cr.Begin(ctx, c, d, token)
 	return id, len(d.Papers) == len(v.Papers), err
+}
+
+// filesHere are the sealed files that this node knows of an applicant's dossier; none where it cannot read them.
+func (cr *Carrier) filesHere(c premises.Citizen, code string) []dossier.Attachment {
+	normal, _ := dossier.NormalCode(code)
+	row, err := cr.Portal.OwnRow("hand in again", c, normal)
+	if err != nil {
+		return nil
+	}
+	files, _, _ := cr.Portal.Ledger.FilesOf(row.Chain)
+	return files
+}
+
+// paperAgain is a paper of a dossier for a new draft: the very file where that is here, else a copy.
+func (cr *Carrier) paperAgain(
+	ctx context.Context, c premises.Citizen, code string, f sheet.File, here []dossier.Attachment,
+) (dossier.Attachment, error) {
+	i := slices.IndexFunc(here, func(a dossier.Attachment) bool { return a.Blob == f.Blob })
+	if i >= 0 && f.Size <= ledger.MaxPaper && cr.Blobs.IsWhole(ctx, f.Blob) {
+		paper := here[i]
+		paper.Name, paper.Requirement = premises.FileName(f.Name, paper.MediaType), f.Requirement
+		return paper, nil
+	}
+	_, r, err := cr.Portal.File(ctx, c, code, f.Blob)
+	if err != nil {
+		return dossier.Attachment{}, err
+	}
+	defer r.Close()
+	return seal(ctx, cr.Premises, r, dossier.Attachment{Name: f.Name, Requirement: f.Requirement})
 }

@@ -125,7 +125,10 @@ func (m *Mover) copyOf(ctx context.Context, at ledger.DraftPlace) (ledger.Draft,
 			return d, err
 		}
 		d.Papers[i], err = seal(ctx, m.Premises, r, f)
-		if r.Close(); err != nil || d.Papers[i].Plain != f.Plain {
+		if r.Close(); lacksRoom(err) {
+			return d, err
+		}
+		if err != nil || d.Papers[i].Plain != f.Plain {
 			return d, directory.Errorf("fetch draft", directory.NoLeader, "a paper broke off on its way; try again")
 		}
 		if j := slices.IndexFunc(d.Reused, func(r dossier.Reused) bool { return r.Blob == f.Blob }); j >= 0 {

@@ -5,6 +5,7 @@ import (
 	"errors"
 	"fmt"
 	"slices"
+	"strings"
 
 	"motcua/crypto/digest"
 	"motcua/crypto/record"
@@ -140,4 +141,14 @@ func Attachments(chains ...[]dossier.Signed) (out []dossier.Attachment) {
 // OwnerOf names a chain as the holder of sealed files.
 func OwnerOf(chain digest.Digest) string {
 	return "chain/" + base64.RawURLEncoding.EncodeToString(chain[:])
+}
+
+// ChainOfOwner is the chain in an [OwnerOf], false for another owner.
+func ChainOfOwner(owner string) (chain digest.Digest, ok bool) {
+	name, ok := strings.CutPrefix(owner, "chain/")
+	b, err := base64.RawURLEncoding.DecodeString(name)
+	if !ok || err != nil || len(b) != digest.Size {
+		return chain, false
+	}
+	return digest.Digest(b), true
 }

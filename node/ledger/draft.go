@@ -83,6 +83,27 @@ func (d Draft) Mark() digest.Digest {
 // Files are the sealed files that a draft holds.
 func (d Draft) Files() []dossier.Attachment { return slices.Concat(d.Papers, d.Pieces) }
 
+// Share has the papers of a draft name sealed files that hold the same bytes and are kept anyway. No file stands for
+// two papers, since a dossier tells its papers apart by their files. So a reply shares none: its dossier may have it.
+func (d *Draft) Share(kept []dossier.Attachment) {
+	if d.Reply != nil {
+		return
+	}
+	for _, k := range Without(kept, d.Papers) {
+		i := slices.IndexFunc(d.Papers, func(p dossier.Attachment) bool {
+			return p.Plain == k.Plain && len(Without([]dossier.Attachment{p}, kept)) > 0
+		})
+		if i < 0 {
+			continue
+		}
+		p := &d.Papers[i]
+		if j := slices.IndexFunc(d.Reused, func(r dossier.Reused) bool { return r.Blob == p.Blob }); j >= 0 {
+			d.Reused[j].Blob = k.Blob
+		}
+		p.Blob, p.Key, p.Sealed = k.Blob, k.Key, k.Sealed
+	}
+}
+
 // Without returns the files that are not among some others.
 func Without(files, others []dossier.Attachment) []dossier.Attachment {
 	return slices.DeleteFunc(slices.Clone(files), func(f dossier.Attachment) bool {

@@ -12,6 +12,7 @@ import (
 	"motcua/node/content"
 	"motcua/node/dossier"
 	"motcua/node/internal/clock"
+	"motcua/node/internal/quota"
 	"motcua/node/ledger"
 	"motcua/node/premises"
 	"motcua/node/store"
@@ -28,6 +29,7 @@ type Arrivals struct {
 	Ledger   *ledger.Ledger
 	Looks    *ledger.Looks
 	Post     *Post
+	Quota    *quota.Quota
 	Notifier interface {
 		Notices(dossier.State, dossier.State, dossier.Plan, dossier.Event) []store.Notice
 	}
@@ -54,7 +56,9 @@ func (ar *Arrivals) judge(ctx context.Context, p replication.Parcel, c replicati
 	from := string(p.Manifest.From)
 	switch body.Kind {
 	case content.KindSubmission:
-		return judged(ctx, ar, body, from, c.Files, ar.takeSubmission)
+		return judged(ctx, ar, body, from, c.Files, func(from string, b content.Submission) (ledger.Change, error) {
+			return ar.takeSubmission(ctx, p.ID(), from, b)
+		})
 	case content.KindRequest:
 		return judged(ctx, ar, body, from, c.Files, ar.takeRequest)
 	case content.KindMessage:
@@ -75,7 +79,7 @@ func (ar *Arrivals) judge(ctx context.Context, p replication.Parcel, c replicati
 		})
 	case content.KindReply:
 		return judged(ctx, ar, body, from, c.Files, func(from string, b content.Reply) (ledger.Change, error) {
-			return ar.Drafts.takeReply(ctx, from, b)
+			return ar.takeReply(ctx, p.ID(), from, b)
 		})
 	case content.KindReport:
 		return judged(ctx, ar, body, from, c.Files, func(from string, b content.Report) (ledger.Change, error) {
@@ -139,7 +143,9 @@ func (ar *Arrivals) storeFile(ctx context.Context, f replication.File) error {
 }
 
 // takeSubmission takes in a submission handed in at another portal.
-func (ar *Arrivals) takeSubmission(from string, b content.Submission) (ledger.Change, error) {
+func (ar *Arrivals) takeSubmission(
+	ctx context.Context, parcel digest.Digest, from string, b content.Submission,
+) (ledger.Change, error) {
 	s, err := dossier.VerifySubmission(b.Submission, ar.KeyOf)
 	switch {
 	case err != nil:
@@ -147,7 +153,31 @@ func (ar *Arrivals) takeSubmission(from string, b content.Submission) (ledger.Ch
 	case s.Portal != from || s.Office != string(ar.Code):
 		return ledger.Change{}, content.Refuse("the submission is of another portal or for another office", nil)
 	}
-	return ar.Arrive(b.Submission, s), nil
+	ch, who := ar.Arrive(b.Submission, s), s.Applicant
+	if s.Filer != nil {
+		who = s.Filer.Person
+	}
+	payer := quota.PayerOf(directory.Account{ID: s.Applicant.Account, Identity: who.Identity, Phone: who.Phone}, "")
+	err = ar.Quota.Arrive(ctx, parcel, payer, &ch)
+	return ch, err
+}
+
+// takeReply takes in a reply from another portal. A withdrawal needs no room.
+func (ar *Arrivals) takeReply(
+	ctx context.Context, parcel digest.Digest, from string, b content.Reply,
+) (ledger.Change, error) {
+	ch, err := ar.Drafts.takeReply(ctx, from, b)
+	if err != nil {
+		return ch, err
+	}
+	r, err := dossier.ReadReply(b.Reply)
+	if err == nil && !r.Withdraw && len(ch.Events) > 0 {
+		err = ar.Quota.Arrive(ctx, parcel, quota.PayerOf(directory.Account{ID: r.Account}, ""), &ch)
+	}
+	if err != nil {
+		ar.Post.drop(ch.Sends)
+	}
+	return ch, err
 }
 
 // Arrive is how every submission arrives at the office in charge, from its own portal too. That office reports it by

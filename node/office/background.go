@@ -88,6 +88,7 @@ func (o *Office) sweep(ctx context.Context) {
 	if err := o.Post.sweepMessages(ctx); err != nil {
 		o.Log.Warn("copies of old messages not removed", "err", err)
 	}
+	o.Quota.Recount(ctx)
 	o.sweepBlobs(ctx, time.Now().Add(-orphanAge))
 }
 

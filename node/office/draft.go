@@ -15,6 +15,7 @@ import (
 	"motcua/node/blob"
 	"motcua/node/dossier"
 	"motcua/node/form"
+	"motcua/node/internal/quota"
 	"motcua/node/ledger"
 	"motcua/node/peer"
 	"motcua/node/premises"
@@ -102,6 +103,9 @@ func (dr *Drafts) StartAll(ctx context.Context, c premises.Citizen, all []NewDra
 		var random [16]byte
 		rand.Read(random[:])
 		ids = append(ids, hex.EncodeToString(random[:]))
+		if err := quota.Draft(ctx, ids[i]); err != nil {
+			return nil, err
+		}
 	}
 	return ids, dr.Store.Update(ctx, func(t *store.Tx) error {
 		err := roomForDrafts(t, c, len(all))
@@ -274,6 +278,7 @@ func (dr *Drafts) Attach(ctx context.Context, c premises.Citizen, id, requiremen
 	if err != nil {
 		return err
 	}
+	earlier := dr.handedInBefore(ctx, c, f)
 	return dr.changeDraft(ctx, c, id, func(t *store.Tx, d *ledger.Draft) error {
 		if err := roomFor(t, c, f.Size); err != nil {
 			return err
@@ -281,8 +286,10 @@ func (dr *Drafts) Attach(ctx context.Context, c premises.Citizen, id, requiremen
 		if len(d.Papers) >= ledger.MaxPapers {
 			return tooManyPapers()
 		}
+		before := d.Files()
 		d.Papers = append(d.Papers, f)
-		return t.HoldBlob(f.Blob, ledger.DraftOwner(id))
+		d.Share(earlier)
+		return ledger.HoldFiles(t, id, before, d.Files())
 	})
 }
 

@@ -11,6 +11,7 @@ import (
 	"motcua/node/dossier"
 	"motcua/node/filing"
 	"motcua/node/form"
+	"motcua/node/internal/quota"
 	"motcua/node/ledger"
 	"motcua/node/premises"
 	"motcua/node/store"
@@ -27,6 +28,8 @@ type Filing struct {
 }
 
 func (o *Office) wireFiling(c Config) {
+	o.Quota = quota.New(o.Premises)
+	o.Arrivals.Quota = o.Quota
 	f := &o.Filing
 	f.Pointers = filing.Pointers{Premises: o.Premises, Asker: &o.Asker, Offices: c.Offices}
 	f.Mover = filing.Mover{Premises: o.Premises, Asker: &o.Asker, Pointers: &f.Pointers, Drafts: &o.Drafts}
@@ -56,6 +59,10 @@ func (dr *Drafts) Add(ctx context.Context, c premises.Citizen, id string, d ledg
 	if _, _, err := dr.formOf(d); err != nil {
 		return err
 	}
+	if err := quota.Draft(ctx, id); err != nil {
+		return err
+	}
+	d.Share(dr.handedInBefore(ctx, c, d.Papers...))
 	var size int64
 	for _, f := range d.Papers {
 		size += f.Size

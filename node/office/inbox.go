@@ -23,9 +23,12 @@ var _ replication.Inbox = Inbox{}
 // Inbox returns the inbox of the office.
 func (ar *Arrivals) Inbox() Inbox { return Inbox{ar} }
 
-// Taken returns the receipt given for a parcel, false if none was.
-func (in Inbox) Taken(_ context.Context, id digest.Digest) (r record.Record, ok bool, err error) {
+// Taken returns the receipt given for a parcel, false if none was. It fails for one that still has no room here.
+func (in Inbox) Taken(ctx context.Context, id digest.Digest) (r record.Record, ok bool, err error) {
 	err = in.arrivals.Store.View(func(t *store.Tx) error { r, ok, err = t.Parcels().Receipt(id); return err })
+	if err == nil && !ok {
+		err = in.arrivals.Quota.StillWaits(ctx, id)
+	}
 	return r, ok, err
 }
 

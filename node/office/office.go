@@ -25,6 +25,7 @@ import (
 	"motcua/node/finder"
 	"motcua/node/handover"
 	"motcua/node/internal/clock"
+	"motcua/node/internal/quota"
 	"motcua/node/internal/revocation"
 	"motcua/node/ledger"
 	"motcua/node/liaison"
@@ -112,6 +113,7 @@ type Office struct {
 	Links     persons.Links
 	Liaison   liaison.Liaison
 	Filing    Filing
+	Quota     *quota.Quota
 	Whom      Whom
 	Reception counter.Reception
 	Mover     movein.Mover

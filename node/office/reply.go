@@ -12,6 +12,7 @@ import (
 	"motcua/directory"
 	"motcua/node/content"
 	"motcua/node/dossier"
+	"motcua/node/internal/quota"
 	"motcua/node/ledger"
 	"motcua/node/peer"
 	"motcua/node/premises"
@@ -47,6 +48,9 @@ func (dr *Drafts) StartReply(ctx context.Context, c premises.Citizen, code strin
 	}
 	if v.Filer != nil {
 		d.For = &ledger.Whom{Subject: v.Applicant, Filer: *v.Filer}
+	}
+	if err := quota.Draft(ctx, id); err != nil {
+		return "", err
 	}
 	return id, dr.Store.Update(ctx, func(t *store.Tx) error {
 		if _, _, err := ledger.GetDraft(t, c, id); err == nil {
@@ -136,6 +140,9 @@ func (dr *Drafts) sendReply(
 	if err != nil {
 		return "", plainly(err)
 	}
+	if !r.Withdraw {
+		quota.Record(ctx, r.Chain, signed.ID())
+	}
 	ch.Token, ch.Answer = token, answer
 	follow := ch.Extra
 	ch.Extra = func(t *store.Tx) error {
@@ -158,6 +165,9 @@ func (dr *Drafts) replyTo(
 ) (ledger.Change, error) {
 	if to == string(dr.Code) {
 		return dr.takeReply(ctx, to, content.Reply{Reply: signed})
+	}
+	if err := quota.Parcel(ctx, r.Chain, signed.ID(), r.Attachments); err != nil {
+		return ledger.Change{}, err
 	}
 	out, err := dr.replyParcel(ctx, signed, r, to)
 	return ledger.Change{

@@ -8,6 +8,7 @@ import (
 	"motcua/directory"
 	"motcua/node/content"
 	"motcua/node/dossier"
+	"motcua/node/internal/quota"
 	"motcua/node/ledger"
 	"motcua/node/premises"
 	"motcua/node/store"
@@ -70,6 +71,9 @@ func (dr *Drafts) submit(ctx context.Context, c premises.Citizen, id, lang, toke
 	ch := dr.Arrivals.Arrive(r, s)
 	ch.Token, ch.Answer, ch.Notices = token, s.Code, dr.Notifier.Filed(r.ID(), s)
 	if s.Office != string(dr.Code) {
+		if err := quota.Parcel(ctx, r.ID(), r.ID(), s.Attachments); err != nil {
+			return "", err
+		}
 		out, err := dr.Post.Pack(ctx, s.Office, r.ID(), content.KindSubmission,
 			content.Submission{Submission: r}, s.Attachments)
 		if err != nil {
@@ -77,6 +81,7 @@ func (dr *Drafts) submit(ctx context.Context, c premises.Citizen, id, lang, toke
 		}
 		ch.Sends = []ledger.Outgoing{out}
 	}
+	quota.Record(ctx, r.ID(), r.ID())
 	arrived := ch.Extra
 	ch.Extra = func(t *store.Tx) error {
 		if err := sameDraft(t, c, id, d); err != nil {

@@ -146,9 +146,13 @@ func (w *Whom) Use(ctx context.Context, c premises.Citizen, v view.Draft, picked
 		return nil, err
 	}
 	taken := w.Finder.Take(ctx, reuse.ClaimOf(c), picked)
+	if taken.NoRoom != nil {
+		return nil, taken.NoRoom
+	}
 	if len(taken.Reused) > 0 && !w.Pointers.TakesPart(ctx, v.Office.Code) {
 		taken.Reused = nil
 	}
+	earlier := w.drafts.handedInBefore(ctx, c, taken.Papers...)
 	return taken.Failed, w.drafts.Edit(ctx, c, v.ID, func(d *ledger.Draft) error {
 		for _, a := range taken.Papers {
 			same := func(has dossier.Attachment) bool {
@@ -162,6 +166,7 @@ func (w *Whom) Use(ctx context.Context, c premises.Citizen, v view.Draft, picked
 			return tooManyPapers()
 		}
 		d.Reused = append(d.Reused, taken.Reused...)
+		d.Share(earlier)
 		d.Reused = d.StillReused()
 		_, f, err := w.drafts.formOf(*d)
 		if err == nil && len(taken.Values) > 0 {

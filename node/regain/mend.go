@@ -2,7 +2,6 @@ package regain
 
 import (
 	"context"
-	"encoding/base64"
 	"errors"
 	"fmt"
 	"io"
@@ -205,7 +204,7 @@ func (m *Mender) findAt(owner string, p *lackingFile) error {
 			return ledger.UnlessNotFound(err)
 		}
 	}
-	if chain, ok := chainOf(owner); ok {
+	if chain, ok := ledger.ChainOfOwner(owner); ok {
 		var err error
 		if files, p.chain, err = m.Ledger.FilesOf(chain); err != nil {
 			return ledger.UnlessNotFound(err)
@@ -223,16 +222,6 @@ func (m *Mender) findAt(owner string, p *lackingFile) error {
 		p.sealed = files[i].Sealed
 	}
 	return nil
-}
-
-// chainOf is the chain that ledger.OwnerOf has named.
-func chainOf(owner string) (chain digest.Digest, ok bool) {
-	text, ok := strings.CutPrefix(owner, "chain/")
-	b, err := base64.RawURLEncoding.DecodeString(text)
-	if !ok || err != nil || len(b) != digest.Size {
-		return chain, false
-	}
-	return digest.Digest(b), true
 }
 
 // whoDealt are the code of a dossier and the offices that it went through, as far as it is known here.

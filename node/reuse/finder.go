@@ -13,6 +13,7 @@ import (
 	"motcua/crypto/wire"
 	"motcua/directory"
 	"motcua/node/dossier"
+	"motcua/node/internal/quota"
 	"motcua/node/peer"
 	"motcua/node/premises"
 	"motcua/replication"
@@ -113,6 +114,7 @@ type Taken struct {
 	Reused []dossier.Reused
 	Values map[string]string // by the fields of the Need
 	Failed Offer             // their office did not give them
+	NoRoom error             // why the applicant may store no more here, if an item failed for that
 }
 
 // fetchTime bounds the way of one file.
@@ -126,9 +128,13 @@ func (f *Finder) Take(ctx context.Context, c Claim, picked Offer) Taken {
 		if len(it.Fields) > 0 {
 			take = f.takeAnswers
 		}
-		if err := take(ctx, Wish{Claim: c, Code: it.From.Code}, it, &out); err != nil {
+		err := take(ctx, Wish{Claim: c, Code: it.From.Code}, it, &out)
+		if err != nil {
 			f.Log.Warn("nothing taken from an earlier dossier", "peer", it.From.Office, "err", err)
 			out.Failed = append(out.Failed, it)
+		}
+		if refusal, ok := errors.AsType[*quota.Refusal](err); ok {
+			out.NoRoom = refusal
 		}
 	}
 	return out

@@ -251,3 +251,6 @@ func makeRoom[T any](m map[string]T, stale func(T) bool) {
 		delete(m, k)
 	}
 }
+
+// Place is the address under which a visitor is counted: of an IPv6 address, its network.
+func Place(address string) string { return place(address) }

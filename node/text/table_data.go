@@ -63,6 +63,12 @@ var storedData = map[string]phrase{
 			"thuật.",
 		"The server’s disk is full: you can sign in and read, but nothing can be saved. Tell your IT staff.",
 	},
+	"data.portal_full": {
+		"Cổng trực tuyến tạm hết chỗ cho tệp của người dân; quầy vẫn tiếp nhận bình thường. Hãy xử lý các hồ sơ " +
+			"chờ tiếp nhận và báo bộ phận kỹ thuật kiểm tra dung lượng đĩa.",
+		"The portal has no room for applicants’ files; the counter works as usual. Deal with the submissions that " +
+			"wait, and ask your IT staff to check the disk.",
+	},
 	"data.no_papers": {
 		"Đĩa của máy chủ sắp đầy: không nhận thêm được tệp đính kèm. Hãy báo bộ phận kỹ thuật.",
 		"The server’s disk is nearly full: it takes no more papers. Tell your IT staff.",

@@ -46,6 +46,34 @@ var uploads = map[string]phrase{
 		"Hồ sơ nháp đã có quá nhiều tệp. Gộp hoặc xóa bớt tệp, hoặc xóa hồ sơ nháp khác",
 		"Your drafts hold too many files. Join or remove some, or delete another draft",
 	},
+	"quota.person": {
+		"Bản nháp và hồ sơ chưa được tiếp nhận của ông/bà đã dùng hết %d MB. Hãy xóa bớt bản nháp, chờ cơ quan " +
+			"tiếp nhận hồ sơ đã nộp, hoặc nộp tại quầy. Hồ sơ đã rút hoặc bị từ chối còn được tính trong %d ngày.",
+		"Your drafts and the submissions that are not accepted yet take all of your %d MB. Delete a draft, wait " +
+			"until the office accepts one, or file at the counter. What was withdrawn or refused counts for %d days.",
+	},
+	"quota.address": {
+		"Giấy tờ chưa được tiếp nhận gửi từ mạng này đã dùng hết %d MB. Hãy thử lại sau, dùng mạng khác hoặc " +
+			"tài khoản đã xác nhận danh tính, hoặc nộp tại quầy.",
+		"Papers from this network that are not accepted yet take all of its %d MB. Try again later, use another " +
+			"network or an account whose identity is confirmed, or file at the counter.",
+	},
+	"quota.guests": {
+		"Cơ quan tạm hết chỗ lưu cho người nộp không có tài khoản. Hãy đăng nhập, thử lại sau, hoặc nộp tại quầy.",
+		"The office has no room left for people without an account. Sign in, try again later, or file at the counter.",
+	},
+	"quota.all": {
+		"Cơ quan tạm hết chỗ lưu cho hồ sơ nộp trực tuyến. Hãy thử lại sau, hoặc nộp tại quầy.",
+		"The office has no room left for what is filed online. Try again later, or file at the counter.",
+	},
+	"quota.disk": {
+		"Máy chủ của cơ quan gần hoặc đã đầy đĩa nên nội dung này chưa được lưu. Báo cho cơ quan, hoặc nộp tại quầy.",
+		"The disk of this office is full, or nearly so, and this was not saved. Tell the office, or file at the counter.",
+	},
+	"quota.complaint": {
+		"Cơ quan tạm hết chỗ lưu nên nội dung này chưa được gửi. Hãy thử lại sau, hoặc gửi trực tiếp tại quầy.",
+		"The office has no room for this just now, and it was not sent. Try again later, or bring it to the counter.",
+	},
 	"notice.kept": {
 		"Nội dung vừa nhập chưa được gửi nhưng vẫn được giữ. Hoàn tất bước này bằng chính tài khoản đó để làm tiếp.",
 		"What you entered is not sent yet, but it is kept. Finish this step with the same account to go on.",

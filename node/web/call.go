@@ -13,6 +13,7 @@ import (
 	"motcua/node/filing"
 	"motcua/node/internal/clock"
 	"motcua/node/internal/heavy"
+	"motcua/node/internal/quota"
 	"motcua/node/page"
 	"motcua/node/session"
 	"motcua/node/sheet"
@@ -228,4 +229,12 @@ func (c *call) address() string {
 		return c.r.RemoteAddr
 	}
 	return host
+}
+
+// chargeQuota has all that the request stores from here on count against a person, and against the address that it
+// comes from. Call end when the request is done.
+func chargeQuota(c *call, q *quota.Quota, who directory.Account) (end func()) {
+	ctx, end := q.Begin(c.r.Context(), quota.PayerOf(who, session.Place(c.address())))
+	c.r = c.r.WithContext(ctx)
+	return end
 }

@@ -11,6 +11,7 @@ import (
 	"motcua/directory"
 	"motcua/node/complaint"
 	"motcua/node/dossier"
+	"motcua/node/internal/quota"
 	"motcua/node/ledger"
 	"motcua/node/office"
 	"motcua/node/page"
@@ -22,6 +23,7 @@ import (
 
 // complaintPages take feedback and complaints from anybody, and let those who lead an office answer.
 type complaintPages struct {
+	quota    *quota.Quota
 	made     *madeFiles
 	gate     *gate
 	ledger   *ledger.Ledger
@@ -37,7 +39,9 @@ const (
 )
 
 func (s *site) wireComplaints(o *office.Office) {
-	s.complaints = &complaintPages{s.made, s.gate, &o.Ledger, s.limiter, s.lookup, &o.Complaints, s.oversight.raised}
+	s.complaints = &complaintPages{
+		o.Quota, s.made, s.gate, &o.Ledger, s.limiter, s.lookup, &o.Complaints, s.oversight.raised,
+	}
 	s.menu.link(menuLead, "complaint.title", deskComplaintsPath, o.Rights.Leads)
 	s.menu.link(menuWork, "complaint.enter", deskComplaintsPath+"/new", nil)
 	s.menu.attend(s.complaints.counts)

@@ -10,7 +10,9 @@ import (
 	"motcua/directory"
 	"motcua/node/complaint"
 	"motcua/node/dossier"
+	"motcua/node/internal/quota"
 	"motcua/node/page"
+	"motcua/node/session"
 	"motcua/node/stamp"
 	"motcua/node/text"
 )
@@ -43,7 +45,16 @@ func (h *complaintPages) write(c *call, sender directory.Account, officer string
 		return c.askForm(ask, faults)
 	}
 	in.Sender.Account, in.Officer = sender.ID, officer
-	code, err := h.register.File(c.r.Context(), in, digest.Of([]byte(v.Encode())).String())
+	token := digest.Of([]byte(v.Encode())).String()
+	if officer == "" { // complaints have an address's room to themselves, so that no upload keeps one out
+		payer := quota.PayerOf(directory.Account{}, "complaints of "+session.Place(c.address()))
+		ctx, end := h.quota.Begin(c.r.Context(), payer)
+		defer end()
+		if err := quota.Complaint(ctx, token); err != nil {
+			return c.askForm(ask, []page.Problem{{Text: c.l.T("quota.complaint")}})
+		}
+	}
+	code, err := h.register.File(c.r.Context(), in, token)
 	if faults, err = caseFault(c.l, err); err != nil {
 		return err
 	}

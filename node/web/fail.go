@@ -15,6 +15,7 @@ import (
 	"motcua/node/dossier"
 	"motcua/node/internal/clock"
 	"motcua/node/internal/heavy"
+	"motcua/node/internal/quota"
 	"motcua/node/ledger"
 	"motcua/node/page"
 	"motcua/node/people"
@@ -44,7 +45,10 @@ func (h *failPages) notFound(c *call) error {
 // status is the HTTP status of an error.
 func status(err error) int {
 	var tooBig *http.MaxBytesError
+	var bound *quota.Refusal
 	switch {
+	case errors.As(err, &bound) && !bound.Disk:
+		return http.StatusTooManyRequests
 	case errors.As(err, &tooBig), errors.Is(err, blob.ErrTooLarge):
 		return http.StatusRequestEntityTooLarge
 	case errors.Is(err, store.ErrHeadMoved):

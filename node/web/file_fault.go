@@ -7,6 +7,7 @@ import (
 	"motcua/node/blob"
 	"motcua/node/filing"
 	"motcua/node/internal/heavy"
+	"motcua/node/internal/quota"
 	"motcua/node/page"
 	"motcua/node/unsent"
 )
@@ -30,6 +31,10 @@ var kindFaults = []struct {
 
 // fileFault words what is wrong with a file; the error is one that is not the file's.
 func (c *call) fileFault(err error, max int64) (string, error) {
+	if bound, ok := errors.AsType[*quota.Refusal](err); ok {
+		c.code = status(err)
+		return bound.In(c.l), nil
+	}
 	switch {
 	case errors.Is(err, blob.ErrTooLarge):
 		return c.l.T("fault.file_large", c.l.Size(max)), nil

@@ -1,6 +1,7 @@
 package web
 
 import (
+	"motcua/node/internal/quota"
 	"motcua/node/page"
 	"motcua/node/store"
 	"motcua/node/text"
@@ -19,6 +20,7 @@ type framer struct {
 		Strip() (view.Strip, error)
 	}
 	store *store.Store
+	quota *quota.Quota
 }
 
 // frame is what surrounds the page.
@@ -62,6 +64,10 @@ func (fr *framer) alarms(c *call, p page.Page) (out []page.Alarm) {
 		out = append(out, page.Alarm{Text: c.l.T("data.full")})
 	case upkeep.NoPapers:
 		out = append(out, page.Alarm{Text: c.l.T("data.no_papers")})
+	default:
+		if fr.quota.Closed() {
+			out = append(out, page.Alarm{Text: c.l.T("data.portal_full")})
+		}
 	}
 	return out
 }

@@ -11,6 +11,7 @@ import (
 
 	"motcua/directory"
 	"motcua/node/filing"
+	"motcua/node/internal/quota"
 	"motcua/node/page"
 	"motcua/node/people"
 	"motcua/node/premises"
@@ -36,6 +37,7 @@ type gate struct {
 	}
 	guests   *filing.Guests
 	line     Line
+	quota    *quota.Quota
 	rights   admins
 	roles    func(a directory.Account) (out []directory.Role)
 	sessions interface {
@@ -228,6 +230,7 @@ func (gt *gate) citizen(h func(*call, premises.Citizen) error) handler {
 		if s := gt.stage(c, who.Account); s != stageNone {
 			return c.lead(s)
 		}
+		defer chargeQuota(c, gt.quota, who.Account)()
 		who, err := gt.acting(c, who)
 		if err != nil {
 			return err

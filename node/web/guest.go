@@ -65,6 +65,7 @@ func (gt *gate) applicant(h func(*call, premises.Citizen) error) handler {
 		}
 		c.admit(who.Account, session.Session{Account: who.ID})
 		c.guest, c.visit = true, who
+		defer chargeQuota(c, gt.quota, who.Account)()
 		return h(c, gt.guestOwner(c))
 	}
 }
@@ -309,7 +310,8 @@ func (h *guestPages) takeCode(c *call, o opening, v url.Values) error {
 func (h *guestPages) goOn(c *call, proof filing.Proof, found filing.Opened) error {
 	ctx, at, guest := c.r.Context(), "/dossiers/"+proof.Code, h.guests.AsCitizen(found.Who)
 	if found.Draft != "" {
-		id, err := h.mover.Bring(ctx, guest, found.Office, found.Draft)
+		defer chargeQuota(c, h.gate.quota, guest.Account)()
+		id, err := h.mover.Bring(c.r.Context(), guest, found.Office, found.Draft)
 		if found.Draft, at = id, "/drafts/"+id; err != nil {
 			return err
 		}

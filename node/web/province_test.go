@@ -1,6 +1,7 @@
 package web
 
 import (
+	"cmp"
 	"context"
 	"errors"
 	"fmt"
@@ -56,6 +57,7 @@ type province struct {
 	cut      map[directory.OfficeCode]bool
 	gone     map[directory.OfficeCode]bool // without a node in the tables
 	full     map[directory.OfficeCode]bool // without room on the disk
+	free     map[directory.OfficeCode]uint64
 
 	ends  map[string]directory.Withdrawal               // procedures that are withdrawn
 	heirs map[directory.OfficeCode]directory.OfficeCode // of offices that close after lastOpen
@@ -179,7 +181,14 @@ func (p *province) room(c directory.OfficeCode) uint64 {
 	if p.full[c] {
 		return 0
 	}
-	return 1 << 40
+	return cmp.Or(p.free[c], 1<<40)
+}
+
+// setRoom sets how many bytes the disk of an office has free; 0 for plenty.
+func (p *province) setRoom(c directory.OfficeCode, free uint64) {
+	p.mu.Lock()
+	defer p.mu.Unlock()
+	p.free = map[directory.OfficeCode]uint64{c: free}
 }
 
 func (p *province) setFull(c directory.OfficeCode, full bool) {
@@ -352,6 +361,10 @@ func (p *province) deliver(from, to *node, parcel replication.Parcel) {
 	c, err := to.sp.Unpack(parcel, key)
 	must(p.t, err)
 	rec, err := to.Arrivals.Inbox().Take(ctx, parcel, c)
+	if errors.Is(err, spool.ErrNoRoom) && p.room(to.code) < 1<<40 {
+		must(p.t, to.sp.Drop(parcel.ID()))
+		return
+	}
 	must(p.t, err)
 	peer, err := p.Resolve(parcel.Manifest.To)
 	must(p.t, err)

@@ -11,6 +11,7 @@ import (
 	"strings"
 
 	"motcua/node/blob"
+	"motcua/node/internal/quota"
 	"motcua/node/office"
 	"motcua/node/page"
 	"motcua/node/unsent"
@@ -23,6 +24,8 @@ type keeper struct {
 	files  unsent.Files
 	routes *http.ServeMux
 	pages  *page.Set
+
+	hasRoom func(bytes uint64) bool // on the disk
 }
 
 func newKeeper(o *office.Office, routes *http.ServeMux) (*keeper, error) {
@@ -31,7 +34,10 @@ func newKeeper(o *office.Office, routes *http.ServeMux) (*keeper, error) {
 		return nil, fmt.Errorf("make the secret of forms: %w", err)
 	}
 	stamps := unsent.Stamps{Secret: secret}
-	return &keeper{stamps: stamps, files: unsent.Files{Blobs: o.Blobs}, routes: routes, pages: page.Templates()}, nil
+	return &keeper{
+		stamps: stamps, files: unsent.Files{Blobs: o.Blobs}, routes: routes, pages: page.Templates(),
+		hasRoom: o.Store.HasRoom,
+	}, nil
 }
 
 // pathOf is the path of a request below its language.
@@ -82,13 +88,18 @@ func (k *keeper) keep(c *call) (notice string) {
 	return "kept"
 }
 
+// unsentRoom is the most that package unsent keeps on the disk, in bytes.
+const unsentRoom = 512 << 20
+
 // keepFiles reads a form to its end and keeps its files. One that cannot be kept is listed without an id.
 func (k *keeper) keepFiles(c *call, owner unsent.Owner) (out []blob.Upload) {
+	ctx := blob.Metered(c.r.Context(), nil) // package unsent has bounds of its own
+	hasRoom := c.door == page.Desk || k.hasRoom(quota.Floor+unsentRoom)
 	for i := 0; i < len(c.parts.files); i++ {
 		f, last := c.parts.files[i], i == len(c.parts.files)-1
-		if last && !f.begun && f.Kept.IsZero() {
+		if last && hasRoom && !f.begun && f.Kept.IsZero() {
 			var err error
-			if f.Kept, err = k.files.Put(c.r.Context(), owner, f.Name, f, c.now()); err != nil {
+			if f.Kept, err = k.files.Put(ctx, owner, f.Name, f, c.now()); err != nil {
 				c.log.Info("file of an unsent form not kept", "err", err)
 			}
 		}

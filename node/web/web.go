@@ -118,11 +118,11 @@ func newSite(o *office.Office, n Node) *site {
 	}
 	s.lookup = &lookup{edition: n.Edition, offices: n.Offices, procedures: n.Procedures}
 	s.framer = &framer{
-		edition: n.Edition, line: n.Line, lookup: s.lookup, sendings: &o.Sendings, store: o.Store,
+		edition: n.Edition, line: n.Line, lookup: s.lookup, sendings: &o.Sendings, store: o.Store, quota: o.Quota,
 	}
 	s.gate = &gate{
 		accounts: &o.Accounts, line: n.Line, rights: &o.Rights, roles: o.Roles, sessions: s.sessions,
-		signIns: &o.SignIns, signer: n.Signer,
+		signIns: &o.SignIns, signer: n.Signer, quota: o.Quota,
 	}
 	s.failures = &failPages{gate: s.gate, lookup: s.lookup}
 	s.members = &members{lookup: s.lookup, repeats: s.repeats, staff: &o.Staff}

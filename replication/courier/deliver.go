@@ -189,6 +189,9 @@ func (c *Courier) take(ctx context.Context, p replication.Parcel, key seal.Key) 
 	case errors.Is(err, spool.ErrUnreadable):
 		c.log.Warn("parcel cannot be read", "peer", p.Manifest.From, "parcel", p.ID().Short(), "err", err)
 		return c.refuse(ctx, p, replication.Unreadable, "")
+	case errors.Is(err, spool.ErrNoRoom): // its chunks would take the very room that is lacking
+		c.drop(p)
+		return r, failed(err)
 	case err != nil:
 		c.abandon(p)
 		return r, failed(err)
@@ -213,6 +216,9 @@ func (c *Courier) refuse(
 func failed(err error) error {
 	if err == nil {
 		return nil
+	}
+	if errors.Is(err, spool.ErrNoRoom) {
+		return notNow(replication.NoRoom, err)
 	}
 	return notNow(replication.InboxFailed, err)
 }

@@ -1,0 +1,54 @@
+package office
+
+import (
+	"context"
+	"errors"
+	"slices"
+
+	"motcua/crypto/digest"
+	"motcua/node/dossier"
+	"motcua/node/ledger"
+	"motcua/node/premises"
+	"motcua/node/store"
+	"motcua/node/view"
+)
+
+// sharedFrom bounds how many of an applicant's submissions are looked through, the last changed first.
+const sharedFrom = 20
+
+// handedInBefore finds the sealed files here that hold the same bytes as some papers, among those that an applicant
+// has handed in. It leaves out what is damaged, and finds nothing where the store cannot be read.
+func (dr *Drafts) handedInBefore(
+	ctx context.Context, c premises.Citizen, papers ...dossier.Attachment,
+) (out []dossier.Attachment) {
+	wanted := map[digest.Digest]int{}
+	for _, p := range papers {
+		wanted[p.Plain]++
+	}
+	if len(wanted) == 0 {
+		return nil
+	}
+	var earlier []dossier.Attachment
+	err := dr.Store.View(func(t *store.Tx) (err error) {
+		for _, id := range view.AccountIDs(c) {
+			rows, _, errList := t.Rows().ByAccount(string(id), "", sharedFrom)
+			for _, r := range rows {
+				s, errRead := ledger.HandedIn(t, r.Chain)
+				earlier, err = append(earlier, s.Attachments...), errors.Join(err, ledger.UnlessNotFound(errRead))
+			}
+			err = errors.Join(err, errList)
+		}
+		return err
+	})
+	if err != nil {
+		dr.Log.Warn("earlier papers of an applicant not read", "err", err)
+	}
+	for _, f := range earlier {
+		same := func(a dossier.Attachment) bool { return a.Blob == f.Blob }
+		if wanted[f.Plain] > 0 && !slices.ContainsFunc(out, same) && dr.Blobs.IsWhole(ctx, f.Blob) {
+			out = append(out, f)
+			wanted[f.Plain]--
+		}
+	}
+	return out
+}
