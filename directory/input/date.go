@@ -37,3 +37,29 @@ func Year(s string) (year string, ok bool) {
 	date, ok := Date("0101" + strings.TrimPrefix(strings.ToLower(Plain(s)), "năm "))
 	return strings.TrimSuffix(date, "-01-01"), ok
 }
+
+// monthForms are the ways to write a month with its year.
+var monthForms = []*regexp.Regexp{
+	regexp.MustCompile(`^(?:00)?(?P<m>\d\d)(?P<y>\d{4})$`),
+	regexp.MustCompile(`^(?:0{0,2}[-/.]|th[áa]ng )?(?P<m>\d\d?)(?:` + dateMark + `|,? n[ăa]m )(?P<y>\d{4})\.?$`),
+	regexp.MustCompile(`^(?P<y>\d{4})` + dateMark + `(?P<m>\d\d?)(?:-00)?$`),
+}
+
+// PartialDate reads a date whose day, or day and month, are not known, and returns it as yyyy-mm or yyyy. It takes
+// 07/1968, 071968, 1968-07, "tháng 7 năm 1968", what [Year] takes, and zeros for what is not known: 00/07/1968.
+func PartialDate(s string) (date string, ok bool) {
+	s = strings.ToLower(Plain(s))
+	for _, form := range monthForms {
+		if !form.MatchString(s) {
+			continue
+		}
+		month, year := form.ReplaceAllString(s, "$m"), form.ReplaceAllString(s, "$y")
+		if month == "00" {
+			return Year(year)
+		}
+		if date, ok := Date("1/" + month + "/" + year); ok {
+			return strings.TrimSuffix(date, "-01"), true
+		}
+	}
+	return Year(s)
+}

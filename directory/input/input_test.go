@@ -80,3 +80,21 @@ func FuzzCleaningTwice(f *testing.F) {
 		}
 	})
 }
+
+func TestPartialDate(t *testing.T) {
+	for want, all := range map[string][]string{
+		"1950-03": {
+			"03/1950", "3/1950", "3-1950", "3.1950", "031950", "1950-03", "1950-03-00", "Tháng 3 năm 1950", "thang 3/1950",
+			"00/03/1950", "00031950", "/3/1950",
+		},
+		"1950-01": {"1/1950"},
+		"1950":    {"1950", "năm 1950", "00/00/1950", "00001950", "1950-00-00"},
+		"":        {"", "13/1950", "03/50", "030350", "3/1850", "15/00/1950", "31/02/1950", "1950-03-01", "3//1950"},
+	} {
+		for _, s := range all {
+			if got, ok := PartialDate(s); got != want || ok != (want != "") {
+				t.Errorf("%q is read as %q, %v; want %q", s, got, ok, want)
+			}
+		}
+	}
+}

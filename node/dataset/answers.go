@@ -4,6 +4,7 @@ import (
 	"encoding/json"
 	"regexp"
 	"slices"
+	"strconv"
 	"strings"
 	"time"
 
@@ -16,6 +17,7 @@ type formLayout struct {
 	name      string
 	title     directory.Text
 	questions []question
+	months    []question // of the dates that may be partial; their columns stand behind all others
 	form      *form.Form // of that version; nil if this program cannot read it
 }
 
@@ -35,6 +37,7 @@ func layOut(fieldTable string, versions []directory.Procedure) formLayout {
 			taken[c.Name] = true
 		}
 	}
+	partial := map[string]bool{}
 	for _, p := range versions {
 		var err error
 		if l.form, err = form.Compile(p.Form); err != nil {
@@ -42,6 +45,7 @@ func layOut(fieldTable string, versions []directory.Procedure) formLayout {
 			continue
 		}
 		for _, f := range l.form.Fields() {
+			partial[f.ID] = partial[f.ID] || f.YearAlone
 			alwaysTicked := f.Kind == form.Boolean && f.Required
 			if alwaysTicked || slices.ContainsFunc(l.questions, func(q question) bool { return q.is(f) }) {
 				continue
@@ -51,6 +55,11 @@ func layOut(fieldTable string, versions []directory.Procedure) formLayout {
 				year := taken.claim("nam_" + strings.TrimPrefix(name, "ngay_"))
 				l.questions = append(l.questions, question{year, f, true})
 			}
+		}
+	}
+	for _, q := range l.questions {
+		if partial[q.field.ID] && q.year {
+			l.months = append(l.months, question{taken.claim("thang_" + strings.TrimPrefix(q.column, "nam_")), q.field, false})
 		}
 	}
 	return l
@@ -81,12 +90,27 @@ func (l formLayout) put(e *entry, answers []byte) {
 		}
 		e.put(q.column, v, label.VI, label.EN)
 	}
+	for _, q := range l.months {
+		var date string
+		if l.form != nil {
+			if f, asked := l.form.Field(q.field.ID); asked && q.is(f) {
+				_ = json.Unmarshal(members[f.ID], &date) // what is no text has no month
+			}
+		}
+		e.put(q.column, monthOf(date), q.field.Label.VI+" (tháng)", q.field.Label.In("en")+" (the month)")
+	}
+}
+
+// monthOf is the number of a date's month, null where it has none.
+func monthOf(date string) value {
+	t, err := time.Parse("2006-01", date[:min(len(date), len("2006-01"))])
+	return value{strconv.Itoa(int(t.Month())), Integer, detail}.when(err == nil && yearForm.MatchString(date))
 }
 
 var (
 	wholeForm   = regexp.MustCompile(`^-?[0-9]{1,15}$`)
 	decimalForm = regexp.MustCompile(`^-?[0-9]{1,15}(\.[0-9]{1,2})?$`)
-	yearForm    = regexp.MustCompile(`^[1-9][0-9]{3}(-[0-9]{2}-[0-9]{2})?$`)
+	yearForm    = regexp.MustCompile(`^[1-9][0-9]{3}(-[0-9]{2}){0,2}$`)
 )
 
 // answer is null where a member is not what its question asks for: free text never reaches another kind of column.

@@ -72,6 +72,25 @@ func TestLaterVersionsOfAFormOnlyAddColumns(t *testing.T) {
 	}
 }
 
+func TestAPartialBirthKeepsItsMonthAndYear(t *testing.T) {
+	l := layOut("ho_tich", []directory.Procedure{{Code: "1.000001", Form: []byte(`{"type": "object",
+		"additionalProperties": false, "properties": {
+		"born": {"type": "string", "format": "date", "title": "Ngày sinh"}}}`)}})
+	for born, want := range map[string]string{
+		"1950-03-07": `{"nam_sinh":1950,"ngay_sinh":"1950-03-07","thang_sinh":3}`,
+		"1950-03":    `{"nam_sinh":1950,"thang_sinh":3}`,
+		"1950":       `{"nam_sinh":1950}`,
+	} {
+		answers := fmt.Appendf(nil, `{"born":%q}`, born)
+		if got := l.object(Register, answers).text; got != want {
+			t.Errorf("%s: %s, want %s", born, got, want)
+		}
+		if got := l.object(Statistics, answers).text; got != `{"nam_sinh":1950}` {
+			t.Errorf("%s, for statistics: %s", born, got)
+		}
+	}
+}
+
 func TestANumberThatNamesSomethingIsNoAmount(t *testing.T) {
 	version := func(plain bool) directory.Procedure {
 		return directory.Procedure{Code: "1.000001", Form: fmt.Appendf(nil, `{"type": "object",

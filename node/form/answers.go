@@ -125,7 +125,8 @@ func (f Field) option(text string) string {
 	return text
 }
 
-// readDate brings a date or its three parts to yyyy-mm-dd, and a year alone to yyyy; anything else stays as typed.
+// readDate brings a date or its three parts to yyyy-mm-dd, and a partial one to yyyy-mm or yyyy. Anything else stays
+// as typed.
 func (f Field) readDate(values url.Values, text string) string {
 	if text == "" {
 		var parts []string
@@ -137,8 +138,8 @@ func (f Field) readDate(values url.Values, text string) string {
 	if date, ok := input.Date(text); ok {
 		return date
 	}
-	if year, ok := input.Year(text); ok && f.YearAlone {
-		return year
+	if date, ok := input.PartialDate(text); ok && f.YearAlone {
+		return date
 	}
 	return text
 }
@@ -269,10 +270,22 @@ func (f Field) digits(n string) directory.Text {
 	return out
 }
 
+// Typed is a value of [Form.Values] as people type it: a date begins with its day or month.
+func (f Field) Typed(value string) string {
+	if f.Kind != Date {
+		return value
+	}
+	return f.showText(value).VI
+}
+
 func (f Field) showText(v string) directory.Text {
 	if f.Kind == Date {
 		if t, err := time.Parse(time.DateOnly, v); err == nil {
 			d := t.Format("02/01/2006")
+			return directory.Text{VI: d, EN: d}
+		}
+		if t, err := time.Parse("2006-01", v); err == nil {
+			d := t.Format("01/2006")
 			return directory.Text{VI: d, EN: d}
 		}
 	}

@@ -65,7 +65,7 @@ type Field struct {
 	Pattern      string // RE2, anchored
 	Autocomplete string
 	InputMode    string
-	YearAlone    bool           // a date that may be given as its year
+	YearAlone    bool           // a date that may be given as its month and year, or its year
 	When         directory.Text // when to answer, for a field that depends on another
 
 	rules rules

@@ -32,21 +32,21 @@
 // The member "rules" of x-hint ties an answer to the day or to other answers:
 //
 //	notBefore, notAfter  lists of "today" and ids of other dates; for a date, or a plain integer that is a year
-//	yearAlone            true: the date may be given as its year
+//	yearAlone            true: the date may be given as its month and year, or as its year
 //	requiredWhen         a condition under which the field must be answered
 //	onlyWhen             a condition without which it must stay empty
 //
 // A condition names an earlier field: {"field": "payment", "is": ["bank"]}. Without "is", it holds when that field is
 // answered or ticked. A date without rules is bounded by today if it is a birth or death: its id ends in the word
-// born, died or deceased_on, or its x-autocomplete is bday. Nodes of the first release show such forms and check no
-// rule.
+// born, died or deceased_on, its x-autocomplete is bday, or its label begins with "Ngày sinh". Such a birth also has
+// yearAlone, unless its id begins with child_. Nodes of the first release show such forms and check no rule.
 //
 // # The answers
 //
 // Answers are one JSON object in canonical form: keys sorted, no white space, text in NFC, no member for a question
-// left empty. A string is a string, and a choice is its const. A date is "yyyy-mm-dd", or "yyyy" for a year alone. An
-// integer is a JSON number. A number has no more decimals than it needs (250.5, never 250.50 or 2505e-1), and is never
-// made a float. A boolean is always present.
+// left empty. A string is a string, and a choice is its const. A date is "yyyy-mm-dd"; with yearAlone also "yyyy-mm"
+// or "yyyy". An integer is a JSON number. A number has no more decimals than it needs (250.5, never 250.50 or
+// 2505e-1), and is never made a float. A boolean is always present.
 //
 // [Form.Decode] makes the answers from a posted page. It keeps a malformed value as the text that was typed, so that
 // the page can show it again. [Form.Validate] checks answers, whoever made them.

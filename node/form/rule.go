@@ -6,8 +6,10 @@ import (
 	"fmt"
 	"regexp"
 	"slices"
+	"strings"
 
 	"motcua/directory"
+	"motcua/directory/fold"
 )
 
 // hint is x-hint. It carries the rules because the first release ignores unknown members here and refuses a form with
@@ -65,12 +67,28 @@ func (r rules) conditions() []*condition {
 // birthOrDeath are the ids under which forms that were published without rules ask for these dates.
 var birthOrDeath = regexp.MustCompile(`(^|_)(born|died|deceased_on)$`)
 
-// rules are those that the field states. A birth or death that states none is bounded by today.
+// The id and the folded label of a birth.
+var (
+	birthID    = regexp.MustCompile(`(^|_)born$`)
+	birthLabel = regexp.MustCompile(`^ngay (thang nam )?sinh\b`)
+)
+
+// asksBirth tells whether a field is a date of birth.
+func (r rawField) asksBirth(id string) bool {
+	label := fold.Fold(r.Label.VI)
+	named := birthLabel.MatchString(label) && !strings.Contains(label, "sinh hoat") // which is a meeting
+	return r.Format == "date" && (named || birthID.MatchString(id) || r.Autocomplete == "bday")
+}
+
+// rules are those that the field states. A birth or death that states none is bounded by today. Such a birth may be
+// partial, unless it is that of a child: the register gives a child a whole date.
 func (r rawField) rules(id string) rules {
 	switch {
 	case r.Hint.Rules != nil:
 		return *r.Hint.Rules
-	case r.Format == "date" && (birthOrDeath.MatchString(id) || r.Autocomplete == "bday"):
+	case r.asksBirth(id):
+		return rules{NotAfter: []string{today}, YearAlone: !strings.HasPrefix(id, "child_")}
+	case r.Format == "date" && birthOrDeath.MatchString(id):
 		return rules{NotAfter: []string{today}}
 	}
 	return rules{}

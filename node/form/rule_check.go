@@ -73,7 +73,7 @@ const (
 	later   = +1
 )
 
-// bound refuses a date on one side of today or of another date. A year alone is compared with the other's year.
+// bound refuses a date on one side of today or of another date. A partial date is compared as far as it goes.
 func (c ruleCheck) bound(field Field, id string, side int) {
 	own, limit := c.date(field.ID), c.date(id)
 	other, _ := c.form.Field(id)
@@ -90,7 +90,7 @@ func (c ruleCheck) bound(field Field, id string, side int) {
 	}
 }
 
-// date is an answer as yyyy-mm-dd or yyyy, empty if it is missing or wrong.
+// date is an answer as yyyy-mm-dd, yyyy-mm or yyyy, empty if it is missing or wrong.
 func (c ruleCheck) date(id string) string {
 	if c.answers[id] == nil || !c.sound(id) {
 		return ""

@@ -57,6 +57,12 @@ func TestRules(t *testing.T) {
 		{"year=2027", "year: Year must not be after today (25/11/2026)"},
 		{"child_born=1/1/2099", "child_born: Published without rules must not be after today (25/11/2026)"},
 		{"born=1938&died=1/1/1938", `{"born":"1938","died":"1938-01-01"}`},
+		{"born=3/1938&died=1/3/1938", `{"born":"1938-03","died":"1938-03-01"}`},
+		{"born-month=3&born-year=1938", `{"born":"1938-03"}`},
+		{"born=031938&died=28/2/1938", "died: Death must not be before birth (03/1938)"},
+		{"born=12/2026", "born: Birth must not be after today (25/11/2026)"},
+		{"born=13/1938", "born: Enter birth as day/month/year, for example 24/11/2026"},
+		{"child_born=3/2026", "child_born: Enter published without rules as day/month/year, for example 24/11/2026"},
 		{"born-year=1938", `{"born":"1938"}`},
 		{"born=1938&died=31/12/1937", "died: Death must not be before birth (1938)"},
 		{"died=2020", "died: Enter death as day/month/year, for example 24/11/2026"},
@@ -137,5 +143,19 @@ func TestTheCatalogueUsesOnlyKeywordsOfTheFirstRelease(t *testing.T) {
 				t.Errorf("%s: %s: %v", p.Code, id, err)
 			}
 		}
+	}
+}
+
+func TestABirthWithoutRulesMayBePartial(t *testing.T) {
+	f := mustCompile(t, `{"type": "object", "additionalProperties": false, "properties": {
+ "ward_born": {"type": "string", "format": "date", "title": "Ward"},
+ "q1": {"type": "string", "format": "date", "title": "Ngày, tháng, năm sinh"},
+ "q2": {"type": "string", "format": "date", "title": "Ngày sinh hoạt"}}}`)
+	expect(t, f, [][2]string{
+		{"ward_born=3/1950&q1=1950", `{"q1":"1950","ward_born":"1950-03"}`},
+		{"q2=3/1950", "q2: Enter ngày sinh hoạt as day/month/year, for example 24/11/2026"},
+	})
+	if q, _ := f.Field("q1"); q.Typed("1950-03") != "03/1950" {
+		t.Errorf("it is shown as %q", q.Typed("1950-03"))
 	}
 }

@@ -102,7 +102,7 @@ func (f Field) problem(value any, fault jsonschema.ErrorKind) (directory.Text, b
 		return mustTick(f.Label), true
 	case missing, blank && (f.Required || value != nil):
 		return missingAnswer(f), true
-	case f.YearAlone && civilYear(text+"-01-01"):
+	case f.YearAlone && (civilYear(text+"-01") || civilYear(text+"-01-01")):
 		return directory.Text{}, false
 	case fault != nil:
 		return malformed(f, fault), true

@@ -35,6 +35,9 @@ var inputs = map[string]phrase{
 		"“%[2]s” quá dài. Bớt đi ít nhất %[1]s ký tự",
 		"“%[2]s” is too long. Remove %[1]s character|“%[2]s” is too long. Remove at least %[1]s characters"},
 
-	"date.year_alone": {"Không rõ ngày, tháng thì chỉ nhập năm", "If day and month are not known, give the year alone"},
-	"search.words":    {"Nội dung tìm kiếm", "Search"},
+	"date.year_alone": {
+		"Không rõ ngày thì nhập tháng/năm, ví dụ 03/1950; không rõ cả tháng thì chỉ nhập năm",
+		"If the day is not known, give month/year, as in 03/1950, or the year alone",
+	},
+	"search.words": {"Nội dung tìm kiếm", "Search"},
 }

@@ -206,10 +206,7 @@ func questionField(c *call, q form.Field, value string) page.Field {
 	case form.Boolean:
 		out.Kind = page.CheckField
 	case form.Date:
-		out.Kind, out.Width = page.DateField, "s"
-		if day := directory.Date(value); day.Validate() == nil {
-			out.Value = c.l.Day(day)
-		}
+		out.Kind, out.Width, out.Value = page.DateField, "s", q.Typed(value)
 	case form.Choice:
 		out.Kind = page.SelectField
 		if q.Radio {
