@@ -149,6 +149,7 @@ func someLetter(b []byte) bool {
 // broken are signs of UTF-8 that was read as Windows-1252, and of letters that were never Unicode (TCVN3, VNI).
 var broken = regexp.MustCompile(
 	"\uFFFD|Ã[\u0080-\u00BF\u0192\u2018-\u2122]|á[º»][\u0080-\u00BF\u2018-\u203A]?|Ä[\u0090\u2018]|" +
+		"Ä[ƒŒ\u008D”•¬\u00AD]|Å[Ž\u008F¬\u00AD]|Æ€|Éƒ|Ì†|Ê¼|â€[˜™]|" + // ă, the highland letters, apostrophes
 		"Æ[°¡¯]|[a-zA-Z][µ¸¶·¹¨©ª«¬®¦§][a-zA-Z ]|\\p{L}[\u00AD\u00B8\u00B5]\\p{L}")
 
 // Mojibake tells whether a text shows letters that came out of a wrong encoding.

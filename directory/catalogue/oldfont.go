@@ -124,7 +124,7 @@ func signs(s string) bool {
 	last := ' '
 	for _, r := range s {
 		if r > 0xA0 && r < 0xC0 && r != 'ª' && r != 'º' && r != '²' && r != '³' && r != '°' && r != '·' &&
-			unicode.IsLetter(last) ||
+			r != '´' && unicode.IsLetter(last) ||
 			unicode.IsLetter(r) && strings.ContainsRune("®¨©«¬\u00ad¦§", last) {
 			return true
 		}

@@ -1,8 +1,10 @@
 package catalogue
 
 import (
+	"regexp"
 	"strings"
 	"unicode"
+	"unicode/utf8"
 
 	"golang.org/x/text/unicode/norm"
 )
@@ -58,11 +60,36 @@ func syllable(word string) bool {
 	return !stop || strings.ContainsRune(stopTones, tone) && tone != 0
 }
 
+// The shapes of highland names, in lower case.
+var (
+	// toneless has a vowel, and beyond ASCII only letters that these languages share with Vietnamese, or ñ.
+	toneless = regexp.MustCompile(`^[a-zđñ]*[aeiouyăâêôơư][a-zđñăâêôơư]*$`)
+	// vniPair is how VNI writes â, ê, ô and ă.
+	vniPair = regexp.MustCompile(`[aeo]â|aê`)
+	cluster = regexp.MustCompile(`^[b-df-hj-np-tv-xzđ]{2,}`)
+)
+
+// highlandName tells whether a word is written like a name of the highlands that is no Vietnamese syllable: Niê, Mlô,
+// Ñan, Brảo, Đắk.
+func highlandName(word string) bool {
+	lower := strings.ToLower(word)
+	_, first := utf8.DecodeRuneInString(word)
+	rest := word[first:]
+	capitalised := lower != word && (rest == strings.ToLower(rest) || word == strings.ToUpper(word))
+	if !capitalised || vniPair.MatchString(lower) {
+		return false
+	}
+	if stem, ok := strings.CutSuffix(lower, "k"); ok {
+		lower = stem + "c"
+	}
+	return toneless.MatchString(lower) || syllable(cluster.ReplaceAllString(lower, ""))
+}
+
 // metric are units with a letter beyond ASCII, which are no words.
 var metric = set("µm µg µl µs")
 
 // syllables counts the words of a text with letters beyond ASCII: how many there are, and how many are Vietnamese
-// syllables.
+// syllables or highland names.
 func syllables(s string) (all, good int) {
 	for _, w := range strings.FieldsFunc(s, func(r rune) bool {
 		return !unicode.IsLetter(r) && !unicode.Is(unicode.Mn, r)
@@ -71,7 +98,7 @@ func syllables(s string) (all, good int) {
 			continue
 		}
 		all++
-		if syllable(w) {
+		if syllable(w) || highlandName(w) {
 			good++
 		}
 	}

@@ -5,6 +5,7 @@
 //   - [Key] keeps the marks. It unifies composed and decomposed letters, and both ways to place the tone (hoà and
 //     hòa, thuý and thúy).
 //   - [Alike] is Fold for searching. It also unifies spellings with i and y.
+//   - [Name] is Alike for names. It also reads the ƀ of the highland languages as b.
 //
 // Unicode normalisation handles neither the place of the tone nor đ, so this package does.
 //
@@ -43,7 +44,7 @@ func Words(s string) []string {
 func Line(s string) string { return strip(strings.Join(strings.Fields(lower(s)), " ")) }
 
 // Plain is the text without any mark and else as it is, for where each letter with one costs.
-func Plain(s string) string { return strings.ReplaceAll(strip(norm.NFD.String(s)), "Đ", "D") }
+func Plain(s string) string { return strings.ReplaceAll(strip(norm.NFD.String(Respell(s))), "Đ", "D") }
 
 // Key is the text in lower case with its marks, the tone of each word moved to its end.
 func Key(s string) string {

@@ -106,3 +106,19 @@ func FuzzFold(f *testing.F) {
 		}
 	})
 }
+
+func TestHighlandNamesAreFoundAsTheyAreTyped(t *testing.T) {
+	for name, typed := range map[string]string{
+		"Y Ƀhĭ Kƀuôr": "y bhi kbuor", "Hʼ Čơ̆ Ñê̆": "H' Co Ne", "H’Hen Niê": "h'hen nie", "KʼBrảo": "K'Brao",
+	} {
+		if Name(name) != Name(typed) {
+			t.Errorf("%q is %q, and %q is %q", name, Name(name), typed, Name(typed))
+		}
+	}
+	if got := Plain("Ƀuôn Čư̆ Kʼƀŏ"); got != "Buon Cu K'bo" {
+		t.Errorf("without marks: %q", got)
+	}
+	if got := Alike("Ƀuôn"); got != "ƀuon" {
+		t.Errorf("a stored key has changed: %q", got)
+	}
+}

@@ -100,7 +100,11 @@ func (m Mirror) Cells(p report.Period) report.Cells {
 
 // words are what a search finds it by.
 func (m Mirror) words() []string {
-	return fold.Words(strings.Join([]string{m.Code, m.Applicant, m.Identity, m.Phone}, " "))
+	name := m.Applicant
+	if typed := fold.Respell(name); typed != name {
+		name += " " + typed
+	}
+	return fold.Words(strings.Join([]string{m.Code, name, m.Identity, m.Phone}, " "))
 }
 
 // Mirrors keeps an office's dossiers of ministries' systems.

@@ -133,7 +133,7 @@ func (r *rowReader) person() directory.Account {
 
 // loginFor makes a login as offices do: Nguyễn Thị Hoa of H32.22693 is hoant.22693.
 func loginFor(name string, office directory.OfficeCode) string {
-	words := fold.Words(name)
+	words := fold.Words(fold.Respell(name))
 	if len(words) == 0 {
 		return ""
 	}

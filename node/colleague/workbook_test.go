@@ -56,3 +56,9 @@ func TestColleaguesOfLikeNamesGetAnAccountEach(t *testing.T) {
 		t.Errorf("one person twice: %v", faults)
 	}
 }
+
+func TestALoginOfAHighlandName(t *testing.T) {
+	if got := loginFor("Ƀuôn Y Ƀhĭ", "H32.22693"); got != "bhiby.22693" {
+		t.Errorf("the login is %q", got)
+	}
+}

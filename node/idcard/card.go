@@ -34,8 +34,9 @@ var (
 	start  = regexp.MustCompile(`^(?:\]Q\d)?(?:\\0000\d\d)?(\d{12}) ?([|\\~¦｜>*'}])`)
 	former = regexp.MustCompile(`^\d*$`)
 	date   = regexp.MustCompile(`^(\d{8}|\d\d/\d\d/\d{4})$`)
-	year   = regexp.MustCompile(`^\d{4}$`) // of somebody whose day of birth is not known
-	number = regexp.MustCompile(`\d{12}`)
+	// partial is a birth whose day, or day and month, are not known. Cards leave these out, or have zeros or signs.
+	partial = regexp.MustCompile(`^[-/._?xX\d ]{0,6}\d{4}$`)
+	number  = regexp.MustCompile(`\d{12}`)
 )
 
 // IsScan tells a scan, whole or not, from what a person types.
@@ -67,7 +68,7 @@ func Read(typed string) (Card, error) {
 	switch {
 	case number.MatchString(issued), len(more) > 5 && slices.ContainsFunc(more, date.MatchString):
 		return Card{}, ErrSeveral
-	case !date.MatchString(issued), !date.MatchString(born) && !year.MatchString(born):
+	case !date.MatchString(issued), !date.MatchString(born) && !partial.MatchString(born):
 		return Card{}, ErrParts
 	}
 	return cardOf(m[1], name, sex, address), nil
@@ -78,7 +79,7 @@ func cardOf(identity, name, sex, address string) Card {
 	if sex == "nAM" || sex == "nữ" || sex == "nỮ" {
 		name, address = withoutCapsLock(name), withoutCapsLock(address)
 	}
-	c := Card{Identity: identity, Name: unspoilt(name, " '’-."), Address: unspoilt(address, addressSigns)}
+	c := Card{Identity: identity, Name: unspoilt(name, nameSigns), Address: unspoilt(address, addressSigns)}
 	known := strings.EqualFold(sex, "Nam") || strings.EqualFold(sex, "Nữ")
 	c.Garbled = !known || c.Name == "" || c.Address == "" && address != "" || lacksLetters(name+" "+sex+" "+address)
 	return c

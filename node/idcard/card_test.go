@@ -147,3 +147,34 @@ func FuzzRead(f *testing.F) {
 		}
 	})
 }
+
+func TestHighlandLettersAreKept(t *testing.T) {
+	const place = "Ƀuôn Čư̆ Kô̆, Ea H’leo, Cư M'gar, Đắk Lắk"
+	for _, name := range []string{
+		"Y Ƀhĭ Kƀuôr", "H'Čĕ Ñŏ", "ČĔ ĬŎŬ Ƀ", "Rơ̆ư Ê̆ban", "HʼHen Niê", "H‘Hen", "K`Brảo", "K´Brảo", "Y Blǔ",
+	} {
+		card := "056090123456||" + name + "|01011990|Nữ|" + place + "|15042021"
+		for how, typed := range map[string]string{
+			"as it is": card, "decomposed": norm.NFD.String(card), "Windows-1252": typedIn(charmap.Windows1252, card),
+			"Windows-1258": typedIn(charmap.Windows1258, card), "code page 437": typedIn(charmap.CodePage437, card),
+		} {
+			if got, err := Read(typed); got != (Card{"056090123456", name, place, false}) || err != nil {
+				t.Errorf("%s, %s: %+v, %v", name, how, got, err)
+			}
+		}
+	}
+	if got, _ := Read("056090123456||rơ̆ưM|01011990|nAM|tHôN 1|15042021"); got.Name != "Rơ̆ưm" {
+		t.Errorf("under Caps Lock: %q", got.Name)
+	}
+	if got, _ := Read("056090123456||Y BlÅŽ Š|01011990|Nam|Thôn 1|15042021"); !got.Garbled {
+		t.Errorf("what a wrong code page has left is taken: %+v", got)
+	}
+}
+
+func TestABirthMayBePartial(t *testing.T) {
+	for _, born := range []string{"031950", "03/1950", "3/1950", "00031950", "00/00/1950", "--/03/1950", "1950"} {
+		if got, err := Read(strings.Replace(scan, "01011990", born, 1)); err != nil || got.Address != address {
+			t.Errorf("%s: %+v, %v", born, got, err)
+		}
+	}
+}

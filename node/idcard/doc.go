@@ -4,7 +4,8 @@
 //
 //	number | former number | name | birth | sex | address | day of issue
 //
-// Dates are ddMMyyyy. Some cards leave out the former number, and some add parts at the end.
+// Dates are ddMMyyyy; a birth may also be MMyyyy or yyyy. Some cards leave out the former number, and some add parts
+// at the end.
 //
 // A scanner acts as a keyboard, and many type Vietnamese badly. [Read] undoes what loses nothing: the scanner's prefix
 // and line end, another sign for the bar, Caps Lock, decomposed letters, and UTF-8 typed in a Windows code page. It

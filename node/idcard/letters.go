@@ -13,9 +13,10 @@ import (
 )
 
 const (
-	// marks are the five tones, the circumflex, the breve and the horn.
-	marks        = "\u0300\u0301\u0303\u0309\u0323\u0302\u0306\u031b"
-	addressSigns = " 0123456789'’-–.,/()+&:;_#"
+	// marks are the five tones, the circumflex, the breve, the horn and the macron.
+	marks        = "\u0300\u0301\u0303\u0309\u0323\u0302\u0306\u031b\u0304"
+	nameSigns    = " -." + "'’‘ʼʻ`´"
+	addressSigns = nameSigns + "0123456789–,/()+&:;_#"
 )
 
 // recoded undoes UTF-8 that was typed byte by byte in a code page. Right Vietnamese is no UTF-8 in any of them, and
@@ -53,7 +54,7 @@ func withoutCapsLock(s string) string {
 	}
 	before := ' '
 	return strings.Map(func(r rune) rune {
-		upper := 'a' <= r && r <= 'z' || r > unicode.MaxASCII && !unicode.IsLetter(before)
+		upper := 'a' <= r && r <= 'z' || r > unicode.MaxASCII && !unicode.In(before, unicode.L, unicode.Mn)
 		if before = r; upper {
 			return unicode.ToUpper(r)
 		}
@@ -64,13 +65,17 @@ func withoutCapsLock(s string) string {
 // misplacedCapital is what a wrong code page leaves of "à" once its second byte has become a blank: "HoÃ ng".
 var misplacedCapital = regexp.MustCompile(`\p{Ll}[ÃÂ]`)
 
-// unspoilt returns a text of Vietnamese letters and some signs, and "" for any other.
+// caron is a mark of č, and of the vowels where it is typed for a breve. A wrong code page makes š and ž.
+var caron = regexp.MustCompile(`(?i)([caeiou][\x{302}\x{31b}]?)\x{30c}`)
+
+// unspoilt returns a text in the letters of Vietnamese and the highland languages, with some signs; "" for any other.
 func unspoilt(s, signs string) string {
 	s = strings.NewReplacer("Ð", "Đ", "ð", "đ").Replace(s) // the Icelandic letter stands in for it in Latin-1
 	foreign := func(r rune) bool {
-		return !(r <= unicode.MaxASCII && unicode.IsLetter(r)) && !strings.ContainsRune("đĐ"+marks+signs, r)
+		return !(r <= unicode.MaxASCII && unicode.IsLetter(r)) && !strings.ContainsRune("đĐƀɃ"+marks+signs, r)
 	}
-	if strings.ContainsFunc(norm.NFD.String(s), foreign) || misplacedCapital.MatchString(s) {
+	bare := caron.ReplaceAllString(norm.NFD.String(s), "$1")
+	if strings.ContainsFunc(bare, foreign) || misplacedCapital.MatchString(s) {
 		return ""
 	}
 	return s

@@ -82,7 +82,7 @@ func (h Held) hasOldAddress(r Result) bool {
 // IsAnother tells whether the nation has somebody else's dossier under the code of d. Ministries' systems and the
 // province's former system make codes of the same form.
 func (h Held) IsAnother(d Dossier) bool {
-	differs := func(a, b string) bool { return a != "" && b != "" && fold.Fold(a) != fold.Fold(b) }
+	differs := func(a, b string) bool { return a != "" && b != "" && fold.Name(a) != fold.Name(b) }
 	other := differs(h.Applicant, d.Applicant) || differs(h.Procedure, d.Procedure)
 	return other && differs(string(h.Accepted), string(d.Accepted))
 }

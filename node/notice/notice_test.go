@@ -387,6 +387,10 @@ func TestWordsOfEveryNews(t *testing.T) {
 			"Gui qua mang hoac tai quay. Xem: https://dien-an.example.vn/vi/track"; got != want {
 		t.Errorf("%q, want %q", got, want)
 	}
+	highland := asked
+	if highland.Office = "UBND xã Ƀuôn Čư̆ H’leo"; !strings.HasPrefix(highland.Short(), "UBND xa Buon Cu H'leo: ") {
+		t.Errorf("letters are lost: %q", highland.Short())
+	}
 	if notice.SMS.Reachable("02583850123") || !notice.SMS.Reachable("0905123456") || notice.Email.Reachable("") {
 		t.Error("a telephone on a desk gets no SMS, a mobile one does")
 	}

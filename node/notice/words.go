@@ -117,6 +117,8 @@ func gsm(s string) string {
 		switch {
 		case r == '\n' || r == '\u00a0':
 			return ' '
+		case strings.ContainsRune("’‘`´", r):
+			return '\''
 		case r < ' ' || r > 'z' || strings.ContainsRune("[\\]^`", r):
 			return -1
 		}

@@ -47,7 +47,7 @@ func (t Topic) Source(procedure, field, earlier string, answered []string) strin
 // AboutAnother tells that a form names another person than its dossier does.
 func (b *Book) AboutAnother(procedure string, values map[string]string, name string) bool {
 	for id, v := range values {
-		if v != "" && b.Details.Name.has(procedure, id) && fold.Alike(v) != fold.Alike(name) {
+		if v != "" && b.Details.Name.has(procedure, id) && fold.Name(v) != fold.Name(name) {
 			return true
 		}
 	}

@@ -29,7 +29,7 @@ func (s Shown) Fits(a directory.Account) bool {
 }
 
 // Names tells whether an account bears this person's name, but for capitals, marks and blanks.
-func (s Shown) Names(a directory.Account) bool { return fold.Alike(a.Name) == fold.Alike(s.Name) }
+func (s Shown) Names(a directory.Account) bool { return fold.Name(a.Name) == fold.Name(s.Name) }
 
 // nearNumber tells whether an account has no number, or this person's but for two digits. Many people share a name.
 func (s Shown) nearNumber(a directory.Account) bool {

@@ -74,8 +74,7 @@ func (w *writer) draw(m mark) error {
 	if err := w.pdf.SetCharSpacing(m.pitch); err != nil {
 		return err
 	}
-	w.pdf.SetXY(m.x, m.y)
-	return w.pdf.Text(m.text)
+	return w.write(m)
 }
 
 // picture is a QR code with six pixels to a module, which keeps it sharp in viewers that smooth pictures. Drawn as

@@ -2,12 +2,14 @@ package printout
 
 import (
 	"bytes"
+	"cmp"
 	"fmt"
 	"math"
 	"slices"
 	"strings"
 	"testing"
 
+	"github.com/signintech/gopdf"
 	"golang.org/x/text/unicode/norm"
 	"pgregory.net/rapid"
 
@@ -43,6 +45,22 @@ func TestAllOfVietnameseCopiesOutAsNFC(t *testing.T) {
 	}
 	if !bytes.Equal(b, printed(t, s, A4)) {
 		t.Error("the same sheet gives other bytes")
+	}
+}
+
+func TestABreveStandsAboveItsLetter(t *testing.T) {
+	const names = "Kơ̆r Čư̆k Ñê̆ Tô̆k Ƀâ̆n KƠ̆R ČƯ̆K ÑÊ̆ TÔ̆K"
+	b := printed(t, Sheet{Title: "x", Place: names, Subtitle: names, Blocks: []Block{{Text: names}}}, A4)
+	if got := printtest.Says(t, b, names)[0]; strings.Count(got, names) != 3 {
+		t.Errorf("the names do not copy out of each face: %s", got)
+	}
+	// In thousandths of the size, from the font's outlines: the middle of the vowel, and the top of what is below.
+	for letter, want := range map[rune][2]float64{'ơ': {250, 471}, 'ê': {222, 696}, 'Ư': {361, 655}, 'Ô': {361, 859}} {
+		outline := mark{x: regular.width(string(letter), 1000), size: 1000}.breveOver(letter)
+		lowest := slices.MaxFunc(outline, func(a, b gopdf.Point) int { return cmp.Compare(a.Y, b.Y) })
+		if gap := -lowest.Y - want[1]; math.Abs(lowest.X-want[0]) > 1 || gap < 15 || gap > 80 {
+			t.Errorf("the breve of %c comes down to %+v", letter, lowest)
+		}
 	}
 }
 

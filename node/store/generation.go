@@ -65,6 +65,7 @@ func (rs Rows) putStanding(s standing) error {
 
 // enter stores a row among those of a generation and keeps their lists in step.
 func (rs Rows) enter(g generation, r Row) error {
+	r.Respelt = g != firstRows && fold.Respell(r.Applicant) != r.Applicant
 	old, existed, err := load[Row](rs.tx, g.row(r.Chain))
 	if err != nil {
 		return rs.tx.fail(err)
@@ -110,7 +111,7 @@ type listed struct {
 // list prepares a row for its keys. It takes the words of another state of the row, where they are the same.
 func (g generation) list(r Row, other listed) listed {
 	l := listed{Row: r, g: g, places: places(r), name: other.name, plain: other.plain}
-	if other.g != g || other.Applicant != r.Applicant || other.Own() != r.Own() {
+	if other.g != g || other.Applicant != r.Applicant || other.Own() != r.Own() || other.Respelt != r.Respelt {
 		l.name, l.plain = g.nameOf(r), fold.Words(r.Applicant)
 	}
 	return l

@@ -38,7 +38,12 @@ func (g generation) nameOf(r Row) []string {
 	if !r.Own() {
 		return nil
 	}
-	return g.wordsOf(r.Applicant)
+	out := g.wordsOf(r.Applicant)
+	if r.Respelt {
+		own := func(w string) bool { return slices.Contains(out, w) }
+		out = append(out, slices.DeleteFunc(g.wordsOf(fold.Respell(r.Applicant)), own)...)
+	}
+	return out
 }
 
 func (g generation) wordCount(w string) key { return g.table(tRowCount).text("~word").text(w) }

@@ -207,7 +207,7 @@ func (x *scanCall) paper() papers.Paper {
 	x.unless(p.Until == "" || p.Until >= p.Date, "until", "scan.fault_until")
 	x.unless(p.OwnerID == "" || p.OwnerID == who.Identity || directory.ValidIdentity(p.OwnerID),
 		"owner_id", "scan.fault_id")
-	if p.OwnerID == who.Identity && fold.Fold(p.Owner) != fold.Fold(who.Name) {
+	if p.OwnerID == who.Identity && fold.Name(p.Owner) != fold.Name(who.Name) {
 		p.OwnerID = "" // it was filled in for the person concerned, and the paper is another's
 	}
 	x.faults = append(x.faults, page.Overlong(x.l, slices.Concat(x.fields(typedAll(v)))...)...)

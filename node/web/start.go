@@ -111,12 +111,12 @@ func (h *startPages) places(c *call, all []directory.Office, chosen string) (out
 
 // narrow keeps the offices below a place whose name has the words.
 func (h *startPages) narrow(c *call, all []directory.Office, query, place string) (out []directory.Office) {
-	want, typed := fold.Alike(query), fold.Fold(query)
+	want, typed := fold.Name(query), fold.Fold(query)
 	for _, o := range all {
 		if place != "" && string(o.ParentOn(c.date())) != place {
 			continue
 		}
-		if want == "" || strings.Contains(h.names(o, fold.Alike), want) ||
+		if want == "" || strings.Contains(h.names(o, fold.Name), want) ||
 			strings.Contains(h.names(o, fold.Fold), typed) {
 			out = append(out, o)
 		}
