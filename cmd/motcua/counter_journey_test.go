@@ -17,6 +17,8 @@ func (j *journey) counterKnows(open string, elsewhere *browser, office string) {
 	b.press("Tiếp tục")
 	b.sees(open, "Thông tin tự khai trực tuyến")
 	b.shot("50-counter")
+	b.choose("Dùng họ và tên tự khai")
+	b.press("Tiếp nhận")
 	b.press("Tiếp nhận")
 	b.sees("In giấy tiếp nhận")
 	code := dossierCode.FindString(b.text())

@@ -94,6 +94,16 @@ func RowsOf(t *store.Tx, identity string, n int) ([]store.Row, error) {
 	return t.Rows().ByTerm(SubjectTerm(identity), n)
 }
 
+// maxDeclared bounds the submissions that AcceptedOf passes over.
+const maxDeclared = 1000
+
+// AcceptedOf is RowsOf for accepted dossiers. Anybody can hand in under any number, and that must not hide them.
+func AcceptedOf(t *store.Tx, identity string, n int) ([]store.Row, error) {
+	rows, err := RowsOf(t, identity, n+maxDeclared)
+	rows = slices.DeleteFunc(rows, func(r store.Row) bool { return r.Code == "" })
+	return rows[:min(len(rows), n)], err
+}
+
 // RowsOfHint is RowsOf for what counters received of the persons with a [Hint].
 func RowsOfHint(t *store.Tx, hint string, n int) ([]store.Row, error) {
 	return t.Rows().ByTerm(hintSign+hint, n)

@@ -49,6 +49,7 @@ type Part struct {
 	Title  string
 	Fields []Field
 	Notes  []Tag
+	Offers []Field // ticks below the notes; each fills in a field
 	Papers []PaperRow
 	Folded bool // behind its title
 }

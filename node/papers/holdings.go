@@ -106,11 +106,11 @@ func (h *Holdings) dossiersOf(actor directory.Account, identity string) (out []l
 	}
 	var rows []store.Row
 	err = h.Store.View(func(t *store.Tx) (err error) {
-		rows, err = ledger.RowsOf(t, identity, maxDossiers)
+		rows, err = ledger.AcceptedOf(t, identity, maxDossiers)
 		return err
 	})
 	for _, r := range rows {
-		if r.Code == "" || !h.Rights.SeesRow(actor, r) {
+		if !h.Rights.SeesRow(actor, r) {
 			continue
 		}
 		if d, err := h.Ledger.ReadTree("held papers", r.Chain); err == nil {

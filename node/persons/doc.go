@@ -1,6 +1,7 @@
 // Package persons knows the persons and organisations that an office has dealt with, and joins them to accounts.
 //
-// The [Register] stores nothing. It reads the office's dossiers, so it moves, is backed up and comes back with them.
+// The [Register] stores no person. It reads the office's dossiers, so it moves, is backed up and comes back with them.
+// It tells what a counter has checked from what was only declared.
 //
 // Anybody can register an account under any identity number, so that number alone opens no dossier. [Links.Confirm]
 // is the way: a person shows the identity card at a desk and names the account. Each dossier that a counter received

@@ -84,8 +84,8 @@ func (lk *Links) takeHint(ctx context.Context, from replication.Name, hint strin
 // Expect notes, in the commit of a dossier, which offices may have confirmed an account of its person. Call
 // [Links.Wake] after the commit. A damaged list does not stop the counter.
 func (lk *Links) Expect(t *store.Tx, who dossier.Applicant) error {
-	if who.Account != "" || who.Identity == "" {
-		return nil
+	if err := noteAskedSince(t, lk.Now()); err != nil || who.Account != "" || who.Identity == "" {
+		return err
 	}
 	offices, err := get[[]replication.Name](t, hintName(ledger.Hint(keyOf(who))))
 	if len(offices) == 0 {

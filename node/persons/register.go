@@ -32,9 +32,11 @@ type Register struct {
 // Person is what the office knows under an identity number. The zero Person is unknown.
 type Person struct {
 	dossier.Applicant // without Account
-	// Declared tells that the details come from an online filing: no counter has compared them with anything.
+	// Declared tells that no counter has checked the details: they were typed online, or came without their person.
 	Declared bool
-	Open     []Open // the newest first
+	// Offered are details that were only declared. Show them to be asked about, and never fill them in.
+	Offered dossier.Applicant
+	Open    []Open // the newest first
 }
 
 // Open is a dossier that has not ended.
@@ -45,9 +47,8 @@ type Open struct {
 
 // The bounds of one search.
 const (
-	maxRows    = 1000 // of one person
-	maxOpen    = 20
-	maxSources = 8 // dossiers that are read for the details
+	maxRows = 1000 // of one person
+	maxOpen = 20
 )
 
 // Find returns what is known of a person from the dossiers that the officer may see. A look is recorded at each
@@ -61,11 +62,9 @@ func (rg *Register) Find(ctx context.Context, actor directory.Account, identity 
 		own, errOwn := ledger.RowsOf(t, identity, maxRows)
 		filed, errFiled := ledger.RowsFiledBy(t, identity, maxRows)
 		own, filed = rg.visible(actor, own), rg.visible(actor, filed)
-		source, errSource := p.readDetails(t, identity, slices.Concat(own, filed))
+		sources, errSource := p.readDetails(t, identity, slices.Concat(own, filed))
 		open, errOpen := rg.openHere(t, own)
-		if p.Name != "" {
-			looked = append(looked, source)
-		}
+		looked = sources
 		for _, r := range open {
 			p.Open = append(p.Open, Open{rg.Lists.Line(r), r.Procedure})
 			looked = append(looked, cmp.Or(r.Parent, r.Chain))
@@ -90,28 +89,6 @@ func (rg *Register) visible(actor directory.Account, rows []store.Row) []store.R
 	return rows
 }
 
-// readDetails takes the details that a counter recorded last, or else those that were declared last. It returns their
-// dossier. A damaged one is passed over: the counter goes on.
-func (p *Person) readDetails(t *store.Tx, identity string, rows []store.Row) (source digest.Digest, _ error) {
-	for _, r := range rows[:min(len(rows), maxSources)] {
-		s, err := ledger.HandedIn(t, r.Chain)
-		if ledger.UnlessDamaged(ledger.UnlessNotFound(err)) != nil {
-			return source, err
-		}
-		if err != nil || s.Intake == nil && p.Declared {
-			continue
-		}
-		p.Applicant, p.Declared, source = s.Applicant, s.Intake == nil, r.Chain
-		if p.Identity != identity && s.Intake != nil {
-			p.Applicant = s.Intake.Filer
-		}
-		if p.Account = ""; !p.Declared {
-			break
-		}
-	}
-	return source, nil
-}
-
 // openHere lists what has not ended at this office: its own dossiers, and its parts of those of others.
 func (rg *Register) openHere(t *store.Tx, rows []store.Row) (out []store.Row, _ error) {
 	for _, r := range rows {
@@ -133,4 +110,4 @@ func (rg *Register) openHere(t *store.Tx, rows []store.Row) (out []store.Row, _ 
 }
 
 // SameName tells whether two names differ in no more than capitals, marks and blanks.
-func SameName(a, b string) bool { return a == b || fold.Alike(a) == fold.Alike(b) }
+func SameName(a, b string) bool { return a == b || fold.Name(a) == fold.Name(b) }

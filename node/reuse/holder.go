@@ -94,7 +94,7 @@ func (h *Holder) List(ctx context.Context, from string, c Claim) (out []Past, _ 
 
 func (h *Holder) rowsOf(c Claim) (rows []store.Row, err error) {
 	err = h.Store.View(func(t *store.Tx) (err error) {
-		rows, err = ledger.RowsOf(t, c.Identity, maxDossiers)
+		rows, err = ledger.AcceptedOf(t, c.Identity, maxDossiers)
 		for _, id := range c.Accounts {
 			of, _, errRead := t.Rows().ByAccount(string(id), "", maxDossiers)
 			rows, err = append(rows, of...), errors.Join(err, errRead)

@@ -56,9 +56,11 @@ var counter = map[string]phrase{
 		"The scanner may have lost Vietnamese letters. Compare name and address with the card.",
 	},
 	"counter.declared": {
-		"Thông tin tự khai trực tuyến. Hãy hỏi lại số điện thoại và thư điện tử.",
-		"These details were declared online. Ask whether telephone and e-mail are right.",
+		"Thông tin tự khai trực tuyến hoặc chưa đối chiếu với thẻ. Hỏi lại người dân, đúng thì mới đánh dấu.",
+		"These details were declared online, or taken without the card. Ask the person, and tick what is right.",
 	},
+	"counter.take_declared": {"Dùng %s tự khai: %s", "Use the declared %s: %s"},
+	"counter.take_recorded": {"Dùng %s trong hồ sơ trước: %s", "Use the %s of the last dossier: %s"},
 	"counter.other_name": {
 		"Hồ sơ trước ghi số này là của %s. Kiểm tra lại số và tên.",
 		"An earlier dossier has this number for %s. Check number and name.",

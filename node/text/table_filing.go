@@ -198,6 +198,10 @@ var filing = map[string]phrase{
 	"brought.code":  {"Mã QR hoặc mã nộp hồ sơ", "QR code or submission code"},
 	"brought.phone": {"Chỉ cần khi nhập mã bằng tay", "Only with a code that you type"},
 	"brought.paper": {"Tệp trong bản nháp: %s", "File of the draft: %s"},
+	"brought.declared": {
+		"Nội dung của bản nháp do người dân tự khai. Hãy quét thẻ và hỏi lại số điện thoại.",
+		"The draft holds what its writer declared. Scan the card, and ask whether the telephone number is right.",
+	},
 	"brought.gone": {
 		"Bản nháp đã đóng. Hãy mở lại để lấy giấy tờ kèm theo.",
 		"The draft was closed. Open it again to take its papers.",

@@ -146,11 +146,8 @@ func (f *copiesForm) askLine(prefix string) counter.Visit {
 	who := f.person(prefix, "copies.identity", "register.name")
 	f.need(who.Name == "", prefix+"name", "counter.no_name")
 	who.Address = typed(f.values, prefix+"address")
-	if who.known.Declared { // nobody has checked it, and it is not shown
-		who.Address = ""
-	}
 	f.hidden = append(f.hidden, page.Row{Label: prefix + "address", Value: who.Address})
-	if known := who.known; !known.Declared && persons.SameName(known.Name, who.Name) {
+	if known := who.checked; persons.SameName(known.Name, who.Name) {
 		who.Phone, who.Email = known.Phone, known.Email
 	}
 	v := counter.Visit{Procedure: f.offer.Procedure.Code, InCharge: f.call.here, Applicant: who.Applicant, Done: true}

@@ -3,6 +3,7 @@ package web
 import (
 	"cmp"
 	"errors"
+	"maps"
 	"net/url"
 
 	"motcua/directory"
@@ -38,7 +39,8 @@ func typedCard(raw string) (card idcard.Card, fault string) {
 type attendee struct {
 	dossier.Applicant
 	known   persons.Person
-	fresh   bool // looked up by this post
+	checked dossier.Applicant // what of that a counter has checked
+	fresh   bool              // looked up by this post
 	scanned bool
 }
 
@@ -53,6 +55,9 @@ func (g *growing) person(prefix, numberLabel, nameLabel string) (who attendee) {
 	if card.Identity != "" && g.err == nil {
 		who.known, g.err = g.register.Find(g.call.r.Context(), g.actor, card.Identity)
 	}
+	if !who.known.Declared {
+		who.checked = who.known.Applicant
+	}
 	before, filled := g.values.Get("was-"+name), g.values.Get("was-"+prefix+"filled")
 	if fault != "" {
 		g.fault(true, name, fault)
@@ -65,26 +70,28 @@ func (g *growing) person(prefix, numberLabel, nameLabel string) (who attendee) {
 		}
 		if g.grew, filled = true, ""; fills {
 			filled = "1"
-			g.fillIn(prefix, card, who.known)
+			g.fillIn(prefix, card, who.checked)
 		}
 	}
 	g.changed(prefix+"filled", filled)
+	g.takeOffers(prefix, who)
 	g.line(name, numberLabel)
 	who.Name = g.line(prefix+"name", nameLabel)
-	if known := who.known.Name; known != "" && who.Name != "" && !persons.SameName(known, who.Name) {
+	if known := who.checked.Name; known != "" && who.Name != "" && !persons.SameName(known, who.Name) {
 		g.note(page.Tag{Label: g.l.T("counter.other_name", known), Tone: text.Bad})
 	}
 	return who
 }
 
-// fillIn fills the empty fields of a person. A card that was read well has the last word on the name; the register has
-// it on the address, for people move and keep their cards.
-func (g *growing) fillIn(prefix string, card idcard.Card, known persons.Person) {
-	if card.Name != "" && !card.Garbled {
-		g.values.Set(prefix+"name", card.Name)
+// fillIn fills in a person. A card that was read well has the last word on name and address. What a counter has
+// checked before fills the fields that are still empty.
+func (g *growing) fillIn(prefix string, card idcard.Card, known dossier.Applicant) {
+	if !card.Garbled {
+		g.values.Set(prefix+"name", cmp.Or(card.Name, typed(g.values, prefix+"name")))
+		g.values.Set(prefix+"address", cmp.Or(card.Address, typed(g.values, prefix+"address")))
 	}
 	if name := typed(g.values, prefix+"name"); name != "" && !persons.SameName(name, known.Name) {
-		known = persons.Person{}
+		known = dossier.Applicant{}
 	}
 	for field, value := range map[string]string{
 		"name": cmp.Or(known.Name, card.Name), "address": cmp.Or(known.Address, card.Address),
@@ -96,6 +103,51 @@ func (g *growing) fillIn(prefix string, card idcard.Card, known persons.Person) 
 		g.note(tag(g.l, "counter.scan_garbled", text.Wait))
 		g.goTo(prefix + "name")
 	}
+}
+
+// offers are the details that the officer may take with a tick, by field: what was only declared, and the address on
+// record where the card has another, for people move and keep their cards. Another person's details are not offered.
+func (g *growing) offers(prefix string, who attendee) map[string]string {
+	name, offered := typed(g.values, prefix+"name"), who.known.Offered
+	if name != "" && !persons.SameName(name, who.known.Name) {
+		return nil
+	}
+	all := map[string]string{
+		"phone": offered.Phone, "email": offered.Email, "address": cmp.Or(offered.Address, who.checked.Address),
+	}
+	if name == "" {
+		all["name"] = offered.Name
+	}
+	maps.DeleteFunc(all, func(field, v string) bool { return v == "" || v == typed(g.values, prefix+field) })
+	return all
+}
+
+// takeOffers fills in the offers that are ticked. The form is then shown again, so the officer sees what is stored.
+func (g *growing) takeOffers(prefix string, who attendee) {
+	for field, value := range g.offers(prefix, who) {
+		if g.values.Get(prefix+"take-"+field) != "" && g.posts && !who.fresh {
+			g.values.Set(prefix+field, value)
+			g.grew = true
+		}
+	}
+	g.forget(prefix + "take-")
+}
+
+// offer adds a tick for each offer among some fields, and tells whether one of them was only declared.
+func (g *growing) offer(prefix string, who attendee, fields ...string) (declared bool) {
+	all := g.offers(prefix, who)
+	for _, field := range fields {
+		value, label := all[field], "counter.take_declared"
+		if field == "address" && value == who.checked.Address {
+			label = "counter.take_recorded"
+		}
+		if value != "" {
+			tick := g.field(prefix+"take-"+field, g.l.T(label, text.Lower(g.l.T("register."+field)), value), page.CheckField)
+			g.part().Offers = append(g.part().Offers, tick)
+			declared = declared || label == "counter.take_declared"
+		}
+	}
+	return declared
 }
 
 // contact asks how a person is reached, by some of "phone", "address" and "email". None must be given.
@@ -112,11 +164,12 @@ func (g *growing) contact(who *attendee, prefix string, ways ...string) {
 	for _, f := range faults {
 		g.faults = append(g.faults, page.Problem{Field: prefix + f.Field, Text: f.Text})
 	}
+	if g.offer(prefix, *who, append([]string{"name"}, ways...)...) {
+		g.note(tag(g.l, "counter.declared", text.Wait))
+	}
 	switch {
 	case who.Identity == "":
-	case who.known.Declared:
-		g.note(tag(g.l, "counter.declared", text.Wait))
-	case who.known.Name != "":
+	case who.checked.Name != "":
 		g.note(tag(g.l, "counter.known", text.Good))
 	case who.fresh && who.Name == "":
 		g.goTo(prefix + "name")

@@ -53,7 +53,9 @@ const maxHits = 5
 
 // ask reads the form from top to bottom.
 func (f *visitForm) ask() {
-	f.askPeople()
+	if f.askPeople(); f.draft.id != "" {
+		f.parts[0].Notes = append(f.parts[0].Notes, tag(f.l, "brought.declared", text.Wait))
+	}
 	if !f.askProcedure() {
 		return
 	}

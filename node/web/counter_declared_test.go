@@ -1,0 +1,116 @@
+package web
+
+import (
+	"strings"
+	"testing"
+	"time"
+
+	"motcua/node/printout/printtest"
+	"motcua/node/store"
+)
+
+const (
+	strangersPhone = "0905999111"
+	cardAddress    = "Thôn Văn Đăng, Vĩnh Lương"
+)
+
+// stranger hands in under the name and number of haiCard, and returns the submission code.
+func (n *node) stranger(t *testing.T) string {
+	b := n.browser(t).get(startFuneral).link("/guest").fill("/guest", "name", "Nguyễn Văn Hải", "identity", haiNumber,
+		"phone", strangersPhone, "email", "la@example.vn", "address", "9 Phố Lạ")
+	at, _ := b.drafts()
+	defer n.p.advance(time.Minute)
+	return b.handsIn(at)
+}
+
+// receives ends the form of a dossier that lacks only its procedure.
+func (b *browser) receives() *browser {
+	b.t.Helper()
+	return b.enter("q", funeral).enter("twice", "true").sees("Đã tiếp nhận")
+}
+
+func TestWhatWasDeclaredIsOfferedAndNeverFilledIn(t *testing.T) {
+	p := filingProvince(t)
+	n := p.nodes[commune]
+	n.stranger(t)
+	xa := n.officer(t, "xa")
+	xa.get(counterPath).enter("identity", haiNumber).holds("name", "", "address", "", "phone", "", "email", "")
+	xa.sees("Thông tin tự khai", "Dùng họ và tên tự khai: Nguyễn Văn Hải", strangersPhone)
+	xa.enter("identity", haiCard).holds("address", cardAddress, "phone", "", "email", "", "take-phone", "")
+	xa.get(counterPath).enter("name", "Lê Ba", "for", "another").enter("filer-identity", haiCard).holds("filer-phone", "")
+	xa.get(counterPath+"/copies").enter("p1-identity", haiCard).holds("p1-address", cardAddress)
+
+	xa.get(counterPath).enter("identity", haiCard).receives()
+	if who := n.roots()[0].Submission.Applicant; who.Address != cardAddress || who.Phone+who.Email != "" {
+		t.Errorf("stored %+v", who)
+	}
+}
+
+func TestAnOfferThatIsTickedIsTakenAndThenKnown(t *testing.T) {
+	p := filingProvince(t)
+	n := p.nodes[commune]
+	n.stranger(t)
+	xa := n.officer(t, "xa").get(counterPath).enter("identity", haiCard).enter("take-phone", "true")
+	xa.holds("phone", strangersPhone, "email", "", "address", cardAddress).enter("address", "12 Trần Phú").receives()
+	for range 9 { // do not hide what the counter has recorded
+		n.stranger(t)
+	}
+	xa.get(counterPath).enter("identity", haiNumber).holds("phone", strangersPhone, "address", "12 Trần Phú")
+	xa.enter("identity", haiCard).holds("address", cardAddress).sees("trong hồ sơ trước: 12 Trần Phú").omits("Phố Lạ")
+	xa.enter("take-address", "true").holds("address", "12 Trần Phú")
+}
+
+func TestWhatWasRefusedOrCameByPostIsNotFilledIn(t *testing.T) {
+	p := filingProvince(t)
+	n := p.nodes[commune]
+	xa := n.officer(t, "xa")
+	xa.get("/vi/desk/submissions/"+n.stranger(t)).fill("/refuse", "reason", "Không phải người này").sees()
+	xa.get(counterPath).enter("identity", haiNumber).holds("name", "").omits(strangersPhone)
+	xa.enter("name", "Nguyễn Văn Hải", "phone", "0905000222", "channel", "post").receives()
+	xa.get(counterPath).enter("identity", haiCard).holds("phone", "").sees("tự khai: 0905000222")
+}
+
+func TestWhatAnEarlierReleaseFilledInIsOnlyOffered(t *testing.T) {
+	p := filingProvince(t)
+	n := p.nodes[commune]
+	n.stranger(t)
+	xa := n.officer(t, "xa").get(counterPath).enter("identity", haiCard)
+	xa.enter("phone", strangersPhone, "address", "9 Phố Lạ", "email", "hai@example.vn").receives()
+	must(t, n.Store.Update(t.Context(), func(tx *store.Tx) error { return tx.Set("persons/asked-since", []byte{0}) }))
+	xa.get(counterPath).enter("identity", haiNumber).holds("phone", "", "address", "", "email", "hai@example.vn")
+	xa.sees("tự khai: " + strangersPhone)
+}
+
+func TestTheCardWinsOverABroughtDraft(t *testing.T) {
+	n := filingProvince(t).nodes[commune]
+	b := n.asGuest(t).get("/vi/guest").fill("/guest", "name", "nguyen van hai", "address", "9 Phố Lạ")
+	_, code := b.drafts()
+	xa := n.officer(t, "xa").get(counterPath).link("/counter/draft").enter("code", code, "phone", haiPhone)
+	xa.sees("tự khai").enter("identity", haiCard).holds("name", "Nguyễn Văn Hải", "address", cardAddress)
+}
+
+func TestAHighlandNameAndAPartialBirthFromCardToPrint(t *testing.T) {
+	const name, place = "H'Ƀŏ Čơ̆ Ñê̆", "Ƀuôn Kư̆, Ea H’leo"
+	p, xa := atCounter(t)
+	xa.enter("identity", haiNumber+"||"+name+"|031985|Nữ|"+place+"|15042021").holds("name", name, "address", place)
+	xa.enter("q", "1.001776", "look", "1").enter("form-person_born", "tháng 3 năm 1985").sees(firstCode)
+	for _, link := range xa.links {
+		if tab := *xa; strings.HasSuffix(link, "paper=80") {
+			printtest.Says(t, []byte(tab.get(strings.TrimSuffix(link, "paper=80")).body), name, place)
+		}
+	}
+	xa.link("/desk/dossiers/").sees(name, place, "03/1985")
+	if answers := p.nodes[commune].roots()[0].Submission.Answers; !strings.Contains(string(answers), `"1985-03"`) {
+		t.Errorf("stored %s", answers)
+	}
+	for _, typed := range []string{"h'bo co ne", "bo", name} {
+		var found []store.Row
+		must(t, p.nodes[commune].Store.View(func(tx *store.Tx) (err error) {
+			found, _, err = tx.Rows().Found(store.Search{Name: typed}, "", 9)
+			return err
+		}))
+		if len(found) != 1 {
+			t.Errorf("%q finds %d dossiers", typed, len(found))
+		}
+	}
+}
