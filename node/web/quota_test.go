@@ -120,7 +120,8 @@ func TestAPersonsRoomComesBack(t *testing.T) {
 	full := func(at string) {
 		t.Helper()
 		before := n.files()
-		if hai.uploads(at, largePaper(9)).says("hết 400 MB"); hai.status != http.StatusTooManyRequests || n.files() != before {
+		hai.uploads(at, largePaper(9)).says("hết 400 MB")
+		if hai.status != http.StatusTooManyRequests || n.files() != before {
 			t.Fatalf("status %d, and %d files more", hai.status, n.files()-before)
 		}
 	}

@@ -3,12 +3,15 @@ package courier_test
 import (
 	"context"
 	"errors"
+	"path/filepath"
+	"slices"
 	"syscall"
 	"testing"
 	"time"
 
 	"motcua/crypto/record"
 	"motcua/replication"
+	"motcua/replication/spool"
 )
 
 // TestAnEndlessStreamEndsSoon: a sender whose chunks never end, come twice, or are of another parcel takes a bounded
@@ -120,6 +123,34 @@ func TestAFullDiskKeepsAParcelWaiting(t *testing.T) {
 		full = false
 		a.delivered(q, b, "waits for room", 5*time.Minute)
 	})
+}
+
+// TestAParcelWithoutRoomLeavesNoChunks: they would take the room that the recipient keeps for its own work.
+func TestAParcelWithoutRoomLeavesNoChunks(t *testing.T) {
+	in(t, func(t *testing.T, p *province) {
+		a, b := p.office("A"), p.office("B")
+		b.wrap = func() (replication.Outbox, replication.Inbox) { return b.outbox, boundedInbox{b.inbox} }
+		b.kill()
+		b.start()
+		q := a.send(b, "waits for room", noise(500<<10))
+		time.Sleep(time.Minute)
+		b.kill()
+		if got := a.outbox.Attempts(q.ID()); !slices.Contains(got, string(replication.NoRoom)) {
+			t.Errorf("reasons for people: %q", got)
+		}
+		if left, err := filepath.Glob(filepath.Join(b.dir, "in", "*", "*")); len(left) > 0 || err != nil {
+			t.Errorf("the recipient keeps %q, %v", left, err)
+		}
+		b.wrap = nil
+		b.start()
+		a.delivered(q, b, "waits for room", time.Hour)
+	})
+}
+
+type boundedInbox struct{ replication.Inbox }
+
+func (boundedInbox) Take(context.Context, replication.Parcel, replication.Content) (record.Record, error) {
+	return record.Record{}, spool.ErrNoRoom
 }
 
 type fullInbox struct {
