@@ -1,6 +1,7 @@
 package doctor
 
 import (
+	"cmp"
 	"fmt"
 	"slices"
 	"time"
@@ -30,8 +31,14 @@ func Signing(s signing.Status, now time.Time) (out []Finding) {
 			add(Wrong, k.Name+" cannot sign: "+k.Problem, "see deploy/signing.md, \"When nothing is signed\"")
 		case k.Until.Sub(now) < renewWithin:
 			add(Doubt, words, "ask its issuer for a new certificate")
+		case k.Missing.Name != "":
+			add(Doubt, fmt.Sprintf("%s, lacks the certificate of its issuer %q", words, k.Missing.Name),
+				"get it from "+cmp.Or(k.Missing.Address, "that issuer")+
+					", compare its fingerprint (deploy/signing.md), and put it into the folder of motcua node signing --roots")
 		case !k.Trusted:
 			add(Doubt, words+", leads to no trusted root", "put its issuers into the folder of motcua node signing --roots")
+		case k.SHA1:
+			add(Doubt, words+", rests on SHA-1: no check calls its signatures valid", "ask its issuer for one with SHA-256")
 		default:
 			add(Fine, words, "")
 		}

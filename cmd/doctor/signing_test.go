@@ -19,6 +19,8 @@ func TestWhatKeepsAnOfficeFromSigningIsNamed(t *testing.T) {
 		{func(s *signing.Status) { s.Keys[0].Problem = "not plugged in" }, Wrong},
 		{func(s *signing.Status) { s.Keys[0].Until = at.AddDate(0, 1, 0) }, Doubt},
 		{func(s *signing.Status) { s.Keys[0].Trusted = false }, Doubt},
+		{func(s *signing.Status) { s.Keys[0].SHA1 = true }, Doubt},
+		{func(s *signing.Status) { s.Keys[0].Missing.Name = "CA" }, Doubt},
 		{func(s *signing.Status) { s.RootProblems = []string{"ran out"} }, Doubt},
 	} {
 		key := signing.KeyStatus{Holder: "office", Until: at.AddDate(1, 0, 0), Trusted: true}

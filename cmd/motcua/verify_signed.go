@@ -72,6 +72,8 @@ func (c signedCheck) run(w io.Writer, args []string, file []byte) error {
 		return err
 	case s.Verdict() == pades.Invalid:
 		return fmt.Errorf("verify %s: do not rely on it; the reasons are above", name)
+	case s.OnlySHA1():
+		return &doubtError{fmt.Sprintf("verify %s: the signatures hold; the only doubt is that they rest on SHA-1", name)}
 	case c.roots == "":
 		return &doubtError{fmt.Sprintf("verify %s: name the authorities that you trust with --roots", name)}
 	}
@@ -80,10 +82,15 @@ func (c signedCheck) run(w io.Writer, args []string, file []byte) error {
 
 func (c signedCheck) print(w io.Writer, s evidence.Signed) error {
 	if c.asJSON {
+		verdict := s.Verdict().String()
+		if s.OnlySHA1() {
+			verdict = "sha1"
+		}
 		return printJSON(w, struct {
-			Good bool `json:"good"`
+			Good    bool   `json:"good"`
+			Verdict string `json:"verdict"`
 			evidence.Signed
-		}{s.Verdict() == pades.Valid, s})
+		}{s.Verdict() == pades.Valid, verdict, s})
 	}
 	t := s.Tell(c.l)
 	fmt.Fprintf(w, "%s. %s\n", t.Verdict.Label, t.Verdict.Means)

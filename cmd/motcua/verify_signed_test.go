@@ -9,6 +9,7 @@ import (
 
 func TestVerifyASignedPDF(t *testing.T) {
 	const good, root = "../../node/pades/testdata/pkcs7.pdf", "../../node/pades/testdata/root.pem"
+	const old, oldRoot = "../../node/pades/testdata/sha1.pdf", "../../node/pades/testdata/sha1-root.pem"
 	changed := filepath.Join(t.TempDir(), "changed.pdf")
 	if b, err := os.ReadFile(good); err != nil || os.WriteFile(changed, append(b, 'x'), 0o600) != nil {
 		t.Fatal("cannot copy", good, err)
@@ -22,6 +23,11 @@ func TestVerifyASignedPDF(t *testing.T) {
 		{[]string{"--roots", root, "--json", good}, 0, `"integrity": "intact"`},
 		{[]string{"--roots", root, changed}, 1, "added after it was signed"},
 		{[]string{"--roots", good, good}, 2, "neither certificates nor revocation lists"},
+		{[]string{"--roots", root, "--json", good}, 0, `"verdict": "valid"`},
+		{[]string{"--roots", oldRoot, old}, 3, "no sign of forgery"},
+		{[]string{"--roots", oldRoot, "--json", old}, 3, `"good": false,` + "\n" + `  "verdict": "sha1"`},
+		{[]string{"--roots", root, "--json", old}, 3, `"verdict": "doubtful"`},
+		{[]string{"--roots", root, "--json", old}, 3, `"address": "http://ca.example/ca.crt"`},
 		{[]string{good}, 3, "--roots"},
 	} {
 		exit, out, errs := typed(t, append([]string{"verify", "--lang", "en"}, c.args...)...)

@@ -73,7 +73,8 @@ func CheckSigned(file []byte, t pades.Trust, now time.Time) (s Signed, err error
 		case s.Ref == "": // the first counts: no later signer makes it another result
 			s.Office, s.Ref, s.Unsealed, official = directory.OfficeCode(office), ref, true, x
 			s.claim = stamp.Vouched{
-				Office: s.Office, Ref: ref, Word: word, Signers: x.Signers(), At: x.At, Stamped: x.Stamped,
+				Office: s.Office, Ref: ref, Word: word, Signers: x.Signers(), At: x.At,
+				Stamped: x.Stamped && !x.SHA1Stamp,
 			}
 		case s.Ref == ref && official.Announces(x):
 			s.Unsealed = false
@@ -93,6 +94,12 @@ func (s Signed) Verdict() pades.Verdict {
 	return pades.VerdictOf(s.Signatures)
 }
 
+// OnlySHA1 tells whether the verdict is Doubtful for no other reason than SHA-1.
+func (s Signed) OnlySHA1() bool {
+	other := func(x pades.Signature) bool { return x.Verdict() != pades.Valid && !x.OnlySHA1() }
+	return s.Verdict() == pades.Doubtful && !s.Unconfirmed && !slices.ContainsFunc(s.Signatures, other)
+}
+
 // ToldSigned is a [Signed] in words.
 type ToldSigned struct {
 	Verdict    text.StateWords
@@ -103,6 +110,9 @@ type ToldSigned struct {
 // Tell puts it into words.
 func (s Signed) Tell(l text.Lang) ToldSigned {
 	t := ToldSigned{Verdict: s.Verdict().Tell(l), Signatures: pades.TellAll(l, s.Signatures)}
+	if s.OnlySHA1() {
+		t.Verdict = pades.TellSHA1(l)
+	}
 	switch {
 	case !slices.ContainsFunc(s.Signatures, func(x pades.Signature) bool { return !x.OnlyStamp }):
 		t.Verdict.Label, t.Verdict.Means = l.T("signature.none"), l.T("signature.none_means")

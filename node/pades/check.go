@@ -39,6 +39,12 @@ type Signature struct {
 	Weak      bool      `json:"weak,omitempty"`                // it rests on SHA-1
 	Integrity Integrity `json:"integrity"`
 	Cover     Cover     `json:"later_picture,omitempty"`
+	// SHA1 tells that the signature itself uses it, and SHA1Stamp that its time stamp does. Weak sums them up with the
+	// certificate's; a time stamp counts there only if the certificate has ended or was revoked since.
+	SHA1      bool `json:"sha1_signature,omitempty"`
+	SHA1Stamp bool `json:"sha1_time_stamp,omitempty"`
+	// StampMissing is the authority for want of which its time stamp proves nothing.
+	StampMissing Issuer `json:"missing_time_stamp_issuer,omitzero"`
 	Judgement
 	Length int `json:"signed_bytes"` // of the file when it was signed
 	// Mark is the signer's note for programs, "" for none. A result names its office and dossier by it.
@@ -66,6 +72,13 @@ func (s Signature) Verdict() Verdict {
 		return Doubtful
 	}
 	return Valid
+}
+
+// OnlySHA1 tells whether the signature is Doubtful for no other reason than SHA-1.
+func (s Signature) OnlySHA1() bool {
+	weak := s.Weak
+	s.Weak = false
+	return weak && s.Verdict() == Valid
 }
 
 // VerdictOf is the worst verdict of a file's signatures. A file that nobody has signed is Invalid.
@@ -173,11 +186,13 @@ func checkOne(f *pdf.File, file []byte, d pdf.Dict, t Trust, now time.Time) Sign
 	}
 	c := data.signer
 	s := Signature{
-		Signer: plain(cmp.Or(c.Subject.CommonName, c.Subject.String())), Serial: plain(c.SerialNumber.Text(16)),
-		Issuer: plain(cmp.Or(c.Issuer.CommonName, c.Issuer.String())), From: c.NotBefore.UTC(), Until: c.NotAfter.UTC(),
-		Organisation: plain(strings.Join(c.Subject.Organization, ", ")), Weak: data.hash == crypto.SHA1,
+		Signer: shownName(c.Subject), Serial: plain(c.SerialNumber.Text(16)),
+		Issuer: shownName(c.Issuer), From: c.NotBefore.UTC(), Until: c.NotAfter.UTC(),
+		Organisation: plain(strings.Join(c.Subject.Organization, ", ")), SHA1: data.usesSHA1(),
 		At: claimedTime(data, string(f.Str(d["M"]))), Integrity: Altered,
 	}
+	s.SHA1 = s.SHA1 || f.Name(d["SubFilter"]) == "adbe.pkcs7.sha1"
+	s.Weak = s.SHA1
 	parts, holds := signedParts(f, file, d), false
 	if parts == nil {
 		return s
@@ -186,7 +201,7 @@ func checkOne(f *pdf.File, file []byte, d pdf.Dict, t Trust, now time.Time) Sign
 	case "ETSI.CAdES.detached", "adbe.pkcs7.detached":
 		holds = data.signs(parts...)
 	case "adbe.pkcs7.sha1":
-		holds, s.Weak = bytes.Equal(data.content, sum(crypto.SHA1, parts...)) && data.signs(data.content), true
+		holds = bytes.Equal(data.content, sum(crypto.SHA1, parts...)) && data.signs(data.content)
 	case "ETSI.RFC3161":
 		s.At, s.OnlyStamp = data.stamps(parts...), true
 		holds = !s.At.IsZero()
@@ -203,13 +218,11 @@ func checkOne(f *pdf.File, file []byte, d pdf.Dict, t Trust, now time.Time) Sign
 
 // judge finds when a signature was made, and what its certificate was worth then.
 func (s *Signature) judge(data signedData, t Trust, now time.Time) {
-	if token, ok := readSignedData(data.unsigned.attribute(idStampToken).raw); ok {
-		at := token.stamps(data.signature)
-		if j := t.Judge(token.signer, token.certificates, at); !at.IsZero() && j.Standing == Trusted && j.Revoked.IsZero() {
-			s.At, s.Stamped = at, true
-		}
-	}
-	switch s.Judgement = t.Judge(data.signer, data.certificates, cmp.Or(s.At, now)); {
+	s.judgeStamp(data, t)
+	s.Judgement = t.Judge(data.signer, data.certificates, cmp.Or(s.At, now))
+	needsStamp := !s.Revoked.IsZero() || now.After(s.Until)
+	s.Weak = s.Weak || s.SHA1Certificate || s.SHA1Stamp && needsStamp
+	switch {
 	case s.Standing != Trusted || s.Stamped:
 	case !s.Revoked.IsZero():
 		s.Standing = RevokedSince
@@ -217,6 +230,26 @@ func (s *Signature) judge(data signedData, t Trust, now time.Time) {
 		s.Stamped = true
 	case now.After(s.Until):
 		s.Standing = ExpiredSince
+	}
+}
+
+// judgeStamp takes the time from a signature's time stamp, if that holds and its authority is trusted.
+//
+// The State's stamps are signed with SHA-256, but most name the signature by its SHA-1. That does not weaken them:
+// a collision needs bytes that are free to choose, and a signature value that holds has none.
+func (s *Signature) judgeStamp(data signedData, t Trust) {
+	token, ok := readSignedData(data.unsigned.attribute(idStampToken).raw)
+	if !ok {
+		return
+	}
+	at := token.stamps(data.signature)
+	if at.IsZero() {
+		return
+	}
+	j := t.Judge(token.signer, token.certificates, at)
+	s.StampMissing = j.Missing
+	if j.Standing == Trusted && j.Revoked.IsZero() {
+		s.At, s.Stamped, s.SHA1Stamp = at, true, token.hash == crypto.SHA1 || j.SHA1Certificate
 	}
 }
 

@@ -32,19 +32,22 @@ const (
 	idPSS           = idRSAFamily + "10"
 	idECFamily      = "1.2.840.10045."
 	idECDSA         = idECFamily + "4.3.2"
+	idSHA1          = "1.3.14.3.2.26"
 	idSHA256        = "2.16.840.1.101.3.4.2.1"
+	idSHA384        = "2.16.840.1.101.3.4.2.2"
+	idSHA512        = "2.16.840.1.101.3.4.2.3"
 )
 
 // hashOf reads an algorithm identifier, 0 for one that is not known. Some signers name RSA with the hash.
 func hashOf(algorithm value) crypto.Hash {
 	switch algorithm.at(0).oid() {
-	case "1.3.14.3.2.26", idRSAFamily + "5":
+	case idSHA1, idRSAFamily + "5":
 		return crypto.SHA1
 	case idSHA256, idRSAFamily + "11":
 		return crypto.SHA256
-	case "2.16.840.1.101.3.4.2.2":
+	case idSHA384, idRSAFamily + "12":
 		return crypto.SHA384
-	case "2.16.840.1.101.3.4.2.3":
+	case idSHA512, idRSAFamily + "13":
 		return crypto.SHA512
 	}
 	return 0
@@ -127,7 +130,7 @@ func (s signedData) signs(content ...[]byte) bool {
 		if s.algorithm == idPSS {
 			return rsa.VerifyPSS(key, s.hash, digest, s.signature, nil) == nil
 		}
-		return rsa.VerifyPKCS1v15(key, s.hash, digest, s.signature) == nil
+		return verifyRSA(key, s.hash, digest, s.signature)
 	case *ecdsa.PublicKey:
 		return ecdsa.VerifyASN1(key, digest, s.signature)
 	}
@@ -155,6 +158,11 @@ func (s signedData) stamps(content ...[]byte) time.Time {
 	}
 	at, _ := time.Parse("20060102150405Z0700", string(info.at(4).body)) // it takes fractions of a second too
 	return at
+}
+
+// usesSHA1 tells whether the signature is made with SHA-1, or a time stamp names a document by SHA-1.
+func (s signedData) usesSHA1() bool {
+	return s.hash == crypto.SHA1 || s.kind == idStampInfo && hashOf(readValue(s.content, 0).at(2, 0)) == crypto.SHA1
 }
 
 func attribute(id string, v []byte) []byte { return sequence(oid(id), der(tagSet, v)) }

@@ -11,4 +11,6 @@
 // It reads ETSI.CAdES.detached, adbe.pkcs7.detached, adbe.pkcs7.sha1 and document time stamps, with RSA (PKCS #1 v1.5
 // and PSS) and ECDSA. It never fetches what a file or certificate points to: revocation is known from the lists in
 // [Trust] alone.
+//
+// SHA-1 is verified and named. A signature that rests on it is never Valid: see [Signature.OnlySHA1].
 package pades

@@ -15,9 +15,10 @@ type Trust struct {
 	Lists []*x509.RevocationList
 }
 
-// Add adds the authorities' certificates and the revocation lists in a file, which is PEM or DER.
+// Add adds the authorities' certificates and the revocation lists in a file, which is PEM or DER. It may be a bundle
+// of PKCS #7 (.p7b), as some authorities publish them.
 func (t *Trust) Add(file []byte) error {
-	for _, b := range Blocks(file) {
+	for _, b := range unbundled(Blocks(file)) {
 		if list, err := x509.ParseRevocationList(b); err == nil {
 			t.Lists = append(t.Lists, list)
 		} else if c, err := x509.ParseCertificate(b); err != nil {
@@ -29,6 +30,22 @@ func (t *Trust) Add(file []byte) error {
 		}
 	}
 	return nil
+}
+
+// unbundled puts the certificates of a bundle in its place. A bundle is signed data without a signer.
+func unbundled(blocks [][]byte) (out [][]byte) {
+	for _, b := range blocks {
+		top := readValue(b, 0)
+		certificates := top.at(1, 0).tagged(tagZero).parts()
+		if top.at(0).oid() != idSignedData || len(certificates) == 0 || len(top.at(1, 0, -1).body) > 0 {
+			out = append(out, b)
+			continue
+		}
+		for _, v := range slices.Concat(certificates, top.at(1, 0).tagged(tagOne).parts()) {
+			out = append(out, v.raw)
+		}
+	}
+	return out
 }
 
 // Blocks returns the contents of a PEM file, or else the file itself.
@@ -65,27 +82,36 @@ type Judgement struct {
 	// ListedAt is the date of the issuer's newest revocation list, and List that list; zero where there is none.
 	ListedAt time.Time `json:"revocations_as_of,omitzero"`
 	List     []byte    `json:"-"`
+	// SHA1Certificate: it is signed with SHA-1, or an authority on its path is. SHA1List: that list is.
+	SHA1Certificate bool `json:"sha1_certificate,omitempty"`
+	SHA1List        bool `json:"sha1_revocation_list,omitempty"`
+	// Missing is the authority that the path to a root lacks. Disowned: the reader trusts an authority of the name
+	// that the certificate gives, but that one has not signed it.
+	Missing  Issuer `json:"missing_issuer,omitzero"`
+	Disowned bool   `json:"not_signed_by_issuer,omitempty"`
 }
 
-// Judge judges a certificate at a time. The others may link it to a root.
+// Judge judges a certificate at a time. The others may link it to a root. A Trusted one may rest on SHA-1: see
+// [Judgement].
 func (t Trust) Judge(c *x509.Certificate, others []*x509.Certificate, at time.Time) Judgement {
 	switch {
 	case at.Before(c.NotBefore) || at.After(c.NotAfter):
 		return Judgement{Standing: NotValidThen}
 	case c.KeyUsage != 0 && c.KeyUsage&(x509.KeyUsageDigitalSignature|x509.KeyUsageContentCommitment) == 0:
 		return Judgement{Standing: NotForSigning}
-	case len(t.Roots) == 0:
-		return Judgement{Standing: NoRoots}
 	}
-	chains, err := c.Verify(x509.VerifyOptions{
-		Roots: poolOf(t.Roots), Intermediates: poolOf(slices.Concat(others, t.Roots)),
-		CurrentTime: at.Add(time.Nanosecond), // the zero time would mean the clock's
-		KeyUsages:   []x509.ExtKeyUsage{x509.ExtKeyUsageAny},
-	})
-	if err != nil {
-		return Judgement{Standing: UnknownIssuer}
+	a := ancestryOf(c, slices.Concat(t.Roots, others))
+	paths := a.paths(t.Roots, at)
+	if len(paths) == 0 {
+		j := Judgement{Standing: UnknownIssuer, SHA1Certificate: isSHA1(c.SignatureAlgorithm) || restsOnSHA1(a.all)}
+		j.Missing, j.Disowned = a.gap(t.Roots)
+		if len(t.Roots) == 0 {
+			j.Standing = NoRoots
+		}
+		return j
 	}
-	j := t.revocations(slices.MaxFunc(chains, func(a, b []*x509.Certificate) int { return len(a) - len(b) }))
+	j := t.revocations(slices.MaxFunc(paths, func(a, b []*x509.Certificate) int { return len(a) - len(b) }))
+	j.SHA1Certificate = !slices.ContainsFunc(paths, func(p []*x509.Certificate) bool { return !restsOnSHA1(p) })
 	if j.Standing = Trusted; !j.Revoked.IsZero() && !j.Revoked.After(at) {
 		j.Standing = Revoked
 	}
@@ -95,11 +121,12 @@ func (t Trust) Judge(c *x509.Certificate, others []*x509.Certificate, at time.Ti
 func (t Trust) revocations(chain []*x509.Certificate) (j Judgement) {
 	for i, issuer := range chain[1:] {
 		for _, list := range t.Lists {
-			if !bytes.Equal(list.RawIssuer, issuer.RawSubject) || list.CheckSignatureFrom(issuer) != nil {
+			if !bytes.Equal(list.RawIssuer, issuer.RawSubject) || !may(issuer, x509.KeyUsageCRLSign) ||
+				!hasSigned(issuer, list.SignatureAlgorithm, list.RawTBSRevocationList, list.Signature) {
 				continue
 			}
 			if i == 0 && list.ThisUpdate.After(j.ListedAt) {
-				j.ListedAt, j.List = list.ThisUpdate, list.Raw
+				j.ListedAt, j.List, j.SHA1List = list.ThisUpdate, list.Raw, isSHA1(list.SignatureAlgorithm)
 			}
 			for _, e := range list.RevokedCertificateEntries {
 				earlier := j.Revoked.IsZero() || e.RevocationTime.Before(j.Revoked)
@@ -110,12 +137,4 @@ func (t Trust) revocations(chain []*x509.Certificate) (j Judgement) {
 		}
 	}
 	return j
-}
-
-func poolOf(all []*x509.Certificate) *x509.CertPool {
-	pool := x509.NewCertPool()
-	for _, c := range all {
-		pool.AddCert(c)
-	}
-	return pool
 }

@@ -26,6 +26,9 @@ type KeyStatus struct {
 	Until   time.Time `json:"valid_until"`
 	Trusted bool      `json:"trusted"` // by the office's own roots
 	Problem string    `json:"problem,omitempty"`
+	// SHA1 and Missing are as in [pades.Judgement].
+	SHA1    bool         `json:"sha1_certificate,omitempty"`
+	Missing pades.Issuer `json:"missing_issuer,omitzero"`
 }
 
 // Status asks the signing program. It uses no key. Officials carry their tokens, so only the office's is looked for.
@@ -48,7 +51,9 @@ func (ks *Keys) Status(ctx context.Context) Status {
 	}
 	for _, k := range all {
 		chain, j, err := ks.judge(k)
-		status := KeyStatus{Holder: k.Holder, Trusted: j.Standing == pades.Trusted}
+		status := KeyStatus{
+			Holder: k.Holder, Trusted: j.Standing == pades.Trusted, SHA1: j.SHA1Certificate, Missing: j.Missing,
+		}
 		if chain != nil {
 			status.Name, status.Until = chain[0].Subject.CommonName, chain[0].NotAfter
 		}

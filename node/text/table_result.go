@@ -155,6 +155,15 @@ var signatures = map[string]phrase{
 		"Chữ ký khớp với tệp, nhưng chưa đủ căn cứ để tin. Hãy hỏi lại nơi cấp văn bản.",
 		"The signatures fit the file, but that is not enough to rely on. Ask whoever issued the document.",
 	},
+	"signature.sha1": {"Chữ ký số khớp, dùng thuật toán cũ SHA-1", "Signature fits, with the older SHA-1"},
+	"signature.sha1_means": {
+		"Chữ ký khớp với tệp, chứng thư số do tổ chức tin cậy cấp. SHA-1 bảo vệ kém hơn các thuật toán hiện hành, " +
+			"nhưng nhiều văn bản của cơ quan nhà nước vẫn dùng; đây không phải dấu hiệu giả mạo. " +
+			"Hãy xem người ký có đúng thẩm quyền không; việc quan trọng thì đối chiếu thêm với nơi cấp văn bản.",
+		"The signatures fit the file, and trusted authorities gave the certificates. SHA-1 protects less than " +
+			"present methods, but many papers of the State use it: it is no sign of forgery. " +
+			"See whether the signers are those whom you expect. If much depends on it, also ask who issued the document.",
+	},
 	"signature.invalid": {"Chữ ký số không hợp lệ", "Signature not valid"},
 	"signature.invalid_means": {
 		"Không dùng tệp này làm căn cứ. Hãy yêu cầu tệp gốc.", "Do not rely on this file. Ask for the original.",
@@ -204,6 +213,14 @@ var signatures = map[string]phrase{
 		"The signature is damaged, or of a kind that cannot be read here.",
 	},
 	"signature.stamped": {"Thời điểm ký: %s, có dấu thời gian.", "Signed %s, as a time stamp proves."},
+	"signature.stamped_sha1": {
+		"Thời điểm ký: %s, theo dấu thời gian dùng thuật toán cũ SHA-1.",
+		"Signed %s, by a time stamp that rests on the older SHA-1.",
+	},
+	"signature.stamp_missing": {
+		"Có dấu thời gian nhưng chưa kiểm tra được, vì ở đây còn thiếu chứng thư số của “%s”.",
+		"It has a time stamp, which is not confirmed: the certificate of “%s” is missing here.",
+	},
 	"signature.claimed": {
 		"Thời điểm ký: %s, theo đồng hồ của người ký.", "Signed %s, by the signer's own clock.",
 	},
@@ -226,6 +243,30 @@ var signatures = map[string]phrase{
 		"Chứng thư số ghi nơi cấp là %s nhưng không dẫn về chứng thư gốc tin cậy: ai cũng có thể tự tạo tên này.",
 		"The certificate claims to be from %s but leads to no trusted root: anybody could have taken this name.",
 	},
+	"signature.missing": {
+		"Ở đây còn thiếu chứng thư số của tổ chức chứng thực “%s”, nên chữ ký không dẫn về chứng thư gốc tin cậy. " +
+			"Khi chưa có chứng thư đó, tên người ký chỉ là tự khai.",
+		"The certificate of the issuer “%s” is missing here, so the signature leads to no trusted root. " +
+			"Without that certificate, the signer's name is only a claim.",
+	},
+	"signature.missing_at": {
+		"Địa chỉ tải chứng thư đó, theo tệp tự ghi: %s – quản trị viên chỉ thêm vào danh sách tin cậy sau khi đối chiếu " +
+			"mã vân tay với nguồn chính thức.",
+		"The file gives this address for that certificate: %s – an admin adds it to the trusted ones only after " +
+			"comparing its fingerprint with an official source.",
+	},
+	"signature.missing_ask": {
+		"Quản trị viên có thể lấy chứng thư đó từ chính tổ chức này, và chỉ thêm vào danh sách tin cậy sau khi đối chiếu " +
+			"mã vân tay với nguồn chính thức.",
+		"An admin can get that certificate from the authority itself, and adds it to the trusted ones only after " +
+			"comparing its fingerprint with an official source.",
+	},
+	"signature.disowned": {
+		"Ở đây có tổ chức chứng thực tin cậy cùng tên, nhưng chữ ký trên chứng thư không khớp với khóa của tổ chức đó: " +
+			"chứng thư là giả, hoặc được cấp bằng một khóa khác.",
+		"An authority of the name that it gives is trusted here, but its key has not signed it: " +
+			"the certificate is forged, or comes from another key.",
+	},
 	"signature.not_for_signing": {
 		"Chứng thư số do %s cấp không được dùng để ký.", "The certificate from %s was not issued for signing.",
 	},
@@ -240,11 +281,31 @@ var signatures = map[string]phrase{
 		"Chứng thư số bị thu hồi từ %s, sau khi ký.", "The certificate was revoked on %s, after it had signed.",
 	},
 	"signature.listed": {"Chứng thư số chưa bị thu hồi, tính đến %s.", "It was not revoked, as of %s."},
+	"signature.listed_sha1": {
+		"Chứng thư số chưa bị thu hồi, tính đến %s, theo danh sách ký bằng SHA-1.",
+		"It was not revoked, as of %s, by a list that is signed with SHA-1.",
+	},
 	"signature.no_list": {
 		"Chưa có danh sách thu hồi của nơi cấp, nên chưa biết chứng thư số có bị thu hồi không.",
 		"There is no revocation list of its issuer here, so a revocation would not be known.",
 	},
-	"signature.weak": {"Chữ ký dùng SHA-1, nay không còn an toàn.", "It uses SHA-1, which is not safe."},
+	"signature.weak": {
+		"Chữ ký dùng thuật toán cũ SHA-1. Chưa có cách nào được biết để sửa tệp đã ký mà chữ ký vẫn khớp; " +
+			"rủi ro là người soạn tệp chuẩn bị sẵn hai bản từ trước khi ký.",
+		"It uses the older SHA-1. No way is known to change a signed file so that it still fits; " +
+			"the risk is an author who prepared two versions before it was signed.",
+	},
+	"signature.weak_stamped": {
+		"Chữ ký dùng thuật toán cũ SHA-1; dấu thời gian được ký an toàn và chứng minh chữ ký đã có từ lúc đó. " +
+			"Rủi ro còn lại là người soạn tệp chuẩn bị sẵn hai bản từ trước khi ký.",
+		"It uses the older SHA-1; its time stamp is safely signed, and proves that the signature existed then. " +
+			"The risk that remains is an author who prepared two versions before it was signed.",
+	},
+	"signature.weak_certificate": {
+		"Chứng thư số của người ký, hoặc của tổ chức đã cấp nó, được ký bằng thuật toán cũ SHA-1, " +
+			"nên tên người ký được bảo đảm ở mức thấp hơn.",
+		"The signer's certificate, or that of its issuer, is signed with the older SHA-1, so the name is less sure.",
+	},
 
 	"signature.encrypted": {
 		"Tệp PDF được mã hóa nên không kiểm tra được chữ ký số.",

@@ -108,3 +108,19 @@ func TestTheDeskIsToldWhoSignedAPaper(t *testing.T) {
 	p.nodes[commune].Signing.TrustIn("../pades/testdata/root.pem")
 	xa.fill("/accept").sees("Chữ ký số hợp lệ", "do CA trung gian cấp", "Tệp đã bị sửa")
 }
+
+func TestThePortalTellsOfSHA1AndOfAMissingIssuer(t *testing.T) {
+	p := newProvince(t)
+	signed, err := os.ReadFile("../pades/testdata/sha1.pdf")
+	must(t, err)
+	n := p.nodes[island]
+	n.Signing.TrustIn("../pades/testdata/root.pem")
+	bank := check(t, n.browser(t), string(signed), "", nil)
+	bank.sees("cần xác minh thêm", "“CA thử nghiệm SHA-1”", "ca.example")
+	if strings.Contains(bank.body, `"http://ca.example`) {
+		t.Error("a stranger's address is a link")
+	}
+	n.Signing.TrustIn("../pades/testdata/sha1-root.pem")
+	check(t, bank, string(signed), "", nil).sees("dùng thuật toán cũ SHA-1", "không phải dấu hiệu giả mạo")
+	bank.lacks("hợp lệ")
+}

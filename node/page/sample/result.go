@@ -39,6 +39,13 @@ func sampleSigned(s *sampler, desk page.DeskDossier) {
 	good, void, changed := s.signed(), s.signed(), s.signed()
 	void.Amended = dossier.Amendment{At: s.now.UnixMilli(), Corrected: true}
 	changed.Signatures[0].Integrity, changed.Signatures[1].Standing = pades.Amended, pades.UnknownIssuer
+	old, unknown := s.signed(), s.signed()
+	old.Ref, old.Signatures = "", old.Signatures[:1]
+	old.Signatures[0].SHA1, old.Signatures[0].Weak = true, true
+	unknown.Ref, unknown.Signatures = "", unknown.Signatures[:1]
+	unknown.Signatures[0].Judgement = pades.Judgement{Standing: pades.UnknownIssuer, Missing: pades.Issuer{
+		Name: unknown.Signatures[0].Issuer, Address: "http://ca.gov.vn/pki/pub/crt/cpcag2.crt",
+	}}
 	file := func(name string, worth page.FileStanding) page.Download {
 		return page.Download{File: sheet.File{Name: name, Size: 91000}, URL: "#", Type: "PDF", Worth: worth}
 	}
@@ -46,12 +53,14 @@ func sampleSigned(s *sampler, desk page.DeskDossier) {
 		file("Quyết định 125.pdf", page.FileStanding{Warning: void.Words(s.l)}),
 		file("Quyết định 131.pdf", page.FileStanding{ToldSigned: good.Tell(s.l), Proof: "#"}),
 		file("Phụ lục.pdf", page.FileStanding{ToldSigned: changed.Tell(s.l)}),
+		file("Công văn 88.pdf", page.FileStanding{ToldSigned: old.Tell(s.l)}),
+		file("Tờ trình 12.pdf", page.FileStanding{ToldSigned: unknown.Tell(s.l)}),
 	}
 	s.addDesk("case-signed", desk)
 
 	p := page.Verify{Form: page.Form{Once: "k1"}, Fields: page.VerifyFields(s.l), Fingerprint: sampleFingerprint}
-	for i, checked := range []evidence.Signed{good, void, changed} {
+	for i, checked := range []evidence.Signed{good, void, changed, old, unknown} {
 		p.Signed = new(checked.Tell(s.l))
-		s.add("verify-"+[]string{"signed", "void", "changed"}[i], "", p)
+		s.add("verify-"+[]string{"signed", "void", "changed", "sha1", "issuer"}[i], "", p)
 	}
 }
