@@ -7,6 +7,7 @@
 //     "overdue today". So tables that were kept up to date equal tables that are built from nothing.
 //   - A later state of a dossier replaces rows and adds rows. It removes none.
 //   - Where two offices hold a dossier, their rows have the same key. The higher rank knows more.
+//   - An office that was asked for a part exports the state and the decision of that part: it hears no more.
 //   - A column keeps its name and type in later versions of its form.
 //   - Data that the purpose does not allow never leaves the node. The look is recorded before any row does.
 //

@@ -62,7 +62,7 @@ func (s *subject) partRow(c dossier.Child) Table {
 	e.put("den_buoc", s.stepName(c.Last), "Bước cuối", "Its last step")
 	e.put("ngay_chuyen", moment(c.At), "Thời điểm chuyển", "When it was asked for")
 	e.put("ngay_nhan", moment(part.Begun), "Thời điểm nhận xử lý", "When it was taken in hand")
-	e.put("han_xu_ly", moment(cmp.Or(c.Due, part.Due)*1000), "Hạn của phần việc", "When it is due")
+	e.put("han_xu_ly", moment(max(c.Due, part.Due)*1000), "Hạn của phần việc", "When it is due")
 	e.put("ngay_xong", moment(part.EndedAt), "Thời điểm báo kết quả hoặc trả lại", "When it was reported or sent back")
 	e.put("ket_qua", words(text.VI.Outcome(part.Outcome)), "Quyết định", "Its decision")
 	return s.end(e, len(s.Kids[c.ID]))
@@ -114,7 +114,11 @@ func (s *subject) files() (out []file) {
 
 // recalled tells whether a result was recalled, and none was given in its place.
 func (s *subject) recalled() bool {
-	return slices.ContainsFunc(s.Issues(), func(i dossier.Issue) bool {
+	issues := s.Issues()
+	for _, p := range s.own {
+		issues = append(issues, p.State.Issues...)
+	}
+	return slices.ContainsFunc(issues, func(i dossier.Issue) bool {
 		return !i.Amended.IsZero() && !i.Amended.Corrected
 	})
 }

@@ -11,7 +11,6 @@ import (
 	"motcua/directory"
 	"motcua/node/ledger"
 	"motcua/node/premises"
-	"motcua/node/report"
 	"motcua/node/store"
 )
 
@@ -219,13 +218,12 @@ func (b *builder) add(t *store.Tx, id digest.Digest) error {
 		fieldTable: b.tables[p.Field], layout: b.layout(p),
 		officeName: b.Ref(root.Office, directory.DateOf(time.UnixMilli(root.At))).Name.VI,
 	}
-	if root.Code != "" {
-		days, err := b.Days()
-		if err != nil {
-			return err
-		}
-		s.figure = report.OfDossier(root, d.Plan, days)
+	days, err := b.Days()
+	if err != nil && root.Code != "" {
+		return err
 	}
+	s.own = b.Ledger.OwnParts(d.Tree)
+	s.course = courseOf(d.Tree, s.own, days)
 	for _, row := range s.rows() {
 		b.merge(row)
 	}

@@ -1,0 +1,137 @@
+package dataset
+
+import (
+	"slices"
+	"strings"
+	"time"
+
+	"motcua/node/act"
+	"motcua/node/calendar"
+	"motcua/node/dossier"
+	"motcua/node/ledger"
+	"motcua/node/report"
+	"motcua/node/text"
+)
+
+// course is how far a dossier has come. An office that was asked has the root chain only up to that request, so its
+// own parts say the rest.
+type course struct {
+	status    dossier.Status
+	label     string // of the status
+	holder    string // "" after the end, and where it is not known
+	outcome   dossier.Outcome
+	reason    string
+	decidedAt int64       // Unix milliseconds
+	promised  int64       // the due date, Unix seconds
+	figure    report.Item // zero before the acceptance
+}
+
+// courseOf needs days only for a dossier that was accepted.
+func courseOf(d ledger.Tree, own []ledger.OwnPart, days *calendar.Calendar) course {
+	r := d.Root
+	if len(own) > 0 && r.OnItsWay() {
+		r = arrived(d, days)
+	}
+	c := course{status: d.Plan.StatusIn(r), outcome: r.Outcome, reason: r.Reason, decidedAt: r.DecidedAt, promised: r.Due}
+	c.label = text.VI.State(c.status).Label
+	if !r.Ended() {
+		c.holder = ledger.Holder(r)
+	}
+	if r.Code != "" {
+		c.figure = report.OfDossier(r, d.Plan, days)
+	}
+	if len(own) == 0 {
+		return c
+	}
+	atHand := own[len(own)-1]
+	for _, p := range own {
+		if p.State.Outcome != 0 && p.State.Outcome >= c.outcome { // no approval lifts a rejection
+			c.outcome, c.reason, c.decidedAt = p.State.Outcome, p.State.Reason, p.State.DecidedAt
+		}
+		if !p.State.Ended() {
+			atHand = p
+		}
+	}
+	c.putState(atHand, d.Plan)
+	c.putClock(r, atHand, d.Plan, days)
+	return c
+}
+
+// arrived is the root of a dossier that was received for another office, with the due date that its arrival gives.
+func arrived(d ledger.Tree, days *calendar.Calendar) dossier.State {
+	r, request := d.Root, d.Root.Children[0]
+	chain := d.Kids[request.ID]
+	if len(chain) == 0 {
+		return r
+	}
+	first, _ := dossier.Replay(chain[:1]) // the whole chain was replayed when it was read
+	r.ArrivedAt, r.Due = first.Begun/1000*1000, first.Due
+	if !lastBeforeReturn(request, d.Plan) { // the receiving office has steps too, and so more time
+		if due, _, err := days.Due(time.UnixMilli(r.ArrivedAt), d.Plan.Procedure.Limit); err == nil {
+			r.Due = max(r.Due, due.Unix())
+		}
+	}
+	return r
+}
+
+func lastBeforeReturn(c dossier.Child, pl dossier.Plan) bool {
+	route := pl.Procedure.Route
+	return len(route) > 1 && route[len(route)-2].ID == c.Last
+}
+
+// putState takes the state of the part, as the office's desk shows it.
+func (c *course) putState(p ledger.OwnPart, pl dossier.Plan) {
+	part := p.State
+	switch {
+	case part.Length == 0:
+		c.status = dossier.StatusRequested
+	case part.Cause != 0:
+		c.status, c.reason = dossier.StatusStopped, part.Reason
+	default:
+		c.status = pl.StatusIn(part)
+	}
+	c.label = text.VI.State(c.status).Label
+	switch {
+	case part.Ended():
+		c.holder = ""
+	case part.Length > 0 && !p.Asked.Consults():
+		c.holder = ledger.Holder(part)
+	}
+	if sentBack(part) {
+		var reasons []string
+		for _, w := range part.Wished {
+			reasons = append(reasons, w.Reason)
+		}
+		c.label, c.reason = text.VI.Act(act.SentBack), strings.Join(reasons, "; ")
+	}
+}
+
+func sentBack(part dossier.State) bool {
+	return part.Ended() && part.Cause == 0 && len(part.Wished) > 0
+}
+
+// putClock settles the dossier where the end of the part does. After any other end the dossier goes on elsewhere, and
+// this office cannot tell when it is late.
+func (c *course) putClock(r dossier.State, p ledger.OwnPart, pl dossier.Plan, days *calendar.Calendar) {
+	part := p.State
+	stopped := part.Cause != 0
+	finished := part.Ended() && !sentBack(part) && p.Serial() &&
+		(part.Outcome == dossier.Rejected || lastBeforeReturn(p.Asked, pl))
+	if stopped || finished {
+		r.Children, r.Referrals = nil, nil
+		r.Stood, r.Down = slices.Concat(r.Stood, part.Stood), slices.Concat(r.Down, part.Down)
+		r.Status, r.DoneAt = dossier.StatusDone, part.EndedAt
+		if stopped {
+			r.Status, r.EndedAt = dossier.StatusStopped, part.EndedAt
+		}
+		c.figure = report.OfDossier(r, pl, days)
+	} else if part.Ended() {
+		c.figure.Due = report.Never
+	}
+	if len(dossier.Duties(part))+len(part.Down) > 0 { // its clock stands, or stood
+		own := report.OfRequest(dossier.State{}, p.Asked, part, days)
+		c.promised, c.figure.Due = max(c.promised, part.Due), max(c.figure.Due, own.Due)
+		c.figure.Marks &^= report.Tardy | report.Early
+		c.figure = c.figure.Judged()
+	}
+}
