@@ -32,6 +32,20 @@ func approval(g *program) string {
 	return `{"step": "approve", "outcome": "approved", "result": {` + g.file("%PDF-1.4 quyết định") + `}}`
 }
 
+func TestAnAskedOfficeTellsItsOwnDecisionAndWhatItCannotKnow(t *testing.T) {
+	p := ot.NewProvince(t)
+	commune, district := newProgram(p, ot.Commune), newProgram(p, ot.District).mandated()
+	root, child := atTheDistrict(commune, district)
+	district.post(child+"/decide", `{"step": "approve", "outcome": "rejected", "reason": "Không đủ tuổi"}`).is(200)
+	district.post(child+"/report", `{}`).is(200)
+	for _, id := range []string{child, "/dossiers/" + district.get(child).at("root")} {
+		district.get(id).is(200, "outcome", "rejected", "reason", "Không đủ tuổi", "steps.2.unknown", "true")
+	}
+	if got := commune.get(root).is(200).Body.String(); strings.Contains(got, `"unknown"`) {
+		t.Errorf("the office that answers for it does not know: %s", got)
+	}
+}
+
 func TestProgramsTakeADossierThroughTwoOfficesAndItIsProved(t *testing.T) {
 	p := ot.NewProvince(t)
 	province := p.Chart()

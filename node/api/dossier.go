@@ -120,6 +120,8 @@ type stepState struct {
 	Office directory.OfficeCode `json:"office"`
 	State  sheet.StepState      `json:"state" doc:"done, current, sent, ahead or skipped."`
 	At     time.Time            `json:"at,omitzero"`
+
+	Unknown bool `json:"unknown,omitempty" doc:"Its state is old: another office may have done it since."`
 }
 
 type historyLine struct {
@@ -192,14 +194,6 @@ func (s *service) getDossier(c *call, in dossierPath) (dossierDetail, error) {
 	}
 	out := c.detailOf(v)
 	out.state = s.stateOf(row)
-	if v.IsChild && row.Decided > 0 { // this node's copy of the root chain ends before that decision
-		_, part, err := s.office.Ledger.ChainHere(row.Chain)
-		if err != nil {
-			return dossierDetail{}, err
-		}
-		out.Outcome, out.Reason = outcomes[part.Outcome], c.private(part.Reason)
-		out.Decided = local(time.UnixMilli(part.DecidedAt))
-	}
 	for _, a := range v.Allowed {
 		if a.Why == nil && s.paths[actPath(a.Kind)] != nil {
 			out.Allowed = append(out.Allowed, act.Of(a.Kind).Name)
@@ -252,7 +246,7 @@ func (c *call) lineOf(e sheet.Event) historyLine {
 }
 
 func stepOf(s sheet.Step) stepState {
-	return stepState{s.Step.ID, s.Step.Name, s.Step.Kind, s.Office.Code, s.State, local(s.At.Time())}
+	return stepState{s.Step.ID, s.Step.Name, s.Step.Kind, s.Office.Code, s.State, local(s.At.Time()), s.Unknown}
 }
 
 func billOf(b *dossier.Bill, fees tariff.Proposal) *bill {

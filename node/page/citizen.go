@@ -205,6 +205,7 @@ type Dossier struct {
 	Complain string   // the address
 	Raised   []string // what stands still
 
+	Unseen   string   // says that steps may have been done elsewhere; "" where all is known
 	News     []string // of a stop or a reopening
 	Delivery []Group
 

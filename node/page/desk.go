@@ -121,6 +121,7 @@ type DeskDossier struct {
 	Bar       Bar
 	Acts      []Act
 	Steps     []Step
+	Unseen    string // as in [Dossier]
 	Groups    []Group
 	Slots     []Slot
 	Scan      string // address of the page that scans papers, "" where the reader may not

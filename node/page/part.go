@@ -111,6 +111,8 @@ const (
 	StepNow  StepState = "now"
 	StepTodo StepState = "todo"
 	StepBad  StepState = "bad" // refused or rejected
+
+	StepUnknown StepState = "unknown" // it may have been done elsewhere
 )
 
 // Step is one line of a dossier's way.

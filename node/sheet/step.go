@@ -23,6 +23,8 @@ type Step struct {
 	Due  Seconds `cbor:"111,keyasint,omitempty"` // and by when
 
 	Step directory.Step `cbor:"-"` // as the catalogue has it
+	// Unknown tells that State is old: the step is another office's, and may have been done since.
+	Unknown bool `cbor:"-"`
 }
 
 // StepState is where a step of the route stands.

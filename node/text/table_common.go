@@ -243,6 +243,12 @@ var words = map[string]phrase{
 	"step.todo": {"Chưa thực hiện", "To come"},
 	"step.due":  {"hạn %s", "due %s"},
 
+	"step.unknown": {"Chưa có thông tin tại đây", "Not known here"},
+	"step.unseen": {
+		"Tại đây chỉ có thông tin nhận được gần nhất. Các bước khác có thể đã được thực hiện; %s có đầy đủ chi tiết.",
+		"Only the last news is known here. Further steps may have been done; %s has the details.",
+	},
+
 	"label.state":      {"Tình trạng", "State"},
 	"label.procedure":  {"Thủ tục", "Procedure"},
 	"label.office":     {"Cơ quan giải quyết", "Office in charge"},

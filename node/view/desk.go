@@ -136,6 +136,7 @@ func (dk *Desk) Dossier(ctx context.Context, actor directory.Account, chain dige
 		return v, err
 	}
 	v = dk.Sheets.View(dk.Sheets.sheetOf(d))
+	dk.addOwnParts(&v, d)
 	if row.Kind == store.RowChild {
 		err = dk.turnToChild(&v, d, row, actor)
 	} else {
@@ -225,6 +226,7 @@ func (dk *Desk) turnToChild(v *Dossier, d ledger.Tree, row store.Row, actor dire
 			return own
 		})
 		v.Results = append(v.Results, SafeNames(sheet.Results(child.Issues))...)
+		v.putDecision(child)
 		v.SentBack, v.Cause = child.Ended() && len(child.Wished) > 0, child.Cause
 		if child.Ended() && row.Holder == string(dk.Code) {
 			v.EndedAt = dk.keptFor(child)

@@ -25,6 +25,8 @@ type Dossier struct {
 	Root      digest.Digest // of a child: its root chain; else Chain
 	IsChild   bool
 	Procedure directory.Procedure
+	// LastStateOnly tells that the dossier goes on elsewhere, and that what is open here may be done there.
+	LastStateOnly bool
 	// Explanation is that of the due date of the acceptance; Moves are what has put it off since.
 	Explanation calendar.Explanation
 	Moves       []sheet.Move

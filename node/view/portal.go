@@ -186,18 +186,36 @@ func (pt *Portal) copyOf(ctx context.Context, c premises.Citizen, row store.Row,
 	if known && tr.AsOf > row.Updated {
 		t := pt.trackOf(tr)
 		v.Freshness, v.Status, v.Holder, v.Due = t.Freshness, t.Status, t.Holder, sheet.SecondsOf(t.Due)
+		v.Code = cmp.Or(v.Code, acceptedCode(t))
 	}
+	if v.Status != dossier.StatusSupplement { // the copy may end before the reply
+		v.Ask = sheet.Ask{}
+	}
+	if v.Status != dossier.StatusWaiting && v.Status != dossier.StatusSupplement {
+		v.Duty = dossier.Duty{}
+	}
+	v.markUnknown("")
 	return v, nil
 }
 
 // onlyTrack shows what the directory knows, which has no content.
 func (pt *Portal) onlyTrack(tr directory.Track) Dossier {
 	t := pt.trackOf(tr)
-	return Dossier{
+	v := Dossier{
 		Freshness: t.Freshness,
 		Sheet: sheet.Sheet{
-			Code: t.Code, Alias: t.Alias, Status: t.Status,
+			Code: acceptedCode(t), Alias: cmp.Or(t.Alias, t.Code), Status: t.Status,
 			Office: t.Office, Holder: t.Holder, Due: sheet.SecondsOf(t.Due),
 		},
 	}
+	v.markUnknown("")
+	return v
+}
+
+// acceptedCode is the dossier code of a track, "" where it has only that of the submission.
+func acceptedCode(t Track) string {
+	if _, err := dossier.ParseCode(t.Code); err != nil {
+		return ""
+	}
+	return t.Code
 }

@@ -110,7 +110,7 @@ func (h *dossierPages) deskDossier(c *call, a directory.Account) error {
 	if v.Status == dossier.StatusStopped || v.Status == dossier.StatusRefused || v.Outcome == dossier.Rejected {
 		out.Reason = endReason(c.l, v)
 	}
-	out.News = endingNews(c, v)
+	out.News, out.Unseen = endingNews(c, v), unseenWords(c, v)
 	if out.Delivery, err = h.deskDelivery(c, v); err != nil {
 		return err
 	}

@@ -4,6 +4,7 @@ import (
 	"cmp"
 	"fmt"
 	"slices"
+	"time"
 
 	"motcua/node/act"
 	"motcua/node/content"
@@ -20,6 +21,9 @@ import (
 func liaisonOf(c *call, v view.Dossier) (out page.Liaison) {
 	for _, x := range v.Exchanges {
 		step := exchangeStep(c, v, x)
+		if step.State == page.StepTodo && v.LastStateOnly && !(v.IsChild && x.Asker == v.Chain) {
+			step.State, step.Label, step.Due = page.StepUnknown, "", time.Time{}
+		}
 		if x.ID == v.Chain && x.Closed == 0 {
 			title := c.l.T("liaison.asks", c.name(v.Asker))
 			out.Notices = append(out.Notices, page.LiaisonNotice{Title: title, Lines: []string{step.Note}})
@@ -73,6 +77,8 @@ func partStep(c *call, v view.Dossier, p sheet.Part) page.Step {
 		out.Label, out.At = c.l.T("liaison.part_returned"), at.Time()
 	case p.Part.Ready:
 		out.Label = c.l.T("liaison.part_ready")
+	case !rejected && v.LastStateOnly:
+		out.State = page.StepUnknown
 	case rejected || ended(v.Status):
 		out.Label, out.State = c.l.T("liaison.part_none"), page.StepBad
 	default:

@@ -176,7 +176,7 @@ func (h *myPages) dossier(c *call, who premises.Citizen) error {
 	}
 	out.Contacts, out.Onward = h.lookup.contacts(c, v.Office, v.Holder), onward(c, v)
 	out.Procedure = withSubject(out.Procedure, v.Applicant.Name, who)
-	out.Forgotten = forgotten(c.l, v)
+	out.Forgotten, out.Unseen = forgotten(c.l, v), unseenWords(c, v)
 	out.Raised = h.raised.forApplicant(c, code, v.Status, v.Office, v.Holder)
 	v.Looks, out.LookPages = paged(c, "/dossiers/"+code, "looks", v.Looks)
 	for _, l := range v.Looks {
@@ -337,9 +337,7 @@ func stepsOf(c *call, v view.Dossier) []page.Step {
 		out = append(out, s)
 	}
 	if len(out) == 0 {
-		out = append(out, page.Step{
-			Title: c.l.Act(act.Accepted), Where: c.name(v.Office), State: page.StepNow, Label: c.l.T("step.todo"),
-		})
+		out = admissionByState(c, v)
 	}
 	for _, s := range v.Steps {
 		if s.State == sheet.StepSkipped {
@@ -348,12 +346,35 @@ func stepsOf(c *call, v view.Dossier) []page.Step {
 		out = append(out, stepOf(c, v, s))
 	}
 	out = withTakings(c, out, v)
-	if v.Accepted.IsZero() && len(out) > 1 {
+	if v.Code == "" && len(out) > 1 {
 		for i := range out[1:] {
 			out[i+1].State = page.StepTodo
 		}
 	}
 	return out
+}
+
+// admissionByState is the first step where no event tells of it: the code and the state do.
+func admissionByState(c *call, v view.Dossier) []page.Step {
+	switch {
+	case v.Code != "":
+		return []page.Step{{Title: c.l.Act(act.Accepted), State: page.StepDone}}
+	case v.Status == dossier.StatusRefused:
+		return []page.Step{{Title: c.l.Act(act.Refused), State: page.StepBad, Label: c.l.State(v.Status).Label}}
+	case v.Status.Ended():
+		return nil
+	}
+	return []page.Step{
+		{Title: c.l.Act(act.Accepted), Where: c.name(v.Office), State: page.StepNow, Label: c.l.T("step.todo")},
+	}
+}
+
+// unseenWords says that the steps may be further than the page knows, "" where they cannot.
+func unseenWords(c *call, v view.Dossier) string {
+	if !v.LastStateOnly {
+		return ""
+	}
+	return c.l.T("step.unseen", c.name(v.Office))
 }
 
 // withTakings adds the changes of the office in charge, each before what was done after it.
@@ -378,10 +399,14 @@ func stepOf(c *call, v view.Dossier, s sheet.Step) page.Step {
 		Title: c.in(s.Step.Name), Where: c.name(s.Office), At: s.At.Time(), By: actorName(c.l, s.By, s.For),
 		Note: s.Note, State: page.StepTodo,
 	}
+	if s.Unknown {
+		out.State = page.StepUnknown
+		return out
+	}
 	switch s.State {
 	case sheet.StepDone:
 		out.State = page.StepDone
-		if v.Earlier != nil && s.At.IsZero() {
+		if v.Earlier != nil && s.At.IsZero() && s.Step.Kind != directory.StepReturn {
 			out.Label = c.l.T("earlier.done")
 		} else if s.Step.Kind == directory.StepDecide {
 			out.Label = c.l.Outcome(outcomeOf(v, s))

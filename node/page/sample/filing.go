@@ -247,6 +247,13 @@ func sampleFollowing(s *sampler) {
 	d.Steps = s.steps()
 	d.Steps[2].State, d.Steps[2].Label, d.Steps[3].State = page.StepDone, l.Outcome(dossier.Approved), page.StepNow
 	s.add("dossier-done", name, d)
+	s.add("dossier-last-state", name, page.Dossier{
+		Code: d.Code, Procedure: d.Procedure, Root: root, Accepted: true, Standing: l.State(dossier.StatusDone),
+		AsOf: s.now.Add(-3 * time.Hour), Unseen: l.T("step.unseen", root), Steps: []page.Step{
+			d.Steps[0], {Title: d.Steps[1].Title, Where: root, State: page.StepUnknown},
+			{Title: d.Steps[2].Title, Where: district, State: page.StepUnknown},
+		},
+	})
 	r := page.Dossier{
 		Code: "N4K7-Q2MX-8RTD", Procedure: d.Procedure, Root: root, Holder: root, Submitted: s.now,
 		Standing: l.State(dossier.StatusRefused),
