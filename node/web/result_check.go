@@ -9,6 +9,7 @@ import (
 	"io"
 	"path"
 	"slices"
+	"strings"
 
 	"motcua/crypto/digest"
 	"motcua/directory"
@@ -66,6 +67,8 @@ func tellSignatures(c *call, ck *result.Checker, chain digest.Digest, slots []pa
 			default:
 				if worth.ToldSigned = p.Tell(c.l); p.Unsealed || p.Unconfirmed || !p.Amended.IsZero() {
 					worth.Warning = worth.Verdict.Means
+				} else if p.OnlySHA1() {
+					worth.Standing = strings.TrimSpace(worth.Verdict.Means + " " + worth.Standing)
 				}
 			}
 		}

@@ -109,7 +109,7 @@ func TestTheDeskIsToldWhoSignedAPaper(t *testing.T) {
 	xa.fill("/accept").sees("Chữ ký số hợp lệ", "do CA trung gian cấp", "Tệp đã bị sửa")
 }
 
-func TestThePortalTellsOfSHA1AndOfAMissingIssuer(t *testing.T) {
+func TestPortalAndDeskTellOfSHA1AndOfAMissingIssuer(t *testing.T) {
 	p := newProvince(t)
 	signed, err := os.ReadFile("../pades/testdata/sha1.pdf")
 	must(t, err)
@@ -123,4 +123,15 @@ func TestThePortalTellsOfSHA1AndOfAMissingIssuer(t *testing.T) {
 	n.Signing.TrustIn("../pades/testdata/sha1-root.pem")
 	check(t, bank, string(signed), "", nil).sees("dùng thuật toán cũ SHA-1", "không phải dấu hiệu giả mạo")
 	bank.lacks("hợp lệ")
+
+	p.staff("xa", commune)
+	p.nodes[commune].Signing.TrustIn("../pades/testdata/sha1-root.pem")
+	hai := p.nodes[commune].registered(t, "hai.nguyen")
+	hai.get("/vi/procedures/"+funeral+"/start").fill("/start", "office", string(commune))
+	hai.link("/form").fill("/form").mend()
+	hai.attach(hai.forms[uploadForm(hai)], "cu.pdf", signed)
+	hai.fill("/papers", "continue", "true").fill("/submit")
+	p.carry()
+	xa := p.nodes[commune].officer(t, "xa").get("/vi/desk").link("/desk/submissions/")
+	xa.sees("dùng thuật toán cũ SHA-1", "không phải dấu hiệu giả mạo")
 }
