@@ -2,6 +2,7 @@ package main
 
 import (
 	"bytes"
+	"cmp"
 	"encoding/json"
 	"errors"
 	"fmt"
@@ -12,6 +13,7 @@ import (
 	"slices"
 	"strings"
 
+	"motcua/directory/input"
 	"motcua/node/pades"
 	"motcua/node/signer"
 	"motcua/node/signer/token"
@@ -47,7 +49,7 @@ func load(path string) (*signer.Program, error) {
 	var c config
 	d := json.NewDecoder(bytes.NewReader(bytes.TrimPrefix(b, []byte("\ufeff"))))
 	d.DisallowUnknownFields()
-	if err := d.Decode(&c); err != nil {
+	if err := cmp.Or(input.CheckJSON(b, 1), d.Decode(&c)); err != nil {
 		return nil, fmt.Errorf("%s: %w", path, err)
 	}
 	if len(c.Keys) == 0 {

@@ -9,6 +9,7 @@ import (
 	"io"
 	"slices"
 	"strings"
+	"unicode/utf8"
 )
 
 // command is one entry of the command line.
@@ -132,7 +133,22 @@ func (c *command) invoke(ctx context.Context, std stdio, args []string) error {
 		}
 		return usagef("%s takes no %q; see motcua %s --help", c.name, plain[0], c.name)
 	}
+	if name := c.garbledFlag(); name != "" {
+		return usagef("%s: --%s has a byte that is not UTF-8; set the terminal to UTF-8, or save the script as UTF-8",
+			c.name, name)
+	}
 	return c.forOwner(func() error { return c.run(ctx, std, plain) })
+}
+
+// garbledFlag names a flag whose text would be stored with U+FFFD in place of a letter. A path may have any bytes.
+func (c *command) garbledFlag() (name string) {
+	c.flags.Visit(func(f *flag.Flag) {
+		kind, _ := flag.UnquoteUsage(f)
+		if !utf8.ValidString(f.Value.String()) && !slices.Contains([]string{"file", "folder", "path", "table"}, kind) {
+			name = f.Name
+		}
+	})
+	return name
 }
 
 func (c *command) printHelp(w io.Writer) {

@@ -1,6 +1,7 @@
 package input
 
 import (
+	"fmt"
 	"strings"
 	"testing"
 )
@@ -95,6 +96,19 @@ func TestPartialDate(t *testing.T) {
 			if got, ok := PartialDate(s); got != want || ok != (want != "") {
 				t.Errorf("%q is read as %q, %v; want %q", s, got, ok, want)
 			}
+		}
+	}
+}
+
+func TestWhatJSONWouldReplaceIsNamed(t *testing.T) {
+	for text, want := range map[string]string{
+		`{"a": "Đào \ud83d\uDE00 \\ud800 \u00e9"}`: "<nil>",
+		"{\n\"Đào\": \"L\xea\"}":                   "line 2, column 10: the byte 0xEA",
+		`"\uD83Dx"`:                                `\uD83D is half a character`,
+		`"\\\ude00"`:                               `\ude00 is half a character`,
+	} {
+		if err := UnmarshalJSON([]byte(text), new(any)); !strings.Contains(fmt.Sprint(err), want) {
+			t.Errorf("%q: %v, want %q", text, err, want)
 		}
 	}
 }

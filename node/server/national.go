@@ -13,6 +13,7 @@ import (
 	"time"
 
 	"motcua/crypto/disk"
+	"motcua/directory/input"
 	"motcua/node/bridge"
 	"motcua/node/credit"
 	"motcua/node/national"
@@ -52,7 +53,7 @@ func (o outside) routes(mux *http.ServeMux) {
 func (o outside) read(file string, v any) {
 	b, err := os.ReadFile(o.path(file))
 	if err == nil {
-		err = json.Unmarshal(b, v)
+		err = input.UnmarshalJSON(b, v)
 	}
 	if err != nil && !errors.Is(err, fs.ErrNotExist) {
 		o.log.Error(file+" cannot be read: connect anew with motcua node bridge or motcua node bank", "err", err)

@@ -42,7 +42,7 @@ func (st *settings) loadTaxGateway() {
 	var g taxoffice.Gateway
 	b, err := os.ReadFile(st.path(taxFile))
 	if err == nil {
-		err = json.Unmarshal(b, &g)
+		err = input.UnmarshalJSON(b, &g)
 	}
 	if err != nil && !errors.Is(err, fs.ErrNotExist) {
 		st.log.Error("the tax office is sent nothing: set it up anew with motcua node receipts", "err", err)

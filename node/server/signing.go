@@ -12,6 +12,7 @@ import (
 	"strconv"
 
 	"motcua/crypto/disk"
+	"motcua/directory/input"
 	"motcua/node/signer"
 	"motcua/node/signing"
 )
@@ -44,7 +45,7 @@ func KeepSigning(dir string, s SigningSettings) error {
 func (st *settings) loadSigning() (s SigningSettings) {
 	b, err := os.ReadFile(st.path(signingFile))
 	if err == nil {
-		err = json.Unmarshal(b, &s)
+		err = input.UnmarshalJSON(b, &s)
 	}
 	if err != nil && !errors.Is(err, fs.ErrNotExist) {
 		st.log.Error("nothing is signed: set it up anew with motcua node signing", "file", signingFile, "err", err)

@@ -17,6 +17,7 @@ import (
 	"motcua/directory"
 	"motcua/directory/common"
 	"motcua/directory/gateway"
+	"motcua/directory/input"
 	"motcua/node/notice"
 	"motcua/replication/courier"
 )
@@ -154,7 +155,7 @@ func readJSON(path string, v any) error {
 	if errors.Is(err, fs.ErrNotExist) {
 		return nil
 	}
-	return cmp.Or(err, json.Unmarshal(b, v))
+	return cmp.Or(err, input.UnmarshalJSON(b, v))
 }
 
 func writeJSON(path string, v any) error {

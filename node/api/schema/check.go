@@ -13,6 +13,8 @@ import (
 	"strings"
 	"time"
 	"unicode/utf8"
+
+	"motcua/directory/input"
 )
 
 // Fault is one thing that is wrong with an input.
@@ -31,7 +33,7 @@ func (s *Schema) Check(text []byte) []Fault {
 	if !utf8.Valid(text) {
 		return []Fault{{Detail: "is not UTF-8"}}
 	}
-	if err := json.Unmarshal(text, new(json.RawMessage)); err != nil {
+	if err := cmp.Or(json.Unmarshal(text, new(json.RawMessage)), input.CheckJSON(text, 1)); err != nil {
 		return []Fault{{Detail: "is not JSON: " + err.Error()}}
 	}
 	c := checker{in: json.NewDecoder(bytes.NewReader(text))}

@@ -72,3 +72,12 @@ func FuzzCheck(f *testing.F) {
 		}
 	})
 }
+
+func TestALetterThatWouldBeLostIsRefused(t *testing.T) {
+	s := new(Set).Of(reflect.TypeFor[string]())
+	for text, faults := range map[string]int{`"\ud83d\ude00"`: 0, `"L\ud83d"`: 1, "\"L\xea\"": 1} {
+		if got := s.Check([]byte(text)); len(got) != faults {
+			t.Errorf("%q: %v", text, got)
+		}
+	}
+}
