@@ -2,6 +2,7 @@ package main
 
 import (
 	"bytes"
+	"cmp"
 	"context"
 	"errors"
 	"fmt"
@@ -98,12 +99,8 @@ func (e *editor) tables(ctx context.Context) (t catalogue.Tables, err error) {
 func (e *editor) read(std stdio, t catalogue.Tables, files []string) (out catalogue.Catalogue, err error) {
 	m := catalogue.NewMap(t)
 	if *e.mapping != "" {
-		b, err := os.ReadFile(*e.mapping)
-		if err != nil {
-			return out, fmt.Errorf("read map: %w", err)
-		}
-		if err := m.Extend(b); err != nil {
-			return out, fmt.Errorf("%s: %w", *e.mapping, err)
+		if err := extendMap(m, *e.mapping); err != nil {
+			return out, err
 		}
 	}
 	for _, path := range files {
@@ -123,6 +120,29 @@ func (e *editor) read(std stdio, t catalogue.Tables, files []string) (out catalo
 	}
 	out.Fields = append(out.Fields, m.Fresh()...)
 	return out, nil
+}
+
+func extendMap(m *catalogue.Map, path string) error {
+	book, err := readTables(path)
+	if err != nil {
+		return fmt.Errorf("read map: %w", err)
+	}
+	for _, s := range book.Sheets {
+		if err := m.ExtendBy(s); err != nil {
+			return fmt.Errorf("%s: %w", catalogue.Place{File: path, Sheet: s.Name}, err)
+		}
+	}
+	return nil
+}
+
+// readTables reads a small file of tables.
+func readTables(path string) (catalogue.Book, error) {
+	budget := sheet.Upload()
+	b, err := fileStart(path, int64(budget.File)+1)
+	if err != nil {
+		return catalogue.Book{}, err
+	}
+	return sheet.Read(path, b, budget)
 }
 
 func (e *editor) readFile(std stdio, path string, m *catalogue.Map) (catalogue.Catalogue, error) {
@@ -202,6 +222,26 @@ func (e *editor) printTally(w io.Writer, all []catalogue.Finding) {
 		fmt.Fprintf(w, "  %-9s %-22s %6d %s\n", e.severityWords(t.Severity), t.Code, t.Records,
 			fmt.Sprintf(e.say("bản ghi, ví dụ %s: %s", "records, as %s: %s"), dash(example[t.Code].Procedure),
 				example[t.Code].Words(*e.lang)))
+	}
+}
+
+// printUnread names each row that is not taken as the file has it, for commands that list no other finding.
+func (e *editor) printUnread(w io.Writer, c catalogue.Catalogue) {
+	all := slices.Clone(c.Found)
+	for _, x := range c.Entries {
+		for _, f := range x.Found {
+			f.Place = cmp.Or(f.Place, x.Place)
+			all = append(all, f)
+		}
+	}
+	unread := []catalogue.Fault{
+		catalogue.HiddenSheet, catalogue.HiddenRow, catalogue.HiddenColumn, catalogue.RepeatedRow,
+		catalogue.Unreadable, catalogue.BadEncoding,
+	}
+	for _, f := range all {
+		if slices.Contains(unread, f.Code) {
+			fmt.Fprintf(w, "%s: %s: %s\n", f.Place, e.severityWords(f.Code.Severity()), f.Words(*e.lang))
+		}
 	}
 }
 

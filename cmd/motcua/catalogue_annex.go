@@ -26,11 +26,11 @@ func isAnnexFile(path string) bool {
 		return false
 	}
 	b, _ := fileStart(path, 256)
-	if sheet.Workbook(b) {
-		b, _ = fileStart(path, sheet.MaxPacked)
-		return sheet.HasTariffs(b)
+	if catalogue.IsJSON(b) {
+		return catalogue.IsAnnex(b)
 	}
-	return catalogue.IsAnnex(b)
+	b, _ = fileStart(path, sheet.MaxPacked)
+	return sheet.HasTariffs(b)
 }
 
 func fileStart(path string, most int64) ([]byte, error) {

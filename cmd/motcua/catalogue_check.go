@@ -113,6 +113,7 @@ func (e *editor) importFiles(ctx context.Context, std stdio, files []string, out
 	if err != nil {
 		return err
 	}
+	e.printUnread(std.err, cat)
 	bar := newBar(std, e.say("kiểm tra", "checking"), len(cat.Entries))
 	j := catalogue.Judge(cat, t, checkForm, bar.at)
 	bar.end()

@@ -50,6 +50,7 @@ func catalogueDiffCommand() *command {
 		if err != nil {
 			return err
 		}
+		e.printUnread(std.err, cat)
 		plan := catalogue.PlanOf(cat, t, e.nodes, day, "")
 		if *whole {
 			plan.Whole(day, "")

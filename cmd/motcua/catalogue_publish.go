@@ -184,6 +184,7 @@ func (e *editor) plan(
 	if err != nil {
 		return plan, err
 	}
+	e.printUnread(std.err, cat)
 	bar := newBar(std, e.say("kiểm tra", "checking"), len(cat.Entries))
 	found := catalogue.Lint(cat, t, checkForm, bar.at)
 	bar.end()

@@ -3,13 +3,13 @@ package main
 import (
 	"context"
 	"fmt"
-	"os"
+	"io"
 	"slices"
 	"strings"
 	"time"
 
 	"motcua/directory"
-	"motcua/directory/catalogue/sheet"
+	"motcua/directory/catalogue"
 	changes "motcua/directory/command"
 	"motcua/directory/input"
 )
@@ -32,7 +32,7 @@ func officeContactCommand() *command {
 		case *file == "" && len(args) == 1:
 			q.Offices = []changes.OfficeChange{contactOf([]string{args[0], *phone, *address, *english})}
 		case *file != "" && len(args) == 0 && *phone+*address+*english == "":
-			if q.Offices, err = readContacts(*file); err != nil {
+			if q.Offices, err = readContacts(std.err, *file); err != nil {
 				return fmt.Errorf("%s: %w", c.name, err)
 			}
 		default:
@@ -43,8 +43,11 @@ func officeContactCommand() *command {
 	return c
 }
 
+// contactColumns are code, phone, address and English address.
+const contactColumns = 4
+
 func contactOf(row []string) changes.OfficeChange {
-	var cells [4]string
+	var cells [contactColumns]string
 	copy(cells[:], row)
 	return changes.OfficeChange{
 		Kind: directory.ActContact, Office: directory.OfficeCode(input.Code(cells[0])), Phone: input.Line(cells[1]),
@@ -52,30 +55,50 @@ func contactOf(row []string) changes.OfficeChange {
 	}
 }
 
-// readContacts reads the first sheet. It passes over rows that give nothing, and a first row without digits: headings.
-func readContacts(path string) (out []changes.OfficeChange, _ error) {
-	b, err := os.ReadFile(path)
+// readContacts reads the first sheet that is shown. It passes over rows that give nothing, and a first row without
+// digits: headings. It tells what it leaves out.
+func readContacts(tell io.Writer, path string) (out []changes.OfficeChange, _ error) {
+	book, err := readTables(path)
 	if err != nil {
 		return nil, err
 	}
-	read := sheet.ReadCSV
-	if sheet.Workbook(b) {
-		read = sheet.ReadXLSX
-	}
-	book, err := read(path, b)
-	if err != nil || len(book.Sheets) == 0 {
-		return nil, err
-	}
-	for i, row := range book.Sheets[0].Rows {
-		o := contactOf(row)
+	first := slices.IndexFunc(book.Sheets, func(s catalogue.Sheet) bool { return !s.Hidden.Sheet })
+	for i, s := range book.Sheets {
 		switch {
+		case i == first:
+			out, err = contactsOf(tell, path, s)
+		case s.Hidden.Sheet && len(s.Rows) > 0:
+			fmt.Fprintf(tell, "%s: the sheet %q is hidden, and is left out; to take it, show it and make it the first\n",
+				path, s.Name)
+		case len(s.Rows) > 0:
+			fmt.Fprintf(tell, "%s: the sheet %q is left out; to take it, make it the first\n", path, s.Name)
+		}
+	}
+	return out, err
+}
+
+func contactsOf(tell io.Writer, path string, s catalogue.Sheet) (out []changes.OfficeChange, _ error) {
+	s.Decode()
+	var hidden []int
+	listed := map[directory.OfficeCode]bool{}
+	for i, row := range s.Rows {
+		o := contactOf(row)
+		switch doubt := s.FirstDoubt(i, contactColumns); {
 		case o.Phone+o.Address.VI+o.Address.EN == "":
 		case len(out) == 0 && !strings.ContainsAny(string(o.Office)+o.Phone, "0123456789"):
-		case slices.ContainsFunc(out, func(x changes.OfficeChange) bool { return x.Office == o.Office }):
+		case s.Hidden.Rows[i]:
+			hidden = append(hidden, i)
+		case doubt != nil:
+			return nil, fmt.Errorf("%s, %w", path, doubt)
+		case listed[o.Office]:
 			return nil, fmt.Errorf("%s, row %d: office %s has a row already; keep one", path, i+1, o.Office)
 		default:
-			out = append(out, o)
+			out, listed[o.Office] = append(out, o), true
 		}
+	}
+	if len(hidden) > 0 {
+		fmt.Fprintf(tell, "%s: rows that are hidden or filtered away are left out: %s; to take them, show them and "+
+			"give the file again\n", path, catalogue.RowList(hidden))
 	}
 	return out, nil
 }

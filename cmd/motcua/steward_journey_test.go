@@ -143,9 +143,12 @@ func (j stewardJourney) bringsFiles(b, second *browser) {
 	}
 	bring("Các thủ tục", "a.xlsx", strings.Clone)
 	b.sees("chưa khác gì")
-	bring("Cấp tài khoản", "a.json", func(s string) string {
-		return regexp.MustCompile(`\d+`).ReplaceAllString(s, "77")
-	})
+	raise := func(s string) string { return regexp.MustCompile(`\d+`).ReplaceAllString(s, "77") }
+	bring("Cấp tài khoản", "a.json", raise)
+	draft := b.eval("location.href")
+	bring("Cấp tài khoản", "a.json", raise)
+	b.sees("Tệp không có gì mới")
+	b.open(draft)
 	b.press("Bãi bỏ thủ tục")
 	b.enters("Lưu vào bản nháp", "Thủ tục", "1.099001")
 	j.proposes(b, "Quyết định 22/QĐ-UBND")

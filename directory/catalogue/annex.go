@@ -9,24 +9,24 @@ import (
 	"regexp"
 	"slices"
 	"strconv"
-	"unicode/utf8"
 
 	"golang.org/x/text/unicode/norm"
 
 	"motcua/directory"
 )
 
-var annexStart = regexp.MustCompile(`^\x{FEFF}?\s*\{\s*"(annex|from|body)"\s*:`)
+var annexStart = regexp.MustCompile(`^\s*\{\s*"(annex|from|body)"\s*:`)
 
 // IsAnnex tells by its first bytes whether a file is meant as an annex.
-func IsAnnex(file []byte) bool { return annexStart.Match(file) }
+func IsAnnex(file []byte) bool { return annexStart.Match(plainJSON(file[:min(len(file), 4<<10)])) }
 
 // ReadAnnex reads the file of an annex: {"annex": NAME, "body": …}. The body comes compact and in NFC.
 func ReadAnnex(file []byte) (a directory.Annex, err error) {
-	if !utf8.Valid(file) {
-		return a, errors.New("the file is not in UTF-8; save it as UTF-8")
+	file = plainJSON(file)
+	if err := checkLetters(file); err != nil {
+		return a, fmt.Errorf("the file is not in UTF-8: %w", err)
 	}
-	file = norm.NFC.Bytes(bytes.TrimPrefix(file, []byte("\uFEFF")))
+	file = norm.NFC.Bytes(file)
 	var syntax *json.SyntaxError
 	if errors.As(json.Unmarshal(file, new(json.RawMessage)), &syntax) {
 		return a, fmt.Errorf("line %d: %w", 1+bytes.Count(file[:syntax.Offset], []byte("\n")), syntax)

@@ -2,6 +2,7 @@ package catalogue
 
 import (
 	"fmt"
+	"maps"
 	"regexp"
 	"slices"
 	"strconv"
@@ -24,6 +25,8 @@ type Sheet struct {
 	Dates map[Cell]DateCell
 	// Epoch is how many days after 30/12/1899 the workbook begins to count its dates.
 	Epoch int
+	// Hidden marks what nobody sees. Rows holds it all the same.
+	Hidden Hidden
 }
 
 // Cell is a place on a sheet, row and column from 0.
@@ -41,6 +44,9 @@ type Area struct{ Top, Left, Bottom, Right int }
 // MaxRows bounds the rows of all sheets.
 const MaxRows = 400_000
 
+// maxCopied bounds the bytes that rows take from those above.
+const maxCopied = 16 << 20
+
 // maxHeading is within how many rows the headings must stand.
 const maxHeading = 30
 
@@ -55,6 +61,13 @@ type row struct {
 
 func (r row) get(id string) string { return Clean(r.cells[id]) }
 
+func (r row) size() (n int) {
+	for _, text := range r.cells {
+		n += len(text)
+	}
+	return n
+}
+
 // table is a sheet that was understood.
 type table struct {
 	kind SheetKind
@@ -64,9 +77,9 @@ type table struct {
 // ReadBook reads a workbook as offices keep it: each sheet is known by its name or its headings, which may stand in
 // any order, in any of the first rows, with or without accents. Merged cells count for each row they cover, blank rows
 // for none; a heading like "Lĩnh vực: Hộ tịch" across a sheet is the field of the rows under it. A column or row that
-// is not understood is told.
+// is not understood is told. A record with a hidden cell has an error, so it can be neither drafted nor published.
 func ReadBook(name string, b Book, m *Map, progress func(done int)) (Catalogue, error) {
-	r := &bookReader{file: name, m: m, byCode: map[string]int{}, progress: progress}
+	r := &bookReader{file: name, m: m, byCode: map[string]int{}, parts: map[string]Place{}, progress: progress}
 	total := 0
 	for _, s := range b.Sheets {
 		total += len(s.Rows)
@@ -75,9 +88,14 @@ func ReadBook(name string, b Book, m *Map, progress func(done int)) (Catalogue, 
 		return Catalogue{}, fmt.Errorf("read %s: %d rows, at most %d; divide the workbook", name, total, MaxRows)
 	}
 	var tables []table
-	for _, s := range b.Sheets {
-		if t, ok := r.table(s); ok {
-			tables = append(tables, t)
+	for _, hidden := range []bool{false, true} { // of two records with one code, the later is at fault
+		for _, s := range b.Sheets {
+			if s.Hidden.Sheet != hidden {
+				continue
+			}
+			if t, ok := r.table(s); ok {
+				tables = append(tables, t)
+			}
 		}
 	}
 	if len(tables) == 0 {
@@ -85,7 +103,11 @@ func ReadBook(name string, b Book, m *Map, progress func(done int)) (Catalogue, 
 			"read %s: no sheet has headings like “Mã thủ tục” and “Tên thủ tục”; "+
 				"see what motcua catalogue export --xlsx writes", name)
 	}
-	r.long = longTexts(tables)
+	if r.copied > maxCopied {
+		return Catalogue{}, fmt.Errorf("read %s: its ditto marks and headings repeat more than %d MB of text; "+
+			"divide the workbook", name, maxCopied>>20)
+	}
+	r.long = r.longTexts(tables)
 	for _, kind := range []SheetKind{Procedures, Requirements, Steps, Fees} {
 		for _, t := range tables {
 			if t.kind == kind {
@@ -104,12 +126,14 @@ type bookReader struct {
 	m        *Map
 	out      Catalogue
 	byCode   map[string]int
+	parts    map[string]Place // the rows of papers, steps and fees, by what they say
 	mended   map[Place][]Finding
 	keys     []string // of the entries: their code, or a number of their own
 	long     map[string]string
 	progress func(int)
+	copied   int // bytes that rows have taken from those above
 	// inText are what the sheet of procedures says of papers and fees, which counts where the other sheets say nothing.
-	papers, fees map[string]string
+	papers, fees map[string][]string
 }
 
 // table finds out what a sheet is, and reads its rows.
@@ -204,7 +228,7 @@ func (r *bookReader) rows(s Sheet, kind SheetKind, heading int) (out []row) {
 			})
 		}
 	}
-	section, above := section{}, map[string]string{}
+	section, above, goesOn := section{}, map[string]string{}, sameCell(s, ids)
 	for i := heading + 1; i < len(s.Rows); i++ {
 		if alone, ok := single(s.Rows[i], ids); ok && kind == Procedures && section.read(alone, r.m) {
 			continue
@@ -213,6 +237,7 @@ func (r *bookReader) rows(s Sheet, kind SheetKind, heading int) (out []row) {
 		if len(x.cells) == 0 || numbered(s.Rows[i]) {
 			continue
 		}
+		r.copied -= x.size()
 		for id, v := range x.cells {
 			if ditto(v) && above[id] != "" {
 				x.cells[id] = above[id]
@@ -221,7 +246,8 @@ func (r *bookReader) rows(s Sheet, kind SheetKind, heading int) (out []row) {
 		if kind == Procedures {
 			section.complete(x.cells)
 		}
-		x.goesOn = sameCell(s, ids, i)
+		r.copied += x.size()
+		x.goesOn = goesOn[i]
 		above = x.cells
 		out = append(out, x)
 	}
@@ -236,9 +262,13 @@ func (r *bookReader) row(s Sheet, ids []string, i int) row {
 		if j >= len(ids) || ids[j] == "" || ids[j] == position || strings.TrimSpace(v) == "" {
 			continue
 		}
+		if f, doubtful := s.Doubt(Cell{i, j}); doubtful && ids[j] != "faults" && !hasFault(x.found, f.Code) {
+			f.Place = x.place
+			x.found = append(x.found, f)
+		}
 		v, fault := s.cell(Cell{i, j}, ids[j] == "from" || ids[j] == "to")
 		if fault != "" {
-			x.found = append(x.found, Finding{Code: fault, Place: x.place, Args: []string{columnName(j), v}})
+			x.found = append(x.found, Finding{Code: fault, Place: x.place, Args: []string{ColumnName(j), v}})
 		}
 		x.cells[ids[j]] = v
 	}
@@ -271,15 +301,23 @@ const position = "#"
 // positions are its headings.
 var positions = map[string]bool{"stt": true, "tt": true, "so tt": true, "so thu tu": true, "no": true}
 
-// sameCell tells whether a row's code is one cell with that of the row above.
-func sameCell(s Sheet, ids []string, i int) bool {
+// sameCell finds the rows whose code is one cell with that of the row above.
+func sameCell(s Sheet, ids []string) map[int]bool {
 	j := slices.Index(ids, "code")
 	if j < 0 {
 		j = slices.Index(ids, "name")
 	}
-	return j >= 0 && slices.ContainsFunc(s.Merged, func(a Area) bool {
-		return a.Left <= j && j <= a.Right && a.Top < i && i <= a.Bottom
-	})
+	rows := map[int]bool{}
+	for _, a := range s.Merged {
+		for i := a.Top + 1; a.Left <= j && j <= a.Right && i <= min(a.Bottom, len(s.Rows)); i++ {
+			rows[i] = true
+		}
+	}
+	return rows
+}
+
+func hasFault(all []Finding, code Fault) bool {
+	return slices.ContainsFunc(all, func(f Finding) bool { return f.Code == code })
 }
 
 // single is the only text of a row, however often it stands there, but for a number before it and what stands under
@@ -319,14 +357,22 @@ func numbered(cells []string) bool {
 }
 
 // longTexts gathers the parts of texts that did not fit a cell, by code and column.
-func longTexts(tables []table) map[string]string {
-	out := map[string]string{}
+func (r *bookReader) longTexts(tables []table) map[string]string {
+	parts := map[string][]string{}
 	for _, t := range tables {
 		for _, x := range t.rows {
 			if t.kind == LongTexts {
-				out[x.get("code")+"/"+x.get("column")] += x.cells["text"]
+				key := x.get("code") + "/" + x.get("column")
+				parts[key] = append(parts[key], x.cells["text"])
+				if Count(x.found, Error) > 0 {
+					r.out.Found = append(r.out.Found, x.found...)
+				}
 			}
 		}
+	}
+	out := map[string]string{}
+	for key, all := range parts {
+		out[key] = strings.Join(all, "")
 	}
 	return out
 }
@@ -338,7 +384,8 @@ const LongMarker = "→ Văn bản dài"
 func (r *bookReader) text(code, column string, x row, id string) string {
 	s := x.get(id)
 	if s == LongMarker {
-		return r.long[code+"/"+column]
+		s = r.long[code+"/"+column]
+		delete(r.long, code+"/"+column) // it is the text of one cell, however many point to it
 	}
 	return s
 }
@@ -360,8 +407,28 @@ func (r *bookReader) read(t table) {
 			i = r.entry(Entry{Place: x.place, Procedure: directory.Procedure{Code: code}}, code)
 			r.out.Entries[i].find(OrphanRow, "", code)
 		}
-		r.part(i, t.kind, x)
+		if !r.repeats(i, t.kind, x) {
+			r.part(i, t.kind, x)
+		}
 	}
+}
+
+// repeats tells whether an entry has a row already that says the same. A fee would be charged twice.
+func (r *bookReader) repeats(entry int, kind SheetKind, x row) bool {
+	said := []string{strconv.Itoa(entry), string(kind)}
+	for _, id := range slices.Sorted(maps.Keys(x.cells)) {
+		if id != "code" {
+			said = append(said, id, x.get(id))
+		}
+	}
+	key := strings.Join(said, "\x00")
+	first, repeated := r.parts[key]
+	if !repeated {
+		r.parts[key] = x.place
+		return false
+	}
+	r.out.Entries[entry].tell(append(x.found, Finding{Code: RepeatedRow, Place: x.place, Args: []string{first.String()}}))
+	return true
 }
 
 func (r *bookReader) entry(e Entry, key string) int {

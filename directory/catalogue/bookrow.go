@@ -62,6 +62,7 @@ func (r *bookReader) procedure(x row) {
 	}
 	if f := r.long[key+"/form"]; f != "" {
 		e.Form = []byte(f)
+		delete(r.long, key+"/form")
 	}
 	r.entry(e, key)
 	r.more(key, x)
@@ -70,13 +71,13 @@ func (r *bookReader) procedure(x row) {
 // more keeps what a row says of papers and fees.
 func (r *bookReader) more(code string, x row) {
 	if r.papers == nil {
-		r.papers, r.fees = map[string]string{}, map[string]string{}
+		r.papers, r.fees = map[string][]string{}, map[string][]string{}
 	}
-	if s := r.text(code, "papers", x, "papers"); s != "" && !strings.HasSuffix(r.papers[code], s+"\n") {
-		r.papers[code] += s + "\n"
-	}
-	if s := r.text(code, "fees", x, "fees"); s != "" && !strings.HasSuffix(r.fees[code], s+"\n") {
-		r.fees[code] += s + "\n"
+	for id, texts := range map[string]map[string][]string{"papers": r.papers, "fees": r.fees} {
+		s, before := r.text(code, id, x, id), texts[code]
+		if s != "" && (len(before) == 0 || !strings.HasSuffix(before[len(before)-1], s)) {
+			texts[code] = append(before, s)
+		}
 	}
 }
 
@@ -388,7 +389,7 @@ func (r *bookReader) finish(i int) {
 	e, key := &r.out.Entries[i], r.keys[i]
 	r.keepUnsaid(e, key)
 	if len(e.Requirements) == 0 {
-		for i, line := range items(r.papers[key]) {
+		for i, line := range items(strings.Join(r.papers[key], "\n")) {
 			e.Requirements = append(e.Requirements, paperLine(line))
 			if e.Places == nil {
 				e.Places = map[string]Place{}
@@ -397,7 +398,7 @@ func (r *bookReader) finish(i int) {
 			e.mark(MarkRequirements)
 		}
 	}
-	if text := strings.TrimSpace(r.fees[key]); text != "" {
+	if text := strings.TrimSpace(strings.Join(r.fees[key], "\n")); text != "" {
 		e.feesCell(parseFees(text))
 	}
 	e.finish(false, r.m)
@@ -410,10 +411,10 @@ func (r *bookReader) keepUnsaid(e *Entry, key string) {
 		return
 	}
 	old := r.m.inForce[e.Code]
-	if len(e.Requirements) == 0 && r.papers[key] == "" {
+	if len(e.Requirements) == 0 && len(r.papers[key]) == 0 {
 		e.Requirements = slices.Clone(old.Requirements)
 	}
-	if len(e.Fees) == 0 && r.fees[key] == "" {
+	if len(e.Fees) == 0 && len(r.fees[key]) == 0 {
 		e.Fees = slices.Clone(old.Fees)
 	}
 }
@@ -421,9 +422,17 @@ func (r *bookReader) keepUnsaid(e *Entry, key string) {
 // feesCell adds what the sheet of procedures says of fees to what the sheet of fees does: a fee of an amount that
 // stands there already is the same.
 func (e *Entry) feesCell(f feeReading) {
+	type price struct {
+		byRule bool
+		amount uint64
+	}
+	has := map[price]bool{}
+	for _, x := range e.Fees {
+		has[price{x.ByRule, x.Amount}] = true
+	}
 	for _, x := range f.fees {
-		if !slices.ContainsFunc(e.Fees, func(y directory.Fee) bool { return x.ByRule == y.ByRule && x.Amount == y.Amount }) {
-			e.Fees = append(e.Fees, x)
+		if p := (price{x.ByRule, x.Amount}); !has[p] {
+			e.Fees, has[p] = append(e.Fees, x), true
 		}
 	}
 	for _, x := range f.faults {

@@ -107,6 +107,10 @@ const (
 	OtherFieldsWord  Fault = "other-fields-word"
 	WordMisses       Fault = "word-misses"
 	LeadsAstray      Fault = "leads-astray"
+	HiddenSheet      Fault = "hidden-sheet"
+	HiddenRow        Fault = "hidden-row"
+	HiddenColumn     Fault = "hidden-column"
+	RepeatedRow      Fault = "repeated-row"
 )
 
 type faultWords struct {
@@ -243,6 +247,22 @@ var faults = map[Fault]faultWords{
 	},
 	SkippedRow: {
 		Warning, "dòng không có mã và tên thủ tục, không đọc: %q", "the row has neither code nor name, and is not read: %q",
+	},
+	HiddenSheet: {
+		Error, "trang %q đang bị ẩn nên không được nhập; hãy hiện lại, hoặc chép các trang cần nhập sang tệp mới",
+		"the sheet %q is hidden, and is not imported; show it, or copy the other sheets to a new workbook",
+	},
+	HiddenRow: {
+		Error, "dòng %s đang bị ẩn hoặc bị lọc nên không được nhập; hãy bỏ lọc và hiện lại dòng, hoặc xóa hẳn",
+		"row %s is hidden or filtered away, and is not imported; clear the filter and show it, or delete it",
+	},
+	HiddenColumn: {
+		Error, "cột %s đang bị ẩn mà có nội dung, nên dòng này không được nhập; hãy hiện lại cột, hoặc xóa hẳn",
+		"column %s is hidden and has text, so this row is not imported; show the column, or delete it",
+	},
+	RepeatedRow: {
+		Warning, "dòng này lặp lại %s nên chỉ được tính một lần; nếu cần cả hai, hãy ghi khác nhau",
+		"this row repeats %s, and counts once; if both are meant, make them differ",
 	},
 	FeeSeveral: {
 		Warning, "ô phí ghi nhiều mức thu: %q; mỗi mức là một khoản, hoặc ghi là theo quy định",

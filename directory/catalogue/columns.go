@@ -2,6 +2,7 @@ package catalogue
 
 import (
 	"strings"
+	"sync"
 
 	"motcua/directory/fold"
 )
@@ -146,17 +147,36 @@ func Columns(k SheetKind) []Column {
 
 // columnOf finds the column that a heading names, without regard to accents, case and what stands in brackets.
 func columnOf(k SheetKind, heading string) (string, bool) {
-	w := fold.Fold(brackets.ReplaceAllString(heading, " "))
-	whole := fold.Fold(heading)
-	if w == "" {
+	if heading == "" || len(heading) > maxHeadingText {
 		return "", false
 	}
-	for _, c := range Columns(k) {
-		for _, name := range append([]string{fold.Fold(c.Heading)}, strings.Split(c.others, "|")...) {
-			if name != "" && (w == name || whole == name) {
-				return c.ID, true
-			}
+	w := fold.Fold(heading)
+	whole := w
+	if bare := brackets.ReplaceAllString(heading, " "); bare != heading {
+		w = fold.Fold(bare)
+	}
+	for _, c := range headingsOf()[k] {
+		if w != "" && (w == c.folded || whole == c.folded) {
+			return c.id, true
 		}
 	}
 	return "", false
 }
+
+// maxHeadingText is the most bytes of a heading with its remarks.
+const maxHeadingText = 1000
+
+type knownHeading struct{ id, folded string }
+
+// headingsOf lists all that may stand above the columns of each kind of sheet.
+var headingsOf = sync.OnceValue(func() map[SheetKind][]knownHeading {
+	out := map[SheetKind][]knownHeading{}
+	for _, s := range sheets {
+		for _, c := range Columns(s.Kind) {
+			for _, name := range append([]string{fold.Fold(c.Heading)}, strings.Split(c.others, "|")...) {
+				out[s.Kind] = append(out[s.Kind], knownHeading{c.ID, name})
+			}
+		}
+	}
+	return out
+})

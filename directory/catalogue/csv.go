@@ -2,35 +2,43 @@ package catalogue
 
 import (
 	"bytes"
+	"cmp"
 	"encoding/csv"
+	"io"
+	"regexp"
 )
 
 // NewCSV reads CSV as spreadsheets write it: with a byte-order mark, in one of their encodings, with the separator of
 // the country, and with the line ends of any machine.
 func NewCSV(b []byte) *csv.Reader {
-	b = lineEnds(bytes.TrimPrefix(inUTF8(b), []byte("\xef\xbb\xbf")))
-	r := csv.NewReader(bytes.NewReader(b))
-	r.Comma = separator(b)
-	r.FieldsPerRecord, r.LazyQuotes = -1, true
+	text, comma := PlainCSV(b)
+	return CSVReader(bytes.NewReader(text), comma)
+}
+
+// PlainCSV is the first half of [NewCSV]: the text in UTF-8 with line feeds, and its separator.
+func PlainCSV(b []byte) (text []byte, comma rune) {
+	text, _ = InUTF8(b, "")
+	text = lineEnds(text)
+	return text, separator(text)
+}
+
+// CSVReader is the second half of [NewCSV].
+func CSVReader(text io.Reader, comma rune) *csv.Reader {
+	r := csv.NewReader(text)
+	r.Comma, r.FieldsPerRecord, r.LazyQuotes = comma, -1, true
 	return r
 }
 
-// separator finds what divides the cells: the sign that gives most headings in one of the first rows, else the most
-// frequent one of the first row.
+// separator finds what divides the cells: the sign that gives most headings in one of the first rows, else the one
+// that most of them have. A title may stand above the headings.
 func separator(b []byte) rune {
-	best, most := ',', 1
-	first, _, _ := bytes.Cut(b, []byte("\n"))
-	for _, c := range []rune{';', '\t'} {
-		if bytes.Count(first, []byte(string(c))) > bytes.Count(first, []byte(string(best))) {
-			best = c
-		}
-	}
-	for _, c := range []rune{',', ';', '\t'} {
-		rest := b[:min(len(b), 64<<10)]
-		for range maxHeading {
-			line, after, more := bytes.Cut(rest, []byte("\n"))
+	rows := bytes.SplitN(b[:min(len(b), 64<<10)], []byte("\n"), maxHeading+1)
+	rows = rows[:min(len(rows), maxHeading)]
+	best, most := frequent(bytes.Join(rows, []byte("\n"))), 1
+	for _, c := range separators {
+		for _, line := range rows {
 			var cells []string
-			for _, cell := range bytes.Split(line, []byte(string(c))) {
+			for cell := range bytes.SplitSeq(line, []byte(string(c))) {
 				cells = append(cells, string(bytes.Trim(cell, "\" \r")))
 			}
 			for _, s := range sheets {
@@ -38,9 +46,29 @@ func separator(b []byte) rune {
 					best, most = c, n
 				}
 			}
-			if rest = after; !more {
-				break
+		}
+	}
+	return best
+}
+
+const separators = ",;\t"
+
+// inQuotes matches a cell in quotation marks, in which any sign is text.
+var inQuotes = regexp.MustCompile(`"[^"]*("|$)`)
+
+// frequent is the separator that most rows have. Among equals it is the one that the first of them has most often.
+func frequent(text []byte) rune {
+	rows := bytes.Split(inQuotes.ReplaceAll(text, nil), []byte("\n"))
+	best, most, first := ',', 0, 0
+	for _, c := range separators {
+		having, times := 0, 0
+		for _, line := range rows {
+			if n := bytes.Count(line, []byte(string(c))); n > 0 {
+				having, times = having+1, cmp.Or(times, n)
 			}
+		}
+		if having > most || having == most && times > first {
+			best, most, first = c, having, times
 		}
 	}
 	return best

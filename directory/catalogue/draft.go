@@ -118,10 +118,10 @@ func (e *Entry) identify() {
 }
 
 func identify[T any](all []T, of func(*T) (id *string, name string)) {
-	taken := map[string]bool{}
+	taken := map[string]int{}
 	for i := range all {
 		id, _ := of(&all[i])
-		taken[*id] = true
+		taken[*id] = 1
 	}
 	for i := range all {
 		if id, name := of(&all[i]); *id == "" {

@@ -119,9 +119,10 @@ func (f *feeReading) each(name, s string) {
 		f.rule(feeOf(name, s), s, FeeSeveral)
 		return
 	}
+	named := feeOf(name, s)
 	for _, p := range parts {
 		p = strings.Trim(p, " -+*•")
-		fee, at := feeOf(name, s), priced.FindStringIndex(p)[0]
+		fee, at := named, priced.FindStringIndex(p)[0]
 		amount, currency, ok := Amount(p[at:])
 		switch {
 		case !ok || currency != "VND":

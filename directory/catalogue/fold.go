@@ -48,13 +48,14 @@ func slug(s string) string {
 
 const maxSlug = 36
 
-// unique returns the id, with a number where it is taken, and takes it.
-func unique(id string, taken map[string]bool) string {
+// unique returns the id, with a number where it is taken, and takes it. Taken holds the last number that each id got.
+func unique(id string, taken map[string]int) string {
 	out := id
-	for n := 2; taken[out]; n++ {
-		out = id + "_" + strconv.Itoa(n)
+	for taken[out] > 0 {
+		taken[id]++
+		out = id + "_" + strconv.Itoa(taken[id])
 	}
-	taken[out] = true
+	taken[out] = 1
 	return out
 }
 
@@ -94,27 +95,54 @@ func unmarkup(s string) (string, bool) {
 	return out, out != s
 }
 
-// inUTF8 reads a table in the encodings that spreadsheets choose by themselves: "Unicode text" is UTF-16, and plain
-// CSV on a Vietnamese machine is Windows-1258. A text with a damaged letter among good ones stays as it is, for lint
-// to tell.
-func inUTF8(b []byte) []byte {
-	var from encoding.Encoding
-	switch {
-	case bytes.HasPrefix(b, []byte("\xff\xfe")) || bytes.HasPrefix(b, []byte("\xfe\xff")):
-		from = utf.UTF16(utf.LittleEndian, utf.UseBOM)
-	case !utf8.Valid(b) && !someLetter(b):
-		from = charmap.Windows1258
-	default:
-		return b
+// InUTF8 reads a text in the encodings that spreadsheets choose by themselves: "Unicode text" is UTF-16, and plain
+// CSV on a Vietnamese machine is Windows-1258. Charset is the encoding that the text names, "" for none. It counts
+// only where the bytes leave a doubt, and known is false if it is none of these or Windows-1252. A text with a damaged
+// letter among good ones stays as it is, for its reader to tell. The byte-order mark is dropped.
+func InUTF8(b []byte, charset string) (text []byte, known bool) {
+	decode := func(from encoding.Encoding) []byte {
+		out, _ := from.NewDecoder().Bytes(b) // these decoders replace what they cannot read
+		return out
 	}
-	out, err := from.NewDecoder().Bytes(b)
-	if err != nil {
-		return b
+	if order, wide := byteOrder(b); wide {
+		return norm.NFC.Bytes(decode(utf.UTF16(order, utf.UseBOM))), true
 	}
-	if from == charmap.Windows1258 {
-		return fontsOr1258(b, out)
+	text, marked := bytes.CutPrefix(b, []byte("\uFEFF"))
+	if marked || utf8.Valid(b) {
+		return text, true
 	}
-	return norm.NFC.Bytes(out)
+	switch strings.ReplaceAll(strings.ToLower(charset), "-", "") {
+	case "utf8":
+		return b, true
+	case "windows1252", "cp1252", "iso88591", "latin1":
+		return decode(charmap.Windows1252), true
+	case "", "usascii":
+		if someLetter(b) {
+			return b, true
+		}
+		fallthrough
+	case "windows1258", "cp1258":
+		return fontsOr1258(b, decode(charmap.Windows1258)), true
+	}
+	return b, false
+}
+
+// byteOrder tells whether a text is UTF-16: by its mark, or by the zero that every other byte of Latin letters is.
+func byteOrder(b []byte) (_ utf.Endianness, wide bool) {
+	if bytes.HasPrefix(b, []byte("\xff\xfe")) || bytes.HasPrefix(b, []byte("\xfe\xff")) {
+		return utf.LittleEndian, true // the decoder follows the mark
+	}
+	var zeros [2]int
+	b = b[:min(len(b), 400)]
+	for i, c := range b {
+		if c == 0 {
+			zeros[i%2]++
+		}
+	}
+	if zeros[0] > zeros[1] {
+		return utf.BigEndian, zeros[0] > len(b)/4 && zeros[1] < zeros[0]/4
+	}
+	return utf.LittleEndian, zeros[1] > len(b)/4 && zeros[0] < zeros[1]/4
 }
 
 // fontsOr1258 chooses between a text in Windows-1258 and one for an old font, whose bytes are those of Windows-1252:
@@ -153,7 +181,10 @@ var broken = regexp.MustCompile(
 		"Æ[°¡¯]|[a-zA-Z][µ¸¶·¹¨©ª«¬®¦§][a-zA-Z ]|\\p{L}[\u00AD\u00B8\u00B5]\\p{L}")
 
 // Mojibake tells whether a text shows letters that came out of a wrong encoding.
-func Mojibake(s string) bool { return broken.MatchString(s) }
+func Mojibake(s string) bool { return strings.ContainsFunc(s, mayBeBroken) && broken.MatchString(s) }
+
+// mayBeBroken is true of a sign in each match of broken. Looking for one is many times quicker.
+func mayBeBroken(r rune) bool { return r >= '¦' && r <= 'Æ' || r == utf8.RuneError }
 
 // mend undoes one reading of UTF-8 as Windows-1252; false where that does not give a sound text.
 func mend(s string) (string, bool) {

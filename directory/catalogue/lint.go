@@ -1,6 +1,7 @@
 package catalogue
 
 import (
+	"bytes"
 	"encoding/json"
 	"errors"
 	"fmt"
@@ -103,7 +104,7 @@ func (l *linter) entry(e *Entry) {
 		}
 		l.out = append(l.out, f)
 	}
-	if slices.ContainsFunc(e.Found, func(f Finding) bool { return f.Code == Unreadable }) {
+	if hasFault(l.e.Found, Unreadable) {
 		return
 	}
 	for _, check := range []func(){
@@ -297,6 +298,9 @@ func (l *linter) schema() {
 		l.add(NoForm, "form")
 		return
 	}
+	if i := bytes.IndexRune(e.Form, utf8.RuneError); i >= 0 && !l.told("form") {
+		l.add(BadEncoding, "form", excerpt(Clean(string(e.Form[bytes.LastIndexByte(e.Form[:i], '"')+1:]))))
+	}
 	err, known := l.forms[string(e.Form)]
 	if !known {
 		err = l.checkForm(e.Form)
@@ -334,11 +338,13 @@ func (l *linter) dates() {
 }
 
 func (l *linter) texts() {
+	damageTold := hasFault(l.e.Found, BadEncoding)
 	for _, t := range l.e.texts() {
 		s := *t.text
 		switch {
 		case s == "":
 			continue
+		case Damaged(s) && damageTold:
 		case Mojibake(s):
 			l.add(BadEncoding, t.path, excerpt(s))
 		case !norm.NFC.IsNormalString(s):

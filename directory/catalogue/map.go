@@ -98,26 +98,38 @@ func (m *Map) Extend(file []byte) error {
 	if len(file) > MaxMap {
 		return fmt.Errorf("read map: %d bytes, at most %d", len(file), MaxMap)
 	}
-	r := NewCSV(file)
-	for {
+	var s Sheet
+	for r := NewCSV(file); ; {
 		row, err := r.Read()
 		if errors.Is(err, io.EOF) {
-			return nil
+			return m.ExtendBy(s)
 		}
 		if err != nil {
 			return fmt.Errorf("read map: %w; want lines of kind, source, meaning", err)
 		}
 		line, _ := r.FieldPos(0)
+		s.Rows = append(append(s.Rows, make([][]string, max(0, line-1-len(s.Rows)))...), row)
+	}
+}
+
+// ExtendBy is [Map.Extend] for the rows of a sheet. It refuses one that is hidden or damaged.
+func (m *Map) ExtendBy(s Sheet) error {
+	for i, row := range s.Rows {
 		if len(row) < 3 || strings.HasPrefix(row[0], "#") || fold.Fold(row[0]) == "loai" || fold.Fold(row[0]) == "kind" {
 			continue
 		}
-		for i := range row {
-			row[i], _ = asMeant(row[i], "")
+		for j := range row {
+			row[j], _ = asMeant(row[j], "")
 		}
-		if err := m.put(row[0], row[1], strings.TrimSpace(row[2])); err != nil {
-			return fmt.Errorf("read map: line %d: %w", line, err)
+		err := s.FirstDoubt(i, 3)
+		if err == nil {
+			err = m.put(row[0], row[1], strings.TrimSpace(row[2]))
+		}
+		if err != nil {
+			return fmt.Errorf("read map: line %d: %w", i+1, err)
 		}
 	}
+	return nil
 }
 
 func (m *Map) put(kind, from, to string) error {
@@ -167,6 +179,11 @@ func (m *Map) Office(s string) (directory.OfficeCode, bool) {
 	return code, ok
 }
 
+// maxFresh bounds the fields that files bring. The nation has a few hundred.
+const maxFresh = 1000
+
+var errFresh = fmt.Errorf("more than %d new fields; check the column of fields", maxFresh)
+
 // field finds a field by its id or name, or makes a new one; new tells which.
 func (m *Map) field(s string) (id string, isNew bool, err error) {
 	w := fold.Fold(s)
@@ -177,12 +194,15 @@ func (m *Map) field(s string) (id string, isNew bool, err error) {
 		_, isNew := m.fresh[id]
 		return id, isNew, nil
 	}
-	taken := map[string]bool{}
+	if len(m.fresh) >= maxFresh {
+		return "", false, errFresh
+	}
+	taken := map[string]int{}
 	for _, f := range m.tables.Fields {
-		taken[f.ID] = true
+		taken[f.ID] = 1
 	}
 	for id := range m.fresh {
-		taken[id] = true
+		taken[id] = 1
 	}
 	id = unique(slug(s), taken)
 	m.fresh[id] = directory.Field{ID: id, Name: directory.Text{VI: Clean(s)}}

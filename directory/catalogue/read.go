@@ -3,6 +3,7 @@ package catalogue
 import (
 	"bufio"
 	"bytes"
+	"cmp"
 	"encoding/json"
 	"errors"
 	"fmt"
@@ -12,6 +13,7 @@ import (
 	"strings"
 
 	"motcua/directory"
+	"motcua/directory/input"
 )
 
 // MaxFile bounds a file of JSON, in bytes; MaxRecords bounds its records.
@@ -108,11 +110,21 @@ func (r *reader) own(b []byte) (Catalogue, bool, error) {
 			fmt.Errorf("read %s: it is of the form %.40q, this version reads %q: upgrade this program", r.file,
 				*head.Format, Format)
 	}
+	if len(head.Procedures) > MaxRecords {
+		return Catalogue{}, true, fmt.Errorf("read %s: more than %d records; divide the file", r.file, MaxRecords)
+	}
+	if err := input.CheckJSON(b, 1); err != nil {
+		return Catalogue{}, true, fmt.Errorf("read %s: %w", r.file, err)
+	}
 	r.out.AsOf = head.AsOf
 	for what, into := range map[string]any{"fields": &r.out.Fields, "levels": &r.out.Levels, "offices": &r.out.Offices} {
 		raw := map[string]json.RawMessage{"fields": head.Fields, "levels": head.Levels, "offices": head.Offices}[what]
 		if len(raw) == 0 {
 			continue
+		}
+		if bytes.Contains(raw, []byte("\uFFFD")) {
+			r.out.Found = append(r.out.Found,
+				Finding{Code: BadEncoding, Place: Place{File: r.file}, Path: what, Args: []string{"\uFFFD"}})
 		}
 		if err := json.Unmarshal(raw, into); err != nil {
 			return Catalogue{}, true, fmt.Errorf("read %s: %s: %w; mend the table", r.file, what, err)
@@ -171,7 +183,7 @@ func (r *reader) entry(raw []byte, row int) Entry {
 		Name json.RawMessage `json:"name"`
 		Form json.RawMessage `json:"form"`
 	}
-	if err := json.Unmarshal(raw, &shape); err != nil {
+	if err := cmp.Or(input.CheckJSON(raw, row), json.Unmarshal(raw, &shape)); err != nil {
 		return r.broken(raw, row, err)
 	}
 	if bytes.HasPrefix(bytes.TrimSpace(shape.Name), []byte("{")) || len(shape.Form) > 0 {
@@ -187,7 +199,7 @@ func (r *reader) broken(raw []byte, row int, err error) Entry {
 	if m := codeInText.FindString(text); m != "" {
 		e.Code = m
 	}
-	e.find(Unreadable, "", excerpt(err.Error()))
+	e.find(Unreadable, "", fmt.Sprintf("%.200s", err))
 	return e
 }
 
@@ -269,17 +281,35 @@ func (r *reader) ownEntry(raw []byte, row int) Entry {
 
 // plainJSON is a file of JSON in UTF-8, without the byte order mark that editors put before it.
 func plainJSON(b []byte) []byte {
-	// PowerShell writes what a command prints so
-	if bytes.HasPrefix(b, []byte("\xff\xfe")) || bytes.HasPrefix(b, []byte("\xfe\xff")) {
-		b = inUTF8(b)
+	b, _ = InUTF8(b, "utf-8") // PowerShell writes what a command prints in UTF-16
+	return b
+}
+
+// IsJSON tells whether a file begins like an object or a list in JSON.
+func IsJSON(b []byte) bool {
+	head := bytes.TrimSpace(plainJSON(b[:min(len(b), 4<<10)]))
+	return len(head) > 0 && (head[0] == '{' || head[0] == '[')
+}
+
+// checkLetters names the first damaged letter of a file in JSON that a person has edited.
+func checkLetters(b []byte) error {
+	if err := input.CheckJSON(b, 1); err != nil {
+		return err
 	}
-	return bytes.TrimPrefix(b, []byte("\xef\xbb\xbf"))
+	if before, _, found := bytes.Cut(b, []byte("\uFFFD")); found {
+		return fmt.Errorf("line %d: the sign \uFFFD stands for a letter that a wrong encoding has lost; type it again",
+			1+bytes.Count(before, []byte("\n")))
+	}
+	return nil
 }
 
 // DecodeEdited decodes a file of JSON that a person has edited. A fault of syntax is told with its line, and a member
 // that v does not have is a fault.
 func DecodeEdited(b []byte, v any) error {
 	b = plainJSON(b)
+	if err := checkLetters(b); err != nil {
+		return err
+	}
 	if err := json.Unmarshal(b, new(json.RawMessage)); err != nil {
 		return placed(b, err)
 	}

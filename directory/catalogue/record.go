@@ -3,6 +3,7 @@ package catalogue
 import (
 	"bytes"
 	"encoding/json"
+	"errors"
 	"fmt"
 	"regexp"
 	"slices"
@@ -219,6 +220,12 @@ func (e *Entry) readField(s source, m *Map) {
 		return
 	}
 	id, isNew, err := m.field(name)
+	if errors.Is(err, errFresh) {
+		e.find(Invalid, "field", err.Error())
+	}
+	if Damaged(name) && !hasFault(e.Found, BadEncoding) {
+		e.find(BadEncoding, "field", excerpt(name))
+	}
 	if err != nil {
 		return
 	}

@@ -88,8 +88,8 @@ func ditto(s string) bool {
 	return w == "nt" || w == "nhu tren"
 }
 
-// columnName names a column as spreadsheets do, from 0: A, B, …, Z, AA.
-func columnName(j int) string {
+// ColumnName names a column as spreadsheets do, from 0: A, B, …, Z, AA.
+func ColumnName(j int) string {
 	name := ""
 	for j++; j > 0; j = (j - 1) / 26 {
 		name = string(rune('A'+(j-1)%26)) + name

@@ -81,6 +81,14 @@ func scopeCells(s tariff.Scope) []string {
 	}
 }
 
+// IsTariffs tells whether a sheet is that of tariffs, by its name or by its headings.
+func IsTariffs(s Sheet) bool {
+	has := func(name string) bool {
+		return slices.ContainsFunc(s.Rows[0], func(h string) bool { return fold.Fold(h) == fold.Fold(name) })
+	}
+	return s.Name == TariffSheet || len(s.Rows) > 0 && has(colAmount) && has(colWho)
+}
+
 // ReadTariffs reads what [TariffRows] writes, with the columns in any order. Its error names row and column.
 // The places are those of the rows, by the paths in the findings of [LintTariffs].
 func ReadTariffs(s Sheet) (tariff.Book, map[string]Place, error) {
@@ -94,9 +102,10 @@ func ReadTariffs(s Sheet) (tariff.Book, map[string]Place, error) {
 			return b, nil, fmt.Errorf("row 1 lacks the column %q; export the annex for a workbook that has all", name)
 		}
 	}
-	places := map[string]Place{}
+	places, said := map[string]Place{}, map[string]int{}
 	for x.row = 1; x.row < len(s.Rows) && x.err == nil; x.row++ {
 		isRate, isRelief := x.text(colAmount) != "", x.text(colWho)+x.text(colPercent) != ""
+		x.err = x.check(said)
 		switch {
 		case input.Line(strings.Join(s.Rows[x.row], "")) == "":
 		case isRate == isRelief:
@@ -126,6 +135,23 @@ type tariffRow struct {
 	at    map[string]int // by heading
 	row   int
 	err   error
+}
+
+// check refuses a row that is hidden or damaged, and one that says what an earlier one has said.
+func (x *tariffRow) check(said map[string]int) error {
+	var cells []string
+	for _, name := range tariffColumns {
+		if f, doubtful := x.sheet.Doubt(Cell{x.row, x.at[name]}); doubtful {
+			return fmt.Errorf("row %d, column %q: %s", x.row+1, name, f.Words("en"))
+		}
+		cells = append(cells, x.text(name))
+	}
+	key := strings.Join(cells, "\n")
+	if first := said[key]; first > 0 && strings.TrimSpace(key) != "" {
+		return fmt.Errorf("row %d repeats row %d; delete one", x.row+1, first+1)
+	}
+	said[key] = x.row
+	return nil
 }
 
 func (x *tariffRow) text(column string) string {

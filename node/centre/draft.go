@@ -1,8 +1,10 @@
 package centre
 
 import (
+	"bytes"
 	"cmp"
 	"context"
+	"encoding/json"
 	"fmt"
 	"reflect"
 	"slices"
@@ -78,17 +80,34 @@ func (d *Draft) Remove(code string) {
 	}
 }
 
+// The bounds of a file that a node reads while it serves its office.
+const (
+	maxUploaded = 5000    // procedures
+	maxValues   = 300_000 // in JSON
+)
+
+// jsonValues is about how many values a text in JSON has, or more. An object counts as five.
+func jsonValues(b []byte) int {
+	return bytes.Count(b, []byte(",")) + 5*bytes.Count(b, []byte("{"))
+}
+
 // AddFile takes in an annex, or the procedures of a file that differ from those in force. A file with errors is
 // refused whole, with [Findings].
 func (d *Draft) AddFile(name string, b []byte, t catalogue.Tables) error {
+	if catalogue.IsJSON(b) && jsonValues(b) > maxValues {
+		return ErrTooLarge
+	}
 	if catalogue.IsAnnex(b) || sheet.HasTariffs(b) {
 		return d.addAnnex(name, b, t)
 	}
 	t = t.With(d.Catalogue)
 	m := catalogue.NewMap(t)
-	c, err := ReadCatalogue(name, b, m, func(int) {})
+	c, err := readCatalogue(name, b, m, nil, sheet.Upload())
 	if err != nil {
 		return err
+	}
+	if len(c.Entries) > maxUploaded {
+		return ErrTooLarge
 	}
 	c.Fields = append(c.Fields, m.Fresh()...)
 	found := catalogue.Lint(c, t, form.Lint, nil)
@@ -107,11 +126,31 @@ func (d *Draft) AddFile(name string, b []byte, t catalogue.Tables) error {
 		}
 	}
 	for _, f := range ofSeverity(found, catalogue.Warning) {
-		if f.Procedure == "" || d.Entry(f.Procedure) != nil {
+		told := func(g catalogue.Finding) bool {
+			return g.Code == f.Code && g.Place == f.Place && slices.Equal(g.Args, f.Args)
+		}
+		if f.Procedure == "" && !slices.ContainsFunc(d.Warnings, told) || d.Entry(f.Procedure) != nil {
 			d.Warnings = append(d.Warnings, f)
 		}
 	}
 	return nil
+}
+
+// Items are what a draft says of procedures and annexes, in an order that lets two states of it be compared.
+func (d *Draft) Items() []string {
+	items := slices.Clone(d.Ended)
+	add := func(v any) {
+		b, _ := json.Marshal(v) // a draft is stored as JSON
+		items = append(items, string(b))
+	}
+	for _, e := range d.Catalogue.Entries {
+		add(e)
+	}
+	for _, a := range d.Annexes {
+		add(a)
+	}
+	slices.Sort(items)
+	return items
 }
 
 func (d *Draft) addAnnex(name string, b []byte, t catalogue.Tables) error {

@@ -30,21 +30,33 @@ func Tables(ctx context.Context, t steward.Tool, on directory.Date) (catalogue.T
 	}, c.Nodes, err
 }
 
-// ReadCatalogue reads procedures from a workbook, CSV or JSON.
+// ReadCatalogue reads procedures from JSON or any table that package sheet reads, for a command.
 func ReadCatalogue(name string, b []byte, m *catalogue.Map, progress func(int)) (c catalogue.Catalogue, err error) {
-	var book catalogue.Book
-	switch {
-	case sheet.Workbook(b):
-		book, err = sheet.ReadXLSX(name, b)
-	case strings.EqualFold(filepath.Ext(name), ".csv"):
-		book, err = sheet.ReadCSV(name, b)
-	default:
+	return readCatalogue(name, b, m, progress, sheet.Command())
+}
+
+func readCatalogue(
+	name string, b []byte, m *catalogue.Map, progress func(int), budget sheet.Budget,
+) (catalogue.Catalogue, error) {
+	if isJSON(name, b) {
 		return catalogue.Read(name, b, m, progress)
 	}
+	book, err := sheet.Read(name, b, budget)
 	if err != nil {
-		return c, err
+		return catalogue.Catalogue{}, err
 	}
 	return catalogue.ReadBook(name, book, m, progress)
+}
+
+// isJSON is true also of a file that is only meant to be JSON: its reader says what is wrong.
+func isJSON(name string, b []byte) bool {
+	switch strings.ToLower(filepath.Ext(name)) {
+	case ".csv":
+		return false
+	case ".json", ".jsonl":
+		return !sheet.Workbook(b)
+	}
+	return catalogue.IsJSON(b) || len(b) == 0
 }
 
 // EndedStates are those of dossiers that no office works on any more, or that only wait to be handed over.

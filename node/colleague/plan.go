@@ -58,7 +58,7 @@ func PlanForProvince(
 func plan(
 	office directory.OfficeCode, fields []directory.Field, may Allowance, rows []Row,
 ) (all []Entry, faults []Fault) {
-	places, fresh, everybody := map[string]string{}, 0, slices.Clone(may.staff)
+	byLogin, fresh, everybody := map[string]int{}, 0, slices.Clone(may.staff)
 	for _, row := range rows {
 		r := rowReader{Row: row, office: office, fields: fields}
 		e := Entry{Account: r.person()}
@@ -70,10 +70,14 @@ func plan(
 			e.Account.Grants = r.grants(may.Roles)
 			fresh++
 		}
-		if other, twice := places[e.Account.Login]; twice {
-			r.fault("login", "colleague.twice", other)
+		if first, twice := byLogin[e.Account.Login]; !twice {
+			byLogin[e.Account.Login] = len(all)
+		} else if sameName(all[first].Account, e.Account) {
+			r.fault("name", "colleague.same_person", rows[first].Place)
+		} else {
+			r.fault("login", "colleague.twice", rows[first].Place)
 		}
-		places[e.Account.Login], all, faults = row.Place, append(all, e), append(faults, r.faults...)
+		all, faults = append(all, e), append(faults, r.faults...)
 	}
 	if fresh > may.Room {
 		faults = append(faults, Fault{Key: "colleague.no_room", Detail: strconv.Itoa(may.Room)})
@@ -117,7 +121,9 @@ func (r *rowReader) person() directory.Account {
 		Phone: directory.NormalPhone(r.Cells["phone"]), Email: directory.NormalEmail(r.Cells["email"]),
 	}
 	a.Login = cmp.Or(a.Login, loginFor(a.Name, r.office))
-	if !strings.ContainsFunc(a.Name, unicode.IsLetter) || len(a.Name) > directory.MaxAccountName {
+	if i := slices.IndexFunc(Columns(), func(c string) bool { return catalogue.Damaged(r.Cells[c]) }); i >= 0 {
+		r.fault(Columns()[i], "colleague.damaged", r.Cells[Columns()[i]])
+	} else if !strings.ContainsFunc(a.Name, unicode.IsLetter) || len(a.Name) > directory.MaxAccountName {
 		r.fault("name", "colleague.need_name", "")
 	} else if !directory.ValidLogin(a.Login) {
 		r.fault("login", "fault.login", "")

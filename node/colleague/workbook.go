@@ -1,10 +1,10 @@
 package colleague
 
 import (
-	"archive/zip"
-	"bytes"
+	"errors"
 	"fmt"
 	"regexp"
+	"slices"
 	"strconv"
 	"strings"
 
@@ -46,101 +46,136 @@ type Row struct {
 
 // Bounds of a workbook.
 const (
-	MaxFile     = 1 << 20 // bytes
-	MaxRows     = 100
-	maxUnpacked = 16 << 20
+	MaxFile = 1 << 20 // bytes
+	MaxRows = 100
 )
+
+// budget leaves room for other sheets beside the list.
+func budget() sheet.Budget {
+	return sheet.Budget{File: MaxFile, Unpacked: 32 << 20, Rows: 20_000, Cells: 200_000, Text: 2 << 20}
+}
 
 // Fault is something that the admin can mend. Key names its words, which take Detail if it is not empty.
 type Fault struct{ Place, Column, Key, Detail string }
 
 func (f Fault) Error() string { return "refused: " + f.Key }
 
-// Read finds the colleagues in the sheets of an XLSX or CSV file, below headings in any order. Its error is a [Fault].
+// List is what a file says.
+type List struct {
+	Rows []Row
+	// Hidden names the rows and sheets that were left out because nobody sees them.
+	Hidden []Fault
+}
+
+// Read is [ReadList] for those who need only the rows. Its error is a [Fault].
 func Read(b []byte) (out []Row, err error) {
-	read := sheet.ReadCSV
-	if sheet.Workbook(b) {
-		read = sheet.ReadXLSX
+	list, err := ReadList(b)
+	if _, refused := errors.AsType[*sheet.Refusal](err); refused {
+		err = Fault{Column: "file", Key: "colleague.unreadable"}
 	}
-	tooMany := Fault{Column: "file", Key: "colleague.too_many", Detail: strconv.Itoa(MaxRows)}
-	if len(b) > MaxFile || unpacked(b) > maxUnpacked {
-		return nil, tooMany
+	return list.Rows, err
+}
+
+// ReadList finds the colleagues in the sheets of a file, below headings in any order. Its error is a [Fault] or a
+// [*sheet.Refusal]. If nobody is found, the list still names what is hidden.
+func ReadList(b []byte) (out List, _ error) {
+	if len(b) > MaxFile {
+		return List{}, tooMany()
 	}
-	book, err := read("", b)
+	book, err := sheet.Read("", b, budget())
 	if err != nil {
-		return nil, Fault{Column: "file", Key: "colleague.unreadable"}
+		return List{}, err
 	}
 	for _, s := range book.Sheets {
-		if len(book.Sheets) == 1 {
+		if len(book.Sheets) == 1 && !s.Hidden.Sheet {
 			s.Name = ""
 		}
-		rows, err := rowsOf(s)
-		if err != nil {
-			return nil, err
+		if err := out.add(s); err != nil {
+			return List{}, err
 		}
-		out = append(out, rows...)
 	}
-	switch {
-	case len(out) == 0:
-		return nil, Fault{Column: "file", Key: "colleague.no_rows"}
-	case len(out) > MaxRows:
-		return nil, tooMany
+	if len(out.Rows) == 0 {
+		return out, Fault{Column: "file", Key: "colleague.no_rows"}
 	}
 	return out, nil
 }
 
-func unpacked(b []byte) (size uint64) {
-	if z, err := zip.NewReader(bytes.NewReader(b), int64(len(b))); err == nil {
-		for _, f := range z.File {
-			size += min(f.UncompressedSize64, maxUnpacked+1)
-		}
-	}
-	return size
+func tooMany() Fault {
+	return Fault{Column: "file", Key: "colleague.too_many", Detail: strconv.Itoa(MaxRows)}
 }
 
-func rowsOf(s catalogue.Sheet) (out []Row, err error) {
+func (l *List) add(s catalogue.Sheet) error {
+	s.Decode()
 	var columns map[string]int
+	var hidden []int
+	tops := mergedDown(s)
 	for i, cells := range s.Rows {
 		switch found, twice := columnsOf(cells); {
-		case twice != "":
-			return nil, Fault{Column: "file", Key: "colleague.two_columns", Detail: twice}
+		case twice != "" && !s.Hidden.Sheet:
+			return Fault{Column: "file", Key: "colleague.two_columns", Detail: twice}
 		case found != nil:
 			columns = found
 			continue
 		case columnNumbers.MatchString(strings.Join(cells, " ") + " "):
 			continue
 		}
-		row := Row{Place: text.Address(strconv.Itoa(i+1), s.Name), Cells: map[string]string{}}
-		for name, j := range columns {
-			if v := cellAt(s, i, j); v != "" {
-				row.Cells[name] = v
-			}
-		}
-		if given := row.Cells[givenName]; oneWord.MatchString(given) {
-			row.Cells["name"] += " " + given
-		}
-		delete(row.Cells, givenName)
-		if phone := row.Cells["phone"]; len(phone) == 9 && phone[0] != '0' { // a spreadsheet took it for a number
-			row.Cells["phone"] = "0" + phone
-		}
-		if len(row.Cells) > 0 {
-			out = append(out, row)
+		switch row, unseen := rowAt(s, i, columns, tops); {
+		case len(row.Cells) == 0:
+		case s.Hidden.Row(i):
+			hidden = append(hidden, i)
+		case unseen != "": // without its fields, a row would give them all
+			return Fault{Column: "file", Key: "colleague.hidden_column", Detail: text.Address(unseen, s.Name)}
+		case len(l.Rows) == MaxRows:
+			return tooMany()
+		default:
+			l.Rows = append(l.Rows, row)
 		}
 	}
-	return out, nil
+	if s.Hidden.Sheet && len(hidden) > 0 {
+		l.Hidden = append(l.Hidden, Fault{Key: "colleague.hidden_sheet", Detail: s.Name})
+	} else if len(hidden) > 0 {
+		rows := text.Address(catalogue.RowList(hidden), s.Name)
+		l.Hidden = append(l.Hidden, Fault{Key: "colleague.hidden_rows", Detail: rows})
+	}
+	return nil
 }
 
-// cellAt reads a cell. One that is merged with those above it says what they say.
-func cellAt(s catalogue.Sheet, row, column int) string {
-	for _, a := range s.Merged {
-		if a.Left == column && a.Top <= row && row <= a.Bottom {
-			row = a.Top
+// rowAt reads a row, and names the hidden columns that it has text from.
+func rowAt(s catalogue.Sheet, i int, columns map[string]int, tops map[catalogue.Cell]int) (row Row, unseen string) {
+	row = Row{Place: text.Address(strconv.Itoa(i+1), s.Name), Cells: map[string]string{}}
+	var hidden []string
+	for name, j := range columns {
+		at := catalogue.Cell{Row: i, Column: j}
+		if top, merged := tops[at]; merged {
+			at.Row = top
+		}
+		if v := input.Text(s.Text(at)); v != "" {
+			row.Cells[name] = v
+			if s.Hidden.Columns[j] && (name != givenName || oneWord.MatchString(v)) {
+				hidden = append(hidden, catalogue.ColumnName(j))
+			}
 		}
 	}
-	if column >= len(s.Rows[row]) {
-		return ""
+	if given := row.Cells[givenName]; oneWord.MatchString(given) || catalogue.Damaged(given) {
+		row.Cells["name"] += " " + given
 	}
-	return input.Text(s.Rows[row][column])
+	delete(row.Cells, givenName)
+	if phone := row.Cells["phone"]; len(phone) == 9 && phone[0] != '0' { // a spreadsheet took it for a number
+		row.Cells["phone"] = "0" + phone
+	}
+	slices.Sort(hidden)
+	return row, strings.Join(hidden, ", ")
+}
+
+// mergedDown gives the top row of each cell that is merged with those above it. It says what they say.
+func mergedDown(s catalogue.Sheet) map[catalogue.Cell]int {
+	tops := map[catalogue.Cell]int{}
+	for _, a := range s.Merged {
+		for i := a.Top + 1; i <= a.Bottom; i++ {
+			tops[catalogue.Cell{Row: i, Column: a.Left}] = a.Top
+		}
+	}
+	return tops
 }
 
 // columnsOf reads a row of headings, nil for any other row. Twice is a heading that means the same as an earlier one.
@@ -148,6 +183,9 @@ func columnsOf(cells []string) (found map[string]int, twice string) {
 	found = map[string]int{}
 	for i, cell := range cells {
 		cell, _, _ = strings.Cut(cell, "(")
+		if cell == "" {
+			continue
+		}
 		folded := fold.Fold(cell)
 		for name, heading := range headings {
 			if !heading.MatchString(folded) {

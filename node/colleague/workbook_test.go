@@ -7,6 +7,7 @@ import (
 	"testing"
 
 	"motcua/directory"
+	"motcua/directory/catalogue/sheet/sheettest"
 )
 
 func TestListsAsOfficesKeepThem(t *testing.T) {
@@ -60,5 +61,36 @@ func TestColleaguesOfLikeNamesGetAnAccountEach(t *testing.T) {
 func TestALoginOfAHighlandName(t *testing.T) {
 	if got := loginFor("Ƀuôn Y Ƀhĭ", "H32.22693"); got != "bhiby.22693" {
 		t.Errorf("the login is %q", got)
+	}
+}
+
+func TestWhoIsHiddenGetsNoAccount(t *testing.T) {
+	const heads = "Họ tên;Vai trò;Lĩnh vực;Ghi chú"
+	for format, write := range sheettest.Formats() {
+		list, err := ReadList(write(
+			sheettest.Sheet("#1", heads, "~An;desk", "Bình;desk;;~nghỉ phép", "~Chi;desk", "~Dũng;desk", "~;;"),
+			sheettest.Sheet("~#2", heads, "Em;desk")))
+		want := []Fault{
+			{Key: "colleague.hidden_rows", Detail: "2, 4–5 · #1"}, {Key: "colleague.hidden_sheet", Detail: "#2"},
+		}
+		if err != nil || len(list.Rows) != 1 || list.Rows[0].Cells["name"] != "Bình" || !slices.Equal(list.Hidden, want) {
+			t.Errorf("%s: %+v, %v", format, list, err)
+		}
+		_, err = ReadList(write(sheettest.Sheet("a", heads, "Bình;desk;~Hộ tịch")))
+		if f, _ := errors.AsType[Fault](err); f.Key != "colleague.hidden_column" || f.Detail != "C" {
+			t.Errorf("%s, a hidden field: %v", format, err)
+		}
+	}
+}
+
+func TestARepeatedOrDamagedRowIsNamed(t *testing.T) {
+	for rows, want := range map[string]string{
+		"Lê An,desk\nlê  an,desk": "colleague.same_person", "Lê An,desk\nL\xea Bình,desk": "colleague.damaged",
+	} {
+		list, err := ReadList([]byte("Họ tên,Vai trò\n" + rows))
+		_, faults := PlanForProvince("H32.1", nil, nil, list.Rows)
+		if err != nil || len(faults) != 1 || faults[0].Key != want || faults[0].Place != "3" {
+			t.Errorf("%q: %+v, %v", rows, faults, err)
+		}
 	}
 }

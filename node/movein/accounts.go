@@ -17,6 +17,9 @@ type Registry struct {
 	Taken func(login string) bool
 }
 
+// maxStaff bounds the rows of one office.
+const maxStaff = 1000
+
 // Accounts returns the accounts of a book that do not exist yet, without id and password. Rows are read as an office's
 // admin has them read, but they may give every role of an office.
 func Accounts(b *Book, t catalogue.Tables, registry Registry) (out []directory.Account, _ error) {
@@ -29,6 +32,9 @@ func Accounts(b *Book, t catalogue.Tables, registry Registry) (out []directory.A
 	}
 	officeOf := map[string]directory.OfficeCode{} // by login
 	for _, office := range slices.Sorted(maps.Keys(byOffice)) {
+		if !b.atMost(maxStaff, len(byOffice[office]), string(office)) {
+			continue
+		}
 		staff, err := registry.Staff(office)
 		if err != nil {
 			return nil, err
@@ -54,6 +60,7 @@ func Accounts(b *Book, t catalogue.Tables, registry Registry) (out []directory.A
 func (b *Book) addFaults(faults []colleague.Fault) {
 	for _, f := range faults {
 		switch at := (spot{&b.Report, f.Place}); {
+		case f.Key == "colleague.damaged": // reading has told it
 		case f.Detail == "":
 			at.fail(f.Column, f.Key)
 		case f.Column == "role":

@@ -18,19 +18,15 @@ import (
 type Book struct {
 	Kind Kind
 	Report
-	tables map[string][]row
+	tables, hidden map[string][]row // by the name of the table
 }
 
-// Read adds the sheets of an XLSX or CSV file. A table is known by its headings, which may stand in any order below a
-// title. The error is that of a file that cannot be opened; all else is a finding.
+// Read adds the sheets of a file: see [sheet.Read]. A table is known by its headings, which may stand in any order
+// below a title. The error is that of a file that cannot be opened; all else is a finding.
 func (b *Book) Read(name string, file []byte) error {
-	read := sheet.ReadCSV
-	if sheet.Workbook(file) {
-		read = sheet.ReadXLSX
-	}
-	all, err := read(name, file)
+	all, err := sheet.Read(name, file, sheet.Command())
 	if b.tables == nil {
-		b.tables = map[string][]row{}
+		b.tables, b.hidden = map[string][]row{}, map[string][]row{}
 	}
 	for _, s := range all.Sheets {
 		if guide := phrase("movein.guide"); len(s.Rows) > 0 && !isOneOf(s.Name, guide.VI, guide.EN) {
@@ -46,6 +42,14 @@ func (b *Book) mainRows() []row {
 		spot{&b.Report, "-"}.fail("", "movein.no_rows")
 	}
 	return b.tables[string(b.Kind)]
+}
+
+// atMost is false, with an error, for more rows than can be compared with one another.
+func (b *Book) atMost(most, rows int, place string) bool {
+	if rows > most {
+		spot{&b.Report, place}.fail("", "movein.too_many", most)
+	}
+	return rows <= most
 }
 
 // header is a row of headings.
@@ -109,31 +113,63 @@ func (b *Book) readSheet(file string, s catalogue.Sheet) {
 	}
 	s.Decode()
 	h, found := findHeader(b.Kind, s)
-	if !found {
+	switch {
+	case !found:
 		at(0).warn("", "movein.unread_sheet")
-	}
-	if !found || !h.check(at(h.row), s.Rows[h.row]) {
 		return
-	}
-	if h.looksSwapped(s) {
+	case !s.Hidden.Sheet && !h.check(at(h.row), s.Rows[h.row]):
+		return
+	case !s.Hidden.Sheet && h.looksSwapped(s):
 		at(h.row).fail("", "movein.mixed_dates")
 	}
 	spellOut(s, len(h.ids))
+	var shown, hidden []int
 	for i := h.row + 1; i < len(s.Rows); i++ {
-		r, cells := row{at(i), map[string]string{}}, s.Rows[i]
-		if slices.Equal(cells, s.Rows[h.row]) || noData.MatchString(strings.Join(cells, " ")+" ") {
-			continue
-		}
-		for j, cell := range cells {
-			switch cell = input.Text(cell); {
-			case j >= len(h.ids) && cell != "":
-				r.fail("", "movein.stray_cell", cell)
-			case j < len(h.ids) && h.ids[j] != "" && !noValue.MatchString(cell):
-				r.cells[h.ids[j]] = cell
+		switch cells := s.Rows[i]; {
+		case slices.Equal(cells, s.Rows[h.row]) || noData.MatchString(strings.Join(cells, " ")+" "):
+		case s.Hidden.Row(i):
+			hidden = append(hidden, i)
+			b.hidden[h.name] = append(b.hidden[h.name], h.read(spot{new(Report), at(i).place}, cells))
+		default:
+			shown = append(shown, i)
+			if r := h.read(at(i), cells); len(r.cells) > 0 && r.has(strings.Fields(h.required)...) {
+				b.tables[h.name] = append(b.tables[h.name], r)
 			}
 		}
-		if len(r.cells) > 0 && r.has(strings.Fields(h.required)...) {
-			b.tables[h.name] = append(b.tables[h.name], r)
+	}
+	h.tellHidden(at(-1), s, shown, hidden)
+}
+
+// read gathers the cells of a row by their columns.
+func (h header) read(at spot, cells []string) row {
+	r, strays := row{at, map[string]string{}}, false
+	for j, cell := range cells {
+		switch cell = input.Text(cell); {
+		case j >= len(h.ids) && cell != "" && !strays:
+			r.fail("", "movein.stray_cell", cell)
+			strays = true
+		case j < len(h.ids) && h.ids[j] != "" && !noValue.MatchString(cell):
+			r.cells[h.ids[j]] = cell
+			if catalogue.Damaged(cell) {
+				r.fail(h.ids[j], "movein.damaged", cell)
+			}
+		}
+	}
+	return r
+}
+
+// tellHidden names the rows that were left out. A hidden column is an error: no row is right without it, and nobody
+// has seen what it says.
+func (h header) tellHidden(at spot, s catalogue.Sheet, shown, hidden []int) {
+	if s.Hidden.Sheet && len(hidden) > 0 {
+		at.warn("", "movein.hidden_sheet", len(hidden))
+	} else if len(hidden) > 0 {
+		at.warn("", "movein.hidden_rows", catalogue.RowList(hidden))
+	}
+	for j, id := range h.ids {
+		filled := func(i int) bool { return s.Text(catalogue.Cell{Row: i, Column: j}) != "" }
+		if id != "" && s.Hidden.Columns[j] && slices.ContainsFunc(shown, filled) {
+			at.fail(id, "movein.hidden_column", catalogue.ColumnName(j))
 		}
 	}
 }

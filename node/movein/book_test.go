@@ -1,6 +1,7 @@
 package movein
 
 import (
+	"fmt"
 	"os"
 	"reflect"
 	"strings"
@@ -11,6 +12,7 @@ import (
 	"motcua/directory"
 	"motcua/directory/catalogue"
 	"motcua/directory/catalogue/sheet"
+	"motcua/directory/catalogue/sheet/sheettest"
 	"motcua/node/text"
 )
 
@@ -45,6 +47,7 @@ func TestUncleanCellsAreReadAlikeOrNamed(t *testing.T) {
 		{"Ngày hẹn trả", "", "no_column"}, {"Ghi chú", "SĐT", "two_columns"}, {"Thử Một", "Thử, Một", "stray_cell"},
 		{"Chờ bổ sung", "Đã trả kết quả", "ended"}, {"30/11/2026", "30/11/2062", "long"},
 		{"Chờ trả kết quả", "Đã xử lý xong (đã trả kết quả)", "no_status"}, {"16/11/2026", "16/11/2006", "long"},
+		{"Thử Một", "Th\xfd Một", "damaged"},
 	} {
 		got, b := read(t, strings.Replace(sample(t), c[0], c[1], 1))
 		first := append(b.Findings, Finding{})[0]
@@ -117,4 +120,40 @@ func FuzzBook(f *testing.F) {
 			}
 		}
 	})
+}
+
+func TestNothingHiddenOrRepeatedIsMovedIn(t *testing.T) {
+	const rest = ";1.001776;Thử;16/11/2026;30/11/2026;0905000111"
+	dossiers := func(name string, rows ...string) catalogue.Sheet {
+		return sheettest.Sheet(name, append([]string{"code;procedure;name;accepted;due;phone"}, rows...)...)
+	}
+	papers := func(name string, rows ...string) catalogue.Sheet {
+		return sheettest.Sheet(name, append([]string{"code;paper"}, rows...)...)
+	}
+	first := dossiers("a", "A-001"+rest)
+	for want, sheets := range map[string][]catalogue.Sheet{
+		"A-001:1 hidden_rows": {
+			dossiers("a", "A-001"+rest, "~A-002"+rest, "~A-003;wrong"), papers("b", "A-001;Đơn", "A-002;Đơn"),
+		},
+		"A-001:0 hidden_sheet":                {dossiers("~old", "A-002"+rest, "A-001"+rest), first},
+		"A-001:0 !hidden_column":              {dossiers("a", "A-001"+strings.Replace(rest, ";09", ";~09", 1))},
+		"A-001:1 hidden_rows !hidden_detail":  {first, papers("b", "A-001;Đơn", "~A-001;Ảnh")},
+		"A-001:0 hidden_sheet !hidden_detail": {first, papers("~b", "A-001;Đơn")},
+		"A-001:2 repeated":                    {first, papers("b", "A-001;Đơn", "A-001;Ảnh", "A-001;Đơn ")},
+		"A-001:0 !twice":                      {dossiers("a", "A-001"+rest, "A-001"+rest)},
+	} {
+		for format, write := range sheettest.Formats() {
+			all, b := read(t, string(write(sheets...)))
+			var got []string
+			for _, d := range all {
+				got = append(got, fmt.Sprint(d.Code, ":", len(d.Papers)))
+			}
+			for _, f := range b.Findings {
+				got = append(got, map[catalogue.Severity]string{catalogue.Error: "!"}[f.Severity]+f.Code)
+			}
+			if strings.Join(got, " ") != want {
+				t.Errorf("%s: %v, want %s", format, got, want)
+			}
+		}
+	}
 }

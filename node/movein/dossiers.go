@@ -88,17 +88,41 @@ func Dossiers(b *Book, now time.Time) (out []*Dossier) {
 		}
 		byAlias[alias] = cmp.Or(byAlias[alias], d)
 	}
-	for _, r := range slices.Concat(b.tables["papers"], b.tables["history"]) {
-		if alias, _ := dossier.EarlierAlias(r.code("code")); byAlias[alias] != nil {
-			byAlias[alias].addDetail(r, now)
-		} else if len(byAlias) > 0 {
-			r.fail("code", "movein.orphan", r.line("code"))
-		}
-	}
+	b.addDetails(byAlias, now)
 	for _, d := range out {
 		slices.SortStableFunc(d.History, func(a, b dossier.EarlierAct) int { return cmp.Compare(a.At, b.At) })
 	}
 	return out
+}
+
+// addDetails gives dossiers their papers and history. A move cannot be mended later, so a dossier that is shown must
+// have no hidden row. The rows of a hidden dossier are left out with it.
+func (b *Book) addDetails(byAlias map[string]*Dossier, now time.Time) {
+	aliasIn := func(r row) string {
+		alias, _ := dossier.EarlierAlias(r.code("code"))
+		return alias
+	}
+	leftOut, places := map[string]bool{}, map[string]string{}
+	for _, r := range b.hidden[string(OfDossiers)] {
+		leftOut[aliasIn(r)] = true
+	}
+	for _, r := range slices.Concat(b.tables["papers"], b.tables["history"]) {
+		alias, said := aliasIn(r), fmt.Sprintf("%q", r.cells)
+		switch d := byAlias[alias]; {
+		case d != nil && places[said] != "":
+			r.warn("", "movein.repeated", places[said])
+		case d != nil:
+			places[said] = r.place
+			d.addDetail(r, now)
+		case len(byAlias) > 0 && !leftOut[alias]:
+			r.fail("code", "movein.orphan", r.line("code"))
+		}
+	}
+	for _, r := range slices.Concat(b.hidden["papers"], b.hidden["history"]) {
+		if d := byAlias[aliasIn(r)]; d != nil && d.Status != ended && places[fmt.Sprintf("%q", r.cells)] == "" {
+			spot{&b.Report, r.place}.fail("", "movein.hidden_detail", d.Code)
+		}
+	}
 }
 
 // addDetail adds a paper or a line of the history.

@@ -46,10 +46,16 @@ func openOffices(t catalogue.Tables) []directory.Office {
 	return slices.DeleteFunc(slices.Clone(t.Offices), func(o directory.Office) bool { return !o.Valid.Contains(t.On) })
 }
 
+// maxOffices bounds the rows of offices.
+const maxOffices = 5000
+
 // Offices returns the changes that make the published offices agree with a book. An empty cell changes nothing, and
 // an office that the book does not name stays.
 func Offices(b *Book, t catalogue.Tables) (out []command.OfficeChange) {
 	rows, words, places := b.mainRows(), catalogue.NewMap(t), map[directory.OfficeCode]string{}
+	if !b.atMost(maxOffices, len(rows), "-") {
+		return nil
+	}
 	var listed []directory.Office
 	for _, r := range rows {
 		listed = append(listed, readOffice(r, words))

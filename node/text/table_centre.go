@@ -13,6 +13,10 @@ var centre = map[string]phrase{
 	"centre.of.calendar":  {"Lịch làm việc", "Calendar"},
 	"centre.command":      {"Lệnh tương ứng: motcua %s", "As a command: motcua %s"},
 	"centre.refused":      {"Chưa thực hiện được. Hệ thống báo: %s", "This was not done: %s"},
+	"centre.nothing_new": {
+		"Tệp không có gì mới: mọi nội dung đã có trong bản nháp hoặc đang áp dụng, nên không thêm lần nữa.",
+		"The file brings nothing new. All that it says is in this draft or in force, and is not added again.",
+	},
 	"centre.too_large": {
 		"Tệp hoặc bản nháp quá lớn. Hãy chia nhỏ, hoặc dùng lệnh motcua catalogue publish.",
 		"The file or the draft is too large. Divide it, or use motcua catalogue publish.",

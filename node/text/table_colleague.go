@@ -27,7 +27,9 @@ var colleagues = map[string]phrase{
 	},
 	"colleague.field_how": {"Để trống là mọi lĩnh vực.", "Left empty, it is all fields."},
 	"colleague.blank":     {"Tải bảng tính mẫu", "Download a blank workbook"},
-	"colleague.file":      {"Danh sách cán bộ (XLSX, CSV)", "List of staff (XLSX, CSV)"},
+	"colleague.file": {
+		"Danh sách cán bộ (XLSX, CSV, XLS xuất từ hệ thống cũ)", "List of staff (XLSX, CSV, an old system's XLS)",
+	},
 	"colleague.file_how": {
 		"Mỗi người một dòng. Nếu có dòng sai, chưa tài khoản nào được tạo. Người đã có tài khoản được giữ " +
 			"nguyên.",
@@ -41,6 +43,26 @@ var colleagues = map[string]phrase{
 	"colleague.unreadable": {
 		"Không đọc được tệp. Lưu dạng .xlsx không có mật khẩu, hoặc CSV UTF-8.",
 		"The file cannot be read. Save it as .xlsx without a password, or as CSV in UTF-8.",
+	},
+	"colleague.refused": {"Không đọc được: %s.", "It cannot be read: %s."},
+	"colleague.hidden_rows": {
+		"Dòng %s đang bị ẩn hoặc bị lọc nên không được tạo tài khoản. Nếu cần tạo, hãy bỏ lọc, hiện lại dòng " +
+			"rồi tải lên lần nữa.",
+		"Rows that are hidden or filtered away get no account: %s. If they should, show them and give the " +
+			"file again.",
+	},
+	"colleague.hidden_sheet": {
+		"Trang “%s” đang bị ẩn nên những người trong đó không được tạo tài khoản. Nếu cần tạo, hãy hiện lại " +
+			"trang rồi tải lên lần nữa.",
+		"The sheet “%s” is hidden, so its people get no account. If they should, show it and give the file again.",
+	},
+	"colleague.hidden_column": {
+		"Cột %s đang bị ẩn mà có nội dung. Hãy hiện lại để kiểm tra, hoặc xóa hẳn.",
+		"Column %s is hidden, and has text. Show it to check it, or delete it.",
+	},
+	"colleague.damaged": {
+		"“%s” có chữ bị lỗi bảng mã. Hãy gõ lại, rồi lưu thành .xlsx hoặc CSV UTF-8.",
+		"“%s” has a damaged letter. Type it again, and save the file as .xlsx or CSV UTF-8.",
 	},
 	"colleague.no_rows": {
 		"Không thấy cán bộ nào. Chọn tệp có dòng tiêu đề với cột Họ và tên và cột Vai trò.",
@@ -63,6 +85,10 @@ var colleagues = map[string]phrase{
 	"colleague.twice": {
 		"Trùng tên đăng nhập với dòng %s. Nhập tên đăng nhập khác.",
 		"The user name is that of row %s. Enter another.",
+	},
+	"colleague.same_person": {
+		"Người này đã có ở dòng %s. Hãy xóa một dòng; nếu là người khác trùng họ tên, nhập tên đăng nhập riêng.",
+		"This person is in row %s already. Delete one row, or give a namesake a user name of their own.",
 	},
 	"colleague.login_of": {
 		"Tên đăng nhập này là của %s. Nhập tên khác.",
@@ -88,6 +114,11 @@ var colleagues = map[string]phrase{
 	"colleague.failed": {
 		"Chưa tạo được %s tài khoản. Xem lý do bên dưới, rồi tải lại bảng tính.",
 		"Accounts not made: %s. See why below, and give the workbook again.",
+	},
+	"colleague.had": {
+		"%s người trong danh sách đã có tài khoản từ trước nên không tạo lại.",
+		"%s person of the list had an account already, so none was made again.|" +
+			"%s people of the list had an account already, so none was made again.",
 	},
 	"colleague.made":   {"Đã tạo", "Made"},
 	"colleague.unmade": {"Chưa tạo", "Not made"},

@@ -122,9 +122,38 @@ var moveIn = map[string]phrase{
 		"không có dòng dữ liệu nào; hãy dùng mẫu của motcua movein template",
 		"no rows were found; use the workbook of motcua movein template",
 	},
+	"movein.too_many": {
+		"có hơn %d dòng; hãy chia thành nhiều lần nhập",
+		"there are more than %d rows; move them in a part at a time",
+	},
 	"movein.unread_sheet": {
 		"không nhận ra tiêu đề cột nào, trang này không được đọc",
 		"no headings are recognised, so this sheet is not read",
+	},
+	"movein.hidden_sheet": {
+		"trang này đang bị ẩn nên %d dòng của trang không được chuyển vào; nếu cần, hãy hiện lại trang rồi nhập lại",
+		"this sheet is hidden, so its rows (%d) are left out; if they are to come, show it and give the file again",
+	},
+	"movein.hidden_rows": {
+		"dòng %s đang bị ẩn hoặc bị lọc nên không được chuyển vào; nếu cần, hãy bỏ lọc, hiện lại dòng rồi nhập lại",
+		"rows that are hidden or filtered away are left out: %s; if they are to come, show them and give the " +
+			"file again",
+	},
+	"movein.hidden_column": {
+		"cột %s đang bị ẩn mà có nội dung; hãy hiện lại để kiểm tra, hoặc xóa hẳn",
+		"column %s is hidden, and has text; show it to check it, or delete it",
+	},
+	"movein.hidden_detail": {
+		"dòng này đang bị ẩn nhưng thuộc hồ sơ %s, mà sau khi chuyển không bổ sung được; hãy hiện lại, hoặc xóa hẳn",
+		"this row is hidden but belongs to dossier %s, and cannot be added after the move; show it, or delete it",
+	},
+	"movein.repeated": {
+		"dòng này lặp lại %s nên chỉ được tính một lần; nếu cần cả hai, hãy ghi khác nhau",
+		"this row repeats %s, and counts once; if both are meant, make them differ",
+	},
+	"movein.damaged": {
+		"“%.80s” có chữ bị lỗi bảng mã; hãy gõ lại, rồi lưu thành .xlsx hoặc CSV UTF-8",
+		"“%.80s” has a damaged letter (not UTF-8); type it again, and save the file as .xlsx or CSV UTF-8",
 	},
 	"movein.unread_column": {
 		"cột “%s” không được đọc; nếu cần, đặt tên cột như trong mẫu",

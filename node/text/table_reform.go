@@ -9,9 +9,10 @@ var reforms = map[string]phrase{
 	"reform.of":     {"Phương án ngày %s", "Plan of %s"},
 	"reform.file":   {"Phương án sắp xếp từ bảng tính", "A reform from a workbook"},
 	"reform.file_hint": {
-		"Tệp .xlsx hoặc .csv. Để sửa phương án đã công bố, hãy tải phương án về, sửa rồi nộp lại cả tệp.",
-		"An .xlsx or .csv file. To change a published plan, download it, correct it and bring the whole file " +
-			"back.",
+		"Tệp .xlsx, .csv, hoặc .xls do hệ thống cũ xuất ra. Để sửa phương án đã công bố, hãy tải phương án " +
+			"về, sửa rồi nộp lại cả tệp.",
+		"An .xlsx or .csv file, or the .xls that an old system exports. To change a published plan, download " +
+			"it, correct it and bring the whole file back.",
 	},
 	"reform.how":   {"Cách lập bảng tính", "How to fill in the workbook"},
 	"reform.blank": {"Mẫu có sẵn danh sách cơ quan (.xlsx)", "A workbook with the offices (.xlsx)"},
@@ -193,7 +194,20 @@ var reforms = map[string]phrase{
 		"Lỗi phông chữ: “%s”. Hãy lưu thành .xlsx hoặc CSV UTF-8.",
 		"Letters are damaged in “%s”. Save the file as .xlsx or CSV UTF-8.",
 	},
-	"reform.fault.empty": {"Chưa có dòng nào ghi “%s”.", "No row has an act in the column “%s”."},
+	"reform.fault.hidden_sheet": {
+		"Trang “%s” đang bị ẩn mà có ghi phương án. Hãy hiện lại, hoặc chép các trang cần dùng sang tệp mới.",
+		"The sheet “%s” is hidden, and has rows of a plan. Show it, or copy the other sheets to a new workbook.",
+	},
+	"reform.fault.hidden_rows": {
+		"Dòng %s đang bị ẩn hoặc bị lọc. Hãy bỏ lọc và hiện lại nếu thuộc phương án, nếu không thì xóa hẳn.",
+		"Rows are hidden or filtered away: %s. If they belong to the plan, show them. If not, delete them.",
+	},
+	"reform.fault.hidden_column": {
+		"Cột %s đang bị ẩn mà có nội dung. Hãy hiện lại cột, hoặc xóa hẳn.",
+		"Column %s is hidden, and has text. Show it, or delete it.",
+	},
+	"reform.fault.repeated": {"Dòng này lặp lại dòng %s. Hãy xóa một dòng.", "This row repeats row %s. Delete one."},
+	"reform.fault.empty":    {"Chưa có dòng nào ghi “%s”.", "No row has an act in the column “%s”."},
 	"reform.fault.day": {
 		"Ngày hiệu lực “%s” không hợp lệ. Hãy ghi như 01/07/2027.",
 		"“%s” is no day. Write it as in 01/07/2027.",

@@ -12,6 +12,7 @@ import (
 	"time"
 
 	"motcua/directory"
+	xlsx "motcua/directory/catalogue/sheet"
 	plans "motcua/directory/reform/workbook"
 	"motcua/directory/steward"
 	"motcua/node/centre"
@@ -158,7 +159,9 @@ func (s stewardCall) faults(err error) (out []page.Problem) {
 		return out
 	}
 	words := s.l.T("centre.refused", err.Error())
-	switch {
+	switch refusal, unread := errors.AsType[*xlsx.Refusal](err); {
+	case unread:
+		words = s.l.T("colleague.refused", refusal.Why.In(string(s.l)))
 	case errors.Is(err, centre.ErrTooLarge):
 		words = s.l.T("centre.too_large")
 	case errors.Is(err, heavy.ErrBusy):

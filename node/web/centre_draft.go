@@ -294,12 +294,16 @@ func takeCatalogueFile(d draftCall) error {
 	if err != nil {
 		return err
 	}
+	before := d.draft.Items()
 	t, err := tablesInForce(d.stewardCall)
 	if err == nil {
 		err = inPool(d.call, func() error { return d.draft.AddFile(name, b, t) })
 	}
 	if err != nil {
 		return err
+	}
+	if len(before) > 0 && slices.Equal(before, d.draft.Items()) { // an empty draft says so on its own page
+		return d.fault(fileControl, "centre.nothing_new")
 	}
 	return d.centre.Save(d.ctx, d.who, d.draft)
 }

@@ -14,6 +14,7 @@ import (
 
 	"motcua/crypto/digest"
 	"motcua/directory"
+	"motcua/directory/catalogue/sheet"
 	"motcua/node/colleague"
 	"motcua/node/office"
 	"motcua/node/page"
@@ -30,6 +31,13 @@ type colleaguePages struct {
 
 	mu     sync.Mutex
 	recent []madeAccount // in memory alone
+	last   map[directory.AccountID]lastList
+}
+
+// lastList is what an admin's last list has left out.
+type lastList struct {
+	known  int // people who had an account
+	hidden []colleague.Fault
 }
 
 // madeAccount is what became of one account that an admin asked for.
@@ -48,6 +56,7 @@ const (
 func (s *site) wireColleagues(o *office.Office, n Node) {
 	s.colleagues = &colleaguePages{
 		maker: colleague.Maker{Staff: &o.Staff}, lookup: s.lookup, made: s.made, offices: n.Offices, repeats: s.repeats,
+		last: map[directory.AccountID]lastList{},
 	}
 	s.menu.link(menuOffice, "colleague.title", colleaguesPath, o.Rights.IsAdmin)
 }
@@ -101,7 +110,7 @@ func (h *colleaguePages) addOne(c *call, a directory.Account) error {
 	if err != nil {
 		return err
 	}
-	return h.add(c, a, v, []colleague.Row{{Cells: typedAll(v)}})
+	return h.add(c, a, v, colleague.List{Rows: []colleague.Row{{Cells: typedAll(v)}}})
 }
 
 func (h *colleaguePages) addMany(c *call, a directory.Account) error {
@@ -113,15 +122,18 @@ func (h *colleaguePages) addMany(c *call, a directory.Account) error {
 	if c.drain(); err != nil {
 		return err
 	}
-	var rows []colleague.Row
-	err = inPool(c, func() (err error) { rows, err = colleague.Read(b); return err })
+	var list colleague.List
+	err = inPool(c, func() (err error) { list, err = colleague.ReadList(b); return err })
+	if refusal, ok := errors.AsType[*sheet.Refusal](err); ok {
+		err = colleague.Fault{Column: "file", Key: "colleague.refused", Detail: refusal.Why.In(string(c.l))}
+	}
 	if fault, ok := errors.AsType[colleague.Fault](err); ok {
-		return h.showForm(c, a, v, colleagueFaults(c.l, fault))
+		return h.showForm(c, a, v, colleagueFaults(c.l, append(list.Hidden, fault)...))
 	}
 	if err != nil {
 		return err
 	}
-	return h.add(c, a, v, rows)
+	return h.add(c, a, v, list)
 }
 
 func colleagueFaults(l text.Lang, all ...colleague.Fault) (out []page.Problem) {
@@ -138,22 +150,22 @@ func colleagueFaults(l text.Lang, all ...colleague.Fault) (out []page.Problem) {
 	return out
 }
 
-func (h *colleaguePages) add(c *call, a directory.Account, v url.Values, rows []colleague.Row) error {
+func (h *colleaguePages) add(c *call, a directory.Account, v url.Values, list colleague.List) error {
 	may, err := h.maker.Allowance(a)
 	if err != nil {
 		return err
 	}
-	all, faults := h.maker.Plan(may, rows)
+	all, faults := h.maker.Plan(may, list.Rows)
 	if len(faults) > 0 {
-		return h.showForm(c, a, v, colleagueFaults(c.l, faults...))
+		return h.showForm(c, a, v, colleagueFaults(c.l, append(faults, list.Hidden...)...))
 	}
-	token := c.token(a, v) + digest.Of(fmt.Append(nil, rows)).String()
+	token := c.token(a, v) + digest.Of(fmt.Append(nil, list)).String()
 	_, err = h.repeats.once(c.r.Context(), token, func() (string, error) {
 		// If the browser goes away, no account is left without its letter.
 		if h.maker.Make(context.WithoutCancel(c.r.Context()), a, all); len(all) == 1 && all[0].Err != nil {
 			return "", all[0].Err
 		}
-		h.keep(c, a, all)
+		h.keep(c, a, all, list.Hidden)
 		return "", nil
 	})
 	if err != nil {
@@ -170,16 +182,35 @@ func unmadeWords(c *call, err error) string {
 }
 
 // keep adds to the letters that wait for the printer. Of earlier tries, only the accounts that were made stay.
-func (h *colleaguePages) keep(c *call, a directory.Account, all []colleague.Entry) {
+func (h *colleaguePages) keep(c *call, a directory.Account, all []colleague.Entry, hidden []colleague.Fault) {
 	h.mu.Lock()
 	defer h.mu.Unlock()
 	h.recent = slices.DeleteFunc(h.recent, func(m madeAccount) bool { return m.by == a.ID && m.Password == "" })
+	last := lastList{hidden: hidden}
 	for _, e := range all {
 		waits := func(m madeAccount) bool { return m.by == a.ID && m.Account.Login == e.Account.Login }
 		if !slices.ContainsFunc(h.recent, waits) {
 			h.recent = append(h.recent, madeAccount{e, a.ID, c.now()})
 		}
+		if e.Known {
+			last.known++
+		}
 	}
+	h.last[a.ID] = last
+}
+
+// leftOut says who of an admin's last list got no account from it: those who had one, and those who are hidden.
+func (h *colleaguePages) leftOut(c *call, a directory.Account) (out []string) {
+	h.mu.Lock()
+	defer h.mu.Unlock()
+	last := h.last[a.ID]
+	if last.known > 0 {
+		out = append(out, c.l.N("colleague.had", last.known))
+	}
+	for _, p := range colleagueFaults(c.l, last.hidden...) {
+		out = append(out, p.Text)
+	}
+	return out
 }
 
 // of are the accounts that an admin has asked for lately.
@@ -221,6 +252,9 @@ func (h *colleaguePages) outcome(c *call, a directory.Account) error {
 	}
 	out := page.AddedColleagues(c.l, rows, made, failed)
 	out.Once = newOnce()
+	if len(rows) > 0 {
+		out.Warnings = append(out.Warnings, h.leftOut(c, a)...)
+	}
 	return c.show(out)
 }
 

@@ -11,6 +11,7 @@ import (
 
 	"motcua/directory"
 	"motcua/directory/catalogue/sheet"
+	"motcua/directory/catalogue/sheet/sheettest"
 	"motcua/directory/client"
 	"motcua/node/printout/printtest"
 	"motcua/node/text"
@@ -77,4 +78,23 @@ func TestTheAdminMakesColleaguesAndPrintsTheirLetters(t *testing.T) {
 	b.get(at + "/roles").sees("Cán bộ lan").fill("/roles").get(at + "/roles").sees("đã đúng")
 	p.setLine(commune, false)
 	b.get(at).fill(at, "name", "Lê Bình", "role", "desk").says(text.VI.T("fault.no_directory"))
+}
+
+func TestTheAdminIsToldWhoOfAListGetsNoAccount(t *testing.T) {
+	p := newProvince(t)
+	p.admin("quan.tri", commune)
+	b := p.nodes[commune].officer(t, "quan.tri")
+	give := func(file []byte) *browser {
+		return b.attach(b.get("/vi"+colleaguesPath+"/workbook").form("/workbook"), "ds.xls", file)
+	}
+	list := sheettest.HTML(sheettest.Sheet("", "Họ tên;Vai trò", "Lê An;desk", "~Lê Bình;desk", "Lê Chi;desk"))
+	if give(list).sees("In 2 thư", "Dòng 3 đang bị ẩn"); strings.Contains(b.body, "không tạo lại") {
+		t.Error("the first time, nobody had an account")
+	}
+	give(list).sees("In 2 thư", "2 người trong danh sách đã có tài khoản từ trước")
+	if len(p.accounts) != 3 {
+		t.Errorf("%d accounts, want those of the admin, An and Chi", len(p.accounts))
+	}
+	give(sheettest.XML(sheettest.Sheet("", "Họ tên;Vai trò", "~Lê Bình;desk"))).says("Dòng 2 đang bị ẩn", "Không thấy")
+	give([]byte("<html><frameset></frameset></html>")).says("trang web dạng khung")
 }

@@ -1,9 +1,7 @@
 package sheet_test
 
 import (
-	"archive/zip"
 	"bytes"
-	"strings"
 	"testing"
 
 	"github.com/xuri/excelize/v2"
@@ -62,29 +60,5 @@ func TestDaysOfAWorkbook(t *testing.T) {
 				t.Errorf("since 1904 %v, column %d: %v, want %v", since1904, j, got[catalogue.Cell{Column: j}], d)
 			}
 		}
-	}
-}
-
-// TestTooManyRowsAreRefused before they are read.
-func TestTooManyRowsAreRefused(t *testing.T) {
-	for rows, refused := range map[int]bool{catalogue.MaxRows - 6: false, catalogue.MaxRows + 1: true} {
-		var b bytes.Buffer
-		z := zip.NewWriter(&b)
-		for _, name := range []string{"xl/worksheets/sheet1.xml", "xl/worksheets/sheet2.xml"} {
-			w, err := z.Create(name)
-			if err != nil {
-				t.Fatal(err)
-			}
-			w.Write([]byte("<sheetData>" + strings.Repeat(`<row r="1"></row><row/><x:row></x:row><rowBreaks/>`, (rows+5)/6)))
-		}
-		z.Close()
-		if _, err := sheet.ReadXLSX("x.xlsx", b.Bytes()); err == nil ||
-			strings.Contains(err.Error(), "divide the workbook") != refused {
-			t.Errorf("%d rows: %v", rows, err)
-		}
-	}
-	if _, err := sheet.ReadCSV("x.csv", []byte(strings.Repeat("a,b\n", catalogue.MaxRows+2))); err == nil ||
-		!strings.Contains(err.Error(), "divide the workbook") {
-		t.Errorf("a table: %v", err)
 	}
 }

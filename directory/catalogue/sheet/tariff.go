@@ -1,12 +1,8 @@
 package sheet
 
 import (
-	"archive/zip"
-	"bytes"
 	"encoding/json"
-	"encoding/xml"
 	"fmt"
-	"io"
 	"slices"
 
 	"motcua/directory"
@@ -36,37 +32,30 @@ func WriteTariffs(body []byte) ([]byte, error) {
 	return Table(catalogue.TariffSheet, all[0], widths, rows)
 }
 
-// HasTariffs tells whether a file is a workbook with the sheet of tariffs. It reads only the names of the sheets.
+// HasTariffs tells whether a file has the sheet of tariffs. Of an .xlsx it reads only the names of the sheets. Any
+// other table is known by its headings.
 func HasTariffs(b []byte) bool {
-	z, err := zip.NewReader(bytes.NewReader(b), int64(len(b)))
-	if err != nil {
+	if Workbook(b) {
+		x, err := openXLSX(b, newTally(Upload(), len(b)))
+		return err == nil && slices.ContainsFunc(x.tabs, func(t tab) bool { return t.name == catalogue.TariffSheet })
+	}
+	if catalogue.IsJSON(b) {
 		return false
 	}
-	f, err := z.Open("xl/workbook.xml")
-	if err != nil {
-		return false
-	}
-	defer f.Close()
-	type named struct {
-		Name string `xml:"name,attr"`
-	}
-	var book struct {
-		Sheets []named `xml:"sheets>sheet"`
-	}
-	return xml.NewDecoder(io.LimitReader(f, 1<<20)).Decode(&book) == nil &&
-		slices.Contains(book.Sheets, named{catalogue.TariffSheet})
+	book, _ := Read("", b, Upload())
+	return slices.ContainsFunc(book.Sheets, catalogue.IsTariffs)
 }
 
 // ReadTariffs turns a workbook of tariffs into the JSON file of their annex, and tells the row of each path in it.
 func ReadTariffs(name string, b []byte) ([]byte, map[string]catalogue.Place, error) {
-	book, err := ReadXLSX(name, b)
+	book, err := Read(name, b, Upload())
 	if err != nil {
 		return nil, nil, err
 	}
 	filled := slices.DeleteFunc(book.Sheets, func(s catalogue.Sheet) bool { return len(s.Rows) == 0 })
 	if len(filled) != 1 {
-		return nil, nil, fmt.Errorf("read %s: want the sheet %q alone; move the others to a workbook of their own",
-			name, catalogue.TariffSheet)
+		return nil, nil, fmt.Errorf("read %s: want the sheet %q alone; move the others, hidden ones too, to a "+
+			"workbook of their own", name, catalogue.TariffSheet)
 	}
 	tariffs, places, err := catalogue.ReadTariffs(filled[0])
 	if err != nil {

@@ -9,6 +9,7 @@ import (
 
 	"motcua/directory"
 	"motcua/directory/catalogue"
+	"motcua/directory/catalogue/sheet/sheettest"
 	"motcua/directory/khanhhoa"
 	"motcua/directory/tariff"
 )
@@ -77,4 +78,23 @@ func FuzzReadTariffs(f *testing.F) {
 			t.Error(err)
 		}
 	})
+}
+
+func TestTariffsAreTakenWholeAndOnce(t *testing.T) {
+	var rows []string
+	for _, cells := range catalogue.TariffRows(sampleTariffs())[:3] {
+		rows = append(rows, strings.ReplaceAll(strings.ReplaceAll(strings.Join(cells, "|"), ";", ","), "|", ";"))
+	}
+	for format, write := range sheettest.Formats() {
+		for want, last := range map[string]string{
+			"<nil>": rows[2], "row 3 is hidden": "~" + rows[2], "row 3 repeats row 2": rows[1],
+			"column F is hidden": strings.Replace(rows[2], "=Mẫu", "~=Mẫu", 1),
+			"wrong encoding":     strings.Replace(rows[2], "Mẫu", "M\uFFFDu", 1),
+		} {
+			file := write(sheettest.Sheet(catalogue.TariffSheet, rows[0], rows[1], last))
+			if _, _, err := ReadTariffs("a.xls", file); !HasTariffs(file) || !strings.Contains(fmt.Sprint(err), want) {
+				t.Errorf("%s: %v, want %q", format, err, want)
+			}
+		}
+	}
 }

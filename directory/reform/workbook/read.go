@@ -20,14 +20,10 @@ const MaxFile = 8 << 20
 
 // Read returns the plans of a file, one a day. A file that can be opened and has mistakes fails with [Faults].
 func Read(name string, b []byte, t catalogue.Tables) ([]reform.Plan, error) {
-	open := sheet.ReadCSV
-	if sheet.Workbook(b) {
-		open = sheet.ReadXLSX
-	}
 	if len(b) > MaxFile {
 		return nil, Faults{{catalogue.Place{File: name}, "rows", strconv.Itoa(maxRows)}}
 	}
-	book, err := open(name, b)
+	book, err := sheet.Read(name, b, sheet.Upload())
 	if err != nil {
 		return nil, err
 	}
@@ -163,7 +159,7 @@ func (x *row) text(vi, en column) directory.Text {
 // of returns the change of an office, and adds the row's decision to it.
 func (d *day) of(code directory.OfficeCode, x *row) *change {
 	c := cmp.Or(d.changes[code], &change{Change: reform.Change{Office: code, Decision: x.decision()}})
-	if !strings.Contains("; "+c.Decision+";", "; "+x.decision()+";") {
+	if len(c.Decision) <= maxText && !strings.Contains("; "+c.Decision+";", "; "+x.decision()+";") {
 		c.Decision += "; " + x.decision()
 	}
 	if c.place = x.place; code != "" {

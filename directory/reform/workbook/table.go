@@ -1,10 +1,12 @@
 package workbook
 
 import (
+	"cmp"
 	"fmt"
 	"maps"
 	"regexp"
 	"slices"
+	"strconv"
 	"strings"
 
 	"motcua/directory/catalogue"
@@ -109,6 +111,7 @@ const (
 	maxColumns = 200
 	maxHeading = 30 // rows in which the headings are looked for
 	maxFaults  = 200
+	maxText    = 1000 // bytes of a heading, a day or a decision
 )
 
 // row is a row under its headings. Taking a cell empties it, so what is left over was not understood.
@@ -146,6 +149,11 @@ func (r *reader) rows(file string, s catalogue.Sheet) (out []*row) {
 	place := catalogue.Place{File: file, Sheet: s.Name}
 	head, at := findHeadings(s)
 	switch {
+	case s.Hidden.Sheet && head >= 0:
+		r.fault(place, "hidden_sheet", s.Name)
+		return nil
+	case s.Hidden.Sheet: // it is no part of a plan
+		return nil
 	case len(s.Rows) > maxRows || len(s.Merged) > maxMerged || head >= 0 && len(s.Rows[head]) > maxColumns:
 		r.fault(place, "rows", fmt.Sprint(maxRows))
 		return nil
@@ -153,21 +161,32 @@ func (r *reader) rows(file string, s catalogue.Sheet) (out []*row) {
 		r.fault(place, "headings", written(headings[colAct]))
 		return nil
 	}
-	above := &row{}
+	above, said, hidden := &row{}, map[[columns]string]int{}, []int(nil)
 	for i := head + 1; i < len(s.Rows); i++ {
 		x := r.row(s, place, head, i, at)
 		for _, c := range []column{colDay, colDecision} {
-			if x.cells[c] == "" {
+			if x.cells[c] == "" && len(above.cells[c]) <= maxText {
 				x.cells[c] = above.cells[c]
 			}
 		}
 		rest := x.cells
 		rest[colDay], rest[colDecision], rest[colOffice] = "", "", ""
-		if above = x; rest != [columns]string{} {
-			out = append(out, x)
-		} else if office := x.take(colOffice); office != "" && !listed.MatchString(office) {
-			r.fault(x.place, "no_act", office) // it may be meant to go on with the row above
+		above = x
+		switch {
+		case rest == [columns]string{}:
+			if office := x.take(colOffice); office != "" && !listed.MatchString(office) {
+				r.fault(x.place, "no_act", office) // it may be meant to go on with the row above
+			}
+		case s.Hidden.Rows[i]:
+			hidden = append(hidden, i)
+		case said[x.cells] > 0:
+			r.fault(x.place, "repeated", strconv.Itoa(said[x.cells]))
+		default:
+			out, said[x.cells] = append(out, x), x.place.Row
 		}
+	}
+	if len(hidden) > 0 { // a plan is one whole: without these rows it would be another
+		r.faults = append(r.faults, Fault{place, "hidden_rows", catalogue.RowList(hidden)})
 	}
 	return out
 }
@@ -176,11 +195,20 @@ func (r *reader) rows(file string, s catalogue.Sheet) (out []*row) {
 var listed = regexp.MustCompile(`^\S+ [–-] .`)
 
 func findHeadings(s catalogue.Sheet) (head int, at map[int]column) {
+	known := map[string]column{}
+	for c, spellings := range slices.Backward(headings[:]) {
+		for spelling := range strings.SplitSeq(spellings, "|") {
+			known[fold.Alike(spelling)] = column(c)
+		}
+	}
 	for i, cells := range s.Rows[:min(len(s.Rows), maxHeading)] {
 		at = map[int]column{}
 		for j, cell := range cells[:min(len(cells), maxColumns)] {
-			if c := slices.IndexFunc(headings[:], func(h string) bool { return spells(h, input.Text(cell)) }); c >= 0 {
-				at[j] = column(c)
+			if len(cell) > maxText {
+				continue
+			}
+			if c, ok := known[fold.Alike(input.Text(cell))]; ok {
+				at[j] = c
 			}
 		}
 		if len(at) > 1 && slices.Contains(slices.Collect(maps.Values(at)), colAct) {
@@ -193,19 +221,23 @@ func findHeadings(s catalogue.Sheet) (head int, at map[int]column) {
 func (r *reader) row(s catalogue.Sheet, place catalogue.Place, head, i int, at map[int]column) *row {
 	x := &row{place: place}
 	x.place.Row, place.Row = i+1, head+1
-	merged := slices.DeleteFunc(slices.Clone(s.Merged),
-		func(a catalogue.Area) bool { return a.Top > i || a.Bottom < i })
-	for j := range max(len(s.Rows[head]), len(s.Rows[i])) {
-		from := catalogue.Cell{Row: i, Column: j}
-		if k := slices.IndexFunc(merged, func(a catalogue.Area) bool { return a.Left == j && a.Top > head }); k >= 0 {
-			from.Row = merged[k].Top
+	tops := map[int]int{} // of the merged cells of this row, by column
+	for _, a := range s.Merged {
+		if head < a.Top && a.Top < i && i <= a.Bottom {
+			tops[a.Left] = a.Top
 		}
+	}
+	for j := range max(len(s.Rows[head]), len(s.Rows[i])) {
+		from := catalogue.Cell{Row: cmp.Or(tops[j], i), Column: j}
 		c, known := at[j]
 		switch text := cell(s, from, c == colDay); {
 		case text == "" || c == colNote:
 		case !known || x.cells[c] != "":
-			r.fault(place, "column", fmt.Sprint(j+1, " ", cell(s, catalogue.Cell{Row: head, Column: j}, false)))
-		case strings.ContainsRune(text, '\uFFFD'):
+			r.fault(place, "column", fmt.Sprintf("%d %.200s", j+1, s.Text(catalogue.Cell{Row: head, Column: j})))
+		case s.Hidden.Columns[j]:
+			r.fault(place, "hidden_column", catalogue.ColumnName(j))
+			x.cells[c] = text // or it would be named as missing, too
+		case catalogue.Damaged(text):
 			r.fault(x.place, "encoding", text)
 		default:
 			x.cells[c] = text

@@ -11,6 +11,7 @@ import (
 
 	"motcua/directory"
 	"motcua/directory/catalogue"
+	"motcua/directory/catalogue/sheet/sheettest"
 	"motcua/directory/khanhhoa"
 	"motcua/directory/reform"
 	"motcua/directory/reform/workbook"
@@ -142,4 +143,25 @@ func FuzzRead(f *testing.F) {
 			ft.Errorf("%d plans: %v", len(plans), err)
 		}
 	})
+}
+
+func TestAPlanWithAHiddenOrRepeatedRowIsRefused(t *testing.T) {
+	const heads, row = "day;decision;act;office;to", "01/07/2025;NQ 1;merge;H32.22327;H32.22333"
+	other := strings.Replace(row, "22327", "22330", 1)
+	plan := func(rows ...string) catalogue.Sheet { return sheettest.Sheet("a", append([]string{heads}, rows...)...) }
+	for format, write := range sheettest.Formats() {
+		for want, file := range map[string][]byte{
+			"":                write(plan(row, "~;;;;"), sheettest.Sheet("~lists", "a;b", "c;d")),
+			"hidden_rows 3–4": write(plan(row, "~"+other, "~"+other)),
+			"hidden_column E": write(plan(strings.Replace(row, ";H32.22333", ";~H32.22333", 1))),
+			"hidden_sheet #2": write(plan(row), sheettest.Sheet("~#2", heads, other)),
+			"repeated 2":      write(plan(row, other, row)),
+		} {
+			_, err := workbook.Read("a.xls", file, tables())
+			faults, _ := errors.AsType[workbook.Faults](err)
+			if want == "" && err != nil || want != "" && (len(faults) != 1 || faults[0].Code+" "+faults[0].Value != want) {
+				t.Errorf("%s: %v, want %q", format, err, want)
+			}
+		}
+	}
 }

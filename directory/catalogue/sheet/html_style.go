@@ -1,0 +1,99 @@
+package sheet
+
+import (
+	"bytes"
+	"regexp"
+	"strings"
+
+	"golang.org/x/net/html"
+)
+
+// tag is a start tag, with what its attributes say of a table.
+type tag struct {
+	name          string
+	rows, columns int  // that it spans
+	hidden        bool // by any means but its size
+	flat, narrow  bool // its height, its width is zero
+}
+
+var (
+	hides      = regexp.MustCompile(`(?i)(^|[;\s])(display\s*:\s*none|visibility\s*:\s*(hidden|collapse))`)
+	zeroHeight = regexp.MustCompile(`(?i)(^|[;\s])height\s*:\s*0(\.0*)?[a-z]*\s*(;|!|$)`)
+	zeroWidth  = regexp.MustCompile(`(?i)(^|[;\s])width\s*:\s*0(\.0*)?[a-z]*\s*(;|!|$)`)
+	// lastSelector matches the end of a selector that names a class or an id: ".old", "table tr.old", "#old".
+	lastSelector = regexp.MustCompile(`(?:^|[\s>])(\w*[.#][\w-]+)\s*$`)
+)
+
+// hidingStyles are the selectors by which a page's own style sheets hide elements, such as ".old" and "tr.old".
+type hidingStyles map[string]bool
+
+// learn reads a style sheet. It passes over the rules within others, such as those for print alone.
+func (h hidingStyles) learn(css []byte) error {
+	depth := 0
+	for rule := range bytes.SplitSeq(css, []byte("}")) {
+		selectors, body, _ := bytes.Cut(rule, []byte("{"))
+		opened := bytes.Count(rule, []byte("{"))
+		if depth == 0 && opened == 1 && hides.Match(body) {
+			for s := range bytes.SplitSeq(selectors, []byte(",")) {
+				if m := lastSelector.FindSubmatch(s); m != nil {
+					h[strings.ToLower(string(m[1]))] = true
+				}
+			}
+		}
+		depth = max(0, depth+opened-1)
+		if len(h) > maxStyles {
+			return tooIntricate.with()
+		}
+	}
+	return nil
+}
+
+// hide tells whether a rule hides an element with some of these classes (sign ".") or this id (sign "#").
+func (h hidingStyles) hide(element, sign string, names []byte) bool {
+	for name := range strings.FieldsSeq(strings.ToLower(string(names))) {
+		if h[sign+name] || h[element+sign+name] {
+			return true
+		}
+	}
+	return false
+}
+
+// maxTagName is longer than the name of any element that matters here.
+const maxTagName = 16
+
+func (h hidingStyles) readTag(z *html.Tokenizer) tag {
+	name, more := z.TagName()
+	t := tag{name: string(name[:min(len(name), maxTagName)])}
+	for more {
+		var key, value []byte
+		key, value, more = z.TagAttr()
+		switch string(key) {
+		case "rowspan":
+			t.rows = count(string(value))
+		case "colspan", "span":
+			t.columns = count(string(value))
+		case "hidden":
+			t.hidden = true
+		case "class":
+			t.hidden = t.hidden || h.hide(t.name, ".", value)
+		case "id":
+			t.hidden = t.hidden || h.hide(t.name, "#", value)
+		case "height":
+			t.flat = t.flat || below(string(value), leastPoints)
+		case "width":
+			t.narrow = t.narrow || below(string(value), leastPoints)
+		case "style":
+			t.readStyle(value)
+		}
+	}
+	return t
+}
+
+// readStyle looks for a word before it tries a pattern: a page may have a million long styles.
+func (t *tag) readStyle(style []byte) {
+	style = bytes.ToLower(style)
+	has := func(word string) bool { return bytes.Contains(style, []byte(word)) }
+	t.hidden = t.hidden || (has("display") || has("visibility")) && hides.Match(style)
+	t.flat = t.flat || t.name == "tr" && has("height") && zeroHeight.Match(style)
+	t.narrow = t.narrow || t.name == "col" && has("width") && zeroWidth.Match(style)
+}
