@@ -115,6 +115,9 @@ func ReadBook(name string, b Book, m *Map, progress func(done int)) (Catalogue, 
 			}
 		}
 	}
+	if len(r.out.Entries) > MaxRecords {
+		return Catalogue{}, fmt.Errorf("read %s: more than %d records; divide the workbook", name, MaxRecords)
+	}
 	for i := range r.out.Entries {
 		r.finish(i)
 	}
@@ -393,6 +396,9 @@ func (r *bookReader) text(code, column string, x row, id string) string {
 func (r *bookReader) read(t table) {
 	code := ""
 	for _, x := range t.rows {
+		if len(r.out.Entries) > MaxRecords {
+			return
+		}
 		if t.kind == Procedures {
 			r.procedure(x)
 			continue

@@ -124,12 +124,13 @@ func (b *Book) readSheet(file string, s catalogue.Sheet) {
 	}
 	spellOut(s, len(h.ids))
 	var shown, hidden []int
+	unheard := new(Report) // of the faults of hidden rows
 	for i := h.row + 1; i < len(s.Rows); i++ {
 		switch cells := s.Rows[i]; {
 		case slices.Equal(cells, s.Rows[h.row]) || noData.MatchString(strings.Join(cells, " ")+" "):
 		case s.Hidden.Row(i):
 			hidden = append(hidden, i)
-			b.hidden[h.name] = append(b.hidden[h.name], h.read(spot{new(Report), at(i).place}, cells))
+			b.hidden[h.name] = append(b.hidden[h.name], h.read(spot{unheard, at(i).place}, cells))
 		default:
 			shown = append(shown, i)
 			if r := h.read(at(i), cells); len(r.cells) > 0 && r.has(strings.Fields(h.required)...) {

@@ -157,3 +157,10 @@ func TestNothingHiddenOrRepeatedIsMovedIn(t *testing.T) {
 		}
 	}
 }
+
+func TestTheCheckStopsAtTooManyErrors(t *testing.T) {
+	all, b := read(t, "code,procedure,name,accepted,due\n"+strings.Repeat("x,x,x,x,x\n", maxErrors))
+	if last := b.Findings[len(b.Findings)-1]; len(all) > 0 || b.Errors() != maxErrors+1 || last.Code != "many_errors" {
+		t.Errorf("%d dossiers, %d errors, at last %+v", len(all), b.Errors(), last)
+	}
+}

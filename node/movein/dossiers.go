@@ -73,6 +73,9 @@ func readStatus(r row) Status {
 func Dossiers(b *Book, now time.Time) (out []*Dossier) {
 	byAlias := map[string]*Dossier{}
 	for _, r := range b.mainRows() {
+		if b.full() {
+			return nil
+		}
 		before := len(b.Findings)
 		d := readDossier(r, now)
 		alias, ok := dossier.EarlierAlias(d.Code)

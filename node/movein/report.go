@@ -15,7 +15,15 @@ type Report struct {
 	Changes   []Change  `json:"changes"`
 	Unchanged int       `json:"unchanged"`
 	Elsewhere int       `json:"elsewhere"` // dossiers of other offices
+
+	failures int // the errors that were found, listed or not
 }
+
+// maxErrors bounds the errors that a report lists.
+const maxErrors = 10_000
+
+// full tells whether a report takes no more findings. It has errors then, so nothing is moved in.
+func (r *Report) full() bool { return r.failures > maxErrors }
 
 // Finding is a fault of a cell, row or sheet. An error keeps the whole from being published.
 type Finding struct {
@@ -59,6 +67,15 @@ func (s spot) fail(column, key string, args ...any) { s.find(catalogue.Error, co
 func (s spot) warn(column, key string, args ...any) { s.find(catalogue.Warning, column, key, args) }
 
 func (s spot) find(severity catalogue.Severity, column, key string, args []any) {
+	if s.report.full() {
+		return
+	}
+	if severity == catalogue.Error {
+		s.report.failures++
+	}
+	if s.report.full() {
+		column, key, args = "", "movein.many_errors", []any{maxErrors}
+	}
 	_, code, _ := strings.Cut(key, ".")
 	f := Finding{Severity: severity, Code: code, Place: s.place, Message: phrase(key, args...)}
 	if column != "" {

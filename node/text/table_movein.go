@@ -126,6 +126,10 @@ var moveIn = map[string]phrase{
 		"có hơn %d dòng; hãy chia thành nhiều lần nhập",
 		"there are more than %d rows; move them in a part at a time",
 	},
+	"movein.many_errors": {
+		"có hơn %d lỗi nên từ đây không kiểm tra tiếp; hãy sửa các lỗi trên trước",
+		"there are more than %d errors, so the check stops here; mend those above first",
+	},
 	"movein.unread_sheet": {
 		"không nhận ra tiêu đề cột nào, trang này không được đọc",
 		"no headings are recognised, so this sheet is not read",

@@ -46,13 +46,17 @@ const (
 )
 
 // tally counts what a file has used of its budget.
-type tally struct{ most, used Budget }
+type tally struct {
+	most, used Budget
+	// filled counts the rows that have text. Each becomes a record, which takes far more memory than its cells.
+	filled, mostFilled int
+}
 
 // newTally gives a small file a smaller budget. A workbook unpacks to about ten times its size, a bomb to a thousand.
 func newTally(b Budget, size int) *tally {
 	unpacked := 16<<20 + 200*min(size, MaxUnpacked/200)
 	b.Unpacked, b.Text, b.Cells = min(b.Unpacked, unpacked), min(b.Text, unpacked), min(b.Cells, 1_000_000+16*size)
-	return &tally{most: b}
+	return &tally{most: b, mostFilled: 50_000 + size/8}
 }
 
 // spend takes from the budget. Neither number may be over 2³⁰.

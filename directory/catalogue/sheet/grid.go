@@ -30,6 +30,11 @@ func (g *grid) put(at catalogue.Cell, text string) error {
 		}
 		g.Rows = append(g.Rows, make([][]string, more)...)
 	}
+	if len(g.Rows[at.Row]) == 0 {
+		if g.tally.filled++; g.tally.filled > g.tally.mostFilled {
+			return tooManyRows.with(g.tally.mostFilled)
+		}
+	}
 	if err := g.widen(at.Row, at.Column+1); err != nil {
 		return err
 	}

@@ -205,6 +205,18 @@ func TestTooManyRowsAreRefused(t *testing.T) {
 	}
 }
 
+func TestASmallFileGetsASmallerBudget(t *testing.T) {
+	for want, xml := range map[string]string{
+		"rows":    "<sheetData>" + strings.Repeat("<row><c><v>1</v></c></row>", 60_000) + "</sheetData>",
+		"cells":   "<sheetData><row><c r='AMJ9000'><v>1</v></c></row></sheetData><mergeCell ref='A1:AMJ9000'/>",
+		"unpacks": strings.Repeat(" ", 30<<20),
+	} {
+		if _, err := sheet.ReadXLSX("x", sheettest.Worksheet(xml)); !strings.Contains(fmt.Sprint(err), want) {
+			t.Errorf("%s: %v", want, err)
+		}
+	}
+}
+
 // TestCellsAreThoseThatExcelizeReads holds the reader against another.
 func TestCellsAreThoseThatExcelizeReads(t *testing.T) {
 	written, err := sheet.WriteXLSX(catalogue.WriteBook(own(), tables()), tables(), []string{"_x0041_ <&>"})
