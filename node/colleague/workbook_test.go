@@ -4,6 +4,7 @@ import (
 	"errors"
 	"maps"
 	"slices"
+	"strings"
 	"testing"
 
 	"motcua/directory"
@@ -91,6 +92,21 @@ func TestARepeatedOrDamagedRowIsNamed(t *testing.T) {
 		_, faults := PlanForProvince("H32.1", nil, nil, list.Rows)
 		if err != nil || len(faults) != 1 || faults[0].Key != want || faults[0].Place != "3" {
 			t.Errorf("%q: %+v, %v", rows, faults, err)
+		}
+	}
+}
+
+func TestOldFontsAreReadAndHighlandNamesAreLeftAlone(t *testing.T) {
+	want := map[string]string{"NguyÔn V¨n §øc": "Nguyễn Văn Đức"}
+	for name := range strings.SplitSeq("Y Blô Êban|H'Mai Niê|Y Jút Êñuôl|Y Ngông Niê|Mlô Duôn Du|Y Tuê Byã|H Bê Ayun|"+
+		"Rcom Sa Duyên|Nay Phôn|Ksor Ní|Y Ñin Hwing|A Dôk|Pi Nâng Thiên|Bo Bo Thê|Chamaléa Liên|Katô Chiêu|Y Dhê|"+
+		"Y Kô Niê|Cao Xà Buôn|Ya Tiông|Y Luyên Êya|K' Brêo|Kpã Ôi|Siu Hôn|Y Thô Ê Nuôl|Niê|Y Bhiông Buôn Yá", "|") {
+		want[name] = name
+	}
+	for typed, name := range want {
+		rows, err := Read([]byte("Họ tên,Vai trò\n" + typed + ",desk"))
+		if err != nil || rows[0].Cells["name"] != name {
+			t.Errorf("%q: %v, %v", typed, rows, err)
 		}
 	}
 }
