@@ -4,6 +4,7 @@ import (
 	"context"
 	"time"
 
+	"motcua/node/blob"
 	"motcua/node/ledger"
 	"motcua/node/premises"
 	"motcua/node/store"
@@ -19,10 +20,13 @@ const (
 	RetellPage  = retellPage
 )
 
-var (
-	Assemble   = assemble
-	RetellPart = retellPart
-)
+var RetellPart = retellPart
+
+// Assemble wires an office that stores no file.
+func Assemble(c Config) *Office {
+	c.Blobs = blob.New(nil)
+	return assemble(c)
+}
 
 type Retold = retold
 
