@@ -7,6 +7,7 @@ import (
 	"motcua/directory"
 	"motcua/directory/client"
 	"motcua/node/session"
+	"motcua/node/store"
 )
 
 // Add makes the account of a colleague, and returns its first password. That is kept nowhere.
@@ -21,7 +22,14 @@ func (s *Staff) Add(ctx context.Context, actor, a directory.Account) (password s
 	err = s.Accounts.change(ctx, actor, func(ctx context.Context, by client.By) ([]directory.Account, error) {
 		return s.Accounts.Servers.Grants.AddColleague(ctx, by, a)
 	})
-	return password, err
+	if err != nil {
+		return password, err
+	}
+	// A crash or a failure here leaves the colleague off the list until the next roster.
+	if err := s.Store.UpdateEvenIfFull(ctx, func(t *store.Tx) error { return listAsStaff(t, a.ID) }); err != nil {
+		s.Log.Error("staff not stored", "err", err)
+	}
+	return password, nil
 }
 
 // WideDesk are the grants by which the desk's role lets somebody finish checks too.

@@ -74,6 +74,19 @@ func staffIDs(t *store.Tx) (ids []directory.AccountID, err error) {
 	}
 }
 
+// listAsStaff adds an account to the list before the directory tells it.
+func listAsStaff(t *store.Tx, id directory.AccountID) error {
+	ids, err := staffIDs(t)
+	if err != nil || slices.Contains(ids, id) {
+		return err
+	}
+	b, err := wire.Marshal(append(ids, id))
+	if err != nil {
+		return err
+	}
+	return t.Set(staffName, b)
+}
+
 // keepStaff keeps the copies and the list of this office's staff, and who must have a second factor.
 func (rt *Rights) keepStaff(ctx context.Context, list client.Roster) error {
 	ids := make([]directory.AccountID, len(list.Accounts))

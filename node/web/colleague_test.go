@@ -84,6 +84,7 @@ func TestTheAdminIsToldWhoOfAListGetsNoAccount(t *testing.T) {
 	p := newProvince(t)
 	p.admin("quan.tri", commune)
 	b := p.nodes[commune].officer(t, "quan.tri")
+	p.nodes[commune].Accounts.RefreshStaff(t.Context()) // the next roster is a while away
 	give := func(file []byte) *browser {
 		return b.attach(b.get("/vi"+colleaguesPath+"/workbook").form("/workbook"), "ds.xls", file)
 	}
