@@ -31,7 +31,7 @@ func ancestryOf(c *x509.Certificate, candidates []*x509.Certificate) ancestry {
 				continue
 			}
 			if tried++; tried > maxLinks {
-				return a
+				return ancestry{all: a.all[:1]} // a part of it could end below an authority that is revoked
 			}
 			if !may(issuer, x509.KeyUsageCertSign) ||
 				!hasSigned(issuer, c.SignatureAlgorithm, c.RawTBSCertificate, c.Signature) {

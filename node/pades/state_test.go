@@ -373,6 +373,54 @@ func TestAForgedIssuerIsNotCalledMissing(t *testing.T) {
 	}
 }
 
+// firstVersion is a certificate without version and extensions, as the oldest are.
+func (h holder) firstVersion(c holder) holder {
+	v := readValue(c.Raw, 0)
+	var fields [][]byte
+	for _, field := range v.at(0).parts()[1:7] {
+		fields = append(fields, field.raw)
+	}
+	raw := style{}.again(h.key, sequence(sequence(fields...), v.at(1).raw))
+	return holder{must(x509.ParseCertificate(raw)), c.key}
+}
+
+func TestNoForgedPathIsTrusted(t *testing.T) {
+	o := newOffices()
+	forger := holder{}.issue("Gốc", 2, style{}, authority)
+	old, ownCA := o.ca.firstVersion(o.signer), forger.issue("Cấp", 2, style{}, authority)
+	renamed := bytes.Replace(o.signer.Raw, []byte("Người"), []byte("Ngưởi"), 1)
+	rootsKey, casKey := forger.issue("Gốc", 0, style{}, authority), forger.issue("Cấp", 1, style{}, authority)
+	for name, chain := range map[string][]holder{
+		"below a signer":           {o.signer.issue("Giả", 2, style{}), o.signer, o.ca},
+		"below an old signer":      {old.issue("Giả", 2, bySHA1), old, o.ca},
+		"below a time stamp's key": {o.clock.issue("Giả", 2, noNull), o.clock},
+		"another name":             {{must(x509.ParseCertificate(renamed)), o.signer.key}, o.ca},
+		"beside the true ones":     {ownCA.issue("Giả", 2, style{}), o.ca, ownCA, o.root, forger},
+		"true keys, certified":     {ownCA.issue("Giả", 2, style{}), casKey, rootsKey, ownCA, forger},
+	} {
+		for _, trust := range []Trust{trusting(o.root.Raw), trusting(o.root.Raw, o.ca.Raw)} {
+			if got := (signing{by: chain[0], enclosed: chain[1:]}).checked(trust); got.Standing != UnknownIssuer {
+				t.Errorf("%s: %v", name, got.Tell(text.EN))
+			}
+		}
+	}
+	if got := trusting(o.ca.Raw).Judge(old.Certificate, nil, signedAt); got.Standing != Trusted {
+		t.Errorf("the old signer is %s", got.Standing)
+	}
+}
+
+func TestManyCertificatesDoNotHideARevokedAuthority(t *testing.T) {
+	o := newOffices()
+	trust := trusting(o.root.Raw, o.ca.Raw, o.root.list(style{}, o.ca))
+	namesake := holder{}.issue("Cấp", 2, style{}, authority).Certificate
+	for _, n := range []int{0, maxLinks - 2, maxLinks - 1, maxLinks} {
+		got := trust.Judge(o.signer.Certificate, slices.Repeat([]*x509.Certificate{namesake}, n), signedAt)
+		if got.Standing == Trusted {
+			t.Errorf("it is trusted beside %d certificates", n)
+		}
+	}
+}
+
 func TestABundleOfAuthoritiesIsRead(t *testing.T) {
 	o := newOffices()
 	bundle := sequence(oid(idSignedData), der(tagZero, sequence(
