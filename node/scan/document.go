@@ -26,7 +26,9 @@ const (
 	maxMemory = 192 << 20 // bytes that decoding one picture may take: a photo of 50 megapixels fits
 	leastCost = 2         // bytes a pixel that any picture counts as: who searches it needs a copy in grey
 	maxSide   = 20_000    // pixels
-	maxPages  = 2000
+	// maxPhoto bounds a JPEG that is taken without being decoded, in pixels. Phones take photos of 108 megapixels.
+	maxPhoto = 110_000_000
+	maxPages = 2000
 )
 
 // Document is an open file. It is not safe for concurrent use.
@@ -123,11 +125,19 @@ func (p picture) work() int64 {
 	return pixels + pixels*int64(max(p.scans-1, 0))/scansPerDecoding
 }
 
+// isPhoto is true of a JPEG that a browser shows and a PDF holds as it is, however much decoding it here would take.
+func (p picture) isPhoto() bool {
+	const pixelsPerByte = 8 * 64 // at most: a block of 64 pixels takes a bit at least
+	return max(p.w, p.h) <= maxSide && p.scans > 0 && p.w*p.h <= min(maxPhoto, pixelsPerByte*len(p.jpeg))
+}
+
 func (p picture) pixels(b *Budget) (image.Image, error) {
 	memory := float64(p.w) * float64(p.h) * max(p.cost, leastCost)
 	switch {
 	case p.w <= 0 || p.h <= 0:
 		return nil, ErrUnreadable
+	case memory > maxMemory && p.isPhoto():
+		return nil, fmt.Errorf("%w: %w", ErrNotPicture, ErrTooLarge)
 	case max(p.w, p.h) > maxSide || memory > maxMemory:
 		return nil, ErrTooLarge
 	}

@@ -66,6 +66,23 @@ func TestAPDFThatOpensWithoutAPasswordIsDrawnAndStaysWhole(t *testing.T) {
 	}
 }
 
+func TestAPhotoTooLargeToDecodeIsTakenAsItIs(t *testing.T) {
+	for name, b := range map[string][]byte{
+		"50 megapixels, progressive": papertest.JPEG(8160, 6144, 10, 0x22, 0x11, 0x11),
+		"108 megapixels":             papertest.JPEG(12_000, 9000, 1, 0x22, 0x11, 0x11),
+	} {
+		budget := scan.Budget{} // nothing may be decoded
+		d := must(budget.Open(b))
+		flaw, _, err := d.Check(0, 50)
+		if err = errors.Join(err, budget.Judge(b), d.Bind(pdf.NewBinder(), 0, 0)); err != nil || flaw != scan.Unchecked {
+			t.Errorf("%s: %q, %v", name, flaw, err)
+		}
+		if judge(b[:len(b)/2]) == nil || judge(append(b[:1000:1000], b[len(b)-2:]...)) == nil {
+			t.Errorf("%s: a part of it is taken", name)
+		}
+	}
+}
+
 // stopAfter is a meter that fails from some call on.
 type stopAfter struct{ calls int }
 
