@@ -79,10 +79,29 @@ func plan(
 		}
 		all, faults = append(all, e), append(faults, r.faults...)
 	}
+	faults = append(faults, doubtfulNamesakes(all, rows, may.staff)...)
 	if fresh > may.Room {
 		faults = append(faults, Fault{Key: "colleague.no_room", Detail: strconv.Itoa(may.Room)})
 	}
 	return all, faults
+}
+
+// doubtfulNamesakes checks a list that is given again. A newcomer with the name of a colleague who is not in the list
+// may be that colleague, with another phone or e-mail.
+func doubtfulNamesakes(all []Entry, rows []Row, staff []directory.Account) (faults []Fault) {
+	if !slices.ContainsFunc(all, func(e Entry) bool { return e.Known }) {
+		return nil
+	}
+	unlisted := slices.DeleteFunc(slices.Clone(staff), func(x directory.Account) bool {
+		return slices.ContainsFunc(all, func(e Entry) bool { return e.Account.Login == x.Login })
+	})
+	for i, e := range all {
+		j := slices.IndexFunc(unlisted, func(x directory.Account) bool { return sameName(x, e.Account) })
+		if j >= 0 && !e.Known && rows[i].Cells["login"] == "" {
+			faults = append(faults, Fault{rows[i].Place, "login", "colleague.namesake", unlisted[j].Login})
+		}
+	}
+	return faults
 }
 
 // Make makes the accounts of a plan, in place. A login that is taken stops only its own account.

@@ -59,6 +59,29 @@ func TestColleaguesOfLikeNamesGetAnAccountEach(t *testing.T) {
 	}
 }
 
+func TestAChangedPhoneMakesNoSecondAccount(t *testing.T) {
+	staff := []directory.Account{
+		{Name: "Lê An", Login: "anl.1"}, {Name: "Lê Hoa", Login: "hoal.1", Phone: directory.NormalPhone("0905000009")},
+	}
+	for rows, asked := range map[string]bool{
+		"Lê An,desk\nLê Hoa,desk,0905000001":                         true,
+		"Lê An,desk\nLê Hoa,desk,0905000001,hoal.1":                  false,
+		"Lê An,desk\nLê Hoa,desk,0905000001,hoal2.1":                 false,
+		"Lê An,desk\nLê Hoa,desk,0905000001\nLê Hoa,desk,0905000009": false,
+		"Lê Bình,desk\nLê Hoa,desk,0905000001":                       false, // a list of newcomers
+	} {
+		list, err := ReadList([]byte("Họ tên,Vai trò,SĐT,Tên đăng nhập\n" + rows))
+		_, faults := PlanForProvince("H32.1", nil, staff, list.Rows)
+		var want []Fault
+		if asked {
+			want = []Fault{{"3", "login", "colleague.namesake", "hoal.1"}}
+		}
+		if err != nil || !slices.Equal(faults, want) {
+			t.Errorf("%q: %+v, %v", rows, faults, err)
+		}
+	}
+}
+
 func TestALoginOfAHighlandName(t *testing.T) {
 	if got := loginFor("Ƀuôn Y Ƀhĭ", "H32.22693"); got != "bhiby.22693" {
 		t.Errorf("the login is %q", got)

@@ -90,6 +90,12 @@ var colleagues = map[string]phrase{
 		"Người này đã có ở dòng %s. Hãy xóa một dòng; nếu là người khác trùng họ tên, nhập tên đăng nhập riêng.",
 		"This person is in row %s already. Delete one row, or give a namesake a user name of their own.",
 	},
+	"colleague.namesake": {
+		"Tài khoản %s trùng họ tên nhưng khác điện thoại hoặc thư điện tử. " +
+			"Nếu là cùng một người, nhập tên đăng nhập đó; nếu là người khác, nhập tên đăng nhập riêng.",
+		"The account %s has this name, with another phone or e-mail. " +
+			"Enter that user name for the same person, or another for a namesake.",
+	},
 	"colleague.login_of": {
 		"Tên đăng nhập này là của %s. Nhập tên khác.",
 		"This user name belongs to %s. Enter another.",
