@@ -24,11 +24,9 @@ type webPage struct {
 	styles hidingStyles
 	// within is the element, such as script, whose text is nobody's.
 	within string
-	// hiddenBox is the hidden element around the tables at hand, and how many of its name are open.
-	hiddenBox string
-	boxesOpen int
-	ends      bool // the page has its end tag, so it is not cut off
-	frames    bool
+	box    hiddenBox // around the tables at hand
+	ends   bool      // the page has its end tag, so it is not cut off
+	frames bool
 }
 
 func readHTML(b []byte, t *tally) ([]catalogue.Sheet, error) {
@@ -60,7 +58,9 @@ const maxHTMLPiece = 2 * maxPiece
 func (p *webPage) take(kind html.TokenType, z *html.Tokenizer) error {
 	switch kind {
 	case html.StartTagToken, html.SelfClosingTagToken:
-		return p.start(p.styles.readTag(z), kind == html.SelfClosingTagToken)
+		t := p.styles.readTag(z)
+		t.empty = kind == html.SelfClosingTagToken
+		return p.start(t)
 	case html.EndTagToken:
 		name, _ := z.TagName()
 		return p.end(string(name))
@@ -83,7 +83,8 @@ func (p *webPage) table() *htmlTable {
 	return p.open[len(p.open)-1]
 }
 
-func (p *webPage) start(t tag, empty bool) error {
+func (p *webPage) start(t tag) error {
+	p.box.start(t)
 	switch t.name {
 	case "script", "style", "title", "select", "noscript":
 		p.within = t.name
@@ -91,12 +92,6 @@ func (p *webPage) start(t tag, empty bool) error {
 		p.frames = true
 	case "table":
 		return p.startTable(t)
-	case "div", "span", "section", "article", "form", "template":
-		if p.boxesOpen == 0 && !empty && (t.hidden || t.name == "template") {
-			p.hiddenBox, p.boxesOpen = t.name, 1
-		} else if p.boxesOpen > 0 && !empty && t.name == p.hiddenBox {
-			p.boxesOpen++
-		}
 	}
 	if table := p.table(); table != nil {
 		return table.start(t)
@@ -105,11 +100,10 @@ func (p *webPage) start(t tag, empty bool) error {
 }
 
 func (p *webPage) end(name string) error {
+	p.box.end(name)
 	switch {
 	case name == p.within:
 		p.within = ""
-	case name == p.hiddenBox && p.boxesOpen > 0:
-		p.boxesOpen--
 	case name == "body" || name == "html":
 		p.ends = true
 	case name == "table" && len(p.open) > 0:
@@ -131,7 +125,7 @@ func (p *webPage) startTable(t tag) error {
 		return tooIntricate.with()
 	}
 	table, outer := newHTMLTable(p.tally), p.table()
-	table.Hidden.Sheet = t.hidden || p.boxesOpen > 0 || outer != nil && outer.hidesCell()
+	table.Hidden.Sheet = t.hidden || p.box.open > 0 || outer != nil && outer.hidesCell()
 	p.open, p.ends = append(p.open, table), false
 	return p.tally.spend(heavyCell, 0)
 }

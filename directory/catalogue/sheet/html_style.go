@@ -14,6 +14,30 @@ type tag struct {
 	rows, columns int  // that it spans
 	hidden        bool // by any means but its size
 	flat, narrow  bool // its height, its width is zero
+	empty         bool // it ends itself
+}
+
+// hiddenBox follows a hidden element, such as a div, to its end.
+type hiddenBox struct {
+	name string
+	open int // elements of that name; 0 outside it
+}
+
+func (b *hiddenBox) start(t tag) {
+	switch t.name {
+	case "div", "span", "section", "article", "form", "template":
+		if b.open == 0 && !t.empty && (t.hidden || t.name == "template") {
+			*b = hiddenBox{t.name, 1}
+		} else if b.open > 0 && !t.empty && t.name == b.name {
+			b.open++
+		}
+	}
+}
+
+func (b *hiddenBox) end(name string) {
+	if b.open > 0 && name == b.name {
+		b.open--
+	}
 }
 
 var (
@@ -21,7 +45,8 @@ var (
 	zeroHeight = regexp.MustCompile(`(?i)(^|[;\s])height\s*:\s*0(\.0*)?[a-z]*\s*(;|!|$)`)
 	zeroWidth  = regexp.MustCompile(`(?i)(^|[;\s])width\s*:\s*0(\.0*)?[a-z]*\s*(;|!|$)`)
 	// lastSelector matches the end of a selector that names a class or an id: ".old", "table tr.old", "#old".
-	lastSelector = regexp.MustCompile(`(?:^|[\s>])(\w*[.#][\w-]+)\s*$`)
+	// To hide all cells of an element, as ".old td" does, is to hide the element.
+	lastSelector = regexp.MustCompile(`(?:^|[\s>])(\w*[.#][\w-]+)(?:[\s>]+td)?\s*$`)
 )
 
 // hidingStyles are the selectors by which a page's own style sheets hide elements, such as ".old" and "tr.old".

@@ -29,6 +29,7 @@ type htmlTable struct {
 	inCell bool
 	cell   tag
 	text   []byte
+	box    hiddenBox // its words are no part of the cell's text
 }
 
 func newHTMLTable(t *tally) *htmlTable { return &htmlTable{grid: newGrid("", t)} }
@@ -39,6 +40,7 @@ func (t *htmlTable) isList() bool { return t.wideRows >= 2 }
 func (t *htmlTable) hidesCell() bool { return t.Hidden.Sheet || t.rowHidden || t.cell.hidden }
 
 func (t *htmlTable) start(e tag) error {
+	t.box.start(e)
 	switch e.name {
 	case "thead", "tbody", "tfoot":
 		err := t.endGroup()
@@ -63,6 +65,7 @@ func (t *htmlTable) start(e tag) error {
 }
 
 func (t *htmlTable) end(name string) error {
+	t.box.end(name)
 	switch name {
 	case "thead", "tbody", "tfoot":
 		return t.endGroup()
@@ -117,7 +120,7 @@ func (t *htmlTable) startCell(e tag) error {
 	for t.column < len(t.takenUntil) && t.takenUntil[t.column] > t.rows {
 		t.column++
 	}
-	t.inCell, t.cell, t.text = true, e, t.text[:0]
+	t.inCell, t.cell, t.text, t.box = true, e, t.text[:0], hiddenBox{}
 	return t.tally.spend(t.column-from, 0)
 }
 
@@ -162,7 +165,7 @@ func (t *htmlTable) cover(a catalogue.Area) error {
 
 // addWords adds text to the cell at hand. Any run of white space is one blank, as a browser shows it.
 func (t *htmlTable) addWords(text []byte) error {
-	if !t.inCell {
+	if !t.inCell || t.box.open > 0 {
 		return nil
 	}
 	words := text[:0] // the tokenizer has done with it

@@ -53,12 +53,14 @@ const headSize = 8 << 10
 
 var (
 	markupStart  = regexp.MustCompile(`^[\s\x{FEFF}]*<[a-zA-Z!?]`)
-	tableStart   = regexp.MustCompile(`(?i)<table[\s>]`)
 	archiveStart = regexp.MustCompile(`(?i)^\s*(mime-version|from|content-type):`)
 	multipart    = regexp.MustCompile(`(?im)^content-type:\s*multipart/related`)
 	workbookRoot = regexp.MustCompile(`^(?s:[\s\x{FEFF}]|<\?.*?\?>|<!--.*?-->)*<(\w+:)?Workbook[\s>]`)
 	charsetName  = regexp.MustCompile(`(?i)<(?:meta|\?xml)\s[^>]*(?:charset|encoding)\s*=\s*["']?([\w-]+)`)
 )
+
+// lateMarkup matches a web page that begins with words. A quotation mark before the tag may open a cell of CSV.
+var lateMarkup = regexp.MustCompile(`(?i)^[^\n]*<table[\s>]|^[^"]*\n\s*<(table|html|meta|style|br|!doctype)[\s/>]`)
 
 // readText finds out what a text is.
 func readText(b []byte, t *tally) ([]catalogue.Sheet, error) {
@@ -68,7 +70,7 @@ func readText(b []byte, t *tally) ([]catalogue.Sheet, error) {
 		return nil, webArchive.with()
 	case bytes.HasPrefix(head, []byte("%PDF-")) || bytes.Count(head, []byte{0}) > len(head)/100+1:
 		return nil, noTable.with()
-	case !markupStart.Match(head) && !tableStart.Match(bytes.SplitN(head, []byte("\n"), 2)[0]):
+	case !markupStart.Match(head) && !lateMarkup.Match(head):
 		return readCSV(b, t)
 	}
 	charset := ""

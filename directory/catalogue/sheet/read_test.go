@@ -81,8 +81,18 @@ func examples(t testing.TB) []example {
 			`</row><row outlineLevel="1" hidden="1">`+one+`</row><row collapsed="1" hidden="0" ht="15">`+one+
 			`</row></sheetData>`, "xl/workbook.xml",
 			`<workbook><sheets><sheet name="S" state="veryHidden" r:id="s0"/></sheets></workbook>`), "~~1|~1|~1|1~~[1 2 4]"},
+		{"a character in two halves", worksheet(`<sheetData><row ht="-1"><c t="inlineStr"><is>` +
+			`<t>_xD83D__xDE00__x0041_</t></is></c></row></sheetData>`), "😀A"},
+		{"a part in Latin-1", worksheet(`<sheetData><row><c t="s"><v>0</v></c></row></sheetData>`, "xl/sharedStrings.xml",
+			`<?xml version="1.0" encoding="ISO-8859-1"?><sst><si><t>`+"L\xea Th&#7883;</t></si></sst>"), "Lê Thị"},
 
 		{"UTF-8", names, read},
+		{"words before the page", "Danh sách, năm 2026\r\n<br>\r\n" + names, read},
+		{"a page in a cell of CSV", "a,b\nc,\"d\n<table>\"\ne,<table>", "a;b|c;d\n<table>||e;<table>"},
+		{"hidden words in a cell", "<table><tr><td><span hidden>9<span>9</span>9</span>a<td>b<div style='display:none'>9" +
+			"<tr><td><input hidden>c<td>d</table>", "a;b|c;d"},
+		{"a class that hides a row's cells", "<style>tr.old td, .gone>td {display:none}</style><table>" + ab +
+			"<tr class=old><td>1<td>1<tr class=gone><td>2<td>2</table>", "a;b|~1;1|~2;2"},
 		{"UTF-8 that is called Latin-1", `<meta charset="iso-8859-1">` + names, read},
 		{"Windows-1258", encoded(t, charmap.Windows1258, vietnamese1258(
 			`<META http-equiv=Content-Type content="text/html; charset=windows-1258">`+names)), read},

@@ -9,6 +9,9 @@ import (
 	"regexp"
 	"strconv"
 	"strings"
+	"unicode/utf16"
+
+	"golang.org/x/net/html/charset"
 
 	"motcua/directory/catalogue"
 )
@@ -111,7 +114,7 @@ func (x *xlsx) walk(part string, start, end func(*element) error) error {
 		return err
 	}
 	defer r.Close()
-	return walk(r, start, end)
+	return walk(r, charset.NewReaderLabel, start, end)
 }
 
 // readLinks reads the links of a part, and for "" those of the archive.
@@ -201,15 +204,19 @@ func (x *xlsx) readStrings() error {
 // isText is true of the elements that make up a text, but not of the hints at its pronunciation.
 func isText(e *element) bool { return e.name == "t" && !e.in("rPh") }
 
-// escaped is how a workbook writes a character that XML cannot hold.
-var escaped = regexp.MustCompile(`_x[0-9a-fA-F]{4}_`)
+// escaped is how a workbook writes characters that XML cannot hold, in the units of UTF-16.
+var escaped = regexp.MustCompile(`(?:_x[0-9a-fA-F]{4}_)+`)
 
 func unescaped(s string) string {
 	if !strings.Contains(s, "_x") {
 		return s
 	}
 	return escaped.ReplaceAllStringFunc(s, func(m string) string {
-		n, _ := strconv.ParseUint(m[2:6], 16, 16)
-		return string(rune(n))
+		var units []uint16
+		for ; m != ""; m = m[len("_x0000_"):] {
+			n, _ := strconv.ParseUint(m[2:6], 16, 16)
+			units = append(units, uint16(n))
+		}
+		return string(utf16.Decode(units))
 	})
 }

@@ -49,22 +49,27 @@ const (
 	leastCharacters = 0.5
 )
 
-// below tells whether a size is given, and less than the least.
+// below tells whether a size is given, and less than the least. Some programs write -1 for none.
 func below(size string, least float64) bool {
 	if size == "" {
 		return false
 	}
 	n, err := strconv.ParseFloat(size, 64)
-	return err == nil && n < least
+	return err == nil && n >= 0 && n < least
 }
+
+// decoding turns XML into UTF-8 from the encoding that it names.
+type decoding func(name string, r io.Reader) (io.Reader, error)
+
+// decoded is the decoding of a text that is in UTF-8 already, whatever it names.
+func decoded(_ string, r io.Reader) (io.Reader, error) { return r, nil }
 
 // walk visits each element at its start and at its end. It holds only the elements that are open. Either visitor may
 // be nil. Entities are those of HTML, and a lone "&" is text: old systems write XML by hand.
-func walk(r io.Reader, start, end func(*element) error) error {
+func walk(r io.Reader, decode decoding, start, end func(*element) error) error {
 	in := newPieces(r)
 	d := xml.NewDecoder(in)
-	d.Strict, d.Entity = false, xml.HTMLEntity
-	d.CharsetReader = func(_ string, r io.Reader) (io.Reader, error) { return r, nil } // it is UTF-8 by now
+	d.Strict, d.Entity, d.CharsetReader = false, xml.HTMLEntity, decode
 	w := walker{start: start, end: end}
 	for {
 		in.next()

@@ -28,7 +28,7 @@ type xml2003 struct {
 
 func readXML2003(b []byte, t *tally) ([]catalogue.Sheet, error) {
 	x := &xml2003{tally: t, forms: map[string]string{}}
-	err := walk(bytes.NewReader(b), x.start, x.end)
+	err := walk(bytes.NewReader(b), decoded, x.start, x.end)
 	return x.sheets, err
 }
 
