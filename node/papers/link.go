@@ -37,7 +37,7 @@ type Link struct {
 
 	tray         *Tray
 	officer      netip.Addr
-	holds        func() bool
+	holds        *func() bool // a pointer, so that Link stays comparable as released
 	files, bytes atomic.Int64
 }
 
@@ -49,7 +49,7 @@ func (t *Tray) OpenLink(officer netip.Addr) *Link {
 // OpenLinkWhile is OpenLink for a link that closes once holds is false: when its officer may not scan any more.
 func (t *Tray) OpenLinkWhile(officer netip.Addr, holds func() bool) *Link {
 	t.CloseLink()
-	l := &Link{Token: rand.Text(), Until: t.room.Now().Add(LinkLife), tray: t, officer: officer, holds: holds}
+	l := &Link{Token: rand.Text(), Until: t.room.Now().Add(LinkLife), tray: t, officer: officer, holds: &holds}
 	t.room.mu.Lock()
 	defer t.room.mu.Unlock()
 	t.room.links[digest.Of([]byte(l.Token))] = l
@@ -79,7 +79,7 @@ func (l *Link) isOpen() bool {
 	if l == nil {
 		return false
 	}
-	holds, room := l.holds(), l.tray.room
+	holds, room := (*l.holds)(), l.tray.room
 	room.mu.Lock()
 	defer room.mu.Unlock()
 	if !holds {

@@ -11,7 +11,7 @@ import (
 // drifts remembers how far the authenticators of staff are from this node's clock, until the node stops.
 type drifts struct {
 	mu  sync.Mutex
-	all map[string]drift // by account and factor
+	all *map[string]drift // by account and factor; a pointer, so that SignIns stays comparable as released
 }
 
 type drift struct {
@@ -32,7 +32,10 @@ func (d *drifts) check(
 	d.mu.Lock()
 	defer d.mu.Unlock()
 	key := string(account) + "/" + f.ID
-	known := d.all[key]
+	if d.all == nil {
+		d.all = &map[string]drift{}
+	}
+	known := (*d.all)[key]
 	step, near := session.CheckDriftedCode(f.Secret, code, last, now)
 	_, onTime := session.CheckCode(f.Secret, code, last, now)
 	_, asBefore := session.CheckCode(f.Secret, code, max(last, known.step), now.Add(known.ahead))
@@ -43,6 +46,6 @@ func (d *drifts) check(
 	if near {
 		known.ahead, known.step = session.Drift(step, now), step
 	}
-	d.all = set(d.all, key, known)
+	(*d.all)[key] = known
 	return step, ok
 }
