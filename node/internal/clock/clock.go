@@ -96,6 +96,8 @@ type Clock struct {
 	cause   Cause
 	// proven is set once the province or an officer has told the time in this run.
 	proven bool
+	// correctedAt is when the office's time last took a step, by the steady clock; nil before.
+	correctedAt *time.Duration
 	// toldAt is when the directory's servers last told the time, by the steady clock, and ahead how far the office's
 	// time has been ahead of theirs since. toldAt is nil before.
 	toldAt *time.Duration
@@ -198,6 +200,9 @@ func (c *Clock) doubt(cause Cause) {
 func (c *Clock) use(source Source, now time.Time, by string) {
 	c.endSpan()
 	step := now.Sub(c.now)
+	if c.cause != "" {
+		c.correctedAt = new(c.steady)
+	}
 	if step > usualStop {
 		c.kept.SweepsWait = sweepsWait
 	}
@@ -246,7 +251,9 @@ func (c *Clock) Vouch(at time.Time) error {
 	if err := c.Ready(); err != nil || c == nil {
 		return err
 	}
-	if c.Now().Sub(at).Abs() > longestAct {
+	c.mu.Lock()
+	defer c.mu.Unlock()
+	if c.correctedAt != nil && c.steady-*c.correctedAt < longestAct && c.now.Sub(at).Abs() > longestAct {
 		return ErrInDoubt
 	}
 	return nil

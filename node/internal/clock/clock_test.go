@@ -291,6 +291,27 @@ func TestNothingIsSweptOnTheWordOfOneClock(t *testing.T) {
 	})
 }
 
+// TestASimulationMaySetTheTime: its clock has no monotonic reading of its own, so what it skips is time that passed.
+func TestASimulationMaySetTheTime(t *testing.T) {
+	var skipped atomic.Int64
+	start := time.Now()
+	now := func() time.Time { return start.Add(time.Duration(skipped.Load())) }
+	c := Open(Config{
+		Path: filepath.Join(t.TempDir(), "clock.json"), Machine: now, Enrolled: start, Log: slog.New(slog.DiscardHandler),
+	})
+	servers := []replication.Name{"dir1"}
+	c.compare(t.Context(), Others{
+		Offices: func() []replication.Name { return nil },
+		Ask: func(context.Context, replication.Name) (time.Time, error) {
+			defer skipped.Add(int64(day))
+			return now(), nil
+		},
+	}, servers)
+	if err := c.Vouch(start); err != nil || !c.Now().Equal(now()) {
+		t.Errorf("goes by %s: %v", c.Status().Source, err)
+	}
+}
+
 func TestTheProvincesTimeIsExactForADay(t *testing.T) {
 	inTime(t, "three minutes ahead", func(n *node) {
 		n.asked.Store(0)

@@ -35,7 +35,9 @@ func (c *Clock) Run(ctx context.Context, o Others) {
 	defer context.AfterFunc(ctx, c.endWaiting)()
 	defer time.AfterFunc(startWait, c.endWaiting).Stop()
 	last := c.compare(ctx, o, o.Servers()) // nobody is known to be up yet
-	c.endWaiting()
+	if c.endWaiting(); !last.settled {
+		last.asked = false // the line may have come up meanwhile
+	}
 	var saved time.Time
 	for ticker := time.Tick(tick); ; {
 		if c.isDirty() || time.Since(saved) >= saveEvery {
@@ -81,6 +83,7 @@ func (x comparison) isOld(source Source, servers int) bool {
 
 // compare asks the servers, and some neighbours too unless the servers agree with this office.
 func (c *Clock) compare(ctx context.Context, o Others, servers []replication.Name) comparison {
+	began := c.Now()
 	heard := c.ask(ctx, o, servers, true)
 	x := comparison{at: time.Now(), servers: len(servers), asked: len(servers) > 0}
 	if len(heard) == 0 && !slices.ContainsFunc(servers, o.IsUp) {
@@ -92,6 +95,9 @@ func (c *Clock) compare(ctx context.Context, o Others, servers []replication.Nam
 		rand.Shuffle(len(offices), func(i, j int) { offices[i], offices[j] = offices[j], offices[i] })
 		heard = append(heard, c.ask(ctx, o, offices[:min(len(offices), neighbours)], false)...)
 		x.asked = x.asked || len(offices) > 0
+	}
+	if c.Now().Sub(began).Abs() > time.Minute { // the machine has slept, or an officer has told the time
+		return comparison{}
 	}
 	x.settled = c.hear(heard)
 	x.source = c.Status().Source
