@@ -3,6 +3,7 @@ package province_test
 import (
 	"encoding/json"
 	"fmt"
+	"maps"
 	"net"
 	"net/http"
 	"net/http/httptest"
@@ -26,6 +27,18 @@ func (w *world) restart(name string) {
 	w.start(w.machines[name])
 }
 
+// closeFor switches all machines off for a time. One office is off already, and stays so.
+func (w *world) closeFor(d time.Duration, dead directory.OfficeCode) {
+	names := slices.DeleteFunc(slices.Sorted(maps.Keys(w.machines)), func(n string) bool { return n == string(dead) })
+	for _, name := range names {
+		w.off(w.machines[name])
+	}
+	time.Sleep(d)
+	for _, name := range slices.Backward(names) { // the servers first
+		w.start(w.machines[name])
+	}
+}
+
 func (w *world) health() health.Province {
 	p, err := w.machines["dir-1"].server.Health(w.t.Context())
 	w.fatal(err)
@@ -38,7 +51,7 @@ func (w *world) doctor() doctor.Grade {
 	return doctor.Worst(doctor.Directory(s, time.Now()))
 }
 
-// TestAProvinceThatIsBrokenOnPurpose has an office die, a clock jump two months, and a server stop.
+// TestAProvinceThatIsBrokenOnPurpose has an office die, work lie for two months, a clock run ahead, and a server stop.
 func TestAProvinceThatIsBrokenOnPurpose(t *testing.T) {
 	metrics := httptest.NewRecorder()
 	inProvince(t, func(w *world) {
@@ -49,8 +62,8 @@ func TestAProvinceThatIsBrokenOnPurpose(t *testing.T) {
 		died := time.Now()
 		w.powerCut(string(locTho))
 		w.tell(funeral).submits(dienAn, locTho).end()
-		w.machines[string(dienAn)].ahead = 60 * 24 * time.Hour
-		w.restart(string(dienAn))
+		w.machines[string(dienAn)].ahead = 10 * 24 * time.Hour
+		w.closeFor(60*24*time.Hour, locTho)
 		time.Sleep(3 * time.Minute)
 		w.restart("dir-1")
 		w.powerCut("dir-3")
