@@ -6,7 +6,7 @@ import (
 	"strings"
 	"testing"
 
-	"motcua/directory/catalogue/sheet/sheettest"
+	"motcua/directory/catalogue/sheet/testdata/sheettest"
 )
 
 func TestCommandsSayWhatTheyLeaveOutOfATable(t *testing.T) {

@@ -9,7 +9,7 @@ import (
 
 	"motcua/directory"
 	"motcua/directory/catalogue"
-	"motcua/directory/catalogue/sheet/sheettest"
+	"motcua/directory/catalogue/sheet/testdata/sheettest"
 	"motcua/directory/khanhhoa"
 )
 

@@ -13,7 +13,7 @@ import (
 	"testing"
 
 	"motcua/directory/catalogue"
-	"motcua/directory/catalogue/sheet/sheettest"
+	"motcua/directory/catalogue/sheet/testdata/sheettest"
 	"motcua/directory/khanhhoa"
 	"motcua/directory/reform/workbook"
 	"motcua/node/colleague"

@@ -8,7 +8,7 @@ import (
 	"testing"
 
 	"motcua/directory"
-	"motcua/directory/catalogue/sheet/sheettest"
+	"motcua/directory/catalogue/sheet/testdata/sheettest"
 )
 
 func TestListsAsOfficesKeepThem(t *testing.T) {

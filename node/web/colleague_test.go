@@ -11,7 +11,7 @@ import (
 
 	"motcua/directory"
 	"motcua/directory/catalogue/sheet"
-	"motcua/directory/catalogue/sheet/sheettest"
+	"motcua/directory/catalogue/sheet/testdata/sheettest"
 	"motcua/directory/client"
 	"motcua/node/printout/printtest"
 	"motcua/node/text"

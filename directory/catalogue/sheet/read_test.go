@@ -16,7 +16,7 @@ import (
 
 	"motcua/directory/catalogue"
 	"motcua/directory/catalogue/sheet"
-	"motcua/directory/catalogue/sheet/sheettest"
+	"motcua/directory/catalogue/sheet/testdata/sheettest"
 )
 
 // shown writes a book as [sheettest.Sheet] takes it: "|" ends a row, " / " a sheet, and hidden columns follow "~~".

@@ -11,7 +11,7 @@ import (
 
 	"motcua/directory"
 	"motcua/directory/catalogue"
-	"motcua/directory/catalogue/sheet/sheettest"
+	"motcua/directory/catalogue/sheet/testdata/sheettest"
 	"motcua/directory/khanhhoa"
 	"motcua/directory/reform"
 	"motcua/directory/reform/workbook"
