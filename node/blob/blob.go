@@ -50,6 +50,14 @@ func Open(dir string) (*Store, error) {
 	return New(f), nil
 }
 
+// DateBy has a local folder date its files by the office's time in place of the machine's clock: the backup finds new
+// files by their dates. Call it before the store is used.
+func (s *Store) DateBy(now func() time.Time) {
+	if f, ok := s.shelf.(*Folder); ok {
+		f.now = now
+	}
+}
+
 // Close closes the shelf, if it is one that is closed.
 func (s *Store) Close() error {
 	if c, ok := s.shelf.(io.Closer); ok {

@@ -177,7 +177,7 @@ func (p *pendingFile) place(name digest.Digest) error {
 // unannounced file; the first is removed by the next Open, the second by Sweep.
 func (p *pendingFile) keep(name digest.Digest) error {
 	path := p.folder.path(name)
-	if err := errors.Join(disk.Sync(p.file), p.file.Close()); err != nil {
+	if err := errors.Join(p.date(), disk.Sync(p.file), p.file.Close()); err != nil {
 		return disk.Full(err)
 	}
 	if _, err := os.Stat(path); err == nil {
@@ -191,6 +191,15 @@ func (p *pendingFile) keep(name digest.Digest) error {
 		return disk.Full(err)
 	}
 	return disk.SyncDir(filepath.Dir(path))
+}
+
+// date corrects the date that a wrong clock has given the file.
+func (p *pendingFile) date() error {
+	now := p.folder.now().Round(0)
+	if time.Since(now).Abs() < time.Minute {
+		return nil
+	}
+	return os.Chtimes(p.file.Name(), now, now)
 }
 
 // makeDirs makes both levels durably.

@@ -122,7 +122,11 @@ type office struct {
 	blobs  *blob.Store
 	stream *guardian.Streamer
 	copies []time.Time // up to when the folder was said to go, when it was found to be an old copy
+	// ahead is how far the office's time is ahead of the machine's clock.
+	ahead time.Duration
 }
+
+func (o *office) now() time.Time { return time.Now().Add(o.ahead) }
 
 func (w *world) office(name replication.Name) *office {
 	o := &office{machine: w.machine(name)}
@@ -137,9 +141,10 @@ func (o *office) open() {
 	o.w.fatal(err)
 	o.blobs, err = blob.Open(filepath.Join(o.dir, "blobs"))
 	o.w.fatal(err)
+	o.blobs.DateBy(o.now)
 	o.stream, err = guardian.New(guardian.Config{
 		Dir: filepath.Join(o.dir, "backup"), Self: o.name, Ring: identity.NewRing(o.id), Link: o.link,
-		Key: o.keyFile(), Store: o.store, Blobs: o.blobs, Now: time.Now,
+		Key: o.keyFile(), Store: o.store, Blobs: o.blobs, Now: o.now,
 		Guardians: func() []replication.Name { return append([]replication.Name(nil), o.w.keepers...) },
 		PutBack:   func(_ context.Context, until time.Time) error { o.copies = append(o.copies, until); return nil },
 	})

@@ -76,7 +76,7 @@ type Streamer struct {
 
 	mu     sync.Mutex
 	status Status
-	well   time.Time // when the guardian last took something or had everything, or when we began
+	well   time.Time // when the guardian last took something or had everything, or when we began; monotonic
 }
 
 // Status is how a node's backup stands.
@@ -97,14 +97,14 @@ func New(cfg Config) (*Streamer, error) {
 	if err := os.MkdirAll(cfg.Dir, 0o700); err != nil {
 		return nil, fmt.Errorf("open backup: %w", err)
 	}
-	s := &Streamer{visiting: make(chan struct{}, 1), cfg: cfg, log: cfg.Log, well: cfg.Now()}
+	s := &Streamer{visiting: make(chan struct{}, 1), cfg: cfg, log: cfg.Log, well: time.Now()}
 	st, err := s.loadState()
 	if err != nil {
 		return nil, err
 	}
 	// A machine that is switched off each evening must lose patience too, but not before it has tried for a while.
 	if last := cmp.Or(st.Files, st.Head.Made); last > 0 {
-		s.well = s.well.Add(-min(max(0, s.well.Sub(time.Unix(last, 0))), patience-time.Hour))
+		s.well = s.well.Add(-min(max(0, cfg.Now().Sub(time.Unix(last, 0))), patience-time.Hour))
 	}
 	s.note(st, nil)
 	return s, nil
@@ -234,7 +234,7 @@ func (s *Streamer) Round(ctx context.Context) error {
 	}
 	s.note(st, err)
 	if err == nil {
-		s.well = s.cfg.Now()
+		s.well = time.Now()
 	}
 	return err
 }
@@ -269,7 +269,7 @@ func (s *Streamer) round(ctx context.Context, st *state) error {
 func (s *Streamer) dial(ctx context.Context, st *state) (*guardian.Session, error) {
 	names := s.cfg.Guardians()
 	if i := slices.Index(names, st.Guardian); i >= 0 && st.Start != nil {
-		if s.cfg.Now().Sub(s.well) < patience {
+		if time.Since(s.well) < patience {
 			names = names[i : i+1]
 		} else {
 			names = append(slices.Delete(names, i, i+1), st.Guardian) // it may be the only one
@@ -357,11 +357,11 @@ func (s *Streamer) advance(st *state) error {
 }
 
 // files hands over the sealed files that were written since they were last, the small ones first. Once a week it
-// offers all: the guardian may have found some damaged.
+// offers all: the guardian may have found some damaged. It does so too after the time has gone back.
 func (s *Streamer) files(ctx context.Context, c *guardian.Session, st *state) error {
 	begun := s.cfg.Now()
 	since, week := st.Files-int64(slack/time.Second), int64(guardian.CheckEvery/time.Second)
-	if st.Files/week != begun.Unix()/week {
+	if st.Files/week != begun.Unix()/week || since > begun.Unix() {
 		since = 0
 	}
 	var fresh []guardian.File
@@ -388,9 +388,9 @@ func (s *Streamer) files(ctx context.Context, c *guardian.Session, st *state) er
 // yielding makes a function to be called while files are handed over: each minute it cuts the next segment, and
 // returns errNewer if there was something for one.
 func (s *Streamer) yielding(ctx context.Context, st *state) func() error {
-	next := s.cfg.Now().Add(every)
+	next := time.Now().Add(every)
 	return func() error {
-		now := s.cfg.Now()
+		now := time.Now()
 		s.well = now // the guardian is taking a file
 		if s.urgent.Load() > 0 {
 			return errNewer

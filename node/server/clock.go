@@ -24,6 +24,7 @@ func openClock(n *Server) {
 		Log: n.log,
 	})
 	n.cfg.Now = n.clock.Now
+	n.blobs.DateBy(n.clock.Now)
 }
 
 // lastRecord is when this office last changed a dossier of its own, zero if that is not known.
