@@ -171,7 +171,7 @@ func (t *Taker) plan() (p plan, err error) {
 
 // Run returns ErrRestart when the node has to stop for a change, and nil when ctx ends.
 func (t *Taker) Run(ctx context.Context) error {
-	w := watch{started: t.cfg.Now(), idleSince: t.cfg.Now()}
+	w := watch{started: time.Now(), idleSince: t.cfg.Now()}
 	for {
 		edition := t.cfg.Edition.Watch()
 		var again <-chan time.Time
@@ -227,9 +227,13 @@ func (t *Taker) look(ctx context.Context, w *watch) (wait time.Duration) {
 // prove ends the probation. The directory answered just before a release was taken, so silence counts against that.
 func (t *Taker) prove(s State, w *watch) error {
 	w.reached = w.reached || s.Running.Offer == "" || t.cfg.InReach()
-	switch served := t.cfg.Now().Sub(w.started); {
+	switch served := time.Since(w.started); {
 	case w.reached && served >= probation:
-		return t.edit(func(s *State) error { s.Probation, s.Starts = false, 0; return nil })
+		return t.edit(func(s *State) error {
+			s.Probation, s.Starts = false, 0
+			s.Since = t.cfg.Now().Add(-served) // the launcher has only the machine's clock
+			return nil
+		})
 	case served >= silence:
 		return t.Back(Back{Why: "it has not reached the directory for an hour"})
 	}

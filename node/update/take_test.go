@@ -26,12 +26,14 @@ type province struct {
 	obstacle string
 	cut      bool
 	signed   func() uint64
+	cutUntil time.Time
+	now      func() time.Time // the office's time
 }
 
 func keyOf(b byte) *record.Key { return must(record.NewKey(bytes.Repeat([]byte{b}, record.SeedSize))) }
 
 func newProvince(t *testing.T) *province {
-	p := &province{machine: newMachine(t), signed: func() uint64 { return 1 }}
+	p := &province{machine: newMachine(t), signed: func() uint64 { return 1 }, now: time.Now}
 	p.offers("v2", keyOf(1), 2)
 	return p
 }
@@ -70,8 +72,8 @@ func (p *province) serves(hours time.Duration, want string) Status {
 	defer cancel()
 	taker := New(Config{
 		Folder: p.Folder, Program: p.Installed, Version: p.Version, Office: "H32.1", Edition: p, Depot: p,
-		Recovery: keyOf(1).Public().Bytes(), InReach: func() bool { return !p.cut }, Signed: p.signed, Now: time.Now,
-		Log: p.Log,
+		Recovery: keyOf(1).Public().Bytes(), Signed: p.signed, Now: p.now, Log: p.Log,
+		InReach: func() bool { return !p.cut && time.Now().After(p.cutUntil) },
 	})
 	got := "never"
 	if errors.Is(taker.Run(ctx), ErrRestart) {
@@ -132,6 +134,25 @@ func TestAReleaseThatLosesTheDirectoryIsTakenBack(t *testing.T) {
 		}
 		p.offer.From = "2000-01-03"
 		p.serves(24, "22h")
+	})
+}
+
+func TestAWrongClockCostsNeitherTheReleaseNorTheWayBack(t *testing.T) {
+	synctest.Test(t, func(t *testing.T) {
+		p := newProvince(t)
+		p.serves(24, "22h")
+		p.starts("v2 a")
+		told := time.Now().Add(time.Minute)
+		p.cutUntil = told.Add(30 * time.Minute)
+		p.now = func() time.Time { // the machine's clock is 16 years behind
+			if time.Now().Before(told) {
+				return time.Now()
+			}
+			return time.Now().AddDate(16, 0, 0)
+		}
+		if s := p.serves(48, "never"); s.Probation || must(p.Folder.State()).Snapshot == nil {
+			t.Errorf("after two days: %+v, with the snapshot %v", s, must(p.Folder.State()).Snapshot)
+		}
 	})
 }
 
