@@ -5,7 +5,9 @@ import (
 	"context"
 	"errors"
 	"io"
+	"log/slog"
 	"math"
+	"path/filepath"
 	"slices"
 	"strings"
 	"testing"
@@ -17,6 +19,7 @@ import (
 	"motcua/node/blob"
 	"motcua/node/dossier"
 	"motcua/node/evidence"
+	"motcua/node/internal/clock"
 	"motcua/node/office"
 	ot "motcua/node/office/officetest"
 	"motcua/node/pades"
@@ -287,5 +290,23 @@ func TestNobodyElseGivesAResultInAnOfficesName(t *testing.T) {
 		if told := got.Tell(text.EN); got.Verdict() != pades.Doubtful || told.Standing != "" {
 			t.Errorf("a company's: %v %s", told.Verdict, told.Standing)
 		}
+	}
+}
+
+func TestSigningGoesByTheOfficesTime(t *testing.T) {
+	s := begin(t)
+	s.district.Clock = clock.Open(clock.Config{
+		Path: filepath.Join(t.TempDir(), "clock"), LastRecord: s.Now, Log: slog.New(slog.DiscardHandler),
+		Machine: func() time.Time { return s.Now.AddDate(-16, 0, 0) },
+	})
+	s.program.Now = func() time.Time { return s.district.Clock.Status().Machine }
+	ot.Must(t, s.district.Clock.Confirm(s.Now, s.leader.Name))
+	for _, k := range s.district.Signing.Status(t.Context()).Keys {
+		if k.Problem != "" {
+			t.Errorf("key of %s: %s", k.Holder, k.Problem)
+		}
+	}
+	if _, file := s.reported(); s.checked(ot.District, file).Verdict() != pades.Valid {
+		t.Error("the result is not valid")
 	}
 }

@@ -42,6 +42,8 @@ type Request struct {
 	Actor  string `json:"actor,omitempty"` // the account that is signed in; "" for the node itself
 	PIN    string `json:"pin,omitempty"`   // of an official's key
 	Digest []byte `json:"digest"`          // SHA-256
+	// At is the office's time while the machine's clock is wrong, else zero. The certificate must be valid then.
+	At time.Time `json:"at,omitzero"`
 }
 
 // Refusal is why nothing was signed. Its value crosses the socket and names its words in package text.

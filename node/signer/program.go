@@ -1,6 +1,7 @@
 package signer
 
 import (
+	"cmp"
 	"context"
 	"crypto/sha256"
 	"crypto/x509"
@@ -89,7 +90,7 @@ func (p *Program) Sign(ctx context.Context, r Request) (signature []byte, err er
 	case r.PIN == "":
 		return nil, ErrPIN
 	}
-	return s.sign(ctx, r, p.Now())
+	return s.sign(ctx, r, cmp.Or(r.At, p.Now()))
 }
 
 // certificate returns the key's certificate if the key may be used.

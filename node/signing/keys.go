@@ -127,12 +127,19 @@ func (ks *Keys) judge(k signer.Key) (chain []*x509.Certificate, j pades.Judgemen
 	return chain, j, signer.Usable(chain[0], ks.Now())
 }
 
+// clockIsWrong tells that the signing program, which reads the machine's clock, cannot judge a certificate's dates.
+func (ks *Keys) clockIsWrong() bool { return ks.Clock.Status().Cause != "" }
+
 func (ks *Keys) sign(ctx context.Context, program Program, pin string, u Use) ([]byte, error) {
 	if err := ks.record(ctx, u); err != nil {
 		return nil, err
 	}
 	// A crash here leaves a recorded use whose signature nobody has.
-	signature, err := program.Sign(ctx, signer.Request{Holder: u.Holder, Actor: u.Actor, PIN: pin, Digest: u.Digest})
+	request := signer.Request{Holder: u.Holder, Actor: u.Actor, PIN: pin, Digest: u.Digest}
+	if ks.clockIsWrong() {
+		request.At = ks.Now()
+	}
+	signature, err := program.Sign(ctx, request)
 	if err != nil {
 		u.Refusal = signer.RefusalOf(err)
 		return nil, errors.Join(err, ks.record(context.WithoutCancel(ctx), u))

@@ -2,6 +2,7 @@ package signing
 
 import (
 	"context"
+	"errors"
 	"time"
 
 	"motcua/node/pades"
@@ -59,6 +60,9 @@ func (ks *Keys) Status(ctx context.Context) Status {
 		}
 		if err == nil && k.Holder == signer.Office {
 			err = program.Ready(ctx, k.Holder)
+			if errors.Is(err, signer.ErrCertificate) && ks.clockIsWrong() {
+				err = nil
+			}
 		}
 		if err != nil {
 			status.Problem = err.Error()
