@@ -12,6 +12,7 @@ import (
 	"motcua/crypto/wire"
 	"motcua/directory"
 	"motcua/node/dossier"
+	"motcua/node/internal/clock"
 	"motcua/node/ledger"
 	"motcua/node/peer"
 	"motcua/node/premises"
@@ -122,8 +123,9 @@ func (rg *Regainer) dealings(t *store.Tx) (since int64, near []replication.Name,
 	for _, r := range rows {
 		near = append(near, replication.Name(r.Root), replication.Name(r.Holder))
 	}
-	if len(rows) > 0 {
-		since = rows[0].Updated - regainMargin.Milliseconds()
+	latest := rg.Now().Add(clock.Limit).UnixMilli() // a later row was dated by a wrong clock
+	if i := slices.IndexFunc(rows, func(r store.Row) bool { return r.Updated <= latest }); i >= 0 {
+		since = rows[i].Updated - regainMargin.Milliseconds()
 	}
 	self, _ := rg.Directory.Office(rg.Code)
 	near = append(near, replication.Name(self.Parent))

@@ -99,6 +99,22 @@ func TestRestoredRootGoesOn(t *testing.T) {
 	}
 }
 
+func TestADateAheadInTheBackupHidesNoLoss(t *testing.T) {
+	p := officetest.NewProvince(t)
+	n, today := p.Offices[xa], p.Now
+	p.Now = today.AddDate(0, 0, 10)
+	p.Submit(xa, p.Citizen("binh"))
+	p.Now = today
+	kept := backup(n)
+	_, _, h, _ := p.UnderWay()
+	p.Carry()
+	restore(n, kept)
+	asksAround(n)
+	if length, _ := n.LengthAt(h.State.Chain); length != h.State.Length {
+		t.Errorf("%d events of %d are back", length, h.State.Length)
+	}
+}
+
 // TestRestoredChildGoesOn: the asked office's disk is put back to before it was asked; its child chain and its result
 // come back.
 func TestRestoredChildGoesOn(t *testing.T) {

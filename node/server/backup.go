@@ -226,7 +226,7 @@ func FinishRestore(ctx context.Context, dir string, answer []byte, o store.Optio
 		if out.Until, err = into.Open(ctx, answer); err != nil {
 			return err
 		}
-		if out.Missing, err = afterRestore(ctx, dir, o); err != nil {
+		if out.Missing, err = afterRestore(ctx, dir, o, out.Until); err != nil {
 			return err
 		}
 		// A crash before this leaves what was fetched, which does no harm beside the store.
@@ -261,8 +261,8 @@ func withOpening(dir string, o store.Options, f func(guardian.Opening, *replica.
 }
 
 // afterRestore notes in the store that it was brought back, and counts the attachments that it names and that are not
-// there.
-func afterRestore(ctx context.Context, dir string, o store.Options) (n int, err error) {
+// there. The backup has everything up to until.
+func afterRestore(ctx context.Context, dir string, o store.Options, until time.Time) (n int, err error) {
 	s, err := store.Open(filepath.Join(dir, storeFolder), o)
 	if err != nil {
 		return 0, err
@@ -273,7 +273,8 @@ func afterRestore(ctx context.Context, dir string, o store.Options) (n int, err 
 		return 0, err
 	}
 	defer blobs.Close()
-	if err := s.Update(ctx, func(t *store.Tx) error { return regain.MarkRestored(t, time.Now()) }); err != nil {
+	at := time.Unix(max(time.Now().Unix(), until.Unix()), 0) // nobody has judged the new machine's clock yet
+	if err := s.Update(ctx, func(t *store.Tx) error { return regain.MarkRestored(t, at) }); err != nil {
 		return 0, err
 	}
 	err = s.Blobs(func(d digest.Digest) error {
