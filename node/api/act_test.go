@@ -46,6 +46,18 @@ func TestAnAskedOfficeTellsItsOwnDecisionAndWhatItCannotKnow(t *testing.T) {
 	}
 }
 
+func TestAWrongClockDoesNotDateALaterChange(t *testing.T) {
+	p := ot.NewProvince(t)
+	commune, today := newProgram(p, ot.Commune), p.Now
+	root := commune.submitted()
+	p.Now = today.AddDate(0, 0, 10)
+	commune.post(root+"/step", `{"step": "check"}`).is(200)
+	p.Now = today
+	if at := commune.post(root+"/forward", `{}`).is(200).at("updated"); !strings.HasPrefix(at, "2026-11-25") {
+		t.Errorf("updated %s", at)
+	}
+}
+
 func TestProgramsTakeADossierThroughTwoOfficesAndItIsProved(t *testing.T) {
 	p := ot.NewProvince(t)
 	province := p.Chart()

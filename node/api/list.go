@@ -43,7 +43,7 @@ func (s *service) stateOf(r store.Row) state {
 	out := state{
 		ID: r.Chain, Root: r.Parent, Code: ledger.LineCode(r), Procedure: r.Procedure, Version: r.ProcVersion,
 		Field: p.Field, Office: r.Root, Holder: r.Holder, Status: dossier.Status(r.Status), List: r.Bucket,
-		Step: r.Step, Updated: local(premises.Millis(r.Updated)),
+		Step: r.Step, Updated: local(premises.Millis(min(r.Updated, s.office.Now().UnixMilli()))),
 	}
 	if r.Due > 0 && out.Status != dossier.StatusSupplement { // else the row has the last day for the reply
 		out.Due = local(time.Unix(r.Due, 0))

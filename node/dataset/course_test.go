@@ -3,6 +3,7 @@ package dataset
 import (
 	"bytes"
 	"slices"
+	"strings"
 	"testing"
 	"time"
 
@@ -164,5 +165,18 @@ func TestAnotherVersionMakesAllRowsAgain(t *testing.T) {
 		if got := officetest.MustOf(src.Next(t.Context(), r)).Dossiers; got != want {
 			t.Errorf("version %q exports %d dossiers, want %d", version, got, want)
 		}
+	}
+}
+
+func TestTheLastActIsNotDatedByAWrongClockBeforeIt(t *testing.T) {
+	p := officetest.NewProvince(t).WithFields()
+	n, officer, ctx := p.Offices[officetest.Commune], p.Officer(officetest.Commune), t.Context()
+	chain := n.ChainOf(p.Accepted(p.HandedIn(p.Citizen("anh"))))
+	p.Now = p.Now.AddDate(0, 0, 10)
+	officetest.Must(t, n.Acts.FinishStep(ctx, officer, chain, "", "a"))
+	p.Now = p.Now.AddDate(0, 0, -10)
+	officetest.Must(t, n.Acts.Forward(ctx, officer, chain, "", "b"))
+	if got := follow(n).update()["ho_so.ngay_cap_nhat"]; !strings.HasPrefix(got, string(n.Today())) {
+		t.Errorf("the act of %s is exported as of %q", n.Today(), got)
 	}
 }

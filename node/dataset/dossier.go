@@ -161,7 +161,8 @@ func (s *subject) putTimes(e *entry) {
 		"Khi chỉ còn việc trả kết quả, hoặc khi dừng", "When only the return was left, or it was stopped")
 	e.put("ngay_tra", moment(r.EndedAt).when(r.Status == dossier.StatusReturned),
 		"Thời điểm trả kết quả", "When the result was returned")
-	e.put("ngay_cap_nhat", moment(r.At), "Thao tác cuối của cơ quan tiếp nhận", "The last act of the receiving office")
+	e.put("ngay_cap_nhat", moment(r.Dated()),
+		"Thao tác cuối của cơ quan tiếp nhận", "The last act of the receiving office")
 	e.put("tien_do", words(punctuality(f)).when(settled),
 		"Trước hạn, Đúng hạn hoặc Quá hạn; trống khi chưa xong", "Early, on time or late; null until settled")
 	e.put("so_phut_giai_quyet", number(int64(f.Worked/time.Minute)).when(settled),
