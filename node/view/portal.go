@@ -4,6 +4,8 @@ import (
 	"cmp"
 	"context"
 	"io"
+	"sync"
+	"time"
 
 	"motcua/crypto/digest"
 	"motcua/crypto/limit"
@@ -72,6 +74,15 @@ func (pt *Portal) MyDossier(ctx context.Context, c premises.Citizen, code string
 	if directory.CodeOf(rowErr) == directory.NotFound && tr.Root == pt.Code {
 		return Dossier{}, &ledger.DossierLost{Code: tr.Code, Office: pt.Ref(root, pt.Today())}
 	}
+	// The office may have told the directory more than this portal. That is asked for when the office is slow or away.
+	lastTrack := sync.OnceValue(func() directory.Track {
+		if known {
+			return tr
+		}
+		_, tr, _, _ := pt.WhereIs(asked, c, normal, row, false)
+		return tr
+	})
+	defer time.AfterFunc(premises.HurriedTime, func() { lastTrack() }).Stop()
 	a, err := pt.Asker.AskFor(asked, c, root, peer.Question{Kind: peer.AskSheet, Code: normal})
 	if ledger.SaysLost(err) {
 		return Dossier{}, &ledger.DossierLost{Code: normal, Office: pt.Ref(root, pt.Today())}
@@ -87,10 +98,10 @@ func (pt *Portal) MyDossier(ctx context.Context, c premises.Citizen, code string
 		v.Freshness = Freshness{AsOf: s.Written.Time(), Fresh: true, Source: FromHolder}
 		return v, nil
 	}
-	if rowErr == nil {
-		return pt.copyOf(ctx, c, row, tr, known)
+	if rowErr != nil {
+		return pt.onlyTrack(tr), nil
 	}
-	return pt.onlyTrack(tr), nil
+	return pt.copyOf(ctx, c, row, lastTrack())
 }
 
 // WhereIs finds the office that answers for a citizen's dossier, and what the directory says of it. The error is
@@ -168,8 +179,8 @@ func (pt *Portal) OwnSheet(row store.Row) (sheet.Sheet, error) {
 }
 
 // copyOf shows the last that is known here of a dossier that another office answers for. The look is recorded here.
-func (pt *Portal) copyOf(ctx context.Context, c premises.Citizen, row store.Row, tr directory.Track,
-	known bool) (Dossier, error) {
+// The track is zero where the directory has told none.
+func (pt *Portal) copyOf(ctx context.Context, c premises.Citizen, row store.Row, tr directory.Track) (Dossier, error) {
 	if err := pt.Looks.RecordApplicant(ctx, row.Chain, c); err != nil {
 		return Dossier{}, err
 	}
@@ -183,7 +194,7 @@ func (pt *Portal) copyOf(ctx context.Context, c premises.Citizen, row store.Row,
 		return Dossier{}, err
 	}
 	v := pt.Sheets.View(s)
-	if known && tr.AsOf > row.Updated {
+	if tr.AsOf > row.Updated {
 		t := pt.trackOf(tr)
 		v.Freshness, v.Status, v.Holder, v.Due = t.Freshness, t.Status, t.Holder, sheet.SecondsOf(t.Due)
 		v.Code = cmp.Or(v.Code, acceptedCode(t))
