@@ -73,8 +73,8 @@ type Config struct {
 	// Steady tells how long the node has run by a clock that nobody can set. It defaults to the monotonic reading of
 	// Machine's times.
 	Steady func() time.Duration
-	// Enrolled is when the directory took this node in: no earlier time is believed of anybody. LastRecord is the date
-	// of the node's newest record, which counts where there is no file yet. Both may be zero.
+	// Enrolled is when the directory took this node in: see isTooEarly. LastRecord is the date of the node's newest
+	// record, which counts where there is no file yet. Both may be zero.
 	Enrolled, LastRecord time.Time
 	Log                  *slog.Logger
 }
@@ -135,6 +135,19 @@ func implausible(stop time.Duration, remembers bool) Cause {
 		return FarAhead
 	}
 	return ""
+}
+
+// enrolledAhead is how far ahead the directory's clock may have been at the enrolment: a slip of the year.
+const enrolledAhead = 400 * 24 * time.Hour
+
+// isTooEarly tells a time that is believed of nobody, because it lies before the enrolment. Where the machine's clock
+// agrees with it, the enrolment may have the wrong date instead.
+func (c *Clock) isTooEarly(told, machine time.Time) bool {
+	least := c.cfg.Enrolled.Add(-Limit)
+	if machine.Sub(told).Abs() <= Limit {
+		least = least.Add(-enrolledAhead)
+	}
+	return told.Before(least)
 }
 
 func (c *Clock) steadyAt(machine time.Time) time.Duration {
@@ -259,8 +272,8 @@ func (c *Clock) Vouch(at time.Time) error {
 	return nil
 }
 
-// MaySweep tells whether the time is sure enough to delete what it calls old. After a long stop it is so once the
-// province has confirmed it, or the node has run for two weeks.
+// MaySweep tells whether the time is sure enough to delete what it calls old. After a long stop it is so once two
+// clocks agree on it, or the node has run for two weeks.
 func (c *Clock) MaySweep() bool { return c.Status().Sweeps }
 
 // toldLife is for how long the province's word makes the time exact: a clock drifts by some seconds a day.
@@ -338,7 +351,7 @@ func (c *Clock) confirm(now time.Time, by string) error {
 	switch {
 	case !(Status{Source: c.source}).Confirmable():
 		return ErrNotNeeded
-	case now.Before(c.cfg.Enrolled.Add(-Limit)):
+	case c.isTooEarly(now, c.machine):
 		return ErrTooEarly
 	case c.machine.Sub(now).Abs() <= Limit:
 		c.use(Machine, c.machine, "")

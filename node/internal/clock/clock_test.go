@@ -279,10 +279,34 @@ func TestAnOfficersWordHoldsUntilABetterOne(t *testing.T) {
 	})
 }
 
+func TestAnEnrolmentThatWasDatedAheadLocksNobodyOut(t *testing.T) {
+	for name, test := range map[string]func(*node){
+		"the province is right again": func(n *node) { n.reaches(offs{"dir1": 0}).start(0).goesBy(Machine, 0) },
+		"an officer agrees":           func(n *node) { n.start(0).doubts(BeforeRecord).confirms(0).goesBy(Machine, 0) },
+		"two dead batteries agree": func(n *node) {
+			n.reaches(offs{"dir1": deadBattery}).start(deadBattery).after(time.Minute).doubts(BeforeRecord)
+			if err := n.Confirm(time.Now().Add(deadBattery), "Hoa"); !errors.Is(err, ErrTooEarly) {
+				n.t.Error(err)
+			}
+		},
+	} {
+		inTime(t, name, func(n *node) {
+			n.enrolled, n.path = time.Now().Add(365*day), n.path+".none"
+			test(n)
+		})
+	}
+}
+
 func TestNothingIsSweptOnTheWordOfOneClock(t *testing.T) {
 	inTime(t, "until the province agrees", func(n *node) {
 		n.after(90*day).start(0).goesBy(Machine, 0).sweeps(false).after(time.Hour).stop()
 		n.start(0).sweeps(false).reaches(offs{"dir1": 0}).after(3 * tick).sweeps(true)
+	})
+	inTime(t, "nor on that of one server", func(n *node) {
+		n.reaches(offs{"dir1": 365 * day}).start(0).after(time.Hour).goesBy(Province, 365*day).sweeps(false)
+	})
+	inTime(t, "but on that of two", func(n *node) {
+		n.after(9 * day).reaches(offs{"dir1": 0, "dir2": 0}).start(deadBattery).after(time.Minute).sweeps(true)
 	})
 	inTime(t, "nor on an officer's", func(n *node) { n.start(deadBattery).confirms(365 * day).sweeps(false) })
 	inTime(t, "until it has run for two weeks", func(n *node) {

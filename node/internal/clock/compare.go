@@ -124,7 +124,7 @@ func (c *Clock) ask(ctx context.Context, o Others, names []replication.Name, ser
 		}()
 	}
 	for range names {
-		if t := <-answers; !t.IsZero() && !t.Before(c.cfg.Enrolled.Add(-Limit)) {
+		if t := <-answers; !t.IsZero() && !c.isTooEarly(t, c.cfg.Machine()) {
 			out = append(out, reading{t, server})
 			defer time.AfterFunc(stragglers, cancel).Stop()
 		}

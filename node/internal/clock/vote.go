@@ -39,6 +39,16 @@ func vote(own time.Time, others []reading) (winner reading, ok bool) {
 	return winner, ok
 }
 
+// agreeing counts the clocks that show a time.
+func agreeing(t time.Time, all []reading) (n int) {
+	for _, r := range all {
+		if r.time.Sub(t).Abs() <= Limit {
+			n++
+		}
+	}
+	return n
+}
+
 // own is the office's vote: its time, or the machine's where it has none.
 func (s Status) own() time.Time {
 	if s.Source == None {
@@ -69,8 +79,10 @@ func (c *Clock) hear(others []reading) (settled bool) {
 		}
 		c.use(Province, winner.time, "")
 	}
-	c.proven, c.dirty = true, c.dirty || c.kept.SweepsWait > 0
-	c.kept.SweepsWait = 0
+	c.proven = true
+	if c.kept.SweepsWait > 0 && agreeing(winner.time, append(others, reading{time: c.machine})) >= 2 {
+		c.kept.SweepsWait, c.dirty = 0, true
+	}
 	if winner.server {
 		c.toldAt, c.ahead = new(c.steady), c.now.Sub(winner.time)
 	}
