@@ -213,6 +213,10 @@ func (deaf) Figures(context.Context, client.Months) ([]directory.OfficeFigures, 
 	return nil, officetest.ErrLine
 }
 
+func (deaf) Mine(context.Context, directory.AccountID) ([]directory.Track, error) {
+	return nil, officetest.ErrLine
+}
+
 func (deaf) Staff(context.Context, directory.OfficeCode) ([]directory.Account, error) {
 	return nil, officetest.ErrLine
 }
