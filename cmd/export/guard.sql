@@ -180,5 +180,16 @@ BEGIN
 END $$;
 
 REVOKE ALL ON FUNCTION motcua_admit, motcua_protect FROM PUBLIC;
-DO $$ BEGIN PERFORM motcua_tidy(); END $$;
+DO $$
+DECLARE
+	members text := (SELECT string_agg(rolname, ', ' ORDER BY rolname) FROM pg_roles
+		WHERE rolcanlogin AND NOT rolsuper AND rolname <> current_user AND pg_has_role(oid, current_user, 'MEMBER'));
+BEGIN
+	PERFORM motcua_tidy();
+	IF members IS NOT NULL THEN
+		RAISE WARNING 'these roles are members of the owner, and can still change every row: %', members
+			USING HINT = format('For each office among them: REVOKE %I FROM ROLE_NAME; '
+				'ALTER ROLE ROLE_NAME RESET role; then admit it with motcua_admit.', current_user);
+	END IF;
+END $$;
 COMMIT;

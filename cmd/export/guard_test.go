@@ -159,7 +159,10 @@ func TestTheGuard(t *testing.T) {
 		if r.export(commune) || !r.export(district) {
 			t.Error("want a warning once a second office is there")
 		}
-		r.owner.ask(Guard + Guard)
+		r.owner.ask(Guard)
+		if said := r.owner.try(Guard); !strings.Contains(said, "c"+loginOf(island)) || strings.Contains(said, "ERROR") {
+			t.Errorf("the owner is not told who can still change every row: %s", said)
+		}
 		if said := r.owner.try(r.admit(commune, commune)); !strings.Contains(said, "could lift the guard") {
 			t.Errorf("a member of the owner is admitted: %s", said)
 		}
@@ -168,6 +171,9 @@ func TestTheGuard(t *testing.T) {
 		each("REVOKE c FROM %s; ALTER ROLE %[1]s RESET role")
 		refused(t, job(p.Offices[commune], r.offices[commune].to, register), "motcua_admit")
 		r.guard()
+		if said := r.owner.try(Guard); strings.Contains(said, "WARNING") {
+			t.Errorf("the owner is warned without cause: %s", said)
+		}
 		p.Offices[commune].ReceivesBirth()
 		if report := exported(p.Offices[commune], r.offices[commune].to, register); report.Whole || report.Dossiers != 1 {
 			t.Errorf("it does not go on where it was: %+v", report)
