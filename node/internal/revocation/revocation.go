@@ -32,7 +32,8 @@ type Directory interface {
 type Register struct {
 	here      *premises.Premises
 	directory Directory
-	asked     sync.Map // by name: the ledger.LastLoss under which this process has asked
+	asked     sync.Map // by name: the ledger.LastLoss under which this process got an answer
+	failed    sync.Map // by name: the time.Time at which a question last got none
 }
 
 // New makes the register of an office. It is nil without a directory.
@@ -58,6 +59,9 @@ const entries = store.Book[entry]("revocation/entries")
 
 // tellTime bounds how long a person waits until the directory has a revocation.
 const tellTime = 1500 * time.Millisecond
+
+// retryTime is how long work goes on without asking, after a question that got no answer.
+const retryTime = time.Minute
 
 // ErrUnsure holds a credential back that may have been revoked.
 var ErrUnsure = errors.New("the node's data were restored or moved, and the directory has not yet answered " +
@@ -126,8 +130,8 @@ func (r *Register) Tell(ctx context.Context, name string) {
 	}
 }
 
-// Check comes before a credential is used. It asks the directory once after each start, and once after each loss of
-// data. If this node has forgotten a revocation, again repeats it; again may be nil.
+// Check comes before a credential is used. After each start and each loss of data, it asks the directory until it
+// has one answer. If this node has forgotten a revocation, again repeats it; again may be nil.
 //
 // Without an answer, the error is ErrUnsure after a loss, and else nil: work goes on with the line cut.
 func (r *Register) Check(ctx context.Context, name string, again func(t *store.Tx, at time.Time) error) error {
@@ -138,9 +142,16 @@ func (r *Register) Check(ctx context.Context, name string, again func(t *store.T
 	if asked, _ := r.asked.Load(name); err != nil || asked == loss {
 		return err
 	}
+	if own.Loss == loss && r.failedLately(name) {
+		return nil
+	}
 	count, at, err := r.ask(ctx, name)
 	if err != nil && (own.Loss != loss || ctx.Err() != nil) {
 		return ErrUnsure
+	}
+	if err != nil {
+		r.failed.Store(name, r.here.Now())
+		return nil
 	}
 	err = r.here.Store.UpdateEvenIfFull(ctx, func(t *store.Tx) error {
 		e, _, err := read(t, name)
@@ -158,6 +169,12 @@ func (r *Register) Check(ctx context.Context, name string, again func(t *store.T
 		r.asked.Store(name, loss)
 	}
 	return err
+}
+
+// failedLately tells whether the directory has left a question about a name unanswered within retryTime.
+func (r *Register) failedLately(name string) bool {
+	at, ok := r.failed.Load(name)
+	return ok && r.here.Now().Sub(at.(time.Time)).Abs() < retryTime
 }
 
 // ask returns the directory's count of a name, and the time of the last revocation.

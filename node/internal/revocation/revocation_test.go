@@ -160,3 +160,18 @@ func TestASignOutDatedAheadLocksNobodyOut(t *testing.T) {
 		t.Error("nobody can sign in once the clock is right")
 	}
 }
+
+func TestANodeThatCannotTellAsksUntilTheDirectoryAnswers(t *testing.T) {
+	p, n := commune(t)
+	forgotten := directory.Revocations(n.Code, "key", 1, p.Now.Unix())
+	ot.Must(t, p.Calls(n.Code).Report(t.Context(), []directory.Track{forgotten}))
+	repeated := false
+	again := func(*store.Tx, time.Time) error { repeated = true; return nil }
+	p.Cut[n.Code] = true
+	ot.Must(t, n.Keys.Revocations.Check(t.Context(), "key", again))
+	p.Cut[n.Code] = false
+	p.Now = p.Now.Add(time.Minute)
+	if ot.Must(t, n.Keys.Revocations.Check(t.Context(), "key", again)); !repeated {
+		t.Error("the line is back, and the revocation is not repeated")
+	}
+}
