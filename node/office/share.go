@@ -29,17 +29,7 @@ func (dr *Drafts) handedInBefore(
 		return nil
 	}
 	var earlier []dossier.Attachment
-	err := dr.Store.View(func(t *store.Tx) (err error) {
-		for _, id := range view.AccountIDs(c) {
-			rows, _, errList := t.Rows().ByAccount(string(id), "", sharedFrom)
-			for _, r := range rows {
-				s, errRead := ledger.HandedIn(t, r.Chain)
-				earlier, err = append(earlier, s.Attachments...), errors.Join(err, ledger.UnlessNotFound(errRead))
-			}
-			err = errors.Join(err, errList)
-		}
-		return err
-	})
+	err := dr.Store.View(func(t *store.Tx) (err error) { earlier, err = papersOf(t, c); return err })
 	if err != nil {
 		dr.Log.Warn("earlier papers of an applicant not read", "err", err)
 	}
@@ -51,4 +41,27 @@ func (dr *Drafts) handedInBefore(
 		}
 	}
 	return out
+}
+
+// papersOf returns the papers of an applicant's last submissions. A guest has another id at each visit, so those of
+// guests with the same identity number and phone are among them.
+func papersOf(t *store.Tx, c premises.Citizen) (out []dossier.Attachment, err error) {
+	var rows []store.Row
+	for _, id := range view.AccountIDs(c) {
+		more, _, errList := t.Rows().ByAccount(string(id), "", sharedFrom)
+		rows, err = append(rows, more...), errors.Join(err, errList)
+	}
+	ownRows := len(rows)
+	if c.ID.IsGuest() {
+		more, errList := ledger.RowsOf(t, c.Identity, sharedFrom)
+		rows, err = append(rows, more...), errors.Join(err, errList)
+	}
+	for i, r := range rows {
+		s, errRead := ledger.HandedIn(t, r.Chain)
+		if i < ownRows || s.Applicant.Account.IsGuest() && s.Applicant.Phone == c.Phone {
+			out = append(out, s.Attachments...)
+		}
+		err = errors.Join(err, ledger.UnlessNotFound(errRead))
+	}
+	return out, err
 }
