@@ -2,6 +2,7 @@ package sheet
 
 import (
 	"bufio"
+	"bytes"
 	"io"
 
 	"motcua/directory/catalogue"
@@ -82,6 +83,12 @@ func newPieces(r io.Reader) *pieces { return &pieces{bufio.NewReader(r), maxPiec
 
 // next tells that the parser has finished a piece.
 func (p *pieces) next() { p.left = maxPiece }
+
+// isPadding tells whether only blanks and NUL bytes are left, and no more than a buffer holds.
+func (p *pieces) isPadding() bool {
+	rest, err := p.in.Peek(p.in.Size())
+	return err == io.EOF && len(bytes.Trim(rest, "\x00 \t\r\n")) == 0
+}
 
 func (p *pieces) ReadByte() (byte, error) {
 	if p.left--; p.left < 0 {

@@ -52,7 +52,7 @@ func readWith(read reader, name string, b []byte, budget Budget) (catalogue.Book
 const headSize = 8 << 10
 
 var (
-	markupStart  = regexp.MustCompile(`^[\s\x{FEFF}]*<[a-zA-Z!?]`)
+	markupStart  = regexp.MustCompile(`^[\s\x{FEFF}]*<([!?]|[a-zA-Z][\w:.-]*[\s/>])`)
 	archiveStart = regexp.MustCompile(`(?i)^\s*(mime-version|from|content-type):`)
 	multipart    = regexp.MustCompile(`(?im)^content-type:\s*multipart/related`)
 	workbookRoot = regexp.MustCompile(`^(?s:[\s\x{FEFF}]|<\?.*?\?>|<!--.*?-->)*<(\w+:)?Workbook[\s>]`)

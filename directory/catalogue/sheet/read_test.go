@@ -85,6 +85,9 @@ func examples(t testing.TB) []example {
 			`<t>_xD83D__xDE00__x0041_</t></is></c></row></sheetData>`), "😀A"},
 		{"a part in Latin-1", worksheet(`<sheetData><row><c t="s"><v>0</v></c></row></sheetData>`, "xl/sharedStrings.xml",
 			`<?xml version="1.0" encoding="ISO-8859-1"?><sst><si><t>`+"L\xea Th&#7883;</t></si></sst>"), "Lê Thị"},
+		{"a part that is padded", worksheet(`<sheetData><row><c t="s"><v>0</v></c></row></sheetData>`,
+			"xl/sharedStrings.xml", "<sst><si><t>a</t></si></sst>\r\n\x00\x00"), "a"},
+		{"CSV that begins with a bracket", "<Họ tên>,b\n", "<Họ tên>;b"},
 
 		{"UTF-8", names, read},
 		{"words before the page", "Danh sách, năm 2026\r\n<br>\r\n" + names, read},

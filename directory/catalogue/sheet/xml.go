@@ -72,7 +72,9 @@ func walk(r io.Reader, decode decoding, start, end func(*element) error) error {
 	d.Strict, d.Entity, d.CharsetReader = false, xml.HTMLEntity, decode
 	w := walker{start: start, end: end}
 	for {
-		in.next()
+		if in.next(); w.depth == 0 && w.open[0].name != "" && in.isPadding() {
+			return nil
+		}
 		token, err := d.RawToken()
 		if err == io.EOF && w.depth == 0 {
 			return nil
