@@ -47,6 +47,9 @@
 //
 // A node takes the versions that its province signs, and can take them back ([motcua/node/update]).
 //
+// Nothing is dated by a clock that is in doubt ([motcua/node/internal/clock]). What applicants store before an officer
+// accepts it is bounded ([motcua/node/internal/quota]).
+//
 // One table ([motcua/node/act]) says of each act who may do it and when, and names its event, form, words and letter.
 //
 // Every use case ([motcua/node/office]) has one shape: load, decide, sign, append. Decide is pure and knows the rules;
