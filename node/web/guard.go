@@ -57,7 +57,7 @@ func cutPattern(p string) (method, path string, ok bool) { return strings.Cut(p,
 
 func (s *site) newCall(w http.ResponseWriter, r *http.Request, l text.Lang, door page.Site) *call {
 	return &call{
-		here: s.here, now: s.now, clock: s.clock, log: s.log, framer: s.framer, kept: s.kept, pool: s.pool,
+		here: s.here, now: s.now, log: s.log, framer: s.framer, kept: s.kept, pool: s.pool,
 		w: w, r: r, l: l, door: door,
 	}
 }
@@ -72,8 +72,8 @@ func (s *site) handle(l text.Lang, door page.Site, h handler) http.Handler {
 		c.r = r.WithContext(heavy.WithSender(r.Context(), func() heavy.Sender { return senderOf(c) }))
 		defer c.parts.close()
 		w.Header().Set("Cache-Control", "no-store")
-		if r.Method == http.MethodPost {
-			c.undated = s.clock.Ready() != nil // it may wait for the first comparison, so it comes before any reading
+		if c.clock = s.clock(); r.Method == http.MethodPost {
+			c.undated = c.clock.Ready() != nil // it may wait for the first comparison, so it comes before any reading
 		}
 		if err := h(c); err != nil {
 			s.failures.fail(c, err)

@@ -30,7 +30,7 @@ func New(o *office.Office, n Node) (http.Handler, error) {
 type site struct {
 	here  directory.OfficeCode
 	now   func() time.Time
-	clock *clock.Clock
+	clock func() *clock.Clock // a simulation has none
 	log   *slog.Logger
 	kept  *keeper
 	pool  *heavy.Pool
@@ -113,9 +113,10 @@ type site struct {
 // newSite gives each topic what it needs. A topic is made after those that it uses.
 func newSite(o *office.Office, n Node) *site {
 	s := &site{
-		here: o.Code, now: o.Now, clock: o.Clock, log: visitor.Hide(o.Log), repeats: newRepeats(), made: new(madeFiles),
+		here: o.Code, now: o.Now, log: visitor.Hide(o.Log), repeats: newRepeats(), made: new(madeFiles),
 		limiter: session.NewLimiter(o.Now), sessions: people.NewSessions(&o.Accounts), pool: &o.Blobs.Heavy,
 	}
+	s.clock = func() *clock.Clock { return o.Clock }
 	s.lookup = &lookup{edition: n.Edition, offices: n.Offices, procedures: n.Procedures}
 	s.framer = &framer{
 		edition: n.Edition, line: n.Line, lookup: s.lookup, sendings: &o.Sendings, store: o.Store, quota: o.Quota,
