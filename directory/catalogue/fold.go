@@ -184,7 +184,7 @@ var broken = regexp.MustCompile(
 func Mojibake(s string) bool { return strings.ContainsFunc(s, mayBeBroken) && broken.MatchString(s) }
 
 // mayBeBroken is true of a sign in each match of broken. Looking for one is many times quicker.
-func mayBeBroken(r rune) bool { return r >= '¦' && r <= 'Æ' || r == utf8.RuneError }
+func mayBeBroken(r rune) bool { return r >= '¦' && r <= 'Ì' || r == '€' || r == utf8.RuneError }
 
 // mend undoes one reading of UTF-8 as Windows-1252; false where that does not give a sound text.
 func mend(s string) (string, bool) {
