@@ -37,8 +37,9 @@ func BreakSync(t testing.TB, dir, kind string) {
 	}
 }
 
-// punch unmaps the last page but one of a mapping that ends at an address. Nobody else may get that page: Badger unmaps
-// its whole range later, and would take it from them. So the last page becomes a stack, below which Linux keeps a gap.
+// punch unmaps the last page but one of a mapping that ends at an address. Nobody else may get that page: Badger
+// unmaps its whole range later, and would take it from them. So the last page becomes a stack, below which Linux
+// keeps a gap.
 func punch(t testing.TB, end uintptr) {
 	t.Helper()
 	const stack = unix.MAP_FIXED | unix.MAP_GROWSDOWN | unix.MAP_PRIVATE | unix.MAP_ANONYMOUS
