@@ -101,9 +101,11 @@ func TestAFullQueueRefusesWhoFillsIt(t *testing.T) {
 			b.start(visitor(t.Context(), "a", ""), strconv.Itoa(i), small, 1)
 		}
 		b.start(visitor(t.Context(), "b", ""), "other", small, 1)
+		b.mu.Lock()
 		if len(b.errs) != 2 || b.errs[strconv.Itoa(maxWaiting)] != ErrBusy {
 			t.Errorf("refused at once: %v", b.errs)
 		}
+		b.mu.Unlock()
 		b.jobs.Wait()
 		if b.began[1] != "other" || b.errs["20"] != nil || b.errs["40"] != ErrBusy {
 			t.Errorf("steps %v; after 20 s %v, after 40 s %v", b.began, b.errs["20"], b.errs["40"])
