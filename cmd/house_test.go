@@ -37,7 +37,7 @@ var pure = []string{
 	"directory/release", "directory/search", "node/guide",
 	"directory/reform", "directory/reform/workbook", "directory/course", "directory/tariff", "node/ereceipt",
 	"node/act", "node/docx", "node/pades", "node/pdf",
-	"node/paperkind", "node/internal/zipfile",
+	"node/paperkind", "node/internal/zipfile", "node/internal/resultkind",
 	"node/formset", "node/pocket", "node/printout", "node/scan", "node/stamp",
 	"node/calendar", "node/damage", "node/dossier", "node/evidence", "node/form", "node/hall", "node/letter",
 	"node/report", "directory/fold", "node/text", "node/vietqr",

@@ -32,6 +32,9 @@
 // words of the forms in force ([motcua/node/formset]), as PDF ([motcua/node/printout]). Its QR code
 // ([motcua/node/stamp]) proves it at any node, and on a phone without a network ([motcua/node/pocket]).
 //
+// The catalogue says where each result comes from ([motcua/node/internal/resultkind]): the office's own document, a
+// ministry's register, or it is not known.
+//
 // What the applicant owes and pays is on the root chain too, beside the steps: the root's desk takes the money.
 //
 // An office that closes hands over its dossiers in progress, chain by chain. Its last event names the successor that

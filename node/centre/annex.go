@@ -22,6 +22,7 @@ import (
 	"motcua/node/formset"
 	"motcua/node/front"
 	"motcua/node/guide"
+	"motcua/node/internal/resultkind"
 	"motcua/node/liaison"
 	"motcua/node/paperkind"
 	"motcua/node/report"
@@ -46,6 +47,7 @@ func AnnexKinds() []AnnexKind {
 		{Name: tariff.Annex, Dated: true, builtin: tariff.Builtin, lint: catalogue.LintTariffs},
 		{Name: course.Annex, Dated: true, builtin: course.Builtin, lint: liaison.LintCourses},
 		{Name: formset.AnnexName, Dated: true, builtin: formset.Builtin, lint: formset.Lint},
+		{Name: resultkind.Annex, Dated: true, builtin: resultkind.Builtin, lint: resultkind.Lint},
 		{Name: counter.ChannelsAnnex, Dated: true, builtin: counter.BuiltinChannels, lint: counter.LintChannels},
 		{Name: complaint.Annex, Dated: true, builtin: complaint.Builtin, lint: complaint.Lint},
 		{Name: report.Annex, Dated: true, builtin: report.Builtin, lint: report.Lint},
