@@ -4,6 +4,8 @@
 // ([motcua/node/blob]). Submitting makes a signed submission, sent as a parcel to the office in charge, even when that
 // is this very office: there is one way to arrive.
 //
+// Forms share their lists of communes, ethnic groups and countries ([motcua/node/internal/codelist]).
+//
 // At the office in charge a desk officer accepts it. That is the first event of the dossier's root chain
 // ([motcua/node/dossier]): it gives the official code and the due date ([motcua/node/calendar]). Specialists
 // process steps. A step that belongs to another office becomes a child: the root chain records the request and, in
