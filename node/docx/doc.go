@@ -7,8 +7,9 @@
 //
 //   - [File.Fill] changes the fields and nothing else. Values stay text.
 //   - [File.Layout] has all text that Word would print, or fails with a [Fault] that names what it cannot show. It
-//     knows styles, numbering, tabs, tables, lines, text boxes, pictures, headers and footers, content controls, and
-//     the last value of Word's own fields. Footnotes follow the text. Comments and hidden text are left out.
+//     knows sections, columns, styles, numbering, tabs, tables, lines, text boxes, pictures, headers and footers,
+//     controls, and the last value of Word's own fields. Footnotes follow the text. Comments and hidden text are left
+//     out.
 //   - Nothing is fetched and nothing is run. A file unpacks to at most [MaxXML] bytes of XML and 12 million pixels.
 //
 // The layout is close to Word's, not the same: there is one font, in black, and pages may break elsewhere.

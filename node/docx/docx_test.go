@@ -48,6 +48,10 @@ func run(s string) string   { return `<w:r><w:t xml:space="preserve">` + s + `</
 func piece(s string) string { return `<w:r>` + s + `</w:r>` }
 func mark(s string) string  { return piece(`<w:fldChar w:fldCharType="` + s + `"/>`) }
 
+func control(s string) string {
+	return piece(`<w:fldChar w:fldCharType="begin"><w:ffData>`+s+`</w:ffData></w:fldChar>`) + mark("end")
+}
+
 // shown are paragraphs in the markup that Word writes, by what they print.
 var shown = map[string]string{
 	"Cho Ánh <&>, ÁNH <&>.": run("Cho {") + `<w:proofErr/>` + run("{Ho") + `<w:bookmarkStart/>` + run("\u0323 tên}") +
@@ -63,6 +67,10 @@ var shown = map[string]string{
 		anchored("paragraph", 0, 16, 150, 0, "None", outlined("straightConnector1", "")),
 	"BẢN SAO": piece(`<w:pict><v:shapetype/><v:shape style="position:absolute;width:1in;height:9pt"><v:textbox>` +
 		boxed("BẢN SAO") + `</v:textbox></v:shape></w:pict>`),
+	"1/2 ha, khóa IV, 30 m², CO2": run("1⁄2 ha, khóa Ⅳ, 30 ㎡, CO₂"),
+	"[x] Có □ Nữ": control(`<checkBox><default val="0"/><checked/></checkBox>`) + run(" Có ") +
+		control(`<checkBox><default val="0"/></checkBox>`) + run(" ") +
+		control(`<ddList><result val="1"/><listEntry val="Nam"/><listEntry val="Nữ"/></ddList>`),
 	"[x] Nam □": piece(`<w:sym w:font="Wingdings" w:char="F0FE"/>`) + run(" Nam ") +
 		piece(`<w:rPr><w:rFonts w:ascii="Wingdings"/></w:rPr><w:t>o</w:t>`),
 }
@@ -89,6 +97,7 @@ func TestWhatCannotBeShownIsNamed(t *testing.T) {
 		ErrTooLarge:  run(strings.Repeat("a", MaxXML)),
 
 		printout.MissingLetter('中'): run("中"),
+		printout.MissingLetter('⅓'): run("1⅓"),
 		printout.ErrNoRoom:          `<w:pPr><w:ind w:left="-9000"/></w:pPr>` + run("ngoài"),
 	} {
 		if _, err := printed(packed(t, "<w:p>"+runs+"</w:p>")); !errors.Is(err, want) {
@@ -118,6 +127,8 @@ func FuzzPrint(f *testing.F) {
 	}
 	f.Add(`<tbl><tblGrid><gridCol w="900"/></tblGrid>` +
 		`<tr><tc><tcPr><vMerge/></tcPr><p><r><tab/></r></p></tc></tr></tbl>`)
+	f.Add(ends(`<cols num="2"/>`) + ruledTable(tableRow("<tblHeader/>", lines("a", 1)), tableRow("", lines("b", 90))) +
+		ends(across))
 	f.Fuzz(func(t *testing.T, body string) {
 		if b, err := printed(packed(t, body)); err == nil && !bytes.HasPrefix(b, []byte("%PDF")) {
 			t.Errorf("neither an error nor a PDF: %.40q", b)

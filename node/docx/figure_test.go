@@ -131,7 +131,6 @@ func TestFiguresThatCannotBeShownAreNamed(t *testing.T) {
 		"linked":       {dot, figure(0, strings.Replace(emblem, "embed", "link", 1)), ErrPicture},
 		"diagonal":     {dot, figure(0, outlined("line", "")), ErrPicture},
 		"off the page": {dot, figure(900, outlined("rect", boxed("mất"))), printout.ErrNoRoom},
-		"two footers":  {dot, `<pPr><sectPr/></pPr>`, ErrMargins},
 	} {
 		if _, err := printed(letterhead(t, c.picture, paragraph(c.runs))); !errors.Is(err, c.want) {
 			t.Errorf("%s: %v, want %v", name, err, c.want)

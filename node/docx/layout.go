@@ -2,7 +2,6 @@ package docx
 
 import (
 	"cmp"
-	"math"
 	"regexp"
 	"slices"
 	"strconv"
@@ -17,9 +16,9 @@ type reader struct {
 	normal   string     // the style of a paragraph that names none
 	defaults properties // as a style has them
 	lists    lists
-	fields   []bool // Word's own fields that are open: true until their result begins
-	newPage  bool   // before the next part
-	read     int    // paragraphs
+	fields   []bool            // Word's own fields that are open: true until their result begins
+	page     printout.Document // the setting of the section that is read
+	read     int               // paragraphs
 	notes    notes
 	figures  int
 	pictures pictures
@@ -50,39 +49,24 @@ func (f *File) Layout() (d printout.Document, err error) {
 			r.normal = attr(s, "styleId")
 		}
 	}
-	d = pageOf(child(f.body, "sectPr"))
-	for _, section := range below(f.body, "sectPr") {
-		if math.Abs(pageOf(section).Width-d.Width) > 30 || number(attr(child(section, "cols"), "num")) > 1 {
-			return d, ErrFeature
-		}
-	}
-	d.Parts = r.parts(f.body, nil, d.Width-d.Left-d.Right)
-	d.Parts = append(d.Parts, r.citedNotes(d.Width-d.Left-d.Right)...)
-	if r.margins(f, &d); slices.Contains(r.fields, true) {
+	sections := r.sections(f)
+	if slices.Contains(r.fields, true) {
 		r.fail(ErrMalformed)
 	}
+	d = sections[0]
+	d.Sections = sections[1:]
 	return d, r.err
-}
-
-func pageOf(section *element) printout.Document {
-	s := properties{section}
-	margin := func(side string) float64 { return cmp.Or(math.Abs(s.length("pgMar", side)), 57) }
-	return printout.Document{
-		Width: max(200, cmp.Or(s.length("pgSz", "w"), 595.3)), Height: max(200, cmp.Or(s.length("pgSz", "h"), 841.9)),
-		Left: margin("left"), Right: margin("right"), Top: margin("top"), Bottom: margin("bottom"),
-		Header: printout.Margin{Distance: s.length("pgMar", "header")},
-		Footer: printout.Margin{Distance: s.length("pgMar", "footer")}, Framed: s.in("pgBorders").on("top"),
-	}
 }
 
 // content are the children of an element that print, with those of wrappers in their place.
 func content(e *element) (out []*element) {
 	for _, c := range e.ChildElements() {
 		switch c.Tag {
-		case "sdt", "sdtContent", "customXml", "smartTag", "hyperlink", "fldSimple":
+		case "sdt", "sdtContent", "customXml", "smartTag", "hyperlink", "fldSimple", "dir", "bdo":
 			out = append(out, content(c)...)
 		case "bookmarkStart", "bookmarkEnd", "proofErr", "permStart", "permEnd", "commentRangeStart", "commentRangeEnd",
-			"commentReference", "lastRenderedPageBreak", "softHyphen", "instrText", "tblGrid", "tblPrEx":
+			"commentReference", "lastRenderedPageBreak", "softHyphen", "instrText", "tblGrid", "tblPrEx",
+			"annotationRef", "moveFromRangeStart", "moveFromRangeEnd", "moveToRangeStart", "moveToRangeEnd":
 		default:
 			if !strings.HasSuffix(c.Tag, "Pr") {
 				out = append(out, c)
@@ -92,9 +76,14 @@ func content(e *element) (out []*element) {
 	return out
 }
 
-// parts reads the body, or a cell with the style of its table.
-func (r *reader) parts(e *element, table properties, width float64) (out []printout.Part) {
-	for _, c := range content(e) {
+// parts reads a header, a box, or a cell with the style of its table.
+func (r *reader) parts(e *element, table properties, width float64) []printout.Part {
+	return r.blocks(content(e), table, width)
+}
+
+// blocks reads paragraphs and tables.
+func (r *reader) blocks(all []*element, table properties, width float64) (out []printout.Part) {
+	for _, c := range all {
 		switch r.read++; {
 		case r.read > maxParagraphs:
 			r.fail(ErrTooLarge)
@@ -109,7 +98,7 @@ func (r *reader) parts(e *element, table properties, width float64) (out []print
 	return out
 }
 
-// paragraph reads one. A page break divides it.
+// paragraph reads one. A break of the page or the column divides it.
 func (r *reader) paragraph(e *element, table properties) []printout.Part {
 	own := properties{child(e, "pPr")}
 	styles := slices.Concat(r.style(cmp.Or(own.get("pStyle", "val"), r.normal)), table, r.defaults)
@@ -117,7 +106,7 @@ func (r *reader) paragraph(e *element, table properties) []printout.Part {
 	r.fail(err)
 	p := paragraphOf(slices.Concat(own, level.in("pPr"), styles.in("pPr")))
 	look := lookOf(slices.Concat(level, own, styles).in("rPr"))
-	p.Size, p.NewPage, r.newPage = look.Size, p.NewPage || r.newPage, false
+	p.Size = look.Size
 	p.Spans = []printout.Span{{Text: label, Look: look}}
 	out := []printout.Part{{Paragraph: p}}
 	for _, run := range content(e) {
@@ -126,15 +115,15 @@ func (r *reader) paragraph(e *element, table properties) []printout.Part {
 		}
 		ps := slices.Concat(properties{run}, r.style(attr(child(run, "rPr", "rStyle"), "val")), styles).in("rPr")
 		for _, c := range content(run) {
-			if c.Tag == "br" && attr(c, "type") == "page" {
-				p.Spans, p.RuleAbove, p.RuleBelow, p.NewPage = nil, false, false, true
+			if kind := attr(c, "type"); c.Tag == "br" && (kind == "page" || kind == "column") {
+				p.Spans, p.RuleAbove, p.RuleBelow = nil, false, false
+				p.NewPage, p.NewColumn = kind == "page", kind == "column"
 				out = append(out, printout.Part{Paragraph: p})
 			} else {
 				r.add(&out[len(out)-1].Paragraph, c, ps)
 			}
 		}
 	}
-	r.newPage = own.in("sectPr") != nil && own.in("sectPr").get("type", "val") != "continuous"
 	return out
 }
 
@@ -143,7 +132,7 @@ var signs = map[string]string{"tab": "\t", "ptab": "\t", "br": "\n", "cr": "\n",
 // add adds one piece of a run to its paragraph.
 func (r *reader) add(p *printout.Paragraph, e *element, ps properties) {
 	if e.Tag == "fldChar" {
-		r.field(e)
+		r.field(p, e, ps)
 		return
 	}
 	if ps.on("vanish") || slices.Contains(r.fields, true) {
@@ -175,17 +164,36 @@ func (r *reader) add(p *printout.Paragraph, e *element, ps properties) {
 	}
 }
 
-func (r *reader) field(e *element) {
+func (r *reader) field(p *printout.Paragraph, e *element, ps properties) {
 	switch n, kind := len(r.fields), attr(e, "fldCharType"); {
-	case below(e, "checkBox", "ddList") != nil, n > 20:
+	case n > 20:
 		r.fail(ErrFeature)
 	case kind == "begin":
+		if text := controlText(e); text != "" && !ps.on("vanish") && !slices.Contains(r.fields, true) {
+			p.Spans = append(p.Spans, printout.Span{Text: text, Look: lookOf(ps)})
+		}
 		r.fields = append(r.fields, true)
 	case n > 0 && kind == "separate":
 		r.fields[n-1] = false
 	case n > 0:
 		r.fields = r.fields[:n-1]
 	}
+}
+
+// controlText is what the tick box or the list of a form shows. Other fields have a result of their own.
+func controlText(field *element) string {
+	if box := first(field, "checkBox"); box != nil {
+		if state := (properties{box}); state.on("checked") || child(box, "checked") == nil && state.on("default") {
+			return "[x]"
+		}
+		return "□"
+	}
+	list := first(field, "ddList")
+	chosen := number(cmp.Or(attr(child(list, "result"), "val"), attr(child(list, "default"), "val")))
+	if entries := children(list, "listEntry"); chosen < len(entries) {
+		return attr(entries[chosen], "val")
+	}
+	return ""
 }
 
 var (

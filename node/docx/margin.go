@@ -1,7 +1,7 @@
 package docx
 
 import (
-	"cmp"
+	"maps"
 	"regexp"
 	"slices"
 	"strings"
@@ -18,50 +18,56 @@ func (f *File) saysMore(part string) bool {
 		below(doc.Root(), "blip", "imagedata", "textpath") != nil)
 }
 
-// marginParts names the headers or the footers: that of the first page, and that of all others. It fails where later
-// pages differ among themselves.
-func (f *File) marginParts(reference string) (parts [2]string, err error) {
+// marginParts names the headers or the footers of each section: that of its first page, of later ones, and of even ones.
+func (f *File) marginParts(sections []section, reference string) (out [][3]string) {
 	byType := map[string]string{} // a section inherits what it does not name
-	for i, section := range below(f.body, "sectPr") {
-		for _, e := range children(section, reference) {
+	for _, s := range sections {
+		for _, e := range children(s.setting, reference) {
 			byType[attr(e, "type")] = f.links[f.main][attr(e, "id")]
 		}
-		opening, even := byType["default"], byType["default"]
-		if (properties{section}).on("titlePg") {
-			opening = byType["first"]
+		parts := [3]string{byType["default"], byType["default"], byType["default"]}
+		if (properties{s.setting}).on("titlePg") {
+			parts[0] = byType["first"]
 		}
 		if (properties{f.settings}).on("evenAndOddHeaders") {
-			even = byType["even"]
+			parts[2] = byType["even"]
 		}
-		if i == 0 {
-			parts, opening = [2]string{opening, byType["default"]}, even
-		}
-		for _, other := range []string{opening, even, byType["default"]} {
-			if other != parts[1] && (f.saysMore(other) || f.saysMore(parts[1])) {
-				return parts, ErrMargins
-			}
-		}
+		out = append(out, parts)
 	}
-	return parts, nil
+	return out
 }
 
 // margins reads headers and footers. Where they only number the pages, that is left to the printout.
-func (r *reader) margins(f *File, d *printout.Document) {
-	headers, errHeaders := f.marginParts("headerReference")
-	footers, errFooters := f.marginParts("footerReference")
-	r.fail(cmp.Or(errHeaders, errFooters))
-	all, read := slices.Concat(headers[:], footers[:]), map[string][]printout.Part{}
-	if !slices.ContainsFunc(all, f.saysMore) {
+func (r *reader) margins(f *File, sections []section, into []printout.Document) {
+	headers, footers := f.marginParts(sections, "headerReference"), f.marginParts(sections, "footerReference")
+	used := map[string]bool{}
+	for _, parts := range slices.Concat(headers, footers) {
+		used[parts[0]], used[parts[1]], used[parts[2]] = true, true, true
+	}
+	if !slices.ContainsFunc(slices.Collect(maps.Keys(used)), f.saysMore) {
 		return
 	}
-	for _, part := range all {
-		if doc := f.parts[part]; doc != nil && read[part] == nil {
-			r.links = f.links[part]
-			read[part] = r.parts(withPageFields(doc.Root()), nil, d.Width-d.Left-d.Right)
-		}
+	type use struct {
+		part   string
+		across bool
 	}
-	d.Header.First, d.Header.Later = read[headers[0]], read[headers[1]]
-	d.Footer.First, d.Footer.Later = read[footers[0]], read[footers[1]]
+	known := map[use][]printout.Part{}
+	read := func(part string) []printout.Part {
+		u := use{part, r.page.Width > r.page.Height}
+		if _, ok := known[u]; !ok && f.parts[part] != nil {
+			r.links = f.links[part]
+			known[u] = r.parts(withPageFields(f.parts[part].Root()), nil, r.page.Width-r.page.Left-r.page.Right)
+		}
+		return known[u]
+	}
+	fill := func(m *printout.Margin, parts [3]string) {
+		m.First, m.Later, m.Even, m.Alternates = read(parts[0]), read(parts[1]), read(parts[2]), parts[2] != parts[1]
+	}
+	for i := range into {
+		r.page = into[i]
+		fill(&into[i].Header, headers[i])
+		fill(&into[i].Footer, footers[i])
+	}
 }
 
 var pageFields = map[string]string{

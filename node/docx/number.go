@@ -1,6 +1,7 @@
 package docx
 
 import (
+	"cmp"
 	"fmt"
 	"strconv"
 	"strings"
@@ -12,19 +13,27 @@ const levels = 9
 // lists counts the items of numbered lists. Lists of one definition count on, unless one says where it starts.
 type lists struct {
 	lists, definitions map[string]*element
+	styled             map[string]*element      // the definitions of styles of lists, which other definitions refer to
 	counts             map[*element]map[int]int // by definition and level
 	restarted          map[*element]bool
 }
 
 func newLists(numbering *element) lists {
+	definitions, styled := children(numbering, "abstractNum"), map[string]*element{}
+	for _, d := range definitions {
+		if style := attr(child(d, "styleLink"), "val"); style != "" {
+			styled[style] = d
+		}
+	}
 	return lists{
-		byAttr(children(numbering, "num"), "numId"), byAttr(children(numbering, "abstractNum"), "abstractNumId"),
+		byAttr(children(numbering, "num"), "numId"), byAttr(definitions, "abstractNumId"), styled,
 		map[*element]map[int]int{}, map[*element]bool{},
 	}
 }
 
 func (ls lists) definition(list *element) *element {
-	return ls.definitions[attr(child(list, "abstractNumId"), "val")]
+	own := ls.definitions[attr(child(list, "abstractNumId"), "val")]
+	return cmp.Or(ls.styled[attr(child(own, "numStyleLink"), "val")], own)
 }
 
 // level is how a level of a list is numbered, and the element that restarts it.

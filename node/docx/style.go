@@ -112,7 +112,7 @@ func paragraphOf(ps properties) printout.Paragraph {
 		Align: aligns[ps.get("jc", "val")], Justify: ps.get("jc", "val") == "both", NewPage: ps.on("pageBreakBefore"),
 		Left: ps.length("ind", "left", "start"), Right: ps.length("ind", "right", "end"),
 		Before: max(0, ps.length("spacing", "before")), After: max(0, ps.length("spacing", "after")),
-		Leading: ps.length("spacing", "line"), Tabs: tabsOf(ps),
+		Leading: ps.length("spacing", "line"), Tabs: tabsOf(ps), KeepNext: ps.on("keepNext"),
 	}
 	for _, indent := range slices.Backward(ps.in("ind")) {
 		if v := attr(indent, "hanging"); v != "" {

@@ -11,15 +11,16 @@ import (
 func (r *reader) table(e *element, width float64) (out []printout.Part) {
 	style := r.style(attr(child(e, "tblPr", "tblStyle"), "val"))
 	ps, rows := slices.Concat(properties{e}, style).in("tblPr"), content(e)
-	edges := edgesOf(e, ps, width)
+	grid := r.onPaper(edgesOf(e, ps, width), width)
 	for i, row := range rows {
 		own, cells := properties{child(row, "trPr")}, content(row)
 		part := printout.Part{Least: max(0, own.length("trHeight", "val"))}
-		part.NewPage, r.newPage = r.newPage, false
+		part.Whole, part.Head = own.on("cantSplit"), own.on("tblHeader") && (i == 0 || out[i-1].Head)
 		column := number(own.get("gridBefore", "val"))
+		edges := widened(grid, column, cells)
 		for j, cell := range cells {
 			of := properties{child(cell, "tcPr")}
-			end := column + max(1, number(of.get("gridSpan", "val")))
+			end := column + spanOf(cell)
 			if cell.Tag != "tc" || end >= len(edges) {
 				r.fail(ErrFeature)
 				return nil
@@ -35,9 +36,42 @@ func (r *reader) table(e *element, width float64) (out []printout.Part) {
 			}
 			part.Cells, column = append(part.Cells, c), end
 		}
+		if len(part.Cells) > 0 && len(part.Cells[0].Parts) > 0 { // Word asks the row's first paragraph
+			lead := part.Cells[0].Parts[0]
+			part.NewPage, part.KeepNext = lead.NewPage, lead.KeepNext
+		}
 		out = append(out, part)
 	}
 	return out
+}
+
+func spanOf(cell *element) int { return max(1, number(attr(child(cell, "tcPr", "gridSpan"), "val"))) }
+
+// widened is the grid, or equal columns of its width for a row that has more than the grid knows.
+func widened(grid []float64, columns int, cells []*element) []float64 {
+	const most = 63 // as in Word
+	for _, cell := range cells {
+		columns += spanOf(cell)
+	}
+	if columns < len(grid) || columns > most || len(grid) < 2 {
+		return grid
+	}
+	edges := make([]float64, columns+1)
+	for i := range edges {
+		edges[i] = grid[0] + (grid[len(grid)-1]-grid[0])*float64(i)/float64(columns)
+	}
+	return edges
+}
+
+// onPaper narrows a table that would leave the paper to the width of the text.
+func (r *reader) onPaper(edges []float64, width float64) []float64 {
+	from, to := edges[0], edges[len(edges)-1]
+	if to > from && (r.page.Left+from < 0 || r.page.Left+to > r.page.Width) {
+		for i := range edges {
+			edges[i] = (edges[i] - from) * min(1, width/(to-from))
+		}
+	}
+	return edges
 }
 
 // cellMargin is what is left free on one side of the text of a cell.

@@ -10,7 +10,8 @@
 //     its number, [U+4E2D].
 //   - The font is embedded, has the widths of Times New Roman, and its text copies out as NFC.
 //
-// A [Document] keeps its author's layout instead. It is refused where it does not fit, or the font lacks a character.
+// A [Document] keeps its author's layout instead: sections with their own paper, columns, and rows that break between
+// lines. It is refused where it does not fit, or the font has neither a character nor one that reads the same.
 //
 // The font is a cut of Liberation Serif: see font/LICENSE and font/make.py.
 package printout

@@ -10,19 +10,40 @@ import (
 	"github.com/signintech/gopdf"
 )
 
-// Document is a text that its author has laid out, as in a word processor. Lengths are in points.
+// Document is a text that its author has laid out, as in a word processor. Lengths are in points. Its fields are those
+// of its first section.
 type Document struct {
 	Width, Height            float64
 	Left, Right, Top, Bottom float64 // margins
 	Parts                    []Part
 	Header, Footer           Margin // without any, pages are numbered from the second on
 	Framed                   bool   // a line runs around each page
+
+	Columns     []Strand   // of the text, if it has several
+	Continues   bool       // the section begins below the one before it, if their paper is the same
+	FirstNumber int        // of its first page; 0 counts on
+	Sections    []Document // that follow the first; they have none themselves
 }
+
+// Strand is a column of text. X is its distance from the left margin.
+type Strand struct{ X, Width float64 }
 
 // Margin is the header or footer of the first page and of later ones. A high one takes room from the text.
 type Margin struct {
 	First, Later []Part
 	Distance     float64 // from the edge of the page
+	Even         []Part
+	Alternates   bool // later pages with an even number have Even
+}
+
+func (m Margin) on(p page) []Part {
+	switch {
+	case p.opens:
+		return m.First
+	case m.Alternates && p.number%2 == 0:
+		return m.Even
+	}
+	return m.Later
 }
 
 // These stand for numbers in the text of a [Margin].
@@ -36,6 +57,8 @@ type Part struct {
 	Paragraph
 	Cells []Cell
 	Least float64 // height of the row
+	Whole bool    // the row breaks only if it is higher than a page
+	Head  bool    // the row stands again above the rest of its table on each page
 }
 
 // Cell is a cell of a table. X is its distance from the left margin.
@@ -46,7 +69,7 @@ type Cell struct {
 	Parts       []Part
 }
 
-// ErrNoRoom refuses a document with a row higher than its page, or with text that would lie off its page.
+// ErrNoRoom refuses a document with a figure higher than its page, or with text that would lie off its page.
 var ErrNoRoom = errors.New("print document: a table or paragraph does not fit the page")
 
 // MissingLetter refuses a document with a character that the font lacks.
@@ -69,9 +92,14 @@ func (d Document) PDF() ([]byte, error) {
 		return nil, err
 	}
 	var w writer
-	w.pdf.Start(gopdf.Config{PageSize: gopdf.Rect{W: d.Width, H: d.Height}})
+	first := gopdf.Rect{W: pages[0].section.Width, H: pages[0].section.Height}
+	w.pdf.Start(gopdf.Config{PageSize: first})
 	for _, page := range pages {
-		w.pdf.AddPage()
+		if size := (gopdf.Rect{W: page.section.Width, H: page.section.Height}); size == first {
+			w.pdf.AddPage()
+		} else {
+			w.pdf.AddPageWithOption(gopdf.PageOption{PageSize: &size})
+		}
 		for _, m := range page.marks {
 			if err := w.draw(m); err != nil {
 				return nil, fmt.Errorf("print document: %w", err)
@@ -82,16 +110,16 @@ func (d Document) PDF() ([]byte, error) {
 }
 
 // finished are the pages, numbered and checked.
-func (d Document) finished() ([]strip, error) {
+func (d Document) finished() ([]page, error) {
 	pages, err := d.pages()
 	for i, page := range pages {
-		around, _ := d.margins(i, len(pages))
+		around, _ := page.margins(len(pages))
 		if len(around) > maxMarginMarks {
 			return nil, ErrNoRoom
 		}
 		var pictures, others []mark
 		for _, m := range slices.Concat(around, page.marks) {
-			if err := d.check(m); err != nil {
+			if err := page.section.check(m); err != nil {
 				return nil, err
 			}
 			if m.picture != nil {
@@ -110,20 +138,18 @@ const (
 	maxMarginMarks = 2000 // they are repeated on every page
 )
 
-// margins draws what stands around the text of a page, counted from 0, and tells what height is left for that text.
-func (d Document) margins(page, of int) (marks []mark, text extent) {
-	number := strconv.Itoa(page + 1)
+// margins draws what stands around the text of a page, and tells what height is left for that text.
+func (p page) margins(of int) (marks []mark, text extent) {
+	d, number := p.section, strconv.Itoa(p.number)
 	set := func(m Margin, y float64) strip {
 		f := d.flowAt(y)
-		if f.numbers = strings.NewReplacer(PageNumber, number, PageCount, strconv.Itoa(of)); page == 0 {
-			return f.set(m.First)
-		}
-		return f.set(m.Later)
+		f.numbers = strings.NewReplacer(PageNumber, number, PageCount, strconv.Itoa(of))
+		return f.set(m.on(p))
 	}
 	head, foot := set(d.Header, d.Header.Distance), set(d.Footer, d.Height-d.Footer.Distance)
 	footTop := d.Height - d.Footer.Distance - foot.height
 	marks = append(moved(head.marks, 0, d.Header.Distance), moved(foot.marks, 0, footTop)...)
-	if page > 0 && len(marks) == 0 {
+	if p.number > 1 && len(marks) == 0 {
 		marks = []mark{{x: d.Width / 2, y: max(d.Top-14, 14), text: number, size: 13}}
 	}
 	if d.Framed {
@@ -156,49 +182,4 @@ func (d Document) check(m mark) error {
 		return ErrNoRoom
 	}
 	return nil
-}
-
-func (d Document) pages() ([]strip, error) {
-	_, text := d.margins(0, MaxPages)
-	_, later := d.margins(1, MaxPages)
-	pages, f, turn := []strip{gap(text.from)}, d.flowAt(text.from), false
-	for _, part := range d.Parts {
-		f.y = pages[len(pages)-1].height
-		if turn = turn || part.NewPage && len(pages[len(pages)-1].marks) > 0; turn {
-			f = d.flowAt(later.from)
-		}
-		begunAbove := !turn
-		for _, s := range part.strips(f) {
-			if s.height > later.length() {
-				return nil, ErrNoRoom
-			}
-			if turn = turn || pages[len(pages)-1].height+s.height > text.to; turn && len(s.marks) > 0 {
-				if pages, text, turn = append(pages, gap(later.from)), later, false; begunAbove {
-					f.taken = nil
-				}
-			}
-			if pages[len(pages)-1].add(s); len(pages) > MaxPages {
-				return nil, ErrTooLong
-			}
-		}
-	}
-	return pages, nil
-}
-
-func (p Part) strips(f *flow) []strip {
-	if len(p.Cells) == 0 {
-		return p.lines(f)
-	}
-	last := p.Cells[len(p.Cells)-1]
-	whole := extent{f.x + p.Cells[0].X, f.x + last.X + last.Width}
-	skip, _ := f.room(whole, max(p.Least, 1), whole.length())
-	above, row := f.pass(gap(skip)), gap(p.Least)
-	for _, c := range p.Cells {
-		row.put(0, f.inner(f.x+c.X+c.Left, c.Width-c.Left-c.Right).set(c.Parts))
-	}
-	for _, c := range p.Cells {
-		row.marks = append(row.marks, borders(f.x+c.X, c.Width, row.height, c.Borders)...)
-	}
-	f.after = 0
-	return []strip{above, f.pass(row)}
 }

@@ -26,7 +26,7 @@ func (p *Picture) Base64() string { return base64.StdEncoding.EncodeToString(p.F
 func (d Document) Drawings() (out []Drawing, err error) {
 	pages, err := d.finished()
 	for _, page := range pages {
-		drawing := Drawing{Width: tenths(d.Width), Height: tenths(d.Height)}
+		drawing := Drawing{Width: tenths(page.section.Width), Height: tenths(page.section.Height)}
 		for _, m := range page.marks {
 			if m.text != "" {
 				m.w, m.h = m.widthOf(m.text), m.size

@@ -90,14 +90,18 @@ func (f *flow) inner(x, width float64) *flow {
 }
 
 // set stacks parts without a page break.
-func (f *flow) set(parts []Part) (s strip) {
+func (f *flow) set(parts []Part) strip { return stack(f.strips(parts)...) }
+
+// strips are those of some parts. They end below the lowest figure that text avoids.
+func (f *flow) strips(parts []Part) (out []strip) {
 	for _, p := range parts {
-		s.add(p.strips(f)...)
+		out = append(out, p.strips(f)...)
 	}
+	lowest := f.y
 	for _, o := range f.taken {
-		s.height = max(s.height, o.down.to-f.top)
+		lowest = max(lowest, o.down.to)
 	}
-	return s
+	return append(out, gap(lowest-f.y))
 }
 
 // pass moves on below a strip.

@@ -29,16 +29,22 @@ func (m mark) widthOf(text string) float64 {
 	return m.face.width(text, m.size) + m.pitch*float64(len([]rune(text)))
 }
 
-// strip is a part of the sheet that no page break divides.
+// strip is a part of the sheet that no page break divides, unless it is a row.
 type strip struct {
 	height float64
 	marks  []mark
-	keep   bool   // on one page with the next
-	head   *strip // stands before it, where it begins a page
+	keep   bool      // on one page with the next
+	head   *strip    // stands before it, where it begins a page
+	row    *tableRow // of a [Document]: it is drawn when the strip is put somewhere
 }
+
+func (s strip) blank() bool { return len(s.marks) == 0 && (s.row == nil || s.row.blank()) }
 
 // put lays another strip over this one, y below its top.
 func (s *strip) put(y float64, other strip) {
+	if other.row != nil {
+		other.marks = other.row.marks(other.height)
+	}
 	s.marks = append(s.marks, moved(other.marks, 0, y)...)
 	s.height = max(s.height, y+other.height)
 }

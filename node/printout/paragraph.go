@@ -20,6 +20,8 @@ type Paragraph struct {
 	Tabs                 []Tab   // from left to right
 	RuleAbove, RuleBelow bool
 	Floats               []Figure
+	NewColumn            bool
+	KeepNext             bool // on one page with the beginning of the next part
 }
 
 // Span is text of one look, or a figure in the line. Text that is both bold and italic is set bold.
@@ -77,11 +79,16 @@ func (p Paragraph) glyphs(f *flow) (out []glyph) {
 		if f.numbers != nil {
 			s.Text = f.numbers.Replace(s.Text)
 		}
-		for _, r := range clean(s.Text) {
+		for _, r := range s.face().withStandIns(clean(s.Text)) {
 			if unicode.IsSpace(r) && r != '\n' && r != '\t' {
 				r = ' '
 			}
-			out = append(out, glyph{r: r, look: &s.Look, width: s.face().width(string(r), s.Size) + s.Pitch})
+			look := &s.Look
+			if digit, raise, ok := smallDigit(r); ok {
+				r, look = digit, new(s.Look)
+				look.Size, look.Raise = s.Size*0.65, s.Raise+s.Size*raise
+			}
+			out = append(out, glyph{r: r, look: look, width: s.face().width(string(r), look.Size) + s.Pitch})
 		}
 	}
 	return out

@@ -45,3 +45,40 @@ func TestSignaturesStandAboveTheName(t *testing.T) {
 		}
 	}
 }
+
+func TestPagesAcrossLeaveSignatureAndCodeInTheirPlaces(t *testing.T) {
+	line := func(text string, before float64) printout.Part {
+		spans := []printout.Span{{Text: text, Look: printout.Look{Size: 13}}}
+		return printout.Part{Paragraph: printout.Paragraph{Spans: spans, Align: printout.Right, Before: before}}
+	}
+	section := func(width, height float64, parts ...printout.Part) printout.Document {
+		return printout.Document{Width: width, Height: height, Left: 85, Right: 85, Top: 57, Bottom: 57, Parts: parts}
+	}
+	annex, signed := line("PHỤ LỤC", 0), []printout.Part{line("CHỦ TỊCH", 0), line("Võ Thành Long", 80)}
+	for page, sections := range [][]printout.Document{
+		{section(595, 842, signed...), section(842, 595, annex)},
+		{section(842, 595, annex), section(595, 842, signed...)},
+		{section(595, 842, annex), section(595, 842, annex), section(842, 595, signed...)},
+	} {
+		d := sections[0]
+		d.Sections = sections[1:]
+		draft, err := d.PDF()
+		if err != nil {
+			t.Fatal(err)
+		}
+		s := printout.Sheet{Title: "x", Signs: []printout.Sign{{Name: "Võ Thành Long"}}}
+		file, at, err := layOut(draft, s, func(s printout.Sheet) (printout.Sheet, error) { return s, nil })
+		if err != nil {
+			t.Fatal(err)
+		}
+		right, top := sections[page].Width-at.x, sections[page].Height-at.y
+		if at.page != page || right < 110 || right > 140 || top < 100 || top > 125 {
+			t.Errorf("the name is on page %d; signed at %+v", page, at)
+		}
+		f, _ := pdf.Open(file)
+		pages, _ := f.Pages()
+		if box := f.Rect(pages[len(sections)].Dict["MediaBox"]); box.W > box.H {
+			t.Errorf("the page of the code is %+v", box)
+		}
+	}
+}

@@ -142,8 +142,8 @@ var proposals = map[string]phrase{
 		"The character %s cannot be printed here. Remove that, or save the draft as PDF and upload it.",
 	},
 	"proposal.no_room": {
-		"Dự thảo quá dài, hoặc có bảng không vừa trang. Hãy lưu thành PDF rồi tải lên.",
-		"The draft is too long, or a table does not fit its page. Save it as PDF and upload that.",
+		"Dự thảo quá dài, hoặc có chữ hay hình nằm ngoài trang giấy. Hãy lưu thành PDF rồi tải lên.",
+		"The draft is too long, or some text or picture lies off its page. Save it as PDF and upload that.",
 	},
 	"proposal.noted":      {"Trình ký, đề xuất: %s.", "Proposed: %s."},
 	"proposal.noted_back": {"Trả lại chuyên viên: %s", "Sent back: %s"},
@@ -184,11 +184,6 @@ var proposals = map[string]phrase{
 		"The file has a figure that cannot be laid out here: a turned, grouped or round shape, WordArt, a chart, " +
 			"or a WMF or EMF picture. Replace it with a PNG or JPEG picture, or upload the draft as PDF.",
 	},
-	"docx.margins": {
-		"Từ trang 2 trở đi, đầu trang hoặc chân trang không giống nhau. Hãy dùng chung một kiểu, hoặc lưu dự thảo " +
-			"thành PDF rồi tải lên.",
-		"Headers or footers differ among the pages after the first. Make them the same, or upload the draft as PDF.",
-	},
 	"docx.old_font": {
 		"Tệp dùng phông chữ cũ (.VnTime, VNI) hoặc phông ký hiệu. Chuyển sang Unicode, hoặc lưu thành PDF " +
 			"rồi tải lên.",
@@ -196,9 +191,9 @@ var proposals = map[string]phrase{
 			"PDF.",
 	},
 	"docx.feature": {
-		"Tệp có công thức, chia cột, ô chọn, kiểu đánh số riêng hoặc phần khác mà hệ thống không dàn trang " +
+		"Tệp có công thức, kiểu đánh số riêng hoặc phần khác mà hệ thống không dàn trang " +
 			"được. Hãy bỏ phần đó, hoặc lưu dự thảo thành PDF rồi tải lên.",
-		"The file has a formula, columns, a form control, special numbering or another part that cannot be " +
+		"The file has a formula, special numbering or another part that cannot be " +
 			"laid out here. Remove that, or save the draft as PDF and upload it.",
 	},
 	"template.title": {"Mẫu kết quả", "Templates of results"},
