@@ -2,6 +2,7 @@ package form
 
 import (
 	"bytes"
+	"cmp"
 	"encoding/json"
 	"errors"
 	"fmt"
@@ -16,7 +17,10 @@ import (
 
 // The bounds of a form and of its answers.
 const (
-	MaxFields  = 100               // of one form
+	MaxFields  = 100               // of one object: the form, a group or a row
+	MaxInAll   = 400               // fields of one form, with those of its groups and of one row of each table
+	MaxRows    = 50                // of one table
+	maxDepth   = 4                 // of groups and tables inside each other
 	MaxOptions = 400               // of one choice
 	MaxText    = 10_000            // characters of one answer; no maxLength may exceed it
 	MaxAnswers = 64 << 10          // bytes of all answers
@@ -37,6 +41,11 @@ const (
 	Date     Kind = "date"
 	Choice   Kind = "choice"
 	Number   Kind = "number" // with up to Decimals digits after the comma
+	Time     Kind = "time"   // of the day
+	Ticks    Kind = "ticks"  // any number of the Options
+	Listed   Kind = "listed" // an entry of a shared List
+	Group    Kind = "group"  // Parts that belong together
+	Rows     Kind = "rows"   // a table: its Parts are asked for each row
 )
 
 // Option is one answer of a choice.
@@ -47,15 +56,16 @@ type Option struct {
 
 // Field is one question, with what a page needs to ask it.
 type Field struct {
-	ID           string
+	ID           string // with those of its groups: mother.residence.street
 	Label        directory.Text
+	Within       directory.Text // the labels of its groups
 	Hint         directory.Text
 	Error        directory.Text // for a malformed answer; empty: a general message
 	Section      directory.Text // heading before this field; empty: none
 	Kind         Kind
 	Radio        bool // a choice shown as radio buttons rather than a list
 	Options      []Option
-	Required     bool // for a boolean: the box must be ticked
+	Required     bool // where it is shown, and its group is required or begun; a box must be ticked
 	MinLength    int  // characters, of a text
 	MaxLength    int  // characters, of a text
 	Minimum      int64
@@ -67,44 +77,129 @@ type Field struct {
 	InputMode    string
 	YearAlone    bool           // a date that may be given as its month and year, or its year
 	When         directory.Text // when to answer, for a field that depends on another
+	List         string         // the name of the shared list
+	Parts        []Field        // of a group; or of each row, with ids that begin at the row: see Row
+	MinRows      int
+	MaxRows      int
+	Block        string      // the shared block that it is, such as "place"
+	Shown        []Condition // it is asked only while all hold
+	InWords      bool        // a date, or an amount of đồng, that papers also give in words
+	Known        string      // what a card or account knows of it, such as "filer.born" or "subject.address"
+	Unsure       string      // what the editor should compare with the gazette
+	Example      string      // a made-up answer, as it is typed
 
-	rules rules
+	rules   rules
+	applies []Condition    // without them it has no answer; a copy applies, though it is not shown
+	groups  []group        // that hold it, the outermost first
+	copy    *copied        // see x-same
+	line    directory.Text // of a group that is worded as one line
+	one     bool           // a box that is ticked in exactly one row
+	row     *Form          // of a table
+}
+
+// group is what a field knows of a group that holds it.
+type group struct {
+	id       string
+	required bool
+}
+
+// FullLabel tells a question from its namesakes in other groups: "Họ và tên (Người mẹ)".
+func (f Field) FullLabel() directory.Text {
+	if f.Within.VI == "" {
+		return f.Label
+	}
+	return phrase("%s (%s)", "%s (%s)", f.Label, f.Within)
+}
+
+// Under tells whether an id is that of the field, or of a group or table that holds it.
+func (f Field) Under(id string) bool { return under(f.ID, id) }
+
+func under(id, outer string) bool {
+	rest, ok := strings.CutPrefix(id, outer)
+	return ok && (rest == "" || rest[0] == '.')
 }
 
 // Form is a compiled form. It does not change and may be shared.
 type Form struct {
 	title  string
+	about  About
+	print  json.RawMessage
+	signs  []signer
+	parts  []Field
 	fields []Field
+	isRow  bool // it is a row of another form's table, and has no schema of its own
 	schema *jsonschema.Schema
 	day    directory.Date // see On
-	fixed  map[string]any // answers that cannot be changed, nil among them: see Amending
+	fixed  members        // answers that cannot be changed, nil among them: see Amending
 }
 
-// Fields are the questions in the order to ask them. The caller must not change them.
+// Fields are the questions in the order to ask them. Groups are taken apart, and a table is one question. Each has the
+// conditions of its groups among its own. The caller must not change them.
 func (f *Form) Fields() []Field { return f.fields }
+
+// Parts are the same questions inside their groups. A part does not repeat the conditions of its group.
+func (f *Form) Parts() []Field { return f.parts }
+
+// About says which official form this is.
+type About struct {
+	Name   directory.Text
+	From   directory.Date // its first day
+	Source string         // the rule that issues it, and its number there
+	Unsure string         // what the editor should compare with the gazette
+}
+
+// About is empty but for the name where the form does not say.
+func (f *Form) About() About { return f.about }
+
+// Print is the layout of the printed form, nil if it has none of its own.
+func (f *Form) Print() json.RawMessage { return f.print }
 
 // Title is the Vietnamese name of the form ("Tờ khai …"), empty if it has none.
 func (f *Form) Title() string { return f.title }
 
-// Field finds a question by its id.
+// Field finds a question, a group, or the cell of a row by its id.
 func (f *Form) Field(id string) (Field, bool) {
-	i := slices.IndexFunc(f.fields, func(x Field) bool { return x.ID == id })
-	if i < 0 {
-		return Field{}, false
+	if i := slices.IndexFunc(f.fields, func(x Field) bool { return under(id, x.ID) }); i >= 0 {
+		return f.fields[i].find(id)
 	}
-	return f.fields[i], true
+	return findPart(f.parts, id)
+}
+
+func findPart(parts []Field, id string) (Field, bool) {
+	if i := slices.IndexFunc(parts, func(x Field) bool { return under(id, x.ID) }); i >= 0 {
+		return parts[i].find(id)
+	}
+	return Field{}, false
+}
+
+func (f Field) find(id string) (Field, bool) {
+	if id == f.ID {
+		return f, true
+	}
+	if n, _, ok := f.cell(id); ok {
+		return findPart(f.Row(n), id)
+	}
+	return findPart(f.Parts, id)
 }
 
 type rawForm struct {
-	Schema     string                     `json:"$schema"`
-	Type       string                     `json:"type"`
-	Title      string                     `json:"title"`
-	Properties map[string]json.RawMessage `json:"properties"`
-	Required   []string                   `json:"required"`
-	Additional *bool                      `json:"additionalProperties"`
+	rawObject
+	Schema  string                     `json:"$schema"`
+	Type    string                     `json:"type"`
+	Title   string                     `json:"title"`
+	Defs    map[string]json.RawMessage `json:"$defs"`
+	Label   directory.Text             `json:"x-label"`
+	From    directory.Date             `json:"x-from"`
+	Source  string                     `json:"x-source"`
+	Unsure  string                     `json:"x-unsure"`
+	Signers []signer                   `json:"x-signers"`
+	Print   json.RawMessage            `json:"x-print"`
 }
 
-var formKeys = []string{"$schema", "type", "title", "description", "properties", "required", "additionalProperties"}
+var formKeys = []string{
+	"$schema", "type", "title", "description", "properties", "required", "additionalProperties", "$defs", "x-label",
+	"x-from", "x-source", "x-unsure", "x-signers", "x-print",
+}
 
 const dialect = "https://json-schema.org/draft/2020-12/schema"
 
@@ -119,26 +214,16 @@ func compileForm(schema []byte) (*Form, error) {
 	if err := raw.lint(); err != nil {
 		return nil, fmt.Errorf("form: %w", err)
 	}
-	f := &Form{title: raw.Title}
-	orders := map[string]int{}
-	for id, b := range raw.Properties {
-		field, order, err := compileField(id, b, slices.Contains(raw.Required, id))
-		if err != nil {
-			return nil, fmt.Errorf("form: field %q: %w", id, err)
-		}
-		orders[id] = order
-		f.fields = append(f.fields, field)
+	f, err := (&compiler{blocks: raw.Defs}).form(raw.rawObject, scope{})
+	if err != nil {
+		return nil, fmt.Errorf("form: %w", err)
 	}
-	slices.SortFunc(f.fields, func(a, b Field) int {
-		if d := orders[a.ID] - orders[b.ID]; d != 0 {
-			return d
-		}
-		return strings.Compare(a.ID, b.ID)
-	})
-	if err := f.settleRules(); err != nil {
-		return nil, err
+	raw.Label.VI = cmp.Or(raw.Label.VI, raw.Title)
+	f.title, f.about = cmp.Or(raw.Title, raw.Label.VI), About{raw.Label, raw.From, raw.Source, raw.Unsure}
+	f.print, f.signs = raw.Print, raw.Signers
+	if err := f.lintSigners(); err != nil {
+		return nil, fmt.Errorf("form: x-signers: %w", err)
 	}
-	var err error
 	f.schema, err = compileSchema(schema)
 	return f, err
 }
@@ -149,17 +234,11 @@ func (r rawForm) lint() error {
 		return fmt.Errorf("$schema is %q, want %q", r.Schema, dialect)
 	case r.Type != "object":
 		return errors.New(`type must be "object"`)
-	case r.Additional == nil || *r.Additional:
-		return errors.New("additionalProperties must be false: only what is asked is kept")
-	case len(r.Properties) == 0 || len(r.Properties) > MaxFields:
-		return fmt.Errorf("%d fields, want 1 to %d", len(r.Properties), MaxFields)
-	case len(r.Title) > maxLabel:
-		return fmt.Errorf("title of %d bytes, the limit is %d", len(r.Title), maxLabel)
+	case max(len(r.Title), len(r.Label.VI), len(r.Label.EN), len(r.Source), len(r.Unsure)) > maxLabel:
+		return fmt.Errorf("a title, source or note is over %d bytes", maxLabel)
 	}
-	for _, id := range r.Required {
-		if _, ok := r.Properties[id]; !ok {
-			return fmt.Errorf("required names %q, which is no field", id)
-		}
+	if err := (directory.Period{From: r.From}).Validate(); err != nil {
+		return fmt.Errorf("x-from: %w", err)
 	}
 	return nil
 }

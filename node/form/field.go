@@ -1,6 +1,7 @@
 package form
 
 import (
+	"cmp"
 	"encoding/json"
 	"errors"
 	"fmt"
@@ -9,9 +10,11 @@ import (
 	"strings"
 
 	"motcua/directory"
+	"motcua/node/internal/codelist"
 )
 
 type rawField struct {
+	rawObject
 	Type         string            `json:"type"`
 	Title        string            `json:"title"`
 	MinLength    *int              `json:"minLength"`
@@ -33,21 +36,39 @@ type rawField struct {
 	Autocomplete string            `json:"x-autocomplete"`
 	InputMode    string            `json:"x-inputmode"`
 	Plain        bool              `json:"x-plain"`
+	Items        json.RawMessage   `json:"items"`
+	Unique       bool              `json:"uniqueItems"`
+	MinItems     int               `json:"minItems"`
+	MaxItems     int               `json:"maxItems"`
+	Examples     []any             `json:"examples"`
+	List         string            `json:"x-list"`
+	Line         directory.Text    `json:"x-line"`
+	When         *when             `json:"x-when"`
+	Same         *same             `json:"x-same"`
+	Words        bool              `json:"x-words"`
+	One          bool              `json:"x-one"`
+	About        string            `json:"x-about"`
+	Known        string            `json:"x-known"`
+	Unsure       string            `json:"x-unsure"`
 }
 
 var (
 	commonKeys = []string{
 		"type", "title", "description", "x-label", "x-hint", "x-error", "x-section", "x-order", "x-widget",
-		"x-autocomplete", "x-inputmode",
+		"x-autocomplete", "x-inputmode", "x-when", "x-about", "x-known", "x-unsure", "examples",
 	}
-	stringKeys  = append([]string{"minLength", "maxLength", "pattern", "format", "enum", "oneOf"}, commonKeys...)
-	integerKeys = append([]string{"minimum", "maximum", "x-plain"}, commonKeys...)
+	objectKeys = append([]string{"properties", "required", "additionalProperties", "x-line", "x-same"}, commonKeys...)
+	listedKeys = append([]string{"x-list"}, commonKeys...)
+	arrayKeys  = append([]string{"items", "uniqueItems", "minItems", "maxItems"}, commonKeys...)
+	stringKeys = append([]string{"minLength", "maxLength", "pattern", "format", "enum", "oneOf", "x-words"},
+		commonKeys...)
+	integerKeys = append([]string{"minimum", "maximum", "x-plain", "x-words"}, commonKeys...)
 	numberKeys  = append([]string{"minimum", "maximum", "multipleOf"}, commonKeys...)
-	booleanKeys = append([]string{"const"}, commonKeys...)
+	booleanKeys = append([]string{"const", "x-one"}, commonKeys...)
 )
 
 // keysOf are the keywords a property of the type may use.
-func keysOf(kind string) ([]string, error) {
+func keysOf(kind string, listed bool) ([]string, error) {
 	switch kind {
 	case "string":
 		return stringKeys, nil
@@ -57,40 +78,36 @@ func keysOf(kind string) ([]string, error) {
 		return numberKeys, nil
 	case "boolean":
 		return booleanKeys, nil
+	case "array":
+		return arrayKeys, nil
+	case "object":
+		if listed {
+			return listedKeys, nil
+		}
+		return objectKeys, nil
 	}
-	return nil, fmt.Errorf(`type %q is not supported, want "string", "integer", "number" or "boolean"`, kind)
+	return nil, fmt.Errorf(`type %q is not supported, want "string", "integer", "number", "boolean", "array" or `+
+		`"object"`, kind)
 }
 
-// compileField reads one property; it returns the field and its place in the order.
-func compileField(id string, b []byte, required bool) (Field, int, error) {
+// readField reads one property, whose reference is resolved.
+func readField(b []byte) (r rawField, err error) {
 	var typed struct {
 		Type string `json:"type"`
-	}
-	if !fieldID.MatchString(id) {
-		return Field{}, 0, errors.New("malformed id, want a-z, 0-9 and _, at most 40")
+		List string `json:"x-list"`
 	}
 	if err := json.Unmarshal(b, &typed); err != nil {
-		return Field{}, 0, fmt.Errorf("not a JSON object: %w", err)
+		return r, fmt.Errorf("not a JSON object: %w", err)
 	}
-	keys, err := keysOf(typed.Type)
+	keys, err := keysOf(typed.Type, typed.List != "")
 	if err != nil {
-		return Field{}, 0, err
+		return r, err
 	}
-	var r rawField
 	if err := strict(b, keys, &r); err != nil {
-		return Field{}, 0, err
+		return r, err
 	}
-	if r.Label.VI == "" {
-		r.Label.VI = r.Title
-	}
-	f := Field{
-		ID: id, Label: r.Label, Hint: r.Hint.Text, Error: r.Error, Section: r.Section, Required: required,
-		Autocomplete: r.Autocomplete, InputMode: r.InputMode, Pattern: r.Pattern, rules: r.rules(id),
-	}
-	if err := r.lintTexts(); err != nil {
-		return Field{}, 0, err
-	}
-	return f, r.Order, r.settle(&f)
+	r.Label.VI = cmp.Or(r.Label.VI, r.Title)
+	return r, r.lintTexts()
 }
 
 // token is the form of what goes into an HTML attribute.
@@ -100,7 +117,7 @@ func (r rawField) lintTexts() error {
 	if r.Label.VI == "" {
 		return errors.New("no Vietnamese label: give x-label or title")
 	}
-	for _, t := range []directory.Text{r.Label, r.Hint.Text, r.Error, r.Section} {
+	for _, t := range []directory.Text{r.Label, r.Hint.Text, r.Error, r.Section, r.Line, {VI: r.Unsure}} {
 		if len(t.VI) > maxLabel || len(t.EN) > maxLabel || (t.VI == "" && t.EN != "") {
 			return fmt.Errorf("a text is over %d bytes or has no Vietnamese", maxLabel)
 		}
@@ -111,9 +128,16 @@ func (r rawField) lintTexts() error {
 	return nil
 }
 
-// settle fills in what depends on the kind.
+// settle fills in what depends on the kind of a single question.
 func (r rawField) settle(f *Field) error {
+	if f.InWords = r.Words; r.Words && r.Type == "string" && r.Format == "" {
+		return errors.New("x-words suits only a date or an integer")
+	}
 	switch {
+	case r.List != "":
+		return r.settleListed(f)
+	case r.Type == "array":
+		return r.settleTicks(f)
 	case r.Type == "integer":
 		return r.settleInteger(f)
 	case r.Type == "number":
@@ -124,8 +148,50 @@ func (r rawField) settle(f *Field) error {
 		return r.settleChoice(f)
 	case r.Format != "":
 		return r.settleDate(f)
+	case r.Widget == "time":
+		return r.settleTime(f)
 	}
 	return r.settleText(f)
+}
+
+func (r rawField) settleListed(f *Field) error {
+	f.Kind, f.List = Listed, r.List
+	if _, ok := codelist.Named(r.List); !ok {
+		return fmt.Errorf("x-list %q is not known, want one of %s", r.List, strings.Join(codelist.Names(), ", "))
+	}
+	if r.Widget != "" {
+		return fmt.Errorf("x-widget %q does not suit a list", r.Widget)
+	}
+	return nil
+}
+
+func (r rawField) settleTicks(f *Field) error {
+	var items rawField
+	if err := strict(r.Items, []string{"type", "enum", "oneOf"}, &items); err != nil {
+		return fmt.Errorf("items: %w", err)
+	}
+	if err := items.settleChoice(f); err != nil {
+		return fmt.Errorf("items: %w", err)
+	}
+	f.Kind, f.Radio = Ticks, false
+	if !r.Unique || r.MinItems != 0 || r.MaxItems != 0 || r.Widget != "" || items.Type != "" && items.Type != "string" {
+		return errors.New("ticks are strings with uniqueItems true, and take no minItems, maxItems or widget")
+	}
+	if slices.ContainsFunc(f.Options, func(o Option) bool { return !fieldID.MatchString(o.Value) }) {
+		return errors.New("the const of a tick is malformed, want a-z, 0-9 and _, at most 40")
+	}
+	return nil
+}
+
+func (r rawField) settleTime(f *Field) error {
+	f.Kind = Time
+	if f.Hint.VI == "" {
+		f.Hint = timeHint
+	}
+	if r.MinLength != nil || r.MaxLength != nil || r.Pattern != "" {
+		return errors.New("a time takes no length or pattern")
+	}
+	return nil
 }
 
 func (r rawField) settleInteger(f *Field) error {
@@ -168,7 +234,7 @@ func (r rawField) settleBounds(f *Field) error {
 }
 
 func (r rawField) settleBoolean(f *Field) error {
-	f.Kind = Boolean
+	f.Kind, f.one = Boolean, r.One
 	f.Required = r.Const != nil
 	if f.Required && !*r.Const {
 		return errors.New("const of a boolean must be true")

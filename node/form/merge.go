@@ -6,9 +6,8 @@ import (
 	"fmt"
 	"maps"
 	"net/url"
+	"slices"
 	"strings"
-
-	"motcua/directory"
 )
 
 // SeenField is the hidden field in which a page carries [Form.Seen]. No question has such an id.
@@ -16,7 +15,7 @@ const SeenField = "_seen"
 
 // Seen names each of the answers that a page shows, so that [Form.Merge] can tell what was changed on that page.
 func (f *Form) Seen(answers []byte) string {
-	known, _ := parse(answers)
+	known := f.members(answers)
 	var b strings.Builder
 	for _, field := range f.fields {
 		b.WriteString(markOf(known[field.ID]))
@@ -42,59 +41,76 @@ func (f *Form) Merge(typed url.Values, saved []byte) (merged url.Values, clashes
 	if len(seen) != markLen*len(f.fields) {
 		return typed, nil
 	}
-	known, _ := parse(saved)
-	values := f.Values(saved)
+	known, given := f.members(saved), f.read(typed)
 	merged = maps.Clone(typed)
 	for i, field := range f.fields {
-		was, mine, theirs := seen[i*markLen:][:markLen], markOf(field.read(typed)), markOf(known[field.ID])
+		was, mine, theirs := seen[i*markLen:][:markLen], markOf(given[field.ID]), markOf(known[field.ID])
 		switch {
-		case theirs == was || theirs == mine || f.isFixed(field.ID):
+		case theirs == was || theirs == mine || f.isFixed(field.ID) || field.copies(given):
 		case mine == was:
-			merged.Set(field.ID, values[field.ID])
+			field.set(merged, known[field.ID])
 		default:
-			clashes = append(clashes, f.clash(field, saved))
+			clashes = append(clashes, field.clash(known[field.ID]))
 		}
 	}
 	return merged, clashes
 }
 
-func (f *Form) clash(field Field, saved []byte) Problem {
-	other := directory.Text{VI: "–", EN: "–"}
-	for _, row := range f.Show(saved) {
-		if row.ID == field.ID {
-			other = row.Value
-		}
+// set puts an answer in the place of all that was typed for the field.
+func (f Field) set(typed url.Values, answer any) {
+	maps.DeleteFunc(typed, func(id string, _ []string) bool { return under(id, f.ID) })
+	values := map[string]string{}
+	putValues(values, f.ID, answer)
+	for id, v := range values {
+		typed.Set(id, v)
 	}
-	return Problem{Field: field.ID, Clash: true, Message: phrase(
-		"Ở cửa sổ khác, “%s” vừa được lưu là “%s”. Hãy giữ nội dung đúng rồi lưu lại",
-		"In another window “%s” was saved as “%s”. Keep the right answer and save again", field.Label, other)}
 }
 
-// Sound returns answers in which each that has a problem is as it was before. One that was left empty stays empty.
+func (f Field) clash(saved any) Problem {
+	return Problem{Field: f.ID, Clash: true, Message: phrase(
+		"Ở cửa sổ khác, “%s” vừa được lưu là “%s”. Hãy giữ nội dung đúng rồi lưu lại",
+		"In another window “%s” was saved as “%s”. Keep the right answer and save again", f.FullLabel(), f.show(saved))}
+}
+
+// Sound returns answers in which each that has a problem is as it was before. One that was left empty stays empty. A
+// table keeps its rows, without the cells that have a problem.
 func (f *Form) Sound(answers, before []byte, problems []Problem) []byte {
-	out, err := parse(answers)
-	if err != nil {
+	if _, err := parse(answers); err != nil {
 		return before
 	}
-	known, _ := parse(before)
-	for _, p := range problems {
-		if old, ok := known[p.Field]; ok && answered(out[p.Field]) {
-			out[p.Field] = old
-		} else {
-			delete(out, p.Field)
+	out, known := f.members(answers), f.members(before)
+	for _, field := range f.fields {
+		wrong := slices.ContainsFunc(problems, func(p Problem) bool { return p.Field == field.ID })
+		all, isTable := out[field.ID].(rows)
+		switch old, had := known[field.ID]; {
+		case isTable:
+			out.put(field.ID, field.soundRows(all, problems))
+		case field.copies(out):
+			out.put(field.ID, out[field.copy.from])
+		case wrong && had && answered(out[field.ID]):
+			out[field.ID] = old
+		case wrong:
+			delete(out, field.ID)
 		}
 	}
-	if b := encode(out); len(b) <= MaxAnswers && len(f.Values(b))+len(before) > 0 {
+	if b := encode(out.tree()); len(b) <= MaxAnswers && len(f.Values(b))+len(before) > 0 {
 		return b
 	}
 	return before
 }
 
-// Fit returns those answers to any version of the form that this version takes.
+// Fit returns those answers to any version of the form that this version takes. A question of a group takes the answer
+// of one that stood alone under the same words: child.name that of child_name.
 func (f *Form) Fit(answers []byte) []byte {
 	values := url.Values{}
-	for id, v := range f.Values(answers) {
-		values.Set(id, v)
+	tree, _ := parse(answers)
+	known := f.members(answers)
+	for _, field := range f.fields {
+		answer, ok := known[field.ID]
+		if !ok {
+			answer = tree[strings.ReplaceAll(field.ID, ".", "_")]
+		}
+		field.set(values, answer)
 	}
 	out, problems := f.Decode(values)
 	return f.Sound(out, nil, problems)

@@ -18,6 +18,7 @@ var (
 		EN: "The form is too long. Shorten it, and attach the rest as a file.",
 	}
 	wholeHint   = directory.Text{VI: "Số nguyên", EN: "A whole number"}
+	timeHint    = directory.Text{VI: "Giờ và phút, ví dụ 14:05", EN: "Hour and minute, for example 14:05"}
 	decimalHint = directory.Text{
 		VI: "Có thể có phần thập phân, ví dụ 250,5", EN: "Decimals are allowed, for example 250.5",
 	}
@@ -28,8 +29,15 @@ var (
 )
 
 func missingAnswer(f Field) directory.Text {
-	if f.Kind == Choice {
+	switch f.Label = f.FullLabel(); f.Kind {
+	case Boolean:
+		return mustTick(f.Label)
+	case Choice:
 		return about(f.Label, "Chọn %s", "Select %s")
+	case Ticks:
+		return phrase("Đánh dấu ít nhất một ô ở mục “%s”", "Tick at least one box of “%s”", f.Label)
+	case Rows:
+		return counted(f.Label, max(f.MinRows, 1), "Mục “%s” cần ít nhất %d dòng", "“%s” needs at least %d row(s)")
 	}
 	return about(f.Label, "Nhập %s", "Enter %s")
 }
@@ -46,6 +54,7 @@ func malformed(f Field, fault jsonschema.ErrorKind) directory.Text {
 	if f.Error.VI != "" {
 		return f.Error
 	}
+	f.Label = f.FullLabel()
 	switch k := fault.(type) {
 	case *kind.MaxLength:
 		return counted(f.Label, k.Want, "%s không được quá %d ký tự", "%s must be %d characters or fewer")
@@ -65,8 +74,13 @@ func malformed(f Field, fault jsonschema.ErrorKind) directory.Text {
 			en = "%s must be a number from %s to %s, with at most one decimal"
 		}
 		return f.ranged(vi, en)
-	case Choice:
+	case Choice, Ticks, Listed:
 		return about(f.Label, "Chọn %s trong danh sách", "Select %s from the list")
+	case Time:
+		return about(f.Label, "Nhập %s theo dạng giờ:phút, ví dụ 14:05", "Enter %s as hour:minute, for example 14:05")
+	case Rows:
+		return counted(f.Label, f.MaxRows, "Mục “%s” có tối đa %d dòng. Phần còn lại hãy gửi kèm dưới dạng tệp",
+			"“%s” takes at most %d rows. Attach the rest as a file")
 	}
 	return about(f.Label, "Nhập %s đúng dạng", "Enter %s in the right form")
 }

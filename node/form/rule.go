@@ -17,6 +17,14 @@ import (
 type hint struct {
 	directory.Text
 	Rules *rules `json:"rules"`
+	stray bool   // it has another member
+}
+
+// UnmarshalJSON notes a member that means nothing.
+func (h *hint) UnmarshalJSON(b []byte) error {
+	type members hint
+	h.stray = strict(b, []string{"vi", "en", "rules"}, new(struct{})) != nil
+	return json.Unmarshal(b, (*members)(h))
 }
 
 // rules tie an answer to the day or to other answers. The package comment describes them.
@@ -24,8 +32,8 @@ type rules struct {
 	NotBefore    []string   `json:"notBefore"`
 	NotAfter     []string   `json:"notAfter"`
 	YearAlone    bool       `json:"yearAlone"`
-	RequiredWhen *condition `json:"requiredWhen"`
-	OnlyWhen     *condition `json:"onlyWhen"`
+	RequiredWhen *Condition `json:"requiredWhen"`
+	OnlyWhen     *Condition `json:"onlyWhen"`
 }
 
 // UnmarshalJSON refuses an unknown rule.
@@ -37,31 +45,8 @@ func (r *rules) UnmarshalJSON(b []byte) error {
 // today stands among bounds for the day on which the form is filled in.
 const today = "today"
 
-// condition holds when a field has one of some options. Without options, it holds when the field is answered or
-// ticked.
-type condition struct {
-	Field string   `json:"field"`
-	Is    []string `json:"is"`
-}
-
-// UnmarshalJSON refuses an unknown member.
-func (c *condition) UnmarshalJSON(b []byte) error {
-	type members condition
-	return strict(b, []string{"field", "is"}, (*members)(c))
-}
-
-func (c condition) holds(answers map[string]any) bool {
-	if len(c.Is) == 0 {
-		return answered(answers[c.Field])
-	}
-	option, _ := answers[c.Field].(string)
-	return slices.Contains(c.Is, option)
-}
-
-func answered(value any) bool { return value != nil && value != false }
-
-func (r rules) conditions() []*condition {
-	return slices.DeleteFunc([]*condition{r.RequiredWhen, r.OnlyWhen}, func(c *condition) bool { return c == nil })
+func (r rules) conditions() []*Condition {
+	return slices.DeleteFunc([]*Condition{r.RequiredWhen, r.OnlyWhen}, func(c *Condition) bool { return c == nil })
 }
 
 // birthOrDeath are the ids under which forms that were published without rules ask for these dates.
@@ -99,19 +84,38 @@ func (f Field) dated() bool {
 	return f.Kind == Date || f.Plain && f.Minimum >= 1000 && f.Maximum <= 9999
 }
 
-// settleRules lints the rules of all fields, which must be in order, and words their conditions.
-func (f *Form) settleRules() error {
-	for i := range f.fields {
-		field := &f.fields[i]
-		if err := errors.Join(f.lintBounds(*field), lintConditions(*field, f.fields[:i])); err != nil {
-			return fmt.Errorf("form: field %q: %w", field.ID, err)
-		}
-		field.YearAlone, field.When = field.rules.YearAlone, f.whenToAnswer(field.rules)
-		if field.rules.OnlyWhen != nil {
-			field.Radio = false // nobody can take back the choice of a radio button
-		}
+// settleRules gives the rules of a field the whole ids of the fields that they name, lints them, and words them.
+func (f *Form) settleRules(field *Field) error {
+	r := &field.rules
+	r.NotBefore, r.NotAfter = f.nearAll(*field, r.NotBefore), f.nearAll(*field, r.NotAfter)
+	for _, c := range r.conditions() {
+		c.Field = f.near(*field, c.Field)
+	}
+	if err := errors.Join(f.lintBounds(*field), f.lintConditions(*field)); err != nil {
+		return err
+	}
+	field.YearAlone, field.When = r.YearAlone, f.whenToAnswer(*r)
+	if r.OnlyWhen != nil {
+		field.Radio = false // nobody can take back the choice of a radio button
 	}
 	return nil
+}
+
+// near is the whole id of what a field calls by a name: in its own group if that has it, else further out.
+func (f *Form) near(from Field, name string) string {
+	for _, g := range slices.Backward(from.groups) {
+		if _, ok := f.Field(g.id + "." + name); ok {
+			return g.id + "." + name
+		}
+	}
+	return name
+}
+
+func (f *Form) nearAll(from Field, names []string) (ids []string) {
+	for _, name := range names {
+		ids = append(ids, f.near(from, name))
+	}
+	return ids
 }
 
 func (f *Form) lintBounds(field Field) error {
@@ -134,21 +138,13 @@ func (f *Form) lintBounds(field Field) error {
 	return nil
 }
 
-// lintConditions lets a field depend on earlier ones alone: people fill in a form from the top, and no circle can
-// form.
-func lintConditions(field Field, earlier []Field) error {
+func (f *Form) lintConditions(field Field) error {
 	for _, c := range field.rules.conditions() {
-		i := slices.IndexFunc(earlier, func(f Field) bool { return f.ID == c.Field })
-		switch {
-		case field.Required:
+		if field.Required {
 			return errors.New("it has a condition, so it cannot be required")
-		case i < 0:
-			return fmt.Errorf("%q is no field before this one", c.Field)
 		}
-		for _, value := range c.Is {
-			if !slices.ContainsFunc(earlier[i].Options, func(o Option) bool { return o.Value == value }) {
-				return fmt.Errorf("%q is no option of %q", value, c.Field)
-			}
+		if _, err := f.decider(field, *c); err != nil {
+			return err
 		}
 	}
 	if need, only := field.rules.RequiredWhen, field.rules.OnlyWhen; need != nil && only != nil && !need.implies(*only) {
@@ -157,33 +153,19 @@ func lintConditions(field Field, earlier []Field) error {
 	return nil
 }
 
-func (c condition) implies(d condition) bool {
-	outside := func(option string) bool { return !slices.Contains(d.Is, option) }
-	return c.Field == d.Field && (len(d.Is) == 0 || len(c.Is) > 0 && !slices.ContainsFunc(c.Is, outside))
-}
-
-// DependsOn tells whether the answer to another field decides if this one must or may be answered.
-func (f Field) DependsOn(id string) bool {
-	return slices.ContainsFunc(f.rules.conditions(), func(c *condition) bool { return c.Field == id })
-}
-
 // Lint checks a form that is about to be published. Beyond [Compile], which must read all that was ever published, it
 // refuses unknown members of x-hint: a misplaced rule would not be enforced.
 func Lint(schema []byte) error {
-	f, err := Compile(schema)
-	if err != nil {
+	if _, err := Compile(schema); err != nil {
 		return err
 	}
-	var raw struct {
-		Properties map[string]map[string]json.RawMessage `json:"properties"`
+	var raw rawForm
+	err := json.Unmarshal(schema, &raw)
+	if err == nil {
+		_, err = (&compiler{blocks: raw.Defs, exact: true}).form(raw.rawObject, scope{})
 	}
-	if err := json.Unmarshal(schema, &raw); err != nil {
+	if err != nil {
 		return fmt.Errorf("form: %w", err)
-	}
-	for _, field := range f.fields {
-		if b := raw.Properties[field.ID]["x-hint"]; b != nil && strict(b, []string{"vi", "en", "rules"}, &hint{}) != nil {
-			return fmt.Errorf("form: field %q: x-hint takes only vi, en and rules", field.ID)
-		}
 	}
 	return nil
 }

@@ -15,14 +15,14 @@ func (f *Form) On(day directory.Date) *Form {
 	return &out
 }
 
-// Amending returns the form for correcting some of the answers that were handed in. The others stay exactly as they
-// are and cause no problem, for the person cannot change them.
+// Amending returns the form for correcting some of the answers that were handed in, or all those of some groups. The
+// others stay exactly as they are and cause no problem, for the person cannot change them.
 func (f *Form) Amending(answers []byte, ids []string) *Form {
 	out := *f
-	known, _ := parse(answers)
-	out.fixed = map[string]any{}
+	known := f.members(answers)
+	out.fixed = members{}
 	for _, field := range f.fields {
-		if !slices.Contains(ids, field.ID) {
+		if !slices.ContainsFunc(ids, field.Under) {
 			out.fixed[field.ID] = known[field.ID]
 		}
 	}
@@ -38,12 +38,15 @@ func (f *Form) isFixed(id string) bool {
 // gives one message.
 type ruleCheck struct {
 	form    *Form
-	answers map[string]any
+	answers members
 	wrong   map[string]directory.Text // by id
 }
 
 func (c ruleCheck) run() {
 	for _, field := range c.form.fields {
+		if !field.appliesTo(c.answers) {
+			continue
+		}
 		c.conditions(field)
 		for _, id := range field.rules.NotAfter {
 			c.bound(field, id, later)
@@ -60,10 +63,11 @@ func (c ruleCheck) conditions(field Field) {
 	need, only, given := field.rules.RequiredWhen, field.rules.OnlyWhen, answered(c.answers[field.ID])
 	switch {
 	case need != nil && !given && c.sound(need.Field) && need.holds(c.answers):
-		c.wrong[field.ID] = phrase("Cần khai “%s” khi %s", "“%s” is needed when %s", field.Label, c.form.say(*need))
+		c.wrong[field.ID] = phrase("Cần khai “%s” khi %s", "“%s” is needed when %s",
+			field.FullLabel(), c.form.say(*need))
 	case only != nil && given && c.sound(only.Field) && !only.holds(c.answers):
 		c.wrong[field.ID] = phrase("Để trống “%s”, trừ khi %s", "Leave “%s” empty unless %s",
-			field.Label, c.form.say(*only))
+			field.FullLabel(), c.form.say(*only))
 	}
 }
 
@@ -77,16 +81,17 @@ const (
 func (c ruleCheck) bound(field Field, id string, side int) {
 	own, limit := c.date(field.ID), c.date(id)
 	other, _ := c.form.Field(id)
+	name := other.FullLabel()
 	if id == today {
-		limit, other.Label = string(c.form.day), directory.Text{VI: "hôm nay", EN: "today"}
+		limit, name = string(c.form.day), directory.Text{VI: "hôm nay", EN: "today"}
 	}
 	n := min(len(own), len(limit))
 	switch {
 	case strings.Compare(own[:n], limit[:n]) != side:
 	case c.form.isFixed(field.ID) && id != today:
-		c.wrong[id] = outOfBound(other.Label, -side, field.Label, own)
+		c.wrong[id] = outOfBound(name, -side, field.FullLabel(), own)
 	default:
-		c.wrong[field.ID] = outOfBound(field.Label, side, other.Label, limit)
+		c.wrong[field.ID] = outOfBound(field.FullLabel(), side, name, limit)
 	}
 }
 
@@ -104,22 +109,6 @@ func outOfBound(label directory.Text, side int, other directory.Text, limit stri
 		return phrase("%s không được sau %s (%s)", "%s must not be after %s (%s)", label, name, day)
 	}
 	return phrase("%s không được trước %s (%s)", "%s must not be before %s (%s)", label, name, day)
-}
-
-// say words a condition.
-func (f *Form) say(c condition) directory.Text {
-	other, _ := f.Field(c.Field)
-	switch {
-	case other.Kind == Boolean:
-		return phrase("đã đánh dấu “%s”", "“%s” is ticked", other.Label)
-	case len(c.Is) == 0:
-		return phrase("đã khai “%s”", "“%s” is filled in", other.Label)
-	}
-	out := phrase("“%s” là “%s”", "“%s” is “%s”", other.Label, other.showText(c.Is[0]))
-	for _, option := range c.Is[1:] {
-		out = phrase("%s hoặc “%s”", "%s or “%s”", out, other.showText(option))
-	}
-	return out
 }
 
 // whenToAnswer words the conditions of a field for its hint: without a script, a page shows all fields at once.
