@@ -39,6 +39,7 @@ var pure = []string{
 	"node/act", "node/docx", "node/pades", "node/pdf",
 	"node/paperkind", "node/internal/zipfile", "node/internal/resultkind",
 	"node/formset", "node/pocket", "node/printout", "node/scan", "node/stamp",
+	"node/internal/spell",
 	"node/calendar", "node/damage", "node/dossier", "node/evidence", "node/form", "node/hall", "node/letter",
 	"node/report", "directory/fold", "node/text", "node/vietqr",
 	"node/sheet",

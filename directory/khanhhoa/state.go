@@ -59,7 +59,7 @@ func (s State) Fields() []directory.Field {
 // Procedures are its procedures.
 func (s State) Procedures() []directory.Procedure {
 	if s == TwoTiers {
-		return read[[]directory.Procedure]("2025/procedures.json.gz")
+		return procedures2025()
 	}
 	return Procedures()
 }

@@ -16,8 +16,8 @@ import (
 )
 
 // Decode reads a posted page: one value a field, under the field's id. A date may also come in three parts, under the
-// id followed by "-day", "-month" and "-year". Ticks are several values, or one with commas. The entry of a list is its
-// name or code. Rows are numbered anew without the empty ones, and without those whose [DropRow] is ticked.
+// id followed by "-day", "-month" and "-year". Ticks are several values, or one with commas. The entry of a list is
+// its name or code. Rows are numbered anew without the empty ones, and without those whose [DropRow] is ticked.
 //
 // Values are cleaned by package input. An empty answer is left out, and so is one whose question is not shown. The
 // answers are always given back, a malformed one as the text that was typed; they may be kept only when there is no
@@ -117,7 +117,7 @@ func (f Field) readTicks(values []string) any {
 }
 
 var (
-	typedTime = regexp.MustCompile(`^(?:(\d\d?) ?(?:[:.hg]|gio) ?(\d\d?)|(\d\d)(\d\d)|(\d\d?) ?(?:[hg]|gio)) ?(?:p|phut)?$`)
+	typedTime = regexp.MustCompile(`^(?:(\d\d?) ?[:.hg] ?(\d\d?)|(\d\d)(\d\d)|(\d\d?) ?[hg]) ?p?$`)
 	keptTime  = regexp.MustCompile(`^([01][0-9]|2[0-3]):[0-5][0-9]$`)
 )
 
@@ -133,7 +133,7 @@ func timeOfDay(text string) string {
 	return text
 }
 
-var plainTime = strings.NewReplacer("giờ", "gio", "phút", "phut")
+var plainTime = strings.NewReplacer("giờ", "h", "gio", "h", "phút", "p", "phut", "p")
 
 // The ways to write a number with at most two decimals: the last comma or point before one or two digits sets off the
 // decimals; before three digits a point only groups them, and a comma would be either, so that it is none of these.

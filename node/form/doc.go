@@ -47,7 +47,8 @@
 //	x-list          the shared list: "provinces", "communes", "ethnic_groups" or "countries"
 //	x-line          words a group as one line: "[{street}, ]{commune}". Brackets go if an answer in them is empty
 //	x-one           true for a box that is ticked in exactly one row of its table
-//	x-about         "filer" or "subject": whom a group or question is about
+//	x-about         whom a group or question is about: "filer"; "subject"; or "woman" or "man", which is the subject
+//	                if of that sex
 //	x-known         what it asks of that person: name, born, sex, identity, paper, address, phone or email
 //
 // # Blocks

@@ -163,7 +163,7 @@ func (c *compiler) resolve(b []byte) (whole []byte, block string, err error) {
 
 // The people whom a card or account tells of, and what it tells.
 var (
-	people = []string{"filer", "subject"}
+	people = []string{"filer", "subject", "woman", "man"}
 	facts  = []string{"name", "born", "sex", "identity", "paper", "address", "phone", "email"}
 )
 

@@ -95,7 +95,7 @@ func (f *Form) settleRules(field *Field) error {
 		return err
 	}
 	field.YearAlone, field.When = r.YearAlone, f.whenToAnswer(*r)
-	if r.OnlyWhen != nil {
+	if r.OnlyWhen != nil || f.isRow || slices.ContainsFunc(field.groups, func(g group) bool { return !g.required }) {
 		field.Radio = false // nobody can take back the choice of a radio button
 	}
 	return nil
