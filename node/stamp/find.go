@@ -10,6 +10,7 @@ import (
 
 	"github.com/makiuchi-d/gozxing"
 	"github.com/makiuchi-d/gozxing/common"
+	every "github.com/makiuchi-d/gozxing/multi/qrcode/detector"
 	"github.com/makiuchi-d/gozxing/qrcode"
 	"github.com/makiuchi-d/gozxing/qrcode/decoder"
 	"github.com/makiuchi-d/gozxing/qrcode/detector"
@@ -172,9 +173,10 @@ func read(part gozxing.LuminanceSource) (code string, ok bool) {
 	if err != nil {
 		return "", false
 	}
-	result, err := qrcode.NewQRCodeReader().Decode(bitmap, map[gozxing.DecodeHintType]any{
+	hints := map[gozxing.DecodeHintType]any{
 		gozxing.DecodeHintType_TRY_HARDER: true, gozxing.DecodeHintType_NEED_RESULT_POINT_CALLBACK: count,
-	})
+	}
+	result, err := qrcode.NewQRCodeReader().Decode(bitmap, hints)
 	if err == nil {
 		return result.GetText(), true
 	}
@@ -182,6 +184,12 @@ func read(part gozxing.LuminanceSource) (code string, ok bool) {
 	if err != nil {
 		return "", false
 	}
+	if code, ok := readFlat(dots, corners); ok || len(corners) < 3 {
+		return code, ok
+	}
+	// The reader stops at the third corner, and one stamp in a hundred has a false one among its modules.
+	corners = nil
+	_, _ = every.NewMultiFinderPatternFinder(dots, count).FindMulti(hints) // only the corners are wanted
 	return readFlat(dots, corners)
 }
 
