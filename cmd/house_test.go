@@ -38,6 +38,7 @@ var pure = []string{
 	"directory/reform", "directory/reform/workbook", "directory/course", "directory/tariff", "node/ereceipt",
 	"node/act", "node/docx", "node/pades", "node/pdf",
 	"node/paperkind", "node/internal/zipfile", "node/internal/resultkind",
+	"node/internal/resultdoc",
 	"node/formset", "node/pocket", "node/printout", "node/scan", "node/stamp",
 	"node/internal/spell",
 	"node/calendar", "node/damage", "node/dossier", "node/evidence", "node/form", "node/hall", "node/letter",

@@ -101,7 +101,8 @@
 //   - [motcua/node/delivery]: returns results at any desk, by post or electronically.
 //   - [motcua/node/liaison]: consults offices, writes to outside bodies, hands out partial results.
 //   - [motcua/node/filing]: filing without an account; drafts that move, travel as files, and take papers in pieces.
-//   - [motcua/node/proposal]: drafts of results ([motcua/node/docx]), proposals, and the signatory's queue.
+//   - [motcua/node/proposal]: drafts of results ([motcua/node/docx]), proposals, and the signatory's queue. The
+//     wording of the office's own results is in [motcua/node/internal/resultdoc].
 //   - [motcua/node/counter]: receives people who come with paper.
 //   - [motcua/node/movein]: offices, accounts and dossiers in progress of the system before.
 //   - [motcua/node/credit]: money from the bank and the payment platform finds its fee.

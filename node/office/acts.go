@@ -280,7 +280,7 @@ func (ac *Acts) Decide(
 				if rule, ok := errors.AsType[*dossier.Rule](err); ok && rule.Code == dossier.RuleReason {
 					return dossier.Event{}, nil, err
 				}
-				f, err := sealUpload(ctx, ac.Blobs, *result, "", MaxResult)
+				f, err := sealResult(ctx, ac.Blobs, *result)
 				if err != nil {
 					return dossier.Event{}, nil, err
 				}

@@ -4,12 +4,14 @@ import (
 	"bytes"
 	"context"
 	"errors"
+	"io"
 
 	"motcua/crypto/digest"
 	"motcua/directory"
 	"motcua/node/act"
 	"motcua/node/blob"
 	"motcua/node/dossier"
+	"motcua/node/internal/heavy"
 	"motcua/node/ledger"
 	"motcua/node/premises"
 	"motcua/node/result"
@@ -97,11 +99,26 @@ func (rs *Results) keep(
 	ctx context.Context, actor directory.Account, h ledger.Held, g Given,
 ) (dossier.Attachment, error) {
 	if g.Draft != nil {
+		check := func(*heavy.Turn) error { return result.CheckFilled(g.Draft.PDF) }
+		if err := rs.Acts.Blobs.Heavy.DoLarge(ctx, check); err != nil {
+			return dossier.Attachment{}, err
+		}
 		signed, err := rs.Issuer.Sign(ctx, actor, result.CaseOf(h), *g.Draft, g.PIN)
 		if err != nil {
 			return dossier.Attachment{}, err
 		}
-		g.File = &blob.Upload{Name: g.Draft.FileName(), Body: bytes.NewReader(signed)}
+		file := blob.Upload{Name: g.Draft.FileName(), Body: bytes.NewReader(signed)}
+		return sealUpload(ctx, rs.Acts.Blobs, file, "", MaxResult)
 	}
-	return sealUpload(ctx, rs.Acts.Blobs, *g.File, "", MaxResult)
+	return sealResult(ctx, rs.Acts.Blobs, *g.File)
+}
+
+// sealResult stores a result that comes as a file, unless it has unfilled fields. A sweep removes what it refuses.
+func sealResult(ctx context.Context, blobs *blob.Store, u blob.Upload) (dossier.Attachment, error) {
+	f, err := sealUpload(ctx, blobs, u, "", MaxResult)
+	if err != nil || f.MediaType != blob.PDF && f.MediaType != blob.DOCX {
+		return f, err
+	}
+	open := func() (io.ReadCloser, error) { return blobs.Open(ctx, f.Blob, f.Key) }
+	return f, blobs.Heavy.Read(ctx, f.Size, open, func(_ *heavy.Turn, b []byte) error { return result.CheckFilled(b) })
 }

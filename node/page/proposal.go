@@ -23,6 +23,7 @@ type Proposal struct {
 	Pages         []printout.Drawing // of the PDF; without them the browser shows it
 	Liaison       Liaison            // what other offices have said
 	Links         []Link
+	Unfilled      string // names the fields of the draft that are empty
 }
 
 // ProposalForm is one thing to do with a proposal. With a Title it is folded away until it has a fault.

@@ -2,11 +2,13 @@ package proposal
 
 import (
 	"slices"
+	"time"
 
 	"motcua/crypto/digest"
 	"motcua/directory"
 	"motcua/node/act"
 	"motcua/node/dossier"
+	"motcua/node/internal/resultdoc"
 	"motcua/node/ledger"
 	"motcua/node/people"
 	"motcua/node/store"
@@ -22,6 +24,8 @@ type Case struct {
 	Result   string // the name of that, where the dossier has several
 	// WhyNotDraft and WhyNotDecide are what forbids the actor to; nil for nothing.
 	WhyNotDraft, WhyNotDecide error
+
+	document resultdoc.Document // that the decision gives; zero for none
 }
 
 // ErrNoDecision refuses a dossier that does not come to a decision of this office next.
@@ -44,6 +48,7 @@ func (ds *Drafts) Case(actor directory.Account, chain digest.Digest) (*Case, err
 		return nil, ErrNoDecision
 	}
 	err = ds.Store.View(func(t *store.Tx) error { c.Proposal, _, err = proposals.Get(t, chain.String()); return err })
+	c.findDocument(resultdoc.On(ds.Catalogue, directory.DateOf(time.UnixMilli(h.Root.AcceptedAt()))))
 	c.judgeProposal()
 	if !ds.mayDraft(actor, h.Plan.Procedure) {
 		c.WhyNotDraft = errNotSpecialist
@@ -101,6 +106,17 @@ func (c *Case) findDecision(office string) bool {
 	return false
 }
 
+func (c *Case) findDocument(in resultdoc.Set) {
+	if d, ok := in.For(c.State.Procedure); ok && (d.Step == c.Decision.ID || d.Step == "" && c.Final) {
+		c.document = d
+	}
+}
+
+// InDocument tells whether an entry is a field of the procedure's document.
+func (c *Case) InDocument(e Entry) bool {
+	return slices.ContainsFunc(c.document.Fields, func(f resultdoc.Field) bool { return f.ID == e.ID })
+}
+
 // judgeProposal holds the stored proposal against what has happened to the dossier since.
 func (c *Case) judgeProposal() {
 	p := &c.Proposal
@@ -114,6 +130,9 @@ func (c *Case) judgeProposal() {
 		if k := e.Event.Kind; p.Stage != SentBack && (k == act.Supplemented || k == act.Decided || k.Undoes()) {
 			p.Stage = Outdated
 		}
+	}
+	if p.Stage == Proposed && p.HasDraft() && p.Source == FromTemplate && p.Text == "" && !p.Filled {
+		p.Stage = Outdated // an earlier release has filled it in, and has left fields empty without a word
 	}
 	if p.Stage == Proposed && p.Papers != basisOf(c.Held) {
 		p.Doubts = append(p.Doubts, MoreCame)

@@ -3,14 +3,15 @@ package proposal
 import (
 	"cmp"
 	"context"
+	"slices"
 	"strings"
 
 	"motcua/crypto/digest"
 	"motcua/directory"
 	"motcua/node/act"
 	"motcua/node/blob"
-	"motcua/node/docx"
 	"motcua/node/dossier"
+	"motcua/node/internal/resultdoc"
 	"motcua/node/ledger"
 	"motcua/node/people"
 	"motcua/node/premises"
@@ -73,6 +74,8 @@ func (e *Edit) check(c *Case) error {
 	switch {
 	case e.Version != c.Proposal.Version, e.Propose && e.Checks < c.Checks:
 		return Refusal{Key: "proposal.other_saved"}
+	case len(e.Typed) > maxTyped:
+		return Refusal{Key: "draft_field.too_long"}
 	case e.Outcome != dossier.Approved && e.Outcome != dossier.Rejected:
 		return Refusal{Control: "outcome", Key: "fault.outcome"}
 	case e.Outcome == dossier.Rejected && e.File != nil:
@@ -98,17 +101,22 @@ func (e *Edit) check(c *Case) error {
 // edited is the proposal with the content and file of an edit.
 func (ds *Drafts) edited(ctx context.Context, c *Case, e Edit) (Proposal, error) {
 	p := c.Proposal
-	if p.Content, p.Doubts = e.Content, nil; p.Text == ds.SuggestedText(c) {
-		p.Text = "" // it goes on following the dossier
-	}
+	p.Content, p.Doubts = e.Content, nil
 	if p.Outcome == dossier.Approved {
 		p.Reason = "" // that of a rejection which was proposed before
 	}
 	if !p.HasDraft() {
 		return p, nil
 	}
-	name, draft, err := ds.compose(ctx, c, p, e.File)
-	if p.Own = p.Source == FromFile; err == nil && (e.Propose || p.Own) {
+	name, draft, entries, err := ds.compose(ctx, c, p, e.File)
+	p.Own, p.Filled = p.Source == FromFile, !slices.ContainsFunc(entries, hasFault)
+	switch {
+	case err != nil:
+	case e.Propose && !p.Filled:
+		err = &Unfilled{entries}
+	case !p.Filled:
+		err = ds.printable(ctx, c, p, draft)
+	case e.Propose || p.Own:
 		p.Doubts, err = ds.Templates.proofread(ctx, draft, c.Root, p.Number)
 	}
 	if err == nil {
@@ -117,10 +125,23 @@ func (ds *Drafts) edited(ctx context.Context, c *Case, e Edit) (Proposal, error)
 	return p, err
 }
 
-// compose fills the dossier's data into an upload, the file that was uploaded before, or the template.
+// printable refuses an upload with unfilled fields that could not be printed once they are filled.
+func (ds *Drafts) printable(ctx context.Context, c *Case, p Proposal, draft []byte) error {
+	if !p.Own {
+		return nil
+	}
+	draft, err := ds.marked(ctx, c, p.Content, draft)
+	if err == nil {
+		_, err = ds.Templates.print(ctx, draft, p.Number, Signatory{Day: ds.Today()})
+	}
+	return err
+}
+
+// compose fills the dossier's data into an upload, the file that was uploaded before, or the template. A field
+// without a value stays in it.
 func (ds *Drafts) compose(
 	ctx context.Context, c *Case, p Proposal, u *blob.Upload,
-) (name string, b []byte, err error) {
+) (name string, b []byte, entries []Entry, err error) {
 	switch {
 	case u != nil:
 		name = u.Name
@@ -130,18 +151,16 @@ func (ds *Drafts) compose(
 		b, err = ds.Templates.read(ctx, p.File)
 	default:
 		name = "du-thao-" + c.Root.Code + ".docx"
-		b, err = ds.Templates.For(ctx, c.State.Procedure)
+		d := c.document
+		if c.WholeText(p.Content) {
+			d = resultdoc.Document{}
+		}
+		b, err = ds.Templates.choose(ctx, c.State.Procedure, d)
 	}
-	if err != nil || isPDF(b) {
-		return name, b, err
+	if err == nil {
+		b, entries, err = ds.fillIn(ctx, b, ds.newFiller(c, p.Content))
 	}
-	p.Text = cmp.Or(p.Text, ds.SuggestedText(c))
-	fields := ds.Templates.dossierFields(c.Root, c.Plan.Procedure, p.Content)
-	err = ds.Templates.filled(ctx, b, fields, func(f *docx.File, _ []string) (err error) {
-		b, err = f.Bytes()
-		return err
-	})
-	return name, b, err
+	return name, b, entries, err
 }
 
 func (ds *Drafts) commit(ctx context.Context, actor directory.Account, c *Case, p Proposal, e Edit) (string, error) {
@@ -190,15 +209,26 @@ func (ds *Drafts) Source(ctx context.Context, actor directory.Account, c *Case) 
 	}
 	p := c.Proposal
 	if p.File.Blob.IsZero() || p.Stage == Outdated {
-		return ds.compose(ctx, c, p, nil)
+		name, b, _, err = ds.compose(ctx, c, p, nil)
+		return name, b, err
 	}
 	b, err = ds.Templates.read(ctx, p.File)
 	return p.File.Name, b, err
 }
 
+// shown is the source as it is printed. A proposed draft is never marked: with a field left it cannot be printed, and
+// so it cannot be signed.
+func (ds *Drafts) shown(ctx context.Context, actor directory.Account, c *Case) ([]byte, error) {
+	_, b, err := ds.Source(ctx, actor, c)
+	if err != nil || c.Proposal.Stage == Proposed {
+		return b, err
+	}
+	return ds.marked(ctx, c, c.Proposal.Content, b)
+}
+
 // PDF returns the draft as somebody would sign it, and records the look.
 func (ds *Drafts) PDF(ctx context.Context, actor directory.Account, c *Case, by Signatory) ([]byte, error) {
-	_, b, err := ds.Source(ctx, actor, c)
+	b, err := ds.shown(ctx, actor, c)
 	if err != nil {
 		return nil, err
 	}
@@ -209,7 +239,7 @@ func (ds *Drafts) PDF(ctx context.Context, actor directory.Account, c *Case, by 
 func (ds *Drafts) Drawings(
 	ctx context.Context, actor directory.Account, c *Case, by Signatory,
 ) (pages []printout.Drawing, err error) {
-	_, b, err := ds.Source(ctx, actor, c)
+	b, err := ds.shown(ctx, actor, c)
 	if err != nil || isPDF(b) {
 		return nil, err
 	}

@@ -3,6 +3,7 @@ package proposal
 import (
 	"cmp"
 	"fmt"
+	"slices"
 	"strings"
 	"time"
 	"unicode/utf8"
@@ -12,6 +13,7 @@ import (
 	"motcua/node/docx"
 	"motcua/node/dossier"
 	"motcua/node/form"
+	"motcua/node/internal/resultdoc"
 	"motcua/node/letter"
 	"motcua/node/result"
 	"motcua/node/text"
@@ -23,7 +25,9 @@ type Field struct {
 	Label directory.Text // of a question of the form
 	Value string
 
-	section string // of the form: it tells whose day of birth an answer is
+	section  string // of the form: it tells whose day of birth an answer is
+	kind     resultdoc.Kind
+	optional bool // it may be empty in a result
 }
 
 // signingFields stay in a draft until it is shown for signing.
@@ -43,27 +47,52 @@ func signingFields(number string, by Signatory) []Field {
 
 const blank = "…………"
 
+// The names of the specialist's text and of the form's answers.
+const (
+	textField    = "nội dung"
+	answerPrefix = "tờ khai."
+)
+
 // dossierFields are filled when a draft is made.
-func (ts *Templates) dossierFields(root dossier.State, p directory.Procedure, in Content) []Field {
+func (ts *Templates) dossierFields(
+	root dossier.State, p directory.Procedure, d resultdoc.Document, in Content,
+) []Field {
 	head, who := letter.HeadAt(ts.Code, ts.Now(), ts.Directory.Office), root.Submission.Applicant
-	var basis []string
-	for _, law := range p.LegalBasis {
-		basis = append(basis, text.VI.T("proposal.basis", law))
+	set, laws := resultdoc.On(ts.Catalogue, ts.Today()), d.Bases
+	if laws == nil {
+		laws = p.LegalBasis
 	}
 	answers := ts.answers(root, p)
 	var out []Field
 	for _, f := range [][2]string{
 		{"cơ quan", head.Name}, {"cơ quan ban hành", strings.Replace(head.Name, "ban nhân dân ", "ban nhân dân\n", 1)},
-		{"cơ quan chủ quản", result.Above(head)}, {"địa danh", text.Upper(head.Place)},
-		{"tên văn bản", in.Title}, {"nội dung", in.Text}, {"thủ tục", p.Name.VI}, {"mã thủ tục", p.Code},
-		{"căn cứ", strings.Join(basis, "\n")}, {"mã hồ sơ", root.Code},
+		{"người đứng đầu", set.Head(head.Name)}, {"địa danh", text.Upper(head.Place)},
+		{textField, in.Text}, {"thủ tục", p.Name.VI}, {"mã thủ tục", p.Code}, {"mã hồ sơ", root.Code},
 		{"ngày tiếp nhận", text.VI.Date(time.UnixMilli(root.AcceptedAt()))}, {"họ tên", who.Name},
 		{"số định danh", text.VI.Identity(who.Identity)}, {"địa chỉ", who.Address}, {"điện thoại", who.Phone},
-		{"thư điện tử", who.Email}, {"tờ khai", answered(answers)},
+		{"thư điện tử", who.Email},
 	} {
 		out = append(out, Field{Name: f[0], Value: f[1]})
 	}
-	return append(out, answers...)
+	return slices.Concat(out, []Field{
+		{Name: "cơ quan chủ quản", Value: result.Above(head), optional: true},
+		{Name: "tên văn bản", Value: in.Title, optional: true}, // proposing asks for it
+		{Name: "nội dung thêm", Value: in.Text, optional: true},
+		{Name: "tờ khai", Value: answered(answers), kind: resultdoc.Lines},
+	}, answers, []Field{
+		{Name: "căn cứ", Value: strings.Join(set.Cite(laws, ts.Today()), "\n"), kind: resultdoc.Bases},
+	})
+}
+
+// said has every answer of the form as words.
+func (ts *Templates) said(root dossier.State, p directory.Procedure) map[string]string {
+	out := map[string]string{}
+	if f, err := ts.FormOf(p); err == nil { // else the specialist types them
+		for id, words := range f.Say(root.Submission.Answers) {
+			out[id] = words.VI
+		}
+	}
+	return out
 }
 
 func (ts *Templates) answers(root dossier.State, p directory.Procedure) (out []Field) {
@@ -77,7 +106,7 @@ func (ts *Templates) answers(root dossier.State, p directory.Procedure) (out []F
 		if q, _ := f.Field(row.ID); q.Kind == form.Boolean && q.Required {
 			continue // the applicant's pledge is no fact of a result
 		}
-		out = append(out, Field{"tờ khai." + row.ID, row.Label, row.Value.VI, section})
+		out = append(out, Field{Name: answerPrefix + row.ID, Label: row.Label, Value: row.Value.VI, section: section})
 	}
 	return out
 }
@@ -100,14 +129,25 @@ func answered(all []Field) string {
 
 // Fields are all that a template of a procedure may have.
 func (ts *Templates) Fields(p directory.Procedure) []Field {
-	return append(signingFields("", Signatory{Day: ts.Today()}), ts.dossierFields(dossier.State{}, p, Content{})...)
+	d, _ := resultdoc.On(ts.Catalogue, ts.Today()).For(p.Code)
+	all := append(signingFields("", Signatory{Day: ts.Today()}), ts.dossierFields(dossier.State{}, p, d, Content{})...)
+	for _, f := range d.Fields {
+		for _, part := range f.Parts() {
+			all = append(all, Field{Name: strings.TrimSuffix(resultdoc.Prefix+f.ID+"."+part, "."), Label: f.Label})
+		}
+	}
+	return all
 }
 
-// valuesOf parts double braces, so that nothing which an applicant has typed is ever taken for a field.
+// asText parts double braces, so that nothing which somebody has typed is ever taken for a field.
+func asText(s string) string {
+	return strings.ReplaceAll(strings.ReplaceAll(input.Text(s), "{{", "{ {"), "{{", "{ {")
+}
+
 func valuesOf(fields []Field) map[string]string {
 	out := map[string]string{}
 	for _, f := range fields {
-		out[docx.Key(f.Name)] = strings.ReplaceAll(strings.ReplaceAll(input.Text(f.Value), "{{", "{ {"), "{{", "{ {")
+		out[docx.Key(f.Name)] = asText(f.Value)
 	}
 	return out
 }
@@ -116,6 +156,9 @@ func valuesOf(fields []Field) map[string]string {
 const MaxTitle = 80
 
 func suggestedTitle(c *Case) string {
+	if c.document.Title != "" {
+		return c.document.Title
+	}
 	named, decision := cmp.Or(c.Result, c.Plan.Procedure.Result.VI), text.VI.T("proposal.decision")
 	if named == "" || strings.HasPrefix(named, decision) {
 		return decision
@@ -124,18 +167,4 @@ func suggestedTitle(c *Case) string {
 		return text.VI.T("proposal.notice")
 	}
 	return named
-}
-
-// SuggestedText is the text of a draft until the specialist changes it.
-func (ds *Drafts) SuggestedText(c *Case) string {
-	values := valuesOf(ds.Templates.dossierFields(c.Root, c.Plan.Procedure, Content{}))
-	of := func(name string) string { return values[docx.Key(name)] }
-	who := of("họ tên")
-	if number := of("số định danh"); number != "" {
-		who = text.VI.T("proposal.person", who, number)
-	}
-	return input.Text(strings.Join([]string{
-		of("căn cứ"), text.VI.T("proposal.text", c.Root.Code, of("ngày tiếp nhận"), of("cơ quan"), of("thủ tục"), who),
-		of("tờ khai"),
-	}, "\n"))
 }

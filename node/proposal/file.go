@@ -121,23 +121,6 @@ func refusalOf(err error) error {
 	return r
 }
 
-// wordsOf is the text of a PDF, as far as it can be read. A scan has none.
-func wordsOf(file []byte) (string, error) {
-	f, err := pdf.Open(file)
-	if err != nil {
-		return "", err
-	}
-	pages, err := f.Pages()
-	var b strings.Builder
-	for _, page := range pages[:min(len(pages), printout.MaxPages)] {
-		letters, _ := f.Letters(page) // a font that cannot be read leaves its words out
-		for _, l := range letters {
-			b.WriteString(l.Text)
-		}
-	}
-	return b.String(), err
-}
-
 // proofread prints a draft as it would be signed. It finds the file of another dossier, and fields left in a PDF.
 func (ts *Templates) proofread(
 	ctx context.Context, draft []byte, root dossier.State, number string,
@@ -148,7 +131,7 @@ func (ts *Templates) proofread(
 	}
 	var words string
 	err = ts.Blobs.Heavy.DoLarge(ctx, func(*heavy.Turn) (err error) {
-		words, err = wordsOf(file)
+		words, err = result.Words(file)
 		return cmp.Or(err, result.Draft{PDF: file}.CheckSignatures(ts.Now()))
 	})
 	switch {
@@ -156,6 +139,8 @@ func (ts *Templates) proofread(
 		return nil, refusalOf(err)
 	case strings.Contains(words, "{{"):
 		return nil, Refusal{Control: "file", Key: "proposal.field_left"}
+	case result.UnfilledIn(words) != "":
+		return nil, Refusal{"file", "draft_field.in_file", result.UnfilledIn(words)}
 	case words == "" && isPDF(draft):
 		return nil, nil
 	}

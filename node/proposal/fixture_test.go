@@ -60,10 +60,26 @@ func (c *commune) propose(chain digest.Digest, changes ...func(*proposal.Edit)) 
 	e := proposal.Edit{Content: it.Proposal.Content, Version: it.Proposal.Version, Checks: it.Checks, Propose: true}
 	c.numbered++
 	e.Number = fmt.Sprintf("%d/QĐ-UBND", c.numbered)
+	e.Typed = c.typed(it.Case, e.Content)
 	for _, change := range changes {
 		change(&e)
 	}
 	return c.Proposals.Drafts.Save(c.t.Context(), c.specialist, chain, e)
+}
+
+// typed fills the empty fields of a draft, as the page would send them.
+func (c *commune) typed(k *proposal.Case, in proposal.Content) proposal.Typed {
+	values := in.Typed.Values()
+	for asked := true; asked; {
+		in.Typed, asked = proposal.TypedOf(values), false
+		entries, _ := c.Proposals.Drafts.Entries(c.t.Context(), k, in)
+		for _, e := range entries {
+			if _, has := values[e.ID]; e.Fault != "" && !has {
+				values[e.ID], asked = believable(e), true
+			}
+		}
+	}
+	return in.Typed
 }
 
 // read is the head's look at a proposal.

@@ -44,6 +44,7 @@ type Content struct {
 	Title   string          `cbor:"5,keyasint"`
 	Number  string          `cbor:"6,keyasint"`
 	Text    string          `cbor:"7,keyasint"` // for the template; "" is the text that the dossier suggests
+	Typed   Typed           `cbor:"20,keyasint,omitempty"`
 }
 
 // HasDraft tells whether a file is to be signed.
@@ -69,9 +70,10 @@ type Proposal struct {
 	Doubts  []Doubt            `cbor:"9,keyasint"`
 	BackBy  Hand               `cbor:"10,keyasint"` // who sent it back last
 	BackFor string             `cbor:"11,keyasint"`
-	Claim   string             `cbor:"12,keyasint"` // its entry among the numbers
-	Papers  digest.Digest      `cbor:"13,keyasint"` // see basisOf
-	Notes   int                `cbor:"14,keyasint"` // of colleagues, with that of the proposal itself
+	Claim   string             `cbor:"12,keyasint"`           // its entry among the numbers
+	Papers  digest.Digest      `cbor:"13,keyasint"`           // see basisOf
+	Notes   int                `cbor:"14,keyasint"`           // of colleagues, with that of the proposal itself
+	Filled  bool               `cbor:"20,keyasint,omitempty"` // File was found to have no empty field
 }
 
 // Doubt is something that specialist and signatory should look at. It names its words in package text.

@@ -38,7 +38,7 @@ func TestAnEvening(t *testing.T) {
 		choice, file := c.read(c.proposed().Chain)
 		all, seen = append(all, choice), append(seen, file)
 	}
-	printtest.Says(t, seen[0], "Số: 1/QĐ-UBND", "ngày 25 tháng 11", "Nguyễn Thị Ánh", "Người cao tuổi", c.head.Name)
+	printtest.Says(t, seen[0], "Số: 1/QĐ-UBND", "ngày 25 tháng 11", "NGUYỄN THỊ ÁNH", "Người cao tuổi", c.head.Name)
 	c.Province.Cut[c.Code] = true
 	_, err := c.Proposals.Sign(t.Context(), c.head, all, "wrong")
 	if !errors.Is(err, signer.ErrPIN) || c.keyUses() != 2 {
@@ -125,7 +125,7 @@ func TestTemplatesAndUploads(t *testing.T) {
 	if c.state(chain).Done != "" {
 		t.Error("a proposal that was refused has finished the check")
 	}
-	must(t, c.propose(chain, func(e *proposal.Edit) { e.Text = "{{người ký}}" }))
+	must(t, c.propose(chain, func(e *proposal.Edit) { e.Text, e.Typed = "{{người ký}}", "" }))
 	_, seen := c.read(chain)
 	printtest.Says(t, seen, "NGUYỄN THỊ ÁNH: Người cao tuổi; { {người ký}}")
 

@@ -2,7 +2,6 @@ package proposal
 
 import (
 	"context"
-	_ "embed"
 	"errors"
 	"io"
 	"math"
@@ -11,17 +10,10 @@ import (
 	"motcua/node/blob"
 	"motcua/node/docx"
 	"motcua/node/dossier"
+	"motcua/node/internal/resultdoc"
 	"motcua/node/people"
 	"motcua/node/premises"
 	"motcua/node/store"
-)
-
-// The built-in template has the layout of Decree 30/2020, annex I.
-var (
-	//go:embed template/document.xml
-	builtinDocument string
-	//go:embed template/styles.xml
-	builtinStyles string
 )
 
 // MaxFile bounds a template or draft, in bytes.
@@ -56,10 +48,17 @@ func (ts *Templates) List() (all []Template, err error) {
 
 // For returns the template that holds for a procedure.
 func (ts *Templates) For(ctx context.Context, procedure string) ([]byte, error) {
+	d, _ := resultdoc.On(ts.Catalogue, ts.Today()).For(procedure)
+	return ts.choose(ctx, procedure, d)
+}
+
+// choose takes the first that there is: the office's template for a procedure, the catalogue's document, the office's
+// general template, the built-in general one.
+func (ts *Templates) choose(ctx context.Context, procedure string, d resultdoc.Document) ([]byte, error) {
 	var own Template
 	var found bool
 	err := ts.Store.View(func(t *store.Tx) (err error) {
-		if own, found, err = templates.Get(t, templateName(procedure)); err == nil && !found {
+		if own, found, err = templates.Get(t, templateName(procedure)); err == nil && !found && d.Lines == nil {
 			own, found, err = templates.Get(t, templateName(""))
 		}
 		return err
@@ -69,8 +68,10 @@ func (ts *Templates) For(ctx context.Context, procedure string) ([]byte, error) 
 		return nil, err
 	case found:
 		return ts.read(ctx, own.File)
+	case d.Lines == nil:
+		d = resultdoc.General()
 	}
-	return docx.Pack(builtinDocument, builtinStyles)
+	return docx.Pack(d.XML())
 }
 
 // MayChange tells whether somebody leads the field of a procedure, or is its specialist. The general template is for

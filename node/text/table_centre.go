@@ -283,6 +283,7 @@ var centre = map[string]phrase{
 	"centre.annex.courses":         {"Quy trình liên thông", "Interlinked work"},
 	"centre.annex.forms":           {"Mẫu phiếu", "Printed forms"},
 	"centre.annex.results":         {"Loại kết quả", "Kinds of results"},
+	"centre.annex.documents":       {"Mẫu kết quả", "Templates of results"},
 	"centre.annex.channels":        {"Cách tiếp nhận", "Channels"},
 	"centre.annex.complaints":      {"Phản ánh, khiếu nại", "Complaints"},
 	"centre.annex.reports":         {"Báo cáo", "Reports"},

@@ -152,13 +152,8 @@ var proposals = map[string]phrase{
 	"proposal.basis":      {"Căn cứ %s;", "Pursuant to %s;"},
 	"proposal.decision":   {"Quyết định", "Decision"},
 	"proposal.notice":     {"Thông báo", "Notice"},
-	"proposal.person":     {"%s, số định danh %s", "%s, identity number %s"},
-	"proposal.text": {
-		"Xét hồ sơ %s tiếp nhận ngày %s, %s chấp thuận giải quyết thủ tục “%s” cho %s.",
-		"On dossier %s, accepted on %s, %s approves “%s” for %s.",
-	},
-	"notice.draft_saved": {"Đã lưu dự thảo, chưa trình ký.", "The draft is saved, and not proposed yet."},
-	"notice.proposed":    {"Đã trình ký.", "Proposed to the signatory."},
+	"notice.draft_saved":  {"Đã lưu dự thảo, chưa trình ký.", "The draft is saved, and not proposed yet."},
+	"notice.proposed":     {"Đã trình ký.", "Proposed to the signatory."},
 	"notice.draft_back": {
 		"Đã trả lại chuyên viên hồ sơ vừa xem.",
 		"The dossier that you read is back with its specialist.",
@@ -198,10 +193,10 @@ var proposals = map[string]phrase{
 	},
 	"template.title": {"Mẫu kết quả", "Templates of results"},
 	"template.how": {
-		"Tải mẫu về, sửa bằng Word hoặc LibreOffice, rồi tải lên. Thủ tục chưa có mẫu riêng thì dùng mẫu " +
-			"chung.",
-		"Download the template, edit it in Word or LibreOffice, and upload it. A procedure without its own " +
-			"uses the general one.",
+		"Tải mẫu về, sửa bằng Word hoặc LibreOffice, rồi tải lên. Thủ tục không có mẫu riêng của cơ quan " +
+			"hay của danh mục thì dùng mẫu chung.",
+		"Download the template, edit it in Word or LibreOffice, and upload it. A procedure without one of " +
+			"the office or the catalogue uses the general one.",
 	},
 	"template.general":   {"Mẫu chung của cơ quan", "The office's general template"},
 	"template.get":       {"Tải mẫu đang dùng (DOCX)", "Download the template in use (DOCX)"},
@@ -211,8 +206,8 @@ var proposals = map[string]phrase{
 	"template.put":       {"Lưu mẫu", "Save the template"},
 	"template.own":       {"Mẫu của cơ quan", "Templates of the office"},
 	"template.none": {
-		"Chưa có. Mọi thủ tục dùng mẫu có sẵn.",
-		"None yet. All procedures use the built-in one.",
+		"Chưa có. Các thủ tục dùng mẫu có sẵn.",
+		"None yet. Procedures use the built-in ones.",
 	},
 	"template.fields": {"Các trường", "Fields"},
 	"template.gives":  {"Hệ thống điền", "What is filled in"},
@@ -231,6 +226,8 @@ var proposals = map[string]phrase{
 	"template.field.dia_danh":         {"Địa danh", "Place"},
 	"template.field.ten_van_ban":      {"Tên loại văn bản", "Kind of document"},
 	"template.field.noi_dung":         {"Nội dung do chuyên viên soạn", "The specialist's text"},
+	"template.field.noi_dung_them":    {"Nội dung thêm, nếu có", "Further text, if any"},
+	"template.field.nguoi_dung_dau":   {"Chức danh người đứng đầu và tên cơ quan", "The head of this office, by title"},
 	"template.field.thu_tuc":          {"Tên thủ tục", "Name of the procedure"},
 	"template.field.ma_thu_tuc":       {"Mã thủ tục", "Code of the procedure"},
 	"template.field.can_cu":           {"Các căn cứ pháp lý", "Legal bases"},

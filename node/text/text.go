@@ -65,6 +65,7 @@ func tables() []map[string]phrase {
 		results,
 		undoing,
 		proposals,
+		draftFields,
 		colleagues,
 		signatures,
 		liaison,

@@ -3,6 +3,7 @@ package web
 import (
 	"bytes"
 	"cmp"
+	"errors"
 	"fmt"
 	"net/url"
 
@@ -19,8 +20,8 @@ func (x *proposalCall) draft() error {
 	}
 	return x.showDraft(url.Values{
 		"outcome": {outcome}, "reason": {p.Reason}, "note": {p.Note}, "title": {p.Title}, "number": {p.Number},
-		"source": {string(p.Source)}, "content": {cmp.Or(p.Text, x.drafts.SuggestedText(x.item.Case))},
-	}, nil)
+		"source": {string(p.Source)}, "content": {p.Text},
+	}, nil, nil)
 }
 
 func (x *proposalCall) draftFields(v url.Values) []page.Field {
@@ -34,20 +35,29 @@ func (x *proposalCall) draftFields(v url.Values) []page.Field {
 	return page.ProposalFields(x.l, v, sources)
 }
 
-func (x *proposalCall) showDraft(v url.Values, faults []page.Problem) error {
+// showDraft shows the form as v has it. Unfilled is why it was not proposed, if that was for its fields.
+func (x *proposalCall) showDraft(v url.Values, unfilled *proposal.Unfilled, faults []page.Problem) error {
 	k := x.item.Case
 	last, err := x.drafts.LastNumber(k.State.Procedure)
 	if err = cmp.Or(k.WhyNotDraft, err); err != nil {
 		return err
 	}
+	in := x.content(v)
+	entries, _ := x.drafts.Entries(x.r.Context(), k, in) // the preview says what is wrong with the template
+	if unfilled != nil {
+		entries = unfilled.Entries
+	}
+	faults = append(faults, draftFieldProblems(x.l, entries, unfilled != nil)...)
 	form := page.ProposalForm{
-		Action: x.url("/draft"), Fields: page.Beside(x.draftFields(v), faults),
+		Action: x.url("/draft"), Fields: x.draftFields(v),
 		Hidden: []page.Row{{Label: "version", Value: fmt.Sprintf("%d.%d", k.Proposal.Version, k.Checks)}},
 		Buttons: []page.ProposalButton{
 			{Label: x.l.T("proposal.save")},
 			{Label: x.l.T("proposal.propose"), Action: x.url("/draft?propose"), Main: true, Key: "S"},
 		},
 	}
+	x.addEntries(&form, in, entries)
+	form.Fields = page.Beside(form.Fields, faults)
 	if x.around.Next != "" {
 		next := page.ProposalButton{Label: x.l.T("work.propose_next"), Action: x.url("/draft?propose&onward"), Key: "X"}
 		form.Buttons = append(form.Buttons, next)
@@ -66,8 +76,17 @@ func (x *proposalCall) showDraft(v url.Values, faults []page.Problem) error {
 	template := x.base() + templatesPath + templateQuery(k.State.Procedure)
 	return x.showBeside(page.Proposal{
 		Heading: x.l.T("proposal.draft"), Back: x.url(""), Forms: []page.ProposalForm{form},
-		Links: []page.Link{{URL: template, Label: x.l.T("template.title")}},
+		Links: []page.Link{{URL: template, Label: x.l.T("template.title")}}, Unfilled: openEntries(x.l, entries),
 	}, proposal.Signatory{Day: x.date()}, x.url("/draft/pdf"), faults)
+}
+
+func (x *proposalCall) content(v url.Values) proposal.Content {
+	return proposal.Content{
+		Outcome: typedOutcome(v), Reason: multiline(v, "reason"), Note: multiline(v, "note"),
+		Source: cmp.Or(proposal.Source(v.Get("source")), proposal.FromTemplate),
+		Title:  typed(v, "title"), Number: typed(v, "number"), Text: multiline(v, "content"),
+		Typed: typedEntries(x.item.Proposal.Typed, v),
+	}
 }
 
 func (x *proposalCall) save() error {
@@ -76,24 +95,27 @@ func (x *proposalCall) save() error {
 		return err
 	}
 	e := proposal.Edit{File: file, Propose: x.r.URL.Query().Has("propose"), Token: x.token(x.actor, v)}
-	e.Content = proposal.Content{
-		Outcome: typedOutcome(v), Reason: multiline(v, "reason"), Note: multiline(v, "note"),
-		Source: cmp.Or(proposal.Source(v.Get("source")), proposal.FromTemplate),
-		Title:  typed(v, "title"), Number: typed(v, "number"), Text: multiline(v, "content"),
-	}
+	e.Content = x.content(v)
 	if _, err := fmt.Sscanf(v.Get("version"), "%d.%d", &e.Version, &e.Checks); err != nil {
 		return errMalformed
 	}
 	faults := page.Overlong(x.l, x.draftFields(v)...)
 	if len(faults) == 0 {
-		faults, err = proposalFault(x.call, x.saveEdit(e))
+		err = x.saveEdit(e)
+	}
+	if unfilled, ok := errors.AsType[*proposal.Unfilled](err); ok {
+		x.kept.endUpload(x.call, true)
+		return x.showDraft(v, unfilled, nil)
+	}
+	if err != nil {
+		faults, err = proposalFault(x.call, err)
 	}
 	x.kept.endUpload(x.call, err == nil && len(faults) > 0 && faults[0].Field != "file")
 	switch {
 	case err != nil:
 		return err
 	case len(faults) > 0:
-		return x.showDraft(v, faults)
+		return x.showDraft(v, nil, faults)
 	case !e.Propose:
 		return x.seeDone(deskPath(x.shown)+"/draft", "draft_saved")
 	}

@@ -25,6 +25,9 @@ func (x *proposalCall) showReview(reason string, faults []page.Problem) error {
 	if k.Signable() {
 		sign := signForm(x.call, by, "proposal.sign_one")
 		seen, out.Rows, sign.Title = seenURL(x.call, choice), proposalRows(x.l, k.Proposal), sign.Buttons[0].Label
+		for _, e := range x.drafts.Departures(k) {
+			out.Rows = append(out.Rows, page.DepartureRow(x.l, e))
+		}
 		tick := page.ProposalButton{Label: x.l.T("proposal.tick"), Main: true, Key: "S"}
 		out.Forms = []page.ProposalForm{{Action: x.url("/review/tick"), Buttons: []page.ProposalButton{tick}}, sign}
 	}

@@ -34,9 +34,25 @@ func (p *province) atDistrict(t *testing.T, n int) (citizen, huyen *browser, pat
 	return citizen, huyen, paths
 }
 
+// funeralFields are what a specialist types into the decision on funeral money.
+var funeralFields = []string{
+	"field-deceased", "Nguyễn Văn Tám", "field-deceased_born", "1941", "field-deceased_residence", "Thôn Đông",
+	"field-died", "02/11/2026", "field-group", "Người cao tuổi", "field-residence", "Thôn Tây",
+	"field-amount", "10800000", "field-payout", "cash", "field-proposer", "Trưởng phòng Văn hóa - Xã hội",
+}
+
+// proposes fills in what the draft lacks, and proposes it.
 func (b *browser) proposes(name string, file []byte, typed ...string) *browser {
 	f := b.form("/draft")
 	f.action += "?propose"
+	for i := 0; i < len(funeralFields); i += 2 {
+		if name := funeralFields[i]; f.values.Has("field-deceased") && f.values.Get(name) == "" {
+			f.values.Set(name, funeralFields[i+1])
+		}
+	}
+	if !f.values.Has("field-can_cu") && f.values.Get("content") == "" {
+		f.values.Set("content", "Chấp thuận đề nghị.")
+	}
 	return b.attach(f, name, file, typed...)
 }
 
@@ -47,7 +63,8 @@ func TestADraftIsProposedSentBackSignedAndTakenBack(t *testing.T) {
 	at := paths[0]
 	template := []byte(b.get("/vi" + templatesPath + "?procedure=" + funeral).sees("{{tờ khai.").link("/file").body)
 	b.attach(b.get("/vi"+templatesPath).form("procedure="), "a.doc", pdf).says("Không đọc được tệp")
-	b.attach(b.form("procedure="), "mau.docx", template).sees("mau.docx")
+	b.attach(b.form("procedure="), "mau.docx", template).says("Không có trường {{kết quả.")
+	b.attach(b.get("/vi"+templatesPath+"?procedure="+funeral).form("="+funeral), "mau.docx", template).sees("mau.docx")
 
 	word := []byte(b.get(at).link("/draft").sees("Nguyễn Văn Hải").link("/draft/source").body)
 	printtest.Save(t, "draft.docx", word)
@@ -89,7 +106,7 @@ func TestABrowserSignsAllWithOnePIN(t *testing.T) {
 	p := newProvince(t)
 	_, b, paths := p.atDistrict(t, 2)
 	b.get(paths[0]+"/draft").proposes("", nil, "outcome", "rejected", "reason", "Đã nhận hỗ trợ ở nơi khác")
-	b.attach(b.get("/vi"+templatesPath).form("procedure="), "mau.docx", withEmblem(t))
+	b.attach(b.get("/vi"+templatesPath+"?procedure="+funeral).form("="+funeral), "mau.docx", withEmblem(t))
 	k := p.nodes[district].keyboard(t, "huyen").open(paths[1] + "/draft").shot("proposal-draft")
 	k.tabTo("number").press("7/QD-UBND").reach("[formaction$=propose]").types("\n").sees("Đã trình ký")
 	k.open(paths[1] + "/review").shot("proposal-review")

@@ -139,7 +139,7 @@ func (w *week) theIslandIsAsked() {
 
 func (w *week) theBirthIsRegistered() {
 	k := w.as(weekSpecialist, w.birth)
-	k.mainAct("/draft").fills("number", "1/2026/GKS").activates("[formaction$=propose]")
+	k.mainAct("/draft").fills("number", "1/2026/GKS", "content", "Đã đăng ký.").activates("[formaction$=propose]")
 	w.until(11)
 	w.as(weekChairman, w.birth).mainAct("/review").shot("week-review").focus("summary").press("\n")
 	k.fills("pin", trial.PIN).asks("\n").sees("Đã ký 1 quyết định")

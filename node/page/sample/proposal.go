@@ -3,11 +3,37 @@ package sample
 import (
 	"net/url"
 
+	"motcua/directory"
 	"motcua/node/dossier"
+	"motcua/node/internal/resultdoc"
 	"motcua/node/page"
 	"motcua/node/printout"
 	"motcua/node/text"
 )
+
+// withDraftFields gives a draft the fields of a decision on funeral money: some taken, one changed, the rest empty.
+func withDraftFields(l text.Lang, p page.Proposal) page.Proposal {
+	d, _ := resultdoc.On(noAnnexes{}, "").For("1.001731")
+	facts := resultdoc.Facts{
+		Answers: map[string]string{"deceased_name": "Nguyễn Văn Tám", "deceased_on": "02/11/2026"}, Today: "2026-11-25",
+	}
+	form := p.Forms[0]
+	form.Fields = nil
+	for _, e := range d.Entries(facts, map[string]string{"died": "03/11/2026"}) {
+		form.Fields = append(form.Fields, page.DraftField(l, e))
+	}
+	amount := page.Named(form.Fields, page.DraftFieldPrefix+"amount")
+	amount.Error = l.T("draft_field.fault.empty", amount.Label)
+	p.Problems = []page.Problem{{Field: amount.Name, Text: amount.Error}}
+	p.Forms, p.Unfilled = []page.ProposalForm{form}, l.T("draft_field.open", amount.Label)
+	return p
+}
+
+type noAnnexes struct{}
+
+func (noAnnexes) Annex(string, directory.Date) (directory.Annex, bool) {
+	return directory.Annex{}, false
+}
 
 func sampleProposals(s *sampler) {
 	l, at := s.l, "/"+string(s.l)+"/desk/signing"
@@ -34,6 +60,7 @@ func sampleProposals(s *sampler) {
 		{X: 250, Y: 140, W: 92, H: 14, Text: "QUYẾT ĐỊNH", Bold: true}, {X: 266, Y: 148, W: 60, H: 0.5},
 	}}}
 	s.addDesk("proposal-drawn-errors", p)
+	s.addDesk("proposal-fields-errors", withDraftFields(l, p))
 	p.Pages = nil
 
 	sign := page.ProposalForm{

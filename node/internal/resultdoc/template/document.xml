@@ -32,21 +32,18 @@
 </w:tbl>
 <w:p><w:pPr><w:spacing w:before="400"/><w:jc w:val="center"/></w:pPr>
   <w:r><w:rPr><w:b/><w:sz w:val="28"/></w:rPr><w:t>{{TÊN VĂN BẢN}}</w:t></w:r></w:p>
-<w:p><w:pPr><w:jc w:val="center"/></w:pPr>
-  <w:r><w:rPr><w:b/><w:sz w:val="26"/></w:rPr><w:t>{{thủ tục}}</w:t></w:r></w:p>
+<!--subject-->
 <w:p><w:pPr><w:pBdr><w:bottom w:val="single" w:sz="4" w:space="0" w:color="auto"/></w:pBdr>
   <w:spacing w:after="120"/><w:ind w:left="3600" w:right="3600"/><w:rPr><w:sz w:val="4"/></w:rPr></w:pPr></w:p>
-<w:p><w:pPr><w:spacing w:before="120"/><w:ind w:firstLine="567"/><w:jc w:val="both"/></w:pPr>
-  <w:r><w:rPr><w:sz w:val="26"/></w:rPr><w:t>{{nội dung}}</w:t></w:r></w:p>
-<w:p/>
+<!--body-->
+<w:p><w:pPr><w:keepNext/><w:rPr><w:sz w:val="16"/></w:rPr></w:pPr></w:p>
 <w:tbl><w:tblPr><w:tblW w:w="9070" w:type="dxa"/><w:jc w:val="center"/><w:tblLayout w:type="fixed"/></w:tblPr>
 <w:tblGrid><w:gridCol w:w="4500"/><w:gridCol w:w="4570"/></w:tblGrid>
 <w:tr><w:trPr><w:cantSplit/></w:trPr>
 <w:tc><w:tcPr><w:tcW w:w="4500" w:type="dxa"/></w:tcPr>
 <w:p><w:pPr></w:pPr>
   <w:r><w:rPr><w:b/><w:i/><w:sz w:val="24"/></w:rPr><w:t>Nơi nhận:</w:t></w:r></w:p>
-<w:p><w:pPr></w:pPr>
-  <w:r><w:rPr><w:sz w:val="22"/></w:rPr><w:t>- {{họ tên}};</w:t></w:r></w:p>
+<!--recipients-->
 <w:p><w:pPr></w:pPr>
   <w:r><w:rPr><w:sz w:val="22"/></w:rPr><w:t>- Lưu: VT, hồ sơ {{mã hồ sơ}}.</w:t></w:r></w:p>
 </w:tc>

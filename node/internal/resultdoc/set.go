@@ -1,0 +1,144 @@
+package resultdoc
+
+import (
+	"cmp"
+	_ "embed"
+	"encoding/json"
+	"maps"
+	"regexp"
+	"slices"
+	"strings"
+	"sync"
+
+	"motcua/directory"
+	"motcua/directory/fold"
+)
+
+// Annex is the name under which a [Set] is published.
+const Annex = "documents"
+
+// Set is the documents of a catalogue, and the laws that they cite.
+type Set struct {
+	Laws map[string]Law `json:"laws,omitempty"` // by number: "60/2014/QH13"
+	// Heads are the titles of those who lead offices, by the first words of an office's name.
+	Heads     map[string]string   `json:"heads,omitempty"`
+	Documents map[string]Document `json:"documents,omitempty"` // by the code of the procedure
+}
+
+// Law is a legal text that results cite.
+type Law struct {
+	Title string         `json:"title"`          // kind, number, day, issuer and subject
+	From  directory.Date `json:"from,omitempty"` // the first day on which it is cited
+	To    directory.Date `json:"to,omitempty"`   // the last
+	// Unconfirmed is set while nobody has compared the title and the days with the gazette.
+	Unconfirmed bool `json:"unconfirmed,omitempty"`
+}
+
+// Document is the result of one procedure.
+type Document struct {
+	// Same is the code of a procedure whose document this one shares. Nothing else is given then.
+	Same string `json:"same,omitempty"`
+	// Step is the decision that gives it; "" for the last of the route.
+	Step       string   `json:"step,omitempty"`
+	Title      string   `json:"title,omitempty"` // the kind of document: "Quyết định"
+	Subject    string   `json:"subject,omitempty"`
+	Bases      []string `json:"bases,omitempty"` // numbers of laws
+	Fields     []Field  `json:"fields,omitempty"`
+	Lines      []Line   `json:"lines,omitempty"`
+	Recipients []string `json:"recipients,omitempty"`
+	// Unconfirmed names the legal text that nobody has compared the wording with.
+	Unconfirmed string `json:"unconfirmed,omitempty"`
+}
+
+// Line is a paragraph. Its text names values in braces: {amount}, {amount.words}, and {NAME} for capitals.
+type Line struct {
+	Label string `json:"label,omitempty"` // in bold, before the text: "Điều 1."
+	Text  string `json:"text"`
+	Style Style  `json:"style,omitempty"`
+}
+
+// Style is the look of a line. The zero style is that of running text.
+type Style string
+
+// The styles.
+const (
+	Heading Style = "heading"
+	Italic  Style = "italic"
+)
+
+//go:embed documents.json
+var builtinBody []byte
+
+// Builtin is the body of the set that the program brings. Do not change it.
+func Builtin() []byte { return builtinBody }
+
+var builtin = sync.OnceValue(func() (s Set) {
+	if err := json.Unmarshal(builtinBody, &s); err != nil {
+		panic(err) // an embedded file: a fault shows in every test
+	}
+	return s
+})
+
+// Annexes finds what the catalogue has published.
+type Annexes interface {
+	Annex(name string, on directory.Date) (directory.Annex, bool)
+}
+
+// On returns the set in force on a day: the built-in one, with what is published in the place of its members.
+func On(a Annexes, day directory.Date) Set {
+	var published Set
+	if annex, ok := a.Annex(Annex, day); !ok || json.Unmarshal(annex.Body, &published) != nil {
+		return builtin() // Lint lets nobody publish what cannot be read
+	}
+	return builtin().with(published)
+}
+
+// with is the set with the members of another in the place of its own.
+func (s Set) with(other Set) Set {
+	s = Set{maps.Clone(s.Laws), maps.Clone(s.Heads), maps.Clone(s.Documents)}
+	maps.Copy(s.Laws, other.Laws)
+	maps.Copy(s.Heads, other.Heads)
+	maps.Copy(s.Documents, other.Documents)
+	return s
+}
+
+// For finds the document of a procedure. A province's variant of a code ("1.004873.H32") that the set does not name
+// has that of the national code.
+func (s Set) For(procedure string) (Document, bool) {
+	d := s.Documents[cmp.Or(s.Documents[procedure].Same, procedure)]
+	if len(d.Lines) == 0 && strings.Count(procedure, ".") > 1 {
+		return s.For(procedure[:strings.LastIndex(procedure, ".")])
+	}
+	return d, len(d.Lines) > 0
+}
+
+// Head is the one who leads an office, as a decision names him or her; "" if that is not known.
+func (s Set) Head(office string) (head string) {
+	for _, begins := range slices.Sorted(maps.Keys(s.Heads)) { // a longer beginning comes later, and wins
+		if strings.HasPrefix(fold.Fold(office)+" ", fold.Fold(begins)+" ") {
+			head = s.Heads[begins] + " " + office
+		}
+	}
+	return head
+}
+
+var lawNumber = regexp.MustCompile(`\d[\d.]*/\d{4}/[\pL\d-]+`)
+
+// Cite gives the full titles of those laws that are in force on a day. A law that the set lacks stays as it is named.
+func (s Set) Cite(laws []string, day directory.Date) (titles []string) {
+	for _, named := range laws {
+		law, known := s.Laws[cmp.Or(lawNumber.FindString(named), named)]
+		if !known {
+			law.Title = named
+		}
+		if law.From <= day && (law.To == "" || day <= law.To) && !slices.Contains(titles, law.Title) {
+			titles = append(titles, law.Title)
+		}
+	}
+	return titles
+}
+
+var fullTitle = regexp.MustCompile(`(?i)\pL.* ngày \d{1,2}( tháng \d{1,2} năm |[/.-]\d{1,2}[/.-])\d{4}`)
+
+// isFullTitle tells a title from a bare number: it has words, and then its day.
+func isFullTitle(s string) bool { return fullTitle.MatchString(s) }

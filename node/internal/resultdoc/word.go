@@ -1,0 +1,98 @@
+package resultdoc
+
+import (
+	"cmp"
+	_ "embed"
+	"fmt"
+	"html"
+	"regexp"
+	"strings"
+)
+
+// The frame has the layout of Decree 30/2020, annex I.
+var (
+	//go:embed template/document.xml
+	frame string
+	//go:embed template/styles.xml
+	styles string
+)
+
+// General is the document of a procedure that has none: the specialist writes all of its text.
+func General() Document {
+	return Document{Subject: "{procedure}", Lines: []Line{{Text: "{text}"}}, Recipients: []string{"{applicant}"}}
+}
+
+// common are the values that every document may name, with their names in a Word template.
+var common = map[string]string{
+	"office": "cơ quan", "head": "người đứng đầu", "bases": "căn cứ", "procedure": "thủ tục", "code": "mã hồ sơ",
+	"received": "ngày tiếp nhận", "applicant": "họ tên", "text": "nội dung", "content": "nội dung thêm",
+}
+
+// Prefix begins the name of a document's field in a Word template: {{kết quả.amount}}.
+const Prefix = "kết quả."
+
+var named = regexp.MustCompile(`\{[^{}]*\}`)
+
+// inWord writes the values of a text as fields of a Word template.
+func inWord(s string) string {
+	return named.ReplaceAllStringFunc(s, func(id string) string {
+		id = strings.Trim(id, "{}")
+		name := cmp.Or(common[strings.ToLower(id)], Prefix+id)
+		if id == strings.ToUpper(id) {
+			name = strings.ToUpper(name)
+		}
+		return "{{" + name + "}}"
+	})
+}
+
+// Body is the text of the document with the fields of a Word template, a line for each paragraph.
+func (d Document) Body() string {
+	var lines []string
+	for _, l := range d.Lines {
+		lines = append(lines, strings.TrimSpace(l.Label+" "+inWord(l.Text)))
+	}
+	return strings.Join(lines, "\n")
+}
+
+// XML is the document as a Word template: its main part and its styles.
+func (d Document) XML() (main, itsStyles string) {
+	const (
+		centred = `<w:jc w:val="center"/>`
+		running = `<w:spacing w:before="120"/><w:ind w:firstLine="567"/><w:jc w:val="both"/>`
+		bold    = `<w:b/>`
+	)
+	var subject, body, recipients string
+	if d.Subject != "" {
+		subject = paragraph(centred, run(bold, inWord(d.Subject)))
+	}
+	for i, l := range d.Lines {
+		place, look := running, ""
+		switch l.Style {
+		case Heading:
+			place, look = `<w:spacing w:before="200" w:after="60"/>`+centred, bold
+		case Italic:
+			look = `<w:i/>`
+		}
+		if l.Style == Heading || i == len(d.Lines)-1 { // no signature stands alone on a page
+			place = `<w:keepNext/>` + place
+		}
+		runs := run(look, inWord(l.Text))
+		if l.Label != "" {
+			runs = run(bold, l.Label+" ") + runs
+		}
+		body += paragraph(place, runs)
+	}
+	for _, r := range d.Recipients {
+		recipients += paragraph("", run(`<w:sz w:val="22"/>`, "- "+inWord(r)+";"))
+	}
+	parts := strings.NewReplacer("<!--subject-->", subject, "<!--body-->", body, "<!--recipients-->", recipients)
+	return parts.Replace(frame), styles
+}
+
+func paragraph(place, runs string) string {
+	return fmt.Sprintf("<w:p><w:pPr>%s</w:pPr>%s</w:p>", place, runs)
+}
+
+func run(look, words string) string {
+	return fmt.Sprintf(`<w:r><w:rPr>%s</w:rPr><w:t xml:space="preserve">%s</w:t></w:r>`, look, html.EscapeString(words))
+}

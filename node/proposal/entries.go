@@ -1,0 +1,247 @@
+package proposal
+
+import (
+	"context"
+	"encoding/json"
+	"regexp"
+	"strings"
+
+	"motcua/directory"
+	"motcua/directory/input"
+	"motcua/node/docx"
+	"motcua/node/internal/resultdoc"
+	"motcua/node/result"
+	"motcua/node/text"
+)
+
+// Typed is what the specialist has typed into the fields of a draft. A field that it lacks follows the dossier.
+type Typed string
+
+// maxTyped bounds it, in bytes.
+const maxTyped = 128 << 10
+
+// TypedOf keeps values by the ids of their fields. The result is never empty.
+func TypedOf(values map[string]string) Typed {
+	b, _ := json.Marshal(values) // strings cannot fail
+	return Typed(b)
+}
+
+// Values returns a map that the caller may change.
+func (t Typed) Values() (values map[string]string) {
+	if json.Unmarshal([]byte(t), &values) != nil || values == nil {
+		return map[string]string{}
+	}
+	return values
+}
+
+// Entry is a field of a draft that the specialist sees beside the preview.
+type Entry = resultdoc.Entry
+
+// TextEntry is the id of the entry that stands for [Content.Text], where a template has nothing else to say.
+const TextEntry = "content"
+
+// Unfilled refuses to propose a draft with fields that are empty or malformed. It has all entries of that draft.
+type Unfilled struct{ Entries []Entry }
+
+func (u *Unfilled) Error() string {
+	var ids []string
+	for _, e := range u.Entries {
+		if e.Fault != "" {
+			ids = append(ids, e.ID)
+		}
+	}
+	return "refused: unfilled fields: " + strings.Join(ids, ", ")
+}
+
+func hasFault(e Entry) bool { return e.Fault != "" }
+
+// Entries are the fields that the draft of a case has with some content, in the order in which they are asked.
+func (ds *Drafts) Entries(ctx context.Context, c *Case, in Content) ([]Entry, error) {
+	p := c.Proposal
+	if p.Content = in; !p.HasDraft() || in.Source == FromFile && !p.Own {
+		p.Source = FromTemplate // the page can change back to it
+	}
+	_, _, entries, err := ds.compose(ctx, c, p, nil)
+	return entries, err
+}
+
+// WholeText tells whether the specialist's text takes the place of the procedure's document. That is so for a text
+// that came without any field, as the form of the first release sends it.
+func (c *Case) WholeText(in Content) bool {
+	return c.document.Lines != nil && in.Text != "" && in.Typed == ""
+}
+
+// slot is what a name in a template stands for: an entry or a part of it, or else wording that may name others.
+type slot struct {
+	entry   *Entry
+	part    string
+	wording string
+}
+
+// filler gives the fields of one template their values, and notes the entries that it needed for that.
+type filler struct {
+	slots   map[string]slot // by docx.Key
+	order   []*Entry        // of asking
+	needed  map[*Entry]bool
+	typed   map[string]string
+	today   directory.Date
+	marking bool // a field without a value says so in words; else it stays a field
+	budget  int  // of values: wording may name wording
+}
+
+func (ds *Drafts) newFiller(c *Case, in Content) *filler {
+	ts, p := ds.Templates, c.Plan.Procedure
+	f := &filler{
+		slots: map[string]slot{}, needed: map[*Entry]bool{}, typed: in.Typed.Values(), today: ds.Today(), budget: 5000,
+	}
+	said, who := ts.said(c.Root, p), c.Root.Submission.Applicant
+	facts := resultdoc.Facts{
+		Answers: said, Name: who.Name, Identity: text.VI.Identity(who.Identity), Address: who.Address, Today: f.today,
+	}
+	for _, e := range c.document.Entries(facts, f.typed) {
+		f.order = append(f.order, &e)
+		for _, part := range e.Parts() {
+			f.slots[docx.Key(resultdoc.Prefix+e.ID+"."+part)] = slot{entry: &e, part: part}
+		}
+	}
+	for id, words := range said {
+		f.fix(answerPrefix+id, words)
+	}
+	for _, field := range ts.dossierFields(c.Root, p, c.document, in) {
+		switch {
+		case field.Name == textField && c.document.Lines != nil && !c.WholeText(in):
+			f.slots[docx.Key(textField)] = slot{wording: c.document.Body()}
+		case field.optional || field.Value != "" && field.kind != resultdoc.Bases:
+			f.fix(field.Name, field.Value)
+		default:
+			f.offer(field)
+		}
+	}
+	return f
+}
+
+func (f *filler) fix(name, value string) { f.slots[docx.Key(name)] = slot{wording: asText(value)} }
+
+// offer lets the specialist type a value that the dossier lacks, and change the legal bases.
+func (f *filler) offer(field Field) slot {
+	key := docx.Key(field.Name)
+	id := strings.ReplaceAll(key, " ", "_")
+	q := resultdoc.Field{ID: id, Kind: field.kind, Label: field.Label}
+	if q.Label.VI == "" {
+		q.Label = directory.Text{VI: text.VI.T("template.field." + id), EN: text.EN.T("template.field." + id)}
+	}
+	e := resultdoc.Enter(q, field.Value, f.typed, f.today)
+	if field.Name == textField {
+		e = Entry{Field: q, Fault: resultdoc.Empty}
+		e.ID = TextEntry
+	}
+	f.slots[key], f.order = slot{entry: &e}, append(f.order, &e)
+	return f.slots[key]
+}
+
+// find knows every name of an answer or of a document's field: a template outlasts versions of the form.
+func (f *filler) find(name string) (slot, bool) {
+	key := docx.Key(name)
+	s, ok := f.slots[key]
+	for _, prefix := range []string{answerPrefix, resultdoc.Prefix} {
+		if !ok && strings.HasPrefix(key, docx.Key(prefix)+" ") {
+			s, ok = f.offer(Field{Name: name, Label: directory.Text{VI: name, EN: name}}), true
+		}
+	}
+	return s, ok
+}
+
+var inBraces = regexp.MustCompile(`\{\{[^{}]+\}\}`)
+
+// say is the value of a name; false for one that stays a field.
+func (f *filler) say(name string) (string, bool) {
+	s, ok := f.find(name)
+	if f.budget--; !ok || f.budget < 0 {
+		return "", false
+	}
+	if e := s.entry; e != nil {
+		if f.needed[e] = true; hasFault(*e) {
+			return result.MarkUnfilled(e.Label.VI), f.marking
+		}
+		if e.Kind != resultdoc.Choice {
+			return asText(e.Say(s.part)), true
+		}
+		s.wording = e.Say(s.part)
+	}
+	return inBraces.ReplaceAllStringFunc(s.wording, func(field string) string {
+		inner := strings.Trim(field, "{}")
+		value, ok := f.say(inner)
+		switch {
+		case !ok:
+			return field
+		case inner == strings.ToUpper(inner):
+			return strings.ToUpper(value)
+		}
+		return value
+	}), true
+}
+
+// fill fills in the named fields of a DOCX, and returns the entries that it needed.
+func (f *filler) fill(file *docx.File, names []string) (entries []Entry, err error) {
+	values := map[string]string{}
+	for _, name := range names {
+		if value, ok := f.say(name); ok {
+			values[docx.Key(name)] = value
+		}
+	}
+	for _, e := range f.order {
+		if f.needed[e] {
+			entries = append(entries, *e)
+		}
+	}
+	_, err = file.Fill(values)
+	return entries, err
+}
+
+// fillIn fills in a draft. A PDF stays as it is.
+func (ds *Drafts) fillIn(ctx context.Context, b []byte, f *filler) (_ []byte, entries []Entry, err error) {
+	if isPDF(b) {
+		return b, nil, nil
+	}
+	err = ds.Templates.filled(ctx, b, nil, func(file *docx.File, names []string) (err error) {
+		if entries, err = f.fill(file, names); err == nil {
+			b, err = file.Bytes()
+		}
+		return err
+	})
+	return b, entries, err
+}
+
+// marked is a draft whose unfilled fields say so in words.
+func (ds *Drafts) marked(ctx context.Context, c *Case, in Content, b []byte) ([]byte, error) {
+	f := ds.newFiller(c, in)
+	f.marking = true
+	b, _, err := ds.fillIn(ctx, b, f)
+	return b, err
+}
+
+// Departures are the fields in which the draft says something else than the form.
+func (ds *Drafts) Departures(c *Case) (out []Entry) {
+	p := c.Proposal
+	if !p.HasDraft() || p.Source != FromTemplate {
+		return nil
+	}
+	for _, e := range ds.newFiller(c, p.Content).order {
+		if e.Taken != "" && e.Value != e.Taken && e.Kind != resultdoc.Bases {
+			out = append(out, *e)
+		}
+	}
+	return out
+}
+
+// SuggestedText is what {{nội dung}} says until the specialist writes a text: the body of the procedure's document.
+// It is empty for a procedure without one.
+func (ds *Drafts) SuggestedText(c *Case) string {
+	f := ds.newFiller(c, Content{Typed: c.Proposal.Typed})
+	f.marking = c.document.Lines != nil
+	body, ok := f.say(textField)
+	if !ok {
+		return ""
+	}
+	return input.Text(body)
+}

@@ -1,0 +1,69 @@
+package result
+
+import (
+	"bytes"
+	"regexp"
+	"slices"
+	"strings"
+
+	"motcua/directory"
+	"motcua/node/docx"
+	"motcua/node/dossier"
+	"motcua/node/pdf"
+	"motcua/node/printout"
+	"motcua/node/text"
+)
+
+// MarkUnfilled is what the preview of a draft has in the place of an empty field.
+func MarkUnfilled(label string) string { return "[chưa điền: " + label + "]" }
+
+// unfilled matches a field of a template, and a mark. The text of a PDF may lack its spaces.
+var unfilled = regexp.MustCompile(`\{\{[^{}]{1,300}\}\}|(?i:\[chưa\s*điền:[^\]]{1,300}\])`)
+
+// Words is the text of a PDF, as far as it can be read. A scan has none.
+func Words(file []byte) (string, error) {
+	f, err := pdf.Open(file)
+	if err != nil {
+		return "", err
+	}
+	pages, err := f.Pages()
+	var b strings.Builder
+	for _, page := range pages[:min(len(pages), printout.MaxPages)] {
+		letters, _ := f.Letters(page) // a font that cannot be read leaves its words out
+		for _, l := range letters {
+			b.WriteString(l.Text)
+		}
+	}
+	return b.String(), err
+}
+
+// UnfilledIn names the first unfilled fields of a text; "" if it has none.
+func UnfilledIn(words string) string {
+	var names []string
+	for _, name := range unfilled.FindAllString(words, 100) {
+		if len(names) < 8 && !slices.Contains(names, name) {
+			names = append(names, name)
+		}
+	}
+	return strings.Join(names, ", ")
+}
+
+// CheckFilled refuses a PDF or DOCX that has unfilled fields, with a [dossier.Rule] that names them. It passes other
+// files, and those that it cannot read.
+func CheckFilled(file []byte) error {
+	var words string
+	if !bytes.HasPrefix(file, []byte("PK")) {
+		words, _ = Words(file)
+	} else if f, err := docx.Open(file); err == nil {
+		if names, _ := f.Fill(nil); names != nil {
+			words = "{{" + strings.Join(names, "}}{{") + "}}"
+		}
+	}
+	names := UnfilledIn(words)
+	if names == "" {
+		return nil
+	}
+	return &dossier.Rule{Code: dossier.RuleResult, Message: directory.Text{
+		VI: text.VI.T("draft_field.in_file", names), EN: text.EN.T("draft_field.in_file", names),
+	}}
+}
