@@ -43,7 +43,7 @@ var pure = []string{
 	"node/internal/spell",
 	"node/calendar", "node/damage", "node/dossier", "node/evidence", "node/form", "node/hall", "node/letter",
 	"node/report", "directory/fold", "node/text", "node/vietqr",
-	"node/sheet",
+	"node/sheet", "node/internal/formpage",
 }
 
 // impure are imports that bring a clock, a disk, a network, a process or randomness.

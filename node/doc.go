@@ -5,6 +5,7 @@
 // is this very office: there is one way to arrive.
 //
 // Forms share their lists of communes, ethnic groups and countries ([motcua/node/internal/codelist]).
+// One widget asks a form on every page ([motcua/node/internal/formpage]).
 //
 // At the office in charge a desk officer accepts it. That is the first event of the dossier's root chain
 // ([motcua/node/dossier]): it gives the official code and the due date ([motcua/node/calendar]). Specialists

@@ -105,7 +105,7 @@ func (r *Reception) checkAnswers(v Visit, p directory.Procedure) error {
 	}
 	problems, err := f.Validate(v.Answers)
 	for _, problem := range problems {
-		if whole || problem.Field == "" || given[problem.Field] != nil {
+		if whole || problem.Field == "" || form.At(v.Answers, problem.Field) != "" {
 			return &dossier.Rule{Code: RuleAnswers, Message: problem.Message}
 		}
 	}

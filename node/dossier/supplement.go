@@ -18,6 +18,9 @@ import (
 // MaxWants bounds what an applicant is asked for at one go.
 const MaxWants = 64
 
+// maxAnswerID bounds the id of an answer: five names of 40 bytes, with dots between them.
+const maxAnswerID = 204
+
 // Want is one thing that a dossier misses: a paper that the procedure requires, an answer of its form, or another
 // paper, by its title. Exactly one of the three is set.
 type Want struct {
@@ -90,7 +93,8 @@ func validWants(ws []Want) error {
 			n != max(len(w.Requirement), len(w.Field), len(w.Title)) {
 			return errors.New("a paper or an answer is asked for, one at a time")
 		}
-		if len(w.Requirement) > 40 || len(w.Field) > 40 || len(w.Title) > MaxName || !utf8.ValidString(w.Title) {
+		if len(w.Requirement) > 40 || len(w.Field) > maxAnswerID || len(w.Title) > MaxName ||
+			!utf8.ValidString(w.Title) {
 			return errors.New("what is asked for has too long a name")
 		}
 		if err := validText("reason", w.Reason, true); err != nil {
@@ -310,15 +314,37 @@ func (s State) replied(v Reply) error {
 	if json.Unmarshal(s.Submission.Answers, &before) != nil || json.Unmarshal(v.Answers, &after) != nil {
 		return fmt.Errorf("the answers are no JSON object: %w", ErrMalformed)
 	}
+	return onlyWantedDiffer(s.Pause.Wants, "", before, after)
+}
+
+// onlyWantedDiffer compares the members of the answers, or of a group with this prefix. It looks into a group only
+// where one of its parts is asked for.
+func onlyWantedDiffer(wants []Want, prefix string, before, after map[string]json.RawMessage) error {
 	for _, all := range []map[string]json.RawMessage{before, after} {
-		for id := range all {
-			wanted := slices.ContainsFunc(s.Pause.Wants, func(w Want) bool { return w.Field == id })
-			if !wanted && !bytes.Equal(before[id], after[id]) {
-				return fmt.Errorf("the answer %.40q was not asked for: %w", id, ErrChain)
+		for name := range all {
+			id := prefix + name
+			wanted := func(w Want) bool { return w.Field == id }
+			if bytes.Equal(before[name], after[name]) || slices.ContainsFunc(wants, wanted) {
+				continue
+			}
+			was, wasGroup := groupOf(before[name])
+			is, isGroup := groupOf(after[name])
+			inside := func(w Want) bool { return strings.HasPrefix(w.Field, id+".") }
+			if !wasGroup || !isGroup || !slices.ContainsFunc(wants, inside) {
+				return fmt.Errorf("the answer %.60q was not asked for: %w", id, ErrChain)
+			}
+			if err := onlyWantedDiffer(wants, id+".", was, is); err != nil {
+				return err
 			}
 		}
 	}
 	return nil
+}
+
+// groupOf reads the answers of a group. One that was left out has none.
+func groupOf(answer json.RawMessage) (parts map[string]json.RawMessage, ok bool) {
+	ok = answer == nil || json.Unmarshal(answer, &parts) == nil
+	return parts, ok
 }
 
 func foldAsked(s State, e Signed, b Asked) (State, error) {

@@ -69,6 +69,7 @@ func (f Field) read(values url.Values) any {
 	case Rows:
 		return f.readRows(values)
 	case Listed:
+		text = cmp.Or(input.Line(values.Get(f.ID+Picked)), text)
 		if e, ok := f.list().Resolve(text); ok {
 			return entry{e.Code, e.Name.VI}
 		}

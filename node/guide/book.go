@@ -83,6 +83,7 @@ type Event struct {
 	Questions []string       `json:"questions"`
 	Steps     []Step         `json:"steps"`
 	// Same are groups of form fields that hold one fact. A field is named "ID" in any form, or "CODE/ID" in one.
+	// The id of a group stands for each of its questions, unless another line names that question.
 	Same [][]string `json:"same,omitempty"`
 }
 

@@ -15,7 +15,19 @@ type JointForm struct {
 	Parts []Part
 
 	same  [][]string
-	first map[int]form.Field // the field that asks for a group of same
+	asked map[fact][]source // the fields that ask for a fact so far
+}
+
+// fact is one thing that several forms ask for: a line of same, and where that names groups, a question in them.
+type fact struct {
+	line int
+	rest string // of the id, after that of the group
+}
+
+// source is a question, place or paper of an earlier part.
+type source struct {
+	part  int
+	field form.Field
 }
 
 // Part is the share of one procedure.
@@ -24,13 +36,14 @@ type Part struct {
 	// Asks are the fields that no earlier part has asked, under ids that are unique in the joint form.
 	Asks []form.Field
 
-	form   *form.Form
-	fixed  map[string]string
-	source map[string]form.Field // which asked field answers a field of the form
+	form    *form.Form
+	fixed   map[string]string
+	shared  map[string]source // by the ids of the fields that an earlier part answers
+	earlier []Part
 }
 
 // JointForm returns a form without parts.
-func (e Event) JointForm() *JointForm { return &JointForm{same: e.Same, first: map[int]form.Field{}} }
+func (e Event) JointForm() *JointForm { return &JointForm{same: e.Same, asked: map[fact][]source{}} }
 
 // Add adds the form of a step, as it is filled in on a day.
 func (j *JointForm) Add(s Step, p directory.Procedure, on directory.Date) error {
@@ -38,28 +51,63 @@ func (j *JointForm) Add(s Step, p directory.Procedure, on directory.Date) error 
 	if err != nil {
 		return fmt.Errorf("procedure %s: %w", p.Code, err)
 	}
-	part := Part{Procedure: p, form: f.On(on), fixed: map[string]string{}, source: map[string]form.Field{}}
+	part := Part{
+		Procedure: p, form: f.On(on), fixed: map[string]string{}, shared: map[string]source{}, earlier: j.Parts,
+	}
+	var offered []form.Field
 	for _, field := range f.Fields() {
 		if value, ok := s.Fixed[field.ID]; ok && takes(f, field.ID, value) {
 			part.fixed[field.ID] = value
 			continue
 		}
-		group := slices.IndexFunc(j.same, func(names []string) bool {
-			return slices.Contains(names, field.ID) || slices.Contains(names, p.Code+"/"+field.ID)
-		})
-		asked, earlier := j.first[group]
-		if !earlier || !answers(asked, field) {
-			asked = field
-			asked.ID = part.Name(field.ID)
-			part.Asks = append(part.Asks, asked)
+		key, _ := j.factOf(p, field)
+		if from, ok := find(j.asked[key], func(from source) bool { return answers(from.field, field) }); ok {
+			part.shared[field.ID] = from
+			continue
 		}
-		if !earlier && group >= 0 {
-			j.first[group] = asked
+		offered = append(offered, field)
+		field.ID = part.Name(field.ID)
+		part.Asks = append(part.Asks, field)
+	}
+	for _, field := range append(offered, groupsIn(f.Parts())...) {
+		if key, ok := j.factOf(p, field); ok {
+			j.asked[key] = append(j.asked[key], source{len(j.Parts), field})
 		}
-		part.source[field.ID] = asked
 	}
 	j.Parts = append(j.Parts, part)
 	return nil
+}
+
+// factOf finds the line of same that names a field, or else the nearest of its groups.
+func (j *JointForm) factOf(p directory.Procedure, field form.Field) (fact, bool) {
+	for id := field.ID; id != ""; id = id[:max(0, strings.LastIndex(id, "."))] {
+		line := slices.IndexFunc(j.same, func(names []string) bool {
+			return slices.Contains(names, id) || slices.Contains(names, p.Code+"/"+id)
+		})
+		if line >= 0 {
+			return fact{line, field.ID[len(id):]}, true
+		}
+	}
+	return fact{line: -1}, false
+}
+
+// groupsIn lists the groups among some parts and inside them.
+func groupsIn(parts []form.Field) (out []form.Field) {
+	for _, p := range parts {
+		if p.Kind == form.Group {
+			out = append(append(out, p), groupsIn(p.Parts)...)
+		}
+	}
+	return out
+}
+
+// Form is the whole form of the part's procedure.
+func (p Part) Form() *form.Form { return p.form }
+
+// Shares tells whether an earlier part answers a field of the form.
+func (p Part) Shares(id string) bool {
+	_, ok := p.shared[id]
+	return ok
 }
 
 // Name makes a name that no other part has.
@@ -76,10 +124,15 @@ func takes(f *form.Form, id, value string) bool {
 
 // answers tells whether one field can answer another. A tick counts only for the very words that were ticked.
 func answers(from, to form.Field) bool {
-	if from.Kind == form.Boolean {
+	switch {
+	case from.Kind == form.Boolean:
 		return to.Kind == form.Boolean && from.Label.VI == to.Label.VI
+	case from.Kind == form.Rows, from.List != to.List:
+		return false
+	case to.Kind == form.Text && (from.Kind == form.Choice || from.OneLine()):
+		return true
 	}
-	return from.Kind == to.Kind || from.Kind == form.Choice && to.Kind == form.Text
+	return from.Kind == to.Kind || from.Kind == form.Integer && to.Kind == form.Number
 }
 
 // carried is the value of one field as another takes it: a choice goes by its words where the values differ.
@@ -97,25 +150,51 @@ func carried(value string, from, to form.Field) string {
 	return value
 }
 
+// Values are what the fields of the part's own form hold after a post of the joint form, as [form.Form.Posted] gives
+// them. They include the fixed and the shared answers.
+func (p Part) Values(posted url.Values) map[string]string {
+	return p.form.Posted(p.read(posted, map[int][]byte{}))
+}
+
+// read gathers the posted values of the part's own form. Decoded holds the answers of the earlier parts read so far.
+func (p Part) read(posted url.Values, decoded map[int][]byte) url.Values {
+	values := url.Values{}
+	for name, v := range posted {
+		if id, ok := strings.CutPrefix(name, p.Name("")); ok {
+			values[id] = v
+		}
+	}
+	for id, value := range p.fixed {
+		values.Set(id, value)
+	}
+	said := map[int]map[string]string{}
+	for id, from := range p.shared {
+		other := p.earlier[from.part]
+		if decoded[from.part] == nil {
+			decoded[from.part], _ = other.form.Decode(other.read(posted, decoded)) // that part tells its own problems
+		}
+		if said[from.part] == nil {
+			said[from.part] = other.form.Values(decoded[from.part])
+		}
+		to, _ := p.form.Field(id)
+		if values.Set(id, carried(said[from.part][from.field.ID], from.field, to)); from.field.OneLine() {
+			values.Set(id, other.form.Say(decoded[from.part])[from.field.ID].VI)
+		}
+	}
+	return values
+}
+
 // Answers returns the answers of the part's own form from a posted joint form, and what is wrong in the fields that
 // it asks. A field may stay empty, to be filled in later. So does one whose form does not take the shared answer.
 func (p Part) Answers(posted url.Values) (answers []byte, wrong []form.Problem) {
-	values := url.Values{}
-	for _, field := range p.form.Fields() {
-		value, fixed := p.fixed[field.ID]
-		if from := p.source[field.ID]; !fixed {
-			value = carried(posted.Get(from.ID), from, field)
-		}
-		values.Set(field.ID, value)
-	}
+	values := form.AsPosted(p.Values(posted))
 	_, problems := p.form.Decode(values)
 	for _, x := range problems {
-		name := p.Name(x.Field)
 		switch {
 		case x.Field == "":
 			wrong = append(wrong, x)
-		case p.source[x.Field].ID == name && strings.TrimSpace(values.Get(x.Field)) != "":
-			wrong = append(wrong, form.Problem{Field: name, Message: x.Message})
+		case !p.Shares(x.Field) && values.Get(x.Field) != "":
+			wrong = append(wrong, form.Problem{Field: p.Name(x.Field), Message: x.Message})
 		}
 		values.Del(x.Field)
 	}

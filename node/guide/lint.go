@@ -156,7 +156,7 @@ func (l *linter) step(path string, s Step) (fields []string) {
 	for _, id := range slices.Sorted(maps.Keys(s.Fixed)) {
 		l.want(takes(f, id, s.Fixed[id]), catalogue.NotInCatalogue, path+".fixed", id+"="+s.Fixed[id])
 	}
-	for _, field := range f.Fields() {
+	for _, field := range slices.Concat(groupsIn(f.Parts()), f.Fields()) {
 		fields = append(fields, field.ID, p.Code+"/"+field.ID)
 	}
 	return fields

@@ -46,15 +46,24 @@ func IsScan(typed string) bool {
 
 // Read reads a scan. Give it the text as it came: cleaning drops bytes that a wrong code page needs.
 func Read(typed string) (Card, error) {
+	identity, parts, err := split(typed)
+	if err != nil {
+		return Card{}, err
+	}
+	return cardOf(identity, parts[0], parts[2], parts[3]), nil
+}
+
+// split returns the number of a scan and its other parts: name, birth, sex, address, day of issue, and maybe more.
+func split(typed string) (identity string, parts []string, err error) {
 	if len(typed) > maxScan {
-		return Card{}, ErrSeveral
+		return "", nil, ErrSeveral
 	}
 	line := input.Line(recoded(typed))
 	m := start.FindStringSubmatch(line)
 	if m == nil || !directory.ValidIdentity(m[1]) {
-		return Card{}, ErrNumber
+		return "", nil, ErrNumber
 	}
-	parts := strings.Split(line[len(m[0]):], m[2])
+	parts = strings.Split(line[len(m[0]):], m[2])
 	for i, p := range parts {
 		parts[i] = strings.Join(strings.Fields(p), " ")
 	}
@@ -62,16 +71,16 @@ func Read(typed string) (Card, error) {
 		parts = parts[1:]
 	}
 	if len(parts) < 5 {
-		return Card{}, ErrParts
+		return "", nil, ErrParts
 	}
-	name, born, sex, address, issued, more := parts[0], parts[1], parts[2], parts[3], parts[4], parts[5:]
+	born, issued, more := parts[1], parts[4], parts[5:]
 	switch {
 	case number.MatchString(issued), len(more) > 5 && slices.ContainsFunc(more, date.MatchString):
-		return Card{}, ErrSeveral
+		return "", nil, ErrSeveral
 	case !date.MatchString(issued), !date.MatchString(born) && !partial.MatchString(born):
-		return Card{}, ErrParts
+		return "", nil, ErrParts
 	}
-	return cardOf(m[1], name, sex, address), nil
+	return m[1], parts, nil
 }
 
 // cardOf judges the letters of a scan. The sex has two known spellings, so it shows what the scanner did to the rest.

@@ -98,10 +98,7 @@ func Wanted(p directory.Procedure, wants []dossier.Want) (names []directory.Text
 	if len(wants) == 0 {
 		return nil // most events of a history
 	}
-	var questions []form.Field
-	if f, err := form.Compile(p.Form); err == nil {
-		questions = f.Fields()
-	}
+	f, err := form.Compile(p.Form)
 	for _, w := range wants {
 		name := directory.Text{VI: w.Title}
 		for _, r := range p.Requirements {
@@ -109,10 +106,9 @@ func Wanted(p directory.Procedure, wants []dossier.Want) (names []directory.Text
 				name = r.Name
 			}
 		}
-		for _, q := range questions {
-			if q.ID == w.Field {
-				name = q.Label
-			}
+		if err == nil && w.Field != "" {
+			q, _ := f.Field(w.Field)
+			name = q.FullLabel()
 		}
 		names = append(names, name)
 	}

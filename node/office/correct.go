@@ -1,9 +1,7 @@
 package office
 
 import (
-	"bytes"
 	"context"
-	"encoding/json"
 	"fmt"
 	"slices"
 	"strings"
@@ -12,6 +10,7 @@ import (
 	"motcua/crypto/record"
 	"motcua/directory"
 	"motcua/node/dossier"
+	"motcua/node/form"
 	"motcua/node/ledger"
 	"motcua/node/premises"
 	"motcua/node/view"
@@ -76,11 +75,10 @@ func leftOpen(s dossier.State, reply record.Record) []dossier.Want {
 // lacking are the wants without a file or a changed answer. Answers that are asked for with one reason belong
 // together, and a change of any mends them. The files are [titled].
 func lacking(wants []dossier.Want, before, after []byte, files []dossier.Attachment) []dossier.Want {
-	var was, is map[string]json.RawMessage
 	mended := map[string]bool{}
-	if json.Unmarshal(before, &was) == nil && json.Unmarshal(after, &is) == nil {
-		for _, w := range wants {
-			mended[w.Reason] = mended[w.Reason] || !bytes.Equal(was[w.Field], is[w.Field])
+	for _, w := range wants {
+		if w.Field != "" && len(after) > 0 && form.At(before, w.Field) != form.At(after, w.Field) {
+			mended[w.Reason] = true
 		}
 	}
 	return slices.DeleteFunc(slices.Clone(wants), func(w dossier.Want) bool {

@@ -154,7 +154,8 @@ func (dr *Drafts) SaveAnswers(
 		}
 		return nil
 	})
-	if values.Has(form.SeenField) {
+	if merged = maps.Clone(merged); merged != nil && values.Has(form.SeenField) {
+		clear(values) // the other window may have taken rows and ticks away
 		maps.Copy(values, merged)
 	}
 	return problems, err

@@ -82,8 +82,23 @@ func (ac *Acts) Asking(
 		return dossier.Event{}, err
 	}
 	return dossier.Ask(h.State, h.Plan, by, dossier.Asked{
-		Wants: visibleWants(wants), Note: strings.TrimSpace(premises.Visible(note)), Until: until,
+		Wants: visibleWants(withTies(h, wants)), Note: strings.TrimSpace(premises.Visible(note)), Until: until,
 	})
+}
+
+// withTies also asks for the answers that change with those that are asked for, for the same reasons. The applicant
+// must be able to change both.
+func withTies(h ledger.Held, wants []dossier.Want) []dossier.Want {
+	f, err := form.Compile(h.Plan.Procedure.Form)
+	if err != nil {
+		return wants
+	}
+	out := slices.Clone(wants)
+	for _, tie := range slices.Backward(f.Ties(h.State.Submission.Answers, wantedFields(wants))) {
+		i := slices.IndexFunc(out, func(w dossier.Want) bool { return w.Field == tie.To })
+		out = slices.Insert(out, i+1, dossier.Want{Field: tie.ID, Reason: out[i].Reason})
+	}
+	return out
 }
 
 // SendBack gives work that another office asked for back to it, because the applicant must be asked for something
@@ -275,7 +290,7 @@ func known(p directory.Procedure, wants []dossier.Want) error {
 		paper := slices.ContainsFunc(p.Requirements, func(r directory.Requirement) bool {
 			return r.ID == w.Requirement
 		})
-		answer := err == nil && slices.ContainsFunc(f.Fields(), func(q form.Field) bool { return q.ID == w.Field })
+		answer := err == nil && slices.ContainsFunc(f.Fields(), func(q form.Field) bool { return q.Under(w.Field) })
 		if w.Title == "" && !paper && !answer {
 			return directory.Errorf("ask", directory.Invalid, "procedure %s asks for no %q",
 				p.Code, w.Requirement+w.Field)

@@ -15,9 +15,13 @@ func Named(fields []Field, name string) *Field {
 // With returns the field with the first problem that names it. An error that it has already stays.
 func (f Field) With(problems []Problem) Field {
 	for _, p := range problems {
-		if p.Field == f.Name && f.Error == "" {
+		if p.Field == f.Name && f.Name != "" && f.Error == "" {
 			f.Error = p.Text
 		}
+	}
+	if f.Nest != nil && len(problems) > 0 {
+		nest := *f.Nest
+		nest.Parts, f.Nest = Beside(nest.Parts, problems), &nest
 	}
 	return f
 }

@@ -27,10 +27,12 @@ func AddColleague(l text.Lang, v url.Values, roles []directory.Role, fields []Op
 	var choices []Option
 	for _, r := range roles {
 		id := string(r)
-		choices = append(choices, Option{id, l.Role(r), l.T("colleague.does." + id), v.Get("role") == id})
+		choices = append(choices, Option{
+			Value: id, Label: l.Role(r), Hint: l.T("colleague.does." + id), Chosen: v.Get("role") == id,
+		})
 	}
 	if both := "desk,specialist"; len(roles) > 1 {
-		choices = append(choices, Option{both, l.T("colleague.both"), "", v.Get("role") == both})
+		choices = append(choices, Option{Value: both, Label: l.T("colleague.both"), Chosen: v.Get("role") == both})
 	}
 	p := staffPage(l, "colleague.title", l.N("colleague.lead", room))
 	p.Links = []Link{{colleaguesURL(l, "/workbook"), l.T("colleague.workbook")}}

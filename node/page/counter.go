@@ -70,7 +70,7 @@ func (p Part) Controls() (out []*Field) {
 		}
 	}
 	for i := range p.Fields {
-		out = append(out, &p.Fields[i])
+		out = append(out, p.Fields[i].All()...)
 	}
 	return out
 }

@@ -5,7 +5,8 @@
   const find = (selector) => document.querySelector(selector);
   const form = () => find("form.counter");
   const values = () => new URLSearchParams(new FormData(form()));
-  const hasNewNumber = (control) => /identity$/.test(control.id) && control.value !== control.defaultValue;
+  const hasNewNumber = (control) =>
+    /identity$/.test(control.id) && !control.closest(".q") && control.value !== control.defaultValue;
   if (!form()) return;
 
   const live = Object.assign(document.createElement("p"), { className: "hide" });
@@ -66,7 +67,7 @@
   }
 
   function focus(control) {
-    control?.closest("details")?.setAttribute("open", "");
+    for (let e = control; e; e = e.parentElement) if (e.matches("details")) e.open = true;
     control?.focus();
     control?.select?.();
   }
@@ -152,9 +153,14 @@
     if (sheet) localStorage.paper = sheet.dataset.paper;
   });
 
+  document.addEventListener("click", ({ target }) => { // who opens the procedure's form sees what is filled in
+    const keep = target.closest("summary")?.parentNode.querySelector(":scope:not([open]) [name=form-_keep]");
+    if (keep) keep.checked = true;
+  });
+
   document.addEventListener("input", ({ target }) => {
     const tick = target.closest(".handed")?.querySelector("[type=checkbox]");
     if (tick && tick !== target) tick.checked = true;
-    if (target.type === "radio" && !ahead) send("stay");
+    if (target.type === "radio" && !target.closest(".q") && !ahead) send("stay");
   });
 })();

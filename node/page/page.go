@@ -61,6 +61,8 @@ type Frame struct {
 	Around Around
 	Viewer string // address of the viewer of papers beside the page, "" for none
 	CSS    string // address of the style sheet, [Style.Path]
+
+	FormScript string // address of [FormScript] on a page that asks a procedure's form
 }
 
 // Office is the office whose node serves the page.

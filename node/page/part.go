@@ -59,12 +59,18 @@ type Field struct {
 	Width                           string // "s", "m" or "" for full
 	Section                         string // heading above this field and the next ones
 	Focus                           bool   // typing begins here: on forms that a desk fills in all day
+
+	// Of a procedure's form.
+	Nest           *Nest  // nil for a single question
+	Meets          string // of a box: see [Meets]
+	List, Datalist string // the shared list that the text names an entry of; Options are then those that it may mean
 }
 
 // Option is one answer of a choice.
 type Option struct {
 	Value, Label, Hint string
 	Chosen             bool
+	Meets              string // see [Meets]
 }
 
 // Row is a line of a summary: what was asked and what is known.

@@ -39,7 +39,7 @@ func joinStyles(patterns ...string) Style {
 			all = append(all, source...)
 		}
 	}
-	all = squeezed(all)
+	all = append(squeezed(all), conditionRules()...)
 	sum := sha256.Sum256(all)
 	return Style{"/static/motcua-" + hex.EncodeToString(sum[:6]) + ".css", all}
 }

@@ -76,6 +76,7 @@ func tables() []map[string]phrase {
 		moneyReceipts,
 		figures,
 		filing,
+		forms,
 		forWhom,
 		follow,
 		guides,

@@ -82,6 +82,9 @@ func (c *call) showAs(status int, p page.Page) error {
 	if c.door == page.Desk && pathOf(c) != clockPath {
 		f.Alarms = append(clockAlarm(c), f.Alarms...)
 	}
+	if c.asksForm {
+		f.FormScript = page.FormScript().Path
+	}
 	body, err := bodyOf(c, f, p)
 	if err != nil {
 		return err
@@ -96,7 +99,7 @@ func (c *call) showAs(status int, p page.Page) error {
 	if page.Scripted(p) {
 		h.Set("Content-Security-Policy", scripted)
 	}
-	if page.Asks(p) {
+	if page.Asks(p) || c.asksForm {
 		h.Set("Content-Security-Policy", renewed)
 	}
 	if page.Renews(p) {
@@ -200,6 +203,8 @@ type call struct {
 	around page.Around
 	// embeds tells that the page shows a PDF of this server in itself.
 	embeds bool
+	// asksForm tells that the page has the script of a procedure's form.
+	asksForm bool
 	// code is the status of the page where it is neither 200 nor 422, 0 where it is one of them.
 	code int
 	// parts reads a form with files; again is that form, where it is shown again with a fault.

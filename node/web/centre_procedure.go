@@ -15,6 +15,7 @@ import (
 	"motcua/directory/input"
 	"motcua/node/centre"
 	"motcua/node/form"
+	"motcua/node/internal/formpage"
 	"motcua/node/page"
 )
 
@@ -302,10 +303,10 @@ func tryForm(s stewardCall, p directory.Procedure, back string, fields []directo
 		if v, err = s.post(); err != nil {
 			return err
 		}
+	}
+	if s.posted() && !formpage.AddsRow(v) {
 		answers, problems := f.On(s.date()).Decode(v)
-		for _, x := range problems {
-			faults = append(faults, page.Problem{Field: x.Field, Text: s.in(x.Message)})
-		}
+		faults = answerFaults(s.call, "", problems)
 		if faults == nil {
 			b.Answer = s.l.T("centre.trial_good")
 			for _, g := range answerGroups(s.call, p, answers, "") {
@@ -314,9 +315,7 @@ func tryForm(s stewardCall, p directory.Procedure, back string, fields []directo
 		}
 	}
 	asked := page.BoardSection{Action: s.r.URL.EscapedPath(), Button: s.l.T("centre.trial_do")}
-	for _, q := range f.Fields() {
-		asked.Fields = append(asked.Fields, questionField(s.call, q, multiline(v, q.ID)))
-	}
+	asked.Fields = []page.Field{formField(s.call, formWidget(f, nil, v))}
 	whole := procedureSections(s, p, t.With(editing.Catalogue{Fields: fields}), "")
 	b.Sections = append(append(b.Sections, asked), whole...)
 	return s.board(b, "catalogue lint", faults)

@@ -89,6 +89,7 @@ func (h *counterPages) receive(c *call, a directory.Account) error {
 		return h.brought.scan(c, premises.Citizen{Account: a}, digits)
 	}
 	f := &visitForm{growing: g}
+	c.asksForm = true // the counter's script brings the form in later
 	f.openBrought()
 	f.ask()
 	blank := f.visit.Applicant == dossier.Applicant{} && typed(g.values, "q") == "" &&

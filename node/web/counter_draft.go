@@ -189,7 +189,7 @@ func (f *visitForm) askBrought() {
 		if d.Delivery.Desk != string(f.call.here) {
 			f.values.Set("return_at", d.Delivery.Desk)
 		}
-		for id, value := range savedValues(f.l, questions, d.Answers) {
+		for id, value := range questions.Values(d.Answers) {
 			f.values.Set(formPrefix+id, value)
 		}
 	}

@@ -2,7 +2,6 @@ package web
 
 import (
 	"cmp"
-	"encoding/json"
 	"slices"
 	"strconv"
 	"strings"
@@ -32,27 +31,26 @@ func filedGroups(c *call, v view.Dossier) []page.Group {
 		name := cmp.Or(h.Title, c.in(papers.Requirement(v.Procedure, h.Requirement).Name), h.Requirement)
 		handed.Rows = append(handed.Rows, page.Row{Label: name, Value: handedWords(c.l, h)})
 	}
-	out = append(out, handed, typedAnswers(c, v))
-	out = append(out, whomGroups(c, v)...)
+	out = slices.Concat(out, []page.Group{handed}, typedAnswers(c, v), whomGroups(c, v))
 	for i := range out {
 		out[i].Rows = slices.DeleteFunc(out[i].Rows, func(r page.Row) bool { return r.Value == "" })
 	}
 	return slices.DeleteFunc(out, func(g page.Group) bool { return len(g.Rows) == 0 })
 }
 
-func typedAnswers(c *call, v view.Dossier) page.Group {
-	out := page.Group{Title: c.l.T("counter.form")}
-	var given map[string]json.RawMessage
+// typedAnswers shows the answers of a form on paper. Those that nobody has typed are empty.
+func typedAnswers(c *call, v view.Dossier) []page.Group {
 	f, err := form.Compile(v.Procedure.Form)
-	if err != nil || json.Unmarshal(v.Answers, &given) != nil {
-		return out
+	if err != nil {
+		return nil
 	}
-	for _, r := range f.Show(v.Answers) {
-		if given[r.ID] != nil {
-			out.Rows = append(out.Rows, page.Row{Label: c.in(r.Label), Value: c.in(r.Value)})
+	rows := f.Show(v.Answers)
+	for i, r := range rows {
+		if form.At(v.Answers, r.ID) == "" {
+			rows[i].Value = directory.Text{}
 		}
 	}
-	return out
+	return rowGroups(c, rows, c.l.T("counter.form"), "")
 }
 
 // nameIn is the name that a table gives to a value.

@@ -110,7 +110,9 @@ func (g *growing) note(t page.Tag) { g.part().Notes = append(g.part().Notes, t) 
 
 // foldIfEmpty hides the part behind its title unless something is typed in it.
 func (g *growing) foldIfEmpty() {
-	g.part().Folded = !slices.ContainsFunc(g.part().Controls(), func(f *page.Field) bool { return f.Value != "" })
+	g.part().Folded = !slices.ContainsFunc(g.part().Controls(), func(f *page.Field) bool {
+		return f.Value != "" && f.Nest == nil
+	})
 }
 
 func (g *growing) field(name, label string, kind page.FieldKind) page.Field {
@@ -198,7 +200,10 @@ func (g *growing) finish(rest string) page.Growing {
 	there := map[string]bool{}
 	for i, p := range g.parts {
 		for _, f := range p.Controls() {
-			*f, there[f.Name] = f.With(g.faults), true
+			if f.Name == "" { // a heading, or what holds a hidden part
+				continue
+			}
+			f.Error, there[f.Name] = cmp.Or(f.Error, page.Form{Problems: g.faults}.Fault(f.Name)), true
 			if f.Focus = f.Name == g.focus; f.Focus || f.Error != "" {
 				g.parts[i].Folded = false
 			}

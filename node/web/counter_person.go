@@ -42,6 +42,10 @@ type attendee struct {
 	checked dossier.Applicant // what of that a counter has checked
 	fresh   bool              // looked up by this post
 	scanned bool
+
+	filer       bool // hands in for another
+	card        idcard.Details
+	cardAddress string // of a filer
 }
 
 // person asks for number and name, and fills in what card and register say. The names of its fields have a prefix.
@@ -49,6 +53,8 @@ func (g *growing) person(prefix, numberLabel, nameLabel string) (who attendee) {
 	name := prefix + "identity"
 	card, fault := typedCard(g.values.Get(name))
 	who.Identity, who.scanned = card.Identity, idcard.IsScan(g.values.Get(name))
+	who.filer = prefix == "filer-"
+	g.keepCard(prefix, g.values.Get(name), card, &who)
 	if fault == "" || who.scanned { // a broken scan is cleared, so that the next is not typed behind it
 		g.values.Set(name, card.Identity)
 	}
@@ -207,7 +213,8 @@ func (f *visitForm) askPeople() {
 	f.visit.Applicant, in.Organisation = f.subject.Applicant, f.whom == "organisation"
 	present, prefix := f.subject, ""
 	if f.whom != "self" {
-		present, prefix = f.askFiler(), "filer-"
+		f.filer = f.askFiler()
+		present, prefix = f.filer, "filer-"
 	}
 	if present.scanned && present.fresh {
 		f.values.Set(prefix+"card", "true")

@@ -1,12 +1,8 @@
 package web
 
 import (
-	"bytes"
 	"cmp"
-	"encoding/json"
 	"fmt"
-	"maps"
-	"net/url"
 	"slices"
 
 	"motcua/directory"
@@ -16,7 +12,6 @@ import (
 	"motcua/node/act"
 	"motcua/node/counter"
 	"motcua/node/dossier"
-	"motcua/node/form"
 	"motcua/node/idcard"
 	"motcua/node/office"
 	"motcua/node/page"
@@ -34,6 +29,7 @@ type visitForm struct {
 	draft broughtDraft
 
 	subject    attendee
+	filer      attendee
 	whom       string // for whom it is handed in
 	procedure  directory.Procedure
 	another    bool // the procedure is not that of the form before
@@ -191,57 +187,6 @@ func (f *visitForm) openDossiers() (out []page.OpenDossier) {
 		})
 	}
 	return out
-}
-
-// askAnswers offers the procedure's own form. Only an assisted filing needs it: others bring it on paper.
-func (f *visitForm) askAnswers() {
-	questions, err := form.Compile(f.procedure.Form)
-	if err != nil {
-		return // the counter goes on without it
-	}
-	whole, given := f.visit.Intake.Channel == dossier.Assisted && f.accepts(), url.Values{}
-	f.begin(f.l.T("counter.form"))
-	for _, q := range questions.Fields() {
-		field := questionField(f.call, q, multiline(f.values, formPrefix+q.ID))
-		field.Name, field.Auto, field.Optional = formPrefix+q.ID, "", field.Optional && whole
-		if field.Value != "" {
-			given.Set(q.ID, field.Value)
-		}
-		if (q.ID == "pages" || q.ID == "copies") && !f.procedure.Free() && f.accepts() {
-			field.Section = ""
-			f.counts = append(f.counts, field)
-			f.need(field.Value == "" && q.Required && !whole, field.Name, "counter.no_count", field.Label)
-		} else {
-			f.add(field)
-		}
-	}
-	answers, problems := questions.On(f.call.date()).Decode(given)
-	if f.visit.Answers = answers; !whole {
-		f.visit.Answers = onlyGiven(answers, given)
-		f.foldIfEmpty()
-	}
-	for _, p := range problems {
-		fault := page.Problem{Field: formPrefix + p.Field, Text: f.call.in(p.Message)}
-		if given.Has(p.Field) {
-			f.faults = append(f.faults, fault)
-		} else if whole {
-			f.lacks = append(f.lacks, fault)
-		}
-	}
-}
-
-// onlyGiven drops the "no" that a form makes of each box that nobody has ticked: the paper may say otherwise.
-func onlyGiven(answers []byte, given url.Values) []byte {
-	var all map[string]json.RawMessage
-	if json.Unmarshal(answers, &all) != nil {
-		return answers
-	}
-	maps.DeleteFunc(all, func(id string, _ json.RawMessage) bool { return !given.Has(id) })
-	var out bytes.Buffer
-	e := json.NewEncoder(&out)
-	e.SetEscapeHTML(false)
-	_ = e.Encode(all) // it was JSON a moment ago
-	return bytes.TrimSpace(out.Bytes())
 }
 
 // askFacts asks for what the receipt says beyond person, procedure and papers. Each has a usual answer.

@@ -58,7 +58,16 @@ func (p *province) Offices(directory.Date) []directory.Office { return khanhhoa.
 
 func (p *province) Fields(directory.Date) []directory.Field { return khanhhoa.Fields() }
 
-func (p *province) Procedures(directory.Date) []directory.Procedure { return khanhhoa.Procedures() }
+func (p *province) Procedures(directory.Date) []directory.Procedure {
+	return slices.Clone(p.catalogue())
+}
+
+func (p *province) catalogue() []directory.Procedure {
+	if p.procedures != nil {
+		return p.procedures
+	}
+	return allProcedures()
+}
 
 func (p *province) Predecessors(directory.OfficeCode, directory.Date) int { return 0 }
 
@@ -83,7 +92,7 @@ func (p *province) Node(c directory.OfficeCode) (directory.Node, bool) {
 }
 
 func (p *province) Procedure(code string, version uint32) (directory.Procedure, bool) {
-	for _, x := range allProcedures() {
+	for _, x := range p.catalogue() {
 		if x.Code == code && x.Version == version {
 			return x, true
 		}
@@ -97,7 +106,7 @@ func (p *province) Current(code string, on directory.Date) (directory.Procedure,
 }
 
 func (p *province) procedure(code string) (directory.Procedure, bool) {
-	for _, x := range allProcedures() {
+	for _, x := range p.catalogue() {
 		if x.Code == code {
 			return x, true
 		}

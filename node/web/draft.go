@@ -7,12 +7,12 @@ import (
 	"net/http"
 	"net/url"
 	"slices"
-	"strings"
 
 	"motcua/crypto/digest"
 	"motcua/directory"
 	"motcua/node/filing"
 	"motcua/node/form"
+	"motcua/node/internal/formpage"
 	"motcua/node/page"
 	"motcua/node/premises"
 	"motcua/node/sheet"
@@ -123,26 +123,30 @@ func (dp *draftPages) questions(c *call, who premises.Citizen) error {
 		return err
 	}
 	_, head.Offer = dp.whom.offered(c, who, d)
-	return showQuestions(c, f, d, head, dp.whom.fillIn(who, d, f, savedValues(c.l, f, d.Answers)), nil)
+	w := formWidget(f, d.Answers, nil)
+	filled := dp.whom.fillIn(who, d, f, w.Values)
+	return showQuestions(c, w, d, head, filled, nil)
 }
 
-func showQuestions(
-	c *call, f *form.Form, d view.Draft, head page.Draft, values map[string]string, faults []page.Problem,
-) error {
-	out := page.Questions{Form: page.Form{Once: newOnce(), Problems: faults}, Draft: head, Seen: f.Seen(d.Answers)}
-	for _, q := range f.Fields() {
-		field, asked := questionField(c, q, values[q.ID]), !head.Asked()
-		for _, w := range d.Ask.Wants {
-			if w.Field == q.ID {
-				asked, field.Section, field.Hint = true, "", strings.TrimSpace(c.l.T("reply.fix", w.Reason)+" "+field.Hint)
-			}
-		}
-		if asked {
-			out.Fields = append(out.Fields, field)
-		}
+// saveLater is the button that saves a form unfinished.
+const saveLater = "_later"
+
+// showQuestions shows the form of a draft; of a reply, only what was asked for. Filled tells that it has answers which
+// the citizen has not typed.
+func showQuestions(c *call, w formpage.Widget, d view.Draft, head page.Draft, filled bool, faults []page.Problem) error {
+	if head.Asked() {
+		w = onlyWanted(c, w, d.Ask.Wants)
+	} else if head.Reply == "" {
+		w.Later = saveLater
 	}
-	out.Fields = page.Beside(out.Fields, faults)
-	return c.show(out)
+	field := formField(c, w).With(faults)
+	if filled {
+		field.Hint = c.l.T("form.filled")
+	}
+	return c.show(page.Questions{
+		Form: page.Form{Once: newOnce(), Problems: faults}, Draft: head, Seen: w.Form.Seen(d.Answers),
+		Fields: []page.Field{field},
+	})
 }
 
 func (dp *draftPages) questionsDo(c *call, who premises.Citizen) error {
@@ -158,24 +162,27 @@ func (dp *draftPages) questionsDo(c *call, who premises.Citizen) error {
 	if err != nil {
 		return err
 	}
-	later := v.Has("_later") && head.Reply == ""
-	if later { // what is not answered yet is no fault
-		problems = slices.DeleteFunc(problems, func(p form.Problem) bool {
-			return p.Field != "" && !p.Clash && typed(v, p.Field) == ""
-		})
-	}
-	if len(problems) == 0 {
-		return c.seeDone("/drafts/"+d.ID+afterForm(head, later), "saved")
-	}
 	f, err := form.Compile(d.Procedure.Form)
 	if err != nil {
 		return err
 	}
-	var faults []page.Problem
-	for _, p := range problems {
-		faults = append(faults, page.Problem{Field: p.Field, Text: c.in(p.Message)})
+	if head.Asked() {
+		f = f.Amending(d.Answers, wantedIDs(d.Ask.Wants))
 	}
-	return showQuestions(c, f, d, head, typedAll(v), faults)
+	w, later, adds := formWidget(f, nil, v), v.Has(saveLater) && head.Reply == "", formpage.AddsRow(v)
+	problems = slices.DeleteFunc(problems, func(p form.Problem) bool {
+		return p.Field != "" && !p.Clash && (adds || later && !mistyped(w, p))
+	})
+	if len(problems) == 0 && !adds {
+		return c.seeDone("/drafts/"+d.ID+afterForm(head, later), "saved")
+	}
+	return showQuestions(c, w, d, head, false, answerFaults(c, "", problems))
+}
+
+// mistyped tells a problem with what was typed from an answer that is still missing.
+func mistyped(w formpage.Widget, p form.Problem) bool {
+	q, _ := w.Form.Field(p.Field)
+	return w.Values[p.Field] != "" || q.RowsIn(w.Values) > q.MaxRows
 }
 
 // afterForm is the page of a draft that follows its form.
@@ -189,34 +196,6 @@ func afterForm(head page.Draft, later bool) string {
 		return "" // there may be no papers to add
 	}
 	return "/papers"
-}
-
-// questionField turns a question of a form into a field of a page.
-func questionField(c *call, q form.Field, value string) page.Field {
-	out := page.Field{
-		Name: q.ID, Label: c.in(q.Label), Hint: questionHint(c.l, q), Section: c.in(q.Section),
-		Value: value, Kind: page.TextField,
-		Optional: !q.Required && q.When.VI == "", Auto: q.Autocomplete, Mode: q.InputMode,
-	}
-	switch q.Kind {
-	case form.TextArea:
-		out.Kind = page.AreaField
-	case form.Integer:
-		out.Kind, out.Width = page.NumberField, "s"
-	case form.Boolean:
-		out.Kind = page.CheckField
-	case form.Date:
-		out.Kind, out.Width, out.Value = page.DateField, "s", q.Typed(value)
-	case form.Choice:
-		out.Kind = page.SelectField
-		if q.Radio {
-			out.Kind = page.RadioField
-		}
-		for _, o := range q.Options {
-			out.Options = append(out.Options, page.Option{Value: o.Value, Label: c.in(o.Label), Chosen: o.Value == value})
-		}
-	}
-	return out
 }
 
 // paperSlots puts files with the papers they answer, and those that answer none at the end. Where link is nil files

@@ -5,11 +5,13 @@ import (
 	"net/url"
 	"regexp"
 	"slices"
+	"strings"
 
 	"motcua/directory"
 	"motcua/directory/search"
 	"motcua/node/form"
 	"motcua/node/guide"
+	"motcua/node/internal/formpage"
 	"motcua/node/office"
 	"motcua/node/page"
 	"motcua/node/premises"
@@ -147,21 +149,45 @@ func (h *lifePages) withForm(c *call, who premises.Citizen, next func(lifeCase, 
 }
 
 func (h *lifePages) start(c *call, who premises.Citizen) error {
-	return h.withForm(c, who, func(k lifeCase, parts []guide.Part) error { return h.showForm(c, k, parts, nil, nil) })
+	return h.withForm(c, who, func(k lifeCase, parts []guide.Part) error {
+		return h.showForm(c, who, k, parts, nil, nil)
+	})
 }
 
-func (h *lifePages) showForm(c *call, k lifeCase, parts []guide.Part, posted url.Values, faults []page.Problem) error {
+// stepFields are the questions of one part, and apart from them its declarations. Before the first post, they hold what
+// the account knows.
+func stepFields(c *call, who premises.Citizen, part guide.Part, posted url.Values) (page.Field, []page.Field) {
+	w := formpage.Widget{
+		Lang: c.l, Form: part.Form(), Prefix: part.Name(""), Values: part.Values(posted), Posted: posted,
+		Elsewhere: part.Shares,
+	}
+	me := formpage.Person{Applicant: premises.Details(who.Person())}
+	filled := posted == nil && formpage.Fill(w.Form, w.Values, nil, formpage.Known(w.Form, me, nil))
+	var declarations []page.Field
+	asked := map[string]bool{}
+	for _, q := range part.Asks {
+		q.ID = strings.TrimPrefix(q.ID, w.Prefix)
+		if q.Kind == form.Boolean && q.Required && len(q.Shown) == 0 && q.Within.VI == "" {
+			declarations = append(declarations, w.Question(q))
+		} else {
+			asked[q.ID] = true
+		}
+	}
+	w.Asks = func(id string) bool { return asked[id] }
+	questions := formField(c, w)
+	if filled {
+		questions.Hint = c.l.T("form.filled")
+	}
+	return questions, declarations
+}
+
+func (h *lifePages) showForm(
+	c *call, who premises.Citizen, k lifeCase, parts []guide.Part, posted url.Values, faults []page.Problem,
+) error {
 	var fields, declarations []page.Field
 	for _, part := range parts {
-		fields = append(fields, h.officeField(c, part, posted))
-		for _, q := range part.Asks {
-			f := questionField(c, q, multiline(posted, q.ID))
-			if q.Kind == form.Boolean && q.Required {
-				declarations = append(declarations, f)
-			} else {
-				fields = append(fields, f)
-			}
-		}
+		questions, more := stepFields(c, who, part, posted)
+		fields, declarations = append(fields, h.officeField(c, part, posted), questions), append(declarations, more...)
 	}
 	if len(declarations) > 0 {
 		declarations[0].Section = c.l.T("guide.for_all")
@@ -205,9 +231,12 @@ func (h *lifePages) startDo(c *call, who premises.Citizen) error {
 		return err
 	}
 	return h.withForm(c, who, func(k lifeCase, parts []guide.Part) error {
+		if formpage.AddsRow(posted) {
+			return h.showForm(c, who, k, parts, posted, nil)
+		}
 		drafts, faults := h.typedDrafts(c, parts, posted)
 		if len(faults) > 0 {
-			return h.showForm(c, k, parts, posted, faults)
+			return h.showForm(c, who, k, parts, posted, faults)
 		}
 		key := "life/" + string(who.ID) + "/" + posted.Get("once")
 		plan, err := h.repeats.once(c.r.Context(), key, func() (string, error) {
@@ -236,9 +265,7 @@ func (h *lifePages) typedDrafts(
 		} else if to != skipPart {
 			faults = append(faults, page.Problem{Field: part.Name(partOffice), Text: c.l.T("fault.office")})
 		}
-		for _, p := range wrong {
-			faults = append(faults, page.Problem{Field: p.Field, Text: c.in(p.Message)})
-		}
+		faults = append(faults, answerFaults(c, "", wrong)...)
 	}
 	if len(drafts)+len(faults) == 0 {
 		faults = append(faults, page.Problem{Field: parts[0].Name(partOffice), Text: c.l.T("fault.office")})

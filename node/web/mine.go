@@ -7,6 +7,7 @@ import (
 	"mime"
 	"net/http"
 	"slices"
+	"strings"
 	"sync"
 	"time"
 
@@ -304,12 +305,19 @@ func answerGroups(c *call, p directory.Procedure, answers []byte, change string)
 	if err != nil || len(answers) == 0 {
 		return nil
 	}
-	for _, r := range f.Show(answers) {
-		if title := c.in(r.Section); title != "" || len(out) == 0 {
-			if title == "" {
-				title = c.l.T("tasks.form")
+	return rowGroups(c, f.Show(answers), c.l.T("tasks.form"), change)
+}
+
+// rowGroups puts answers under their headings, and those before the first heading under a title. The link that
+// changes a group of the form leads to that group.
+func rowGroups(c *call, rows []form.Row, title, change string) (out []page.Group) {
+	for _, r := range rows {
+		if r.Section.VI != "" || len(out) == 0 {
+			g := page.Group{Title: cmp.Or(c.in(r.Section), title), Change: change}
+			if group, _, nested := strings.Cut(r.ID, "."); nested && change != "" {
+				g.Change += "#f-" + group
 			}
-			out = append(out, page.Group{Title: title, Change: change})
+			out = append(out, g)
 		}
 		g := &out[len(out)-1]
 		g.Rows = append(g.Rows, page.Row{Label: c.in(r.Label), Value: c.in(r.Value)})

@@ -59,6 +59,8 @@ type province struct {
 	full     map[directory.OfficeCode]bool // without room on the disk
 	free     map[directory.OfficeCode]uint64
 
+	procedures []directory.Procedure // in the place of the embedded ones
+
 	ends  map[string]directory.Withdrawal               // procedures that are withdrawn
 	heirs map[directory.OfficeCode]directory.OfficeCode // of offices that close after lastOpen
 

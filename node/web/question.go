@@ -1,48 +1,58 @@
 package web
 
 import (
-	"slices"
-	"strings"
+	"encoding/json"
+	"net/url"
 
-	"motcua/node/dossier"
 	"motcua/node/form"
-	"motcua/node/text"
+	"motcua/node/internal/codelist"
+	"motcua/node/internal/formpage"
+	"motcua/node/page"
 )
 
-// questionHint is the line under a question: the form's own hint, how to write a date, and when to answer.
-func questionHint(l text.Lang, q form.Field) string {
-	parts := []string{q.Hint.In(string(l))}
-	if q.Kind == form.Date {
-		parts = append(parts, l.T("date.hint"))
-	}
-	if q.YearAlone {
-		parts = append(parts, l.T("date.year_alone"))
-	}
-	parts = slices.DeleteFunc(append(parts, q.When.In(string(l))), func(s string) bool { return s == "" })
-	for i := range len(parts) - 1 {
-		parts[i] = strings.TrimSuffix(parts[i], ".")
-	}
-	return strings.Join(parts, ". ")
+// formField is a procedure's form as one field, which any page with fields can show. Its handler shows the page again
+// for a post that [formpage.AddsRow].
+func formField(c *call, w formpage.Widget) page.Field {
+	c.asksForm, w.Lang, w.Search = true, c.l, c.base()+"/lists/"
+	return w.Field()
 }
 
-// savedValues are saved answers as their fields show them, with decimals as the language writes them.
-func savedValues(l text.Lang, f *form.Form, answers []byte) map[string]string {
-	values := f.Values(answers)
-	for _, q := range f.Fields() {
-		if q.Kind == form.Number && l == text.EN {
-			values[q.ID] = strings.Replace(values[q.ID], ",", ".", 1)
-		}
+// formWidget shows what was posted, or without a post the saved answers.
+func formWidget(f *form.Form, saved []byte, posted url.Values) formpage.Widget {
+	if len(posted) == 0 {
+		return formpage.Widget{Form: f, Values: f.Values(saved)}
 	}
-	return values
+	return formpage.Widget{Form: f, Values: f.Posted(posted), Posted: posted}
 }
 
-// inheritedReason is why an answer that a question depends on is asked for again, "" if none is. The applicant must
-// be able to change both.
-func inheritedReason(q form.Field, wants []dossier.Want) string {
-	for _, w := range wants {
-		if q.DependsOn(w.Field) {
-			return w.Reason
+// answerFaults are the problems of a form whose controls have a prefix.
+func answerFaults(c *call, prefix string, problems []form.Problem) (out []page.Problem) {
+	for _, p := range problems {
+		if p.Field != "" {
+			p.Field = prefix + p.Field
 		}
+		out = append(out, page.Problem{Field: p.Field, Text: c.in(p.Message)})
 	}
-	return ""
+	return out
+}
+
+// maxSuggested bounds the entries of a list that are suggested at once.
+const maxSuggested = 8
+
+// suggest answers the script of a form with the entries of a list that a text may mean. The lists are public.
+func suggest(c *call) error {
+	list, ok := codelist.Named(c.r.PathValue("list"))
+	if !ok {
+		return errNotFound
+	}
+	type suggestion struct {
+		Name   string `json:"name"`
+		Former string `json:"former,omitempty"`
+	}
+	found := []suggestion{}
+	for _, m := range list.Search(c.r.URL.Query().Get("q"), maxSuggested) {
+		found = append(found, suggestion{c.in(m.Name), m.Former})
+	}
+	c.w.Header().Set("Content-Type", "application/json")
+	return json.NewEncoder(c.w).Encode(found)
 }

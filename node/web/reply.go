@@ -135,8 +135,10 @@ func checkReply(c *call, d view.Draft, head page.Draft, faults []page.Problem) e
 	}
 	var rows []page.Row
 	for _, r := range f.Show(d.Answers) {
-		if slices.ContainsFunc(d.Ask.Wants, func(w dossier.Want) bool { return w.Field == r.ID }) {
-			rows = append(rows, page.Row{Label: c.in(r.Label), Value: c.in(r.Value)})
+		q, _ := f.Field(r.ID)
+		wanted := func(id string) bool { return q.Under(id) || (form.Field{ID: id}).Under(q.ID) }
+		if slices.ContainsFunc(wantedIDs(d.Ask.Wants), wanted) {
+			rows = append(rows, page.Row{Label: c.in(q.FullLabel()), Value: c.in(r.Value)})
 		}
 	}
 	if len(rows) > 0 {

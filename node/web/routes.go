@@ -43,6 +43,7 @@ func (s *site) portalRoutes(add func(string, handler)) {
 	citizen, self, drafts := s.gate.applicant, s.gate.self, s.drafts.orSubmitted
 	add("GET /{$}", s.portal.home)
 	add("GET /search", s.portal.search)
+	add("GET /lists/{list}", suggest)
 	add("GET /procedures/{code}", s.portal.procedure)
 	add("GET /procedures/{code}/start", citizen(s.start.start))
 	add("POST /procedures/{code}/start", citizen(s.start.startDo))

@@ -1,9 +1,9 @@
 package web
 
 import (
-	"cmp"
 	"errors"
 	"net/url"
+	"slices"
 	"strconv"
 	"strings"
 
@@ -11,6 +11,7 @@ import (
 	"motcua/directory/input"
 	"motcua/node/dossier"
 	"motcua/node/form"
+	"motcua/node/internal/formpage"
 	"motcua/node/letter"
 	"motcua/node/office"
 	"motcua/node/page"
@@ -112,8 +113,9 @@ func askFields(x *actCall) []page.Field {
 	}
 	if f, err := form.Compile(v.Procedure.Form); err == nil {
 		for _, r := range f.Show(v.Answers) {
+			q, _ := f.Field(r.ID)
 			answers = append(answers, page.Field{
-				Name: "answer-" + r.ID, Label: c.in(r.Label), Hint: c.l.T("ask.stated", orDash(c.in(r.Value))),
+				Name: "answer-" + r.ID, Label: c.in(q.FullLabel()), Hint: c.l.T("ask.stated", orDash(c.in(r.Value))),
 			})
 		}
 	}
@@ -158,11 +160,8 @@ func typedWants(l text.Lang, v view.Dossier, in url.Values) (out []dossier.Want,
 			out = append(out, dossier.Want{Requirement: r.ID, Reason: why})
 		}
 	}
-	f, _ := form.Compile(v.Procedure.Form)
-	for _, q := range fieldsOf(f) {
-		if why := cmp.Or(typed(in, "answer-"+q.ID), inheritedReason(q, out)); why != "" {
-			out = append(out, dossier.Want{Field: q.ID, Reason: why})
-		}
+	if f, err := form.Compile(v.Procedure.Form); err == nil {
+		out = append(out, markedAnswers(f.Parts(), in)...)
 	}
 	for i := range otherPapers {
 		n := strconv.Itoa(i)
@@ -176,6 +175,39 @@ func typedWants(l text.Lang, v view.Dossier, in url.Values) (out []dossier.Want,
 		}
 	}
 	return out, faults
+}
+
+// markedAnswers are the questions, groups and tables beside which a reason is typed.
+func markedAnswers(parts []form.Field, in url.Values) (out []dossier.Want) {
+	for _, q := range parts {
+		if why := typed(in, "answer-"+q.ID); why != "" {
+			out = append(out, dossier.Want{Field: q.ID, Reason: why})
+		} else if q.Kind == form.Group {
+			out = append(out, markedAnswers(q.Parts, in)...)
+		}
+	}
+	return out
+}
+
+// wantedIDs are the ids of the questions and groups that are asked for.
+func wantedIDs(wants []dossier.Want) (ids []string) {
+	for _, w := range wants {
+		if w.Field != "" {
+			ids = append(ids, w.Field)
+		}
+	}
+	return ids
+}
+
+// onlyWanted narrows a form to what is asked for, each with its reason.
+func onlyWanted(c *call, w formpage.Widget, wants []dossier.Want) formpage.Widget {
+	ids := wantedIDs(wants)
+	w.Asks = func(id string) bool { return slices.ContainsFunc(ids, form.Field{ID: id}.Under) }
+	w.Notes = map[string]string{}
+	for _, want := range wants {
+		w.Notes[want.Field] = c.l.T("reply.fix", want.Reason)
+	}
+	return w
 }
 
 // typedDay reads a day.
@@ -195,21 +227,9 @@ func completeFields(x *actCall) (out []page.Field) {
 	if err != nil {
 		return nil
 	}
-	values := savedValues(c.l, f, v.Answers)
-	for i, it := range wantedItems(c, v.Procedure, v.Ask.Wants) {
-		w := v.Ask.Wants[i]
-		for _, q := range f.Fields() {
-			if w.Field != q.ID {
-				continue
-			}
-			value := values[q.ID]
-			if len(in) > 0 {
-				value = in.Get(q.ID)
-			}
-			field := questionField(c, q, value)
-			field.Section, field.Hint = "", strings.TrimSpace(c.l.T("reply.fix", it.Reason)+" "+field.Hint)
-			out = append(out, field)
-		}
+	if ids := wantedIDs(v.Ask.Wants); len(ids) > 0 {
+		w := formWidget(f.Amending(v.Answers, ids), v.Answers, in)
+		out = append(out, formField(c, onlyWanted(c, w, v.Ask.Wants)))
 	}
 	for i, it := range wantedItems(c, v.Procedure, v.Ask.Wants) {
 		if w := v.Ask.Wants[i]; w.Field == "" {
@@ -261,7 +281,8 @@ func completeAtDesk(x *actCall) error {
 	}
 	x.typed = in
 	in.Set("note", multiline(in, "note"))
-	if faults := page.Overlong(c.l, page.NoteField(c.l, in.Get("note"))); faults != nil {
+	faults := page.Overlong(c.l, page.NoteField(c.l, in.Get("note")))
+	if faults != nil || formpage.AddsRow(in) {
 		c.kept.endUpload(c, true)
 		return x.showForm(faults)
 	}
@@ -270,11 +291,8 @@ func completeAtDesk(x *actCall) error {
 	if err == nil {
 		return x.seeNext()
 	}
-	var faults []page.Problem
 	if bad, ok := errors.AsType[*office.BadAnswers](err); ok {
-		for _, p := range bad.Problems {
-			faults = append(faults, page.Problem{Field: p.Field, Text: c.in(p.Message)})
-		}
+		faults = answerFaults(c, "", bad.Problems)
 	} else if directory.CodeOf(err) == directory.Invalid {
 		faults = []page.Problem{{Text: c.l.T("reply.nothing")}}
 	} else {

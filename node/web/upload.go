@@ -16,8 +16,8 @@ import (
 // The bounds of a form with files, beside maxForm for all its text. Whoever stores a file bounds it.
 const (
 	maxField = 64 << 10 // bytes of a field
-	maxParts = 400
-	maxName  = 2 << 10 // bytes of the names of a control and its file
+	maxParts = 4000     // tables of a form have many cells
+	maxName  = 2 << 10  // bytes of the names of a control and its file
 )
 
 // A control for a file is named "file", or "file-" and the paper that it is for. A tick named "kept-" and the name of

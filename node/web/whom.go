@@ -3,7 +3,6 @@ package web
 import (
 	"cmp"
 	"context"
-	"maps"
 	"net/http"
 	"net/url"
 	"slices"
@@ -12,6 +11,7 @@ import (
 	"motcua/directory"
 	"motcua/node/dossier"
 	"motcua/node/form"
+	"motcua/node/internal/formpage"
 	"motcua/node/ledger"
 	"motcua/node/mandate"
 	"motcua/node/office"
@@ -316,18 +316,27 @@ func typedSubject(c *call, who premises.Citizen, r paperkind.Relation, v url.Val
 	return slices.Concat(faults, badDay, faultIf(day > c.date(), "date", c.l.T("whom.future")))
 }
 
-// fillIn puts what is known of the person concerned into the empty fields of a form that is not done yet.
-func (h *whomPages) fillIn(
-	who premises.Citizen, d view.Draft, f *form.Form, saved map[string]string,
-) map[string]string {
-	values := maps.Collect(maps.All(saved))
-	subject, filer := d.For.People(who)
-	for _, q := range f.Fields() {
-		if values[q.ID] == "" && !d.FormDone && d.Code == "" {
-			values[q.ID] = h.book().Detail(d.Procedure.Code, q, subject, cmp.Or(filer, &dossier.Filer{}).Relation)
-		}
+// fillIn puts what is known of the people into the empty fields of a form that is not done yet. It tells whether the
+// form has such fields, and any was filled.
+func (h *whomPages) fillIn(who premises.Citizen, d view.Draft, f *form.Form, values map[string]string) (filled bool) {
+	if d.FormDone || d.Code != "" || d.For.Open() && formpage.AsksKnown(f) {
+		return false
 	}
-	return values
+	subject, filer := d.For.People(who)
+	var other *formpage.Person
+	if filer != nil {
+		other = &formpage.Person{Applicant: filer.Person}
+	}
+	filled = formpage.Fill(f, values, nil, formpage.Known(f, formpage.Person{Applicant: subject}, other))
+	for _, q := range f.Fields() {
+		id := q.ID
+		if values[id] != "" || q.Known != "" || filer == nil && strings.Contains(id, ".") {
+			continue
+		}
+		q.ID = strings.ReplaceAll(id, ".", "_") // as the relations name the child or the dead
+		values[id] = h.book().Detail(d.Procedure.Code, q, subject, cmp.Or(filer, &dossier.Filer{}).Relation)
+	}
+	return filled
 }
 
 // subjectOf names for whom a draft is, "" for who writes it.

@@ -1,0 +1,142 @@
+package web
+
+import (
+	"cmp"
+	"net/url"
+	"slices"
+
+	"motcua/directory/input"
+	"motcua/node/dossier"
+	"motcua/node/form"
+	"motcua/node/idcard"
+	"motcua/node/internal/formpage"
+	"motcua/node/page"
+	"motcua/node/persons"
+)
+
+// Beside the answers, a counter's form holds what was filled in for the officer, and a tick that keeps it.
+const filledControl, keepControl = formPrefix + "_filled", formPrefix + "_keep"
+
+// askAnswers offers the procedure's own form. Only an assisted filing needs it: others bring it on paper. What the
+// counter knows is filled in, and is stored only if the officer has worked on the form.
+func (f *visitForm) askAnswers() {
+	questions, err := form.Compile(f.procedure.Form)
+	if err != nil {
+		return // the counter goes on without it
+	}
+	whole, posted := f.visit.Intake.Channel == dossier.Assisted && f.accepts(), formpage.Unprefixed(f.values, formPrefix)
+	w := formpage.Widget{
+		Lang: f.l, Form: questions, Prefix: formPrefix, Values: questions.Posted(posted), Posted: f.values, Dense: true,
+		Partial: !whole,
+	}
+	filled, changed := f.fillKnown(w)
+	used := whole || f.values.Get(keepControl) != "" || formpage.Typed(w.Values, filled)
+	f.grew = f.grew || used && changed || formpage.AddsRow(f.values) || resolvesName(w, posted)
+	f.begin(f.l.T("counter.form"))
+	if len(filled) > 0 && !whole {
+		f.tick(keepControl, "form.keep_filled")
+	}
+	w.Asks = f.moveCounts(w, whole)
+	f.add(formField(f.call, w))
+	for _, control := range f.part().Controls() {
+		if control.Focus { // in a row that was just added
+			f.goTo(control.Name)
+		}
+	}
+	if !whole {
+		f.foldIfEmpty()
+	}
+	if !used {
+		f.part().Folded, w.Values = true, nil
+	}
+	f.readAnswers(questions, w.Values, whole)
+}
+
+// readAnswers takes the values as the answers of the visit. Of a form on paper, any may be missing.
+func (f *visitForm) readAnswers(questions *form.Form, values map[string]string, whole bool) {
+	answers, problems := questions.On(f.call.date()).Decode(form.AsPosted(values))
+	given := form.OnlyTicked(answers)
+	if f.visit.Answers = answers; !whole {
+		f.visit.Answers = given
+	}
+	if formpage.AddsRow(f.values) {
+		return
+	}
+	for i, fault := range answerFaults(f.call, formPrefix, problems) {
+		if id := problems[i].Field; id == "" || form.At(given, id) != "" {
+			f.faults = append(f.faults, fault)
+		} else if whole {
+			f.lacks = append(f.lacks, fault)
+		}
+	}
+}
+
+// moveCounts moves the questions that the fee depends on to the fee. It returns which questions are left.
+func (f *visitForm) moveCounts(w formpage.Widget, whole bool) func(id string) bool {
+	var moved []string
+	for _, q := range w.Form.Fields() {
+		if (q.ID == "pages" || q.ID == "copies") && len(q.Shown) == 0 && !f.procedure.Free() && f.accepts() {
+			field := w.Question(q)
+			f.counts, moved = append(f.counts, field), append(moved, q.ID)
+			f.need(field.Value == "" && q.Required && !whole, field.Name, "counter.no_count", field.Label)
+		}
+	}
+	return func(id string) bool { return !slices.Contains(moved, id) }
+}
+
+// resolvesName tells whether a typed name has become an entry of a list, which the officer has not seen yet.
+func resolvesName(w formpage.Widget, posted url.Values) bool {
+	shown := map[string]bool{}
+	for _, values := range posted {
+		shown[input.Line(values[0])] = true
+	}
+	for id, value := range w.Values {
+		if q, _ := w.Form.Field(id); q.Kind == form.Listed && !shown[value] && !q.Copies() && posted.Has(id) {
+			return true
+		}
+	}
+	return false
+}
+
+// fillKnown fills in what the counter knows of the people, and returns that. A draft is left as its writer brought it.
+func (f *visitForm) fillKnown(w formpage.Widget) (known map[string]string, changed bool) {
+	if f.draft.id != "" || !formpage.AsksKnown(w.Form) {
+		return nil, false
+	}
+	var filer *formpage.Person
+	if f.whom != "self" {
+		filer = new(f.filer.details())
+	}
+	known = formpage.Known(w.Form, f.subject.details(), filer)
+	before, _ := url.ParseQuery(f.values.Get(filledControl)) // what cannot be read counts as typed
+	f.hidden = append(f.hidden, page.Row{Label: filledControl, Value: form.AsPosted(known).Encode()})
+	return known, formpage.Fill(w.Form, w.Values, typedAll(before), known)
+}
+
+// details are what was typed of a person, then what the card says, then what a counter has checked before.
+func (who attendee) details() formpage.Person {
+	p := formpage.Person{Applicant: who.Applicant, Card: who.card}
+	p.Address = cmp.Or(p.Address, who.cardAddress)
+	if who.filer && persons.SameName(who.Name, who.checked.Name) { // the page has no place for these
+		p.Address, p.Email = cmp.Or(p.Address, who.checked.Address), who.checked.Email
+	}
+	return p
+}
+
+// keepCard reads the details of a scanned card, and carries them from post to post while its number stays.
+func (g *growing) keepCard(prefix, scan string, card idcard.Card, who *attendee) {
+	name := prefix + "card-details"
+	kept, _ := url.ParseQuery(g.values.Get(name)) // what cannot be read is not known
+	if d := idcard.ReadDetails(scan); d != (idcard.Details{}) {
+		kept = url.Values{"of": {card.Identity}, "born": {d.Born}, "sex": {d.Sex}, "issued": {d.Issued}}
+		if who.filer && !card.Garbled {
+			kept.Set("address", card.Address)
+		}
+	}
+	if who.Identity == "" || kept.Get("of") != who.Identity {
+		return
+	}
+	who.card = idcard.Details{Born: kept.Get("born"), Sex: kept.Get("sex"), Issued: kept.Get("issued")}
+	who.cardAddress = kept.Get("address")
+	g.hidden = append(g.hidden, page.Row{Label: name, Value: kept.Encode()})
+}
