@@ -39,7 +39,7 @@ var pure = []string{
 	"node/act", "node/docx", "node/pades", "node/pdf",
 	"node/paperkind", "node/internal/zipfile", "node/internal/resultkind",
 	"node/internal/resultdoc",
-	"node/formset", "node/pocket", "node/printout", "node/scan", "node/stamp",
+	"node/formset", "node/internal/formprint", "node/pocket", "node/printout", "node/scan", "node/stamp",
 	"node/internal/spell",
 	"node/calendar", "node/damage", "node/dossier", "node/evidence", "node/form", "node/hall", "node/letter",
 	"node/report", "directory/fold", "node/text", "node/vietqr",

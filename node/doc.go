@@ -38,6 +38,8 @@
 // The catalogue says where each result comes from ([motcua/node/internal/resultkind]): the office's own document, a
 // ministry's register, or it is not known.
 //
+// The form itself is printed too, blank or filled in, for its people to sign ([motcua/node/internal/formprint]).
+//
 // What the applicant owes and pays is on the root chain too, beside the steps: the root's desk takes the money.
 //
 // An office that closes hands over its dossiers in progress, chain by chain. Its last event names the successor that

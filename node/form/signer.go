@@ -72,3 +72,11 @@ func (f *Form) Signers(answers []byte) (out []Signer) {
 	}
 	return out
 }
+
+// Roles are the labels of all who may have to sign, whatever the answers. A form that names nobody has none.
+func (f *Form) Roles() (out []directory.Text) {
+	for _, s := range f.signs {
+		out = append(out, s.Label)
+	}
+	return out
+}

@@ -91,6 +91,7 @@ func tables() []map[string]phrase {
 		centre, reforms,
 		oversight,
 		nation,
+		printedForms,
 		paper,
 		ratings,
 		reasons,

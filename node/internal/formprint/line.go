@@ -1,0 +1,231 @@
+package formprint
+
+import (
+	"math"
+	"slices"
+	"strings"
+
+	"motcua/node/form"
+	"motcua/node/printout"
+)
+
+// Lengths are in points.
+const (
+	mm        = 72 / 25.4
+	boxSide   = 10
+	gutter    = 3 * mm // between the columns of a line
+	indent    = 10 * mm
+	handSpace = 6 // below a line that is written by hand
+	typeSpace = 3 // below one that is typed
+)
+
+// setter sets lines in a size of type and a width.
+type setter struct {
+	answers
+	size, width float64
+}
+
+func (s setter) within(width float64) setter { s.width = width; return s }
+
+func (s setter) lines(all []line) (out []printout.Part) {
+	for _, l := range all {
+		switch {
+		case l.wording.columns != nil:
+			out = append(out, s.line(l.wording)...)
+		case !s.shows(l):
+		case l.Table != nil:
+			out = append(out, s.table(l.block)...)
+		default:
+			in := s
+			for _, in.answers = range s.rowsOf(l.block) {
+				out = append(out, in.lines(l.Lines)...)
+			}
+		}
+	}
+	return out
+}
+
+// line sets columns side by side: in equal widths if they fit those, else by their needs, else below each other.
+func (s setter) line(w wording) (out []printout.Part) {
+	var needs []float64
+	sum := 0.0
+	for _, pieces := range w.columns {
+		needs = append(needs, s.need(w.style, pieces)+gutter)
+		sum += needs[len(needs)-1]
+	}
+	if len(w.columns) == 1 || sum > s.width+gutter {
+		for _, pieces := range w.columns {
+			out = append(out, s.column(w.style, pieces)...)
+		}
+		return out
+	}
+	row, x, n := printout.Part{}, 0.0, float64(len(needs))
+	for i, pieces := range w.columns {
+		width := (s.width + gutter) / n
+		if slices.Max(needs) > width {
+			width = needs[i] + (s.width+gutter-sum)/n
+		}
+		parts := s.within(width-gutter).column(w.style, pieces)
+		row.Cells, x = append(row.Cells, printout.Cell{X: x, Width: width - gutter, Parts: parts}), x+width
+	}
+	row.KeepNext = w.style == heading
+	return []printout.Part{row}
+}
+
+// column sets pieces as a paragraph. An empty place at its end has dots up to the margin.
+func (s setter) column(st style, pieces []piece) []printout.Part {
+	p := s.paragraph(st)
+	if len(pieces) == 0 {
+		return []printout.Part{{Paragraph: p}}
+	}
+	last, before := pieces[len(pieces)-1], pieces[:len(pieces)-1]
+	switch {
+	case last.option == allOptions:
+		return s.options(st, before, last)
+	case last.ids == nil || last.box || s.words(last) != "":
+		p.Spans = s.spans(st, pieces, true)
+		return []printout.Part{{Paragraph: p}}
+	}
+	dots := printout.Span{Text: "\t", Look: s.look("")}
+	p.Justify, p.Tabs = false, []printout.Tab{{At: s.width, Dots: true}}
+	more := p
+	more.Spans, more.First, more.Before = []printout.Span{dots}, 0, 0
+	p.Spans = append(s.spans(st, before, true), dots)
+	out := []printout.Part{{Paragraph: p}}
+	if q, _ := s.question(last); s.blank() && q.Kind == form.TextArea {
+		out = append(out, printout.Part{Paragraph: more})
+	}
+	if left := s.width - math.Mod(s.need(st, before), s.width); s.blank() && left+1 < min(s.room(last), s.width) {
+		out = append(out, printout.Part{Paragraph: more})
+	}
+	return out
+}
+
+// options sets all options of a question behind its label, or in two columns below it, or each on a line.
+func (s setter) options(st style, label []piece, all piece) []printout.Part {
+	q, _ := s.question(all)
+	var each [][]piece
+	inline, widest := slices.Clone(label), 0.0
+	for _, o := range q.Options {
+		one := []piece{{ids: all.ids, box: true, option: o.Value}, {words: " " + o.Label.VI}}
+		each, widest = append(each, one), max(widest, s.need("", one))
+		inline = append(append(inline, piece{words: "    "}), one...)
+	}
+	if st == "" && s.need(st, inline) <= s.width {
+		return s.column(st, inline)
+	}
+	var out []printout.Part
+	if len(label) > 0 {
+		out = s.column(st, label)
+	}
+	const inset = 5 * mm
+	across := min(max(int((s.width-inset)/(widest+gutter)), 1), 3)
+	width := (s.width - inset) / float64(across)
+	for columns := range slices.Chunk(each, across) {
+		var row printout.Part
+		for i, one := range columns {
+			cell := printout.Cell{X: inset + float64(i)*width, Width: width, Parts: s.within(width).column("", one)}
+			row.Cells = append(row.Cells, cell)
+		}
+		out = append(out, row)
+	}
+	return together(out)
+}
+
+func (s setter) paragraph(st style) printout.Paragraph {
+	p := printout.Paragraph{Size: s.size, After: typeSpace}
+	switch {
+	case st == note:
+		p.After = 1
+	case st == prose:
+		p.Justify, p.First = true, indent
+	case s.blank():
+		p.After, p.Spacing = handSpace-2.5, 1.18
+	}
+	if st == heading {
+		p.Before, p.KeepNext = p.After+3, true
+	}
+	return p
+}
+
+func (s setter) look(st style) printout.Look {
+	if st == note {
+		return printout.Look{Size: s.size - 2, Italic: true}
+	}
+	return printout.Look{Size: s.size, Bold: st == heading}
+}
+
+// spans sets the form's words upright and the answers bold, so that who signs can tell them apart. Without dots an
+// empty place is left out.
+func (s setter) spans(st style, pieces []piece, dots bool) (out []printout.Span) {
+	for _, p := range pieces {
+		span := printout.Span{Text: ownWords(p.words), Look: s.look(st)}
+		switch {
+		case p.ids == nil:
+		case p.box && p.option != allOptions:
+			span.Figure = box(s.ticked(p))
+		default:
+			span.Text, span.Bold = s.words(p), p.ids[0] != rowNumber || st == heading
+			if span.Text == "" && dots {
+				span.Text, span.Look = s.dots(p), s.look("")
+			}
+		}
+		out = append(out, span)
+	}
+	return out
+}
+
+// ownWords keeps the blanks that part a form's words from an answer or a box.
+func ownWords(s string) string {
+	parts := strings.Split(s, " ")
+	for i := range parts {
+		parts[i] = printout.Printable(parts[i])
+	}
+	return strings.Join(parts, " ")
+}
+
+func box(ticked bool) *printout.Figure {
+	b := &printout.Figure{Width: boxSide, Height: boxSide, Framed: true}
+	if ticked {
+		cross := []printout.Span{{Text: "X", Look: printout.Look{Size: 8.5, Bold: true}}}
+		b.Parts = []printout.Part{{Paragraph: printout.Paragraph{Spans: cross, Align: printout.Centre}}}
+	}
+	return b
+}
+
+// need is the width of pieces on one line.
+func (s setter) need(st style, pieces []piece) (width float64) {
+	for _, span := range s.spans(st, pieces, true) {
+		if width += span.Width(span.Text); span.Figure != nil {
+			width += boxSide
+		}
+	}
+	return width + 1
+}
+
+// room is the width that a hand needs for an answer.
+func (s setter) room(p piece) float64 {
+	q, detail := s.question(p)
+	switch {
+	case detail == "words", q.Kind == form.Group, q.Kind == form.TextArea:
+		return 85 * mm
+	case detail != "":
+		return 11 * mm
+	case q.Kind == form.Text && q.MaxLength > 40, len(p.ids) > 1:
+		return 48 * mm
+	case q.Kind == form.Text, q.Kind == form.Date, q.InWords:
+		return 27 * mm
+	}
+	return 18 * mm
+}
+
+func (s setter) dots(p piece) string {
+	if q, detail := s.question(p); q.Kind == form.Date && detail == "" {
+		return "......./......./............"
+	}
+	room := s.room(p)
+	if !s.blank() {
+		room = min(room, 18*mm)
+	}
+	return strings.Repeat(".", int(room/s.look("").Width(".")))
+}
