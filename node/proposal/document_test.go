@@ -3,6 +3,7 @@ package proposal_test
 import (
 	"bytes"
 	"errors"
+	"fmt"
 	"slices"
 	"strings"
 	"testing"
@@ -13,12 +14,14 @@ import (
 	"motcua/node/blob"
 	"motcua/node/counter"
 	"motcua/node/dossier"
+	"motcua/node/form/testdata/formtest"
 	"motcua/node/internal/resultdoc"
 	"motcua/node/office"
 	"motcua/node/printout/printtest"
 	"motcua/node/proposal"
 	"motcua/node/result"
 	"motcua/node/signer/trial"
+	"motcua/node/store"
 )
 
 // believable is what a specialist might type into a field.
@@ -196,3 +199,57 @@ func TestATextWithoutFieldsIsTheWholeDraft(t *testing.T) {
 		t.Error(pages[0])
 	}
 }
+
+func TestAnUncheckedProposalOfAnEarlierReleaseIsNotSigned(t *testing.T) {
+	c := newCommune(t)
+	chain := c.proposed().Chain
+	p := c.item(chain).Proposal
+	p.Filled, p.Typed = false, ""
+	must(t, c.Store.Update(t.Context(), func(tx *store.Tx) error {
+		return store.Book[proposal.Proposal]("proposal/proposals").Put(tx, chain.String(), p)
+	}))
+	choice, _ := c.read(chain)
+	c.signs(0, choice)
+}
+
+// TestWhatTheFormSaysStandsInTheResult fills the official forms in every way, and follows each answer that is taken.
+func TestWhatTheFormSaysStandsInTheResult(t *testing.T) {
+	c := newCommune(t)
+	for _, p := range khanhhoa.TwoTiers.Procedures() {
+		if !slices.Contains([]string{"1.004873", "1.001776", "1.014028", "1.013225", "1.013226", "1.001653"}, p.Code) {
+			continue
+		}
+		f, err := c.FormOf(p)
+		must(t, err)
+		samples, taken := formtest.Samples(f), map[string]bool{}
+		for i, sample := range samples {
+			answers, _ := f.On("2026-12-26").Decode(sample)
+			chain := c.received(khanhhoa.TwoTiers, p.Code, string(answers))
+			must(t, c.propose(chain))
+			it := c.item(chain)
+			entries, err := c.Proposals.Drafts.Entries(t.Context(), it.Case, it.Proposal.Content)
+			must(t, err)
+			_, seen := c.read(chain)
+			printtest.Save(t, fmt.Sprintf("taken-%s-%d.pdf", p.Code, i), seen)
+			words, err := result.Words(seen)
+			must(t, err)
+			if strings.Contains(words, "HIV") {
+				t.Errorf("%s tells of HIV", p.Code)
+			}
+			for _, e := range entries {
+				taken[e.ID] = taken[e.ID] || e.Taken != "" || e.From == nil
+				isWorded := e.Kind == resultdoc.Choice || e.Kind == resultdoc.Bases
+				if !isWorded && !strings.Contains(bare(words), bare(e.Taken)) {
+					t.Errorf("%s lacks %s: %q", p.Code, e.ID, e.Taken)
+				}
+			}
+		}
+		for id, ever := range taken {
+			if !ever {
+				t.Errorf("%s never takes %s from the form", p.Code, id)
+			}
+		}
+	}
+}
+
+func bare(s string) string { return strings.ToUpper(strings.Join(strings.Fields(s), "")) }
