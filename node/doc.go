@@ -106,6 +106,7 @@
 //   - [motcua/node/filing]: filing without an account; drafts that move, travel as files, and take papers in pieces.
 //   - [motcua/node/proposal]: drafts of results ([motcua/node/docx]), proposals, and the signatory's queue. The
 //     wording of the office's own results is in [motcua/node/internal/resultdoc].
+//   - [motcua/node/internal/registry]: results from ministries' registers, and what is not entered there yet.
 //   - [motcua/node/counter]: receives people who come with paper.
 //   - [motcua/node/movein]: offices, accounts and dossiers in progress of the system before.
 //   - [motcua/node/credit]: money from the bank and the payment platform finds its fee.

@@ -44,6 +44,9 @@ const (
 type Book struct {
 	Rates   []Rate   `json:"rates"`
 	Reliefs []Relief `json:"reliefs"`
+	// Own are the rates that one office has entered for fees that are set by a rule. They are not published, and
+	// count only where none of Rates holds. Of two that rank alike, the first counts.
+	Own []Rate `json:"-"`
 }
 
 // Scope says where a rate or relief holds, and by which law.

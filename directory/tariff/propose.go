@@ -31,6 +31,7 @@ type Line struct {
 	Fee    directory.Fee
 	Rate   Rate
 	Listed bool // the Rate is from the Book
+	Own    bool // it is one of the office's own
 	// Open is true where an officer must give the amount: a rule or a quantity that is not counted here sets it, or
 	// the fee is one of several to choose from.
 	Open bool
@@ -53,14 +54,18 @@ type Proposal struct {
 func (b Book) Propose(p directory.Procedure, c Case) (out Proposal) {
 	for i, f := range p.Fees {
 		r, listed := b.rateFor(p.Code, f, c)
-		if !listed {
+		own := false
+		if !listed && f.ByRule {
+			r, own = Book{Rates: b.Own}.rateFor(p.Code, f, c)
+		}
+		if listed = listed || own; !listed {
 			r = noted(f)
 		}
-		priced := func(l Line) bool { return l.Listed && l.Fee.Name.VI == f.Name.VI }
+		priced := func(l Line) bool { return l.Listed && l.Fee.Name.VI == f.Name.VI && (!l.Own || own) }
 		if len(r.Channels) > 0 && !slices.Contains(r.Channels, c.Channel) || slices.ContainsFunc(out.Lines, priced) {
 			continue
 		}
-		l := Line{Place: i, Fee: f, Rate: r, Listed: listed, Open: !listed && (f.ByRule || uncounted(f))}
+		l := Line{Place: i, Fee: f, Rate: r, Listed: listed, Own: own, Open: !listed && (f.ByRule || uncounted(f))}
 		out.Lines = append(out.Lines, l.counted(c))
 	}
 	if len(out.Lines) == 0 { // the notes say nothing of this channel, which does not make it free

@@ -31,6 +31,7 @@ const (
 	Requester      Field = "requester"       // who asks for it, if not the applicant
 	Decision       Field = "decision"        // outcome and reason
 	Result         Field = "result"          // a file, or what is to be signed
+	RegisterEntry  Field = "register entry"  // number, volume, day and file from a ministry's register
 	ResultGiven    Field = "result given"    // one that this chain has given
 	Delivery       Field = "delivery"        // how a result is returned, and why before the fee is settled
 	Wants          Field = "wants"           // what is missing or wrong

@@ -61,6 +61,7 @@ const (
 // Needs of the results.
 const (
 	Correctable Need = "it has given a result that no other has replaced"
+	EntryDue    Need = "the decision that a ministry's register issues is this office's, and is ahead or holds"
 	Recallable  Need = "it has given a result that holds"
 )
 

@@ -36,6 +36,9 @@ const (
 // Revised is the kind by which an applicant corrects a submission that nobody has accepted yet.
 const Revised Kind = 180
 
+// Registered records the number and file that a ministry's register has given.
+const Registered Kind = 190
+
 // The kinds of events that take back what was finished in error.
 const (
 	StepUndone     Kind = 100 // the last check step is open again
@@ -287,6 +290,12 @@ var table = []Entry{
 		Needs: []Need{IsRoot, HasCode},
 	},
 
+	{
+		Kind: Registered, Event: "registered", Name: "register", On: Root | Child, Group: Aside, Place: BeyondEnd,
+		Roles: roles{specialist, signatory},
+		Needs: []Need{Admitted, SameProcedure, EntryDue},
+		Form:  Form{Fields: []Field{RegisterEntry, Note}, Text: "note", Lead: true},
+	},
 	{
 		Kind: Corrected, Event: "corrected", Name: "correct", On: Root | Child, Group: Aside, Place: BeyondEnd,
 		Roles:  roles{signatory},

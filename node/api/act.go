@@ -28,6 +28,7 @@ func (s *service) addActs() {
 	addAct(s, act.StepDone, "finishStep", (*actCall).finishStep)
 	addAct(s, act.Requested, "forward", (*actCall).forward)
 	addAct(s, act.Decided, "decide", (*actCall).decide)
+	addAct(s, act.Registered, "recordEntry", (*actCall).recordEntry)
 	addAct(s, act.Reported, "report", (*actCall).record)
 	addAct(s, act.Returned, "returnResult", (*actCall).returnResult)
 	addAct(s, act.Served, "serve", (*actCall).record)
@@ -167,7 +168,7 @@ type decisionInput struct {
 	Step    string       `json:"step" doc:"The step at hand. If the dossier has moved on, the act is refused."`
 	Outcome string       `json:"outcome" enum:"approved,rejected"`
 	Reason  string       `json:"reason,omitempty" doc:"Required for a rejection."`
-	Result  *namedUpload `json:"result,omitempty" doc:"Required for an approval."`
+	Result  *namedUpload `json:"result,omitempty" doc:"An approval needs it, or a recorded entry in a register."`
 }
 
 func (x *actCall) decide(in decisionInput) (err error) {

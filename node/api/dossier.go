@@ -54,6 +54,8 @@ type dossierDetail struct {
 	ReplyUntil time.Time `json:"reply_until,omitzero"`
 	Bill       *bill     `json:"bill,omitempty"`
 
+	Entries []registerEntry `json:"register_entries,omitempty" doc:"In ministries' registers."`
+
 	Exchanges []exchange      `json:"exchanges,omitempty" doc:"Consultations, and letters to outside bodies."`
 	Parts     []partialResult `json:"partial_results,omitempty"`
 
@@ -208,8 +210,8 @@ func (c *call) detailOf(v view.Dossier) dossierDetail {
 		Submitted: local(v.Submitted.Time()), Accepted: local(v.Accepted.Time()), Decided: local(v.Decided.Time()),
 		Returned: local(v.Returned.Time()), Outcome: outcomes[v.Outcome], Reason: c.private(v.Reason),
 		Applicant: c.personOf(v.Applicant), Answers: json.RawMessage(c.private(string(v.Answers))),
-		Delivery: c.deliveryOf(v),
-		Papers:   each(v.Papers, c.fileOf), Results: each(v.Results, c.fileOf),
+		Delivery: c.deliveryOf(v), Entries: each(v.Entries, c.entryOf),
+		Papers: each(v.Papers, c.fileOf), Results: each(v.Results, c.fileOf),
 		Wants: each(v.Ask.Wants, c.wantOf), ReplyUntil: local(v.Ask.Until.Time()), Bill: billOf(v.Bill, v.Fees),
 		Exchanges: each(v.Exchanges, c.exchangeOf), Parts: each(v.Parts, partialResultOf),
 		Steps: each(v.Steps, stepOf), History: each(v.History, c.lineOf), Allowed: []string{},

@@ -50,6 +50,7 @@ type procedureDetail struct {
 	Valid        directory.Period        `json:"valid"`
 	LegalBasis   []string                `json:"legal_basis"`
 	Result       directory.Text          `json:"result"`
+	ResultKind   resultKind              `json:"result_kind" doc:"As it holds for a dossier that is accepted today."`
 	Fees         []directory.Fee         `json:"fees"`
 	Requirements []directory.Requirement `json:"requirements"`
 	Route        []directory.Step        `json:"route"`
@@ -95,5 +96,6 @@ func (s *service) getProcedure(_ *call, in procedurePath) (procedureDetail, erro
 	return procedureDetail{
 		procedureLine: procedureLineOf(p), Valid: p.Valid, LegalBasis: orEmpty(p.LegalBasis), Result: p.Result,
 		Fees: orEmpty(p.Fees), Requirements: orEmpty(p.Requirements), Route: p.Route, Form: p.Form,
+		ResultKind: resultKindOf(s.office.Routes, p),
 	}, nil
 }

@@ -29,6 +29,7 @@ func init() {
 	sampleBodies[act.DutySettled] = DutySettled{DutyPaid, "0012", files, "tax", 9, 1}
 	sampleBodies[act.Progressed] = Progressed{one, two, 3, progress, opinion, 9, 8, 1}
 	sampleBodies[act.PartReturned] = PartReturned{"birth", AtDesk, "Mẹ nhận"}
+	sampleBodies[act.Registered] = Registered{"birth", "Hộ tịch", "125", "01/2026", "2026-12-01", files[0], "Bản chính"}
 	sampleBodies[act.Remarked] = Remarked{"post", "Ranh giới sai"}
 }
 

@@ -165,13 +165,16 @@ type Decision struct {
 }
 
 // Decide ends the decide step at hand. A rejection needs a reason; the approval that concludes the route needs a
-// result.
+// result. The file of an entry in a ministry's register is one.
 func Decide(s State, pl Plan, a Act, in Decision) (Event, error) {
 	if r := permit(act.Decided, s, pl, a); r != nil {
 		return Event{}, r
 	}
 	i, _ := pl.Next(s)
 	in.Reason = strings.TrimSpace(in.Reason)
+	if in.Outcome == Approved {
+		in.Results = withEntry(s, pl.Procedure.Route[i].ID, in.Results)
+	}
 	switch {
 	case in.Outcome == Rejected && in.Reason == "":
 		return Event{}, rule(RuleReason)

@@ -56,6 +56,7 @@ var bodies = map[act.Kind]bodyType{
 	act.PartReturned: foldedBy(foldPartReturned),
 	act.Remarked:     foldedBy(foldRemarked),
 
+	act.Registered:     foldedBy(foldRegistered),
 	act.Corrected:      foldedBy(foldCorrected),
 	act.Recalled:       foldedBy(foldRecalled),
 	act.StepUndone:     foldedBy(undoLast),

@@ -178,6 +178,7 @@ var checks = map[act.Need]needCheck{
 	act.PartWaits:   needing(RuleNoPart, partWaits),
 	act.IsPosted:    needing(RuleNoPosting, posted),
 
+	act.EntryDue:    entryDue,
 	act.Correctable: hasResultFor(act.Corrected),
 	act.Recallable:  hasResultFor(act.Recalled),
 	act.CheckedLast: undoableBy(act.StepUndone),

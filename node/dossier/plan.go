@@ -16,6 +16,7 @@ type Plan struct {
 	Places    []string      // office of step i
 	Tariffs   tariff.Book   // of the day of filing
 	Course    course.Course // of the day of acceptance
+	Register  Register      // of that day too
 }
 
 // NewPlan places the steps of a procedure for a root office. Ancestor returns the office above the root at a level; a

@@ -72,9 +72,10 @@ type State struct {
 	Reason      string // of the last decision, or of the refusal
 	DecidedAt   int64  // of the last decision, Unix milliseconds, 0 before
 	Results     []Attachment
-	Issues      []Issue    // the same, with what has become of them
-	Undoable    []Undoable // the last of them is taken back first
-	Steps       []Finished // on this chain, in their order
+	Issues      []Issue      // the same, with what has become of them
+	Entries     []Registered // in a ministry's register, the last of each step
+	Undoable    []Undoable   // the last of them is taken back first
+	Steps       []Finished   // on this chain, in their order
 
 	Down []Downtime // when a system was down, and time did not count
 

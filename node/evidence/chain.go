@@ -3,6 +3,7 @@ package evidence
 import (
 	"errors"
 	"slices"
+	"strings"
 
 	"motcua/crypto/digest"
 	"motcua/crypto/record"
@@ -34,6 +35,7 @@ func (c *checker) chain(i int, rs []record.Record) (s dossier.State, err error) 
 	if bad != nil {
 		c.broken(chain[good].Event, first+good, uint64(good), bad)
 	}
+	entered := 0 // the last entry in a register
 	for k, e := range chain[:good] {
 		next, bad := dossier.Apply(s, e)
 		if errors.Is(bad, wire.ErrNewer) {
@@ -46,11 +48,20 @@ func (c *checker) chain(i int, rs []record.Record) (s dossier.State, err error) 
 		s = next
 		c.r.Events[first+k].Good = true
 		c.detail(&c.r.Events[first+k], e.Event)
-		c.files(first+k, GivesResults(e.Event.Kind) && dossier.Enclosures(e) == nil, dossier.AttachmentsOf(e))
+		if e.Event.Kind == act.Registered {
+			entered = first + k
+		} else {
+			c.files(first+k, GivesResults(e.Event.Kind) && dossier.Enclosures(e) == nil, dossier.AttachmentsOf(e))
+		}
 		if e.Event.Kind == act.Struck { // the scan is no paper of the dossier
 			scan := dossier.FactsOf(e.Event).Undoes
 			at := first + slices.IndexFunc(chain, func(x dossier.Signed) bool { return x.ID() == scan })
 			c.r.Files = slices.DeleteFunc(c.r.Files, func(f File) bool { return f.Event == at })
+		}
+	}
+	for _, e := range s.Entries {
+		if _, given := dossier.IssueOf(s.Issues, e.File.Blob); !given { // else it is listed as a result
+			c.files(entered, false, []dossier.Attachment{e.File})
 		}
 	}
 	for _, is := range s.Issues {
@@ -112,6 +123,10 @@ func (c *checker) detail(out *Event, v dossier.Event) {
 	f := dossier.FactsOf(v)
 	if f.Step != "" {
 		out.Step.VI, out.Outcome = f.Step, f.Outcome
+	}
+	if v.Kind == act.Registered {
+		out.Entry, _, _ = strings.Cut(f.Note, "\n")
+		out.Entry = Plain(out.Entry)
 	}
 	if f.To != "" {
 		to := c.office(f.To, v.At)

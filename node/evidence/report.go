@@ -57,8 +57,9 @@ type Event struct {
 	Outcome dossier.Outcome `json:"outcome,omitempty"` // of a decision
 	At      time.Time       `json:"at"`                // as the office's clock had it
 	Office  Office          `json:"office"`
-	To      *Office         `json:"to,omitempty"`  // that it was forwarded or handed over to
-	Step    directory.Text  `json:"step,omitzero"` // that was done
+	To      *Office         `json:"to,omitempty"`    // that it was forwarded or handed over to
+	Step    directory.Text  `json:"step,omitzero"`   // that was done
+	Entry   string          `json:"entry,omitempty"` // number, volume and day in a ministry's register, and its name
 	By      string          `json:"by,omitempty"`
 	Role    string          `json:"role,omitempty"`
 	For     string          `json:"for,omitempty"` // on whose behalf

@@ -128,6 +128,8 @@ func (e Event) tell(l text.Lang) Act {
 		a.What += ": " + l.Outcome(e.Outcome)
 	case e.To != nil:
 		a.What += ": " + in(l, e.To.Name)
+	case e.Entry != "":
+		a.What += ": " + e.Entry
 	case e.Step.VI != "":
 		a.What += ": " + in(l, e.Step)
 	}

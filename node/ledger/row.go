@@ -27,6 +27,7 @@ func (l *Ledger) RootRow(s dossier.State, pl dossier.Plan) store.Row {
 	}
 	r.Copy = s.Office != string(l.Code) && !slices.Contains(s.Former, string(l.Code))
 	r.Born, r.Place = toldApart(sub.Applicant)
+	_, r.Entered = dossier.EntryOf(s, pl.Register.Step)
 	r.Accepted, r.Figure = s.AcceptedAt(), l.figureOf(s, pl)
 	if s.Status == dossier.StatusReturned {
 		r.Returned = s.EndedAt
@@ -59,6 +60,7 @@ func (l *Ledger) ChildRow(root dossier.State, c dossier.Child, child dossier.Sta
 	if child.Length > 0 {
 		r.Status, r.Step, r.Updated, r.Accepted = string(pl.StatusIn(child)), stepID(pl, child), child.At, child.Begun
 		r.Bucket, r.Decided, r.Holder, r.Due = "", child.DecidedAt, child.Answers(), DueNow(child)
+		_, r.Entered = dossier.EntryOf(child, pl.Register.Step)
 		if child.Holds(string(l.Code)) {
 			r.Bucket = string(l.bucketOf(child, pl))
 			i, left := pl.Next(child)

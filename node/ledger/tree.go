@@ -1,10 +1,12 @@
 package ledger
 
 import (
+	"cmp"
 	"slices"
 
 	"motcua/crypto/digest"
 	"motcua/crypto/record"
+	"motcua/node/act"
 	"motcua/node/dossier"
 	"motcua/node/premises"
 	"motcua/node/sheet"
@@ -28,9 +30,35 @@ func (d Tree) Results() (out []dossier.Attachment) {
 	return out
 }
 
-// all are the papers and results.
+// Entries are those in ministries' registers that hold, in all chains of the dossier.
+func (d Tree) Entries() (out []dossier.Registered) {
+	states := []dossier.State{d.Root}
+	for _, kid := range d.Kids {
+		if slices.ContainsFunc(kid, func(e dossier.Signed) bool { return e.Event.Kind == act.Registered }) {
+			s, _ := dossier.Replay(kid) // it was verified when it was stored
+			states = append(states, s)
+		}
+	}
+	for _, s := range states {
+		for _, e := range s.Entries {
+			if _, holds := dossier.EntryOf(s, e.Step); holds {
+				out = append(out, e)
+			}
+		}
+	}
+	slices.SortFunc(out, func(a, b dossier.Registered) int { return cmp.Compare(a.Reference(), b.Reference()) })
+	return out
+}
+
+// all are the papers, the results, and the files that registers have issued.
 func (d Tree) all() []dossier.Attachment {
-	return slices.Concat(d.Root.Papers(), d.Enclosures(), d.Results())
+	files := slices.Concat(d.Root.Papers(), d.Enclosures(), d.Results())
+	for _, e := range d.Entries() {
+		if !slices.ContainsFunc(files, func(a dossier.Attachment) bool { return a.Blob == e.File.Blob }) {
+			files = append(files, e.File)
+		}
+	}
+	return files
 }
 
 // ReadTree reads a dossier by its root chain, as far as this node holds it.

@@ -31,7 +31,7 @@ var (
 )
 
 func TestTheWalkKnowsEveryAct(t *testing.T) {
-	known := slices.Concat(onward, aside, []act.Kind{act.Served, act.Remarked}) // these need other procedures
+	known := slices.Concat(onward, aside, []act.Kind{act.Served, act.Remarked, act.Registered}) // of other procedures
 	for e := range act.All() {
 		if (e.Group == act.Route || e.Group == act.Aside) && !slices.Contains(known, e.Kind) {
 			t.Errorf("add %q to the walk", e.Name)

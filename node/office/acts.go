@@ -11,6 +11,7 @@ import (
 	"motcua/node/act"
 	"motcua/node/blob"
 	"motcua/node/dossier"
+	"motcua/node/internal/registry"
 	"motcua/node/ledger"
 	"motcua/node/people"
 	"motcua/node/premises"
@@ -116,6 +117,7 @@ func (ac *Acts) followRoot(
 ) error {
 	c.Rows = append(c.Rows, ac.Ledger.RootRow(next, pl))
 	c.Tracks = append(c.Tracks, ac.Ledger.TrackOf(next, pl))
+	registry.Follow(c, before, next, pl)
 	c.Notices = ac.Notifier.Notices(before, next, pl, chain[len(chain)-1].Event)
 	if err := ac.Post.followScan(ctx, c, next, chain); err != nil {
 		return err

@@ -1,7 +1,9 @@
 package office
 
 import (
+	"cmp"
 	"context"
+	"fmt"
 	"slices"
 	"strings"
 
@@ -113,6 +115,38 @@ func (ac *Acts) PayAs(
 		_, err := f.drawer.Pay(ctx, f.State, f.Plan, f.act, in, f.add)
 		return err
 	})
+}
+
+// Settle takes an amount, or for 0 all that is still owed, in the way that an officer chose. Where nobody has said
+// what is owed, the choice says that too, in the same commit.
+func (bs Batches) Settle(
+	ctx context.Context, actor directory.Account, chain digest.Digest, ch till.Choice, amount uint64, token string,
+) error {
+	return bs.Acts.performFee(ctx, actor, act.Paid, chain, token, fmt.Sprint(ch, amount), func(f feeAct) (err error) {
+		if b := f.Plan.Bill(f.State); b.Said {
+			in := dossier.Paid{Amount: cmp.Or(amount, b.Left()), Means: ch.Means, Series: ch.Series, Number: ch.Number}
+			_, err = f.drawer.Pay(ctx, f.State, f.Plan, f.act, till.Tender{Paid: in, Payer: ch.Payer}, f.add)
+			return err
+		}
+		after, err := f.drawer.Take(ctx, f.State, f.Plan, f.act, ch, f.add)
+		if err == nil && after.Length == f.State.Length {
+			_, err = dossier.Pay(f.State, f.Plan, f.act, dossier.Paid{}) // which says that no amount is set
+		}
+		return err
+	})
+}
+
+// chargeOwnRates says what a dossier that was just accepted owes, where the office's own rates tell that.
+func (bs Batches) chargeOwnRates(ctx context.Context, b *ledger.Batch, by dossier.Act) error {
+	owed, known := till.StandingCharge(b.State, b.Plan)
+	if !known {
+		return nil
+	}
+	e, err := dossier.Impose(b.State, b.Plan, by, owed)
+	if err != nil {
+		return err
+	}
+	return bs.Add(ctx, b, e)
 }
 
 // ReplaceReceipt takes a payment back and records it anew, in one commit. The new receipt replaces the wrong one.

@@ -39,6 +39,9 @@ func (ac *Acts) accept(ctx context.Context, actor directory.Account, code, token
 	if err := ac.Admit(ctx, b, by, w.Record, w.Record.ID()); err != nil {
 		return "", err
 	}
+	if err := (Batches{ac}).chargeOwnRates(ctx, b, by); err != nil {
+		return "", err
+	}
 	if err := ac.SendOn(ctx, b, by); err != nil {
 		return "", err
 	}

@@ -26,6 +26,7 @@ import (
 	"motcua/node/handover"
 	"motcua/node/internal/clock"
 	"motcua/node/internal/quota"
+	"motcua/node/internal/registry"
 	"motcua/node/internal/revocation"
 	"motcua/node/ledger"
 	"motcua/node/liaison"
@@ -127,6 +128,7 @@ type Office struct {
 	Recalls    result.Recalls
 	Signatures result.Checker
 	Results    Results
+	Registry   registry.Registry
 	Proposals  proposal.Queue
 
 	Credits credit.Credits

@@ -34,7 +34,8 @@ func readableThere(ctx context.Context, k Releases, s dossier.Submission) error 
 // reportable refuses an act on a child chain after which its report would wait for the upgrade of the root's node.
 func reportable(ctx context.Context, k Releases, h ledger.Held, kind act.Kind) error {
 	switch kind {
-	case act.Consulted, act.Referred, act.DutyAsked, act.Remarked, act.StepUndone, act.DecisionUndone, act.Interrupted:
+	case act.Consulted, act.Referred, act.DutyAsked, act.Remarked, act.StepUndone, act.DecisionUndone, act.Interrupted,
+		act.Registered:
 		if h.State.IsChild && k.NeedsUpgrade(ctx, h.Root.Answers()) {
 			return notUpgraded("older.asker")
 		}

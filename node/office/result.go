@@ -30,6 +30,9 @@ type Given struct {
 	File  *blob.Upload
 }
 
+// typed tells whether the result would be laid out here, from a text.
+func (g Given) typed() bool { return g.Draft != nil && len(g.Draft.PDF) == 0 }
+
 // Decide is [Acts.Decide] for a result that may be signed here.
 func (rs *Results) Decide(
 	ctx context.Context, actor directory.Account, chain digest.Digest, outcome dossier.Outcome, reason string,
@@ -39,6 +42,9 @@ func (rs *Results) Decide(
 		return rs.Acts.Decide(ctx, actor, chain, outcome, reason, g.File, token)
 	}
 	decide := func(h ledger.Held, a dossier.Act, files []dossier.Attachment) (dossier.Event, error) {
+		if outcome == dossier.Approved && g.typed() && h.Plan.EntryAhead(h.State) {
+			return dossier.Event{}, result.Imitation("origin.no_imitation", h.Plan.Register.Name)
+		}
 		d := dossier.Decision{Outcome: outcome, Reason: premises.Visible(reason), Results: files}
 		return dossier.Decide(h.State, h.Plan, a, d)
 	}
@@ -49,7 +55,13 @@ func (rs *Results) Decide(
 func (rs *Results) Correct(
 	ctx context.Context, actor directory.Account, chain, old digest.Digest, reason string, g Given, token string,
 ) error {
-	return rs.give(ctx, actor, act.Corrected, chain, g, token, rs.amending(act.Corrected, old, reason))
+	correct := func(h ledger.Held, a dossier.Act, files []dossier.Attachment) (dossier.Event, error) {
+		if is, ok := dossier.IssueOf(h.State.Issues, old); ok && g.typed() && is.Step == h.Plan.Register.Step {
+			return dossier.Event{}, result.Imitation("origin.no_imitation", h.Plan.Register.Name)
+		}
+		return rs.amending(act.Corrected, old, reason)(h, a, files)
+	}
+	return rs.give(ctx, actor, act.Corrected, chain, g, token, correct)
 }
 
 // Recall takes back the result that has the file old.

@@ -6,8 +6,11 @@ import (
 	"motcua/node/text"
 )
 
-// Scripted tells whether a page asks a security key, and so has the script.
+// Scripted tells whether a page asks a security key or copies values, and so has a script.
 func Scripted(p Page) bool {
+	if _, copies := p.(Registering); copies {
+		return true
+	}
 	s, ok := p.(interface{ key() *KeyAsk })
 	return ok && s.key() != nil
 }

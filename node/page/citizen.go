@@ -71,6 +71,7 @@ type Procedure struct {
 	Papers                   []Paper
 	Route                    []RouteStep
 	Result                   string
+	Origin                   string // where the result comes from
 	Legal                    []string
 	Version                  uint32
 	Decision                 string

@@ -20,6 +20,7 @@ type Proposal struct {
 	Groups        []Group            // what the applicant has said
 	PDF, Source   string             // addresses of the draft, "" for none
 	NoDraft       string             // why none is shown
+	Instead       Link               // what to do where no draft is offered
 	Pages         []printout.Drawing // of the PDF; without them the browser shows it
 	Liaison       Liaison            // what other offices have said
 	Links         []Link

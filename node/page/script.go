@@ -28,5 +28,5 @@ func script(name string, source []byte) Style {
 
 // Scripts are the scripts of all pages.
 func Scripts() []Style {
-	return []Style{Script(), HallScript(), CounterScript(), PapersScript(), UploadScript(), FormScript()}
+	return []Style{Script(), HallScript(), CounterScript(), PapersScript(), UploadScript(), FormScript(), CopyScript()}
 }

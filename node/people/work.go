@@ -66,7 +66,7 @@ func WorksFor(k act.Kind, pl dossier.Plan, s dossier.State) []directory.Work {
 	if k.OfPapers() {
 		return append(feeWork(pl.Procedure), WorkAt(pl, s))
 	}
-	if k == act.Reopened || k == act.Discontinued {
+	if k == act.Reopened || k == act.Discontinued || k == act.Registered {
 		return routeWork(pl.Procedure)
 	}
 	if k.OfLiaison() { // who checks may ask others about a decision too

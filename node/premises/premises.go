@@ -11,6 +11,7 @@ import (
 	"motcua/crypto/identity"
 	"motcua/crypto/record"
 	"motcua/directory"
+	"motcua/directory/tariff"
 	"motcua/node/blob"
 	"motcua/node/calendar"
 	"motcua/node/internal/clock"
@@ -40,6 +41,8 @@ type Premises struct {
 	raw      uint32
 	tariffs  atomic.Pointer[parsedTariffs]
 	courses  atomic.Pointer[parsedCourses]
+	results  atomic.Pointer[parsedResults]
+	ownRates atomic.Pointer[[]tariff.Rate]
 }
 
 // Prepare is called once the fields are set, before any other method.

@@ -84,7 +84,7 @@ func (r *Routes) placed(
 	pl, err := dossier.NewPlan(p, root, func(l directory.LevelID) (string, error) {
 		return r.ancestor(origin, x, l, on)
 	})
-	pl.Course = r.Course(p, on)
+	pl.Course, pl.Register = r.Course(p, on), r.Register(p, on)
 	for i, st := range p.Route {
 		if err == nil && st.Level == "" && st.Office != "" {
 			pl.Places[i] = string(r.Heirs().Heir(st.Office, x))

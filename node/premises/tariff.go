@@ -13,8 +13,19 @@ type parsedTariffs struct {
 	book tariff.Book
 }
 
-// Tariffs returns the rates and exemptions that hold on a date. Do not modify them.
+// Tariffs returns the rates and exemptions that hold on a date, with the office's own rates. Do not modify them.
 func (r *Routes) Tariffs(on directory.Date) tariff.Book {
+	book := r.publishedTariffs(on)
+	if own := r.ownRates.Load(); own != nil {
+		book.Own = *own
+	}
+	return book
+}
+
+// SetOwnRates replaces the office's own rates. Package till stores them.
+func (r *Routes) SetOwnRates(all []tariff.Rate) { r.ownRates.Store(&all) }
+
+func (r *Routes) publishedTariffs(on directory.Date) tariff.Book {
 	a, published := r.Catalogue.Annex(tariff.Annex, on)
 	if last := r.tariffs.Load(); last != nil && bytes.Equal(last.body, a.Body) {
 		return last.book

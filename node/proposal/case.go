@@ -1,6 +1,7 @@
 package proposal
 
 import (
+	"cmp"
 	"slices"
 	"time"
 
@@ -22,6 +23,7 @@ type Case struct {
 	Checks   int    // steps that come before it
 	Final    bool   // its approval needs a result
 	Result   string // the name of that, where the dossier has several
+	Origin   Origin
 	// WhyNotDraft and WhyNotDecide are what forbids the actor to; nil for nothing.
 	WhyNotDraft, WhyNotDecide error
 
@@ -50,6 +52,7 @@ func (ds *Drafts) Case(actor directory.Account, chain digest.Digest) (*Case, err
 	err = ds.Store.View(func(t *store.Tx) error { c.Proposal, _, err = proposals.Get(t, chain.String()); return err })
 	c.findDocument(resultdoc.On(ds.Catalogue, directory.DateOf(time.UnixMilli(h.Root.AcceptedAt()))))
 	c.judgeProposal()
+	err = cmp.Or(err, ds.judgeOrigin(c))
 	if !ds.mayDraft(actor, h.Plan.Procedure) {
 		c.WhyNotDraft = errNotSpecialist
 	}

@@ -9,6 +9,8 @@
 //   - What is signed is what was shown. Each proposal is signed under a [Choice], whose digest covers draft, proposal,
 //     dossier, signatory and day. If any of them has changed, that proposal is left unsigned and the others go on.
 //   - The signed file begins with the very bytes of the PDF that was shown.
+//   - No template gives a paper that only a ministry's register issues, and none is offered for a result that the
+//     catalogue does not know: see [Origin].
 //   - A PIN that is wrong is tried once, however many proposals were chosen.
 //   - Each decision is a commit of its own. After a crash the same choices sign what is left, and nothing twice.
 //   - Drafts and proposals stay in the office: they are no events, and need no line. They are in its backups, and

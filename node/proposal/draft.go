@@ -55,7 +55,7 @@ func (ds *Drafts) Save(ctx context.Context, actor directory.Account, chain diges
 		if err != nil {
 			return "", err
 		}
-		if err := cmp.Or(c.WhyNotDraft, e.check(c)); err != nil {
+		if err := cmp.Or(c.WhyNotDraft, ds.checkOrigin(ctx, c, &e), e.check(c)); err != nil {
 			return "", err
 		}
 		p, err := ds.edited(ctx, c, e)
@@ -81,6 +81,7 @@ func (e *Edit) check(c *Case) error {
 	case e.Outcome == dossier.Rejected && e.File != nil:
 		return Refusal{Control: "file", Key: "proposal.no_file"}
 	case e.Source == FromFile && (e.File != nil || c.Proposal.Own), e.Source == NoDraft && !c.Final:
+	case e.Source == FromRegister:
 	case e.Source != FromTemplate:
 		return Refusal{Control: "file", Key: "proposal.need_file"}
 	}
@@ -149,6 +150,8 @@ func (ds *Drafts) compose(
 	case p.Source == FromFile:
 		name = p.File.Name
 		b, err = ds.Templates.read(ctx, p.File)
+	case ds.templateFault(c, p.Content) != nil:
+		err = ds.templateFault(c, p.Content)
 	default:
 		name = "du-thao-" + c.Root.Code + ".docx"
 		d := c.document

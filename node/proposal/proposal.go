@@ -48,7 +48,9 @@ type Content struct {
 }
 
 // HasDraft tells whether a file is to be signed.
-func (c Content) HasDraft() bool { return c.Outcome == dossier.Approved && c.Source != NoDraft }
+func (c Content) HasDraft() bool {
+	return c.Outcome == dossier.Approved && c.Source != NoDraft && c.Source != FromRegister
+}
 
 // Hand is who did something, and when.
 type Hand struct {

@@ -101,6 +101,9 @@ func (is *Issuer) keys(ctx context.Context, p signing.Purpose, pin string) (keys
 
 // Preview is the result as [Issuer.Sign] would lay it out, without its code and its signatures.
 func (is *Issuer) Preview(actor directory.Account, c Case, d Draft) ([]byte, error) {
+	if err := is.refuseImitation(d); err != nil {
+		return nil, err
+	}
 	s := is.sheet(actor, c, d)
 	s.Form = text.VI.T("result.sheet_draft")
 	file, _, err := layOut(d.PDF, s, func(s printout.Sheet) (printout.Sheet, error) { return s, nil })
@@ -110,6 +113,9 @@ func (is *Issuer) Preview(actor directory.Account, c Case, d Draft) ([]byte, err
 // Sign returns the result with both signatures. Its error wraps a [signer.Refusal], pades.ErrCertified,
 // [ErrSignedDraft], or an error of package pdf about the draft.
 func (is *Issuer) Sign(ctx context.Context, actor directory.Account, c Case, d Draft, pin string) ([]byte, error) {
+	if err := is.refuseImitation(d); err != nil {
+		return nil, err
+	}
 	if err := is.reading(ctx, d, func() error { return d.CheckSignatures(is.Now()) }); err != nil {
 		return nil, err
 	}

@@ -56,6 +56,8 @@ type Row struct {
 	Respelt bool `cbor:"330,keyasint,omitempty"`
 	// Elsewhere tells of a child that its Step is done by yet another office.
 	Elsewhere bool `cbor:"94,keyasint,omitempty"`
+	// Entered tells that the chain has an entry in a ministry's register.
+	Entered bool `cbor:"190,keyasint,omitempty"`
 }
 
 // RowKind tells what a chain is to this node. Append only.

@@ -61,6 +61,7 @@ func tables() []map[string]phrase {
 		endings,
 		entrance,
 		entranceDesk,
+		entries, ownRates,
 		evidence,
 		results,
 		undoing,

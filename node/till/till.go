@@ -5,6 +5,7 @@ import (
 	"errors"
 	"fmt"
 	"regexp"
+	"sync"
 
 	"motcua/directory"
 	"motcua/node/dossier"
@@ -30,11 +31,13 @@ type Till struct {
 	turn    chan struct{} // full while a Drawer holds numbers
 	signing chan struct{} // full while the office's key is in use
 	work    chan struct{} // there may be receipts to sign or to report
+	rating  sync.Mutex    // held while a rate is entered
 }
 
 // Prepare is called once the fields are set, before any other method.
 func (tl *Till) Prepare() {
 	tl.turn, tl.signing, tl.work = make(chan struct{}, 1), make(chan struct{}, 1), make(chan struct{}, 1)
+	tl.loadRates()
 }
 
 func (tl *Till) wake() {

@@ -41,7 +41,8 @@ func (dk *Desk) named(a directory.Account, all []dossier.Action, works ...direct
 // FeeClosed forbids what is about fee, papers or results of a dossier that has ended, once the office has closed: its
 // chain goes to the successor as it is.
 func (dk *Desk) FeeClosed(k act.Kind, s dossier.State) *dossier.Rule {
-	if !k.OfFee() && !k.OfPapers() && !k.Amends() && k != act.Reopened || !s.Ended() || !dk.HasClosed() {
+	if !k.OfFee() && !k.OfPapers() && !k.Amends() && k != act.Reopened && k != act.Registered ||
+		!s.Ended() || !dk.HasClosed() {
 		return nil
 	}
 	return &dossier.Rule{Code: dossier.RuleEnded, Message: directory.Text{

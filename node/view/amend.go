@@ -29,12 +29,13 @@ func (dk *Desk) allowAmending(v *Dossier, a directory.Account, s dossier.State, 
 	}
 }
 
-// allowEnding judges stopping on the office's grounds and reopening by the whole route, not by the step at hand.
+// allowEnding judges stopping on the office's grounds, reopening and the entry in a register by the whole route, not
+// by the step at hand.
 func (dk *Desk) allowEnding(v *Dossier, a directory.Account, s dossier.State, pl dossier.Plan) {
 	v.Repeatable = pl.Repeatable(s)
 	for _, x := range dossier.Allowed(s, pl, dk.Rights.ActOn(a, people.WorksFor(act.Reopened, pl, s)...)) {
 		i := slices.IndexFunc(v.Allowed, func(y dossier.Action) bool { return y.Kind == x.Kind })
-		if i >= 0 && x.Why == nil && (x.Kind == act.Reopened || x.Kind == act.Discontinued) {
+		if i >= 0 && x.Why == nil && (x.Kind == act.Reopened || x.Kind == act.Discontinued || x.Kind == act.Registered) {
 			v.Allowed[i].Why = dk.FeeClosed(x.Kind, s)
 		}
 	}

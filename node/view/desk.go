@@ -137,6 +137,13 @@ func (dk *Desk) Dossier(ctx context.Context, actor directory.Account, chain dige
 	}
 	v = dk.Sheets.View(dk.Sheets.sheetOf(d))
 	dk.addOwnParts(&v, d)
+	for _, e := range d.Entries() {
+		file := SafeNames(sheet.Files([]dossier.Attachment{e.File}))
+		if err := dk.Mender.Mark(ctx, file); err != nil {
+			return v, err
+		}
+		v.Entries = append(v.Entries, Entry{e.Step, e.Register, e.Number, e.Volume, e.Day, e.Reference(), file[0]})
+	}
 	if row.Kind == store.RowChild {
 		err = dk.turnToChild(&v, d, row, actor)
 	} else {

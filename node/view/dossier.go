@@ -49,6 +49,7 @@ type Dossier struct {
 	Sending  []Sending   // what has not been acknowledged
 	Children []Child
 	Letters  []letter.Letter
+	Entries  []Entry           // in ministries' registers
 	Given    []sheet.File      // the results of this very chain
 	Undoable string            // the id of the step that would be taken back
 	Forks    int               // events that contradict the chain: evidence, to be shown
@@ -59,6 +60,14 @@ type Dossier struct {
 	Repeatable []directory.Step
 	// EndedAt is the office that has closed since and whose ended dossier this one keeps; zero for none.
 	EndedAt sheet.Ref
+}
+
+// Entry is an entry in a ministry's register, without the key of its file.
+type Entry struct {
+	Step, Register, Number, Volume string
+	Day                            directory.Date
+	Reference                      string // number, volume and day in words
+	File                           sheet.File
 }
 
 // Withdrawable tells whether its applicant may withdraw a dossier: nobody has decided on it, and no stop waits.

@@ -18,6 +18,7 @@ import (
 	"motcua/node/office"
 	"motcua/node/page"
 	"motcua/node/people"
+	"motcua/node/result"
 	"motcua/node/till"
 	"motcua/node/view"
 )
@@ -27,6 +28,7 @@ type actPages struct {
 	acts    *office.Acts
 	results *office.Results
 	liaison *liaison.Liaison
+	entries *entryPages
 	endings *ending.Endings
 	returns *delivery.Returns
 	desk    interface {
@@ -185,6 +187,9 @@ func (x *actCall) showForm(faults []page.Problem) error {
 	if e.Group != act.Fee {
 		x.viewPapers(v)
 	}
+	if x.handler.show != nil {
+		return x.handler.show(x, out)
+	}
 	return x.show(out)
 }
 
@@ -205,6 +210,7 @@ var ruleControls = map[dossier.RuleCode]string{
 	delivery.RuleDelivery: "",
 	dossier.RuleQuestion:  "note", dossier.RuleRemarks: "note", dossier.RuleSource: "reason",
 	dossier.RuleWhom: "body", dossier.RuleTwice: "office-1",
+	dossier.RuleEntryNumber: "number", dossier.RuleEntryDay: "day", result.RuleImitation: "title",
 	dossier.RuleNothing: "", // above the form
 }
 
@@ -214,6 +220,9 @@ func (x *actCall) mendable(err error) ([]page.Problem, error) {
 		control, onForm := ruleControls[rule.Code]
 		if rule.Code == dossier.RuleText {
 			control, onForm = x.entry.Form.Text, x.entry.Form.Text != ""
+		}
+		if name := settlingControl(x, rule.Code); name != "" {
+			control, onForm = name, true
 		}
 		if onForm {
 			return []page.Problem{{Field: control, Text: x.in(rule.Message)}}, nil

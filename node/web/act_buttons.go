@@ -85,6 +85,8 @@ func isRare(v view.Dossier, k act.Kind, now time.Time) bool {
 	switch k {
 	case act.Consulted, act.Referred, act.DutyAsked:
 		return !comesFirst(v, k)
+	case act.Registered:
+		return len(v.Entries) > 0 || v.Status.Ended()
 	case act.Extended:
 		return v.Due.Time().Sub(now) > 24*time.Hour
 	case act.Stopped, act.Discontinued, act.Reopened:

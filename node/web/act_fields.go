@@ -33,6 +33,7 @@ type actInput struct {
 	wants        []dossier.Want
 	charges      []dossier.Charge
 	paid         till.Tender
+	settling     till.Choice
 	payment      digest.Digest
 	given        office.Given
 	result       digest.Digest // its blob
@@ -58,6 +59,7 @@ var actFields = map[act.Field]actField{
 	act.Decision:       {show: decisionFields, read: readOutcome},
 	act.Result:         {show: resultFields, read: readResult, files: true},
 	act.ResultGiven:    {show: givenFields, read: readGiven},
+	act.RegisterEntry:  {show: entryFields, read: readEntry, files: true},
 	act.LastStep:       {show: lastStepFields},
 	act.Delivery:       {show: returnFields, read: readMethod},
 	act.Wants:          {show: askFields, read: readWants},
@@ -119,7 +121,7 @@ func readOutcome(x *actCall) []page.Problem {
 
 func readMethod(x *actCall) []page.Problem {
 	x.got.method = x.typed.Get("method")
-	return x.faultUnless(x.got.method != "", "method", "fault.method")
+	return append(x.faultUnless(x.got.method != "", "method", "fault.method"), readSettling(x)...)
 }
 
 func readCause(x *actCall) []page.Problem {

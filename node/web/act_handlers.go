@@ -8,6 +8,7 @@ import (
 	"motcua/node/act"
 	"motcua/node/dossier"
 	"motcua/node/office"
+	"motcua/node/page"
 	"motcua/node/text"
 )
 
@@ -16,6 +17,7 @@ type actHandler struct {
 	do   func(ctx context.Context, x *actCall, token string) error // gives the office what the fields have read
 	post func(*actCall) error                                      // instead of do: reads and answers by itself
 	lead func(x *actCall, key string) string                       // fills in the sentence above the form
+	show func(*actCall, page.Do) error                             // puts the form on a page of its own
 	next func(*actCall) string                                     // where it leads, if not to the dossier
 }
 
@@ -35,7 +37,9 @@ var actHandlers = map[act.Kind]actHandler{
 	act.Corrected: withResult(correctResult),
 	act.Recalled:  {do: recallResult},
 	act.Reported:  {lead: leadWithAsker},
-	act.Returned:  {lead: returnLead, do: returnResult},
+	act.Returned:  {lead: returnLead, do: settled(returnResult)},
+
+	act.Registered: {do: recordEntry, show: showEntry},
 
 	act.Consulted:    {do: consultOffices},
 	act.Opined:       {do: giveOpinion, lead: leadWithQuestion},
@@ -44,7 +48,7 @@ var actHandlers = map[act.Kind]actHandler{
 	act.Answered:     {do: recordAnswer},
 	act.Lapsed:       {do: stopWaiting},
 	act.DutySettled:  {do: settleDuty},
-	act.PartReturned: {do: returnPart},
+	act.PartReturned: {do: settled(returnPart)},
 
 	act.SentBack: {
 		lead: leadWithAsker,

@@ -92,6 +92,7 @@ func procedureSections(s stewardCall, p directory.Procedure, t editing.Tables, a
 		}
 		out = append(out, section)
 	}
+	out[0].Rows = append(out[0].Rows, resultKindRow(s, p, t))
 	return out
 }
 

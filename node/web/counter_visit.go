@@ -275,6 +275,11 @@ func (f *visitForm) askFee() {
 		if field.Name == feePrefix+"means" {
 			f.means = field.Options[field.Stop()].Label
 		}
+		if field.Name == feePrefix+"means" && field.Value == cashIfTyped {
+			if f.means = f.l.T("till.later"); choice.Means == dossier.Cash {
+				f.means = f.l.T("fee.in_cash")
+			}
+		}
 	}
 	f.visit.Fee, f.faults, f.fee = choice, append(f.faults, faults...), feeSum(f.l, offer.Proposal)
 	if sum, said := chargedSum(choice, offer); said {

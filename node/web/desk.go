@@ -114,6 +114,7 @@ func (h *dossierPages) deskDossier(c *call, a directory.Account) error {
 	if out.Delivery, err = h.deskDelivery(c, v); err != nil {
 		return err
 	}
+	out.Delivery, out.News = append(entryGroups(c, v), out.Delivery...), append(out.News, entryWarnings(c.l, v)...)
 	if v.EndedAt.Code != "" {
 		out.EndedAt = c.l.T("case.ended_at", c.name(v.EndedAt))
 	}

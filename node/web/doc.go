@@ -50,7 +50,8 @@
 //	/desk/hand-over/order  /desk/fee-account, for its admin
 //	/desk/dossiers/CHAIN  /desk/dossiers/CHAIN/ACT  /desk/files/CHAIN/BLOB  /desk/evidence/CHAIN  …/whole
 //	/desk/dossiers/CHAIN/scan  …/scan/PAGE  …/strike/EVENT  /desk/view/CHAIN?file=BLOB  …/BLOB  …/BLOB/whole
-//	/desk/dossiers/CHAIN/draft  …/draft/{pdf,source}  …/review  …/review/{tick,back}
+//	/desk/dossiers/CHAIN/draft  …/draft/{pdf,source,entry}  …/review  …/review/{tick,back}
+//	/desk/entries  /desk/rates
 //	/desk/signing  /desk/templates  /desk/templates/file  /desk/colleagues  …/{workbook,letters,roles}
 //	/desk/slips/CODE  …/pdf  /desk/letters/CHAIN/KIND?n=N  /desk/sheets/CHAIN/KIND?n=N&paper=80
 //	/desk/complaints  …/new  /desk/complaints/CODE  …/ACT  /desk/returns  /desk/returns/CHAIN  …/BLOB

@@ -40,6 +40,8 @@ func (s *site) wireMoney(o *office.Office) {
 
 func (s *site) moneyRoutes(add func(string, handler)) {
 	officer, m := s.gate.officer, s.money
+	add("GET "+ratesPath, officer(s.rates.list))
+	add("POST "+ratesPath, officer(s.rates.set))
 	add("GET /desk/cash", officer(m.cash.day))
 	add("POST /desk/cash", officer(m.cash.close))
 	add("GET /desk/cash/{name}", officer(m.cash.closing))

@@ -168,6 +168,9 @@ func deskBill(c *call, v view.Dossier) *page.Bill {
 			})
 		}
 	}
+	if at := rateURL(c, v.Procedure, v.Fees); at != "" && len(out.Acts) > 0 {
+		out.Acts = append(out.Acts, page.Act{Label: c.l.T("own_rate.enter"), URL: at})
+	}
 	return out
 }
 
@@ -374,7 +377,9 @@ func returnFields(x *actCall) []page.Field {
 		}
 	}
 	if v.Bill != nil && !v.Bill.Settled() {
-		out = append(out, unpaidField(l, in))
+		why := unpaidField(l, in)
+		why.Hint = l.T("own_rate.why_only")
+		out = append(append(out, settleFields(x)...), why)
 	}
 	return out
 }

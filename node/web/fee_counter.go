@@ -18,8 +18,11 @@ import (
 
 // The fee on the counter's page. Every name of a field begins with a prefix that the page chooses.
 
-// counterFeeFields ask for a till.Choice. Left as they are, they take the proposed fee in cash, where amount and
-// receipt are known. There are none for a free procedure.
+// cashIfTyped is the way of payment for a fee that an officer must give: cash if an amount is typed, else later.
+const cashIfTyped = "typed"
+
+// counterFeeFields ask for a till.Choice. Left as they are, they take a typed amount in cash, and so the proposed fee
+// where its receipt is known. There are none for a free procedure.
 func counterFeeFields(c *call, o till.Offer, in url.Values, prefix string) (out []page.Field) {
 	if len(o.Lines) == 0 {
 		return nil
@@ -38,15 +41,23 @@ func counterFeeFields(c *call, o till.Offer, in url.Values, prefix string) (out 
 		f := field("fee-"+strconv.Itoa(l.Place), c.in(l.Fee.Name), "", page.NumberField)
 		if f.Hint = rateWords(c, l); !l.Open {
 			f.Hint = c.l.T("till.by_rate", f.Hint)
+		} else if l.Fee.ByRule {
+			f.Hint = strings.TrimPrefix(strings.TrimSuffix(f.Hint, ".")+". "+c.l.T("own_rate.once"), ". ")
 		}
 		out = append(out, f)
 	}
 	out = append(out, reliefFields(c, o.Reliefs, prefix+"relief", in)...)
 	means := field("means", c.l.T("fee.means"), "0", page.RadioField)
-	if !in.Has(means.Name) && !o.Open() && (o.Electronic || o.Number != "") {
+	cash, unchosen := [2]string{"1", "fee.in_cash"}, !in.Has(means.Name) || means.Value == cashIfTyped
+	switch {
+	case unchosen && o.Open():
+		cash, means.Value = [2]string{cashIfTyped, "own_rate.if_typed"}, cashIfTyped
+	case unchosen && (o.Electronic || o.Number != ""):
 		means.Value = "1"
+	case unchosen:
+		means.Value = "0"
 	}
-	for _, x := range [][2]string{{"1", "fee.in_cash"}, {"2", "fee.transferred"}, {"0", "till.later"}} {
+	for _, x := range [][2]string{cash, {"2", "fee.transferred"}, {"0", "till.later"}} {
 		means.Options = append(means.Options, page.Option{Value: x[0], Label: c.l.T(x[1]), Chosen: x[0] == means.Value})
 	}
 	if out = append(out, means); !o.Electronic {
@@ -167,6 +178,10 @@ func typedFeeChoice(l text.Lang, p directory.Procedure, in url.Values, prefix st
 	case "", "0":
 	case "1":
 		ch.Means = dossier.Cash
+	case cashIfTyped:
+		if len(ch.Amounts) > 0 {
+			ch.Means = dossier.Cash
+		}
 	case "2":
 		ch.Means = dossier.Transfer
 	default:

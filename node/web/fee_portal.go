@@ -53,7 +53,7 @@ func feeOfLine(c *call, l tariff.Line) page.Fee {
 	if !l.Listed {
 		return f
 	}
-	f.ByRule, f.Note = false, strings.TrimPrefix(unitWords(c.l, l.Rate)+"; "+l.Rate.Basis, "; ")
+	f.ByRule, f.Note = false, strings.TrimPrefix(unitWords(c.l, l.Rate)+"; "+basisWords(c, l), "; ")
 	if last := l.Rate.Valid.To; last != "" {
 		f.Note += "; " + c.l.T("till.until", c.l.Day(last))
 	}

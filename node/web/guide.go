@@ -204,10 +204,10 @@ func proposedRows(c *call, offer tariff.Proposal) (out []page.Row) {
 			amount = c.l.Money(l.Rate.Amount)
 		case l.Open:
 			amount = c.l.T("fee.by_rule")
-		case l.Amount == 0:
+		case l.Amount == 0 && !l.Own:
 			amount, note = c.l.T("fee.free"), ""
 		case l.Listed:
-			note = l.Rate.Basis
+			note = basisWords(c, l)
 		case l.Count > 1 || l.Pages > 1: // the note tells the price of one
 			note = ""
 		}

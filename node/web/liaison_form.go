@@ -227,11 +227,10 @@ func partFields(x *actCall) []page.Field {
 	}
 	note := lineField(x, "reason", "liaison.part_note")
 	if b := x.shown.Bill; b != nil && !b.Settled() {
-		note.Label, note.Optional = x.l.T("fee.why_unpaid"), false
+		note.Label, note.Hint, note.Optional = x.l.T("fee.why_unpaid"), x.l.T("own_rate.why_only"), false
 	}
-	return []page.Field{
-		choiceField(x, "part", "liaison.part", options), page.MethodField(x.l, x.typed.Get("method")), note,
-	}
+	out := []page.Field{choiceField(x, "part", "liaison.part", options), page.MethodField(x.l, x.typed.Get("method"))}
+	return append(append(out, settleFields(x)...), note)
 }
 
 func readPart(x *actCall) []page.Problem {

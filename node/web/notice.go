@@ -16,7 +16,7 @@ import (
 var notices = []string{
 	"not_ready", "complained", "complaint_word", "complaint_done",
 	"claimed", "assigned", "note_kept", "queue_handed", "queue_back", "many_done", "none_ticked",
-	"mending",
+	"mending", "own_rate",
 	"kept", "not_kept", "ended_here", "key_revoked",
 	"in_account", "unclaimed", "claim_later",
 	"begun_with", "begun_partly", "correction_waits", "from_code", "not_joined",

@@ -11,6 +11,7 @@ import (
 	"motcua/directory/tariff"
 	"motcua/node/calendar"
 	"motcua/node/dossier"
+	"motcua/node/internal/resultkind"
 	"motcua/node/page"
 	"motcua/node/text"
 )
@@ -28,6 +29,8 @@ type portalPages struct {
 	procedures ProcedureTables
 	heirs      func() reform.Map
 	tariffs    func(directory.Date) tariff.Book
+
+	resultKinds func(directory.Date) resultkind.Book
 }
 
 // homeServices and searchPage bound the lists of procedures.
@@ -123,6 +126,7 @@ func (h *portalPages) procedure(c *call) error {
 	if byRule || len(p.Fees) > 1 { // alternatives or a rule: no sum to promise
 		out.Total = 0
 	}
+	out.Origin = resultKindWords(c, h.resultKinds(c.date()), p)
 	out.Elsewhere = c.framer.nation.elsewhere(c, p.Code)
 	putTariffs(c, &out, p, h.tariffs(c.date()))
 	for _, s := range p.Route {

@@ -58,6 +58,8 @@ func (s *site) proposalRoutes(add func(string, handler)) {
 	add("POST "+at+"/draft", officer(h.about((*proposalCall).save)))
 	add("GET "+at+"/draft/pdf", officer(h.about((*proposalCall).pdf)))
 	add("GET "+at+"/draft/source", officer(h.about((*proposalCall).source)))
+	add("GET "+at+"/draft/entry", officer(h.about((*proposalCall).entryFile)))
+	add("GET "+entriesPath, officer(s.acts.entries.list))
 	add("GET "+at+"/review", officer(h.about((*proposalCall).review)))
 	add("POST "+at+"/review/tick", officer(h.about((*proposalCall).tick)))
 	add("POST "+at+"/review/back", officer(h.about((*proposalCall).sendBack)))
@@ -100,8 +102,14 @@ func (h *proposalPages) withButton(c *call, a directory.Account, v view.Dossier,
 	if err != nil || k.WhyNotDraft != nil {
 		return acts
 	}
+	if all, ok := withEntryFirst(c, k, v, acts); ok {
+		return all
+	}
 	stage := k.Proposal.Stage
 	button := page.Act{Label: c.l.T("proposal.draft"), URL: c.base() + proposalPath(k)}
+	if k.Origin.Entered() {
+		button.Label = c.l.T("origin.propose")
+	}
 	if k.Signable() {
 		button.Label = c.l.T("proposal.review")
 	}
@@ -190,6 +198,7 @@ func (x *proposalCall) showBeside(out page.Proposal, by proposal.Signatory, seen
 	out.Form, out.Bar = page.Form{Once: newOnce(), Problems: faults}, dossierBar(x.call, x.shown)
 	out.Stage, out.Warnings, out.Groups = stageTag(x.l, p.Stage), proposalWarnings(x.l, p), deskGroups(x.call, x.shown)
 	switch {
+	case x.putOrigin(&out):
 	case p.Outcome == dossier.Rejected:
 		out.NoDraft = x.l.T("proposal.no_file")
 	case !p.HasDraft() || seen == "":

@@ -14,6 +14,9 @@ import (
 )
 
 func (x *proposalCall) draft() error {
+	if offersNoDraft(x.item.Case) {
+		return x.showWithoutDraft(nil, nil)
+	}
 	p, outcome := x.item.Proposal, "approved"
 	if p.Outcome == dossier.Rejected {
 		outcome = "rejected"
@@ -114,6 +117,8 @@ func (x *proposalCall) save() error {
 	switch {
 	case err != nil:
 		return err
+	case len(faults) > 0 && offersNoDraft(x.item.Case):
+		return x.showWithoutDraft(v, faults)
 	case len(faults) > 0:
 		return x.showDraft(v, nil, faults)
 	case !e.Propose:

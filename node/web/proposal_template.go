@@ -55,6 +55,9 @@ func (h *templatePages) show(c *call, a directory.Account, faults []page.Problem
 		Buttons: []page.Link{{URL: at + "/file" + templateQuery(p.Code), Label: c.l.T("template.get")}},
 		Lists:   []page.TillList{templateList(c, all, names), h.fieldList(c, p)},
 	}
+	if r := h.templates.Routes.Register(p, c.date()); r.Step != "" {
+		out.Warnings = append(out.Warnings, c.l.T("origin.no_imitation", r.Name))
+	}
 	fields := []page.Field{{Name: "file", Label: c.l.T("template.file"), Kind: page.FileField}}
 	if slices.ContainsFunc(all, func(t proposal.Template) bool { return t.Procedure == p.Code }) {
 		fields = slices.Insert(fields, 0,

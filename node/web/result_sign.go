@@ -35,6 +35,9 @@ func resultFields(x *actCall) []page.Field {
 	if wantsSignature(x) {
 		return page.SignFields(x.l, x.typed)
 	}
+	if fields := entryResultFields(x); fields != nil {
+		return fields
+	}
 	role, err := x.results.Issuer.Role(x.r.Context(), x.actor)
 	if err == nil {
 		return page.SignFields(x.l, url.Values{"role": {strings.ReplaceAll(role, "\n", "; ")}})

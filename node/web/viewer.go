@@ -52,6 +52,9 @@ func viewable(v view.Dossier) []sheet.File {
 		return len(all)
 	}
 	files, seen := slices.Concat(v.Papers, v.Results), map[digest.Digest]bool{}
+	for _, e := range v.Entries {
+		files = append(files, e.File)
+	}
 	slices.SortStableFunc(files, func(a, b sheet.File) int { return rank(a) - rank(b) })
 	return slices.DeleteFunc(files, func(f sheet.File) (again bool) {
 		again, seen[f.Blob] = seen[f.Blob], true

@@ -88,6 +88,7 @@ type site struct {
 	complaints *complaintPages
 	shelf      *shelfPages
 	proposals  *proposalPages
+	rates      *ratePages
 	signing    *signingPages
 	templates  *templatePages
 	colleagues *colleaguePages
@@ -136,6 +137,8 @@ func newSite(o *office.Office, n Node) *site {
 	s.wireCounter(o)
 	s.wireFiling(o)
 	s.wireProposals(o, n)
+	s.wireEntries(o)
+	s.wireRates(o, n)
 	s.wireColleagues(o, n)
 	s.wireWhom(o)
 	s.wireManagement(o, n)
@@ -181,6 +184,7 @@ func (s *site) wirePortal(o *office.Office, n Node) {
 		tariffs:   o.Routes.Tariffs,
 		catalogue: &catalogue{finder: n.Finder, misses: &o.Misses, offices: n.Offices},
 		drafts:    &o.Drafts, days: o.Days, gate: s.gate, lookup: s.lookup, procedures: n.Procedures,
+		resultKinds: o.Routes.ResultKinds,
 	}
 	s.tracking = &trackPages{gate: s.gate, limiter: s.limiter, lookup: s.lookup, portal: &o.Portal}
 	s.start = &startPages{

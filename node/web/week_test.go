@@ -91,10 +91,11 @@ func (w *week) serveCopies(people int) {
 
 func (w *week) proposeAll() {
 	for _, at := range w.toPropose {
-		typed := []string{"outcome", "approved", "number", w.nextNumber()}
-		if at == w.rejected && w.complaint == "" {
-			typed = []string{"outcome", "rejected", "reason", "Thiếu văn bản cử người giám hộ"}
+		if at != w.rejected || w.complaint != "" {
+			w.byForms(weekSpecialist).records(at, pdf, w.nextNumber(), "30/11/2026").sees("Đã ghi số và tệp")
+			continue
 		}
+		typed := []string{"outcome", "rejected", "reason", "Thiếu văn bản cử người giám hộ"}
 		w.byForms(weekSpecialist).get(at+"/draft").proposes("", nil, typed...).sees("Đã trình ký")
 	}
 }
@@ -139,7 +140,7 @@ func (w *week) theIslandIsAsked() {
 
 func (w *week) theBirthIsRegistered() {
 	k := w.as(weekSpecialist, w.birth)
-	k.mainAct("/draft").fills("number", "1/2026/GKS", "content", "Đã đăng ký.").activates("[formaction$=propose]")
+	k.mainAct("/register").shot("week-entry").submits("number", "1/2026", "day", "30/11/2026", "file", weekPaper)
 	w.until(11)
 	w.as(weekChairman, w.birth).mainAct("/review").shot("week-review").focus("summary").press("\n")
 	k.fills("pin", trial.PIN).asks("\n").sees("Đã ký 1 quyết định")

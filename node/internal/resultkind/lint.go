@@ -7,6 +7,7 @@ import (
 
 	"motcua/directory"
 	"motcua/directory/catalogue"
+	"motcua/node/form"
 )
 
 // Lint checks the body of the annex that an editor has written.
@@ -74,7 +75,22 @@ func (l *linter) system(path string, s System) {
 	}
 	for i, o := range s.Orders {
 		for _, code := range o.Procedures {
-			l.member(fmt.Sprintf("%s.orders[%d]", path, i), s, code)
+			at := fmt.Sprintf("%s.orders[%d]", path, i)
+			l.member(at, s, code)
+			l.items(at, l.procedures[code], o.Items)
+		}
+	}
+}
+
+// items finds the ids of an order that a procedure's form does not have.
+func (l *linter) items(path string, p directory.Procedure, ids []string) {
+	f, err := form.Compile(p.Form)
+	if err != nil {
+		return // the procedure's own lint says why
+	}
+	for _, id := range ids {
+		if !slices.ContainsFunc(f.Fields(), func(q form.Field) bool { return q.Under(id) }) {
+			l.add(catalogue.NotInCatalogue, path+".items", p.Code+"/"+id)
 		}
 	}
 }

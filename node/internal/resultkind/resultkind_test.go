@@ -53,6 +53,7 @@ func TestLint(t *testing.T) {
 		{`"2.002622": `, `"1.004873": `, "not among"},
 		{`"id": "land"`, `"id": "business"`, "repeated"},
 		{`"id": "land"`, `"id": "land", "dates": "mm/dd"`, "dd/mm/yyyy"},
+		{`"steps"`, `"orders": [{"procedures": ["1.001193"], "items": ["cause"]}], "steps"`, "1.001193/cause"},
 		{`"Giấy chứng tử"`, `" "`, "missing"},
 	} {
 		found := Lint([]byte(strings.Replace(builtin, slip.old, slip.typed, 1)), tables)

@@ -48,6 +48,7 @@ func All() []Sample {
 		sampleMoney(s)
 		sampleScans(s)
 		sampleProposals(s)
+		sampleEntries(s)
 		sampleColleagues(s)
 		sampleHall(s)
 		sampleOpinions(s)

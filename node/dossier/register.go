@@ -1,0 +1,175 @@
+package dossier
+
+import (
+	"errors"
+	"fmt"
+	"slices"
+	"strings"
+	"time"
+
+	"motcua/directory"
+	"motcua/node/act"
+)
+
+// Some results are issued by a ministry's register. The office enters the dossier there, and records the number and
+// the file that it gets. The approval then gives that file as it is.
+
+// Register says which decision of a route a ministry's register issues. It is zero where none does.
+type Register struct{ Step, Name string }
+
+// Registered records an entry in a ministry's register. It takes the place of an earlier one for the same step.
+type Registered struct {
+	Step     string         `cbor:"1,keyasint"`
+	Register string         `cbor:"2,keyasint"` // its name in Vietnamese
+	Number   string         `cbor:"3,keyasint"`
+	Volume   string         `cbor:"4,keyasint,omitempty"`
+	Day      directory.Date `cbor:"5,keyasint"`
+	File     Attachment     `cbor:"6,keyasint"`
+	Note     string         `cbor:"7,keyasint,omitempty"`
+}
+
+// Validate checks form and bounds.
+func (b Registered) Validate() error {
+	if b.Number == "" || b.Day == "" {
+		return errors.New("an entry without a number or a day")
+	}
+	return errors.Join(validStep(b.Step), validText("register", b.Register, true), validNames(b.Number, b.Volume),
+		directory.Period{From: b.Day}.Validate(), validFiles(b.files()), validText("note", b.Note, false))
+}
+
+// Reference is how officials cite the entry, in Vietnamese.
+func (b Registered) Reference() string {
+	out := "Số " + b.Number
+	if b.Volume != "" {
+		out += ", quyển số " + b.Volume
+	}
+	return out + ", ngày " + b.Day.Time().Format("02/01/2006")
+}
+
+func (b Registered) files() []Attachment { return []Attachment{b.File} }
+
+func (b Registered) facts() Facts {
+	return Facts{Note: strings.TrimSpace(b.Reference() + " (" + b.Register + ")\n" + b.Note)}
+}
+
+func foldRegistered(s State, _ Signed, b Registered) (State, error) {
+	if s.Question != "" {
+		return s, fmt.Errorf("an office that is asked for its opinion enters nothing: %w", ErrChain)
+	}
+	others := slices.DeleteFunc(slices.Clone(s.Entries), func(e Registered) bool { return e.Step == b.Step })
+	s.Entries = append(others, b)
+	return s, nil
+}
+
+// EntryOf is the entry for a step. It is false for none, and where the decision that gave its file was taken back.
+func EntryOf(s State, step string) (Registered, bool) {
+	for _, e := range s.Entries {
+		if is, _ := IssueOf(s.Issues, e.File.Blob); e.Step == step && !is.Undone {
+			return e, true
+		}
+	}
+	return Registered{}, false
+}
+
+// withEntry puts the file of a step's entry before the other results of its approval.
+func withEntry(s State, step string, results []Attachment) []Attachment {
+	e, ok := EntryOf(s, step)
+	if !ok {
+		return results
+	}
+	others := slices.DeleteFunc(slices.Clone(results), func(a Attachment) bool { return a.Plain == e.File.Plain })
+	return append(e.files(), others...)
+}
+
+// given is the file that this chain has given for the register's decision, if that result holds.
+func (p Plan) given(s State) (Attachment, bool) {
+	for _, is := range s.Issues {
+		if is.Step == p.Register.Step && !is.Undone && is.Amended.IsZero() {
+			return is.Files[0], true
+		}
+	}
+	return Attachment{}, false
+}
+
+// EntryAhead tells whether only checks of this office lie between a chain and the register's decision.
+func (p Plan) EntryAhead(s State) bool {
+	i, left := p.Next(s)
+	last := p.index(p.Register.Step)
+	if !left || i > last || s.IsChild && last > p.index(s.Last) {
+		return false
+	}
+	for ; i < last; i++ {
+		if p.Places[i] != s.Office || p.Procedure.Route[i].Kind != directory.StepCheck {
+			return false
+		}
+	}
+	return p.Places[last] == s.Office
+}
+
+// EntryOwed tells whether the register's decision was approved with another file, and no entry is recorded.
+func (p Plan) EntryOwed(s State) bool {
+	_, given := p.given(s)
+	_, entered := EntryOf(s, p.Register.Step)
+	return given && !entered
+}
+
+// RuleNoRegister refuses an entry where this office has none to make.
+const RuleNoRegister RuleCode = "no_register"
+
+func entryDue(t *attempt) *Rule {
+	_, given := t.plan.given(t.State)
+	switch {
+	case t.Length > maxUndoLength:
+		return rule(RuleOften)
+	case t.plan.EntryAhead(t.State), given && !(t.IsChild && t.Ended()):
+		return nil
+	}
+	return &Rule{RuleNoRegister, directory.Text{
+		VI: "Hồ sơ này hiện không có kết quả nào do cơ quan mình nhập vào hệ thống của bộ.",
+		EN: "This office has no result of this dossier to enter in a ministry's system at present.",
+	}}
+}
+
+// The rules about what an entry says.
+const (
+	RuleEntryNumber RuleCode = "entry_number"
+	RuleEntryDay    RuleCode = "entry_day"
+)
+
+// RecordEntry records an entry. Without a file it keeps that of the one before. Once the result is given, the entry is
+// about that file, and takes no other. Its day may lie before the acceptance: a copy cites an old entry.
+func RecordEntry(s State, pl Plan, a Act, in Registered) (Event, error) {
+	if r := permit(act.Registered, s, pl, a); r != nil {
+		return Event{}, r
+	}
+	in.Step, in.Register = pl.Register.Step, pl.Register.Name
+	before, _ := EntryOf(s, in.Step)
+	given, decided := pl.given(s)
+	switch {
+	case in.Number == "" || validNames(in.Number, in.Volume) != nil:
+		return Event{}, &Rule{RuleEntryNumber, directory.Text{
+			VI: "Nhập số mà hệ thống của bộ đã cấp. Số và quyển số không quá 200 ký tự.",
+			EN: "Enter the number that the ministry's system gave. Number and volume have at most 200 letters.",
+		}}
+	case in.Day == "" || in.Day > directory.DateOf(time.UnixMilli(a.At)):
+		return Event{}, &Rule{RuleEntryDay, directory.Text{
+			VI: "Ngày đăng ký không được sau hôm nay. Nhập ngày ghi trên giấy.",
+			EN: "The day of the entry cannot lie after today. Enter the day that the paper bears.",
+		}}
+	case decided && !in.File.Blob.IsZero():
+		return Event{}, &Rule{RuleNoResult, directory.Text{
+			VI: "Kết quả đã cấp. Chỉ ghi số và ngày; muốn thay tệp thì đính chính kết quả.",
+			EN: "The result was given. Record number and day alone; to replace the file, correct the result.",
+		}}
+	case decided:
+		in.File = given
+	case in.File.Blob.IsZero() && before.Number == "":
+		return Event{}, &Rule{RuleResult, directory.Text{
+			VI: "Chọn tệp mà hệ thống của bộ đã cấp, hoặc bản quét của giấy đã in từ đó.",
+			EN: "Choose the file that the ministry's system issued, or a scan of the paper printed from it.",
+		}}
+	case in.File.Blob.IsZero():
+		in.File = before.File
+	}
+	return a.event(s, act.Registered, in)
+}

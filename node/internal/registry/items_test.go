@@ -1,0 +1,41 @@
+package registry
+
+import (
+	"slices"
+	"testing"
+
+	"motcua/directory/khanhhoa"
+	"motcua/node/form"
+	"motcua/node/internal/resultkind"
+)
+
+func TestAnswersAreSetOutAsTheRegisterWantsThem(t *testing.T) {
+	var f *form.Form
+	for _, p := range khanhhoa.TwoTiers.Procedures() {
+		if p.Code == "1.001612" {
+			f, _ = form.Compile(p.Form)
+		}
+	}
+	answers := []byte(`{"capital":1250000,"declaration":true,"lines":[{"name":"Bán lẻ"},{"name":"Ăn uống"}],` +
+		`"owner":{"born":"1985-03-02","name":"Nguyễn Văn Hải"}}`)
+	answered := func(r resultkind.Result) (out []string) {
+		for _, it := range Items(f, answers, r) {
+			if it.Value != "" && it.Value != "Không" {
+				out = append(out, it.ID+"="+it.Value)
+			}
+		}
+		return out
+	}
+	want := []string{
+		"owner.name=Nguyễn Văn Hải", "owner.born=02/03/1985", "lines.1.name=Bán lẻ", "lines.2.name=Ăn uống",
+		"capital=1250000", "capital.words=" + f.Say(answers)["capital.words"].VI,
+	}
+	if got := answered(resultkind.Result{}); !slices.Equal(got, want) {
+		t.Errorf("as the form: %q", got)
+	}
+	own := resultkind.Result{Order: []string{"capital", "owner.born"}, System: resultkind.System{Dates: "ddmmyyyy"}}
+	want = []string{want[4], want[5], "owner.born=02031985", want[0], want[2], want[3]}
+	if got := answered(own); !slices.Equal(got, want) {
+		t.Errorf("as the register: %q", got)
+	}
+}

@@ -1,0 +1,152 @@
+package web
+
+import (
+	"bytes"
+	"fmt"
+	"net/url"
+	"strings"
+	"testing"
+	"time"
+
+	"github.com/chromedp/chromedp"
+
+	"motcua/node/blob"
+	"motcua/node/outage"
+)
+
+const (
+	birthAlone   = "1.001193"
+	guardianCode = "1.004837"
+)
+
+// takesIn takes a dossier at the counter, and returns its address.
+func (b *browser) takesIn(person int, procedure string, typed ...string) string {
+	b.t.Helper()
+	b.get(counterPath).enter("identity", strings.Replace(haiCard, haiNumber, numberOf(person), 1)).enter("q", procedure)
+	for range 3 {
+		if b.enter(typed...); strings.Contains(b.path, "done=") {
+			break
+		}
+	}
+	return b.sees("Đã tiếp nhận").first(`(/vi/desk/dossiers/\w+)`)
+}
+
+func (b *browser) records(at string, file []byte, number, day string) *browser {
+	b.t.Helper()
+	name := ""
+	if file != nil {
+		name = "khai sinh.pdf"
+	}
+	form := b.get(at + "/register").form("/register")
+	return b.attach(form, name, file, "number", number, "volume", "01/2026", "day", day)
+}
+
+func TestABirthIsEnteredInItsRegisterAndNeverDrafted(t *testing.T) {
+	p, b := atCounter(t)
+	b.get("/vi/procedures/" + birthAlone).sees("hộ tịch điện tử")
+	b.get("/vi/procedures/1.004873").sees("do cơ quan giải quyết")
+	at := b.takesIn(1, birthAlone)
+	b.get("/vi/desk").sees("Chưa nhập vào hệ thống của bộ").link(entriesPath).sees("1 hồ sơ", firstCode)
+	b.link("/register").sees("Thứ tự theo tờ khai", "Tờ khai chưa được nhập", "Nguyễn Văn Hải", numberOf(1))
+
+	b.get(at + "/draft").sees("không soạn tại đây").lacks(`name="content"`)
+	b.lacks("/draft/source")
+	b.proposes("", nil, "title", "GIẤY KHAI SINH", "number", "1/GKS", "content", "Tên: A").says("không soạn tại đây")
+	b.proposes("", nil, "title", "Quyết định", "source", "register").says("Chưa ghi số và tệp")
+	template := []byte(b.get("/vi" + templatesPath + "/file").body)
+	b.get(at+"/draft").proposes("mau.docx", template, "title", "Giấy khai sinh", "number", "1").says("không soạn từ mẫu")
+	for _, below := range []string{"/draft/pdf", "/draft/source"} {
+		b.get(at + below).says("không soạn tại đây")
+	}
+	decide := b.get(at + "/step").fill("/step").get(at + "/decide").form("/decide")
+	b.send(decide, "", nil, "outcome", "approved", "title", "Quyết định", "number", "1", "content", "Họ và tên: A",
+		"role", "Chủ tịch", "pin", "123456").says("không soạn tại đây")
+
+	issued := append(pdf[:len(pdf):len(pdf)], "\n% as the register has signed it\n"...)
+	b.records(at, nil, "125", "25/11/2026").says("Chọn tệp mà hệ thống của bộ đã cấp")
+	b.records(at, pdf, "", "25/11/2026").says("Nhập số mà hệ thống")
+	b.records(at, pdf, "125", "26/11/2026").says("không được sau hôm nay")
+	b.records(at, pdf, "152", "25/11/2026").sees("Đã ghi số và tệp")
+	b.records(at, issued, "152", "25/11/2026").records(at, nil, "125", "25/11/2026")
+	const cited = "Số 125, quyển số 01/2026, ngày 25/11/2026"
+	b.sees(cited, "Số 152", "khai sinh.pdf").get("/vi" + entriesPath).sees("Không còn hồ sơ nào")
+	if seen := b.get(at + "/review").sees(cited).link("/draft/entry").body; seen != string(issued) {
+		t.Errorf("the signatory is shown %.40q", seen)
+	}
+	b.get(at+"/review").fill(signingPath).sees("Đã ký 1 quyết định").get(at+"/return").fill("/return", "method", "desk")
+	s := p.nodes[commune].roots()[0]
+	if len(s.Results) != 1 || !s.Ended() {
+		t.Fatalf("%s with %d results", s.Status, len(s.Results))
+	}
+	if got := b.get(fmt.Sprintf("/vi/desk/files/%s/%s", s.Chain, s.Results[0].Blob)).body; got != string(issued) {
+		t.Errorf("the applicant gets %.40q", got)
+	}
+	check(t, p.nodes[island].browser(t), b.get("/vi/desk/evidence/"+s.Chain.String()).body, "", nil).sees(cited)
+}
+
+func TestWhatWasNotEnteredDuringAnOutageIsListed(t *testing.T) {
+	p, b := atCounter(t)
+	onPaper, waits := b.takesIn(1, birthAlone), b.takesIn(2, guardianCode)
+	b.takesIn(3, "1.004873")
+	down := outage.Outage{System: "Hộ tịch", From: p.clock().Add(-time.Hour).UnixMilli()}
+	notice := &blob.Upload{Name: "thong bao.pdf", Body: bytes.NewReader(pdf)}
+	_, err := p.nodes[commune].Outages.Declare(t.Context(), p.accounts["xa"], down, notice)
+	must(t, err)
+	b.attach(b.get(onPaper+"/step").fill("/step").get(onPaper+"/decide").form("/decide"), "viet tay.pdf", pdf,
+		"outcome", "approved")
+	b.get(onPaper+"/return").fill("/return", "method", "desk").sees("Đã trả kết quả")
+
+	b.get("/vi"+entriesPath).sees("2 hồ sơ", "Gián đoạn: Hộ tịch", "Đã chấp thuận, chưa ghi số")
+	if first, second := strings.Index(b.body, onPaper), strings.Index(b.body, waits); first < 0 || second < first {
+		t.Errorf("the oldest is not first: %s", b.text())
+	}
+	b.get(onPaper + "/register").lacks(`name="file"`)
+	b.records(onPaper, nil, "7", "25/11/2026").sees("Số 7", "viet tay.pdf")
+	b.get("/vi" + entriesPath).sees("1 hồ sơ").lacks(onPaper)
+
+	b.records(waits, pdf, "8", "25/11/2026").get(waits + "/review").fill(signingPath).sees("Đã ký 1")
+	b.get(waits+"/undo_decision").fill("/undo_decision", "reason", "Nhầm người")
+	b.get("/vi"+entriesPath).sees("1 hồ sơ").get(waits+"/decide").fill("/decide", "outcome", "approved").
+		says("Có nội dung cần sửa") // the file was recalled with its decision
+}
+
+func TestAResultThatIsNotKnownHasNoDraft(t *testing.T) {
+	_, b := atCounter(t)
+	const unknown = "1.012812"
+	b.get("/vi/procedures/" + unknown).sees("chưa có mẫu của kết quả")
+	at := b.takesIn(1, unknown)
+	b.get(at+"/step").fill("/step").get(at+"/draft").sees("không có dự thảo sẵn").holds("content", "").lacks("/draft/pdf")
+	b.proposes("", nil, "number", "1/BB", "content", "").says("chưa có mẫu")
+	b.proposes("", nil, "title", "Bản sao giấy khai sinh", "content", "Họ tên").says("không soạn từ mẫu")
+	b.proposes("", nil, "title", "Biên bản", "content", "Hai bên ông Nguyễn Văn Hải đã thỏa thuận.").sees("Đã trình ký")
+	b.get(at + "/review").sees("đã thỏa thuận")
+
+	other := b.takesIn(2, unknown)
+	template := []byte(b.get("/vi" + templatesPath + "/file").body)
+	b.attach(b.get(other+"/draft").link("procedure=").form("procedure="+unknown), "mau.docx", template)
+	b.get(other + "/draft").omits("không có dự thảo sẵn").link("/draft/source")
+}
+
+// TestAnswersAreCopiedByOneKey pastes what the script has copied, over plain HTTP as in an office.
+func TestAnswersAreCopiedByOneKey(t *testing.T) {
+	b := newScriptedTab(t)
+	_, desk := atCounter(t)
+	at := desk.takesIn(1, birthAlone)
+	base := strings.Replace(desk.base, "127.0.0.1", "office.test", 1)
+	b.do(chromedp.EmulateViewport(1366, 768), chromedp.Navigate(base+"/vi/"))
+	for _, c := range desk.client.Jar.Cookies(&url.URL{Scheme: "http", Host: "127.0.0.1"}) {
+		b.until(fmt.Sprintf("document.cookie = '%s; path=/'", c))
+	}
+	b.do(chromedp.Navigate(base + at + "/register"))
+	b.until(`!document.querySelector("[data-copies] button").hidden`)
+	b.until(`!addEventListener("copy", () => window.copied = (window.copied || "") + getSelection() + "|")`)
+	b.until(`!document.querySelector("[data-copies] button").focus()`)
+	b.do(chromedp.KeyEvent("\r"))
+	b.until(`document.querySelectorAll(".copied").length == 1`)
+	b.do(chromedp.KeyEvent("\r"))
+	b.until(`document.querySelectorAll(".copied").length == 2`)
+	if got, want := b.until("window.copied"), "Nguyễn Văn Hải|"+numberOf(1)+"|"; got != want {
+		t.Errorf("copied %q, want %q", got, want)
+	}
+	b.shot("entry")
+}
