@@ -12,6 +12,7 @@ import (
 	"motcua/node/dossier"
 	ot "motcua/node/office/officetest"
 	"motcua/node/peer"
+	"motcua/node/printout/printtest"
 	"motcua/node/view"
 )
 
@@ -139,6 +140,10 @@ func TestAProgramWorksWithTheLineCutAndTheApplicantSeesItsLooks(t *testing.T) {
 	if slip := g.get(received + "/sheets/receipt?paper=80").is(200).Body.String(); !strings.HasPrefix(slip, "%PDF") {
 		t.Errorf("the receipt slip is %.40q", slip)
 	}
+	printtest.Says(t, g.get(at+"/print").is(200).Body.Bytes(), code, "Kính gửi: UBND phường Vĩnh Hòa", c.Name)
+	procedure := "/procedures/" + g.get(at).at("procedure")
+	printtest.Says(t, g.get(procedure+"/print").is(200).Body.Bytes(), "Kính gửi: ....")
+	g.get(procedure + "/print?version=99").is(404)
 
 	looks := ot.MustOf(g.node.Portal.MyDossier(t.Context(), c, code)).Looks
 	for _, purpose := range []string{"intake", "work", "file"} {

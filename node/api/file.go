@@ -15,6 +15,8 @@ import (
 	"motcua/node/apikey"
 	"motcua/node/blob"
 	"motcua/node/dossier"
+	"motcua/node/form"
+	"motcua/node/internal/formprint"
 	"motcua/node/letter"
 	"motcua/node/office"
 	"motcua/node/peer"
@@ -46,6 +48,11 @@ func (s *service) addFiles() {
 		Summary: "Download the receipt slip or a letter, as the desk prints it",
 		Doc:     "It takes a key that sees all personal data. The applicant sees this look.",
 	}, s.getSheet)
+	add(s, operation{
+		ID: "printForm", Route: "GET /dossiers/{id}/print", Gives: blob.PDF,
+		Summary: "Download a dossier's form, filled in, to be signed",
+		Doc:     "It takes a key that sees all personal data. The applicant sees this look.",
+	}, s.printForm)
 }
 
 type upload struct {
@@ -188,6 +195,25 @@ func (s *service) getSheet(c *call, in sheetPath) (none, error) {
 	})
 }
 
+func (s *service) printForm(c *call, in dossierPath) (none, error) {
+	return none{}, s.download(c, in.ID, func(chain digest.Digest) (peer.File, io.ReadCloser, error) {
+		v, err := s.office.Desk.Dossier(c.ctx, s.office.Keys.Reader(c.key), chain)
+		if err != nil {
+			return peer.File{}, nil, err
+		}
+		root := cmp.Or(v.Asker.Code, v.Office.Code)
+		return printed(formprint.OfDossier(v.Sheet, v.Procedure, root, s.office.Now(), s.office.Directory.Office))
+	})
+}
+
+func printed(f formprint.Filing) (peer.File, io.ReadCloser, error) {
+	if _, err := form.Compile(f.Procedure.Form); err != nil {
+		return peer.File{}, nil, refuse(http.StatusNotFound, "not_found", "this node lacks the form, or cannot read it")
+	}
+	b, err := f.PDF()
+	return peer.File{Name: f.Name(), MediaType: blob.PDF, Size: int64(len(b))}, io.NopCloser(bytes.NewReader(b)), err
+}
+
 func (s *service) download(c *call, id string, open func(digest.Digest) (peer.File, io.ReadCloser, error)) error {
 	if err := c.require(apikey.PersonalAll); err != nil {
 		return err
@@ -200,11 +226,15 @@ func (s *service) download(c *call, id string, open func(digest.Digest) (peer.Fi
 	if err != nil {
 		return err
 	}
+	sendFile(c, f, r)
+	return nil
+}
+
+func sendFile(c *call, f peer.File, r io.ReadCloser) {
 	defer r.Close()
 	h := c.w.Header()
 	h.Set("Content-Type", f.MediaType)
 	h.Set("Content-Disposition", mime.FormatMediaType("attachment", map[string]string{"filename": f.Name}))
 	h.Set("Content-Length", strconv.FormatInt(f.Size, 10))
 	io.Copy(c.w, r) // the length tells the client of a break
-	return nil
 }

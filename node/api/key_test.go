@@ -87,6 +87,7 @@ func TestAKeySeesOnlyItsPersonalData(t *testing.T) {
 			}
 		}
 		k.get(at + "/sheets/ask").is(status[1])
+		k.get(at + "/print").is(status[1])
 		k.get("/dossiers?q=anh").is(status[0])
 		k.get("/dossiers?q=056199000001").is(status[1])
 		k.get(at + "/files/" + d.at("papers.0.id")).is(status[1])
@@ -147,7 +148,7 @@ func TestAKeyAtAPortalSeesNothingOfOtherOffices(t *testing.T) {
 	code := p.Accepted(alias)
 	p.Carry()
 	at := "/dossiers/" + g.node.ChainOf(code).String()
-	for _, path := range []string{"", "/state", "/evidence", "/sheets/receipt"} {
+	for _, path := range []string{"", "/state", "/evidence", "/sheets/receipt", "/print"} {
 		g.get(at + path).is(404)
 	}
 	g.get("/dossiers").is(200, "items", "[]")

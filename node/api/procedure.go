@@ -8,6 +8,8 @@ import (
 
 	"motcua/directory"
 	"motcua/directory/input"
+	"motcua/node/blob"
+	"motcua/node/internal/formprint"
 )
 
 // Search finds the procedures in force on a day, the best first. Without words it finds all; a field narrows them.
@@ -21,6 +23,10 @@ func (s *service) addProcedures() {
 	add(s, operation{
 		ID: "getProcedure", Route: "GET /procedures/{code}", Summary: "Read a procedure's form, papers and route",
 	}, s.getProcedure)
+	add(s, operation{
+		ID: "printBlankForm", Route: "GET /procedures/{code}/print", Gives: blob.PDF,
+		Summary: "Download a procedure's form, blank",
+	}, s.printBlankForm)
 }
 
 type procedureQuery struct {
@@ -85,13 +91,33 @@ type procedurePath struct {
 	Version uint32 `query:"version" min:"1" doc:"That of a dossier; by default the one in force today."`
 }
 
-func (s *service) getProcedure(_ *call, in procedurePath) (procedureDetail, error) {
+func (s *service) findProcedure(in procedurePath) (directory.Procedure, error) {
 	p, ok := s.office.Catalogue.Current(input.Code(in.Code), s.office.Today())
 	if in.Version > 0 {
 		p, ok = s.office.Catalogue.Procedure(input.Code(in.Code), in.Version)
 	}
 	if !ok || len(p.Route) == 0 {
-		return procedureDetail{}, refuse(http.StatusNotFound, "not_found", "this node has no such procedure or version")
+		return p, refuse(http.StatusNotFound, "not_found", "this node has no such procedure or version")
+	}
+	return p, nil
+}
+
+func (s *service) printBlankForm(c *call, in procedurePath) (none, error) {
+	p, err := s.findProcedure(in)
+	if err != nil {
+		return none{}, err
+	}
+	f, r, err := printed(formprint.Filing{Procedure: p})
+	if err == nil {
+		sendFile(c, f, r)
+	}
+	return none{}, err
+}
+
+func (s *service) getProcedure(_ *call, in procedurePath) (procedureDetail, error) {
+	p, err := s.findProcedure(in)
+	if err != nil {
+		return procedureDetail{}, err
 	}
 	return procedureDetail{
 		procedureLine: procedureLineOf(p), Valid: p.Valid, LegalBasis: orEmpty(p.LegalBasis), Result: p.Result,

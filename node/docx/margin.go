@@ -18,7 +18,7 @@ func (f *File) saysMore(part string) bool {
 		below(doc.Root(), "blip", "imagedata", "textpath") != nil)
 }
 
-// marginParts names the headers or the footers of each section: that of its first page, of later ones, and of even ones.
+// marginParts names the headers or the footers of each section: of its first page, of later ones, and of even ones.
 func (f *File) marginParts(sections []section, reference string) (out [][3]string) {
 	byType := map[string]string{} // a section inherits what it does not name
 	for _, s := range sections {

@@ -58,7 +58,8 @@ func (p Search) title(l text.Lang) string {
 
 // Procedure is all there is to know before filing.
 type Procedure struct {
-	Elsewhere Link // the system that handles it, if that is not the province's
+	Elsewhere Link   // the system that handles it, if that is not the province's
+	Blank     *Print // its form
 
 	Code, Name, Field, Where string // Where: which office decides
 	Limit                    directory.Limit
@@ -231,6 +232,7 @@ type Dossier struct {
 	Closed                               *Closed // the office that answers for it, if that has closed
 
 	Prints    []Print
+	Filled    *Print // its form
 	LookPages Pager
 	Forgotten []string // what an old copy of the data has done to it
 

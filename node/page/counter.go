@@ -81,6 +81,7 @@ type Counter struct {
 	Parts []Part
 	Known bool // a person was looked up
 	Open  []OpenDossier
+	Print *Print // of the procedure's form, by a button; nil until there is a procedure
 }
 
 // OpenDossier is a dossier of the person at the counter that has not ended.

@@ -140,7 +140,7 @@
   }
 
   document.addEventListener("submit", (event) => {
-    if (event.target !== form()) return;
+    if (event.target !== form() || event.submitter?.name === "print") return; // that opens a tab of its own
     event.preventDefault();
     if (ahead || astray) return;
     const sheet = find(`[data-paper=${localStorage.paper === "roll" ? "roll" : "a4"}]`);

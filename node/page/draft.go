@@ -114,6 +114,8 @@ type Check struct {
 
 	Seen string // names what is shown
 	Why  *Field // of a reply that lacks something
+
+	Print *Print // the filled-in form
 }
 
 func (Check) file() string { return "check" }

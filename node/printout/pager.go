@@ -121,7 +121,7 @@ func (p *pager) flowAt(y float64) *flow {
 	return f
 }
 
-// keepTogether ends the column if the first parts, which keep with each other, do not fit there. Too many are not kept.
+// keepTogether ends the column if the first parts, which keep with each other, do not fit there and are few.
 func (p *pager) keepTogether(parts []Part) {
 	f, height := p.flowAt(0), 0.0
 	for _, part := range parts {

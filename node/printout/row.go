@@ -78,8 +78,8 @@ func (s strip) stays() bool {
 	return s.row == nil || s.row.whole || !s.row.ruled() && s.height <= signBlock
 }
 
-// cut divides a row between lines, so that its upper part fits some room. Each cell must begin there, unless the cut is
-// forced because no page has more room.
+// cut divides a row between lines, so that its upper part fits some room. Each cell must begin there, unless the cut
+// is forced because no page has more room.
 func (s strip) cut(room float64, forced bool) (upper, lower strip, ok bool) {
 	if s.row == nil || !forced && (s.stays() || s.row.least > room) {
 		return upper, lower, false

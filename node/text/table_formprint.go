@@ -28,6 +28,6 @@ var printedForms = map[string]phrase{
 	"formprint.draft":      {"In tờ khai đã điền (PDF)", "Print the filled-in form (PDF, in Vietnamese)"},
 	"formprint.to_sign":    {"In tờ khai để ký", "Print the form to be signed"},
 	"formprint.may_sign":   {"Mẫu này có chỗ ký cho nhiều người: %s.", "Several people may have to sign this form: %s."},
-	"formprint.must_sign":  {"Tờ khai này cần chữ ký của %d người: %s.", "%d people sign this form: %s."},
+	"formprint.must_sign":  {"Tờ khai này cần nhiều người ký: %s.", "Several people sign this form: %s."},
 	"formprint.mend_first": {"Sửa các ô báo lỗi của tờ khai rồi in lại.", "Mend the marked answers, then print again."},
 }

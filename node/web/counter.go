@@ -40,6 +40,7 @@ type counterPages struct {
 		Confirm(ctx context.Context, actor directory.Account, identity, account string) (persons.Confirmed, error)
 	}
 	lookup    *lookup
+	offices   OfficeTables
 	province  counterWhom
 	reception interface {
 		OfficeFor(directory.Procedure) directory.OfficeCode
@@ -61,10 +62,10 @@ type counterPages struct {
 	roles     func(directory.Account) []directory.Role
 }
 
-func (s *site) wireCounter(o *office.Office) {
+func (s *site) wireCounter(o *office.Office, n Node) {
 	s.counter = &counterPages{
 		catalogue: s.portal.catalogue, desk: &o.Desk, holdings: &o.Holdings, links: &o.Links, lookup: s.lookup,
-		reception: &o.Reception, register: &o.Persons, till: &o.Till, confirmed: newRepeats(),
+		reception: &o.Reception, register: &o.Persons, till: &o.Till, confirmed: newRepeats(), offices: n.Offices,
 		ifToday: s.portal.ifToday, inCharge: s.start.inCharge, nextDay: o.Acts.NextDay, roles: o.Roles,
 	}
 }
@@ -91,7 +92,10 @@ func (h *counterPages) receive(c *call, a directory.Account) error {
 	f := &visitForm{growing: g}
 	c.asksForm = true // the counter's script brings the form in later
 	f.openBrought()
-	f.ask()
+	beforePrinting(f)
+	if f.ask(); printsVisit(f) {
+		return sendVisitForm(f)
+	}
 	blank := f.visit.Applicant == dossier.Applicant{} && typed(g.values, "q") == "" &&
 		f.whom == "self" && f.visit.Intake.Channel == dossier.InPerson
 	if g.stores() {
@@ -109,6 +113,7 @@ func (h *counterPages) receive(c *call, a directory.Account) error {
 	}
 	out := page.Counter{Growing: g.finish(f.rest), Parts: g.parts}
 	out.Known, out.Open = f.subject.Identity != "", f.openDossiers()
+	out.Print = offerVisitForm(f)
 	if out.Sums = f.sums(); f.outcome != "" {
 		out.Button = c.l.T("counter.outcome." + f.outcome)
 	}
@@ -194,7 +199,10 @@ func givenOf(c *call, v view.Dossier) page.Given {
 		out.Links = append(out.Links, page.Link{URL: out.URL + "/" + scan.Name, Label: c.l.T(scan.Words().Label)})
 	}
 	out.Sheets = []page.Print{deskPrint(c, v.Chain, kind, 0)}
-	out.Sheets[0].Label = c.l.T(label)
+	if out.Sheets[0].Label = c.l.T(label); hasAnswers(v) {
+		out.Sheets = append(out.Sheets, offerDeskForm(c, v)...)
+		out.Sheets[1].Label = c.l.T("formprint.to_sign")
+	}
 	if v.Bill == nil {
 		return out
 	}

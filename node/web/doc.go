@@ -27,6 +27,7 @@
 //	/dossiers/bring  /dossiers/CODE/{correct,again,calendar.ics}
 //	/submissions/CODE  /submissions/CODE/receipt  …/receipt.pdf
 //	/account  /account/profile  …/password  …/login  …/sign-ins  …/history  …/pass  /reset
+//	/procedures/CODE/print  /drafts/ID/print  /dossiers/CODE/print
 //	/dossiers/CODE/sheets/KIND  /verify/{sheet,keys,pocket,pocket.js}
 //	/receipts  /receipts/LOOKUP/{pdf,xml}  /dossiers/CODE/pay  /national/results/CODE/TOKEN
 //	/complaints  …/new  /complaints/CODE  …/ACT  …/letters/N  /drafts/ID/delivery  /dossiers/CODE/delivery
@@ -53,7 +54,7 @@
 //	/desk/dossiers/CHAIN/draft  …/draft/{pdf,source,entry}  …/review  …/review/{tick,back}
 //	/desk/entries  /desk/rates
 //	/desk/signing  /desk/templates  /desk/templates/file  /desk/colleagues  …/{workbook,letters,roles}
-//	/desk/slips/CODE  …/pdf  /desk/letters/CHAIN/KIND?n=N  /desk/sheets/CHAIN/KIND?n=N&paper=80
+//	/desk/slips/CODE  …/pdf  /desk/letters/CHAIN/KIND?n=N  /desk/sheets/CHAIN/KIND?n=N&paper=80  /desk/print/CHAIN
 //	/desk/complaints  …/new  /desk/complaints/CODE  …/ACT  /desk/returns  /desk/returns/CHAIN  …/BLOB
 //	/desk/registers  /desk/registers/{book,hand-over,phone,ID}
 //	/desk/national  …/names  …/strays/ID  /desk/ministries  …/CODE  /desk/credits  …/NAME

@@ -253,6 +253,7 @@ func (dp *draftPages) check(c *call, who premises.Citizen) error {
 		out.Groups = append(out.Groups, deliveryGroup(c, d.Delivery, d.Office.Code, change))
 	}
 	checkPeople(c, who, d, &out)
+	out.Print = offerDraftForm(c, d)
 	for _, m := range d.Missing {
 		out.Warnings = append(out.Warnings, c.l.T("check.missing", c.in(m.Name)))
 	}

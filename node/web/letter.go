@@ -82,7 +82,7 @@ func letterLinks(c *call, v view.Dossier) (out []page.Print) {
 		p.Label = c.l.T("letter.withdraw_blank")
 		out = append(out, p)
 	}
-	return out
+	return append(out, offerDeskForm(c, v)...)
 }
 
 // myLetterLinks are the letters of a dossier for its applicant. A portal knows them from the history alone.

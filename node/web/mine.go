@@ -173,7 +173,7 @@ func (h *myPages) dossier(c *call, who premises.Citizen) error {
 		Accepted:  v.Code != "" && v.Code != v.Alias,
 		Submitted: v.Submitted.Time(), AcceptedAt: v.Accepted.Time(), Standing: c.l.State(v.Status), Due: dueOf(c, v),
 		AsOf: v.AsOf, Fresh: v.Fresh, Steps: stepsOf(c, v), Groups: filedGroups(c, v),
-		Bill: billOf(c, v), Prints: myLetterLinks(c, code, v),
+		Bill: billOf(c, v), Prints: myLetterLinks(c, code, v), Filled: offerMyForm(c, code, v),
 	}
 	out.Contacts, out.Onward = h.lookup.contacts(c, v.Office, v.Holder), onward(c, v)
 	out.Procedure = withSubject(out.Procedure, v.Applicant.Name, who)

@@ -110,6 +110,8 @@ func (h *portalPages) procedure(c *call) error {
 	}
 	if out.Ended {
 		out.Today = nil
+	} else {
+		out.Blank = offerForm(c, c.l.T("formprint.blank"), "/procedures/"+p.Code+"/print", p, nil)
 	}
 	for _, f := range h.catalogue.at(c.date()).Fields {
 		if f.ID == p.Field {

@@ -127,7 +127,7 @@ func replyTasks(c *call, d view.Draft, at string) (out []page.Task) {
 func checkReply(c *call, d view.Draft, head page.Draft, faults []page.Problem) error {
 	out := page.Check{
 		Form: page.Form{Once: newOnce(), Problems: faults}, Draft: head, Ready: true, Seen: d.Mark,
-		Slots: draftSlots(c, d),
+		Slots: draftSlots(c, d), Print: offerDraftForm(c, d),
 	}
 	f, err := form.Compile(d.Procedure.Form)
 	if err != nil {

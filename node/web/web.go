@@ -93,9 +93,10 @@ type site struct {
 	templates  *templatePages
 	colleagues *colleaguePages
 
-	letters   *letterPages
-	registers *registerPages
-	stamps    *stampPages
+	letters    *letterPages
+	formPrints *formPrints
+	registers  *registerPages
+	stamps     *stampPages
 
 	oversight oversightPages
 	centre    *centrePages
@@ -134,7 +135,7 @@ func newSite(o *office.Office, n Node) *site {
 	s.wirePortal(o, n)
 	s.wireDesk(o, n)
 	s.wirePrinting(o, n)
-	s.wireCounter(o)
+	s.wireCounter(o, n)
 	s.wireFiling(o)
 	s.wireProposals(o, n)
 	s.wireEntries(o)
@@ -225,6 +226,9 @@ func (s *site) wireDesk(o *office.Office, n Node) {
 
 func (s *site) wirePrinting(o *office.Office, n Node) {
 	s.letters = &letterPages{desk: &o.Desk, press: &o.Press}
+	s.formPrints = &formPrints{
+		desk: &o.Desk, drafts: &o.Drafts, portal: &o.Portal, offices: n.Offices, procedures: n.Procedures,
+	}
 	s.registers = &registerPages{
 		edition: n.Edition, phones: &o.Press, press: &o.Press, procedures: n.Procedures, rights: &o.Rights,
 	}

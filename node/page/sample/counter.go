@@ -45,8 +45,10 @@ func sampleCounter(s *sampler) {
 	sampleCounterFilled(s, form)
 	form.Given = []page.Given{{
 		Heading: s.l.T("counter.received"), Code: sampleCounterCode, URL: "/x",
-		Facts:  []string{"Nguyễn Văn Hải", s.l.T("counter.paid", s.l.Money(8000))},
-		Sheets: []page.Print{{Label: s.l.T("counter.print_receipt"), A4: "/x", Roll: "/x"}},
+		Facts: []string{"Nguyễn Văn Hải", s.l.T("counter.paid", s.l.Money(8000))},
+		Sheets: []page.Print{
+			{Label: s.l.T("counter.print_receipt"), A4: "/x", Roll: "/x"}, *s.formPrint("formprint.to_sign"),
+		},
 	}}
 	s.addDesk("counter-received", page.Counter{Growing: form, Parts: s.counterTop("", "", "")})
 	copies := page.Copies{Growing: form}
@@ -81,7 +83,7 @@ func sampleCounterFilled(s *sampler, form page.Growing) {
 	form.Sums = []page.Row{
 		{Label: l.T("due.title"), Value: l.Time(s.now)}, {Label: l.T("counter.fee"), Value: l.T("fee.free")},
 	}
-	p := page.Counter{Growing: form, Known: true, Parts: append(
+	p := page.Counter{Growing: form, Known: true, Print: s.formPrint("formprint.to_sign"), Parts: append(
 		s.counterTop("056090123456", "Nguyễn Văn Hải", "khai sinh", page.Tag{Label: l.T("counter.known"), Tone: text.Good}),
 		page.Part{Title: l.T("counter.papers"), Papers: []page.PaperRow{paper, held}},
 		page.Part{

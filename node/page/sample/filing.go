@@ -168,7 +168,7 @@ func (s *sampler) groups() []page.Group {
 func (s *sampler) checks(name string) {
 	s.add("check", name, page.Check{
 		Form: page.Form{Once: "c1"}, Draft: s.draft(), Groups: s.groups(), Slots: s.slots(true), Ready: true,
-		Today: s.due(false),
+		Today: s.due(false), Print: s.formPrint("formprint.draft"),
 	})
 	s.add("check-warn", name, page.Check{
 		Form: page.Form{Once: "c1"}, Draft: s.draft(), Groups: s.groups(), Slots: s.slots(false), Ready: true,

@@ -13,6 +13,12 @@ import (
 
 const sampleLetterCode = "H32.22327-261120-0007"
 
+// formPrint offers a form that two people sign.
+func (s *sampler) formPrint(label string) *page.Print {
+	who := s.t("Lê Thị Hoa (Bên nữ); Nguyễn Văn Hải (Bên nam)", "Lê Thị Hoa (The woman); Nguyễn Văn Hải (The man)")
+	return &page.Print{Label: s.l.T(label), Hint: s.l.T("formprint.must_sign", who), A4: "/x"}
+}
+
 func (s *sampler) print(k letter.Kind) page.Print {
 	at := "/x/" + string(k)
 	return page.Print{Label: s.l.T("letter." + string(k)), A4: at, Roll: at + "?paper=80", Page: at + "/page"}

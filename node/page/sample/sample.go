@@ -229,7 +229,7 @@ func (s *sampler) procedure() page.Procedure {
 		Code: "1.010803", Name: s.t("Trợ cấp thờ cúng liệt sĩ", "Worship allowance for martyrs"),
 		Field: s.t("Người có công", "Merits"),
 		Where: s.t("Cấp xã", "Commune"), Limit: directory.Limit{Amount: 15, Unit: directory.WorkingDay},
-		Today: s.due(false), Who: s.l.T("subject.citizen"),
+		Today: s.due(false), Who: s.l.T("subject.citizen"), Blank: s.formPrint("formprint.blank"),
 		Conditions: s.t("Người được ủy quyền thờ cúng liệt sĩ không còn thân nhân hưởng trợ cấp hằng tháng.",
 			"The person entrusted with the worship of a martyr who has no relative drawing a monthly allowance."),
 		Papers: []page.Paper{

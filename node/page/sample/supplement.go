@@ -57,7 +57,8 @@ func sampleSupplements(s *sampler) {
 			{Label: l.T("act.complete"), URL: "/x", Why: "", Main: true, Rare: false},
 			{Label: l.T("act.stop"), URL: "/x", Why: "", Main: false, Rare: true},
 		},
-		Prints: []page.Print{s.print(letter.Receipt), s.print(letter.Ask)}, Told: s.told(),
+		Prints: []page.Print{s.print(letter.Receipt), s.print(letter.Ask), *s.formPrint("formprint.filled")},
+		Told:   s.told(),
 	})
 	s.askForms(bar)
 }
