@@ -34,7 +34,8 @@ type Options struct {
 
 	Page    int // from 0
 	Rect    pdf.Rect
-	Picture image.Image // fills Rect; nil: the signature is not shown
+	Picture image.Image // fills Rect; nil: the signature is not shown, unless it has Entries
+	Entries []Entry     // lie within Rect
 }
 
 // ErrCertified refuses a file whose author's signature forbids every change.
@@ -140,18 +141,6 @@ func certified(f *pdf.File) bool {
 
 func dateOf(t time.Time) string {
 	return "D:" + strings.Replace(t.Format("20060102150405-07:00'"), ":", "'", 1)
-}
-
-// appearance adds what viewers draw for the signature.
-func appearance(u *pdf.Update, o Options) pdf.Ref {
-	form := pdf.Stream{Dict: pdf.Dict{
-		"Type": pdf.Name("XObject"), "Subtype": pdf.Name("Form"), "BBox": pdf.Rect{W: o.Rect.W, H: o.Rect.H},
-	}}
-	if o.Picture != nil {
-		form.Dict["Resources"] = pdf.Dict{"XObject": pdf.Dict{"Picture": addPicture(u, o.Picture)}}
-		form.Raw = fmt.Appendf(nil, "q %.2f 0 0 %.2f 0 0 cm /Picture Do Q", o.Rect.W, o.Rect.H)
-	}
-	return u.Add(form)
 }
 
 func addPicture(u *pdf.Update, m image.Image) pdf.Ref {

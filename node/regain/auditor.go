@@ -116,6 +116,28 @@ func (a *Auditor) Check(ctx context.Context) (report bool, err error) {
 	return err == nil, err
 }
 
+// Compare asks the directory whether it remembers later work than this node, and notes a loss if so. It is for the
+// moment before something is numbered, and does not wait for a line that is cut.
+func (a *Auditor) Compare(ctx context.Context) error {
+	if a.Registry == nil {
+		return nil
+	}
+	var theirs directory.Track
+	silent := a.Reach.Consult(ctx, func(ctx context.Context) (err error) {
+		theirs, _, err = findTrack(ctx, a.Registry, directory.BookmarkCode(a.Code))
+		return err
+	})
+	if silent != nil {
+		return nil
+	}
+	var m bookmark // read after theirs, so that a report in between is no loss
+	err := a.Store.View(func(t *store.Tx) (err error) { m, err = readBookmark(t); return err })
+	if err != nil || theirs.AsOf <= m.Reports {
+		return err
+	}
+	return a.foundOld(ctx, theirs.AsOf)
+}
+
 // begin notes the time of the first comparison, so that a copy from before any report knows its age too.
 func (a *Auditor) begin(t *store.Tx) error {
 	return changeBookmark(t, func(m *bookmark) error { m.At = a.Now().UnixMilli(); return nil })

@@ -291,3 +291,20 @@ func TestAnOldCopySaysSinceWhenAndMarksItsDossiers(t *testing.T) {
 		}
 	})
 }
+
+// Whoever numbers something compares first: a machine that runs on from a snapshot has not noticed it yet.
+func TestComparingFindsASnapshot(t *testing.T) {
+	withEitherDirectory(t, func(t *testing.T, p *officetest.Province, v vm) {
+		p.Report()
+		kept := v.snapshot()
+		v.accepts(p.Submit(xa, p.Citizen("binh")))
+		p.Report()
+		if must(t, v.Auditor.Compare(t.Context())); len(saidAt(v.Node, damage.OldCopy)) > 0 {
+			t.Error("data that are whole are taken for an old copy")
+		}
+		v.revert(kept)
+		if must(t, v.Auditor.Compare(t.Context())); len(saidAt(v.Node, damage.OldCopy)) == 0 {
+			t.Error("the snapshot is not found")
+		}
+	})
+}
