@@ -104,6 +104,8 @@
 //   - [motcua/node/delivery]: returns results at any desk, by post or electronically.
 //   - [motcua/node/liaison]: consults offices, writes to outside bodies, hands out partial results.
 //   - [motcua/node/filing]: filing without an account; drafts that move, travel as files, and take papers in pieces.
+//   - [motcua/node/internal/outgoing]: the register of outgoing documents, on the numbered books of
+//     [motcua/node/internal/serial].
 //   - [motcua/node/proposal]: drafts of results ([motcua/node/docx]), proposals, and the signatory's queue. The
 //     wording of the office's own results is in [motcua/node/internal/resultdoc].
 //   - [motcua/node/internal/registry]: results from ministries' registers, and what is not entered there yet.

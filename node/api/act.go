@@ -60,6 +60,7 @@ type actCall struct {
 	actor     directory.Account
 	row       store.Row
 	procedure directory.Procedure
+	warnings  []warning
 }
 
 type actInput[B any] struct {
@@ -86,7 +87,9 @@ func addAct[B any](s *service, k act.Kind, id string, do func(*actCall, B) error
 		if err := do(x, in.Body); err != nil {
 			return state{}, x.explain(err)
 		}
-		return x.state()
+		out, err := x.state()
+		out.Warnings = x.warnings
+		return out, err
 	})
 }
 
@@ -169,6 +172,11 @@ type decisionInput struct {
 	Outcome string       `json:"outcome" enum:"approved,rejected"`
 	Reason  string       `json:"reason,omitempty" doc:"Required for a rejection."`
 	Result  *namedUpload `json:"result,omitempty" doc:"An approval needs it, or a recorded entry in a register."`
+	numberInput
+}
+
+type numberInput struct {
+	Number string `json:"number,omitempty" max:"40" doc:"That the result bears. It is entered in the register."`
 }
 
 func (x *actCall) decide(in decisionInput) (err error) {
@@ -180,7 +188,8 @@ func (x *actCall) decide(in decisionInput) (err error) {
 	}
 	return x.atStep(in.Step, func(a directory.Account) error {
 		outcome := numberOf(outcomes, in.Outcome)
-		return x.acts.Decide(x.ctx, a, x.row.Chain, outcome, input.Text(in.Reason), result, x.token)
+		given := office.Given{File: result, Number: input.Line(in.Number)}
+		return x.service.office.Results.Decide(x.ctx, a, x.row.Chain, outcome, input.Text(in.Reason), given, x.token)
 	})
 }
 

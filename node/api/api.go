@@ -65,6 +65,7 @@ func (s *service) addOperations() {
 	s.addFiles()
 	s.addActs()
 	s.addLiaison()
+	s.addOutgoing()
 	s.addEvents()
 }
 

@@ -11,6 +11,7 @@ import (
 	"motcua/node/dossier"
 	"motcua/node/liaison"
 	"motcua/node/sheet"
+	"motcua/node/text"
 )
 
 // addLiaison gives the acts of the work with other offices and outside bodies their operations.
@@ -95,7 +96,15 @@ func consult(x *actCall, in consultInput) error {
 	to := each(in.Offices, func(c consultee) liaison.Addressee {
 		return liaison.Addressee{Name: input.Code(c.Office), Day: c.Until}
 	})
+	x.warnIfLate(to...)
 	return x.service.office.Liaison.Consult(x.ctx, x.on(), input.Text(in.Question), to...)
+}
+
+// warnIfLate notes that an answer is asked for by a day after the dossier is due.
+func (x *actCall) warnIfLate(to ...liaison.Addressee) {
+	if late, is, _ := x.service.office.Liaison.Late(x.kind, x.row.Chain, to...); is { // the act meets the error too
+		x.warnings = append(x.warnings, warning{"answer_after_due", late.Words(text.EN)})
+	}
 }
 
 type opinionInput struct {
@@ -127,6 +136,7 @@ type referralInput struct {
 
 func refer(x *actCall, in referralInput) error {
 	to := liaison.Addressee{Name: input.Line(in.Body), Day: in.Until}
+	x.warnIfLate(to)
 	return x.service.office.Liaison.Refer(x.ctx, x.on(), x.kind, to, input.Text(in.Question))
 }
 

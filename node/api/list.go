@@ -36,6 +36,13 @@ type state struct {
 	Step    string         `json:"step,omitempty" doc:"The id of the step at hand."`
 	Due     time.Time      `json:"due,omitzero" doc:"Left out while its clock has not started, or stands."`
 	Updated time.Time      `json:"updated"`
+
+	Warnings []warning `json:"warnings,omitempty" doc:"In the answer to an act: it is done, but somebody should know this."`
+}
+
+type warning struct {
+	Code   string `json:"code" doc:"answer_after_due: an answer is asked for by a day after the dossier is due."`
+	Detail string `json:"detail"`
 }
 
 func (s *service) stateOf(r store.Row) state {

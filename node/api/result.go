@@ -33,6 +33,7 @@ func (x *actCall) recall(in recallInput) error {
 type correctionInput struct {
 	recallInput
 	Result namedUpload `json:"result" doc:"What takes its place."`
+	numberInput
 }
 
 func (x *actCall) correct(in correctionInput) error {
@@ -40,7 +41,7 @@ func (x *actCall) correct(in correctionInput) error {
 	if err != nil {
 		return err
 	}
-	reason, given := input.Text(in.Reason), office.Given{File: file}
+	reason, given := input.Text(in.Reason), office.Given{File: file, Number: input.Line(in.Number)}
 	return x.service.office.Results.Correct(x.ctx, x.actor, x.row.Chain, in.File, reason, given, x.token)
 }
 

@@ -2,6 +2,7 @@ package ending
 
 import (
 	"context"
+	"slices"
 	"time"
 
 	"motcua/crypto/digest"
@@ -50,8 +51,48 @@ func (en *Endings) Reopen(
 			if err != nil {
 				return e, err
 			}
-			return dossier.Reopen(b.State, b.Plan, by, in, tree.Kids, tree.Issues())
+			// The notice of a rejection grants nothing, so it need not be recalled first.
+			notices := noticesOf(b.State)
+			for _, events := range tree.Kids {
+				kid, _ := dossier.Replay(events) // zero where it is not here
+				notices = append(notices, noticesOf(kid)...)
+			}
+			issues := slices.DeleteFunc(tree.Issues(), func(is dossier.Issue) bool {
+				return slices.ContainsFunc(notices, func(n dossier.Issue) bool { return n.Ref == is.Ref })
+			})
+			if e, err = dossier.Reopen(b.State, b.Plan, by, in, tree.Kids, issues); err != nil || from == "" {
+				return e, err
+			}
+			if err := en.recallNotices(ctx, b, by, in.Reason); err != nil {
+				return e, err
+			}
+			return dossier.Reopen(b.State, b.Plan, by, in, tree.Kids, issues)
 		})
+}
+
+// noticesOf are the results that hold of the step at which a chain was rejected.
+func noticesOf(s dossier.State) []dossier.Issue {
+	last := len(s.Steps) - 1
+	if last < 0 || s.Steps[last].Outcome != dossier.Rejected {
+		return nil
+	}
+	return slices.DeleteFunc(slices.Clone(s.Issues), func(is dossier.Issue) bool {
+		return is.Step != s.Steps[last].Step || !is.Amended.IsZero()
+	})
+}
+
+// recallNotices takes back this chain's notice of a rejection that is decided again.
+func (en *Endings) recallNotices(ctx context.Context, b *ledger.Batch, by dossier.Act, reason string) error {
+	for _, is := range noticesOf(b.State) {
+		e, err := dossier.Amend(act.Recalled, b.State, b.Plan, by, is.Files[0].Blob, dossier.Decision{Reason: reason})
+		if err == nil {
+			err = en.Acts.Add(ctx, b, e)
+		}
+		if err != nil {
+			return err
+		}
+	}
+	return nil
 }
 
 // dueAgain is the due date of a reopened dossier, Unix seconds. One that is decided again after its return gets the

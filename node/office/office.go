@@ -161,6 +161,7 @@ func New(c Config) *Office {
 	o.Mender.Prepare()
 	o.Post.sweepSpool()
 	o.Auditor.NotePlace()
+	o.openRegister()
 	o.Ledger.RenewAtOnce()
 	return o
 }

@@ -12,22 +12,28 @@ import (
 	"motcua/node/blob"
 	"motcua/node/dossier"
 	"motcua/node/internal/heavy"
+	"motcua/node/internal/outgoing"
 	"motcua/node/ledger"
 	"motcua/node/premises"
 	"motcua/node/result"
+	"motcua/node/store"
 )
 
 // Results are the acts that sign, correct and recall results. Actor, token and errors are as with [Acts].
 type Results struct {
-	Acts   *Acts
-	Issuer *result.Issuer
+	Acts     *Acts
+	Issuer   *result.Issuer
+	Outgoing *outgoing.Register
 }
 
 // Given is a result as the signatory gives it: a draft that is signed here, or else a file that stays as it is.
+// A draft without a number gets the next of the office's register.
 type Given struct {
 	Draft *result.Draft
 	PIN   string
 	File  *blob.Upload
+	// Number is printed in File, and is entered in the register; "" for none.
+	Number string
 }
 
 // typed tells whether the result would be laid out here, from a text.
@@ -38,7 +44,7 @@ func (rs *Results) Decide(
 	ctx context.Context, actor directory.Account, chain digest.Digest, outcome dossier.Outcome, reason string,
 	g Given, token string,
 ) error {
-	if g.Draft == nil {
+	if !g.numbered() {
 		return rs.Acts.Decide(ctx, actor, chain, outcome, reason, g.File, token)
 	}
 	decide := func(h ledger.Held, a dossier.Act, files []dossier.Attachment) (dossier.Event, error) {
@@ -48,7 +54,7 @@ func (rs *Results) Decide(
 		d := dossier.Decision{Outcome: outcome, Reason: premises.Visible(reason), Results: files}
 		return dossier.Decide(h.State, h.Plan, a, d)
 	}
-	return rs.give(ctx, actor, act.Decided, chain, g, token, decide)
+	return rs.give(ctx, actor, act.Decided, chain, g, token, ofDecision(outcome), decide)
 }
 
 // Correct gives a result in the place of the one that has the file old.
@@ -61,14 +67,15 @@ func (rs *Results) Correct(
 		}
 		return rs.amending(act.Corrected, old, reason)(h, a, files)
 	}
-	return rs.give(ctx, actor, act.Corrected, chain, g, token, correct)
+	return rs.give(ctx, actor, act.Corrected, chain, g, token, inPlaceOf(old), correct)
 }
 
 // Recall takes back the result that has the file old.
 func (rs *Results) Recall(
 	ctx context.Context, actor directory.Account, chain, old digest.Digest, reason, token string,
 ) error {
-	return rs.give(ctx, actor, act.Recalled, chain, Given{}, token, rs.amending(act.Recalled, old, reason))
+	recall := rs.amending(act.Recalled, old, reason)
+	return rs.give(ctx, actor, act.Recalled, chain, Given{}, token, inPlaceOf(old), recall)
 }
 
 // resultEvent makes the event that gives some files.
@@ -88,23 +95,36 @@ func (rs *Results) amending(k act.Kind, old digest.Digest, reason string) result
 // nobody, and a sweep removes it.
 func (rs *Results) give(
 	ctx context.Context, actor directory.Account, k act.Kind, chain digest.Digest, g Given, token string,
-	event resultEvent,
+	from origin, event resultEvent,
 ) error {
-	decide := func(h ledger.Held, a dossier.Act) (dossier.Event, []dossier.Attachment, error) {
-		e, err := event(h, a, nil)
-		rule, _ := errors.AsType[*dossier.Rule](err)
-		if g.Draft == nil && g.File == nil || err != nil && (rule == nil || rule.Code != dossier.RuleResult) {
-			return e, nil, err
-		}
-		file, err := rs.keep(ctx, actor, h, g)
+	if g.numbered() {
+		unlock, err := rs.Outgoing.Lock(ctx)
 		if err != nil {
-			return e, nil, err
+			return err
 		}
-		files := []dossier.Attachment{file}
-		e, err = event(h, a, files)
-		return e, files, err
+		defer unlock()
 	}
-	return rs.Acts.perform(ctx, actor, k, chain, token, decide)
+	return Batches{rs.Acts}.Do(ctx, actor, k, chain, token, func(b *ledger.Batch, a dossier.Act) error {
+		e, err := event(b.Held, a, nil)
+		rule, _ := errors.AsType[*dossier.Rule](err)
+		var files []dossier.Attachment
+		var enter func(*store.Tx) error
+		if (g.Draft != nil || g.File != nil) && (err == nil || rule != nil && rule.Code == dossier.RuleResult) {
+			files = make([]dossier.Attachment, 1)
+			if enter, err = rs.number(ctx, actor, b.Held, &g, from); err == nil {
+				files[0], err = rs.keep(ctx, actor, b.Held, g)
+			}
+			if err == nil {
+				e, err = event(b.Held, a, files)
+			}
+		}
+		if err == nil {
+			b.Change, err = rs.Acts.following(ctx, b.Held, e)
+		}
+		b.Change.Files = files
+		b.Change.Also(enter)
+		return err
+	})
 }
 
 func (rs *Results) keep(

@@ -170,6 +170,8 @@ type Do struct {
 	Upload                              bool
 	Danger                              bool // it cannot be taken back
 	Preview                             bool // what it signs can be looked at first
+	// Before are acts that may have to come first. They open in another tab, so that the form stays as it is typed.
+	Before []Link
 }
 
 func (Do) file() string               { return "act" }

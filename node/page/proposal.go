@@ -63,12 +63,22 @@ func (p Proposal) title(text.Lang) string { return p.Heading }
 // SignQueue lists what waits for a decision.
 type SignQueue struct {
 	Form
-	Decided       []Link // by the batch before
+	Issuing       bool       // it is the records clerk's list
+	Decided       []Link     // and signed, by the batch before
+	Also          []DoneList // what else that batch has done
+	Warnings      []string   // about the numbers that will be given
+	Register      string     // address of the register of outgoing documents
 	Ready, Others []QueueLine
 	Sign          ProposalForm
 	First         string // address of the first proposal that is not ticked
 	All, None     string // addresses that tick and untick
 	More          string
+}
+
+// DoneList says what has become of some dossiers.
+type DoneList struct {
+	Heading string
+	Links   []Link
 }
 
 // QueueLine is one dossier of a [SignQueue].
@@ -81,8 +91,14 @@ type QueueLine struct {
 	Ticked, Late                            bool
 }
 
-func (SignQueue) file() string             { return "sign_queue" }
-func (SignQueue) title(l text.Lang) string { return l.T("proposal.queue") }
+func (SignQueue) file() string { return "sign_queue" }
+
+func (p SignQueue) title(l text.Lang) string {
+	if p.Issuing {
+		return l.T("clerk.title")
+	}
+	return l.T("proposal.queue")
+}
 
 // PINField asks for the PIN of a signing key.
 func PINField(l text.Lang) Field { return *Named(SignFields(l, nil), "pin") }
@@ -93,7 +109,7 @@ func ProposalFields(l text.Lang, typed url.Values, sources []Option) []Field {
 	outcome, reason := *Named(decision, "outcome"), *Named(decision, "reason")
 	title, content := *Named(sign, "title"), *Named(sign, "content")
 	outcome.Label, reason.Label = l.T("proposal.outcome"), l.T("proposal.reason")
-	reason.Hint, title.Section, content.Hint = l.T("proposal.reason_how"), "", l.T("proposal.content_how")
+	reason.Hint, title.Section, content.Hint = l.T("refusal.reason_how"), "", l.T("proposal.content_how")
 	out := []Field{outcome, reason, {
 		Name: "note", Label: l.T("proposal.note"), Hint: l.T("proposal.note_how"), Kind: AreaField, Optional: true,
 		Value: typed.Get("note"), Max: 1900,

@@ -27,7 +27,7 @@ func SignFields(l text.Lang, typed url.Values) []Field {
 	}
 	title, number := field("title", TextField, 80), field("number", TextField, 40)
 	pin, file := field("pin", PassField, 64), ResultFileField(l)
-	title.Section, number.Width = l.T("result.section"), "m"
+	title.Section, number.Width, number.Optional = l.T("result.section"), "m", true
 	pin.Value, pin.Width, pin.Auto = "", "m", "one-time-code" // a browser must not try the password on the token
 	file.Hint = l.T("result.file_how")
 	return []Field{title, number, field("role", TextField, 120), field("content", AreaField, 12000), pin, file}

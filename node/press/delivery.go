@@ -2,22 +2,26 @@ package press
 
 import (
 	"context"
+	"slices"
 	"time"
 
 	"motcua/node/dossier"
 	"motcua/node/ledger"
 	"motcua/node/letter"
 	"motcua/node/printout"
+	"motcua/node/result"
 	"motcua/node/text"
 )
 
-// ForReturn prints what another desk hands out beside the results: the cover, and the letter of a rejection.
+// ForReturn prints what another desk hands out beside the results: the cover, and the letter of a rejection that has
+// no notice.
 func (p *Press) ForReturn(ctx context.Context, t ledger.Tree) (out []File, err error) {
 	if !HasCover(t.Plan.StatusIn(t.Root)) { // a part goes out early
 		return nil, nil
 	}
 	kinds := []letter.Kind{letter.Cover}
-	if t.Root.Outcome == dossier.Rejected {
+	notice := slices.ContainsFunc(t.ValidResults(), func(a dossier.Attachment) bool { return result.IsRefusal(a.Name) })
+	if t.Root.Outcome == dossier.Rejected && !notice {
 		kinds = append(kinds, letter.Reject)
 	}
 	for _, k := range kinds {

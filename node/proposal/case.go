@@ -28,6 +28,7 @@ type Case struct {
 	WhyNotDraft, WhyNotDecide error
 
 	document resultdoc.Document // that the decision gives; zero for none
+	numbering
 }
 
 // ErrNoDecision refuses a dossier that does not come to a decision of this office next.
@@ -45,14 +46,20 @@ func (ds *Drafts) Case(actor directory.Account, chain digest.Digest) (*Case, err
 	if err != nil {
 		return nil, err
 	}
-	c := &Case{Held: h}
-	if !c.findDecision(string(ds.Code)) {
+	return ds.caseOf(actor, h)
+}
+
+func (ds *Drafts) caseOf(actor directory.Account, h ledger.Held) (c *Case, err error) {
+	chain := h.State.Chain
+	if c = (&Case{Held: h}); !c.findDecision(string(ds.Code)) {
 		return nil, ErrNoDecision
 	}
 	err = ds.Store.View(func(t *store.Tx) error { c.Proposal, _, err = proposals.Get(t, chain.String()); return err })
 	c.findDocument(resultdoc.On(ds.Catalogue, directory.DateOf(time.UnixMilli(h.Root.AcceptedAt()))))
 	c.judgeProposal()
-	err = cmp.Or(err, ds.judgeOrigin(c))
+	if err = cmp.Or(err, ds.judgeOrigin(c)); err == nil {
+		err = c.readNumbering(ds)
+	}
 	if !ds.mayDraft(actor, h.Plan.Procedure) {
 		c.WhyNotDraft = errNotSpecialist
 	}

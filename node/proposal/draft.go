@@ -11,6 +11,7 @@ import (
 	"motcua/node/act"
 	"motcua/node/blob"
 	"motcua/node/dossier"
+	"motcua/node/internal/outgoing"
 	"motcua/node/internal/resultdoc"
 	"motcua/node/ledger"
 	"motcua/node/people"
@@ -28,6 +29,7 @@ type Drafts struct {
 	Looks     *ledger.Looks
 	Rights    *people.Rights
 	Templates *Templates
+	Outgoing  *outgoing.Register
 	Acts      interface {
 		Add(context.Context, *ledger.Batch, dossier.Event) error
 	}
@@ -55,10 +57,19 @@ func (ds *Drafts) Save(ctx context.Context, actor directory.Account, chain diges
 		if err != nil {
 			return "", err
 		}
-		if err := cmp.Or(c.WhyNotDraft, ds.checkOrigin(ctx, c, &e), e.check(c)); err != nil {
+		if err := cmp.Or(c.WhyNotDraft, c.whyNotChange()); err != nil {
+			return "", err
+		}
+		if e.Outcome == dossier.Rejected {
+			return ds.saveRejection(ctx, actor, c, e)
+		}
+		if err := cmp.Or(ds.checkOrigin(ctx, c, &e), e.check(c)); err != nil {
 			return "", err
 		}
 		p, err := ds.edited(ctx, c, e)
+		if err == nil && e.Propose {
+			err = ds.checkNumber(ctx, actor, c, p)
+		}
 		if err != nil {
 			return "", err
 		}
@@ -76,10 +87,8 @@ func (e *Edit) check(c *Case) error {
 		return Refusal{Key: "proposal.other_saved"}
 	case len(e.Typed) > maxTyped:
 		return Refusal{Key: "draft_field.too_long"}
-	case e.Outcome != dossier.Approved && e.Outcome != dossier.Rejected:
+	case e.Outcome != dossier.Approved:
 		return Refusal{Control: "outcome", Key: "fault.outcome"}
-	case e.Outcome == dossier.Rejected && e.File != nil:
-		return Refusal{Control: "file", Key: "proposal.no_file"}
 	case e.Source == FromFile && (e.File != nil || c.Proposal.Own), e.Source == NoDraft && !c.Final:
 	case e.Source == FromRegister:
 	case e.Source != FromTemplate:
@@ -89,12 +98,8 @@ func (e *Edit) check(c *Case) error {
 	case !e.Propose:
 	case c.Checks > 1:
 		return Refusal{Key: "proposal.checks_left"}
-	case e.Outcome == dossier.Rejected && e.Reason == "":
-		return Refusal{Control: "reason", Key: "proposal.need_reason"}
 	case e.HasDraft() && e.Title == "":
 		return Refusal{Control: "title", Key: "proposal.need_title"}
-	case e.HasDraft() && e.Number == "":
-		return Refusal{Control: "number", Key: "proposal.need_number"}
 	}
 	return nil
 }
@@ -211,6 +216,9 @@ func (ds *Drafts) Source(ctx context.Context, actor directory.Account, c *Case) 
 		return "", nil, err
 	}
 	p := c.Proposal
+	if p.Outcome == dossier.Rejected {
+		return ds.notice(ctx, c)
+	}
 	if p.File.Blob.IsZero() || p.Stage == Outdated {
 		name, b, _, err = ds.compose(ctx, c, p, nil)
 		return name, b, err
@@ -223,7 +231,7 @@ func (ds *Drafts) Source(ctx context.Context, actor directory.Account, c *Case) 
 // so it cannot be signed.
 func (ds *Drafts) shown(ctx context.Context, actor directory.Account, c *Case) ([]byte, error) {
 	_, b, err := ds.Source(ctx, actor, c)
-	if err != nil || c.Proposal.Stage == Proposed {
+	if p := c.Proposal; err != nil || p.Stage == Proposed || p.Stage == Signed || p.Outcome == dossier.Rejected {
 		return b, err
 	}
 	return ds.marked(ctx, c, c.Proposal.Content, b)
@@ -231,7 +239,7 @@ func (ds *Drafts) shown(ctx context.Context, actor directory.Account, c *Case) (
 
 // PDF returns the draft as somebody would sign it, and records the look.
 func (ds *Drafts) PDF(ctx context.Context, actor directory.Account, c *Case, by Signatory) ([]byte, error) {
-	b, err := ds.shown(ctx, actor, c)
+	b, err := ds.withBlanks(ctx, actor, c)
 	if err != nil {
 		return nil, err
 	}
@@ -242,7 +250,7 @@ func (ds *Drafts) PDF(ctx context.Context, actor directory.Account, c *Case, by 
 func (ds *Drafts) Drawings(
 	ctx context.Context, actor directory.Account, c *Case, by Signatory,
 ) (pages []printout.Drawing, err error) {
-	b, err := ds.shown(ctx, actor, c)
+	b, err := ds.withBlanks(ctx, actor, c)
 	if err != nil || isPDF(b) {
 		return nil, err
 	}

@@ -9,6 +9,7 @@ import (
 	"motcua/directory"
 	"motcua/directory/fold"
 	"motcua/node/dossier"
+	"motcua/node/internal/outgoing"
 	"motcua/node/ledger"
 	"motcua/node/store"
 )
@@ -22,17 +23,19 @@ const (
 	Drafted  Stage = "drafted"
 	Proposed Stage = "proposed"
 	SentBack Stage = "back"
+	Signed   Stage = "signed"   // and waits for the records clerk; it is stored as Proposed
 	Outdated Stage = "outdated" // the dossier has changed in substance, or has been decided by it
 )
 
-// Source is what the draft of an approval is made of. A rejection has none: its letter is made from its reason.
+// Source is what a draft is made of. The notice of a rejection is made from its reason, unless it is FromNotice.
 type Source string
 
 // The sources.
 const (
 	FromTemplate Source = "template"
 	FromFile     Source = "file"
-	NoDraft      Source = "none" // of a decision that is not the last of its route
+	NoDraft      Source = "none"   // of a decision that is not the last of its route
+	FromNotice   Source = "notice" // a file that was uploaded for a rejection
 )
 
 // Content is what the specialist says. Keys are append only.
@@ -47,7 +50,7 @@ type Content struct {
 	Typed   Typed           `cbor:"20,keyasint,omitempty"`
 }
 
-// HasDraft tells whether a file is to be signed.
+// HasDraft tells whether it is an approval with a file to be signed. See also [Content.HasDocument].
 func (c Content) HasDraft() bool {
 	return c.Outcome == dossier.Approved && c.Source != NoDraft && c.Source != FromRegister
 }
@@ -124,7 +127,8 @@ func put(t *store.Tx, chain digest.Digest, p Proposal) error {
 		at := map[Stage]string{p.Stage: p.Step}
 		h.Proposed, h.Back = at[Proposed], at[SentBack]
 	}
-	return errors.Join(swapFile(t, old.File, p.File), proposals.Put(t, name, p), t.Rows().Handle(chain, mark))
+	return errors.Join(swapFile(t, old.File, p.File), proposals.Put(t, name, p), t.Rows().Handle(chain, mark),
+		dropSignature(t, chain))
 }
 
 // swapFile keeps one file in the place of another. Either may be zero.
@@ -138,21 +142,25 @@ func swapFile(t *store.Tx, old, next dossier.Attachment) (err error) {
 	return t.HoldBlob(next.Blob, ledger.RoomOwner("proposal", next))
 }
 
-// claimNumber gives a proposal its number, unless another dossier has it this year.
+// claimNumber gives a proposal the number that was typed, unless another dossier has it this year. The claims cover
+// numbers from before the office had its register too.
 func claimNumber(t *store.Tx, c *Case, p *Proposal, today directory.Date) error {
 	if p.Claim != "" {
 		if err := numbers.Delete(t, p.Claim); err != nil {
 			return err
 		}
 	}
-	if p.Claim = ""; !p.HasDraft() {
-		return nil
+	if p.Claim = ""; !p.HasDocument() || p.Number == "" {
+		return outgoing.Release(t, c.State.Chain)
 	}
 	number := strings.TrimLeft(fold.Fold(p.Number), "0")
-	p.Claim = string(today[:4]) + digest.Of([]byte(fold.Fold(p.Title)+"/"+number)).String()
+	p.Claim = string(today[:4]) + digest.Of([]byte(fold.Fold(p.DocumentTitle())+"/"+number)).String()
 	other, taken, err := numbers.Get(t, p.Claim)
 	if err != nil || taken && other.Chain != c.State.Chain {
 		return cmp.Or(err, error(Refusal{"number", "proposal.number_taken", other.Code}))
+	}
+	if err := c.holdNumber(t, *p); err != nil {
+		return err
 	}
 	mine := claim{c.State.Chain, c.Root.Code}
 	return errors.Join(numbers.Put(t, p.Claim, mine), latest.Put(t, c.State.Procedure, p.Number))

@@ -167,8 +167,9 @@ func TestMistakesAreTakenBack(t *testing.T) {
 
 	must(t, c.propose(chain, func(e *proposal.Edit) { e.Outcome, e.Reason = dossier.Rejected, "Chưa đủ tuổi" }))
 	choice, _ = c.read(chain)
-	if c.signs(1, choice); len(c.state(chain).Results) != 1 || c.state(chain).Reason != "Chưa đủ tuổi" {
-		t.Error("a rejection has the draft of the approval, or lacks its reason")
+	if c.signs(1, choice); len(c.state(chain).Results) != 2 || c.state(chain).Reason != "Chưa đủ tuổi" ||
+		c.state(chain).Results[1].Name != "Thông báo không chấp thuận 01-TB-UBND.pdf" {
+		t.Error("a rejection has another file than its notice, or lacks its reason")
 	}
 	must(t, undo(c.head, act.DecisionUndone, "approve"), undo(c.specialist, act.StepUndone, "check"))
 	v, err := c.Desk.Dossier(ctx, c.head, chain)

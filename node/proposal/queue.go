@@ -74,7 +74,8 @@ func (c *Case) substance() digest.Digest {
 
 // Choice is the case as a signatory is shown it.
 func (c *Case) Choice(by Signatory) Choice {
-	seen := fmt.Appendf(nil, "%s %q %q %s %t", c.substance(), by.Name, by.Title, by.Day, by.Keyless())
+	seen := fmt.Appendf(nil, "%s %q %q %s %t %q %t", c.substance(), by.Name, by.Title, by.Day, by.Keyless(),
+		c.office, c.ByClerk())
 	return Choice{c.State.Chain, digest.Of(seen)}
 }
 
@@ -219,12 +220,20 @@ func (q *Queue) Tick(ctx context.Context, actor directory.Account, choice Choice
 // SendBack gives a dossier back to who drafted its result, or else to who checked it last. The clock runs on, and
 // the applicant sees nothing of it.
 func (q *Queue) SendBack(ctx context.Context, actor directory.Account, choice Choice, reason, token string) error {
+	return q.sendBack(ctx, actor, reason, token, func() (*Case, error) {
+		return q.chosen(actor, q.Signatory(ctx, actor), choice)
+	})
+}
+
+func (q *Queue) sendBack(
+	ctx context.Context, actor directory.Account, reason, token string, load func() (*Case, error),
+) error {
 	if reason = input.Text(reason); reason == "" || len(reason) > dossier.MaxNote {
 		return Refusal{Control: "reason", Key: "proposal.need_back"}
 	}
 	token = ledger.ActToken("draft-back", token)
 	_, err := q.Drafts.Ledger.OnlyOnce(token, func() (string, error) {
-		c, err := q.chosen(actor, q.Signatory(ctx, actor), choice)
+		c, err := load()
 		if err != nil {
 			return "", err
 		}
@@ -240,7 +249,7 @@ func (q *Queue) SendBack(ctx context.Context, actor directory.Account, choice Ch
 			Text: text.VI.T("proposal.noted_back", reason),
 		}
 		return q.Drafts.Post.Commit(ctx, ledger.Change{Token: token, Answer: "done", Extra: func(t *store.Tx) error {
-			chain := choice.Chain
+			chain := c.State.Chain
 			return cmp.Or(put(t, chain, p), ticks.Delete(t, tickName(chain, actor)), team.Write(t, chain, note))
 		}})
 	})

@@ -5,10 +5,12 @@ import (
 	"context"
 	"errors"
 	"strconv"
+	"strings"
 
 	"motcua/crypto/digest"
 	"motcua/directory"
 	"motcua/node/dossier"
+	"motcua/node/internal/outgoing"
 	"motcua/node/ledger"
 	"motcua/node/result"
 	"motcua/node/signer"
@@ -20,6 +22,29 @@ import (
 type Outcome struct {
 	Decided []Choice
 	Left    []Left
+	Done    []Done // those decided, and those that wait for the records clerk
+}
+
+// Done is what became of one proposal.
+type Done struct {
+	Chain  digest.Digest
+	How    How
+	Number string // of its document, "" for none
+}
+
+// How is how far a proposal has come by a signing.
+type How string
+
+// The ways. They are stored as the answers to repeats.
+const (
+	Sealed   How = "sealed" // decided, and its document bears digital signatures
+	Recorded How = "done"   // decided, without a document or without a digital signature
+	AtClerk  How = "clerk"  // it waits for the records clerk
+)
+
+func doneOf(chain digest.Digest, answer string) Done {
+	how, number, _ := strings.Cut(answer, " ")
+	return Done{chain, How(how), number}
 }
 
 // Left is a proposal that was not signed, for a reason of its own.
@@ -39,20 +64,52 @@ type batch struct {
 
 // Sign decides as proposed, in the order of the choices. The caller has asked for the actor's second factor. It ends
 // early, with an error that wraps a [signer.Refusal], when a key refuses; the outcome has what was done until then.
+// Where the office has a records clerk, a decision with a document waits for [Queue.Issue].
 func (q *Queue) Sign(ctx context.Context, actor directory.Account, all []Choice, pin string) (out Outcome, err error) {
+	if err := checkBatch(all); err != nil {
+		return out, err
+	}
+	b, err := q.newBatch(ctx, actor, pin)
+	if err != nil {
+		return out, err
+	}
+	return q.each(ctx, "sign", actor, all, func(choice Choice, token string) (string, error) {
+		c, err := b.chosen(b.actor, b.by, choice)
+		if err != nil || !c.Signable() {
+			return "", cmp.Or(err, error(ErrChanged))
+		}
+		return b.sign(ctx, c, token)
+	})
+}
+
+func checkBatch(all []Choice) error {
 	if len(all) == 0 || len(all) > MaxBatch {
-		return out, Refusal{Key: "proposal.need_choice", Detail: strconv.Itoa(MaxBatch)}
+		return Refusal{Key: "proposal.need_choice", Detail: strconv.Itoa(MaxBatch)}
 	}
-	b := batch{Queue: q, actor: actor, by: q.Signatory(ctx, actor), pin: pin}
+	return nil
+}
+
+func (q *Queue) newBatch(ctx context.Context, actor directory.Account, pin string) (*batch, error) {
+	b := &batch{Queue: q, actor: actor, by: q.Signatory(ctx, actor), pin: pin}
 	if b.by.Refusal != "" && !b.by.Keyless() {
-		return out, b.by.Refusal
+		return nil, b.by.Refusal
 	}
+	return b, nil
+}
+
+// each does an act once for each choice. It ends early where the next would fail for the same cause.
+func (q *Queue) each(
+	ctx context.Context, op string, actor directory.Account, all []Choice, do func(Choice, string) (string, error),
+) (out Outcome, _ error) {
 	for _, choice := range all {
-		token := ledger.ActToken("sign", digest.Of([]byte(choice.String()+string(actor.ID))).String())
-		_, err := q.Drafts.Ledger.OnlyOnce(token, func() (string, error) { return b.decide(ctx, choice, token) })
+		token := ledger.ActToken(op, digest.Of([]byte(choice.String()+string(actor.ID))).String())
+		answer, err := q.inTurn(ctx, token, func() (string, error) { return do(choice, token) })
 		switch _, refused := errors.AsType[signer.Refusal](err); {
 		case err == nil:
-			out.Decided = append(out.Decided, choice)
+			done := doneOf(choice.Chain, answer)
+			if out.Done = append(out.Done, done); done.How != AtClerk {
+				out.Decided = append(out.Decided, choice)
+			}
 		case refused || errors.Is(err, errNoPIN) || ctx.Err() != nil:
 			return out, err
 		default:
@@ -62,55 +119,108 @@ func (q *Queue) Sign(ctx context.Context, actor directory.Account, all []Choice,
 	return out, nil
 }
 
+// inTurn does an act once for its token, while nobody else issues a document.
+func (q *Queue) inTurn(ctx context.Context, token string, do func() (string, error)) (string, error) {
+	unlock, err := q.Drafts.Outgoing.Lock(ctx)
+	if err != nil {
+		return "", err
+	}
+	defer unlock()
+	return q.Drafts.Ledger.OnlyOnce(token, do)
+}
+
 // errNoPIN spares the token one of its few tries.
 var errNoPIN = Refusal{Control: "pin", Key: "proposal.need_pin"}
 
-func (b *batch) decide(ctx context.Context, choice Choice, token string) (string, error) {
-	c, err := b.chosen(b.actor, b.by, choice)
-	if err != nil || !c.Signable() {
-		return "", cmp.Or(err, error(ErrChanged))
+// decision is a case that is about to be decided as proposed.
+type decision struct {
+	*Case
+	signatory directory.Account
+	number    outgoing.Number // zero where the register gives none
+	file      []byte          // nil for none
+	digital   bool            // the file bears signatures
+	token     string
+}
+
+func (b *batch) sign(ctx context.Context, c *Case, token string) (answer string, err error) {
+	d := decision{Case: c, signatory: b.actor, token: token}
+	if !c.Proposal.HasDocument() {
+		return b.decide(ctx, d)
 	}
-	ds, p := b.Drafts, c.Proposal
-	d := dossier.Decision{Outcome: p.Outcome, Reason: p.Reason}
-	if p.HasDraft() {
-		file, err := b.result(ctx, c)
+	if d.digital = !b.by.Keyless(); d.digital && b.pin == "" {
+		return "", errNoPIN
+	}
+	if c.ByClerk() {
+		return b.passToClerk(ctx, c, token)
+	}
+	if err := b.number(ctx, &d, ""); err != nil {
+		return "", err
+	}
+	if b.by.Day != b.Drafts.Today() || !d.number.At.IsZero() && d.number.Day() != b.by.Day {
+		return "", ErrChanged // midnight has passed, and perhaps the year
+	}
+	d.file, err = b.Drafts.PDF(ctx, b.actor, c.numbered(d.numberText()), b.by)
+	if err == nil && d.digital {
+		d.file, err = b.Issuer.Sign(ctx, b.actor, result.CaseOf(c.Held), b.draft(c, d.numberText(), d.file), b.pin)
+	}
+	if err != nil {
+		return "", refusalOf(err)
+	}
+	return b.decide(ctx, d)
+}
+
+func (b *batch) draft(c *Case, number string, file []byte) result.Draft {
+	return result.Draft{
+		Number: number, Title: c.Proposal.DocumentTitle(), Role: cmp.Or(b.by.Title, text.VI.T("proposal.head")),
+		PDF: file, Stamping: &b.stamps,
+	}
+}
+
+// number asks the register for the number of a decision's document. Clerk is who issues it, "" for its signatory.
+func (q *Queue) number(ctx context.Context, d *decision, clerk string) (err error) {
+	if d.foreign() {
+		return nil
+	}
+	doc := outgoing.DocumentOf(d.Held, d.Proposal.DocumentTitle(), d.Proposal.Number, d.signatory.Name)
+	doc.Clerk, doc.Digital = clerk, d.digital
+	d.number, err = q.Drafts.Outgoing.Number(ctx, doc)
+	return err
+}
+
+func (d decision) numberText() string { return cmp.Or(d.number.Text(), d.Proposal.Number) }
+
+// decide commits a decision with its document and number.
+func (q *Queue) decide(ctx context.Context, d decision) (string, error) {
+	ds, p, chain := q.Drafts, d.Proposal, d.State.Chain
+	in, answer := dossier.Decision{Outcome: p.Outcome, Reason: p.Reason}, string(Recorded)
+	if d.digital {
+		answer = string(Sealed)
+	}
+	if d.file != nil {
+		name := result.Draft{Title: p.DocumentTitle(), Number: d.numberText()}.FileName()
+		file, err := ds.Templates.seal(ctx, name, d.file)
 		if err != nil {
 			return "", err
 		}
-		d.Results = append(d.Results, file)
+		in.Results, answer = append(in.Results, file), answer+" "+d.numberText()
 	}
-	e, err := dossier.Decide(c.State, c.Plan, ds.actAt(b.actor, c.Held), d)
-	acts := &ledger.Batch{Held: c.Held}
+	e, err := dossier.Decide(d.State, d.Plan, ds.actAt(d.signatory, d.Held), in)
+	acts := &ledger.Batch{Held: d.Held}
 	if err == nil {
 		err = ds.Acts.Add(ctx, acts, e)
 	}
 	if err != nil {
 		return "", err
 	}
-	// The commit expects the head and the proposal that were checked. If it fails, nobody has seen the signed file.
-	p.Stage, p.Claim, p.Doubts, p.BackFor = Outdated, "", nil, ""
-	acts.Change.Token, acts.Change.Answer = token, "done"
+	// The commit expects the head, the proposal and the number that were checked. If it fails, nobody has seen the
+	// signed file, and the number is still free.
+	p.Stage, p.Claim, p.Doubts, p.BackFor, p.Number = Outdated, "", nil, "", ""
+	acts.Change.Token, acts.Change.Answer = d.token, answer
 	acts.Change.Also(func(t *store.Tx) error {
-		return cmp.Or(put(t, choice.Chain, p), ticks.Delete(t, tickName(choice.Chain, b.actor)))
+		return cmp.Or(put(t, chain, p), ticks.Delete(t, tickName(chain, d.signatory)))
 	})
+	if !d.number.At.IsZero() {
+		acts.Change.Also(d.number.Write)
+	}
 	return ds.Post.Commit(ctx, acts.Change)
-}
-
-// result signs and seals the PDF that the signatory was shown.
-func (b *batch) result(ctx context.Context, c *Case) (none dossier.Attachment, err error) {
-	if b.pin == "" && !b.by.Keyless() {
-		return none, errNoPIN
-	}
-	file, err := b.Drafts.PDF(ctx, b.actor, c, b.by)
-	d := result.Draft{
-		Number: c.Proposal.Number, Title: c.Proposal.Title, Role: cmp.Or(b.by.Title, text.VI.T("proposal.head")),
-		PDF: file, Stamping: &b.stamps,
-	}
-	if err == nil && !b.by.Keyless() {
-		file, err = b.Issuer.Sign(ctx, b.actor, result.CaseOf(c.Held), d, b.pin)
-	}
-	if err != nil {
-		return none, refusalOf(err)
-	}
-	return b.Drafts.Templates.seal(ctx, d.FileName(), file)
 }

@@ -51,6 +51,12 @@ func (d Draft) FileName() string {
 	return strings.NewReplacer("/", "-", `\`, "-").Replace(d.Title+" "+d.Number) + ".pdf"
 }
 
+// RefusalTitle is the title of the notice of a rejection.
+func RefusalTitle() string { return text.VI.T("refusal.title") }
+
+// IsRefusal tells by its name whether a result is the notice of a rejection. It takes the place of the plain letter.
+func IsRefusal(fileName string) bool { return strings.HasPrefix(fileName, RefusalTitle()+" ") }
+
 // ErrSignedDraft refuses a draft with a signature that is not valid, which would spoil the result. It also refuses a
 // result as a draft: checks would go by the recall of the first, and miss that of the second.
 var ErrSignedDraft = errors.New("the draft is a result already, or has a signature that is not valid")
@@ -140,10 +146,8 @@ func (is *Issuer) Sign(ctx context.Context, actor directory.Account, c Case, d D
 	if err != nil {
 		return nil, err
 	}
-	o := pades.Options{
-		At: now, Reason: text.VI.T("result.sheet_reason", c.Code), Mark: string(is.Code) + " " + c.Ref + " " + word,
-		Stamp: is.stamper(ctx, cmp.Or(d.Stamping, new(Stamping))), Page: at.page, Next: keys[1].Chain[0],
-	}
+	o := is.options(ctx, c, d, now)
+	o.Mark, o.Page, o.Next = is.mark(c, word), at.page, keys[1].Chain[0]
 	hand, err := signer.ReadPicture(keys[0].Picture)
 	if err != nil {
 		return nil, err
@@ -158,6 +162,16 @@ func (is *Issuer) Sign(ctx context.Context, actor directory.Account, c Case, d D
 	o.Next = nil
 	return signWith(file, o, keys[1], seal, at.seal(hand, seal))
 }
+
+func (is *Issuer) options(ctx context.Context, c Case, d Draft, now time.Time) pades.Options {
+	return pades.Options{
+		At: now, Reason: text.VI.T("result.sheet_reason", c.Code),
+		Stamp: is.stamper(ctx, cmp.Or(d.Stamping, new(Stamping))),
+	}
+}
+
+// mark tells programs which result a signature belongs to. Word is from [stamp.Vouch].
+func (is *Issuer) mark(c Case, word string) string { return string(is.Code) + " " + c.Ref + " " + word }
 
 // reading does work on a draft: in the pool of heavy work if the draft is a PDF.
 func (is *Issuer) reading(ctx context.Context, d Draft, work func() error) error {

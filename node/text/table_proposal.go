@@ -2,16 +2,15 @@ package text
 
 // proposals has the words of drafts, templates and the signatory's queue.
 var proposals = map[string]phrase{
-	"proposal.queue":      {"Trình ký", "For signing"},
-	"proposal.to_sign":    {"Chờ tôi ký", "To sign"},
-	"proposal.to_mend":    {"Dự thảo bị trả lại", "Drafts sent back"},
-	"proposal.draft":      {"Soạn dự thảo, trình ký", "Draft and propose"},
-	"proposal.review":     {"Xem đề xuất và ký", "Read the proposal and sign"},
-	"proposal.outcome":    {"Đề xuất", "Proposal"},
-	"proposal.reason":     {"Lý do không chấp thuận", "Reason for rejecting"},
-	"proposal.reason_how": {"Người nộp hồ sơ sẽ đọc lý do này.", "The applicant will read it."},
-	"proposal.note":       {"Ý kiến trình", "Note for the signatory"},
-	"proposal.note_how":   {"Chỉ cán bộ trong cơ quan đọc được.", "It stays in the office."},
+	"proposal.queue":    {"Trình ký", "For signing"},
+	"proposal.to_sign":  {"Chờ tôi ký", "To sign"},
+	"proposal.to_mend":  {"Dự thảo bị trả lại", "Drafts sent back"},
+	"proposal.draft":    {"Soạn dự thảo, trình ký", "Draft and propose"},
+	"proposal.review":   {"Xem đề xuất và ký", "Read the proposal and sign"},
+	"proposal.outcome":  {"Đề xuất", "Proposal"},
+	"proposal.reason":   {"Lý do không chấp thuận", "Reason for rejecting"},
+	"proposal.note":     {"Ý kiến trình", "Note for the signatory"},
+	"proposal.note_how": {"Chỉ cán bộ trong cơ quan đọc được.", "It stays in the office."},
 	"proposal.content_how": {
 		"Được đưa vào mẫu. Mỗi dòng là một đoạn.",
 		"It goes into the template. Each line is a paragraph.",
@@ -37,10 +36,6 @@ var proposals = map[string]phrase{
 	"proposal.checks_left": {
 		"Có thể lưu dự thảo ngay. Chỉ trình ký được từ bước cuối trước khi quyết định.",
 		"You can save the draft already. It is proposed at the last step before the decision.",
-	},
-	"proposal.last_number": {
-		"Theo sổ văn bản đi. Số trình gần nhất của thủ tục này: %s.",
-		"From the register of documents. The last one proposed for this procedure: %s.",
 	},
 	"proposal.by":          {"Người trình", "Proposed by"},
 	"proposal.tick":        {"Chọn để ký, xem hồ sơ tiếp", "Tick it and read the next"},
@@ -73,12 +68,8 @@ var proposals = map[string]phrase{
 		"Không có hồ sơ nào chờ quyết định. Chuyên viên trình ký từ trang của hồ sơ.",
 		"No dossier waits for a decision. A specialist proposes from the page of a dossier.",
 	},
-	"proposal.more":     {"Các hồ sơ tiếp theo", "The next dossiers"},
-	"proposal.no_draft": {"Không có dự thảo nào được trình.", "No draft is proposed."},
-	"proposal.no_file": {
-		"Khi không chấp thuận thì không kèm tệp: thông báo theo mẫu được lập từ lý do.",
-		"A rejection takes no file: its statutory letter is made from the reason.",
-	},
+	"proposal.more":           {"Các hồ sơ tiếp theo", "The next dossiers"},
+	"proposal.no_draft":       {"Không có dự thảo nào được trình.", "No draft is proposed."},
 	"proposal.stage.missing":  {"Chưa có đề xuất", "No proposal yet"},
 	"proposal.stage.drafted":  {"Đang soạn, chưa trình", "Drafted, not proposed"},
 	"proposal.stage.proposed": {"Đã trình, chờ ký", "Proposed"},
@@ -120,7 +111,10 @@ var proposals = map[string]phrase{
 	},
 	"proposal.need_reason": {"Nhập lý do không chấp thuận", "Enter the reason for rejecting"},
 	"proposal.need_title":  {"Nhập tên loại văn bản", "Enter the kind of document"},
-	"proposal.need_number": {"Nhập số, ký hiệu văn bản", "Enter the number of the document"},
+	"proposal.need_number": {
+		"Nhập số, ký hiệu đã in trong tệp. Sổ văn bản đi chỉ tự điền số vào tệp DOCX có {{số}}",
+		"Enter the number that the file bears. The register fills in only a DOCX that has the field of the number",
+	},
 	"proposal.need_back":   {"Nhập lý do trả lại", "Enter why you send it back"},
 	"proposal.need_pin":    {"Nhập mã PIN ký số", "Enter the PIN of your key"},
 	"proposal.need_choice": {"Chọn từ 1 đến %s hồ sơ", "Tick 1 to %s dossiers"},

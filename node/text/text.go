@@ -67,6 +67,7 @@ func tables() []map[string]phrase {
 		undoing,
 		proposals,
 		draftFields,
+		outgoing,
 		colleagues,
 		signatures,
 		liaison,

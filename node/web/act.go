@@ -1,6 +1,7 @@
 package web
 
 import (
+	"cmp"
 	"context"
 	"errors"
 	"net/http"
@@ -14,10 +15,12 @@ import (
 	"motcua/node/delivery"
 	"motcua/node/dossier"
 	"motcua/node/ending"
+	"motcua/node/internal/outgoing"
 	"motcua/node/liaison"
 	"motcua/node/office"
 	"motcua/node/page"
 	"motcua/node/people"
+	"motcua/node/proposal"
 	"motcua/node/result"
 	"motcua/node/till"
 	"motcua/node/view"
@@ -27,6 +30,7 @@ import (
 type actPages struct {
 	acts    *office.Acts
 	results *office.Results
+	queue   *proposal.Queue
 	liaison *liaison.Liaison
 	entries *entryPages
 	endings *ending.Endings
@@ -178,7 +182,7 @@ func (x *actCall) showForm(faults []page.Problem) error {
 		Form: page.Form{Once: newOnce(), Problems: faults}, Bar: dossierBar(x.call, v),
 		Back: x.base() + deskPath(v), Action: x.base() + actPath(v, e.Kind),
 		Heading: x.l.T(words.Label), Text: x.lead(), Button: x.l.T(words.Button),
-		Fields: page.Beside(x.controls(), faults), Upload: x.hasFiles(), Danger: e.Form.Danger,
+		Fields: page.Beside(x.controls(), faults), Upload: x.hasFiles(), Danger: e.Form.Danger, Before: lateLinks(x),
 	}
 	out.Preview = slices.ContainsFunc(out.Fields, func(f page.Field) bool { return f.Name == pinControl })
 	if e.Form.OfStep && v.Next != nil {
@@ -198,7 +202,7 @@ func (x *actCall) seeNext() error {
 	if x.handler.next != nil && !goesOnward(x.call) {
 		return x.seeDone(x.handler.next(x), x.entry.Name)
 	}
-	return x.trails.seeDone(x.call, x.actor, x.shown, x.entry.Name)
+	return x.trails.seeDone(x.call, x.actor, x.shown, cmp.Or(x.got.done, x.entry.Name))
 }
 
 // ruleControls are the rules that a person can satisfy on a form, with the control beside which each is said.
@@ -209,7 +213,7 @@ var ruleControls = map[dossier.RuleCode]string{
 	dossier.RuleReopenStep: "from", dossier.RuleResultHolds: "from", dossier.RuleCollector: "collector",
 	delivery.RuleDelivery: "",
 	dossier.RuleQuestion:  "note", dossier.RuleRemarks: "note", dossier.RuleSource: "reason",
-	dossier.RuleWhom: "body", dossier.RuleTwice: "office-1",
+	dossier.RuleWhom: "body", dossier.RuleTwice: "office-1", outgoing.RuleNumber: "number",
 	dossier.RuleEntryNumber: "number", dossier.RuleEntryDay: "day", result.RuleImitation: "title",
 	dossier.RuleNothing: "", // above the form
 }
@@ -224,11 +228,14 @@ func (x *actCall) mendable(err error) ([]page.Problem, error) {
 		if name := settlingControl(x, rule.Code); name != "" {
 			control, onForm = name, true
 		}
+		if control == "number" && x.got.given.Number != "" {
+			control = printedControl
+		}
 		if onForm {
 			return []page.Problem{{Field: control, Text: x.in(rule.Message)}}, nil
 		}
 	}
-	if faults := signingFault(x, err); faults != nil {
+	if faults := append(signingFault(x, err), noticeFault(x, err)...); faults != nil {
 		return faults, nil
 	}
 	if err != nil && x.hasFiles() {

@@ -38,6 +38,7 @@ type actInput struct {
 	given        office.Given
 	result       digest.Digest // its blob
 	file         *blob.Upload
+	done         string // names the notice that follows, where it is not the act's own
 }
 
 var actFields = map[act.Field]actField{

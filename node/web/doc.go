@@ -53,6 +53,7 @@
 //	/desk/dossiers/CHAIN/scan  …/scan/PAGE  …/strike/EVENT  /desk/view/CHAIN?file=BLOB  …/BLOB  …/BLOB/whole
 //	/desk/dossiers/CHAIN/draft  …/draft/{pdf,source,entry}  …/review  …/review/{tick,back}
 //	/desk/entries  /desk/rates
+//	/desk/outgoing  …/{pdf,last,settings,issue}  …/issue/CHAIN  …/issue/CHAIN/{pdf,back}
 //	/desk/signing  /desk/templates  /desk/templates/file  /desk/colleagues  …/{workbook,letters,roles}
 //	/desk/slips/CODE  …/pdf  /desk/letters/CHAIN/KIND?n=N  /desk/sheets/CHAIN/KIND?n=N&paper=80  /desk/print/CHAIN
 //	/desk/complaints  …/new  /desk/complaints/CODE  …/ACT  /desk/returns  /desk/returns/CHAIN  …/BLOB

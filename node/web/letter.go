@@ -58,7 +58,7 @@ func letterLabel(c *call, all []letter.Letter, l letter.Letter) (label string, s
 
 // letterLinks are all that the desk can print of a dossier.
 func letterLinks(c *call, v view.Dossier) (out []page.Print) {
-	for _, l := range v.Letters {
+	for _, l := range withoutPlainRejection(v, v.Letters) {
 		label, several := letterLabel(c, v.Letters, l)
 		if !several {
 			l.N = 0
@@ -97,7 +97,7 @@ func myLetterLinks(c *call, code string, v view.Dossier) (out []page.Print) {
 			all = append(all, letter.Letter{Kind: k, N: last.N + 1, At: e.At.Time()})
 		}
 	}
-	for _, l := range all {
+	for _, l := range withoutPlainRejection(v, all) {
 		label, _ := letterLabel(c, all, l)
 		out = append(out, printLink(label, c.base()+"/dossiers/"+url.PathEscape(code)+"/sheets/"+string(l.Kind), l.N))
 	}

@@ -23,6 +23,7 @@ const consultRows = 5
 // liaisonInput is what the fields of the work with others have read.
 type liaisonInput struct {
 	addressees []liaison.Addressee
+	late       bool // the last of their days lies after the due date
 	awaited    digest.Digest
 	opinion    dossier.Opinion
 	amount     uint64
@@ -120,7 +121,7 @@ func consulteeFields(x *actCall) (out []page.Field) {
 		}
 		out = append(out, who, day)
 	}
-	return out
+	return append(out, lateFields(x)...)
 }
 
 func readConsultees(x *actCall) (faults []page.Problem) {
@@ -131,7 +132,7 @@ func readConsultees(x *actCall) (faults []page.Problem) {
 			faults = slices.Concat(faults, x.faultUnless(enrolled, name, "liaison.choose"), addAddressee(x, code, day))
 		}
 	}
-	return append(faults, x.faultUnless(len(x.got.addressees) > 0, "office-1", "liaison.choose")...)
+	return checkLate(x, append(faults, x.faultUnless(len(x.got.addressees) > 0, "office-1", "liaison.choose")...))
 }
 
 func addAddressee(x *actCall, name, control string) []page.Problem {
@@ -146,11 +147,11 @@ func addAddressee(x *actCall, name, control string) []page.Problem {
 func addresseeFields(x *actCall) []page.Field {
 	p, body := x.proposed(), lineField(x, "body", "liaison.body")
 	body.Value, body.Hint, body.Optional = cmp.Or(body.Value, p.Name), x.l.T("liaison.body_hint"), false
-	return []page.Field{body, answerDayField(x, "until", p)}
+	return append([]page.Field{body, answerDayField(x, "until", p)}, lateFields(x)...)
 }
 
 func readAddressee(x *actCall) []page.Problem {
-	return addAddressee(x, typed(x.typed, "body"), "until")
+	return checkLate(x, addAddressee(x, typed(x.typed, "body"), "until"))
 }
 
 // awaited are those that the act of the form can be about.

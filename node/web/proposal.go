@@ -12,6 +12,7 @@ import (
 	"motcua/directory"
 	"motcua/node/blob"
 	"motcua/node/dossier"
+	"motcua/node/internal/outgoing"
 	"motcua/node/ledger"
 	"motcua/node/office"
 	"motcua/node/page"
@@ -41,6 +42,7 @@ func (s *site) wireProposals(o *office.Office, n Node) {
 	q := &o.Proposals
 	s.proposals = &proposalPages{drafts: q.Drafts, queue: q, made: s.made, dossierPages: s.dossiers, trails: s.trails}
 	s.signing = &signingPages{queue: q, made: s.made, team: &o.Team, batches: newRepeats()}
+	s.signing.book, s.acts.queue = &outgoingPages{register: q.Drafts.Outgoing, made: s.made}, q
 	s.templates = &templatePages{templates: q.Drafts.Templates, made: s.made, procedures: n.Procedures}
 	s.dossiers.proposals = s.proposals
 	beyondDesk := func(a directory.Account) bool {
@@ -48,7 +50,10 @@ func (s *site) wireProposals(o *office.Office, n Node) {
 	}
 	s.menu.link(menuWork, "proposal.queue", signingPath, beyondDesk)
 	s.menu.link(menuOffice, "template.title", templatesPath, beyondDesk)
+	s.menu.link(menuWork, "clerk.title", issuePath, q.Drafts.Outgoing.IsClerk)
+	s.menu.link(menuWork, "outgoing.title", outgoingPath, nil)
 	s.menu.attend(s.signing.counts)
+	s.menu.attend(clerkPages{s.signing}.counts)
 }
 
 func (s *site) proposalRoutes(add func(string, handler)) {
@@ -68,6 +73,7 @@ func (s *site) proposalRoutes(add func(string, handler)) {
 	add("GET "+templatesPath, officer(s.templates.list))
 	add("POST "+templatesPath, officer(s.templates.put))
 	add("GET "+templatesPath+"/file", officer(s.templates.file))
+	s.outgoingRoutes(add)
 }
 
 // proposalCall is a request about the proposal of one dossier.
@@ -125,14 +131,15 @@ func (h *proposalPages) withButton(c *call, a directory.Account, v view.Dossier,
 	for i := range acts {
 		acts[i].Main = false
 	}
-	button.Main = stage != proposal.Proposed || k.Signable()
+	button.Main = stage != proposal.Proposed && stage != proposal.Signed || k.Signable()
 	return slices.Insert(acts, 0, button)
 }
 
 // proposalPath is the page on which the actor of a case goes on with it.
 func proposalPath(k *proposal.Case) string {
 	s := k.Proposal.Stage
-	if k.Signable() || k.WhyNotDecide == nil && (s == proposal.Missing || s == proposal.Outdated) {
+	nothingToSign := s == proposal.Missing || s == proposal.Outdated || s == proposal.Signed
+	if k.Signable() || k.WhyNotDecide == nil && nothingToSign {
 		return reviewPath(k.State.Chain)
 	}
 	return "/desk/dossiers/" + k.State.Chain.String() + "/draft"
@@ -173,7 +180,8 @@ func proposalFault(c *call, err error) ([]page.Problem, error) {
 		return []page.Problem{{Field: r.Control, Text: c.l.T(r.Key, r.Detail)}}, nil
 	}
 	if rule, ok := errors.AsType[*dossier.Rule](err); ok {
-		return []page.Problem{{Text: c.in(rule.Message)}}, nil
+		control := map[dossier.RuleCode]string{outgoing.RuleNumber: "number"}[rule.Code]
+		return []page.Problem{{Field: control, Text: c.in(rule.Message)}}, nil
 	}
 	if why, ok := errors.AsType[signer.Refusal](err); ok {
 		return []page.Problem{{Field: pinControl, Text: c.l.T("signer." + string(why))}}, nil
@@ -199,9 +207,7 @@ func (x *proposalCall) showBeside(out page.Proposal, by proposal.Signatory, seen
 	out.Stage, out.Warnings, out.Groups = stageTag(x.l, p.Stage), proposalWarnings(x.l, p), deskGroups(x.call, x.shown)
 	switch {
 	case x.putOrigin(&out):
-	case p.Outcome == dossier.Rejected:
-		out.NoDraft = x.l.T("proposal.no_file")
-	case !p.HasDraft() || seen == "":
+	case !p.HasDocument() || seen == "":
 		out.NoDraft = x.l.T("proposal.no_draft")
 	default:
 		pages, err := x.drafts.Drawings(x.r.Context(), x.actor, x.item.Case, by)

@@ -41,7 +41,7 @@ func (x *proposalCall) draftFields(v url.Values) []page.Field {
 // showDraft shows the form as v has it. Unfilled is why it was not proposed, if that was for its fields.
 func (x *proposalCall) showDraft(v url.Values, unfilled *proposal.Unfilled, faults []page.Problem) error {
 	k := x.item.Case
-	last, err := x.drafts.LastNumber(k.State.Procedure)
+	free, err := x.drafts.Outgoing.Next(k.Proposal.DocumentTitle())
 	if err = cmp.Or(k.WhyNotDraft, err); err != nil {
 		return err
 	}
@@ -65,10 +65,10 @@ func (x *proposalCall) showDraft(v url.Values, unfilled *proposal.Unfilled, faul
 		next := page.ProposalButton{Label: x.l.T("work.propose_next"), Action: x.url("/draft?propose&onward"), Key: "X"}
 		form.Buttons = append(form.Buttons, next)
 	}
-	if last != "" {
-		page.Named(form.Fields, "number").Hint = x.l.T("proposal.last_number", last)
-	}
+	page.Named(form.Fields, "number").Hint = x.l.T("outgoing.number_how", free)
 	switch {
+	case k.Proposal.Stage == proposal.Signed:
+		form = page.ProposalForm{Action: form.Action, Text: x.l.T("clerk.no_change")}
 	case k.Checks > 1:
 		form.Text, form.Buttons = x.l.T("proposal.checks_left"), form.Buttons[:1]
 	case k.Checks == 1 && x.shown.Next != nil:

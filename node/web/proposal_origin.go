@@ -57,6 +57,11 @@ func (x *proposalCall) showWithoutDraft(typed url.Values, faults []page.Problem)
 	if k.Origin.Kind == resultkind.Register {
 		out.Instead = page.Link{URL: x.base() + actPath(x.shown, act.Registered), Label: x.l.T("act.register")}
 	} else {
+		free, err := x.drafts.Outgoing.Next(p.Title)
+		if err != nil {
+			return err
+		}
+		page.Named(form.Fields, "number").Hint = x.l.T("outgoing.number_how", free)
 		out.Instead = page.Link{
 			URL: x.base() + templatesPath + templateQuery(k.State.Procedure), Label: x.l.T("origin.put_template"),
 		}

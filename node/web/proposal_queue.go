@@ -2,6 +2,7 @@ package web
 
 import (
 	"cmp"
+	"net/url"
 	"slices"
 	"strconv"
 	"strings"
@@ -25,7 +26,8 @@ type signingPages struct {
 	team  interface {
 		Row(directory.Account, digest.Digest) (store.Row, error)
 	}
-	batches *repeats // the chains that each signatory decided last, for the page that follows
+	book    *outgoingPages
+	batches *repeats // what each officer's last batch has done, for the page that follows
 }
 
 func (h *signingPages) counts(c *call, a directory.Account) ([]page.Count, error) {
@@ -73,10 +75,64 @@ func (h *signingPages) list(c *call, a directory.Account) error {
 			return err
 		}
 	}
-	if chains, _ := h.batches.get(string(a.ID)); q.Has("signed") {
-		out.Decided = h.links(c, a, strings.Fields(chains))
+	if q.Has("signed") {
+		h.tellSigned(c, a, &out, h.lastDone(a))
 	}
 	return c.show(out)
+}
+
+func (h *signingPages) keepDone(a directory.Account, all []proposal.Done) {
+	var lines strings.Builder
+	for _, d := range all {
+		lines.WriteString(d.Chain.String() + " " + string(d.How) + " " + d.Number + "\n")
+	}
+	h.batches.put(string(a.ID), lines.String())
+}
+
+func (h *signingPages) lastDone(a directory.Account) (out []proposal.Done) {
+	lines, _ := h.batches.get(string(a.ID))
+	for line := range strings.Lines(lines) {
+		parts := strings.SplitN(strings.TrimSuffix(line, "\n"), " ", 3)
+		chain, _ := digest.Parse(parts[0])
+		out = append(out, proposal.Done{Chain: chain, How: proposal.How(parts[1]), Number: parts[2]})
+	}
+	return out
+}
+
+// tellSigned says what a batch has done. It calls signed only what bears digital signatures.
+func (h *signingPages) tellSigned(c *call, a directory.Account, out *page.SignQueue, all []proposal.Done) {
+	links := func(how proposal.How) []page.Link {
+		return h.doneLinks(c, a, slices.DeleteFunc(slices.Clone(all), func(d proposal.Done) bool { return d.How != how }))
+	}
+	out.Decided = links(proposal.Sealed)
+	if some := links(proposal.Recorded); len(some) > 0 {
+		out.Also = append(out.Also, page.DoneList{Heading: c.l.N("proposal.recorded", len(some)), Links: some})
+	}
+	if some := links(proposal.AtClerk); len(some) > 0 {
+		out.Also = append(out.Also, page.DoneList{Heading: c.l.N("clerk.passed", len(some)), Links: some})
+	}
+}
+
+func (h *signingPages) doneLinks(c *call, a directory.Account, all []proposal.Done) (out []page.Link) {
+	for _, d := range all {
+		link := h.link(c, a, d.Chain)
+		link.Label = text.Address(d.Number, link.Label)
+		out = append(out, link)
+	}
+	return out
+}
+
+// warn says what the register is about to do with the numbers of some cases.
+func (h *signingPages) warn(c *call, out *page.SignQueue, all []*proposal.Case) (err error) {
+	var titles []string
+	for _, k := range all {
+		if k.Proposal.HasDocument() && k.Proposal.Number == "" && k.ByClerk() == out.Issuing {
+			titles = append(titles, k.Proposal.DocumentTitle())
+		}
+	}
+	out.Register = c.base() + outgoingPath
+	out.Warnings, err = h.book.warnings(c, titles)
+	return err
 }
 
 // export sends the whole queue as a workbook.
@@ -106,17 +162,13 @@ func (h *signingPages) export(c *call, a directory.Account) error {
 	}, rows)
 }
 
-// links name the dossiers of chains, as far as the actor may see them.
-func (h *signingPages) links(c *call, a directory.Account, chains []string) (out []page.Link) {
-	for _, s := range chains {
-		chain, _ := digest.Parse(s)
-		link := page.Link{URL: c.base() + "/desk/dossiers/" + s, Label: chain.Short()}
-		if row, err := h.team.Row(a, chain); err == nil {
-			link.Label = ledger.LineCode(row) + ", " + row.Applicant
-		}
-		out = append(out, link)
+// link names the dossier of a chain, as far as the actor may see it.
+func (h *signingPages) link(c *call, a directory.Account, chain digest.Digest) page.Link {
+	link := page.Link{URL: c.base() + "/desk/dossiers/" + chain.String(), Label: chain.Short()}
+	if row, err := h.team.Row(a, chain); err == nil {
+		link.Label = ledger.LineCode(row) + ", " + row.Applicant
 	}
-	return out
+	return link
 }
 
 func (h *signingPages) queueOf(
@@ -138,6 +190,7 @@ func (h *signingPages) queueOf(
 		out.Sign.Action = at(from)
 	}
 	items, err := h.queue.Items(a, all[from:to])
+	var ready []*proposal.Case
 	for _, it := range items {
 		line := queueLine(c, it.Case, by)
 		if !it.Signable() {
@@ -147,8 +200,9 @@ func (h *signingPages) queueOf(
 		if line.Ticked = ticked(it, line.Choice); !it.Ticked {
 			out.First = cmp.Or(out.First, line.URL)
 		}
-		out.Ready = append(out.Ready, line)
+		out.Ready, ready = append(out.Ready, line), append(ready, it.Case)
 	}
+	err = cmp.Or(err, h.warn(c, &out, ready))
 	return out, err
 }
 
@@ -167,8 +221,9 @@ func queueLine(c *call, k *proposal.Case, by proposal.Signatory) page.QueueLine 
 	line.Note = strings.TrimSuffix(p.By.Name+": "+p.Note, ": ")
 	if p.Outcome == dossier.Rejected {
 		line.Tag.Tone, line.Note = text.Bad, c.l.T("label.reason")+": "+p.Reason+"\n"+line.Note
-	} else if p.HasDraft() {
-		line.Draft = page.Link{URL: seenURL(c, choice), Label: draftName(p)}
+	}
+	if p.HasDocument() {
+		line.Draft = page.Link{URL: seenURL(c, choice), Label: draftName(k)}
 	}
 	return line
 }
@@ -179,23 +234,13 @@ func (h *signingPages) sign(c *call, a directory.Account) error {
 			return err
 		}
 	}
-	v, err := c.post()
+	v, choices, err := postedChoices(c)
 	if err != nil {
 		return err
 	}
-	choices := make([]proposal.Choice, len(v["pick"]))
-	for i, s := range v["pick"] {
-		if choices[i], err = proposal.ParseChoice(s); err != nil {
-			return errMalformed
-		}
-	}
 	done, stopped := h.queue.Sign(c.r.Context(), a, choices, strings.TrimSpace(v.Get(pinControl)))
-	var chains []string
-	for _, choice := range done.Decided {
-		chains = append(chains, choice.Chain.String())
-	}
 	if stopped == nil && len(done.Left) == 0 {
-		h.batches.put(string(a.ID), strings.Join(chains, " "))
+		h.keepDone(a, done.Done)
 		return c.see(signingPath + "?signed")
 	}
 	faults, err := proposalFault(c, stopped)
@@ -206,21 +251,36 @@ func (h *signingPages) sign(c *call, a directory.Account) error {
 	if err != nil {
 		return err
 	}
-	out.Problems, out.Decided = append(faults, h.leftWords(c, a, done.Left)...), h.links(c, a, chains)
+	out.Problems = append(faults, h.leftWords(c, a, "proposal.left", done.Left)...)
+	h.tellSigned(c, a, &out, done.Done)
 	out.Sign.Fields = page.Beside(out.Sign.Fields, faults)
 	return c.show(out)
 }
 
-// leftWords say of each dossier why it was not signed.
-func (h *signingPages) leftWords(c *call, a directory.Account, all []proposal.Left) (out []page.Problem) {
+// postedChoices reads a form with ticked proposals.
+func postedChoices(c *call) (url.Values, []proposal.Choice, error) {
+	v, err := c.post()
+	if err != nil {
+		return nil, nil, err
+	}
+	choices := make([]proposal.Choice, len(v["pick"]))
+	for i, s := range v["pick"] {
+		if choices[i], err = proposal.ParseChoice(s); err != nil {
+			return nil, nil, errMalformed
+		}
+	}
+	return v, choices, nil
+}
+
+// leftWords say of each dossier why it was left, in the words of a key.
+func (h *signingPages) leftWords(c *call, a directory.Account, key string, all []proposal.Left) (out []page.Problem) {
 	for _, left := range all {
 		why, err := proposalFault(c, left.Why)
 		if err != nil {
 			c.log.Warn("a proposal was not signed", "chain", left.Chain.Short(), "err", err)
 			why[0].Text = page.NewTrouble(c.l, status(err)).Heading
 		}
-		name := h.links(c, a, []string{left.Chain.String()})[0].Label
-		out = append(out, page.Problem{Text: c.l.T("proposal.left", name, why[0].Text)})
+		out = append(out, page.Problem{Text: c.l.T(key, h.link(c, a, left.Chain).Label, why[0].Text)})
 	}
 	return out
 }

@@ -24,7 +24,10 @@ func (x *proposalCall) showReview(reason string, faults []page.Problem) error {
 	}}
 	if k.Signable() {
 		sign := signForm(x.call, by, "proposal.sign_one")
-		seen, out.Rows, sign.Title = seenURL(x.call, choice), proposalRows(x.l, k.Proposal), sign.Buttons[0].Label
+		seen, out.Rows, sign.Title = seenURL(x.call, choice), proposalRows(x.l, k), sign.Buttons[0].Label
+		if k.ByClerk() {
+			sign.Text += " " + x.l.T("clerk.sign_how")
+		}
 		for _, e := range x.drafts.Departures(k) {
 			out.Rows = append(out.Rows, page.DepartureRow(x.l, e))
 		}
@@ -43,10 +46,11 @@ func (x *proposalCall) showReview(reason string, faults []page.Problem) error {
 	return x.showBeside(out, by, seen, faults)
 }
 
-func proposalRows(l text.Lang, p proposal.Proposal) (out []page.Row) {
+func proposalRows(l text.Lang, k *proposal.Case) (out []page.Row) {
+	p := k.Proposal
 	for _, r := range [][2]string{
 		{"proposal.outcome", text.Upper(l.Outcome(p.Outcome))}, {"proposal.reason", p.Reason},
-		{"proposal.source", draftName(p)}, {"proposal.note", p.Note}, {"proposal.by", handWords(l, p.By)},
+		{"proposal.source", draftName(k)}, {"proposal.note", p.Note}, {"proposal.by", handWords(l, p.By)},
 		{"proposal.back_before", p.BackFor},
 	} {
 		if r[1] != "" {
@@ -56,11 +60,11 @@ func proposalRows(l text.Lang, p proposal.Proposal) (out []page.Row) {
 	return out
 }
 
-func draftName(p proposal.Proposal) string {
-	if !p.HasDraft() {
+func draftName(k *proposal.Case) string {
+	if !k.Proposal.HasDocument() {
 		return ""
 	}
-	return p.Title + " " + p.Number
+	return k.Proposal.DocumentTitle() + " " + k.NumberShown()
 }
 
 func (x *proposalCall) tick() error {

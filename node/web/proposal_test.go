@@ -68,8 +68,8 @@ func TestADraftIsProposedSentBackSignedAndTakenBack(t *testing.T) {
 
 	word := []byte(b.get(at).link("/draft").sees("Nguyễn Văn Hải").link("/draft/source").body)
 	printtest.Save(t, "draft.docx", word)
-	b.get(at+"/draft").proposes("da sua.docx", word).says("Nhập số, ký hiệu", "da sua.docx")
-	b.proposes("", nil, "number", "7/QĐ-UBND", "note", "Ý kiến nội bộ").sees("Đã trình ký")
+	b.get(at+"/draft").proposes("da sua.docx", word, "title", "").says("Nhập tên loại", "da sua.docx")
+	b.proposes("", nil, "title", "Quyết định", "number", "7/QĐ-UBND", "note", "Ý kiến nội bộ").sees("Đã trình ký")
 	stale := b.get("/vi/desk").sees("Chờ tôi ký").get(queue + "?all").sees("1 hồ sơ chờ ký").form(queue)
 	b.link("/review").sees("Ý kiến nội bộ", "Số: 7/QĐ-UBND", "CHỦ TỊCH").fill("/back").says("Nhập lý do trả lại")
 	b.fill("/back", "reason", "Sai nội bộ").sees("Đã trả lại").get("/vi/desk").sees("Dự thảo bị trả lại")

@@ -11,7 +11,9 @@ import (
 
 	"motcua/crypto/digest"
 	"motcua/directory/input"
+	"motcua/node/act"
 	"motcua/node/blob"
+	"motcua/node/dossier"
 	"motcua/node/office"
 	"motcua/node/pades"
 	"motcua/node/page"
@@ -23,6 +25,9 @@ import (
 // pinControl is the control of a signing PIN, which no kept form holds.
 const pinControl = "pin"
 
+// printedControl is the control of the number that an unsigned file bears.
+const printedControl = "printed"
+
 // wantsSignature tells whether the form asks for a signature. Without that, a file is attached as it is.
 func wantsSignature(x *actCall) bool {
 	t := x.typed
@@ -33,24 +38,36 @@ func wantsPreview(x *actCall) bool { return x.r.URL.Query().Has("preview") }
 
 func resultFields(x *actCall) []page.Field {
 	if wantsSignature(x) {
-		return page.SignFields(x.l, x.typed)
+		return signFields(x, x.typed)
 	}
 	if fields := entryResultFields(x); fields != nil {
 		return fields
 	}
 	role, err := x.results.Issuer.Role(x.r.Context(), x.actor)
 	if err == nil {
-		return page.SignFields(x.l, url.Values{"role": {strings.ReplaceAll(role, "\n", "; ")}})
+		return signFields(x, url.Values{"role": {strings.ReplaceAll(role, "\n", "; ")}})
 	}
 	file := page.ResultFileField(x.l)
 	if !errors.Is(err, signer.ErrNotSetUp) {
 		file.Hint += " " + x.l.T("signer."+string(signer.RefusalOf(err)))
 	}
-	return []page.Field{file}
+	printed := lineField(x, printedControl, "outgoing.printed")
+	printed.Hint, printed.Width, printed.Max = x.l.T("outgoing.printed_how"), "m", 40
+	return []page.Field{file, printed}
+}
+
+func signFields(x *actCall, v url.Values) []page.Field {
+	all := page.SignFields(x.l, v)
+	if x.entry.Kind == act.Decided {
+		pin := page.Named(all, pinControl)
+		pin.Hint += " " + x.l.T("refusal.pin_how")
+	}
+	return all
 }
 
 func readResult(x *actCall) (faults []page.Problem) {
-	if x.got.given = (office.Given{File: x.got.file}); !wantsSignature(x) {
+	x.got.given = office.Given{File: x.got.file, Number: typed(x.typed, printedControl)}
+	if !wantsSignature(x) || wantsNotice(x) {
 		return nil
 	}
 	need := func(control, value string) string {
@@ -61,7 +78,7 @@ func readResult(x *actCall) (faults []page.Problem) {
 	}
 	line := func(control string) string { return need(control, input.Line(x.typed.Get(control))) }
 	d := &result.Draft{
-		Title: line("title"), Number: line("number"), Role: strings.ReplaceAll(line("role"), ";", "\n"),
+		Title: line("title"), Number: typed(x.typed, "number"), Role: strings.ReplaceAll(line("role"), ";", "\n"),
 		Text: strings.TrimSpace(premises.Visible(multiline(x.typed, "content"))),
 	}
 	x.got.given = office.Given{Draft: d, PIN: need(pinControl, strings.TrimSpace(x.typed.Get(pinControl)))}
@@ -74,6 +91,9 @@ var errAnswered = errors.New("answered")
 // withResult reads the draft's file, and then shows the preview or does the act.
 func withResult(do func(context.Context, *actCall, string) error) actHandler {
 	return actHandler{do: func(ctx context.Context, x *actCall, token string) (err error) {
+		if wantsNotice(x) {
+			return rejectWithNotice(ctx, x, token)
+		}
 		d := x.got.given.Draft
 		if d != nil && x.got.file != nil {
 			if d.PDF, err = x.parts.files[0].peek(office.MaxResult); err != nil {
@@ -88,6 +108,7 @@ func withResult(do func(context.Context, *actCall, string) error) actHandler {
 		}
 		c := result.Case{Code: x.shown.Code, Applicant: x.shown.Applicant.Name, Procedure: x.shown.Procedure.Name.VI}
 		var file []byte
+		d.Number = cmp.Or(d.Number, "…")
 		err = inPool(x.call, func() (err error) { file, err = x.results.Issuer.Preview(x.actor, c, *d); return err })
 		if err != nil {
 			return err
@@ -108,6 +129,9 @@ func (f *uploadReader) peek(most int64) ([]byte, error) {
 }
 
 func decideResult(ctx context.Context, x *actCall, token string) error {
+	if g := x.got.given; x.got.outcome == dossier.Rejected && g.Draft == nil && g.File == nil {
+		x.got.done = "rejected_unsigned"
+	}
 	return x.results.Decide(ctx, x.actor, x.shown.Chain, x.got.outcome, x.got.reason, x.got.given, token)
 }
 

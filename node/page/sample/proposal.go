@@ -67,7 +67,7 @@ func sampleProposals(s *sampler) {
 		Title: l.T("proposal.sign_one"), Action: at, Fields: []page.Field{page.PINField(l)}, Text: l.T("proposal.sign_how"),
 		Buttons: []page.ProposalButton{{Label: l.T("proposal.sign")}},
 	}
-	p.Problems, p.Warnings, p.PDF, p.Source, p.NoDraft = nil, nil, "", "", l.T("proposal.no_file")
+	p.Problems, p.Warnings, p.PDF, p.Source, p.NoDraft = nil, nil, "", "", l.T("proposal.no_draft")
 	p.Heading, p.Rows = l.T("proposal.review"), []page.Row{
 		{Label: l.T("proposal.outcome"), Value: l.Outcome(dossier.Rejected)},
 	}
@@ -88,4 +88,13 @@ func sampleProposals(s *sampler) {
 	}
 	q.Ready[0].Warnings = []string{l.T("proposal.doubt.changed")}
 	s.addDesk("proposal-queue", q)
+
+	s.addDesk("proposal-issue-empty", page.SignQueue{Issuing: true})
+	q.Issuing, q.Others, q.First, q.More, q.Register = true, nil, "", "", at
+	q.Also, q.Decided = []page.DoneList{{Heading: l.N("clerk.issued", len(q.Decided)), Links: q.Decided}}, nil
+	q.Warnings = []string{l.T("outgoing.lost", "415/QĐ-UBND")}
+	q.Sign = page.ProposalForm{
+		Action: at, Text: l.T("clerk.how"), Buttons: []page.ProposalButton{{Label: l.T("clerk.issue")}},
+	}
+	s.addDesk("proposal-issue", q)
 }

@@ -1,0 +1,208 @@
+package result
+
+import (
+	"context"
+	"crypto/sha256"
+	"fmt"
+	"image"
+	"strings"
+	"time"
+
+	"rsc.io/qr"
+
+	"motcua/directory"
+	"motcua/node/pades"
+	"motcua/node/pdf"
+	"motcua/node/printout"
+	"motcua/node/signer"
+	"motcua/node/signing"
+	"motcua/node/stamp"
+	"motcua/node/text"
+)
+
+// Where a records clerk issues documents, the signatory signs a PDF in which number and day are blank, as on paper.
+// The office's key then signs to show number and day in their blanks, again to show the QR code, and last with the
+// seal. No byte that the signatory has signed changes.
+
+// Unsealed is a result that bears its signatory's signature alone.
+type Unsealed struct {
+	PDF       []byte
+	Signatory string
+	Hand      image.Point // the size of the picture of the hand signature, zero for none
+}
+
+// SignAlone signs a draft that is a PDF as its signatory, and leaves number, day and seal to [Issuer.Seal]. It fails
+// like [Issuer.Sign].
+func (is *Issuer) SignAlone(
+	ctx context.Context, actor directory.Account, c Case, d Draft, pin string,
+) (out Unsealed, err error) {
+	keys, err := is.keys(ctx, signing.Purpose{Actor: actor, What: "result", Subject: c.Code}, pin)
+	if err != nil {
+		return out, err
+	}
+	var file []byte
+	var at place
+	err = is.reading(ctx, d, func() (err error) {
+		if err = d.CheckSignatures(is.Now()); err == nil {
+			asItIs := func(s printout.Sheet) (printout.Sheet, error) { return s, nil }
+			file, at, err = layOut(d.PDF, is.blankSheet(actor, c, d), asItIs)
+		}
+		return err
+	})
+	if err != nil {
+		return out, err
+	}
+	hand, err := signer.ReadPicture(keys[0].Picture)
+	if err != nil {
+		return out, err
+	}
+	if out.Signatory = actor.Name; hand != nil {
+		out.Hand = hand.Bounds().Size()
+	}
+	o := is.options(ctx, c, d, is.Now().In(directory.Zone))
+	o.Page, o.Next = at.page, keys[1].Chain[0]
+	out.PDF, err = signWith(file, o, keys[0], hand, at.hand(hand))
+	return out, err
+}
+
+// blankSheet is the page that follows a draft whose number and day are still to be given.
+func (is *Issuer) blankSheet(actor directory.Account, c Case, d Draft) printout.Sheet {
+	l, s := text.VI, is.sheet(actor, c, d)
+	s.Blocks = append(s.Blocks[:2], printout.Block{Text: l.T("outgoing.sheet_belongs", d.Title)})
+	s.Notes = []string{
+		l.T("outgoing.sheet_note", actor.Name, l.Time(is.Now())),
+		l.T("result.sheet_digest", fmt.Sprintf("%x", sha256.Sum256(d.PDF))), l.T("outgoing.sheet_day"),
+	}
+	if s.Place = ""; d.Number == "" {
+		s.Number, s.Notes = "", append(s.Notes, l.T("outgoing.sheet_number"))
+	}
+	return s
+}
+
+// Seal issues a result on a day: it fills in the blanks of number and day, adds the QR code, and seals it with the
+// office's key. Of the draft it reads Number and Stamping. It fails like [Issuer.Sign].
+func (is *Issuer) Seal(
+	ctx context.Context, clerk directory.Account, c Case, d Draft, u Unsealed, at time.Time,
+) ([]byte, error) {
+	key, err := is.Keys.OfficeKey(ctx, signing.Purpose{Actor: clerk, What: "result", Subject: c.Code})
+	if err != nil {
+		return nil, err
+	}
+	at = at.In(directory.Zone)
+	claim := stamp.Claim{
+		Kind: StampKind, Title: strings.ToUpper(d.Title), Number: d.Number, Code: c.Code, Name: c.Applicant, At: at,
+		Ref: c.Ref, Digest: stamp.DigestOf(u.PDF),
+	}
+	var above place
+	var fills []fill
+	err = is.reading(ctx, Draft{PDF: u.PDF}, func() (err error) {
+		if above, err = findPlace(u.PDF, u.Signatory); err == nil {
+			fills, err = is.fills(u.PDF, claim)
+		}
+		return err
+	})
+	if err != nil {
+		return nil, err
+	}
+	word, err := stamp.Vouch(is.Key(), c.Ref, pades.SignersOf(key.Chain[0], key.Chain[0]))
+	if err != nil {
+		return nil, err
+	}
+	seal, err := signer.ReadPicture(key.Picture)
+	if err != nil {
+		return nil, err
+	}
+	o, file := is.options(ctx, c, d, at), u.PDF
+	o.Mark, o.Next = is.mark(c, word), key.Chain[0]
+	for _, f := range fills {
+		o.Page, o.Rect, o.Entries = f.page, f.Rect, f.entries
+		if file, err = signWith(file, o, key, nil, pdf.Rect{}); err != nil {
+			return nil, err
+		}
+	}
+	var hand image.Image
+	if u.Hand.Y > 0 {
+		hand = image.Rectangle{Max: u.Hand}
+	}
+	o.Page, o.Rect, o.Entries, o.Next = above.page, pdf.Rect{}, nil, nil
+	return signWith(file, o, key, seal, above.seal(hand, seal))
+}
+
+// fill is what one signature shows of all that the records clerk fills in.
+type fill struct {
+	page int
+	pdf.Rect
+	entries []pades.Entry
+}
+
+// maxFill bounds the area of a fill: a checker refuses a later signature that could hide much of a page.
+const maxFill = 5000 * mm * mm
+
+// withEntries adds entries to the last fill of a page while they lie close together, and else begins another.
+func withEntries(all []fill, page int, entries ...pades.Entry) []fill {
+	for _, e := range entries {
+		if n := len(all) - 1; n >= 0 && all[n].page == page {
+			if r := around(all[n].Rect, e.Rect); r.W*r.H <= maxFill {
+				all[n].Rect, all[n].entries = r, append(all[n].entries, e)
+				continue
+			}
+		}
+		all = append(all, fill{page, e.Rect, []pades.Entry{e}})
+	}
+	return all
+}
+
+func around(a, b pdf.Rect) pdf.Rect {
+	x, y := min(a.X, b.X), min(a.Y, b.Y)
+	return pdf.Rect{X: x, Y: y, W: max(a.X+a.W, b.X+b.W) - x, H: max(a.Y+a.H, b.Y+b.H) - y}
+}
+
+// fills finds the blanks of a file. There is at least one fill, for the checker expects a signature before the seal.
+func (is *Issuer) fills(file []byte, c stamp.Claim) (out []fill, err error) {
+	f, err := pdf.Open(file)
+	if err != nil {
+		return nil, err
+	}
+	pages, err := f.Pages()
+	if err != nil {
+		return nil, err
+	}
+	for i, page := range pages {
+		letters, _ := f.Letters(page) // a page whose text cannot be read has no blank of ours
+		p := pageOf(i, letters)
+		out = withEntries(out, i, append(p.numbers(c.Number), p.days(c.At)...)...)
+		if lines := p.onSheet(c.Number, c.At); i == len(pages)-1 && len(lines) > 0 {
+			code, err := is.code(c, lines[len(lines)-1].Rect.Y)
+			return withEntries(out, i, append(lines, code...)...), err
+		}
+	}
+	if len(out) == 0 { // the draft had a signature already, and got no page
+		out = []fill{{}}
+	}
+	return out, nil
+}
+
+// code is the QR code with its caption, below a line of the page that follows the draft.
+func (is *Issuer) code(c stamp.Claim, below float64) ([]pades.Entry, error) {
+	const pixels, module, left = 6, 6 * 72 / 300.0, 25 * mm
+	signed, err := stamp.Sign(is.Key(), c)
+	if err != nil {
+		return nil, err
+	}
+	code, err := qr.Encode(signed, qr.M)
+	if err != nil {
+		return nil, err
+	}
+	g := image.NewGray(image.Rect(0, 0, code.Size*pixels, code.Size*pixels))
+	for i := range g.Pix {
+		if !code.Black(i%g.Stride/pixels, i/g.Stride/pixels) {
+			g.Pix[i] = 255
+		}
+	}
+	side := float64(code.Size) * module
+	foot := below - 5*mm - side
+	return []pades.Entry{
+		{Rect: pdf.Rect{X: left, Y: foot, W: side, H: side}, Picture: g},
+		pades.TextEntry(left, foot-5*mm, 9, 1, c.Mark()),
+	}, nil
+}

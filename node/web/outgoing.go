@@ -1,0 +1,297 @@
+package web
+
+import (
+	"cmp"
+	"errors"
+	"net/url"
+	"slices"
+	"strconv"
+	"strings"
+	"time"
+
+	"motcua/directory"
+	"motcua/node/dossier"
+	"motcua/node/internal/outgoing"
+	"motcua/node/internal/serial"
+	"motcua/node/page"
+	"motcua/node/printout"
+	"motcua/node/text"
+)
+
+// outgoingPages show, print and set up the register of outgoing documents.
+type outgoingPages struct {
+	register *outgoing.Register
+	made     *madeFiles
+}
+
+const outgoingPath = "/desk/outgoing"
+
+// shownSeries is the part of the register that an address asks for.
+type shownSeries struct {
+	serial.Series
+	month int // 0 for all
+	all   []outgoing.Standing
+	own   outgoing.Standing
+	lines []outgoing.Line
+}
+
+func (h *outgoingPages) asked(c *call, a directory.Account) (s shownSeries, err error) {
+	q := c.r.URL.Query()
+	s.Year, _ = strconv.Atoi(q.Get("year"))
+	s.month, _ = strconv.Atoi(q.Get("month"))
+	s.Year = cmp.Or(s.Year, c.date().Time().Year())
+	if s.Year < 0 || s.Year > 9999 || s.month < 0 || s.month > 12 {
+		return s, errNotFound
+	}
+	if s.all, err = h.register.Standings(s.Year); err != nil {
+		return s, err
+	}
+	kind := q.Get("kind")
+	i := slices.IndexFunc(s.all, func(x outgoing.Standing) bool { return x.Sign == kind || kind == "" && x.Used })
+	if i < 0 && kind != "" {
+		s.all, i = append(s.all, outgoing.Standing{Kind: outgoing.Kind{Sign: kind}}), len(s.all)
+	}
+	s.own = s.all[max(i, 0)]
+	s.Kind = s.own.Sign
+	s.lines, err = h.register.Lines(a, s.Series)
+	s.lines = slices.DeleteFunc(s.lines, func(l outgoing.Line) bool {
+		return s.month != 0 && (l.At == 0 || int(time.UnixMilli(l.At).In(directory.Zone).Month()) != s.month)
+	})
+	return s, err
+}
+
+func kindName(k outgoing.Kind) string {
+	if k.Name == "" {
+		return k.Sign
+	}
+	return k.Name + " (" + k.Sign + ")"
+}
+
+func (s shownSeries) title(l text.Lang) string {
+	title := l.T("outgoing.series", kindName(s.own.Kind), s.Year)
+	if s.month != 0 {
+		return l.T("outgoing.of_month", title, s.month)
+	}
+	return title
+}
+
+func kindField(l text.Lang, all []outgoing.Standing, chosen string) page.Field {
+	f := page.Field{Name: "kind", Label: l.T("outgoing.kind"), Kind: page.SelectField}
+	for _, s := range all {
+		f.Options = append(f.Options, page.Option{Value: s.Sign, Label: kindName(s.Kind), Chosen: s.Sign == chosen})
+	}
+	return f
+}
+
+func (s shownSeries) query(l text.Lang) []page.Field {
+	month := page.Field{Name: "month", Label: l.T("outgoing.month"), Kind: page.SelectField}
+	for m := range 13 {
+		month.Options = append(month.Options, page.Option{
+			Value: strconv.Itoa(m), Label: strconv.Itoa(m), Chosen: m == s.month,
+		})
+	}
+	month.Options[0].Label = l.T("outgoing.all_year")
+	year := page.Field{
+		Name: "year", Label: l.T("outgoing.year"), Value: strconv.Itoa(s.Year), Width: "s", Mode: "numeric",
+	}
+	return []page.Field{kindField(l, s.all, s.Kind), year, month}
+}
+
+func (h *outgoingPages) list(c *call, a directory.Account) error {
+	s, err := h.asked(c, a)
+	if err = cmp.Or(err, fitsWorkbook(c, len(s.lines))); err != nil {
+		return err
+	}
+	if wantsWorkbook(c) {
+		return h.export(c, s)
+	}
+	out := page.Docket{
+		Heading: c.l.T("outgoing.title"), Text: c.l.T("outgoing.lead"), Query: s.query(c.l),
+		List: &page.TillList{Title: s.title(c.l), Empty: c.l.T("outgoing.empty")},
+	}
+	if out.Rows, err = h.facts(c, s); err != nil {
+		return err
+	}
+	if s.own.Lost && s.Year == c.date().Time().Year() {
+		out.Warnings = []string{c.l.T("outgoing.lost", s.own.Next)}
+	}
+	out.Buttons = h.buttons(c, a, s)
+	heads := bookHeads(c.l)
+	out.List.Heads = append(heads[:5], heads[9])
+	slices.Reverse(s.lines)
+	s.lines, out.Pages = paged(c, outgoingPath, "page", s.lines)
+	for _, l := range s.lines {
+		out.List.Rows = append(out.List.Rows, bookCells(c, l))
+	}
+	return c.show(out)
+}
+
+func (h *outgoingPages) facts(c *call, s shownSeries) (out []page.Row, err error) {
+	settings, errSettings := h.register.Settings()
+	staff, err := h.register.Staff()
+	var clerks []string
+	for _, a := range staff {
+		if slices.Contains(settings.Clerks, a.ID) {
+			clerks = append(clerks, a.Name)
+		}
+	}
+	by := c.l.T("outgoing.at_sign")
+	if len(settings.Clerks) > 0 {
+		by = c.l.T("outgoing.by_clerk", cmp.Or(strings.Join(clerks, ", "), "–"))
+	}
+	if s.Year == c.date().Time().Year() && s.own.Next != "" {
+		out = append(out, page.Row{Label: c.l.T("outgoing.next"), Value: s.own.Next})
+	}
+	return append(out, page.Row{Label: c.l.T("outgoing.given_by"), Value: by}), errors.Join(errSettings, err)
+}
+
+func (h *outgoingPages) buttons(c *call, a directory.Account, s shownSeries) (out []page.Link) {
+	at := c.base() + outgoingPath
+	q := url.Values{"kind": {s.Kind}, "year": {strconv.Itoa(s.Year)}, "month": {strconv.Itoa(s.month)}}.Encode()
+	if h.register.IsClerk(a) {
+		out = append(out, page.Link{URL: c.base() + issuePath, Label: c.l.T("clerk.title")})
+	}
+	if len(s.lines) > 0 {
+		out = append(out, page.Link{URL: at + "/pdf?" + q, Label: c.l.T("outgoing.print")}, workbookLink(c, "all"))
+	}
+	if h.register.MaySetLast(a) {
+		out = append(out, page.Link{URL: at + "/last?kind=" + url.QueryEscape(s.Kind), Label: c.l.T("outgoing.go_on")})
+	}
+	if h.register.Leads(a) {
+		out = append(out, page.Link{URL: at + "/settings", Label: c.l.T("outgoing.settings")})
+	}
+	return out
+}
+
+// bookHeads are the ten columns of Decree 30/2020, annex IV.
+func bookHeads(l text.Lang) []string {
+	return []string{
+		l.T("outgoing.c_number"), l.T("outgoing.c_day"), l.T("outgoing.c_subject"), l.T("outgoing.c_signer"),
+		l.T("outgoing.c_to"), l.T("outgoing.c_keeper"), l.T("outgoing.c_copies"), l.T("outgoing.c_sent"),
+		l.T("outgoing.c_receipt"), l.T("outgoing.c_remark"),
+	}
+}
+
+// bookRow fills in the columns that the node knows. The others are for the hand.
+func bookRow(l text.Lang, x outgoing.Line) []string {
+	row := make([]string, len(bookHeads(l)))
+	if r := x.Run; r.Cause != "" {
+		if row[0], row[2] = outgoing.Digits(r.First), runWords(l, r); r.Last > r.First {
+			row[0] += " – " + outgoing.Digits(r.Last)
+		}
+		return row
+	}
+	d := x.Of
+	subject := d.Title + ": " + x.Subject.VI + "\n" + l.T("outgoing.dossier", d.Code)
+	copy(row, []string{d.Number, l.Date(time.UnixMilli(x.At)), subject, d.Signatory, d.Recipient})
+	row[9] = strings.Join(remarksOf(l, x), "\n")
+	return row
+}
+
+func runWords(l text.Lang, r serial.Run) string {
+	switch r.Cause {
+	case serial.Paper:
+		return l.T("outgoing.run_paper", r.By, l.Date(time.UnixMilli(r.At)))
+	case serial.Lost:
+		return l.T("outgoing.run_lost")
+	case serial.Open:
+		return l.T("outgoing.run_open")
+	}
+	return l.T("outgoing.run_elsewhere")
+}
+
+func remarksOf(l text.Lang, x outgoing.Line) (out []string) {
+	switch day := l.Date(time.UnixMilli(x.Amended.At)); {
+	case x.Amended.Corrected:
+		out = append(out, l.T("outgoing.replaced", day))
+	case !x.Amended.IsZero():
+		out = append(out, l.T("outgoing.recalled", day))
+	}
+	if x.Of.Corrects != "" {
+		out = append(out, l.T("outgoing.corrects"))
+	}
+	if x.Of.Clerk != "" {
+		out = append(out, l.T("outgoing.by_clerk", x.Of.Clerk))
+	}
+	if x.Of.Typed {
+		out = append(out, l.T("outgoing.typed"))
+	}
+	if !x.Of.Digital {
+		out = append(out, l.T("outgoing.unsigned"))
+	}
+	return out
+}
+
+func bookCells(c *call, x outgoing.Line) (out []page.TillCell) {
+	row := bookRow(c.l, x)
+	for _, cell := range append(row[:5], row[9]) {
+		first, rest, _ := strings.Cut(cell, "\n")
+		out = append(out, page.TillCell{Text: first, Small: strings.ReplaceAll(rest, "\n", "; ")})
+	}
+	if !x.Of.Chain.IsZero() {
+		out[0].URL = c.base() + "/desk/dossiers/" + x.Of.Chain.String()
+	}
+	return out
+}
+
+func (h *outgoingPages) export(c *call, s shownSeries) error {
+	rows := make([][]any, len(s.lines))
+	for i, l := range s.lines {
+		for _, cell := range bookRow(c.l, l) {
+			rows[i] = append(rows[i], cell)
+		}
+	}
+	return h.made.sendTable(c, c.l.T("outgoing.title")+" "+s.title(c.l), bookHeads(c.l), rows)
+}
+
+// pdf prints a series in Vietnamese.
+func (h *outgoingPages) pdf(c *call, a directory.Account) error {
+	s, err := h.asked(c, a)
+	if err != nil {
+		return err
+	}
+	vi, table := text.VI, &printout.Table{}
+	widths := []int{12, 9, 26, 11, 12, 8, 6, 7, 6, 12}
+	for i, head := range bookHeads(vi) {
+		table.Columns = append(table.Columns, printout.Column{Head: head, Width: widths[i]})
+	}
+	for _, l := range s.lines {
+		table.Rows = append(table.Rows, bookRow(vi, l))
+	}
+	sheet := printout.Sheet{
+		Issuer: h.register.Head().Name, Nation: vi.T("sheet.nation"), Motto: vi.T("sheet.motto"), Wide: true,
+		Title: vi.T("outgoing.book"), Subtitle: s.title(vi), Blocks: []printout.Block{{Table: table}}, At: c.now().Unix(),
+	}
+	var file []byte
+	if err := inPool(c, func() (err error) { file, err = printout.PDF(sheet, printout.A4); return err }); err != nil {
+		return err
+	}
+	return sendPDF(c, sheet.Title+" "+sheet.Subtitle+".pdf", file)
+}
+
+// warnings say before a signing that a series is about to begin, or to leave numbers out. Titles are those of the
+// documents that the register will number.
+func (h *outgoingPages) warnings(c *call, titles []string) (out []string, err error) {
+	if len(titles) == 0 {
+		return nil, nil
+	}
+	all, err := h.register.Standings(c.date().Time().Year())
+	for _, s := range all {
+		switch {
+		case !slices.ContainsFunc(titles, func(title string) bool { return outgoing.KindOf(title) == s.Sign }):
+		case s.Lost:
+			out = append(out, c.l.T("outgoing.lost", s.Next))
+		case !s.Used:
+			out = append(out, c.l.T("outgoing.first", s.Next))
+		}
+	}
+	return out, err
+}
+
+// ruleFault puts a rule beside a control; any other error stays one.
+func ruleFault(c *call, control string, err error) ([]page.Problem, error) {
+	if rule, ok := errors.AsType[*dossier.Rule](err); ok {
+		return []page.Problem{{Field: control, Text: c.in(rule.Message)}}, nil
+	}
+	return nil, err
+}
