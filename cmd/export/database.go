@@ -170,5 +170,10 @@ func (d *database) script(b dataset.Batch) (*script, error) {
 	for _, t := range b.Tables {
 		s.upsert(t, s.replaces(t))
 	}
+	for _, t := range b.Tables {
+		if t.Parent != "" {
+			s.prune(t, b, string(d.terms.Office))
+		}
+	}
 	return s, nil
 }

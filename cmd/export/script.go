@@ -125,6 +125,30 @@ func (s *script) sweep(table string, b dataset.Batch, office string) {
 		strings.Join(kept, ","))
 }
 
+// prune removes the rows of a child table that were not written together with their dossier's row in the parent table.
+// A correction has removed them, or they come from an office that knows less.
+func (s *script) prune(t dataset.Table, b dataset.Batch, office string) {
+	var ids []string
+	for _, parent := range b.Tables {
+		if parent.Name != t.Parent {
+			continue
+		}
+		for _, r := range parent.Rows {
+			ids = append(ids, s.text(r[0]))
+		}
+	}
+	if len(ids) == 0 {
+		return
+	}
+	stale := fmt.Sprintf("id_ho_so IN (%s) AND NOT EXISTS (SELECT 1 FROM %s p WHERE p.id_ho_so = %[3]s.id_ho_so "+
+		"AND p.nguon = %[3]s.nguon AND p.thu_hang = %[3]s.thu_hang)", strings.Join(ids, ","), quote(t.Parent),
+		quote(t.Name))
+	if s.guarded { // an office deletes only its own rows, so it first takes those that it may replace
+		s.add("UPDATE %s SET nguon = %s, thu_hang = -1 WHERE %s", quote(t.Name), s.text(office), stale)
+	}
+	s.add("DELETE FROM %s WHERE %s", quote(t.Name), stale)
+}
+
 // refill has the other offices send all their rows again after a table was dropped.
 func (s *script) refill(table string, b dataset.Batch, office string) {
 	s.defines = true

@@ -60,6 +60,7 @@ func New(o *office.Office, search Search, pages http.Handler) http.Handler {
 func (s *service) addOperations() {
 	s.addKey()
 	s.addProcedures()
+	s.addSharedLists()
 	s.addDossiers()
 	s.addSubmit()
 	s.addFiles()

@@ -4,9 +4,6 @@ import (
 	"cmp"
 	"context"
 	"errors"
-	"maps"
-	"slices"
-	"strings"
 
 	"motcua/node/content"
 	"motcua/node/dossier"
@@ -110,9 +107,9 @@ func (br *Branch) amended(s dossier.State, changed map[string]string) ([]byte, e
 	if err != nil {
 		return nil, err
 	}
-	answers, bad := readAnswers(f.Amending(s.Submission.Answers, slices.Collect(maps.Keys(changed))), changed)
+	answers, bad := f.Change(s.Submission.Answers, changed)
 	if len(bad) > 0 {
-		return nil, refusal("national.cause.field", strings.Join(bad, ", "))
+		return nil, refusal("national.cause.field", faultyIDs(bad))
 	}
 	return answers, nil
 }

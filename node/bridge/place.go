@@ -7,7 +7,6 @@ import (
 	"encoding/json"
 	"errors"
 	"maps"
-	"net/url"
 	"regexp"
 	"slices"
 	"strconv"
@@ -66,9 +65,9 @@ func (p *placing) read(ctx context.Context) error {
 	}
 	switch p.Kind {
 	case national.KindFiling:
-		return readAs(ctx, p, p.filing)
+		return readAs(ctx, p, p.nestedFiling)
 	case national.KindWish:
-		return readAs(ctx, p, p.wish)
+		return readAs(ctx, p, p.nestedWish)
 	case national.KindForeign:
 		return readAs(ctx, p, p.foreign)
 	case national.KindPayment:
@@ -165,31 +164,12 @@ func (p *placing) submission(ctx context.Context, f national.Filing) (s dossier.
 	if err != nil {
 		return s, p.stray(NoProcedure, proc.Code)
 	}
-	var bad []string
-	if s.Answers, bad = readAnswers(questions, f.Answers); len(bad) > 0 && p.forced == "" {
-		return s, p.stray(BadField, "ToKhai: "+strings.Join(bad, ", "))
+	var bad []form.Problem // what is missing, the desk asks for
+	if s.Answers, bad = questions.Take(f.Answers, false); len(bad) > 0 && p.forced == "" {
+		return s, p.stray(BadField, "ToKhai: "+faultyIDs(bad))
 	}
 	s.Attachments, err = p.papers(ctx, f.Papers, proc)
 	return s, err
-}
-
-// readAnswers returns the answers that fit a form, and names the others. What is missing, the desk asks for.
-func readAnswers(f *form.Form, given map[string]string) (answers []byte, bad []string) {
-	values := url.Values{}
-	for id, v := range given {
-		values.Set(id, v)
-	}
-	_, problems := f.Decode(values)
-	for _, id := range slices.Sorted(maps.Keys(given)) {
-		_, asked := f.Field(id)
-		wrong := slices.ContainsFunc(problems, func(p form.Problem) bool { return p.Field == id })
-		if given[id] != "" && (!asked || wrong) {
-			bad = append(bad, id)
-			values.Del(id)
-		}
-	}
-	answers, _ = f.Decode(values)
-	return answers, bad
 }
 
 func (p *placing) papers(

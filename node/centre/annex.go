@@ -22,6 +22,7 @@ import (
 	"motcua/node/formset"
 	"motcua/node/front"
 	"motcua/node/guide"
+	"motcua/node/internal/codelist"
 	"motcua/node/internal/resultdoc"
 	"motcua/node/internal/resultkind"
 	"motcua/node/liaison"
@@ -50,6 +51,7 @@ func AnnexKinds() []AnnexKind {
 		{Name: formset.AnnexName, Dated: true, builtin: formset.Builtin, lint: formset.Lint},
 		{Name: resultkind.Annex, Dated: true, builtin: resultkind.Builtin, lint: resultkind.Lint},
 		{Name: resultdoc.Annex, Dated: true, builtin: resultdoc.Builtin, lint: resultdoc.Lint},
+		{Name: codelist.Annex, Dated: true, builtin: codelist.Builtin, lint: lintLists},
 		{Name: counter.ChannelsAnnex, Dated: true, builtin: counter.BuiltinChannels, lint: counter.LintChannels},
 		{Name: complaint.Annex, Dated: true, builtin: complaint.Builtin, lint: complaint.Lint},
 		{Name: report.Annex, Dated: true, builtin: report.Builtin, lint: report.Lint},

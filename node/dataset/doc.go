@@ -5,7 +5,8 @@
 //
 //   - A dossier's rows follow from its chains, the edition and the [Purpose]. They hold no time of export and no
 //     "overdue today". So tables that were kept up to date equal tables that are built from nothing.
-//   - A later state of a dossier replaces rows and adds rows. It removes none.
+//   - A later state of a dossier replaces rows and adds rows. It removes only rows that repeat in a form: see
+//     [Table.Parent].
 //   - Where two offices hold a dossier, their rows have the same key. The higher rank knows more.
 //   - An office that was asked for a part exports the state and the decision of that part: it hears no more.
 //   - A column keeps its name and type in later versions of its form.

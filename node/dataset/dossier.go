@@ -2,6 +2,7 @@ package dataset
 
 import (
 	"cmp"
+	"fmt"
 	"time"
 
 	"motcua/directory"
@@ -20,6 +21,7 @@ type subject struct {
 	field      directory.Field
 	fieldTable string
 	layout     formLayout
+	answers    filled
 	own        []ledger.OwnPart
 	course
 }
@@ -40,6 +42,9 @@ func generalTables(p Purpose) (out []Table) {
 // rows are all rows of the dossier, each with its table.
 func (s *subject) rows() []Table {
 	out := []Table{s.generalRow(), s.fieldRow(), s.formRow()}
+	for _, c := range s.layout.children {
+		out = append(out, s.childTable(c))
+	}
 	for _, e := range s.events() {
 		out = append(out, s.eventRow(e))
 	}
@@ -64,7 +69,7 @@ func (s *subject) generalRow() Table {
 func (s *subject) fieldRow() Table {
 	e := newEntry(s.purpose, s.fieldTable, "Hồ sơ lĩnh vực "+s.field.Name.VI, "Dossiers: "+s.field.Name.In("en"))
 	s.putDossier(e)
-	e.put("to_khai", s.layout.object(s.purpose, s.Root.Submission.Answers),
+	e.put("to_khai", s.layout.object(s.purpose, s.answers),
 		"Nội dung tờ khai, theo tên cột", "The form's answers, by the names of their columns")
 	return s.end(e, 0)
 }
@@ -73,7 +78,32 @@ func (s *subject) formRow() Table {
 	e := newEntry(s.purpose, s.layout.name, s.layout.title.VI, s.layout.title.In("en"))
 	s.putOutline(e)
 	s.end(e, 0)
-	s.layout.put(e, s.Root.Submission.Answers) // last, since later versions add columns
+	s.layout.put(e, s.answers) // last, since later versions add columns
+	return e.Table
+}
+
+// childTable has the rows of one table of the form. It is there without rows too: a correction may have removed them.
+func (s *subject) childTable(c childLayout) Table {
+	out := s.childRow(c, 0, filled{})
+	out.Rows = nil
+	for i, row := range s.answers.rows(c.field.ID) {
+		out.Rows = append(out.Rows, s.childRow(c, i+1, row).Rows...)
+	}
+	return out
+}
+
+func (s *subject) childRow(c childLayout, n int, row filled) Table {
+	title, label := s.layout.title, c.field.FullLabel()
+	e := newEntry(s.purpose, c.name, title.VI+": "+label.VI, title.In("en")+": "+label.In("en"))
+	e.Parent = s.layout.name
+	e.put("id_dong", words(fmt.Sprint(s.Root.Chain, "-", n)),
+		"Khóa của hồ sơ và số thứ tự dòng", "The dossier's id and the row's number")
+	s.putCode(e)
+	e.put("ma_co_quan", words(s.Root.Office),
+		"Mã cơ quan tiếp nhận, hoặc kế thừa hồ sơ", "The office that answers for the dossier")
+	e.put("thu_tu", number(n), "Số thứ tự dòng trong tờ khai, từ 1", "The row's number in the form, from 1")
+	s.end(e, 0)
+	c.put(e, row)
 	return e.Table
 }
 

@@ -18,7 +18,14 @@ const (
 	maxName   = 63
 	maxField  = 48
 	maxPrefix = 20 // of a field, in the name of a procedure's table
-	maxColumn = 52 // leaves room for nam_ and a number
+	maxColumn = 52 // leaves room for _ma_tinh and a number
+	maxChild  = 53 // leaves room for a number, and for __ho_so in the name of its index
+
+	// Those of the name of a question in a group, and of its pieces.
+	maxPath       = 53
+	maxOuterGroup = 20
+	maxInnerGroup = 16
+	minQuestion   = 14
 )
 
 // ProgressTable is where a database notes how far each office has come.
@@ -43,6 +50,37 @@ func identifier(s string, limit int) string {
 
 // systemNames are, or begin, the names that databases keep for themselves.
 var systemNames = []string{"pg", "sqlite", "xmin", "xmax", "cmin", "cmax", "ctid", "tableoid"}
+
+var remark = regexp.MustCompile(`\s*\([^)]*\)`)
+
+// pathName names a question by the labels of its groups and its own: nguoi_me_noi_cu_tru_quoc_gia. A group has the same
+// first words in all its columns, unless they leave no room for the question.
+func pathName(labels []string) string {
+	last := len(labels) - 1
+	for cut := 0; ; cut++ {
+		prefix := ""
+		for i, label := range labels[:last] {
+			limit := maxInnerGroup
+			if i == 0 {
+				limit = maxOuterGroup
+			}
+			prefix += identifier(remark.ReplaceAllString(label, ""), limit-cut) + "_"
+		}
+		if own := identifier(labels[last], maxColumn); len(prefix)+min(len(own), minQuestion) <= maxPath {
+			return identifier(prefix+own, maxPath)
+		}
+	}
+}
+
+var dateWords = regexp.MustCompile(`^(?i)(ngày, tháng, năm|ngày|năm) `)
+
+// dateLabel words the label of a date for its day, year or month: "Ngày, tháng, năm sinh" becomes "năm sinh".
+func dateLabel(label, word string) string {
+	if word == "ngày" && !dateWords.MatchString(label) {
+		return label
+	}
+	return word + " " + dateWords.ReplaceAllString(label, "")
+}
 
 // names gives each name once.
 type names map[string]bool
@@ -74,10 +112,21 @@ var nationalCode = regexp.MustCompile(`^[0-9]\.[0-9]{6}$`)
 // procedureTable names the table of a procedure: ho_tich_dang_ky_khai_sinh_1_001193. Its end keeps it apart from all
 // others, whatever is published later.
 func procedureTable(field string, p directory.Procedure) string {
-	end := strings.ReplaceAll(p.Code, ".", "_")
-	if !nationalCode.MatchString(p.Code) {
-		end = digest.Of([]byte(p.Code)).Short()
-	}
+	end := procedureEnd(p)
 	name := identifier(field, maxPrefix) + " " + strings.TrimPrefix(fold.Fold(p.Name.VI), "thu tuc ")
 	return identifier(name, maxName-len(end)-1) + "_" + end
+}
+
+func procedureEnd(p directory.Procedure) string {
+	if !nationalCode.MatchString(p.Code) {
+		return digest.Of([]byte(p.Code)).Short()
+	}
+	return strings.ReplaceAll(p.Code, ".", "_")
+}
+
+// childName names the table of rows that repeat in a procedure's form: dat_dai_thua_dat_cu_1_012784_dong. No other kind
+// of table has that ending.
+func childName(field string, p directory.Procedure, label string) string {
+	end := "_" + procedureEnd(p) + "_dong"
+	return identifier(identifier(field, maxPrefix)+" "+label, maxChild-len(end)) + end
 }

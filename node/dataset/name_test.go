@@ -62,7 +62,7 @@ func TestLaterVersionsOfAFormOnlyAddColumns(t *testing.T) {
 		`{"a":"Sáu","b":"Sáu","c":"Sáu"}`: "so= loai= ngay_quyet_dinh_2= nam_quyet_dinh_2= so_2= ",
 	} {
 		e, got := newEntry(Register, "", "", ""), ""
-		l.put(e, []byte(answers))
+		l.put(e, l.read([]byte(answers), nil))
 		for i, c := range e.Columns {
 			got += fmt.Sprintf("%s=%s ", c.Name, e.Rows[0][i])
 		}
@@ -81,7 +81,7 @@ func TestAPartialBirthKeepsItsMonthAndYear(t *testing.T) {
 		"1950-03":    `{"nam_sinh":1950,"thang_sinh":3}`,
 		"1950":       `{"nam_sinh":1950}`,
 	} {
-		answers := fmt.Appendf(nil, `{"born":%q}`, born)
+		answers := l.read(fmt.Appendf(nil, `{"born":%q}`, born), nil)
 		if got := l.object(Register, answers).text; got != want {
 			t.Errorf("%s: %s, want %s", born, got, want)
 		}
@@ -100,7 +100,7 @@ func TestANumberThatNamesSomethingIsNoAmount(t *testing.T) {
 	}
 	l := layOut("dat_dai", []directory.Procedure{version(false), version(true)})
 	for purpose, want := range map[Purpose]string{Statistics: `{"nam":1990}`, Register: `{"nam":1990,"thua_2":417}`} {
-		if got := l.object(purpose, []byte(`{"a":1990,"b":417}`)).text; got != want {
+		if got := l.object(purpose, l.read([]byte(`{"a":1990,"b":417}`), nil)).text; got != want {
 			t.Errorf("%s has %s, want %s", purpose, got, want)
 		}
 	}

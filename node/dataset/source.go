@@ -9,6 +9,7 @@ import (
 
 	"motcua/crypto/digest"
 	"motcua/directory"
+	"motcua/node/internal/codelist"
 	"motcua/node/ledger"
 	"motcua/node/premises"
 	"motcua/node/store"
@@ -151,9 +152,10 @@ func (b *builder) fill(t *store.Tx, from string) error {
 func (b *builder) resume(t *store.Tx, from string) (c cursor, err error) {
 	days, _ := b.Catalogue.Calendar()
 	office, _ := b.Directory.Office(b.Code)
+	lists, _ := b.Catalogue.Annex(codelist.Annex, b.Today())
 	text, err := json.Marshal([]any{
 		b.Version, b.terms.look(), b.terms.Fields, b.Tables, b.fields, days.Version, office,
-		b.Routes.Tariffs(b.Today()),
+		b.Routes.Tariffs(b.Today()), lists.Body,
 	})
 	if err != nil {
 		return c, err
@@ -222,6 +224,7 @@ func (b *builder) add(t *store.Tx, id digest.Digest) error {
 	if err != nil && root.Code != "" {
 		return err
 	}
+	s.answers = s.layout.read(root.Submission.Answers, b.SharedLists())
 	s.own = b.Ledger.OwnParts(d.Tree)
 	s.course = courseOf(d.Tree, s.own, days)
 	for _, row := range s.rows() {

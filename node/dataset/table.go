@@ -74,6 +74,9 @@ type Table struct {
 	Meaning directory.Text
 	Columns []Column
 	Rows    []Row
+	// Parent is set where the rows are those that repeat in a form. It names the procedure's table. A dossier's rows
+	// are only those whose source and rank equal those of its row there.
+	Parent string `json:",omitempty"`
 }
 
 // The columns that every table of dossiers has.

@@ -13,6 +13,7 @@ import (
 	"github.com/santhosh-tekuri/jsonschema/v6"
 
 	"motcua/directory"
+	"motcua/node/internal/codelist"
 )
 
 // The bounds of a form and of its answers.
@@ -95,6 +96,7 @@ type Field struct {
 	line    directory.Text // of a group that is worded as one line
 	one     bool           // a box that is ticked in exactly one row
 	row     *Form          // of a table
+	lists   *codelist.Set
 }
 
 // group is what a field knows of a group that holds it.
@@ -203,7 +205,7 @@ var formKeys = []string{
 
 const dialect = "https://json-schema.org/draft/2020-12/schema"
 
-func compileForm(schema []byte) (*Form, error) {
+func compileForm(schema []byte, lists *codelist.Set) (*Form, error) {
 	if len(schema) > directory.MaxForm {
 		return nil, fmt.Errorf("form: %d bytes, the limit is %d", len(schema), directory.MaxForm)
 	}
@@ -214,7 +216,7 @@ func compileForm(schema []byte) (*Form, error) {
 	if err := raw.lint(); err != nil {
 		return nil, fmt.Errorf("form: %w", err)
 	}
-	f, err := (&compiler{blocks: raw.Defs}).form(raw.rawObject, scope{})
+	f, err := (&compiler{blocks: raw.Defs, lists: lists}).form(raw.rawObject, scope{})
 	if err != nil {
 		return nil, fmt.Errorf("form: %w", err)
 	}

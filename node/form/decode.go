@@ -70,7 +70,7 @@ func (f Field) read(values url.Values) any {
 		return f.readRows(values)
 	case Listed:
 		text = cmp.Or(input.Line(values.Get(f.ID+Picked)), text)
-		if e, ok := f.list().Resolve(text); ok {
+		if e, ok := f.Entries().Resolve(text); ok {
 			return entry{e.Code, e.Name.VI}
 		}
 	case Time:

@@ -91,5 +91,6 @@
 // {"code", "name"}.
 //
 // [Form.Decode] makes the answers from a posted page. It keeps a malformed value as the text that was typed, so that
-// the page can show it again. [Form.Validate] checks answers, whoever made them.
+// the page can show it again. [Form.Take] makes them from what another system gives. [Form.Validate] checks
+// answers, whoever made them.
 package form

@@ -11,6 +11,7 @@ import (
 	"strings"
 
 	"motcua/directory"
+	"motcua/node/internal/codelist"
 )
 
 // rawObject is what the form, a group and a row have in common.
@@ -38,8 +39,9 @@ func (r rawObject) lint() error {
 // compiler turns the objects of one form into fields.
 type compiler struct {
 	blocks map[string]json.RawMessage // $defs
-	exact  bool                       // see Lint
-	fields int                        // so far; blocks that name each other could make any number
+	lists  *codelist.Set
+	exact  bool // see Lint
+	fields int  // so far; blocks that name each other could make any number
 }
 
 // scope is where a field stands.
@@ -111,7 +113,7 @@ func (c *compiler) field(name string, b []byte, required bool, in scope) (Field,
 	f := Field{
 		ID: in.id(name), Label: r.Label, Within: in.within, Hint: r.Hint.Text, Error: r.Error, Section: r.Section,
 		Required: required, Autocomplete: r.Autocomplete, InputMode: r.InputMode, Pattern: r.Pattern, Block: block,
-		Unsure: r.Unsure, rules: r.rules(name), groups: in.groups,
+		Unsure: r.Unsure, rules: r.rules(name), groups: in.groups, lists: c.lists,
 	}
 	if len(r.Examples) > 0 {
 		f.Example = example(r.Examples[0])

@@ -1,6 +1,10 @@
 package form
 
-import "sync"
+import (
+	"sync"
+
+	"motcua/node/internal/codelist"
+)
 
 // maxKept bounds the compiled forms that are kept. An office uses some dozens in a day.
 const maxKept = 64
@@ -9,26 +13,34 @@ const maxKept = 64
 // it.
 var kept struct {
 	sync.Mutex
-	forms map[string]*Form
+	forms map[source]*Form
+}
+
+type source struct {
+	schema string
+	lists  *codelist.Set
 }
 
 // Compile reads a form and lints it. The error names the field and says what to mend.
-func Compile(schema []byte) (*Form, error) {
+func Compile(schema []byte) (*Form, error) { return CompileWith(schema, nil) }
+
+// CompileWith is [Compile] with the shared lists as the province has changed them.
+func CompileWith(schema []byte, lists *codelist.Set) (*Form, error) {
 	kept.Lock()
-	f := kept.forms[string(schema)]
+	f := kept.forms[source{string(schema), lists}]
 	kept.Unlock()
 	if f != nil {
 		return f, nil
 	}
-	f, err := compileForm(schema)
+	f, err := compileForm(schema, lists)
 	if err != nil {
 		return nil, err
 	}
 	kept.Lock()
 	defer kept.Unlock()
 	if kept.forms == nil || len(kept.forms) >= maxKept {
-		kept.forms = map[string]*Form{}
+		kept.forms = map[source]*Form{}
 	}
-	kept.forms[string(schema)] = f
+	kept.forms[source{string(schema), lists}] = f
 	return f, nil
 }

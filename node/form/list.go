@@ -5,15 +5,16 @@ import (
 	"motcua/node/internal/codelist"
 )
 
-func (f Field) list() *codelist.List {
-	l, _ := codelist.Named(f.List) // Compile has checked it
+// Entries is the shared list of a field that has one.
+func (f Field) Entries() *codelist.List {
+	l, _ := f.lists.Named(f.List) // Compile has checked it
 	return l
 }
 
 // isListed tells whether an answer is an entry of the field's list, under a name that it has or had.
 func (f Field) isListed(value any) bool {
 	given, _ := value.(entry)
-	e, ok := f.list().Resolve(given.Name)
+	e, ok := f.Entries().Resolve(given.Name)
 	return ok && e.Code == given.Code
 }
 
@@ -24,7 +25,7 @@ const maxProposed = 4
 func (f Field) notListed(value any) directory.Text {
 	var names []directory.Text
 	if typed, ok := value.(string); ok {
-		for _, m := range f.list().Search(typed, maxProposed) {
+		for _, m := range f.Entries().Search(typed, maxProposed) {
 			names = append(names, m.Name)
 		}
 	}

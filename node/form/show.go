@@ -186,7 +186,7 @@ func (f Field) show(value any) directory.Text {
 	case string:
 		return f.showText(v)
 	case entry:
-		if e, ok := f.list().ByCode(v.Code); ok && e.Name.VI == v.Name {
+		if e, ok := f.Entries().ByCode(v.Code); ok && e.Name.VI == v.Name {
 			return directory.Text{VI: v.Name, EN: e.Name.In("en")}
 		}
 		return both(v.Name)

@@ -82,8 +82,16 @@ func (f Field) RowsIn(values map[string]string) (count int) {
 	return min(count, f.MaxRows+1)
 }
 
-// readRows reads at most one row more than the table takes.
 func (f Field) readRows(values url.Values) any {
+	out, _ := f.numberedRows(values)
+	if len(out) == 0 {
+		return nil
+	}
+	return out
+}
+
+// numberedRows reads at most one row more than the table takes. Numbers are those that the rows have in values.
+func (f Field) numberedRows(values url.Values) (out rows, numbers []int) {
 	typed := map[int]url.Values{}
 	for id, v := range values {
 		if n, rest, ok := f.cell(id); ok {
@@ -93,19 +101,15 @@ func (f Field) readRows(values url.Values) any {
 			typed[n][rest] = v
 		}
 	}
-	var out rows
 	for _, n := range slices.Sorted(maps.Keys(typed)) {
 		if len(out) > f.MaxRows || ticked(typed[n].Get(DropRow)) {
 			continue
 		}
 		if row := f.row.read(typed[n]); len(row) > 0 {
-			out = append(out, row)
+			out, numbers = append(out, row), append(numbers, n)
 		}
 	}
-	if len(out) == 0 {
-		return nil
-	}
-	return out
+	return out, numbers
 }
 
 // rowProblems takes the faults of a table's cells out of found, and words them with all others.

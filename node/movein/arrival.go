@@ -13,6 +13,7 @@ import (
 	"motcua/directory/input"
 	"motcua/node/calendar"
 	"motcua/node/dossier"
+	"motcua/node/form"
 	"motcua/node/premises"
 	"motcua/node/store"
 	"motcua/node/text"
@@ -28,7 +29,8 @@ type arrival struct {
 	submission dossier.Submission
 	plan       dossier.Plan
 	move       dossier.Move
-	next       int // the step at hand
+	next       int        // the step at hand
+	answers    []form.Row // as they were read
 }
 
 // replyDays is how long after the move an applicant may still supply what the system before asked for.
@@ -72,6 +74,7 @@ func (a *arrival) prepare(o Order) bool {
 	a.setProgress()
 	a.setClock()
 	a.setFee()
+	a.setAnswers()
 	for _, p := range a.Papers {
 		a.addPaper(p)
 	}
@@ -213,6 +216,11 @@ func (a *arrival) change() Change {
 			who.Name, who.Identity, who.Phone, p.Code, l.Time(a.Accepted) + " → " + l.Time(time.Unix(a.move.Due, 0)),
 			l.T("movein.status." + string(a.Status)), p.Route[a.next].Name.In(string(l)),
 			l.T("movein.details", len(a.Papers), len(a.History)),
+		}
+		for _, row := range a.answers {
+			if row.Value.VI != "" {
+				parts = append(parts, row.Label.In(string(l))+": "+strings.ReplaceAll(row.Value.In(string(l)), "\n", " "))
+			}
 		}
 		if a.move.Charged != nil {
 			parts = append(parts, l.T("movein.fees", l.Money(a.Paid), l.Money(a.Owed)))

@@ -12,6 +12,7 @@ import (
 
 	"motcua/directory"
 	"motcua/node/dossier"
+	"motcua/node/form"
 )
 
 // Dossier is what the rows of a book say of one dossier.
@@ -26,6 +27,7 @@ type Dossier struct {
 	Paid, Owed              uint64 // đồng
 	Papers                  []Paper
 	History                 []dossier.EarlierAct
+	Answers                 []Answer `json:",omitempty"` // the digest of a dossier without any stays as it was
 }
 
 // Paper is a paper that was handed in.
@@ -98,8 +100,8 @@ func Dossiers(b *Book, now time.Time) (out []*Dossier) {
 	return out
 }
 
-// addDetails gives dossiers their papers and history. A move cannot be mended later, so a dossier that is shown must
-// have no hidden row. The rows of a hidden dossier are left out with it.
+// addDetails gives dossiers their papers, history and answers. A move cannot be taken back, so a dossier that is shown
+// must have no hidden row. The rows of a hidden dossier are left out with it.
 func (b *Book) addDetails(byAlias map[string]*Dossier, now time.Time) {
 	aliasIn := func(r row) string {
 		alias, _ := dossier.EarlierAlias(r.code("code"))
@@ -109,7 +111,7 @@ func (b *Book) addDetails(byAlias map[string]*Dossier, now time.Time) {
 	for _, r := range b.hidden[string(OfDossiers)] {
 		leftOut[aliasIn(r)] = true
 	}
-	for _, r := range slices.Concat(b.tables["papers"], b.tables["history"]) {
+	for _, r := range slices.Concat(b.tables["papers"], b.tables["history"], b.tables["answers"]) {
 		alias, said := aliasIn(r), fmt.Sprintf("%q", r.cells)
 		switch d := byAlias[alias]; {
 		case d != nil && places[said] != "":
@@ -121,15 +123,20 @@ func (b *Book) addDetails(byAlias map[string]*Dossier, now time.Time) {
 			r.fail("code", "movein.orphan", r.line("code"))
 		}
 	}
-	for _, r := range slices.Concat(b.hidden["papers"], b.hidden["history"]) {
+	for _, r := range slices.Concat(b.hidden["papers"], b.hidden["history"], b.hidden["answers"]) {
 		if d := byAlias[aliasIn(r)]; d != nil && d.Status != ended && places[fmt.Sprintf("%q", r.cells)] == "" {
 			spot{&b.Report, r.place}.fail("", "movein.hidden_detail", d.Code)
 		}
 	}
 }
 
-// addDetail adds a paper or a line of the history.
+// addDetail adds a paper, an answer or a line of the history.
 func (d *Dossier) addDetail(r row, now time.Time) {
+	if r.cells["question"] != "" {
+		n := int(r.number("row", form.MaxRows))
+		d.Answers = append(d.Answers, Answer{r.place, r.line("question"), n, r.cells["answer"]})
+		return
+	}
 	if r.cells["paper"] == "" {
 		line := dossier.EarlierAct{At: r.past("at", now).UnixMilli(), By: r.line("by"), What: r.cells["what"]}
 		d.History = append(d.History, line)

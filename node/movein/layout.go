@@ -42,6 +42,7 @@ func (k Kind) layouts() []layout {
 				"office identity phone email address status since step note paid owed"},
 			{"papers", "code paper", "originals copies file"},
 			{"history", "code at what", "by"},
+			{"answers", "code question", "answer row"},
 		}
 	}
 	return nil
@@ -65,6 +66,8 @@ var otherHeadings = map[string]string{
 	"at":          "thoi gian|ngay xu ly|ngay|date",
 	"what":        "noi dung|thao tac",
 	"by":          "can bo xu ly|nguoi thuc hien",
+	"question":    "cau hoi|truong thong tin|chi tieu",
+	"answer":      "tra loi|cau tra loi|gia tri|value",
 	"office_code": "ma dinh danh|code",
 	"office_name": "ten don vi|name",
 	"login":       "tai khoan|user name",

@@ -133,6 +133,10 @@ func (d Dossier) source() digest.Digest {
 	for i := range d.Papers {
 		d.Papers[i].Place, d.Papers[i].Sealed = "", nil
 	}
+	d.Answers = slices.Clone(d.Answers)
+	for i := range d.Answers {
+		d.Answers[i].Place = ""
+	}
 	b, _ := json.Marshal(d) // it came as JSON
 	return digest.Of(b)
 }

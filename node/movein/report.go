@@ -63,10 +63,15 @@ type spot struct {
 	place  string
 }
 
-func (s spot) fail(column, key string, args ...any) { s.find(catalogue.Error, column, key, args) }
-func (s spot) warn(column, key string, args ...any) { s.find(catalogue.Warning, column, key, args) }
+func (s spot) fail(column, key string, args ...any) {
+	s.find(catalogue.Error, column, key, phrase(key, args...))
+}
 
-func (s spot) find(severity catalogue.Severity, column, key string, args []any) {
+func (s spot) warn(column, key string, args ...any) {
+	s.find(catalogue.Warning, column, key, phrase(key, args...))
+}
+
+func (s spot) find(severity catalogue.Severity, column, key string, message directory.Text) {
 	if s.report.full() {
 		return
 	}
@@ -74,10 +79,10 @@ func (s spot) find(severity catalogue.Severity, column, key string, args []any) 
 		s.report.failures++
 	}
 	if s.report.full() {
-		column, key, args = "", "movein.many_errors", []any{maxErrors}
+		column, key, message = "", "movein.many_errors", phrase("movein.many_errors", maxErrors)
 	}
-	_, code, _ := strings.Cut(key, ".")
-	f := Finding{Severity: severity, Code: code, Place: s.place, Message: phrase(key, args...)}
+	code := key[strings.Index(key, ".")+1:]
+	f := Finding{Severity: severity, Code: code, Place: s.place, Message: message}
 	if column != "" {
 		f.Column = heading(column)
 	}

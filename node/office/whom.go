@@ -5,6 +5,7 @@ import (
 	"context"
 	"net/url"
 	"slices"
+	"strings"
 
 	"motcua/directory"
 	"motcua/node/dossier"
@@ -121,9 +122,8 @@ func (w *Whom) Offer(c premises.Citizen, d view.Draft, found reuse.Found) reuse.
 	n := reuse.Need{Procedure: d.Procedure.Code, Filer: premises.Details(c.Person())}
 	n.Subject, _ = d.For.People(c)
 	if f, err := w.drafts.FormOf(d.Procedure); err == nil && d.Code == "" {
-		values := f.Values(d.Answers)
 		n.Papers = slices.Clone(d.Procedure.Requirements)
-		n.Fields = slices.DeleteFunc(slices.Clone(f.Fields()), func(q form.Field) bool { return values[q.ID] != "" })
+		n.Ask(f, d.Answers)
 	}
 	for i, want := range d.Ask.Wants {
 		if want.Field == "" {
@@ -179,8 +179,14 @@ func (w *Whom) Use(ctx context.Context, c premises.Citizen, v view.Draft, picked
 // filledUp adds values to the answers of a form, where it has none and takes them.
 func filledUp(f *form.Form, answers []byte, more map[string]string) []byte {
 	had, values := f.Values(answers), url.Values{}
-	for _, q := range f.Fields() {
-		values.Set(q.ID, cmp.Or(had[q.ID], more[q.ID]))
+	for id, v := range more {
+		begun := func(q form.Field) bool { return strings.HasPrefix(id, q.ID+".") && q.RowsIn(had) > 0 }
+		if !slices.ContainsFunc(f.Fields(), begun) {
+			values.Set(id, v)
+		}
+	}
+	for id, v := range had {
+		values.Set(id, v)
 	}
 	all, wrong := f.Decode(values)
 	return f.Sound(all, answers, wrong)

@@ -2,6 +2,7 @@ package paperkind
 
 import (
 	"slices"
+	"strings"
 
 	"motcua/directory"
 	"motcua/directory/fold"
@@ -10,6 +11,7 @@ import (
 )
 
 // Fact lists the fields that ask for the same: by id, or as PROCEDURE/ID where an id means several things.
+// GROUP.* stands for each question of a group, and matches the same question of the other groups.
 type Fact []string
 
 func (f Fact) has(procedure, field string) bool {
@@ -34,14 +36,31 @@ type Topic struct {
 // Source returns the field of an earlier dossier that answers a field of a procedure, "" for none.
 func (t Topic) Source(procedure, field, earlier string, answered []string) string {
 	for _, f := range t.Facts {
-		if !f.has(procedure, field) {
+		want, ok := f.part(procedure, field)
+		if !ok {
 			continue
 		}
-		if i := slices.IndexFunc(answered, func(id string) bool { return f.has(earlier, id) }); i >= 0 {
-			return answered[i]
+		for _, id := range answered {
+			if part, ok := f.part(earlier, id); ok && part == want {
+				return id
+			}
 		}
 	}
 	return ""
+}
+
+// part tells whether a field asks for the fact. Of a field in a group, it returns the id inside that group.
+func (f Fact) part(procedure, field string) (string, bool) {
+	if f.has(procedure, field) {
+		return "", true
+	}
+	for _, id := range f {
+		group, isGroup := strings.CutSuffix(strings.TrimPrefix(id, procedure+"/"), ".*")
+		if part, inside := strings.CutPrefix(field, group+"."); isGroup && inside {
+			return part, true
+		}
+	}
+	return "", false
 }
 
 // AboutAnother tells that a form names another person than its dossier does.

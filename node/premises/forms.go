@@ -1,15 +1,48 @@
 package premises
 
 import (
+	"bytes"
+	"sync"
+
 	"motcua/directory"
 	"motcua/node/form"
+	"motcua/node/internal/codelist"
 )
 
 // FormOf is the form of a procedure as it is filled in today.
 func (pr *Premises) FormOf(p directory.Procedure) (*form.Form, error) {
-	f, err := form.Compile(p.Form)
+	f, err := form.CompileWith(p.Form, pr.SharedLists())
 	if err != nil {
 		return nil, err
 	}
 	return f.On(pr.Today()), nil
+}
+
+// parsedLists are the shared lists with the body of their annex.
+type parsedLists struct {
+	body []byte
+	set  *codelist.Set
+}
+
+// builtinLists hold while no annex is published.
+var builtinLists = sync.OnceValue(func() *codelist.Set {
+	set, _ := codelist.Read(codelist.Builtin()) // a test reads it
+	return set
+})
+
+// SharedLists are the lists of communes and the like, as they hold today.
+func (pr *Premises) SharedLists() *codelist.Set {
+	a, published := pr.Catalogue.Annex(codelist.Annex, pr.Today())
+	if !published {
+		return builtinLists()
+	}
+	if last := pr.lists.Load(); last != nil && bytes.Equal(last.body, a.Body) {
+		return last.set
+	}
+	set, err := codelist.Read(a.Body)
+	if err != nil {
+		pr.Log.Error("a part of the published annex lists cannot be read, and does not hold", "err", err)
+	}
+	pr.lists.Store(&parsedLists{a.Body, set})
+	return set
 }

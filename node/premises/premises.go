@@ -39,6 +39,7 @@ type Premises struct {
 	mu       sync.Mutex
 	calendar *calendar.Calendar // of the version in it
 	raw      uint32
+	lists    atomic.Pointer[parsedLists]
 	tariffs  atomic.Pointer[parsedTariffs]
 	courses  atomic.Pointer[parsedCourses]
 	results  atomic.Pointer[parsedResults]

@@ -7,6 +7,7 @@ import (
 	"io"
 	"maps"
 	"slices"
+	"strings"
 	"time"
 
 	"motcua/crypto/digest"
@@ -147,8 +148,15 @@ func (f *Finder) takeAnswers(ctx context.Context, w Wish, it Item, out *Taken) (
 	} else {
 		values, err = peer.Call[map[string]string](ctx, f.Asker, string(it.From.Office), AnswersTopic, w)
 	}
-	for field, source := range it.sources {
-		out.Values[field] = cmp.Or(out.Values[field], values[source])
+	for _, q := range it.Fields {
+		if q.RowsIn(out.Values) > 0 { // the rows of two dossiers are never mixed
+			continue
+		}
+		for field, source := range it.sources {
+			if field == q.ID || strings.HasPrefix(field, q.ID+".") {
+				out.Values[field] = cmp.Or(out.Values[field], values[source])
+			}
+		}
 	}
 	return err
 }

@@ -209,7 +209,7 @@ func (p *Past) add(next Paper) {
 	p.Papers = append(p.Papers, next)
 }
 
-// values are the answers of a dossier as they stand, by field.
+// values are the answers of a dossier as they stand, by field. See also self.
 func (h *Holder) values(d ledger.Tree) map[string]string {
 	f, err := h.FormOf(d.Plan.Procedure)
 	if err != nil {
@@ -217,6 +217,7 @@ func (h *Holder) values(d ledger.Tree) map[string]string {
 	}
 	values := f.Values(d.Root.Submission.Answers)
 	maps.DeleteFunc(values, func(_, v string) bool { return v == "" })
+	addSelf(values, f, d.Root.Submission.Applicant)
 	return values
 }
 

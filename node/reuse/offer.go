@@ -2,6 +2,7 @@ package reuse
 
 import (
 	"cmp"
+	"maps"
 	"slices"
 	"strings"
 	"time"
@@ -19,6 +20,8 @@ type Need struct {
 	Subject, Filer dossier.Applicant
 	Papers         []directory.Requirement
 	Fields         []form.Field
+	// The groups of the form that are about the subject, and about who files for another: see [Need.Ask].
+	subjects, filers []string
 }
 
 // Offer is what earlier dossiers have for a Need: papers by requirement, the best first, and then answers.
@@ -58,6 +61,9 @@ func (f Found) Offer(b *paperkind.Book, n Need, now time.Time) (out Offer) {
 	out = append(out, f.answersOn(n, paperkind.Topic{})...)
 	for _, t := range b.Topics {
 		out = append(out, f.answersOn(n, t)...)
+		if t.Own {
+			out = append(out, f.answersOn(n.ofFiler(), t)...)
+		}
 	}
 	return out
 }
@@ -121,12 +127,12 @@ func (f Found) answersOn(n Need, t paperkind.Topic) (out Offer) {
 			sources: map[string]string{},
 		}
 		for _, q := range n.Fields {
-			source := t.Source(n.Procedure, q.ID, d.Procedure, d.Answered)
-			if t.ID == "" && slices.Contains(d.Answered, q.ID) {
-				source = q.ID
+			if n.isDeclaration(q) {
+				continue
 			}
-			if source != "" && q.Kind != form.Boolean { // a declaration is made each time
-				it.Fields, it.sources[q.ID] = append(it.Fields, q), source
+			if sources := n.sources(q, t, d); len(sources) > 0 {
+				it.Fields = append(it.Fields, q)
+				maps.Copy(it.sources, sources)
 			}
 		}
 		if len(it.Fields) == 0 {

@@ -287,6 +287,7 @@ var centre = map[string]phrase{
 	"centre.annex.channels":        {"Cách tiếp nhận", "Channels"},
 	"centre.annex.complaints":      {"Phản ánh, khiếu nại", "Complaints"},
 	"centre.annex.reports":         {"Báo cáo", "Reports"},
+	"centre.annex.lists":           {"Danh mục dùng chung", "Shared lists"},
 	"centre.annex.raising":         {"Hạn nhắc việc", "Raising"},
 	"centre.annex.release":         {"Phiên bản phần mềm", "Software release"},
 	"centre.annex.staffing":        {"Cấp tài khoản", "Staffing"},

@@ -34,6 +34,7 @@ var moveIn = map[string]phrase{
 	"movein.sheet.accounts": {"Tài khoản", "Accounts"},
 	"movein.sheet.dossiers": {"Hồ sơ", "Dossiers"},
 	"movein.sheet.papers":   {"Giấy tờ", "Papers"},
+	"movein.sheet.answers":  {"Tờ khai", "Answers"},
 	"movein.sheet.history":  {"Quá trình", "History"},
 
 	"movein.column.office_code": {"Mã cơ quan", "Office code"},
@@ -68,6 +69,9 @@ var moveIn = map[string]phrase{
 	"movein.column.file":        {"Tệp", "File"},
 	"movein.column.at":          {"Thời điểm", "Time"},
 	"movein.column.what":        {"Nội dung xử lý", "What was done"},
+	"movein.column.question":    {"Mục khai", "Question"},
+	"movein.column.answer":      {"Nội dung khai", "Answer"},
+	"movein.column.row":         {"Dòng của bảng", "Row of the table"},
 	"movein.column.by":          {"Người xử lý", "Officer"},
 
 	"movein.status.processing": {"Đang xử lý", "Processing"},
@@ -98,7 +102,7 @@ var moveIn = map[string]phrase{
 			"An empty Login is made from the name. Empty Fields mean all fields.",
 	},
 	"movein.guide.dossiers": {
-		"Mỗi hồ sơ một dòng. Giấy tờ và Quá trình nối với hồ sơ bằng Mã hồ sơ.\n" +
+		"Mỗi hồ sơ một dòng. Giấy tờ, Quá trình và Tờ khai nối với hồ sơ bằng Mã hồ sơ.\n" +
 			"Ngày ghi dạng 25/11/2026 hoặc 25/11/2026 14:30. Ngày hẹn trả không ghi giờ là cuối ngày làm việc.\n" +
 			"Cơ quan: mã hoặc tên của nơi giải quyết; để trống là cơ quan đang nhập.\n" +
 			"Trạng thái: Đang xử lý (hoặc để trống), Chờ bổ sung, Chờ trả kết quả, Không chấp thuận. Ba trạng " +
@@ -106,8 +110,12 @@ var moveIn = map[string]phrase{
 			"Ghi chú: nội dung cần bổ sung hoặc lý do không chấp thuận. Người nộp đọc được Ghi chú và Quá trình.\n" +
 			"Bước đang làm: số thứ tự hoặc tên bước của thủ tục; để trống là bước đầu.\n" +
 			"Phí tính bằng đồng. Được miễn phí thì ghi 0 vào Phí còn phải thu.\n" +
+			"Tờ khai: mỗi câu trả lời một dòng. Mục khai là mã của mục (child.name) hoặc tên mục; nếu tên trùng " +
+			"nhau, ghi thêm tên phần ở trước: Người mẹ > Quốc tịch.\n" +
+			"Dòng của bảng: số thứ tự, với mục nằm trong bảng nhiều dòng. Nhiều lựa chọn cách nhau bằng dấu chấm " +
+			"phẩy. Ô đánh dấu ghi Có hoặc Không.\n" +
 			"Tệp: đường dẫn tính từ thư mục chứa bảng này, ví dụ scan/0001.pdf; mỗi tệp một dòng.",
-		"One dossier a row. Papers and History name it by its code.\n" +
+		"One dossier a row. Papers, History and Answers name it by its code.\n" +
 			"Write dates as 25/11/2026 or 25/11/2026 14:30. A due date without a time is the end of that working " +
 			"day.\n" +
 			"Office: code or name of the one in charge; empty for the one that moves it in.\n" +
@@ -115,6 +123,10 @@ var moveIn = map[string]phrase{
 			"Note: what is to be supplied, or why it was rejected. The applicant can read Note and History.\n" +
 			"Step at hand: the number or name of a step of the procedure; empty for the first.\n" +
 			"Fees are in đồng. For a waived fee write 0 under Fee owed.\n" +
+			"Answers: one a row. Question is its id (child.name) or its label; where labels are alike, put that of " +
+			"the part before it: Mother > Nationality.\n" +
+			"Row of the table: the number, for a question in a table. Put semicolons between ticks. Write Yes or No " +
+			"for a box.\n" +
 			"File: a path from the folder of this workbook, such as scan/0001.pdf; one file a row.",
 	},
 
@@ -244,6 +256,26 @@ var moveIn = map[string]phrase{
 	"movein.differs": {
 		"đã chuyển vào thành %s với nội dung khác; hồ sơ đó được giữ nguyên, hãy xử lý tiếp trên hệ thống",
 		"it was moved in as %s with other content; that dossier stays as it is, so go on with it at the desk",
+	},
+	"movein.no_question": {
+		"tờ khai của thủ tục %s không có mục “%s”; hãy ghi mã hoặc tên của mục như trên tờ khai",
+		"the form of procedure %s has no question “%s”; write its id, or its label as the form has it",
+	},
+	"movein.which_question": {
+		"tờ khai có nhiều mục “%s”; hãy ghi một trong các mã: %s",
+		"the form has several questions “%s”; write one of these ids: %s",
+	},
+	"movein.row_number": {
+		"mục nằm trong bảng nhiều dòng thì cần số dòng, mục khác thì không; hãy sửa ô này",
+		"a question in a table needs the number of its row, and no other has one; mend this cell",
+	},
+	"movein.answered_twice": {
+		"mục này đã được khai ở %s; hãy giữ một dòng",
+		"this question is already answered at %s; keep one row",
+	},
+	"movein.no_form": {
+		"chương trình không đọc được tờ khai của thủ tục %s; hãy nâng cấp, hoặc bỏ các dòng tờ khai",
+		"this program cannot read the form of procedure %s; upgrade it, or remove the answers",
 	},
 	"movein.orphan": {
 		"không đọc được dòng hồ sơ nào có mã “%s”",

@@ -146,7 +146,9 @@ func (h *whomPages) showOffer(c *call, who premises.Citizen, found reuse.Found, 
 func (h *whomPages) itemField(c *call, it reuse.Item) page.Field {
 	var parts []string
 	for _, q := range it.Fields {
-		parts = append(parts, c.in(q.Label))
+		if label := c.in(cmp.Or(q.Within, q.Label)); !slices.Contains(parts, label) {
+			parts = append(parts, label)
+		}
 	}
 	for _, f := range it.Paper.Files {
 		parts = append(parts, f.Name)

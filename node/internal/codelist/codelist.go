@@ -3,7 +3,8 @@
 // A list finds its entries by code and by name, also by the names from before 1 July 2025. [List.Search] offers
 // entries to a person; [List.Resolve] takes a text for an entry only if it can mean no other.
 //
-// The lists are embedded and read when they are first used. lists/README.md gives their format and sources.
+// The lists are embedded and read when they are first used. lists/README.md gives their format and sources. The
+// province publishes later changes as a dated annex: see [Book].
 package codelist
 
 import (
@@ -33,6 +34,7 @@ type Entry struct {
 type List struct {
 	items []item // in the order of their codes
 	names func() []name
+	home  string // the province whose communes come first
 }
 
 // An item is an entry with the parts of its name.

@@ -131,3 +131,11 @@ func (a *area) named(key string) bool {
 	}
 	return false
 }
+
+// within reports whether the area is the present province with this code, or lies in it.
+func (a *area) within(province string) bool {
+	for a != nil && a.code == "" {
+		a = a.in
+	}
+	return a != nil && a.code == province
+}

@@ -134,3 +134,17 @@ func livesOn(n name, found []name) bool {
 		return !p.former && p.place == n.place && slices.Contains(strings.Fields(n.codes), p.codes)
 	})
 }
+
+// Agree reports whether a code and a name can be those of one entry. Other systems number some lists differently, so a
+// name that means another entry does not agree.
+func (l *List) Agree(code, text string) bool {
+	want, known := l.ByCode(code)
+	if e, ok := l.Resolve(text); ok || !known {
+		return known && e == want
+	}
+	q, ok := newQuery(text)
+	return ok && slices.ContainsFunc(l.names(), func(n name) bool {
+		_, whole := q.whole(n)
+		return whole && slices.Contains(strings.Fields(n.codes), code)
+	})
+}

@@ -13,14 +13,19 @@ type Match struct {
 	Former string
 }
 
-// How well a name answers a query, best first. A former name ranks one lower than a present one.
+// How well a name answers a query, best first.
 const (
-	rankCode   = 0
-	rankWhole  = 2 // the query is the name
-	rankBare   = 4 // but for the marks
-	rankStart  = 6 // the name starts with the query
-	rankInside = 8 // the name has all its words
-	rankAround = 10
+	rankCode   = 4 * iota
+	rankWhole  // the query is the name
+	rankBare   // but for the marks
+	rankStart  // the name starts with the query
+	rankInside // the name has all its words
+	rankAround // the query has the name, and words of its areas
+	rankAreas  // the name and its areas have all its words
+
+	// Among equals the home province comes first, and then present names.
+	rankAway   = 2
+	rankFormer = 1
 )
 
 // Search returns at most most entries for what a person typed, the best first. The text needs no marks, may shorten
@@ -45,7 +50,10 @@ func (l *List) Search(text string, most int) []Match {
 			continue
 		}
 		if names[i].former {
-			rank++
+			rank += rankFormer
+		}
+		if !names[i].in.within(l.home) {
+			rank += rankAway
 		}
 		hits = append(hits, hit{&names[i], rank})
 	}
@@ -113,7 +121,7 @@ func (q query) rank(n name, words []string) (int, bool) {
 		if !n.in.has(w) {
 			return 0, false
 		}
-		rank = rankAround + 2
+		rank = rankAreas
 	}
 	if rank > rankInside && strings.Contains(q.key, n.key) {
 		return rankAround, true

@@ -1,0 +1,19 @@
+package centre
+
+import (
+	"motcua/directory/catalogue"
+	"motcua/node/internal/codelist"
+)
+
+// lintLists checks the body of the annex [codelist.Annex].
+func lintLists(body []byte, _ catalogue.Tables) (found []catalogue.Finding) {
+	var b codelist.Book
+	if err := catalogue.DecodeStrictly(body, &b); err != nil {
+		return []catalogue.Finding{{Code: catalogue.BadAnnex, Args: []string{err.Error()}}}
+	}
+	_, faults := b.Set()
+	for _, f := range faults {
+		found = append(found, catalogue.Finding{Code: catalogue.BadAnnex, Path: f.Path, Args: []string{"want " + f.Want}})
+	}
+	return found
+}
