@@ -81,11 +81,7 @@ func (x *actCall) amended(s dossier.State, changed json.RawMessage) (url.Values,
 		}
 	}
 	after, problems := f.Change(s.Submission.Answers, given)
-	typed := url.Values{}
-	for id, text := range f.Values(after) {
-		typed.Set(id, text)
-	}
-	return typed, x.badAnswers(problems)
+	return form.AsPosted(f.Values(after)), x.badAnswers(problems)
 }
 
 // brought yields the papers of a reply one by one, and then nil.

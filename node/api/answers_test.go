@@ -53,6 +53,21 @@ func TestAWrongAnswerIsNamedByItsPath(t *testing.T) {
 	g.post("/dossiers", whole).is(400, "errors.0.pointer", "/answers/requester/name")
 }
 
+func TestASupplementChangesNestedAnswersAndReplacesRows(t *testing.T) {
+	g := newProgram(ot.NewProvince(t).WithOfficialForms(), ot.Commune)
+	at := "/dossiers/" + g.post("/dossiers", onPaper(ot.HouseholdBusiness, `{"capital": 5000000,
+		"owner": {"name": "Nguyễn Thị Hòng", "sex": "female"},
+		"lines": [{"name": "Bán phở", "main": true, "code": "5610"}, {"name": "Bán nước"}]}`)).is(201).at("id")
+	g.post(at+"/ask", `{"wants": [{"field": "owner.name", "reason": "sai"}, {"field": "lines", "reason": "sai"}]}`).is(200)
+	g.post(at+"/complete", `{"answers": {"owner": {"sex": "male"}}}`).is(400, "errors.0.pointer", "/answers/owner/sex")
+	g.post(at+"/complete", `{"answers": {"lines": [{"name": "Bán bún", "main": true, "code": "x"}]}}`).
+		is(400, "errors.0.pointer", "/answers/lines/0/code")
+	g.post(at+"/complete", `{"answers": {"owner": {"name": "Nguyễn Thị Hồng"},
+		"lines": [{"name": "Bán bún", "main": true, "code": "5610"}]}}`).is(200)
+	g.get(at).is(200, "answers.owner.name", "Nguyễn Thị Hồng", "answers.owner.sex", "female",
+		"answers.lines.0.name", "Bán bún", "answers.lines.1", "", "answers.capital", "5000000")
+}
+
 func TestSharedListsAreReadSearchedAndFollowTheAnnex(t *testing.T) {
 	p := ot.NewProvince(t).WithOfficialForms()
 	g := newProgram(p, ot.Commune)

@@ -34,7 +34,8 @@ func TestAnswersComeByTheirIDsOrNested(t *testing.T) {
 			t.Fatalf("strays: %+v", d.Strays)
 		}
 		says(t, d.Strays[0].Words(text.EN), "attached.2.ten, parcel.site.commune")
-		h := ot.MustOf(w.commune.Ledger.Load("test", w.commune.Rows()[0].Chain))
-		equal(t, "answers", string(h.State.Submission.Answers), want)
+		v, err := w.commune.Desk.Submission(t.Context(), w.officer, w.commune.Branch.FiledAs("G01.000-261125-0001"))
+		ot.Must(t, err)
+		equal(t, "answers", string(v.Answers), want)
 	}
 }

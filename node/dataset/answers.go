@@ -40,11 +40,14 @@ func (a filled) field(id string) form.Field {
 }
 
 // rows are those of one table of the form.
-func (a filled) rows(id string) (out []filled) {
-	table := a.field(id)
+func (a filled) rows(c childLayout) (out []filled) {
+	table := a.field(c.field.ID)
+	if !(question{field: c.field}).is(table) {
+		return nil
+	}
 	for n := range table.RowsIn(a.typed) {
 		row := a
-		row.fields, row.prefix = table.Columns(), fmt.Sprint(id, ".", n+1, ".")
+		row.fields, row.prefix = table.Columns(), fmt.Sprint(table.ID, ".", n+1, ".")
 		out = append(out, row)
 	}
 	return out
@@ -57,6 +60,9 @@ func (c columns) put(e *entry, a filled) {
 		v := filled{}.answer(q, q.field) // null, with the column's type
 		if q.is(f) {
 			v = a.answer(q, f)
+		}
+		if q.field.Sensitive {
+			v = v.as(detail)
 		}
 		e.put(q.column, v, q.meaning.VI, q.meaning.EN)
 	}
@@ -141,9 +147,9 @@ func monthOf(date string) value {
 // object has the answers that a purpose allows as one value, by the names of their columns. Rows are a list.
 func (l formLayout) object(p Purpose, a filled) value {
 	members := l.members(p, a)
-	for _, c := range l.children {
+	for _, c := range l.childrenFor(p) {
 		var rows []map[string]any
-		for _, row := range a.rows(c.field.ID) {
+		for _, row := range a.rows(c) {
 			rows = append(rows, c.members(p, row))
 		}
 		if rows != nil {

@@ -42,7 +42,7 @@ func generalTables(p Purpose) (out []Table) {
 // rows are all rows of the dossier, each with its table.
 func (s *subject) rows() []Table {
 	out := []Table{s.generalRow(), s.fieldRow(), s.formRow()}
-	for _, c := range s.layout.children {
+	for _, c := range s.layout.childrenFor(s.purpose) {
 		out = append(out, s.childTable(c))
 	}
 	for _, e := range s.events() {
@@ -86,7 +86,7 @@ func (s *subject) formRow() Table {
 func (s *subject) childTable(c childLayout) Table {
 	out := s.childRow(c, 0, filled{})
 	out.Rows = nil
-	for i, row := range s.answers.rows(c.field.ID) {
+	for i, row := range s.answers.rows(c) {
 		out.Rows = append(out.Rows, s.childRow(c, i+1, row).Rows...)
 	}
 	return out

@@ -95,7 +95,7 @@ func layOut(fieldTable string, versions []directory.Procedure) formLayout {
 			if f.Kind != form.Rows {
 				continue
 			}
-			i := slices.IndexFunc(l.children, func(c childLayout) bool { return c.field.ID == f.ID })
+			i := slices.IndexFunc(l.children, func(c childLayout) bool { return question{field: c.field}.is(f) })
 			if i < 0 {
 				count, _ := l.find(f, rowCount, "")
 				i, l.children = len(l.children), append(l.children, childLayout{
@@ -109,6 +109,13 @@ func layOut(fieldTable string, versions []directory.Procedure) formLayout {
 		}
 	}
 	return l
+}
+
+// childrenFor are the tables whose rows a purpose may have. Of a sensitive one, even their number tells too much.
+func (l formLayout) childrenFor(p Purpose) []childLayout {
+	return slices.DeleteFunc(slices.Clone(l.children), func(c childLayout) bool {
+		return c.field.Sensitive && !p.allows(detail)
+	})
 }
 
 // add gives columns to those questions of a version that have none. The months stand behind the others.
@@ -237,7 +244,7 @@ func (c *columns) find(f form.Field, a aspect, option string) (question, bool) {
 func (q question) is(f form.Field) bool {
 	free := func(f form.Field) bool { return f.Kind == form.Text || f.Kind == form.TextArea }
 	return q.field.ID == f.ID && identifies(q.field) == identifies(f) && q.field.List == f.List &&
-		(q.field.Kind == f.Kind || free(q.field) && free(f))
+		q.field.Sensitive == f.Sensitive && (q.field.Kind == f.Kind || free(q.field) && free(f))
 }
 
 // identifies tells whether a whole number is neither an amount nor a year, like the number of a parcel or a card.

@@ -76,3 +76,15 @@ func TestTheMonthKeepsItsPlaceInALaterVersion(t *testing.T) {
 		t.Errorf("%v, want %v", got, want)
 	}
 }
+
+func TestOnlyARegisterLearnsOfHIV(t *testing.T) {
+	all := khanhhoa.TwoTiers.Procedures()
+	i := slices.IndexFunc(all, func(p directory.Procedure) bool { return p.Code == "1.001776" })
+	l := layOut("a", all[i:i+1])
+	for _, purpose := range Purposes() {
+		s := subject{purpose: purpose, layout: l, answers: l.read([]byte(`{"group":"hiv"}`), nil)}
+		if has := strings.Contains(fmt.Sprint(s.rows()), "HIV"); has != (purpose == Register) {
+			t.Errorf("%s: %v", purpose, has)
+		}
+	}
+}

@@ -87,6 +87,7 @@ type Field struct {
 	InWords      bool        // a date, or an amount of đồng, that papers also give in words
 	Known        string      // what a card or account knows of it, such as "filer.born" or "subject.address"
 	Unsure       string      // what the editor should compare with the gazette
+	Sensitive    bool        // it, or a group that holds it, is for no statistics
 	Example      string      // a made-up answer, as it is typed
 
 	rules   rules

@@ -49,6 +49,7 @@
 //	x-one           true for a box that is ticked in exactly one row of its table
 //	x-about         whom a group or question is about: "filer"; "subject"; or "woman" or "man", which is the subject
 //	                if of that sex
+//	x-sensitive     true: databases for statistics and surveys do not get the answer, or any in the group
 //	x-known         what it asks of that person: name, born, sex, identity, paper, address, phone or email
 //
 // # Blocks

@@ -49,13 +49,14 @@ type rawField struct {
 	One          bool              `json:"x-one"`
 	About        string            `json:"x-about"`
 	Known        string            `json:"x-known"`
+	Sensitive    bool              `json:"x-sensitive"`
 	Unsure       string            `json:"x-unsure"`
 }
 
 var (
 	commonKeys = []string{
 		"type", "title", "description", "x-label", "x-hint", "x-error", "x-section", "x-order", "x-widget",
-		"x-autocomplete", "x-inputmode", "x-when", "x-about", "x-known", "x-unsure", "examples",
+		"x-autocomplete", "x-inputmode", "x-when", "x-about", "x-known", "x-unsure", "x-sensitive", "examples",
 	}
 	objectKeys = append([]string{"properties", "required", "additionalProperties", "x-line", "x-same"}, commonKeys...)
 	listedKeys = append([]string{"x-list"}, commonKeys...)

@@ -46,11 +46,12 @@ type compiler struct {
 
 // scope is where a field stands.
 type scope struct {
-	groups []group
-	within directory.Text
-	about  string // whose data its group asks for
-	depth  int
-	inRow  bool
+	groups    []group
+	within    directory.Text
+	about     string // whose data its group asks for
+	depth     int
+	inRow     bool
+	sensitive bool
 }
 
 func (s scope) id(name string) string {
@@ -118,7 +119,8 @@ func (c *compiler) field(name string, b []byte, required bool, in scope) (Field,
 	if len(r.Examples) > 0 {
 		f.Example = example(r.Examples[0])
 	}
-	in.about = cmp.Or(r.About, in.about)
+	in.about, in.sensitive = cmp.Or(r.About, in.about), r.Sensitive || in.sensitive
+	f.Sensitive = in.sensitive
 	if err := errors.Join(r.settleWhen(&f), r.settleKnown(&f, in.about)); err != nil {
 		return Field{}, 0, err
 	}
@@ -135,7 +137,7 @@ func example(v any) string {
 // besideRef are the keywords that may stand beside $ref. None of them changes what the schema takes.
 var besideRef = []string{
 	"$ref", "title", "description", "examples", "x-label", "x-hint", "x-error", "x-section", "x-order", "x-when",
-	"x-same", "x-about", "x-known", "x-unsure", "x-words", "x-autocomplete",
+	"x-same", "x-about", "x-known", "x-unsure", "x-words", "x-autocomplete", "x-sensitive",
 }
 
 // resolve lays a property over the block that it refers to, if any.

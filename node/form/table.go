@@ -27,7 +27,7 @@ func (c *compiler) settleTable(r rawField, f *Field, in scope) (err error) {
 	case f.MaxRows < 1 || f.MaxRows > MaxRows || f.MinRows < 0 || f.MinRows > f.MaxRows || r.Unique:
 		return fmt.Errorf("a table needs maxItems, 1 to %d and not below minItems, and takes no uniqueItems", MaxRows)
 	}
-	if f.row, err = c.form(row, scope{depth: in.depth, inRow: true}); err != nil {
+	if f.row, err = c.form(row, scope{depth: in.depth, inRow: true, sensitive: in.sensitive}); err != nil {
 		return err
 	}
 	f.Parts = f.row.parts

@@ -8,10 +8,12 @@ import (
 
 	"motcua/directory"
 	"motcua/node/form"
+	"motcua/node/internal/codelist"
 )
 
 // JointForm asks the fields of several forms, each fact once.
 type JointForm struct {
+	Lists *codelist.Set // for the parts that are added; nil for the embedded ones
 	Parts []Part
 
 	same  [][]string
@@ -47,7 +49,7 @@ func (e Event) JointForm() *JointForm { return &JointForm{same: e.Same, asked: m
 
 // Add adds the form of a step, as it is filled in on a day.
 func (j *JointForm) Add(s Step, p directory.Procedure, on directory.Date) error {
-	f, err := form.Compile(p.Form)
+	f, err := form.CompileWith(p.Form, j.Lists)
 	if err != nil {
 		return fmt.Errorf("procedure %s: %w", p.Code, err)
 	}

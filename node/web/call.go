@@ -12,6 +12,7 @@ import (
 	"motcua/directory"
 	"motcua/node/filing"
 	"motcua/node/internal/clock"
+	"motcua/node/internal/codelist"
 	"motcua/node/internal/heavy"
 	"motcua/node/internal/quota"
 	"motcua/node/page"
@@ -170,6 +171,7 @@ type call struct {
 	here   directory.OfficeCode
 	now    func() time.Time
 	clock  *clock.Clock
+	lists  func() *codelist.Set
 	log    *slog.Logger
 	framer *framer
 	kept   *keeper

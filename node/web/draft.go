@@ -118,7 +118,7 @@ func (dp *draftPages) questions(c *call, who premises.Citizen) error {
 	if err != nil {
 		return err
 	}
-	f, err := form.Compile(d.Procedure.Form)
+	f, err := c.compile(d.Procedure)
 	if err != nil {
 		return err
 	}
@@ -162,7 +162,7 @@ func (dp *draftPages) questionsDo(c *call, who premises.Citizen) error {
 	if err != nil {
 		return err
 	}
-	f, err := form.Compile(d.Procedure.Form)
+	f, err := c.compile(d.Procedure)
 	if err != nil {
 		return err
 	}

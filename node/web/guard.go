@@ -57,7 +57,7 @@ func cutPattern(p string) (method, path string, ok bool) { return strings.Cut(p,
 
 func (s *site) newCall(w http.ResponseWriter, r *http.Request, l text.Lang, door page.Site) *call {
 	return &call{
-		here: s.here, now: s.now, log: s.log, framer: s.framer, kept: s.kept, pool: s.pool,
+		here: s.here, now: s.now, log: s.log, framer: s.framer, kept: s.kept, pool: s.pool, lists: s.sharedLists,
 		w: w, r: r, l: l, door: door,
 	}
 }

@@ -135,6 +135,7 @@ func (h *lifePages) withForm(c *call, who premises.Citizen, next func(lifeCase, 
 		return err
 	}
 	joint := k.JointForm()
+	joint.Lists = c.lists()
 	for _, s := range k.StepsFor(k.answers) {
 		if p, ok := h.procedures.Current(s.Procedure, c.date()); ok && len(h.startPages.inCharge(c, p)) > 0 {
 			if err := joint.Add(s, p, c.date()); err != nil {

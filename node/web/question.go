@@ -4,11 +4,16 @@ import (
 	"encoding/json"
 	"net/url"
 
+	"motcua/directory"
 	"motcua/node/form"
-	"motcua/node/internal/codelist"
 	"motcua/node/internal/formpage"
 	"motcua/node/page"
 )
+
+// compile reads a procedure's form, with the shared lists of today.
+func (c *call) compile(p directory.Procedure) (*form.Form, error) {
+	return form.CompileWith(p.Form, c.lists())
+}
 
 // formField is a procedure's form as one field, which any page with fields can show. Its handler shows the page again
 // for a post that [formpage.AddsRow].
@@ -41,7 +46,7 @@ const maxSuggested = 8
 
 // suggest answers the script of a form with the entries of a list that a text may mean. The lists are public.
 func suggest(c *call) error {
-	list, ok := codelist.Named(c.r.PathValue("list"))
+	list, ok := c.lists().Named(c.r.PathValue("list"))
 	if !ok {
 		return errNotFound
 	}

@@ -7,6 +7,7 @@ import (
 
 	"motcua/directory"
 	"motcua/node/internal/clock"
+	"motcua/node/internal/codelist"
 	"motcua/node/internal/heavy"
 	"motcua/node/office"
 	"motcua/node/page"
@@ -28,12 +29,13 @@ func New(o *office.Office, n Node) (http.Handler, error) {
 
 // site is the topics of one node's pages. Only the routes see it. It is safe for concurrent use.
 type site struct {
-	here  directory.OfficeCode
-	now   func() time.Time
-	clock func() *clock.Clock // a simulation has none
-	log   *slog.Logger
-	kept  *keeper
-	pool  *heavy.Pool
+	here        directory.OfficeCode
+	now         func() time.Time
+	clock       func() *clock.Clock // a simulation has none
+	sharedLists func() *codelist.Set
+	log         *slog.Logger
+	kept        *keeper
+	pool        *heavy.Pool
 
 	// What topics share.
 	limiter  *session.Limiter
@@ -118,6 +120,7 @@ func newSite(o *office.Office, n Node) *site {
 		here: o.Code, now: o.Now, log: visitor.Hide(o.Log), repeats: newRepeats(), made: new(madeFiles),
 		limiter: session.NewLimiter(o.Now), sessions: people.NewSessions(&o.Accounts), pool: &o.Blobs.Heavy,
 	}
+	s.sharedLists = o.SharedLists
 	s.clock = func() *clock.Clock { return o.Clock }
 	s.lookup = &lookup{edition: n.Edition, offices: n.Offices, procedures: n.Procedures}
 	s.framer = &framer{

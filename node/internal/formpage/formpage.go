@@ -46,7 +46,7 @@ const longForm = 25
 
 // Field is the whole form. [page.Field.With] puts problems beside its controls.
 func (w Widget) Field() page.Field {
-	b := &builder{Widget: w, lists: map[string]bool{}}
+	b := &builder{Widget: w, lists: map[string]*codelist.List{}}
 	b.long = !w.Dense && w.Notes == nil && len(slices.DeleteFunc(slices.Clone(w.Form.Fields()), b.skips)) >= longForm
 	nest := &page.Nest{Search: w.Search}
 	nest.Parts = b.parts(w.Form.Parts(), place{conditions: b.number(w.Form.Parts(), 0, page.FormConditions), top: true})
@@ -61,7 +61,7 @@ func (w Widget) Field() page.Field {
 		nest.Contents = b.contents
 	}
 	for _, name := range slices.Sorted(maps.Keys(b.lists)) {
-		nest.Datalists = append(nest.Datalists, w.datalist(name))
+		nest.Datalists = append(nest.Datalists, w.datalist(name, b.lists[name]))
 	}
 	return page.Field{Kind: page.FormField, Name: w.Prefix + "_form", Nest: nest}
 }
@@ -82,9 +82,8 @@ func (w Widget) about() []string {
 	return append(out, w.Lang.T("form.signers", signers))
 }
 
-func (w Widget) datalist(name string) page.Datalist {
+func (w Widget) datalist(name string, list *codelist.List) page.Datalist {
 	out := page.Datalist{ID: w.datalistID(name)}
-	list, _ := codelist.Named(name) // Compile has checked it
 	for _, e := range list.All() {
 		out.Names = append(out.Names, w.in(e.Name))
 	}
@@ -113,7 +112,7 @@ type builder struct {
 	long     bool
 	buttons  bool
 	contents []page.Entry
-	lists    map[string]bool // the small ones that are used
+	lists    map[string]*codelist.List // the small ones that are used
 }
 
 // place is where some parts stand.

@@ -15,7 +15,7 @@ func (w Widget) in(t directory.Text) string { return t.In(string(w.Lang)) }
 
 // Question is the field of a single question that stands apart from its form.
 func (w Widget) Question(q form.Field) page.Field {
-	return (&builder{Widget: w, lists: map[string]bool{}}).question(q, place{top: true})
+	return (&builder{Widget: w, lists: map[string]*codelist.List{}}).question(q, place{top: true})
 }
 
 func (b *builder) question(q form.Field, at place) page.Field {
@@ -81,13 +81,13 @@ const maxCandidates = 8
 
 // listed makes the question of a list. For a text that does not name one entry, it offers those that it may mean.
 func (b *builder) listed(f *page.Field, q form.Field) {
+	list := q.Entries()
 	if f.List = q.List; q.List != codelist.Communes {
-		f.Datalist, f.Width, b.lists[q.List] = b.datalistID(q.List), "m", true
+		f.Datalist, f.Width, b.lists[q.List] = b.datalistID(q.List), "m", list
 	}
 	if f.Value == "" {
 		return
 	}
-	list, _ := codelist.Named(q.List) // Compile has checked it
 	if _, ok := list.Resolve(f.Value); ok {
 		return
 	}
