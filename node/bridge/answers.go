@@ -55,12 +55,6 @@ func (t texts) add(id string, value any) (err error) {
 			}
 		}
 		t[id] = strings.Join(ticks, ",") // empty for a table: its rows replace all
-	case json.Number:
-		text := v.String()
-		if strings.Contains(text, ".") && !strings.ContainsAny(text, "eE") {
-			text = strings.TrimSuffix(strings.TrimRight(text, "0"), ".")
-		}
-		t[id] = strings.Replace(text, ".", ",", 1) // a point would group thousands
 	case nil:
 		t[id] = ""
 	default:

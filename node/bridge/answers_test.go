@@ -16,7 +16,7 @@ func TestAnswersComeByTheirIDsOrNested(t *testing.T) {
 		`{"attached.1.name": "Sổ", "attached.2.name": "Ảnh", "parcel.area": "12,5", "parcel.site.commune": "22366",
 			"requests": "other"}`,
 		`{"attached": [{"name": "Sổ"}, {"name": "Ảnh"}], "requests": ["other"],
-			"parcel": {"area": 12.500, "site": {"commune": {"code": "22366", "name": "Nha Trang"}}}}`,
+			"parcel": {"area": 12.5, "site": {"commune": {"code": "22366", "name": "Nha Trang"}}}}`,
 	} {
 		w := newWorld(t)
 		w.WithOfficialForms()
@@ -28,12 +28,13 @@ func TestAnswersComeByTheirIDsOrNested(t *testing.T) {
 			})
 		}
 		post("G01.000-261125-0001", answers)
-		post("G01.000-261125-0002", `{"parcel": {"site": {"commune": "Tân An"}}, "attached": [{"name": "Sổ"}, {"ten": "Ảnh"}]}`)
+		post("G01.000-261125-0002", `{"parcel": {"area": 1.255, "site": {"commune": "Tân An"}},
+			"attached": [{"name": "Sổ"}, {"ten": "Ảnh"}]}`)
 		d := w.pass(2)
 		if len(d.Strays) != 1 {
 			t.Fatalf("strays: %+v", d.Strays)
 		}
-		says(t, d.Strays[0].Words(text.EN), "attached.2.ten, parcel.site.commune")
+		says(t, d.Strays[0].Words(text.EN), "attached.2.ten, parcel.area, parcel.site.commune")
 		v, err := w.commune.Desk.Submission(t.Context(), w.officer, w.commune.Branch.FiledAs("G01.000-261125-0001"))
 		ot.Must(t, err)
 		equal(t, "answers", string(v.Answers), want)

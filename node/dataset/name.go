@@ -53,8 +53,8 @@ var systemNames = []string{"pg", "sqlite", "xmin", "xmax", "cmin", "cmax", "ctid
 
 var remark = regexp.MustCompile(`\s*\([^)]*\)`)
 
-// pathName names a question by the labels of its groups and its own: nguoi_me_noi_cu_tru_quoc_gia. A group has the same
-// first words in all its columns, unless they leave no room for the question.
+// pathName names a question by the labels of its groups and its own: nguoi_me_noi_cu_tru_quoc_gia. A group has the
+// same first words in all its columns, unless they leave no room for the question.
 func pathName(labels []string) string {
 	last := len(labels) - 1
 	for cut := 0; ; cut++ {
@@ -124,8 +124,8 @@ func procedureEnd(p directory.Procedure) string {
 	return strings.ReplaceAll(p.Code, ".", "_")
 }
 
-// childName names the table of rows that repeat in a procedure's form: dat_dai_thua_dat_cu_1_012784_dong. No other kind
-// of table has that ending.
+// childName names the table of rows that repeat in a procedure's form: dat_dai_thua_dat_cu_1_012784_dong. No other
+// kind of table has that ending.
 func childName(field string, p directory.Procedure, label string) string {
 	end := "_" + procedureEnd(p) + "_dong"
 	return identifier(identifier(field, maxPrefix)+" "+label, maxChild-len(end)) + end

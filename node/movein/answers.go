@@ -98,8 +98,8 @@ func (an Answer) find(at spot, procedure string, all []question) (question, stri
 	return question{}, "", false
 }
 
-// typed brings a cell to what the form reads: the values of options for their labels, and a spreadsheet's moment to its
-// day or its time.
+// typed brings a cell to what the form reads: the values of options for their labels, and a spreadsheet's moment to
+// its day or its time.
 func (q question) typed(text string) string {
 	moment, err := time.Parse(time.DateTime, text)
 	switch {

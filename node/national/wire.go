@@ -47,6 +47,9 @@ func rewrite(b []byte, names Names) ([]byte, error) {
 func (n Names) asText(v any) any {
 	switch v := v.(type) {
 	case json.Number:
+		if whole, decimals, _ := strings.Cut(v.String(), "."); len(decimals) == 3 {
+			return whole + "," + decimals // a form would read the text 1.250 as 1250
+		}
 		return v.String()
 	case bool:
 		return strconv.FormatBool(v)

@@ -14,5 +14,5 @@ func TestPagesTakeACommuneThatTheAnnexAdds(t *testing.T) {
 	hai := n.registered(t, "hai.nguyen").opensForm(businessCode)
 	hai.fill("/form", "seat.site.commune", "hon chong", "_add", "lines").
 		holds("seat.site.commune", "Xã Hòn Chồng, tỉnh Khánh Hòa")
-	hai.fill("/form", "seat.site.commune", "hon ch").sees("Xã Hòn Chồng, tỉnh Khánh Hòa")
+	hai.fill("/form", "seat.site.commune", "hon ch").says("Xã Hòn Chồng, tỉnh Khánh Hòa")
 }
