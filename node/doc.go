@@ -83,6 +83,7 @@
 //   - [motcua/node/lobby]: the waiting hall.
 //   - [motcua/node/notify]: what applicants are told, and when.
 //   - [motcua/node/peer]: questions to other offices.
+//   - [motcua/node/internal/rectify]: corrects persons, answers and papers received, also from an asked office.
 //   - [motcua/node/view]: dossiers and lists as desk and portal show them ([motcua/node/sheet]).
 //   - [motcua/node/persons]: who is known at the counter ([motcua/node/idcard]), and whose account is confirmed.
 //   - [motcua/node/papers]: scanning ([motcua/node/scan]), what the office holds of a person, and the viewer.

@@ -19,6 +19,8 @@ func (j *journey) counterKnows(open string, elsewhere *browser, office string) {
 	b.shot("50-counter")
 	b.choose("Dùng họ và tên tự khai")
 	b.press("Tiếp nhận")
+	b.sees("Chưa xác nhận giấy tờ nào")
+	b.press("Xác nhận đã nhận tờ khai")
 	b.press("Tiếp nhận")
 	b.sees("In giấy tiếp nhận")
 	code := dossierCode.FindString(b.text())

@@ -111,7 +111,7 @@ func (k Kind) Known() bool { return Of(k).Kind != 0 }
 // OfFee tells whether an event is about the fee.
 func (k Kind) OfFee() bool { return Of(k).Group == Fee }
 
-// OfPapers tells whether an event adds or strikes out a scan.
+// OfPapers tells whether an event adds or strikes out a scan, or corrects what was recorded at the intake.
 func (k Kind) OfPapers() bool { return Of(k).Group == Papers }
 
 // OfLiaison tells whether an event is about a consultation, an outside body, a partial result or a posting.

@@ -22,6 +22,7 @@ const (
 	NotExtended   Need = "the due date was never put off"
 	OnItsWay      Need = "it was received for another office, and has not arrived there"
 	ClockStarted  Need = "it has a due date"
+	Rectifiable   Need = "it is no consultation, and has not ended unless a signatory acts"
 	AtOnce        Need = "it is work that the counter which received it finishes by itself"
 )
 

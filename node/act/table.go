@@ -39,6 +39,9 @@ const Revised Kind = 180
 // Registered records the number and file that a ministry's register has given.
 const Registered Kind = 190
 
+// Rectified is the kind by which an office corrects or completes person, contact, answers or papers received.
+const Rectified Kind = 340
+
 // The kinds of events that take back what was finished in error.
 const (
 	StepUndone     Kind = 100 // the last check step is open again
@@ -288,6 +291,13 @@ var table = []Entry{
 		Kind: Struck, Event: "struck", Name: "strike", On: Root, Group: Papers, Place: BeyondEnd,
 		Roles: roles{desk, specialist, signatory},
 		Needs: []Need{IsRoot, HasCode},
+	},
+	{ // An asked office does it through the root, whose node writes the event.
+		Kind: Rectified, Event: "rectified", Name: "rectify", On: Submission | Root | Child, Group: Papers,
+		Place: AnyTime,
+		Roles: roles{desk, specialist, signatory}, ByNode: true,
+		Needs:  []Need{Rectifiable},
+		Letter: "rectified", Notice: "rectified", Portal: true,
 	},
 
 	{

@@ -42,7 +42,7 @@ func lacks(e act.Entry) (out []string) {
 		"a Form":                             e.HasPage() && len(e.Form.Fields) == 0 && !e.Form.Lead,
 		"Form.Text":                          len(e.Form.Fields) > 0 && e.Form.Text == "",
 		"a Notice that package notice knows": e.Notice != "" && notice.ParseNews(e.Notice) == notice.None,
-		"a Place before the acceptance":      e.On&act.Submission != 0 && e.Place > act.UntilEnd,
+		"a Place before the acceptance":      e.On&act.Submission != 0 && e.Place > act.UntilEnd && e.Place != act.AnyTime,
 	} {
 		if missing {
 			out = append(out, what)

@@ -64,7 +64,7 @@ func TestProgramsTakeADossierThroughTwoOfficesAndItIsProved(t *testing.T) {
 	province := p.Chart()
 	commune, district := newProgram(p, ot.Commune), newProgram(p, ot.District).mandated()
 	root, child := atTheDistrict(commune, district)
-	d := district.get(child).is(200, "answers.reason", "tuổi cao", "allowed", "[decide send_back consult refer]")
+	d := district.get(child).is(200, "answers.reason", "tuổi cao", "allowed", "[decide send_back consult refer rectify]")
 	if got := district.get(child + "/files/" + d.at("papers.0.id")).is(200).Body.String(); got != somePDF {
 		t.Errorf("the paper is %q", got)
 	}
@@ -280,4 +280,23 @@ func TestAProgramLearnsThePublishedRate(t *testing.T) {
 	g.get(at).is(200, "bill.proposed.0.fee", "0", "bill.proposed.0.amount", "6000")
 	g.post(at+"/charge", `{"items": [{"fee": 0, "amount": 3000}], "reason": "hộ nghèo"}`).is(200)
 	g.get(at).is(200, "bill.items.0.amount", "3000")
+}
+
+func TestAProgramCorrectsAndCompletesADossier(t *testing.T) {
+	p := withCatalogue(t)
+	g, counts := newProgram(p, ot.Commune), newProgram(p, ot.Commune, func(k *apikey.Terms) { k.Personal = "none" })
+	const extract = `{"procedure": "2.000635", "channel": "in_person",
+		"applicant": {"name": "Mẹ", "phone": "0905123456"}}`
+	at := "/dossiers/" + g.post("/dossiers", extract).is(201).at("id")
+	g.post(at+"/rectify", `{"applicant": {"phone": "12"}, "reason": "x"}`).is(400)
+	g.post(at+"/rectify", `{"answers": {"copies": 0}, "reason": "x"}`).is(400)
+	g.post(at+"/rectify", `{"reason": "x"}`).is(409, "rule", "unchanged")
+	g.post(at+"/rectify", `{"applicant": {"name": "Lê Ba"}, "answers": {"copies": 2}, "corrections_seen": 0,
+		"received": [{"title": "Thẻ", "shown": true}], "reason": "Theo tờ khai"}`).is(200)
+	g.post(at+"/rectify", `{"applicant": {"name": "Ba"}, "corrections_seen": 0, "reason": "x"}`).
+		is(409, "rule", "meanwhile")
+	g.get(at).is(200, "applicant.name", "Lê Ba", "applicant.phone", "0905123456", "answers.copies", "2",
+		"received.0.title", "Thẻ", "corrections.0.changes.0.was", "Mẹ", "corrections.0.reason", "Theo tờ khai")
+	counts.get(at).is(200, "corrections.0.changes.0.value", "applicant.name", "corrections.0.changes.0.was", "",
+		"corrections.0.changes.1.value", "papers", "received.0.title", "")
 }

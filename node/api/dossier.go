@@ -50,6 +50,10 @@ type dossierDetail struct {
 	Papers    []dossierFile   `json:"papers"`
 	Results   []dossierFile   `json:"results"`
 
+	Received    []received   `json:"received,omitempty" doc:"The papers that an officer has received on paper."`
+	Corrections []correction `json:"corrections,omitempty" doc:"Oldest first. All other members are as corrected."`
+	Sent        *correction  `json:"correction_sent,omitempty" doc:"By this office; the root has not recorded it."`
+
 	Wants      []want    `json:"wants,omitempty" doc:"What the applicant is asked for, or an asked office misses."`
 	ReplyUntil time.Time `json:"reply_until,omitzero"`
 	Bill       *bill     `json:"bill,omitempty"`
@@ -196,6 +200,10 @@ func (s *service) getDossier(c *call, in dossierPath) (dossierDetail, error) {
 	}
 	out := c.detailOf(v)
 	out.state = s.stateOf(row)
+	out.Received, out.Corrections = each(v.Details().Papers, c.receivedOf), c.correctionsOf(v)
+	if out.Sent, err = s.sentCorrection(c, v); err != nil {
+		return out, err
+	}
 	for _, a := range v.Allowed {
 		if a.Why == nil && s.paths[actPath(a.Kind)] != nil {
 			out.Allowed = append(out.Allowed, act.Of(a.Kind).Name)

@@ -37,6 +37,7 @@ type submission struct {
 
 	Answers  json.RawMessage `json:"answers,omitempty" doc:"By the procedure's form. The channel assisted needs all."`
 	Papers   []paper         `json:"papers,omitempty" max:"40"`
+	Received []received      `json:"received,omitempty" max:"64" doc:"What an officer has received on paper."`
 	ReturnBy string          `json:"return_by,omitempty" enum:"desk,post,electronic"`
 }
 
@@ -84,21 +85,27 @@ func (s *service) submit(c *call, in struct{ Body submission }) (state, error) {
 	return s.getState(c, dossierPath{received.Chain.String()})
 }
 
-// visit is a submission without its answers and papers. A program sees no identity card.
+// visit is a submission without its answers and files. A program sees no identity card.
 func (in submission) visit(p directory.Procedure) (counter.Visit, error) {
 	applicant, faults := in.Applicant.cleaned("/applicant")
 	filer, more := in.Filer.cleaned("/filer")
-	right := in.Authority
+	papers, err := handedPapers(in.Received)
+	if err != nil {
+		return counter.Visit{}, err
+	}
 	return counter.Visit{
 		Procedure: p.Code, InCharge: directory.OfficeCode(input.Code(string(in.InCharge))), Applicant: applicant,
 		Intake: dossier.Intake{
 			Channel: numberOf(channels, in.Channel), Organisation: in.Organisation, Filer: filer, ReturnBy: in.ReturnBy,
-			Authority: dossier.Authority{
-				Kind: numberOf(authorities, right.Kind), Relation: input.Line(right.Relation),
-				Number: input.Line(right.Number), Date: right.Date,
-			},
+			Authority: in.Authority.cleaned(), Papers: papers,
 		},
 	}, invalid(append(faults, more...)...)
+}
+
+func (a authority) cleaned() dossier.Authority {
+	return dossier.Authority{
+		Kind: numberOf(authorities, a.Kind), Relation: input.Line(a.Relation), Number: input.Line(a.Number), Date: a.Date,
+	}
 }
 
 func (p person) cleaned(at string) (a dossier.Applicant, faults []schema.Fault) {
@@ -124,20 +131,14 @@ func (s *service) addAnswers(c *call, v *counter.Visit, p directory.Procedure, a
 	return err
 }
 
-// addPapers attaches the files. The receipt slip lists each paper as one copy.
+// addPapers attaches the files. The receipt slip lists them as files: nobody has seen a paper.
 func (s *service) addPapers(c *call, v *counter.Visit, p directory.Procedure, papers []paper) error {
 	for i, in := range papers {
 		f, err := s.sealPaper(c, fmt.Sprintf("/papers/%d", i), p, in)
 		if err != nil {
 			return err
 		}
-		handed := dossier.Handed{Requirement: in.Requirement, Copies: 1}
-		if in.Requirement == "" {
-			handed.Title = f.Name
-		}
-		if v.Papers = append(v.Papers, f); !slices.Contains(v.Intake.Papers, handed) {
-			v.Intake.Papers = append(v.Intake.Papers, handed)
-		}
+		v.Papers = append(v.Papers, f)
 	}
 	return nil
 }

@@ -25,6 +25,7 @@ var bodies = map[act.Kind]bodyType{
 	act.Asked:        foldedBy(foldAsked),
 	act.Supplemented: foldedBy(foldSupplemented),
 	act.Revised:      foldedBy(foldRevised),
+	act.Rectified:    foldedBy(foldRectified),
 	act.Extended:     foldedBy(foldExtended),
 	act.Interrupted:  foldedBy(foldInterrupted),
 	act.Stopped:      foldedBy(foldStopped),

@@ -104,6 +104,8 @@ type State struct {
 	Cause       Cause           // of the end without a result
 	Bill        Bill            // what officers have said and recorded of the fee; see Plan.Bill
 
+	Corrections []Correction // by the office, oldest first; Submission has the values of now
+
 	Stopping    Stopping
 	Reopenings  int
 	ResumedAt   int64         // when it was last reopened, or a step taken back; Unix milliseconds

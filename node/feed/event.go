@@ -30,6 +30,8 @@ type history struct {
 	events []dossier.Signed
 	states []dossier.State
 	asked  dossier.State // of a child: its root right after the request
+	// corrected is the root of a child after each correction since the request.
+	corrected []dossier.State
 }
 
 // event makes the event of an entry, if the key may see it.
@@ -90,6 +92,11 @@ func (p *page) history(t *store.Tx, chain digest.Digest) (*history, error) {
 		if i < d.Since {
 			return nil, nil
 		}
+		for _, c := range d.Root.Corrections {
+			if int(c.Seq) > i {
+				h.corrected = append(h.corrected, h.states[c.Seq])
+			}
+		}
 		h.asked, h.events, h.states = h.states[i], d.Kids[chain], statesOf(d.Kids[chain])
 	}
 	p.read[chain] = h
@@ -121,6 +128,11 @@ func (p *page) putAct(e *cloudevent.Event, h *history, seq uint64) {
 	signed, s, root := h.events[seq], h.states[seq], h.states[seq]
 	if s.IsChild {
 		root = h.asked
+		for _, later := range h.corrected {
+			if later.Dated() <= signed.Event.At {
+				root.Submission = later.Submission
+			}
+		}
 	}
 	v, facts, d := signed.Event, dossier.FactsOf(signed.Event), standing(root, s, h.Plan)
 	if n := len(s.Issues); n > 0 && s.Issues[n-1].Seq == seq {

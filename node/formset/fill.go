@@ -40,7 +40,7 @@ func (s Set) Fill(k letter.Kind, h letter.Head, at time.Time, v Values, rows []V
 	y, m, d := at.In(directory.Zone).Date()
 	own := Values{
 		"office": h.Name, "office_phone": h.Phone, "office_address": h.Address, "given": Moment(at),
-		"year": strconv.Itoa(y), "count": strconv.Itoa(len(rows)),
+		"year": cmp.Or(v["year"], strconv.Itoa(y)), "count": strconv.Itoa(len(rows)),
 	}
 	if len(rows) > 0 {
 		own["rows"] = own["count"]

@@ -23,6 +23,7 @@ const (
 	NewsPaper     News = "paper"     // a paper was added
 	NewsAmended   News = "amended"   // another office has corrected or recalled its result
 	NewsWithdrawn News = "withdrawn" // nobody needs to work on it any more
+	NewsRectified News = "rectified" // person, answers or papers were corrected
 	NewsAssigned  News = "assigned"  // by a colleague
 	NewsNote      News = "note"      // of a colleague
 )
@@ -40,6 +41,7 @@ var newsOf = map[act.Kind]News{
 	act.AmendmentNoted: NewsAmended,
 	act.CalledOff:      NewsWithdrawn,
 	act.Discontinued:   NewsWithdrawn,
+	act.Rectified:      NewsRectified,
 	act.Revised:        NewsReply,
 	act.Stopped:        NewsWithdrawn,
 }

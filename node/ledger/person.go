@@ -114,13 +114,15 @@ func RowsFiledBy(t *store.Tx, identity string, n int) ([]store.Row, error) {
 	return t.Rows().ByTerm(personTerm(filerSign, personKey(identity)), n)
 }
 
-// HandedIn reads the submission of a root chain, or one that has no chain yet.
+// HandedIn reads the submission of a root chain, or one that has no chain yet, with the office's corrections.
 func HandedIn(t *store.Tx, root digest.Digest) (dossier.Submission, error) {
-	s, err := SubmissionOf(t, root)
-	if err == nil {
+	_, d, err := ReadChain(t, root)
+	if len(d.Corrections) > 0 {
+		return d.Submission, err
+	}
+	if s, missing := SubmissionOf(t, root); missing == nil {
 		return s, nil
 	}
-	_, d, err := ReadChain(t, root)
 	return d.Submission, err
 }
 

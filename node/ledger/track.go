@@ -1,6 +1,8 @@
 package ledger
 
 import (
+	"slices"
+
 	"motcua/crypto/digest"
 	"motcua/directory"
 	"motcua/node/dossier"
@@ -17,8 +19,21 @@ func (l *Ledger) TrackOf(s dossier.State, pl dossier.Plan) directory.Track {
 		tr.Code, tr.Alias = sub.Code, ""
 	}
 	tr.Checks = checksOf(sub, tr.Code, tr.Alias)
+	// The directory keeps the account and the checks of before where a track has none. After a correction those may be
+	// a stranger's, so they are replaced by ones that nobody has.
+	if tr.Applicant == "" && slices.ContainsFunc(s.Corrections, hadAccount) {
+		tr.Applicant = noAccount
+	}
+	if len(tr.Checks) == 0 && len(s.Corrections) > 0 {
+		tr.Checks = []digest.Digest{s.Chain}
+	}
 	return tr
 }
+
+// noAccount has the form of an account's id, and is none.
+const noAccount directory.AccountID = "-"
+
+func hadAccount(c dossier.Correction) bool { return c.Was.Applicant.Account != "" }
 
 // SubmittedTrack is what the directory is told of a submission that nobody has accepted or refused. Root is empty:
 // only the office in charge becomes it.

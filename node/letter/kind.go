@@ -33,6 +33,10 @@ const (
 	Reopen      Kind = "reopen"
 )
 
+// Rectified is an earlier letter once more, with the corrections of the dossier. It has no form of its own: see
+// [Corrects].
+const Rectified Kind = "rectified"
+
 // The sheets of the desk's own work.
 const (
 	Control  Kind = "control"  // through whose hands a dossier went
@@ -59,7 +63,7 @@ func Kinds() []Kind {
 }
 
 // ForApplicant tells whether the kind is that of a letter.
-func (k Kind) ForApplicant() bool { return slices.Contains(letters(), k) }
+func (k Kind) ForApplicant() bool { return k == Rectified || slices.Contains(letters(), k) }
 
 // Which names one of a dossier's sheets.
 type Which struct {

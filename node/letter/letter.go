@@ -68,7 +68,9 @@ func (r *reader) read(e dossier.Signed) {
 		r.payments[e.ID()] = f.Payment
 	}
 	for _, k := range KindsOf(e.Event.Kind, f.Outcome, f.Cause) {
-		r.add(k, e, f)
+		if k != Rectified || len(r.letters) > 0 {
+			r.add(k, e, f)
+		}
 	}
 	if e.Event.Kind.Undoes() {
 		r.letters = slices.DeleteFunc(r.letters, func(l Letter) bool { return l.Event == f.Undoes })
@@ -97,4 +99,18 @@ func (r *reader) add(k Kind, signed dossier.Signed, f dossier.Facts) {
 		l.Until = time.Unix(until, 0)
 	}
 	r.letters = append(r.letters, l)
+}
+
+// Corrects finds the letter that a correction gives anew, among those before it: the receipt, or else the last one.
+// Where the applicant has no letter yet, a correction has none.
+func Corrects(before []Letter) (Letter, bool) {
+	if l, ok := Find(before, Receipt, 0); ok {
+		return l, true
+	}
+	for _, l := range slices.Backward(before) {
+		if l.Kind != Rectified {
+			return l, true
+		}
+	}
+	return Letter{}, false
 }

@@ -224,14 +224,18 @@ func (nt *Notifier) written(
 // office answers to him now.
 func overtaken(chain []dossier.Signed, pl dossier.Plan, event digest.Digest) bool {
 	var s dossier.State
-	past := false
+	past, correction := false, false
 	for _, e := range chain {
 		next, err := dossier.Apply(s, e)
+		// A correction says nothing of where the dossier stands, so only a later correction takes its place.
+		alike := correction == (e.Event.Kind == act.Rectified)
 		if err != nil ||
-			past && (e.Event.Kind == act.HandedOver || newsOf(s, next, pl, e.Event) != notice.None) {
+			past && (e.Event.Kind == act.HandedOver || alike && newsOf(s, next, pl, e.Event) != notice.None) {
 			return true
 		}
-		s, past = next, past || e.ID() == event
+		if s = next; e.ID() == event {
+			past, correction = true, e.Event.Kind == act.Rectified
+		}
 	}
 	return !past
 }

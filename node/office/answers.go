@@ -172,6 +172,9 @@ func (an *Answers) serveApplicant(
 	if q.Kind == peer.AskSheet {
 		s, err := an.Portal.OwnSheet(row)
 		s.Written = sheet.Millis(an.Now().UnixMilli())
+		if q.After != peer.WithCorrections {
+			s.Corrections = nil
+		}
 		return peer.Answer{Sheet: &s}, nil, err
 	}
 	info, r, err := an.fileFor(ctx, row, q)

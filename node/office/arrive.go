@@ -330,5 +330,8 @@ func (ar *Arrivals) storeStatus(
 	row.Kind, row.Code, row.Root, row.Bucket = store.RowRoot, root.Code, root.Office, ""
 	row.Status, row.Holder, row.Due, row.Updated = tr.State, string(tr.Holder), tr.Due, tr.AsOf
 	row.Accepted, row.Extra = root.AcceptedAt(), ledger.Extra{Bill: bill}.Pack()
-	return t.Rows().Put(row)
+	if err := t.Rows().Put(row); err != nil || len(root.Corrections) == 0 {
+		return err
+	}
+	return ledger.FollowCorrections(t, root.Chain, len(root.Corrections))
 }

@@ -26,6 +26,7 @@ import (
 	"motcua/node/handover"
 	"motcua/node/internal/clock"
 	"motcua/node/internal/quota"
+	"motcua/node/internal/rectify"
 	"motcua/node/internal/registry"
 	"motcua/node/internal/revocation"
 	"motcua/node/ledger"
@@ -121,8 +122,11 @@ type Office struct {
 
 	Complaints complaint.Register
 	Endings    ending.Endings
-	Returns    delivery.Returns
-	Shelf      delivery.Shelf
+
+	Corrections rectify.Corrections
+
+	Returns delivery.Returns
+	Shelf   delivery.Shelf
 
 	Issuer     result.Issuer
 	Recalls    result.Recalls

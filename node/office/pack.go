@@ -69,7 +69,7 @@ func (ps *Post) statusChange(
 	if !result && next.Code == before.Code && next.Paused() == before.Paused() && next.Due == before.Due &&
 		dossier.Stands(next) == dossier.Stands(before) &&
 		next.Pause.Ask == before.Pause.Ask && dossier.Revisions(next) == dossier.Revisions(before) &&
-		sameBill(pl.Bill(before), pl.Bill(next)) {
+		len(next.Corrections) == len(before.Corrections) && sameBill(pl.Bill(before), pl.Bill(next)) {
 		return nil, nil
 	}
 	return ps.StatusParcel(ctx, next, pl, chain)

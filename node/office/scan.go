@@ -1,6 +1,7 @@
 package office
 
 import (
+	"cmp"
 	"context"
 	"errors"
 	"slices"
@@ -43,18 +44,33 @@ func (ac *Acts) Strike(
 	return ac.perform(ctx, actor, act.Struck, chain, token, decide)
 }
 
-// followScan tells the offices that work on child chains of papers that were just added or struck out.
+// followScan tells the offices that work on child chains of papers that were just added or struck out. Those that
+// have done their part hear of a correction too.
 func (ps *Post) followScan(ctx context.Context, c *ledger.Change, root dossier.State, chain []dossier.Signed) error {
 	k := chain[len(chain)-1].Event.Kind
 	if !k.OfPapers() && (k != act.Supplemented || root.Status == dossier.StatusWaiting) {
 		return nil
 	}
-	for _, asked := range dossier.Pending(root) {
+	if k == act.Rectified && len(root.Children) > 0 { // a part may have been handed over to this office
+		c.Also(func(t *store.Tx) error { return ledger.FollowCorrections(t, root.Chain, len(root.Corrections)-1) })
+	}
+	for _, asked := range toTell(root, chain) {
 		if err := ps.sendScan(ctx, c, asked, chain); err != nil {
 			return err
 		}
 	}
 	return nil
+}
+
+// toTell are the requests of a chain whose offices are sent a root chain that has just grown.
+func toTell(asker dossier.State, root []dossier.Signed) []dossier.Child {
+	switch {
+	case root[len(root)-1].Event.Kind == act.Rectified:
+		return asker.Children
+	case asker.IsChild && asker.Ended():
+		return nil
+	}
+	return dossier.Pending(asker)
 }
 
 func (ps *Post) sendScan(ctx context.Context, c *ledger.Change, asked dossier.Child, chain []dossier.Signed) error {
@@ -64,15 +80,15 @@ func (ps *Post) sendScan(ctx context.Context, c *ledger.Change, asked dossier.Ch
 		return err
 	}
 	to, files := ps.Routes.HeirFor(asked.To, root.Submission, root.Answers()), dossier.AttachmentsOf(last)
-	if to == string(ps.Code) {
+	if to == string(ps.Code) || asked.Noted && to != asked.To { // a successor may never get a part that has ended
 		return nil
 	}
 	// Earlier scans may have come too late for the hand-over, and a root that works on has gained other files.
-	if to != asked.To || asked.Parallel || asked.Consults() || asked.Asker != last.Event.Chain {
+	if to != asked.To || asked.Noted || asked.Parallel || asked.Consults() || asked.Asker != last.Event.Chain {
 		files = ledger.Attachments(chain)
 	}
 	out, err := ps.scansParcel(ctx, to, asked, chain, files)
-	if to != asked.To && directory.CodeOf(err) == directory.NotFound {
+	if (to != asked.To || asked.Noted) && directory.CodeOf(err) == directory.NotFound {
 		return nil // the successor has no node yet; the next scan brings this one along
 	}
 	if err == nil {
@@ -125,11 +141,23 @@ func (ar *Arrivals) takeScans(
 	if err != nil {
 		return ledger.Change{}, err
 	}
-	c := ledger.Change{Chain: root.Chain, Extra: func(t *store.Tx) error { return ar.Ledger.PutCopy(t, chain) }}
+	c := ledger.Change{Chain: root.Chain, Extra: func(t *store.Tx) error { return ar.putRoot(t, chain, root) }}
 	if c.Files, err = ar.newFiles(ctx, chain, brought); err == nil {
 		err = ar.passScansOn(ctx, &c, asked.ID, chain, brought)
 	}
 	return c, err
+}
+
+// putRoot brings the copy of a root chain up to date, and after a correction the rows of its dossier.
+func (ar *Arrivals) putRoot(t *store.Tx, chain []dossier.Signed, root dossier.State) error {
+	if len(root.Corrections) == 0 {
+		return ar.Ledger.PutCopy(t, chain)
+	}
+	_, before, err := ledger.ReadChain(t, root.Chain)
+	if err := cmp.Or(ledger.UnlessNotFound(err), ar.Ledger.PutCopy(t, chain)); err != nil {
+		return err
+	}
+	return ledger.FollowCorrections(t, root.Chain, len(before.Corrections))
 }
 
 // scannedFor is the request that scans are sent for, if their sender has made it of this office.
@@ -154,11 +182,11 @@ func (ar *Arrivals) passScansOn(
 	ctx context.Context, c *ledger.Change, child digest.Digest, root []dossier.Signed, brought []replication.File,
 ) error {
 	_, own, err := ar.Ledger.ChainHere(child)
-	if err != nil || !own.Holds(string(ar.Code)) || own.Ended() {
+	if err != nil || !own.Holds(string(ar.Code)) {
 		return ledger.UnlessNotFound(err)
 	}
 	err = ar.storeFiles(ctx, c.Files, brought)
-	for _, asked := range dossier.Pending(own) {
+	for _, asked := range toTell(own, root) {
 		if err == nil {
 			err = ar.Post.sendScan(ctx, c, asked, root)
 		}

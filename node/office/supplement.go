@@ -156,10 +156,11 @@ func (ac *Acts) Complete(
 	ctx context.Context, actor directory.Account, chain digest.Digest, answers url.Values,
 	papers func() (*blob.Upload, error), token string,
 ) error {
-	return ac.perform(ctx, actor, act.Supplemented, chain,
-		token, func(h ledger.Held, a dossier.Act) (dossier.Event, []dossier.Attachment, error) {
+	return performer(ac)(ctx, actor, act.Supplemented, chain,
+		token, func(b *ledger.Batch, a dossier.Act) (dossier.Event, error) {
+			h := b.Held
 			if why := reasonAgainst(dossier.Allowed(h.State, h.Plan, a), act.Supplemented); why != nil {
-				return dossier.Event{}, nil, why
+				return dossier.Event{}, why
 			}
 			p := h.State.Pause
 			r := dossier.Reply{
@@ -168,26 +169,30 @@ func (ac *Acts) Complete(
 			}
 			var err error
 			if r.Answers, err = ac.changedAnswers(h, answers); err != nil {
-				return dossier.Event{}, nil, err
+				return dossier.Event{}, err
 			}
 			if r.Attachments, err = ac.sealBrought(ctx, papers); err != nil {
-				return dossier.Event{}, nil, err
+				return dossier.Event{}, err
 			}
 			r.Attachments = titled(p.Wants, r.Attachments)
-			if len(r.Answers) == 0 && len(r.Attachments) == 0 && r.Note == "" {
-				return dossier.Event{}, nil, directory.Errorf("complete", directory.Invalid,
+			onPaper, rest := broughtOnPaper(h.Plan.Procedure, p.Wants, answers)
+			brought := len(r.Answers)+len(r.Attachments)+len(onPaper) > 0
+			if !brought && r.Note == "" {
+				return dossier.Event{}, directory.Errorf("complete", directory.Invalid,
 					"nothing was brought: choose a file or change an answer")
 			}
 			signed, err := dossier.SignReply(ac.Key(), r)
 			if err != nil {
-				return dossier.Event{}, nil, err
+				return dossier.Event{}, err
 			}
 			var open []dossier.Want
-			if answers.Get(KeepRest) != "" && len(r.Answers)+len(r.Attachments) > 0 {
-				open = lacking(p.Wants, h.State.Submission.Answers, r.Answers, r.Attachments)
+			if answers.Get(KeepRest) != "" && brought {
+				open = lacking(rest, h.State.Submission.Answers, r.Answers, r.Attachments)
 			}
-			e, err := ac.complete(h, signed, a, open)
-			return e, r.Attachments, err
+			if err := recordBrought(ctx, ac, b, a, onPaper); err != nil {
+				return dossier.Event{}, err
+			}
+			return ac.complete(b.Held, signed, a, open)
 		})
 }
 

@@ -45,6 +45,7 @@ func assemble(c Config) *Office {
 	o.wireFiling(c)
 	o.wireResults(c)
 	o.wireEndings()
+	o.wireCorrections()
 	o.wireComplaints()
 	o.wireProposals()
 	o.wireNation(c)

@@ -164,6 +164,8 @@ type Tracked struct {
 
 	Contacts []Office
 	Calendar []Row // name and value of what fetches the date; none where there is none
+
+	Corrected time.Time // when the office last corrected its details; zero for never
 }
 
 func (Tracked) file() string               { return "tracked" }

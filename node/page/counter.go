@@ -31,6 +31,8 @@ type Growing struct {
 	Next   string // what is still to be typed
 	Ready  bool   // the next Enter stores it
 	AtEnd  bool   // the button has the focus
+	Advice string // stands in the place of Ready while no paper is confirmed
+	Warns  bool   // Advice is a warning
 }
 
 // Script is the address of [CounterScript].
@@ -52,6 +54,8 @@ type Part struct {
 	Offers []Field // ticks below the notes; each fills in a field
 	Papers []PaperRow
 	Folded bool // behind its title
+	// Confirm names the ticks that one button sets, with blanks between them; "" for no such button.
+	Confirm string
 }
 
 // PaperRow is a paper with its numbers of originals, certified copies and plain copies.

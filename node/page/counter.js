@@ -60,7 +60,7 @@
     live.textContent = (find("#given") || find(".send")).textContent;
     if (find("#given")) scrollTo({ top: 0, behavior: "instant" });
     focus(document.getElementById(focusedId) || find("[autofocus]"));
-    if (!focusedId && find(".handed")) { // the next Enter stores the papers, so they must be in sight
+    if (!focusedId && find(".handed")) { // F2 confirms the papers, so they must be in sight
       find("#f-q").closest(".part").scrollIntoView({ behavior: "instant" });
       document.activeElement.scrollIntoView({ behavior: "instant", block: "nearest" });
     }
@@ -91,6 +91,24 @@
     ahead = null;
   }
 
+  // confirmPapers ticks what the list proposes. A list that is not on the screen is first brought there.
+  function confirmPapers(clicked) {
+    const button = find("#confirm");
+    if (!button || ahead) return;
+    const ticks = button.dataset.ticks.split(" ").map((name) => form().elements[name]);
+    const bottom = Math.min(innerHeight, find(".send").getBoundingClientRect().top);
+    const hidden = ticks.find((tick) => {
+      const box = tick.getBoundingClientRect();
+      if (box.top >= 0 && box.bottom <= bottom) tick.seen = true;
+      return !tick.seen;
+    });
+    if (hidden && !clicked) return hidden.scrollIntoView({ behavior: "instant", block: "start" });
+    for (const tick of ticks) tick.checked = true;
+    Object.assign(find("#state"), { className: "small", textContent: button.dataset.done });
+    if (document.activeElement === button) focus(ticks[0]);
+    button.parentElement.remove();
+  }
+
   // stepInPapers moves to the same control of the next paper above or below.
   function stepInPapers(event, step) {
     const rows = [...document.querySelectorAll(".handed[role]")].map((row) => [...row.querySelectorAll("input")]);
@@ -112,6 +130,9 @@
     } else if (ahead && ["Enter", "Tab", "Backspace"].includes(key)) {
       event.preventDefault();
       ahead.push(key);
+    } else if (key === "F2") {
+      event.preventDefault();
+      if (!event.repeat) confirmPapers(false);
     } else if (key === "Tab" && !event.shiftKey && hasNewNumber(target)) {
       event.preventDefault(); // some scanners end with Tab
       send("next");
@@ -143,6 +164,7 @@
     if (event.target !== form() || event.submitter?.name === "print") return; // that opens a tab of its own
     event.preventDefault();
     if (ahead || astray) return;
+    if (event.submitter?.id === "confirm") return confirmPapers(true);
     const sheet = find(`[data-paper=${localStorage.paper === "roll" ? "roll" : "a4"}]`);
     if (sheet && shown === String(values())) sheet.click();
     else send("enter");

@@ -125,6 +125,7 @@ type DeskDossier struct {
 	Groups    []Group
 	Slots     []Slot
 	Scan      string // address of the page that scans papers, "" where the reader may not
+	Rectify   string // the same of the page that corrects the details
 	Results   []Download
 	Reason    string
 	History   []Step

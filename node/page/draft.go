@@ -93,6 +93,7 @@ type Slot struct {
 	ID, Name, Count, Note, Error string
 	Optional                     bool
 	OnPaper                      bool // a counter has received it
+	Served                       bool // the work was done at the counter, so it cannot be missing
 	Files                        []Download
 
 	Closed bool // it takes no more files

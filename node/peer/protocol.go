@@ -94,7 +94,12 @@ type Answer struct {
 	Submission  *record.Record   `cbor:"10,keyasint,omitempty"`
 	Confirmed   *Confirmed       `cbor:"35,keyasint,omitempty"`
 	Body        []byte           `cbor:"80,keyasint,omitempty"` // for AskTopic
+	// Corrected is when the dossier of a track was last corrected, Unix milliseconds. See [WithCorrections].
+	Corrected int64 `cbor:"340,keyasint,omitempty"`
 }
+
+// WithCorrections, as the After of a question for a sheet or track, asks for the dossier's corrections too.
+const WithCorrections = "corrections"
 
 // Confirmed is an account whose owner a desk has seen with the identity card.
 type Confirmed struct {

@@ -5,6 +5,7 @@ import (
 	"context"
 	"errors"
 	"fmt"
+	"strings"
 	"time"
 
 	"motcua/crypto/digest"
@@ -32,6 +33,9 @@ type draft struct {
 
 	due, until time.Time // the values of these names, for the stamp
 	amount     uint64
+
+	edition string           // of a letter that is given anew; it follows the subtitle
+	more    []printout.Block // follow those of the form
 }
 
 // Sheet is a sheet about a dossier or submission, for the desk's screen.
@@ -94,6 +98,9 @@ func (p *Press) fill(d draft, head letter.Head) (printout.Sheet, error) {
 		d.values["portal"] = node.Portal
 	}
 	f := p.Forms(directory.DateOf(cmp.Or(d.formsOf, d.at))).Fill(d.kind, head, d.at, d.values, d.rows)
+	if d.edition != "" {
+		f.Subtitle, f.Blocks = strings.TrimSpace(f.Subtitle+" ("+d.edition+")"), append(f.Blocks, d.more...)
+	}
 	c := stamp.Claim{
 		Kind: string(d.kind), Number: f.Shown["number"], Code: f.Shown["code"], Procedure: f.Shown["procedure_code"],
 		Identity: f.Shown["identity"], Name: f.Shown["name"], At: d.at, Amount: d.amount,
@@ -140,7 +147,11 @@ func (p *Press) draft(root digest.Digest, w letter.Which) (draft, error) {
 	if err != nil {
 		return draft{}, err
 	}
-	if l, ok := letter.Find(letter.All(t.Chain, t.Kids), w.Kind, w.N); ok {
+	all := letter.All(t.Chain, t.Kids)
+	switch l, ok := letter.Find(all, w.Kind, w.N); {
+	case ok && l.Kind == letter.Rectified:
+		return correctedLetter(p, t, all, l)
+	case ok:
 		return p.letter(t, l)
 	}
 	switch s := t.Root; {
@@ -151,7 +162,7 @@ func (p *Press) draft(root digest.Digest, w letter.Which) (draft, error) {
 		return p.cover(t), nil
 	case w.Kind == letter.Withdraw && !s.Ended() && s.DecidedAt == 0: // to be signed before the desk records it
 		d := p.about(s, w.Kind, s.Office, p.Now())
-		d.name += fmt.Sprintf("blank/%s/%s", p.Today(), s.Code)
+		d.name += fmt.Sprintf("blank/%s/%s", p.Today(), s.Code) + correctedName(s)
 		delete(d.values, "filer")
 		return d, nil
 	}
@@ -180,6 +191,6 @@ func (p *Press) cover(t ledger.Tree) draft {
 	if n := s.Choices + s.Reopenings; n > 0 {
 		d.name += fmt.Sprintf("%d/", n)
 	}
-	d.name += digest.Of(files).String() // other results get another cover
+	d.name += digest.Of(files).String() + correctedName(s) // other results get another cover
 	return d
 }

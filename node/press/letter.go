@@ -87,7 +87,12 @@ func (p *Press) letter(t ledger.Tree, l letter.Letter) (draft, error) {
 	if err != nil {
 		return draft{}, err
 	}
-	d := p.about(then, l.Kind, l.Office, l.At)
+	return letterAsOf(p, t, l, then)
+}
+
+// letterAsOf drafts a letter from a state of its dossier.
+func letterAsOf(p *Press, t ledger.Tree, l letter.Letter, then dossier.State) (d draft, err error) {
+	d = p.about(then, l.Kind, l.Office, l.At)
 	d.name, d.until = d.name+l.Event.String(), l.Until
 	v := d.values
 	v["officer"], v["reason"], v["until"] = l.Officer, l.Reason, formset.Moment(l.Until)
@@ -165,10 +170,7 @@ func addStop(v formset.Values, e dossier.Event) error {
 
 // paperRows list what was handed in on paper, and then what came as files alone.
 func paperRows(p directory.Procedure, s dossier.State) (rows []formset.Values) {
-	var all []dossier.Handed
-	if in := s.Submission.Intake; in != nil {
-		all = slices.Clone(in.Papers)
-	}
+	all := slices.Clone(s.Details().Papers)
 	files, names := map[string]int{}, map[string]string{}
 	for _, r := range p.Requirements {
 		names[r.ID] = r.Name.VI

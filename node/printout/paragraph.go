@@ -62,7 +62,9 @@ func (l Look) face() face {
 }
 
 // Width is that of a text on one line.
-func (l Look) Width(text string) float64 { return mark{face: l.face(), size: l.Size, pitch: l.Pitch}.widthOf(text) }
+func (l Look) Width(text string) float64 {
+	return mark{face: l.face(), size: l.Size, pitch: l.Pitch}.widthOf(text)
+}
 
 // glyph is a character with its width.
 type glyph struct {

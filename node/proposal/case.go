@@ -57,7 +57,7 @@ func (ds *Drafts) caseOf(actor directory.Account, h ledger.Held) (c *Case, err e
 	err = ds.Store.View(func(t *store.Tx) error { c.Proposal, _, err = proposals.Get(t, chain.String()); return err })
 	c.findDocument(resultdoc.On(ds.Catalogue, directory.DateOf(time.UnixMilli(h.Root.AcceptedAt()))))
 	c.judgeProposal()
-	if err = cmp.Or(err, ds.judgeOrigin(c)); err == nil {
+	if err = cmp.Or(err, ds.judgeOrigin(c), ds.Store.View(c.judgeCorrections)); err == nil {
 		err = c.readNumbering(ds)
 	}
 	if !ds.mayDraft(actor, h.Plan.Procedure) {

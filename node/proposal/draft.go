@@ -183,6 +183,7 @@ func (ds *Drafts) commit(ctx context.Context, actor directory.Account, c *Case, 
 		}
 	}
 	p.By, p.Length, p.Papers = ds.Templates.hand(actor), len(b.Chain), basisOf(b.Held)
+	p.Corrections = len(c.Root.Corrections)
 	if e.Propose {
 		p.Stage, p.Notes = Proposed, c.Row.Handling.Notes+1
 	} else if p.Stage != SentBack {

@@ -144,6 +144,9 @@ func (ts *Templates) proofread(
 	case words == "" && isPDF(draft):
 		return nil, nil
 	}
+	if p, _ := ts.Catalogue.Procedure(root.Procedure, root.ProcVersion); bearsOldValue(words, root, p) {
+		doubts = append(doubts, OldValue)
+	}
 	words = bare(words)
 	has := func(s string) bool { return strings.Contains(words, bare(s)) }
 	if !has(root.Submission.Applicant.Name) && !has(root.Code) {

@@ -75,10 +75,12 @@ type Proposal struct {
 	Doubts  []Doubt            `cbor:"9,keyasint"`
 	BackBy  Hand               `cbor:"10,keyasint"` // who sent it back last
 	BackFor string             `cbor:"11,keyasint"`
-	Claim   string             `cbor:"12,keyasint"`           // its entry among the numbers
-	Papers  digest.Digest      `cbor:"13,keyasint"`           // see basisOf
-	Notes   int                `cbor:"14,keyasint"`           // of colleagues, with that of the proposal itself
-	Filled  bool               `cbor:"20,keyasint,omitempty"` // File was found to have no empty field
+	Claim   string             `cbor:"12,keyasint"` // its entry among the numbers
+	Papers  digest.Digest      `cbor:"13,keyasint"` // see basisOf
+	Notes   int                `cbor:"14,keyasint"` // of colleagues, with that of the proposal itself
+
+	Corrections int  `cbor:"340,keyasint,omitempty"` // of the dossier, when it was saved
+	Filled      bool `cbor:"20,keyasint,omitempty"`  // File was found to have no empty field
 }
 
 // Doubt is something that specialist and signatory should look at. It names its words in package text.

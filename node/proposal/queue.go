@@ -69,6 +69,9 @@ func ParseChoice(s string) (c Choice, err error) {
 // substance stands for the proposal and its dossier, whoever reads them and on whichever day.
 func (c *Case) substance() digest.Digest {
 	p, notes := c.Proposal, c.Row.Handling.Notes
+	if slices.Contains(p.Doubts, CorrectionWaits) {
+		notes = -1 - notes // so a tick from before does not hold
+	}
 	return digest.Of(fmt.Appendf(nil, "%d %#v %s %s %d", p.Version, p.Content, p.File.Plain, basisOf(c.Held), notes))
 }
 

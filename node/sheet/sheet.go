@@ -53,6 +53,15 @@ type Sheet struct {
 	Reused []dossier.Reused `cbor:"171,keyasint,omitempty"`
 
 	Earlier *dossier.Earlier `cbor:"205,keyasint,omitempty"` // of what was moved in
+
+	Corrections []dossier.Correction `cbor:"340,keyasint,omitempty"` // by the office, oldest first
+}
+
+// Details are what an office can correct, as they are now.
+func (s Sheet) Details() dossier.Details {
+	return dossier.DetailsOf(dossier.Submission{
+		Applicant: s.Applicant, Answers: s.Answers, Intake: s.Intake, Filer: s.Filer,
+	}, s.Corrections)
 }
 
 // Ask is what the applicant is asked for. The clock stands meanwhile.
@@ -83,6 +92,7 @@ func Of(s dossier.State, pl dossier.Plan, chain []dossier.Signed, kids map[diges
 	out.Code, out.Status, out.Office, out.Written = s.Code, pl.StatusIn(s), RefTo(s.Office), Millis(s.Dated())
 	out.Accepted, out.Due, out.Decided = Millis(s.AcceptedAt()), Seconds(s.Due), Millis(s.DecidedAt)
 	out.Outcome, out.Reason, out.Cause, out.Arrived = s.Outcome, s.Reason, s.Cause, Millis(s.ArrivedAt)
+	out.Corrections = s.Corrections
 	if out.Earlier != nil {
 		out.Submitted = out.Accepted
 	}

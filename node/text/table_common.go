@@ -148,8 +148,8 @@ var words = map[string]phrase{
 	},
 	"state.accepted": {"Đã tiếp nhận", "Accepted"},
 	"state.accepted.means": {
-		"Hồ sơ đầy đủ, đã được tiếp nhận và có ngày hẹn trả kết quả.",
-		"The dossier is complete, accepted, and has a due date.",
+		"Hồ sơ đã được tiếp nhận và có ngày hẹn trả kết quả.",
+		"The dossier is accepted, and has a due date.",
 	},
 	"state.accepted.do":      {"Không cần làm gì cho đến ngày hẹn trả.", "You need not do anything until the due date."},
 	"state.processing":       {"Đang giải quyết", "In progress"},

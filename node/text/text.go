@@ -63,6 +63,7 @@ func tables() []map[string]phrase {
 		entranceDesk,
 		entries, ownRates,
 		evidence,
+		rectifying,
 		results,
 		undoing,
 		proposals,

@@ -49,3 +49,14 @@ func forbidEmptyReturn(v *Dossier, d ledger.Tree) {
 		}
 	}
 }
+
+// allowRectifying judges a correction by the whole route: whoever has a step of it may have seen the mistake.
+func (dk *Desk) allowRectifying(v *Dossier, a directory.Account, s dossier.State, p directory.Procedure) {
+	works := people.WorksFor(act.Rectified, dossier.Plan{Procedure: p}, s)
+	why := cmp.Or(dk.FeeClosed(act.Rectified, s), dossier.MayRectify(s, dk.Rights.ActOn(a, works...)))
+	for i, x := range v.Allowed {
+		if x.Kind == act.Rectified {
+			v.Allowed[i].Why = why
+		}
+	}
+}

@@ -98,6 +98,7 @@ func (dk *Desk) Submission(ctx context.Context, actor directory.Account, code st
 		state = dossier.State{Length: 1, Office: string(dk.Code), Status: dossier.StatusSubmitted}
 	}
 	v.Allowed = dk.named(actor, dossier.Allowed(state, pl, dk.Rights.ActOn(actor, work)), work)
+	dk.allowRectifying(&v, actor, state, v.Procedure)
 	if err != nil {
 		dk.cannotAccept(&v)
 		return v, dk.markLost(ctx, &v)
@@ -156,6 +157,7 @@ func (dk *Desk) Dossier(ctx context.Context, actor directory.Account, chain dige
 func (dk *Desk) addRoot(v *Dossier, d ledger.Tree, row store.Row, actor directory.Account) error {
 	v.Allowed = dk.allowed(actor, d.Root, d.Plan)
 	dk.allowAmending(v, actor, d.Root, d.Plan)
+	dk.allowRectifying(v, actor, d.Root, d.Plan.Procedure)
 	dk.allowEnding(v, actor, d.Root, d.Plan)
 	forbidEmptyReturn(v, d)
 	v.Fees = d.Plan.Propose(d.Root)
@@ -248,6 +250,7 @@ func (dk *Desk) turnToChild(v *Dossier, d ledger.Tree, row store.Row, actor dire
 		work := people.WorkAt(pl, child)
 		v.Allowed = dk.named(actor, dossier.Allowed(child, pl, dk.Rights.ActOn(actor, work)), work)
 		dk.allowAmending(v, actor, child, pl)
+		dk.allowRectifying(v, actor, child, pl.Procedure)
 		dk.stepAtHand(v, child, pl)
 		dk.addLiaison(v, actor, child, pl)
 	}

@@ -83,7 +83,8 @@ func (pt *Portal) MyDossier(ctx context.Context, c premises.Citizen, code string
 		return tr
 	})
 	defer time.AfterFunc(premises.HurriedTime, func() { lastTrack() }).Stop()
-	a, err := pt.Asker.AskFor(asked, c, root, peer.Question{Kind: peer.AskSheet, Code: normal})
+	q := peer.Question{Kind: peer.AskSheet, Code: normal, After: peer.WithCorrections}
+	a, err := pt.Asker.AskFor(asked, c, root, q)
 	if ledger.SaysLost(err) {
 		return Dossier{}, &ledger.DossierLost{Code: normal, Office: pt.Ref(root, pt.Today())}
 	}

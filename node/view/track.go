@@ -131,7 +131,8 @@ func (pt *Portal) askTrack(ctx context.Context, office, code, lastFour string) (
 	if office == "" || office == string(pt.Code) {
 		return Track{}, directory.Errorf("track", directory.NotFound, "no other office to ask")
 	}
-	a, err := pt.Asker.Ask(ctx, office, peer.Question{Kind: peer.AskTrack, Code: code, LastFour: lastFour})
+	q := peer.Question{Kind: peer.AskTrack, Code: code, LastFour: lastFour, After: peer.WithCorrections}
+	a, err := pt.Asker.Ask(ctx, office, q)
 	if err != nil {
 		return Track{}, err
 	}
@@ -140,6 +141,7 @@ func (pt *Portal) askTrack(ctx context.Context, office, code, lastFour string) (
 	}
 	out := pt.trackOf(*a.Track)
 	out.Fresh, out.Source, out.ProcCode, out.ProcVersion = true, FromHolder, a.Procedure, a.ProcVersion
+	out.Corrected = premises.Millis(a.Corrected)
 	if p, ok := pt.Catalogue.Procedure(a.Procedure, a.ProcVersion); ok {
 		out.Procedure = p.Name
 	}
@@ -198,11 +200,21 @@ func (pt *Portal) rowTrack(r store.Row) Track {
 	v := Track{
 		Freshness: Freshness{AsOf: l.Updated, Source: FromCopy}, Code: l.Code, Alias: r.Alias, Status: l.Status,
 		Office: l.Root, Holder: l.Holder, Due: l.Due, Procedure: l.Procedure,
+		Corrected: premises.Millis(pt.correctedAt(r)),
 	}
 	if r.Root == string(pt.Code) {
 		v.Freshness = Freshness{AsOf: pt.Now(), Fresh: true, Source: FromHolder}
 	}
 	return v
+}
+
+// correctedAt is when a dossier was last corrected, Unix milliseconds; 0 for never, or where its chain is not here.
+func (pt *Portal) correctedAt(r store.Row) int64 {
+	_, s, err := pt.Ledger.ChainHere(r.Chain)
+	if n := len(s.Corrections); err == nil && n > 0 {
+		return s.Corrections[n-1].At
+	}
+	return 0
 }
 
 // Tracks is the directory as it is asked where dossiers are.
@@ -228,6 +240,8 @@ type Track struct {
 	ProcVersion uint32
 
 	Subject string // the person concerned; only in a citizen's own list, and where this node has the dossier
+
+	Corrected time.Time // when the office last corrected it; zero for never, and where only the directory answers
 }
 
 func (pt *Portal) trackOf(tr directory.Track) Track {
@@ -259,7 +273,11 @@ func (pt *Portal) ServeTrack(from replication.Name, q peer.Question) (peer.Answe
 		return peer.Answer{}, err
 	}
 	pt.guesses.Undo(pt.Now(), Guessing.Of(tries))
-	return pt.LineAnswer(row), nil
+	a := pt.LineAnswer(row)
+	if q.After == peer.WithCorrections {
+		a.Corrected = pt.correctedAt(row)
+	}
+	return a, nil
 }
 
 // LineAnswer says where a dossier that this office answers for is.

@@ -104,6 +104,8 @@ func (b *browser) read() {
 			if !strings.HasPrefix(b.last().file, "file-") { // the first paper
 				b.last().file = attr["name"]
 			}
+		case tok.Data == "input" && checked && attr["type"] == "checkbox": // several ticks may share a name
+			b.last().values.Add(attr["name"], attr["value"])
 		case tok.Data == "input" && (checked || attr["type"] != "radio" && attr["type"] != "checkbox"):
 			b.last().values.Set(attr["name"], attr["value"])
 		}

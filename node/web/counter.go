@@ -114,6 +114,12 @@ func (h *counterPages) receive(c *call, a directory.Account) error {
 	out := page.Counter{Growing: g.finish(f.rest), Parts: g.parts}
 	out.Known, out.Open = f.subject.Identity != "", f.openDossiers()
 	out.Print = offerVisitForm(f)
+	if f.unconfirmed && f.accepts() && out.Ready {
+		out.Ready, out.Advice = false, c.l.T("counter.confirm_next")
+		if f.warned {
+			out.Advice, out.Warns = c.l.T("counter.unconfirmed"), true
+		}
+	}
 	if out.Sums = f.sums(); f.outcome != "" {
 		out.Button = c.l.T("counter.outcome." + f.outcome)
 	}

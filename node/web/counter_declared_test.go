@@ -26,7 +26,7 @@ func (n *node) stranger(t *testing.T) string {
 // receives ends the form of a dossier that lacks only its procedure.
 func (b *browser) receives() *browser {
 	b.t.Helper()
-	return b.enter("q", funeral).enter("twice", "true").sees("Đã tiếp nhận")
+	return b.enter("q", funeral).confirms().enter("twice", "true").sees("Đã tiếp nhận")
 }
 
 func TestWhatWasDeclaredIsOfferedAndNeverFilledIn(t *testing.T) {
@@ -93,7 +93,7 @@ func TestAHighlandNameAndAPartialBirthFromCardToPrint(t *testing.T) {
 	const name, place = "H'Ƀŏ Čơ̆ Ñê̆", "Ƀuôn Kư̆, Ea H’leo"
 	p, xa := atCounter(t)
 	xa.enter("identity", haiNumber+"||"+name+"|031985|Nữ|"+place+"|15042021").holds("name", name, "address", place)
-	xa.enter("q", "1.001776", "look", "1").enter("form-person_born", "tháng 3 năm 1985").sees(firstCode)
+	xa.enter("q", "1.001776", "look", "1").confirms().enter("form-person_born", "tháng 3 năm 1985").sees(firstCode)
 	for _, link := range xa.links {
 		if tab := *xa; strings.HasSuffix(link, "paper=80") {
 			printtest.Says(t, []byte(tab.get(strings.TrimSuffix(link, "paper=80")).body), name, place)

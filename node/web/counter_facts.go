@@ -7,10 +7,13 @@ import (
 	"strings"
 
 	"motcua/directory"
+	"motcua/node/act"
 	"motcua/node/dossier"
 	"motcua/node/form"
+	"motcua/node/internal/rectify"
 	"motcua/node/page"
 	"motcua/node/papers"
+	"motcua/node/sheet"
 	"motcua/node/text"
 	"motcua/node/view"
 )
@@ -20,22 +23,30 @@ import (
 func filedGroups(c *call, v view.Dossier) []page.Group {
 	in := v.Intake
 	if in == nil {
-		return append(whomGroups(c, v), answerGroups(c, v.Procedure, v.Answers, "")...)
+		out := append(whomGroups(c, v), answerGroups(c, v.Procedure, v.Answers, "")...)
+		if handed := handedGroup(c, v); len(handed.Rows) > 0 {
+			out = append(out, handed)
+		}
+		return append(out, correctionGroups(c, v)...)
 	}
 	out := []page.Group{{Title: c.l.T("counter.filer"), Rows: filerRows(c.l, in)}, intakeGroup(c, in)}
 	if v.Earlier != nil {
 		out = earlierGroups(c.l, v.Earlier)
 	}
-	handed := page.Group{Title: c.l.T("counter.papers")}
-	for _, h := range in.Papers {
-		name := cmp.Or(h.Title, c.in(papers.Requirement(v.Procedure, h.Requirement).Name), h.Requirement)
-		handed.Rows = append(handed.Rows, page.Row{Label: name, Value: handedWords(c.l, h)})
-	}
-	out = slices.Concat(out, []page.Group{handed}, typedAnswers(c, v), whomGroups(c, v))
+	out = slices.Concat(append(out, handedGroup(c, v)), typedAnswers(c, v), whomGroups(c, v), correctionGroups(c, v))
 	for i := range out {
 		out[i].Rows = slices.DeleteFunc(out[i].Rows, func(r page.Row) bool { return r.Value == "" })
 	}
 	return slices.DeleteFunc(out, func(g page.Group) bool { return len(g.Rows) == 0 })
+}
+
+func handedGroup(c *call, v view.Dossier) page.Group {
+	out := page.Group{Title: c.l.T("counter.papers")}
+	for _, h := range v.Details().Papers {
+		name := cmp.Or(h.Title, c.in(papers.Requirement(v.Procedure, h.Requirement).Name), h.Requirement)
+		out.Rows = append(out.Rows, page.Row{Label: name, Value: handedWords(c.l, h)})
+	}
+	return out
 }
 
 // typedAnswers shows the answers of a form on paper. Those that nobody has typed are empty.
@@ -102,19 +113,7 @@ func intakeGroup(c *call, in *dossier.Intake) page.Group {
 }
 
 func handedWords(l text.Lang, h dossier.Handed) string {
-	var parts []string
-	for i, n := range []uint8{h.Originals, h.Certified, h.Copies} {
-		if n > 0 {
-			parts = append(parts, l.T("counter.count."+countNames[i])+": "+strconv.Itoa(int(n)))
-		}
-	}
-	if h.Shown {
-		parts = append(parts, l.T("counter.shown"))
-	}
-	if h.Held {
-		parts = append(parts, l.T("counter.was_held"))
-	}
-	return strings.Join(parts, "\n")
+	return strings.Join(rectify.PaperWords(l, h), "\n")
 }
 
 // deskSlots are the papers of a dossier. One that a counter has received is not missing for want of a scan.
@@ -122,8 +121,18 @@ func deskSlots(c *call, v view.Dossier) []page.Slot {
 	out := paperSlots(c, v.Procedure.Requirements, v.Papers, deskFile(c, v.Chain))
 	for i, s := range out {
 		linkViewer(c, v, s.Files)
-		out[i].OnPaper = v.Intake != nil &&
-			slices.ContainsFunc(v.Intake.Papers, func(h dossier.Handed) bool { return h.Requirement == s.ID })
+		_, out[i].OnPaper = receivedPaper(v, s.ID)
+		out[i].Served = slices.ContainsFunc(v.History, func(e sheet.Event) bool { return e.Kind == act.Served })
 	}
 	return out
+}
+
+// receivedPaper is how a paper of the procedure was received on paper; false if it was not.
+func receivedPaper(v view.Dossier, requirement string) (dossier.Handed, bool) {
+	for _, h := range v.Details().Papers {
+		if h.Requirement == requirement {
+			return h, true
+		}
+	}
+	return dossier.Handed{}, false
 }

@@ -6,10 +6,13 @@ import (
 	"slices"
 	"testing"
 
+	"github.com/chromedp/chromedp/kb"
+
 	"motcua/node/dossier"
 )
 
-// twenty are procedures of a commune, with the keys between choosing one and its code. Half are found by words.
+// twenty are procedures of a commune, with the keys between confirming its papers and its code. Half are found
+// by words.
 var twenty = []struct{ code, words, keys string }{
 	{"1.001193", "dang ky khai sinh", "\n"},
 	{"1.000894", "dang ky ket hon", "\n"},
@@ -51,7 +54,7 @@ func TestCounterTwentyProceduresByKeyboard(t *testing.T) {
 			if k.types(numberOf((i+round)%len(twenty)) + "\n"); round == 0 {
 				k.types("Nguyễn Thị Hường\t0905123456\tThôn Văn Đăng, Vĩnh Lương\n")
 			}
-			k.types(cmp.Or(c.words, c.code) + "\n" + c.keys)
+			k.types(cmp.Or(c.words, c.code) + "\n" + kb.F2 + c.keys)
 			k.sees("Đã tiếp nhận "+dossier.NewCode(commune, n.Today(), uint32(round*len(twenty)+i+1)),
 				"In giấy tiếp nhận")
 			strokes = append(strokes, k.strokes)
@@ -70,22 +73,31 @@ func TestCounterTwentyProceduresByKeyboard(t *testing.T) {
 			Name: "Nguyễn Thị Hường", Identity: numberOf((i + i/len(twenty)) % len(twenty)), Phone: "0905123456",
 			Address: "Thôn Văn Đăng, Vĩnh Lương",
 		}
-		if s.Procedure != twenty[i%len(twenty)].code || s.Submission.Applicant != want || s.Due == 0 {
+		if s.Procedure != twenty[i%len(twenty)].code || s.Submission.Applicant != want || s.Due == 0 ||
+			len(s.Submission.Intake.Papers) == 0 {
 			t.Errorf("%s is %s of %+v, due %d", s.Code, s.Procedure, s.Submission.Applicant, s.Due)
 		}
 	}
 	slowAndLostAnswers(k)
 	k.scripts(false)
-	k.open(counterPath).types(numberOf(5) + "\n" + funeral + "\n\n").sees("Đã tiếp nhận H32.22327-261125-0042")
+	k.open(counterPath).types(numberOf(5) + "\n" + funeral + "\n\n").sees("Chưa xác nhận giấy tờ nào")
+	k.reach("#confirm").types("\n\n").sees("Đã tiếp nhận H32.22327-261125-0042")
+	if all := n.roots(); len(all[len(all)-1].Submission.Intake.Papers) == 0 {
+		t.Error("without script, the button has confirmed no paper")
+	}
 }
 
 // slowAndLostAnswers types ahead of the server, and loses the answer to the last Enter.
 func slowAndLostAnswers(k *keyboard) {
 	k.eval(`(window.real = fetch, window.held = new Promise(go => window.go = go),
 		window.fetch = (...all) => held.then(() => real(...all)))`)
-	k.press(numberOf(3) + "\n\nkhai sinx\bh\n\n").eval("go()")
+	k.press(numberOf(3) + "\n\nkhai sinx\bh\n" + kb.F2 + "\n").eval("go()")
 	k.await(answered)
-	k.sees("Thủ tục đăng ký khai sinh", "Chưa lưu").shot("ready")
+	k.sees("Thủ tục đăng ký khai sinh", "nhấn F2").shot("list") // nobody had seen it when F2 was pressed
+	k.eval("scrollTo({top: -1, behavior: 'instant'}), document.querySelector('.handed').style.marginTop = '200vh'")
+	k.press(kb.F2).sees("nhấn F2").eval("document.querySelector('.handed').style.marginTop = ''")
+	k.eval("document.querySelector('.handed').scrollIntoView({behavior: 'instant'})")
+	k.press(kb.F2).sees("Chưa lưu").shot("ready")
 	k.press("12|A B\n").sees("Thẻ bị quét khi hồ sơ này chưa xong") // the next person's card, too soon
 	k.eval(`window.fetch = (...all) => real(...all).then(() => { window.fetch = real; throw "lost" })`)
 	k.press("\n").await(answered)

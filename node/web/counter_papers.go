@@ -4,6 +4,7 @@ import (
 	"cmp"
 	"slices"
 	"strconv"
+	"strings"
 
 	"motcua/directory"
 	"motcua/directory/input"
@@ -25,8 +26,8 @@ const formPaper = "request"
 // countNames end the names of a paper's three fields, and the keys of their words.
 var countNames = [3]string{"originals", "certified", "plain"}
 
-// askPapers asks what was handed in. At first, what the procedure requires is ticked with the numbers that it names,
-// unless the office has it already.
+// askPapers asks what was handed in. Nothing is ticked in advance. The list proposes what the procedure requires, with
+// the numbers that it names, or what the office has already; one key or button confirms that.
 func (f *visitForm) askPapers() {
 	held, err := f.holdings.Offer(f.call.r.Context(), f.actor, f.subject.Identity, f.procedure)
 	f.err = cmp.Or(f.err, err)
@@ -44,6 +45,7 @@ func (f *visitForm) askPapers() {
 		f.askRequired(r, has)
 	}
 	askConsent(f)
+	list := len(f.parts) - 1
 	f.begin(f.l.T("counter.other_papers"))
 	if len(held) > 0 {
 		f.part().Title = f.l.T("counter.other_held", len(held))
@@ -56,6 +58,36 @@ func (f *visitForm) askPapers() {
 		}
 	}
 	f.foldIfEmpty()
+	f.offerConfirmation(&f.parts[list])
+}
+
+// propose notes a tick that confirming the list sets. Only a list that the page before has shown can be confirmed.
+func (f *visitForm) propose(tick string) {
+	if f.values.Has("confirm") && !f.another && !f.subject.fresh {
+		f.values.Set(tick, "true")
+	}
+	if f.values.Get(tick) == "" {
+		f.proposed = append(f.proposed, tick)
+	}
+}
+
+// offerConfirmation adds the button that confirms the list. While no paper at all is confirmed, Enter first says so,
+// and the next Enter stores the dossier without papers.
+func (f *visitForm) offerConfirmation(list *page.Part) {
+	f.grew = f.grew || f.values.Has("confirm")
+	if len(f.proposed) == 0 {
+		return
+	}
+	list.Confirm = strings.Join(f.proposed, " ")
+	if f.unconfirmed = len(f.visit.Intake.Papers) == 0; !f.unconfirmed || f.another || f.subject.fresh || !f.accepts() {
+		return
+	}
+	if f.values.Get("waived") != "" { // the officer has said that this case needs none
+		return
+	}
+	if f.warned = f.values.Get("was-unconfirmed") != "" || !f.values.Has("look"); f.warned {
+		f.changed("unconfirmed", "1")
+	}
 }
 
 // askRequired asks for one paper of the procedure. Held is zero where the office has none that fits.
@@ -67,12 +99,13 @@ func (f *visitForm) askRequired(r directory.Requirement, held papers.Held) {
 			f.values.Set(name+"-"+countNames[i], strconv.Itoa(int(n)))
 		}
 	}
-	if held.ID != "" && !held.Maybe && (f.another || f.subject.fresh) {
-		f.values.Set("held-"+held.ID, "true")
-		f.values.Del(name)
-	} else if f.another && !f.draft.has(r.ID) && !f.elsewhere.proposes(r) &&
-		(!r.Optional || r.ID == formPaper && f.visit.Intake.Channel != dossier.Assisted) {
-		f.values.Set(name, "true")
+	switch {
+	case f.values.Get(name) != "" || f.values.Get("held-"+held.ID) != "":
+	case held.ID != "" && !held.Maybe:
+		f.propose("held-" + held.ID)
+	case f.draft.has(r.ID) || f.elsewhere.proposes(r):
+	case !r.Optional || r.ID == formPaper && f.visit.Intake.Channel != dossier.Assisted:
+		f.propose(name)
 	}
 	tick := f.field(name, f.call.in(r.Name), page.CheckField)
 	if r.Optional {
@@ -110,15 +143,15 @@ func (f *visitForm) askOthers() {
 }
 
 // askCounts adds the row of a paper. Of one that was only shown, all numbers are 0.
-func (f *visitForm) askCounts(paper page.Field) (_ dossier.Handed, n [3]uint8) {
+func (g *growing) askCounts(paper page.Field) (_ dossier.Handed, n [3]uint8) {
 	row := page.PaperRow{Paper: paper}
 	for i, kind := range countNames {
-		field := f.field(paper.Name+"-"+kind, f.l.T("counter.count."+kind), page.NumberField)
+		field := g.field(paper.Name+"-"+kind, g.l.T("counter.count."+kind), page.NumberField)
 		count, ok := input.Whole(cmp.Or(field.Value, "0"))
-		f.fault(!ok || count < 0 || count > maxCount, paper.Name, "counter.bad_number", field.Label, 0, maxCount)
+		g.fault(!ok || count < 0 || count > maxCount, paper.Name, "counter.bad_number", field.Label, 0, maxCount)
 		n[i], row.Counts = uint8(count), append(row.Counts, field)
 	}
-	f.part().Papers = append(f.part().Papers, row)
+	g.part().Papers = append(g.part().Papers, row)
 	return dossier.Handed{Originals: n[0], Certified: n[1], Copies: n[2], Shown: n == [3]uint8{}}, n
 }
 

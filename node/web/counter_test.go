@@ -48,6 +48,12 @@ func (b *browser) enter(typed ...string) *browser {
 	return b.send(*b.last(), "", nil, typed...)
 }
 
+// confirms presses the button that confirms the list of papers.
+func (b *browser) confirms(typed ...string) *browser {
+	b.t.Helper()
+	return b.says("(F2)").enter(append(typed, "confirm", "papers")...)
+}
+
 // holds fails unless the fields of the last form have these values.
 func (b *browser) holds(want ...string) *browser {
 	b.t.Helper()
@@ -90,7 +96,7 @@ func (n *node) roots() (out []dossier.State) {
 func TestCounterReceivesOnceAndKnowsThePersonAgain(t *testing.T) {
 	p, b := atCounter(t)
 	b.enter("identity", haiCard+"\r\n").holds("identity", haiNumber, "name", "Nguyễn Văn Hải", "card", "true")
-	b.enter("q", "ho tro chi phi mai tang").sees("Chưa lưu", "02/12/2026").holds("procedure", funeral)
+	b.enter("q", "ho tro chi phi mai tang").confirms().sees("Chưa lưu", "02/12/2026").holds("procedure", funeral)
 	b.enter("look", "1").sees("Chưa lưu")
 	sent := *b.last()
 	for range 2 {
@@ -134,7 +140,7 @@ func TestCounterNamesWhatIsWrong(t *testing.T) {
 		"Nội dung tờ khai":  {"channel", "assisted"},
 		"Có nội dung cần s": {"name", strings.Repeat("ệ", 300)},
 	} {
-		b.get(counterPath).enter("name", "Lê Ba", "q", funeral).enter(typed...).says(words)
+		b.get(counterPath).enter("name", "Lê Ba", "q", funeral).confirms().enter(typed...).says(words)
 	}
 	if n := len(p.nodes[commune].roots()); n != 0 {
 		t.Errorf("%d faulty forms were stored", n)
@@ -149,11 +155,11 @@ func TestCounterNamesWhatIsWrong(t *testing.T) {
 
 func TestCounterKeepsPeopleApart(t *testing.T) {
 	p, b := atCounter(t)
-	b.enter("name", "Bé Na", "for", "another", "q", funeral).enter("filer-identity", sauCard, "right", "related")
+	b.enter("name", "Bé Na", "for", "another", "q", funeral).confirms("filer-identity", sauCard, "right", "related")
 	b.enter().enter().says("Có nội dung cần sửa", "Ghi quan hệ").enter("relation", "bà nội", "helper", "Lê Ba")
 	b.link("/desk/dossiers/").sees("Người nộp thay Họ và tên Trần Thị Sáu", "bà nội", "Người hỗ trợ Lê Ba")
 	b.get(counterPath).enter("identity", "0100109106", "name", "Hợp tác xã", "q", funeral).holds("for", "organisation")
-	b.enter("filer-identity", sauCard[:12]).holds("filer-name", "Trần Thị Sáu").enter().sees("-0002")
+	b.enter("filer-identity", sauCard[:12]).holds("filer-name", "Trần Thị Sáu").confirms().enter().sees("-0002")
 	if in := p.nodes[commune].roots()[1].Submission.Intake; !in.Organisation ||
 		in.Authority.Kind != dossier.Representing {
 		t.Errorf("stored %+v", in)
@@ -165,7 +171,7 @@ func TestCounterKeepsPeopleApart(t *testing.T) {
 
 func TestCounterFilesWithHelpInThePersonsName(t *testing.T) {
 	p, b := atCounter(t)
-	b.enter("identity", sauCard, "channel", "assisted", "q", "2.000815").enter().enter().says("Có nội dung cần sửa")
+	b.enter("identity", sauCard, "channel", "assisted", "q", "2.000815").confirms().enter().says("Có nội dung cần sửa")
 	b.enter("form-documents", "Bằng <b> & điểm", "form-pages", "3", "form-copies", "2").sees("10.000").
 		enter().sees(firstCode)
 	s := p.nodes[commune].roots()[0].Submission
@@ -173,18 +179,18 @@ func TestCounterFilesWithHelpInThePersonsName(t *testing.T) {
 		t.Errorf("stored %+v, %+v", s.Applicant, s.Intake)
 	}
 	b.enter("name", "Lê Ba", "q", "2.000815").
-		enter("form-documents", "a <b> & c", "form-pages", "2", "form-copies", "1")
+		confirms("form-documents", "a <b> & c", "form-pages", "2", "form-copies", "1")
 	b.enter().link("/desk/dossiers/").sees("a <b> & c")
 }
 
 func TestCounterDoesNotAskForAPaperAgain(t *testing.T) {
 	p, b := atCounter(t)
-	b.enter("identity", haiCard, "q", funeral).enter().link("/scan")
+	b.enter("identity", haiCard, "q", funeral).confirms().enter().link("/scan")
 	b.attach(b.form("/scan"), "a.jpg", scantest.Written("Giay chung tu"))
 	b.fill("/scan", "do", "save", "paper", "death_record")
 	b.get(counterPath).enter("identity", haiCard, "q", "2.002307").sees("Dùng bản cơ quan đã có")
-	b.enter("identity", sauCard).sees("Còn thiếu")
-	b.enter("identity", haiCard).holds("has-death_record", "").enter().sees("-0002")
+	b.confirms().enter("identity", sauCard).sees("Còn thiếu")
+	b.enter("identity", haiCard).confirms().holds("has-death_record", "").enter().sees("-0002")
 	s := p.nodes[commune].roots()[1].Submission
 	held := dossier.Handed{Requirement: "death_record", Held: true}
 	if len(s.Attachments) != 1 || !slices.Contains(s.Intake.Papers, held) {
@@ -194,7 +200,7 @@ func TestCounterDoesNotAskForAPaperAgain(t *testing.T) {
 
 func TestCounterAsksAndRefuses(t *testing.T) {
 	_, b := atCounter(t)
-	b.enter("identity", haiCard, "q", funeral).enter("has-death_record", "", "outcome", "ask")
+	b.enter("identity", haiCard, "q", funeral).confirms().enter("has-death_record", "", "outcome", "ask")
 	b.holds("paper-death_record", "Chưa nộp; cần 1 bản sao").enter().sees("Đã yêu cầu bổ sung", "In phiếu bổ sung").
 		prints()
 	b.enter("identity", haiNumber).link("/desk/dossiers/").sees("Chưa nộp; cần 1 bản sao")
@@ -205,7 +211,7 @@ func TestCounterAsksAndRefuses(t *testing.T) {
 
 func TestCounterKeepsItsFormOverASignIn(t *testing.T) {
 	p, b := atCounter(t)
-	b.enter("identity", haiCard, "q", funeral)
+	b.enter("identity", haiCard, "q", funeral).confirms()
 	p.advance(14 * time.Hour)
 	b.enter("has-death_record-plain", "7").fill("/desk/sign-in", "login", "xa", "password", password)
 	b.holds("name", "Nguyễn Văn Hải", "has-death_record-plain", "7").enter().sees(firstCode)
@@ -247,13 +253,11 @@ func TestCounterTakesTheCatalogue(t *testing.T) {
 		if i%10 != 0 && os.Getenv("MOTCUA_LONG") == "" {
 			continue
 		}
-		b.get(counterPath).enter("name", "Lê Ba", "q", v.Code).enter("form-pages", "1", "form-copies", "1")
-		if p.nodes[p.nodes[commune].Reception.OfficeFor(v)] == nil {
+		b.get(counterPath).enter("name", "Lê Ba", "q", v.Code).
+			enter("confirm", "papers", "form-pages", "1", "form-copies", "1")
+		if b.enter(); p.nodes[p.nodes[commune].Reception.OfficeFor(v)] == nil {
 			b.says("chưa tham gia hệ thống")
 			continue
-		}
-		if !strings.Contains(b.path, "done=") { // the counts have changed the sum
-			b.enter()
 		}
 		b.sees("In giấy tiếp nhận", v.Name.VI)
 	}
@@ -261,10 +265,10 @@ func TestCounterTakesTheCatalogue(t *testing.T) {
 
 func TestCounterDossiersReachAnAccountOnlyByADesk(t *testing.T) {
 	p, b := atCounter(t)
-	b.enter("identity", haiCard, "q", funeral).enter().sees(firstCode)
+	b.enter("identity", haiCard, "q", funeral).confirms().enter().sees(firstCode)
 	b.enter("identity", haiNumber, "name", "Lê Ba", "q", "1.014027").sees("Hồ sơ trước ghi số này").
-		enter().sees("-0002")
-	b.enter("identity", haiCard, "q", "1.004837").enter("outcome", "ask", "has-identity", "").
+		confirms().enter().sees("-0002")
+	b.enter("identity", haiCard, "q", "1.004837").confirms().enter("outcome", "ask", "has-identity", "").
 		enter().sees("Đã yêu cầu")
 	p.setLine(commune, true)
 	p.carry()
@@ -295,7 +299,7 @@ func TestCounterDossiersReachAnAccountOnlyByADesk(t *testing.T) {
 
 	b.get(counterPath+"/account").enter("identity", haiNumber, "account", "HAI", "seen", "true")
 	b.sees("đã vào tài khoản: 2", "cơ quan cũ: 1")
-	b.get(counterPath).enter("identity", haiCard, "q", "1.001653").enter().sees("-0003")
+	b.get(counterPath).enter("identity", haiCard, "q", "1.001653").confirms().enter().sees("-0003")
 	all := p.nodes[commune].roots()
 	if all[0].Length != 3 || all[0].Status != dossier.StatusStopped ||
 		persons.Code(all[2].Submission.Applicant.Account) != id {

@@ -40,6 +40,10 @@ type visitForm struct {
 	outcome    string       // "" until there is a procedure
 	fee, means string       // in words
 	rest       string       // see growing.finish
+
+	proposed    []string // the ticks that confirming the list would set
+	unconfirmed bool     // papers are proposed, and none at all is ticked
+	warned      bool     // the page says that Enter stores it so
 }
 
 // The prefixes of the fields of the fee and of the procedure's own form.
@@ -228,7 +232,7 @@ func (f *visitForm) askOutcome() {
 		f.visit.Refusal = withGround(f.values, own)
 		f.need(f.visit.Refusal == "", "reason", "fault.reason")
 	}
-	if f.accepts() && len(f.missing) > 0 {
+	if f.accepts() && len(f.missing) > 0 && (!f.unconfirmed || f.values.Get("waived") != "") {
 		f.need(!f.tick("waived", "counter.waived"), "outcome", "counter.incomplete", f.call.in(f.missing[0].Name))
 	}
 }

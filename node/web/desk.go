@@ -12,6 +12,7 @@ import (
 	"motcua/node/act"
 	"motcua/node/delivery"
 	"motcua/node/dossier"
+	"motcua/node/internal/rectify"
 	"motcua/node/page"
 	"motcua/node/peer"
 	"motcua/node/result"
@@ -35,6 +36,8 @@ type dossierPages struct {
 	lookup  *lookup
 	team    *teamPages
 	trails  *trails
+
+	corrections *rectify.Corrections
 }
 
 // dossierBar tells which dossier a page of the desk is about.
@@ -111,6 +114,11 @@ func (h *dossierPages) deskDossier(c *call, a directory.Account) error {
 		out.Reason = endReason(c.l, v)
 	}
 	out.News, out.Unseen = endingNews(c, v), unseenWords(c, v)
+	warnings, err := h.detailWarnings(c, v)
+	if err != nil {
+		return err
+	}
+	out.News, out.Rectify = append(out.News, warnings...), actURL(c, v, act.Rectified)
 	if out.Delivery, err = h.deskDelivery(c, v); err != nil {
 		return err
 	}

@@ -50,6 +50,7 @@
 //	/desk/staff  /desk/staff/ID  …/ACT  …/delegations/ID/end  /desk/staff/reset, for its admin
 //	/desk/hand-over/order  /desk/fee-account, for its admin
 //	/desk/dossiers/CHAIN  /desk/dossiers/CHAIN/ACT  /desk/files/CHAIN/BLOB  /desk/evidence/CHAIN  …/whole
+//	/desk/dossiers/CHAIN/rectify
 //	/desk/dossiers/CHAIN/scan  …/scan/PAGE  …/strike/EVENT  /desk/view/CHAIN?file=BLOB  …/BLOB  …/BLOB/whole
 //	/desk/dossiers/CHAIN/draft  …/draft/{pdf,source,entry}  …/review  …/review/{tick,back}
 //	/desk/entries  /desk/rates

@@ -87,6 +87,12 @@ func (h *intakePages) showSubmission(
 			out.Acts = append(out.Acts, button)
 		}
 	}
+	if at := actURL(c, v, act.Rectified); at != "" {
+		out.Acts = append(out.Acts, page.Act{Label: c.l.T("act.rectify"), URL: at})
+	}
+	if isEmpty(v) {
+		out.Warnings = append(out.Warnings, c.l.T("rectify.empty"))
+	}
 	c.viewPapers(v)
 	return c.show(out)
 }

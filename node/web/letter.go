@@ -93,8 +93,9 @@ func myLetterLinks(c *call, code string, v view.Dossier) (out []page.Print) {
 			continue
 		}
 		for _, k := range letter.KindsOf(e.Kind, e.Outcome, e.Cause) {
-			last, _ := letter.Find(all, k, 0)
-			all = append(all, letter.Letter{Kind: k, N: last.N + 1, At: e.At.Time()})
+			if last, _ := letter.Find(all, k, 0); k != letter.Rectified || len(all) > 0 {
+				all = append(all, letter.Letter{Kind: k, N: last.N + 1, At: e.At.Time()})
+			}
 		}
 	}
 	for _, l := range withoutPlainRejection(v, all) {

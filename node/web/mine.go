@@ -209,7 +209,8 @@ func (h *myPages) dossier(c *call, who premises.Citizen) error {
 		out.Reason = endReason(c.l, v)
 	}
 	out.Complain = complainURL(c, code, v.Office.Code)
-	out.News, out.Delivery = endingNews(c, v), deliveryGroups(c, v, c.base()+"/dossiers/"+code+"/delivery")
+	out.News = append(endingNews(c, v), correctionNews(c, v)...)
+	out.Delivery = deliveryGroups(c, v, c.base()+"/dossiers/"+code+"/delivery")
 	link := func(d digest.Digest) string { return c.base() + "/dossiers/" + code + "/files/" + d.String() }
 	out.Liaison = liaisonOf(c, v)
 	out.Papers, out.Results = fileRows(c.l, v.Papers, link), resultRows(c.l, v, link)

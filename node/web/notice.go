@@ -31,7 +31,7 @@ var notices = []string{
 	"disabled", "enabled", "failures", "recovery", "code_issued", "retry", "keep", "hand_over", "stick_taken",
 	"stick_known",
 	"mandate_given", "mandate_taken", "mandate_ended", "reused",
-	"supplemented", "withdrawn", "account", "rated",
+	"rectify_sent", "supplemented", "withdrawn", "account", "rated",
 }
 
 const (

@@ -205,6 +205,7 @@ func (x *proposalCall) showBeside(out page.Proposal, by proposal.Signatory, seen
 	p := x.item.Proposal
 	out.Form, out.Bar = page.Form{Once: newOnce(), Problems: faults}, dossierBar(x.call, x.shown)
 	out.Stage, out.Warnings, out.Groups = stageTag(x.l, p.Stage), proposalWarnings(x.l, p), deskGroups(x.call, x.shown)
+	out.Warnings = append(out.Warnings, draftCorrections(x.call, x.item.Case)...)
 	switch {
 	case x.putOrigin(&out):
 	case !p.HasDocument() || seen == "":

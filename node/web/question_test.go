@@ -247,6 +247,7 @@ func TestTheCounterTypesAFormByKeyboard(t *testing.T) {
 		k.open(counterPath).types(hoaCard + "\n0905123456\n").goTo("[name=q]").types(code + "\n")
 		k.reach("details:has(.q) > summary").press("\n").showsControl(keepControl, true).shot("counter-" + code)
 	}
+	k.reach("#confirm").press("\n")
 	k.reach("[name='form-seat.site.commune']").press("loc tho nha tr").await(`document.querySelector("[role=option]")`)
 	k.press("\n").reach("[name='form-lines.1.name']").press("Bán phở bò\t \t5610\t\t\nGiữ xe máy")
 	k.types("\n").await(`document.querySelector("#given, .errors")`)

@@ -160,7 +160,7 @@ func TestAnAddressIsBoundedAndTheCounterGoesOn(t *testing.T) {
 	hai.uploads(at, largePaper(1)).says("mạng này", "800 MB")
 	hai.handsIn(at)
 	xa := n.officer(t, "xa").get(counterPath).omits("Cổng trực tuyến tạm hết chỗ")
-	xa.enter("identity", sauCard, "q", funeral).enter().link("/scan")
+	xa.enter("identity", sauCard, "q", funeral).confirms().enter().link("/scan")
 	xa.attach(xa.form("/scan"), "a.jpg", scantest.Written("Giay chung tu")).fill("/scan", "do", "save", "paper",
 		"death_record").sees()
 }
@@ -184,7 +184,7 @@ func TestTheLastOfTheDiskIsTheCounters(t *testing.T) {
 		t.Errorf("%d files more, and the parcel may come again: %v", n.files()-before, err)
 	}
 	xa := n.officer(t, "xa").get(counterPath).sees("Cổng trực tuyến tạm hết chỗ")
-	xa.enter("identity", sauCard, "q", funeral).enter().link("/scan")
+	xa.enter("identity", sauCard, "q", funeral).confirms().enter().link("/scan")
 	xa.attach(xa.form("/scan"), "a.jpg", scantest.Written("Giay chung tu")).fill("/scan", "do", "save", "paper",
 		"death_record").sees()
 

@@ -38,7 +38,7 @@ func TestTheIndexCountsWhatTheNationHas(t *testing.T) {
 	const part = "Hồ sơ đồng bộ lên Cổng quốc gia "
 	j := joinNation(t)
 	receive := func(name string) *browser {
-		return j.desk.get(counterPath).enter("name", name, "q", funeral).enter().get("/vi/desk/lead")
+		return j.desk.get(counterPath).enter("name", name, "q", funeral).confirms().enter().get("/vi/desk/lead")
 	}
 	receive("Lê Ba").sees(part + "0")
 	j.pass()

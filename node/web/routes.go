@@ -210,6 +210,8 @@ func (s *site) registerRoutes(add func(string, handler)) {
 // scanRoutes are those of digitising papers, and of looking at them.
 func (s *site) scanRoutes(add func(string, handler)) {
 	officer := s.gate.officer
+	add("GET /desk/dossiers/{chain}/rectify", officer(s.dossiers.rectify))
+	add("POST /desk/dossiers/{chain}/rectify", officer(s.dossiers.rectify))
 	add("GET /desk/dossiers/{chain}/scan", officer(s.scans.scan))
 	add("POST /desk/dossiers/{chain}/scan", officer(s.scans.scanDo))
 	add("GET /desk/dossiers/{chain}/scan/{page}", officer(s.scans.trayPicture))

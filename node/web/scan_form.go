@@ -151,10 +151,8 @@ func (x *scanCall) requirementField(name, chosen string) page.Field {
 func (x *scanCall) proposed() map[string]string {
 	v := x.dossier
 	out := map[string]string{"owner": v.Applicant.Name, "owner_id": v.Applicant.Identity}
-	var wanted []dossier.Handed
-	if v.Intake != nil {
-		wanted = v.Intake.Papers
-	} else {
+	wanted := slices.Clone(v.Details().Papers)
+	if v.Intake == nil || len(wanted) == 0 {
 		for _, r := range v.Procedure.Requirements {
 			wanted = append(wanted, dossier.Handed{Requirement: r.ID})
 		}

@@ -106,6 +106,9 @@ func askFields(x *actCall) []page.Field {
 				names = append(names, file.Name)
 			}
 		}
+		if h, ok := receivedPaper(v, r.ID); ok {
+			names = append(names, strings.ReplaceAll(handedWords(c.l, h), "\n", ", "))
+		}
 		if len(names) > 0 {
 			f.Hint = c.l.T("ask.has", strings.Join(names, ", "))
 		}
@@ -233,6 +236,7 @@ func completeFields(x *actCall) (out []page.Field) {
 	}
 	for i, it := range wantedItems(c, v.Procedure, v.Ask.Wants) {
 		if w := v.Ask.Wants[i]; w.Field == "" {
+			out = append(out, onPaperField(x, view.Slot(i, w), it.Name, w))
 			files = append(files, page.Field{
 				Name: "file-" + view.Slot(i, w), Label: it.Name, Hint: it.Reason, Kind: page.FileField, Optional: true,
 			})

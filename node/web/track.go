@@ -132,7 +132,7 @@ func (h *trackPages) tracked(c *call, t view.Track) page.Tracked {
 	}
 	return page.Tracked{
 		Code: t.Code, Procedure: c.in(t.Procedure), Root: c.name(t.Office), Holder: holder, Standing: c.l.State(t.Status),
-		Due: due, AsOf: t.AsOf, Fresh: t.Fresh,
+		Due: due, AsOf: t.AsOf, Fresh: t.Fresh, Corrected: t.Corrected,
 		Closed: h.lookup.closedElsewhere(c, t.Office.Code),
 	}
 }

@@ -214,6 +214,7 @@ func (s *site) wireDesk(o *office.Office, n Node) {
 	s.intake = &intakePages{acts: &o.Acts, desk: &o.Desk, dossierPages: s.dossiers, lists: &o.Lists}
 	s.acts = &actPages{acts: &o.Acts, desk: &o.Desk, dossierPages: s.dossiers, lookup: s.lookup, till: &o.Till}
 	s.evidence = &evidencePages{edition: n.Edition, gate: s.gate, limiter: s.limiter, made: s.made, prover: &o.Prover}
+	s.dossiers.corrections = &o.Corrections
 	s.acts.results, s.acts.liaison = &o.Results, &o.Liaison
 	s.dossiers.checker, s.intake.checker, s.evidence.checker = &o.Signatures, &o.Signatures, &o.Signatures
 	s.intake.team, s.intake.trails, s.acts.trails = s.team, s.trails, s.trails

@@ -6,6 +6,8 @@ import (
 	"strings"
 	"testing"
 
+	"github.com/chromedp/chromedp/kb"
+
 	"motcua/node/counter"
 	"motcua/node/signer/trial"
 )
@@ -73,7 +75,8 @@ func (w *week) nextNumber() string {
 
 func (w *week) receiveDaily() {
 	for range w.daily {
-		b := w.byForms(weekDesk).get(counterPath).enter("identity", w.nextCard()).enter("q", weekGuardian).enter()
+		b := w.byForms(weekDesk).get(counterPath).enter("identity", w.nextCard()).enter("q", weekGuardian).
+			confirms().enter()
 		w.toPropose = append(w.toPropose, b.sees("Đã tiếp nhận").first(`(/vi/desk/dossiers/\w+)`))
 	}
 }
@@ -117,7 +120,8 @@ func (w *week) returnResults() {
 }
 
 func (w *week) receive(procedure string) string {
-	k := w.as(weekDesk, counterPath).types(w.nextCard() + "\n\n" + procedure + "\n\n").sees("Đã tiếp nhận")
+	k := w.as(weekDesk, counterPath).types(w.nextCard() + "\n\n" + procedure + "\n" + kb.F2 + "\n")
+	k.sees("Đã tiếp nhận")
 	return strings.TrimSuffix(k.eval(`document.querySelector('#given [href$="/scan"]').pathname`), "/scan")
 }
 

@@ -105,7 +105,7 @@ func TestAMandateFromADeskHoldsAtPortalAndCounterUntilItIsEnded(t *testing.T) {
 		return desk.get(counterPath).enter("identity", sauCard, "for", "another").enter("filer-identity", haiCard)
 	}
 	comes().sees("Có ủy quyền "+code).enter("q", "1.000656").says("Không có ủy quyền còn hiệu lực")
-	desk.enter("q", funeral).enter().sees("Đã tiếp nhận "+firstCode).link("/desk/dossiers/").
+	desk.enter("q", funeral).confirms().enter().sees("Đã tiếp nhận "+firstCode).link("/desk/dossiers/").
 		sees("Ủy quyền điện tử", code)
 
 	hai := p.nodes[commune].portalOf(t, "hai")
@@ -159,6 +159,7 @@ func TestTheCounterTakesAPaperOfAnotherOfficeAfterConsent(t *testing.T) {
 	_, err := far.Acts.Accept(t.Context(), p.accounts["dao"], filed, "accept")
 	must(t, err, far.Whom.Pointers.Tell(t.Context()))
 	desk := p.nodes[commune].officer(t, "xa").get(counterPath).enter("identity", sauCard).enter("q", "1.011607")
+	desk.confirms()
 	desk.lacks("thẻ.pdf")
 	desk.enter("elsewhere", "true").sees("Cơ quan khác đã có", "thẻ.pdf").holds("has-identity", "")
 	p.setLine(island, false)

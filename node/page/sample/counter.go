@@ -43,6 +43,7 @@ func sampleCounter(s *sampler) {
 		Parts: s.counterTop("056090123456", "Nguyn Vn Hi", "",
 			page.Tag{Label: s.l.T("counter.scan_garbled"), Tone: text.Wait})})
 	sampleCounterFilled(s, form)
+	sampleRectify(s)
 	form.Given = []page.Given{{
 		Heading: s.l.T("counter.received"), Code: sampleCounterCode, URL: "/x",
 		Facts: []string{"Nguyễn Văn Hải", s.l.T("counter.paid", s.l.Money(8000))},
@@ -85,7 +86,7 @@ func sampleCounterFilled(s *sampler, form page.Growing) {
 	}
 	p := page.Counter{Growing: form, Known: true, Print: s.formPrint("formprint.to_sign"), Parts: append(
 		s.counterTop("056090123456", "Nguyễn Văn Hải", "khai sinh", page.Tag{Label: l.T("counter.known"), Tone: text.Good}),
-		page.Part{Title: l.T("counter.papers"), Papers: []page.PaperRow{paper, held}},
+		page.Part{Title: l.T("counter.papers"), Papers: []page.PaperRow{paper, held}, Confirm: "held"},
 		page.Part{
 			Title: l.T("counter.more"), Folded: true, Fields: []page.Field{s.typedLine("helper", "counter.helper", "")},
 		},
@@ -100,4 +101,22 @@ func sampleCounterFilled(s *sampler, form page.Growing) {
 		Tag: page.StateTag(l, dossier.StatusAccepted), Same: true,
 	}}
 	s.addDesk("counter-duplicate", p)
+}
+
+func sampleRectify(s *sampler) {
+	l := s.l
+	p := page.Rectify{
+		Form: page.Form{Once: "sample"}, Lead: l.T("rectify.lead"), Back: "/x", Action: "/x",
+		Bar: page.Bar{Code: sampleCounterCode, Applicant: "Nguyễn Văn Hãi", Procedure: s.t("Khai sinh", "Birth")},
+		Parts: []page.Part{
+			{Title: l.T("counter.subject"), Fields: []page.Field{
+				s.typedLine("name", "register.name", "Nguyễn Văn Hải"), s.typedLine("phone", "register.phone", ""),
+			}},
+			{Fields: []page.Field{s.typedLine("reason", "rectify.reason", "")}},
+		},
+	}
+	s.addDesk("rectify", p)
+	p.Warnings = []string{l.T("rectify.has_result")}
+	p.Problems = []page.Problem{{Field: "reason", Text: l.T("fault.reason")}}
+	s.addDesk("rectify-wrong", p)
 }

@@ -1,0 +1,71 @@
+package proposal
+
+import (
+	"slices"
+	"strings"
+	"unicode/utf8"
+
+	"motcua/directory"
+	"motcua/node/dossier"
+	"motcua/node/internal/rectify"
+	"motcua/node/store"
+	"motcua/node/text"
+)
+
+// The doubts that corrections of the dossier raise.
+const (
+	OldValue        Doubt = "old_value"        // the draft bears a value that the dossier has corrected
+	CorrectionWaits Doubt = "correction_waits" // this office has sent a correction that the root has not answered
+)
+
+// Corrected lists the values that were corrected since the proposal was saved. Where the draft still bears an old
+// value, it lists all that were ever corrected.
+func (c *Case) Corrected(l text.Lang) []rectify.Change {
+	p, all := c.Proposal, c.Root.Corrections
+	switch {
+	case p.Stage == Missing || p.By.At == 0:
+		return nil
+	case slices.Contains(p.Doubts, OldValue):
+		return slices.DeleteFunc(rectify.Net(l, c.Plan.Procedure, all), func(ch rectify.Change) bool {
+			return ch.Was == "" && p.Corrections >= len(all)
+		})
+	}
+	return rectify.Net(l, c.Plan.Procedure, all[min(p.Corrections, len(all)):])
+}
+
+// judgeCorrections outdates a proposal that was saved before a correction of something that a result can bear.
+func (c *Case) judgeCorrections(t *store.Tx) (err error) {
+	p, all := &c.Proposal, c.Root.Corrections
+	if p.Stage == Proposed || p.Stage == Drafted {
+		since := rectify.Net(text.VI, c.Plan.Procedure, all[min(p.Corrections, len(all)):])
+		if slices.ContainsFunc(since, rectify.Change.OfSubstance) {
+			p.Stage = Outdated
+		}
+	}
+	if !c.State.IsChild {
+		return nil
+	}
+	sent, err := rectify.Open(t, c.State.Chain)
+	if sent.Waits() {
+		p.Doubts = append(p.Doubts, CorrectionWaits)
+	}
+	return err
+}
+
+// leastOldValue is the length from which a value, in characters, does not stand in a draft by chance.
+const leastOldValue = 5
+
+// bearsOldValue tells whether the words of a draft have a value that was corrected. Marks count, capitals and blanks
+// do not.
+func bearsOldValue(words string, root dossier.State, p directory.Procedure) bool {
+	tight := func(s string) string { return strings.ToUpper(strings.Join(strings.Fields(s), "")) }
+	words = tight(words)
+	return slices.ContainsFunc(rectify.Net(text.VI, p, root.Corrections), func(ch rectify.Change) bool {
+		was, now, rest := tight(ch.Was), tight(ch.Now), words
+		if strings.Contains(now, was) {
+			rest = strings.ReplaceAll(words, now, " ")
+		}
+		return !strings.HasPrefix(ch.ID, "papers.") && utf8.RuneCountInString(was) >= leastOldValue &&
+			strings.Contains(rest, was)
+	})
+}

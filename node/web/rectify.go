@@ -1,0 +1,188 @@
+package web
+
+import (
+	"net/http"
+	"net/url"
+	"slices"
+	"strings"
+
+	"motcua/directory"
+	"motcua/node/act"
+	"motcua/node/dossier"
+	"motcua/node/internal/rectify"
+	"motcua/node/office"
+	"motcua/node/page"
+	"motcua/node/premises"
+	"motcua/node/proposal"
+	"motcua/node/view"
+)
+
+// rectify shows the details of a dossier as a form, and corrects what was changed in it.
+func (h *dossierPages) rectify(c *call, a directory.Account) (err error) {
+	typed := url.Values{}
+	if c.r.Method == http.MethodPost {
+		if typed, err = c.post(); err != nil {
+			return err
+		}
+	}
+	v, err := h.load(c, a)
+	if err != nil {
+		return err
+	}
+	why, offered := allowed(v, act.Rectified)
+	switch {
+	case !offered:
+		return errNotFound
+	case why != nil:
+		return why
+	}
+	f := newDetailsForm(c, v, typed)
+	if f.ask(); f.stores() {
+		e := rectify.Edit{Was: v.Details(), Now: f.now, Reason: multiline(typed, "reason")}
+		if err = h.corrections.Correct(c.r.Context(), a, v.Chain, e, c.token(a, typed)); err == nil {
+			return c.seeDone(deskPath(v), rectifiedNotice(v))
+		}
+		if f.refused(err, func(dossier.RuleCode) string { return "" }); f.err != nil {
+			return f.err
+		}
+	}
+	form := f.finish("")
+	out := page.Rectify{
+		Form: page.Form{Once: newOnce(), Problems: form.Problems}, Hidden: form.Hidden,
+		Parts: f.parts, Bar: dossierBar(c, v), Lead: c.l.T("rectify.lead"),
+		Back: c.base() + deskPath(v), Action: c.base() + actPath(v, act.Rectified),
+	}
+	if v.IsChild {
+		out.Lead = c.l.T("rectify.lead_child", c.name(v.Office))
+	}
+	if len(v.Results) > 0 {
+		out.Warnings = append(out.Warnings, c.l.T("rectify.has_result"))
+	}
+	sent, err := h.sentCorrection(c, v)
+	if err != nil {
+		return err
+	}
+	out.Warnings = append(out.Warnings, sent...)
+	c.viewPapers(v)
+	return c.show(out)
+}
+
+func rectifiedNotice(v view.Dossier) string {
+	if v.IsChild {
+		return "rectify_sent"
+	}
+	return act.Of(act.Rectified).Name
+}
+
+// sentCorrection says that a correction of this office waits for the root, or was not recorded there.
+func (h *dossierPages) sentCorrection(c *call, v view.Dossier) ([]string, error) {
+	if !v.IsChild {
+		return nil, nil
+	}
+	r, err := h.corrections.Open(v.Chain)
+	if err != nil || r.At == 0 {
+		return nil, err
+	}
+	at := c.l.Time(premises.Millis(r.At))
+	words := c.l.T("rectify.declined", at, c.in(r.Declined))
+	if r.Waits() {
+		words = c.l.T("rectify.waits", at, c.name(v.Office))
+	}
+	var values []string
+	for _, row := range changeRows(c, rectify.Changes(c.l, v.Procedure, r.Correction.Was, r.Correction.Now)) {
+		values = append(values, row.Label+": "+row.Value)
+	}
+	return []string{words + " " + strings.Join(values, "; ") + "."}, nil
+}
+
+// detailWarnings are what an officer must know of the details of a dossier before working on it.
+func (h *dossierPages) detailWarnings(c *call, v view.Dossier) ([]string, error) {
+	out, err := h.sentCorrection(c, v)
+	if isEmpty(v) && !v.Status.Ended() {
+		out = append(out, c.l.T("rectify.empty"))
+	}
+	if correctedAfterResult(c, v) {
+		out = append(out, c.l.T("rectify.after_result"))
+	}
+	return out, err
+}
+
+// isEmpty tells that a dossier has no paper, no file and no answer.
+func isEmpty(v view.Dossier) bool {
+	answers := strings.Trim(string(v.Answers), "{} ")
+	return len(v.Papers)+len(v.Details().Papers) == 0 && answers == ""
+}
+
+// correctedAfterResult tells that something which a result can bear was corrected since the last one was given.
+func correctedAfterResult(c *call, v view.Dossier) bool {
+	var given int64
+	for _, e := range v.History {
+		if e.Kind == act.Registered || len(v.Results) > 0 && (e.Kind == act.Decided || e.Kind == act.Corrected) {
+			given = max(given, int64(e.At))
+		}
+	}
+	later := slices.DeleteFunc(slices.Clone(v.Corrections), func(k dossier.Correction) bool { return k.At < given })
+	return given > 0 && slices.ContainsFunc(rectify.Net(c.l, v.Procedure, later), rectify.Change.OfSubstance)
+}
+
+// correctionGroups show each correction with its reason, and its values before and after.
+func correctionGroups(c *call, v view.Dossier) (out []page.Group) {
+	for _, k := range v.Corrections {
+		by := k.By
+		if k.From.Office != "" {
+			by += ", " + c.framer.lookup.officeName(c, directory.OfficeCode(k.From.Office))
+		}
+		rows := filledRows(c.l, "rectify.by", by, "rectify.reason", k.Reason)
+		out = append(out, page.Group{
+			Title: c.l.T("rectify.title", c.l.Time(premises.Millis(k.At))),
+			Rows:  append(rows, changeRows(c, rectify.Changes(c.l, v.Procedure, k.Was, k.Now))...),
+		})
+	}
+	return out
+}
+
+func changeRows(c *call, all []rectify.Change) (out []page.Row) {
+	for _, ch := range all {
+		out = append(out, page.Row{Label: ch.Label, Value: ch.Words(c.l)})
+	}
+	return out
+}
+
+// draftCorrections tell specialist and signatory what was corrected since a draft was made, with both values.
+func draftCorrections(c *call, k *proposal.Case) (out []string) {
+	for _, row := range changeRows(c, k.Corrected(c.l)) {
+		out = append(out, c.l.T("rectify.draft", row.Label, row.Value))
+	}
+	if len(out) > 0 && k.Proposal.Stage == proposal.Outdated {
+		out = slices.Insert(out, 0, c.l.T("rectify.draft_do"))
+	}
+	if len(out) > maxDraftCorrections+1 {
+		out = append(out[:maxDraftCorrections], c.l.T("rectify.draft_more", len(out)-maxDraftCorrections))
+	}
+	return out
+}
+
+// maxDraftCorrections bounds the lines above a draft: entering a whole form corrects dozens of values.
+const maxDraftCorrections = 12
+
+// correctionNews tells an applicant of the last correction.
+func correctionNews(c *call, v view.Dossier) []string {
+	if n := len(v.Corrections); n > 0 {
+		return []string{c.l.T("rectify.mine", c.l.Time(premises.Millis(v.Corrections[n-1].At)))}
+	}
+	return nil
+}
+
+// onPaperField asks whether a paper that was asked for was brought on paper. Nothing is chosen in advance.
+func onPaperField(x *actCall, slot, name string, w dossier.Want) page.Field {
+	f := page.Field{
+		Name: office.OnPaper + slot, Label: x.l.T("rectify.on_paper", name), Kind: page.SelectField, Optional: true,
+	}
+	kinds := office.PaperKinds(x.shown.Procedure, w)
+	for _, kind := range append(countNames[:], "shown") {
+		f.Options = append(f.Options, page.Option{
+			Value: kind, Label: handedWords(x.l, kinds[kind]), Chosen: x.typed.Get(f.Name) == kind,
+		})
+	}
+	return f
+}
