@@ -24,6 +24,7 @@ var entries = map[string]phrase{
 		"The catalogue has no template of this result, so no draft is offered. Upload the office's file (DOCX or " +
 			"PDF), or upload the office's template once for all dossiers.",
 	},
+	"origin.file":         {"Tệp của cơ quan (DOCX, PDF)", "The office's file (DOCX, PDF)"},
 	"origin.put_template": {"Đưa mẫu của cơ quan lên", "Upload the office's template"},
 	"origin.type":         {"Hoặc tự gõ nội dung", "Or type the text yourself"},
 	"origin.type_how": {
@@ -87,6 +88,8 @@ var entries = map[string]phrase{
 		"The browser refuses to copy. The answer is selected: press Ctrl+C.",
 	},
 	"entry.row":       {"%s, dòng %d", "%s, row %d"},
+	"entry.commune":   {"Xã, phường", "Commune"},
+	"entry.province":  {"Tỉnh, thành phố", "Province"},
 	"entry.in_words":  {"bằng chữ", "in words"},
 	"entry.no_answer": {"Chưa khai", "Not answered"},
 	"entry.on_paper": {

@@ -84,6 +84,7 @@ func (x *proposalCall) fieldsWithoutDraft(typed url.Values) []page.Field {
 	}
 	all := page.ProposalFields(x.l, typed, sources)
 	content := *page.Named(all, "content")
+	page.Named(all, "file").Label = x.l.T("origin.file")
 	all = slices.DeleteFunc(all, func(f page.Field) bool { return f.Name == "content" })
 	if k.Origin.Kind != resultkind.Register {
 		content.Label, content.Hint, content.Optional = x.l.T("origin.type"), x.l.T("origin.type_how"), true
@@ -105,7 +106,7 @@ func (x *proposalCall) putOrigin(out *page.Proposal) bool {
 	case p.Outcome == dossier.Rejected:
 		return false
 	case p.Source == proposal.FromRegister && k.Origin.Entered():
-		out.NoDraft, out.Source = x.l.T("origin.as_it_is", e.Reference()), deskFile(x.call, k.State.Chain)(e.File.Blob)
+		out.NoDraft = x.l.T("origin.as_it_is", e.Reference())
 		if out.Warnings = append(out.Warnings, entryWarnings(x.l, x.shown)...); e.File.MediaType == blob.PDF {
 			out.PDF = x.url("/draft/entry")
 		}

@@ -9,6 +9,7 @@ import (
 
 	"motcua/directory"
 	"motcua/node/form"
+	"motcua/node/internal/codelist"
 	"motcua/node/internal/resultkind"
 	"motcua/node/text"
 )
@@ -31,8 +32,7 @@ func Items(f *form.Form, answers []byte, r resultkind.Result) []Item {
 		case q.Kind == form.Rows:
 			l.addTable(q)
 		case q.Kind == form.Group || q.ID == "":
-			l.add(row.ID, row.Label, row.Value.VI)
-			l.addParts(f.Fields(), row)
+			l.addLine(f.Fields(), row)
 		default:
 			l.addAnswer(q, row.Label)
 		}
@@ -59,13 +59,33 @@ func (l *lister) add(id string, label directory.Text, value string) {
 	l.items = append(l.items, Item{id, l.section, label, value})
 }
 
-// addParts adds the answered parts of a group that is shown as one line.
-func (l *lister) addParts(all []form.Field, group form.Row) {
-	for _, q := range all {
-		if q.Under(group.ID) && l.said[q.ID].VI != "" {
+// addLine adds a group that is shown as one line, and its answered parts.
+func (l *lister) addLine(all []form.Field, group form.Row) {
+	parts := slices.DeleteFunc(slices.Clone(all), func(q form.Field) bool { return !q.Under(group.ID) })
+	style := ""
+	if slices.ContainsFunc(parts, isCommune) && group.Value.VI != "" {
+		style = l.system.Places
+	}
+	if style != "parts" {
+		l.add(group.ID, group.Label, group.Value.VI)
+	}
+	for _, q := range parts {
+		said := l.said[q.ID].VI
+		switch commune, province, both := strings.Cut(said, ", "); {
+		case style == "line", l.values[q.ID] == "":
+		case isCommune(q) && both:
+			l.add(q.ID, below(group.Label, words("entry.commune")), commune)
+			l.add(q.ID+".province", below(group.Label, words("entry.province")), province)
+		default:
 			l.addAnswer(q, below(group.Label, q.Label))
 		}
 	}
+}
+
+func isCommune(q form.Field) bool { return q.List == codelist.Communes }
+
+func words(key string) directory.Text {
+	return directory.Text{VI: text.VI.T(key), EN: text.EN.T(key)}
 }
 
 func (l *lister) addTable(table form.Field) {
@@ -96,9 +116,8 @@ func (l *lister) addAnswer(q form.Field, label directory.Text) {
 		value = strings.Replace(kept, ",", cmp.Or(l.system.Decimal, ","), 1)
 	}
 	l.add(q.ID, label, value)
-	if words := l.said[q.ID+".words"].VI; q.InWords && words != "" {
-		inWords := directory.Text{VI: text.VI.T("entry.in_words"), EN: text.EN.T("entry.in_words")}
-		l.add(q.ID+".words", below(label, inWords), words)
+	if spelt := l.said[q.ID+".words"].VI; q.InWords && spelt != "" {
+		l.add(q.ID+".words", below(label, words("entry.in_words")), spelt)
 	}
 }
 

@@ -2,10 +2,13 @@ package registry
 
 import (
 	"slices"
+	"strings"
 	"testing"
 
+	"motcua/directory"
 	"motcua/directory/khanhhoa"
 	"motcua/node/form"
+	"motcua/node/form/testdata/formtest"
 	"motcua/node/internal/resultkind"
 )
 
@@ -37,5 +40,18 @@ func TestAnswersAreSetOutAsTheRegisterWantsThem(t *testing.T) {
 	want = []string{want[4], want[5], "owner.born=02031985", want[0], want[2], want[3]}
 	if got := answered(own); !slices.Equal(got, want) {
 		t.Errorf("as the register: %q", got)
+	}
+}
+
+func TestAPlaceComesAsOneLineOrInParts(t *testing.T) {
+	all := khanhhoa.TwoTiers.Procedures()
+	f, _ := form.Compile(all[slices.IndexFunc(all, func(p directory.Procedure) bool { return p.Code == "1.001193" })].Form)
+	answers, _ := f.Decode(formtest.Sample(f))
+	for style, want := range map[string]int{"line": 1, "parts": 3, "": 4} {
+		items := Items(f, answers, resultkind.Result{System: resultkind.System{Places: style}})
+		items = slices.DeleteFunc(items, func(it Item) bool { return !strings.HasPrefix(it.ID, "mother.residence") })
+		if len(items) != want || !strings.HasSuffix(items[want-1].Value, "tỉnh Khánh Hòa") {
+			t.Errorf("%q: %+v", style, items)
+		}
 	}
 }

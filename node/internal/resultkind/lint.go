@@ -65,6 +65,9 @@ func (l *linter) system(path string, s System) {
 	if !slices.Contains([]string{"", ",", "."}, s.Decimal) {
 		l.add(catalogue.BadAnnex, path+".decimal", `want "," or "."`)
 	}
+	if !slices.Contains([]string{"", "line", "parts"}, s.Places) {
+		l.add(catalogue.BadAnnex, path+".places", `want "line" or "parts"`)
+	}
 	l.codes(path+".procedures", s.Procedures)
 	for _, code := range slices.Sorted(maps.Keys(s.Steps)) {
 		l.member(path+".steps", s, code)

@@ -56,6 +56,8 @@ type System struct {
 	Dates string `json:"dates,omitempty"`
 	// Decimal is its decimal sign, "," or ".". Empty: ",". Thousands are never separated.
 	Decimal string `json:"decimal,omitempty"`
+	// Places is how it wants a place: as one "line", or in "parts". Empty: both are offered.
+	Places string `json:"places,omitempty"`
 }
 
 // Order is the order in which a register asks for the answers of some procedures.
