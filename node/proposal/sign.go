@@ -37,9 +37,10 @@ type How string
 
 // The ways. They are stored as the answers to repeats.
 const (
-	Sealed   How = "sealed" // decided, and its document bears digital signatures
-	Recorded How = "done"   // decided, without a document or without a digital signature
-	AtClerk  How = "clerk"  // it waits for the records clerk
+	Sealed   How = "sealed"  // decided, and its document bears digital signatures
+	Recorded How = "done"    // decided, without a document or without a digital signature
+	AtClerk  How = "clerk"   // it waits for the records clerk
+	Entered  How = "entered" // approved with the file of a ministry's register
 )
 
 func doneOf(chain digest.Digest, answer string) Done {
@@ -195,6 +196,8 @@ func (q *Queue) decide(ctx context.Context, d decision) (string, error) {
 	in, answer := dossier.Decision{Outcome: p.Outcome, Reason: p.Reason}, string(Recorded)
 	if d.digital {
 		answer = string(Sealed)
+	} else if p.Source == FromRegister {
+		answer = string(Entered)
 	}
 	if d.file != nil {
 		name := result.Draft{Title: p.DocumentTitle(), Number: d.numberText()}.FileName()

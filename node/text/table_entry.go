@@ -115,6 +115,10 @@ var entries = map[string]phrase{
 		"Khi chấp thuận, kết quả là tệp đã ghi từ hệ thống của bộ (%s). Không cần chọn tệp.",
 		"An approval gives the file that was recorded from the ministry's system (%s). You need not choose one.",
 	},
+	"entry.given": {
+		"Đã chấp thuận %s hồ sơ. Kết quả là tệp do hệ thống của bộ cấp",
+		"%s dossier approved, with the ministry's file as its result|%s dossiers approved, with the ministry's files",
+	},
 	"entry.list": {"Chưa nhập vào hệ thống của bộ", "Not entered in a ministry's system"},
 	"entry.list_text": {
 		"Hồ sơ hộ tịch, đất đai, đăng ký kinh doanh chưa ghi số từ hệ thống của bộ; hồ sơ cũ nhất ở trên. " +

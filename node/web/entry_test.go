@@ -73,7 +73,7 @@ func TestABirthIsEnteredInItsRegisterAndNeverDrafted(t *testing.T) {
 	if seen := b.get(at + "/review").sees(cited).link("/draft/entry").body; seen != string(issued) {
 		t.Errorf("the signatory is shown %.40q", seen)
 	}
-	b.get(at+"/review").fill(signingPath).sees("Đã ký 1 quyết định").get(at+"/return").fill("/return", "method", "desk")
+	b.get(at+"/review").fill(signingPath).sees("Đã chấp thuận 1").get(at+"/return").fill("/return", "method", "desk")
 	s := p.nodes[commune].roots()[0]
 	if len(s.Results) != 1 || !s.Ended() {
 		t.Fatalf("%s with %d results", s.Status, len(s.Results))
@@ -104,7 +104,7 @@ func TestWhatWasNotEnteredDuringAnOutageIsListed(t *testing.T) {
 	b.records(onPaper, nil, "7", "25/11/2026").sees("Số 7", "viet tay.pdf")
 	b.get("/vi" + entriesPath).sees("1 hồ sơ").lacks(onPaper)
 
-	b.records(waits, pdf, "8", "25/11/2026").get(waits + "/review").fill(signingPath).sees("Đã ký 1")
+	b.records(waits, pdf, "8", "25/11/2026").get(waits + "/review").fill(signingPath).sees("Đã chấp thuận 1")
 	b.get(waits+"/undo_decision").fill("/undo_decision", "reason", "Nhầm người")
 	b.get("/vi"+entriesPath).sees("1 hồ sơ").get(waits+"/decide").fill("/decide", "outcome", "approved").
 		says("Có nội dung cần sửa") // the file was recalled with its decision

@@ -43,7 +43,7 @@ func TestAnUnknownFeeIsEnteredOnceForTheOffice(t *testing.T) {
 func TestWhatIsOwedIsPaidWhereTheResultIsReturned(t *testing.T) {
 	p, b := atCounter(t)
 	ready := func(at string) *browser {
-		b.records(at, pdf, "1", "25/11/2026").get(at + "/review").fill(signingPath).sees("Đã ký 1")
+		b.records(at, pdf, "1", "25/11/2026").get(at + "/review").fill(signingPath).sees("Đã chấp thuận 1")
 		return b.get(at + "/return")
 	}
 	later, unsaid := b.takesIn(1, marriageAgain, feePrefix+"fee-0", "30.000", feePrefix+"means", "0"),

@@ -108,6 +108,9 @@ func (h *signingPages) tellSigned(c *call, a directory.Account, out *page.SignQu
 	if some := links(proposal.Recorded); len(some) > 0 {
 		out.Also = append(out.Also, page.DoneList{Heading: c.l.N("proposal.recorded", len(some)), Links: some})
 	}
+	if some := links(proposal.Entered); len(some) > 0 {
+		out.Also = append(out.Also, page.DoneList{Heading: c.l.N("entry.given", len(some)), Links: some})
+	}
 	if some := links(proposal.AtClerk); len(some) > 0 {
 		out.Also = append(out.Also, page.DoneList{Heading: c.l.N("clerk.passed", len(some)), Links: some})
 	}

@@ -3,6 +3,7 @@ package web
 import (
 	"fmt"
 	"os"
+	"slices"
 	"strings"
 	"testing"
 
@@ -109,7 +110,12 @@ func (w *week) signAll() {
 	if w.complaint == "" && w.line(commune) == nil {
 		k.shot("week-queue")
 	}
-	k.submits("pin", trial.PIN).sees(fmt.Sprintf("Đã ký %d quyết định", len(w.toPropose)))
+	approved := len(w.toPropose)
+	if k.submits("pin", trial.PIN); w.complaint == "" && slices.Contains(w.toPropose, w.rejected) {
+		approved--
+		k.sees("Đã ký 1 quyết định")
+	}
+	k.sees(fmt.Sprintf("Đã chấp thuận %d hồ sơ", approved))
 	w.toReturn, w.toPropose = w.toPropose, nil
 }
 
@@ -147,7 +153,7 @@ func (w *week) theBirthIsRegistered() {
 	k.mainAct("/register").shot("week-entry").submits("number", "1/2026", "day", "30/11/2026", "file", weekPaper)
 	w.until(11)
 	w.as(weekChairman, w.birth).mainAct("/review").shot("week-review").focus("summary").press("\n")
-	k.fills("pin", trial.PIN).asks("\n").sees("Đã ký 1 quyết định")
+	k.fills("pin", trial.PIN).asks("\n").sees("Đã chấp thuận 1 hồ sơ")
 }
 
 func (w *week) theBirthGoesOnWithoutALine() {
