@@ -29,5 +29,9 @@ var printedForms = map[string]phrase{
 	"formprint.to_sign":    {"In tờ khai để ký", "Print the form to be signed"},
 	"formprint.may_sign":   {"Mẫu này có chỗ ký cho nhiều người: %s.", "Several people may have to sign this form: %s."},
 	"formprint.must_sign":  {"Tờ khai này cần nhiều người ký: %s.", "Several people sign this form: %s."},
+	"formprint.unofficial": {
+		"Mẫu này do hệ thống lập. Nếu thủ tục quy định mẫu riêng, hãy dùng mẫu đó.",
+		"This form is the system's own. If the procedure prescribes a form, use that one.",
+	},
 	"formprint.mend_first": {"Sửa các ô báo lỗi của tờ khai rồi in lại.", "Mend the marked answers, then print again."},
 }

@@ -113,6 +113,9 @@ func offerForm(c *call, label, address string, p directory.Procedure, answers []
 		if len(who) > 1 {
 			out.Hint = c.l.T("formprint.may_sign", strings.Join(who, "; "))
 		}
+		if f.About().Source == "" {
+			out.Hint = strings.TrimSpace(out.Hint + " " + c.l.T("formprint.unofficial"))
+		}
 		return out
 	}
 	for _, s := range f.Signers(answers) {

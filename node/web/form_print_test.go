@@ -20,7 +20,9 @@ func TestAnybodyGetsTheBlankForm(t *testing.T) {
 	_, n := officialProvince(t)
 	b := n.browser(t).get("/vi/procedures/" + marriageCode).sees("chỗ ký cho nhiều người: Bên nữ; Bên nam")
 	b.link("/print").printed("TỜ KHAI ĐĂNG KÝ KẾT HÔN", "Kính gửi: ....", "ngày ...... tháng")
-	b.get("/en/procedures/" + birthCode).omits("Several people").link("/print").printed("Quê quán: ....")
+	b.get("/en/procedures/" + birthCode).omits("Several people").omits("system's own")
+	b.link("/print").printed("Quê quán: ....")
+	b.get("/en/procedures/2.000815").sees("system's own").link("/print").printed("người yêu cầu: ....")
 	if b.get("/vi/procedures/9.999999/print"); b.status != http.StatusNotFound {
 		t.Errorf("an unknown procedure: status %d", b.status)
 	}

@@ -60,25 +60,32 @@ func (s setter) tableRow(b block, cells []wording, st style) printout.Part {
 			Parts: []printout.Part{{Paragraph: p}},
 		})
 		x += width
-		for _, p := range pieces {
-			row.Least = max(row.Least, s.handHeight(p))
-		}
 	}
+	row.Least = s.handHeight(cells)
 	if b.Signs != "" {
 		row.Least = max(row.Least, signRow)
 	}
 	return row
 }
 
-// handHeight is what a row needs for an answer that is written by hand.
-func (s setter) handHeight(p piece) float64 {
-	if p.ids == nil || p.box || !s.blank() {
-		return 0
+// handHeight is what a row needs to be filled in by hand. It is 0 for one that has an answer.
+func (s setter) handHeight(cells []wording) (height float64) {
+	for _, cell := range cells {
+		for _, p := range cell.columns[0] {
+			if p.ids == nil || p.box || p.ids[0] == rowNumber {
+				continue
+			}
+			switch q, _ := s.question(p); {
+			case s.words(p) != "":
+				return 0
+			case q.Kind == form.Group || q.Kind == form.TextArea:
+				height = 1.5 * handRow
+			default:
+				height = max(height, handRow)
+			}
+		}
 	}
-	if q, _ := s.question(p); q.Kind == form.Group || q.Kind == form.TextArea {
-		return 1.5 * handRow
-	}
-	return handRow
+	return height
 }
 
 // signsInTable tells whether those of a role have their places in a table among some lines.
