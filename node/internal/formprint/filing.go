@@ -41,8 +41,8 @@ func (f Filing) Addressed(to, madeAt directory.OfficeCode, at time.Time, find Of
 	return f
 }
 
-// changing are the acts that can change what a dossier's form says.
-var changing = map[act.Kind]bool{act.Supplemented: true, act.Revised: true}
+// changing are the events that can change what a dossier's form says.
+var changing = map[string]bool{"supplemented": true, "revised": true, "rectified": true}
 
 // OfDossier is the form of a dossier as it stands. It bears the day on which it was handed in or last changed. Root is
 // the office that answers for the dossier.
@@ -59,7 +59,7 @@ func OfDossier(s sheet.Sheet, p directory.Procedure, root directory.OfficeCode, 
 		to, madeAt, f.Filer = cmp.Or(directory.OfficeCode(in.InCharge), root), s.Portal.Code, in.Filer
 	}
 	for _, e := range s.History {
-		if changing[e.Kind] {
+		if changing[act.Of(e.Kind).Event] {
 			at = max(at, e.At)
 		}
 	}

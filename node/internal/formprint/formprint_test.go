@@ -13,11 +13,13 @@ import (
 
 	"motcua/directory"
 	"motcua/directory/khanhhoa"
+	"motcua/node/act"
 	"motcua/node/dossier"
 	"motcua/node/form"
 	"motcua/node/form/testdata/formtest"
 	"motcua/node/printout"
 	"motcua/node/printout/printtest"
+	"motcua/node/sheet"
 )
 
 // embedded is one procedure for each embedded form of both States.
@@ -295,6 +297,21 @@ func TestALayoutFollowsTheChangesOfItsForm(t *testing.T) {
 	}
 	says(t, "changed", Filing{Procedure: p, Answers: []byte(`{"grave":"Suối Đá"}`)},
 		"Nơi cư trú cuối cùng", "Nơi an táng {x}: Suối Đá Tôi cam đoan")
+}
+
+func TestADossiersFormIsForTheOfficeInChargeAndBearsItsLastDay(t *testing.T) {
+	day := func(d directory.Date) sheet.Millis { return sheet.Millis(d.Time().UnixMilli()) }
+	s := sheet.Sheet{
+		Portal: sheet.RefTo("COUNTER"), Intake: &dossier.Intake{InCharge: "CHARGE"}, Submitted: day("2026-12-01"),
+		History: []sheet.Event{
+			{Kind: act.Supplemented, At: day("2026-12-03")}, {Kind: act.Accepted, At: day("2026-12-04")},
+		},
+	}
+	unknown := func(directory.OfficeCode) (directory.Office, bool) { return directory.Office{}, false }
+	f := OfDossier(s, directory.Procedure{}, "ROOT", directory.Date("2026-12-26").Time(), unknown)
+	if f.Office != "CHARGE" || f.Place != "COUNTER" || f.Day != "2026-12-03" || f.Printed != "2026-12-26" {
+		t.Errorf("%+v", f)
+	}
 }
 
 var wrongLayouts = map[string]string{
