@@ -15,8 +15,9 @@ import (
 // and takes the place of the typed text.
 const Picked = "._picked"
 
-// Posted is what a page shows after a post: the [Form.Values] of what [Form.Decode] reads, however long it is. What was
-// typed in a hidden question stays, so that a slip in a choice loses nothing; but not where it would hide another.
+// Posted is what a page shows after a post: the [Form.Values] of what [Form.Decode] reads, however long it is.
+// What was typed in a hidden question stays, so that a slip in a choice loses nothing. It goes only where it would
+// show or hide another question.
 func (f *Form) Posted(values url.Values) map[string]string {
 	out, read := map[string]string{}, f.read(values)
 	for _, field := range f.fields {
@@ -52,6 +53,11 @@ func (f Field) RowsPosted(values url.Values) (count int) {
 
 // Copies tells whether a question, or one in a group, may take its answer from another.
 func (f Field) Copies() bool { return f.copy != nil || slices.ContainsFunc(f.Parts, Field.Copies) }
+
+// HintsAtFormat tells that the hint of a question only says how such an answer is written.
+func (f Field) HintsAtFormat() bool {
+	return f.Hint == wholeHint || f.Hint == decimalHint || f.Kind == Listed
+}
 
 // At returns the JSON of the answer to a question, group or cell, and "" if there is none.
 func At(answers []byte, id string) string {

@@ -140,6 +140,9 @@ func FuzzRead(f *testing.F) {
 		if err != nil {
 			return
 		}
+		if d := ReadDetails(typed); strings.Trim(d.Born+d.Issued, "0123456789-") != "" {
+			t.Errorf("%q has the details %+v", typed, d)
+		}
 		text := c.Name + c.Address
 		if !directory.ValidIdentity(c.Identity) || c.Name == "" && !c.Garbled || !utf8.ValidString(text) ||
 			strings.ContainsAny(text, "|<>?\n") {

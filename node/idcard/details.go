@@ -1,6 +1,7 @@
 package idcard
 
 import (
+	"regexp"
 	"strings"
 
 	"motcua/directory"
@@ -28,12 +29,14 @@ func ReadDetails(typed string) (d Details) {
 	}
 	d.Issued, _ = wholeDate(parts[4])
 	born, whole := wholeDate(parts[1])
-	if !whole {
+	if !whole && !hasDay.MatchString(parts[1]) { // a whole date that does not exist was misread
 		born = partialBirth(parts[1])
 	}
 	d.Born, d.Sex = born, map[string]string{"nam": Male, "nữ": Female}[strings.ToLower(parts[2])]
 	return d
 }
+
+var hasDay = regexp.MustCompile(`^(0[1-9]|[1-9]\d)/?\d\d/?\d{4}$`)
 
 func wholeDate(text string) (string, bool) {
 	if day, ok := input.Date(text); ok && date.MatchString(text) {

@@ -53,7 +53,8 @@ type Part struct {
 	Notes  []Tag
 	Offers []Field // ticks below the notes; each fills in a field
 	Papers []PaperRow
-	Folded bool // behind its title
+	Folded bool   // behind its title
+	Key    string // the access key that unfolds it, "" for none
 	// Confirm names the ticks that one button sets, with blanks between them; "" for no such button.
 	Confirm string
 }

@@ -175,9 +175,13 @@
     if (sheet) localStorage.paper = sheet.dataset.paper;
   });
 
-  document.addEventListener("click", ({ target }) => { // who opens the procedure's form sees what is filled in
-    const keep = target.closest("summary")?.parentNode.querySelector(":scope:not([open]) [name=form-_keep]");
-    if (keep) keep.checked = true;
+  // Who unfolds the procedure's form sees what is filled in there, and so keeps it.
+  document.addEventListener("click", ({ target }) => {
+    const fold = target.closest("summary")?.parentNode;
+    if (!fold?.querySelector(".q") || fold.open) return;
+    for (const keep of fold.querySelectorAll("[name=form-_keep]")) keep.checked = true;
+    target.focus();
+    setTimeout(() => fold.scrollIntoView({ behavior: "instant" }));
   });
 
   document.addEventListener("input", ({ target }) => {

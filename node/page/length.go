@@ -12,6 +12,9 @@ func Overlong(l text.Lang, fields ...Field) (out []Problem) {
 		if n := f.excess(); n > 0 {
 			out = append(out, Problem{f.Name, l.N("fault.too_long", n, f.Label)})
 		}
+		if f.Nest != nil {
+			out = append(out, Overlong(l, f.Nest.Parts...)...)
+		}
 	}
 	return out
 }

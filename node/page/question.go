@@ -21,7 +21,7 @@ const (
 	GroupField   FieldKind = "group"   // questions under one Label
 	TableField   FieldKind = "table"   // its parts are rows
 	RowField     FieldKind = "row"     // its last part is the box that drops it
-	WhenField    FieldKind = "when"    // parts that an answer calls for; the Hint says which
+	WhenField    FieldKind = "when"    // parts with a class; the Hint says which answer calls for them
 	HeadingField FieldKind = "heading" // a Label alone
 )
 
@@ -67,7 +67,7 @@ func (f *Field) All() []*Field {
 	return out
 }
 
-// The style sheet follows so many conditions of a form, and so many of each row. Those of a row have the later numbers.
+// The style sheet follows so many conditions of a form, and so many of each row. A row has the later numbers.
 const (
 	FormConditions = 36
 	RowConditions  = 4

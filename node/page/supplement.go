@@ -1,6 +1,7 @@
 package page
 
 import (
+	"slices"
 	"time"
 
 	"motcua/node/dossier"
@@ -25,6 +26,9 @@ type Wish struct {
 	Items []Item
 }
 
+// fewAnswers is how many answers stand below each other. More stand in columns.
+const fewAnswers = 12
+
 // AskFields ask what is missing: a reason beside each paper and answer, and other papers by their title. Reasons are
 // those typed or wished for, by the name of the field.
 func AskFields(l text.Lang, papers, answers []Field, others int, typed func(name string) string) (out []Field) {
@@ -35,6 +39,11 @@ func AskFields(l text.Lang, papers, answers []Field, others int, typed func(name
 			}
 			out = append(out, f)
 		}
+	}
+	if at := len(papers); len(answers) > fewAnswers {
+		columns := Field{Kind: WhenField, Nest: &Nest{Class: "dense reasons", Parts: slices.Clone(out[at:])}}
+		columns.Section, columns.Nest.Parts[0].Section = out[at].Section, ""
+		out = append(out[:at], columns)
 	}
 	for i := range others {
 		n := string(rune('0' + i))

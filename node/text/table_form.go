@@ -7,7 +7,7 @@ var forms = map[string]phrase{
 	"form.applicant":  {"người yêu cầu", "the applicant"},
 	"form.contents":   {"Các phần của tờ khai", "Parts of this form"},
 	"form.when":       {"Chỉ khai khi %s", "Only when %s"},
-	"form.and":        {" và ", " and "},
+	"form.and":        {"và", "and"},
 	"form.row":        {"Dòng", "Row"},
 	"form.add_row":    {"Thêm dòng", "Add a row"},
 	"form.drop_row":   {"Bỏ dòng này", "Remove this row"},

@@ -2,10 +2,10 @@ package web
 
 import (
 	"cmp"
+	"maps"
 	"net/url"
 	"slices"
 
-	"motcua/directory/input"
 	"motcua/node/dossier"
 	"motcua/node/form"
 	"motcua/node/idcard"
@@ -29,10 +29,15 @@ func (f *visitForm) askAnswers() {
 		Lang: f.l, Form: questions, Prefix: formPrefix, Values: questions.Posted(posted), Posted: f.values, Dense: true,
 		Partial: !whole,
 	}
+	if id, ok := resolvedName(w, posted); ok {
+		f.grew = true
+		f.goTo(formPrefix + id)
+	}
 	filled, changed := f.fillKnown(w)
 	used := whole || f.values.Get(keepControl) != "" || formpage.Typed(w.Values, filled)
-	f.grew = f.grew || used && changed || formpage.AddsRow(f.values) || resolvesName(w, posted)
+	f.grew = f.grew || used && changed || formpage.AddsRow(f.values)
 	f.begin(f.l.T("counter.form"))
+	f.part().Key = "k"
 	if len(filled) > 0 && !whole {
 		f.tick(keepControl, "form.keep_filled")
 	}
@@ -84,18 +89,18 @@ func (f *visitForm) moveCounts(w formpage.Widget, whole bool) func(id string) bo
 	return func(id string) bool { return !slices.Contains(moved, id) }
 }
 
-// resolvesName tells whether a typed name has become an entry of a list, which the officer has not seen yet.
-func resolvesName(w formpage.Widget, posted url.Values) bool {
+// resolvedName finds a question whose typed name has become an entry of a list, which the officer has not seen yet.
+func resolvedName(w formpage.Widget, posted url.Values) (id string, ok bool) {
 	shown := map[string]bool{}
-	for _, values := range posted {
-		shown[input.Line(values[0])] = true
+	for name := range posted {
+		shown[typed(posted, name)] = true
 	}
-	for id, value := range w.Values {
-		if q, _ := w.Form.Field(id); q.Kind == form.Listed && !shown[value] && !q.Copies() && posted.Has(id) {
-			return true
+	for _, id := range slices.Sorted(maps.Keys(w.Values)) {
+		if q, _ := w.Form.Field(id); q.Kind == form.Listed && !shown[w.Values[id]] {
+			return id, true
 		}
 	}
-	return false
+	return "", false
 }
 
 // fillKnown fills in what the counter knows of the people, and returns that. A draft is left as its writer brought it.

@@ -61,7 +61,7 @@ func typedAnswers(c *call, v view.Dossier) []page.Group {
 			rows[i].Value = directory.Text{}
 		}
 	}
-	return rowGroups(c, rows, c.l.T("counter.form"), "")
+	return rowGroups(c, f, rows, c.l.T("counter.form"), "")
 }
 
 // nameIn is the name that a table gives to a value.

@@ -17,7 +17,7 @@
 //
 // All pages lie below a language, "/vi" or "/en". Of the portal:
 //
-//	/  /search  /procedures/CODE  /procedures/CODE/start  …/fit  …/fit/result
+//	/  /search  /procedures/CODE  /procedures/CODE/start  …/fit  …/fit/result  /lists/LIST?q=TEXT
 //	/life/EVENT  …/plan  …/start
 //	/register  /sign-in  /sign-out  /sign-in/{key,national,front}/…  /forgot  …/code/TICKET  …/national
 //	/account/{identity,key}  /account/confirm/{phone,email}  /account/passkeys/ID/remove  /tools/open/TICKET

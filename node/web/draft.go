@@ -133,7 +133,9 @@ const saveLater = "_later"
 
 // showQuestions shows the form of a draft; of a reply, only what was asked for. Filled tells that it has answers which
 // the citizen has not typed.
-func showQuestions(c *call, w formpage.Widget, d view.Draft, head page.Draft, filled bool, faults []page.Problem) error {
+func showQuestions(
+	c *call, w formpage.Widget, d view.Draft, head page.Draft, filled bool, faults []page.Problem,
+) error {
 	if head.Asked() {
 		w = onlyWanted(c, w, d.Ask.Wants)
 	} else if head.Reply == "" {

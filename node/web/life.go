@@ -155,8 +155,8 @@ func (h *lifePages) start(c *call, who premises.Citizen) error {
 	})
 }
 
-// stepFields are the questions of one part, and apart from them its declarations. Before the first post, they hold what
-// the account knows.
+// stepFields are the questions of one part, and apart from them its declarations. Before the first post, they hold
+// what the account knows.
 func stepFields(c *call, who premises.Citizen, part guide.Part, posted url.Values) (page.Field, []page.Field) {
 	w := formpage.Widget{
 		Lang: c.l, Form: part.Form(), Prefix: part.Name(""), Values: part.Values(posted), Posted: posted,

@@ -306,12 +306,12 @@ func answerGroups(c *call, p directory.Procedure, answers []byte, change string)
 	if err != nil || len(answers) == 0 {
 		return nil
 	}
-	return rowGroups(c, f.Show(answers), c.l.T("tasks.form"), change)
+	return rowGroups(c, f, f.Show(answers), c.l.T("tasks.form"), change)
 }
 
 // rowGroups puts answers under their headings, and those before the first heading under a title. The link that
 // changes a group of the form leads to that group.
-func rowGroups(c *call, rows []form.Row, title, change string) (out []page.Group) {
+func rowGroups(c *call, f *form.Form, rows []form.Row, title, change string) (out []page.Group) {
 	for _, r := range rows {
 		if r.Section.VI != "" || len(out) == 0 {
 			g := page.Group{Title: cmp.Or(c.in(r.Section), title), Change: change}
@@ -320,8 +320,11 @@ func rowGroups(c *call, rows []form.Row, title, change string) (out []page.Group
 			}
 			out = append(out, g)
 		}
-		g := &out[len(out)-1]
-		g.Rows = append(g.Rows, page.Row{Label: c.in(r.Label), Value: c.in(r.Value)})
+		g, value := &out[len(out)-1], c.in(r.Value)
+		if q, _ := f.Field(r.ID); len(q.Columns()) > 3 { // each row fills several lines
+			value = strings.ReplaceAll(value, "\n", "\n\n")
+		}
+		g.Rows = append(g.Rows, page.Row{Label: c.in(r.Label), Value: value})
 	}
 	return out
 }

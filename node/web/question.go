@@ -2,7 +2,10 @@ package web
 
 import (
 	"encoding/json"
+	"maps"
+	"net/http"
 	"net/url"
+	"strings"
 
 	"motcua/directory"
 	"motcua/node/form"
@@ -19,7 +22,20 @@ func (c *call) compile(p directory.Procedure) (*form.Form, error) {
 // for a post that [formpage.AddsRow].
 func formField(c *call, w formpage.Widget) page.Field {
 	c.asksForm, w.Lang, w.Search = true, c.l, c.base()+"/lists/"
+	if kept := keptValues(c); len(kept) > 0 { // they are put into the finished page, which must have all their rows
+		w.Posted = maps.Clone(kept)
+		maps.DeleteFunc(w.Posted, func(name string, _ []string) bool { return strings.HasSuffix(name, form.DropRow) })
+	}
 	return w.Field()
+}
+
+// keptValues are what was typed on this page before a sign-in, or sent with files that stay chosen.
+func keptValues(c *call) url.Values {
+	if c.r.Method != http.MethodGet || c.signed.Account == "" {
+		return c.again.Values
+	}
+	kept, _ := c.kept.forms.Show(c.kept.stamps.Owner(c.signed.Account), pathOf(c), c.now())
+	return kept.Values
 }
 
 // formWidget shows what was posted, or without a post the saved answers.
@@ -27,7 +43,14 @@ func formWidget(f *form.Form, saved []byte, posted url.Values) formpage.Widget {
 	if len(posted) == 0 {
 		return formpage.Widget{Form: f, Values: f.Values(saved)}
 	}
-	return formpage.Widget{Form: f, Values: f.Posted(posted), Posted: posted}
+	values := f.Posted(posted)
+	for _, q := range f.Fields() { // a date or number stands as it was typed, so that its writer sees the slip
+		spelled := q.Kind == form.Date || q.Kind == form.Integer || q.Kind == form.Number
+		if spelled && !q.Copies() && typed(posted, q.ID) != "" {
+			values[q.ID] = typed(posted, q.ID)
+		}
+	}
+	return formpage.Widget{Form: f, Values: values, Posted: posted}
 }
 
 // answerFaults are the problems of a form whose controls have a prefix.

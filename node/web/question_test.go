@@ -83,6 +83,31 @@ func TestHalfAFormWithRowsIsSavedAndItsFaultsAreLinked(t *testing.T) {
 	hai.get(at).holds("owner.name", "NGUYỄN VĂN HẢI", "lines.2.name", "Giữ xe", "capital", "50000000")
 }
 
+func TestRowsOutliveASession(t *testing.T) {
+	_, n := officialProvince(t)
+	hai := n.registered(t, "hai").opensForm(businessCode).loseSession()
+	hai.fill("/form", "lines.1.name", "Phở", "lines.1._drop", "true", "lines.2.name", "Bún", "lines.3.name", "Chè")
+	hai.signInAs("hai").holds("lines.1._drop", "true", "lines.2.name", "Bún", "lines.3.name", "Chè")
+}
+
+func TestTheLargestFormsKeepThePortalsBudget(t *testing.T) {
+	p, n := officialProvince(t)
+	hai := n.registered(t, "hai")
+	h := n.handset(t)
+	h.open("/vi/sign-in").signIn("hai")
+	for _, code := range []string{allowanceCode, firstLand} {
+		at := hai.opensForm(code).path
+		h.open(at)
+		h.meetsBar().goTo("[data-list]").asks("\n").sees("Có nội dung cần sửa")
+		h.meetsBar()
+		hai.get(at).fill("/form", p.sampleOf(code, "")...).sees("Đã lưu").get(at)
+		if size := len(zipped([]byte(hai.body))); size > 14<<10 {
+			t.Errorf("the form of %s has %d bytes gzipped, at most 14 KB", code, size)
+		}
+		h.open(at).shot("filled-" + code).open(strings.TrimSuffix(at, "form") + "check").shot("check-" + code)
+	}
+}
+
 func TestTwoWindowsMergeRowsAndGroups(t *testing.T) {
 	_, n := officialProvince(t)
 	hai := n.registered(t, "hai.nguyen").opensForm(businessCode)
@@ -156,7 +181,8 @@ func TestTheCardFillsTheFormAtTheCounter(t *testing.T) {
 	}
 	xa.link("/desk/dossiers/").sees("Thẻ căn cước công dân số 056150000777 ngày 15/04/2021")
 
-	xa.get(counterPath).enter("identity", haiCard, "for", "another").enter("filer-identity", hoaCard).enter("q", birthCode)
+	xa.get(counterPath).enter("identity", haiCard, "for", "another").enter("filer-identity", hoaCard)
+	xa.enter("q", birthCode)
 	xa.holds("form-requester.name", "Lê Thị Hoa", "form-requester.residence.street", "12 Trần Phú", "form-child.name", "")
 }
 
@@ -245,7 +271,7 @@ func TestTheCounterTypesAFormByKeyboard(t *testing.T) {
 	k := n.keyboard(t, "xa")
 	for _, code := range []string{birthCode, marriageCode, firstLand, allowanceCode, businessCode} {
 		k.open(counterPath).types(hoaCard + "\n0905123456\n").goTo("[name=q]").types(code + "\n")
-		k.reach("details:has(.q) > summary").press("\n").showsControl(keepControl, true).shot("counter-" + code)
+		k.reach("details:has(.q) > summary").press(" ").showsControl(keepControl, true).shot("counter-" + code)
 	}
 	k.reach("#confirm").press("\n")
 	k.reach("[name='form-seat.site.commune']").press("loc tho nha tr").await(`document.querySelector("[role=option]")`)
@@ -256,4 +282,7 @@ func TestTheCounterTypesAFormByKeyboard(t *testing.T) {
 			t.Errorf("%s is not among %s", want, n.answersOf(0))
 		}
 	}
+	dossier := "/vi/desk/dossiers/" + n.roots()[0].Chain.String()
+	k.open(dossier).sees("2. Tên ngành: Giữ xe máy").shot("counter-dossier")
+	k.open(dossier + "/ask").sees("Địa chỉ (Trụ sở)").shot("counter-ask")
 }

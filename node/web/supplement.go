@@ -117,6 +117,9 @@ func askFields(x *actCall) []page.Field {
 	if f, err := form.Compile(v.Procedure.Form); err == nil {
 		for _, r := range f.Show(v.Answers) {
 			q, _ := f.Field(r.ID)
+			if v.Intake != nil && form.At(v.Answers, r.ID) == "" {
+				r.Value = directory.Text{} // an empty box is no "no": the paper may say otherwise
+			}
 			answers = append(answers, page.Field{
 				Name: "answer-" + r.ID, Label: c.in(q.FullLabel()), Hint: c.l.T("ask.stated", orDash(c.in(r.Value))),
 			})

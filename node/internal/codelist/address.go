@@ -11,8 +11,7 @@ const maxTail = 4
 // SplitAddress takes an address, whose parts have commas between them, apart into street and commune. The commune is
 // its present name where the address can mean no other. It is the address's own words for a commune that was split or
 // has namesakes: somebody must pick one. An address that names no commune is all street.
-func SplitAddress(address string) (street, commune string) {
-	list, _ := Named(Communes)
+func (l *List) SplitAddress(address string) (street, commune string) {
 	parts := strings.Split(address, ",")
 	for i := max(0, len(parts)-maxTail); i < len(parts); i++ {
 		tail := strings.TrimSpace(strings.Join(parts[i:], ","))
@@ -21,13 +20,13 @@ func SplitAddress(address string) (street, commune string) {
 			continue
 		}
 		// "Nha Trang, Khánh Hòa" may be the former city as well as the ward.
-		if slices.ContainsFunc(list.names(), func(n name) bool { return n.in.named(q.key) }) {
+		if slices.ContainsFunc(l.names(), func(n name) bool { return n.in.named(q.key) }) {
 			break
 		}
-		if !slices.ContainsFunc(list.names(), func(n name) bool { return q.places(n) }) {
+		if !slices.ContainsFunc(l.names(), q.places) {
 			continue
 		}
-		if e, sure := list.Resolve(tail); sure {
+		if e, sure := l.Resolve(tail); sure {
 			tail = e.Name.VI
 		}
 		return strings.TrimSpace(strings.Join(parts[:i], ",")), tail

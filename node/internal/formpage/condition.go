@@ -81,7 +81,7 @@ func (b *builder) when(conditions []form.Condition, q form.Field, at place, f pa
 		return f
 	}
 	return page.Field{
-		Kind: page.WhenField, Hint: b.Lang.T("form.when", strings.Join(words, b.Lang.T("form.and"))),
+		Kind: page.WhenField, Hint: b.Lang.T("form.when", strings.Join(words, " "+b.Lang.T("form.and")+" ")),
 		Nest: &page.Nest{Parts: []page.Field{f}, Class: strings.Join(classes, " "), Followed: len(classes) == len(words)},
 	}
 }

@@ -1,6 +1,6 @@
 // Package formpage turns the form of a procedure into one field of a page, and fills in what a card or an account
-// knows. Every page that asks such a form uses it: portal, counter, supplement, life event and the editor's preview. It
-// is pure.
+// knows. Every page that asks such a form uses it: portal, counter, supplement, life event and the editor's preview.
+// It is pure.
 //
 // The controls are named by the ids of their questions, after a prefix, so [form.Form.Decode] reads what is posted.
 // None is marked as required in HTML, and so a hidden control never keeps a browser from sending the form.
@@ -134,7 +134,9 @@ func (b *builder) skips(q form.Field) bool {
 
 func (b *builder) parts(all []form.Field, at place) (out []page.Field) {
 	for i, q := range all {
-		if q.Section.VI != "" && b.Notes == nil {
+		repeats := at.top && q.Section == q.Label && q.Parts != nil && !q.OneLine() // the group's own label is enough
+		headed := q.Section.VI != "" && b.Notes == nil && !repeats
+		if headed {
 			out = append(out, b.heading(all[i:], at)...)
 		}
 		if !b.stands(q, at) {
@@ -142,14 +144,21 @@ func (b *builder) parts(all []form.Field, at place) (out []page.Field) {
 		}
 		inner := at
 		inner.hidden = at.hidden || slices.ContainsFunc(q.Shown, func(c form.Condition) bool { return !c.Holds(b.Values) })
-		f := b.when(q.Shown, q, at, b.part(q, inner))
-		if at.top && (q.Kind == form.Rows || q.Kind == form.Group && !q.OneLine()) {
-			entry := page.Entry{Name: b.Prefix + q.ID, Label: b.in(q.Label), Class: f.Nest.Class}
-			b.contents = append(b.contents, entry)
+		f := b.part(q, inner)
+		if f.Nest != nil && headed {
+			f.Nest.Top = false // it stands under that heading
 		}
-		out = append(out, f)
+		out = append(out, b.listInContents(f, b.when(q.Shown, q, at, f)))
 	}
 	return out
+}
+
+// listInContents notes an outermost group or heading, which is hidden there as it is in the form. It returns wrapped.
+func (b *builder) listInContents(f, wrapped page.Field) page.Field {
+	if f.Nest != nil && f.Nest.Top {
+		b.contents = append(b.contents, page.Entry{Name: f.Name, Label: f.Label, Class: wrapped.Nest.Class})
+	}
+	return wrapped
 }
 
 // stands tells whether the page has a part: it is asked, and no settled answer rules it out.
@@ -177,10 +186,13 @@ func (b *builder) heading(parts []form.Field, at place) []page.Field {
 			return !slices.ContainsFunc(q.Shown, func(d form.Condition) bool { return alike(c, d) && c.Not == d.Not })
 		})
 	})
-	f := b.when(common, under[0], at,
-		page.Field{Kind: page.HeadingField, Label: b.in(parts[0].Section), Nest: &page.Nest{Top: at.top}})
-	f.Hint = ""
-	return []page.Field{f}
+	f := page.Field{
+		Kind: page.HeadingField, Name: b.Prefix + parts[0].ID + "._heading", Label: b.in(parts[0].Section),
+		Nest: &page.Nest{Top: at.top},
+	}
+	wrapped := b.listInContents(f, b.when(common, under[0], at, f))
+	wrapped.Hint = "" // each part says when
+	return []page.Field{wrapped}
 }
 
 func (b *builder) part(q form.Field, at place) page.Field {
@@ -205,13 +217,15 @@ func (b *builder) part(q form.Field, at place) page.Field {
 // table gives a table its rows: those that are filled in, the empty ones of the page before, and at least one.
 func (b *builder) table(f page.Field, q form.Field, at place) page.Field {
 	filled := q.RowsIn(b.Values)
-	count, adds := q.RowsPosted(Unprefixed(b.Posted, b.Prefix)), b.Posted.Get(page.AddRow) == f.Name
+	posted := Unprefixed(b.Posted, b.Prefix)
+	count, adds := q.RowsPosted(posted), b.Posted.Get(page.AddRow) == f.Name
 	if adds {
 		count++
 	}
 	count = max(filled, min(max(count, q.MinRows, 1), q.MaxRows))
 	f.Kind, f.Nest.MaxRows, b.buttons = page.TableField, q.MaxRows, true
-	f.Nest.Folded = !q.Required && len(q.Shown) == 0 && filled == 0 && count == 1 && !adds && b.Notes == nil
+	empty := filled+q.RowsIn(b.Form.Posted(posted)) == 0 && count == 1 && !adds
+	f.Nest.Folded = empty && !q.Required && len(q.Shown) == 0 && b.Notes == nil
 	at.inRow = true
 	for n := 1; n <= count; n++ {
 		cells, name := q.Row(n), f.Name+"."+strconv.Itoa(n)

@@ -3,7 +3,6 @@ package formpage
 import (
 	"cmp"
 	"maps"
-	"slices"
 	"strings"
 
 	"motcua/directory"
@@ -78,8 +77,7 @@ func (p Person) answers(fact string, q form.Field) map[string]string {
 	case q.Kind == form.Group && fact == "paper":
 		return p.paper()
 	case q.Kind == form.Group && fact == "address":
-		street, commune := codelist.SplitAddress(p.Address)
-		return map[string]string{".street": street, ".commune": commune}
+		return p.place(q)
 	case q.Kind == form.Group:
 		return nil
 	case q.Kind == form.Integer && fact == "born":
@@ -94,6 +92,17 @@ func (p Person) answers(fact string, q form.Field) map[string]string {
 		"name": p.Name, "born": p.Card.Born, "sex": p.sex(), "identity": number, "paper": number,
 		"address": p.Address, "phone": p.Phone, "email": p.Email,
 	}[fact]}
+}
+
+// place answers a group that has a street and a commune.
+func (p Person) place(group form.Field) map[string]string {
+	for _, q := range group.Parts {
+		if q.List == codelist.Communes {
+			street, commune := q.Entries().SplitAddress(p.Address)
+			return map[string]string{".street": street, q.ID[len(group.ID):]: commune}
+		}
+	}
+	return map[string]string{".street": p.Address}
 }
 
 // firstIdentityCard is the day since which a card is a "thẻ căn cước" (Law 26/2023/QH15).
@@ -143,5 +152,10 @@ func within(values map[string]string, outer string) map[string]string {
 
 // Typed tells whether any of the values is not one that was filled in.
 func Typed(values, filled map[string]string) bool {
-	return slices.ContainsFunc(slices.Collect(maps.Keys(values)), func(id string) bool { return values[id] != filled[id] })
+	for id, value := range values {
+		if value != filled[id] {
+			return true
+		}
+	}
+	return false
 }

@@ -1,6 +1,7 @@
 package formpage
 
 import (
+	"regexp"
 	"slices"
 	"strings"
 
@@ -10,6 +11,8 @@ import (
 	"motcua/node/page"
 	"motcua/node/text"
 )
+
+var decimalComma = regexp.MustCompile(`^(-?\d+),(\d\d?)$`)
 
 func (w Widget) in(t directory.Text) string { return t.In(string(w.Lang)) }
 
@@ -39,13 +42,14 @@ func (b *builder) question(q form.Field, at place) page.Field {
 			f.Width = "m"
 		}
 	case form.Number:
-		if f.Width = "s"; b.Lang == text.EN && strings.Count(value, ",") == 1 && len(value)-strings.Index(value, ",") < 4 {
-			f.Value = strings.Replace(value, ",", ".", 1)
+		f.Width = "s"
+		if b.Lang == text.EN {
+			f.Value = decimalComma.ReplaceAllString(value, "$1.$2")
 		}
 	case form.Date:
 		f.Kind, f.Width = page.DateField, "s"
 	case form.Time:
-		f.Kind, f.Width = page.NumberField, "s"
+		f.Width = "s"
 	case form.Boolean:
 		f.Kind, f.Meets = page.CheckField, at.conditions.metBy(q.ID, "")
 	case form.Choice, form.Ticks:
@@ -105,6 +109,8 @@ func (b *builder) listed(f *page.Field, q form.Field) {
 func (b *builder) hint(q form.Field) string {
 	parts := []string{b.Notes[q.ID], b.in(q.Hint)}
 	switch {
+	case b.Dense && q.HintsAtFormat():
+		parts = parts[:1]
 	case b.Dense:
 	case q.Kind == form.Date && q.YearAlone:
 		parts = append(parts, b.Lang.T("date.hint"), b.Lang.T("date.year_alone"))

@@ -36,6 +36,7 @@ func All() []Sample {
 		samplePortal(s)
 		sampleGuides(s)
 		sampleFiling(s)
+		sampleForms(s)
 		sampleCarrying(s)
 		sampleWhom(s)
 		sampleUnsent(s)
