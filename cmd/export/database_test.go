@@ -54,6 +54,10 @@ func TestSQLite(t *testing.T) {
 func testDatabase(t *testing.T, fresh func(*testing.T) testDB) {
 	t.Run("three offices equal a rebuild", func(t *testing.T) { testProvince(t, fresh(t), fresh(t)) })
 	t.Run("damage, a restored node, refusals", func(t *testing.T) { testMishaps(t, fresh(t), fresh(t)) })
+	t.Run("rows of a form follow corrections", func(t *testing.T) {
+		p, db := officetest.NewProvince(t).WithOfficialForms(), fresh(t)
+		testRows(t, p, db, func(c directory.OfficeCode) { exported(p.Offices[c], db.to, register) })
+	})
 	t.Run("values, later columns, a second export", func(t *testing.T) { testValues(t, fresh(t)) })
 }
 

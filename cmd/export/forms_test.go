@@ -239,3 +239,30 @@ func (g program) toldAnswers() map[string][]byte {
 	}
 	return out
 }
+
+const businessLines = "ho_tich_nganh_nghe_kinh_doanh_1_001612_dong"
+
+// testRows removes rows at the office that answers for a dossier, while another office still has them.
+func testRows(t *testing.T, p *officetest.Province, db testDB, export func(directory.OfficeCode)) {
+	g := newProgram(p.Offices[commune])
+	at := "/dossiers/" + g.submit(officetest.HouseholdBusiness, "in_person",
+		[]byte(`{"lines": [{"name": "Phở", "main": true, "code": "5610"}, {"name": "Nước"}, {"name": "Bánh"}]}`))
+	g.call(at+"/step", `{"step": "check"}`)
+	g.call(at+"/forward", `{}`)
+	p.Carry()
+	const query = "SELECT thu_tu, ten_nganh, nguon FROM " + businessLines + " ORDER BY 1"
+	export(district)
+	db.expect(query, "1|Phở|H32.568\n2|Nước|H32.568\n3|Bánh|H32.568")
+
+	p.Cut[district] = true
+	g.call(at+"/rectify", `{"reason": "nhầm", "answers": {"lines": [{"name": "Bánh", "main": true, "code": "1071"}]}}`)
+	export(commune)
+	db.expect(query, "1|Bánh|H32.22327")
+	db.ask("UPDATE dong_bo SET vi_tri = '' WHERE nguon = 'H32.568'") // it sends all that it has again
+	export(district)
+	db.expect(query, "1|Bánh|H32.22327")
+
+	g.call(at+"/rectify", `{"reason": "nhầm", "answers": {"lines": []}}`)
+	export(commune)
+	db.expect(query, "")
+}

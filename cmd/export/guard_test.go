@@ -145,6 +145,12 @@ func TestTheGuard(t *testing.T) {
 		refused(t, job(p.Offices[commune], guarded.offices[island].to, register), "own role")
 	})
 
+	t.Run("a correction removes rows that another office has written", func(t *testing.T) {
+		r := newRoles(officetest.NewProvince(t).WithOfficialForms(), s, "rows")
+		r.guard()
+		testRows(t, r.Province, r.owner, func(c directory.OfficeCode) { r.export(c) })
+	})
+
 	t.Run("a schema that its offices own is guarded with its rows", func(t *testing.T) {
 		p := officetest.NewProvince(t).WithFields()
 		r, root := newRoles(p, s, "c"), signIn(t, s, "motcua", "c")

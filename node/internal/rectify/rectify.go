@@ -17,7 +17,6 @@ import (
 	"motcua/directory"
 	"motcua/node/act"
 	"motcua/node/dossier"
-	"motcua/node/form"
 	"motcua/node/ledger"
 	"motcua/node/premises"
 	"motcua/node/store"
@@ -132,7 +131,7 @@ func (cs *Corrections) judge(root dossier.State, in dossier.Rectified) (_ dossie
 	if why := checkPapers(root.Submission.Filer.Adjust(p), body.Was.Papers, body.Now.Papers); why != nil {
 		return in, why
 	}
-	return body, checkAnswers(p, root.Submission, body.Now.Answers)
+	return body, cs.checkAnswers(p, root.Submission, body.Now.Answers)
 }
 
 // checkPeople judges only what was changed: a dossier that was moved in may lack what a counter asks for.
@@ -168,11 +167,11 @@ func checkPapers(p directory.Procedure, was, now []dossier.Handed) *dossier.Rule
 	return nil
 }
 
-func checkAnswers(p directory.Procedure, s dossier.Submission, answers []byte) error {
+func (cs *Corrections) checkAnswers(p directory.Procedure, s dossier.Submission, answers []byte) error {
 	if len(answers) == 0 || bytes.Equal(answers, s.Answers) {
 		return nil
 	}
-	f, err := form.Compile(p.Form)
+	f, err := cs.FormOf(p)
 	if err != nil {
 		return err
 	}
