@@ -33,7 +33,7 @@ type sharedList struct {
 
 func (s *service) listSharedLists(*call, none) (out sharedLists, _ error) {
 	for _, name := range codelist.Names() {
-		l, _ := s.office.SharedLists().Named(name)
+		l, _ := s.office.Routes.SharedLists().Named(name)
 		out.Items = append(out.Items, sharedList{name, len(l.All())})
 	}
 	return out, nil
@@ -59,7 +59,7 @@ type listEntry struct {
 
 // listEntries takes the code of a page's last entry as its cursor.
 func (s *service) listEntries(_ *call, q entryQuery) (out entryPage, _ error) {
-	l, ok := s.office.SharedLists().Named(q.Name)
+	l, ok := s.office.Routes.SharedLists().Named(q.Name)
 	if !ok {
 		return out, refuse(http.StatusNotFound, "not_found", "no such list; there are %v", codelist.Names())
 	}

@@ -3,7 +3,6 @@ package bridge
 import (
 	"bytes"
 	"cmp"
-	"context"
 	"encoding/json"
 	"fmt"
 	"slices"
@@ -68,9 +67,9 @@ type nestedFiling struct {
 	Answers texts `json:"ToKhai"`
 }
 
-func (p *placing) nestedFiling(ctx context.Context, f nestedFiling) error {
+func (f nestedFiling) flat() national.Filing {
 	f.Filing.Answers = f.Answers
-	return p.filing(ctx, f.Filing)
+	return f.Filing
 }
 
 type nestedWish struct {
@@ -78,9 +77,9 @@ type nestedWish struct {
 	Answers texts `json:"ToKhai"`
 }
 
-func (p *placing) nestedWish(ctx context.Context, w nestedWish) error {
+func (w nestedWish) flat() national.Wish {
 	w.Wish.Answers = w.Answers
-	return p.wish(ctx, w.Wish)
+	return w.Wish
 }
 
 // faultyIDs names the answers that cannot be taken.

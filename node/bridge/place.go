@@ -65,9 +65,9 @@ func (p *placing) read(ctx context.Context) error {
 	}
 	switch p.Kind {
 	case national.KindFiling:
-		return readAs(ctx, p, p.nestedFiling)
+		return readAs(ctx, p, func(ctx context.Context, f nestedFiling) error { return p.filing(ctx, f.flat()) })
 	case national.KindWish:
-		return readAs(ctx, p, p.nestedWish)
+		return readAs(ctx, p, func(ctx context.Context, w nestedWish) error { return p.wish(ctx, w.flat()) })
 	case national.KindForeign:
 		return readAs(ctx, p, p.foreign)
 	case national.KindPayment:

@@ -224,7 +224,7 @@ func (b *builder) add(t *store.Tx, id digest.Digest) error {
 	if err != nil && root.Code != "" {
 		return err
 	}
-	s.answers = s.layout.read(root.Submission.Answers, b.SharedLists())
+	s.answers = s.layout.read(root.Submission.Answers, b.Routes.SharedLists())
 	s.own = b.Ledger.OwnParts(d.Tree)
 	s.course = courseOf(d.Tree, s.own, days)
 	for _, row := range s.rows() {

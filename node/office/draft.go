@@ -248,7 +248,7 @@ func (dr *Drafts) formOf(d ledger.Draft) (directory.Procedure, *form.Form, error
 		return p, nil, directory.Errorf("draft", directory.NotFound,
 			"version %d of procedure %s is not in this node's edition", d.ProcVersion, d.Procedure)
 	}
-	f, err := form.CompileWith(p.Form, dr.SharedLists())
+	f, err := form.CompileWith(p.Form, dr.Routes.SharedLists())
 	if err != nil {
 		return p, nil, err
 	}

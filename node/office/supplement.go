@@ -243,7 +243,7 @@ func (ac *Acts) changedAnswers(h ledger.Held, values url.Values) ([]byte, error)
 	if !slices.ContainsFunc(h.State.Pause.Wants, func(w dossier.Want) bool { return w.Field != "" }) {
 		return nil, nil
 	}
-	f, err := form.CompileWith(h.Plan.Procedure.Form, ac.SharedLists())
+	f, err := form.CompileWith(h.Plan.Procedure.Form, ac.Routes.SharedLists())
 	if err != nil {
 		return nil, err
 	}

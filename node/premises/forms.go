@@ -11,7 +11,7 @@ import (
 
 // FormOf is the form of a procedure as it is filled in today.
 func (pr *Premises) FormOf(p directory.Procedure) (*form.Form, error) {
-	f, err := form.CompileWith(p.Form, pr.SharedLists())
+	f, err := form.CompileWith(p.Form, pr.Routes.SharedLists())
 	if err != nil {
 		return nil, err
 	}
@@ -31,18 +31,18 @@ var builtinLists = sync.OnceValue(func() *codelist.Set {
 })
 
 // SharedLists are the lists of communes and the like, as they hold today.
-func (pr *Premises) SharedLists() *codelist.Set {
-	a, published := pr.Catalogue.Annex(codelist.Annex, pr.Today())
+func (r *Routes) SharedLists() *codelist.Set {
+	a, published := r.Catalogue.Annex(codelist.Annex, r.Today())
 	if !published {
 		return builtinLists()
 	}
-	if last := pr.lists.Load(); last != nil && bytes.Equal(last.body, a.Body) {
+	if last := r.lists.Load(); last != nil && bytes.Equal(last.body, a.Body) {
 		return last.set
 	}
 	set, err := codelist.Read(a.Body)
 	if err != nil {
-		pr.Log.Error("a part of the published annex lists cannot be read, and does not hold", "err", err)
+		r.Log.Error("a part of the published annex lists cannot be read, and does not hold", "err", err)
 	}
-	pr.lists.Store(&parsedLists{a.Body, set})
+	r.lists.Store(&parsedLists{a.Body, set})
 	return set
 }

@@ -20,7 +20,7 @@ const filledControl, keepControl = formPrefix + "_filled", formPrefix + "_keep"
 // askAnswers offers the procedure's own form. Only an assisted filing needs it: others bring it on paper. What the
 // counter knows is filled in, and is stored only if the officer has worked on the form.
 func (f *visitForm) askAnswers() {
-	questions, err := f.call.compile(f.procedure)
+	questions, err := compileForm(f.call, f.procedure)
 	if err != nil {
 		return // the counter goes on without it
 	}

@@ -97,7 +97,7 @@ func (f *copiesForm) askWork() bool {
 		list.Options = append(list.Options, page.Option{Value: p.Code, Label: f.call.in(p.Name), Chosen: i == chosen})
 	}
 	f.offer = all[chosen]
-	f.questions, _ = f.call.compile(f.offer.Procedure)
+	f.questions, _ = compileForm(f.call, f.offer.Procedure)
 	f.begin(f.l.T("label.procedure") + ": " + list.Options[chosen].Label)
 	f.add(list)
 	f.part().Folded = true

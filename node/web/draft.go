@@ -118,7 +118,7 @@ func (dp *draftPages) questions(c *call, who premises.Citizen) error {
 	if err != nil {
 		return err
 	}
-	f, err := c.compile(d.Procedure)
+	f, err := compileForm(c, d.Procedure)
 	if err != nil {
 		return err
 	}
@@ -164,7 +164,7 @@ func (dp *draftPages) questionsDo(c *call, who premises.Citizen) error {
 	if err != nil {
 		return err
 	}
-	f, err := c.compile(d.Procedure)
+	f, err := compileForm(c, d.Procedure)
 	if err != nil {
 		return err
 	}

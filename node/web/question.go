@@ -13,8 +13,8 @@ import (
 	"motcua/node/page"
 )
 
-// compile reads a procedure's form, with the shared lists of today.
-func (c *call) compile(p directory.Procedure) (*form.Form, error) {
+// compileForm reads a procedure's form, with the shared lists of today.
+func compileForm(c *call, p directory.Procedure) (*form.Form, error) {
 	return form.CompileWith(p.Form, c.lists())
 }
 

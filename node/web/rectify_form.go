@@ -237,7 +237,7 @@ func (f *detailsForm) askPaperRows(before []dossier.Handed, saved url.Values) (o
 
 // askForm asks for the answers of the procedure's form.
 func (f *detailsForm) askForm() {
-	questions, err := f.call.compile(f.procedure)
+	questions, err := compileForm(f.call, f.procedure)
 	if err != nil {
 		return // the other details can be corrected without it
 	}

@@ -229,7 +229,7 @@ func typedDay(l text.Lang, in url.Values, name string) (directory.Date, []page.P
 func completeFields(x *actCall) (out []page.Field) {
 	c, v, in := x.call, x.shown, x.typed
 	var files []page.Field
-	f, err := c.compile(v.Procedure)
+	f, err := compileForm(c, v.Procedure)
 	if err != nil {
 		return nil
 	}

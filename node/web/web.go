@@ -120,7 +120,7 @@ func newSite(o *office.Office, n Node) *site {
 		here: o.Code, now: o.Now, log: visitor.Hide(o.Log), repeats: newRepeats(), made: new(madeFiles),
 		limiter: session.NewLimiter(o.Now), sessions: people.NewSessions(&o.Accounts), pool: &o.Blobs.Heavy,
 	}
-	s.sharedLists = o.SharedLists
+	s.sharedLists = o.Routes.SharedLists
 	s.clock = func() *clock.Clock { return o.Clock }
 	s.lookup = &lookup{edition: n.Edition, offices: n.Offices, procedures: n.Procedures}
 	s.framer = &framer{
