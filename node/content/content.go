@@ -25,7 +25,7 @@ const (
 	KindHandOver   Kind = 5 // HandOver, with papers and results
 	KindEnded      Kind = 6 // HandOver of a chain that has ended, with the papers and results that are there
 	KindReply      Kind = 7 // Reply, with the papers
-	KindScans      Kind = 8 // Request that was sent before, with the scans that were added since
+	KindScans      Kind = 8 // Request that was sent before, with the scans and corrections since
 	KindMessage    Kind = 9 // Message, with the files that its body names
 )
 

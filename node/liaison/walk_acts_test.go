@@ -10,6 +10,7 @@ import (
 	"motcua/node/blob"
 	"motcua/node/delivery"
 	"motcua/node/dossier"
+	"motcua/node/internal/rectify"
 	"motcua/node/ledger"
 	"motcua/node/liaison"
 	"motcua/node/office"
@@ -26,7 +27,7 @@ var (
 	aside = []act.Kind{
 		act.PartReturned, act.SentBack, act.Asked, act.Consulted, act.Lapsed, act.Extended, act.Stopped,
 		act.Discontinued, act.Reopened, act.DeliveryChosen, act.Corrected, act.Recalled, act.StepUndone,
-		act.DecisionUndone, act.Scanned,
+		act.DecisionUndone, act.Scanned, act.Rectified,
 	}
 )
 
@@ -115,6 +116,10 @@ func (w *walk) doAside(p part, k act.Kind) error {
 	case act.Corrected:
 		old := oneOf(w, s.Results...).Blob
 		return n.Results.Correct(p.ctx, p.Actor, p.Chain, old, words, office.Given{File: scan()}, "")
+	case act.Rectified:
+		e := rectify.Edit{Was: p.held.Root.Details(), Now: p.held.Root.Details(), Reason: words}
+		e.Now.Applicant.Name += " Hai"
+		return n.Corrections.Correct(p.ctx, p.Actor, p.Chain, e, "")
 	case act.Recalled:
 		return n.Results.Recall(p.ctx, p.Actor, p.Chain, oneOf(w, s.Results...).Blob, words, "")
 	case act.StepUndone, act.DecisionUndone:

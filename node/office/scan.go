@@ -51,15 +51,28 @@ func (ps *Post) followScan(ctx context.Context, c *ledger.Change, root dossier.S
 	if !k.OfPapers() && (k != act.Supplemented || root.Status == dossier.StatusWaiting) {
 		return nil
 	}
-	if k == act.Rectified && len(root.Children) > 0 { // a part may have been handed over to this office
+	var kids [][]dossier.Signed
+	if k == act.Rectified && len(root.Children) > 0 {
+		var err error
+		if kids, err = chainsBelow(ps, root); err != nil {
+			return err
+		}
+		// A part may have been handed over to this office.
 		c.Also(func(t *store.Tx) error { return ledger.FollowCorrections(t, root.Chain, len(root.Corrections)-1) })
 	}
 	for _, asked := range toTell(root, chain) {
-		if err := ps.sendScan(ctx, c, asked, chain); err != nil {
+		if err := ps.sendScan(ctx, c, asked, chain, kids); err != nil {
 			return err
 		}
 	}
 	return nil
+}
+
+// chainsBelow are the chains of a dossier's children that are here. They go with a correction: an office that has done
+// its part learns from the root chain which of them have ended, and its evidence must have those ends.
+func chainsBelow(ps *Post, root dossier.State) (kids [][]dossier.Signed, err error) {
+	err = ps.Store.View(func(t *store.Tx) (err error) { kids, err = ledger.Below(t, root); return err })
+	return kids, err
 }
 
 // toTell are the requests of a chain whose offices are sent a root chain that has just grown.
@@ -73,7 +86,9 @@ func toTell(asker dossier.State, root []dossier.Signed) []dossier.Child {
 	return dossier.Pending(asker)
 }
 
-func (ps *Post) sendScan(ctx context.Context, c *ledger.Change, asked dossier.Child, chain []dossier.Signed) error {
+func (ps *Post) sendScan(
+	ctx context.Context, c *ledger.Change, asked dossier.Child, chain []dossier.Signed, kids [][]dossier.Signed,
+) error {
 	last := chain[len(chain)-1]
 	root, err := dossier.Replay(chain)
 	if err != nil {
@@ -84,10 +99,11 @@ func (ps *Post) sendScan(ctx context.Context, c *ledger.Change, asked dossier.Ch
 		return nil
 	}
 	// Earlier scans may have come too late for the hand-over, and a root that works on has gained other files.
-	if to != asked.To || asked.Noted || asked.Parallel || asked.Consults() || asked.Asker != last.Event.Chain {
-		files = ledger.Attachments(chain)
+	if to != asked.To || asked.Noted || asked.Parallel || asked.Consults() || asked.Asker != last.Event.Chain ||
+		len(kids) > 0 {
+		files = ledger.Attachments(append([][]dossier.Signed{chain}, kids...)...)
 	}
-	out, err := ps.scansParcel(ctx, to, asked, chain, files)
+	out, err := ps.scansParcel(ctx, to, asked, chain, kids, files)
 	if (to != asked.To || asked.Noted) && directory.CodeOf(err) == directory.NotFound {
 		return nil // the successor has no node yet; the next scan brings this one along
 	}
@@ -98,9 +114,10 @@ func (ps *Post) sendScan(ctx context.Context, c *ledger.Change, asked dossier.Ch
 }
 
 func (ps *Post) scansParcel(
-	ctx context.Context, to string, asked dossier.Child, chain []dossier.Signed, files []dossier.Attachment,
+	ctx context.Context, to string, asked dossier.Child, chain []dossier.Signed, kids [][]dossier.Signed,
+	files []dossier.Attachment,
 ) (ledger.Outgoing, error) {
-	body := content.Request{Root: ledger.Records(chain), Child: asked.ID}
+	body := content.Request{Root: ledger.Records(chain), Child: asked.ID, Chains: recordsOf(kids)}
 	out, err := ps.Pack(ctx, to, chain[0].Event.Chain, content.KindScans, body, files)
 	out.Key = asked.ID
 	return out, err
@@ -112,9 +129,16 @@ func (ps *Post) scansAnew(ctx context.Context, to string, h ledger.Held) (ledger
 	if err != nil {
 		return ledger.Outgoing{}, err
 	}
+	var kids [][]dossier.Signed
+	if len(h.State.Corrections) > 0 {
+		if kids, err = chainsBelow(ps, h.State); err != nil {
+			return ledger.Outgoing{}, err
+		}
+	}
+	files := ledger.Attachments(append([][]dossier.Signed{h.Chain}, kids...)...)
 	for _, c := range slices.Backward(d.Requests()) {
 		if ps.Routes.SpeaksFor(to, c.To) {
-			return ps.scansParcel(ctx, to, c, h.Chain, ledger.Attachments(h.Chain))
+			return ps.scansParcel(ctx, to, c, h.Chain, kids, files)
 		}
 	}
 	return ledger.Outgoing{}, directory.Errorf("send again", directory.NotFound, "office %s was not asked", to)
@@ -141,9 +165,16 @@ func (ar *Arrivals) takeScans(
 	if err != nil {
 		return ledger.Change{}, err
 	}
-	c := ledger.Change{Chain: root.Chain, Extra: func(t *store.Tx) error { return ar.putRoot(t, chain, root) }}
+	kids, _, err := ar.Ledger.VerifyBelow(root, b.Chains)
+	if err != nil {
+		return ledger.Change{}, err
+	}
+	c := ledger.Change{Chain: root.Chain, Extra: func(t *store.Tx) error {
+		return errors.Join(ar.putRoot(t, chain, root), ar.Ledger.PutCopies(t, kids))
+	}}
 	if c.Files, err = ar.newFiles(ctx, chain, brought); err == nil {
-		err = ar.passScansOn(ctx, &c, asked.ID, chain, brought)
+		c.Files = append(c.Files, ledger.Attachments(kids...)...)
+		err = ar.passScansOn(ctx, &c, asked.ID, chain, kids, brought)
 	}
 	return c, err
 }
@@ -179,7 +210,8 @@ func (ar *Arrivals) scannedFor(
 
 // passScansOn sends scans to the offices that this office's child chain has asked in its turn.
 func (ar *Arrivals) passScansOn(
-	ctx context.Context, c *ledger.Change, child digest.Digest, root []dossier.Signed, brought []replication.File,
+	ctx context.Context, c *ledger.Change, child digest.Digest, root []dossier.Signed, kids [][]dossier.Signed,
+	brought []replication.File,
 ) error {
 	_, own, err := ar.Ledger.ChainHere(child)
 	if err != nil || !own.Holds(string(ar.Code)) {
@@ -188,7 +220,7 @@ func (ar *Arrivals) passScansOn(
 	err = ar.storeFiles(ctx, c.Files, brought)
 	for _, asked := range toTell(own, root) {
 		if err == nil {
-			err = ar.Post.sendScan(ctx, c, asked, root)
+			err = ar.Post.sendScan(ctx, c, asked, root, kids)
 		}
 	}
 	return err
