@@ -58,11 +58,11 @@ func (f *visitForm) askPapers() {
 		}
 	}
 	f.foldIfEmpty()
-	f.offerConfirmation(&f.parts[list])
+	offerConfirmation(f, &f.parts[list])
 }
 
-// propose notes a tick that confirming the list sets. Only a list that the page before has shown can be confirmed.
-func (f *visitForm) propose(tick string) {
+// proposePaper notes a tick that confirming the list sets. Only a list that was shown before can be confirmed.
+func proposePaper(f *visitForm, tick string) {
 	if f.values.Has("confirm") && !f.another && !f.subject.fresh {
 		f.values.Set(tick, "true")
 	}
@@ -73,7 +73,7 @@ func (f *visitForm) propose(tick string) {
 
 // offerConfirmation adds the button that confirms the list. While no paper at all is confirmed, Enter first says so,
 // and the next Enter stores the dossier without papers.
-func (f *visitForm) offerConfirmation(list *page.Part) {
+func offerConfirmation(f *visitForm, list *page.Part) {
 	f.grew = f.grew || f.values.Has("confirm")
 	if len(f.proposed) == 0 {
 		return
@@ -102,10 +102,10 @@ func (f *visitForm) askRequired(r directory.Requirement, held papers.Held) {
 	switch {
 	case f.values.Get(name) != "" || f.values.Get("held-"+held.ID) != "":
 	case held.ID != "" && !held.Maybe:
-		f.propose("held-" + held.ID)
+		proposePaper(f, "held-" + held.ID)
 	case f.draft.has(r.ID) || f.elsewhere.proposes(r):
 	case !r.Optional || r.ID == formPaper && f.visit.Intake.Channel != dossier.Assisted:
-		f.propose(name)
+		proposePaper(f, name)
 	}
 	tick := f.field(name, f.call.in(r.Name), page.CheckField)
 	if r.Optional {
