@@ -102,6 +102,9 @@ func showEntry(x *actCall, form page.Do) error {
 		}
 		out.Links = append(out.Links, page.Link{URL: form.Back + "/draft", Label: x.l.T("origin.otherwise")})
 	}
+	if at := actURL(x.call, v, act.Rectified); at != "" {
+		out.Links = append(out.Links, page.Link{URL: at, Label: x.l.T(act.Of(act.Rectified).Words().Label)})
+	}
 	out.Links = append(out.Links, page.Link{URL: x.base() + entriesPath, Label: x.l.T("entry.list")})
 	return x.show(out)
 }
@@ -161,7 +164,7 @@ func entryWarnings(l text.Lang, v view.Dossier) []string {
 		if e.Kind == act.Registered {
 			break
 		}
-		changed = changed || e.Kind == act.Supplemented
+		changed = changed || e.Kind == act.Supplemented || e.Kind == act.Rectified
 	}
 	return nil
 }

@@ -110,6 +110,19 @@ func TestWhatWasNotEnteredDuringAnOutageIsListed(t *testing.T) {
 		says("Có nội dung cần sửa") // the file was recalled with its decision
 }
 
+func TestTheCorrectedValueIsCopied(t *testing.T) {
+	const stale = "được sửa hoặc bổ sung sau khi ghi số"
+	_, b := atCounter(t)
+	at := b.takesIn(1, birthAlone)
+	corrects := func(name string) *browser {
+		return b.get(at+"/register").link("/rectify").enter("form-child_name", name, "reason", "Theo giấy chứng sinh")
+	}
+	corrects("Nguyễn Bảo Ann").records(at, pdf, "9", "25/11/2026").omits(stale)
+	corrects("Nguyễn Bảo An").get(at).sees(stale).get(at + "/review").sees(stale)
+	b.get(at+"/register").sees(stale, "Nguyễn Bảo An Chép").omits("Bảo Ann")
+	b.records(at, pdf, "9", "25/11/2026").omits(stale).get(at + "/review").fill(signingPath).sees("Đã chấp thuận 1")
+}
+
 func TestAResultThatIsNotKnownHasNoDraft(t *testing.T) {
 	_, b := atCounter(t)
 	const unknown = "1.012812"
