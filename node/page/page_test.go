@@ -158,7 +158,7 @@ func (in *inspection) element(name string, attr map[string]string) {
 		in.h1++
 	case "script":
 		if src := attr["src"]; src != page.Script().Path && src != page.HallScript().Path &&
-			src != page.CounterScript().Path &&
+			src != page.CounterScript().Path && src != page.CopyScript().Path &&
 			src != page.UploadScript().Path { // nothing inside a page
 			in.fault("script element")
 		}

@@ -51,7 +51,7 @@ var entries = map[string]phrase{
 		"Người nộp nhận nguyên tệp do hệ thống của bộ cấp: %s. Tại đây không ký thêm vào tệp.",
 		"The applicant gets the file of the ministry's system as it is: %s. Nothing is signed into it here.",
 	},
-	"origin.with_file":     {"Chỉ cần khi tải lên một tệp để ký tại đây.", "Only for a file that you upload to be signed here."},
+	"origin.with_file":     {"Chỉ cần khi tải lên một tệp để ký tại đây.", "Only for a file to be signed here."},
 	"origin.from_register": {"Tệp do hệ thống của bộ cấp", "The file of the ministry's system"},
 	"origin.propose":       {"Đề xuất quyết định", "Propose a decision"},
 	"origin.otherwise":     {"Đề xuất không chấp thuận", "Propose a rejection"},

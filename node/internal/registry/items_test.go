@@ -45,7 +45,8 @@ func TestAnswersAreSetOutAsTheRegisterWantsThem(t *testing.T) {
 
 func TestAPlaceComesAsOneLineOrInParts(t *testing.T) {
 	all := khanhhoa.TwoTiers.Procedures()
-	f, _ := form.Compile(all[slices.IndexFunc(all, func(p directory.Procedure) bool { return p.Code == "1.001193" })].Form)
+	birth := slices.IndexFunc(all, func(p directory.Procedure) bool { return p.Code == "1.001193" })
+	f, _ := form.Compile(all[birth].Form)
 	answers, _ := f.Decode(formtest.Sample(f))
 	for style, want := range map[string]int{"line": 1, "parts": 3, "": 4} {
 		items := Items(f, answers, resultkind.Result{System: resultkind.System{Places: style}})
