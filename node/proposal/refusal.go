@@ -200,6 +200,7 @@ func (q *Queue) rejecting(actor directory.Account, chain digest.Digest, r Reject
 	c = c.rejected(r.Reason, r.Number)
 	p := &c.Proposal
 	p.Stage, p.By, p.Length, p.Note = Proposed, q.Drafts.Templates.hand(actor), len(c.Chain), ""
+	p.Corrections = len(c.Root.Corrections)
 	return c, nil
 }
 

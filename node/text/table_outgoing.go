@@ -147,7 +147,7 @@ var outgoing = map[string]phrase{
 	"clerk.one":     {"Cấp số và ban hành", "Number and issue it"},
 	"clerk.all":     {"Chọn tất cả", "Tick all"},
 	"clerk.signed":  {"Đã ký số", "Signed digitally"},
-	"clerk.by_hand": {"Đã duyệt, ký tay", "Approved, to be signed by hand"},
+	"clerk.by_hand": {"Cần ký tay", "To be signed by hand"},
 	"clerk.how": {
 		"Số được cấp theo thứ tự trong danh sách. Hệ thống điền số, ngày hôm nay, và đóng dấu văn bản đã ký số.",
 		"Numbers follow the order of the list. Number and today's date are filled in, and what was signed " +
@@ -178,10 +178,11 @@ var outgoing = map[string]phrase{
 		"%s may not sign this dossier any more. Send it back, so that somebody else signs.",
 	},
 	"proposal.stage.signed": {"Chờ văn thư ban hành", "Waits for the records clerk"},
-	"proposal.recorded": {
-		"Đã ghi nhận %s quyết định, không có chữ ký số. Nếu có văn bản, hãy in, ký tay và đóng dấu",
-		"%s decision recorded without a digital signature. Print its document, if any, and sign and seal it by " +
-			"hand|%s decisions recorded without a digital signature. Print their documents, and sign and seal by hand",
+	"proposal.recorded":     {"Đã ghi nhận %s quyết định", "%s decision recorded|%s decisions recorded"},
+	"proposal.by_hand": {
+		"Đã ghi nhận %s quyết định, văn bản không có chữ ký số: hãy in, ký tay và đóng dấu",
+		"%s decision recorded without a digital signature: print, sign and seal it by hand|" +
+			"%s decisions recorded without digital signatures: print, sign and seal them by hand",
 	},
 
 	"refusal.title":    {"Thông báo không chấp thuận", "Notice of refusal"},

@@ -97,6 +97,17 @@ func (s shownSeries) query(l text.Lang) []page.Field {
 	return []page.Field{kindField(l, s.all, s.Kind), year, month}
 }
 
+// links lead to the series that are in use.
+func (s shownSeries) links(c *call) (out []page.Link) {
+	for _, x := range s.all {
+		if x.Used || x.Sign == outgoing.Decision {
+			q := url.Values{"kind": {x.Sign}, "year": {strconv.Itoa(s.Year)}}
+			out = append(out, page.Link{URL: c.base() + outgoingPath + "?" + q.Encode(), Label: kindName(x.Kind)})
+		}
+	}
+	return out
+}
+
 func (h *outgoingPages) list(c *call, a directory.Account) error {
 	s, err := h.asked(c, a)
 	if err = cmp.Or(err, fitsWorkbook(c, len(s.lines))); err != nil {
@@ -115,7 +126,7 @@ func (h *outgoingPages) list(c *call, a directory.Account) error {
 	if s.own.Lost && s.Year == c.date().Time().Year() {
 		out.Warnings = []string{c.l.T("outgoing.lost", s.own.Next)}
 	}
-	out.Buttons = h.buttons(c, a, s)
+	out.Buttons, out.Links = h.buttons(c, a, s), s.links(c)
 	heads := bookHeads(c.l)
 	out.List.Heads = append(heads[:5], heads[9])
 	slices.Reverse(s.lines)

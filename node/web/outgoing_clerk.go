@@ -90,7 +90,7 @@ func (h clerkPages) tellIssued(c *call, a directory.Account, out *page.SignQueue
 	}
 	byHand := slices.DeleteFunc(slices.Clone(done), func(d proposal.Done) bool { return d.How == proposal.Sealed })
 	if len(byHand) > 0 {
-		heading := c.l.N("proposal.recorded", len(byHand))
+		heading := c.l.N("proposal.by_hand", len(byHand))
 		out.Also = append(out.Also, page.DoneList{Heading: heading, Links: h.doneLinks(c, a, byHand)})
 	}
 }

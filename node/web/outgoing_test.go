@@ -64,7 +64,8 @@ func TestARefusalReachesItsApplicantSigned(t *testing.T) {
 	p := newProvince(t)
 	hai, b, paths := p.atDistrict(t, 3)
 	reject := []string{"outcome", "rejected", "reason", "Đã nhận hỗ trợ ở nơi khác"}
-	b.get(paths[0]+"/draft").proposes("", nil, reject...).link("/review").sees("THÔNG BÁO", "khiếu nại")
+	b.get(paths[0]+"/draft").proposes("", nil, reject...).get(paths[0] + "/draft").omits("Chưa trình ký được")
+	b.get(paths[0]).link("/review").sees("THÔNG BÁO", "khiếu nại")
 	b.fill(queuePage, "pin", trial.PIN).sees("Đã ký 1", "01/TB-UBND")
 	doesAct(b.get(paths[0]), "/report")
 	p.carry()

@@ -77,6 +77,9 @@ func (x *proposalCall) showDraft(v url.Values, unfilled *proposal.Unfilled, faul
 		form.Text = x.l.T("proposal.takes_back")
 	}
 	template := x.base() + templatesPath + templateQuery(k.State.Procedure)
+	if k.Proposal.Outcome == dossier.Rejected && unfilled == nil {
+		entries = nil // they are those of an approval, and the notice is shown
+	}
 	return x.showBeside(page.Proposal{
 		Heading: x.l.T("proposal.draft"), Back: x.url(""), Forms: []page.ProposalForm{form},
 		Links: []page.Link{{URL: template, Label: x.l.T("template.title")}}, Unfilled: openEntries(x.l, entries),

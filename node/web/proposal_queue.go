@@ -101,18 +101,30 @@ func (h *signingPages) lastDone(a directory.Account) (out []proposal.Done) {
 
 // tellSigned says what a batch has done. It calls signed only what bears digital signatures.
 func (h *signingPages) tellSigned(c *call, a directory.Account, out *page.SignQueue, all []proposal.Done) {
-	links := func(how proposal.How) []page.Link {
-		return h.doneLinks(c, a, slices.DeleteFunc(slices.Clone(all), func(d proposal.Done) bool { return d.How != how }))
+	var recorded, entered, byHand, passed []page.Link
+	for i, link := range h.doneLinks(c, a, all) {
+		switch d := all[i]; {
+		case d.How == proposal.Sealed:
+			out.Decided = append(out.Decided, link)
+		case d.How == proposal.AtClerk:
+			passed = append(passed, link)
+		case d.How == proposal.Entered:
+			entered = append(entered, link)
+		case d.Number != "":
+			byHand = append(byHand, link)
+		default: // the office gives no document of its own
+			recorded = append(recorded, link)
+		}
 	}
-	out.Decided = links(proposal.Sealed)
-	if some := links(proposal.Recorded); len(some) > 0 {
-		out.Also = append(out.Also, page.DoneList{Heading: c.l.N("proposal.recorded", len(some)), Links: some})
-	}
-	if some := links(proposal.Entered); len(some) > 0 {
-		out.Also = append(out.Also, page.DoneList{Heading: c.l.N("entry.given", len(some)), Links: some})
-	}
-	if some := links(proposal.AtClerk); len(some) > 0 {
-		out.Also = append(out.Also, page.DoneList{Heading: c.l.N("clerk.passed", len(some)), Links: some})
+	for _, list := range []page.DoneList{
+		{Heading: c.l.N("proposal.recorded", len(recorded)), Links: recorded},
+		{Heading: c.l.N("entry.given", len(entered)), Links: entered},
+		{Heading: c.l.N("proposal.by_hand", len(byHand)), Links: byHand},
+		{Heading: c.l.N("clerk.passed", len(passed)), Links: passed},
+	} {
+		if len(list.Links) > 0 {
+			out.Also = append(out.Also, list)
+		}
 	}
 }
 
