@@ -13,6 +13,8 @@
 // the same transaction ([motcua/node/store]), the parcel that carries it is put in the outbox. The other office works
 // on its own child chain and reports back; the root office returns the result.
 //
+// The province's editor builds those forms on a page ([motcua/node/internal/formedit]).
+//
 // A person who comes with paper needs no account: a counter ([motcua/node/counter]) signs the submission and accepts
 // it in one step, for its own office or for any other.
 //

@@ -21,7 +21,6 @@ import (
 	"motcua/directory/catalogue/sheet"
 	"motcua/directory/khanhhoa"
 	"motcua/node/centre"
-	"motcua/node/form"
 )
 
 // catalogueCommands are the tools of the catalogue editor. Those that only read files need no server.
@@ -162,7 +161,7 @@ func (e *editor) readFile(std stdio, path string, m *catalogue.Map) (catalogue.C
 }
 
 // checkForm is the rule of forms, which the nodes have.
-func checkForm(b []byte) error { return form.Lint(b) }
+func checkForm(b []byte) error { return centre.CheckForm(b) }
 
 // write writes a catalogue as a workbook or JSON, by the name of the file.
 func (e *editor) write(path string, c catalogue.Catalogue, t catalogue.Tables, intro []string) error {

@@ -10,6 +10,7 @@ import (
 	"motcua/directory"
 	"motcua/directory/catalogue"
 	"motcua/directory/search"
+	"motcua/node/centre"
 )
 
 func catalogueLintCommand() *command {
@@ -34,6 +35,7 @@ func catalogueLintCommand() *command {
 		bar := newBar(std, e.say("kiểm tra", "checking"), len(cat.Entries))
 		found := catalogue.Lint(cat, t, checkForm, bar.at)
 		bar.end()
+		found = append(found, centre.FormFindings(ctx, e.tool, cat, t, e.nodes)...)
 		return e.printLint(std, t, len(cat.Entries), append(found, search.LintSynonyms(cat, t)...))
 	}
 	return c

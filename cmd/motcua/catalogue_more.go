@@ -52,6 +52,7 @@ func catalogueDiffCommand() *command {
 		}
 		e.printUnread(std.err, cat)
 		plan := catalogue.PlanOf(cat, t, e.nodes, day, "")
+		e.reviewForms(ctx, std, &plan, t)
 		if *whole {
 			plan.Whole(day, "")
 		}

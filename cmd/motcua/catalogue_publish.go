@@ -5,6 +5,7 @@ import (
 	"context"
 	"errors"
 	"fmt"
+	"maps"
 	"slices"
 	"strings"
 	"time"
@@ -146,6 +147,7 @@ func (e *editor) publishEmbedded(ctx context.Context, std stdio, p publishing) e
 	if err != nil {
 		return err
 	}
+	e.warnOfForms(ctx, std, tables.Procedures, published)
 	if *p.dry {
 		fmt.Fprintf(std.out, "would publish %d offices, %d fields, %d procedures\n", len(tables.Offices),
 			len(tables.Fields), len(tables.Procedures))
@@ -198,7 +200,32 @@ func (e *editor) plan(
 			"publish: %d marks of what a person must check are left; "+
 				"look at each and remove it (column “Cần kiểm tra”, or member \"check\"), or give --accept-marks", n)
 	}
+	e.reviewForms(ctx, std, &plan, t)
 	return plan, fits(t, plan)
+}
+
+// reviewForms words what a plan changes inside forms, and warns of what would go wrong with them.
+func (e *editor) reviewForms(ctx context.Context, std stdio, plan *catalogue.Plan, t catalogue.Tables) {
+	centre.WordForms(plan, t)
+	e.warnOfForms(ctx, std, plan.Procedures(), t)
+}
+
+// warnOfForms tells each warning once, with its procedures. It leaves the standard output to what scripts read, and
+// the marks of doubt to the lint.
+func (e *editor) warnOfForms(ctx context.Context, std stdio, next []directory.Procedure, t catalogue.Tables) {
+	var c catalogue.Catalogue
+	for _, p := range next {
+		c.Entries = append(c.Entries, catalogue.Entry{Procedure: p})
+	}
+	codes := map[string][]string{}
+	for _, f := range centre.FormFindings(ctx, e.tool, c, t, e.nodes) {
+		if f.Code != catalogue.FormUnsure {
+			codes[f.Words(*e.lang)] = append(codes[f.Words(*e.lang)], f.Procedure)
+		}
+	}
+	for _, words := range slices.Sorted(maps.Keys(codes)) {
+		fmt.Fprintf(std.err, "%s %s: %s\n", e.severityWords(catalogue.Warning), strings.Join(codes[words], ", "), words)
+	}
 }
 
 // fits refuses what would no longer fit an edition, before any of it is in force.

@@ -60,7 +60,7 @@ func (b *browser) enters(button string, fields ...string) {
 }
 
 func (j stewardJourney) drafts(b *browser) {
-	const save = "Lưu vào bản nháp"
+	const save = saveDraft
 	b.press("Soạn bản nháp")
 	b.press("Thêm thủ tục")
 	b.enters(save, "Mã", "1.001193", "Tên", "Xác nhận nuôi chim yến", "Lĩnh vực", "Hộ tịch", "Cấp", "xã",

@@ -61,7 +61,7 @@ func (r *bookReader) procedure(x row) {
 		e.Version = uint32(v)
 	}
 	if f := r.long[key+"/form"]; f != "" {
-		e.Form = []byte(f)
+		e.Form = completeForm([]byte(f))
 		delete(r.long, key+"/form")
 	}
 	r.entry(e, key)

@@ -1,6 +1,7 @@
 package catalogue
 
 import (
+	"regexp"
 	"slices"
 	"strconv"
 	"strings"
@@ -80,9 +81,28 @@ func (w *bookWriter) long(column, text string) {
 			}
 			n = i + len(string(r))
 		}
+		if n < len(text) {
+			n = safeCut(text, n)
+		}
 		w.rows[LongTexts] = append(w.rows[LongTexts], []string{w.key, column, strconv.Itoa(part), text[:n]})
 		text = text[n:]
 	}
+}
+
+// minLastPart is the fewest bytes that stand behind a cut.
+const minLastPart = 16
+
+var twoLetters = regexp.MustCompile(`^[a-zA-Z]{2}`)
+
+// safeCut moves the end of a part back into a word. A spreadsheet would trim blanks there, or take the next part for a
+// formula, a number or a ditto.
+func safeCut(text string, at int) int {
+	for n := min(at, len(text)-minLastPart); n > at/2; n-- {
+		if twoLetters.MatchString(text[n-1 : n+1]) {
+			return n
+		}
+	}
+	return at
 }
 
 func (w *bookWriter) entry(e *Entry) {
@@ -116,7 +136,7 @@ func (w *bookWriter) entry(e *Entry) {
 		"faults": strings.Join(faults, "\n"), "raw": e.Raw[""],
 	})
 	w.parts()
-	if len(e.Form) > 0 && !slices.Contains(e.Check, MarkForm) {
+	if len(e.Form) > 0 && !(slices.Contains(e.Check, MarkForm) && sameForm(e.Form, formFor(e.Fees))) {
 		w.long("form", string(e.Form))
 	}
 }

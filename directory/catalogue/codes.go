@@ -111,6 +111,10 @@ const (
 	HiddenRow        Fault = "hidden-row"
 	HiddenColumn     Fault = "hidden-column"
 	RepeatedRow      Fault = "repeated-row"
+	FormUnsure       Fault = "form-unsure"
+	FormEarly        Fault = "form-early"
+	FormUnread       Fault = "form-needs-upgrade"
+	FormInUse        Fault = "form-in-use"
 )
 
 type faultWords struct {
@@ -295,6 +299,18 @@ var faults = map[Fault]faultWords{
 	WordMisses: {Warning, "%q không dẫn đến %s mà đến %s; viết rõ hơn", "%q does not lead to %s but to %s; say more"},
 	LeadsAstray: {Error, "%q dẫn sai đến %s; bỏ từ đã nối hai việc này",
 		"%q leads astray to %s; remove the word that joins them"},
+	FormUnsure: {Warning, "“%[1]s” cần đối chiếu với công báo: %[3]s",
+		"“%[2]s” is to be compared with the gazette: %[3]s"},
+	FormEarly: {Warning,
+		"phiên bản này áp dụng từ %s, nhưng mẫu tờ khai chỉ có hiệu lực từ %s; hãy sửa một trong hai ngày",
+		"this version holds from %s, but the first day of its form is %s; mend one of the two days"},
+	FormUnread: {Warning,
+		"%s cơ quan có máy chưa nâng cấp hoặc chưa liên lạc được (%s); máy chưa nâng cấp không đọc được tờ khai này " +
+			"và không nhận được hồ sơ của thủ tục; hãy nâng cấp trước ngày áp dụng",
+		"offices whose node is not upgraded or was not heard from: %s (%s); until its upgrade a node cannot read " +
+			"this form, and takes no dossier of the procedure; upgrade them before it holds"},
+	FormInUse: {Warning, "phụ lục %[1]s còn dùng câu hỏi “%[2]s” mà tờ khai đã bỏ hoặc đổi kiểu; hãy sửa cả phụ lục",
+		"the annex %[1]s still uses “%[3]s”, which the form has removed or changed; mend the annex too"},
 	BadAnnex:  {Error, "phụ lục không hợp lệ: %s", "the annex is not valid: %s"},
 	BadTariff: {Error, "%s%.0s", "%.0s%s"}, // the reason in both languages
 	LongDivided: {Warning, "tên dài được chia: phần sau nằm ở ghi chú",

@@ -90,6 +90,7 @@ const (
 	DiffSynonyms    DifferenceKind = "synonyms"
 	DiffTranslation DifferenceKind = "translation"
 	DiffInFull      DifferenceKind = "in_full" // what the others shorten or leave out
+	DiffInForm      DifferenceKind = "in_form" // one change inside the form, in words
 )
 
 // Touched is how many dossiers in progress are on earlier versions of a procedure. They stay on them.

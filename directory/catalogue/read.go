@@ -273,7 +273,7 @@ func (r *reader) ownEntry(raw []byte, row int) Entry {
 	if len(e.Form) > 0 {
 		var b bytes.Buffer
 		if json.Compact(&b, e.Form) == nil {
-			e.Form = b.Bytes()
+			e.Form = completeForm(b.Bytes())
 		}
 	}
 	return e

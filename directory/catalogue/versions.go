@@ -66,7 +66,7 @@ func inFull(told []Difference, old, p directory.Procedure, t Tables) []Differenc
 	var was, is any
 	if json.Unmarshal(old.Form, &was) == nil && json.Unmarshal(p.Form, &is) == nil {
 		for _, c := range diffJSON("form", was, is) {
-			d.state("biểu mẫu", "the form", same(c.String()))
+			d.state(theForm.VI, theForm.EN, same(c.String()))
 		}
 	}
 	return d.out

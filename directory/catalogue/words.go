@@ -40,6 +40,7 @@ var differenceWords = map[DifferenceKind][2]string{
 	DiffForm:        {"biểu mẫu điện tử thay đổi", "the form changes"},
 	DiffSynonyms:    {"từ khóa tìm kiếm từ “%[2]s” thành “%[3]s”", "search words from “%[2]s” to “%[3]s”"},
 	DiffTranslation: {"bản dịch tiếng Anh của “%[1]s” thay đổi", "the English of “%[1]s” changes"},
+	DiffInForm:      {"– %[3]s", "– %[3]s"},
 	DiffInFull:      {"%[1]s: %[3]s", "%[1]s: %[3]s"},
 }
 
@@ -84,7 +85,7 @@ func (d Difference) part(t directory.Text, lang string) string {
 		return "–"
 	}
 	s = oneLine(s) // a line of its own would read like a change of its own
-	if r := []rune(s); len(r) > 200 && d.What != DiffInFull {
+	if r := []rune(s); len(r) > 200 && d.What != DiffInFull && d.What != DiffInForm {
 		return string(r[:199]) + "…"
 	}
 	return s

@@ -11,6 +11,9 @@ import (
 // Protocol is that by which a server of the directory asks a node: the node sends one Pulse.
 const Protocol = "health/1"
 
+// FormsProtocol carries nothing. A node takes its streams if it reads forms with groups, tables and a first day.
+const FormsProtocol = "forms/2"
+
 // MaxPulse bounds a Pulse, in bytes.
 const MaxPulse = 2 << 10
 
@@ -63,6 +66,8 @@ type Sighting struct {
 	Told  time.Time `json:"told,omitzero"`
 	// Ahead is how far its clock was at least ahead of this server's; negative where it was behind.
 	Ahead float64 `json:"clock_ahead_seconds"`
+	// NestedForms is true once it has taken a stream of [FormsProtocol]. Nodes of the release c30a3fc5 refuse it.
+	NestedForms bool `json:"nested_forms"`
 }
 
 // Office is an office that has a node. It is open, or has closed and still holds dossiers.

@@ -153,10 +153,22 @@ func (m *Monitor) ask(ctx context.Context, code directory.OfficeCode, s *health.
 	if err := st.Receive(&p, health.MaxPulse); err != nil {
 		return err
 	}
+	restarted := s.Pulse == nil || p.Running < int64(before.Sub(s.Told).Seconds())+1 || p.Running < s.Pulse.Running
 	s.Pulse, s.Told, s.Version, s.Edition = &p, m.Now(), input.Line(p.Version), p.Edition
 	// Its clock was read somewhere between the question and the answer, so a slow line makes no clock wrong.
 	s.Ahead = float64(p.Clock-min(max(p.Clock, before.UnixMilli()), s.Told.UnixMilli())) / 1000
+	if restarted || !s.NestedForms {
+		m.askForms(ctx, code, s)
+	}
 	return nil
+}
+
+// askForms finds out which forms a node reads. The pulse cannot say it: earlier servers refuse one with another key.
+func (m *Monitor) askForms(ctx context.Context, code directory.OfficeCode, s *health.Sighting) {
+	st, err := m.Link.Dial(ctx, replication.Name(code), health.FormsProtocol)
+	if s.NestedForms = err == nil; err == nil {
+		st.Close()
+	}
 }
 
 func (m *Monitor) load() {

@@ -122,6 +122,9 @@ func (s *Server) Admin() http.Handler {
 	mux.HandleFunc("POST /secret", answer(s.gateway.Deposit))
 	mux.HandleFunc("POST /authority", answer(s.gateway.NewAuthority))
 	s.reformAdmin().routes(mux)
+	mux.HandleFunc("GET /forms/readers", answer(func(ctx context.Context, _ struct{}) ([]directory.OfficeCode, error) {
+		return formReaders(s.monitor.Sightings(ctx)), nil
+	}))
 	stewardAdmin{s.store, s.member, s.publicAdmin, s.cfg.Now}.routes(mux)
 	return mux
 }

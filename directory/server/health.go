@@ -64,6 +64,17 @@ func (s *Server) Health(ctx context.Context) (health.Province, error) {
 	return p.Judged(), err
 }
 
+// formReaders are the offices whose nodes are known to read nested forms.
+func formReaders(seen map[directory.OfficeCode]health.Sighting) (out []directory.OfficeCode) {
+	for code, s := range seen {
+		if s.NestedForms {
+			out = append(out, code)
+		}
+	}
+	slices.Sort(out)
+	return out
+}
+
 func holdsDossiers(p *health.Pulse) bool {
 	return p != nil && (p.Open > 0 || p.Unhanded != nil && *p.Unhanded > 0)
 }

@@ -17,7 +17,7 @@ import (
 	"motcua/directory/holiday"
 	"motcua/directory/reform"
 	"motcua/directory/steward"
-	"motcua/node/form"
+	"motcua/node/internal/formprint"
 )
 
 // Draft is a change that one steward prepares. Its role says which parts it has.
@@ -110,7 +110,7 @@ func (d *Draft) AddFile(name string, b []byte, t catalogue.Tables) error {
 		return ErrTooLarge
 	}
 	c.Fields = append(c.Fields, m.Fresh()...)
-	found := catalogue.Lint(c, t, form.Lint, nil)
+	found := catalogue.Lint(c, t, formprint.Lint, nil)
 	if err := errorsAmong(found); err != nil {
 		return err
 	}
@@ -175,7 +175,8 @@ type Prepared struct {
 
 // Doubtful tells whether there is something that a person must say they have looked at.
 func (r Review) Doubtful() bool {
-	return r.Plan.Undoing() > 0 || r.Plan.MarksAmong(r.Findings) > 0 ||
+	unread := func(f catalogue.Finding) bool { return f.Code == catalogue.FormUnread }
+	return r.Plan.Undoing() > 0 || r.Plan.MarksAmong(r.Findings) > 0 || slices.ContainsFunc(r.Findings, unread) ||
 		r.Offices != nil && r.Offices.Preview.Blocked() || slices.ContainsFunc(r.Reform, reform.Preview.Doubtful)
 }
 

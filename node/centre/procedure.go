@@ -1,13 +1,17 @@
 package centre
 
 import (
-	"encoding/json"
 	"errors"
+	"net/url"
 	"slices"
+	"strconv"
+	"strings"
 
 	"motcua/directory"
 	"motcua/directory/catalogue"
-	"motcua/node/form"
+	"motcua/node/internal/formedit"
+	"motcua/node/internal/formprint"
+	"motcua/node/text"
 )
 
 // Cells are a row of a workbook, by the ids of its columns. A form edits a procedure as such rows, so that what is
@@ -53,7 +57,7 @@ func (s Sheets) Read(t catalogue.Tables) (catalogue.Entry, error) {
 		return catalogue.Entry{}, errors.Join(err, errors.New("want the code and name of one procedure"))
 	}
 	e := c.Entries[0]
-	for _, f := range catalogue.Lint(c, t, form.Lint, nil) {
+	for _, f := range catalogue.Lint(c, t, formprint.Lint, nil) {
 		if _, unread := e.Raw[f.Path]; unread || f.Path == "code" {
 			e.Found = append(e.Found, f)
 		}
@@ -61,7 +65,7 @@ func (s Sheets) Read(t catalogue.Tables) (catalogue.Entry, error) {
 	return e, errorsAmong(append(c.Found, e.Found...))
 }
 
-// Question is what the pages let an editor say about a field of a form. Its rules and bounds are kept as they are.
+// Question is what a program can say about a field of a form. Its rules and bounds are kept as they are.
 type Question struct {
 	ID       string
 	Label    directory.Text
@@ -73,58 +77,31 @@ type Question struct {
 	Options []string
 }
 
-// QuestionKinds are the kinds of questions that can be added without writing a schema.
+// QuestionKinds are the kinds of a [Question].
 func QuestionKinds() []string { return []string{"line", "text", "number", "date", "choice", "tick"} }
-
-func (q Question) schema() map[string]any {
-	switch q.Kind {
-	case "text":
-		return map[string]any{"type": "string", "maxLength": 2000, "x-widget": "textarea"}
-	case "number":
-		return map[string]any{"type": "integer", "minimum": 0, "maximum": 1_000_000_000}
-	case "date":
-		return map[string]any{"type": "string", "format": "date"}
-	case "choice":
-		return map[string]any{"type": "string", "enum": append([]string{}, q.Options...)}
-	case "tick":
-		return map[string]any{"type": "boolean"}
-	}
-	return map[string]any{"type": "string", "maxLength": 200}
-}
 
 // Into returns a form with the question added, changed or removed.
 func (q Question) Into(schema []byte) ([]byte, error) {
-	var all map[string]any
-	var parts struct {
-		Properties map[string]map[string]any
-		Required   []string
-	}
-	f, err := form.Compile(schema)
-	if err = errors.Join(err, json.Unmarshal(schema, &all), json.Unmarshal(schema, &parts)); err != nil {
+	f, err := formedit.Open(schema, text.EN)
+	if err != nil {
 		return nil, err
 	}
-	fields := parts.Properties
-	order := slices.DeleteFunc(slices.Clone(f.Fields()), func(x form.Field) bool { return x.ID == q.ID })
-	required := slices.DeleteFunc(append([]string{}, parts.Required...), func(id string) bool { return id == q.ID })
-	if q.Remove {
-		delete(fields, q.ID)
-	} else {
-		if fields[q.ID] == nil {
-			fields[q.ID] = q.schema()
+	box := map[bool]string{true: "true"}
+	places := len(f.Outline())
+	e := formedit.Edit{Name: q.ID, Verbatim: true, Typed: url.Values{
+		"question": {q.Label.VI}, "question_en": {q.Label.EN}, "must": {box[q.Required]}, "remove": {box[q.Remove]},
+	}}
+	switch {
+	case f.Has(q.ID):
+		e.Typed.Set("order", strconv.Itoa(min(q.Place+1, places)))
+		schema, _, err = f.Change(q.ID, e)
+	case !q.Remove:
+		e.Typed.Set("order", strconv.Itoa(min(q.Place, places)+1))
+		e.Typed.Set("options", strings.Join(q.Options, "\n"))
+		if e.Typed.Set("answer", "line"); slices.Contains(QuestionKinds(), q.Kind) {
+			e.Typed.Set("answer", q.Kind)
 		}
-		fields[q.ID]["x-label"] = q.Label
-		order = slices.Insert(order, min(q.Place, len(order)), form.Field{ID: q.ID})
-		if q.Required {
-			required = append(required, q.ID)
-		}
-		if delete(fields[q.ID], "const"); q.Required && fields[q.ID]["type"] == "boolean" {
-			fields[q.ID]["const"] = true
-		}
+		schema, _, err = f.Add("", e)
 	}
-	for i, x := range order {
-		fields[x.ID]["x-order"] = i + 1
-	}
-	all["properties"], all["required"] = fields, required
-	b, err := json.Marshal(all)
-	return b, errors.Join(err, form.Lint(b))
+	return schema, err
 }

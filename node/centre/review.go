@@ -17,7 +17,7 @@ import (
 	"motcua/directory/state"
 	"motcua/directory/steward"
 	"motcua/node/dossier"
-	"motcua/node/form"
+	"motcua/node/internal/formprint"
 )
 
 // Tables reads what is published, and which offices have a node.
@@ -159,9 +159,11 @@ func (r *Review) catalogue(ctx context.Context, tool steward.Tool, o steward.Ord
 	for _, p := range o.Procedures {
 		c.Entries = append(c.Entries, catalogue.Entry{Procedure: p})
 	}
-	r.Tables, r.Findings = t.With(c), catalogue.Lint(c, t, form.Lint, nil)
+	r.Tables, r.Findings = t.With(c), catalogue.Lint(c, t, formprint.Lint, nil)
 	r.Plan, r.Stale = catalogue.PlanOfVersions(o.Procedures, o.Withdrawals, r.Tables, nodes)
 	r.Plan.Fields = o.Fields
+	WordForms(&r.Plan, r.Tables)
+	r.Findings = append(r.Findings, FormFindings(ctx, tool, c, t, nodes)...)
 	var files []AnnexFile
 	for _, a := range o.Annexes {
 		kind, err := AnnexKindOf(a.Name)
@@ -177,6 +179,7 @@ func (r *Review) catalogue(ctx context.Context, tool steward.Tool, o steward.Ord
 		r.Annexes, files = append(r.Annexes, changes...), append(files, AnnexFile{Annex: a, Kind: kind, Path: a.Name})
 	}
 	t = r.Tables
+	r.Findings = append(r.Findings, usedByAnnexes(o, t)...)
 	t.Procedures = slices.Concat(t.Procedures, o.Procedures)
 	r.Findings = append(r.Findings, AnnexFindings(files, t)...)
 	return nil

@@ -79,6 +79,10 @@ func (r rawField) rules(id string) rules {
 	return rules{}
 }
 
+// Bounds are "today" and the ids of the dates that a date or year may not be before, and not after. In a row they
+// begin at the row.
+func (f Field) Bounds() (notBefore, notAfter []string) { return f.rules.NotBefore, f.rules.NotAfter }
+
 // dated tells whether the answer is a date or a year.
 func (f Field) dated() bool {
 	return f.Kind == Date || f.Plain && f.Minimum >= 1000 && f.Maximum <= 9999

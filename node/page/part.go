@@ -60,6 +60,9 @@ type Field struct {
 	Section                         string // heading above this field and the next ones
 	Focus                           bool   // typing begins here: on forms that a desk fills in all day
 
+	// Unchosen words the empty entry of a list, where it means something.
+	Unchosen string
+
 	// Of a procedure's form.
 	Nest           *Nest  // nil for a single question
 	Meets          string // of a box: see [Meets]

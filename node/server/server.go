@@ -278,6 +278,7 @@ func (n *Server) connect() (err error) {
 	n.openUpdates()
 	client.ServeTime(n.link, func() time.Time { return sureTime(n.clock.Status()) })
 	n.link.Handle(health.Protocol, link.Known, n.servePulse)
+	n.link.Handle(health.FormsProtocol, link.Known, func(context.Context, link.Caller, *link.Stream) {})
 	n.link.Handle(peer.Protocol, link.Known, n.answer)
 	n.gossip, err = gossip.New(gossip.Config{
 		Name: self, Link: n.link, Key: n.genesis.GossipKey, Advertise: n.enrolment.Addr, Seeds: n.seeds,

@@ -91,7 +91,7 @@ func tables() []map[string]phrase {
 		lists,
 		teamwork,
 		outages,
-		centre, reforms,
+		centre, reforms, builder,
 		oversight,
 		nation,
 		printedForms,

@@ -107,7 +107,9 @@ func TestKeys(t *testing.T) {
 	made = append(made, "proof.by.", "code.title.", "card.do.", "card.hint.", "card.seen.")
 	made = append(made, "result.", "signature.", "signer.", "liaison.how", "liaison.verdict")
 	made = append(made, "centre.act.", "centre.f.", "centre.h.", "centre.of.", "centre.sheet.", "centre.state.",
-		"centre.kind.", "centre.did.", "centre.annex.")
+		"centre.did.", "centre.annex.")
+	made = append(made, "builder.f.", "builder.h.", "builder.kind.", "builder.about.", "builder.known.", "builder.if.",
+		"builder.topic.", "builder.note.", "builder.box.", "builder.key.")
 	made = append(made, "movein.column.", "movein.sheet.", "movein.status.", "movein.guide.", "movein.tool.")
 	used := map[string]bool{}
 	err := filepath.WalkDir("..", func(path string, d fs.DirEntry, err error) error {

@@ -57,6 +57,7 @@ func (h *centrePages) routes(gt *gate, add func(string, handler)) {
 	route("GET", "", h.admit(provinceHome))
 	route("GET", "/health", h.admit(provinceHealth))
 	route("GET", "/history", h.admit(provinceHistory))
+	route("GET", "/forms", h.admit(formsInDoubt))
 	route("GET", "/reforms", h.admit(provinceReforms))
 	route("GET", "/reforms/export", h.admit(exportReform))
 	route("GET", "/export", h.admit(exportInForce))
@@ -77,7 +78,12 @@ func (h *centrePages) routes(gt *gate, add func(string, handler)) {
 	draft("GET POST", "/try/{procedure}", withEntry(tryEntry))
 	draft("GET", "/procedures/{procedure}", withEntry(entryParts))
 	draft("GET POST", "/procedures/{procedure}/schema", withEntry(editSchema))
-	draft("GET POST", "/procedures/{procedure}/question/{question}", withEntry(editQuestion))
+	draft("GET POST", "/procedures/{procedure}/question/{question}", withForm(editQuestion))
+	draft("GET POST", "/procedures/{procedure}/form", withForm(buildForm))
+	draft("GET POST", "/procedures/{procedure}/about", withForm(editFormSettings))
+	draft("GET", "/procedures/{procedure}/blank", withForm(printBlank))
+	draft("GET POST", "/procedures/{procedure}/take", withEntry(takeForm))
+	draft("GET POST", "/procedures/{procedure}/merge", withEntry(mergeEntry))
 	draft("GET POST", "/procedures/{procedure}/{sheet}/{row}", withEntry(editRow))
 }
 
@@ -210,6 +216,9 @@ func provinceTabs(s stewardCall, here string) (out []page.View) {
 	}
 	if s.has(directory.Operator) {
 		tab("centre.health", "/health")
+	}
+	if s.has(directory.Editor) {
+		tab("builder.doubts_tab", "/forms")
 	}
 	if s.has(directory.Registrar) || s.has(directory.Operator) {
 		tab("reform.title", "/reforms")

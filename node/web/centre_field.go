@@ -25,9 +25,9 @@ func (s stewardCall) fields(names string, v url.Values, lists optionLists) (out 
 		switch name {
 		case "from", "day", "worked", "decided", "later":
 			f.Kind, f.Width, f.Hint = page.DateField, "m", strings.TrimSpace(f.Hint+" "+s.l.T("date.hint"))
-		case "subjects", "legal", "conditions", "conditions_en", "synonyms", "options", "schema", "note", "note_en":
+		case "subjects", "legal", "conditions", "conditions_en", "synonyms", "schema", "note", "note_en":
 			f.Kind = page.AreaField
-		case "remove", "must", "final", "looked":
+		case "remove", "final", "looked":
 			f.Kind = page.CheckField
 		case "limit", "originals", "copies", "days", "acknowledge", "amount", "order", "year", "rank", "code":
 			f.Width = "m"

@@ -15,7 +15,9 @@ import (
 	"motcua/directory/input"
 	"motcua/node/centre"
 	"motcua/node/form"
+	"motcua/node/internal/formedit"
 	"motcua/node/internal/formpage"
+	"motcua/node/internal/formprint"
 	"motcua/node/page"
 )
 
@@ -102,28 +104,40 @@ func entryParts(e entryCall) error {
 		return err
 	}
 	at := e.at + e.below
-	questions := page.BoardSection{
-		Title: e.l.T("centre.form"), Heads: e.heads("centre.f.question", "centre.details"),
+	b := page.Board{
+		Over: e.l.T("centre.draft"), Heading: e.entry.Code + " " + e.in(e.entry.Name), Back: e.url(e.at),
+		Terms:    []page.View{{Label: e.l.T("centre.compare"), URL: e.url(e.at)}},
+		Sections: append(procedureSections(e.stewardCall, e.entry.Procedure, t.With(e.draft.Catalogue), at), formSection(e)),
+	}
+	if newer := centre.Newer(*e.entry, t, e.draft.Terms.From); newer.Code != "" {
+		b.Answer = e.l.T("builder.newer", newer.Version)
+		b.Terms = append(b.Terms, page.View{Label: e.l.T("builder.merge"), URL: e.here("/merge")})
+	}
+	return e.board(b, "catalogue export", nil)
+}
+
+// formSection lists the outermost parts of the form, and leads to the builder.
+func formSection(e entryCall) page.BoardSection {
+	at := e.at + e.below
+	out := page.BoardSection{
+		Title: e.l.T("centre.form"), Heads: e.heads("builder.f.question", "centre.details"),
 		Links: []page.Link{
-			e.link("centre.add_question", at+"/question/"+newItem), e.link("centre.f.schema", at+"/schema"),
-			e.link("centre.try", e.at+"/try/"+e.entry.Code),
+			e.link("builder.title", at+"/form"), e.link("centre.add_question", at+"/question/"+newItem),
+			e.link("centre.try", e.at+"/try/"+e.entry.Code), e.link("centre.f.schema", at+"/schema"),
 		},
 	}
-	if f, err := form.Compile(e.entry.Form); err == nil { // else the draft names the fault
-		for _, q := range f.Fields() {
-			label, must := page.BoardCell{Text: e.in(q.Label), URL: e.url(at + "/question/" + q.ID)}, page.BoardCell{}
-			if q.Required {
-				must.Text = e.l.T("centre.f.must")
-			}
-			questions.Lines = append(questions.Lines, lineOfCells(label, must))
-		}
+	f, err := formedit.Open(e.entry.Form, e.l)
+	if err != nil { // the draft names the fault
+		return out
 	}
-	return e.board(page.Board{
-		Over: e.l.T("centre.draft"), Heading: e.entry.Code + " " + e.in(e.entry.Name), Back: e.url(e.at),
-		Terms: []page.View{{Label: e.l.T("centre.compare"), URL: e.url(e.at)}},
-		Sections: append(procedureSections(e.stewardCall, e.entry.Procedure, t.With(e.draft.Catalogue), at),
-			questions),
-	}, "catalogue export", nil)
+	for _, x := range f.Outline() {
+		out.Lines = append(out.Lines, lineOfCells(page.BoardCell{Text: x.Label, URL: e.partURL(x.ID)},
+			page.BoardCell{Text: strings.Join(x.Facts, " · ")}))
+	}
+	for _, d := range f.Doubts() {
+		out.Notes = append(out.Notes, e.l.T("builder.doubts")+" – "+d.Label+": "+d.Note)
+	}
+	return out
 }
 
 // editRow is the form of one row of the procedure's workbook. The row after the last is one to be added.
@@ -220,47 +234,6 @@ func putRow(
 	return "/procedures/" + next.Code, nil
 }
 
-func editQuestion(e entryCall) error {
-	compiled, err := form.Compile(e.entry.Form)
-	if err != nil {
-		return err
-	}
-	all, id := compiled.Fields(), e.r.PathValue("question")
-	f := draftForm{Board: e.heading("centre.form"), values: url.Values{}, lists: optionLists{}}
-	i := slices.IndexFunc(all, func(q form.Field) bool { return q.ID == id })
-	switch {
-	case i >= 0:
-		f.names = "question question_en? must? order remove?"
-		if f.values = (url.Values{"question": {all[i].Label.VI}, "question_en": {all[i].Label.EN}}); all[i].Required {
-			f.values.Set("must", "true")
-		}
-	case id == newItem:
-		f.names, i = "question question_en? answer options? must? order", len(all)-1
-		id = "q" + e.draft.ID[:6] + "_" + strconv.Itoa(e.draft.Revision)
-		for _, k := range centre.QuestionKinds() {
-			f.lists["answer"] = append(f.lists["answer"], page.Option{Value: k, Label: e.l.T("centre.kind." + k)})
-		}
-	default:
-		return errNotFound
-	}
-	f.values.Set("order", strconv.Itoa(i+1))
-	f.apply = func(v url.Values) (_ string, err error) {
-		q := centre.Question{
-			ID: id, Label: typedPair(v, "question"), Required: v.Has("must"), Remove: v.Has("remove"),
-			Kind:    v.Get("answer"),
-			Options: strings.FieldsFunc(multiline(v, "options"), func(r rune) bool { return r == '\n' }),
-		}
-		if q.Kind == "choice" && len(q.Options) == 0 {
-			return "", e.fault("options", "centre.missing", e.l.T("centre.f.options"))
-		}
-		if q.Place, err = e.place(typed(v, "order"), len(all)); err == nil {
-			e.entry.Form, err = q.Into(e.entry.Form)
-		}
-		return e.below, err
-	}
-	return e.ask(f)
-}
-
 func editSchema(e entryCall) error {
 	var shown, sent bytes.Buffer
 	if err := json.Indent(&shown, e.entry.Form, "", " "); err != nil {
@@ -270,8 +243,10 @@ func editSchema(e entryCall) error {
 		Board: e.heading("centre.form"), names: "schema", values: url.Values{"schema": {shown.String()}}, exact: true,
 		apply: func(v url.Values) (string, error) {
 			err := json.Compact(&sent, []byte(multiline(v, "schema")))
-			e.entry.Form = sent.Bytes()
-			return e.below, cmp.Or(err, form.Lint(e.entry.Form))
+			if err == nil {
+				e.entry.Form, err = directory.WithBlocks(sent.Bytes())
+			}
+			return e.below, cmp.Or(err, formprint.Lint(e.entry.Form))
 		},
 	})
 }

@@ -99,6 +99,10 @@ func reviewProcedures(w *reviewWords, at string, r centre.Review) {
 		for _, line := range words[1:] {
 			w.changes.add("", strings.TrimSpace(line))
 		}
+		if c.Base > 0 { // only a draft knows it
+			merge := page.BoardCell{Text: w.l.T("builder.merge"), URL: w.url(at + "/procedures/" + c.Code + "/merge")}
+			w.changes = append(w.changes, lineOfCells(page.BoardCell{}, merge))
+		}
 	}
 	for _, p := range r.Plan.Procedures() {
 		n := 0

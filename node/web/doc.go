@@ -70,6 +70,7 @@
 //	/health  /history  /machines  /export  /drafts/ID  …/{check,drop,add/ACT,file,remove/CODE}
 //	/begin/ROLE  /proposals/ID  …/{approve,return}
 //	/drafts/ID/procedures/CODE  …/SHEET/ROW  …/question/ID  …/schema  /{drafts,proposals}/ID/try/CODE
+//	/drafts/ID/procedures/CODE/{form,about,take,blank,merge}  /forms
 //
 // Programs ask below /oidc ([motcua/node/openid]) and /front ([motcua/node/front]).
 //

@@ -60,6 +60,7 @@ func All() []Sample {
 		sampleFigures(s)
 		sampleBoards(s)
 		sampleReform(s)
+		sampleBuilder(s)
 		sampleAccounts(s)
 		sampleWays(s)
 		sampleTrouble(s)
