@@ -10,6 +10,7 @@ import (
 	"motcua/crypto/digest"
 	"motcua/crypto/record"
 	"motcua/directory"
+	"motcua/node/act"
 	"motcua/node/content"
 	"motcua/node/dossier"
 	"motcua/node/ledger"
@@ -88,7 +89,13 @@ func (ps *Post) StatusParcel(
 	}
 	tr := ps.Ledger.TrackOf(s, pl)
 	tr.Checks = nil
-	body := content.Status{Chain: ledger.Records(content.ForPortal(chain)), Track: tr}
+	part := content.ForPortal(chain)
+	// An office that has handed the dossier over holds the beginnings of its children. A correction would bring it
+	// reports whose chains it lacks, and its evidence would not hold.
+	for part[len(part)-1].Event.Kind == act.Rectified && ledger.Wrote(chain, portal) {
+		part = content.ForPortal(part[:len(part)-1])
+	}
+	body := content.Status{Chain: ledger.Records(part), Track: tr}
 	if ledger.BillIsTold(s) {
 		b := ps.Ledger.BillOf(s, pl)
 		body.Bill = &b

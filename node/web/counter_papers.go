@@ -102,7 +102,7 @@ func (f *visitForm) askRequired(r directory.Requirement, held papers.Held) {
 	switch {
 	case f.values.Get(name) != "" || f.values.Get("held-"+held.ID) != "":
 	case held.ID != "" && !held.Maybe:
-		proposePaper(f, "held-" + held.ID)
+		proposePaper(f, "held-"+held.ID)
 	case f.draft.has(r.ID) || f.elsewhere.proposes(r):
 	case !r.Optional || r.ID == formPaper && f.visit.Intake.Channel != dossier.Assisted:
 		proposePaper(f, name)

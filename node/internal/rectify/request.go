@@ -8,6 +8,7 @@ import (
 	"slices"
 
 	"motcua/crypto/digest"
+	"motcua/crypto/record"
 	"motcua/directory"
 	"motcua/node/content"
 	"motcua/node/dossier"
@@ -28,6 +29,8 @@ type Request struct {
 	Correction dossier.Rectified `cbor:"3,keyasint"`
 	At         int64             `cbor:"4,keyasint"`          // Unix milliseconds
 	Declined   directory.Text    `cbor:"5,keyasint,omitzero"` // why the root has not recorded it
+	// Askers are the chains between the root and the child, from the top. The root may not have heard of them yet.
+	Askers [][]record.Record `cbor:"6,keyasint,omitempty"`
 }
 
 // Waits tells whether the root has yet to answer.
@@ -77,7 +80,15 @@ func (cs *Corrections) request(ctx context.Context, b *ledger.Batch, by dossier.
 		}
 		return requests.Put(t, r.Child.String(), r)
 	})
-	return cs.Post.Send(ctx, &b.Change, to, RequestTopic, r)
+	sent := r
+	for s := b.State; s.Asker != r.Root; {
+		var chain []dossier.Signed
+		if chain, s, err = cs.Ledger.ChainHere(s.Asker); err != nil {
+			return err
+		}
+		sent.Askers = slices.Insert(sent.Askers, 0, ledger.Records(chain))
+	}
+	return cs.Post.Send(ctx, &b.Change, to, RequestTopic, sent)
 }
 
 // Take records the correction of an asked office, or tells that office why not.
@@ -108,7 +119,7 @@ func (cs *Corrections) Take(ctx context.Context, from string, r Request) (c ledg
 	case why.Code == dossier.RuleOffice && !h.State.Ended():
 		return c, errors.New("the dossier has not been taken over here yet")
 	}
-	r.Declined = why.Message
+	r.Declined, r.Askers = why.Message, nil
 	err = cs.Post.Send(ctx, &c, r.Correction.From.Office, DeclinedTopic, r)
 	return c, err
 }
@@ -119,10 +130,13 @@ func (cs *Corrections) checkSender(h ledger.Held, from string, r Request) error 
 	if h.State.IsChild || from != office && !ledger.Wrote(h.Chain, from) {
 		return content.Refuse("the correction is of another office", nil)
 	}
-	asked, _, err := cs.Ledger.RequestHere(h.State, r.Child)
-	switch {
-	case err != nil:
-		return fmt.Errorf("the part that corrects is not known here yet: %w", err) // a report will bring it
+	_, tree, err := cs.Ledger.VerifyBelow(h.State, r.Askers)
+	if err != nil {
+		return err
+	}
+	switch asked, _ := tree.Request(r.Child); {
+	case asked.To == "":
+		return errors.New("the part that corrects is not known here yet") // the root chain may be put back later
 	case asked.Consults() || r.Correction.From.Officer == "":
 		return content.Refuse("only an officer of an office that was asked for steps corrects a dossier", nil)
 	case !cs.Routes.SpeaksFor(office, asked.To):
