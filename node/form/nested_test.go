@@ -128,11 +128,12 @@ func TestProblemsNameTheirGroupAndRow(t *testing.T) {
 	f := householdForm(t)
 	const members = "owner.name=Hồng&kind=family&members.1.name=An&members.1.head=on"
 	for query, want := range map[string]string{
-		"kind=alone":                                     "owner.name: Enter full name (Owner)",
-		"kind=alone&self=on":                             "owner.name: Enter full name (Owner)",
-		"owner.name=Hồng&kind=family":                    "members: “Members” needs at least 1 row(s)",
-		members + "&members.5.born=1950":                 "members.2.name: Members, row 2: Enter full name",
-		members + "&members.1.born=2030":                 "members.1.born: Members, row 1: Date of birth must not be after today (26/12/2026)",
+		"kind=alone":                     "owner.name: Enter full name (Owner)",
+		"kind=alone&self=on":             "owner.name: Enter full name (Owner)",
+		"owner.name=Hồng&kind=family":    "members: “Members” needs at least 1 row(s)",
+		members + "&members.5.born=1950": "members.2.name: Members, row 2: Enter full name",
+		members + "&members.1.born=2030": "members.1.born: Members, row 1: Date of birth " +
+			"must not be after today (26/12/2026)",
 		members + "&members.2.name=Ba&members.2.head=on": "members: Tick “Head” in exactly one row of “Members”",
 		members + "&members.2.name=Ba&members.3.name=Ca&members.4.name=Da": "members: “Members” takes at most 3 rows. " +
 			"Attach the rest as a file",
@@ -177,7 +178,8 @@ func TestACopyFollowsTheCorrectionOfItsOriginal(t *testing.T) {
 	f := householdForm(t).Amending([]byte(familyAnswers), []string{"owner.name", "owner.home"})
 	answers, problems := f.Decode(posted("owner.name=Hường&kind=alone"))
 	got := f.Values(answers)
-	if len(problems) > 0 || got["agent.name"] != "Hường" || got["members.2.name"] != "Bình" || got["owner.home.street"] != "" {
+	if len(problems) > 0 || got["agent.name"] != "Hường" || got["members.2.name"] != "Bình" ||
+		got["owner.home.street"] != "" {
 		t.Errorf("%s %v", answers, problems)
 	}
 }
@@ -187,7 +189,8 @@ func TestTwoWindowsKeepEachOthersRows(t *testing.T) {
 	mine := posted(strings.Replace(family, "7h5", "8h", 1) + "&" + SeenField + "=" + f.Seen([]byte(familyAnswers)))
 	saved := strings.Replace(familyAnswers, `,{"born":"1950","name":"Bình"}`, "", 1)
 	merged, clashes := f.Merge(mine, []byte(saved))
-	if answers, _ := f.Decode(merged); len(clashes) > 0 || string(answers) != strings.Replace(saved, "07:05", "08:00", 1) {
+	answers, _ := f.Decode(merged)
+	if len(clashes) > 0 || string(answers) != strings.Replace(saved, "07:05", "08:00", 1) {
 		t.Errorf("%s %v", answers, clashes)
 	}
 }

@@ -22,9 +22,9 @@ type Row struct {
 	Value   directory.Text // empty: not answered
 }
 
-// Show words the answers for people, in order: one row for each field that applies. A group with x-line is one row, and
-// so is a table, with a line for each of its rows. Answers that cannot be read show as not answered; a malformed answer
-// shows as it was typed.
+// Show words the answers for people, in order: one row for each field that applies. A group with x-line is one row,
+// and so is a table, with a line for each of its rows. Answers that cannot be read show as not answered; a malformed
+// answer shows as it was typed.
 func (f *Form) Show(answers []byte) []Row {
 	s := shower{answers: f.members(answers)}
 	s.add(f.parts, directory.Text{})

@@ -48,7 +48,9 @@ func (withPortals) Node(c directory.OfficeCode) (directory.Node, bool) {
 }
 
 func TestASuccessorThatHasClosedIsPassedOver(t *testing.T) {
-	p := &province{heirs: map[directory.OfficeCode]directory.OfficeCode{commune: district, district: island}}
+	p := &province{
+		offices: allOffices(), heirs: map[directory.OfficeCode]directory.OfficeCode{commune: district, district: island},
+	}
 	got := closedOffice(withPortals{p}, text.EN, commune, lastOpen.AddDays(1)).Successors
 	if len(got) != 1 || got[0].Portal != "https://H32.22736.example/en/" {
 		t.Errorf("people are sent to %+v", got)

@@ -19,7 +19,7 @@ const filledControl, keepControl = formPrefix + "_filled", formPrefix + "_keep"
 
 // askAnswers offers the procedure's own form. Only an assisted filing needs it: others bring it on paper. What the
 // counter knows is filled in, and is stored only if the officer has worked on the form.
-func (f *visitForm) askAnswers() {
+func askAnswers(f *visitForm) {
 	questions, err := compileForm(f.call, f.procedure)
 	if err != nil {
 		return // the counter goes on without it
@@ -33,7 +33,7 @@ func (f *visitForm) askAnswers() {
 		f.grew = true
 		f.goTo(formPrefix + id)
 	}
-	filled, changed := f.fillKnown(w)
+	filled, changed := fillKnown(f, w)
 	used := whole || f.values.Get(keepControl) != "" || formpage.Typed(w.Values, filled)
 	f.grew = f.grew || used && changed || formpage.AddsRow(f.values)
 	f.begin(f.l.T("counter.form"))
@@ -41,7 +41,7 @@ func (f *visitForm) askAnswers() {
 	if len(filled) > 0 && !whole {
 		f.tick(keepControl, "form.keep_filled")
 	}
-	w.Asks = f.moveCounts(w, whole)
+	w.Asks = moveCounts(f, w, whole)
 	f.add(formField(f.call, w))
 	for _, control := range f.part().Controls() {
 		if control.Focus { // in a row that was just added
@@ -54,11 +54,11 @@ func (f *visitForm) askAnswers() {
 	if !used {
 		f.part().Folded, w.Values = true, nil
 	}
-	f.readAnswers(questions, w.Values, whole)
+	readVisitAnswers(f, questions, w.Values, whole)
 }
 
-// readAnswers takes the values as the answers of the visit. Of a form on paper, any may be missing.
-func (f *visitForm) readAnswers(questions *form.Form, values map[string]string, whole bool) {
+// readVisitAnswers takes the values as the answers of the visit. Of a form on paper, any may be missing.
+func readVisitAnswers(f *visitForm, questions *form.Form, values map[string]string, whole bool) {
 	answers, problems := questions.On(f.call.date()).Decode(form.AsPosted(values))
 	given := form.OnlyTicked(answers)
 	if f.visit.Answers = answers; !whole {
@@ -77,7 +77,7 @@ func (f *visitForm) readAnswers(questions *form.Form, values map[string]string, 
 }
 
 // moveCounts moves the questions that the fee depends on to the fee. It returns which questions are left.
-func (f *visitForm) moveCounts(w formpage.Widget, whole bool) func(id string) bool {
+func moveCounts(f *visitForm, w formpage.Widget, whole bool) func(id string) bool {
 	var moved []string
 	for _, q := range w.Form.Fields() {
 		if (q.ID == "pages" || q.ID == "copies") && len(q.Shown) == 0 && !f.procedure.Free() && f.accepts() {
@@ -104,7 +104,7 @@ func resolvedName(w formpage.Widget, posted url.Values) (id string, ok bool) {
 }
 
 // fillKnown fills in what the counter knows of the people, and returns that. A draft is left as its writer brought it.
-func (f *visitForm) fillKnown(w formpage.Widget) (known map[string]string, changed bool) {
+func fillKnown(f *visitForm, w formpage.Widget) (known map[string]string, changed bool) {
 	if f.draft.id != "" || !formpage.AsksKnown(w.Form) {
 		return nil, false
 	}

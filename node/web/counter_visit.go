@@ -65,7 +65,7 @@ func (f *visitForm) ask() {
 	f.offerHelp()
 	f.askDuplicate()
 	f.askPapers()
-	f.askAnswers()
+	askAnswers(f)
 	f.askFacts()
 	if f.askOutcome(); f.accepts() {
 		f.askFee()

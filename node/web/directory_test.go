@@ -54,7 +54,7 @@ func (p *province) Levels(directory.Date) []directory.Level { return khanhhoa.Le
 
 func (p *province) Formerly(directory.OfficeCode) []directory.Office { return nil }
 
-func (p *province) Offices(directory.Date) []directory.Office { return khanhhoa.Offices() }
+func (p *province) Offices(directory.Date) []directory.Office { return slices.Clone(p.offices) }
 
 func (p *province) Fields(directory.Date) []directory.Field { return khanhhoa.Fields() }
 
@@ -77,7 +77,7 @@ func (p *province) Calendar() (directory.Calendar, bool) { return khanhhoa.Calen
 var allOffices, allProcedures = sync.OnceValue(khanhhoa.Offices), sync.OnceValue(khanhhoa.Procedures)
 
 func (p *province) Office(c directory.OfficeCode) (directory.Office, bool) {
-	for _, o := range allOffices() {
+	for _, o := range p.offices {
 		if o.Code == c {
 			o.Phone = cmp.Or(p.phones[c], o.Phone)
 			return p.closing(o), true

@@ -41,6 +41,7 @@ const (
 )
 
 type province struct {
+	offices []directory.Office
 	annexes []directory.Annex
 	sought  []directory.Sought
 	phones  map[directory.OfficeCode]string
@@ -84,14 +85,20 @@ type node struct {
 }
 
 func newProvince(t *testing.T) *province {
+	return provinceOf(t, allOffices(), commune, district, island)
+}
+
+// provinceOf has some offices, and nodes for a few of them.
+func provinceOf(t *testing.T, offices []directory.Office, nodes ...directory.OfficeCode) *province {
 	p := &province{
-		Book: replicationtest.NewBook(), t: t, nodes: map[directory.OfficeCode]*node{},
+		offices: offices,
+		Book:    replicationtest.NewBook(), t: t, nodes: map[directory.OfficeCode]*node{},
 		now:      time.Date(2026, 11, 25, 9, 0, 0, 0, directory.Zone),
 		accounts: map[string]directory.Account{}, tracks: map[string]directory.Track{}, cut: map[directory.OfficeCode]bool{},
 		months: map[directory.OfficeCode][]directory.MonthFigures{}, resets: map[string]string{},
 		gone: map[directory.OfficeCode]bool{}, full: map[directory.OfficeCode]bool{},
 	}
-	for _, c := range []directory.OfficeCode{commune, district, island} {
+	for _, c := range nodes {
 		id, err := identity.Generate()
 		if err != nil {
 			t.Fatal(err)

@@ -14,8 +14,8 @@ import (
 	"motcua/node/form"
 )
 
-// Sample answers every question that the first option of each choice calls for, with two rows a table. Boxes are ticked
-// unless they hide a question. Dates are before December 2026.
+// Sample answers every question that the first option of each choice calls for, with two rows a table. Boxes are
+// ticked unless they hide a question. Dates are before December 2026.
 func Sample(f *form.Form) url.Values { return fill(f.Parts(), nil) }
 
 // Samples begin with Sample, and together answer every question of the form.
