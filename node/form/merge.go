@@ -46,7 +46,10 @@ func (f *Form) Merge(typed url.Values, saved []byte) (merged url.Values, clashes
 	for i, field := range f.fields {
 		was, mine, theirs := seen[i*markLen:][:markLen], markOf(given[field.ID]), markOf(known[field.ID])
 		switch {
-		case theirs == was || theirs == mine || f.isFixed(field.ID) || field.copies(given):
+		case f.isFixed(field.ID):
+		case field.copies(given): // nobody has typed it here, and the other window may have ended the copying
+			field.set(merged, known[field.ID])
+		case theirs == was || theirs == mine:
 		case mine == was:
 			field.set(merged, known[field.ID])
 		default:

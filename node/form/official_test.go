@@ -92,6 +92,22 @@ func TestEveryQuestionOfAnOfficialFormCanBeAnsweredAndIsShown(t *testing.T) {
 	}
 }
 
+func TestAnUntouchedPageUndoesNothingThatAnotherWindowSaved(t *testing.T) {
+	for code, f := range officialForms(t) {
+		samples := formtest.Samples(f)
+		for i, sample := range samples {
+			shown, _ := f.Decode(sample)
+			saved, _ := f.Decode(samples[(i+1)%len(samples)])
+			page := form.AsPosted(f.Values(shown))
+			page.Set(form.SeenField, f.Seen(shown))
+			merged, clashes := f.Merge(page, saved)
+			if got, _ := f.Decode(merged); !bytes.Equal(got, saved) || clashes != nil {
+				t.Errorf("%s: saved\n%s\nmerged\n%s\n%v", code, saved, got, clashes)
+			}
+		}
+	}
+}
+
 func TestEveryBlockIsAFormsPart(t *testing.T) {
 	for name := range directory.Blocks() {
 		schema, err := directory.WithBlocks([]byte(`{"type": "object", "additionalProperties": false, ` +
