@@ -81,10 +81,23 @@ func withEntry(s State, step string, results []Attachment) []Attachment {
 	return append(e.files(), others...)
 }
 
+// Registers tells whether a result of a chain is the register's paper. The notice of a rejection is the office's own.
+func (p Plan) Registers(s State, is Issue) bool {
+	if is.Step == "" || is.Step != p.Register.Step {
+		return false
+	}
+	for _, f := range slices.Backward(s.Steps) {
+		if f.Step == is.Step {
+			return f.Outcome != Rejected
+		}
+	}
+	return true
+}
+
 // given is the file that this chain has given for the register's decision, if that result holds.
 func (p Plan) given(s State) (Attachment, bool) {
 	for _, is := range s.Issues {
-		if is.Step == p.Register.Step && !is.Undone && is.Amended.IsZero() {
+		if p.Registers(s, is) && !is.Undone && is.Amended.IsZero() {
 			return is.Files[0], true
 		}
 	}

@@ -62,7 +62,7 @@ func (rs *Results) Correct(
 	ctx context.Context, actor directory.Account, chain, old digest.Digest, reason string, g Given, token string,
 ) error {
 	correct := func(h ledger.Held, a dossier.Act, files []dossier.Attachment) (dossier.Event, error) {
-		if is, ok := dossier.IssueOf(h.State.Issues, old); ok && g.typed() && is.Step == h.Plan.Register.Step {
+		if is, ok := dossier.IssueOf(h.State.Issues, old); ok && g.typed() && h.Plan.Registers(h.State, is) {
 			return dossier.Event{}, result.Imitation("origin.no_imitation", h.Plan.Register.Name)
 		}
 		return rs.amending(act.Corrected, old, reason)(h, a, files)
@@ -131,7 +131,7 @@ func (rs *Results) keep(
 	ctx context.Context, actor directory.Account, h ledger.Held, g Given,
 ) (dossier.Attachment, error) {
 	if g.Draft != nil {
-		check := func(*heavy.Turn) error { return result.CheckFilled(g.Draft.PDF) }
+		check := func(*heavy.Turn) error { return g.Draft.CheckFilled() }
 		if err := rs.Acts.Blobs.Heavy.DoLarge(ctx, check); err != nil {
 			return dossier.Attachment{}, err
 		}

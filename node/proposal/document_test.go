@@ -188,6 +188,8 @@ func TestAFileWithFieldsIsNoResult(t *testing.T) {
 	refused(t, decide(office.Given{File: &blob.Upload{Body: bytes.NewReader(preview)}}), "Giới tính")
 	draft := &result.Draft{Title: "Giấy xác nhận", Number: "1", Role: "Chủ tịch", PDF: preview}
 	refused(t, decide(office.Given{Draft: draft, PIN: trial.PIN}), "unfilled fields")
+	draft.PDF, draft.Text = nil, "Xác nhận ông {{họ tên}} chưa đăng ký kết hôn."
+	refused(t, decide(office.Given{Draft: draft, PIN: trial.PIN}), "{{họ tên}}")
 }
 
 func TestATextWithoutFieldsIsTheWholeDraft(t *testing.T) {

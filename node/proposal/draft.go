@@ -125,6 +125,9 @@ func (ds *Drafts) edited(ctx context.Context, c *Case, e Edit) (Proposal, error)
 	case e.Propose || p.Own:
 		p.Doubts, err = ds.Templates.proofread(ctx, draft, c.Root, p.Number)
 	}
+	if p.Own && e.File == nil && !slices.Contains(p.Doubts, OldValue) && c.uploadIsOld() {
+		p.Doubts = append(p.Doubts, OldFile)
+	}
 	if err == nil {
 		p.File, err = ds.Templates.seal(ctx, name, draft)
 	}
@@ -211,7 +214,7 @@ func noteProposal(t *store.Tx, c *Case, p Proposal) error {
 }
 
 // Source returns the draft as it is edited, DOCX or PDF, and records the look. Before a draft was saved, and once
-// it is outdated, it is what saving would give.
+// it is outdated or was sent back and corrected, it is what saving would give.
 func (ds *Drafts) Source(ctx context.Context, actor directory.Account, c *Case) (name string, b []byte, err error) {
 	if err := ds.Looks.Record(ctx, c.Root.Chain, actor, ds.Looks.AtDesk(ledger.LookFile)); err != nil {
 		return "", nil, err
@@ -220,7 +223,7 @@ func (ds *Drafts) Source(ctx context.Context, actor directory.Account, c *Case) 
 	if p.Outcome == dossier.Rejected {
 		return ds.notice(ctx, c)
 	}
-	if p.File.Blob.IsZero() || p.Stage == Outdated {
+	if p.File.Blob.IsZero() || p.Stage == Outdated || p.Stage == SentBack && p.Corrections < len(c.Root.Corrections) {
 		name, b, _, err = ds.compose(ctx, c, p, nil)
 		return name, b, err
 	}

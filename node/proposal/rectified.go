@@ -6,6 +6,7 @@ import (
 	"unicode/utf8"
 
 	"motcua/directory"
+	"motcua/node/act"
 	"motcua/node/dossier"
 	"motcua/node/internal/rectify"
 	"motcua/node/store"
@@ -15,6 +16,8 @@ import (
 // The doubts that corrections of the dossier raise.
 const (
 	OldValue        Doubt = "old_value"        // the draft bears a value that the dossier has corrected
+	OldFile         Doubt = "old_file"         // the uploaded draft is older than a correction
+	OldEntry        Doubt = "old_entry"        // the register's file is older than a change of the dossier
 	CorrectionWaits Doubt = "correction_waits" // this office has sent a correction that the root has not answered
 )
 
@@ -25,7 +28,7 @@ func (c *Case) Corrected(l text.Lang) []rectify.Change {
 	switch {
 	case p.Stage == Missing || p.By.At == 0:
 		return nil
-	case slices.Contains(p.Doubts, OldValue):
+	case slices.Contains(p.Doubts, OldValue), slices.Contains(p.Doubts, OldFile):
 		return slices.DeleteFunc(rectify.Net(l, c.Plan.Procedure, all), func(ch rectify.Change) bool {
 			return ch.Was == "" && p.Corrections >= len(all)
 		})
@@ -42,6 +45,9 @@ func (c *Case) judgeCorrections(t *store.Tx) (err error) {
 			p.Stage = Outdated
 		}
 	}
+	if p.Source == FromRegister && c.Origin.Entered() && c.changedSinceEntry() {
+		p.Doubts = append(p.Doubts, OldEntry)
+	}
 	if !c.State.IsChild {
 		return nil
 	}
@@ -50,6 +56,33 @@ func (c *Case) judgeCorrections(t *store.Tx) (err error) {
 		p.Doubts = append(p.Doubts, CorrectionWaits)
 	}
 	return err
+}
+
+// uploadIsOld tells whether a value was replaced after the draft was uploaded. Its words cannot always tell: it may be
+// a scan, and "Nam" or a year stands in a draft by chance.
+func (c *Case) uploadIsOld() bool {
+	replaced := func(ch rectify.Change) bool { return ch.OfSubstance() && ch.Was != "" }
+	return slices.ContainsFunc(c.Corrected(text.VI), replaced)
+}
+
+// changedSinceEntry tells whether the dossier was supplemented, or corrected in substance, after the last entry in a
+// register. Between a child and its root, only the clocks tell what came first.
+func (c *Case) changedSinceEntry() bool {
+	for _, e := range slices.Backward(c.Chain) {
+		if e.Event.Kind == act.Supplemented {
+			return true
+		}
+		if e.Event.Kind != act.Registered {
+			continue
+		}
+		since := slices.DeleteFunc(slices.Clone(c.Root.Corrections), func(k dossier.Correction) bool {
+			return c.State.IsChild && k.At < e.Event.At || !c.State.IsChild && k.Seq < e.Event.Seq
+		})
+		n := len(c.Root.Supplements)
+		return c.State.IsChild && n > 0 && c.Root.Supplements[n-1].At > e.Event.At ||
+			slices.ContainsFunc(rectify.Net(text.VI, c.Plan.Procedure, since), rectify.Change.OfSubstance)
+	}
+	return false
 }
 
 // leastOldValue is the length from which a value, in characters, does not stand in a draft by chance.

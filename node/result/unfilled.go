@@ -59,11 +59,22 @@ func CheckFilled(file []byte) error {
 			words = "{{" + strings.Join(names, "}}{{") + "}}"
 		}
 	}
+	return refuseUnfilled("draft_field.in_file", words)
+}
+
+// CheckFilled is [CheckFilled] for the PDF of a draft, or else for its text.
+func (d Draft) CheckFilled() error {
+	if len(d.PDF) > 0 {
+		return CheckFilled(d.PDF)
+	}
+	return refuseUnfilled("draft_field.in_text", d.Text)
+}
+
+func refuseUnfilled(key, words string) error {
 	names := UnfilledIn(words)
 	if names == "" {
 		return nil
 	}
-	return &dossier.Rule{Code: dossier.RuleResult, Message: directory.Text{
-		VI: text.VI.T("draft_field.in_file", names), EN: text.EN.T("draft_field.in_file", names),
-	}}
+	message := directory.Text{VI: text.VI.T(key, names), EN: text.EN.T(key, names)}
+	return &dossier.Rule{Code: dossier.RuleResult, Message: message}
 }

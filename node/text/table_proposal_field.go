@@ -23,6 +23,10 @@ var draftFields = map[string]phrase{
 		"Nội dung này thay cho mẫu của thủ tục. Để dùng mẫu, xóa hết nội dung rồi lưu.",
 		"This text takes the place of the procedure's template. To use that, delete the text and save.",
 	},
+	"draft_field.in_text": {
+		"Nội dung còn trường chưa điền: %s. Hãy điền đủ rồi ký lại.",
+		"The text has unfilled fields: %s. Fill them in and sign again.",
+	},
 	"draft_field.in_file": {
 		"Tệp còn trường chưa điền: %s. Hãy điền đủ rồi tải lên lại.",
 		"The file has unfilled fields: %s. Fill them in and upload it again.",

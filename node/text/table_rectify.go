@@ -151,6 +151,16 @@ var rectifying = map[string]phrase{
 		"The draft was made before the dossier was corrected, so it cannot be signed. The specialist checks it, " +
 			"mends it and proposes it again.",
 	},
+	"proposal.doubt.old_entry": {
+		"Hồ sơ đã được sửa hoặc bổ sung sau khi ghi số, nên tệp từ hệ thống của bộ có thể còn nội dung cũ. " +
+			"Hãy đối chiếu, rồi ghi lại số và tệp.",
+		"The dossier was corrected or completed after the entry, so the ministry's file may bear an old value. " +
+			"Compare them, and record number and file again.",
+	},
+	"proposal.doubt.old_file": {
+		"Tệp dự thảo được tải lên trước khi hồ sơ đính chính nên có thể còn nội dung cũ. Hãy đối chiếu.",
+		"The draft's file was uploaded before the dossier was corrected, so it may bear an old value. Compare them.",
+	},
 	"proposal.doubt.old_value": {
 		"Dự thảo vẫn còn nội dung cũ mà hồ sơ đã đính chính.",
 		"The draft still bears a value that the dossier has corrected.",

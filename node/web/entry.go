@@ -4,6 +4,7 @@ import (
 	"context"
 	"errors"
 	"slices"
+	"strings"
 
 	"motcua/directory"
 	"motcua/node/act"
@@ -179,6 +180,7 @@ func entryResultFields(x *actCall) []page.Field {
 	file := page.ResultFileField(x.l)
 	if file.Hint = x.l.T("origin.no_imitation", k.Plan.Register.Name); k.Origin.Entered() {
 		file.Optional, file.Hint = true, x.l.T("entry.decides", k.Origin.Entry.Reference())
+		file.Hint = strings.Join(append(entryWarnings(x.l, x.shown), file.Hint), " ")
 	}
 	return []page.Field{file}
 }

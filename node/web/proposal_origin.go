@@ -107,7 +107,7 @@ func (x *proposalCall) putOrigin(out *page.Proposal) bool {
 		return false
 	case p.Source == proposal.FromRegister && k.Origin.Entered():
 		out.NoDraft = x.l.T("origin.as_it_is", e.Reference())
-		if out.Warnings = append(out.Warnings, entryWarnings(x.l, x.shown)...); e.File.MediaType == blob.PDF {
+		if e.File.MediaType == blob.PDF {
 			out.PDF = x.url("/draft/entry")
 		}
 	case p.Source == proposal.FromRegister:
