@@ -56,26 +56,33 @@ func ToPublish(s khanhhoa.State, have catalogue.Tables, from directory.Date) (se
 	return out, nil
 }
 
-// missing leaves alone what the province has. Only a procedure that is still that of 2019 gets its next version.
+// missing leaves alone what the province has changed. What is still as a release carried it is renewed.
 func missing(p server.Publication, have catalogue.Tables, from directory.Date) server.Publication {
 	p.Levels = without(p.Levels, have.Levels, func(l directory.Level) string { return string(l.ID) })
 	p.Offices = without(p.Offices, have.Offices, func(o directory.Office) string { return string(o.Code) })
 	p.Fields = without(p.Fields, have.Fields, func(f directory.Field) string { return f.ID })
-	p.Annexes = without(p.Annexes, have.Annexes, func(a directory.Annex) string { return a.Name })
-	newest, outdated := have.Newest(), map[string]bool{}
+	p.Annexes = dueAnnexes(p.Annexes, have.Annexes, from)
+	newest, outdated, of2019 := have.Newest(), map[string]bool{}, map[string]bool{}
+	for _, old := range have.Procedures {
+		of2019[old.Code] = of2019[old.Code] || old.Valid.From < khanhhoa.ReformDay
+	}
 	for _, old := range have.Current(from) {
 		outdated[old.Code] = newest[old.Code].Version == 1 && old.Valid.From < khanhhoa.ReformDay
 	}
 	var carried []directory.Procedure
 	for _, v := range p.Procedures {
+		old := newest[v.Code]
 		if outdated[v.Code] {
 			v.Version, v.Valid.From = 2, from
+		} else if of2019[v.Code] && old.Version == 2 && old.Decision == v.Decision { // as the case above once put it
+			v.Version, v.Valid.From = 2, old.Valid.From
 		}
-		if old := newest[v.Code]; old.Version < v.Version || old.Valid == v.Valid && old.Decision == v.Decision {
+		if old.Version < v.Version || old.Valid == v.Valid && old.Decision == v.Decision {
 			carried = append(carried, v)
 		}
 	}
 	p.Procedures = catalogue.Renew(carried, have, from)
+	p.Annexes = withMarks(p, have, from)
 	return p
 }
 

@@ -148,6 +148,11 @@ func (e *editor) publishEmbedded(ctx context.Context, std stdio, p publishing) e
 		return err
 	}
 	e.warnOfForms(ctx, std, tables.Procedures, published)
+	if own := builtin.OwnForms(*e.state, tables, published); len(own) > 0 {
+		fmt.Fprintf(std.err, "%s %s: %s\n", e.severityWords(catalogue.Warning), strings.Join(own, ", "),
+			e.say("tỉnh đã sửa thủ tục, nên tờ khai hiện có được giữ, không thay bằng tờ khai theo mẫu",
+				"the province has changed the procedure, so it keeps its form and does not get the official one"))
+	}
 	if *p.dry {
 		fmt.Fprintf(std.out, "would publish %d offices, %d fields, %d procedures\n", len(tables.Offices),
 			len(tables.Fields), len(tables.Procedures))
