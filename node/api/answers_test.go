@@ -53,6 +53,19 @@ func TestAWrongAnswerIsNamedByItsPath(t *testing.T) {
 	g.post("/dossiers", whole).is(400, "errors.0.pointer", "/answers/requester/name")
 }
 
+func TestAnswersToAnEarlierFormAreToldTheVersionInForce(t *testing.T) {
+	p := ot.NewProvince(t).WithOfficialForms()
+	p.Version = 2
+	for i := range p.Procedures {
+		p.Procedures[i].Version, p.Procedures[i].Valid.From = 2, "2026-01-05"
+	}
+	r := newProgram(p, ot.Commune).post("/dossiers", onPaper(ot.Birth, `{"child_name": "Nguyễn Văn B"}`))
+	r.is(400, "errors.0.pointer", "/answers/child_name")
+	if want := "version 2 of the procedure holds since 2026-01-05"; !strings.Contains(r.at("detail"), want) {
+		t.Errorf("%s, want %q", r.Body, want)
+	}
+}
+
 func TestASupplementChangesNestedAnswersAndReplacesRows(t *testing.T) {
 	g := newProgram(ot.NewProvince(t).WithOfficialForms(), ot.Commune)
 	at := "/dossiers/" + g.post("/dossiers", onPaper(ot.HouseholdBusiness, `{"capital": 5000000,

@@ -128,6 +128,10 @@ func (s *service) addAnswers(c *call, v *counter.Visit, p directory.Procedure, a
 	if err == nil {
 		v.Answers, err = cleanAnswers(c, f, answers, v.Intake.Channel == dossier.Assisted)
 	}
+	if bad, ok := errors.AsType[*problem](err); ok && p.Version > 1 { // the program may be written for an earlier form
+		bad.Detail += fmt.Sprintf("; version %d of the procedure holds since %s, see its form at %s/procedures/%s",
+			p.Version, p.Valid.From, Base, p.Code)
+	}
 	return err
 }
 
