@@ -50,6 +50,12 @@ var rectifying = map[string]phrase{
 		"Hồ sơ đã có kết quả. Đính chính này không sửa kết quả đã ký.",
 		"The dossier has a result. This correction does not change what was signed.",
 	},
+	"rectify.crossed_result": {
+		"Thông tin được đính chính khi hồ sơ đang ở cơ quan giải quyết, và có thể đến đó sau khi đã ký. Hãy đối chiếu " +
+			"kết quả trước khi trả; nếu còn nội dung cũ thì phải đính chính cả kết quả.",
+		"The details were corrected while the deciding office had the dossier, and may have reached it after the " +
+			"signature. Check the result before it is returned: if it bears an old value, it must be corrected too.",
+	},
 	"rectify.after_result": {
 		"Thông tin được đính chính sau khi kết quả đã ký hoặc đã vào sổ của bộ. Hãy đối chiếu kết quả; " +
 			"nếu còn nội dung cũ thì phải đính chính cả kết quả.",

@@ -11,7 +11,7 @@ var scans = map[string]phrase{
 	"act.strike_do":  {"Loại khỏi hồ sơ", "Strike out"},
 	"notice.strike":  {"Đã loại bản số hóa khỏi hồ sơ.", "The scan was struck out."},
 	"parcel.message": {"Thông báo giữa các cơ quan", "A message between offices"},
-	"parcel.scans":   {"Bản số hóa giấy tờ", "Scans of papers"},
+	"parcel.scans":   {"Bản số hóa giấy tờ hoặc đính chính", "Scans of papers, or a correction"},
 
 	"scan.from_scanner": {"Từ máy quét", "From the scanner"},
 	"scan.from_file":    {"Từ tệp", "From a file"},

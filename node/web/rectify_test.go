@@ -5,6 +5,7 @@ import (
 	"net/http"
 	"strings"
 	"testing"
+	"time"
 
 	"motcua/node/form"
 	"motcua/node/signer/trial"
@@ -144,6 +145,21 @@ func TestADraftThatUsedTheOldValueSaysSoAndIsNotSigned(t *testing.T) {
 	p.carry()
 	p.carry()
 	b.get(at).sees("sau khi kết quả đã ký")
+}
+
+func TestBothOfficesAreWarnedOfAResultThatCrossedACorrection(t *testing.T) {
+	const warning = "có thể đến đó sau khi đã ký"
+	p := newProvince(t)
+	_, huyen, paths := p.atDistrict(t, 1)
+	xa := p.nodes[commune].officer(t, "xa")
+	at := "/vi/desk/dossiers/" + p.nodes[commune].roots()[0].Chain.String()
+	xa.get(at+"/rectify").enter("name", "Nguyễn Văn Hài", "reason", "Theo thẻ").omits(warning)
+	p.later(time.Minute)
+	huyen.get(paths[0]+"/draft").proposes("", nil).get(paths[0]+"/review").fill("/vi"+signingPath, "pin", trial.PIN)
+	p.carry()
+	huyen.get(paths[0]).sees(warning).link("/report").fill("/report")
+	p.carry()
+	xa.get(at).sees(warning)
 }
 
 func TestAWholeOfficialFormIsEnteredLaterAndFollowsTheName(t *testing.T) {
