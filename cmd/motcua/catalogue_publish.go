@@ -88,7 +88,8 @@ func cataloguePublishCommand() *command {
 	accept := c.flags.Bool("accept-marks", false, "publish drafts with marks that nobody has removed")
 	whole := c.flags.Bool("whole", false, "the files are the whole catalogue: withdraw what they do not name")
 	anyway := c.flags.Bool("anyway", false,
-		"with --yes: publish also what was edited from an older version than the one in force")
+		"with --yes: publish also what was edited from an older version than the one in force; without files: "+
+			"publish also forms that some node cannot read")
 	c.run = func(ctx context.Context, std stdio, args []string) error {
 		if err := e.check(); err != nil {
 			return err
@@ -97,7 +98,7 @@ func cataloguePublishCommand() *command {
 			return err
 		}
 		if len(args) == 0 {
-			return e.publishEmbedded(ctx, std, p)
+			return e.publishEmbedded(ctx, std, p, *anyway)
 		}
 		if *e.state != "" {
 			return usagef("%s: give either --state or files", c.name)
@@ -128,7 +129,7 @@ func cataloguePublishCommand() *command {
 }
 
 // publishEmbedded publishes the tables that the program carries.
-func (e *editor) publishEmbedded(ctx context.Context, std stdio, p publishing) error {
+func (e *editor) publishEmbedded(ctx context.Context, std stdio, p publishing, anyway bool) error {
 	tool, err := directoryTool(e.c.name, *e.data)
 	if err != nil {
 		return err
@@ -147,11 +148,16 @@ func (e *editor) publishEmbedded(ctx context.Context, std stdio, p publishing) e
 	if err != nil {
 		return err
 	}
-	e.warnOfForms(ctx, std, tables.Procedures, published)
 	if own := builtin.OwnForms(*e.state, tables, published); len(own) > 0 {
 		fmt.Fprintf(std.err, "%s %s: %s\n", e.severityWords(catalogue.Warning), strings.Join(own, ", "),
 			e.say("tỉnh đã sửa thủ tục, nên tờ khai hiện có được giữ, không thay bằng tờ khai theo mẫu",
 				"the province has changed the procedure, so it keeps its form and does not get the official one"))
+	}
+	if unread := e.warnOfForms(ctx, std, tables.Procedures, published); len(unread) > 0 && !anyway {
+		if n := builtin.HoldBack(&tables, published, unread); n > 0 {
+			fmt.Fprintf(std.err, "%d procedures keep their present forms. Publish again when those nodes are upgraded, "+
+				"or give --anyway.\n", n)
+		}
 	}
 	if *p.dry {
 		fmt.Fprintf(std.out, "would publish %d offices, %d fields, %d procedures\n", len(tables.Offices),
@@ -216,14 +222,19 @@ func (e *editor) reviewForms(ctx context.Context, std stdio, plan *catalogue.Pla
 }
 
 // warnOfForms tells each warning once, with its procedures. It leaves the standard output to what scripts read, and
-// the marks of doubt to the lint.
-func (e *editor) warnOfForms(ctx context.Context, std stdio, next []directory.Procedure, t catalogue.Tables) {
+// the marks of doubt to the lint. It returns the procedures whose forms some node may not be able to read.
+func (e *editor) warnOfForms(
+	ctx context.Context, std stdio, next []directory.Procedure, t catalogue.Tables,
+) (unread []string) {
 	var c catalogue.Catalogue
 	for _, p := range next {
 		c.Entries = append(c.Entries, catalogue.Entry{Procedure: p})
 	}
 	codes := map[string][]string{}
 	for _, f := range centre.FormFindings(ctx, e.tool, c, t, e.nodes) {
+		if f.Code == catalogue.FormUnread {
+			unread = append(unread, f.Procedure)
+		}
 		if f.Code != catalogue.FormUnsure {
 			codes[f.Words(*e.lang)] = append(codes[f.Words(*e.lang)], f.Procedure)
 		}
@@ -231,6 +242,7 @@ func (e *editor) warnOfForms(ctx context.Context, std stdio, next []directory.Pr
 	for _, words := range slices.Sorted(maps.Keys(codes)) {
 		fmt.Fprintf(std.err, "%s %s: %s\n", e.severityWords(catalogue.Warning), strings.Join(codes[words], ", "), words)
 	}
+	return unread
 }
 
 // fits refuses what would no longer fit an edition, before any of it is in force.
