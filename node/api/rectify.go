@@ -21,7 +21,7 @@ type rectifyInput struct {
 	Applicant personChange    `json:"applicant,omitzero"`
 	Filer     personChange    `json:"filer,omitzero" doc:"An empty name removes the filer, with the authority."`
 	Authority *authority      `json:"authority,omitempty" doc:"Replaces that of the filer."`
-	Answers   json.RawMessage `json:"answers,omitempty" doc:"Those that change. An empty text takes one back."`
+	Answers   json.RawMessage `json:"answers,omitempty" doc:"Those that change. Null takes one back, or all of a group."`
 	Received  *[]received     `json:"received,omitempty" doc:"Replaces the whole list of papers received."`
 	Seen      *int            `json:"corrections_seen,omitempty" doc:"Refuses the act if the dossier has another count."`
 	reasonInput
@@ -141,7 +141,7 @@ func (x *actCall) corrected(s dossier.Submission, changed json.RawMessage) ([]by
 	if err != nil {
 		return nil, err
 	}
-	typed, err := typedAnswers(f, changed)
+	typed, err := typing{erases: true}.read(f, changed)
 	if err != nil {
 		return nil, err
 	}

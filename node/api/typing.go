@@ -17,14 +17,19 @@ import (
 type typing struct {
 	texts  map[string]string // by id, as [form.Form.Take] reads them
 	faults []schema.Fault
+	erases bool // null takes an answer back; otherwise it is as if left out
 }
 
 func typedAnswers(f *form.Form, answers json.RawMessage) (map[string]string, error) {
+	return typing{}.read(f, answers)
+}
+
+func (t typing) read(f *form.Form, answers json.RawMessage) (map[string]string, error) {
 	var given map[string]any
 	if len(answers) > 0 && json.Unmarshal(answers, &given) != nil {
 		return nil, faultAt("/answers", "a number is too large")
 	}
-	t := typing{texts: map[string]string{}}
+	t.texts = map[string]string{}
 	t.object("", f.Parts(), given)
 	return t.texts, invalid(t.faults...)
 }
@@ -51,8 +56,10 @@ var pointerEscapes = strings.NewReplacer("~", "~0", "/", "~1")
 func (t *typing) object(prefix string, parts []form.Field, given map[string]any) {
 	for _, q := range parts {
 		name := strings.TrimPrefix(q.ID, prefix)
-		if given[name] != nil {
-			t.answer(q, given[name])
+		if v, named := given[name]; v != nil {
+			t.answer(q, v)
+		} else if named && t.erases {
+			t.erase(q)
 		}
 		delete(given, name)
 	}
@@ -60,6 +67,16 @@ func (t *typing) object(prefix string, parts []form.Field, given map[string]any)
 		t.faults = append(t.faults, schema.Fault{
 			Pointer: pointerTo(prefix) + "/" + pointerEscapes.Replace(unknown[0]), Detail: "is no question of the form",
 		})
+	}
+}
+
+func (t *typing) erase(q form.Field) {
+	if q.Kind != form.Group {
+		t.texts[q.ID] = ""
+		return
+	}
+	for _, part := range q.Parts {
+		t.erase(part)
 	}
 }
 
