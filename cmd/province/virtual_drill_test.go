@@ -38,6 +38,7 @@ func TestADrillReportsAndAnEarlierTimeComesBack(t *testing.T) {
 		r := admin[drill.Report](w, string(dienAn), "/drill", drill.Order{})
 		s, err := w.machines[string(dienAn)].node.Status()
 		w.fatal(err)
+		time.Sleep(11 * time.Second) // for so long a server repeats what the nodes last told it
 		if worst := w.health().Offices[0]; r.Missing != r.Papers || worst.Code != dienAn ||
 			worst.Troubles[0].Name != "DrillFailed" || doctor.Worst(doctor.Upkeep(s, time.Now())) != doctor.Wrong {
 			t.Errorf("without papers: %+v; the province sees %+v", r, worst)
