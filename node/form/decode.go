@@ -79,6 +79,9 @@ func (f Field) read(values url.Values) any {
 		if n, ok := input.Whole(text); ok {
 			return json.Number(strconv.FormatInt(n, 10))
 		}
+		if n, ok := input.Money(text); ok && strings.Contains(f.Label.VI, "(đồng") {
+			return json.Number(strconv.FormatUint(n, 10))
+		}
 	case Number:
 		if n, ok := decimal(input.Plain(text)); ok {
 			return n

@@ -252,3 +252,23 @@ func FuzzNestedAnswers(f *testing.F) {
 		}
 	})
 }
+
+func TestAPlaceSaysItsCommuneAndProvinceOnce(t *testing.T) {
+	f := householdForm(t)
+	for street, want := range map[string]string{
+		"25 Lê Lợi, Nha Trang, Khánh Hoà":                 "25 Lê Lợi",
+		"Tổ 2, 25 Lê Lợi,phường Nha Trang,tỉnh Khánh Hòa": "Tổ 2, 25 Lê Lợi",
+		"25 Lê Lợi, Lộc Thọ, Khánh Hòa":                   "25 Lê Lợi, Lộc Thọ",
+		"25, Nha Trang":                                   "25, Nha Trang", // may be a street
+		"Tổ 1, thôn Khánh Hòa":                            "Tổ 1, thôn Khánh Hòa",
+		"Khánh Hòa":                                       "Khánh Hòa",
+	} {
+		answers, _ := f.Decode(posted(alone + "&owner.home.commune=p. nha trang&owner.home.street=" + street))
+		if got := f.Say(answers)["owner.home"].VI; got != want+", Phường Nha Trang, tỉnh Khánh Hòa" {
+			t.Errorf("%q is said as %q", street, got)
+		}
+		if kept := f.Values(answers)["owner.home.street"]; kept != street {
+			t.Errorf("%q is kept as %q", street, kept)
+		}
+	}
+}

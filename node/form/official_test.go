@@ -120,3 +120,11 @@ func TestEveryBlockIsAFormsPart(t *testing.T) {
 		}
 	}
 }
+
+func TestOnlyAnAmountMayBeTypedWithItsCurrency(t *testing.T) {
+	f := officialForms(t)["1.001612"]
+	answers, _ := f.Decode(form.AsPosted(map[string]string{"capital": "50.000.000 đ", "tax.workers": "2 đ"}))
+	if got := form.At(answers, "capital"); got != "50000000" || form.At(answers, "tax.workers") == "2" {
+		t.Errorf("read %s", answers)
+	}
+}

@@ -11,6 +11,7 @@ import (
 	"time"
 
 	"motcua/directory"
+	"motcua/directory/fold"
 	"motcua/node/internal/spell"
 )
 
@@ -142,8 +143,30 @@ func (f Field) say(answers members) directory.Text {
 		answers.begun(f.groups[len(f.groups)-1].id) {
 		return f.show(false)
 	}
+	if place, ok := strings.CutSuffix(f.ID, ".street"); ok {
+		street, typed := answers[f.ID].(string)
+		if commune, chosen := answers[place+".commune"].(entry); typed && chosen {
+			return f.show(streetAlone(street, commune.Name))
+		}
+	}
 	return f.show(answers[f.ID])
 }
+
+// streetAlone leaves out the end of a whole address that was typed as its street: the province, and before that the
+// commune. The name of the commune says both, each behind its kind: "Xã Diên Khánh, tỉnh Khánh Hòa".
+func streetAlone(street, commune string) string {
+	parts := strings.Split(street, ",")
+	for _, name := range slices.Backward(strings.Split(commune, ",")) {
+		whole, last := fold.Fold(name), fold.Fold(parts[len(parts)-1])
+		if len(parts) == 1 || last != whole && last != placeKind.ReplaceAllString(whole, "") {
+			break
+		}
+		parts = parts[:len(parts)-1]
+	}
+	return strings.Join(parts, ",")
+}
+
+var placeKind = regexp.MustCompile(`^(xa|phuong|dac khu|tinh|thanh pho) `)
 
 // The parts of an x-line: an id in braces, and words in brackets that are left out if an answer among them is empty.
 var (

@@ -179,7 +179,7 @@ func TestTheCardFillsTheFormAtTheCounter(t *testing.T) {
 	if got := n.answersOf(1); !strings.Contains(got, `"born":"1950-03-02"`) || strings.Contains(got, "declaration") {
 		t.Errorf("the answers are %s", got)
 	}
-	xa.link("/desk/dossiers/").sees("Thẻ căn cước công dân số 056150000777 ngày 15/04/2021")
+	xa.link("/desk/dossiers/").sees("Thẻ căn cước công dân số 056150000777, cấp ngày 15/04/2021")
 
 	xa.get(counterPath).enter("identity", haiCard, "for", "another").enter("filer-identity", hoaCard)
 	xa.enter("q", birthCode)
