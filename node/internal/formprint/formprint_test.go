@@ -365,3 +365,10 @@ func FuzzLayout(f *testing.F) {
 		}
 	})
 }
+
+func TestTheWholeNameOfABusinessIsPrintedOnce(t *testing.T) {
+	for _, name := range []string{"Tạp hóa Mai", "Hộ kinh doanh Tạp hóa Mai"} {
+		f := filled(t, procedure(t, "1.001612"), url.Values{"business.name": {name}})
+		says(t, "business-name", f, "(chữ in hoa): HỘ KINH DOANH TẠP HÓA MAI")
+	}
+}

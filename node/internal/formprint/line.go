@@ -158,7 +158,7 @@ func (s setter) look(st style) printout.Look {
 // spans sets the form's words upright and the answers bold, so that who signs can tell them apart. Without dots an
 // empty place is left out.
 func (s setter) spans(st style, pieces []piece, dots bool) (out []printout.Span) {
-	for _, p := range pieces {
+	for i, p := range pieces {
 		span := printout.Span{Text: ownWords(p.words), Look: s.look(st)}
 		switch {
 		case p.ids == nil:
@@ -166,6 +166,9 @@ func (s setter) spans(st style, pieces []piece, dots bool) (out []printout.Span)
 			span.Figure = box(s.ticked(p))
 		default:
 			span.Text, span.Bold = s.words(p), p.ids[0] != rowNumber || st == heading
+			if i > 0 && p.capitals {
+				span.Text = following(pieces[i-1].words, span.Text)
+			}
 			if span.Text == "" && dots {
 				span.Text, span.Look = s.dots(p), s.look("")
 			}
@@ -173,6 +176,15 @@ func (s setter) spans(st style, pieces []piece, dots bool) (out []printout.Span)
 		out = append(out, span)
 	}
 	return out
+}
+
+// following is an answer without the words that the form has already set between its label and it. People type the
+// whole name behind "Tên: HỘ KINH DOANH ".
+func following(own, answer string) string {
+	if _, begun, _ := strings.Cut(own, ": "); strings.HasSuffix(begun, " ") {
+		return strings.TrimPrefix(answer, begun)
+	}
+	return answer
 }
 
 // ownWords keeps the blanks that part a form's words from an answer or a box.
