@@ -112,6 +112,9 @@ func (l *lister) addAnswer(q form.Field, label directory.Text) {
 		styles := resultkind.DateStyles()
 		value = day.Format(cmp.Or(styles[l.system.Dates], styles[""]))
 	}
+	if q.Kind == form.Text { // no page shows that a blank is doubled, and the register would keep it
+		value = strings.Join(strings.Fields(value), " ")
+	}
 	if q.Kind == form.Integer || q.Kind == form.Number {
 		value = strings.Replace(kept, ",", cmp.Or(l.system.Decimal, ","), 1)
 	}

@@ -20,7 +20,7 @@ func TestAnswersAreSetOutAsTheRegisterWantsThem(t *testing.T) {
 		}
 	}
 	answers := []byte(`{"capital":1250000,"declaration":true,"lines":[{"name":"Bán lẻ"},{"name":"Ăn uống"}],` +
-		`"owner":{"born":"1985-03-02","name":"Nguyễn Văn Hải"}}`)
+		`"owner":{"born":"1985-03-02","name":"Nguyễn  Văn Hải"}}`)
 	answered := func(r resultkind.Result) (out []string) {
 		for _, it := range Items(f, answers, r) {
 			if it.Value != "" && it.Value != "Không" {
