@@ -119,3 +119,13 @@ func TestTheCounterPrintsTheFormInATabOfItsOwn(t *testing.T) {
 		t.Error("the button has received the dossier")
 	}
 }
+
+func TestNoTwoControlsOfTheCounterShareAKey(t *testing.T) {
+	_, n := officialProvince(t)
+	xa := n.officer(t, "xa").link("/desk/counter").enter("identity", hoaCard).enter("q", statusCode)
+	for _, key := range []string{"k", "i"} {
+		if got := strings.Count(xa.body, `accesskey="`+key+`"`); got != 1 {
+			t.Errorf("%d controls have the key %s", got, key)
+		}
+	}
+}
