@@ -33,6 +33,10 @@ var proposals = map[string]phrase{
 		"Nếu chỉ lưu, dự thảo được rút khỏi danh sách chờ ký.",
 		"If you only save, the draft leaves the signatory's queue.",
 	},
+	"proposal.posted": {
+		"Đang niêm yết công khai đến hết ngày %s. Có thể lưu dự thảo ngay; trình ký sau ngày đó.",
+		"The public posting lasts until the end of %s. You can save the draft already, and propose it after that day.",
+	},
 	"proposal.checks_left": {
 		"Có thể lưu dự thảo ngay. Chỉ trình ký được từ bước cuối trước khi quyết định.",
 		"You can save the draft already. It is proposed at the last step before the decision.",

@@ -4,6 +4,7 @@ import (
 	"net/http"
 	"net/url"
 	"slices"
+	"strings"
 	"testing"
 	"time"
 
@@ -30,4 +31,15 @@ func TestAPostingWaitsForTheWorkingDaysOfTheCalendar(t *testing.T) {
 	xa.send(step, "", nil).stuck(http.StatusConflict, until)
 	p.later(6 * 24 * time.Hour)
 	p.nodes[commune].officer(t, "xa").get(at).link("/step").fill("/step").sees("Đã ghi nhận bước xử lý")
+}
+
+func TestADraftIsSavedButNotProposedDuringAPosting(t *testing.T) {
+	p, n := officialProvince(t)
+	xa := n.officer(t, "xa").link("/desk/counter").enter("identity", sauCard).enter("q", "1.014027").stores()
+	at := xa.link("/desk/dossiers/").path
+	if xa.get(at + "/draft").sees("trình ký sau ngày đó"); strings.Contains(xa.body, "?propose") {
+		t.Error("a button that is refused, and saves nothing")
+	}
+	p.later(6 * 24 * time.Hour)
+	n.officer(t, "xa").get(at + "/draft").omits("trình ký sau ngày đó").sees("Trình ký cũng hoàn thành bước")
 }

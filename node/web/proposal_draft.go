@@ -71,6 +71,8 @@ func (x *proposalCall) showDraft(v url.Values, unfilled *proposal.Unfilled, faul
 		form = page.ProposalForm{Action: form.Action, Text: x.l.T("clerk.no_change")}
 	case k.Checks > 1:
 		form.Text, form.Buttons = x.l.T("proposal.checks_left"), form.Buttons[:1]
+	case k.Checks == 1 && x.shown.Posted.To >= x.date():
+		form.Text, form.Buttons = x.l.T("proposal.posted", x.l.Day(x.shown.Posted.To)), form.Buttons[:1]
 	case k.Checks == 1 && x.shown.Next != nil:
 		form.Text = x.l.T("proposal.finishes", x.in(x.shown.Next.Step.Name))
 	case k.Proposal.Stage == proposal.Proposed:
