@@ -37,8 +37,8 @@ var rectifying = map[string]phrase{
 			"applicant is told. What was printed stays; a corrected slip can be printed afterwards.",
 	},
 	"rectify.follows": {
-		"Mục nào của tờ khai đang lặp lại họ tên, số định danh hay số điện thoại này sẽ được sửa theo.",
-		"An answer of the form that repeats this name, number or phone is corrected with it.",
+		"Mục nào của tờ khai đang lặp lại họ tên, số định danh, số điện thoại hay địa chỉ này sẽ được sửa theo.",
+		"An answer of the form that repeats this name, number, phone or address is corrected with it.",
 	},
 	"rectify.lead_child": {
 		"Sửa những ô sai, điền những ô còn trống, rồi ghi lý do. Đính chính được gửi đến %s, tự động ghi vào " +
@@ -130,6 +130,7 @@ var rectifying = map[string]phrase{
 		"This slip replaces that of %s. Corrected at %s by %s. Reason: %s",
 	},
 	"rectify.slip_answers": {"Nhập hoặc sửa %d mục", "%d answers entered or corrected"},
+	"rectify.entered":      {"Nhập thêm %d mục", "%d answers entered"},
 	"rectify.tracked": {
 		"Cơ quan đã đính chính thông tin hồ sơ lúc %s. Xem nội dung trong hồ sơ, hoặc hỏi Bộ phận Một cửa.",
 		"The office corrected the details of this dossier at %s. Read the correction in the dossier, or ask " +

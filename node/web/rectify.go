@@ -163,10 +163,21 @@ func correctionGroups(c *call, v view.Dossier) (out []page.Group) {
 		rows := filledRows(c.l, "rectify.by", by, "rectify.reason", k.Reason)
 		out = append(out, page.Group{
 			Title: c.l.T("rectify.title", c.l.Time(premises.Millis(k.At))),
-			Rows:  append(rows, changeRows(c, rectify.Changes(c.l, v.Procedure, k.Was, k.Now))...),
+			Rows:  append(rows, historyRows(c, rectify.Changes(c.l, v.Procedure, k.Was, k.Now))...),
 		})
 	}
 	return out
+}
+
+// historyRows count the answers of a form that was entered later, if they are many: the page shows that form above.
+func historyRows(c *call, all []rectify.Change) []page.Row {
+	const mostListed = 12
+	rest := slices.DeleteFunc(slices.Clone(all), func(ch rectify.Change) bool { return ch.OfAnswer() && ch.Was == "" })
+	if added := len(all) - len(rest); added > mostListed {
+		count := page.Row{Label: c.l.T("counter.form"), Value: c.l.T("rectify.entered", added)}
+		return append(changeRows(c, rest), count)
+	}
+	return changeRows(c, all)
 }
 
 func changeRows(c *call, all []rectify.Change) (out []page.Row) {

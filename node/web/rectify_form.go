@@ -270,14 +270,15 @@ func (f *detailsForm) askForm() {
 }
 
 // followPeople keeps the answers in step with the persons above them, and tells whether there are answers to store.
-// An answer that repeats a name, number or contact is corrected with it. A form without answers begins with what is
-// known of the persons, and is stored only if the officer has typed more.
+// An answer that repeats a name, number, contact or address is corrected with it. A form without answers begins with
+// what is known of the persons, and is stored only if the officer has typed more.
 func (f *detailsForm) followPeople(w formpage.Widget, blank bool) bool {
 	was := f.shown.Details()
 	before, known := knownOf(w.Form, was), knownOf(w.Form, f.now)
 	if blank && !f.posts {
 		maps.Copy(w.Values, before)
 	}
+	formpage.Move(w.Form, w.Values, before, known)
 	var repeats []string
 	for _, who := range []dossier.Applicant{was.Applicant, was.Filer} {
 		repeats = append(repeats, who.Name, who.Identity, who.Phone, who.Email)

@@ -192,3 +192,26 @@ func TestAWholeOfficialFormIsEnteredLaterAndFollowsTheName(t *testing.T) {
 		t.Errorf("the answers are %s", got)
 	}
 }
+
+func TestAFormThatIsEnteredLaterIsNotShownTwice(t *testing.T) {
+	p, n := officialProvince(t)
+	b := n.officer(t, "xa")
+	b.get(counterPath).enter("identity", numberOf(1), "name", "Lê Thị Hoà", "q", birthCode).stores()
+	b.link("/desk/dossiers/").link("/rectify")
+	b.enter(append(p.sampleOf(birthCode, formPrefix), "reason", "Nhập tờ khai")...)
+	b.sees("Nội dung tờ khai Nhập thêm").omits("ghi thêm “")
+
+	b.get(counterPath).enter("identity", numberOf(2), "name", "Lê Thị Hoa", "q", birthCode).stores()
+	b.link("/desk/dossiers/").link("/rectify")
+	b.enter("form-parents", "both", "form-father.name", "Lê Ba", "reason", "Cha")
+	b.sees("ghi thêm “Lê Ba”").omits("ghi thêm “Không”")
+}
+
+func TestTheResultFollowsACorrectedAddress(t *testing.T) {
+	_, n := officialProvince(t)
+	b := n.officer(t, "xa").get(counterPath).enter("identity", hoaCard).enter("q", statusCode)
+	at := b.enter("form-requester.residence.street", "3 Lê Lợi").stores().link("/desk/dossiers/").path
+	b.link("/rectify").enter("address", "Tổ 9, Diên An, Diên Khánh, Khánh Hòa", "reason", "Theo dữ liệu dân cư")
+	b.sees("Đã đính chính", "Nơi cư trú 3 Lê Lợi, Phường Nha Trang") // the officer has typed that one
+	b.get(at+"/draft").holds("field-residence", "Tổ 9, Xã Diên Khánh, tỉnh Khánh Hòa")
+}

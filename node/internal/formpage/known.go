@@ -143,6 +143,21 @@ func Fill(f *form.Form, values, before, known map[string]string) (changed bool) 
 	return changed
 }
 
+// Move puts a corrected address wherever the values still have the whole address of before. It is never in part, so
+// that no old street lies in a new commune.
+func Move(f *form.Form, values, before, known map[string]string) {
+	for _, q := range knownParts(f.Parts()) {
+		has, now := within(values, q.ID), within(known, q.ID)
+		if !strings.HasSuffix(q.Known, ".address") || len(has) == 0 || len(now) == 0 {
+			continue
+		}
+		if maps.Equal(has, within(before, q.ID)) {
+			maps.DeleteFunc(values, func(id, _ string) bool { return has[id] != "" })
+			maps.Copy(values, now)
+		}
+	}
+}
+
 // within are the values of one question or group.
 func within(values map[string]string, outer string) map[string]string {
 	out := maps.Clone(values)

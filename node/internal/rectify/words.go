@@ -169,6 +169,9 @@ func answerWords(l text.Lang, f *form.Form, answers []byte) (out []Change) {
 	heading := l.T("counter.form")
 	for _, r := range f.Show(answers) {
 		heading = cmp.Or(r.Section.In(string(l)), heading)
+		if q, _ := f.Field(r.ID); q.Kind == form.Boolean && form.At(answers, r.ID) == "" {
+			r.Value = directory.Text{} // nobody has entered a "no"
+		}
 		label := heading + " – " + r.Label.In(string(l))
 		out = append(out, Change{ID: "answers." + r.ID, Label: label, Now: r.Value.In(string(l))})
 	}
