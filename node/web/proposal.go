@@ -10,6 +10,7 @@ import (
 
 	"motcua/crypto/digest"
 	"motcua/directory"
+	"motcua/node/act"
 	"motcua/node/blob"
 	"motcua/node/dossier"
 	"motcua/node/internal/outgoing"
@@ -125,7 +126,7 @@ func (h *proposalPages) withButton(c *call, a directory.Account, v view.Dossier,
 		button.Why = stageTag(c.l, stage).Label
 	}
 	mayDecide := stage == proposal.Missing && k.WhyNotDecide == nil
-	if len(acts) > 0 && (k.Checks > 1 || mayDecide || k.State.Paused() || len(v.Wished) > 0) {
+	if len(acts) > 0 && (k.Checks > 1 || stepWaits(v) || mayDecide || k.State.Paused() || len(v.Wished) > 0) {
 		return slices.Insert(acts, 1, button)
 	}
 	for i := range acts {
@@ -133,6 +134,13 @@ func (h *proposalPages) withButton(c *call, a directory.Account, v view.Dossier,
 	}
 	button.Main = stage != proposal.Proposed && stage != proposal.Signed || k.Signable()
 	return slices.Insert(acts, 0, button)
+}
+
+// stepWaits tells that proposing cannot finish the step at hand: a posting lasts, or another body has to answer.
+func stepWaits(v view.Dossier) bool {
+	why, _ := allowed(v, act.StepDone)
+	waits := []dossier.RuleCode{dossier.RulePosted, dossier.RuleOutside, dossier.RuleWaiting}
+	return why != nil && slices.Contains(waits, why.Code)
 }
 
 // proposalPath is the page on which the actor of a case goes on with it.
