@@ -94,6 +94,7 @@ type Slot struct {
 	Optional                     bool
 	OnPaper                      bool // a counter has received it
 	Served                       bool // the work was done at the counter, so it cannot be missing
+	Typed                        bool // it is the form, and its answers were entered
 	Files                        []Download
 
 	Closed bool // it takes no more files

@@ -146,6 +146,7 @@ var draft = map[string]phrase{
 	"papers.another": {"Thêm tệp", "Add another file"},
 	"papers.send":    {"Tải tệp lên", "Upload"},
 	"papers.remove":  {"Xóa", "Remove"},
+	"papers.typed":   {"Đã khai trên hệ thống", "Filled in on the screen"},
 	"papers.none":    {"Không có", "None"},
 	"papers.missing": {"Còn thiếu", "Missing"},
 	"check.title":    {"Kiểm tra trước khi nộp", "Check before you send"},

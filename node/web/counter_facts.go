@@ -122,9 +122,23 @@ func deskSlots(c *call, v view.Dossier) []page.Slot {
 	for i, s := range out {
 		linkViewer(c, v, s.Files)
 		_, out[i].OnPaper = receivedPaper(v, s.ID)
+		out[i].Typed = typedForm(c, v.Procedure, s.ID, v.Answers)
 		out[i].Served = slices.ContainsFunc(v.History, func(e sheet.Event) bool { return e.Kind == act.Served })
 	}
 	return out
+}
+
+// typedForm tells whether a paper is the procedure's form, and complete answers stand in its place.
+func typedForm(c *call, p directory.Procedure, requirement string, answers []byte) bool {
+	if requirement != formPaper {
+		return false
+	}
+	f, err := compileForm(c, p)
+	if err != nil {
+		return false
+	}
+	problems, err := f.Validate(answers)
+	return err == nil && len(problems) == 0 && len(f.Values(answers)) > 0
 }
 
 // receivedPaper is how a paper of the procedure was received on paper; false if it was not.

@@ -9,6 +9,7 @@ import (
 	"net/url"
 	"os"
 	"path"
+	"slices"
 	"strings"
 	"testing"
 	"time"
@@ -216,10 +217,16 @@ func (w *cutOff) fromPortal(c aCase) string {
 			k.await(fmt.Sprintf(`document.querySelector("[aria-labelledby=s-%s] .kept")`, r.ID))
 		}
 	}
-	k.open(draft + "/check").sees(c.answers...).activates("form[action$='/submit'] button").sees("Đã nộp hồ sơ")
+	var typed []string // the form is among the papers of most procedures
+	isForm := func(r directory.Requirement) bool { return r.ID == formPaper && r.Optional }
+	if slices.ContainsFunc(c.Requirements, isForm) {
+		typed = []string{"Đã khai trên hệ thống"}
+	}
+	k.open(draft + "/check").sees(c.answers...).sees(typed...).activates("form[action$='/submit'] button")
+	k.sees("Đã nộp hồ sơ")
 	code := k.eval(`document.querySelector("main").innerText.match(/\w{4}-\w{4}-\w{4}/)[0]`)
 	w.byStick()
-	k = w.at(c.office, "/vi/desk/submissions/"+code).activates("form[action$='/accept'] button")
+	k = w.at(c.office, "/vi/desk/submissions/"+code).sees(typed...).activates("form[action$='/accept'] button")
 	return strings.TrimSuffix(k.path(), "/charge") // where the fee is not known, the desk is asked for it
 }
 

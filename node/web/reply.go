@@ -88,7 +88,11 @@ func draftSlots(c *call, d view.Draft) (out []page.Slot) {
 		return c.base() + "/drafts/" + d.ID + "/files/" + blob.String()
 	}
 	if d.Ask.ID.IsZero() {
-		return paperSlots(c, d.Procedure.Requirements, d.Papers, link)
+		out = paperSlots(c, d.Procedure.Requirements, d.Papers, link)
+		for i, s := range out {
+			out[i].Typed = s.ID == formPaper && d.FormDone
+		}
+		return out
 	}
 	for i, it := range wantedItems(c, d.Procedure, d.Ask.Wants) {
 		w := d.Ask.Wants[i]

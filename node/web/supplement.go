@@ -111,6 +111,8 @@ func askFields(x *actCall) []page.Field {
 		}
 		if len(names) > 0 {
 			f.Hint = c.l.T("ask.has", strings.Join(names, ", "))
+		} else if typedForm(c, v.Procedure, r.ID, v.Answers) {
+			f.Hint = c.l.T("papers.typed")
 		}
 		papers = append(papers, f)
 	}
