@@ -8,9 +8,9 @@ import (
 	"motcua/directory/server"
 )
 
-// HoldBack takes the next versions of some procedures out of a publication, so that nodes which cannot read their forms
-// go on with the present ones. Annexes that the province has wait with them, for they name the forms' questions. It
-// counts the procedures.
+// HoldBack takes the next versions of some procedures out of a publication, so that nodes which cannot read their
+// forms go on with the present ones. Annexes that the province has wait with them, for they name the forms' questions.
+// It counts the procedures.
 func HoldBack(p *server.Publication, have catalogue.Tables, codes []string) int {
 	before, newest := len(p.Procedures), have.Newest()
 	p.Procedures = slices.DeleteFunc(p.Procedures, func(next directory.Procedure) bool {

@@ -58,6 +58,8 @@ func newBrowser(t *testing.T) *browser {
 		chromedp.Flag("disable-quic", true), chromedp.UserDataDir(t.TempDir()))
 	o = append(o, chromedp.Flag("host-resolver-rules", "MAP "+lanHost+" 127.0.0.1"),
 		chromedp.Flag("no-proxy-server", true))
+	// A click would miss while a page scrolls smoothly to its anchor.
+	o = append(o, chromedp.Flag("force-prefers-reduced-motion", true))
 	ctx, cancel := chromedp.NewExecAllocator(t.Context(), o...)
 	t.Cleanup(cancel)
 	b := &browser{t: t, shots: shots, axe: string(axe)}
