@@ -166,6 +166,7 @@ func New(c Config) *Office {
 	o.Post.sweepSpool()
 	o.Auditor.NotePlace()
 	o.openRegister()
+	o.Till.LoadRates()
 	o.Ledger.RenewAtOnce()
 	return o
 }

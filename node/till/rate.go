@@ -108,8 +108,8 @@ func (tl *Till) checkRate(actor directory.Account, in OwnRate) error {
 	return tl.Rights.RequireSight("set rate", actor, p.Code, p.Version)
 }
 
-// loadRates lets the stored rates hold. Without them officers type the amounts, so an error stops nothing.
-func (tl *Till) loadRates() {
+// LoadRates lets the stored rates hold. Without them officers type the amounts, so an error stops nothing.
+func (tl *Till) LoadRates() {
 	all, err := tl.OwnRates()
 	if err != nil {
 		tl.Log.Error("the office's own rates cannot be read: officers must type these fees", "err", err)

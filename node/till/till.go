@@ -37,7 +37,6 @@ type Till struct {
 // Prepare is called once the fields are set, before any other method.
 func (tl *Till) Prepare() {
 	tl.turn, tl.signing, tl.work = make(chan struct{}, 1), make(chan struct{}, 1), make(chan struct{}, 1)
-	tl.loadRates()
 }
 
 func (tl *Till) wake() {

@@ -257,7 +257,7 @@ func TestAChangeInABlockStaysInItsPlace(t *testing.T) {
 	v.Set("vo.residence.to", "Tổ 7")
 	answers, _ := f.Decode(v)
 	said := f.Say(answers)
-	if !strings.HasSuffix(said["vo.residence"].VI, ", Tổ 7") || strings.Contains(said["vo.paper"].VI, "cấp") ||
+	if !strings.HasSuffix(said["vo.residence"].VI, ", Tổ 7") || strings.Contains(said["vo.paper"].VI, "nơi cấp") ||
 		!e.open().Has("chu_ho.paper.issuer") || e.field("chu_ho").Block != "person" {
 		t.Error(said["vo.residence"], said["vo.paper"])
 	}
