@@ -26,7 +26,7 @@ func TestTheOfficesRateChargesWhatIsFiledOnline(t *testing.T) {
 		t.Errorf("stored: %+v", all)
 	}
 	d.Routes.SetOwnRates(nil)
-	d.Till.Prepare() // as after a start
+	d.Till.LoadRates() // as after a start
 	after := d.accept()
 	rate.Amount, rate.Channel = 0, tariff.Online
 	must(t, d.Till.SetRate(t.Context(), d.officer, rate))
