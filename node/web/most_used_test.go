@@ -28,9 +28,10 @@ import (
 	"motcua/replication/replicationtest"
 )
 
-// mostUsed are the twenty procedures that wards see most, certifications aside.
-var mostUsed = strings.Fields(`1.004873 2.000635 1.013831 1.011441 1.011443 2.000986 1.001193 1.000656 1.000894 2.002622
-	1.001612 1.014027 1.004884 1.004859 1.012783 2.000720 1.001776 1.013833 1.013225 1.012784`)
+// mostUsed are the twenty procedures that wards see most, certifications aside. The first five have one of each kind of
+// way: the office's own result, a register's, another office and the tax office, a bundle, a public posting.
+var mostUsed = strings.Fields(`1.004873 1.001193 1.013831 2.000986 1.014027 2.000635 1.011441 1.011443 1.000656 1.000894
+	2.002622 1.001612 1.004884 1.004859 1.012783 2.000720 1.001776 1.013833 1.013225 1.012784`)
 
 // The offices of 2025 that these procedures need.
 const (
@@ -42,12 +43,15 @@ const (
 // hongsCard is that of the woman who asks in the made-up answers.
 const hongsCard = "056194000123||Nguyễn Thị Hồng|03021994|Nữ|25 Lê Thánh Tôn, Lộc Thọ, Nha Trang, Khánh Hòa|14082024"
 
-// TestTheMostUsedProceduresRunToTheirEnd takes each of the twenty from paper and from the portal to its result, in
-// Chromium, while no office has a line. The officer always does what the dossier's page offers first. Parcels go by
-// stick. MOTCUA_SHEETS names a folder for the printed forms and results.
+// TestTheMostUsedProceduresRunToTheirEnd takes five procedures, or all twenty under MOTCUA_LONG=1, from paper and from
+// the portal to their results, in Chromium, while no office has a line. The officer always does what the dossier's page
+// offers first. Parcels go by stick. MOTCUA_SHEETS names a folder for the printed forms and results.
 func TestTheMostUsedProceduresRunToTheirEnd(t *testing.T) {
-	w := newCutOff(t)
-	for _, code := range mostUsed {
+	w, codes := newCutOff(t), mostUsed[:5]
+	if os.Getenv("MOTCUA_LONG") != "" {
+		codes = mostUsed
+	}
+	for _, code := range codes {
 		t.Run(code, func(t *testing.T) {
 			w.k.t, w.t = t, t
 			c := w.caseOf(code)
