@@ -28,8 +28,8 @@ import (
 	"motcua/replication/replicationtest"
 )
 
-// mostUsed are the twenty procedures that wards see most, certifications aside. The first five have one of each kind of
-// way: the office's own result, a register's, another office and the tax office, a bundle, a public posting.
+// mostUsed are the twenty procedures that wards see most, certifications aside. The first five go different ways: the
+// office's own result, a register's, another office and the tax office, a bundle, a public posting.
 var mostUsed = strings.Fields(`1.004873 1.001193 1.013831 2.000986 1.014027 2.000635 1.011441 1.011443 1.000656 1.000894
 	2.002622 1.001612 1.004884 1.004859 1.012783 2.000720 1.001776 1.013833 1.013225 1.012784`)
 
@@ -44,8 +44,8 @@ const (
 const hongsCard = "056194000123||Nguyễn Thị Hồng|03021994|Nữ|25 Lê Thánh Tôn, Lộc Thọ, Nha Trang, Khánh Hòa|14082024"
 
 // TestTheMostUsedProceduresRunToTheirEnd takes five procedures, or all twenty under MOTCUA_LONG=1, from paper and from
-// the portal to their results, in Chromium, while no office has a line. The officer always does what the dossier's page
-// offers first. Parcels go by stick. MOTCUA_SHEETS names a folder for the printed forms and results.
+// the portal to their results, in Chromium, while no office has a line. The officer always does what the dossier's
+// page offers first. Parcels go by stick. MOTCUA_SHEETS names a folder for the printed forms and results.
 func TestTheMostUsedProceduresRunToTheirEnd(t *testing.T) {
 	w, codes := newCutOff(t), mostUsed[:5]
 	if os.Getenv("MOTCUA_LONG") != "" {
@@ -217,8 +217,8 @@ func (w *cutOff) fromPortal(c aCase) string {
 	k.open(draft+"/form").answers(c.typed, "").activates("main .do button").open(draft + "/papers")
 	for _, r := range c.Requirements {
 		if !r.Optional {
-			k.fills("file-"+r.ID, weekPaper).focus(fmt.Sprintf("[name=requirement][value=%s]", r.ID)).press("\n")
-			k.await(fmt.Sprintf(`document.querySelector("[aria-labelledby=s-%s] .kept")`, r.ID))
+			k.fills("file-"+r.ID, weekPaper).focus(fmt.Sprintf("[name=requirement][value=%q]", r.ID)).press("\n")
+			k.await(fmt.Sprintf(`document.querySelector("[aria-labelledby='s-%s'] .kept")`, r.ID))
 		}
 	}
 	var typed []string // the form is among the papers of most procedures
