@@ -31,8 +31,14 @@ func openPacks(dir string) (*packs.Store, error) {
 	return packs.Open(dir, packs.Format{
 		Kind: packKind, Version: packVersion, Mark: packMark, Size: 32 << 20,
 		AppendHead: appendPackHead, ParseHead: parsePackHead,
-		Whole: func(h packs.Head, body []byte) bool { return crc32.Checksum(body, castagnoli) == h.Sum },
+		Whole: wholeInPack,
 	})
+}
+
+// wholeInPack checks a file that a scan has found. An erased file leaves zeros, and behind a stray mark in its head
+// they read as an empty file with the right checksum. So an empty file is never packed, and never believed.
+func wholeInPack(h packs.Head, body []byte) bool {
+	return len(body) > 0 && crc32.Checksum(body, castagnoli) == h.Sum
 }
 
 func appendPackHead(b []byte, f *packs.File) []byte {

@@ -6,6 +6,7 @@ import (
 	"errors"
 	"fmt"
 	"io"
+	"maps"
 	"os"
 	"path/filepath"
 	"strings"
@@ -176,6 +177,24 @@ func TestRemovedFilesAreGone(t *testing.T) {
 	}
 	if n, _ := files(t, dir); n != 0 {
 		t.Errorf("%d files are left of nothing", n)
+	}
+}
+
+// TestAnErasedHeadIsNoFile: the name of an erased file holds the mark of a head, and zeros follow it.
+func TestAnErasedHeadIsNoFile(t *testing.T) {
+	dir, marked := t.TempDir(), digest.Digest{31: packMark}
+	f := folder(t, dir)
+	err := errors.Join(
+		keep(t, f, marked, strings.Repeat("gone ", 2000)), keep(t, f, named(2), "stays"), keep(t, f, named(3), ""),
+		f.Remove(t.Context(), marked), f.lock.Close(),
+	)
+	if err != nil {
+		t.Fatal(err)
+	}
+	found := map[digest.Digest]int64{}
+	err = folder(t, dir).Each(t.Context(), func(e Entry) error { found[e.Name] = e.Size; return nil })
+	if want := (map[digest.Digest]int64{named(2): 5, named(3): 0}); err != nil || !maps.Equal(found, want) {
+		t.Errorf("after a start the files are %v: %v", found, err)
 	}
 }
 

@@ -160,7 +160,8 @@ func (p *pendingFile) Keep(name digest.Digest) error {
 
 func (p *pendingFile) place(name digest.Digest) error {
 	if p.file == nil {
-		if _, err := os.Stat(p.folder.path(name)); err != nil { // it is there if its name once began like another
+		_, err := os.Stat(p.folder.path(name)) // it is there if its name once began like another
+		if err != nil && len(p.small) > 0 {
 			err := p.folder.packs.Put(packs.File{Name: name, Parts: [][]byte{p.small}, At: p.folder.now()})
 			if !errors.Is(err, packs.ErrOtherName) {
 				return err
