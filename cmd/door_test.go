@@ -90,7 +90,7 @@ func selects(declared map[string][]string, dir string, run *regexp.Regexp) bool 
 }
 
 func TestLinksLeadSomewhere(t *testing.T) {
-	for _, page := range slices.Concat(doors, globTop(t, "deploy/*.md")) {
+	for _, page := range slices.Concat(doors, globTop(t, "deploy/manual/*.md"), globTop(t, "deploy/manual/*/*.md")) {
 		for _, link := range captures(`\]\(([^):]+)\)`, readTop(t, page)) {
 			file, heading, _ := strings.Cut(link, "#")
 			to := page
@@ -116,10 +116,10 @@ func anchors(text string) (out []string) {
 }
 
 func TestTheManualListsEveryPage(t *testing.T) {
-	const index = "deploy/README.md"
+	const index = "deploy/manual/README.md"
 	text := readTop(t, index)
-	for _, page := range globTop(t, "deploy/*.md") {
-		if page != index && !strings.Contains(text, "("+path.Base(page)+")") {
+	for _, page := range globTop(t, "deploy/manual/*/*.md") {
+		if !strings.Contains(text, "("+strings.TrimPrefix(page, "deploy/manual/")+")") {
 			t.Errorf("%s does not list %s", index, page)
 		}
 	}

@@ -147,7 +147,7 @@ func notices(all []server.NoticeStatus, now time.Time) Finding {
 const (
 	oldBackup     = 24 * time.Hour
 	tooOldBackup  = 7 * 24 * time.Hour
-	backupCommand = "see deploy/recovery.md; the last attempt: "
+	backupCommand = "see manual/province/backup-and-recovery.md; the last attempt: "
 )
 
 func backup(b guardian.Status, now time.Time) Finding {

@@ -28,13 +28,14 @@ func Signing(s signing.Status, now time.Time) (out []Finding) {
 		words := fmt.Sprintf("%s, valid until %s", k.Name, k.Until.Format("02/01/2006"))
 		switch {
 		case k.Problem != "":
-			add(Wrong, k.Name+" cannot sign: "+k.Problem, "see deploy/signing.md, \"When nothing is signed\"")
+			add(Wrong, k.Name+" cannot sign: "+k.Problem, "see manual/office/signing.md, \"When nothing is signed\"")
 		case k.Until.Sub(now) < renewWithin:
 			add(Doubt, words, "ask its issuer for a new certificate")
 		case k.Missing.Name != "":
 			add(Doubt, fmt.Sprintf("%s, lacks the certificate of its issuer %q", words, k.Missing.Name),
 				"get it from "+cmp.Or(k.Missing.Address, "that issuer")+
-					", compare its fingerprint (deploy/signing.md), and put it into the folder of motcua node signing --roots")
+					", compare its fingerprint (manual/office/signing.md), "+
+					"and put it into the folder of motcua node signing --roots")
 		case !k.Trusted:
 			add(Doubt, words+", leads to no trusted root", "put its issuers into the folder of motcua node signing --roots")
 		case k.SHA1:

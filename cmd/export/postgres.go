@@ -107,7 +107,8 @@ var remedies = map[string]string{
 	"28P01": "give the password in PGPASSWORD or ~/.pgpass",
 	"3D000": "make it with createdb",
 	"3F000": "make the schema that search_path names; a guarded one must admit the user",
-	"42501": "the user must own the schema and its tables, or be admitted by motcua_admit; see deploy/databases.md",
+	"42501": "the user must own the schema and its tables, or be admitted by motcua_admit; " +
+		"see manual/integration/databases.md",
 	"22P05": "make the database with the encoding UTF8",
 }
 

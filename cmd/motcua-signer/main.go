@@ -1,5 +1,5 @@
 // Command motcua-signer signs for the node beside it, with keys on tokens or at a signing service. See
-// deploy/signing.md, and package [motcua/node/signer].
+// deploy/manual/office/signing.md, and package [motcua/node/signer].
 package main
 
 import (

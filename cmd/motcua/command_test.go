@@ -87,8 +87,8 @@ func TestFailuresSayWhatToDo(t *testing.T) {
 // TestDeployedCommandsExist holds every command line of the deploy folder and the README against the program.
 func TestDeployedCommandsExist(t *testing.T) {
 	found := 0
-	for _, pattern := range []string{"../../README.md", "../../deploy/*.md", "../../deploy/systemd/*.service"} {
-		paths, err := filepath.Glob(pattern)
+	for _, pattern := range []string{"README.md", "deploy/manual/*/*.md", "deploy/systemd/*.service"} {
+		paths, err := filepath.Glob("../../" + pattern)
 		if err != nil || len(paths) == 0 {
 			t.Fatalf("%s: nothing there (%v)", pattern, err)
 		}

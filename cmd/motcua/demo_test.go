@@ -281,7 +281,8 @@ func token(t *testing.T, d *province.Demo) string {
 	return strings.TrimSpace(out)
 }
 
-// TestAProvinceFromTheManual follows deploy/directory.md: init, found, serve, publish, token, enrol, serve, account.
+// TestAProvinceFromTheManual follows deploy/manual/province/directory.md: init, found, serve, publish, token,
+// enrol, serve, account.
 func TestAProvinceFromTheManual(t *testing.T) {
 	dir := shortTemp(t)
 	base := freePorts(t)

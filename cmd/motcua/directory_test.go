@@ -141,7 +141,8 @@ func votes(n int) func(server.Status) bool {
 	}
 }
 
-// TestTheLifeOfADirectoryFromTheManual goes through the runbooks of deploy/directory.md with real processes.
+// TestTheLifeOfADirectoryFromTheManual goes through the runbooks of deploy/manual/province/directory.md with real
+// processes.
 func TestTheLifeOfADirectoryFromTheManual(t *testing.T) {
 	if testing.Short() {
 		t.Skip("starts eight servers")

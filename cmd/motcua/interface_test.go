@@ -42,14 +42,14 @@ func postAs(t *testing.T, d *province.Demo, desk, login, path string, form url.V
 	return post(path, form)
 }
 
-// The commands of deploy/interface.md are run as they stand there.
+// The commands of deploy/manual/integration/api.md are run as they stand there.
 func TestTheIntegratorsFirstPageWorksAgainstTheDemo(t *testing.T) {
 	for _, name := range []string{"curl", "jq", "python3"} {
 		if _, err := exec.LookPath(name); err != nil && os.Getenv("CI") != "true" {
 			t.Skipf("%s is not installed", name)
 		}
 	}
-	manual, err := os.ReadFile("../../deploy/interface.md")
+	manual, err := os.ReadFile("../../deploy/manual/integration/api.md")
 	if err != nil {
 		t.Fatal(err)
 	}

@@ -62,7 +62,7 @@ func exportPrinter(std stdio, follows bool) func(export.Report) {
 	return func(r export.Report) {
 		if r.Unguarded && !warned {
 			fmt.Fprintln(std.err, "Other offices export to this schema, and this role can change their rows. "+
-				"The schema's owner prevents that with --print-guard; see deploy/databases.md.")
+				"The schema's owner prevents that with --print-guard; see manual/integration/databases.md.")
 			warned = true
 		}
 		fmt.Fprintf(std.out, "%s is up to date (%s, %s). Dossiers written: %d.\n",

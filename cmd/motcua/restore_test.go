@@ -12,8 +12,8 @@ import (
 	node "motcua/node/server"
 )
 
-// TestRestoreFromTheManual follows the runbooks of deploy/recovery.md on backups, with real processes: the ceremony,
-// and an office whose machine is lost.
+// TestRestoreFromTheManual follows the runbooks of deploy/manual/province/backup-and-recovery.md with real processes:
+// the ceremony, and an office whose machine is lost.
 func TestRestoreFromTheManual(t *testing.T) {
 	dir := shortTemp(t)
 	base := freePorts(t)

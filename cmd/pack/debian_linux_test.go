@@ -45,8 +45,8 @@ func dialogueOf(page string) (answers string, screen []string) {
 }
 
 func TestBothLanguagesTypeTheSame(t *testing.T) {
-	english := stepsOf(strings.ReplaceAll(read(t, "../../deploy/first-day.md"), " --lang en", ""))
-	if vi := stepsOf(read(t, "../../deploy/ngay-dau.md")); len(vi) == 0 || !slices.Equal(english, vi) {
+	english := stepsOf(strings.ReplaceAll(read(t, "../../deploy/manual/start/first-day.md"), " --lang en", ""))
+	if vi := stepsOf(read(t, "../../deploy/manual/vi/ngay-dau.md")); len(vi) == 0 || !slices.Equal(english, vi) {
 		t.Errorf("first-day.md has\n%v\nngay-dau.md has\n%v", english, vi)
 	}
 }
@@ -86,7 +86,7 @@ func TestTheFirstDayAsWritten(t *testing.T) {
 	p := province{"server": boot(t, stick), "laptop": boot(t, stick), "office": boot(t, stick)}
 	office := p["office"]
 	cable(p["server"], office)
-	ofOffice, ofProvince, _ := strings.Cut(read(t, "../../deploy/first-day.md"), "\n## The province")
+	ofOffice, ofProvince, _ := strings.Cut(read(t, "../../deploy/manual/start/first-day.md"), "\n## The province")
 	printed := p.walk(t, ofProvince)
 	p.walk(t, ofOffice)
 
@@ -111,7 +111,7 @@ func TestTheFirstDayAsWritten(t *testing.T) {
 func (p province) takesAnUpdateAndGoesBack(t *testing.T) {
 	office := p["office"]
 	p["laptop"].run("echo v90.0.0 >release/VERSION; echo mark | gzip >>$(ls release/*.gz)")
-	contains(t, p.walk(t, read(t, "../../deploy/updates.md")), "v90.0.0 serves", "on probation")
+	contains(t, p.walk(t, read(t, "../../deploy/manual/province/updates.md")), "v90.0.0 serves", "on probation")
 	office.run("systemctl restart motcua-node")
 	office.await(nodeAnswers)
 	office.run("tail -c 5 "+nodeProgram, "mark")

@@ -1,7 +1,7 @@
 // Command pack makes the packages of motcua: go run ./cmd/pack --out FOLDER, in a clone of the repository.
 //
 // It needs Go, git and a shell. One commit and one version of Go give the same bytes: no file carries the clock, the
-// user or a path of the machine. See deploy/packages.md.
+// user or a path of the machine. See deploy/manual/province/packages.md.
 package main
 
 import (

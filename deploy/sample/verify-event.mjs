@@ -1,4 +1,5 @@
-// Checks the proofs of events with nothing but Node.js: the P-256 half of the signature. See ../events.md.
+// Checks the proofs of events with nothing but Node.js: the P-256 half of the signature.
+// See ../manual/integration/events.md.
 // Usage: node verify-event.mjs KEY < events.jsonl, where KEY is the office's public key in base64.
 import { createHash, createPublicKey, verify } from 'node:crypto';
 import { createInterface } from 'node:readline';

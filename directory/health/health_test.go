@@ -108,8 +108,8 @@ func TestWhatIsDeployedIsWhatThisVersionHas(t *testing.T) {
 	}
 	for _, m := range Measures {
 		line := fmt.Sprintf("| `motcua_%s` | %s |", m.Name, m.Help)
-		if !bytes.Contains(deployed(t, "monitoring.md"), []byte(line)) {
-			t.Errorf("deploy/monitoring.md lacks: %s", line)
+		if !bytes.Contains(deployed(t, "manual/province/monitoring.md"), []byte(line)) {
+			t.Errorf("deploy/manual/province/monitoring.md lacks: %s", line)
 		}
 	}
 }

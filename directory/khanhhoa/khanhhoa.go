@@ -17,7 +17,7 @@
 //
 // The folder 2025 holds the two tiers; [State] chooses between the two. Its procedures and annexes are JSON with one
 // item a line, compressed with gzip. A procedure without a form has one of the official ones in 2025/forms.
-// deploy/state.md names their sources and what is not known of them.
+// deploy/manual/province/embedded-data.md names their sources and what is not known of them.
 //
 // Every call reads the files anew, so a caller may change what it gets. They are part of the program and its tests
 // read them all; a file that cannot be read is a fault of the build and panics.

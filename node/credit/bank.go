@@ -117,7 +117,7 @@ func (cs *Credits) fetchAccount(ctx context.Context, b Bank, a till.AccountSet) 
 	})
 }
 
-// Gateway is a [Bank] behind an address. deploy/payments.md describes the exchange.
+// Gateway is a [Bank] behind an address. deploy/manual/office/payments.md describes the exchange.
 type Gateway struct {
 	URL    string      `json:"url"`
 	Secret string      `json:"secret"` // the file with the bearer token

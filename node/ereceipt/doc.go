@@ -4,5 +4,6 @@
 // It says what they hold and writes them as XML and as sheets. Package till numbers, stores, signs and sends them.
 //
 // The fields are those of forms 01/PLPĐT and 01/TH-BLĐT. The names of the XML elements are not confirmed against the
-// tax office's schema (decision 1233/QĐ-CT): deploy/receipts.md lists what is open. All the names are in xml.go.
+// tax office's schema (decision 1233/QĐ-CT): deploy/manual/office/fee-receipts.md lists what is open.
+// All the names are in xml.go.
 package ereceipt

@@ -62,7 +62,7 @@ func (x Index) validate() error {
 				return fmt.Errorf("%s: give a name, points up to 1000, and full_at up to 100", at)
 			}
 			if p.Count+p.Of != "" && !(isNumber(p.Count) && isNumber(p.Of)) {
-				return fmt.Errorf("%s: %q of %q is not counted; deploy/oversight.md lists the numbers", at, p.Count, p.Of)
+				return fmt.Errorf("%s: %q of %q is not counted; manual/office/oversight.md lists the numbers", at, p.Count, p.Of)
 			}
 		}
 	}

@@ -22,7 +22,8 @@ import (
 
 // The replay knows which sheet of paper a person would bring, by the ids of requirements. The offices know none of
 // this: they go by the names of papers. A paper is held if any office has its very bytes, however old. It is not asked
-// for again if these bytes are offered for this requirement and reach the dossier. deploy/reuse.md has the figures.
+// for again if these bytes are offered for this requirement and reach the dossier.
+// deploy/manual/reference/measuring.md has the figures.
 
 // sheets name the papers that serve several requirements, as ID or FIELD/ID. Any other serves one id in one field.
 var sheets = map[string]string{
