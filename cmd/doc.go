@@ -1,3 +1,3 @@
-// Package cmd holds the program motcua (cmd/motcua) and the small province it is tried and tested with
-// (cmd/province). It wires the rooms of the house together and holds no rule of theirs.
+// Package cmd holds the commands: the program motcua (cmd/motcua), its tools, and the small province for demos and
+// tests (cmd/province). They wire the other packages together and hold no business rule.
 package cmd

@@ -1,4 +1,4 @@
-// Package directory defines the nouns of the province: its offices, their procedures, accounts, working days, and
+// Package directory defines the province's master data: its offices, their procedures, accounts, working days, and
 // where each dossier is.
 //
 // Everything that the State may change is data with dates. Levels, offices, parents, names, procedures, fees, forms

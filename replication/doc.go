@@ -1,6 +1,6 @@
-// Package replication defines parcels: signed, sealed messages that move between names, as through a post office. A
-// [Resolver] gives the keys and address of a name. The package does not know what a parcel holds or what a name
-// stands for.
+// Package replication defines reliable messaging: parcels are signed, encrypted messages that move between names. A
+// [Resolver] gives the keys and address of a name. The package does not know what a parcel holds or what a name stands
+// for.
 //
 // # A parcel
 //
@@ -18,7 +18,7 @@
 //   - If an upgrade, new keys or a person can still solve a problem, the parcel is not refused. It waits, and its
 //     sender is told why.
 //
-// # What it does not promise
+// # Limits
 //
 // Parcels arrive in any order; a content that depends on another must say so itself. A parcel may take weeks. Whoever
 // carries it sees its sender, recipient, size and date.

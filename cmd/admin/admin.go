@@ -1,7 +1,8 @@
-// Package admin lets the tools of an office talk to its running server. A data folder belongs to one process, so a
-// tool never opens it: it asks the server over a unix socket in that folder, which only its owner may open.
+// Package admin is the admin socket: tools use it to talk to a running server. Only one process may open a data
+// folder, so a tool never opens it. The tool asks the server over a Unix socket in that folder, which only the
+// folder's owner may open.
 //
-// It carries HTTP and JSON; what may be asked is the server's own business.
+// The socket carries HTTP and JSON. Each server defines its own requests.
 package admin
 
 import (

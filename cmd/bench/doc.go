@@ -1,15 +1,14 @@
-// Package bench takes the project's own measurements, and those of other systems beside them where a caller brings
-// some.
+// Package bench runs benchmarks: it measures this program, and other systems beside it if the caller brings some.
 //
 // # What it promises
 //
 // A figure is the median of several rounds. Systems that are compared get the same load, size, number of clients and
-// of connections, keep every write on the disk of a majority before they answer, and take turns within a round, so
-// that a busy machine is busy for all. A load of which one call fails gives no figure but an error.
+// number of connections. Each has a write on the disks of a majority before it answers. They take turns within a
+// round, so a busy machine slows all of them alike. If one call of a load fails, the result is an error and no figure.
 //
-// # What it does not
+// # Limits
 //
-// It tells nothing about another machine. All servers, the clients and the disk are those of one.
+// All servers and clients run on one machine with one disk. The figures say nothing about another machine.
 package bench
 
 import (

@@ -1,5 +1,5 @@
-// Package builtin makes publications of the tables that the program carries (package khanhhoa). The command
-// "catalogue publish" and the demo both use it.
+// Package builtin publishes the built-in catalogue: it makes publications of the tables in package khanhhoa. The
+// command "catalogue publish" and the demo both use it.
 package builtin
 
 import (

@@ -1,5 +1,5 @@
-// Package ceremony writes out a province's key for backups. Each official gets a share, as a file and as a sheet to
-// print. The nodes get the public key.
+// Package ceremony runs the key ceremony: it writes out a province's key for backups. Each official gets a share, as a
+// file and as a sheet to print. The nodes get the public key.
 package ceremony
 
 import (

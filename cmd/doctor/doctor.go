@@ -1,5 +1,5 @@
-// Package doctor checks a server's status and its machine, and lists each problem with its remedy. It changes nothing.
-// Times are arguments; only [Examine] looks at the machine.
+// Package doctor runs diagnostics: it checks a server's status and its machine, and lists each problem with its
+// remedy. It changes nothing. Times are arguments; only [Examine] looks at the machine.
 package doctor
 
 import (

@@ -1,5 +1,6 @@
-// Package engineer is the folder on a steward's own machine: its key, and where the directory's servers are. A command
-// that is given this folder asks the directory over the network, in the steward's name.
+// Package engineer handles remote administration: it keeps a steward's key and the addresses of the directory's
+// servers in a folder on the steward's own machine. A command that is given this folder asks the directory over the
+// network, in the steward's name.
 package engineer
 
 import (

@@ -1,5 +1,5 @@
-// Package enrol asks the three questions of an enrolment. They are worded for a person who knows little of networks.
-// It asks again after an answer that cannot be right, and says why. It enrols nothing itself.
+// Package enrol is the enrolment dialogue: it asks three questions. They are worded for a person who knows little of
+// networks. It asks again after an answer that cannot be right, and says why. It enrols nothing itself.
 package enrol
 
 import (

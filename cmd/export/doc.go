@@ -1,13 +1,13 @@
-// Package export writes the tables of [motcua/node/dataset] to PostgreSQL, SQLite or Parquet. It runs beside the node,
-// which never learns a database's password and never waits for one.
+// Package export exports data: it writes the tables of [motcua/node/dataset] to PostgreSQL, SQLite or Parquet. It runs
+// beside the node, which never learns a database's password and never waits for one.
 //
-// # What is promised
+// # What it promises
 //
-//   - A batch and its cursor are one transaction. Killed at any moment, an export goes on where the database is.
+//   - A batch and its cursor are one transaction. An export that is killed goes on from the cursor in the database.
 //   - Many offices may write to one database. A dossier that two of them hold has one row.
 //   - Under the [Guard], PostgreSQL lets no office change what another has exported of its own work.
 //   - A database has one purpose, so personal data never joins tables that were opened to statisticians.
-//   - Tables of others are left alone. No error holds a password.
+//   - Other programs' tables are left alone. No error message contains a password.
 //
 // SQLite is written through the program sqlite3, and Parquet by [motcua/cmd/export/parquet]. As libraries they would
 // add 6.8 MB and 10.4 MB to the program of every office.

@@ -1,5 +1,5 @@
-// Command motcua-signer signs for the node beside it, with keys on tokens or at a signing service. See
-// deploy/manual/office/signing.md, and package [motcua/node/signer].
+// Command motcua-signer is the signing service of one node: it signs with keys on tokens or at a remote signing
+// service. See deploy/manual/office/signing.md, and package [motcua/node/signer].
 package main
 
 import (

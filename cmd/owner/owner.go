@@ -1,5 +1,6 @@
-// Package owner keeps a data folder in the hands of the user whose service runs it. People type commands as root,
-// which alone can read the recovery key or a stick, and the service cannot open the files that root makes.
+// Package owner handles file ownership: it keeps a data folder owned by the user who runs the service. People run
+// commands as root, because only root can read the recovery key or a stick. The service could not open the files that
+// root makes.
 //
 // It never follows a link out of the folder, and does nothing on systems whose files have no numbered owner.
 package owner

@@ -1,4 +1,5 @@
-// Command pack makes the packages of motcua: go run ./cmd/pack --out FOLDER, in a clone of the repository.
+// Command pack builds the installation packages of motcua. Run it in a clone of the repository: go run ./cmd/pack
+// --out FOLDER.
 //
 // It needs Go, git and a shell. One commit and one version of Go give the same bytes: no file carries the clock, the
 // user or a path of the machine. See deploy/manual/province/packages.md.

@@ -1,5 +1,5 @@
-// Package scratchpg starts this machine's PostgreSQL with an empty database, for benchmarks and tests. The server
-// listens on loopback alone, and wants a password.
+// Package scratchpg runs a temporary PostgreSQL: it starts this machine's server with an empty database, for
+// benchmarks and tests. The server listens on loopback only, and requires a password.
 package scratchpg
 
 import (

@@ -1,5 +1,5 @@
-// Package service is what the node asks of the system's service manager: systemd, or that of Windows.
-// The part for Windows compiles, and has never been run.
+// Package service integrates with the service manager: systemd, or that of Windows. The part for Windows compiles, and
+// has never been run.
 package service
 
 import "errors"

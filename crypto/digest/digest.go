@@ -1,4 +1,4 @@
-// Package digest names bytes by their SHA-256 (FIPS 180-4). It is pure.
+// Package digest computes hashes: it names bytes by their SHA-256 (FIPS 180-4). It is pure.
 package digest
 
 import (

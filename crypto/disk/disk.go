@@ -1,5 +1,5 @@
-// Package disk does what a data folder needs from the operating system. It locks the folder for one process, writes a
-// file whole or not at all, and tells how much space is free.
+// Package disk provides durable files and locks for a data folder. It locks the folder for one process, writes a file
+// whole or not at all, and tells how much space is free.
 //
 // Locks are advisory and end with the process. A durable write syncs both the file and its folder.
 package disk

@@ -1,5 +1,6 @@
-// Package golden holds formats still: a test compares the bytes it makes with those in testdata, written when the
-// format was fixed. What is signed or stored must be read for decades, so a difference is a fault of the change.
+// Package golden checks golden files: a test compares the bytes that it makes with those in testdata, which were
+// written when the format was fixed. Signed and stored data must be readable for decades, so any difference is a bug
+// in the change.
 //
 // There is one way to write golden files: run the test with MOTCUA_GOLDEN=new. That adds the formats that are missing,
 // and never changes one that is there. To change a format that was never released, delete its file or line first.

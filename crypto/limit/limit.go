@@ -1,5 +1,5 @@
-// Package limit bounds how often something may happen. Every limit on requests, guesses and messages is a [Rule], and
-// a [Limiter] counts its uses by name:
+// Package limit implements rate limits. Every limit on requests, guesses and messages is a [Rule], and a [Limiter]
+// counts its uses by name:
 //
 //	var signIns = &limit.Rate{Burst: 300, Every: time.Second}
 //

@@ -1,4 +1,4 @@
-// Package record makes signed statements that must verify for decades. It is pure.
+// Package record implements digital signatures: it makes signed statements that must verify for decades. It is pure.
 //
 // A record keeps the exact bytes that were signed. Its signature has two halves, ECDSA P-256 (FIPS 186-5) and
 // ML-DSA-65 (FIPS 204). Both must verify.
@@ -14,7 +14,7 @@
 // the root is signed. Each Record carries its own path to the root. A record signed alone has an empty path. A reader
 // treats both alike.
 //
-// # What it does not do
+// # Limits
 //
 // It does not say who owns a key: the directory does. It does not say when a statement was made: the log does.
 package record

@@ -1,5 +1,5 @@
-// Package recovery holds the province's key for backups. Nodes seal their backups to it. When a node is lost, several
-// officials together can open its backup. No official can do so alone.
+// Package recovery handles key escrow: it holds the province's key for backups. Nodes seal their backups to it. When a
+// node is lost, several officials together can open its backup. No official can do so alone.
 //
 // # The key
 //
@@ -15,7 +15,7 @@
 // make an [Answer]: the data key, sealed to that machine. The private key never leaves the officials' computer, and
 // the backup never reaches it.
 //
-// # What it does not do
+// # Limits
 //
 // It cannot tell whether a request is honest: the officials compare the machine's key with the directory's. It
 // detects an altered share, but can name that share only if it was mistyped.

@@ -1,5 +1,5 @@
-// Package seal encrypts to named recipients. A fresh data key encrypts the bytes in authenticated chunks. The data
-// key is sealed to each recipient with HPKE (RFC 9180) over X-Wing.
+// Package seal implements encryption to named recipients. A fresh data key encrypts the bytes in authenticated chunks.
+// The data key is sealed to each recipient with HPKE (RFC 9180) over X-Wing.
 //
 // # Chunks
 //
@@ -10,7 +10,7 @@
 // Use a data key for one sequence of chunks only. Chunks open in any order, and the hash of its ciphertext can name
 // each.
 //
-// # What it does not do
+// # Limits
 //
 // It does not sign: the record that carries the sealed bytes says who sent them. It does not hide lengths.
 package seal

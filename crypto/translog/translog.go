@@ -1,4 +1,4 @@
-// Package translog proves what is in an append-only log, a Merkle tree as in RFC 6962. It is pure.
+// Package translog implements the proofs of a transparency log: an append-only Merkle tree as in RFC 6962. It is pure.
 //
 // Each entry is a salted commitment to the ID of a record. So a proof about one entry reveals nothing about its
 // neighbours.
@@ -8,7 +8,7 @@
 // An [Entry] proves that a record is in the log of a [Head]. [CheckGrowth] checks that a later head only adds to an
 // earlier one.
 //
-// # What it does not do
+// # Limits
 //
 // It stores no log and signs no head. One head cannot show that a log has forked: somebody must compare several.
 package translog

@@ -1,5 +1,5 @@
-// Package wire encodes everything that is signed, stored or sent. The encoding is core-deterministic CBOR (RFC 8949),
-// with structs as maps with integer keys. The package is pure.
+// Package wire is the serialisation of everything that is signed, stored or sent. The encoding is core-deterministic
+// CBOR (RFC 8949), with structs as maps with integer keys. The package is pure.
 //
 // A value has exactly one encoding, and Unmarshal accepts no other. It refuses unknown or repeated keys, indefinite
 // lengths, tags, floats that are longer than needed, and trailing bytes. So the digest of the bytes identifies the

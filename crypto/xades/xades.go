@@ -1,4 +1,5 @@
-// Package xades writes XML documents with a XAdES baseline signature (XML-DSig with signing time and certificate).
+// Package xades writes XML signatures: documents with a XAdES baseline signature (XML-DSig with signing time and
+// certificate).
 //
 // It reads no XML. An [Element] is written in exclusive canonical form from the start, so the bytes that are written
 // are the bytes that are signed, and no canonicaliser is needed. The tests have xmlsec1 verify them.

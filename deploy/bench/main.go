@@ -1,23 +1,24 @@
-// Command bench takes the measurements of motcua bench side by side with other systems, in one call, so that ratios
-// mean something on a machine that is busy:
+// Command bench runs comparative benchmarks: those of motcua bench, side by side with other systems. All run in one
+// call, so the ratios hold even on a busy machine:
 //
 //	go run -C deploy/bench . directory --json
 //	go run -C deploy/bench . transfer --json
 //	go run -C deploy/bench . desk --json
 //	go run -C deploy/bench . portal --json
 //
-// For the directory it builds motcua from this tree and the peers from their published modules, starts three processes
-// of each on this machine with their data on one disk, and has them take turns. Every peer keeps a write on the disks
-// of a majority before it answers, as the directory does. It needs Linux, a C compiler for rqlite, and the first time
-// the network.
+// For the directory, it builds motcua from this tree and the other systems from their published modules. It starts
+// three processes of each on this machine, with their data on one disk, and they take turns. Every system has a write
+// on the disks of a majority before it answers, as the directory does. It needs Linux, a C compiler for rqlite, and
+// the network for its first run.
 //
-// For transfers every contender has a line of its own that is alike, all at once: the kernel's TCP and rsync by way of
-// two network namespaces, whose packets cross the same simulated line as QUIC's, which needs Linux, root,
-// /dev/net/tun, ip, and rsync; and the TCP of gVisor in this process, which needs nothing.
+// For transfers, all systems run at once, each on its own simulated line with the same settings. The kernel's TCP and
+// rsync run between two network namespaces; that needs Linux, root, /dev/net/tun, ip and rsync. The TCP of gVisor runs
+// in this process and needs nothing.
 //
-// The desk is measured beside this machine's PostgreSQL, and the portal beside Go's HTTP server with the bytes ready.
+// The desk is measured beside this machine's PostgreSQL, and the portal beside Go's HTTP server serving prepared
+// bytes.
 //
-// A peer that cannot be had here is left out, loudly.
+// A system that is not available is left out, with a warning.
 package main
 
 import (

@@ -1,5 +1,5 @@
-// Package catalogue serves the editor of the catalogue of procedures. It reads the files that offices keep, lists
-// their faults, describes changes in words, and makes what the directory publishes. It is pure.
+// Package catalogue imports and checks the catalogue of procedures, for its editor. It reads the files that offices
+// keep, lists their faults, describes changes in words, and makes what the directory publishes. It is pure.
 //
 // # What it reads
 //
@@ -21,7 +21,7 @@
 // prevents publishing; a [Warning] does not. A [Check] is a marked guess. The codes are in codes.go and are
 // append-only.
 //
-// # What it does not do
+// # Limits
 //
 // It opens no file and asks no server. It knows neither dossiers nor forms: the caller brings a checker for forms.
 package catalogue

@@ -1,4 +1,4 @@
-// Package client asks the directory's servers on behalf of a node.
+// Package client is the directory's client: a node asks the directory's servers through it.
 //
 // Any server can answer. The client first asks the leader, or the server that answered last. If that one is slow or
 // silent, it asks the next as well. Concurrent calls share one stream, see package calls.

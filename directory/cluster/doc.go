@@ -1,5 +1,5 @@
-// Package cluster keeps the directory's servers equal with Raft (Ongaro and Ousterhout, 2014). Package raftlog stores
-// the log, and package tables the rows.
+// Package cluster implements consensus: it keeps the directory's servers equal with Raft (Ongaro and Ousterhout,
+// 2014). Package raftlog stores the log, and package tables the rows.
 //
 // # What it promises
 //
@@ -10,7 +10,7 @@
 //     wrong clock cannot move the time far.
 //   - A server that loses power comes back with all that it had acknowledged.
 //
-// # What it does not do
+// # Limits
 //
 // Without a majority it makes no change; local reads go on. It does not protect its files from somebody who has the
 // data key. That key lies beside them unless [Config.KeyFile] names another place.
@@ -50,7 +50,7 @@
 //
 // # A damaged log
 //
-// A majority may rest on any entry that a server has acknowledged. So a server that has lost such an entry does not
+// Any entry that a server has acknowledged may be part of a majority. So a server that has lost such an entry does not
 // start, and must join anew. A server that cannot write its log stops. A server whose disk hangs stops acting as
 // leader.
 //

@@ -1,5 +1,5 @@
-// Package command has one type for each change that the directory accepts, and encodes it for the replicated log. It
-// is pure.
+// Package command defines the commands of the replicated log: one type for each change that the directory accepts,
+// with its encoding. It is pure.
 //
 // # Adding a command
 //

@@ -1,6 +1,6 @@
-// Package course describes routes that are more than a sequence of steps. It says which steps run in parallel, which
-// are done by outside bodies, which give a result of their own, and when silence means consent. It reads the annex
-// "courses" of the catalogue, and is pure.
+// Package course describes workflows that are more than a sequence of steps. It says which steps run in parallel,
+// which are done by outside bodies, which give a result of their own, and when silence means consent. It reads the
+// annex "courses" of the catalogue, and is pure.
 //
 // A course is used only to decide. The events record what was done, so a chain replays and verifies without the
 // course. Two offices with different editions never refuse each other's work because of it.

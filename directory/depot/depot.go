@@ -1,5 +1,5 @@
-// Package depot keeps the programs of releases on a server of the directory, and brings them to nodes. It also tells
-// a node whether the release has done well at other offices so far.
+// Package depot distributes software: it keeps the programs of releases on a directory server, and sends them to
+// nodes. It also tells a node whether the release has done well at other offices so far.
 //
 // A depot keeps only what the province has signed, and a node checks that again. Depots do not copy from each other:
 // a node asks one server after the other.

@@ -1,5 +1,5 @@
-// Package directorytest helps to test the directory. Its identities and genesis are the same in every run, so tests
-// can compare exact bytes.
+// Package directorytest provides test fixtures for the directory. Its identities and genesis are the same in every
+// run, so tests can compare exact bytes.
 package directorytest
 
 import (

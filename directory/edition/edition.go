@@ -1,4 +1,5 @@
-// Package edition makes and checks signed, numbered copies of the directory's public tables. It is pure.
+// Package edition makes and checks signed snapshots of the directory's public tables. Each is a numbered edition. It
+// is pure.
 //
 // # What an edition is
 //
@@ -18,7 +19,7 @@
 // new body from the old, byte for byte. The reader then checks the signatures of the whole body. [Receive] reads both
 // forms, compressed or not.
 //
-// # What it does not do
+// # Limits
 //
 // An edition holds no account, track or secret, so anybody may read it. It does not prove that no newer edition
 // exists.

@@ -1,4 +1,4 @@
-// Package fold makes keys for searching and sorting Vietnamese text. It is pure.
+// Package fold normalises Vietnamese text: it makes keys for searching and sorting. It is pure.
 //
 //   - [Fold] gives what a person types without a Vietnamese keyboard: lower case, no marks, đ as d. So "dang ky dat
 //     dai" finds "Đăng ký đất đai".

@@ -1,4 +1,5 @@
-// Package folder marks a data folder with the version of its format. A program that is too old stops at the mark.
+// Package folder versions a data folder: it marks the folder with the number of its format. A program that is too old
+// stops at the mark.
 package folder
 
 import (

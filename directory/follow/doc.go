@@ -1,4 +1,4 @@
-// Package follow keeps a node's copy of the directory up to date.
+// Package follow synchronises a node's copy of the directory.
 //
 // A [Follower] waits at a directory server for the next edition, and has it within a second. When no server is in
 // reach, it takes editions from other nodes. It also hands its own edition to nodes that ask. Package replica checks

@@ -1,4 +1,4 @@
-// Package gateway is what a directory server does so that offices need no setting up.
+// Package gateway provisions offices from a directory server, so that they need no setting up.
 //
 //   - It hands enrolled nodes the secrets that the published settings refer to, and no others.
 //   - It is the province's certificate authority. A node gets the name of its own portal, and private addresses.
@@ -7,6 +7,6 @@
 //
 // # Names
 //
-// A node says itself what its portal is. So a name belongs to the first office that claims it, for as long as that
-// office's portal has it and its key is not revoked. Nobody can claim the province's one address.
+// Each node declares the address of its own portal. So a name belongs to the first office that claims it, for as long
+// as that office's portal has it and its key is not revoked. Nobody can claim the province's one address.
 package gateway

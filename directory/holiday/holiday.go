@@ -1,12 +1,12 @@
-// Package holiday computes the days off that the law gives in a year whose notice is not out. It is pure. A year that
-// is published as announced is never touched: the notice decides.
+// Package holiday computes public holidays: the days off that the law gives in a year whose official notice is not out
+// yet. It is pure. It never changes a year that is published as announced.
 //
 // The Labour Code (45/2019/QH14, art. 112) gives 1 January, five days at Tết, the tenth of the third lunar month,
 // 30 April, 1 May, and 2 September with a day beside it. One that falls on a weekend is made up for on the next
 // working day (art. 111). Resolution 28/2026/QH16 adds 24 November, which is not made up for.
 //
-// The Prime Minister chooses each year which five days are Tết, and the day beside 2 September. Until then they are
-// expected as the notices of 2024 to 2026 chose them. Days that a calendar names itself take their place.
+// The Prime Minister chooses each year which five days are Tết, and the day beside 2 September. Until then, the
+// package assumes the choice of the notices of 2024 to 2026. Days that a calendar names replace the assumed ones.
 package holiday
 
 import (

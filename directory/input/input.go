@@ -1,8 +1,8 @@
-// Package input reads what people type and paste. It is pure.
+// Package input cleans user input: what people type and paste. It is pure.
 //
-// Every field follows one rule: clean, check, say what is wrong, and show again what was typed. This package is the
-// first step, and the second for dates and money. Cleaning changes only what a reader takes for the same: it drops
-// invisible characters and gives look-alikes one spelling. It never shortens a text to fit, and never guesses.
+// Every field follows one rule: clean, check, say what is wrong, and show again what was typed. This package cleans
+// all fields, and also checks dates and money. Cleaning does not change how a text reads: it drops invisible
+// characters and gives look-alikes one spelling. It never shortens a text to fit, and never guesses.
 //
 // Passwords are not cleaned.
 package input

@@ -1,6 +1,6 @@
-// Package khanhhoa holds the published tables of Khánh Hòa province, as its directory starts with them: levels,
-// offices, fields, procedures and the calendar of working days. It is data, kept as JSON files that a catalogue editor
-// can read and compare; the program knows nothing of this province elsewhere.
+// Package khanhhoa holds seed data: the published tables with which the directory of Khánh Hòa province starts. These
+// are levels, offices, fields, procedures and the calendar of working days. They are JSON files that a catalogue
+// editor can read and compare. No other part of the program knows this province.
 //
 // # The State of 2019
 //
@@ -19,8 +19,8 @@
 // item a line, compressed with gzip. A procedure without a form has one of the official ones in 2025/forms.
 // deploy/manual/province/embedded-data.md names their sources and what is not known of them.
 //
-// Every call reads the files anew, so a caller may change what it gets. They are part of the program and its tests
-// read them all; a file that cannot be read is a fault of the build and panics.
+// Every call reads the files anew, so a caller may change what it gets. The files are embedded, and the tests read
+// them all. A file that cannot be read means a broken build, and the call panics.
 package khanhhoa
 
 import (

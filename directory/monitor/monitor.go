@@ -1,8 +1,8 @@
-// Package monitor tells a directory server which nodes are up, and in what state.
+// Package monitor monitors nodes: it tells a directory server which are up, and in what state.
 //
 // It asks over the connections that the nodes keep, so no office has to open a port. It does not use Raft, so it also
-// works when the directory has lost its majority. It keeps its sightings in one file, so that "away since" survives a
-// restart. Losing that file does no harm.
+// works when the directory has lost its majority. It keeps the time at which it last saw each node in one file, so
+// that "away since" survives a restart. Losing that file does no harm.
 package monitor
 
 import (

@@ -1,6 +1,6 @@
-// Package population generates the commands that fill a directory to a given size, for measurements and tests. They
-// make an office with its node, accounts, and reports of tracks, each about as large as a real one. The package is
-// pure: the same size gives the same commands.
+// Package population generates test data: the commands that fill a directory to a given size, for benchmarks and
+// tests. They make an office with its node, accounts, and reports of tracks, each about as large as a real one. The
+// package is pure: the same size gives the same commands.
 package population
 
 import (

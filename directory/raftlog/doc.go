@@ -1,5 +1,5 @@
-// Package raftlog keeps the files of Raft's log. It builds on hashicorp/raft-wal, encrypts the data of each entry, and
-// tells a torn write from a damaged disk. It does not decide what is stored or dropped: package cluster does.
+// Package raftlog stores the Raft log. It builds on hashicorp/raft-wal, encrypts the data of each entry, and tells a
+// torn write from a damaged disk. It does not decide what is stored or dropped: package cluster does.
 //
 // An entry is synced when [Log.StoreLogs] returns.
 //

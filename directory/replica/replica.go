@@ -1,5 +1,5 @@
-// Package replica is a node's copy of the public tables: the newest edition that it has verified, on disk and in
-// memory. It answers from memory, so an office works when its line is cut. [Replica.Number] tells which edition it
+// Package replica is a node's read replica of the public tables: the newest edition that it has verified, on disk and
+// in memory. It answers from memory, so an office works when its line is cut. [Replica.Number] tells which edition it
 // holds.
 //
 // # What it promises
@@ -10,7 +10,7 @@
 //   - An installed edition survives a crash.
 //   - A reader sees one whole edition, never a mixture of two.
 //
-// # What it does not do
+// # Limits
 //
 // It does not fetch editions: package follow does. It does not know whether a newer edition exists.
 package replica

@@ -1,4 +1,4 @@
-// Package search finds procedures by what people say. It is pure.
+// Package search implements full-text search: it finds procedures by the words that people use. It is pure.
 //
 // # How a question is read
 //
@@ -14,9 +14,9 @@
 // one more (the inverse document frequency of BM25). It scores again for the line that the question covers best: this
 // puts "đăng ký khai sinh" before "đăng ký lại khai sinh". No word has to match.
 //
-// The papers that a procedure asks for give no features. They lead astray: a marriage asks for a divorce judgment.
-// But a procedure that holds every word of a question, in its papers or elsewhere, is listed behind the others,
-// unless the question just names another authority's matter.
+// The papers that a procedure asks for give no features. They would mislead: a marriage asks for a divorce judgment.
+// But a procedure that holds every word of a question, in its papers or elsewhere, is listed behind the others, unless
+// the question just names another authority's matter.
 //
 // The built-in words were written by a language model. A province replaces them by publishing the annex "words".
 package search

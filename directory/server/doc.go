@@ -1,4 +1,4 @@
-// Package server is one of the province's three or five directory servers. It answers nodes and province IT, and has
+// Package server is the directory server; a province runs three or five. It answers nodes and province IT, and has
 // editions cut and signed. Package cluster keeps it equal with the other servers.
 //
 // # Parts

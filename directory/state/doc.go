@@ -1,6 +1,6 @@
-// Package state defines the directory's tables and the one function that changes them. It is pure: it uses only the
-// key-value store that it is given, and no clock or randomness. So all servers that apply the same log have the same
-// tables, byte for byte.
+// Package state is the directory's state machine: its tables and the one function that changes them. It is pure: it
+// uses only the key-value store that it is given, and no clock or randomness. So all servers that apply the same log
+// have the same tables, byte for byte.
 //
 // # Applying
 //

@@ -1,5 +1,5 @@
-// Package tables stores the rows of the directory. It knows neither what a row means (package state) nor how servers
-// agree on the log (package cluster).
+// Package tables is the directory's database: it stores the rows. It knows neither what a row means (package state)
+// nor how servers agree on the log (package cluster).
 //
 // A [DB] holds the rows on disk, encrypted, in Badger. [Tables] adds the latest changes, which are still in memory. An
 // index is the number of an entry in the log; tables "stand at" the index of the last entry applied to them.

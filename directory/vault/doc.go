@@ -1,12 +1,13 @@
-// Package vault encrypts what a directory server stores: its files under the server's own [Key], and its backups to
-// the province's recovery key.
+// Package vault implements encryption at rest for a directory server: of its files under the server's own [Key], and
+// of its backups to the province's recovery key.
 //
 // # What it promises
 //
 // Entries of the log, files and backups that were altered, cut or exchanged do not open. A backup opens with the
-// recovery key and needs nothing of the server that wrote it. Whether it is whole can be checked without any key.
+// recovery key and needs nothing of the server that wrote it. Anybody can check without a key that a backup is
+// complete.
 //
-// # What it does not
+// # Limits
 //
 // It hides neither sizes nor times. It does not prove who wrote a backup: anybody can seal to a public key.
 //

@@ -1,4 +1,5 @@
-// Package verdict names the rules by which the directory refuses a change, and has a message for each. It is pure.
+// Package verdict defines error codes: it names the rules by which the directory refuses a change, and has a message
+// for each. It is pure.
 //
 // The replicated tables hold a [Verdict]: the code of a rule and its values. The server makes the message when it
 // answers. So servers of two versions have equal tables, even if their messages differ.

@@ -1,5 +1,5 @@
-// Package act is the table of what can be done to a dossier. It is pure data, and imports none of the packages that
-// read it.
+// Package act lists the workflow actions: it is the table of what can be done to a dossier. It is pure data, and
+// imports none of the packages that read it.
 //
 // An [Entry] says who may do an act, from which states, and which event, form, words, letter and notice it has.
 //

@@ -1,5 +1,5 @@
-// Package api is the door for programs: JSON over HTTP below /api/v1. It holds no rule of any dossier. A key
-// ([motcua/node/apikey]) stands for an account, and each operation asks the rooms that the desk's pages ask.
+// Package api is the REST API: JSON over HTTP below /api/v1. It holds no business rule. An API key
+// ([motcua/node/apikey]) stands for an account, and each operation calls the same use cases as the desk's pages.
 //
 // # Adding an operation
 //
@@ -9,12 +9,12 @@
 //
 //	MOTCUA_GOLDEN=new go test ./node/api -run Document
 //
-// # What is promised
+// # What it promises
 //
-//   - Nothing needs the line.
+//   - Everything works offline.
 //   - Every failure is application/problem+json (RFC 9457) with a code that never changes.
-//   - Every POST with JSON bears an Idempotency-Key. A repeat has no second effect and gets the same bytes, also after
-//     a restart. The same key with another request is refused.
+//   - Every POST with JSON carries an Idempotency-Key. A repeat has no second effect and gets the same bytes, also
+//     after a restart. The same key with another request is refused.
 //   - Every body is bounded before it is read. Nothing about a person is logged.
 //   - Within v1, operations, members and values are added, never changed or removed.
 package api

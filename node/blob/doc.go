@@ -1,6 +1,7 @@
-// Package blob keeps attachments as sealed files: each under its own data key, named by the digest of its ciphertext.
+// Package blob is the file store for attachments. Each file is encrypted under its own data key, and named by the
+// digest of its ciphertext.
 //
-// # What is promised
+// # What it promises
 //
 //   - When Put or PutSealed returns nil, the file is on disk, whole. Otherwise at most a temporary file is left, which
 //     the next Open removes.
@@ -11,7 +12,7 @@
 //   - [Store.PutPaper] takes no file that [Judge] refuses.
 //   - Nobody reads a file without its key, which this package does not keep.
 //
-// # What is not
+// # Limits
 //
 // It does not know who needs a file: [Store.Sweep] asks. It does not look for viruses.
 //

@@ -1,8 +1,8 @@
-// Package bridge keeps the province and the nation in agreement, also across the nation's outages. No act of any
+// Package bridge handles synchronisation with the national portal, also after that portal's outages. No act of any
 // office waits for it.
 //
-// One office is the [Bridge]: the catalogue's annex names it ([Terms]), and it alone calls the nation. Every office,
-// that one too, has a [Branch], which answers the bridge and nobody else.
+// One office is the [Bridge]: the catalogue's annex names it ([Terms]), and only it calls the national portal. Every
+// office, that one too, has a [Branch], which answers the bridge and nobody else.
 //
 // # Out
 //
@@ -11,18 +11,19 @@
 // reports, and another office can take the role with nothing but the secret.
 //
 // One routine sends, checks and mends a dossier: look it up, send what differs, send the missing steps in order, look
-// it up again. A dossier leaves the queue when the nation shows it as the office has it. A refused dossier holds up no
-// other. A call that got no answer may take effect late, so its dossier is compared again afterwards. All are compared
-// once a day and after each outage.
+// it up again. A dossier leaves the queue when the national portal shows it as the office has it. A refused dossier
+// holds up no other. A call that got no answer may take effect late, so its dossier is compared again afterwards. All
+// are compared once a day and after each outage.
 //
 // # In
 //
-// The nation's letters are read from a cursor too, and go to their offices as messages: filings, supplements and
-// withdrawals, payments, and the dossiers of ministries' systems ([Mirrors]). A repeat has no second effect. A letter
-// that cannot be placed is a [Stray]: it stays among the differences until it is placed or somebody settles it.
+// The national portal's messages are read from a cursor too, and passed on to their offices: filings, supplements and
+// withdrawals, payments, and the dossiers of ministries' systems ([Mirrors]). A repeat has no second effect. A message
+// whose dossier or office is not found is a [Stray]. It is listed among the differences until that is found or
+// somebody settles it.
 //
-// # What is not promised
+// # Limits
 //
-// The adapter has no key against repeats, so the nation may list a step twice. An office without any line is not
+// The adapter has no idempotency key, so the national portal may list a step twice. An office without any line is not
 // reported until it has one: visits do not travel on sticks.
 package bridge

@@ -1,5 +1,5 @@
-// Package calendar computes due dates in working time, and says how. It is pure: the moment of receipt and the
-// published calendar are arguments.
+// Package calendar computes deadlines: due dates in working time, each with its explanation. It is pure: the moment of
+// receipt and the published calendar are arguments.
 //
 // # The rules
 //

@@ -1,4 +1,4 @@
-// Package cloudevent is an event as programs get it: CloudEvents 1.0 in JSON, with its proof. It is pure.
+// Package cloudevent defines the event format for programs: CloudEvents 1.0 in JSON, with a proof. It is pure.
 //
 // # The proof
 //
@@ -7,8 +7,8 @@
 // whose key it is, and the province's fingerprint vouches for the edition. A receiver needs that fingerprint from
 // elsewhere, and nothing more. Each event names the number before it, so nobody can drop one unnoticed.
 //
-// # What it does not do
+// # Limits
 //
 // It does not carry the chain's own record, which holds the keys of the papers and all personal data. An event's id is
-// the digest of that record, so the dossier's evidence confirms it. The proof hides nothing: that takes TLS.
+// the digest of that record, so the dossier's evidence confirms it. The proof encrypts nothing: use TLS for that.
 package cloudevent

@@ -1,3 +1,3 @@
-// Package content is what offices send each other in parcels: the kinds, their bytes, and the reasons to refuse one.
-// Kinds and keys are append only. It neither seals nor carries a parcel.
+// Package content defines the messages between offices: the kinds of parcel content, their encoding, and the reasons
+// to refuse one. Kinds and keys are append-only. It neither seals nor carries a parcel.
 package content

@@ -1,6 +1,6 @@
-// Package damage is the vocabulary for what a node knows to be lost or damaged. Whoever finds such a thing notes it in
-// the store (store.Tx.NoteDamage), and notes again when it is whole. The desk, `node status` and `node doctor` show
-// it.
+// Package damage defines damage reports: what a node knows to be lost or damaged. The code that finds damage records
+// it in the store (store.Tx.NoteDamage), and records its repair too. The desk, `node status` and `node doctor` show
+// the reports.
 package damage
 
 import (

@@ -1,9 +1,9 @@
-// Package docx fills in Word documents (ECMA-376, WordprocessingML) and reads them for printing. It is pure.
+// Package docx fills Word templates (ECMA-376, WordprocessingML), and reads Word documents for printing. It is pure.
 //
 // A field is a name in double braces, {{họ tên}}, even if a word processor has split it into runs. Accents, capitals
 // and the separators between its words are ignored.
 //
-// # What is promised
+// # What it promises
 //
 //   - [File.Fill] changes the fields and nothing else. Values stay text.
 //   - [File.Layout] has all text that Word would print, or fails with a [Fault] that names what it cannot show. It

@@ -1,5 +1,5 @@
-// Package dossier holds the rules of a dossier: what may be done, by whom, and how each act changes it. It is pure:
-// time, actor and ids are arguments.
+// Package dossier is the workflow engine: the rules of what may be done to a dossier, by whom, and how each act
+// changes it. It is pure: time, actor and ids are arguments.
 //
 // # Chains
 //
@@ -38,7 +38,7 @@
 // into the event to sign, or into a [Rule] that forbids it. Apply takes every event that they return. The table of
 // package [act] says who may do an act, and from which states. That package also says how to add one.
 //
-// # What it does not do
+// # Limits
 //
 // It stores nothing, sends nothing and has no clock. It does not know which office is the district of a commune: a
 // [Plan] says where each step of the route is done. A fork is not resolved here: the caller keeps both ends as

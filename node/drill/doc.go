@@ -1,4 +1,4 @@
-// Package drill proves each month that the backup of a node restores.
+// Package drill runs restore tests: each month it proves that the backup of a node restores.
 //
 // A drill fetches the backup from the guardian into a scratch folder and builds a store from it, by the code that a
 // new machine would run. It reads every value, checks every signature and replays every dossier. It checks that the

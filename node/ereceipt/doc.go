@@ -1,7 +1,7 @@
-// Package ereceipt is the electronic receipt for a fee (biên lai điện tử) and the day's summary for the tax office,
-// as decree 254/2026/NĐ-CP (articles 23 to 29) and circular 91/2026/TT-BTC have them. It is pure.
+// Package ereceipt defines electronic receipts for fees (biên lai điện tử) and the day's summary for the tax office.
+// It follows decree 254/2026/NĐ-CP (articles 23 to 29) and circular 91/2026/TT-BTC. It is pure.
 //
-// It says what they hold and writes them as XML and as sheets. Package till numbers, stores, signs and sends them.
+// It defines their fields, and writes them as XML and as sheets. Package till numbers, stores, signs and sends them.
 //
 // The fields are those of forms 01/PLPĐT and 01/TH-BLĐT. The names of the XML elements are not confirmed against the
 // tax office's schema (decision 1233/QĐ-CT): deploy/manual/office/fee-receipts.md lists what is open.

@@ -1,5 +1,5 @@
-// Package evidence is the file in which outsiders get a dossier. Anybody can check it without a network, and without
-// trusting the office that made it. It is pure.
+// Package evidence defines the audit file in which outsiders get a dossier. Anybody can check it without a network,
+// and without trusting the office that made it. It is pure.
 //
 // # What is in the file
 //
@@ -22,7 +22,7 @@
 // says so. A record may be signed correctly, and still come from a stolen key or bear a wrong date. The report calls
 // that a doubt: it is neither good nor forged.
 //
-// # What it does not do
+// # Limits
 //
 // It cannot know what happened after the file was made. What another office did is dated by that office, between the
 // request and its report. Only one directory server attests that an event existed by a certain time. An office that

@@ -1,3 +1,3 @@
-// Package figures counts the dossiers of an office for its head and for the offices above. Each number leads to the
-// dossiers that it counts. Package report has the rules of counting.
+// Package figures computes statistics: it counts the dossiers of an office for its head and for the offices above.
+// Each number leads to the dossiers that it counts. Package report has the rules of counting.
 package figures

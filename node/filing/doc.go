@@ -1,17 +1,19 @@
-// Package filing lets an applicant go on from anywhere: without an account, at another office, after a cut line.
+// Package filing handles guest applications and portable drafts: an applicant can go on without an account, at another
+// office, or after a lost connection.
 //
-//   - [Guests] are people without an account. Each has a random id that stands where an account's would. The
-//     submission code and the whole telephone number open one draft or dossier to a [Visit], until an account claims
-//     it. [Guests.NeedsCode] tells where a one-time code must come with them.
+//   - [Guests] are people without an account. Each has a random id that stands where an account's would. Until an
+//     account claims it, a guest opens a draft or dossier with its submission code and the whole telephone number.
+//     That starts a [Visit]. [Guests.NeedsCode] tells where a one-time code must come with them.
 //   - [Pointers] tell which offices hold drafts of an account. [Mover] lists those drafts and brings one here.
 //   - [Carrier] writes a draft as a file and reads it back; [Ticket] is a draft in a QR code. It also begins a draft
 //     with what an earlier dossier had.
 //   - [Uploads] takes a paper in pieces, and joins pictures into one PDF.
 //
-// A draft lies at one office. The directory learns nothing of it. Another office learns only a digest, until the owner
-// asks for the draft there. Offices believe each other on who is signed in, within the share of package peer.
+// A draft is stored at one office. The directory learns nothing of it. Another office learns only a digest, until the
+// owner asks for the draft there. An office trusts another to say who is signed in, within the rate limit of package
+// peer.
 //
-// Nothing in a file or ticket is trusted: it is worth what its bearer could have typed.
+// Nothing in a file or ticket is trusted: it is checked like typed input.
 package filing
 
 import (

@@ -1,4 +1,5 @@
-// Package form reads, checks and shows the forms of procedures. It is pure: bytes and values in, values out.
+// Package form handles application forms: it reads, validates and shows them. It is pure: bytes and values in, values
+// out.
 //
 // # The format
 //
@@ -23,7 +24,7 @@
 // The id of a question has those of its groups before it, and that of a cell has the number of its row, from 1:
 // mother.residence.commune, members.2.name.
 //
-// The form says of itself:
+// The keywords of the form as a whole:
 //
 //	x-label    its name in both languages; title stands in for the Vietnamese
 //	x-from     its first day

@@ -1,5 +1,4 @@
-// Package formset is the wording of all that the desk prints: titles, fields, numbering and standard reasons. It is
-// pure.
+// Package formset holds the print templates of the desk: titles, fields, numbering and standard reasons. It is pure.
 //
 // The wording is dated data. The catalogue's editor publishes it as the annex "forms", in the format of
 // deploy/manual/catalogue/printed-sheets.md. Where none is published, forms.json applies. For days before the circular

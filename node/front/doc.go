@@ -1,5 +1,5 @@
-// Package front is the one address of a province. It leads a browser to an office whose node answers, and carries a
-// citizen's session from one office's address to the next.
+// Package front is the province's entry point: one address for all offices. It leads a browser to an office whose node
+// answers, and carries a citizen's session from one office's address to the next.
 //
 // A [Door] serves that address. It has no key and no data, and sees no page of anybody: any number of doors can stand
 // behind one name. While none answers, every office works at its own address. [Office] is a node's side.
@@ -17,5 +17,5 @@
 //     collects the session with the secret behind the challenge, which is in that browser's cookie.
 //
 // So no URL holds a session. A copied link can neither steal a session nor plant one in another person's browser. The
-// door does see sessions: it must be guarded like a node.
+// door does see sessions: protect it like a node.
 package front

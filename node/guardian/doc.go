@@ -1,4 +1,5 @@
-// Package guardian streams this node's backup, sealed, to its guardian, and brings a node back from there.
+// Package guardian is the backup client: it streams this node's sealed backup to its guardian, and restores a node
+// from there.
 //
 // # What is streamed
 //
@@ -13,7 +14,7 @@
 // segment has a key of its own, derived from the data key and a random salt (HKDF, RFC 5869). The guardian can read
 // none of it.
 //
-// # What is promised
+// # What it promises
 //
 // A segment is stored durably here before its first byte leaves. So after a crash the node goes on with the same
 // bytes. The next segment is cut when the guardian has confirmed this one.
@@ -21,10 +22,10 @@
 // The guardian's stream may differ from the one that this folder remembers: the folder is an old copy, or the guardian
 // has lost something. Then a new stream begins, and the old one is kept.
 //
-// A running node reads its own backup for what its disk has damaged: see [Streamer.Search] and [Streamer.Replay].
-// It also restores all of it as a drill: see [Streamer.Rehearse].
+// A running node reads its own backup to repair what its disk has damaged: see [Streamer.Search] and
+// [Streamer.Replay]. It also restores all of it as a drill: see [Streamer.Rehearse].
 //
-// # What is not
+// # Limits
 //
 // Acts of the last minutes before a machine is lost may not have been streamed yet, even if they were acknowledged.
 // They are missing from the backup. Whoever restores it is told up to which time it reaches.

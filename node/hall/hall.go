@@ -1,4 +1,5 @@
-// Package hall is the queue of a waiting hall for one day: numbers that people take, and the counters that call them.
+// Package hall holds the rules of queue management for one day in a waiting hall: people take numbers, and counters
+// call them.
 //
 // A hall has up to [MaxLines] lines, such as land and civil status, with numbers of their own: A001, B001. A counter
 // serves one line or several. People with priority are called before the others of those lines: the elderly, people

@@ -1,4 +1,4 @@
-// Package https gets, keeps and renews the certificates of a node's pages.
+// Package https manages TLS certificates: it gets, stores and renews those of a node's pages.
 //
 // A browser is shown the first of these that is valid for the name or address that it asks for:
 //

@@ -1,3 +1,3 @@
-// Package ledger is how an office keeps dossiers in its store: it reads and folds chains, derives their rows and
-// tracks, records who looked, and says what one change writes. It decides no act, and checks nobody's rights.
+// Package ledger is the repository of dossiers: it reads and replays chains, derives their rows and tracks, keeps the
+// access log, and says what one change writes. It decides no act and checks no rights.
 package ledger

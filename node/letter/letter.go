@@ -1,4 +1,4 @@
-// Package letter finds the letters of a dossier in its events. It is pure.
+// Package letter derives official letters from the events of a dossier. It is pure.
 //
 // A letter documents one event. It is made from that event and those before it, never from the present state, so it
 // reads the same whenever and wherever it is printed. The words are those of package formset.

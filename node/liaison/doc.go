@@ -1,7 +1,7 @@
-// Package liaison is the room in which an office works with others on a dossier. It consults offices, writes to bodies
-// outside the federation and records their answers, stops and restarts the clock for a financial duty, and hands out
-// partial results. By itself it records a silence as consent, where the law says so.
+// Package liaison handles consultations and other work with outside parties on a dossier. It consults offices, writes
+// to bodies outside the federation, and records their answers. It pauses and resumes the deadline for a financial
+// duty, and hands out partial results. Where the law says so, it automatically records silence as consent.
 //
-// The rules are those of package dossier, and how a procedure runs is told by [motcua/directory/course]. Every act
-// works with the line cut. Actor, token and errors are as with the acts of package office.
+// Package dossier has the rules, and [motcua/directory/course] has the workflow of each procedure. Every act works
+// offline. Actor, token and errors are the same as for the acts of package office.
 package liaison

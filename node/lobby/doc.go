@@ -1,3 +1,3 @@
-// Package lobby keeps the waiting hall of an office in its store, and knows who may call numbers and open kiosks. The
-// rules of the queue are in package hall.
+// Package lobby handles queue management: it stores the waiting hall of an office, and checks who may call numbers and
+// open kiosks. The rules of the queue are in package hall.
 package lobby

@@ -1,3 +1,3 @@
-// Package notify decides what applicants are told of their dossiers. A notice is stored with its event, and sent when
-// the line allows if it is still true. Package notice words and carries it.
+// Package notify handles notifications: it decides what applicants are told about their dossiers. A notice is stored
+// with its event. It is sent when the line is up, if it is still true. Package notice writes and delivers it.
 package notify

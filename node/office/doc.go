@@ -1,42 +1,43 @@
-// Package office does the acts on dossiers, sends and takes in their parcels, and wires the rooms of an office.
+// Package office holds the use cases of an office: it does the acts on dossiers, and sends and receives their parcels.
+// It also wires the office's services together.
 //
-// Every act has one shape: load what is known, decide (package dossier: the event, or the rule that forbids it), sign,
-// and append in one transaction that expects the head it was decided on. That transaction also holds the row for the
-// lists, the parcels that the act sends, the track to report and the answer to give if the act is asked for again.
+// Every act has four steps. It loads the dossier. Package dossier decides: it returns the event, or the rule that
+// forbids it. The office signs the event. One transaction appends it, if the chain's head has not changed. That
+// transaction also stores the row for the lists, the parcels to send, the track to report, and the answer for a
+// repeated request.
 //
-// # The rooms
+// # Services
 //
-// [New] wires the rooms into an [Office], and [Office.Background] runs what nobody waits for. These are here:
+// [New] wires the services into an [Office], and [Office.Background] runs their background jobs. This package has:
 //
 //   - [Acts]: what staff do with a dossier.
-//   - [Drafts] and [Ratings]: what applicants hand in, reply, and say of the service.
-//   - [Post]: commits a change with its parcels, and sees them through.
+//   - [Drafts] and [Ratings]: applicants' submissions, replies and ratings.
+//   - [Post]: commits a change with its parcels, and follows them until they are delivered.
 //   - [Arrivals] and [Answers]: the parcels and the questions of other offices.
 //
-// The others are packages of their own, listed in [motcua/node]. None of them imports this one: a room that needs the
-// post declares an interface of the methods that it calls.
+// The other services are packages of their own, listed in node/README.md. None of them imports this one: a service
+// that needs the post declares an interface of the methods that it calls.
 //
-// The tests of one room stand beside it, and use the province of [motcua/node/office/officetest]. Journeys through
-// many rooms, fees and the bytes between offices are tested here.
+// The tests of one service stand beside it, and use the province of [motcua/node/office/officetest]. Journeys through
+// many services, fees and the bytes between offices are tested here.
 //
-// # What is promised
+// # What it promises
 //
-//   - A "yes" to a person or a peer follows a durable commit; a crash before it leaves nothing but files that a sweep
-//     removes.
-//   - An act bears a token chosen by who asks (a form's token, a draft's id, a parcel's id). Asked again it has no
-//     second effect and gets the same answer.
-//   - Nothing here waits for the network but where the answer is by nature elsewhere: an account not known here, a
-//     dossier of another office. Then it says so and how old the answer is.
+//   - An act is acknowledged only after a durable commit. A crash before that leaves only files that a sweep removes.
+//   - An act carries an idempotency token that the caller chooses (a form's token, a draft's id, a parcel's id). A
+//     repeat has no second effect and gets the same answer.
+//   - A call waits for the network only if the answer is elsewhere: an account that is not known here, or a dossier of
+//     another office. The answer then says where it came from and how old it is.
 //   - An acceptance asks the directory whether its code is free, and goes on after some seconds without an answer.
 //   - Chains of other offices are verified whole before they are stored.
 //
-// # What is not
+// # Limits
 //
 // It shows nothing and parses no requests: package web does. It carries no parcels: it is the courier's outbox and
 // inbox.
 //
-// A disk that was put back to an earlier state forgets acts that were acknowledged. They come back from whoever keeps
-// them (see package regain), and nothing is appended to a chain that is known to have gone on. But an act waits some
-// seconds only, and not at all while the line is cut: on a chain of which nobody could tell in time it makes a fork,
-// which both sides keep and show, and nobody repairs.
+// A node restored from an old disk image has lost acts that were acknowledged. Package regain fetches them from the
+// offices that have copies. Nothing is appended to a chain that is known to be longer elsewhere. But an act waits only
+// some seconds for that news, and not at all offline. If the news comes too late, the act makes a fork. Both sides
+// keep and show the fork, and nobody repairs it.
 package office

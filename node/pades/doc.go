@@ -1,4 +1,4 @@
-// Package pades signs PDF files and checks their signatures (ETSI EN 319 142-1). It is pure.
+// Package pades implements PDF signatures (ETSI EN 319 142-1): it signs files and checks them. It is pure.
 //
 // [Sign] appends one signature of level B-B, or B-T where it is given a time-stamping service. [Check] answers three
 // questions about each signature in a stranger's file:

@@ -1,8 +1,8 @@
-// Package paperkind reads the catalogue's annex "papers". It is pure.
+// Package paperkind classifies supporting documents, by the catalogue's annex "papers". It is pure.
 //
 // Procedures name the same paper, and ask for the same fact, in many wordings. The annex says
 //
-//   - which names mean one [Kind] of paper, and how long it serves: see [Name.Fit];
+//   - which names mean one [Kind] of paper, and how long it is valid: see [Name.Fit];
 //   - which fields of forms ask for the same fact: see [Topic];
 //   - which papers somebody needs who files for another: see [Relation].
 //

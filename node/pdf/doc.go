@@ -1,12 +1,13 @@
-// Package pdf reads the structure of PDF files (ISO 32000-1, section 7), and appends updates to them. It is pure.
+// Package pdf is a PDF parser: it reads the structure of files (ISO 32000-1, section 7), and appends updates to them.
+// It is pure.
 //
 // Files come from strangers: depth, inflated bytes and parsed objects are bounded, and nothing panics. An earlier
 // revision is read by opening the bytes up to its end, which is how signatures are checked.
 //
 // A [Binder] copies pages into a file of their own, for scans.
 //
-// It does not draw, and of the filters it knows Flate alone. [View] decrypts the streams of a file that opens without
-// a password. Nothing else reads an encrypted file, and nothing changes one.
+// It does not render pages, and the only filter that it knows is Flate. [View] decrypts the streams of a file that
+// opens without a password. Nothing else reads an encrypted file, and nothing changes one.
 package pdf
 
 import (

@@ -1,3 +1,3 @@
-// Package peer is the protocol by which one office asks another about a dossier, and its asking side. Somebody waits
-// for each answer, so nothing is kept or repeated: what must arrive travels as a parcel.
+// Package peer handles remote queries: the protocol by which one office asks another about a dossier, and its client.
+// A person waits for each answer, so no query is stored or retried. What must arrive is sent as a parcel.
 package peer

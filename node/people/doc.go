@@ -1,6 +1,7 @@
-// Package people knows who somebody is and what they may do: accounts, passwords, second factors, sessions, roles and
-// delegations. Staff sign in with the line cut; a change of an account needs the directory.
+// Package people handles authentication and authorisation: accounts, passwords, second factors, sessions, roles and
+// delegations. Staff can sign in offline. A change of an account needs the directory.
 //
-// People sign in by login, identity number, telephone number or e-mail address. A number is only claimed until
-// [Proofs] has it proved; a contact recovers a lost password only after [Codes] has confirmed it.
+// People sign in by login, identity number, telephone number or e-mail address. An identity number is only a claim
+// until [Proofs] has verified it. A telephone number or address can recover a lost password only after [Codes] has
+// confirmed it.
 package people

@@ -1,10 +1,11 @@
-// Package persons knows the persons and organisations that an office has dealt with, and joins them to accounts.
+// Package persons is the customer register: it knows the persons and organisations that an office has dealt with, and
+// links them to accounts.
 //
 // The [Register] stores no person. It reads the office's dossiers, so it moves, is backed up and comes back with them.
 // It tells what a counter has checked from what was only declared.
 //
 // Anybody can register an account under any identity number, so that number alone opens no dossier. [Links.Confirm]
-// is the way: a person shows the identity card at a desk and names the account. Each dossier that a counter received
+// opens them: a person shows the identity card at a desk and names the account. Each dossier that a counter received
 // under that number and name then gets a signed event that puts it into the account.
 //
 // The desk's office tells the other offices only a [ledger.Hint], which names nobody. They keep it. An office that has

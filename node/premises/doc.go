@@ -1,3 +1,3 @@
-// Package premises is what all rooms of an office share: who the office is, its stores and clock, its copy of the
-// directory, who is in reach, and where the steps of a procedure are done. It reads and writes no dossier.
+// Package premises holds the shared dependencies of an office's services: its identity, stores and clock, its copy of
+// the directory, who is reachable, and where the steps of a procedure are done. It reads and writes no dossier.
 package premises

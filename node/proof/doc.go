@@ -1,3 +1,3 @@
-// Package proof gathers the evidence of a dossier for outsiders, and shows the office's log to the directory as a
-// witness. Package evidence has the format and the checks.
+// Package proof exports audit evidence: it gathers that of a dossier for outsiders, and has the directory witness the
+// office's log. Package evidence has the format and the checks.
 package proof

@@ -1,11 +1,11 @@
-// Package proposal takes a result from the specialist's draft to the signatory's signature.
+// Package proposal handles the approval of results, from the specialist's draft to the signatory's signature.
 //
 //   - [Templates] keeps the office's DOCX templates. One is built in.
 //   - [Drafts] fills a template with the data of a dossier, takes a DOCX or PDF back, and proposes a decision.
 //   - [Queue] lists what waits for a decision, signs many proposals at once, or sends one back. It also lists
 //     what waits for the records clerk, and issues that.
 //
-// # What is promised
+// # What it promises
 //
 //   - What is signed is what was shown. Each proposal is signed under a [Choice], whose digest covers draft, proposal,
 //     dossier, signatory and day. If any of them has changed, that proposal is left unsigned and the others go on.
@@ -16,6 +16,6 @@
 //     catalogue does not know: see [Origin].
 //   - A PIN that is wrong is tried once, however many proposals were chosen.
 //   - Each decision is a commit of its own. After a crash the same choices sign what is left, and nothing twice.
-//   - Drafts and proposals stay in the office: they are no events, and need no line. They are in its backups, and
-//     do not move to the successor of an office that closes.
+//   - Drafts and proposals stay in the office: they are not events, and work offline. They are in its backups, and do
+//     not move to the successor of an office that closes.
 package proposal

@@ -1,4 +1,4 @@
-// Package result makes results that stand on their own, and says what a signed file is worth.
+// Package result issues signed results, and verifies signed files.
 //
 //   - [Issuer] lays a result out and has it signed: first by the official, then by the office (Decree 30/2020).
 //   - [Recalls] knows which results were corrected or recalled, here and at other offices, and as of when.

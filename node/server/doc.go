@@ -1,4 +1,4 @@
-// Package server is a node: it opens everything an office keeps in its data folder, connects it, and runs it.
+// Package server is the node's server: it opens an office's data folder, connects its parts, and runs them.
 //
 // # The data folder
 //
@@ -21,18 +21,17 @@
 //
 // # Order
 //
-// A node answers people as soon as its store is open; it needs nobody outside for that. Stopping goes the other way
-// round: pages first, then the courier, the store last, so that nothing is acknowledged that is not kept.
+// A node answers people as soon as its store is open; it needs nobody outside for that. It stops in the reverse order:
+// pages first, then the courier, the store last. So it acknowledges nothing that is not stored.
 //
 // # Taking new keys
 //
-// The keys to come are made and kept first. The directory is asked to put them in the place of the old ones, again and
-// again until it answers. They are taken into use with the first edition that names them, whoever brings it: the old
-// file is kept among the former ones, then the new one takes its name. A crash between any two steps, or a lost
-// answer, is followed by the same steps again. The old keys sign nothing any more, and open what is still sealed to
-// them.
+// The node first makes and stores the next keys. It asks the directory to replace the old ones, and retries until it
+// gets an answer. It starts using them with the first edition that names them, whoever brings that edition. Then it
+// moves the old file to identity-former/, and renames the next one. After a crash or a lost answer it repeats the same
+// steps. The old keys sign nothing more, but still open what is sealed to them.
 //
-// # What it does not do
+// # Limits
 //
 // It knows no rule of any dossier, and reads no flags.
 package server

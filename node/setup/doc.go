@@ -1,6 +1,6 @@
-// Package setup puts the settings for mail, SMS and limits in force at a node: the office's own where it has any, and
-// else those of the province ([motcua/directory/common]).
+// Package setup applies the configuration for mail, SMS and limits at a node: the office's own if it has one, and
+// otherwise the province's ([motcua/directory/common]).
 //
-// The province's secrets are fetched from the directory once and kept in files that only the node reads. While one has
-// not come, notices wait as they do for any secret that cannot be read.
+// The province's secrets are fetched from the directory once and kept in files that only the node reads. Notices wait
+// until the secret that they need has arrived.
 package setup

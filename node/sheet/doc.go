@@ -1,4 +1,4 @@
-// Package sheet is a dossier as it may be seen: its state, steps, history and papers, without any key. It is pure.
+// Package sheet is the read model of a dossier: its state, steps, history and papers, without any key. It is pure.
 //
 // One [Sheet] goes from the replayed chains, through the answer to another office, to the code that words a page. To
 // show another fact, declare it in Sheet and set it in [Of].

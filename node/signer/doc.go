@@ -1,4 +1,4 @@
-// Package signer is the signing program that runs beside a node, and the node's client of it.
+// Package signer is the signing service that runs beside a node, and the node's client of it.
 //
 // The keys that the law recognises are on a token (PKCS #11) or at the province's signing service. A token's driver is
 // a C library, which a static program cannot load and which should not share memory with dossiers. So the program
@@ -9,7 +9,7 @@
 //	POST /v1/sign   signs one SHA-256 digest
 //	POST /v1/stamp  passes a request to the time-stamping service (RFC 3161)
 //
-// # What is promised
+// # What it promises
 //
 //   - No private key and no document passes through here: only digests and signatures.
 //   - An official's key signs only for that official's account and with that official's PIN. The PIN is never kept.

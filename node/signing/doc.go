@@ -1,4 +1,4 @@
-// Package signing is the room through which an office uses its certified keys, which the signing program holds
+// Package signing handles digital signing with an office's certified keys, which the signing program holds
 // ([motcua/node/signer]).
 //
 // Each use is recorded before the key is asked: a [Use], signed by the node and entered in its witnessed log. So no

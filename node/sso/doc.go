@@ -1,5 +1,5 @@
-// Package sso keeps an office's side of single sign-on ([motcua/node/openid]): which service is the national identity,
-// which of the office's other tools the province's accounts open, and what those learn.
+// Package sso handles single sign-on at an office ([motcua/node/openid]). It stores which service is the national
+// identity, which other tools of the office accept the province's accounts, and what those tools learn.
 //
-// All of it lies in the office's store, so tools go on with the line cut, and after a restore.
+// All of it is in the office's store, so the tools work offline and after a restore.
 package sso

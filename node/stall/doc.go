@@ -1,10 +1,10 @@
-// Package stall says when work stands still, and who is to hear of it. It is pure.
+// Package stall holds the rules of escalation: when work has stalled, and who is told. It is pure.
 //
-// Every wait in a dossier's life has a moment by which it should end. From then on it is raised, step by step in
-// working time, by the hours of the annex "raising":
+// Every wait of a dossier has a deadline. After it, the case is escalated step by step. The annex "raising" gives the
+// working hours between the steps:
 //
 //	due ── officer ── 4 h ── head ── 8 h ── office above
 //
-// Both ends watch a wait between two offices, for the silent one may have no working node. The office above sees one
-// case all the same: see [Merge]. Nothing is raised while the applicant has the dossier.
+// When one office waits for another, both watch the deadline, because the silent one may have no working node. The
+// office above still sees one case: see [Merge]. Nothing is escalated while the dossier waits for the applicant.
 package stall

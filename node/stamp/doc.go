@@ -1,4 +1,4 @@
-// Package stamp is the QR code that proves a printed sheet. It is pure.
+// Package stamp defines the signed QR code that proves a printed sheet. It is pure.
 //
 // # Format
 //
@@ -8,13 +8,13 @@
 //	MOTCUA1 kind title number code procedure identity name given due amount ref digest key signature
 //
 // Texts are in capitals without accents. Times are YYYYMMDDhhmm in Vietnam. The digest is the first 20 bytes of
-// SHA-256 over the printed fields, the key the first 5 of the signing key's ID, the signature ECDSA P-256 over all
-// before it ([record.Key.SignShort]). These three are in base 32 (RFC 4648).
+// SHA-256 over the printed fields. The key is the first 5 bytes of the signing key's ID. The signature is ECDSA P-256
+// over all parts before it ([record.Key.SignShort]). These three are in base 32 (RFC 4648).
 //
 // # What is proved
 //
-// From paper: which office signed the parts above. The reader compares them with the sheet. From the PDF: every field
-// and every byte, for the file carries the fields and a signature over itself ([Seal]).
+// The paper proves which office signed the parts above. The reader compares them with the sheet. The PDF proves every
+// field and every byte, because the file carries the fields and a signature over itself ([Seal]).
 //
 // The signature is not post-quantum, and no witness dates it: so a sheet whose key was revoked later is in doubt. The
 // evidence of the dossier has neither limit. A stamp holds an identity number: never log it, nor put it in an address.

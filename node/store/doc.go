@@ -1,6 +1,6 @@
-// Package store is the node's one database: Badger, opened for append-only use, behind typed tables.
+// Package store is the node's database: Badger, opened for append-only use, behind typed tables.
 //
-// # What is promised
+// # What it promises
 //
 //   - When [Store.Update] returns nil, everything its function wrote is on disk, whole. When it returns an error that
 //     is not [ErrUnsure], nothing of it is.
@@ -14,19 +14,19 @@
 //   - On a full disk the store opens and is read. Updates fail with [ErrFull], but see [Store.UpdateEvenIfFull].
 //   - After the first failed sync nothing more is acknowledged: see [Store.Failed].
 //   - A value that the disk has damaged reads as [ErrDamaged]. Rows and commits that it has lost are found when the
-//     store opens. [Care] reports both, and puts back what others have whole.
+//     store opens. [Care] reports both, and restores them from intact copies.
 //
-// # What is not
+// # Limits
 //
 // It does not verify signatures, nor know what a state means: package ledger does both. Its encryption (AES-CTR, no
-// authentication) is a second lock for a stolen disk, not the first; attachments are in package blob. Rows of a
-// table that is damaged while the store is open read as missing until [Care.CheckFiles] finds that.
+// authentication) is only a second defence for a stolen disk. Attachments are in package blob. Rows of a table that is
+// damaged while the store is open read as missing until [Care.CheckFiles] finds that.
 //
 // # Order on disk
 //
-// Records (events, parcels, receipts, submissions) are written once and never deleted. What points at them (lists by
-// state, by account, the waiting parcels) is an index: its stale entries are deleted, but every read checks an entry
-// against the row it points at, so a deleted key that came back would change nothing.
+// Records (events, parcels, receipts, submissions) are written once and never deleted. Indexes point at them: the
+// lists by state and by account, and the waiting parcels. Stale index entries are deleted. Every read checks an entry
+// against its row, so a deleted key that comes back changes nothing.
 //
 // # Formats
 //

@@ -1,5 +1,6 @@
-// Package taxoffice carries the day's summary of receipts to the tax office, through a gateway of the province or of a
-// service provider. Package till has the outbox; deploy/manual/office/fee-receipts.md describes the exchange.
+// Package taxoffice is the tax office's client: it sends the day's summary of receipts through a gateway of the
+// province or of a service provider. Package till has the outbox; deploy/manual/office/fee-receipts.md describes the
+// exchange.
 //
 // A summary counts as delivered only when an answer says so and names it. Whatever else comes is an error, and the
 // same bytes are sent again under the same key.

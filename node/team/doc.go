@@ -1,7 +1,7 @@
-// Package team is how the staff of one office share their work: who has a dossier, who stands in for whom, who has it
-// open, and what they note for each other.
+// Package team handles work assignment in one office: who has a dossier, who stands in for whom, who has it open, and
+// the staff's notes.
 //
-// None of this is an event of a chain. It needs no line, and reaches no applicant, program or other office.
+// None of this is an event of a chain. It works offline, and reaches no applicant, program or other office.
 //
 // An assignment gives no right and takes none. The assigned officer holds a dossier whenever he or she may do its next
 // step; otherwise it is in the common queue of those who may. So a specialist keeps a dossier while it is with the

@@ -1,4 +1,5 @@
-// Package till keeps the money side of an office. Charging and paying are acts on a dossier, in package office.
+// Package till handles payments: an office's bank account, cash and receipts. Charging and paying are acts on a
+// dossier, in package office.
 //
 //   - [Till] has the bank account, the book of payments, and the numbers of electronic receipts.
 //   - A [Drawer] takes money. A receipt gets its number and is stored in the commit of its payment.

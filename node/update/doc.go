@@ -1,16 +1,17 @@
-// Package update changes the program of a node, and takes the change back. It needs no privilege.
+// Package update handles software updates: it changes the program of a node, and can roll the change back. It needs no
+// privilege.
 //
-// While the node runs, a [Taker] fetches the release that the directory offers, waits for the office's turn, notes
-// the change and stops the node. The installed program then starts, and its [Launcher] carries out what was noted and
-// says which program serves. Nobody has the data open at that time.
+// While the node runs, a [Taker] fetches the release that the directory offers. It waits for the office's turn,
+// records the change and stops the node. The installed program then starts. Its [Launcher] carries out the recorded
+// change, and chooses the program that serves. No process has the data open at that time.
 //
-// # What is promised
+// # What it promises
 //
 //   - A program gets the data only after it has passed a trial on a copy, without a network, and after a snapshot.
-//   - A program that then keeps ending, or cannot reach the directory, is taken back.
-//   - The way back loses nothing acknowledged. The data stay as they are if the earlier program passes the trial on
-//     them. Else the snapshot returns, if nothing was acknowledged since. Else the node stays, and says why. Only a
-//     person can overrule that, and no data are deleted then either.
+//   - A program that then keeps ending, or cannot reach the directory, is rolled back.
+//   - A rollback loses nothing that was acknowledged. If the earlier program passes the trial on the present data,
+//     they stay as they are. Otherwise the snapshot is restored, if nothing was acknowledged since. Otherwise the node
+//     does not roll back, and says why. Only a person can overrule that, and even then no data are deleted.
 //   - After a power cut at any point, the next start finishes the change or finds it not begun.
 //
 // # The folder update/ in the data folder

@@ -1,15 +1,16 @@
-// Package upkeep reads a node's stored data through, brings back what the disk has damaged, and reports their state.
+// Package upkeep handles data scrubbing: it reads all of a node's stored data, repairs what the disk has damaged, and
+// reports their state.
 //
-// # What is promised
+// # What it promises
 //
 //   - After each start the files and values of the store are read. Once a week they are read again, and signatures and
 //     papers are checked too. Both go at a gentle pace, and the weekly reading goes on after a restart.
-//   - Damage that a reading or any other reader meets is noted before anything is done about it. The note stays until
-//     the damage is mended or an admin settles it.
+//   - Whoever finds damage records it before any repair begins. The note stays until the damage is mended or an admin
+//     settles it.
 //   - A damaged record is looked for in the files' checksums, at other offices, then in the backup. A copy takes its
 //     place only if its signature verifies and it fits its chain.
 //
-// # What is not
+// # Limits
 //
 // Damaged data that had not yet left the machine are lost. When the database has lost whole rows, nothing can prove
 // that all have come back: that note stays until an admin settles it. Papers are brought back by package regain.

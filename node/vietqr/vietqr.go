@@ -1,6 +1,6 @@
-// Package vietqr writes the content of a VietQR code: an order to transfer money to an account in Vietnam. Banking
-// apps read it with the camera. The format is that of EMVCo's merchant-presented codes, with the fields of NAPAS. The
-// package is pure and calls nobody: payers use their own banks.
+// Package vietqr writes payment QR codes (VietQR): each is an order to transfer money to an account in Vietnam.
+// Banking apps read it with the camera. The format is that of EMVCo's merchant-presented codes, with the fields of
+// NAPAS. The package is pure and calls nobody: payers use their own banks.
 package vietqr
 
 import (

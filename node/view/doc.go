@@ -1,3 +1,4 @@
-// Package view shows dossiers to staff and applicants: lists, searches, tracking, papers and letters. It checks who
-// may see, and records each look. It appends no event. An answer from elsewhere says how old it is.
+// Package view handles queries: the lists, searches, tracking, papers and letters that staff and applicants see. It
+// checks who may see a dossier, and logs each access. It appends no event. An answer from another machine says how old
+// it is.
 package view

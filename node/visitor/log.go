@@ -1,4 +1,4 @@
-// Package visitor keeps the network addresses of people who open pages out of the log. Packages net and net/http
+// Package visitor anonymises the log: it keeps the network addresses of visitors out of it. Packages net and net/http
 // write them into their errors, as in "write tcp 10.0.0.2:8080->203.0.113.7:51234: broken pipe".
 package visitor
 

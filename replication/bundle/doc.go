@@ -1,5 +1,5 @@
-// Package bundle puts parcels, receipts and the newest edition into one file. People carry it on a USB stick where
-// there is no line.
+// Package bundle handles offline transfer: it puts parcels, receipts and the newest edition into one file. People
+// carry it on a USB stick where there is no line.
 //
 // The parcels are sealed and signed as on the network. Whoever finds the stick learns who wrote to whom, when and how
 // much, but no content. The file needs no checksum, because each part has a signature or a signed hash.

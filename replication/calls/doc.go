@@ -1,4 +1,4 @@
-// Package calls carries many calls and their answers on one stream.
+// Package calls multiplexes remote calls: it carries many calls and their answers on one stream.
 //
 // The caller numbers each call and notes it in [Pending]; answers may come in any order. On both sides a [Sender]
 // packs whatever is waiting into as few frames as possible, and [Receive] reads the other side's frames.

@@ -1,4 +1,5 @@
-// Package courier sends the parcels of the outbox, collects their receipts, and receives the parcels of others.
+// Package courier handles message delivery: it sends the parcels of the outbox, collects their receipts, and receives
+// the parcels of others.
 //
 // # Sending
 //

@@ -1,5 +1,5 @@
-// Package gossip tells nodes about each other: who is up, at which address, and with which edition. It uses the
-// link's socket. Only this package imports memberlist (SWIM; Das, Gupta and Motivala 2002).
+// Package gossip handles peer discovery: it tells nodes who is up, at which address, and with which edition. It uses
+// the link's socket. Only this package imports memberlist (SWIM; Das, Gupta and Motivala 2002).
 //
 // Gossip gives hints only, and nothing depends on them. A hint wakes the outbox, suggests an address to the link, or
 // makes a node ask a peer for a newer edition. That edition is then verified by its own signatures.

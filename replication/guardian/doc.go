@@ -1,4 +1,4 @@
-// Package guardian keeps the sealed backups of other machines. It cannot read them.
+// Package guardian is the backup server: it keeps the sealed backups of other machines. It cannot read them.
 //
 // # What it keeps
 //

@@ -1,5 +1,5 @@
-// Package line moves streams of bytes over a long line that loses packets. TCP and QUIC are slow on such a line,
-// because they take every loss for congestion.
+// Package line is a transport protocol for long lines that lose packets: it moves streams of bytes. TCP and QUIC are
+// slow on such a line, because they take every loss for congestion.
 //
 // # What it promises
 //
@@ -25,7 +25,7 @@
 // A line is dark when nothing comes back. Each end then sends only one small packet a second. When a packet gets
 // through, the line resumes at its earlier rate. After [Patience] it gives up.
 //
-// # What it does not do
+// # Limits
 //
 // It agrees on no keys and knows no addresses: package link does that.
 package line

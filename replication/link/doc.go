@@ -1,5 +1,6 @@
-// Package link carries streams and small packets between names over one UDP socket. Streams use QUIC (RFC 9000) with
-// mutual TLS 1.3. Gossip uses bare datagrams on the same socket. Only this package imports quic-go and yamux.
+// Package link handles network connections: it carries streams and small packets between names over one UDP socket.
+// Streams use QUIC (RFC 9000) with mutual TLS 1.3. Gossip uses bare datagrams on the same socket. Only this package
+// imports quic-go and yamux.
 //
 // A [Link] has four parts. The dialer makes connections, the acceptor admits them and serves their streams, the pool
 // holds them, and the laneTable holds their lanes.
@@ -45,7 +46,7 @@
 // the connection times out, the lane lives on while it has streams. The memory of lanes is limited per peer and in
 // total. All bulk keeps to the [Ceilings], with or without a lane.
 //
-// # What it does not do
+// # Limits
 //
 // It does not repeat what was sent on a broken stream: the sender does, and makes sure that a repeat is harmless. It
 // cannot tell a cut line from a dead peer. Bare packets may be lost or reordered, and are not encrypted: gossip

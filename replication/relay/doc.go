@@ -1,5 +1,5 @@
-// Package relay keeps sealed parcels for recipients that are away. So sender and recipient need never be up at the
-// same time.
+// Package relay implements store-and-forward: it keeps sealed parcels for recipients that are offline. So sender and
+// recipient need never be up at the same time.
 //
 // # What it promises
 //

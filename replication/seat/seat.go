@@ -1,4 +1,4 @@
-// Package seat finds two machines that run with one key, and tells the second to stop.
+// Package seat detects cloned machines: it finds two that run with one key, and tells the second to stop.
 //
 // Each machine keeps one stream open to each of some arbiters. That stream is its seat. When a second stream comes
 // with the same key, the arbiter asks both machines to answer. If both do, it tells the one that started later to
@@ -9,7 +9,7 @@
 // differ by only a few seconds, the clocks decide. If the clocks agree too, as with clones of a running machine, the
 // newcomer stops.
 //
-// # What it does not do
+// # Limits
 //
 // A machine needs no seat to work. Two machines that reach no common arbiter both run until they reach one.
 package seat

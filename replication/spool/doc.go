@@ -1,5 +1,5 @@
-// Package spool keeps the encrypted chunks of parcels: outgoing ones until they are settled, incoming ones until they
-// are taken. It also packs content into a parcel, and opens a parcel's content.
+// Package spool spools parcels on disk: it keeps the encrypted chunks of outgoing ones until they are settled, and of
+// incoming ones until they are taken. It also packs content into a parcel, and opens a parcel's content.
 //
 // # What is on disk
 //

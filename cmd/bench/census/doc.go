@@ -1,4 +1,5 @@
-// Package census reads all stores of a province at rest, and checks the laws against what people were told.
+// Package census checks invariants: it reads all stores of a stopped province, and compares them with the answers that
+// people were given.
 //
 // The tests of cmd/province use it under virtual time, and show that each check sees its faults. `motcua bench
 // province` uses it after a working day. All chains are held in memory.

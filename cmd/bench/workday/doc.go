@@ -1,4 +1,5 @@
-// Package workday plays the people of a province at its pages, over HTTP, and notes every "yes" that they get.
+// Package workday generates load: it plays the people of a province on its pages, over HTTP, and records every
+// acknowledgement that they get.
 //
 // Each commune has a citizen, a desk officer and a specialist. The citizen opens every page of a filing and attaches
 // one paper. One dossier in five is filed at a neighbour's portal, and one in ten is decided at the district.

@@ -1,5 +1,5 @@
-// Package parquet writes flat tables as Apache Parquet: optional columns, plain encoding, Snappy, and one page for
-// each column of a row group. The same rows give the same bytes. It reads nothing.
+// Package parquet writes Apache Parquet files: flat tables with optional columns, plain encoding, Snappy, and one page
+// for each column of a row group. The same rows give the same bytes. It reads nothing.
 //
 // The numbers of fields and enums are those of parquet.thrift.
 package parquet

@@ -1,2 +1,2 @@
-// Package dbfilestest makes the disk fail under a database that a test has open. It does so on Linux alone.
+// Package dbfilestest injects disk faults under a database that a test has open. It works on Linux only.
 package dbfilestest

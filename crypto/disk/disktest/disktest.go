@@ -1,4 +1,4 @@
-// Package disktest lets a test see that a write is not acknowledged before it is durable.
+// Package disktest tests durability: it lets a test check that a write is synced before it is acknowledged.
 package disktest
 
 import (

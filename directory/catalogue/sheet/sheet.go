@@ -1,11 +1,12 @@
-// Package sheet converts workbooks and tables to the plain cells of package catalogue, and back. Package catalogue
-// knows no format.
+// Package sheet reads and writes spreadsheets: it converts workbooks and tables to the plain cells of package
+// catalogue, and back. Package catalogue knows no format.
 //
 // A written workbook has notes on its headings, lists of choices in its cells, and instructions on its first sheet.
 //
-// [Read] knows a file by its content, for old systems call any table ".xls": a workbook (.xlsx), the XML of Excel
-// 2003, the tables of a web page, or CSV. It keeps cells as text, because a code is not a number. It runs no formula:
-// it uses the saved value. It marks what is hidden, and whoever imports the cells must heed the marks.
+// [Read] detects the format from the content, because old systems call any table ".xls". It reads a workbook (.xlsx),
+// the XML of Excel 2003, the tables of a web page, or CSV. It keeps cells as text, because a code is not a number. It
+// runs no formula: it uses the saved value. It marks what is hidden, and whoever imports the cells must heed the
+// marks.
 //
 // Every reader streams its input and keeps only the cells that have text, within a [Budget]. That is why excelize only
 // writes here: to tell a cell's format or the merged areas, it builds the whole sheet with all its empty cells.

@@ -1,4 +1,4 @@
-// Package schema describes Go types as JSON Schema 2020-12, and checks input by that description. It is pure.
+// Package schema generates JSON Schema 2020-12 from Go types, and validates input against it. It is pure.
 //
 // A member is required unless its json tag says omitempty or omitzero. These tags say more:
 //

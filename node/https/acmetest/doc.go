@@ -1,2 +1,3 @@
-// Package acmetest runs Pebble, the test server of Let's Encrypt, on loopback. It checks proofs as the real one does.
+// Package acmetest runs an ACME server for tests: Pebble, from Let's Encrypt, on loopback. It checks proofs as the
+// real one does.
 package acmetest

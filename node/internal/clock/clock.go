@@ -1,4 +1,5 @@
-// Package clock tells an office what time it is, and knows when the machine's clock is not to be believed.
+// Package clock provides trusted time: it tells an office what time it is, and detects when the machine's clock is
+// wrong.
 //
 // The machine's clock is in doubt when it
 //
@@ -6,12 +7,12 @@
 //   - jumps against the monotonic clock, or
 //   - is more than [Limit] from the time that most of the directory's servers and neighbouring offices tell.
 //
-// The office then counts on from the province's time with the monotonic clock. Where that is out of reach it has no
-// time, and [Clock.Ready] refuses whatever would be dated, until an officer confirms one. The doubt ends when the
-// machine's clock agrees again.
+// The office then counts on from the province's time with the monotonic clock. If it cannot get the province's time,
+// [Clock.Ready] refuses every dated act until an officer confirms the time. The doubt ends when the machine's clock
+// agrees again.
 //
 // A clock that starts some days ahead looks like a holiday with the machine off, and is believed until somebody
-// contradicts it. Nothing is deleted on its word alone: see [Clock.MaySweep].
+// contradicts it. Nothing is deleted on that clock's time alone: see [Clock.MaySweep].
 //
 // A nil *Clock has no doubts. It serves simulations, which set the time themselves.
 package clock

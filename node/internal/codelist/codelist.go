@@ -1,4 +1,5 @@
-// Package codelist holds the lists that forms share: provinces, communes, ethnic groups and countries. It is pure.
+// Package codelist holds the code lists that forms share: provinces, communes, ethnic groups and countries. It is
+// pure.
 //
 // A list finds its entries by code and by name, also by the names from before 1 July 2025. [List.Search] offers
 // entries to a person; [List.Resolve] takes a text for an entry only if it can mean no other.

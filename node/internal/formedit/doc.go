@@ -1,4 +1,5 @@
-// Package formedit changes the form of a procedure for an editor who writes no JSON. It is pure.
+// Package formedit is the form builder: it changes the form of a procedure for an editor who writes no JSON. It is
+// pure.
 //
 // A [Form] is an outline of parts: questions, groups and tables. The id of a part is that of package node/form without
 // the number of a row: members.name. The form itself and each part have [Setting]s, which a page asks as plain fields.
@@ -15,7 +16,7 @@
 // A change knows what its page showed. So it keeps what another page has changed meanwhile, and says so if both
 // changed the same setting.
 //
-// # What it does not do
+// # Limits
 //
 // It makes no layout for the printed form: it changes the wordings of one that is there. It does not edit the pattern
 // of a text. It knows nothing outside the form: fees, guides and results name questions too.

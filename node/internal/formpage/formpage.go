@@ -1,6 +1,6 @@
-// Package formpage turns the form of a procedure into one field of a page, and fills in what a card or an account
-// knows. Every page that asks such a form uses it: portal, counter, supplement, life event and the editor's preview.
-// It is pure.
+// Package formpage is the form widget: it turns the form of a procedure into one field of a page, and fills in what a
+// card or an account knows. Every page that asks such a form uses it: portal, counter, supplement, life event and the
+// editor's preview. It is pure.
 //
 // The controls are named by the ids of their questions, after a prefix, so [form.Form.Decode] reads what is posted.
 // None is marked as required in HTML, and so a hidden control never keeps a browser from sending the form.

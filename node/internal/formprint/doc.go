@@ -1,8 +1,8 @@
-// Package formprint prints the form of a procedure on A4, blank or filled in, for its people to sign. It is pure.
+// Package formprint prints application forms on A4, blank or filled in, for people to sign. It is pure.
 //
 // The paper is the applicant's, not the office's: it has no stamp, and is not kept. It is Vietnamese.
 //
-// # What is promised
+// # What it promises
 //
 //   - Every question of the form stands on the paper. One that the layout does not place follows its last line.
 //   - No answer is cut off. What is not answered has dots, and no box is ticked for it.

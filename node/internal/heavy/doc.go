@@ -1,4 +1,4 @@
-// Package heavy is a node's one pool for work on files that takes much memory or processor time: decoding pictures,
+// Package heavy is a node's worker pool for work on files that takes much memory or processor time: decoding pictures,
 // parsing PDFs, documents and workbooks, and checking signatures.
 //
 // The pool has three places, and each runs one job at a time:
@@ -11,15 +11,15 @@
 // a small job, the pool stops the job and starts it again as a large one. A large job pauses between its steps, and
 // lets others go first.
 //
-// # What is promised
+// # What it promises
 //
 //   - Staff go before visitors. A visitor who has many jobs in the pool goes behind one who has few.
 //   - A small job never waits for a large one.
 //   - The queues, the time in a queue and the time of a job are bounded. Beyond them the answer is [ErrBusy].
-//   - A job whose request has gone away leaves its queue. If it runs, its [Turn] fails from then on.
+//   - A job whose request was cancelled leaves its queue. If it runs, its [Turn] fails from then on.
 //
-// # What is not
+// # Limits
 //
-// The pool interrupts nobody: a job stops when it next asks its turn. Each reader bounds its own steps. A job must not
-// ask the pool for another job, nor wait for a network.
+// The pool does not interrupt a job: the job stops when it next checks its [Turn]. Each reader bounds its own steps. A
+// job must not ask the pool for another job, nor wait for a network.
 package heavy

@@ -1,8 +1,8 @@
-// Package outgoing is an office's register of outgoing documents (Decree 30/2020, art. 15 and 19).
+// Package outgoing numbers outgoing documents: it is an office's register of them (Decree 30/2020, art. 15 and 19).
 //
 // Each kind of document has a series of numbers for each year ([motcua/node/internal/serial]). A document gets its
 // number in the commit that issues it. A number that an officer has typed is entered instead, unless another document
-// has it. The register stays in the office and its backups, and needs no line.
+// has it. The register stays in the office and its backups, and works offline.
 //
 // Whoever issues a document calls [Register.Lock], then [Register.Number], and commits what [Number.Write] writes.
 package outgoing

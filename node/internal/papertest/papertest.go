@@ -1,4 +1,4 @@
-// Package papertest makes files as people bring them, for tests: odd, damaged, locked, and far too large.
+// Package papertest makes test files like those that people upload: odd, damaged, locked, and far too large.
 package papertest
 
 import (

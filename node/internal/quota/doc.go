@@ -1,12 +1,12 @@
-// Package quota bounds what applicants make a node store before an officer accepts it.
+// Package quota enforces storage quotas on what applicants upload before an officer accepts it.
 //
 // Each file, draft, submission and parcel is charged to a [Payer]: a person at a network address. The charges are
 // summed for each person, for each address, for all guests, and for everybody. What staff store is never charged, and
-// the last of the disk is theirs: see [Floor].
+// the last part of the disk is reserved for them: see [Floor].
 //
 // A request of the portal is wrapped by [Quota.Begin]. From then on every file that is sealed under its context is
-// charged while it is written, whichever page stores it. So a further way to upload is bounded without a line here.
-// What comes from the portal of another office is charged by [Quota.Arrive].
+// charged while it is written, whichever page stores it. So another upload page needs no change in this package. What
+// comes from the portal of another office is charged by [Quota.Arrive].
 //
 // No act takes a charge back. The quota reads the store to see what still counts: before it refuses anybody, and once
 // an hour. A charge ends when

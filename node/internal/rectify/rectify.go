@@ -1,4 +1,4 @@
-// Package rectify corrects and completes what a dossier says: persons, contact, answers and papers received.
+// Package rectify handles corrections of a dossier's data: persons, contact, answers and papers received.
 //
 // A correction is an event of the root chain, with the old values, the new ones and a reason. An asked office cannot
 // write there, so it sends a request. The root's node records that by itself, or answers why it does not. Until the

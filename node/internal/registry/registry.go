@@ -1,5 +1,5 @@
-// Package registry is the work with a ministry's register: civil status, land and business. No program connects to
-// those systems, and nothing here needs a line. An officer copies the answers there ([Items]), and records the number
+// Package registry handles entries in ministries' registers: civil status, land and business. No program connects to
+// those systems, and this package works offline. An officer copies the answers there ([Items]), and records the number
 // and the file that come back ([Registry.Record]). [Registry.Waiting] lists what is not entered yet.
 //
 // The entry is a signed event of the dossier. The file is kept byte for byte, and the approval gives it as the result.

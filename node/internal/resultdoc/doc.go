@@ -1,4 +1,4 @@
-// Package resultdoc is the wording of the office's own results: decisions, permits and confirmations. It is pure.
+// Package resultdoc holds the templates of the office's own results: decisions, permits and confirmations. It is pure.
 //
 // The wording is dated data. The catalogue's editor publishes it as the annex "documents", in the format of
 // deploy/manual/catalogue/result-documents.md. A procedure that the annex does not name has that of documents.json.

@@ -1,5 +1,5 @@
-// Package resultkind says where the result of a procedure comes from: the office's own document, a ministry's
-// register, or nobody knows. It reads the annex "results" of the catalogue, and is pure.
+// Package resultkind classifies results by their source: the office's own document, a ministry's register, or unknown.
+// It reads the annex "results" of the catalogue, and is pure.
 //
 // A dossier follows the annex of the day of its acceptance:
 //

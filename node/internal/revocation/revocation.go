@@ -1,13 +1,13 @@
-// Package revocation keeps a revocation in force when the node is put back to an older copy of its data.
+// Package revocation keeps revocations in force when the node is restored from an older copy of its data.
 //
-// The room that owns a credential revokes it in the node's store. In the same transaction the [Register] counts the
+// The package that owns a credential revokes it in the node's store. In the same transaction the [Register] counts the
 // revocation under the credential's name, and the directory is told the count. A higher count at the directory means
-// that the node has forgotten a revocation. The room then revokes again.
+// that the node has forgotten a revocation. The owner then revokes the credential again.
 //
-// # What is not promised
+// # Limits
 //
-// A revocation that never reached the directory is lost with the data. A node that cannot tell that it was put back
-// goes by its own data until the directory answers.
+// A revocation that never reached the directory is lost with the data. A node that cannot tell that it was restored
+// trusts its own data until the directory answers.
 package revocation
 
 import (

@@ -1,13 +1,13 @@
-// Package serial keeps the numbered books of an office: one series of numbers for each kind and year.
+// Package serial issues serial numbers: an office has one series for each kind and year.
 //
-// # What is promised
+// # What it promises
 //
 //   - A number is written in the caller's transaction, with the act that it numbers. A crash leaves neither a gap nor
-//     a double.
-//   - No number is entered twice in a series. An entry that is struck keeps its number.
+//     a duplicate.
+//   - No number is entered twice in a series. An entry that is cancelled keeps its number.
 //   - A series goes on from the last number of a paper book.
-//   - After data were lost, a series leaves out more numbers than it can have given since, unless somebody who knows
-//     the last number sets it.
+//   - After data were lost, a series skips more numbers than it can have issued since. Somebody who knows the last
+//     number can set it instead.
 //
 // The package checks no rights and reads no clock. A caller that needs the number before its commit holds a lock from
 // [Book.Next] to [Book.Take].

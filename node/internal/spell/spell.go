@@ -1,4 +1,5 @@
-// Package spell writes amounts and dates in Vietnamese words, as receipts and civil-status papers ask. It is pure.
+// Package spell spells out amounts and dates in Vietnamese words, as receipts and civil-status papers require. It is
+// pure.
 package spell
 
 import (

@@ -1,4 +1,4 @@
-// Package zipfile opens ZIP archives that strangers have made. It is pure.
+// Package zipfile reads untrusted ZIP archives. It is pure.
 package zipfile
 
 import (

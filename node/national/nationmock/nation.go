@@ -1,4 +1,4 @@
-// Package nationmock stands in for the national adapter, the payment platform and a bank, on a good day or a bad one.
+// Package nationmock mocks the national adapter, the payment platform and a bank, with or without faults.
 //
 // Its page at / sets the faults, and acts as citizen, ministry and payer. That page asks for no password, so the mock
 // is for made-up data on one machine.

@@ -1,5 +1,5 @@
-// Package mailbox takes notices as a mail server and an SMS gateway do, for tests. It passes nothing on, and asks
-// nobody who they are unless told to.
+// Package mailbox mocks a mail server and an SMS gateway, for tests. It passes nothing on, and requires no sign-in
+// unless a test asks for one.
 package mailbox
 
 import (

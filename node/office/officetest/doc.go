@@ -1,4 +1,5 @@
-// Package officetest is a province of a few offices in one process, for the tests of package office and its rooms.
+// Package officetest provides test fixtures: a province of a few offices in one process, for the tests of package
+// office and its services.
 //
 // Stores, sealed files, spools and offices are real. The directory, the line and the clock are stand-ins that a test
 // steers by the fields of [Province]. Nothing runs in the background: a test moves parcels with [Province.Carry] and

@@ -1,5 +1,5 @@
-// Package mock stands in for the national identity service. It believes whoever says who they are, so it sends people
-// back to addresses of this machine alone.
+// Package mock mocks the national identity service. It accepts any identity without proof, so it redirects only to
+// addresses of this machine.
 package mock
 
 import (

@@ -1,4 +1,4 @@
-// Package printtest looks at PDFs with other people's programs, poppler and zbar, and plays a photocopier.
+// Package printtest tests printed output: it reads PDFs with poppler and zbar, and simulates a photocopier.
 //
 // With MOTCUA_SHEETS set to a folder, [Save] writes there what the tests print, to be looked at.
 package printtest

@@ -1,4 +1,4 @@
-// Package scantest makes pages for tests.
+// Package scantest makes test images of scanned pages.
 package scantest
 
 import (

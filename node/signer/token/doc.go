@@ -1,4 +1,4 @@
-// Package token signs with a key on a token, through the token's PKCS #11 driver. Only motcua-signer imports it.
+// Package token signs with a hardware token, through the token's PKCS #11 driver. Only motcua-signer imports it.
 //
 // Each signature loads the driver, logs in, signs and unloads it. So a PIN is checked every time, and a token may be
 // plugged in at any moment. Built without cgo, the package refuses every call and says why.

@@ -1,5 +1,6 @@
-// Package trial stands in for what a province buys: a certificate authority, a signing service and a time-stamping
-// service. The demo and the tests use it. Its signatures have no legal force, and its root says so in its name.
+// Package trial mocks the trust services that a province buys: a certificate authority, a signing service and a
+// time-stamping service. The demo and the tests use it. Its signatures have no legal force, and its root says so in
+// its name.
 package trial
 
 import (

@@ -1,5 +1,5 @@
-// Package taxmock stands for the tax office's gateway in tests and in the demo. It behaves badly on purpose.
-// It sees that a summary has a signature, and does not verify it.
+// Package taxmock mocks the tax office's gateway, in tests and in the demo. It misbehaves on purpose. It checks that a
+// summary has a signature, but does not verify it.
 package taxmock
 
 import (
