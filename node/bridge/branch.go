@@ -14,7 +14,6 @@ import (
 	"motcua/node/ledger"
 	"motcua/node/national"
 	"motcua/node/outage"
-	"motcua/node/peer"
 	"motcua/node/premises"
 	"motcua/node/sheet"
 	"motcua/node/store"
@@ -44,15 +43,6 @@ const (
 	visitors store.Book[int64]  = "bridge/visitors" // by office: when it last came, to the hour
 	origins  store.Book[string] = "bridge/origins"  // by submission code: the nation's code
 )
-
-// Prepare is called once the fields are set, before any other method.
-func (br *Branch) Prepare() {
-	br.Questions[topicVisit], br.Questions[topicFile] = peer.Serving(br.serveVisit), peer.Serving(br.serveFile)
-	br.Messages[topicFiling] = fromBridge(br.Line, br.takeFiling)
-	br.Messages[topicWish] = fromBridge(br.Line, br.takeWish)
-	br.Messages[topicPayment] = fromBridge(br.Line, br.Credits.Arrive)
-	br.Messages[topicLegacy] = ledger.Reading(br.takeLegacy)
-}
 
 // Joined tells whether a bridge has been at work within the last week.
 func (br *Branch) Joined() bool { return br.wasBridge(br.bridge()) }

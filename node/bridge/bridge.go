@@ -8,9 +8,7 @@ import (
 	"time"
 
 	"motcua/directory"
-	"motcua/node/ledger"
 	"motcua/node/national"
-	"motcua/node/peer"
 	"motcua/node/premises"
 	"motcua/node/store"
 	"motcua/replication"
@@ -65,12 +63,8 @@ func (b *Bridge) Prepare() {
 	b.health.Bridge, b.visits.Bridge, b.queue.Bridge, b.mail.Bridge, b.shelf.Bridge = b, b, b, b, b
 	b.visits.bell, b.queue.bell, b.mail.bell = make(bell, 1), make(bell, 1), make(bell, 1)
 	b.visits.offices, b.shelf.fields = map[string]*visited{}, map[string]national.Field{}
-	b.Questions[topicRing] = peer.Serving(b.visits.serveRing)
-	b.Questions[topicCheckout] = peer.Serving(b.serveCheckout)
-	b.Questions[topicDifferences] = peer.Serving(b.serveDifferences)
-	b.Questions[topicMend] = peer.Serving(b.serveMend)
-	b.Questions[topicLag] = peer.Serving(b.serveLag)
-	b.Messages[topicHanded], b.Messages[topicStray] = ledger.Reading(b.takeHanded), ledger.Reading(b.takeStray)
+	addBridgeTopics(b.Questions, b)
+	addBridgeReaders(b.Messages, b)
 }
 
 // Connect has the bridge use a client from now on, none for nil.

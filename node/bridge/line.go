@@ -40,7 +40,7 @@ const (
 type Line struct {
 	*premises.Premises
 	Asker *peer.Asker
-	// The rooms enter their topics here.
+	// Questions and Messages are all that this office answers and reads: the bridge visits its own office too.
 	Questions peer.Topics
 	Messages  map[string]ledger.Reader
 	Post      interface {
@@ -63,18 +63,8 @@ func (l *Line) requireBridge(from string) error {
 	return nil
 }
 
-// fromBridge reads the messages of the bridge, and of one that had the role when they may have been sent.
-func fromBridge[T any](l *Line, judge func(context.Context, T) (ledger.Change, error)) ledger.Reader {
-	return ledger.Reading(func(ctx context.Context, from string, body T) (ledger.Change, error) {
-		if err := l.requireBridge(from); err != nil && !l.wasBridge(from) {
-			return ledger.Change{}, err
-		}
-		return judge(ctx, body)
-	})
-}
-
 func (l *Line) wasBridge(office string) bool {
-	last, _ := get(l, visitors, office)
+	last, _ := get(l, visitors, office) // a message that is refused for this comes again
 	return l.Now().Sub(time.UnixMilli(last)) < 7*day
 }
 

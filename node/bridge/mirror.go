@@ -134,9 +134,6 @@ func (m Mirror) put(t *store.Tx) error {
 	return errors.Join(mirrors.Put(t, m.Code, m), ready.Delete(t, m.Code))
 }
 
-// Prepare is called once the fields are set, before any other method.
-func (ms *Mirrors) Prepare() { ms.Messages[topicMirror] = fromBridge(ms.Line, ms.take) }
-
 // take stores a ministry's word. If the ministry does not know of a hand-over, the bridge is told again: it may have
 // been moved or restored before it had sent it.
 func (ms *Mirrors) take(ctx context.Context, m Mirror) (ledger.Change, error) {

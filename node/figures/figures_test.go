@@ -209,10 +209,9 @@ func BenchmarkFigures(b *testing.B) {
 		}
 	}
 	public := (&officetest.Province{Version: 1}).Tables()
-	at := &premises.Premises{
+	at := premises.New(premises.Config{
 		Code: xa, Store: s, Directory: public, Catalogue: public, Now: func() time.Time { return now },
-	}
-	at.Prepare()
+	})
 	lists := &view.Lists{Premises: at, Ledger: &ledger.Ledger{Premises: at}}
 	counter := &figures.Counter{Premises: at, Lists: lists, Rights: &people.Rights{Premises: at}}
 	who := directory.Account{}

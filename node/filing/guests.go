@@ -41,11 +41,6 @@ type Guests struct {
 	guesses limit.Limiter
 }
 
-// Prepare is called once the fields are set, before any other method.
-func (g *Guests) Prepare(topics peer.Topics) {
-	topics[topicOpen], topics[topicClaim] = forOffices(g.Premises, g.open), forOffices(g.Premises, g.claim)
-}
-
 // VisitLife is how long a browser stays that of a guest. After that, code and phone are asked for.
 const VisitLife = 24 * time.Hour
 

@@ -29,12 +29,6 @@ const (
 	topicRelease = "filing/release"
 )
 
-// Prepare is called once the fields are set, before any other method.
-func (m *Mover) Prepare(topics peer.Topics) {
-	topics[topicList], topics[topicFetch] = forOffices(m.Premises, m.list), forOffices(m.Premises, m.fetch)
-	topics[topicRelease] = forOffices(m.Premises, m.release)
-}
-
 // Listed is a draft at another office.
 type Listed struct {
 	Holder      string `cbor:"-"`

@@ -52,17 +52,7 @@ func keyOf(name string) digest.Digest { return digest.Of([]byte("motcua draft po
 // Prepare is called once the fields are set, before any other method.
 func (p *Pointers) Prepare(topics peer.Topics) {
 	p.wake = make(chan struct{}, 1)
-	topics[topicPoint], topics[topicWhere] = forOffices(p.Premises, p.keep), forOffices(p.Premises, p.holders)
-}
-
-// forOffices serves a topic to offices alone: the link knows the directory's servers too.
-func forOffices[Q, A any](here *premises.Premises, serve func(context.Context, string, Q) (A, error)) peer.Server {
-	return peer.Serving(func(ctx context.Context, from string, q Q) (none A, _ error) {
-		if _, ok := here.Directory.Office(directory.OfficeCode(from)); !ok {
-			return none, directory.Errorf("ask", directory.Denied, "only an office may ask about drafts")
-		}
-		return serve(ctx, from, q)
-	})
+	p.addTopics(topics, p.Premises)
 }
 
 // ask asks an office, which may be this one. No answer is the code NoLeader.

@@ -27,7 +27,7 @@ type Answers struct {
 	Looks    *ledger.Looks
 	Mover    *filing.Mover
 	Ratings  *Ratings
-	Topics   peer.Topics // filled while the office is wired
+	Topics   peer.Topics
 	Recalls  *result.Recalls
 	Accounts interface {
 		Account(context.Context, directory.AccountID) (directory.Account, error)

@@ -22,7 +22,7 @@ import (
 // Arrivals decides what the parcels of other offices change here.
 type Arrivals struct {
 	*premises.Premises
-	Topics map[string]ledger.Reader // filled while the office is wired
+	Topics map[string]ledger.Reader
 
 	Acts     *Acts
 	Drafts   *Drafts

@@ -9,8 +9,6 @@ import (
 	"motcua/node/blob"
 	"motcua/node/dossier"
 	"motcua/node/ledger"
-	"motcua/node/liaison"
-	"motcua/node/peer"
 	"motcua/node/people"
 )
 
@@ -48,12 +46,4 @@ func (bs Batches) Add(ctx context.Context, b *ledger.Batch, e dossier.Event) err
 // Seal stores a file that an event is to name. A sweep removes it if none does.
 func (bs Batches) Seal(ctx context.Context, u blob.Upload) (dossier.Attachment, error) {
 	return sealUpload(ctx, bs.Acts.Blobs, u, "", MaxResult)
-}
-
-// wireLiaison makes the room for the work with other offices and outside bodies.
-func (o *Office) wireLiaison() {
-	o.Liaison = liaison.Liaison{
-		Premises: o.Premises, Ledger: &o.Ledger, Asker: &o.Asker, Acts: Batches{&o.Acts}, Post: &o.Post,
-	}
-	o.Answers.Topics[liaison.SilentTopic] = peer.Serving(o.Liaison.Silent)
 }

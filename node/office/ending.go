@@ -8,32 +8,10 @@ import (
 	"motcua/node/act"
 	"motcua/node/delivery"
 	"motcua/node/dossier"
-	"motcua/node/ending"
 	"motcua/node/ledger"
-	"motcua/node/peer"
 	"motcua/node/premises"
 	"motcua/node/store"
 )
-
-// wireEndings makes the rooms that stop, reopen and return dossiers.
-func (o *Office) wireEndings() {
-	perform := performer(&o.Acts)
-	o.Endings = ending.Endings{Premises: o.Premises, Ledger: &o.Ledger, Perform: perform, Acts: &o.Acts, Post: &o.Post}
-	o.Returns = delivery.Returns{
-		Premises: o.Premises, Ledger: &o.Ledger, Looks: &o.Looks, Asker: &o.Asker, Perform: perform, Post: &o.Post,
-		Acts: &o.Acts, Portal: &o.Portal, Press: &o.Press,
-	}
-	o.Shelf = delivery.Shelf{
-		Premises: o.Premises, Returns: &o.Returns, Looks: &o.Looks, Post: &o.Post, Rights: &o.Rights, Mender: &o.Mender,
-	}
-	o.Arrivals.Topics[ending.Topic] = ledger.Reading(o.Endings.Take)
-	o.Arrivals.Topics[delivery.PacketTopic] = ledger.Reading(o.Shelf.Take)
-	o.Arrivals.Topics[delivery.HandedTopic] = ledger.Reading(o.Returns.TakeHanded)
-	o.Answers.Topics[delivery.WishTopic] = peer.Serving(o.Returns.Grant)
-	o.Answers.Topics[delivery.ReturnedTopic] = peer.Serving(o.Returns.Hear)
-	o.Post.Watches = ledger.NewWatches(o.Premises, o.Endings.Watch(), o.Returns.Watch(), o.Returns.Telling())
-	o.Taker.Watches, o.Regainer.Watches = o.Post.Watches, o.Post.Watches
-}
 
 // performer is [Batches.Do] for acts that a closed office may not do on what has ended.
 func performer(ac *Acts) ledger.Performer {

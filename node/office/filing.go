@@ -27,27 +27,6 @@ type Filing struct {
 	Uploads  filing.Uploads
 }
 
-func (o *Office) wireFiling(c Config) {
-	o.Quota = quota.New(o.Premises)
-	o.Arrivals.Quota = o.Quota
-	f := &o.Filing
-	f.Pointers = filing.Pointers{Premises: o.Premises, Asker: &o.Asker, Offices: c.Offices}
-	f.Mover = filing.Mover{Premises: o.Premises, Asker: &o.Asker, Pointers: &f.Pointers, Drafts: &o.Drafts}
-	f.Guests = filing.Guests{
-		Drafts: &o.Drafts, Revocations: o.Revocations,
-		Premises: o.Premises, Asker: &o.Asker, Ledger: &o.Ledger, Pointers: &f.Pointers, Portal: &o.Portal,
-		Accounts: &o.Accounts, Acts: &o.Acts, Notifier: &o.Notifier,
-	}
-	f.Carrier = filing.Carrier{
-		Premises: o.Premises, Drafts: &o.Drafts, Guests: &f.Guests, Mover: &f.Mover, Portal: &o.Portal,
-	}
-	f.Uploads = filing.Uploads{Premises: o.Premises, Drafts: &o.Drafts, Attach: o.Drafts.Attach}
-	o.Drafts.Pointers, o.Drafts.Notifier, o.Answers.Mover = &f.Pointers, &o.Notifier, &f.Mover
-	f.Pointers.Prepare(o.Answers.Topics)
-	f.Mover.Prepare(o.Answers.Topics)
-	f.Guests.Prepare(o.Answers.Topics)
-}
-
 // Load reads a draft as it is stored.
 func (dr *Drafts) Load(c premises.Citizen, id string) (d ledger.Draft, err error) {
 	err = dr.Store.View(func(t *store.Tx) (err error) { d, _, err = ledger.GetDraft(t, c, id); return err })

@@ -5,35 +5,12 @@ import (
 
 	"motcua/directory"
 	"motcua/node/act"
-	"motcua/node/bridge"
-	"motcua/node/credit"
 	"motcua/node/dossier"
 	"motcua/node/ledger"
 	"motcua/node/people"
 	"motcua/node/store"
 	"motcua/node/till"
 )
-
-// wireNation makes the rooms that face the nation and the bank.
-func (o *Office) wireNation(c Config) {
-	line := &bridge.Line{
-		Premises: o.Premises, Asker: &o.Asker, Post: &o.Post, Questions: o.Answers.Topics, Messages: o.Arrivals.Topics,
-	}
-	o.Credits = credit.Credits{Premises: o.Premises, Ledger: &o.Ledger, Till: &o.Till, Payer: outsideActs{&o.Acts}}
-	o.Mirrors = bridge.Mirrors{Line: line, Looks: &o.Looks, Rights: &o.Rights}
-	o.Branch = bridge.Branch{
-		Line: line, Ledger: &o.Ledger, Looks: &o.Looks, Credits: &o.Credits, Outages: &o.Outages,
-		Arrivals: &o.Arrivals, Replies: outsideActs{&o.Acts}, Files: &o.Mender,
-	}
-	o.Bridge = bridge.Bridge{
-		Line: line, Outages: &o.Outages, Portal: c.Portal, Offices: c.Offices, Procedures: c.Procedures,
-		InCharge: o.Drafts.InCharge, Leads: o.Rights.Leads,
-	}
-	o.Credits.Prepare()
-	o.Mirrors.Prepare()
-	o.Branch.Prepare()
-	o.Bridge.Prepare()
-}
 
 // outsideActs are the acts that a word from outside the province brings about.
 type outsideActs struct{ acts *Acts }

@@ -162,6 +162,17 @@ func New(c Config) *Office {
 		c.Ring = identity.NewRing(c.Identity)
 	}
 	o := assemble(c)
+	o.Links.Prepare()
+	o.Filing.Pointers.Prepare(o.Answers.Topics)
+	o.Credits.Prepare()
+	o.Bridge.Prepare()
+	o.Accounts.Prepare()
+	o.Till.Prepare()
+	o.Notifier.Prepare()
+	o.Feed.Prepare()
+	o.Webhooks.Prepare()
+	o.Regainer.Prepare()
+	o.Giver.Prepare()
 	o.Mender.Prepare()
 	o.Post.sweepSpool()
 	o.Auditor.NotePlace()
@@ -241,5 +252,13 @@ func CallsOf(c *client.Client) Calls {
 		People: people.Servers{Logins: c, Doors: c, Own: c, Factors: c, Grants: c, Access: c, Proofs: c},
 		Tracks: c, Reports: c, Numbers: c, Steward: c.AsSteward,
 		Mandates: client.Persons{Client: c}, Pointers: client.Persons{Client: c},
+	}
+}
+
+// openRegister begins the register of outgoing documents. It runs behind NotePlace: data that never had a register
+// have lost none of its numbers.
+func (o *Office) openRegister() {
+	if err := o.Results.Outgoing.Open(context.Background(), o.Proposals.Drafts.NumberedThisYear); err != nil {
+		o.Log.Error("the register of outgoing documents is not begun", "err", err)
 	}
 }

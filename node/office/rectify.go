@@ -7,20 +7,10 @@ import (
 
 	"motcua/directory"
 	"motcua/node/dossier"
-	"motcua/node/internal/rectify"
 	"motcua/node/ledger"
 	"motcua/node/text"
 	"motcua/node/view"
 )
-
-// wireCorrections makes the room that corrects person, answers and papers of a dossier.
-func (o *Office) wireCorrections() {
-	o.Corrections = rectify.Corrections{
-		Premises: o.Premises, Ledger: &o.Ledger, Acts: Batches{&o.Acts}, Post: &o.Post, Links: &o.Links, Asker: &o.Asker,
-	}
-	o.Arrivals.Topics[rectify.RequestTopic] = ledger.Reading(o.Corrections.Take)
-	o.Arrivals.Topics[rectify.DeclinedTopic] = ledger.Reading(o.Corrections.TakeDeclined)
-}
 
 // OnPaper, followed by the [view.Slot] of a paper, is set among the answers of [Acts.Complete] where that paper was
 // brought on paper. Its value is a key of [PaperKinds].

@@ -13,10 +13,8 @@ import (
 	"motcua/node/ledger"
 	"motcua/node/mandate"
 	"motcua/node/papers"
-	"motcua/node/peer"
 	"motcua/node/premises"
 	"motcua/node/reuse"
-	"motcua/node/session"
 	"motcua/node/store"
 	"motcua/node/view"
 )
@@ -31,29 +29,6 @@ type Whom struct {
 	Finder   reuse.Finder
 
 	drafts *Drafts
-}
-
-func (o *Office) wireWhom(c Config) {
-	w := &o.Whom
-	w.Kinds.Premises, w.drafts = o.Premises, &o.Drafts
-	w.Mandates = mandate.Register{
-		Premises: o.Premises, Servers: c.Mandates, Accounts: &o.Accounts, Proofs: &o.Proofs, Notifier: &o.Notifier,
-		Limiter: session.NewLimiter(o.Now),
-	}
-	w.Access = mandate.Access{
-		Register: &w.Mandates, Kinds: &w.Kinds, Drafts: &o.Drafts, Mover: &o.Filing.Mover, Portal: &o.Portal,
-	}
-	w.Pointers = reuse.Pointers{Premises: o.Premises, Ledger: &o.Ledger, Asker: &o.Asker, Servers: c.Pointers}
-	w.Holder = reuse.Holder{
-		Premises: o.Premises, Ledger: &o.Ledger, Looks: &o.Looks, Asker: &o.Asker, Kinds: &w.Kinds, Mender: &o.Mender,
-	}
-	w.Finder = reuse.Finder{
-		Premises: o.Premises, Asker: &o.Asker, Holder: &w.Holder, Pointers: &w.Pointers, Tracks: c.Tracks,
-	}
-	o.Holdings.Kinds, o.Answers.Holder, o.Drafts.whom = &w.Kinds, &w.Holder, w
-	o.Answers.Topics[reuse.SecretTopic] = peer.Serving(w.Pointers.ServeSecret)
-	o.Answers.Topics[reuse.ListTopic] = peer.Serving(w.Holder.List)
-	o.Answers.Topics[reuse.AnswersTopic] = peer.Serving(w.Holder.Answers)
 }
 
 // Name says for whom a draft is; nil for the account itself. Papers go that have no place any more, and those that

@@ -1,203 +1,307 @@
 package office
 
 import (
+	"context"
+
 	"motcua/node/apikey"
+	"motcua/node/bridge"
 	"motcua/node/centre"
+	"motcua/node/complaint"
 	"motcua/node/counter"
+	"motcua/node/credit"
+	"motcua/node/delivery"
+	"motcua/node/ending"
 	"motcua/node/feed"
 	"motcua/node/figures"
+	"motcua/node/filing"
 	"motcua/node/finder"
 	"motcua/node/handover"
+	"motcua/node/internal/outgoing"
+	"motcua/node/internal/quota"
+	"motcua/node/internal/rectify"
+	"motcua/node/internal/registry"
 	"motcua/node/internal/revocation"
 	"motcua/node/ledger"
+	"motcua/node/liaison"
 	"motcua/node/lobby"
+	"motcua/node/mandate"
+	"motcua/node/movein"
 	"motcua/node/notify"
+	"motcua/node/outage"
 	"motcua/node/papers"
 	"motcua/node/peer"
 	"motcua/node/people"
+	"motcua/node/persons"
 	"motcua/node/premises"
 	"motcua/node/press"
 	"motcua/node/proof"
+	"motcua/node/proposal"
 	"motcua/node/regain"
 	"motcua/node/result"
+	"motcua/node/reuse"
+	"motcua/node/session"
+	"motcua/node/signing"
 	"motcua/node/team"
 	"motcua/node/till"
 	"motcua/node/view"
+	"motcua/node/watch"
 )
 
-// assemble gives each room what it needs of the others and of the configuration.
+// assemble makes the office in one literal. It does not touch the store.
+//
+// The parts of an office call each other in circles: an act commits through the post, and a parcel that arrives brings
+// about an act. So each part gets the addresses of the others, which are known before the parts are. Until the literal
+// is assigned, take only addresses and methods of o's fields, and never read one.
 func assemble(c Config) *Office {
-	o := &Office{Reports: c.Reports}
-	o.Premises = &premises.Premises{
+	o := new(Office)
+	here := premises.New(premises.Config{
 		Code: c.Code, Ring: c.Ring, Store: c.Store, Blobs: c.Blobs, Directory: c.Directory, Catalogue: c.Catalogue,
 		Now: c.Now, Clock: c.Clock, Log: c.Log,
+	})
+	var (
+		revocations = revocation.New(here, c.Registry)
+		room        = quota.New(here)
+		register    = outgoing.New(here, &o.Rights, &o.Staff, &o.Auditor)
+		watches     = ledger.NewWatches(here, o.Endings.Watch(), o.Returns.Watch(), o.Returns.Telling())
+		batches     = Batches{&o.Acts}
+		perform     = performer(&o.Acts)
+		questions   = o.questions(here)
+		messages    = o.messages()
+		belongings  = o.belongings()
+		line        = &bridge.Line{
+			Premises: here, Asker: &o.Asker, Post: &o.Post, Questions: questions, Messages: messages,
+		}
+	)
+	*o = Office{
+		Premises: here,
+		Reports:  c.Reports,
+		Ledger:   ledger.Ledger{Premises: here},
+		Looks:    ledger.Looks{Premises: here},
+		Asker:    peer.Asker{Premises: here, Peers: c.Peers},
+		Quota:    room,
+
+		// Accounts, rights and keys.
+		Revocations: revocations,
+		Rights:      people.Rights{Premises: here},
+		SignIns:     people.SignIns{Premises: here, Revocations: revocations},
+		Accounts: people.Accounts{
+			Premises: here, Rights: &o.Rights, SignIns: &o.SignIns, Servers: c.People, Passwords: c.Passwords,
+		},
+		Proofs:  people.Proofs{Accounts: &o.Accounts},
+		Staff:   people.Staff{Premises: here, Accounts: &o.Accounts, Rights: &o.Rights},
+		Team:    team.Team{Premises: here, Ledger: &o.Ledger, Rights: &o.Rights, Staff: &o.Staff},
+		Keys:    apikey.Keys{Premises: here, Rights: &o.Rights, Revocations: revocations},
+		Signing: signing.Keys{Premises: here},
+
+		// Acts, and the parcels and questions between offices.
+		Acts: Acts{
+			Premises: here, Arrivals: &o.Arrivals, Ledger: &o.Ledger, Post: &o.Post, Auditor: &o.Auditor,
+			Desk: &o.Desk, Notifier: &o.Notifier, Rights: &o.Rights, Till: &o.Till, Asker: &o.Asker,
+		},
+		Post: Post{
+			Premises: here, Arrivals: &o.Arrivals, Drafts: &o.Drafts, Ledger: &o.Ledger, Looks: &o.Looks,
+			Auditor: &o.Auditor, Giver: &o.Giver, Notifier: &o.Notifier, Regainer: &o.Regainer, Watches: watches,
+			Spool: c.Spool, Wake: c.Wake, Finder: c.Tracks,
+		},
+		Arrivals: Arrivals{
+			Premises: here, Topics: messages, Drafts: &o.Drafts, Ledger: &o.Ledger, Looks: &o.Looks, Post: &o.Post,
+			Notifier: &o.Notifier, Regainer: &o.Regainer, Taker: &o.Taker, Acts: &o.Acts, Quota: room,
+		},
+		Answers: Answers{
+			Premises: here, Topics: questions, Ledger: &o.Ledger, Looks: &o.Looks, Ratings: &o.Ratings,
+			Accounts: &o.Accounts, Asker: &o.Asker, Keeper: &o.Keeper, Portal: &o.Portal, Prover: &o.Prover,
+			Press: &o.Press, Links: &o.Links, Recalls: &o.Recalls, Mover: &o.Filing.Mover, Holder: &o.Whom.Holder,
+		},
+		Liaison: liaison.Liaison{Premises: here, Ledger: &o.Ledger, Asker: &o.Asker, Acts: batches, Post: &o.Post},
+		Endings: ending.Endings{Premises: here, Ledger: &o.Ledger, Perform: perform, Acts: &o.Acts, Post: &o.Post},
+		Corrections: rectify.Corrections{
+			Premises: here, Ledger: &o.Ledger, Acts: batches, Post: &o.Post, Links: &o.Links, Asker: &o.Asker,
+		},
+
+		// Dossiers and lists as desk and portal show them.
+		Sendings: view.Sendings{Premises: here, Progress: c.Progress},
+		Sheets:   view.Sheets{Premises: here, Ledger: &o.Ledger, Till: &o.Till},
+		Lists: view.Lists{
+			Premises: here, Ledger: &o.Ledger, Sendings: &o.Sendings, Notifier: &o.Notifier, Rights: &o.Rights,
+			Team: &o.Team,
+		},
+		Desk: view.Desk{
+			Premises: here, Ledger: &o.Ledger, Looks: &o.Looks, Sendings: &o.Sendings, Sheets: &o.Sheets,
+			Mender: &o.Mender, Notifier: &o.Notifier, Rights: &o.Rights,
+		},
+		Portal: view.Portal{
+			Premises: here, Desk: &o.Desk, Ledger: &o.Ledger, Lists: &o.Lists, Looks: &o.Looks, Sheets: &o.Sheets,
+			Asker: &o.Asker, Tracks: c.Tracks, Receipts: &o.Receipts,
+		},
+
+		// Applicants at the portal.
+		Drafts: Drafts{
+			Premises: here, Acts: &o.Acts, Arrivals: &o.Arrivals, Ledger: &o.Ledger, Post: &o.Post,
+			Accounts: &o.Accounts, Asker: &o.Asker, Desk: &o.Desk, Mender: &o.Mender, Portal: &o.Portal,
+			Pointers: &o.Filing.Pointers, Notifier: &o.Notifier, whom: &o.Whom,
+		},
+		Filing: o.filing(here, revocations, c),
+		Whom:   o.whom(here, c),
+		Misses: finder.Misses{Premises: here, Editor: c.Numbers},
+		Notifier: notify.Notifier{
+			Premises: here, Ledger: &o.Ledger, Carrier: c.Carrier, Portal: c.Portal, Complaints: &o.Complaints,
+		},
+		Ratings: Ratings{
+			Premises: here, Ledger: &o.Ledger, Asker: &o.Asker, Lists: &o.Lists, Portal: &o.Portal, Rights: &o.Rights,
+		},
+		Complaints: complaint.Register{
+			Premises: here, Asker: &o.Asker, Press: &o.Press, Post: &o.Post, Ledger: &o.Ledger, Notifier: &o.Notifier,
+			Rights: &o.Rights,
+		},
+
+		// The counter.
+		Lobby: lobby.Lobby{Premises: here, Rights: &o.Rights, Revocations: revocations},
+		Reception: counter.Reception{
+			Premises: here, Ledger: &o.Ledger, Acts: &o.Acts, Drafts: &o.Drafts, Post: &o.Post, Rights: &o.Rights,
+			Till: &o.Till, Links: &o.Links,
+		},
+		Persons: persons.Register{Premises: here, Ledger: &o.Ledger, Looks: &o.Looks, Lists: &o.Lists, Rights: &o.Rights},
+		Links: persons.Links{
+			Premises: here, Ledger: &o.Ledger, Peers: c.Peers, Offices: c.Offices, Accounts: &o.Accounts,
+			Acts: &o.Acts, Asker: &o.Asker, Proofs: &o.Proofs,
+		},
+
+		// Scanning and printing.
+		Viewer: papers.Viewer{Desk: &o.Desk, Mender: &o.Mender, Heavy: &c.Blobs.Heavy},
+		Trays: papers.Trays{
+			Premises: here, Ledger: &o.Ledger, Holdings: &o.Holdings, Acts: &o.Acts, Rights: &o.Rights,
+			Folder: &papers.Folder{Path: c.Scans, Now: c.Now}, Addresses: c.Addresses,
+		},
+		Holdings: papers.Holdings{
+			Premises: here, Ledger: &o.Ledger, Looks: &o.Looks, Mender: &o.Mender, Rights: &o.Rights,
+			Kinds: &o.Whom.Kinds,
+		},
+		Press: press.Press{
+			Premises: here, Ledger: &o.Ledger, Looks: &o.Looks, Asker: &o.Asker, Desk: &o.Desk, Portal: &o.Portal,
+			Rights: &o.Rights, Nodes: c.Nodes,
+		},
+		Checker: press.Checker{Premises: here, Province: c.Province, Recalls: &o.Recalls},
+
+		// Payments.
+		Till:     till.Till{Premises: here, Rights: &o.Rights, Press: &o.Press},
+		Receipts: till.Receipts{Till: &o.Till, Looks: &o.Looks, Keys: &o.Signing, Portal: c.Portal},
+		Reporter: till.Reporter{Till: &o.Till, Receipts: &o.Receipts},
+		Cash:     till.Cash{Till: &o.Till, Reporter: &o.Reporter},
+		Credits: credit.Credits{
+			Premises: here, Ledger: &o.Ledger, Till: &o.Till, Payer: outsideActs{&o.Acts}, Post: &o.Post,
+		},
+
+		// Results, their delivery and their evidence.
+		Issuer:   result.Issuer{Premises: here, Keys: &o.Signing},
+		Results:  Results{Acts: &o.Acts, Issuer: &o.Issuer, Outgoing: register},
+		Recalls:  result.Recalls{Premises: here, Asker: &o.Asker, Offices: c.Offices},
+		Registry: registry.Registry{Premises: here, Rights: &o.Rights, Acts: batches},
+		Proposals: proposal.Queue{Issuer: &o.Issuer, Drafts: &proposal.Drafts{
+			Premises: here, Ledger: &o.Ledger, Looks: &o.Looks, Rights: &o.Rights, Acts: &o.Acts, Post: &o.Post,
+			Outgoing: register, Templates: &proposal.Templates{Premises: here, Rights: &o.Rights, Files: &o.Mender},
+		}},
+		Signatures: result.Checker{
+			Premises: here, Keys: &o.Signing, Ledger: &o.Ledger, Recalls: &o.Recalls, Files: &o.Mender,
+			OfficeKeys: o.Checker.Keys,
+		},
+		Returns: delivery.Returns{
+			Premises: here, Ledger: &o.Ledger, Looks: &o.Looks, Asker: &o.Asker, Perform: perform, Post: &o.Post,
+			Acts: &o.Acts, Portal: &o.Portal, Press: &o.Press,
+		},
+		Shelf: delivery.Shelf{
+			Premises: here, Returns: &o.Returns, Looks: &o.Looks, Post: &o.Post, Rights: &o.Rights, Mender: &o.Mender,
+		},
+		Prover: proof.Prover{
+			Premises: here, Looks: &o.Looks, Asker: &o.Asker, Desk: &o.Desk, Portal: &o.Portal, Province: c.Province,
+			Witness: c.Witness, Standing: o.Recalls.Ask,
+		},
+
+		// Oversight, and the province's console.
+		Figures: figures.Counter{
+			Premises: here, Ledger: &o.Ledger, Lists: &o.Lists, Rights: &o.Rights, Numbers: c.Numbers,
+			Complaints: &o.Complaints, Nation: &o.Branch,
+		},
+		Watch: watch.Watch{
+			Premises: here, Ledger: &o.Ledger, Asker: &o.Asker, Post: &o.Post, Team: &o.Team, Rights: &o.Rights,
+			Offices: c.Offices, Complaints: &o.Complaints,
+		},
+		Outages: outage.Register{Premises: here, Rights: &o.Rights, Files: &o.Mender},
+		Clocks:  outage.Clocks{Premises: here, Ledger: &o.Ledger, Acts: &o.Acts, Post: &o.Post},
+		Centre:  centre.Centre{Premises: here, As: c.Steward},
+
+		// Other systems: programs, the nation, and the system before.
+		Feed:     feed.Feed{Premises: here, Ledger: &o.Ledger, Looks: &o.Looks, Keys: &o.Keys, Province: c.Province},
+		Webhooks: feed.Webhooks{Feed: &o.Feed},
+		Mirrors:  bridge.Mirrors{Line: line, Looks: &o.Looks, Rights: &o.Rights},
+		Branch: bridge.Branch{
+			Line: line, Ledger: &o.Ledger, Looks: &o.Looks, Credits: &o.Credits, Outages: &o.Outages,
+			Arrivals: &o.Arrivals, Replies: outsideActs{&o.Acts}, Files: &o.Mender,
+		},
+		Bridge: bridge.Bridge{
+			Line: line, Outages: &o.Outages, Portal: c.Portal, Offices: c.Offices, Procedures: c.Procedures,
+			InCharge: o.Drafts.InCharge, Leads: o.Rights.Leads,
+		},
+		Mover: movein.Mover{
+			Premises: here, Ledger: &o.Ledger, Offices: c.OpenOffices, InCharge: o.Drafts.InCharge, Tracks: c.Tracks,
+			CodeFor: o.Auditor.CodeFor, Add: o.Acts.Add, Commit: o.Post.Commit, Expect: o.Links.Expect,
+		},
+
+		// Recovery of lost data, and the hand-over to a successor.
+		Regainer: regain.Regainer{
+			Premises: here, Auditor: &o.Auditor, Ledger: &o.Ledger, Arrivals: &o.Arrivals, Post: &o.Post,
+			Watches: watches, Peers: c.Peers, Offices: c.Offices,
+		},
+		Mender:  regain.Mender{Premises: here, Ledger: &o.Ledger, Regainer: &o.Regainer, Backup: c.Backup},
+		Auditor: regain.Auditor{Premises: here, Ledger: &o.Ledger, Regainer: &o.Regainer, Registry: c.Registry},
+		Keeper:  regain.Keeper{Premises: here, Post: &o.Post},
+		Giver: handover.Giver{
+			Premises: here, Ledger: &o.Ledger, Looks: &o.Looks, Mender: &o.Mender, Post: &o.Post, Rights: &o.Rights,
+			Asker: &o.Asker, Belongings: belongings,
+		},
+		Taker: handover.Taker{
+			Premises: here, Ledger: &o.Ledger, Looks: &o.Looks, Notifier: &o.Notifier, Post: &o.Post, Watches: watches,
+			Belongings: belongings,
+			AskDirectory: func(ctx context.Context) error {
+				_, err := c.People.Logins.Staff(ctx, c.Code)
+				return err
+			},
+		},
 	}
-	o.Premises.Prepare()
-	o.wireGround(c)
-	o.wireViews(c)
-	o.wirePersons(c)
-	o.wirePapers(c)
-	o.wireCustody(c)
-	o.wireWork(c)
-	o.wireWhom(c)
-	o.wireOversight(c)
-	o.wireLiaison()
-	o.wireFiling(c)
-	o.wireResults(c)
-	o.wireEndings()
-	o.wireCorrections()
-	o.wireComplaints()
-	o.wireProposals()
-	o.wireNation(c)
-	o.wireMover(c)
-	o.wireHandOver(c)
-	o.Accounts.Prepare()
-	o.Till.Prepare()
-	o.Notifier.Prepare()
-	o.Feed.Prepare()
-	o.Webhooks.Prepare()
-	o.Regainer.Prepare()
-	o.Giver.Prepare()
 	return o
 }
 
-// wireGround makes the rooms that show and change no dossier.
-func (o *Office) wireGround(c Config) {
-	o.Looks = ledger.Looks{Premises: o.Premises}
-	o.Ledger = ledger.Ledger{Premises: o.Premises}
-	o.Rights = people.Rights{Premises: o.Premises}
-	o.Revocations = revocation.New(o.Premises, c.Registry)
-	o.SignIns = people.SignIns{Premises: o.Premises, Revocations: o.Revocations}
-	o.Accounts = people.Accounts{
-		Premises: o.Premises, Rights: &o.Rights, SignIns: &o.SignIns, Servers: c.People, Passwords: c.Passwords,
-	}
-	o.Staff = people.Staff{Premises: o.Premises, Accounts: &o.Accounts, Rights: &o.Rights}
-	o.Team = team.Team{Premises: o.Premises, Ledger: &o.Ledger, Rights: &o.Rights, Staff: &o.Staff}
-	o.Centre = centre.Centre{Premises: o.Premises, As: c.Steward}
-	o.Signing.Premises = o.Premises
-	o.Keys = apikey.Keys{Premises: o.Premises, Rights: &o.Rights, Revocations: o.Revocations}
-	o.Asker = peer.Asker{Premises: o.Premises, Peers: c.Peers}
-	o.Till = till.Till{Premises: o.Premises, Rights: &o.Rights, Press: &o.Press}
-	o.Receipts = till.Receipts{Till: &o.Till, Looks: &o.Looks, Keys: &o.Signing, Portal: c.Portal}
-	o.Reporter = till.Reporter{Till: &o.Till, Receipts: &o.Receipts}
-	o.Cash = till.Cash{Till: &o.Till, Reporter: &o.Reporter}
-	o.Lobby = lobby.Lobby{Premises: o.Premises, Rights: &o.Rights, Revocations: o.Revocations}
-	o.Notifier = notify.Notifier{Premises: o.Premises, Ledger: &o.Ledger, Carrier: c.Carrier, Portal: c.Portal}
-}
-
-// wireViews makes the rooms that show dossiers.
-func (o *Office) wireViews(c Config) {
-	o.Sendings = view.Sendings{Premises: o.Premises, Progress: c.Progress}
-	o.Lists = view.Lists{
-		Premises: o.Premises, Ledger: &o.Ledger, Sendings: &o.Sendings, Notifier: &o.Notifier, Rights: &o.Rights,
-		Team: &o.Team,
-	}
-	o.Sheets = view.Sheets{Premises: o.Premises, Ledger: &o.Ledger, Till: &o.Till}
-	o.Desk = view.Desk{
-		Premises: o.Premises, Ledger: &o.Ledger, Looks: &o.Looks, Sendings: &o.Sendings, Sheets: &o.Sheets,
-		Mender: &o.Mender, Notifier: &o.Notifier, Rights: &o.Rights,
-	}
-	o.Portal = view.Portal{
-		Premises: o.Premises, Desk: &o.Desk, Ledger: &o.Ledger, Lists: &o.Lists, Looks: &o.Looks,
-		Sheets: &o.Sheets, Asker: &o.Asker, Tracks: c.Tracks, Receipts: &o.Receipts,
-	}
-	o.Press = press.Press{
-		Premises: o.Premises, Ledger: &o.Ledger, Looks: &o.Looks, Asker: &o.Asker, Desk: &o.Desk, Portal: &o.Portal,
-		Rights: &o.Rights, Nodes: c.Nodes,
-	}
-	o.Checker = press.Checker{Premises: o.Premises, Province: c.Province}
-	o.Prover = proof.Prover{
-		Premises: o.Premises, Looks: &o.Looks, Asker: &o.Asker, Desk: &o.Desk, Portal: &o.Portal,
-		Province: c.Province, Witness: c.Witness,
-	}
-	o.Misses = finder.Misses{Premises: o.Premises, Editor: c.Numbers}
-	o.Feed = feed.Feed{Premises: o.Premises, Ledger: &o.Ledger, Looks: &o.Looks, Keys: &o.Keys, Province: c.Province}
-	o.Webhooks.Feed = &o.Feed
-	o.Figures = figures.Counter{
-		Premises: o.Premises, Ledger: &o.Ledger, Lists: &o.Lists, Rights: &o.Rights, Numbers: c.Numbers,
-		Complaints: &o.Complaints, Nation: &o.Branch,
+// filing is assemble's value for [Office.Filing].
+func (o *Office) filing(here *premises.Premises, revocations *revocation.Register, c Config) Filing {
+	f := &o.Filing
+	return Filing{
+		Pointers: filing.Pointers{Premises: here, Asker: &o.Asker, Offices: c.Offices},
+		Mover:    filing.Mover{Premises: here, Asker: &o.Asker, Pointers: &f.Pointers, Drafts: &o.Drafts},
+		Guests: filing.Guests{
+			Premises: here, Asker: &o.Asker, Ledger: &o.Ledger, Pointers: &f.Pointers, Portal: &o.Portal,
+			Accounts: &o.Accounts, Acts: &o.Acts, Notifier: &o.Notifier, Drafts: &o.Drafts, Revocations: revocations,
+		},
+		Carrier: filing.Carrier{Premises: here, Drafts: &o.Drafts, Guests: &f.Guests, Mover: &f.Mover, Portal: &o.Portal},
+		Uploads: filing.Uploads{Premises: here, Drafts: &o.Drafts, Attach: o.Drafts.Attach},
 	}
 }
 
-// wirePapers makes the room that digitises papers and shows them.
-func (o *Office) wirePapers(c Config) {
-	o.Viewer = papers.Viewer{Desk: &o.Desk, Mender: &o.Mender, Heavy: &o.Blobs.Heavy}
-	o.Viewer.Prepare()
-	o.Trays = papers.Trays{
-		Premises: o.Premises, Ledger: &o.Ledger, Holdings: &o.Holdings, Acts: &o.Acts, Rights: &o.Rights,
-		Folder: &papers.Folder{Path: c.Scans, Now: c.Now}, Addresses: c.Addresses,
-	}
-	o.Trays.Prepare()
-	o.Holdings = papers.Holdings{
-		Premises: o.Premises, Ledger: &o.Ledger, Looks: &o.Looks, Mender: &o.Mender, Rights: &o.Rights,
-	}
-}
-
-// wireCustody makes the rooms that bring dossiers back, and hand them over.
-func (o *Office) wireCustody(c Config) {
-	o.Regainer = regain.Regainer{
-		Premises: o.Premises, Auditor: &o.Auditor, Ledger: &o.Ledger, Arrivals: &o.Arrivals, Post: &o.Post,
-		Peers: c.Peers, Offices: c.Offices,
-	}
-	o.Mender = regain.Mender{Premises: o.Premises, Ledger: &o.Ledger, Regainer: &o.Regainer, Backup: c.Backup}
-	o.Auditor = regain.Auditor{
-		Premises: o.Premises, Ledger: &o.Ledger, Regainer: &o.Regainer, Registry: c.Registry,
-	}
-	o.Keeper = regain.Keeper{Premises: o.Premises, Post: &o.Post}
-	o.Giver = handover.Giver{
-		Premises: o.Premises, Ledger: &o.Ledger, Looks: &o.Looks, Mender: &o.Mender, Post: &o.Post,
-		Rights: &o.Rights,
-	}
-	o.Taker = handover.Taker{
-		Premises: o.Premises, Ledger: &o.Ledger, Looks: &o.Looks, Notifier: &o.Notifier, Post: &o.Post,
-	}
-}
-
-// wireResults makes the rooms that sign, amend and check results.
-func (o *Office) wireResults(c Config) {
-	o.Issuer = result.Issuer{Premises: o.Premises, Keys: &o.Signing}
-	o.Recalls = result.Recalls{Premises: o.Premises, Asker: &o.Asker, Offices: c.Offices}
-	o.Signatures = result.Checker{
-		Premises: o.Premises, Keys: &o.Signing, Ledger: &o.Ledger, Recalls: &o.Recalls, Files: &o.Mender,
-		OfficeKeys: o.Checker.Keys,
-	}
-	o.Results = Results{Acts: &o.Acts, Issuer: &o.Issuer}
-	o.Answers.Recalls, o.Prover.Standing = &o.Recalls, o.Recalls.Ask
-	o.Checker.Recalls = &o.Recalls
-	o.Signatures.Prepare()
-}
-
-// wireWork makes acts and post.
-func (o *Office) wireWork(c Config) {
-	o.Post = Post{
-		Premises: o.Premises, Arrivals: &o.Arrivals, Drafts: &o.Drafts, Ledger: &o.Ledger, Looks: &o.Looks,
-		Auditor: &o.Auditor, Giver: &o.Giver, Notifier: &o.Notifier, Regainer: &o.Regainer, Spool: c.Spool,
-		Wake: c.Wake, Finder: c.Tracks,
-	}
-	o.Acts = Acts{
-		Premises: o.Premises, Arrivals: &o.Arrivals, Ledger: &o.Ledger, Post: &o.Post, Auditor: &o.Auditor,
-		Desk: &o.Desk, Notifier: &o.Notifier, Rights: &o.Rights, Till: &o.Till, Asker: &o.Asker,
-	}
-	o.Drafts = Drafts{
-		Premises: o.Premises, Acts: &o.Acts, Arrivals: &o.Arrivals, Ledger: &o.Ledger, Post: &o.Post,
-		Accounts: &o.Accounts, Asker: &o.Asker, Desk: &o.Desk, Mender: &o.Mender, Portal: &o.Portal,
-	}
-	o.Arrivals = Arrivals{
-		Premises: o.Premises, Drafts: &o.Drafts, Ledger: &o.Ledger, Looks: &o.Looks, Post: &o.Post,
-		Notifier: &o.Notifier, Regainer: &o.Regainer, Taker: &o.Taker, Acts: &o.Acts,
-		Topics: map[string]ledger.Reader{},
-	}
-	o.Reception = counter.Reception{
-		Premises: o.Premises, Ledger: &o.Ledger, Acts: &o.Acts, Drafts: &o.Drafts, Post: &o.Post, Rights: &o.Rights,
-		Till: &o.Till, Links: &o.Links,
-	}
-	o.Ratings = Ratings{
-		Premises: o.Premises, Ledger: &o.Ledger, Asker: &o.Asker, Lists: &o.Lists, Portal: &o.Portal,
-		Rights: &o.Rights,
-	}
-	o.Answers = Answers{
-		Links: &o.Links, Topics: peer.Topics{},
-		Premises: o.Premises, Ledger: &o.Ledger, Looks: &o.Looks, Ratings: &o.Ratings, Accounts: &o.Accounts,
-		Asker: &o.Asker, Keeper: &o.Keeper, Portal: &o.Portal, Prover: &o.Prover, Press: &o.Press,
+// whom is assemble's value for [Office.Whom].
+func (o *Office) whom(here *premises.Premises, c Config) Whom {
+	w := &o.Whom
+	return Whom{
+		Kinds: papers.Kinds{Premises: here},
+		Mandates: mandate.Register{
+			Premises: here, Servers: c.Mandates, Accounts: &o.Accounts, Proofs: &o.Proofs, Notifier: &o.Notifier,
+			Limiter: session.NewLimiter(c.Now),
+		},
+		Access: mandate.Access{
+			Register: &w.Mandates, Kinds: &w.Kinds, Drafts: &o.Drafts, Mover: &o.Filing.Mover, Portal: &o.Portal,
+		},
+		Pointers: reuse.Pointers{Premises: here, Ledger: &o.Ledger, Asker: &o.Asker, Servers: c.Pointers},
+		Holder: reuse.Holder{
+			Premises: here, Ledger: &o.Ledger, Looks: &o.Looks, Asker: &o.Asker, Kinds: &w.Kinds, Mender: &o.Mender,
+		},
+		Finder: reuse.Finder{Premises: here, Asker: &o.Asker, Holder: &w.Holder, Pointers: &w.Pointers, Tracks: c.Tracks},
+		drafts: &o.Drafts,
 	}
 }

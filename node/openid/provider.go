@@ -9,6 +9,7 @@ import (
 	"slices"
 	"strconv"
 	"strings"
+	"sync"
 	"sync/atomic"
 	"time"
 
@@ -46,7 +47,7 @@ type Request struct {
 	address, state, nonce, challenge string
 }
 
-// Provider answers programs. S is what its owner knows of a sign-in. Set every exported field, then call Prepare.
+// Provider answers programs. S is what its owner knows of a sign-in. Set every exported field.
 type Provider[S any] struct {
 	Now    func() time.Time
 	Issuer func() string // the address below which it is served
@@ -58,6 +59,12 @@ type Provider[S any] struct {
 	// Claims is what a program learns, "sub" among it. It is asked at each use, and is nil once the sign-in is over.
 	Claims func(Request, S) map[string]any
 
+	once sync.Once
+	made shelves[S]
+}
+
+// shelves hold what a provider has given out and still honours.
+type shelves[S any] struct {
 	requests      *session.Shelf[Request]
 	codes, tokens *session.Shelf[*grant[S]]
 }
@@ -69,10 +76,15 @@ type grant[S any] struct {
 	uses   atomic.Int32 // of its code; a second one ends its token too (RFC 6749, section 4.1.2)
 }
 
-// Prepare is called once the fields are set, before any other method.
-func (p *Provider[S]) Prepare() {
-	p.requests = session.NewShelf[Request](p.Now, requestLife)
-	p.codes, p.tokens = session.NewShelf[*grant[S]](p.Now, codeLife), session.NewShelf[*grant[S]](p.Now, tokenLife)
+func (p *Provider[S]) shelves() shelves[S] {
+	p.once.Do(func() {
+		p.made = shelves[S]{
+			requests: session.NewShelf[Request](p.Now, requestLife),
+			codes:    session.NewShelf[*grant[S]](p.Now, codeLife),
+			tokens:   session.NewShelf[*grant[S]](p.Now, tokenLife),
+		}
+	})
+	return p.made
 }
 
 // Mount serves the provider below the path of its issuer. None of these addresses reads a cookie.
@@ -141,7 +153,7 @@ func (p *Provider[S]) authorize(w http.ResponseWriter, r *http.Request) {
 	case fault != "":
 		http.Redirect(w, r, p.Refuse(q, fault), http.StatusSeeOther)
 	default:
-		p.Ask(w, r, p.requests.Put(q), q)
+		p.Ask(w, r, p.shelves().requests.Put(q), q)
 	}
 }
 
@@ -178,11 +190,11 @@ func readRequest(v url.Values, offered []string, now time.Time) (q Request, faul
 }
 
 // Pending returns the request of a ticket, false when its time is over.
-func (p *Provider[S]) Pending(ticket string) (Request, bool) { return p.requests.Get(ticket) }
+func (p *Provider[S]) Pending(ticket string) (Request, bool) { return p.shelves().requests.Get(ticket) }
 
 // Grant returns the address that takes a browser back to the program with a code.
 func (p *Provider[S]) Grant(q Request, signIn S) string {
-	return p.back(q, "code", p.codes.Put(&grant[S]{Request: q, signIn: signIn}))
+	return p.back(q, "code", p.shelves().codes.Put(&grant[S]{Request: q, signIn: signIn}))
 }
 
 // Refuse returns the address that takes it back with an error of OAuth, such as "access_denied".

@@ -44,7 +44,7 @@ func (q Request) verifiedBy(verifier string) bool {
 
 func (p *Provider[S]) token(w http.ResponseWriter, r *http.Request) {
 	client, shown := p.caller(r)
-	g, known := p.codes.Get(r.PostFormValue("code"))
+	g, known := p.shelves().codes.Get(r.PostFormValue("code"))
 	switch {
 	case !shown:
 		w.Header().Set("WWW-Authenticate", `Basic realm="openid"`)
@@ -77,8 +77,9 @@ func (p *Provider[S]) issue(ctx context.Context, w http.ResponseWriter, g *grant
 		return
 	}
 	answer(w, http.StatusOK, map[string]any{
-		"id_token": signed, "access_token": p.tokens.Put(g), "token_type": "Bearer", "expires_in": tokenLife.Seconds(),
-		"scope": strings.Join(g.Scopes, " "),
+		"id_token": signed, "access_token": p.shelves().tokens.Put(g), "token_type": "Bearer",
+		"expires_in": tokenLife.Seconds(),
+		"scope":      strings.Join(g.Scopes, " "),
 	})
 }
 
@@ -99,7 +100,7 @@ func (p *Provider[S]) userInfo(w http.ResponseWriter, r *http.Request) {
 	if !strings.EqualFold(scheme, "Bearer") {
 		token = r.PostFormValue("access_token")
 	}
-	if g, ok := p.tokens.Get(token); ok && g.uses.Load() == 1 {
+	if g, ok := p.shelves().tokens.Get(token); ok && g.uses.Load() == 1 {
 		if claims := p.Claims(g.Request, g.signIn); claims != nil {
 			answer(w, http.StatusOK, claims)
 			return

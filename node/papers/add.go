@@ -60,7 +60,7 @@ func (t *Tray) DrawFound(ctx context.Context, id digest.Digest) []byte {
 		return nil
 	}
 	open := func() (io.ReadCloser, error) { return os.OpenInRoot(t.room.Folder.Path, f.Name) }
-	d, _ := t.room.decoder.draw(ctx, id, Drawing{Side: Thumbnail}, input{f.Size, open})
+	d, _ := t.room.decoder().draw(ctx, id, Drawing{Side: Thumbnail}, input{f.Size, open})
 	return d.jpeg
 }
 
@@ -74,7 +74,7 @@ func (t *Tray) add(ctx context.Context, r io.Reader, s *source) (pages []Page, e
 			return nil, err
 		}
 	}
-	err = t.room.decoder.with(ctx, s.sealed, func(turn *heavy.Turn, b []byte) (err error) {
+	err = t.room.decoder().with(ctx, s.sealed, func(turn *heavy.Turn, b []byte) (err error) {
 		pages, err = t.room.check(turn, s, b)
 		return err
 	})
@@ -117,7 +117,7 @@ func (ts *Trays) check(t *heavy.Turn, s *source, b []byte) (pages []Page, err er
 		if err = cmp.Or(err, t.Pause()); err != nil {
 			return nil, err
 		}
-		ts.decoder.remember(drawn{s.sealed.Blob, Drawing{Page: i, Side: Thumbnail}, thumbnail, s.pages})
+		ts.decoder().remember(drawn{s.sealed.Blob, Drawing{Page: i, Side: Thumbnail}, thumbnail, s.pages})
 		id := fmt.Sprintf("%x-%d", s.sealed.Blob[:6], i)
 		_, work := doc.Work(i)
 		pages = append(pages, Page{ID: id, Flaw: flaw, from: s, index: i, work: work})
@@ -127,7 +127,7 @@ func (ts *Trays) check(t *heavy.Turn, s *source, b []byte) (pages []Page, err er
 
 // repack puts a smaller file in the place of a phone's photo, if it can make one.
 func (ts *Trays) repack(ctx context.Context, s *source) error {
-	return ts.decoder.with(ctx, s.sealed, func(t *heavy.Turn, photo []byte) error {
+	return ts.decoder().with(ctx, s.sealed, func(t *heavy.Turn, photo []byte) error {
 		doc, err := budgetOf(t).Open(photo)
 		if err = cmp.Or(err, t.Large()); err != nil { // the copy takes more memory than the photo
 			return err

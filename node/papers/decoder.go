@@ -28,11 +28,15 @@ type Drawing struct {
 	Side  int // Thumbnail or Screen
 }
 
-// decoder reads files in the pool of heavy work, and remembers what was drawn last: no browser may keep that.
+// decoder reads files in the pool of heavy work.
 type decoder struct {
 	open func(context.Context, dossier.Attachment) (io.ReadCloser, error)
 	pool *heavy.Pool
+	*pageCache
+}
 
+// pageCache remembers the pages that were drawn last, because no browser may keep them.
+type pageCache struct {
 	mu     sync.Mutex
 	recent []drawn // oldest first
 }
@@ -44,7 +48,7 @@ type drawn struct {
 	pages int    // of the file; 0 for one that cannot be read
 }
 
-// The bounds of what a decoder remembers.
+// The bounds of a pageCache.
 const (
 	recentBytes = 6 << 20
 	recentCount = 512
@@ -56,13 +60,13 @@ type input struct {
 	open func() (io.ReadCloser, error)
 }
 
-func (d *decoder) sealed(ctx context.Context, a dossier.Attachment) input {
+func (d decoder) sealed(ctx context.Context, a dossier.Attachment) input {
 	size := min(a.Size, MaxFile) // a larger one is cut short, and so not decoded
 	return input{size, func() (io.ReadCloser, error) { return d.open(ctx, a) }}
 }
 
 // with runs a job on the bytes of a file: see [heavy.Pool.Read].
-func (d *decoder) with(ctx context.Context, a dossier.Attachment, work func(*heavy.Turn, []byte) error) error {
+func (d decoder) with(ctx context.Context, a dossier.Attachment, work func(*heavy.Turn, []byte) error) error {
 	in := d.sealed(ctx, a)
 	return d.pool.Read(ctx, in.size, in.open, work)
 }
@@ -70,12 +74,12 @@ func (d *decoder) with(ctx context.Context, a dossier.Attachment, work func(*hea
 // budgetOf is the budget of a job on one file, or for one PDF.
 func budgetOf(t *heavy.Turn) *scan.Budget { return &scan.Budget{Pixels: scan.MaxPixels, Meter: t} }
 
-func (d *decoder) drawSealed(ctx context.Context, a dossier.Attachment, how Drawing) (drawn, error) {
+func (d decoder) drawSealed(ctx context.Context, a dossier.Attachment, how Drawing) (drawn, error) {
 	return d.draw(ctx, a.Blob, how, d.sealed(ctx, a))
 }
 
 // draw fails only where the file, or a turn in the pool, cannot be had.
-func (d *decoder) draw(ctx context.Context, id digest.Digest, how Drawing, in input) (drawn, error) {
+func (d decoder) draw(ctx context.Context, id digest.Digest, how Drawing, in input) (drawn, error) {
 	out, ok := d.recall(id, how)
 	if ok {
 		return out, nil
@@ -94,26 +98,26 @@ func (d *decoder) draw(ctx context.Context, id digest.Digest, how Drawing, in in
 	return out, err
 }
 
-func (d *decoder) recall(id digest.Digest, how Drawing) (drawn, bool) {
-	d.mu.Lock()
-	defer d.mu.Unlock()
-	i := slices.IndexFunc(d.recent, func(x drawn) bool { return x.blob == id && x.Drawing == how })
+func (c *pageCache) recall(id digest.Digest, how Drawing) (drawn, bool) {
+	c.mu.Lock()
+	defer c.mu.Unlock()
+	i := slices.IndexFunc(c.recent, func(x drawn) bool { return x.blob == id && x.Drawing == how })
 	if i < 0 {
 		return drawn{blob: id, Drawing: how}, false
 	}
-	found := d.recent[i]
-	d.recent = append(slices.Delete(d.recent, i, i+1), found)
+	found := c.recent[i]
+	c.recent = append(slices.Delete(c.recent, i, i+1), found)
 	return found, true
 }
 
-func (d *decoder) remember(x drawn) {
-	d.mu.Lock()
-	defer d.mu.Unlock()
-	d.recent = append(d.recent, x)
+func (c *pageCache) remember(x drawn) {
+	c.mu.Lock()
+	defer c.mu.Unlock()
+	c.recent = append(c.recent, x)
 	size := 0
-	for i, x := range slices.Backward(d.recent) {
-		if size += cap(x.jpeg); size > recentBytes || len(d.recent)-i > recentCount {
-			d.recent = slices.Delete(d.recent, 0, i+1)
+	for i, x := range slices.Backward(c.recent) {
+		if size += cap(x.jpeg); size > recentBytes || len(c.recent)-i > recentCount {
+			c.recent = slices.Delete(c.recent, 0, i+1)
 			return
 		}
 	}

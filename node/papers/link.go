@@ -52,6 +52,9 @@ func (t *Tray) OpenLinkWhile(officer netip.Addr, holds func() bool) *Link {
 	l := &Link{Token: rand.Text(), Until: t.room.Now().Add(LinkLife), tray: t, officer: officer, holds: &holds}
 	t.room.mu.Lock()
 	defer t.room.mu.Unlock()
+	if t.room.links == nil {
+		t.room.links = map[digest.Digest]*Link{}
+	}
 	t.room.links[digest.Of([]byte(l.Token))] = l
 	return l
 }

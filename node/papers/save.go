@@ -162,7 +162,7 @@ func (t *Tray) PDF(ctx context.Context, id string) (out []byte, err error) {
 		return nil, err
 	}
 	if s := pages[0].from; s.onlyWhole {
-		err = t.room.decoder.with(ctx, s.sealed, func(_ *heavy.Turn, b []byte) error { out = b; return nil })
+		err = t.room.decoder().with(ctx, s.sealed, func(_ *heavy.Turn, b []byte) error { out = b; return nil })
 		return out, err
 	}
 	return t.room.bind(ctx, pages)

@@ -184,7 +184,7 @@ func (t *Tray) Draw(ctx context.Context, id string, side int) ([]byte, error) {
 		return nil, err
 	}
 	p := pages[0]
-	d, err := t.room.decoder.drawSealed(ctx, p.from.sealed, Drawing{p.index, p.Turns, side})
+	d, err := t.room.decoder().drawSealed(ctx, p.from.sealed, Drawing{p.index, p.Turns, side})
 	return d.jpeg, err
 }
 

@@ -32,7 +32,7 @@ type Trays struct {
 		RequireSight(op string, a directory.Account, procedure string, version uint32) error
 	}
 
-	decoder *decoder
+	pages pageCache
 
 	mu    sync.Mutex
 	trays map[trayKey]*Tray
@@ -47,10 +47,8 @@ type trayKey struct {
 // trayLife is how long a tray is kept after it was last shown. Sealed files that no dossier names stay as long.
 const trayLife = time.Hour
 
-// Prepare is called once the fields are set.
-func (ts *Trays) Prepare() {
-	ts.trays, ts.links = map[trayKey]*Tray{}, map[digest.Digest]*Link{}
-	ts.decoder = &decoder{pool: &ts.Blobs.Heavy, open: ts.open}
+func (ts *Trays) decoder() decoder {
+	return decoder{open: ts.open, pool: &ts.Blobs.Heavy, pageCache: &ts.pages}
 }
 
 func (ts *Trays) open(ctx context.Context, a dossier.Attachment) (io.ReadCloser, error) {
@@ -78,6 +76,9 @@ func (ts *Trays) Open(actor directory.Account, chain digest.Digest) (*Tray, erro
 	defer ts.mu.Unlock()
 	now, key := ts.Now(), trayKey{actor.ID, chain}
 	maps.DeleteFunc(ts.trays, func(_ trayKey, t *Tray) bool { return now.Sub(t.shown) >= trayLife })
+	if ts.trays == nil {
+		ts.trays = map[trayKey]*Tray{}
+	}
 	if ts.trays[key] == nil {
 		ts.trays[key] = &Tray{room: ts, chain: chain, identity: h.State.Submission.Applicant.Identity, shown: now}
 	}

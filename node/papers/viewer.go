@@ -22,15 +22,15 @@ type Viewer struct {
 	Mender interface {
 		OpenWhole(context.Context, dossier.Attachment) (io.ReadCloser, error)
 	}
-	// Heavy is the node's pool. Without one, the viewer makes its own.
+	// Heavy is the node's pool. Without one, the viewer uses its own.
 	Heavy *heavy.Pool
 
-	decoder *decoder
+	ownPool heavy.Pool
+	pages   pageCache
 }
 
-// Prepare is called once the fields are set.
-func (v *Viewer) Prepare() {
-	v.decoder = &decoder{open: v.Mender.OpenWhole, pool: cmp.Or(v.Heavy, new(heavy.Pool))}
+func (v *Viewer) decoder() decoder {
+	return decoder{open: v.Mender.OpenWhole, pool: cmp.Or(v.Heavy, &v.ownPool), pageCache: &v.pages}
 }
 
 // Sight is a page of a file. What cannot be made of the file is zero.
@@ -49,10 +49,10 @@ func (v *Viewer) Look(
 		return out, err
 	}
 	if a.MediaType != blob.DOCX && a.MediaType != blob.ODT || how.Side == Thumbnail {
-		d, err := v.decoder.drawSealed(ctx, a, how)
+		d, err := v.decoder().drawSealed(ctx, a, how)
 		return Sight{Pages: d.pages, JPEG: d.jpeg}, err
 	}
-	err = v.decoder.with(ctx, a, func(t *heavy.Turn, b []byte) error {
+	err = v.decoder().with(ctx, a, func(t *heavy.Turn, b []byte) error {
 		if t.Large() == nil {
 			out.Paragraphs, _ = scan.Paragraphs(b)
 		}
@@ -69,7 +69,7 @@ func (v *Viewer) Turned(
 	if err != nil {
 		return nil, err
 	}
-	err = v.decoder.with(ctx, a, func(t *heavy.Turn, b []byte) error {
+	err = v.decoder().with(ctx, a, func(t *heavy.Turn, b []byte) error {
 		out = turned(budgetOf(t), b, turns)
 		return nil
 	})

@@ -32,7 +32,7 @@ type Premises struct {
 	Now   func() time.Time
 	Clock *clock.Clock
 	Log   *slog.Logger
-	// Reach and Routes are made by Prepare.
+	// Reach and Routes are made by New.
 	Reach  *Reach
 	Routes *Routes
 
@@ -46,10 +46,30 @@ type Premises struct {
 	ownRates atomic.Pointer[[]tariff.Rate]
 }
 
-// Prepare is called once the fields are set, before any other method.
-func (pr *Premises) Prepare() {
-	pr.Reach, pr.Routes = &Reach{Premises: pr, report: make(chan struct{}, 1)}, &Routes{Premises: pr}
+// Config has the fields of a [Premises] that its maker chooses.
+type Config struct {
+	Code      directory.OfficeCode
+	Ring      *identity.Ring
+	Store     *store.Store
+	Blobs     *blob.Store
+	Directory Directory
+	Catalogue Catalogue
+	Now       func() time.Time
+	Clock     *clock.Clock
+	Log       *slog.Logger
 }
+
+// New makes the premises of an office.
+func New(c Config) *Premises {
+	pr := new(Premises)
+	*pr = Premises{
+		Code: c.Code, Ring: c.Ring, Store: c.Store, Blobs: c.Blobs, Directory: c.Directory, Catalogue: c.Catalogue,
+		Now: c.Now, Clock: c.Clock, Log: c.Log, Reach: newReach(pr), Routes: &Routes{Premises: pr},
+	}
+	return pr
+}
+
+func newReach(pr *Premises) *Reach { return &Reach{Premises: pr, report: make(chan struct{}, 1)} }
 
 // Key is what the office signs with now.
 func (pr *Premises) Key() *record.Key { return pr.Ring.Now().Sign }

@@ -62,10 +62,9 @@ func afterReform(above directory.OfficeCode, heirs ...directory.OfficeCode) refo
 
 // planned places the steps of a dossier of the commune that was accepted on a day, as seen on another.
 func planned(r reformed, accepted, now directory.Date) (dossier.Plan, error) {
-	o := &premises.Premises{
+	o := premises.New(premises.Config{
 		Code: xa, Directory: r, Catalogue: r, Now: func() time.Time { return now.Time().Add(9 * time.Hour) },
-	}
-	o.Prepare()
+	})
 	return o.Routes.PlanOf(dossier.State{
 		Office: string(xa), Origin: string(xa), Submission: dossier.Submission{Office: string(xa)},
 		Procedure: "1.001776", ProcVersion: 1, Begun: accepted.Time().UnixMilli(),
@@ -119,11 +118,10 @@ func TestWhatWasAskedForStaysWhereItWas(t *testing.T) {
 }
 
 func TestWhoTookOverIsInCharge(t *testing.T) {
-	o := &premises.Premises{Code: xa, Directory: afterReform(tinh, tinh), Catalogue: afterReform(tinh, tinh),
+	o := premises.New(premises.Config{Code: xa, Directory: afterReform(tinh, tinh), Catalogue: afterReform(tinh, tinh),
 		Now: func() time.Time {
 			return reformDay.Time()
-		}}
-	o.Prepare()
+		}})
 	p := directory.Procedure{Level: "department", Office: so}
 	if !(&office.Drafts{Premises: o}).InCharge(p, tinh) || (&office.Drafts{Premises: o}).InCharge(p, so) {
 		t.Error("the procedure of a department that has closed is not its heir's")

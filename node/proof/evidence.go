@@ -50,9 +50,6 @@ type Prover struct {
 	ahead   atomic.Pointer[time.Duration]
 }
 
-// Prepare does nothing: a Prover is ready once its fields are set. It stays for programs that call it.
-func (pv *Prover) Prepare() {}
-
 // Province is what outsiders check evidence by.
 type Province interface {
 	Genesis() directory.Genesis

@@ -36,9 +36,6 @@ type Checker struct {
 	known map[paperKey]Paper
 }
 
-// Prepare is called once the fields are set, before any other method.
-func (ck *Checker) Prepare() { ck.known = map[paperKey]Paper{} }
-
 // File checks a PDF that anybody brings. The error is the context's, the pool's, or one of package pdf.
 func (ck *Checker) File(ctx context.Context, file []byte) (s evidence.Signed, err error) {
 	err = ck.Blobs.Heavy.DoLarge(ctx, func(*heavy.Turn) (err error) {
@@ -139,8 +136,8 @@ func (ck *Checker) paper(ctx, soon context.Context, a dossier.Attachment) Paper 
 	}
 	ck.mu.Lock()
 	defer ck.mu.Unlock()
-	if len(ck.known) == maxKnown {
-		clear(ck.known)
+	if ck.known == nil || len(ck.known) == maxKnown {
+		ck.known = map[paperKey]Paper{}
 	}
 	ck.known[key] = p
 	return p

@@ -88,7 +88,7 @@ type Status struct {
 func (n *Server) Status() (Status, error) {
 	s := Status{
 		Office: string(n.enrolment.Office), Portal: n.enrolment.Portal, Fingerprint: n.genesis.Charter().Fingerprint(),
-		Version: n.cfg.Version, Started: n.cfg.Now().Add(-running(n)).Unix(),
+		Version: n.cfg.Version, Started: n.cfg.Now().Add(-running(n.folder)).Unix(),
 		Line: n.link.Line(), Edition: n.replica.Number(), Connected: []string{}, Seen: len(n.gossip.Members()),
 		Directory: n.DirectoryInReach(), Forks: n.follower.Forks(),
 		Keys: n.rotation.keyStatus(), Backup: n.backup.Status(),

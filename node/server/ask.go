@@ -81,7 +81,7 @@ func (f *fileStream) Close() error {
 }
 
 // answer serves the questions of other nodes.
-func (n *Server) answer(ctx context.Context, from link.Caller, s *link.Stream) {
+func (n *parts) answer(ctx context.Context, from link.Caller, s *link.Stream) {
 	var q peer.Question
 	s.SetDeadline(time.Now().Add(questionTime))
 	if err := s.Receive(&q, peer.MaxQuestion); err != nil {

@@ -19,6 +19,7 @@ import (
 	"motcua/directory/replica"
 	"motcua/node/blob"
 	"motcua/node/guardian"
+	"motcua/node/office"
 	"motcua/node/regain"
 	"motcua/node/store"
 	"motcua/replication"
@@ -38,28 +39,34 @@ const (
 // keptForOffice is how many bytes of another office's backup an office's node keeps.
 const keptForOffice = 20 << 30
 
-// openBackup makes this node the guardian of the offices below it, and its own backup's streamer.
-func (n *Server) openBackup() (err error) {
-	if n.backupKey, err = keeping.OpenKeyFile(n.path(backupKeyFile), n.genesis.Recovery); err != nil {
-		return err
+// backups are a node's own backup, and those that it keeps for the offices below it.
+type backups struct {
+	backupKey *keeping.KeyFile
+	backup    *guardian.Streamer
+	guardian  *keeping.Guardian
+}
+
+func (n *folder) openBackups(l *link.Link, o *office.Office) (backups, error) {
+	key, err := keeping.OpenKeyFile(n.path(backupKeyFile), n.genesis.Recovery)
+	if err != nil {
+		return backups{}, err
 	}
-	n.guardian, err = keeping.Open(keeping.Config{
-		Dir: n.path(keepFolder), Link: n.link, Resolver: n.replica, Key: n.backupKey, Quota: keptForOffice, Log: n.log,
-		Serves: func(office replication.Name) bool { return n.above(directory.OfficeCode(office)) == n.enrolment.Office },
+	others, err := keeping.Open(keeping.Config{
+		Dir: n.path(keepFolder), Link: l, Resolver: n.replica, Key: key, Quota: keptForOffice, Log: n.log,
+		Serves: func(name replication.Name) bool { return n.above(directory.OfficeCode(name)) == n.enrolment.Office },
 	})
 	if err != nil {
-		return err
+		return backups{}, err
 	}
-	n.backup, err = guardian.New(guardian.Config{
-		Dir: n.path(backupFolder), Self: replication.Name(n.enrolment.Office), Ring: n.ring, Link: n.link,
-		Guardians: n.guardians, Key: n.backupKey,
-		Store: n.store, Blobs: n.blobs, Now: n.cfg.Now, Log: n.log, PutBack: n.office.Regainer.PutBack,
+	own, err := guardian.New(guardian.Config{
+		Dir: n.path(backupFolder), Self: n.self(), Ring: n.ring, Link: l, Guardians: n.guardians, Key: key,
+		Store: n.store, Blobs: n.blobs, Now: n.cfg.Now, Log: n.log, PutBack: o.Regainer.PutBack,
 	})
-	return err
+	return backups{key, own, others}, err
 }
 
 // guardians are who may keep this node's backup: the office above, then the servers of the directory.
-func (n *Server) guardians() []replication.Name {
+func (n *folder) guardians() []replication.Name {
 	all := n.relaysFor(replication.Name(n.enrolment.Office))
 	above := replication.Name(n.above(n.enrolment.Office))
 	if last := len(all) - 1; last >= 0 && all[last] == above {
@@ -69,7 +76,7 @@ func (n *Server) guardians() []replication.Name {
 }
 
 // below are the offices whose backups this node may keep.
-func (n *parts) below() (out []replication.Name) {
+func (n *folder) below() (out []replication.Name) {
 	for _, o := range n.replica.Nodes() {
 		if n.above(o.Office) == n.enrolment.Office {
 			out = append(out, replication.Name(o.Office))
@@ -204,7 +211,7 @@ func (r Restoration) fetch(ctx context.Context, e enrolment, g directory.Genesis
 		return f, err
 	}
 	defer l.Close()
-	places := newServer(&parts{enrolment: e, replica: known, cfg: Config{Now: time.Now}})
+	places := &folder{enrolment: e, replica: known, cfg: Config{Now: time.Now}}
 	return guardian.Source{
 		Dir: filepath.Join(r.Dir, restoreFolder), Self: self, Identity: id, Link: l, Guardians: places.guardians(),
 		Resolver: known, Blobs: blobs,

@@ -3,10 +3,13 @@ package server
 import (
 	"cmp"
 	"context"
+	"path/filepath"
 	"slices"
 	"time"
 
+	"motcua/directory"
 	"motcua/directory/client"
+	"motcua/directory/replica"
 	"motcua/node/internal/clock"
 	"motcua/node/premises"
 	"motcua/node/store"
@@ -16,23 +19,21 @@ import (
 // clockFile is what the clock remembers between two runs.
 const clockFile = "clock.json"
 
-// openClock puts the office's time in the place of the machine's, for all parts that are opened after it.
-func openClock(n *Server) {
-	node, _ := n.replica.Node(n.enrolment.Office)
-	n.clock = clock.Open(clock.Config{
-		Path: n.path(clockFile), Machine: n.cfg.Now, Enrolled: time.Unix(node.Enrolled, 0), LastRecord: lastRecord(n),
-		Log: n.log,
+// openClock returns the office's time. cfg.Now is the machine's.
+func openClock(cfg Config, self directory.OfficeCode, known *replica.Replica, s *store.Store) *clock.Clock {
+	node, _ := known.Node(self)
+	return clock.Open(clock.Config{
+		Path: filepath.Join(cfg.Dir, clockFile), Machine: cfg.Now, Enrolled: time.Unix(node.Enrolled, 0),
+		LastRecord: lastRecord(s, self), Log: cfg.Log,
 	})
-	n.cfg.Now = n.clock.Now
-	n.blobs.DateBy(n.clock.Now)
 }
 
 // lastRecord is when this office last changed a dossier of its own, zero if that is not known.
-func lastRecord(n *Server) time.Time {
+func lastRecord(s *store.Store, self directory.OfficeCode) time.Time {
 	const looked = 100
 	var rows []store.Row
-	err := n.store.View(func(t *store.Tx) (err error) { rows, _, err = t.Rows().Newest("", looked); return err })
-	own := func(r store.Row) bool { return r.Kind == store.RowRoot && r.Root == string(n.enrolment.Office) }
+	err := s.View(func(t *store.Tx) (err error) { rows, _, err = t.Rows().Newest("", looked); return err })
+	own := func(r store.Row) bool { return r.Kind == store.RowRoot && r.Root == string(self) }
 	if i := slices.IndexFunc(rows, own); err == nil && i >= 0 {
 		return premises.Millis(rows[i].Updated)
 	}
@@ -61,7 +62,7 @@ func sureTime(s clock.Status) time.Time {
 }
 
 // running is how long ago the node started, by the monotonic clock.
-func running(n *Server) time.Duration { return n.clock.Status().Machine.Sub(n.started) }
+func running(n *folder) time.Duration { return n.clock.Status().Machine.Sub(n.started) }
 
 // ClockDoubt says why the machine's clock is not believed, and what the office goes by.
 type ClockDoubt struct {

@@ -17,18 +17,18 @@ import (
 	"motcua/node/blob"
 	"motcua/node/drill"
 	"motcua/node/guardian"
+	"motcua/node/office"
 	"motcua/node/regain"
 	"motcua/node/store"
-	"motcua/replication"
 )
 
 // drillFolder is scratch.
 const drillFolder = "drill"
 
-func newDriller(n *parts) *drill.Driller {
+func (n *folder) newDriller(o *office.Office, backup *guardian.Streamer) *drill.Driller {
 	return &drill.Driller{
-		Dir: n.path(drillFolder), Self: replication.Name(n.enrolment.Office), Resolver: n.replica,
-		Keys: regain.RepairsOf(&n.office.Regainer).Key, Backup: n.backup, Store: n.store, Blobs: n.blobs,
+		Dir: n.path(drillFolder), Self: n.self(), Resolver: n.replica,
+		Keys: regain.RepairsOf(&o.Regainer).Key, Backup: backup, Store: n.store, Blobs: n.blobs,
 		Options: n.cfg.Store, Now: n.cfg.Now, Log: n.log,
 	}
 }

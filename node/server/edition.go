@@ -9,19 +9,9 @@ import (
 
 	"motcua/crypto/wire"
 	"motcua/directory/edition"
-	"motcua/directory/follow"
-	"motcua/node/premises"
 	"motcua/replication"
 	"motcua/replication/gossip"
 )
-
-// openFollower connects the node to the editions of the directory.
-func (n *Server) openFollower() {
-	n.follower = follow.New(follow.Config{
-		Replica: n.replica, Link: n.link, Client: n.calls, Dir: n.cfg.Dir, Log: n.log,
-		Installed: n.useEdition, Answered: func() { n.office.Reach.HeardFrom(premises.TheDirectory) },
-	})
-}
 
 // useEdition tells everyone who depends on the edition that another was installed.
 func (n *Server) useEdition() error {

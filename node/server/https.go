@@ -3,7 +3,6 @@ package server
 import (
 	"cmp"
 	"context"
-	"errors"
 	"net"
 	"net/http"
 	"net/url"
@@ -15,7 +14,9 @@ import (
 	"motcua/directory/health"
 	"motcua/node/https"
 	"motcua/node/notice"
+	"motcua/node/office"
 	"motcua/node/setup"
+	"motcua/replication/courier"
 	"motcua/replication/link"
 )
 
@@ -29,7 +30,7 @@ type HTTPS struct {
 }
 
 // common returns the province's settings with the office's choice of ACME, and when to ask again.
-func (n *parts) common() (common.Settings, <-chan struct{}) {
+func (n *folder) common() (common.Settings, <-chan struct{}) {
 	changed := n.replica.Watch()
 	s := common.In(n.replica.Annex(common.Annex, directory.DateOf(n.cfg.Now())))
 	switch h := n.cfg.HTTPS; {
@@ -42,22 +43,32 @@ func (n *parts) common() (common.Settings, <-chan struct{}) {
 	return s, changed
 }
 
-// openSetup puts the settings in force, and reads the certificates.
-func openSetup(n *Server) (err error) {
-	province := gateway.Client{Link: n.link, Servers: n.servers}
-	n.post.Up = n.link.Line
-	n.setup = &setup.Setup{
-		Dir: n.cfg.Dir, Office: n.enrolment.Office, Common: n.common, Ask: province.Ask, Log: n.log,
-		UseLimits:  n.courier.SetLimits,
-		UseNotices: func(s notice.Settings) { n.post.Set(s); n.office.Notifier.Wake() },
+// openSetup puts the settings in force.
+func (n *folder) openSetup(
+	l *link.Link, o *office.Office, c *courier.Courier, post *notice.Post,
+) (*setup.Setup, error) {
+	s := &setup.Setup{
+		Dir: n.cfg.Dir, Office: n.enrolment.Office, Common: n.common, Ask: n.province(l).Ask, Log: n.log,
+		UseLimits:  c.SetLimits,
+		UseNotices: func(s notice.Settings) { post.Set(s); o.Notifier.Wake() },
 	}
-	if host := common.Host(n.enrolment.Portal); n.cfg.HTTPS != nil && host != "" {
-		n.https, err = https.Open(https.Config{
-			Dir: n.path("https"), Host: host, File: n.cfg.HTTPS.Certificate, Settings: n.common,
-			Province: province.Ask, Addresses: net.InterfaceAddrs, Now: n.cfg.Now, Log: n.log,
-		})
+	return s, s.Load()
+}
+
+// openHTTPS reads the certificates. It returns nil where the node does not serve HTTPS itself.
+func (n *folder) openHTTPS(l *link.Link) (*https.Keeper, error) {
+	host := common.Host(n.enrolment.Portal)
+	if n.cfg.HTTPS == nil || host == "" {
+		return nil, nil
 	}
-	return errors.Join(err, n.setup.Load())
+	return https.Open(https.Config{
+		Dir: n.path("https"), Host: host, File: n.cfg.HTTPS.Certificate, Settings: n.common,
+		Province: n.province(l).Ask, Addresses: net.InterfaceAddrs, Now: n.cfg.Now, Log: n.log,
+	})
+}
+
+func (n *folder) province(l *link.Link) gateway.Client {
+	return gateway.Client{Link: l, Servers: n.servers}
 }
 
 // entrances are the listeners of browsers, each with what it serves.

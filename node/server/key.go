@@ -14,12 +14,13 @@ import (
 	"motcua/crypto/disk"
 	"motcua/crypto/identity"
 	"motcua/directory"
+	"motcua/directory/client"
 	"motcua/node/session"
 )
 
 // rotation replaces the node's keys.
 type rotation struct {
-	*parts
+	*folder
 	rotating sync.Mutex        // guards the three below
 	next     *identity.Private // keys to be taken into use, nil for none
 	refusal  error             // of the last that were to be
@@ -43,30 +44,35 @@ const (
 	pruneEvery = 24 * time.Hour
 )
 
-// openKeys reads the keys of the data folder.
-func (ro *rotation) openKeys() error {
-	id, err := identity.Load(ro.path(identityFile))
+// loadRing reads the keys in use and the former ones.
+func loadRing(dir string) (*identity.Ring, error) {
+	id, err := identity.Load(filepath.Join(dir, identityFile))
 	if err != nil {
-		return err
+		return nil, err
 	}
-	former, err := ro.loadFormer()
+	former, err := loadFormer(dir)
 	if err != nil {
-		return err
+		return nil, err
 	}
-	ro.ring = identity.NewRing(id, former...)
-	next, err := identity.Load(ro.path(nextFile))
-	if errors.Is(err, fs.ErrNotExist) {
-		return nil
-	}
-	if err == nil {
-		ro.next = next
-		ro.ring.Add(next)
-	}
-	return err
+	return identity.NewRing(id, former...), nil
 }
 
-func (ro *rotation) loadFormer() (out []*identity.Private, err error) {
-	files, err := filepath.Glob(filepath.Join(ro.path(formerFolder), "*.pem"))
+// openRotation reads the keys to come, if a change of keys was under way when the node stopped.
+func openRotation(f *folder) (*rotation, error) {
+	next, err := identity.Load(f.path(nextFile))
+	switch {
+	case errors.Is(err, fs.ErrNotExist):
+		next = nil
+	case err != nil:
+		return nil, err
+	default:
+		f.ring.Add(next)
+	}
+	return &rotation{folder: f, next: next, rotated: make(chan struct{}), rotate: make(chan struct{}, 1)}, nil
+}
+
+func loadFormer(dir string) (out []*identity.Private, err error) {
+	files, err := filepath.Glob(filepath.Join(dir, formerFolder, "*.pem"))
 	for _, f := range files {
 		id, bad := identity.Load(f)
 		if bad != nil {
@@ -96,7 +102,7 @@ func (ro *rotation) adopt() error {
 	ro.next = nil
 	close(ro.rotated)
 	ro.rotated = make(chan struct{})
-	defer ro.keepSpares()
+	defer keepSpares(ro.cfg.Dir, ro.log)
 	return disk.SyncDir(ro.cfg.Dir)
 }
 
@@ -150,13 +156,13 @@ func (ro *rotation) pending() *identity.Private {
 
 // keepKeys has the directory put the next keys in the place of the present ones, whenever there are some, and forgets
 // former keys that nothing needs any more.
-func (ro *rotation) keepKeys(ctx context.Context) {
+func (ro *rotation) keepKeys(ctx context.Context, calls *client.Client) {
 	retry := firstRetry
 	for ctx.Err() == nil {
 		ro.prune()
 		var pause <-chan time.Time = time.After(pruneEvery)
 		if next := ro.pending(); next != nil {
-			if err := ro.askForKeys(ctx, next); err != nil {
+			if err := ro.askForKeys(ctx, calls, next); err != nil {
 				ro.log.Warn("the directory has not put new keys in the place of the old ones yet", "err", err)
 				pause, retry = time.After(retry), min(2*retry, longestRetry)
 			} else {
@@ -173,14 +179,14 @@ func (ro *rotation) keepKeys(ctx context.Context) {
 
 // askForKeys asks the directory once. A refusal that will not change ends the rotation; an error means that it is to
 // be tried again.
-func (ro *rotation) askForKeys(ctx context.Context, next *identity.Private) error {
+func (ro *rotation) askForKeys(ctx context.Context, calls *client.Client, next *identity.Private) error {
 	ctx, cancel := context.WithTimeout(ctx, questionTime)
 	defer cancel()
 	s, err := directory.SignRotation(ro.genesis.Digest(), ro.enrolment.Office, ro.ring.Now(), next)
 	if err != nil {
 		return err
 	}
-	_, err = ro.calls.Rotate(ctx, s)
+	_, err = calls.Rotate(ctx, s)
 	switch directory.CodeOf(err) {
 	case directory.Denied, directory.Conflict, directory.Exhausted, directory.Invalid:
 		return ro.giveUp(next, err)

@@ -23,14 +23,19 @@ func keyNode(t *testing.T, dir string, now time.Time) *Server {
 	if err != nil {
 		t.Fatal(err)
 	}
-	n := newServer(&parts{
-		cfg: Config{Dir: dir, Now: func() time.Time { return now }}, enrolment: enrolment{Office: own}, replica: r,
-		log: slog.New(slog.DiscardHandler),
-	})
-	if err := n.rotation.openKeys(); err != nil {
+	ring, err := loadRing(dir)
+	if err != nil {
 		t.Fatal(err)
 	}
-	return n
+	f := &folder{
+		cfg: Config{Dir: dir, Now: func() time.Time { return now }}, enrolment: enrolment{Office: own}, replica: r,
+		log: slog.New(slog.DiscardHandler), ring: ring,
+	}
+	keys, err := openRotation(f)
+	if err != nil {
+		t.Fatal(err)
+	}
+	return newServer(&parts{folder: f}, nil, keys, nil)
 }
 
 // keyFolder is a folder of a node that has the first edition.

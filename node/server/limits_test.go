@@ -10,6 +10,7 @@ import (
 
 	"motcua/crypto/identity"
 	"motcua/directory"
+	"motcua/node/notice"
 	"motcua/node/office"
 	"motcua/replication"
 	"motcua/replication/courier"
@@ -56,13 +57,14 @@ func setUp(t *testing.T, dir string) *Server {
 		t.Fatal(err)
 	}
 	l, _ := pair(t)
-	n := newServer(&parts{
-		cfg: Config{Dir: dir, Now: time.Now}, log: slog.New(slog.DiscardHandler), link: l, office: &office.Office{},
-		replica: offline(t, time.Now()).replica,
-		courier: courier.New(courier.Config{Self: "H32.1", Identity: id, Link: l, Outbox: replicationtest.NewOutbox()}),
-	})
-	if err := openSetup(n); err != nil {
+	f := &folder{
+		cfg: Config{Dir: dir, Now: time.Now}, log: slog.New(slog.DiscardHandler), replica: offline(t, time.Now()).replica,
+	}
+	c := courier.New(courier.Config{Self: "H32.1", Identity: id, Link: l, Outbox: replicationtest.NewOutbox()})
+	o, post := &office.Office{}, &notice.Post{Up: l.Line}
+	s, err := f.openSetup(l, o, c, post)
+	if err != nil {
 		t.Fatal(err)
 	}
-	return n
+	return newServer(&parts{folder: f, link: l, office: o, courier: c, setup: s, post: post}, nil, nil, nil)
 }

@@ -23,7 +23,8 @@ func TestPhonesHaveAPortOfTheirOwn(t *testing.T) {
 		HTTP: listen(), Pages: func(*office.Office, *Server) (http.Handler, error) { return all, nil },
 		Phones: listen(), PhonePages: func(http.Handler) http.Handler { return http.NotFoundHandler() },
 	}
-	n, ended := newServer(&parts{cfg: cfg, log: slog.New(slog.DiscardHandler)}), make(chan error)
+	f := &folder{cfg: cfg, log: slog.New(slog.DiscardHandler)}
+	n, ended := newServer(&parts{folder: f}, nil, nil, nil), make(chan error)
 	ctx, stop := context.WithCancel(t.Context())
 	defer stop()
 	go func() { ended <- n.servePages(ctx) }()

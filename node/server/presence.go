@@ -19,7 +19,7 @@ const (
 
 // keeps are the names to which this node keeps a connection, so that it is reached where it cannot be dialled: the
 // servers of the directory, and the office above, which is where its guardian is.
-func (n *Server) keeps() []replication.Name {
+func (n *folder) keeps() []replication.Name {
 	names := n.servers()
 	if above := n.above(n.enrolment.Office); above != "" && above != n.enrolment.Office {
 		names = append(names, replication.Name(above))
@@ -46,7 +46,7 @@ func (n *Server) tell(ctx context.Context) {
 }
 
 // meta is what this node says of itself. What grows all the time is rounded, because all others hear of every change.
-func (n *parts) meta() gossip.Meta {
+func (n *folder) meta() gossip.Meta {
 	m := gossip.Meta{Edition: n.replica.Number(), Version: n.cfg.Version}
 	err := n.store.View(func(t *store.Tx) error {
 		head, err := t.LogHead()

@@ -23,20 +23,20 @@ const (
 )
 
 // servePulse tells a server of the directory how this node is. Other offices are told nothing.
-func (n *Server) servePulse(ctx context.Context, from link.Caller, st *link.Stream) {
+func (n *parts) servePulse(ctx context.Context, from link.Caller, st *link.Stream) {
 	if !slices.Contains(n.servers(), from.Peer.Name) {
 		return
 	}
 	p := health.Pulse{
-		Version: n.cfg.Version, Edition: n.replica.Number(), Running: int64(running(n).Seconds()),
+		Version: n.cfg.Version, Edition: n.replica.Number(), Running: int64(running(n.folder).Seconds()),
 	}
-	err := cmp.Or(n.pulseOfPost(&p), n.pulseOfWork(&p), n.pulseOfData(&p), pulseOfDrills(n.parts, &p))
+	err := cmp.Or(n.pulseOfPost(&p), n.pulseOfWork(&p), n.pulseOfData(&p), pulseOfDrills(n, &p))
 	if err != nil {
 		n.log.Error("the node's numbers could not all be read", "err", err)
 		p.Damaged++
 	}
 	n.pulseOfSigning(ctx, &p)
-	pulseOfHTTPS(n.parts, &p)
+	pulseOfHTTPS(n, &p)
 	pulseOfUpdates(&p, n.updates.Status())
 	p.Clock = n.clock.Status().Machine.UnixMilli()
 	st.SetDeadline(time.Now().Add(pulseTime))

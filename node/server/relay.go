@@ -8,9 +8,9 @@ import (
 	"net/http"
 	"slices"
 
-	"motcua/crypto/record"
 	"motcua/directory"
 	"motcua/replication"
+	"motcua/replication/link"
 	"motcua/replication/relay"
 )
 
@@ -23,30 +23,17 @@ var officeQuota = relay.Quota{
 	SenderBytes: 1 << 30, RecipientBytes: 2 << 30, Bytes: 8 << 30, Reserve: 4 << 30,
 }
 
-// openRelays makes the client of the relays. Its courier is made after it.
-func (n *Server) openRelays() {
-	n.relays = relay.NewClient(relay.ClientConfig{
-		Link: n.link, Relays: n.relaysFor, Own: func() []replication.Name {
-			return n.relaysFor(replication.Name(n.enrolment.Office))
-		},
-		Settle: func(ctx context.Context, rs ...record.Record) (int, error) { return n.courier.Settle(ctx, rs...) },
-		Log:    n.log,
-	})
-}
-
 // openRelay makes this node a relay for the offices below it.
-func (n *Server) openRelay() (err error) {
-	n.relay, err = relay.Open(relay.Config{
-		Dir: n.path(relayFolder), Self: replication.Name(n.enrolment.Office), Identity: n.ring.Now(),
-		Ring: n.ring, Link: n.link,
-		Resolver: n.replica, Serves: n.keepsFor, Quota: officeQuota, Now: n.cfg.Now, Log: n.log,
+func (n *folder) openRelay(l *link.Link) (*relay.Relay, error) {
+	return relay.Open(relay.Config{
+		Dir: n.path(relayFolder), Self: n.self(), Identity: n.ring.Now(), Ring: n.ring, Link: l, Resolver: n.replica,
+		Serves: n.keepsFor, Quota: officeQuota, Now: n.cfg.Now, Log: n.log,
 	})
-	return err
 }
 
 // relaysFor returns who may keep parcels for an office: the servers of the directory, each office beginning with
 // another of them, so that they share the work; then the office above it.
-func (n *Server) relaysFor(to replication.Name) (names []replication.Name) {
+func (n *folder) relaysFor(to replication.Name) (names []replication.Name) {
 	for _, m := range n.replica.Members() {
 		names = append(names, replication.Name(m.Name))
 	}
@@ -63,13 +50,13 @@ func (n *Server) relaysFor(to replication.Name) (names []replication.Name) {
 }
 
 // above is the office above another today, "" for none.
-func (n *parts) above(office directory.OfficeCode) directory.OfficeCode {
+func (n *folder) above(office directory.OfficeCode) directory.OfficeCode {
 	o, _ := n.replica.Office(office)
 	return o.ParentOn(directory.DateOf(n.cfg.Now()))
 }
 
 // keepsFor tells whether parcels from one office to another are kept here: those to an office below this one.
-func (n *Server) keepsFor(_, to replication.Name) bool {
+func (n *folder) keepsFor(_, to replication.Name) bool {
 	return n.above(directory.OfficeCode(to)) == n.enrolment.Office
 }
 

@@ -10,7 +10,7 @@ import (
 )
 
 // servers names the servers of the directory.
-func (n *Server) servers() (names []replication.Name) {
+func (n *folder) servers() (names []replication.Name) {
 	for _, m := range n.replica.Members() {
 		names = append(names, replication.Name(m.Name))
 	}

@@ -4,31 +4,21 @@ import (
 	"context"
 	"errors"
 	"fmt"
-	"io"
 	"log/slog"
 	"net"
 	"net/http"
-	"path/filepath"
 	"sync"
 	"time"
 
-	"motcua/crypto/digest"
-	"motcua/crypto/disk"
 	"motcua/crypto/identity"
 	"motcua/directory"
 	"motcua/directory/client"
 	"motcua/directory/follow"
-	"motcua/directory/health"
 	"motcua/directory/replica"
-	"motcua/node/blob"
 	"motcua/node/drill"
-	"motcua/node/guardian"
 	"motcua/node/https"
-	"motcua/node/internal/clock"
 	"motcua/node/notice"
 	"motcua/node/office"
-	"motcua/node/papers"
-	"motcua/node/peer"
 	"motcua/node/session"
 	"motcua/node/setup"
 	"motcua/node/store"
@@ -38,11 +28,9 @@ import (
 	"motcua/replication"
 	"motcua/replication/courier"
 	"motcua/replication/gossip"
-	keeping "motcua/replication/guardian"
 	"motcua/replication/link"
 	"motcua/replication/relay"
 	"motcua/replication/seat"
-	"motcua/replication/spool"
 )
 
 // Config is how a node is run.
@@ -75,220 +63,43 @@ type Config struct {
 	Log     *slog.Logger     // default: nothing
 }
 
-// parts is what a node has opened. Open sets each field once.
-type parts struct {
-	cfg       Config
-	log       *slog.Logger
-	enrolment enrolment
-	genesis   directory.Genesis
-	ring      *identity.Ring
+// Server is a node.
+type Server struct {
+	*parts
+	gossip   *gossip.Gossip
+	rotation *rotation
+	settings settings
+	tools    tools
+	sessions session.Verified
 
-	clock    *clock.Clock // once it is open, cfg.Now is the office's time and not the machine's
-	replica  *replica.Replica
-	store    *store.Store
-	blobs    *blob.Store
-	spool    *spool.Spool
+	ready  chan struct{}
+	opened closers
+}
+
+// parts are what a node has connected to its link.
+type parts struct {
+	*folder
 	link     *link.Link
 	calls    *client.Client
+	office   *office.Office
 	follower *follow.Follower
 	courier  *courier.Courier
 	relays   *relay.Client
 	relay    *relay.Relay
-
-	backupKey *keeping.KeyFile
-	guardian  *keeping.Guardian // of others
-	backup    *guardian.Streamer
-	gossip    *gossip.Gossip
-	office    *office.Office
-	upkeep    *upkeep.Keeper
-	drills    *drill.Driller
-	setup     *setup.Setup
-	https     *https.Keeper // nil where the node does not serve it
-	post      notice.Post   // to applicants
+	backups
+	upkeep  *upkeep.Keeper
+	drills  *drill.Driller
+	updates *update.Taker
+	setup   *setup.Setup
+	https   *https.Keeper // nil where the node does not serve it
+	post    *notice.Post  // to applicants
 }
 
-// Server is a node.
-type Server struct {
-	*parts
-	rotation rotation
-	settings settings
-	tools    tools
-	updates  *update.Taker
-	sessions session.Verified
-
-	ready   chan struct{}
-	started time.Time
-	close   []func() error // in the order of opening
-}
-
-func newServer(p *parts) *Server {
-	n := &Server{parts: p, settings: settings{p}, ready: make(chan struct{})}
-	n.rotation = rotation{parts: p, rotated: make(chan struct{}), rotate: make(chan struct{}, 1)}
-	n.tools = tools{p}
-	return n
-}
-
-// checksAtOnce bounds the memory that password checks take: 19 MiB each. One is the desk's alone.
-const checksAtOnce = 3
-
-// Open opens the data folder and the link, and serves peers at once; Run does the rest. On an error nothing is left
-// open.
-func Open(cfg Config) (*Server, error) {
-	if cfg.Log == nil {
-		cfg.Log = slog.New(slog.DiscardHandler)
+func newServer(p *parts, g *gossip.Gossip, keys *rotation, opened closers) *Server {
+	return &Server{
+		parts: p, gossip: g, rotation: keys, settings: settings{p}, tools: tools{p},
+		ready: make(chan struct{}), opened: opened,
 	}
-	if cfg.Now == nil {
-		cfg.Now = time.Now
-	}
-	n := newServer(&parts{cfg: cfg, log: cfg.Log})
-	n.started = cfg.Now()
-	n.opened(n.closeSockets)
-	for _, step := range []func() error{n.openFolder, n.openStores, n.connect, n.openUpkeep} {
-		if err := step(); err != nil {
-			return nil, errors.Join(err, n.closeAll())
-		}
-	}
-	return n, nil
-}
-
-// closeSockets closes the sockets for other machines if the link has not.
-func (n *Server) closeSockets() error {
-	var errs []error
-	for _, c := range []io.Closer{n.cfg.Conn, n.cfg.TCP} {
-		if c == nil {
-			continue
-		}
-		if err := c.Close(); !errors.Is(err, net.ErrClosed) {
-			errs = append(errs, err)
-		}
-	}
-	return errors.Join(errs...)
-}
-
-func (n *Server) opened(close func() error) { n.close = append(n.close, close) }
-
-// closeAll closes in the opposite order of opening.
-func (n *Server) closeAll() error {
-	var errs []error
-	for i := len(n.close) - 1; i >= 0; i-- {
-		errs = append(errs, n.close[i]())
-	}
-	n.close = nil
-	return errors.Join(errs...)
-}
-
-func (n *parts) path(name string) string { return filepath.Join(n.cfg.Dir, name) }
-
-// openFolder reads who this node is.
-func (n *Server) openFolder() (err error) {
-	if n.enrolment, n.genesis, err = loadEnrolment(n.cfg.Dir); err != nil {
-		return err
-	}
-	if err := checkRestored(n.cfg.Dir); err != nil {
-		return err
-	}
-	lock, err := disk.Lock(n.cfg.Dir)
-	if err != nil {
-		return fmt.Errorf("open node: %w", err)
-	}
-	n.opened(lock.Close)
-	if err := n.enrolment.move(n.cfg.Dir, n.cfg.Addr, n.cfg.Portal); err != nil {
-		return fmt.Errorf("open node: %w", err)
-	}
-	if err := n.rotation.openKeys(); err != nil {
-		return fmt.Errorf("open node: %w", err)
-	}
-	if n.replica, err = replica.Open(n.path(replicaFolder), n.genesis); err != nil {
-		return fmt.Errorf("open node: %w", err)
-	}
-	n.keepSpares()
-	return n.rotation.adopt() // a crash may have come between the edition and this
-}
-
-func (n *Server) openStores() (err error) {
-	o := n.cfg.Store
-	if o.Log == nil {
-		o.Log = n.log
-	}
-	if n.store, err = store.Open(n.path(storeFolder), o); err != nil {
-		return fmt.Errorf("open node: %w", err)
-	}
-	n.opened(n.store.Close)
-	unwatch := n.store.WatchSyncs(n.cfg.Dir)
-	n.opened(func() error { unwatch(); return nil })
-	if n.blobs, err = blob.Open(n.path(blobFolder)); err != nil {
-		return fmt.Errorf("open node: %w", err)
-	}
-	n.opened(n.blobs.Close)
-	if n.spool, err = spool.Open(n.path(spoolFolder)); err != nil {
-		return fmt.Errorf("open node: %w", err)
-	}
-	return nil
-}
-
-// connect joins the rooms over the link.
-func (n *Server) connect() (err error) {
-	openClock(n)
-	self := replication.Name(n.enrolment.Office)
-	n.link, err = link.New(link.Config{
-		Name: self, Identity: n.ring.Now(), Ring: n.ring, Resolver: n.replica, Conn: n.cfg.Conn,
-		Listener: n.cfg.TCP, Now: n.cfg.Now, Log: n.log,
-	})
-	if err != nil {
-		return fmt.Errorf("open node: %w", err)
-	}
-	n.opened(n.link.Close)
-	n.calls = client.New(n.link, n.replica)
-	n.office = office.New(office.Config{
-		Code: n.enrolment.Office, Identity: n.ring.Now(), Ring: n.ring, Store: n.store, Blobs: n.blobs, Spool: n.spool,
-		Directory: n.replica,
-		Catalogue: n.replica, Calls: office.CallsOf(n.calls),
-		Nodes: n.replica, Procedures: n.replica.Procedures, OpenOffices: n.replica.Offices,
-		Province: n.replica, Witness: n.calls, Peers: peers{n.link}, Offices: n.offices,
-		Passwords: session.NewPasswords(checksAtOnce), Carrier: &n.post, Portal: n.enrolment.Portal,
-		Backup: func(ctx context.Context, blob digest.Digest, size int64, w io.Writer) error {
-			return n.backup.File(ctx, blob, size, w)
-		},
-		Scans: n.cfg.Scans, Addresses: papers.Addresses{
-			Phones: n.cfg.Phones, Pages: n.cfg.HTTP, Portal: n.enrolment.Portal, Interfaces: net.InterfaceAddrs,
-		},
-		Registry: n.calls, Clock: n.clock,
-		Now: n.cfg.Now, Log: n.log, Wake: func(to replication.Name) { n.courier.Wake(to) },
-		Progress: func(to replication.Name, q replication.Queued) replication.Progress { return n.courier.Progress(to, q) },
-	})
-	n.office.Reach.SetRecovery(n.replica.Recovered())
-	n.openRelays()
-	n.courier = courier.New(courier.Config{
-		Self: self, Identity: n.ring.Now(), Ring: n.ring, Link: n.link, Spool: n.spool, Outbox: n.office.Post.Outbox(),
-		Inbox:    n.office.Arrivals.Inbox(),
-		Resolver: n.replica, Relay: n.relays, Log: n.log,
-	})
-	if err := errors.Join(n.openRelay(), n.openBackup()); err != nil {
-		return fmt.Errorf("open node: %w", err)
-	}
-	if err := openSetup(n); err != nil {
-		return fmt.Errorf("open node: %w", err)
-	}
-	n.settings.loadTaxGateway()
-	outside{n.parts}.connect()
-	n.settings.loadSigning()
-	n.openFollower()
-	n.link.Stay(n.keeps)
-	n.link.Splice()
-	n.openUpdates()
-	client.ServeTime(n.link, func() time.Time { return sureTime(n.clock.Status()) })
-	n.link.Handle(health.Protocol, link.Known, n.servePulse)
-	n.link.Handle(health.FormsProtocol, link.Known, func(context.Context, link.Caller, *link.Stream) {})
-	n.link.Handle(peer.Protocol, link.Known, n.answer)
-	n.gossip, err = gossip.New(gossip.Config{
-		Name: self, Link: n.link, Key: n.genesis.GossipKey, Advertise: n.enrolment.Addr, Seeds: n.seeds,
-		OnPeer: n.seen, Log: n.log,
-	}, n.meta())
-	if err != nil {
-		return fmt.Errorf("open node: %w", err)
-	}
-	n.opened(n.gossip.Close)
-	return nil
 }
 
 // Prove signs a session anew, in which a second factor was just shown.
@@ -321,7 +132,7 @@ func (n *Server) keys(code directory.OfficeCode) (*identity.Keys, error) {
 
 // seeds are the peers that ought to be there: the directory's servers, and the other offices, so that they find each
 // other again after a power cut that the directory has not survived.
-func (n *Server) seeds() (out []gossip.Seed) {
+func (n *folder) seeds() (out []gossip.Seed) {
 	for _, m := range n.replica.Members() {
 		out = append(out, gossip.Seed{Name: replication.Name(m.Name), Addr: m.Addr})
 	}
@@ -334,7 +145,7 @@ func (n *Server) seeds() (out []gossip.Seed) {
 }
 
 // offices are those with a node that is trusted.
-func (n *Server) offices() (out []replication.Name) {
+func (n *folder) offices() (out []replication.Name) {
 	for _, p := range n.replica.Nodes() {
 		if p.Revoked == 0 {
 			out = append(out, replication.Name(p.Office))
@@ -371,7 +182,7 @@ func (n *Server) Run(ctx context.Context) error {
 		claim.Await(ctx) // a second machine must not draw the post to itself
 		n.follower.KeepPlace(ctx, n.enrolment.Office, n.enrolment.Addr, n.enrolment.Portal)
 	})
-	work.Go(func() { n.rotation.keepKeys(ctx) })
+	work.Go(func() { n.rotation.keepKeys(ctx, n.calls) })
 	work.Go(func() { n.relays.Run(ctx) })
 	work.Go(func() { n.keepParcels(ctx) })
 	work.Go(func() { n.backup.Run(ctx) })
@@ -393,7 +204,7 @@ func (n *Server) Run(ctx context.Context) error {
 	if err == nil {
 		err = n.updates.Stopped()
 	}
-	return errors.Join(err, n.closeAll())
+	return errors.Join(err, n.opened.close())
 }
 
 // The bounds of a browser's connection.

@@ -4,6 +4,7 @@ import (
 	"errors"
 	"fmt"
 	"io/fs"
+	"log/slog"
 	"path/filepath"
 
 	"motcua/crypto/dbfiles"
@@ -28,8 +29,10 @@ func mendFromSpares(dir string) error {
 }
 
 // keepSpares only warns where it fails: a node starts on a full disk.
-func (n *parts) keepSpares() {
-	if err := errors.Join(disk.KeepSpare(n.path(identityFile)), disk.KeepSpare(n.path(enrolmentFile))); err != nil {
-		n.log.Warn("keys or enrolment have no spare", "err", err)
+func keepSpares(dir string, log *slog.Logger) {
+	for _, name := range []string{identityFile, enrolmentFile} {
+		if err := disk.KeepSpare(filepath.Join(dir, name)); err != nil {
+			log.Warn("keys or enrolment have no spare", "err", err)
+		}
 	}
 }

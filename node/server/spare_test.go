@@ -7,6 +7,7 @@ import (
 	"os"
 	"path/filepath"
 	"testing"
+	"time"
 
 	"motcua/crypto/dbfiles"
 	"motcua/directory/directorytest"
@@ -20,11 +21,14 @@ func TestDamagedKeysEnrolmentAndMarksAreMended(t *testing.T) {
 		}
 	}
 	dir := keyFolder(t)
-	start := func(addr string) *Server {
-		n := newServer(&parts{cfg: Config{Dir: dir, Addr: addr}, log: slog.New(slog.DiscardHandler)})
-		check(n.openFolder())
-		check(n.openStores(), n.closeAll())
-		return n
+	start := func(addr string) *folder {
+		var opened closers
+		f, err := openFolder(Config{Dir: dir, Addr: addr, Now: time.Now, Log: slog.New(slog.DiscardHandler)}, &opened)
+		check(err)
+		keys, err := openRotation(f)
+		check(err)
+		check(keys.adopt(), opened.close())
+		return f
 	}
 	genesis, err := directorytest.Genesis(3).Bytes()
 	check(err, enrolment{1, own, genesis, "a:1", ""}.keep(dir))

@@ -65,10 +65,10 @@ func offline(t *testing.T, now time.Time) *Server {
 	if err := r.Install(signedEdition(t, 1, nil)); err != nil {
 		t.Fatal(err)
 	}
-	return newServer(&parts{
+	return newServer(&parts{folder: &folder{
 		cfg: Config{Dir: t.TempDir(), Now: func() time.Time { return now }}, enrolment: enrolment{Office: own},
 		ring: identity.NewRing(directorytest.Identity(100)), replica: r,
-	})
+	}}, nil, nil, nil)
 }
 
 // TestOnlyOfficesSignPeopleIn: a session holds if the node of an office in use has signed it; a server of the

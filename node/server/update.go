@@ -12,13 +12,14 @@ import (
 	"motcua/directory/health"
 	"motcua/node/store"
 	"motcua/node/update"
+	"motcua/replication/link"
 )
 
-func (n *Server) openUpdates() {
-	n.updates = update.New(update.Config{
+func (n *folder) newUpdates(l *link.Link, directoryInReach func() bool) *update.Taker {
+	return update.New(update.Config{
 		Folder: update.Folder(n.cfg.Dir), Program: n.cfg.Program, Version: n.cfg.Release, Office: n.enrolment.Office,
-		Recovery: n.genesis.Recovery, Edition: n.replica, Depot: depot.Client{Link: n.link, Servers: n.servers},
-		InReach: n.DirectoryInReach, Signed: func() uint64 { return signedIn(n.store) }, Now: n.cfg.Now, Log: n.log,
+		Recovery: n.genesis.Recovery, Edition: n.replica, Depot: depot.Client{Link: l, Servers: n.servers},
+		InReach: directoryInReach, Signed: func() uint64 { return signedIn(n.store) }, Now: n.cfg.Now, Log: n.log,
 		Clock: n.clock,
 	})
 }
@@ -66,7 +67,7 @@ func Trial(ctx context.Context, cfg Config) (r update.Report, err error) {
 	if err != nil {
 		return r, err
 	}
-	defer func() { err = errors.Join(err, n.closeAll()) }()
+	defer func() { err = errors.Join(err, n.opened.close()) }()
 	r.Signed = signedIn(n.store)
 	if r.Census, err = n.store.Census(); err != nil {
 		return r, err

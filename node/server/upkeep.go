@@ -5,17 +5,17 @@ import (
 	"encoding/json"
 	"net/http"
 
+	"motcua/node/guardian"
+	"motcua/node/office"
 	"motcua/node/regain"
 	"motcua/node/upkeep"
 )
 
-func (n *Server) openUpkeep() (err error) {
-	n.drills = newDriller(n.parts)
-	n.upkeep, err = upkeep.New(context.Background(), upkeep.Config{
-		Store: n.store, Blobs: n.blobs, Office: regain.RepairsOf(&n.office.Regainer), Backup: n.backup,
+func (n *folder) openUpkeep(o *office.Office, backup *guardian.Streamer) (*upkeep.Keeper, error) {
+	return upkeep.New(context.Background(), upkeep.Config{
+		Store: n.store, Blobs: n.blobs, Office: regain.RepairsOf(&o.Regainer), Backup: backup,
 		Now: n.cfg.Now, Log: n.log,
 	})
-	return err
 }
 
 // adminCheck has the stored data read through.

@@ -18,6 +18,8 @@ import (
 	"motcua/node/act"
 	"motcua/node/dossier"
 	"motcua/node/ledger"
+	"motcua/node/peer"
+	"motcua/node/persons"
 	"motcua/node/premises"
 	"motcua/node/store"
 	"motcua/node/text"
@@ -35,14 +37,8 @@ type Corrections struct {
 	Post interface {
 		Send(ctx context.Context, c *ledger.Change, to, topic string, body any, files ...dossier.Attachment) error
 	}
-	Links interface {
-		AccountOf(dossier.Applicant) (directory.AccountID, error)
-		Expect(*store.Tx, dossier.Applicant) error
-		Wake()
-	}
-	Asker interface {
-		NeedsUpgrade(ctx context.Context, office string) bool
-	}
+	Links *persons.Links
+	Asker *peer.Asker
 }
 
 // Edit is what an officer has changed, from the details that were shown to those that are right.

@@ -19,6 +19,7 @@ import (
 	"motcua/node/blob"
 	"motcua/node/dossier"
 	"motcua/node/ledger"
+	"motcua/node/people"
 	"motcua/node/premises"
 	"motcua/node/store"
 )
@@ -26,10 +27,8 @@ import (
 // Registry records entries and lists what waits for one. It is safe for concurrent use.
 type Registry struct {
 	*premises.Premises
-	Rights interface {
-		SeesRow(directory.Account, store.Row) bool
-	}
-	Acts interface {
+	Rights *people.Rights
+	Acts   interface {
 		Do(context.Context, directory.Account, act.Kind, digest.Digest, string,
 			func(*ledger.Batch, dossier.Act) error) error
 		Add(context.Context, *ledger.Batch, dossier.Event) error

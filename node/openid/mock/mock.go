@@ -50,16 +50,15 @@ func New(issuer, secret string, people []Person) (http.Handler, error) {
 		return nil, fmt.Errorf("mock of the national identity: %w", err)
 	}
 	key := sync.OnceValues(func() (*rsa.PrivateKey, error) { return rsa.GenerateKey(rand.Reader, 2048) })
-	s := &service{page: page, people: people}
-	s.Provider = openid.Provider[signIn]{
+	s := new(service)
+	*s = service{page: page, people: people, Provider: openid.Provider[signIn]{
 		Now: time.Now, Issuer: func() string { return issuer }, Scopes: []string{"openid", "profile"}, Claims: claims,
 		Key: func(context.Context) (*rsa.PrivateKey, error) { return key() },
 		Ask: func(w http.ResponseWriter, _ *http.Request, ticket string, _ openid.Request) { s.show(w, ticket, nil) },
 		Client: func(id string) (openid.Client, bool) {
 			return openid.Client{Secret: digest.Of([]byte(secret)), Returns: onThisMachine}, id == Client
 		},
-	}
-	s.Prepare()
+	}}
 	mux := http.NewServeMux()
 	s.Mount(mux, at.Path)
 	mux.Handle("POST "+at.Path+"/sign-in", http.MaxBytesHandler(http.HandlerFunc(s.signIn), 4<<10))

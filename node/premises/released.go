@@ -1,0 +1,10 @@
+package premises
+
+import "cmp"
+
+// Prepare makes Reach and Routes, where they are missing.
+//
+// Deprecated: use [New].
+func (pr *Premises) Prepare() {
+	pr.Reach, pr.Routes = cmp.Or(pr.Reach, newReach(pr)), cmp.Or(pr.Routes, &Routes{Premises: pr})
+}

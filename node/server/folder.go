@@ -1,0 +1,102 @@
+package server
+
+import (
+	"cmp"
+	"fmt"
+	"log/slog"
+	"path/filepath"
+	"time"
+
+	"motcua/crypto/disk"
+	"motcua/crypto/identity"
+	"motcua/directory"
+	"motcua/directory/replica"
+	"motcua/node/blob"
+	"motcua/node/internal/clock"
+	"motcua/node/store"
+	"motcua/replication"
+	"motcua/replication/spool"
+)
+
+// folder is a node's data folder, locked and open.
+type folder struct {
+	cfg       Config // its Now is the office's time, not the machine's
+	log       *slog.Logger
+	started   time.Time // by the machine's clock
+	enrolment enrolment
+	genesis   directory.Genesis
+	ring      *identity.Ring
+	replica   *replica.Replica
+	clock     *clock.Clock
+	stores
+}
+
+// stores hold dossiers, attachments and the parcels under way.
+type stores struct {
+	store *store.Store
+	blobs *blob.Store
+	spool *spool.Spool
+}
+
+func (n *folder) path(name string) string { return filepath.Join(n.cfg.Dir, name) }
+
+func (n *folder) self() replication.Name { return replication.Name(n.enrolment.Office) }
+
+// openFolder reads who this node is, and opens its data.
+func openFolder(cfg Config, opened *closers) (*folder, error) {
+	started := cfg.Now()
+	e, genesis, err := loadEnrolment(cfg.Dir)
+	if err != nil {
+		return nil, err
+	}
+	if err := checkRestored(cfg.Dir); err != nil {
+		return nil, err
+	}
+	lock, err := disk.Lock(cfg.Dir)
+	if err != nil {
+		return nil, fmt.Errorf("open node: %w", err)
+	}
+	opened.add(lock.Close)
+	if err := e.move(cfg.Dir, cfg.Addr, cfg.Portal); err != nil {
+		return nil, fmt.Errorf("open node: %w", err)
+	}
+	ring, err := loadRing(cfg.Dir)
+	if err != nil {
+		return nil, fmt.Errorf("open node: %w", err)
+	}
+	known, err := replica.Open(filepath.Join(cfg.Dir, replicaFolder), genesis)
+	if err != nil {
+		return nil, fmt.Errorf("open node: %w", err)
+	}
+	keepSpares(cfg.Dir, cfg.Log)
+	s, err := openStores(cfg, opened)
+	if err != nil {
+		return nil, fmt.Errorf("open node: %w", err)
+	}
+	c := openClock(cfg, e.Office, known, s.store)
+	s.blobs.DateBy(c.Now)
+	cfg.Now = c.Now
+	return &folder{
+		cfg: cfg, log: cfg.Log, started: started, enrolment: e, genesis: genesis, ring: ring, replica: known, clock: c,
+		stores: s,
+	}, nil
+}
+
+func openStores(cfg Config, opened *closers) (stores, error) {
+	options := cfg.Store
+	options.Log = cmp.Or(options.Log, cfg.Log)
+	rows, err := store.Open(filepath.Join(cfg.Dir, storeFolder), options)
+	if err != nil {
+		return stores{}, err
+	}
+	opened.add(rows.Close)
+	unwatch := rows.WatchSyncs(cfg.Dir)
+	opened.add(func() error { unwatch(); return nil })
+	blobs, err := blob.Open(filepath.Join(cfg.Dir, blobFolder))
+	if err != nil {
+		return stores{}, err
+	}
+	opened.add(blobs.Close)
+	chunks, err := spool.Open(filepath.Join(cfg.Dir, spoolFolder))
+	return stores{rows, blobs, chunks}, err
+}
