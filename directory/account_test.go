@@ -6,6 +6,7 @@ import (
 
 	"pgregory.net/rapid"
 
+	"motcua/crypto/testdata/testenv"
 	"motcua/directory"
 )
 
@@ -74,7 +75,7 @@ func TestAPartAllowsNoMoreThanTheWhole(t *testing.T) {
 			Valid: directory.Period{From: day(rt), To: day(rt)},
 		}
 	}
-	rapid.Check(t, func(rt *rapid.T) {
+	testenv.Property(t, func(rt *rapid.T) {
 		part, whole := any(rt), any(rt)
 		w := directory.Work{
 			Field: rapid.SampledFrom([]string{"", "civil", "land", "tax"}).Draw(rt, "field"), Procedure: "1.004873",

@@ -4,8 +4,6 @@ import (
 	"context"
 	"math"
 	"math/rand/v2"
-	"os/exec"
-	"path/filepath"
 	"sync"
 	"syscall"
 	"testing"
@@ -13,6 +11,7 @@ import (
 
 	"github.com/anishathalye/porcupine"
 
+	"motcua/crypto/testdata/testenv"
 	"motcua/directory"
 	"motcua/directory/client"
 )
@@ -30,6 +29,7 @@ const (
 type pauseTrial struct {
 	t *testing.T
 	*fleet
+	chance *rand.Rand // of the pauses
 
 	mu    sync.Mutex
 	clock int64
@@ -44,16 +44,12 @@ const look int64 = 0
 // moved or swaps, the leader more often than the others, and one is killed. What clients see of it in between could be
 // one machine's.
 func TestAPausedServerIsSeenByNobody(t *testing.T) {
-	exe := filepath.Join(t.TempDir(), "motcua")
-	if out, err := exec.Command("go", "build", "-o", exe, "motcua/cmd/motcua").CombinedOutput(); err != nil {
-		t.Fatalf("build the program: %v\n%s", err, out)
-	}
-	f, err := openFleet(t.Context(), exe, t.TempDir())
+	f, err := openFleet(t.Context(), testenv.Motcua(t), t.TempDir())
 	if err != nil {
 		t.Fatal(err)
 	}
 	defer f.Close()
-	p := &pauseTrial{t: t, fleet: f}
+	p := &pauseTrial{t: t, fleet: f, chance: testenv.Rand(pauseClients)}
 	end := make(chan struct{})
 	var work sync.WaitGroup
 	for n := range pauseClients {
@@ -72,18 +68,18 @@ func TestAPausedServerIsSeenByNobody(t *testing.T) {
 
 // pause stops the leader or any server for up to two seconds.
 func (p *pauseTrial) pause(leader bool) {
-	m := p.servers[rand.IntN(len(p.servers))]
+	m := p.servers[p.chance.IntN(len(p.servers))]
 	if l, _, err := p.leader(p.t.Context()); leader && err == nil {
 		m = l
 	}
 	if err := syscall.Kill(m.PID(), syscall.SIGSTOP); err != nil {
 		p.t.Error(err)
 	}
-	pause(p.t.Context(), time.Duration(200+rand.IntN(1800))*time.Millisecond)
+	pause(p.t.Context(), time.Duration(200+p.chance.IntN(1800))*time.Millisecond)
 	if err := syscall.Kill(m.PID(), syscall.SIGCONT); err != nil {
 		p.t.Error(err)
 	}
-	pause(p.t.Context(), time.Duration(rand.IntN(300))*time.Millisecond)
+	pause(p.t.Context(), time.Duration(p.chance.IntN(300))*time.Millisecond)
 }
 
 func (p *pauseTrial) kill() {
@@ -97,14 +93,15 @@ func (p *pauseTrial) kill() {
 
 // work reports and looks up, each client from an office of its own.
 func (p *pauseTrial) work(n int, end <-chan struct{}) {
+	chance := testenv.Rand(uint64(n))
 	for {
 		select {
 		case <-end:
 			return
-		case <-time.After(time.Duration(rand.IntN(30)) * time.Millisecond):
+		case <-time.After(time.Duration(chance.IntN(30)) * time.Millisecond):
 		}
-		key := rand.IntN(pauseKeys)
-		if rand.IntN(2) == 0 {
+		key := chance.IntN(pauseKeys)
+		if chance.IntN(2) == 0 {
 			p.report(n, key)
 		} else {
 			p.look(n, key)

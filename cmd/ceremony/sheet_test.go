@@ -13,17 +13,13 @@ import (
 	"motcua/cmd/ceremony"
 	"motcua/crypto/record"
 	"motcua/crypto/recovery"
+	"motcua/crypto/testdata/testenv"
 )
 
 // TestSheetIsOnePage prints the fullest sheet there can be, with a browser: a second page would be left in the
 // printer.
 func TestSheetIsOnePage(t *testing.T) {
-	chromium, err := exec.LookPath("chromium")
-	if err != nil && os.Getenv("CI") != "" {
-		t.Fatal("no Chromium: the gate must install it (see .ci/run)")
-	} else if err != nil {
-		t.Skip("SHEETS NOT PRINTED: Chromium is missing: install it and put it in PATH")
-	}
+	chromium := testenv.Program(t, "chromium")
 	signer, err := record.NewKey(bytes.Repeat([]byte{9}, record.SeedSize))
 	if err != nil {
 		t.Fatal(err)

@@ -7,6 +7,7 @@ import (
 	"testing"
 	"time"
 
+	"motcua/crypto/testdata/testenv"
 	"motcua/directory"
 	"motcua/node/dataset"
 	"motcua/node/dossier"
@@ -42,8 +43,7 @@ func (db testDB) equals(other testDB) {
 }
 
 func TestSQLite(t *testing.T) {
-	_, err := exec.LookPath("sqlite3")
-	needs(t, "sqlite3", err == nil)
+	testenv.Need(t, "sqlite3")
 	testDatabase(t, func(t *testing.T) testDB {
 		path := t.TempDir() + "/hồ sơ.db"
 		return testDB{t, path, []string{"sqlite3", "-bail", path}}

@@ -2,7 +2,6 @@ package export
 
 import (
 	"context"
-	"os"
 	"os/exec"
 	"strings"
 	"testing"
@@ -23,15 +22,6 @@ var (
 		Recipient: "Sở Tư pháp", Basis: "Luật Hộ tịch",
 	}
 )
-
-func needs(t *testing.T, what string, have bool) {
-	switch {
-	case !have && os.Getenv("CI") != "":
-		t.Fatal("missing: " + what)
-	case !have:
-		t.Skip("needs " + what)
-	}
-}
 
 func output(t *testing.T, cmd *exec.Cmd) string {
 	t.Helper()

@@ -11,15 +11,15 @@ import (
 	"testing"
 
 	"motcua/cmd/export/parquet"
+	"motcua/crypto/testdata/testenv"
 	"motcua/node/dataset"
 	"motcua/node/office/officetest"
 )
 
 // readParquet reads the files of a folder with hyparquet: the values of each table.column.
 func readParquet(t *testing.T, dir string) (columns map[string][]string) {
-	reader := filepath.Join(filepath.Dir(os.Getenv("MOTCUA_AXE")), "../hyparquet/src/node.js")
-	_, err := os.Stat(reader)
-	needs(t, "the npm package hyparquet, installed beside MOTCUA_AXE", err == nil)
+	testenv.Need(t, "node")
+	reader := testenv.Installed(t, "node_modules/hyparquet/src/node.js")
 	files := officetest.MustOf(filepath.Glob(dir + "/*.parquet"))
 	args := append([]string{"testdata/read-parquet.mjs", reader}, files...)
 	must(t, json.Unmarshal([]byte(output(t, exec.Command("node", args...))), &columns))

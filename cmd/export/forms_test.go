@@ -15,6 +15,7 @@ import (
 	"testing"
 	"time"
 
+	"motcua/crypto/testdata/testenv"
 	"motcua/directory"
 	"motcua/node/api"
 	"motcua/node/apikey"
@@ -182,8 +183,7 @@ func (f filing) isIn(t *testing.T, db stored) {
 }
 
 func TestEveryFieldOfEveryFormReachesInterfaceEventsEvidenceAndDatabase(t *testing.T) {
-	_, err := exec.LookPath("sqlite3")
-	needs(t, "sqlite3", err == nil)
+	testenv.Need(t, "sqlite3")
 	p := officetest.NewProvince(t).WithOfficialForms()
 	p.Chart()
 	g := newProgram(p.Offices[commune])

@@ -15,7 +15,9 @@ import (
 
 func startPostgres(t *testing.T) *scratchpg.Server {
 	s, err := scratchpg.Start("", "fsync=off", "timezone=Asia/Ho_Chi_Minh", "log_min_error_statement=panic")
-	needs(t, "PostgreSQL", !errors.Is(err, scratchpg.ErrMissing))
+	if errors.Is(err, scratchpg.ErrMissing) {
+		t.Fatalf("%v: run apt-get install postgresql", err)
+	}
 	must(t, err)
 	t.Cleanup(func() { s.Close() })
 	return s

@@ -5,11 +5,11 @@ package main
 import (
 	"crypto/x509"
 	"encoding/pem"
-	"os"
 	"os/exec"
 	"strings"
 	"testing"
 
+	"motcua/crypto/testdata/testenv"
 	"motcua/node/signer"
 	"motcua/node/signer/trial"
 )
@@ -23,9 +23,7 @@ func (m *machine) softHSM(args ...string) {
 }
 
 func TestTokens(t *testing.T) {
-	if _, err := os.Stat(softHSM); err != nil && os.Getenv("CI") == "" {
-		t.Skip("install softhsm2:", err)
-	}
+	testenv.Need(t, "softhsm2-util")
 	m := newMachine(t)
 	t.Setenv("SOFTHSM2_CONF", m.write("softhsm.conf", []byte("directories.tokendir = "+t.TempDir()+"\n")))
 	for i, k := range m.Keys {

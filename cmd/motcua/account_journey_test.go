@@ -23,9 +23,6 @@ var (
 // TestAccountsInABrowser is what an officer meets of accounts: a second factor by phone, by recovery code and by
 // security key, a delegation to a colleague, the history; with scripts off but where the key is.
 func TestAccountsInABrowser(t *testing.T) {
-	if testing.Short() {
-		t.Skip("NOT TESTED in short mode: the accounts in a browser")
-	}
 	b := newBrowser(t)
 	j := &journey{t: t, demo: startProvince(t, ""), shots: true}
 	officer, colleague := b.person(), b.person()

@@ -18,8 +18,8 @@ func TestTheDeskIsMeasured(t *testing.T) {
 			t.Fatalf("%d figures with the goal %s, want %d: %v: %s", n, goal, want, err, out)
 		}
 	}
-	if strings.Contains(string(out), "no peer") && os.Getenv("CI") == "" {
-		t.Skip("no PostgreSQL here")
+	if strings.Contains(string(out), "no peer") {
+		t.Fatal("this test needs PostgreSQL: run apt-get install postgresql")
 	}
 	if n := strings.Count(string(out), `"peer":"PostgreSQL","peer_value"`); n != 3 {
 		t.Errorf("%d figures beside PostgreSQL: %s", n, out)

@@ -34,9 +34,6 @@ func TestParcelsAreMeasured(t *testing.T) {
 // TestTheDirectoryIsMeasured: every figure is taken, of real processes, and nothing is left behind. How good they are
 // says nothing here.
 func TestTheDirectoryIsMeasured(t *testing.T) {
-	if testing.Short() {
-		t.Skip("starts nine servers")
-	}
 	dir := shortTemp(t)
 	var out, said bytes.Buffer
 	cmd := program(t, "bench", "directory", "--short", "--json", "--dir", dir)

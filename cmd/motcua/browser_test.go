@@ -7,15 +7,15 @@ import (
 	"io"
 	"net/http"
 	"os"
-	"os/exec"
 	"path/filepath"
 	"strings"
 	"testing"
-	"time"
 
 	"github.com/chromedp/cdproto/emulation"
 	"github.com/chromedp/cdproto/network"
 	"github.com/chromedp/chromedp"
+
+	"motcua/crypto/testdata/testenv"
 )
 
 // A browser drives a real Chromium the way a person does: by what the page says, never by ids or classes, and with
@@ -33,19 +33,10 @@ type browser struct {
 // trust HTTPS, and send other headers to a name.
 const lanHost = "dien-an.test"
 
-// newBrowser starts Chromium, or skips the test loudly (fails it in the gate) when there is none.
+// newBrowser starts Chromium.
 func newBrowser(t *testing.T) *browser {
 	t.Helper()
-	exe := lookChromium()
-	axe, err := os.ReadFile(os.Getenv("MOTCUA_AXE"))
-	switch {
-	case exe == "" && os.Getenv("CI") != "":
-		t.Fatal("no Chromium: the gate must install it (see .ci/run)")
-	case exe == "":
-		t.Skip("NOT TESTED: the browser journey needs Chromium (apt-get install chromium); every other test ran")
-	case err != nil && os.Getenv("CI") != "":
-		t.Fatalf("no axe-core in MOTCUA_AXE: the gate must install it (see .ci/run): %v", err)
-	}
+	exe, axe := testenv.Program(t, "chromium"), testenv.Axe(t)
 	shots, err := filepath.Abs("../../screenshots")
 	if err != nil {
 		t.Fatal(err)
@@ -55,24 +46,15 @@ func newBrowser(t *testing.T) *browser {
 	}
 	o := append([]chromedp.ExecAllocatorOption{}, chromedp.DefaultExecAllocatorOptions[:]...)
 	o = append(o, chromedp.ExecPath(exe), chromedp.Flag("no-sandbox", os.Geteuid() == 0),
-		chromedp.Flag("disable-quic", true), chromedp.UserDataDir(t.TempDir()))
+		chromedp.Flag("disable-quic", true), chromedp.UserDataDir(t.TempDir()), chromedp.WSURLReadTimeout(patience))
 	o = append(o, chromedp.Flag("host-resolver-rules", "MAP "+lanHost+" 127.0.0.1"),
 		chromedp.Flag("no-proxy-server", true))
 	// A click would miss while a page scrolls smoothly to its anchor.
 	o = append(o, chromedp.Flag("force-prefers-reduced-motion", true))
 	ctx, cancel := chromedp.NewExecAllocator(t.Context(), o...)
 	t.Cleanup(cancel)
-	b := &browser{t: t, shots: shots, axe: string(axe)}
+	b := &browser{t: t, shots: shots, axe: axe}
 	return b.tab(ctx)
-}
-
-func lookChromium() string {
-	for _, name := range []string{"chromium", "chromium-browser", "google-chrome", "chrome"} {
-		if p, err := exec.LookPath(name); err == nil {
-			return p
-		}
-	}
-	return ""
 }
 
 // person returns a browser with cookies of its own: another person at another machine.
@@ -100,12 +82,9 @@ func scripts(ctx context.Context, on bool) error {
 	return err
 }
 
-// stepTimeout bounds one thing a person does.
-const stepTimeout = 20 * time.Second
-
 func (b *browser) do(what string, a chromedp.Action[chromedp.Void]) {
 	b.t.Helper()
-	ctx, cancel := context.WithTimeout(b.ctx, stepTimeout)
+	ctx, cancel := context.WithTimeout(b.ctx, patience)
 	defer cancel()
 	if err := chromedp.Do(ctx, a); err != nil {
 		b.t.Fatalf("%s: %v\non %s:\n%s", what, err, b.eval("location.href"), b.text())
@@ -114,7 +93,7 @@ func (b *browser) do(what string, a chromedp.Action[chromedp.Void]) {
 
 func (b *browser) eval(js string) string {
 	b.t.Helper()
-	ctx, cancel := context.WithTimeout(b.ctx, stepTimeout)
+	ctx, cancel := context.WithTimeout(b.ctx, patience)
 	defer cancel()
 	s, err := chromedp.Run(ctx, chromedp.Evaluate[string](js))
 	if err != nil {
@@ -227,7 +206,7 @@ func (b *browser) attach(label, path string) {
 func (b *browser) press(words string) {
 	b.t.Helper()
 	sel := b.mark("button or link "+words, byWords, words)
-	ctx, cancel := context.WithTimeout(b.ctx, stepTimeout)
+	ctx, cancel := context.WithTimeout(b.ctx, patience)
 	defer cancel()
 	if _, err := chromedp.RunResponse(ctx, chromedp.Click(sel)); err != nil {
 		b.t.Fatalf("press %s: %v\nthe page says:\n%s", words, err, b.text())
@@ -284,7 +263,7 @@ func (b *browser) shot(name string) {
 
 func (b *browser) picture(path string) {
 	b.t.Helper()
-	ctx, cancel := context.WithTimeout(b.ctx, stepTimeout)
+	ctx, cancel := context.WithTimeout(b.ctx, patience)
 	defer cancel()
 	png, err := chromedp.Run(ctx, chromedp.FullScreenshot(100))
 	if err != nil {
@@ -301,7 +280,7 @@ func (b *browser) accessible(where string) {
 	if b.axe == "" {
 		return // newBrowser has seen to it that the gate never comes here
 	}
-	ctx, cancel := context.WithTimeout(b.ctx, stepTimeout)
+	ctx, cancel := context.WithTimeout(b.ctx, patience)
 	defer cancel()
 	if err := scripts(ctx, true); err != nil {
 		b.t.Fatal(err)

@@ -8,10 +8,6 @@ import (
 
 // TestAnEditorBuildsAFormInABrowser: it is built without JSON, tried, reviewed in words, published and then asked.
 func TestAnEditorBuildsAFormInABrowser(t *testing.T) {
-	needsLongerTimeout(t)
-	if testing.Short() {
-		t.Skip("NOT TESTED in short mode: the form builder in a browser")
-	}
 	b := newBrowser(t)
 	j := stewardJourney{&journey{t: t, demo: startProvince(t, ""), shots: true}}
 	editor, second := j.signIn(b, "bientap.tinh"), j.signIn(b, "duyet.tinh")

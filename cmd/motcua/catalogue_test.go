@@ -14,18 +14,13 @@ import (
 	"motcua/directory/server"
 )
 
-// records are the samples of package catalogue, or with MOTCUA_LONG=1 all that lie beside the repository.
-func records(t *testing.T) (path string, n int) {
+func countLines(t *testing.T, path string) int {
 	t.Helper()
-	path = "../../directory/catalogue/testdata/records.jsonl"
-	if all := "../../../shared/data/procedures.jsonl"; os.Getenv("MOTCUA_LONG") != "" && fileExists(all) {
-		path = all
-	}
 	b, err := os.ReadFile(path)
 	if err != nil {
 		t.Fatal(err)
 	}
-	return path, strings.Count(strings.TrimSpace(string(b)), "\n") + 1
+	return strings.Count(strings.TrimSpace(string(b)), "\n") + 1
 }
 
 func fileExists(path string) bool {
@@ -54,7 +49,11 @@ type imported struct {
 // TestImportAccountsForEveryRecord: all records in one command; what is held back is in the report, and can be
 // imported again.
 func TestImportAccountsForEveryRecord(t *testing.T) {
-	path, n := records(t)
+	importsEveryRecord(t, "../../directory/catalogue/testdata/records.jsonl")
+}
+
+func importsEveryRecord(t *testing.T, path string) {
+	n := countLines(t, path)
 	var out, report string
 	read := func(files ...string) (s imported) {
 		t.Helper()

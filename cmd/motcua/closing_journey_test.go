@@ -16,9 +16,6 @@ var firstPassword = regexp.MustCompile(`[a-z0-9]{4}(-[a-z0-9]{4}){2,}`)
 // while the successor's line is cut, the commune's machine is killed and started again, the line heals; the successor
 // goes on with the dossier under its old code, and the citizen sees who has it.
 func TestAnOfficeClosesInABrowser(t *testing.T) {
-	if testing.Short() {
-		t.Skip("NOT TESTED in short mode: the closing of an office in a browser")
-	}
 	b := newBrowser(t)
 	j := &journey{t: t, demo: startProvince(t, shortTemp(t)), pdf: writePDF(t)}
 	j.citizen, j.desk, j.special, j.upper = b.person(), b.person(), b.person(), b.person()

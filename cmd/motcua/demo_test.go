@@ -13,13 +13,14 @@ import (
 	"time"
 
 	"motcua/cmd/province"
+	"motcua/crypto/testdata/testenv"
 	node "motcua/node/server"
 )
 
 // program runs a command line as a process of this program.
 func program(t *testing.T, line ...string) *exec.Cmd {
 	t.Helper()
-	return exec.Command(executable(t), line...)
+	return exec.Command(testenv.Motcua(t), line...)
 }
 
 // ran runs a command line to its end and returns its exit code and what it wrote.
@@ -34,6 +35,7 @@ func ran(t *testing.T, line ...string) (int, string) {
 }
 
 func TestDemoKeepsItsDataAndSurvivesKills(t *testing.T) {
+	t.Setenv("TMPDIR", shortTemp(t)) // the notice of this demo is no business of one that a person runs
 	dir := shortTemp(t)
 	d := startProvince(t, dir)
 	before := d.Plan
@@ -130,7 +132,7 @@ func doctorsAgree(t *testing.T, dir string, d *province.Demo) {
 // demoBackedUp asserts that an office streams its backup, and that the shares in the demo's folder open it.
 func demoBackedUp(t *testing.T, d *province.Demo) {
 	t.Helper()
-	for deadline := time.Now().Add(40 * time.Second); ; <-time.After(100 * time.Millisecond) {
+	for deadline := time.Now().Add(patience); ; <-time.After(100 * time.Millisecond) {
 		var s node.Status
 		if err := json.Unmarshal([]byte(fine(t, "node", "status", "--data", d.Folder("dien-tho"), "--json")),
 			&s); err != nil {
@@ -164,7 +166,7 @@ func demoStatus(t *testing.T, dir string, d *province.Demo) (s province.Status) 
 			t.Error(err)
 		}
 	}()
-	deadline := time.Now().Add(10 * time.Second)
+	deadline := time.Now().Add(patience)
 	for {
 		code, out, errs := typed(t, "demo", "status", "--json", "--data", dir)
 		if code == 0 {
@@ -256,7 +258,7 @@ func TestARevokedNodeIsShutOut(t *testing.T) {
 		"H32.22693"); code != 0 {
 		t.Fatalf("key revoke: %s", errs)
 	}
-	deadline := time.Now().Add(20 * time.Second)
+	deadline := time.Now().Add(patience)
 	for {
 		_, out, _ := typed(t, "directory", "status", "--data", d.Folder("dir-2"))
 		if strings.Contains(out, "revoked: máy bị mất") {
@@ -316,7 +318,7 @@ func TestAProvinceFromTheManual(t *testing.T) {
 		!strings.Contains(out, "dir-1") {
 		t.Errorf("node status:\n%s", out)
 	}
-	deadline := time.Now().Add(10 * time.Second)
+	deadline := time.Now().Add(patience)
 	for out := ""; !strings.Contains(out, at(2)); {
 		if out = must("directory", "status", "--data", data); time.Now().After(deadline) {
 			t.Fatalf("the directory never hears that the node has moved to %s:\n%s", at(2), out)

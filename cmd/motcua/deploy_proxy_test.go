@@ -15,13 +15,14 @@ import (
 	"testing"
 	"time"
 
+	"motcua/crypto/testdata/testenv"
 	"motcua/node/office"
 	"motcua/node/web"
 )
 
 // TestTheManualsProxyPassesScans runs nginx with the file of the manual.
 func TestTheManualsProxyPassesScans(t *testing.T) {
-	needsProgram(t, "nginx")
+	testenv.Need(t, "nginx")
 	node := httptest.NewServer(web.BehindProxy(http.HandlerFunc(func(w http.ResponseWriter, r *http.Request) {
 		n, _ := io.Copy(io.Discard, r.Body)
 		fmt.Fprintln(w, n, r.Host, r.RemoteAddr, r.TLS != nil)
@@ -64,7 +65,7 @@ func startNginx(t *testing.T, addr, node string) *http.Client {
 	cmd.Stderr = t.Output()
 	noError(t, cmd.Start())
 	t.Cleanup(func() { cmd.Wait() })
-	for deadline := time.Now().Add(30 * time.Second); ; <-time.After(20 * time.Millisecond) {
+	for deadline := time.Now().Add(patience); ; <-time.After(20 * time.Millisecond) {
 		res, err := lender.Client().Get("https://" + addr)
 		if err == nil {
 			res.Body.Close()

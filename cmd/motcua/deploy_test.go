@@ -11,25 +11,8 @@ import (
 	"testing"
 
 	"motcua/cmd/owner"
+	"motcua/crypto/testdata/testenv"
 )
-
-// needs skips a test loudly that lacks something, and fails it in the gate.
-func needs(t *testing.T, what string, there bool) {
-	t.Helper()
-	switch {
-	case there:
-	case os.Getenv("CI") != "":
-		t.Fatalf("the gate must provide %s (see .ci/run)", what)
-	default:
-		t.Skipf("NOT TESTED: this needs %s", what)
-	}
-}
-
-func needsProgram(t *testing.T, name string) {
-	t.Helper()
-	_, err := exec.LookPath(name)
-	needs(t, name, err == nil)
-}
 
 func noError(t *testing.T, errs ...error) {
 	t.Helper()
@@ -56,12 +39,12 @@ func staysStopped(t *testing.T, unit string, code int) {
 // installImage installs into an empty image of a machine, and returns its root and the user that was made there.
 func installImage(t *testing.T) (string, owner.User) {
 	t.Helper()
-	needs(t, "root", os.Geteuid() == 0)
-	needsProgram(t, "systemd-sysusers")
+	testenv.Root(t)
+	testenv.Need(t, "systemd-sysusers")
 	root := shortTemp(t)
 	noError(t, os.Chmod(root, 0o755), os.Mkdir(root+"/etc", 0o755))
 	for range 2 { // the second is an upgrade
-		cmd := exec.Command("../../deploy/install", executable(t))
+		cmd := exec.Command("../../deploy/install", testenv.Motcua(t))
 		cmd.Env = append(os.Environ(), "DESTDIR="+root)
 		if out, err := cmd.CombinedOutput(); err != nil {
 			t.Fatalf("deploy/install: %v\n%s", err, out)

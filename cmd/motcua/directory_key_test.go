@@ -3,13 +3,13 @@ package main
 import (
 	"maps"
 	"os"
-	"os/exec"
 	"path/filepath"
 	"strings"
 	"testing"
 
 	"github.com/dgraph-io/badger/v4"
 
+	"motcua/crypto/testdata/testenv"
 	"motcua/directory/cluster"
 	"motcua/directory/directorytest"
 	"motcua/directory/server"
@@ -49,12 +49,9 @@ func clearRows(t *testing.T, dir string) map[string]string {
 // TestTheReleasedDirectoryComesUnderAKey with all its rows. It is recovered, backed up and restored by the commands
 // and the recovery key of that release, and no account is in clear anywhere on the way.
 func TestTheReleasedDirectoryComesUnderAKey(t *testing.T) {
-	const archive = released + "f54de65-demo.tar.zst"
-	needs(t, "the released data in ../shared", fileExists(archive))
-	needsProgram(t, "zstd")
 	p := newProvinceIT(t)
-	noError(t, exec.Command("tar", "--zstd", "--no-same-owner", "-xf", archive, "-C", p.dir, "--strip-components=1",
-		"data/dir-1", "data/dir-2", "data/recovery-demo").Run())
+	testenv.Unpack(t, "f54de65-demo.tar.zst", p.dir, "data/dir-1", "data/dir-2", "data/recovery-demo")
+	p.dir = filepath.Join(p.dir, "data")
 	inClear := func() []string { return directorytest.InClear(t, p.dir, "congdan", "mc.dien-an", "$argon2") }
 	if found := inClear(); len(found) != 4 {
 		t.Fatalf("the release has accounts in the tables and logs of both; found in %v", found)

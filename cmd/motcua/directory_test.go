@@ -95,7 +95,7 @@ func (p *provinceIT) ends(name string) string {
 	}()
 	select {
 	case <-done:
-	case <-time.After(30 * time.Second):
+	case <-time.After(patience):
 		p.t.Fatalf("%s does not end", name)
 	}
 	staysStopped(p.t, "motcua-directory.service", p.up[name].ProcessState.ExitCode())
@@ -110,7 +110,7 @@ func (p *provinceIT) ends(name string) string {
 // until waits for a server's status to be as wished.
 func (p *provinceIT) until(at, what string, holds func(server.Status) bool) (s server.Status) {
 	p.t.Helper()
-	deadline := time.Now().Add(40 * time.Second)
+	deadline := time.Now().Add(patience)
 	for {
 		code, out, errs := typed(p.t, "directory", "status", "--json", "--data", p.data(at))
 		if code == 0 {
@@ -144,9 +144,6 @@ func votes(n int) func(server.Status) bool {
 // TestTheLifeOfADirectoryFromTheManual goes through the runbooks of deploy/manual/province/directory.md with real
 // processes.
 func TestTheLifeOfADirectoryFromTheManual(t *testing.T) {
-	if testing.Short() {
-		t.Skip("starts eight servers")
-	}
 	p := newProvinceIT(t)
 	key := p.installThree()
 	p.replaceADeadOne()

@@ -23,10 +23,6 @@ import (
 // TestTheWaysInInABrowser shows what only a browser can: that its rules on cookies, redirects and keys let people
 // pass.
 func TestTheWaysInInABrowser(t *testing.T) {
-	needsLongerTimeout(t)
-	if testing.Short() {
-		t.Skip("NOT TESTED in short mode: signing in in a browser")
-	}
 	b, dir := newBrowser(t), shortTemp(t)
 	j := &journey{t: t, demo: startProvince(t, dir)}
 	door := strings.Replace(j.demo.Address, "127.0.0.1", "localhost", 1) // a host with cookies of its own

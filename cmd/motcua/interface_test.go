@@ -18,6 +18,7 @@ import (
 
 	"motcua/cmd/bench"
 	"motcua/cmd/province"
+	"motcua/crypto/testdata/testenv"
 )
 
 // postAs signs in at a desk of the demo, sends one form, and returns the page that follows.
@@ -44,11 +45,7 @@ func postAs(t *testing.T, d *province.Demo, desk, login, path string, form url.V
 
 // The commands of deploy/manual/integration/api.md are run as they stand there.
 func TestTheIntegratorsFirstPageWorksAgainstTheDemo(t *testing.T) {
-	for _, name := range []string{"curl", "jq", "python3"} {
-		if _, err := exec.LookPath(name); err != nil && os.Getenv("CI") != "true" {
-			t.Skipf("%s is not installed", name)
-		}
-	}
+	testenv.Need(t, "curl", "jq", "python3")
 	manual, err := os.ReadFile("../../deploy/manual/integration/api.md")
 	if err != nil {
 		t.Fatal(err)

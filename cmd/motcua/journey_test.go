@@ -39,9 +39,6 @@ type journey struct {
 // TestTheMainJobInABrowser is the journey: in Vietnamese, with scripts off, across four offices; once with the
 // line up, once with the commune cut off between accept and forward, once by stick.
 func TestTheMainJobInABrowser(t *testing.T) {
-	if testing.Short() {
-		t.Skip("NOT TESTED in short mode: the browser journey")
-	}
 	b := newBrowser(t)
 	b.lan = true
 	j := &journey{t: t, demo: startProvince(t, ""), pdf: writePDF(t), shots: true}
@@ -120,7 +117,7 @@ func (j *journey) order(verb, office string) {
 // again reloads a page until it says the phrase: what comes from another office takes a moment.
 func (j *journey) again(b *browser, url, phrase string) {
 	j.t.Helper()
-	deadline := time.Now().Add(30 * time.Second)
+	deadline := time.Now().Add(patience)
 	for {
 		b.open(url)
 		if strings.Contains(strings.ToLower(b.text()), strings.ToLower(phrase)) {
@@ -265,7 +262,7 @@ func (j *journey) track(code, state string) {
 	b.fill("Bốn số cuối", "9999")
 	b.press("Tra cứu")
 	b.sees("Không có hồ sơ nào khớp")
-	deadline := time.Now().Add(30 * time.Second)
+	deadline := time.Now().Add(patience)
 	for {
 		b.open(j.url(third, "/vi/track"))
 		b.fill("Mã hồ sơ", code)
@@ -321,7 +318,7 @@ func (j *journey) complete(submission string) {
 // told waits until the citizen has got a letter that begins so.
 func (j *journey) told(kind, begins string) {
 	j.t.Helper()
-	for deadline := time.Now().Add(30 * time.Second); ; <-time.After(100 * time.Millisecond) {
+	for deadline := time.Now().Add(patience); ; <-time.After(100 * time.Millisecond) {
 		files, _ := filepath.Glob(filepath.Join(j.demo.LetterFolder(), "*-"+kind+"-*.txt"))
 		for _, f := range files {
 			if b, err := os.ReadFile(f); err == nil && strings.HasPrefix(string(b), begins) {

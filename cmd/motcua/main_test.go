@@ -1,56 +1,24 @@
 package main
 
 import (
-	"fmt"
 	"net"
 	"os"
-	"os/exec"
-	"path/filepath"
 	"strconv"
-	"sync"
+	"sync/atomic"
 	"testing"
+	"time"
 
 	"motcua/cmd/province"
+	"motcua/crypto/testdata/testenv"
 )
 
-// buildDir is where the program is built.
-var buildDir string
-
-// build makes the program as people run it. The processes that tests start are not under the race detector: nobody
-// would see what it finds in them, and a province of them is many times slower.
-var build = sync.OnceValues(func() (exe string, err error) {
-	exe = filepath.Join(buildDir, "motcua")
-	if out, err := exec.Command("go", "build", "-ldflags=-s -w", "-o", exe, ".").CombinedOutput(); err != nil {
-		return "", fmt.Errorf("build the program: %w\n%s", err, out)
-	}
-	return exe, nil
-})
-
-func TestMain(m *testing.M) {
-	var err error
-	if buildDir, err = os.MkdirTemp("", "motcua-build-"); err != nil {
-		panic(err)
-	}
-	code := m.Run()
-	os.RemoveAll(buildDir)
-	os.Exit(code)
-}
-
-// executable is the path of the program.
-func executable(t *testing.T) string {
-	t.Helper()
-	exe, err := build()
-	if err != nil {
-		t.Fatal(err)
-	}
-	return exe
-}
+// patience bounds each wait for a process or a page. It is long, because other tests share the processor.
+const patience = 2 * time.Minute
 
 // startProvince runs a demo of real processes on free ports, and stops it after the test.
 func startProvince(t *testing.T, dir string) *province.Demo {
 	t.Helper()
-	t.Setenv("TMPDIR", shortTemp(t)) // the notice of this demo is no business of one that a person runs
-	d, err := province.Start(t.Context(), province.Options{Dir: dir, Port: freePorts(t), Exe: executable(t)})
+	d, err := province.Start(t.Context(), province.Options{Dir: dir, Port: freePorts(t), Exe: testenv.Motcua(t)})
 	if err != nil {
 		t.Fatal(err)
 	}
@@ -69,12 +37,16 @@ func shortTemp(t *testing.T) string {
 	return dir
 }
 
-// freePorts finds the first of a run of ports that are free in UDP and TCP.
+// portRuns counts the runs of ports that freePorts has tried.
+var portRuns atomic.Int32
+
+// freePorts finds the first of a run of ports that are free in UDP and TCP. No two tests get the same run. All runs lie
+// below 32768, from where Linux picks the ports of outgoing connections.
 func freePorts(t *testing.T) int {
 	t.Helper()
-	const run = 40
-	for base := 20000 + os.Getpid()%1000*run%20000; base < 60000; base += run {
-		if portsFree(base, run) {
+	const first, run, runs = 20000, 40, 300
+	for range runs {
+		if base := first + (os.Getpid()+int(portRuns.Add(1)))%runs*run; portsFree(base, run) {
 			return base
 		}
 	}

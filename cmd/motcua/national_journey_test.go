@@ -8,10 +8,6 @@ import (
 
 // TestTheNationsBadDayInABrowser plays the mock's bad day in the demo, with scripts off.
 func TestTheNationsBadDayInABrowser(t *testing.T) {
-	needsLongerTimeout(t)
-	if testing.Short() {
-		t.Skip("NOT TESTED in short mode: the browser journey")
-	}
 	b := newBrowser(t)
 	j := &journey{t: t, demo: startProvince(t, ""), pdf: writePDF(t), citizen: b.person(), desk: b.person()}
 	nation, desk, differences := j.citizen, j.desk, j.url(commune, "/vi/desk/national")

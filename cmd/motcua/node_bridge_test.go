@@ -1,10 +1,11 @@
 package main
 
 import (
-	"os"
 	"path/filepath"
 	"strings"
 	"testing"
+
+	"motcua/crypto/testdata/testenv"
 )
 
 // bridgeCommands has province IT look at the bridge of a demo that agrees with its nation, and make mistakes.
@@ -31,12 +32,8 @@ func (j *journey) bridgeCommands() {
 }
 
 func TestBenchBridgeFindsNoDifference(t *testing.T) {
-	needsLongerTimeout(t)
-	if testing.Short() {
-		t.Skip("NOT TESTED in short mode: the bridge's dark day")
-	}
 	dossiers := "10"
-	if os.Getenv("MOTCUA_LONG") != "" {
+	if testenv.Long() {
 		dossiers = "10000"
 	}
 	out, err := program(t, "bench", "bridge", "--json", "--dossiers", dossiers).CombinedOutput()

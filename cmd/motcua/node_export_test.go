@@ -4,11 +4,13 @@ import (
 	"os/exec"
 	"strings"
 	"testing"
+
+	"motcua/crypto/testdata/testenv"
 )
 
 // exportsABirth exports a running node that has returned one birth registration.
 func exportsABirth(t *testing.T, data string) {
-	needsProgram(t, "sqlite3")
+	testenv.Need(t, "sqlite3")
 	db := t.TempDir() + "/ho-tich.db"
 	said := fine(t, "node", "export", "--data", data, "--to", db, "--field", "Hộ tịch", "--once", "--json")
 	out, err := exec.Command("sqlite3", db,

@@ -94,20 +94,9 @@ type twoTiers struct {
 	} `json:"map_2019_to_2025"`
 }
 
-// readReform reads the reform of 1 July 2025 (Resolutions 202/2025/QH15 and 1667/NQ-UBTVQH15), and a part of it where
-// the data of the field are not at hand.
-func readReform(t *testing.T) (r twoTiers, whole bool) {
+// readReform reads the reform of 1 July 2025 (Resolutions 202/2025/QH15 and 1667/NQ-UBTVQH15), or a part of it.
+func readReform(t *testing.T, path string) (r twoTiers) {
 	t.Helper()
-	path := "testdata/reform.json"
-	for up := ".."; len(up) < 30 && !whole; up += "/.." {
-		p := filepath.Join(up, "shared", "data", "offices-two-tier-2025.json")
-		if _, err := os.Stat(p); err == nil {
-			path, whole = p, true
-		}
-	}
-	if !whole {
-		t.Log("NOT TESTED with the whole reform: ../shared/data is not at hand; tested with a part of it")
-	}
 	b, err := os.ReadFile(path)
 	if err == nil {
 		err = json.Unmarshal(b, &r)
@@ -115,7 +104,7 @@ func readReform(t *testing.T) (r twoTiers, whole bool) {
 	if err != nil {
 		t.Fatal(err)
 	}
-	return r, whole
+	return r
 }
 
 const reformDay, dayBefore = directory.Date("2027-07-01"), directory.Date("2027-06-30")
@@ -273,7 +262,10 @@ func (r *reforming) copied(g directory.Genesis) *replica.Replica {
 }
 
 func TestThreeLevelsBecomeTwo(t *testing.T) {
-	plan, whole := readReform(t)
+	becomeTwo(t, readReform(t, "testdata/reform.json"), false)
+}
+
+func becomeTwo(t *testing.T, plan twoTiers, whole bool) {
 	dir, g := startDirectory(t)
 	r := &reforming{t, dir}
 	r.refuses()

@@ -25,7 +25,7 @@ func newCeremony(t *testing.T, words ...string) string {
 	if err := os.WriteFile(key, secret, 0o600); err != nil {
 		t.Fatal(err)
 	}
-	fine(t, append([]string{"recovery", "init", "--recovery-key", key, "--shares", "3", "--threshold", "2", "--out",
+	worked(t, append([]string{"recovery", "init", "--recovery-key", key, "--shares", "3", "--threshold", "2", "--out",
 		out}, words...)...)
 	return out
 }
@@ -67,12 +67,12 @@ func TestSharesFromPaper(t *testing.T) {
 	}
 	write(typed1, one)
 	write(typed3, three)
-	if out := fine(t, "recovery", "check", typed1, typed3); !strings.Contains(out, "These shares open backups") {
+	if out := worked(t, "recovery", "check", typed1, typed3); !strings.Contains(out, "These shares open backups") {
 		t.Error(out)
 	}
 	three[4] = three[3]
 	write(typed3, three)
-	refused(t, "line 5 is mistyped", "recovery", "check", typed1, typed3)
+	failed(t, "line 5 is mistyped", "recovery", "check", typed1, typed3)
 }
 
 func TestHoldersAreAsManyAsShares(t *testing.T) {
@@ -115,9 +115,9 @@ func TestTypeShare(t *testing.T) {
 // open anything.
 func TestSharesOfTwoKeys(t *testing.T) {
 	one, other := newCeremony(t, "--shares", "5", "--threshold", "3"), newCeremony(t, "--shares", "5", "--threshold", "3")
-	refused(t, "share does not fit: number 2 is of the key", "recovery", "check", filepath.Join(one, "share-1.txt"),
+	failed(t, "share does not fit: number 2 is of the key", "recovery", "check", filepath.Join(one, "share-1.txt"),
 		filepath.Join(other, "share-2.txt"))
-	refused(t, "two different shares", "recovery", "check", filepath.Join(one, "share-1.txt"), forged(t, one))
+	failed(t, "two different shares", "recovery", "check", filepath.Join(one, "share-1.txt"), forged(t, one))
 }
 
 // forged is a share that has the number of another and is not the same.
@@ -133,4 +133,12 @@ func forged(t *testing.T, dir string) string {
 		t.Fatal(err)
 	}
 	return path
+}
+
+// failed runs a command line in this process. It must fail and say why.
+func failed(t *testing.T, why string, line ...string) {
+	t.Helper()
+	if code, _, errs := typed(t, line...); code != 1 || !strings.Contains(errs, why) {
+		t.Errorf("motcua %s: exit %d, %q; want exit 1 and %q", strings.Join(line, " "), code, errs, why)
+	}
 }

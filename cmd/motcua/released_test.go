@@ -2,31 +2,27 @@ package main
 
 import (
 	"os"
-	"os/exec"
-	"path/filepath"
 	"regexp"
 	"strings"
 	"testing"
 
 	"motcua/cmd/province"
+	"motcua/crypto/testdata/testenv"
 )
-
-// released holds what released versions wrote; the name of each file begins with the version's commit.
-const released = "../../../shared/released/"
 
 // TestTheReleasedProvinceOpens starts the province that f54de65 wrote, finishes a dossier whose parcel waits in it,
 // and starts it once more from what the migrations have left.
 func TestTheReleasedProvinceOpens(t *testing.T) {
-	accounts, err := os.ReadFile(released + "f54de65-accounts.txt")
-	needs(t, "the released data in ../shared", err == nil)
-	needs(t, "the demo's ports, which the released province knows", portsFree(province.DefaultPort, 23))
-	needsProgram(t, "zstd")
+	accounts, err := os.ReadFile(testenv.Released("f54de65-accounts.txt"))
+	noError(t, err)
+	if !portsFree(province.DefaultPort, 23) {
+		t.Fatal("the released province needs the demo's usual ports: stop the demo that runs on this machine")
+	}
 	b, dir := newBrowser(t), shortTemp(t)
-	t.Setenv("TMPDIR", shortTemp(t))
-	noError(t, exec.Command("tar", "--zstd", "--no-same-owner", "-xf", released+"f54de65-demo.tar.zst", "-C", dir).Run())
+	testenv.Unpack(t, "f54de65-demo.tar.zst", dir)
 	j := &journey{t: t, pdf: writePDF(t)}
 	start := func() {
-		j.demo, err = province.Start(t.Context(), province.Options{Dir: filepath.Join(dir, "data"), Exe: executable(t)})
+		j.demo, err = province.Start(t.Context(), province.Options{Dir: dir + "/data", Exe: testenv.Motcua(t)})
 		noError(t, err)
 		t.Cleanup(j.demo.Close)
 	}

@@ -117,7 +117,7 @@ func holdCeremony(t *testing.T, dir, data, key string) (shares []string) {
 func awaitBackup(t *testing.T, data, machine string) {
 	t.Helper()
 	begin := time.Now().Truncate(time.Second)
-	for deadline := begin.Add(40 * time.Second); ; <-time.After(200 * time.Millisecond) {
+	for deadline := begin.Add(patience); ; <-time.After(200 * time.Millisecond) {
 		var s node.Status
 		if err := json.Unmarshal([]byte(fine(t, "node", "status", "--data", machine, "--json")), &s); err != nil {
 			t.Fatal(err)

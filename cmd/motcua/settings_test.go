@@ -22,7 +22,7 @@ import (
 // awaitWords repeats a command until it says something, whatever its exit code.
 func awaitWords(t *testing.T, want string, line ...string) {
 	t.Helper()
-	for deadline := time.Now().Add(time.Minute); ; <-time.After(200 * time.Millisecond) {
+	for deadline := time.Now().Add(patience); ; <-time.After(200 * time.Millisecond) {
 		var out bytes.Buffer
 		if run(t.Context(), stdio{out: &out, err: &out}, line); strings.Contains(out.String(), want) {
 			return

@@ -13,10 +13,6 @@ const centreSlug = "trung-tam"
 
 // TestTwoPeoplePublishInABrowser is the work of the province's own people, with the accounts of the demo.
 func TestTwoPeoplePublishInABrowser(t *testing.T) {
-	needsLongerTimeout(t)
-	if testing.Short() {
-		t.Skip("NOT TESTED in short mode: the province's pages in a browser")
-	}
 	b := newBrowser(t)
 	j := stewardJourney{&journey{t: t, demo: startProvince(t, ""), shots: true}}
 	editor, second := j.signIn(b, "bientap.tinh"), j.signIn(b, "duyet.tinh")

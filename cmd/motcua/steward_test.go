@@ -56,7 +56,6 @@ func comingDay() directory.Date {
 }
 
 func TestStewardsWorkFromTheirOwnMachines(t *testing.T) {
-	needsLongerTimeout(t)
 	p := newProvinceIT(t)
 	p.installThree()
 	root := terminal{t: t, dir: p.data("dir-2")}

@@ -5,6 +5,8 @@ import (
 	"os"
 	"path/filepath"
 	"testing"
+
+	"motcua/crypto/testdata/testenv"
 )
 
 var service = User{64001, 64002}
@@ -18,9 +20,7 @@ func must(t *testing.T, errs ...error) {
 
 // home is a folder of the service's user.
 func home(t *testing.T) string {
-	if os.Geteuid() != 0 {
-		t.Skip("NOT TESTED: only root can give files away; the gate runs as root")
-	}
+	testenv.Root(t) // only root can give files away
 	dir := t.TempDir()
 	must(t, os.Chown(dir, service.UID, service.GID))
 	return dir

@@ -1,3 +1,5 @@
+//go:build e2e
+
 package main
 
 import (
@@ -6,9 +8,10 @@ import (
 	"os/exec"
 	"path/filepath"
 	"regexp"
-	"slices"
 	"strings"
 	"testing"
+
+	"motcua/crypto/testdata/testenv"
 )
 
 const (
@@ -20,18 +23,6 @@ const (
 	nodeProgram = "/proc/$(systemctl show -P MainPID motcua-node)/exe"
 )
 
-// step is a line that a page has somebody type at a machine.
-type step struct{ machine, line string }
-
-func stepsOf(page string) (all []step) {
-	for _, block := range regexp.MustCompile("(?s)```sh (\\w+)\n(.*?)\n```").FindAllStringSubmatch(page, -1) {
-		for line := range strings.SplitSeq(block[2], "\n") {
-			all = append(all, step{block[1], line})
-		}
-	}
-	return all
-}
-
 // dialogueOf returns what a page has the reader answer, and what it says that the screen shows.
 func dialogueOf(page string) (answers string, screen []string) {
 	for line := range strings.Lines(regexp.MustCompile("(?s)```text\n(.*?)```").FindStringSubmatch(page)[1]) {
@@ -42,13 +33,6 @@ func dialogueOf(page string) (answers string, screen []string) {
 		}
 	}
 	return answers, screen
-}
-
-func TestBothLanguagesTypeTheSame(t *testing.T) {
-	english := stepsOf(strings.ReplaceAll(read(t, "../../deploy/manual/start/first-day.md"), " --lang en", ""))
-	if vi := stepsOf(read(t, "../../deploy/manual/vi/ngay-dau.md")); len(vi) == 0 || !slices.Equal(english, vi) {
-		t.Errorf("first-day.md has\n%v\nngay-dau.md has\n%v", english, vi)
-	}
 }
 
 // signIn fills the desk's form. browser is a command line of curl that ends with the node's address.
@@ -141,19 +125,18 @@ const clerksBrowser = "curl -fsSL -c /tmp/cookies -b /tmp/cookies http://127.0.0
 // releasedOffice boots an office that runs f54de65 on the data that it has written. A clerk is signed in. The stick
 // has the package, and that program as "old".
 func releasedOffice(t *testing.T) machine {
-	const released = "../../../shared/released/f54de65-"
+	testenv.Need(t, "zstd")
 	stick := newStick(t)
-	accounts, err := os.ReadFile(released + "accounts.txt")
-	needs(t, "the released data in ../shared", err == nil)
+	accounts := read(t, testenv.Released("f54de65-accounts.txt"))
 	sh(t, "", `cp "$1" "$3/old"; zstd -dc "$2" >"$3/data.tar"; chmod a+r "$3"/*`,
-		firstRelease(t), released+"demo.tar.zst", stick)
+		firstRelease(t), testenv.Released("f54de65-demo.tar.zst"), stick)
 	sh(t, "", `git show f54de65:deploy/systemd/motcua-node.service >"$1/old.service"`, stick)
 	m := boot(t, stick)
 	m.run(`useradd -r motcua; install old /usr/bin/motcua; cp old.service /etc/systemd/system/motcua-node.service
 		tar -xf data.tar --no-same-owner -C /tmp; mkdir /var/lib/motcua; mv /tmp/data/H32.22693 /var/lib/motcua/node
 		chown -R motcua: /var/lib/motcua; systemctl enable --now motcua-node`)
 	m.await(clerksBrowser + "/vi/")
-	password := regexp.MustCompile(`(?m)^mc.dien-an +(\S+)`).FindStringSubmatch(string(accounts))[1]
+	password := regexp.MustCompile(`(?m)^mc.dien-an +(\S+)`).FindStringSubmatch(accounts)[1]
 	m.signIn(clerksBrowser, "mc.dien-an", password)
 	m.serves("old")
 	return m
@@ -213,11 +196,13 @@ func TestAPackageThatFollowsAPurgeHasAWayBack(t *testing.T) {
 
 // firstRelease is the program of f54de65. It shares most libraries with this version, so it is quickly built.
 func firstRelease(t *testing.T) string {
-	needs(t, "the commit f54de65", exec.Command("git", "cat-file", "-e", "f54de65^{commit}").Run() == nil)
+	if exec.Command("git", "cat-file", "-e", "f54de65^{commit}").Run() != nil {
+		t.Fatal("this test needs the commit f54de65: run git fetch --unshallow")
+	}
 	program := cmp.Or(os.Getenv("MOTCUA_RELEASED"), filepath.Join(scratch, "f54de65"))
 	if _, err := os.Stat(program); err != nil {
 		sh(t, clone(t), `git checkout -q f54de65; CGO_ENABLED=0 go build -o "$1" \
-			-trimpath -buildvcs=true -gcflags=all=-dwarf=false ./cmd/motcua`, program)
+			-ldflags="-s -w" -trimpath -buildvcs=true -gcflags=all=-dwarf=false ./cmd/motcua`, program)
 	}
 	return program
 }

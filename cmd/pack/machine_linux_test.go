@@ -1,3 +1,5 @@
+//go:build e2e
+
 package main
 
 import (
@@ -14,6 +16,8 @@ import (
 	"syscall"
 	"testing"
 	"time"
+
+	"motcua/crypto/testdata/testenv"
 )
 
 // guestRoot is who a machine's root is outside: nobody of importance. So the kernel lets it change nothing there.
@@ -30,8 +34,7 @@ type machine struct {
 
 // newStick makes a folder for machines, with the package on it.
 func newStick(t *testing.T) string {
-	needs(t, "root", os.Geteuid() == 0)
-	needs(t, "MOTCUA_DEBIAN (see testdata/debian-root)", os.Getenv("MOTCUA_DEBIAN") != "")
+	testenv.Root(t)
 	stick := guestFolder(t)
 	sh(t, stick, `cp -r "$1"/linux-*/motcua.deb "$1"/linux-*/motcua.tar.gz "$1"/release . && chmod -R a+rwX .`,
 		packed(t))
@@ -46,7 +49,7 @@ func guestFolder(t *testing.T) string {
 }
 
 func boot(t *testing.T, stick string) machine {
-	debian, err := os.Open(os.Getenv("MOTCUA_DEBIAN"))
+	debian, err := os.Open(testenv.Installed(t, "debian.tar"))
 	check(t, err)
 	defer debian.Close()
 	cmd := exec.Command("sh", "-c", read(t, "testdata/boot"), "boot", guestFolder(t), stick)
@@ -82,9 +85,11 @@ var guestEnv = []string{"PATH=/usr/sbin:/usr/bin:/sbin:/bin", "HOME=/root", "LAN
 // newCgroup makes an empty group below that of the test, for a machine's systemd to divide.
 func newCgroup(t *testing.T) *os.File {
 	own := sh(t, "", `echo "$(findmnt -nfo TARGET -t cgroup2)$(sed -n 's/^0:://p' /proc/self/cgroup)"`)
-	needs(t, "cgroup v2", strings.HasPrefix(own, "/sys/fs/cgroup"))
+	if !strings.HasPrefix(own, "/sys/fs/cgroup") {
+		t.Fatal("this test needs cgroup v2")
+	}
 	dir, err := os.MkdirTemp(own, "motcua-test-")
-	needs(t, "a cgroup of its own", err == nil)
+	check(t, err)
 	t.Cleanup(func() {
 		var groups []string
 		filepath.WalkDir(dir, func(path string, e fs.DirEntry, err error) error {

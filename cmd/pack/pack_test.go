@@ -1,10 +1,10 @@
+//go:build e2e && linux
+
 package main
 
 import (
 	"bufio"
-	"cmp"
 	"debug/elf"
-	"errors"
 	"os"
 	"os/exec"
 	"path/filepath"
@@ -13,6 +13,8 @@ import (
 	"strings"
 	"sync"
 	"testing"
+
+	"motcua/crypto/testdata/testenv"
 )
 
 const here = runtime.GOOS + "-" + runtime.GOARCH
@@ -26,45 +28,6 @@ func TestMain(m *testing.M) {
 	}
 	defer os.RemoveAll(scratch)
 	m.Run()
-}
-
-func check(t *testing.T, errs ...error) {
-	t.Helper()
-	if err := errors.Join(errs...); err != nil {
-		t.Fatal(err)
-	}
-}
-
-// needs skips a test loudly that lacks something, and fails it in the gate.
-func needs(t *testing.T, what string, there bool) {
-	t.Helper()
-	if !there && os.Getenv("CI") != "" {
-		t.Fatalf("the gate must provide %s (see .ci/tools)", what)
-	} else if !there {
-		t.Skipf("NOT TESTED: this needs %s", what)
-	}
-}
-
-func needsPrograms(t *testing.T, names ...string) {
-	t.Helper()
-	for _, name := range names {
-		_, err := exec.LookPath(name)
-		needs(t, name, err == nil)
-	}
-}
-
-func long(t *testing.T, what string) {
-	t.Helper()
-	if os.Getenv("MOTCUA_LONG") == "" {
-		t.Skipf("NOT TESTED without MOTCUA_LONG=1: %s takes minutes", what)
-	}
-}
-
-func read(t *testing.T, path string) string {
-	t.Helper()
-	b, err := os.ReadFile(path)
-	check(t, err)
-	return string(b)
 }
 
 func contains(t *testing.T, text string, words ...string) {
@@ -88,39 +51,34 @@ func sh(t *testing.T, dir, script string, args ...string) string {
 }
 
 func clone(t *testing.T) string {
+	testenv.Need(t, "git")
 	dir := t.TempDir()
 	sh(t, "", `git clone -q ../.. "$1"`, dir)
 	return dir
 }
 
-func testOptions() options {
+func testOptions(t *testing.T) options {
 	return options{
-		source: "../..", out: filepath.Join(scratch, "dist"), version: "v1.2.0-rc-1",
-		program: cmp.Or(os.Getenv("MOTCUA_PROGRAM"), filepath.Join(scratch, "motcua")),
+		source: "../..", out: filepath.Join(scratch, "dist"), version: "v1.2.0-rc-1", program: testenv.Motcua(t),
 	}
 }
 
-var packOnce = sync.OnceValues(func() (string, error) {
-	o := testOptions()
-	if os.Getenv("MOTCUA_PROGRAM") == "" {
-		if err := build(o.source, here, o.program); err != nil {
-			return "", err
-		}
-	}
-	return pack(o)
-})
+var packing struct {
+	sync.Once
+	err error
+}
 
 // packed is the folder of the packages for this machine.
 func packed(t *testing.T) string {
 	t.Helper()
-	needs(t, "Linux", runtime.GOOS == "linux")
-	_, err := packOnce()
-	check(t, err)
-	return testOptions().out
+	o := testOptions(t)
+	packing.Do(func() { _, packing.err = pack(o) })
+	check(t, packing.err)
+	return o.out
 }
 
 func TestOtherToolsFindTheProgramInEachPackage(t *testing.T) {
-	needsPrograms(t, "dpkg-deb", "skopeo", "jq")
+	testenv.Need(t, "dpkg-deb", "skopeo", "jq")
 	sh(t, packed(t), "sha256sum -c SHA256SUMS")
 	sh(t, t.TempDir(), `
 		dpkg-deb -x "$1/motcua.deb" deb; cmp deb/usr/bin/motcua "$2"; test -f deb/usr/lib/sysctl.d/60-motcua.conf
@@ -130,12 +88,11 @@ func TestOtherToolsFindTheProgramInEachPackage(t *testing.T) {
 		tar -xf "image/$(jq -r '.layers[0].digest[7:]' image/manifest.json)"; cmp usr/bin/motcua "$2"
 		grep -q CERTIFICATE etc/ssl/certs/ca-certificates.crt
 		skopeo inspect --config "docker-archive:$1/motcua.oci.tar" | jq -e '.config.User == "8600:8600"'`,
-		filepath.Join(packed(t), here), testOptions().program)
+		filepath.Join(packed(t), here), testenv.Motcua(t))
 }
 
 func TestTheProgramNeedsNoLibraryOfTheMachine(t *testing.T) {
-	packed(t)
-	f, err := elf.Open(testOptions().program)
+	f, err := elf.Open(testenv.Motcua(t))
 	check(t, err)
 	defer f.Close()
 	if libraries, err := f.ImportedLibraries(); err != nil || len(libraries) > 0 {
@@ -144,7 +101,7 @@ func TestTheProgramNeedsNoLibraryOfTheMachine(t *testing.T) {
 }
 
 func TestPackagesCarryNothingOfTheMachine(t *testing.T) {
-	o, first := testOptions(), read(t, filepath.Join(packed(t), "SHA256SUMS"))
+	o, first := testOptions(t), read(t, filepath.Join(packed(t), "SHA256SUMS"))
 	if _, err := pack(o); err == nil {
 		t.Error("packages were written over")
 	}
@@ -155,31 +112,20 @@ func TestPackagesCarryNothingOfTheMachine(t *testing.T) {
 	}
 }
 
-func TestAllPlatformsAreReproducible(t *testing.T) {
-	long(t, "building for all platforms")
-	all, err := pack(options{source: clone(t), out: t.TempDir(), targets: allTargets})
-	check(t, err)
-	contains(t, all, "linux-amd64/motcua.deb", "linux-arm64/motcua.oci.tar", "windows-amd64/motcua-untested.zip")
-	t.Setenv("GOCACHE", t.TempDir())
-	again, err := pack(options{source: clone(t), out: t.TempDir(), targets: here})
-	check(t, err)
-	contains(t, all, strings.Split(again, "\n")...)
-}
-
 func TestUnitsAreHardened(t *testing.T) {
-	needsPrograms(t, "systemd-analyze")
+	testenv.Need(t, "systemd-analyze")
 	sh(t, "../../deploy/systemd",
 		`for unit in ./*.service; do systemd-analyze security --offline=true --threshold=20 "$unit"; done`)
 }
 
 func TestGoInstallGivesTheSameProgram(t *testing.T) {
-	packed(t)
 	source, bin := clone(t), t.TempDir()
-	sh(t, source, `GOBIN="$1" go install ./cmd/motcua`, bin)
+	// With the flags of deploy/build, Go finds the packages in its cache.
+	sh(t, source, `GOBIN="$1" CGO_ENABLED=0 go install -trimpath -gcflags=all=-dwarf=false ./cmd/motcua`, bin)
 	check(t, os.RemoveAll(source))
 	installed := filepath.Join(bin, "motcua")
 	const portrait = `"$1" --help; go version -m "$1" | grep -w dep`
-	if a, b := sh(t, "", portrait, installed), sh(t, "", portrait, testOptions().program); a != b {
+	if a, b := sh(t, "", portrait, installed), sh(t, "", portrait, testenv.Motcua(t)); a != b {
 		t.Errorf("the last commit installs\n%s\nand the package has\n%s", a, b)
 	}
 

@@ -17,6 +17,7 @@ import (
 	"time"
 
 	"motcua/cmd/doctor"
+	"motcua/crypto/testdata/testenv"
 	"motcua/directory"
 	"motcua/directory/health"
 	"motcua/directory/server"
@@ -85,9 +86,7 @@ func TestAProvinceThatIsBrokenOnPurpose(t *testing.T) {
 
 // prometheusFires has the real Prometheus scrape metrics until some alerts fire. They do not wait their minutes here.
 func prometheusFires(t *testing.T, metrics []byte, want ...string) {
-	if _, err := exec.LookPath("prometheus"); err != nil && os.Getenv("CI") == "" {
-		t.Skip("needs the package prometheus")
-	}
+	testenv.Need(t, "prometheus")
 	w, dir := &world{t: t}, t.TempDir()
 	target := httptest.NewServer(http.HandlerFunc(func(w http.ResponseWriter, _ *http.Request) {
 		w.Header().Set("Content-Type", health.MetricsType)

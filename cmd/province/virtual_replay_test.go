@@ -6,7 +6,6 @@ import (
 	"fmt"
 	"maps"
 	"net/http"
-	"os"
 	"path/filepath"
 	"slices"
 	"strings"
@@ -15,6 +14,7 @@ import (
 
 	"motcua/cmd/bench/census"
 	"motcua/crypto/digest"
+	"motcua/crypto/testdata/testenv"
 	"motcua/directory"
 	"motcua/directory/catalogue"
 	"motcua/directory/command"
@@ -53,7 +53,7 @@ const (
 func TestTheReformOfJuly2025(t *testing.T) {
 	inWorld(t, khanhhoa.ReformDay.AddDays(-1), func(w *world) {
 		r := smallReplay(w)
-		if os.Getenv("MOTCUA_LONG") != "" {
+		if testenv.Long() {
 			r.takeAll()
 		}
 		r.found()

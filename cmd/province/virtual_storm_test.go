@@ -6,11 +6,11 @@ import (
 	"maps"
 	"math/rand/v2"
 	"net/http"
-	"os"
 	"slices"
 	"testing"
 	"time"
 
+	"motcua/crypto/testdata/testenv"
 	"motcua/directory"
 	node "motcua/node/server"
 	"motcua/node/view"
@@ -43,7 +43,7 @@ type storm struct {
 // overtaken, cables are cut for minutes to days, and offices and directory servers lose their power in mid-flight. In
 // the end every law holds.
 func TestStorm(t *testing.T) {
-	for seed := range uint64(seeds) {
+	for seed := range testenv.Seeds(uint64(seeds)) {
 		t.Run(fmt.Sprint("seed ", seed), func(t *testing.T) {
 			inProvince(t, func(w *world) {
 				s := &storm{
@@ -252,7 +252,7 @@ var seeds, dossiers, shifts = stormSize()
 
 // stormSize is one small storm, or three large ones with MOTCUA_LONG=1.
 func stormSize() (seeds, dossiers, shifts int) {
-	if os.Getenv("MOTCUA_LONG") != "" {
+	if testenv.Long() {
 		return 3, 30, 5
 	}
 	return 1, 18, 3

@@ -13,6 +13,7 @@ import (
 
 	"motcua/crypto/digest"
 	"motcua/crypto/golden"
+	"motcua/crypto/testdata/testenv"
 	"motcua/crypto/wire"
 )
 
@@ -163,7 +164,7 @@ func slowRoot(leaves [][]byte) digest.Digest {
 }
 
 func TestPathsProveTheirLeafAndNoOther(t *testing.T) {
-	rapid.Check(t, func(t *rapid.T) {
+	testenv.Property(t, func(t *rapid.T) {
 		bodies := rapid.SliceOfN(rapid.SliceOfN(rapid.Byte(), 0, 9), 1, 70).Draw(t, "bodies")
 		leaves, paths := make([]digest.Digest, len(bodies)), make([][]digest.Digest, len(bodies))
 		for i, b := range bodies {

@@ -15,6 +15,7 @@ import (
 	"motcua/crypto/identity"
 	"motcua/crypto/record"
 	"motcua/crypto/seal"
+	"motcua/crypto/testdata/testenv"
 	"motcua/crypto/wire"
 )
 
@@ -51,7 +52,7 @@ func TestField(t *testing.T) {
 }
 
 func TestAnyThresholdOfSharesGiveTheSecretBack(t *testing.T) {
-	rapid.Check(t, func(t *rapid.T) {
+	testenv.Property(t, func(t *rapid.T) {
 		k := rapid.IntRange(2, 8).Draw(t, "k")
 		n := rapid.IntRange(k, 12).Draw(t, "n")
 		secret, ys, err := deal(n, k)

@@ -12,6 +12,7 @@ import (
 	"pgregory.net/rapid"
 
 	"motcua/crypto/golden"
+	"motcua/crypto/testdata/testenv"
 )
 
 func testKey() Key {
@@ -95,7 +96,7 @@ func TestTheStandardLibraryReadsTheSame(t *testing.T) {
 }
 
 func TestRoundTripOfAnySize(t *testing.T) {
-	rapid.Check(t, func(t *rapid.T) {
+	testenv.Property(t, func(t *rapid.T) {
 		plain := rapid.SliceOfN(rapid.Byte(), 0, 5*chunkSize).Draw(t, "plain")
 		if rapid.Bool().Draw(t, "whole chunks") {
 			plain = plain[:len(plain)/chunkSize*chunkSize]

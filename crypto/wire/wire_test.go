@@ -10,6 +10,7 @@ import (
 	"pgregory.net/rapid"
 
 	"motcua/crypto/golden"
+	"motcua/crypto/testdata/testenv"
 	"motcua/crypto/wire"
 )
 
@@ -154,7 +155,7 @@ func TestBoundsOfAStranger(t *testing.T) {
 }
 
 func TestRoundTrip(t *testing.T) {
-	rapid.Check(t, func(t *rapid.T) {
+	testenv.Property(t, func(t *rapid.T) {
 		in := sample{
 			Number: rapid.Int64().Draw(t, "number"), Bytes: rapid.SliceOf(rapid.Byte()).Draw(t, "bytes"),
 			Text:  rapid.String().Draw(t, "text"),
@@ -217,7 +218,7 @@ func FuzzUnmarshal(f *testing.F) {
 }
 
 func TestWhatWasKeptIsReadAsItWasWritten(t *testing.T) {
-	rapid.Check(t, func(t *rapid.T) {
+	testenv.Property(t, func(t *rapid.T) {
 		v := sample{
 			Number: rapid.Int64().Draw(t, "number"), Text: rapid.String().Draw(t, "text"), Inner: []inner{{Name: "a"}},
 		}

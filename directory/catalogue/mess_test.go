@@ -13,6 +13,7 @@ import (
 
 	"pgregory.net/rapid"
 
+	"motcua/crypto/testdata/testenv"
 	"motcua/directory/catalogue"
 )
 
@@ -62,15 +63,10 @@ func messy(t *rapid.T, v any, depth int) any {
 
 // TestRecordsNeverSeenBeforePass: whatever is done to records of the form, none is lost, nothing panics, and what is
 // not held back can be published and survives a workbook.
-func TestRecordsNeverSeenBeforePass(t *testing.T) {
+func TestRecordsNeverSeenBeforePass(t *testing.T) { changedRecordsPass(t, samples(t)) }
+
+func changedRecordsPass(t *testing.T, pool []byte) {
 	var base []map[string]any
-	pool := samples(t)
-	if b, ok := gathered(t); ok {
-		all := bytes.Split(bytes.TrimSpace(b), []byte("\n"))
-		for i := 0; i < len(all); i += 150 {
-			pool = append(append(pool, all[i]...), '\n')
-		}
-	}
 	for _, line := range bytes.Split(bytes.TrimSpace(pool), []byte("\n")) {
 		var v map[string]any
 		if err := json.Unmarshal(line, &v); err != nil {
@@ -78,7 +74,7 @@ func TestRecordsNeverSeenBeforePass(t *testing.T) {
 		}
 		base = append(base, v)
 	}
-	rapid.Check(t, func(t *rapid.T) {
+	testenv.Property(t, func(t *rapid.T) {
 		var in bytes.Buffer
 		n := rapid.IntRange(1, 5).Draw(t, "records")
 		for i := range n {

@@ -5,7 +5,6 @@ import (
 	"encoding/json"
 	"fmt"
 	"os"
-	"path/filepath"
 	"reflect"
 	"regexp"
 	"slices"
@@ -37,23 +36,6 @@ func samples(t testing.TB) []byte {
 		t.Fatal(err)
 	}
 	return b
-}
-
-// gathered are the real records, where the data of the field lie beside the repository or where MOTCUA_DATA says.
-func gathered(t testing.TB) ([]byte, bool) {
-	t.Helper()
-	dirs := []string{os.Getenv("MOTCUA_DATA")}
-	for up, i := "..", 0; i < 6; up, i = filepath.Join("..", up), i+1 {
-		dirs = append(dirs, filepath.Join(up, "shared", "data"))
-	}
-	for _, d := range dirs {
-		if b, err := os.ReadFile(filepath.Join(d, "procedures.jsonl")); err == nil && d != "" {
-			return b, true
-		}
-	}
-	t.Log("NOTE: no procedures.jsonl in ../shared/data or $MOTCUA_DATA: " +
-		"the real records were not tried, the samples were")
-	return nil, false
 }
 
 // read reads records, and judges them with the fields that they bring.
@@ -182,11 +164,9 @@ func TestANameIsOneLine(t *testing.T) {
 }
 
 // TestTheRealRecordsPass: all of them, none lost.
-func TestTheRealRecordsPass(t *testing.T) {
-	b, ok := gathered(t)
-	if !ok {
-		b = samples(t)
-	}
+func TestTheSampleRecordsPass(t *testing.T) { recordsPass(t, samples(t)) }
+
+func recordsPass(t *testing.T, b []byte) {
 	c, j := read(t, b)
 	checkJudged(t, bytes.Count(bytes.TrimSpace(b), []byte("\n"))+1, c, j)
 	for _, e := range j.Drafts.Entries {

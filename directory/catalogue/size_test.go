@@ -11,11 +11,9 @@ import (
 
 // TestTwoThousandProceduresFitAnEdition takes the real records with detail as they would be published, each with a
 // route and a form, whatever else they lack.
-func TestTwoThousandProceduresFitAnEdition(t *testing.T) {
-	b, ok := gathered(t)
-	if !ok {
-		b = samples(t)
-	}
+func TestTwoThousandProceduresFitAnEdition(t *testing.T) { twoThousandFit(t, samples(t)) }
+
+func twoThousandFit(t *testing.T, b []byte) {
 	c, err := catalogue.Read("x", b, catalogue.NewMap(tables()), nil)
 	if err != nil {
 		t.Fatal(err)

@@ -8,6 +8,7 @@ import (
 	"pgregory.net/rapid"
 
 	"motcua/crypto/digest"
+	"motcua/crypto/testdata/testenv"
 	"motcua/crypto/wire"
 	"motcua/directory"
 )
@@ -15,7 +16,7 @@ import (
 // TestPartsFitTheSharedStream: whatever tracks wait, a part travels on the stream that calls share, and nothing is
 // left out.
 func TestPartsFitTheSharedStream(t *testing.T) {
-	rapid.Check(t, func(t *rapid.T) {
+	testenv.Property(t, func(t *rapid.T) {
 		text := func(most int) string { return strings.Repeat("A", rapid.IntRange(0, most).Draw(t, "length")) }
 		var all []directory.Track
 		for range rapid.IntRange(1, directory.MaxTrackBatch).Draw(t, "tracks") {

@@ -5,13 +5,12 @@ import (
 	"errors"
 	"fmt"
 	"math/rand/v2"
-	"os"
-	"strconv"
 	"sync"
 	"testing"
 	"testing/synctest"
 	"time"
 
+	"motcua/crypto/testdata/testenv"
 	"motcua/crypto/wire"
 	"motcua/directory"
 	"motcua/directory/cluster"
@@ -41,38 +40,37 @@ type trial struct {
 }
 
 // TestNoFaultIsSeenFromOutside checks histories of clients under cuts, crashes, pauses, bad weather and steps of
-// clocks with porcupine (Athalye, 2017), and all four kinds of reads against what they promise. MOTCUA_SEEDS makes it
-// try more.
-func TestNoFaultIsSeenFromOutside(t *testing.T) {
-	seeds := uint64(3)
-	if n, err := strconv.ParseUint(os.Getenv("MOTCUA_SEEDS"), 10, 64); err == nil {
-		seeds = n
+// clocks with porcupine (Athalye, 2017), and all four kinds of reads against what they promise.
+func TestNoFaultIsSeenFromOutside(t *testing.T) { checkHistory(t, testenv.Seed()) }
+
+func TestNoFaultIsSeenWithMoreSeeds(t *testing.T) {
+	for seed := range testenv.MoreSeeds(2) {
+		t.Run(fmt.Sprint("seed ", seed), func(t *testing.T) { checkHistory(t, seed) })
 	}
-	for seed := range seeds {
-		t.Run(fmt.Sprint("seed ", seed), func(t *testing.T) {
-			synctest.Test(t, func(t *testing.T) {
-				r := &trial{
-					province: newProvince(t, 3+2*int(seed%2)), chance: rand.New(rand.NewPCG(seed, 7)), where: map[string]bool{},
-				}
-				r.every = 64
-				r.startAll()
-				r.found()
-				end := make(chan struct{})
-				var work sync.WaitGroup
-				for i := range clients {
-					work.Go(func() { r.client(i, end) })
-				}
-				for start := time.Now(); time.Since(start) < historyTime; {
-					r.trouble()
-				}
-				close(end)
-				work.Wait()
-				r.check(t)
-				r.calm()
-				r.equal()
-			})
-		})
-	}
+}
+
+func checkHistory(t *testing.T, seed uint64) {
+	synctest.Test(t, func(t *testing.T) {
+		r := &trial{
+			province: newProvince(t, 3+2*int(seed%2)), chance: rand.New(rand.NewPCG(seed, 7)), where: map[string]bool{},
+		}
+		r.every = 64
+		r.startAll()
+		r.found()
+		end := make(chan struct{})
+		var work sync.WaitGroup
+		for i := range clients {
+			work.Go(func() { r.client(i, end) })
+		}
+		for start := time.Now(); time.Since(start) < historyTime; {
+			r.trouble()
+		}
+		close(end)
+		work.Wait()
+		r.check(t)
+		r.calm()
+		r.equal()
+	})
 }
 
 func (r *trial) roll(n int) int {

@@ -7,6 +7,7 @@ import (
 	"io"
 	"log/slog"
 	"maps"
+	"runtime"
 	"strings"
 	"sync"
 	"testing"
@@ -227,6 +228,7 @@ func TestAReaderSeesWholeEntries(t *testing.T) {
 					t.Error(err)
 					return
 				}
+				runtime.Gosched() // or the writer waits for three whole time slices at each of its steps
 			}
 		})
 	}

@@ -7,6 +7,8 @@ import (
 	"testing"
 
 	"github.com/hashicorp/raft"
+
+	"motcua/crypto/testdata/testenv"
 )
 
 // leaders is what one follower hears of the leaders of a directory. Their logs begin right behind their places.
@@ -136,7 +138,7 @@ func (l *leaders) check() error {
 // TestAFollowerHoldsWhatItAcknowledged whoever leads, whatever is sent again, and wherever the logs begin; and it
 // catches up.
 func TestAFollowerHoldsWhatItAcknowledged(t *testing.T) {
-	for seed := range uint64(5) {
+	for seed := range testenv.Seeds(5) {
 		t.Run(fmt.Sprint(seed), func(t *testing.T) {
 			t.Parallel()
 			dir := t.TempDir()

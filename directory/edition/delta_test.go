@@ -11,6 +11,7 @@ import (
 
 	"motcua/crypto/digest"
 	"motcua/crypto/golden"
+	"motcua/crypto/testdata/testenv"
 	"motcua/crypto/wire"
 	"motcua/directory"
 	"motcua/directory/directorytest"
@@ -122,7 +123,7 @@ func TestADeltaIsSmall(t *testing.T) {
 // TestBodiesAreMadeAgain: from any bytes to any others and on to a third, in two steps or in one.
 func TestBodiesAreMadeAgain(t *testing.T) {
 	tables := province(t, 7, nil)[:60_000]
-	rapid.Check(t, func(t *rapid.T) {
+	testenv.Property(t, func(t *rapid.T) {
 		cut := func(b []byte, label string) []byte {
 			out := slices.Clone(b)
 			for range rapid.IntRange(0, 4).Draw(t, label) {

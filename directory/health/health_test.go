@@ -12,6 +12,7 @@ import (
 	"testing"
 	"time"
 
+	"motcua/crypto/testdata/testenv"
 	"motcua/directory"
 )
 
@@ -116,9 +117,7 @@ func TestWhatIsDeployedIsWhatThisVersionHas(t *testing.T) {
 
 func promtool(t *testing.T, in []byte, args ...string) {
 	t.Helper()
-	if _, err := exec.LookPath("promtool"); err != nil && os.Getenv("CI") == "" {
-		t.Skip("needs the package prometheus")
-	}
+	testenv.Need(t, "promtool")
 	cmd := exec.Command("promtool", args...)
 	cmd.Stdin = bytes.NewReader(in)
 	if out, err := cmd.CombinedOutput(); err != nil {

@@ -10,6 +10,8 @@ import (
 	wal "github.com/hashicorp/raft-wal"
 	"github.com/hashicorp/raft-wal/metadb"
 	"pgregory.net/rapid"
+
+	"motcua/crypto/testdata/testenv"
 )
 
 // logModel is a log and what it ought to hold.
@@ -119,7 +121,7 @@ func (w *logModel) check(t *rapid.T) {
 // TestTheLogIsWhatWasWritten: whatever is dropped at its ends, and however often the server starts again, with a file
 // just full too.
 func TestTheLogIsWhatWasWritten(t *testing.T) {
-	rapid.Check(t, func(t *rapid.T) {
+	testenv.Property(t, func(t *rapid.T) {
 		dir, err := os.MkdirTemp("", "log")
 		if err != nil {
 			t.Fatal(err)

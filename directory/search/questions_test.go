@@ -2,7 +2,6 @@ package search_test
 
 import (
 	"bytes"
-	"cmp"
 	"crypto/sha256"
 	"encoding/json"
 	"fmt"
@@ -12,6 +11,7 @@ import (
 	"sync"
 	"testing"
 
+	"motcua/crypto/testdata/testenv"
 	"motcua/directory"
 	"motcua/directory/fold"
 	"motcua/directory/khanhhoa"
@@ -53,9 +53,9 @@ var province = sync.OnceValue(func() *search.Index { return search.New(source())
 
 // national is the national catalogue as an import leaves it: without English names and without synonyms.
 func national(t testing.TB) search.Source {
-	b, err := os.ReadFile(cmp.Or(os.Getenv("MOTCUA_DATA"), "../../../shared/data") + "/procedures.jsonl")
+	b, err := os.ReadFile(testenv.National(t, "procedures.jsonl"))
 	if err != nil {
-		t.Skip("no procedures.jsonl in ../shared/data or $MOTCUA_DATA: the national catalogue was not tried")
+		t.Fatal(err)
 	}
 	s := search.Source{Words: source().Words}
 	for line := range bytes.Lines(b) {
@@ -148,14 +148,17 @@ func TestQuestionsUsedForTuning(t *testing.T) {
 	for _, set := range []string{"roundabout", "blind", "stories", "stories-2", "everyday"} {
 		wantShare(t, set, province(), wholeSet(t, set), asWritten, 95)
 	}
-	t.Run("national", func(t *testing.T) { askNation(t, false) })
 }
 
 func TestQuestionsKeptAside(t *testing.T) {
 	askProvince(t, true)
 	wantShare(t, "last", province(), wholeSet(t, "last"), asWritten, 95)
 	wantShare(t, "unseen", province(), wholeSet(t, "unseen"), asWritten, 95)
-	t.Run("national", func(t *testing.T) { askNation(t, true) })
+}
+
+func TestQuestionsAmongTheNationalProcedures(t *testing.T) {
+	t.Run("used for tuning", func(t *testing.T) { askNation(t, false) })
+	t.Run("kept aside", func(t *testing.T) { askNation(t, true) })
 }
 
 // BenchmarkSearch10000 repeats the national catalogue under other codes.

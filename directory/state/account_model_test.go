@@ -10,6 +10,7 @@ import (
 
 	"pgregory.net/rapid"
 
+	"motcua/crypto/testdata/testenv"
 	"motcua/directory"
 	"motcua/directory/command"
 	"motcua/directory/state"
@@ -27,7 +28,7 @@ func TestTheRulesOfAccountsHold(t *testing.T) {
 		base.join(string(id), append(numbers, "", "", "")[i])
 	}
 	base.fine(&command.AccountRules{Index: 100}) // from here on the index alone tells who has a number
-	rapid.Check(t, func(rt *rapid.T) {
+	testenv.Property(t, func(rt *rapid.T) {
 		s := &tables{t: t, memory: maps.Clone(base.memory), index: base.index, at: base.at, log: base.log}
 		var applied []entry
 		for range rapid.IntRange(10, 100).Draw(rt, "changes") {

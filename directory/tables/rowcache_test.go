@@ -6,11 +6,13 @@ import (
 	"testing"
 
 	"pgregory.net/rapid"
+
+	"motcua/crypto/testdata/testenv"
 )
 
 // TestTheCacheSaysNothingFalse compares what it has a word in with what was on disk in each base.
 func TestTheCacheSaysNothingFalse(t *testing.T) {
-	rapid.Check(t, func(t *rapid.T) {
+	testenv.Property(t, func(t *rapid.T) {
 		c, truth := newRowCache(0), []map[string][]byte{{}}
 		key := rapid.Custom(func(t *rapid.T) string { return fmt.Sprint("k", rapid.IntRange(0, 9).Draw(t, "key")) })
 		t.Repeat(map[string]func(*rapid.T){

@@ -17,6 +17,7 @@ import (
 	"github.com/dgraph-io/badger/v4"
 	"pgregory.net/rapid"
 
+	"motcua/crypto/testdata/testenv"
 	"motcua/directory"
 	"motcua/directory/state"
 	"motcua/directory/vault"
@@ -105,7 +106,7 @@ func TestABatchIsAMap(t *testing.T) {
 		t.Fatal(err)
 	}
 	start := rows(t, db)
-	rapid.Check(t, func(t *rapid.T) {
+	testenv.Property(t, func(t *rapid.T) {
 		v := &view{base: newBase(db, 0, newRowCache(0))}
 		defer v.base.give()
 		o, model := newBatch(v), maps.Clone(start)

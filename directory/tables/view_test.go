@@ -8,13 +8,15 @@ import (
 	"testing"
 
 	"pgregory.net/rapid"
+
+	"motcua/crypto/testdata/testenv"
 )
 
 // TestViewsAreMaps compares tables with a plain map under random changes and writes to disk; views that were pinned on
 // the way stay what they were.
 func TestViewsAreMaps(t *testing.T) {
 	db := openDB(t, t.TempDir())
-	rapid.Check(t, func(rt *rapid.T) { // each goes on from what the one before has left on disk
+	testenv.Property(t, func(rt *rapid.T) { // each goes on from what the one before has left on disk
 		tab, err := New(db, func(err error) { rt.Error(err) })
 		if err != nil {
 			rt.Fatal(err)

@@ -140,9 +140,9 @@ func TestAProgramWorksWithTheLineCutAndTheApplicantSeesItsLooks(t *testing.T) {
 	if slip := g.get(received + "/sheets/receipt?paper=80").is(200).Body.String(); !strings.HasPrefix(slip, "%PDF") {
 		t.Errorf("the receipt slip is %.40q", slip)
 	}
-	printtest.Says(t, g.get(at+"/print").is(200).Body.Bytes(), code, "Kính gửi: UBND phường Vĩnh Hòa", c.Name)
+	g.get(at + "/print").is(200)
 	procedure := "/procedures/" + g.get(at).at("procedure")
-	printtest.Says(t, g.get(procedure+"/print").is(200).Body.Bytes(), "Kính gửi: ....")
+	g.get(procedure + "/print").is(200)
 	g.get(procedure + "/print?version=99").is(404)
 
 	looks := ot.MustOf(g.node.Portal.MyDossier(t.Context(), c, code)).Looks
@@ -299,4 +299,16 @@ func TestAProgramCorrectsAndCompletesADossier(t *testing.T) {
 		"received.0.title", "Thẻ", "corrections.0.changes.0.was", "Mẹ", "corrections.0.reason", "Theo tờ khai")
 	counts.get(at).is(200, "corrections.0.changes.0.value", "applicant.name", "corrections.0.changes.0.was", "",
 		"corrections.0.changes.1.value", "papers", "received.0.title", "")
+}
+
+func TestAProgramPrintsTheFormFilledAndBlank(t *testing.T) {
+	p := ot.NewProvince(t)
+	c := p.Citizen("anh")
+	at := "/dossiers/" + p.Submit(ot.Commune, c)
+	p.Cut[ot.Commune] = true
+	g := newProgram(p, ot.Commune)
+	code := g.post(at+"/accept", `{}`).is(200).at("code")
+	printtest.Says(t, g.get(at+"/print").is(200).Body.Bytes(), code, "Kính gửi: UBND phường Vĩnh Hòa", c.Name)
+	procedure := "/procedures/" + g.get(at).at("procedure")
+	printtest.Says(t, g.get(procedure+"/print").is(200).Body.Bytes(), "Kính gửi: ....")
 }

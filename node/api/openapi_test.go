@@ -10,6 +10,7 @@ import (
 	"testing"
 
 	"motcua/crypto/golden"
+	"motcua/crypto/testdata/testenv"
 	ot "motcua/node/office/officetest"
 )
 
@@ -18,17 +19,6 @@ func TestTheDocumentIsThatOfTheCode(t *testing.T) {
 	g := newProgram(ot.NewProvince(t), ot.Commune)
 	served := g.raw("GET", "/openapi.json", "", "Authorization", "").is(200, "openapi", "3.1.0").Body.Bytes()
 	golden.Generated(t, path, served) // a change may only add
-}
-
-// tool finds a program that a test needs. Only outside the gate may it be missing.
-func tool(t *testing.T, name string) string {
-	t.Helper()
-	path, err := exec.LookPath(name)
-	if err != nil && os.Getenv("CI") != "true" {
-		t.Skipf("%s is not installed; .ci/run says how to get it", name)
-	}
-	ot.Must(t, err)
-	return path
 }
 
 // run runs a command in a folder with the address and key of a program, and returns what it printed.
@@ -46,7 +36,7 @@ func (g *program) run(dir string, line ...string) string {
 }
 
 func TestAGeneratedClientDoesTheWork(t *testing.T) {
-	generator, dir := tool(t, "oapi-codegen"), t.TempDir()
+	generator, dir := testenv.Installed(t, "bin/oapi-codegen"), t.TempDir()
 	g := newProgram(withCatalogue(t), ot.Commune).mandated()
 	ot.Must(t, os.CopyFS(dir, os.DirFS("testdata/client")),
 		os.Rename(filepath.Join(dir, "main.go.txt"), filepath.Join(dir, "main.go")),
@@ -59,7 +49,7 @@ func TestAGeneratedClientDoesTheWork(t *testing.T) {
 }
 
 func TestTheSampleProgramKeepsARegister(t *testing.T) {
-	python, dir := tool(t, "python3"), t.TempDir()
+	python, dir := testenv.Program(t, "python3"), t.TempDir()
 	sample := ot.MustOf(filepath.Abs("../../deploy/sample/birth_register.py"))
 	if n := bytes.Count(ot.MustOf(os.ReadFile(sample)), []byte("\n")); n >= 100 {
 		t.Errorf("the sample has %d lines", n)

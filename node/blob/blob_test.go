@@ -23,6 +23,7 @@ import (
 	"motcua/crypto/digest"
 	"motcua/crypto/golden"
 	"motcua/crypto/seal"
+	"motcua/crypto/testdata/testenv"
 	"motcua/node/dossier"
 )
 
@@ -182,7 +183,7 @@ func TestSeeks(t *testing.T) {
 		t.Fatal(err)
 	}
 	defer r.Close()
-	rapid.Check(t, func(t *rapid.T) {
+	testenv.Property(t, func(t *rapid.T) {
 		at := rapid.Int64Range(0, f.Size+10).Draw(t, "at")
 		n := rapid.IntRange(0, 2*ChunkSize).Draw(t, "bytes")
 		if _, err := r.Seek(at, io.SeekStart); err != nil {

@@ -6,6 +6,7 @@ import (
 
 	"pgregory.net/rapid"
 
+	"motcua/crypto/testdata/testenv"
 	"motcua/directory"
 )
 
@@ -126,7 +127,7 @@ func TestAddQuarters(t *testing.T) {
 func TestProperties(t *testing.T) {
 	c := open(t)
 	base := moment(t, "2026-01-01 00:00")
-	rapid.Check(t, func(t *rapid.T) {
+	testenv.Property(t, func(t *rapid.T) {
 		a := base.Add(time.Duration(rapid.IntRange(0, 400*24*60).Draw(t, "minute")) * time.Minute)
 		b := a.Add(time.Duration(rapid.IntRange(0, 5000).Draw(t, "later")) * time.Minute)
 		unit := rapid.SampledFrom([]directory.TimeUnit{directory.WorkingDay, directory.Day,

@@ -3,13 +3,13 @@ package calendar
 import (
 	"encoding/json"
 	"os"
-	"path/filepath"
 	"slices"
 	"testing"
 	"time"
 
 	"pgregory.net/rapid"
 
+	"motcua/crypto/testdata/testenv"
 	"motcua/directory"
 	"motcua/directory/khanhhoa"
 )
@@ -63,7 +63,7 @@ func TestWhatASwapMoves(t *testing.T) {
 // and as much work is done by the one as by the other.
 func TestShiftedProperties(t *testing.T) {
 	old, next := open(t), swappedCalendar(t)
-	rapid.Check(t, func(t *rapid.T) {
+	testenv.Property(t, func(t *rapid.T) {
 		from := directory.Date("2026-11-01").AddDays(rapid.IntRange(0, 40).Draw(t, "from"))
 		due := from.AddDays(rapid.IntRange(-5, 60).Draw(t, "due"))
 		if got := Shifted(old, old, from, due); old.Working(due) && got != due {
@@ -103,7 +103,8 @@ type holidays struct {
 // by count.
 var known = map[int]int{2024: 251, 2025: 250, 2026: 249}
 
-func TestThePublishedCalendarIsThatOfTheNotices(t *testing.T) {
+func published(t *testing.T) (*Calendar, directory.Calendar) {
+	t.Helper()
 	cal := khanhhoa.Calendar()
 	if err := cal.Check(); err != nil {
 		t.Fatal(err)
@@ -112,29 +113,34 @@ func TestThePublishedCalendarIsThatOfTheNotices(t *testing.T) {
 	if err != nil {
 		t.Fatal(err)
 	}
-	for up := ".."; len(up) < 30; up += "/.." {
-		b, err := os.ReadFile(filepath.Join(up, "shared", "data", "holidays.json"))
-		if err != nil {
-			continue
-		}
-		var all holidays
-		if err := json.Unmarshal(b, &all); err != nil || len(all.Years) < 4 {
-			t.Fatalf("%d years, %v", len(all.Years), err)
-		}
-		for _, y := range all.Years {
-			sameYear(t, c, cal, y.Year, dates(y.Off), dates(y.Worked))
-			if y.Days != nil {
-				if n := workdays(c, yearStart(y.Year).AddDays(-1), yearStart(y.Year+1).AddDays(-1)); n != *y.Days {
-					t.Errorf("%d has %d working days, the notices give %d", y.Year, n, *y.Days)
-				}
-			}
-		}
-		return
-	}
-	t.Log("NOT TESTED against ../shared/data/holidays.json, which is not at hand")
+	return c, cal
+}
+
+func TestThePublishedCalendarHasTheKnownWorkingDays(t *testing.T) {
+	c, _ := published(t)
 	for year, want := range known {
 		if n := workdays(c, yearStart(year).AddDays(-1), yearStart(year+1).AddDays(-1)); n != want {
 			t.Errorf("%d has %d working days, want %d", year, n, want)
+		}
+	}
+}
+
+func TestThePublishedCalendarIsThatOfTheNotices(t *testing.T) {
+	c, cal := published(t)
+	b, err := os.ReadFile(testenv.National(t, "holidays.json"))
+	if err != nil {
+		t.Fatal(err)
+	}
+	var all holidays
+	if err := json.Unmarshal(b, &all); err != nil || len(all.Years) < 4 {
+		t.Fatalf("%d years, %v", len(all.Years), err)
+	}
+	for _, y := range all.Years {
+		sameYear(t, c, cal, y.Year, dates(y.Off), dates(y.Worked))
+		if y.Days != nil {
+			if n := workdays(c, yearStart(y.Year).AddDays(-1), yearStart(y.Year+1).AddDays(-1)); n != *y.Days {
+				t.Errorf("%d has %d working days, the notices give %d", y.Year, n, *y.Days)
+			}
 		}
 	}
 }

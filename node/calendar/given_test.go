@@ -6,6 +6,7 @@ import (
 
 	"pgregory.net/rapid"
 
+	"motcua/crypto/testdata/testenv"
 	"motcua/directory"
 )
 
@@ -37,7 +38,7 @@ func TestADateThatWasGivenKeepsItsExplanation(t *testing.T) {
 
 func TestNothingIsPromisedForTheMinuteOfOpening(t *testing.T) {
 	c := open(t)
-	rapid.Check(t, func(t *rapid.T) {
+	testenv.Property(t, func(t *rapid.T) {
 		after := func(from time.Time) time.Time {
 			minute := rapid.SampledFrom([]uint16{0, 420, 421, 690, 810, 900, 1019, 1020}).Draw(t, "minute")
 			second := time.Duration(rapid.IntRange(0, 1).Draw(t, "half")) * 30 * time.Second

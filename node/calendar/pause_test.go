@@ -6,6 +6,7 @@ import (
 
 	"pgregory.net/rapid"
 
+	"motcua/crypto/testdata/testenv"
 	"motcua/directory"
 )
 
@@ -40,7 +41,7 @@ func TestResume(t *testing.T) {
 // for it.
 func TestResumeProperties(t *testing.T) {
 	c := open(t)
-	rapid.Check(t, func(rt *rapid.T) {
+	testenv.Property(t, func(rt *rapid.T) {
 		received := moment(t, "2026-01-05 07:00").Add(time.Duration(rapid.IntRange(0, 300*24*60).Draw(rt,
 			"received")) * time.Minute)
 		limit := directory.Limit{

@@ -1,9 +1,9 @@
 package centre
 
 import (
-	"os"
 	"testing"
 
+	"motcua/crypto/testdata/testenv"
 	"motcua/directory"
 	"motcua/directory/catalogue"
 	"motcua/directory/khanhhoa"
@@ -15,7 +15,7 @@ func TestEditingKeepsWhatWasLeftAlone(t *testing.T) {
 		Levels: khanhhoa.Levels(), Offices: khanhhoa.Offices(), Fields: khanhhoa.Fields(), On: "2026-01-01",
 	}
 	all := khanhhoa.Procedures()
-	if os.Getenv("MOTCUA_LONG") == "" {
+	if !testenv.Long() {
 		all = all[:len(QuestionKinds())]
 	}
 	for i, p := range all {

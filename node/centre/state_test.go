@@ -4,11 +4,11 @@ import (
 	"bytes"
 	"fmt"
 	"net/url"
-	"os"
 	"strings"
 	"testing"
 
 	"motcua/crypto/digest"
+	"motcua/crypto/testdata/testenv"
 	"motcua/directory"
 	"motcua/directory/catalogue"
 	"motcua/directory/khanhhoa"
@@ -50,7 +50,7 @@ func TestTwoTiersPassTheEditorsLint(t *testing.T) {
 	}
 	found := catalogue.Lint(c, tables, form.Lint, nil)
 	for _, k := range centre.AnnexKinds() {
-		if k.Name != search.Annex || os.Getenv("MOTCUA_LONG") != "" { // that one asks a thousand questions
+		if k.Name != search.Annex || testenv.Long() { // that one asks a thousand questions
 			a := directory.Annex{Name: k.Name, From: tables.On, Body: k.BodyOn(tables, tables.On)}
 			found = append(found, centre.AnnexFindings([]centre.AnnexFile{{Annex: a, Kind: k}}, tables)...)
 		}
@@ -92,7 +92,7 @@ func TestTwoTiersAreFiledAndFinished(t *testing.T) {
 				p.Enrol(s.Office)
 			}
 		}
-		if !seen[route] || os.Getenv("MOTCUA_LONG") != "" {
+		if !seen[route] || testenv.Long() {
 			seen[route] = true
 			t.Run(v.Code, func(t *testing.T) { finish(t, p, v.Office, file(t, p, v)) })
 		}

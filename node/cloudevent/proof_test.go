@@ -6,12 +6,12 @@ import (
 	"encoding/json"
 	"errors"
 	"fmt"
-	"os"
 	"os/exec"
 	"testing"
 
 	"motcua/crypto/identity"
 	"motcua/crypto/record"
+	"motcua/crypto/testdata/testenv"
 	"motcua/crypto/wire"
 	"motcua/directory"
 	"motcua/directory/directorytest"
@@ -87,9 +87,7 @@ func TestOnlyTheOfficesKeyInTheProvinceIsBelieved(t *testing.T) {
 }
 
 func TestAProgramInAnotherLanguageChecksTheProof(t *testing.T) {
-	if _, err := exec.LookPath("node"); err != nil && os.Getenv("CI") == "" {
-		t.Skip("needs Node.js")
-	}
+	testenv.Need(t, "node")
 	events, v := signed(t)
 	forged := events[0]
 	forged.Body = events[1].Body

@@ -4,12 +4,12 @@ import (
 	"cmp"
 	"fmt"
 	"math/rand/v2"
-	"os"
 	"slices"
 	"testing"
 
 	"motcua/crypto/digest"
 	"motcua/crypto/record"
+	"motcua/crypto/testdata/testenv"
 	"motcua/crypto/wire"
 	"motcua/directory"
 	"motcua/directory/course"
@@ -190,10 +190,10 @@ func (g *tangle) check() {
 
 func TestEveryCourseComesToItsEnd(t *testing.T) {
 	seeds := uint64(300)
-	if os.Getenv("MOTCUA_LONG") != "" {
+	if testenv.Long() {
 		seeds = 10_000
 	}
-	for seed := range seeds {
+	for seed := range testenv.Seeds(seeds) {
 		g := newTangle(t, seed)
 		for tries := 0; !g.chains[0].Ended(); tries++ {
 			if tries > 200_000 {

@@ -11,6 +11,7 @@ import (
 
 	"motcua/crypto/golden"
 	"motcua/crypto/record"
+	"motcua/crypto/testdata/testenv"
 	"motcua/crypto/wire"
 	"motcua/directory"
 	"motcua/directory/command"
@@ -112,7 +113,7 @@ func FuzzReadSubmission(f *testing.F) {
 // TestASubmissionFitsItsTrack: what an office takes in it can report, or one submission would hold up its reports for
 // ever.
 func TestASubmissionFitsItsTrack(t *testing.T) {
-	rapid.Check(t, func(t *rapid.T) {
+	testenv.Property(t, func(t *rapid.T) {
 		s := submission()
 		s.At = rapid.OneOf(rapid.Int64(), rapid.Int64Range(-2, 2)).Draw(t, "at")
 		s.Applicant.Account = directory.AccountID(rapid.OneOf(rapid.String(),
@@ -159,7 +160,7 @@ func TestCodes(t *testing.T) {
 }
 
 func TestSubmissionCodes(t *testing.T) {
-	rapid.Check(t, func(t *rapid.T) {
+	testenv.Property(t, func(t *rapid.T) {
 		code := SubmissionCode([8]byte(rapid.SliceOfN(rapid.Byte(), 8, 8).Draw(t, "random")))
 		typed := strings.ToLower(strings.NewReplacer("-", " ", "0", "o", "1", "i").Replace(code))
 		if got, err := ParseSubmissionCode(typed); err != nil || got != code {
@@ -190,7 +191,7 @@ func TestRandomActs(t *testing.T) {
 		"return", "hand over", "take",
 		"enter", "ask", "complete", "extend", "withdraw", "withdraw at a portal", "late", "give up", "send back",
 		"charge", "exempt", "pay", "pay the rest", "refund", "return unpaid"}
-	rapid.Check(t, func(rt *rapid.T) {
+	testenv.Property(t, func(rt *rapid.T) {
 		s := paying(t, fees...)
 		for range rapid.IntRange(1, 25).Draw(rt, "acts") {
 			who := rapid.SampledFrom([]string{"xa", "xa", "huyen", "tinh", "moi", "la"}).Draw(rt, "who")

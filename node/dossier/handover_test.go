@@ -7,6 +7,7 @@ import (
 
 	"pgregory.net/rapid"
 
+	"motcua/crypto/testdata/testenv"
 	"motcua/directory"
 	"motcua/node/act"
 )
@@ -225,7 +226,7 @@ func TestOneWriterAtAllTimes(t *testing.T) {
 		"accept", "submit for successor", "refuse", "step", "forward", "receive", "receive for successor", "approve",
 		"report", "note", "hand over", "take",
 	}
-	rapid.Check(t, func(rt *rapid.T) {
+	testenv.Property(t, func(rt *rapid.T) {
 		s := story(t)
 		for range rapid.IntRange(1, 40).Draw(rt, "acts") {
 			who := rapid.SampledFrom([]string{"xa", "huyen", "tinh", "moi", "la"}).Draw(rt, "who")

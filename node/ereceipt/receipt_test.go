@@ -14,6 +14,7 @@ import (
 	"testing"
 	"time"
 
+	"motcua/crypto/testdata/testenv"
 	"motcua/crypto/xades"
 	"motcua/node/dossier"
 	"motcua/node/signer/trial"
@@ -48,9 +49,7 @@ func must[T any](v T, err error) T {
 
 // xmlsec has xmlsec1 verify a file against one trusted certificate.
 func xmlsec(t *testing.T, file []byte, trusted *x509.Certificate) ([]byte, error) {
-	if _, err := exec.LookPath("xmlsec1"); err != nil && os.Getenv("CI") != "true" {
-		t.Skip("xmlsec1 is not installed")
-	}
+	testenv.Need(t, "xmlsec1")
 	root := filepath.Join(t.TempDir(), "root.der")
 	must(0, os.WriteFile(root, trusted.Raw, 0o600))
 	cmd := exec.Command("xmlsec1", "--verify", "--trusted-der", root, "--id-attr:Id", "DLBLai",

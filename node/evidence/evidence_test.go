@@ -15,6 +15,7 @@ import (
 	"motcua/crypto/digest"
 	"motcua/crypto/golden"
 	"motcua/crypto/record"
+	"motcua/crypto/testdata/testenv"
 	"motcua/crypto/wire"
 	"motcua/directory"
 	"motcua/directory/directorytest"
@@ -170,7 +171,7 @@ func TestNoChangeOfAByteGoesUnnoticed(t *testing.T) {
 	w.must(err)
 	honest, err := w.evidence().Check(known())
 	w.must(err)
-	rapid.Check(t, func(t *rapid.T) {
+	testenv.Property(t, func(t *rapid.T) {
 		body := slices.Clone(b[headSize:])
 		body[rapid.IntRange(0, len(body)-1).Draw(t, "place")] ^= byte(rapid.IntRange(1, 255).Draw(t, "change"))
 		e, err := Read(wrap(body))

@@ -2,10 +2,10 @@ package feed_test
 
 import (
 	"os"
-	"os/exec"
 	"path/filepath"
 	"testing"
 
+	"motcua/crypto/testdata/testenv"
 	"motcua/node/apikey"
 	"motcua/node/cloudevent"
 	"motcua/node/dataset"
@@ -14,14 +14,9 @@ import (
 
 // TestWhatTheFirstReleaseStoredIsFedAndExported opens the store of xã Diên An as f54de65 left it.
 func TestWhatTheFirstReleaseStoredIsFedAndExported(t *testing.T) {
-	const archive, office = "../../../shared/released/f54de65-demo.tar.zst", "H32.22693"
+	const office = "H32.22693"
 	dir := t.TempDir()
-	out, err := exec.Command("tar", "--zstd", "--no-same-owner", "-xf", archive, "-C", dir, "data/"+office).
-		CombinedOutput()
-	if err != nil && os.Getenv("CI") == "" {
-		t.Skipf("needs zstd and the released data in ../shared: %s", out)
-	}
-	must(t, err)
+	testenv.Unpack(t, "f54de65-demo.tar.zst", dir, "data/"+office)
 	n := officetest.NewProvince(t).WithFields().Offices[commune]
 	n.Close()
 	own := filepath.Join(n.Dir, "store")

@@ -7,6 +7,8 @@ import (
 	"time"
 
 	"pgregory.net/rapid"
+
+	"motcua/crypto/testdata/testenv"
 )
 
 // put keeps tickets as they are now.
@@ -24,7 +26,7 @@ func (q *Queue) put(ts ...Ticket) {
 // TestEverybodyIsCalledOnceAndInOrder, however many counters call from whatever lines: nobody is passed over by one
 // who came later and has no priority, and no two counters call the same.
 func TestEverybodyIsCalledOnceAndInOrder(t *testing.T) {
-	rapid.Check(t, func(t *rapid.T) {
+	testenv.Property(t, func(t *rapid.T) {
 		var q Queue
 		var now int64
 		called := map[string]bool{}

@@ -6,13 +6,13 @@ import (
 	"fmt"
 	"maps"
 	"math/rand/v2"
-	"os"
 	"slices"
 	"strings"
 	"testing"
 	"time"
 
 	"motcua/crypto/digest"
+	"motcua/crypto/testdata/testenv"
 	"motcua/directory"
 	"motcua/directory/course"
 	"motcua/node/act"
@@ -27,10 +27,10 @@ import (
 // order, machines are restored and offices close. Then ordinary work must bring the dossier to its end.
 func TestAnyWalkCanBeFinished(t *testing.T) {
 	seeds := uint64(len(matters))
-	if os.Getenv("MOTCUA_LONG") != "" {
+	if testenv.Long() {
 		seeds = 400
 	}
-	for seed := range seeds {
+	for seed := range testenv.Seeds(seeds) {
 		t.Run(fmt.Sprint(seed), func(t *testing.T) {
 			w := newWalk(t, seed)
 			for turn, closing := 0, w.IntN(80); turn < 50; turn++ {
@@ -51,10 +51,10 @@ func TestAnyWalkCanBeFinished(t *testing.T) {
 func TestAWalkWithWrongClocksCanBeFinished(t *testing.T) {
 	const ahead = 240 * time.Hour
 	seeds, back := uint64(len(matters)), 0
-	if os.Getenv("MOTCUA_LONG") != "" {
+	if testenv.Long() {
 		seeds = 200
 	}
-	for seed := range seeds {
+	for seed := range testenv.Seeds(seeds) {
 		t.Run(fmt.Sprint(seed), func(t *testing.T) {
 			w := newWalk(t, seed)
 			for range 30 {

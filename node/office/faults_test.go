@@ -12,7 +12,6 @@ import (
 	"net/url"
 	"os"
 	"path/filepath"
-	"strconv"
 	"sync"
 	"sync/atomic"
 	"testing"
@@ -23,6 +22,7 @@ import (
 	"motcua/crypto/identity"
 	"motcua/crypto/record"
 	"motcua/crypto/seal"
+	"motcua/crypto/testdata/testenv"
 	"motcua/directory"
 	"motcua/directory/client"
 	"motcua/node/act"
@@ -42,42 +42,37 @@ import (
 	"motcua/replication/spool"
 )
 
-// How many random schedules a run tries, of how many steps each; MOTCUA_SCHEDULES sets another number of schedules,
-// and MOTCUA_SCHEDULE the first of them.
-const (
-	schedules = 3
-	stepsEach = 16
-)
+// stepsEach is the length of a random schedule.
+const stepsEach = 16
 
 // TestOfficesSurviveRandomFaults: two offices with their real stores, files, spools, couriers and links, under
 // schedules of loss up to 30 %, duplicates, reordering, cuts of seconds to weeks, clocks that step, either machine
 // killed at any time and at every durable step, and disks put back to a backup, of both or of one. What was
 // acknowledged is there, every dossier comes to its end once, no chain has two writers or two versions, and nothing is
 // readable on the wire or in the spool.
-func TestOfficesSurviveRandomFaults(t *testing.T) {
-	n, first := schedules, 0
-	if s, err := strconv.Atoi(os.Getenv("MOTCUA_SCHEDULES")); err == nil {
-		n = s
+func TestOfficesSurviveRandomFaults(t *testing.T) { surviveSchedule(t, testenv.Seed()) }
+
+func TestOfficesSurviveMoreSchedules(t *testing.T) {
+	for seed := range testenv.MoreSeeds(2) {
+		t.Run(fmt.Sprint("seed ", seed), func(t *testing.T) { surviveSchedule(t, seed) })
 	}
-	if s, err := strconv.Atoi(os.Getenv("MOTCUA_SCHEDULE")); err == nil {
-		first = s
-	}
+}
+
+func surviveSchedule(t *testing.T, seed uint64) {
 	ids := map[directory.OfficeCode]*identity.Private{}
 	for _, c := range []directory.OfficeCode{xa, huyen} {
 		id, err := identity.Generate()
 		must(t, err)
 		ids[c] = id
 	}
-	for seed := first; seed < first+n; seed++ {
-		synctest.Test(t, func(t *testing.T) {
-			w := newOrdeal(t, uint64(seed), ids)
-			defer w.end()
-			for range stepsEach {
-				w.step()
-			}
-			w.settle()
-		})
-	}
+	synctest.Test(t, func(t *testing.T) {
+		w := newOrdeal(t, seed, ids)
+		defer w.end()
+		for range stepsEach {
+			w.step()
+		}
+		w.settle()
+	})
 }
 
 // ordeal is a world of two offices under one schedule.

@@ -6,17 +6,18 @@ import (
 	"errors"
 	"fmt"
 	"io"
-	"math/rand/v2"
 	"net"
 	"os"
 	"os/exec"
 	"path/filepath"
+	"slices"
 	"sync"
 	"testing"
 	"time"
 
 	"motcua/crypto/digest"
 	"motcua/crypto/identity"
+	"motcua/crypto/testdata/testenv"
 	"motcua/directory"
 	"motcua/node/dossier"
 	"motcua/node/ledger"
@@ -69,6 +70,7 @@ func folderOf(dir string, c directory.OfficeCode) string { return filepath.Join(
 // killAgainAndAgain runs an office, kills it some times, and lets it come to its end. Told are the chains that it said
 // to have brought to a length.
 func killAgainAndAgain(t *testing.T, dir string, c directory.OfficeCode, told map[digest.Digest]uint64) {
+	chance := testenv.Rand(uint64(slices.Index([]directory.OfficeCode{xa, huyen}, c)))
 	for n := range kills + 1 {
 		cmd := exec.Command(os.Args[0], "-test.run=^TestKilledWhileSending$")
 		cmd.Env = append(os.Environ(), officeFolder+"="+dir, officeCode+"="+string(c))
@@ -82,7 +84,7 @@ func killAgainAndAgain(t *testing.T, dir string, c directory.OfficeCode, told ma
 			return
 		}
 		if n < kills {
-			defer time.AfterFunc(time.Duration(150+rand.IntN(700))*time.Millisecond, func() {
+			defer time.AfterFunc(time.Duration(150+chance.IntN(700))*time.Millisecond, func() {
 				cmd.Process.Kill()
 			}).Stop()
 		} else {

@@ -13,6 +13,7 @@ import (
 	"strings"
 	"testing"
 
+	"motcua/crypto/testdata/testenv"
 	"motcua/node/pdf"
 	"motcua/node/signer/trial"
 )
@@ -20,11 +21,7 @@ import (
 // pdfsig returns a judge that asks poppler, which trusts the bureau's root alone. The certificates name no address,
 // so it asks nobody; with -no-ocsp, version 22.12 trusts no certificate at all.
 func pdfsig(t *testing.T, b *bureau) func(file []byte, signatures int) (good bool, said string) {
-	for _, program := range []string{"pdfsig", "certutil"} {
-		if _, err := exec.LookPath(program); err != nil && os.Getenv("CI") == "" {
-			t.Skip("install poppler-utils and libnss3-tools:", err)
-		}
-	}
+	testenv.Need(t, "pdfsig", "certutil")
 	dir := t.TempDir()
 	must(0, b.ca.WriteRoots(dir))
 	must(exec.Command("certutil", "-N", "-d", "sql:"+dir, "--empty-password").Output())
@@ -68,7 +65,7 @@ func alter(file []byte, i int, r *rand.Rand) map[string][]byte {
 // With MOTCUA_LONG=1 there are 1,000 good files and 10,000 altered ones.
 func TestPdfsigAgrees(t *testing.T) {
 	b, r, n := newBureau(), rand.New(rand.NewPCG(21, 0)), 4
-	if os.Getenv("MOTCUA_LONG") != "" {
+	if testenv.Long() {
 		n = 1000
 	}
 	keys := []*trial.Key{b.key, b.ca.Issue("Cơ quan", trial.RSA()), b.ca.Issue("Ngân hàng", trial.ECDSA())}

@@ -20,6 +20,7 @@ import (
 
 	"motcua/crypto/identity"
 	"motcua/crypto/record"
+	"motcua/crypto/testdata/testenv"
 	"motcua/directory"
 	"motcua/directory/edition"
 	"motcua/node/formset"
@@ -102,7 +103,7 @@ type phone struct {
 // newPhone starts a browser that resolves no name, and whose camera shows the picture in a file.
 func newPhone(t *testing.T, camera string) phone {
 	ctx, cancel := chromedp.NewExecAllocator(t.Context(), append(chromedp.DefaultExecAllocatorOptions[:],
-		chromedp.ExecPath(printtest.Tool(t, "chromium")), chromedp.Flag("no-sandbox", os.Geteuid() == 0),
+		chromedp.ExecPath(testenv.Program(t, "chromium")), chromedp.Flag("no-sandbox", os.Geteuid() == 0),
 		chromedp.Flag("host-resolver-rules", "MAP * ~NOTFOUND, EXCLUDE 127.0.0.1"), chromedp.DisableGPU,
 		chromedp.Flag("no-proxy-server", true), chromedp.Flag("disable-component-update", true),
 		chromedp.Flag("use-fake-device-for-media-stream", true), chromedp.Flag("use-fake-ui-for-media-stream", true),

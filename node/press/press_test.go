@@ -4,13 +4,13 @@ import (
 	"bytes"
 	"errors"
 	"fmt"
-	"os"
 	"strings"
 	"testing"
 	"testing/cryptotest"
 	"time"
 
 	"motcua/crypto/digest"
+	"motcua/crypto/testdata/testenv"
 	"motcua/directory"
 	"motcua/directory/khanhhoa"
 	"motcua/node/counter"
@@ -295,7 +295,7 @@ func TestAnApplicantGetsTheSameReceiptAtAnyPortal(t *testing.T) {
 // With MOTCUA_LONG it copies whole pages, of 25 receipts on each paper.
 func TestCodesAreReadFromAPrintCopiedTwice(t *testing.T) {
 	cryptotest.SetGlobalRandom(t, 1) // keys and signatures draw the code
-	d, count, long := newDesk(t), uint64(1), os.Getenv("MOTCUA_LONG") != ""
+	d, count, long := newDesk(t), uint64(1), testenv.Long()
 	if long {
 		count = 25
 	}

@@ -13,6 +13,7 @@ import (
 	"golang.org/x/text/unicode/norm"
 	"pgregory.net/rapid"
 
+	"motcua/crypto/testdata/testenv"
 	"motcua/node/printout/printtest"
 )
 
@@ -93,7 +94,7 @@ func TestPagesBreakWhereAReaderExpects(t *testing.T) {
 }
 
 func TestNothingIsCutOff(t *testing.T) {
-	rapid.Check(t, func(t *rapid.T) {
+	testenv.Property(t, func(t *rapid.T) {
 		word := rapid.StringMatching(`ộ{1,90}[ \n]?`).Draw(t, "word")
 		long := strings.Repeat(word, rapid.IntRange(1, 60).Draw(t, "times"))
 		table := &Table{Columns: make([]Column, rapid.IntRange(1, 11).Draw(t, "columns")), Rows: [][]string{{long}}}

@@ -4,7 +4,6 @@ import (
 	"bytes"
 	"errors"
 	"fmt"
-	"os"
 	"path/filepath"
 	"strings"
 	"sync"
@@ -12,6 +11,7 @@ import (
 	"time"
 
 	"motcua/crypto/digest"
+	"motcua/crypto/testdata/testenv"
 	"motcua/directory"
 	"motcua/node/act"
 	"motcua/node/blob"
@@ -91,7 +91,7 @@ func (c *commune) verifies(file []byte, signatures int) {
 // TestNumbersHaveNoGapAndNoDouble signs six decisions, and sixty with MOTCUA_LONG=1.
 func TestNumbersHaveNoGapAndNoDouble(t *testing.T) {
 	c, ctx, n := newCommune(t), t.Context(), 6
-	if os.Getenv("MOTCUA_LONG") != "" {
+	if testenv.Long() {
 		n = 60
 	}
 	c.ConnectSigner()

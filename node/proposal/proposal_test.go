@@ -3,13 +3,13 @@ package proposal_test
 import (
 	"bytes"
 	"errors"
-	"os"
 	"slices"
 	"strings"
 	"testing"
 	"time"
 
 	"motcua/crypto/digest"
+	"motcua/crypto/testdata/testenv"
 	"motcua/directory"
 	"motcua/node/act"
 	"motcua/node/blob"
@@ -27,7 +27,7 @@ import (
 // TestAnEvening signs four decisions, and sixty with MOTCUA_LONG=1.
 func TestAnEvening(t *testing.T) {
 	c, n := newCommune(t), 4
-	if os.Getenv("MOTCUA_LONG") != "" {
+	if testenv.Long() {
 		n = 60
 	}
 	c.ConnectSigner()

@@ -9,6 +9,7 @@ import (
 
 	"pgregory.net/rapid"
 
+	"motcua/crypto/testdata/testenv"
 	"motcua/directory"
 	"motcua/directory/catalogue"
 	"motcua/node/dossier"
@@ -56,7 +57,7 @@ func TestWhoHadIt(t *testing.T) {
 }
 
 func TestThePartsAddUpToTheWhole(t *testing.T) {
-	rapid.Check(t, func(t *rapid.T) {
+	testenv.Property(t, func(t *rapid.T) {
 		l := accepted(t, at("2026-09-01", 9), directory.Limit{Amount: 15, Unit: directory.WorkingDay}, 0)
 		for range rapid.IntRange(1, 30).Draw(t, "acts") {
 			l.now = l.now.Add(time.Duration(rapid.IntRange(1, 86_400).Draw(t, "after")) * time.Second)

@@ -14,6 +14,7 @@ import (
 	"motcua/crypto/digest"
 	"motcua/crypto/golden"
 	"motcua/crypto/record"
+	"motcua/crypto/testdata/testenv"
 	"motcua/directory"
 	"motcua/node/act"
 	"motcua/node/calendar"
@@ -248,7 +249,7 @@ func count(p Period, ls []*life, ms int64) (n Count) {
 // whenever it is made.
 func TestTheTableAddsUp(t *testing.T) {
 	later := at("2027-06-01")
-	rapid.Check(t, func(t *rapid.T) {
+	testenv.Property(t, func(t *rapid.T) {
 		all, step, open := lives(t), rapid.IntRange(1, 20).Draw(t, "days"), 0
 		for from := directory.Date("2026-09-01"); from < "2026-12-31"; from = from.AddDays(step) {
 			p := Days(from, from.AddDays(step-1), later)
@@ -270,7 +271,7 @@ func TestTheTableAddsUp(t *testing.T) {
 // TestMonthsAddUp to the quarters and years that they are in.
 func TestMonthsAddUp(t *testing.T) {
 	later := at("2027-06-01")
-	rapid.Check(t, func(t *rapid.T) {
+	testenv.Property(t, func(t *rapid.T) {
 		all := lives(t)
 		day := directory.Date("2026-09-20").AddDays(rapid.IntRange(0, 90).Draw(t, "day"))
 		whole := TermOf(day, rapid.SampledFrom([]Span{Month, Quarter, Year}).Draw(t, "span"), 0)
@@ -330,7 +331,7 @@ func TestItemsAreStored(t *testing.T) {
 	if _, err := Unpack([]byte{9, 9}); err == nil {
 		t.Error("read what no version has written")
 	}
-	rapid.Check(t, func(t *rapid.T) {
+	testenv.Property(t, func(t *rapid.T) {
 		p := Period{From: rapid.Int64Range(0, 1<<36).Draw(t, "from")}
 		p.Until = p.From + rapid.Int64Range(0, 1<<34).Draw(t, "length")
 		want, read, stored := 0, 0, [][]byte(nil)

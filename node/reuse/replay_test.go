@@ -5,13 +5,13 @@ import (
 	"fmt"
 	"math/rand/v2"
 	"net/url"
-	"os"
 	"slices"
 	"strings"
 	"testing"
 	"time"
 
 	"motcua/crypto/digest"
+	"motcua/crypto/testdata/testenv"
 	"motcua/directory"
 	"motcua/node/dossier"
 	"motcua/node/office/officetest"
@@ -87,7 +87,7 @@ type replay struct {
 
 func TestReplaySparesPapersThatAnOfficeHolds(t *testing.T) {
 	people, dossiers := 24, 120
-	if os.Getenv("MOTCUA_LONG") != "" {
+	if testenv.Long() {
 		people, dossiers = 1000, 5000
 	}
 	r := replay{

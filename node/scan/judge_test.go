@@ -4,11 +4,11 @@ import (
 	"bytes"
 	"context"
 	"errors"
-	"os"
 	"os/exec"
 	"strings"
 	"testing"
 
+	"motcua/crypto/testdata/testenv"
 	"motcua/node/internal/papertest"
 	"motcua/node/pdf"
 	"motcua/node/scan"
@@ -35,9 +35,7 @@ func TestJudgingAndScanningAgree(t *testing.T) {
 }
 
 func TestAPDFIsTakenIfPopplerOpensIt(t *testing.T) {
-	if _, err := exec.LookPath("pdftoppm"); err != nil && os.Getenv("CI") == "" {
-		t.Skip("NOT TESTED: the comparison needs pdftoppm (apt-get install poppler-utils)")
-	}
+	testenv.Need(t, "pdftoppm")
 	for _, p := range papertest.Papers() {
 		if !strings.HasSuffix(p.Name, ".pdf") {
 			continue

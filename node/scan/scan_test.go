@@ -17,6 +17,7 @@ import (
 	"slices"
 	"testing"
 
+	"motcua/crypto/testdata/testenv"
 	"motcua/node/pdf"
 	"motcua/node/scan"
 	"motcua/node/scan/scantest"
@@ -66,9 +67,7 @@ func looks(b []byte) string {
 // poppler draws the first page of a PDF, and must have nothing to complain of.
 func poppler(t *testing.T, file []byte) []byte {
 	t.Helper()
-	if _, err := exec.LookPath("pdftoppm"); err != nil && os.Getenv("CI") == "" {
-		t.Skip("NOT TESTED: bound pages need pdftoppm (apt-get install poppler-utils)")
-	}
+	testenv.Need(t, "pdftoppm")
 	var complaints bytes.Buffer
 	c := exec.Command("pdftoppm", "-png", "-scale-to", "96", "-singlefile", "-")
 	c.Stdin, c.Stderr = bytes.NewReader(file), &complaints

@@ -4,13 +4,13 @@ import (
 	"bytes"
 	"encoding/json"
 	"math/rand/v2"
-	"os"
 	"slices"
 	"testing"
 	"time"
 
 	"motcua/crypto/digest"
 	"motcua/crypto/record"
+	"motcua/crypto/testdata/testenv"
 	"motcua/crypto/wire"
 	"motcua/directory"
 	"motcua/directory/catalogue"
@@ -152,7 +152,7 @@ func (l *life) sweeps(offices []string, minutes ...int) (all []Case) {
 // Where another office waits for it, half of the silent ones have no working node either.
 func TestEverySilenceIsRaisedInTimeAndOnce(t *testing.T) {
 	n := 2100
-	if os.Getenv("MOTCUA_LONG") != "" {
+	if testenv.Long() {
 		n = 100_000
 	}
 	w, r := newWorld(t), rand.New(rand.NewPCG(1, 7))

@@ -11,11 +11,12 @@ import (
 	"testing"
 
 	"motcua/crypto/golden"
+	"motcua/crypto/testdata/testenv"
 )
 
 // TestDumpsMakeTheStore: dumps taken at any moments between any updates make, in their order, the same store.
 func TestDumpsMakeTheStore(t *testing.T) {
-	for seed := range uint64(12) {
+	for seed := range testenv.Seeds(12) {
 		random := rand.New(rand.NewPCG(seed, 1))
 		s, err := Open(t.TempDir(), Options{NoMerging: true})
 		if err != nil {

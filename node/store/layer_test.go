@@ -10,6 +10,8 @@ import (
 	"testing/synctest"
 
 	"pgregory.net/rapid"
+
+	"motcua/crypto/testdata/testenv"
 )
 
 func TestUpdatesAreBounded(t *testing.T) {
@@ -102,7 +104,7 @@ func TestScansSeeEveryLayer(t *testing.T) {
 		}
 	}
 	ident := rapid.StringMatching(`[ab]{1,3}`)
-	rapid.Check(t, func(t *rapid.T) {
+	testenv.Property(t, func(t *rapid.T) {
 		trial := map[string]string{}
 		for k, v := range model {
 			trial[k] = v

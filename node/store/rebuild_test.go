@@ -10,6 +10,7 @@ import (
 	"pgregory.net/rapid"
 
 	"motcua/crypto/digest"
+	"motcua/crypto/testdata/testenv"
 )
 
 // asFirstRelease are rows as the first release wrote them: words folded its way among the terms.
@@ -131,7 +132,7 @@ func testSearches(t *testing.T, g generation) {
 	update(t, s, func(tx *Tx) error { return tx.Rows().putStanding(standing{Number: g}) })
 	model := map[digest.Digest]Row{}
 	words := []string{"Ngân", "Nga", "Ngọc", "Nguyễn", "Ly", "Lý", "Quý", "Quyền", "An"}
-	rapid.Check(t, func(t *rapid.T) {
+	testenv.Property(t, func(t *rapid.T) {
 		who := strings.Join(rapid.SliceOfN(rapid.SampledFrom(words), 1, 3).Draw(t, "name"), " ")
 		r := Row{Chain: name(fmt.Sprint(rapid.IntRange(0, 30).Draw(t, "row"))), Kind: RowRoot, Applicant: who,
 			Updated:   rapid.Int64Range(0, 9).Draw(t, "updated"),

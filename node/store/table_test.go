@@ -13,6 +13,7 @@ import (
 
 	"motcua/crypto/digest"
 	"motcua/crypto/record"
+	"motcua/crypto/testdata/testenv"
 	"motcua/crypto/wire"
 	"motcua/directory"
 	"motcua/node/dossier"
@@ -97,7 +98,7 @@ func TestChainGrowsFromTheExpectedHeadAlone(t *testing.T) {
 func TestCopiesNeverShorten(t *testing.T) {
 	s, n := open(t, t.TempDir()), 0
 	const length = 6
-	rapid.Check(t, func(t *rapid.T) {
+	testenv.Property(t, func(t *rapid.T) {
 		n++
 		chain := name(fmt.Sprint("copy", n))
 		honest := chainOf(t, chain, length, "")
@@ -169,7 +170,7 @@ func testLists(t *testing.T, g generation) {
 	s := open(t, t.TempDir())
 	update(t, s, func(tx *Tx) error { return tx.Rows().putStanding(standing{Number: g}) })
 	model := map[digest.Digest]Row{}
-	rapid.Check(t, func(t *rapid.T) {
+	testenv.Property(t, func(t *rapid.T) {
 		chain := name(rapid.SampledFrom([]string{"a", "b", "c", "d", "e", "f", "g"}).Draw(t, "chain"))
 		r := Row{
 			Chain: chain, Kind: RowRoot, Alias: chain.Short(), Status: "x", Copy: rapid.Bool().Draw(t, "copy"),

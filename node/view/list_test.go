@@ -3,7 +3,6 @@ package view_test
 import (
 	"errors"
 	"fmt"
-	"math/rand/v2"
 	"slices"
 	"strings"
 	"testing"
@@ -11,6 +10,7 @@ import (
 
 	"motcua/crypto/digest"
 	"motcua/crypto/record"
+	"motcua/crypto/testdata/testenv"
 	"motcua/directory"
 	"motcua/node/dossier"
 	"motcua/node/ledger"
@@ -75,7 +75,7 @@ func TestEveryApplicantToCallIsListed(t *testing.T) {
 func fill(n *officetest.Node, of func(i int) store.Row) map[digest.Digest]store.Row {
 	n.Province.T.Helper()
 	out := map[digest.Digest]store.Row{}
-	order := rand.Perm(officetest.Many)
+	order := testenv.Rand(0).Perm(officetest.Many)
 	for part := range slices.Chunk(order, 200) {
 		must(n.Province.T, n.Store.Update(n.Province.T.Context(), func(t *store.Tx) error {
 			for _, i := range part {

@@ -6,7 +6,6 @@ import (
 	"fmt"
 	"math/rand/v2"
 	"os"
-	"strconv"
 	"sync"
 	"testing"
 	"testing/synctest"
@@ -15,36 +14,33 @@ import (
 	"motcua/crypto/digest"
 	"motcua/crypto/identity"
 	"motcua/crypto/record"
+	"motcua/crypto/testdata/testenv"
 	"motcua/replication"
 	"motcua/replication/replicationtest"
 	"motcua/replication/spool"
 )
 
-// schedules is how many random ones a run tries; MOTCUA_SCHEDULES sets another number.
-const schedules = 40
-
 // TestParcelsSurviveRandomFaults: whatever befalls two offices and the line between them, every parcel that was
 // committed takes effect once, as it was sent, and its receipt arrives; nothing is left behind. Loss up to 30 %,
 // duplicates, reordering, cuts of seconds to weeks, clocks that step by years, either machine killed at any time and
 // at every durable step, both restored from a backup.
-func TestParcelsSurviveRandomFaults(t *testing.T) {
-	n := schedules
-	if s, err := strconv.Atoi(os.Getenv("MOTCUA_SCHEDULES")); err == nil {
-		n = s
+func TestParcelsSurviveRandomFaults(t *testing.T) { surviveSchedule(t, testenv.Seed()) }
+
+func TestParcelsSurviveMoreSchedules(t *testing.T) {
+	for seed := range testenv.MoreSeeds(39) {
+		t.Run(fmt.Sprint("seed ", seed), func(t *testing.T) { surviveSchedule(t, seed) })
 	}
+}
+
+func surviveSchedule(t *testing.T, seed uint64) {
 	ids := []*identity.Private{newIdentity(t), newIdentity(t)}
-	for seed := range n {
-		synctest.Test(t, func(t *testing.T) {
-			w := newFaults(t, uint64(seed), ids)
-			for range 14 {
-				w.step()
-			}
-			w.settle()
-		})
-		if t.Failed() {
-			t.Fatalf("schedule %d", seed)
+	synctest.Test(t, func(t *testing.T) {
+		w := newFaults(t, seed, ids)
+		for range 14 {
+			w.step()
 		}
-	}
+		w.settle()
+	})
 }
 
 func newIdentity(t *testing.T) *identity.Private {

@@ -11,11 +11,12 @@ import (
 	"pgregory.net/rapid"
 
 	"motcua/crypto/golden"
+	"motcua/crypto/testdata/testenv"
 )
 
 // TestSpans holds the set of spans against one that lists every number.
 func TestSpans(t *testing.T) {
-	rapid.Check(t, func(t *rapid.T) {
+	testenv.Property(t, func(t *rapid.T) {
 		var s spans
 		var plain [64]bool
 		for range rapid.IntRange(1, 40).Draw(t, "steps") {
@@ -128,7 +129,7 @@ func FuzzTake(f *testing.F) {
 // TestAnyWeather: whatever happens to packets, each stream arrives as it was written or the line says that it was
 // silent.
 func TestAnyWeather(t *testing.T) {
-	for seed := range uint64(200) {
+	for seed := range testenv.Seeds(200) {
 		r := rand.New(rand.NewPCG(seed, 1))
 		w := newWorld(seed)
 		rate, rtt := 16e3*(1+r.Float64()*60), time.Duration(1+r.IntN(800))*time.Millisecond

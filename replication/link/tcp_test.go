@@ -308,6 +308,22 @@ func (d deaf) ReadFrom(b []byte) (int, net.Addr, error) {
 	}
 }
 
+// listenOnBoth opens one port in UDP and in TCP. The port that the system picks in one may be taken in the other.
+func listenOnBoth(t *testing.T) (net.PacketConn, net.Listener) {
+	for range 100 {
+		u, err := net.ListenPacket("udp", "127.0.0.1:0")
+		if err != nil {
+			t.Fatal(err)
+		}
+		if tcp, err := net.Listen("tcp", u.LocalAddr().String()); err == nil {
+			return u, tcp
+		}
+		u.Close()
+	}
+	t.Fatal("no port is free in both UDP and TCP")
+	return nil, nil
+}
+
 func TestTCPOnRealSockets(t *testing.T) {
 	book := replicationtest.NewBook()
 	open := func(name replication.Name) *Link {
@@ -315,16 +331,12 @@ func TestTCPOnRealSockets(t *testing.T) {
 		if err != nil {
 			t.Fatal(err)
 		}
-		u, err := net.ListenPacket("udp", "127.0.0.1:0")
-		if err != nil {
-			t.Fatal(err)
-		}
+		u, tcp := listenOnBoth(t)
 		c := Config{Name: name, Identity: id, Resolver: book, Conn: u}
 		if name == "B" {
-			c.Conn = deaf{u}
-			if c.Listener, err = net.Listen("tcp", u.LocalAddr().String()); err != nil {
-				t.Skip("the port is taken: ", err)
-			}
+			c.Conn, c.Listener = deaf{u}, tcp
+		} else {
+			tcp.Close()
 		}
 		book.Add(name, u.LocalAddr().String(), id.Public())
 		l, err := New(c)

@@ -7,6 +7,8 @@ import (
 	"net/netip"
 	"sync"
 	"time"
+
+	"motcua/crypto/testdata/testenv"
 )
 
 // Weather is how badly packets fare. The zero Weather delivers everything at once.
@@ -21,6 +23,7 @@ type Weather struct {
 type Network struct {
 	mu        sync.Mutex
 	weather   Weather
+	chance    *rand.Rand // of the weather
 	cut       map[netip.AddrPort]bool
 	parted    map[[2]netip.AddrPort]bool
 	endpoints map[netip.AddrPort]*endpoint
@@ -36,7 +39,7 @@ func NewNetwork() *Network {
 	return &Network{
 		cut: map[netip.AddrPort]bool{}, parted: map[[2]netip.AddrPort]bool{}, endpoints: map[netip.AddrPort]*endpoint{},
 		noUDP: map[netip.AddrPort]bool{}, listeners: map[netip.AddrPort]*listener{}, sent: map[netip.AddrPort]int64{},
-		moved: map[netip.AddrPort]netip.AddrPort{},
+		moved: map[netip.AddrPort]netip.AddrPort{}, chance: testenv.Rand(0),
 	}
 }
 
@@ -141,28 +144,39 @@ func (n *Network) send(p packet) {
 	if seen, ok := n.moved[p.from]; ok {
 		p.from = seen
 	}
-	watch, w, dark := n.watch, n.weather, n.dark(p) || n.noUDP[p.from] || n.noUDP[p.to]
+	watch := n.watch
+	var delays []time.Duration
+	if !n.dark(p) && !n.noUDP[p.from] && !n.noUDP[p.to] {
+		delays = n.weather.delays(n.chance)
+	}
 	n.mu.Unlock()
 	if watch != nil {
 		watch(p.data)
 	}
-	if dark || rand.Float64() < w.Loss {
-		return
-	}
-	copies := 1
-	if rand.Float64() < w.Duplicate {
-		copies = 2
-	}
-	for range copies {
-		// At once would be run by the sender's own goroutine, on a stack of which the race detector of Go 1.26 knows
-		// nothing and at times dies (golang/go issue 78156).
-		delay := max(w.Latency, time.Nanosecond)
-		if w.Jitter > 0 {
-			delay += rand.N(w.Jitter)
-		}
+	for _, delay := range delays {
 		q := packet{p.from, p.to, bytes.Clone(p.data)}
 		time.AfterFunc(delay, func() { n.deliver(q) })
 	}
+}
+
+// delays returns how long each copy of a packet travels. A lost packet has no copy.
+func (w Weather) delays(chance *rand.Rand) []time.Duration {
+	if chance.Float64() < w.Loss {
+		return nil
+	}
+	out := make([]time.Duration, 1, 2)
+	if chance.Float64() < w.Duplicate {
+		out = out[:2]
+	}
+	for i := range out {
+		// At once would be run by the sender's own goroutine, on a stack of which the race detector of Go 1.26 knows
+		// nothing and at times dies (golang/go issue 78156).
+		out[i] = max(w.Latency, time.Nanosecond)
+		if w.Jitter > 0 {
+			out[i] += time.Duration(chance.Int64N(int64(w.Jitter)))
+		}
+	}
+	return out
 }
 
 // deliver hands a packet over. Where nobody listens, or listens too slowly, it is lost.

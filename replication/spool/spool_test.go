@@ -7,7 +7,6 @@ import (
 	"errors"
 	"fmt"
 	"io"
-	"math/rand/v2"
 	"os"
 	"path/filepath"
 	"testing"
@@ -17,6 +16,7 @@ import (
 	"motcua/crypto/disk"
 	"motcua/crypto/record"
 	"motcua/crypto/seal"
+	"motcua/crypto/testdata/testenv"
 	"motcua/crypto/wire"
 	"motcua/replication"
 	"motcua/replication/replicationtest"
@@ -96,7 +96,7 @@ func all(p replication.Parcel) []int {
 	for i := range out {
 		out[i] = i
 	}
-	rand.Shuffle(len(out), func(i, j int) { out[i], out[j] = out[j], out[i] })
+	testenv.Rand(0).Shuffle(len(out), func(i, j int) { out[i], out[j] = out[j], out[i] })
 	return out
 }
 

@@ -17,6 +17,7 @@ import (
 	"github.com/miekg/dns"
 
 	"motcua/crypto/authority"
+	"motcua/crypto/testdata/testenv"
 )
 
 // Pebble is a running server.
@@ -37,9 +38,7 @@ func must(t *testing.T, err error) {
 // Start runs a server for which every name leads to a port of 127.0.0.1.
 func Start(t *testing.T, port int) Pebble {
 	t.Helper()
-	if _, err := exec.LookPath("pebble"); err != nil && os.Getenv("CI") == "" {
-		t.Skip("needs the package pebble")
-	}
+	testenv.Need(t, "pebble")
 	dir, at, management := t.TempDir(), freeAddress(t), freeAddress(t)
 	p := Pebble{URL: "https://" + at + "/dir", Roots: writeCertificate(t, filepath.Join(dir, "pem"))}
 	must(t, os.WriteFile(filepath.Join(dir, "config"), fmt.Appendf(nil, `{"pebble": {"listenAddress": %q,

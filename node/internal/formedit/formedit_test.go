@@ -5,13 +5,13 @@ import (
 	"errors"
 	"maps"
 	"net/url"
-	"os"
 	"reflect"
 	"slices"
 	"strings"
 	"sync"
 	"testing"
 
+	"motcua/crypto/testdata/testenv"
 	"motcua/directory"
 	"motcua/directory/khanhhoa"
 	"motcua/node/form"
@@ -383,7 +383,7 @@ func TestRemovingAPartOfAnOfficialFormTouchesNoOther(t *testing.T) {
 	for i, schema := range slices.DeleteFunc(embeddedForms(), func(b []byte) bool { return formedit.Flat(b) }) {
 		e := &editor{t, schema}
 		for j, id := range ids(e.open().Outline()) {
-			if (i+j)%23 != 0 && os.Getenv("MOTCUA_LONG") == "" {
+			if (i+j)%23 != 0 && !testenv.Long() {
 				continue
 			}
 			saved, _, err := e.try(id, "remove", "true")

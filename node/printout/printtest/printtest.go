@@ -1,4 +1,5 @@
 // Package printtest tests printed output: it reads PDFs with poppler and zbar, and simulates a photocopier.
+// Tests that use those programs have the tag e2e.
 //
 // With MOTCUA_SHEETS set to a folder, [Save] writes there what the tests print, to be looked at.
 package printtest
@@ -15,17 +16,14 @@ import (
 	"path/filepath"
 	"strings"
 	"testing"
+
+	"motcua/crypto/testdata/testenv"
 )
 
-// Tool is the path of a program. Without it the test is skipped, and fails in CI.
+// Tool is the path of a program. Without it the test fails.
 func Tool(t testing.TB, name string) string {
 	t.Helper()
-	path, err := exec.LookPath(name)
-	if err != nil && os.Getenv("CI") == "" {
-		t.Skipf("%s is not installed", name)
-	}
-	must(t, err)
-	return path
+	return testenv.Program(t, name)
 }
 
 func must(t testing.TB, err error) {

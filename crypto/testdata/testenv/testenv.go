@@ -1,0 +1,137 @@
+// Package testenv gives tests their environment: seeds, the data of earlier releases, and other programs.
+//
+// Any test may use the seeds and the released data. What asks for a program, for root or for a file outside the
+// repository belongs behind a build tag: e2e, or national for the national records. If the thing is missing, the test
+// fails and says what to install. No test is ever skipped.
+//
+// The package stands in crypto because every other folder may import from there.
+package testenv
+
+import (
+	"cmp"
+	"errors"
+	"fmt"
+	"os"
+	"os/exec"
+	"path/filepath"
+	"sync"
+	"testing"
+	"time"
+
+	"motcua/crypto/disk"
+)
+
+// debian names the Debian package of each program whose package has another name.
+var debian = map[string]string{
+	"certutil": "libnss3-tools", "dpkg-deb": "dpkg", "nginx": "nginx-light", "node": "nodejs",
+	"pdffonts": "poppler-utils", "pdfinfo": "poppler-utils", "pdfsig": "poppler-utils", "pdftocairo": "poppler-utils",
+	"pdftoppm": "poppler-utils", "pdftotext": "poppler-utils", "promtool": "prometheus", "psql": "postgresql",
+	"softhsm2-util": "softhsm2", "systemd-analyze": "systemd", "systemd-sysusers": "systemd", "zbarimg": "zbar-tools",
+}
+
+// Program returns the path of an installed program.
+func Program(t testing.TB, name string) string {
+	t.Helper()
+	path, err := exec.LookPath(name)
+	if err != nil {
+		t.Fatalf("this test needs %s: run apt-get install %s, or .ci/tools for all programs", name,
+			cmp.Or(debian[name], name))
+	}
+	return path
+}
+
+// Need fails the test unless all these programs are installed.
+func Need(t testing.TB, programs ...string) {
+	t.Helper()
+	for _, name := range programs {
+		Program(t, name)
+	}
+}
+
+// Root fails the test unless it runs as root.
+func Root(t testing.TB) {
+	t.Helper()
+	if os.Geteuid() != 0 {
+		t.Fatal("this test needs root")
+	}
+}
+
+// Installed returns the path of a file that .ci/tools puts into its cache, such as "bin/oapi-codegen".
+func Installed(t testing.TB, name string) string {
+	t.Helper()
+	path := filepath.Join(cmp.Or(os.Getenv("MOTCUA_CI_CACHE"), filepath.Join(top(), ".cache")), name)
+	if _, err := os.Stat(path); err != nil {
+		t.Fatalf("this test needs %s: run .ci/tools (%v)", name, err)
+	}
+	return path
+}
+
+// Axe returns the source of axe-core, which checks a page's accessibility.
+func Axe(t testing.TB) string {
+	t.Helper()
+	b, err := os.ReadFile(Installed(t, "node_modules/axe-core/axe.min.js"))
+	must(t, err)
+	return string(b)
+}
+
+// National returns the path of a file of the national records, such as "procedures.jsonl". They have no licence, so
+// they are not in the repository.
+func National(t testing.TB, name string) string {
+	t.Helper()
+	path := filepath.Join(os.Getenv("MOTCUA_DATA"), name)
+	if _, err := os.Stat(path); err != nil {
+		t.Fatalf("this test needs %s: name its folder in MOTCUA_DATA (%v)", name, err)
+	}
+	return path
+}
+
+// Motcua returns the path of the built program. The gate names it in MOTCUA_PROGRAM. Otherwise the first test that
+// asks builds it into .cache, where the tests of other packages find it up to date.
+func Motcua(t testing.TB) string {
+	t.Helper()
+	if path := os.Getenv("MOTCUA_PROGRAM"); path != "" {
+		return path
+	}
+	path, err := build()
+	must(t, err)
+	return path
+}
+
+var build = sync.OnceValues(func() (string, error) {
+	dir := filepath.Join(top(), ".cache")
+	if err := os.MkdirAll(dir, 0o755); err != nil {
+		return "", err
+	}
+	lock, err := disk.Lock(dir)
+	for errors.Is(err, disk.ErrInUse) { // another package's test is building it
+		time.Sleep(time.Second)
+		lock, err = disk.Lock(dir)
+	}
+	if err != nil {
+		return "", err
+	}
+	defer lock.Close()
+	path := filepath.Join(dir, "motcua")
+	if out, err := exec.Command("sh", filepath.Join(top(), "deploy/build"), path).CombinedOutput(); err != nil {
+		return "", fmt.Errorf("build the program: %w\n%s", err, out)
+	}
+	return path, nil
+})
+
+// top returns the top folder of the repository. Tests run somewhere below it.
+var top = sync.OnceValue(func() string {
+	dir, _ := os.Getwd() // without it the search ends at once
+	for ; dir != filepath.Dir(dir); dir = filepath.Dir(dir) {
+		if _, err := os.Stat(filepath.Join(dir, "crypto/testdata/testenv")); err == nil {
+			return dir
+		}
+	}
+	panic("testenv: the test does not run inside the repository")
+})
+
+func must(t testing.TB, err error) {
+	t.Helper()
+	if err != nil {
+		t.Fatal(err)
+	}
+}
