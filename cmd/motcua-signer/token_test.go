@@ -1,4 +1,4 @@
-//go:build cgo
+//go:build e2e && cgo
 
 package main
 

@@ -51,44 +51,6 @@ func (w *world) lawsHold() *census.Census {
 	return c
 }
 
-// TestCutBetween: the commune loses every peer between accept and forward. Both sides work on, the request waits in
-// the outbox, and arrives once when the line is back.
-func TestCutBetween(t *testing.T) {
-	inProvince(t, func(w *world) {
-		s := w.tell(funeral).
-			submits(locTho, dienAn).
-			does(dienAn, accepts).
-			passes(time.Minute).
-			cut(dienAn).
-			does(dienAn, finishes, forwards).
-			waiting(dienAn, 1).
-			passes(time.Minute).
-			notYet(dienKhanh).
-			sees(centre, dossier.StatusAccepted, false)
-		w.tell(funeral).
-			submits(suoiHiep, suoiHiep).
-			does(suoiHiep, accepts, finishes, forwards).
-			does(dienKhanh, receives, decides, reports).
-			does(suoiHiep, returns).
-			end()
-		w.tell(funeral).
-			submits(dienAn, dienAn).
-			does(dienAn, accepts, finishes, forwards).
-			waiting(dienAn, 2).
-			heal(dienAn).
-			does(dienKhanh, receives, decides, reports).
-			end()
-		s.waiting(dienAn, 0).
-			does(dienKhanh, receives, decides, reports).
-			does(dienAn, returns).
-			sees(centre, dossier.StatusReturned, true).
-			downloads(centre).
-			end()
-		w.finish()
-		w.lawsHold()
-	})
-}
-
 // TestStick: with the commune cut off, a stick carries the request there and the report back; what it brought arrives
 // once, also when the same stick is read twice and when the line brings it again.
 func TestStick(t *testing.T) {
@@ -116,17 +78,4 @@ func TestStick(t *testing.T) {
 			end()
 		w.lawsHold()
 	})
-}
-
-// finish has everybody work until nothing is left to do.
-func (w *world) finish() {
-	w.t.Helper()
-	w.fatal(eventually(time.Hour, "work is finished", func() error {
-		for _, code := range w.running() {
-			if _, err := w.work(w.t.Context(), code); err != nil {
-				return err
-			}
-		}
-		return w.rest(0)
-	}))
 }

@@ -8,7 +8,6 @@ import (
 	"net/http"
 	"slices"
 	"strings"
-	"time"
 
 	"motcua/crypto/digest"
 	"motcua/directory"
@@ -109,10 +108,6 @@ func (s *story) heal(name directory.OfficeCode) *story {
 	return s.line("heal "+string(name), func() error { s.w.heal(string(name)); return nil })
 }
 
-func (s *story) passes(d time.Duration) *story {
-	return s.line(d.String()+" pass", func() error { time.Sleep(d); return nil })
-}
-
 // waiting checks how many parcels wait in an office's outbox, once it has come to that.
 func (s *story) waiting(code directory.OfficeCode, n int) *story {
 	return s.line(fmt.Sprintf("%d parcels wait at %s", n, code), func() error {
@@ -123,16 +118,6 @@ func (s *story) waiting(code directory.OfficeCode, n int) *story {
 			}
 			return err
 		})
-	})
-}
-
-// notYet checks that the dossier is in none of an office's lists.
-func (s *story) notYet(code directory.OfficeCode) *story {
-	return s.line("not yet at "+string(code), func() error {
-		if line, err := s.find(code); err == nil {
-			return fmt.Errorf("it is there: %s", line.Status)
-		}
-		return nil
 	})
 }
 

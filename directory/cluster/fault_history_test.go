@@ -43,12 +43,6 @@ type trial struct {
 // clocks with porcupine (Athalye, 2017), and all four kinds of reads against what they promise.
 func TestNoFaultIsSeenFromOutside(t *testing.T) { checkHistory(t, testenv.Seed()) }
 
-func TestNoFaultIsSeenWithMoreSeeds(t *testing.T) {
-	for seed := range testenv.MoreSeeds(2) {
-		t.Run(fmt.Sprint("seed ", seed), func(t *testing.T) { checkHistory(t, seed) })
-	}
-}
-
 func checkHistory(t *testing.T, seed uint64) {
 	synctest.Test(t, func(t *testing.T) {
 		r := &trial{

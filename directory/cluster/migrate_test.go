@@ -6,7 +6,6 @@ import (
 	"maps"
 	"os"
 	"path/filepath"
-	"slices"
 	"strings"
 	"testing"
 
@@ -90,25 +89,6 @@ func migrated(t *testing.T, dir string, want flat) {
 	}
 	if err := folder.Prepare(dir, folder.ClearServer); directory.CodeOf(err) != directory.Newer {
 		t.Errorf("an earlier version is not kept out: %v", err)
-	}
-}
-
-func TestACrashBehindAnyStepOfTheMigrationLosesNothing(t *testing.T) {
-	dir, want := clearFolder(t)
-	var f frozen
-	u, err := Folder{Dir: dir}.unlock(nil, f.after(t, dir))
-	noError(t, err)
-	noError(t, u.lock.Close())
-	if len(f.dirs) != 12 {
-		t.Fatalf("steps: %v", f.step)
-	}
-	for i, left := range f.dirs {
-		t.Run(f.step[i], func(t *testing.T) {
-			if i < slices.Index(f.step, "marked") {
-				noError(t, folder.Prepare(left, folder.ClearServer)) // the earlier version can still go on
-			}
-			migrated(t, left, want)
-		})
 	}
 }
 

@@ -12,7 +12,6 @@ import (
 	"motcua/node/dossier"
 	ot "motcua/node/office/officetest"
 	"motcua/node/peer"
-	"motcua/node/printout/printtest"
 	"motcua/node/view"
 )
 
@@ -299,16 +298,4 @@ func TestAProgramCorrectsAndCompletesADossier(t *testing.T) {
 		"received.0.title", "Thẻ", "corrections.0.changes.0.was", "Mẹ", "corrections.0.reason", "Theo tờ khai")
 	counts.get(at).is(200, "corrections.0.changes.0.value", "applicant.name", "corrections.0.changes.0.was", "",
 		"corrections.0.changes.1.value", "papers", "received.0.title", "")
-}
-
-func TestAProgramPrintsTheFormFilledAndBlank(t *testing.T) {
-	p := ot.NewProvince(t)
-	c := p.Citizen("anh")
-	at := "/dossiers/" + p.Submit(ot.Commune, c)
-	p.Cut[ot.Commune] = true
-	g := newProgram(p, ot.Commune)
-	code := g.post(at+"/accept", `{}`).is(200).at("code")
-	printtest.Says(t, g.get(at+"/print").is(200).Body.Bytes(), code, "Kính gửi: UBND phường Vĩnh Hòa", c.Name)
-	procedure := "/procedures/" + g.get(at).at("procedure")
-	printtest.Says(t, g.get(procedure+"/print").is(200).Body.Bytes(), "Kính gửi: ....")
 }

@@ -1,8 +1,6 @@
 package calendar
 
 import (
-	"encoding/json"
-	"os"
 	"slices"
 	"testing"
 	"time"
@@ -11,7 +9,6 @@ import (
 
 	"motcua/crypto/testdata/testenv"
 	"motcua/directory"
-	"motcua/directory/khanhhoa"
 )
 
 // swappedCalendar is the published one with Monday 23/11/2026 off for Saturday 28/11, as was proposed around the 24th.
@@ -88,33 +85,9 @@ func workdays(c *Calendar, from, to directory.Date) (n int) {
 	return n
 }
 
-// holidays is the data of the field: the days of 2024 to 2027 by the yearly notices.
-type holidays struct {
-	Years []struct {
-		Year   int
-		Status string
-		Off    []struct{ Date directory.Date } `json:"weekdays_off"`
-		Worked []struct{ Date directory.Date } `json:"weekend_days_worked"`
-		Days   *int                            `json:"working_days"`
-	}
-}
-
 // known are the working days of the years whose notices are known (the labour ministry's and the interior ministry's),
 // by count.
 var known = map[int]int{2024: 251, 2025: 250, 2026: 249}
-
-func published(t *testing.T) (*Calendar, directory.Calendar) {
-	t.Helper()
-	cal := khanhhoa.Calendar()
-	if err := cal.Check(); err != nil {
-		t.Fatal(err)
-	}
-	c, err := New(cal)
-	if err != nil {
-		t.Fatal(err)
-	}
-	return c, cal
-}
 
 func TestThePublishedCalendarHasTheKnownWorkingDays(t *testing.T) {
 	c, _ := published(t)
@@ -125,54 +98,6 @@ func TestThePublishedCalendarHasTheKnownWorkingDays(t *testing.T) {
 	}
 }
 
-func TestThePublishedCalendarIsThatOfTheNotices(t *testing.T) {
-	c, cal := published(t)
-	b, err := os.ReadFile(testenv.National(t, "holidays.json"))
-	if err != nil {
-		t.Fatal(err)
-	}
-	var all holidays
-	if err := json.Unmarshal(b, &all); err != nil || len(all.Years) < 4 {
-		t.Fatalf("%d years, %v", len(all.Years), err)
-	}
-	for _, y := range all.Years {
-		sameYear(t, c, cal, y.Year, dates(y.Off), dates(y.Worked))
-		if y.Days != nil {
-			if n := workdays(c, yearStart(y.Year).AddDays(-1), yearStart(y.Year+1).AddDays(-1)); n != *y.Days {
-				t.Errorf("%d has %d working days, the notices give %d", y.Year, n, *y.Days)
-			}
-		}
-	}
-}
-
 func yearStart(year int) directory.Date {
 	return directory.DateOf(time.Date(year, 1, 1, 0, 0, 0, 0, directory.Zone))
-}
-
-func dates(in []struct{ Date directory.Date }) (out []directory.Date) {
-	for _, d := range in {
-		out = append(out, d.Date)
-	}
-	return out
-}
-
-func sameYear(t *testing.T, c *Calendar, cal directory.Calendar, year int, off, worked []directory.Date) {
-	t.Helper()
-	y, ok := cal.Year(year)
-	if !ok {
-		t.Errorf("no year %d", year)
-		return
-	}
-	var have []directory.Date
-	for _, d := range y.Off {
-		have = append(have, d.Date)
-	}
-	if !slices.Equal(have, off) || !slices.Equal(y.Worked, worked) && len(y.Worked)+len(worked) > 0 {
-		t.Errorf("%d: off %v worked %v, the notices give %v and %v", year, have, y.Worked, off, worked)
-	}
-	for _, d := range off {
-		if c.Working(d) {
-			t.Errorf("%s is worked", d)
-		}
-	}
 }

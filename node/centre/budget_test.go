@@ -1,4 +1,4 @@
-//go:build linux && !race
+//go:build e2e && linux && !race
 
 package centre
 

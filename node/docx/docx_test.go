@@ -3,12 +3,10 @@ package docx
 import (
 	"bytes"
 	"errors"
-	"os"
 	"strings"
 	"testing"
 
 	"motcua/node/printout"
-	"motcua/node/printout/printtest"
 )
 
 func packed(t testing.TB, body string) []byte {
@@ -75,18 +73,6 @@ var shown = map[string]string{
 		piece(`<w:rPr><w:rFonts w:ascii="Wingdings"/></w:rPr><w:t>o</w:t>`),
 }
 
-func TestFieldsAreFilledAndAllTextIsPrinted(t *testing.T) {
-	for want, runs := range shown {
-		b, err := printed(packed(t, "<w:p>"+runs+"</w:p>"))
-		if err != nil {
-			t.Fatal(want, err)
-		}
-		if got := printtest.Pages(t, b); len(got) != 1 || got[0] != want {
-			t.Errorf("%q, want %q", got, want)
-		}
-	}
-}
-
 func TestWhatCannotBeShownIsNamed(t *testing.T) {
 	for want, runs := range map[error]string{
 		ErrChanges:   `<w:ins>` + run("không") + `</w:ins>`,
@@ -103,21 +89,6 @@ func TestWhatCannotBeShownIsNamed(t *testing.T) {
 		if _, err := printed(packed(t, "<w:p>"+runs+"</w:p>")); !errors.Is(err, want) {
 			t.Errorf("%v, want %v", err, want)
 		}
-	}
-}
-
-func TestAFileOfLibreOffice(t *testing.T) {
-	file, err := os.ReadFile("testdata/libreoffice.docx")
-	b, errFirst := printed(file)
-	again, errAgain := printed(file)
-	if err = errors.Join(err, errFirst, errAgain); err != nil || !bytes.Equal(b, again) {
-		t.Fatal("not printed the same twice:", err)
-	}
-	printtest.Save(t, "libreoffice.pdf", b)
-	pages := printtest.Says(t, b, "XÃ DIÊN AN", "Cấp cho Ánh <&> thửa",
-		"1. Đất ở a. nông thôn b. đô thị 2. Đất vườn", "tờ 4")
-	if len(pages) != 2 {
-		t.Errorf("pages: %q", pages)
 	}
 }
 

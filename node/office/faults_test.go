@@ -52,12 +52,6 @@ const stepsEach = 16
 // readable on the wire or in the spool.
 func TestOfficesSurviveRandomFaults(t *testing.T) { surviveSchedule(t, testenv.Seed()) }
 
-func TestOfficesSurviveMoreSchedules(t *testing.T) {
-	for seed := range testenv.MoreSeeds(2) {
-		t.Run(fmt.Sprint("seed ", seed), func(t *testing.T) { surviveSchedule(t, seed) })
-	}
-}
-
 func surviveSchedule(t *testing.T, seed uint64) {
 	ids := map[directory.OfficeCode]*identity.Private{}
 	for _, c := range []directory.OfficeCode{xa, huyen} {

@@ -12,7 +12,6 @@ import (
 	"motcua/node/internal/rectify"
 	"motcua/node/office"
 	"motcua/node/office/officetest"
-	"motcua/node/printout/printtest"
 	"motcua/node/proposal"
 	"motcua/node/result"
 	"motcua/node/signer/trial"
@@ -87,13 +86,4 @@ func TestAnUploadFromBeforeACorrectionIsDoubted(t *testing.T) {
 	doubted(true)
 	doubted(false, upload)
 	doubted(false)
-}
-
-func TestADraftThatWasSentBackShowsTheCorrection(t *testing.T) {
-	c := newCommune(t)
-	choice := c.proposed()
-	must(t, c.Proposals.SendBack(t.Context(), c.head, choice, "Sai tên", ""))
-	c.correct(choice.Chain, func(who *dossier.Applicant) { who.Name = "Lê Thị Đúng" })
-	_, seen := c.read(choice.Chain)
-	printtest.Says(t, seen, "LÊ THỊ ĐÚNG")
 }

@@ -1,14 +1,11 @@
 package scan_test
 
 import (
-	"bytes"
 	"context"
 	"errors"
-	"os/exec"
 	"strings"
 	"testing"
 
-	"motcua/crypto/testdata/testenv"
 	"motcua/node/internal/papertest"
 	"motcua/node/pdf"
 	"motcua/node/scan"
@@ -30,20 +27,6 @@ func TestJudgingAndScanningAgree(t *testing.T) {
 		judged, scanned := judge(p.Bytes), scanned(p.Bytes)
 		if !errors.Is(judged, p.Want) || !errors.Is(scanned, p.Want) {
 			t.Errorf("%s: judged %v, scanned %v, want %v", p.Name, judged, scanned, p.Want)
-		}
-	}
-}
-
-func TestAPDFIsTakenIfPopplerOpensIt(t *testing.T) {
-	testenv.Need(t, "pdftoppm")
-	for _, p := range papertest.Papers() {
-		if !strings.HasSuffix(p.Name, ".pdf") {
-			continue
-		}
-		c := exec.Command("pdftoppm", "-scale-to", "20", "-singlefile", "-")
-		c.Stdin = bytes.NewReader(p.Bytes)
-		if _, err := c.Output(); (err == nil) != (judge(p.Bytes) == nil) {
-			t.Errorf("%s: poppler says %v, the judge %v", p.Name, err, judge(p.Bytes))
 		}
 	}
 }

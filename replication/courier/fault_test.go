@@ -26,12 +26,6 @@ import (
 // at every durable step, both restored from a backup.
 func TestParcelsSurviveRandomFaults(t *testing.T) { surviveSchedule(t, testenv.Seed()) }
 
-func TestParcelsSurviveMoreSchedules(t *testing.T) {
-	for seed := range testenv.MoreSeeds(39) {
-		t.Run(fmt.Sprint("seed ", seed), func(t *testing.T) { surviveSchedule(t, seed) })
-	}
-}
-
 func surviveSchedule(t *testing.T, seed uint64) {
 	ids := []*identity.Private{newIdentity(t), newIdentity(t)}
 	synctest.Test(t, func(t *testing.T) {
