@@ -130,7 +130,7 @@ func TestEverySwitchIsListed(t *testing.T) {
 	listed, used := captures(name, readTop(t, contributing)), ""
 	files := globTop(t, ".ci/*")
 	for _, s := range house(t) {
-		if s.test || strings.HasSuffix(s.dir, "test") || s.dir == "crypto/golden" {
+		if s.test || strings.HasSuffix(s.dir, "test") || within(s.dir, "crypto/golden", "crypto/testdata") {
 			files = append(files, s.path)
 		}
 	}

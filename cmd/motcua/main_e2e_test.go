@@ -31,8 +31,8 @@ func startProvince(t *testing.T, dir string) *province.Demo {
 // portRuns counts the runs of ports that freePorts has tried.
 var portRuns atomic.Int32
 
-// freePorts finds the first of a run of ports that are free in UDP and TCP. No two tests get the same run. All runs lie
-// below 32768, from where Linux picks the ports of outgoing connections.
+// freePorts finds the first of a run of ports that are free in UDP and TCP. No two tests get the same run. All runs
+// lie below 32768: from there on Linux picks the ports of outgoing connections.
 func freePorts(t *testing.T) int {
 	t.Helper()
 	const first, run, runs = 20000, 40, 300

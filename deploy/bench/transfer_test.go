@@ -1,3 +1,5 @@
+//go:build e2e
+
 package main
 
 import (
@@ -9,14 +11,13 @@ import (
 	"motcua/cmd/bench"
 )
 
-// needKernelLine skips where the machine has no such devices: the measurement leaves these peers out there, too, and
-// says so.
+// needKernelLine fails where the machine has no such devices.
 func needKernelLine(t *testing.T, name string) {
 	if name == "gvisor" {
 		return
 	}
 	if _, err := os.Stat("/dev/net/tun"); err != nil || os.Getuid() != 0 {
-		t.Skip("needs root and /dev/net/tun")
+		t.Fatal("this test needs root and /dev/net/tun")
 	}
 }
 

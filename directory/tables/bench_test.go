@@ -3,9 +3,9 @@ package tables
 import (
 	"errors"
 	"fmt"
-	"math/rand/v2"
 	"testing"
 
+	"motcua/crypto/testdata/testenv"
 	"motcua/directory/state"
 )
 
@@ -50,8 +50,9 @@ func BenchmarkGet(b *testing.B) {
 	}
 	read := func(get func(v *view, key string) error) func(*testing.B) {
 		return func(b *testing.B) {
+			chance := testenv.Rand(0)
 			for b.Loop() {
-				key := benchKey(rand.IntN(hot) * (rows / hot))
+				key := benchKey(chance.IntN(hot) * (rows / hot))
 				noError(b, tab.Read(func(r state.Reader, _ uint64) error { return get(r.(*view), key) }))
 			}
 		}

@@ -10,7 +10,6 @@ import (
 
 	"motcua/crypto/testdata/testenv"
 	"motcua/directory"
-	"motcua/directory/khanhhoa"
 )
 
 // holidays is the data of the field: the days of 2024 to 2027 by the yearly notices.
@@ -24,21 +23,8 @@ type holidays struct {
 	}
 }
 
-func published(t *testing.T) (*Calendar, directory.Calendar) {
-	t.Helper()
-	cal := khanhhoa.Calendar()
-	if err := cal.Check(); err != nil {
-		t.Fatal(err)
-	}
-	c, err := New(cal)
-	if err != nil {
-		t.Fatal(err)
-	}
-	return c, cal
-}
-
 func TestThePublishedCalendarIsThatOfTheNotices(t *testing.T) {
-	c, cal := published(t)
+	c, cal := checked(t)
 	b, err := os.ReadFile(testenv.National(t, "holidays.json"))
 	if err != nil {
 		t.Fatal(err)

@@ -9,6 +9,7 @@ import (
 
 	"motcua/crypto/testdata/testenv"
 	"motcua/directory"
+	"motcua/directory/khanhhoa"
 )
 
 // swappedCalendar is the published one with Monday 23/11/2026 off for Saturday 28/11, as was proposed around the 24th.
@@ -89,8 +90,22 @@ func workdays(c *Calendar, from, to directory.Date) (n int) {
 // by count.
 var known = map[int]int{2024: 251, 2025: 250, 2026: 249}
 
+// checked returns the published calendar, which must pass its own check.
+func checked(t *testing.T) (*Calendar, directory.Calendar) {
+	t.Helper()
+	cal := khanhhoa.Calendar()
+	if err := cal.Check(); err != nil {
+		t.Fatal(err)
+	}
+	c, err := New(cal)
+	if err != nil {
+		t.Fatal(err)
+	}
+	return c, cal
+}
+
 func TestThePublishedCalendarHasTheKnownWorkingDays(t *testing.T) {
-	c, _ := published(t)
+	c, _ := checked(t)
 	for year, want := range known {
 		if n := workdays(c, yearStart(year).AddDays(-1), yearStart(year+1).AddDays(-1)); n != want {
 			t.Errorf("%d has %d working days, want %d", year, n, want)
