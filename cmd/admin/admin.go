@@ -21,6 +21,7 @@ import (
 	"time"
 
 	"motcua/cmd/engineer"
+	"motcua/node/https"
 )
 
 // socketName is the name of the socket in the data folder.
@@ -79,17 +80,13 @@ type Client struct {
 // NewClient returns a client of the server of dir. It does not connect yet.
 func NewClient(dir string) (*Client, error) {
 	if f := engineer.Folder(dir); f.Exists() {
-		return &Client{dir: dir, http: &http.Client{Transport: f}, Remote: true}, nil
+		return &Client{dir: dir, http: https.ClientOptions{Transport: f}.Client(), Remote: true}, nil
 	}
 	path, err := socketPath(dir)
 	if err != nil {
 		return nil, err
 	}
-	dial := func(ctx context.Context, _, _ string) (net.Conn, error) {
-		var d net.Dialer
-		return d.DialContext(ctx, "unix", path)
-	}
-	return &Client{dir: dir, http: &http.Client{Transport: &http.Transport{DialContext: dial}}}, nil
+	return &Client{dir: dir, http: https.ClientOptions{Connections: https.Connections{Socket: path}}.Client()}, nil
 }
 
 // ErrNotRunning is returned when nothing answers in the data folder.

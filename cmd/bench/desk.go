@@ -18,6 +18,7 @@ import (
 	"motcua/cmd/builtin"
 	"motcua/directory/fold"
 	"motcua/node/api"
+	"motcua/node/https"
 	"motcua/node/premises"
 )
 
@@ -99,7 +100,7 @@ func (r *deskRun) signIn(ctx context.Context) error {
 	if err != nil {
 		return err
 	}
-	r.browser = &http.Client{Jar: jar}
+	r.browser = https.ClientOptions{Redirects: true, Cookies: jar}.Client()
 	return r.load(ctx, deskPage{"/sign-in", url.Values{"login": {string(officerID(0))}, "password": {r.password}}})
 }
 

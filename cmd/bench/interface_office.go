@@ -66,7 +66,7 @@ func openLoneOffice(ctx context.Context, exe, dir string) (*loneOffice, error) {
 			"node", "serve", "--until-eof", "--data", data, "--listen", addr, "--http", addr,
 		}},
 		base:   "http://" + addr + api.Base,
-		client: &http.Client{Transport: &http.Transport{MaxIdleConnsPerHost: programClients}},
+		client: loadClient(programClients),
 	}
 	if err = o.Start(startTime); err == nil {
 		err = o.makeKey(ctx)

@@ -42,7 +42,8 @@ func memoryOf(pid int) (u use, err error) {
 		return u, fmt.Errorf("memory of a server: %w; this measure needs Linux and a server that runs", err)
 	}
 	defer f.Close()
-	for lines := bufio.NewScanner(f); lines.Scan(); {
+	lines := bufio.NewScanner(f)
+	for lines.Scan() {
 		name, rest, _ := strings.Cut(lines.Text(), ":")
 		kib, _ := strconv.ParseFloat(strings.TrimSuffix(strings.TrimSpace(rest), " kB"), 64)
 		switch name {
@@ -52,7 +53,7 @@ func memoryOf(pid int) (u use, err error) {
 			u.anonymous = kib / 1024
 		}
 	}
-	return u, nil
+	return u, lines.Err()
 }
 
 // tick is the unit of the times in /proc (USER_HZ).

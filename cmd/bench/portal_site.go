@@ -7,6 +7,8 @@ import (
 	"net"
 	"net/http"
 	"strconv"
+
+	"motcua/node/https"
 )
 
 // site is a web server as its visitors see it.
@@ -17,7 +19,12 @@ type site struct {
 }
 
 func newSite(base string) *site {
-	return &site{base: base, client: &http.Client{Transport: &http.Transport{MaxIdleConnsPerHost: portalVisitors}}}
+	return &site{base: base, client: loadClient(portalVisitors)}
+}
+
+// loadClient keeps a connection for each of so many callers.
+func loadClient(callers int) *http.Client {
+	return https.ClientOptions{Redirects: true, Connections: https.Connections{Direct: true, MaxIdle: callers}}.Client()
 }
 
 // get returns a page as it comes, compressed. From is the address of the page before, "" for none.

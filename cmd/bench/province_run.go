@@ -17,6 +17,7 @@ import (
 	"motcua/cmd/province"
 	"motcua/directory"
 	"motcua/directory/khanhhoa"
+	"motcua/node/https"
 	nodeserver "motcua/node/server"
 )
 
@@ -340,7 +341,7 @@ func (r *provinceRun) firstPage(ctx context.Context) error {
 		if err := cmp.Or(errStop, r.order(ctx, "start", r.down)); err != nil {
 			return err
 		}
-		resp, err := (&http.Client{Timeout: time.Minute}).Get(r.down.Portal + "/vi/")
+		resp, err := https.ClientOptions{Timeout: time.Minute, Redirects: true}.Client().Get(r.down.Portal + "/vi/")
 		if err != nil {
 			return err
 		}

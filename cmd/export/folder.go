@@ -15,6 +15,7 @@ import (
 
 	"motcua/cmd/export/parquet"
 	"motcua/crypto/disk"
+	datafolder "motcua/directory/folder"
 	"motcua/node/dataset"
 )
 
@@ -59,15 +60,18 @@ func (f *folder) lacks(table string) bool {
 	return err != nil
 }
 
+func (f *folder) progressFile() datafolder.JSONFile {
+	return datafolder.JSONFile{Path: f.own("progress.json"), Required: true}
+}
+
 func (f *folder) begin(_ context.Context, rebuild bool) (string, error) {
-	text, err := os.ReadFile(f.own("progress.json"))
-	switch {
+	switch err := f.progressFile().Load(&f.note); {
 	case errors.Is(err, fs.ErrNotExist):
 		return "", nil
-	case err != nil:
+	case errors.As(err, new(*fs.PathError)):
 		return "", err
-	case json.Unmarshal(text, &f.note) != nil:
-		return "", refuse("%s is damaged; export to an empty folder", f.own("progress.json"))
+	case err != nil:
+		return "", refuse("%v; export to an empty folder", err)
 	case f.note.Office != string(f.terms.Office):
 		return "", refuse("it has the tables of office %s; give each office a folder of its own", f.note.Office)
 	}
@@ -149,8 +153,7 @@ func (f *folder) replace(tables []string, cursor string) error {
 
 func (f *folder) remember(tables []string, cursor string) error {
 	f.note = folderNote{progressOf(f.terms, cursor), tables}
-	text, _ := json.Marshal(f.note) // texts only
-	return disk.WriteFile(f.own("progress.json"), text)
+	return f.progressFile().Save(f.note)
 }
 
 // convert writes the rows of a spool to a Parquet file beside it.

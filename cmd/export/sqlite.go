@@ -47,7 +47,10 @@ func sqliteLiteral(t dataset.Type, s string) string {
 	case t == dataset.Boolean:
 		return fmt.Sprint(s == "true")
 	case t == dataset.Time: // without a zone, or date() would give the day in Greenwich
-		at, _ := time.Parse(time.RFC3339, s)
+		at, err := time.Parse(time.RFC3339, s)
+		if err != nil {
+			return sqliteLiteral(dataset.Text, s) // not the year 1
+		}
 		s = at.In(directory.Zone).Format("2006-01-02 15:04:05.000")
 	case strings.ContainsFunc(s, unicode.IsControl): // sqlite3 reads by lines: no text may begin one
 		return fmt.Sprintf("CAST(x'%x' AS TEXT)", s)

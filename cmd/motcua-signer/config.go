@@ -2,8 +2,6 @@ package main
 
 import (
 	"bytes"
-	"cmp"
-	"encoding/json"
 	"errors"
 	"fmt"
 	"net/netip"
@@ -13,7 +11,7 @@ import (
 	"slices"
 	"strings"
 
-	"motcua/directory/input"
+	"motcua/directory/folder"
 	"motcua/node/pades"
 	"motcua/node/signer"
 	"motcua/node/signer/token"
@@ -42,15 +40,12 @@ type keyConfig struct {
 }
 
 func load(path string) (*signer.Program, error) {
-	b, err := os.ReadFile(path)
-	if err != nil {
-		return nil, err
-	}
 	var c config
-	d := json.NewDecoder(bytes.NewReader(bytes.TrimPrefix(b, []byte("\ufeff"))))
-	d.DisallowUnknownFields()
-	if err := cmp.Or(input.CheckJSON(b, 1), d.Decode(&c)); err != nil {
-		return nil, fmt.Errorf("%s: %w", path, err)
+	file := folder.JSONFile{
+		Path: path, Remedy: "correct the file, or name another with --config", Required: true, Strict: true,
+	}
+	if err := file.Load(&c); err != nil {
+		return nil, err
 	}
 	if len(c.Keys) == 0 {
 		return nil, fmt.Errorf(`%s: it names no "keys"`, path)
@@ -63,7 +58,7 @@ func load(path string) (*signer.Program, error) {
 		p.Stamps = signer.StampsAt(c.TimeStamps)
 	}
 	for i, k := range c.Keys {
-		s, err := k.slot(folder(filepath.Dir(path)))
+		s, err := k.slot(configDir(filepath.Dir(path)))
 		if slices.ContainsFunc(c.Keys[:i], func(earlier keyConfig) bool { return earlier.Holder == k.Holder }) {
 			err = errors.New("this holder has a key already")
 		}
@@ -79,7 +74,7 @@ func load(path string) (*signer.Program, error) {
 	return p, nil
 }
 
-func (k keyConfig) slot(dir folder) (s *signer.Slot, err error) {
+func (k keyConfig) slot(dir configDir) (s *signer.Slot, err error) {
 	s = new(signer.Slot)
 	switch {
 	case k.Holder == "" || k.Certificate == "":
@@ -99,7 +94,7 @@ func (k keyConfig) slot(dir folder) (s *signer.Slot, err error) {
 	return s, err
 }
 
-func (k keyConfig) public(dir folder) (key signer.Key, err error) {
+func (k keyConfig) public(dir configDir) (key signer.Key, err error) {
 	b, err := os.ReadFile(dir.path(k.Certificate))
 	if err != nil {
 		return key, err
@@ -117,7 +112,7 @@ func (k keyConfig) public(dir folder) (key signer.Key, err error) {
 	return key, err
 }
 
-func (k keyConfig) device(dir folder) (signer.Device, error) {
+func (k keyConfig) device(dir configDir) (signer.Device, error) {
 	switch {
 	case k.Module != "" && k.Token != "" && k.Service == "":
 		return token.Key{Module: k.Module, Token: k.Token, Label: k.Label}, nil
@@ -139,9 +134,9 @@ func confidential(address string) bool {
 	return u.Scheme == "https" || u.Scheme == "http" && ip.IsLoopback()
 }
 
-type folder string
+type configDir string
 
-func (dir folder) path(name string) string {
+func (dir configDir) path(name string) string {
 	if filepath.IsAbs(name) {
 		return name
 	}
@@ -149,7 +144,7 @@ func (dir folder) path(name string) string {
 }
 
 // secret reads a file that nobody but its owner can read.
-func (dir folder) secret(member, name string) (string, error) {
+func (dir configDir) secret(member, name string) (string, error) {
 	if name == "" {
 		return "", fmt.Errorf("give %q", member)
 	}

@@ -39,11 +39,18 @@ type stdio struct {
 
 // run executes one command line and returns its exit code.
 func run(ctx context.Context, std stdio, args []string) int {
+	out := &output{w: std.out}
+	if !lasts(args) { // a service may have no standard output at all
+		std.out = out
+	}
 	err := dispatch(ctx, std, args)
+	if err == nil || errors.Is(err, errHelp) {
+		err = out.Err()
+	}
 	var usage *usageError
 	var doubt *doubtError
 	switch {
-	case err == nil, errors.Is(err, errHelp):
+	case err == nil:
 		return 0
 	case errors.As(err, &usage):
 		fmt.Fprintf(std.err, "motcua: %s\n", usage.message)

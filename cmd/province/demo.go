@@ -3,10 +3,10 @@ package province
 import (
 	"cmp"
 	"context"
-	"encoding/json"
 	"errors"
 	"fmt"
 	"io/fs"
+	"log/slog"
 	"net"
 	"os"
 	"path/filepath"
@@ -17,6 +17,7 @@ import (
 	"motcua/cmd/admin"
 	"motcua/cmd/child"
 	"motcua/directory"
+	"motcua/directory/folder"
 	"motcua/directory/khanhhoa"
 )
 
@@ -140,7 +141,7 @@ func (d *Demo) start(ctx context.Context, o Options) error {
 		return nil
 	}
 	d.Accounts = f.logins
-	return writeJSON(filepath.Join(d.dir, planFile), d.Plan) // last: a folder with a plan is a whole province
+	return d.jsonFile(planFile).Save(d.Plan) // last: a folder with a plan is a whole province
 }
 
 // openFolder makes or finds the data folder and the plan in it.
@@ -161,7 +162,7 @@ func (d *Demo) openFolder(o Options) (fresh bool, err error) {
 		return false, fmt.Errorf(
 			"demo folder %s: a demo is running in it; stop that one first, or choose another --data", d.dir)
 	}
-	b, err := os.ReadFile(filepath.Join(d.dir, planFile))
+	err = d.jsonFile(planFile).Load(&d.Plan)
 	if errors.Is(err, fs.ErrNotExist) {
 		d.Plan, err = NewPlan(o.State, o.Port, directory.DateOf(time.Now()))
 		return true, errors.Join(err, mustBeEmpty(d.dir))
@@ -169,7 +170,7 @@ func (d *Demo) openFolder(o Options) (fresh bool, err error) {
 	if err != nil {
 		return false, fmt.Errorf("demo folder: %w", err)
 	}
-	if err := json.Unmarshal(b, &d.Plan); err != nil || d.Plan.Version != planVersion {
+	if d.Plan.Version != planVersion {
 		return false, fmt.Errorf("demo folder %s: %s is of format %d, this program reads format %d; "+
 			"use the program that made it, or another --data",
 			d.dir, planFile, d.Plan.Version, planVersion)
@@ -320,17 +321,17 @@ func (d *Demo) Close() {
 		l.Close()
 	}
 	if d.Nation != nil {
-		d.Nation.Close()
+		if err := d.Nation.Close(); err != nil {
+			slog.Error("the demo's national portal may have lost its dossiers", "err", err)
+		}
 	}
 	if d.temporary {
 		os.RemoveAll(d.dir)
 	}
 }
 
-func writeJSON(path string, v any) error {
-	b, err := json.MarshalIndent(v, "", "  ")
-	if err != nil {
-		return err
+func (d *Demo) jsonFile(name string) folder.JSONFile {
+	return folder.JSONFile{
+		Path: filepath.Join(d.dir, name), Remedy: "use the program that made it, or another --data", Required: true,
 	}
-	return os.WriteFile(path, append(b, '\n'), 0o600)
 }

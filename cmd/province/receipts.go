@@ -3,6 +3,7 @@ package province
 import (
 	"context"
 	"fmt"
+	"log/slog"
 	"net"
 	"net/http"
 	"os"
@@ -18,6 +19,12 @@ import (
 // TaxFolder is where the demo's tax office keeps the summaries that it has accepted.
 func (d *Demo) TaxFolder() string { return d.folder("tax-office") }
 
+func (d *Demo) saveSummary(key string, summary []byte) {
+	if err := os.WriteFile(filepath.Join(d.TaxFolder(), key[:8]+".xml"), summary, 0o600); err != nil {
+		slog.Error("the demo's tax office has not saved a summary", "err", err)
+	}
+}
+
 // openTaxOffice opens a tax office that loses every other answer, and sets up receipts at the running offices.
 func (d *Demo) openTaxOffice(ctx context.Context) error {
 	if err := os.MkdirAll(d.TaxFolder(), 0o700); err != nil {
@@ -30,7 +37,7 @@ func (d *Demo) openTaxOffice(ctx context.Context) error {
 	d.letterbox = append(d.letterbox, l)
 	go http.Serve(l, &taxmock.Office{ // it ends with its listener
 		Faults: []taxmock.Fault{taxmock.LostAnswer, taxmock.None},
-		Take:   func(key string, b []byte) { os.WriteFile(filepath.Join(d.TaxFolder(), key[:8]+".xml"), b, 0o600) },
+		Take:   d.saveSummary,
 	})
 	for i, o := range d.Plan.Offices {
 		if err := d.setUpReceipts(ctx, o, i+1, "http://"+l.Addr().String()); err != nil {

@@ -3,11 +3,9 @@ package province
 import (
 	"context"
 	"crypto/x509"
-	"encoding/json"
 	"errors"
 	"fmt"
 	"io/fs"
-	"os"
 	"slices"
 	"time"
 
@@ -33,9 +31,8 @@ func (d *Demo) RootsFolder() string { return d.folder("roots") }
 
 // loadSigners reads the signers, or makes them of the accounts of a founding.
 func (d *Demo) loadSigners(founded []directory.Account) (s signers, err error) {
-	b, err := os.ReadFile(d.folder(signersFile))
-	if !errors.Is(err, fs.ErrNotExist) {
-		err = errors.Join(err, json.Unmarshal(b, &s))
+	file := d.jsonFile(signersFile)
+	if err := file.Load(&s); !errors.Is(err, fs.ErrNotExist) {
 		return s, err
 	}
 	s.Signatories = map[directory.OfficeCode][]signatory{}
@@ -48,7 +45,7 @@ func (d *Demo) loadSigners(founded []directory.Account) (s signers, err error) {
 	if s.Authority, err = x509.MarshalECPrivateKey(trial.ECDSA()); err != nil {
 		return s, err
 	}
-	return s, writeJSON(d.folder(signersFile), s)
+	return s, file.Save(s)
 }
 
 // openSigners runs the signing program of every office, with keys in memory in the place of tokens.

@@ -16,6 +16,7 @@ import (
 
 	"motcua/directory"
 	"motcua/node/cloudevent"
+	"motcua/node/https"
 )
 
 // Receiver takes the events of one key.
@@ -193,7 +194,7 @@ func (r *Receiver) ask(ctx context.Context, method, path string, body []byte) (i
 		return nil, err
 	}
 	req.Header.Set("Authorization", "Bearer "+r.Key)
-	resp, err := http.DefaultClient.Do(req)
+	resp, err := https.ClientOptions{Redirects: true}.Client().Do(req)
 	if err != nil {
 		return nil, err
 	}

@@ -52,6 +52,15 @@ func (m *member) local(f func(r state.Reader, index uint64) error) error {
 	return m.m.view(f)
 }
 
+// localOrLog is local for callers that go on without an answer. It logs nothing while a snapshot replaces the tables,
+// or after the server has closed or failed.
+func (m *member) localOrLog(what string, f func(r state.Reader) error) {
+	err := m.local(func(r state.Reader, _ uint64) error { return f(r) })
+	if err != nil && directory.CodeOf(err) != directory.NoLeader && m.ctx.Err() == nil && m.Err() == nil {
+		m.log.Warn("the tables cannot be read", "op", what, "err", err)
+	}
+}
+
 // wait waits until the tables stand at index or beyond.
 func (m *member) wait(ctx context.Context, index uint64) error {
 	for {

@@ -293,7 +293,7 @@ func (c *contacts) answerTell(_ context.Context, from link.Caller, s *link.Strea
 // farewell is what the holder of keys is told that are none of the members' any more.
 func (c *contacts) farewell(d directory.Departed) told {
 	t := told{Self: tell{Version: 1, Genesis: c.genesis, Founding: c.roster.founding()}, Left: d.Epoch, Reason: d.Reason}
-	c.local(func(r state.Reader, _ uint64) error {
+	c.localOrLog("last recovery", func(r state.Reader) error {
 		s, ok, err := state.LastRecovery(r)
 		if ok {
 			t.Recovery = &s

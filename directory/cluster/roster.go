@@ -37,7 +37,7 @@ type founded struct {
 // with. Do not modify them.
 func (ro *roster) servers() []directory.Server {
 	known := ro.members.Load()
-	ro.local(func(r state.Reader, _ uint64) error {
+	ro.localOrLog("servers", func(r state.Reader) error {
 		at, err := state.MembersIndex(r)
 		if err != nil || known != nil && known.at == at {
 			return err
@@ -85,7 +85,7 @@ func (ro *roster) isServer(name string) bool {
 // founding tells one founding of a province from another by mistake, and what was recovered from what it was recovered
 // from; zero while it is not known. It is told several times a second, and changes with the members at most.
 func (ro *roster) founding() (d digest.Digest) {
-	ro.local(func(r state.Reader, _ uint64) error {
+	ro.localOrLog("founding", func(r state.Reader) error {
 		members, err := state.MembersIndex(r)
 		if err != nil {
 			return err
@@ -115,7 +115,7 @@ func (ro *roster) founding() (d digest.Digest) {
 
 // level is the upgrade level of the tables.
 func (ro *roster) level() (l uint32) {
-	ro.local(func(r state.Reader, _ uint64) (err error) {
+	ro.localOrLog("upgrade level", func(r state.Reader) (err error) {
 		l, err = state.Level(r)
 		return err
 	})
@@ -159,7 +159,7 @@ func (ro *roster) recovers(signed edition.SignedSuccession) bool {
 
 // departed finds the keys of a server that has left.
 func (ro *roster) departed(key digest.Digest) (d directory.Departed, ok bool) {
-	ro.local(func(r state.Reader, _ uint64) error {
+	ro.localOrLog("departed servers", func(r state.Reader) error {
 		all, err := state.DepartedServers(r)
 		for _, one := range all {
 			if identity.TLSID(one.Identity.TLS) == key {

@@ -1,5 +1,5 @@
-// Package folder versions a data folder: it marks the folder with the number of its format. A program that is too old
-// stops at the mark.
+// Package folder manages the small files of a data folder. [JSONFile] loads and saves settings. [Prepare] marks the
+// folder with the version of its format, so that a program that is too old stops at the mark.
 package folder
 
 import (

@@ -8,17 +8,13 @@ package monitor
 import (
 	"cmp"
 	"context"
-	"encoding/json"
-	"errors"
-	"io/fs"
 	"log/slog"
 	"maps"
-	"os"
 	"sync"
 	"time"
 
-	"motcua/crypto/disk"
 	"motcua/directory"
+	"motcua/directory/folder"
 	"motcua/directory/health"
 	"motcua/directory/input"
 	"motcua/replication"
@@ -171,12 +167,10 @@ func (m *Monitor) askForms(ctx context.Context, code directory.OfficeCode, s *he
 	}
 }
 
+func (m *Monitor) file() folder.JSONFile { return folder.JSONFile{Path: m.File} }
+
 func (m *Monitor) load() {
-	b, err := os.ReadFile(m.File)
-	if err == nil {
-		err = json.Unmarshal(b, &m.nodes)
-	}
-	if err != nil && !errors.Is(err, fs.ErrNotExist) {
+	if err := m.file().Load(&m.nodes); err != nil {
 		m.Log.Warn("when nodes were last seen is forgotten", "err", err)
 	}
 	if m.nodes == nil {
@@ -189,11 +183,7 @@ func (m *Monitor) keep() {
 	if len(m.nodes) == 0 {
 		return
 	}
-	b, err := json.Marshal(m.nodes)
-	if err == nil {
-		err = disk.WriteFile(m.File, b)
-	}
-	if err != nil {
+	if err := m.file().Save(m.nodes); err != nil {
 		m.Log.Warn("when nodes were last seen is not kept", "err", err)
 	}
 }

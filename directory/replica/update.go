@@ -166,6 +166,7 @@ func nextSteps(
 	return all
 }
 
+// writeSteps may fail unnoticed: without the steps, a peer is given the whole edition.
 func writeSteps(dir string, all []edition.Step) {
 	if b, err := wire.Marshal(steps{Version: 1, Steps: all}); err == nil {
 		disk.WriteFile(filepath.Join(dir, stepsFile), b)

@@ -184,7 +184,7 @@ func (s *membership) whoIsNext() (m directory.Member, ok bool, err error) {
 
 // members are the directory's servers that sign, as the tables have them.
 func (s *membership) members() (all []directory.Member) {
-	s.store.look(func(r state.Reader) error {
+	s.store.lookOrLog("members", func(r state.Reader) error {
 		at, err := state.StandingOf(r)
 		all = at.Members
 		return err

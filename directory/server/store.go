@@ -2,6 +2,7 @@ package server
 
 import (
 	"context"
+	"errors"
 	"log/slog"
 
 	"motcua/directory"
@@ -22,9 +23,19 @@ func (s *store) look(f func(r state.Reader) error) error {
 	return s.cluster.Read(context.Background(), cluster.Local, func(r state.Reader, _ uint64) error { return f(r) })
 }
 
+// lookOrLog is look for callers that go on without an answer. It logs nothing while a snapshot replaces the tables,
+// or after the server has closed or failed.
+func (s *store) lookOrLog(what string, f func(r state.Reader) error) {
+	err := s.look(f)
+	expected := directory.CodeOf(err) == directory.NoLeader || errors.Is(err, cluster.ErrClosed)
+	if err != nil && !expected && s.cluster.Err() == nil {
+		s.log.Warn("the tables cannot be read", "op", what, "err", err)
+	}
+}
+
 // complete is the newest edition that may be handed out, zero if there is none.
 func (s *store) complete() (h state.Head) {
-	s.look(func(r state.Reader) (err error) {
+	s.lookOrLog("newest edition", func(r state.Reader) (err error) {
 		h, err = state.Complete(r)
 		return err
 	})

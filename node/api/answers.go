@@ -12,7 +12,6 @@ import (
 	"motcua/node/blob"
 	"motcua/node/dossier"
 	"motcua/node/form"
-	"motcua/node/office"
 	"motcua/node/view"
 )
 
@@ -26,7 +25,8 @@ func cleanAnswers(c *call, f *form.Form, answers json.RawMessage, whole bool) ([
 	return clean, c.badAnswers(problems)
 }
 
-func (c *call) badAnswers(problems []form.Problem) error {
+// badAnswers turns problems into the API's refusal, with a pointer to each field. It is nil for none.
+func (c *call) badAnswers(problems form.Problems) error {
 	return invalid(each(problems, func(p form.Problem) schema.Fault {
 		return schema.Fault{Pointer: pointerTo(p.Field), Detail: p.Message.In(langOf(c.r))}
 	})...)
@@ -58,8 +58,8 @@ func (x *actCall) complete(in completeInput) error {
 		typed.Set("note", input.Text(in.Note))
 	}
 	err = x.acts.Complete(x.ctx, x.actor, x.row.Chain, typed, x.brought(h.State.Pause.Wants, in.Papers), x.token)
-	if bad, ok := errors.AsType[*office.BadAnswers](err); ok {
-		return x.badAnswers(bad.Problems)
+	if bad, ok := errors.AsType[form.Problems](err); ok {
+		return x.badAnswers(bad)
 	}
 	return err
 }

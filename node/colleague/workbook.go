@@ -13,6 +13,7 @@ import (
 	"motcua/directory/catalogue/sheet"
 	"motcua/directory/fold"
 	"motcua/directory/input"
+	"motcua/node/form"
 	"motcua/node/text"
 )
 
@@ -59,6 +60,30 @@ func budget() sheet.Budget {
 type Fault struct{ Place, Column, Key, Detail string }
 
 func (f Fault) Error() string { return "refused: " + f.Key }
+func (f Fault) Unwrap() error { return Problems(f) }
+
+// Problems words faults for a form. The fault of a workbook's row names that row, and belongs to no field.
+func Problems(faults ...Fault) (out form.Problems) {
+	for _, f := range faults {
+		p := form.Problem{Field: f.Column, Message: directory.Text{VI: f.in(text.VI), EN: f.in(text.EN)}}
+		if f.Place != "" {
+			p.Field = ""
+		}
+		out = append(out, p)
+	}
+	return out
+}
+
+func (f Fault) in(l text.Lang) string {
+	words := l.T(f.Key)
+	if f.Detail != "" {
+		words = l.T(f.Key, f.Detail)
+	}
+	if f.Place != "" {
+		return l.T("colleague.row", f.Place, words)
+	}
+	return words
+}
 
 // List is what a file says.
 type List struct {

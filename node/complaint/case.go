@@ -168,23 +168,18 @@ func (c Case) Takes(a Act) bool {
 	return false
 }
 
-// Fault is a refusal that a person can act on: the field that it is about, and the key of its words.
-type Fault struct{ Field, Key string }
-
-func (f *Fault) Error() string { return text.EN.T(f.Key) }
-
 // with returns the case after an entry.
 func (c Case) with(e Entry) (Case, error) {
 	moves := e.Act == File || e.Act == PassOn
 	switch first := len(c.Entries) == 0; {
 	case first != (e.Act == File), !first && (!c.Takes(e.Act) || e.Office != c.Holder()):
-		return c, &Fault{"", "complaint.moved_on"}
+		return c, wrongField("", "complaint.moved_on")
 	case e.Text == "" && e.Act.NeedsText(), len(e.Text) > dossier.MaxNote, len(e.By) > dossier.MaxName:
-		return c, &Fault{"words", "complaint.no_words"}
+		return c, wrongField("words", "complaint.no_words")
 	case moves && (directory.OfficeCode(e.To).Validate() != nil || e.To == c.Holder()):
-		return c, &Fault{"office", "fault.office"}
+		return c, wrongField("office", "fault.office")
 	case (e.Act == Answer) != slices.Contains(c.Kind.Findings(), e.Finding):
-		return c, &Fault{"finding", "complaint.no_finding"}
+		return c, wrongField("finding", "complaint.no_finding")
 	}
 	c.Entries = append(slices.Clip(c.Entries), e)
 	return c, nil

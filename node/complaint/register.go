@@ -19,7 +19,8 @@ import (
 	"motcua/node/store"
 )
 
-// Register keeps the cases that an office holds or has sent. A token makes a repeat harmless; a refusal is a *Fault.
+// Register keeps the cases that an office holds or has sent. A token makes a repeat harmless; a refusal is
+// [motcua/node/form.Problems].
 type Register struct {
 	*premises.Premises
 	Asker *peer.Asker
@@ -111,7 +112,7 @@ func (r *Register) Do(ctx context.Context, a directory.Account, code string, e E
 			return "", err
 		}
 		if !r.May(a, c, e.Act) {
-			return "", &Fault{"", "complaint.moved_on"}
+			return "", wrongField("", "complaint.moved_on")
 		}
 		ch, err := r.append(ctx, c, Entry{Act: e.Act, By: a.Name, Text: e.Text, To: e.To, Finding: e.Finding})
 		if err != nil {
@@ -134,10 +135,10 @@ func (r *Register) append(ctx context.Context, c Case, e Entry) (ch ledger.Chang
 		e.At = r.Now().UnixMilli()
 	}
 	if e.To != "" && !r.Routes.Receives(e.To) {
-		return ch, &Fault{"office", "fault.office"}
+		return ch, wrongField("office", "fault.office")
 	}
 	if e.Act == File && r.Asker.NeedsUpgrade(ctx, e.To) { // its time would run, and nobody there would know
-		return ch, &Fault{"office", "older.complaint"}
+		return ch, wrongField("office", "older.complaint")
 	}
 	if e, err = r.timed(c, e); err != nil {
 		return ch, err

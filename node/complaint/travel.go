@@ -8,6 +8,7 @@ import (
 
 	"motcua/directory"
 	"motcua/node/content"
+	"motcua/node/form"
 	"motcua/node/ledger"
 	"motcua/node/peer"
 	"motcua/node/store"
@@ -115,7 +116,7 @@ func (r *Register) TakeWord(ctx context.Context, _ string, w Word) (ch ledger.Ch
 		return ch, err
 	}
 	ch, err = r.append(ctx, c, w.entry(c))
-	if _, refused := errors.AsType[*Fault](err); refused {
+	if _, refused := errors.AsType[form.Problems](err); refused {
 		return ledger.Change{}, nil
 	}
 	return ch, err

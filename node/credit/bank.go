@@ -13,6 +13,7 @@ import (
 	"time"
 
 	"motcua/node/dossier"
+	"motcua/node/internal/httpclient"
 	"motcua/node/national"
 	"motcua/node/notice"
 	"motcua/node/store"
@@ -179,11 +180,7 @@ func (g Gateway) get(ctx context.Context, query url.Values) ([]byte, error) {
 	}
 	req.URL.RawQuery = strings.TrimPrefix(req.URL.RawQuery+"&"+query.Encode(), "&")
 	req.Header.Set("Authorization", "Bearer "+token)
-	client := http.Client{
-		Timeout:       30 * time.Second,
-		CheckRedirect: func(*http.Request, []*http.Request) error { return http.ErrUseLastResponse },
-	}
-	res, err := client.Do(req)
+	res, err := httpclient.Options{Timeout: 30 * time.Second, MaxAnswer: 1 << 20}.Client().Do(req)
 	if err != nil {
 		return nil, cmp.Or(errors.Unwrap(err), err) // without the address: the desk reads this, and it may hold a key
 	}
@@ -191,5 +188,5 @@ func (g Gateway) get(ctx context.Context, query url.Values) ([]byte, error) {
 	if res.StatusCode != http.StatusOK {
 		return nil, fmt.Errorf("the bank answers with HTTP status %d", res.StatusCode)
 	}
-	return io.ReadAll(io.LimitReader(res.Body, 1<<20))
+	return io.ReadAll(res.Body)
 }

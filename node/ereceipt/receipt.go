@@ -46,10 +46,14 @@ func IssuerOf(o directory.Office, on directory.Date) Issuer {
 	return Issuer{Party{Name: o.NameOn(on).VI, Address: o.Address.VI, Phone: o.Phone}, "AA", 1, MaxNumber}
 }
 
-// FieldError names the field of an [Issuer] or [Party] that is missing or malformed.
-type FieldError string
+// ErrUsed refuses the number that an [Issuer] is said to have given last. It wraps [motcua/node/form.Problems].
+var ErrUsed = wrongField("used")
 
-func (e FieldError) Error() string { return "electronic receipts: missing or malformed " + string(e) }
+// problemKeys has the words for each field of an [Issuer] or [Party] that is missing or malformed.
+var problemKeys = map[string]string{
+	"name": "bl.bad_text", "tax_code": "bl.bad_tax_code", "address": "bl.bad_text", "phone": "bl.bad_phone",
+	"letters": "bl.bad_letters", "first": "bl.bad_range", "last": "bl.bad_range", "used": "bl.bad_used",
+}
 
 var (
 	taxCode = regexp.MustCompile(`^(\d{10}(-\d{3})?|\d{12})$`)
@@ -59,36 +63,36 @@ var (
 // IsTaxCode tells whether s has the form of a tax code: 10 digits, with a branch or without, or an identity number.
 func IsTaxCode(s string) bool { return taxCode.MatchString(s) }
 
-// Validate checks the fields that are given. Its error is a [FieldError].
+// Validate checks the fields that are given. Its error is [motcua/node/form.Problems].
 func (p Party) Validate() error {
 	switch {
 	case utf8.RuneCountInString(p.Name) > MaxText:
-		return FieldError("name")
+		return wrongField("name")
 	case p.TaxCode != "" && !IsTaxCode(p.TaxCode):
-		return FieldError("tax_code")
+		return wrongField("tax_code")
 	case utf8.RuneCountInString(p.Address) > MaxText:
-		return FieldError("address")
+		return wrongField("address")
 	case len(p.Phone) > 20:
-		return FieldError("phone")
+		return wrongField("phone")
 	}
 	return nil
 }
 
-// Validate returns a [FieldError] for the first fault.
+// Validate returns [motcua/node/form.Problems] for the first fault.
 func (is Issuer) Validate() error {
 	switch {
 	case is.Party.Name == "":
-		return FieldError("name")
+		return wrongField("name")
 	case is.Party.TaxCode == "":
-		return FieldError("tax_code")
+		return wrongField("tax_code")
 	case is.Party.Address == "":
-		return FieldError("address")
+		return wrongField("address")
 	case !series.MatchString(is.Series(Mandatory)):
-		return FieldError("letters")
+		return wrongField("letters")
 	case is.First == 0 || is.First > MaxNumber:
-		return FieldError("first")
+		return wrongField("first")
 	case is.Last < is.First || is.Last > MaxNumber:
-		return FieldError("last")
+		return wrongField("last")
 	}
 	return is.Party.Validate()
 }

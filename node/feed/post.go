@@ -7,16 +7,15 @@ import (
 	"errors"
 	"fmt"
 	"io"
-	"net"
 	"net/http"
 	"net/netip"
 	"net/url"
 	"strconv"
 	"strings"
-	"syscall"
 	"time"
 
 	"motcua/node/cloudevent"
+	"motcua/node/internal/httpclient"
 	"motcua/node/store"
 )
 
@@ -57,23 +56,12 @@ func checkAddress(w store.Webhook, addr netip.Addr) error {
 
 // client follows no redirect and uses no proxy, so that every address is checked.
 func (ws *Webhooks) client(w store.Webhook) *http.Client {
-	dialer := net.Dialer{Control: func(_, address string, _ syscall.RawConn) error {
-		to, err := netip.ParseAddrPort(address)
-		if err != nil {
-			return err
-		}
-		return checkAddress(w, to.Addr())
-	}}
-	c := &http.Client{
-		Transport: ws.Transport, Timeout: postTime,
-		CheckRedirect: func(*http.Request, []*http.Request) error { return http.ErrUseLastResponse },
-	}
-	if c.Transport == nil {
-		c.Transport = &http.Transport{
-			DialContext: dialer.DialContext, IdleConnTimeout: time.Minute, MaxResponseHeaderBytes: maxAnswer,
-		}
-	}
-	return c
+	return httpclient.Options{
+		Timeout: postTime, MaxAnswer: maxAnswer, Transport: ws.Transport,
+		Connections: httpclient.Connections{
+			CheckAddress: func(addr netip.Addr) error { return checkAddress(w, addr) }, MaxHeader: maxAnswer,
+		},
+	}.Client()
 }
 
 // refusal is an answer other than 2xx.
@@ -105,7 +93,7 @@ func (d *delivery) post(ctx context.Context, events []cloudevent.Event) error {
 		return withoutURL(err)
 	}
 	defer resp.Body.Close()
-	_, _ = io.CopyN(io.Discard, resp.Body, maxAnswer) // so that the connection serves again
+	_, _ = io.Copy(io.Discard, resp.Body) // so that the connection serves again
 	if resp.StatusCode/100 == 2 {
 		return nil
 	}

@@ -11,6 +11,7 @@ import (
 	"motcua/node/act"
 	"motcua/node/complaint"
 	"motcua/node/dossier"
+	"motcua/node/form"
 	"motcua/node/ledger"
 	"motcua/node/liaison"
 	"motcua/node/office/officetest"
@@ -66,7 +67,7 @@ func TestApplicantsAreToldWhatAnOlderNodeCannotTake(t *testing.T) {
 	refusedWith(t, portal.Returns.ChooseMine(ctx, c, p.Accepted(alias), online), "older.delivery")
 
 	_, err = portal.Complaints.File(ctx, complaint.Filing{To: string(officetest.Commune)}, "")
-	if f, ok := errors.AsType[*complaint.Fault](err); !ok || f.Key != "older.complaint" {
+	if f, ok := errors.AsType[form.Problems](err); !ok || f[0].Message.EN != text.EN.T("older.complaint") {
 		t.Errorf("a complaint: %v", err)
 	}
 

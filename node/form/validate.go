@@ -16,13 +16,6 @@ import (
 	"motcua/directory"
 )
 
-// Problem is one thing to mend, in the words of the page. Field is the id of the field, empty for the form as a whole.
-type Problem struct {
-	Field   string
-	Message directory.Text
-	Clash   bool `json:"-"` // another window has saved another answer
-}
-
 // Validate checks answers, whoever made them, and returns the problems in the order of the fields; none means they may
 // be kept. The error wraps [ErrAnswers] and means that they are not answers at all.
 func (f *Form) Validate(answers []byte) ([]Problem, error) {

@@ -4,7 +4,6 @@ import (
 	"context"
 	"encoding/json"
 	"fmt"
-	"io"
 	"net/http"
 	"net/url"
 	"strings"
@@ -13,6 +12,7 @@ import (
 
 	"motcua/crypto/digest"
 	"motcua/directory"
+	"motcua/node/internal/httpclient"
 )
 
 // The pages of a portal that a door sends browsers to, below a language.
@@ -61,8 +61,6 @@ func challengeOf(secret string) string {
 
 // call posts a form, or gets where there is none. It follows no redirect: a session is for this address alone.
 func call[T any](ctx context.Context, address string, form url.Values) (out T, _ error) {
-	ctx, cancel := context.WithTimeout(ctx, callTime)
-	defer cancel()
 	method := http.MethodPost
 	if form == nil {
 		method = http.MethodGet
@@ -72,7 +70,7 @@ func call[T any](ctx context.Context, address string, form url.Values) (out T, _
 		return out, err
 	}
 	r.Header.Set("Content-Type", "application/x-www-form-urlencoded")
-	res, err := http.DefaultTransport.RoundTrip(r)
+	res, err := httpclient.Options{Timeout: callTime, MaxAnswer: maxAnswer}.Client().Do(r)
 	if err != nil {
 		return out, err
 	}
@@ -80,7 +78,7 @@ func call[T any](ctx context.Context, address string, form url.Values) (out T, _
 	if res.StatusCode != http.StatusOK {
 		return out, fmt.Errorf("%s answers %d", address, res.StatusCode)
 	}
-	err = json.NewDecoder(io.LimitReader(res.Body, maxAnswer)).Decode(&out)
+	err = json.NewDecoder(res.Body).Decode(&out)
 	return out, err
 }
 

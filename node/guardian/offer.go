@@ -5,6 +5,7 @@ import (
 	"slices"
 	"time"
 
+	"motcua/crypto/record"
 	"motcua/replication"
 	"motcua/replication/guardian"
 )
@@ -36,6 +37,12 @@ func (s *Streamer) sortedGuardians() []replication.Name {
 	return slices.Sorted(slices.Values(s.cfg.Guardians()))
 }
 
+func (s *Streamer) takeKey(theirs *record.Record) {
+	if err := s.cfg.Key.TakeFromPeer(theirs); err != nil {
+		s.log.Error("the older key for backups stays in force", "err", err)
+	}
+}
+
 // exchangeKey leaves both sides with the newer of their keys, and tells whether the other answered.
 func (s *Streamer) exchangeKey(ctx context.Context, name replication.Name) bool {
 	c, err := guardian.Dial(ctx, s.cfg.Link, name)
@@ -45,7 +52,7 @@ func (s *Streamer) exchangeKey(ctx context.Context, name replication.Name) bool 
 	defer c.Close()
 	_, key, err := c.Heads(s.cfg.Key.Record())
 	if err == nil {
-		s.cfg.Key.Exchange(key)
+		s.takeKey(key)
 	}
 	return err == nil
 }

@@ -180,7 +180,7 @@ func (s *Streamer) meet(ctx context.Context, st *state) (*guardian.Session, []gu
 	}
 	heads, key, err := c.Heads(s.cfg.Key.Record())
 	if err == nil {
-		s.cfg.Key.Exchange(key)
+		s.takeKey(key)
 		err = s.recognise(ctx, st, heads)
 	}
 	if err != nil {

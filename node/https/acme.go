@@ -8,7 +8,6 @@ import (
 	"errors"
 	"fmt"
 	"net"
-	"net/http"
 	"os"
 	"path/filepath"
 	"slices"
@@ -18,6 +17,7 @@ import (
 
 	"motcua/crypto/authority"
 	"motcua/directory/common"
+	"motcua/node/internal/httpclient"
 )
 
 const orderTime = 3 * time.Minute
@@ -57,12 +57,13 @@ func (k *Keeper) register(ctx context.Context, a common.ACME) (*acme.Client, err
 	if err != nil {
 		return nil, err
 	}
-	transport := &http.Transport{Proxy: http.ProxyFromEnvironment, DisableKeepAlives: true}
+	conns := httpclient.Connections{SingleUse: true}
 	if a.Roots != "" {
-		transport.TLSClientConfig = &tls.Config{RootCAs: x509.NewCertPool()}
-		transport.TLSClientConfig.RootCAs.AppendCertsFromPEM([]byte(a.Roots))
+		conns.TLS = &tls.Config{RootCAs: x509.NewCertPool()}
+		conns.TLS.RootCAs.AppendCertsFromPEM([]byte(a.Roots))
 	}
-	c := &acme.Client{Key: key, DirectoryURL: a.URL, HTTPClient: &http.Client{Transport: transport}}
+	client := httpclient.Options{Redirects: true, Connections: conns}.Client()
+	c := &acme.Client{Key: key, DirectoryURL: a.URL, HTTPClient: client}
 	var account acme.Account
 	if a.Contact != "" {
 		account.Contact = []string{"mailto:" + a.Contact}

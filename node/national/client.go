@@ -16,6 +16,7 @@ import (
 	"time"
 
 	"motcua/directory/fold"
+	"motcua/node/internal/httpclient"
 	"motcua/node/notice"
 )
 
@@ -111,13 +112,7 @@ func NewClient(s Settings) *Client {
 	s.Integration, s.Share = cmp.Or(s.Integration, IntegrationPath), cmp.Or(s.Share, SharePath)
 	return &Client{
 		settings: s, Names: func() Names { return nil }, Up: func() bool { return true },
-		HTTP: &http.Client{
-			Timeout: callTime,
-			Transport: &http.Transport{
-				Proxy: http.ProxyFromEnvironment, MaxIdleConnsPerHost: AtOnce + 2, IdleConnTimeout: callTime,
-			},
-			CheckRedirect: func(*http.Request, []*http.Request) error { return http.ErrUseLastResponse },
-		},
+		HTTP: httpclient.Options{Timeout: callTime, Connections: httpclient.Connections{MaxIdle: AtOnce + 2}}.Client(),
 	}
 }
 
@@ -153,7 +148,7 @@ func (c *Client) post(ctx context.Context, path string, in object) (a answer, er
 		return a, fmt.Errorf("%w: %w", ErrSilent, err)
 	}
 	defer res.Body.Close()
-	b, err = io.ReadAll(io.LimitReader(res.Body, maxAnswer+1))
+	b, err = io.ReadAll(io.LimitReader(res.Body, maxAnswer+1)) // bounded here, for c.HTTP may be any client
 	switch status := res.StatusCode; {
 	case status >= 500 || status == http.StatusTooManyRequests || status == http.StatusRequestTimeout:
 		return a, fmt.Errorf("%w: HTTP status %d", ErrSilent, status)

@@ -11,6 +11,7 @@ import (
 	"time"
 
 	"motcua/directory"
+	"motcua/node/internal/httpclient"
 )
 
 // smsTime bounds one request to the gateway.
@@ -34,11 +35,8 @@ func (g Gateway) open(context.Context) (Line, error) {
 	if err != nil {
 		return nil, fmt.Errorf("SMS gateway: %w", err)
 	}
-	return &smsLine{g.URL, token, &http.Client{
-		Timeout: smsTime, Transport: &http.Transport{TLSClientConfig: c, Proxy: http.ProxyFromEnvironment},
-		// the token is for this address alone
-		CheckRedirect: func(*http.Request, []*http.Request) error { return http.ErrUseLastResponse },
-	}}, nil
+	options := httpclient.Options{Timeout: smsTime, MaxAnswer: maxWords, Connections: httpclient.Connections{TLS: c}}
+	return &smsLine{g.URL, token, options.Client()}, nil
 }
 
 // Text is what a gateway is sent.
@@ -72,7 +70,7 @@ func (l *smsLine) Send(ctx context.Context, to string, n Notice) error {
 		return fmt.Errorf("SMS gateway: %w", err)
 	}
 	defer resp.Body.Close()
-	words, _ := io.ReadAll(io.LimitReader(resp.Body, maxWords))
+	words, _ := io.ReadAll(resp.Body) // the status decides, and the words only explain it
 	return judge(resp.StatusCode, string(words))
 }
 

@@ -232,11 +232,6 @@ func (ac *Acts) sealBrought(
 	}
 }
 
-// BadAnswers are answers of a form that cannot be taken, with what is wrong.
-type BadAnswers struct{ Problems []form.Problem }
-
-func (e *BadAnswers) Error() string { return fmt.Sprintf("%d answers are wrong", len(e.Problems)) }
-
 // changedAnswers is the form with the answers that were asked for as they are now; nothing where none of them was
 // changed.
 func (ac *Acts) changedAnswers(h ledger.Held, values url.Values) ([]byte, error) {
@@ -251,7 +246,7 @@ func (ac *Acts) changedAnswers(h ledger.Held, values url.Values) ([]byte, error)
 	out, problems := f.Decode(values)
 	switch {
 	case len(problems) > 0:
-		return nil, &BadAnswers{problems}
+		return nil, wrongAnswers(problems)
 	case string(out) == string(h.State.Submission.Answers):
 		return nil, nil
 	}

@@ -6,7 +6,6 @@ import (
 	"errors"
 	"fmt"
 	"net"
-	"net/http"
 	"net/url"
 	"slices"
 	"strings"
@@ -18,6 +17,7 @@ import (
 	"motcua/crypto/digest"
 	"motcua/directory"
 	"motcua/directory/input"
+	"motcua/node/internal/httpclient"
 	"motcua/node/notice"
 )
 
@@ -84,22 +84,17 @@ func Protected(u *url.URL) bool {
 	return host != "" && u.User == nil && u.Fragment == "" && (u.Scheme == "https" || u.Scheme == "http" && local)
 }
 
-// bounded is a transport that reads at most maxAnswer of an answer.
-type bounded struct{}
-
-func (bounded) RoundTrip(r *http.Request) (*http.Response, error) {
-	if !Protected(r.URL) {
-		return nil, errors.New("the service names an address without HTTPS")
+func checkProtected(u *url.URL) error {
+	if !Protected(u) {
+		return errors.New("the service names an address without HTTPS")
 	}
-	res, err := http.DefaultTransport.RoundTrip(r)
-	if err == nil {
-		res.Body = http.MaxBytesReader(nil, res.Body, maxAnswer)
-	}
-	return res, err
+	return nil
 }
 
 func exchange(ctx context.Context) (context.Context, context.CancelFunc) {
-	client := &http.Client{Transport: bounded{}, Timeout: serviceTime}
+	client := httpclient.Options{
+		Timeout: serviceTime, MaxAnswer: maxAnswer, Redirects: true, CheckURL: checkProtected,
+	}.Client()
 	return context.WithTimeout(oidc.ClientContext(ctx, client), serviceTime)
 }
 

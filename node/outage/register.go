@@ -85,10 +85,7 @@ func get(t *store.Tx, id string) (Outage, error) {
 	return o, err
 }
 
-// Fault names the part of a declaration or order that is wrong.
-type Fault string
-
-// The faults.
+// The errors for a wrong part of a declaration or order. Each wraps [motcua/node/form.Problems].
 const (
 	BadSystem Fault = "system"
 	BadFrom   Fault = "from"
@@ -97,8 +94,6 @@ const (
 	BadFields Fault = "field"
 	NoNotice  Fault = "file"
 )
-
-func (f Fault) Error() string { return "outage: " + string(f) + " is missing or out of bounds" }
 
 // Register is the outages that an office knows of.
 type Register struct {

@@ -29,11 +29,6 @@ var (
 	ErrTooMany = errors.New("too many dossiers for one sheet; make several")
 )
 
-// UnknownCode is a code that names no accepted dossier which the officer may see.
-type UnknownCode string
-
-func (UnknownCode) Error() string { return "a code names no dossier of this office" }
-
 // IssueBook issues the follow-up book of the dossiers that were accepted in a period, both days included. It lists one
 // field, or for "" all that the actor may see. It returns the ID of the register.
 func (p *Press) IssueBook(ctx context.Context, actor directory.Account, field string, in directory.Period,
@@ -143,7 +138,7 @@ func (p *Press) IssueHandOver(ctx context.Context, actor directory.Account, h Ha
 func (p *Press) rowOf(actor directory.Account, typed string) (store.Row, error) {
 	code, ok := dossier.NormalCode(typed)
 	if !ok {
-		return store.Row{}, UnknownCode(typed)
+		return store.Row{}, unknownCode(typed)
 	}
 	var rows []store.Row
 	err := p.Store.View(func(t *store.Tx) (err error) {
@@ -155,7 +150,7 @@ func (p *Press) rowOf(actor directory.Account, typed string) (store.Row, error) 
 			return r, err
 		}
 	}
-	return store.Row{}, cmp.Or[error](err, UnknownCode(typed))
+	return store.Row{}, cmp.Or(err, unknownCode(typed))
 }
 
 // Candidate is a dossier that may be handed over.

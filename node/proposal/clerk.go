@@ -46,7 +46,7 @@ func dropSignature(t *store.Tx, chain digest.Digest) error {
 // whyNotChange keeps specialists from a proposal that is signed.
 func (c *Case) whyNotChange() error {
 	if c.Proposal.Stage == Signed {
-		return Refusal{Key: "clerk.no_change"}
+		return wrongField("", "clerk.no_change")
 	}
 	return nil
 }
@@ -131,7 +131,7 @@ func (q *Queue) Signed(actor directory.Account) (out []*Case, total int, err err
 }
 
 // ErrNotSigned refuses what does not wait for the records clerk, or not as it was shown.
-var ErrNotSigned = Refusal{Key: "clerk.not_signed"}
+var ErrNotSigned = wrongField("", "clerk.not_signed")
 
 // SignedCase loads a case that waits for the records clerk, who sees those of all fields of work.
 func (q *Queue) SignedCase(actor directory.Account, chain digest.Digest) (*Case, error) {
@@ -217,7 +217,7 @@ func (q *Queue) signatoryOf(c *Case) (a directory.Account, err error) {
 		return a, err
 	}
 	if !hasRole(q.Drafts.Rights, a, c.Plan.Procedure, []directory.Step{c.Decision}, directory.Signatory) {
-		return a, Refusal{Key: "clerk.signatory_gone", Detail: by.Name}
+		return a, wrongField("", "clerk.signatory_gone", by.Name)
 	}
 	theirs, err := q.Drafts.caseOf(a, c.Held)
 	if err != nil {

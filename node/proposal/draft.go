@@ -49,7 +49,7 @@ type Edit struct {
 }
 
 // Save keeps a draft, or proposes it. A proposal also finishes the check before the decision, if that is the step at
-// hand. What the actor can mend is a [Refusal].
+// hand. What the actor can mend is [motcua/node/form.Problems].
 func (ds *Drafts) Save(ctx context.Context, actor directory.Account, chain digest.Digest, e Edit) error {
 	e.Token = ledger.ActToken("draft", e.Token)
 	_, err := ds.Ledger.OnlyOnce(e.Token, func() (string, error) {
@@ -84,22 +84,22 @@ func (e *Edit) check(c *Case) error {
 	}
 	switch {
 	case e.Version != c.Proposal.Version, e.Propose && e.Checks < c.Checks:
-		return Refusal{Key: "proposal.other_saved"}
+		return wrongField("", "proposal.other_saved")
 	case len(e.Typed) > maxTyped:
-		return Refusal{Key: "draft_field.too_long"}
+		return wrongField("", "draft_field.too_long")
 	case e.Outcome != dossier.Approved:
-		return Refusal{Control: "outcome", Key: "fault.outcome"}
+		return wrongField("outcome", "fault.outcome")
 	case e.Source == FromFile && (e.File != nil || c.Proposal.Own), e.Source == NoDraft && !c.Final:
 	case e.Source == FromRegister:
 	case e.Source != FromTemplate:
-		return Refusal{Control: "file", Key: "proposal.need_file"}
+		return wrongField("file", "proposal.need_file")
 	}
 	switch {
 	case !e.Propose:
 	case c.Checks > 1:
-		return Refusal{Key: "proposal.checks_left"}
+		return wrongField("", "proposal.checks_left")
 	case e.HasDraft() && e.Title == "":
-		return Refusal{Control: "title", Key: "proposal.need_title"}
+		return wrongField("title", "proposal.need_title")
 	}
 	return nil
 }

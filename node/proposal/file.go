@@ -73,7 +73,7 @@ func unknownFields(names []string) error {
 	if len(names) == 0 {
 		return nil
 	}
-	return Refusal{"file", "proposal.unknown_field", "{{" + strings.Join(names[:min(len(names), 5)], "}}, {{") + "}}"}
+	return wrongField("file", "proposal.unknown_field", "{{"+strings.Join(names[:min(len(names), 5)], "}}, {{")+"}}")
 }
 
 // print makes the PDF of a draft. The same arguments give the same bytes.
@@ -99,26 +99,23 @@ func (ts *Templates) laidOut(
 
 // refusalOf words what is wrong with a file. Other errors stay as they are.
 func refusalOf(err error) error {
-	r := Refusal{Control: "file"}
 	fault, isFault := errors.AsType[docx.Fault](err)
 	letter, isLetter := errors.AsType[printout.MissingLetter](err)
 	switch {
 	case isFault:
-		r.Key = "docx." + string(fault)
+		return wrongField("file", "docx."+string(fault))
 	case isLetter:
-		r.Key, r.Detail = "proposal.letter", fmt.Sprintf("%#U", rune(letter))
+		return wrongField("file", "proposal.letter", fmt.Sprintf("%#U", rune(letter)))
 	case errors.Is(err, printout.ErrNoRoom), errors.Is(err, printout.ErrTooLong):
-		r.Key = "proposal.no_room"
+		return wrongField("file", "proposal.no_room")
 	case errors.Is(err, pades.ErrCertified):
-		r.Key = "result.certified"
+		return wrongField("file", "result.certified")
 	case errors.Is(err, result.ErrSignedDraft):
-		r.Key = "result.signed_draft"
+		return wrongField("file", "result.signed_draft")
 	case result.IsUnreadable(err):
-		r.Key = "result.bad_draft"
-	default:
-		return err
+		return wrongField("file", "result.bad_draft")
 	}
-	return r
+	return err
 }
 
 // proofread prints a draft as it would be signed. It finds the file of another dossier, and fields left in a PDF.
@@ -138,9 +135,9 @@ func (ts *Templates) proofread(
 	case err != nil:
 		return nil, refusalOf(err)
 	case strings.Contains(words, "{{"):
-		return nil, Refusal{Control: "file", Key: "proposal.field_left"}
+		return nil, wrongField("file", "proposal.field_left")
 	case result.UnfilledIn(words) != "":
-		return nil, Refusal{"file", "draft_field.in_file", result.UnfilledIn(words)}
+		return nil, wrongField("file", "draft_field.in_file", result.UnfilledIn(words))
 	case words == "" && isPDF(draft):
 		return nil, nil
 	}

@@ -108,12 +108,12 @@ func (ds *Drafts) checkNumber(ctx context.Context, actor directory.Account, c *C
 		return nil
 	}
 	_, b, err := ds.Source(ctx, actor, &next)
-	missing := Refusal{Control: "number", Key: "proposal.need_number"}
+	missing := wrongField("number", "proposal.need_number")
 	switch {
 	case err != nil:
 		return err
 	case next.foreign():
-		return Refusal{Control: "number", Key: "outgoing.need_foreign"}
+		return wrongField("number", "outgoing.need_foreign")
 	case isPDF(b):
 		return missing
 	}

@@ -79,11 +79,11 @@ func (ds *Drafts) templateFault(c *Case, in Content) error {
 	switch o := c.Origin; {
 	case in.Outcome != dossier.Approved:
 	case o.Kind == resultkind.Register:
-		return Refusal{"file", "origin.no_imitation", c.Plan.Register.Name}
+		return wrongField("file", "origin.no_imitation", c.Plan.Register.Name)
 	case o.Kind == resultkind.Unknown && !o.HasTemplate && in.Text == "":
-		return Refusal{Control: "file", Key: "origin.no_template"}
+		return wrongField("file", "origin.no_template")
 	case imitates:
-		return Refusal{"title", "origin.title_taken", system.Name.VI}
+		return wrongField("title", "origin.title_taken", system.Name.VI)
 	}
 	return nil
 }
@@ -99,7 +99,7 @@ func (ds *Drafts) checkOrigin(ctx context.Context, c *Case, e *Edit) error {
 	case e.File == nil && e.Source == FromTemplate && e.Text == "" && c.Origin.Entered():
 		e.Source = FromRegister
 	case e.File == nil && e.Source == FromRegister && !c.Origin.Entered():
-		return Refusal{Control: "file", Key: "origin.not_entered"}
+		return wrongField("file", "origin.not_entered")
 	case e.File != nil && imitates:
 		b, err := readUpload(*e.File)
 		if e.File = (&blob.Upload{Name: e.File.Name, Body: bytes.NewReader(b)}); err != nil || isPDF(b) {
@@ -107,7 +107,7 @@ func (ds *Drafts) checkOrigin(ctx context.Context, c *Case, e *Edit) error {
 		}
 		return ds.Templates.filled(ctx, b, nil, func(_ *docx.File, left []string) error {
 			if slices.ContainsFunc(left, func(name string) bool { return docx.Key(name) == docx.Key("tên văn bản") }) {
-				return Refusal{"title", "origin.title_taken", system.Name.VI}
+				return wrongField("title", "origin.title_taken", system.Name.VI)
 			}
 			return nil
 		})
@@ -135,7 +135,7 @@ func (ds *Drafts) ProposeEntry(ctx context.Context, actor directory.Account, cha
 // EntryFile returns the file that was recorded from the register, and records the look.
 func (ds *Drafts) EntryFile(ctx context.Context, actor directory.Account, c *Case) ([]byte, error) {
 	if !c.Origin.Entered() {
-		return nil, Refusal{Key: "origin.not_entered"}
+		return nil, wrongField("", "origin.not_entered")
 	}
 	if err := ds.Looks.Record(ctx, c.Root.Chain, actor, ds.Looks.AtDesk(ledger.LookFile)); err != nil {
 		return nil, err

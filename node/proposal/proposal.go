@@ -95,14 +95,8 @@ const (
 	SinceRead   Doubt = "changed" // it differs from what this signatory has ticked
 )
 
-// Refusal is why something was not saved or signed. Key names its words in package text, which take Detail if it is
-// not empty.
-type Refusal struct{ Control, Key, Detail string }
-
-func (r Refusal) Error() string { return "refused: " + r.Key }
-
 // ErrChanged refuses an act on a proposal that is not as the actor saw it.
-var ErrChanged = Refusal{Key: "proposal.changed"}
+var ErrChanged = wrongField("", "proposal.changed")
 
 const (
 	proposals = store.Book[Proposal]("proposal/proposals")  // by chain
@@ -159,7 +153,7 @@ func claimNumber(t *store.Tx, c *Case, p *Proposal, today directory.Date) error 
 	p.Claim = string(today[:4]) + digest.Of([]byte(fold.Fold(p.DocumentTitle())+"/"+number)).String()
 	other, taken, err := numbers.Get(t, p.Claim)
 	if err != nil || taken && other.Chain != c.State.Chain {
-		return cmp.Or(err, error(Refusal{"number", "proposal.number_taken", other.Code}))
+		return cmp.Or(err, error(wrongField("number", "proposal.number_taken", other.Code)))
 	}
 	if err := c.holdNumber(t, *p); err != nil {
 		return err

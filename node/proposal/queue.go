@@ -232,7 +232,7 @@ func (q *Queue) sendBack(
 	ctx context.Context, actor directory.Account, reason, token string, load func() (*Case, error),
 ) error {
 	if reason = input.Text(reason); reason == "" || len(reason) > dossier.MaxNote {
-		return Refusal{Control: "reason", Key: "proposal.need_back"}
+		return wrongField("reason", "proposal.need_back")
 	}
 	token = ledger.ActToken("draft-back", token)
 	_, err := q.Drafts.Ledger.OnlyOnce(token, func() (string, error) {

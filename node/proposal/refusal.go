@@ -4,7 +4,6 @@ import (
 	"cmp"
 	"context"
 	_ "embed"
-	"errors"
 	"strings"
 	"time"
 	"unicode"
@@ -106,13 +105,13 @@ func (ds *Drafts) rightToComplain(head letter.Head) string {
 func (ds *Drafts) saveRejection(ctx context.Context, actor directory.Account, c *Case, e Edit) (string, error) {
 	switch {
 	case e.Version != c.Proposal.Version, e.Propose && e.Checks < c.Checks:
-		return "", Refusal{Key: "proposal.other_saved"}
+		return "", wrongField("", "proposal.other_saved")
 	case len(e.Typed) > maxTyped:
-		return "", Refusal{Key: "draft_field.too_long"}
+		return "", wrongField("", "draft_field.too_long")
 	case e.Propose && c.Checks > 1:
-		return "", Refusal{Key: "proposal.checks_left"}
+		return "", wrongField("", "proposal.checks_left")
 	case e.Propose && e.Reason == "":
-		return "", Refusal{Control: "reason", Key: "proposal.need_reason"}
+		return "", wrongField("reason", "proposal.need_reason")
 	}
 	next := c.rejected(e.Reason, e.Number)
 	p := &next.Proposal
@@ -176,9 +175,8 @@ func (ds *Drafts) proofreadNotice(ctx context.Context, c *Case) error {
 	if err == nil {
 		p.Doubts, err = ds.Templates.proofread(ctx, b, c.Root, p.Number)
 	}
-	if r, ok := errors.AsType[Refusal](err); ok && p.Source != FromNotice {
-		r.Control = "reason"
-		return r
+	if p.Source != FromNotice {
+		return atField("reason", err)
 	}
 	return err
 }

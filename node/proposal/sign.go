@@ -85,7 +85,7 @@ func (q *Queue) Sign(ctx context.Context, actor directory.Account, all []Choice,
 
 func checkBatch(all []Choice) error {
 	if len(all) == 0 || len(all) > MaxBatch {
-		return Refusal{Key: "proposal.need_choice", Detail: strconv.Itoa(MaxBatch)}
+		return wrongField("", "proposal.need_choice", strconv.Itoa(MaxBatch))
 	}
 	return nil
 }
@@ -131,7 +131,7 @@ func (q *Queue) inTurn(ctx context.Context, token string, do func() (string, err
 }
 
 // errNoPIN spares the token one of its few tries.
-var errNoPIN = Refusal{Control: "pin", Key: "proposal.need_pin"}
+var errNoPIN = wrongField("pin", "proposal.need_pin")
 
 // decision is a case that is about to be decided as proposed.
 type decision struct {

@@ -4,25 +4,14 @@ import (
 	"cmp"
 	"context"
 	"encoding/json"
-	"errors"
 	"fmt"
-	"io/fs"
 	"net/http"
-	"os"
 	"strings"
 	"time"
 
-	"motcua/crypto/disk"
-	"motcua/directory/input"
 	"motcua/node/bridge"
 	"motcua/node/credit"
 	"motcua/node/national"
-)
-
-// The files that say where the nation and the bank are.
-const (
-	bridgeFile = "national.json"
-	bankFile   = "bank.json"
 )
 
 // BridgeSettings connect a node to the nation. Without a URL it is not connected.
@@ -50,24 +39,16 @@ func (o outside) routes(mux *http.ServeMux) {
 	})
 }
 
-func (o outside) read(file string, v any) {
-	b, err := os.ReadFile(o.path(file))
-	if err == nil {
-		err = input.UnmarshalJSON(b, v)
-	}
-	if err != nil && !errors.Is(err, fs.ErrNotExist) {
-		o.log.Error(file+" cannot be read: connect anew with motcua node bridge or motcua node bank", "err", err)
+func (o outside) read(file settingsFile, v any) {
+	if err := file.in(o.cfg.Dir).Load(v); err != nil {
+		o.log.Error("the settings of a connection cannot be read", "err", err)
 	}
 }
 
 // keep stores settings and puts them to work.
-func (o outside) keep(file string, v any) error {
-	b, err := json.Marshal(v)
-	if err != nil {
-		return err
-	}
+func (o outside) keep(file settingsFile, v any) error {
 	defer o.connect()
-	return disk.WriteFile(o.path(file), b)
+	return file.in(o.cfg.Dir).Save(v)
 }
 
 func (o outside) connect() {

@@ -6,19 +6,14 @@ import (
 	"encoding/json"
 	"errors"
 	"fmt"
-	"io/fs"
 	"net/http"
-	"os"
 	"strings"
 
-	"motcua/crypto/disk"
 	"motcua/directory/input"
 	"motcua/node/ereceipt"
+	"motcua/node/form"
 	"motcua/node/taxoffice"
 )
-
-// taxFile keeps where the summaries of receipts are sent.
-const taxFile = "tax.json"
 
 // ReceiptChange changes how a node gives electronic receipts. What is zero stays as it is.
 type ReceiptChange struct {
@@ -26,7 +21,7 @@ type ReceiptChange struct {
 	Issuer  IssuerChange       `json:"issuer,omitzero"`
 }
 
-// IssuerChange has the fields of an [ereceipt.Issuer]. At first, name and address are those of the office.
+// IssuerChange has the fields of an [motcua/node/ereceipt.Issuer]. At first, name and address are those of the office.
 type IssuerChange struct {
 	Name    string  `json:"name,omitempty"`
 	TaxCode string  `json:"tax_code,omitempty"`
@@ -40,12 +35,9 @@ type IssuerChange struct {
 // loadTaxGateway connects the gateway that was kept. Without one the summaries wait, and the desk is told.
 func (st *settings) loadTaxGateway() {
 	var g taxoffice.Gateway
-	b, err := os.ReadFile(st.path(taxFile))
-	if err == nil {
-		err = input.UnmarshalJSON(b, &g)
-	}
-	if err != nil && !errors.Is(err, fs.ErrNotExist) {
-		st.log.Error("the tax office is sent nothing: set it up anew with motcua node receipts", "err", err)
+	err := taxFile.in(st.cfg.Dir).Load(&g)
+	if err != nil {
+		st.log.Error("the tax office is sent nothing", "err", err)
 	}
 	if g.Up = st.link.Line; err != nil || g.URL == "" {
 		st.office.Reporter.Connect(nil)
@@ -72,15 +64,13 @@ func (st *settings) changeTaxGateway(g *taxoffice.Gateway) error {
 	if g == nil {
 		return nil
 	}
-	b, err := json.Marshal(g)
-	if err == nil && g.URL != "" {
-		err = g.Validate()
-	}
-	if err != nil {
-		return err
+	if g.URL != "" {
+		if err := g.Validate(); err != nil {
+			return err
+		}
 	}
 	defer st.loadTaxGateway()
-	return disk.WriteFile(st.path(taxFile), b)
+	return taxFile.in(st.cfg.Dir).Save(g)
 }
 
 func (st *settings) changeIssuer(ctx context.Context, in IssuerChange) error {
@@ -98,9 +88,9 @@ func (st *settings) changeIssuer(ctx context.Context, in IssuerChange) error {
 	p.TaxCode, is.Letters = cmp.Or(in.TaxCode, p.TaxCode), cmp.Or(strings.ToUpper(in.Letters), is.Letters)
 	is.First, is.Last = cmp.Or(in.First, is.First), cmp.Or(in.Last, is.Last)
 	err = st.office.Till.SetIssuerAs(ctx, "motcua node receipts", is, in.Used)
-	if field, ok := errors.AsType[ereceipt.FieldError](err); ok {
+	if wrong, ok := errors.AsType[form.Problems](err); ok {
 		return fmt.Errorf("receipts: --%s is missing or wrong; motcua node receipts --help says what it takes",
-			strings.ReplaceAll(string(field), "_", "-"))
+			strings.ReplaceAll(wrong[0].Field, "_", "-"))
 	}
 	return err
 }

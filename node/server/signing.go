@@ -2,23 +2,15 @@ package server
 
 import (
 	"encoding/json"
-	"errors"
 	"fmt"
-	"io/fs"
 	"math"
 	"net/http"
 	"os"
-	"path/filepath"
 	"strconv"
 
-	"motcua/crypto/disk"
-	"motcua/directory/input"
 	"motcua/node/signer"
 	"motcua/node/signing"
 )
-
-// signingFile keeps the [SigningSettings].
-const signingFile = "signing.json"
 
 // SigningSettings say where the signing program and the trusted roots are; "" for none.
 type SigningSettings struct {
@@ -33,22 +25,12 @@ type Signing struct {
 }
 
 // KeepSigning writes the settings into the folder of a node that does not run; it takes them at its start.
-func KeepSigning(dir string, s SigningSettings) error {
-	b, err := json.MarshalIndent(s, "", "  ")
-	if err != nil {
-		return err
-	}
-	return disk.WriteFile(filepath.Join(dir, signingFile), b)
-}
+func KeepSigning(dir string, s SigningSettings) error { return signingFile.in(dir).Save(s) }
 
 // loadSigning puts the settings in force that were kept. What is wrong with them is no reason to close the counter.
 func (st *settings) loadSigning() (s SigningSettings) {
-	b, err := os.ReadFile(st.path(signingFile))
-	if err == nil {
-		err = input.UnmarshalJSON(b, &s)
-	}
-	if err != nil && !errors.Is(err, fs.ErrNotExist) {
-		st.log.Error("nothing is signed: set it up anew with motcua node signing", "file", signingFile, "err", err)
+	if err := signingFile.in(st.cfg.Dir).Load(&s); err != nil {
+		st.log.Error("nothing is signed", "err", err)
 	}
 	var program signing.Program
 	if s.Socket != "" {

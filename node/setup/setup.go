@@ -1,33 +1,34 @@
 package setup
 
 import (
-	"cmp"
 	"context"
-	"encoding/json"
 	"errors"
 	"fmt"
-	"io/fs"
 	"log/slog"
-	"os"
 	"path/filepath"
 	"reflect"
 	"sync"
 
-	"motcua/crypto/disk"
 	"motcua/directory"
 	"motcua/directory/common"
+	"motcua/directory/folder"
 	"motcua/directory/gateway"
-	"motcua/directory/input"
 	"motcua/node/notice"
 	"motcua/replication/courier"
 )
 
-// The names in the data folder.
-const (
-	noticeFile   = "notices.json"
-	limitsFile   = "limits.json"
-	commonFolder = "common"
-)
+// commonFolder is the name of the folder for the province's secrets.
+const commonFolder = "common"
+
+func noticeFile(dir string) folder.JSONFile {
+	return folder.JSONFile{Path: filepath.Join(dir, "notices.json"), Remedy: "set it up anew with motcua node notices"}
+}
+
+func limitsFile(dir string) folder.JSONFile {
+	return folder.JSONFile{
+		Path: filepath.Join(dir, "limits.json"), Remedy: "set them anew with motcua node limits, or remove the file",
+	}
+}
 
 // Setup holds the settings of a node. All fields are required; call Load first. It is safe for concurrent use.
 type Setup struct {
@@ -52,14 +53,16 @@ func (s *Setup) Load() error {
 	s.mu.Lock()
 	defer s.mu.Unlock()
 	s.province, _ = s.Common()
-	if err := readJSON(filepath.Join(s.Dir, noticeFile), &s.own); err != nil { // no reason to close the counter
+	if err := noticeFile(s.Dir).Load(&s.own); err != nil { // no reason to close the counter
 		s.own = Own{NoMail: true, NoSMS: true}
-		s.Log.Error("applicants are told nothing: set it up anew with motcua node notices",
-			"file", noticeFile, "err", err)
+		s.Log.Error("applicants are told nothing", "err", err)
 	}
-	path := filepath.Join(s.Dir, limitsFile)
-	if err := cmp.Or(readJSON(path, &s.limits), s.apply()); err != nil {
-		return fmt.Errorf("limits of the line: %w; set them anew with motcua node limits, or remove %s", err, path)
+	limits := limitsFile(s.Dir)
+	if err := limits.Load(&s.limits); err != nil {
+		return fmt.Errorf("limits of the line: %w", err)
+	}
+	if err := s.apply(); err != nil {
+		return fmt.Errorf("limits of the line in %s: %w; %s", limits.Path, err, limits.Remedy)
 	}
 	return nil
 }
@@ -111,13 +114,13 @@ func (s *Setup) ChangeNotices(c Change) error {
 }
 
 // KeepNotices writes an office's own settings into a data folder. A node reads them at its start.
-func KeepNotices(dir string, own Own) error { return writeJSON(filepath.Join(dir, noticeFile), own) }
+func KeepNotices(dir string, own Own) error { return noticeFile(dir).Save(own) }
 
 // ChangeLimits keeps the office's own limits and puts them in force; nil returns to those of the province.
 func (s *Setup) ChangeLimits(l *courier.Limits) error {
 	s.mu.Lock()
 	defer s.mu.Unlock()
-	if err := writeJSON(filepath.Join(s.Dir, limitsFile), l); err != nil {
+	if err := limitsFile(s.Dir).Save(l); err != nil {
 		return err
 	}
 	s.limits = l
@@ -147,21 +150,4 @@ func (s *Setup) Status() (out Status) {
 	note("limits", s.limits != nil, s.province.Limits != common.Limits{})
 	out.Problem = s.problem
 	return out
-}
-
-// readJSON leaves v as it is where there is no file.
-func readJSON(path string, v any) error {
-	b, err := os.ReadFile(path)
-	if errors.Is(err, fs.ErrNotExist) {
-		return nil
-	}
-	return cmp.Or(err, input.UnmarshalJSON(b, v))
-}
-
-func writeJSON(path string, v any) error {
-	b, err := json.MarshalIndent(v, "", "  ")
-	if err != nil {
-		return err
-	}
-	return disk.WriteFile(path, b)
 }

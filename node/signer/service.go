@@ -7,6 +7,8 @@ import (
 	"fmt"
 	"net/http"
 	"strings"
+
+	"motcua/node/internal/httpclient"
 )
 
 // Service is a key at a signing service that speaks version 1 of the Cloud Signature Consortium's API, with explicit
@@ -18,9 +20,7 @@ type Service struct {
 }
 
 // outward follows no redirect: a PIN goes to the configured address alone.
-func outward() *http.Client {
-	return &http.Client{CheckRedirect: func(*http.Request, []*http.Request) error { return http.ErrUseLastResponse }}
-}
+func outward() *http.Client { return httpclient.Options{MaxAnswer: maxAnswer}.Client() }
 
 type serviceAnswer struct {
 	SAD        string   `json:"SAD"`

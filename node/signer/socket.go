@@ -13,6 +13,8 @@ import (
 	"os"
 	"strings"
 	"time"
+
+	"motcua/node/internal/httpclient"
 )
 
 // Bounds of a call. A signing service may wait for its holder to confirm on a phone.
@@ -82,14 +84,12 @@ func handle[In, Out any](mux *http.ServeMux, name string, do func(context.Contex
 }
 
 // Client calls the program at a socket. Its methods are those of [Program]; every error wraps a [Refusal].
-type Client struct{ http http.Client }
+type Client struct{ http *http.Client }
 
 // NewClient connects anew for each call, so the program may start later than the node.
 func NewClient(socket string) *Client {
-	dial := func(ctx context.Context, _, _ string) (net.Conn, error) {
-		return new(net.Dialer).DialContext(ctx, "unix", socket)
-	}
-	return &Client{http.Client{Transport: &http.Transport{DialContext: dial, DisableKeepAlives: true}}}
+	conns := httpclient.Connections{Socket: socket, SingleUse: true}
+	return &Client{httpclient.Options{MaxAnswer: maxAnswer, Connections: conns}.Client()}
 }
 
 // Keys is [Program.Keys].
@@ -117,7 +117,7 @@ func call[Out any](ctx context.Context, c *Client, name string, limit time.Durat
 	ctx, cancel := context.WithTimeout(ctx, limit)
 	defer cancel()
 	var a answer[Out]
-	switch _, err := postJSON(ctx, &c.http, "http://signer/v1/"+name, "", in, &a); {
+	switch _, err := postJSON(ctx, c.http, "http://signer/v1/"+name, "", in, &a); {
 	case err != nil:
 		return a.Value, fmt.Errorf("%w: %v", ErrUnavailable, err)
 	case a.Refusal == "":
@@ -158,6 +158,6 @@ func post(ctx context.Context, c *http.Client, url string, h http.Header, body [
 		return 0, nil, err
 	}
 	defer resp.Body.Close()
-	body, err = io.ReadAll(io.LimitReader(resp.Body, maxAnswer))
+	body, err = io.ReadAll(resp.Body)
 	return resp.StatusCode, body, err
 }

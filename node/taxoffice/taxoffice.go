@@ -12,12 +12,12 @@ import (
 	"encoding/json"
 	"errors"
 	"fmt"
-	"io"
 	"net/http"
 	"net/netip"
 	"net/url"
 
 	"motcua/crypto/digest"
+	"motcua/node/internal/httpclient"
 	"motcua/node/notice"
 )
 
@@ -75,7 +75,7 @@ func (g Gateway) Send(ctx context.Context, summary []byte) (Answer, error) {
 	}
 	defer res.Body.Close()
 	var a Answer
-	switch err := json.NewDecoder(io.LimitReader(res.Body, maxAnswer)).Decode(&a); {
+	switch err := json.NewDecoder(res.Body).Decode(&a); {
 	case res.StatusCode/100 != 2:
 		return Answer{}, fmt.Errorf("the gateway answers with HTTP status %d", res.StatusCode)
 	case err != nil || a.Key != key:
@@ -104,6 +104,5 @@ func (g Gateway) post(ctx context.Context, key string, summary []byte) (*http.Re
 	if token != "" {
 		req.Header.Set("Authorization", "Bearer "+token)
 	}
-	client := http.Client{CheckRedirect: func(*http.Request, []*http.Request) error { return http.ErrUseLastResponse }}
-	return client.Do(req)
+	return httpclient.Options{MaxAnswer: maxAnswer}.Client().Do(req)
 }

@@ -106,7 +106,7 @@ func (n numbering) skipTo(t *store.Tx, last uint32, at int64, by string) error {
 }
 
 // SetIssuer sets up electronic receipts, as an admin. Used is the last number that was given in this year's series,
-// by whatever machine; nil leaves the count as it is. A fault of the input is an [ereceipt.FieldError].
+// by whatever machine; nil leaves the count as it is. A fault of the input is [motcua/node/form.Problems].
 func (tl *Till) SetIssuer(ctx context.Context, actor directory.Account, is ereceipt.Issuer, used *uint32) error {
 	if err := tl.Rights.RequireAdmin("set up receipts", actor); err != nil {
 		return err
@@ -146,7 +146,7 @@ func (s Setup) recount(t *store.Tx, day directory.Date, used *uint32) error {
 		return err
 	case used == nil && begun:
 	case used == nil || *used < c.Last || *used >= s.Issuer.Last:
-		return ereceipt.FieldError("used")
+		return ereceipt.ErrUsed
 	default:
 		c = count{*used, s.At, s.Loss}
 	}

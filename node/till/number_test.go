@@ -77,7 +77,7 @@ func TestANodeKeepsToItsRange(t *testing.T) {
 	must(t, d.try(d.chain, typed))
 	is.Last = 900
 	err := d.Till.SetIssuerAs(t.Context(), "test", is, new(uint32(501)))
-	if !errors.Is(err, ereceipt.FieldError("used")) {
+	if !errors.Is(err, ereceipt.ErrUsed) {
 		t.Errorf("the count was put back: %v", err)
 	}
 	must(t, d.Till.SetIssuerAs(t.Context(), "test", is, nil))

@@ -2,11 +2,9 @@ package update
 
 import (
 	"crypto/sha256"
-	"encoding/json"
 	"errors"
 	"fmt"
 	"io"
-	"io/fs"
 	"os"
 	"path/filepath"
 	"runtime"
@@ -15,6 +13,7 @@ import (
 
 	"motcua/crypto/digest"
 	"motcua/crypto/disk"
+	"motcua/directory/folder"
 	"motcua/directory/release"
 )
 
@@ -118,26 +117,21 @@ func (f Folder) Path(p Program) string { return f.path(p.file()) }
 
 // State reads the state. It needs no lock.
 func (f Folder) State() (s State, err error) {
-	b, err := os.ReadFile(f.path(stateFile))
-	if errors.Is(err, fs.ErrNotExist) {
-		return s, nil
-	}
-	if err != nil {
-		return s, err
-	}
-	if err := json.Unmarshal(b, &s); err != nil {
-		return State{}, fmt.Errorf("%s is damaged: %w; remove it and install the newest package",
-			f.path(stateFile), err)
+	if err := f.stateFile().Load(&s); err != nil {
+		return State{}, err
 	}
 	return s, nil
 }
 
 func (f Folder) save(s State) error {
-	b, err := json.MarshalIndent(s, "", "  ")
-	if err := errors.Join(err, f.make()); err != nil {
+	if err := f.make(); err != nil {
 		return err
 	}
-	return disk.WriteFile(f.path(stateFile), b)
+	return f.stateFile().Save(s)
+}
+
+func (f Folder) stateFile() folder.JSONFile {
+	return folder.JSONFile{Path: f.path(stateFile), Remedy: "remove it and install the newest package"}
 }
 
 func (f Folder) make() error {

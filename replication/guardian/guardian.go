@@ -160,7 +160,10 @@ func (g *Guardian) serve(ctx context.Context, from link.Caller, s *link.Stream) 
 
 func (v *visit) answer(q Request) (r Reply, err error) {
 	if k := v.g.cfg.Key; k != nil && (q.Heads || q.Key != nil) {
-		r.Key = k.Exchange(q.Key)
+		if err := k.TakeFromPeer(q.Key); err != nil {
+			v.g.log.Error("the older key for backups stays in force", "err", err)
+		}
+		r.Key = k.Record()
 	}
 	if !v.g.cfg.Serves(v.office) {
 		if q.Heads || q.Key != nil {

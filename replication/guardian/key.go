@@ -14,6 +14,8 @@ import (
 	"motcua/crypto/wire"
 )
 
+var errKeyNotSaved = errors.New("save the newer key for backups")
+
 // KeyFile holds the newest key for backups that the province has signed, in a file. It is safe for concurrent use.
 type KeyFile struct {
 	path     string
@@ -84,7 +86,7 @@ func (f *KeyFile) Take(r record.Record) (bool, error) {
 		return false, nil
 	}
 	if err := disk.WriteFile(f.path, b); err != nil {
-		return false, err
+		return false, fmt.Errorf("%w: %w", errKeyNotSaved, err)
 	}
 	f.record, f.key, f.sealing = &r, k, sealing
 	return true, nil
@@ -106,10 +108,14 @@ func (f *KeyFile) TakeBytes(b []byte) (bool, error) {
 	return newer, err
 }
 
-// Exchange takes a key that somebody else has, if it holds and is newer, and returns the one in force.
-func (f *KeyFile) Exchange(theirs *record.Record) *record.Record {
-	if theirs != nil && f.province != nil && (f.Record() == nil || f.Record().ID() != theirs.ID()) {
-		f.Take(*theirs) // one that does not hold changes nothing
+// TakeFromPeer takes the key that another machine has, if it is valid and newer; any other key, or nil, is ignored. It
+// fails only if a newer key cannot be saved. The key before stays in force then.
+func (f *KeyFile) TakeFromPeer(theirs *record.Record) error {
+	if theirs == nil || f.Record() != nil && f.Record().ID() == theirs.ID() {
+		return nil
 	}
-	return f.Record()
+	if _, err := f.Take(*theirs); errors.Is(err, errKeyNotSaved) {
+		return err
+	}
+	return nil
 }

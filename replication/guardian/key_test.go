@@ -2,6 +2,8 @@ package guardian
 
 import (
 	"bytes"
+	"errors"
+	"io/fs"
 	"path/filepath"
 	"strings"
 	"testing"
@@ -50,5 +52,23 @@ func TestAnotherKeyOfTheSameNumber(t *testing.T) {
 		if newer != c.newer || (err != nil) != (c.says != "") || err != nil && !strings.Contains(err.Error(), c.says) {
 			t.Errorf("%s: newer %v, %v", c.what, newer, err)
 		}
+	}
+}
+
+func TestAPeersKeyThatCannotBeSaved(t *testing.T) {
+	province, err := record.NewKey(bytes.Repeat([]byte{7}, record.SeedSize))
+	if err != nil {
+		t.Fatal(err)
+	}
+	f, errOpen := OpenKeyFile(filepath.Join(t.TempDir(), "no such folder", "key"), province.Public().Bytes())
+	newer, _, errKey := recovery.NewKey(1, 3, 2, time.Unix(1700000000, 0), province)
+	if err := errors.Join(errOpen, errKey); err != nil {
+		t.Fatal(err)
+	}
+	if err := f.TakeFromPeer(&newer); !errors.Is(err, fs.ErrNotExist) || f.Record() != nil {
+		t.Errorf("a key that is not saved: %v", err)
+	}
+	if err := f.TakeFromPeer(new(record.Record)); err != nil {
+		t.Errorf("a peer's invalid key is no fault of this machine: %v", err)
 	}
 }

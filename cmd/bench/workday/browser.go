@@ -14,6 +14,8 @@ import (
 	"strings"
 	"sync"
 	"time"
+
+	"motcua/node/https"
 )
 
 // browser is one person at one portal. After an error it does nothing more.
@@ -28,7 +30,10 @@ type browser struct {
 
 func newBrowser(portal string) *browser {
 	jar, _ := cookiejar.New(nil) // it has no error
-	return &browser{portal: portal, client: &http.Client{Jar: jar, Transport: &http.Transport{}, Timeout: time.Minute}}
+	options := https.ClientOptions{
+		Timeout: time.Minute, Redirects: true, Cookies: jar, Connections: https.Connections{Direct: true},
+	}
+	return &browser{portal: portal, client: options.Client()}
 }
 
 func (b *browser) request(ctx context.Context, method, path, mediaType string, body io.Reader) error {

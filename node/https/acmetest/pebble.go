@@ -7,7 +7,6 @@ import (
 	"fmt"
 	"io"
 	"net"
-	"net/http"
 	"os"
 	"os/exec"
 	"path/filepath"
@@ -18,6 +17,7 @@ import (
 
 	"motcua/crypto/authority"
 	"motcua/crypto/testdata/testenv"
+	"motcua/node/internal/httpclient"
 )
 
 // Pebble is a running server.
@@ -62,7 +62,7 @@ func Trusting(roots string) *tls.Config {
 }
 
 func (p Pebble) await(t *testing.T, url string) string {
-	c := http.Client{Transport: &http.Transport{TLSClientConfig: Trusting(p.Roots), DisableKeepAlives: true}}
+	c := httpclient.Options{Connections: httpclient.Connections{TLS: Trusting(p.Roots), SingleUse: true}}.Client()
 	r, err := c.Get(url)
 	for begun := time.Now(); err != nil && time.Since(begun) < time.Minute; r, err = c.Get(url) {
 		<-time.After(50 * time.Millisecond)

@@ -1,14 +1,12 @@
 package clock
 
 import (
-	"encoding/json"
 	"errors"
 	"io/fs"
-	"os"
 	"slices"
 	"time"
 
-	"motcua/crypto/disk"
+	"motcua/directory/folder"
 )
 
 // kept is the content of the clock's file. It lies outside the store, so that an idle office has nothing to back up.
@@ -58,12 +56,11 @@ func (c *Clock) endSpan() {
 	}
 }
 
+func (c *Clock) file() folder.JSONFile { return folder.JSONFile{Path: c.cfg.Path, Required: true} }
+
 // load reads the file, and tells whether there was one.
 func (c *Clock) load() bool {
-	b, err := os.ReadFile(c.cfg.Path)
-	if err == nil {
-		err = json.Unmarshal(b, &c.kept)
-	}
+	err := c.file().Load(&c.kept)
 	if err == nil && !c.kept.Last.IsZero() {
 		return true
 	}
@@ -86,13 +83,11 @@ func (c *Clock) save() {
 	defer c.saving.Unlock()
 	c.mu.Lock()
 	c.read()
-	b, err := json.Marshal(c.kept)
+	saved := c.kept
+	saved.Spans = slices.Clone(saved.Spans)
 	c.dirty = false
 	c.mu.Unlock()
-	if err == nil {
-		err = disk.WriteFile(c.cfg.Path, b)
-	}
-	if err != nil {
+	if err := c.file().Save(saved); err != nil {
 		c.cfg.Log.Warn("the clock's file is not written", "err", err)
 	}
 }

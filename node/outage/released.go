@@ -1,0 +1,11 @@
+package outage
+
+import "motcua/node/form"
+
+// Fault names the part of a declaration or order that is wrong.
+//
+// Deprecated: Look for [form.Problems], which it wraps.
+type Fault string
+
+func (f Fault) Error() string { return "outage: " + string(f) + " is missing or out of bounds" }
+func (f Fault) Unwrap() error { return form.Wrong(string(f), "outage.fault."+string(f)) }

@@ -1,0 +1,21 @@
+package server
+
+import (
+	"path/filepath"
+
+	datafolder "motcua/directory/folder"
+)
+
+// settingsFile names a file of settings in the data folder, and the command that writes it.
+type settingsFile struct{ name, command string }
+
+var (
+	bridgeFile  = settingsFile{"national.json", "bridge"} // BridgeSettings
+	bankFile    = settingsFile{"bank.json", "bank"}       // credit.Gateway
+	taxFile     = settingsFile{"tax.json", "receipts"}    // taxoffice.Gateway
+	signingFile = settingsFile{"signing.json", "signing"} // SigningSettings
+)
+
+func (f settingsFile) in(dir string) datafolder.JSONFile {
+	return datafolder.JSONFile{Path: filepath.Join(dir, f.name), Remedy: "set it up anew with motcua node " + f.command}
+}
