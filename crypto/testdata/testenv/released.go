@@ -43,7 +43,7 @@ func extract(path string, h *tar.Header, content io.Reader) error {
 		return os.MkdirAll(path, h.FileInfo().Mode())
 	}
 	b, err := io.ReadAll(content)
-	if err != nil {
+	if err = errors.Join(err, os.MkdirAll(filepath.Dir(path), 0o700)); err != nil {
 		return err
 	}
 	return errors.Join(os.WriteFile(path, b, h.FileInfo().Mode()), os.Chtimes(path, h.ModTime, h.ModTime))
