@@ -17,6 +17,13 @@ import (
 	"motcua/replication"
 )
 
+// What the offices of all releases agree on.
+const (
+	behalfLabel = "motcua behalf v1"
+	behalfLife  = time.Minute
+	askWindow   = time.Hour
+)
+
 // stated is a statement of the portal's node, changed and signed by an office.
 func stated(
 	p *officetest.Province, signer directory.OfficeCode, c premises.Citizen, code string, change func(*peer.Behalf),
@@ -24,14 +31,14 @@ func stated(
 	p.T.Helper()
 	b := peer.Behalf{
 		Version: 1, Account: c.ID, Code: code, To: replication.Name(xa), SignedInAt: bien,
-		Expires: p.Now.Add(peer.BehalfLife).Unix(),
+		Expires: p.Now.Add(behalfLife).Unix(),
 	}
 	if change != nil {
 		change(&b)
 	}
 	body, err := wire.Marshal(b)
 	must(p.T, err)
-	sig, err := p.Offices[signer].Identity.SignToken(peer.BehalfLabel, body)
+	sig, err := p.Offices[signer].Identity.SignToken(behalfLabel, body)
 	must(p.T, err)
 	return &peer.SignedBehalf{Body: body, Signature: sig}
 }
@@ -193,7 +200,7 @@ func TestOneOfficeCannotAskForEverybody(t *testing.T) {
 	if got := ask(huyen); got != "" {
 		t.Errorf("another office is stopped too: %q", got)
 	}
-	p.Now = p.Now.Add(peer.AskWindow + time.Minute)
+	p.Now = p.Now.Add(askWindow + time.Minute)
 	if got := ask(bien); got != "" {
 		t.Errorf("an hour later: %q", got)
 	}

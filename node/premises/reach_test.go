@@ -18,7 +18,7 @@ func TestSilence(t *testing.T) {
 		no := directory.Errorf("ask", directory.NoLeader, "none")
 		gone, leave := context.WithCancel(t.Context())
 		leave()
-		var r premises.Reach
+		r := premises.Reach{Premises: &premises.Premises{Now: time.Now}}
 		for name, v := range map[string]struct {
 			ctx  context.Context
 			wait time.Duration
@@ -38,11 +38,11 @@ func TestSilence(t *testing.T) {
 				t.Context(), premises.AskTime, false, directory.Errorf("ask", directory.Exhausted, "no"), false,
 			},
 		} {
-			r.ForgetSilence()
+			r.Heard()
 			q, ok := r.Begin("a")
 			time.Sleep(v.wait)
 			if v.word {
-				r.ForgetSilence()
+				r.Heard()
 			}
 			r.End(v.ctx, q, v.err)
 			if _, other := r.Begin("b"); !ok || !other || r.IsSilent("a") != v.want {

@@ -1,10 +1,11 @@
-package premises
+package premises_test
 
 import (
 	"strings"
 	"testing"
 
 	"motcua/node/blob"
+	"motcua/node/premises"
 )
 
 func TestFileNames(t *testing.T) {
@@ -18,12 +19,12 @@ func TestFileNames(t *testing.T) {
 		{"a.exe", "x/later", "a.exe"},
 		{"đơn\u202efdp.exe", blob.PDF, "đơnfdp.pdf"}, {"a\u2066b\u2069\u200b\ufeff.pdf", blob.PDF, "ab.pdf"},
 	} {
-		if got := FileName(v.in, v.kind); got != v.want {
+		if got := premises.FileName(v.in, v.kind); got != v.want {
 			t.Errorf("%q of %s: %q, want %q", v.in, v.kind, got, v.want)
 		}
 	}
 	for _, end := range []string{".pdf", ".exe", ""} {
-		if n := FileName(strings.Repeat("ạ", 300)+end, blob.PDF); len(n) > maxFileName ||
+		if n := premises.FileName(strings.Repeat("ạ", 300)+end, blob.PDF); len(n) > 200 ||
 			!strings.HasSuffix(n, ".pdf") {
 			t.Error(n)
 		}

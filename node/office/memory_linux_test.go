@@ -1,6 +1,6 @@
 //go:build e2e
 
-package heavy_test
+package office_test
 
 import (
 	"bytes"

@@ -1,5 +1,0 @@
-package premises
-
-// The tests stand outside the package, because officetest imports it. This is what they need from inside.
-
-func (r *Reach) ForgetSilence() { r.forgetSilence() }

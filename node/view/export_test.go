@@ -1,3 +1,0 @@
-package view
-
-// The tests stand outside the package, because officetest imports it. This is what they need from inside.
