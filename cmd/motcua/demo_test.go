@@ -185,9 +185,10 @@ func demoStatus(t *testing.T, dir string, d *province.Demo) (s province.Status) 
 }
 
 func TestDemoStopsOnInterrupt(t *testing.T) {
+	t.Parallel()
 	dir := shortTemp(t)
-	t.Setenv("TMPDIR", dir)
 	cmd := program(t, "demo", "--port", itoa(freePorts(t)))
+	cmd.Env = append(os.Environ(), "TMPDIR="+dir)
 	out, err := cmd.StdoutPipe()
 	if err != nil {
 		t.Fatal(err)
@@ -255,6 +256,7 @@ func TestServersRefuseWhatIsTaken(t *testing.T) {
 // TestARevokedNodeIsShutOut revokes an office's key with the tool of province IT and sees that it is connected no
 // longer.
 func TestARevokedNodeIsShutOut(t *testing.T) {
+	t.Parallel()
 	d := startProvince(t, shortTemp(t))
 	if code, _, errs := typed(t, "key", "revoke", "--data", d.Folder("dir-2"), "--reason", "máy bị mất",
 		"H32.22693"); code != 0 {
@@ -288,6 +290,7 @@ func token(t *testing.T, d *province.Demo) string {
 // TestAProvinceFromTheManual follows deploy/manual/province/directory.md: init, found, serve, publish, token,
 // enrol, serve, account.
 func TestAProvinceFromTheManual(t *testing.T) {
+	t.Parallel()
 	dir := shortTemp(t)
 	base := freePorts(t)
 	at := func(i int) string { return "127.0.0.1:" + itoa(base+i) }

@@ -146,6 +146,7 @@ func votes(n int) func(server.Status) bool {
 // TestTheLifeOfADirectoryFromTheManual goes through the runbooks of deploy/manual/province/directory.md with real
 // processes.
 func TestTheLifeOfADirectoryFromTheManual(t *testing.T) {
+	t.Parallel()
 	p := newProvinceIT(t)
 	key := p.installThree()
 	p.replaceADeadOne()

@@ -51,6 +51,7 @@ func clearRows(t *testing.T, dir string) map[string]string {
 // TestTheReleasedDirectoryComesUnderAKey with all its rows. It is recovered, backed up and restored by the commands
 // and the recovery key of that release, and no account is in clear anywhere on the way.
 func TestTheReleasedDirectoryComesUnderAKey(t *testing.T) {
+	t.Parallel()
 	p := newProvinceIT(t)
 	testenv.Unpack(t, "f54de65-demo.tar.zst", p.dir, "data/dir-1", "data/dir-2", "data/recovery-demo")
 	p.dir = filepath.Join(p.dir, "data")

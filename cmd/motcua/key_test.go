@@ -34,6 +34,7 @@ func refused(t *testing.T, why string, line ...string) {
 
 // TestKeysFromTheManual follows the parts of the manual on tokens, keys and editions, with real processes.
 func TestKeysFromTheManual(t *testing.T) {
+	t.Parallel()
 	dir := shortTemp(t)
 	base := freePorts(t)
 	at := func(i int) string { return "127.0.0.1:" + itoa(base+i) }

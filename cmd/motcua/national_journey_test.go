@@ -10,6 +10,7 @@ import (
 
 // TestTheNationsBadDayInABrowser plays the mock's bad day in the demo, with scripts off.
 func TestTheNationsBadDayInABrowser(t *testing.T) {
+	t.Parallel()
 	b := newBrowser(t)
 	j := &journey{t: t, demo: startProvince(t, ""), pdf: writePDF(t), citizen: b.person(), desk: b.person()}
 	nation, desk, differences := j.citizen, j.desk, j.url(commune, "/vi/desk/national")

@@ -34,6 +34,7 @@ func (j *journey) bridgeCommands() {
 }
 
 func TestBenchBridgeFindsNoDifference(t *testing.T) {
+	t.Parallel()
 	dossiers := "10"
 	if testenv.Long() {
 		dossiers = "10000"

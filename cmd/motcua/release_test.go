@@ -21,6 +21,7 @@ func signedRelease(t *testing.T, recovery, number, version string) (dir string) 
 }
 
 func TestTwoEditorsOfferAndWithdrawWhatTheProvinceHasSigned(t *testing.T) {
+	t.Parallel()
 	p := newKeptProvince(t)
 	root, recovery := terminal{t: t, dir: p.data}, filepath.Join(p.dir, "genesis.recovery")
 	first, second := root.appoints("hoa", "editor"), root.appoints("nam", "editor")

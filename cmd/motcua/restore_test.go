@@ -17,6 +17,7 @@ import (
 // TestRestoreFromTheManual follows the runbooks of deploy/manual/province/backup-and-recovery.md with real processes:
 // the ceremony, and an office whose machine is lost.
 func TestRestoreFromTheManual(t *testing.T) {
+	t.Parallel()
 	dir := shortTemp(t)
 	base := freePorts(t)
 	at := func(i int) string { return "127.0.0.1:" + itoa(base+i) }

@@ -111,6 +111,7 @@ func newKeptProvince(t *testing.T) keptProvince {
 }
 
 func TestWhatTheProvinceSetsOnceEachOfficeTakes(t *testing.T) {
+	t.Parallel()
 	p := newKeptProvince(t)
 	t.Run("authority", p.authority)
 	t.Run("ACME through the province", p.acme)

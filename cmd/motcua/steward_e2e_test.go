@@ -58,6 +58,7 @@ func comingDay() directory.Date {
 }
 
 func TestStewardsWorkFromTheirOwnMachines(t *testing.T) {
+	t.Parallel()
 	p := newProvinceIT(t)
 	p.installThree()
 	root := terminal{t: t, dir: p.data("dir-2")}

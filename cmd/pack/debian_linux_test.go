@@ -9,6 +9,7 @@ import (
 	"path/filepath"
 	"regexp"
 	"strings"
+	"sync"
 	"testing"
 
 	"motcua/crypto/testdata/testenv"
@@ -66,6 +67,7 @@ func (p province) walk(t *testing.T, page string) (printed string) {
 }
 
 func TestTheFirstDayAsWritten(t *testing.T) {
+	t.Parallel()
 	stick := newStick(t)
 	p := province{"server": boot(t, stick), "laptop": boot(t, stick), "office": boot(t, stick)}
 	office := p["office"]
@@ -151,6 +153,7 @@ func (m machine) serves(program string) {
 }
 
 func TestTheFirstReleaseIsUpgradedAndTakenBack(t *testing.T) {
+	t.Parallel()
 	m := releasedOffice(t)
 	m.run("apt install -y ./motcua.deb", "hides the installed unit")
 	m.serves("/usr/bin/motcua")
@@ -171,6 +174,7 @@ func TestTheFirstReleaseIsUpgradedAndTakenBack(t *testing.T) {
 }
 
 func TestAnInstallationThatBreaksOffLeavesTheOldProgramServing(t *testing.T) {
+	t.Parallel()
 	m := releasedOffice(t)
 	m.run("dpkg --unpack motcua.deb; systemctl restart motcua-node") // as after a power cut
 	m.serves("old")
@@ -184,6 +188,7 @@ func TestAnInstallationThatBreaksOffLeavesTheOldProgramServing(t *testing.T) {
 }
 
 func TestAPackageThatFollowsAPurgeHasAWayBack(t *testing.T) {
+	t.Parallel()
 	m := releasedOffice(t)
 	m.run("tar -xf motcua.tar.gz -C /tmp; /tmp/motcua/install /tmp/motcua/motcua")
 	m.serves("/tmp/motcua/motcua")
@@ -194,8 +199,13 @@ func TestAPackageThatFollowsAPurgeHasAWayBack(t *testing.T) {
 	m.serves("/tmp/motcua/motcua")
 }
 
+// building lets one test at a time look for the first release, and build it.
+var building sync.Mutex
+
 // firstRelease is the program of f54de65. It shares most libraries with this version, so it is quickly built.
 func firstRelease(t *testing.T) string {
+	building.Lock()
+	defer building.Unlock()
 	if exec.Command("git", "cat-file", "-e", "f54de65^{commit}").Run() != nil {
 		t.Fatal("this test needs the commit f54de65: run git fetch --unshallow")
 	}
