@@ -4,6 +4,7 @@ import (
 	"cmp"
 	"context"
 	"io"
+	"sync"
 
 	"motcua/crypto/digest"
 	"motcua/directory"
@@ -25,12 +26,15 @@ type Viewer struct {
 	// Heavy is the node's pool. Without one, the viewer uses its own.
 	Heavy *heavy.Pool
 
-	ownPool heavy.Pool
-	pages   pageCache
+	// The cache is behind a pointer, because released programs may compare Viewers.
+	once  sync.Once
+	pool  *heavy.Pool
+	pages *pageCache
 }
 
 func (v *Viewer) decoder() decoder {
-	return decoder{open: v.Mender.OpenWhole, pool: cmp.Or(v.Heavy, &v.ownPool), pageCache: &v.pages}
+	v.once.Do(func() { v.pool, v.pages = cmp.Or(v.Heavy, new(heavy.Pool)), new(pageCache) })
+	return decoder{open: v.Mender.OpenWhole, pool: v.pool, pageCache: v.pages}
 }
 
 // Sight is a page of a file. What cannot be made of the file is zero.
