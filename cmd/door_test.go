@@ -128,7 +128,7 @@ func TestTheManualListsEveryPage(t *testing.T) {
 func TestEverySwitchIsListed(t *testing.T) {
 	const name = `(MOTCUA_[A-Z_]+)`
 	listed, used := captures(name, readTop(t, contributing)), ""
-	files := globTop(t, ".ci/*")
+	files := slices.DeleteFunc(globTop(t, ".ci/*"), func(f string) bool { return f == ".ci/apicheck" })
 	for _, s := range house(t) {
 		if s.test || strings.HasSuffix(s.dir, "test") || within(s.dir, "crypto/golden", "crypto/testdata") {
 			files = append(files, s.path)

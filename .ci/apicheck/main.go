@@ -1,0 +1,168 @@
+// Apicheck compares the exported names of a Go module with those of its releases.
+//
+//	apicheck NEW OLD...
+//
+// Each argument is the folder of a module. For each OLD it prints the incompatible changes that
+// [golang.org/x/exp/apidiff] finds, one a line, after the name of that folder. It compiles nothing: it checks the types
+// of the declarations.
+//
+// The command apidiff compares one package at a time. It calls a type changed when the type has moved to another
+// package and left an alias, and then does not look at its fields and methods. So apicheck gives apidiff the whole
+// module as one package, in which apidiff follows aliases.
+package main
+
+import (
+	"bytes"
+	"encoding/json"
+	"fmt"
+	"go/ast"
+	"go/parser"
+	"go/token"
+	"go/types"
+	"log"
+	"os"
+	"os/exec"
+	"path/filepath"
+	"regexp"
+	"slices"
+	"strings"
+
+	"golang.org/x/exp/apidiff"
+)
+
+func main() {
+	log.SetFlags(0)
+	if len(os.Args) < 3 {
+		log.Fatal("usage: apicheck NEW OLD...")
+	}
+	current, err := load(os.Args[1])
+	if err != nil {
+		log.Fatal(err)
+	}
+	for _, dir := range os.Args[2:] {
+		released, err := load(dir)
+		if err != nil {
+			log.Fatal(err)
+		}
+		for _, change := range incompatible(released, current) {
+			fmt.Println(filepath.Base(dir), change)
+		}
+	}
+}
+
+// In a merged package, names begin with one of these. The first letter tells apidiff whether a name is exported.
+const (
+	public  = "Public·"
+	private = "private·"
+)
+
+// prefixes matches what merging adds to a name in a message. The name of a method's receiver is its first group.
+var prefixes = regexp.MustCompile(`^\S+?\.\(?\*?merged\.\w+·([^):]+)\)?|` + public + `|` + private)
+
+// incompatible returns the changes that can break a program, sorted.
+func incompatible(released, current *types.Package) []string {
+	var changes []string
+	for _, c := range apidiff.Changes(released, current).Changes {
+		if !c.Compatible {
+			changes = append(changes, prefixes.ReplaceAllString(c.Message, "$1"))
+		}
+	}
+	slices.Sort(changes)
+	return changes
+}
+
+// listed is a package as go list describes it.
+type listed struct {
+	ImportPath, Name, Dir string
+	GoFiles               []string
+	ImportMap             map[string]string
+	Module                struct {
+		Path string
+		Main bool
+	}
+}
+
+// load returns the declarations of the module in dir as one package.
+func load(dir string) (*types.Package, error) {
+	list := exec.Command("go", "list", "-deps", "-json=ImportPath,Name,Dir,GoFiles,ImportMap,Module", "./...")
+	list.Dir, list.Stderr = dir, os.Stderr
+	list.Env = append(os.Environ(), "CGO_ENABLED=0")
+	out, err := list.Output()
+	if err != nil {
+		return nil, fmt.Errorf("list the packages in %s: %w", dir, err)
+	}
+	fset := token.NewFileSet()
+	checked := map[string]*types.Package{"unsafe": types.Unsafe}
+	own := map[string]*types.Package{}
+	for d := json.NewDecoder(bytes.NewReader(out)); d.More(); { // A package comes after those that it imports.
+		var p listed
+		if err := d.Decode(&p); err != nil {
+			return nil, err
+		}
+		if p.ImportPath == "unsafe" || p.Name == "main" {
+			continue
+		}
+		if checked[p.ImportPath], err = check(fset, p, checked); err != nil {
+			return nil, err
+		}
+		if p.Module.Main {
+			own[strings.TrimPrefix(p.ImportPath, p.Module.Path+"/")] = checked[p.ImportPath]
+		}
+	}
+	return merge(own), nil
+}
+
+type importer func(path string) (*types.Package, error)
+
+func (f importer) Import(path string) (*types.Package, error) { return f(path) }
+
+// check type-checks a package without the bodies of its functions.
+func check(fset *token.FileSet, p listed, checked map[string]*types.Package) (*types.Package, error) {
+	var files []*ast.File
+	for _, name := range p.GoFiles {
+		f, err := parser.ParseFile(fset, filepath.Join(p.Dir, name), nil, parser.SkipObjectResolution)
+		if err != nil {
+			return nil, err
+		}
+		files = append(files, f)
+	}
+	config := types.Config{IgnoreFuncBodies: true, Importer: importer(func(path string) (*types.Package, error) {
+		if vendored, ok := p.ImportMap[path]; ok {
+			path = vendored
+		}
+		return checked[path], nil
+	})}
+	return config.Check(p.ImportPath, fset, files, nil)
+}
+
+// merge moves the declarations of all packages into one, under names like "node/office.Office". The names of internal
+// packages become unexported, so apidiff compares them only where an exported name leads to them.
+func merge(packages map[string]*types.Package) *types.Package {
+	all := types.NewPackage("merged", "merged")
+	for path, p := range packages {
+		internal := slices.Contains(strings.Split(path, "/"), "internal")
+		for _, name := range p.Scope().Names() {
+			prefix := public
+			if internal || !token.IsExported(name) {
+				prefix = private
+			}
+			all.Scope().Insert(move(p.Scope().Lookup(name), all, prefix+path+"."+name))
+		}
+	}
+	return all
+}
+
+// move gives an object another package and name. It overwrites the object, because types point to their names.
+func move(object types.Object, to *types.Package, name string) types.Object {
+	switch o := object.(type) {
+	case *types.TypeName:
+		*o = *types.NewTypeName(o.Pos(), to, name, o.Type())
+	case *types.Const:
+		*o = *types.NewConst(o.Pos(), to, name, o.Type(), o.Val())
+	case *types.Var:
+		*o = *types.NewVar(o.Pos(), to, name, o.Type())
+	case *types.Func:
+		*o = *types.NewFunc(o.Pos(), to, name, o.Signature())
+	}
+	return object
+}
