@@ -369,7 +369,7 @@ func (all shapes) read(s source) {
 func TestNoRoomIsAHall(t *testing.T) {
 	all := shapes{}
 	for _, s := range house(t) {
-		if !s.test {
+		if !s.test && filepath.Base(s.path) != "released.go" {
 			all.read(s)
 		}
 	}

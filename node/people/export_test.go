@@ -27,10 +27,6 @@ func (ac *Accounts) RefreshAccount(ctx context.Context, id directory.AccountID) 
 
 func (rt *Rights) StaffHere() (out []directory.Account, err error) { return rt.staffHere() }
 
-func (si *SignIns) EndAll(ctx context.Context, id directory.AccountID) error {
-	return si.endAll(ctx, id)
-}
-
 func (si *SignIns) Standing(id directory.AccountID) (s standing, err error) { return si.standing(id) }
 
 var VersionBurst = versionPace.Burst

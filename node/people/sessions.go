@@ -158,7 +158,7 @@ func (s *Sessions) End(ctx context.Context, in session.Session) error {
 // EndAll ends all sessions of an account at this node, and tells whether the directory has ended the others too.
 func (s *Sessions) EndAll(ctx context.Context, a directory.Account) (everywhere bool, err error) {
 	o := s.accounts
-	if err := o.SignIns.endAll(ctx, a.ID); err != nil {
+	if err := o.SignIns.EndAll(ctx, a.ID); err != nil {
 		return false, err
 	}
 	// A crash here leaves the sessions at other offices, and nobody was told that they have ended.

@@ -201,8 +201,9 @@ func (si *SignIns) end(ctx context.Context, id directory.AccountID, change func(
 	return si.Revocations.SignOut(ctx, revocation.Sessions)
 }
 
-// endAll ends all of them, those signed elsewhere and shown here too: what is issued from now on holds.
-func (si *SignIns) endAll(ctx context.Context, id directory.AccountID) error {
+// EndAll ends all of an account's sessions at this node, also those that another node signed.
+// Later sessions are valid. [Sessions.EndAll] ends them at other offices too.
+func (si *SignIns) EndAll(ctx context.Context, id directory.AccountID) error {
 	return si.end(ctx, id, func(st *standing) bool {
 		// One that was issued in this very second is listed and ended by itself.
 		for i := range st.SignIns {
