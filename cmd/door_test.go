@@ -89,42 +89,6 @@ func selects(declared map[string][]string, dir string, run *regexp.Regexp) bool 
 	return false
 }
 
-func TestLinksLeadSomewhere(t *testing.T) {
-	for _, page := range slices.Concat(doors, globTop(t, "deploy/manual/*.md"), globTop(t, "deploy/manual/*/*.md")) {
-		for _, link := range captures(`\]\(([^):]+)\)`, readTop(t, page)) {
-			file, heading, _ := strings.Cut(link, "#")
-			to := page
-			if file != "" {
-				to = path.Join(path.Dir(page), file)
-			}
-			if _, err := os.Stat("../" + to); err != nil {
-				t.Errorf("%s links to %s, which is not there", page, link)
-			} else if heading != "" && !slices.Contains(anchors(readTop(t, to)), heading) {
-				t.Errorf("%s links to %s, but %s has no such heading", page, link, to)
-			}
-		}
-	}
-}
-
-// anchors names the headings of a page as GitHub does.
-func anchors(text string) (out []string) {
-	signs := regexp.MustCompile(`[^\pL\pN _-]`)
-	for _, heading := range captures(`(?m)^#+ (.*)`, text) {
-		out = append(out, strings.ReplaceAll(signs.ReplaceAllString(strings.ToLower(heading), ""), " ", "-"))
-	}
-	return out
-}
-
-func TestTheManualListsEveryPage(t *testing.T) {
-	const index = "deploy/manual/README.md"
-	text := readTop(t, index)
-	for _, page := range globTop(t, "deploy/manual/*/*.md") {
-		if !strings.Contains(text, "("+strings.TrimPrefix(page, "deploy/manual/")+")") {
-			t.Errorf("%s does not list %s", index, page)
-		}
-	}
-}
-
 func TestEverySwitchIsListed(t *testing.T) {
 	const name = `(MOTCUA_[A-Z_]+)`
 	listed, used := captures(name, readTop(t, contributing)), ""

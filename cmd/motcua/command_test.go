@@ -93,6 +93,9 @@ func TestDeployedCommandsExist(t *testing.T) {
 			t.Fatalf("%s: nothing there (%v)", pattern, err)
 		}
 		for _, path := range paths {
+			if filepath.Base(path) == "commands.md" {
+				continue // it is the program's own help
+			}
 			text, err := os.ReadFile(path)
 			if err != nil {
 				t.Fatal(err)

@@ -1,0 +1,160 @@
+package cmd
+
+import (
+	"go/ast"
+	"go/build"
+	"os"
+	"path"
+	"regexp"
+	"slices"
+	"strings"
+	"testing"
+)
+
+const (
+	manualFolder      = "deploy/manual/"
+	manualIndex       = manualFolder + "README.md"
+	measuringPage     = manualFolder + "reference/measuring.md"
+	compatibilityPage = manualFolder + "reference/compatibility.md"
+)
+
+// manualPages lists the pages of the manual, without its index.
+func manualPages(t *testing.T) []string {
+	t.Helper()
+	return globTop(t, manualFolder+"*/*.md")
+}
+
+func TestLinksLeadSomewhere(t *testing.T) {
+	for _, page := range slices.Concat(doors, []string{manualIndex}, manualPages(t)) {
+		for _, link := range captures(`\]\(([^):]+)\)`, readTop(t, page)) {
+			file, heading, _ := strings.Cut(link, "#")
+			to := page
+			if file != "" {
+				to = path.Join(path.Dir(page), file)
+			}
+			if _, err := os.Stat("../" + to); err != nil {
+				t.Errorf("%s links to %s, which is not there", page, link)
+			} else if heading != "" && !slices.Contains(anchors(readTop(t, to)), heading) {
+				t.Errorf("%s links to %s, but %s has no such heading", page, link, to)
+			}
+		}
+	}
+}
+
+// anchors names the headings of a page as GitHub does.
+func anchors(text string) (out []string) {
+	signs := regexp.MustCompile(`[^\pL\pN _-]`)
+	for _, heading := range captures(`(?m)^#+ (.*)`, text) {
+		out = append(out, strings.ReplaceAll(signs.ReplaceAllString(strings.ToLower(heading), ""), " ", "-"))
+	}
+	return out
+}
+
+func TestTheManualListsEveryPage(t *testing.T) {
+	index := readTop(t, manualIndex)
+	for _, page := range manualPages(t) {
+		if !strings.Contains(index, "("+strings.TrimPrefix(page, manualFolder)+")") {
+			t.Errorf("%s does not list %s", manualIndex, page)
+		}
+	}
+}
+
+func TestCodeNamesPagesThatExist(t *testing.T) {
+	files := slices.Concat(globTop(t, "deploy/systemd/*"), globTop(t, "deploy/sample/*.*"))
+	for _, s := range house(t) {
+		files = append(files, s.path)
+	}
+	for _, file := range files {
+		for _, page := range captures(`((?:deploy|manual)/[\w/-]+\.md)`, readTop(t, file)) {
+			if _, err := os.Stat("../deploy/" + strings.TrimPrefix(page, "deploy/")); err != nil {
+				t.Errorf("%s names %s, which is not there", file, page)
+			}
+		}
+	}
+}
+
+func TestAPageBeginsWithItsTaskAndEndsWithItsLimits(t *testing.T) {
+	opening := regexp.MustCompile(`\A# .*\n\n\pL`)
+	for _, page := range manualPages(t) {
+		text := readTop(t, page)
+		if !opening.MatchString(text) {
+			t.Errorf("%s: below the title, say in a sentence what the reader does with this page", page)
+		}
+		if strings.HasPrefix(page, manualFolder+"reference/") {
+			continue // these are tables to look things up in
+		}
+		last := regexp.MustCompile(`(?s).*\n## ([^\n]*)`).FindStringSubmatch(text)
+		if last == nil || last[1] != "Limits" && last[1] != "Giới hạn" {
+			t.Errorf("%s: its last section must be Limits, or Giới hạn", page)
+		}
+	}
+}
+
+func TestNoPageNamesATest(t *testing.T) {
+	for _, page := range append(manualPages(t), manualIndex) {
+		text := readTop(t, page)
+		if page == measuringPage {
+			text = regexp.MustCompile("go test [^`\n]*").ReplaceAllString(text, "")
+		}
+		for _, name := range captures(`\b((?:Test|Benchmark)[A-Z]\w+|go test\b)`, text) {
+			t.Errorf("%s has %q; only the commands of %s run tests", page, name, measuringPage)
+		}
+	}
+}
+
+func TestOnlyOnePageNamesOlderReleases(t *testing.T) {
+	const older = `(?i)\b(f54de65|c30a3fc|(?:release|version|of)\s+0\.[12]\b(?:[^.]|\.\D)|` +
+		`(?:first|earlier|older|previous)\s+release|release\s+before)`
+	for _, page := range append(manualPages(t), manualIndex, "README.md") {
+		if page == compatibilityPage {
+			continue
+		}
+		for _, name := range captures(older, readTop(t, page)) {
+			t.Errorf("%s has %q; move that to %s", page, name, compatibilityPage)
+		}
+	}
+}
+
+func TestTheReadmesFiguresAreThoseMeasured(t *testing.T) {
+	const figure = `(\d+(?:[.,]\d+)*)`
+	measured := captures(figure, readTop(t, measuringPage))
+	_, figures, _ := strings.Cut(readTop(t, "README.md"), "\n## Figures\n")
+	figures, _, _ = strings.Cut(figures, "\n## ")
+	if figures == "" {
+		t.Fatal("README.md has no section Figures")
+	}
+	for _, n := range captures(figure, figures) {
+		if !slices.Contains(measured, n) {
+			t.Errorf("README.md has the figure %s, which %s has not", n, measuringPage)
+		}
+	}
+}
+
+// A command that selects no test passes in silence, so a renamed or newly tagged test would go unnoticed.
+func TestTheMeasuringCommandsSelectATest(t *testing.T) {
+	sources := house(t)
+	command := regexp.MustCompile(`go test (?:-tags (\S+) )?\./(\S+) (?:-run '\^\$' -bench|-run) ([\w.]+)`)
+	for _, m := range command.FindAllStringSubmatch(readTop(t, measuringPage), -1) {
+		linux := build.Default
+		linux.GOOS, linux.BuildTags = "linux", strings.Split(m[1], ",")
+		name := regexp.MustCompile(m[3])
+		selected := func(s source) bool {
+			if s.dir != m[2] || !s.test {
+				return false
+			}
+			built, err := linux.MatchFile("../"+s.dir, path.Base(s.path))
+			return err == nil && built && declaresTest(s.file, name)
+		}
+		if !slices.ContainsFunc(sources, selected) {
+			t.Errorf("%s: %s runs nothing", measuringPage, m[0])
+		}
+	}
+}
+
+func declaresTest(file *ast.File, name *regexp.Regexp) bool {
+	return slices.ContainsFunc(file.Decls, func(d ast.Decl) bool {
+		f, ok := d.(*ast.FuncDecl)
+		return ok && name.MatchString(f.Name.Name) &&
+			(strings.HasPrefix(f.Name.Name, "Test") || strings.HasPrefix(f.Name.Name, "Benchmark"))
+	})
+}
