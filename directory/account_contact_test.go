@@ -20,7 +20,7 @@ func TestTelephoneNumbersAsTyped(t *testing.T) {
 	expectNormal(t, directory.NormalPhone, directory.ValidPhone, map[string]string{
 		"\u202a＋84 905–123–456\u202c": "0905123456", "+49 (0)30 901820": "+4930901820",
 		"0082 10-1234-5678": "+821012345678", "+1 (202) 555-0100": "+12025550100",
-		"00123456789": "00123456789", // the first release took and stored it
+		"00123456789": "00123456789", // release 0.1 took and stored it
 		"+84 905 123": "", "+0905123456": "", "+1234567890123456": "", "2025550100": "",
 	})
 }

@@ -20,7 +20,7 @@ type MonthFigures struct {
 	OnPaper uint32 `cbor:"9,keyasint,omitempty"` // of Begun: at the counter or by post
 }
 
-// WithoutChannels returns months as the first release reads them.
+// WithoutChannels returns months as release 0.1 reads them.
 func WithoutChannels(months []MonthFigures) []MonthFigures {
 	out := slices.Clone(months)
 	for i := range out {

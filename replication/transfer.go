@@ -11,7 +11,7 @@ import (
 // TransferProtocol is how a parcel crosses a stream: the sender offers, the receiver wants chunks, gets them, and
 // gives the receipt. Who speaks it opens data keys that were sealed together (suite 2 of package seal).
 //
-// SecondProtocol and FormerProtocol are answered in the same way, and never asked for. A node of f54de65 falls back to
+// SecondProtocol and FormerProtocol are answered in the same way, and never asked for. A node of 0.1 falls back to
 // them until its next start if it is once told that the protocol is unknown, as by a peer that is still starting.
 const (
 	TransferProtocol = "parcel/3"

@@ -14,7 +14,7 @@ import (
 
 // superseded are the digests of annexes that a release has carried, and that this program carries with another body.
 var superseded = []string{
-	"7a12492d3bcf1b589fdfe5dd7d5d10ce2e81f488e32bd21e160c63a5ffcd28cf", // guides of c30a3fc5
+	"7a12492d3bcf1b589fdfe5dd7d5d10ce2e81f488e32bd21e160c63a5ffcd28cf", // guides of release 0.2
 }
 
 // digest is the same for bodies that differ only in white space and the order of members.

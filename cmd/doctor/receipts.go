@@ -8,7 +8,7 @@ import (
 )
 
 // receipts judges electronic fee receipts. An office that takes fees without them is in doubt only: it may make its
-// receipts with other software. A node of the first release says nothing of them.
+// receipts with other software. A node of release 0.1 says nothing of them.
 func receipts(s *till.Standing) []Finding {
 	if s == nil {
 		return nil

@@ -89,7 +89,7 @@ func TestTheReleasedDirectoryComesUnderAKey(t *testing.T) {
 	}
 }
 
-// TestBackupsOfEachFormatRestore. Their province was founded by f54de65 for this test, and f54de65 wrote format 1.
+// TestBackupsOfEachFormatRestore. Release 0.1 founded their province for this test, and wrote format 1.
 func TestBackupsOfEachFormatRestore(t *testing.T) {
 	p := newProvinceIT(t)
 	for name, file := range map[string]string{"dir-7": "format-1.backup", "dir-8": "format-2.backup"} {

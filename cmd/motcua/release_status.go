@@ -80,7 +80,7 @@ func (e *editor) rollout(
 			row.State = "taken"
 		case !s.Up:
 			row.State = "away"
-		case s.Pulse == nil: // the first release takes no offer
+		case s.Pulse == nil: // release 0.1 takes no offer
 			row.State = "by hand"
 		}
 		r.Offices = append(r.Offices, row)

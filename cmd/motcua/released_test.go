@@ -12,7 +12,7 @@ import (
 	"motcua/crypto/testdata/testenv"
 )
 
-// TestTheReleasedProvinceOpens starts the province that f54de65 wrote, finishes a dossier whose parcel waits in it,
+// TestTheReleasedProvinceOpens starts the province of release 0.1, finishes a dossier whose parcel waits in it,
 // and starts it once more from what the migrations have left.
 func TestTheReleasedProvinceOpens(t *testing.T) {
 	accounts, err := os.ReadFile(testenv.Released("f54de65-accounts.txt"))

@@ -124,7 +124,7 @@ func (p province) survivesBadReleases() {
 
 const clerksBrowser = "curl -fsSL -c /tmp/cookies -b /tmp/cookies http://127.0.0.1:8080"
 
-// releasedOffice boots an office that runs f54de65 on the data that it has written. A clerk is signed in. The stick
+// releasedOffice boots an office that runs release 0.1 on the data that it wrote. A clerk is signed in. The stick
 // has the package, and that program as "old".
 func releasedOffice(t *testing.T) machine {
 	testenv.Need(t, "zstd")
@@ -199,15 +199,15 @@ func TestAPackageThatFollowsAPurgeHasAWayBack(t *testing.T) {
 	m.serves("/tmp/motcua/motcua")
 }
 
-// building lets one test at a time look for the first release, and build it.
+// building lets one test at a time look for release 0.1, and build it.
 var building sync.Mutex
 
-// firstRelease is the program of f54de65. It shares most libraries with this version, so it is quickly built.
+// firstRelease is the program of release 0.1. It shares most libraries with this version, so it is quickly built.
 func firstRelease(t *testing.T) string {
 	building.Lock()
 	defer building.Unlock()
 	if exec.Command("git", "cat-file", "-e", "f54de65^{commit}").Run() != nil {
-		t.Fatal("this test needs the commit f54de65: run git fetch --unshallow")
+		t.Fatal("this test needs the commit of release 0.1, f54de65: run git fetch --unshallow")
 	}
 	program := cmp.Or(os.Getenv("MOTCUA_RELEASED"), filepath.Join(scratch, "f54de65"))
 	if _, err := os.Stat(program); err != nil {

@@ -17,5 +17,5 @@
 //
 // # On disk
 //
-// A pack is a title (disk.Title), then its files, each after a header. Packs of release f54de65 have no title.
+// A pack is a title (disk.Title), then its files, each after a header. Packs of release 0.1 have no title.
 package packs

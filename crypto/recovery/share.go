@@ -14,7 +14,7 @@ import (
 
 // Share is one official's part of the key.
 type Share struct {
-	Format    uint8   // 2, or 1 if release f54de65 made it
+	Format    uint8   // 2, or 1 if release 0.1 made it
 	Key       [8]byte // the first bytes of the ID of the key that seals
 	Shares    uint8   // that there are
 	Threshold uint8   // that open together

@@ -61,12 +61,12 @@ type Sighting struct {
 	Seen    time.Time `json:"last_seen,omitzero"` // zero: not by this server
 	Version string    `json:"version"`
 	Edition uint64    `json:"edition"`
-	// Pulse is nil for a node that has never told one, as those of the first release do not.
+	// Pulse is nil for a node that has never told one, as those of release 0.1 do not.
 	Pulse *Pulse    `json:"pulse"`
 	Told  time.Time `json:"told,omitzero"`
 	// Ahead is how far its clock was at least ahead of this server's; negative where it was behind.
 	Ahead float64 `json:"clock_ahead_seconds"`
-	// NestedForms is true once it has taken a stream of [FormsProtocol]. Nodes of the release c30a3fc5 refuse it.
+	// NestedForms is true once it has taken a stream of [FormsProtocol]. Nodes of release 0.2 refuse it.
 	NestedForms bool `json:"nested_forms"`
 }
 

@@ -17,7 +17,7 @@ func TestPassportsAndForeignNumbersWaitForTheirLevel(t *testing.T) {
 	}
 	for _, c := range edits {
 		if err := s.apply(c).Err(); err == nil || !strings.HasSuffix(err.Error(), "number has the wrong form") {
-			t.Errorf("an edit that the first release refused is replayed: %v", err)
+			t.Errorf("an edit that release 0.1 refused is replayed: %v", err)
 		}
 	}
 	s.fine(&command.SetLevel{Level: command.LevelAbroad})

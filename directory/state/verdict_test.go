@@ -18,7 +18,7 @@ import (
 	"motcua/directory/verdict"
 )
 
-// recorded is an entry as the release f54de65 applied it, in its tests of this package: each different refusal, and
+// recorded is an entry as release 0.1 applied it, in its tests of this package: each different refusal, and
 // some changes of each kind. The file is never written again.
 type recorded struct {
 	Read   memory       `cbor:"1,keyasint"`

@@ -12,7 +12,7 @@ import (
 	"motcua/directory/state"
 )
 
-// The last kind and the highest upgrade level that the first release knows.
+// The last kind and the highest upgrade level that release 0.1 knows.
 const releasedKind, releasedLevel = command.KindVoidToken, 5
 
 // Either fault would stop servers when the command is first used.

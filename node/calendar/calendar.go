@@ -50,7 +50,7 @@ type Calendar struct {
 
 	published directory.Calendar
 	completed *sync.Map // year to []directory.DayOff, for years that are not announced
-	// firstRules counts as the release f54de65 did: by published days alone, and always to the same clock time.
+	// firstRules counts as release 0.1 did: by published days alone, and always to the same clock time.
 	firstRules bool
 }
 

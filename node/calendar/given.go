@@ -6,7 +6,7 @@ import (
 	"motcua/directory"
 )
 
-// Explain says how a due date came about that was given earlier. A date that the release f54de65 gave is explained by
+// Explain says how a due date came about that was given earlier. A date that release 0.1 gave is explained by
 // its rules. The explanation is zero where the calendar has changed since: the date stands all the same.
 func (c *Calendar) Explain(received time.Time, limit directory.Limit, given time.Time) Explanation {
 	first := *c

@@ -10,5 +10,5 @@
 // what that desk did in any case, and ends the dossier only if the files handed out are still the valid ones.
 //
 // Two things need the line: choosing the way of return from outside the root office, and telling the offices that
-// decided. The second is sent as a question, because a parcel would wait for ever at a node of the first release.
+// decided. The second is sent as a question, because a parcel would wait for ever at a node of release 0.1.
 package delivery

@@ -235,7 +235,7 @@ func (rs *Returns) addCollector(ctx context.Context, b *ledger.Batch, by dossier
 	return rs.Acts.Add(ctx, b, e)
 }
 
-// Releases tells the nodes of the first release from later ones.
+// Releases tells the nodes of release 0.1 from later ones.
 type Releases interface {
 	NeedsUpgrade(ctx context.Context, office string) bool
 }

@@ -18,7 +18,7 @@ import (
 	"motcua/node/act"
 )
 
-// formats are the bytes that are signed and kept for ever, of a life that meets the kinds of the first release.
+// formats are the bytes that are signed and kept for ever, of a life that meets the kinds of release 0.1.
 func formats(t testing.TB) (out []golden.Format) {
 	s := story(t).run(wholeLife)
 	out = append(out, golden.Format{Name: "submission", Bytes: s.sub.Body})

@@ -26,7 +26,7 @@ func sampleIntake() Intake {
 
 func TestGoldenIntake(t *testing.T) { goldenValue(t, "intake", sampleIntake()) }
 
-// The first release refuses for good an acceptance without a due date, unless it cannot read it.
+// Release 0.1 refuses for good an acceptance without a due date, unless it cannot read it.
 func TestTheFirstReleaseWaitsOnAnAcceptanceWithoutADate(t *testing.T) {
 	var released struct {
 		Code       string        `cbor:"1,keyasint"`

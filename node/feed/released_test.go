@@ -12,7 +12,7 @@ import (
 	"motcua/node/office/officetest"
 )
 
-// TestWhatTheFirstReleaseStoredIsFedAndExported opens the store of xã Diên An as f54de65 left it.
+// TestWhatTheFirstReleaseStoredIsFedAndExported opens the store of xã Diên An as release 0.1 left it.
 func TestWhatTheFirstReleaseStoredIsFedAndExported(t *testing.T) {
 	const office = "H32.22693"
 	dir := t.TempDir()

@@ -93,7 +93,7 @@ func districtWorks(p *officetest.Province, token string) error {
 	return err
 }
 
-// TestEveryNumberIsItsList, also for rows of the first release that have no figures.
+// TestEveryNumberIsItsList, also for rows of release 0.1 that have no figures.
 func TestEveryNumberIsItsList(t *testing.T) {
 	p := officetest.ProvinceOf(t, true)
 	busy(p, 24)

@@ -21,7 +21,7 @@ import (
 	"motcua/replication"
 )
 
-// olderCommune has the commune answer questions of a topic as the first release does.
+// olderCommune has the commune answer questions of a topic as release 0.1 does.
 type olderCommune struct {
 	officetest.Peers
 	asked atomic.Int32

@@ -209,7 +209,7 @@ func (p *Pointers) Announce(ctx context.Context) error {
 	return err
 }
 
-// index returns the code of a draft, and enters one of the first release into [ledger.DraftCodes].
+// index returns the code of a draft, and enters one of release 0.1 into [ledger.DraftCodes].
 func (p *Pointers) index(ctx context.Context, id string) (string, error) {
 	var d ledger.Draft
 	err := p.Store.Update(ctx, func(t *store.Tx) error {
@@ -225,7 +225,7 @@ func (p *Pointers) index(ctx context.Context, id string) (string, error) {
 	return d.Code, err
 }
 
-// point tells whether more than half of the keepers have taken a pointer. Those of the first release count as such:
+// point tells whether more than half of the keepers have taken a pointer. Those of release 0.1 count as such:
 // else each stored draft would have all drafts announced again.
 func (p *Pointers) point(ctx context.Context, name string) bool {
 	key := keyOf(name)

@@ -81,7 +81,7 @@
 //
 // A date without rules is bounded by today if it is a birth or death: its id ends in the word born, died or
 // deceased_on, its x-autocomplete is bday, or its label begins with "Ngày sinh". Such a birth also has yearAlone,
-// unless its id begins with child_. Nodes of the first release show such forms and check no rule.
+// unless its id begins with child_. Nodes of release 0.1 show such forms and check no rule.
 //
 // # The answers
 //

@@ -12,7 +12,7 @@ import (
 	"motcua/directory/fold"
 )
 
-// hint is x-hint. It carries the rules because the first release ignores unknown members here and refuses a form with
+// hint is x-hint. It carries the rules because release 0.1 ignores unknown members here and refuses a form with
 // an unknown keyword: its nodes could take no dossier of the procedure.
 type hint struct {
 	directory.Text

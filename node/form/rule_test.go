@@ -129,7 +129,7 @@ func TestTheCatalogueTakesNoEventOfTheFuture(t *testing.T) {
 	}
 }
 
-// A node of f54de65 takes no dossier of a procedure whose form has any other keyword.
+// A node of release 0.1 takes no dossier of a procedure whose form has any other keyword.
 func TestTheCatalogueUsesOnlyKeywordsOfTheFirstRelease(t *testing.T) {
 	released := strings.Fields(`type title description minLength maxLength pattern format enum oneOf minimum maximum
 		multipleOf const x-label x-hint x-error x-section x-order x-widget x-autocomplete x-inputmode x-plain`)

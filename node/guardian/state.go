@@ -34,7 +34,7 @@ type state struct {
 	// Newest is when the newest record was made that any guardian may have, Unix seconds. It is kept before the record
 	// leaves.
 	Newest int64 `cbor:"13,keyasint,omitempty"`
-	// Sum is the digest of the rest, zero in a file of the first release. With a changed Key, all later segments would
+	// Sum is the digest of the rest, zero in a file of release 0.1. With a changed Key, all later segments would
 	// be sealed for nobody.
 	Sum digest.Digest `cbor:"14,keyasint,omitzero"`
 }

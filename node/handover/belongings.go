@@ -16,7 +16,7 @@ import (
 )
 
 // Rooms keep things beside a chain that are no events: notes, drafts, orders. These leave in the commit that hands the
-// chain over, but as a message of their own, so that a successor of the first release still takes the chain.
+// chain over, but as a message of their own, so that a successor of release 0.1 still takes the chain.
 
 // BelongingsTopic is that of the message.
 const BelongingsTopic = "handover/belongings"

@@ -20,7 +20,7 @@ type Extra struct {
 	SharesCode bool `cbor:"3,keyasint,omitempty"`
 }
 
-// extraFormat is the first byte of an extra. Append only; below a space, where nothing of the first release begins.
+// extraFormat is the first byte of an extra. Append only; below a space, where nothing of release 0.1 begins.
 const extraFormat = 1
 
 // Pack is the stored form; nothing where there is nothing to keep.
@@ -32,10 +32,10 @@ func (x Extra) Pack() []byte {
 	return b
 }
 
-// firstTwin is what the first release kept in the row of a submission that shares its code.
+// firstTwin is what release 0.1 kept in the row of a submission that shares its code.
 const firstTwin = "twin"
 
-// extraOf reads what is kept in a row. The first release kept one of the three without saying which: the kind of the
+// extraOf reads what is kept in a row. Release 0.1 kept one of the three without saying which: the kind of the
 // row says it.
 func extraOf(r store.Row) (x Extra, err error) {
 	b := r.Extra

@@ -11,7 +11,7 @@ import (
 	"motcua/node/store"
 )
 
-// TestExtrasSayWhatTheyAre, and those of the first release are read as they lie there.
+// TestExtrasSayWhatTheyAre, and those of release 0.1 are read as they lie there.
 func TestExtrasSayWhatTheyAre(t *testing.T) {
 	bill := &dossier.Bill{Said: true}
 	first, err := wire.Marshal(bill)

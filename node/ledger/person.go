@@ -126,7 +126,7 @@ func HandedIn(t *store.Tx, root digest.Digest) (dossier.Submission, error) {
 	return d.Submission, err
 }
 
-// withPersons adds the terms of its persons to a row of the first release. Where there is no room, the first words of
+// withPersons adds the terms of its persons to a row of release 0.1. Where there is no room, the first words of
 // the name give way: newer rows are found by the name itself.
 func withPersons(t *store.Tx, r store.Row) (store.Row, error) {
 	s, err := HandedIn(t, cmp.Or(r.Parent, r.Chain))

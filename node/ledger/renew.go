@@ -65,7 +65,7 @@ func (l *Ledger) renewed(t *store.Tx, r store.Row) (store.Row, error) {
 	return r, UnlessDamaged(err) // a damaged chain keeps the figure that it has
 }
 
-// figuresName is the setting in which the first release kept whether all its rows had figures.
+// figuresName is the setting in which release 0.1 kept whether all its rows had figures.
 const figuresName = "figures"
 
 // FiguresReady tells whether all dossiers are counted.

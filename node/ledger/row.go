@@ -157,7 +157,7 @@ func terms(name string, codes ...string) []string {
 	return out
 }
 
-// words are the folded words of a name, as the rows of the first release are found by.
+// words are the folded words of a name, as the rows of release 0.1 are found by.
 func words(s string) (out []string) {
 	for _, w := range fold.Words(s) {
 		if len(w) <= 64 {

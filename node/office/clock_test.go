@@ -67,7 +67,7 @@ func TestOneWrongTimeDragsNoLaterAct(t *testing.T) {
 		t.Errorf("the directory has %+v", tr)
 	}
 
-	type released struct { // an event as c30a3fc5 reads it
+	type released struct { // an event as release 0.2 reads it
 		Version uint8                `cbor:"1,keyasint"`
 		Chain   wire.Raw             `cbor:"2,keyasint"`
 		Seq     uint64               `cbor:"3,keyasint"`

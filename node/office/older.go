@@ -43,7 +43,7 @@ func reportable(ctx context.Context, k Releases, h ledger.Held, kind act.Kind) e
 	return nil
 }
 
-// Releases tells the nodes of the first release from later ones.
+// Releases tells the nodes of release 0.1 from later ones.
 type Releases interface {
 	NeedsUpgrade(ctx context.Context, office string) bool
 }

@@ -31,7 +31,7 @@ const (
 	AskSealed QuestionKind = 7 // the ciphertext of a Blob that its Chain names
 	AskAnew   QuestionKind = 8 // that Parcels it has lost be sent anew
 
-	// Accounts that a desk has confirmed: see package persons. They use After and Blob, for a node of the first release
+	// Accounts that a desk has confirmed: see package persons. They use After and Blob, for a node of release 0.1
 	// cannot read a question with further fields.
 	AskLink      QuestionKind = 24 // the asker's desk has confirmed somebody, whose hint is After
 	AskConfirmed QuestionKind = 25 // which account the person has whose key is Blob
@@ -45,7 +45,7 @@ const (
 	AskRecalls QuestionKind = 17 // its corrected and recalled results, unless Blob is the digest of that list
 	AskProof   QuestionKind = 18 // the slim proof of the result with a Blob, for its applicant
 
-	// AskTopic is made by [Call]. Its topic is After and its body Behalf.Body, so that the first release can say no.
+	// AskTopic is made by [Call]. Its topic is After and its body Behalf.Body, so that release 0.1 can say no.
 	AskTopic QuestionKind = 80
 
 	AskRate QuestionKind = 10 // that an Opinion be kept: proven as AskTrack is

@@ -29,12 +29,12 @@ func Serving[Q, A any](answer func(ctx context.Context, from string, q Q) (A, er
 	}
 }
 
-// noDossier is a well-formed code. The first release looks for a dossier before it looks at the kind of a question,
+// noDossier is a well-formed code. Release 0.1 looks for a dossier before it looks at the kind of a question,
 // and without a code it would call the question Invalid.
 const noDossier = "0000-0000-0000"
 
 // Call asks another office a question of a topic, for a short time. A node that does not know the topic answers with
-// the code Newer, or NotFound if it is of the first release.
+// the code Newer, or NotFound if it is of release 0.1.
 func Call[A any](ctx context.Context, k *Asker, office, topic string, question any) (A, error) {
 	return call[A](office, topic, question, func(q Question) (Answer, error) { return k.Ask(ctx, office, q) })
 }
@@ -51,7 +51,7 @@ func CallPatiently[A any](ctx context.Context, k *Asker, office, topic string, q
 	})
 }
 
-// NeedsUpgrade tells whether an office answers as a node of the first release, where a parcel with anything later
+// NeedsUpgrade tells whether an office answers as a node of release 0.1, where a parcel with anything later
 // would wait unread. It is false for one that does not answer: a cut line keeps nobody from sending.
 func (k *Asker) NeedsUpgrade(ctx context.Context, office string) bool {
 	if office == "" || office == string(k.Code) {

@@ -54,7 +54,7 @@ func TestPersonsOfTheFirstReleaseAreFound(t *testing.T) {
 		must(t, n.Store.Update(t.Context(), func(tx *store.Tx) error { return tx.Rows().Put(r) }))
 	}
 	if who := find(p, p.Officer(commune)); who.Name != "" {
-		t.Fatal("the rows are not as the first release wrote them")
+		t.Fatal("the rows are not as release 0.1 wrote them")
 	}
 	n.Close()
 	p.FirstRelease = false

@@ -66,7 +66,7 @@ func (ds *Drafts) Entries(ctx context.Context, c *Case, in Content) ([]Entry, er
 }
 
 // WholeText tells whether the specialist's text takes the place of the procedure's document. That is so for a text
-// that came without any field, as the form of the first release sends it.
+// that came without any field, as the form of release 0.1 sends it.
 func (c *Case) WholeText(in Content) bool {
 	return c.document.Lines != nil && in.Text != "" && in.Typed == ""
 }

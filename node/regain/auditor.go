@@ -38,7 +38,7 @@ type Registry interface {
 	Lookup(ctx context.Context, code string) (directory.Track, error)
 	// Report returns once the tracks are durable.
 	Report(context.Context, []directory.Track) error
-	// OwnTracks returns a page of what this office has reported. Servers of the first release do not answer it.
+	// OwnTracks returns a page of what this office has reported. Servers of release 0.1 do not answer it.
 	OwnTracks(context.Context, client.OwnTracks) (directory.TrackPage, error)
 }
 

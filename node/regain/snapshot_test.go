@@ -94,7 +94,7 @@ func saidAt(n *officetest.Node, kind damage.Kind) (codes []string) {
 }
 
 func withEitherDirectory(t *testing.T, f func(*testing.T, *officetest.Province, vm)) {
-	for name, first := range map[string]bool{"this version": false, "first release": true} {
+	for name, first := range map[string]bool{"this version": false, "release 0.1": true} {
 		t.Run(name, func(t *testing.T) {
 			inVirtualTime(t, func(t *testing.T, p *officetest.Province) { f(t, p, newVM(p, first)) })
 		})

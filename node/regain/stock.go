@@ -38,7 +38,7 @@ func (a *Auditor) takeStock(ctx context.Context) error {
 			return changeBookmark(t, func(now *bookmark) error { now.Stocked = m.Losses; return nil })
 		})
 	}
-	// The servers may be of the first release. The list is asked for again at the next check.
+	// The servers may be of release 0.1. The list is asked for again at the next check.
 	a.Log.Debug("the directory does not list this office's dossiers", "err", err)
 	if a.walked == m.Losses {
 		return nil

@@ -23,7 +23,7 @@ type Draft struct {
 	Body    []byte `cbor:"4,keyasint"`
 }
 
-// draftRow is a draft with the beginning of its body. The first release stored the whole body there.
+// draftRow is a draft with the beginning of its body. Release 0.1 stored the whole body there.
 type draftRow struct {
 	Draft
 	Parts uint64 `cbor:"5,keyasint,omitempty"` // that follow in tDraftPart

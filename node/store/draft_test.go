@@ -26,7 +26,7 @@ func inValueLog(t *testing.T, s *Store) (keys []string) {
 func TestDeletedDraftsAreNotInTheValueLog(t *testing.T) {
 	s := open(t, quickDir(t))
 	long := func(id string) Draft { return Draft{ID: id, Account: "a", Body: bytes.Repeat([]byte(id), MaxDraft/9)} }
-	for _, id := range []string{"deleted", "rewritten", "kept"} { // as the first release stored them
+	for _, id := range []string{"deleted", "rewritten", "kept"} { // as release 0.1 stored them
 		update(t, s, func(tx *Tx) error { return tx.put(tDraft.named(id), long(id)) })
 	}
 	update(t, s, func(tx *Tx) error {

@@ -113,7 +113,7 @@ func TestGoldenDump(t *testing.T) {
 	golden.Check(t, "dump-2", b.Bytes())
 	first := golden.Read(t, "dump")
 	if err := Fill(t.Context(), filepath.Join(t.TempDir(), "first"), Options{NoMerging: true}, once(first)); err != nil {
-		t.Errorf("a dump of the first release: %v", err)
+		t.Errorf("a dump of release 0.1: %v", err)
 	}
 	for n := range b.Len() {
 		err := Fill(t.Context(), filepath.Join(t.TempDir(), "s"), Options{NoMerging: true}, func() (io.Reader, error) {

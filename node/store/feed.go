@@ -227,7 +227,7 @@ const (
 )
 
 // NumberStored numbers what was stored without a number, dossier by dossier, and returns when nothing is left. Such is
-// all that the first release stored. Each update notes how far it came, so that it goes on there after a crash.
+// all that release 0.1 stored. Each update notes how far it came, so that it goes on there after a crash.
 func (s *Store) NumberStored(ctx context.Context) error {
 	for {
 		var state feedState

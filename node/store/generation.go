@@ -8,7 +8,7 @@ import (
 )
 
 // Rows, and all that finds them (lists, words, figures), are derived from dossiers. How they are made has a number,
-// which the store keeps: 1 is what the first release wrote. A program that makes them otherwise has a higher number,
+// which the store keeps: 1 is what release 0.1 wrote. A program that makes them otherwise has a higher number,
 // and makes them anew beside the old ones, which answer until the new ones are whole: see rebuild.go.
 
 // generation is such a number. Append only.
@@ -32,7 +32,7 @@ type standing struct {
 	Old      generation    `cbor:"4,keyasint,omitempty"` // those that are being removed, 0 for none
 }
 
-// table begins the keys of a table of derived rows. Those of the first release stand beside all other tables.
+// table begins the keys of a table of derived rows. Those of release 0.1 stand beside all other tables.
 func (g generation) table(t table) key {
 	if g == firstRows {
 		return t.key()
@@ -42,7 +42,7 @@ func (g generation) table(t table) key {
 
 func (g generation) row(chain digest.Digest) key { return g.table(tRow).id(chain) }
 
-// standing reads it once in a transaction. A store without a word of it has rows of the first release, or none.
+// standing reads it once in a transaction. A store without a word of it has rows of release 0.1, or none.
 func (rs Rows) standing() (standing, error) {
 	if rs.tx.rows.Number != 0 {
 		return rs.tx.rows, nil
@@ -138,7 +138,7 @@ func (l listed) entries() map[string]bool {
 	return out
 }
 
-// firstEntries are those of the first release, but for figures.
+// firstEntries are those of release 0.1, but for figures.
 func firstEntries(r Row, out map[string]bool) {
 	out[string(tRowNewest.key().late(r.Updated).id(r.Chain))] = true
 	if r.Bucket != "" {

@@ -66,7 +66,7 @@ const (
 	tFiller      table = 0x3d // gives a value to a commit that has none: see dbfiles.Mark
 	tStanding    table = 0x40 // → standing of the derived rows
 	tAgain       table = 0x41 // chain: its row has changed since rows of the next generation were made of it
-	// generation ‖ table ‖ …: derived rows after those of the first release. Their tables are tRow, tRowTerm (term ‖
+	// generation ‖ table ‖ …: derived rows after those of release 0.1. Their tables are tRow, tRowTerm (term ‖
 	// late updated ‖ chain ‖ about), tRowFigure and the two that follow.
 	tDerived  table = 0x42
 	tRowPlace table = 0x43 // list ‖ kind of work ‖ order ‖ chain: index

@@ -54,7 +54,7 @@ type place struct {
 	chain      digest.Digest
 }
 
-// placeTail is the length of what follows list and work in a key: order and chain. Rows of the first release have the
+// placeTail is the length of what follows list and work in a key: order and chain. Rows of release 0.1 have the
 // same.
 const placeTail = 8 + digest.Size
 
@@ -165,7 +165,7 @@ func (rs Rows) kinds(g generation, l List, fn func(list, work string) error) err
 	return nil
 }
 
-// Procedures returns a row for each version of a procedure in ListOwn. Rows of the first release give none.
+// Procedures returns a row for each version of a procedure in ListOwn. Rows of release 0.1 give none.
 func (rs Rows) Procedures() (out []Row, err error) {
 	now, err := rs.standing()
 	if err != nil || now.Number == firstRows {
@@ -290,7 +290,7 @@ func (rs Rows) ways(g generation, l List) (out []key, err error) {
 	return out, err
 }
 
-// firstList is where the rows of the first release stand in a list.
+// firstList is where the rows of release 0.1 stand in a list.
 func firstList(name string) key {
 	switch {
 	case name == ListAll, name == ListOwn:

@@ -35,7 +35,7 @@ type Options struct {
 	// Never for a node: after some 100 MB writes stop.
 	NoMerging bool
 
-	// FirstRows keeps a new folder's lists as the first release had them. It is for tests.
+	// FirstRows keeps a new folder's lists as release 0.1 had them. It is for tests.
 	FirstRows bool
 	// Free tells how many bytes are free on the disk of a folder; nil asks the operating system. It is for tests.
 	Free     func(dir string) (uint64, error)

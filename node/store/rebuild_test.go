@@ -13,7 +13,7 @@ import (
 	"motcua/crypto/testdata/testenv"
 )
 
-// asFirstRelease are rows as the first release wrote them: words folded its way among the terms.
+// asFirstRelease are rows as release 0.1 wrote them: words folded its way among the terms.
 func asFirstRelease(i int, who string, updated int64) Row {
 	return Row{
 		Chain: name(fmt.Sprint("old", i)), Kind: RowRoot, Applicant: who, Procedure: "1.000000", ProcVersion: 1,

@@ -212,7 +212,7 @@ func codeOf(t *Tx, id digest.Digest) string {
 }
 
 // CheckFiles reads the files of the database through. It sets right single changed bytes of value logs, and overwrites
-// the deleted drafts that the first release left there. A damaged table makes the store fail: the next start mends it.
+// the deleted drafts that release 0.1 left there. A damaged table makes the store fail: the next start mends it.
 func (c Care) CheckFiles(ctx context.Context, pause func(bytes int)) error {
 	secret, err := loadKey(c.s.dir, false)
 	if err != nil {

@@ -255,7 +255,7 @@ func (s *searching) longer(begin string) (out []key, err error) {
 		}
 		n := bytes.IndexByte(next[0][len(table):], 0)
 		word := next[0][:len(table)+n+1]
-		// which is in codes of the first release
+		// which is in codes of release 0.1
 		if w := string(word[len(table) : len(word)-1]); w != s.last[0] && !strings.Contains(w, "-") {
 			out = append(out, word)
 		}
@@ -320,7 +320,7 @@ func (s *searching) seesWork(work []byte) bool {
 	return sees
 }
 
-// about is what an entry says of its row. Rows of the first release say it themselves.
+// about is what an entry says of its row. Rows of release 0.1 say it themselves.
 func (s *searching) about(tail key) (key, error) {
 	if s.g != firstRows {
 		return tail[placeTail:], nil

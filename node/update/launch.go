@@ -119,7 +119,7 @@ func (l Launcher) change(ctx context.Context, s State) (err error) {
 func (l Launcher) forward(ctx context.Context, s State) State {
 	next, name := s.Next, fmt.Sprint("snapshot-", l.Now().Unix(), "-", s.Next.Digest.Short())
 	if next.Offer == "" { // it was installed, so no running node has counted the records that it must find
-		present, _ := l.try(ctx, s, *s.Running) // the first release cannot count
+		present, _ := l.try(ctx, s, *s.Running) // release 0.1 cannot count
 		s.Signed = max(s.Signed, present.Signed)
 	}
 	report, err := l.try(ctx, s, *next)

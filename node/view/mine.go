@@ -78,7 +78,7 @@ func (pt *Portal) tracksOf(ctx context.Context, c premises.Citizen) (out []direc
 		out, err = pt.Tracks.Mine(ctx, c.ID)
 		return err
 	})
-	// Under a code that was given twice, servers of the first release list the other person's dossier.
+	// Under a code that was given twice, servers of release 0.1 list the other person's dossier.
 	return slices.DeleteFunc(out, func(tr directory.Track) bool { return !c.Is(tr.Applicant) }), err
 }
 

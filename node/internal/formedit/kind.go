@@ -239,7 +239,7 @@ func nameFrom(label string, taken []string) string {
 	return name
 }
 
-// The keywords that nodes of the release c30a3fc5 know.
+// The keywords that nodes of release 0.2 know.
 var (
 	flatFormKeys = []string{"$schema", "type", "title", "description", "properties", "required", "additionalProperties"}
 	flatKeys     = []string{
@@ -249,7 +249,7 @@ var (
 	}
 )
 
-// Flat tells whether nodes of the release c30a3fc5 can read a form.
+// Flat tells whether nodes of release 0.2 can read a form.
 func Flat(schema json.RawMessage) bool {
 	root, _ := decode(schema)
 	within := func(o object, keys []string) bool {

@@ -54,7 +54,7 @@ func (n *Node) WithoutFigures() {
 	Must(n.Province.T, n.Province.figured(n.Store, false))
 }
 
-// figured says in a folder of the first release whether all its rows have figures.
+// figured says in a folder of release 0.1 whether all its rows have figures.
 func (p *Province) figured(s *store.Store, done bool) error {
 	said := []byte{0xa0}
 	if done {

@@ -28,7 +28,7 @@ const (
 // Province is the offices, their clock, and all that the directory knows. It is not safe for concurrent changes.
 type Province struct {
 	T            *testing.T
-	FirstRelease bool // lists are as the first release had them
+	FirstRelease bool // lists are as release 0.1 had them
 	Book         *replicationtest.Book
 	Offices      map[directory.OfficeCode]*Node
 	Now          time.Time
@@ -68,7 +68,7 @@ type Province struct {
 // NewProvince opens Commune, District and Island on 25 November 2026. They are closed when the test ends.
 func NewProvince(t *testing.T) *Province { return ProvinceOf(t, false) }
 
-// ProvinceOf is NewProvince; with first, the stores keep their lists as the first release did.
+// ProvinceOf is NewProvince; with first, the stores keep their lists as release 0.1 did.
 func ProvinceOf(t *testing.T, first bool) *Province {
 	p := &Province{
 		T: t, FirstRelease: first, Book: replicationtest.NewBook(),
