@@ -41,3 +41,16 @@ func TestBothLanguagesTypeTheSame(t *testing.T) {
 		t.Errorf("first-day.md has\n%v\nngay-dau.md has\n%v", english, vi)
 	}
 }
+
+func TestThePackagesHaveTheWholeManual(t *testing.T) {
+	from, err := readSource("../..")
+	if err != nil {
+		t.Fatal(err)
+	}
+	shipped := files{}
+	shipped.include("", from, manual...)
+	have, want := shipped.in("manual").names(), from.in("manual").names()
+	if len(want) == 0 || !slices.Equal(have, want) {
+		t.Errorf("the packages have %v\nof %v", have, want)
+	}
+}
