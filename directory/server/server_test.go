@@ -274,8 +274,18 @@ func TestARevokedNodeIsShownOut(t *testing.T) {
 	})
 }
 
-// TestServersAreReadyWithinASecond runs in real time, over real sockets.
+// TestServersAreReadyWithinASecond counts virtual time, which the load of the machine does not change.
 func TestServersAreReadyWithinASecond(t *testing.T) {
+	synctest.Test(t, func(t *testing.T) {
+		start := time.Now()
+		newWorld(t, addrOf).startAll()
+		if took := time.Since(start); took > time.Second {
+			t.Errorf("three fresh servers took %v to be ready", took)
+		}
+	})
+}
+
+func TestServersGetReadyOverRealSockets(t *testing.T) {
 	conns, addrs := map[string]net.PacketConn{}, map[string]string{}
 	for _, name := range names {
 		c, err := net.ListenPacket("udp", "127.0.0.1:0")
@@ -285,17 +295,11 @@ func TestServersAreReadyWithinASecond(t *testing.T) {
 		conns[name], addrs[name] = c, c.LocalAddr().String()
 	}
 	w := newWorld(t, func(name string) string { return addrs[name] })
-	start := time.Now()
 	for _, name := range names {
 		w.start(name, conns[name])
 	}
 	for _, name := range names {
 		w.ready(name)
-	}
-	took := time.Since(start)
-	t.Logf("three fresh servers were ready after %v", took)
-	if took > 5*time.Second { // one second on a machine that does nothing else
-		t.Errorf("three fresh servers took %v to be ready", took)
 	}
 }
 
