@@ -13,6 +13,7 @@ import (
 	"slices"
 	"strconv"
 	"strings"
+	"sync"
 	"testing"
 )
 
@@ -92,10 +93,21 @@ func (s source) imports() []string {
 	return out
 }
 
-// house reads every Go file of the project. It reads the files themselves: the answer of `go list` could come from a
-// cache.
+// house returns every Go file of the project.
 func house(t *testing.T) []source {
 	t.Helper()
+	all, err := parseHouse()
+	if err != nil {
+		t.Fatal(err)
+	}
+	if len(all) < 50 {
+		t.Fatalf("found only %d Go files: this test no longer reads the house", len(all))
+	}
+	return slices.Clone(all)
+}
+
+// parseHouse reads the files themselves: the answer of `go list` could come from a cache.
+var parseHouse = sync.OnceValues(func() ([]source, error) {
 	var out []source
 	err := filepath.WalkDir("..", func(path string, d fs.DirEntry, err error) error {
 		if err != nil {
@@ -115,14 +127,8 @@ func house(t *testing.T) []source {
 		out = append(out, source{filepath.ToSlash(filepath.Dir(rel)), rel, f, strings.HasSuffix(path, "_test.go")})
 		return nil
 	})
-	if err != nil {
-		t.Fatal(err)
-	}
-	if len(out) < 50 {
-		t.Fatalf("found only %d Go files: this test no longer reads the house", len(out))
-	}
-	return out
-}
+	return out, err
+})
 
 func floorOf(path string) int {
 	first, _, _ := strings.Cut(strings.TrimPrefix(path, "motcua/"), "/")

@@ -1,6 +1,6 @@
 //go:build e2e && linux && !race
 
-package centre
+package centre_test
 
 import (
 	"fmt"
@@ -16,6 +16,7 @@ import (
 	"motcua/directory/catalogue/sheet/testdata/sheettest"
 	"motcua/directory/khanhhoa"
 	"motcua/directory/reform/workbook"
+	"motcua/node/centre"
 	"motcua/node/colleague"
 )
 
@@ -115,7 +116,7 @@ func readUnderCaps(t *testing.T, path string) {
 	}
 	_, errStaff := colleague.ReadList(b)
 	_, errReform := workbook.Read("a.xls", b, tables)
-	errCatalogue := new(Draft).AddFile("a.xls", b, tables)
+	errCatalogue := new(centre.Draft).AddFile("a.xls", b, tables)
 	status, _ := os.ReadFile("/proc/self/status")
 	_, peak, _ := strings.Cut(string(status), "VmHWM:")
 	fmt.Printf("%.12s kB: %.50v | %.50v | %.80v", strings.Fields(peak)[0], errStaff, errReform, errCatalogue)

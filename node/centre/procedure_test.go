@@ -1,4 +1,4 @@
-package centre
+package centre_test
 
 import (
 	"testing"
@@ -7,6 +7,7 @@ import (
 	"motcua/directory"
 	"motcua/directory/catalogue"
 	"motcua/directory/khanhhoa"
+	"motcua/node/centre"
 	"motcua/node/form"
 )
 
@@ -16,15 +17,15 @@ func TestEditingKeepsWhatWasLeftAlone(t *testing.T) {
 	}
 	all := khanhhoa.Procedures()
 	if !testenv.Long() {
-		all = all[:len(QuestionKinds())]
+		all = all[:len(centre.QuestionKinds())]
 	}
 	for i, p := range all {
-		e, err := SheetsOf(p, tables).Read(tables)
+		e, err := centre.SheetsOf(p, tables).Read(tables)
 		if d := catalogue.Diff(p, e.Procedure, tables); err != nil || len(d) > 0 {
 			t.Errorf("%s: %v, %v", p.Code, d, err)
 		}
-		kinds := QuestionKinds()
-		q := Question{ID: "q1", Label: directory.Text{VI: "Hỏi"}, Kind: kinds[i%len(kinds)], Options: []string{"Có"}}
+		kinds := centre.QuestionKinds()
+		q := centre.Question{ID: "q1", Label: directory.Text{VI: "Hỏi"}, Kind: kinds[i%len(kinds)], Options: []string{"Có"}}
 		b, err := q.Into(p.Form)
 		if err != nil {
 			t.Fatalf("%s, %s: %v", p.Code, q.Kind, err)
@@ -37,7 +38,7 @@ func TestEditingKeepsWhatWasLeftAlone(t *testing.T) {
 			}
 		}
 	}
-	s := SheetsOf(khanhhoa.Procedures()[0], tables)
+	s := centre.SheetsOf(khanhhoa.Procedures()[0], tables)
 	s[catalogue.Procedures][0]["limit"] = "vài hôm"
 	if e, err := s.Read(tables); err == nil {
 		t.Errorf("a limit without a number is read as %v", e.Limit)

@@ -1,4 +1,4 @@
-package movein
+package movein_test
 
 import (
 	"fmt"
@@ -13,6 +13,7 @@ import (
 	"motcua/directory/catalogue"
 	"motcua/directory/catalogue/sheet"
 	"motcua/directory/catalogue/sheet/testdata/sheettest"
+	"motcua/node/movein"
 	"motcua/node/text"
 )
 
@@ -26,12 +27,12 @@ func sample(t testing.TB) string {
 	return string(b)
 }
 
-func read(t *testing.T, file string) ([]*Dossier, *Book) {
-	b := &Book{Kind: OfDossiers}
+func read(t *testing.T, file string) ([]*movein.Dossier, *movein.Book) {
+	b := &movein.Book{Kind: movein.OfDossiers}
 	if err := b.Read("a", []byte(file)); err != nil {
 		t.Fatal(err)
 	}
-	return Dossiers(b, today), b
+	return movein.Dossiers(b, today), b
 }
 
 func TestUncleanCellsAreReadAlikeOrNamed(t *testing.T) {
@@ -50,7 +51,7 @@ func TestUncleanCellsAreReadAlikeOrNamed(t *testing.T) {
 		{"Thử Một", "Th\xfd Một", "damaged"},
 	} {
 		got, b := read(t, strings.Replace(sample(t), c[0], c[1], 1))
-		first := append(b.Findings, Finding{})[0]
+		first := append(b.Findings, movein.Finding{})[0]
 		if first.Code != c[2] || c[2] == "" && (len(got) != 4 || !reflect.DeepEqual(got, want)) {
 			t.Errorf("%q: read otherwise, or found %+v; want %q", c[1], b.Findings, c[2])
 		}
@@ -79,17 +80,17 @@ func TestDatesThatASpreadsheetHasSwappedAreNamed(t *testing.T) {
 	} {
 		file, _ := sheet.Table("x", []string{"code", "procedure", "name", "phone", "accepted", "due"}, nil,
 			[][]any{{"A-0001", "1.001776", "Thử", "0905000111", c.accepted, c.due}})
-		if _, b := read(t, string(file)); append(b.Findings, Finding{})[0].Code != c.want {
+		if _, b := read(t, string(file)); append(b.Findings, movein.Finding{})[0].Code != c.want {
 			t.Errorf("%v: %+v", c, b.Findings)
 		}
 	}
 }
 
 func TestEveryHeadingOfATemplateIsRead(t *testing.T) {
-	for _, k := range []Kind{OfOffices, OfAccounts, OfDossiers} {
+	for _, k := range []movein.Kind{movein.OfOffices, movein.OfAccounts, movein.OfDossiers} {
 		for _, l := range []text.Lang{text.VI, text.EN} {
-			file, err := Template(k, l)
-			if b := (Book{Kind: k}); err != nil || b.Read("a", file) != nil || len(b.Findings) > 0 {
+			file, err := movein.Template(k, l)
+			if b := (movein.Book{Kind: k}); err != nil || b.Read("a", file) != nil || len(b.Findings) > 0 {
 				t.Errorf("%s %s: %v %+v", k, l, err, b.Findings)
 			}
 		}
@@ -99,9 +100,9 @@ func TestEveryHeadingOfATemplateIsRead(t *testing.T) {
 func TestScansAreChecked(t *testing.T) {
 	folder := fstest.MapFS{"to\u031b.pdf": {Data: []byte("%PDF-1.7\n")}, "b.pdf": {Data: []byte("<html>")}}
 	for file, want := range map[string]string{"./tơ.pdf": "", "b.pdf": "bad_file", "../b.pdf": "no_file"} {
-		var r Report
-		r.CheckScans(&Dossier{Papers: []Paper{{File: file}}}, folder)
-		if append(r.Findings, Finding{})[0].Code != want {
+		var r movein.Report
+		r.CheckScans(&movein.Dossier{Papers: []movein.Paper{{File: file}}}, folder)
+		if append(r.Findings, movein.Finding{})[0].Code != want {
 			t.Errorf("%s: %+v, want %q", file, r.Findings, want)
 		}
 	}
@@ -111,11 +112,11 @@ func FuzzBook(f *testing.F) {
 	f.Add(sample(f))
 	f.Add("Mã cơ quan;Tên cơ quan;Cấp\nH32.1;Sở;xã")
 	f.Fuzz(func(t *testing.T, file string) {
-		if b := (&Book{Kind: OfOffices}); b.Read("a", []byte(file)) == nil {
-			Offices(b, catalogue.Tables{On: directory.DateOf(today)})
+		if b := (&movein.Book{Kind: movein.OfOffices}); b.Read("a", []byte(file)) == nil {
+			movein.Offices(b, catalogue.Tables{On: directory.DateOf(today)})
 		}
-		if b := (&Book{Kind: OfDossiers}); b.Read("a", []byte(file)) == nil {
-			if len(Dossiers(b, today))+len(b.Findings) == 0 {
+		if b := (&movein.Book{Kind: movein.OfDossiers}); b.Read("a", []byte(file)) == nil {
+			if len(movein.Dossiers(b, today))+len(b.Findings) == 0 {
 				t.Error("nothing was read, and nothing said")
 			}
 		}
@@ -159,6 +160,7 @@ func TestNothingHiddenOrRepeatedIsMovedIn(t *testing.T) {
 }
 
 func TestTheCheckStopsAtTooManyErrors(t *testing.T) {
+	const maxErrors = 10_000
 	all, b := read(t, "code,procedure,name,accepted,due\n"+strings.Repeat("x,x,x,x,x\n", maxErrors))
 	if last := b.Findings[len(b.Findings)-1]; len(all) > 0 || b.Errors() != maxErrors+1 || last.Code != "many_errors" {
 		t.Errorf("%d dossiers, %d errors, at last %+v", len(all), b.Errors(), last)

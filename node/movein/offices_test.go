@@ -1,4 +1,4 @@
-package movein
+package movein_test
 
 import (
 	"testing"
@@ -7,20 +7,21 @@ import (
 	"motcua/directory/catalogue"
 	"motcua/directory/command"
 	"motcua/directory/khanhhoa"
+	"motcua/node/movein"
 )
 
 // changesOf reads one row of offices. Its code H32.22693 is that of xã Diên An, with an address in both languages.
-func changesOf(t *testing.T, row string) ([]command.OfficeChange, *Book) {
+func changesOf(t *testing.T, row string) ([]command.OfficeChange, *movein.Book) {
 	t.Helper()
 	tables := catalogue.Tables{Levels: khanhhoa.Levels(), Offices: khanhhoa.Offices(), On: directory.DateOf(today)}
 	for i := range tables.Offices {
 		tables.Offices[i].Address = directory.Text{VI: "Thôn 1", EN: "Hamlet 1"}
 	}
-	b := &Book{Kind: OfOffices}
+	b := &movein.Book{Kind: movein.OfOffices}
 	if err := b.Read("a", []byte("code,name,level,parent,place,phone,address\n"+row)); err != nil {
 		t.Fatal(err)
 	}
-	return Offices(b, tables), b
+	return movein.Offices(b, tables), b
 }
 
 func TestCellsThatSayNothingNewEraseNothing(t *testing.T) {

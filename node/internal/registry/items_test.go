@@ -1,4 +1,4 @@
-package registry
+package registry_test
 
 import (
 	"slices"
@@ -9,6 +9,7 @@ import (
 	"motcua/directory/khanhhoa"
 	"motcua/node/form"
 	"motcua/node/form/testdata/formtest"
+	"motcua/node/internal/registry"
 	"motcua/node/internal/resultkind"
 )
 
@@ -22,7 +23,7 @@ func TestAnswersAreSetOutAsTheRegisterWantsThem(t *testing.T) {
 	answers := []byte(`{"capital":1250000,"declaration":true,"lines":[{"name":"Bán lẻ"},{"name":"Ăn uống"}],` +
 		`"owner":{"born":"1985-03-02","name":"Nguyễn  Văn Hải"}}`)
 	answered := func(r resultkind.Result) (out []string) {
-		for _, it := range Items(f, answers, r) {
+		for _, it := range registry.Items(f, answers, r) {
 			if it.Value != "" && it.Value != "Không" {
 				out = append(out, it.ID+"="+it.Value)
 			}
@@ -49,8 +50,10 @@ func TestAPlaceComesAsOneLineOrInParts(t *testing.T) {
 	f, _ := form.Compile(all[birth].Form)
 	answers, _ := f.Decode(formtest.Sample(f))
 	for style, want := range map[string]int{"line": 1, "parts": 3, "": 4} {
-		items := Items(f, answers, resultkind.Result{System: resultkind.System{Places: style}})
-		items = slices.DeleteFunc(items, func(it Item) bool { return !strings.HasPrefix(it.ID, "mother.residence") })
+		items := registry.Items(f, answers, resultkind.Result{System: resultkind.System{Places: style}})
+		items = slices.DeleteFunc(items, func(it registry.Item) bool {
+			return !strings.HasPrefix(it.ID, "mother.residence")
+		})
 		if len(items) != want || !strings.HasSuffix(items[want-1].Value, "tỉnh Khánh Hòa") {
 			t.Errorf("%q: %+v", style, items)
 		}
