@@ -1,7 +1,5 @@
 #!/usr/bin/env python3
-"""Takes birth registrations from a motcua node, writes their results and keeps a register.
-
-See ../manual/integration/api.md.
+"""Keeps a register of the births at a motcua node, and writes their results. See ../manual/integration/api.md.
 
 usage: MOTCUA_API=http://127.0.0.1:8617/api/v1 MOTCUA_KEY=motcua_... birth_register.py REGISTER.db
 Run it as often as you like, and kill it whenever you like: nothing is done twice.
