@@ -46,9 +46,11 @@ func TestACalendarIsDraftedPreviewedAndPublished(t *testing.T) {
 			t.Errorf("%v: %s, want %q", line, out, why)
 		}
 	}
-	out := run(0, "calendar", "preview", "--data", dir, "--file", file)
+	if out := run(0, "calendar", "preview", "--data", dir, "--file", file); !strings.Contains(out, "none is concerned") {
+		t.Errorf("the preview of a province without dossiers:\n%s", out)
+	}
+	out := previewOn(t, "2026-12-26", dir, file)
 	for _, want := range []string{"becomes off     Thứ Sáu 12/02/2027", "becomes worked  Thứ Bảy 11/09/2027",
-		"none is concerned",
 		"2028 is marked as announced and lacks"} {
 		if !strings.Contains(out, want) {
 			t.Errorf("the preview does not say %q:\n%s", want, out)
@@ -87,6 +89,19 @@ func TestACalendarIsDraftedPreviewedAndPublished(t *testing.T) {
 			t.Errorf("the draft names %s: want %v (%v)", d, want, err)
 		}
 	}
+}
+
+// previewOn is what the preview of a draft says on a day. The command leaves out the days before the real date.
+func previewOn(t *testing.T, today directory.Date, dir, file string) string {
+	t.Helper()
+	draft, errDraft := readDraft("test", file)
+	force, errForce := readCalendar(t.Context(), "test", dir, 0)
+	p, err := centre.PreviewCalendar(force, draft, nil, today.Time())
+	noError(t, errDraft, errForce, err)
+	var out strings.Builder
+	warnOfMissingDays(&out, draft, p.From)
+	printCalendarPreview(&out, p)
+	return out.String()
 }
 
 // TestAPreviewCountsAndMovesNothing: the dossiers of two offices when Monday 23/11/2026 is swapped for Saturday 28/11.

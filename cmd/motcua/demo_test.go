@@ -72,7 +72,7 @@ func TestDemoKeepsItsDataAndSurvivesKills(t *testing.T) {
 	}
 	d.Close()
 
-	again := startProvince(t, dir)
+	again := startProvinceAt(t, dir, 0)
 	if len(again.Accounts) != 0 || again.Plan.Offices[0] != before.Offices[0] {
 		t.Errorf("the demo did not resume: %d accounts made, %v", len(again.Accounts), again.Plan.Offices[0])
 	}

@@ -20,7 +20,13 @@ const patience = 2 * time.Minute
 // startProvince runs a demo of real processes on free ports, and stops it after the test.
 func startProvince(t *testing.T, dir string) *province.Demo {
 	t.Helper()
-	d, err := province.Start(t.Context(), province.Options{Dir: dir, Port: freePorts(t), Exe: testenv.Motcua(t)})
+	return startProvinceAt(t, dir, freePorts(t))
+}
+
+// startProvinceAt runs a demo on the ports from one on. With port 0, a demo that resumes takes those that it had.
+func startProvinceAt(t *testing.T, dir string, port int) *province.Demo {
+	t.Helper()
+	d, err := province.Start(t.Context(), province.Options{Dir: dir, Port: port, Exe: testenv.Motcua(t)})
 	if err != nil {
 		t.Fatal(err)
 	}
