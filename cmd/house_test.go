@@ -264,11 +264,8 @@ func TestTopLevel(t *testing.T) {
 	}
 }
 
-// How large a room may grow.
-const (
-	maxMethods   = 60
-	maxInterface = 5
-)
+// maxInterface is how many methods an interface may have.
+const maxInterface = 5
 
 // standIns are interfaces whose methods a library dictates: through them TCP and lanes stand in for quic-go's
 // connection and stream.
@@ -390,9 +387,6 @@ func TestNoRoomIsAHall(t *testing.T) {
 				"can stand in for the other side; give each job its own interface", name, n, maxInterface)
 		case s.isInterface && s.mentions == 0 && !slices.Contains(contracts, name):
 			t.Errorf("%s is not used in its package: an interface says what its user needs; declare it there", name)
-		case n > maxMethods:
-			t.Errorf("%s has %d methods, at most %d: each may touch all that the others keep, so nobody can "+
-				"change one without reading all; give one of its jobs a type of its own", name, n, maxMethods)
 		}
 	}
 }

@@ -69,7 +69,7 @@ func testProvince(t *testing.T, kept, rebuilt testDB) {
 	all := func(db testDB) { // at the same time
 		errs := make(chan error)
 		for _, n := range p.Offices {
-			go func() { errs <- job(n, db.to, register).Run(t.Context()) }()
+			go func() { errs <- newJob(n, db.to, register).Run(t.Context()) }()
 		}
 		for range p.Offices {
 			must(t, <-errs)
@@ -126,7 +126,7 @@ func testMishaps(t *testing.T, db, other testDB) {
 	db.expect("SELECT id_ho_so FROM ho_so ORDER BY ma_ho_so", first.Chain.String()+"\n"+later.Chain.String())
 	db.ask("UPDATE ho_so SET trang_thai = 'x'; UPDATE tu_dien SET y_nghia = 'của phiên bản trước'")
 	mend := n.LosesEvent(first.Chain)
-	again := job(n, db.to, births)
+	again := newJob(n, db.to, births)
 	again.Rebuild = true
 	refused(t, again, "left out")
 	db.expect("SELECT ma_ho_so FROM ho_so WHERE trang_thai = 'x'", first.Code)
@@ -134,12 +134,12 @@ func testMishaps(t *testing.T, db, other testDB) {
 	exported(n, db.to, births)
 
 	other.ask("CREATE TABLE ho_so (theirs text)")
-	refused(t, job(n, other.to, births), "has a table ho_so")
+	refused(t, newJob(n, other.to, births), "has a table ho_so")
 	other.ask("DROP TABLE ho_so")
 	exported(n, other.to, births)
 	other.equals(db)
-	refused(t, job(n, db.to, register), "one purpose")
-	refused(t, job(n, db.to, dataset.Terms{Purpose: dataset.Statistics}), "same --field")
+	refused(t, newJob(n, db.to, register), "one purpose")
+	refused(t, newJob(n, db.to, dataset.Terms{Purpose: dataset.Statistics}), "same --field")
 }
 
 // oddText must stay text.

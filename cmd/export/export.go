@@ -10,6 +10,7 @@ import (
 	"strings"
 	"time"
 
+	"motcua/crypto/job"
 	"motcua/node/dataset"
 	"motcua/node/premises"
 )
@@ -111,7 +112,7 @@ func (j *Job) Run(ctx context.Context) (err error) {
 			return err
 		}
 		j.Failed(err)
-		j.pause = min(max(time.Second, 2*j.pause), longestPause)
+		j.pause = job.Backoff{First: time.Second, Max: longestPause}.Next(j.pause)
 		premises.Wait(ctx, j.pause)
 	}
 }

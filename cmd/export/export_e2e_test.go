@@ -39,7 +39,7 @@ func (n inProcess) Settle(_ context.Context, t dataset.Terms) (dataset.Terms, er
 	return n.Source.Settle(t)
 }
 
-func job(n *officetest.Node, to string, t dataset.Terms) *Job {
+func newJob(n *officetest.Node, to string, t dataset.Terms) *Job {
 	return &Job{
 		Node:   inProcess{dataset.Source{Premises: n.Premises, Ledger: &n.Ledger, Looks: &n.Looks}},
 		Target: officetest.MustOf(ParseTarget(to)), Terms: t, Once: true, Done: func(Report) {},
@@ -48,7 +48,7 @@ func job(n *officetest.Node, to string, t dataset.Terms) *Job {
 
 func exported(n *officetest.Node, to string, t dataset.Terms) (r Report) {
 	n.Province.T.Helper()
-	j := job(n, to, t)
+	j := newJob(n, to, t)
 	j.Done = func(done Report) { r = done }
 	must(n.Province.T, j.Run(n.Province.T.Context()))
 	return r

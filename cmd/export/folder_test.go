@@ -60,8 +60,8 @@ func TestParquetKeptUpToDateHasTheBytesOfARebuild(t *testing.T) {
 	}
 	exported(n, "parquet:"+rebuilt, register)
 	output(t, exec.Command("diff", "-r", "-x", ownFolder, kept, rebuilt))
-	refused(t, job(p.Offices[district], "parquet:"+kept, register), "a folder of its own")
-	refused(t, job(n, "parquet:"+kept, births), "one purpose")
+	refused(t, newJob(p.Offices[district], "parquet:"+kept, register), "a folder of its own")
+	refused(t, newJob(n, "parquet:"+kept, births), "one purpose")
 	got := readParquet(t, kept)
 	if len(got["ho_so.ma_ho_so"]) != 2 || got["ho_tich_dang_ky_khai_sinh_1_001193.ho_va_ten_tre"][0] != "Trần Bảo An" {
 		t.Error(got)

@@ -142,7 +142,7 @@ func TestTheGuard(t *testing.T) {
 		guarded.owner.ask("DROP TABLE qua_trinh_xu_ly")
 		agree()
 		guarded.keepsRows()
-		refused(t, job(p.Offices[commune], guarded.offices[island].to, register), "own role")
+		refused(t, newJob(p.Offices[commune], guarded.offices[island].to, register), "own role")
 	})
 
 	t.Run("a correction removes rows that another office has written", func(t *testing.T) {
@@ -175,7 +175,7 @@ func TestTheGuard(t *testing.T) {
 		p.Offices[commune].ReceivesBirth()
 		r.export(commune) // still as the owner, and with another table
 		each("REVOKE c FROM %s; ALTER ROLE %[1]s RESET role")
-		refused(t, job(p.Offices[commune], r.offices[commune].to, register), "motcua_admit")
+		refused(t, newJob(p.Offices[commune], r.offices[commune].to, register), "motcua_admit")
 		r.guard()
 		if said := r.owner.try(Guard); strings.Contains(said, "WARNING") {
 			t.Errorf("the owner is warned without cause: %s", said)
@@ -198,7 +198,7 @@ func TestTheGuard(t *testing.T) {
 		r.export(commune)
 		p.HandOver(commune, heir)
 		p.Carry()
-		refused(t, job(p.Offices[heir], r.offices[heir].to, register), "motcua_admit('d"+loginOf(heir))
+		refused(t, newJob(p.Offices[heir], r.offices[heir].to, register), "motcua_admit('d"+loginOf(heir))
 		r.owner.ask(r.admit(heir, commune))
 		r.export(heir)
 		r.owner.expect("SELECT nguon FROM ho_so", string(heir))

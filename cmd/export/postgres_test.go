@@ -40,7 +40,7 @@ func TestPostgreSQL(t *testing.T) {
 		db, written := fresh(t), 0
 		ctx, stop := context.WithCancel(t.Context())
 		defer stop()
-		j := job(n, db.to, births)
+		j := newJob(n, db.to, births)
 		j.Once, j.Target.Every, j.Failed = false, 0, func(err error) { t.Log(err) }
 		j.Done = func(Report) {
 			db.expect("SELECT count(*) FROM ho_tich", fmt.Sprint(written))
@@ -59,7 +59,7 @@ func TestPostgreSQL(t *testing.T) {
 
 	t.Run("no error holds the password", func(t *testing.T) {
 		for _, wrong := range []string{"WRONG", "WRONG%zz", "12/WRONG", "12#WRONG", "12?WRONG", "a@WRONG", "a WRONG"} {
-			j, to := job(n, address, births), strings.Replace(address, password, wrong, 1)
+			j, to := newJob(n, address, births), strings.Replace(address, password, wrong, 1)
 			target, err := ParseTarget(to)
 			if err == nil && target.Name == j.Target.Name {
 				j.Target = target

@@ -15,6 +15,7 @@ import (
 	"motcua/cmd/doctor"
 	"motcua/cmd/rest"
 	"motcua/crypto/identity"
+	"motcua/crypto/job"
 	"motcua/directory"
 	"motcua/directory/server"
 )
@@ -199,7 +200,7 @@ func directoryServeCommand() *command {
 			if err := os.MkdirAll(*backups, 0o700); err != nil {
 				return fmt.Errorf("--backups: %w", err)
 			}
-			go backUpDaily(ctx, *dir, *backups, newLog(std, false))
+			cfg.Jobs = []job.Job{dailyBackup(*dir, *backups)}
 		}
 		for {
 			cfg.Browsers, _ = listenForBrowsers(*browsers, newLog(std, false))
@@ -267,6 +268,7 @@ func printDirectoryStatus(w io.Writer, s server.Status) {
 		s.Province, s.Prefix, s.Fingerprint, cmp.Or(s.Leader, "none just now"), warning(doctor.Servers(s)),
 		warning(doctor.Edition(s)), upOrDown(true, s.Line), s.Started.In(directory.Zone).Format("02/01/2006 15:04"))
 	fmt.Fprintf(t, "calendar\t%s\nupgrade level\t%d\n", reachWords(s.Calendar), s.Level)
+	fmt.Fprintf(t, "jobs\t%s\n", jobsWords(s.Jobs))
 	t.Flush()
 	printServers(w, s)
 	fmt.Fprintln(w)
@@ -280,6 +282,7 @@ func printDirectoryStatus(w io.Writer, s server.Status) {
 		fmt.Fprintf(t, "node %s\t%s\t%s\n", n.Office, n.Addr, state)
 	}
 	t.Flush()
+	printJobs(w, s.Jobs, time.Now())
 }
 
 // saysOfItself is what a node in reach lets the province know, and what its log does.

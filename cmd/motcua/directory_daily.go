@@ -4,7 +4,6 @@ import (
 	"context"
 	"errors"
 	"io"
-	"log/slog"
 	"os"
 	"path/filepath"
 	"regexp"
@@ -12,24 +11,17 @@ import (
 	"time"
 
 	"motcua/cmd/admin"
+	"motcua/crypto/job"
 	"motcua/directory"
 )
 
 // dailyBackups is how many of them are kept.
 const dailyBackups = 14
 
-// backUpDaily writes a backup of the server of a data folder each day, until ctx ends.
-func backUpDaily(ctx context.Context, data, folder string, log *slog.Logger) {
-	for wait := 5 * time.Minute; ; wait = time.Hour {
-		select {
-		case <-ctx.Done():
-			return
-		case <-time.After(wait):
-		}
-		if err := backUpDay(ctx, data, folder, directory.DateOf(time.Now())); err != nil && ctx.Err() == nil {
-			log.Error("the daily backup was not written", "path", folder, "err", err)
-		}
-	}
+// dailyBackup returns the job that writes a backup of the server of a data folder each day.
+func dailyBackup(data, folder string) job.Job {
+	do := func(ctx context.Context) error { return backUpDay(ctx, data, folder, directory.DateOf(time.Now())) }
+	return job.Job{Name: "backup/daily", Do: do, Delay: 5 * time.Minute, Every: time.Hour}
 }
 
 // backUpDay writes the backup of a day unless it is there. Only then does it remove the oldest.

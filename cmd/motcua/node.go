@@ -197,7 +197,9 @@ func printNodeStatus(w io.Writer, s server.Status) {
 		fmt.Fprintf(t, "evidence\tthe directory has signed editions that contradict each other: "+
 			"bring the %d files in the folder forks to the province\n", s.Forks)
 	}
+	fmt.Fprintf(t, "jobs\t%s\n", jobsWords(s.Jobs))
 	t.Flush()
 	fmt.Fprintln(w, limitWords(s.Limits))
 	printUnsent(w, s)
+	printJobs(w, s.Jobs, time.Now())
 }

@@ -5,6 +5,8 @@ import (
 	"time"
 
 	"golang.org/x/time/rate"
+
+	"motcua/crypto/job"
 )
 
 // Rule is a [Rate], a [Backoff] or a [Quota]. All of its numbers are above 0.
@@ -67,7 +69,8 @@ func (t *tries) wait(now time.Time) time.Duration {
 		return 0
 	}
 	t.last = notAfter(t.last, now)
-	return max(0, min(t.rule.Most, t.rule.First<<min(beyond, 16))-now.Sub(t.last))
+	pause := job.Backoff{First: t.rule.First, Max: t.rule.Most}.After(int(min(beyond, 16)) + 1)
+	return max(0, pause-now.Sub(t.last))
 }
 
 func (t *tries) add(now time.Time, n int64) { t.n, t.last = t.used(now)+n, now }

@@ -4,10 +4,10 @@ import (
 	"context"
 	"errors"
 	"log/slog"
-	"math/rand/v2"
 	"sync"
 	"time"
 
+	"motcua/crypto/job"
 	"motcua/directory/client"
 	"motcua/directory/edition"
 	"motcua/directory/replica"
@@ -33,29 +33,26 @@ type Config struct {
 type Follower struct {
 	cfg      Config
 	editions *client.Editions // handed to other nodes
-	newer    chan struct{}    // a peer has a newer edition
-	sighted  chan struct{}    // a server of the directory may be in reach again
+	newer    job.Signal       // a peer has a newer edition
+	sighted  job.Signal       // a server of the directory may be in reach again
 	// installing is held while an edition is taken, so that each is compared with the one before.
 	installing sync.Mutex
 }
 
-// New returns a follower that answers other nodes at once. Run makes it fetch editions.
+// New returns a follower that answers other nodes at once. Its jobs fetch editions.
 func New(cfg Config) *Follower {
 	f := &Follower{
 		cfg: cfg, editions: client.NewEditions(cfg.Replica, handsAtOnce),
-		newer: make(chan struct{}, 1), sighted: make(chan struct{}, 1),
+		newer: job.NewSignal(), sighted: job.NewSignal(),
 	}
 	cfg.Link.OnContact(f.sight)
 	cfg.Link.Handle(client.EditionProtocol, link.Known, f.handOut)
 	return f
 }
 
-// Run fetches editions from the directory and from peers until ctx ends.
-func (f *Follower) Run(ctx context.Context, peers Gossip) {
-	var work sync.WaitGroup
-	work.Go(func() { keepTrying(ctx, f.awaitEdition, f.sighted, f.cfg.Log) })
-	work.Go(func() { f.takeFromPeers(ctx, peers) })
-	work.Wait()
+// Jobs fetch editions from the directory and from peers.
+func (f *Follower) Jobs(peers Gossip) []job.Job {
+	return []job.Job{editionJob(f.awaitEdition, f.sighted), f.peersJob(peers)}
 }
 
 // Install verifies an edition, in any form that [edition.Receive] reads, and installs it if it is newer.
@@ -71,24 +68,16 @@ func (f *Follower) Install(b []byte) (newer bool, err error) {
 func (f *Follower) Seen(name replication.Name, number uint64) {
 	f.sight(name)
 	if number > f.cfg.Replica.Number() {
-		signal(f.newer)
+		f.newer.Send()
 	}
 }
 
 // Retry makes the follower ask the directory at once, if it waits after a failure.
-func (f *Follower) Retry() { signal(f.sighted) }
+func (f *Follower) Retry() { f.sighted.Send() }
 
 func (f *Follower) sight(name replication.Name) {
 	if f.cfg.Replica.IsMember(name) {
 		f.Retry()
-	}
-}
-
-// signal leaves a signal in a channel, unless one waits there already.
-func signal(c chan<- struct{}) {
-	select {
-	case c <- struct{}{}:
-	default:
 	}
 }
 
@@ -137,23 +126,12 @@ func (f *Follower) take(b []byte) (newer bool, err error) {
 	return err == nil, err
 }
 
-// keepTrying awaits something again and again. What fails is tried again after a while, longer each time and not at
-// the same moment everywhere, but at once where something sighted gives hope.
-func keepTrying(ctx context.Context, await func(context.Context) error, sighted <-chan struct{}, log *slog.Logger) {
-	retry := editionRetry
-	for ctx.Err() == nil {
-		err := await(ctx)
-		if err == nil {
-			retry = editionRetry
-			continue
-		}
-		log.Debug("no edition from the directory", "err", err)
-		select {
-		case <-ctx.Done():
-		case <-sighted:
-		case <-time.After(retry - rand.N(retry/4)):
-			retry = min(2*retry, longestRetry)
-		}
+// editionJob awaits one edition after the other. After a failure it waits, longer each time and not equally long
+// everywhere, but only until a server is sighted.
+func editionJob(await func(context.Context) error, sighted job.Signal) job.Job {
+	return job.Job{
+		Name: "directory/edition", Do: await, Every: job.AtOnce, Wake: sighted.Sent,
+		Retry: job.Backoff{First: editionRetry, Max: longestRetry}, Jitter: 0.25, Quiet: true,
 	}
 }
 

@@ -3,12 +3,12 @@ package follow
 import (
 	"context"
 	"errors"
-	"log/slog"
 	"sync/atomic"
 	"testing"
 	"testing/synctest"
 	"time"
 
+	"motcua/crypto/job"
 	"motcua/directory/client"
 	"motcua/directory/directorytest"
 	"motcua/replication"
@@ -26,14 +26,14 @@ func TestAPlaceIsToldAtAPace(t *testing.T) {
 		said, start := []time.Duration{}, time.Now()
 		moved := make(chan struct{})
 		close(moved)
-		flapping := func() (bool, <-chan struct{}) { return true, moved }
-		keepTold(ctx, flapping, func(context.Context) error {
+		wrong, flapping := func() bool { return true }, func() <-chan struct{} { return moved }
+		job.Run(ctx, nil, placeJob(wrong, flapping, func(context.Context) error {
 			said = append(said, time.Since(start))
 			if len(said) < 3 {
 				return errors.New("no line")
 			}
 			return nil
-		}, slog.New(slog.DiscardHandler))
+		}))
 		if len(said) < 5 || said[0] != 0 || said[1] > announcePause || len(said) > 13 {
 			t.Errorf("told %d times, first at %v", len(said), said[:min(5, len(said))])
 		}
@@ -52,8 +52,8 @@ func TestTheDirectoryIsTriedAtAPace(t *testing.T) {
 		ctx, stop := context.WithCancel(t.Context())
 		defer stop()
 		tries, answers := make(chan time.Duration, 100), make(chan bool, 1)
-		start, sighted := time.Now(), make(chan struct{}, 1)
-		go keepTrying(ctx, func(context.Context) error {
+		start, sighted := time.Now(), job.NewSignal()
+		go job.Run(ctx, nil, editionJob(func(context.Context) error {
 			tries <- time.Since(start)
 			select {
 			case <-answers:
@@ -61,7 +61,7 @@ func TestTheDirectoryIsTriedAtAPace(t *testing.T) {
 			default:
 				return errors.New("no line")
 			}
-		}, sighted, slog.New(slog.DiscardHandler))
+		}, sighted))
 		time.Sleep(30 * time.Minute)
 		synctest.Wait()
 		if n := len(tries); n < 30 || n > 45 {

@@ -7,6 +7,7 @@ import (
 	"sync"
 	"time"
 
+	"motcua/crypto/job"
 	"motcua/directory/client"
 	"motcua/directory/edition"
 	"motcua/replication"
@@ -28,22 +29,26 @@ const (
 	peersAsked  = 8 // one after the other, for one edition
 )
 
-// takeFromPeers takes newer editions from the peers that gossip names, and now and then from any that is ahead: those
-// that were asked may have been busy.
-func (f *Follower) takeFromPeers(ctx context.Context, peers Gossip) {
+// peersJob takes newer editions from the peers that gossip names, and now and then from any that is ahead: those that
+// were asked may have been busy.
+func (f *Follower) peersJob(peers Gossip) job.Job {
 	installed, graceEnds := f.cfg.Replica.Watch(), time.Now().Add(startGrace)
-	for ctx.Err() == nil {
-		select {
-		case <-ctx.Done():
-			return
-		case <-f.newer:
+	pause := func() time.Duration { return lookAtPeers/2 + rand.N(lookAtPeers) }
+	next := pause()
+	due := time.Now().Add(next)
+	step := func(ctx context.Context) (time.Duration, error) {
+		if woken := time.Now().Before(due); woken {
 			wait(ctx, peerPause/2+rand.N(peerPause))
 			f.yieldToDirectory(ctx, installed, graceEnds)
-		case <-time.After(lookAtPeers/2 + rand.N(lookAtPeers)):
+		} else {
 			f.askWhoAnswers(ctx, peers)
 		}
 		f.takeFromAny(ctx, peers)
+		next = pause()
+		due = time.Now().Add(next)
+		return next, nil
 	}
+	return job.Job{Name: "directory/from-peers", Step: step, Delay: next, Wake: f.newer.Sent}
 }
 
 // askWhoAnswers asks one of the peers that can be reached, whatever gossip says of its edition, where no server of the
@@ -53,7 +58,7 @@ func (f *Follower) askWhoAnswers(ctx context.Context, peers Gossip) {
 		return
 	}
 	if answering := peers.Answering(); len(answering) > 0 {
-		f.takeFromPeer(ctx, answering[rand.N(len(answering))], make(chan struct{}, 1))
+		f.takeFromPeer(ctx, answering[rand.N(len(answering))], job.NewSignal())
 	}
 }
 
@@ -64,7 +69,7 @@ func (f *Follower) takeFromAny(ctx context.Context, peers Gossip) {
 	defer running.Wait()
 	ctx, stop := context.WithCancel(ctx)
 	defer stop()
-	done, coming := make(chan bool, peersAsked), make(chan struct{}, 1)
+	done, coming := make(chan bool, peersAsked), job.NewSignal()
 	asked, left, slow := map[replication.Name]bool{}, 0, false
 	for ctx.Err() == nil {
 		var moment <-chan time.Time
@@ -90,10 +95,10 @@ func (f *Follower) takeFromAny(ctx context.Context, peers Gossip) {
 	}
 }
 
-func (f *Follower) takeFromPeer(ctx context.Context, name replication.Name, coming chan<- struct{}) bool {
+func (f *Follower) takeFromPeer(ctx context.Context, name replication.Name, coming job.Signal) bool {
 	before := f.cfg.Replica.Number()
 	err := f.takeFrom(func(held edition.Held) ([]byte, error) {
-		return client.AskEdition(ctx, f.cfg.Link, name, held, 0, func() { signal(coming) })
+		return client.AskEdition(ctx, f.cfg.Link, name, held, 0, coming.Send)
 	})
 	if err != nil && ctx.Err() == nil {
 		f.cfg.Log.Debug("no edition from a peer", "peer", name, "err", err)

@@ -2,51 +2,47 @@ package follow
 
 import (
 	"context"
-	"log/slog"
 	"time"
 
+	"motcua/crypto/job"
 	"motcua/directory"
 )
 
 // announceTime bounds one attempt to tell the directory.
 const announceTime = 15 * time.Second
 
-// KeepPlace tells the directory the node's address and portal whenever an edition names others, until ctx ends.
-func (f *Follower) KeepPlace(ctx context.Context, office directory.OfficeCode, addr, portal string) {
-	misplaced := func() (wrong bool, again <-chan struct{}) {
-		again = f.cfg.Replica.Watch()
+// PlaceJob tells the directory the node's address and portal whenever an edition names others.
+func (f *Follower) PlaceJob(office directory.OfficeCode, addr, portal string) job.Job {
+	misplaced := func() bool {
 		me, ok := f.cfg.Replica.Node(office)
-		return ok && me.Revoked == 0 && (me.Addr != addr || me.Portal != portal), again
+		return ok && me.Revoked == 0 && (me.Addr != addr || me.Portal != portal)
 	}
-	keepTold(ctx, misplaced, func(ctx context.Context) error {
+	return placeJob(misplaced, f.cfg.Replica.Watch, func(ctx context.Context) error {
 		ctx, cancel := context.WithTimeout(ctx, announceTime)
 		defer cancel()
 		return f.cfg.Client.Announce(ctx, addr, portal)
-	}, f.cfg.Log)
+	})
 }
 
-// keepTold tells whenever something is wrong, at most once in announcePause where telling succeeds: the directory cuts
+// placeJob tells whenever something is wrong, at most once in announcePause where telling succeeds: the directory cuts
 // an edition for each, and another machine may be telling it the contrary.
-func keepTold(
-	ctx context.Context, wrong func() (bool, <-chan struct{}), tell func(context.Context) error, log *slog.Logger,
-) {
-	retry := editionRetry
-	for ctx.Err() == nil {
-		bad, again := wrong()
-		var pause <-chan time.Time
-		if bad {
-			again = nil
-			if err := tell(ctx); err != nil {
-				log.Debug("directory not told where this node is", "err", err)
-				pause, retry = time.After(retry), min(2*retry, announcePause)
-			} else {
-				pause, retry = time.After(announcePause), editionRetry
-			}
+func placeJob(wrong func() bool, changed func() <-chan struct{}, tell func(context.Context) error) job.Job {
+	var told time.Time
+	step := func(ctx context.Context) (time.Duration, error) {
+		if rest := announcePause - time.Since(told); rest > 0 {
+			return rest, nil
 		}
-		select {
-		case <-ctx.Done():
-		case <-again:
-		case <-pause:
+		if !wrong() {
+			return 0, nil
 		}
+		err := tell(ctx)
+		if err == nil {
+			told = time.Now()
+		}
+		return announcePause, err
+	}
+	return job.Job{
+		Name: "directory/address", Step: step, Wake: changed, Rest: time.Second,
+		Retry: job.Backoff{First: editionRetry, Max: announcePause}, Patient: true, Quiet: true,
 	}
 }

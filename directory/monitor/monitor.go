@@ -13,6 +13,7 @@ import (
 	"sync"
 	"time"
 
+	"motcua/crypto/job"
 	"motcua/directory"
 	"motcua/directory/folder"
 	"motcua/directory/health"
@@ -45,21 +46,21 @@ type Monitor struct {
 	asked time.Time
 }
 
-// Run looks until ctx ends.
-func (m *Monitor) Run(ctx context.Context) {
-	look, keep := time.NewTicker(lookEvery), time.NewTicker(askEvery)
-	defer look.Stop()
-	defer keep.Stop()
-	for {
-		select {
-		case <-look.C:
-			m.sightings(ctx, askEvery)
-		case <-keep.C:
-			m.keep()
-		case <-ctx.Done():
-			m.keep()
-			return
+// Jobs look who is there, and keep the sightings in the file.
+func (m *Monitor) Jobs() []job.Job {
+	look := func(ctx context.Context) error {
+		m.sightings(ctx, askEvery)
+		return nil
+	}
+	keep := func(context.Context) error { return m.keep() }
+	keepLast := func() {
+		if err := m.keep(); err != nil {
+			m.Log.Warn("when nodes were last seen is not kept", "err", err)
 		}
+	}
+	return []job.Job{
+		{Name: "monitor/look", Do: look, Delay: lookEvery, Every: lookEvery, Stop: keepLast},
+		{Name: "monitor/save", Do: keep, Delay: askEvery, Every: askEvery},
 	}
 }
 
@@ -178,12 +179,10 @@ func (m *Monitor) load() {
 	}
 }
 
-func (m *Monitor) keep() {
+func (m *Monitor) keep() error {
 	defer m.takeTurn()()
 	if len(m.nodes) == 0 {
-		return
+		return nil
 	}
-	if err := m.file().Save(m.nodes); err != nil {
-		m.Log.Warn("when nodes were last seen is not kept", "err", err)
-	}
+	return m.file().Save(m.nodes)
 }

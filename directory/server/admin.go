@@ -8,6 +8,7 @@ import (
 	"net/http"
 	"time"
 
+	"motcua/crypto/job"
 	"motcua/directory"
 	"motcua/directory/cluster"
 	"motcua/directory/edition"
@@ -46,6 +47,8 @@ type Status struct {
 	NoContact []directory.OfficeCode `json:"noContact,omitempty"`
 	// Fingerprint is what the province publishes, so that outsiders can check evidence.
 	Fingerprint directory.Fingerprint `json:"fingerprint"`
+	// Jobs are this server's background jobs, by name.
+	Jobs []job.Status `json:"jobs"`
 }
 
 // ServerStatus is a server of the directory, as this one sees it.
@@ -191,7 +194,7 @@ func (s *Server) Status() (Status, error) {
 		Status: s.store.cluster.Status(), Province: s.cfg.Genesis.Province.VI, Prefix: s.cfg.Genesis.Prefix,
 		Fingerprint: s.cfg.Genesis.Charter().Fingerprint(), Addr: s.member.self.Addr, Listen: s.link.Addr().String(),
 		Astray: s.astray(),
-		Line:   s.link.Line(), Started: s.started, Version: s.cfg.Version,
+		Line:   s.link.Line(), Started: s.started, Version: s.cfg.Version, Jobs: s.jobs.Status(),
 	}
 	here := map[string]bool{s.member.self.Name: true}
 	for _, n := range s.link.Connected() {

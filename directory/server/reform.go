@@ -8,6 +8,7 @@ import (
 	"slices"
 	"time"
 
+	"motcua/crypto/job"
 	"motcua/directory"
 	"motcua/directory/command"
 	"motcua/directory/monitor"
@@ -92,15 +93,15 @@ const (
 	retireEvery = time.Hour
 )
 
-func (h reformAdmin) run(ctx context.Context) {
-	for pause(ctx, nil, retireFirst); ctx.Err() == nil; pause(ctx, nil, retireEvery) {
+// job has the leader revoke the keys of closed offices that have handed everything over.
+func (h reformAdmin) job() job.Job {
+	retire := func(ctx context.Context) error {
 		if _, leads := h.store.cluster.Leader(); !leads {
-			continue
+			return nil
 		}
-		if err := h.retire(ctx); err != nil && ctx.Err() == nil {
-			h.log.Warn("keys of closed offices not revoked; tried again", "err", err)
-		}
+		return h.retire(ctx)
 	}
+	return job.Job{Name: "tables/closed-offices", Do: retire, Delay: retireFirst, Every: retireEvery}
 }
 
 func (h reformAdmin) retire(ctx context.Context) error {

@@ -4,6 +4,7 @@ import (
 	"context"
 	"net/http"
 
+	"motcua/crypto/job"
 	"motcua/directory"
 	"motcua/replication"
 	"motcua/replication/relay"
@@ -17,10 +18,13 @@ func (s *custody) keepsFor(from, to replication.Name) bool {
 	return directory.OfficeCode(from).Validate() == nil && directory.OfficeCode(to).Validate() == nil
 }
 
-func (s *custody) keepParcels(ctx context.Context) {
-	if err := s.relay.Run(ctx); err != nil {
-		s.log.Error("the relay has stopped", "err", err)
+// start starts the relay, and returns its jobs and the guardian's.
+func (s *custody) start(ctx context.Context) []job.Job {
+	jobs, err := s.relay.Start(ctx)
+	if err != nil {
+		s.log.Error("the relay has not started", "err", err)
 	}
+	return append(jobs, s.guardian.Jobs()...)
 }
 
 // DropRequest is what POST /relay/drop takes: the first digits of a parcel's id, and why.

@@ -6,6 +6,7 @@ import (
 	"time"
 
 	"motcua/crypto/disk"
+	"motcua/crypto/job"
 )
 
 // reserve is how many bytes of the disk must stay free: what the log and the tables still have to write of what was
@@ -25,18 +26,13 @@ func (s *Server) room() error {
 	return nil
 }
 
-// watchRoom returns when too little of the disk is left, or with the context.
-func (s *Server) watchRoom(ctx context.Context) error {
-	tick := time.NewTicker(roomEvery)
-	defer tick.Stop()
-	for {
+// roomJob looks at the disk until too little of it is left. Then it sends the error, which stops the server.
+func (s *Server) roomJob(full chan<- error) job.Job {
+	return job.Every("disk/room", roomEvery, func(context.Context) error {
 		if err := s.room(); err != nil {
-			return err
+			full <- err
+			return job.ErrDone
 		}
-		select {
-		case <-ctx.Done():
-			return nil
-		case <-tick.C:
-		}
-	}
+		return nil
+	})
 }

@@ -8,6 +8,7 @@ import (
 
 	"motcua/crypto/digest"
 	"motcua/crypto/identity"
+	"motcua/crypto/job"
 	"motcua/directory"
 	"motcua/directory/state"
 	"motcua/replication"
@@ -119,22 +120,22 @@ func (r *roster) Signer(key digest.Digest) (replication.Peer, bool) {
 	return p, ok
 }
 
-// follow keeps the roster and what the server says of its editions as the tables are, until ctx ends.
-func (s *Server) follow(ctx context.Context) {
-	for {
-		_, moved := s.store.cluster.Applied()
-		if err := s.refresh(); err != nil && ctx.Err() == nil {
-			s.log.Error("the list of nodes could not be read", "err", err)
-		}
+// rosterJob keeps the roster, and what gossip says of this server, in step with the tables.
+func (s *Server) rosterJob() job.Job {
+	follow := func(context.Context) error {
+		err := s.refresh()
 		if h := s.store.complete(); s.shelf.news.tell(h) {
 			s.gossip.SetMeta(gossip.Meta{Edition: h.Number, Version: s.cfg.Version})
 		}
-		select {
-		case <-moved:
-		case <-ctx.Done():
-			return
-		}
+		return err
 	}
+	return job.Job{Name: "tables/nodes", Do: follow, Wake: s.store.moved}
+}
+
+// moved returns a channel that is closed when the tables have changed.
+func (s *store) moved() <-chan struct{} {
+	_, moved := s.cluster.Applied()
+	return moved
 }
 
 // refresh brings the roster to where the tables are, and has the link look again at who is connected.

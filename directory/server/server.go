@@ -9,12 +9,14 @@ import (
 	"net"
 	"os"
 	"path/filepath"
+	"slices"
 	"sync"
 	"time"
 
 	"motcua/crypto/dbfiles"
 	"motcua/crypto/disk"
 	"motcua/crypto/identity"
+	"motcua/crypto/job"
 	"motcua/directory"
 	"motcua/directory/client"
 	"motcua/directory/cluster"
@@ -58,6 +60,8 @@ type Config struct {
 	OfficeRate int
 	// Free tells how many bytes are left on the disk of a folder; by default the operating system is asked.
 	Free func(dir string) (uint64, error)
+	// Jobs are further jobs that the server runs, and shows in its status.
+	Jobs []job.Job
 }
 
 // GenesisFile is the name in the data folder under which a server keeps its genesis.
@@ -77,6 +81,7 @@ type Server struct {
 	gateway *gateway.Gateway
 	depot   *depot.Depot
 	limits  *limits
+	jobs    *job.Runner
 
 	store        *store
 	member       *membership
@@ -92,6 +97,7 @@ type Server struct {
 // newServer makes the parts that need neither disk nor network.
 func newServer(cfg Config) *Server {
 	s := &Server{cfg: cfg, log: cfg.Log, started: cfg.Now(), limits: newLimits(cfg.Now, cfg.OfficeRate)}
+	s.jobs = job.NewRunner(s.log)
 	s.store = &store{log: s.log}
 	s.member = &membership{
 		store: s.store, log: s.log, dir: cfg.Dir, genesis: cfg.Genesis, addr: cfg.Addr,
@@ -270,17 +276,12 @@ func (s *Server) Run(ctx context.Context) error {
 	synced := dbfiles.NewFailure("") // of the parcels and backups that it keeps for offices, too
 	defer synced.Watch(s.cfg.Dir)()
 	var work sync.WaitGroup
-	work.Go(func() { s.follow(ctx) })
-	work.Go(func() { s.duties.tend(ctx) })
-	work.Go(func() { s.reformAdmin().run(ctx) })
-	work.Go(func() { s.custody.keepParcels(ctx) })
-	work.Go(func() { s.custody.guardian.Run(ctx) })
-	work.Go(func() { s.monitor.Run(ctx) })
+	full := make(chan error, 1)
+	own := []job.Job{s.rosterJob(), s.duties.job(), s.reformAdmin().job(), s.roomJob(full)}
+	work.Go(func() { s.jobs.Run(ctx, slices.Concat(own, s.custody.start(ctx), s.monitor.Jobs(), s.cfg.Jobs)...) })
 	if s.cfg.Browsers != nil {
 		work.Go(func() { s.gateway.Pass(ctx, s.cfg.Browsers) })
 	}
-	full := make(chan error, 1)
-	work.Go(func() { full <- s.watchRoom(ctx) })
 	var err error
 	select {
 	case <-ctx.Done():

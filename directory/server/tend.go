@@ -9,6 +9,7 @@ import (
 	"sync/atomic"
 	"time"
 
+	"motcua/crypto/job"
 	"motcua/directory"
 	"motcua/directory/command"
 	"motcua/directory/edition"
@@ -128,29 +129,14 @@ func (c *calm) reached(public uint64, now time.Time) (bool, time.Duration) {
 	return wait <= 0, wait
 }
 
-// tend does the duties until ctx ends.
-func (s *duties) tend(ctx context.Context) {
+// job does the duties whenever the tables have changed.
+func (s *duties) job() job.Job {
 	var c calm
-	for ctx.Err() == nil {
-		_, moved := s.store.cluster.Applied()
+	step := func(ctx context.Context) (time.Duration, error) {
 		wait, err := s.tendOnce(ctx, &c)
-		if err != nil && ctx.Err() == nil {
-			s.log.Warn("directory duty not done; tried again", "err", err)
-		}
-		pause(ctx, nil, tendRest)
-		pause(ctx, moved, wait-tendRest)
+		return max(wait, tendRest), err
 	}
-}
-
-// pause waits for d, or until moved is closed or ctx ends.
-func pause(ctx context.Context, moved <-chan struct{}, d time.Duration) {
-	timer := time.NewTimer(d)
-	defer timer.Stop()
-	select {
-	case <-moved:
-	case <-timer.C:
-	case <-ctx.Done():
-	}
+	return job.Job{Name: "tables/editions", Step: step, Wake: s.store.moved, Rest: tendRest}
 }
 
 // tendOnce does what is to be done now and returns after how long to look again at the latest.

@@ -8,6 +8,7 @@ import (
 	"time"
 
 	"motcua/crypto/digest"
+	"motcua/crypto/job"
 	signed "motcua/crypto/record"
 	"motcua/node/credit"
 	"motcua/node/dossier"
@@ -47,22 +48,24 @@ const (
 // Joined tells whether a bridge has been at work within the last week.
 func (br *Branch) Joined() bool { return br.wasBridge(br.bridge()) }
 
-// Run rings the bridge when something has happened, until ctx ends. A ring that is lost only delays the visit.
-func (br *Branch) Run(ctx context.Context) {
-	for ctx.Err() == nil {
-		grown := br.Store.FeedGrown()
-		if br.Joined() {
-			if _, err := ask[nothing](ctx, br.Line, br.bridge(), topicRing, nothing{}); err != nil {
-				premises.Wait(ctx, premises.Silence)
-				continue
-			}
-		}
-		select {
-		case <-grown:
-			premises.Wait(ctx, time.Second)
-		case <-ctx.Done():
-		}
+// Jobs tell the bridge that something has happened, and hand over what a closed office has of the nation's.
+func (br *Branch) Jobs() []job.Job {
+	return []job.Job{
+		{
+			Name: "national/news", Do: br.ring, Wake: br.Store.FeedGrown, Gather: time.Second,
+			Retry: job.Backoff{First: premises.Silence}, Patient: true, Quiet: true,
+		},
+		{Name: "national/handover", Do: br.handOver, Delay: premises.RefreshEvery, Every: premises.RefreshEvery},
 	}
+}
+
+// ring asks the bridge for a visit. A request that is lost only delays the visit.
+func (br *Branch) ring(ctx context.Context) error {
+	if !br.Joined() {
+		return nil
+	}
+	_, err := ask[nothing](ctx, br.Line, br.bridge(), topicRing, nothing{})
+	return err
 }
 
 // visit asks an office what has happened, and tells it of the nation's outages.

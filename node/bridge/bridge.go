@@ -3,10 +3,10 @@ package bridge
 import (
 	"context"
 	"errors"
-	"sync"
 	"sync/atomic"
 	"time"
 
+	"motcua/crypto/job"
 	"motcua/directory"
 	"motcua/node/national"
 	"motcua/node/premises"
@@ -61,7 +61,7 @@ const renamed store.Book[national.Names] = "bridge/names"
 // Prepare is called once the fields are set, before any other method.
 func (b *Bridge) Prepare() {
 	b.health.Bridge, b.visits.Bridge, b.queue.Bridge, b.mail.Bridge, b.shelf.Bridge = b, b, b, b, b
-	b.visits.bell, b.queue.bell, b.mail.bell = make(bell, 1), make(bell, 1), make(bell, 1)
+	b.visits.wake, b.queue.wake, b.mail.wake = job.NewSignal(), job.NewSignal(), job.NewSignal()
 	b.visits.offices, b.shelf.fields = map[string]*visited{}, map[string]national.Field{}
 	addBridgeTopics(b.Questions, b)
 	addBridgeReaders(b.Messages, b)
@@ -80,7 +80,7 @@ func (b *Bridge) Connect(c *national.Client, patience time.Duration) {
 	b.nation.Store(&Nation{c, c, c, c, patience})
 	b.visits.ringAll()
 	b.mail.hurry()
-	b.queue.bell.ring()
+	b.queue.wake.Send()
 }
 
 // connected returns the nation, or why this node does not speak with it.
@@ -92,31 +92,30 @@ func (b *Bridge) connected() (*Nation, error) {
 		"office %s is not connected to the nation; see motcua node bridge --help", b.Code)
 }
 
-// Run works until ctx ends.
-func (b *Bridge) Run(ctx context.Context) {
-	var loops sync.WaitGroup
+// Jobs visit the offices, send what they have to the nation, and fetch what the nation has.
+func (b *Bridge) Jobs() []job.Job {
 	visitors := newCrew(national.AtOnce)
 	visit := func(ctx context.Context, _ *Nation) error { return b.visits.start(ctx, visitors) }
-	loops.Go(func() { b.repeat(ctx, b.visits.bell, 5*time.Second, visit) })
-	loops.Go(func() { b.repeat(ctx, b.queue.bell, 2*time.Second, b.queue.work) })
-	loops.Go(func() { b.repeat(ctx, b.mail.bell, 3*time.Second, b.listen) })
-	loops.Wait()
-	visitors.wait() // a visit keeps its own error
+	visits := b.whileConnected("national/visits", b.visits.wake, 5*time.Second, visit)
+	visits.Stop = visitors.jobs.Wait // a visit keeps its own error
+	return []job.Job{
+		visits,
+		b.whileConnected("national/send", b.queue.wake, 2*time.Second, b.queue.work),
+		b.whileConnected("national/fetch", b.mail.wake, 3*time.Second, b.listen),
+	}
 }
 
-func (b *Bridge) repeat(ctx context.Context, on bell, every time.Duration, do func(context.Context, *Nation) error) {
-	for ctx.Err() == nil {
-		n, err := b.connected()
-		if err != nil {
-			on.wait(ctx, time.Minute)
-			continue
+// whileConnected returns a job that does nothing unless this node speaks with the nation. Its errors are the store's.
+func (b *Bridge) whileConnected(
+	name string, wake job.Signal, every time.Duration, do func(context.Context, *Nation) error,
+) job.Job {
+	step := func(ctx context.Context) (time.Duration, error) {
+		if n, err := b.connected(); err == nil {
+			return every, do(ctx, n)
 		}
-		if err := do(ctx, n); err != nil && ctx.Err() == nil {
-			b.Log.Error("the bridge cannot use its store", "err", err)
-			premises.Wait(ctx, premises.Silence)
-		}
-		on.wait(ctx, every)
+		return time.Minute, nil
 	}
+	return job.Job{Name: name, Step: step, Wake: wake.Sent, Retry: job.Backoff{First: premises.Silence}, Patient: true}
 }
 
 // listen takes in what the nation has. While the nation is down, this is the one call that goes on.
@@ -125,7 +124,7 @@ func (b *Bridge) listen(ctx context.Context, n *Nation) error {
 	return errors.Join(b.mail.fetch(ctx, n), b.health.judge(ctx, n))
 }
 
-// Turn does once what Run does again and again.
+// Turn does once what the jobs do again and again.
 func (b *Bridge) Turn(ctx context.Context) error {
 	n, err := b.connected()
 	if err != nil {

@@ -28,14 +28,19 @@ const (
 // HandOver sends the successors of a closed office what they have not got yet. Each gets the codes and wishes, for any
 // of them may have the dossier. The ministries' dossiers go to the first alone, so that they count once.
 func (br *Branch) HandOver(ctx context.Context) {
+	if err := br.handOver(ctx); err != nil {
+		br.Log.Error("national codes and ministries' dossiers not handed over", "err", err)
+	}
+}
+
+func (br *Branch) handOver(ctx context.Context) (failed error) {
 	for i, to := range directory.Standing(br.Code, br.Today(), br.Directory.Office) {
 		for more := br.HasClosed() && br.Routes.Receives(string(to)); more; {
 			n, err := br.giveSome(ctx, string(to), i == 0)
-			if more = n == maxLegacy && err == nil; err != nil {
-				br.Log.Error("national codes and ministries' dossiers not handed over", "err", err)
-			}
+			more, failed = n == maxLegacy && err == nil, errors.Join(failed, err)
 		}
 	}
+	return failed
 }
 
 func (br *Branch) giveSome(ctx context.Context, to string, first bool) (n int, err error) {

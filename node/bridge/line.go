@@ -97,24 +97,6 @@ func put[T any](ctx context.Context, l *Line, b store.Book[T], name string, v T)
 	return l.Store.Update(ctx, func(t *store.Tx) error { return b.Put(t, name, v) })
 }
 
-// bell wakes one loop. Ringing never waits.
-type bell chan struct{}
-
-func (b bell) ring() {
-	select {
-	case b <- struct{}{}:
-	default:
-	}
-}
-
-func (b bell) wait(ctx context.Context, most time.Duration) {
-	select {
-	case <-b:
-	case <-time.After(most):
-	case <-ctx.Done():
-	}
-}
-
 // crew runs a bounded number of jobs at once, and keeps the first error.
 type crew struct {
 	places chan struct{}

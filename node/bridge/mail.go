@@ -9,6 +9,7 @@ import (
 	"sync/atomic"
 	"time"
 
+	"motcua/crypto/job"
 	"motcua/node/ledger"
 	"motcua/node/national"
 	"motcua/node/store"
@@ -17,7 +18,7 @@ import (
 // mail reads the nation's letters and passes them on.
 type mail struct {
 	*Bridge
-	bell      bell
+	wake      job.Signal
 	notBefore atomic.Int64           // Unix milliseconds
 	retryAll  atomic.Bool            // every stray letter is to be tried again
 	refusal   atomic.Pointer[string] // why the nation gives no letters
@@ -34,7 +35,7 @@ const lettersAtOnce = 50
 func (m *mail) hurry() {
 	m.notBefore.Store(0)
 	m.retryAll.Store(true)
-	m.bell.ring()
+	m.wake.Send()
 }
 
 // BeginAnew is called when the address has changed. Another adapter numbers its letters in its own way.
@@ -66,7 +67,7 @@ func (m *mail) fetch(ctx context.Context, n *Nation) error {
 			return err
 		}
 		last = l.Number
-		m.bell.ring()
+		m.wake.Send()
 	}
 	return m.retryStrays(ctx, n)
 }

@@ -102,7 +102,7 @@ func (h *health) judge(ctx context.Context, n *Nation) error {
 	default:
 		return nil
 	}
-	defer h.visits.bell.ring()
+	defer h.visits.wake.Send()
 	note := func(t *store.Tx) error { return outage.Note(t, outage.National, o.From, o.To) }
 	return cmp.Or(err, h.Store.Update(ctx, note))
 }

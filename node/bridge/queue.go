@@ -8,6 +8,7 @@ import (
 	"math"
 	"time"
 
+	"motcua/crypto/job"
 	"motcua/node/national"
 	"motcua/node/store"
 )
@@ -15,7 +16,7 @@ import (
 // queue sees each dossier through until the nation shows it as the office has it.
 type queue struct {
 	*Bridge
-	bell bell
+	wake job.Signal
 }
 
 // Waiting is a dossier in the queue. Times are Unix milliseconds.
@@ -134,11 +135,13 @@ func (q *queue) settle(t *store.Tx, before Waiting, s *sending) error {
 	return waiting.Put(t, w.Code, w)
 }
 
+// retryAfter is the wait after a failure that follows so many others.
 func retryAfter(err error, tries int) time.Duration {
+	retry := job.Backoff{First: time.Second, Max: 30 * time.Second}
 	if national.IsRefusal(err) {
-		return min(time.Second<<min(tries, 12), time.Hour)
+		retry.Max = time.Hour
 	}
-	return min(time.Second<<min(tries, 5), 30*time.Second)
+	return retry.After(tries + 1)
 }
 
 // round compares many dossiers, a page at a time, so that news never waits behind all of them.
@@ -152,7 +155,7 @@ type round struct {
 
 // beginRound begins a round anew, in the place of one that is under way.
 func (q *queue) beginRound(ctx context.Context, office string, whole bool) error {
-	defer q.bell.ring()
+	defer q.wake.Send()
 	return q.Store.Update(ctx, func(t *store.Tx) error {
 		old, _, err := rounds.Get(t, office)
 		r := round{Office: office, Begun: q.Now().UnixMilli(), Whole: whole || old.Whole && !old.Over}
@@ -173,7 +176,7 @@ func (q *queue) advanceRounds(ctx context.Context) error {
 	for _, r := range all {
 		if err == nil && !r.Over {
 			err = q.Store.Update(ctx, func(t *store.Tx) error { return q.advance(t, r.Office) })
-			q.bell.ring()
+			q.wake.Send()
 		}
 	}
 	return err

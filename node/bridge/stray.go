@@ -156,7 +156,7 @@ func (b *Bridge) Settle(ctx context.Context, actor directory.Account, id, reason
 	if err != nil {
 		return err
 	}
-	defer b.queue.bell.ring()
+	defer b.queue.wake.Send()
 	return b.Store.Update(ctx, func(t *store.Tx) error {
 		_, gone, err := passed.Get(t, r.Alias) // a mended copy may have come
 		if err == nil && r.Alias != "" && !gone {

@@ -10,6 +10,7 @@ import (
 	"time"
 
 	"motcua/crypto/digest"
+	"motcua/crypto/job"
 	"motcua/directory"
 	"motcua/node/national"
 	"motcua/node/outage"
@@ -19,7 +20,7 @@ import (
 // visits brings the offices' records to the bridge.
 type visits struct {
 	*Bridge
-	bell bell
+	wake job.Signal
 
 	mu      sync.Mutex
 	offices map[string]*visited
@@ -48,7 +49,7 @@ func (v *visits) change(office string, f func(*visited)) {
 	v.mu.Lock()
 	defer v.mu.Unlock()
 	f(v.of(office))
-	v.bell.ring()
+	v.wake.Send()
 }
 
 func (v *visits) of(office string) *visited {
@@ -135,7 +136,7 @@ func (v *visits) visit(ctx context.Context, office string, again bool, outages [
 			}
 			return cursors.Put(t, office, n.Last)
 		})
-		v.queue.bell.ring()
+		v.queue.wake.Send()
 	}
 	if err != nil || !again || v.IsClosed(directory.OfficeCode(office)) {
 		return err

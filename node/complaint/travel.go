@@ -6,11 +6,13 @@ import (
 	"errors"
 	"slices"
 
+	"motcua/crypto/job"
 	"motcua/directory"
 	"motcua/node/content"
 	"motcua/node/form"
 	"motcua/node/ledger"
 	"motcua/node/peer"
+	"motcua/node/premises"
 	"motcua/node/store"
 	"motcua/node/text"
 )
@@ -122,12 +124,24 @@ func (r *Register) TakeWord(ctx context.Context, _ string, w Word) (ch ledger.Ch
 	return ch, err
 }
 
+// Jobs hand the open cases over once the office has closed.
+func (r *Register) Jobs() []job.Job {
+	const every = premises.RefreshEvery
+	return []job.Job{{Name: "complaint/handover", Do: r.handOver, Delay: every, Every: every}}
+}
+
 // HandOver passes the open cases of an office that has closed to its successor. Where it has several and no plan names
 // the first, a person must.
 func (r *Register) HandOver(ctx context.Context) {
+	if err := r.handOver(ctx); err != nil {
+		r.Log.Error("complaints not handed over", "err", err)
+	}
+}
+
+func (r *Register) handOver(ctx context.Context) error {
 	to := string(r.Routes.StandsFor(r.Code))
 	if !r.HasClosed() || !r.Routes.Receives(to) {
-		return
+		return nil
 	}
 	all, err := r.waiting()
 	for _, c := range all {
@@ -137,7 +151,5 @@ func (r *Register) HandOver(ctx context.Context) {
 		}
 		err = errors.Join(err, fault)
 	}
-	if err != nil {
-		r.Log.Error("complaints not handed over", "err", err)
-	}
+	return err
 }

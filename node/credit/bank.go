@@ -53,7 +53,7 @@ const cursors store.Book[string] = "credit/cursors" // by bank and account
 func (cs *Credits) Connect(b Bank) {
 	cs.bank.Store(&b)
 	cs.contact.Store(&Contact{Connected: b != nil})
-	cs.ring()
+	cs.wake.Send()
 }
 
 // Contact tells how the last call to the bank went.
@@ -106,7 +106,7 @@ func (cs *Credits) fetchAccount(ctx context.Context, b Bank, a till.AccountSet) 
 		return err
 	}
 	if next != after && len(notices) > 0 {
-		defer cs.ring()
+		defer cs.wake.Send()
 	}
 	return cs.Store.Update(ctx, func(t *store.Tx) error {
 		for _, n := range notices {

@@ -10,6 +10,7 @@ import (
 	"time"
 
 	"motcua/crypto/digest"
+	"motcua/crypto/job"
 	"motcua/directory"
 	"motcua/node/dossier"
 	"motcua/node/ledger"
@@ -98,24 +99,17 @@ type Credits struct {
 	}
 
 	booking sync.Mutex // held while a stored credit is changed
-	wake    chan struct{}
+	wake    job.Signal
 	bank    atomic.Pointer[Bank]
 	contact atomic.Pointer[Contact]
 }
 
 // Prepare is called once the fields are set, before any other method.
-func (cs *Credits) Prepare() { cs.wake = make(chan struct{}, 1) }
-
-func (cs *Credits) ring() {
-	select {
-	case cs.wake <- struct{}{}:
-	default:
-	}
-}
+func (cs *Credits) Prepare() { cs.wake = job.NewSignal() }
 
 // Arrive is what a notice changes: nothing, if it has come before.
 func (cs *Credits) Arrive(_ context.Context, n Notice) (ledger.Change, error) {
-	return ledger.Change{Extra: func(t *store.Tx) error { cs.ring(); return keep(t, n) }}, nil
+	return ledger.Change{Extra: func(t *store.Tx) error { cs.wake.Send(); return keep(t, n) }}, nil
 }
 
 func keep(t *store.Tx, n Notice) error {
@@ -125,26 +119,21 @@ func keep(t *store.Tx, n Notice) error {
 	return Credit{Notice: n}.put(t)
 }
 
-// Run asks the bank and books what is open, until ctx ends.
-func (cs *Credits) Run(ctx context.Context) {
-	for ctx.Err() == nil {
-		if err := cs.Turn(ctx); err != nil && ctx.Err() == nil {
-			cs.Log.Warn("a transfer is not booked yet", "err", err)
-		}
-		pause := time.Minute
-		if cs.Contact().Connected {
-			pause = 10 * time.Second
-		}
-		select {
-		case <-cs.wake:
-			premises.Wait(ctx, 200*time.Millisecond) // for the commit that rang
-		case <-time.After(pause):
-		case <-ctx.Done():
-		}
-	}
+// Jobs ask the bank and book what is open.
+func (cs *Credits) Jobs() []job.Job {
+	const commitTime = 200 * time.Millisecond // the wake-up comes from within a commit
+	return []job.Job{{Name: "payment/transfers", Step: cs.step, Wake: cs.wake.Sent, Gather: commitTime}}
 }
 
-// Turn does once what Run does again and again. A credit is tried for a month: its fee may be charged after it came.
+func (cs *Credits) step(ctx context.Context) (time.Duration, error) {
+	err := cs.Turn(ctx)
+	if cs.Contact().Connected {
+		return 10 * time.Second, err
+	}
+	return time.Minute, err
+}
+
+// Turn asks the bank and books what is open. A credit is tried for a month: its fee may be charged after it came.
 func (cs *Credits) Turn(ctx context.Context) error {
 	cs.askBank(ctx)
 	all, err := cs.list(open, "")

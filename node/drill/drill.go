@@ -13,6 +13,7 @@ import (
 	"time"
 
 	"motcua/crypto/digest"
+	"motcua/crypto/job"
 	"motcua/node/blob"
 	"motcua/node/guardian"
 	"motcua/node/store"
@@ -45,18 +46,9 @@ type Order struct {
 // sample is how many bytes of papers a drill fetches. The guardian itself reads all of them each week.
 const sample = 256 << 20
 
-// Run holds each drill when it is due, until ctx ends. Chance spreads the offices of one guardian over the night.
-func (d *Driller) Run(ctx context.Context) {
-	for wait := time.Hour / 2; ; wait = 2 * time.Hour {
-		select {
-		case <-ctx.Done():
-			return
-		case <-time.After(wait + rand.N(wait)):
-		}
-		if err := d.holdIfDue(ctx); err != nil && ctx.Err() == nil {
-			d.Log.Warn("restore drill put off", "err", err)
-		}
-	}
+// Jobs hold each drill when it is due. Chance spreads the offices of one guardian over the night.
+func (d *Driller) Jobs() []job.Job {
+	return []job.Job{{Name: "backup/drill", Do: d.holdIfDue, Delay: time.Hour, Every: 4 * time.Hour, Jitter: 0.5}}
 }
 
 func (d *Driller) holdIfDue(ctx context.Context) error {

@@ -9,6 +9,7 @@ import (
 	"time"
 
 	"motcua/crypto/digest"
+	"motcua/crypto/job"
 	"motcua/crypto/wire"
 	"motcua/directory"
 	"motcua/directory/edition"
@@ -29,7 +30,7 @@ type Feed struct {
 	Keys     *apikey.Keys
 	Province proof.Province
 
-	stopped chan struct{} // closed when Run has ended
+	stopped chan struct{} // closed when the jobs have stopped
 	stop    func()
 }
 
@@ -183,20 +184,11 @@ func (f *Feed) Signers() (s cloudevent.Signers, err error) {
 	return s, err
 }
 
-// Run numbers what the store holds without a number, until ctx ends. There is such after an upgrade or damage.
-func (f *Feed) Run(ctx context.Context) {
-	defer f.stop()
-	for ctx.Err() == nil {
-		grown := f.Store.FeedGrown()
-		if err := f.Store.NumberStored(ctx); err != nil && ctx.Err() == nil {
-			f.Log.Warn("earlier events are not numbered yet", "err", err)
-			premises.Wait(ctx, time.Minute)
-			continue
-		}
-		select {
-		case <-grown:
-			premises.Wait(ctx, time.Second)
-		case <-ctx.Done():
-		}
-	}
+// Jobs number the events that the store holds without a number, as it does after an upgrade or damage. When they stop,
+// every [Reader.Follow] ends.
+func (f *Feed) Jobs() []job.Job {
+	return []job.Job{{
+		Name: "integration/events", Do: f.Store.NumberStored, Wake: f.Store.FeedGrown, Gather: time.Second,
+		Retry: job.Backoff{First: time.Minute}, Patient: true, Stop: f.stop,
+	}}
 }

@@ -8,10 +8,10 @@ import (
 	"sync"
 	"time"
 
+	"motcua/crypto/job"
 	"motcua/directory"
 	"motcua/node/apikey"
 	"motcua/node/cloudevent"
-	"motcua/node/premises"
 	"motcua/node/store"
 )
 
@@ -21,7 +21,7 @@ type Webhooks struct {
 	// Transport stands in for the network in tests; nil is right.
 	Transport http.RoundTripper
 
-	changed  chan struct{}
+	changed  job.Signal
 	failures sync.Map // by revision: Failure
 }
 
@@ -34,7 +34,7 @@ type revision struct {
 func revisionOf(w store.Webhook) revision { return revision{w.Key, w.Revision} }
 
 // Prepare is called once the fields are set, before any other method.
-func (ws *Webhooks) Prepare() { ws.changed = make(chan struct{}, 1) }
+func (ws *Webhooks) Prepare() { ws.changed = job.NewSignal() }
 
 // The pauses between attempts. They double; an event is never given up.
 const (
@@ -75,7 +75,7 @@ func (ws *Webhooks) replace(ctx context.Context, key string, by func(store.Webho
 		return err
 	}
 	revocations, revoked := ws.Feed.Keys.Revocations, false
-	defer ws.wake()
+	defer ws.changed.Send()
 	err := ws.Feed.Store.Update(ctx, func(t *store.Tx) error {
 		old, err := t.Feed().Webhook(key)
 		w := by(old)
@@ -91,13 +91,6 @@ func (ws *Webhooks) replace(ctx context.Context, key string, by func(store.Webho
 	return err
 }
 
-func (ws *Webhooks) wake() {
-	select {
-	case ws.changed <- struct{}{}:
-	default:
-	}
-}
-
 func webhookName(key string) string { return "webhook/" + key }
 
 // check removes a webhook that a restore has brought back after its program had removed or replaced it.
@@ -109,7 +102,7 @@ func (ws *Webhooks) check(ctx context.Context, key string) error {
 		return errors.Join(err, t.Feed().PutWebhook(store.Webhook{Key: key, Revision: old.Revision + 1, Taken: old.Taken}))
 	})
 	if removed {
-		ws.wake()
+		ws.changed.Send()
 	}
 	return err
 }
@@ -123,28 +116,26 @@ func (ws *Webhooks) Get(key string) (w store.Webhook, f Failure, err error) {
 	return w, f, err
 }
 
-// Run delivers until ctx ends. Each webhook has a goroutine, so that a slow one holds up no other.
-func (ws *Webhooks) Run(ctx context.Context) {
+// Jobs start and stop the deliveries. Each webhook has a goroutine, so that a slow one holds up no other.
+func (ws *Webhooks) Jobs() []job.Job {
 	running := map[revision]func(){}
-	defer ws.match(ctx, running, nil)
-	for ctx.Err() == nil {
+	do := func(ctx context.Context) error {
 		var all []store.Webhook
 		err := ws.Feed.Store.View(func(t *store.Tx) (err error) { all, err = t.Feed().Webhooks(); return err })
-		if err != nil {
-			ws.Feed.Log.Error("webhooks cannot be read", "err", err)
-			premises.Wait(ctx, longestPause)
-			continue
+		if err == nil {
+			ws.stopOthers(running, all)
+			ws.startMissing(ctx, running, all)
 		}
-		ws.match(ctx, running, all)
-		select {
-		case <-ws.changed:
-		case <-ctx.Done():
-		}
+		return err
 	}
+	return []job.Job{{
+		Name: "integration/webhooks", Do: do, Wake: ws.changed.Sent,
+		Retry: job.Backoff{First: longestPause}, Patient: true, Stop: func() { ws.stopOthers(running, nil) },
+	}}
 }
 
-// match stops the deliveries that are not wanted, waits for their end, and starts those that are missing.
-func (ws *Webhooks) match(ctx context.Context, running map[revision]func(), wanted []store.Webhook) {
+// stopOthers stops the deliveries that are not wanted, and waits for their end.
+func (ws *Webhooks) stopOthers(running map[revision]func(), wanted []store.Webhook) {
 	for r, stop := range running {
 		if !slices.ContainsFunc(wanted, func(w store.Webhook) bool { return revisionOf(w) == r }) {
 			stop()
@@ -152,11 +143,16 @@ func (ws *Webhooks) match(ctx context.Context, running map[revision]func(), want
 			ws.failures.Delete(r)
 		}
 	}
+}
+
+func (ws *Webhooks) startMissing(ctx context.Context, running map[revision]func(), wanted []store.Webhook) {
 	for _, w := range wanted {
 		if running[revisionOf(w)] == nil {
 			ctx, cancel := context.WithCancel(ctx)
 			var work sync.WaitGroup
-			work.Go(func() { (&delivery{Webhooks: ws, hook: w, client: ws.client(w)}).run(ctx) })
+			d := &delivery{Webhooks: ws, hook: w, client: ws.client(w)}
+			j := job.Job{Name: "integration/webhook", Step: d.follow, Quiet: true, Stop: d.client.CloseIdleConnections}
+			work.Go(func() { job.Run(ctx, ws.Feed.Log, j) })
 			running[revisionOf(w)] = func() { cancel(); work.Wait() }
 		}
 	}
@@ -171,28 +167,26 @@ type delivery struct {
 	pause   time.Duration
 }
 
-func (d *delivery) run(ctx context.Context) {
-	defer d.client.CloseIdleConnections()
-	for {
-		r, err := d.Feed.Open(d.hook.Key, Cursor(d.hook.Taken))
-		if err == nil {
-			err = r.Follow(ctx, func(events []cloudevent.Event) error { return d.deliver(ctx, events) })
-		}
-		ended := errors.Is(err, apikey.ErrRevoked) || errors.Is(err, apikey.ErrExpired) || errors.Is(err, errReplaced)
-		if ctx.Err() != nil || ended {
-			return
-		}
-		if d.failure.Since.IsZero() {
-			d.failure.Since = d.Feed.Now()
-			d.Feed.Log.Warn("a webhook takes no events; they wait", "key", d.hook.Key, "err", err)
-		}
-		d.failure.Cause, d.pause = err.Error(), min(max(firstPause, 2*d.pause), longestPause)
-		d.failures.Store(revisionOf(d.hook), d.failure)
-		if refused, ok := errors.AsType[*refusal](err); ok {
-			d.pause = max(d.pause, refused.retryAfter)
-		}
-		premises.Wait(ctx, d.pause)
+// follow delivers events as they come. When that fails, it returns when to try again.
+func (d *delivery) follow(ctx context.Context) (time.Duration, error) {
+	r, err := d.Feed.Open(d.hook.Key, Cursor(d.hook.Taken))
+	if err == nil {
+		err = r.Follow(ctx, func(events []cloudevent.Event) error { return d.deliver(ctx, events) })
 	}
+	ended := errors.Is(err, apikey.ErrRevoked) || errors.Is(err, apikey.ErrExpired) || errors.Is(err, errReplaced)
+	if ctx.Err() != nil || ended {
+		return 0, job.ErrDone
+	}
+	if d.failure.Since.IsZero() {
+		d.failure.Since = d.Feed.Now()
+		d.Feed.Log.Warn("a webhook takes no events; they wait", "key", d.hook.Key, "err", err)
+	}
+	d.failure.Cause, d.pause = err.Error(), job.Backoff{First: firstPause, Max: longestPause}.Next(d.pause)
+	d.failures.Store(revisionOf(d.hook), d.failure)
+	if refused, ok := errors.AsType[*refusal](err); ok {
+		d.pause = max(d.pause, refused.retryAfter)
+	}
+	return d.pause, err
 }
 
 var errReplaced = errors.New("the webhook was removed or replaced")

@@ -7,6 +7,7 @@ import (
 	"slices"
 	"time"
 
+	"motcua/crypto/job"
 	"motcua/directory"
 	"motcua/directory/client"
 	"motcua/node/premises"
@@ -61,15 +62,10 @@ func (l *lastTold[T]) tell(ctx context.Context, ct *Counter, what []T, tell func
 	return nil
 }
 
-// Run tells the directory how many dossiers are in progress here, by procedure and version, and what was settled,
-// until ctx ends.
-func (ct *Counter) Run(ctx context.Context) {
-	for ctx.Err() == nil {
-		if err := errors.Join(ct.tellOpen(ctx), ct.tellMonths(ctx)); err != nil && ctx.Err() == nil {
-			ct.Log.Debug("numbers of dossiers not told", "err", err)
-		}
-		premises.Wait(ctx, censusEvery)
-	}
+// Jobs tell the directory how many dossiers are in progress here, by procedure and version, and what was settled.
+func (ct *Counter) Jobs() []job.Job {
+	tell := func(ctx context.Context) error { return errors.Join(ct.tellOpen(ctx), ct.tellMonths(ctx)) }
+	return []job.Job{{Name: "oversight/figures", Do: tell, Every: censusEvery, Quiet: true}}
 }
 
 // tellOpen counts, and tells what has changed. What fails is told the next time.

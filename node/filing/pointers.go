@@ -9,6 +9,7 @@ import (
 	"time"
 
 	"motcua/crypto/digest"
+	"motcua/crypto/job"
 	"motcua/crypto/wire"
 	"motcua/directory"
 	"motcua/node/ledger"
@@ -25,7 +26,7 @@ type Pointers struct {
 	Asker   *peer.Asker
 	Offices func() []replication.Name // those with a node; nil: drafts are found here alone
 
-	wake chan struct{}
+	wake job.Signal
 	told map[string]time.Time // by draft and owner; Announce's own
 }
 
@@ -51,7 +52,7 @@ func keyOf(name string) digest.Digest { return digest.Of([]byte("motcua draft po
 
 // Prepare is called once the fields are set, before any other method.
 func (p *Pointers) Prepare(topics peer.Topics) {
-	p.wake = make(chan struct{}, 1)
+	p.wake = job.NewSignal()
 	p.addTopics(topics, p.Premises)
 }
 
@@ -162,29 +163,11 @@ func sweep[T any](t *store.Tx, b store.Book[T], prefix string, over func(T) bool
 }
 
 // Wake says that a draft is being stored.
-func (p *Pointers) Wake() {
-	select {
-	case p.wake <- struct{}{}:
-	default:
-	}
-}
+func (p *Pointers) Wake() { p.wake.Send() }
 
-// Run announces this node's drafts until ctx ends.
-func (p *Pointers) Run(ctx context.Context) {
-	retry := time.NewTicker(retryEvery)
-	defer retry.Stop()
-	for {
-		if err := p.Announce(ctx); err != nil && ctx.Err() == nil {
-			p.Log.Warn("drafts not announced", "err", err)
-		}
-		select {
-		case <-ctx.Done():
-			return
-		case <-retry.C:
-		case <-p.wake:
-			premises.Wait(ctx, gatherTime)
-		}
-	}
+// Jobs announce this node's drafts.
+func (p *Pointers) Jobs() []job.Job {
+	return []job.Job{{Name: "portal/drafts", Do: p.Announce, Every: retryEvery, Wake: p.wake.Sent, Gather: gatherTime}}
 }
 
 // Announce tells the keepers of each draft that they have not heard of for a day. Calls must not overlap.

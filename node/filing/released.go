@@ -1,6 +1,11 @@
 package filing
 
-import "motcua/node/peer"
+import (
+	"context"
+
+	"motcua/crypto/job"
+	"motcua/node/peer"
+)
 
 // Prepare enters the questions that m answers.
 //
@@ -11,3 +16,8 @@ func (m *Mover) Prepare(topics peer.Topics) { m.addTopics(topics, m.Premises) }
 //
 // Deprecated: use [Topics].
 func (g *Guests) Prepare(topics peer.Topics) { g.addTopics(topics, g.Premises) }
+
+// Run runs [Pointers.Jobs] until ctx ends.
+//
+// Deprecated: give the jobs to a [job.Runner], which also tells how they are.
+func (p *Pointers) Run(ctx context.Context) { job.Run(ctx, p.Log, p.Jobs()...) }

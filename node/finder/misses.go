@@ -7,6 +7,7 @@ import (
 	"sync"
 	"time"
 
+	"motcua/crypto/job"
 	"motcua/crypto/wire"
 	"motcua/directory"
 	"motcua/node/premises"
@@ -34,7 +35,7 @@ type Misses struct {
 	fresh   []directory.Sought  // not stored yet
 	strange map[string]sighting // in memory alone
 
-	told   []directory.Sought // these two belong to Run
+	told   []directory.Sought // these two belong to Tell
 	toldAt time.Time
 }
 
@@ -83,16 +84,12 @@ func counted(all []directory.Sought, s directory.Sought) []directory.Sought {
 	return append(all, s)
 }
 
-// Run stores the counts and tells the directory, until ctx ends. A stop loses the counts of the last minute.
-func (m *Misses) Run(ctx context.Context) {
-	for premises.Wait(ctx, keepEvery); ctx.Err() == nil; premises.Wait(ctx, keepEvery) {
-		if err := m.Tell(ctx); err != nil && ctx.Err() == nil {
-			m.Log.Debug("words sought in vain not told", "err", err)
-		}
-	}
+// Jobs store the counts and tell the directory. A stop loses the counts of the last minute.
+func (m *Misses) Jobs() []job.Job {
+	return []job.Job{{Name: "search/misses", Do: m.Tell, Delay: keepEvery, Every: keepEvery, Quiet: true}}
 }
 
-// Tell is one round of Run. It tells all counts if they have changed, so a repeat or a lost answer does no harm.
+// Tell stores the counts. It tells all counts if they have changed, so a repeat or a lost answer does no harm.
 func (m *Misses) Tell(ctx context.Context) error {
 	all, err := m.keep(ctx)
 	if err != nil || slices.Equal(all, m.told) || m.Now().Sub(m.toldAt).Abs() < tellEvery {

@@ -9,6 +9,7 @@ import (
 	"testing"
 	"time"
 
+	"motcua/crypto/job"
 	"motcua/node/drill"
 	"motcua/node/guardian"
 	"motcua/node/store"
@@ -23,7 +24,7 @@ func (o *office) morning(day int) drill.Record {
 	}
 	ctx, cancel := context.WithTimeout(o.w.t.Context(), 65*time.Minute)
 	defer cancel()
-	d.Run(ctx)
+	job.Run(ctx, d.Log, d.Jobs()...)
 	if _, err := os.Stat(d.Dir); err == nil {
 		o.w.t.Error("the scratch folder is left")
 	}

@@ -5,32 +5,32 @@ import (
 	"slices"
 	"time"
 
+	"motcua/crypto/job"
 	"motcua/crypto/record"
 	"motcua/replication"
 	"motcua/replication/guardian"
 )
 
-// guardiansEvery is how often a streamer that waits looks whether the possible guardians have changed.
+// guardiansEvery is how often a streamer looks whether the possible guardians have changed.
 const guardiansEvery = 30 * time.Second
 
-// pause waits between two rounds, and returns the possible guardians in order of their names. It ends early when they
-// are not the known ones, and then offers each the province's key: a directory server that has joined, or was restored
-// from an older backup, lacks it.
-func (s *Streamer) pause(ctx context.Context, wait time.Duration, known []replication.Name) []replication.Name {
-	for ; wait > 0; wait -= guardiansEvery {
-		select {
-		case <-ctx.Done():
-			return known
-		case <-time.After(min(wait, guardiansEvery)):
+// offerKey returns the job that notices when the possible guardians change. It offers each the province's key: a
+// directory server that has joined, or was restored from an older backup, lacks it. Then it sends the signal.
+func (s *Streamer) offerKey(changed job.Signal) job.Job {
+	known := s.sortedGuardians()
+	offer := func(ctx context.Context) error {
+		names := s.sortedGuardians()
+		if slices.Equal(names, known) {
+			return nil
 		}
-		if names := s.sortedGuardians(); !slices.Equal(names, known) {
-			for _, name := range names {
-				s.exchangeKey(ctx, name)
-			}
-			return names
+		for _, name := range names {
+			s.exchangeKey(ctx, name)
 		}
+		known = names
+		changed.Send()
+		return nil
 	}
-	return known
+	return job.Job{Name: "backup/guardians", Do: offer, Delay: guardiansEvery, Every: guardiansEvery}
 }
 
 func (s *Streamer) sortedGuardians() []replication.Name {

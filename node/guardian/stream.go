@@ -17,6 +17,7 @@ import (
 
 	"motcua/crypto/digest"
 	"motcua/crypto/identity"
+	"motcua/crypto/job"
 	"motcua/node/blob"
 	"motcua/node/store"
 	"motcua/replication"
@@ -89,7 +90,7 @@ type Status struct {
 	Problem  string           `json:"problem,omitempty"` // of the last attempt
 }
 
-// New makes a streamer. Nothing is streamed before Run.
+// New makes a streamer. Nothing is streamed before its jobs run.
 func New(cfg Config) (*Streamer, error) {
 	if cfg.Log == nil {
 		cfg.Log = slog.New(slog.DiscardHandler)
@@ -134,42 +135,43 @@ func (s *Streamer) note(st state, err error) {
 	}
 }
 
-// Run streams until the context ends.
-func (s *Streamer) Run(ctx context.Context) {
-	names := s.sortedGuardians()
-	s.compare(ctx)
-	wait, asked := firstWait+rand.N(firstWait), time.Time{}
-	for {
-		if names = s.pause(ctx, wait, names); ctx.Err() != nil {
-			return
-		}
+// Jobs stream the backup, and offer the province's key to possible guardians when these change.
+func (s *Streamer) Jobs() []job.Job {
+	changed, wait := job.NewSignal(), firstWait+rand.N(firstWait)
+	var asked time.Time
+	stream := func(ctx context.Context) (time.Duration, error) {
 		if _, _, known := s.cfg.Key.Now(); !known || time.Since(asked) >= keyEvery {
 			asked = time.Now()
 			s.askAround(ctx)
 		}
 		err := s.Round(ctx)
-		switch {
-		case err == nil:
-			wait = every - rand.N(every/4)
-		case ctx.Err() == nil:
-			s.log.Debug("backup not streamed", "err", err)
-			wait = min(longest, 2*wait)
+		if err == nil {
+			wait = job.Jitter(every, 0.25)
+		} else {
+			wait = job.Backoff{First: firstWait, Max: longest}.Next(wait)
 		}
+		return wait, err
+	}
+	return []job.Job{
+		{Name: "backup/stream", Start: s.compare, Delay: wait, Step: stream, Wake: changed.Sent, Quiet: true},
+		s.offerKey(changed),
 	}
 }
 
 // compare asks the guardian at once whether this folder is an old copy: acts wait for what follows from it, for some
 // seconds only. Where there is no answer, the next round finds out.
-func (s *Streamer) compare(ctx context.Context) {
+func (s *Streamer) compare(ctx context.Context) error {
 	ctx, cancel := context.WithTimeout(ctx, compareTime)
 	defer cancel()
 	st, err := s.loadState()
 	if err != nil {
-		return
+		return err
 	}
-	if c, _, err := s.meet(ctx, &st); err == nil {
+	c, _, err := s.meet(ctx, &st)
+	if err == nil {
 		c.Close()
 	}
+	return err
 }
 
 // meet finds the guardian and hears what it has of this machine.

@@ -7,9 +7,9 @@ import (
 	"fmt"
 	"slices"
 	"sync/atomic"
-	"time"
 
 	"motcua/crypto/digest"
+	"motcua/crypto/job"
 	"motcua/directory"
 	"motcua/node/content"
 	"motcua/node/dossier"
@@ -46,44 +46,30 @@ type Giver struct {
 	Asker      *peer.Asker
 	Belongings map[string]Belonging
 
-	wake     chan struct{}          // there may be something to hand over
+	wake     job.Signal             // there may be something to hand over
 	hindered atomic.Pointer[string] // why not all could be handed over, the last time
 	window   int                    // chains under way at once
 }
 
 // Prepare is called once the fields are set, before any other method.
 func (g *Giver) Prepare() {
-	g.wake, g.window = make(chan struct{}, 1), handOverWindow
+	g.wake, g.window = job.NewSignal(), handOverWindow
 }
 
 // handOverWindow is how many chains are under way at once: what they carry stands in the spool beside the files
 // themselves, and nobody can act on them.
 const handOverWindow = 500
 
-// Run hands over at the beginning, when it is ordered and now and then, until ctx ends.
-func (g *Giver) Run(ctx context.Context) {
-	for ctx.Err() == nil {
-		g.giveNow(ctx)
-		wait := time.NewTimer(premises.RefreshEvery)
-		select {
-		case <-ctx.Done():
-		case <-g.wake:
-		case <-wait.C:
-		}
-		wait.Stop()
-	}
+// Jobs hand over at the start, when it is ordered, and now and then.
+func (g *Giver) Jobs() []job.Job {
+	return []job.Job{{Name: "dossiers/handover", Do: g.giveNow, Every: premises.RefreshEvery, Wake: g.wake.Sent}}
 }
 
-// Wake has Run look for what is to be handed over.
-func (g *Giver) Wake() {
-	select {
-	case g.wake <- struct{}{}:
-	default:
-	}
-}
+// Wake makes the job look for what is to be handed over.
+func (g *Giver) Wake() { g.wake.Send() }
 
 // giveNow hands over what it can, and keeps what was in the way to be seen.
-func (g *Giver) giveNow(ctx context.Context) {
+func (g *Giver) giveNow(ctx context.Context) error {
 	err := g.GiveAll(ctx)
 	switch {
 	case err == nil:
@@ -91,8 +77,8 @@ func (g *Giver) giveNow(ctx context.Context) {
 	case ctx.Err() == nil:
 		why := err.Error()
 		g.hindered.Store(&why)
-		g.Log.Warn("not all is handed over", "err", err)
 	}
+	return err
 }
 
 // handedOn are the lists of what is unfinished.

@@ -3,12 +3,15 @@ package https
 import (
 	"context"
 	"crypto/tls"
+	"errors"
 	"log/slog"
 	"net"
+	"strings"
 	"sync"
 	"sync/atomic"
 	"time"
 
+	"motcua/crypto/job"
 	"motcua/directory/common"
 	"motcua/directory/gateway"
 )
@@ -39,7 +42,7 @@ type Keeper struct {
 	cfg       Config
 	challenge atomic.Pointer[tls.Certificate] // while ACME checks the name
 
-	// These belong to Run.
+	// These belong to the job.
 	claimed time.Time
 	setting string
 	retries map[string]retry
@@ -49,13 +52,13 @@ type Keeper struct {
 	problems []string
 }
 
-// Open reads the certificates that are kept. It asks nobody; a damaged one is replaced by Run.
+// Open reads the certificates that are kept. It asks nobody; a damaged one is replaced by the job.
 func Open(cfg Config) (*Keeper, error) {
 	k := &Keeper{cfg: cfg, held: map[string]*certificate{}, retries: map[string]retry{}}
 	for _, source := range []string{FromACME, FromProvince, fromSelf} {
 		k.held[source], _ = readCertificate(k.path(source))
 	}
-	k.readFile() // Run reports what is wrong with it
+	k.readFile() // the job reports what is wrong with it
 	return k, k.signSelf()
 }
 
@@ -73,20 +76,18 @@ type retry struct {
 	err  error
 }
 
-// Run renews until ctx ends. Call it once.
-func (k *Keeper) Run(ctx context.Context) {
-	for ctx.Err() == nil {
-		s, changed := k.cfg.Settings()
-		select {
-		case <-time.After(k.tend(ctx, s)):
-		case <-changed:
-		case <-ctx.Done():
-		}
+// Jobs get and renew the certificates. Run them once.
+func (k *Keeper) Jobs() []job.Job {
+	changed := func() <-chan struct{} { _, changed := k.cfg.Settings(); return changed }
+	step := func(ctx context.Context) (time.Duration, error) {
+		s, _ := k.cfg.Settings()
+		return k.tend(ctx, s)
 	}
+	return []job.Job{{Name: "https/certificates", Step: step, Wake: changed, Quiet: true}} // tend logs each attempt
 }
 
 // tend does what is due, and returns when to look again.
-func (k *Keeper) tend(ctx context.Context, s common.Settings) time.Duration {
+func (k *Keeper) tend(ctx context.Context, s common.Settings) (time.Duration, error) {
 	if setting := s.Authority + s.ACME.URL + s.ACME.Contact + s.ACME.Roots; setting != k.setting {
 		k.setting = setting
 		clear(k.retries)
@@ -99,7 +100,7 @@ func (k *Keeper) tend(ctx context.Context, s common.Settings) time.Duration {
 				delete(k.retries, what)
 				return
 			}
-			r.at, r.wait = k.cfg.Now(), min(max(first, 2*r.wait), retryAtLatest)
+			r.at, r.wait = k.cfg.Now(), job.Backoff{First: first, Max: retryAtLatest}.Next(r.wait)
 			k.retries[what] = r
 			k.cfg.Log.Warn("HTTPS is not in order", "op", what, "err", r.err)
 		}
@@ -112,7 +113,10 @@ func (k *Keeper) tend(ctx context.Context, s common.Settings) time.Duration {
 	k.mu.Lock()
 	defer k.mu.Unlock()
 	k.problems = problems
-	return next
+	if len(problems) > 0 {
+		return next, errors.New(strings.Join(problems, "; "))
+	}
+	return next, nil
 }
 
 // Status is how HTTPS stands.

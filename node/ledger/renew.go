@@ -1,14 +1,15 @@
 package ledger
 
 import (
+	"cmp"
 	"context"
 	"errors"
 	"time"
 
 	"motcua/crypto/digest"
+	"motcua/crypto/job"
 	"motcua/crypto/wire"
 	"motcua/node/dossier"
-	"motcua/node/premises"
 	"motcua/node/store"
 )
 
@@ -20,19 +21,11 @@ const (
 	renewFirst = 20 // steps at the start: a small office has no more
 )
 
-// RenewRows makes all rows as this version does. What fails is tried again after a while: an edition may bring what is
-// missing.
-func (l *Ledger) RenewRows(ctx context.Context) {
-	for ctx.Err() == nil {
-		err := l.Store.Rebuild(ctx, l.renewed)
-		if err == nil {
-			return
-		}
-		if ctx.Err() == nil {
-			l.Log.Error("lists not renewed yet; those of before answer", "err", err)
-			premises.Wait(ctx, renewAgain)
-		}
-	}
+// Jobs make all rows as this version does, once. Until then the rows of before answer. What fails is tried again after
+// a while: an edition may bring what is missing.
+func (l *Ledger) Jobs() []job.Job {
+	renew := func(ctx context.Context) error { return cmp.Or(l.Store.Rebuild(ctx, l.renewed), job.ErrDone) }
+	return []job.Job{{Name: "store/lists", Do: renew, Retry: job.Backoff{First: renewAgain}}}
 }
 
 // RenewAtOnce makes the rows of a small office before anybody reads them.

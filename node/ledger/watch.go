@@ -1,13 +1,16 @@
 package ledger
 
 import (
+	"cmp"
 	"context"
 	"errors"
+	"fmt"
 	"math"
 	"slices"
 	"time"
 
 	"motcua/crypto/digest"
+	"motcua/crypto/job"
 	"motcua/node/act"
 	"motcua/node/dossier"
 	"motcua/node/premises"
@@ -36,12 +39,12 @@ type Mark struct {
 type Watches struct {
 	here *premises.Premises
 	all  []Watch
-	wake chan struct{}
+	wake job.Signal
 }
 
 // NewWatches makes them. Slow ones need [Watches.Run].
 func NewWatches(here *premises.Premises, all ...Watch) *Watches {
-	return &Watches{here, all, make(chan struct{}, 1)}
+	return &Watches{here, all, job.NewSignal()}
 }
 
 // Write writes a change, and marks its chain where its events call for that.
@@ -89,14 +92,13 @@ func (ws *Watches) Follow(ctx context.Context, c Change) {
 	}
 	for _, w := range ws.all {
 		for _, row := range c.Rows {
-			for _, m := range ws.marks(w, row.Chain.String()) {
-				if !w.Slow {
-					ws.step(ctx, w, m)
-					continue
-				}
-				select {
-				case ws.wake <- struct{}{}:
-				default:
+			marks, err := ws.marks(w, row.Chain.String())
+			ws.warn(ctx, err)
+			for _, m := range marks {
+				if w.Slow {
+					ws.wake.Send()
+				} else {
+					ws.warn(ctx, ws.step(ctx, w, m))
 				}
 			}
 		}
@@ -104,8 +106,8 @@ func (ws *Watches) Follow(ctx context.Context, c Change) {
 }
 
 // marks returns the mark of a chain, and all for "".
-func (ws *Watches) marks(w Watch, chain string) (all []Mark) {
-	err := ws.here.Store.View(func(t *store.Tx) (err error) {
+func (ws *Watches) marks(w Watch, chain string) (all []Mark, err error) {
+	err = ws.here.Store.View(func(t *store.Tx) (err error) {
 		if chain == "" {
 			all, err = w.Marks.List(t, "", math.MaxInt)
 			return err
@@ -116,13 +118,10 @@ func (ws *Watches) marks(w Watch, chain string) (all []Mark) {
 		}
 		return err
 	})
-	if err != nil {
-		ws.here.Log.Error("watched chains not read", "err", err)
-	}
-	return all
+	return all, err
 }
 
-func (ws *Watches) step(ctx context.Context, w Watch, m Mark) {
+func (ws *Watches) step(ctx context.Context, w Watch, m Mark) error {
 	done, err := w.Step(ctx, m.Chain)
 	if err == nil && done {
 		err = ws.here.Store.Update(ctx, func(t *store.Tx) error {
@@ -132,20 +131,33 @@ func (ws *Watches) step(ctx context.Context, w Watch, m Mark) {
 			return w.Marks.Delete(t, m.Chain.String())
 		})
 	}
+	if err != nil {
+		return fmt.Errorf("chain %s: %w", m.Chain.Short(), err)
+	}
+	return nil
+}
+
+func (ws *Watches) warn(ctx context.Context, err error) {
 	if err != nil && ctx.Err() == nil {
-		ws.here.Log.Warn("work on a chain put off", "chain", m.Chain.Short(), "err", err)
+		ws.here.Log.Warn("work on a chain put off", "err", err)
 	}
 }
 
 // Sweep takes a step on every marked chain.
-func (ws *Watches) Sweep(ctx context.Context) {
+func (ws *Watches) Sweep(ctx context.Context) { ws.warn(ctx, ws.sweep(ctx)) }
+
+// sweep goes on after an error, and returns the first.
+func (ws *Watches) sweep(ctx context.Context) (failed error) {
 	for _, w := range ws.all {
-		for _, m := range ws.marks(w, "") {
+		marks, err := ws.marks(w, "")
+		failed = cmp.Or(failed, err)
+		for _, m := range marks {
 			if ctx.Err() == nil {
-				ws.step(ctx, w, m)
+				failed = cmp.Or(failed, ws.step(ctx, w, m))
 			}
 		}
 	}
+	return failed
 }
 
 // The least and the most time between two sweeps.
@@ -154,15 +166,7 @@ const (
 	sweepEvery = time.Minute
 )
 
-// Run sweeps until ctx ends.
-func (ws *Watches) Run(ctx context.Context) {
-	for ctx.Err() == nil {
-		ws.Sweep(ctx)
-		premises.Wait(ctx, sweepRest)
-		select {
-		case <-ctx.Done():
-		case <-ws.wake:
-		case <-time.After(sweepEvery):
-		}
-	}
+// Jobs sweep.
+func (ws *Watches) Jobs() []job.Job {
+	return []job.Job{{Name: "dossiers/follow-up", Do: ws.sweep, Every: sweepEvery, Wake: ws.wake.Sent, Rest: sweepRest}}
 }

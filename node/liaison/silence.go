@@ -7,6 +7,7 @@ import (
 	"time"
 
 	"motcua/crypto/digest"
+	"motcua/crypto/job"
 	"motcua/directory"
 	"motcua/node/act"
 	"motcua/node/content"
@@ -42,20 +43,9 @@ func (l *Liaison) lapse(h ledger.Held, a dossier.Act, of digest.Digest, reason s
 	return dossier.Lapse(h.State, h.Plan, a, of, received, reason)
 }
 
-// Run records silences as consent until ctx ends.
-func (l *Liaison) Run(ctx context.Context) {
-	tick := time.NewTicker(lookEvery)
-	defer tick.Stop()
-	for {
-		select {
-		case <-ctx.Done():
-			return
-		case <-tick.C:
-			if err := l.RecordSilences(ctx); err != nil && ctx.Err() == nil {
-				l.Log.Warn("silences not recorded yet", "err", err)
-			}
-		}
-	}
+// Jobs record silences as consent.
+func (l *Liaison) Jobs() []job.Job {
+	return []job.Job{{Name: "consultation/silences", Do: l.RecordSilences, Delay: lookEvery, Every: lookEvery}}
 }
 
 // RecordSilences records as consent each silence of an office that the law counts so by now. That of an outside body

@@ -6,6 +6,7 @@ import (
 	"time"
 
 	"motcua/crypto/digest"
+	"motcua/crypto/job"
 	"motcua/crypto/limit"
 	"motcua/node/act"
 	"motcua/node/dossier"
@@ -36,7 +37,7 @@ type Notifier struct {
 // Prepare is called once the fields are set, before any other method.
 func (nt *Notifier) Prepare() {
 	for _, c := range notice.Channels() {
-		nt.ways[c].look = make(chan struct{}, 1)
+		nt.ways[c].look = job.NewSignal()
 	}
 }
 

@@ -8,6 +8,7 @@ import (
 	"time"
 
 	"motcua/crypto/digest"
+	"motcua/crypto/job"
 	"motcua/node/act"
 	"motcua/node/dossier"
 	"motcua/node/ledger"
@@ -32,7 +33,7 @@ const (
 
 // way is how a channel is doing.
 type way struct {
-	look chan struct{}          // there may be something to send
+	look job.Signal             // there may be something to send
 	shut atomic.Pointer[string] // why nothing goes just now
 	off  time.Time              // since when it was found not to be set up, for who sends; zero while it is
 }
@@ -49,45 +50,38 @@ func (w *way) isOff(off bool, now time.Time) bool {
 	return off && now.Sub(w.off) > noticeOff
 }
 
-// Run sends what waits for a channel until ctx ends. A way that is closed is tried again at the next look.
-func (nt *Notifier) Run(ctx context.Context, c notice.Channel) {
+// Jobs send what waits, one job for each channel. A way that is closed is tried again at the next look.
+func (nt *Notifier) Jobs() []job.Job { return nt.jobsOf(notice.Channels()...) }
+
+func (nt *Notifier) jobsOf(channels ...notice.Channel) (jobs []job.Job) {
 	if nt.Carrier == nil {
-		return
+		return nil
 	}
-	look := time.NewTicker(noticeEvery)
-	defer look.Stop()
-	for {
-		nt.tellOnce(ctx, c)
-		select {
-		case <-ctx.Done():
-			return
-		case <-nt.ways[c].look:
-		case <-look.C:
-		}
+	for _, c := range channels {
+		send := func(ctx context.Context) error { return nt.tellOnce(ctx, c) }
+		wake := nt.ways[c].look.Sent
+		jobs = append(jobs, job.Job{Name: "notices/" + c.String(), Do: send, Every: noticeEvery, Wake: wake})
 	}
+	return jobs
 }
 
-// Wake has Run look at once at what waits: there is news, the settings have changed, or the line is back.
+// Wake makes the jobs look at once at what waits: there is news, the settings have changed, or the line is back.
 func (nt *Notifier) Wake() {
 	for _, c := range notice.Channels() {
-		select {
-		case nt.ways[c].look <- struct{}{}:
-		default:
-		}
+		nt.ways[c].look.Send()
 	}
 }
 
 // tellOnce sends what is due by a channel, and notes why nothing goes.
-func (nt *Notifier) tellOnce(ctx context.Context, c notice.Channel) {
+func (nt *Notifier) tellOnce(ctx context.Context, c notice.Channel) error {
 	err := nt.tellBy(ctx, c)
-	if err == nil {
+	switch {
+	case err == nil:
 		nt.ways[c].shut.Store(nil)
-		return
+	case ctx.Err() == nil:
+		nt.ways[c].shut.Store(new(err.Error()))
 	}
-	why := err.Error()
-	if ctx.Err() == nil && nt.ways[c].shut.Swap(&why) == nil {
-		nt.Log.Warn("applicants are not told for now", "by", c, "err", err)
-	}
+	return err
 }
 
 // tellBy sends what is due by one channel.
@@ -188,7 +182,8 @@ func putOff(n store.Notice, r *notice.Refusal, now time.Time) store.Notice {
 	if r.Final || n.Tries >= noticeTries {
 		return become(n, store.NoticeRefused, now)
 	}
-	return become(n, store.NoticeWaits, now.Add(min(noticeRetry<<(n.Tries-1), noticeRest)))
+	wait := job.Backoff{First: noticeRetry, Max: noticeRest}.After(int(n.Tries))
+	return become(n, store.NoticeWaits, now.Add(wait))
 }
 
 // written is a notice as it reads now, and to whom it goes; or the state that it has without being sent.

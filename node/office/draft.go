@@ -352,16 +352,14 @@ func (dr *Drafts) File(
 }
 
 // sweepDrafts throws away drafts that nobody has touched for draftLife, with their papers.
-func (dr *Drafts) sweepDrafts(ctx context.Context) {
+func (dr *Drafts) sweepDrafts(ctx context.Context) error {
 	before := dr.Now().Add(-draftLife).UnixMilli()
 	var old []store.Draft
 	err := dr.Store.View(func(t *store.Tx) (err error) { old, err = t.Drafts().Old(before, sweptDrafts); return err })
 	for _, k := range old { // one by one: a long draft has a hundred parts
 		err = errors.Join(err, dr.Store.Update(ctx, func(t *store.Tx) error { return expire(t, k, before) }))
 	}
-	if err != nil {
-		dr.Log.Error("drafts not swept", "err", err)
-	}
+	return err
 }
 
 // expire throws away one draft, unless it was touched after all.

@@ -4,6 +4,7 @@ import (
 	"context"
 	"time"
 
+	"motcua/crypto/job"
 	"motcua/node/blob"
 	"motcua/node/ledger"
 	"motcua/node/premises"
@@ -38,9 +39,9 @@ func (dr *Drafts) ChangeDraft(
 
 func (dr *Drafts) SweepDrafts(ctx context.Context) { dr.sweepDrafts(ctx) }
 
-func (o *Office) ReportOnce(ctx context.Context, retry *time.Timer) { o.reportOnce(ctx, retry) }
+func (o *Office) ReportOnce(ctx context.Context) { o.report(ctx) }
 
-func (o *Office) RunReports(ctx context.Context) { o.runReports(ctx) }
+func (o *Office) RunReports(ctx context.Context) { job.Run(ctx, o.Log, o.reportJob()) }
 
 func (ps *Post) PackAnew(ctx context.Context, w store.Waiting) (ledger.Outgoing, error) {
 	return ps.packAnew(ctx, w)

@@ -26,7 +26,7 @@ import (
 // known.
 
 // repack packs such parcels anew, however many wait. One that cannot be does not keep the others from it.
-func (ps *Post) repack(ctx context.Context) {
+func (ps *Post) repack(ctx context.Context) error {
 	out := ps.Store.Outbox()
 	peers, err := out.Peers(ctx)
 	for _, to := range peers {
@@ -34,14 +34,12 @@ func (ps *Post) repack(ctx context.Context) {
 		err = cmp.Or(err, fault)
 		for _, q := range waiting {
 			if ctx.Err() != nil {
-				return
+				return ctx.Err()
 			}
 			err = cmp.Or(err, ps.repackOne(ctx, q.ID))
 		}
 	}
-	if err != nil && ctx.Err() == nil {
-		ps.Log.Error("parcels not packed anew", "err", err)
-	}
+	return err
 }
 
 func (ps *Post) repackOne(ctx context.Context, id digest.Digest) error {

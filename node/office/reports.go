@@ -3,8 +3,8 @@ package office
 import (
 	"context"
 	"errors"
-	"time"
 
+	"motcua/crypto/job"
 	"motcua/directory"
 	"motcua/node/internal/revocation"
 	"motcua/node/premises"
@@ -21,34 +21,20 @@ type Reports interface {
 	) error
 }
 
-// runReports tells the directory what is new, soon after it happened and not more often than every reportEvery.
-func (o *Office) runReports(ctx context.Context) {
-	retry := time.NewTimer(0)
-	defer retry.Stop()
-	last := time.Now().Add(-reportEvery)
-	for {
-		select {
-		case <-ctx.Done():
-			return
-		case <-o.Reach.Poked():
-			premises.Wait(ctx, max(gatherTime, reportEvery-time.Since(last)))
-			o.reportOnce(ctx, retry)
-			last = time.Now()
-		case <-retry.C:
-			o.reportOnce(ctx, retry)
-		}
+// reportJob tells the directory what is new, soon after it happened and not more often than every reportEvery. Without
+// news it still compares the bookmark.
+func (o *Office) reportJob() job.Job {
+	return job.Job{
+		Name: "directory/report", Do: o.report, Every: premises.RefreshEvery,
+		Wake: o.Reach.Poked, Gather: gatherTime, Rest: reportEvery,
+		Retry: job.Backoff{First: premises.CallRetry}, Quiet: true,
 	}
 }
 
-// reportOnce reports and confirms, and tries later what failed.
-func (o *Office) reportOnce(ctx context.Context, retry *time.Timer) {
-	err := errors.Join(o.retell(ctx), o.ReportTracks(ctx), o.Accounts.ConfirmProvisional(ctx),
+// report reports tracks and used recovery codes, and has provisional accounts confirmed.
+func (o *Office) report(ctx context.Context) error {
+	return errors.Join(o.retell(ctx), o.ReportTracks(ctx), o.Accounts.ConfirmProvisional(ctx),
 		o.Accounts.ReportIfSpent(ctx))
-	retry.Stop()
-	if err != nil && ctx.Err() == nil {
-		o.Log.Debug("directory not told yet", "err", err)
-		retry.Reset(premises.CallRetry)
-	}
 }
 
 // ReportTracks tells the directory where dossiers are, all that changed since, in one exchange. Of a dossier that

@@ -9,6 +9,7 @@ import (
 	"time"
 
 	"motcua/crypto/digest"
+	"motcua/crypto/job"
 	"motcua/directory"
 	"motcua/node/apikey"
 	"motcua/node/dossier"
@@ -121,7 +122,7 @@ func TestAllThatIsKeptOutlastsRestoreRebuildAndSweep(t *testing.T) {
 	d.FirstRelease, d.Now = false, d.Now.Add(time.Minute)
 	for _, n := range []*ot.Node{d.Offices[ot.Commune], d.Offices[ot.District]} {
 		n.BackUp()()
-		n.Ledger.RenewRows(t.Context())
+		job.Run(t.Context(), n.Log, n.Ledger.Jobs()...)
 		d.sweep(n)
 	}
 	// A sheet that was lost would be made again, with this number on it.

@@ -57,7 +57,7 @@ func TestARecoveredDirectoryIsToldAgain(t *testing.T) {
 	again := func(want int) {
 		t.Helper()
 		heard = 0
-		o.ReportOnce(t.Context(), time.NewTimer(time.Hour))
+		o.ReportOnce(t.Context())
 		if heard != want {
 			t.Errorf("%d tracks are told, want %d", heard, want)
 		}

@@ -9,6 +9,7 @@ import (
 	"sync"
 
 	"motcua/crypto/digest"
+	"motcua/crypto/job"
 	"motcua/node/content"
 	"motcua/node/dossier"
 	"motcua/node/ledger"
@@ -40,14 +41,9 @@ type Clocks struct {
 	working sync.Mutex
 }
 
-// Run carries out orders as their outages end, until ctx ends.
-func (k *Clocks) Run(ctx context.Context) {
-	for ctx.Err() == nil {
-		if err := k.CarryOut(ctx); err != nil && ctx.Err() == nil {
-			k.Log.Warn("an order about an outage is not carried out yet", "err", err)
-		}
-		premises.Wait(ctx, premises.RefreshEvery)
-	}
+// Jobs carry out orders as their outages end.
+func (k *Clocks) Jobs() []job.Job {
+	return []job.Job{job.Every("outage/orders", premises.RefreshEvery, k.CarryOut)}
 }
 
 // CarryOut moves the due dates for all outages that have an order and are over. After a failure or a crash, the next

@@ -1,6 +1,11 @@
 package outage
 
-import "motcua/node/form"
+import (
+	"context"
+
+	"motcua/crypto/job"
+	"motcua/node/form"
+)
 
 // Fault names the part of a declaration or order that is wrong.
 //
@@ -9,3 +14,8 @@ type Fault string
 
 func (f Fault) Error() string { return "outage: " + string(f) + " is missing or out of bounds" }
 func (f Fault) Unwrap() error { return form.Wrong(string(f), "outage.fault."+string(f)) }
+
+// Run runs [Clocks.Jobs] until ctx ends.
+//
+// Deprecated: give the jobs to a [job.Runner], which also tells how they are.
+func (k *Clocks) Run(ctx context.Context) { job.Run(ctx, k.Log, k.Jobs()...) }

@@ -6,6 +6,7 @@ import (
 	"crypto/rand"
 	"slices"
 
+	"motcua/crypto/job"
 	"motcua/directory"
 	"motcua/directory/client"
 	"motcua/directory/command"
@@ -242,8 +243,20 @@ func (pf *Proofs) SawCard(ctx context.Context, officer, a directory.Account) err
 	return err
 }
 
+// Jobs tell the directory of the cards that were seen.
+func (pf *Proofs) Jobs() []job.Job {
+	const every = premises.RefreshEvery
+	return []job.Job{{Name: "accounts/identities", Do: pf.reportAll, Delay: every, Every: every, Quiet: true}}
+}
+
 // Report tells the directory of the cards that were seen. What does not reach it waits for the next call.
 func (pf *Proofs) Report(ctx context.Context) {
+	if err := pf.reportAll(ctx); err != nil {
+		pf.Accounts.Log.Debug("proved identities not reported yet", "err", err)
+	}
+}
+
+func (pf *Proofs) reportAll(ctx context.Context) error {
 	var all []command.ProveIdentity
 	err := pf.Accounts.Store.View(func(t *store.Tx) (err error) {
 		all, err = seenCards.List(t, "", confirmBatch)
@@ -252,9 +265,7 @@ func (pf *Proofs) Report(ctx context.Context) {
 	for i := 0; i < len(all) && err == nil; i++ {
 		err = pf.report(ctx, all[i])
 	}
-	if err != nil {
-		pf.Accounts.Log.Debug("proved identities not reported yet", "err", err)
-	}
+	return err
 }
 
 func (pf *Proofs) report(ctx context.Context, seen command.ProveIdentity) error {

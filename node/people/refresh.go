@@ -2,9 +2,11 @@ package people
 
 import (
 	"context"
+	"errors"
 	"sync"
 	"time"
 
+	"motcua/crypto/job"
 	"motcua/directory"
 	"motcua/directory/client"
 	"motcua/node/premises"
@@ -15,6 +17,7 @@ type checks struct {
 	mu   sync.Mutex
 	last map[directory.AccountID]time.Time
 	due  chan directory.AccountID
+	wake job.Signal // an account is due
 }
 
 const (
@@ -23,7 +26,9 @@ const (
 )
 
 func newChecks() checks {
-	return checks{last: map[directory.AccountID]time.Time{}, due: make(chan directory.AccountID, 64)}
+	return checks{
+		last: map[directory.AccountID]time.Time{}, due: make(chan directory.AccountID, 64), wake: job.NewSignal(),
+	}
 }
 
 // want has an account looked up, unless it was within a time. It never waits: with too many in line, its turn comes
@@ -36,6 +41,7 @@ func (c *checks) want(id directory.AccountID, now time.Time, within time.Duratio
 	}
 	select {
 	case c.due <- id:
+		c.wake.Send()
 	default:
 		return
 	}
@@ -47,21 +53,24 @@ func (c *checks) want(id directory.AccountID, now time.Time, within time.Duratio
 
 // RefreshStaff fetches the accounts that have a role here, so that they can sign in with the line cut.
 func (ac *Accounts) RefreshStaff(ctx context.Context) {
+	if err := ac.refreshStaff(ctx); err != nil {
+		ac.Log.Debug("staff not refreshed", "err", err)
+	}
+}
+
+func (ac *Accounts) refreshStaff(ctx context.Context) error {
 	var list client.Roster
 	err := ac.Reach.Insist(ctx, premises.CallTime, func(ctx context.Context) (err error) {
 		list, err = ac.roster(ctx)
 		return err
 	})
 	if err != nil {
-		ac.Log.Debug("staff not refreshed", "err", err)
-		return
+		return err
 	}
 	if err = ac.Rights.keepStaff(ctx, list); err != nil {
 		ac.Log.Error("staff not stored", "err", err)
 	}
-	if err := ac.reportSpent(ctx); err != nil {
-		ac.Log.Debug("recovery codes not reported yet", "err", err)
-	}
+	return errors.Join(err, ac.reportSpent(ctx))
 }
 
 func (ac *Accounts) roster(ctx context.Context) (r client.Roster, err error) {
@@ -72,18 +81,27 @@ func (ac *Accounts) roster(ctx context.Context) (r client.Roster, err error) {
 	return r, err
 }
 
-// Run looks up again the accounts of citizens who are signed in here, until ctx ends.
-func (ac *Accounts) Run(ctx context.Context) {
-	for {
-		select {
-		case <-ctx.Done():
-			return
-		case id := <-ac.checks.due:
-			if premises.OutOfReach(ac.refreshAccount(ctx, id)) {
-				premises.Wait(ctx, premises.CallRetry)
-			}
+// Jobs refresh the accounts of the staff, and those of citizens who are signed in here.
+func (ac *Accounts) Jobs() []job.Job {
+	staff := job.Job{Name: "accounts/staff", Do: ac.refreshStaff, Every: premises.RefreshEvery, Quiet: true}
+	return []job.Job{staff, ac.citizensJob()}
+}
+
+func (ac *Accounts) citizensJob() job.Job {
+	return job.Job{
+		Name: "accounts/citizens", Do: ac.refreshDue, Wake: ac.checks.wake.Sent,
+		Retry: job.Backoff{First: premises.CallRetry}, Patient: true, Quiet: true,
+	}
+}
+
+// refreshDue looks up the accounts that wait for it, until the directory is out of reach.
+func (ac *Accounts) refreshDue(ctx context.Context) error {
+	for ctx.Err() == nil && len(ac.checks.due) > 0 {
+		if err := ac.refreshAccount(ctx, <-ac.checks.due); premises.OutOfReach(err) {
+			return err
 		}
 	}
+	return nil
 }
 
 // refreshAccount looks up one. NotFound is no fault: an account made here may not be at the directory yet.

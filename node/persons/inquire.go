@@ -3,6 +3,7 @@ package persons
 import (
 	"context"
 	"errors"
+	"fmt"
 	"regexp"
 	"slices"
 
@@ -102,12 +103,18 @@ func (lk *Links) Expect(t *store.Tx, who dossier.Applicant) error {
 
 // Inquire asks the questions that wait. An office that fails is not asked again until the next call.
 func (lk *Links) Inquire(ctx context.Context) {
+	if err := lk.inquireAll(ctx); err != nil {
+		lk.Log.Debug("confirmed accounts not learnt yet", "err", err)
+	}
+}
+
+func (lk *Links) inquireAll(ctx context.Context) error {
 	var all []inquiry
 	err := lk.Store.View(func(t *store.Tx) (err error) { all, err = get[[]inquiry](t, inquiriesName); return err })
 	if err != nil {
 		lk.Log.Error("questions about confirmed accounts not read", "err", err)
 	}
-	failed := map[replication.Name]bool{}
+	errs, failed := []error{err}, map[replication.Name]bool{}
 	for _, in := range all {
 		if failed[in.Office] {
 			continue
@@ -116,10 +123,11 @@ func (lk *Links) Inquire(ctx context.Context) {
 			// A crash before this commit has it asked again, which changes nothing.
 			err = lk.Store.Update(ctx, in.remove)
 		}
-		if failed[in.Office] = err != nil; err != nil {
-			lk.Log.Debug("confirmed account not learnt yet", "peer", in.Office, "err", err)
+		if err != nil {
+			errs, failed[in.Office] = append(errs, fmt.Errorf("office %s: %w", in.Office, err)), true
 		}
 	}
+	return errors.Join(errs...)
 }
 
 func (in inquiry) remove(t *store.Tx) error {

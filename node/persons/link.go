@@ -8,6 +8,7 @@ import (
 	"strings"
 
 	"motcua/crypto/digest"
+	"motcua/crypto/job"
 	"motcua/crypto/wire"
 	"motcua/directory"
 	"motcua/node/dossier"
@@ -37,11 +38,11 @@ type Links struct {
 		Admit(replication.Name, directory.AccountID) bool
 	}
 
-	toAsk, toTell chan struct{}
+	toAsk, toTell job.Signal
 }
 
 // Prepare is called once the fields are set, before any other method.
-func (lk *Links) Prepare() { lk.toAsk, lk.toTell = make(chan struct{}, 1), make(chan struct{}, 1) }
+func (lk *Links) Prepare() { lk.toAsk, lk.toTell = job.NewSignal(), job.NewSignal() }
 
 // ErrNoAccount says that no account is known here under this name with this identity number. It does not tell which
 // of the two is wrong.
@@ -99,7 +100,7 @@ func (lk *Links) Adopt(ctx context.Context, actor, a directory.Account) (Confirm
 	if err != nil {
 		return Confirmed{}, err
 	}
-	signal(lk.toTell)
+	lk.toTell.Send()
 	// A crash here leaves some dossiers outside the account. The officer has had no answer, and confirms again.
 	return lk.link(ctx, a, c.Office, by)
 }

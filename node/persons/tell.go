@@ -3,10 +3,12 @@ package persons
 import (
 	"context"
 	"errors"
+	"fmt"
 	"strconv"
 	"sync"
 	"time"
 
+	"motcua/crypto/job"
 	"motcua/node/ledger"
 	"motcua/node/peer"
 	"motcua/node/premises"
@@ -32,60 +34,50 @@ func enqueue(t *store.Tx, c confirmation) error {
 	return errors.Join(err, put(t, queuedName(n), c), put(t, madeName, n+1))
 }
 
-// Wake has Run ask at once what [Links.Expect] has noted.
-func (lk *Links) Wake() { signal(lk.toAsk) }
+// Wake makes the job ask at once what [Links.Expect] has noted.
+func (lk *Links) Wake() { lk.toAsk.Send() }
 
-func signal(c chan struct{}) {
-	select {
-	case c <- struct{}{}:
-	default:
-	}
-}
-
-// Run tells other offices of confirmations, and asks for theirs, until ctx ends.
-func (lk *Links) Run(ctx context.Context) {
+// Jobs tell other offices of confirmations, and ask for theirs.
+func (lk *Links) Jobs() []job.Job {
 	if lk.Offices == nil {
-		return
+		return nil
 	}
-	var group sync.WaitGroup
-	defer group.Wait()
-	group.Go(func() { repeat(ctx, lk.toAsk, func() { lk.Inquire(ctx) }) })
-	repeat(ctx, lk.toTell, func() { lk.Tell(ctx, lk.Offices()...) })
+	tell := func(ctx context.Context) error { return lk.tellAll(ctx, lk.Offices()) }
+	return []job.Job{slowing("persons/ask", lk.toAsk, lk.inquireAll), slowing("persons/tell", lk.toTell, tell)}
 }
 
-// repeat works when it is woken, and then after ever longer waits: each round costs a handshake with every office that
-// is off or not upgraded.
-func repeat(ctx context.Context, wake <-chan struct{}, work func()) {
-	for wait := firstWait; ; {
-		select {
-		case <-ctx.Done():
-			return
-		case <-time.After(wait):
-			wait = min(2*wait, longestWait)
-		case <-wake:
-			wait = firstWait
-		}
-		work()
+// slowing returns a job that runs when it is woken, and then after ever longer waits: each round costs a handshake
+// with every office that is off or not upgraded.
+func slowing(name string, wake job.Signal, do func(context.Context) error) job.Job {
+	return job.Job{
+		Name: name, Do: do, Delay: firstWait, Every: firstWait, Slowest: longestWait, Wake: wake.Sent, Quiet: true,
 	}
 }
 
 // Tell brings offices the hints that they lack. One that is out of reach, or not upgraded, gets them later.
 func (lk *Links) Tell(ctx context.Context, offices ...replication.Name) {
+	if err := lk.tellAll(ctx, offices); err != nil {
+		lk.Log.Debug("confirmed accounts not told yet", "err", err)
+	}
+}
+
+func (lk *Links) tellAll(ctx context.Context, offices []replication.Name) error {
 	var group sync.WaitGroup
-	defer group.Wait()
-	turns := make(chan struct{}, tellers)
-	for _, to := range offices {
+	turns, errs := make(chan struct{}, tellers), make([]error, len(offices))
+	for i, to := range offices {
 		turns <- struct{}{}
 		group.Go(func() {
 			defer func() { <-turns }()
 			for more := to != lk.Self(); more; {
 				var err error
 				if more, err = lk.tellNext(ctx, to); err != nil {
-					lk.Log.Debug("confirmed account not told yet", "peer", to, "err", err)
+					errs[i] = fmt.Errorf("office %s: %w", to, err)
 				}
 			}
 		})
 	}
+	group.Wait()
+	return errors.Join(errs...)
 }
 
 // tellNext tells an office the hint of one confirmation, and returns whether it took it.

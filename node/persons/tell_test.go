@@ -1,17 +1,23 @@
 package persons
 
 import (
+	"context"
 	"slices"
 	"testing"
 	"testing/synctest"
 	"time"
+
+	"motcua/crypto/job"
 )
 
 func TestOfficesAreTriedEverLessOftenUntilThereIsNews(t *testing.T) {
 	synctest.Test(t, func(t *testing.T) {
-		begun, wake, minutes := time.Now(), make(chan struct{}, 1), make(chan float64, 100)
-		go repeat(t.Context(), wake, func() { minutes <- time.Since(begun).Minutes() })
-		time.AfterFunc(200*time.Minute, func() { signal(wake) })
+		begun, wake, minutes := time.Now(), job.NewSignal(), make(chan float64, 100)
+		go job.Run(t.Context(), nil, slowing("persons/tell", wake, func(context.Context) error {
+			minutes <- time.Since(begun).Minutes()
+			return nil
+		}))
+		time.AfterFunc(200*time.Minute, wake.Send)
 		var got []float64
 		want := []float64{5, 15, 35, 75, 135, 195, 200, 205}
 		for range want {

@@ -9,6 +9,7 @@ import (
 	"time"
 
 	"motcua/crypto/identity"
+	"motcua/crypto/job"
 	"motcua/crypto/record"
 	"motcua/directory"
 	"motcua/directory/tariff"
@@ -69,7 +70,7 @@ func New(c Config) *Premises {
 	return pr
 }
 
-func newReach(pr *Premises) *Reach { return &Reach{Premises: pr, report: make(chan struct{}, 1)} }
+func newReach(pr *Premises) *Reach { return &Reach{Premises: pr, report: job.NewSignal()} }
 
 // Key is what the office signs with now.
 func (pr *Premises) Key() *record.Key { return pr.Ring.Now().Sign }

@@ -7,6 +7,7 @@ import (
 	"sync/atomic"
 	"time"
 
+	"motcua/crypto/job"
 	"motcua/directory"
 	"motcua/replication"
 )
@@ -19,7 +20,7 @@ type Reach struct {
 
 	contact  atomic.Int64 // Unix milliseconds of the last word from outside
 	recovery atomic.Uint64
-	report   chan struct{}
+	report   job.Signal
 
 	mu     sync.Mutex
 	silent map[replication.Name]time.Time // until when
@@ -173,12 +174,7 @@ func (r *Reach) HeardOffice() { r.contact.Store(r.Now().UnixMilli()) }
 func (r *Reach) LastContact() time.Time { return Millis(r.contact.Load()) }
 
 // Poke says that there may be something to tell the directory. It never waits.
-func (r *Reach) Poke() {
-	select {
-	case r.report <- struct{}{}:
-	default:
-	}
-}
+func (r *Reach) Poke() { r.report.Send() }
 
 // Poked yields when there is something to tell the directory.
 func (r *Reach) Poked() <-chan struct{} { return r.report }

@@ -11,6 +11,7 @@ import (
 	"time"
 
 	"motcua/crypto/digest"
+	"motcua/crypto/job"
 	"motcua/crypto/wire"
 	"motcua/node/blob"
 	"motcua/node/damage"
@@ -29,7 +30,7 @@ type Mender struct {
 	Regainer *Regainer
 	Backup   func(ctx context.Context, blob digest.Digest, size int64, w io.Writer) error // may be nil
 
-	wake chan struct{}
+	wake job.Signal
 
 	mu    sync.Mutex
 	runs  bool
@@ -47,20 +48,22 @@ const (
 
 // Prepare has the store of files report what it lacks. Call it before any other method.
 func (m *Mender) Prepare() {
-	m.wake, m.asked = make(chan struct{}, 1), map[digest.Digest]chan struct{}{}
+	m.wake, m.asked = job.NewSignal(), map[digest.Digest]chan struct{}{}
 	m.Blobs.OnLost(m.lack)
 }
 
 // lack is told of each file that was asked for and is not here whole.
 func (m *Mender) lack(name digest.Digest) {
+	m.ask(name)
+	m.wake.Send()
+}
+
+// ask puts a file on the list of those to look for.
+func (m *Mender) ask(name digest.Digest) {
 	m.mu.Lock()
 	defer m.mu.Unlock()
 	if m.asked[name] == nil {
 		m.asked[name] = make(chan struct{})
-	}
-	select {
-	case m.wake <- struct{}{}:
-	default:
 	}
 }
 
@@ -80,53 +83,53 @@ func (m *Mender) await(ctx context.Context, name digest.Digest) {
 	}
 }
 
-// Run brings back what is lacking until ctx ends.
-func (m *Mender) Run(ctx context.Context) {
-	m.mu.Lock()
-	m.runs = true
-	m.mu.Unlock()
-	again := time.NewTicker(mendAgain)
-	defer again.Stop()
-	for {
-		m.mendAsked(ctx)
-		select {
-		case <-ctx.Done():
-			return
-		case <-m.wake:
-		case <-again.C:
-			m.lackNoted()
-		}
+// Jobs bring back what is lacking: at once what somebody asks for, and now and then what was not found before.
+func (m *Mender) Jobs() []job.Job {
+	var again time.Time
+	start := func(context.Context) error {
+		m.mu.Lock()
+		defer m.mu.Unlock()
+		m.runs, again = true, time.Now().Add(mendAgain)
+		return nil
 	}
+	step := func(ctx context.Context) (_ time.Duration, err error) {
+		if !time.Now().Before(again) {
+			again, err = time.Now().Add(mendAgain), m.lackNoted()
+		}
+		err = errors.Join(err, m.mendAsked(ctx))
+		return max(time.Until(again), time.Second), err
+	}
+	return []job.Job{{Name: "repair/papers", Start: start, Step: step, Wake: m.wake.Sent}}
 }
 
 // lackNoted looks again for what was found earlier and is not back yet.
-func (m *Mender) lackNoted() {
+func (m *Mender) lackNoted() error {
 	var all []damage.Damage
 	err := m.Store.View(func(t *store.Tx) (err error) { all, err = t.Damages(); return err })
-	if err != nil {
-		m.Log.Error("damaged papers not known", "err", err)
-	}
 	for _, d := range all {
 		if name, err := digest.Parse(d.Key); err == nil && d.Kind == damage.Paper && d.Open() {
-			m.lack(name)
+			m.ask(name)
 		}
 	}
+	return err
 }
 
-func (m *Mender) mendAsked(ctx context.Context) {
+// mendAsked looks for each file on the list, and returns the first error.
+func (m *Mender) mendAsked(ctx context.Context) (failed error) {
 	for ctx.Err() == nil {
 		name, done, ok := m.next()
 		if !ok {
-			return
+			break
 		}
-		if err := m.Mend(ctx, name); err != nil && ctx.Err() == nil {
-			m.Log.Error("a paper is damaged or missing, and not back yet", "file", name.Short(), "err", err)
+		if err := m.Mend(ctx, name); err != nil && failed == nil {
+			failed = fmt.Errorf("paper %s is damaged or missing, and not back yet: %w", name.Short(), err)
 		}
 		m.mu.Lock()
 		delete(m.asked, name)
 		m.mu.Unlock()
 		close(done)
 	}
+	return failed
 }
 
 func (m *Mender) next() (name digest.Digest, done chan struct{}, ok bool) {

@@ -8,6 +8,7 @@ import (
 	"sync"
 	"time"
 
+	"motcua/crypto/job"
 	"motcua/crypto/record"
 	"motcua/crypto/wire"
 	"motcua/directory"
@@ -176,21 +177,21 @@ func askEverybody(t *store.Tx, since int64) error {
 	return putNotAsked(t, left)
 }
 
-// Run asks every office on the list until it has told everything, and everybody once it shows that this office has
+// Jobs ask every office on the list until it has told everything, and everybody once it shows that this office has
 // lost something.
-func (rg *Regainer) Run(ctx context.Context) {
+func (rg *Regainer) Jobs() []job.Job {
 	if rg.round.first == nil {
-		return
+		return nil
 	}
 	var asking sync.WaitGroup
-	defer asking.Wait()
-	asking.Go(func() { rg.letActsGoOn(ctx) })
+	start := func(ctx context.Context) error {
+		asking.Go(func() { rg.letActsGoOn(ctx) })
+		return nil
+	}
 	// Those it deals with have turns of their own: they are the most likely to know something.
 	near, others := make(chan struct{}, regainAtOnce), make(chan struct{}, regainAtOnce)
-	for {
-		if err := rg.beginRegain(ctx); err != nil && ctx.Err() == nil {
-			rg.Log.Error("what others keep of this office cannot be asked for", "err", err)
-		}
+	ask := func(ctx context.Context) error {
+		err := rg.beginRegain(ctx)
 		for name, a := range rg.round.begin() {
 			turns := others
 			if a.near {
@@ -199,12 +200,10 @@ func (rg *Regainer) Run(ctx context.Context) {
 			asking.Go(func() { rg.regainUntilTold(ctx, name, a, turns) })
 		}
 		rg.round.release()
-		select {
-		case <-ctx.Done():
-			return
-		case <-rg.round.more:
-		}
+		return err
 	}
+	more := func() <-chan struct{} { return rg.round.more }
+	return []job.Job{{Name: "repair/dossiers", Start: start, Do: ask, Wake: more, Stop: asking.Wait}}
 }
 
 func (rg *Regainer) regainUntilTold(ctx context.Context, from replication.Name, a *asker, turns chan struct{}) {
@@ -214,8 +213,8 @@ func (rg *Regainer) regainUntilTold(ctx context.Context, from replication.Name, 
 		rg.round.rise(a)
 		return rg.regainInTurn(ctx, from)
 	}
-	begun := time.Now()
-	for pause := regainRetry; ctx.Err() == nil; pause = min(2*pause, regainSeldom) {
+	begun, retry := time.Now(), job.Backoff{First: regainRetry, Max: regainSeldom}
+	for pause := retry.First; ctx.Err() == nil; pause = retry.Next(pause) {
 		for turn() != nil && time.Since(begun) < regainWait && ctx.Err() == nil {
 			time.Sleep(takeAgain) // it may be starting just now, like this one: acts wait so long anyway
 		}

@@ -2,11 +2,13 @@ package result
 
 import (
 	"context"
+	"fmt"
 	"slices"
 	"strconv"
 	"time"
 
 	"motcua/crypto/digest"
+	"motcua/crypto/job"
 	"motcua/crypto/wire"
 	"motcua/directory"
 	"motcua/node/dossier"
@@ -31,20 +33,38 @@ type Recalls struct {
 // round is the time in which every office is asked once. It is shorter than a working day: machines are off at night.
 const round = 6 * time.Hour
 
-// Run asks one office after the other until ctx ends, beginning with those that were heard longest ago.
-func (rc *Recalls) Run(ctx context.Context) {
-	for rc.Offices != nil && ctx.Err() == nil {
-		premises.Wait(ctx, round/12)
-		offices := rc.Offices()
-		slices.SortFunc(offices, func(a, b replication.Name) int {
-			return rc.heard(directory.OfficeCode(a)).Compare(rc.heard(directory.OfficeCode(b)))
-		})
-		for _, office := range offices {
-			if premises.Wait(ctx, (round-round/12)/time.Duration(len(offices))); ctx.Err() == nil {
-				rc.refresh(ctx, directory.OfficeCode(office))
-			}
-		}
+// Jobs ask one office after the other, beginning with those that were heard longest ago.
+func (rc *Recalls) Jobs() []job.Job {
+	if rc.Offices == nil {
+		return nil
 	}
+	const rest = round / 12 // before each round
+	var left []replication.Name
+	var gap time.Duration // between two offices
+	step := func(ctx context.Context) (_ time.Duration, err error) {
+		if len(left) == 0 {
+			left = rc.longestUnheard()
+			gap = (round - rest) / time.Duration(max(1, len(left)))
+		} else {
+			office := directory.OfficeCode(left[0])
+			left = left[1:]
+			err = rc.refresh(ctx, office)
+		}
+		if len(left) == 0 {
+			return rest, err
+		}
+		return gap, err
+	}
+	return []job.Job{{Name: "result/recalls", Step: step, Delay: rest, Quiet: true}}
+}
+
+// longestUnheard lists all offices, first those that were heard longest ago.
+func (rc *Recalls) longestUnheard() []replication.Name {
+	offices := rc.Offices()
+	slices.SortFunc(offices, func(a, b replication.Name) int {
+		return rc.heard(directory.OfficeCode(a)).Compare(rc.heard(directory.OfficeCode(b)))
+	})
+	return offices
 }
 
 // ForStamps are the recalls that this node knows, for checks without a network.
@@ -81,7 +101,9 @@ func (rc *Recalls) Ask(ctx context.Context, office directory.OfficeCode, ref str
 		return s, nil
 	}
 	for i, heir := range rc.heirs(office) {
-		rc.refresh(ctx, heir)
+		if err := rc.refresh(ctx, heir); err != nil {
+			rc.Log.Debug("recalled results not refreshed", "err", err)
+		}
 		if at := rc.heard(heir); i == 0 || at.Before(s.AsOf) {
 			s.AsOf = at
 		}
@@ -127,13 +149,14 @@ func (rc *Recalls) Serve(q peer.Question) (a peer.Answer, err error) {
 	return a, err
 }
 
-func (rc *Recalls) refresh(ctx context.Context, office directory.OfficeCode) {
+func (rc *Recalls) refresh(ctx context.Context, office directory.OfficeCode) error {
 	if office == rc.Code {
-		return
+		return nil
 	}
 	if err := rc.fetch(ctx, office); err != nil {
-		rc.Log.Debug("an office has not given its recalled results", "peer", office, "err", err)
+		return fmt.Errorf("office %s: %w", office, err)
 	}
+	return nil
 }
 
 // perCommit keeps a transaction small.

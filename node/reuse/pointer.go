@@ -13,6 +13,7 @@ import (
 	"sync"
 	"time"
 
+	"motcua/crypto/job"
 	"motcua/directory"
 	"motcua/node/ledger"
 	"motcua/node/peer"
@@ -105,20 +106,22 @@ func requireOffice(pr *premises.Premises, from string) error {
 	return nil
 }
 
-// Run tells the directory of further persons, and learns the secrets of other offices, until ctx ends.
-func (p *Pointers) Run(ctx context.Context) {
+// Jobs tell the directory of further persons, and learn the secrets of other offices.
+func (p *Pointers) Jobs() []job.Job {
+	if p.Servers == nil {
+		return nil
+	}
 	learnt := p.Now()
-	for p.Servers != nil && ctx.Err() == nil {
-		wait := tellEvery
-		if err := p.Tell(ctx); err != nil {
-			p.Log.Debug("pointers not told yet", "err", err)
-			wait = premises.RefreshEvery
-		} else if p.Now().Sub(learnt) > learnEvery {
+	tell := func(ctx context.Context) error {
+		err := p.Tell(ctx)
+		if err == nil && p.Now().Sub(learnt) > learnEvery {
 			p.holders(ctx, "")
 			learnt = p.Now()
 		}
-		premises.Wait(ctx, wait)
+		return err
 	}
+	retry := job.Backoff{First: premises.RefreshEvery}
+	return []job.Job{{Name: "reuse/pointers", Do: tell, Every: tellEvery, Retry: retry, Quiet: true}}
 }
 
 // Tell brings the directory the tags of the dossiers that have changed since it was last told, and those of a

@@ -11,6 +11,7 @@ import (
 	"strconv"
 	"time"
 
+	"motcua/crypto/job"
 	"motcua/directory"
 	"motcua/node/drill"
 	"motcua/node/guardian"
@@ -82,6 +83,8 @@ type Status struct {
 	Update update.Status `json:"update"`
 	// Fingerprint is that of the province, by which outsiders check evidence.
 	Fingerprint directory.Fingerprint `json:"fingerprint"`
+	// Jobs are the node's background jobs, by name.
+	Jobs []job.Status `json:"jobs"`
 }
 
 // Status asks the node how it is.
@@ -97,7 +100,7 @@ func (n *Server) Status() (Status, error) {
 	s.HTTPS, s.Settings = httpsStatus(n.parts), n.setup.Status()
 	s.Signing = n.office.Signing.Status(context.Background())
 	s.Keys.Revoked, s.Sent = n.Revoked(), n.link.Sent()
-	s.Update = n.updates.Status()
+	s.Update, s.Jobs = n.updates.Status(), n.jobs.Status()
 	here, _ := n.replica.Office(n.office.Code)
 	s.NoContact = directory.WithoutContact(n.office.Today(), here)
 	days, _ := n.replica.Calendar()

@@ -13,6 +13,7 @@ import (
 
 	"motcua/crypto/disk"
 	"motcua/crypto/identity"
+	"motcua/crypto/job"
 	"motcua/directory"
 	"motcua/directory/client"
 	"motcua/node/session"
@@ -25,7 +26,7 @@ type rotation struct {
 	next     *identity.Private // keys to be taken into use, nil for none
 	refusal  error             // of the last that were to be
 	rotated  chan struct{}     // closed when a rotation has ended
-	rotate   chan struct{}     // a rotation has begun
+	rotate   job.Signal        // a rotation has begun
 }
 
 // The names in the data folder: keys to come, and keys once in use.
@@ -68,7 +69,7 @@ func openRotation(f *folder) (*rotation, error) {
 	default:
 		f.ring.Add(next)
 	}
-	return &rotation{folder: f, next: next, rotated: make(chan struct{}), rotate: make(chan struct{}, 1)}, nil
+	return &rotation{folder: f, next: next, rotated: make(chan struct{}), rotate: job.NewSignal()}, nil
 }
 
 func loadFormer(dir string) (out []*identity.Private, err error) {
@@ -140,10 +141,7 @@ func (ro *rotation) begin() (done <-chan struct{}, err error) {
 		ro.next, ro.refusal = next, nil
 		ro.ring.Add(next)
 	}
-	select {
-	case ro.rotate <- struct{}{}:
-	default:
-	}
+	ro.rotate.Send()
 	return ro.rotated, nil
 }
 
@@ -154,27 +152,18 @@ func (ro *rotation) pending() *identity.Private {
 	return ro.next
 }
 
-// keepKeys has the directory put the next keys in the place of the present ones, whenever there are some, and forgets
+// job has the directory put the next keys in the place of the present ones, whenever there are some, and forgets
 // former keys that nothing needs any more.
-func (ro *rotation) keepKeys(ctx context.Context, calls *client.Client) {
-	retry := firstRetry
-	for ctx.Err() == nil {
+func (ro *rotation) job(calls *client.Client) job.Job {
+	step := func(ctx context.Context) (time.Duration, error) {
 		ro.prune()
-		var pause <-chan time.Time = time.After(pruneEvery)
 		if next := ro.pending(); next != nil {
-			if err := ro.askForKeys(ctx, calls, next); err != nil {
-				ro.log.Warn("the directory has not put new keys in the place of the old ones yet", "err", err)
-				pause, retry = time.After(retry), min(2*retry, longestRetry)
-			} else {
-				pause, retry = time.After(longestRetry), firstRetry
-			}
+			return longestRetry, ro.askForKeys(ctx, calls, next)
 		}
-		select {
-		case <-ctx.Done():
-		case <-ro.rotate:
-		case <-pause:
-		}
+		return pruneEvery, nil
 	}
+	retry := job.Backoff{First: firstRetry, Max: longestRetry}
+	return job.Job{Name: "directory/keys", Step: step, Wake: ro.rotate.Sent, Retry: retry}
 }
 
 // askForKeys asks the directory once. A refusal that will not change ends the rotation; an error means that it is to

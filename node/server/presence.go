@@ -3,9 +3,9 @@ package server
 import (
 	"context"
 	"math/bits"
-	"math/rand/v2"
 	"time"
 
+	"motcua/crypto/job"
 	"motcua/node/store"
 	"motcua/replication"
 	"motcua/replication/gossip"
@@ -27,22 +27,20 @@ func (n *folder) keeps() []replication.Name {
 	return names
 }
 
-// tell keeps what this node says of itself up to date until ctx ends.
-func (n *Server) tell(ctx context.Context) {
-	for logTold := time.Now(); ; {
-		select {
-		case <-time.After(tellInterval - rand.N(tellInterval/4)):
-			m := n.meta()
-			if time.Since(logTold) < tellLogInterval {
-				m.Log = n.gossip.Meta().Log
-			} else {
-				logTold = time.Now()
-			}
-			n.gossip.SetMeta(m)
-		case <-ctx.Done():
-			return
+// presenceJob keeps up to date what this node says of itself by gossip.
+func (n *Server) presenceJob() job.Job {
+	logTold := time.Now()
+	tell := func(context.Context) error {
+		m := n.meta()
+		if time.Since(logTold) < tellLogInterval {
+			m.Log = n.gossip.Meta().Log
+		} else {
+			logTold = time.Now()
 		}
+		n.gossip.SetMeta(m)
+		return nil
 	}
+	return job.Job{Name: "directory/presence", Do: tell, Delay: tellInterval, Every: tellInterval, Jitter: 0.25}
 }
 
 // meta is what this node says of itself. What grows all the time is rounded, because all others hear of every change.

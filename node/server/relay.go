@@ -2,7 +2,6 @@ package server
 
 import (
 	"bytes"
-	"context"
 	"crypto/sha256"
 	"encoding/json"
 	"net/http"
@@ -58,12 +57,6 @@ func (n *folder) above(office directory.OfficeCode) directory.OfficeCode {
 // keepsFor tells whether parcels from one office to another are kept here: those to an office below this one.
 func (n *folder) keepsFor(_, to replication.Name) bool {
 	return n.above(directory.OfficeCode(to)) == n.enrolment.Office
-}
-
-func (n *Server) keepParcels(ctx context.Context) {
-	if err := n.relay.Run(ctx); err != nil {
-		n.log.Error("the relay has stopped", "err", err)
-	}
 }
 
 func (tl *tools) adminRelay(w http.ResponseWriter, _ *http.Request) { answer(w, tl.relay.List(), nil) }

@@ -11,6 +11,7 @@ import (
 	"time"
 
 	"motcua/crypto/identity"
+	"motcua/crypto/job"
 	"motcua/directory"
 	"motcua/directory/client"
 	"motcua/directory/follow"
@@ -71,6 +72,7 @@ type Server struct {
 	settings settings
 	tools    tools
 	sessions session.Verified
+	jobs     *job.Runner
 
 	ready  chan struct{}
 	opened closers
@@ -98,7 +100,7 @@ type parts struct {
 func newServer(p *parts, g *gossip.Gossip, keys *rotation, opened closers) *Server {
 	return &Server{
 		parts: p, gossip: g, rotation: keys, settings: settings{p}, tools: tools{p},
-		ready: make(chan struct{}), opened: opened,
+		jobs: job.NewRunner(p.log), ready: make(chan struct{}), opened: opened,
 	}
 }
 
@@ -173,25 +175,10 @@ func (n *Server) Run(ctx context.Context) error {
 	errs := make(chan error, 4)
 	claim := seat.NewClaim(n.link, n.started, n.servers)
 	work.Go(func() { errs <- n.keepSeat(ctx, claim) })
-	work.Go(func() { n.clock.Run(ctx, otherClocks(n)) })
-	work.Go(func() { n.upkeep.Run(ctx) })
-	work.Go(func() { n.upkeep.AwaitRefill(ctx); n.office.Background(ctx) }) // acts wait for Background
-	work.Go(func() { n.follower.Run(ctx, n.gossip) })
-	work.Go(func() { n.tell(ctx) })
-	work.Go(func() {
-		claim.Await(ctx) // a second machine must not draw the post to itself
-		n.follower.KeepPlace(ctx, n.enrolment.Office, n.enrolment.Addr, n.enrolment.Portal)
-	})
-	work.Go(func() { n.rotation.keepKeys(ctx, n.calls) })
-	work.Go(func() { n.relays.Run(ctx) })
-	work.Go(func() { n.keepParcels(ctx) })
-	work.Go(func() { n.backup.Run(ctx) })
-	work.Go(func() { n.drills.Run(ctx) })
-	work.Go(func() { n.setup.Run(ctx) })
-	work.Go(func() { n.guardian.Run(ctx) })
-	work.Go(func() { errs <- n.courier.Run(ctx) })
+	work.Go(func() { errs <- n.runJobs(ctx, claim) })
+	work.Go(func() { n.store.Care().Patrol(ctx) })
 	work.Go(func() { errs <- n.servePages(ctx) })
-	work.Go(func() { errs <- n.updates.Run(ctx) })
+	work.Go(func() { errs <- n.updates.AwaitRestart(ctx) })
 	var err error
 	select {
 	case <-ctx.Done():
@@ -238,7 +225,7 @@ func (n *Server) servePages(ctx context.Context) error {
 		work.Go(func() { ended <- n.serveHTTP(ctx, l, h) })
 	}
 	if n.https != nil {
-		work.Go(func() { n.https.Run(ctx) })
+		work.Go(func() { n.jobs.Run(ctx, n.https.Jobs()...) })
 	}
 	return <-ended
 }

@@ -3,6 +3,7 @@ package setup
 import (
 	"cmp"
 	"context"
+	"errors"
 	"os"
 	"path/filepath"
 	"strings"
@@ -10,6 +11,7 @@ import (
 
 	"motcua/crypto/digest"
 	"motcua/crypto/disk"
+	"motcua/crypto/job"
 	"motcua/directory"
 	"motcua/directory/common"
 	"motcua/directory/gateway"
@@ -23,25 +25,22 @@ const (
 	lastRetry  = 10 * time.Minute
 )
 
-// Run follows the province's settings until ctx ends.
-func (s *Setup) Run(ctx context.Context) {
-	for wait := firstRetry; ctx.Err() == nil; {
-		province, changed := s.Common()
-		problem, again := "", (<-chan time.Time)(nil)
-		if err := s.fetch(ctx, province); err != nil {
-			problem, again, wait = err.Error(), time.After(wait), min(2*wait, lastRetry)
-		} else {
-			wait = firstRetry
-		}
-		if err := s.adopt(province, problem); err != nil {
-			s.Log.Error("the province's settings are not in force", "err", err)
-		}
-		select {
-		case <-changed:
-		case <-again:
-		case <-ctx.Done():
-		}
+// Jobs follow the province's settings.
+func (s *Setup) Jobs() []job.Job {
+	changed := func() <-chan struct{} { _, changed := s.Common(); return changed }
+	retry := job.Backoff{First: firstRetry, Max: lastRetry}
+	return []job.Job{{Name: "directory/settings", Do: s.follow, Wake: changed, Retry: retry}}
+}
+
+// follow puts the province's settings in force, even if a file that they refer to is missing.
+func (s *Setup) follow(ctx context.Context) error {
+	province, _ := s.Common()
+	problem := ""
+	err := s.fetch(ctx, province)
+	if err != nil {
+		problem = err.Error()
 	}
+	return errors.Join(err, s.adopt(province, problem))
 }
 
 // fetch makes the files that settings refer to, and removes those of earlier settings.

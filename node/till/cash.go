@@ -186,7 +186,7 @@ func (ca *Cash) Close(ctx context.Context, actor directory.Account, in Handing, 
 		return "", err
 	}
 	// A crash here leaves the summary to the evening, or to the next start.
-	defer ca.wake()
+	defer ca.work.Send()
 	return name, ca.Reporter.summarise(ctx, in.Day)
 }
 

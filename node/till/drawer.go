@@ -58,7 +58,7 @@ func (d *Drawer) Close() {
 	if d.locked {
 		d.locked = false
 		<-d.till.turn
-		d.till.wake()
+		d.till.work.Send()
 	}
 }
 

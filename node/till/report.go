@@ -10,6 +10,7 @@ import (
 	"sync/atomic"
 	"time"
 
+	"motcua/crypto/job"
 	"motcua/crypto/xades"
 	"motcua/directory"
 	"motcua/node/dossier"
@@ -53,31 +54,24 @@ const (
 // Connect names the gateway, nil for none: then people deliver the files.
 func (rp *Reporter) Connect(g *taxoffice.Gateway) {
 	rp.gateway.Store(g)
-	rp.wake()
+	rp.work.Send()
 }
 
-// Run signs and reports until ctx ends.
-func (rp *Reporter) Run(ctx context.Context) {
+// Jobs sign receipts and report them.
+func (rp *Reporter) Jobs() []job.Job {
 	var recovered time.Time
-	for retry := firstRetry; ctx.Err() == nil; {
-		var again <-chan time.Time // never, until receipts are set up
-		if _, err := read(rp.Store, setups, ""); directory.CodeOf(err) != directory.NotFound {
-			if time.Since(recovered) > time.Hour {
-				recovered, err = time.Now(), rp.Receipts.Recover(ctx)
-			}
-			if err = errors.Join(err, rp.Work(ctx)); err == nil {
-				again, retry = time.After(lookEvery), firstRetry
-			} else {
-				rp.Log.Warn("electronic receipts wait", "err", err)
-				again, retry = time.After(retry), min(2*retry, lookEvery)
-			}
+	step := func(ctx context.Context) (time.Duration, error) {
+		_, err := read(rp.Store, setups, "")
+		if directory.CodeOf(err) == directory.NotFound {
+			return 0, nil // until receipts are set up
 		}
-		select {
-		case <-ctx.Done():
-		case <-rp.work:
-		case <-again:
+		if time.Since(recovered) > time.Hour {
+			recovered, err = time.Now(), rp.Receipts.Recover(ctx)
 		}
+		return lookEvery, errors.Join(err, rp.Work(ctx))
 	}
+	retry := job.Backoff{First: firstRetry, Max: lookEvery}
+	return []job.Job{{Name: "payment/receipts", Step: step, Wake: rp.work.Sent, Retry: retry}}
 }
 
 // Work does once all that is due. Whatever fails stays for the next time.
@@ -97,7 +91,7 @@ func (rp *Reporter) ReportNow(ctx context.Context, actor directory.Account) erro
 	if err := rp.requireCashier("report receipts", actor); err != nil {
 		return err
 	}
-	defer rp.wake()
+	defer rp.work.Send()
 	return rp.summarise(ctx, rp.Today())
 }
 
@@ -290,7 +284,7 @@ func (rp *Reporter) Settle(ctx context.Context, actor directory.Account, name, r
 	if err := rp.requireCashier("deliver summary", actor); err != nil {
 		return err
 	}
-	defer rp.wake()
+	defer rp.work.Send()
 	return rp.change(ctx, name, func(r *Report) {
 		if reference != "" {
 			r.Status, r.Text, r.At, r.By = taxoffice.Accepted, reference, rp.Now().UnixMilli(), actor.Name

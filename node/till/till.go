@@ -7,6 +7,7 @@ import (
 	"regexp"
 	"sync"
 
+	"motcua/crypto/job"
 	"motcua/directory"
 	"motcua/node/dossier"
 	"motcua/node/ledger"
@@ -30,20 +31,13 @@ type Till struct {
 
 	turn    chan struct{} // full while a Drawer holds numbers
 	signing chan struct{} // full while the office's key is in use
-	work    chan struct{} // there may be receipts to sign or to report
+	work    job.Signal    // there may be receipts to sign or to report
 	rating  sync.Mutex    // held while a rate is entered
 }
 
 // Prepare is called once the fields are set, before any other method.
 func (tl *Till) Prepare() {
-	tl.turn, tl.signing, tl.work = make(chan struct{}, 1), make(chan struct{}, 1), make(chan struct{}, 1)
-}
-
-func (tl *Till) wake() {
-	select {
-	case tl.work <- struct{}{}:
-	default:
-	}
+	tl.turn, tl.signing, tl.work = make(chan struct{}, 1), make(chan struct{}, 1), job.NewSignal()
 }
 
 // recordOutside checks the typed receipt of a dossier's last payment, and remembers it for the officer's next one.

@@ -13,6 +13,7 @@ import (
 	"sync"
 	"time"
 
+	"motcua/crypto/job"
 	"motcua/directory"
 	"motcua/directory/release"
 	"motcua/node/internal/clock"
@@ -64,14 +65,14 @@ type Config struct {
 // Taker follows the directory's offer, in a running node. It is safe for concurrent use.
 type Taker struct {
 	cfg     Config
-	restart chan struct{}
+	restart job.Signal
 	taking  sync.Mutex // one at a time writes programs
 	mu      sync.Mutex // guards the state's file and what follows
 	waits   string
 }
 
 // New makes a Taker. The caller holds the lock of the data folder.
-func New(cfg Config) *Taker { return &Taker{cfg: cfg, restart: make(chan struct{}, 1)} }
+func New(cfg Config) *Taker { return &Taker{cfg: cfg, restart: job.NewSignal()} }
 
 // Status is how the node stands to the offer.
 type Status struct {
@@ -169,27 +170,30 @@ func (t *Taker) plan() (p plan, err error) {
 	return p, nil
 }
 
-// Run returns ErrRestart when the node has to stop for a change, and nil when ctx ends.
-func (t *Taker) Run(ctx context.Context) error {
+// Jobs follow the directory's offer. Whoever runs them also calls AwaitRestart.
+func (t *Taker) Jobs() []job.Job {
 	w := watch{started: time.Now(), idleSince: t.cfg.Now()}
-	for {
-		edition := t.cfg.Edition.Watch()
-		var again <-chan time.Time
-		if wait := t.look(ctx, &w); wait > 0 {
-			again = time.After(wait + rand.N(time.Minute))
+	step := func(ctx context.Context) (time.Duration, error) {
+		wait, err := t.look(ctx, &w)
+		if wait > 0 {
+			wait += rand.N(time.Minute)
 		}
-		select {
-		case <-ctx.Done():
-			return nil
-		case <-t.restart:
-			return ErrRestart
-		case <-edition:
-		case <-again:
-		}
+		return wait, err
+	}
+	return []job.Job{{Name: "program/update", Step: step, Wake: t.cfg.Edition.Watch, Quiet: true}} // look logs
+}
+
+// AwaitRestart returns ErrRestart when the node has to stop for a change, and nil when ctx ends.
+func (t *Taker) AwaitRestart(ctx context.Context) error {
+	select {
+	case <-ctx.Done():
+		return nil
+	case <-t.restart:
+		return ErrRestart
 	}
 }
 
-// watch is what Run remembers between two looks.
+// watch is what the job remembers between two looks.
 type watch struct {
 	started, idleSince time.Time
 	signed             uint64
@@ -197,7 +201,7 @@ type watch struct {
 }
 
 // look does what is due, and returns when to look again: 0 for with the next edition.
-func (t *Taker) look(ctx context.Context, w *watch) (wait time.Duration) {
+func (t *Taker) look(ctx context.Context, w *watch) (wait time.Duration, err error) {
 	p, err := t.plan()
 	if p.key > p.state.Key {
 		err = errors.Join(err, t.edit(func(s *State) error { s.Key = p.key; return nil }))
@@ -221,7 +225,7 @@ func (t *Taker) look(ctx context.Context, w *watch) (wait time.Duration) {
 			t.cfg.Log.Warn("update waits", "err", err)
 		}
 	}
-	return wait
+	return wait, err
 }
 
 // prove ends the probation. The directory answered just before a release was taken, so silence counts against that.
@@ -351,10 +355,7 @@ func (t *Taker) order(change func(*State) error) error {
 	if err := t.edit(change); err != nil {
 		return err
 	}
-	select {
-	case t.restart <- struct{}{}:
-	default:
-	}
+	t.restart.Send()
 	return nil
 }
 

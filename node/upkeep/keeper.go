@@ -8,9 +8,11 @@ import (
 	"iter"
 	"log/slog"
 	"sync"
+	"sync/atomic"
 	"time"
 
 	"motcua/crypto/digest"
+	"motcua/crypto/job"
 	"motcua/crypto/record"
 	"motcua/crypto/wire"
 	"motcua/node/blob"
@@ -47,8 +49,9 @@ type Config struct {
 type Keeper struct {
 	cfg     Config
 	care    store.Care
-	readNow chan struct{}
-	mendNow chan struct{}
+	readNow job.Signal
+	mendNow job.Signal
+	asked   atomic.Bool   // a reading is wanted even if none is due
 	files   chan struct{} // full while the files of the database are checked
 
 	mu      sync.Mutex
@@ -59,7 +62,7 @@ type Keeper struct {
 func New(ctx context.Context, cfg Config) (*Keeper, error) {
 	k := &Keeper{
 		cfg: cfg, care: cfg.Store.Care(), damaged: map[store.Subject]effort{},
-		readNow: make(chan struct{}, 1), mendNow: make(chan struct{}, 1), files: make(chan struct{}, 1),
+		readNow: job.NewSignal(), mendNow: job.NewSignal(), files: make(chan struct{}, 1),
 	}
 	if err := k.noteFindings(ctx); err != nil {
 		return nil, fmt.Errorf("note damage of the database: %w", err)
@@ -76,27 +79,28 @@ func (k *Keeper) noteFindings(ctx context.Context) error {
 // tendEvery is how soon what a full disk has held back is written, if nothing else is.
 const tendEvery = 5 * time.Minute
 
-// Run works until ctx ends. Call it once.
-func (k *Keeper) Run(ctx context.Context) {
-	var work sync.WaitGroup
-	defer work.Wait()
-	work.Go(func() { k.keepReading(ctx) })
-	work.Go(func() { k.keepMending(ctx) })
-	work.Go(func() { k.care.Patrol(ctx) })
-	tend := time.NewTicker(tendEvery)
-	defer tend.Stop()
-	for {
-		select {
-		case <-ctx.Done():
-			return
-		case <-tend.C:
-			k.warn(ctx, "store not tended", k.care.Tend(ctx))
-		case <-k.care.Suspected():
-			for _, s := range k.care.TakeSuspects() {
-				k.suspect(ctx, s)
-			}
-		}
+// Jobs read the stored data through, and bring back what is damaged. Run them once, beside [store.Care.Patrol].
+func (k *Keeper) Jobs() []job.Job {
+	return []job.Job{
+		{
+			Name: "store/check", Start: k.readAtStart, Do: k.readIfDue, Delay: lookEvery, Every: lookEvery,
+			Wake: k.readNow.Sent,
+		},
+		{Name: "store/suspects", Do: k.examineSuspects, Wake: k.care.Suspected},
+		{Name: "store/tend", Do: k.care.Tend, Delay: tendEvery, Every: tendEvery},
+		{
+			Name: "repair/records", Start: k.recallNotes, Do: k.bringBack, Every: firstRetry, Slowest: lastRetry,
+			Wake: k.mendNow.Sent,
+		},
 	}
+}
+
+// examineSuspects examines what readers have found damaged.
+func (k *Keeper) examineSuspects(ctx context.Context) error {
+	for _, s := range k.care.TakeSuspects() {
+		k.suspect(ctx, s)
+	}
+	return nil
 }
 
 // refillWait bounds AwaitRefill: the counter works with the line cut, too.
@@ -118,15 +122,9 @@ func (k *Keeper) CheckNow() {
 	for s := range k.damaged {
 		k.damaged[s] = untried
 	}
-	signal(k.readNow)
-	signal(k.mendNow)
-}
-
-func signal(c chan struct{}) {
-	select {
-	case c <- struct{}{}:
-	default:
-	}
+	k.asked.Store(true)
+	k.readNow.Send()
+	k.mendNow.Send()
 }
 
 func (k *Keeper) warn(ctx context.Context, message string, err error) {

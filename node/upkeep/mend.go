@@ -47,7 +47,7 @@ func (k *Keeper) suspect(ctx context.Context, s store.Subject) {
 	if len(lacks) > 0 {
 		k.cfg.Log.Error("stored records are damaged: whole ones are looked for", "count", len(lacks))
 		k.tried(s, untried)
-		signal(k.mendNow)
+		k.mendNow.Send()
 	}
 }
 
@@ -98,24 +98,11 @@ func kindOf(e store.Entry) damage.Kind {
 	return damage.Record
 }
 
-// keepMending brings back what is damaged until ctx ends.
-func (k *Keeper) keepMending(ctx context.Context) {
-	k.warn(ctx, "earlier damage not known", k.recallNotes())
-	for wait := firstRetry; ; wait = min(2*wait, lastRetry) {
-		k.warn(ctx, "lost rows are not back yet", k.refill(ctx))
-		k.warn(ctx, "damaged records are not back yet", k.mend(ctx))
-		select {
-		case <-ctx.Done():
-			return
-		case <-k.mendNow:
-			wait = firstRetry / 2
-		case <-time.After(wait):
-		}
-	}
-}
+// bringBack is one attempt for the rows that are lost and the records that are damaged.
+func (k *Keeper) bringBack(ctx context.Context) error { return errors.Join(k.refill(ctx), k.mend(ctx)) }
 
 // recallNotes takes up what was damaged before the start. The backup is not read again for what was settled.
-func (k *Keeper) recallNotes() error {
+func (k *Keeper) recallNotes(context.Context) error {
 	all, err := k.cfg.Store.Damages()
 	for _, d := range all {
 		switch {

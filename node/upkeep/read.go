@@ -23,26 +23,21 @@ const (
 	signatureCost = 32 << 10
 )
 
-// keepReading reads files and values after the start, and everything whenever that is due.
-func (k *Keeper) keepReading(ctx context.Context) {
+// readAtStart reads the files of the database, and then its values.
+func (k *Keeper) readAtStart(ctx context.Context) error {
 	k.checkFiles(ctx, func(bytes int) { pause(ctx, bytes) }) // first: Badger does not survive a bad sector
-	k.warn(ctx, "stored values not read through", k.readValues(ctx))
-	for {
-		asked := false
-		select {
-		case <-ctx.Done():
-			return
-		case <-k.readNow:
-			asked = true
-		case <-time.After(lookEvery):
-		}
-		p, err := progressOf(k.cfg.Store)
-		due := k.cfg.Now().Sub(time.Unix(p.Read, 0)).Abs() >= ReadEvery
-		if err == nil && (asked || due || p.Begun != 0) {
-			err = k.readAll(ctx, p)
-		}
-		k.warn(ctx, "stored data not read through", err)
+	return k.readValues(ctx)
+}
+
+// readIfDue reads everything if that is due, was asked for, or was broken off.
+func (k *Keeper) readIfDue(ctx context.Context) error {
+	asked := k.asked.Swap(false)
+	p, err := progressOf(k.cfg.Store)
+	due := k.cfg.Now().Sub(time.Unix(p.Read, 0)).Abs() >= ReadEvery
+	if err == nil && (asked || due || p.Begun != 0) {
+		err = k.readAll(ctx, p)
 	}
+	return err
 }
 
 // pause waits for as long as so many bytes take at the gentle pace.

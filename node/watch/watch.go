@@ -9,6 +9,7 @@ import (
 	"time"
 
 	"motcua/crypto/digest"
+	"motcua/crypto/job"
 	"motcua/directory"
 	"motcua/node/complaint"
 	"motcua/node/dossier"
@@ -77,16 +78,9 @@ func (w *Watch) survey() survey {
 	return w.last
 }
 
-// Run sweeps until ctx ends.
-func (w *Watch) Run(ctx context.Context) {
-	var said string
-	for ctx.Err() == nil {
-		if err := w.Sweep(ctx); err != nil && ctx.Err() == nil && err.Error() != said {
-			said = err.Error()
-			w.Log.Warn("not all that stands still could be raised", "err", err)
-		}
-		premises.Wait(ctx, sweepEvery)
-	}
+// Jobs sweep.
+func (w *Watch) Jobs() []job.Job {
+	return []job.Job{job.Every("oversight/escalation", sweepEvery, w.Sweep)}
 }
 
 // Sweep raises what is due, and tells the offices above. A dossier that cannot be read does not stop the others.

@@ -11,6 +11,7 @@ import (
 
 	"motcua/crypto/digest"
 	"motcua/crypto/identity"
+	"motcua/crypto/job"
 	"motcua/replication"
 	"motcua/replication/link"
 	"motcua/replication/spool"
@@ -62,13 +63,13 @@ type Courier struct {
 	board   *board
 
 	mu      sync.Mutex
-	running context.Context // nil unless Run is running
+	running context.Context // nil before Start, and after the jobs have stopped
 	workers map[replication.Name]*worker
 	work    sync.WaitGroup
 	busy    map[digest.Digest]chan struct{} // parcels being delivered, closed when done
 }
 
-// New makes a courier and has the link bring it what others send. Nothing is sent before Run.
+// New makes a courier and has the link bring it what others send. Nothing is sent before Start or Run.
 func New(cfg Config) *Courier {
 	if cfg.Log == nil {
 		cfg.Log = slog.New(slog.DiscardHandler)
@@ -91,40 +92,47 @@ func New(cfg Config) *Courier {
 	return c
 }
 
-// Run sends what is in the outbox until the context ends. Call it once. The error is the outbox's, if it cannot be
-// read at the start.
+// Run sends what is in the outbox until the context ends. It is Start for a program that has no [job.Runner].
 func (c *Courier) Run(ctx context.Context) error {
+	jobs, err := c.Start(ctx)
+	job.Run(ctx, c.log, jobs...)
+	return err
+}
+
+// Start begins to send what is in the outbox. Call it once, and run the jobs that it returns with the same context:
+// when they have stopped, nothing is under way. The error is the outbox's, if it cannot be read.
+func (c *Courier) Start(ctx context.Context) ([]job.Job, error) {
 	peers, err := c.cfg.Outbox.Peers(ctx)
 	if err != nil {
-		return fmt.Errorf("courier: read outbox: %w", err)
+		return nil, fmt.Errorf("courier: read outbox: %w", err)
 	}
 	c.mu.Lock()
 	c.running = ctx
 	c.mu.Unlock()
 	c.wakeAll(peers)
+	jobs := []job.Job{{Name: "parcels/outbox", Do: c.look, Delay: lookAgain, Every: lookAgain, Stop: c.stop}}
 	if c.cfg.Relay != nil {
-		c.work.Go(func() { c.giveAside(ctx, false) })
-		c.work.Go(func() { c.giveAside(ctx, true) })
+		jobs = append(jobs, c.giveAside("parcels/small-to-relay", false), c.giveAside("parcels/large-to-relay", true))
 	}
-	tick := time.NewTicker(lookAgain)
-	defer tick.Stop()
-	for {
-		select {
-		case <-ctx.Done():
-			c.mu.Lock()
-			c.running = nil
-			c.mu.Unlock()
-			c.work.Wait()
-			return nil
-		case <-tick.C:
-			c.prune()
-			if peers, err := c.cfg.Outbox.Peers(ctx); err == nil {
-				c.start(peers)
-			} else if ctx.Err() == nil {
-				c.log.Error("outbox cannot be read", "err", err)
-			}
-		}
+	return jobs, nil
+}
+
+// look starts sending to the peers that nobody has woken.
+func (c *Courier) look(ctx context.Context) error {
+	c.prune()
+	peers, err := c.cfg.Outbox.Peers(ctx)
+	if err != nil {
+		return fmt.Errorf("read outbox: %w", err)
 	}
+	c.start(peers)
+	return nil
+}
+
+func (c *Courier) stop() {
+	c.mu.Lock()
+	c.running = nil
+	c.mu.Unlock()
+	c.work.Wait()
 }
 
 // prune removes parcels that began to come in and that nobody sends any more.

@@ -4,11 +4,13 @@ import (
 	"cmp"
 	"context"
 	"errors"
+	"fmt"
 	"slices"
 	"sync"
 	"time"
 
 	"motcua/crypto/digest"
+	"motcua/crypto/job"
 	"motcua/crypto/record"
 	"motcua/replication"
 	"motcua/replication/link"
@@ -109,31 +111,23 @@ func (a *aside) count() int {
 	return len(a.given)
 }
 
-// giveAside gives the parcels of recipients out of reach to a relay, until the context ends: the little ones, or the
+// giveAside returns the job that gives the parcels of recipients out of reach to a relay: the little ones, or the
 // large ones.
-func (c *Courier) giveAside(ctx context.Context, large bool) {
-	look := time.NewTicker(giveLook)
-	defer look.Stop()
-	for {
-		select {
-		case <-ctx.Done():
-			return
-		case <-look.C:
-		}
+func (c *Courier) giveAside(name string, large bool) job.Job {
+	give := func(ctx context.Context) (failed error) {
 		for _, to := range c.aside.away(time.Now()) {
-			c.giveFor(ctx, to, large)
+			failed = cmp.Or(failed, c.giveFor(ctx, to, large))
 		}
+		return failed
 	}
+	return job.Job{Name: name, Do: give, Delay: giveLook, Every: giveLook}
 }
 
 // giveFor gives the parcels of one recipient, the smallest first, for as long as it is out of reach.
-func (c *Courier) giveFor(ctx context.Context, to replication.Name, large bool) {
+func (c *Courier) giveFor(ctx context.Context, to replication.Name, large bool) error {
 	ps, err := c.waiting(ctx, to, giveFetch+c.aside.count())
 	if err != nil {
-		if ctx.Err() == nil {
-			c.log.Error("outbox cannot be read", "peer", to, "err", err)
-		}
-		return
+		return fmt.Errorf("read outbox for %s: %w", to, err)
 	}
 	ps = slices.DeleteFunc(ps, func(p replication.Parcel) bool { return (p.Manifest.Bytes() > giveLittle) != large })
 	slices.SortStableFunc(ps, func(p, q replication.Parcel) int {
@@ -142,15 +136,16 @@ func (c *Courier) giveFor(ctx context.Context, to replication.Name, large bool) 
 	for _, p := range ps {
 		now := time.Now()
 		if ctx.Err() != nil || !slices.Contains(c.aside.away(now), to) {
-			return
+			break
 		}
 		if now.Before(c.aside.gift(p.ID()).next) {
 			continue
 		}
 		if err := c.giveOne(ctx, p); err != nil {
-			return // nobody is in reach, or all are full
+			break // nobody is in reach, or all are full
 		}
 	}
+	return nil
 }
 
 // waiting returns at most n parcels that wait for a recipient.

@@ -3,12 +3,12 @@ package courier
 import (
 	"context"
 	"errors"
-	"math/rand/v2"
 	"os"
 	"slices"
 	"time"
 
 	"motcua/crypto/digest"
+	"motcua/crypto/job"
 	"motcua/replication"
 	"motcua/replication/link"
 )
@@ -271,7 +271,9 @@ func (w *worker) backOff(now time.Time) {
 	w.until = now.Add(jitter(w.wait))
 }
 
-func longer(d time.Duration) time.Duration { return min(max(2*d, firstWait), longestWait) }
+func longer(d time.Duration) time.Duration {
+	return job.Backoff{First: firstWait, Max: longestWait}.Next(d)
+}
 
 // jitter spreads retries, so that a province whose power comes back does not speak all at once.
-func jitter(d time.Duration) time.Duration { return d/2 + rand.N(d/2+1) }
+func jitter(d time.Duration) time.Duration { return job.Jitter(d, 0.5) }

@@ -10,12 +10,12 @@ import (
 	"log/slog"
 	"os"
 	"path/filepath"
-	"sync"
 	"syscall"
 	"time"
 
 	"motcua/crypto/digest"
 	"motcua/crypto/disk"
+	"motcua/crypto/job"
 	"motcua/crypto/record"
 	"motcua/replication"
 )
@@ -39,35 +39,26 @@ func isDamage(err error) bool {
 		errors.Is(err, fs.ErrNotExist) || errors.Is(err, syscall.EIO)
 }
 
-// Run reads each backup through once a week, and its streams when they are fetched, until ctx ends. What is damaged is
-// set aside: a machine that lives then gives it again, and a lost one is restored from what is whole.
-func (g *Guardian) Run(ctx context.Context) {
-	var work sync.WaitGroup
-	defer work.Wait()
-	work.Go(func() {
-		for sleep(ctx, lookEvery) == nil {
-			g.warn(ctx, g.checkDue(ctx))
-		}
-	})
-	for {
-		select {
-		case <-ctx.Done():
-			return
-		case f := <-g.fetched:
-			g.warn(ctx, checker{f, g.cfg.Resolver, g.log}.streams(ctx))
-		}
+// Jobs read each backup through once a week, and its streams when they are fetched. What is damaged is set aside: a
+// machine that lives then gives it again, and a lost one is restored from what is whole.
+func (g *Guardian) Jobs() []job.Job {
+	return []job.Job{
+		{Name: "guardian/check", Do: g.checkDue, Delay: lookEvery, Every: lookEvery},
+		{Name: "guardian/fetched", Do: g.checkFetched, Wake: g.wake.Sent},
 	}
 }
 
-func (g *Guardian) warn(ctx context.Context, err error) {
-	if err != nil && ctx.Err() == nil {
-		g.log.Warn("backups not read through", "err", err)
+func (g *Guardian) checkFetched(ctx context.Context) (failed error) {
+	for ctx.Err() == nil && len(g.fetched) > 0 {
+		failed = errors.Join(failed, checker{<-g.fetched, g.cfg.Resolver, g.log}.streams(ctx))
 	}
+	return failed
 }
 
 func (g *Guardian) checkSoon(f *folder) {
 	select {
 	case g.fetched <- f:
+		g.wake.Send()
 	default: // the next fetch asks again
 	}
 }

@@ -13,6 +13,7 @@ import (
 	"time"
 
 	"motcua/crypto/disk"
+	"motcua/crypto/job"
 	"motcua/crypto/record"
 	"motcua/replication"
 	"motcua/replication/link"
@@ -46,6 +47,7 @@ type Guardian struct {
 	cfg     Config
 	log     *slog.Logger
 	fetched chan *folder // whose streams are to be checked
+	wake    job.Signal   // there is one in fetched
 
 	mu      sync.Mutex
 	folders map[string]*folder
@@ -64,7 +66,7 @@ func Open(cfg Config) (*Guardian, error) {
 		cfg.Reserve = 4 << 30
 	}
 	g := &Guardian{cfg: cfg, log: cfg.Log, folders: map[string]*folder{}, visits: map[replication.Name]*visit{}}
-	g.fetched = make(chan *folder, maxFetched)
+	g.fetched, g.wake = make(chan *folder, maxFetched), job.NewSignal()
 	if err := os.MkdirAll(cfg.Dir, 0o700); err != nil {
 		return nil, fmt.Errorf("open guardian: %w", err)
 	}

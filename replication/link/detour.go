@@ -4,6 +4,8 @@ import (
 	"context"
 	"fmt"
 	"time"
+
+	"motcua/crypto/job"
 )
 
 // The times by which a dark lane is left for TCP.
@@ -28,7 +30,7 @@ func (d *dialer) detour(n *lane) {
 			wait = firstDetour
 			continue
 		}
-		wait = min(2*wait, lastProbe)
+		wait = job.Backoff{First: firstDetour, Max: lastProbe}.Next(wait)
 		if d.detourBy(n) {
 			return
 		}

@@ -6,6 +6,7 @@ import (
 
 	"motcua/crypto/digest"
 	"motcua/crypto/identity"
+	"motcua/crypto/job"
 	"motcua/replication"
 )
 
@@ -26,7 +27,7 @@ func (l *Link) Stay(names func() []replication.Name) {
 			if l.dialer.tend(names()) {
 				wait = stayFirst
 			} else {
-				wait = min(2*wait, stayLast)
+				wait = job.Backoff{First: stayFirst, Max: stayLast}.Next(wait)
 			}
 			select {
 			case <-time.After(wait*3/4 + rand.N(wait/2)):

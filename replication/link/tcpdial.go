@@ -10,6 +10,7 @@ import (
 	"time"
 
 	"motcua/crypto/digest"
+	"motcua/crypto/job"
 	"motcua/replication"
 )
 
@@ -181,7 +182,8 @@ func (l *Link) ByTCP(name replication.Name) bool {
 // returnToUDP tries, ever more seldom, whether UDP passes by now, for as long as a connection runs over TCP. When it
 // does, new streams go there, and the connection over TCP ends with the last that it has.
 func (d *dialer) returnToUDP(c *conn, t target, to *net.UDPAddr) {
-	for wait := firstProbe; ; wait = min(2*wait, lastProbe) {
+	probes := job.Backoff{First: firstProbe, Max: lastProbe}
+	for wait := probes.First; ; wait = probes.Next(wait) {
 		select {
 		case <-time.After(wait*3/4 + rand.N(wait/2)):
 		case <-c.s.Context().Done():

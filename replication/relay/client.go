@@ -9,6 +9,7 @@ import (
 	"time"
 
 	"motcua/crypto/digest"
+	"motcua/crypto/job"
 	"motcua/crypto/record"
 	"motcua/replication"
 	"motcua/replication/courier"
@@ -49,20 +50,22 @@ func NewClient(cfg ClientConfig) *Client {
 // connected.
 const callEvery = 10 * time.Minute
 
-// Run tells the relays from time to time that we are in reach, until the context ends.
-func (c *Client) Run(ctx context.Context) {
-	for wait := rand.N(callEvery / 10); ; wait = callEvery - rand.N(callEvery/4) {
-		select {
-		case <-ctx.Done():
-			return
-		case <-time.After(wait):
-		}
-		for _, name := range c.cfg.Own() {
-			if err := c.call(ctx, name); err != nil && ctx.Err() == nil {
-				c.cfg.Log.Debug("relay not called", "peer", name, "err", err)
-			}
+// Jobs tell the relays from time to time that we are in reach.
+func (c *Client) Jobs() []job.Job {
+	return []job.Job{{
+		Name: "parcels/call-relays", Do: c.callAll, Delay: rand.N(callEvery / 10), Every: callEvery, Jitter: 0.25,
+		Quiet: true,
+	}}
+}
+
+func (c *Client) callAll(ctx context.Context) error {
+	var errs []error
+	for _, name := range c.cfg.Own() {
+		if err := c.call(ctx, name); err != nil {
+			errs = append(errs, fmt.Errorf("%s: %w", name, err))
 		}
 	}
+	return errors.Join(errs...)
 }
 
 func (c *Client) call(ctx context.Context, name replication.Name) error {

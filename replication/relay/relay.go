@@ -6,12 +6,14 @@ import (
 	"fmt"
 	"log/slog"
 	"path/filepath"
+	"strings"
 	"sync"
 	"time"
 
 	"motcua/crypto/digest"
 	"motcua/crypto/disk"
 	"motcua/crypto/identity"
+	"motcua/crypto/job"
 	"motcua/replication"
 	"motcua/replication/courier"
 	"motcua/replication/link"
@@ -56,7 +58,7 @@ type Relay struct {
 	shelf   *shelf
 	spool   *spool.Spool
 	courier *courier.Courier
-	wake    chan struct{}
+	wake    job.Signal
 	places  places
 
 	mu   sync.Mutex
@@ -77,7 +79,7 @@ func Open(cfg Config) (*Relay, error) {
 		cfg.Quota = DefaultQuota
 	}
 	r := &Relay{
-		cfg: cfg, log: cfg.Log, wake: make(chan struct{}, 1), ids: map[digest.Digest]bool{},
+		cfg: cfg, log: cfg.Log, wake: job.NewSignal(), ids: map[digest.Digest]bool{},
 		due: map[replication.Name]struct{}{}, told: map[replication.Name]bool{},
 	}
 	var err error
@@ -105,13 +107,14 @@ func (r *Relay) waits(id digest.Digest) bool {
 	return ok && i.state == Waiting
 }
 
-// Run brings parcels to recipients and receipts to senders, until the context ends. Call it once.
-func (r *Relay) Run(ctx context.Context) error {
-	var work sync.WaitGroup
-	work.Go(func() { r.tellAll(ctx) })
-	err := r.courier.Run(ctx)
-	work.Wait()
-	return err
+// Start begins to bring parcels to recipients and receipts to senders. Call it once, and run the jobs that it returns
+// with the same context. With an error they only bring receipts.
+func (r *Relay) Start(ctx context.Context) ([]job.Job, error) {
+	jobs, err := r.courier.Start(ctx)
+	for i := range jobs {
+		jobs[i].Name = "relay/" + strings.TrimPrefix(jobs[i].Name, "parcels/") // the machine may have a courier too
+	}
+	return append(jobs, r.receiptJobs()...), err
 }
 
 // Seen says that somebody is in reach: what waits for them is brought now. It does not block.

@@ -6,6 +6,7 @@ import (
 	"time"
 
 	"motcua/crypto/digest"
+	"motcua/crypto/job"
 	"motcua/replication"
 )
 
@@ -14,26 +15,19 @@ func (r *Relay) tell(name replication.Name) {
 	r.mu.Lock()
 	r.due[name] = struct{}{}
 	r.mu.Unlock()
-	select {
-	case r.wake <- struct{}{}:
-	default:
-	}
+	r.wake.Send()
 }
 
-// tellAll brings receipts to the senders that were seen, and to all from time to time, until the context ends.
-func (r *Relay) tellAll(ctx context.Context) {
+// receiptJobs bring receipts to the senders that were seen, and to all from time to time.
+func (r *Relay) receiptJobs() []job.Job {
 	room := make(chan struct{}, tellersOnce)
 	var work sync.WaitGroup
-	defer work.Wait()
-	tick := time.NewTicker(lookAround)
-	defer tick.Stop()
-	r.look()
-	for {
+	tell := func(ctx context.Context) error {
 		for _, to := range r.duty() {
 			select {
 			case room <- struct{}{}:
 			case <-ctx.Done():
-				return
+				return ctx.Err()
 			}
 			work.Go(func() {
 				defer func() { <-room }()
@@ -43,13 +37,16 @@ func (r *Relay) tellAll(ctx context.Context) {
 				}
 			})
 		}
-		select {
-		case <-ctx.Done():
-			return
-		case <-r.wake:
-		case <-tick.C:
-			r.look()
-		}
+		return nil
+	}
+	look := func(context.Context) error {
+		r.look()
+		r.wake.Send()
+		return nil
+	}
+	return []job.Job{
+		{Name: "relay/receipts", Do: tell, Wake: r.wake.Sent, Stop: work.Wait},
+		job.Every("relay/shelf", lookAround, look),
 	}
 }
 

@@ -7,6 +7,7 @@ import (
 	"sync"
 	"time"
 
+	"motcua/crypto/job"
 	"motcua/replication"
 	"motcua/replication/link"
 )
@@ -73,7 +74,8 @@ func (c *Claim) Hold(ctx context.Context, second func(Machine)) *Machine {
 }
 
 func (c *Claim) keepAt(ctx context.Context, arbiter replication.Name, notices chan<- notice) {
-	for pause := firstPause; ctx.Err() == nil; pause = min(2*pause, lastPause) {
+	retry := job.Backoff{First: firstPause, Max: lastPause}
+	for pause := retry.First; ctx.Err() == nil; pause = retry.Next(pause) {
 		if slices.Contains(c.arbiters(), arbiter) && c.sitAt(ctx, arbiter, notices) {
 			pause = firstPause
 		}

@@ -13,6 +13,7 @@ import (
 	"testing/synctest"
 	"time"
 
+	"motcua/crypto/job"
 	"motcua/replication"
 )
 
@@ -55,12 +56,12 @@ func (n *node) start(off time.Duration) *node {
 	ctx, cancel := context.WithCancel(n.t.Context())
 	var running sync.WaitGroup
 	running.Go(func() {
-		n.Run(ctx, Others{
+		job.Run(ctx, nil, n.Jobs(Others{
 			Servers: func() []replication.Name { return []replication.Name{"dir1", "dir2", "dir3"} },
 			Offices: func() []replication.Name { return []replication.Name{"a", "b", "c"} },
 			IsUp:    func(name replication.Name) bool { _, up := n.other(name); return up },
 			Ask:     n.ask,
-		})
+		})...)
 	})
 	n.stop = func() { cancel(); running.Wait() }
 	return n

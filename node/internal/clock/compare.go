@@ -6,6 +6,7 @@ import (
 	"slices"
 	"time"
 
+	"motcua/crypto/job"
 	"motcua/replication"
 )
 
@@ -29,30 +30,39 @@ const (
 	neighbours   = 4
 )
 
-// Run compares the clock with others and keeps its file, until ctx ends.
-func (c *Clock) Run(ctx context.Context, o Others) {
-	defer c.save()
-	defer context.AfterFunc(ctx, c.endWaiting)()
-	defer time.AfterFunc(startWait, c.endWaiting).Stop()
-	last := c.compare(ctx, o, o.Servers()) // nobody is known to be up yet
-	if c.endWaiting(); !last.settled {
-		last.asked = false // the line may have come up meanwhile
-	}
+// Jobs compare the clock with others and keep its file.
+func (c *Clock) Jobs(o Others) []job.Job {
+	var last comparison
 	var saved time.Time
-	for ticker := time.Tick(tick); ; {
-		if c.isDirty() || time.Since(saved) >= saveEvery {
-			c.save()
-			saved = time.Now()
+	keep := func() error {
+		if !c.isDirty() && time.Since(saved) < saveEvery {
+			return nil
 		}
-		select {
-		case <-ctx.Done():
-			return
-		case <-ticker:
-		}
+		saved = time.Now()
+		return c.write()
+	}
+	start := func(ctx context.Context) error {
+		last = c.compareFirst(ctx, o)
+		return keep()
+	}
+	look := func(ctx context.Context) error {
 		if servers := o.up(o.Servers()); last.isOld(c.Status().Source, len(servers)) {
 			last = c.compare(ctx, o, servers)
 		}
+		return keep()
 	}
+	return []job.Job{{Name: "clock/compare", Start: start, Do: look, Delay: tick, Every: tick, Stop: c.save}}
+}
+
+// compareFirst is the comparison for which acts wait after a start, startWait at most.
+func (c *Clock) compareFirst(ctx context.Context, o Others) comparison {
+	defer c.endWaiting()
+	defer time.AfterFunc(startWait, c.endWaiting).Stop()
+	first := c.compare(ctx, o, o.Servers()) // nobody is known to be up yet
+	if !first.settled {
+		first.asked = false // the line may have come up meanwhile
+	}
+	return first
 }
 
 func (c *Clock) isDirty() bool {

@@ -79,6 +79,12 @@ const saveEvery = 10 * time.Minute
 
 // save writes the file. If that fails the counter goes on: the next start is judged by an older record.
 func (c *Clock) save() {
+	if err := c.write(); err != nil {
+		c.cfg.Log.Warn("the clock's file is not written", "err", err)
+	}
+}
+
+func (c *Clock) write() error {
 	c.saving.Lock()
 	defer c.saving.Unlock()
 	c.mu.Lock()
@@ -87,7 +93,5 @@ func (c *Clock) save() {
 	saved.Spans = slices.Clone(saved.Spans)
 	c.dirty = false
 	c.mu.Unlock()
-	if err := c.file().Save(saved); err != nil {
-		c.cfg.Log.Warn("the clock's file is not written", "err", err)
-	}
+	return c.file().Save(saved)
 }

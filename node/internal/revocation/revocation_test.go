@@ -10,6 +10,7 @@ import (
 	"testing/synctest"
 	"time"
 
+	"motcua/crypto/job"
 	"motcua/directory"
 	"motcua/node/apikey"
 	"motcua/node/internal/revocation"
@@ -136,7 +137,7 @@ func TestAReplacedWebhookGetsNothingAfterARestore(t *testing.T) {
 			ctx, stop := context.WithTimeout(t.Context(), time.Minute)
 			defer stop()
 			var work sync.WaitGroup
-			work.Go(func() { n.Webhooks.Run(ctx) })
+			work.Go(func() { job.Run(ctx, n.Log, n.Webhooks.Jobs()...) })
 			work.Wait()
 			if sent := to.requests.Load() > 0; sent != wantSent {
 				t.Errorf("set to %s, the old address has got %d requests", url, to.requests.Load())

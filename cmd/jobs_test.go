@@ -1,0 +1,104 @@
+package cmd
+
+import (
+	"go/ast"
+	"go/token"
+	"go/types"
+	"regexp"
+	"testing"
+)
+
+// ownLoops are the files and folders that may wait in a loop, and why their loops are no jobs.
+var ownLoops = map[string]string{
+	"replication/link":                 "it accepts, paces and probes connections",
+	"replication/calls":                "it sends the frames of one stream",
+	"replication/gossip":               "it is the gossip protocol",
+	"replication/seat":                 "it holds one stream to each server, and dials again when that ends",
+	"directory/cluster":                "it is Raft, with its elections, heartbeats and changes of members",
+	"directory/gateway/pass.go":        "it accepts connections",
+	"directory/server/servesession.go": "it serves one stream",
+
+	"crypto/dbfiles":   "it is the storage engine: a fault or panic there must stop the process, not be retried",
+	"directory/tables": "it is the storage engine: a fault or panic there must stop the server, not be retried",
+	"cmd/rest":         "it follows the garbage collector, and must let an idle process sleep",
+
+	"directory/client/edition.go":      "it answers one long poll",
+	"directory/server/member_admin.go": "one request waits for a change of the servers",
+	"node/feed/feed.go":                "it answers one request for a stream of events",
+	"node/regain/behind.go":            "one act waits for a chain",
+	"node/upkeep/keeper.go":            "the start waits for lost rows",
+
+	"directory/follow/peers.go": "one pass of a job asks peers in turn",
+	"node/regain/regain.go":     "a job starts it for one office, and it ends when that office has answered",
+	"node/regain/stock.go":      "it paces one pass of a job",
+	"node/reuse/pointer.go":     "it paces one pass of a job",
+
+	"cmd/export":                      "a command works in the foreground, and prints how it goes",
+	"cmd/receiver":                    "it is an example for other programs",
+	"cmd/motcua/directory_members.go": "a command waits for its result",
+	"cmd/motcua/node_handover.go":     "a command waits for its result",
+	"cmd/motcua/node_update.go":       "a command waits for its result",
+	"node/server/backup.go":           "the command that restores waits for the guardian",
+}
+
+var (
+	testHelpers = regexp.MustCompile(`test$|/testdata/`)
+
+	waits   = regexp.MustCompile(`^(time\.(After|Sleep|NewTimer|NewTicker|Tick)|premises\.Wait)$`)
+	ticks   = regexp.MustCompile(`^time\.(NewTicker|Tick)$`)
+	doubles = regexp.MustCompile(`(?i)^2 \* [\w.]*(wait|pause|retry|delay)$|^[\w.]*(wait|pause|retry|first|second) <<`)
+)
+
+// waitsInALoop tells whether a file has a ticker, a wait inside a loop, or a function with both a timer and a loop.
+func waitsInALoop(s source) (found bool) {
+	for _, d := range s.file.Decls {
+		var loopEnd token.Pos
+		var timer bool
+		ast.Inspect(d, func(n ast.Node) bool {
+			switch n := n.(type) {
+			case *ast.ForStmt:
+				loopEnd = max(loopEnd, n.End())
+			case *ast.CallExpr:
+				called := types.ExprString(n.Fun)
+				timer = timer || called == "time.NewTimer"
+				found = found || ticks.MatchString(called) || waits.MatchString(called) && n.Pos() < loopEnd
+			}
+			return true
+		})
+		found = found || timer && loopEnd.IsValid()
+	}
+	return found
+}
+
+func TestBackgroundWorkIsAJob(t *testing.T) {
+	used := map[string]bool{}
+	for _, s := range house(t) {
+		if s.test || testHelpers.MatchString(s.dir) || demoFiles.MatchString(s.path) || !waitsInALoop(s) {
+			continue
+		}
+		used[s.path], used[s.dir] = true, true
+		if ownLoops[s.path] == "" && ownLoops[s.dir] == "" {
+			t.Errorf("%s waits in a loop: make it a job.Job, so that it is retried, logged and shown in status like "+
+				"all others; or say in ownLoops why it is none", s.path)
+		}
+	}
+	for name := range ownLoops {
+		if !used[name] {
+			t.Errorf("%s has no such loop: take it out of ownLoops", name)
+		}
+	}
+}
+
+func TestOneFormulaOfBackOff(t *testing.T) {
+	for _, s := range house(t) {
+		if s.test {
+			continue
+		}
+		ast.Inspect(s.file, func(n ast.Node) bool {
+			if e, ok := n.(*ast.BinaryExpr); ok && doubles.MatchString(types.ExprString(e)) {
+				t.Errorf("%s: %s doubles a wait: use job.Backoff", s.path, types.ExprString(e))
+			}
+			return true
+		})
+	}
+}

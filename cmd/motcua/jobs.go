@@ -1,0 +1,101 @@
+package main
+
+import (
+	"fmt"
+	"io"
+	"strings"
+	"text/tabwriter"
+	"time"
+
+	"motcua/crypto/job"
+)
+
+// failingFrom is how many failures in a row make a job one that keeps failing.
+const failingFrom = 3
+
+// jobsWords sum up the jobs in one line.
+func jobsWords(jobs []job.Status) string {
+	var failing []string
+	for _, j := range jobs {
+		if j.Failures >= failingFrom {
+			failing = append(failing, j.Name)
+		}
+	}
+	if len(failing) == 0 {
+		return fmt.Sprintf("%d, none keeps failing", len(jobs))
+	}
+	return fmt.Sprintf("%d, of which these keep failing: %s", len(jobs), strings.Join(failing, " "))
+}
+
+// printJobs lists every job. Those without an error stand two in a line. The others follow with their last errors, so
+// that they stay on the screen.
+func printJobs(w io.Writer, jobs []job.Status, now time.Time) {
+	const head = "job\tlast run\tnext run"
+	var sound, failed []string
+	for _, j := range jobs {
+		row := j.Name + "\t" + lastRun(j, now) + "\t" + nextRun(j, now)
+		if j.Error == "" {
+			sound = append(sound, row)
+		} else {
+			failed = append(failed, row+"\t"+lastError(j, now))
+		}
+	}
+	t := tabwriter.NewWriter(w, 0, 0, 2, ' ', 0)
+	if len(sound) > 0 {
+		fmt.Fprintf(t, "\n%s\t\t%s\n", head, head)
+		half := (len(sound) + 1) / 2
+		for i, row := range sound[:half] {
+			if half+i < len(sound) {
+				row += "\t\t" + sound[half+i]
+			}
+			fmt.Fprintln(t, row)
+		}
+	}
+	if len(failed) > 0 {
+		fmt.Fprintf(t, "\n%s\tlast error\n%s\n", head, strings.Join(failed, "\n"))
+	}
+	t.Flush()
+}
+
+func lastRun(j job.Status, now time.Time) string {
+	if j.Last.IsZero() {
+		return "not yet"
+	}
+	return inOneUnit(now.Sub(j.Last)) + " ago"
+}
+
+func nextRun(j job.Status, now time.Time) string {
+	switch {
+	case j.Done:
+		return "done"
+	case !j.Running.IsZero():
+		return "running " + inOneUnit(now.Sub(j.Running))
+	case j.Next.IsZero():
+		return "on demand"
+	}
+	return "in " + inOneUnit(j.Next.Sub(now))
+}
+
+func lastError(j job.Status, now time.Time) string {
+	switch j.Failures {
+	case 0:
+		return fmt.Sprintf("%s ago, over: %s", inOneUnit(now.Sub(j.ErrorAt)), j.Error)
+	case 1:
+		return "FAILED: " + j.Error
+	}
+	return fmt.Sprintf("FAILED %d times in a row: %s", j.Failures, j.Error)
+}
+
+// inOneUnit writes a duration, rounded down.
+func inOneUnit(d time.Duration) string {
+	const day = 24 * time.Hour
+	switch {
+	case d < 2*time.Minute:
+		return fmt.Sprintf("%d s", max(0, d/time.Second))
+	case d < 2*time.Hour:
+		return fmt.Sprintf("%d min", d/time.Minute)
+	case d < 2*day:
+		return fmt.Sprintf("%d h", d/time.Hour)
+	}
+	return fmt.Sprintf("%d days", d/day)
+}

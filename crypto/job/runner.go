@@ -1,0 +1,64 @@
+package job
+
+import (
+	"context"
+	"log/slog"
+	"slices"
+	"strings"
+	"sync"
+)
+
+// Runner runs jobs and tells how they are. It is safe for concurrent use.
+type Runner struct {
+	log *slog.Logger
+
+	mu      sync.Mutex
+	records map[string]*record // by name
+}
+
+// NewRunner returns a runner without jobs. A nil log discards.
+func NewRunner(log *slog.Logger) *Runner {
+	if log == nil {
+		log = slog.New(slog.DiscardHandler)
+	}
+	return &Runner{log: log, records: map[string]*record{}}
+}
+
+// Run runs jobs on a runner of their own, whose status nobody asks for.
+func Run(ctx context.Context, log *slog.Logger, jobs ...Job) { NewRunner(log).Run(ctx, jobs...) }
+
+// Run runs jobs until ctx ends or all are done, and returns after their last passes. Further calls add further jobs.
+// It panics if a name is used twice.
+func (r *Runner) Run(ctx context.Context, jobs ...Job) {
+	var loops []*loop
+	for _, j := range jobs {
+		loops = append(loops, &loop{Job: j, record: r.add(j)})
+	}
+	var running sync.WaitGroup
+	for _, l := range loops {
+		running.Go(func() { l.run(ctx) })
+	}
+	running.Wait()
+}
+
+func (r *Runner) add(j Job) *record {
+	r.mu.Lock()
+	defer r.mu.Unlock()
+	if r.records[j.Name] != nil {
+		panic("job: two jobs are named " + j.Name)
+	}
+	r.records[j.Name] = &record{log: r.log, quiet: j.Quiet, status: Status{Name: j.Name}}
+	return r.records[j.Name]
+}
+
+// Status tells how each job is, in the order of their names.
+func (r *Runner) Status() []Status {
+	r.mu.Lock()
+	defer r.mu.Unlock()
+	all := make([]Status, 0, len(r.records))
+	for _, rec := range r.records {
+		all = append(all, rec.read())
+	}
+	slices.SortFunc(all, func(a, b Status) int { return strings.Compare(a.Name, b.Name) })
+	return all
+}

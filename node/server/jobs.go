@@ -1,0 +1,50 @@
+package server
+
+import (
+	"context"
+	"slices"
+	"sync"
+
+	"motcua/crypto/job"
+	"motcua/replication/seat"
+)
+
+// runJobs runs all background work of the node until ctx ends. It fails at once if the outbox cannot be read.
+func (n *Server) runJobs(ctx context.Context, claim *seat.Claim) error {
+	var late sync.WaitGroup
+	defer late.Wait()
+	sending, err := n.courier.Start(ctx)
+	if err != nil {
+		return err
+	}
+	relaying, err := n.relay.Start(ctx)
+	if err != nil {
+		n.log.Error("the relay has not started", "err", err)
+	}
+	late.Go(func() {
+		n.upkeep.AwaitRefill(ctx) // acts wait for the office's jobs
+		n.jobs.Run(ctx, n.office.Jobs()...)
+	})
+	late.Go(func() {
+		claim.Await(ctx) // a second machine must not draw the post to itself
+		n.jobs.Run(ctx, n.follower.PlaceJob(n.enrolment.Office, n.enrolment.Addr, n.enrolment.Portal))
+	})
+	n.jobs.Run(ctx, slices.Concat(sending, relaying, n.ownJobs())...)
+	return nil
+}
+
+// ownJobs look after the node itself.
+func (n *Server) ownJobs() []job.Job {
+	return slices.Concat(
+		n.clock.Jobs(otherClocks(n)),
+		n.upkeep.Jobs(),
+		n.follower.Jobs(n.gossip),
+		n.setup.Jobs(),
+		n.relays.Jobs(),
+		n.backup.Jobs(),
+		n.drills.Jobs(),
+		n.guardian.Jobs(),
+		n.updates.Jobs(),
+		[]job.Job{n.presenceJob(), n.rotation.job(n.calls)},
+	)
+}
