@@ -48,11 +48,11 @@ func captures(pattern, text string) (out []string) {
 }
 
 func TestTheDoorsNameWhatExists(t *testing.T) {
-	declared := map[string][]string{} // the folders of each name
+	declared := map[string][]source{} // the files of each name
 	for _, s := range house(t) {
 		for n := range ast.Preorder(s.file) {
 			if f, ok := n.(*ast.FuncDecl); ok && s.test {
-				declared[f.Name.Name] = append(declared[f.Name.Name], s.dir)
+				declared[f.Name.Name] = append(declared[f.Name.Name], s)
 			}
 		}
 	}
@@ -69,20 +69,23 @@ func TestTheDoorsNameWhatExists(t *testing.T) {
 				t.Errorf("%s names %s, which is not there", door, name)
 			}
 		}
-		for _, line := range captures(`go test (\./.* -run '?[\w|]+)`, text) {
-			packages, run, _ := strings.Cut(line, " -run ")
+		for _, m := range testCommand.FindAllStringSubmatch(text, -1) {
+			tag, packages, run := m[1], m[2], regexp.MustCompile(m[3])
 			for _, p := range strings.Fields(packages) {
-				if !selects(declared, path.Clean(p), regexp.MustCompile(strings.Trim(run, "'"))) {
-					t.Errorf("%s: go test %s runs nothing in %s", door, line, p)
+				if !selects(declared, path.Clean(p), tag, run) {
+					t.Errorf("%s: %s runs nothing in %s", door, m[0], p)
 				}
 			}
 		}
 	}
 }
 
-func selects(declared map[string][]string, dir string, run *regexp.Regexp) bool {
-	for name, dirs := range declared {
-		if strings.HasPrefix(name, "Test") && run.MatchString(name) && slices.Contains(dirs, dir) {
+var testCommand = regexp.MustCompile(`go test (?:-tags (\w+) )?(\./.*) -run '?([\w|]+)`)
+
+func selects(declared map[string][]source, dir, tag string, run *regexp.Regexp) bool {
+	built := func(s source) bool { return s.dir == dir && (s.tag() != "e2e" || tag == "e2e") }
+	for name, files := range declared {
+		if strings.HasPrefix(name, "Test") && run.MatchString(name) && slices.ContainsFunc(files, built) {
 			return true
 		}
 	}
