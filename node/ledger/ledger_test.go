@@ -2,12 +2,15 @@ package ledger_test
 
 import (
 	"bytes"
+	"cmp"
+	"errors"
 	"path/filepath"
 	"slices"
 	"testing"
 	"time"
 
 	"motcua/crypto/digest"
+	"motcua/crypto/job"
 	"motcua/directory"
 	"motcua/node/dossier"
 	"motcua/node/figures"
@@ -62,11 +65,14 @@ func TestOldDossiersAreCountedWithWhatIsThere(t *testing.T) {
 	must(t, err)
 	o.Store = st
 	use(lacking{Tables: all, calendar: true})
-	if err := o.Store.Rebuild(t.Context(), o.Ledger.Renewed); err == nil {
+	renew := o.Ledger.Jobs()[0].Do
+	if err := renew(t.Context()); err == nil || errors.Is(err, job.ErrDone) {
 		t.Error("counted without a calendar")
 	}
 	use(lacking{Tables: all, district: true})
-	must(t, o.Store.Rebuild(t.Context(), o.Ledger.Renewed))
+	if err := renew(t.Context()); !errors.Is(err, job.ErrDone) {
+		t.Fatal(err)
+	}
 	use(lacking{Tables: all})
 	if have := o.CheckFigures(in); have != want {
 		t.Errorf("%v, want %v", have, want)
@@ -80,13 +86,15 @@ func TestEverybodyWhoLookedIsCarried(t *testing.T) {
 	}
 	once := sheet.Look{Account: "curious"}
 	got, _ := ledger.ToCarry(append(looks, once), nil)
-	if len(got) != ledger.MaxCarried || !slices.Contains(got, once) || !slices.IsSortedFunc(got, ledger.NewestLook) {
+	newestFirst := func(a, b sheet.Look) int { return cmp.Compare(b.At, a.At) }
+	if len(got) != ledger.MaxCarried || !slices.Contains(got, once) || !slices.IsSortedFunc(got, newestFirst) {
 		t.Errorf("%d looks, the last is %+v", len(got), got[len(got)-1])
 	}
 }
 
 // TestAPortalKeepsTheLastReplies: however many an applicant sends about one dossier, the next one finds room.
 func TestAPortalKeepsTheLastReplies(t *testing.T) {
+	const maxReplies = 20
 	p := officetest.NewProvince(t)
 	n, chain := p.Offices[bien], digest.Of([]byte("root"))
 	for _, size := range []int{100, 60 << 10} {
@@ -96,7 +104,7 @@ func TestAPortalKeepsTheLastReplies(t *testing.T) {
 			must(t, n.Store.Update(t.Context(), func(tx *store.Tx) error { return ledger.KeepReply(tx, chain, last) }))
 			must(t, n.Store.View(func(tx *store.Tx) error {
 				all, err := ledger.RepliesOf(tx, chain)
-				if len(all) == 0 || len(all) > ledger.MaxReplies || all[len(all)-1].ID() != last.ID() {
+				if len(all) == 0 || len(all) > maxReplies || all[len(all)-1].ID() != last.ID() {
 					t.Errorf("after %d of %d bytes: %d are kept", i+1, size, len(all))
 				}
 				return err
