@@ -320,7 +320,7 @@ func TestAProvinceFromTheManual(t *testing.T) {
 	must("account", "add", "--data", data, "--office", "H32.22736", "--role", "desk,admin", "--name", "Nguyễn Thị Hoa",
 		"hoa.truongsa")
 	if out := must("node", "status", "--data", node); !strings.Contains(out, "H32.22736") ||
-		!strings.Contains(out, "dir-1") {
+		!strings.Contains(out, "dir-1") || !strings.Contains(out, "backup/stream") {
 		t.Errorf("node status:\n%s", out)
 	}
 	deadline := time.Now().Add(patience)

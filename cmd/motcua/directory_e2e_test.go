@@ -237,7 +237,7 @@ func (p *provinceIT) restoreFromNothing(saved, key string) {
 	p.serve("dir-7")
 	p.until("dir-7", "alone", votes(1))
 	if out := p.must("directory", "status", "--data", p.data("dir-7")); !strings.Contains(out, "leader") ||
-		!strings.Contains(out, "dir-7") {
+		!strings.Contains(out, "dir-7") || !strings.Contains(out, "tables/editions") {
 		p.t.Errorf("status:\n%s", out)
 	}
 }

@@ -23,10 +23,12 @@ const (
 	sweptDrafts  = 100 // at a time
 )
 
-// Background runs the office's jobs until ctx ends, for a program that has no [job.Runner]. Call it once.
-func (o *Office) Background(ctx context.Context) { job.Run(ctx, o.Log, o.Jobs()...) }
+// Background runs Jobs and FeatureJobs until ctx ends, for a program that has no [job.Runner]. Call it once.
+func (o *Office) Background(ctx context.Context) {
+	job.Run(ctx, o.Log, slices.Concat(o.Jobs(), o.FeatureJobs())...)
+}
 
-// Jobs are the background work of the office. Acts wait until they run.
+// Jobs are the background work of the office that belongs to no feature. Acts wait until they run.
 func (o *Office) Jobs() []job.Job {
 	const minute = premises.RefreshEvery
 	showLog := func(ctx context.Context) error { return o.Prover.ShowLog(ctx, proof.ShowEvery) }
@@ -38,10 +40,15 @@ func (o *Office) Jobs() []job.Job {
 	}
 	return slices.Concat(own,
 		o.Accounts.Jobs(), o.Proofs.Jobs(), o.Links.Jobs(), o.Ledger.Jobs(), o.Post.Watches.Jobs(), o.Notifier.Jobs(),
-		o.Regainer.Jobs(), o.Mender.Jobs(), o.Giver.Jobs(),
-		o.Filing.Pointers.Jobs(), o.Whom.Pointers.Jobs(), o.Reporter.Jobs(), o.Credits.Jobs(), o.Liaison.Jobs(),
-		o.Misses.Jobs(), o.Figures.Jobs(), o.Watch.Jobs(), o.Clocks.Jobs(), o.Bridge.Jobs(), o.Branch.Jobs(),
-		o.Feed.Jobs(), o.Webhooks.Jobs(), o.Recalls.Jobs(), o.Complaints.Jobs())
+		o.Regainer.Jobs(), o.Mender.Jobs(), o.Giver.Jobs())
+}
+
+// FeatureJobs are for an office that runs without its pages. With pages, the features mount these jobs themselves.
+func (o *Office) FeatureJobs() []job.Job {
+	return slices.Concat(
+		o.Misses.Jobs(), o.Filing.Pointers.Jobs(), o.Credits.Jobs(), o.Reporter.Jobs(), o.Recalls.Jobs(),
+		o.Clocks.Jobs(), o.Liaison.Jobs(), o.Whom.Pointers.Jobs(), o.Bridge.Jobs(), o.Branch.Jobs(),
+		o.Figures.Jobs(), o.Watch.Jobs(), o.Complaints.Jobs(), o.Feed.Jobs(), o.Webhooks.Jobs())
 }
 
 // sweep deletes what is too old, if the time is sure.

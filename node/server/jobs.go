@@ -23,6 +23,7 @@ func (n *Server) runJobs(ctx context.Context, claim *seat.Claim) error {
 	}
 	late.Go(func() {
 		n.upkeep.AwaitRefill(ctx) // acts wait for the office's jobs
+		late.Go(func() { n.runFeatureJobs(ctx) })
 		n.jobs.Run(ctx, n.office.Jobs()...)
 	})
 	late.Go(func() {
@@ -31,6 +32,24 @@ func (n *Server) runJobs(ctx context.Context, claim *seat.Claim) error {
 	})
 	n.jobs.Run(ctx, slices.Concat(sending, relaying, n.ownJobs())...)
 	return nil
+}
+
+// AddJobs takes the jobs that the features have mounted. Only [Config.Pages] may call it.
+func (n *Server) AddJobs(jobs ...job.Job) { n.mounted = append(n.mounted, jobs...) }
+
+// runFeatureJobs waits for the pages, and runs what the features have mounted. If they have not, as on a node without
+// pages, the office names their jobs.
+func (n *Server) runFeatureJobs(ctx context.Context) {
+	select {
+	case <-n.ready:
+	case <-ctx.Done():
+		return
+	}
+	jobs := n.mounted
+	if jobs == nil {
+		jobs = n.office.FeatureJobs()
+	}
+	n.jobs.Run(ctx, jobs...)
 }
 
 // ownJobs look after the node itself.

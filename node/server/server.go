@@ -46,6 +46,7 @@ type Config struct {
 	// HTTPS is nil where a proxy serves it, or nobody.
 	HTTPS *HTTPS
 	// Pages makes the handler of the pages. It may be nil where HTTP is.
+	// The jobs that it gives to [Server.AddJobs] run in the place of [office.Office.FeatureJobs].
 	Pages func(*office.Office, *Server) (http.Handler, error)
 	// Phones is where phones connect that take pictures of papers; it may be nil. PhonePages narrows the pages for it.
 	Phones     net.Listener
@@ -73,6 +74,7 @@ type Server struct {
 	tools    tools
 	sessions session.Verified
 	jobs     *job.Runner
+	mounted  []job.Job // by the features
 
 	ready  chan struct{}
 	opened closers
