@@ -73,6 +73,7 @@ func (ks *Keys) mandated(k Key) []directory.Grant {
 		return err
 	})
 	if err != nil {
+		ks.Log.Error("a key acts without its mandate: the signatory's account cannot be read", "err", err)
 		return nil
 	}
 	return ks.signingGrants(signatory, k)

@@ -58,7 +58,10 @@ func (h *health) failing() bool {
 }
 
 func (h *health) standing() Differences {
-	o, _ := h.noticed()
+	o, err := h.noticed()
+	if err != nil {
+		h.Log.Error("not known whether the nation is down", "err", err)
+	}
 	h.mu.Lock()
 	defer h.mu.Unlock()
 	d := Differences{Connected: true, Bridge: string(h.Code), Answered: h.answered, Down: o.From}

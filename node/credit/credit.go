@@ -177,7 +177,7 @@ func (cs *Credits) change(name string, f func(Credit) error) error {
 
 // match books a credit for the one dossier that it names, or notes why not.
 func (cs *Credits) match(ctx context.Context, c Credit) error {
-	if passed, err := cs.passOn(ctx, c); passed {
+	if passed, err := cs.passOn(ctx, c); passed || err != nil {
 		return err
 	}
 	err := error(refusal("credit.no_dossier"))

@@ -26,8 +26,11 @@ func (cs *Credits) passOn(ctx context.Context, c Credit) (bool, error) {
 	row, err := cs.Ledger.RowByCode("pay", codes[0], func(r store.Row) bool {
 		return r.Root != here && cs.Routes.SpeaksFor(r.Root, here)
 	})
-	if err != nil {
+	if c := directory.CodeOf(err); c == directory.NotFound || c == directory.Invalid {
 		return false, nil // match says why it is not booked
+	}
+	if err != nil {
+		return false, err
 	}
 	c.SettledBy, c.Reason = text.VI.T("role.system"), "→ "+cs.Ref(row.Root, cs.Today()).Name.VI
 	change := ledger.Change{Extra: c.put}

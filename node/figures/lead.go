@@ -9,6 +9,7 @@ import (
 
 	"motcua/crypto/digest"
 	"motcua/directory"
+	"motcua/node/ledger"
 	"motcua/node/peer"
 	"motcua/node/premises"
 	"motcua/node/report"
@@ -84,9 +85,11 @@ func (ct *Counter) disliked(p report.Period, complainedOf []string) (map[digest.
 			out[r.Chain] = peer.Grade(max(r.Grade, r.Before)) == peer.Dissatisfied
 		}
 		for _, code := range complainedOf {
-			if row, err := t.Rows().ByCode(code); err == nil {
+			row, errRow := t.Rows().ByCode(code)
+			if errRow == nil {
 				out[row.Chain] = true
 			}
+			err = cmp.Or(err, ledger.UnlessGone(errRow))
 		}
 		return err
 	})

@@ -101,7 +101,9 @@ func (g *Giver) EndedParcel(ctx context.Context, to string, id digest.Digest) (l
 	for _, f := range files {
 		held, err := g.Blobs.Has(ctx, f.Blob)
 		if err == nil && !held {
-			_ = g.Mender.Mend(ctx, f.Blob) // else it stays with who has it
+			if err := g.Mender.Mend(ctx, f.Blob); err != nil {
+				g.Log.Warn("a dossier is handed over without a lost paper", "file", f.Blob.Short(), "err", err)
+			}
 			held, err = g.Blobs.Has(ctx, f.Blob)
 		}
 		if err != nil {

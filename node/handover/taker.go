@@ -262,7 +262,11 @@ func (tk *Taker) storeEnded(t *store.Tx, in handedOver, looks []sheet.Look) erro
 	if !slices.Contains(row.Terms, ledger.TakenTerm) {
 		row.Terms = append(row.Terms, ledger.TakenTerm)
 	}
-	if _, sent, err := t.Once(endedToken(row.Chain)); err == nil && !sent && tk.HasClosed() { // it is handed on
+	_, sent, err := t.Once(endedToken(row.Chain))
+	if ledger.UnlessDamaged(err) != nil {
+		return err
+	}
+	if !sent && tk.HasClosed() { // it is handed on
 		row.Bucket = string(ledger.BucketEnded)
 	}
 	return errors.Join(t.Rows().Put(row), tk.Looks.Put(t, in.root.Chain, looks))

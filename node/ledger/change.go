@@ -111,14 +111,14 @@ func SentName(k content.Kind, key digest.Digest) string {
 	return "sent/" + k.String() + "/" + key.String()
 }
 
-// SentFor is the state of the last parcel of a kind about something, false if none was sent.
-func SentFor(t *store.Tx, k content.Kind, key digest.Digest) (store.Outgoing, bool) {
+// LastSent is the state of the last parcel of a kind about something, false if none was sent.
+func LastSent(t *store.Tx, k content.Kind, key digest.Digest) (store.Outgoing, bool, error) {
 	id, ok, err := t.Get(SentName(k, key))
 	if err != nil || !ok || len(id) != digest.Size {
-		return store.Outgoing{}, false
+		return store.Outgoing{}, false, err
 	}
 	out, err := t.Parcels().Outgoing(digest.Digest(id))
-	return out, err == nil
+	return out, err == nil, UnlessNotFound(err)
 }
 
 // Acknowledged tells whether the recipient of a parcel has acknowledged it.

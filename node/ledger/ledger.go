@@ -125,6 +125,9 @@ func UnlessDamaged(err error) error {
 	return err
 }
 
+// UnlessGone is nil for what is not stored or is damaged, and any other error as it is.
+func UnlessGone(err error) error { return UnlessDamaged(UnlessNotFound(err)) }
+
 // UnlessNotFound is nil for store.ErrNotFound, and any other error as it is.
 func UnlessNotFound(err error) error {
 	if errors.Is(err, store.ErrNotFound) {

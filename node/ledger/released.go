@@ -3,7 +3,10 @@ package ledger
 import (
 	"context"
 
+	"motcua/crypto/digest"
 	"motcua/crypto/job"
+	"motcua/node/content"
+	"motcua/node/store"
 )
 
 // RenewRows runs [Ledger.Jobs] until they are done or ctx ends.
@@ -15,3 +18,11 @@ func (l *Ledger) RenewRows(ctx context.Context) { job.Run(ctx, l.Log, l.Jobs()..
 //
 // Deprecated: give the jobs to a [job.Runner], which also tells how they are.
 func (ws *Watches) Run(ctx context.Context) { job.Run(ctx, ws.here.Log, ws.Jobs()...) }
+
+// SentFor is [LastSent] without its error.
+//
+// Deprecated: it takes a parcel whose state cannot be read for one that was never sent. Use LastSent.
+func SentFor(t *store.Tx, k content.Kind, key digest.Digest) (store.Outgoing, bool) {
+	out, sent, _ := LastSent(t, k, key)
+	return out, sent
+}

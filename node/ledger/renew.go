@@ -44,8 +44,12 @@ func (l *Ledger) RenewAtOnce() {
 // number of rows.
 func (l *Ledger) renewed(t *store.Tx, r store.Row) (store.Row, error) {
 	if here := string(l.Code); r.Kind != store.RowChild && r.Root != here {
-		chain, _, _ := ReadChain(t, r.Chain) // none for a submission
-		r.Copy = !Wrote(chain, here)
+		switch chain, _, err := ReadChain(t, r.Chain); {
+		case UnlessNotFound(err) == nil: // a submission has no chain
+			r.Copy = !Wrote(chain, here)
+		case UnlessDamaged(err) != nil:
+			return r, err
+		}
 	}
 	r, err := withPersons(t, r)
 	if err != nil {

@@ -58,7 +58,11 @@ func SubmissionOf(t *store.Tx, id digest.Digest) (dossier.Submission, error) {
 
 // PutSubmission puts a submission on the desk.
 func PutSubmission(t *store.Tx, r record.Record, row store.Row) error {
-	if first, err := t.Rows().ByCode(row.Alias); err == nil && first.Chain != row.Chain {
+	first, err := t.Rows().ByCode(row.Alias)
+	if UnlessNotFound(err) != nil {
+		return err
+	}
+	if err == nil && first.Chain != row.Chain {
 		row.Extra = Extra{SharesCode: true}.Pack()
 	}
 	return errors.Join(t.PutSubmission(r), t.Rows().Put(row))

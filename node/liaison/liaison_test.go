@@ -10,10 +10,12 @@ import (
 	"motcua/directory/catalogue"
 	"motcua/directory/course"
 	"motcua/directory/khanhhoa"
+	"motcua/node/content"
 	"motcua/node/dossier"
 	"motcua/node/ledger"
 	"motcua/node/liaison"
 	ot "motcua/node/office/officetest"
+	"motcua/node/store"
 )
 
 func TestACutLineIsNoSilence(t *testing.T) {
@@ -139,5 +141,16 @@ func TestLintNamesWhatCannotRun(t *testing.T) {
 		if len(found) != 1 || !strings.Contains(found[0].Args[0], want) {
 			t.Errorf("%s: %v, want %q", member, found, want)
 		}
+	}
+}
+
+// The event says when the consulted office got the question, and it is signed for ever.
+func TestNoLapseIsSignedWhereTheReceiptCannotBeRead(t *testing.T) {
+	s := open(t).handsIn("1.009994", district, district)
+	town := s.at(district).consults(by(island, ""))
+	asked := town.exchange(string(island)).ID
+	town.n.CannotReadSent(content.KindRequest, asked)
+	if err := town.n.Liaison.Lapse(town.ctx, town.On, asked, "Đã quá hạn"); !errors.Is(err, store.ErrNewer) {
+		t.Errorf("lapse: %v", err)
 	}
 }

@@ -32,10 +32,11 @@ func (l *Liaison) Lapse(ctx context.Context, on On, of digest.Digest, reason str
 func (l *Liaison) lapse(h ledger.Held, a dossier.Act, of digest.Digest, reason string) (dossier.Event, error) {
 	var received int64
 	err := l.Store.View(func(t *store.Tx) error {
-		if out, ok := ledger.SentFor(t, content.KindRequest, of); ok && ledger.Acknowledged(out) {
+		out, sent, err := ledger.LastSent(t, content.KindRequest, of)
+		if sent && ledger.Acknowledged(out) {
 			received = out.Settled
 		}
-		return nil
+		return err
 	})
 	if err != nil {
 		return dossier.Event{}, err

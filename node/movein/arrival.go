@@ -15,7 +15,6 @@ import (
 	"motcua/node/dossier"
 	"motcua/node/form"
 	"motcua/node/premises"
-	"motcua/node/store"
 	"motcua/node/text"
 )
 
@@ -64,9 +63,6 @@ func (a *arrival) prepare(o Order) bool {
 			System: o.System, Code: a.Code, By: o.By, Accepted: a.Accepted.UnixMilli(), Note: a.Note,
 			History: a.History, Source: a.source(),
 		},
-	}
-	if _, err := a.room.Ledger.RowByCode("move in", a.Code, func(store.Row) bool { return true }); err == nil {
-		a.fail("code", "movein.code_taken")
 	}
 	if !a.findProcedure() || !a.findStep() {
 		return false

@@ -89,11 +89,29 @@ func (m *Mover) plan(ctx context.Context, o Order) (r Report, all []*arrival, _ 
 		if err != nil {
 			return r, nil, err
 		}
-		if !known && a.prepare(o) {
+		if known {
+			continue
+		}
+		if err := m.checkCode(a); err != nil {
+			return r, nil, err
+		}
+		if a.prepare(o) {
 			all, r.Changes = append(all, a), append(r.Changes, a.change())
 		}
 	}
 	return r, all, nil
+}
+
+// checkCode reports a dossier whose old code is in use here.
+func (m *Mover) checkCode(a *arrival) error {
+	_, err := m.Ledger.RowByCode("move in", a.Code, func(store.Row) bool { return true })
+	if c := directory.CodeOf(err); c == directory.NotFound || c == directory.Invalid {
+		return nil
+	}
+	if err == nil {
+		a.fail("code", "movein.code_taken")
+	}
+	return err
 }
 
 // isKnown tells whether a dossier was moved in before: here or, as far as the directory answers, anywhere.

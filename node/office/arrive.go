@@ -234,10 +234,13 @@ func (ar *Arrivals) storeRequest(
 	if err := ar.Ledger.PutCopies(t, copies); err != nil {
 		return err
 	}
-	if _, current, err := ledger.ReadChain(t, root.Chain); err == nil {
+	_, current, err := ledger.ReadChain(t, root.Chain)
+	if err == nil {
 		if err := t.Rows().Put(ar.Ledger.RootRow(current, pl.Asked(current))); err != nil {
 			return err
 		}
+	} else if ledger.UnlessGone(err) != nil {
+		return err
 	}
 	if _, err := t.Rows().Get(asked.ID); err == nil {
 		return nil

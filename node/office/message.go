@@ -93,8 +93,8 @@ func (ps *Post) oldMessages() (old []ledger.SentMessage, err error) {
 			if to, _, _ := strings.Cut(place, "/"); place >= ledger.MessagePlace(to, before) {
 				return true, nil
 			}
-			if out, sent := ledger.SentFor(t, content.KindMessage, id); sent && out.Waits() {
-				return true, nil
+			if out, sent, err := ledger.LastSent(t, content.KindMessage, id); err != nil || sent && out.Waits() {
+				return true, ledger.UnlessDamaged(err) // the copy stays: its parcel may have to be packed again
 			}
 			m, err := ledger.MessageOf(t, id)
 			old = append(old, m)

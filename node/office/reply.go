@@ -53,8 +53,8 @@ func (dr *Drafts) StartReply(ctx context.Context, c premises.Citizen, code strin
 		return "", err
 	}
 	return id, dr.Store.Update(ctx, func(t *store.Tx) error {
-		if _, _, err := ledger.GetDraft(t, c, id); err == nil {
-			return nil
+		if _, _, err := ledger.GetDraft(t, c, id); err == nil || directory.CodeOf(err) == directory.Newer {
+			return err // it is begun already, and must not be replaced
 		}
 		return dr.putDraft(t, c, id, d)
 	})
@@ -282,7 +282,8 @@ func (dr *Drafts) repliesSent(c premises.Citizen, chain digest.Digest) (out []le
 				err = errors.Join(err, errRead)
 				continue
 			}
-			p, ok := ledger.SentFor(t, content.KindReply, r.ID())
+			p, ok, errSent := ledger.LastSent(t, content.KindReply, r.ID())
+			err = errors.Join(err, ledger.UnlessDamaged(errSent))
 			out = append(out, ledger.SentReply{
 				At: premises.Millis(v.At), Ask: v.Ask, Withdraw: v.Withdraw, Settled: ok && !p.Waits(),
 				Refused: ok && p.Outcome == replication.Refused,

@@ -34,7 +34,7 @@ func readSources(t *store.Tx, identity string, rows []store.Row) (out []source, 
 			continue
 		}
 		s, err := ledger.HandedIn(t, r.Chain)
-		if ledger.UnlessDamaged(ledger.UnlessNotFound(err)) != nil {
+		if ledger.UnlessGone(err) != nil {
 			return nil, err
 		}
 		if err != nil {

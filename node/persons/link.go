@@ -166,7 +166,7 @@ func (lk *Links) received(
 		rows, err := find(t, person, maxRows)
 		for _, r := range rows {
 			_, s, errRead := ledger.ReadChain(t, r.Chain)
-			err = errors.Join(err, ledger.UnlessDamaged(ledger.UnlessNotFound(errRead)))
+			err = errors.Join(err, ledger.UnlessGone(errRead))
 			if errRead == nil && s.Submission.Intake != nil && lk.Ledger.AnswersFor(r) {
 				out = append(out, s)
 			}

@@ -110,7 +110,8 @@ func (q *Queue) Signed(actor directory.Account) (out []*Case, total int, err err
 	err = q.Drafts.Store.View(func(t *store.Tx) (err error) {
 		all, err = signatures.List(t, "", math.MaxInt)
 		all = slices.DeleteFunc(all, func(s signature) bool {
-			row, _ := t.Rows().Get(s.Chain) // zero where it is gone
+			row, errRow := t.Rows().Get(s.Chain) // zero where it is gone
+			err = cmp.Or(err, ledger.UnlessGone(errRow))
 			return !outgoing.Waits(row)
 		})
 		return err

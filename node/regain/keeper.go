@@ -1,6 +1,7 @@
 package regain
 
 import (
+	"cmp"
 	"context"
 	"errors"
 	"io"
@@ -120,7 +121,11 @@ func (h *inventory) tree(t *store.Tx, from string, root digest.Digest) error {
 			return err
 		}
 	}
-	if s, err := ledger.SubmissionOf(t, root); err == nil && s.Portal == from {
+	submission, err := ledger.SubmissionOf(t, root)
+	if ledger.UnlessGone(err) != nil {
+		return err
+	}
+	if err == nil && submission.Portal == from {
 		h.Chains = append(h.Chains, peer.Kept{Chain: root})
 	}
 	chain, s, err := ledger.ReadChain(t, root)
@@ -176,7 +181,11 @@ func (h *inventory) sent(t *store.Tx, to string, k content.Kind, key digest.Dige
 
 // heldChain answers with the records of a chain from an event on, as many as fit, or with a submission.
 func heldChain(t *store.Tx, from string, q peer.Question, a *peer.Answer) error {
-	if s, err := ledger.SubmissionOf(t, q.Chain); err == nil && (s.Portal == from || tookSubmission(t, from, q.Chain)) {
+	_, may, err := submissionFor(t, from, q.Chain)
+	if err != nil {
+		return err
+	}
+	if may {
 		r, err := t.Submission(q.Chain)
 		a.Submission = &r
 		if err != nil {
@@ -210,10 +219,12 @@ func (k *Keeper) heldFile(
 ) (head *peer.File, r io.ReadCloser, err error) {
 	var files []dossier.Attachment
 	err = k.Store.View(func(t *store.Tx) error {
-		if s, err := ledger.SubmissionOf(t, q.Chain); err == nil {
-			if s.Portal == from || tookSubmission(t, from, q.Chain) {
-				files = s.Attachments
-			}
+		s, may, err := submissionFor(t, from, q.Chain)
+		if err != nil {
+			return err
+		}
+		if may {
+			files = s.Attachments
 		}
 		chain, _, err := ledger.ReadChain(t, q.Chain)
 		if err == nil {
@@ -254,10 +265,15 @@ func partFor(t *store.Tx, office string, chain []dossier.Signed) ([]dossier.Sign
 	return nil, err
 }
 
-// tookSubmission tells whether an office has taken a submission from this one.
-func tookSubmission(t *store.Tx, office string, id digest.Digest) bool {
-	out, sent := ledger.SentFor(t, content.KindSubmission, id)
-	return sent && string(out.To) == office && ledger.Acknowledged(out)
+// submissionFor returns a submission if an office may have it again: its portal, and an office that has taken it
+// from this one.
+func submissionFor(t *store.Tx, office string, id digest.Digest) (dossier.Submission, bool, error) {
+	s, err := ledger.SubmissionOf(t, id)
+	if err != nil || s.Portal == office {
+		return s, err == nil, ledger.UnlessGone(err)
+	}
+	out, sent, err := ledger.LastSent(t, content.KindSubmission, id)
+	return s, sent && string(out.To) == office && ledger.Acknowledged(out), ledger.UnlessDamaged(err)
 }
 
 // toldOf are the chains of a dossier as another office was told them in parcels that it has taken: it may have them
@@ -275,8 +291,11 @@ func toldOf(t *store.Tx, office string, root digest.Digest) ([][]dossier.Signed,
 		return nil, err
 	}
 	var whole, begun int64 // Unix seconds of the last parcel with all of it, and of that with its beginning
+	var unread error
 	tell := func(until *int64, k content.Kind, about digest.Digest) {
-		if out, sent := ledger.SentFor(t, k, about); sent && string(out.To) == office && ledger.Acknowledged(out) {
+		out, sent, err := ledger.LastSent(t, k, about)
+		unread = cmp.Or(unread, ledger.UnlessDamaged(err))
+		if sent && string(out.To) == office && ledger.Acknowledged(out) {
 			*until = max(*until, out.Created)
 		}
 	}
@@ -299,7 +318,7 @@ func toldOf(t *store.Tx, office string, root digest.Digest) ([][]dossier.Signed,
 	for _, kid := range kids {
 		told = append(told, upTo(kid, whole))
 	}
-	return told, err
+	return told, cmp.Or(err, unread)
 }
 
 // upTo is a chain as it was at a time, Unix seconds: a parcel is made after the event that it tells.

@@ -95,11 +95,13 @@ func (r Repairs) RowsLost(t *store.Tx) error {
 func (r Repairs) Relist(t *store.Tx, id digest.Digest) error {
 	chain, s, err := ledger.ReadChain(t, id)
 	if err != nil {
-		return ledger.UnlessNotFound(ledger.UnlessDamaged(err))
+		return ledger.UnlessGone(err)
 	}
 	for _, a := range ledger.Attachments(chain) {
-		held, _ := t.BlobHeld(a.Blob)
-		if here, _ := r.regainer.Blobs.Has(context.Background(), a.Blob); here && !held {
+		held, _ := t.BlobHeld(a.Blob) // a hold that cannot be read is written again
+		here, errHere := r.regainer.Blobs.Has(context.Background(), a.Blob)
+		err = errors.Join(err, errHere)
+		if here && !held {
 			err = errors.Join(err, t.HoldBlob(a.Blob, ledger.OwnerOf(id)))
 		}
 	}

@@ -100,7 +100,11 @@ func (a *Auditor) compare(ctx context.Context, tracks ...directory.Track) error 
 }
 
 func noteIfLost(t *store.Tx, tr directory.Track, now time.Time) error {
-	if other, err := t.Rows().ByCode(tr.Code); err == nil && other.Alias != tr.Submission() {
+	other, err := t.Rows().ByCode(tr.Code)
+	if ledger.UnlessGone(err) != nil {
+		return err
+	}
+	if err == nil && other.Alias != tr.Submission() {
 		if err := ledger.NoteDoubled(t, tr.Code, tr.Submission(), other.Alias, now); err != nil {
 			return err
 		}

@@ -231,7 +231,11 @@ func (rg *Regainer) lacking(
 		return nil, err
 	}
 	all := ledger.Attachments(events)
-	if s, err := ledger.SubmissionOf(t, chain); err == nil && len(events) == 0 {
+	if len(events) == 0 {
+		s, err := ledger.SubmissionOf(t, chain)
+		if ledger.UnlessGone(err) != nil {
+			return nil, err
+		}
 		all = s.Attachments
 	}
 	for _, f := range all {

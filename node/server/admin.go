@@ -182,7 +182,9 @@ func (tl *tools) adminLine(w http.ResponseWriter, r *http.Request) {
 	if in.Up {
 		tl.follower.Retry()
 		tl.office.Notifier.Wake()
-		tl.courier.WakeAll(r.Context())
+		if err := tl.courier.WakeAll(r.Context()); err != nil {
+			tl.log.Error("the line is up, but waiting parcels go only at their next attempt", "err", err)
+		}
 	}
 	answer(w, map[string]bool{"up": in.Up}, nil)
 }

@@ -19,19 +19,28 @@ func (n *folder) newUpdates(l *link.Link, directoryInReach func() bool) *update.
 	return update.New(update.Config{
 		Folder: update.Folder(n.cfg.Dir), Program: n.cfg.Program, Version: n.cfg.Release, Office: n.enrolment.Office,
 		Recovery: n.genesis.Recovery, Edition: n.replica, Depot: depot.Client{Link: l, Servers: n.servers},
-		InReach: directoryInReach, Signed: func() uint64 { return signedIn(n.store) }, Now: n.cfg.Now, Log: n.log,
+		InReach: directoryInReach, Signed: n.signed, Now: n.cfg.Now, Log: n.log,
 		Clock: n.clock,
 	})
 }
 
-// signedIn counts the records in a node's log, 0 where it cannot be read.
-func signedIn(s *store.Store) (n uint64) {
-	s.View(func(t *store.Tx) error {
+// signed is 0 where the log cannot be read.
+func (n *folder) signed() uint64 {
+	count, err := signedIn(n.store)
+	if err != nil {
+		n.log.Error("the signed records cannot be counted for an update", "err", err)
+	}
+	return count
+}
+
+// signedIn counts the records in a node's log.
+func signedIn(s *store.Store) (n uint64, err error) {
+	err = s.View(func(t *store.Tx) error {
 		head, err := t.LogHead()
 		n = head.Size
 		return err
 	})
-	return n
+	return n, err
 }
 
 func pulseOfUpdates(p *health.Pulse, s update.Status) {
@@ -68,7 +77,9 @@ func Trial(ctx context.Context, cfg Config) (r update.Report, err error) {
 		return r, err
 	}
 	defer func() { err = errors.Join(err, n.opened.close()) }()
-	r.Signed = signedIn(n.store)
+	if r.Signed, err = signedIn(n.store); err != nil {
+		return r, fmt.Errorf("count the signed records: %w", err)
+	}
 	if r.Census, err = n.store.Census(); err != nil {
 		return r, err
 	}

@@ -4,6 +4,7 @@ import (
 	"cmp"
 	"context"
 	"errors"
+	"io/fs"
 	"os"
 	"path/filepath"
 	"strings"
@@ -52,7 +53,10 @@ func (s *Setup) fetch(ctx context.Context, province common.Settings) (err error)
 		err = cmp.Or(err, ensure(roots, func() ([]byte, error) { return []byte(v.Roots), nil }),
 			ensure(secret, func() ([]byte, error) { return s.Ask(ctx, gateway.Request{Secret: v.Deposit()}) }))
 	}
-	kept, _ := os.ReadDir(filepath.Join(s.Dir, commonFolder))
+	kept, errList := os.ReadDir(filepath.Join(s.Dir, commonFolder))
+	if !errors.Is(errList, fs.ErrNotExist) {
+		err = cmp.Or(err, errList) // a secret that is withdrawn would stay on the disk
+	}
 	for _, e := range kept {
 		if path := filepath.Join(s.Dir, commonFolder, e.Name()); !wanted[path] {
 			err = cmp.Or(err, os.Remove(path))

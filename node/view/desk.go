@@ -20,6 +20,7 @@ import (
 	"motcua/node/premises"
 	"motcua/node/sheet"
 	"motcua/node/store"
+	"motcua/replication"
 )
 
 // Desk shows staff one dossier with its papers and letters, and records each look.
@@ -212,7 +213,11 @@ func (dk *Desk) child(t *store.Tx, c dossier.Child, kid []dossier.Signed) Child 
 	if s, err := dossier.Replay(kid); err == nil {
 		v.Status = s.Status
 	}
-	if out, ok := ledger.SentFor(t, content.KindRequest, c.ID); ok && out.Outcome == 1 {
+	out, sent, err := ledger.LastSent(t, content.KindRequest, c.ID)
+	if err != nil {
+		dk.Log.Error("a request is shown without its receipt", "chain", c.ID.Short(), "err", err)
+	}
+	if sent && out.Outcome == replication.Delivered {
 		v.Acked = time.Unix(out.Settled, 0)
 	}
 	return v

@@ -2,6 +2,7 @@ package view
 
 import (
 	"context"
+	"errors"
 
 	"motcua/crypto/digest"
 	"motcua/crypto/record"
@@ -37,12 +38,14 @@ func (pt *Portal) Receipt(ctx context.Context, c premises.Citizen, code string) 
 		if sub, err = t.Submission(row.Chain); err != nil {
 			return err
 		}
-		out, sent := ledger.SentFor(t, content.KindSubmission, row.Chain)
-		v.Delivered = !sent || out.Outcome == replication.Delivered
-		if chain, s, err := ledger.ReadChain(t, row.Chain); err == nil && len(chain) > 0 {
+		chain, s, err := ledger.ReadChain(t, row.Chain)
+		if err == nil && len(chain) > 0 {
 			reason, v.Delivered = s.Reason, true
+			return nil
 		}
-		return nil
+		out, sent, errSent := ledger.LastSent(t, content.KindSubmission, row.Chain)
+		v.Delivered = !sent || out.Outcome == replication.Delivered
+		return errors.Join(ledger.UnlessGone(err), errSent)
 	})
 	if err != nil {
 		return v, premises.AsNotFound("receipt", err)

@@ -89,7 +89,9 @@ func (w *Watch) tellAbove(ctx context.Context, s survey) error {
 		all, err := listsSent.List(t, "", math.MaxInt)
 		for _, last := range all {
 			before[last.To], lists[last.To] = last, slices.Clip(lists[last.To]) // it is told of an empty list too
-			if out, sent := ledger.SentFor(t, content.KindMessage, last.Message); sent && out.Waits() {
+			out, sent, errSent := ledger.LastSent(t, content.KindMessage, last.Message)
+			err = cmp.Or(err, ledger.UnlessDamaged(errSent))
+			if sent && out.Waits() {
 				delete(lists, last.To)
 			}
 		}

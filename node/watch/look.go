@@ -83,13 +83,16 @@ func (w *Watch) findWaits(x *watched) error {
 	return err
 }
 
-// delivered is false while the parcel of a request waits here, and where it was refused.
+// delivered is false while the parcel of a request waits here, where it was refused, and where that is not known.
 func (w *Watch) delivered(child digest.Digest) (yes bool) {
-	w.Store.View(func(t *store.Tx) error {
-		out, sent := ledger.SentFor(t, content.KindRequest, child)
-		yes = !sent || ledger.Acknowledged(out)
-		return nil
+	err := w.Store.View(func(t *store.Tx) error {
+		out, sent, err := ledger.LastSent(t, content.KindRequest, child)
+		yes = err == nil && (!sent || ledger.Acknowledged(out))
+		return err
 	})
+	if err != nil {
+		w.Log.Error("not known whether a request has arrived", "chain", child.Short(), "err", err)
+	}
 	return yes
 }
 

@@ -8,11 +8,14 @@ import (
 	"slices"
 
 	"motcua/crypto/digest"
+	"motcua/crypto/wire"
 	"motcua/directory"
 	"motcua/directory/khanhhoa"
 	"motcua/node/apikey"
+	"motcua/node/content"
 	"motcua/node/counter"
 	"motcua/node/dossier"
+	"motcua/node/ledger"
 	"motcua/node/store"
 )
 
@@ -83,6 +86,21 @@ func (n *Node) LosesEvent(chain digest.Digest) (mend func()) {
 	whole := entries[slices.IndexFunc(entries, func(e store.Entry) bool { return e.Label() == dossier.EventLabel })]
 	n.fill(bytes.NewReader(bytes.Replace(n.dump(), []byte(whole.Key), []byte("\xfe"+whole.Key[1:]), 1)))
 	return func() { MustOf(n.Store.Care().Replace(t.Context(), store.Entry{Key: whole.Key}, whole)) }
+}
+
+// CannotReadSent makes the state of the last parcel of a kind about something unreadable, and opens the node again.
+func (n *Node) CannotReadSent(k content.Kind, about digest.Digest) {
+	t := n.Province.T
+	t.Helper()
+	var out store.Outgoing
+	Must(t, n.Store.View(func(tx *store.Tx) (err error) { out, _, err = ledger.LastSent(tx, k, about); return err }))
+	dump, value := n.dump(), MustOf(wire.Marshal(out))
+	at := bytes.Index(dump, value)
+	if at < 1 {
+		t.Fatalf("no %s was sent about %s", k, about.Short())
+	}
+	dump[at-1] = 0xff // the format of the value
+	n.fill(bytes.NewReader(dump))
 }
 
 // Recalls has the district recall the result of its part, and tell the commune.
