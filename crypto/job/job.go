@@ -13,6 +13,7 @@ package job
 import (
 	"context"
 	"errors"
+	"sync"
 	"time"
 )
 
@@ -69,19 +70,25 @@ func Every(name string, pause time.Duration, do func(context.Context) error) Job
 	return Job{Name: name, Do: do, Every: pause}
 }
 
-// Signal wakes one job. Signals that the job has not taken yet count as one.
-type Signal chan struct{}
+// Signal wakes one job. Signals that the job has not taken yet count as one. The zero value is ready for use; do not
+// copy it.
+type Signal struct {
+	once sync.Once
+	sent chan struct{}
+}
 
-// NewSignal returns a signal that has not been sent.
-func NewSignal() Signal { return make(Signal, 1) }
+func (s *Signal) channel() chan struct{} {
+	s.once.Do(func() { s.sent = make(chan struct{}, 1) })
+	return s.sent
+}
 
 // Send wakes the job. It never waits.
-func (s Signal) Send() {
+func (s *Signal) Send() {
 	select {
-	case s <- struct{}{}:
+	case s.channel() <- struct{}{}:
 	default:
 	}
 }
 
 // Sent is the function for [Job.Wake].
-func (s Signal) Sent() <-chan struct{} { return s }
+func (s *Signal) Sent() <-chan struct{} { return s.channel() }

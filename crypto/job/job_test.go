@@ -47,7 +47,7 @@ func TestWhenPassesRun(t *testing.T) {
 			synctest.Test(t, func(t *testing.T) {
 				ctx, stop := context.WithTimeout(t.Context(), 100*s)
 				defer stop()
-				j, began, wake := c.job, time.Now(), NewSignal()
+				j, began, wake := c.job, time.Now(), new(Signal)
 				var got []int
 				j.Wake, j.Do = wake.Sent, func(context.Context) error {
 					at := int(time.Since(began) / s)

@@ -43,7 +43,6 @@ type Follower struct {
 func New(cfg Config) *Follower {
 	f := &Follower{
 		cfg: cfg, editions: client.NewEditions(cfg.Replica, handsAtOnce),
-		newer: job.NewSignal(), sighted: job.NewSignal(),
 	}
 	cfg.Link.OnContact(f.sight)
 	cfg.Link.Handle(client.EditionProtocol, link.Known, f.handOut)
@@ -52,7 +51,7 @@ func New(cfg Config) *Follower {
 
 // Jobs fetch editions from the directory and from peers.
 func (f *Follower) Jobs(peers Gossip) []job.Job {
-	return []job.Job{editionJob(f.awaitEdition, f.sighted), f.peersJob(peers)}
+	return []job.Job{editionJob(f.awaitEdition, &f.sighted), f.peersJob(peers)}
 }
 
 // Install verifies an edition, in any form that [edition.Receive] reads, and installs it if it is newer.
@@ -128,7 +127,7 @@ func (f *Follower) take(b []byte) (newer bool, err error) {
 
 // editionJob awaits one edition after the other. After a failure it waits, longer each time and not equally long
 // everywhere, but only until a server is sighted.
-func editionJob(await func(context.Context) error, sighted job.Signal) job.Job {
+func editionJob(await func(context.Context) error, sighted *job.Signal) job.Job {
 	return job.Job{
 		Name: "directory/edition", Do: await, Every: job.AtOnce, Wake: sighted.Sent,
 		Retry: job.Backoff{First: editionRetry, Max: longestRetry}, Jitter: 0.25, Quiet: true,

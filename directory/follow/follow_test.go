@@ -52,7 +52,7 @@ func TestTheDirectoryIsTriedAtAPace(t *testing.T) {
 		ctx, stop := context.WithCancel(t.Context())
 		defer stop()
 		tries, answers := make(chan time.Duration, 100), make(chan bool, 1)
-		start, sighted := time.Now(), job.NewSignal()
+		start, sighted := time.Now(), new(job.Signal)
 		go job.Run(ctx, nil, editionJob(func(context.Context) error {
 			tries <- time.Since(start)
 			select {
@@ -76,7 +76,7 @@ func TestTheDirectoryIsTriedAtAPace(t *testing.T) {
 		}
 		now := time.Since(start)
 		answers <- true
-		sighted <- struct{}{}
+		sighted.Send()
 		synctest.Wait()
 		if len(tries) != 2 || <-tries != now || <-tries != now {
 			t.Fatalf("seen at %v, and not tried then", now)

@@ -58,7 +58,7 @@ func (f *Follower) askWhoAnswers(ctx context.Context, peers Gossip) {
 		return
 	}
 	if answering := peers.Answering(); len(answering) > 0 {
-		f.takeFromPeer(ctx, answering[rand.N(len(answering))], job.NewSignal())
+		f.takeFromPeer(ctx, answering[rand.N(len(answering))], new(job.Signal))
 	}
 }
 
@@ -69,11 +69,11 @@ func (f *Follower) takeFromAny(ctx context.Context, peers Gossip) {
 	defer running.Wait()
 	ctx, stop := context.WithCancel(ctx)
 	defer stop()
-	done, coming := make(chan bool, peersAsked), job.NewSignal()
+	done, coming := make(chan bool, peersAsked), new(job.Signal)
 	asked, left, slow := map[replication.Name]bool{}, 0, false
 	for ctx.Err() == nil {
 		var moment <-chan time.Time
-		newer := f.newer
+		newer := f.newer.Sent()
 		if name, ok := f.ahead(peers, asked); ok && !slow && len(asked) < peersAsked {
 			asked[name], left = true, left+1
 			running.Go(func() { done <- f.takeFromPeer(ctx, name, coming) })
@@ -84,7 +84,7 @@ func (f *Follower) takeFromAny(ctx context.Context, peers Gossip) {
 		select {
 		case <-moment:
 		case <-newer: // another has it
-		case <-coming:
+		case <-coming.Sent():
 			slow = true // or it would come twice over a slow line
 		case good := <-done:
 			if left--; good {
@@ -95,7 +95,7 @@ func (f *Follower) takeFromAny(ctx context.Context, peers Gossip) {
 	}
 }
 
-func (f *Follower) takeFromPeer(ctx context.Context, name replication.Name, coming job.Signal) bool {
+func (f *Follower) takeFromPeer(ctx context.Context, name replication.Name, coming *job.Signal) bool {
 	before := f.cfg.Replica.Number()
 	err := f.takeFrom(func(held edition.Held) ([]byte, error) {
 		return client.AskEdition(ctx, f.cfg.Link, name, held, 0, coming.Send)

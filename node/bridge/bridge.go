@@ -49,23 +49,14 @@ type Bridge struct {
 	Leads      func(directory.Account) bool
 
 	nation atomic.Pointer[Nation]
-	health health
-	visits visits
-	queue  queue
-	mail   mail
-	shelf  shelf
+	health healthState
+	visits visitsState
+	queue  queueState
+	mail   mailState
+	shelf  shelfState
 }
 
 const renamed store.Book[national.Names] = "bridge/names"
-
-// Prepare is called once the fields are set, before any other method.
-func (b *Bridge) Prepare() {
-	b.health.Bridge, b.visits.Bridge, b.queue.Bridge, b.mail.Bridge, b.shelf.Bridge = b, b, b, b, b
-	b.visits.wake, b.queue.wake, b.mail.wake = job.NewSignal(), job.NewSignal(), job.NewSignal()
-	b.visits.offices, b.shelf.fields = map[string]*visited{}, map[string]national.Field{}
-	addBridgeTopics(b.Questions, b)
-	addBridgeReaders(b.Messages, b)
-}
 
 // Connect has the bridge use a client from now on, none for nil.
 func (b *Bridge) Connect(c *national.Client, patience time.Duration) {
@@ -78,9 +69,9 @@ func (b *Bridge) Connect(c *national.Client, patience time.Duration) {
 		return names
 	}
 	b.nation.Store(&Nation{c, c, c, c, patience})
-	b.visits.ringAll()
-	b.mail.hurry()
-	b.queue.wake.Send()
+	visitsOf(b).ringAll()
+	mailOf(b).hurry()
+	queueOf(b).wake.Send()
 }
 
 // connected returns the nation, or why this node does not speak with it.
@@ -95,19 +86,19 @@ func (b *Bridge) connected() (*Nation, error) {
 // Jobs visit the offices, send what they have to the nation, and fetch what the nation has.
 func (b *Bridge) Jobs() []job.Job {
 	visitors := newCrew(national.AtOnce)
-	visit := func(ctx context.Context, _ *Nation) error { return b.visits.start(ctx, visitors) }
-	visits := b.whileConnected("national/visits", b.visits.wake, 5*time.Second, visit)
+	visit := func(ctx context.Context, _ *Nation) error { return visitsOf(b).start(ctx, visitors) }
+	visits := b.whileConnected("national/visits", &visitsOf(b).wake, 5*time.Second, visit)
 	visits.Stop = visitors.jobs.Wait // a visit keeps its own error
 	return []job.Job{
 		visits,
-		b.whileConnected("national/send", b.queue.wake, 2*time.Second, b.queue.work),
-		b.whileConnected("national/fetch", b.mail.wake, 3*time.Second, b.listen),
+		b.whileConnected("national/send", &queueOf(b).wake, 2*time.Second, queueOf(b).work),
+		b.whileConnected("national/fetch", &mailOf(b).wake, 3*time.Second, b.listen),
 	}
 }
 
 // whileConnected returns a job that does nothing unless this node speaks with the nation. Its errors are the store's.
 func (b *Bridge) whileConnected(
-	name string, wake job.Signal, every time.Duration, do func(context.Context, *Nation) error,
+	name string, wake *job.Signal, every time.Duration, do func(context.Context, *Nation) error,
 ) job.Job {
 	step := func(ctx context.Context) (time.Duration, error) {
 		if n, err := b.connected(); err == nil {
@@ -120,8 +111,8 @@ func (b *Bridge) whileConnected(
 
 // listen takes in what the nation has. While the nation is down, this is the one call that goes on.
 func (b *Bridge) listen(ctx context.Context, n *Nation) error {
-	defer b.shelf.refresh(ctx, n)
-	return errors.Join(b.mail.fetch(ctx, n), b.health.judge(ctx, n))
+	defer shelfOf(b).refresh(ctx, n)
+	return errors.Join(mailOf(b).fetch(ctx, n), healthOf(b).judge(ctx, n))
 }
 
 // Turn does once what the jobs do again and again.
@@ -131,8 +122,8 @@ func (b *Bridge) Turn(ctx context.Context) error {
 		return err
 	}
 	visitors := newCrew(1)
-	b.visits.ringAll()
-	return errors.Join(b.listen(ctx, n), b.visits.start(ctx, visitors), visitors.wait(), b.queue.work(ctx, n))
+	visitsOf(b).ringAll()
+	return errors.Join(b.listen(ctx, n), visitsOf(b).start(ctx, visitors), visitors.wait(), queueOf(b).work(ctx, n))
 }
 
 func (b *Bridge) serveCheckout(ctx context.Context, _ string, o national.Order) (string, error) {

@@ -16,6 +16,12 @@ import (
 // shelf holds the nation's catalogue, as of the last day. It is fetched again after a start.
 type shelf struct {
 	*Bridge
+	*shelfState
+}
+
+func shelfOf(b *Bridge) *shelf { return &shelf{b, &b.shelf} }
+
+type shelfState struct {
 	refusal atomic.Pointer[string] // why the nation does not give it
 
 	mu     sync.Mutex
@@ -41,14 +47,14 @@ func (s *shelf) refresh(ctx context.Context, n *Nation) {
 	s.mu.Lock()
 	next := s.next
 	s.mu.Unlock()
-	if s.Now().Before(next) || s.health.failing() {
+	if s.Now().Before(next) || healthOf(s.Bridge).failing() {
 		return
 	}
 	list, err := n.Catalogue.Procedures(ctx)
 	if national.IsRefusal(err) {
 		s.refusal.Store(new(national.Short(err.Error())))
 	}
-	if s.health.note(err) != nil {
+	if healthOf(s.Bridge).note(err) != nil {
 		s.refreshAt(s.Now().Add(time.Minute))
 		return
 	}
@@ -68,7 +74,7 @@ func (s *shelf) fieldOf(ctx context.Context, n *Nation, code string) (national.F
 		return f, nil
 	}
 	p, err := n.Catalogue.Procedure(ctx, code)
-	if s.health.note(err) != nil && !national.IsRefusal(err) {
+	if healthOf(s.Bridge).note(err) != nil && !national.IsRefusal(err) {
 		return f, err
 	}
 	if len(p.Fields) > 0 {
@@ -76,6 +82,9 @@ func (s *shelf) fieldOf(ctx context.Context, n *Nation, code string) (national.F
 	}
 	s.mu.Lock()
 	defer s.mu.Unlock()
+	if s.fields == nil {
+		s.fields = map[string]national.Field{}
+	}
 	s.fields[code] = f
 	return f, nil
 }
@@ -110,9 +119,9 @@ func (b *Bridge) Lacking(ctx context.Context) ([]national.Procedure, error) {
 	if err != nil {
 		return nil, err
 	}
-	b.shelf.refreshAt(time.Time{})
-	b.shelf.refresh(ctx, n)
-	all, compared := b.shelf.mismatches()
+	shelfOf(b).refreshAt(time.Time{})
+	shelfOf(b).refresh(ctx, n)
+	all, compared := shelfOf(b).mismatches()
 	if !compared {
 		return nil, errors.New("the nation has not given its catalogue; motcua node bridge shows whether it answers")
 	}

@@ -50,20 +50,20 @@ func (b *Bridge) Differences(office string, page int) (d Differences, err error)
 	if _, err := b.connected(); err != nil {
 		return Differences{Bridge: b.bridge()}, nil
 	}
-	d = b.health.standing()
-	if why := b.mail.refusal.Load(); why != nil {
+	d = healthOf(b).standing()
+	if why := mailOf(b).refusal.Load(); why != nil {
 		d.Fault = *why
 	}
 	if office == "" {
-		d.Catalogue, d.CatalogueCompared = b.shelf.mismatches()
-		if why := b.shelf.refusal.Load(); why != nil {
+		d.Catalogue, d.CatalogueCompared = shelfOf(b).mismatches()
+		if why := shelfOf(b).refusal.Load(); why != nil {
 			d.Fault = cmp.Or(d.Fault, *why)
 		}
 	}
 	d.Strays, err = b.strays(office)
 	err = cmp.Or(err, b.Store.View(func(t *store.Tx) error { return d.read(t, office, b.Now()) }))
 	d.Dossiers, d.Strays = paged(&d, d.Dossiers, page), paged(&d, d.Strays, page)
-	d.Unheard, d.Catalogue = paged(&d, b.visits.unheard(office), page), paged(&d, d.Catalogue, page)
+	d.Unheard, d.Catalogue = paged(&d, visitsOf(b).unheard(office), page), paged(&d, d.Catalogue, page)
 	return d, err
 }
 
@@ -111,13 +111,13 @@ func (b *Bridge) Mend(ctx context.Context, office string) error {
 	strays, err := b.strays(office)
 	for _, s := range strays {
 		if s.Cause == Unreadable || s.Cause == Behind {
-			b.visits.change(s.Office, func(o *visited) { o.again = true })
+			visitsOf(b).change(s.Office, func(o *visited) { o.again = true })
 		}
 	}
-	b.shelf.refreshAt(time.Time{})
-	b.visits.ringAll()
-	b.mail.hurry()
-	return cmp.Or(err, b.queue.beginRound(ctx, office, true))
+	shelfOf(b).refreshAt(time.Time{})
+	visitsOf(b).ringAll()
+	mailOf(b).hurry()
+	return cmp.Or(err, queueOf(b).beginRound(ctx, office, true))
 }
 
 // scope is whose differences an office sees: the bridge's own sees all.

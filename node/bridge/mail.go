@@ -18,6 +18,12 @@ import (
 // mail reads the nation's letters and passes them on.
 type mail struct {
 	*Bridge
+	*mailState
+}
+
+func mailOf(b *Bridge) *mail { return &mail{b, &b.mail} }
+
+type mailState struct {
 	wake      job.Signal
 	notBefore atomic.Int64           // Unix milliseconds
 	retryAll  atomic.Bool            // every stray letter is to be tried again
@@ -40,9 +46,9 @@ func (m *mail) hurry() {
 
 // BeginAnew is called when the address has changed. Another adapter numbers its letters in its own way.
 func (b *Bridge) BeginAnew(ctx context.Context) error {
-	b.health.mu.Lock()
-	b.health.answered = 0
-	b.health.mu.Unlock()
+	healthOf(b).mu.Lock()
+	healthOf(b).answered = 0
+	healthOf(b).mu.Unlock()
 	return errors.Join(put(ctx, b.Line, lastLetter, "", 0), put(ctx, b.Line, everAnswered, "", false))
 }
 
@@ -52,7 +58,7 @@ func (m *mail) fetch(ctx context.Context, n *Nation) error {
 		return err
 	}
 	letters, err := n.Mail.Letters(ctx, last, lettersAtOnce)
-	if m.health.note(err) != nil {
+	if healthOf(m.Bridge).note(err) != nil {
 		m.missed(ctx, n, err)
 		return nil
 	}
@@ -80,7 +86,7 @@ func (m *mail) missed(ctx context.Context, n *Nation, err error) {
 	switch {
 	case errors.Is(err, national.ErrSilent): // one silent service is no outage
 		_, _, err = n.Dossiers.Find(ctx, string(m.Code)+"-000000-0000")
-		m.health.note(err)
+		healthOf(m.Bridge).note(err)
 	case national.IsRefusal(err) || errors.Is(err, national.ErrSignIn): // asking again soon may lock the account
 		m.notBefore.Store(m.Now().Add(time.Minute).UnixMilli())
 	}
@@ -119,7 +125,7 @@ func (m *mail) place(ctx context.Context, p *placing) (*Stray, error) {
 func (m *mail) again(ctx context.Context, n *Nation, s Stray) (*placing, error) {
 	letters, err := n.Mail.Letters(ctx, s.Letter-1, 1)
 	i := slices.IndexFunc(letters, func(l national.Letter) bool { return l.Number == s.Letter })
-	if m.health.note(err) != nil || i < 0 {
+	if healthOf(m.Bridge).note(err) != nil || i < 0 {
 		return nil, refusal("national.no_letter")
 	}
 	return &placing{Letter: letters[i], nation: n, id: s.ID}, nil
@@ -134,7 +140,7 @@ func (m *mail) retryStrays(ctx context.Context, n *Nation) error {
 	m.retried = m.Now()
 	all, err := m.strays("")
 	for _, s := range all {
-		if err != nil || s.Letter == 0 || s.Cause == NotAllowed || !every && !m.mayPass(s) || m.health.failing() {
+		if err != nil || s.Letter == 0 || s.Cause == NotAllowed || !every && !m.mayPass(s) || healthOf(m.Bridge).failing() {
 			continue
 		}
 		if p, unfetched := m.again(ctx, n, s); unfetched == nil {

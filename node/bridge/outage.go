@@ -22,7 +22,12 @@ type Outages interface {
 // health learns from every call whether the nation answers. Times are Unix milliseconds.
 type health struct {
 	*Bridge
+	*healthState
+}
 
+func healthOf(b *Bridge) *health { return &health{b, &b.health} }
+
+type healthState struct {
 	mu       sync.Mutex
 	answered int64  // when it last did
 	silent   int64  // since when it has not; 0 if it has answered the last call
@@ -101,11 +106,11 @@ func (h *health) judge(ctx context.Context, n *Nation) error {
 	case o.From == 0 && known && down:
 		o.From = silent
 	case o.From > 0 && answered > o.From:
-		o.To, err = answered, h.queue.beginRound(ctx, "", false)
+		o.To, err = answered, queueOf(h.Bridge).beginRound(ctx, "", false)
 	default:
 		return nil
 	}
-	defer h.visits.wake.Send()
+	defer visitsOf(h.Bridge).wake.Send()
 	note := func(t *store.Tx) error { return outage.Note(t, outage.National, o.From, o.To) }
 	return cmp.Or(err, h.Store.Update(ctx, note))
 }

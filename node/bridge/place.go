@@ -181,7 +181,7 @@ func (p *placing) papers(
 	for _, paper := range named {
 		var f dossier.Attachment
 		b, err := p.nation.Mail.File(ctx, paper.ID)
-		if p.health.note(err) == nil {
+		if healthOf(p.Bridge).note(err) == nil {
 			f, err = p.Blobs.PutPaper(ctx, bytes.NewReader(b), maxPaper)
 		}
 		switch bad := national.IsRefusal(err) || errors.Is(err, blob.ErrKind) || errors.Is(err, blob.ErrTooLarge); {

@@ -16,6 +16,12 @@ import (
 // queue sees each dossier through until the nation shows it as the office has it.
 type queue struct {
 	*Bridge
+	*queueState
+}
+
+func queueOf(b *Bridge) *queue { return &queue{b, &b.queue} }
+
+type queueState struct {
 	wake job.Signal
 }
 
@@ -65,11 +71,11 @@ func (q *queue) add(t *store.Tx, r record, changed bool) error {
 
 // work goes through the queue once. No dossier is in two hands.
 func (q *queue) work(ctx context.Context, n *Nation) error {
-	if q.health.failing() {
+	if healthOf(q.Bridge).failing() {
 		return nil
 	}
 	err, c := q.advanceRounds(ctx), newCrew(national.AtOnce)
-	for from := ""; err == nil && ctx.Err() == nil && !q.health.failing(); {
+	for from := ""; err == nil && ctx.Err() == nil && !healthOf(q.Bridge).failing(); {
 		var due []string
 		if due, err = q.due(from); len(due) == 0 {
 			break
@@ -98,7 +104,7 @@ func (q *queue) due(from string) (codes []string, err error) {
 func (q *queue) attempt(ctx context.Context, n *Nation, code string) error {
 	w, err := get(q.Line, waiting, code) // before the record, so that a change in between counts as a further turn
 	r, errRecord := get(q.Line, records, code)
-	if err = cmp.Or(err, errRecord); err != nil || q.health.failing() {
+	if err = cmp.Or(err, errRecord); err != nil || healthOf(q.Bridge).failing() {
 		return err
 	}
 	s := sending{Bridge: q.Bridge, nation: n, record: r, found: w.Found}

@@ -28,3 +28,11 @@ func (b *Bridge) Run(ctx context.Context) { job.Run(ctx, b.Log, b.Jobs()...) }
 //
 // Deprecated: give [Branch.Jobs] to a [job.Runner], which also tells how they are.
 func (br *Branch) Run(ctx context.Context) { job.Run(ctx, br.Log, br.Jobs()...) }
+
+// Prepare enters the bridge's questions and messages into its [Line].
+//
+// Deprecated: make the Line with [Topics] and [Readers].
+func (b *Bridge) Prepare() {
+	addBridgeTopics(b.Questions, b)
+	addBridgeReaders(b.Messages, b)
+}

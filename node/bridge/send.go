@@ -69,14 +69,14 @@ func (s *sending) complete(ctx context.Context) error {
 	if s.StepsOnly {
 		return nil
 	}
-	f, err := s.shelf.fieldOf(ctx, s.nation, d.Procedure)
+	f, err := shelfOf(s.Bridge).fieldOf(ctx, s.nation, d.Procedure)
 	d.Field, d.FieldName = cmp.Or(f.Code, d.Field), cmp.Or(f.Name, d.FieldName)
 	return err
 }
 
 func (s *sending) compare(ctx context.Context) error {
 	theirs, exists, err := s.nation.Dossiers.Find(ctx, s.Dossier.Code)
-	if s.health.note(err) != nil {
+	if healthOf(s.Bridge).note(err) != nil {
 		return err
 	}
 	s.found, s.lacking, s.listed = Found{Missing: !exists}, theirs.Lacks(s.Steps), theirs.Steps != nil
@@ -101,14 +101,14 @@ func (s *sending) compare(ctx context.Context) error {
 // send sends the dossier and then its steps. Nothing is sent before the nation has taken what comes before it.
 func (s *sending) send(ctx context.Context) (err error) {
 	if !s.StepsOnly {
-		err = s.health.note(s.nation.Dossiers.Put(ctx, s.Dossier, !s.found.Missing))
+		err = healthOf(s.Bridge).note(s.nation.Dossiers.Put(ctx, s.Dossier, !s.found.Missing))
 	}
 	sent := len(s.Steps) - len(s.lacking)
 	for steps := range slices.Chunk(s.lacking, national.MaxSteps) {
 		if err != nil {
 			break
 		}
-		err = s.health.note(s.nation.Dossiers.AddSteps(ctx, steps))
+		err = healthOf(s.Bridge).note(s.nation.Dossiers.AddSteps(ctx, steps))
 		if sent += len(steps); err == nil && !s.listed {
 			err = put(ctx, s.Line, sentSteps, s.Dossier.Code, sent)
 		}

@@ -119,7 +119,7 @@ func (b *Bridge) letterOf(ctx context.Context, s Stray) (*placing, error) {
 	if err != nil {
 		return nil, err
 	}
-	return b.mail.again(ctx, n, s)
+	return mailOf(b).again(ctx, n, s)
 }
 
 // Assign gives a stray letter to an office. If it still cannot be placed, a *dossier.Rule says why.
@@ -133,7 +133,7 @@ func (b *Bridge) Assign(ctx context.Context, actor directory.Account, id, office
 		return err
 	}
 	p.forced = office
-	still, err := b.mail.place(ctx, p)
+	still, err := mailOf(b).place(ctx, p)
 	if still != nil {
 		return refusal("national.cause."+string(still.Cause), cmp.Or(still.Detail, still.Code))
 	}
@@ -143,8 +143,8 @@ func (b *Bridge) Assign(ctx context.Context, actor directory.Account, id, office
 
 // Settle takes a stray off the list. A filing is refused at the Portal, where its applicant reads the reason.
 func (b *Bridge) Settle(ctx context.Context, actor directory.Account, id, reason string) error {
-	b.mail.placing.Lock()
-	defer b.mail.placing.Unlock()
+	mailOf(b).placing.Lock()
+	defer mailOf(b).placing.Unlock()
 	s, err := b.Stray(actor, id)
 	if reason = national.Cut(reason, 1000); err == nil && reason == "" {
 		err = refusal("national.no_reason")
@@ -156,7 +156,7 @@ func (b *Bridge) Settle(ctx context.Context, actor directory.Account, id, reason
 	if err != nil {
 		return err
 	}
-	defer b.queue.wake.Send()
+	defer queueOf(b).wake.Send()
 	return b.Store.Update(ctx, func(t *store.Tx) error {
 		_, gone, err := passed.Get(t, r.Alias) // a mended copy may have come
 		if err == nil && r.Alias != "" && !gone {

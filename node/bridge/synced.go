@@ -22,7 +22,7 @@ func (b *Bridge) serveLag(_ context.Context, from string, _ nothing) (out lag, e
 	if _, err := b.connected(); err != nil {
 		return out, err
 	}
-	b.visits.change(from, func(o *visited) { out.Heard = o.whole.UnixMilli() })
+	visitsOf(b).change(from, func(o *visited) { out.Heard = o.whole.UnixMilli() })
 	err = b.Store.View(func(t *store.Tx) error {
 		return waiting.Each(t, "", "", func(code string, w Waiting) (bool, error) {
 			if w.Office != from || !w.differs() {

@@ -25,7 +25,7 @@ func Readers(b *Bridge, br *Branch, ms *Mirrors) map[string]ledger.Reader {
 }
 
 func addBridgeTopics(topics peer.Topics, b *Bridge) {
-	topics[topicRing] = peer.Serving(b.visits.serveRing)
+	topics[topicRing] = peer.Serving(visitsOf(b).serveRing)
 	topics[topicCheckout] = peer.Serving(b.serveCheckout)
 	topics[topicDifferences] = peer.Serving(b.serveDifferences)
 	topics[topicMend] = peer.Serving(b.serveMend)

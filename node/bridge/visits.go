@@ -20,6 +20,12 @@ import (
 // visits brings the offices' records to the bridge.
 type visits struct {
 	*Bridge
+	*visitsState
+}
+
+func visitsOf(b *Bridge) *visits { return &visits{b, &b.visits} }
+
+type visitsState struct {
 	wake job.Signal
 
 	mu      sync.Mutex
@@ -53,6 +59,9 @@ func (v *visits) change(office string, f func(*visited)) {
 }
 
 func (v *visits) of(office string) *visited {
+	if v.offices == nil {
+		v.offices = map[string]*visited{}
+	}
 	if v.offices[office] == nil {
 		v.offices[office] = &visited{}
 	}
@@ -136,7 +145,7 @@ func (v *visits) visit(ctx context.Context, office string, again bool, outages [
 			}
 			return cursors.Put(t, office, n.Last)
 		})
-		v.queue.wake.Send()
+		queueOf(v.Bridge).wake.Send()
 	}
 	if err != nil || !again || v.IsClosed(directory.OfficeCode(office)) {
 		return err
@@ -201,7 +210,7 @@ func (b *Bridge) keep(t *store.Tx, r record) error {
 	if err := dropStray(t, stray.ID); err != nil || reflect.DeepEqual(old, r) {
 		return err
 	}
-	return errors.Join(records.Put(t, code, r), b.queue.add(t, r, true))
+	return errors.Join(records.Put(t, code, r), queueOf(b).add(t, r, true))
 }
 
 // unheard lists the offices whose last visit failed, or that had none yet.

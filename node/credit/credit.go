@@ -104,9 +104,6 @@ type Credits struct {
 	contact atomic.Pointer[Contact]
 }
 
-// Prepare is called once the fields are set, before any other method.
-func (cs *Credits) Prepare() { cs.wake = job.NewSignal() }
-
 // Arrive is what a notice changes: nothing, if it has come before.
 func (cs *Credits) Arrive(_ context.Context, n Notice) (ledger.Change, error) {
 	return ledger.Change{Extra: func(t *store.Tx) error { cs.wake.Send(); return keep(t, n) }}, nil

@@ -31,14 +31,15 @@ type Feed struct {
 	Province proof.Province
 
 	stopped chan struct{} // closed when the jobs have stopped
-	stop    func()
+	once    sync.Once
 }
 
-// Prepare is called once the fields are set, before any other method.
-func (f *Feed) Prepare() {
-	f.stopped = make(chan struct{})
-	f.stop = sync.OnceFunc(func() { close(f.stopped) })
+// New makes the feed of an office.
+func New(here *premises.Premises, l *ledger.Ledger, looks *ledger.Looks, keys *apikey.Keys, p proof.Province) Feed {
+	return Feed{Premises: here, Ledger: l, Looks: looks, Keys: keys, Province: p, stopped: make(chan struct{})}
 }
+
+func (f *Feed) stop() { f.once.Do(func() { close(f.stopped) }) }
 
 // The bounds of reading.
 const (

@@ -33,9 +33,6 @@ type revision struct {
 
 func revisionOf(w store.Webhook) revision { return revision{w.Key, w.Revision} }
 
-// Prepare is called once the fields are set, before any other method.
-func (ws *Webhooks) Prepare() { ws.changed = job.NewSignal() }
-
 // The pauses between attempts. They double; an event is never given up.
 const (
 	firstPause   = 250 * time.Millisecond

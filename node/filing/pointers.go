@@ -50,12 +50,6 @@ const pointers = store.Book[int64]("filing/pointers")
 // keyOf hides an account's id or a submission code, both of which are random.
 func keyOf(name string) digest.Digest { return digest.Of([]byte("motcua draft pointer v1\n" + name)) }
 
-// Prepare is called once the fields are set, before any other method.
-func (p *Pointers) Prepare(topics peer.Topics) {
-	p.wake = job.NewSignal()
-	p.addTopics(topics, p.Premises)
-}
-
 // ask asks an office, which may be this one. No answer is the code NoLeader.
 func ask[Q, A any](ctx context.Context, k *peer.Asker, office, topic string, q Q,
 	here func(context.Context, string, Q) (A, error)) (A, error) {

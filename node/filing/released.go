@@ -21,3 +21,8 @@ func (g *Guests) Prepare(topics peer.Topics) { g.addTopics(topics, g.Premises) }
 //
 // Deprecated: give the jobs to a [job.Runner], which also tells how they are.
 func (p *Pointers) Run(ctx context.Context) { job.Run(ctx, p.Log, p.Jobs()...) }
+
+// Prepare enters the questions that p answers.
+//
+// Deprecated: use [Topics].
+func (p *Pointers) Prepare(topics peer.Topics) { p.addTopics(topics, p.Premises) }

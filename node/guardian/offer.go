@@ -16,7 +16,7 @@ const guardiansEvery = 30 * time.Second
 
 // offerKey returns the job that notices when the possible guardians change. It offers each the province's key: a
 // directory server that has joined, or was restored from an older backup, lacks it. Then it sends the signal.
-func (s *Streamer) offerKey(changed job.Signal) job.Job {
+func (s *Streamer) offerKey(changed *job.Signal) job.Job {
 	known := s.sortedGuardians()
 	offer := func(ctx context.Context) error {
 		names := s.sortedGuardians()

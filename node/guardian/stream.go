@@ -137,7 +137,7 @@ func (s *Streamer) note(st state, err error) {
 
 // Jobs stream the backup, and offer the province's key to possible guardians when these change.
 func (s *Streamer) Jobs() []job.Job {
-	changed, wait := job.NewSignal(), firstWait+rand.N(firstWait)
+	changed, wait := new(job.Signal), firstWait+rand.N(firstWait)
 	var asked time.Time
 	stream := func(ctx context.Context) (time.Duration, error) {
 		if _, _, known := s.cfg.Key.Now(); !known || time.Since(asked) >= keyEvery {

@@ -13,7 +13,7 @@ type Order = order
 
 func (g *Giver) SetWindow(chains int) { g.window = chains }
 
-func (g *Giver) IsWoken() bool { return len(g.wake) == 1 }
+func (g *Giver) IsWoken() bool { return len(g.wake.Sent()) == 1 }
 
 func (g *Giver) GiveNow(ctx context.Context) { g.giveNow(ctx) }
 

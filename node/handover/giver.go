@@ -48,12 +48,7 @@ type Giver struct {
 
 	wake     job.Signal             // there may be something to hand over
 	hindered atomic.Pointer[string] // why not all could be handed over, the last time
-	window   int                    // chains under way at once
-}
-
-// Prepare is called once the fields are set, before any other method.
-func (g *Giver) Prepare() {
-	g.wake, g.window = job.NewSignal(), handOverWindow
+	window   int                    // chains under way at once; zero for handOverWindow
 }
 
 // handOverWindow is how many chains are under way at once: what they carry stands in the spool beside the files
@@ -172,9 +167,9 @@ func (g *Giver) giveList(
 func (g *Giver) isFull(b ledger.Bucket) (bool, error) {
 	v, err := g.ordered()
 	if b == ledger.BucketEnded {
-		return v.Ended-v.EndedTaken >= g.window/endedShare, err
+		return v.Ended-v.EndedTaken >= cmp.Or(g.window, handOverWindow)/endedShare, err
 	}
-	return v.Sent-v.Taken >= g.window, err
+	return v.Sent-v.Taken >= cmp.Or(g.window, handOverWindow), err
 }
 
 // maxHandedOver bounds the dossiers that are named to be handed over at once.

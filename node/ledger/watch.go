@@ -44,7 +44,7 @@ type Watches struct {
 
 // NewWatches makes them. Slow ones need [Watches.Run].
 func NewWatches(here *premises.Premises, all ...Watch) *Watches {
-	return &Watches{here, all, job.NewSignal()}
+	return &Watches{here: here, all: all}
 }
 
 // Write writes a change, and marks its chain where its events call for that.

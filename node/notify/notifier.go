@@ -6,7 +6,6 @@ import (
 	"time"
 
 	"motcua/crypto/digest"
-	"motcua/crypto/job"
 	"motcua/crypto/limit"
 	"motcua/node/act"
 	"motcua/node/dossier"
@@ -32,13 +31,6 @@ type Notifier struct {
 
 	ways  [notice.SMS + 1]way // by channel
 	codes limit.Limiter
-}
-
-// Prepare is called once the fields are set, before any other method.
-func (nt *Notifier) Prepare() {
-	for _, c := range notice.Channels() {
-		nt.ways[c].look = job.NewSignal()
-	}
 }
 
 // Carrier brings notices to people. What it takes changes with the settings.

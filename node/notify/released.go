@@ -11,3 +11,8 @@ import (
 //
 // Deprecated: give [Notifier.Jobs] to a [job.Runner], which also tells how they are.
 func (nt *Notifier) Run(ctx context.Context, c notice.Channel) { job.Run(ctx, nt.Log, nt.jobsOf(c)...) }
+
+// Prepare does nothing.
+//
+// Deprecated: the value is ready once its fields are set.
+func (*Notifier) Prepare() {}

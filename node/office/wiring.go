@@ -183,7 +183,7 @@ func assemble(c Config) *Office {
 		Checker: press.Checker{Premises: here, Province: c.Province, Recalls: &o.Recalls},
 
 		// Payments.
-		Till:     till.Till{Premises: here, Rights: &o.Rights, Press: &o.Press},
+		Till:     till.New(here, &o.Rights, &o.Press),
 		Receipts: till.Receipts{Till: &o.Till, Looks: &o.Looks, Keys: &o.Signing, Portal: c.Portal},
 		Reporter: till.Reporter{Till: &o.Till, Receipts: &o.Receipts},
 		Cash:     till.Cash{Till: &o.Till, Reporter: &o.Reporter},
@@ -230,7 +230,7 @@ func assemble(c Config) *Office {
 		Centre:  centre.Centre{Premises: here, As: c.Steward},
 
 		// Other systems: programs, the nation, and the system before.
-		Feed:     feed.Feed{Premises: here, Ledger: &o.Ledger, Looks: &o.Looks, Keys: &o.Keys, Province: c.Province},
+		Feed:     feed.New(here, &o.Ledger, &o.Looks, &o.Keys, c.Province),
 		Webhooks: feed.Webhooks{Feed: &o.Feed},
 		Mirrors:  bridge.Mirrors{Line: line, Looks: &o.Looks, Rights: &o.Rights},
 		Branch: bridge.Branch{
@@ -247,13 +247,10 @@ func assemble(c Config) *Office {
 		},
 
 		// Recovery of lost data, and the hand-over to a successor.
-		Regainer: regain.Regainer{
-			Premises: here, Auditor: &o.Auditor, Ledger: &o.Ledger, Arrivals: &o.Arrivals, Post: &o.Post,
-			Watches: watches, Peers: c.Peers, Offices: c.Offices,
-		},
-		Mender:  regain.Mender{Premises: here, Ledger: &o.Ledger, Regainer: &o.Regainer, Backup: c.Backup},
-		Auditor: regain.Auditor{Premises: here, Ledger: &o.Ledger, Regainer: &o.Regainer, Registry: c.Registry},
-		Keeper:  regain.Keeper{Premises: here, Post: &o.Post},
+		Regainer: regain.NewRegainer(here, &o.Auditor, &o.Ledger, watches, c.Peers, c.Offices, &o.Arrivals, &o.Post),
+		Mender:   regain.Mender{Premises: here, Ledger: &o.Ledger, Regainer: &o.Regainer, Backup: c.Backup},
+		Auditor:  regain.Auditor{Premises: here, Ledger: &o.Ledger, Regainer: &o.Regainer, Registry: c.Registry},
+		Keeper:   regain.Keeper{Premises: here, Post: &o.Post},
 		Giver: handover.Giver{
 			Premises: here, Ledger: &o.Ledger, Looks: &o.Looks, Mender: &o.Mender, Post: &o.Post, Rights: &o.Rights,
 			Asker: &o.Asker, Belongings: belongings,

@@ -25,11 +25,6 @@ type Accounts struct {
 	checks checks
 }
 
-// Prepare is called once the fields are set, before any other method.
-func (ac *Accounts) Prepare() {
-	ac.checks = newChecks()
-}
-
 // Passwords makes and checks verifiers.
 type Passwords interface {
 	Hash(ctx context.Context, password string) (string, error)

@@ -47,7 +47,7 @@ func TestDisabledCitizen(t *testing.T) {
 	if len(n.Accounts.DueChecks()) != 1 {
 		t.Fatalf("%d looked up", len(n.Accounts.DueChecks()))
 	}
-	must(t, n.Accounts.RefreshAccount(ctx, <-n.Accounts.DueChecks()))
+	must(t, n.Accounts.RefreshAccount(ctx, n.Accounts.TakeDueCheck()))
 	if held, err := n.Accounts.Account(ctx, c.ID); err != nil || !held.Disabled {
 		t.Errorf("still good: %+v %v", held.Disabled, err)
 	}

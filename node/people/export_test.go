@@ -14,7 +14,12 @@ const (
 	MaxSignIns   = maxSignIns
 )
 
-func (ac *Accounts) DueChecks() <-chan directory.AccountID { return ac.checks.due }
+func (ac *Accounts) DueChecks() []directory.AccountID { return ac.checks.due }
+
+func (ac *Accounts) TakeDueCheck() directory.AccountID {
+	id, _ := ac.checks.next()
+	return id
+}
 
 func (ac *Accounts) AccountsHere(login string) (copied, own directory.Account, err error) {
 	known, err := ac.accountsHere(login)

@@ -16,39 +16,41 @@ import (
 type checks struct {
 	mu   sync.Mutex
 	last map[directory.AccountID]time.Time
-	due  chan directory.AccountID
+	due  []directory.AccountID
 	wake job.Signal // an account is due
 }
 
 const (
 	checkEvery = 10 * time.Minute
 	maxChecked = 4096 // accounts remembered
+	maxDue     = 64   // accounts that wait to be looked up
 )
-
-func newChecks() checks {
-	return checks{
-		last: map[directory.AccountID]time.Time{}, due: make(chan directory.AccountID, 64), wake: job.NewSignal(),
-	}
-}
 
 // want has an account looked up, unless it was within a time. It never waits: with too many in line, its turn comes
 // when it is used next.
 func (c *checks) want(id directory.AccountID, now time.Time, within time.Duration) {
 	c.mu.Lock()
 	defer c.mu.Unlock()
-	if now.Sub(c.last[id]) < within {
+	if now.Sub(c.last[id]) < within || len(c.due) >= maxDue {
 		return
 	}
-	select {
-	case c.due <- id:
-		c.wake.Send()
-	default:
-		return
-	}
-	if len(c.last) >= maxChecked {
-		clear(c.last)
+	c.due = append(c.due, id)
+	c.wake.Send()
+	if c.last == nil || len(c.last) >= maxChecked {
+		c.last = map[directory.AccountID]time.Time{}
 	}
 	c.last[id] = now
+}
+
+// next takes the account that has waited longest.
+func (c *checks) next() (id directory.AccountID, ok bool) {
+	c.mu.Lock()
+	defer c.mu.Unlock()
+	if len(c.due) == 0 {
+		return id, false
+	}
+	id, c.due = c.due[0], c.due[1:]
+	return id, true
 }
 
 // RefreshStaff fetches the accounts that have a role here, so that they can sign in with the line cut.
@@ -96,8 +98,12 @@ func (ac *Accounts) citizensJob() job.Job {
 
 // refreshDue looks up the accounts that wait for it, until the directory is out of reach.
 func (ac *Accounts) refreshDue(ctx context.Context) error {
-	for ctx.Err() == nil && len(ac.checks.due) > 0 {
-		if err := ac.refreshAccount(ctx, <-ac.checks.due); premises.OutOfReach(err) {
+	for ctx.Err() == nil {
+		id, ok := ac.checks.next()
+		if !ok {
+			break
+		}
+		if err := ac.refreshAccount(ctx, id); premises.OutOfReach(err) {
 			return err
 		}
 	}

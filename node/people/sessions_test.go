@@ -62,7 +62,7 @@ func TestPagesSpareTheDirectory(t *testing.T) {
 			t.Fatalf("%v: asked %d times, want %d; %d left to Accounts.Run",
 				answer, d.asked, want, len(n.Accounts.DueChecks()))
 		}
-		<-n.Accounts.DueChecks()
+		n.Accounts.TakeDueCheck()
 	}
 }
 

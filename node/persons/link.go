@@ -41,9 +41,6 @@ type Links struct {
 	toAsk, toTell job.Signal
 }
 
-// Prepare is called once the fields are set, before any other method.
-func (lk *Links) Prepare() { lk.toAsk, lk.toTell = job.NewSignal(), job.NewSignal() }
-
 // ErrNoAccount says that no account is known here under this name with this identity number. It does not tell which
 // of the two is wrong.
 var ErrNoAccount = errors.New("no such account with this identity number is known here")

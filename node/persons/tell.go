@@ -43,12 +43,12 @@ func (lk *Links) Jobs() []job.Job {
 		return nil
 	}
 	tell := func(ctx context.Context) error { return lk.tellAll(ctx, lk.Offices()) }
-	return []job.Job{slowing("persons/ask", lk.toAsk, lk.inquireAll), slowing("persons/tell", lk.toTell, tell)}
+	return []job.Job{slowing("persons/ask", &lk.toAsk, lk.inquireAll), slowing("persons/tell", &lk.toTell, tell)}
 }
 
 // slowing returns a job that runs when it is woken, and then after ever longer waits: each round costs a handshake
 // with every office that is off or not upgraded.
-func slowing(name string, wake job.Signal, do func(context.Context) error) job.Job {
+func slowing(name string, wake *job.Signal, do func(context.Context) error) job.Job {
 	return job.Job{
 		Name: name, Do: do, Delay: firstWait, Every: firstWait, Slowest: longestWait, Wake: wake.Sent, Quiet: true,
 	}

@@ -12,7 +12,7 @@ import (
 
 func TestOfficesAreTriedEverLessOftenUntilThereIsNews(t *testing.T) {
 	synctest.Test(t, func(t *testing.T) {
-		begun, wake, minutes := time.Now(), job.NewSignal(), make(chan float64, 100)
+		begun, wake, minutes := time.Now(), new(job.Signal), make(chan float64, 100)
 		go job.Run(t.Context(), nil, slowing("persons/tell", wake, func(context.Context) error {
 			minutes <- time.Since(begun).Minutes()
 			return nil

@@ -9,7 +9,6 @@ import (
 	"time"
 
 	"motcua/crypto/identity"
-	"motcua/crypto/job"
 	"motcua/crypto/record"
 	"motcua/directory"
 	"motcua/directory/tariff"
@@ -65,12 +64,10 @@ func New(c Config) *Premises {
 	pr := new(Premises)
 	*pr = Premises{
 		Code: c.Code, Ring: c.Ring, Store: c.Store, Blobs: c.Blobs, Directory: c.Directory, Catalogue: c.Catalogue,
-		Now: c.Now, Clock: c.Clock, Log: c.Log, Reach: newReach(pr), Routes: &Routes{Premises: pr},
+		Now: c.Now, Clock: c.Clock, Log: c.Log, Reach: &Reach{Premises: pr}, Routes: &Routes{Premises: pr},
 	}
 	return pr
 }
-
-func newReach(pr *Premises) *Reach { return &Reach{Premises: pr, report: job.NewSignal()} }
 
 // Key is what the office signs with now.
 func (pr *Premises) Key() *record.Key { return pr.Ring.Now().Sign }

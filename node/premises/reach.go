@@ -177,7 +177,7 @@ func (r *Reach) LastContact() time.Time { return Millis(r.contact.Load()) }
 func (r *Reach) Poke() { r.report.Send() }
 
 // Poked yields when there is something to tell the directory.
-func (r *Reach) Poked() <-chan struct{} { return r.report }
+func (r *Reach) Poked() <-chan struct{} { return r.report.Sent() }
 
 // Recovery is the epoch in which the directory was last recovered, 0 for never.
 func (r *Reach) Recovery() uint64 { return r.recovery.Load() }

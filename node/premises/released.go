@@ -6,5 +6,5 @@ import "cmp"
 //
 // Deprecated: use [New].
 func (pr *Premises) Prepare() {
-	pr.Reach, pr.Routes = cmp.Or(pr.Reach, newReach(pr)), cmp.Or(pr.Routes, &Routes{Premises: pr})
+	pr.Reach, pr.Routes = cmp.Or(pr.Reach, &Reach{Premises: pr}), cmp.Or(pr.Routes, &Routes{Premises: pr})
 }

@@ -22,7 +22,7 @@ const (
 
 var NumbersFrom = numbersFrom
 
-func (rg *Regainer) ExpectAnswers() { rg.round.expectAnswers() }
+func (rg *Regainer) ExpectAnswers() { rg.round = newRound(true) }
 
 func (rg *Regainer) HasTold(name replication.Name) bool { return rg.round.hasTold(name) }
 

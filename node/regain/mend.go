@@ -46,11 +46,8 @@ const (
 	mendAgain = 15 * time.Minute // between attempts for what nobody in reach had
 )
 
-// Prepare has the store of files report what it lacks. Call it before any other method.
-func (m *Mender) Prepare() {
-	m.wake, m.asked = job.NewSignal(), map[digest.Digest]chan struct{}{}
-	m.Blobs.OnLost(m.lack)
-}
+// WatchFiles has the store of files report to the mender what it lacks.
+func (m *Mender) WatchFiles() { m.Blobs.OnLost(m.lack) }
 
 // lack is told of each file that was asked for and is not here whole.
 func (m *Mender) lack(name digest.Digest) {
@@ -62,6 +59,9 @@ func (m *Mender) lack(name digest.Digest) {
 func (m *Mender) ask(name digest.Digest) {
 	m.mu.Lock()
 	defer m.mu.Unlock()
+	if m.asked == nil {
+		m.asked = map[digest.Digest]chan struct{}{}
+	}
 	if m.asked[name] == nil {
 		m.asked[name] = make(chan struct{})
 	}

@@ -29,20 +29,30 @@ type Regainer struct {
 	Watches  *ledger.Watches
 	Peers    peer.Peers
 	Offices  func() []replication.Name // that have a node; nil: nobody is asked
-	Arrivals interface {
-		Arrive(record.Record, dossier.Submission) ledger.Change
-	}
-	Post interface {
-		CommitNow(context.Context, ledger.Change) (string, error)
-	}
+	Arrivals arrivals
+	Post     committer
 
 	round round
 }
 
-// Prepare is called once the fields are set, before any other method.
-func (rg *Regainer) Prepare() {
-	if rg.Offices != nil {
-		rg.round.expectAnswers()
+// arrivals takes in a submission.
+type arrivals = interface {
+	Arrive(record.Record, dossier.Submission) ledger.Change
+}
+
+// committer commits without waiting for the regainer.
+type committer = interface {
+	CommitNow(context.Context, ledger.Change) (string, error)
+}
+
+// NewRegainer makes the regainer of an office. Without offices it asks nobody, and holds no act back.
+func NewRegainer(
+	here *premises.Premises, a *Auditor, l *ledger.Ledger, w *ledger.Watches, peers peer.Peers,
+	offices func() []replication.Name, in arrivals, post committer,
+) Regainer {
+	return Regainer{
+		Premises: here, Auditor: a, Ledger: l, Watches: w, Peers: peers, Offices: offices, Arrivals: in, Post: post,
+		round: newRound(offices != nil),
 	}
 }
 

@@ -46,9 +46,12 @@ type asker struct {
 	called time.Time // when a parcel last ended its rest
 }
 
-// expectAnswers is for an office that asks others after its start.
-func (r *round) expectAnswers() {
-	r.first, r.more, r.held = make(chan struct{}), make(chan struct{}, 1), 1
+// newRound makes the round of an office, which may ask others after its start.
+func newRound(asks bool) round {
+	if !asks {
+		return round{}
+	}
+	return round{first: make(chan struct{}), more: make(chan struct{}, 1), held: 1}
 }
 
 func (r *round) open() { r.once.Do(func() { close(r.first) }) }

@@ -69,7 +69,7 @@ func openRotation(f *folder) (*rotation, error) {
 	default:
 		f.ring.Add(next)
 	}
-	return &rotation{folder: f, next: next, rotated: make(chan struct{}), rotate: job.NewSignal()}, nil
+	return &rotation{folder: f, next: next, rotated: make(chan struct{})}, nil
 }
 
 func loadFormer(dir string) (out []*identity.Private, err error) {

@@ -19,15 +19,8 @@ import (
 // Till keeps the office's bank account and its book of payments.
 type Till struct {
 	*premises.Premises
-	Rights interface {
-		RequireAdmin(op string, a directory.Account) error
-		RequireSight(op string, a directory.Account, procedure string, version uint32) error
-		SeesRow(directory.Account, store.Row) bool
-		Leads(directory.Account) bool
-	}
-	Press interface {
-		Keep(context.Context, string, printout.Paper, func() (printout.Sheet, error)) ([]byte, error)
-	}
+	Rights rights
+	Press  sheetKeeper
 
 	turn    chan struct{} // full while a Drawer holds numbers
 	signing chan struct{} // full while the office's key is in use
@@ -35,9 +28,24 @@ type Till struct {
 	rating  sync.Mutex    // held while a rate is entered
 }
 
-// Prepare is called once the fields are set, before any other method.
-func (tl *Till) Prepare() {
-	tl.turn, tl.signing, tl.work = make(chan struct{}, 1), make(chan struct{}, 1), job.NewSignal()
+// rights says who may see and change the book of payments.
+type rights = interface {
+	RequireAdmin(op string, a directory.Account) error
+	RequireSight(op string, a directory.Account, procedure string, version uint32) error
+	SeesRow(directory.Account, store.Row) bool
+	Leads(directory.Account) bool
+}
+
+// sheetKeeper keeps printed sheets.
+type sheetKeeper = interface {
+	Keep(context.Context, string, printout.Paper, func() (printout.Sheet, error)) ([]byte, error)
+}
+
+// New makes the till of an office.
+func New(here *premises.Premises, r rights, press sheetKeeper) Till {
+	return Till{
+		Premises: here, Rights: r, Press: press, turn: make(chan struct{}, 1), signing: make(chan struct{}, 1),
+	}
 }
 
 // recordOutside checks the typed receipt of a dossier's last payment, and remembers it for the officer's next one.

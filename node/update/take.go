@@ -72,7 +72,7 @@ type Taker struct {
 }
 
 // New makes a Taker. The caller holds the lock of the data folder.
-func New(cfg Config) *Taker { return &Taker{cfg: cfg, restart: job.NewSignal()} }
+func New(cfg Config) *Taker { return &Taker{cfg: cfg} }
 
 // Status is how the node stands to the offer.
 type Status struct {
@@ -188,7 +188,7 @@ func (t *Taker) AwaitRestart(ctx context.Context) error {
 	select {
 	case <-ctx.Done():
 		return nil
-	case <-t.restart:
+	case <-t.restart.Sent():
 		return ErrRestart
 	}
 }

@@ -62,7 +62,7 @@ type Keeper struct {
 func New(ctx context.Context, cfg Config) (*Keeper, error) {
 	k := &Keeper{
 		cfg: cfg, care: cfg.Store.Care(), damaged: map[store.Subject]effort{},
-		readNow: job.NewSignal(), mendNow: job.NewSignal(), files: make(chan struct{}, 1),
+		files: make(chan struct{}, 1),
 	}
 	if err := k.noteFindings(ctx); err != nil {
 		return nil, fmt.Errorf("note damage of the database: %w", err)

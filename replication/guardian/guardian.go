@@ -66,7 +66,7 @@ func Open(cfg Config) (*Guardian, error) {
 		cfg.Reserve = 4 << 30
 	}
 	g := &Guardian{cfg: cfg, log: cfg.Log, folders: map[string]*folder{}, visits: map[replication.Name]*visit{}}
-	g.fetched, g.wake = make(chan *folder, maxFetched), job.NewSignal()
+	g.fetched = make(chan *folder, maxFetched)
 	if err := os.MkdirAll(cfg.Dir, 0o700); err != nil {
 		return nil, fmt.Errorf("open guardian: %w", err)
 	}

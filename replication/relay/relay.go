@@ -79,7 +79,7 @@ func Open(cfg Config) (*Relay, error) {
 		cfg.Quota = DefaultQuota
 	}
 	r := &Relay{
-		cfg: cfg, log: cfg.Log, wake: job.NewSignal(), ids: map[digest.Digest]bool{},
+		cfg: cfg, log: cfg.Log, ids: map[digest.Digest]bool{},
 		due: map[replication.Name]struct{}{}, told: map[replication.Name]bool{},
 	}
 	var err error
