@@ -23,11 +23,14 @@ func calmTime(t *testing.T) time.Duration {
 }
 
 // TestNoElectionWithoutNeed: on a line of 20 ms there and back, 20 ms of jitter and one packet in a hundred lost, the
-// leader stays.
+// leader stays. The losses lie apart: a burst that hits both followers can outlast the lease, and then an election is
+// what Raft promises.
 func TestNoElectionWithoutNeed(t *testing.T) {
 	synctest.Test(t, func(t *testing.T) {
 		p := newProvince(t, 3)
-		p.net.SetWeather(replicationtest.Weather{Loss: 0.01, Latency: 10 * time.Millisecond, Jitter: 20 * time.Millisecond})
+		p.net.SetWeather(replicationtest.Weather{
+			Loss: 0.02, LossGap: 50, Latency: 10 * time.Millisecond, Jitter: 20 * time.Millisecond,
+		})
 		p.startAll()
 		p.found()
 		time.Sleep(10 * time.Second)

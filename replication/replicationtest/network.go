@@ -17,6 +17,9 @@ type Weather struct {
 	Duplicate float64       // share of packets delivered twice
 	Latency   time.Duration // one way
 	Jitter    time.Duration // added at random, so that packets overtake each other
+	// LossGap is the least number of packets that the network carries between two that it loses. With 0, losses may
+	// come in bursts.
+	LossGap int
 }
 
 // Network is a simulated packet network. Make endpoints with Listen.
@@ -24,6 +27,7 @@ type Network struct {
 	mu        sync.Mutex
 	weather   Weather
 	chance    *rand.Rand // of the weather
+	carried   int        // packets since the last loss
 	cut       map[netip.AddrPort]bool
 	parted    map[[2]netip.AddrPort]bool
 	endpoints map[netip.AddrPort]*endpoint
@@ -147,7 +151,7 @@ func (n *Network) send(p packet) {
 	watch := n.watch
 	var delays []time.Duration
 	if !n.dark(p) && !n.noUDP[p.from] && !n.noUDP[p.to] {
-		delays = n.weather.delays(n.chance)
+		delays = n.delays()
 	}
 	n.mu.Unlock()
 	if watch != nil {
@@ -159,11 +163,14 @@ func (n *Network) send(p packet) {
 	}
 }
 
-// delays returns how long each copy of a packet travels. A lost packet has no copy.
-func (w Weather) delays(chance *rand.Rand) []time.Duration {
-	if chance.Float64() < w.Loss {
+// delays returns how long each copy of a packet travels. A lost packet has no copy. The caller holds the lock.
+func (n *Network) delays() []time.Duration {
+	w, chance := n.weather, n.chance
+	if chance.Float64() < w.Loss && n.carried >= w.LossGap {
+		n.carried = 0
 		return nil
 	}
+	n.carried++
 	out := make([]time.Duration, 1, 2)
 	if chance.Float64() < w.Duplicate {
 		out = out[:2]
