@@ -1,3 +1,7 @@
+//go:build e2e
+
+// These tests are quick to run but slow to build: for a test inside this package, Go compiles office again.
+
 package credit
 
 import (
