@@ -163,8 +163,11 @@ const manyMembers = 30
 
 // slowDown makes a member of a large province wake less often. It gossips in rarer rounds, each to more members. It
 // probes in every second round. The shortest and the longest time of a suspicion stay the same.
+//
+// Each member passes a piece of news to twelve others or more, chosen by chance. Then somebody misses about one piece
+// in 8,000. With six others it would be one in twenty.
 func slowDown(c *memberlist.Config) {
-	c.GossipInterval, c.GossipNodes, c.RetransmitMult = probeInterval, 30, 3
+	c.GossipInterval, c.GossipNodes, c.RetransmitMult = probeInterval, 30, 6
 	c.ProbeInterval, c.SuspicionMult = 2*probeInterval, c.SuspicionMult/2
 }
 
