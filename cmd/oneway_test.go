@@ -123,7 +123,6 @@ func TestOneErrorForAWrongField(t *testing.T) {
 		[]string{
 			"node/form/problem.go",
 			"node/people/right.go", // a field of work
-			"node/web/centre.go",
 		},
 		"type bad struct{ Field string }\nfunc (*bad) Error() string", "type bad []page.Problem\nfunc (bad) Error() string")
 }

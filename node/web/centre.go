@@ -16,6 +16,7 @@ import (
 	plans "motcua/directory/reform/workbook"
 	"motcua/directory/steward"
 	"motcua/node/centre"
+	"motcua/node/form"
 	"motcua/node/internal/heavy"
 	"motcua/node/page"
 )
@@ -135,13 +136,8 @@ func (s stewardCall) board(b page.Board, command string, faults []page.Problem) 
 	return s.show(b)
 }
 
-// formFaults is what is wrong with a form, as an error.
-type formFaults []page.Problem
-
-func (formFaults) Error() string { return "the form has faults" }
-
 func (s stewardCall) fault(field, key string, args ...any) error {
-	return formFaults{{Field: field, Text: s.l.T(key, args...)}}
+	return form.Wrong(field, key, args...)
 }
 
 // maxListed bounds the findings and the lines of history on one page.
@@ -149,8 +145,8 @@ const maxListed = 100
 
 // faults words why a form was not taken. The form stays on the screen, whatever the reason.
 func (s stewardCall) faults(err error) (out []page.Problem) {
-	if f, ok := errors.AsType[formFaults](err); ok || err == nil {
-		return f
+	if out, err = fieldFaults(s.call, err); err == nil {
+		return out
 	}
 	if all, ok := errors.AsType[centre.Findings](err); ok {
 		for _, f := range all[:min(len(all), maxListed)] {

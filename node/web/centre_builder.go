@@ -8,8 +8,10 @@ import (
 	"strconv"
 	"strings"
 
+	"motcua/directory"
 	editing "motcua/directory/catalogue"
 	"motcua/node/centre"
+	"motcua/node/form"
 	"motcua/node/internal/formedit"
 	"motcua/node/internal/formpage"
 	"motcua/node/internal/formprint"
@@ -76,12 +78,8 @@ func (b builderCall) save(schema []byte) error {
 
 // problems words why a change was not saved. An error that the editor cannot mend is returned.
 func (b builderCall) problems(err error) (out []page.Problem, _ error) {
-	all, refused := errors.AsType[formedit.Faults](err)
-	for _, f := range all {
-		out = append(out, page.Problem{Field: f.Setting, Text: f.Text})
-	}
-	switch {
-	case refused || err == nil:
+	switch out, err = fieldFaults(b.call, err); {
+	case err == nil:
 		return out, nil
 	case errors.Is(err, centre.ErrChanged):
 		return []page.Problem{{Text: b.l.T("builder.raced")}}, nil
@@ -150,11 +148,12 @@ func buildForm(b builderCall) (err error) {
 func movePart(b builderCall) (id string, _ error) {
 	id, place, _ := strings.Cut(b.v.Get("move"), ":")
 	if !b.form.Has(id) {
-		return "", formedit.Faults{{Text: b.l.T("builder.gone")}}
+		return "", form.Wrong("", "builder.gone")
 	}
 	schema, _, err := b.form.Change(id, formedit.Edit{Typed: url.Values{"order": {place}}})
-	if all, refused := errors.AsType[formedit.Faults](err); refused {
-		return id, formedit.Faults{{Text: all.Error()}} // this page has no setting to point to
+	if all, refused := errors.AsType[form.Problems](err); refused {
+		words := directory.Text{VI: all.Error(), EN: all.Error()} // in the editor's language already
+		return id, form.Problems{{Message: words}}                // this page has no setting to point to
 	}
 	return id, b.save(schema)
 }

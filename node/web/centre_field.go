@@ -7,6 +7,7 @@ import (
 
 	"motcua/directory"
 	"motcua/directory/input"
+	"motcua/node/form"
 	"motcua/node/page"
 )
 
@@ -47,18 +48,20 @@ func (s stewardCall) fields(names string, v url.Values, lists optionLists) (out 
 
 // checkFilled finds what is missing, too long, no date, or none of the options.
 func checkFilled(s stewardCall, fields []page.Field) error {
-	var faults formFaults
+	var faults form.Problems
 	for _, f := range fields {
 		_, isDate := input.Date(f.Value)
 		chosen := slices.ContainsFunc(f.Options, func(o page.Option) bool { return o.Chosen })
 		switch {
 		case f.Value == "" && f.Optional:
 		case f.Value == "" || f.Kind == page.SelectField && !chosen:
-			faults = append(faults, page.Problem{Field: f.Name, Text: s.l.T("centre.missing", f.Label)})
+			faults = append(faults, form.Wrong(f.Name, "centre.missing", f.Label)...)
 		case f.Kind == page.DateField && !isDate:
-			faults = append(faults, page.Problem{Field: f.Name, Text: s.l.T("centre.no_date", f.Label)})
+			faults = append(faults, form.Wrong(f.Name, "centre.no_date", f.Label)...)
 		default:
-			faults = append(faults, page.Overlong(s.l, f)...)
+			for _, p := range page.Overlong(s.l, f) {
+				faults = append(faults, form.Problem{Field: p.Field, Message: directory.Text{VI: p.Text, EN: p.Text}})
+			}
 		}
 	}
 	if faults == nil {

@@ -5,6 +5,7 @@ import (
 	"slices"
 	"strings"
 
+	"motcua/node/form"
 	"motcua/node/internal/formedit"
 	"motcua/node/internal/formpage"
 	"motcua/node/page"
@@ -54,14 +55,14 @@ func editQuestion(b builderCall) error {
 		heading: b.l.T("builder.add"), settings: b.form.NewSettings(parent),
 		change: func(e formedit.Edit) ([]byte, string, error) {
 			if gone {
-				return nil, "", formedit.Faults{{Text: b.l.T("builder.gone")}}
+				return nil, "", form.Wrong("", "builder.gone")
 			}
 			return b.form.Add(parent, e)
 		},
 	})
 }
 
-// postedEdit reads a post. One without "was" is that of the release c30a3fc5: it has the whole question if it has its
+// postedEdit reads a post. One without "was" is that of the release release 0.2: it has the whole question if it has its
 // label, and the words of an option are its value.
 func postedEdit(v url.Values) formedit.Edit {
 	e := formedit.Edit{Typed: v, Verbatim: !v.Has("was") && v.Get("answer") == "choice"}

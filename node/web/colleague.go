@@ -128,7 +128,7 @@ func (h *colleaguePages) addMany(c *call, a directory.Account) error {
 		err = colleague.Fault{Column: "file", Key: "colleague.refused", Detail: refusal.Why.In(string(c.l))}
 	}
 	if fault, ok := errors.AsType[colleague.Fault](err); ok {
-		return h.showForm(c, a, v, colleagueFaults(c.l, append(list.Hidden, fault)...))
+		return h.showForm(c, a, v, colleagueFaults(c, append(list.Hidden, fault)...))
 	}
 	if err != nil {
 		return err
@@ -136,18 +136,8 @@ func (h *colleaguePages) addMany(c *call, a directory.Account) error {
 	return h.add(c, a, v, list)
 }
 
-func colleagueFaults(l text.Lang, all ...colleague.Fault) (out []page.Problem) {
-	for _, f := range all {
-		p := page.Problem{Field: f.Column, Text: l.T(f.Key)}
-		if f.Detail != "" {
-			p.Text = l.T(f.Key, f.Detail)
-		}
-		if f.Place != "" {
-			p = page.Problem{Text: l.T("colleague.row", f.Place, p.Text)}
-		}
-		out = append(out, p)
-	}
-	return out
+func colleagueFaults(c *call, all ...colleague.Fault) []page.Problem {
+	return answerFaults(c, "", colleague.Problems(all...))
 }
 
 func (h *colleaguePages) add(c *call, a directory.Account, v url.Values, list colleague.List) error {
@@ -157,7 +147,7 @@ func (h *colleaguePages) add(c *call, a directory.Account, v url.Values, list co
 	}
 	all, faults := h.maker.Plan(may, list.Rows)
 	if len(faults) > 0 {
-		return h.showForm(c, a, v, colleagueFaults(c.l, append(faults, list.Hidden...)...))
+		return h.showForm(c, a, v, colleagueFaults(c, append(faults, list.Hidden...)...))
 	}
 	token := c.token(a, v) + digest.Of(fmt.Append(nil, list)).String()
 	_, err = h.repeats.once(c.r.Context(), token, func() (string, error) {
@@ -207,7 +197,7 @@ func (h *colleaguePages) leftOut(c *call, a directory.Account) (out []string) {
 	if last.known > 0 {
 		out = append(out, c.l.N("colleague.had", last.known))
 	}
-	for _, p := range colleagueFaults(c.l, last.hidden...) {
+	for _, p := range colleagueFaults(c, last.hidden...) {
 		out = append(out, p.Text)
 	}
 	return out

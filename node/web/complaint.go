@@ -2,7 +2,6 @@ package web
 
 import (
 	"cmp"
-	"errors"
 	"net/http"
 	"net/url"
 	"slices"
@@ -273,7 +272,7 @@ func actOnCase(
 		if a == complaint.PassOn {
 			e.To = v.Get("office")
 		}
-		if faults, err = caseFault(c.l, do(e, v)); err != nil {
+		if faults, err = fieldFaults(c, do(e, v)); err != nil {
 			return err
 		}
 	}
@@ -281,13 +280,6 @@ func actOnCase(
 		return c.askForm(ask, faults)
 	}
 	return c.seeDone(back, done)
-}
-
-func caseFault(l text.Lang, err error) ([]page.Problem, error) {
-	if f, ok := errors.AsType[*complaint.Fault](err); ok {
-		return []page.Problem{{Field: f.Field, Text: l.T(f.Key)}}, nil
-	}
-	return nil, err
 }
 
 func caseWordsField(l text.Lang, v url.Values) page.Field {

@@ -55,7 +55,7 @@ func (h *complaintPages) write(c *call, sender directory.Account, officer string
 		}
 	}
 	code, err := h.register.File(c.r.Context(), in, token)
-	if faults, err = caseFault(c.l, err); err != nil {
+	if faults, err = fieldFaults(c, err); err != nil {
 		return err
 	}
 	if faults != nil {

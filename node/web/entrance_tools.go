@@ -38,7 +38,6 @@ func newToolPages(tools *sso.Tools, door *doorPages, r *repeats) *toolPages {
 		Now: tools.Now, Issuer: h.issuer, Key: tools.Key, Client: tools.Client, Scopes: sso.Scopes(), Ask: h.ask,
 		Claims: h.claims,
 	}
-	h.provider.Prepare()
 	return h
 }
 

@@ -9,6 +9,7 @@ import (
 	"motcua/directory"
 	"motcua/node/act"
 	"motcua/node/dossier"
+	"motcua/node/form"
 	"motcua/node/internal/registry"
 	"motcua/node/internal/resultkind"
 	"motcua/node/page"
@@ -70,7 +71,7 @@ func recordEntry(ctx context.Context, x *actCall, token string) error {
 		return nil
 	}
 	err := x.entries.drafts.ProposeEntry(ctx, x.actor, x.shown.Chain, token)
-	if errors.As(err, new(proposal.Refusal)) || errors.As(err, new(*dossier.Rule)) {
+	if errors.As(err, new(form.Problems)) || errors.As(err, new(*dossier.Rule)) {
 		return nil // the entry stands, and the dossier's page says what is left to do
 	}
 	return err

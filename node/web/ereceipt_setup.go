@@ -3,7 +3,6 @@ package web
 import (
 	"cmp"
 	"context"
-	"errors"
 	"fmt"
 	"net/url"
 	"strings"
@@ -29,16 +28,16 @@ type issuerPages struct {
 	}
 }
 
-// issuerFields are named as an ereceipt.FieldError names them.
-var issuerFields = []struct{ name, label, hint, fault, width string }{
-	{"name", "bl.issuer", "", "bl.bad_text", ""},
-	{"tax_code", "bl.tax_code", "", "bl.bad_tax_code", "m"},
-	{"address", "bl.address", "", "bl.bad_text", ""},
-	{"phone", "bl.phone", "", "bl.bad_phone", "m"},
-	{"letters", "bl.letters", "bl.letters_hint", "bl.bad_letters", "s"},
-	{"first", "bl.first", "bl.first_hint", "bl.bad_range", "m"},
-	{"last", "bl.last", "", "bl.bad_range", "m"},
-	{"used", "bl.used", "bl.used_hint", "bl.bad_used", "m"},
+// issuerFields are named as the errors of package ereceipt name them.
+var issuerFields = []struct{ name, label, hint, width string }{
+	{"name", "bl.issuer", "", ""},
+	{"tax_code", "bl.tax_code", "", "m"},
+	{"address", "bl.address", "", ""},
+	{"phone", "bl.phone", "", "m"},
+	{"letters", "bl.letters", "bl.letters_hint", "s"},
+	{"first", "bl.first", "bl.first_hint", "m"},
+	{"last", "bl.last", "", "m"},
+	{"used", "bl.used", "bl.used_hint", "m"},
 }
 
 func (h *issuerPages) setup(c *call, a directory.Account) error {
@@ -55,15 +54,14 @@ func (h *issuerPages) setup(c *call, a directory.Account) error {
 		"name": {is.Party.Name}, "tax_code": {is.Party.TaxCode}, "address": {is.Party.Address},
 		"phone": {is.Party.Phone}, "letters": {is.Letters},
 		"first": {fmt.Sprint(is.First)}, "last": {fmt.Sprint(is.Last)},
-	}, help, "")
+	}, help, nil)
 }
 
-func askIssuer(c *call, in url.Values, help string, wrong ereceipt.FieldError) error {
+func askIssuer(c *call, in url.Values, help string, faults []page.Problem) error {
 	out := page.Ask{
 		Heading: c.l.T("bl.setup"), Text: c.l.T("bl.setup_text"), Button: c.l.T("bl.save"), Help: help,
 		Back: c.base() + "/desk/receipts",
 	}
-	var faults []page.Problem
 	for _, x := range issuerFields {
 		f := page.Field{
 			Name: x.name, Label: c.l.T(x.label), Kind: page.TextField, Value: in.Get(x.name), Width: x.width,
@@ -71,9 +69,6 @@ func askIssuer(c *call, in url.Values, help string, wrong ereceipt.FieldError) e
 		}
 		if x.hint != "" {
 			f.Hint = c.l.T(x.hint)
-		}
-		if x.name == string(wrong) {
-			faults = []page.Problem{{Field: x.name, Text: c.l.T(x.fault)}}
 		}
 		out.Fields = append(out.Fields, f)
 	}
@@ -103,8 +98,8 @@ func (h *issuerPages) setupDo(c *call, a directory.Account) error {
 		used = new(number("used"))
 	}
 	err = h.till.SetIssuer(c.r.Context(), a, is, used)
-	if wrong, ok := errors.AsType[ereceipt.FieldError](err); ok {
-		return askIssuer(c, in, "", wrong)
+	if faults, _ := fieldFaults(c, err); faults != nil {
+		return askIssuer(c, in, "", faults)
 	}
 	if err != nil {
 		return err

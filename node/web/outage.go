@@ -3,7 +3,6 @@ package web
 import (
 	"cmp"
 	"context"
-	"errors"
 	"net/url"
 	"regexp"
 	"strconv"
@@ -127,8 +126,8 @@ func typedMoment(s string) int64 {
 
 // outageFaults words what is wrong with a form; the error is one that is not the form's.
 func outageFaults(c *call, err error) ([]page.Problem, error) {
-	if f, ok := errors.AsType[outage.Fault](err); ok {
-		return []page.Problem{{Field: string(f), Text: c.l.T("outage.fault." + string(f))}}, nil
+	if faults, _ := fieldFaults(c, err); faults != nil {
+		return faults, nil
 	}
 	words, err := c.fileFault(err, outage.MaxNotice)
 	return []page.Problem{{Field: fileControl, Text: words}}, err

@@ -182,10 +182,8 @@ func proposalFault(c *call, err error) ([]page.Problem, error) {
 	if err == nil {
 		return nil, nil
 	}
-	if r, ok := errors.AsType[proposal.Refusal](err); ok && r.Detail == "" {
-		return []page.Problem{{Field: r.Control, Text: c.l.T(r.Key)}}, nil
-	} else if ok {
-		return []page.Problem{{Field: r.Control, Text: c.l.T(r.Key, r.Detail)}}, nil
+	if faults, _ := fieldFaults(c, err); faults != nil {
+		return faults, nil
 	}
 	if rule, ok := errors.AsType[*dossier.Rule](err); ok {
 		control := map[dossier.RuleCode]string{outgoing.RuleNumber: "number"}[rule.Code]

@@ -10,6 +10,7 @@ import (
 	"motcua/directory/fold"
 	"motcua/node/blob"
 	"motcua/node/docx"
+	"motcua/node/form"
 	"motcua/node/page"
 	"motcua/node/proposal"
 )
@@ -109,7 +110,7 @@ func (h *templatePages) put(c *call, a directory.Account) error {
 	p := h.chosen(c)
 	switch {
 	case file == nil && !v.Has("remove"):
-		err = proposal.Refusal{Control: "file", Key: "template.need_file"}
+		err = form.Wrong("file", "template.need_file")
 	case file != nil && p.Code != "" && p.Version == 0:
 		err = errNotFound
 	default:

@@ -53,17 +53,6 @@ func formWidget(f *form.Form, saved []byte, posted url.Values) formpage.Widget {
 	return formpage.Widget{Form: f, Values: values, Posted: posted}
 }
 
-// answerFaults are the problems of a form whose controls have a prefix.
-func answerFaults(c *call, prefix string, problems []form.Problem) (out []page.Problem) {
-	for _, p := range problems {
-		if p.Field != "" {
-			p.Field = prefix + p.Field
-		}
-		out = append(out, page.Problem{Field: p.Field, Text: c.in(p.Message)})
-	}
-	return out
-}
-
 // maxSuggested bounds the entries of a list that are suggested at once.
 const maxSuggested = 8
 

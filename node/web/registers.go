@@ -128,9 +128,7 @@ func seeRegister(c *call, id string, err error) error {
 
 // registerFault says what the officer can mend; "" for any other error.
 func registerFault(l text.Lang, err error, empty string, most int64) string {
-	switch code, unknown := errors.AsType[press.UnknownCode](err); {
-	case unknown:
-		return l.T("registers.unknown", strings.ToValidUTF8(string(code[:min(len(code), 60)]), ""))
+	switch {
 	case errors.Is(err, press.ErrEmpty):
 		return l.T(empty)
 	case errors.Is(err, press.ErrTooMany):
@@ -183,6 +181,9 @@ func (h *registerPages) handOverDo(c *call, a directory.Account) error {
 		return h.showHandOver(c, a, v, faults)
 	}
 	id, err := h.press.IssueHandOver(c.r.Context(), a, in, c.token(a, v))
+	if faults, _ := fieldFaults(c, err); faults != nil {
+		return h.showHandOver(c, a, v, faults)
+	}
 	if fault := registerFault(c.l, err, "registers.no_codes", press.MaxHandOver); fault != "" {
 		return h.showHandOver(c, a, v, []page.Problem{{Field: "codes", Text: fault}})
 	}

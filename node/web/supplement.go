@@ -300,8 +300,8 @@ func completeAtDesk(x *actCall) error {
 	if err == nil {
 		return x.seeNext()
 	}
-	if bad, ok := errors.AsType[*office.BadAnswers](err); ok {
-		faults = answerFaults(c, "", bad.Problems)
+	if bad, ok := errors.AsType[form.Problems](err); ok {
+		faults = answerFaults(c, "", bad)
 	} else if directory.CodeOf(err) == directory.Invalid {
 		faults = []page.Problem{{Text: c.l.T("reply.nothing")}}
 	} else {

@@ -122,7 +122,7 @@ func TestTheDeskKeepsOpenWhatWasNotBrought(t *testing.T) {
 	b.attach(asks(), "a.pdf", pdf, "note", "Mai nộp nốt").sees(stands).link("/complete")
 	b.attach(b.form("/complete"), "b.pdf", pdf).sees("Bản vẽ.pdf", "Ảnh.pdf").omits(stands)
 
-	released := asks() // the form of f54de65 has no such tick
+	released := asks() // the form of release 0.1 has no such tick
 	released.values.Del("keep-rest")
 	b.attach(released, "c.pdf", pdf).sees().omits(stands)
 	b.attach(asks(), "", nil, "note", "Không cần nữa").sees().omits(stands)

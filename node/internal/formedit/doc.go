@@ -10,8 +10,8 @@
 //
 // A change inside a shared block copies the block into that one place first.
 //
-// A change gives a form that passes [form.Lint], or it is refused with [Faults] in the editor's language. They name
-// what depends on the part.
+// A change gives a form that passes [form.Lint], or it is refused with [form.Problems] in the editor's language. They
+// name what depends on the part.
 //
 // A change knows what its page showed. So it keeps what another page has changed meanwhile, and says so if both
 // changed the same setting.

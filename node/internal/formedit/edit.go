@@ -10,6 +10,7 @@ import (
 
 	"motcua/directory"
 	"motcua/directory/input"
+	"motcua/node/form"
 	"motcua/node/text"
 )
 
@@ -50,20 +51,6 @@ func Retyped(settings []Setting, e Edit) []Setting {
 	return out
 }
 
-// Fault is why a change is refused. The Setting is "" for the change as a whole.
-type Fault struct{ Setting, Text string }
-
-// Faults are the error of every change.
-type Faults []Fault
-
-func (all Faults) Error() string {
-	var texts []string
-	for _, f := range all {
-		texts = append(texts, f.Text)
-	}
-	return strings.Join(texts, " ")
-}
-
 // change is one change under way.
 type change struct {
 	before   *Form
@@ -72,7 +59,7 @@ type change struct {
 	settings []Setting
 	values   map[string]string // what each setting is to say
 	touched  map[string]bool
-	faults   Faults
+	faults   form.Problems
 	// The ids of a part that goes into another group, before and after.
 	movedFrom, movedTo string
 }
@@ -148,7 +135,9 @@ func (c *change) take(s Setting, typed string) {
 }
 
 func (c *change) fault(setting, key string, args ...any) {
-	if f := (Fault{setting, c.l.T(key, args...)}); !slices.Contains(c.faults, f) {
+	words := c.l.T(key, args...) // the arguments are in the editor's language already
+	f := form.Problem{Field: setting, Message: directory.Text{VI: words, EN: words}}
+	if !slices.Contains(c.faults, f) {
 		c.faults = append(c.faults, f)
 	}
 }

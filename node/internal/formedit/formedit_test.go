@@ -75,7 +75,7 @@ func (e *editor) do(id string, typed ...string) string {
 func (e *editor) refused(want, id string, typed ...string) {
 	e.t.Helper()
 	_, _, err := e.try(id, typed...)
-	if _, inWords := errors.AsType[formedit.Faults](err); !inWords || !strings.Contains(err.Error(), want) {
+	if _, inWords := errors.AsType[form.Problems](err); !inWords || !strings.Contains(err.Error(), want) {
 		e.t.Errorf("%s %q: %v, want %q", id, typed, err, want)
 	}
 }
