@@ -102,7 +102,7 @@ func pagesOf(proxied bool) func(*office.Office, *server.Server) (http.Handler, e
 		t := n.Replica()
 		found := finder.New(t, o.Log)
 		h, err := web.New(o, web.Node{
-			Edition: t, Offices: t, Procedures: t, Finder: found, Signer: n, Line: n, Sticks: n,
+			Edition: t, Offices: t, Procedures: t, Finder: found, Signer: n, Line: n, Sticks: n, Jobs: n,
 		})
 		h = api.New(o, searchOf(found), h)
 		if err == nil && proxied {

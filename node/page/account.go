@@ -8,7 +8,7 @@ import (
 
 // Scripted tells whether a page asks a security key or copies values, and so has a script.
 func Scripted(p Page) bool {
-	if _, copies := p.(Registering); copies {
+	if _, copies := p.(interface{ CopyScript() string }); copies {
 		return true
 	}
 	s, ok := p.(interface{ key() *KeyAsk })

@@ -7,7 +7,6 @@ import (
 	"net/http"
 	"net/http/httptest"
 	"os"
-	"os/exec"
 	"path/filepath"
 	"regexp"
 	"slices"
@@ -17,33 +16,14 @@ import (
 
 	"github.com/chromedp/chromedp"
 
+	"motcua/crypto/testdata/testenv"
 	"motcua/node/page"
 )
 
-// tools returns Chromium and the source of axe-core. Where CI is set their absence is a failure; elsewhere the test is
-// skipped and says how to get them.
+// tools returns Chromium and the source of axe-core.
 func tools(t *testing.T) (chromium, axe string) {
 	t.Helper()
-	missing := func(what, how string) {
-		if os.Getenv("CI") != "" {
-			t.Fatalf("%s is missing: %s", what, how)
-		}
-		t.Skipf("PAGES NOT CHECKED IN A BROWSER: %s is missing: %s", what, how)
-	}
-	for _, name := range []string{"chromium", "chromium-browser", "google-chrome"} {
-		if p, err := exec.LookPath(name); err == nil {
-			chromium = p
-			break
-		}
-	}
-	if chromium == "" {
-		missing("Chromium", "install it and put it in PATH")
-	}
-	b, err := os.ReadFile(os.Getenv("MOTCUA_AXE"))
-	if err != nil {
-		missing("axe-core", "set MOTCUA_AXE to the path of axe.min.js")
-	}
-	return chromium, string(b)
+	return testenv.Program(t, "chromium"), testenv.Axe(t)
 }
 
 // browser starts Chromium, talking to nobody but the loopback.
@@ -181,7 +161,7 @@ func TestAxeSeesFaults(t *testing.T) {
 // Otherwise it picks few that together have every element with every class: contrast and width depend on these.
 func forBrowser(t *testing.T, pages map[string]string) (chosen []string) {
 	names := slices.Sorted(maps.Keys(pages))
-	if only := os.Getenv("MOTCUA_SHOT"); only+os.Getenv("MOTCUA_SHOTS")+os.Getenv("MOTCUA_LONG") != "" {
+	if only := os.Getenv("MOTCUA_SHOT"); only+os.Getenv("MOTCUA_SHOTS") != "" || testenv.Long() {
 		return slices.DeleteFunc(names, func(name string) bool { return !strings.Contains(name, only) })
 	}
 	slices.Reverse(names) // Vietnamese first

@@ -1,18 +1,14 @@
 package page
 
 import (
-	_ "embed"
 	"slices"
 	"strings"
 
 	"motcua/node/text"
 )
 
-//go:embed upload.js
-var uploadSource []byte
-
 // UploadScript is the script that sends papers in pieces.
-func UploadScript() Style { return script("upload", uploadSource) }
+func UploadScript() Style { return script("upload") }
 
 // Script is the address of [UploadScript].
 func (Papers) Script() string { return UploadScript().Path }

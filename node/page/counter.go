@@ -1,19 +1,13 @@
 package page
 
 import (
-	_ "embed"
 	"slices"
 
 	"motcua/node/text"
 )
 
-//go:embed counter.js
-var counterSource []byte
-
-var counterScript = script("counter", counterSource)
-
 // CounterScript sends the counter's forms without leaving their page.
-func CounterScript() Style { return counterScript }
+func CounterScript() Style { return script("counter") }
 
 // Asks tells whether a page's script asks this server.
 func Asks(p Page) bool {
@@ -36,7 +30,7 @@ type Growing struct {
 }
 
 // Script is the address of [CounterScript].
-func (Growing) Script() string { return counterScript.Path }
+func (Growing) Script() string { return CounterScript().Path }
 
 // Given is a dossier that was just received.
 type Given struct {

@@ -1,16 +1,9 @@
 package page
 
-import (
-	_ "embed"
-
-	"motcua/node/text"
-)
-
-//go:embed copy.js
-var copySource []byte
+import "motcua/node/text"
 
 // CopyScript copies a value to the clipboard.
-func CopyScript() Style { return script("copy", copySource) }
+func CopyScript() Style { return script("copy") }
 
 // Registering sets the answers out for a ministry's register, beside the form that records what comes back.
 type Registering struct {

@@ -1,18 +1,12 @@
 package page
 
 import (
-	_ "embed"
 	"fmt"
 	"strings"
 )
 
-//go:embed form.js
-var formSource []byte
-
-var formScript = script("form", formSource)
-
 // FormScript adds rows to the tables of a procedure's form, and searches its lists.
-func FormScript() Style { return formScript }
+func FormScript() Style { return script("form") }
 
 // The kinds of fields that ask a procedure's form. All but TicksField have a [Nest].
 const (

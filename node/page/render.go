@@ -151,3 +151,6 @@ func (s *Set) Render(w io.Writer, f Frame, p Page) error {
 
 // TemplateOf names the file in tmpl that shows a page.
 func TemplateOf(p Page) string { return p.file() + ".html" }
+
+// PlainTemplates are the templates as they are written, without constants. A test compares the two.
+func PlainTemplates() *Set { return newSet(func(constants, *tree.ListNode) {}) }

@@ -1,17 +1,13 @@
 package page
 
 import (
-	_ "embed"
 	"time"
 
 	"motcua/node/text"
 )
 
-//go:embed papers.js
-var papersScript []byte
-
 // PapersScript gives the viewer its keys, sends a chosen file at once, and shows pages as they arrive.
-func PapersScript() Style { return script("papers", papersScript) }
+func PapersScript() Style { return script("papers") }
 
 // Scan is where an officer gathers the pages of a paper, checks them and saves them to a dossier.
 type Scan struct {

@@ -2,7 +2,6 @@ package web
 
 import (
 	"cmp"
-	"context"
 	"errors"
 	"time"
 
@@ -15,31 +14,15 @@ import (
 
 // accountPages let people see and change their own account.
 type accountPages struct {
-	accounts interface {
-		ChangePassword(ctx context.Context, actor directory.Account, present string, next string) error
-		ChooseLogin(ctx context.Context, actor directory.Account, login string) error
-		Conflicted(context.Context, directory.AccountID) bool
-		EditSelf(context.Context, directory.Account, people.Contact) error
-		NeedsFactor(directory.Account) directory.Date
-	}
+	accounts *people.Accounts
 	door     *doorPages
 	limiter  *session.Limiter
 	lookup   *lookup
 	members  *members
-	sessions interface {
-		Account(session.Session) directory.Account
-		EndAll(context.Context, directory.Account) (bool, error)
-	}
-	signIns interface {
-		End(ctx context.Context, id directory.AccountID, which string) error
-		Factors(directory.Account) ([]people.FactorView, int, error)
-		List(directory.Account) ([]people.SignInView, error)
-		SignedIn(context.Context, directory.Account, session.Session, people.Origin) error
-	}
-	signer Signer
-	staff  interface {
-		OwnGrants(directory.Account) []directory.Grant
-	}
+	sessions *people.Sessions
+	signIns  *people.SignIns
+	signer   Signer
+	staff    *people.Staff
 }
 
 // overview shows one's own account.

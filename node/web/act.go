@@ -2,70 +2,52 @@ package web
 
 import (
 	"cmp"
-	"context"
 	"errors"
 	"net/http"
 	"net/url"
 	"slices"
 
-	"motcua/crypto/digest"
 	"motcua/directory"
-	"motcua/directory/tariff"
 	"motcua/node/act"
 	"motcua/node/delivery"
 	"motcua/node/dossier"
-	"motcua/node/ending"
 	"motcua/node/internal/outgoing"
-	"motcua/node/liaison"
 	"motcua/node/office"
 	"motcua/node/page"
 	"motcua/node/people"
-	"motcua/node/proposal"
 	"motcua/node/result"
-	"motcua/node/till"
 	"motcua/node/view"
 )
 
 // actPages show the form of an act on a dossier, and perform the act.
 type actPages struct {
-	acts    *office.Acts
-	results *office.Results
-	queue   *proposal.Queue
-	liaison *liaison.Liaison
-	entries *entryPages
-	endings *ending.Endings
-	returns *delivery.Returns
-	desk    interface {
-		Dossier(context.Context, directory.Account, digest.Digest) (view.Dossier, error)
-	}
-	dossierPages interface {
-		load(*call, directory.Account) (view.Dossier, error)
-		unreachable(*call, view.Dossier, act.Entry) bool
-	}
-	lookup *lookup
-	trails *trails
-	till   interface {
-		Offer(directory.Account, directory.Procedure, tariff.Case) till.Offer
-	}
+	acts     *office.Acts
+	results  *office.Results
+	dossiers *dossierPages
+	slots    *deskSlots
+	trails   *trails
+	handlers map[act.Kind]actHandler
+	fields   map[act.Field]actField
 }
 
 // actCall is a request for the page of an act: what the table says of the act, who does it, and to which dossier.
 type actCall struct {
 	*call
-	*actPages
+	pages   *actPages
 	entry   act.Entry // zero where the address names no act with a page
 	handler actHandler
 	actor   directory.Account
 	shown   view.Dossier
 	typed   url.Values // empty until the form is sent
 	got     actInput
+	inputs  []any // of later features: see inputOf
 }
 
 // begin finds the act of the address. Sent tells that the person was sent to prove the second factor first.
 func (h *actPages) begin(c *call, a directory.Account) (x *actCall, sent bool, err error) {
-	x = &actCall{call: c, actPages: h, actor: a}
+	x = &actCall{call: c, pages: h, actor: a}
 	if e, _ := act.Named(c.r.PathValue("act")); e.HasPage() {
-		x.entry, x.handler = e, handlerOf(e.Kind)
+		x.entry, x.handler = e, h.handlerOf(e.Kind)
 	}
 	if x.entry.Form.Factor && a.SecondFactor() {
 		sent, err = c.sure(a, people.SignFresh)
@@ -87,7 +69,7 @@ func (h *actPages) act(c *call, a directory.Account) error {
 		return errNotFound
 	case why != nil:
 		return why
-	case h.dossierPages.unreachable(c, x.shown, x.entry):
+	case h.dossiers.unreachable(c, x.shown, x.entry):
 		return &stop{http.StatusConflict, page.Absent(c.l, c.name(x.shown.Forward))}
 	}
 	return x.showForm(nil)
@@ -111,7 +93,7 @@ func (h *actPages) actDo(c *call, a directory.Account) error {
 		if errors.Is(err, errAnswered) {
 			return nil
 		}
-		faults, err = x.mendable(h.lookup.absent(c, x.shown.Forward, err))
+		faults, err = x.mendable(c.lookup.absent(c, x.shown.Forward, err))
 	}
 	c.kept.endUpload(c, err == nil && len(faults) > 0)
 	switch {
@@ -124,7 +106,7 @@ func (h *actPages) actDo(c *call, a directory.Account) error {
 }
 
 func (x *actCall) load() (err error) {
-	if x.shown, err = x.dossierPages.load(x.call, x.actor); err == nil && !x.entry.HasPage() {
+	if x.shown, err = x.pages.dossiers.load(x.call, x.actor); err == nil && !x.entry.HasPage() {
 		return errNotFound
 	}
 	return err
@@ -145,7 +127,7 @@ func (x *actCall) read() (faults []page.Problem, err error) {
 	}
 	x.got.note, x.got.reason = multiline(x.typed, "note"), multiline(x.typed, "reason")
 	for _, f := range x.entry.Form.Fields {
-		if read := actFields[f].read; read != nil {
+		if read := x.pages.fields[f].read; read != nil {
 			faults = append(faults, read(x)...)
 		}
 	}
@@ -153,13 +135,13 @@ func (x *actCall) read() (faults []page.Problem, err error) {
 }
 
 func (x *actCall) hasFiles() bool {
-	return slices.ContainsFunc(x.entry.Form.Fields, func(f act.Field) bool { return actFields[f].files })
+	return slices.ContainsFunc(x.entry.Form.Fields, func(f act.Field) bool { return x.pages.fields[f].files })
 }
 
 // controls are those of all fields of the form, with what was typed.
 func (x *actCall) controls() (out []page.Field) {
 	for _, f := range x.entry.Form.Fields {
-		out = append(out, actFields[f].show(x)...)
+		out = append(out, x.pages.fields[f].show(x)...)
 	}
 	return out
 }
@@ -182,14 +164,13 @@ func (x *actCall) showForm(faults []page.Problem) error {
 		Form: page.Form{Once: newOnce(), Problems: faults}, Bar: dossierBar(x.call, v),
 		Back: x.base() + deskPath(v), Action: x.base() + actPath(v, e.Kind),
 		Heading: x.l.T(words.Label), Text: x.lead(), Button: x.l.T(words.Button),
-		Fields: page.Beside(x.controls(), faults), Upload: x.hasFiles(), Danger: e.Form.Danger, Before: lateLinks(x),
+		Fields: page.Beside(x.controls(), faults), Upload: x.hasFiles(), Danger: e.Form.Danger,
 	}
-	out.Preview = slices.ContainsFunc(out.Fields, func(f page.Field) bool { return f.Name == pinControl })
 	if e.Form.OfStep && v.Next != nil {
 		out.Heading += ": " + x.in(v.Next.Step.Name)
 	}
-	if e.Group != act.Fee {
-		x.viewPapers(v)
+	if err := x.pages.slots.act.fill(x.call, actSlot{x, &out}); err != nil {
+		return err
 	}
 	if x.handler.show != nil {
 		return x.handler.show(x, out)
@@ -202,7 +183,7 @@ func (x *actCall) seeNext() error {
 	if x.handler.next != nil && !goesOnward(x.call) {
 		return x.seeDone(x.handler.next(x), x.entry.Name)
 	}
-	return x.trails.seeDone(x.call, x.actor, x.shown, cmp.Or(x.got.done, x.entry.Name))
+	return x.pages.trails.seeDone(x.call, x.actor, x.shown, cmp.Or(x.got.done, x.entry.Name))
 }
 
 // ruleControls are the rules that a person can satisfy on a form, with the control beside which each is said.
@@ -220,23 +201,19 @@ var ruleControls = map[dossier.RuleCode]string{
 
 // mendable puts beside its control what a person can mend on the form; any other error stays one.
 func (x *actCall) mendable(err error) ([]page.Problem, error) {
+	if x.handler.fault != nil && err != nil {
+		if faults := x.handler.fault(x, err); faults != nil {
+			return faults, nil
+		}
+	}
 	if rule, ok := errors.AsType[*dossier.Rule](err); ok {
 		control, onForm := ruleControls[rule.Code]
 		if rule.Code == dossier.RuleText {
 			control, onForm = x.entry.Form.Text, x.entry.Form.Text != ""
 		}
-		if name := settlingControl(x, rule.Code); name != "" {
-			control, onForm = name, true
-		}
-		if control == "number" && x.got.given.Number != "" {
-			control = printedControl
-		}
 		if onForm {
 			return []page.Problem{{Field: control, Text: x.in(rule.Message)}}, nil
 		}
-	}
-	if faults := append(signingFault(x, err), noticeFault(x, err)...); faults != nil {
-		return faults, nil
 	}
 	if err != nil && x.hasFiles() {
 		fault, err := x.fileFault(err, office.MaxResult)

@@ -11,33 +11,6 @@ import (
 	"motcua/node/text"
 )
 
-func TestEveryActHasItsHandlerAndFields(t *testing.T) {
-	for e := range act.All() {
-		if h := handlerOf(e.Kind); e.HasPage() && h.do == nil && h.post == nil {
-			t.Errorf("act %s lacks a handler: give its body a fromText method, or add it to actHandlers", e.Name)
-		}
-		if e.Group == act.Intake && intakeHandlers[e.Kind] == nil {
-			t.Errorf("act %s lacks a handler: add it to intakeHandlers", e.Name)
-		}
-		if h := actHandlers[e.Kind]; h.do == nil && h.post == nil && len(e.Form.Fields) > 1 {
-			t.Errorf("act %s lacks a handler for its %d fields: add it to actHandlers", e.Name, len(e.Form.Fields))
-		}
-		for _, f := range e.Form.Fields {
-			if actFields[f].show == nil {
-				t.Errorf("act %s lacks the controls of its field %q: add them to actFields", e.Name, f)
-			}
-		}
-		if slices.Contains(notices, e.Name) {
-			t.Errorf("act %s lacks a name of its own: %s says something else", e.Name, e.Words().Done)
-		}
-	}
-	for k := range actHandlers {
-		if !act.Of(k).HasPage() {
-			t.Errorf("the handler of kind %d lacks an entry with a page", k)
-		}
-	}
-}
-
 // TestEveryActShowsItsForm sends each form with too long a text, which brings it back whatever the dossier's state.
 func TestEveryActShowsItsForm(t *testing.T) {
 	p := newProvince(t)
@@ -52,7 +25,7 @@ func TestEveryActShowsItsForm(t *testing.T) {
 		}
 		for _, l := range text.Langs() {
 			xa.send(formSeen{
-				action: "/" + string(l) + at + "/" + e.Name, post: true, multipart: (&actCall{entry: e}).hasFiles(),
+				action: "/" + string(l) + at + "/" + e.Name, post: true, multipart: slices.ContainsFunc(e.Form.Fields, bringsFiles),
 				values: url.Values{"once": {newOnce()}, "note": {long}, "reason": {long}},
 			}, "", nil)
 			if !strings.Contains(xa.body, `name="`+e.Form.Text+`"`) {
@@ -69,4 +42,8 @@ func TestEveryActShowsItsForm(t *testing.T) {
 			t.Errorf("%s has no page, and answers with status %d", name, xa.status)
 		}
 	}
+}
+
+func bringsFiles(f act.Field) bool {
+	return slices.Contains([]act.Field{act.Enclosure, act.Result, act.RegisterEntry, act.Brought}, f)
 }

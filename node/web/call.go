@@ -78,13 +78,16 @@ func (c *call) showAs(status int, p page.Page) error {
 	f.Viewer, f.Guest, f.Around = c.viewer, c.guest, c.around
 	f.Steward, f.StewardOnly = c.steward, c.stewardOnly
 	if c.atWork {
-		f.Alarms = c.framer.alarms(c, p)
+		f.Alarms = c.framer.alarms(c)
 	}
 	if c.door == page.Desk && pathOf(c) != clockPath {
 		f.Alarms = append(clockAlarm(c), f.Alarms...)
 	}
 	if c.asksForm {
 		f.FormScript = page.FormScript().Path
+	}
+	if err := c.framer.slot.fill(c, &f); err != nil {
+		return err
 	}
 	body, err := bodyOf(c, f, p)
 	if err != nil {
@@ -107,7 +110,7 @@ func (c *call) showAs(status int, p page.Page) error {
 		h.Set("Content-Security-Policy", renewed)
 		h.Del("Refresh") // the page itself comes again
 	}
-	if draft, ok := p.(page.Proposal); ok && draft.Pages != nil { // their pictures are part of the page
+	if c.inlinePictures {
 		const own = "img-src 'self'"
 		h.Set("Content-Security-Policy", strings.Replace(h.Get("Content-Security-Policy"), own, own+" data:", 1))
 	}
@@ -117,7 +120,7 @@ func (c *call) showAs(status int, p page.Page) error {
 	if c.viewer != "" || c.embeds {
 		h.Set("Content-Security-Policy", h.Get("Content-Security-Policy")+withFrames)
 	}
-	if door := c.framer.door(); door != "" && c.door == page.Portal { // a form's redirect may pass by it
+	if door := c.framer.provinceAddress(c); door != "" && c.door == page.Portal { // a form's redirect may pass by it
 		const forms = "form-action 'self'"
 		h.Set("Content-Security-Policy", strings.Replace(h.Get("Content-Security-Policy"), forms, forms+" "+door, 1))
 	}
@@ -174,6 +177,7 @@ type call struct {
 	lists  func() *codelist.Set
 	log    *slog.Logger
 	framer *framer
+	lookup *lookup
 	kept   *keeper
 	pool   *heavy.Pool
 	// finished is set by the handler of a page that is the same for many visitors.
@@ -205,6 +209,10 @@ type call struct {
 	around page.Around
 	// embeds tells that the page shows a PDF of this server in itself.
 	embeds bool
+	// inlinePictures tells that the page has pictures in itself, as data.
+	inlinePictures bool
+	// listsDamage tells that the page lists the damage to stored data, so no alarm repeats it.
+	listsDamage bool
 	// asksForm tells that the page has the script of a procedure's form.
 	asksForm bool
 	// code is the status of the page where it is neither 200 nor 422, 0 where it is one of them.

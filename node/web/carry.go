@@ -2,15 +2,14 @@ package web
 
 import (
 	"cmp"
-	"context"
 	"errors"
-	"io"
 	"regexp"
 
 	"motcua/crypto/digest"
 	"motcua/directory"
 	"motcua/node/dossier"
 	"motcua/node/filing"
+	"motcua/node/office"
 	"motcua/node/page"
 	"motcua/node/peer"
 	"motcua/node/premises"
@@ -22,13 +21,9 @@ type carryPages struct {
 	carrier    *filing.Carrier
 	catalogue  premises.Catalogue
 	draftPages *draftPages
-	drafts     interface {
-		File(context.Context, premises.Citizen, string, digest.Digest) (peer.File, io.ReadCloser, error)
-		StartCorrection(ctx context.Context, c premises.Citizen, code string) (string, error)
-		Submitted(c premises.Citizen, id string) (string, bool, bool, error)
-	}
-	lookup *lookup
-	mover  *filing.Mover
+	drafts     *office.Drafts
+	lookup     *lookup
+	mover      *filing.Mover
 }
 
 func (h *carryPages) carry(c *call, who premises.Citizen) error {

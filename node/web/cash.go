@@ -2,7 +2,6 @@ package web
 
 import (
 	"cmp"
-	"context"
 	"errors"
 	"fmt"
 	"net/url"
@@ -22,13 +21,7 @@ import (
 
 // cashPages close a cashier's day and hand the cash over.
 type cashPages struct {
-	cash interface {
-		Close(context.Context, directory.Account, till.Handing, string) (string, error)
-		Closing(directory.Account, string) (till.Closing, error)
-		Day(directory.Account, directory.Date) (closed, open []till.Closing, err error)
-		PDF(context.Context, till.Closing, printout.Paper) ([]byte, error)
-		TakeOver(context.Context, directory.Account, string, till.Count) error
-	}
+	cash *till.Cash
 }
 
 // forgottenDays is how far back cash that was not closed is looked for: over Tết.

@@ -46,48 +46,6 @@ func openToStewards(c *call) bool {
 	return slices.ContainsFunc(open, func(at string) bool { return strings.HasPrefix(pathOf(c), at) })
 }
 
-func (h *centrePages) routes(gt *gate, add func(string, handler)) {
-	route := func(methods, path string, serve func(*call, directory.Account) error) {
-		for method := range strings.FieldsSeq(methods) {
-			add(method+" "+provincePath+path, gt.officer(serve))
-		}
-	}
-	draft := func(methods, path string, serve func(draftCall) error) {
-		route(methods, "/drafts/{id}"+path, h.admit(withDraft(serve)))
-	}
-	route("GET", "", h.admit(provinceHome))
-	route("GET", "/health", h.admit(provinceHealth))
-	route("GET", "/history", h.admit(provinceHistory))
-	route("GET", "/forms", h.admit(formsInDoubt))
-	route("GET", "/reforms", h.admit(provinceReforms))
-	route("GET", "/reforms/export", h.admit(exportReform))
-	route("GET", "/export", h.admit(exportInForce))
-	route("GET POST", "/machines", fresh(h.admit(ownMachines)))
-	route("GET POST", "/machines/{key}", fresh(h.admit(revokeMachine)))
-	route("POST", "/begin/{role}", h.admit(beginChange))
-	route("GET", "/proposals/{id}", h.admit(func(s stewardCall) error { return showProposed(s, nil, nil) }))
-	route("POST", "/proposals/{id}/{how}", fresh(h.admit(decideProposed)))
-	route("GET POST", "/proposals/{id}/try/{procedure}", h.admit(tryProposed))
-	draft("GET POST", "", showChange)
-	draft("GET POST", "/check", checkChange)
-	draft("GET POST", "/drop", dropChange)
-	draft("GET POST", "/add/{act}", addToChange)
-	draft("GET POST", "/file", fileForChange)
-	draft("GET POST", "/reform", fileForReform)
-	draft("GET POST", "/reform/{act}", reviseReform)
-	draft("GET POST", "/remove/{item}", removeFromChange)
-	draft("GET POST", "/try/{procedure}", withEntry(tryEntry))
-	draft("GET", "/procedures/{procedure}", withEntry(entryParts))
-	draft("GET POST", "/procedures/{procedure}/schema", withEntry(editSchema))
-	draft("GET POST", "/procedures/{procedure}/question/{question}", withForm(editQuestion))
-	draft("GET POST", "/procedures/{procedure}/form", withForm(buildForm))
-	draft("GET POST", "/procedures/{procedure}/about", withForm(editFormSettings))
-	draft("GET", "/procedures/{procedure}/blank", withForm(printBlank))
-	draft("GET POST", "/procedures/{procedure}/take", withEntry(takeForm))
-	draft("GET POST", "/procedures/{procedure}/merge", withEntry(mergeEntry))
-	draft("GET POST", "/procedures/{procedure}/{sheet}/{row}", withEntry(editRow))
-}
-
 func (h *centrePages) admit(serve func(stewardCall) error) func(*call, directory.Account) error {
 	return func(c *call, a directory.Account) error {
 		if !c.steward || !a.SecondFactor() {

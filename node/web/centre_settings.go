@@ -62,7 +62,7 @@ func editQuestion(b builderCall) error {
 	})
 }
 
-// postedEdit reads a post. One without "was" is that of the release release 0.2: it has the whole question if it has its
+// postedEdit reads a post. One without "was" is that of release 0.2: it has the whole question if it has its
 // label, and the words of an option are its value.
 func postedEdit(v url.Values) formedit.Edit {
 	e := formedit.Edit{Typed: v, Verbatim: !v.Has("was") && v.Get("answer") == "choice"}

@@ -16,7 +16,6 @@ import (
 	"motcua/directory"
 	"motcua/directory/catalogue/sheet"
 	"motcua/node/colleague"
-	"motcua/node/office"
 	"motcua/node/page"
 	"motcua/node/text"
 )
@@ -52,37 +51,6 @@ const (
 	// lettersLast is how long first passwords can be printed: a printer may jam.
 	lettersLast = 30 * time.Minute
 )
-
-func (s *site) wireColleagues(o *office.Office, n Node) {
-	s.colleagues = &colleaguePages{
-		maker: colleague.Maker{Staff: &o.Staff}, lookup: s.lookup, made: s.made, offices: n.Offices, repeats: s.repeats,
-		last: map[directory.AccountID]lastList{},
-	}
-	s.menu.link(menuOffice, "colleague.title", colleaguesPath, o.Rights.IsAdmin)
-}
-
-func (s *site) colleagueRoutes(add func(string, handler)) {
-	h := s.colleagues
-	route := func(method, below string, do func(*call, directory.Account) error) {
-		add(method+" "+colleaguesPath+below, s.gate.officer(func(c *call, a directory.Account) error {
-			if err := h.maker.Staff.Rights.RequireAdmin("staff", a); err != nil {
-				return err
-			}
-			return fresh(do)(c, a)
-		}))
-	}
-	for _, below := range []string{"", "/workbook"} {
-		route("GET", below, func(c *call, a directory.Account) error { return h.showForm(c, a, nil, nil) })
-	}
-	route("POST", "", h.addOne)
-	route("POST", "/workbook", h.addMany)
-	route("GET", "/workbook/blank", h.blank)
-	route("GET", "/letters", h.outcome)
-	route("POST", "/letters", h.forget)
-	route("GET", "/letters/pdf", h.letters)
-	route("GET", "/roles", func(c *call, a directory.Account) error { return h.showRoles(c, a, nil) })
-	route("POST", "/roles", h.narrow)
-}
 
 func (h *colleaguePages) showForm(c *call, a directory.Account, v url.Values, faults []page.Problem) error {
 	may, err := h.maker.Allowance(a)

@@ -12,7 +12,6 @@ import (
 	"motcua/node/dossier"
 	"motcua/node/internal/quota"
 	"motcua/node/ledger"
-	"motcua/node/office"
 	"motcua/node/page"
 	"motcua/node/premises"
 	"motcua/node/session"
@@ -36,25 +35,6 @@ const (
 	complaintsPath     = "/complaints"
 	deskComplaintsPath = "/desk/complaints"
 )
-
-func (s *site) wireComplaints(o *office.Office) {
-	s.complaints = &complaintPages{
-		o.Quota, s.made, s.gate, &o.Ledger, s.limiter, s.lookup, &o.Complaints, s.oversight.raised,
-	}
-	s.menu.link(menuLead, "complaint.title", deskComplaintsPath, o.Rights.Leads)
-	s.menu.link(menuWork, "complaint.enter", deskComplaintsPath+"/new", nil)
-	s.menu.attend(s.complaints.counts)
-}
-
-func (h *complaintPages) portalRoutes(add func(string, handler)) {
-	for _, method := range []string{"GET ", "POST "} {
-		add(method+complaintsPath, h.home)
-		add(method+complaintsPath+"/new", h.writeAtPortal)
-		add(method+complaintsPath+"/{case}/{act}", h.found(h.say))
-	}
-	add("GET "+complaintsPath+"/{case}", h.found(h.show))
-	add("GET "+complaintsPath+"/{case}/letters/{n}", h.found(h.letter))
-}
 
 // kindHint says what a kind of case is for, and how long it takes.
 func (h *complaintPages) kindHint(c *call, k complaint.Kind) string {

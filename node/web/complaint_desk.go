@@ -11,16 +11,6 @@ import (
 	"motcua/node/store"
 )
 
-func (h *complaintPages) deskRoutes(add func(string, handler)) {
-	officer := h.gate.officer
-	add("GET "+deskComplaintsPath, officer(h.list))
-	add("GET "+deskComplaintsPath+"/{case}", officer(h.atDesk))
-	for _, method := range []string{"GET ", "POST "} {
-		add(method+deskComplaintsPath+"/new", officer(h.writeAtDesk))
-		add(method+deskComplaintsPath+"/{case}/{act}", officer(h.do))
-	}
-}
-
 // counts are for the first page of who leads.
 func (h *complaintPages) counts(c *call, a directory.Account) ([]page.Count, error) {
 	all, err := h.register.Waiting(a)

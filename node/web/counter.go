@@ -2,20 +2,17 @@ package web
 
 import (
 	"cmp"
-	"context"
 	"net/http"
 	"net/url"
 	"time"
 
 	"motcua/crypto/digest"
 	"motcua/directory"
-	"motcua/directory/tariff"
 	"motcua/node/act"
 	"motcua/node/counter"
 	"motcua/node/dossier"
 	"motcua/node/filing"
 	"motcua/node/letter"
-	"motcua/node/office"
 	"motcua/node/page"
 	"motcua/node/papers"
 	"motcua/node/persons"
@@ -28,56 +25,22 @@ import (
 type counterPages struct {
 	brought   *broughtPages
 	catalogue *catalogue
-	desk      interface {
-		Dossier(context.Context, directory.Account, digest.Digest) (view.Dossier, error)
-	}
-	holdings interface {
-		Offer(context.Context, directory.Account, string, directory.Procedure) ([]papers.Held, error)
-		Reuse(context.Context, directory.Account, string, []papers.Pick) ([]dossier.Attachment, error)
-	}
-	links interface {
-		AccountOf(dossier.Applicant) (directory.AccountID, error)
-		Confirm(ctx context.Context, actor directory.Account, identity, account string) (persons.Confirmed, error)
-	}
+	desk      *view.Desk
+	holdings  *papers.Holdings
+	links     *persons.Links
+	nation    *nationFacts
 	lookup    *lookup
 	offices   OfficeTables
 	province  counterWhom
-	reception interface {
-		OfficeFor(directory.Procedure) directory.OfficeCode
-		OnlineOnly(procedure string) (basis string)
-		ReceiveAll(context.Context, directory.Account, []counter.Visit, string) ([]dossier.State, error)
-		Used(actor directory.Account, token string) (bool, error)
-	}
-	register interface {
-		Find(ctx context.Context, actor directory.Account, identity string) (persons.Person, error)
-	}
-	till interface {
-		Offer(directory.Account, directory.Procedure, tariff.Case) till.Offer
-	}
+	reception *counter.Reception
+	register  *persons.Register
+	till      *till.Till
 
 	confirmed *repeats // what a confirmation has done, until the next page has said it
 	ifToday   func(*call, directory.Limit) *page.Due
 	inCharge  func(*call, directory.Procedure) []directory.Office
 	nextDay   func(days int) directory.Date
 	roles     func(directory.Account) []directory.Role
-}
-
-func (s *site) wireCounter(o *office.Office, n Node) {
-	s.counter = &counterPages{
-		catalogue: s.portal.catalogue, desk: &o.Desk, holdings: &o.Holdings, links: &o.Links, lookup: s.lookup,
-		reception: &o.Reception, register: &o.Persons, till: &o.Till, confirmed: newRepeats(), offices: n.Offices,
-		ifToday: s.portal.ifToday, inCharge: s.start.inCharge, nextDay: o.Acts.NextDay, roles: o.Roles,
-	}
-}
-
-func (s *site) counterRoutes(add func(string, handler)) {
-	s.broughtRoutes(add)
-	s.mandateDeskRoutes(add)
-	for _, method := range []string{"GET", "POST"} {
-		add(method+" /desk/counter", s.gate.officer(s.counter.receive))
-		add(method+" /desk/counter/copies", s.gate.officer(s.counter.copies))
-		add(method+" /desk/counter/account", s.gate.officer(s.counter.confirmAccount))
-	}
 }
 
 // receive is the page of one dossier.
@@ -89,7 +52,7 @@ func (h *counterPages) receive(c *call, a directory.Account) error {
 	if digits := g.values.Get("identity"); g.posts && filing.IsTicket(digits) {
 		return h.brought.scan(c, premises.Citizen{Account: a}, digits)
 	}
-	f := &visitForm{growing: g}
+	f := &visitForm{counterForm: g}
 	c.asksForm = true // the counter's script brings the form in later
 	f.openBrought()
 	beforePrinting(f)
@@ -135,7 +98,7 @@ var visitFields = map[dossier.RuleCode]string{
 }
 
 // store receives visits, and leads to an empty form below their codes.
-func (g *growing) store(visits []counter.Visit, query url.Values) (err error) {
+func (g *counterForm) store(visits []counter.Visit, query url.Values) (err error) {
 	for i := range visits {
 		if visits[i].Intake.Authority.Mandate { // it names the account
 			continue
@@ -155,7 +118,7 @@ func (g *growing) store(visits []counter.Visit, query url.Values) (err error) {
 }
 
 // answer shows a page with the dossiers that were just received. Enter in the blank form below them prints.
-func (g *growing) answer(p page.Page, form *page.Growing, blank bool) error {
+func (g *counterForm) answer(p page.Page, form *page.Growing, blank bool) error {
 	chains := g.call.r.URL.Query()["done"]
 	if blank && g.posts && !g.values.Has("look") && !g.unread {
 		chains = g.values["done"]

@@ -129,7 +129,7 @@ func (who attendee) details() formpage.Person {
 }
 
 // keepCard reads the details of a scanned card, and carries them from post to post while its number stays.
-func (g *growing) keepCard(prefix, scan string, card idcard.Card, who *attendee) {
+func (g *counterForm) keepCard(prefix, scan string, card idcard.Card, who *attendee) {
 	name := prefix + "card-details"
 	kept, _ := url.ParseQuery(g.values.Get(name)) // what cannot be read is not known
 	if d := idcard.ReadDetails(scan); d != (idcard.Details{}) {

@@ -23,7 +23,7 @@ import (
 
 // copiesForm is the form of same-day work: one line for each person and paper.
 type copiesForm struct {
-	*growing
+	*counterForm
 	offer     till.Offer // of the procedure, before anything is counted
 	questions *form.Form // of the procedure; nil where they cannot be read
 
@@ -39,7 +39,7 @@ func (h *counterPages) copies(c *call, a directory.Account) error {
 	if err != nil {
 		return err
 	}
-	f := &copiesForm{growing: g}
+	f := &copiesForm{counterForm: g}
 	if !f.askWork() {
 		return c.show(page.Copies{})
 	}

@@ -3,7 +3,6 @@ package web
 import (
 	"fmt"
 	"maps"
-	"os"
 	"regexp"
 	"strings"
 	"testing"
@@ -11,6 +10,7 @@ import (
 
 	"github.com/chromedp/chromedp/kb"
 
+	"motcua/crypto/testdata/testenv"
 	"motcua/directory/input"
 	"motcua/node/dossier"
 	"motcua/node/ledger"
@@ -31,7 +31,7 @@ type officersDay struct {
 // 120 with MOTCUA_LONG=1; a third of them for copies.
 func TestCounterDay(t *testing.T) {
 	total := 12
-	if os.Getenv("MOTCUA_LONG") != "" {
+	if testenv.Long() {
 		total = 120
 	}
 	p := newProvince(t)

@@ -2,7 +2,6 @@ package web
 
 import (
 	"cmp"
-	"context"
 	"maps"
 	"net/http"
 	"net/url"
@@ -14,6 +13,7 @@ import (
 	"motcua/node/filing"
 	"motcua/node/form"
 	"motcua/node/ledger"
+	"motcua/node/office"
 	"motcua/node/page"
 	"motcua/node/people"
 	"motcua/node/persons"
@@ -25,28 +25,9 @@ import (
 type broughtPages struct {
 	carrier   *filing.Carrier
 	catalogue premises.Catalogue
-	drafts    interface {
-		Delete(ctx context.Context, c premises.Citizen, id string) error
-		List(context.Context, premises.Citizen) ([]view.Draft, error)
-		Load(c premises.Citizen, id string) (ledger.Draft, error)
-	}
-	mover *filing.Mover
-	roles func(directory.Account) []directory.Role
-}
-
-func (s *site) broughtRoutes(add func(string, handler)) {
-	h := s.filing.brought
-	desk := func(do func(*call, premises.Citizen) error) handler {
-		return s.gate.officer(func(c *call, a directory.Account) error {
-			if !slices.Contains(h.roles(a), directory.DeskOfficer) {
-				return &stop{http.StatusForbidden, page.BrokenRule(c.l, c.l.T("counter.desk_only"))}
-			}
-			return do(c, premises.Citizen{Account: a})
-		})
-	}
-	add("GET /desk/counter/draft", desk(h.ask))
-	add("POST /desk/counter/draft", desk(h.open))
-	add("GET /desk/counter/draft/{id}/{blob}", desk(s.filing.carry.paper))
+	drafts    *office.Drafts
+	mover     *filing.Mover
+	roles     func(directory.Account) []directory.Role
 }
 
 func (h *broughtPages) ask(c *call, _ premises.Citizen) error {
@@ -236,5 +217,15 @@ func (d broughtDraft) has(requirement string) bool {
 func (f *visitForm) releaseBrought() {
 	if from := f.draft.From; from != nil && f.visit.Refusal == "" {
 		f.brought.mover.Release(f.call.r.Context(), *from)
+	}
+}
+
+// atCounter lets an officer of the counter use a handler of drafts, as the owner of those that were brought.
+func (h *broughtPages) atCounter(serve func(*call, premises.Citizen) error) func(*call, directory.Account) error {
+	return func(c *call, a directory.Account) error {
+		if !slices.Contains(h.roles(a), directory.DeskOfficer) {
+			return &stop{http.StatusForbidden, page.BrokenRule(c.l, c.l.T("counter.desk_only"))}
+		}
+		return serve(c, premises.Citizen{Account: a})
 	}
 }

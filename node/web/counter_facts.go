@@ -99,7 +99,7 @@ func intakeGroup(c *call, in *dossier.Intake) page.Group {
 		officer += "\n" + l.T("counter.card")
 	}
 	if in.InCharge != "" {
-		inCharge = c.framer.lookup.officeName(c, directory.OfficeCode(in.InCharge))
+		inCharge = c.lookup.officeName(c, directory.OfficeCode(in.InCharge))
 	}
 	return page.Group{Title: l.T("counter.title"), Rows: []page.Row{
 		{Label: l.T("counter.channel"), Value: l.T("counter.channel." + nameIn(channels, in.Channel))},
@@ -116,11 +116,10 @@ func handedWords(l text.Lang, h dossier.Handed) string {
 	return strings.Join(rectify.PaperWords(l, h), "\n")
 }
 
-// deskSlots are the papers of a dossier. One that a counter has received is not missing for want of a scan.
-func deskSlots(c *call, v view.Dossier) []page.Slot {
+// deskPapers are the papers of a dossier. One that a counter has received is not missing for want of a scan.
+func deskPapers(c *call, v view.Dossier) []page.Slot {
 	out := paperSlots(c, v.Procedure.Requirements, v.Papers, deskFile(c, v.Chain))
 	for i, s := range out {
-		linkViewer(c, v, s.Files)
 		_, out[i].OnPaper = receivedPaper(v, s.ID)
 		out[i].Typed = typedForm(c, v.Procedure, s.ID, v.Answers)
 		out[i].Served = slices.ContainsFunc(v.History, func(e sheet.Event) bool { return e.Kind == act.Served })

@@ -26,10 +26,8 @@ import (
 
 // growing is one post of such a form. Its parts read their fields and add them to the page in one go.
 type growing struct {
-	*counterPages
 	call   *call
 	l      text.Lang
-	actor  directory.Account
 	values url.Values
 	posts  bool // false for a form that was kept during a sign-in: that is shown as it was
 	again  bool // the form has stored something before
@@ -44,14 +42,19 @@ type growing struct {
 	err    error          // the first that is not the officer's
 }
 
+// counterForm is such a form at the counter.
+type counterForm struct {
+	growing
+	*counterPages
+	actor directory.Account
+}
+
 // open reads the form of a request.
-func (h *counterPages) open(c *call, a directory.Account) (g *growing, err error) {
+func (h *counterPages) open(c *call, a directory.Account) (g *counterForm, err error) {
 	if !slices.Contains(h.roles(a), directory.DeskOfficer) {
 		return nil, &stop{http.StatusForbidden, page.BrokenRule(c.l, c.l.T("counter.desk_only"))}
 	}
-	g = &growing{
-		call: c, l: c.l, counterPages: h, actor: a, values: url.Values{}, posts: c.r.Method == http.MethodPost,
-	}
+	g = &counterForm{growing{call: c, l: c.l, values: url.Values{}, posts: c.r.Method == http.MethodPost}, h, a}
 	if !g.posts {
 		kept, _ := c.kept.forms.Show(c.kept.stamps.Owner(a.ID), pathOf(c), c.now())
 		maps.Copy(g.values, kept.Values)
@@ -222,4 +225,17 @@ func (g *growing) finish(rest string) page.Growing {
 		Form: page.Form{Once: once, Problems: g.faults}, Hidden: g.hidden, Button: g.l.T("counter.next"),
 		Ready: len(g.faults)+len(g.lacks) == 0, Next: next.Text, AtEnd: !there[g.focus],
 	}
+}
+
+// askCounts adds the row of a paper. Of one that was only shown, all numbers are 0.
+func (g *growing) askCounts(paper page.Field) (_ dossier.Handed, n [3]uint8) {
+	row := page.PaperRow{Paper: paper}
+	for i, kind := range countNames {
+		field := g.field(paper.Name+"-"+kind, g.l.T("counter.count."+kind), page.NumberField)
+		count, ok := input.Whole(cmp.Or(field.Value, "0"))
+		g.fault(!ok || count < 0 || count > maxCount, paper.Name, "counter.bad_number", field.Label, 0, maxCount)
+		n[i], row.Counts = uint8(count), append(row.Counts, field)
+	}
+	g.part().Papers = append(g.part().Papers, row)
+	return dossier.Handed{Originals: n[0], Certified: n[1], Copies: n[2], Shown: n == [3]uint8{}}, n
 }

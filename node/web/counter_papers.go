@@ -7,7 +7,6 @@ import (
 	"strings"
 
 	"motcua/directory"
-	"motcua/directory/input"
 	"motcua/node/dossier"
 	"motcua/node/page"
 	"motcua/node/papers"
@@ -140,19 +139,6 @@ func (f *visitForm) askOthers() {
 		f.fault(h.Title == "" && !h.Shown, name, "fault.want_title")
 		f.changed(name, h.Title)
 	}
-}
-
-// askCounts adds the row of a paper. Of one that was only shown, all numbers are 0.
-func (g *growing) askCounts(paper page.Field) (_ dossier.Handed, n [3]uint8) {
-	row := page.PaperRow{Paper: paper}
-	for i, kind := range countNames {
-		field := g.field(paper.Name+"-"+kind, g.l.T("counter.count."+kind), page.NumberField)
-		count, ok := input.Whole(cmp.Or(field.Value, "0"))
-		g.fault(!ok || count < 0 || count > maxCount, paper.Name, "counter.bad_number", field.Label, 0, maxCount)
-		n[i], row.Counts = uint8(count), append(row.Counts, field)
-	}
-	g.part().Papers = append(g.part().Papers, row)
-	return dossier.Handed{Originals: n[0], Certified: n[1], Copies: n[2], Shown: n == [3]uint8{}}, n
 }
 
 // askHeld offers a paper that the office has, and tells whether it is taken.

@@ -49,7 +49,7 @@ type attendee struct {
 }
 
 // person asks for number and name, and fills in what card and register say. The names of its fields have a prefix.
-func (g *growing) person(prefix, numberLabel, nameLabel string) (who attendee) {
+func (g *counterForm) person(prefix, numberLabel, nameLabel string) (who attendee) {
 	name := prefix + "identity"
 	card, fault := typedCard(g.values.Get(name))
 	who.Identity, who.scanned = card.Identity, idcard.IsScan(g.values.Get(name))
@@ -91,7 +91,7 @@ func (g *growing) person(prefix, numberLabel, nameLabel string) (who attendee) {
 
 // fillIn fills in a person. A card that was read well has the last word on name and address. What a counter has
 // checked before fills the fields that are still empty.
-func (g *growing) fillIn(prefix string, card idcard.Card, known dossier.Applicant) {
+func (g *counterForm) fillIn(prefix string, card idcard.Card, known dossier.Applicant) {
 	if !card.Garbled {
 		g.values.Set(prefix+"name", cmp.Or(card.Name, typed(g.values, prefix+"name")))
 		g.values.Set(prefix+"address", cmp.Or(card.Address, typed(g.values, prefix+"address")))
@@ -113,7 +113,7 @@ func (g *growing) fillIn(prefix string, card idcard.Card, known dossier.Applican
 
 // offers are the details that the officer may take with a tick, by field: what was only declared, and the address on
 // record where the card has another, for people move and keep their cards. Another person's details are not offered.
-func (g *growing) offers(prefix string, who attendee) map[string]string {
+func (g *counterForm) offers(prefix string, who attendee) map[string]string {
 	name, offered := typed(g.values, prefix+"name"), who.known.Offered
 	if name != "" && !persons.SameName(name, who.known.Name) {
 		return nil
@@ -129,7 +129,7 @@ func (g *growing) offers(prefix string, who attendee) map[string]string {
 }
 
 // takeOffers fills in the offers that are ticked. The form is then shown again, so the officer sees what is stored.
-func (g *growing) takeOffers(prefix string, who attendee) {
+func (g *counterForm) takeOffers(prefix string, who attendee) {
 	for field, value := range g.offers(prefix, who) {
 		if g.values.Get(prefix+"take-"+field) != "" && g.posts && !who.fresh {
 			g.values.Set(prefix+field, value)
@@ -140,7 +140,7 @@ func (g *growing) takeOffers(prefix string, who attendee) {
 }
 
 // offer adds a tick for each offer among some fields, and tells whether one of them was only declared.
-func (g *growing) offer(prefix string, who attendee, fields ...string) (declared bool) {
+func (g *counterForm) offer(prefix string, who attendee, fields ...string) (declared bool) {
 	all := g.offers(prefix, who)
 	for _, field := range fields {
 		value, label := all[field], "counter.take_declared"
@@ -157,7 +157,7 @@ func (g *growing) offer(prefix string, who attendee, fields ...string) (declared
 }
 
 // contact asks how a person is reached, by some of "phone", "address" and "email". None must be given.
-func (g *growing) contact(who *attendee, prefix string, ways ...string) {
+func (g *counterForm) contact(who *attendee, prefix string, ways ...string) {
 	given := url.Values{}
 	for _, way := range ways {
 		f := g.field(prefix+way, g.l.T("register."+way), page.TextField)

@@ -3,12 +3,12 @@ package web
 import (
 	"fmt"
 	"net/http"
-	"os"
 	"slices"
 	"strings"
 	"testing"
 	"time"
 
+	"motcua/crypto/testdata/testenv"
 	"motcua/directory"
 	"motcua/directory/khanhhoa"
 	"motcua/node/counter"
@@ -250,7 +250,7 @@ func TestCounterTakesTheCatalogue(t *testing.T) {
 	p, b := atCounter(t)
 	p.nodes[commune].makeReceipts()
 	for i, v := range khanhhoa.Procedures() {
-		if i%10 != 0 && os.Getenv("MOTCUA_LONG") == "" {
+		if i%10 != 0 && !testenv.Long() {
 			continue
 		}
 		b.get(counterPath).enter("name", "Lê Ba", "q", v.Code).

@@ -24,7 +24,7 @@ import (
 
 // visitForm is the form of one dossier.
 type visitForm struct {
-	*growing
+	*counterForm
 	visit counter.Visit
 	draft broughtDraft
 
@@ -104,7 +104,7 @@ func (f *visitForm) askProcedure() bool {
 	if f.need(f.visit.Procedure == "", "procedure", "counter.no_procedure"); f.visit.Procedure == "" {
 		return false
 	}
-	if e := f.call.framer.nation.elsewhere(f.call, f.procedure.Code); e.Label != "" {
+	if e := f.nation.elsewhere(f.call, f.procedure.Code); e.Label != "" {
 		f.note(page.Tag{Label: e.Label, Tone: text.Wait})
 	}
 	if f.another = f.changed("procedure", fmt.Sprint(f.procedure.Code, "/", f.procedure.Version)); f.another {
@@ -312,4 +312,19 @@ func (f *visitForm) sums() []page.Row {
 		{Label: f.l.T("counter.subject"), Value: orDash(f.subject.Name)},
 		{Label: f.l.T("due.title"), Value: when}, {Label: f.l.T("counter.fee"), Value: text.Address(f.fee, f.means)},
 	}
+}
+
+// askReturnDesk asks at the counter whether the result is collected at another desk.
+func (f *visitForm) askReturnDesk() {
+	in, chosen := &f.visit.Intake, f.values.Get("return_at")
+	desks := deskOptions(f.call, f.call.here, chosen)
+	f.add(page.Field{
+		Name: "return_at", Label: f.l.T("delivery.desk"), Kind: page.SelectField, Options: desks, Value: chosen,
+	})
+	if chosen == "" {
+		return
+	}
+	in.ReturnAt = chosen
+	f.need(!slices.ContainsFunc(desks, func(o page.Option) bool { return o.Chosen }), "return_at", "delivery.bad")
+	f.need(in.ReturnBy != dossier.AtDesk, "return_at", "delivery.stray_desk")
 }

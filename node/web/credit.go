@@ -2,7 +2,6 @@ package web
 
 import (
 	"cmp"
-	"context"
 	"net/url"
 	"strings"
 
@@ -142,9 +141,7 @@ func (h *creditPages) settle(c *call, a directory.Account) error {
 // platformPages lead an applicant to the national payment platform.
 type platformPages struct {
 	branch *bridge.Branch
-	portal interface {
-		MyDossier(context.Context, premises.Citizen, string) (view.Dossier, error)
-	}
+	portal *view.Portal
 }
 
 // payPage shows what is owed, unless act makes something else of the page.

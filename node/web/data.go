@@ -20,6 +20,7 @@ type dataPages struct {
 }
 
 func (h *dataPages) showStoredData(c *call, _ directory.Account) error {
+	c.listsDamage = true
 	r, err := upkeep.ReportOf(h.store, c.now())
 	if err != nil {
 		return err

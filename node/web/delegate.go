@@ -1,7 +1,6 @@
 package web
 
 import (
-	"context"
 	"net/url"
 	"slices"
 	"strconv"
@@ -9,19 +8,14 @@ import (
 
 	"motcua/directory"
 	"motcua/node/page"
+	"motcua/node/people"
 )
 
 // delegatePages let staff lend a role and take it back.
 type delegatePages struct {
 	lookup  *lookup
 	members *members
-	staff   interface {
-		Colleagues(directory.Account) ([]directory.Account, error)
-		Delegable(directory.AccountID, directory.Account) []directory.Grant
-		Delegate(context.Context, directory.Account, directory.Delegation) error
-		EndDelegation(context.Context, directory.Account, directory.AccountID, string, string) error
-		NameOf(directory.AccountID) string
-	}
+	staff   *people.Staff
 }
 
 func (h *delegatePages) delegate(c *call, a directory.Account) error {

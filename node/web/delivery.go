@@ -13,6 +13,8 @@ import (
 	"motcua/node/act"
 	"motcua/node/delivery"
 	"motcua/node/dossier"
+	"motcua/node/ending"
+	"motcua/node/office"
 	"motcua/node/page"
 	"motcua/node/premises"
 	"motcua/node/text"
@@ -21,14 +23,17 @@ import (
 
 // deliveryPages let a citizen choose how to get the result: in a draft, and until it is returned.
 type deliveryPages struct {
-	drafts interface {
-		ChooseDelivery(ctx context.Context, c premises.Citizen, id string, d dossier.Delivery) error
-		View(ctx context.Context, c premises.Citizen, id string) (view.Draft, error)
-	}
-	portal interface {
-		MyDossier(ctx context.Context, c premises.Citizen, code string) (view.Dossier, error)
-	}
+	drafts  *office.Drafts
+	portal  *view.Portal
 	returns *delivery.Returns
+	endings *ending.Endings
+	fees    *feeActs
+}
+
+// deliveryInput is what the fields of the acts of delivery have read.
+type deliveryInput struct {
+	delivery  dossier.Delivery
+	collector dossier.Collector
 }
 
 // anotherDesk is the method of a form that stands for collecting at another office than the root.
@@ -36,8 +41,8 @@ const anotherDesk = "elsewhere"
 
 // deskOptions are the open offices with a node, but one, by the name of their place.
 func deskOptions(c *call, but directory.OfficeCode, chosen string) (out []page.Option) {
-	for _, o := range c.framer.lookup.offices.Offices(c.date()) {
-		if code := string(o.Code); o.Code != but && c.framer.lookup.enrolled(c, o.Code) {
+	for _, o := range c.lookup.offices.Offices(c.date()) {
+		if code := string(o.Code); o.Code != but && c.lookup.enrolled(c, o.Code) {
 			name := text.Upper(c.in(cmp.Or(o.PlaceOn(c.date()), o.NameOn(c.date()))))
 			out = append(out, page.Option{Value: code, Label: name + " (" + code + ")", Chosen: code == chosen})
 		}
@@ -65,7 +70,7 @@ func (f deliveryForm) fields(c *call, v url.Values) []page.Field {
 			method = anotherDesk
 		}
 	}
-	root := c.framer.lookup.officeName(c, f.root)
+	root := c.lookup.officeName(c, f.root)
 	return page.DeliveryFields(c.l, root, method, address, deskOptions(c, f.root, desk))
 }
 
@@ -153,8 +158,8 @@ func deliveryWords(c *call, d dossier.Delivery, root directory.OfficeCode) strin
 		return text.Address(c.l.T("method."+d.Method), d.Address)
 	}
 	at := cmp.Or(directory.OfficeCode(d.Desk), root)
-	o, _ := c.framer.lookup.offices.Office(at)
-	return text.Address(c.l.T("delivery.at", c.framer.lookup.officeName(c, at)), c.in(o.Address), o.Phone)
+	o, _ := c.lookup.offices.Office(at)
+	return text.Address(c.l.T("delivery.at", c.lookup.officeName(c, at)), c.in(o.Address), o.Phone)
 }
 
 func deliveryGroup(c *call, d dossier.Delivery, root directory.OfficeCode, change string) page.Group {
@@ -198,7 +203,7 @@ func returnedGroup(c *call, method string, in dossier.Collected) page.Group {
 }
 
 // deskDelivery is deliveryGroups at the desk. An office that has done a part shows what the root office has told it.
-func (h *dossierPages) deskDelivery(c *call, v view.Dossier) ([]page.Group, error) {
+func (h *deliveryPages) deskDelivery(c *call, v view.Dossier) ([]page.Group, error) {
 	if !v.IsChild {
 		return deliveryGroups(c, v, actURL(c, v, act.DeliveryChosen)), nil
 	}
@@ -212,25 +217,10 @@ func (h *dossierPages) deskDelivery(c *call, v view.Dossier) ([]page.Group, erro
 func choiceFields(x *actCall) []page.Field { return deliveryFormOf(x.shown).fields(x.call, x.typed) }
 
 func readChoice(x *actCall) (faults []page.Problem) {
-	x.got.delivery, faults = deliveryFormOf(x.shown).read(x.l, x.typed)
+	inputOf[deliveryInput](x).delivery, faults = deliveryFormOf(x.shown).read(x.l, x.typed)
 	return faults
 }
 
-func chooseDelivery(ctx context.Context, x *actCall, token string) error {
-	return x.returns.Choose(ctx, x.actor, x.shown.Chain, x.got.delivery, token)
-}
-
-// askReturnDesk asks at the counter whether the result is collected at another desk.
-func (f *visitForm) askReturnDesk() {
-	in, chosen := &f.visit.Intake, f.values.Get("return_at")
-	desks := deskOptions(f.call, f.call.here, chosen)
-	f.add(page.Field{
-		Name: "return_at", Label: f.l.T("delivery.desk"), Kind: page.SelectField, Options: desks, Value: chosen,
-	})
-	if chosen == "" {
-		return
-	}
-	in.ReturnAt = chosen
-	f.need(!slices.ContainsFunc(desks, func(o page.Option) bool { return o.Chosen }), "return_at", "delivery.bad")
-	f.need(in.ReturnBy != dossier.AtDesk, "return_at", "delivery.stray_desk")
+func (h *deliveryPages) chooseDelivery(ctx context.Context, x *actCall, token string) error {
+	return h.returns.Choose(ctx, x.actor, x.shown.Chain, inputOf[deliveryInput](x).delivery, token)
 }

@@ -1,8 +1,6 @@
 package web
 
 import (
-	"context"
-	"io"
 	"slices"
 	"strings"
 	"time"
@@ -10,34 +8,21 @@ import (
 	"motcua/crypto/digest"
 	"motcua/directory"
 	"motcua/node/act"
-	"motcua/node/delivery"
+	"motcua/node/bridge"
 	"motcua/node/dossier"
-	"motcua/node/internal/rectify"
 	"motcua/node/page"
-	"motcua/node/peer"
-	"motcua/node/result"
 	"motcua/node/text"
 	"motcua/node/view"
 )
 
 // dossierPages show staff a dossier with its files.
 type dossierPages struct {
-	proposals interface {
-		withButton(*call, directory.Account, view.Dossier, []page.Act) []page.Act
-	}
-	raised *raisedPages
-
-	desk interface {
-		Dossier(context.Context, directory.Account, digest.Digest) (view.Dossier, error)
-		File(context.Context, directory.Account, digest.Digest, digest.Digest) (peer.File, io.ReadCloser, error)
-	}
-	checker *result.Checker
-	returns *delivery.Returns
-	lookup  *lookup
-	team    *teamPages
-	trails  *trails
-
-	corrections *rectify.Corrections
+	desk   *view.Desk
+	branch *bridge.Branch
+	slots  *deskSlots
+	lookup *lookup
+	team   *teamPages
+	trails *trails
 }
 
 // dossierBar tells which dossier a page of the desk is about.
@@ -73,13 +58,14 @@ func dossierBar(c *call, v view.Dossier) page.Bar {
 	return b
 }
 
-func deskGroups(c *call, v view.Dossier) []page.Group {
+// groups show the applicant, and what was filed.
+func (h *dossierPages) groups(c *call, v view.Dossier) []page.Group {
 	who := v.Applicant
 	applicant := page.Group{
 		Title: c.l.T("check.applicant"),
 		Rows:  applicantRows(c.l, who.Name, who.Identity, who.Phone, who.Email, who.Address),
 	}
-	applicant.Rows = append(applicant.Rows, filledRows(c.l, "national.origin", c.framer.nation.Origin(v.Alias))...)
+	applicant.Rows = append(applicant.Rows, filledRows(c.l, "national.origin", h.branch.Origin(v.Alias))...)
 	if v.Intake != nil || v.Filer != nil {
 		applicant.Title = c.l.T("counter.subject")
 	}
@@ -100,12 +86,12 @@ func (h *dossierPages) deskDossier(c *call, a directory.Account) error {
 		return c.seeDone("/desk/submissions/"+v.Alias, c.done())
 	}
 	out := page.DeskDossier{
-		Bar: dossierBar(c, v), Acts: h.acts(c, v), Steps: stepsOf(c, v), Groups: deskGroups(c, v),
-		Slots:   deskSlots(c, v),
+		Bar: dossierBar(c, v), Acts: h.acts(c, v), Steps: stepsOf(c, v), Groups: h.groups(c, v),
+		Slots:   deskPapers(c, v),
 		Results: resultRows(c.l, v, deskFile(c, v.Chain)), History: deskHistory(c, v), Due: dueOf(c, v),
 		Forgotten: forgotten(c.l, v),
 		Chain:     v.Chain.Short(), Evidence: c.base() + "/desk/evidence/" + v.Chain.String(), Forked: v.Forks > 0,
-		Prints: letterLinks(c, v), Ask: wantedOf(c, v), Bill: deskBill(c, v),
+		Ask: wantedOf(c, v), Unseen: unseenWords(c, v), Told: toldOf(c.l, v.Told), Team: h.team.teamwork(c, a, v.Chain),
 	}
 	if len(v.Wished) > 0 && out.Ask == nil && !v.Status.Ended() {
 		out.Wish = &page.Wish{From: wisher(c, v), Items: wantedItems(c, v.Procedure, v.Wished)}
@@ -113,29 +99,15 @@ func (h *dossierPages) deskDossier(c *call, a directory.Account) error {
 	if v.Status == dossier.StatusStopped || v.Status == dossier.StatusRefused || v.Outcome == dossier.Rejected {
 		out.Reason = endReason(c.l, v)
 	}
-	out.News, out.Unseen = endingNews(c, v), unseenWords(c, v)
-	warnings, err := h.detailWarnings(c, v)
-	if err != nil {
-		return err
-	}
-	out.News, out.Rectify = append(out.News, warnings...), actURL(c, v, act.Rectified)
-	if out.Delivery, err = h.deskDelivery(c, v); err != nil {
-		return err
-	}
-	out.Delivery, out.News = append(entryGroups(c, v), out.Delivery...), append(out.News, entryWarnings(c.l, v)...)
 	if v.EndedAt.Code != "" {
 		out.EndedAt = c.l.T("case.ended_at", c.name(v.EndedAt))
 	}
-	out.Scan, out.Results = actURL(c, v, act.Scanned), linkViewer(c, v, out.Results)
-	out.Acts = h.proposals.withButton(c, a, v, out.Acts)
-	c.viewPapers(v)
-	tellSignatures(c, h.checker, v.Chain, out.Slots, out.Results)
-	out.Liaison, out.Prints = liaisonOf(c, v), append(liaisonPrints(c, v), out.Prints...)
-	out.Told, out.Team = toldOf(c.l, v.Told), h.team.teamwork(c, a, v.Chain)
-	out.Raised, out.Time = h.raised.atDesk(c, v.Code), whyURL(c, v.Chain)
 	for _, s := range v.Sending {
 		out.Pending = append(out.Pending,
 			c.l.T("case.pending_line", parcelWords(c.l, s.Kind)+" – "+c.name(s.To), c.l.Time(s.Since)))
+	}
+	if err := h.slots.dossier.fill(c, dossierSlot[page.DeskDossier]{a, v, &out}); err != nil {
+		return err
 	}
 	return c.show(out)
 }

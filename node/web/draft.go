@@ -1,7 +1,6 @@
 package web
 
 import (
-	"cmp"
 	"context"
 	"errors"
 	"net/http"
@@ -13,6 +12,7 @@ import (
 	"motcua/node/filing"
 	"motcua/node/form"
 	"motcua/node/internal/formpage"
+	"motcua/node/office"
 	"motcua/node/page"
 	"motcua/node/premises"
 	"motcua/node/sheet"
@@ -22,18 +22,12 @@ import (
 
 // draftPages let a citizen fill in a draft, check it and submit it.
 type draftPages struct {
-	drafts interface {
-		Delete(ctx context.Context, c premises.Citizen, id string) error
-		View(ctx context.Context, c premises.Citizen, id string) (view.Draft, error)
-		SaveAnswers(context.Context, premises.Citizen, string, url.Values) ([]form.Problem, error)
-		Submit(ctx context.Context, c premises.Citizen, id string, lang string) (string, error)
-		Submitted(c premises.Citizen, id string) (string, bool, bool, error)
-	}
+	drafts  *office.Drafts
 	explain func(ctx context.Context, c premises.Citizen, id, why string) error
 	mover   *filing.Mover
 	gate    *gate
 	lookup  *lookup
-	whom    *whomPages
+	slots   *portalSlots
 }
 
 // maxOffices bounds the radio buttons of one page.
@@ -84,10 +78,18 @@ func (dp *draftPages) draft(c *call, who premises.Citizen) error {
 		return err
 	}
 	at := c.base() + "/drafts/" + d.ID
-	head.Offer = cmp.Or(dp.whom.offered(c, who, d))
+	out := page.Tasks{Form: page.Form{Once: newOnce()}, Draft: head, Tasks: draftTasks(c, d, at)}
 	if head.Asked() {
-		return c.show(page.Tasks{Form: page.Form{Once: newOnce()}, Draft: head, Tasks: replyTasks(c, d, at)})
+		out.Tasks = replyTasks(c, d, at)
 	}
+	if err := dp.slots.tasks.fill(c, draftSlot[page.Tasks]{who, d, &out}); err != nil {
+		return err
+	}
+	return c.show(out)
+}
+
+// draftTasks are the steps of a draft at an address.
+func draftTasks(c *call, d view.Draft, at string) []page.Task {
 	tasks := []page.Task{
 		{Name: c.l.T("tasks.form"), URL: at + "/form", Tag: progressTag(c.l, d.FormDone, len(d.Answers) > 0)},
 		{
@@ -99,8 +101,7 @@ func (dp *draftPages) draft(c *call, who premises.Citizen) error {
 	if d.FormDone {
 		tasks[2].URL, tasks[2].Tag = at+"/check", tag(c.l, "tasks.todo", text.Info)
 	}
-	tasks = append(whomTasks(c, who, d), tasks...)
-	return c.show(page.Tasks{Form: page.Form{Once: newOnce()}, Draft: head, Tasks: tasks})
+	return tasks
 }
 
 func progressTag(l text.Lang, done, begun bool) page.Tag {
@@ -122,10 +123,11 @@ func (dp *draftPages) questions(c *call, who premises.Citizen) error {
 	if err != nil {
 		return err
 	}
-	_, head.Offer = dp.whom.offered(c, who, d)
-	w := formWidget(f, d.Answers, nil)
-	filled := dp.whom.fillIn(who, d, f, w.Values)
-	return showQuestions(c, w, d, head, filled, nil)
+	out := blankForm{head: head, widget: formWidget(f, d.Answers, nil)}
+	if err := dp.slots.form.fill(c, draftSlot[blankForm]{who, d, &out}); err != nil {
+		return err
+	}
+	return showQuestions(c, out.widget, d, out.head, out.filled, nil)
 }
 
 // saveLater is the button that saves a form unfinished.
@@ -234,7 +236,7 @@ func (dp *draftPages) check(c *call, who premises.Citizen) error {
 		return err
 	}
 	if head.Asked() {
-		return checkReply(c, d, head, nil)
+		return dp.checkReply(c, who, d, head, nil)
 	}
 	out := page.Check{
 		Form: page.Form{Once: newOnce()}, Draft: head, Ready: d.FormDone && (d.Changed || !d.Corrects),
@@ -251,13 +253,15 @@ func (dp *draftPages) check(c *call, who premises.Citizen) error {
 	}
 	out.Groups = append([]page.Group{applicant},
 		answerGroups(c, d.Procedure, d.Answers, c.base()+"/drafts/"+d.ID+"/form?back=check")...)
-	if change := c.base() + "/drafts/" + d.ID + "/delivery"; !d.Corrects { // else the page of the dossier changes it
-		out.Groups = append(out.Groups, deliveryGroup(c, d.Delivery, d.Office.Code, change))
-	}
-	checkPeople(c, who, d, &out)
-	out.Print = offerDraftForm(c, d)
 	for _, m := range d.Missing {
 		out.Warnings = append(out.Warnings, c.l.T("check.missing", c.in(m.Name)))
+	}
+	return dp.showCheck(c, who, d, out)
+}
+
+func (dp *draftPages) showCheck(c *call, who premises.Citizen, d view.Draft, out page.Check) error {
+	if err := dp.slots.check.fill(c, draftSlot[page.Check]{who, d, &out}); err != nil {
+		return err
 	}
 	return c.show(out)
 }
@@ -304,7 +308,7 @@ func (dp *draftPages) holdBack(c *call, who premises.Citizen, v url.Values) (ans
 		faultIf(d.Note == "" && !d.Changed && len(d.Papers) == 0, "why", c.l.T("reply.nothing"))...)
 	if len(faults) > 0 {
 		c.path = "/drafts/" + d.ID + "/check"
-		return true, checkReply(c, d, head, faults)
+		return true, dp.checkReply(c, who, d, head, faults)
 	}
 	return false, dp.explain(c.r.Context(), who, d.ID, d.Note)
 }

@@ -30,8 +30,8 @@ func readStopGround(x *actCall) []page.Problem {
 	return x.faultUnless(slices.Contains(dossier.Grounds(), x.got.cause), "cause", "fault.cause")
 }
 
-func discontinue(ctx context.Context, x *actCall, token string) error {
-	return x.endings.Discontinue(ctx, x.actor, x.shown.Chain, x.got.cause, x.got.reason, token)
+func (h *deliveryPages) discontinue(ctx context.Context, x *actCall, token string) error {
+	return h.endings.Discontinue(ctx, x.actor, x.shown.Chain, x.got.cause, x.got.reason, token)
 }
 
 func reopenFields(x *actCall) []page.Field {
@@ -46,8 +46,8 @@ func reopenFields(x *actCall) []page.Field {
 	return []page.Field{f}
 }
 
-func reopen(ctx context.Context, x *actCall, token string) error {
-	return x.endings.Reopen(ctx, x.actor, x.shown.Chain, x.typed.Get("from"), x.got.reason, token)
+func (h *deliveryPages) reopen(ctx context.Context, x *actCall, token string) error {
+	return h.endings.Reopen(ctx, x.actor, x.shown.Chain, x.typed.Get("from"), x.got.reason, token)
 }
 
 // stopsElsewhere warns that a stop depends on another office; "" where it does not.

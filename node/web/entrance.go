@@ -9,100 +9,97 @@ import (
 
 	"motcua/directory"
 	"motcua/node/front"
-	"motcua/node/office"
 	"motcua/node/page"
 	"motcua/node/people"
 	"motcua/node/session"
 	"motcua/node/sso"
 )
 
-// entrancePages are the ways into an account beside login and password.
-type entrancePages struct {
-	cards    *cardPages
-	codes    *codePages
-	door     *doorPages
-	national *nationalIdentityPages
-	passkeys *passkeyPages
+// entrance has the ways of signing in. They lead to each other, so they are made together.
+type entrance struct {
+	signIn   signInPages
+	door     doorPages
+	national nationalIdentityPages
+	passkeys passkeyPages
+	codes    codePages
+	cards    cardPages
 	tools    *toolPages
 }
 
-func wireEntrance(s *site, o *office.Office, n Node) *entrancePages {
-	e := new(entrancePages)
-	e.door = &doorPages{
-		edition: n.Edition, gate: s.gate, here: o.Code, offices: n.Offices, sessions: s.sessions, signIns: &o.SignIns,
-		today: o.Today,
-	}
-	e.door.office = front.NewOffice(e.door, o.Now)
-	e.national = &nationalIdentityPages{
-		factors: s.factors, links: &o.Links, proofs: &o.Proofs, settings: sso.National{Premises: o.Premises},
-		shown: session.NewShelf[people.Shown](o.Now, nationalLife), signIn: s.signIn,
-	}
-	e.passkeys = &passkeyPages{
-		ceremonies: session.NewCeremonies(o.Now), door: e.door, factors: s.factors, proofs: &o.Proofs, signIn: s.signIn,
-	}
-	e.codes = &codePages{
-		codes: people.NewCodes(&o.Proofs, o.Notifier.Carrier, s.limiter), national: e.national, repeats: s.repeats,
-		signIn: s.signIn,
-	}
-	e.cards = &cardPages{
-		codes: session.NewShelf[people.ResetCode](o.Now, people.AccountFresh), door: e.door, links: &o.Links,
-		proofs: &o.Proofs, repeats: s.repeats, roles: o.Roles,
-	}
+func newEntrance(h *host, factors *factorPages, slots *accountSlots) *entrance {
+	o, e := h.office, new(entrance)
 	tools := &sso.Tools{Premises: o.Premises, Rights: &o.Rights, Revocations: o.Revocations}
-	e.tools = newToolPages(tools, e.door, s.repeats)
-	s.signIn.door, s.signIn.national, s.signIn.passkeys = e.door, e.national, e.passkeys
-	s.account.door, s.framer.door = e.door, e.door.address
-	s.menu.link(menuWork, "card.title", "/desk/identity", e.cards.atDesk)
-	s.menu.link(menuWork, "mandate.title", deskMandates, e.cards.atDesk)
-	s.menu.link(menuOffice, "tools.title", "/desk/tools", o.Rights.IsAdmin)
+	*e = entrance{
+		signIn: signInPages{
+			accounts: &o.Accounts, gate: h.gate, limiter: h.limiter, sessions: h.sessions, signIns: &o.SignIns,
+			signer: h.Signer, door: &e.door, national: &e.national, passkeys: &e.passkeys, slots: slots,
+		},
+		door: doorPages{
+			edition: h.Edition, gate: h.gate, here: o.Code, offices: h.Offices, sessions: h.sessions,
+			signIns: &o.SignIns, today: o.Today, office: front.NewOffice(&e.door, o.Now),
+		},
+		national: nationalIdentityPages{
+			factors: factors, links: &o.Links, proofs: &o.Proofs, settings: sso.National{Premises: o.Premises},
+			shown: session.NewShelf[people.Shown](o.Now, nationalLife), signIn: &e.signIn,
+		},
+		passkeys: passkeyPages{
+			ceremonies: session.NewCeremonies(o.Now), door: &e.door, factors: factors, proofs: &o.Proofs,
+			signIn: &e.signIn,
+		},
+		codes: codePages{
+			codes: people.NewCodes(&o.Proofs, o.Notifier.Carrier, h.limiter), national: &e.national,
+			repeats: h.repeats, signIn: &e.signIn,
+		},
+		cards: cardPages{
+			codes: session.NewShelf[people.ResetCode](o.Now, people.AccountFresh), door: &e.door, links: &o.Links,
+			proofs: &o.Proofs, repeats: h.repeats, roles: o.Roles,
+		},
+		tools: newToolPages(tools, &e.door, h.repeats),
+	}
 	return e
 }
 
-func (e *entrancePages) portalRoutes(gt *gate, add func(string, handler)) {
-	form := func(path string, h handler) { add("GET "+path, h); add("POST "+path, h) }
-	owner := func(h func(*call, directory.Account) error) handler { return gt.self(stageNone, lately(h)) }
-	add("GET "+front.EnterPath, e.door.enter)
-	add("GET "+front.BackPath, e.door.back)
-	add("POST /sign-in/key", e.passkeys.signInDo)
-	add("GET /sign-in/national", e.national.begin(toSignIn))
-	add("GET /sign-in/national/back", e.national.back)
-	form("/sign-in/national/account", e.national.known(e.national.firstVisit))
-	form("/sign-in/national/claimed", e.national.known(e.national.claimed))
-	form("/sign-in/national/password", e.national.known(e.national.password))
-	form("/forgot", e.codes.forgot)
-	form("/forgot/code/{ticket}", e.codes.recover)
-	add("GET /forgot/national", e.national.begin(toRecover))
-	add("GET /account/identity", gt.self(stageNone, e.national.identity))
-	add("GET /account/identity/national", gt.self(stageNone, e.national.beginProof))
-	form("/account/confirm/{way}", owner(e.codes.send))
-	form("/account/confirm/{way}/{ticket}/confirm", gt.self(stageNone, e.codes.confirm))
-	form("/account/key", owner(e.passkeys.add))
-	form("/account/passkeys/{key}/remove", owner(e.passkeys.remove))
-	form("/tools/open/{ticket}", e.tools.open)
+func (e *entrance) mountPortal(h *host) {
+	self := func(serve func(*call, directory.Account) error) handler { return h.gate.self(stageNone, serve) }
+	h.portal("GET /register", e.signIn.register)
+	h.portal("POST /register", e.signIn.registerDo)
+	h.portal("GET /sign-in", e.signIn.signIn)
+	h.portal("POST /sign-in", e.signIn.signInDo)
+	h.portal("POST /sign-out", e.signIn.signOut)
+	h.portal("GET "+front.EnterPath, e.door.enter)
+	h.portal("GET "+front.BackPath, e.door.back)
+	h.portal("POST /sign-in/key", e.passkeys.signInDo)
+	h.portal("GET /sign-in/national", e.national.begin(toSignIn))
+	h.portal("GET /sign-in/national/back", e.national.back)
+	h.portal("GET POST /sign-in/national/account", e.national.known(e.national.firstVisit))
+	h.portal("GET POST /sign-in/national/claimed", e.national.known(e.national.claimed))
+	h.portal("GET POST /sign-in/national/password", e.national.known(e.national.password))
+	h.portal("GET POST /forgot", e.codes.forgot)
+	h.portal("GET POST /forgot/code/{ticket}", e.codes.recover)
+	h.portal("GET /forgot/national", e.national.begin(toRecover))
+	h.portal("GET /account/identity", self(e.national.identity))
+	h.portal("GET /account/identity/national", self(e.national.beginProof))
+	h.portal("GET POST /account/confirm/{way}", self(lately(e.codes.send)))
+	h.portal("GET POST /account/confirm/{way}/{ticket}/confirm", self(e.codes.confirm))
+	h.portal("GET POST /account/key", self(lately(e.passkeys.add)))
+	h.portal("GET POST /account/passkeys/{key}/remove", self(lately(e.passkeys.remove)))
+	h.portal("GET POST /tools/open/{ticket}", e.tools.open)
+	e.door.office.Mount(h.programRoutes())
+	e.tools.provider.Mount(h.programRoutes(), issuerPath)
 }
 
-func (e *entrancePages) deskRoutes(gt *gate, add func(string, handler)) {
-	form := func(path string, h handler) { add("GET "+path, h); add("POST "+path, h) }
-	add("GET /desk/sign-in/national", e.national.begin(toSignIn))
-	form("/desk/identity", gt.officer(fresh(e.cards.find)))
-	add("GET /desk/identity/{code}", gt.officer(e.cards.code))
-	form("/desk/tools", gt.officer(fresh(e.tools.list)))
-	form("/desk/tools/remove/{tool}", gt.officer(fresh(e.tools.remove)))
-	add("GET /desk/tools/open/{ticket}", e.tools.open)
-}
-
-// before serves what programs ask, in front of the pages and their guard: it reads no cookie.
-func (e *entrancePages) before(pages http.Handler) http.Handler {
-	mux := http.NewServeMux()
-	e.door.office.Mount(mux)
-	e.tools.provider.Mount(mux, issuerPath)
-	return http.HandlerFunc(func(w http.ResponseWriter, r *http.Request) {
-		if _, pattern := mux.Handler(r); pattern != "" {
-			mux.ServeHTTP(w, r)
-		} else {
-			pages.ServeHTTP(w, r)
-		}
-	})
+func (e *entrance) mountDesk(h *host) {
+	h.deskEntrance("GET /desk/sign-in", e.signIn.signIn)
+	h.deskEntrance("POST /desk/sign-in", e.signIn.signInDo)
+	h.deskEntrance("POST /desk/sign-out", e.signIn.signOut)
+	h.deskEntrance("GET /desk/sign-in/national", e.national.begin(toSignIn))
+	h.deskEntrance("GET /desk/tools/open/{ticket}", e.tools.open)
+	h.desk("GET POST /desk/identity", fresh(e.cards.find))
+	h.desk("GET /desk/identity/{code}", e.cards.code)
+	h.desk("GET POST /desk/tools", fresh(e.tools.list))
+	h.desk("GET POST /desk/tools/remove/{tool}", fresh(e.tools.remove))
+	h.menu.link(menuWork, 30, "card.title", "/desk/identity", e.cards.atDesk)
+	h.menu.link(menuOffice, 40, "tools.title", "/desk/tools", h.office.Rights.IsAdmin)
 }
 
 // withPassword is for changes of a citizen's account. The directory makes them only for an office that was shown the

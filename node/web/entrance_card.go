@@ -2,7 +2,6 @@ package web
 
 import (
 	"cmp"
-	"context"
 	"errors"
 	"net/http"
 	"net/url"
@@ -17,15 +16,10 @@ import (
 
 // cardPages let any desk officer find the account of somebody who shows the card, prove it, and give it back.
 type cardPages struct {
-	codes  *session.Shelf[people.ResetCode]
-	door   *doorPages
-	links  adopter
-	proofs interface {
-		AtDesk(ctx context.Context, officer directory.Account, identity, login string) (directory.Account, error)
-		HandOver(ctx context.Context, officer, a directory.Account, s people.Shown) (people.ResetCode, error)
-		Open(context.Context, people.Shown, people.Contact, string) (directory.Account, error)
-		Prove(ctx context.Context, actor, a directory.Account, s people.Shown) (directory.Account, error)
-	}
+	codes   *session.Shelf[people.ResetCode]
+	door    *doorPages
+	links   adopter
+	proofs  *people.Proofs
 	repeats *repeats
 	roles   func(directory.Account) []directory.Role
 }

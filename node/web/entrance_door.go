@@ -10,6 +10,7 @@ import (
 	"motcua/directory"
 	"motcua/node/front"
 	"motcua/node/page"
+	"motcua/node/people"
 	"motcua/node/session"
 )
 
@@ -22,13 +23,9 @@ type doorPages struct {
 	here     directory.OfficeCode
 	office   *front.Office
 	offices  OfficeTables
-	sessions interface {
-		End(context.Context, session.Session) error
-	}
-	signIns interface {
-		Ended(session.Session) bool
-	}
-	today func() directory.Date
+	sessions *people.Sessions
+	signIns  *people.SignIns
+	today    func() directory.Date
 }
 
 // address is the province's, "" for none.

@@ -42,15 +42,9 @@ type adopter interface {
 
 // nationalIdentityPages sign citizens and officers in by the national identity.
 type nationalIdentityPages struct {
-	factors *factorPages
-	links   adopter
-	proofs  interface {
-		Holder(ctx context.Context, identity string) (directory.Account, error)
-		Officer(identity string) (directory.Account, error)
-		Open(context.Context, people.Shown, people.Contact, string) (directory.Account, error)
-		Prove(ctx context.Context, actor, a directory.Account, s people.Shown) (directory.Account, error)
-		Recover(context.Context, directory.AccountID, directory.Way, string, string) (directory.Account, error)
-	}
+	factors  *factorPages
+	links    adopter
+	proofs   *people.Proofs
 	settings sso.National
 	shown    *session.Shelf[people.Shown]
 	signIn   *signInPages

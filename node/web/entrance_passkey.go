@@ -2,7 +2,6 @@ package web
 
 import (
 	"cmp"
-	"context"
 	"errors"
 	"net"
 	"net/http"
@@ -12,6 +11,7 @@ import (
 
 	"motcua/directory"
 	"motcua/node/page"
+	"motcua/node/people"
 	"motcua/node/premises"
 	"motcua/node/session"
 )
@@ -21,12 +21,8 @@ type passkeyPages struct {
 	ceremonies *session.Ceremonies // apart from those of staff, which strangers must not crowd out
 	door       *doorPages
 	factors    *factorPages
-	proofs     interface {
-		AddPasskey(context.Context, directory.Account, directory.Factor) error
-		Current(context.Context, directory.AccountID) (directory.Account, error)
-		RemovePasskey(context.Context, directory.Account, string) error
-	}
-	signIn *signInPages
+	proofs     *people.Proofs
+	signIn     *signInPages
 }
 
 func (h *passkeyPages) site(c *call) session.Site {

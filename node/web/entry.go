@@ -35,7 +35,7 @@ func ownEntry(v view.Dossier) (view.Entry, bool) {
 	return v.Entries[0], true
 }
 
-func entryFields(x *actCall) []page.Field {
+func (h *entryPages) entryFields(x *actCall) []page.Field {
 	get := x.typed.Get
 	before, again := ownEntry(x.shown)
 	if again && len(x.typed) == 0 {
@@ -44,7 +44,7 @@ func entryFields(x *actCall) []page.Field {
 		}
 	}
 	out := page.EntryFields(x.l, get)
-	if k, err := x.entries.drafts.Case(x.actor, x.shown.Chain); err != nil || k.Origin.Kind != resultkind.Register {
+	if k, err := h.drafts.Case(x.actor, x.shown.Chain); err != nil || k.Origin.Kind != resultkind.Register {
 		return slices.DeleteFunc(out, func(f page.Field) bool { return f.Name == "file" }) // the result was given
 	}
 	if file := page.Named(out, "file"); again {
@@ -60,17 +60,17 @@ func readEntry(x *actCall) (faults []page.Problem) {
 
 // recordEntry records the entry, and proposes the approval where nothing else is left to check. A crash between the
 // two leaves an entry without a proposal, which the draft's page then offers.
-func recordEntry(ctx context.Context, x *actCall, token string) error {
+func (h *entryPages) recordEntry(ctx context.Context, x *actCall, token string) error {
 	in := dossier.Registered{
 		Number: typed(x.typed, "number"), Volume: typed(x.typed, "volume"), Day: x.got.day, Note: x.got.note,
 	}
-	if err := x.entries.registry.Record(ctx, x.actor, x.shown.Chain, in, x.got.file, token); err != nil {
+	if err := h.registry.Record(ctx, x.actor, x.shown.Chain, in, x.got.file, token); err != nil {
 		return err
 	}
-	if !proposesEntry(x) {
+	if !h.proposesEntry(x) {
 		return nil
 	}
-	err := x.entries.drafts.ProposeEntry(ctx, x.actor, x.shown.Chain, token)
+	err := h.drafts.ProposeEntry(ctx, x.actor, x.shown.Chain, token)
 	if errors.As(err, new(form.Problems)) || errors.As(err, new(*dossier.Rule)) {
 		return nil // the entry stands, and the dossier's page says what is left to do
 	}
@@ -78,26 +78,26 @@ func recordEntry(ctx context.Context, x *actCall, token string) error {
 }
 
 // proposesEntry tells whether the register's decision is at hand, or follows the check at hand.
-func proposesEntry(x *actCall) bool {
-	k, err := x.entries.drafts.Case(x.actor, x.shown.Chain)
+func (h *entryPages) proposesEntry(x *actCall) bool {
+	k, err := h.drafts.Case(x.actor, x.shown.Chain)
 	return err == nil && k.Origin.Kind == resultkind.Register && k.Checks <= 1 && !k.State.Paused()
 }
 
-func showEntry(x *actCall, form page.Do) error {
-	v, routes := x.shown, x.entries.registry.Routes
+func (h *entryPages) showEntry(x *actCall, form page.Do) error {
+	v, routes := x.shown, h.registry.Routes
 	result := routes.ResultKinds(directory.DateOf(v.Accepted.Time())).Of(v.Procedure.Code)
 	out := page.Registering{Do: form, System: x.in(result.System.Name), Order: x.l.T("entry.order_form")}
 	if result.Order != nil {
 		out.Order = x.l.T("entry.order_system")
 	}
 	var answered bool
-	if out.Parts, answered = x.entryParts(result); !answered {
+	if out.Parts, answered = h.entryParts(x, result); !answered {
 		out.Warnings = append(out.Warnings, x.l.T("entry.on_paper"))
 	}
 	if e, ok := ownEntry(v); ok {
 		out.Recorded, out.Warnings = entryRows(x.l, e)[1:], append(out.Warnings, entryWarnings(x.l, v)...)
 	}
-	if proposesEntry(x) {
+	if h.proposesEntry(x) {
 		out.Text += " " + x.l.T("entry.proposes")
 		if why, _ := allowed(v, act.StepDone); why == nil && v.Next != nil {
 			out.Text += " " + x.l.T("proposal.finishes", x.in(v.Next.Step.Name))
@@ -112,9 +112,9 @@ func showEntry(x *actCall, form page.Do) error {
 }
 
 // entryParts are the answers as they are now, and then who has filed. It is false where no question is answered.
-func (x *actCall) entryParts(result resultkind.Result) (out []page.Group, answered bool) {
+func (h *entryPages) entryParts(x *actCall, result resultkind.Result) (out []page.Group, answered bool) {
 	v := x.shown
-	if f, err := x.entries.registry.FormOf(v.Procedure); err == nil {
+	if f, err := h.registry.FormOf(v.Procedure); err == nil {
 		for _, it := range registry.Items(f, v.Answers, result) {
 			if title := x.in(it.Section); len(out) == 0 || title != out[len(out)-1].Title {
 				out = append(out, page.Group{Title: title})
@@ -173,8 +173,8 @@ func entryWarnings(l text.Lang, v view.Dossier) []string {
 
 // entryResultFields take the place of the fields for signing, where a register issues the decision at hand. They are
 // nil for any other.
-func entryResultFields(x *actCall) []page.Field {
-	k, err := x.entries.drafts.Case(x.actor, x.shown.Chain)
+func (h *entryPages) entryResultFields(x *actCall) []page.Field {
+	k, err := h.drafts.Case(x.actor, x.shown.Chain)
 	if err != nil || x.entry.Kind != act.Decided || k.Origin.Kind != resultkind.Register {
 		return nil
 	}

@@ -9,7 +9,6 @@ import (
 	"motcua/node/act"
 	"motcua/node/internal/registry"
 	"motcua/node/ledger"
-	"motcua/node/office"
 	"motcua/node/outage"
 	"motcua/node/page"
 )
@@ -18,12 +17,6 @@ const entriesPath = "/desk/entries"
 
 type latestOutages interface {
 	Latest() ([]outage.Outage, error)
-}
-
-func (s *site) wireEntries(o *office.Office) {
-	s.acts.entries = &entryPages{registry: &o.Registry, drafts: o.Proposals.Drafts, outages: &o.Outages}
-	s.menu.link(menuWork, "entry.list", entriesPath, nil)
-	s.menu.attend(s.acts.entries.counts)
 }
 
 // waiting lists what is not entered, and the outages during which any of it has waited.

@@ -1,14 +1,12 @@
 package web
 
 import (
-	"context"
 	"fmt"
 	"net/url"
 	"slices"
 	"strings"
 	"time"
 
-	"motcua/crypto/digest"
 	"motcua/directory"
 	"motcua/directory/input"
 	"motcua/node/act"
@@ -21,59 +19,12 @@ import (
 	"motcua/node/till"
 )
 
-// moneyPages are the topics of receipts and cash.
-type moneyPages struct {
-	receipts *receiptPages
-	tax      *taxPages
-	issuer   *issuerPages
-	cash     *cashPages
-}
-
-func (s *site) wireMoney(o *office.Office) {
-	s.money = moneyPages{
-		receipts: &receiptPages{acts: &o.Acts, gate: s.gate, made: s.made, receipts: &o.Receipts},
-		tax:      &taxPages{made: s.made, receipts: &o.Receipts, reporter: &o.Reporter, standing: &o.Reporter},
-		issuer:   &issuerPages{offices: o.Directory, rights: &o.Rights, standing: &o.Reporter, till: &o.Till},
-		cash:     &cashPages{cash: &o.Cash},
-	}
-}
-
-func (s *site) moneyRoutes(add func(string, handler)) {
-	officer, m := s.gate.officer, s.money
-	add("GET "+ratesPath, officer(s.rates.list))
-	add("POST "+ratesPath, officer(s.rates.set))
-	add("GET /desk/cash", officer(m.cash.day))
-	add("POST /desk/cash", officer(m.cash.close))
-	add("GET /desk/cash/{name}", officer(m.cash.closing))
-	add("POST /desk/cash/{name}", officer(m.cash.takeOver))
-	add("GET /desk/cash/{name}/pdf", officer(m.cash.sheet))
-	add("GET /desk/receipts", officer(m.tax.day))
-	add("POST /desk/receipts", officer(m.tax.report))
-	add("GET /desk/receipts/setup", officer(fresh(m.issuer.setup)))
-	add("POST /desk/receipts/setup", officer(fresh(m.issuer.setupDo)))
-	add("GET /desk/receipts/{payment}", officer(m.receipts.atDesk(showDeskReceipt)))
-	add("GET /desk/receipts/{payment}/{format}", officer(m.receipts.atDesk(m.receipts.send)))
-	add("GET /desk/receipts/{payment}/replace", officer(m.receipts.atDesk(replaceForm)))
-	add("POST /desk/receipts/{payment}/replace", officer(m.receipts.replace))
-	add("GET /desk/summaries/{name}", officer(m.tax.summary))
-	add("POST /desk/summaries/{name}", officer(m.tax.settle))
-	add("GET /desk/summaries/{name}/{format}", officer(m.tax.file))
-}
-
 // receiptPages show one money receipt: at the desk, and to whoever has its lookup code.
 type receiptPages struct {
-	acts interface {
-		ReplaceReceipt(context.Context, directory.Account, digest.Digest, dossier.Refunded, till.Tender, string) error
-	}
-	gate     greeter
+	acts     *office.Acts
+	gate     *gate
 	made     *madeFiles
-	receipts interface {
-		AtDesk(ctx context.Context, a directory.Account, payment string) (ereceipt.Receipt, error)
-		PaymentOf(id, number string) (digest.Digest, int, error)
-		LookUp(code string) (ereceipt.Receipt, error)
-		PDF(context.Context, ereceipt.Receipt, printout.Paper) ([]byte, error)
-		XML(context.Context, ereceipt.Receipt) ([]byte, error)
-	}
+	receipts *till.Receipts
 }
 
 func receiptPath(r ereceipt.Receipt) string { return "/desk/receipts/" + r.Payment.String() }

@@ -2,7 +2,6 @@ package web
 
 import (
 	"cmp"
-	"context"
 	"fmt"
 	"net/url"
 	"strings"
@@ -12,20 +11,18 @@ import (
 	"motcua/directory/input"
 	"motcua/node/ereceipt"
 	"motcua/node/page"
+	"motcua/node/people"
+	"motcua/node/till"
 )
 
 // issuerPages let the office's admin set up electronic receipts.
 type issuerPages struct {
-	standing receiptStanding
+	standing *till.Reporter
 	offices  interface {
 		Office(directory.OfficeCode) (directory.Office, bool)
 	}
-	rights interface {
-		RequireAdmin(op string, a directory.Account) error
-	}
-	till interface {
-		SetIssuer(context.Context, directory.Account, ereceipt.Issuer, *uint32) error
-	}
+	rights *people.Rights
+	till   *till.Till
 }
 
 // issuerFields are named as the errors of package ereceipt name them.

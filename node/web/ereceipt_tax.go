@@ -2,7 +2,6 @@ package web
 
 import (
 	"cmp"
-	"context"
 	"strconv"
 	"strings"
 	"time"
@@ -16,25 +15,12 @@ import (
 	"motcua/node/till"
 )
 
-// receiptStanding tells whether the office gives electronic receipts as it must.
-type receiptStanding interface {
-	Standing() (till.Standing, error)
-}
-
 // taxPages show the electronic receipts of a day, and their summaries for the tax office.
 type taxPages struct {
 	made     *madeFiles
-	standing receiptStanding
-	receipts interface {
-		OfDay(directory.Account, directory.Date) ([]ereceipt.Receipt, bool, error)
-	}
-	reporter interface {
-		Report(directory.Account, string) (till.Report, error)
-		ReportNow(context.Context, directory.Account) error
-		Reports(directory.Account, directory.Date) ([]till.Report, error)
-		ReportXML(context.Context, till.Report) ([]byte, error)
-		Settle(ctx context.Context, a directory.Account, name, reference string) error
-	}
+	standing *till.Reporter
+	receipts *till.Receipts
+	reporter *till.Reporter
 }
 
 func (h *taxPages) day(c *call, a directory.Account) error {

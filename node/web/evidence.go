@@ -20,6 +20,7 @@ import (
 	"motcua/node/page"
 	"motcua/node/peer"
 	"motcua/node/premises"
+	"motcua/node/proof"
 	"motcua/node/result"
 	"motcua/node/session"
 )
@@ -29,14 +30,10 @@ type evidencePages struct {
 	checker *result.Checker
 	made    *madeFiles
 	edition Edition
-	gate    greeter
+	gate    *gate
 	limiter *session.Limiter
-	prover  interface {
-		CheckEvidence(context.Context, []byte) (evidence.Report, error)
-		Evidence(context.Context, directory.Account, digest.Digest) (peer.File, io.ReadCloser, error)
-		MyEvidence(ctx context.Context, c premises.Citizen, code string) (peer.File, io.ReadCloser, error)
-	}
-	room room
+	prover  *proof.Prover
+	room    room
 }
 
 func (h *evidencePages) myEvidence(c *call, who premises.Citizen) error {

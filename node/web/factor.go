@@ -1,7 +1,6 @@
 package web
 
 import (
-	"context"
 	"errors"
 	"net"
 	"net/http"
@@ -11,32 +10,21 @@ import (
 
 	"motcua/directory"
 	"motcua/node/page"
+	"motcua/node/people"
 	"motcua/node/session"
 )
 
 // factorPages let staff show, add and remove second factors.
 type factorPages struct {
-	accounts interface {
-		AddFactor(context.Context, directory.Account, directory.Factor, int64) ([]string, error)
-		MustAddFactor(directory.Account) bool
-		NeedsFactor(directory.Account) directory.Date
-		NewRecovery(context.Context, directory.Account) ([]string, error)
-		RemoveFactor(ctx context.Context, actor directory.Account, factor string) error
-	}
+	accounts   *people.Accounts
 	ceremonies *session.Ceremonies
 	limiter    *session.Limiter
 	lookup     *lookup
 	offices    OfficeTables
 	repeats    *repeats
 	secrets    *repeats
-	signIns    interface {
-		NoteSynced(ctx context.Context, id directory.AccountID, factor string) error
-		ShowCode(ctx context.Context, a directory.Account, code string) (bool, error)
-		ShowCodeAt(ctx context.Context, a directory.Account, code string, now time.Time) (bool, error)
-		ShowKey(ctx context.Context, a directory.Account, factor string, count uint32) (bool, error)
-		ShowRecovery(ctx context.Context, a directory.Account, code string) (bool, error)
-	}
-	signer Signer
+	signIns    *people.SignIns
+	signer     Signer
 }
 
 // keySite is where security keys are made and used: the portal of this office, under the name that the directory has

@@ -25,7 +25,7 @@ import (
 
 // failPages say what went wrong with a request.
 type failPages struct {
-	gate   greeter
+	gate   *gate
 	lookup *lookup
 }
 

@@ -1,12 +1,9 @@
 package web
 
 import (
-	"cmp"
-	"context"
 	"errors"
 	"net/url"
 	"slices"
-	"strconv"
 	"strings"
 	"time"
 
@@ -16,6 +13,7 @@ import (
 	"motcua/node/act"
 	"motcua/node/dossier"
 	"motcua/node/page"
+	"motcua/node/people"
 	"motcua/node/sheet"
 	"motcua/node/text"
 	"motcua/node/till"
@@ -25,13 +23,8 @@ import (
 
 // feePages let the office's admin name the bank account for fees.
 type feePages struct {
-	staff interface {
-		Members(directory.Account) ([]directory.Account, error)
-	}
-	till interface {
-		FeeAccounts() ([]till.AccountSet, bool, error)
-		SetFeeAccount(context.Context, directory.Account, vietqr.Account) error
-	}
+	staff *people.Staff
+	till  *till.Till
 }
 
 // What a dossier costs: shown to its applicant and at the desk, set, taken and taken back there.
@@ -43,9 +36,6 @@ func billOf(c *call, v view.Dossier) *page.Bill {
 	}
 	b := *v.Bill
 	out := &page.Bill{State: billTag(c.l, b), Relief: b.Reason, Giro: giroOf(c.l, v.Giro)}
-	if b.Owed() > 0 && c.door == page.Portal && c.framer.nation.Joined() {
-		out.Online = c.base() + "/dossiers/" + v.Code + "/pay"
-	}
 	switch {
 	case b.Over && b.Left() > 0 && v.Status != dossier.StatusStopped:
 		out.Note = c.l.T("fee.closed", c.l.Money(b.Left()), c.name(v.FeeHelp))
@@ -174,75 +164,6 @@ func deskBill(c *call, v view.Dossier) *page.Bill {
 	return out
 }
 
-// chargeFields ask what is to be paid of each fee that the catalogue has.
-func chargeFields(x *actCall) (out []page.Field) {
-	c, v, in := x.call, x.shown, x.typed
-	if len(in) == 0 && v.Bill != nil {
-		in = beforeRelief(c.l, v)
-	}
-	for i, f := range v.Procedure.Fees {
-		q := page.Field{
-			Name: "fee-" + strconv.Itoa(i), Label: c.in(f.Name), Hint: c.in(f.Note), Kind: page.NumberField, Width: "m",
-		}
-		if !f.ByRule {
-			q.Hint = strings.TrimSpace(c.l.T("fee.item_hint", c.l.Money(f.Amount)) + " " + q.Hint)
-		}
-		n, _ := v.Fees.Line(i)
-		if n.Listed {
-			q.Hint = c.l.T("fee.item_hint", rateWords(c, n))
-		}
-		if n.Count > 0 {
-			q.Hint = strings.TrimSuffix(q.Hint, ".") + ". " + quoteWords(c.l, n)
-		}
-		q.Value, q.Focus = in.Get(q.Name), i == 0 && len(x.typed) == 0
-		if len(in) == 0 {
-			q.Value = proposed(c.l, v, i)
-		}
-		out = append(out, q)
-	}
-	relief := page.Field{
-		Name: "reason", Label: c.l.T("fee.relief"), Hint: c.l.T("fee.relief_hint"), Kind: page.TextField, Max: 1000,
-		Optional: true,
-	}
-	relief.Value = in.Get("reason")
-	if len(in) == 0 && v.Bill != nil {
-		relief.Value = v.Bill.Reason
-	}
-	for _, l := range v.Fees.Lines {
-		if len(in) == 0 && relief.Value == "" && l.Listed && l.Full == 0 {
-			relief.Value = till.ZeroRateWords(l.Rate)
-		}
-	}
-	return append(append(out, reliefFields(c, v.Fees.Reliefs, "relief", in)...), relief)
-}
-
-// beforeRelief fills in the form as it was when a relief was granted, so that it is not taken off twice. It is nil
-// for a bill without one.
-func beforeRelief(l text.Lang, v view.Dossier) url.Values {
-	ch, ok := till.ChoiceOf(v.Bill.Charged, v.Fees)
-	if !ok {
-		return nil
-	}
-	in := url.Values{"relief": {ch.Relief}, "reason": {ch.Reason}}
-	for place, amount := range ch.Amounts {
-		in.Set("fee-"+strconv.Itoa(place), l.Number(int64(amount)))
-	}
-	return in
-}
-
-// charge says what is owed, less the relief that was chosen.
-func charge(ctx context.Context, x *actCall, token string) error {
-	owed := dossier.Charged{Items: x.got.charges, Reason: x.got.reason}
-	if ch, _ := typedFeeChoice(x.l, x.shown.Procedure, x.typed, ""); ch.Relief != "" {
-		var err error
-		ch.Reason = x.got.reason
-		if owed, _, err = ch.Charged(x.shown.Fees); err != nil {
-			return err
-		}
-	}
-	return x.acts.Charge(ctx, x.actor, x.shown.Chain, owed.Items, owed.Reason, token)
-}
-
 // feeUnit says what a fee is counted by, "" for one that is not counted.
 func feeUnit(l text.Lang, f directory.Fee) string {
 	switch t, counted := tariff.Of(f); {
@@ -275,113 +196,10 @@ func quoteWords(l text.Lang, q tariff.Line) string {
 	return l.T("fee.quote", count, l.Money(q.Amount))
 }
 
-// proposed is the amount of a fee before anything is typed: what was said before, else that of the catalogue.
-func proposed(l text.Lang, v view.Dossier, i int) string {
-	if v.Bill != nil && v.Bill.Said {
-		for _, x := range v.Bill.Items {
-			if int(x.Fee) == i {
-				return l.Number(int64(x.Amount))
-			}
-		}
-		return ""
-	}
-	if line, ok := v.Fees.Line(i); ok && !line.Open && !line.LacksPages() {
-		return l.Number(int64(line.Amount))
-	}
-	return ""
-}
-
-// typedCharges reads what is to be paid.
-func typedCharges(l text.Lang, v view.Dossier, in url.Values) (out []dossier.Charge, faults []page.Problem) {
-	for i, f := range v.Procedure.Fees {
-		name := "fee-" + strconv.Itoa(i)
-		if typed(in, name) == "" {
-			continue
-		}
-		n, ok := typedMoney(in, name)
-		if !ok {
-			faults = append(faults, page.Problem{Field: name, Text: l.T("fault.money")})
-		} else if n > 0 {
-			out = append(out, dossier.Charge{Name: f.Name.VI, Amount: n, Fee: uint16(i)})
-		}
-	}
-	return out, faults
-}
-
 // typedMoney reads an amount in đồng.
 func typedMoney(in url.Values, name string) (uint64, bool) {
 	n, ok := input.Money(in.Get(name))
 	return n, ok && n <= dossier.MaxMoney
-}
-
-// payFields ask for a payment: all that is left, unless somebody says otherwise.
-func payFields(x *actCall) []page.Field {
-	c, v, in := x.call, x.shown, x.typed
-	offer := x.till.Offer(x.actor, v.Procedure, tariff.Case{})
-	if offer.Electronic {
-		return electronicPayFields(c.l, left(v), in)
-	}
-	if len(in) > 0 {
-		return page.PayFields(c.l, in.Get("amount"), in.Get("means"), in.Get("series"), in.Get("number"))
-	}
-	series := offer.Series
-	out := page.PayFields(c.l, c.l.Number(int64(left(v))), "", series, "")
-	for i := range out { // what is left to be typed, as a rule
-		out[i].Focus = out[i].Name == "number" && series != "" || out[i].Name == "series" && series == ""
-	}
-	return out
-}
-
-func payLead(x *actCall, key string) string {
-	if x.till.Offer(x.actor, x.shown.Procedure, tariff.Case{}).Electronic {
-		key = "bl.pay_text"
-	}
-	return x.l.T(key, x.l.Money(left(x.shown)))
-}
-
-func left(v view.Dossier) uint64 {
-	if v.Bill == nil {
-		return 0
-	}
-	return v.Bill.Left()
-}
-
-// refundFields ask which payment is taken back.
-func refundFields(x *actCall) []page.Field {
-	l, v, in := x.l, x.shown, x.typed
-	f := page.Field{Name: "payment", Label: l.T("fee.payment"), Kind: page.RadioField}
-	var bill dossier.Bill // of a free procedure there is none
-	if v.Bill != nil {
-		bill = *v.Bill
-	}
-	for _, p := range bill.Payments {
-		if p.Back == 0 {
-			id := p.ID.String()
-			label := l.Money(p.Amount) + ", " + meansName(l, p.Means) + ", " + l.T("fee.receipt", receipt(p.Paid))
-			f.Options = append(f.Options, page.Option{Value: id, Label: label, Chosen: in.Get("payment") == id})
-		}
-	}
-	return []page.Field{f}
-}
-
-// returnFields ask how a result is handed over, and why before the fee is settled.
-func returnFields(x *actCall) []page.Field {
-	l, v, in := x.l, x.shown, x.typed
-	wish := deliveryFormOf(v).now
-	out := []page.Field{page.MethodField(l, in.Get("method"))}
-	if v.Intake != nil || v.Delivery.Method != "" {
-		out[0] = page.MethodField(l, cmp.Or(in.Get("method"), wish.Method))
-		out[0].Hint = l.T("delivery.wished", deliveryWords(x.call, wish, v.Office.Code)) + "."
-		if v.Applicant.Account == "" {
-			out[0].Hint += " " + l.T("counter.no_account")
-		}
-	}
-	if v.Bill != nil && !v.Bill.Settled() {
-		why := unpaidField(l, in)
-		why.Hint = l.T("own_rate.why_only")
-		out = append(append(out, settleFields(x)...), why)
-	}
-	return out
 }
 
 // feeAccount asks the office's admin for the account to which fees are transferred.

@@ -11,7 +11,6 @@ import (
 	"motcua/directory"
 	"motcua/directory/tariff"
 	"motcua/node/dossier"
-	"motcua/node/office"
 	"motcua/node/page"
 	"motcua/node/text"
 	"motcua/node/till"
@@ -24,11 +23,6 @@ type ratePages struct {
 	till       *till.Till
 	procedures ProcedureTables
 	inCharge   func(directory.Procedure, directory.OfficeCode) bool
-}
-
-func (s *site) wireRates(o *office.Office, n Node) {
-	s.rates = &ratePages{till: &o.Till, procedures: n.Procedures, inCharge: o.Drafts.InCharge}
-	s.menu.link(menuMoney, "own_rate.title", ratesPath, nil)
 }
 
 // feeID names a fee in a form: the procedure's code, and for any but its first fee the place.
@@ -210,5 +204,5 @@ func basisWords(c *call, l tariff.Line) string {
 	if !l.Own {
 		return l.Rate.Basis
 	}
-	return c.l.T("own_rate.at_office", c.framer.lookup.officeName(c, c.here)) + "; " + l.Rate.Basis
+	return c.l.T("own_rate.at_office", c.lookup.officeName(c, c.here)) + "; " + l.Rate.Basis
 }

@@ -3,6 +3,7 @@ package web
 import (
 	"cmp"
 	"context"
+	"errors"
 	"slices"
 	"strings"
 
@@ -20,12 +21,12 @@ const settleAmount = feePrefix + "amount"
 
 // settleFields take what is still owed. Where nobody has said what that is, they ask for it too. No way of payment
 // is chosen in advance.
-func settleFields(x *actCall) []page.Field {
+func (h *feeActs) settleFields(x *actCall) []page.Field {
 	v := x.shown
 	if why, _ := allowed(v, act.Charged); v.Bill == nil || v.Bill.Settled() || why != nil {
 		return nil
 	}
-	offer := x.till.Offer(x.actor, v.Procedure, tariff.Case{})
+	offer := h.till.Offer(x.actor, v.Procedure, tariff.Case{})
 	offer.Proposal = v.Fees
 	out := counterFeeFields(x.call, offer, x.typed, feePrefix)
 	means := page.Named(out, feePrefix+"means")
@@ -50,27 +51,30 @@ func settleFields(x *actCall) []page.Field {
 }
 
 func readSettling(x *actCall) (faults []page.Problem) {
-	x.got.settling, faults = typedFeeChoice(x.l, x.shown.Procedure, x.typed, feePrefix)
-	if x.got.settling.Means == 0 || !x.typed.Has(settleAmount) {
+	in := inputOf[feeInput](x)
+	in.settling, faults = typedFeeChoice(x.l, x.shown.Procedure, x.typed, feePrefix)
+	if in.settling.Means == 0 || !x.typed.Has(settleAmount) {
 		return faults
 	}
 	amount, ok := typedMoney(x.typed, settleAmount)
-	x.got.paid.Amount = amount
+	in.paid.Amount = amount
 	return append(faults, x.faultUnless(ok && amount > 0, settleAmount, "fault.money")...)
 }
 
 // settled takes the fee before it does an act. The money is in the drawer even if the act is then refused, so it is
 // a commit of its own, and the form comes back with the bill as it then stands.
-func settled(do func(context.Context, *actCall, string) error) func(context.Context, *actCall, string) error {
-	return func(ctx context.Context, x *actCall, token string) error {
-		ch, b := x.got.settling, x.shown.Bill
-		if b == nil || b.Settled() || !saysFee(ch, *b) {
+func (h *feeActs) settled(handler actHandler) actHandler {
+	do := handler.do
+	handler.fault = settlingFault
+	handler.do = func(ctx context.Context, x *actCall, token string) error {
+		in, b := inputOf[feeInput](x), x.shown.Bill
+		if b == nil || b.Settled() || !saysFee(in.settling, *b) {
 			return do(ctx, x, token)
 		}
 		if why, _ := allowed(x.shown, x.entry.Kind); why != nil {
 			return why
 		}
-		err := office.Batches{Acts: x.acts}.Settle(ctx, x.actor, x.shown.Chain, ch, x.got.paid.Amount, token)
+		err := office.Batches{Acts: h.acts}.Settle(ctx, x.actor, x.shown.Chain, in.settling, in.paid.Amount, token)
 		if err != nil {
 			return err
 		}
@@ -82,6 +86,7 @@ func settled(do func(context.Context, *actCall, string) error) func(context.Cont
 		}
 		return do(ctx, x, token)
 	}
+	return handler
 }
 
 // saysFee tells whether an officer has taken money, or has said what is owed.
@@ -89,14 +94,20 @@ func saysFee(ch till.Choice, b dossier.Bill) bool {
 	return ch.Means != 0 || !b.Said && (len(ch.Amounts) > 0 || ch.Relief != "")
 }
 
-// settlingControl is the control of settleFields beside which a rule is said, "" for none.
-func settlingControl(x *actCall, code dossier.RuleCode) string {
+// settlingFault puts a rule about the fee beside its control of settleFields.
+func settlingFault(x *actCall, err error) []page.Problem {
+	rule, ok := errors.AsType[*dossier.Rule](err)
+	if !ok {
+		return nil
+	}
 	name := map[dossier.RuleCode]string{
 		dossier.RuleReceipt: "number", dossier.RuleUncharged: "means", dossier.RuleRelief: "fee-reason",
 		dossier.RuleExcess: "fee-reason", dossier.RuleAmount: "amount",
-	}[code]
-	if name == "" || x.entry.Kind != act.Returned && x.entry.Kind != act.PartReturned {
-		return ""
-	}
-	return feePrefix + name
+	}[rule.Code]
+	return faultIf(name != "", feePrefix+name, x.in(rule.Message))
+}
+
+func readMethod(x *actCall) []page.Problem {
+	x.got.method = x.typed.Get("method")
+	return append(x.faultUnless(x.got.method != "", "method", "fault.method"), readSettling(x)...)
 }

@@ -18,13 +18,9 @@ import (
 type figurePages struct {
 	made       *madeFiles
 	ministries *ministryPages
-	figures    interface {
-		Counted(directory.Account, figures.Query, report.Cell, int, int) ([]figures.CountedLine, int, error)
-		Count(directory.Account, figures.Query) (figures.Table, error)
-		Definitions(directory.Date) report.Definitions
-	}
-	lookup *lookup
-	why    *whyPages
+	figures    *figures.Counter
+	lookup     *lookup
+	why        *whyPages
 }
 
 // askedFigures is what the address asks for: the present reporting quarter unless it names days.

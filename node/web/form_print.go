@@ -2,7 +2,6 @@ package web
 
 import (
 	"cmp"
-	"context"
 	"net/http"
 	"slices"
 	"strings"
@@ -12,6 +11,7 @@ import (
 	"motcua/node/form"
 	"motcua/node/internal/formprint"
 	"motcua/node/internal/heavy"
+	"motcua/node/office"
 	"motcua/node/page"
 	"motcua/node/premises"
 	"motcua/node/view"
@@ -20,15 +20,9 @@ import (
 // formPrints give out the form of a procedure as PDF. They read its answers as the pages do, so rights and the record
 // of looks are the same.
 type formPrints struct {
-	desk interface {
-		Dossier(context.Context, directory.Account, digest.Digest) (view.Dossier, error)
-	}
-	drafts interface {
-		View(ctx context.Context, c premises.Citizen, id string) (view.Draft, error)
-	}
-	portal interface {
-		MyDossier(ctx context.Context, c premises.Citizen, code string) (view.Dossier, error)
-	}
+	desk       *view.Desk
+	drafts     *office.Drafts
+	portal     *view.Portal
 	offices    OfficeTables
 	procedures ProcedureTables
 }

@@ -1,6 +1,7 @@
 package web
 
 import (
+	"motcua/node/front"
 	"motcua/node/internal/quota"
 	"motcua/node/page"
 	"motcua/node/store"
@@ -11,16 +12,13 @@ import (
 
 // framer makes what surrounds every page: the office, the state of the line, and alarms.
 type framer struct {
-	door     func() string // the province's address
 	edition  Edition
 	line     Line
 	lookup   *lookup
-	nation   *nationFacts
-	sendings interface {
-		Strip() (view.Strip, error)
-	}
-	store *store.Store
-	quota *quota.Quota
+	slot     slot[*page.Frame]
+	sendings *view.Sendings
+	store    *store.Store
+	quota    *quota.Quota
 }
 
 // frame is what surrounds the page.
@@ -28,7 +26,7 @@ func (fr *framer) frame(c *call) page.Frame {
 	f := page.Frame{
 		Lang: c.l, Site: c.door, Path: c.other(), Province: c.in(fr.edition.Genesis().Province), User: c.user,
 		Admin: c.admin, Head: c.head, Now: c.now(), CSS: page.CSS(c.door).Path,
-		Office: fr.lookup.thisOffice(c), Down: fr.nation.lines(c), NoCounter: c.noCounter,
+		Office: fr.lookup.thisOffice(c), NoCounter: c.noCounter,
 	}
 	if done := c.done(); done != "" {
 		f.Notice = c.l.T("notice." + done)
@@ -51,12 +49,12 @@ func tag(l text.Lang, key string, tone text.Tone) page.Tag {
 }
 
 // alarms are what stands above a page of the desk. The page of stored data lists the damage itself.
-func (fr *framer) alarms(c *call, p page.Page) (out []page.Alarm) {
+func (fr *framer) alarms(c *call) (out []page.Alarm) {
 	r, err := upkeep.ReportOf(fr.store, c.now())
 	if err != nil {
 		c.log.Error("damage not known", "err", err)
 	}
-	if _, lists := p.(page.StoredData); !lists {
+	if !c.listsDamage {
 		out = page.DamageAlarms(c.l, r.Damage, c.now())
 	}
 	switch r.Room {
@@ -70,4 +68,10 @@ func (fr *framer) alarms(c *call, p page.Page) (out []page.Alarm) {
 		}
 	}
 	return out
+}
+
+// provinceAddress is the one address of the province's portal, "" where it has none.
+func (fr *framer) provinceAddress(c *call) string {
+	a, _ := fr.edition.Annex(front.Annex, c.date())
+	return front.AddressIn(a)
 }

@@ -19,11 +19,6 @@ import (
 	"motcua/node/text"
 )
 
-// greeter is all that a page for anyone needs of the gate.
-type greeter interface {
-	greet(*call)
-}
-
 // admins know who is the office's admin.
 type admins interface {
 	IsAdmin(directory.Account) bool
@@ -31,27 +26,17 @@ type admins interface {
 
 // gate finds out who asks, and lets them through to a handler or sends them to sign in.
 type gate struct {
-	accounts interface {
-		Account(context.Context, directory.AccountID) (directory.Account, error)
-		MustAddFactor(directory.Account) bool
-	}
+	accounts *people.Accounts
 	guests   *filing.Guests
 	line     Line
 	quota    *quota.Quota
 	rights   admins
 	roles    func(a directory.Account) (out []directory.Role)
-	sessions interface {
-		Account(session.Session) directory.Account
-		Prolong(context.Context, session.Session, people.Origin) (bool, error)
-		Refresh(context.Context, directory.AccountID)
-	}
-	signIns interface {
-		Over(directory.Account, session.Session) bool
-	}
-	signer Signer
+	sessions *people.Sessions
+	signIns  *people.SignIns
+	signer   Signer
 
-	// acting puts an agent into the account of the draft or dossier that an address names.
-	acting func(*call, premises.Citizen) (premises.Citizen, error)
+	agents slot[*premises.Citizen]
 }
 
 // signedOut takes the session away and goes on: at the desk to its door, in the portal to a page.
@@ -231,8 +216,7 @@ func (gt *gate) citizen(h func(*call, premises.Citizen) error) handler {
 			return c.lead(s)
 		}
 		defer chargeQuota(c, gt.quota, who.Account)()
-		who, err := gt.acting(c, who)
-		if err != nil {
+		if err := gt.agents.fill(c, &who); err != nil {
 			return err
 		}
 		return h(c, who)

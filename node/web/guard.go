@@ -21,25 +21,25 @@ const scripted = policy + "; script-src 'self'"
 const renewed = scripted + "; connect-src 'self'"
 
 // guard sets the headers of every answer and stops requests that another site makes a browser send.
-func (s *site) guard(next http.Handler) http.Handler {
+func (h *host) guard(next http.Handler) http.Handler {
 	cross := http.NewCrossOriginProtection()
 	cross.SetDenyHandler(http.HandlerFunc(func(w http.ResponseWriter, r *http.Request) {
-		showStatus(s.newCall(w, r, langOf(r), page.Portal), http.StatusForbidden, "")
+		showStatus(h.newCall(w, r, langOf(r), page.Portal), http.StatusForbidden, "")
 	}))
 	inner := cross.Handler(next)
 	return http.HandlerFunc(func(w http.ResponseWriter, r *http.Request) {
-		h := w.Header()
-		h.Set("Content-Security-Policy", policy)
-		h.Set("X-Content-Type-Options", "nosniff")
-		h.Set("X-Frame-Options", "DENY")
+		header := w.Header()
+		header.Set("Content-Security-Policy", policy)
+		header.Set("X-Content-Type-Options", "nosniff")
+		header.Set("X-Frame-Options", "DENY")
 		// Under "no-referrer" browsers send "Origin: null" with every form. Over plain HTTP, and in Safari before 16.4,
 		// the origin is all that tells our forms from those of another site.
-		h.Set("Referrer-Policy", "same-origin")
-		h.Set("Cross-Origin-Opener-Policy", "same-origin")
-		h.Set("Cross-Origin-Resource-Policy", "same-origin")
-		h.Set("Permissions-Policy", "camera=(), microphone=(), geolocation=()")
+		header.Set("Referrer-Policy", "same-origin")
+		header.Set("Cross-Origin-Opener-Policy", "same-origin")
+		header.Set("Cross-Origin-Resource-Policy", "same-origin")
+		header.Set("Permissions-Policy", "camera=(), microphone=(), geolocation=()")
 		if r.TLS != nil {
-			h.Set("Strict-Transport-Security", "max-age=31536000")
+			header.Set("Strict-Transport-Security", "max-age=31536000")
 		}
 		inner.ServeHTTP(w, r)
 	})
@@ -53,12 +53,10 @@ func langOf(r *http.Request) text.Lang {
 	return text.VI
 }
 
-func cutPattern(p string) (method, path string, ok bool) { return strings.Cut(p, " ") }
-
-func (s *site) newCall(w http.ResponseWriter, r *http.Request, l text.Lang, door page.Site) *call {
+func (h *host) newCall(w http.ResponseWriter, r *http.Request, l text.Lang, door page.Site) *call {
 	return &call{
-		here: s.here, now: s.now, log: s.log, framer: s.framer, kept: s.kept, pool: s.pool, lists: s.sharedLists,
-		w: w, r: r, l: l, door: door,
+		here: h.office.Code, now: h.office.Now, log: h.log, framer: h.framer, kept: h.kept, lookup: h.lookup,
+		pool: &h.office.Blobs.Heavy, lists: h.office.Routes.SharedLists, w: w, r: r, l: l, door: door,
 	}
 }
 
@@ -66,17 +64,17 @@ func (s *site) newCall(w http.ResponseWriter, r *http.Request, l text.Lang, door
 const maxForm = 512 << 10
 
 // handle runs a handler and shows what went wrong.
-func (s *site) handle(l text.Lang, door page.Site, h handler) http.Handler {
+func (h *host) handle(l text.Lang, door page.Site, serve handler) http.Handler {
 	return http.HandlerFunc(func(w http.ResponseWriter, r *http.Request) {
-		c := s.newCall(w, r, l, door)
+		c := h.newCall(w, r, l, door)
 		c.r = r.WithContext(heavy.WithSender(r.Context(), func() heavy.Sender { return senderOf(c) }))
 		defer c.parts.close()
 		w.Header().Set("Cache-Control", "no-store")
-		if c.clock = s.clock(); r.Method == http.MethodPost {
+		if c.clock = h.office.Clock; r.Method == http.MethodPost {
 			c.undated = c.clock.Ready() != nil // it may wait for the first comparison, so it comes before any reading
 		}
-		if err := h(c); err != nil {
-			s.failures.fail(c, err)
+		if err := serve(c); err != nil {
+			h.failures.fail(c, err)
 		}
 	})
 }

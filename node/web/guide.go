@@ -17,16 +17,10 @@ import (
 // address, and nothing is stored.
 type guidePages struct {
 	catalogue   *catalogue
-	gate        greeter
-	portalPages interface {
-		current(*call) (directory.Procedure, error)
-		service(*call, directory.Procedure) page.Service
-	}
-	procedures ProcedureTables
-	startPages interface {
-		inCharge(*call, directory.Procedure) []directory.Office
-	}
-	tariffs func(directory.Date) tariff.Book
+	gate        *gate
+	portalPages *portalPages
+	procedures  ProcedureTables
+	tariffs     func(directory.Date) tariff.Book
 }
 
 // answerPrefix keeps the editor's ids of questions apart from the other names in an address.

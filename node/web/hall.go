@@ -1,7 +1,6 @@
 package web
 
 import (
-	"context"
 	"errors"
 	"net/http"
 	"net/url"
@@ -25,12 +24,8 @@ type hallPages struct {
 	offices OfficeTables
 	rights  admins
 	script  page.Style
-	signIns interface {
-		End(ctx context.Context, id directory.AccountID, which string) error
-	}
-	staff interface {
-		Members(directory.Account) ([]directory.Account, error)
-	}
+	signIns *people.SignIns
+	staff   *people.Staff
 }
 
 // The waiting hall: a screen that shows which number goes where, devices that give numbers, and the counters that call

@@ -1,7 +1,6 @@
 package web
 
 import (
-	"context"
 	"strings"
 
 	"motcua/directory"
@@ -13,11 +12,7 @@ import (
 
 // handOverPages show and order the hand-over of an office that closes.
 type handOverPages struct {
-	giver interface {
-		Closure() (handover.Closure, bool, error)
-		Give(context.Context, directory.Account, directory.OfficeCode, []string) error
-		Order(context.Context, directory.Account, directory.OfficeCode) error
-	}
+	giver  *handover.Giver
 	rights admins
 }
 

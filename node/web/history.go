@@ -1,25 +1,21 @@
 package web
 
 import (
-	"context"
 	"strings"
 	"time"
 
 	"motcua/directory"
 	"motcua/node/page"
+	"motcua/node/people"
 	"motcua/node/text"
 )
 
 // historyPages list the changes of an account.
 type historyPages struct {
-	accounts interface {
-		History(context.Context, directory.Account) ([]directory.Change, error)
-	}
-	lookup  *lookup
-	members *members
-	staff   interface {
-		NameOf(directory.AccountID) string
-	}
+	accounts *people.Accounts
+	lookup   *lookup
+	members  *members
+	staff    *people.Staff
 }
 
 // changes shows the history of one's own account in plain words.

@@ -1,7 +1,6 @@
 package web
 
 import (
-	"context"
 	"errors"
 	"net/url"
 	"strconv"
@@ -10,30 +9,20 @@ import (
 	"motcua/directory"
 	"motcua/node/act"
 	"motcua/node/dossier"
+	"motcua/node/office"
 	"motcua/node/page"
-	"motcua/node/result"
 	"motcua/node/view"
 )
 
 // intakePages let the desk accept or refuse a submission.
 type intakePages struct {
-	checker *result.Checker
-	team    *teamPages
-	trails  *trails
-	acts    interface {
-		Accept(ctx context.Context, actor directory.Account, code string, token string) (string, error)
-		Refuse(ctx context.Context, actor directory.Account, code string, reason string, token string) error
-	}
-	desk interface {
-		Dossier(context.Context, directory.Account, digest.Digest) (view.Dossier, error)
-		Submission(ctx context.Context, actor directory.Account, code string) (view.Dossier, error)
-	}
-	dossierPages interface {
-		acts(*call, view.Dossier) []page.Act
-	}
-	lists interface {
-		List(context.Context, directory.Account, view.Filter) (view.Page, error)
-	}
+	slots        *deskSlots
+	team         *teamPages
+	trails       *trails
+	acts         *office.Acts
+	desk         *view.Desk
+	dossierPages *dossierPages
+	lists        *view.Lists
 }
 
 func (h *intakePages) submission(c *call, a directory.Account) error {
@@ -62,20 +51,19 @@ func (h *intakePages) showSubmission(
 	h.trails.enter(c, a, v.Chain)
 	out := page.Submission{
 		Form: page.Form{Once: newOnce(), Problems: faults}, OnceRefuse: newOnce(), Bar: dossierBar(c, v),
-		Groups: deskGroups(c, v), Team: h.team.teamwork(c, a, v.Chain),
-		Slots: deskSlots(c, v), Today: c.due(v.Due.Time(), explainDue(c.l, v.Due.Time(), v.Explanation), false),
+		Groups: h.dossierPages.groups(c, v), Team: h.team.teamwork(c, a, v.Chain),
+		Slots: deskPapers(c, v), Today: c.due(v.Due.Time(), explainDue(c.l, v.Due.Time(), v.Explanation), false),
 		Reason: page.ReasonField(c.l, reason).With(faults), Grounds: groundFields(c, act.Refused, v, ""),
 	}
 	if out.Revisions = revisions(v); out.Revisions > 0 {
 		out.Warnings = append(out.Warnings, c.l.T("correct.desk"))
 	}
-	tellSignatures(c, h.checker, v.Chain, out.Slots, nil)
 	for _, s := range out.Slots {
 		if len(s.Files) == 0 && !s.Optional && !s.OnPaper {
 			out.Warnings = append(out.Warnings, c.l.T("submission.short", s.Name))
 		}
 	}
-	out.Ask, out.Prints, out.Told = wantedOf(c, v), letterLinks(c, v), toldOf(c.l, v.Told)
+	out.Ask, out.Told = wantedOf(c, v), toldOf(c.l, v.Told)
 	if why, _ := allowed(v, act.Accepted); why != nil {
 		out.Wait = c.in(why.Message)
 	}
@@ -87,13 +75,9 @@ func (h *intakePages) showSubmission(
 			out.Acts = append(out.Acts, button)
 		}
 	}
-	if at := actURL(c, v, act.Rectified); at != "" {
-		out.Acts = append(out.Acts, page.Act{Label: c.l.T("act.rectify"), URL: at})
+	if err := h.slots.submission.fill(c, dossierSlot[page.Submission]{a, v, &out}); err != nil {
+		return err
 	}
-	if isEmpty(v) {
-		out.Warnings = append(out.Warnings, c.l.T("rectify.empty"))
-	}
-	c.viewPapers(v)
 	return c.show(out)
 }
 

@@ -4,10 +4,8 @@ import (
 	"context"
 	"fmt"
 	"os"
-	"os/exec"
 	"path/filepath"
 	"regexp"
-	"slices"
 	"strings"
 	"testing"
 	"time"
@@ -19,6 +17,8 @@ import (
 	"github.com/chromedp/chromedp"
 	"github.com/chromedp/chromedp/kb"
 	"golang.org/x/text/unicode/norm"
+
+	"motcua/crypto/testdata/testenv"
 )
 
 // keyboard is an officer at a real Chromium, without a mouse.
@@ -36,15 +36,8 @@ func (n *node) keyboard(t *testing.T, login string) *keyboard {
 
 // inChromium starts a browser for the pages of a node.
 func (n *node) inChromium(t *testing.T) *keyboard {
-	names := []string{"chromium", "chromium-browser", "google-chrome", "chrome"}
-	i := slices.IndexFunc(names, func(name string) bool { _, err := exec.LookPath(name); return err == nil })
-	if i < 0 && os.Getenv("CI") != "" {
-		t.Fatal("no Chromium: the gate must install it (see .ci/run)")
-	} else if i < 0 {
-		t.Skip("NOT TESTED: the counter by keyboard needs Chromium (apt-get install chromium)")
-	}
 	ctx, cancel := chromedp.NewExecAllocator(t.Context(), append(chromedp.DefaultExecAllocatorOptions[:],
-		chromedp.ExecPath(names[i]), chromedp.Flag("no-sandbox", os.Geteuid() == 0),
+		chromedp.ExecPath(testenv.Program(t, "chromium")), chromedp.Flag("no-sandbox", os.Geteuid() == 0),
 		chromedp.Flag("no-proxy-server", true), chromedp.Flag("force-prefers-reduced-motion", true))...)
 	t.Cleanup(cancel)
 	ctx, cancel = chromedp.NewContext(ctx)

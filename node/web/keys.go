@@ -2,7 +2,6 @@ package web
 
 import (
 	"cmp"
-	"context"
 	"net/url"
 	"slices"
 	"strings"
@@ -13,29 +12,17 @@ import (
 	"motcua/node/apikey"
 	"motcua/node/feed"
 	"motcua/node/page"
-	"motcua/node/store"
 	"motcua/node/text"
 )
 
 // keyPages let the admin make and revoke the keys of programs, and a signatory give them a mandate.
 type keyPages struct {
-	lookup  *lookup
-	repeats *repeats
-	secrets *repeats // shown once, by account and key
-	keys    interface {
-		List(directory.Account) ([]apikey.Key, error)
-		Make(context.Context, directory.Account, apikey.Terms) (apikey.Key, string, error)
-		Revoke(ctx context.Context, admin directory.Account, id string) error
-	}
-	webhooks interface {
-		Get(key string) (store.Webhook, feed.Failure, error)
-	}
-	mandates interface {
-		Decides(apikey.Key) bool
-		MayMandate(directory.Account, apikey.Key) bool
-		GiveMandate(ctx context.Context, signatory directory.Account, id, decision string) error
-		EndMandate(ctx context.Context, actor directory.Account, id string) error
-	}
+	lookup   *lookup
+	repeats  *repeats
+	secrets  *repeats // shown once, by account and key
+	keys     *apikey.Keys
+	webhooks *feed.Webhooks
+	mandates *apikey.Keys
 }
 
 const (
@@ -45,15 +32,6 @@ const (
 )
 
 var errNoKeyChange = directory.Errorf("change key", directory.Denied, "the account may not do this to a key")
-
-func (s *site) keyRoutes(add func(string, handler)) {
-	officer := s.gate.officer
-	add("GET /desk/keys", officer(s.keys.list))
-	add("GET /desk/keys/make", officer(fresh(s.keys.makeForm)))
-	add("POST /desk/keys/make", officer(fresh(s.keys.makeDo)))
-	add("GET /desk/keys/{id}/{change}", officer(fresh(s.keys.changeForm)))
-	add("POST /desk/keys/{id}/{change}", officer(fresh(s.keys.changeDo)))
-}
 
 func (h *keyPages) list(c *call, a directory.Account) error {
 	all, err := h.keys.List(a)

@@ -2,7 +2,6 @@ package web
 
 import (
 	"cmp"
-	"context"
 	"net/url"
 	"time"
 
@@ -20,15 +19,8 @@ type leadPages struct {
 	why     *whyPages
 	ledger  *ledger.Ledger
 	raised  *raisedPages
-	figures interface {
-		Definitions(directory.Date) report.Definitions
-		Late(directory.Account, figures.Query) ([]digest.Digest, error)
-		Quality(context.Context, directory.Account, figures.Query) (figures.Quality, error)
-	}
-	team interface {
-		Roster() (*team.Roster, error)
-		Loads(*team.Roster) (map[directory.AccountID]team.Load, error)
-	}
+	figures *figures.Counter
+	team    *team.Team
 }
 
 // leadRows is how many lines of a list the head's page has.

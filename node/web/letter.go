@@ -3,7 +3,6 @@ package web
 import (
 	"bytes"
 	"cmp"
-	"context"
 	"net/http"
 	"net/url"
 	"strconv"
@@ -24,14 +23,8 @@ import (
 
 // letterPages give out the sheets about one dossier. These are in Vietnamese whatever the reader's language.
 type letterPages struct {
-	desk interface {
-		Slip(ctx context.Context, actor directory.Account, code string) (view.Slip, error)
-	}
-	press interface {
-		Mine(context.Context, premises.Citizen, string, letter.Which, printout.Paper) (press.File, error)
-		Print(context.Context, directory.Account, digest.Digest, letter.Which, printout.Paper) (press.File, error)
-		Sheet(context.Context, directory.Account, digest.Digest, letter.Which) (printout.Sheet, error)
-	}
+	desk  *view.Desk
+	press *press.Press
 }
 
 // printLink offers a sheet on both papers. N is 0 for the last of its kind.

@@ -20,7 +20,7 @@ func groundFields(c *call, k act.Kind, v view.Dossier, chosen string) []page.Fie
 	if !v.Accepted.IsZero() {
 		day = directory.DateOf(v.Accepted.Time())
 	}
-	forms, _ := formset.On(c.framer.edition, day) // whole in any case; the press logs the error
+	forms, _ := formset.On(c.lookup.edition, day) // whole in any case; the press logs the error
 	f := page.Field{
 		Name: "standard", Label: c.l.T("letter.ground"), Hint: c.l.T("letter.ground_hint"), Kind: page.SelectField,
 		Optional: true,

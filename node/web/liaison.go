@@ -44,10 +44,11 @@ func liaisonOf(c *call, v view.Dossier) (out page.Liaison) {
 	return out
 }
 
-// liaisonAdvice tells the applicant of a tax notice or a partial result, in the place of the usual advice.
+// liaisonAdvice tells the applicant of a tax notice or a partial result, in the place of the usual advice. A fee that is
+// owed comes before both.
 func liaisonAdvice(l text.Lang, v view.Dossier, usual string) string {
 	switch {
-	case v.Status != dossier.StatusWaiting:
+	case v.Status != dossier.StatusWaiting, v.Bill != nil && v.Bill.Owed() > 0:
 	case v.Duty.NoticeAt != 0:
 		return l.T("told.duty.do")
 	case slices.ContainsFunc(v.Parts, func(p sheet.Part) bool { return p.Part.Waits() }):

@@ -20,6 +20,12 @@ import (
 // consultRows is how many offices one form asks. The form can be sent again for more.
 const consultRows = 5
 
+// liaisonActs are the acts of the work with other offices and with outside bodies.
+type liaisonActs struct {
+	liaison *liaison.Liaison
+	fees    *feeActs
+}
+
 // liaisonInput is what the fields of the work with others have read.
 type liaisonInput struct {
 	addressees []liaison.Addressee
@@ -30,13 +36,13 @@ type liaisonInput struct {
 	settlement dossier.Settlement
 }
 
-func (x *actCall) on(token string) liaison.On {
+func actOn(x *actCall, token string) liaison.On {
 	return liaison.On{Actor: x.actor, Chain: x.shown.Chain, Token: token}
 }
 
 // proposed is what the catalogue suggests for the form. Where that fails it is empty, and the act says why.
-func (x *actCall) proposed() liaison.Proposal {
-	p, _ := x.liaison.Propose(x.entry.Kind, x.shown.Chain)
+func (h *liaisonActs) proposed(x *actCall) liaison.Proposal {
+	p, _ := h.liaison.Propose(x.entry.Kind, x.shown.Chain)
 	return p
 }
 
@@ -44,13 +50,6 @@ func wordsField(x *actCall, name, label string) page.Field {
 	f := page.NoteField(x.l, x.typed.Get(name))
 	f.Name, f.Label, f.Hint, f.Optional = name, x.l.T(label), x.l.T("liaison.seen"), false
 	return f
-}
-
-func lineField(x *actCall, name, label string) page.Field {
-	return page.Field{
-		Name: name, Label: x.l.T(label), Kind: page.TextField, Value: x.typed.Get(name), Max: 200,
-		MaxBytes: dossier.MaxName, Optional: true,
-	}
 }
 
 // choiceField offers some options. A single one is chosen already.
@@ -77,9 +76,9 @@ func readNumbered[N ~uint8](x *actCall, name string, last N, into *N) []page.Pro
 	return x.faultUnless(n > 0 && N(n) <= last, name, "liaison.choose")
 }
 
-func askedWhatFields(x *actCall) []page.Field {
+func (h *liaisonActs) askedWhatFields(x *actCall) []page.Field {
 	f := wordsField(x, "note", "liaison.question")
-	f.Value = cmp.Or(f.Value, x.proposed().Question)
+	f.Value = cmp.Or(f.Value, h.proposed(x).Question)
 	return []page.Field{f}
 }
 
@@ -98,14 +97,14 @@ func consulteeControls(row int) (office, day string) {
 	return fmt.Sprint("office-", row+1), fmt.Sprint("until-", row+1)
 }
 
-func consulteeFields(x *actCall) (out []page.Field) {
+func (h *liaisonActs) consulteeFields(x *actCall) (out []page.Field) {
 	var offices []page.Option
 	for _, o := range x.lookup.offices.Offices(x.date()) {
 		if o.Code != x.here && x.lookup.enrolled(x.call, o.Code) {
 			offices = append(offices, page.Option{Value: string(o.Code), Label: x.lookup.officeName(x.call, o.Code)})
 		}
 	}
-	proposed := x.proposed()
+	proposed := h.proposed(x)
 	for row := range max(1, min(consultRows, len(offices))) {
 		name, dayName := consulteeControls(row)
 		who := page.Field{
@@ -124,34 +123,34 @@ func consulteeFields(x *actCall) (out []page.Field) {
 	return append(out, lateFields(x)...)
 }
 
-func readConsultees(x *actCall) (faults []page.Problem) {
+func (h *liaisonActs) readConsultees(x *actCall) (faults []page.Problem) {
 	for row := range consultRows {
 		name, day := consulteeControls(row)
 		if code := x.typed.Get(name); code != "" {
 			enrolled := x.lookup.enrolled(x.call, directory.OfficeCode(code))
-			faults = slices.Concat(faults, x.faultUnless(enrolled, name, "liaison.choose"), addAddressee(x, code, day))
+			faults = slices.Concat(faults, x.faultUnless(enrolled, name, "liaison.choose"), h.addAddressee(x, code, day))
 		}
 	}
-	return checkLate(x, append(faults, x.faultUnless(len(x.got.addressees) > 0, "office-1", "liaison.choose")...))
+	return h.checkLate(x, append(faults, x.faultUnless(len(inputOf[liaisonInput](x).addressees) > 0, "office-1", "liaison.choose")...))
 }
 
-func addAddressee(x *actCall, name, control string) []page.Problem {
+func (h *liaisonActs) addAddressee(x *actCall, name, control string) []page.Problem {
 	day, faults := typedDay(x.l, x.typed, control)
-	x.got.addressees = append(x.got.addressees, liaison.Addressee{Name: name, Day: day})
-	if why := x.liaison.RefusesDay(day); why != nil && faults == nil {
+	inputOf[liaisonInput](x).addressees = append(inputOf[liaisonInput](x).addressees, liaison.Addressee{Name: name, Day: day})
+	if why := h.liaison.RefusesDay(day); why != nil && faults == nil {
 		return []page.Problem{{Field: control, Text: x.in(why.Message)}}
 	}
 	return faults
 }
 
-func addresseeFields(x *actCall) []page.Field {
-	p, body := x.proposed(), lineField(x, "body", "liaison.body")
+func (h *liaisonActs) addresseeFields(x *actCall) []page.Field {
+	p, body := h.proposed(x), lineField(x, "body", "liaison.body")
 	body.Value, body.Hint, body.Optional = cmp.Or(body.Value, p.Name), x.l.T("liaison.body_hint"), false
 	return append([]page.Field{body, answerDayField(x, "until", p)}, lateFields(x)...)
 }
 
-func readAddressee(x *actCall) []page.Problem {
-	return checkLate(x, addAddressee(x, typed(x.typed, "body"), "until"))
+func (h *liaisonActs) readAddressee(x *actCall) []page.Problem {
+	return h.checkLate(x, h.addAddressee(x, typed(x.typed, "body"), "until"))
 }
 
 // awaited are those that the act of the form can be about.
@@ -175,7 +174,7 @@ func awaitedFields(x *actCall) []page.Field {
 
 func readAwaited(x *actCall) []page.Problem {
 	id, err := digest.Parse(x.typed.Get("of"))
-	x.got.awaited = id
+	inputOf[liaisonInput](x).awaited = id
 	return x.faultUnless(err == nil, "of", "liaison.choose")
 }
 
@@ -196,10 +195,10 @@ func opinionFields(x *actCall) []page.Field {
 }
 
 func readOpinion(x *actCall) []page.Problem {
-	x.got.opinion = dossier.Opinion{Text: x.got.reason, Number: typed(x.typed, "number")}
+	inputOf[liaisonInput](x).opinion = dossier.Opinion{Text: x.got.reason, Number: typed(x.typed, "number")}
 	amount, ok := typedMoney(x.typed, "amount")
-	x.got.amount = amount
-	return append(readNumbered(x, "verdict", dossier.Lacks, &x.got.opinion.Verdict),
+	inputOf[liaisonInput](x).amount = amount
+	return append(readNumbered(x, "verdict", dossier.Lacks, &inputOf[liaisonInput](x).opinion.Verdict),
 		x.faultUnless(ok || typed(x.typed, "amount") == "", "amount", "fault.money")...)
 }
 
@@ -208,7 +207,7 @@ func settlementFields(x *actCall) []page.Field {
 }
 
 func readSettlement(x *actCall) []page.Problem {
-	return readNumbered(x, "how", dossier.DutyDropped, &x.got.settlement)
+	return readNumbered(x, "how", dossier.DutyDropped, &inputOf[liaisonInput](x).settlement)
 }
 
 func enclosureFields(x *actCall) []page.Field {
@@ -219,7 +218,7 @@ func remarkFields(x *actCall) []page.Field {
 	return []page.Field{wordsField(x, "note", "liaison.remark")}
 }
 
-func partFields(x *actCall) []page.Field {
+func (h *liaisonActs) partFields(x *actCall) []page.Field {
 	var options []page.Option
 	for _, p := range x.shown.Parts {
 		if p.Part.Waits() {
@@ -231,7 +230,7 @@ func partFields(x *actCall) []page.Field {
 		note.Label, note.Hint, note.Optional = x.l.T("fee.why_unpaid"), x.l.T("own_rate.why_only"), false
 	}
 	out := []page.Field{choiceField(x, "part", "liaison.part", options), page.MethodField(x.l, x.typed.Get("method"))}
-	return append(append(out, settleFields(x)...), note)
+	return append(append(out, h.fees.settleFields(x)...), note)
 }
 
 func readPart(x *actCall) []page.Problem {
@@ -247,32 +246,32 @@ func leadWithQuestion(x *actCall, key string) string {
 	return ""
 }
 
-func consultOffices(ctx context.Context, x *actCall, token string) error {
-	return x.liaison.Consult(ctx, x.on(token), x.got.note, x.got.addressees...)
+func (h *liaisonActs) consultOffices(ctx context.Context, x *actCall, token string) error {
+	return h.liaison.Consult(ctx, actOn(x, token), x.got.note, inputOf[liaisonInput](x).addressees...)
 }
 
-func giveOpinion(ctx context.Context, x *actCall, token string) error {
-	return x.liaison.Opine(ctx, x.on(token), x.got.opinion, x.got.file)
+func (h *liaisonActs) giveOpinion(ctx context.Context, x *actCall, token string) error {
+	return h.liaison.Opine(ctx, actOn(x, token), inputOf[liaisonInput](x).opinion, x.got.file)
 }
 
-func writeOutside(ctx context.Context, x *actCall, token string) error {
-	return x.liaison.Refer(ctx, x.on(token), x.entry.Kind, x.got.addressees[0], x.got.note)
+func (h *liaisonActs) writeOutside(ctx context.Context, x *actCall, token string) error {
+	return h.liaison.Refer(ctx, actOn(x, token), x.entry.Kind, inputOf[liaisonInput](x).addressees[0], x.got.note)
 }
 
-func recordAnswer(ctx context.Context, x *actCall, token string) error {
-	in := dossier.Answered{Referral: x.got.awaited, Opinion: x.got.opinion, Amount: x.got.amount}
-	return x.liaison.Answer(ctx, x.on(token), in, x.got.file)
+func (h *liaisonActs) recordAnswer(ctx context.Context, x *actCall, token string) error {
+	in := dossier.Answered{Referral: inputOf[liaisonInput](x).awaited, Opinion: inputOf[liaisonInput](x).opinion, Amount: inputOf[liaisonInput](x).amount}
+	return h.liaison.Answer(ctx, actOn(x, token), in, x.got.file)
 }
 
-func stopWaiting(ctx context.Context, x *actCall, token string) error {
-	return x.liaison.Lapse(ctx, x.on(token), x.got.awaited, x.got.reason)
+func (h *liaisonActs) stopWaiting(ctx context.Context, x *actCall, token string) error {
+	return h.liaison.Lapse(ctx, actOn(x, token), inputOf[liaisonInput](x).awaited, x.got.reason)
 }
 
-func settleDuty(ctx context.Context, x *actCall, token string) error {
-	return x.liaison.Settle(ctx, x.on(token), x.got.settlement, x.got.reason, x.got.file)
+func (h *liaisonActs) settleDuty(ctx context.Context, x *actCall, token string) error {
+	return h.liaison.Settle(ctx, actOn(x, token), inputOf[liaisonInput](x).settlement, x.got.reason, x.got.file)
 }
 
-func returnPart(ctx context.Context, x *actCall, token string) error {
+func (h *liaisonActs) returnPart(ctx context.Context, x *actCall, token string) error {
 	in := dossier.PartReturned{Step: x.typed.Get("part"), Method: x.got.method, Note: x.got.reason}
-	return x.liaison.ReturnPart(ctx, x.on(token), in)
+	return h.liaison.ReturnPart(ctx, actOn(x, token), in)
 }

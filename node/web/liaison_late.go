@@ -11,12 +11,12 @@ const lateControl = "late"
 
 // checkLate stops a form without other faults whose last day for an answer lies after the due date, until that is
 // confirmed.
-func checkLate(x *actCall, faults []page.Problem) []page.Problem {
+func (h *liaisonActs) checkLate(x *actCall, faults []page.Problem) []page.Problem {
 	if len(faults) > 0 {
 		return faults
 	}
-	late, is, _ := x.liaison.Late(x.entry.Kind, x.shown.Chain, x.got.addressees...) // the act meets the error too
-	if x.got.late = is; !is || x.typed.Get(lateControl) != "" {
+	late, is, _ := h.liaison.Late(x.entry.Kind, x.shown.Chain, inputOf[liaisonInput](x).addressees...) // the act meets the error too
+	if inputOf[liaisonInput](x).late = is; !is || x.typed.Get(lateControl) != "" {
 		return nil
 	}
 	words := late.Words(x.l) + " " + x.l.T("liaison.late_choose")
@@ -28,7 +28,7 @@ func checkLate(x *actCall, faults []page.Problem) []page.Problem {
 
 // lateFields ask for the confirmation, once the form has needed it.
 func lateFields(x *actCall) []page.Field {
-	if !x.got.late {
+	if !inputOf[liaisonInput](x).late {
 		return nil
 	}
 	return []page.Field{{
@@ -38,7 +38,7 @@ func lateFields(x *actCall) []page.Field {
 
 // lateLinks offer the extension to who may grant it.
 func lateLinks(x *actCall) []page.Link {
-	if why, offered := allowed(x.shown, act.Extended); !x.got.late || !offered || why != nil {
+	if why, offered := allowed(x.shown, act.Extended); !inputOf[liaisonInput](x).late || !offered || why != nil {
 		return nil
 	}
 	return []page.Link{{URL: x.base() + actPath(x.shown, act.Extended), Label: x.l.T("liaison.late_extend")}}

@@ -1,7 +1,6 @@
 package web
 
 import (
-	"context"
 	"net/url"
 	"regexp"
 	"slices"
@@ -104,25 +103,19 @@ func (h *guidePages) lifeStep(c *call, k lifeCase, s guide.Step) page.LifeStep {
 	check, _ := ix.Guides.CheckOf(p, guide.MaxQuestions)
 	out.Procedure, out.Fit = h.portalPages.service(c, p), k.address(c, fitPath(p))
 	out.Papers, out.Fees = paperList(c, check.PapersFor(p, k.answers)), h.fees(c, p, k.interview)
-	out.AtDesk = len(h.startPages.inCharge(c, p)) == 0
+	out.AtDesk = len(h.portalPages.inCharge(c, p)) == 0
 	out.Draft = draftIDForm.FindString(c.r.URL.Query().Get(draftPrefix + p.Code))
 	return out
 }
 
 // lifePages let a citizen begin all applications of a life event with one form.
 type lifePages struct {
-	drafts interface {
-		StartAll(context.Context, premises.Citizen, []office.NewDraft) ([]string, error)
-	}
-	guidePages interface {
-		lifeCase(*call) (lifeCase, error)
-	}
-	offices    OfficeTables
-	procedures ProcedureTables
-	repeats    *repeats
-	startPages interface {
-		inCharge(*call, directory.Procedure) []directory.Office
-	}
+	drafts      *office.Drafts
+	guidePages  *guidePages
+	offices     OfficeTables
+	procedures  ProcedureTables
+	repeats     *repeats
+	portalPages *portalPages
 }
 
 // withForm gives a handler the joint form of the steps that can be filed from here.
@@ -137,7 +130,7 @@ func (h *lifePages) withForm(c *call, who premises.Citizen, next func(lifeCase, 
 	joint := k.JointForm()
 	joint.Lists = c.lists()
 	for _, s := range k.StepsFor(k.answers) {
-		if p, ok := h.procedures.Current(s.Procedure, c.date()); ok && len(h.startPages.inCharge(c, p)) > 0 {
+		if p, ok := h.procedures.Current(s.Procedure, c.date()); ok && len(h.portalPages.inCharge(c, p)) > 0 {
 			if err := joint.Add(s, p, c.date()); err != nil {
 				return err
 			}
@@ -212,7 +205,7 @@ func (h *lifePages) officeField(c *call, part guide.Part, posted url.Values) pag
 		Name: part.Name(partOffice), Section: c.in(part.Procedure.Name), Label: c.l.T("guide.office"),
 		Kind: page.SelectField,
 	}
-	all, chosen := h.startPages.inCharge(c, part.Procedure), posted.Get(f.Name)
+	all, chosen := h.portalPages.inCharge(c, part.Procedure), posted.Get(f.Name)
 	here, _ := h.offices.Office(c.here)
 	for _, o := range all {
 		if chosen == "" && (len(all) == 1 || o.Code == c.here || o.Code == here.ParentOn(c.date())) {
@@ -261,7 +254,7 @@ func (h *lifePages) typedDrafts(
 		to := directory.OfficeCode(posted.Get(part.Name(partOffice)))
 		answers, wrong := part.Answers(posted)
 		chosen := func(o directory.Office) bool { return o.Code == to }
-		if slices.ContainsFunc(h.startPages.inCharge(c, part.Procedure), chosen) {
+		if slices.ContainsFunc(h.portalPages.inCharge(c, part.Procedure), chosen) {
 			drafts = append(drafts, office.NewDraft{Procedure: part.Procedure.Code, Office: to, Answers: answers})
 		} else if to != skipPart {
 			faults = append(faults, page.Problem{Field: part.Name(partOffice), Text: c.l.T("fault.office")})

@@ -2,7 +2,6 @@ package web
 
 import (
 	"cmp"
-	"context"
 	"errors"
 	"net/http"
 	"net/url"
@@ -11,6 +10,7 @@ import (
 
 	"motcua/directory"
 	"motcua/directory/input"
+	"motcua/node/bridge"
 	"motcua/node/handover"
 	"motcua/node/page"
 	"motcua/node/stamp"
@@ -21,24 +21,16 @@ import (
 
 // listPages show the desk its work of today and its lists of dossiers.
 type listPages struct {
-	ministries *ministryPages
+	branch *bridge.Branch
+	slots  *deskSlots
 
-	giver interface {
-		Closure() (handover.Closure, bool, error)
-	}
-	lists interface {
-		List(context.Context, directory.Account, view.Filter) (view.Page, error)
-		Today(context.Context, directory.Account) (view.Today, error)
-		Tallies(directory.Account) (own, all view.Tally, err error)
-	}
-	taker interface {
-		TookOver() bool
-	}
+	giver    *handover.Giver
+	lists    *view.Lists
+	taker    *handover.Taker
 	lookup   *lookup
 	made     *madeFiles
 	many     *manyPages
 	menu     *deskMenu
-	receipts receiptStanding
 	searches *repeats
 	team     *teamPages
 	trails   *trails
@@ -57,7 +49,7 @@ func (h *listPages) lookFor(c *call, a directory.Account) error {
 		return c.show(page.List{Form: form, Heading: c.l.T("work.found"), View: at.Get("view"), Query: words})
 	}
 	if words != "" {
-		h.searches.put(c.token(a, v), cmp.Or(c.framer.nation.FiledAs(input.Code(words)), words))
+		h.searches.put(c.token(a, v), cmp.Or(h.branch.FiledAs(input.Code(words)), words))
 		at = at.with("find", v.Get("once"))
 	}
 	return c.see(at.path())
@@ -124,7 +116,9 @@ func (h *listPages) show(c *call, a directory.Account, l listing) error {
 	if !out.Whole {
 		out.Many = h.many.offers(c, a, l.Lines)
 		out.Table.Ticks, out.Table.Ticked = out.Many != nil, c.r.URL.Query().Has("ticked")
-		out.Ministries = h.ministries.found(c, a, l.filter.Search)
+		if err := h.slots.list.fill(c, staffSlot[page.List]{a, &out}); err != nil {
+			return err
+		}
 		l.addLinks(c, &out)
 		l.addTools(c, &out)
 		h.trails.remember(a, l)

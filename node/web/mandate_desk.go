@@ -14,16 +14,6 @@ import (
 
 const deskMandates = "/desk/mandates"
 
-func (s *site) mandateDeskRoutes(add func(string, handler)) {
-	h, officer := s.mandates, s.gate.officer
-	add("GET "+deskMandates+"/{visit}", officer(h.visiting(h.deskList)))
-	for _, method := range []string{"GET ", "POST "} {
-		add(method+deskMandates, officer(h.lookUp))
-		add(method+deskMandates+"/{visit}/give", officer(h.visiting(h.deskGive)))
-		add(method+deskMandates+"/{visit}/{mandate}/end", officer(h.visiting(h.deskEnd)))
-	}
-}
-
 // lookUp asks who stands at the desk.
 func (h *mandatePages) lookUp(c *call, a directory.Account) error {
 	v, err := postedForm(c)

@@ -24,11 +24,9 @@ import (
 // manyPages do one act on the ticked rows of a list. Each dossier is judged and committed by itself, so one that is
 // refused does not stop the others.
 type manyPages struct {
-	acts  *office.Acts
-	team  *team.Team
-	lists interface {
-		Line(store.Row) view.Line
-	}
+	acts     *office.Acts
+	team     *team.Team
+	lists    *view.Lists
 	choices  *repeats // what was ticked, as a query
 	outcomes *repeats // why dossiers were refused, as a query by chain
 }

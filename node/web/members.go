@@ -5,16 +5,14 @@ import (
 
 	"motcua/directory"
 	"motcua/node/page"
+	"motcua/node/people"
 )
 
 // members finds members of staff and says what they did and delegated.
 type members struct {
 	lookup  *lookup
 	repeats *repeats
-	staff   interface {
-		Member(directory.Account, directory.AccountID) (directory.Account, error)
-		NameOf(directory.AccountID) string
-	}
+	staff   *people.Staff
 }
 
 // delegations are those that an account acts by and those it has made, as far as they are of this office and not over.

@@ -4,14 +4,18 @@ import (
 	"slices"
 
 	"motcua/directory"
-	"motcua/node/office"
 	"motcua/node/page"
 )
 
-// deskMenu is where a topic makes itself known at the desk, while the site is wired. The header stays as it is.
+// deskMenu is where features make themselves known at the desk: in the menu, and at the top of the first page.
 type deskMenu struct {
 	entries []menuEntry
-	sources []attention
+	sources []rankedAttention
+}
+
+type rankedAttention struct {
+	rank  int
+	count attention
 }
 
 // menuGroup is the key of a heading in the menu.
@@ -26,6 +30,7 @@ const (
 
 type menuEntry struct {
 	group       menuGroup
+	rank        int
 	label, path string
 	shownTo     func(directory.Account) bool
 }
@@ -33,27 +38,18 @@ type menuEntry struct {
 // attention counts what waits for an officer. It runs for every first page, so it reads little.
 type attention func(*call, directory.Account) ([]page.Count, error)
 
-// link adds a page to the menu: the key of its name, its path below the language, and who sees it (nil: all staff).
-func (m *deskMenu) link(g menuGroup, label, path string, shownTo func(directory.Account) bool) {
-	m.entries = append(m.entries, menuEntry{g, label, path, shownTo})
+// link adds a page to a group of the menu, where lower ranks come first. It takes the key of the page's name, its path
+// below the language, and who sees it (nil: all staff).
+func (m *deskMenu) link(g menuGroup, rank int, label, path string, shownTo func(directory.Account) bool) {
+	m.entries = append(m.entries, menuEntry{g, rank, label, path, shownTo})
+	slices.SortStableFunc(m.entries, func(a, b menuEntry) int { return a.rank - b.rank })
 }
 
-// attend adds lines to the top of the first page. A line is shown only while its number is not 0.
-func (m *deskMenu) attend(source attention) { m.sources = append(m.sources, source) }
-
-func newDeskMenu(o *office.Office) *deskMenu {
-	return &deskMenu{entries: []menuEntry{
-		{menuWork, "hall.title", "/desk/hall", nil},
-		{menuWork, "registers.title", "/desk/registers", nil},
-		{menuMoney, "takings.title", "/desk/takings", nil},
-		{menuMoney, "cash.title", "/desk/cash", nil},
-		{menuMoney, "bl.title", "/desk/receipts", nil},
-		{menuLead, "figures.title", "/desk/figures", o.Figures.MaySee},
-		{menuLead, "opinions.title", "/desk/opinions", o.Rights.Leads},
-		{menuOffice, "outbox.title", "/desk/outbox", nil},
-		{menuOffice, "keys.title", "/desk/keys", o.Rights.Leads},
-		{menuOffice, "data.title", "/desk/data", nil},
-	}}
+// attend adds lines to the top of the first page, where lower ranks come first. A line is shown only while its number
+// is not 0.
+func (m *deskMenu) attend(rank int, count attention) {
+	m.sources = append(m.sources, rankedAttention{rank, count})
+	slices.SortStableFunc(m.sources, func(a, b rankedAttention) int { return a.rank - b.rank })
 }
 
 func (m *deskMenu) show(c *call, a directory.Account) error { return c.show(m.of(c, a)) }
@@ -78,7 +74,7 @@ func (m *deskMenu) of(c *call, a directory.Account) (out page.Menu) {
 func (m *deskMenu) waiting(c *call, a directory.Account) []page.Count {
 	var alarms, others []page.Count
 	for _, source := range m.sources {
-		lines, err := source(c, a)
+		lines, err := source.count(c, a)
 		if err != nil {
 			c.log.Error("a count of the first page is not known", "err", err)
 		}

@@ -2,8 +2,6 @@ package web
 
 import (
 	"cmp"
-	"context"
-	"io"
 	"mime"
 	"net/http"
 	"slices"
@@ -17,10 +15,9 @@ import (
 	"motcua/node/blob"
 	"motcua/node/dossier"
 	"motcua/node/form"
-	"motcua/node/ledger"
 	"motcua/node/letter"
+	"motcua/node/office"
 	"motcua/node/page"
-	"motcua/node/peer"
 	"motcua/node/premises"
 	"motcua/node/sheet"
 	"motcua/node/text"
@@ -29,24 +26,13 @@ import (
 
 // myPages show citizens their own dossiers.
 type myPages struct {
-	raised *raisedPages
-
-	drafts interface {
-		List(context.Context, premises.Citizen) ([]view.Draft, error)
-		LostReply(premises.Citizen, digest.Digest) (ledger.SentReply, bool, error)
-		Replied(premises.Citizen, digest.Digest) (bool, error)
-	}
+	drafts    *office.Drafts
 	elsewhere func(*call, premises.Citizen) []page.Away
 	lookup    *lookup
 	offices   OfficeTables
-	portal    interface {
-		File(context.Context, premises.Citizen, string, digest.Digest) (peer.File, io.ReadCloser, error)
-		MyDossier(ctx context.Context, c premises.Citizen, code string) (view.Dossier, error)
-		MyDossiers(context.Context, premises.Citizen) ([]view.Track, bool, error)
-		Receipt(ctx context.Context, c premises.Citizen, code string) (view.Receipt, error)
-	}
+	portal    *view.Portal
 
-	givers func(*call, premises.Citizen) []page.Link
+	slots *portalSlots
 }
 
 func (h *myPages) confirmation(c *call, who premises.Citizen) error {
@@ -54,11 +40,15 @@ func (h *myPages) confirmation(c *call, who premises.Citizen) error {
 	if err != nil {
 		return err
 	}
-	return c.show(page.Confirmation{
+	out := page.Confirmation{
 		Code: v.Alias, Procedure: c.in(v.Procedure.Name), Office: c.name(v.Office), At: v.Submitted.Time(),
 		Local: v.Office.Code == c.here, Fee: !v.Procedure.Free(),
-		Contacts: h.lookup.contacts(c, v.Office), Complain: complainURL(c, v.Alias, v.Office.Code),
-	})
+		Contacts: h.lookup.contacts(c, v.Office),
+	}
+	if err := h.slots.confirmation.fill(c, confirmationSlot{v, &out}); err != nil {
+		return err
+	}
+	return c.show(out)
 }
 
 func (h *myPages) receipt(c *call, who premises.Citizen) error {
@@ -107,11 +97,12 @@ func (h *myPages) receiptOf(c *call, who premises.Citizen) (page.Receipt, error)
 func (h *myPages) dossiers(c *call, who premises.Citizen) error {
 	out := page.Dossiers{Advice: entranceOf(c).Advice(who.Account)}
 	var asking sync.WaitGroup
+	var errSlot error
 	asking.Go(func() { out.Away = h.elsewhere(c, who) })
-	asking.Go(func() { out.Givers = h.givers(c, who) })
+	asking.Go(func() { errSlot = h.slots.dossiers.fill(c, dossiersSlot{who, &out}) })
 	mine, complete, err := h.portal.MyDossiers(c.r.Context(), who)
 	asking.Wait()
-	if err != nil {
+	if err = cmp.Or(err, errSlot); err != nil {
 		return err
 	}
 	drafts, err := h.drafts.List(c.r.Context(), who)
@@ -173,12 +164,10 @@ func (h *myPages) dossier(c *call, who premises.Citizen) error {
 		Accepted:  v.Code != "" && v.Code != v.Alias,
 		Submitted: v.Submitted.Time(), AcceptedAt: v.Accepted.Time(), Standing: c.l.State(v.Status), Due: dueOf(c, v),
 		AsOf: v.AsOf, Fresh: v.Fresh, Steps: stepsOf(c, v), Groups: filedGroups(c, v),
-		Bill: billOf(c, v), Prints: myLetterLinks(c, code, v), Filled: offerMyForm(c, code, v),
 	}
 	out.Contacts, out.Onward = h.lookup.contacts(c, v.Office, v.Holder), onward(c, v)
 	out.Procedure = withSubject(out.Procedure, v.Applicant.Name, who)
 	out.Forgotten, out.Unseen = forgotten(c.l, v), unseenWords(c, v)
-	out.Raised = h.raised.forApplicant(c, code, v.Status, v.Office, v.Holder)
 	v.Looks, out.LookPages = paged(c, "/dossiers/"+code, "looks", v.Looks)
 	for _, l := range v.Looks {
 		out.Looks = append(out.Looks, page.Look{
@@ -186,7 +175,6 @@ func (h *myPages) dossier(c *call, who premises.Citizen) error {
 		})
 	}
 	out.Closed = h.lookup.closedElsewhere(c, v.Office.Code)
-	out.Standing.Do = feeAdvice(c.l, v, liaisonAdvice(c.l, v, out.Standing.Do))
 	if out.Accepted {
 		out.Alias = v.Alias
 	}
@@ -208,12 +196,11 @@ func (h *myPages) dossier(c *call, who premises.Citizen) error {
 	if v.Status == dossier.StatusRefused || v.Status == dossier.StatusStopped || v.Outcome == dossier.Rejected {
 		out.Reason = endReason(c.l, v)
 	}
-	out.Complain = complainURL(c, code, v.Office.Code)
-	out.News = append(endingNews(c, v), correctionNews(c, v)...)
-	out.Delivery = deliveryGroups(c, v, c.base()+"/dossiers/"+code+"/delivery")
 	link := func(d digest.Digest) string { return c.base() + "/dossiers/" + code + "/files/" + d.String() }
-	out.Liaison = liaisonOf(c, v)
 	out.Papers, out.Results = fileRows(c.l, v.Papers, link), resultRows(c.l, v, link)
+	if err := h.slots.dossier.fill(c, myDossierSlot{v, &out}); err != nil {
+		return err
+	}
 	return c.show(out)
 }
 

@@ -17,6 +17,7 @@ import (
 	"github.com/chromedp/cdproto/network"
 	"github.com/chromedp/chromedp"
 
+	"motcua/crypto/testdata/testenv"
 	"motcua/directory"
 	"motcua/directory/khanhhoa"
 	"motcua/node/form"
@@ -48,7 +49,7 @@ const hongsCard = "056194000123||Nguyễn Thị Hồng|03021994|Nữ|25 Lê Thá
 // page offers first. Parcels go by stick. MOTCUA_SHEETS names a folder for the printed forms and results.
 func TestTheMostUsedProceduresRunToTheirEnd(t *testing.T) {
 	w, codes := newCutOff(t), mostUsed[:5]
-	if os.Getenv("MOTCUA_LONG") != "" {
+	if testenv.Long() {
 		codes = mostUsed
 	}
 	for _, code := range codes {

@@ -11,63 +11,11 @@ import (
 	"motcua/crypto/digest"
 	"motcua/directory"
 	"motcua/node/bridge"
-	"motcua/node/office"
 	"motcua/node/outage"
 	"motcua/node/page"
 	"motcua/node/premises"
 	"motcua/node/text"
 )
-
-// nationPages are the topics that face the nation and the bank.
-type nationPages struct {
-	differences *differencePages
-	strays      *strayPages
-	ministries  *ministryPages
-	credits     *creditPages
-	platform    *platformPages
-}
-
-func (s *site) wireNation(o *office.Office) {
-	n := nationPages{
-		differences: &differencePages{branch: &o.Branch, bridge: &o.Bridge},
-		strays:      &strayPages{bridge: &o.Bridge},
-		ministries:  &ministryPages{mirrors: &o.Mirrors},
-		credits:     &creditPages{credits: &o.Credits},
-		platform:    &platformPages{branch: &o.Branch, portal: &o.Portal},
-	}
-	s.nation, s.figures.ministries, s.lists.ministries = n, n.ministries, n.ministries
-	s.framer.nation = &nationFacts{&o.Branch}
-	s.menu.link(menuWork, "ministry.title", "/desk/ministries", nil)
-	s.menu.link(menuMoney, "credit.title", "/desk/credits", o.Credits.MaySee)
-	s.menu.link(menuOffice, "national.title", "/desk/national", nil)
-	s.menu.attend(n.ministries.waiting)
-	s.menu.attend(n.credits.waiting)
-	s.menu.attend(n.strays.waiting)
-}
-
-func (s *site) nationDeskRoutes(add func(string, handler)) {
-	officer, n := s.gate.officer, s.nation
-	add("GET /desk/national", officer(n.differences.show))
-	add("POST /desk/national", officer(n.differences.mend))
-	add("GET /desk/national/names", officer(fresh(n.strays.names)))
-	add("POST /desk/national/names", officer(fresh(n.strays.rename)))
-	add("GET /desk/national/strays/{id}", officer(n.strays.show))
-	add("POST /desk/national/strays/{id}/assign", officer(n.strays.assign))
-	add("POST /desk/national/strays/{id}/settle", officer(n.strays.settle))
-	add("GET /desk/ministries", officer(n.ministries.list))
-	add("POST /desk/ministries", officer(n.ministries.search))
-	add("GET /desk/ministries/{code}", officer(n.ministries.one))
-	add("POST /desk/ministries/{code}", officer(n.ministries.hand))
-	add("GET /desk/credits", officer(n.credits.list))
-	add("GET /desk/credits/{name}", officer(n.credits.one))
-	add("POST /desk/credits/{name}", officer(n.credits.settle))
-}
-
-func (s *site) nationPortalRoutes(add func(string, handler)) {
-	add("GET /national/results/{code}/{token}", s.nation.differences.result)
-	add("GET /dossiers/{code}/pay", s.gate.applicant(s.nation.platform.offer))
-	add("POST /dossiers/{code}/pay", s.gate.applicant(s.nation.platform.begin))
-}
 
 // nationFacts is what any page may say about the nation.
 type nationFacts struct{ *bridge.Branch }

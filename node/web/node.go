@@ -4,12 +4,13 @@ import (
 	"context"
 	"io"
 
+	"motcua/crypto/job"
 	"motcua/directory"
 	"motcua/node/finder"
 	"motcua/node/session"
 )
 
-// Node is what the pages need of the node beside its office. Every field must be set.
+// Node is what the pages need of the node beside its office. Every field but Jobs must be set.
 type Node struct {
 	// The public tables of the directory, answered from memory.
 	Edition    Edition
@@ -20,6 +21,9 @@ type Node struct {
 	Signer Signer
 	Line   Line
 	Sticks Sticks
+
+	// Jobs runs the features' background work. Where it is nil, the caller runs that of the office's libraries.
+	Jobs JobRunner
 }
 
 // Edition is what the tables say of themselves and of the whole province.
@@ -79,4 +83,9 @@ type Sticks interface {
 	Bundle(to []string) (name string, write func(io.Writer) error, err error)
 	// TakeBundle takes one in, and tells how many parcels and receipts were new. What came whole before an error is kept.
 	TakeBundle(ctx context.Context, r io.Reader) (taken int, err error)
+}
+
+// JobRunner runs background work.
+type JobRunner interface {
+	AddJobs(...job.Job)
 }

@@ -2,7 +2,6 @@ package web
 
 import (
 	"cmp"
-	"context"
 	"net/url"
 	"slices"
 	"strings"
@@ -19,9 +18,7 @@ import (
 // officePages compare the figures of the offices beneath this one.
 type officePages struct {
 	lookup  *lookup
-	figures interface {
-		Beneath(context.Context, directory.Account, report.Term) ([]figures.OfficeLine, time.Time, error)
-	}
+	figures *figures.Counter
 	offices OfficeTables
 }
 

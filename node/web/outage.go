@@ -21,7 +21,7 @@ import (
 // outagePages are where a head declares that a system was down, and orders that this time does not count.
 type outagePages struct {
 	outages *outage.Register
-	clocks  interface{ CarryOut(context.Context) error }
+	clocks  *outage.Clocks
 	lookup  *lookup
 }
 

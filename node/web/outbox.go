@@ -1,7 +1,6 @@
 package web
 
 import (
-	"context"
 	"errors"
 	"net/http"
 	"net/url"
@@ -10,6 +9,7 @@ import (
 
 	"motcua/crypto/digest"
 	"motcua/directory"
+	"motcua/node/office"
 	"motcua/node/page"
 	"motcua/node/text"
 	"motcua/node/unsent"
@@ -20,20 +20,12 @@ import (
 
 // outboxPages show what waits for other offices, and carry it on a stick.
 type outboxPages struct {
-	edition Edition
-	line    Line
-	lists   interface {
-		Untold(directory.Account) ([]view.Line, error)
-	}
-	post interface {
-		KeepSending(context.Context, directory.Account, digest.Digest) error
-		Retry(context.Context, directory.Account, directory.OfficeCode) error
-	}
-	sendings interface {
-		AddProgress([]view.Sending) error
-		ForDesk(directory.Account) ([]view.Sending, []view.Trouble, error)
-	}
-	sticks Sticks
+	edition  Edition
+	line     Line
+	lists    *view.Lists
+	post     *office.Post
+	sendings *view.Sendings
+	sticks   Sticks
 }
 
 func (op *outboxPages) outbox(c *call, a directory.Account) error { return op.showOutbox(c, a, "") }

@@ -19,21 +19,6 @@ type clerkPages struct{ *signingPages }
 
 const issuePath = outgoingPath + "/issue"
 
-func (s *site) outgoingRoutes(add func(string, handler)) {
-	officer, book, clerk := s.gate.officer, s.signing.book, clerkPages{s.signing}
-	add("GET "+outgoingPath, officer(book.list))
-	add("GET "+outgoingPath+"/pdf", officer(book.pdf))
-	add("GET "+outgoingPath+"/last", officer(book.last))
-	add("POST "+outgoingPath+"/last", officer(book.lastDo))
-	add("GET "+outgoingPath+"/settings", officer(book.settings))
-	add("POST "+outgoingPath+"/settings", officer(book.settingsDo))
-	add("GET "+issuePath, officer(clerk.list))
-	add("POST "+issuePath, officer(clerk.issue))
-	add("GET "+issuePath+"/{chain}", officer(clerk.one))
-	add("GET "+issuePath+"/{chain}/pdf", officer(clerk.pdf))
-	add("POST "+issuePath+"/{chain}/back", officer(clerk.sendBack))
-}
-
 func (h clerkPages) counts(c *call, a directory.Account) ([]page.Count, error) {
 	if !h.book.register.MayIssue(a) {
 		return nil, nil

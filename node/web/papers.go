@@ -1,31 +1,23 @@
 package web
 
 import (
-	"context"
 	"strings"
 
 	"motcua/crypto/digest"
 	"motcua/directory"
-	"motcua/node/blob"
 	"motcua/node/filing"
 	"motcua/node/office"
 	"motcua/node/page"
 	"motcua/node/premises"
-	"motcua/node/view"
 )
 
 // paperPages attach papers to a draft and remove them.
 type paperPages struct {
-	draftPages interface {
-		openDraft(*call, premises.Citizen) (view.Draft, page.Draft, error)
-	}
-	drafts interface {
-		Attach(ctx context.Context, c premises.Citizen, id string, requirement string, u blob.Upload) error
-		Detach(ctx context.Context, c premises.Citizen, id string, blob digest.Digest) error
-	}
-	repeats *repeats
-	whom    *whomPages
-	uploads *filing.Uploads
+	draftPages *draftPages
+	drafts     *office.Drafts
+	repeats    *repeats
+	slots      *portalSlots
+	uploads    *filing.Uploads
 }
 
 // The page of a draft's papers is one form, so that every button on it saves every file that was chosen.
@@ -37,12 +29,14 @@ func (h *paperPages) showPapers(c *call, who premises.Citizen, faults []page.Pro
 	if err != nil {
 		return err
 	}
-	head.Offer, _ = h.whom.offered(c, who, d)
 	form := page.Form{Once: newOnce(), Problems: faults}
 	out := page.Papers{Form: form, Draft: head, Slots: draftSlots(c, d), Max: office.MaxPaper}
 	for i, s := range out.Slots {
 		out.Slots[i].Error = form.Fault(s.ID)
 		out.Slots[i].Closed = !d.AsksFor(s.ID)
+	}
+	if err := h.slots.papers.fill(c, draftSlot[page.Papers]{who, d, &out}); err != nil {
+		return err
 	}
 	return c.show(out)
 }

@@ -1,36 +1,35 @@
 package web
 
 import (
+	"cmp"
 	"net/url"
 	"slices"
 	"strconv"
 	"time"
 
 	"motcua/directory"
+	"motcua/directory/fold"
 	"motcua/directory/reform"
-	"motcua/directory/tariff"
 	"motcua/node/calendar"
 	"motcua/node/dossier"
-	"motcua/node/internal/resultkind"
+	"motcua/node/office"
 	"motcua/node/page"
 	"motcua/node/text"
 )
 
 // portalPages let anyone find a procedure and read about it.
 type portalPages struct {
-	catalogue *catalogue
-	drafts    interface {
-		InCharge(directory.Procedure, directory.OfficeCode) bool
-	}
+	catalogue  *catalogue
+	offices    OfficeTables
+	drafts     *office.Drafts
 	days       func() (*calendar.Calendar, error)
 	finished   finishedPages
-	gate       greeter
+	gate       *gate
 	lookup     *lookup
 	procedures ProcedureTables
 	heirs      func() reform.Map
-	tariffs    func(directory.Date) tariff.Book
 
-	resultKinds func(directory.Date) resultkind.Book
+	slots *searchSlots
 }
 
 // homeServices and searchPage bound the lists of procedures.
@@ -110,8 +109,6 @@ func (h *portalPages) procedure(c *call) error {
 	}
 	if out.Ended {
 		out.Today = nil
-	} else {
-		out.Blank = offerForm(c, c.l.T("formprint.blank"), "/procedures/"+p.Code+"/print", p, nil)
 	}
 	for _, f := range h.catalogue.at(c.date()).Fields {
 		if f.ID == p.Field {
@@ -128,9 +125,9 @@ func (h *portalPages) procedure(c *call) error {
 	if byRule || len(p.Fees) > 1 { // alternatives or a rule: no sum to promise
 		out.Total = 0
 	}
-	out.Origin = resultKindWords(c, h.resultKinds(c.date()), p)
-	out.Elsewhere = c.framer.nation.elsewhere(c, p.Code)
-	putTariffs(c, &out, p, h.tariffs(c.date()))
+	if err := h.slots.procedure.fill(c, procedureSlot{p, &out}); err != nil {
+		return err
+	}
 	for _, s := range p.Route {
 		out.Route = append(out.Route, page.RouteStep{Name: c.in(s.Name), Where: h.place(c, p, s), Budget: int(s.Budget)})
 	}
@@ -220,3 +217,20 @@ func ended(s dossier.Status) bool {
 
 // gone tells whether nobody works on a dossier any more.
 func gone(s dossier.Status) bool { return s.Ended() }
+
+// inCharge lists the offices that may be handed a procedure and have a node to send it to. This one comes first, or
+// its successors.
+func (h *portalPages) inCharge(c *call, p directory.Procedure) (out []directory.Office) {
+	for _, o := range h.offices.Offices(c.date()) {
+		n, ok := h.offices.Node(o.Code)
+		if (ok && n.Revoked == 0 || o.Code == c.here) && h.drafts.InCharge(p, o.Code) {
+			out = append(out, o)
+		}
+	}
+	fold.Sort(out, func(o directory.Office) string { return o.NameOn(c.date()).VI })
+	here := directory.Standing(c.here, c.date(), h.offices.Office)
+	slices.SortStableFunc(out, func(a, b directory.Office) int {
+		return cmp.Compare(rank(!slices.Contains(here, a.Code)), rank(!slices.Contains(here, b.Code)))
+	})
+	return out
+}

@@ -15,7 +15,6 @@ import (
 	"motcua/node/dossier"
 	"motcua/node/internal/outgoing"
 	"motcua/node/ledger"
-	"motcua/node/office"
 	"motcua/node/page"
 	"motcua/node/proposal"
 	"motcua/node/signer"
@@ -29,53 +28,13 @@ type proposalPages struct {
 	queue        *proposal.Queue
 	made         *madeFiles
 	trails       *trails
-	dossierPages interface {
-		load(*call, directory.Account) (view.Dossier, error)
-	}
+	dossierPages *dossierPages
 }
 
 const (
 	signingPath   = "/desk/signing"
 	templatesPath = "/desk/templates"
 )
-
-func (s *site) wireProposals(o *office.Office, n Node) {
-	q := &o.Proposals
-	s.proposals = &proposalPages{drafts: q.Drafts, queue: q, made: s.made, dossierPages: s.dossiers, trails: s.trails}
-	s.signing = &signingPages{queue: q, made: s.made, team: &o.Team, batches: newRepeats()}
-	s.signing.book, s.acts.queue = &outgoingPages{register: q.Drafts.Outgoing, made: s.made}, q
-	s.templates = &templatePages{templates: q.Drafts.Templates, made: s.made, procedures: n.Procedures}
-	s.dossiers.proposals = s.proposals
-	beyondDesk := func(a directory.Account) bool {
-		return slices.ContainsFunc(o.Roles(a), func(r directory.Role) bool { return r != directory.DeskOfficer })
-	}
-	s.menu.link(menuWork, "proposal.queue", signingPath, beyondDesk)
-	s.menu.link(menuOffice, "template.title", templatesPath, beyondDesk)
-	s.menu.link(menuWork, "clerk.title", issuePath, q.Drafts.Outgoing.IsClerk)
-	s.menu.link(menuWork, "outgoing.title", outgoingPath, nil)
-	s.menu.attend(s.signing.counts)
-	s.menu.attend(clerkPages{s.signing}.counts)
-}
-
-func (s *site) proposalRoutes(add func(string, handler)) {
-	const at = "/desk/dossiers/{chain}"
-	officer, h := s.gate.officer, s.proposals
-	add("GET "+at+"/draft", officer(h.about((*proposalCall).draft)))
-	add("POST "+at+"/draft", officer(h.about((*proposalCall).save)))
-	add("GET "+at+"/draft/pdf", officer(h.about((*proposalCall).pdf)))
-	add("GET "+at+"/draft/source", officer(h.about((*proposalCall).source)))
-	add("GET "+at+"/draft/entry", officer(h.about((*proposalCall).entryFile)))
-	add("GET "+entriesPath, officer(s.acts.entries.list))
-	add("GET "+at+"/review", officer(h.about((*proposalCall).review)))
-	add("POST "+at+"/review/tick", officer(h.about((*proposalCall).tick)))
-	add("POST "+at+"/review/back", officer(h.about((*proposalCall).sendBack)))
-	add("GET "+signingPath, officer(s.signing.list))
-	add("POST "+signingPath, officer(s.signing.sign))
-	add("GET "+templatesPath, officer(s.templates.list))
-	add("POST "+templatesPath, officer(s.templates.put))
-	add("GET "+templatesPath+"/file", officer(s.templates.file))
-	s.outgoingRoutes(add)
-}
 
 // proposalCall is a request about the proposal of one dossier.
 type proposalCall struct {
@@ -210,7 +169,7 @@ const maxDrawn = 6
 func (x *proposalCall) showBeside(out page.Proposal, by proposal.Signatory, seen string, faults []page.Problem) error {
 	p := x.item.Proposal
 	out.Form, out.Bar = page.Form{Once: newOnce(), Problems: faults}, dossierBar(x.call, x.shown)
-	out.Stage, out.Warnings, out.Groups = stageTag(x.l, p.Stage), proposalWarnings(x.l, p), deskGroups(x.call, x.shown)
+	out.Stage, out.Warnings, out.Groups = stageTag(x.l, p.Stage), proposalWarnings(x.l, p), x.dossierPages.groups(x.call, x.shown)
 	out.Warnings = append(out.Warnings, draftCorrections(x.call, x.item.Case)...)
 	switch {
 	case x.putOrigin(&out):
@@ -229,8 +188,9 @@ func (x *proposalCall) showBeside(out page.Proposal, by proposal.Signatory, seen
 			out.PDF, out.NoDraft = "", unprintable[0].Text
 		}
 	}
-	x.viewPapers(x.shown)
-	out.Liaison, x.embeds = liaisonOf(x.call, x.shown), out.Pages == nil
+	viewPapers(x.call, x.shown)
+	out.Liaison = liaisonOf(x.call, x.shown)
+	x.embeds, x.inlinePictures = out.Pages == nil, out.Pages != nil
 	return x.show(out)
 }
 

@@ -15,17 +15,15 @@ import (
 	"motcua/node/page"
 	"motcua/node/people"
 	"motcua/node/proposal"
-	"motcua/node/store"
+	"motcua/node/team"
 	"motcua/node/text"
 )
 
 // signingPages list what waits for a decision, and sign many proposals at once.
 type signingPages struct {
-	queue *proposal.Queue
-	made  *madeFiles
-	team  interface {
-		Row(directory.Account, digest.Digest) (store.Row, error)
-	}
+	queue   *proposal.Queue
+	made    *madeFiles
+	team    *team.Team
 	book    *outgoingPages
 	batches *repeats // what each officer's last batch has done, for the page that follows
 }

@@ -2,10 +2,8 @@ package web
 
 import (
 	"cmp"
-	"context"
 	"time"
 
-	"motcua/crypto/digest"
 	"motcua/directory"
 	"motcua/node/complaint"
 	"motcua/node/dossier"
@@ -20,13 +18,7 @@ import (
 type raisedPages struct {
 	here  *premises.Premises
 	made  *madeFiles
-	watch interface {
-		To(directory.Account) ([]watch.Raised, error)
-		FromBelow(directory.Account) ([]stall.Case, error)
-		Here(code string) []stall.Case
-		Of(ctx context.Context, code string, offices ...directory.OfficeCode) []stall.Case
-		Ever(digest.Digest) ([]stall.Case, error)
-	}
+	watch *watch.Watch
 }
 
 func (h *raisedPages) office(c *call, code string) string { return c.name(h.here.Ref(code, c.date())) }
@@ -137,7 +129,7 @@ func (h *raisedPages) ownSection(c *call, all []watch.Raised) page.BoardSection 
 		case stall.Unaccepted:
 			at = "/desk/submissions/" + x.Code
 		case stall.Unheeded:
-			at, x.Holder = deskComplaintsPath, c.l.Role(directory.Signatory)
+			at, x.Holder = "/desk/complaints", c.l.Role(directory.Signatory)
 		}
 		s.Lines = append(s.Lines, page.BoardLine{Cells: []page.BoardCell{
 			{Text: raisedName(c, x.Case), Code: true, URL: c.base() + at, Small: x.Row.Applicant},

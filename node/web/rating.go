@@ -1,7 +1,6 @@
 package web
 
 import (
-	"context"
 	"net/url"
 	"slices"
 	"strconv"
@@ -18,12 +17,9 @@ import (
 
 // ratingPages take the opinions of applicants and show them to staff.
 type ratingPages struct {
-	gate    greeter
+	gate    *gate
 	limiter *session.Limiter
-	ratings interface {
-		Opinions(directory.Account, directory.Date, directory.Date) ([]office.Rated, error)
-		Rate(ctx context.Context, code string, lastFour string, v peer.Opinion) error
-	}
+	ratings *office.Ratings
 }
 
 // What applicants think of how they were dealt with.

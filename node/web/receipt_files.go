@@ -3,7 +3,6 @@ package web
 import (
 	"bytes"
 	"cmp"
-	"context"
 	"strings"
 	"time"
 
@@ -23,9 +22,7 @@ import (
 // calendarPages give the next date of a dossier to the applicant's calendar.
 type calendarPages struct {
 	lookup *lookup
-	portal interface {
-		MyDossier(ctx context.Context, c premises.Citizen, code string) (view.Dossier, error)
-	}
+	portal *view.Portal
 }
 
 func (h *calendarPages) mine(c *call, who premises.Citizen) error {

@@ -18,15 +18,21 @@ import (
 	"motcua/node/view"
 )
 
+// correctionPages let staff correct the details of a dossier.
+type correctionPages struct {
+	corrections *rectify.Corrections
+	dossiers    *dossierPages
+}
+
 // rectify shows the details of a dossier as a form, and corrects what was changed in it.
-func (h *dossierPages) rectify(c *call, a directory.Account) (err error) {
+func (h *correctionPages) rectify(c *call, a directory.Account) (err error) {
 	typed := url.Values{}
 	if c.r.Method == http.MethodPost {
 		if typed, err = c.post(); err != nil {
 			return err
 		}
 	}
-	v, err := h.load(c, a)
+	v, err := h.dossiers.load(c, a)
 	if err != nil {
 		return err
 	}
@@ -64,7 +70,7 @@ func (h *dossierPages) rectify(c *call, a directory.Account) (err error) {
 		return err
 	}
 	out.Warnings = append(out.Warnings, sent...)
-	c.viewPapers(v)
+	viewPapers(c, v)
 	return c.show(out)
 }
 
@@ -76,7 +82,7 @@ func rectifiedNotice(v view.Dossier) string {
 }
 
 // sentCorrection says that a correction of this office waits for the root, or was not recorded there.
-func (h *dossierPages) sentCorrection(c *call, v view.Dossier) ([]string, error) {
+func (h *correctionPages) sentCorrection(c *call, v view.Dossier) ([]string, error) {
 	if !v.IsChild {
 		return nil, nil
 	}
@@ -97,7 +103,7 @@ func (h *dossierPages) sentCorrection(c *call, v view.Dossier) ([]string, error)
 }
 
 // detailWarnings are what an officer must know of the details of a dossier before working on it.
-func (h *dossierPages) detailWarnings(c *call, v view.Dossier) ([]string, error) {
+func (h *correctionPages) detailWarnings(c *call, v view.Dossier) ([]string, error) {
 	out, err := h.sentCorrection(c, v)
 	if isEmpty(v) && !v.Status.Ended() {
 		out = append(out, c.l.T("rectify.empty"))
@@ -158,7 +164,7 @@ func correctionGroups(c *call, v view.Dossier) (out []page.Group) {
 	for _, k := range v.Corrections {
 		by := k.By
 		if k.From.Office != "" {
-			by += ", " + c.framer.lookup.officeName(c, directory.OfficeCode(k.From.Office))
+			by += ", " + c.lookup.officeName(c, directory.OfficeCode(k.From.Office))
 		}
 		rows := filledRows(c.l, "rectify.by", by, "rectify.reason", k.Reason)
 		out = append(out, page.Group{

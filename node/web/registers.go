@@ -1,7 +1,6 @@
 package web
 
 import (
-	"context"
 	"errors"
 	"net/url"
 	"slices"
@@ -13,8 +12,8 @@ import (
 	"motcua/node/formset"
 	"motcua/node/letter"
 	"motcua/node/page"
+	"motcua/node/people"
 	"motcua/node/press"
-	"motcua/node/printout"
 	"motcua/node/stamp"
 	"motcua/node/text"
 )
@@ -23,20 +22,9 @@ import (
 type registerPages struct {
 	edition    Edition
 	procedures ProcedureTables
-	rights     interface {
-		RequireAdmin(op string, a directory.Account) error
-	}
-	phones interface {
-		Phone() (string, error)
-		SetPhone(context.Context, directory.Account, string) error
-	}
-	press interface {
-		Candidates(directory.Account, int) ([]press.Candidate, error)
-		IssueBook(context.Context, directory.Account, string, directory.Period, string) (string, error)
-		IssueHandOver(context.Context, directory.Account, press.HandOver, string) (string, error)
-		Issued(directory.Account, int) ([]press.Register, error)
-		PrintRegister(context.Context, directory.Account, string, printout.Paper) (press.File, error)
-	}
+	rights     *people.Rights
+	phones     *press.Press
+	press      *press.Press
 }
 
 const (

@@ -1,7 +1,6 @@
 package web
 
 import (
-	"context"
 	"errors"
 	"net/http"
 	"slices"
@@ -9,6 +8,7 @@ import (
 	"motcua/crypto/digest"
 	"motcua/node/dossier"
 	"motcua/node/form"
+	"motcua/node/office"
 	"motcua/node/page"
 	"motcua/node/premises"
 	"motcua/node/sheet"
@@ -17,13 +17,8 @@ import (
 
 // replyPages let a citizen answer a request for a supplement, or withdraw.
 type replyPages struct {
-	drafts interface {
-		StartReply(ctx context.Context, c premises.Citizen, code string) (string, error)
-		Withdraw(ctx context.Context, c premises.Citizen, code string, reason string, token string) error
-	}
-	portal interface {
-		MyDossier(ctx context.Context, c premises.Citizen, code string) (view.Dossier, error)
-	}
+	drafts *office.Drafts
+	portal *view.Portal
 }
 
 // What an applicant says about a dossier: the reply to what he is asked for, which is a draft until it is sent, and
@@ -128,10 +123,12 @@ func replyTasks(c *call, d view.Draft, at string) (out []page.Task) {
 }
 
 // checkReply shows a reply before it is sent.
-func checkReply(c *call, d view.Draft, head page.Draft, faults []page.Problem) error {
+func (dp *draftPages) checkReply(
+	c *call, who premises.Citizen, d view.Draft, head page.Draft, faults []page.Problem,
+) error {
 	out := page.Check{
 		Form: page.Form{Once: newOnce(), Problems: faults}, Draft: head, Ready: true, Seen: d.Mark,
-		Slots: draftSlots(c, d), Print: offerDraftForm(c, d),
+		Slots: draftSlots(c, d),
 	}
 	f, err := form.Compile(d.Procedure.Form)
 	if err != nil {
@@ -153,5 +150,5 @@ func checkReply(c *call, d view.Draft, head page.Draft, faults []page.Problem) e
 		out.Warnings = append(out.Warnings, c.l.T("reply.left", item.Name))
 		out.Why = new(page.LackField(c.l, d.Note).With(faults))
 	}
-	return c.show(out)
+	return dp.showCheck(c, who, d, out)
 }

@@ -1,22 +1,20 @@
 package web
 
 import (
-	"context"
 	"strings"
 
 	"motcua/directory"
 	"motcua/directory/client"
 	"motcua/node/page"
+	"motcua/node/people"
 	"motcua/node/session"
 )
 
 // resetPages let people choose a password with a code that an admin gave them.
 type resetPages struct {
-	accounts interface {
-		ResetPassword(ctx context.Context, login string, from client.Device, code string, next string) error
-	}
-	gate    greeter
-	limiter *session.Limiter
+	accounts *people.Accounts
+	gate     *gate
+	limiter  *session.Limiter
 }
 
 func (h *resetPages) reset(c *call) error { return h.askReset(c, "", nil) }

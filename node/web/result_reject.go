@@ -25,18 +25,18 @@ func wantsNotice(x *actCall) bool {
 }
 
 // rejectWithNotice shows the notice of a rejection, or signs it.
-func rejectWithNotice(ctx context.Context, x *actCall, token string) error {
+func (h *resultActs) rejectWithNotice(ctx context.Context, x *actCall, token string) error {
 	r := proposal.Rejection{
 		Reason: x.got.reason, Number: typed(x.typed, "number"), PIN: strings.TrimSpace(x.typed.Get(pinControl)),
 	}
 	if wantsPreview(x) {
-		file, err := x.queue.NoticePDF(ctx, x.actor, x.shown.Chain, r)
+		file, err := h.queue.NoticePDF(ctx, x.actor, x.shown.Chain, r)
 		if err != nil {
 			return err
 		}
 		return cmp.Or(sendPDF(x.call, result.RefusalTitle()+".pdf", file), errAnswered)
 	}
-	done, err := x.queue.Reject(ctx, x.actor, x.shown.Chain, r, token)
+	done, err := h.queue.Reject(ctx, x.actor, x.shown.Chain, r, token)
 	x.got.done = map[proposal.How]string{proposal.AtClerk: "at_clerk", proposal.Recorded: "rejected_unsigned"}[done.How]
 	return err
 }

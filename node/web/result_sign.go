@@ -18,12 +18,26 @@ import (
 	"motcua/node/pades"
 	"motcua/node/page"
 	"motcua/node/premises"
+	"motcua/node/proposal"
 	"motcua/node/result"
 	"motcua/node/signer"
 )
 
 // pinControl is the control of a signing PIN, which no kept form holds.
 const pinControl = "pin"
+
+// resultActs are the acts that give, correct and recall a result.
+type resultActs struct {
+	results *office.Results
+	queue   *proposal.Queue
+	entries *entryPages
+}
+
+// resultInput is what their fields have read.
+type resultInput struct {
+	given  office.Given
+	result digest.Digest // its blob
+}
 
 // printedControl is the control of the number that an unsigned file bears.
 const printedControl = "printed"
@@ -36,14 +50,14 @@ func wantsSignature(x *actCall) bool {
 
 func wantsPreview(x *actCall) bool { return x.r.URL.Query().Has("preview") }
 
-func resultFields(x *actCall) []page.Field {
+func (h *resultActs) resultFields(x *actCall) []page.Field {
 	if wantsSignature(x) {
 		return signFields(x, x.typed)
 	}
-	if fields := entryResultFields(x); fields != nil {
+	if fields := h.entries.entryResultFields(x); fields != nil {
 		return fields
 	}
-	role, err := x.results.Issuer.Role(x.r.Context(), x.actor)
+	role, err := h.results.Issuer.Role(x.r.Context(), x.actor)
 	if err == nil {
 		return signFields(x, url.Values{"role": {strings.ReplaceAll(role, "\n", "; ")}})
 	}
@@ -66,7 +80,7 @@ func signFields(x *actCall, v url.Values) []page.Field {
 }
 
 func readResult(x *actCall) (faults []page.Problem) {
-	x.got.given = office.Given{File: x.got.file, Number: typed(x.typed, printedControl)}
+	inputOf[resultInput](x).given = office.Given{File: x.got.file, Number: typed(x.typed, printedControl)}
 	if !wantsSignature(x) || wantsNotice(x) {
 		return nil
 	}
@@ -81,7 +95,7 @@ func readResult(x *actCall) (faults []page.Problem) {
 		Title: line("title"), Number: typed(x.typed, "number"), Role: strings.ReplaceAll(line("role"), ";", "\n"),
 		Text: strings.TrimSpace(premises.Visible(multiline(x.typed, "content"))),
 	}
-	x.got.given = office.Given{Draft: d, PIN: need(pinControl, strings.TrimSpace(x.typed.Get(pinControl)))}
+	inputOf[resultInput](x).given = office.Given{Draft: d, PIN: need(pinControl, strings.TrimSpace(x.typed.Get(pinControl)))}
 	return append(faults, x.faultUnless((d.Text == "") != (x.got.file == nil), "content", "result.either")...)
 }
 
@@ -89,12 +103,12 @@ func readResult(x *actCall) (faults []page.Problem) {
 var errAnswered = errors.New("answered")
 
 // withResult reads the draft's file, and then shows the preview or does the act.
-func withResult(do func(context.Context, *actCall, string) error) actHandler {
-	return actHandler{do: func(ctx context.Context, x *actCall, token string) (err error) {
+func (h *resultActs) withResult(do func(context.Context, *actCall, string) error) actHandler {
+	return actHandler{fault: resultFault, do: func(ctx context.Context, x *actCall, token string) (err error) {
 		if wantsNotice(x) {
-			return rejectWithNotice(ctx, x, token)
+			return h.rejectWithNotice(ctx, x, token)
 		}
-		d := x.got.given.Draft
+		d := inputOf[resultInput](x).given.Draft
 		if d != nil && x.got.file != nil {
 			if d.PDF, err = x.parts.files[0].peek(office.MaxResult); err != nil {
 				return err
@@ -109,7 +123,7 @@ func withResult(do func(context.Context, *actCall, string) error) actHandler {
 		c := result.Case{Code: x.shown.Code, Applicant: x.shown.Applicant.Name, Procedure: x.shown.Procedure.Name.VI}
 		var file []byte
 		d.Number = cmp.Or(d.Number, "…")
-		err = inPool(x.call, func() (err error) { file, err = x.results.Issuer.Preview(x.actor, c, *d); return err })
+		err = inPool(x.call, func() (err error) { file, err = h.results.Issuer.Preview(x.actor, c, *d); return err })
 		if err != nil {
 			return err
 		}
@@ -128,25 +142,25 @@ func (f *uploadReader) peek(most int64) ([]byte, error) {
 	return b, nil
 }
 
-func decideResult(ctx context.Context, x *actCall, token string) error {
-	if g := x.got.given; x.got.outcome == dossier.Rejected && g.Draft == nil && g.File == nil {
+func (h *resultActs) decideResult(ctx context.Context, x *actCall, token string) error {
+	if g := inputOf[resultInput](x).given; x.got.outcome == dossier.Rejected && g.Draft == nil && g.File == nil {
 		x.got.done = "rejected_unsigned"
 	}
-	return x.results.Decide(ctx, x.actor, x.shown.Chain, x.got.outcome, x.got.reason, x.got.given, token)
+	return h.results.Decide(ctx, x.actor, x.shown.Chain, x.got.outcome, x.got.reason, inputOf[resultInput](x).given, token)
 }
 
-func correctResult(ctx context.Context, x *actCall, token string) error {
-	return x.results.Correct(ctx, x.actor, x.shown.Chain, x.got.result, x.got.reason, x.got.given, token)
+func (h *resultActs) correctResult(ctx context.Context, x *actCall, token string) error {
+	return h.results.Correct(ctx, x.actor, x.shown.Chain, inputOf[resultInput](x).result, x.got.reason, inputOf[resultInput](x).given, token)
 }
 
-func recallResult(ctx context.Context, x *actCall, token string) error {
-	return x.results.Recall(ctx, x.actor, x.shown.Chain, x.got.result, x.got.reason, token)
+func (h *resultActs) recallResult(ctx context.Context, x *actCall, token string) error {
+	return h.results.Recall(ctx, x.actor, x.shown.Chain, inputOf[resultInput](x).result, x.got.reason, token)
 }
 
 // signingFault says why nothing was signed, nil for any other error.
 func signingFault(x *actCall, err error) []page.Problem {
 	switch why, refused := errors.AsType[signer.Refusal](err); {
-	case x.got.given.Draft == nil:
+	case inputOf[resultInput](x).given.Draft == nil:
 	case refused:
 		x.log.Info("a result was not signed", "err", err)
 		return x.faultUnless(false, pinControl, "signer."+string(why))
@@ -178,6 +192,15 @@ func givenFields(x *actCall) []page.Field {
 
 func readGiven(x *actCall) []page.Problem {
 	id, err := digest.Parse(x.typed.Get("result"))
-	x.got.result = id
+	inputOf[resultInput](x).result = id
 	return x.faultUnless(err == nil, "result", "result.choose")
+}
+
+// resultFault words why a result was not given. A fault of its number stands beside the number that was typed.
+func resultFault(x *actCall, err error) []page.Problem {
+	rule, ok := errors.AsType[*dossier.Rule](err)
+	if ok && ruleControls[rule.Code] == "number" && inputOf[resultInput](x).given.Number != "" {
+		return []page.Problem{{Field: printedControl, Text: x.in(rule.Message)}}
+	}
+	return append(signingFault(x, err), noticeFault(x, err)...)
 }

@@ -169,7 +169,7 @@ func (h *whomPages) procedureName(c *call, d reuse.Past) string {
 }
 
 func originWords(c *call, r dossier.Reused) string {
-	office := c.framer.lookup.officeName(c, directory.OfficeCode(r.Office))
+	office := c.lookup.officeName(c, directory.OfficeCode(r.Office))
 	if r.Result {
 		return c.l.T("reuse.result_of", r.Code, office)
 	}

@@ -1,7 +1,6 @@
 package web
 
 import (
-	"context"
 	"errors"
 	"net/http"
 	"net/url"
@@ -23,24 +22,12 @@ import (
 
 // scanPages let an officer digitise the papers of a dossier, and a phone take their pictures.
 type scanPages struct {
-	acts interface {
-		Strike(ctx context.Context, a directory.Account, chain digest.Digest, in dossier.Struck, token string) error
-	}
-	dossierPages interface {
-		load(*call, directory.Account) (view.Dossier, error)
-	}
-	gate     *gate
-	holdings *papers.Holdings
-	repeats  *repeats
-	trays    *papers.Trays
-}
-
-func (s *site) wireScans(o *office.Office) {
-	s.viewer = &viewerPages{desk: &o.Desk, dossierPages: s.dossiers, viewer: &o.Viewer}
-	s.scans = &scanPages{
-		acts: &o.Acts, dossierPages: s.dossiers, gate: s.gate, holdings: &o.Holdings, repeats: s.repeats,
-		trays: &o.Trays,
-	}
+	acts         *office.Acts
+	dossierPages *dossierPages
+	gate         *gate
+	holdings     *papers.Holdings
+	repeats      *repeats
+	trays        *papers.Trays
 }
 
 // scanCall is a request for the page of a tray.

@@ -5,7 +5,6 @@ import (
 	"fmt"
 	"net/url"
 	"os"
-	"os/exec"
 	"path/filepath"
 	"strings"
 	"testing"
@@ -14,6 +13,7 @@ import (
 	"github.com/chromedp/chromedp"
 	"github.com/chromedp/chromedp/kb"
 
+	"motcua/crypto/testdata/testenv"
 	"motcua/node/scan/scantest"
 )
 
@@ -24,11 +24,7 @@ type scriptedTab struct {
 }
 
 func newScriptedTab(t *testing.T) scriptedTab {
-	exe, err := exec.LookPath("chromium")
-	if err != nil && os.Getenv("CI") == "" {
-		t.Skip("NOT TESTED: the script of papers needs Chromium (apt-get install chromium)")
-	}
-	must(t, err)
+	exe := testenv.Program(t, "chromium")
 	ctx, cancel := context.WithTimeout(t.Context(), 4*time.Minute)
 	t.Cleanup(cancel)
 	ctx, cancel = chromedp.NewExecAllocator(ctx, append(chromedp.DefaultExecAllocatorOptions[:],

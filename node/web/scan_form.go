@@ -32,7 +32,7 @@ func (x *scanCall) showTray() error {
 	out := page.Scan{
 		Form: page.Form{Once: newOnce(), Problems: x.faults}, Bar: dossierBar(x.call, x.dossier),
 		Back: x.base() + deskPath(x.dossier), Action: x.action(), Script: page.PapersScript().Path,
-		Folder: x.folder(), Phone: x.phoneCode(x.call, in.Link), Slots: deskSlots(x.call, x.dossier),
+		Folder: x.folder(), Phone: x.phoneCode(x.call, in.Link), Slots: linkSlots(x.call, x.dossier, deskPapers(x.call, x.dossier)),
 		Fields: page.Beside(fields, x.faults), More: page.Beside(more, x.faults), MoreOpen: len(x.faults) > 0,
 	}
 	hint := x.l.T("scan.file_hint", x.l.Size(papers.MaxFile))

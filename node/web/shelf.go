@@ -13,7 +13,6 @@ import (
 	"motcua/node/delivery"
 	"motcua/node/dossier"
 	"motcua/node/idcard"
-	"motcua/node/office"
 	"motcua/node/page"
 	"motcua/node/premises"
 	"motcua/node/sheet"
@@ -30,26 +29,6 @@ type shelfPages struct {
 }
 
 const shelfPath = "/desk/returns"
-
-func (s *site) wireDelivery(o *office.Office) {
-	s.acts.endings, s.acts.returns, s.dossiers.returns = &o.Endings, &o.Returns, &o.Returns
-	s.delivery = &deliveryPages{drafts: &o.Drafts, portal: &o.Portal, returns: &o.Returns}
-	s.shelf = &shelfPages{lookup: s.lookup, made: s.made, shelf: &o.Shelf}
-	s.menu.link(menuWork, "delivery.shelf", shelfPath, nil)
-	s.menu.attend(func(c *call, a directory.Account) ([]page.Count, error) {
-		all, err := o.Shelf.Waiting(a)
-		return []page.Count{{Label: c.l.T("delivery.shelf"), URL: c.base() + shelfPath, N: len(all)}}, err
-	})
-}
-
-func (h *shelfPages) routes(gt *gate, add func(string, handler)) {
-	add("GET "+shelfPath, gt.officer(func(c *call, a directory.Account) error { return h.list(c, a, nil, nil) }))
-	add("POST "+shelfPath, gt.officer(h.find))
-	add("GET "+shelfPath+"/{chain}",
-		gt.officer(func(c *call, a directory.Account) error { return h.item(c, a, nil, nil) }))
-	add("POST "+shelfPath+"/{chain}", gt.officer(h.handOut))
-	add("GET "+shelfPath+"/{chain}/{blob}", gt.officer(h.file))
-}
 
 func (h *shelfPages) procedure(c *call, o delivery.Offer) string {
 	p, _ := h.shelf.Catalogue.Procedure(o.Procedure, o.ProcVersion)
@@ -281,14 +260,43 @@ func collectorFields(x *actCall) []page.Field {
 }
 
 func readCollector(x *actCall) (faults []page.Problem) {
-	if x.got.collector, faults = typedCollector(x.l, x.typed); x.got.collector == (dossier.Collector{}) {
+	in := inputOf[deliveryInput](x)
+	in.collector, faults = typedCollector(x.l, x.typed)
+	if in.collector == (dossier.Collector{}) {
 		return nil
 	}
 	return faults
 }
 
-func returnResult(ctx context.Context, x *actCall, token string) error {
-	return x.returns.Return(ctx, x.actor, x.shown.Chain, delivery.Handing{
-		Method: x.got.method, Collector: x.got.collector, PostItem: typedCode(x.typed, "item"), Unpaid: x.got.reason,
+func (h *deliveryPages) returnResult(ctx context.Context, x *actCall, token string) error {
+	return h.returns.Return(ctx, x.actor, x.shown.Chain, delivery.Handing{
+		Method: x.got.method, Collector: inputOf[deliveryInput](x).collector, PostItem: typedCode(x.typed, "item"), Unpaid: x.got.reason,
 	}, token)
+}
+
+func returnLead(x *actCall, key string) string {
+	if b := x.shown.Bill; b != nil && !b.Settled() {
+		return x.l.T("fee.unpaid", text.Lower(billTag(x.l, *b).Label))
+	}
+	return x.l.T(key)
+}
+
+// returnFields ask how a result is handed over, and why before the fee is settled.
+func (h *deliveryPages) returnFields(x *actCall) []page.Field {
+	l, v, in := x.l, x.shown, x.typed
+	wish := deliveryFormOf(v).now
+	out := []page.Field{page.MethodField(l, in.Get("method"))}
+	if v.Intake != nil || v.Delivery.Method != "" {
+		out[0] = page.MethodField(l, cmp.Or(in.Get("method"), wish.Method))
+		out[0].Hint = l.T("delivery.wished", deliveryWords(x.call, wish, v.Office.Code)) + "."
+		if v.Applicant.Account == "" {
+			out[0].Hint += " " + l.T("counter.no_account")
+		}
+	}
+	if v.Bill != nil && !v.Bill.Settled() {
+		why := unpaidField(l, in)
+		why.Hint = l.T("own_rate.why_only")
+		out = append(append(out, h.fees.settleFields(x)...), why)
+	}
+	return out
 }

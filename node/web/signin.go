@@ -2,7 +2,6 @@ package web
 
 import (
 	"cmp"
-	"context"
 	"errors"
 	"net/url"
 	"strings"
@@ -17,23 +16,15 @@ import (
 
 // signInPages let people register, sign in and sign out.
 type signInPages struct {
-	accounts interface {
-		AuthenticateFrom(context.Context, string, string, bool, client.Device) (directory.Account, error)
-		Register(context.Context, people.Registration) (directory.Account, bool, error)
-		Shared(name string) bool
-	}
+	accounts *people.Accounts
 	gate     *gate
 	limiter  *session.Limiter
-	sessions interface {
-		End(context.Context, session.Session) error
-	}
-	signIns interface {
-		SignedIn(context.Context, directory.Account, session.Session, people.Origin) error
-	}
-	signer Signer
+	sessions *people.Sessions
+	signIns  *people.SignIns
+	signer   Signer
 
 	door     *doorPages
-	mandates *mandatePages
+	slots    *accountSlots
 	national *nationalIdentityPages
 	passkeys *passkeyPages
 }
@@ -170,15 +161,17 @@ func (h *signInPages) enter(c *call, a directory.Account, next, done string) err
 	if err != nil {
 		return err
 	}
-	recovered := done == "recovered" || a.Reset != nil && c.now().Sub(time.Unix(a.Reset.Used, 0)) < time.Hour
+	regained := done == "recovered" || a.Reset != nil && c.now().Sub(time.Unix(a.Reset.Used, 0)) < time.Hour
 	if done == "" || claimed != "" {
 		done = cmp.Or(signInNotice(c, h.limiter, a), claimed)
 	}
 	if next == "" {
 		next = c.base() + map[page.Site]string{page.Portal: "/dossiers", page.Desk: "/desk"}[c.door]
 	}
-	if recovered && c.door == page.Portal {
-		next = h.mandates.reviewBefore(c, a, next)
+	if regained && c.door == page.Portal {
+		if err := h.slots.recovered.fill(c, recovered{a, &next}); err != nil {
+			return err
+		}
 	}
 	if done != "" {
 		c.tell(next, done)
@@ -200,7 +193,7 @@ func (h *signInPages) signOut(c *call) error {
 		return err
 	}
 	if s, ok := h.gate.session(c); ok {
-		if err := h.sessions.End(c.r.Context(), s); err != nil {
+		if err := errors.Join(h.slots.signOut.fill(c, s), h.sessions.End(c.r.Context(), s)); err != nil {
 			return err
 		}
 	}

@@ -16,19 +16,14 @@ import (
 
 // staffPages let the office's admin manage its staff and reset passwords.
 type staffPages struct {
-	accounts interface {
-		MustAddFactor(directory.Account) bool
-	}
-	delegatePages interface {
-		askDelegate(*call, directory.Account, url.Values, []page.Problem) error
-		typedDelegation(*call, directory.Account, url.Values) (directory.Delegation, []page.Problem)
-	}
-	lookup  *lookup
-	members *members
-	offices OfficeTables
-	rights  admins
-	secrets *repeats
-	staff   *people.Staff
+	accounts      *people.Accounts
+	delegatePages *delegatePages
+	lookup        *lookup
+	members       *members
+	offices       OfficeTables
+	rights        admins
+	secrets       *repeats
+	staff         *people.Staff
 }
 
 // list lists the people of the office, for its admin.

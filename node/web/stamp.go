@@ -1,7 +1,6 @@
 package web
 
 import (
-	"context"
 	"errors"
 	"io"
 	"net/url"
@@ -11,24 +10,19 @@ import (
 	"motcua/node/pades"
 	"motcua/node/page"
 	"motcua/node/pocket"
+	"motcua/node/press"
 	"motcua/node/session"
 	"motcua/node/stamp"
 )
 
 // stampPages check printed sheets for anyone, and hand out what checks them without a network.
 type stampPages struct {
-	gate    greeter
+	gate    *gate
 	limiter *session.Limiter
 	made    *madeFiles
 	room    *room
-	signed  interface {
-		verifySigned(*call, []byte) error
-	}
-	checker interface {
-		Check(context.Context, []byte) (stamp.Report, error)
-		KeyFile() (stamp.KeyFile, error)
-		Keys() (stamp.Keys, error)
-	}
+	signed  *evidencePages
+	checker *press.Checker
 }
 
 func (h *stampPages) check(c *call) error { return h.show(c, nil, "", nil) }

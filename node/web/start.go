@@ -2,32 +2,24 @@ package web
 
 import (
 	"cmp"
-	"context"
 	"net/http"
-	"slices"
 	"strings"
 
 	"motcua/directory"
 	"motcua/directory/fold"
-	"motcua/node/ledger"
+	"motcua/node/office"
 	"motcua/node/page"
 	"motcua/node/premises"
 )
 
 // startPages let a citizen choose an office and begin a draft.
 type startPages struct {
-	drafts interface {
-		InCharge(directory.Procedure, directory.OfficeCode) bool
-		Start(context.Context, premises.Citizen, string, directory.OfficeCode) (string, error)
-	}
+	drafts      *office.Drafts
 	lookup      *lookup
 	offices     OfficeTables
-	portalPages interface {
-		current(*call) (directory.Procedure, error)
-		service(*call, directory.Procedure) page.Service
-	}
-	repeats *repeats
-	whom    *whomPages
+	portalPages *portalPages
+	repeats     *repeats
+	slots       *portalSlots
 }
 
 // hasDetails tells whether this node has the account's details, which a submission must carry. A session of another
@@ -48,12 +40,14 @@ func (h *startPages) showStart(c *call, who premises.Citizen, whom string, fault
 	}
 	q := c.r.URL.Query()
 	query, place := typed(q, "q"), q.Get("place")
-	all := h.inCharge(c, p)
+	all := h.portalPages.inCharge(c, p)
 	out := page.Start{
 		Form: page.Form{Once: newOnce(), Problems: faults}, Procedure: h.portalPages.service(c, p), Query: query,
 		Place: place,
 	}
-	out.For = h.whom.question(c, who, p, whom).With(faults)
+	if err := h.slots.start.fill(c, startSlot{who, p, whom, &out}); err != nil {
+		return err
+	}
 	out.Places = h.places(c, all, place)
 	found := h.narrow(c, all, query, place)
 	out.More = max(0, len(found)-maxOffices)
@@ -71,23 +65,6 @@ func (h *startPages) showStart(c *call, who premises.Citizen, whom string, fault
 	}
 	out.Offices = out.Offices.With(faults)
 	return c.show(out)
-}
-
-// inCharge lists the offices that may be handed a procedure and have a node to send it to. This one comes first, or
-// its successors.
-func (h *startPages) inCharge(c *call, p directory.Procedure) (out []directory.Office) {
-	for _, o := range h.offices.Offices(c.date()) {
-		n, ok := h.offices.Node(o.Code)
-		if (ok && n.Revoked == 0 || o.Code == c.here) && h.drafts.InCharge(p, o.Code) {
-			out = append(out, o)
-		}
-	}
-	fold.Sort(out, func(o directory.Office) string { return o.NameOn(c.date()).VI })
-	here := directory.Standing(c.here, c.date(), h.offices.Office)
-	slices.SortStableFunc(out, func(a, b directory.Office) int {
-		return cmp.Compare(rank(!slices.Contains(here, a.Code)), rank(!slices.Contains(here, b.Code)))
-	})
-	return out
 }
 
 // places are the areas above the offices, to narrow the list by; none where there is only one.
@@ -157,24 +134,23 @@ func (h *startPages) startDo(c *call, who premises.Citizen) error {
 	if err != nil {
 		return err
 	}
-	whom := v.Get("for")
-	owner, ok := h.whom.owner(c, who, p, whom)
-	if !ok {
-		return h.showStart(c, who, whom, []page.Problem{{Field: "for", Text: c.l.T("whom.no_choice")}})
+	b := &beginning{owner: who, procedure: p, whom: v.Get("for")}
+	if err := h.slots.begin.fill(c, b); err != nil {
+		return err
 	}
-	key := "start/" + string(who.ID) + "/" + v.Get("once") + "/" + whom
+	if b.faults != nil {
+		return h.showStart(c, who, b.whom, b.faults)
+	}
+	key := "start/" + string(who.ID) + "/" + v.Get("once") + "/" + b.whom
 	id, err := h.repeats.once(c.r.Context(), key, func() (string, error) {
-		id, err := h.drafts.Start(c.r.Context(), owner, p.Code, code)
-		if err == nil && whom == forAnother {
-			err = h.whom.drafts.Name(c.r.Context(), owner, id, &ledger.Whom{})
+		id, err := h.drafts.Start(c.r.Context(), b.owner, p.Code, code)
+		if err == nil && b.then != nil {
+			err = b.then(id)
 		}
 		return id, err
 	})
 	if err != nil {
 		return err
 	}
-	if whom == forAnother {
-		id += "/for"
-	}
-	return c.see("/drafts/" + id)
+	return c.see("/drafts/" + id + b.firstStep)
 }

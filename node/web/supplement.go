@@ -295,7 +295,7 @@ func completeAtDesk(x *actCall) error {
 		c.kept.endUpload(c, true)
 		return x.showForm(faults)
 	}
-	err = x.acts.Complete(c.r.Context(), x.actor, x.shown.Chain, in, papers, c.token(x.actor, in))
+	err = x.pages.acts.Complete(c.r.Context(), x.actor, x.shown.Chain, in, papers, c.token(x.actor, in))
 	c.kept.endUpload(c, err != nil)
 	if err == nil {
 		return x.seeNext()

@@ -16,10 +16,7 @@ import (
 type takingsPages struct {
 	made   *madeFiles
 	lookup *lookup
-	till   interface {
-		FeeAccounts() ([]till.AccountSet, bool, error)
-		Takings(directory.Account, directory.Date, directory.Date) ([]till.Taking, bool, error)
-	}
+	till   *till.Till
 }
 
 // takings shows what the desk has taken, today unless another period is asked for.

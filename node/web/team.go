@@ -9,7 +9,6 @@ import (
 	"motcua/crypto/digest"
 	"motcua/directory"
 	"motcua/node/ledger"
-	"motcua/node/office"
 	"motcua/node/page"
 	"motcua/node/store"
 	"motcua/node/team"
@@ -19,41 +18,6 @@ import (
 // teamPages let colleagues share their work: assign, claim, note, and hand a queue to a deputy.
 type teamPages struct {
 	team *team.Team
-}
-
-func (s *site) wireLists(o *office.Office) {
-	s.team = &teamPages{&o.Team}
-	s.trails = &trails{
-		lists: &o.Lists, presence: &o.Team.Presence,
-		shown: map[directory.AccountID][]trail{}, left: map[directory.AccountID]page.Link{},
-	}
-	s.lists = &listPages{
-		giver: &o.Giver, lists: &o.Lists, taker: &o.Taker, lookup: s.lookup, made: s.made, menu: s.menu,
-		receipts: &o.Reporter, searches: newRepeats(), team: s.team, trails: s.trails,
-		many: &manyPages{acts: &o.Acts, team: &o.Team, lists: &o.Lists, choices: newRepeats(), outcomes: newRepeats()},
-	}
-	s.menu.link(menuWork, "work.team", teamPath, nil)
-}
-
-func (s *site) listRoutes(add func(string, handler)) {
-	officer, many := s.gate.officer, s.lists.many
-	add("GET /desk/list", officer(s.lists.list))
-	add("POST /desk/list", officer(s.lists.lookFor))
-	add("GET /desk/list/xlsx", officer(s.lists.export))
-	add("POST /desk/list/many", officer(many.choose))
-	add("GET /desk/list/many/{id}", officer(many.chosen(many.form)))
-	add("POST /desk/list/many/{id}", officer(many.chosen(many.do)))
-	add("GET /desk/next/{chain}", officer(s.trails.next))
-	add("GET /desk/team", officer(s.team.overview))
-	add("POST /desk/team", officer(s.team.away))
-	add("GET /desk/team/{id}/back", officer(s.team.back))
-	add("POST /desk/team/{id}/back", officer(s.team.backDo))
-	add("GET /desk/work/{chain}", officer(s.team.about(func(x teamCall) error { return x.see(rowPath(x.row)) })))
-	add("POST /desk/work/{chain}/claim", officer(s.team.about(teamCall.claim)))
-	add("GET /desk/work/{chain}/assign", officer(s.team.about(teamCall.askAssign)))
-	add("POST /desk/work/{chain}/assign", officer(s.team.about(teamCall.assign)))
-	add("GET /desk/work/{chain}/note", officer(s.team.about(teamCall.askNote)))
-	add("POST /desk/work/{chain}/note", officer(s.team.about(teamCall.note)))
 }
 
 // teamwork is the office's own part of the page of a chain. The copy of another office's dossier has none, and where

@@ -28,11 +28,9 @@ func (h *listPages) today(c *call, a directory.Account) error {
 	if out.Absences, err = h.team.standing(c, a); err != nil {
 		return err
 	}
-	receipts, err := h.receipts.Standing()
-	if err != nil {
+	if err := h.slots.today.fill(c, staffSlot[page.Today]{a, &out}); err != nil {
 		return err
 	}
-	out.Receipts = receipts.Warnings(c.l)
 	if err := h.closing(c, &out); err != nil {
 		return err
 	}

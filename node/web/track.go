@@ -1,13 +1,11 @@
 package web
 
 import (
-	"context"
 	"errors"
 	"net/url"
 
 	"motcua/directory"
 	"motcua/directory/input"
-	"motcua/node/complaint"
 	"motcua/node/dossier"
 	"motcua/node/ledger"
 	"motcua/node/page"
@@ -19,14 +17,12 @@ import (
 
 // trackPages tell how far a dossier is to whoever has its code and a proof.
 type trackPages struct {
-	raised *raisedPages
+	slots *portalSlots
 
-	gate    greeter
+	gate    *gate
 	limiter *session.Limiter
 	lookup  *lookup
-	portal  interface {
-		Track(ctx context.Context, code string, lastFour string) (view.Track, error)
-	}
+	portal  *view.Portal
 }
 
 func (h *trackPages) track(c *call) error {
@@ -42,8 +38,12 @@ func (h *trackPages) trackDo(c *call) error {
 	if err != nil {
 		return err
 	}
-	if code, _, ok := complaint.ParseCode(stamp.CodeIn(typed(v, "code"))); ok {
-		return c.see(complaintsPath + "/" + code)
+	other := &otherCode{code: stamp.CodeIn(typed(v, "code"))}
+	if err := h.slots.otherCode.fill(c, other); err != nil {
+		return err
+	}
+	if other.path != "" {
+		return c.see(other.path)
 	}
 	code, last, faults := typedProof(c.l, v)
 	alias, mayBeEarlier := dossier.EarlierAlias(code)
@@ -78,11 +78,12 @@ func (h *trackPages) trackDo(c *call) error {
 	if t.Alias == alias && t.Code != input.Code(code) {
 		out.Earlier, code = input.Code(code), t.Code
 	}
-	out.Complain = complainURL(c, code, t.Office.Code)
 	if out.Contacts = h.lookup.contacts(c, t.Office, t.Holder); hasDate(t) {
 		out.Calendar, out.Once = []page.Row{{Label: "code", Value: code}, {Label: "last", Value: last}}, newOnce()
 	}
-	out.Raised = h.raised.forApplicant(c, t.Code, t.Status, t.Office, t.Holder)
+	if err := h.slots.tracked.fill(c, trackedSlot{code, t, &out}); err != nil {
+		return err
+	}
 	if t.Status.Ended() {
 		out.Rate, out.Once = []page.Row{{Label: "code", Value: code}, {Label: "last", Value: last}}, newOnce()
 	}

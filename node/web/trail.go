@@ -2,7 +2,6 @@ package web
 
 import (
 	"cmp"
-	"context"
 	"slices"
 	"sync"
 
@@ -16,9 +15,7 @@ import (
 // trails remember the lists that each officer was last shown, so that a dossier knows its list and the next one of it.
 // They are kept in memory: after a restart, a dossier has no next one until a list is shown again.
 type trails struct {
-	lists interface {
-		List(context.Context, directory.Account, view.Filter) (view.Page, error)
-	}
+	lists    *view.Lists
 	presence *team.Presence
 
 	mu    sync.Mutex
@@ -152,13 +149,3 @@ func (ts *trails) seeDone(c *call, a directory.Account, v view.Dossier, done str
 
 // goesOnward tells whether a form was sent by its button for the next dossier.
 func goesOnward(c *call) bool { return c.r.URL.Query().Has("onward") }
-
-// leaving notes that who signs out has no dossier open.
-func (ts *trails) leaving(gt *gate, signOut handler) handler {
-	return func(c *call) error {
-		if s, ok := gt.session(c); ok {
-			ts.presence.Leave(s.Account)
-		}
-		return signOut(c)
-	}
-}

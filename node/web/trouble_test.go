@@ -12,7 +12,6 @@ import (
 	"motcua/crypto/digest"
 	"motcua/node/blob"
 	"motcua/node/office"
-	"motcua/node/page"
 	"motcua/node/text"
 	"motcua/replication/spool"
 )
@@ -110,8 +109,7 @@ func TestALostPaperIsExplained(t *testing.T) {
 // TestFullDiskForFiles: a paper that finds no room says so beside its slot, and a parcel too, each with the status of
 // a full disk.
 func TestFullDiskForFiles(t *testing.T) {
-	s := &site{}
-	c := s.newCall(httptest.NewRecorder(), httptest.NewRequest(http.MethodPost, "/vi/", nil), text.VI, page.Portal)
+	c := &call{l: text.VI, r: httptest.NewRequest(http.MethodPost, "/vi/", nil)}
 	fault, err := c.fileFault(fmt.Errorf("put: %w", blob.ErrFull), office.MaxPaper)
 	if err != nil || !strings.Contains(fault, "hết chỗ") || c.code != http.StatusInsufficientStorage {
 		t.Errorf("%q %v, status %d", fault, err, c.code)

@@ -15,5 +15,5 @@ func lastStepFields(x *actCall) []page.Field {
 }
 
 func undoLastStep(ctx context.Context, x *actCall, token string) error {
-	return x.results.Undo(ctx, x.actor, x.entry.Kind, x.shown.Chain, x.typed.Get("step"), x.got.reason, token)
+	return x.pages.results.Undo(ctx, x.actor, x.entry.Kind, x.shown.Chain, x.typed.Get("step"), x.got.reason, token)
 }

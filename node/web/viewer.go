@@ -1,7 +1,6 @@
 package web
 
 import (
-	"context"
 	"errors"
 	"fmt"
 	"io"
@@ -18,7 +17,6 @@ import (
 	"motcua/node/ledger"
 	"motcua/node/page"
 	"motcua/node/papers"
-	"motcua/node/peer"
 	"motcua/node/sheet"
 	"motcua/node/text"
 	"motcua/node/view"
@@ -26,17 +24,13 @@ import (
 
 // viewerPages let staff look at papers and results without saving them to their computer.
 type viewerPages struct {
-	desk interface {
-		File(context.Context, directory.Account, digest.Digest, digest.Digest) (peer.File, io.ReadCloser, error)
-	}
-	dossierPages interface {
-		load(*call, directory.Account) (view.Dossier, error)
-	}
-	viewer *papers.Viewer
+	desk         *view.Desk
+	dossierPages *dossierPages
+	viewer       *papers.Viewer
 }
 
 // viewPapers puts the viewer beside the page that is shown next, if the dossier has anything to look at.
-func (c *call) viewPapers(v view.Dossier) {
+func viewPapers(c *call, v view.Dossier) {
 	if len(viewable(v)) > 0 {
 		c.viewer = c.base() + "/desk/view/" + v.Chain.String()
 	}
@@ -338,4 +332,12 @@ func pageNumbers(ns []int) string {
 		out = append(out, strconv.Itoa(n))
 	}
 	return strings.Join(out, ", ")
+}
+
+// linkSlots is linkViewer for the files of all papers.
+func linkSlots(c *call, v view.Dossier, slots []page.Slot) []page.Slot {
+	for _, s := range slots {
+		linkViewer(c, v, s.Files)
+	}
+	return slots
 }

@@ -2,13 +2,13 @@ package web
 
 import (
 	"fmt"
-	"os"
 	"slices"
 	"strings"
 	"testing"
 
 	"github.com/chromedp/chromedp/kb"
 
+	"motcua/crypto/testdata/testenv"
 	"motcua/node/counter"
 	"motcua/node/signer/trial"
 )
@@ -37,7 +37,7 @@ type week struct {
 // forms without it. MOTCUA_SHOTS names a folder for pictures.
 func TestAWeekOfACommune(t *testing.T) {
 	w := &week{weekPeople: newWeekPeople(t), daily: 3}
-	if os.Getenv("MOTCUA_LONG") != "" {
+	if testenv.Long() {
 		w.daily = 60
 	}
 	for i, stories := range [][]func(){

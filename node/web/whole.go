@@ -3,7 +3,6 @@ package web
 import (
 	"archive/zip"
 	"bytes"
-	"context"
 	"fmt"
 	"io"
 	"strings"
@@ -13,29 +12,18 @@ import (
 	"motcua/directory"
 	"motcua/node/peer"
 	"motcua/node/premises"
+	"motcua/node/proof"
 	"motcua/node/sheet"
 	"motcua/node/view"
 )
 
 // wholePages hand out a whole dossier: its evidence and its files in one archive.
 type wholePages struct {
-	desk interface {
-		File(context.Context, directory.Account, digest.Digest, digest.Digest) (peer.File, io.ReadCloser, error)
-	}
-	dossierPages interface {
-		load(*call, directory.Account) (view.Dossier, error)
-	}
-	made   *madeFiles
-	portal interface {
-		File(context.Context, premises.Citizen, string, digest.Digest) (peer.File, io.ReadCloser, error)
-		MyDossier(ctx context.Context, c premises.Citizen, code string) (view.Dossier, error)
-	}
-	prover interface {
-		Evidence(context.Context, directory.Account, digest.Digest) (peer.File, io.ReadCloser, error)
-		Proof(context.Context, directory.Account, digest.Digest, digest.Digest) (peer.File, io.ReadCloser, error)
-		MyProof(context.Context, premises.Citizen, string, digest.Digest) (peer.File, io.ReadCloser, error)
-		MyEvidence(ctx context.Context, c premises.Citizen, code string) (peer.File, io.ReadCloser, error)
-	}
+	desk         *view.Desk
+	dossierPages *dossierPages
+	made         *madeFiles
+	portal       *view.Portal
+	prover       *proof.Prover
 }
 
 // opener opens a paper or result.

@@ -13,7 +13,6 @@ import (
 	"motcua/node/form"
 	"motcua/node/internal/formpage"
 	"motcua/node/ledger"
-	"motcua/node/mandate"
 	"motcua/node/office"
 	"motcua/node/page"
 	"motcua/node/paperkind"
@@ -26,13 +25,8 @@ import (
 
 // whomPages ask for whom a draft is, and offer what the offices already hold of that person.
 type whomPages struct {
-	book   func() *paperkind.Book
-	drafts interface {
-		Name(ctx context.Context, c premises.Citizen, id string, whom *ledger.Whom) error
-		Pass(ctx context.Context, c, role premises.Citizen, id string) error
-		Offer(premises.Citizen, view.Draft, reuse.Found) reuse.Offer
-		Use(context.Context, premises.Citizen, view.Draft, reuse.Offer) (reuse.Offer, error)
-	}
+	book      func() *paperkind.Book
+	drafts    *office.Whom
 	filing    func(context.Context, premises.Citizen, directory.Procedure) []premises.Citizen
 	find      func(context.Context, reuse.Claim) reuse.Found
 	lookup    *lookup
@@ -40,39 +34,6 @@ type whomPages struct {
 	procedure func(code string, version uint32) (directory.Procedure, bool)
 
 	recent recentFinds
-}
-
-func (s *site) wireWhom(o *office.Office) {
-	w := &o.Whom
-	s.whom = &whomPages{
-		book: w.Kinds.Book, drafts: w, filing: w.Access.Filing, find: w.Finder.Find, lookup: s.lookup,
-		open: s.drafts.openDraft, procedure: o.Catalogue.Procedure,
-	}
-	desk := mandate.Desk{Register: &w.Mandates}
-	s.mandates = &mandatePages{
-		access: &w.Access, catalogue: o.Catalogue, desk: desk, lookup: s.lookup, register: &w.Mandates,
-		visits: newRepeats(),
-	}
-	s.start.whom, s.drafts.whom, s.papers.whom = s.whom, s.whom, s.whom
-	s.signIn.mandates = s.mandates
-	s.gate.acting, s.mine.givers = s.mandates.acting, s.mandates.givers
-	s.counter.province = counterWhom{between: desk.Between, finder: &w.Finder, pages: s.whom, matter: s.mandates.matter}
-}
-
-func (s *site) whomRoutes(add func(string, handler)) {
-	citizen, drafts := s.gate.citizen, s.drafts.orSubmitted
-	add("GET /papers", citizen(s.whom.held))
-	add("GET /mandates", citizen(s.mandates.list))
-	add("GET /for/{giver}", citizen(s.mandates.shelf))
-	for _, method := range []string{"GET", "POST"} {
-		add(method+" /drafts/{id}/for", drafts(s.whom.choose))
-		add(method+" /drafts/{id}/for/{relation}", drafts(s.whom.details))
-		add(method+" /drafts/{id}/reuse", drafts(s.whom.reuse))
-		add(method+" /mandates/give", citizen(s.mandates.give))
-		add(method+" /mandates/take", citizen(s.mandates.takeUp))
-		add(method+" /for/{giver}/{draft}", citizen(s.mandates.bring))
-		add(method+" /mandates/{mandate}/end", citizen(s.mandates.end))
-	}
 }
 
 // postedForm is the form of a POST, and nil for a GET.

@@ -7,6 +7,8 @@ import (
 	"testing"
 
 	"github.com/chromedp/chromedp"
+
+	"motcua/crypto/testdata/testenv"
 )
 
 // barFaults lists what axe finds, and whether the page is wider than the window or heavier than 50 KB with its style.
@@ -18,18 +20,14 @@ const barFaults = `axe.run(document, {runOnly: ["wcag2a", "wcag2aa", "wcag21a", 
 // meetsBar checks the page at 320 pixels. Scripts are on for that alone.
 func (h *handset) meetsBar() *handset {
 	h.t.Helper()
-	axe, err := os.ReadFile(os.Getenv("MOTCUA_AXE"))
-	if err != nil && os.Getenv("CI") == "" {
-		h.t.Log("NOT TESTED: axe; set MOTCUA_AXE to the path of axe.min.js")
-		return h
-	}
+	axe := testenv.Axe(h.t)
 	h.scripts(true)
 	defer h.scripts(false)
 	h.do(chromedp.EmulateViewport(320, 640))
 	defer h.do(chromedp.EmulateViewport(360, 640))
-	h.do(chromedp.Evaluate[chromedp.Void](string(axe) + ";0"))
-	faults, errRun := chromedp.Run(h.ctx, chromedp.Evaluate[string](barFaults, chromedp.EvalAwaitPromise))
-	if must(h.t, err, errRun); faults != "" {
+	h.do(chromedp.Evaluate[chromedp.Void](axe + ";0"))
+	faults, err := chromedp.Run(h.ctx, chromedp.Evaluate[string](barFaults, chromedp.EvalAwaitPromise))
+	if must(h.t, err); faults != "" {
 		h.t.Errorf("%s: %s", h.eval("location.pathname"), faults)
 	}
 	return h

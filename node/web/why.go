@@ -19,9 +19,7 @@ import (
 type whyPages struct {
 	dossiers *dossierPages
 	raised   *raisedPages
-	figures  interface {
-		CourseOf(digest.Digest) (figures.Course, error)
-	}
+	figures  *figures.Counter
 }
 
 func whyURL(c *call, chain digest.Digest) string { return c.base() + "/desk/time/" + chain.String() }

@@ -12,14 +12,14 @@ import (
 const keyOptions = `{"challenge":"AAECAwQFBgcICQoLDA0ODw","rpId":"xa.example.vn","allowCredentials":[]}`
 
 func sampleAccounts(s *sampler) {
-	s.secondStep()
-	s.enrolment()
-	s.ownAccount()
-	s.smallForms()
-	s.admin()
+	sampleSecondStep(s)
+	sampleEnrolment(s)
+	sampleOwnAccount(s)
+	sampleSmallForms(s)
+	sampleAdmin(s)
 }
 
-func (s *sampler) key(create bool) *page.KeyAsk {
+func sampleKey(s *sampler, create bool) *page.KeyAsk {
 	k := &page.KeyAsk{
 		Options: keyOptions, Ceremony: "c1", Make: create, Src: page.Script().Path, Once: "k1", Action: "/x",
 		Next: "/x", Button: s.l.T("factor.key_do"),
@@ -31,12 +31,12 @@ func (s *sampler) key(create bool) *page.KeyAsk {
 	return k
 }
 
-func (s *sampler) secondStep() {
+func sampleSecondStep(s *sampler) {
 	l := s.l
 	code := []page.Field{page.CodeField(l, "factor.code", "factor.code_hint")}
 	p := page.Factor{Form: page.Form{Once: "f1"}, Fields: code, Action: "/x"}
 	s.addDesk("factor", p)
-	p.Key = s.key(false)
+	p.Key = sampleKey(s, false)
 	s.addDesk("factor-key", p)
 	p.Again, p.Key, p.KeysFor = true, nil, "xa.example.vn"
 	p.Problems = []page.Problem{{Field: "code", Text: l.T("fault.code_wrong")}}
@@ -44,7 +44,7 @@ func (s *sampler) secondStep() {
 	s.addDesk("factor-wrong", p)
 }
 
-func (s *sampler) enrolment() {
+func sampleEnrolment(s *sampler) {
 	l := s.l
 	add := page.AddFactor{TOTP: "/x", Key: "/x", Back: "/x"}
 	s.addDesk("add-factor", add)
@@ -66,9 +66,9 @@ func (s *sampler) enrolment() {
 	}
 	totp.Fields = page.Beside(totp.Fields, totp.Problems)
 	s.addDesk("add-totp-wrong", totp)
-	s.addDesk("add-key", page.AddKey{Key: s.key(true), Back: "/x"})
+	s.addDesk("add-key", page.AddKey{Key: sampleKey(s, true), Back: "/x"})
 	wrong := page.AddKey{
-		Form: page.Form{Problems: []page.Problem{{Field: "label", Text: l.T("fault.key")}}}, Key: s.key(true), Back: "/x",
+		Form: page.Form{Problems: []page.Problem{{Field: "label", Text: l.T("fault.key")}}}, Key: sampleKey(s, true), Back: "/x",
 	}
 	wrong.Key.Label.Error = l.T("fault.key")
 	s.addDesk("add-key-wrong", wrong)
@@ -90,7 +90,7 @@ func (s *sampler) enrolment() {
 		}})
 }
 
-func (s *sampler) people() (given, acting []page.DelegationRow) {
+func samplePeople(s *sampler) (given, acting []page.DelegationRow) {
 	what := s.t("Người ký duyệt; lĩnh vực Đất đai; từ 24/11/2026; đến hết 05/12/2026",
 		"Signatory; field: Land; from 24/11/2026; until 05/12/2026")
 	row := page.DelegationRow{
@@ -99,7 +99,7 @@ func (s *sampler) people() (given, acting []page.DelegationRow) {
 	return []page.DelegationRow{row}, []page.DelegationRow{row}
 }
 
-func (s *sampler) ownAccount() {
+func sampleOwnAccount(s *sampler) {
 	l := s.l
 	p := page.Account{
 		Form: page.Form{Once: "a1"}, Base: "/x", Profile: []page.Row{
@@ -121,7 +121,7 @@ func (s *sampler) ownAccount() {
 		s.t("Người ký duyệt; mọi lĩnh vực", "Signatory; all fields"),
 		s.t("Chuyên viên; lĩnh vực Hộ tịch; bước: thẩm định", "Specialist; field: Civil status; steps: check"),
 	}
-	p.Given, p.Acting = s.people()
+	p.Given, p.Acting = samplePeople(s)
 	p.Factors = []page.FactorRow{
 		{ID: "f1", Label: s.t("Điện thoại", "Phone"), Kind: l.T("account.kind.totp"),
 			Added: s.now.Add(-900 * time.Hour), Used: s.now},
@@ -140,7 +140,7 @@ func (s *sampler) ownAccount() {
 	s.addDesk("account-history-none", page.History{Back: "/x"})
 }
 
-func (s *sampler) smallForms() {
+func sampleSmallForms(s *sampler) {
 	l := s.l
 	ask := func(name string, site page.Site, p page.Ask, faults ...page.Problem) {
 		p.Form, p.Action, p.Back = page.Form{Once: "q1", Problems: faults}, "/x", "/x"
@@ -170,12 +170,12 @@ func (s *sampler) smallForms() {
 	})
 }
 
-func (s *sampler) admin() {
+func sampleAdmin(s *sampler) {
 	l := s.l
-	given, acting := s.people()
+	given, acting := samplePeople(s)
 	desk, land := s.t("Cán bộ Một cửa; mọi lĩnh vực", "Desk officer; all fields"),
 		s.t("Chuyên viên; lĩnh vực Đất đai, Xây dựng", "Specialist; field: Land, Construction")
-	s.put("staff", s.adminFrame(), page.Staff{People: []page.Person{
+	s.put("staff", sampleAdminFrame(s), page.Staff{People: []page.Person{
 		{Name: "Trần Thị Bích Ngọc", Login: "ngoc.tran", URL: "/x", Roles: []string{desk, l.Role("admin")},
 			Factor: page.Tag{Label: l.T("staff.has_factor"), Tone: text.Good}},
 		{Name: "Lê Quang Minh", Login: "minh.le", URL: "/x", Roles: []string{land},
@@ -198,10 +198,10 @@ func (s *sampler) admin() {
 			{Label: l.T("staff.disable"), URL: "", Why: l.T("staff.elsewhere"), Main: false, Rare: false},
 		},
 	}
-	s.put("member", s.adminFrame(), m)
+	s.put("member", sampleAdminFrame(s), m)
 	m.Closed, m.Given, m.Acting, m.Grants, m.Acts = l.T("staff.closed_why", s.t("Nghỉ hưu", "Retired"), l.Time(s.now)),
 		nil, nil, nil, []page.Act{{Label: l.T("staff.enable"), URL: "/x"}}
-	s.put("member-closed", s.adminFrame(), m)
+	s.put("member-closed", sampleAdminFrame(s), m)
 	options := []page.Option{
 		{Value: "dd", Label: s.t("Đất đai", "Land")}, {Value: "ht", Label: s.t("Hộ tịch", "Civil status")},
 	}
@@ -210,7 +210,7 @@ func (s *sampler) admin() {
 		{Value: "0", Label: s.t("Người ký duyệt; mọi lĩnh vực", "Signatory; all fields")}, {Value: "1", Label: land},
 	}
 	v := url.Values{"from": {"24/11/2026"}, "until": {"05/11/2026"}}
-	s.put("grant", s.adminFrame(), page.Ask{
+	s.put("grant", sampleAdminFrame(s), page.Ask{
 		Form: page.Form{Once: "g1"}, Heading: l.T("staff.grant"), Text: "Lê Quang Minh", Button: l.T("staff.grant_do"),
 		Back: "/x", Action: "/x",
 		Fields: append(page.GrantFields(l, v, options), page.DecisionField(l, "delegation.reason", "")),
@@ -231,7 +231,7 @@ func (s *sampler) admin() {
 	s.addDesk("trouble-field", page.OtherField(l, s.t("Đất đai", "Land")))
 }
 
-func (s *sampler) adminFrame() page.Frame {
+func sampleAdminFrame(s *sampler) page.Frame {
 	f := s.frame(page.Desk, "Trần Thị Bích Ngọc")
 	f.Admin = true
 	return f

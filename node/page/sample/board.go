@@ -14,7 +14,7 @@ func sampleBoards(s *sampler) {
 		Heads: []string{l.T("col.code"), l.T("raised.what"), l.T("lead.officer")},
 	}
 	s.addDesk("raised-none", page.Board{Heading: l.T("lead.title"), Back: "/x", Sections: []page.BoardSection{raised}})
-	for _, c := range s.cases("", 3) {
+	for _, c := range sampleCases(s, "", 3) {
 		raised.Lines = append(raised.Lines, page.BoardLine{Cells: []page.BoardCell{
 			{Text: c.Code, Code: true, URL: "/x", Small: c.Applicant},
 			{Text: l.T("raised.unreceived", office, at), Small: l.T("raised.head", at)}, {Text: l.T("lead.nobody")},

@@ -11,7 +11,7 @@ import (
 func sampleContacts(s *sampler) []page.Office { return []page.Office{s.frame(page.Portal, "").Office} }
 
 func sampleCarrying(s *sampler) {
-	l, d := s.l, s.draft()
+	l, d := s.l, sampleDraft(s)
 	guest := s.frame(page.Portal, "Nguyễn Văn Hải")
 	guest.Guest = true
 	ask := func(name string, f page.Frame, p page.Ask, fault page.Problem) {

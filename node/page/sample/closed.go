@@ -11,8 +11,8 @@ func sampleClosed(s *sampler) {
 	}
 	f.Office.Phone, f.Office.Address, f.Office.Hours = "", "", ""
 	f.Office.Closed = &page.Closed{Name: f.Office.Name, Since: "2026-11-01", Successors: []page.Successor{next}}
-	s.put("closed-home", f, page.Home{Common: s.services()})
+	s.put("closed-home", f, page.Home{Common: sampleServices(s)})
 	s.put("closed-kiosk", f, page.Kiosk{})
 	f.Office.Closed = &page.Closed{Name: f.Office.Name, Since: "2026-11-01"}
-	s.put("closed-for-good", f, page.Home{Common: s.services()})
+	s.put("closed-for-good", f, page.Home{Common: sampleServices(s)})
 }

@@ -10,7 +10,7 @@ func sampleColleagues(s *sampler) {
 	fields, name := []page.Option{{Value: "civil_status", Label: s.t("Hộ tịch", "Civil status")}}, "Trần Thị Bích Ngọc"
 	put := func(name string, p page.TillPage, faults ...page.Problem) {
 		p.Form = page.Form{Once: "once", Problems: faults}
-		s.put(name, s.adminFrame(), p)
+		s.put(name, sampleAdminFrame(s), p)
 	}
 	put("colleague", page.AddColleague(l, nil, roles, fields, 57))
 	put("colleague-workbook-errors", page.AddColleagues(l, roles, fields, 57),

@@ -10,11 +10,11 @@ import (
 
 const sampleCounterCode = "H32.22327-261123-0007"
 
-func (s *sampler) typedLine(name, label, value string) page.Field {
+func sampleTypedLine(s *sampler, name, label, value string) page.Field {
 	return page.Field{Name: name, Label: s.l.T(label), Kind: page.TextField, Value: value}
 }
 
-func (s *sampler) counterChoice(name string, values ...string) page.Field {
+func sampleCounterChoice(s *sampler, name string, values ...string) page.Field {
 	f := page.Field{Name: name, Label: s.l.T("counter." + name), Kind: page.RadioField}
 	for i, v := range values {
 		f.Options = append(f.Options, page.Option{Value: v, Label: s.l.T("counter." + name + "." + v), Chosen: i == 0})
@@ -22,41 +22,40 @@ func (s *sampler) counterChoice(name string, values ...string) page.Field {
 	return f
 }
 
-func (s *sampler) counterTop(identity, name, words string, notes ...page.Tag) []page.Part {
+func sampleCounterTop(s *sampler, identity, name, words string, notes ...page.Tag) []page.Part {
 	return []page.Part{
 		{Title: s.l.T("counter.subject"), Notes: notes, Fields: []page.Field{
-			s.typedLine("identity", "counter.identity", identity), s.typedLine("name", "counter.name", name),
-			s.typedLine("phone", "register.phone", ""), s.typedLine("address", "register.address", ""),
+			sampleTypedLine(s, "identity", "counter.identity", identity), sampleTypedLine(s, "name", "counter.name", name),
+			sampleTypedLine(s, "phone", "register.phone", ""), sampleTypedLine(s, "address", "register.address", ""),
 		}},
 		{Fields: []page.Field{
-			s.counterChoice("for", "self", "another", "organisation"),
-			s.counterChoice("channel", "counter", "post", "assisted"),
+			sampleCounterChoice(s, "for", "self", "another", "organisation"),
+			sampleCounterChoice(s, "channel", "counter", "post", "assisted"),
 		}},
-		{Title: s.l.T("label.procedure"), Fields: []page.Field{s.typedLine("q", "counter.search", words)}},
+		{Title: s.l.T("label.procedure"), Fields: []page.Field{sampleTypedLine(s, "q", "counter.search", words)}},
 	}
 }
 
 func sampleCounter(s *sampler) {
 	form := page.Growing{Form: page.Form{Once: "sample"}, Button: s.l.T("counter.next")}
-	s.addDesk("counter-empty", page.Counter{Growing: form, Parts: s.counterTop("", "", "")})
+	s.addDesk("counter-empty", page.Counter{Growing: form, Parts: sampleCounterTop(s, "", "", "")})
 	s.addDesk("counter-garbled", page.Counter{Growing: form, Known: true,
-		Parts: s.counterTop("056090123456", "Nguyn Vn Hi", "",
+		Parts: sampleCounterTop(s, "056090123456", "Nguyn Vn Hi", "",
 			page.Tag{Label: s.l.T("counter.scan_garbled"), Tone: text.Wait})})
 	sampleCounterFilled(s, form)
-	sampleRectify(s)
 	form.Given = []page.Given{{
 		Heading: s.l.T("counter.received"), Code: sampleCounterCode, URL: "/x",
 		Facts: []string{"Nguyễn Văn Hải", s.l.T("counter.paid", s.l.Money(8000))},
 		Sheets: []page.Print{
-			{Label: s.l.T("counter.print_receipt"), A4: "/x", Roll: "/x"}, *s.formPrint("formprint.to_sign"),
+			{Label: s.l.T("counter.print_receipt"), A4: "/x", Roll: "/x"}, *sampleFormPrint(s, "formprint.to_sign"),
 		},
 	}}
-	s.addDesk("counter-received", page.Counter{Growing: form, Parts: s.counterTop("", "", "")})
+	s.addDesk("counter-received", page.Counter{Growing: form, Parts: sampleCounterTop(s, "", "", "")})
 	copies := page.Copies{Growing: form}
 	for i := range 3 {
 		n := strconv.Itoa(i)
 		copies.Parts = append(copies.Parts, page.Part{Title: s.l.T("copies.person", i+1), Fields: []page.Field{
-			s.typedLine("identity"+n, "copies.identity", ""), s.typedLine("name"+n, "register.name", ""),
+			sampleTypedLine(s, "identity"+n, "copies.identity", ""), sampleTypedLine(s, "name"+n, "register.name", ""),
 			{Name: "pages" + n, Label: s.l.T("copies.pages"), Kind: page.NumberField},
 		}})
 	}
@@ -64,7 +63,7 @@ func sampleCounter(s *sampler) {
 	s.addDesk("counter-copies-none", page.Copies{})
 	s.addDesk("counter-account", page.Ask{
 		Form: form.Form, Heading: s.l.T("link.title"), Done: s.l.T("link.done", "Nguyễn Văn Hải", 2), Action: "/x",
-		Button: s.l.T("link.title"), Fields: []page.Field{s.typedLine("account", "link.account", "")},
+		Button: s.l.T("link.title"), Fields: []page.Field{sampleTypedLine(s, "account", "link.account", "")},
 	})
 	const id = "tk:8f14e45fceea167a5a36dedd4bea2543"
 	qr, _ := page.NewQR(id) // it is short enough
@@ -75,7 +74,7 @@ func sampleCounterFilled(s *sampler, form page.Growing) {
 	l, title := s.l, s.t("Giấy chứng sinh", "Birth notice")
 	paper := page.PaperRow{Paper: page.Field{Name: "has", Label: title, Kind: page.CheckField, Value: "true"}}
 	for _, kind := range []string{"originals", "certified", "plain"} {
-		paper.Counts = append(paper.Counts, s.typedLine(kind, "counter.count."+kind, "1"))
+		paper.Counts = append(paper.Counts, sampleTypedLine(s, kind, "counter.count."+kind, "1"))
 	}
 	held := page.PaperRow{
 		Paper: page.Field{Name: "held", Label: l.T("counter.held", title), Kind: page.CheckField}, Held: "/x",
@@ -84,13 +83,13 @@ func sampleCounterFilled(s *sampler, form page.Growing) {
 	form.Sums = []page.Row{
 		{Label: l.T("due.title"), Value: l.Time(s.now)}, {Label: l.T("counter.fee"), Value: l.T("fee.free")},
 	}
-	p := page.Counter{Growing: form, Known: true, Print: s.formPrint("formprint.to_sign"), Parts: append(
-		s.counterTop("056090123456", "Nguyễn Văn Hải", "khai sinh", page.Tag{Label: l.T("counter.known"), Tone: text.Good}),
+	p := page.Counter{Growing: form, Known: true, Print: sampleFormPrint(s, "formprint.to_sign"), Parts: append(
+		sampleCounterTop(s, "056090123456", "Nguyễn Văn Hải", "khai sinh", page.Tag{Label: l.T("counter.known"), Tone: text.Good}),
 		page.Part{Title: l.T("counter.papers"), Papers: []page.PaperRow{paper, held}, Confirm: "held"},
 		page.Part{
-			Title: l.T("counter.more"), Folded: true, Fields: []page.Field{s.typedLine("helper", "counter.helper", "")},
+			Title: l.T("counter.more"), Folded: true, Fields: []page.Field{sampleTypedLine(s, "helper", "counter.helper", "")},
 		},
-		page.Part{Fields: []page.Field{s.counterChoice("outcome", "accept", "ask", "refuse")}},
+		page.Part{Fields: []page.Field{sampleCounterChoice(s, "outcome", "accept", "ask", "refuse")}},
 	)}
 	s.addDesk("counter-ready", p)
 	p.Ready, p.Problems = false, []page.Problem{{Field: "twice", Text: l.T("counter.duplicate", sampleCounterCode)}}
@@ -110,9 +109,9 @@ func sampleRectify(s *sampler) {
 		Bar: page.Bar{Code: sampleCounterCode, Applicant: "Nguyễn Văn Hãi", Procedure: s.t("Khai sinh", "Birth")},
 		Parts: []page.Part{
 			{Title: l.T("counter.subject"), Fields: []page.Field{
-				s.typedLine("name", "register.name", "Nguyễn Văn Hải"), s.typedLine("phone", "register.phone", ""),
+				sampleTypedLine(s, "name", "register.name", "Nguyễn Văn Hải"), sampleTypedLine(s, "phone", "register.phone", ""),
 			}},
-			{Fields: []page.Field{s.typedLine("reason", "rectify.reason", "")}},
+			{Fields: []page.Field{sampleTypedLine(s, "reason", "rectify.reason", "")}},
 		},
 	}
 	s.addDesk("rectify", p)

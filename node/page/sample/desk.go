@@ -10,7 +10,7 @@ import (
 	"motcua/node/text"
 )
 
-func (s *sampler) cases(status dossier.Status, n int) []page.Case {
+func sampleCases(s *sampler, status dossier.Status, n int) []page.Case {
 	var out []page.Case
 	names := []string{
 		"Nguyễn Văn Hải", "Phạm Thị Thu Hương", "Công ty TNHH Thương mại và Dịch vụ Hải sản Vĩnh Lương", "Lê Ý",
@@ -20,7 +20,7 @@ func (s *sampler) cases(status dossier.Status, n int) []page.Case {
 		due := s.now.Add(time.Duration(i*30-40) * time.Hour)
 		c := page.Case{
 			Code: "H32.22327-26112" + string(rune('0'+i)) + "-0007", URL: "/x", Applicant: names[i%len(names)],
-			Procedure: s.services()[i%5].Name, Tag: s.tag(status), Due: due, Left: s.l.Left(due, s.now),
+			Procedure: sampleServices(s)[i%5].Name, Tag: sampleTag(s, status), Due: due, Left: s.l.Left(due, s.now),
 			Late: due.Before(s.now),
 		}
 		if i == 0 {
@@ -37,7 +37,7 @@ func (s *sampler) cases(status dossier.Status, n int) []page.Case {
 	return out
 }
 
-func (s *sampler) counts(busy bool) []page.Count {
+func sampleCounts(s *sampler, busy bool) []page.Count {
 	out := []page.Count{
 		{Label: s.l.T("today.new"), URL: "/x", N: 4, Alarm: false}, {Label: s.l.T("today.requests"), URL: "/x", N: 1,
 			Alarm: false}, {Label: s.l.T("today.work"), URL: "/x", N: 27, Alarm: false},
@@ -53,40 +53,40 @@ func (s *sampler) counts(busy bool) []page.Count {
 	return out
 }
 
-func (s *sampler) bar(status dossier.Status, late bool) page.Bar {
-	due := s.due(late).At
+func sampleBar(s *sampler, status dossier.Status, late bool) page.Bar {
+	due := sampleDue(s, late).At
 	return page.Bar{
-		Heading: s.l.T("label.dossier"), Code: "H32.22327-261120-0007", Procedure: s.draft().Procedure,
+		Heading: s.l.T("label.dossier"), Code: "H32.22327-261120-0007", Procedure: sampleDraft(s).Procedure,
 		Applicant: "Nguyễn Văn Hải",
-		Detail:    "0905 123 456", Tag: s.tag(status), Due: due, Left: s.l.Left(due, s.now), Late: late,
+		Detail:    "0905 123 456", Tag: sampleTag(s, status), Due: due, Left: s.l.Left(due, s.now), Late: late,
 	}
 }
 
 func sampleDeskPages(s *sampler) {
 	l := s.l
 	more := page.Link{URL: "/x", Label: l.N("today.all", 9)}
-	today := page.Today{Counts: s.counts(true), Lists: []page.Worklist{
-		{Title: l.T("work.news"), More: more, Table: s.workTable(dossier.StatusProcessing, 2)},
-		{Title: l.T("today.waiting"), More: more, Table: s.workTable(dossier.StatusWaiting, 4)},
+	today := page.Today{Counts: sampleCounts(s, true), Lists: []page.Worklist{
+		{Title: l.T("work.news"), More: more, Table: sampleWorkTable(s, dossier.StatusProcessing, 2)},
+		{Title: l.T("today.waiting"), More: more, Table: sampleWorkTable(s, dossier.StatusWaiting, 4)},
 	}}
-	today.Attention = s.counts(true)[3:5]
+	today.Attention = sampleCounts(s, true)[3:5]
 	today.Menu = page.Menu{
 		{Title: l.T("menu.money"),
 			Links: []page.Link{{URL: "/x", Label: l.T("takings.title")}, {URL: "/x", Label: l.T("cash.title")}}},
 	}
 	s.addDesk("menu", today.Menu)
 	s.addDesk("today", today)
-	s.addDesk("today-empty", page.Today{Counts: s.counts(false)})
+	s.addDesk("today-empty", page.Today{Counts: sampleCounts(s, false)})
 	s.cut("today-cut", page.Desk, today)
-	s.handOver(today)
+	sampleHandOver(s, today)
 	sampleLists(s)
-	s.deskSubmission()
-	s.deskCase()
-	s.acts()
-	s.outbox()
+	sampleDeskSubmission(s)
+	sampleDeskCase(s)
+	sampleActs(s)
+	sampleOutbox(s)
 }
 
-func (s *sampler) handOver(today page.Today) {
+func sampleHandOver(s *sampler, today page.Today) {
 	l, day := s.l, s.l.Date(s.now)
 	today.Closing, today.HandOver = l.T("handover.notice", day, "31"), "/x"
 	s.addDesk("today-closing", today)
@@ -104,13 +104,13 @@ func (s *sampler) handOver(today page.Today) {
 	s.addDesk("hand-over-hindered", p)
 }
 
-func (s *sampler) deskSubmission() {
-	bar := s.bar(dossier.StatusSubmitted, false)
+func sampleDeskSubmission(s *sampler) {
+	bar := sampleBar(s, dossier.StatusSubmitted, false)
 	bar.Heading, bar.Code, bar.Due, bar.Detail = s.l.T("label.submission"), "N4K7-Q2MX-8RTD", time.Time{},
 		s.l.T("submission.from", s.t("UBND phường Lộc Thọ", "Lộc Thọ Ward"), s.l.Time(s.now))
 	p := page.Submission{
-		Form: page.Form{Once: "a1"}, OnceRefuse: "a2", Bar: bar, Groups: s.groups(), Slots: s.slots(false),
-		Today: s.due(false), Reason: page.ReasonField(s.l, ""), Warnings: []string{
+		Form: page.Form{Once: "a1"}, OnceRefuse: "a2", Bar: bar, Groups: sampleGroups(s), Slots: sampleSlots(s, false),
+		Today: sampleDue(s, false), Reason: page.ReasonField(s.l, ""), Warnings: []string{
 			s.l.T("submission.short", s.t("Biên bản ủy quyền", "Authorisation")),
 		},
 	}
@@ -124,12 +124,12 @@ func (s *sampler) deskSubmission() {
 	s.addDesk("submission-denied", p)
 }
 
-func (s *sampler) deskCase() {
+func sampleDeskCase(s *sampler) {
 	l := s.l
 	p := page.DeskDossier{
-		Bar: s.bar(dossier.StatusWaiting, false), Steps: s.steps(), Groups: s.groups()[:1], Slots: s.slots(true),
-		History: s.steps()[:2], Evidence: "/vi/desk/evidence/4f1c22", Chain: "9f31c0a2",
-		Due: s.due(false), Prints: []page.Print{s.print(letter.Receipt)}, Pending: []string{
+		Bar: sampleBar(s, dossier.StatusWaiting, false), Steps: sampleSteps(s), Groups: sampleGroups(s)[:1], Slots: sampleSlots(s, true),
+		History: sampleSteps(s)[:2], Evidence: "/vi/desk/evidence/4f1c22", Chain: "9f31c0a2",
+		Due: sampleDue(s, false), Prints: []page.Print{samplePrint(s, letter.Receipt)}, Pending: []string{
 			l.T("case.pending_line", l.T("parcel.request"), l.Time(s.now)),
 		},
 		Acts: []page.Act{
@@ -143,12 +143,12 @@ func (s *sampler) deskCase() {
 	shared := p
 	shared.Liaison = sampleLiaison(s)
 	s.addDesk("case-liaison", shared)
-	p.Bar, p.Acts = s.bar(dossier.StatusProcessing, true), []page.Act{
+	p.Bar, p.Acts = sampleBar(s, dossier.StatusProcessing, true), []page.Act{
 		{Label: l.T("act.forward"), URL: "/x/forward", Why: "", Main: true, Rare: false},
 		{Label: l.T("act.step"), URL: "", Why: s.t("Bước này do cơ quan khác thực hiện. Hãy chuyển hồ sơ.",
 			"This step belongs to another office. Forward the dossier."), Main: false, Rare: false},
 	}
-	p.Due, p.Pending = s.due(true), nil
+	p.Due, p.Pending = sampleDue(s, true), nil
 	f := s.frame(page.Desk, "Lê Quang Minh")
 	f.Notice = l.T("notice.step")
 	s.put("case-late", f, p)
@@ -161,13 +161,13 @@ func (s *sampler) deskCase() {
 			File: sheet.File{Name: "thong-bao.pdf", Size: 10_000},
 			Type: "PDF", URL: "/x",
 		}}
-	p.Bar = s.bar(dossier.StatusReturned, false)
+	p.Bar = sampleBar(s, dossier.StatusReturned, false)
 	s.addDesk("case-ended", p)
 }
 
-func (s *sampler) acts() {
+func sampleActs(s *sampler) {
 	l := s.l
-	do := page.Do{Form: page.Form{Once: "x1"}, Bar: s.bar(dossier.StatusProcessing, false), Back: "/x", Action: "/x"}
+	do := page.Do{Form: page.Form{Once: "x1"}, Bar: sampleBar(s, dossier.StatusProcessing, false), Back: "/x", Action: "/x"}
 	forward := do
 	forward.Heading, forward.Button, forward.Text, forward.Fields = l.T("act.forward"), l.T("act.forward_do"),
 		l.T("act.forward_text", s.t("UBND thành phố Nha Trang", "Nha Trang City")), []page.Field{page.NoteField(l, "")}
@@ -190,7 +190,7 @@ func (s *sampler) acts() {
 	s.addDesk("act-return", back)
 }
 
-func (s *sampler) outbox() {
+func sampleOutbox(s *sampler) {
 	l := s.l
 	s.addDesk("outbox", page.Outbox{
 		Form: page.Form{Once: "o1", Problems: []page.Problem{{Field: "stick", Text: l.T("fault.stick_damaged")}}},
@@ -221,7 +221,7 @@ func (s *sampler) outbox() {
 			{To: s.t("UBND xã Trường Sa", "Trường Sa Commune"), What: l.T("parcel.submission"), Since: s.now, Bytes: 4 << 10},
 		},
 		Late: []page.Parcel{late}, Retry: "/x", Stick: "/x",
-		Untold: s.cases(dossier.StatusSupplement, 2),
+		Untold: sampleCases(s, dossier.StatusSupplement, 2),
 		Refused: []page.Parcel{{
 			To: s.t("UBND xã Trường Sa", "Trường Sa Commune"), What: l.T("parcel.submission"), Code: "N4K7-Q2MX-8RTD",
 			Why: l.T("parcel.refused.unwelcome"), Fix: l.T("parcel.fix.unwelcome"),

@@ -11,13 +11,13 @@ func sampleEntries(s *sampler) {
 	l, at := s.l, "/"+string(s.l)+"/desk/entries"
 	p := page.Registering{
 		Do: page.Do{
-			Form: page.Form{Once: "once"}, Bar: s.bar(dossier.StatusProcessing, false), Back: at, Action: at,
+			Form: page.Form{Once: "once"}, Bar: sampleBar(s, dossier.StatusProcessing, false), Back: at, Action: at,
 			Heading: l.T("act.register"), Text: l.T("act.register_text"), Button: l.T("act.register_do"),
 			Fields: page.EntryFields(l, url.Values{}.Get),
 		},
 		System: s.t("Hệ thống đăng ký và quản lý hộ tịch điện tử", "The electronic register of civil status"),
 		Order:  l.T("entry.order_form"), Links: []page.Link{{URL: at, Label: l.T("entry.list")}},
-		Parts: append(s.groups(), page.Group{Rows: []page.Row{{Label: s.t("Quê quán", "Home town")}}}),
+		Parts: append(sampleGroups(s), page.Group{Rows: []page.Row{{Label: s.t("Quê quán", "Home town")}}}),
 	}
 	s.addDesk("entry", p)
 	p.Problems = []page.Problem{{Field: "day", Text: l.T("fault.date")}}

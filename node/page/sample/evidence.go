@@ -22,7 +22,7 @@ func sampleEvidence(s *sampler) {
 	wrong.Fields = page.Beside(wrong.Fields, wrong.Problems)
 	s.add("verify-wrong", "", wrong)
 
-	r := s.report()
+	r := sampleReport(s)
 	p.Checked = &page.Checked{Told: r.Tell(s.l)}
 	p.Checked.File, p.Checked.FileGood = r.TellFile(s.l, "QD-1207.pdf", digest.Of([]byte("1")))
 	s.add("verify-good", "", p)
@@ -35,7 +35,7 @@ func sampleEvidence(s *sampler) {
 	p.Checked.File, p.Checked.FileGood = r.TellFile(s.l, "QD-1207.pdf", digest.Of([]byte("1")))
 	s.add("verify-doubt", "", p)
 
-	r = s.report()
+	r = sampleReport(s)
 	r.Good, r.Events[2].Good = false, false
 	r.Faults = []evidence.Finding{{Code: evidence.BadGap, Event: 2, Count: 1}, {Code: evidence.BadKey, Event: 2}}
 	p.Checked = &page.Checked{Told: r.Tell(s.l)}
@@ -43,8 +43,8 @@ func sampleEvidence(s *sampler) {
 	s.add("verify-bad", "", p)
 }
 
-// report is of a dossier that two offices have worked on.
-func (s *sampler) report() evidence.Report {
+// sampleReport is of a dossier that two offices have worked on.
+func sampleReport(s *sampler) evidence.Report {
 	root := evidence.Office{Code: "H32.22327", Name: directory.Text{VI: "UBND xã Vĩnh Lương", EN: "Vĩnh Lương Commune"}}
 	district := evidence.Office{
 		Code: "H32.568", Name: directory.Text{VI: "UBND thành phố Nha Trang", EN: "Nha Trang City"},

@@ -23,13 +23,13 @@ func sampleMoney(s *sampler) {
 				Back: l.T("fee.back", l.Time(s.now), s.t("Ghi nhầm số biên lai", "Wrong number"))},
 			{At: s.now, Amount: 16_000, Means: l.T("method.cash"), Receipt: "AA/26P\u00a00001234"},
 		},
-		Giro: s.giro(l),
+		Giro: sampleGiro(s, l),
 	}
 	d := page.Dossier{
-		Code: "H32.22327-261120-0007", Procedure: s.services()[0].Name, Root: root, Holder: root, Accepted: true,
+		Code: "H32.22327-261120-0007", Procedure: sampleServices(s)[0].Name, Root: root, Holder: root, Accepted: true,
 		Submitted: s.now, AcceptedAt: s.now,
-		Standing: l.State(dossier.StatusProcessing), AsOf: s.now, Fresh: true, Steps: s.steps(), Bill: &owed,
-		Due: s.due(false),
+		Standing: l.State(dossier.StatusProcessing), AsOf: s.now, Fresh: true, Steps: sampleSteps(s), Bill: &owed,
+		Due: sampleDue(s, false),
 	}
 	s.add("dossier-owed", "Nguyễn Văn Hải", d)
 	d.Bill = &page.Bill{State: page.Tag{Label: l.T("fee.unsaid"), Tone: text.Quiet}, Note: l.T("fee.unsaid_text")}
@@ -40,9 +40,9 @@ func sampleMoney(s *sampler) {
 		{Label: l.T("act.refund"), URL: "/x"},
 	}
 	shown := page.DeskDossier{
-		Bar: s.bar(dossier.StatusProcessing, false), Steps: s.steps(), Slots: s.slots(true), Chain: "9f31c0a2",
+		Bar: sampleBar(s, dossier.StatusProcessing, false), Steps: sampleSteps(s), Slots: sampleSlots(s, true), Chain: "9f31c0a2",
 		Bill: &desk, Acts: []page.Act{{Label: l.T("act.step"), URL: "/x", Why: "", Main: true, Rare: false}},
-		Due: s.due(false),
+		Due: sampleDue(s, false),
 	}
 	s.addDesk("case-owed", shown)
 	shown.Bill = &page.Bill{
@@ -50,13 +50,13 @@ func sampleMoney(s *sampler) {
 		Acts: desk.Acts[1:2],
 	}
 	s.addDesk("case-exempt", shown)
-	s.moneyForms()
-	s.takings()
-	s.till()
-	s.national()
+	sampleMoneyForms(s)
+	sampleTakings(s)
+	sampleTill(s)
+	sampleNational(s)
 }
 
-func (s *sampler) giro(l text.Lang) *page.Giro {
+func sampleGiro(s *sampler, l text.Lang) *page.Giro {
 	qr, err := page.NewQR(
 		"00020101021238540010A00000072701240006970436011001234567890208QRIBFTTA530370454061500005802VN62210817LP HS " +
 			"261123 0001630425AB")
@@ -70,9 +70,9 @@ func (s *sampler) giro(l text.Lang) *page.Giro {
 	}}
 }
 
-func (s *sampler) moneyForms() {
+func sampleMoneyForms(s *sampler) {
 	l := s.l
-	do := page.Do{Form: page.Form{Once: "x1"}, Bar: s.bar(dossier.StatusProcessing, false), Back: "/x", Action: "/x"}
+	do := page.Do{Form: page.Form{Once: "x1"}, Bar: sampleBar(s, dossier.StatusProcessing, false), Back: "/x", Action: "/x"}
 	charge := do
 	charge.Heading, charge.Text, charge.Button = l.T("act.charge"), l.T("act.charge_text"), l.T("act.charge_do")
 	charge.Fields = []page.Field{
@@ -112,7 +112,7 @@ func (s *sampler) moneyForms() {
 	})
 }
 
-func (s *sampler) takings() {
+func sampleTakings(s *sampler) {
 	l, root := s.l, s.t("UBND xã Vĩnh Lương", "Vĩnh Lương Commune")
 	fields := []page.Field{
 		page.DayField(l, "from", "takings.from", "23/11/2026"), page.DayField(l, "to", "takings.to", "23/11/2026"),
@@ -130,7 +130,7 @@ func (s *sampler) takings() {
 		l.T("giro.no_account") + " – " + l.T("giro.set_by", "Nguyễn Văn Hải", l.Time(s.now)),
 	}
 	p.Doubt = l.T("giro.doubtful_desk")
-	for i, c := range s.cases(dossier.StatusProcessing, 5) {
+	for i, c := range sampleCases(s, dossier.StatusProcessing, 5) {
 		t := page.Taking{
 			Payment: page.Payment{At: s.now.Add(time.Duration(i) * time.Minute), Means: l.T("method.cash"),
 				Receipt: "AA/26P\u00a0000123" + string(rune('0'+i)), By: "Trần Thị Bích Ngọc"}, Code: c.Code,

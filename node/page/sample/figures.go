@@ -49,20 +49,20 @@ func sampleFigures(s *sampler) {
 		for j := range n {
 			sum[j] += n[j]
 		}
-		p.Lines = append(p.Lines, page.FigureLine{Label: name, URL: "/x", Numbers: s.numbers(n, columns...)})
+		p.Lines = append(p.Lines, page.FigureLine{Label: name, URL: "/x", Numbers: sampleNumbers(s, n, columns...)})
 	}
-	p.Lines = append(p.Lines, page.FigureLine{Label: l.T("figures.sum"), Sum: true, Numbers: s.numbers(sum, columns...)})
+	p.Lines = append(p.Lines, page.FigureLine{Label: l.T("figures.sum"), Sum: true, Numbers: sampleNumbers(s, sum, columns...)})
 	p.Facts = []page.Fact{
-		{Label: l.T("figures.lateness"), Numbers: s.numbers([]int{9, 11, 4}, "late-here", "late-elsewhere", "apologised")},
+		{Label: l.T("figures.lateness"), Numbers: sampleNumbers(s, []int{9, 11, 4}, "late-here", "late-elsewhere", "apologised")},
 		{Label: l.T("figures.median"), Text: l.T("figures.half", l.Worked(20*time.Hour))},
 		{Label: l.T("figures.requests"),
-			Numbers: s.numbers([]int{45, 40, 2, 5, 0}, "received", "settled", "late", "open", "overdue")},
+			Numbers: sampleNumbers(s, []int{45, 40, 2, 5, 0}, "received", "settled", "late", "open", "overdue")},
 	}
 	p.Index = []page.Fact{
 		{Label: l.T("figures.timely"), Part: l.Share(2841, 2860),
-			Numbers: s.numbers([]int{2841, 2860}, "timely", "settled")},
+			Numbers: sampleNumbers(s, []int{2841, 2860}, "timely", "settled")},
 		{Label: l.T("figures.by_portal"), Part: l.Share(2816, 2816), Text: l.T("figures.portal_all"),
-			Numbers: s.numbers([]int{2816, 2816}, "online", "begun")},
+			Numbers: sampleNumbers(s, []int{2816, 2816}, "online", "begun")},
 	}
 	p.Beneath = "/x"
 	s.addDesk("figures", p)
@@ -75,18 +75,18 @@ func sampleFigures(s *sampler) {
 	}
 	wrong.Fields = page.Beside(fields, wrong.Problems)
 	s.addDesk("figures-wrong", wrong)
-	s.counted()
-	s.beneath(terms)
+	sampleCounted(s)
+	sampleBeneath(s, terms)
 }
 
-func (s *sampler) numbers(n []int, cells ...string) (out []page.Figure) {
+func sampleNumbers(s *sampler, n []int, cells ...string) (out []page.Figure) {
 	for i, c := range cells {
 		out = append(out, page.Figure{N: n[i], Label: s.l.T("cell." + c), URL: "/x"})
 	}
 	return out
 }
 
-func (s *sampler) counted() {
+func sampleCounted(s *sampler) {
 	l := s.l
 	p := page.Counted{
 		Heading: l.T("cell.late"), Lead: s.t("Đất đai", "Land") + ": " + l.N("figures.dossiers", 52) + ", " +
@@ -95,7 +95,7 @@ func (s *sampler) counted() {
 	held := l.T("figures.held", s.t("UBND xã Vĩnh Lương", "Vĩnh Lương Commune")+" "+l.Worked(51*time.Hour)+
 		"; "+s.t("UBND thành phố Nha Trang", "Nha Trang City")+" "+l.Worked(88*time.Hour)+"; "+l.T("why.applicant")+
 		" "+l.Worked(16*time.Hour))
-	for i, c := range s.cases("", 5) {
+	for i, c := range sampleCases(s, "", 5) {
 		x := page.CountedCase{
 			Code: c.Code, URL: "/x", Applicant: c.Applicant, Procedure: c.Procedure, Begun: s.now.AddDate(0, 0, -30),
 			Due: s.now.AddDate(0, 0, -9), Done: s.now.AddDate(0, 0, -i), Late: true, Held: held,
@@ -109,7 +109,7 @@ func (s *sampler) counted() {
 	s.addDesk("counted-none", page.Counted{Heading: l.T("cell.late"), Lead: l.N("figures.dossiers", 0), Back: "/x"})
 }
 
-func (s *sampler) beneath(terms []page.View) {
+func sampleBeneath(s *sampler, terms []page.View) {
 	l := s.l
 	p := page.Offices{
 		Terms: terms, Lead: l.T("offices.lead", l.Time(s.now)), Notes: []string{

@@ -12,14 +12,14 @@ import (
 	"motcua/node/text"
 )
 
-func (s *sampler) draft() page.Draft {
+func sampleDraft(s *sampler) page.Draft {
 	return page.Draft{
 		ID: "d5k2m9", Procedure: s.t("Trợ cấp thờ cúng liệt sĩ", "Worship allowance for martyrs"),
 		Office: s.t("UBND xã Vĩnh Lương", "Vĩnh Lương Commune"), Code: "N4K7-Q2MX-8RTD",
 	}
 }
 
-func (s *sampler) offices(n int) []page.Option {
+func sampleOffices(s *sampler, n int) []page.Option {
 	var out []page.Option
 	for _, name := range []string{"Vĩnh Lương", "Vĩnh Phương", "Vĩnh Ngọc", "Vĩnh Thạnh", "Phước Đồng", "Trường Sa"}[:n] {
 		out = append(out, page.Option{
@@ -36,26 +36,26 @@ func sampleFiling(s *sampler) {
 		{Value: "H32.568", Label: s.t("Thành phố Nha Trang", "Nha Trang City"), Chosen: true},
 		{Value: "H32.569", Label: s.t("Thành phố Cam Ranh", "Cam Ranh City")},
 	}
-	field := page.Field{Name: "office", Label: l.T("start.choose"), Kind: page.RadioField, Options: s.offices(6)}
+	field := page.Field{Name: "office", Label: l.T("start.choose"), Kind: page.RadioField, Options: sampleOffices(s, 6)}
 	s.add("start", name, page.Start{
-		Form: page.Form{Once: "o1"}, Procedure: s.services()[1], Places: places, Query: "vinh", Offices: field, More: 21,
+		Form: page.Form{Once: "o1"}, Procedure: sampleServices(s)[1], Places: places, Query: "vinh", Offices: field, More: 21,
 	})
 	none := []page.Problem{{Field: "office", Text: l.T("fault.office")}}
 	s.add("start-wrong", name, page.Start{
-		Form: page.Form{Once: "o1", Problems: none}, Procedure: s.services()[1], Places: places, Offices: field.With(none),
+		Form: page.Form{Once: "o1", Problems: none}, Procedure: sampleServices(s)[1], Places: places, Offices: field.With(none),
 	})
-	s.add("start-none", name, page.Start{Procedure: s.services()[1], Places: places, Query: "zzz"})
-	s.add("start-absent", name, page.Start{Procedure: s.services()[1]})
-	s.add("tasks", name, page.Tasks{Form: page.Form{Once: "t1"}, Draft: s.draft(), Tasks: []page.Task{
+	s.add("start-none", name, page.Start{Procedure: sampleServices(s)[1], Places: places, Query: "zzz"})
+	s.add("start-absent", name, page.Start{Procedure: sampleServices(s)[1]})
+	s.add("tasks", name, page.Tasks{Form: page.Form{Once: "t1"}, Draft: sampleDraft(s), Tasks: []page.Task{
 		{Name: l.T("tasks.form"), URL: "/x", Tag: page.Tag{Label: l.T("tasks.done"), Tone: text.Good}},
 		{Name: l.T("tasks.papers"), URL: "/x", Tag: page.Tag{Label: l.T("tasks.partly"), Tone: text.Info}},
 		{Name: l.T("tasks.check"), URL: "", Tag: page.Tag{Label: l.T("tasks.later"), Tone: text.Quiet}},
 	}})
-	s.questions(name)
-	s.papers(name)
-	s.checks(name)
+	sampleQuestions(s, name)
+	samplePapers(s, name)
+	sampleChecks(s, name)
 	done := page.Confirmation{
-		Code: "N4K7-Q2MX-8RTD", Procedure: s.draft().Procedure, Office: s.draft().Office, At: s.now, Local: false,
+		Code: "N4K7-Q2MX-8RTD", Procedure: sampleDraft(s).Procedure, Office: sampleDraft(s).Office, At: s.now, Local: false,
 		Fee: true, Contacts: sampleContacts(s), Complain: "/x",
 	}
 	s.add("confirmation", name, done)
@@ -67,12 +67,12 @@ func sampleFiling(s *sampler) {
 		panic(err) // a short code always fits
 	}
 	s.add("receipt", name, page.Receipt{
-		Code: "N4K7-Q2MX-8RTD", Portal: "Ủy ban nhân dân xã Vĩnh Lương", Rows: s.applicant(text.VI),
+		Code: "N4K7-Q2MX-8RTD", Portal: "Ủy ban nhân dân xã Vĩnh Lương", Rows: sampleApplicant(s, text.VI),
 		Files: []string{"don-de-nghi.pdf", "bien-ban-uy-quyen.jpg"}, QR: qr,
 	})
 }
 
-func (s *sampler) questions(name string) {
+func sampleQuestions(s *sampler, name string) {
 	fields := []page.Field{
 		{Name: "martyr", Label: s.t("Họ và tên liệt sĩ", "Name of the martyr"), Kind: page.TextField, Max: 100,
 			Section: s.t("Về liệt sĩ", "The martyr"), Value: "Nguyễn Văn Đạt"},
@@ -93,7 +93,7 @@ func (s *sampler) questions(name string) {
 		{Name: "agree", Label: s.t("Tôi đồng ý nhận thông báo qua điện thoại", "I agree to be told by telephone"),
 			Kind: page.CheckField, Value: "true"},
 	}
-	s.add("questions", name, page.Questions{Form: page.Form{Once: "q1"}, Draft: s.draft(), Fields: fields})
+	s.add("questions", name, page.Questions{Form: page.Form{Once: "q1"}, Draft: sampleDraft(s), Fields: fields})
 	wrong := []page.Problem{
 		{Field: "died", Text: s.t("Nhập ngày dạng dd/mm/yyyy", "Enter a date as dd/mm/yyyy")},
 		{Field: "kin", Text: s.t("Chọn quan hệ với liệt sĩ", "Choose the relation")},
@@ -101,11 +101,11 @@ func (s *sampler) questions(name string) {
 			Text: s.t("Đánh dấu ô này", "Tick this box")}, {Field: "more", Text: s.t("Nội dung quá dài", "Too long")},
 	}
 	s.add("questions-wrong", name, page.Questions{
-		Form: page.Form{Once: "q1", Problems: wrong}, Draft: s.draft(), Fields: page.Beside(fields, wrong),
+		Form: page.Form{Once: "q1", Problems: wrong}, Draft: sampleDraft(s), Fields: page.Beside(fields, wrong),
 	})
 }
 
-func (s *sampler) slots(full bool) []page.Slot {
+func sampleSlots(s *sampler, full bool) []page.Slot {
 	slots := []page.Slot{
 		{ID: "application", Name: s.t("Đơn đề nghị (Mẫu số 18)", "Application (form 18)"),
 			Count: s.l.N("paper.originals", 1), Files: []page.Download{{
@@ -132,20 +132,20 @@ func (s *sampler) slots(full bool) []page.Slot {
 	return slots
 }
 
-func (s *sampler) papers(name string) {
+func samplePapers(s *sampler, name string) {
 	s.add("papers", name, page.Papers{
-		Form: page.Form{Once: "p1"}, Draft: s.draft(), Slots: s.slots(false), Max: 20_000_000,
+		Form: page.Form{Once: "p1"}, Draft: sampleDraft(s), Slots: sampleSlots(s, false), Max: 20_000_000,
 	})
 	bad := []page.Problem{{Field: "mandate", Text: s.l.T("fault.file_type")}}
-	slots := s.slots(false)
+	slots := sampleSlots(s, false)
 	slots[1].Error = bad[0].Text
 	s.add("papers-wrong", name, page.Papers{
-		Form: page.Form{Once: "p1", Problems: bad}, Draft: s.draft(), Slots: slots, Max: 20_000_000,
+		Form: page.Form{Once: "p1", Problems: bad}, Draft: sampleDraft(s), Slots: slots, Max: 20_000_000,
 	})
-	s.add("papers-none", name, page.Papers{Draft: s.draft(), Max: 20_000_000})
+	s.add("papers-none", name, page.Papers{Draft: sampleDraft(s), Max: 20_000_000})
 }
 
-func (s *sampler) applicant(l text.Lang) []page.Row {
+func sampleApplicant(s *sampler, l text.Lang) []page.Row {
 	return []page.Row{
 		{Label: l.T("register.name"), Value: "Nguyễn Văn Hải"},
 		{Label: l.T("register.identity"), Value: "056185000123"}, {Label: l.T("register.phone"),
@@ -153,9 +153,9 @@ func (s *sampler) applicant(l text.Lang) []page.Row {
 	}
 }
 
-func (s *sampler) groups() []page.Group {
+func sampleGroups(s *sampler) []page.Group {
 	return []page.Group{
-		{Title: s.l.T("check.applicant"), Rows: s.applicant(s.l)},
+		{Title: s.l.T("check.applicant"), Rows: sampleApplicant(s, s.l)},
 		{Title: s.l.T("tasks.form"), Change: "/x/form",
 			Rows: []page.Row{
 				{Label: s.t("Họ và tên liệt sĩ", "Name of the martyr"), Value: "Nguyễn Văn Đạt"},
@@ -165,19 +165,19 @@ func (s *sampler) groups() []page.Group {
 	}
 }
 
-func (s *sampler) checks(name string) {
+func sampleChecks(s *sampler, name string) {
 	s.add("check", name, page.Check{
-		Form: page.Form{Once: "c1"}, Draft: s.draft(), Groups: s.groups(), Slots: s.slots(true), Ready: true,
-		Today: s.due(false), Print: s.formPrint("formprint.draft"),
+		Form: page.Form{Once: "c1"}, Draft: sampleDraft(s), Groups: sampleGroups(s), Slots: sampleSlots(s, true), Ready: true,
+		Today: sampleDue(s, false), Print: sampleFormPrint(s, "formprint.draft"),
 	})
 	s.add("check-warn", name, page.Check{
-		Form: page.Form{Once: "c1"}, Draft: s.draft(), Groups: s.groups(), Slots: s.slots(false), Ready: true,
+		Form: page.Form{Once: "c1"}, Draft: sampleDraft(s), Groups: sampleGroups(s), Slots: sampleSlots(s, false), Ready: true,
 		Warnings: []string{s.l.T("check.missing", s.t("Biên bản ủy quyền", "Authorisation"))},
 	})
-	s.add("check-early", name, page.Check{Draft: s.draft(), Groups: s.groups()})
+	s.add("check-early", name, page.Check{Draft: sampleDraft(s), Groups: sampleGroups(s)})
 }
 
-func (s *sampler) steps() []page.Step {
+func sampleSteps(s *sampler) []page.Step {
 	root, district := s.t("UBND xã Vĩnh Lương", "Vĩnh Lương Commune"), s.t("UBND thành phố Nha Trang", "Nha Trang City")
 	return []page.Step{
 		{Title: s.l.Act(act.Accepted), Where: root, State: page.StepDone, At: s.now.Add(-50 * time.Hour),
@@ -200,35 +200,35 @@ func sampleFollowing(s *sampler) {
 	})
 	root, district := s.t("UBND xã Vĩnh Lương", "Vĩnh Lương Commune"), s.t("UBND thành phố Nha Trang", "Nha Trang City")
 	tracked := page.Tracked{
-		Code: "H32.22327-261120-0007", Procedure: s.draft().Procedure, Root: root, Holder: district,
-		Standing: l.State(dossier.StatusWaiting), Due: s.due(false), AsOf: s.now.Add(-time.Hour),
+		Code: "H32.22327-261120-0007", Procedure: sampleDraft(s).Procedure, Root: root, Holder: district,
+		Standing: l.State(dossier.StatusWaiting), Due: sampleDue(s, false), AsOf: s.now.Add(-time.Hour),
 	}
 	s.add("tracked", "", tracked)
 	moved := tracked
 	moved.Earlier = "000.12.31.H32-261116-0007"
 	s.add("tracked-moved-in", "", moved)
-	tracked.Fresh, tracked.Steps, tracked.Due = true, s.steps(), s.due(true)
+	tracked.Fresh, tracked.Steps, tracked.Due = true, sampleSteps(s), sampleDue(s, true)
 	s.add("tracked-late", "", tracked)
 	tracked.Due, tracked.Standing, tracked.Rate, tracked.Once = nil, l.State(dossier.StatusReturned),
 		[]page.Row{{Label: "code", Value: tracked.Code}, {Label: "last", Value: "1234"}}, "k2"
 	s.add("tracked-ended", "", tracked)
-	s.add("dossiers", name, page.Dossiers{Drafts: []page.Begun{{ID: "d5k2m9", Procedure: s.draft().Procedure,
+	s.add("dossiers", name, page.Dossiers{Drafts: []page.Begun{{ID: "d5k2m9", Procedure: sampleDraft(s).Procedure,
 		Office: root, At: s.now}}, Rows: []page.Filed{
-		{Code: "H32.22327-261120-0007", Procedure: s.draft().Procedure, Holder: district,
-			Tag: s.tag(dossier.StatusWaiting), Due: s.now.Add(300 * time.Hour), DueLabel: ""},
-		{Code: "N4K7-Q2MX-8RTD", Procedure: s.services()[2].Name, Holder: root, Tag: s.tag(dossier.StatusSubmitted),
+		{Code: "H32.22327-261120-0007", Procedure: sampleDraft(s).Procedure, Holder: district,
+			Tag: sampleTag(s, dossier.StatusWaiting), Due: s.now.Add(300 * time.Hour), DueLabel: ""},
+		{Code: "N4K7-Q2MX-8RTD", Procedure: sampleServices(s)[2].Name, Holder: root, Tag: sampleTag(s, dossier.StatusSubmitted),
 			Due: time.Time{}, DueLabel: ""},
-		{Code: "H32.22327-261102-0003", Procedure: s.services()[4].Name, Holder: root,
-			Tag: s.tag(dossier.StatusReturned), Due: s.now.Add(-200 * time.Hour), DueLabel: ""},
+		{Code: "H32.22327-261102-0003", Procedure: sampleServices(s)[4].Name, Holder: root,
+			Tag: sampleTag(s, dossier.StatusReturned), Due: s.now.Add(-200 * time.Hour), DueLabel: ""},
 	}})
 	s.add("dossiers-none", name, page.Dossiers{})
 	s.cut("dossiers-cut", page.Portal, page.Dossiers{AsOf: l.T("mine.asof")})
 	d := page.Dossier{
-		Code: "H32.22327-261120-0007", Alias: "N4K7-Q2MX-8RTD", Procedure: s.draft().Procedure, Root: root,
+		Code: "H32.22327-261120-0007", Alias: "N4K7-Q2MX-8RTD", Procedure: sampleDraft(s).Procedure, Root: root,
 		Holder: district, Accepted: true, Submitted: s.now.Add(-60 * time.Hour),
-		AcceptedAt: s.now.Add(-50 * time.Hour), Standing: l.State(dossier.StatusWaiting), Due: s.due(false),
-		AsOf: s.now, Fresh: true, Steps: s.steps(),
-		Groups: []page.Group{{Title: l.T("dossier.form"), Rows: s.groups()[1].Rows}}, Papers: s.slots(true)[0].Files,
+		AcceptedAt: s.now.Add(-50 * time.Hour), Standing: l.State(dossier.StatusWaiting), Due: sampleDue(s, false),
+		AsOf: s.now, Fresh: true, Steps: sampleSteps(s),
+		Groups: []page.Group{{Title: l.T("dossier.form"), Rows: sampleGroups(s)[1].Rows}}, Papers: sampleSlots(s, true)[0].Files,
 		Looks: []page.Look{
 			{At: s.now.Add(-26 * time.Hour), Where: root,
 				By: text.Address("Lê Quang Minh", l.Role(directory.Specialist)), Why: l.T("look.work")},
@@ -244,7 +244,7 @@ func sampleFollowing(s *sampler) {
 		File: sheet.File{Name: "quyet-dinh-1234.pdf", Size: 91_000},
 		URL:  "/x/r1", Type: "PDF", From: district,
 	}}
-	d.Steps = s.steps()
+	d.Steps = sampleSteps(s)
 	d.Steps[2].State, d.Steps[2].Label, d.Steps[3].State = page.StepDone, l.Outcome(dossier.Approved), page.StepNow
 	s.add("dossier-done", name, d)
 	s.add("dossier-last-state", name, page.Dossier{

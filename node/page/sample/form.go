@@ -30,7 +30,7 @@ func sampleForms(s *sampler) {
 	const name = "Nguyễn Thị Hồng"
 	w := formpage.Widget{Lang: s.l, Form: f, Search: "/x/"}
 	s.add("questions-nested", name, page.Questions{
-		Form: page.Form{Once: "q1"}, Draft: s.draft(), Fields: []page.Field{w.Field()},
+		Form: page.Form{Once: "q1"}, Draft: sampleDraft(s), Fields: []page.Field{w.Field()},
 	})
 	w.Posted = url.Values{
 		"seat.commune": {"vinh hai"}, "lines.1.name": {"Bán phở"}, "lines.2.name": {"Bán cà phê, nước"},
@@ -43,7 +43,7 @@ func sampleForms(s *sampler) {
 		wrong.Problems = append(wrong.Problems, page.Problem{Field: p.Field, Text: p.Message.In(string(s.l))})
 	}
 	s.add("questions-nested-wrong", name, page.Questions{
-		Form: wrong, Draft: s.draft(), Fields: []page.Field{w.Field().With(wrong.Problems)},
+		Form: wrong, Draft: sampleDraft(s), Fields: []page.Field{w.Field().With(wrong.Problems)},
 	})
 	w.Dense = true
 	s.addDesk("counter-nested", page.Counter{

@@ -3,7 +3,7 @@ package sample
 import "motcua/node/page"
 
 func sampleGuides(s *sampler) {
-	l, all := s.l, s.services()
+	l, all := s.l, sampleServices(s)
 	name := s.t("Có người thân qua đời", "Somebody has died")
 	events := []page.LifeEvent{
 		{ID: "birth", Name: s.t("Gia đình có em bé", "A child is born")}, {ID: "death", Name: name},

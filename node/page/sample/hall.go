@@ -36,7 +36,7 @@ func sampleOpinions(s *sampler) {
 			{Label: l.T("rate.grade_3"), Value: "1 (5 %)"},
 		},
 	}
-	for i, c := range s.cases(dossier.StatusReturned, 3) {
+	for i, c := range sampleCases(s, dossier.StatusReturned, 3) {
 		o := page.Opinion{At: s.now, Grade: l.T("rate.grade_1"), Code: c.Code, URL: "/x", Procedure: c.Procedure}
 		if i == 1 {
 			o.Grade, o.Bad, o.Why, o.Words = l.T("rate.grade_3"), true, l.T("rate.late")+"; "+l.T("rate.visits"),

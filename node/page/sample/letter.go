@@ -13,18 +13,18 @@ import (
 
 const sampleLetterCode = "H32.22327-261120-0007"
 
-// formPrint offers a form that two people sign.
-func (s *sampler) formPrint(label string) *page.Print {
+// sampleFormPrint offers a form that two people sign.
+func sampleFormPrint(s *sampler, label string) *page.Print {
 	who := s.t("Lê Thị Hoa (Bên nữ); Nguyễn Văn Hải (Bên nam)", "Lê Thị Hoa (The woman); Nguyễn Văn Hải (The man)")
 	return &page.Print{Label: s.l.T(label), Hint: s.l.T("formprint.must_sign", who), A4: "/x"}
 }
 
-func (s *sampler) print(k letter.Kind) page.Print {
+func samplePrint(s *sampler, k letter.Kind) page.Print {
 	at := "/x/" + string(k)
 	return page.Print{Label: s.l.T("letter." + string(k)), A4: at, Roll: at + "?paper=80", Page: at + "/page"}
 }
 
-func (s *sampler) letter(k letter.Kind) page.Letter {
+func sampleLetter(s *sampler, k letter.Kind) page.Letter {
 	head := letter.Head{
 		Name: "Ủy ban nhân dân xã Vĩnh Lương", Above: "Ủy ban nhân dân thành phố Nha Trang", Place: "Vĩnh Lương",
 		Phone: "0258 3727 000",
@@ -45,23 +45,23 @@ func (s *sampler) letter(k letter.Kind) page.Letter {
 		panic(err) // it always fits
 	}
 	f.Caption = "K7QM-2XRT"
-	return page.Letter{Back: "/x", Sheet: f.Sheet, QR: qr, Print: s.print(k)}
+	return page.Letter{Back: "/x", Sheet: f.Sheet, QR: qr, Print: samplePrint(s, k)}
 }
 
 func sampleLetters(s *sampler) {
-	vi, slip := text.VI, s.letter(letter.Receipt)
+	vi, slip := text.VI, sampleLetter(s, letter.Receipt)
 	s.addDesk("slip", slip)
-	slip.Stub = &page.Stub{Code: sampleLetterCode, Owed: true, Pay: &s.giro(vi).QR,
+	slip.Stub = &page.Stub{Code: sampleLetterCode, Owed: true, Pay: &sampleGiro(s, vi).QR,
 		Fee: vi.T("fee.owing", "16.000 ₫") + "; " + vi.T("giro.line", "Vietcombank", "0123456789", "HS223272611200007")}
 	s.addDesk("slip-owed", slip)
 	for _, k := range []letter.Kind{letter.Ask, letter.Extend, letter.Reject} {
-		s.addDesk("letter-"+string(k), s.letter(k))
+		s.addDesk("letter-"+string(k), sampleLetter(s, k))
 	}
-	s.registers()
-	s.sheetChecks()
+	sampleRegisters(s)
+	sampleSheetChecks(s)
 }
 
-func (s *sampler) registers() {
+func sampleRegisters(s *sampler) {
 	p := page.Registers{Basis: "Thông tư số 13/2026/TT-BTP", Forms: []page.FormInForce{
 		{Name: "Phiếu từ chối tiếp nhận giải quyết hồ sơ, Mẫu số 03", Unconfirmed: false},
 		{Name: "Sổ theo dõi hồ sơ, Mẫu số 08", Unconfirmed: true},
@@ -83,14 +83,14 @@ func (s *sampler) registers() {
 	s.addDesk("registers-hand-over", carry)
 }
 
-func (s *sampler) sheetChecks() {
+func sampleSheetChecks(s *sampler) {
 	p := page.SheetCheck{Form: page.Form{Once: "o1"}, Fields: page.SheetCheckFields(s.l, "", false)}
 	s.add("sheet-check", "", p)
 	r := stamp.Report{Verdict: stamp.Forged, Edition: 41, AsOf: s.now}
 	p.Told = new(r.Tell(s.l))
 	s.add("sheet-check-forged", "", p)
 	r.Verdict, r.Office, r.OfficeName = stamp.Genuine, "H32.22327", "Ủy ban nhân dân xã Vĩnh Lương"
-	r.Fields, r.Claim = s.letter(letter.Receipt).Sheet.Text(), &stamp.Claim{
+	r.Fields, r.Claim = sampleLetter(s, letter.Receipt).Sheet.Text(), &stamp.Claim{
 		Title: "GIAY TIEP NHAN HO SO VA HEN TRA KET QUA", Code: sampleLetterCode, Name: "NGUYEN VAN HAI", At: s.now,
 		Due: s.now.AddDate(0, 0, 21), Digest: "K7QM2XRT",
 	}

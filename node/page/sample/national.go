@@ -2,7 +2,7 @@ package sample
 
 import "motcua/node/page"
 
-func (s *sampler) national() {
+func sampleNational(s *sampler) {
 	l, at := s.l, s.l.Time(s.now)
 	down := l.T("national.line", l.T("outage.national"), at)
 	desk, portal := s.frame(page.Desk, "Trần Thị Bích Ngọc"), s.frame(page.Portal, "Nguyễn Văn Hải")

@@ -44,9 +44,9 @@ func sampleProposals(s *sampler) {
 	typed := url.Values{"outcome": {"approved"}, "title": {"Quyết định"}, "source": {"template"}}
 	faults := []page.Problem{{Field: "number", Text: l.T("proposal.need_number")}}
 	p := page.Proposal{
-		Form: page.Form{Once: "once", Problems: faults}, Bar: s.bar(dossier.StatusProcessing, false),
+		Form: page.Form{Once: "once", Problems: faults}, Bar: sampleBar(s, dossier.StatusProcessing, false),
 		Heading: l.T("proposal.draft"),
-		Back:    at, Stage: back, Groups: s.groups(), Warnings: []string{l.T("proposal.doubt.person")},
+		Back:    at, Stage: back, Groups: sampleGroups(s), Warnings: []string{l.T("proposal.doubt.person")},
 		PDF: at + "/pdf", Source: at + "/source", Links: []page.Link{{URL: at, Label: l.T("proposal.queue")}},
 		Forms: []page.ProposalForm{{
 			Action: at, Fields: page.Beside(page.ProposalFields(l, typed, sources), faults),
@@ -79,7 +79,7 @@ func sampleProposals(s *sampler) {
 
 	s.addDesk("proposal-queue-empty", page.SignQueue{})
 	q := page.SignQueue{Form: page.Form{Once: "once"}, Sign: sign, First: at, All: at, None: at, More: at}
-	for i, c := range s.cases(dossier.StatusProcessing, 3) {
+	for i, c := range sampleCases(s, dossier.StatusProcessing, 3) {
 		line := page.QueueLine{URL: c.URL, Code: c.Code, Applicant: c.Applicant, Procedure: c.Procedure, Tag: back}
 		q.Others, q.Decided = append(q.Others, line), append(q.Decided, page.Link{URL: c.URL, Label: c.Code})
 		line.Choice, line.Ticked, line.Tag, line.Draft = c.Code, i > 0, good,

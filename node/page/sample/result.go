@@ -10,8 +10,8 @@ import (
 	"motcua/node/sheet"
 )
 
-// signed is a result with its two signatures.
-func (s *sampler) signed() evidence.Signed {
+// someSigned is a result with its two signatures.
+func someSigned(s *sampler) evidence.Signed {
 	official := pades.Signature{
 		Signer: "Võ Thành Long", Issuer: "CA phục vụ các cơ quan Nhà nước G2", Integrity: pades.Intact,
 		From: s.now.AddDate(-1, 0, 0), Until: s.now.AddDate(4, 0, 0), At: s.now.AddDate(0, 0, -1), Stamped: true,
@@ -36,10 +36,10 @@ func sampleSigning(s *sampler, decide page.Do) {
 
 // sampleSigned are the pages that tell of signatures.
 func sampleSigned(s *sampler, desk page.DeskDossier) {
-	good, void, changed := s.signed(), s.signed(), s.signed()
+	good, void, changed := someSigned(s), someSigned(s), someSigned(s)
 	void.Amended = dossier.Amendment{At: s.now.UnixMilli(), Corrected: true}
 	changed.Signatures[0].Integrity, changed.Signatures[1].Standing = pades.Amended, pades.UnknownIssuer
-	old, unknown := s.signed(), s.signed()
+	old, unknown := someSigned(s), someSigned(s)
 	old.Ref, old.Signatures = "", old.Signatures[:1]
 	old.Signatures[0].SHA1, old.Signatures[0].Weak = true, true
 	unknown.Ref, unknown.Signatures = "", unknown.Signatures[:1]

@@ -44,6 +44,7 @@ func All() []Sample {
 		sampleEvidence(s)
 		sampleDeskPages(s)
 		sampleCounter(s)
+		sampleRectify(s)
 		sampleSupplements(s)
 		sampleLetters(s)
 		sampleMoney(s)
@@ -126,7 +127,7 @@ func sampleMutes(s *sampler) {
 	s.mute("search-none", page.Search{Query: "xyz"})
 	s.mute("confirmation",
 		page.Confirmation{
-			Code: "N4K7-Q2MX-8RTD", Procedure: s.draft().Procedure, Office: s.draft().Office, At: s.now, Local: true,
+			Code: "N4K7-Q2MX-8RTD", Procedure: sampleDraft(s).Procedure, Office: sampleDraft(s).Office, At: s.now, Local: true,
 			Fee: false, Contacts: nil, Complain: "",
 		})
 	s.mute("trouble", page.NewTrouble(s.l, 500))
@@ -134,7 +135,7 @@ func sampleMutes(s *sampler) {
 
 func (s *sampler) long(words string) string { return strings.TrimSpace(strings.Repeat(words+" ", 12)) }
 
-func (s *sampler) services() []page.Service {
+func sampleServices(s *sampler) []page.Service {
 	names := []directory.Text{
 		{VI: "Đăng ký khai sinh", EN: "Birth registration"},
 		{VI: "Trợ cấp thờ cúng liệt sĩ", EN: "Worship allowance for martyrs"},
@@ -155,7 +156,7 @@ func (s *sampler) services() []page.Service {
 	return out
 }
 
-func (s *sampler) due(late bool) *page.Due {
+func sampleDue(s *sampler, late bool) *page.Due {
 	at := time.Date(2026, 12, 9, 9, 12, 0, 0, directory.Zone)
 	if late {
 		at = s.now.Add(-49 * time.Hour)
@@ -170,7 +171,7 @@ func (s *sampler) due(late bool) *page.Due {
 func samplePortal(s *sampler) {
 	l := s.l
 	home := page.Home{
-		Common: s.services(), Fields: []page.Subject{
+		Common: sampleServices(s), Fields: []page.Subject{
 			{ID: "ht", Name: s.t("Hộ tịch", "Civil status"), Count: 12},
 			{ID: "dd", Name: s.t("Đất đai", "Land"), Count: 9},
 			{ID: "btxh", Name: s.t("Bảo trợ xã hội", "Social protection"), Count: 7},
@@ -186,12 +187,12 @@ func samplePortal(s *sampler) {
 		{Value: "ht", Label: s.t("Hộ tịch", "Civil status")}, {Value: "dd", Label: s.t("Đất đai", "Land"), Chosen: true},
 	}
 	s.add("search", "Nguyễn Văn Hải", page.Search{
-		Query: "so do", Fields: fields, Hits: s.services(), Total: 45, More: "/" + string(l) + "/search?q=so+do&from=20",
+		Query: "so do", Fields: fields, Hits: sampleServices(s), Total: 45, More: "/" + string(l) + "/search?q=so+do&from=20",
 	})
 	long := []page.Problem{{Field: "", Text: l.N("fault.too_long", 12, l.T("search.words"))}}
 	s.add("search-long", "", page.Search{Form: page.Form{Problems: long}, Query: "so do", Fields: fields})
 	s.add("search-none", "", page.Search{Query: "xyz <b>&", Fields: fields})
-	s.add("procedure", "", s.procedure())
+	s.add("procedure", "", sampleProcedure(s))
 	s.add("procedure-short", "", page.Procedure{
 		Code: "1.004873", Name: s.t("Xác nhận tình trạng hôn nhân", "Confirmation of marital status"),
 		Field: s.t("Hộ tịch", "Civil status"), Where: s.t("Cấp xã", "Commune"),
@@ -200,7 +201,7 @@ func samplePortal(s *sampler) {
 		Decision: "chưa có (danh mục dùng để trình diễn)", Result: s.t("Giấy xác nhận", "Certificate"),
 		Legal: []string{"Luật Hộ tịch 60/2014/QH13"},
 	})
-	ends := s.procedure()
+	ends := sampleProcedure(s)
 	ends.Ends, ends.EndedBy, ends.EndNote = "2027-01-01", "Quyết định 1234/QĐ-UBND",
 		s.t("Thay bằng thủ tục 1.010815.", "Procedure 1.010815 takes its place.")
 	s.add("procedure-ends", "", ends)
@@ -226,12 +227,12 @@ func samplePortal(s *sampler) {
 	})
 }
 
-func (s *sampler) procedure() page.Procedure {
+func sampleProcedure(s *sampler) page.Procedure {
 	return page.Procedure{
 		Code: "1.010803", Name: s.t("Trợ cấp thờ cúng liệt sĩ", "Worship allowance for martyrs"),
 		Field: s.t("Người có công", "Merits"),
 		Where: s.t("Cấp xã", "Commune"), Limit: directory.Limit{Amount: 15, Unit: directory.WorkingDay},
-		Today: s.due(false), Who: s.l.T("subject.citizen"), Blank: s.formPrint("formprint.blank"),
+		Today: sampleDue(s, false), Who: s.l.T("subject.citizen"), Blank: sampleFormPrint(s, "formprint.blank"),
 		Conditions: s.t("Người được ủy quyền thờ cúng liệt sĩ không còn thân nhân hưởng trợ cấp hằng tháng.",
 			"The person entrusted with the worship of a martyr who has no relative drawing a monthly allowance."),
 		Papers: []page.Paper{
@@ -272,5 +273,5 @@ func sampleTrouble(s *sampler) {
 	s.cut("trouble-cut", page.Desk, page.NewTrouble(s.l, 503))
 }
 
-// tag is the tag of a state.
-func (s *sampler) tag(st dossier.Status) page.Tag { return page.StateTag(s.l, st) }
+// sampleTag is the tag of a state.
+func sampleTag(s *sampler, st dossier.Status) page.Tag { return page.StateTag(s.l, st) }

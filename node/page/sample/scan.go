@@ -20,7 +20,7 @@ func sampleScans(s *sampler) {
 		Name: "paper", Label: l.T("scan.requirement"), Kind: page.SelectField, Options: []page.Option{{Label: kind}},
 	}
 	p := page.Scan{
-		Form: form, Bar: s.bar(dossier.StatusAccepted, false), Back: "/x", Action: "/x",
+		Form: form, Bar: sampleBar(s, dossier.StatusAccepted, false), Back: "/x", Action: "/x",
 		Folder: page.ScanFolder{Note: l.T("scan.no_folder")}, File: page.Field{Name: "file", Label: l.T("scan.file")},
 		Fields: []page.Field{paper, {Name: "number", Label: l.T("scan.number"), Optional: true}},
 		More:   []page.Field{{Name: "until", Label: l.T("scan.until"), Kind: page.DateField, Optional: true}},

@@ -25,15 +25,15 @@ func sampleSupplements(s *sampler) {
 	}
 	root := s.t("UBND xã Vĩnh Lương", "Vĩnh Lương Commune")
 	d := page.Dossier{
-		Code: "H32.22327-261120-0007", Procedure: s.draft().Procedure, Root: root, Holder: root, Accepted: true,
+		Code: "H32.22327-261120-0007", Procedure: sampleDraft(s).Procedure, Root: root, Holder: root, Accepted: true,
 		Submitted: s.now, AcceptedAt: s.now,
-		Standing: l.State(dossier.StatusSupplement), AsOf: s.now, Fresh: true, Steps: s.steps(), Ask: asked, Withdraw: "/x",
+		Standing: l.State(dossier.StatusSupplement), AsOf: s.now, Fresh: true, Steps: sampleSteps(s), Ask: asked, Withdraw: "/x",
 	}
 	s.add("dossier-asked", name, d)
 	sent := *asked
 	sent.Sent, d.Ask, d.Unheard = l.T("ask.sent", root), &sent, l.T("reply.lost", l.Time(s.now), root)
 	s.add("dossier-replied", name, d)
-	draft := s.draft()
+	draft := sampleDraft(s)
 	draft.Reply = d.Code
 	s.add("reply", name, page.Tasks{
 		Form: page.Form{Once: "t1"}, Draft: draft, Tasks: []page.Task{
@@ -42,28 +42,28 @@ func sampleSupplements(s *sampler) {
 		},
 	})
 	s.add("reply-check", name, page.Check{
-		Form: page.Form{Once: "c1"}, Draft: draft, Slots: s.slots(true)[:2], Ready: true,
+		Form: page.Form{Once: "c1"}, Draft: draft, Slots: sampleSlots(s, true)[:2], Ready: true,
 		Warnings: []string{l.T("reply.left", items[0].Name)},
 	})
 
-	bar := s.bar(dossier.StatusSupplement, false)
+	bar := sampleBar(s, dossier.StatusSupplement, false)
 	bar.Due = time.Time{}
 	deskAsked := *asked
 	deskAsked.Begin = ""
 	s.addDesk("case-asked", page.DeskDossier{
-		Bar: bar, Ask: &deskAsked, Wish: &page.Wish{From: root, Items: items[:1]}, Steps: s.steps(),
-		Slots: s.slots(true), Chain: "9f31c0a2",
+		Bar: bar, Ask: &deskAsked, Wish: &page.Wish{From: root, Items: items[:1]}, Steps: sampleSteps(s),
+		Slots: sampleSlots(s, true), Chain: "9f31c0a2",
 		Acts: []page.Act{
 			{Label: l.T("act.complete"), URL: "/x", Why: "", Main: true, Rare: false},
 			{Label: l.T("act.stop"), URL: "/x", Why: "", Main: false, Rare: true},
 		},
-		Prints: []page.Print{s.print(letter.Receipt), s.print(letter.Ask), *s.formPrint("formprint.filled")},
-		Told:   s.told(),
+		Prints: []page.Print{samplePrint(s, letter.Receipt), samplePrint(s, letter.Ask), *sampleFormPrint(s, "formprint.filled")},
+		Told:   sampleTold(s),
 	})
-	s.askForms(bar)
+	sampleAskForms(s, bar)
 }
 
-func (s *sampler) askForms(bar page.Bar) {
+func sampleAskForms(s *sampler, bar page.Bar) {
 	l := s.l
 	do := page.Do{Form: page.Form{Once: "x1"}, Bar: bar, Back: "/x", Action: "/x"}
 	papers := []page.Field{
@@ -101,7 +101,7 @@ func (s *sampler) askForms(bar page.Bar) {
 	s.addDesk("act-stop", stop)
 }
 
-func (s *sampler) told() page.Told {
+func sampleTold(s *sampler) page.Told {
 	l, asked := s.l, s.l.T("told.asked")
 	return page.Told{
 		Lines: []string{

@@ -2,7 +2,7 @@ package sample
 
 import "motcua/node/page"
 
-func (s *sampler) till() {
+func sampleTill(s *sampler) {
 	l := s.l
 	const number = "27TAA 00000012"
 	day := []page.Field{page.DayField(l, "day", "bl.day", "04/01/2027")}

@@ -30,7 +30,7 @@ func sampleWhom(s *sampler) {
 		Form: wrong, Heading: l.T("whom.title"), Text: l.T("whom.lead"), Button: l.T("save_continue"), Action: "/x",
 		Fields: page.Beside(page.PersonFields(l, nil, false), wrong.Problems),
 	})
-	head := page.Draft{ID: "d1", Procedure: s.services()[0].Name, Office: office, For: firm, Offer: true}
+	head := page.Draft{ID: "d1", Procedure: sampleServices(s)[0].Name, Office: office, For: firm, Offer: true}
 	s.add("whom-tasks", user, page.Tasks{Draft: head, Tasks: []page.Task{
 		{Name: l.T("whom.title"), URL: "/x", Tag: page.Tag{Label: l.T("tasks.done"), Tone: text.Good}},
 	}})

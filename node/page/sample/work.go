@@ -5,8 +5,8 @@ import (
 	"motcua/node/page"
 )
 
-func (s *sampler) workTable(status dossier.Status, n int) page.WorkTable {
-	t := page.NewWorkTable(s.l, s.cases(status, n))
+func sampleWorkTable(s *sampler, status dossier.Status, n int) page.WorkTable {
+	t := page.NewWorkTable(s.l, sampleCases(s, status, n))
 	for i := range t.Rows {
 		r := &t.Rows[i]
 		r.Received, r.Tick, r.Step = s.now.AddDate(0, 0, i-9), "x", s.t("Thẩm định hồ sơ", "Appraise the dossier")
@@ -26,7 +26,7 @@ func sampleLists(s *sampler) {
 	l := s.l
 	p := page.List{
 		Form: page.Form{Once: "l1"}, Heading: l.T("today.work"), View: "work", Total: l.N("list.total", 3000), More: "/x",
-		Table: s.workTable(dossier.StatusProcessing, 8), Screen: "/x", Clear: "/x",
+		Table: sampleWorkTable(s, dossier.StatusProcessing, 8), Screen: "/x", Clear: "/x",
 		Scopes: []page.View{
 			{Label: l.T("list.scope_mine"), URL: "/x", N: 27, Here: true},
 			{Label: l.T("list.scope_all"), URL: "/x", N: 214, Here: false},
@@ -36,7 +36,7 @@ func sampleLists(s *sampler) {
 			{Name: "holder", Label: l.T("work.col_holder"), Kind: page.SelectField},
 		},
 	}
-	for i, c := range s.counts(true) {
+	for i, c := range sampleCounts(s, true) {
 		p.Views = append(p.Views, page.View{Label: c.Label, URL: c.URL, N: c.N, Here: i == 2})
 		p.Table.Heads[i].URL = "/x"
 	}
@@ -58,7 +58,7 @@ func sampleLists(s *sampler) {
 		Fields: []page.Field{page.NoteField(l, "")}, Table: whole.Table, Button: l.N("work.many_do", 8),
 	}
 	s.addDesk("many", many)
-	many.Table, many.Button, many.Text = s.workTable(dossier.StatusWaiting, 2), "", l.T("work.many_outcome", 6, 8)
+	many.Table, many.Button, many.Text = sampleWorkTable(s, dossier.StatusWaiting, 2), "", l.T("work.many_outcome", 6, 8)
 	many.Table.Rows[0].Fault, many.Table.Rows[1].Fault = l.T("work.no_moved"), l.T("work.no_held")
 	s.addDesk("many-refused", many)
 }
@@ -79,7 +79,7 @@ func sampleTeamwork(s *sampler, p page.DeskDossier) {
 		Viewers: []string{l.T("work.also_open", who, l.Clock(s.now))},
 	}
 	s.put("case-shared", f, p)
-	counts := s.counts(true)
+	counts := sampleCounts(s, true)
 	s.addDesk("team", page.Team{
 		Form: page.Form{Once: "t2"}, Fields: []page.Field{
 			{Name: "deputy", Label: l.T("work.deputy"), Kind: page.SelectField},
