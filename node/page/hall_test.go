@@ -1,76 +1,19 @@
 package page_test
 
 import (
-	"net/http"
-	"net/http/httptest"
 	"regexp"
 	"strings"
-	"sync/atomic"
 	"testing"
 
-	"github.com/chromedp/chromedp"
-
-	"motcua/node/page"
+	"motcua/node/internal/feature/account"
+	"motcua/node/internal/feature/queue"
 )
-
-// TestAScreenOutlivesItsServer: while the node starts anew, a television in the hall shows what it did, and then goes
-// on by itself.
-func TestAScreenOutlivesItsServer(t *testing.T) {
-	chromium, _ := tools(t)
-	screen := strings.NewReplacer(`data-renew="4"`, `data-renew="1"`, `data-to="/x"`,
-		`data-to="/hall"`).Replace(render(t)["vi-numbers"])
-	var away atomic.Bool
-	asked, shown := make(chan struct{}), make(chan struct{}, 100)
-	srv := httptest.NewServer(http.HandlerFunc(func(w http.ResponseWriter, r *http.Request) {
-		switch {
-		case r.URL.Path == page.HallScript().Path:
-			w.Header().Set("Content-Type", "text/javascript; charset=utf-8")
-			w.Write(page.HallScript().Bytes)
-		case r.URL.Path != "/hall":
-		case away.Load():
-			select {
-			case asked <- struct{}{}:
-			default:
-			}
-			panic(http.ErrAbortHandler) // the line breaks
-		case r.Method == http.MethodGet:
-			w.Header().Set("Content-Type", "text/html; charset=utf-8")
-			w.Write([]byte(screen))
-			shown <- struct{}{}
-		}
-	}))
-	t.Cleanup(srv.Close)
-	ctx := browser(t, chromium)
-	if err := chromedp.Do(ctx, chromedp.Navigate(srv.URL+"/hall")); err != nil {
-		t.Fatal(err)
-	}
-	wait := func(c chan struct{}) {
-		t.Helper()
-		select {
-		case <-c:
-		case <-ctx.Done():
-			t.Fatal("the screen asks its server no more")
-		}
-	}
-	away.Store(true)
-	wait(asked)
-	wait(asked)
-	if at, err := chromedp.Run(ctx, chromedp.Evaluate[string](
-		"location.pathname + document.querySelector('h1').innerText")); err != nil || at != "/hallMời đến quầy" {
-		t.Errorf("with its server away the screen shows %q, %v", at, err)
-	}
-	for len(shown) > 0 {
-		<-shown
-	}
-	away.Store(false)
-	wait(shown)
-}
 
 // TestOldTelevisionsReadTheHall: those of 2018 have Chromium 53. One unknown token stops a whole script, and a size
 // that is given by clamp() alone leaves the numbers as small as running text.
 func TestOldTelevisionsReadTheHall(t *testing.T) {
 	modern := regexp.MustCompile(`=>|\x60|\.\.\.|\?[.?]|\*\*|catch *\{|fetch\(|\b(let|const|class|async|await)\b`)
-	if found := modern.Find(page.HallScript().Bytes); found != nil || !modern.Match(page.Script().Bytes) {
+	if found := modern.Find(queue.HallScript().Bytes); found != nil || !modern.Match(account.Script().Bytes) {
 		t.Errorf("the hall's script has %q", found)
 	}
 	for _, rule := range regexp.MustCompile(`(?m)^\.(hall|calls|ticket).*clamp.*`).FindAllString(string(css), -1) {

@@ -1,98 +1,42 @@
-// Package page is what people see: one typed struct and one template for each page of the citizen's portal and of the
-// officer's desk, their style sheets, and the few scripts that add comfort.
+// Package page is the rendering of the node's pages for programs outside the node, such as the storybook. The pages
+// themselves belong to the features, in node/internal/feature, and their layouts and widgets to node/internal/ui.
 //
-// A page holds plain data, ready to show. Who may see it, where the data comes from and where a form is sent are the
-// business of package web; the addresses below a language ("/vi") that templates link to are listed in package web.
-//
-// It promises, and its tests hold for every page of [motcua/node/page/sample] in both languages: well-formed HTML with
-// one h1 and unique ids, a label for every control, no inline style or script, a title that begins with "Lỗi:" or
-// "Error:" while something on the form is wrong, every value typed kept, at most 50 KB with the style sheet.
-//
-// The file of a page, tmpl/NAME.html, defines "main", and may define "top", "script" and a "layout" of its own. Every
-// other name of a template is common to all pages. Parts that several pages use are in tmpl/_*.html.
-//
-// Rendering is all or nothing: a template that fails writes no byte.
+// The tests here hold for every page of [motcua/node/page/sample], in both languages: well-formed HTML with one h1 and
+// unique ids, a label for every control, no inline style or script, a title that begins with "Lỗi:" or "Error:" while
+// something on the form is wrong, every value typed kept, at most 50 KB with the style sheet.
 package page
 
-import (
-	_ "embed"
-	"time"
+import "motcua/node/internal/ui"
 
-	"motcua/node/text"
+type (
+	Page  = ui.Page  // Page is the data of one page.
+	Frame = ui.Frame // Frame is what surrounds every page.
+	Set   = ui.Set   // Set is every template in every language.
+	Site  = ui.Site  // Site says whose page it is.
+	Style = ui.Style // Style is a style sheet or script.
+	QR    = ui.QR    // QR is a QR code, ready to draw.
 )
-
-//go:embed mark.svg
-var mark []byte
-
-// Site says whose page it is: the header and its links differ.
-type Site uint8
 
 // The sites.
 const (
-	Portal Site = iota // citizens
-	Desk               // officers
+	Portal = ui.Portal // citizens
+	Desk   = ui.Desk   // officers
 )
 
-// Frame is what surrounds every page.
-type Frame struct {
-	// Steward: who is signed in has a role of the province. StewardOnly: and none of the office.
-	Steward, StewardOnly bool
+// Templates returns the templates. All callers share them.
+func Templates() *Set { return ui.Templates() }
 
-	Lang text.Lang
-	Site Site
-	// Path is the address below the language with its query, "/track"; the other language is offered at the same path.
-	// Empty offers its home page: an answer to a POST has no address of its own.
-	Path     string
-	Province string // "tỉnh Khánh Hòa"
-	Office   Office
-	Fresh    Fresh
-	Alarms   []Alarm
-	Down     []DownLine
-	User     string // who is signed in, "" for nobody
-	Guest    bool   // User has no account
-	Admin    bool   // an admin of the office is signed in
-	Head     bool   // a signatory is
-	Now      time.Time
-	Notice   string // what the act before has done, said once
-	Unsent   Unsent
+// TemplateOf names the file that shows a page.
+func TemplateOf(p Page) string { return ui.TemplateOf(p) }
 
-	NoCounter bool // User may not receive dossiers
+// CSS returns the style sheet of a site.
+func CSS(s Site) Style { return ui.CSS(s) }
 
-	Around Around
-	Viewer string // address of the viewer of papers beside the page, "" for none
-	CSS    string // address of the style sheet, [Style.Path]
+// Scripts are the scripts of all pages.
+func Scripts() []Style { return ui.Scripts() }
 
-	FormScript string // address of [FormScript] on a page that asks a procedure's form
-}
+// Mark returns the sign of the service as an SVG image.
+func Mark() []byte { return ui.Mark() }
 
-// Office is the office whose node serves the page.
-type Office struct {
-	Code, Name, Place     string // Place is short: "xã Vĩnh Lương"
-	Phone, Address, Hours string
-	Closed                *Closed // nil while it is open; else it has no phone, address or hours
-}
-
-// Fresh is how far this node is with the rest of the province.
-type Fresh struct {
-	Synced  time.Time // last word from the directory; zero for never
-	Waiting int       // dossiers whose parcels are not acknowledged yet
-	Cut     bool      // no peer can be reached
-	Alone   bool      // peers can be reached, but no server of the directory
-	Since   time.Time // when the line was lost, if known
-	Revoked bool      // the province trusts this machine's key no longer, and takes nothing from it
-}
-
-// Page is one of the pages of this package.
-type Page interface {
-	file() string // template, without .html
-	title(text.Lang) string
-}
-
-// Mark returns the sign of the service as an SVG image, also the favicon.
-func Mark() []byte { return mark }
-
-// Wrong tells whether something on the page's form is wrong.
-func Wrong(p Page) bool {
-	form, ok := p.(interface{ faults() []Problem })
-	return ok && len(form.faults()) > 0
-}
+// NewQR makes the QR code of a text.
+func NewQR(s string) (QR, error) { return ui.NewQR(s) }

@@ -4,21 +4,25 @@ import (
 	"bytes"
 	"compress/gzip"
 	"fmt"
-	"os"
+	"path/filepath"
 	"regexp"
 	"strings"
 	"testing"
 
 	"golang.org/x/net/html"
 
-	"motcua/node/page"
+	"motcua/node/internal/feature/account"
+	"motcua/node/internal/feature/portal"
+	"motcua/node/internal/feature/queue"
+	"motcua/node/internal/feature/result"
+	"motcua/node/internal/ui"
 	"motcua/node/page/sample"
 )
 
 // render returns the HTML of every sample by name.
 func render(t testing.TB) map[string]string {
 	t.Helper()
-	set := page.Templates()
+	set := ui.Templates()
 	out := map[string]string{}
 	for _, s := range sample.All() {
 		var b bytes.Buffer
@@ -43,8 +47,8 @@ func TestSamplesKeepThePromise(t *testing.T) {
 		if !strings.Contains(src, `<html lang="`+name[:2]+`">`) {
 			t.Errorf("%s: wrong lang", name)
 		}
-		n := len(src) + len(page.CSS(page.Portal).Bytes) // the portal keeps its limit even where nothing is compressed
-		if strings.Contains(src, page.CSS(page.Desk).Path) {
+		n := len(src) + len(ui.CSS(ui.Portal).Bytes) // the portal keeps its limit even where nothing is compressed
+		if strings.Contains(src, ui.CSS(ui.Desk).Path) {
 			n = gzipped(t, []byte(src)) + gzipped(t, css)
 		}
 		if n > 50<<10 {
@@ -157,9 +161,9 @@ func (in *inspection) element(name string, attr map[string]string) {
 	case "h1":
 		in.h1++
 	case "script":
-		if src := attr["src"]; src != page.Script().Path && src != page.HallScript().Path &&
-			src != page.CounterScript().Path && src != page.CopyScript().Path &&
-			src != page.UploadScript().Path { // nothing inside a page
+		if src := attr["src"]; src != account.Script().Path && src != queue.HallScript().Path &&
+			src != ui.CounterScript().Path && src != result.CopyScript().Path &&
+			src != portal.UploadScript().Path { // nothing inside a page
 			in.fault("script element")
 		}
 	case "style":
@@ -218,7 +222,7 @@ func inspectText(src string) (faults []string) {
 }
 
 // css has the rules of both sites.
-var css = page.CSS(page.Desk).Bytes
+var css = ui.CSS(ui.Desk).Bytes
 
 func gzipped(t *testing.T, plain []byte) int {
 	t.Helper()
@@ -248,15 +252,16 @@ func TestTypedValuesStayHarmless(t *testing.T) {
 func TestEveryPageHasASample(t *testing.T) {
 	shown := map[string]bool{}
 	for _, s := range sample.All() {
-		shown[page.TemplateOf(s.Page)] = true
+		shown[ui.TemplateOf(s.Page)] = true
 	}
-	files, err := os.ReadDir("tmpl")
-	if err != nil {
-		t.Fatal(err)
+	own, _ := filepath.Glob("../internal/ui/*.html")
+	ofFeatures, _ := filepath.Glob("../internal/feature/*/*.html")
+	if len(own) == 0 || len(ofFeatures) == 0 {
+		t.Fatal("the templates are not found")
 	}
-	for _, f := range files {
-		if !strings.HasPrefix(f.Name(), "_") && !shown[f.Name()] {
-			t.Errorf("no sample shows %s; add one in node/page/sample", f.Name())
+	for _, f := range append(own, ofFeatures...) {
+		if name := filepath.Base(f); name[0] != '_' && !shown[name] {
+			t.Errorf("no sample shows %s; add one to the Samples of its feature", f)
 		}
 	}
 }

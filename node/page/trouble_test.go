@@ -4,7 +4,8 @@ import (
 	"strings"
 	"testing"
 
-	"motcua/node/page"
+	"motcua/node/internal/feature/portal"
+	"motcua/node/internal/ui"
 	"motcua/node/text"
 )
 
@@ -60,22 +61,22 @@ func TestEnglishPagesSayInEnglishThatNoDecisionIsMade(t *testing.T) {
 func TestTroubleSaysWhatItIs(t *testing.T) {
 	for _, l := range text.Langs() {
 		seen := map[string]bool{}
-		for _, p := range []page.Trouble{
-			page.NewTrouble(l, 409), page.NewTrouble(l, 500), page.NewTrouble(l, 503), page.NewTrouble(l, 507),
-			page.BrokenRule(l, "x"), page.Absent(l, "x"), page.Submitted(l, "N4K7-Q2MX-8RTD"),
-			page.Unreached(l), page.NoRole(l, "x"),
+		for _, p := range []ui.Trouble{
+			ui.NewTrouble(l, 409), ui.NewTrouble(l, 500), ui.NewTrouble(l, 503), ui.NewTrouble(l, 507),
+			ui.BrokenRule(l, "x"), ui.Absent(l, "x"), portal.Submitted(l, "N4K7-Q2MX-8RTD"),
+			ui.Unreached(l), ui.NoRole(l, "x"),
 		} {
 			if p.What == "" || p.Do == "" || p.Link.URL == "" || seen[p.Heading] {
 				t.Errorf("%s: %+v says too little, or the same as another", l, p)
 			}
 			seen[p.Heading] = true
 		}
-		if p := page.Submitted(l, "N4K7-Q2MX-8RTD"); p.Link.URL != "/"+string(l)+"/submissions/N4K7-Q2MX-8RTD" {
+		if p := portal.Submitted(l, "N4K7-Q2MX-8RTD"); p.Link.URL != "/"+string(l)+"/submissions/N4K7-Q2MX-8RTD" {
 			t.Errorf("%s: a draft that was sent leads to %q", l, p.Link.URL)
 		}
 	}
-	if p := page.TooMany(text.VI, 0); p.Do != "Đợi một lúc rồi thử lại." ||
-		page.TooMany(text.VI, 1).Do != "Đợi 1 phút rồi thử lại." {
-		t.Errorf("waits are worded %q and %q", p.Do, page.TooMany(text.VI, 1).Do)
+	if p := ui.TooMany(text.VI, 0); p.Do != "Đợi một lúc rồi thử lại." ||
+		ui.TooMany(text.VI, 1).Do != "Đợi 1 phút rồi thử lại." {
+		t.Errorf("waits are worded %q and %q", p.Do, ui.TooMany(text.VI, 1).Do)
 	}
 }

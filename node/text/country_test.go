@@ -38,11 +38,9 @@ func TestAmountsFollowTheLanguage(t *testing.T) {
 		t.Errorf("%q and %q", vi, en)
 	}
 	vietnamese := regexp.MustCompile(`\d\.000\b`)
-	for _, table := range tables() {
-		for key, p := range table {
-			if vietnamese.MatchString(p.en) {
-				t.Errorf("%s: %s", key, p.en)
-			}
+	for key, p := range phrases() {
+		if vietnamese.MatchString(p.en) {
+			t.Errorf("%s: %s", key, p.en)
 		}
 	}
 }

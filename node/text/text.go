@@ -1,5 +1,14 @@
-// Package text holds every word that people read on the pages: one table, Vietnamese and English side by side, and the
-// ways to write dates, numbers, money, time limits and the states of a dossier.
+// Package text is the translations: every word that people read, in Vietnamese and English, and the ways to write
+// dates, numbers, money, time limits and the states of a dossier.
+//
+// A feature keeps its words in words.txt in its own folder. Shared words are in the folder words. Such a file has
+// three lines for each key; the second and third begin with a tab:
+//
+//	hall.waiting
+//		vi %s người đang chờ
+//		en %s person waiting|%s people waiting
+//
+// A message that counts gives the English plural after a bar. \n is a line break, and # begins a line of comment.
 //
 // Every key has both languages, with the same formatting verbs in both. One test holds that. Another checks that no
 // template or Go file asks for a missing key. Vietnamese is the language of law: letters and slips are written in it
@@ -10,9 +19,7 @@ package text
 
 import (
 	"fmt"
-	"maps"
 	"strings"
-	"sync"
 )
 
 // Lang is a language of the pages, as it stands in the URL and in the lang attribute.
@@ -41,98 +48,11 @@ func (l Lang) Other() Lang {
 	return EN
 }
 
-// phrase is one message in both languages. A message that counts gives the English plural after a bar.
-type phrase struct{ vi, en string }
-
-// tables are the parts of the one table; a key stands in one of them.
-func tables() []map[string]phrase {
-	return []map[string]phrase{
-		account,
-		arrival,
-		moveIn,
-		citizen,
-		clocks,
-		closed,
-		common,
-		complaints,
-		counter,
-		desk,
-		draft,
-		endings,
-		entrance,
-		entranceDesk,
-		entries, ownRates,
-		evidence,
-		rectifying,
-		results,
-		undoing,
-		proposals,
-		draftFields,
-		outgoing,
-		colleagues,
-		signatures,
-		liaison,
-		exports,
-		fault,
-		fees,
-		tills,
-		moneyReceipts,
-		figures,
-		filing,
-		forms,
-		forWhom,
-		follow,
-		guides,
-		halls,
-		inputs,
-		letters,
-		stamps,
-		links,
-		lists,
-		teamwork,
-		outages,
-		centre, reforms, builder,
-		oversight,
-		nation,
-		printedForms,
-		paper,
-		ratings,
-		reasons,
-		scans,
-		situations,
-		storedData,
-		programKeys,
-		supplement,
-		told,
-		uploads,
-		words,
-	}
-}
-
-// lookup returns the phrase of a key.
-func lookup(key string) (phrase, bool) {
-	p, ok := phrases()[key]
-	return p, ok
-}
-
-// phrases are all tables in one.
-var phrases = sync.OnceValue(func() map[string]phrase {
-	n := 0
-	for _, t := range tables() {
-		n += len(t)
-	}
-	all := make(map[string]phrase, n)
-	for _, t := range tables() {
-		maps.Copy(all, t)
-	}
-	return all
-})
-
 // Message returns the message of a key with its arguments filled in. It fails for a key that is not in the table.
 func (l Lang) Message(key string, args ...any) (string, error) {
 	p, ok := lookup(key)
 	if !ok {
-		return "", fmt.Errorf("message %q: not in the table; add it to package text in both languages", key)
+		return "", fmt.Errorf("message %q: not in the table; add it to the words.txt of its feature", key)
 	}
 	return fill(l.pick(p), args), nil
 }
@@ -150,7 +70,7 @@ func (l Lang) T(key string, args ...any) string {
 func (l Lang) Count(key string, n int, args ...any) (string, error) {
 	p, ok := lookup(key)
 	if !ok {
-		return "", fmt.Errorf("message %q: not in the table; add it to package text in both languages", key)
+		return "", fmt.Errorf("message %q: not in the table; add it to the words.txt of its feature", key)
 	}
 	s := l.pick(p)
 	if one, many, ok := strings.Cut(s, "|"); ok {

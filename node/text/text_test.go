@@ -28,16 +28,9 @@ var verb = regexp.MustCompile(`%[0-9]*[a-z]`)
 
 // TestBothLanguages holds that every message has both languages, in NFC, with the same verbs.
 func TestBothLanguages(t *testing.T) {
-	seen := map[string]bool{}
-	for _, table := range tables() {
-		for key, p := range table {
-			for _, fault := range faults(p) {
-				t.Errorf("%s: %s", key, fault)
-			}
-			if seen[key] {
-				t.Errorf("%s stands in two tables", key)
-			}
-			seen[key] = true
+	for key, p := range phrases() {
+		for _, fault := range faults(p) {
+			t.Errorf("%s: %s", key, fault)
 		}
 	}
 	for want, p := range map[string]phrase{
@@ -129,12 +122,10 @@ func TestKeys(t *testing.T) {
 			t.Errorf("%q is asked for and not in the table", key)
 		}
 	}
-	for _, table := range tables() {
-		for key := range table {
-			isMade := slices.ContainsFunc(made, func(p string) bool { return strings.HasPrefix(key, p) })
-			if !used[key] && !isMade {
-				t.Errorf("%q is in the table and nobody asks for it", key)
-			}
+	for key := range phrases() {
+		isMade := slices.ContainsFunc(made, func(p string) bool { return strings.HasPrefix(key, p) })
+		if !used[key] && !isMade {
+			t.Errorf("%q is in the table and nobody asks for it", key)
 		}
 	}
 }
@@ -149,7 +140,7 @@ func scan(path string, used map[string]bool) error {
 		}
 		return err
 	case ".go":
-		if strings.HasSuffix(path, "_test.go") || strings.HasPrefix(filepath.Base(path), "table_") {
+		if strings.HasSuffix(path, "_test.go") {
 			return nil
 		}
 		return scanGo(path, used)

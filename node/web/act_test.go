@@ -8,6 +8,7 @@ import (
 	"testing"
 
 	"motcua/node/act"
+	"motcua/node/internal/site"
 	"motcua/node/text"
 )
 
@@ -25,8 +26,9 @@ func TestEveryActShowsItsForm(t *testing.T) {
 		}
 		for _, l := range text.Langs() {
 			xa.send(formSeen{
-				action: "/" + string(l) + at + "/" + e.Name, post: true, multipart: slices.ContainsFunc(e.Form.Fields, bringsFiles),
-				values: url.Values{"once": {newOnce()}, "note": {long}, "reason": {long}},
+				action: "/" + string(l) + at + "/" + e.Name, post: true,
+				multipart: slices.ContainsFunc(e.Form.Fields, bringsFiles),
+				values:    url.Values{"once": {site.NewOnce()}, "note": {long}, "reason": {long}},
 			}, "", nil)
 			if !strings.Contains(xa.body, `name="`+e.Form.Text+`"`) {
 				t.Errorf("act %s lacks the control %q that Form.Text names (status %d)", e.Name, e.Form.Text, xa.status)
@@ -37,7 +39,7 @@ func TestEveryActShowsItsForm(t *testing.T) {
 		}
 	}
 	for _, name := range []string{"accept", "noted", "nothing"} {
-		f := formSeen{action: "/vi" + at + "/" + name, post: true, values: url.Values{"once": {newOnce()}}}
+		f := formSeen{action: "/vi" + at + "/" + name, post: true, values: url.Values{"once": {site.NewOnce()}}}
 		if xa.get(f.action).status != http.StatusNotFound || xa.send(f, "", nil).status != http.StatusNotFound {
 			t.Errorf("%s has no page, and answers with status %d", name, xa.status)
 		}

@@ -6,6 +6,7 @@ import (
 	"time"
 
 	"motcua/directory"
+	"motcua/node/internal/site"
 	"motcua/node/text"
 )
 
@@ -51,7 +52,7 @@ func TestASuccessorThatHasClosedIsPassedOver(t *testing.T) {
 	p := &province{
 		offices: allOffices(), heirs: map[directory.OfficeCode]directory.OfficeCode{commune: district, district: island},
 	}
-	got := closedOffice(withPortals{p}, text.EN, commune, lastOpen.AddDays(1)).Successors
+	got := site.ClosedOffice(withPortals{p}, text.EN, commune, lastOpen.AddDays(1)).Successors
 	if len(got) != 1 || got[0].Portal != "https://H32.22736.example/en/" {
 		t.Errorf("people are sent to %+v", got)
 	}

@@ -13,6 +13,7 @@ import (
 	"motcua/directory/khanhhoa"
 	"motcua/node/counter"
 	"motcua/node/dossier"
+	counterpages "motcua/node/internal/feature/counter"
 	"motcua/node/ledger"
 	"motcua/node/office/officetest"
 	"motcua/node/persons"
@@ -237,7 +238,7 @@ func TestCounterCopiesFillTheirForm(t *testing.T) {
 	p.nodes[commune].makeReceipts()
 	var typed []string
 	for i := range counter.MaxVisits {
-		at := linePrefix(i)
+		at := counterpages.LinePrefix(i)
 		typed = append(typed, at+"identity", numberOf(i)+haiCard[12:], at+"pages", "1", at+"copies", "1")
 	}
 	b.link("/counter/copies").enter(typed...).enter().sees(firstCode, "-0020")

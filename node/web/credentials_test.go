@@ -112,7 +112,7 @@ func TestAPhonesLinkEndsWithItsOfficersSessionOrRight(t *testing.T) {
 		},
 	} {
 		t.Run(why, func(t *testing.T) {
-			p, _, desk, at := scanning(t)
+			p, _, desk, at := scanningDesk(t)
 			n := p.nodes[commune]
 			link := desk.fill("/scan", "do", "phone").first(`(/en/phone/\w+)`)
 			phone := n.browser(t).get(link).sees("Take page 1")

@@ -7,6 +7,8 @@ import (
 	"strings"
 	"testing"
 	"time"
+
+	"motcua/node/internal/site"
 )
 
 func (b *browser) getRange(bytes, tag string) *browser {
@@ -50,7 +52,7 @@ func TestADownloadGoesOn(t *testing.T) {
 			}
 		}
 	}
-	p.advance(madeLife)
+	p.advance(site.DownloadLife)
 	if xa.getRange("7-", ""); xa.status != http.StatusOK || len(unzipped(t, xa.body)) != 2 {
 		t.Errorf("a part of a file that was made anew: status %d", xa.status)
 	}

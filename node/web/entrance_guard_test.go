@@ -10,6 +10,8 @@ import (
 	"time"
 
 	"motcua/directory"
+	"motcua/node/internal/feature/account"
+	"motcua/node/internal/site"
 	"motcua/node/people"
 	"motcua/node/session"
 	"motcua/node/text"
@@ -30,10 +32,10 @@ func (w *entranceWorld) leftOpen(t *testing.T) {
 	o, b := w.a.Office(), w.a.register(t, ownerName, "056190000131", "0905000131")
 	a, errAccount := o.Proofs.Holder(t.Context(), "056190000131")
 	old, errToken := session.Issue(o.Ring.Now(), o.Code, a, time.Now().Add(-time.Hour))
-	site, err := url.Parse(w.a.url)
+	address, err := url.Parse(w.a.url)
 	must(t, errAccount, errToken, err)
 	b.get("/en/account/identity").link("/national")
-	b.client.Jar.SetCookies(site, []*http.Cookie{{Name: citizenCookie, Value: old, Path: "/"}})
+	b.client.Jar.SetCookies(address, []*http.Cookie{{Name: site.CitizenCookie, Value: old, Path: "/"}})
 	b.submit("identity", "056185004568", "name", ownerName).sees("Enter your password")
 	b.get("/en/account/identity").sees("Not proved").link("/national").sees("Enter your password")
 	b.submit("login", a.Identity, "password", password).isAt("/en/account/identity").link("/national")
@@ -53,11 +55,11 @@ func (w *entranceWorld) bounds(t *testing.T) {
 	limiter := session.NewLimiter(func() time.Time { return now })
 	w.a.register(t, ownerName, "056190000151", "0905000151")
 	w.a.register(t, "Lê Văn Khác", "056090000152", "0905000151")
-	h, c := &signInPages{accounts: &o.Accounts, limiter: limiter}, &call{r: &http.Request{}}
+	h, c := &account.SignInPages{Accounts: &o.Accounts, Limiter: limiter}, &site.Request{R: &http.Request{}}
 	for name, want := range map[string]int{"0905000151": 5, "056190000151": 9} {
 		n := 0
-		for ; n < 9 && limiter.Try(name, c.address()) == 0; n++ {
-			h.right(c, name)
+		for ; n < 9 && limiter.Try(name, c.Address()) == 0; n++ {
+			h.Right(c, name)
 		}
 		if n != want {
 			t.Errorf("%s: %d right passwords at once, want %d", name, n, want)

@@ -25,6 +25,7 @@ import (
 	dirserver "motcua/directory/server"
 	"motcua/node/finder"
 	"motcua/node/front"
+	"motcua/node/internal/site"
 	"motcua/node/notice"
 	"motcua/node/notice/mailbox"
 	"motcua/node/office"
@@ -172,7 +173,7 @@ func (w *entranceWorld) serve(dir string, conn net.PacketConn, pages net.Listene
 		Now: now, Dir: dir, Conn: conn, HTTP: pages,
 		Pages: func(o *office.Office, n *nodeserver.Server) (http.Handler, error) {
 			r := n.Replica()
-			return New(o, Node{
+			return New(o, site.Node{
 				Edition: r, Offices: r, Procedures: r, Finder: finder.New(r, o.Log), Signer: n, Line: n, Sticks: n,
 			})
 		},

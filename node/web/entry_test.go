@@ -3,14 +3,12 @@ package web
 import (
 	"bytes"
 	"fmt"
-	"net/url"
 	"strings"
 	"testing"
 	"time"
 
-	"github.com/chromedp/chromedp"
-
 	"motcua/node/blob"
+	"motcua/node/internal/feature/result"
 	"motcua/node/outage"
 )
 
@@ -46,14 +44,14 @@ func TestABirthIsEnteredInItsRegisterAndNeverDrafted(t *testing.T) {
 	b.get("/vi/procedures/" + birthAlone).sees("hộ tịch điện tử")
 	b.get("/vi/procedures/1.004873").sees("do cơ quan giải quyết")
 	at := b.takesIn(1, birthAlone)
-	b.get("/vi/desk").sees("Chưa nhập vào hệ thống của bộ").link(entriesPath).sees("1 hồ sơ", firstCode)
+	b.get("/vi/desk").sees("Chưa nhập vào hệ thống của bộ").link(result.EntriesPath).sees("1 hồ sơ", firstCode)
 	b.link("/register").sees("Thứ tự theo tờ khai", "Tờ khai chưa được nhập", "Nguyễn Văn Hải", numberOf(1))
 
 	b.get(at + "/draft").sees("không soạn tại đây").lacks(`name="content"`)
 	b.lacks("/draft/source")
 	b.proposes("", nil, "title", "GIẤY KHAI SINH", "number", "1/GKS", "content", "Tên: A").says("không soạn tại đây")
 	b.proposes("", nil, "title", "Quyết định", "source", "register").says("Chưa ghi số và tệp")
-	template := []byte(b.get("/vi" + templatesPath + "/file").body)
+	template := []byte(b.get("/vi" + result.TemplatesPath + "/file").body)
 	b.get(at+"/draft").proposes("mau.docx", template, "title", "Giấy khai sinh", "number", "1").says("không soạn từ mẫu")
 	for _, below := range []string{"/draft/pdf", "/draft/source"} {
 		b.get(at + below).says("không soạn tại đây")
@@ -69,11 +67,12 @@ func TestABirthIsEnteredInItsRegisterAndNeverDrafted(t *testing.T) {
 	b.records(at, pdf, "152", "25/11/2026").sees("Đã ghi số và tệp")
 	b.records(at, issued, "152", "25/11/2026").records(at, nil, "125", "25/11/2026")
 	const cited = "Số 125, quyển số 01/2026, ngày 25/11/2026"
-	b.sees(cited, "Số 152", "khai sinh.pdf").get("/vi" + entriesPath).sees("Không còn hồ sơ nào")
+	b.sees(cited, "Số 152", "khai sinh.pdf").get("/vi" + result.EntriesPath).sees("Không còn hồ sơ nào")
 	if seen := b.get(at + "/review").sees(cited).link("/draft/entry").body; seen != string(issued) {
 		t.Errorf("the signatory is shown %.40q", seen)
 	}
-	b.get(at+"/review").fill(signingPath).sees("Đã chấp thuận 1").get(at+"/return").fill("/return", "method", "desk")
+	b.get(at+"/review").fill(result.SigningPath).sees("Đã chấp thuận 1").get(at+"/return").fill("/return", "method",
+		"desk")
 	s := p.nodes[commune].roots()[0]
 	if len(s.Results) != 1 || !s.Ended() {
 		t.Fatalf("%s with %d results", s.Status, len(s.Results))
@@ -96,17 +95,17 @@ func TestWhatWasNotEnteredDuringAnOutageIsListed(t *testing.T) {
 		"outcome", "approved")
 	b.get(onPaper+"/return").fill("/return", "method", "desk").sees("Đã trả kết quả")
 
-	b.get("/vi"+entriesPath).sees("2 hồ sơ", "Gián đoạn: Hộ tịch", "Đã chấp thuận, chưa ghi số")
+	b.get("/vi"+result.EntriesPath).sees("2 hồ sơ", "Gián đoạn: Hộ tịch", "Đã chấp thuận, chưa ghi số")
 	if first, second := strings.Index(b.body, onPaper), strings.Index(b.body, waits); first < 0 || second < first {
 		t.Errorf("the oldest is not first: %s", b.text())
 	}
 	b.get(onPaper + "/register").lacks(`name="file"`)
 	b.records(onPaper, nil, "7", "25/11/2026").sees("Số 7", "viet tay.pdf")
-	b.get("/vi" + entriesPath).sees("1 hồ sơ").lacks(onPaper)
+	b.get("/vi" + result.EntriesPath).sees("1 hồ sơ").lacks(onPaper)
 
-	b.records(waits, pdf, "8", "25/11/2026").get(waits + "/review").fill(signingPath).sees("Đã chấp thuận 1")
+	b.records(waits, pdf, "8", "25/11/2026").get(waits + "/review").fill(result.SigningPath).sees("Đã chấp thuận 1")
 	b.get(waits+"/undo_decision").fill("/undo_decision", "reason", "Nhầm người")
-	b.get("/vi"+entriesPath).sees("1 hồ sơ").get(waits+"/decide").fill("/decide", "outcome", "approved").
+	b.get("/vi"+result.EntriesPath).sees("1 hồ sơ").get(waits+"/decide").fill("/decide", "outcome", "approved").
 		says("Có nội dung cần sửa") // the file was recalled with its decision
 }
 
@@ -121,7 +120,8 @@ func TestTheCorrectedValueIsCopied(t *testing.T) {
 	corrects("Nguyễn Bảo An").get(at).sees(stale).get(at + "/review").sees(stale)
 	b.get(at + "/decide").sees(stale)
 	b.get(at+"/register").sees(stale, "Nguyễn Bảo An Chép").omits("Bảo Ann")
-	b.records(at, pdf, "9", "25/11/2026").omits(stale).get(at + "/review").fill(signingPath).sees("Đã chấp thuận 1")
+	b.records(at, pdf, "9", "25/11/2026").omits(stale).get(at +
+		"/review").fill(result.SigningPath).sees("Đã chấp thuận 1")
 }
 
 func TestAResultThatIsNotKnownHasNoDraft(t *testing.T) {
@@ -136,37 +136,7 @@ func TestAResultThatIsNotKnownHasNoDraft(t *testing.T) {
 	b.get(at + "/review").sees("đã thỏa thuận")
 
 	other := b.takesIn(2, unknown)
-	template := []byte(b.get("/vi" + templatesPath + "/file").body)
+	template := []byte(b.get("/vi" + result.TemplatesPath + "/file").body)
 	b.attach(b.get(other+"/draft").link("procedure=").form("procedure="+unknown), "mau.docx", template)
 	b.get(other + "/draft").omits("không có dự thảo sẵn").link("/draft/source")
-}
-
-// TestAnswersAreCopiedByOneKey pastes what the script has copied, over plain HTTP as in an office.
-func TestAnswersAreCopiedByOneKey(t *testing.T) {
-	b := newScriptedTab(t)
-	p, n := officialProvince(t)
-	hai := n.registered(t, "hai.nguyen").opensForm(birthAlone)
-	hai.fill("/form", p.sampleOf(birthAlone, "")...).fill("/papers", "continue", "true").fill("/submit")
-	p.carry()
-	desk := n.officer(t, "xa").get("/vi/desk/submissions/" + strings.TrimPrefix(hai.path, "/vi/submissions/"))
-	at := "/vi/desk/dossiers/" + desk.fill("/accept").first(`/desk/dossiers/(\w+)`)
-	desk.get(at+"/register").sees("Người mẹ", "bằng chữ", "Nơi cư trú – Tỉnh, thành phố").omits("Ở nước ngoài")
-	base := strings.Replace(desk.base, "127.0.0.1", "office.test", 1)
-	b.do(chromedp.EmulateViewport(1366, 1400), chromedp.Navigate(base+"/vi/"))
-	for _, c := range desk.client.Jar.Cookies(&url.URL{Scheme: "http", Host: "127.0.0.1"}) {
-		b.until(fmt.Sprintf("document.cookie = '%s; path=/'", c))
-	}
-	b.do(chromedp.Navigate(base + at + "/register"))
-	b.until(`!document.querySelector("[data-copies] button").hidden`)
-	b.until(`!addEventListener("copy", () => window.copied = (window.copied || "") + getSelection() + "|")`)
-	b.until(`!document.querySelector("[data-copies] button").focus()`)
-	const firstTwo = `[...document.querySelectorAll("dd > span")].slice(0, 2).map((v) => v.textContent + "|").join("")`
-	b.do(chromedp.KeyEvent("\r"))
-	b.until(`document.querySelectorAll(".copied").length == 1`)
-	b.do(chromedp.KeyEvent("\r"))
-	b.until(`document.querySelectorAll(".copied").length == 2`)
-	if got, want := b.until("window.copied"), b.until(firstTwo); got != want {
-		t.Errorf("copied %q, want %q", got, want)
-	}
-	b.shot("entry")
 }

@@ -5,14 +5,16 @@ import (
 	"testing"
 
 	"motcua/node/dossier"
+	"motcua/node/internal/feature/payment"
+	"motcua/node/internal/feature/result"
 )
 
 const marriageAgain = "1.004746" // its fee is left to the province's council
 
 func (b *browser) setsRate(amount, from string) *browser {
 	b.t.Helper()
-	return b.get("/vi"+ratesPath+"?fee="+marriageAgain).
-		fill(ratesPath, "fee", marriageAgain, "amount", amount, "from", from, "basis", "Nghị quyết thử nghiệm")
+	return b.get("/vi"+payment.RatesPath+"?fee="+marriageAgain).
+		fill(payment.RatesPath, "fee", marriageAgain, "amount", amount, "from", from, "basis", "Nghị quyết thử nghiệm")
 }
 
 func billsAre(t *testing.T, n *node, want ...[2]uint64) {
@@ -28,10 +30,10 @@ func TestAnUnknownFeeIsEnteredOnceForTheOffice(t *testing.T) {
 	p, b := atCounter(t)
 	n := p.nodes[commune]
 	n.makeReceipts()
-	b.takesIn(1, marriageAgain, feePrefix+"fee-0", "30.000") // typed, and so taken
+	b.takesIn(1, marriageAgain, payment.FeePrefix+"fee-0", "30.000") // typed, and so taken
 	b.setsRate("", "25/11/2026").says("Có nội dung cần sửa").setsRate("20.000", "31/02/2026").says("Có nội dung cần sửa")
-	b.fill(ratesPath, "from", "25/11/2026", "basis", " ").says("Nhập văn bản quy định")
-	b.fill(ratesPath, "basis", "A", "fee", "2.000635").says("danh mục chưa có mức thu")
+	b.fill(payment.RatesPath, "from", "25/11/2026", "basis", " ").says("Nhập văn bản quy định")
+	b.fill(payment.RatesPath, "basis", "A", "fee", "2.000635").says("danh mục chưa có mức thu")
 	b.setsRate("20.000", "01/11/2026").sees("Đã lưu mức thu", "Nghị quyết thử nghiệm", p.accounts["xa"].Name)
 	b.setsRate("90.000", "26/11/2026").takesIn(2, marriageAgain)
 	n.browser(t).get("/vi/procedures/"+marriageAgain).sees("20.000", "Mức thu tại", "Nghị quyết thử nghiệm")
@@ -43,21 +45,24 @@ func TestAnUnknownFeeIsEnteredOnceForTheOffice(t *testing.T) {
 func TestWhatIsOwedIsPaidWhereTheResultIsReturned(t *testing.T) {
 	p, b := atCounter(t)
 	ready := func(at string) *browser {
-		b.records(at, pdf, "1", "25/11/2026").get(at + "/review").fill(signingPath).sees("Đã chấp thuận 1")
+		b.records(at, pdf, "1", "25/11/2026").get(at + "/review").fill(result.SigningPath).sees("Đã chấp thuận 1")
 		return b.get(at + "/return")
 	}
-	later, unsaid := b.takesIn(1, marriageAgain, feePrefix+"fee-0", "30.000", feePrefix+"means", "0"),
+	later, unsaid := b.takesIn(1, marriageAgain, payment.FeePrefix+"fee-0", "30.000", payment.FeePrefix+"means", "0"),
 		b.takesIn(2, marriageAgain)
-	ready(later).sees("30.000").holds(feePrefix+"means", "").fill("/return", "method", "desk").says("Có nội dung cần sửa")
-	b.fill("/return", feePrefix+"means", "1").says("biên lai")
-	b.fill("/return", settleAmount, "40.000", feePrefix+"series", "AA/26", feePrefix+"number", "0000016").
-		says("Có nội dung cần sửa").fill("/return", settleAmount, "10.000").says("20.000").holds(feePrefix+"means", "")
+	ready(later).sees("30.000").holds(payment.FeePrefix+"means", "").fill("/return", "method",
+		"desk").says("Có nội dung cần sửa")
+	b.fill("/return", payment.FeePrefix+"means", "1").says("biên lai")
+	b.fill("/return", payment.SettleAmount, "40.000", payment.FeePrefix+"series", "AA/26", payment.FeePrefix+"number",
+		"0000016").
+		says("Có nội dung cần sửa").fill("/return", payment.SettleAmount, "10.000").says("20.000").holds(payment.FeePrefix+
+		"means", "")
 	form := b.form("/return")
 	for range 2 { // sent twice, taken once
-		b.send(form, "", nil, feePrefix+"means", "1").sees("Đã trả kết quả")
+		b.send(form, "", nil, payment.FeePrefix+"means", "1").sees("Đã trả kết quả")
 	}
-	ready(unsaid).fill("/return", "method", "desk", feePrefix+"means", "2").says("Nhập số tiền")
-	b.fill("/return", feePrefix+"fee-0", "15.000").sees("Đã trả kết quả", "0000018")
+	ready(unsaid).fill("/return", "method", "desk", payment.FeePrefix+"means", "2").says("Nhập số tiền")
+	b.fill("/return", payment.FeePrefix+"fee-0", "15.000").sees("Đã trả kết quả", "0000018")
 	billsAre(t, p.nodes[commune], [2]uint64{30_000, 30_000}, [2]uint64{15_000, 15_000})
 	for _, s := range p.nodes[commune].roots() {
 		if s.Status != dossier.StatusReturned || !strings.HasPrefix(s.Bill.Payments[0].Series, "AA") {

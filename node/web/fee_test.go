@@ -11,9 +11,7 @@ import (
 
 	"motcua/directory"
 	"motcua/directory/catalogue/sheet"
-	"motcua/node/dossier"
-	"motcua/node/text"
-	"motcua/node/till"
+	"motcua/node/internal/site"
 )
 
 const copies = "2.000635" // extracts of the civil register: 8.000 đồng each
@@ -191,23 +189,6 @@ func TestAWithdrawnDossierCostsNothingMore(t *testing.T) {
 	}
 }
 
-func TestAmountsAreReadAsPeopleWriteThem(t *testing.T) {
-	for typed, want := range map[string]uint64{
-		"50000": 50_000, "50.000": 50_000, " 1,250,000 ₫": 1_250_000, "8 000 đồng": 8000, "8\u00a0000đ": 8000, "0": 0,
-		"1.000.000.000.000": 1_000_000_000_000,
-	} {
-		if n, ok := typedMoney(url.Values{"x": {typed}}, "x"); !ok || n != want {
-			t.Errorf("%q is read as %d, %v", typed, n, ok)
-		}
-	}
-	for _, typed := range []string{"", "-5", "5.00", "1.500,00", "1.500,000", "1,5 triệu", "50k", "1000.000",
-		"2.000.000.000.000", "99999999999999999999"} {
-		if n, ok := typedMoney(url.Values{"x": {typed}}, "x"); ok {
-			t.Errorf("%q is read as %d", typed, n)
-		}
-	}
-}
-
 // TestNobodyPaysForWhatIsFree, whatever a stale page or a hand-made request asks for.
 func TestNobodyPaysForWhatIsFree(t *testing.T) {
 	p := newProvince(t)
@@ -221,7 +202,7 @@ func TestNobodyPaysForWhatIsFree(t *testing.T) {
 		}
 		for _, typed := range []url.Values{{}, {"amount": {"5"}, "means": {"1"}, "series": {"A"}, "number": {"1"},
 			"payment": {strings.Repeat("ab", 32)}, "reason": {"x"}}} {
-			typed.Set("once", newOnce())
+			typed.Set("once", site.NewOnce())
 			if xa.send(formSeen{action: at + "/" + act, post: true, values: typed}, "", nil); xa.status < 400 ||
 				xa.status >= 500 {
 				t.Errorf("%s with %v: status %d", act, typed, xa.status)
@@ -230,20 +211,5 @@ func TestNobodyPaysForWhatIsFree(t *testing.T) {
 	}
 	if xa.get(at).sees("Tiếp nhận"); strings.Contains(xa.text(), "Phí, lệ phí") {
 		t.Errorf("a free dossier speaks of a fee: %s", xa.text())
-	}
-}
-
-// TestCashiersOfOneNameCloseTheDayApart.
-func TestCashiersOfOneNameCloseTheDayApart(t *testing.T) {
-	c := &call{l: text.VI}
-	lan := func(account directory.AccountID, sum int64) till.Taking {
-		return till.Taking{Paid: dossier.Paid{Means: dossier.Cash}, Sum: sum, By: "Nguyễn Thị Lan", Cashier: account}
-	}
-	var got []string
-	for _, r := range sumRows(c.l, []till.Taking{lan("1", 10_000), lan("2", 20_000), lan("1", 5000)})[3:] {
-		got = append(got, r.Value)
-	}
-	if len(got) != 2 || got[0] != text.VI.Money(15_000) || got[1] != text.VI.Money(20_000) {
-		t.Errorf("cash of two people: %v", got)
 	}
 }

@@ -7,6 +7,8 @@ import (
 	"strings"
 	"testing"
 
+	"motcua/node/internal/feature/mandate"
+	"motcua/node/internal/feature/reuse"
 	"motcua/node/notice"
 	"motcua/node/notice/mailbox"
 	"motcua/node/office/officetest"
@@ -68,7 +70,7 @@ func TestFilingFromTheFileOfAnotherAsksForWhom(t *testing.T) {
 	opens := func(b *browser, file string) *browser {
 		return b.attach(b.get("/vi/open/file").form("/file"), "a.motcua", []byte(file)).sees()
 	}
-	hers := sau.get(sau.beginsFor(forMe, oldAgePension, commune).path + "/file").body
+	hers := sau.get(sau.beginsFor(reuse.ForMe, oldAgePension, commune).path + "/file").body
 	opens(hai, hers).enter("for", "grandparent").enter("name", sauName, "identity", sauNumber)
 	his := hai.get(hai.sees("Làm thay cho: "+sauName).path + "/file").body
 	opens(hai, his).sees("Làm thay cho: " + sauName)
@@ -81,7 +83,7 @@ func TestFilingFromTheFileOfAnotherAsksForWhom(t *testing.T) {
 func TestFilingUnderAMandateEndsAtADesk(t *testing.T) {
 	n := family(t).nodes[commune]
 	desk := n.officer(t, "xa").get("/vi/desk/mandates").enter("identity", sauCard, "seen", "true").link("/give")
-	desk.enter("name", lanName, "identity", lanNumber, "matter", everyMatter, "power", "send")
+	desk.enter("name", lanName, "identity", lanNumber, "matter", mandate.EveryMatter, "power", "send")
 	mandate := mandateCode.FindString(desk.sees().body)
 	lan := n.portalOf(t, "lan").beginsFor(mandate, funeral, commune)
 	at := lan.path
@@ -93,9 +95,10 @@ func TestFilingUnderAMandateEndsAtADesk(t *testing.T) {
 func TestAnAgentIsWarnedOfAnUnprovedGiverAndIsNoRelative(t *testing.T) {
 	n := family(t).nodes[commune]
 	hai, lan := n.portalOf(t, "hai"), n.portalOf(t, "lan")
-	hai.get("/vi/mandates/give").enter("name", lanName, "identity", lanNumber, "matter", everyMatter, "power", "send")
+	hai.get("/vi/mandates/give").enter("name", lanName, "identity", lanNumber, "matter", mandate.EveryMatter, "power",
+		"send")
 	lan.get(startFuneral).sees("tài khoản chưa xác minh")
-	hai.beginsFor(forAnother, oldAgePension, commune).enter("for", "grandparent")
+	hai.beginsFor(reuse.ForAnother, oldAgePension, commune).enter("for", "grandparent")
 	draft := hai.enter("name", sauName, "identity", sauNumber).path
 	hai.link("/form").enter("born", "02/03/1950", "sex", "female", "household", "none", "payment", "cash",
 		"declaration", "true")

@@ -4,19 +4,21 @@ import (
 	"testing"
 	"time"
 
-	"motcua/node/page"
+	"motcua/node/internal/feature/search"
+	"motcua/node/internal/site"
+	"motcua/node/internal/ui"
 )
 
 func TestAFinishedPageIsMadeOnceAMinute(t *testing.T) {
-	var pages finishedPages
+	var pages site.PageCache
 	made, at := 0, time.Date(2026, 11, 25, 9, 0, 0, 0, time.UTC)
 	for _, step := range []struct {
 		after time.Duration
 		name  string
 		made  int
 	}{{0, "a", 1}, {59 * time.Second, "a", 1}, {59 * time.Second, "b", 2}, {time.Minute, "b", 3}} {
-		f := page.Frame{Path: "/procedures/1", Now: at.Add(step.after), Fresh: page.Fresh{Synced: at.Add(step.after)}}
-		body, err := pages.page(f, page.Procedure{Name: step.name}, func() ([]byte, error) {
+		f := ui.Frame{Path: "/procedures/1", Now: at.Add(step.after), Fresh: ui.Fresh{Synced: at.Add(step.after)}}
+		body, err := pages.Page(f, search.Procedure{Name: step.name}, func() ([]byte, error) {
 			made++
 			return []byte(step.name), nil
 		})

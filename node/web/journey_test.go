@@ -8,6 +8,7 @@ import (
 	"testing"
 
 	"motcua/node/blob"
+	"motcua/node/internal/site"
 )
 
 var pdf = append([]byte("%PDF-1.7\n"), bytes.Repeat([]byte("một cửa "), 2000)...)
@@ -290,9 +291,9 @@ func TestBadInput(t *testing.T) {
 	big := append([]byte("%PDF-1.7\n"), make([]byte, 32<<20)...)
 	b.attach(b.forms[uploadForm(b)], "a.pdf", big).says("lớn hơn")
 	b.get("/vi/register")
-	b.fill("/register", "name", strings.Repeat("x", maxForm))
+	b.fill("/register", "name", strings.Repeat("x", site.MaxForm))
 	if b.status != http.StatusRequestEntityTooLarge {
-		t.Errorf("a form of %d bytes: %d", maxForm, b.status)
+		t.Errorf("a form of %d bytes: %d", site.MaxForm, b.status)
 	}
 	r, err := http.NewRequestWithContext(t.Context(), http.MethodPost, n.url+"/vi/sign-out", nil)
 	must(t, err)
@@ -307,7 +308,8 @@ func TestHeaders(t *testing.T) {
 	b := newProvince(t).nodes[commune].browser(t)
 	for _, path := range []string{"/vi/", "/en/search?q=x", "/vi/none", "/favicon.svg"} {
 		b.get(path)
-		if b.header.Get("Content-Security-Policy") != policy || b.header.Get("X-Content-Type-Options") != "nosniff" {
+		if b.header.Get("Content-Security-Policy") != site.PagePolicy ||
+			b.header.Get("X-Content-Type-Options") != "nosniff" {
 			t.Errorf("%s: %v", path, b.header)
 		}
 	}
@@ -338,11 +340,11 @@ func TestDisposition(t *testing.T) {
 		"../../etc/passwd":     `attachment; filename=.._.._etc_passwd`,
 		"a\r\nSet-Cookie: x=1": `attachment; filename="a__Set-Cookie_ x=1"`,
 	} {
-		if got := disposition(name); got != want {
+		if got := site.Disposition(name); got != want {
 			t.Errorf("%q: %s, want %s", name, got, want)
 		}
 	}
-	if kinds["text/html"] != "" || kinds[blob.PDF] != "PDF" {
+	if site.FileKinds["text/html"] != "" || site.FileKinds[blob.PDF] != "PDF" {
 		t.Error("the media types that may be sent are not those that are taken")
 	}
 }

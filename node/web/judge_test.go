@@ -1,19 +1,13 @@
 package web
 
 import (
-	"fmt"
 	"net/http"
-	"net/http/httptest"
 	"strconv"
 	"strings"
 	"testing"
 
-	"motcua/node/internal/heavy"
 	"motcua/node/internal/papertest"
-	"motcua/node/page"
 	"motcua/node/scan"
-	"motcua/node/session"
-	"motcua/node/text"
 )
 
 // reasons are words that every page has for a refusal.
@@ -23,7 +17,7 @@ var reasons = map[error]string{
 }
 
 func TestEveryWayInJudgesAPaperAlike(t *testing.T) {
-	p, citizen, desk, at := scanning(t)
+	p, citizen, desk, at := scanningDesk(t)
 	citizen.get("/en/procedures/"+funeral+"/start").fill("/start", "office", string(commune))
 	portal := citizen.link("/papers").path
 	link := desk.fill("/scan", "do", "phone").first(`(/en/phone/\w+)`)
@@ -58,26 +52,4 @@ func TestEveryWayInJudgesAPaperAlike(t *testing.T) {
 	desk.get(at+"/ask").fill("/ask", "title-0", "Giấy chứng tử", "other-0", "Thiếu").link("/complete")
 	desk.attach(desk.form("/complete"), "a.pdf", locked).says("opens only with a password")
 	desk.attach(desk.form("/complete"), "a.pdf", papertest.Encrypted("owner-rc4-40.pdf")).sees("Giấy chứng tử.pdf")
-}
-
-func TestOnlyWhoIsSignedInAtTheDeskGoesFirst(t *testing.T) {
-	r := httptest.NewRequest(http.MethodPost, "/", nil)
-	r.RemoteAddr = "[2001:db8::7]:1234"
-	signed := session.Session{Account: "a"}
-	for _, c := range []*call{{r: r, door: page.Desk}, {r: r, door: page.Portal, signed: signed}} {
-		if got := senderOf(c); !got.Visitor || got.Address != "2001:db8::" {
-			t.Errorf("%+v", got)
-		}
-	}
-	if got := senderOf(&call{r: r, door: page.Desk, signed: signed}); got.Visitor {
-		t.Errorf("an officer: %+v", got)
-	}
-}
-
-func TestAFileThatGotNoTurnIsToldSo(t *testing.T) {
-	c := &call{l: text.EN}
-	fault, err := c.fileFault(fmt.Errorf("attachment: %w", heavy.ErrBusy), 0)
-	if !strings.Contains(fault, "busy") || err != nil || c.code != http.StatusServiceUnavailable {
-		t.Errorf("%q, %v, status %d", fault, err, c.code)
-	}
 }

@@ -5,6 +5,7 @@ import (
 	"testing"
 
 	"motcua/directory"
+	"motcua/node/internal/site"
 )
 
 // TestForgedCitizenIsSeen: whoever looks with a session that another office's node has made up is on the applicant's
@@ -18,7 +19,7 @@ func TestForgedCitizenIsSeen(t *testing.T) {
 		t.Error("the applicant's own look at home is told apart")
 	}
 	victim := directory.Account{ID: p.accounts["hai"].ID, Kind: directory.Citizen, Name: "x"}
-	here.forged(t, p.nodes[island], victim, citizenCookie).get("/vi/dossiers/" + code).sees("to khai.pdf")
+	here.forged(t, p.nodes[island], victim, site.CitizenCookie).get("/vi/dossiers/" + code).sees("to khai.pdf")
 	hai.get("/vi/dossiers/" + code).sees("người nộp xem hồ sơ · đăng nhập tại Ủy ban nhân dân thị trấn Trường Sa")
 	if strings.Contains(hai.text(), "citizen") {
 		t.Error("the name of a kind of account is shown")

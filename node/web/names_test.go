@@ -5,10 +5,12 @@ import (
 	"testing"
 
 	"motcua/directory"
+	"motcua/node/internal/feature/portal"
+	"motcua/node/internal/site"
 )
 
 // heirs are tables in which one office has taken over another.
-type heirs struct{ OfficeTables }
+type heirs struct{ site.OfficeTables }
 
 func (heirs) Formerly(code directory.OfficeCode) []directory.Office {
 	if code != "H32.22333" {
@@ -25,10 +27,10 @@ func TestOldNamesAndThoseOfPredecessorsFindAnOffice(t *testing.T) {
 		{Text: directory.Text{VI: "UBND phường Bắc Nha Trang"}, Valid: directory.Period{From: "2025-07-01"},
 			Place: directory.Text{VI: "phường Bắc Nha Trang"}},
 	}}
-	start := &startPages{offices: heirs{}}
+	start := &portal.StartPages{Offices: heirs{}}
 	all := []directory.Office{o, {Code: "H32.1", Names: []directory.Named{{Text: directory.Text{VI: "UBND xã Diên An"}}}}}
 	for _, query := range []string{"vinh phuoc", "Bắc Nha Trang", "vĩnh hoà", "vinh hoa"} {
-		found := start.narrow(&call{}, all, query, "")
+		found := start.Narrow(&site.Request{}, all, query, "")
 		if !slices.EqualFunc(found, []directory.Office{o}, func(a, b directory.Office) bool { return a.Code == b.Code }) {
 			t.Errorf("%q finds %d offices", query, len(found))
 		}

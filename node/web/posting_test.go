@@ -9,6 +9,7 @@ import (
 	"time"
 
 	"motcua/directory"
+	"motcua/node/internal/site"
 )
 
 // withPosting is the directory with a posting as the first step of every procedure, and a holiday on 26 November.
@@ -27,7 +28,7 @@ func TestAPostingWaitsForTheWorkingDaysOfTheCalendar(t *testing.T) {
 	p.nodes[commune].Catalogue = withPosting{laterCalendar{p}}
 	xa := acceptedAtCommune(t, p).sees(until)
 	at := xa.path
-	step := formSeen{action: at + "/step", post: true, values: url.Values{"once": {newOnce()}}}
+	step := formSeen{action: at + "/step", post: true, values: url.Values{"once": {site.NewOnce()}}}
 	xa.send(step, "", nil).stuck(http.StatusConflict, until)
 	p.later(6 * 24 * time.Hour)
 	p.nodes[commune].officer(t, "xa").get(at).link("/step").fill("/step").sees("Đã ghi nhận bước xử lý")

@@ -1,16 +1,11 @@
 package web
 
 import (
-	"archive/zip"
-	"bytes"
-	"image"
-	"image/color"
-	"image/png"
-	"io"
 	"strings"
 	"testing"
 	"time"
 
+	"motcua/node/internal/feature/result"
 	"motcua/node/printout/printtest"
 	"motcua/node/signer/trial"
 )
@@ -57,14 +52,16 @@ func (b *browser) proposes(name string, file []byte, typed ...string) *browser {
 }
 
 func TestADraftIsProposedSentBackSignedAndTakenBack(t *testing.T) {
-	const queue = "/vi" + signingPath
+	const queue = "/vi" + result.SigningPath
 	p := newProvince(t)
 	hai, b, paths := p.atDistrict(t, 1)
 	at := paths[0]
-	template := []byte(b.get("/vi" + templatesPath + "?procedure=" + funeral).sees("{{tờ khai.").link("/file").body)
-	b.attach(b.get("/vi"+templatesPath).form("procedure="), "a.doc", pdf).says("Không đọc được tệp")
+	template := []byte(b.get("/vi" + result.TemplatesPath + "?procedure=" +
+		funeral).sees("{{tờ khai.").link("/file").body)
+	b.attach(b.get("/vi"+result.TemplatesPath).form("procedure="), "a.doc", pdf).says("Không đọc được tệp")
 	b.attach(b.form("procedure="), "mau.docx", template).says("Không có trường {{kết quả.")
-	b.attach(b.get("/vi"+templatesPath+"?procedure="+funeral).form("="+funeral), "mau.docx", template).sees("mau.docx")
+	b.attach(b.get("/vi"+result.TemplatesPath+"?procedure="+funeral).form("="+funeral), "mau.docx",
+		template).sees("mau.docx")
 
 	word := []byte(b.get(at).link("/draft").sees("Nguyễn Văn Hải").link("/draft/source").body)
 	printtest.Save(t, "draft.docx", word)
@@ -102,44 +99,10 @@ func TestADraftIsProposedSentBackSignedAndTakenBack(t *testing.T) {
 	check(t, p.nodes[island].browser(t), hai.get(mine+"/evidence").body, "", nil).sees("Hợp lệ", "Hủy quyết định")
 }
 
-func TestABrowserSignsAllWithOnePIN(t *testing.T) {
-	p := newProvince(t)
-	_, b, paths := p.atDistrict(t, 2)
-	b.get(paths[0]+"/draft").proposes("", nil, "outcome", "rejected", "reason", "Đã nhận hỗ trợ ở nơi khác")
-	b.attach(b.get("/vi"+templatesPath+"?procedure="+funeral).form("="+funeral), "mau.docx", withEmblem(t))
-	k := p.nodes[district].keyboard(t, "huyen").open(paths[1] + "/draft").shot("proposal-draft")
-	k.tabTo("number").press("7/QD-UBND").reach("[formaction$=propose]").types("\n").sees("Đã trình ký")
-	k.open(paths[1] + "/review").shot("proposal-review")
-	k.eval(`(window.emblem = new Image()).src = document.querySelector(".sheets image").href.baseVal`)
-	k.await(`emblem.naturalWidth == 2`)
-	k.open("/vi" + signingPath).reach("[href$='&all']").types("\n").shot("sign-queue")
-	k.tabTo("pin").types(trial.PIN + "\n").sees("Đã ký 2 quyết định")
-}
-
-// withEmblem is a Word document that begins with a red picture.
-func withEmblem(t *testing.T) []byte {
-	var red, out bytes.Buffer
-	must(t, png.Encode(&red, image.NewPaletted(image.Rect(0, 0, 2, 2), color.Palette{color.NRGBA{R: 220, A: 200}})))
-	w := zip.NewWriter(&out)
-	for name, content := range map[string]string{
-		"_rels/.rels": `<r><Relationship Type="officeDocument" Target="d"/></r>`, "red": red.String(),
-		"_rels/d.rels": `<r><Relationship Id="1" Target="red"/></r>`,
-		"d": `<document><body><p><r><pict><shape style="width:2cm;height:2cm"><imagedata id="1"/></shape></pict>` +
-			`<t>{{số}} {{họ tên}}</t></r></p></body></document>`,
-	} {
-		part, err := w.Create(name)
-		must(t, err)
-		_, err = io.WriteString(part, content)
-		must(t, err)
-	}
-	must(t, w.Close())
-	return out.Bytes()
-}
-
 func TestAnOutdatedProposalIsNotCounted(t *testing.T) {
 	_, b, paths := newProvince(t).atDistrict(t, 1)
 	b.get(paths[0]+"/draft").proposes("", nil, "number", "7/QĐ-UBND").get("/vi/desk").sees("Chờ tôi ký")
-	exports(t, b.get("/vi"+signingPath), "7/QĐ-UBND")
+	exports(t, b.get("/vi"+result.SigningPath), "7/QĐ-UBND")
 	b.attach(b.get(paths[0]+"/decide").form("/decide"), "", nil, "outcome", "rejected", "reason", "Nhầm").sees()
 	b.get(paths[0]).link("/undo_decision").fill("/undo_decision", "reason", "Ký nhầm").sees("cần trình lại")
 	b.get("/vi/desk").omits("Chờ tôi ký")

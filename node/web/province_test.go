@@ -19,6 +19,7 @@ import (
 	"motcua/directory"
 	"motcua/node/blob"
 	"motcua/node/finder"
+	"motcua/node/internal/site"
 	"motcua/node/office"
 	"motcua/node/office/officetest"
 	"motcua/node/peer"
@@ -214,7 +215,7 @@ func (p *province) loseDirectory() {
 }
 
 func (p *province) pagesOf(n *node) (http.Handler, error) {
-	return New(n.Office, Node{
+	return New(n.Office, site.Node{
 		Edition: p, Offices: p, Procedures: p, Finder: finder.New(p, n.Office.Log), Signer: n, Line: n, Sticks: n,
 	})
 }

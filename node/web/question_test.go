@@ -11,6 +11,7 @@ import (
 	"motcua/directory/khanhhoa"
 	"motcua/node/form"
 	"motcua/node/form/testdata/formtest"
+	"motcua/node/internal/feature/payment"
 )
 
 // Procedures whose official forms are tried.
@@ -90,24 +91,6 @@ func TestRowsOutliveASession(t *testing.T) {
 	hai.signInAs("hai").holds("lines.1._drop", "true", "lines.2.name", "Bún", "lines.3.name", "Chè")
 }
 
-func TestTheLargestFormsKeepThePortalsBudget(t *testing.T) {
-	p, n := officialProvince(t)
-	hai := n.registered(t, "hai")
-	h := n.handset(t)
-	h.open("/vi/sign-in").signIn("hai")
-	for _, code := range []string{allowanceCode, firstLand} {
-		at := hai.opensForm(code).path
-		h.open(at)
-		h.meetsBar().goTo("[data-list]").asks("\n").sees("Có nội dung cần sửa")
-		h.meetsBar()
-		hai.get(at).fill("/form", p.sampleOf(code, "")...).sees("Đã lưu").get(at)
-		if size := len(zipped([]byte(hai.body))); size > 14<<10 {
-			t.Errorf("the form of %s has %d bytes gzipped, at most 14 KB", code, size)
-		}
-		h.open(at).shot("filled-" + code).open(strings.TrimSuffix(at, "form") + "check").shot("check-" + code)
-	}
-}
-
 func TestTwoWindowsMergeRowsAndGroups(t *testing.T) {
 	_, n := officialProvince(t)
 	hai := n.registered(t, "hai.nguyen").opensForm(businessCode)
@@ -147,7 +130,7 @@ func TestASupplementOpensAPlaceAndWhatIsCopiedFromIt(t *testing.T) {
 func TestTheDeskTakesASupplementOfRows(t *testing.T) {
 	p, n := officialProvince(t)
 	xa := n.officer(t, "xa").link("/desk/counter").enter("identity", hoaCard, "q", businessCode)
-	xa.enter(p.sampleOf(businessCode, formPrefix)...).stores().link("/desk/dossiers/")
+	xa.enter(p.sampleOf(businessCode, payment.FormPrefix)...).stores().link("/desk/dossiers/")
 	xa.link("/ask").fill("/ask", "answer-lines", "Thiếu ngành").link("/complete").sees("Thiếu ngành")
 	xa.fill("/complete", "lines.1.name", "Bán phở", "_add", "lines").sees("Dòng 3").holds("lines.1.name", "Bán phở")
 	xa.fill("/complete", "lines.3.name", "Giữ xe").sees("Đã ghi nhận bổ sung", "Bán phở", "3. ", "Giữ xe")
@@ -204,85 +187,4 @@ func TestALifeEventAsksSharedGroupsOnce(t *testing.T) {
 	name := hai.get(drafts[0] + "/form").form("/form").values.Get("deceased.name")
 	hai.get(drafts[1]+"/form").holds("person.name", name, "record", "death")
 	hai.get(drafts[2]+"/form").holds("deceased.name", name, "requester.relation", "spouse")
-}
-
-func (k *keyboard) showsControl(name string, want bool) *keyboard {
-	k.t.Helper()
-	if got := k.eval(`document.getElementsByName("` + name + `")[0]?.checkVisibility()`); (got == "true") != want {
-		k.t.Fatalf("%s is shown: %s", name, got)
-	}
-	return k
-}
-
-func (k *keyboard) goTo(selector string) *keyboard {
-	k.eval(`document.querySelector("` + selector + `").focus()`)
-	return k
-}
-
-func (k *keyboard) holds(name, want string) *keyboard {
-	k.t.Helper()
-	k.await(`document.getElementsByName("` + name + `")[0]?.value == "` + want + `"`)
-	return k
-}
-
-func TestHidingRowsAndSearchInABrowser(t *testing.T) {
-	const commune, ward = "seat.site.commune", "Phường Nha Trang, tỉnh Khánh Hòa"
-	_, n := officialProvince(t)
-	hai := n.registered(t, "hai.nguyen")
-	k := n.inChromium(t).open("/vi/sign-in").signIn("hai.nguyen")
-	for _, script := range []bool{true, false} {
-		k.scripts(script)
-		k.open(hai.opensForm(businessCode).path).showsControl("members.1.name", false)
-		k.goTo("[name=founder][value=family]").press(" ").showsControl("members.1.name", true)
-		k.goTo("[name='owner.link_down']").press(" ").showsControl("owner.residence.commune", true)
-		k.goTo("[name='owner.residence.abroad']").press(" ").showsControl("owner.residence.commune", false)
-		if strings.Contains(k.eval("document.body.innerText"), "Chỉ khai khi") {
-			t.Error("the page says what it does itself")
-		}
-		k.eval("window.onePage = true")
-		k.goTo("[name='lines.1.name']").press("Bán phở bò").goTo("[name=_add][value=lines]")
-		if script {
-			k.press("\n")
-		} else {
-			k.asks("\n")
-		}
-		k.press("Giữ xe máy").holds("lines.2.name", "Giữ xe máy").holds("lines.1.name", "Bán phở bò")
-		k.goTo("[name='lines.1._drop']").press(" ").showsControl("lines.1.name", false).goTo("[name='" + commune + "']")
-		if script {
-			k.press("loc tho nha tr").await(`document.querySelector("[role=option]")`)
-			k.sees("Tên cũ", "Lộc Thọ").shot("form-search").press("\n").holds(commune, ward)
-		} else {
-			k.asks("loc tho nha tr\n").shot("form-pick").goTo("[name='" + commune + "._picked']").press(" ")
-		}
-		if stayed := k.eval("window.onePage") == "true"; stayed != script {
-			t.Errorf("with script %v the browser has stayed on the page: %v", script, stayed)
-		}
-		k.goTo("[name=capital]").asks("\n").sees("Có nội dung cần sửa").holds(commune, ward)
-		k.holds("lines.1.name", "Giữ xe máy").showsControl("lines.2.name", false).showsControl("members.1.name", true)
-	}
-	k.scripts(true)
-	for _, code := range []string{birthCode, marriageCode, firstLand, businessCode, allowanceCode} {
-		k.open(hai.opensForm(code).path).sees("Căn cứ:").shot("form-" + code)
-	}
-}
-
-func TestTheCounterTypesAFormByKeyboard(t *testing.T) {
-	_, n := officialProvince(t)
-	k := n.keyboard(t, "xa")
-	for _, code := range []string{birthCode, marriageCode, firstLand, allowanceCode, businessCode} {
-		k.open(counterPath).types(hoaCard + "\n0905123456\n").goTo("[name=q]").types(code + "\n")
-		k.reach("details:has(.q) > summary").press(" ").showsControl(keepControl, true).shot("counter-" + code)
-	}
-	k.reach("#confirm").press("\n")
-	k.reach("[name='form-seat.site.commune']").press("loc tho nha tr").await(`document.querySelector("[role=option]")`)
-	k.press("\n").reach("[name='form-lines.1.name']").press("Bán phở bò\t \t5610\t\t\nGiữ xe máy")
-	k.types("\n").await(`document.querySelector("#given, .errors")`)
-	for _, want := range []string{"Lê Thị Hoa", "Phường Nha Trang", `"main":true`, `{"name":"Giữ xe máy"}`} {
-		if k.sees("Đã tiếp nhận"); !strings.Contains(n.answersOf(0), want) {
-			t.Errorf("%s is not among %s", want, n.answersOf(0))
-		}
-	}
-	dossier := "/vi/desk/dossiers/" + n.roots()[0].Chain.String()
-	k.open(dossier).sees("2. Tên ngành: Giữ xe máy").shot("counter-dossier")
-	k.open(dossier + "/ask").sees("Địa chỉ (Trụ sở)").shot("counter-ask")
 }

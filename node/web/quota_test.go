@@ -11,6 +11,7 @@ import (
 	"motcua/directory"
 	"motcua/node/blob"
 	"motcua/node/internal/quota"
+	"motcua/node/internal/site"
 	"motcua/node/office/officetest"
 	"motcua/node/scan/scantest"
 	"motcua/node/store"
@@ -30,7 +31,7 @@ func (n *node) usesUp(p quota.Payer, drafts int) {
 	for part := range slices.Chunk(make([]struct{}, drafts), 200) {
 		var ids []string
 		for range part {
-			ids = append(ids, newOnce())
+			ids = append(ids, site.NewOnce())
 			must(t, quota.Draft(ctx, ids[len(ids)-1]))
 		}
 		must(t, n.Store.Update(ctx, func(tx *store.Tx) error {

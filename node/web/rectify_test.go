@@ -8,6 +8,8 @@ import (
 	"time"
 
 	"motcua/node/form"
+	"motcua/node/internal/feature/payment"
+	"motcua/node/internal/feature/result"
 	"motcua/node/signer/trial"
 )
 
@@ -122,7 +124,7 @@ func TestAFeeThatRestedOnACorrectedAnswerIsFlagged(t *testing.T) {
 }
 
 func TestADraftThatUsedTheOldValueSaysSoAndIsNotSigned(t *testing.T) {
-	const queue, changed = "/vi" + signingPath, "“Nguyễn Văn Hải” sửa thành “Nguyễn Văn Hài”"
+	const queue, changed = "/vi" + result.SigningPath, "“Nguyễn Văn Hải” sửa thành “Nguyễn Văn Hài”"
 	p := newProvince(t)
 	_, b, paths := p.atDistrict(t, 1)
 	at := paths[0]
@@ -155,7 +157,8 @@ func TestBothOfficesAreWarnedOfAResultThatCrossedACorrection(t *testing.T) {
 	at := "/vi/desk/dossiers/" + p.nodes[commune].roots()[0].Chain.String()
 	xa.get(at+"/rectify").enter("name", "Nguyễn Văn Hài", "reason", "Theo thẻ").omits(warning)
 	p.later(time.Minute)
-	huyen.get(paths[0]+"/draft").proposes("", nil).get(paths[0]+"/review").fill("/vi"+signingPath, "pin", trial.PIN)
+	huyen.get(paths[0]+"/draft").proposes("", nil).get(paths[0]+"/review").fill("/vi"+result.SigningPath, "pin",
+		trial.PIN)
 	p.carry()
 	huyen.get(paths[0]).sees(warning).link("/report").fill("/report")
 	p.carry()
@@ -171,7 +174,8 @@ func TestAWholeOfficialFormIsEnteredLaterAndFollowsTheName(t *testing.T) {
 		if got := n.answersOf(i); got != "{}" {
 			t.Fatalf("%s: nobody typed %s", code, got)
 		}
-		b.link("/rectify").enter(append(p.sampleOf(code, formPrefix), "reason", "Nhập tờ khai")...).sees("Đã đính chính")
+		b.link("/rectify").enter(append(p.sampleOf(code, payment.FormPrefix), "reason",
+			"Nhập tờ khai")...).sees("Đã đính chính")
 		procedure, _ := p.procedure(code)
 		f, err := form.Compile(procedure.Form)
 		must(t, err)
@@ -198,7 +202,7 @@ func TestAFormThatIsEnteredLaterIsNotShownTwice(t *testing.T) {
 	b := n.officer(t, "xa")
 	b.get(counterPath).enter("identity", numberOf(1), "name", "Lê Thị Hoà", "q", birthCode).stores()
 	b.link("/desk/dossiers/").link("/rectify")
-	b.enter(append(p.sampleOf(birthCode, formPrefix), "reason", "Nhập tờ khai")...)
+	b.enter(append(p.sampleOf(birthCode, payment.FormPrefix), "reason", "Nhập tờ khai")...)
 	b.sees("Nội dung tờ khai Nhập thêm").omits("ghi thêm “")
 
 	b.get(counterPath).enter("identity", numberOf(2), "name", "Lê Thị Hoa", "q", birthCode).stores()

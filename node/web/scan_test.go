@@ -13,7 +13,7 @@ import (
 )
 
 // scanning accepts a dossier that was filed online, and opens its page for scans.
-func scanning(t *testing.T) (p *province, citizen, desk *browser, at string) {
+func scanningDesk(t *testing.T) (p *province, citizen, desk *browser, at string) {
 	p = newProvince(t)
 	p.staff("xa", commune)
 	citizen, desk = p.nodes[commune].registered(t, "hai.nguyen"), p.nodes[commune].officer(t, "xa")
@@ -42,7 +42,7 @@ func (b *browser) hasViewer() *browser {
 }
 
 func TestScansAreCheckedSavedAndLookedAt(t *testing.T) {
-	p, citizen, desk, at := scanning(t)
+	p, citizen, desk, at := scanningDesk(t)
 	good := scantest.Written("Giay chung tu")
 	for words, b := range map[string][]byte{
 		"The end of the file is missing": good[:len(good)/2], "HEIC": []byte("\x00\x00\x00\x18ftypheic"),
@@ -83,7 +83,7 @@ func TestScansAreCheckedSavedAndLookedAt(t *testing.T) {
 }
 
 func TestAPhoneSeesNothingOfTheDossier(t *testing.T) {
-	p, _, desk, at := scanning(t)
+	p, _, desk, at := scanningDesk(t)
 	link := desk.fill("/scan", "do", "phone").sees("on this computer alone").first(`(/en/phone/\w+)`)
 	pages, err := p.pagesOf(p.nodes[commune])
 	must(t, err)

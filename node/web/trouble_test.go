@@ -2,18 +2,12 @@ package web
 
 import (
 	"bytes"
-	"fmt"
 	"net/http"
-	"net/http/httptest"
 	"strings"
 	"testing"
 	"time"
 
 	"motcua/crypto/digest"
-	"motcua/node/blob"
-	"motcua/node/office"
-	"motcua/node/text"
-	"motcua/replication/spool"
 )
 
 // accepted is a dossier that a commune has accepted, shown at its desk, and its submission code.
@@ -104,19 +98,6 @@ func TestALostPaperIsExplained(t *testing.T) {
 	p.carry()
 	there := hai.at(p.nodes[district])
 	there.get("/vi/dossiers/"+code).link("/files/").stuck(http.StatusServiceUnavailable, words...)
-}
-
-// TestFullDiskForFiles: a paper that finds no room says so beside its slot, and a parcel too, each with the status of
-// a full disk.
-func TestFullDiskForFiles(t *testing.T) {
-	c := &call{l: text.VI, r: httptest.NewRequest(http.MethodPost, "/vi/", nil)}
-	fault, err := c.fileFault(fmt.Errorf("put: %w", blob.ErrFull), office.MaxPaper)
-	if err != nil || !strings.Contains(fault, "hết chỗ") || c.code != http.StatusInsufficientStorage {
-		t.Errorf("%q %v, status %d", fault, err, c.code)
-	}
-	if got := status(fmt.Errorf("send: %w", spool.ErrNoRoom)); got != http.StatusInsufficientStorage {
-		t.Errorf("a full spool: %d", got)
-	}
 }
 
 // TestOfficeWithoutANode: what cannot be sent to an office says which office and what to do, before and after the

@@ -9,6 +9,8 @@ import (
 	"strings"
 	"testing"
 	"time"
+
+	"motcua/node/internal/site"
 )
 
 func (p *province) advance(d time.Duration) {
@@ -67,7 +69,7 @@ func TestAFormOutlivesItsSession(t *testing.T) {
 	hai.attach(hai.loseSession().form("/papers"), "ba.pdf", pdf)
 	p.advance(2 * time.Hour)
 	hai.signInAs("hai").sees("Tệp ba.pdf chưa được lưu")
-	hai.attach(hai.loseSession().form("/papers"), "bốn.pdf", pdf, "once", newOnce()).sees("nút Quay lại")
+	hai.attach(hai.loseSession().form("/papers"), "bốn.pdf", pdf, "once", site.NewOnce()).sees("nút Quay lại")
 }
 
 func TestAKeptFormIsItsOwnersAlone(t *testing.T) {

@@ -3,12 +3,35 @@ package web
 import (
 	"net/http"
 
+	"motcua/node/internal/feature/account"
+	"motcua/node/internal/feature/complaint"
+	"motcua/node/internal/feature/console"
+	"motcua/node/internal/feature/consultation"
+	"motcua/node/internal/feature/correction"
+	"motcua/node/internal/feature/counter"
+	"motcua/node/internal/feature/delivery"
+	"motcua/node/internal/feature/desk"
+	"motcua/node/internal/feature/integration"
+	"motcua/node/internal/feature/mandate"
+	"motcua/node/internal/feature/national"
+	"motcua/node/internal/feature/outage"
+	"motcua/node/internal/feature/oversight"
+	"motcua/node/internal/feature/payment"
+	"motcua/node/internal/feature/portal"
+	"motcua/node/internal/feature/printing"
+	"motcua/node/internal/feature/queue"
+	"motcua/node/internal/feature/result"
+	"motcua/node/internal/feature/reuse"
+	"motcua/node/internal/feature/scanning"
+	"motcua/node/internal/feature/search"
+	"motcua/node/internal/feature/verification"
+	"motcua/node/internal/site"
 	"motcua/node/office"
 )
 
 // New makes the handler of a node's pages.
 func New(o *office.Office, n Node) (http.Handler, error) {
-	h, err := newHost(o, n)
+	h, err := site.NewHost(o, n)
 	if err != nil {
 		return nil, err
 	}
@@ -16,34 +39,34 @@ func New(o *office.Office, n Node) (http.Handler, error) {
 		return nil, err
 	}
 	if n.Jobs != nil {
-		n.Jobs.AddJobs(h.mountedJobs()...)
+		n.Jobs.AddJobs(h.MountedJobs()...)
 	}
-	return h.handler(), nil
+	return h.Handler(), nil
 }
 
 // mountFeatures lists the features. Each may import those before it, and fills their slots in this order.
-func mountFeatures(h *host) error {
-	accounts := mountAccount(h)
-	catalogue := mountSearch(h)
-	applicants := mountPortal(h, accounts, catalogue)
-	staff := mountDesk(h, accounts)
-	fees := mountPayment(h, catalogue, applicants, staff)
-	mountScanning(h, staff)
-	mountVerification(h, staff)
-	mountPrinting(h, catalogue, applicants, staff)
-	mountOutage(h)
-	mountConsultation(h, applicants, staff, fees)
-	mountDelivery(h, applicants, staff, fees)
-	mandates := mountMandate(h, accounts, applicants)
-	held := mountReuse(h, applicants)
-	nation := mountNational(h, catalogue, staff)
-	leaders := mountOversight(h, applicants, staff, nation)
-	mountComplaint(h, applicants, leaders)
-	mountCounter(h, catalogue, applicants, mandates, held, nation)
-	mountCorrection(h, applicants, staff)
-	mountResult(h, catalogue, staff)
-	mountQueue(h)
-	mountIntegration(h)
-	mountConsole(h)
-	return staff.acts.check()
+func mountFeatures(h *site.Host) error {
+	accounts := account.Mount(h)
+	catalogue := search.Mount(h)
+	applicants := portal.Mount(h, accounts, catalogue)
+	staff := desk.Mount(h, accounts)
+	fees := payment.Mount(h, catalogue, applicants, staff)
+	scanning.Mount(h, staff)
+	verification.Mount(h, staff)
+	printing.Mount(h, catalogue, applicants, staff)
+	outage.Mount(h)
+	consultation.Mount(h, applicants, staff, fees)
+	delivery.Mount(h, applicants, staff, fees)
+	mandates := mandate.Mount(h, accounts, applicants)
+	held := reuse.Mount(h, applicants)
+	nation := national.Mount(h, catalogue, staff)
+	leaders := oversight.Mount(h, applicants, staff, nation)
+	complaint.Mount(h, applicants, leaders)
+	counter.Mount(h, catalogue, applicants, mandates, held, nation)
+	correction.Mount(h, applicants, staff)
+	result.Mount(h, catalogue, staff)
+	queue.Mount(h)
+	integration.Mount(h)
+	console.Mount(h)
+	return staff.Acts.Check()
 }

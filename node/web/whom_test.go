@@ -8,11 +8,12 @@ import (
 
 	"motcua/directory"
 	"motcua/node/dossier"
+	"motcua/node/internal/feature/reuse"
 	"motcua/node/office/officetest"
 )
 
 const (
-	oldAgePension, disabilityCard, housePermit = "1.014027", "1.001699", "1.009994"
+	oldAgePension = "1.014027"
 
 	sauName, sauNumber   = "Trần Thị Sáu", "056150000777"
 	firmName, firmNumber = "Công ty TNHH Hòn Khói", "4200000004"
@@ -71,8 +72,8 @@ func (b *browser) isRefused(status int) {
 func TestTheDeskAsksARelativeForThePapersOfTheRelation(t *testing.T) {
 	p := family(t)
 	b := p.nodes[island].portalOf(t, "hai")
-	b.beginsFor(forAnother, "1.000894", commune).says("không nộp thay được")
-	b.beginsFor(forAnother, oldAgePension, commune).enter().says("Hãy chọn").enter("for", "authorised")
+	b.beginsFor(reuse.ForAnother, "1.000894", commune).says("không nộp thay được")
+	b.beginsFor(reuse.ForAnother, oldAgePension, commune).enter().says("Hãy chọn").enter("for", "authorised")
 	b.enter("name", sauName, "identity", haiNumber, "date", "01/01/2030").says("của chính ông/bà", "sau hôm nay")
 	code := b.enter("identity", " 056 150 000 777", "date", "1/11/2026").sendsPension()
 	b.link("/receipt").sees("Chủ hồ sơ "+sauName, "Nguyễn Văn Hải").get("/vi/dossiers").sees("– " + sauName)
@@ -111,7 +112,7 @@ func TestAMandateFromADeskHoldsAtPortalAndCounterUntilItIsEnded(t *testing.T) {
 	hai := p.nodes[commune].portalOf(t, "hai")
 	hai.get("/vi/dossiers/" + firstCode).isRefused(http.StatusNotFound)
 	hai.get("/vi/mandates/take").enter("code", code).link("/for/").link(firstCode).sees(sauName)
-	filed := hai.beginsFor(forMe, oldAgePension, commune).link("/for").enter("for", code).sendsPension()
+	filed := hai.beginsFor(reuse.ForMe, oldAgePension, commune).link("/for").enter("for", code).sendsPension()
 	hai.get("/vi/dossiers/" + filed + "/withdraw").enter().sees()
 	desk.get("/vi/desk/submissions/" + filed).sees("Nguyễn Văn Hải (" + code + ")")
 
@@ -127,7 +128,7 @@ func TestAnAgentDoesNoMoreThanTheMandateSays(t *testing.T) {
 	p := family(t)
 	n := p.nodes[commune]
 	hai, lan := n.portalOf(t, "hai"), n.portalOf(t, "lan")
-	filed, private := hai.beginsFor(forMe, oldAgePension, commune).sendsPension(), hai.beginDraft()
+	filed, private := hai.beginsFor(reuse.ForMe, oldAgePension, commune).sendsPension(), hai.beginDraft()
 	gives := func(power string) string {
 		hai.get("/vi/mandates/give").
 			enter("name", lanName, "identity", lanNumber, "procedure", oldAgePension, "power", power)
@@ -155,7 +156,7 @@ func TestTheCounterTakesAPaperOfAnotherOfficeAfterConsent(t *testing.T) {
 	p.staff("dao", island)
 	far := p.nodes[island]
 	sau := far.portalOf(t, "sau")
-	filed := sau.beginsFor(forMe, oldAgePension, island).sendsPension()
+	filed := sau.beginsFor(reuse.ForMe, oldAgePension, island).sendsPension()
 	_, err := far.Acts.Accept(t.Context(), p.accounts["dao"], filed, "accept")
 	must(t, err, far.Whom.Pointers.Tell(t.Context()))
 	desk := p.nodes[commune].officer(t, "xa").get(counterPath).enter("identity", sauCard).enter("q", "1.011607")

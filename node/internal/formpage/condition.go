@@ -5,7 +5,7 @@ import (
 	"strings"
 
 	"motcua/node/form"
-	"motcua/node/page"
+	"motcua/node/internal/ui"
 )
 
 // numbered are the conditions that the style sheet follows, in a form or in a row.
@@ -47,7 +47,7 @@ func (n numbered) metBy(id, option string) string {
 	var classes []string
 	for i, c := range n.all {
 		if c.Field == id && (len(c.Is) == 0 || slices.Contains(c.Is, option)) {
-			classes = append(classes, page.Meets(n.first+i))
+			classes = append(classes, ui.Meets(n.first+i))
 		}
 	}
 	return strings.Join(classes, " ")
@@ -61,7 +61,7 @@ func (b *builder) settled(c form.Condition, at place) bool {
 }
 
 // when wraps the field of a part in those of its conditions that the page can still change.
-func (b *builder) when(conditions []form.Condition, q form.Field, at place, f page.Field) page.Field {
+func (b *builder) when(conditions []form.Condition, q form.Field, at place, f ui.Field) ui.Field {
 	var words, classes []string
 	for _, c := range conditions {
 		if b.settled(c, at) {
@@ -72,16 +72,16 @@ func (b *builder) when(conditions []form.Condition, q form.Field, at place, f pa
 		switch n, has := at.conditions.of(c); {
 		case !has, b.elsewhere(c), decider.Copies() && !q.Copies(): // the control of a copy does not show its answer
 		case c.Not:
-			classes = append(classes, page.HiddenBy(n))
+			classes = append(classes, ui.HiddenBy(n))
 		default:
-			classes = append(classes, page.ShownBy(n))
+			classes = append(classes, ui.ShownBy(n))
 		}
 	}
 	if len(words) == 0 {
 		return f
 	}
-	return page.Field{
-		Kind: page.WhenField, Hint: b.Lang.T("form.when", strings.Join(words, " "+b.Lang.T("form.and")+" ")),
-		Nest: &page.Nest{Parts: []page.Field{f}, Class: strings.Join(classes, " "), Followed: len(classes) == len(words)},
+	return ui.Field{
+		Kind: ui.WhenField, Hint: b.Lang.T("form.when", strings.Join(words, " "+b.Lang.T("form.and")+" ")),
+		Nest: &ui.Nest{Parts: []ui.Field{f}, Class: strings.Join(classes, " "), Followed: len(classes) == len(words)},
 	}
 }

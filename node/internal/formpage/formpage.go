@@ -15,7 +15,7 @@ import (
 
 	"motcua/node/form"
 	"motcua/node/internal/codelist"
-	"motcua/node/page"
+	"motcua/node/internal/ui"
 	"motcua/node/text"
 )
 
@@ -38,18 +38,18 @@ type Widget struct {
 	Dense   bool   // in columns, for an officer who types from a paper
 	Partial bool   // any answer may be left out, so none is marked as optional
 	Later   string // name of the button that saves a long form unfinished, "" for none
-	Search  string // see [page.Nest]
+	Search  string // see [ui.Nest]
 }
 
 // longForm is the number of questions from which a form has a table of contents.
 const longForm = 25
 
-// Field is the whole form. [page.Field.With] puts problems beside its controls.
-func (w Widget) Field() page.Field {
+// Field is the whole form. [ui.Field.With] puts problems beside its controls.
+func (w Widget) Field() ui.Field {
 	b := &builder{Widget: w, lists: map[string]*codelist.List{}}
 	b.long = !w.Dense && w.Notes == nil && len(slices.DeleteFunc(slices.Clone(w.Form.Fields()), b.skips)) >= longForm
-	nest := &page.Nest{Search: w.Search}
-	nest.Parts = b.parts(w.Form.Parts(), place{conditions: b.number(w.Form.Parts(), 0, page.FormConditions), top: true})
+	nest := &ui.Nest{Search: w.Search}
+	nest.Parts = b.parts(w.Form.Parts(), place{conditions: b.number(w.Form.Parts(), 0, ui.FormConditions), top: true})
 	nest.Tables = b.buttons
 	if w.Dense {
 		nest.Class = "dense"
@@ -63,7 +63,7 @@ func (w Widget) Field() page.Field {
 	for _, name := range slices.Sorted(maps.Keys(b.lists)) {
 		nest.Datalists = append(nest.Datalists, w.datalist(name, b.lists[name]))
 	}
-	return page.Field{Kind: page.FormField, Name: w.Prefix + "_form", Nest: nest}
+	return ui.Field{Kind: ui.FormField, Name: w.Prefix + "_form", Nest: nest}
 }
 
 // about names an official form, its source and who signs it.
@@ -82,8 +82,8 @@ func (w Widget) about() []string {
 	return append(out, w.Lang.T("form.signers", signers))
 }
 
-func (w Widget) datalist(name string, list *codelist.List) page.Datalist {
-	out := page.Datalist{ID: w.datalistID(name)}
+func (w Widget) datalist(name string, list *codelist.List) ui.Datalist {
+	out := ui.Datalist{ID: w.datalistID(name)}
 	for _, e := range list.All() {
 		out.Names = append(out.Names, w.in(e.Name))
 	}
@@ -104,14 +104,14 @@ func Unprefixed(posted url.Values, prefix string) url.Values {
 }
 
 // AddsRow tells whether a post only asks for one more row. The page then comes back as it was, without complaint.
-func AddsRow(posted url.Values) bool { return posted.Has(page.AddRow) }
+func AddsRow(posted url.Values) bool { return posted.Has(ui.AddRow) }
 
 // builder makes the fields of one form.
 type builder struct {
 	Widget
 	long     bool
 	buttons  bool
-	contents []page.Entry
+	contents []ui.Entry
 	lists    map[string]*codelist.List // the small ones that are used
 }
 
@@ -132,7 +132,7 @@ func (b *builder) skips(q form.Field) bool {
 	return b.Asks != nil && !b.Asks(q.ID)
 }
 
-func (b *builder) parts(all []form.Field, at place) (out []page.Field) {
+func (b *builder) parts(all []form.Field, at place) (out []ui.Field) {
 	for i, q := range all {
 		repeats := at.top && q.Section == q.Label && q.Parts != nil && !q.OneLine() // the group's own label is enough
 		headed := q.Section.VI != "" && b.Notes == nil && !repeats
@@ -154,9 +154,9 @@ func (b *builder) parts(all []form.Field, at place) (out []page.Field) {
 }
 
 // listInContents notes an outermost group or heading, which is hidden there as it is in the form. It returns wrapped.
-func (b *builder) listInContents(f, wrapped page.Field) page.Field {
+func (b *builder) listInContents(f, wrapped ui.Field) ui.Field {
 	if f.Nest != nil && f.Nest.Top {
-		b.contents = append(b.contents, page.Entry{Name: f.Name, Label: f.Label, Class: wrapped.Nest.Class})
+		b.contents = append(b.contents, ui.Entry{Name: f.Name, Label: f.Label, Class: wrapped.Nest.Class})
 	}
 	return wrapped
 }
@@ -168,7 +168,7 @@ func (b *builder) stands(q form.Field, at place) bool {
 }
 
 // heading is the heading of the first of some parts. It is hidden when all that stand under it are.
-func (b *builder) heading(parts []form.Field, at place) []page.Field {
+func (b *builder) heading(parts []form.Field, at place) []ui.Field {
 	var under []form.Field
 	for i, q := range parts {
 		if i > 0 && q.Section.VI != "" {
@@ -186,22 +186,22 @@ func (b *builder) heading(parts []form.Field, at place) []page.Field {
 			return !slices.ContainsFunc(q.Shown, func(d form.Condition) bool { return alike(c, d) && c.Not == d.Not })
 		})
 	})
-	f := page.Field{
-		Kind: page.HeadingField, Name: b.Prefix + parts[0].ID + "._heading", Label: b.in(parts[0].Section),
-		Nest: &page.Nest{Top: at.top},
+	f := ui.Field{
+		Kind: ui.HeadingField, Name: b.Prefix + parts[0].ID + "._heading", Label: b.in(parts[0].Section),
+		Nest: &ui.Nest{Top: at.top},
 	}
 	wrapped := b.listInContents(f, b.when(common, under[0], at, f))
 	wrapped.Hint = "" // each part says when
-	return []page.Field{wrapped}
+	return []ui.Field{wrapped}
 }
 
-func (b *builder) part(q form.Field, at place) page.Field {
+func (b *builder) part(q form.Field, at place) ui.Field {
 	if q.Kind != form.Group && q.Kind != form.Rows {
 		return b.question(q, at)
 	}
-	f := page.Field{
-		Kind: page.GroupField, Name: b.Prefix + q.ID, Label: b.in(q.Label), Hint: b.hint(q),
-		Optional: !q.Required && !b.Partial, Nest: &page.Nest{Top: at.top && !q.OneLine()},
+	f := ui.Field{
+		Kind: ui.GroupField, Name: b.Prefix + q.ID, Label: b.in(q.Label), Hint: b.hint(q),
+		Optional: !q.Required && !b.Partial, Nest: &ui.Nest{Top: at.top && !q.OneLine()},
 	}
 	if f.Nest.Top && b.long && b.Later != "" {
 		f.Nest.Later, b.buttons = b.Later, true
@@ -215,30 +215,30 @@ func (b *builder) part(q form.Field, at place) page.Field {
 }
 
 // table gives a table its rows: those that are filled in, the empty ones of the page before, and at least one.
-func (b *builder) table(f page.Field, q form.Field, at place) page.Field {
+func (b *builder) table(f ui.Field, q form.Field, at place) ui.Field {
 	filled := q.RowsIn(b.Values)
 	posted := Unprefixed(b.Posted, b.Prefix)
-	count, adds := q.RowsPosted(posted), b.Posted.Get(page.AddRow) == f.Name
+	count, adds := q.RowsPosted(posted), b.Posted.Get(ui.AddRow) == f.Name
 	if adds {
 		count++
 	}
 	count = max(filled, min(max(count, q.MinRows, 1), q.MaxRows))
-	f.Kind, f.Nest.MaxRows, b.buttons = page.TableField, q.MaxRows, true
+	f.Kind, f.Nest.MaxRows, b.buttons = ui.TableField, q.MaxRows, true
 	empty := filled+q.RowsIn(b.Form.Posted(posted)) == 0 && count == 1 && !adds
 	f.Nest.Folded = empty && !q.Required && len(q.Shown) == 0 && b.Notes == nil
 	at.inRow = true
 	for n := 1; n <= count; n++ {
 		cells, name := q.Row(n), f.Name+"."+strconv.Itoa(n)
-		at.conditions = b.number(cells, page.FormConditions, page.RowConditions)
-		drop := page.Field{Kind: page.CheckField, Name: name + "." + form.DropRow, Label: b.Lang.T("form.drop_row")}
-		f.Nest.Parts = append(f.Nest.Parts, page.Field{
-			Kind: page.RowField, Name: name, Label: b.Lang.T("form.row"), Value: strconv.Itoa(n),
-			Nest: &page.Nest{Parts: append(b.parts(cells, at), drop)},
+		at.conditions = b.number(cells, ui.FormConditions, ui.RowConditions)
+		drop := ui.Field{Kind: ui.CheckField, Name: name + "." + form.DropRow, Label: b.Lang.T("form.drop_row")}
+		f.Nest.Parts = append(f.Nest.Parts, ui.Field{
+			Kind: ui.RowField, Name: name, Label: b.Lang.T("form.row"), Value: strconv.Itoa(n),
+			Nest: &ui.Nest{Parts: append(b.parts(cells, at), drop)},
 		})
 	}
 	if adds {
 		last := f.Nest.Parts[count-1].All()
-		last[slices.IndexFunc(last, func(f *page.Field) bool { return f.Nest == nil })].Focus = true
+		last[slices.IndexFunc(last, func(f *ui.Field) bool { return f.Nest == nil })].Focus = true
 	}
 	return f
 }

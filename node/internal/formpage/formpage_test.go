@@ -15,7 +15,7 @@ import (
 	"motcua/node/form/testdata/formtest"
 	"motcua/node/idcard"
 	"motcua/node/internal/formpage"
-	"motcua/node/page"
+	"motcua/node/internal/ui"
 	"motcua/node/text"
 )
 
@@ -44,8 +44,8 @@ func formOf(t *testing.T, code string) *form.Form {
 
 // send is what a browser posts of a page. It follows the classes as the style sheet does, and a person can reach only
 // the controls that are shown.
-func send(f page.Field, met []string, out url.Values) {
-	if f.Kind == page.FormField || f.Kind == page.RowField {
+func send(f ui.Field, met []string, out url.Values) {
+	if f.Kind == ui.FormField || f.Kind == ui.RowField {
 		met = slices.DeleteFunc(slices.Clone(met), func(class string) bool { return inRow(class) })
 		met = append(met, metIn(f)...)
 	}
@@ -68,10 +68,10 @@ func send(f page.Field, met []string, out url.Values) {
 func inRow(class string) bool {
 	var n int
 	fmt.Sscanf(class, "c%d", &n)
-	return n >= page.FormConditions
+	return n >= ui.FormConditions
 }
 
-func metIn(f page.Field) (met []string) {
+func metIn(f ui.Field) (met []string) {
 	for _, control := range f.All() {
 		if control.Value != "" {
 			met = append(met, strings.Fields(control.Meets)...)
@@ -102,7 +102,7 @@ func TestWhatAPageShowsOfAnOfficialFormGivesTheSameAnswers(t *testing.T) {
 					t.Fatalf("%s: the page gives\n%s, want\n%s", p.Code, got, want)
 				}
 				for _, part := range field.All() {
-					if part.Kind == page.WhenField && part.Hint != "" && !part.Nest.Followed {
+					if part.Kind == ui.WhenField && part.Hint != "" && !part.Nest.Followed {
 						t.Fatalf("%s: the style sheet does not follow %q", p.Code, part.Hint)
 					}
 				}
@@ -116,7 +116,7 @@ func TestWhatAPageShowsOfAnOfficialFormGivesTheSameAnswers(t *testing.T) {
 
 func TestBeyondItsNumbersTheStyleSheetLeavesAPartStanding(t *testing.T) {
 	var properties []string
-	for i := range page.FormConditions + 1 {
+	for i := range ui.FormConditions + 1 {
 		properties = append(properties, fmt.Sprintf(`"a%02d": {"type": "boolean", "title": "Ô %[1]d"},
 			"b%02[1]d": {"type": "boolean", "title": "Hỏi", "x-when": {"field": "a%02[1]d"}}`, i))
 	}
@@ -125,7 +125,7 @@ func TestBeyondItsNumbersTheStyleSheetLeavesAPartStanding(t *testing.T) {
 	parts := formpage.Widget{Lang: text.VI, Form: f}.Field().Nest.Parts
 	hidden, standing := parts[len(parts)-2], parts[len(parts)-1]
 	if !hidden.Nest.Followed || standing.Nest.Followed || standing.Nest.Class != "" ||
-		standing.Hint != fmt.Sprintf("Chỉ khai khi đã đánh dấu “Ô %d”", page.FormConditions) {
+		standing.Hint != fmt.Sprintf("Chỉ khai khi đã đánh dấu “Ô %d”", ui.FormConditions) {
 		t.Errorf("%+v, and then %+v: %s", hidden.Nest, standing.Nest, standing.Hint)
 	}
 }

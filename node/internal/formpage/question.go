@@ -8,7 +8,7 @@ import (
 	"motcua/directory"
 	"motcua/node/form"
 	"motcua/node/internal/codelist"
-	"motcua/node/page"
+	"motcua/node/internal/ui"
 	"motcua/node/text"
 )
 
@@ -17,17 +17,17 @@ var decimalComma = regexp.MustCompile(`^(-?\d+),(\d\d?)$`)
 func (w Widget) in(t directory.Text) string { return t.In(string(w.Lang)) }
 
 // Question is the field of a single question that stands apart from its form.
-func (w Widget) Question(q form.Field) page.Field {
+func (w Widget) Question(q form.Field) ui.Field {
 	return (&builder{Widget: w, lists: map[string]*codelist.List{}}).question(q, place{top: true})
 }
 
-func (b *builder) question(q form.Field, at place) page.Field {
+func (b *builder) question(q form.Field, at place) ui.Field {
 	value := b.Values[q.ID]
 	if at.hidden && q.Copies() {
 		value = "" // it is another person's
 	}
-	f := page.Field{
-		Kind: page.TextField, Name: b.Prefix + q.ID, Label: b.in(q.Label), Hint: b.hint(q), Value: q.Typed(value),
+	f := ui.Field{
+		Kind: ui.TextField, Name: b.Prefix + q.ID, Label: b.in(q.Label), Hint: b.hint(q), Value: q.Typed(value),
 		Optional: !q.Required && q.When.VI == "" && !b.Partial, Mode: q.InputMode,
 	}
 	if !b.Dense {
@@ -35,9 +35,9 @@ func (b *builder) question(q form.Field, at place) page.Field {
 	}
 	switch q.Kind {
 	case form.TextArea:
-		f.Kind = page.AreaField
+		f.Kind = ui.AreaField
 	case form.Integer:
-		f.Kind, f.Width = page.NumberField, "s"
+		f.Kind, f.Width = ui.NumberField, "s"
 		if q.Maximum >= 1e8 {
 			f.Width = "m"
 		}
@@ -47,11 +47,11 @@ func (b *builder) question(q form.Field, at place) page.Field {
 			f.Value = decimalComma.ReplaceAllString(value, "$1.$2")
 		}
 	case form.Date:
-		f.Kind, f.Width = page.DateField, "s"
+		f.Kind, f.Width = ui.DateField, "s"
 	case form.Time:
 		f.Width = "s"
 	case form.Boolean:
-		f.Kind, f.Meets = page.CheckField, at.conditions.metBy(q.ID, "")
+		f.Kind, f.Meets = ui.CheckField, at.conditions.metBy(q.ID, "")
 	case form.Choice, form.Ticks:
 		b.options(&f, q, at)
 	case form.Listed:
@@ -62,18 +62,18 @@ func (b *builder) question(q form.Field, at place) page.Field {
 
 // options makes a choice or ticks. Nobody can take back the choice of a radio button, so a group has them only where
 // an answer is needed.
-func (b *builder) options(f *page.Field, q form.Field, at place) {
+func (b *builder) options(f *ui.Field, q form.Field, at place) {
 	chosen := []string{f.Value}
 	switch {
 	case q.Kind == form.Ticks:
-		f.Kind, chosen = page.TicksField, strings.Split(f.Value, ",")
+		f.Kind, chosen = ui.TicksField, strings.Split(f.Value, ",")
 	case q.Radio && (at.top || q.Required && !at.optional && !b.Dense):
-		f.Kind = page.RadioField
+		f.Kind = ui.RadioField
 	default:
-		f.Kind = page.SelectField
+		f.Kind = ui.SelectField
 	}
 	for _, o := range q.Options {
-		f.Options = append(f.Options, page.Option{
+		f.Options = append(f.Options, ui.Option{
 			Value: o.Value, Label: b.in(o.Label), Chosen: slices.Contains(chosen, o.Value),
 			Meets: at.conditions.metBy(q.ID, o.Value),
 		})
@@ -84,7 +84,7 @@ func (b *builder) options(f *page.Field, q form.Field, at place) {
 const maxCandidates = 8
 
 // listed makes the question of a list. For a text that does not name one entry, it offers those that it may mean.
-func (b *builder) listed(f *page.Field, q form.Field) {
+func (b *builder) listed(f *ui.Field, q form.Field) {
 	list := q.Entries()
 	if f.List = q.List; q.List != codelist.Communes {
 		f.Datalist, f.Width, b.lists[q.List] = b.datalistID(q.List), "m", list
@@ -96,7 +96,7 @@ func (b *builder) listed(f *page.Field, q form.Field) {
 		return
 	}
 	for _, m := range list.Search(f.Value, maxCandidates) {
-		o := page.Option{Value: m.Code, Label: b.in(m.Name)}
+		o := ui.Option{Value: m.Code, Label: b.in(m.Name)}
 		if m.Former != "" {
 			o.Hint = b.Lang.T("form.former") + " " + m.Former
 		}

@@ -1,0 +1,187 @@
+package account
+
+import (
+	"errors"
+	"net/http"
+	"net/url"
+	"strings"
+	"time"
+
+	"motcua/directory"
+	"motcua/node/front"
+	"motcua/node/internal/site"
+	"motcua/node/internal/ui"
+	"motcua/node/people"
+	"motcua/node/session"
+	"motcua/node/sso"
+)
+
+// entrance has the ways of signing in. They lead to each other, so they are made together.
+type entrance struct {
+	signIn   SignInPages
+	door     frontPages
+	national nationalIdentityPages
+	passkeys passkeyPages
+	codes    CodePages
+	cards    cardPages
+	tools    *toolPages
+}
+
+func newEntrance(h *site.Host, factors *factorPages, slots *Slots) *entrance {
+	o, e := h.Office, new(entrance)
+	tools := &sso.Tools{Premises: o.Premises, Rights: &o.Rights, Revocations: o.Revocations}
+	*e = entrance{
+		signIn: SignInPages{
+			Accounts: &o.Accounts, gate: h.Auth, Limiter: h.Limiter, sessions: h.Sessions, signIns: &o.SignIns,
+			signer: h.Signer, door: &e.door, national: &e.national, passkeys: &e.passkeys, slots: slots,
+		},
+		door: frontPages{
+			edition: h.Edition, gate: h.Auth, here: o.Code, offices: h.Offices, sessions: h.Sessions,
+			signIns: &o.SignIns, today: o.Today, office: front.NewOffice(&e.door, o.Now),
+		},
+		national: nationalIdentityPages{
+			factors: factors, links: &o.Links, proofs: &o.Proofs, settings: sso.National{Premises: o.Premises},
+			shown: session.NewShelf[people.Shown](o.Now, nationalLife), signIn: &e.signIn,
+		},
+		passkeys: passkeyPages{
+			ceremonies: session.NewCeremonies(o.Now), door: &e.door, factors: factors, proofs: &o.Proofs,
+			signIn: &e.signIn,
+		},
+		codes: CodePages{
+			Codes: people.NewCodes(&o.Proofs, o.Notifier.Carrier, h.Limiter), national: &e.national,
+			Repeats: h.Repeats, signIn: &e.signIn,
+		},
+		cards: cardPages{
+			codes: session.NewShelf[people.ResetCode](o.Now, people.AccountFresh), door: &e.door, links: &o.Links,
+			proofs: &o.Proofs, repeats: h.Repeats, roles: o.Roles,
+		},
+		tools: newToolPages(tools, &e.door, h.Repeats),
+	}
+	return e
+}
+
+func (e *entrance) mountPortal(h *site.Host) {
+	self := func(serve func(*site.Request, directory.Account) error) site.Handler {
+		return h.Auth.Self(site.StageNone, serve)
+	}
+	h.Portal("GET /register", e.signIn.register)
+	h.Portal("POST /register", e.signIn.registerDo)
+	h.Portal("GET /sign-in", e.signIn.signIn)
+	h.Portal("POST /sign-in", e.signIn.signInDo)
+	h.Portal("POST /sign-out", e.signIn.signOut)
+	h.Portal("GET "+front.EnterPath, e.door.enter)
+	h.Portal("GET "+front.BackPath, e.door.back)
+	h.Portal("POST /sign-in/key", e.passkeys.signInDo)
+	h.Portal("GET /sign-in/national", e.national.begin(toSignIn))
+	h.Portal("GET /sign-in/national/back", e.national.back)
+	h.Portal("GET POST /sign-in/national/account", e.national.known(e.national.firstVisit))
+	h.Portal("GET POST /sign-in/national/claimed", e.national.known(e.national.claimed))
+	h.Portal("GET POST /sign-in/national/password", e.national.known(e.national.password))
+	h.Portal("GET POST /forgot", e.codes.forgot)
+	h.Portal("GET POST /forgot/code/{ticket}", e.codes.recover)
+	h.Portal("GET /forgot/national", e.national.begin(toRecover))
+	h.Portal("GET /account/identity", self(e.national.identity))
+	h.Portal("GET /account/identity/national", self(e.national.beginProof))
+	h.Portal("GET POST /account/confirm/{way}", self(lately(e.codes.send)))
+	h.Portal("GET POST /account/confirm/{way}/{ticket}/confirm", self(e.codes.confirm))
+	h.Portal("GET POST /account/key", self(lately(e.passkeys.add)))
+	h.Portal("GET POST /account/passkeys/{key}/remove", self(lately(e.passkeys.remove)))
+	h.Portal("GET POST /tools/open/{ticket}", e.tools.open)
+	e.door.office.Mount(h.ProgramRoutes())
+	e.tools.provider.Mount(h.ProgramRoutes(), issuerPath)
+}
+
+func (e *entrance) mountDesk(h *site.Host) {
+	h.DeskEntrance("GET /desk/sign-in", e.signIn.signIn)
+	h.DeskEntrance("POST /desk/sign-in", e.signIn.signInDo)
+	h.DeskEntrance("POST /desk/sign-out", e.signIn.signOut)
+	h.DeskEntrance("GET /desk/sign-in/national", e.national.begin(toSignIn))
+	h.DeskEntrance("GET /desk/tools/open/{ticket}", e.tools.open)
+	h.Desk("GET POST /desk/identity", site.Reauthenticated(e.cards.find))
+	h.Desk("GET /desk/identity/{code}", e.cards.code)
+	h.Desk("GET POST /desk/tools", site.Reauthenticated(e.tools.list))
+	h.Desk("GET POST /desk/tools/remove/{tool}", site.Reauthenticated(e.tools.remove))
+	h.Menu.Link(site.MenuWork, 30, "card.title", "/desk/identity", e.cards.atDesk)
+	h.Menu.Link(site.MenuOffice, 40, "tools.title", "/desk/tools", h.Office.Rights.IsAdmin)
+}
+
+// withPassword is for changes of a citizen's account. The directory makes them only for an office that was shown the
+// password, so whoever came in by another way is asked for it first.
+func withPassword(h func(*site.Request, directory.Account) error) func(*site.Request, directory.Account) error {
+	return func(c *site.Request, a directory.Account) error {
+		if c.Site == ui.Portal && a.Verifier == "" {
+			return askForPassword(c, c.R.URL.RequestURI())
+		}
+		return h(c, a)
+	}
+}
+
+// lately is withPassword for what adds a way into the account: a session that was left open is not enough.
+func lately(h func(*site.Request, directory.Account) error) func(*site.Request, directory.Account) error {
+	return withPassword(func(c *site.Request, a directory.Account) error {
+		within := people.AccountFresh
+		if c.R.Method == http.MethodPost {
+			within += people.FormGrace
+		}
+		if signedInFor(c) >= within {
+			return askForPassword(c, c.R.URL.RequestURI())
+		}
+		return h(c, a)
+	})
+}
+
+func signedInFor(c *site.Request) time.Duration { return c.Now().Sub(time.Unix(c.Session.Issued, 0)) }
+
+func askForPassword(c *site.Request, next string) error {
+	return c.RedirectDone("/sign-in?next="+url.QueryEscape(next), "ask_password")
+}
+
+// showWays shows a page whose forms come back to this address.
+func showWays(c *site.Request, p ui.Ways, faults ...ui.Problem) error {
+	at := site.EntranceOf(c).To(site.PathOf(c))
+	c.OwnPath = strings.TrimPrefix(at, c.Base())
+	return c.Show(p.Sent(at, ui.Form{Once: site.NewOnce(), Problems: faults}))
+}
+
+// refusedWays shows a page again with the words for an error beside a field. An error without words is returned.
+func refusedWays(c *site.Request, p ui.Ways, field string, err error) error {
+	for cause, key := range map[error]string{
+		people.ErrNotSent: "code.not_sent", people.ErrManyCodes: "code.many", people.ErrWrongCode: "code.wrong",
+		people.ErrOldCode: "code.old", people.ErrOtherPerson: "card.other_person", session.ErrKey: "passkey.refused",
+	} {
+		if errors.Is(err, cause) {
+			return showWays(c, p, ui.Problem{Field: field, Text: c.Lang.T(key)})
+		}
+	}
+	faults, err := changeFault(c.Lang, field, err)
+	if err != nil {
+		return err
+	}
+	return showWays(c, p, faults...)
+}
+
+// goTo is call.see for a whole address.
+func goTo(c *site.Request, address string) error {
+	http.Redirect(c.W, c.R, address, http.StatusSeeOther)
+	return nil
+}
+
+// remember gives the browser a cookie for a step of signing in; a negative life takes it away.
+func remember(c *site.Request, name, value string, life time.Duration) {
+	http.SetCookie(c.W, &http.Cookie{
+		Name: name, Value: value, Path: "/", MaxAge: int(life / time.Second), HttpOnly: true,
+		SameSite: http.SameSiteLaxMode, Secure: c.R.TLS != nil,
+	})
+}
+
+func remembered(c *site.Request, name string) string {
+	if k, err := c.R.Cookie(name); err == nil {
+		return k.Value
+	}
+	return ""
+}
+
+// signInPath is the sign-in page of this call's door.
+func signInPath(c *site.Request) string {
+	return strings.TrimSuffix(c.AccountPath(), "account") + "sign-in"
+}

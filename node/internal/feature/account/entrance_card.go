@@ -1,0 +1,140 @@
+package account
+
+import (
+	"cmp"
+	"errors"
+	"net/http"
+	"net/url"
+	"path"
+	"slices"
+
+	"motcua/directory"
+	"motcua/node/internal/site"
+	"motcua/node/internal/ui"
+	"motcua/node/people"
+	"motcua/node/session"
+)
+
+// cardPages let any desk officer find the account of somebody who shows the card, prove it, and give it back.
+type cardPages struct {
+	codes   *session.Shelf[people.ResetCode]
+	door    *frontPages
+	links   adopter
+	proofs  *people.Proofs
+	repeats *site.Repeats
+	roles   func(directory.Account) []directory.Role
+}
+
+func (h *cardPages) atDesk(a directory.Account) bool {
+	return slices.Contains(h.roles(a), directory.DeskOfficer)
+}
+
+// find posts the number, so that it stands in no address.
+func (h *cardPages) find(c *site.Request, officer directory.Account) error {
+	if !h.atDesk(officer) {
+		return directory.Errorf("find account", directory.Denied, "only a desk officer may")
+	}
+	if c.R.Method != http.MethodPost {
+		return showWays(c, FindByCard(c.Lang, nil))
+	}
+	v, err := c.Post()
+	if err != nil {
+		return err
+	}
+	again, login := FindByCard(c.Lang, site.TypedAll(v)), directory.NormalLogin(v.Get("login"))
+	card, fault := site.TypedCard(v.Get("identity"))
+	if fault != "" || card.Identity == "" {
+		return showWays(c, again, ui.Problem{Field: "identity", Text: c.Lang.T(cmp.Or(fault, "counter.bad_identity"))})
+	}
+	a, err := h.proofs.AtDesk(c.R.Context(), officer, card.Identity, login)
+	switch v.Set("identity", card.Identity); {
+	case err != nil:
+		return refusedWays(c, again, "identity", err)
+	case a.ID == "" && login != "":
+		return showWays(c, again, ui.Problem{Field: "login", Text: c.Lang.T("card.no_login")})
+	case v.Has("found"):
+		return h.serve(c, officer, a, v)
+	case !card.Garbled:
+		v.Set("name", card.Name)
+	}
+	return showWays(c, CardHolder(c.Lang, a, site.TypedAll(v)))
+}
+
+var errOtherAccount = errors.New("another account has got the number since the page was shown")
+
+func (h *cardPages) serve(c *site.Request, officer, a directory.Account, v url.Values) error {
+	p, do := CardHolder(c.Lang, a, site.TypedAll(v)), v.Get("do")
+	s := people.Shown{Way: directory.Way(v.Get("seen")), Identity: v.Get("identity"), Name: site.Typed(v, "name")}
+	to, badPhone := site.TypedContact(c.Lang, url.Values{"phone": v["phone"]}, false)
+	keeps := a.ID != "" && (do == CardProve || do == CardReset)
+	faults := slices.Concat(
+		site.FaultIf(s.Name == "", "name", c.Lang.T("fault.name")), ui.Overlong(c.Lang, CardName(c.Lang, s.Name)),
+		site.FaultIf(!keeps && do != CardOpen, "do", c.Lang.T("card.choose")),
+		site.FaultIf(a.Disabled && (keeps || a.Proved()), "do", c.Lang.T("fault.closed")), badPhone,
+		site.FaultIf(keeps && to.Phone != "", "phone", c.Lang.T("card.phone_later")),
+		site.FaultIf(s.Way != directory.ByDesk && s.Way != directory.ByChip, "seen", c.Lang.T("link.not_seen")),
+	)
+	if len(faults) > 0 {
+		return showWays(c, p, faults...)
+	}
+	code, err := h.repeats.Once(c.R.Context(), "card/"+c.Token(officer, v), func() (_ string, err error) {
+		if string(a.ID) != v.Get("found") {
+			return "", errOtherAccount
+		}
+		if do == CardOpen {
+			if a, err = h.proofs.Open(c.R.Context(), s, to, ""); err != nil {
+				return "", err
+			}
+		}
+		return h.prove(c, officer, a, s, do != CardProve)
+	})
+	switch {
+	case errors.Is(err, errOtherAccount):
+		return showWays(c, p, ui.Problem{Text: c.Lang.T("card.changed")})
+	case directory.CodeOf(err) == directory.Exhausted:
+		return showWays(c, p, ui.Problem{Text: c.Lang.T("card.many", directory.MaxDeskResets)})
+	case err != nil:
+		return refusedWays(c, p, "do", err)
+	}
+	return c.RedirectDone(path.Join("/desk/identity", code), "proved")
+}
+
+// prove returns the name under which the reset code waits to be shown, "" where there is none.
+func (h *cardPages) prove(
+	c *site.Request, officer, a directory.Account, s people.Shown, reset bool,
+) (name string, err error) {
+	var code people.ResetCode
+	if reset {
+		code, err = h.proofs.HandOver(c.R.Context(), officer, a, s)
+	} else {
+		code.For, err = h.proofs.Prove(c.R.Context(), officer, a, s)
+	}
+	if err != nil {
+		return "", err
+	}
+	if _, err := h.links.Adopt(c.R.Context(), officer, code.For); err != nil {
+		c.Log.Error("dossiers of counters not put into a proved account", "account", a, "err", err)
+	}
+	if reset {
+		name = h.codes.Put(code)
+	}
+	return name, nil
+}
+
+// code shows a reset code, once.
+func (h *cardPages) code(c *site.Request, _ directory.Account) error {
+	r, ok := h.codes.Take(c.R.PathValue("code"))
+	if !ok {
+		return c.Redirect("/desk/identity")
+	}
+	return c.Show(Codes{
+		Heading: c.Lang.T("reset.for_title"), Text: c.Lang.T("card.hand_over"), Codes: []string{r.Code},
+		Next: ui.Link{URL: c.Base() + "/desk/identity", Label: c.Lang.T("card.next")},
+		Rows: []ui.Row{
+			{Label: c.Lang.T("register.name"), Value: r.For.Name},
+			{Label: c.Lang.T("card.sign_in_by"), Value: r.For.Identity},
+			{Label: c.Lang.T("reset.where"), Value: cmp.Or(h.door.address(), h.door.portal()) + c.Base() + "/reset"},
+			{Label: c.Lang.T("reset.until"), Value: c.Lang.Time(r.Until)},
+		},
+	})
+}

@@ -1,0 +1,136 @@
+package account
+
+import (
+	"cmp"
+	"context"
+	"net/http"
+	"strings"
+
+	"motcua/directory"
+	"motcua/directory/client"
+	"motcua/node/internal/site"
+	"motcua/node/internal/ui"
+	"motcua/node/people"
+)
+
+// CodePages confirm a telephone or a mailbox, and set a lost password, by a code that is sent there.
+type CodePages struct {
+	Codes    *people.Codes
+	national *nationalIdentityPages
+	Repeats  *site.Repeats
+	signIn   *SignInPages
+}
+
+func typedWay(s string) directory.Way {
+	if directory.Way(s) == directory.ByEmail {
+		return directory.ByEmail
+	}
+	return directory.ByPhone
+}
+
+// Once sends a code once for each form, and as seldom from one place as accounts are made: an SMS costs money.
+func (h *CodePages) Once(
+	c *site.Request, form string, send func(context.Context) (string, error),
+) (ticket string, _ error) {
+	return h.Repeats.Once(c.R.Context(), "code/"+form, func() (string, error) {
+		if h.signIn.Limiter.Join(c.Address()) > 0 {
+			return "", people.ErrManyCodes
+		}
+		return send(c.R.Context())
+	})
+}
+
+func (h *CodePages) forgot(c *site.Request) error {
+	h.signIn.gate.Greet(c)
+	e := h.national.entrance(c)
+	if c.R.Method != http.MethodPost {
+		return showWays(c, e.Forgot("", ""))
+	}
+	v, err := c.Post()
+	if err != nil {
+		return err
+	}
+	name, way := directory.NormalLogin(site.Typed(v, "login")), typedWay(v.Get("way"))
+	if len(name) > client.MaxLogin || !directory.ValidLogin(name) && directory.Alias(name) == "" {
+		return showWays(c, e.Forgot(name, way), ui.Problem{Field: "login", Text: c.Lang.T("forgot.no_name")})
+	}
+	ticket, err := h.Once(c, v.Get("once")+name+string(way), func(ctx context.Context) (string, error) {
+		return h.Codes.AskToRecover(ctx, c.Lang, name, way)
+	})
+	if err != nil {
+		return refusedWays(c, e.Forgot(name, way), "way", err)
+	}
+	return goTo(c, e.To("/forgot/code/"+ticket))
+}
+
+func (h *CodePages) recover(c *site.Request) error {
+	e := site.EntranceOf(c)
+	if c.R.Method != http.MethodPost {
+		return showWays(c, e.ForgotCode())
+	}
+	v, err := c.Post()
+	if err != nil {
+		return err
+	}
+	if faults := passwordFaults(c.Lang, v.Get("new"), v.Get("again")); faults != nil {
+		return showWays(c, e.ForgotCode(), faults...)
+	}
+	var a directory.Account
+	ticket := c.R.PathValue("ticket")
+	_, err = h.Repeats.Once(c.R.Context(), "recover/"+ticket+v.Get("once"), func() (_ string, err error) {
+		a, err = h.Codes.Recover(c.R.Context(), ticket, v.Get("code"), v.Get("new"))
+		return "", err
+	})
+	switch {
+	case err != nil:
+		return refusedWays(c, e.ForgotCode(), "code", err)
+	case a.ID == "": // the form came twice, and the password is set
+		c.SetNotice(e.To("/sign-in"), "reset")
+		return goTo(c, e.To("/sign-in"))
+	}
+	return h.signIn.enter(c, a, e.Next, "recovered")
+}
+
+func contactPage(c *site.Request, a directory.Account) (ui.Ways, directory.Way) {
+	way := typedWay(c.R.PathValue("way"))
+	to, _ := a.Contact(way)
+	return site.EntranceOf(c).ConfirmContact(to, way, c.R.PathValue("ticket") != ""), way
+}
+
+func (h *CodePages) send(c *site.Request, a directory.Account) error {
+	p, way := contactPage(c, a)
+	if !people.Reaches(a, way) {
+		return c.Redirect("/account")
+	}
+	if c.R.Method != http.MethodPost {
+		return showWays(c, p)
+	}
+	v, err := c.Post()
+	if err != nil {
+		return err
+	}
+	ticket, err := h.Once(c, c.Token(a, v), func(ctx context.Context) (string, error) {
+		return h.Codes.AskToConfirm(ctx, c.Lang, a, way)
+	})
+	if err != nil {
+		return refusedWays(c, p, "", err)
+	}
+	return goTo(c, site.EntranceOf(c).To(site.PathOf(c)+"/"+ticket+"/confirm"))
+}
+
+func (h *CodePages) confirm(c *site.Request, a directory.Account) error {
+	p, way := contactPage(c, a)
+	if c.R.Method != http.MethodPost {
+		return showWays(c, p)
+	}
+	v, err := c.Post()
+	if err != nil {
+		return err
+	}
+	if _, confirmed := a.Contact(way); !confirmed {
+		if err := h.Codes.Confirm(c.R.Context(), a, c.R.PathValue("ticket"), v.Get("code")); err != nil {
+			return refusedWays(c, p, "code", err)
+		}
+	}
+	return c.RedirectDone(cmp.Or(strings.TrimPrefix(site.EntranceOf(c).Next, c.Base()), "/account"), "contact")
+}

@@ -1,0 +1,182 @@
+package account
+
+import (
+	"cmp"
+	"context"
+	"net/url"
+	"strings"
+	"time"
+
+	"motcua/directory"
+	"motcua/node/front"
+	"motcua/node/internal/site"
+	"motcua/node/internal/ui"
+	"motcua/node/people"
+	"motcua/node/session"
+)
+
+const tripCookie = "motcua-trip"
+
+// frontPages share a citizen's session with the province's one address: see package front.
+type frontPages struct {
+	edition  site.Edition
+	gate     *site.Auth
+	here     directory.OfficeCode
+	office   *front.Office
+	offices  site.OfficeTables
+	sessions *people.Sessions
+	signIns  *people.SignIns
+	today    func() directory.Date
+}
+
+// address is the province's, "" for none.
+func (d *frontPages) address() string {
+	a, _ := d.edition.Annex(front.Annex, d.today())
+	return front.AddressIn(a)
+}
+
+// portal is this office's own address, "" for none.
+func (d *frontPages) portal() string {
+	n, _ := d.offices.Node(d.here)
+	return strings.TrimSuffix(n.Portal, "/")
+}
+
+// Portals implements front.Node.
+func (d *frontPages) Portals() (out []front.Portal) {
+	for _, o := range d.offices.Offices(d.today()) {
+		n, ok := d.offices.Node(o.Code)
+		if origin, err := front.Origin(n.Portal); ok && err == nil && n.Revoked == 0 {
+			out = append(out, front.Portal{Office: o.Code, Address: origin})
+		}
+	}
+	return out
+}
+
+// Health implements front.Node.
+func (d *frontPages) Health() front.Health {
+	o, _ := d.offices.Office(d.here)
+	line := d.gate.Line
+	return front.Health{
+		Office: d.here, Open: o.Valid.Contains(d.today()) && !line.Revoked(),
+		Joined: line.Line() && line.DirectoryInReach(),
+	}
+}
+
+// citizenSession verifies a token. One whose own time is over counts: use may have prolonged it.
+func (d *frontPages) citizenSession(token string) (session.Session, bool) {
+	s, _ := d.gate.Signer.Session(token)
+	return s, s.Account != "" && s.Kind != directory.Staff
+}
+
+// Ended implements front.Node.
+func (d *frontPages) Ended(token string) bool {
+	s, ok := d.citizenSession(token)
+	return ok && d.signIns.Ended(s)
+}
+
+// End implements front.Node.
+func (d *frontPages) End(ctx context.Context, token string) error {
+	if s, ok := d.citizenSession(token); ok {
+		return d.sessions.End(ctx, s)
+	}
+	return nil
+}
+
+func hostOf(address string) string {
+	if u, err := url.Parse(address); err == nil {
+		return u.Hostname()
+	}
+	return ""
+}
+
+// shares tells whether a request is a browser's at this office's public address, which is not the door's host too.
+func (d *frontPages) shares(c *site.Request) bool {
+	door := d.address()
+	own, _ := front.Origin(d.portal())
+	return c.Site == ui.Portal && door != "" && hostOf(door) != hostOf(own) && d.Health().Open &&
+		strings.HasSuffix(own, "//"+strings.ToLower(c.R.Host)) &&
+		strings.Contains(c.R.Header.Get("Accept"), "text/html")
+}
+
+// visit sends the browser to the door, and tells whether it has. One that has not come back from its last trip cannot
+// reach the door, and stays.
+func (d *frontPages) visit(c *site.Request, t front.Trip) bool {
+	if !d.shares(c) || !d.gate.Line.Line() || remembered(c, tripCookie) != "" {
+		return false
+	}
+	name, to, ok := d.office.Begin(c.R.Context(), d.address(), t)
+	if ok {
+		remember(c, tripCookie, name, front.TripLife)
+		goTo(c, to)
+	}
+	return ok
+}
+
+// passBy goes to a page, by way of the door if there is one.
+func (d *frontPages) passBy(c *site.Request, next string) error {
+	if d.visit(c, front.Trip{In: next, Out: next}) {
+		return nil
+	}
+	return goTo(c, next)
+}
+
+// enter is where the door sends a browser whose session this office has not seen.
+func (d *frontPages) enter(c *site.Request) error {
+	return d.passBy(c, cmp.Or(site.EntranceOf(c).Next, c.Base()+"/"))
+}
+
+// ask fetches a session in the place of the sign-in page, and tells whether the browser was sent for it.
+func (d *frontPages) ask(c *site.Request, next string) bool {
+	if c.User != "" || c.R.URL.Query().Has("asked") || c.Notice() != "" {
+		return false
+	}
+	form := c.Base() + "/sign-in?" + url.Values{"asked": {"1"}, "next": {next}}.Encode()
+	return d.visit(c, front.Trip{In: cmp.Or(next, c.Base()+"/dossiers"), Out: form})
+}
+
+// leave ends a sign-out.
+func (d *frontPages) leave(c *site.Request) error {
+	if !d.shares(c) {
+		return c.SignedOut("/", "sign_out")
+	}
+	home := c.Base() + "/"
+	c.SetCookie("", -time.Second)
+	c.SetNotice(home, "sign_out")
+	if d.visit(c, front.Trip{In: home, Out: home, Leave: true}) {
+		return nil
+	}
+	return c.RedirectDone("/", "sign_out_here")
+}
+
+func (d *frontPages) back(c *site.Request) error {
+	query := c.R.URL.Query()
+	trip, lent, ok := d.office.Back(remembered(c, tripCookie), query)
+	if !ok {
+		return c.Redirect("/sign-in?asked=1")
+	}
+	remember(c, tripCookie, "", -time.Second)
+	if _, in := d.gate.SignedIn(c); in {
+		if own := remembered(c, site.CitizenCookie); own != lent {
+			return goTo(c, d.office.Offer(d.address(), query, own, trip.In))
+		}
+		return goTo(c, trip.In)
+	}
+	var a directory.Account
+	s, ok := d.citizenSession(lent)
+	if ok {
+		_, _ = d.gate.Accounts.Account(c.R.Context(), s.Account) // as gate.who does
+		a, ok = d.gate.Prolong(c, s)
+	}
+	if !ok {
+		return goTo(c, trip.Out)
+	}
+	c.SetSession(lent, s)
+	done, err := d.gate.ClaimVisit(c, a)
+	if err != nil {
+		return err
+	}
+	if done != "" {
+		c.SetNotice(trip.In, done)
+	}
+	return goTo(c, trip.In)
+}

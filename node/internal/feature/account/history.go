@@ -1,0 +1,85 @@
+package account
+
+import (
+	"strings"
+	"time"
+
+	"motcua/directory"
+	"motcua/node/internal/site"
+	"motcua/node/people"
+	"motcua/node/text"
+)
+
+// historyPages list the changes of an account.
+type historyPages struct {
+	accounts *people.Accounts
+	lookup   *site.Lookup
+	members  *members
+	staff    *people.Staff
+}
+
+// changes shows the history of one's own account in plain words.
+func (h *historyPages) changes(c *site.Request, a directory.Account) error {
+	list, err := h.accounts.History(c.R.Context(), a)
+	if directory.CodeOf(err) == directory.Denied {
+		return c.SendToSignIn(signInPath(c))
+	}
+	if err != nil {
+		return err
+	}
+	out := History{Back: c.Base() + c.AccountPath()}
+	out.Cut = len(list) >= directory.MaxHistory
+	list, out.Pages = site.Paged(c, c.AccountPath()+"/history", "page", list)
+	for _, x := range list {
+		out.Lines = append(out.Lines, HistoryLine{
+			At: time.UnixMilli(x.At), What: h.changed(c, x), By: h.by(c, a, x), Why: x.Reason,
+		})
+	}
+	return c.Show(out)
+}
+
+// by says who made a change. One that rests on an office's word names that office.
+func (h *historyPages) by(c *site.Request, a directory.Account, x directory.Change) string {
+	switch x.Act {
+	case directory.ActProved, directory.ActRecovered, directory.ActNumberLost:
+		return h.lookup.OfficeName(c, x.By.Office)
+	}
+	return h.members.changedBy(c, a, x.By)
+}
+
+// changed says one change.
+func (h *historyPages) changed(c *site.Request, x directory.Change) string {
+	key := "history." + string(x.Act)
+	switch x.Act {
+	case directory.ActProved, directory.ActRecovered:
+		return c.Lang.T(key, c.Lang.T("proof.by."+x.Is))
+	case directory.ActEdited, directory.ActConfirmed:
+		return c.Lang.T(key, fieldNames(c.Lang, x.Fields))
+	case directory.ActRenamed:
+		return c.Lang.T(key, x.Was, x.Is)
+	case directory.ActFactorAdded, directory.ActPasskeyAdded, directory.ActPasskeyGone:
+		return c.Lang.T(key, x.Is)
+	case directory.ActFactorGone:
+		return c.Lang.T(key, x.Was)
+	case directory.ActGranted, directory.ActUngranted:
+		return c.Lang.T(key, h.lookup.Grants(c, x.Grants))
+	case directory.ActDelegated:
+		return c.Lang.T(key, h.staff.NameOf(x.Other), h.lookup.Grants(c, x.Grants))
+	case directory.ActDelegateEnd:
+		return c.Lang.T(key, h.staff.NameOf(x.Other))
+	}
+	if s, err := c.Lang.Message(key); err == nil {
+		return s
+	}
+	return c.Lang.T("history.other")
+}
+
+func fieldNames(l text.Lang, fields []string) string {
+	var out []string
+	for _, f := range fields {
+		if s, err := l.Message("history.field." + f); err == nil {
+			out = append(out, s)
+		}
+	}
+	return strings.Join(out, ", ")
+}

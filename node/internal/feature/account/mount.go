@@ -1,0 +1,155 @@
+// Package account is the pages of accounts and signing in: registration, passwords, second factors, the national
+// identity, and the admin's pages of staff.
+package account
+
+import (
+	"motcua/directory"
+	"motcua/node/colleague"
+	"motcua/node/internal/site"
+	"motcua/node/session"
+)
+
+// Feature is what later features use of accounts.
+type Feature struct {
+	Slots Slots
+	Codes *CodePages
+	// AtCounter tells whether somebody may look up a person by their card.
+	AtCounter func(directory.Account) bool
+}
+
+// Slots let later features take part in signing in and out.
+type Slots struct {
+	Recovered site.Slot[Recovered]
+	SignOut   site.Slot[session.Session]
+}
+
+// Recovered is the sign-in of a citizen who has just regained the account.
+type Recovered struct {
+	Account directory.Account
+	Next    *string // the address at which the citizen goes on
+}
+
+// Mount mounts the ways in, one's own account, and the admin's pages of staff.
+func Mount(h *site.Host) *Feature {
+	o, secrets := h.Office, site.NewRepeats() // shown once, by account and form
+	staff := &members{lookup: h.Lookup, repeats: h.Repeats, staff: &o.Staff}
+	factors := &factorPages{
+		accounts: &o.Accounts, ceremonies: session.NewCeremonies(o.Now), limiter: h.Limiter, lookup: h.Lookup,
+		offices: h.Offices, repeats: h.Repeats, secrets: secrets, signIns: &o.SignIns, signer: h.Signer,
+	}
+	f := new(Feature)
+	e := newEntrance(h, factors, &f.Slots)
+	*f = Feature{Codes: &e.codes, AtCounter: e.cards.atDesk}
+	own := &accountPages{
+		accounts: &o.Accounts, door: &e.door, limiter: h.Limiter, lookup: h.Lookup, members: staff,
+		sessions: h.Sessions, signIns: &o.SignIns, signer: h.Signer, staff: &o.Staff,
+	}
+	history := &historyPages{accounts: &o.Accounts, lookup: h.Lookup, members: staff, staff: &o.Staff}
+	delegation := &delegatePages{lookup: h.Lookup, members: staff, staff: &o.Staff}
+
+	e.mountPortal(h)
+	e.mountDesk(h)
+	mountOwnAccount(h.Portal, "/account", h.Auth.Self, own, history)
+	mountOwnAccount(h.DeskEntrance, "/desk/account", h.Auth.Staff, own, history)
+	h.Portal("GET /account/login", h.Auth.Self(site.StageNone, withPassword(own.login)))
+	h.Portal("POST /account/login", h.Auth.Self(site.StageNone, own.loginDo))
+	h.Portal("GET /account/pass", h.Auth.Citizen(accountPass))
+	mountReset(h)
+	mountFactors(h, factors, &e.signIn)
+	mountStaff(h, delegation, &staffPages{
+		accounts: &o.Accounts, delegatePages: delegation, lookup: h.Lookup, members: staff, offices: h.Offices,
+		rights: &o.Rights, secrets: secrets, staff: &o.Staff,
+	})
+	mountColleagues(h)
+	return f
+}
+
+// mountOwnAccount mounts one's own account, at the portal or at the desk. Somebody who must do something first gets
+// only the page for that.
+func mountOwnAccount(
+	add func(string, site.Handler), at string, self func(site.Stage,
+		func(*site.Request, directory.Account) error) site.Handler,
+	own *accountPages, history *historyPages,
+) {
+	add("GET "+at, self(site.StageNone, own.overview))
+	add("GET "+at+"/profile", self(site.StageNone, withPassword(own.profile)))
+	add("POST "+at+"/profile", self(site.StageNone, own.profileDo))
+	add("GET "+at+"/password", self(site.StagePassword, withPassword(own.password)))
+	add("POST "+at+"/password", self(site.StagePassword, own.passwordDo))
+	add("POST "+at+"/sign-ins", self(site.StageNone, own.endSignIns))
+	add("GET "+at+"/history", self(site.StageNone, withPassword(history.changes)))
+}
+
+func mountReset(h *site.Host) {
+	p := &resetPages{accounts: &h.Office.Accounts, gate: h.Auth, limiter: h.Limiter}
+	h.Portal("GET /reset", p.reset)
+	h.Portal("POST /reset", p.resetDo)
+	h.DeskEntrance("GET /desk/reset", p.reset)
+	h.DeskEntrance("POST /desk/reset", p.resetDo)
+}
+
+// mountFactors mounts the second factors of staff, and the page on which they tell the time.
+func mountFactors(h *site.Host, p *factorPages, signIn *SignInPages) {
+	const at = "/desk/account"
+	person, clocks := h.Auth.Staff, clockPages{factors: p, signIn: signIn}
+	h.DeskEntrance("GET /desk/confirm", person(site.StageFactor, p.confirm))
+	h.DeskEntrance("POST /desk/confirm", person(site.StageFactor, p.confirmDo))
+	h.DeskEntrance("GET "+site.ClockPath, person(site.StageFactor, clocks.ask))
+	h.DeskEntrance("POST "+site.ClockPath, person(site.StageFactor, clocks.confirm))
+	h.DeskEntrance("GET "+at+"/factors/add", person(site.StageEnrol, site.Reauthenticated(p.addFactor)))
+	h.DeskEntrance("GET "+at+"/factors/totp", person(site.StageEnrol, site.Reauthenticated(p.addTOTP)))
+	h.DeskEntrance("POST "+at+"/factors/totp", person(site.StageEnrol, site.Reauthenticated(p.addTOTPDo)))
+	h.DeskEntrance("GET "+at+"/factors/key", person(site.StageEnrol, site.Reauthenticated(p.addKey)))
+	h.DeskEntrance("POST "+at+"/factors/key", person(site.StageEnrol, site.Reauthenticated(p.addKeyDo)))
+	h.Desk("GET "+at+"/factors/{factor}/remove", site.Reauthenticated(p.removeFactor))
+	h.Desk("POST "+at+"/factors/{factor}/remove", site.Reauthenticated(p.removeFactorDo))
+	h.Desk("GET "+at+"/codes", p.codes)
+	h.Desk("GET "+at+"/recovery", site.Reauthenticated(p.recovery))
+	h.Desk("POST "+at+"/recovery", site.Reauthenticated(p.recoveryDo))
+}
+
+// mountStaff mounts delegations, and the admin's pages of the office's staff.
+func mountStaff(h *site.Host, delegation *delegatePages, p *staffPages) {
+	h.Desk("GET /desk/account/delegate", site.Reauthenticated(delegation.delegate))
+	h.Desk("POST /desk/account/delegate", site.Reauthenticated(delegation.delegateDo))
+	for _, at := range []string{"/desk/account", "/desk/staff/{id}"} {
+		h.Desk("GET "+at+"/delegations/{delegation}/end", site.Reauthenticated(delegation.endDelegation))
+		h.Desk("POST "+at+"/delegations/{delegation}/end", site.Reauthenticated(delegation.endDelegationDo))
+	}
+	h.Desk("GET /desk/staff", p.list)
+	h.Desk("GET /desk/staff/reset", p.citizenReset)
+	h.Desk("POST /desk/staff/reset", site.Reauthenticated(p.citizenResetDo))
+	h.Desk("GET /desk/staff/{id}", p.member)
+	for _, change := range []string{"grant", "ungrant", "delegate", "disable", "enable", "reset"} {
+		h.Desk("GET /desk/staff/{id}/"+change, site.Reauthenticated(memberAct(change).with(p.memberForm)))
+		h.Desk("POST /desk/staff/{id}/"+change, site.Reauthenticated(memberAct(change).with(p.memberDo)))
+	}
+}
+
+func mountColleagues(h *site.Host) {
+	o := h.Office
+	p := &colleaguePages{
+		maker: colleague.Maker{Staff: &o.Staff}, lookup: h.Lookup, made: h.Downloads, offices: h.Offices, repeats: h.Repeats,
+		last: map[directory.AccountID]lastList{},
+	}
+	route := func(method, below string, do func(*site.Request, directory.Account) error) {
+		h.Desk(method+" "+ColleaguesPath+below, func(c *site.Request, a directory.Account) error {
+			if err := o.Rights.RequireAdmin("staff", a); err != nil {
+				return err
+			}
+			return site.Reauthenticated(do)(c, a)
+		})
+	}
+	for _, below := range []string{"", "/workbook"} {
+		route("GET", below, func(c *site.Request, a directory.Account) error { return p.showForm(c, a, nil, nil) })
+	}
+	route("POST", "", p.addOne)
+	route("POST", "/workbook", p.addMany)
+	route("GET", "/workbook/blank", p.blank)
+	route("GET", "/letters", p.outcome)
+	route("POST", "/letters", p.forget)
+	route("GET", "/letters/pdf", p.letters)
+	route("GET", "/roles", func(c *site.Request, a directory.Account) error { return p.showRoles(c, a, nil) })
+	route("POST", "/roles", p.narrow)
+	h.Menu.Link(site.MenuOffice, 60, "colleague.title", ColleaguesPath, o.Rights.IsAdmin)
+}

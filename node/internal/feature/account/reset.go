@@ -1,0 +1,63 @@
+package account
+
+import (
+	"strings"
+
+	"motcua/directory"
+	"motcua/directory/client"
+	"motcua/node/internal/site"
+	"motcua/node/internal/ui"
+	"motcua/node/people"
+	"motcua/node/session"
+)
+
+// resetPages let people choose a password with a code that an admin gave them.
+type resetPages struct {
+	accounts *people.Accounts
+	gate     *site.Auth
+	limiter  *session.Limiter
+}
+
+func (h *resetPages) reset(c *site.Request) error { return h.askReset(c, "", nil) }
+
+func (h *resetPages) askReset(c *site.Request, login string, faults []ui.Problem) error {
+	h.gate.Greet(c)
+	return c.AskForm(ui.Ask{
+		Heading: c.Lang.T("reset.title"), Text: c.Lang.T("reset.lead"), Button: c.Lang.T("reset.do"),
+		Back: site.EntranceOf(c).To(signInPath(c)), Action: site.EntranceOf(c).To(site.PathOf(c)),
+		Fields: ResetFields(c.Lang, login), Help: c.Lang.T("reset.none"),
+	}, faults)
+}
+
+// resetDo sets a new password with a code. Whatever does not fit, strangers are told the same.
+func (h *resetPages) resetDo(c *site.Request) error {
+	v, err := c.Post()
+	if err != nil {
+		return err
+	}
+	login := directory.NormalLogin(site.Typed(v, "login"))
+	faults := passwordFaults(c.Lang, v.Get("new"), v.Get("again"))
+	faults = append(faults, ui.Overlong(c.Lang, ui.LoginField(c.Lang, login))...)
+	faults = append(faults, site.FaultIf(len(site.TypedCode(v, "code")) > client.MaxCode, "code",
+		c.Lang.T("fault.reset"))...)
+	if len(faults) == 0 && h.limiter.TryReset(login, c.Address()) > 0 {
+		faults = []ui.Problem{{Field: "code", Text: c.Lang.T("fault.too_many")}}
+	}
+	if len(faults) > 0 {
+		return h.askReset(c, login, faults)
+	}
+	err = h.accounts.ResetPassword(c.R.Context(), login, device(c, h.limiter, login), site.TypedCode(v, "code"),
+		v.Get("new"))
+	switch directory.CodeOf(err) {
+	case "":
+		h.limiter.VoidReset(login, c.Address())
+		return c.RedirectDone(strings.TrimPrefix(site.EntranceOf(c).To(signInPath(c)), c.Base()), "reset")
+	case directory.Denied, directory.NotFound, directory.Invalid:
+		return h.askReset(c, login, []ui.Problem{{Field: "code", Text: c.Lang.T("fault.reset")}})
+	}
+	h.limiter.VoidReset(login, c.Address())
+	if faults, err = changeFault(c.Lang, "code", err); err != nil {
+		return err
+	}
+	return h.askReset(c, login, faults)
+}

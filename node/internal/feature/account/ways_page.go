@@ -1,0 +1,5 @@
+package account
+
+import "motcua/node/internal/ui"
+
+func (p SignIn) PageKey() *ui.KeyAsk { return p.Key }

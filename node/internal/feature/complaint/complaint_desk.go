@@ -1,0 +1,127 @@
+package complaint
+
+import (
+	"net/url"
+	"slices"
+
+	"motcua/directory"
+	"motcua/node/complaint"
+	"motcua/node/internal/present"
+	"motcua/node/internal/site"
+	"motcua/node/internal/ui"
+	"motcua/node/premises"
+	"motcua/node/store"
+)
+
+// counts are for the first page of who leads.
+func (h *complaintPages) counts(c *site.Request, a directory.Account) ([]ui.Count, error) {
+	all, err := h.register.Waiting(a)
+	if directory.CodeOf(err) == directory.Denied {
+		return nil, nil
+	}
+	n, at := len(all), c.Base()+deskComplaintsPath
+	late := slices.DeleteFunc(all, func(k complaint.Case) bool { return !k.Overdue(c.Now()) })
+	return []ui.Count{
+		{Label: c.Lang.T("complaint.overdue"), URL: at, N: len(late), Alarm: true},
+		{Label: c.Lang.T("complaint.title"), URL: at, N: n},
+	}, err
+}
+
+// list shows the cases that wait, or all of a period.
+func (h *complaintPages) list(c *site.Request, a directory.Account) error {
+	at, q := c.Base()+deskComplaintsPath, c.R.URL.Query()
+	out := ui.Docket{Heading: c.Lang.T("complaint.title"), Back: c.Base() + "/desk", Links: []ui.Link{
+		{URL: at, Label: c.Lang.T("complaint.waiting")}, {URL: at + "?from=", Label: c.Lang.T("complaint.all")},
+		{URL: at + "/new", Label: c.Lang.T("complaint.enter")},
+	}}
+	all, err := h.register.Waiting(a)
+	if err != nil {
+		return err
+	}
+	if !q.Has("from") {
+		out.List, out.Pages = caseList(c, "complaint.waiting", deskComplaintsPath, all)
+		return h.made.ShowOrExport(c, out)
+	}
+	in, faults := present.AskedFigures(c, q)
+	if out.Problems, out.Query = faults, present.PeriodFields(c.Lang, q, in.From, in.To, faults); faults != nil {
+		return c.Show(out)
+	}
+	if all, err = h.register.Received(a, in.From, in.To); err != nil {
+		return err
+	}
+	n, err := h.register.Count(in.From, in.To)
+	if err != nil {
+		return err
+	}
+	out.Text = c.Lang.T("complaint.sums", n.Received, n.Settled, n.InTime, n.Overdue)
+	out.List, out.Pages = caseList(c, "complaint.all", deskComplaintsPath, all)
+	return h.made.ShowOrExport(c, out)
+}
+
+// shownOfCase is how many characters of a case a list shows.
+const shownOfCase = 100
+
+func caseList(c *site.Request, title, below string, all []complaint.Case) (*ui.TillList, ui.Pager) {
+	l := c.Lang
+	list := &ui.TillList{Title: l.T(title), Empty: l.T("complaint.none"), Heads: []string{
+		l.T("complaint.code"), l.T("complaint.matter"), l.T("complaint.sent"), l.T("col.state"), l.T("complaint.due"),
+	}}
+	all, pages := site.PagedOrWhole(c, below, "page", all)
+	for _, k := range all {
+		words, due := []rune(k.Entries[0].Text), ui.TillCell{Text: l.Date(k.Due())}
+		if len(words) > shownOfCase {
+			words = append(words[:shownOfCase], '…')
+		}
+		if k.Open() {
+			due.Small = l.Left(k.Due(), c.Now())
+		} else if k.WasLate() {
+			due.Small = l.T("complaint.late")
+		}
+		list.Rows = append(list.Rows, []ui.TillCell{
+			{Text: k.Code, URL: c.Base() + below + "/" + k.Code, Small: caseKind(l, k.Kind)},
+			{Text: string(words), Small: k.Sender.Name}, {Text: l.Date(premises.Millis(k.Arrival().At))},
+			{Text: caseTag(c, k).Label}, due,
+		})
+	}
+	return list, pages
+}
+
+func (h *complaintPages) atDesk(c *site.Request, a directory.Account) error {
+	k, err := h.register.AtDesk(a, c.R.PathValue("case"))
+	if err != nil {
+		return err
+	}
+	out, who := h.docket(c, k), k.Sender
+	out.Back = c.Base() + deskComplaintsPath
+	out.Groups = []ui.Group{{
+		Title: c.Lang.T("complaint.sender"), Rows: present.ApplicantRows(c.Lang, who.Name, "", who.Phone, who.Email,
+			who.Address),
+	}}
+	for _, x := range complaint.OfficeActs() {
+		if h.register.May(a, k, x) {
+			out.Buttons = append(out.Buttons, caseButton(c, deskComplaintsPath, k, x))
+		}
+	}
+	if row, err := h.ledger.RowByCode("complaint", k.Dossier, func(store.Row) bool { return true }); err == nil {
+		to := c.Base() + "/desk/dossiers/" + row.Chain.String()
+		out.Buttons = append(out.Buttons, ui.Link{URL: to, Label: c.Lang.T("complaint.see_dossier")})
+		if f := k.End().Finding; f == complaint.Right || f == complaint.Partly {
+			out.Text = c.Lang.T("complaint.mend")
+		}
+	}
+	return c.Show(out)
+}
+
+func (h *complaintPages) do(c *site.Request, a directory.Account) error {
+	k, err := h.register.AtDesk(a, c.R.PathValue("case"))
+	if err != nil {
+		return err
+	}
+	x := complaint.Act(c.R.PathValue("act"))
+	if !slices.Contains(complaint.OfficeActs(), x) {
+		return site.ErrNotFound
+	}
+	return actOnCase(c, k, x, deskComplaintsPath, "complaint_done", func(e complaint.Entry, v url.Values) error {
+		return h.register.Do(c.R.Context(), a, k.Code, e, c.Token(a, v))
+	})
+}

@@ -1,0 +1,54 @@
+// Package complaint is the pages of complaints and feedback, from the citizen's letter to the office's decision.
+package complaint
+
+import (
+	"motcua/node/complaint"
+	"motcua/node/internal/feature/oversight"
+	"motcua/node/internal/feature/portal"
+	"motcua/node/internal/site"
+)
+
+// Mount mounts complaints and feedback, at the portal and at the desk.
+func Mount(h *site.Host, atPortal *portal.Feature, leaders *oversight.Feature) {
+	o := h.Office
+	p := &complaintPages{
+		quota: o.Quota, made: h.Downloads, gate: h.Auth, ledger: &o.Ledger, limiter: h.Limiter, lookup: h.Lookup,
+		register: &o.Complaints, raised: leaders.Raised,
+	}
+	h.Job(o.Complaints.Jobs()...)
+	h.Portal("GET POST "+complaintsPath, p.home)
+	h.Portal("GET POST "+complaintsPath+"/new", p.writeAtPortal)
+	h.Portal("GET "+complaintsPath+"/{case}", p.found(p.show))
+	h.Portal("GET POST "+complaintsPath+"/{case}/{act}", p.found(p.say))
+	h.Portal("GET "+complaintsPath+"/{case}/letters/{n}", p.found(p.letter))
+	h.Desk("GET "+deskComplaintsPath, p.list)
+	h.Desk("GET POST "+deskComplaintsPath+"/new", p.writeAtDesk)
+	h.Desk("GET "+deskComplaintsPath+"/{case}", p.atDesk)
+	h.Desk("GET POST "+deskComplaintsPath+"/{case}/{act}", p.do)
+	h.Menu.Link(site.MenuWork, 130, "complaint.enter", deskComplaintsPath+"/new", nil)
+	h.Menu.Link(site.MenuLead, 50, "complaint.title", deskComplaintsPath, o.Rights.Leads)
+	h.Menu.Attend(100, p.counts)
+	offerComplaining(atPortal.Slots)
+}
+
+// offerComplaining leads from a dossier to a complaint about it, and from the code of a complaint to its page.
+func offerComplaining(slots *portal.Slots) {
+	slots.Confirmation.Add(func(c *site.Request, s portal.ConfirmationSlot) error {
+		s.Page.Complain = complainURL(c, s.Receipt.Alias, s.Receipt.Office.Code)
+		return nil
+	})
+	slots.Dossier.Add(func(c *site.Request, s portal.DossierSlot) error {
+		s.Page.Complain = complainURL(c, s.Page.Code, s.Dossier.Office.Code)
+		return nil
+	})
+	slots.Tracked.Add(func(c *site.Request, s portal.TrackedSlot) error {
+		s.Page.Complain = complainURL(c, s.Code, s.Track.Office.Code)
+		return nil
+	})
+	slots.OtherCode.Add(func(_ *site.Request, s *portal.OtherCode) error {
+		if code, _, ok := complaint.ParseCode(s.Code); ok {
+			s.Path = complaintsPath + "/" + code
+		}
+		return nil
+	})
+}

@@ -1,0 +1,47 @@
+package complaint
+
+import (
+	"motcua/node/internal/ui"
+	"motcua/node/internal/ui/sampler"
+	"motcua/node/text"
+)
+
+// Samples adds the feature's pages in each of their states.
+func Samples(s *sampler.Sampler) {
+	const code, words = "PA-H32.22327-7K2M-9QXD-4B8N", "Hồ sơ đã quá hạn năm ngày mà không ai báo."
+	l, office := s.Lang, s.Frame(ui.Portal, "").Office.Name
+	wrong := []ui.Problem{{Field: "code", Text: l.T("complaint.unknown")}}
+	s.Add("complaints-wrong", "", ui.Docket{
+		Form: ui.Form{Once: "x", Problems: wrong}, Heading: l.T("complaint.title"), Text: l.T("complaint.lead"),
+		Buttons: []ui.Link{{URL: "/x", Label: l.T("complaint.write")}},
+		Ask: &ui.TillForm{
+			Title: l.T("complaint.look"), Action: "/x", Button: l.T("takings.show"),
+			Fields: ui.Beside([]ui.Field{{Name: "code", Label: l.T("complaint.code"), Value: "PA"}}, wrong),
+		},
+	})
+	one := ui.Docket{
+		Heading: l.T("complaint.kind.feedback"), Code: code, Back: "/x", Text: l.T("complaint.keep"),
+		Tag: ui.Tag{Label: l.T("complaint.late"), Tone: text.Bad}, Warnings: []string{l.T("complaint.stale", office)},
+		Due:     &ui.Due{At: s.Now, Label: l.T("complaint.answer_by"), Late: true},
+		Rows:    []ui.Row{{Label: l.T("label.office"), Value: office}, {Label: l.T("complaint.matter"), Value: words}},
+		Buttons: []ui.Link{{URL: "/x", Label: l.T("complaint.do.add")}, {URL: "/x", Label: l.T("complaint.go_above")}},
+		Links:   []ui.Link{{URL: "/x", Label: l.T("letter.complaint_receipt")}},
+		History: []ui.Step{{Title: l.T("complaint.did.file"), Where: office, At: s.Now}},
+	}
+	s.Add("complaint-late", "", one)
+	one.Tag, one.Due, one.Warnings, one.Text = ui.Tag{Label: l.T("complaint.did.answer"), Tone: text.Good}, nil, nil, ""
+	one.Quote = ui.Row{Label: one.Tag.Label, Value: "Cơ quan xin lỗi ông/bà.\n" + l.T("complaint.further.feedback")}
+	s.Add("complaint-answered", "", one)
+	none := ui.TillList{
+		Title: l.T("complaint.all"), Empty: l.T("complaint.none"),
+		Heads: []string{l.T("complaint.code"), l.T("complaint.matter")},
+	}
+	some := none
+	some.Rows = [][]ui.TillCell{{{Text: code, URL: "/x", Small: one.Heading}, {Text: words}}}
+	s.AddDesk("complaint-list-none", ui.Docket{Heading: l.T("complaint.title"), List: &none})
+	s.AddDesk("complaint-list", ui.Docket{
+		Heading: l.T("complaint.title"), List: &some, Query: []ui.Field{
+			ui.DayField(l, "from", "takings.from", "01/10/2026"),
+		},
+	})
+}

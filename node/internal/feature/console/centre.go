@@ -1,0 +1,360 @@
+package console
+
+import (
+	"cmp"
+	"context"
+	"errors"
+	"net/http"
+	"net/url"
+	"slices"
+	"strconv"
+	"strings"
+	"time"
+
+	"motcua/directory"
+	xlsx "motcua/directory/catalogue/sheet"
+	plans "motcua/directory/reform/workbook"
+	"motcua/directory/steward"
+	"motcua/node/centre"
+	"motcua/node/form"
+	"motcua/node/internal/heavy"
+	"motcua/node/internal/site"
+	"motcua/node/internal/ui"
+)
+
+// consolePages are those of the province's own people. They offer what a role may do; the directory judges it.
+type consolePages struct {
+	centre  *centre.Centre
+	offices site.OfficeTables
+	made    *site.Downloads
+}
+
+// stewardRequest is a request of somebody with a role of the province.
+type stewardRequest struct {
+	*site.Request
+	*consolePages
+	ctx   context.Context
+	who   directory.Account
+	roles []directory.Role
+	tool  steward.Tool
+}
+
+func (h *consolePages) admit(serve func(stewardRequest) error) func(*site.Request, directory.Account) error {
+	return func(c *site.Request, a directory.Account) error {
+		if !c.Steward || !a.SecondFactor() {
+			return directory.Errorf("open page", directory.Denied, "it is for a steward with a second factor")
+		}
+		return serve(stewardRequest{c, h, c.R.Context(), a, a.StewardRoles(c.Here, c.Date()), h.centre.As(a)})
+	}
+}
+
+func (s stewardRequest) url(path string) string     { return s.Base() + site.ProvincePath + path }
+func (s stewardRequest) posted() bool               { return s.R.Method == http.MethodPost }
+func (s stewardRequest) has(r directory.Role) bool  { return slices.Contains(s.roles, r) }
+func (s stewardRequest) of(r directory.Role) string { return s.Lang.T("centre.of." + string(r)) }
+func (s stewardRequest) moment(ms int64) string     { return s.Lang.Time(time.UnixMilli(ms)) }
+
+func (s stewardRequest) link(key, path string) ui.Link {
+	return ui.Link{URL: s.url(path), Label: s.Lang.T(key)}
+}
+
+func (s stewardRequest) heads(keys ...string) (out []string) {
+	for _, k := range keys {
+		out = append(out, s.Lang.T(k))
+	}
+	return out
+}
+
+func (s stewardRequest) officeName(code directory.OfficeCode) string {
+	o, ok := s.offices.Office(code)
+	if !ok {
+		return string(code)
+	}
+	return s.In(o.NameOn(s.Date())) + " (" + string(code) + ")"
+}
+
+func lineOfCells(cells ...ui.BoardCell) ui.BoardLine { return ui.BoardLine{Cells: cells} }
+
+// board shows a page, and at its foot the command that does the same.
+func (s stewardRequest) board(b ui.Board, command string, faults []ui.Problem) error {
+	b.Form = ui.Form{Once: site.NewOnce(), Problems: faults}
+	for i := range b.Sections {
+		b.Sections[i].Fields = ui.Beside(b.Sections[i].Fields, faults)
+	}
+	if command != "" {
+		b.Sections = append(b.Sections, ui.BoardSection{Notes: []string{s.Lang.T("centre.command", command)}})
+	}
+	return s.Show(b)
+}
+
+func (s stewardRequest) fault(field, key string, args ...any) error {
+	return form.Wrong(field, key, args...)
+}
+
+// maxListed bounds the findings and the lines of history on one page.
+const maxListed = 100
+
+// faults words why a form was not taken. The form stays on the screen, whatever the reason.
+func (s stewardRequest) faults(err error) (out []ui.Problem) {
+	if out, err = site.FieldFaults(s.Request, err); err == nil {
+		return out
+	}
+	if all, ok := errors.AsType[centre.Findings](err); ok {
+		for _, f := range all[:min(len(all), maxListed)] {
+			out = append(out, ui.Problem{Text: findingPlace(f) + ": " + f.Words(string(s.Lang))})
+		}
+		return out
+	}
+	if all, ok := errors.AsType[plans.Faults](err); ok {
+		for _, f := range all {
+			out = append(out, ui.Problem{Text: centre.FaultWords(s.Lang, f)})
+		}
+		return out
+	}
+	words := s.Lang.T("centre.refused", err.Error())
+	switch refusal, unread := errors.AsType[*xlsx.Refusal](err); {
+	case unread:
+		words = s.Lang.T("colleague.refused", refusal.Why.In(string(s.Lang)))
+	case errors.Is(err, centre.ErrTooLarge):
+		words = s.Lang.T("centre.too_large")
+	case errors.Is(err, heavy.ErrBusy):
+		words = s.Lang.T("fault.busy")
+	case directory.CodeOf(err) == directory.NoLeader:
+		words = s.Lang.T("centre.no_directory")
+	}
+	return []ui.Problem{{Text: words}}
+}
+
+func provinceHome(s stewardRequest) error {
+	if slices.Equal(s.roles, []directory.Role{directory.Operator}) {
+		return provinceHealth(s)
+	}
+	var all []directory.Proposal
+	if err := s.tool.Get(s.ctx, "/proposals", &all); directory.CodeOf(err) == directory.NoLeader {
+		b := ui.Board{
+			Heading: s.Lang.T("centre.title"), Answer: s.Lang.T("centre.no_directory"), Terms: provinceTabs(s, ""),
+		}
+		return s.board(b, "", nil)
+	} else if err != nil {
+		return err
+	}
+	drafts, err := s.centre.Drafts(s.ctx, s.who, all)
+	if err != nil {
+		return err
+	}
+	waiting := proposalTable(s, "centre.waiting", slices.DeleteFunc(all, func(p directory.Proposal) bool {
+		return p.State != directory.ProposalWaits || !s.has(p.Role)
+	}))
+	b := ui.Board{Heading: s.Lang.T("centre.title"), Terms: provinceTabs(s, ""), Sections: []ui.BoardSection{waiting}}
+	for _, role := range s.roles {
+		if role != directory.Operator {
+			b.Sections = append(b.Sections, draftTable(s, role, drafts))
+		}
+	}
+	return s.board(b, "proposal list", nil)
+}
+
+func provinceTabs(s stewardRequest, here string) (out []ui.View) {
+	tab := func(key, path string) {
+		out = append(out, ui.View{Label: s.Lang.T(key), URL: s.url(path), Here: path == here})
+	}
+	if s.roles[0] != directory.Operator {
+		tab("centre.work", "")
+	}
+	if s.has(directory.Operator) {
+		tab("centre.health", "/health")
+	}
+	if s.has(directory.Editor) {
+		tab("builder.doubts_tab", "/forms")
+	}
+	if s.has(directory.Registrar) || s.has(directory.Operator) {
+		tab("reform.title", "/reforms")
+	}
+	tab("centre.history", "/history")
+	tab("centre.machines", "/machines")
+	return out
+}
+
+func draftTable(s stewardRequest, role directory.Role, drafts []centre.Head) ui.BoardSection {
+	out := ui.BoardSection{
+		Title: s.of(role), Heads: s.heads("centre.draft", "centre.saved"),
+		Action: s.url("/begin/" + string(role)), Button: s.Lang.T("centre.begin", s.of(role)),
+	}
+	for _, d := range drafts {
+		title := ui.BoardCell{Text: cmp.Or(d.Title, s.Lang.T("centre.draft")), URL: s.url("/drafts/" + d.ID)}
+		if d.Proposal != "" {
+			title.Small = s.Lang.T("centre.state.returned")
+		}
+		if d.Role == role {
+			out.Lines = append(out.Lines, lineOfCells(title, ui.BoardCell{Text: s.moment(d.Saved)}))
+		}
+	}
+	return out
+}
+
+func beginChange(s stewardRequest) error {
+	v, err := s.Post()
+	if err != nil {
+		return err
+	}
+	role := directory.Role(s.R.PathValue("role"))
+	if !s.has(role) || role == directory.Operator {
+		return site.ErrNotFound
+	}
+	id, err := s.centre.Begin(s.ctx, s.who, role, v.Get("once"))
+	if errors.Is(err, centre.ErrTooMany) {
+		return &site.Refusal{Code: http.StatusConflict, Page: ui.BrokenRule(s.Lang, s.Lang.T("centre.too_many"))}
+	} else if err != nil {
+		return err
+	}
+	return s.Redirect(site.ProvincePath + "/drafts/" + id)
+}
+
+func signoffCell(s stewardRequest, by directory.Signoff) ui.BoardCell {
+	if by.At == 0 {
+		return ui.BoardCell{}
+	}
+	return ui.BoardCell{
+		Text: cmp.Or(by.Name, s.Lang.T("centre.keeper")), Small: strings.TrimSpace(s.moment(by.At) + " " + by.Machine),
+	}
+}
+
+func proposalTable(s stewardRequest, title string, all []directory.Proposal) ui.BoardSection {
+	out := ui.BoardSection{
+		Title: s.Lang.T(title), Empty: s.Lang.T("centre.none"),
+		Heads: s.heads("centre.what", "centre.f.decision", "centre.author", "centre.second"),
+	}
+	for _, p := range all {
+		what := ui.BoardCell{
+			Text: s.of(p.Role) + ": " + p.Title, URL: s.url("/proposals/" + p.ID),
+			Small: s.Lang.T("centre.state." + string(p.State)),
+		}
+		decree := ui.BoardCell{Text: p.Terms.Decision, Small: s.from(p.Terms)}
+		out.Lines = append(out.Lines, lineOfCells(what, decree, signoffCell(s, p.Author), signoffCell(s, p.Second)))
+	}
+	return out
+}
+
+func (s stewardRequest) from(t directory.Terms) string {
+	if t.From == "" {
+		return s.Lang.T("centre.at_once")
+	}
+	return s.Lang.Day(t.From)
+}
+
+func provinceHistory(s stewardRequest) error {
+	h, err := centre.HistoryOf(s.ctx, s.tool)
+	if err != nil {
+		return err
+	}
+	n, _ := strconv.ParseUint(s.R.FormValue("skip"), 10, 24)
+	skip, end := int(n), int(n)+maxListed
+	proposals := h.Proposals[min(skip, len(h.Proposals)):min(end, len(h.Proposals))]
+	journal := ui.BoardSection{
+		Title: s.Lang.T("centre.operations"), Empty: s.Lang.T("centre.none"), Heads: s.heads("centre.what", "centre.who"),
+	}
+	for _, o := range h.Operations[min(skip, len(h.Operations)):min(end, len(h.Operations))] {
+		did, _ := s.Lang.Message("centre.did." + strconv.Itoa(int(o.Kind)))
+		what := ui.BoardCell{Text: cmp.Or(did, s.Lang.T("centre.did.account")), Small: o.About}
+		journal.Lines = append(journal.Lines, lineOfCells(what, signoffCell(s, o.By)))
+	}
+	if end < max(len(h.Proposals), len(h.Operations)) {
+		journal.More = s.link("centre.older", "/history?skip="+strconv.Itoa(end))
+	}
+	return s.board(ui.Board{
+		Heading: s.Lang.T("centre.history"), Terms: provinceTabs(s, "/history"),
+		Sections: []ui.BoardSection{proposalTable(s, "centre.proposals", proposals), journal},
+	}, "province history", nil)
+}
+
+func openProposed(s stewardRequest, id string) (c steward.Case, err error) {
+	err = s.tool.Get(s.ctx, "/proposal?id="+url.QueryEscape(id), &c)
+	return c, err
+}
+
+func decreeRows(s stewardRequest, t directory.Terms) []ui.Row {
+	rows := []ui.Row{
+		{Label: s.Lang.T("centre.f.decision"), Value: t.Decision}, {Label: s.Lang.T("centre.f.from"), Value: s.from(t)},
+	}
+	if t.Note != "" {
+		rows = append(rows, ui.Row{Label: s.Lang.T("centre.f.note"), Value: t.Note})
+	}
+	return rows
+}
+
+func proposalFacts(s stewardRequest, p directory.Proposal) (out ui.BoardSection) {
+	out.Rows = decreeRows(s, p.Terms)
+	for i, label := range s.heads("centre.author", "centre.second") {
+		if by := signoffCell(s, []directory.Signoff{p.Author, p.Second}[i]); by.Text != "" {
+			out.Rows = append(out.Rows, ui.Row{Label: label, Value: by.Text + ", " + by.Small})
+		}
+	}
+	if p.Reason != "" {
+		out.Rows = append(out.Rows, ui.Row{Label: s.Lang.T("centre.f.reason"), Value: p.Reason})
+	}
+	if p.Until != "" && p.State == directory.ProposalWaits {
+		out.Rows = append(out.Rows, ui.Row{Label: s.Lang.T("centre.until"), Value: s.Lang.Day(p.Until)})
+	}
+	if p.Done > 0 && p.Done < p.Parts {
+		out.Text = s.Lang.T("centre.partly", p.Done, p.Parts)
+	}
+	return out
+}
+
+func showProposed(s stewardRequest, v url.Values, faults []ui.Problem) error {
+	c, err := openProposed(s, s.R.PathValue("id"))
+	if err != nil {
+		return err
+	}
+	r, err := centre.Examine(s.ctx, s.tool, c.Order, s.Now())
+	if err != nil {
+		return err
+	}
+	at := "/proposals/" + c.ID
+	s.OwnPath = site.ProvincePath + at
+	b := ui.Board{
+		Over: s.of(c.Role), Heading: cmp.Or(c.Title, c.ID), Back: s.url(""),
+		Answer:   s.Lang.T("centre.state." + string(c.State)),
+		Sections: append([]ui.BoardSection{proposalFacts(s, c.Proposal)}, reviewSections(s, at, c.Order, r)...),
+	}
+	if c.State == directory.ProposalWaits && s.has(c.Role) {
+		approve := ui.BoardSection{Title: s.Lang.T("centre.approve")}
+		back := ui.BoardSection{
+			Action: s.url(at + "/return"), Button: s.Lang.T("centre.return"), Fields: s.fields("reason", v, nil),
+		}
+		switch {
+		case c.Author.Account == s.who.ID:
+			approve.Text, back.Button = s.Lang.T("centre.own"), s.Lang.T("centre.take_back")
+		case c.Lapsed(s.Date()):
+			approve.Text = s.Lang.T("centre.lapsed")
+		case !r.Sound():
+			approve.Text = s.Lang.T("centre.unsound")
+		default:
+			approve.Text = s.Lang.T("centre.approve_text")
+			approve.Action, approve.Button = s.url(at+"/approve"), approve.Title
+		}
+		back.Title = back.Button
+		b.Sections = append(b.Sections, approve, back)
+	}
+	return s.board(b, "proposal show "+c.ID, faults)
+}
+
+func decideProposed(s stewardRequest) error {
+	v, err := s.Post()
+	if err != nil {
+		return err
+	}
+	how, d := s.R.PathValue("how"), steward.Decision{ID: s.R.PathValue("id"), Reason: site.Typed(v, "reason")}
+	if how == "return" {
+		err = checkFilled(s, s.fields("reason", v, nil))
+	} else if how != "approve" {
+		return site.ErrNotFound
+	}
+	if err == nil {
+		err = s.tool.Post(s.ctx, "/proposal/"+how, d, nil)
+	}
+	if err != nil {
+		return showProposed(s, v, s.faults(err))
+	}
+	return s.Redirect(site.ProvincePath + "/proposals/" + d.ID)
+}

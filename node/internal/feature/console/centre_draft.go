@@ -1,0 +1,353 @@
+package console
+
+import (
+	"cmp"
+	"encoding/json"
+	"io"
+	"net/url"
+	"slices"
+	"strconv"
+
+	"motcua/directory"
+	editing "motcua/directory/catalogue"
+	xlsx "motcua/directory/catalogue/sheet"
+	"motcua/directory/tariff"
+	"motcua/node/centre"
+	"motcua/node/internal/site"
+	"motcua/node/internal/ui"
+)
+
+// draftRequest is a request about a steward's draft.
+type draftRequest struct {
+	stewardRequest
+	draft    *centre.Draft
+	at       string // its path below provincePath
+	returned directory.Proposal
+}
+
+// withDraft opens the draft of the address. While a second person has it, it leads to the proposal.
+func withDraft(serve func(draftRequest) error) func(stewardRequest) error {
+	return func(s stewardRequest) error {
+		draft, err := s.centre.Open(s.who, s.R.PathValue("id"))
+		if err != nil {
+			return err
+		}
+		d := draftRequest{stewardRequest: s, draft: draft, at: "/drafts/" + draft.ID}
+		if draft.Proposal != "" {
+			c, err := openProposed(s, draft.Proposal)
+			if err != nil && directory.CodeOf(err) != directory.NotFound { // the directory may be from a backup
+				return err
+			}
+			if d.returned = c.Proposal; err == nil && c.State != directory.ProposalReturned {
+				return s.Redirect(site.ProvincePath + "/proposals/" + c.ID)
+			}
+		}
+		return serve(d)
+	}
+}
+
+// draftForm is a page whose last section is a form that changes the draft.
+type draftForm struct {
+	ui.Board
+	title, button, command string
+	names                  string // see stewardCall.fields
+	values                 url.Values
+	lists                  optionLists
+	// exact is set where the form means something else once another tab has changed the draft.
+	exact bool
+	// apply changes the draft, and returns the path below it to go on to.
+	apply func(url.Values) (string, error)
+}
+
+// action is the address of this page with the revision that it shows.
+func (d draftRequest) action() string {
+	return d.R.URL.EscapedPath() + "?seen=" + strconv.Itoa(d.draft.Revision)
+}
+
+func (d draftRequest) outdated() bool {
+	return d.R.URL.Query().Get("seen") != strconv.Itoa(d.draft.Revision)
+}
+
+func (d draftRequest) ask(f draftForm) (err error) {
+	if d.posted() {
+		if f.values, err = d.Post(); err != nil {
+			return err
+		}
+		if d.draft.Once == f.values.Get("once") {
+			return d.Redirect(site.ProvincePath + d.at)
+		}
+		if f.exact && d.outdated() {
+			return centre.ErrChanged
+		}
+		var next string
+		if next, err = takeChange(d, f); err == nil {
+			return d.Redirect(site.ProvincePath + d.at + next)
+		}
+	}
+	f.Over, f.Back = cmp.Or(f.Over, d.of(d.draft.Role)), cmp.Or(f.Back, d.url(d.at))
+	f.Sections = append(f.Sections, ui.BoardSection{
+		Title: f.title, Action: d.action(), Button: cmp.Or(f.button, d.Lang.T("centre.save")),
+		Fields: d.fields(f.names, f.values, f.lists),
+	})
+	return d.board(f.Board, f.command, d.faults(err))
+}
+
+func takeChange(d draftRequest, f draftForm) (next string, err error) {
+	if err := checkFilled(d.stewardRequest, d.fields(f.names, f.values, f.lists)); err != nil {
+		return "", err
+	}
+	if next, err = f.apply(f.values); err != nil {
+		return "", err
+	}
+	d.draft.Once = f.values.Get("once")
+	return next, d.centre.Save(d.ctx, d.who, d.draft)
+}
+
+func commandOfChange(d draftRequest) string {
+	if r := d.draft.Reform; r != nil {
+		return "reform " + string(r.Act)
+	}
+	return map[directory.Role]string{
+		directory.Editor: "catalogue diff | publish", directory.Registrar: "office --help",
+		directory.CalendarKeeper: "calendar preview | publish",
+	}[d.draft.Role]
+}
+
+func showChange(d draftRequest) error {
+	p, err := d.draft.Prepare(d.ctx, d.tool, d.Now())
+	if err != nil {
+		return err
+	}
+	t := d.draft.Terms
+	f := draftForm{
+		title: d.Lang.T("centre.terms"), button: d.Lang.T("centre.to_check"), command: commandOfChange(d),
+		apply: func(v url.Values) (string, error) { return setDecree(d, v) },
+		names: "decision note?", values: url.Values{"decision": {t.Decision}, "note": {t.Note}},
+	}
+	if t.From != "" && d.draft.Reform == nil {
+		f.names, f.values["from"] = "decision from note?", []string{d.Lang.Day(t.From)}
+	}
+	f.Board = ui.Board{
+		Heading: d.Lang.T("centre.draft"), Back: d.url(""), Links: []ui.Link{d.link("centre.drop", d.at+"/drop")},
+		Sections: append([]ui.BoardSection{changeContents(d)},
+			reviewSections(d.stewardRequest, d.at, p.Order, p.Review)...),
+	}
+	if r := d.returned; r.ID != "" {
+		f.Answer = d.Lang.T("centre.returned_by", signoffCell(d.stewardRequest, r.Second).Text, r.Reason)
+	}
+	if p.Order.Empty() {
+		f.Over, f.Sections[0].Text = d.of(d.draft.Role), d.Lang.T("centre.no_change")
+		return d.board(f.Board, f.command, nil)
+	}
+	return d.ask(f)
+}
+
+func setDecree(d draftRequest, v url.Values) (string, error) {
+	t := directory.Terms{
+		Decision: site.Typed(v, "decision"), Note: site.Multiline(v, "note"), From: checkedDate(v, "from"),
+	}
+	if d.draft.Role == directory.Editor && t.From < d.Date() {
+		return "", d.fault("from", "centre.past")
+	}
+	d.draft.Terms = t
+	note := ui.Field{Name: "note", Label: d.Lang.T("centre.f.note"), Value: t.Note, Optional: true}
+	note.MaxBytes = directory.MaxNote
+	return "/check", checkFilled(d.stewardRequest, []ui.Field{note})
+}
+
+// changeContents lists what the draft holds, and what can be added.
+func changeContents(d draftRequest) ui.BoardSection {
+	out := ui.BoardSection{Title: d.Lang.T("centre.what"), Heads: d.heads("centre.what", "centre.do")}
+	if mayReform(d) {
+		if out.Links = reformLinks(d); d.draft.Reform != nil {
+			return out
+		}
+	}
+	item := func(code, name, act, link string) {
+		remove := ui.BoardCell{Text: d.Lang.T("centre.remove"), URL: d.url(d.at + "/remove/" + url.PathEscape(code))}
+		what := ui.BoardCell{Text: name, URL: link, Small: d.Lang.T("centre.act." + act)}
+		out.Lines = append(out.Lines, lineOfCells(what, remove))
+	}
+	for _, e := range d.draft.Catalogue.Entries {
+		item(e.Code, e.Code+" "+d.In(e.Name), "entry", d.url(d.at+"/procedures/"+e.Code))
+	}
+	for _, code := range d.draft.Ended {
+		item(code, code, "withdraw", "")
+	}
+	for _, a := range d.draft.Annexes {
+		item(a.Name, annexName(d.stewardRequest, a.Name), "annex", "")
+	}
+	for _, o := range d.draft.Offices.Offices {
+		item(string(o.Office), d.officeName(o.Office), string(o.Kind), "")
+	}
+	for _, l := range d.draft.Offices.Levels {
+		item(string(l.Level.ID), string(l.Level.ID), "level_"+string(l.Kind), "")
+	}
+	for _, a := range draftActs(d.draft.Role) {
+		out.Links = append(out.Links, d.link("centre.act."+a.name, d.at+"/add/"+a.name))
+	}
+	if d.draft.Role == directory.Editor {
+		out.Links = append(out.Links, d.link("centre.act.new", d.at+"/procedures/"+newItem+"/procedures/0"),
+			d.link("centre.act.file", d.at+"/file"))
+	}
+	return out
+}
+
+// checkChange shows the draft as the second person will see it, and proposes it.
+func checkChange(d draftRequest) error {
+	p, err := d.draft.Prepare(d.ctx, d.tool, d.Now())
+	if err != nil {
+		return err
+	}
+	if p.Order.Empty() || d.draft.Terms.Decision == "" {
+		return d.Redirect(site.ProvincePath + d.at)
+	}
+	send := ui.BoardSection{Title: d.Lang.T("centre.propose"), Text: d.Lang.T("centre.unsound")}
+	if p.Sound() {
+		send.Text, send.Action, send.Button = d.Lang.T("centre.propose_text"), d.action(), send.Title
+	}
+	if p.Doubtful() {
+		send.Fields = d.fields("looked", nil, nil)
+	}
+	if d.posted() && p.Sound() {
+		if err = proposeChange(d, p); err == nil {
+			return d.Redirect(site.ProvincePath + "/proposals/" + d.draft.Proposal)
+		}
+	}
+	return d.board(ui.Board{
+		Over: d.of(d.draft.Role), Heading: d.Lang.T("centre.to_check"), Back: d.url(d.at),
+		Sections: slices.Concat([]ui.BoardSection{{Rows: decreeRows(d.stewardRequest, p.Order.Terms)}},
+			reviewSections(d.stewardRequest, d.at, p.Order, p.Review), []ui.BoardSection{send}),
+	}, commandOfChange(d), d.faults(err))
+}
+
+func proposeChange(d draftRequest, p centre.Prepared) error {
+	switch v, err := d.Post(); {
+	case err != nil:
+		return err
+	case d.outdated():
+		return d.fault("", "centre.changed")
+	case p.Doubtful() && !v.Has("looked"):
+		return d.fault("looked", "centre.look_first")
+	}
+	return d.centre.Propose(d.ctx, d.who, d.draft, p.Order)
+}
+
+func removeFromChange(d draftRequest) error {
+	item := d.R.PathValue("item")
+	return d.ask(draftForm{
+		Board: ui.Board{Heading: d.Lang.T("centre.remove") + ": " + item}, button: d.Lang.T("centre.remove"),
+		apply: func(url.Values) (string, error) { d.draft.Remove(item); return "", nil },
+	})
+}
+
+func dropChange(d draftRequest) error {
+	if !d.posted() {
+		drop := d.Lang.T("centre.drop")
+		return d.ask(draftForm{Board: ui.Board{Heading: drop, Answer: d.draft.Title}, button: drop})
+	}
+	if _, err := d.Post(); err != nil {
+		return err
+	}
+	if err := d.centre.Drop(d.ctx, d.who, d.draft.ID); err != nil {
+		return err
+	}
+	return d.Redirect(site.ProvincePath)
+}
+
+// maxCatalogueUpload bounds a file for a draft, in bytes.
+const maxCatalogueUpload = 8 << 20
+
+func fileForChange(d draftRequest) (err error) {
+	if d.posted() {
+		if err = takeCatalogueFile(d); err == nil {
+			return d.Redirect(site.ProvincePath + d.at)
+		}
+		d.Drain()
+	}
+	current := ui.BoardSection{
+		Title: d.Lang.T("centre.download"), Links: []ui.Link{d.link("centre.workbook", "/export")},
+	}
+	for _, k := range centre.AnnexKinds() {
+		current.Links = append(current.Links,
+			ui.Link{Label: annexName(d.stewardRequest, k.Name), URL: d.url("/export?annex=" + k.Name)})
+	}
+	control := d.fields(site.FileControl, nil, nil)
+	control[0].Kind = ui.FileField
+	return d.board(ui.Board{
+		Over: d.of(d.draft.Role), Heading: d.Lang.T("centre.act.file"), Back: d.url(d.at),
+		Sections: []ui.BoardSection{{Action: d.action(), Button: d.Lang.T("centre.save"), Fields: control}, current},
+	}, "catalogue export | import | lint", d.faults(err))
+}
+
+func uploadedFile(d draftRequest) (name string, _ []byte, _ error) {
+	_, f, err := d.Upload()
+	if err != nil || f == nil {
+		return "", nil, cmp.Or(err, d.fault(site.FileControl, "centre.missing", d.Lang.T("centre.f.file")))
+	}
+	b, err := io.ReadAll(io.LimitReader(f.Body, maxCatalogueUpload+1))
+	if err != nil || len(b) > maxCatalogueUpload {
+		return "", nil, cmp.Or(err, centre.ErrTooLarge)
+	}
+	return f.Name, b, nil
+}
+
+func takeCatalogueFile(d draftRequest) error {
+	name, b, err := uploadedFile(d)
+	if err != nil {
+		return err
+	}
+	before := d.draft.Items()
+	t, err := tablesInForce(d.stewardRequest)
+	if err == nil {
+		err = site.InPool(d.Request, func() error { return d.draft.AddFile(name, b, t) })
+	}
+	if err != nil {
+		return err
+	}
+	if len(before) > 0 && slices.Equal(before, d.draft.Items()) { // an empty draft says so on its own page
+		return d.fault(site.FileControl, "centre.nothing_new")
+	}
+	return d.centre.Save(d.ctx, d.who, d.draft)
+}
+
+func tablesInForce(s stewardRequest) (editing.Tables, error) {
+	t, _, err := centre.Tables(s.ctx, s.tool, s.Date())
+	return t, err
+}
+
+func annexName(s stewardRequest, name string) string {
+	words, _ := s.Lang.Message("centre.annex." + name)
+	return cmp.Or(words, name)
+}
+
+// exportInForce sends the procedures or an annex as they are in force, to be edited and brought back.
+func exportInForce(s stewardRequest) error {
+	t, err := tablesInForce(s)
+	if err != nil {
+		return err
+	}
+	var b []byte
+	name := s.R.FormValue("annex")
+	file, mediaType := cmp.Or(name, "danh-muc")+".xlsx", site.WorkbookType
+	switch kind, unknown := centre.AnnexKindOf(name); {
+	case name == "":
+		var c editing.Catalogue
+		marks := t.OpenMarks()
+		for _, p := range t.Current(t.On) {
+			c.Entries = append(c.Entries, editing.Entry{Procedure: p, Check: marks.Of(p)})
+		}
+		b, err = xlsx.WriteXLSX(editing.WriteBook(c, t), t, s.heads("centre.of.editor", "centre.download"))
+	case unknown != nil:
+		return site.ErrNotFound
+	case name == tariff.Annex:
+		b, err = xlsx.WriteTariffs(kind.BodyOn(t, t.On))
+	default:
+		file, mediaType = name+".json", "application/json"
+		b, err = json.MarshalIndent(directory.Annex{Name: name, Body: kind.BodyOn(t, t.On)}, "", "  ")
+	}
+	if err != nil {
+		return err
+	}
+	return s.made.Send(s.Request, file, mediaType, b)
+}

@@ -1,0 +1,184 @@
+package console
+
+import (
+	"cmp"
+	"net/url"
+	"slices"
+	"strings"
+
+	"motcua/directory"
+	"motcua/directory/command"
+	"motcua/directory/reform"
+	plans "motcua/directory/reform/workbook"
+	"motcua/node/centre"
+	"motcua/node/internal/site"
+	"motcua/node/internal/ui"
+)
+
+func chapterSection(s stewardRequest, c centre.Chapter) ui.BoardSection {
+	out := ui.BoardSection{
+		Title: c.Title, Text: c.Text, Heads: s.heads("centre.what", "centre.details"), Narrow: true,
+	}
+	for _, x := range c.Items {
+		out.Lines = append(out.Lines, lineOfCells(ui.BoardCell{Text: x.Subject, Late: x.Grave},
+			ui.BoardCell{Text: x.Lines[0], Small: strings.Join(x.Lines[1:], " · ")}))
+	}
+	return out
+}
+
+// maxUnfolded bounds the lines of details that stand between a preview and its form.
+const maxUnfolded = 12
+
+func previewSections(s stewardRequest, all []reform.Preview) (out []ui.BoardSection) {
+	for _, p := range all {
+		for i, c := range centre.PreviewChapters(s.Lang, p) {
+			section := chapterSection(s, c)
+			if i >= centre.BriefChapters && len(c.Items) > maxUnfolded {
+				section.Folded = s.Lang.T("reform.unfold", len(c.Items))
+			}
+			out = append(out, section)
+		}
+	}
+	return out
+}
+
+// provinceReforms shows each plan with its decisions, and how far its offices have come.
+func provinceReforms(s stewardRequest) error {
+	var all []reform.Status
+	if err := s.tool.Get(s.ctx, "/reforms/status", &all); err != nil {
+		return err
+	}
+	b := ui.Board{Heading: s.Lang.T("reform.title"), Terms: provinceTabs(s, "/reforms")}
+	if len(all) == 0 {
+		b.Answer = s.Lang.T("reform.none")
+	}
+	for _, st := range slices.Backward(all) {
+		section := chapterSection(s, centre.StatusChapter(s.Lang, st))
+		if st.Stands() {
+			section.Links = []ui.Link{planLink(s, st.Plan)}
+		}
+		b.Sections = append(b.Sections, section)
+	}
+	if s.has(directory.Registrar) {
+		b.Sections = append(b.Sections, ui.BoardSection{
+			Action: s.url("/begin/" + string(directory.Registrar)), Button: s.Lang.T("reform.begin"),
+		})
+	}
+	return s.board(b, "reform status", nil)
+}
+
+func planLink(s stewardRequest, p reform.Plan) ui.Link {
+	return ui.Link{
+		Label: s.Lang.T("reform.of", s.Lang.Day(p.On)) + " (.xlsx)", URL: s.url("/reforms/export?on=" + string(p.On)),
+	}
+}
+
+// exampleAhead is in how many days the example takes effect.
+const exampleAhead = 30
+
+func exportReform(s stewardRequest) error {
+	on, example := directory.Date(s.R.FormValue("on")), s.R.URL.Query().Has("example")
+	if example {
+		on = s.Date().AddDays(exampleAhead)
+	}
+	b, err := centre.ReformWorkbook(s.ctx, s.tool, s.Lang, s.Date(), on, example)
+	if err != nil {
+		return err
+	}
+	return s.made.Send(s.Request, "phuong-an-sap-xep.xlsx", site.WorkbookType, b)
+}
+
+// mayReform tells whether a draft can take a reform, which is proposed without single changes beside it.
+func mayReform(d draftRequest) bool {
+	return d.draft.Role == directory.Registrar && len(d.draft.Offices.Offices)+len(d.draft.Offices.Levels) == 0
+}
+
+func reformLinks(d draftRequest) []ui.Link {
+	out := []ui.Link{d.link("reform.file", d.at+"/reform")}
+	plans, _ := centre.StandingPlans(d.ctx, d.tool) // without the directory a draft still opens
+	for _, act := range []reform.Act{reform.Postpone, reform.Cancel, reform.Undo} {
+		if len(planChoices(d, act, plans)) > 0 {
+			out = append(out, d.link("reform.act."+string(act), d.at+"/reform/"+string(act)))
+		}
+	}
+	return out
+}
+
+func planChoices(d draftRequest, act reform.Act, plans []reform.Plan) (out []ui.Option) {
+	for _, p := range plans {
+		if (p.On <= d.Date()) == (act == reform.Undo) {
+			out = append(out, ui.Option{Value: string(p.On), Label: d.Lang.T("reform.of", d.Lang.Day(p.On))})
+		}
+	}
+	return out
+}
+
+func fileForReform(d draftRequest) (fault error) {
+	if !mayReform(d) {
+		return site.ErrNotFound
+	}
+	if d.posted() {
+		if fault = takeReformFile(d); fault == nil {
+			return d.Redirect(site.ProvincePath + d.at)
+		}
+		d.Drain()
+	}
+	plans, err := centre.StandingPlans(d.ctx, d.tool)
+	help := ui.BoardSection{Title: d.Lang.T("reform.how"), Notes: centre.ReformGuide(d.Lang), Links: []ui.Link{
+		d.link("reform.blank", "/reforms/export"), d.link("reform.example", "/reforms/export?example"),
+	}}
+	for _, p := range plans {
+		help.Links = append(help.Links, planLink(d.stewardRequest, p))
+	}
+	control := d.fields(site.FileControl, nil, nil)
+	control[0].Kind, control[0].Hint = ui.FileField, d.Lang.T("reform.file_hint")
+	return d.board(ui.Board{
+		Over: d.of(d.draft.Role), Heading: d.Lang.T("reform.file"), Back: d.url(d.at),
+		Sections: []ui.BoardSection{{Action: d.action(), Button: d.Lang.T("centre.save"), Fields: control}, help},
+	}, "reform export | check | preview", d.faults(cmp.Or(fault, err)))
+}
+
+func takeReformFile(d draftRequest) error {
+	name, b, err := uploadedFile(d)
+	if err != nil {
+		return err
+	}
+	var read []reform.Plan
+	t, err := tablesInForce(d.stewardRequest)
+	if err == nil {
+		err = site.InPool(d.Request, func() (err error) { read, err = plans.Read(name, b, t); return err })
+	}
+	if err == nil {
+		d.draft.Reform, err = centre.ReformOf(d.ctx, d.tool, read, d.Date())
+	}
+	if err != nil {
+		return err
+	}
+	d.draft.Terms.Decision = d.draft.Reform.Decision
+	return d.centre.Save(d.ctx, d.who, d.draft)
+}
+
+// reviseReform asks which plan is to be postponed, cancelled or undone.
+func reviseReform(d draftRequest) error {
+	act := reform.Act(d.R.PathValue("act"))
+	fields := map[reform.Act]string{reform.Postpone: "plan later", reform.Cancel: "plan", reform.Undo: "plan"}[act]
+	plans, err := centre.StandingPlans(d.ctx, d.tool)
+	if err != nil {
+		return err
+	}
+	choices := planChoices(d, act, plans)
+	if fields == "" || len(choices) == 0 || !mayReform(d) {
+		return site.ErrNotFound
+	}
+	return d.ask(draftForm{
+		Board: ui.Board{Heading: d.Lang.T("reform.act." + string(act)), Answer: d.Lang.T("reform.does." + string(act))},
+		names: fields, command: "reform " + string(act), lists: optionLists{"plan": choices},
+		values: url.Values{"plan": {choices[0].Value}},
+		apply: func(v url.Values) (string, error) {
+			d.draft.Terms.Decision, d.draft.Reform = "", &command.Reform{
+				Act: act, Plans: []reform.Plan{{On: checkedDate(v, "plan")}}, To: checkedDate(v, "later"),
+			}
+			return "", nil
+		},
+	})
+}

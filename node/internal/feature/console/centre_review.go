@@ -1,0 +1,272 @@
+package console
+
+import (
+	"cmp"
+	"maps"
+	"slices"
+	"strings"
+
+	"motcua/directory"
+	editing "motcua/directory/catalogue"
+	"motcua/directory/holiday"
+	"motcua/directory/steward"
+	"motcua/node/centre"
+	"motcua/node/internal/ui"
+)
+
+// reviewWords puts a review into three tables: what to look at, what changes, and who is affected.
+type reviewWords struct {
+	stewardRequest
+	doubts, changes, affected reviewTable
+}
+
+type reviewTable []ui.BoardLine
+
+func (t *reviewTable) add(subject, words string) {
+	*t = append(*t, lineOfCells(ui.BoardCell{Text: subject}, ui.BoardCell{Text: words}))
+}
+
+func reviewSections(s stewardRequest, at string, o steward.Order, r centre.Review) (out []ui.BoardSection) {
+	w := &reviewWords{stewardRequest: s}
+	reviewFindings(w, r)
+	switch {
+	case r.Offices != nil:
+		officeChanges(w, o, r)
+		officeEffects(w, r)
+	case r.Calendar != nil:
+		reviewCalendar(w, *o.Calendar, r)
+	default:
+		reviewProcedures(w, at, r)
+		reviewAnnexes(w, o, r)
+	}
+	section := func(title string, lines reviewTable) ui.BoardSection {
+		return ui.BoardSection{
+			Title: s.Lang.T(title), Heads: s.heads("centre.what", "centre.details"), Lines: lines,
+			Empty: s.Lang.T("centre.none"),
+		}
+	}
+	if len(w.doubts) > 0 {
+		out = append(out, section("centre.doubts", w.doubts))
+	}
+	if o.Empty() || o.Reform != nil {
+		return append(out, previewSections(s, r.Reform)...)
+	}
+	return append(out, section("centre.compare", w.changes), section("centre.affected", w.affected))
+}
+
+func findingPlace(f editing.Finding) string {
+	if f.Place.File == "" {
+		return cmp.Or(f.Procedure, f.Path)
+	}
+	return strings.TrimSpace(f.Place.String() + " " + f.Procedure)
+}
+
+func reviewFindings(w *reviewWords, r centre.Review) {
+	fault := w.Lang.T("centre.error")
+	if r.Stale {
+		w.doubts.add(fault, w.Lang.T("centre.stale"))
+	}
+	if r.Refusal != "" {
+		w.doubts.add(fault, w.Lang.T("centre.refused", r.Refusal))
+	}
+	said := map[string]bool{}
+	for i, label := range w.heads("centre.error", "centre.to_look", "centre.warning") {
+		severity := []editing.Severity{editing.Error, editing.Check, editing.Warning}[i]
+		for _, f := range r.Findings {
+			if words := f.Words(string(w.Lang)); f.Code.Severity() == severity && !said[f.Procedure+words] {
+				said[f.Procedure+words] = true
+				w.doubts.add(label+": "+findingPlace(f), words)
+			}
+		}
+	}
+}
+
+func reviewProcedures(w *reviewWords, at string, r centre.Review) {
+	for _, f := range r.Plan.Fields {
+		w.changes.add(w.Lang.T("centre.f.field"), "+ "+w.In(f.Name))
+	}
+	for _, c := range r.Plan.Changes {
+		words := c.Words(string(w.Lang))
+		if c.Old > 0 { // the last line is about dossiers in progress
+			words = words[:len(words)-1]
+			w.affected.add(c.Code, c.Touches.Words(string(w.Lang)))
+		}
+		head := lineOfCells(ui.BoardCell{Text: words[0][2:]}, ui.BoardCell{})
+		if head.Sum = true; c.Kind != editing.Ended {
+			head.Cells[1] = ui.BoardCell{Text: w.Lang.T("centre.try"), URL: w.url(at + "/try/" + c.Code)}
+		}
+		w.changes = append(w.changes, head)
+		for _, line := range words[1:] {
+			w.changes.add("", strings.TrimSpace(line))
+		}
+		if c.Base > 0 { // only a draft knows it
+			merge := ui.BoardCell{Text: w.Lang.T("builder.merge"), URL: w.url(at + "/procedures/" + c.Code + "/merge")}
+			w.changes = append(w.changes, lineOfCells(ui.BoardCell{}, merge))
+		}
+	}
+	for _, p := range r.Plan.Procedures() {
+		n := 0
+		for _, o := range r.Tables.Offices {
+			if o.Valid.Contains(p.Valid.From) && (o.Code == p.Office || p.Office == "" && o.Level == p.Level) {
+				n++
+			}
+		}
+		w.affected.add(p.Code, w.Lang.T("centre.in_charge", n))
+	}
+}
+
+func reviewAnnexes(w *reviewWords, o steward.Order, r centre.Review) {
+	for _, c := range r.Annexes {
+		w.changes.add(c.Path, cmp.Or(c.Old, "–")+" → "+cmp.Or(c.New, "–"))
+	}
+	for _, a := range o.Annexes {
+		w.affected.add(annexName(w.stewardRequest, a.Name),
+			w.Lang.T("centre.all_offices", w.from(directory.Terms{From: a.From})))
+	}
+}
+
+func (w *reviewWords) period(p directory.Period) string {
+	day := func(d directory.Date) string {
+		if d == "" {
+			return "…"
+		}
+		return w.Lang.Day(d)
+	}
+	if p.Empty() {
+		return "–"
+	}
+	return day(p.From) + " – " + day(p.To)
+}
+
+// officeFacts are what is compared of an office, in the order of the labels in officeChanges.
+func (w *reviewWords) officeFacts(o directory.Office, on directory.Date) (out [8]string) {
+	if o.Code == "" {
+		return out
+	}
+	if o.Valid.To != "" {
+		on = min(on, o.Valid.To)
+	}
+	var successors []string
+	for _, code := range o.Successors {
+		successors = append(successors, w.officeName(code))
+	}
+	return [8]string{
+		o.NameOn(on).VI, o.NameOn(on).EN, string(o.Level), w.officeName(o.ParentOn(on)), w.period(o.Valid),
+		strings.Join(successors, ", "), o.Phone, o.Address.VI,
+	}
+}
+
+func officeChanges(w *reviewWords, o steward.Order, r centre.Review) {
+	p := r.Offices.Preview
+	labels := w.heads("centre.f.name", "centre.f.name_en", "centre.f.level", "centre.f.parent", "centre.period",
+		"centre.f.successor", "centre.f.phone", "centre.f.address")
+	differ := func(before, after directory.Office) {
+		was := w.officeFacts(before, p.On)
+		for i, is := range w.officeFacts(after, p.On) {
+			if is != was[i] {
+				w.changes.add(w.officeName(after.Code), labels[i]+": "+cmp.Or(was[i], "–")+" → "+cmp.Or(is, "–"))
+			}
+		}
+	}
+	if p.Revision != "" {
+		days := directory.Period{From: o.Offices.On, To: o.Offices.To}
+		w.changes.add(w.Lang.T("centre.act."+string(p.Revision)), w.period(days))
+	}
+	for _, after := range p.After {
+		var before directory.Office
+		if i := slices.IndexFunc(p.Before, func(b directory.Office) bool { return b.Code == after.Code }); i >= 0 {
+			before = p.Before[i]
+		}
+		differ(before, after)
+	}
+	for _, c := range o.Offices.Offices { // a contact has no dates, so the preview leaves it out
+		if before, _ := w.offices.Office(c.Office); c.Kind == directory.ActContact {
+			after := before
+			after.Phone, after.Address = cmp.Or(c.Phone, before.Phone), cmp.Or(c.Address, before.Address)
+			differ(before, after)
+		}
+	}
+	for _, l := range p.Levels {
+		w.changes.add(w.In(l.Name), w.Lang.T("centre.period")+": "+w.period(l.Valid))
+	}
+}
+
+func officeEffects(w *reviewWords, r centre.Review) {
+	p := r.Offices.Preview
+	if p.Past {
+		w.doubts.add(w.Lang.Day(p.On), w.Lang.T("centre.day_come"))
+	}
+	for _, n := range p.Named {
+		w.doubts.add(n.Procedure+" "+w.In(n.Name), w.Lang.T("centre.names_ended", w.officeName(n.Office)+string(n.Level)))
+	}
+	for _, e := range p.Routes {
+		if e.Lost > 0 {
+			w.doubts.add(e.Procedure+" "+w.In(e.Name), w.Lang.T("centre.step_lost", w.In(e.Step), e.Lost))
+		}
+		if e.Moved > 0 {
+			w.affected.add(e.Procedure+" "+w.In(e.Name), w.Lang.T("centre.step_moved", w.In(e.Step), e.Moved))
+		}
+	}
+	open := map[directory.OfficeCode]int{}
+	for _, t := range r.Offices.Dossiers {
+		if open[t.Root] += t.Count; t.Holder != t.Root && t.Holder != "" {
+			open[t.Holder] += t.Count
+		}
+	}
+	for _, o := range slices.Sorted(maps.Keys(open)) {
+		w.affected.add(w.officeName(o), w.Lang.T("centre.open_dossiers", open[o]))
+	}
+	for _, o := range slices.Sorted(maps.Keys(p.Staff)) {
+		w.affected.add(w.officeName(o), w.Lang.T("centre.staff_left", p.Staff[o]))
+	}
+	for _, n := range p.Nodes {
+		w.affected.add(w.officeName(n.Office), w.Lang.T("centre.node_left"))
+	}
+	if s := p.SameDay; len(s.Procedures)+s.Roles > 0 {
+		w.affected.add(w.Lang.Day(p.On), w.Lang.T("centre.same_day", len(s.Procedures), s.Roles))
+	}
+}
+
+func (w *reviewWords) dayOfWeek(d directory.Date) string { return w.Lang.Weekday(d.Time()) }
+
+// calendarFacts are all that a calendar says, past days too, a line each.
+func (w *reviewWords) calendarFacts(c directory.Calendar) []string {
+	out := []string{w.Lang.Hours(c.Sessions)}
+	for _, y := range holiday.Complete(c).Years {
+		if y.Final {
+			out = append(out, w.Lang.T("centre.year_final", y.Year))
+		}
+		for _, d := range y.Off {
+			out = append(out, w.Lang.T("centre.day_off", w.dayOfWeek(d.Date), w.In(d.Name)))
+		}
+		for _, d := range y.Worked {
+			out = append(out, w.Lang.T("centre.day_worked", w.dayOfWeek(d)))
+		}
+	}
+	return out
+}
+
+func reviewCalendar(w *reviewWords, next directory.Calendar, r centre.Review) {
+	was, is := w.calendarFacts(r.InForce), w.calendarFacts(next)
+	for _, fact := range slices.Concat(was, is) {
+		if !slices.Contains(is, fact) {
+			w.changes.add(w.Lang.T("centre.removed"), fact)
+		} else if !slices.Contains(was, fact) {
+			w.changes.add(w.Lang.T("centre.added"), fact)
+		}
+	}
+	for _, y := range next.Years {
+		for _, d := range holiday.Missing(y) {
+			if d.Date >= w.Date() {
+				w.doubts.add(w.dayOfWeek(d.Date), w.Lang.T("centre.by_law", w.In(d.Name)))
+			}
+		}
+	}
+	for _, o := range r.Calendar.Offices {
+		w.affected.add(w.officeName(o.Office), w.Lang.T("centre.due_moved", o.Later, o.Earlier, o.OnDayOff))
+	}
+	const examples = 3
+	for _, l := range r.Calendar.Limits[:min(examples, len(r.Calendar.Limits))] {
+		w.affected.add(w.Lang.T("centre.accepted_now", l.Days), w.Lang.Time(l.Was)+" → "+w.Lang.Time(l.Will))
+	}
+}

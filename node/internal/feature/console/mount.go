@@ -1,0 +1,50 @@
+// Package console is the pages of the province's console: the catalogue's editor, reforms of offices, and the health
+// of all nodes.
+package console
+
+import (
+	"motcua/directory"
+	"motcua/node/internal/site"
+)
+
+// Mount mounts the pages of the province's own people.
+func Mount(h *site.Host) {
+	p := &consolePages{centre: &h.Office.Centre, offices: h.Offices, made: h.Downloads}
+	route := func(methods, path string, serve func(*site.Request, directory.Account) error) {
+		h.Desk(methods+" "+site.ProvincePath+path, serve)
+	}
+	draft := func(methods, path string, serve func(draftRequest) error) {
+		route(methods, "/drafts/{id}"+path, p.admit(withDraft(serve)))
+	}
+	route("GET", "", p.admit(provinceHome))
+	route("GET", "/health", p.admit(provinceHealth))
+	route("GET", "/history", p.admit(provinceHistory))
+	route("GET", "/forms", p.admit(formsInDoubt))
+	route("GET", "/reforms", p.admit(provinceReforms))
+	route("GET", "/reforms/export", p.admit(exportReform))
+	route("GET", "/export", p.admit(exportInForce))
+	route("GET POST", "/machines", site.Reauthenticated(p.admit(ownMachines)))
+	route("GET POST", "/machines/{key}", site.Reauthenticated(p.admit(revokeMachine)))
+	route("POST", "/begin/{role}", p.admit(beginChange))
+	route("GET", "/proposals/{id}", p.admit(func(s stewardRequest) error { return showProposed(s, nil, nil) }))
+	route("POST", "/proposals/{id}/{how}", site.Reauthenticated(p.admit(decideProposed)))
+	route("GET POST", "/proposals/{id}/try/{procedure}", p.admit(tryProposed))
+	draft("GET POST", "", showChange)
+	draft("GET POST", "/check", checkChange)
+	draft("GET POST", "/drop", dropChange)
+	draft("GET POST", "/add/{act}", addToChange)
+	draft("GET POST", "/file", fileForChange)
+	draft("GET POST", "/reform", fileForReform)
+	draft("GET POST", "/reform/{act}", reviseReform)
+	draft("GET POST", "/remove/{item}", removeFromChange)
+	draft("GET POST", "/try/{procedure}", withEntry(tryEntry))
+	draft("GET", "/procedures/{procedure}", withEntry(entryParts))
+	draft("GET POST", "/procedures/{procedure}/schema", withEntry(editSchema))
+	draft("GET POST", "/procedures/{procedure}/question/{question}", withForm(editQuestion))
+	draft("GET POST", "/procedures/{procedure}/form", withForm(buildForm))
+	draft("GET POST", "/procedures/{procedure}/about", withForm(editFormSettings))
+	draft("GET", "/procedures/{procedure}/blank", withForm(printBlank))
+	draft("GET POST", "/procedures/{procedure}/take", withEntry(takeForm))
+	draft("GET POST", "/procedures/{procedure}/merge", withEntry(mergeEntry))
+	draft("GET POST", "/procedures/{procedure}/{sheet}/{row}", withEntry(editRow))
+}

@@ -1,0 +1,9 @@
+package console
+
+import "motcua/node/internal/ui/sampler"
+
+// Samples adds the feature's pages in each of their states.
+func Samples(s *sampler.Sampler) {
+	sampleReform(s)
+	sampleBuilder(s)
+}

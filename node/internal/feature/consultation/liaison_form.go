@@ -1,0 +1,285 @@
+package consultation
+
+import (
+	"cmp"
+	"context"
+	"fmt"
+	"slices"
+	"strconv"
+
+	"motcua/crypto/digest"
+	"motcua/directory"
+	"motcua/node/act"
+	"motcua/node/dossier"
+	"motcua/node/internal/feature/desk"
+	"motcua/node/internal/feature/payment"
+	"motcua/node/internal/site"
+	"motcua/node/internal/ui"
+	"motcua/node/liaison"
+	"motcua/node/sheet"
+	"motcua/node/text"
+)
+
+// consultRows is how many offices one form asks. The form can be sent again for more.
+const consultRows = 5
+
+// liaisonActs are the acts of the work with other offices and with outside bodies.
+type liaisonActs struct {
+	liaison *liaison.Liaison
+	fees    *payment.FeeActs
+}
+
+// liaisonInput is what the fields of the work with others have read.
+type liaisonInput struct {
+	addressees []liaison.Addressee
+	late       bool // the last of their days lies after the due date
+	awaited    digest.Digest
+	opinion    dossier.Opinion
+	amount     uint64
+	settlement dossier.Settlement
+}
+
+func actOn(x *desk.ActRequest, token string) liaison.On {
+	return liaison.On{Actor: x.Actor, Chain: x.Dossier.Chain, Token: token}
+}
+
+// proposed is what the catalogue suggests for the form. Where that fails it is empty, and the act says why.
+func (h *liaisonActs) proposed(x *desk.ActRequest) liaison.Proposal {
+	p, _ := h.liaison.Propose(x.Entry.Kind, x.Dossier.Chain)
+	return p
+}
+
+func wordsField(x *desk.ActRequest, name, label string) ui.Field {
+	f := ui.NoteField(x.Lang, x.Typed.Get(name))
+	f.Name, f.Label, f.Hint, f.Optional = name, x.Lang.T(label), x.Lang.T("liaison.seen"), false
+	return f
+}
+
+// choiceField offers some options. A single one is chosen already.
+func choiceField(x *desk.ActRequest, name, label string, options []ui.Option) ui.Field {
+	for i := range options {
+		options[i].Chosen = len(options) == 1 || options[i].Value == x.Typed.Get(name)
+	}
+	return ui.Field{Name: name, Label: x.Lang.T(label), Kind: ui.RadioField, Options: options}
+}
+
+// numberedField offers the values from 1 to last, whose words are under the key of its label and their number.
+func numberedField[N ~uint8](x *desk.ActRequest, name string, last N) ui.Field {
+	var options []ui.Option
+	for n := range last {
+		key := fmt.Sprintf("liaison.%s_%d", name, n+1)
+		options = append(options, ui.Option{Value: fmt.Sprint(n + 1), Label: x.Lang.T(key)})
+	}
+	return choiceField(x, name, "liaison."+name, options)
+}
+
+func readNumbered[N ~uint8](x *desk.ActRequest, name string, last N, into *N) []ui.Problem {
+	n, _ := strconv.ParseUint(x.Typed.Get(name), 10, 8)
+	*into = N(n)
+	return x.FaultUnless(n > 0 && N(n) <= last, name, "liaison.choose")
+}
+
+func (h *liaisonActs) askedWhatFields(x *desk.ActRequest) []ui.Field {
+	f := wordsField(x, "note", "liaison.question")
+	f.Value = cmp.Or(f.Value, h.proposed(x).Question)
+	return []ui.Field{f}
+}
+
+func answerDayField(x *desk.ActRequest, name string, p liaison.Proposal) ui.Field {
+	f := ui.DayField(x.Lang, name, "liaison.day", x.Typed.Get(name))
+	if p.Day != "" {
+		f.Value = cmp.Or(f.Value, x.Lang.Day(p.Day))
+	}
+	if p.Silence != "" {
+		f.Hint = x.Lang.T("liaison.silence_hint", x.Lang.Day(p.Day), p.Silence)
+	}
+	return f
+}
+
+func consulteeControls(row int) (office, day string) {
+	return fmt.Sprint("office-", row+1), fmt.Sprint("until-", row+1)
+}
+
+func (h *liaisonActs) consulteeFields(x *desk.ActRequest) (out []ui.Field) {
+	var offices []ui.Option
+	for _, o := range x.Lookup.Offices.Offices(x.Date()) {
+		if o.Code != x.Here && x.Lookup.Enrolled(x.Request, o.Code) {
+			offices = append(offices, ui.Option{Value: string(o.Code), Label: x.Lookup.OfficeName(x.Request, o.Code)})
+		}
+	}
+	proposed := h.proposed(x)
+	for row := range max(1, min(consultRows, len(offices))) {
+		name, dayName := consulteeControls(row)
+		who := ui.Field{
+			Name: name, Label: x.Lang.T("liaison.office", row+1), Kind: ui.SelectField, Optional: row > 0,
+		}
+		for _, o := range offices {
+			o.Chosen = o.Value == x.Typed.Get(name)
+			who.Options = append(who.Options, o)
+		}
+		day := answerDayField(x, dayName, proposed)
+		if day.Label = x.Lang.T("liaison.day_of", row+1); row > 0 {
+			day.Hint = ""
+		}
+		out = append(out, who, day)
+	}
+	return append(out, lateFields(x)...)
+}
+
+func (h *liaisonActs) readConsultees(x *desk.ActRequest) (faults []ui.Problem) {
+	for row := range consultRows {
+		name, day := consulteeControls(row)
+		if code := x.Typed.Get(name); code != "" {
+			enrolled := x.Lookup.Enrolled(x.Request, directory.OfficeCode(code))
+			faults = slices.Concat(faults, x.FaultUnless(enrolled, name, "liaison.choose"), h.addAddressee(x, code, day))
+		}
+	}
+	return h.checkLate(x, append(faults, x.FaultUnless(len(desk.InputOf[liaisonInput](x).addressees) > 0, "office-1",
+		"liaison.choose")...))
+}
+
+func (h *liaisonActs) addAddressee(x *desk.ActRequest, name, control string) []ui.Problem {
+	day, faults := site.TypedDay(x.Lang, x.Typed, control)
+	desk.InputOf[liaisonInput](x).addressees = append(desk.InputOf[liaisonInput](x).addressees,
+		liaison.Addressee{Name: name, Day: day})
+	if why := h.liaison.RefusesDay(day); why != nil && faults == nil {
+		return []ui.Problem{{Field: control, Text: x.In(why.Message)}}
+	}
+	return faults
+}
+
+func (h *liaisonActs) addresseeFields(x *desk.ActRequest) []ui.Field {
+	p, body := h.proposed(x), desk.LineField(x, "body", "liaison.body")
+	body.Value, body.Hint, body.Optional = cmp.Or(body.Value, p.Name), x.Lang.T("liaison.body_hint"), false
+	return append([]ui.Field{body, answerDayField(x, "until", p)}, lateFields(x)...)
+}
+
+func (h *liaisonActs) readAddressee(x *desk.ActRequest) []ui.Problem {
+	return h.checkLate(x, h.addAddressee(x, site.Typed(x.Typed, "body"), "until"))
+}
+
+// awaited are those that the act of the form can be about.
+func awaited(x *desk.ActRequest) []sheet.Exchange {
+	return slices.DeleteFunc(slices.Clone(x.Dossier.Exchanges), func(e sheet.Exchange) bool {
+		if x.Entry.Kind == act.Answered {
+			return e.Asker != x.Dossier.Chain || !e.Answerable
+		}
+		return e.Asker != x.Dossier.Chain || e.Closed != 0 || e.Duty
+	})
+}
+
+func awaitedFields(x *desk.ActRequest) []ui.Field {
+	var options []ui.Option
+	for _, e := range awaited(x) {
+		hint := text.Address(exchangeLabel(x.Request, x.Dossier, e), x.Lang.T("step.due", x.Lang.Time(e.Due.Time())))
+		options = append(options, ui.Option{Value: e.ID.String(), Label: exchangeName(x.Request, e), Hint: hint})
+	}
+	return []ui.Field{choiceField(x, "of", "liaison.who", options)}
+}
+
+func readAwaited(x *desk.ActRequest) []ui.Problem {
+	id, err := digest.Parse(x.Typed.Get("of"))
+	desk.InputOf[liaisonInput](x).awaited = id
+	return x.FaultUnless(err == nil, "of", "liaison.choose")
+}
+
+func opinionFields(x *desk.ActRequest) []ui.Field {
+	out := []ui.Field{
+		numberedField(x, "verdict", dossier.Lacks), wordsField(x, "reason", "liaison.words"),
+		desk.LineField(x, "number", "liaison.number"),
+	}
+	if x.Entry.Kind == act.Answered {
+		out[0].Options[0].Hint = x.Lang.T("liaison.verdict_1_hint")
+	}
+	if slices.ContainsFunc(awaited(x), func(e sheet.Exchange) bool { return e.Duty }) {
+		amount := desk.LineField(x, "amount", "liaison.amount")
+		amount.Mode, amount.Width = "numeric", "m"
+		out = append(out, amount)
+	}
+	return out
+}
+
+func readOpinion(x *desk.ActRequest) []ui.Problem {
+	desk.InputOf[liaisonInput](x).opinion = dossier.Opinion{Text: x.Input.Reason, Number: site.Typed(x.Typed, "number")}
+	amount, ok := site.TypedMoney(x.Typed, "amount")
+	desk.InputOf[liaisonInput](x).amount = amount
+	return append(readNumbered(x, "verdict", dossier.Lacks, &desk.InputOf[liaisonInput](x).opinion.Verdict),
+		x.FaultUnless(ok || site.Typed(x.Typed, "amount") == "", "amount", "fault.money")...)
+}
+
+func settlementFields(x *desk.ActRequest) []ui.Field {
+	return []ui.Field{numberedField(x, "how", dossier.DutyDropped), wordsField(x, "reason", "liaison.proof")}
+}
+
+func readSettlement(x *desk.ActRequest) []ui.Problem {
+	return readNumbered(x, "how", dossier.DutyDropped, &desk.InputOf[liaisonInput](x).settlement)
+}
+
+func enclosureFields(x *desk.ActRequest) []ui.Field {
+	return []ui.Field{{Name: site.FileControl, Label: x.Lang.T("liaison.file"), Kind: ui.FileField, Optional: true}}
+}
+
+func remarkFields(x *desk.ActRequest) []ui.Field {
+	return []ui.Field{wordsField(x, "note", "liaison.remark")}
+}
+
+func (h *liaisonActs) partFields(x *desk.ActRequest) []ui.Field {
+	var options []ui.Option
+	for _, p := range x.Dossier.Parts {
+		if p.Part.Waits() {
+			options = append(options, ui.Option{Value: p.Part.Step, Label: x.In(p.Part.Name)})
+		}
+	}
+	note := desk.LineField(x, "reason", "liaison.part_note")
+	if b := x.Dossier.Bill; b != nil && !b.Settled() {
+		note.Label, note.Hint, note.Optional = x.Lang.T("fee.why_unpaid"), x.Lang.T("own_rate.why_only"), false
+	}
+	out := []ui.Field{choiceField(x, "part", "liaison.part", options), ui.MethodField(x.Lang, x.Typed.Get("method"))}
+	return append(append(out, h.fees.SettleFields(x)...), note)
+}
+
+func readPart(x *desk.ActRequest) []ui.Problem {
+	return append(x.FaultUnless(x.Typed.Get("part") != "", "part", "liaison.choose"), payment.ReadMethod(x)...)
+}
+
+func leadWithQuestion(x *desk.ActRequest, key string) string {
+	for _, e := range x.Dossier.Exchanges {
+		if e.ID == x.Dossier.Chain {
+			return x.Lang.T(key, e.Question)
+		}
+	}
+	return ""
+}
+
+func (h *liaisonActs) consultOffices(ctx context.Context, x *desk.ActRequest, token string) error {
+	return h.liaison.Consult(ctx, actOn(x, token), x.Input.Note, desk.InputOf[liaisonInput](x).addressees...)
+}
+
+func (h *liaisonActs) giveOpinion(ctx context.Context, x *desk.ActRequest, token string) error {
+	return h.liaison.Opine(ctx, actOn(x, token), desk.InputOf[liaisonInput](x).opinion, x.Input.File)
+}
+
+func (h *liaisonActs) writeOutside(ctx context.Context, x *desk.ActRequest, token string) error {
+	return h.liaison.Refer(ctx, actOn(x, token), x.Entry.Kind, desk.InputOf[liaisonInput](x).addressees[0], x.Input.Note)
+}
+
+func (h *liaisonActs) recordAnswer(ctx context.Context, x *desk.ActRequest, token string) error {
+	in := dossier.Answered{
+		Referral: desk.InputOf[liaisonInput](x).awaited, Opinion: desk.InputOf[liaisonInput](x).opinion,
+		Amount: desk.InputOf[liaisonInput](x).amount,
+	}
+	return h.liaison.Answer(ctx, actOn(x, token), in, x.Input.File)
+}
+
+func (h *liaisonActs) stopWaiting(ctx context.Context, x *desk.ActRequest, token string) error {
+	return h.liaison.Lapse(ctx, actOn(x, token), desk.InputOf[liaisonInput](x).awaited, x.Input.Reason)
+}
+
+func (h *liaisonActs) settleDuty(ctx context.Context, x *desk.ActRequest, token string) error {
+	return h.liaison.Settle(ctx, actOn(x, token), desk.InputOf[liaisonInput](x).settlement, x.Input.Reason, x.Input.File)
+}
+
+func (h *liaisonActs) returnPart(ctx context.Context, x *desk.ActRequest, token string) error {
+	in := dossier.PartReturned{Step: x.Typed.Get("part"), Method: x.Input.Method, Note: x.Input.Reason}
+	return h.liaison.ReturnPart(ctx, actOn(x, token), in)
+}

@@ -1,0 +1,49 @@
+// Package consultation is the pages of consultation: questions to other offices and outside bodies, financial duties,
+// and partial results.
+package consultation
+
+import (
+	"motcua/node/act"
+	"motcua/node/internal/feature/desk"
+	"motcua/node/internal/feature/payment"
+	"motcua/node/internal/feature/portal"
+	"motcua/node/internal/site"
+)
+
+// Mount mounts the acts of the work with others, and shows that work on the pages of a dossier.
+func Mount(h *site.Host, atPortal *portal.Feature, atDesk *desk.Feature, payments *payment.Feature) {
+	h.Job(h.Office.Liaison.Jobs()...)
+	mountConsultationActs(atDesk.Acts, &liaisonActs{liaison: &h.Office.Liaison, fees: payments.Acts})
+	atPortal.Slots.Dossier.Add(func(c *site.Request, s portal.DossierSlot) error {
+		s.Page.Liaison, s.Page.Standing.Do = LiaisonOf(c, s.Dossier), liaisonAdvice(c.Lang, s.Dossier, s.Page.Standing.Do)
+		return nil
+	})
+	atDesk.Slots.Dossier.Add(func(c *site.Request, s desk.DossierSlot[desk.DeskDossier]) error {
+		s.Page.Liaison, s.Page.Prints = LiaisonOf(c, s.Dossier), append(liaisonPrints(c, s.Dossier), s.Page.Prints...)
+		return nil
+	})
+	atDesk.Slots.Act.Add(func(_ *site.Request, s desk.ActSlot) error {
+		s.Page.Before = append(s.Page.Before, lateLinks(s.Act)...)
+		return nil
+	})
+}
+
+func mountConsultationActs(acts *desk.ActPages, h *liaisonActs) {
+	acts.Handle(act.Consulted, desk.ActHandler{Do: h.consultOffices})
+	acts.Handle(act.Opined, desk.ActHandler{Do: h.giveOpinion, Lead: leadWithQuestion})
+	acts.Handle(act.Referred, desk.ActHandler{Do: h.writeOutside})
+	acts.Handle(act.DutyAsked, desk.ActHandler{Do: h.writeOutside})
+	acts.Handle(act.Answered, desk.ActHandler{Do: h.recordAnswer})
+	acts.Handle(act.Lapsed, desk.ActHandler{Do: h.stopWaiting})
+	acts.Handle(act.DutySettled, desk.ActHandler{Do: h.settleDuty})
+	acts.Handle(act.PartReturned, h.fees.Settled(desk.ActHandler{Do: h.returnPart}))
+	acts.Field(act.Question, desk.ActField{Show: h.askedWhatFields})
+	acts.Field(act.Consultees, desk.ActField{Show: h.consulteeFields, Read: h.readConsultees})
+	acts.Field(act.Addressee, desk.ActField{Show: h.addresseeFields, Read: h.readAddressee})
+	acts.Field(act.Awaited, desk.ActField{Show: awaitedFields, Read: readAwaited})
+	acts.Field(act.Opinion, desk.ActField{Show: opinionFields, Read: readOpinion})
+	acts.Field(act.Settlement, desk.ActField{Show: settlementFields, Read: readSettlement})
+	acts.Field(act.Enclosure, desk.ActField{Show: enclosureFields, Files: true})
+	acts.Field(act.Part, desk.ActField{Show: h.partFields, Read: readPart})
+	acts.Field(act.Remark, desk.ActField{Show: remarkFields})
+}

@@ -1,0 +1,188 @@
+package correction
+
+import (
+	"net/http"
+	"net/url"
+	"slices"
+	"strings"
+
+	"motcua/directory"
+	"motcua/node/act"
+	"motcua/node/dossier"
+	"motcua/node/internal/feature/desk"
+	"motcua/node/internal/feature/scanning"
+	"motcua/node/internal/present"
+	"motcua/node/internal/rectify"
+	"motcua/node/internal/site"
+	"motcua/node/internal/ui"
+	"motcua/node/premises"
+	"motcua/node/proposal"
+	"motcua/node/sheet"
+	"motcua/node/view"
+)
+
+// correctionPages let staff correct the details of a dossier.
+type correctionPages struct {
+	corrections *rectify.Corrections
+	dossiers    *desk.DossierPages
+}
+
+// rectify shows the details of a dossier as a form, and corrects what was changed in it.
+func (h *correctionPages) rectify(c *site.Request, a directory.Account) (err error) {
+	typed := url.Values{}
+	if c.R.Method == http.MethodPost {
+		if typed, err = c.Post(); err != nil {
+			return err
+		}
+	}
+	v, err := h.dossiers.Load(c, a)
+	if err != nil {
+		return err
+	}
+	why, offered := desk.Allowed(v, act.Rectified)
+	switch {
+	case !offered:
+		return site.ErrNotFound
+	case why != nil:
+		return why
+	}
+	f := newDetailsForm(c, v, typed)
+	if f.ask(); f.Stores() {
+		e := rectify.Edit{Was: v.Details(), Now: f.now, Reason: site.Multiline(typed, "reason")}
+		if err = h.corrections.Correct(c.R.Context(), a, v.Chain, e, c.Token(a, typed)); err == nil {
+			return c.RedirectDone(desk.DossierPath(v), rectifiedNotice(v))
+		}
+		if f.Refused(err, func(dossier.RuleCode) string { return "" }); f.Err != nil {
+			return f.Err
+		}
+	}
+	form := f.Finish("")
+	out := Rectify{
+		Form: ui.Form{Once: site.NewOnce(), Problems: form.Problems}, Hidden: form.Hidden,
+		Parts: f.Parts, Bar: desk.DossierBar(c, v), Lead: c.Lang.T("rectify.lead"),
+		Back: c.Base() + desk.DossierPath(v), Action: c.Base() + desk.ActPath(v, act.Rectified),
+	}
+	if v.IsChild {
+		out.Lead = c.Lang.T("rectify.lead_child", c.OfficeName(v.Office))
+	}
+	if len(v.Results) > 0 {
+		out.Warnings = append(out.Warnings, c.Lang.T("rectify.has_result"))
+	}
+	sent, err := h.sentCorrection(c, v)
+	if err != nil {
+		return err
+	}
+	out.Warnings = append(out.Warnings, sent...)
+	scanning.ViewPapers(c, v)
+	return c.Show(out)
+}
+
+func rectifiedNotice(v view.Dossier) string {
+	if v.IsChild {
+		return "rectify_sent"
+	}
+	return act.Of(act.Rectified).Name
+}
+
+// sentCorrection says that a correction of this office waits for the root, or was not recorded there.
+func (h *correctionPages) sentCorrection(c *site.Request, v view.Dossier) ([]string, error) {
+	if !v.IsChild {
+		return nil, nil
+	}
+	r, err := h.corrections.Open(v.Chain)
+	if err != nil || r.At == 0 {
+		return nil, err
+	}
+	at := c.Lang.Time(premises.Millis(r.At))
+	words := c.Lang.T("rectify.declined", at, c.In(r.Declined))
+	if r.Waits() {
+		words = c.Lang.T("rectify.waits", at, c.OfficeName(v.Office))
+	}
+	var values []string
+	for _, row := range present.ChangeRows(c, rectify.Changes(c.Lang, v.Procedure, r.Correction.Was, r.Correction.Now)) {
+		values = append(values, row.Label+": "+row.Value)
+	}
+	return []string{words + " " + strings.Join(values, "; ") + "."}, nil
+}
+
+// detailWarnings are what an officer must know of the details of a dossier before working on it.
+func (h *correctionPages) detailWarnings(c *site.Request, v view.Dossier) ([]string, error) {
+	out, err := h.sentCorrection(c, v)
+	if isEmpty(v) && !v.Status.Ended() {
+		out = append(out, c.Lang.T("rectify.empty"))
+	}
+	if correctedAfterResult(c, v) {
+		out = append(out, c.Lang.T("rectify.after_result"))
+	} else if mayHaveCrossedResult(c, v) {
+		out = append(out, c.Lang.T("rectify.crossed_result"))
+	}
+	return out, err
+}
+
+// isEmpty tells that a dossier has no paper, no file and no answer.
+func isEmpty(v view.Dossier) bool {
+	answers := strings.Trim(string(v.Answers), "{} ")
+	return len(v.Papers)+len(v.Details().Papers) == 0 && answers == ""
+}
+
+// lastResult is the event that gave the last result; zero for none.
+func lastResult(v view.Dossier) (given sheet.Event) {
+	for _, e := range v.History {
+		gives := e.Kind == act.Registered || len(v.Results) > 0 && (e.Kind == act.Decided || e.Kind == act.Corrected)
+		if gives && e.At >= given.At {
+			given = e
+		}
+	}
+	return given
+}
+
+// correctedInSubstance tells whether some of the corrections have changed something that a result can bear.
+func correctedInSubstance(c *site.Request, v view.Dossier, counts func(dossier.Correction) bool) bool {
+	some := slices.DeleteFunc(slices.Clone(v.Corrections), func(k dossier.Correction) bool { return !counts(k) })
+	return slices.ContainsFunc(rectify.Net(c.Lang, v.Procedure, some), rectify.Change.OfSubstance)
+}
+
+// correctedAfterResult tells that something which a result can bear was corrected since the last one was given.
+func correctedAfterResult(c *site.Request, v view.Dossier) bool {
+	given := int64(lastResult(v).At)
+	return given > 0 && correctedInSubstance(c, v, func(k dossier.Correction) bool { return k.At >= given })
+}
+
+// mayHaveCrossedResult tells of such a correction that was made elsewhere while the deciding office had the dossier.
+// No chain says when it arrived there: a cut line or a node that waits for its upgrade holds it up.
+func mayHaveCrossedResult(c *site.Request, v view.Dossier) bool {
+	given, asked := lastResult(v), int64(0)
+	for _, e := range v.History {
+		if e.Kind == act.Requested && e.To.Code == given.Office.Code && e.At <= given.At {
+			asked = int64(e.At)
+		}
+	}
+	return given.Child && !v.Status.Ended() && correctedInSubstance(c, v, func(k dossier.Correction) bool {
+		return k.At >= asked && k.From.Office != string(given.Office.Code)
+	})
+}
+
+// DraftCorrections tell specialist and signatory what was corrected since a draft was made, with both values.
+func DraftCorrections(c *site.Request, k *proposal.Case) (out []string) {
+	for _, row := range present.ChangeRows(c, k.Corrected(c.Lang)) {
+		out = append(out, c.Lang.T("rectify.draft", row.Label, row.Value))
+	}
+	if len(out) > 0 && k.Proposal.Stage == proposal.Outdated {
+		out = slices.Insert(out, 0, c.Lang.T("rectify.draft_do"))
+	}
+	if len(out) > maxDraftCorrections+1 {
+		out = append(out[:maxDraftCorrections], c.Lang.T("rectify.draft_more", len(out)-maxDraftCorrections))
+	}
+	return out
+}
+
+// maxDraftCorrections bounds the lines above a draft: entering a whole form corrects dozens of values.
+const maxDraftCorrections = 12
+
+// correctionNews tells an applicant of the last correction.
+func correctionNews(c *site.Request, v view.Dossier) []string {
+	if n := len(v.Corrections); n > 0 {
+		return []string{c.Lang.T("rectify.mine", c.Lang.Time(premises.Millis(v.Corrections[n-1].At)))}
+	}
+	return nil
+}

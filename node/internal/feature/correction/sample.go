@@ -1,0 +1,26 @@
+package correction
+
+import (
+	"motcua/node/internal/ui"
+	"motcua/node/internal/ui/sampler"
+)
+
+// Samples adds the feature's pages in each of their states.
+func Samples(s *sampler.Sampler) {
+	l := s.Lang
+	p := Rectify{
+		Form: ui.Form{Once: "sample"}, Lead: l.T("rectify.lead"), Back: "/x", Action: "/x",
+		Bar: ui.Bar{Code: sampler.SampleCounterCode, Applicant: "Nguyễn Văn Hãi", Procedure: s.Say("Khai sinh", "Birth")},
+		Parts: []ui.Part{
+			{Title: l.T("counter.subject"), Fields: []ui.Field{
+				sampler.SampleTypedLine(s, "name", "register.name", "Nguyễn Văn Hải"),
+				sampler.SampleTypedLine(s, "phone", "register.phone", ""),
+			}},
+			{Fields: []ui.Field{sampler.SampleTypedLine(s, "reason", "rectify.reason", "")}},
+		},
+	}
+	s.AddDesk("rectify", p)
+	p.Warnings = []string{l.T("rectify.has_result")}
+	p.Problems = []ui.Problem{{Field: "reason", Text: l.T("fault.reason")}}
+	s.AddDesk("rectify-wrong", p)
+}

@@ -1,0 +1,198 @@
+package counter
+
+import (
+	"cmp"
+	"net/http"
+	"net/url"
+	"time"
+
+	"motcua/crypto/digest"
+	"motcua/directory"
+	"motcua/node/act"
+	"motcua/node/counter"
+	"motcua/node/dossier"
+	"motcua/node/filing"
+	"motcua/node/internal/feature/national"
+	"motcua/node/internal/feature/payment"
+	"motcua/node/internal/feature/printing"
+	"motcua/node/internal/feature/search"
+	"motcua/node/internal/present"
+	"motcua/node/internal/site"
+	"motcua/node/internal/ui"
+	"motcua/node/letter"
+	"motcua/node/papers"
+	"motcua/node/persons"
+	"motcua/node/premises"
+	"motcua/node/till"
+	"motcua/node/view"
+)
+
+// counterPages receive people who come with paper. counter_form.go says how their forms work.
+type counterPages struct {
+	brought   *broughtPages
+	catalogue *search.Catalogue
+	desk      *view.Desk
+	holdings  *papers.Holdings
+	links     *persons.Links
+	nation    *national.NationFacts
+	lookup    *site.Lookup
+	offices   site.OfficeTables
+	province  counterWhom
+	reception *counter.Reception
+	register  *persons.Register
+	till      *till.Till
+
+	confirmed *site.Repeats // what a confirmation has done, until the next page has said it
+	ifToday   func(*site.Request, directory.Limit) *ui.Due
+	inCharge  func(*site.Request, directory.Procedure) []directory.Office
+	nextDay   func(days int) directory.Date
+	roles     func(directory.Account) []directory.Role
+}
+
+// receive is the page of one dossier.
+func (h *counterPages) receive(c *site.Request, a directory.Account) error {
+	g, err := h.open(c, a)
+	if err != nil {
+		return err
+	}
+	if digits := g.Values.Get("identity"); g.Posts && filing.IsTicket(digits) {
+		return h.brought.scan(c, premises.Citizen{Account: a}, digits)
+	}
+	f := &visitForm{counterForm: g}
+	c.AsksForm = true // the counter's script brings the form in later
+	f.openBrought()
+	beforePrinting(f)
+	if f.ask(); printsVisit(f) {
+		return sendVisitForm(f)
+	}
+	blank := f.visit.Applicant == dossier.Applicant{} && site.Typed(g.Values, "q") == "" &&
+		f.whom == "self" && f.visit.Intake.Channel == dossier.InPerson
+	if g.Stores() {
+		if err = f.reuseHeld(); err == nil {
+			err = g.store([]counter.Visit{f.visit}, url.Values{})
+		}
+		if err == nil {
+			f.releaseBrought()
+			return nil
+		}
+		g.Refused(err, func(code dossier.RuleCode) string { return visitFields[code] })
+	}
+	if blank && !g.Posts {
+		g.GoTo("identity")
+	}
+	out := Counter{Growing: g.Finish(f.rest), Parts: g.Parts}
+	out.Known, out.Open = f.subject.Identity != "", f.openDossiers()
+	out.Print = offerVisitForm(f)
+	if f.unconfirmed && f.accepts() && out.Ready {
+		out.Ready, out.Advice = false, c.Lang.T("counter.confirm_next")
+		if f.warned {
+			out.Advice, out.Warns = c.Lang.T("counter.unconfirmed"), true
+		}
+	}
+	if out.Sums = f.sums(); f.outcome != "" {
+		out.Button = c.Lang.T("counter.outcome." + f.outcome)
+	}
+	return g.answer(&out, &out.Growing, blank)
+}
+
+// visitFields are where the officer mends what a rule refuses.
+var visitFields = map[dossier.RuleCode]string{
+	counter.RulePerson: "name", counter.RuleAuthority: "right-date", counter.RuleInCharge: "office",
+	dossier.RuleProcedure: "q", dossier.RuleDate: "until",
+	dossier.RuleRelief: payment.FeePrefix + "fee-reason", dossier.RuleOwed: payment.FeePrefix + "means",
+	dossier.RuleReceipt: payment.FeePrefix + "number", dossier.RuleUncharged: payment.FeePrefix + "means",
+}
+
+// store receives visits, and leads to an empty form below their codes.
+func (g *counterForm) store(visits []counter.Visit, query url.Values) (err error) {
+	for i := range visits {
+		if visits[i].Intake.Authority.Mandate { // it names the account
+			continue
+		}
+		if visits[i].Applicant.Account, err = g.links.AccountOf(visits[i].Applicant); err != nil {
+			return err
+		}
+	}
+	all, err := g.reception.ReceiveAll(g.Call.R.Context(), g.actor, visits, g.Values.Get("once"))
+	if err != nil {
+		return err
+	}
+	for _, s := range all {
+		query.Add("done", s.Chain.String())
+	}
+	return g.Call.Redirect(site.PathOf(g.Call) + "?" + query.Encode())
+}
+
+// answer shows a page with the dossiers that were just received. Enter in the blank form below them prints.
+func (g *counterForm) answer(p ui.Page, form *ui.Growing, blank bool) error {
+	chains := g.Call.R.URL.Query()["done"]
+	if blank && g.Posts && !g.Values.Has("look") && !g.unread {
+		chains = g.Values["done"]
+	}
+	for _, id := range chains[:min(len(chains), counter.MaxVisits)] {
+		chain, err := digest.Parse(id)
+		if err != nil {
+			return site.ErrNotFound
+		}
+		v, err := g.desk.Dossier(g.Call.R.Context(), g.actor, chain)
+		if err != nil {
+			return err
+		}
+		form.Given = append(form.Given, givenOf(g.Call, v))
+		form.Hidden = append(form.Hidden, ui.Row{Label: "done", Value: id})
+	}
+	switch {
+	case g.Err != nil:
+		return g.Err
+	case g.Posts && len(form.Given) > 0:
+		http.Redirect(g.Call.W, g.Call.R, form.Given[0].Sheets[0].A4, http.StatusSeeOther)
+		return nil
+	}
+	return g.Call.Show(p)
+}
+
+// givenOf says what the officer tells the person, and what there is to print.
+func givenOf(c *site.Request, v view.Dossier) ui.Given {
+	out := ui.Given{
+		Heading: c.Lang.T("counter.received"), Code: cmp.Or(v.Code, v.Alias),
+		URL: c.Base() + "/desk/dossiers/" + v.Chain.String(), Facts: []string{v.Applicant.Name},
+	}
+	kind, label := letter.Receipt, "counter.print_receipt"
+	switch due := present.DueOf(c, v); {
+	case v.Status == dossier.StatusRefused:
+		out.Heading, kind, label = c.Lang.T("counter.refused"), letter.Refuse, "counter.print_refusal"
+	case v.Code == "":
+		out.Heading, kind, label = c.Lang.T("counter.asked"), letter.Ask, "counter.print_ask"
+	case v.Status.Ended():
+		out.Heading = c.Lang.State(v.Status).Label
+	case due != nil:
+		when, scan := cmp.Or(due.Promise, dueWords(c, due.At)), act.Of(act.Scanned)
+		out.Facts = append(out.Facts, c.In(v.Procedure.Name), c.Lang.T("due.title")+": "+when)
+		if v.Intake != nil && v.Intake.InCharge != "" {
+			out.Facts = append(out.Facts, c.Lang.T("counter.scan_for"))
+		}
+		out.Links = append(out.Links, ui.Link{URL: out.URL + "/" + scan.Name, Label: c.Lang.T(scan.Words().Label)})
+	}
+	out.Sheets = []ui.Print{printing.DeskPrint(c, v.Chain, kind, 0)}
+	if out.Sheets[0].Label = c.Lang.T(label); printing.HasAnswers(v) {
+		out.Sheets = append(out.Sheets, printing.OfferDeskForm(c, v)...)
+		out.Sheets[1].Label = c.Lang.T("formprint.to_sign")
+	}
+	if v.Bill == nil {
+		return out
+	}
+	for _, p := range v.Bill.Payments {
+		out.Facts = append(out.Facts, c.Lang.T("counter.paid", c.Lang.Money(p.Amount)))
+		at := payment.ReceiptURL(c, p)
+		out.Sheets = append(out.Sheets,
+			ui.Print{Label: c.Lang.T("counter.print_money"), A4: at, Roll: at + "&paper=80"})
+	}
+	if owed := v.Bill.Owed(); owed > 0 {
+		out.Facts = append(out.Facts, c.Lang.T("counter.owed", c.Lang.Money(owed)))
+	}
+	return out
+}
+
+func dueWords(c *site.Request, at time.Time) string {
+	return c.Lang.Weekday(at) + ", " + c.Lang.Clock(at)
+}

@@ -1,0 +1,221 @@
+package counter
+
+import (
+	"cmp"
+	"encoding/json"
+	"errors"
+	"fmt"
+	"net/url"
+	"slices"
+	"strconv"
+
+	"motcua/directory"
+	"motcua/directory/input"
+	"motcua/directory/tariff"
+	"motcua/node/counter"
+	"motcua/node/dossier"
+	"motcua/node/form"
+	"motcua/node/internal/feature/desk"
+	"motcua/node/internal/feature/payment"
+	"motcua/node/internal/present"
+	"motcua/node/internal/site"
+	"motcua/node/internal/ui"
+	"motcua/node/persons"
+	"motcua/node/text"
+	"motcua/node/till"
+)
+
+// copiesForm is the form of same-day work: one line for each person and paper.
+type copiesForm struct {
+	*counterForm
+	offer     till.Offer // of the procedure, before anything is counted
+	questions *form.Form // of the procedure; nil where they cannot be read
+
+	visits   []counter.Visit
+	prefixes []string // of the fields of each visit
+	amounts  []uint64 // đồng
+	rest     string   // the first field of the first empty line
+}
+
+// copies is the page of same-day work.
+func (h *counterPages) copies(c *site.Request, a directory.Account) error {
+	g, err := h.open(c, a)
+	if err != nil {
+		return err
+	}
+	f := &copiesForm{counterForm: g}
+	if !f.askWork() {
+		return c.Show(Copies{})
+	}
+	f.askLines()
+	if g.Stores() {
+		if err = g.store(f.visits, url.Values{"procedure": {f.offer.Procedure.Code}}); err == nil {
+			return nil
+		}
+		g.Refused(err, func(code dossier.RuleCode) string {
+			if fault, ok := errors.AsType[*counter.Fault](err); ok && code != dossier.RuleReceipt {
+				return f.prefixes[fault.Visit] + "name"
+			}
+			return "number"
+		})
+	}
+	out := Copies{Growing: g.Finish(f.rest), Parts: g.Parts}
+	if out.Ready {
+		var sum uint64
+		for _, n := range f.amounts {
+			sum += n
+		}
+		out.Button, out.Sums = c.Lang.T("copies.do"), []ui.Row{
+			{Label: c.Lang.T("copies.lines"), Value: strconv.Itoa(len(f.visits))},
+			{Label: c.Lang.T("counter.fee"), Value: c.Lang.Money(sum)},
+		}
+	}
+	code := f.offer.Procedure.Code
+	out.Hidden = append(out.Hidden, ui.Row{Label: "was-procedure", Value: code})
+	return g.answer(&out, &out.Growing, len(f.visits) == 0 && g.Values.Get("was-procedure") == code)
+}
+
+func countedBy(o till.Offer, unit tariff.Unit) bool {
+	return slices.ContainsFunc(o.Lines, func(l tariff.Line) bool { return l.Rate.Per == unit })
+}
+
+// askWork asks which procedure it is, and tells whether the office has any. Those priced by the page come first.
+func (f *copiesForm) askWork() bool {
+	var all []till.Offer
+	for _, p := range f.lookup.Procedures.Procedures(f.Call.Date()) {
+		if dossier.AtOnce(p) && f.reception.OfficeFor(p) == f.Call.Here {
+			all = append(all, f.till.Offer(f.actor, p, tariff.Case{Channel: dossier.InPerson.Tariff()}))
+		}
+	}
+	if len(all) == 0 {
+		return false
+	}
+	slices.SortStableFunc(all, func(a, b till.Offer) int {
+		return present.OneIf(countedBy(b, tariff.PerPage)) - present.OneIf(countedBy(a, tariff.PerPage))
+	})
+	code := cmp.Or(f.Values.Get("procedure"), f.Call.R.URL.Query().Get("procedure"))
+	chosen := max(0, slices.IndexFunc(all, func(o till.Offer) bool { return o.Procedure.Code == code }))
+	list := ui.Field{Name: "procedure", Label: f.Lang.T("label.procedure"), Kind: ui.RadioField}
+	for i, o := range all {
+		p := o.Procedure
+		list.Options = append(list.Options, ui.Option{Value: p.Code, Label: f.Call.In(p.Name), Chosen: i == chosen})
+	}
+	f.offer = all[chosen]
+	f.questions, _ = site.CompileForm(f.Call, f.offer.Procedure)
+	f.Begin(f.Lang.T("label.procedure") + ": " + list.Options[chosen].Label)
+	f.Add(list)
+	f.Part().Folded = true
+	return true
+}
+
+func LinePrefix(i int) string { return "p" + strconv.Itoa(i+1) + "-" }
+
+// linesTyped are the lines in which something is typed.
+func (f *copiesForm) linesTyped() (out []int) {
+	for i := range counter.MaxVisits {
+		given := func(name string) bool { return site.Typed(f.Values, LinePrefix(i)+name) != "" }
+		if slices.ContainsFunc([]string{"identity", "name", "pages", "copies", "amount", "paper", "book"}, given) {
+			out = append(out, i)
+		}
+	}
+	return out
+}
+
+// askLines asks for the people. There are at least three lines, and an empty one after the last.
+func (f *copiesForm) askLines() {
+	used := f.linesTyped()
+	for i := range min(slices.Max(append(used, 1))+2, counter.MaxVisits) {
+		prefix, lacks := LinePrefix(i), f.lacks
+		f.Begin(f.Lang.T("copies.person", i+1))
+		v := f.askLine(prefix)
+		if !slices.Contains(used, i) {
+			f.rest, f.lacks = cmp.Or(f.rest, prefix+"identity"), lacks
+			continue
+		}
+		offer := f.till.Offer(f.actor, f.offer.Procedure, v.Fee.Case(tariff.Case{Channel: dossier.InPerson.Tariff()}))
+		amount, said := chargedSum(v.Fee, offer)
+		if said && len(lacks) == len(f.lacks) {
+			f.Part().Title += ": " + f.Lang.Money(amount)
+		}
+		f.visits, f.prefixes, f.amounts = append(f.visits, v), append(f.prefixes, prefix), append(f.amounts, amount)
+	}
+	f.need(len(used) == 0, f.rest, "copies.nobody")
+	if !f.offer.Electronic && len(f.offer.Lines) > 0 {
+		f.askPad()
+	}
+	f.shows(f.offer.Procedure.Code, f.amounts, len(f.lacks))
+}
+
+func (f *copiesForm) askLine(prefix string) counter.Visit {
+	who := f.person(prefix, "copies.identity", "register.name")
+	f.need(who.Name == "", prefix+"name", "counter.no_name")
+	who.Address = site.Typed(f.Values, prefix+"address")
+	f.Hidden = append(f.Hidden, ui.Row{Label: prefix + "address", Value: who.Address})
+	if known := who.checked; persons.SameName(known.Name, who.Name) {
+		who.Phone, who.Email = known.Phone, known.Email
+	}
+	v := counter.Visit{Procedure: f.offer.Procedure.Code, InCharge: f.Call.Here, Applicant: who.Applicant, Done: true}
+	f.askQuantity(prefix, &v)
+	v.Intake.Subject, v.Note = f.Line(prefix+"paper", "copies.paper"), f.Line(prefix+"book", "copies.book")
+	if len(f.offer.Lines) == 0 {
+		return v
+	}
+	for _, relief := range payment.ReliefFields(f.Call, f.offer.Reliefs, prefix+"relief", f.Values) {
+		relief.Hint, relief.Optional, v.Fee.Relief = "", false, f.Values.Get(relief.Name)
+		f.Add(relief)
+	}
+	if v.Fee.Means = dossier.Cash; f.tick(prefix+"transfer", "copies.transfer") {
+		v.Fee.Means = dossier.Transfer
+	}
+	return v
+}
+
+// askQuantity asks for what the fee depends on. The counts also answer the procedure's form, where it asks for them.
+func (f *copiesForm) askQuantity(prefix string, v *counter.Visit) {
+	answers := map[string]uint64{}
+	count := func(id, label string) uint64 {
+		n := f.Number(prefix+id, label, tariff.MaxCount)
+		f.need(site.Typed(f.Values, prefix+id) == "", prefix+id, "counter.no_count", f.Lang.T(label))
+		if slices.ContainsFunc(desk.FieldsOf(f.questions), func(q form.Field) bool { return q.ID == id }) {
+			answers[id] = n
+		}
+		return n
+	}
+	if countedBy(f.offer, tariff.PerPage) {
+		v.Fee.Pages = count("pages", "copies.pages")
+	}
+	if countedBy(f.offer, tariff.PerCase) {
+		v.Fee.Cases = count("copies", "till.cases")
+	} else {
+		v.Fee.Copies = count("copies", "till.copies")
+	}
+	v.Answers, _ = json.Marshal(answers) // numbers, which never fail
+	if i := slices.IndexFunc(f.offer.Lines, func(l tariff.Line) bool { return l.Open }); i >= 0 {
+		amount, ok := input.Money(f.Line(prefix+"amount", "copies.amount"))
+		f.need(!ok, prefix+"amount", "fault.money")
+		v.Fee.Amounts = map[int]uint64{f.offer.Lines[i].Place: amount}
+	}
+}
+
+// askPad asks for the first receipt of a paper pad. Those who pay get it and the next ones, in their order.
+func (f *copiesForm) askPad() {
+	if !f.Values.Has("number") {
+		f.Values.Set("series", f.offer.Series)
+		f.Values.Set("number", f.offer.Number)
+	}
+	f.Begin(f.Lang.T("copies.pad"))
+	series, first := input.Plain(f.Line("series", "fee.series")), input.Plain(f.Line("number", "copies.first"))
+	next, err := strconv.ParseUint(first, 10, 63)
+	for i := range f.visits {
+		if f.amounts[i] == 0 {
+			continue
+		}
+		if f.need(err != nil, "number", "copies.no_first"); err != nil {
+			return
+		}
+		fee := &f.visits[i].Fee
+		fee.Series, fee.Number = series, fmt.Sprintf("%0*d", len(first), next)
+		f.Note(ui.Tag{Label: fee.Number + ": " + f.visits[i].Applicant.Name, Tone: text.Quiet})
+		next++
+	}
+}

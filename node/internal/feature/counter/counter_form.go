@@ -1,0 +1,243 @@
+package counter
+
+import (
+	"cmp"
+	"errors"
+	"fmt"
+	"maps"
+	"net/http"
+	"net/url"
+	"slices"
+	"strings"
+
+	"motcua/crypto/digest"
+	"motcua/directory"
+	"motcua/directory/input"
+	"motcua/node/dossier"
+	"motcua/node/idcard"
+	"motcua/node/internal/present"
+	"motcua/node/internal/site"
+	"motcua/node/internal/ui"
+	"motcua/node/text"
+)
+
+// A form of the counter is posted several times, and the server keeps nothing in between. Each post looks up what has
+// changed and shows the form again; hidden fields say what was looked up before. A post that brings nothing to look
+// up or to show stores the dossier. So Enter is the only key needed, and nothing is stored that the officer has not
+// seen: no person that the register filled in, no procedure that the search chose, no sum.
+
+// GrowingForm is one post of such a form. Its parts read their fields and add them to the page in one go.
+type GrowingForm struct {
+	Call   *site.Request
+	Lang   text.Lang
+	Values url.Values
+	Posts  bool // false for a form that was kept during a sign-in: that is shown as it was
+	again  bool // the form has stored something before
+
+	Parts  []ui.Part
+	Hidden []ui.Row
+	Grew   bool         // something was looked up or filled in
+	unread bool         // a number or scan could not be read
+	focus  string       // the field that follows from it
+	Faults []ui.Problem // of what was typed
+	lacks  []ui.Problem // what is not typed yet: Enter leads there, and only then is it a fault
+	Err    error        // the first that is not the officer's
+}
+
+// counterForm is such a form at the counter.
+type counterForm struct {
+	GrowingForm
+	*counterPages
+	actor directory.Account
+}
+
+// open reads the form of a request.
+func (h *counterPages) open(c *site.Request, a directory.Account) (g *counterForm, err error) {
+	if !slices.Contains(h.roles(a), directory.DeskOfficer) {
+		return nil, &site.Refusal{Code: http.StatusForbidden, Page: ui.BrokenRule(c.Lang, c.Lang.T("counter.desk_only"))}
+	}
+	g = &counterForm{GrowingForm{Call: c, Lang: c.Lang, Values: url.Values{}, Posts: c.R.Method == http.MethodPost}, h, a}
+	if !g.Posts {
+		kept, _ := c.Unsent.Forms.Show(c.Unsent.Stamps.Owner(a.ID), site.PathOf(c), c.Now())
+		maps.Copy(g.Values, kept.Values)
+		return g, nil
+	}
+	if g.Values, err = c.Post(); err == nil {
+		g.again, err = h.reception.Used(a, g.Values.Get("once"))
+	}
+	return g, err
+}
+
+// changed keeps a value in a hidden field, and tells whether the form before had another.
+func (g *GrowingForm) changed(name, value string) bool {
+	name = "was-" + name
+	if !g.Posts {
+		value = g.Values.Get(name)
+	}
+	if value != "" {
+		g.Hidden = append(g.Hidden, ui.Row{Label: name, Value: value})
+	}
+	differs := value != g.Values.Get(name)
+	g.Grew = g.Grew || differs
+	return differs
+}
+
+// shows makes sure that the officer has seen these facts before the form is stored.
+func (g *GrowingForm) shows(facts ...any) {
+	g.changed("shown", digest.Of(fmt.Appendln(nil, facts...)).Short())
+}
+
+// Forget drops the fields that belong to a person or procedure that is replaced.
+func (g *GrowingForm) Forget(prefixes ...string) {
+	maps.DeleteFunc(g.Values, func(name string, _ []string) bool {
+		return slices.ContainsFunc(prefixes, func(p string) bool { return strings.HasPrefix(name, p) })
+	})
+}
+
+func (g *GrowingForm) GoTo(field string) { g.focus = cmp.Or(g.focus, field) }
+
+func (g *GrowingForm) Fault(wrong bool, field, key string, args ...any) {
+	g.Faults = append(g.Faults, site.FaultIf(wrong, field, g.Lang.T(key, args...))...)
+}
+
+func (g *GrowingForm) need(missing bool, field, key string, args ...any) {
+	g.lacks = append(g.lacks, site.FaultIf(missing, field, g.Lang.T(key, args...))...)
+}
+
+// Begin starts a part of the page; its title may be "".
+func (g *GrowingForm) Begin(title string) { g.Parts = append(g.Parts, ui.Part{Title: title}) }
+
+func (g *GrowingForm) Part() *ui.Part { return &g.Parts[len(g.Parts)-1] }
+
+func (g *GrowingForm) Add(fields ...ui.Field) { g.Part().Fields = append(g.Part().Fields, fields...) }
+
+func (g *GrowingForm) Note(t ui.Tag) { g.Part().Notes = append(g.Part().Notes, t) }
+
+// foldIfEmpty hides the part behind its title unless something is typed in it.
+func (g *GrowingForm) foldIfEmpty() {
+	g.Part().Folded = !slices.ContainsFunc(g.Part().Controls(), func(f *ui.Field) bool {
+		return f.Value != "" && f.Nest == nil
+	})
+}
+
+func (g *GrowingForm) Field(name, label string, kind ui.FieldKind) ui.Field {
+	return ui.Field{Name: name, Label: label, Kind: kind, Value: site.Typed(g.Values, name), MaxBytes: dossier.MaxName}
+}
+
+// Line asks for a line of text and returns it. Here and below, a label is a key of package text.
+func (g *GrowingForm) Line(name, label string) string {
+	g.Add(g.Field(name, g.Lang.T(label), ui.TextField))
+	return site.Typed(g.Values, name)
+}
+
+func (g *GrowingForm) tick(name, label string) bool {
+	g.Add(g.Field(name, g.Lang.T(label), ui.CheckField))
+	return g.Values.Get(name) != ""
+}
+
+// Number asks for a number from 1 to most, and returns 0 for none.
+func (g *GrowingForm) Number(name, label string, most int64) uint64 {
+	g.Add(g.Field(name, g.Lang.T(label), ui.NumberField))
+	n, ok := input.Whole(g.Values.Get(name))
+	if ok && n > 0 && n <= most {
+		return uint64(n)
+	}
+	g.Fault(site.Typed(g.Values, name) != "", name, "counter.bad_number", g.Lang.T(label), 1, most)
+	return 0
+}
+
+// Choice asks for one of some values, the first by default. The words of each have the key label.value.
+func (g *GrowingForm) Choice(name, label string, values ...string) string {
+	f, chosen := ui.Field{Name: name, Label: g.Lang.T(label), Kind: ui.RadioField}, g.Values.Get(name)
+	if !slices.Contains(values, chosen) {
+		g.Grew, chosen = g.Grew || chosen != "", values[0]
+	}
+	for _, v := range values {
+		f.Options = append(f.Options, ui.Option{Value: v, Label: g.Lang.T(label + "." + v), Chosen: v == chosen})
+	}
+	if chosen != values[0] {
+		f.Value = chosen
+	}
+	g.Add(f)
+	return chosen
+}
+
+// Stores checks all fields, and tells whether this post is to be stored.
+func (g *GrowingForm) Stores() bool {
+	for _, p := range g.Parts {
+		for _, f := range p.Controls() {
+			if idcard.IsScan(f.Value) {
+				g.Faults = slices.Insert(g.Faults, 0, ui.Problem{Field: f.Name, Text: g.Lang.T("counter.scan_astray")})
+			}
+			g.Faults = append(g.Faults, ui.Overlong(g.Lang, *f)...)
+		}
+	}
+	if !g.Posts || g.Grew || g.Values.Has("look") || g.Err != nil {
+		return false
+	}
+	if len(g.lacks) > 0 && g.lacks[0].Field == g.Values.Get("was-focus") {
+		g.Faults = append(g.Faults, g.lacks...)
+	}
+	return len(g.Faults)+len(g.lacks) == 0
+}
+
+// Refused puts a rule of the office beside a field. Any other error ends the request.
+func (g *GrowingForm) Refused(err error, fieldOf func(dossier.RuleCode) string) {
+	if rule, ok := errors.AsType[*dossier.Rule](err); ok {
+		g.Faults = append(g.Faults, ui.Problem{Field: fieldOf(rule.Code), Text: g.Call.In(rule.Message)})
+	} else {
+		g.Err = err
+	}
+}
+
+// Finish puts faults and focus into the fields. Rest is the field that has the focus where nothing else needs it; ""
+// is the button.
+func (g *GrowingForm) Finish(rest string) ui.Growing {
+	var next ui.Problem
+	if len(g.lacks) > 0 {
+		next = g.lacks[0]
+		g.GoTo(next.Field)
+	}
+	if g.GoTo(rest); len(g.Faults) > 0 {
+		g.focus = g.Faults[0].Field
+	}
+	g.Hidden = append(g.Hidden, ui.Row{Label: "was-focus", Value: g.focus})
+	there := map[string]bool{}
+	for i, p := range g.Parts {
+		for _, f := range p.Controls() {
+			if f.Name == "" { // a heading, or what holds a hidden part
+				continue
+			}
+			f.Error, there[f.Name] = cmp.Or(f.Error, ui.Form{Problems: g.Faults}.Fault(f.Name)), true
+			if f.Focus = f.Name == g.focus; f.Focus || f.Error != "" {
+				g.Parts[i].Folded = false
+			}
+		}
+	}
+	for i, f := range g.Faults {
+		if !there[f.Field] {
+			g.Faults[i].Field = ""
+		}
+	}
+	once := g.Values.Get("once") // kept, so that a form which is mended uses up one code
+	if once == "" || g.again {
+		once = site.NewOnce()
+	}
+	return ui.Growing{
+		Form: ui.Form{Once: once, Problems: g.Faults}, Hidden: g.Hidden, Button: g.Lang.T("counter.next"),
+		Ready: len(g.Faults)+len(g.lacks) == 0, Next: next.Text, AtEnd: !there[g.focus],
+	}
+}
+
+// AskCounts adds the row of a paper. Of one that was only shown, all numbers are 0.
+func (g *GrowingForm) AskCounts(paper ui.Field) (_ dossier.Handed, n [3]uint8) {
+	row := ui.PaperRow{Paper: paper}
+	for i, kind := range present.CountNames {
+		field := g.Field(paper.Name+"-"+kind, g.Lang.T("counter.count."+kind), ui.NumberField)
+		count, ok := input.Whole(cmp.Or(field.Value, "0"))
+		g.Fault(!ok || count < 0 || count > MaxCount, paper.Name, "counter.bad_number", field.Label, 0, MaxCount)
+		n[i], row.Counts = uint8(count), append(row.Counts, field)
+	}
+	g.Part().Papers = append(g.Part().Papers, row)
+	return dossier.Handed{Originals: n[0], Certified: n[1], Copies: n[2], Shown: n == [3]uint8{}}, n
+}

@@ -1,0 +1,160 @@
+package counter
+
+import (
+	"cmp"
+	"slices"
+	"strconv"
+	"strings"
+
+	"motcua/directory"
+	"motcua/node/dossier"
+	"motcua/node/internal/present"
+	"motcua/node/internal/site"
+	"motcua/node/internal/ui"
+	"motcua/node/papers"
+	"motcua/node/text"
+)
+
+const (
+	MaxCount     = 99 // of one paper, or of sets
+	maxOthers    = 10 // papers that the procedure does not list
+	maxHeldShown = 12
+)
+
+// askPapers asks what was handed in. Nothing is ticked in advance. The list proposes what the procedure requires, with
+// the numbers that it names, or what the office has already; one key or button confirms that.
+func (f *visitForm) askPapers() {
+	held, err := f.holdings.Offer(f.Call.R.Context(), f.actor, f.subject.Identity, f.procedure)
+	f.Err = cmp.Or(f.Err, err)
+	findElsewhere(f)
+	if len(f.procedure.Requirements) > 0 {
+		f.Begin(f.Lang.T("counter.papers"))
+	}
+	nameRelationPapers(f)
+	for _, r := range f.procedure.Requirements {
+		var has papers.Held
+		if i := slices.IndexFunc(held, func(h papers.Held) bool { return h.Fits == r.ID }); i >= 0 {
+			has = held[i]
+			held = slices.Delete(held, i, i+1)
+		}
+		f.askRequired(r, has)
+	}
+	askConsent(f)
+	list := len(f.Parts) - 1
+	f.Begin(f.Lang.T("counter.other_papers"))
+	if len(held) > 0 {
+		f.Part().Title = f.Lang.T("counter.other_held", len(held))
+	}
+	f.askBroughtPapers("")
+	f.askOthers()
+	for _, h := range held[:min(len(held), maxHeldShown)] {
+		if f.askHeld(h, "") {
+			f.visit.Intake.Papers = append(f.visit.Intake.Papers, dossier.Handed{Title: h.Title, Held: true})
+		}
+	}
+	f.foldIfEmpty()
+	offerConfirmation(f, &f.Parts[list])
+}
+
+// proposePaper notes a tick that confirming the list sets. Only a list that was shown before can be confirmed.
+func proposePaper(f *visitForm, tick string) {
+	if f.Values.Has("confirm") && !f.another && !f.subject.fresh {
+		f.Values.Set(tick, "true")
+	}
+	if f.Values.Get(tick) == "" {
+		f.proposed = append(f.proposed, tick)
+	}
+}
+
+// offerConfirmation adds the button that confirms the list. While no paper at all is confirmed, Enter first says so,
+// and the next Enter stores the dossier without papers.
+func offerConfirmation(f *visitForm, list *ui.Part) {
+	f.Grew = f.Grew || f.Values.Has("confirm")
+	if len(f.proposed) == 0 {
+		return
+	}
+	list.Confirm = strings.Join(f.proposed, " ")
+	if f.unconfirmed = len(f.visit.Intake.Papers) == 0; !f.unconfirmed || f.another || f.subject.fresh || !f.accepts() {
+		return
+	}
+	if f.Values.Get("waived") != "" { // the officer has said that this case needs none
+		return
+	}
+	if f.warned = f.Values.Get("was-unconfirmed") != "" || !f.Values.Has("look"); f.warned {
+		f.changed("unconfirmed", "1")
+	}
+}
+
+// askRequired asks for one paper of the procedure. Held is zero where the office has none that fits.
+func (f *visitForm) askRequired(r directory.Requirement, held papers.Held) {
+	name, usual := "has-"+r.ID, [3]uint8{r.Originals, 0, r.Copies}
+	if f.another {
+		f.rest = cmp.Or(f.rest, name)
+		for i, n := range usual {
+			f.Values.Set(name+"-"+present.CountNames[i], strconv.Itoa(int(n)))
+		}
+	}
+	switch {
+	case f.Values.Get(name) != "" || f.Values.Get("held-"+held.ID) != "":
+	case held.ID != "" && !held.Maybe:
+		proposePaper(f, "held-"+held.ID)
+	case f.draft.has(r.ID) || f.elsewhere.proposes(r):
+	case !r.Optional || r.ID == present.FormPaper && f.visit.Intake.Channel != dossier.Assisted:
+		proposePaper(f, name)
+	}
+	tick := f.Field(name, f.Call.In(r.Name), ui.CheckField)
+	if r.Optional {
+		tick.Hint = " " + cmp.Or(f.Call.In(r.Note), f.Lang.T("optional"))
+	}
+	h, counts := f.AskCounts(tick)
+	if tick.Value == "" {
+		f.Fault(counts != usual && !h.Shown, name, "counter.not_ticked", tick.Label)
+		h = dossier.Handed{}
+	}
+	h.Requirement, h.Held = r.ID, held.ID != "" && f.askHeld(held, r.ID)
+	h.Held = f.askBroughtPapers(r.ID) || h.Held
+	h.Held = askElsewhere(f, r) || h.Held
+	if tick.Value != "" || h.Held {
+		f.visit.Intake.Papers = append(f.visit.Intake.Papers, h)
+	} else if !r.Optional {
+		f.missing = append(f.missing, r)
+	}
+}
+
+// askOthers asks for papers that the procedure does not list. Two empty lines follow the last.
+func (f *visitForm) askOthers() {
+	for i, lines := 0, 2; i < maxOthers; i++ {
+		name := "extra-" + strconv.Itoa(i)
+		if i >= lines && !f.Values.Has(name) {
+			return
+		}
+		h, _ := f.AskCounts(f.Field(name, f.Lang.T("counter.other_title"), ui.TextField))
+		if h.Title = site.Typed(f.Values, name); h.Title != "" {
+			f.visit.Intake.Papers, lines = append(f.visit.Intake.Papers, h), i+3
+		}
+		f.Fault(h.Title == "" && !h.Shown, name, "fault.want_title")
+		f.changed(name, h.Title)
+	}
+}
+
+// askHeld offers a paper that the office has, and tells whether it is taken.
+func (f *visitForm) askHeld(h papers.Held, requirement string) bool {
+	tick := f.Field("held-"+h.ID, f.Lang.T("counter.held", text.Address(h.Title, h.Number)), ui.CheckField)
+	tick.Hint = " " + h.Code + ", " + f.Lang.Date(h.At)
+	f.Part().Papers = append(f.Part().Papers, ui.PaperRow{
+		Paper: tick, Held: f.Call.Base() + "/desk/view/" + h.Chain.String() + "?file=" + h.File.Blob.String(),
+	})
+	if tick.Value != "" {
+		f.picks = append(f.picks, papers.Pick{ID: h.ID, Requirement: requirement})
+	}
+	return tick.Value != ""
+}
+
+func (f *visitForm) reuseHeld() (err error) {
+	f.visit.Papers, err = f.holdings.Reuse(f.Call.R.Context(), f.actor, f.subject.Identity, f.picks)
+	f.visit.Papers = append(f.visit.Papers, f.draft.taken...)
+	if err != nil {
+		return err
+	}
+	return takeElsewhere(f)
+}

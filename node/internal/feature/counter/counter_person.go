@@ -1,0 +1,239 @@
+package counter
+
+import (
+	"cmp"
+	"maps"
+	"net/url"
+
+	"motcua/directory"
+	"motcua/node/dossier"
+	"motcua/node/idcard"
+	"motcua/node/internal/present"
+	"motcua/node/internal/site"
+	"motcua/node/internal/ui"
+	"motcua/node/persons"
+	"motcua/node/text"
+)
+
+// attendee is a person on a form of the counter.
+type attendee struct {
+	dossier.Applicant
+	known   persons.Person
+	checked dossier.Applicant // what of that a counter has checked
+	fresh   bool              // looked up by this post
+	scanned bool
+
+	filer       bool // hands in for another
+	card        idcard.Details
+	cardAddress string // of a filer
+}
+
+// person asks for number and name, and fills in what card and register say. The names of its fields have a prefix.
+func (g *counterForm) person(prefix, numberLabel, nameLabel string) (who attendee) {
+	name := prefix + "identity"
+	card, fault := site.TypedCard(g.Values.Get(name))
+	who.Identity, who.scanned = card.Identity, idcard.IsScan(g.Values.Get(name))
+	who.filer = prefix == "filer-"
+	g.keepCard(prefix, g.Values.Get(name), card, &who)
+	if fault == "" || who.scanned { // a broken scan is cleared, so that the next is not typed behind it
+		g.Values.Set(name, card.Identity)
+	}
+	if card.Identity != "" && g.Err == nil {
+		who.known, g.Err = g.register.Find(g.Call.R.Context(), g.actor, card.Identity)
+	}
+	if !who.known.Declared {
+		who.checked = who.known.Applicant
+	}
+	before, filled := g.Values.Get("was-"+name), g.Values.Get("was-"+prefix+"filled")
+	if fault != "" {
+		g.Fault(true, name, fault)
+		g.changed(name, before)
+		g.unread = true
+	} else if who.fresh = g.changed(name, card.Identity) || who.scanned && g.Posts; who.fresh {
+		fills := who.scanned || who.known.Name != ""
+		if before != "" && before != card.Identity && (fills || filled != "") { // else a slip in the number is mended
+			g.Forget(prefix+"name", prefix+"phone", prefix+"address", prefix+"email", prefix+"card", prefix+"twice")
+		}
+		if g.Grew, filled = true, ""; fills {
+			filled = "1"
+			g.fillIn(prefix, card, who.checked)
+		}
+	}
+	g.changed(prefix+"filled", filled)
+	g.takeOffers(prefix, who)
+	g.Line(name, numberLabel)
+	who.Name = g.Line(prefix+"name", nameLabel)
+	if known := who.checked.Name; known != "" && who.Name != "" && !persons.SameName(known, who.Name) {
+		g.Note(ui.Tag{Label: g.Lang.T("counter.other_name", known), Tone: text.Bad})
+	}
+	return who
+}
+
+// fillIn fills in a person. A card that was read well has the last word on name and address. What a counter has
+// checked before fills the fields that are still empty.
+func (g *counterForm) fillIn(prefix string, card idcard.Card, known dossier.Applicant) {
+	if !card.Garbled {
+		g.Values.Set(prefix+"name", cmp.Or(card.Name, site.Typed(g.Values, prefix+"name")))
+		g.Values.Set(prefix+"address", cmp.Or(card.Address, site.Typed(g.Values, prefix+"address")))
+	}
+	if name := site.Typed(g.Values, prefix+"name"); name != "" && !persons.SameName(name, known.Name) {
+		known = dossier.Applicant{}
+	}
+	for field, value := range map[string]string{
+		"name": cmp.Or(known.Name, card.Name), "address": cmp.Or(known.Address, card.Address),
+		"phone": known.Phone, "email": known.Email,
+	} {
+		g.Values.Set(prefix+field, cmp.Or(site.Typed(g.Values, prefix+field), value))
+	}
+	if card.Garbled && (known.Name == "" || known.Address == "") {
+		g.Note(site.Tag(g.Lang, "counter.scan_garbled", text.Wait))
+		g.GoTo(prefix + "name")
+	}
+}
+
+// offers are the details that the officer may take with a tick, by field: what was only declared, and the address on
+// record where the card has another, for people move and keep their cards. Another person's details are not offered.
+func (g *counterForm) offers(prefix string, who attendee) map[string]string {
+	name, offered := site.Typed(g.Values, prefix+"name"), who.known.Offered
+	if name != "" && !persons.SameName(name, who.known.Name) {
+		return nil
+	}
+	all := map[string]string{
+		"phone": offered.Phone, "email": offered.Email, "address": cmp.Or(offered.Address, who.checked.Address),
+	}
+	if name == "" {
+		all["name"] = offered.Name
+	}
+	maps.DeleteFunc(all, func(field, v string) bool { return v == "" || v == site.Typed(g.Values, prefix+field) })
+	return all
+}
+
+// takeOffers fills in the offers that are ticked. The form is then shown again, so the officer sees what is stored.
+func (g *counterForm) takeOffers(prefix string, who attendee) {
+	for field, value := range g.offers(prefix, who) {
+		if g.Values.Get(prefix+"take-"+field) != "" && g.Posts && !who.fresh {
+			g.Values.Set(prefix+field, value)
+			g.Grew = true
+		}
+	}
+	g.Forget(prefix + "take-")
+}
+
+// offer adds a tick for each offer among some fields, and tells whether one of them was only declared.
+func (g *counterForm) offer(prefix string, who attendee, fields ...string) (declared bool) {
+	all := g.offers(prefix, who)
+	for _, field := range fields {
+		value, label := all[field], "counter.take_declared"
+		if field == "address" && value == who.checked.Address {
+			label = "counter.take_recorded"
+		}
+		if value != "" {
+			tick := g.Field(prefix+"take-"+field, g.Lang.T(label, text.Lower(g.Lang.T("register."+field)), value),
+				ui.CheckField)
+			g.Part().Offers = append(g.Part().Offers, tick)
+			declared = declared || label == "counter.take_declared"
+		}
+	}
+	return declared
+}
+
+// contact asks how a person is reached, by some of "phone", "address" and "email". None must be given.
+func (g *counterForm) contact(who *attendee, prefix string, ways ...string) {
+	given := url.Values{}
+	for _, way := range ways {
+		f := g.Field(prefix+way, g.Lang.T("register."+way), ui.TextField)
+		f.Optional = true
+		g.Add(f)
+		given.Set(way, f.Value)
+	}
+	in, faults := site.TypedContact(g.Lang, given, false)
+	who.Phone, who.Address, who.Email = in.Phone, in.Address, in.Email
+	for _, f := range faults {
+		g.Faults = append(g.Faults, ui.Problem{Field: prefix + f.Field, Text: f.Text})
+	}
+	if g.offer(prefix, *who, append([]string{"name"}, ways...)...) {
+		g.Note(site.Tag(g.Lang, "counter.declared", text.Wait))
+	}
+	switch {
+	case who.Identity == "":
+	case who.checked.Name != "":
+		g.Note(site.Tag(g.Lang, "counter.known", text.Good))
+	case who.fresh && who.Name == "":
+		g.GoTo(prefix + "name")
+	case who.fresh && who.Phone == "":
+		g.GoTo(prefix + "phone")
+	}
+}
+
+// askPeople asks whose dossier it is, how it comes, and who brings it.
+func (f *visitForm) askPeople() {
+	f.Begin(f.Lang.T("counter.subject"))
+	f.subject = f.person("", "counter.identity", "counter.name")
+	f.contact(&f.subject, "", "phone", "address", "email")
+	f.need(f.subject.Name == "", "name", "counter.no_name")
+	if directory.KindOf(f.subject.Identity) == directory.Business && f.Values.Get("for") != "organisation" {
+		f.Values.Set("for", "organisation")
+		f.Grew = true
+	}
+	f.Begin("")
+	in := &f.visit.Intake
+	f.whom = f.Choice("for", "counter.for", "self", "another", "organisation")
+	if f.Values.Get("assist") != "" {
+		f.Values.Set("channel", "assisted")
+	}
+	in.Channel = present.Channels[f.Choice("channel", "counter.channel", "counter", "post", "assisted")]
+	f.visit.Applicant, in.Organisation = f.subject.Applicant, f.whom == "organisation"
+	present, prefix := f.subject, ""
+	if f.whom != "self" {
+		f.filer = f.askFiler()
+		present, prefix = f.filer, "filer-"
+	}
+	if present.scanned && present.fresh {
+		f.Values.Set(prefix+"card", "true")
+	}
+	if in.Channel == dossier.Postal {
+		in.PostItem = f.Line("item", "counter.item")
+	} else {
+		in.CardSeen = f.tick(prefix+"card", "counter.card")
+	}
+	if f.subject.Name != "" && len(dossier.TrackNumbers(f.visit.Applicant, in)) == 0 {
+		f.Note(site.Tag(f.Lang, "counter.no_track", text.Wait))
+	}
+}
+
+// askFiler asks who hands in for another, and by what right. An organisation's letter needs nobody.
+func (f *visitForm) askFiler() attendee {
+	f.Begin(f.Lang.T("counter.filer"))
+	in := &f.visit.Intake
+	who := f.person("filer-", "counter.filer_identity", "counter.filer_name")
+	f.contact(&who, "filer-", "phone")
+	f.Fault(who.Identity != "" && who.Identity == f.subject.Identity && !in.Organisation,
+		"filer-identity", "counter.filer_same")
+	findMandates(f, who)
+	rights := []string{"authorised", "related"}
+	if in.Organisation {
+		rights = []string{"representing", "authorised"}
+	}
+	f.Begin("")
+	right := dossier.Authority{Kind: present.Grounds[f.Choice("right", "counter.ground", rights...)]}
+	if right.Kind == dossier.Authorised {
+		right.Number = f.Line("right-number", "counter.ground_number")
+		if f.Line("right-date", "counter.ground_date") != "" {
+			var faults []ui.Problem
+			right.Date, faults = site.TypedDay(f.Lang, f.Values, "right-date")
+			f.Faults = append(f.Faults, faults...)
+		}
+	}
+	right.Relation = f.Line("relation", "counter.relation")
+	if who.Applicant == (dossier.Applicant{}) && in.Organisation && in.Channel == dossier.Postal {
+		return who
+	}
+	f.need(who.Name == "" && who.Identity == "", "filer-identity", "counter.no_filer")
+	f.need(who.Name == "" && who.Identity != "", "filer-name", "counter.no_filer")
+	f.need(right.Kind == dossier.Authorised && right.Number == "" && right.Date == "" &&
+		len(f.elsewhere.mandates) == 0,
+		"right-number", "counter.no_authorisation")
+	f.need(right.Kind == dossier.Related && right.Relation == "", "relation", "counter.no_relation")
+	in.Filer, in.Authority = who.Applicant, right
+	return who
+}

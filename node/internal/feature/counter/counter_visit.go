@@ -1,0 +1,332 @@
+package counter
+
+import (
+	"cmp"
+	"fmt"
+	"slices"
+
+	"motcua/directory"
+	"motcua/directory/fold"
+	"motcua/directory/search"
+	"motcua/directory/tariff"
+	"motcua/node/act"
+	"motcua/node/counter"
+	"motcua/node/dossier"
+	"motcua/node/idcard"
+	"motcua/node/internal/feature/desk"
+	"motcua/node/internal/feature/payment"
+	searchpages "motcua/node/internal/feature/search"
+	"motcua/node/internal/present"
+	"motcua/node/internal/site"
+	"motcua/node/internal/ui"
+	"motcua/node/office"
+	"motcua/node/papers"
+	"motcua/node/persons"
+	"motcua/node/text"
+	"motcua/node/till"
+	"motcua/node/view"
+)
+
+// visitForm is the form of one dossier.
+type visitForm struct {
+	*counterForm
+	visit counter.Visit
+	draft broughtDraft
+
+	subject    attendee
+	filer      attendee
+	whom       string // for whom it is handed in
+	procedure  directory.Procedure
+	another    bool // the procedure is not that of the form before
+	picks      []papers.Pick
+	elsewhere  fromElsewhere
+	missing    []directory.Requirement
+	counts     []ui.Field // questions of the procedure's form that the fee depends on
+	outcome    string     // "" until there is a procedure
+	fee, means string     // in words
+	rest       string     // see growing.finish
+
+	proposed    []string // the ticks that confirming the list would set
+	unconfirmed bool     // papers are proposed, and none at all is ticked
+	warned      bool     // the page says that Enter stores it so
+}
+
+const maxHits = 5
+
+// ask reads the form from top to bottom.
+func (f *visitForm) ask() {
+	if f.askPeople(); f.draft.id != "" {
+		f.Parts[0].Notes = append(f.Parts[0].Notes, site.Tag(f.Lang, "brought.declared", text.Wait))
+	}
+	if !f.askProcedure() {
+		return
+	}
+	f.askBrought()
+	useMandate(f)
+	f.askOffice()
+	f.offerHelp()
+	f.askDuplicate()
+	f.askPapers()
+	askAnswers(f)
+	f.askFacts()
+	if f.askOutcome(); f.accepts() {
+		f.askFee()
+	}
+	in := f.visit.Intake
+	f.shows(f.whom, in.Channel, in.Authority.Kind, f.visit.InCharge, f.outcome, f.fee)
+}
+
+func (f *visitForm) accepts() bool {
+	return f.Values.Get("outcome") != "ask" && f.Values.Get("outcome") != "refuse"
+}
+
+// askProcedure searches by code or words, and tells whether a procedure is chosen.
+func (f *visitForm) askProcedure() bool {
+	f.Begin(f.Lang.T("label.procedure"))
+	words := f.Line("q", "counter.search")
+	found := f.search(words)
+	hits, list := found.Procedures, ui.Field{Name: "procedure", Label: f.Lang.T("counter.hits"), Kind: ui.RadioField}
+	f.need(words == "", "q", "counter.no_procedure")
+	if f.Fault(words != "" && len(hits) == 0, "q", "counter.no_hit"); len(hits) == 0 {
+		return false
+	}
+	if found.Near {
+		list.Label = f.Lang.T("counter.near")
+	}
+	for _, p := range hits[:min(len(hits), maxHits)] {
+		chosen := p.Code == f.Values.Get("procedure")
+		list.Options = append(list.Options, ui.Option{
+			Value: p.Code, Label: f.Call.In(p.Name), Hint: " " + p.Code + " · " + f.Lang.Limit(p.Limit), Chosen: chosen,
+		})
+		if chosen {
+			f.procedure, f.visit.Procedure = p, p.Code
+		}
+	}
+	f.Add(list)
+	if f.need(f.visit.Procedure == "", "procedure", "counter.no_procedure"); f.visit.Procedure == "" {
+		return false
+	}
+	if e := f.nation.Elsewhere(f.Call, f.procedure.Code); e.Label != "" {
+		f.Note(ui.Tag{Label: e.Label, Tone: text.Wait})
+	}
+	if f.another = f.changed("procedure", fmt.Sprint(f.procedure.Code, "/", f.procedure.Version)); f.another {
+		f.Forget("office", "twice", "waived", "outcome", "paper-", "has-", "held-", payment.FeePrefix, payment.FormPrefix)
+		if len(hits) > 1 {
+			f.GoTo("procedure")
+		}
+	}
+	return true
+}
+
+// search finds the procedures of some words. For words that have changed it chooses the best, if one fits.
+func (f *visitForm) search(words string) (found search.Result) {
+	changed, ix := f.changed("q", words), f.catalogue.At(f.Call.Date())
+	switch {
+	case len(fold.Words(words)) == 0 || len(words) > fold.MaxQuery || idcard.IsScan(words):
+	case !changed:
+		found = ix.Search(words, "")
+	default:
+		f.Values.Del("procedure")
+		if found = ix.Search(words, ""); !found.Near && len(found.Procedures) > 0 {
+			f.Values.Set("procedure", found.Procedures[0].Code)
+		}
+	}
+	for _, m := range searchpages.MatterList(f.Call, found.Matters) {
+		f.Note(ui.Tag{Label: m.Name + ": " + m.Whose, Tone: text.Info})
+	}
+	return found
+}
+
+// askOffice asks which office decides, where there is a choice.
+func (f *visitForm) askOffice() {
+	all, usual := f.inCharge(f.Call, f.procedure), f.reception.OfficeFor(f.procedure)
+	if f.visit.InCharge = usual; len(all) == 0 || len(all) == 1 && all[0].Code == usual {
+		return
+	}
+	if !f.Values.Has("office") {
+		f.Values.Set("office", string(usual))
+	}
+	f.visit.InCharge = ""
+	list := ui.Field{Name: "office", Label: f.Lang.T("label.office"), Kind: ui.SelectField}
+	for _, o := range all {
+		chosen := string(o.Code) == f.Values.Get("office")
+		name := f.Call.In(cmp.Or(o.PlaceOn(f.Call.Date()), o.NameOn(f.Call.Date()))) // short, so that typing finds it
+		list.Options = append(list.Options,
+			ui.Option{Value: string(o.Code), Label: name + " (" + string(o.Code) + ")", Chosen: chosen})
+		if chosen {
+			f.visit.InCharge = o.Code
+		}
+	}
+	f.Add(list)
+	f.need(f.visit.InCharge == "" && f.Values.Get("outcome") != "refuse", "office", "fault.office")
+}
+
+// offerHelp leads to an assisted filing where the State takes a procedure online only. askPeople reads the tick.
+func (f *visitForm) offerHelp() {
+	basis := f.reception.OnlineOnly(f.procedure.Code)
+	if basis == "" {
+		return
+	}
+	f.Note(ui.Tag{Label: f.Lang.T("counter.online_only", basis), Tone: text.Wait})
+	if f.visit.Intake.Channel == dossier.InPerson {
+		f.Begin("")
+		f.tick("assist", "counter.assist")
+	}
+}
+
+// askDuplicate has the officer confirm a second open dossier of one procedure. A form that is sent again is not the
+// duplicate of its own dossier.
+func (f *visitForm) askDuplicate() {
+	open := f.subject.known.Open
+	i := slices.IndexFunc(open, func(d persons.Open) bool { return d.ProcCode == f.procedure.Code })
+	if i >= 0 && f.Values.Get("outcome") != "refuse" {
+		f.need(!f.tick("twice", "counter.twice") && !f.again, "twice", "counter.duplicate", open[i].Code)
+		f.Note(ui.Tag{Label: f.Lang.T("counter.duplicate_note", open[i].Code), Tone: text.Bad})
+	}
+}
+
+func (f *visitForm) openDossiers() (out []OpenDossier) {
+	for _, d := range f.subject.known.Open {
+		out = append(out, OpenDossier{
+			Link:      ui.Link{URL: f.Call.Base() + "/desk/dossiers/" + d.Chain.String(), Label: d.Code},
+			Procedure: f.Call.In(d.Procedure), Tag: ui.StateTag(f.Lang, d.Status), Same: d.ProcCode == f.procedure.Code,
+		})
+	}
+	return out
+}
+
+// askFacts asks for what the receipt says beyond person, procedure and papers. Each has a usual answer.
+func (f *visitForm) askFacts() {
+	in := &f.visit.Intake
+	f.Begin(f.Lang.T("counter.more"))
+	in.Subject = f.Line("subject", "counter.matter")
+	in.Sets = uint8(f.Number("sets", "counter.sets", MaxCount))
+	in.Helper.Name = f.Line("helper", "counter.helper")
+	in.ReturnBy = f.Choice("return", "counter.return", dossier.AtDesk, dossier.ByPost, dossier.Electronic)
+	f.askReturnDesk()
+	f.need(in.ReturnBy == dossier.ByPost && f.subject.Address == "", "address", "counter.no_address")
+	if in.ReturnBy == dossier.Electronic {
+		if account, err := f.links.AccountOf(f.visit.Applicant); err == nil && account == "" {
+			f.Note(site.Tag(f.Lang, "counter.no_account", text.Wait))
+		}
+	}
+	f.foldIfEmpty()
+}
+
+// askOutcome asks what is to become of the dossier, and for what that needs.
+func (f *visitForm) askOutcome() {
+	outcomes := []string{"accept", "ask", "refuse"}
+	if dossier.AtOnce(f.procedure) && f.visit.InCharge == f.Call.Here && f.visit.Intake.Channel == dossier.InPerson {
+		outcomes = slices.Insert(outcomes, 1, "serve")
+	}
+	f.Begin("")
+	f.outcome = f.Choice("outcome", "counter.outcome", outcomes...)
+	f.Begin("")
+	switch f.outcome {
+	case "serve":
+		f.visit.Done, f.visit.Note = true, f.Line("book", "copies.book")
+	case "ask":
+		f.askWants()
+	case "refuse":
+		own := site.Multiline(f.Values, "reason")
+		f.Add(desk.GroundFields(f.Call, act.Refused, view.Dossier{}, f.Values.Get("standard"))...)
+		f.Add(ui.ReasonField(f.Lang, own))
+		f.visit.Refusal = desk.WithGround(f.Values, own)
+		f.need(f.visit.Refusal == "", "reason", "fault.reason")
+	}
+	if f.accepts() && len(f.missing) > 0 && (!f.unconfirmed || f.Values.Get("waived") != "") {
+		f.need(!f.tick("waived", "counter.waived"), "outcome", "counter.incomplete", f.Call.In(f.missing[0].Name))
+	}
+}
+
+// askWants asks what the person is to bring. A required paper that is not ticked is proposed.
+func (f *visitForm) askWants() {
+	for _, r := range f.procedure.Requirements {
+		name, proposed := "paper-"+r.ID, ""
+		usual := text.VI.T("counter.not_brought", present.CopiesWords(text.VI, r))
+		if slices.Contains(f.missing, r) {
+			proposed = usual
+		}
+		if now := site.Typed(f.Values, name); f.changed(name, proposed) && (now == "" || now == usual) {
+			f.Values.Set(name, proposed)
+		}
+		f.Add(f.Field(name, f.Call.In(r.Name), ui.TextField))
+	}
+	f.Part().Title = f.Lang.T("counter.wants")
+	f.Begin("")
+	f.Line("title-0", "counter.want_title")
+	f.Line("other-0", "counter.want_why")
+	if !f.Values.Has("until") {
+		f.Values.Set("until", f.Lang.Day(f.nextDay(office.ReplyDays)))
+	}
+	f.Line("until", "ask.until")
+	f.Add(desk.GroundFields(f.Call, act.Asked, view.Dossier{}, f.Values.Get("standard"))...)
+	f.visit.Note = desk.WithGround(f.Values, "")
+	wants, badWants := desk.TypedWants(f.Lang, view.Dossier{Procedure: f.procedure}, f.Values)
+	until, badDay := site.TypedDay(f.Lang, f.Values, "until")
+	f.visit.Wants, f.visit.Until, f.Faults = wants, until, slices.Concat(f.Faults, badWants, badDay)
+	f.need(len(wants) == 0, "title-0", "counter.no_wants")
+}
+
+func (f *visitForm) askFee() {
+	if f.fee = f.Lang.T("fee.free"); f.procedure.Free() {
+		return
+	}
+	choice, faults := payment.TypedFeeChoice(f.Lang, f.procedure, f.Values, payment.FeePrefix)
+	known := tariff.Case{Channel: f.visit.Intake.Channel.Tariff()}.WithAnswers(f.visit.Answers)
+	offer := f.till.Offer(f.actor, f.procedure, choice.Case(known))
+	f.Begin(f.Lang.T("counter.fee"))
+	f.Add(slices.Concat(f.counts, payment.CounterFeeFields(f.Call, offer, f.Values, payment.FeePrefix))...)
+	for _, field := range f.Part().Fields {
+		if field.Name == payment.FeePrefix+"means" {
+			f.means = field.Options[field.Stop()].Label
+		}
+		if field.Name == payment.FeePrefix+"means" && field.Value == payment.CashIfTyped {
+			if f.means = f.Lang.T("till.later"); choice.Means == dossier.Cash {
+				f.means = f.Lang.T("fee.in_cash")
+			}
+		}
+	}
+	f.visit.Fee, f.Faults, f.fee = choice, append(f.Faults, faults...), payment.FeeSum(f.Lang, offer.Proposal)
+	if sum, said := chargedSum(choice, offer); said {
+		f.fee = f.Lang.Money(sum)
+	}
+}
+
+// chargedSum is what a choice comes to, in đồng; false while that cannot be said.
+func chargedSum(choice till.Choice, offer till.Offer) (uint64, bool) {
+	owed, said, err := choice.Charged(offer.Proposal)
+	return dossier.Bill{Charged: owed}.Total(), said && err == nil
+}
+
+// sums are the due date and the fee, as they would be now.
+func (f *visitForm) sums() []ui.Row {
+	if f.fee == "" {
+		return nil
+	}
+	when := f.Lang.Limit(f.procedure.Limit)
+	if to := f.visit.InCharge; to != "" && to != f.Call.Here {
+		when = f.Lang.T("due.from_arrival", when, f.lookup.OfficeName(f.Call, to))
+	} else if due := f.ifToday(f.Call, f.procedure.Limit); due != nil && to != "" && !f.visit.Done {
+		when = dueWords(f.Call, due.At)
+	}
+	return []ui.Row{
+		{Label: f.Lang.T("counter.subject"), Value: present.OrDash(f.subject.Name)},
+		{Label: f.Lang.T("due.title"), Value: when}, {Label: f.Lang.T("counter.fee"), Value: text.Address(f.fee, f.means)},
+	}
+}
+
+// askReturnDesk asks at the counter whether the result is collected at another desk.
+func (f *visitForm) askReturnDesk() {
+	in, chosen := &f.visit.Intake, f.Values.Get("return_at")
+	desks := site.DeskOptions(f.Call, f.Call.Here, chosen)
+	f.Add(ui.Field{
+		Name: "return_at", Label: f.Lang.T("delivery.desk"), Kind: ui.SelectField, Options: desks, Value: chosen,
+	})
+	if chosen == "" {
+		return
+	}
+	in.ReturnAt = chosen
+	f.need(!slices.ContainsFunc(desks, func(o ui.Option) bool { return o.Chosen }), "return_at", "delivery.bad")
+	f.need(in.ReturnBy != dossier.AtDesk, "return_at", "delivery.stray_desk")
+}

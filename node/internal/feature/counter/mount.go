@@ -1,0 +1,38 @@
+// Package counter is the pages of the counter: receiving dossiers from people who come in person.
+package counter
+
+import (
+	"motcua/node/internal/feature/mandate"
+	"motcua/node/internal/feature/national"
+	"motcua/node/internal/feature/portal"
+	"motcua/node/internal/feature/reuse"
+	"motcua/node/internal/feature/search"
+	"motcua/node/internal/site"
+)
+
+// Mount mounts the receiving of dossiers from people who come in person.
+func Mount(
+	h *site.Host, inSearch *search.Feature, atPortal *portal.Feature, mandates *mandate.Feature, held *reuse.Feature,
+	nation *national.Feature,
+) {
+	o := h.Office
+	brought := &broughtPages{
+		carrier: &o.Filing.Carrier, catalogue: o.Catalogue, drafts: &o.Drafts, mover: &o.Filing.Mover, roles: o.Roles,
+	}
+	p := &counterPages{
+		brought: brought, catalogue: inSearch.Pages.Catalogue, confirmed: site.NewRepeats(), desk: &o.Desk,
+		holdings: &o.Holdings, ifToday: inSearch.Pages.IfToday, inCharge: inSearch.Pages.InCharge, links: &o.Links,
+		lookup: h.Lookup, nation: nation.Facts, nextDay: o.Acts.NextDay, offices: h.Offices, reception: &o.Reception,
+		register: &o.Persons, roles: o.Roles, till: &o.Till,
+		province: counterWhom{
+			between: mandates.Pages.Desk.Between, finder: &o.Whom.Finder, matter: mandates.Pages.Matter,
+			pages: held.Pages,
+		},
+	}
+	h.Desk("GET POST /desk/counter", p.receive)
+	h.Desk("GET POST /desk/counter/copies", p.copies)
+	h.Desk("GET POST /desk/counter/account", p.confirmAccount)
+	h.Desk("GET /desk/counter/draft", brought.atCounter(brought.ask))
+	h.Desk("POST /desk/counter/draft", brought.atCounter(brought.open))
+	h.Desk("GET /desk/counter/draft/{id}/{blob}", brought.atCounter(atPortal.Carry.Paper))
+}

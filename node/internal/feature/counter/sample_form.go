@@ -1,0 +1,55 @@
+package counter
+
+import (
+	"net/url"
+
+	"motcua/directory"
+	"motcua/node/form"
+	"motcua/node/internal/feature/portal"
+	"motcua/node/internal/formpage"
+	"motcua/node/internal/ui"
+	"motcua/node/internal/ui/sampler"
+)
+
+// nestedForm has one of each thing that a form can say.
+const nestedForm = `{"type": "object", "additionalProperties": false, "required": ["seat", "lines", "payout"],
+"x-label": {"vi": "Giấy đề nghị", "en": "Application"}, "x-source": "Mẫu thử", "properties": {
+"seat": {"$ref": "#/$defs/site", "x-order": 1},
+"lines": {"type": "array", "maxItems": 3, "x-label": {"vi": "Ngành, nghề", "en": "Lines"}, "x-order": 2, "items": {
+	"type": "object", "additionalProperties": false, "required": ["name"], "properties": {
+	"name": {"type": "string", "maxLength": 9, "x-label": {"vi": "Tên ngành", "en": "Name"}}}}},
+"asks": {"type": "array", "uniqueItems": true, "x-label": {"vi": "Đề nghị", "en": "Requests"}, "x-order": 3,
+	"items": {"oneOf": [{"const": "register", "title": "Đăng ký"}, {"const": "copy", "title": "Cấp bản sao"}]}},
+"payout": {"$ref": "#/$defs/payout", "x-order": 4}}}`
+
+// sampleForms shows a form with groups and rows: empty and wrong at the portal, and in columns at the counter.
+func sampleForms(s *sampler.Sampler) {
+	schema, err := directory.WithBlocks([]byte(nestedForm))
+	f, errForm := form.Compile(schema)
+	if err != nil || errForm != nil {
+		panic("sample: the nested form does not compile")
+	}
+	const name = "Nguyễn Thị Hồng"
+	w := formpage.Widget{Lang: s.Lang, Form: f, Search: "/x/"}
+	s.Add("questions-nested", name, portal.Questions{
+		Form: ui.Form{Once: "q1"}, Draft: sampler.SampleDraft(s), Fields: []ui.Field{w.Field()},
+	})
+	w.Posted = url.Values{
+		"seat.commune": {"vinh hai"}, "lines.1.name": {"Bán phở"}, "lines.2.name": {"Bán cà phê, nước"},
+		"asks": {"copy"}, "payout.way": {"account"},
+	}
+	w.Values = f.Posted(w.Posted)
+	wrong := ui.Form{Once: "q1"}
+	_, problems := f.Decode(w.Posted)
+	for _, p := range problems {
+		wrong.Problems = append(wrong.Problems, ui.Problem{Field: p.Field, Text: p.Message.In(string(s.Lang))})
+	}
+	s.Add("questions-nested-wrong", name, portal.Questions{
+		Form: wrong, Draft: sampler.SampleDraft(s), Fields: []ui.Field{w.Field().With(wrong.Problems)},
+	})
+	w.Dense = true
+	s.AddDesk("counter-nested", Counter{
+		Growing: ui.Growing{Form: wrong, Button: s.Lang.T("counter.next")},
+		Parts:   []ui.Part{{Title: s.Lang.T("counter.form"), Fields: []ui.Field{w.Field().With(wrong.Problems)}}},
+	})
+}

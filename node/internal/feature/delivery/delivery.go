@@ -1,0 +1,218 @@
+package delivery
+
+import (
+	"cmp"
+	"context"
+	"errors"
+	"net/http"
+	"net/url"
+	"slices"
+
+	"motcua/directory"
+	"motcua/node/act"
+	"motcua/node/delivery"
+	"motcua/node/dossier"
+	"motcua/node/ending"
+	"motcua/node/internal/feature/desk"
+	"motcua/node/internal/feature/payment"
+	"motcua/node/internal/site"
+	"motcua/node/internal/ui"
+	"motcua/node/office"
+	"motcua/node/premises"
+	"motcua/node/text"
+	"motcua/node/view"
+)
+
+// deliveryPages let a citizen choose how to get the result: in a draft, and until it is returned.
+type deliveryPages struct {
+	drafts  *office.Drafts
+	portal  *view.Portal
+	returns *delivery.Returns
+	endings *ending.Endings
+	fees    *payment.FeeActs
+}
+
+// deliveryInput is what the fields of the acts of delivery have read.
+type deliveryInput struct {
+	delivery  dossier.Delivery
+	collector dossier.Collector
+}
+
+// anotherDesk is the method of a form that stands for collecting at another office than the root.
+const anotherDesk = "elsewhere"
+
+// deliveryForm asks how the result of a dossier is to be returned.
+type deliveryForm struct {
+	root    directory.OfficeCode
+	now     dossier.Delivery
+	address string // the applicant's own
+}
+
+func deliveryFormOf(v view.Dossier) deliveryForm {
+	return deliveryForm{v.Office.Code, v.Delivery.Wished(v.Applicant, v.Intake), v.Applicant.Address}
+}
+
+// fields show what was typed, or else the delivery that holds.
+func (f deliveryForm) fields(c *site.Request, v url.Values) []ui.Field {
+	method, desk, address := v.Get("method"), v.Get("desk"), v.Get("address")
+	if d := f.now.At(string(f.root)); len(v) == 0 {
+		if method, desk, address = cmp.Or(d.Method, dossier.AtDesk), d.Desk, cmp.Or(d.Address, f.address); desk != "" {
+			method = anotherDesk
+		}
+	}
+	root := c.Lookup.OfficeName(c, f.root)
+	return DeliveryFields(c.Lang, root, method, address, site.DeskOptions(c, f.root, desk))
+}
+
+func (f deliveryForm) read(l text.Lang, v url.Values) (d dossier.Delivery, faults []ui.Problem) {
+	unless := func(good bool, field, key string) {
+		if !good {
+			faults = append(faults, ui.Problem{Field: field, Text: l.T(key)})
+		}
+	}
+	desk := v.Get("desk")
+	switch d.Method = v.Get("method"); d.Method {
+	case anotherDesk:
+		d.Method, d.Desk = dossier.AtDesk, desk
+		unless(desk != "", "desk", "delivery.no_desk")
+	case dossier.ByPost:
+		d.Address = site.Typed(v, "address")
+		unless(d.Address != "", "address", "delivery.no_address")
+	default:
+		unless(d.Method == dossier.AtDesk || d.Method == dossier.Electronic, "method", "fault.method")
+	}
+	unless(desk == d.Desk || desk == f.now.Desk, "method", "delivery.stray_desk")
+	return d, faults
+}
+
+// serve shows the form to a citizen, or saves it and leads back.
+func (f deliveryForm) serve(c *site.Request, back string, save func(dossier.Delivery) error) error {
+	ask := ui.Ask{Heading: c.Lang.T("delivery.title"), Button: c.Lang.T("act.delivery_do"), Back: c.Base() + back}
+	if c.R.Method != http.MethodPost {
+		ask.Fields = f.fields(c, nil)
+		return c.AskForm(ask, nil)
+	}
+	v, err := c.Post()
+	if err != nil {
+		return err
+	}
+	ask.Fields = f.fields(c, v)
+	d, faults := f.read(c.Lang, v)
+	if faults = append(faults, ui.Overlong(c.Lang, ask.Fields...)...); faults == nil {
+		if faults, err = ruleAsFault(c, save(d)); err != nil {
+			return err
+		}
+	}
+	if faults != nil {
+		return c.AskForm(ask, faults)
+	}
+	return c.RedirectDone(back, act.Of(act.DeliveryChosen).Name)
+}
+
+// ruleAsFault puts any rule on the form: beside its control, or above all.
+func ruleAsFault(c *site.Request, err error) ([]ui.Problem, error) {
+	if why, ok := errors.AsType[*dossier.Rule](err); ok {
+		return []ui.Problem{{Field: desk.RuleControls[why.Code], Text: c.In(why.Message)}}, nil
+	}
+	return nil, err
+}
+
+func (h *deliveryPages) ofDraft(c *site.Request, who premises.Citizen) error {
+	d, err := h.drafts.View(c.R.Context(), who, c.R.PathValue("id"))
+	if err != nil {
+		return err
+	}
+	if d.Code != "" { // a reply or a correction
+		return c.Redirect("/dossiers/" + d.Code + "/delivery")
+	}
+	save := func(to dossier.Delivery) error { return h.drafts.ChooseDelivery(c.R.Context(), who, d.ID, to) }
+	return deliveryForm{d.Office.Code, d.Delivery, who.Address}.serve(c, "/drafts/"+d.ID+"/check", save)
+}
+
+func (h *deliveryPages) ofDossier(c *site.Request, who premises.Citizen) error {
+	code, ok := dossier.NormalCode(c.R.PathValue("code"))
+	if !ok {
+		return site.ErrNotFound
+	}
+	v, err := h.portal.MyDossier(c.R.Context(), who, code)
+	if err != nil {
+		return err
+	}
+	save := func(to dossier.Delivery) error { return h.returns.ChooseMine(c.R.Context(), who, code, to) }
+	return deliveryFormOf(v).serve(c, "/dossiers/"+code, save)
+}
+
+// deliveryWords say where and how a result is returned, with the address and phone of a desk.
+func deliveryWords(c *site.Request, d dossier.Delivery, root directory.OfficeCode) string {
+	if d.Method != "" && d.Method != dossier.AtDesk {
+		return text.Address(c.Lang.T("method."+d.Method), d.Address)
+	}
+	at := cmp.Or(directory.OfficeCode(d.Desk), root)
+	o, _ := c.Lookup.Offices.Office(at)
+	return text.Address(c.Lang.T("delivery.at", c.Lookup.OfficeName(c, at)), c.In(o.Address), o.Phone)
+}
+
+func deliveryGroup(c *site.Request, d dossier.Delivery, root directory.OfficeCode, change string) ui.Group {
+	row := ui.Row{Label: c.Lang.T("delivery.how"), Value: deliveryWords(c, d, root)}
+	return ui.Group{Title: c.Lang.T("delivery.title"), Change: change, Rows: []ui.Row{row}}
+}
+
+// deliveryGroups show how the result of a dossier will be returned, or who has collected it. Change is the address
+// at which the way is changed.
+func deliveryGroups(c *site.Request, v view.Dossier, change string) []ui.Group {
+	if !v.Status.Ended() && !v.IsChild && !v.Chain.IsZero() {
+		return []ui.Group{deliveryGroup(c, deliveryFormOf(v).now, v.Office.Code, change)}
+	}
+	for i, e := range slices.Backward(v.History) {
+		if e.Kind != act.Returned || v.Status != dossier.StatusReturned {
+			continue
+		}
+		in := dossier.Collected{Desk: string(e.Office.Code), Officer: e.Actor, At: int64(e.At)}
+		if by := v.History[max(0, i-1)]; by.Kind == act.Collected {
+			in.Desk, in.Officer, in.At = string(by.To.Code), by.Actor, int64(by.At)
+			if in.PostItem = by.Note; e.Method == dossier.AtDesk {
+				in.PostItem, in.Collector.Name = "", by.Note
+			}
+		}
+		return []ui.Group{returnedGroup(c, e.Method, in)}
+	}
+	return nil
+}
+
+func returnedGroup(c *site.Request, method string, in dossier.Collected) ui.Group {
+	who := text.Address(in.Collector.Name, in.Collector.Authority.Relation, in.Collector.Authority.Number)
+	rows := []ui.Row{
+		{Label: c.Lang.T("takings.at"), Value: c.Lang.Time(premises.Millis(in.At))},
+		{Label: c.Lang.T("delivery.how"), Value: deliveryWords(c, dossier.Delivery{Method: method, Desk: in.Desk}, "")},
+		{Label: c.Lang.T("delivery.collector"), Value: who},
+		{Label: c.Lang.T("counter.item"), Value: in.PostItem},
+		{Label: c.Lang.T("delivery.officer"), Value: in.Officer},
+	}
+	rows = slices.DeleteFunc(rows, func(r ui.Row) bool { return r.Value == "" })
+	return ui.Group{Title: c.Lang.T("delivery.returned"), Rows: rows}
+}
+
+// deskDelivery is deliveryGroups at the desk. An office that has done a part shows what the root office has told it.
+func (h *deliveryPages) deskDelivery(c *site.Request, v view.Dossier) ([]ui.Group, error) {
+	if !v.IsChild {
+		return deliveryGroups(c, v, desk.ActURL(c, v, act.DeliveryChosen)), nil
+	}
+	m, err := h.returns.Heard(v.Root)
+	if err != nil || m.Method == "" {
+		return nil, err
+	}
+	return []ui.Group{returnedGroup(c, m.Method, m.Collected)}, nil
+}
+
+func choiceFields(x *desk.ActRequest) []ui.Field {
+	return deliveryFormOf(x.Dossier).fields(x.Request, x.Typed)
+}
+
+func readChoice(x *desk.ActRequest) (faults []ui.Problem) {
+	desk.InputOf[deliveryInput](x).delivery, faults = deliveryFormOf(x.Dossier).read(x.Lang, x.Typed)
+	return faults
+}
+
+func (h *deliveryPages) chooseDelivery(ctx context.Context, x *desk.ActRequest, token string) error {
+	return h.returns.Choose(ctx, x.Actor, x.Dossier.Chain, desk.InputOf[deliveryInput](x).delivery, token)
+}

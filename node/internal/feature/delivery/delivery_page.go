@@ -1,0 +1,43 @@
+package delivery
+
+import (
+	"motcua/node/dossier"
+	"motcua/node/internal/ui"
+	"motcua/node/text"
+)
+
+// DeliveryFields ask how a result is to be returned. Root is the name of the office that has the dossier.
+func DeliveryFields(l text.Lang, root, method, address string, desks []ui.Option) []ui.Field {
+	ways := []ui.Option{
+		{Value: dossier.AtDesk, Label: l.T("delivery.at", root)},
+		{Value: "elsewhere", Label: l.T("delivery.other")},
+		{Value: dossier.ByPost, Label: l.T("method.post"), Hint: l.T("delivery.post")},
+		{Value: dossier.Electronic, Label: l.T("method.electronic"), Hint: l.T("delivery.electronic")},
+	}
+	for i := range ways {
+		ways[i].Chosen = ways[i].Value == method
+	}
+	return []ui.Field{
+		{Name: "method", Label: l.T("delivery.how"), Kind: ui.RadioField, Options: ways},
+		{Name: "desk", Label: l.T("delivery.desk"), Kind: ui.SelectField, Options: desks},
+		{
+			Name: "address", Label: l.T("delivery.address"), Value: address, MaxBytes: dossier.MaxName,
+			Auto: "street-address",
+		},
+	}
+}
+
+// CollectorFields ask for the number of who takes a result, and then for name and right of somebody else.
+func CollectorFields(l text.Lang, typed func(name string) string) []ui.Field {
+	line := func(name, label string) ui.Field {
+		return ui.Field{Name: name, Label: l.T(label), Value: typed(name), MaxBytes: dossier.MaxName, Auto: "off"}
+	}
+	number, name := line("collector", "delivery.identity"), line("collector_name", "register.name")
+	number.Hint, name.Section = l.T("delivery.scan"), l.T("delivery.proxy")
+	right := ui.Field{Name: "right", Label: l.T("counter.ground"), Kind: ui.SelectField}
+	for _, g := range []string{"authorised", "related", "representing"} {
+		right.Options = append(right.Options,
+			ui.Option{Value: g, Label: l.T("counter.ground." + g), Chosen: g == typed("right")})
+	}
+	return []ui.Field{number, name, right, line("proof", "delivery.proof")}
+}

@@ -1,0 +1,75 @@
+package delivery
+
+import (
+	"context"
+	"slices"
+	"strconv"
+
+	"motcua/node/act"
+	"motcua/node/dossier"
+	"motcua/node/internal/feature/desk"
+	"motcua/node/internal/present"
+	"motcua/node/internal/site"
+	"motcua/node/internal/ui"
+	"motcua/node/text"
+	"motcua/node/view"
+)
+
+func stopGroundFields(x *desk.ActRequest) []ui.Field {
+	f := ui.Field{Name: "cause", Label: x.Lang.T("act.cause"), Kind: ui.RadioField}
+	for _, g := range dossier.Grounds() {
+		n := strconv.Itoa(int(g))
+		f.Options = append(f.Options,
+			ui.Option{Value: n, Label: text.Upper(present.CauseWords(x.Lang, g)), Chosen: x.Typed.Get("cause") == n})
+	}
+	return []ui.Field{f}
+}
+
+func readStopGround(x *desk.ActRequest) []ui.Problem {
+	n, _ := strconv.ParseUint(x.Typed.Get("cause"), 10, 8)
+	x.Input.Cause = dossier.Cause(n)
+	return x.FaultUnless(slices.Contains(dossier.Grounds(), x.Input.Cause), "cause", "fault.cause")
+}
+
+func (h *deliveryPages) discontinue(ctx context.Context, x *desk.ActRequest, token string) error {
+	return h.endings.Discontinue(ctx, x.Actor, x.Dossier.Chain, x.Input.Cause, x.Input.Reason, token)
+}
+
+func reopenFields(x *desk.ActRequest) []ui.Field {
+	f, from := ui.Field{Name: "from", Label: x.Lang.T("ending.from"), Kind: ui.RadioField}, x.Typed.Get("from")
+	if x.Dossier.Status.Ended() {
+		f.Options = []ui.Option{{Label: x.Lang.T("ending.from_end"), Chosen: from == ""}}
+	}
+	for _, s := range x.Dossier.Repeatable {
+		f.Options = append(f.Options,
+			ui.Option{Value: s.ID, Label: x.Lang.T("ending.from_step", x.In(s.Name)), Chosen: from == s.ID})
+	}
+	return []ui.Field{f}
+}
+
+func (h *deliveryPages) reopen(ctx context.Context, x *desk.ActRequest, token string) error {
+	return h.endings.Reopen(ctx, x.Actor, x.Dossier.Chain, x.Typed.Get("from"), x.Input.Reason, token)
+}
+
+// endingNews says, to desk and applicant alike, how the last stop or reopening of a dossier stands.
+func endingNews(c *site.Request, v view.Dossier) []string {
+	if v.IsChild && v.Cause != 0 {
+		return []string{c.Lang.T("ending.called_off", present.CauseWords(c.Lang, v.Cause))}
+	}
+	for _, e := range slices.Backward(v.History) {
+		switch at := c.Lang.Time(e.At.Time()); {
+		case e.Child || v.Status.Ended():
+		case e.Kind == act.StopAsked:
+			return []string{c.Lang.T("ending.waits", at)}
+		case e.Kind == act.StopDeclined:
+			return []string{c.Lang.T("ending.declined")}
+		case e.Kind == act.Reopened:
+			return []string{c.Lang.T("ending.reopened", at, e.Note)}
+		case e.Kind == act.PartReturned:
+			return nil
+		case e.Kind == act.Collected && e.To.Code != e.Office.Code:
+			return []string{c.Lang.T("delivery.stale", c.OfficeName(e.To))}
+		}
+	}
+	return nil
+}

@@ -1,0 +1,73 @@
+// Package delivery is the pages of delivery: how a result is returned, also at another desk, and how a dossier is
+// stopped or reopened.
+package delivery
+
+import (
+	"motcua/directory"
+	"motcua/node/act"
+	"motcua/node/internal/feature/desk"
+	"motcua/node/internal/feature/payment"
+	"motcua/node/internal/feature/portal"
+	"motcua/node/internal/site"
+	"motcua/node/internal/ui"
+)
+
+// Mount mounts the ways in which a dossier ends: the return of its result, or a stop.
+func Mount(h *site.Host, atPortal *portal.Feature, atDesk *desk.Feature, payments *payment.Feature) {
+	o := h.Office
+	p := &deliveryPages{
+		drafts: &o.Drafts, endings: &o.Endings, fees: payments.Acts, portal: &o.Portal, returns: &o.Returns,
+	}
+	h.Portal("GET POST /drafts/{id}/delivery", atPortal.Drafts.OrSubmitted(p.ofDraft))
+	h.Portal("GET POST /dossiers/{code}/delivery", h.Auth.Applicant(p.ofDossier))
+	p.mountActs(atDesk.Acts)
+	mountShelf(h)
+
+	atPortal.Slots.Check.Add(func(c *site.Request, s portal.DraftSlot[portal.Check]) error {
+		if d := s.Draft; !d.Corrects && !s.Page.Draft.Asked() { // else the page of the dossier changes it
+			change := c.Base() + "/drafts/" + d.ID + "/delivery"
+			s.Page.Groups = append(s.Page.Groups, deliveryGroup(c, d.Delivery, d.Office.Code, change))
+		}
+		return nil
+	})
+	atPortal.Slots.Dossier.Add(func(c *site.Request, s portal.DossierSlot) error {
+		s.Page.News = append(s.Page.News, endingNews(c, s.Dossier)...)
+		s.Page.Delivery = deliveryGroups(c, s.Dossier, c.Base()+"/dossiers/"+s.Page.Code+"/delivery")
+		return nil
+	})
+	atDesk.Slots.Dossier.Add(func(c *site.Request, s desk.DossierSlot[desk.DeskDossier]) (err error) {
+		s.Page.News = append(s.Page.News, endingNews(c, s.Dossier)...)
+		s.Page.Delivery, err = p.deskDelivery(c, s.Dossier)
+		return err
+	})
+}
+
+func (h *deliveryPages) mountActs(acts *desk.ActPages) {
+	acts.Handle(act.Returned, h.fees.Settled(desk.ActHandler{Do: h.returnResult, Lead: returnLead}))
+	acts.Handle(act.DeliveryChosen, desk.ActHandler{Do: h.chooseDelivery})
+	acts.Handle(act.Discontinued, desk.ActHandler{Do: h.discontinue, Lead: desk.StopLead})
+	acts.Handle(act.Reopened, desk.ActHandler{Do: h.reopen})
+	acts.Field(act.Delivery, desk.ActField{Show: h.returnFields, Read: payment.ReadMethod})
+	acts.Field(act.DeliveryChoice, desk.ActField{Show: choiceFields, Read: readChoice})
+	acts.Field(act.Collector, desk.ActField{Show: collectorFields, Read: readCollector})
+	acts.Field(act.StopGround, desk.ActField{Show: stopGroundFields, Read: readStopGround})
+	acts.Field(act.ReopenFrom, desk.ActField{Show: reopenFields})
+}
+
+// mountShelf mounts the results of other offices that are collected at this desk.
+func mountShelf(h *site.Host) {
+	o := h.Office
+	p := &shelfPages{lookup: h.Lookup, made: h.Downloads, shelf: &o.Shelf}
+	h.Desk("GET "+shelfPath, func(c *site.Request, a directory.Account) error { return p.list(c, a, nil, nil) })
+	h.Desk("POST "+shelfPath, p.find)
+	h.Desk("GET "+shelfPath+"/{chain}", func(c *site.Request, a directory.Account) error {
+		return p.item(c, a, nil, nil)
+	})
+	h.Desk("POST "+shelfPath+"/{chain}", p.handOut)
+	h.Desk("GET "+shelfPath+"/{chain}/{blob}", p.file)
+	h.Menu.Link(site.MenuWork, 120, "delivery.shelf", shelfPath, nil)
+	h.Menu.Attend(90, func(c *site.Request, a directory.Account) ([]ui.Count, error) {
+		all, err := o.Shelf.Waiting(a)
+		return []ui.Count{{Label: c.Lang.T("delivery.shelf"), URL: c.Base() + shelfPath, N: len(all)}}, err
+	})
+}

@@ -1,0 +1,227 @@
+package desk
+
+import (
+	"cmp"
+	"errors"
+	"net/http"
+	"net/url"
+	"slices"
+
+	"motcua/directory"
+	"motcua/node/act"
+	"motcua/node/delivery"
+	"motcua/node/dossier"
+	"motcua/node/internal/outgoing"
+	"motcua/node/internal/site"
+	"motcua/node/internal/ui"
+	"motcua/node/office"
+	"motcua/node/people"
+	"motcua/node/result"
+	"motcua/node/view"
+)
+
+// ActPages show the form of an act on a dossier, and perform the act.
+type ActPages struct {
+	acts     *office.Acts
+	results  *office.Results
+	dossiers *DossierPages
+	slots    *Slots
+	trails   *Trails
+	handlers map[act.Kind]ActHandler
+	fields   map[act.Field]ActField
+}
+
+// ActRequest is a request for the page of an act: what the table says of the act, who does it, and to which dossier.
+type ActRequest struct {
+	*site.Request
+	pages   *ActPages
+	Entry   act.Entry // zero where the address names no act with a page
+	handler ActHandler
+	Actor   directory.Account
+	Dossier view.Dossier
+	Typed   url.Values // empty until the form is sent
+	Input   actInput
+	inputs  []any // of later features: see inputOf
+}
+
+// begin finds the act of the address. Sent tells that the person was sent to prove the second factor first.
+func (h *ActPages) begin(c *site.Request, a directory.Account) (x *ActRequest, sent bool, err error) {
+	x = &ActRequest{Request: c, pages: h, Actor: a}
+	if e, _ := act.Named(c.R.PathValue("act")); e.HasPage() {
+		x.Entry, x.handler = e, h.handlerOf(e.Kind)
+	}
+	if x.Entry.Form.Factor && a.SecondFactor() {
+		sent, err = c.RequireRecent(a, people.SignFresh)
+	}
+	return x, sent, err
+}
+
+// act shows the form of an act that is allowed now.
+func (h *ActPages) act(c *site.Request, a directory.Account) error {
+	x, sent, err := h.begin(c, a)
+	if sent {
+		return err
+	}
+	if err := x.Load(); err != nil {
+		return err
+	}
+	switch why, ok := Allowed(x.Dossier, x.Entry.Kind); {
+	case !ok:
+		return site.ErrNotFound
+	case why != nil:
+		return why
+	case h.dossiers.unreachable(c, x.Dossier, x.Entry):
+		return &site.Refusal{Code: http.StatusConflict, Page: ui.Absent(c.Lang, c.OfficeName(x.Dossier.Forward))}
+	}
+	return x.showForm(nil)
+}
+
+// actDo does an act. It does not ask whether it is allowed: a repeat of a form finds its answer before any rule.
+func (h *ActPages) actDo(c *site.Request, a directory.Account) error {
+	x, sent, err := h.begin(c, a)
+	if sent {
+		return err
+	}
+	if x.handler.post != nil {
+		return x.handler.post(x)
+	}
+	faults, err := x.read()
+	if err != nil {
+		return err
+	}
+	if len(faults) == 0 {
+		err = x.handler.Do(c.R.Context(), x, c.Token(a, x.Typed))
+		if errors.Is(err, ErrAnswered) {
+			return nil
+		}
+		faults, err = x.mendable(c.Lookup.Absent(c, x.Dossier.Forward, err))
+	}
+	c.Unsent.EndUpload(c, err == nil && len(faults) > 0)
+	switch {
+	case err != nil:
+		return err
+	case len(faults) > 0:
+		return x.showForm(faults)
+	}
+	return x.seeNext()
+}
+
+func (x *ActRequest) Load() (err error) {
+	if x.Dossier, err = x.pages.dossiers.Load(x.Request, x.Actor); err == nil && !x.Entry.HasPage() {
+		return site.ErrNotFound
+	}
+	return err
+}
+
+// read takes in the form that was sent, loads its dossier, and lists what is wrong with the fields.
+func (x *ActRequest) read() (faults []ui.Problem, err error) {
+	if x.hasFiles() {
+		x.Typed, x.Input.File, err = x.Upload()
+	} else {
+		x.Typed, err = x.Post()
+	}
+	if err != nil {
+		return nil, err
+	}
+	if err := x.Load(); err != nil {
+		return nil, err
+	}
+	x.Input.Note, x.Input.Reason = site.Multiline(x.Typed, "note"), site.Multiline(x.Typed, "reason")
+	for _, f := range x.Entry.Form.Fields {
+		if read := x.pages.fields[f].Read; read != nil {
+			faults = append(faults, read(x)...)
+		}
+	}
+	return append(faults, ui.Overlong(x.Lang, x.controls()...)...), nil
+}
+
+func (x *ActRequest) hasFiles() bool {
+	return slices.ContainsFunc(x.Entry.Form.Fields, func(f act.Field) bool { return x.pages.fields[f].Files })
+}
+
+// controls are those of all fields of the form, with what was typed.
+func (x *ActRequest) controls() (out []ui.Field) {
+	for _, f := range x.Entry.Form.Fields {
+		out = append(out, x.pages.fields[f].Show(x)...)
+	}
+	return out
+}
+
+// lead is the sentence above the form.
+func (x *ActRequest) lead() string {
+	switch key := x.Entry.Words().Lead; {
+	case key == "":
+		return ""
+	case x.handler.Lead != nil:
+		return x.handler.Lead(x, key)
+	default:
+		return x.Lang.T(key)
+	}
+}
+
+func (x *ActRequest) showForm(faults []ui.Problem) error {
+	e, v, words := x.Entry, x.Dossier, x.Entry.Words()
+	out := Do{
+		Form: ui.Form{Once: site.NewOnce(), Problems: faults}, Bar: DossierBar(x.Request, v),
+		Back: x.Base() + DossierPath(v), Action: x.Base() + ActPath(v, e.Kind),
+		Heading: x.Lang.T(words.Label), Text: x.lead(), Button: x.Lang.T(words.Button),
+		Fields: ui.Beside(x.controls(), faults), Upload: x.hasFiles(), Danger: e.Form.Danger,
+	}
+	if e.Form.OfStep && v.Next != nil {
+		out.Heading += ": " + x.In(v.Next.Step.Name)
+	}
+	if err := x.pages.slots.Act.Fill(x.Request, ActSlot{x, &out}); err != nil {
+		return err
+	}
+	if x.handler.Show != nil {
+		return x.handler.Show(x, out)
+	}
+	return x.Show(out)
+}
+
+// seeNext leads to the page that says that the act is done.
+func (x *ActRequest) seeNext() error {
+	if x.handler.Next != nil && !goesOnward(x.Request) {
+		return x.RedirectDone(x.handler.Next(x), x.Entry.Name)
+	}
+	return x.pages.trails.SeeDone(x.Request, x.Actor, x.Dossier, cmp.Or(x.Input.Done, x.Entry.Name))
+}
+
+// RuleControls are the rules that a person can satisfy on a form, with the control beside which each is said.
+var RuleControls = map[dossier.RuleCode]string{
+	dossier.RuleReason: "reason", dossier.RuleRelief: "reason", dossier.RuleExcess: "reason",
+	dossier.RuleOwed: "reason", dossier.RuleResult: "file", dossier.RuleDate: "until",
+	dossier.RuleAmount: "amount", dossier.RuleReceipt: "number", dossier.RuleNoPayment: "payment",
+	dossier.RuleReopenStep: "from", dossier.RuleResultHolds: "from", dossier.RuleCollector: "collector",
+	delivery.RuleDelivery: "",
+	dossier.RuleQuestion:  "note", dossier.RuleRemarks: "note", dossier.RuleSource: "reason",
+	dossier.RuleWhom: "body", dossier.RuleTwice: "office-1", outgoing.RuleNumber: "number",
+	dossier.RuleEntryNumber: "number", dossier.RuleEntryDay: "day", result.RuleImitation: "title",
+	dossier.RuleNothing: "", // above the form
+}
+
+// mendable puts beside its control what a person can mend on the form; any other error stays one.
+func (x *ActRequest) mendable(err error) ([]ui.Problem, error) {
+	if x.handler.Fault != nil && err != nil {
+		if faults := x.handler.Fault(x, err); faults != nil {
+			return faults, nil
+		}
+	}
+	if rule, ok := errors.AsType[*dossier.Rule](err); ok {
+		control, onForm := RuleControls[rule.Code]
+		if rule.Code == dossier.RuleText {
+			control, onForm = x.Entry.Form.Text, x.Entry.Form.Text != ""
+		}
+		if onForm {
+			return []ui.Problem{{Field: control, Text: x.In(rule.Message)}}, nil
+		}
+	}
+	if err != nil && x.hasFiles() {
+		fault, err := x.FileFault(err, office.MaxResult)
+		return []ui.Problem{{Field: "file", Text: fault}}, err
+	}
+	return nil, err
+}
+
+// ErrAnswered tells that an act's handler has answered the request by itself.
+var ErrAnswered = errors.New("answered")

@@ -1,0 +1,128 @@
+package desk
+
+import (
+	"path"
+	"slices"
+	"time"
+
+	"motcua/node/act"
+	"motcua/node/dossier"
+	"motcua/node/internal/present"
+	"motcua/node/internal/site"
+	"motcua/node/internal/ui"
+	"motcua/node/text"
+	"motcua/node/view"
+)
+
+// DossierPath is the address of a dossier at the desk, below the language.
+func DossierPath(v view.Dossier) string { return "/desk/dossiers/" + v.Chain.String() }
+
+// ActPath is the address of the form of an act, below the language.
+func ActPath(v view.Dossier, k act.Kind) string { return DossierPath(v) + "/" + act.Of(k).Name }
+
+// Allowed tells what forbids an act, and whether the dossier has such an act.
+func Allowed(v view.Dossier, k act.Kind) (*dossier.Rule, bool) {
+	for _, a := range v.Allowed {
+		if a.Kind == k {
+			return a.Why, true
+		}
+	}
+	return nil, false
+}
+
+// acts lists what may be done, first, then what may not and why.
+func (h *DossierPages) acts(c *site.Request, v view.Dossier) []ui.Act {
+	var may, not []ui.Act
+	for _, a := range v.Allowed {
+		e := act.Of(a.Kind)
+		button := ui.Act{Label: c.Lang.T(e.Words().Label), Rare: isRare(v, e.Kind, c.Now())}
+		switch {
+		case !hasButton(e, a.Why):
+		case a.Why != nil:
+			button.Why = c.In(a.Why.Message)
+			said := slices.ContainsFunc(not, func(x ui.Act) bool { return x.Why == button.Why })
+			button.Rare = button.Rare || said || isOutOfTurn(a.Why)
+			not = append(not, button)
+		case h.unreachable(c, v, e):
+			button.Why = text.Upper(c.Lang.T("act.absent", c.OfficeName(v.Forward)))
+			not = append(not, button)
+		default:
+			if (e.Detail == act.StepName || e.Kind == v.OutsideAct) && v.Next != nil {
+				button.Label += ": " + c.In(v.Next.Step.Name)
+			}
+			button.URL = c.Base() + ActPath(v, e.Kind)
+			at := len(may)
+			if comesFirst(v, e.Kind) {
+				at = 0
+			}
+			may = slices.Insert(may, at, button)
+		}
+	}
+	if v.Status.Ended() || len(may) == 0 && present.Ended(v.Status) {
+		return may // amending a result is never the next thing to do
+	}
+	if len(may) > 0 {
+		first, _ := act.Named(path.Base(may[0].URL))
+		may[0].Main = !may[0].Rare && !first.Form.Danger && (comesFirst(v, first.Kind) || !holdsUp(first.Kind))
+	}
+	all := append(may, not...)
+	if len(not) > 0 && !slices.ContainsFunc(all, func(a ui.Act) bool { return !a.Rare }) {
+		all[len(may)].Rare = false // else the page says that nothing is left to do
+	}
+	return all
+}
+
+// isOutOfTurn tells whether a rule says only that another step is at hand, which the page shows anyway.
+func isOutOfTurn(why *dossier.Rule) bool {
+	return slices.Contains([]dossier.RuleCode{
+		dossier.RuleHere, dossier.RuleElsewhere, dossier.RuleKind, dossier.RuleStepsLeft, dossier.RuleNoStep,
+	}, why.Code)
+}
+
+// holdsUp tells whether an act makes the applicant wait. A page does not suggest one for want of anything else.
+func holdsUp(k act.Kind) bool { return k == act.Asked || k == act.SentBack }
+
+// isRare tells whether the button of an act is folded away: few dossiers need it, and this one does not call for it.
+func isRare(v view.Dossier, k act.Kind, now time.Time) bool {
+	switch k {
+	case act.Consulted, act.Referred, act.DutyAsked:
+		return !comesFirst(v, k)
+	case act.Registered:
+		return len(v.Entries) > 0 || v.Status.Ended()
+	case act.Extended:
+		return v.Due.Time().Sub(now) > 24*time.Hour
+	case act.Stopped, act.Discontinued, act.Reopened:
+		return true
+	}
+	return k.Amends() || k.Undoes()
+}
+
+// comesFirst tells whether an act that belongs to no step is what a dossier waits for.
+func comesFirst(v view.Dossier, k act.Kind) bool {
+	wished := (k == act.Asked || k == act.SentBack) && len(v.Wished) > 0
+	return wished || k == v.OutsideAct || k == act.DutySettled && v.Duty.NoticeAt != 0
+}
+
+// hasButton tells whether an act stands among the buttons of a dossier, with the rule that forbids it or nil.
+func hasButton(e act.Entry, why *dossier.Rule) bool {
+	if e.Kind == act.DeliveryChosen { // its link stands beside the choice
+		return false
+	}
+	if e.Group == act.Aside {
+		return why == nil || why.Code == dossier.RuleAgain || why.Code == dossier.RuleExtended
+	}
+	return e.Group == act.Route
+}
+
+// unreachable tells whether an act is for the step of another office, and that office has no node.
+func (h *DossierPages) unreachable(c *site.Request, v view.Dossier, e act.Entry) bool {
+	return slices.Contains(e.Needs, act.StepElsewhere) && !h.lookup.Enrolled(c, v.Forward.Code)
+}
+
+// ActURL is the address of an act's page, "" where the reader may not do it.
+func ActURL(c *site.Request, v view.Dossier, k act.Kind) string {
+	if why, ok := Allowed(v, k); !ok || why != nil {
+		return ""
+	}
+	return c.Base() + ActPath(v, k)
+}

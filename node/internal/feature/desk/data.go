@@ -1,0 +1,96 @@
+package desk
+
+import (
+	"errors"
+	"strconv"
+	"time"
+
+	"motcua/directory"
+	"motcua/node/damage"
+	"motcua/node/drill"
+	"motcua/node/internal/site"
+	"motcua/node/internal/ui"
+	"motcua/node/store"
+	"motcua/node/upkeep"
+)
+
+// dataPages show damage to stored data, and let the office's admin settle it.
+type dataPages struct {
+	rights site.Admins
+	store  *store.Store
+}
+
+func (h *dataPages) showStoredData(c *site.Request, _ directory.Account) error {
+	c.ListsDamage = true
+	r, err := upkeep.ReportOf(h.store, c.Now())
+	if err != nil {
+		return err
+	}
+	p := NewStoredData(c.Lang, r.Damage, r.Read)
+	drills, _ := drill.RecordOf(h.store) // damage to it is listed like any other
+	for _, d := range drills.Reports {
+		p.Drills = append(p.Drills, Drill{At: d.At, Passed: d.Passed, Dossiers: d.Dossiers, Papers: d.Papers})
+	}
+	return c.Show(p)
+}
+
+// decisionOf begins an admin's decision about the kind of damage that the address names.
+func (h *dataPages) decisionOf(c *site.Request, a directory.Account) (upkeep.Decision, error) {
+	d := upkeep.Decision{Seen: c.Now(), Settlement: damage.Settlement{At: c.Now(), By: a.Name}}
+	if d.Kind.UnmarshalText([]byte(c.R.PathValue("kind"))) != nil {
+		return d, site.ErrNotFound
+	}
+	if !h.rights.IsAdmin(a) {
+		return d, directory.Errorf("settle damage", directory.Denied, "only the office's admin does that")
+	}
+	return d, nil
+}
+
+func (h *dataPages) settleForm(c *site.Request, a directory.Account) error {
+	d, err := h.decisionOf(c, a)
+	if err != nil {
+		return err
+	}
+	return h.askSettlement(c, d)
+}
+
+func (h *dataPages) askSettlement(c *site.Request, d upkeep.Decision, faults ...ui.Problem) error {
+	r, err := upkeep.ReportOf(h.store, c.Now())
+	if err != nil {
+		return err
+	}
+	for _, g := range r.Damage {
+		if g.Kind == d.Kind && g.State == damage.Open {
+			p := SettleDamage(c.Lang, g, d.Code, d.Reason)
+			p.Hidden = []ui.Row{{Label: "seen", Value: strconv.FormatInt(d.Seen.UnixMilli(), 10)}}
+			return c.AskForm(p, faults)
+		}
+	}
+	return c.Redirect("/desk/data")
+}
+
+func (h *dataPages) settleDamage(c *site.Request, a directory.Account) error {
+	d, err := h.decisionOf(c, a)
+	if err != nil {
+		return err
+	}
+	v, err := c.Post()
+	if err != nil {
+		return err
+	}
+	seen, err := strconv.ParseInt(v.Get("seen"), 10, 64)
+	if err != nil {
+		return site.ErrMalformed
+	}
+	d.Seen, d.Code, d.Reason = time.UnixMilli(seen), site.Multiline(v, "code"), site.Multiline(v, "reason")
+	switch _, err := upkeep.Settle(c.R.Context(), h.store, d); {
+	case errors.Is(err, upkeep.ErrReason):
+		fault := c.Lang.T("data.no_reason", strconv.Itoa(upkeep.MaxReason))
+		return h.askSettlement(c, d, ui.Problem{Field: "reason", Text: fault})
+	case errors.Is(err, upkeep.ErrNotOpen) && d.Code != "":
+		return h.askSettlement(c, d, ui.Problem{Field: "code", Text: c.Lang.T("data.no_code")})
+	case err != nil && !errors.Is(err, upkeep.ErrNotOpen): // a form that is sent again finds nothing open
+		return err
+	}
+	return c.Redirect("/desk/data")
+}

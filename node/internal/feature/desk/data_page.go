@@ -1,0 +1,65 @@
+package desk
+
+import (
+	"time"
+
+	"motcua/node/damage"
+	"motcua/node/internal/ui"
+	"motcua/node/text"
+)
+
+// StoredData tells the staff what of the office's data is lost or damaged, and what to do.
+type StoredData struct {
+	Damage []DamageCard
+	Read   time.Time // when everything was last read through; zero for never
+	Drills []Drill   // newest first
+}
+
+// Drill is a trial restore of the office's backup.
+type Drill struct {
+	At               time.Time
+	Passed           bool
+	Dossiers, Papers int
+}
+
+func (StoredData) PageFile() string             { return "data" }
+func (StoredData) PageTitle(l text.Lang) string { return l.T("data.title") }
+
+// DamageCard is a group of damages with its words.
+type DamageCard struct {
+	damage.Group
+	What, Remedy string
+	Tag          ui.Tag
+}
+
+// NewStoredData words the page.
+func NewStoredData(l text.Lang, groups []damage.Group, read time.Time) StoredData {
+	tags := map[damage.State]ui.Tag{
+		damage.Open:    {Label: l.T("data.open"), Tone: text.Bad},
+		damage.Mended:  {Label: l.T("data.mended"), Tone: text.Good},
+		damage.Settled: {Label: l.T("data.settled"), Tone: text.Wait},
+	}
+	p := StoredData{Read: read}
+	for _, g := range groups {
+		what, remedy := l.Damage(g.Kind)
+		p.Damage = append(p.Damage, DamageCard{g, what, remedy, tags[g.State]})
+	}
+	return p
+}
+
+// SettleDamage asks the admin what the office has done about a group of damages.
+func SettleDamage(l text.Lang, g damage.Group, code, reason string) ui.Ask {
+	what, _ := l.Damage(g.Kind)
+	p := ui.Ask{
+		Heading: l.T("data.settle"), Text: what, Warning: l.T("data.settle_how"), Button: l.T("data.settle"),
+		Back: "/" + string(l) + "/desk/data",
+	}
+	if len(g.Codes) > 1 || code != "" {
+		p.Fields = []ui.Field{{
+			Name: "code", Label: l.T("data.code"), Hint: l.T("data.code_hint"), Kind: ui.TextField, Optional: true,
+			Value: code,
+		}}
+	}
+	p.Fields = append(p.Fields, ui.Field{Name: "reason", Label: l.T("data.reason"), Kind: ui.AreaField, Value: reason})
+	return p
+}

@@ -1,0 +1,172 @@
+package desk
+
+import (
+	"slices"
+	"time"
+
+	"motcua/crypto/digest"
+	"motcua/directory"
+	"motcua/node/act"
+	"motcua/node/bridge"
+	"motcua/node/dossier"
+	"motcua/node/internal/present"
+	"motcua/node/internal/site"
+	"motcua/node/internal/ui"
+	"motcua/node/sheet"
+	"motcua/node/text"
+	"motcua/node/view"
+)
+
+// DossierPages show staff a dossier with its files.
+type DossierPages struct {
+	desk   *view.Desk
+	branch *bridge.Branch
+	slots  *Slots
+	lookup *site.Lookup
+	team   *teamPages
+	trails *Trails
+}
+
+// DossierBar tells which dossier a page of the desk is about.
+func DossierBar(c *site.Request, v view.Dossier) ui.Bar {
+	phone := dossier.Contact(v.Applicant, v.Filer.Or(nil)).Phone
+	b := ui.Bar{
+		Heading: c.Lang.T("label.dossier"), Code: v.Code, Procedure: c.In(v.Procedure.Name), Applicant: v.Applicant.Name,
+		Detail: phone,
+		Tag:    ui.StateTag(c.Lang, v.Status), Due: v.Due.Time(),
+	}
+	switch {
+	case v.IsChild:
+		if v.Intake == nil || v.Intake.InCharge != string(c.Here) {
+			b.Heading = c.Lang.T("label.request")
+		}
+		if v.Cause != 0 {
+			b.Tag = ui.StateTag(c.Lang, dossier.StatusStopped)
+		}
+		if v.SentBack {
+			b.Tag = ui.Tag{Label: c.Lang.Act(act.SentBack), Tone: text.Quiet}
+		}
+		b.Detail = text.Address(phone, c.Lang.T("label.root")+": "+c.OfficeName(v.Office))
+	case v.Accepted.IsZero():
+		b.Heading, b.Code, b.Due = c.Lang.T("label.submission"), v.Alias, time.Time{}
+		b.Detail = text.Address(phone, c.Lang.T("submission.from", c.OfficeName(v.Portal), c.Lang.Time(v.Submitted.Time())))
+	}
+	if !v.Ask.ID.IsZero() || v.Duty.From != 0 {
+		b.Due = time.Time{} // the clock stands
+	}
+	if !b.Due.IsZero() && !present.Ended(v.Status) {
+		b.Left, b.Late = c.Lang.Left(v.Due.Time(), c.Now()), c.Now().After(v.Due.Time())
+	}
+	return b
+}
+
+// Groups show the applicant, and what was filed.
+func (h *DossierPages) Groups(c *site.Request, v view.Dossier) []ui.Group {
+	who := v.Applicant
+	applicant := ui.Group{
+		Title: c.Lang.T("check.applicant"),
+		Rows:  present.ApplicantRows(c.Lang, who.Name, who.Identity, who.Phone, who.Email, who.Address),
+	}
+	applicant.Rows = append(applicant.Rows, present.FilledRows(c.Lang, "national.origin", h.branch.Origin(v.Alias))...)
+	if v.Intake != nil || v.Filer != nil {
+		applicant.Title = c.Lang.T("counter.subject")
+	}
+	return append([]ui.Group{applicant}, present.FiledGroups(c, v)...)
+}
+
+// FileURL links to a file of a chain where its bytes are here.
+func FileURL(c *site.Request, chain digest.Digest) func(digest.Digest) string {
+	return func(d digest.Digest) string { return c.Base() + "/desk/files/" + chain.String() + "/" + d.String() }
+}
+
+func (h *DossierPages) deskDossier(c *site.Request, a directory.Account) error {
+	v, err := h.Load(c, a)
+	if err != nil {
+		return err
+	}
+	if !v.IsChild && v.Accepted.IsZero() && !v.Status.Ended() {
+		return c.RedirectDone("/desk/submissions/"+v.Alias, c.Notice())
+	}
+	out := DeskDossier{
+		Bar: DossierBar(c, v), Acts: h.acts(c, v), Steps: present.StepsOf(c, v), Groups: h.Groups(c, v),
+		Slots:   PapersOf(c, v),
+		Results: present.ResultRows(c.Lang, v, FileURL(c, v.Chain)), History: deskHistory(c, v), Due: present.DueOf(c, v),
+		Forgotten: present.Forgotten(c.Lang, v),
+		Chain:     v.Chain.Short(), Evidence: c.Base() + "/desk/evidence/" + v.Chain.String(), Forked: v.Forks > 0,
+		Ask: present.WantedOf(c, v), Unseen: present.UnseenWords(c, v), Told: present.ToldOf(c.Lang, v.Told),
+		Team: h.team.teamwork(c, a, v.Chain),
+	}
+	if len(v.Wished) > 0 && out.Ask == nil && !v.Status.Ended() {
+		out.Wish = &Wish{From: wisher(c, v), Items: present.WantedItems(c, v.Procedure, v.Wished)}
+	}
+	if v.Status == dossier.StatusStopped || v.Status == dossier.StatusRefused || v.Outcome == dossier.Rejected {
+		out.Reason = present.EndReason(c.Lang, v)
+	}
+	if v.EndedAt.Code != "" {
+		out.EndedAt = c.Lang.T("case.ended_at", c.OfficeName(v.EndedAt))
+	}
+	for _, s := range v.Sending {
+		out.Pending = append(out.Pending,
+			c.Lang.T("case.pending_line", parcelWords(c.Lang, s.Kind)+" – "+c.OfficeName(s.To), c.Lang.Time(s.Since)))
+	}
+	if err := h.slots.Dossier.Fill(c, DossierSlot[DeskDossier]{a, v, &out}); err != nil {
+		return err
+	}
+	return c.Show(out)
+}
+
+// wisher is the office that has sent its part back last.
+func wisher(c *site.Request, v view.Dossier) string {
+	for _, e := range slices.Backward(v.History) {
+		if e.Kind == act.SentBack {
+			return c.OfficeName(e.Office)
+		}
+	}
+	return c.OfficeName(v.Office)
+}
+
+// Load reads the dossier of the address.
+func (h *DossierPages) Load(c *site.Request, a directory.Account) (view.Dossier, error) {
+	chain, err := digest.Parse(c.R.PathValue("chain"))
+	if err != nil {
+		return view.Dossier{}, site.ErrNotFound
+	}
+	v, err := h.desk.Dossier(c.R.Context(), a, chain)
+	if err == nil {
+		h.trails.enter(c, a, chain)
+	}
+	return v, err
+}
+
+func (h *DossierPages) officeFile(c *site.Request, a directory.Account) error {
+	chain, b, err := FileOfPath(c)
+	if err != nil {
+		return err
+	}
+	info, body, err := h.desk.File(c.R.Context(), a, chain, b)
+	if err != nil {
+		return err
+	}
+	defer body.Close()
+	return site.SendFile(c, b, info, body)
+}
+
+// PapersOf are the papers of a dossier. One that a counter has received is not missing for want of a scan.
+func PapersOf(c *site.Request, v view.Dossier) []ui.Slot {
+	out := present.PaperSlots(c, v.Procedure.Requirements, v.Papers, FileURL(c, v.Chain))
+	for i, s := range out {
+		_, out[i].OnPaper = present.ReceivedPaper(v, s.ID)
+		out[i].Typed = present.TypedForm(c, v.Procedure, s.ID, v.Answers)
+		out[i].Served = slices.ContainsFunc(v.History, func(e sheet.Event) bool { return e.Kind == act.Served })
+	}
+	return out
+}
+
+func FileOfPath(c *site.Request) (chain, file digest.Digest, err error) {
+	chain, err1 := digest.Parse(c.R.PathValue("chain"))
+	file, err2 := digest.Parse(c.R.PathValue("blob"))
+	if err1 != nil || err2 != nil {
+		err = site.ErrNotFound
+	}
+	return chain, file, err
+}

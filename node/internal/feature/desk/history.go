@@ -1,0 +1,89 @@
+package desk
+
+import (
+	"cmp"
+	"fmt"
+	"strings"
+
+	"motcua/node/act"
+	"motcua/node/dossier"
+	"motcua/node/internal/present"
+	"motcua/node/internal/site"
+	"motcua/node/internal/ui"
+	"motcua/node/sheet"
+	"motcua/node/text"
+	"motcua/node/view"
+)
+
+func deskHistory(c *site.Request, v view.Dossier) (out []ui.Step) {
+	for _, e := range v.History {
+		s := ui.Step{
+			Title: present.EventTitle(c.Lang, v, e), Where: c.OfficeName(e.Office), At: e.At.Time(),
+			By: present.ActorName(c.Lang, e.Actor, e.For), Note: e.Note,
+		}
+		switch detail := act.Of(e.Kind).Detail; {
+		case e.Kind == act.Noted && e.Cause != 0:
+			s.Title = c.Lang.T("act.noted_off")
+		case detail == act.ToOffice, e.Kind == act.DeliveryChosen && e.To.Code != "":
+			s.Title = c.Lang.Act(e.Kind) + ": " + c.OfficeName(e.To)
+		case liaisonDetail(c, e) != "":
+			s.Title += ": " + liaisonDetail(c, e)
+		case e.Outcome != 0:
+			s.Title += ": " + c.Lang.Outcome(e.Outcome)
+		case e.Kind.OfFee() && e.Amount > 0:
+			s.Title += ": " + moneyWords(c.Lang, e)
+		case e.Method != "":
+			s.Title += ": " + c.Lang.T("method."+e.Method)
+		case detail == act.StepName:
+			s.Title += ": " + c.In(e.Step)
+		case e.Cause != 0:
+			s.Title += ": " + present.CauseWords(c.Lang, e.Cause)
+		case detail == act.DueDate:
+			s.Title += ": " + c.Lang.Time(e.Due.Time())
+		}
+		if e.Kind == act.Noted && len(e.Wants) > 0 {
+			s.Title, e.Wants = c.Lang.T("act.noted_back"), nil // they stand with the event of the other office
+		}
+		for _, it := range present.WantedItems(c, v.Procedure, e.Wants) {
+			s.Note = strings.TrimSpace(s.Note + "\n" + it.Name + ": " + it.Reason)
+		}
+		if e.Actor == "" {
+			s.By = c.Lang.Role("system")
+		}
+		if e.Decision != "" {
+			s.By += " – " + c.Lang.T("case.decision", e.Decision)
+		}
+		out = append(out, s)
+	}
+	return out
+}
+
+// moneyWords is what an event about the fee says of it.
+func moneyWords(l text.Lang, e sheet.Event) string {
+	if e.Receipt == "" {
+		return l.Money(e.Amount)
+	}
+	return l.Money(e.Amount) + ", " + l.T("method."+e.Method) + ", " + l.T("fee.receipt", e.Receipt)
+}
+
+func VerdictWords(l text.Lang, v dossier.Verdict) string {
+	if v < dossier.Agrees || v > dossier.Lacks { // of a later version's sheet
+		return ""
+	}
+	return l.T(fmt.Sprint("liaison.verdict_", v))
+}
+
+// liaisonDetail is what a history adds to the name of an event about the work with others; "" for nothing.
+func liaisonDetail(c *site.Request, e sheet.Event) string {
+	switch {
+	case e.Kind == act.Lapsed && e.Verdict != 0:
+		return text.Address(cmp.Or(e.Body, c.OfficeName(e.To)), text.Lower(c.Lang.T("liaison.consents")))
+	case e.Kind == act.Lapsed:
+		return cmp.Or(e.Body, c.OfficeName(e.To))
+	case e.Kind == act.PartReturned:
+		return text.Address(c.In(e.Step), c.Lang.T("method."+e.Method))
+	case e.Settlement != 0:
+		return c.Lang.T(fmt.Sprint("liaison.how_", e.Settlement))
+	}
+	return text.Address(e.Body, text.Lower(VerdictWords(c.Lang, e.Verdict)))
+}

@@ -1,0 +1,234 @@
+package desk
+
+import (
+	"cmp"
+	"errors"
+	"net/http"
+	"net/url"
+	"slices"
+	"strconv"
+
+	"motcua/directory"
+	"motcua/directory/input"
+	"motcua/node/bridge"
+	"motcua/node/handover"
+	"motcua/node/internal/site"
+	"motcua/node/internal/ui"
+	"motcua/node/stamp"
+	"motcua/node/store"
+	"motcua/node/text"
+	"motcua/node/view"
+)
+
+// listPages show the desk its work of today and its lists of dossiers.
+type listPages struct {
+	branch *bridge.Branch
+	slots  *Slots
+
+	giver    *handover.Giver
+	lists    *view.Lists
+	taker    *handover.Taker
+	lookup   *site.Lookup
+	made     *site.Downloads
+	many     *manyPages
+	menu     *site.Menu
+	searches *site.Repeats
+	team     *teamPages
+	trails   *Trails
+}
+
+// lookFor remembers what an officer looks for under the form's token, and goes to the list that shows it. Names and
+// numbers of people belong in no address, history or log.
+func (h *listPages) lookFor(c *site.Request, a directory.Account) error {
+	v, err := c.Post()
+	if err != nil {
+		return err
+	}
+	at, words := listAddressOf(url.Values{"view": v["view"]}), input.Plain(stamp.CodeIn(v.Get("q")))
+	if faults := site.SearchFaults(c.Lang, words); faults != nil {
+		form := ui.Form{Once: site.NewOnce(), Problems: faults}
+		return c.Show(List{Form: form, Heading: c.Lang.T("work.found"), View: at.Get("view"), Query: words})
+	}
+	if words != "" {
+		h.searches.Put(c.Token(a, v), cmp.Or(h.branch.FiledAs(input.Code(words)), words))
+		at = at.with("find", v.Get("once"))
+	}
+	return c.Redirect(at.path())
+}
+
+// listing is the answer to the address of a list.
+type listing struct {
+	view.Page
+	at      listAddress
+	filter  view.Filter
+	faults  []ui.Problem
+	warning string // why it is empty, or not whole
+}
+
+func (l listing) title(c *site.Request) string {
+	if l.at.Has("find") {
+		return c.Lang.T("work.found")
+	}
+	return c.Lang.T(queueNamed(l.at.Get("view")).label)
+}
+
+func (h *listPages) read(c *site.Request, a directory.Account, whole bool) (l listing, err error) {
+	l.at = listAddressOf(c.R.URL.Query())
+	l.filter, l.faults = l.at.filter(c)
+	l.filter.Search, _ = h.searches.Get(string(a.ID) + "/" + l.at.Get("find"))
+	if l.filter.Whole = whole; l.at.Has("find") && l.filter.Search == "" {
+		l.warning = c.Lang.T("work.search_gone")
+		return l, nil
+	}
+	l.Page, err = h.lists.List(c.R.Context(), a, l.filter)
+	switch {
+	case errors.Is(err, store.ErrNotFound) && l.filter.From != "":
+		err = site.ErrNotFound
+	case errors.Is(err, store.ErrTooMany), whole && l.Next != "":
+		l.warning, err = c.Lang.N("work.too_many", view.MaxWhole), nil
+	}
+	if l.warning != "" || l.faults != nil {
+		l.Page = view.Page{Choices: l.Choices}
+	}
+	return l, err
+}
+
+func (h *listPages) list(c *site.Request, a directory.Account) error {
+	l, err := h.read(c, a, c.R.URL.Query().Has("print"))
+	if err != nil {
+		return err
+	}
+	return h.show(c, a, l)
+}
+
+func (h *listPages) show(c *site.Request, a directory.Account, l listing) error {
+	out := List{
+		Form: ui.Form{Once: site.NewOnce(), Problems: l.faults}, Heading: l.title(c), View: l.at.Get("view"),
+		Query: l.filter.Search, Warning: l.warning, Total: totalWords(c.Lang, l.Page), Self: l.at.Encode(),
+		Filters: ui.Beside(h.filterFields(c, l.at, l.Choices), l.faults), Table: l.table(c),
+		Whole: l.filter.Whole && len(l.Lines) > 0, Screen: l.at.url(c),
+	}
+	if l.warning != "" || l.faults != nil {
+		out.Total = c.Lang.T("nav.list")
+	}
+	if err := h.addTabs(c, a, l, &out); err != nil {
+		return err
+	}
+	if !out.Whole {
+		out.Many = h.many.offers(c, a, l.Lines)
+		out.Table.Ticks, out.Table.Ticked = out.Many != nil, c.R.URL.Query().Has("ticked")
+		if err := h.slots.List.Fill(c, StaffSlot[List]{a, &out}); err != nil {
+			return err
+		}
+		l.addLinks(c, &out)
+		l.addTools(c, &out)
+		h.trails.remember(a, l)
+	}
+	return c.Show(out)
+}
+
+func (h *listPages) addTabs(c *site.Request, a directory.Account, l listing, out *List) error {
+	own, all, err := h.lists.Tallies(a)
+	counted, scope := own, ""
+	if l.filter.All || l.filter.Holder != "" {
+		counted, scope = all, "&scope=all"
+	}
+	for _, q := range queues {
+		here, n := q.name == out.View && !l.at.Has("find"), q.count(counted)
+		if !here && (q.Taken && !h.taker.TookOver() || q.News && n == 0) {
+			continue
+		}
+		tab := ui.View{Label: c.Lang.T("work.tab_" + q.name), URL: listURL(c, q.name) + scope, N: n, Here: here}
+		if out.Views = append(out.Views, tab); here && q.count(own) != q.count(all) {
+			at, wide := l.at.firstPage().with("holder", ""), scope != ""
+			out.Scopes = []ui.View{
+				{Label: c.Lang.T("list.scope_mine"), URL: at.with("scope", "").url(c), N: q.count(own), Here: !wide},
+				{Label: c.Lang.T("list.scope_all"), URL: at.with("scope", "all").url(c), N: q.count(all), Here: wide},
+			}
+		}
+	}
+	return err
+}
+
+// table has heads that sort the list, and reverse it at the second click.
+func (l listing) table(c *site.Request) WorkTable {
+	t := NewWorkTable(c.Lang, caseRows(c, l.Lines))
+	for i := range t.Heads {
+		head := &t.Heads[i]
+		sort, sorted := head.Name, head.Name == string(l.Order.By)
+		if sorted && l.Order.Reversed {
+			head.Sorted = "descending"
+		} else if sorted {
+			head.Sorted, sort = "ascending", "-"+sort
+		}
+		head.URL = l.at.firstPage().with("sort", sort).url(c)
+	}
+	for i := 0; l.filter.Search != "" && i < len(t.Rows); i++ {
+		t.Rows[i].Who = apartWords(c, l.Lines[i].Row)
+	}
+	return t
+}
+
+// addLinks adds the ways to other parts of the list.
+func (l listing) addLinks(c *site.Request, out *List) {
+	for _, name := range listParameters {
+		if l.at.Has(name) {
+			out.Kept = append(out.Kept, ui.Row{Label: name, Value: l.at.Get(name)})
+		}
+	}
+	if slices.ContainsFunc(filterParameters, l.at.Has) {
+		out.Clear = l.at.unfiltered().url(c)
+	}
+	for _, p := range l.Suggested {
+		at := listAddressOf(url.Values{"procedure": {p.Value}})
+		out.Suggested = append(out.Suggested, ui.Link{URL: at.url(c), Label: c.In(p.Name)})
+	}
+	if l.at.Has("from") {
+		out.Pages = append(out.Pages, ui.Link{URL: l.at.firstPage().url(c), Label: c.Lang.T("work.first_page")})
+	}
+	if l.Next != "" {
+		out.More = l.at.with("from", string(l.Next)).url(c)
+	}
+	if l.Next != "" && len(l.Lines) < view.MaxPage {
+		longer := l.at.with("rows", strconv.Itoa(view.MaxPage))
+		out.Pages = append(out.Pages, ui.Link{URL: longer.url(c), Label: c.Lang.N("work.longer", view.MaxPage)})
+	}
+}
+
+func (l listing) addTools(c *site.Request, out *List) {
+	add := func(label, url string) { out.Tools = append(out.Tools, ui.Link{URL: url, Label: c.Lang.T(label)}) }
+	if out.Table.Ticks && out.Table.Ticked {
+		add("work.tick_none", l.at.url(c))
+	} else if out.Table.Ticks {
+		add("work.tick_all", l.at.with("ticked", "all").url(c))
+	}
+	if len(l.Lines) > 0 {
+		add("work.print", l.at.firstPage().with("print", "all").url(c))
+		add("work.export", c.Base()+"/desk/list/xlsx?"+l.at.firstPage().Encode())
+	}
+}
+
+// export sends a whole list as a workbook. Where that cannot be done, the list's page says why.
+func (h *listPages) export(c *site.Request, a directory.Account) error {
+	l, err := h.read(c, a, true)
+	if err != nil {
+		return err
+	}
+	if l.warning != "" || l.faults != nil {
+		c.Status = http.StatusUnprocessableEntity
+		return h.show(c, a, l)
+	}
+	b, err := listWorkbook(c, l.Lines)
+	if err != nil {
+		return err
+	}
+	return h.made.Send(c, string(c.Here)+" "+l.title(c)+" "+string(c.Date())+".xlsx", site.WorkbookType, b)
+}
+
+// totalWords says how many dossiers a list has.
+func totalWords(l text.Lang, p view.Page) string {
+	if p.Over {
+		return l.N("list.over", p.Total)
+	}
+	return l.N("list.total", p.Total)
+}

@@ -1,0 +1,194 @@
+package desk
+
+import (
+	"maps"
+	"net/url"
+	"slices"
+	"strconv"
+	"time"
+
+	"motcua/directory"
+	"motcua/directory/fold"
+	"motcua/node/internal/site"
+	"motcua/node/internal/ui"
+	"motcua/node/ledger"
+	"motcua/node/store"
+	"motcua/node/view"
+)
+
+// queue is a list of the desk: its name in addresses, the key of its title, and what it holds.
+type queue struct {
+	name, label string
+	view.Filter
+}
+
+// queues are the lists in the order of the day.
+var queues = []queue{
+	{"news", "work.news", view.Filter{News: true}},
+	{"new", "today.new", view.Filter{Bucket: ledger.BucketNew}},
+	{"requests", "today.requests", view.Filter{Bucket: ledger.BucketArrived}},
+	{"work", "today.work", view.Filter{Bucket: ledger.BucketWork}},
+	{"overdue", "today.overdue", view.Filter{Overdue: true}},
+	{"asked", "today.asked", view.Filter{Bucket: ledger.BucketAsked}},
+	{"waiting", "today.waiting", view.Filter{Bucket: ledger.BucketWait}},
+	{"return", "today.return", view.Filter{Bucket: ledger.BucketReturn}},
+	{"open", "work.open", view.Filter{Open: true}},
+	{"taken", "list.taken", view.Filter{Taken: true}},
+	{"all", "list.all", view.Filter{}},
+}
+
+// queueNamed is the queue of that name, all dossiers for none.
+func queueNamed(name string) queue {
+	if i := slices.IndexFunc(queues, func(q queue) bool { return q.name == name }); i >= 0 {
+		return queues[i]
+	}
+	return queues[len(queues)-1]
+}
+
+// count is how many dossiers a queue holds; -1 where nobody counts.
+func (q queue) count(t view.Tally) int {
+	switch {
+	case q.News:
+		return t.News
+	case q.Overdue:
+		return t.Overdue
+	case q.Open:
+		return t.Open
+	case q.Bucket != "":
+		return t.Buckets[q.Bucket]
+	}
+	return -1
+}
+
+func listURL(c *site.Request, view string) string { return c.Base() + "/desk/list?view=" + view }
+
+// listAddress is the query of a list, without what is unknown or empty.
+type listAddress struct{ url.Values }
+
+// The parameters of a list: those that say which list it is, and those of the form of its filters.
+var (
+	listParameters   = []string{"view", "scope", "find", "rows"}
+	filterParameters = []string{"procedure", "field", "step", "holder", "due", "since", "until", "sort"}
+)
+
+const maxParameter = 200 // bytes
+
+func listAddressOf(q url.Values) listAddress {
+	at := listAddress{url.Values{}}
+	for _, name := range slices.Concat(listParameters, filterParameters, []string{"from"}) {
+		if v := site.Typed(q, name); v != "" {
+			at.Set(name, v[:min(len(v), maxParameter)])
+		}
+	}
+	at.Set("view", queueNamed(at.Get("view")).name)
+	return at
+}
+
+// with is the address with one value changed; "" removes it.
+func (at listAddress) with(name, value string) listAddress {
+	out := listAddress{maps.Clone(at.Values)}
+	if out.Set(name, value); value == "" {
+		out.Del(name)
+	}
+	return out
+}
+
+func (at listAddress) firstPage() listAddress { return at.with("from", "") }
+
+func (at listAddress) unfiltered() listAddress {
+	for _, name := range filterParameters {
+		at = at.with(name, "")
+	}
+	return at.firstPage()
+}
+
+func (at listAddress) path() string               { return "/desk/list?" + at.Encode() }
+func (at listAddress) url(c *site.Request) string { return c.Base() + at.path() }
+
+// dueChoices are the values of the filter "due": by the end of how many days from today.
+var dueChoices = []string{"0", "1", "3", "7"}
+
+// filter reads the address. A date that cannot be read is a fault: a list without that bound would mislead.
+func (at listAddress) filter(c *site.Request) (f view.Filter, faults []ui.Problem) {
+	f = queueNamed(at.Get("view")).Filter
+	f.All, f.From = at.Get("scope") == "all", store.Cursor(at.Get("from"))
+	f.Procedure, f.Field, f.Step = at.Get("procedure"), at.Get("field"), at.Get("step")
+	f.Holder, f.Order = directory.AccountID(at.Get("holder")), view.ParseOrder(at.Get("sort"), string(c.Lang))
+	f.N, _ = strconv.Atoi(at.Get("rows"))
+	if slices.Contains(dueChoices, at.Get("due")) {
+		days, _ := strconv.Atoi(at.Get("due"))
+		f.DueBy = c.Date().AddDays(days + 1).Time().Add(-time.Second)
+	}
+	day := func(name string) directory.Date {
+		d, bad := site.TypedDay(c.Lang, at.Values, name)
+		if at.Has(name) {
+			faults = append(faults, bad...)
+		}
+		return d
+	}
+	f.Received = directory.Period{From: day("since"), To: day("until")}
+	if f.Received.To != "" && f.Received.To < f.Received.From {
+		faults = append(faults, ui.Problem{Field: "until", Text: c.Lang.T("work.until_before")})
+	}
+	return f, faults
+}
+
+// filterFields offers the values that occur in the list.
+func (h *listPages) filterFields(c *site.Request, at listAddress, in view.Choices) (out []ui.Field) {
+	choice := func(name, label string, options []ui.Option) {
+		if len(options) > 0 || at.Has(name) {
+			out = append(out, selectField(name, c.Lang.T(label), at.Get(name), options))
+		}
+	}
+	fields := map[string]directory.Text{}
+	for id := range in.Fields {
+		fields[id] = directory.Text{VI: h.lookup.FieldName(c, id)}
+	}
+	var due, orders []ui.Option
+	for _, days := range dueChoices {
+		due = append(due, ui.Option{Value: days, Label: c.Lang.T("work.due_" + days)})
+	}
+	for _, head := range NewWorkTable(c.Lang, nil).Heads {
+		orders = append(orders, ui.Option{Value: head.Name, Label: c.Lang.T("work.ascending", head.Label)},
+			ui.Option{Value: "-" + head.Name, Label: c.Lang.T("work.descending", head.Label)})
+	}
+	choice("procedure", "work.col_procedure", optionsByName(c, in.Procedures))
+	choice("field", "work.field", optionsByName(c, fields))
+	choice("step", "work.col_step", optionsByName(c, in.Steps))
+	choice("holder", "work.col_holder", append(officerOptions(in.Holders), commonQueue(c)))
+	choice("due", "work.col_due", due)
+	out = append(out,
+		ui.Field{Name: "since", Label: c.Lang.T("work.since"), Kind: ui.DateField, Value: at.Get("since")},
+		ui.Field{Name: "until", Label: c.Lang.T("work.until"), Kind: ui.DateField, Value: at.Get("until")})
+	choice("sort", "work.sort", orders)
+	return out
+}
+
+// selectField is a list to choose from. A chosen value stays in it even where it is not offered.
+func selectField(name, label, chosen string, options []ui.Option) ui.Field {
+	if i := slices.IndexFunc(options, func(o ui.Option) bool { return o.Value == chosen }); i >= 0 {
+		options[i].Chosen = true
+	} else if chosen != "" {
+		options = append(options, ui.Option{Value: chosen, Label: chosen, Chosen: true})
+	}
+	return ui.Field{Name: name, Label: label, Kind: ui.SelectField, Options: options}
+}
+
+func optionsByName(c *site.Request, names map[string]directory.Text) (out []ui.Option) {
+	for _, value := range slices.Sorted(maps.Keys(names)) {
+		out = append(out, ui.Option{Value: value, Label: c.In(names[value])})
+	}
+	fold.Sort(out, func(o ui.Option) string { return o.Label })
+	return out
+}
+
+func officerOptions(all []directory.Account) (out []ui.Option) {
+	for _, a := range all {
+		out = append(out, ui.Option{Value: string(a.ID), Label: a.Name})
+	}
+	return out
+}
+
+func commonQueue(c *site.Request) ui.Option {
+	return ui.Option{Value: string(view.Nobody), Label: c.Lang.T("work.nobody")}
+}

@@ -1,0 +1,262 @@
+package desk
+
+import (
+	"context"
+	"errors"
+	"net/http"
+	"net/url"
+	"slices"
+	"strconv"
+	"strings"
+
+	"motcua/crypto/digest"
+	"motcua/directory"
+	"motcua/node/act"
+	"motcua/node/dossier"
+	"motcua/node/internal/site"
+	"motcua/node/internal/ui"
+	"motcua/node/ledger"
+	"motcua/node/office"
+	"motcua/node/store"
+	"motcua/node/team"
+	"motcua/node/view"
+)
+
+// manyPages do one act on the ticked rows of a list. Each dossier is judged and committed by itself, so one that is
+// refused does not stop the others.
+type manyPages struct {
+	acts     *office.Acts
+	team     *team.Team
+	lists    *view.Lists
+	choices  *site.Repeats // what was ticked, as a query
+	outcomes *site.Repeats // why dossiers were refused, as a query by chain
+}
+
+// manyAct is something that can be done to many dossiers. Its button has the words of "work.do_" and its name.
+type manyAct struct {
+	name string
+	kind act.Kind // 0 for what stays in the office
+}
+
+var manyActs = []manyAct{
+	{"assign", 0}, {"claim", 0}, {"accept", act.Accepted}, {"receive", act.Received}, {"step", act.StepDone},
+	{"forward", act.Requested}, {"report", act.Reported},
+}
+
+// tickOf names a row as it was shown. An act is not done on a dossier that has moved on since.
+func tickOf(r store.Row) string {
+	return r.Chain.String() + "." + strconv.FormatInt(r.Updated, 36) + "." + r.Step
+}
+
+// offers are the acts that an officer can do to some of the lines.
+func (h *manyPages) offers(c *site.Request, a directory.Account, lines []view.Line) (out []ui.Option) {
+	possible := map[act.Kind]bool{}
+	for _, l := range lines {
+		if k := h.team.Rights.NextAct(l.Row); l.Row.Bucket != "" {
+			possible[0] = true
+			possible[k] = possible[k] || h.team.Rights.WorksOn(a, l.Row)
+		}
+	}
+	for _, m := range manyActs {
+		if possible[m.kind] {
+			out = append(out, ui.Option{Value: m.name, Label: c.Lang.T("work.do_" + m.name)})
+		}
+	}
+	return out
+}
+
+// ticked is a choice of rows for an act.
+type ticked struct {
+	manyAct
+	id    string // the token of the list's form
+	list  listAddress
+	rows  []store.Row
+	ticks []string
+}
+
+func (t ticked) path() string { return "/desk/list/many/" + url.PathEscape(t.id) }
+
+func (h *manyPages) parse(a directory.Account, v url.Values) (t ticked, err error) {
+	i := slices.IndexFunc(manyActs, func(m manyAct) bool { return m.name == v.Get("do") })
+	list, err := url.ParseQuery(v.Get("list"))
+	if i < 0 || err != nil || len(v["tick"]) > view.MaxPage {
+		return t, site.ErrMalformed
+	}
+	t = ticked{manyAct: manyActs[i], list: listAddressOf(list), ticks: v["tick"]}
+	for _, tick := range t.ticks {
+		name, _, _ := strings.Cut(tick, ".")
+		chain, err := digest.Parse(name)
+		if err != nil || len(tick) > maxParameter {
+			return t, site.ErrMalformed
+		}
+		row, err := h.team.Row(a, chain)
+		if err != nil {
+			return t, err
+		}
+		t.rows = append(t.rows, row)
+	}
+	return t, nil
+}
+
+// choose takes the ticks of a list, and leads to the form of the act. Claiming needs no form.
+func (h *manyPages) choose(c *site.Request, a directory.Account) error {
+	v, err := c.Post()
+	if err != nil {
+		return err
+	}
+	t, err := h.parse(a, v)
+	if err != nil {
+		return err
+	}
+	if len(t.rows) == 0 {
+		return c.RedirectDone(t.list.path(), "none_ticked")
+	}
+	choice := url.Values{"do": {t.name}, "list": {t.list.Encode()}, "tick": t.ticks}.Encode()
+	t.id = digest.Of([]byte(v.Get("once") + choice)).String()[:32] // a page that is used again makes another choice
+	if h.choices.Put(string(a.ID)+"/"+t.id, choice); t.name == "claim" {
+		return h.run(c, a, t, nil)
+	}
+	return c.Redirect(t.path())
+}
+
+// chosen gives a handler the choice that the address names.
+func (h *manyPages) chosen(
+	next func(*site.Request, directory.Account, ticked) error,
+) func(*site.Request, directory.Account) error {
+	return func(c *site.Request, a directory.Account) error {
+		choice, known := h.choices.Get(string(a.ID) + "/" + c.R.PathValue("id"))
+		if !known {
+			return c.RedirectDone("/desk/list?view=open", "none_ticked")
+		}
+		v, _ := url.ParseQuery(choice) // written by choose
+		t, err := h.parse(a, v)
+		if err != nil {
+			return err
+		}
+		t.id = c.R.PathValue("id")
+		return next(c, a, t)
+	}
+}
+
+func (h *manyPages) form(c *site.Request, a directory.Account, t ticked) error {
+	return h.show(c, a, t, nil, nil)
+}
+
+// show shows the form of the act or, once it is done, the dossiers that were refused.
+func (h *manyPages) show(c *site.Request, a directory.Account, t ticked, v url.Values, faults []ui.Problem) error {
+	roster, err := h.team.Roster()
+	if err != nil {
+		return err
+	}
+	outcome, done := h.outcomes.Get(string(a.ID) + "/" + t.id)
+	refused, _ := url.ParseQuery(outcome) // written by run
+	if done && len(refused) == 0 {
+		return c.Redirect(t.list.path())
+	}
+	out := Many{
+		Form: ui.Form{Once: site.NewOnce(), Problems: faults}, Heading: c.Lang.T("work.do_" + t.name), Back: t.list.url(c),
+		Action: c.Base() + t.path(), Table: NewWorkTable(c.Lang, nil),
+	}
+	for _, r := range t.rows {
+		k := caseRow(c, h.lists.Line(r))
+		if holder := roster.Holder(&r); holder != nil {
+			k.Officer = holder.Name
+		}
+		if k.Fault = refused.Get(r.Chain.String()); !done || k.Fault != "" {
+			out.Table.Rows = append(out.Table.Rows, k)
+		}
+	}
+	if done {
+		out.Text = c.Lang.T("work.many_outcome", len(t.rows)-len(refused), len(t.rows))
+		return c.Show(out)
+	}
+	out.Text, out.Button = c.Lang.T("work.many_lead"), c.Lang.N("work.many_do", len(t.rows))
+	if t.name == "assign" {
+		out.Fields, err = assignFields(c, h.team, roster.Members, v)
+	} else if act.Of(t.kind).Form.Text == "note" {
+		out.Fields = []ui.Field{ui.NoteField(c.Lang, site.Multiline(v, "note"))}
+	}
+	if out.Fields = ui.Beside(out.Fields, faults); err != nil {
+		return err
+	}
+	return c.Show(out)
+}
+
+func (h *manyPages) do(c *site.Request, a directory.Account, t ticked) error {
+	v, err := c.Post()
+	if err != nil {
+		return err
+	}
+	faults := ui.Overlong(c.Lang, ui.NoteField(c.Lang, site.Multiline(v, "note")))
+	if t.name == "assign" {
+		faults = assignFaults(c, v)
+	}
+	if faults != nil {
+		return h.show(c, a, t, v, faults)
+	}
+	return h.run(c, a, t, v)
+}
+
+// run does the act. It goes on when the browser gives up, and a repeat gets the same answer.
+func (h *manyPages) run(c *site.Request, a directory.Account, t ticked, v url.Values) error {
+	key, ctx := string(a.ID)+"/"+t.id, context.WithoutCancel(c.R.Context())
+	outcome, err := h.outcomes.Once(c.R.Context(), key, func() (string, error) {
+		refused := url.Values{}
+		for _, r := range t.rows {
+			if err := h.one(ctx, a, t, r.Chain, v); err != nil {
+				refused.Set(r.Chain.String(), refusalWords(c, err))
+			}
+		}
+		return refused.Encode(), nil
+	})
+	switch {
+	case err != nil:
+		return err
+	case outcome != "":
+		return c.Redirect(t.path())
+	}
+	return c.RedirectDone(t.list.path(), "many_done")
+}
+
+func (h *manyPages) one(ctx context.Context, a directory.Account, t ticked, chain digest.Digest, v url.Values) error {
+	note, token := site.Multiline(v, "note"), string(a.ID)+"/"+t.id+"/"+chain.String()
+	switch t.name {
+	case "claim":
+		return h.team.Claim(ctx, a, chain, token)
+	case "assign":
+		return h.team.Assign(ctx, a, chain, assignee(v), note, token)
+	}
+	row, err := h.team.Row(a, chain)
+	switch {
+	case err != nil:
+		return err
+	case !slices.Contains(t.ticks, tickOf(row)):
+		return store.ErrHeadMoved
+	case t.kind == act.Accepted:
+		_, err := h.acts.Accept(ctx, a, ledger.LineCode(row), token)
+		return err
+	case t.kind == act.Received:
+		return h.acts.Receive(ctx, a, chain, token)
+	case t.kind == act.Requested:
+		return h.acts.Forward(ctx, a, chain, note, token)
+	}
+	return h.acts.Record(ctx, a, t.kind, chain, note, token)
+}
+
+// refusalWords says in a line why something was not done to a dossier.
+func refusalWords(c *site.Request, err error) string {
+	if r, ok := errors.AsType[team.Refusal](err); ok {
+		return c.Lang.T("work.no_" + string(r))
+	}
+	if rule, ok := errors.AsType[*dossier.Rule](err); ok {
+		return c.In(rule.Message)
+	}
+	if errors.Is(err, store.ErrHeadMoved) {
+		return c.Lang.T("work.no_moved")
+	}
+	if code := site.StatusOf(err); code >= http.StatusInternalServerError {
+		c.Log.Error("act on a ticked dossier failed", "err", err)
+		return ui.NewTrouble(c.Lang, code).Heading
+	}
+	return c.Lang.T("work.no_other")
+}

@@ -1,0 +1,123 @@
+// Package desk is the pages of casework: the lists of work, a dossier's page, the forms of its acts, and the office's
+// housekeeping. Later features fill its [Slots], and give their acts to [ActPages].
+package desk
+
+import (
+	"maps"
+
+	"motcua/directory"
+	"motcua/node/act"
+	"motcua/node/internal/feature/account"
+	"motcua/node/internal/site"
+	"motcua/node/internal/ui"
+	"motcua/node/session"
+)
+
+// Feature is what later features use of the desk.
+type Feature struct {
+	Slots    *Slots
+	Dossiers *DossierPages
+	Acts     *ActPages
+	Trails   *Trails
+}
+
+// Mount mounts the lists of work, the pages of a dossier with its acts, and the office's housekeeping.
+func Mount(h *site.Host, accounts *account.Feature) *Feature {
+	o, slots, team := h.Office, new(Slots), &teamPages{&h.Office.Team}
+	trails := &Trails{
+		lists: &o.Lists, presence: &o.Team.Presence,
+		shown: map[directory.AccountID][]trail{}, left: map[directory.AccountID]ui.Link{},
+	}
+	dossiers := &DossierPages{
+		branch: &o.Branch, desk: &o.Desk, lookup: h.Lookup, slots: slots, team: team, trails: trails,
+	}
+	f := &Feature{Slots: slots, Dossiers: dossiers, Trails: trails, Acts: &ActPages{
+		acts: &o.Acts, results: &o.Results, dossiers: dossiers, slots: slots, trails: trails,
+		handlers: maps.Clone(actHandlers), fields: maps.Clone(actFields),
+	}}
+	accounts.Slots.SignOut.Add(func(_ *site.Request, s session.Session) error {
+		trails.presence.Leave(s.Account)
+		return nil
+	})
+	f.mountLists(h, team)
+	f.mountDossiers(h, team)
+	mountTeam(h, team)
+	mountHousekeeping(h)
+	return f
+}
+
+func (f *Feature) mountLists(h *site.Host, team *teamPages) {
+	o := h.Office
+	many := &manyPages{
+		acts: &o.Acts, team: &o.Team, lists: &o.Lists, choices: site.NewRepeats(), outcomes: site.NewRepeats(),
+	}
+	lists := &listPages{
+		branch: &o.Branch, giver: &o.Giver, lists: &o.Lists, taker: &o.Taker, lookup: h.Lookup, made: h.Downloads,
+		many: many, menu: h.Menu, searches: site.NewRepeats(), slots: f.Slots, team: team, trails: f.Trails,
+	}
+	h.Desk("GET /desk", lists.today)
+	h.Desk("GET /desk/menu", h.Menu.Show)
+	h.Desk("GET /desk/list", lists.list)
+	h.Desk("POST /desk/list", lists.lookFor)
+	h.Desk("GET /desk/list/xlsx", lists.export)
+	h.Desk("POST /desk/list/many", many.choose)
+	h.Desk("GET /desk/list/many/{id}", many.chosen(many.form))
+	h.Desk("POST /desk/list/many/{id}", many.chosen(many.do))
+	h.Desk("GET /desk/next/{chain}", f.Trails.next)
+}
+
+func (f *Feature) mountDossiers(h *site.Host, team *teamPages) {
+	o := h.Office
+	intake := &intakePages{
+		acts: &o.Acts, desk: &o.Desk, dossierPages: f.Dossiers, lists: &o.Lists, slots: f.Slots, team: team,
+		trails: f.Trails,
+	}
+	h.Desk("GET /desk/submissions/{code}", intake.submission)
+	for k, do := range intakeHandlers {
+		h.Desk("POST /desk/submissions/{code}/"+act.Of(k).Name,
+			func(c *site.Request, a directory.Account) error { return do(intake, c, a) })
+	}
+	h.Desk("GET /desk/dossiers/{chain}", f.Dossiers.deskDossier)
+	h.Desk("GET /desk/dossiers/{chain}/{act}", f.Acts.act)
+	h.Desk("POST /desk/dossiers/{chain}/{act}", f.Acts.actDo)
+	h.Desk("GET /desk/files/{chain}/{blob}", f.Dossiers.officeFile)
+}
+
+func mountTeam(h *site.Host, p *teamPages) {
+	h.Desk("GET "+teamPath, p.overview)
+	h.Desk("POST "+teamPath, p.away)
+	h.Desk("GET "+teamPath+"/{id}/back", p.back)
+	h.Desk("POST "+teamPath+"/{id}/back", p.backDo)
+	h.Desk("GET /desk/work/{chain}", p.about(func(x teamRequest) error { return x.Redirect(rowPath(x.row)) }))
+	h.Desk("POST /desk/work/{chain}/claim", p.about(teamRequest.claim))
+	h.Desk("GET /desk/work/{chain}/assign", p.about(teamRequest.askAssign))
+	h.Desk("POST /desk/work/{chain}/assign", p.about(teamRequest.assign))
+	h.Desk("GET /desk/work/{chain}/note", p.about(teamRequest.askNote))
+	h.Desk("POST /desk/work/{chain}/note", p.about(teamRequest.note))
+	h.Menu.Link(site.MenuWork, 50, "work.team", teamPath, nil)
+}
+
+// mountHousekeeping mounts the parcels that wait, the state of stored data, and the closing of the office.
+func mountHousekeeping(h *site.Host) {
+	o := h.Office
+	outbox := &outboxPages{
+		edition: h.Edition, line: h.Line, lists: &o.Lists, post: &o.Post, sendings: &o.Sendings, sticks: h.Sticks,
+	}
+	h.Desk("GET /desk/outbox", outbox.outbox)
+	h.Desk("POST /desk/outbox/retry", outbox.retry)
+	h.Desk("GET /desk/outbox/stick", outbox.stick)
+	h.Desk("POST /desk/outbox/stick", outbox.takeStick)
+	h.Desk("POST /desk/outbox/{parcel}/keep", outbox.keepSending)
+	h.Menu.Link(site.MenuOffice, 10, "outbox.title", "/desk/outbox", nil)
+
+	data := &dataPages{rights: &o.Rights, store: o.Store}
+	h.Desk("GET /desk/data", data.showStoredData)
+	h.Desk("GET /desk/data/{kind}", site.Reauthenticated(data.settleForm))
+	h.Desk("POST /desk/data/{kind}", site.Reauthenticated(data.settleDamage))
+	h.Menu.Link(site.MenuOffice, 30, "data.title", "/desk/data", nil)
+
+	closing := &handOverPages{giver: &o.Giver, rights: &o.Rights}
+	h.Desk("GET /desk/hand-over", closing.handOver)
+	h.Desk("GET /desk/hand-over/order", site.Reauthenticated(closing.orderHandOver))
+	h.Desk("POST /desk/hand-over/order", site.Reauthenticated(closing.orderHandOverDo))
+}

@@ -1,0 +1,116 @@
+package desk
+
+import (
+	"time"
+
+	"motcua/node/dossier"
+	"motcua/node/internal/ui"
+	"motcua/node/internal/ui/sampler"
+	"motcua/node/text"
+)
+
+func SampleCases(s *sampler.Sampler, status dossier.Status, n int) []Case {
+	var out []Case
+	names := []string{
+		"Nguyễn Văn Hải", "Phạm Thị Thu Hương", "Công ty TNHH Thương mại và Dịch vụ Hải sản Vĩnh Lương", "Lê Ý",
+		"Đỗ Quỳnh Như",
+	}
+	for i := range n {
+		due := s.Now.Add(time.Duration(i*30-40) * time.Hour)
+		c := Case{
+			Code: "H32.22327-26112" + string(rune('0'+i)) + "-0007", URL: "/x", Applicant: names[i%len(names)],
+			Procedure: sampler.SampleServices(s)[i%5].Name, Tag: sampler.SampleTag(s, status), Due: due,
+			Left: s.Lang.Left(due, s.Now),
+			Late: due.Before(s.Now),
+		}
+		if i == 0 {
+			c.Who = s.Lang.T("list.born", "1985") + " · " + "Thôn Võ Cang, xã Vĩnh Trung"
+		}
+		if i == 1 {
+			c.Owed = s.Lang.T("fee.owing", s.Lang.Money(16_000))
+		}
+		if status == dossier.StatusWaiting {
+			c.Holder = s.Say("UBND thành phố Nha Trang", "Nha Trang City")
+		}
+		out = append(out, c)
+	}
+	return out
+}
+
+func SampleHandOver(s *sampler.Sampler, today Today) {
+	l, day := s.Lang, s.Lang.Date(s.Now)
+	today.Closing, today.HandOver = l.T("handover.notice", day, "31"), "/x"
+	s.AddDesk("today-closing", today)
+	p := HandOver{Lead: l.T("handover.lead", day, "NQ 1667/NQ-UBTVQH15"), Order: "/x", Rows: []ui.Row{
+		{Label: l.T("handover.to"), Value: s.Say("UBND phường Bắc Nha Trang", "Bắc Nha Trang Ward")},
+		{Label: l.T("handover.left"), Value: "31"}, {Label: l.T("handover.submissions"), Value: "2"},
+		{Label: l.T("handover.under_way"), Value: "0"}, {Label: l.T("handover.taken"), Value: "0"},
+		{Label: l.T("handover.ended"), Value: l.Number(12480)}, {Label: l.T("handover.ended_taken"), Value: "0"},
+	}, Submissions: true}
+	s.AddDesk("hand-over", p)
+	p.Order, p.State, p.Submissions = "", l.T("handover.ordered"), false
+	s.AddDesk("hand-over-ordered", p)
+	p.State, p.Hindrance = l.T("handover.hindered"),
+		"hand over chain 47e99e656aa1: open file 9f86d081884c: no space left on device"
+	s.AddDesk("hand-over-hindered", p)
+}
+
+func SampleDeskSubmission(s *sampler.Sampler) {
+	bar := sampler.SampleBar(s, dossier.StatusSubmitted, false)
+	bar.Heading, bar.Code, bar.Due, bar.Detail = s.Lang.T("label.submission"), "N4K7-Q2MX-8RTD", time.Time{},
+		s.Lang.T("submission.from", s.Say("UBND phường Lộc Thọ", "Lộc Thọ Ward"), s.Lang.Time(s.Now))
+	p := Submission{
+		Form: ui.Form{Once: "a1"}, OnceRefuse: "a2", Bar: bar, Groups: sampler.SampleGroups(s),
+		Slots: sampler.SampleSlots(s, false),
+		Today: sampler.SampleDue(s, false), Reason: ui.ReasonField(s.Lang, ""), Warnings: []string{
+			s.Lang.T("submission.short", s.Say("Biên bản ủy quyền", "Authorisation")),
+		},
+	}
+	p.Groups[1].Change = ""
+	s.AddDesk("submission", p)
+	p.Problems = []ui.Problem{{Field: "reason", Text: s.Lang.T("fault.reason")}}
+	p.Reason = p.Reason.With(p.Problems)
+	s.AddDesk("submission-wrong", p)
+	p.Problems, p.Deny = nil, s.Say("Vai trò của tài khoản này không cho phép. Hãy chuyển cho người có thẩm quyền.",
+		"Your role does not allow this. Hand it to somebody whose role does.")
+	s.AddDesk("submission-denied", p)
+}
+
+func SampleOutbox(s *sampler.Sampler) {
+	l := s.Lang
+	s.AddDesk("outbox", Outbox{
+		Form: ui.Form{Once: "o1", Problems: []ui.Problem{{Field: "stick", Text: l.T("fault.stick_damaged")}}},
+		Line: ui.Tag{Label: l.T("outbox.up"), Tone: text.Good}, Edition: 41, EditionAt: s.Now, Reached: 12,
+		Known: 12, Stick: "/x",
+	})
+	plan := Parcel{
+		To: s.Say("Sở Xây dựng", "Department of Construction"), What: l.T("parcel.request"),
+		Code: "H32.22327-261118-0003", Since: s.Now.Add(-3 * time.Hour),
+		Done: 61 << 20, Bytes: 212 << 20, Next: l.T("outbox.sending"),
+	}
+	late := Parcel{
+		To: s.Say("UBND xã Trường Sa", "Trường Sa Commune"), What: l.T("parcel.submission"), Code: "N4K7-Q2MX-8RTD",
+		Since: s.Now.AddDate(0, 0, -33),
+		Why:   l.T("parcel.why.unreachable"), Office: "x", Keep: "/x", Stick: "/x",
+	}
+	s.Cut("outbox-cut", ui.Desk, Outbox{
+		ParcelPages: ui.Pager{First: 51, Last: 100, Total: 3000, Before: "/x", After: "/x"},
+		Form:        ui.Form{Once: "o1"},
+		Line:        ui.Tag{Label: l.T("outbox.down"), Tone: text.Bad}, Edition: 41,
+		EditionAt: s.Now.Add(-26 * time.Hour), Known: 12,
+		Parcels: []Parcel{
+			{To: s.Say("UBND thành phố Nha Trang", "Nha Trang City"), What: l.T("parcel.request"),
+				Code: "H32.22327-261120-0007", Since: s.Now.Add(-20 * time.Hour), Last: s.Now, Tries: 41,
+				Why: l.T("parcel.why.unreachable"), Raised: true, Within: 4 * time.Hour, Bytes: 18 << 10,
+				Next: l.T("outbox.next", l.Clock(s.Now.Add(2*time.Minute))), Way: l.T("outbox.by_relay")},
+			plan,
+			{To: s.Say("UBND xã Trường Sa", "Trường Sa Commune"), What: l.T("parcel.submission"), Since: s.Now, Bytes: 4 << 10},
+		},
+		Late: []Parcel{late}, Retry: "/x", Stick: "/x",
+		Untold: SampleCases(s, dossier.StatusSupplement, 2),
+		Refused: []Parcel{{
+			To: s.Say("UBND xã Trường Sa", "Trường Sa Commune"), What: l.T("parcel.submission"), Code: "N4K7-Q2MX-8RTD",
+			Why: l.T("parcel.refused.unwelcome"), Fix: l.T("parcel.fix.unwelcome"),
+		}},
+	})
+}

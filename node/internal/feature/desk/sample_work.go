@@ -1,0 +1,94 @@
+package desk
+
+import (
+	"motcua/node/dossier"
+	"motcua/node/internal/ui"
+	"motcua/node/internal/ui/sampler"
+)
+
+func SampleWorkTable(s *sampler.Sampler, status dossier.Status, n int) WorkTable {
+	t := NewWorkTable(s.Lang, SampleCases(s, status, n))
+	for i := range t.Rows {
+		r := &t.Rows[i]
+		r.Received, r.Tick, r.Step = s.Now.AddDate(0, 0, i-9), "x", s.Say("Thẩm định hồ sơ", "Appraise the dossier")
+		if r.Left = s.Lang.T("work.left", s.Lang.Quarters(3*i+1)); r.Late {
+			r.Left = s.Lang.T("work.late_by", s.Lang.Quarters(2))
+		}
+		if i%2 == 1 {
+			r.Officer = "Lê Quang Minh"
+		}
+	}
+	t.Rows[0].News = s.Lang.T("work.news_back")
+	t.Rows[1].Notes, t.Rows[1].Viewers = s.Lang.N("work.note_count", 2), s.Lang.T("work.viewing", "Lê Quang Minh")
+	return t
+}
+
+func SampleLists(s *sampler.Sampler) {
+	l := s.Lang
+	p := List{
+		Form: ui.Form{Once: "l1"}, Heading: l.T("today.work"), View: "work", Total: l.N("list.total", 3000), More: "/x",
+		Table: SampleWorkTable(s, dossier.StatusProcessing, 8), Screen: "/x", Clear: "/x",
+		Scopes: []ui.View{
+			{Label: l.T("list.scope_mine"), URL: "/x", N: 27, Here: true},
+			{Label: l.T("list.scope_all"), URL: "/x", N: 214, Here: false},
+		},
+		Filters: []ui.Field{
+			{Name: "since", Label: l.T("work.since"), Kind: ui.DateField, Value: "01/11/2026"},
+			{Name: "holder", Label: l.T("work.col_holder"), Kind: ui.SelectField},
+		},
+	}
+	for i, c := range sampler.SampleCounts(s, true) {
+		p.Views = append(p.Views, ui.View{Label: c.Label, URL: c.URL, N: c.N, Here: i == 2})
+		p.Table.Heads[i].URL = "/x"
+	}
+	p.Table.Heads[6].Sorted = "ascending"
+	whole := p
+	whole.Whole, whole.More = true, ""
+	s.AddDesk("list-whole", whole)
+	p.Many = []ui.Option{{Value: "assign", Label: l.T("work.do_assign")}, {Value: "step", Label: l.T("work.do_step")}}
+	p.Table.Ticks, p.Tools = true, []ui.Link{
+		{URL: "/x", Label: l.T("work.print")}, {URL: "/x", Label: l.T("work.export")},
+	}
+	s.AddDesk("list", p)
+	p.Many, p.Tools, p.Table, p.More, p.Query, p.Total = nil, nil, WorkTable{}, "", "zzz", l.N("list.total", 0)
+	s.AddDesk("list-none", p)
+	p.Warning, p.Total = l.N("work.too_many", 10_000), ""
+	s.AddDesk("list-too-many", p)
+	many := Many{
+		Form: p.Form, Heading: l.T("work.do_step"), Text: l.T("work.many_lead"), Back: "/x", Action: "/x",
+		Fields: []ui.Field{ui.NoteField(l, "")}, Table: whole.Table, Button: l.N("work.many_do", 8),
+	}
+	s.AddDesk("many", many)
+	many.Table, many.Button, many.Text = SampleWorkTable(s, dossier.StatusWaiting, 2), "", l.T("work.many_outcome", 6, 8)
+	many.Table.Rows[0].Fault, many.Table.Rows[1].Fault = l.T("work.no_moved"), l.T("work.no_held")
+	s.AddDesk("many-refused", many)
+}
+
+func SampleTeamwork(s *sampler.Sampler, p DeskDossier) {
+	l, who := s.Lang, "Lê Quang Minh"
+	note := ui.Step{
+		At: s.Now, By: who, Note: s.Say("Đã gọi trưởng thôn để xác minh.", "Called the village head to check."),
+	}
+	p.Team = Teamwork{
+		Once: "t1", At: "/x", News: l.T("work.news_reply"), Holder: l.T("work.nobody"), InProgress: true,
+		MayClaim: true, MayAssign: true, Journal: []ui.Step{note}, Latest: &note,
+	}
+	f := s.Frame(ui.Desk, "Trần Thị Bích Ngọc")
+	f.Notice, f.Around = l.T("notice.step"), ui.Around{
+		List: ui.Link{URL: "/x", Label: l.T("today.work")}, Next: "/x",
+		Left:    ui.Link{URL: "/x", Label: "H32.22327-261120-0006"},
+		Viewers: []string{l.T("work.also_open", who, l.Clock(s.Now))},
+	}
+	s.Put("case-shared", f, p)
+	counts := sampler.SampleCounts(s, true)
+	s.AddDesk("team", Team{
+		Form: ui.Form{Once: "t2"}, Fields: []ui.Field{
+			{Name: "deputy", Label: l.T("work.deputy"), Kind: ui.SelectField},
+		},
+		Rows: []Colleague{
+			{Name: f.User, Open: counts[2], Late: counts[3], Away: "", Back: "", Uncovered: 0},
+			{Name: who, Open: counts[0], Late: ui.Count{},
+				Away: l.T("work.away", "24/11/2026", "27/11/2026", f.User), Back: "/x", Uncovered: 2},
+		},
+	})
+}

@@ -1,0 +1,35 @@
+package desk
+
+import (
+	"motcua/directory"
+	"motcua/node/internal/site"
+	"motcua/node/view"
+)
+
+// Slots are the places that later features fill.
+type Slots struct {
+	Today      site.Slot[StaffSlot[Today]]
+	List       site.Slot[StaffSlot[List]]
+	Submission site.Slot[DossierSlot[Submission]]
+	Dossier    site.Slot[DossierSlot[DeskDossier]]
+	Act        site.Slot[ActSlot]
+}
+
+// StaffSlot is a page of an officer's own work.
+type StaffSlot[P any] struct {
+	Actor directory.Account
+	Page  *P
+}
+
+// DossierSlot is a page about one dossier.
+type DossierSlot[P any] struct {
+	Actor   directory.Account
+	Dossier view.Dossier
+	Page    *P
+}
+
+// ActSlot is the form of any act.
+type ActSlot struct {
+	Act  *ActRequest
+	Page *Do
+}

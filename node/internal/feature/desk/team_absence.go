@@ -1,0 +1,146 @@
+package desk
+
+import (
+	"cmp"
+	"errors"
+	"net/url"
+	"slices"
+
+	"motcua/directory"
+	"motcua/node/internal/site"
+	"motcua/node/internal/ui"
+	"motcua/node/team"
+	"motcua/node/view"
+)
+
+const teamPath = "/desk/team"
+
+func (h *teamPages) overview(c *site.Request, a directory.Account) error {
+	return h.showTeam(c, a, url.Values{"officer": {string(a.ID)}, "from": {c.Lang.Day(c.Date())}}, nil)
+}
+
+// showTeam shows who holds how much and who is away, with the form that hands a queue over.
+func (h *teamPages) showTeam(c *site.Request, a directory.Account, v url.Values, faults []ui.Problem) error {
+	roster, err := h.team.Roster()
+	if err != nil {
+		return err
+	}
+	loads, err := h.team.Loads(roster)
+	if err != nil {
+		return err
+	}
+	out := Team{
+		Form: ui.Form{Once: site.NewOnce(), Problems: faults}, Fields: ui.Beside(h.awayFields(c, a, roster, v), faults),
+	}
+	line := func(name string, id directory.AccountID, l team.Load) Colleague {
+		return Colleague{
+			Name: name, Open: ui.Count{URL: heldURL(c, "open", id), N: l.Open},
+			Late: ui.Count{URL: heldURL(c, "overdue", id), N: l.Late}, Uncovered: l.Uncovered,
+		}
+	}
+	for _, m := range roster.Members {
+		row := line(m.Name, m.ID, loads[m.ID])
+		if away, ok := roster.AbsenceOf(m.ID); ok {
+			if row.Away = absenceWords(c, h.team, away); h.team.MayAssign(a, &m) {
+				row.Back = c.Base() + teamPath + "/" + url.PathEscape(string(m.ID)) + "/back"
+			}
+		}
+		out.Rows = append(out.Rows, row)
+	}
+	out.Rows = append(out.Rows, line(c.Lang.T("work.nobody"), view.Nobody, loads[""]))
+	return c.Show(out)
+}
+
+func absenceWords(c *site.Request, tm *team.Team, a team.Absence) string {
+	return c.Lang.T("work.away", c.Lang.Day(a.Days.From), c.Lang.Day(a.Days.To), tm.Staff.NameOf(a.Deputy))
+}
+
+func (h *teamPages) awayFields(
+	c *site.Request, a directory.Account, roster *team.Roster, v url.Values,
+) (out []ui.Field) {
+	among := func(name, label string, officers []directory.Account) ui.Field {
+		chosen := ""
+		if m := roster.Member(directory.AccountID(v.Get(name))); m != nil {
+			chosen = string(m.ID)
+		}
+		return selectField(name, c.Lang.T(label), chosen, officerOptions(officers))
+	}
+	deputies := roster.Members
+	if h.team.Rights.Leads(a) {
+		out = append(out, among("officer", "work.officer", roster.Members))
+	} else {
+		deputies = slices.DeleteFunc(slices.Clone(deputies), func(m directory.Account) bool { return m.ID == a.ID })
+	}
+	day := func(name, label string) ui.Field {
+		return ui.Field{Name: name, Label: c.Lang.T(label), Kind: ui.DateField, Value: site.Typed(v, name), Width: "m"}
+	}
+	return append(out,
+		among("deputy", "work.deputy", deputies), day("from", "work.away_from"), day("until", "work.away_until"))
+}
+
+func (h *teamPages) away(c *site.Request, a directory.Account) error {
+	v, err := c.Post()
+	if err != nil {
+		return err
+	}
+	from, badFrom := site.TypedDay(c.Lang, v, "from")
+	until, badUntil := site.TypedDay(c.Lang, v, "until")
+	if faults := slices.Concat(badFrom, badUntil); len(faults) > 0 {
+		return h.showTeam(c, a, v, faults)
+	}
+	err = h.team.Away(c.R.Context(), a, team.Absence{
+		Officer: cmp.Or(directory.AccountID(v.Get("officer")), a.ID), Deputy: directory.AccountID(v.Get("deputy")),
+		Days: directory.Period{From: from, To: until},
+	}, c.Token(a, v))
+	control := "deputy"
+	if errors.Is(err, team.ErrDays) {
+		control = "until"
+	}
+	switch faults, err := refusalFault(c, control, err); {
+	case err != nil:
+		return err
+	case faults != nil:
+		return h.showTeam(c, a, v, faults)
+	}
+	return c.RedirectDone(teamPath, "queue_handed")
+}
+
+func (h *teamPages) back(c *site.Request, _ directory.Account) error {
+	roster, err := h.team.Roster()
+	if err != nil {
+		return err
+	}
+	away, ok := roster.AbsenceOf(directory.AccountID(c.R.PathValue("id")))
+	if !ok {
+		return c.Redirect(teamPath)
+	}
+	return c.AskForm(ui.Ask{
+		Heading: c.Lang.T("work.back"), Button: c.Lang.T("work.back"), Back: c.Base() + teamPath,
+		Text: h.team.Staff.NameOf(away.Officer) + " · " + absenceWords(c, h.team, away),
+	}, nil)
+}
+
+func (h *teamPages) backDo(c *site.Request, a directory.Account) error {
+	v, err := c.Post()
+	if err == nil {
+		err = h.team.Back(c.R.Context(), a, directory.AccountID(c.R.PathValue("id")), c.Token(a, v))
+	}
+	if err != nil {
+		return refusalPage(c, err)
+	}
+	return c.RedirectDone(teamPath, "queue_back")
+}
+
+// standing says on the first page that the reader is away, or stands in for somebody.
+func (h *teamPages) standing(c *site.Request, a directory.Account) (out []string, err error) {
+	roster, err := h.team.Roster()
+	if err != nil {
+		return nil, err
+	}
+	for _, away := range roster.Absences {
+		if away.Days.Contains(c.Date()) && (away.Officer == a.ID || away.Deputy == a.ID) {
+			out = append(out, h.team.Staff.NameOf(away.Officer)+" · "+absenceWords(c, h.team, away))
+		}
+	}
+	return out, nil
+}

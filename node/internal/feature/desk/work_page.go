@@ -1,0 +1,110 @@
+package desk
+
+import (
+	"slices"
+
+	"motcua/node/internal/ui"
+	"motcua/node/text"
+)
+
+// List is one queue, or what a search has found. The words looked for stay out of the address.
+type List struct {
+	ui.Form
+	Ministries []ui.Link // dossiers of their systems that the search finds
+
+	Heading, View, Query string
+	Views                []ui.View
+	Scopes               []ui.View // one's own work, or all that one may see
+	Suggested            []ui.Link // procedures that the words may mean
+	Warning              string
+
+	Filters []ui.Field
+	Kept    []ui.Row // what the form of the filters carries along, by name
+	Clear   string   // address of the list without filters, "" where it has none
+
+	Total  string // how many there are, in words
+	Table  WorkTable
+	Self   string      // the query of this page
+	Many   []ui.Option // what can be done to ticked rows
+	Tools  []ui.Link   // tick all, print, export
+	Pages  []ui.Link   // the first page, longer pages
+	More   string
+	Whole  bool   // for the printer: all rows and no controls
+	Screen string // address of the same list with its controls
+}
+
+func (List) PageFile() string             { return "list" }
+func (p List) PageTitle(text.Lang) string { return p.Heading }
+
+// Narrowed says in words what the filters select.
+func (p List) Narrowed() (out []ui.Row) {
+	for _, f := range p.Filters {
+		if i := slices.IndexFunc(f.Options, func(o ui.Option) bool { return o.Chosen }); i >= 0 {
+			f.Value = f.Options[i].Label
+		}
+		if f.Value != "" {
+			out = append(out, ui.Row{Label: f.Label, Value: f.Value})
+		}
+	}
+	return out
+}
+
+// WorkTable is a table of dossiers with step, holder and time.
+type WorkTable struct {
+	Heads         []ColumnHead
+	Rows          []Case
+	Ticks, Ticked bool // rows can be ticked; all are
+}
+
+// ColumnHead is the head of a column. URL sorts by it, and Sorted is the value of aria-sort. Both may be "".
+type ColumnHead struct{ Name, Label, URL, Sorted string }
+
+// NewWorkTable makes a table that is neither sorted nor ticked. The names of its columns are those in addresses.
+func NewWorkTable(l text.Lang, rows []Case) WorkTable {
+	t := WorkTable{Rows: rows}
+	for _, name := range []string{"code", "applicant", "procedure", "step", "holder", "received", "due"} {
+		t.Heads = append(t.Heads, ColumnHead{Name: name, Label: l.T("work.col_" + name)})
+	}
+	return t
+}
+
+// Teamwork is the office's own part of the page of a dossier.
+type Teamwork struct {
+	Once, At            string // At is the address below which its forms are sent
+	News                string
+	Holder, Assigned    string // Assigned is "" where it is the holder
+	InProgress          bool
+	MayClaim, MayAssign bool
+	Journal             []ui.Step
+	Latest              *ui.Step // the newest note
+}
+
+// Many is an act on ticked dossiers: its form, or what came of it.
+type Many struct {
+	ui.Form
+	Heading, Text, Back, Action string
+	Fields                      []ui.Field
+	Table                       WorkTable
+	Button                      string // "" once it is done
+}
+
+func (Many) PageFile() string             { return "many" }
+func (p Many) PageTitle(text.Lang) string { return p.Heading }
+
+// Team shows who holds how much and who is away. Its form hands a queue to a deputy.
+type Team struct {
+	ui.Form
+	Rows   []Colleague
+	Fields []ui.Field
+}
+
+// Colleague is a line of Team.
+type Colleague struct {
+	Name       string
+	Open, Late ui.Count
+	Away, Back string // the absence in words, and the address that ends it; both may be ""
+	Uncovered  int    // dossiers on which the deputy may not work
+}
+
+func (Team) PageFile() string             { return "team" }
+func (Team) PageTitle(l text.Lang) string { return l.T("work.team") }

@@ -1,0 +1,22 @@
+// Package feature has the files that the features keep beside their code. Each folder below is one feature: its
+// handlers, templates, words, styles, scripts, samples and jobs.
+//
+// A feature has a function Mount, which gives routes, menu entries and jobs to a [motcua/node/internal/site.Host], and
+// fills the slots of the features before it. Package web lists them in order. A feature imports only earlier ones.
+//
+// Its files are found by their names, so nothing is registered:
+//
+//   - words.txt: see package text;
+//   - NAME.html: the template of a page; _NAME.html: parts of templates. See package ui;
+//   - portal-NAME.css: styles for portal and desk; desk-NAME.css: styles for the desk alone;
+//   - NAME.js: a script, which [motcua/node/internal/ui.ScriptNamed] finds.
+//
+// The names of templates, styles and scripts are common to all features.
+package feature
+
+import "embed"
+
+// Files has those files, by FEATURE/NAME.
+//
+//go:embed */words.txt */*.html */*.css */*.js
+var Files embed.FS

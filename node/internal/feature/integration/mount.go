@@ -1,0 +1,21 @@
+// Package integration is the pages of API keys and webhooks, as the office's admin manages them.
+package integration
+
+import "motcua/node/internal/site"
+
+// Mount mounts the keys of programs that use the office's interface.
+func Mount(h *site.Host) {
+	o := h.Office
+	p := &keyPages{
+		keys: &o.Keys, lookup: h.Lookup, mandates: &o.Keys, repeats: h.Repeats, secrets: site.NewRepeats(),
+		webhooks: &o.Webhooks,
+	}
+	h.Job(o.Feed.Jobs()...)
+	h.Job(o.Webhooks.Jobs()...)
+	h.Desk("GET /desk/keys", p.list)
+	h.Desk("GET /desk/keys/make", site.Reauthenticated(p.makeForm))
+	h.Desk("POST /desk/keys/make", site.Reauthenticated(p.makeDo))
+	h.Desk("GET /desk/keys/{id}/{change}", site.Reauthenticated(p.changeForm))
+	h.Desk("POST /desk/keys/{id}/{change}", site.Reauthenticated(p.changeDo))
+	h.Menu.Link(site.MenuOffice, 20, "keys.title", "/desk/keys", o.Rights.Leads)
+}

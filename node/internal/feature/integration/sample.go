@@ -1,0 +1,57 @@
+package integration
+
+import (
+	"net/url"
+	"strings"
+	"time"
+
+	"motcua/node/internal/ui"
+	"motcua/node/internal/ui/sampler"
+	"motcua/node/text"
+)
+
+// Samples adds the feature's pages in each of their states.
+func Samples(s *sampler.Sampler) {
+	l, name, field := s.Lang, s.Say("Phần mềm hộ tịch", "Civil register"), s.Say("Hộ tịch", "Civil status")
+	f := s.Frame(ui.Desk, "Trần Thị Bích Ngọc")
+	list := ProgramKeys{Document: "/api/v1/openapi.json"}
+	s.Put("keys-none", f, list)
+
+	f.Admin = true
+	at := "/" + string(l) + "/desk/keys/"
+	rows := []ui.Row{
+		{Label: l.T("keys.purpose"), Value: s.Say("ghi sổ hộ tịch", "to keep the civil register")},
+		{Label: l.T("keys.fields"), Value: field},
+		{Label: l.T("keys.roles"), Value: l.T("keys.as_specialist")},
+		{Label: l.T("keys.personal"), Value: l.T("keys.sees_all")},
+		{Label: l.T("keys.mandate"), Value: l.T("keys.no_mandate")}, {Label: l.T("keys.until"), Value: "25/11/2027"},
+	}
+	acts := []ui.Link{
+		{URL: at + "1/mandate", Label: l.T("keys.give")}, {URL: at + "1/revoke", Label: l.T("keys.revoke")},
+	}
+	list.Keys = []ProgramKey{
+		{Name: name, Tag: ui.Tag{Label: l.T("keys.in_force"), Tone: text.Good}, Rows: rows, Acts: acts},
+		{Name: s.Say("Bản dùng thử", "Trial"), Tag: ui.Tag{Label: l.T("keys.revoked"), Tone: text.Quiet}, Rows: rows},
+	}
+	failing := time.Date(2026, 11, 25, 2, 0, 0, 0, time.UTC)
+	list.Keys[0].Rows = append(rows, WebhookRow(l, "https://hotich.example.vn", failing))
+	list.Pages.Total = len(list.Keys)
+	list.Made = &KeySecret{
+		Name: name, Secret: "motcua_" + strings.Repeat("0", 65), Address: "https://xa.example.vn/api/v1",
+	}
+	s.Put("keys-made", f, list)
+
+	ask := func(sample string, p ui.Ask, faults ...ui.Problem) {
+		p.Action, p.Form, p.Fields = at+sample, ui.Form{Once: "sample", Problems: faults}, ui.Beside(p.Fields, faults)
+		s.Put("keys-"+sample, f, p)
+	}
+	fields := []ui.Option{{Value: "land", Label: s.Say("Đất đai", "Land")}, {Value: "civil_status", Label: field}}
+	typed := url.Values{"name": {name}, "until": {"25/11/2027"}, "roles": {"read"}, "personal": {"none"}}
+	ask("make", KeyForm(l, typed, fields))
+	ask("make-wrong", KeyForm(l, typed, fields),
+		ui.Problem{Field: "purpose", Text: l.T("keys.bad_purpose")},
+		ui.Problem{Field: "fields", Text: l.T("keys.bad_fields")})
+	for _, change := range []string{"revoke", "mandate", "end-mandate"} {
+		ask(change, KeyChange(l, change, name, ""))
+	}
+}

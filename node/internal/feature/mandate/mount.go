@@ -1,0 +1,49 @@
+// Package mandate is the pages of authorisations: one person lets another file and follow dossiers.
+package mandate
+
+import (
+	"motcua/node/internal/feature/account"
+	"motcua/node/internal/feature/portal"
+	"motcua/node/internal/site"
+	"motcua/node/mandate"
+	"motcua/node/premises"
+)
+
+// Feature is what later features use of mandates.
+type Feature struct {
+	Pages *mandatePages
+}
+
+// Mount mounts the giving and ending of mandates, and lets an agent into the giver's drafts and dossiers.
+func Mount(h *site.Host, accounts *account.Feature, atPortal *portal.Feature) *Feature {
+	w, citizen := &h.Office.Whom, h.Auth.Citizen
+	p := &mandatePages{
+		access: &w.Access, catalogue: h.Office.Catalogue, Desk: mandate.Desk{Register: &w.Mandates}, lookup: h.Lookup,
+		register: &w.Mandates, visits: site.NewRepeats(),
+	}
+	h.Portal("GET /mandates", citizen(p.list))
+	h.Portal("GET POST /mandates/give", citizen(p.give))
+	h.Portal("GET POST /mandates/take", citizen(p.takeUp))
+	h.Portal("GET POST /mandates/{mandate}/end", citizen(p.end))
+	h.Portal("GET /for/{giver}", citizen(p.shelf))
+	h.Portal("GET POST /for/{giver}/{draft}", citizen(p.bring))
+	h.Desk("GET POST "+deskMandates, p.lookUp)
+	h.Desk("GET "+deskMandates+"/{visit}", p.visiting(p.deskList))
+	h.Desk("GET POST "+deskMandates+"/{visit}/give", p.visiting(p.deskGive))
+	h.Desk("GET POST "+deskMandates+"/{visit}/{mandate}/end", p.visiting(p.deskEnd))
+	h.Menu.Link(site.MenuWork, 40, "mandate.title", deskMandates, accounts.AtCounter)
+
+	h.AgentSlot.Add(func(c *site.Request, who *premises.Citizen) (err error) {
+		*who, err = p.acting(c, *who)
+		return err
+	})
+	accounts.Slots.Recovered.Add(func(c *site.Request, s account.Recovered) error {
+		*s.Next = p.reviewBefore(c, s.Account, *s.Next)
+		return nil
+	})
+	atPortal.Slots.Dossiers.Add(func(c *site.Request, s portal.DossiersSlot) error {
+		s.Page.Givers = p.givers(c, s.Who)
+		return nil
+	})
+	return &Feature{p}
+}

@@ -1,0 +1,172 @@
+package national
+
+import (
+	"cmp"
+	"net/url"
+
+	"motcua/directory"
+	"motcua/node/bridge"
+	"motcua/node/figures"
+	"motcua/node/internal/present"
+	"motcua/node/internal/site"
+	"motcua/node/internal/ui"
+	"motcua/node/national"
+	"motcua/node/report"
+	"motcua/node/text"
+)
+
+// MinistryPages show the dossiers that ministries' systems handle, and hand over their paper results.
+type MinistryPages struct{ mirrors *bridge.Mirrors }
+
+const ministriesPath = "/desk/ministries"
+
+func (h *MinistryPages) waiting(c *site.Request, a directory.Account) ([]ui.Count, error) {
+	n, err := h.mirrors.Ready(a)
+	return []ui.Count{{Label: c.Lang.T("ministry.ready"), URL: c.Base() + ministriesPath, N: n}}, err
+}
+
+// Facts is their row of the statutory table. Each number leads to its list.
+func (h *MinistryPages) Facts(c *site.Request, a directory.Account, in figures.Query) ([]ui.Fact, error) {
+	n, err := h.mirrors.Count(a, report.Days(in.From, in.To, c.Now()))
+	if n[report.Received] == 0 || in.Field != "" || in.Procedure != "" {
+		return nil, err
+	}
+	f := ui.Fact{Label: c.Lang.T("ministry.title"), Text: c.Lang.T("ministry.apart")}
+	for _, x := range report.Columns() {
+		q := url.Values{"from": {c.Lang.Day(in.From)}, "to": {c.Lang.Day(in.To)}, "cell": {x.String()}}
+		f.Numbers = append(f.Numbers,
+			ui.Figure{N: n[x], Label: c.Lang.T("cell." + x.String()), URL: c.Base() + ministriesPath + "?" + q.Encode()})
+	}
+	return []ui.Fact{f}, err
+}
+
+// found links the first few that a search of the desk's own list also finds.
+func (h *MinistryPages) found(c *site.Request, a directory.Account, words string) (out []ui.Link) {
+	all, err := h.mirrors.Search(a, words, 10)
+	if err != nil {
+		c.Log.Error("dossiers of ministries not searched", "err", err)
+	}
+	for _, m := range all {
+		label := m.Code + " · " + m.Applicant + " · " + m.Standing().Words(c.Lang)
+		out = append(out, ui.Link{URL: c.Base() + ministriesPath + "/" + m.Code, Label: label})
+	}
+	return out
+}
+
+func (h *MinistryPages) list(c *site.Request, a directory.Account) error {
+	in, faults := present.AskedFigures(c, c.R.URL.Query())
+	cell, counted := report.ParseCell(c.R.URL.Query().Get("cell"))
+	over, fits := "", func(bridge.Mirror) bool { return true }
+	if counted && faults == nil {
+		period := report.Days(in.From, in.To, c.Now())
+		over = c.Lang.T("cell."+cell.String()) + ", " + c.Lang.Day(in.From) + " – " + c.Lang.Day(in.To)
+		fits = func(m bridge.Mirror) bool { return m.Cells(period).Has(cell) }
+	}
+	all, err := h.mirrors.List(a, fits)
+	if err != nil {
+		return err
+	}
+	return showMirrors(c, over, "", all)
+}
+
+// search changes nothing, and answers by itself: a name belongs in no address.
+func (h *MinistryPages) search(c *site.Request, a directory.Account) error {
+	v, err := c.Post()
+	if err != nil {
+		return err
+	}
+	words := site.Typed(v, "q")
+	if words == "" {
+		return c.Redirect(ministriesPath)
+	}
+	all, err := h.mirrors.Search(a, words, bridge.PageSize+1)
+	if err != nil {
+		return err
+	}
+	return showMirrors(c, "", words, all)
+}
+
+func showMirrors(c *site.Request, over, words string, all []bridge.Mirror) error {
+	l := c.Lang
+	list := ui.BoardSection{
+		Title: l.N("ministry.count", len(all)), Empty: l.T("ministry.none"),
+		Heads: []string{l.T("col.code"), l.T("col.applicant"), l.T("col.procedure"), l.T("col.state"), l.T("col.due")},
+	}
+	all = all[min(len(all), (askedPage(c)-1)*bridge.PageSize):]
+	if len(all) > bridge.PageSize {
+		if all, list.More = all[:bridge.PageSize], nextPageLink(c); words != "" {
+			list.More, list.Title, list.Text = ui.Link{}, "", l.T("ministry.narrow")
+		}
+	}
+	for _, m := range all {
+		late := m.Cells(report.Days(c.Date(), c.Date(), c.Now())).Has(report.Overdue)
+		list.Lines = append(list.Lines, ui.BoardLine{Cells: []ui.BoardCell{
+			{Text: m.Code, URL: c.Base() + ministriesPath + "/" + m.Code, Code: true}, {Text: m.Applicant},
+			{Text: cmp.Or(m.Title, m.Procedure), Small: m.System}, {Text: m.Standing().Words(l)},
+			{Text: present.MomentOrNone(l, m.Due), Late: late},
+		}})
+	}
+	find := ui.BoardSection{
+		Text: l.T("ministry.lead"), Action: c.Base() + ministriesPath, Button: l.T("search.do"),
+		Fields: []ui.Field{{Name: "q", Label: l.T("ministry.find"), Kind: ui.TextField, Value: words, Width: "m"}},
+	}
+	return c.Show(ui.Board{
+		Form: ui.Form{Once: site.NewOnce()}, Heading: l.T("ministry.title"), Over: over, Back: c.Base() + "/desk",
+		Sections: []ui.BoardSection{find, list},
+	})
+}
+
+func (h *MinistryPages) one(c *site.Request, a directory.Account) error {
+	return h.showOne(c, a, nil, nil)
+}
+
+func takerField(l text.Lang, name string) ui.Field {
+	return ui.Field{
+		Name: "to", Label: l.T("ministry.taker"), Hint: l.T("ministry.taker_hint"), Kind: ui.TextField, Value: name,
+		Max: 200,
+	}
+}
+
+func (h *MinistryPages) showOne(c *site.Request, a directory.Account, v url.Values, faults []ui.Problem) error {
+	m, err := h.mirrors.Open(c.R.Context(), a, c.R.PathValue("code"))
+	if err != nil {
+		return err
+	}
+	l := c.Lang
+	out := ui.TillPage{
+		Form: ui.Form{Problems: faults}, Heading: m.Code, Back: c.Base() + ministriesPath,
+		Text: l.T("ministry.as_of", present.MomentOrNone(l, m.Changed)),
+		Rows: present.FilledRows(l, "col.state", m.Standing().Words(l), "col.procedure", cmp.Or(m.Title, m.Procedure),
+			"outage.system", m.System, "col.applicant", m.Applicant, "ministry.identity", m.Identity,
+			"ministry.phone", m.Phone, "national.field.ngaytiepnhan", present.MomentOrNone(l, m.Accepted),
+			"col.due", present.MomentOrNone(l, m.Due), "national.field.ngayketthucxuly", present.MomentOrNone(l, m.Settled),
+			"ministry.note", m.Note, "national.field.ngaytra", present.MomentOrNone(l, m.Handed.At),
+			"ministry.taker", m.Handed.To, "ministry.giver", m.Handed.By),
+	}
+	if m.Standing() == national.Done && h.mirrors.MayHandOut(a, m) {
+		if v != nil {
+			m.Applicant = v.Get("to")
+		}
+		out.Ask = &ui.TillForm{Button: l.T("ministry.hand"), Fields: []ui.Field{takerField(l, m.Applicant)}}
+	}
+	return site.ShowTill(c, out, faults)
+}
+
+func (h *MinistryPages) hand(c *site.Request, a directory.Account) error {
+	v, err := c.Post()
+	if err != nil {
+		return err
+	}
+	code, faults := c.R.PathValue("code"), ui.Overlong(c.Lang, takerField(c.Lang, site.Typed(v, "to")))
+	if faults == nil {
+		err = h.mirrors.Hand(c.R.Context(), a, code, site.Typed(v, "to"), c.Token(a, v))
+		faults = site.RefusedAt(c, err, "to")
+	}
+	if faults != nil {
+		return h.showOne(c, a, v, faults)
+	}
+	if err != nil {
+		return err
+	}
+	return c.RedirectDone(ministriesPath+"/"+code, "return")
+}

@@ -1,0 +1,54 @@
+// Package national is the pages of the national systems: the national portal, and dossiers that ministries keep.
+package national
+
+import (
+	"motcua/node/internal/feature/desk"
+	"motcua/node/internal/feature/search"
+	"motcua/node/internal/site"
+	"motcua/node/internal/ui"
+)
+
+// Feature is what later features use of the national systems.
+type Feature struct {
+	Facts      *NationFacts
+	Ministries *MinistryPages
+}
+
+// Mount mounts the work with the national portal and with the systems of ministries.
+func Mount(h *site.Host, inSearch *search.Feature, atDesk *desk.Feature) *Feature {
+	o := h.Office
+	f := &Feature{&NationFacts{&o.Branch}, &MinistryPages{mirrors: &o.Mirrors}}
+	differences, strays := &differencePages{branch: &o.Branch, bridge: &o.Bridge}, &strayPages{bridge: &o.Bridge}
+	h.Job(o.Bridge.Jobs()...)
+	h.Job(o.Branch.Jobs()...)
+	h.Portal("GET /national/results/{code}/{token}", differences.result)
+	h.Desk("GET /desk/national", differences.show)
+	h.Desk("POST /desk/national", differences.mend)
+	h.Desk("GET /desk/national/names", site.Reauthenticated(strays.names))
+	h.Desk("POST /desk/national/names", site.Reauthenticated(strays.rename))
+	h.Desk("GET /desk/national/strays/{id}", strays.show)
+	h.Desk("POST /desk/national/strays/{id}/assign", strays.assign)
+	h.Desk("POST /desk/national/strays/{id}/settle", strays.settle)
+	h.Desk("GET "+ministriesPath, f.Ministries.list)
+	h.Desk("POST "+ministriesPath, f.Ministries.search)
+	h.Desk("GET "+ministriesPath+"/{code}", f.Ministries.one)
+	h.Desk("POST "+ministriesPath+"/{code}", f.Ministries.hand)
+	h.Menu.Link(site.MenuWork, 110, "ministry.title", ministriesPath, nil)
+	h.Menu.Link(site.MenuOffice, 70, "national.title", "/desk/national", nil)
+	h.Menu.Attend(60, f.Ministries.waiting)
+	h.Menu.Attend(80, strays.waiting)
+
+	h.FrameSlot.Add(func(c *site.Request, frame *ui.Frame) error {
+		frame.Down = f.Facts.lines(c)
+		return nil
+	})
+	inSearch.Slots.Procedure.Add(func(c *site.Request, s search.ProcedureSlot) error {
+		s.Page.Elsewhere = f.Facts.Elsewhere(c, s.Procedure.Code)
+		return nil
+	})
+	atDesk.Slots.List.Add(func(c *site.Request, s desk.StaffSlot[desk.List]) error {
+		s.Page.Ministries = f.Ministries.found(c, s.Actor, s.Page.Query)
+		return nil
+	})
+	return f
+}

@@ -1,0 +1,17 @@
+// Package outage is the pages of the register of outages, and the orders that put due dates off for them.
+package outage
+
+import "motcua/node/internal/site"
+
+// Mount mounts the register of outages.
+func Mount(h *site.Host) {
+	p := &outagePages{outages: &h.Office.Outages, clocks: &h.Office.Clocks, lookup: h.Lookup}
+	h.Job(h.Office.Clocks.Jobs()...)
+	h.Desk("GET /desk/outages", p.list)
+	h.Desk("POST /desk/outages", p.declare)
+	h.Desk("GET /desk/outages/{id}", p.one)
+	h.Desk("GET /desk/outages/{id}/notice", p.notice)
+	h.Desk("POST /desk/outages/{id}/end", p.end)
+	h.Desk("POST /desk/outages/{id}/order", site.Reauthenticated(p.order))
+	h.Menu.Link(site.MenuLead, 40, "outage.title", "/desk/outages", nil)
+}

@@ -1,0 +1,336 @@
+package oversight
+
+import (
+	"net/url"
+	"strconv"
+	"strings"
+	"time"
+
+	"motcua/directory"
+	"motcua/directory/catalogue/sheet"
+	"motcua/node/figures"
+	"motcua/node/internal/feature/national"
+	"motcua/node/internal/present"
+	"motcua/node/internal/site"
+	"motcua/node/internal/ui"
+	"motcua/node/report"
+	"motcua/node/text"
+)
+
+// figurePages show the figures of this office and the dossiers behind them.
+type figurePages struct {
+	made       *site.Downloads
+	ministries *national.MinistryPages
+	figures    *figures.Counter
+	lookup     *site.Lookup
+	why        *whyPages
+}
+
+// figuresURL is the address of a page about the same figures.
+func figuresURL(c *site.Request, at string, in figures.Query, more ...string) string {
+	v := url.Values{"from": {c.Lang.Day(in.From)}, "to": {c.Lang.Day(in.To)}}
+	for name, s := range map[string]string{"field": in.Field, "procedure": in.Procedure} {
+		if s != "" {
+			v.Set(name, s)
+		}
+	}
+	if in.Requests {
+		v.Set("requests", "1")
+	}
+	for i := 0; i+1 < len(more); i += 2 {
+		v.Set(more[i], more[i+1])
+	}
+	// a slash is nothing special there
+	return c.Base() + "/desk/figures" + at + "?" + strings.ReplaceAll(v.Encode(), "%2F", "/")
+}
+
+// overview shows the numbers of a period.
+func (fp *figurePages) overview(c *site.Request, a directory.Account) error {
+	q := c.R.URL.Query()
+	in, faults := present.AskedFigures(c, q)
+	in.Requests = false
+	out := Figures{
+		Form: ui.Form{Problems: faults}, Field: in.Field, Fields: present.PeriodFields(c.Lang, q, in.From, in.To, faults),
+		Terms: termViews(c, in),
+	}
+	if len(faults) > 0 {
+		return c.Show(out)
+	}
+	f, err := fp.figures.Count(a, in)
+	if err != nil {
+		return err
+	}
+	requests := in
+	requests.Requests = true // a dossier counts at its root
+	r, err := fp.figures.Count(a, requests)
+	if err != nil {
+		return err
+	}
+	out.Heading, out.Notes = fp.lookup.PeriodHeading(c, in.From, in.To), figuresNotes(c, in, f)
+	out.Of, out.All = fp.lookup.FieldName(c, in.Field), figuresURL(c, "", figures.Query{From: in.From, To: in.To})
+	form := fp.figures.Definitions(in.To).FormOn(in.To)
+	out.FormTitle, out.Basis, out.Heads = c.In(form.Title), basisOf(c, form), HeadsOf(c.Lang, form.Columns)
+	if f.Total[report.Received] > 0 {
+		out.Lines, out.Facts = figureLines(c, in, f, form), figureFacts(c, in, f)
+		out.Index = indexFacts(c, in, f.Total)
+	}
+	if r.Total[report.Received] > 0 {
+		out.Facts = append(out.Facts, ui.Fact{
+			Label: c.Lang.T("figures.requests"),
+			Numbers: figureCells(c, requests, r.Total, report.Received, report.Settled, report.Late, report.Open,
+				report.Overdue),
+		})
+	}
+	apart, err := fp.ministries.Facts(c, a, in)
+	if err != nil {
+		return err
+	}
+	out.Facts = append(out.Facts, apart...)
+	if len(fp.lookup.OfficesBeneath(c)) > 0 {
+		out.Beneath = c.Base() + "/desk/figures/offices"
+	}
+	out.XLSX, out.CSV = figuresURL(c, "/table", in), figuresURL(c, "/table", in, "as", "csv")
+	return c.Show(out)
+}
+
+// usualTerms are the reporting periods that one asks for: this month, this quarter and the one before, this year.
+func usualTerms(today directory.Date) []report.Term {
+	return []report.Term{
+		report.TermOf(today, report.Month, 0), report.TermOf(today, report.Quarter, 0),
+		report.TermOf(today, report.Quarter, 1), report.TermOf(today, report.Year, 0),
+	}
+}
+
+func termViews(c *site.Request, in figures.Query) (out []ui.View) {
+	for _, t := range usualTerms(c.Date()) {
+		to := in
+		to.From, to.To = t.From, t.To
+		out = append(out, ui.View{Label: termName(c.Lang, t), URL: figuresURL(c, "", to), Here: to == in, N: -1})
+	}
+	return out
+}
+
+// termName names a reporting period with its days, which are not those of the calendar.
+func termName(l text.Lang, t report.Term) string {
+	from, to := l.Day(t.From)[:5], l.Day(t.To)[:5]
+	switch t.Span {
+	case report.Month:
+		return l.T("figures.month", t.N, t.Year, from, to)
+	case report.Quarter:
+		return l.T("figures.quarter", t.N, t.Year, from, to)
+	}
+	return l.T("figures.year", t.Year, from, to)
+}
+
+func figuresNotes(c *site.Request, in figures.Query, f figures.Table) (out []string) {
+	if in.To >= c.Date() {
+		out = append(out, c.Lang.T("figures.until_now", c.Lang.Time(f.AsOf)))
+	}
+	if !f.Whole {
+		out = append(out, c.Lang.T("takings.part"))
+	}
+	if !f.Ready {
+		out = append(out, c.Lang.T("figures.old"))
+	}
+	return out
+}
+
+// line is what a line of figures is about.
+func line(in figures.Query, l figures.Line) figures.Query {
+	if in.Field == "" {
+		in.Field = l.ID
+	} else {
+		in.Procedure = l.ID
+	}
+	return in
+}
+
+func figureLines(c *site.Request, in figures.Query, f figures.Table, form report.Form) (out []FigureLine) {
+	cells := report.CellsOf(form.Columns...)
+	for _, l := range f.Lines {
+		of := line(in, l)
+		x := FigureLine{Label: c.In(l.Name), Numbers: figureCells(c, of, l.Count, cells...)}
+		if in.Field == "" {
+			x.URL = figuresURL(c, "", of)
+		}
+		out = append(out, x)
+	}
+	return append(out, FigureLine{
+		Label: c.Lang.T("figures.sum"), Sum: true, Numbers: figureCells(c, in, f.Total, cells...),
+	})
+}
+
+func figureCells(c *site.Request, in figures.Query, n report.Count, cells ...report.Cell) (out []ui.Figure) {
+	for _, x := range cells {
+		out = append(out, ui.Figure{
+			N: n[x], Label: c.Lang.T("cell." + x.String()), URL: figuresURL(c, "/list", in, "cell", x.String()),
+		})
+	}
+	return out
+}
+
+// figureFacts are what else the numbers tell.
+func figureFacts(c *site.Request, in figures.Query, f figures.Table) (out []ui.Fact) {
+	if f.Total[report.Late]+f.Total[report.Overdue] > 0 {
+		out = append(out, ui.Fact{
+			Label:   c.Lang.T("figures.lateness"),
+			Numbers: figureCells(c, in, f.Total, report.LateHere, report.LateElsewhere, report.Apologised),
+		})
+	}
+	if f.Median > 0 {
+		out = append(out, ui.Fact{
+			Label: c.Lang.T("figures.median"), Text: c.Lang.T("figures.half", c.Lang.Worked(max(time.Hour, f.Median))),
+		})
+	}
+	if f.Total[report.Ended] > 0 {
+		n := figureCells(c, in, f.Total, report.Ended)
+		out = append(out, ui.Fact{Label: n[0].Label, Numbers: []ui.Figure{{N: n[0].N, URL: n[0].URL}}})
+	}
+	return out
+}
+
+// indexFacts are shares of the table, each with what it is a share of.
+func indexFacts(c *site.Request, in figures.Query, n report.Count) (out []ui.Fact) {
+	for _, x := range []struct {
+		label, text string
+		part, all   report.Cell
+	}{
+		{"figures.timely", "", report.Timely, report.Settled}, {"figures.unlate", "", report.InTime, report.Open},
+		{"figures.by_portal", "figures.portal_all", report.Online, report.Begun},
+		{"figures.scanned", "", report.Files, report.Begun},
+		{"figures.approved", "figures.result_all", report.Results, report.Granted},
+	} {
+		if n[x.all] == 0 {
+			continue
+		}
+		f := ui.Fact{
+			Label: c.Lang.T(x.label), Part: c.Lang.Share(n[x.part], n[x.all]), Numbers: figureCells(c, in, n, x.part, x.all),
+		}
+		if x.text != "" {
+			f.Text = c.Lang.T(x.text)
+		}
+		out = append(out, f)
+	}
+	return out
+}
+
+// countedPage is how many dossiers behind a number are shown at once.
+const countedPage = 50
+
+// counted shows the dossiers behind a number.
+func (fp *figurePages) counted(c *site.Request, a directory.Account) error {
+	q := c.R.URL.Query()
+	in, faults := present.AskedFigures(c, q)
+	cell, known := report.ParseCell(q.Get("cell"))
+	skip, _ := strconv.Atoi(q.Get("skip"))
+	if len(faults) > 0 || !known || skip < 0 {
+		return site.ErrNotFound
+	}
+	lines, total, err := fp.figures.Counted(a, in, cell, skip, countedPage)
+	if err != nil {
+		return err
+	}
+	back := in
+	back.Procedure, back.Requests = "", false
+	out := Counted{
+		Heading: c.Lang.T("cell." + cell.String()), Back: figuresURL(c, "", back),
+		Lead: c.Lang.N("figures.dossiers", total) + ", " +
+			c.Lang.T("takings.period", c.Lang.Day(in.From), c.Lang.Day(in.To)),
+	}
+	if in.Field != "" {
+		out.Lead = fp.lookup.FieldName(c, in.Field) + ": " + out.Lead
+	}
+	for _, l := range lines {
+		out.Rows = append(out.Rows, fp.countedCase(c, l))
+	}
+	if skip+len(lines) < total {
+		out.More = figuresURL(c, "/list", in, "cell", cell.String(), "skip", strconv.Itoa(skip+len(lines)))
+	}
+	return c.Show(out)
+}
+
+func (fp *figurePages) countedCase(c *site.Request, l figures.CountedLine) CountedCase {
+	out := CountedCase{
+		Code: l.Code, URL: c.Base() + "/desk/dossiers/" + l.Chain.String(), Applicant: l.Applicant,
+		Procedure: c.In(l.Line.Procedure),
+		Begun:     time.UnixMilli(l.Begun), Late: l.Late,
+	}
+	if l.Item.Due != report.Never {
+		out.Due = time.UnixMilli(l.Item.Due)
+	}
+	if l.Settled != report.Never {
+		out.Done = time.UnixMilli(l.Settled)
+	}
+	var held []string
+	for _, h := range l.Holds {
+		held = append(held, fp.why.keeper(c, h.Keeper)+" "+c.Lang.Worked(h.Time))
+	}
+	if len(held) > 0 {
+		out.Held = c.Lang.T("figures.held", strings.Join(held, "; "))
+	}
+	return out
+}
+
+// figuresTable sends the statutory table as a workbook, or as plain data.
+func (fp *figurePages) figuresTable(c *site.Request, a directory.Account) error {
+	q := c.R.URL.Query()
+	in, faults := present.AskedFigures(c, q)
+	if len(faults) > 0 {
+		return site.ErrNotFound
+	}
+	f, err := fp.figures.Count(a, in)
+	if err != nil {
+		return err
+	}
+	form := fp.statutory(c, in, f)
+	name := string(c.Here) + " " + string(in.From) + " " + string(in.To)
+	if q.Get("as") == "csv" {
+		b, err := form.CSV()
+		if err != nil {
+			return err
+		}
+		return fp.made.Send(c, name+".csv", "text/csv; charset=utf-8", b)
+	}
+	b, err := form.XLSX()
+	if err != nil {
+		return err
+	}
+	return fp.made.Send(c, name+".xlsx", site.WorkbookType, b)
+}
+
+func headings(c *site.Request, columns []report.Column) (out []sheet.Heading) {
+	for _, x := range columns {
+		out = append(out, sheet.Heading{Text: c.In(x.Name), Width: 11, Under: headings(c, x.Under)})
+	}
+	return out
+}
+
+func basisOf(c *site.Request, f report.Form) string {
+	return strings.TrimSpace(c.In(f.Basis) + " " + c.In(f.Unconfirmed))
+}
+
+// statutory fills in the form that holds for the period.
+func (fp *figurePages) statutory(c *site.Request, in figures.Query, f figures.Table) sheet.Form {
+	form := fp.figures.Definitions(in.To).FormOn(in.To)
+	h := func(key string) sheet.Heading { return sheet.Heading{Text: c.Lang.T(key), Width: 44} }
+	first, about := h("figures.field"), []string{
+		strings.ToUpper(c.In(form.Title)), fp.lookup.PeriodHeading(c, in.From, in.To),
+	}
+	if in.Field != "" {
+		first, about = h("col.procedure"), append(about, c.Lang.T("figures.field")+": "+fp.lookup.FieldName(c, in.Field))
+	}
+	out := sheet.Form{
+		Name:  c.In(form.Name),
+		Above: append(append(about, c.Lang.T("figures.unit"), basisOf(c, form)), figuresNotes(c, in, f)...),
+		Head:  append([]sheet.Heading{first}, headings(c, form.Columns)...),
+		Below: []string{c.Lang.T("figures.made_by"), c.Lang.T("figures.head")},
+	}
+	for _, l := range figureLines(c, in, f, form) {
+		row := []any{l.Label}
+		for _, n := range l.Numbers {
+			row = append(row, int64(n.N))
+		}
+		out.Rows = append(out.Rows, row)
+	}
+	return out
+}

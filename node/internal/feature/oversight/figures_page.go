@@ -1,0 +1,109 @@
+package oversight
+
+import (
+	"time"
+
+	"motcua/node/internal/ui"
+	"motcua/node/report"
+	"motcua/node/text"
+)
+
+// Figures are those of the office in a period, in the columns of the statutory table.
+type Figures struct {
+	ui.Form
+	Fields []ui.Field // of the period
+	Terms  []ui.View  // reporting periods to choose
+	Field  string     // ID of the field of work that it is about, "" for all
+	Of     string     // its name
+	All    string     // address of the same for all fields
+	Notes  []string
+	// Heading names office and period on paper.
+	Heading string
+	// FormTitle, Basis and Heads are those of the statutory form.
+	FormTitle, Basis string
+	Heads            [][]FormHead
+
+	Lines   []FigureLine // the last is the sum
+	Facts   []ui.Fact
+	Index   []ui.Fact
+	Beneath string // address of the figures of offices beneath, "" where there are none
+	XLSX    string // addresses of the same as files
+	CSV     string
+}
+
+// FormHead is a heading that spans some rows and columns.
+type FormHead struct {
+	Text          string
+	Rows, Columns int
+}
+
+// HeadsOf lays the headings of a form out in rows.
+func HeadsOf(l text.Lang, columns []report.Column) (out [][]FormHead) {
+	for left := report.Depth(columns); left > 0; left-- {
+		var row []FormHead
+		var under []report.Column
+		for _, c := range columns {
+			h := FormHead{c.Name.In(string(l)), 1, len(report.CellsOf(c))}
+			if len(c.Under) == 0 {
+				h.Rows = left
+			}
+			row, under = append(row, h), append(under, c.Under...)
+		}
+		out, columns = append(out, row), under
+	}
+	return out
+}
+
+// FigureLine is a row of the table: a number for each column.
+type FigureLine struct {
+	Label, URL string // URL leads to the same by procedure, "" for none
+	Sum        bool
+	Numbers    []ui.Figure
+}
+
+func (Figures) PageFile() string             { return "figures" }
+func (Figures) PageTitle(l text.Lang) string { return l.T("figures.title") }
+
+// Counted are the dossiers behind a number.
+type Counted struct {
+	Heading, Lead string
+	Back, More    string
+	Rows          []CountedCase
+}
+
+// CountedCase is one of them.
+type CountedCase struct {
+	Code, URL, Applicant, Procedure string
+	Begun, Due, Done                time.Time
+	Late                            bool
+	Held                            string // who had it how long, of a late one
+}
+
+func (Counted) PageFile() string               { return "counted" }
+func (p Counted) PageTitle(l text.Lang) string { return p.Heading }
+
+// Offices are the figures of the offices beneath this one.
+type Offices struct {
+	Terms   []ui.View
+	Lead    string
+	Heads   []SortHead // of the columns, the name of the office first
+	Rows    []OfficeRow
+	Notes   []string // who has told nothing
+	Trouble string   // why nothing is known, "" where something is
+}
+
+// SortHead is the heading of a column by which the rows can be put in order.
+type SortHead struct {
+	Label, URL string
+	Order      string // "ascending" or "descending" where they are in that of this column
+}
+
+// OfficeRow is an office with the numbers of the columns.
+type OfficeRow struct {
+	Name, AsOf string // AsOf is said of old numbers
+	Sum        bool
+	Numbers    []string
+}
+
+func (Offices) PageFile() string             { return "offices" }
+func (Offices) PageTitle(l text.Lang) string { return l.T("offices.title") }

@@ -1,0 +1,67 @@
+// Package oversight is the pages of oversight: figures, the head's board, escalation, and ratings.
+package oversight
+
+import (
+	"motcua/node/internal/feature/desk"
+	"motcua/node/internal/feature/national"
+	"motcua/node/internal/feature/portal"
+	"motcua/node/internal/site"
+)
+
+// Feature is what later features use of oversight.
+type Feature struct {
+	Raised *EscalationPages
+}
+
+// Mount mounts the figures, the head's board, escalation and ratings.
+func Mount(h *site.Host, atPortal *portal.Feature, atDesk *desk.Feature, nation *national.Feature) *Feature {
+	o := h.Office
+	raised := &EscalationPages{here: o.Premises, made: h.Downloads, watch: &o.Watch}
+	why := &whyPages{dossiers: atDesk.Dossiers, raised: raised, figures: &o.Figures}
+	lead := &leadPages{why: why, raised: raised, figures: &o.Figures, team: &o.Team, ledger: &o.Ledger}
+	h.Job(o.Figures.Jobs()...)
+	h.Job(o.Watch.Jobs()...)
+	h.Desk("GET /desk/lead", lead.board)
+	h.Desk("GET /desk/lead/late", lead.late)
+	h.Desk("GET /desk/raised", raised.list)
+	h.Desk("GET /desk/time/{chain}", why.show)
+	h.Menu.Link(site.MenuWork, 100, "raised.title", "/desk/raised", o.Figures.MaySee)
+	h.Menu.Link(site.MenuLead, 30, "lead.title", "/desk/lead", o.IsHead)
+	h.Menu.Attend(40, raised.counts)
+	h.Menu.Attend(50, lead.counts)
+	mountFigures(h, why, nation)
+	mountRatings(h)
+
+	atPortal.Slots.Dossier.Add(func(c *site.Request, s portal.DossierSlot) error {
+		s.Page.Raised = raised.forApplicant(c, s.Page.Code, s.Dossier.Status, s.Dossier.Office, s.Dossier.Holder)
+		return nil
+	})
+	atPortal.Slots.Tracked.Add(func(c *site.Request, s portal.TrackedSlot) error {
+		s.Page.Raised = raised.forApplicant(c, s.Track.Code, s.Track.Status, s.Track.Office, s.Track.Holder)
+		return nil
+	})
+	atDesk.Slots.Dossier.Add(func(c *site.Request, s desk.DossierSlot[desk.DeskDossier]) error {
+		s.Page.Raised, s.Page.Time = raised.atDesk(c, s.Dossier.Code), whyURL(c, s.Dossier.Chain)
+		return nil
+	})
+	return &Feature{raised}
+}
+
+func mountFigures(h *site.Host, why *whyPages, nation *national.Feature) {
+	o := h.Office
+	p := &figurePages{figures: &o.Figures, lookup: h.Lookup, made: h.Downloads, ministries: nation.Ministries, why: why}
+	beneath := &officePages{figures: &o.Figures, lookup: h.Lookup, offices: h.Offices}
+	h.Desk("GET /desk/figures", p.overview)
+	h.Desk("GET /desk/figures/list", p.counted)
+	h.Desk("GET /desk/figures/table", p.figuresTable)
+	h.Desk("GET /desk/figures/offices", beneath.compare)
+	h.Menu.Link(site.MenuLead, 10, "figures.title", "/desk/figures", o.Figures.MaySee)
+}
+
+func mountRatings(h *site.Host) {
+	p := &ratingPages{gate: h.Auth, limiter: h.Limiter, ratings: &h.Office.Ratings}
+	h.Portal("GET /rate", p.rate)
+	h.Portal("POST /rate", p.rateDo)
+	h.Desk("GET /desk/opinions", p.opinions)
+	h.Menu.Link(site.MenuLead, 20, "opinions.title", "/desk/opinions", h.Office.Rights.Leads)
+}

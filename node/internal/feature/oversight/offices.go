@@ -1,0 +1,165 @@
+package oversight
+
+import (
+	"cmp"
+	"net/url"
+	"slices"
+	"strings"
+	"time"
+
+	"motcua/directory"
+	"motcua/directory/fold"
+	"motcua/node/figures"
+	"motcua/node/internal/site"
+	"motcua/node/internal/ui"
+	"motcua/node/report"
+	"motcua/node/text"
+)
+
+// officePages compare the figures of the offices beneath this one.
+type officePages struct {
+	lookup  *site.Lookup
+	figures *figures.Counter
+	offices site.OfficeTables
+}
+
+// officeTerm is a reporting period in which offices beneath are shown, by its name in addresses.
+type officeTerm struct {
+	name   string
+	span   report.Span
+	before int
+}
+
+var officeTerms = []officeTerm{
+	{"month", report.Month, 0}, {"last-month", report.Month, 1}, {"quarter", report.Quarter, 0},
+	{"last-quarter", report.Quarter, 1},
+	{"year", report.Year, 0}, {"last-year", report.Year, 1},
+}
+
+// officeColumn is a column of the offices beneath: what it shows, and the number that it is put in order by, the
+// greatest first.
+type officeColumn struct {
+	name, label string
+	show        func(*site.Request, report.Count) string
+	by          func(report.Count) int
+}
+
+func officeColumns() []officeColumn {
+	cell := func(name, label string, x report.Cell) officeColumn {
+		return officeColumn{name, label, func(c *site.Request, n report.Count) string { return c.Lang.Number(int64(n[x])) },
+			func(n report.Count) int {
+				return n[x]
+			}}
+	}
+	timely := officeColumn{"timely", "offices.timely", func(c *site.Request,
+		n report.Count) string {
+		return c.Lang.Share(n[report.Timely], n[report.Settled])
+	}, func(n report.Count) int {
+		return n[report.Timely] * 1_000_000 / max(1, n[report.Settled])
+	}}
+	return []officeColumn{
+		cell("received", "figures.received", report.Received), cell("settled", "figures.settled", report.Settled), timely,
+		cell("open", "figures.open", report.Open), cell("overdue", "offices.overdue", report.Overdue),
+	}
+}
+
+// compare shows what the offices beneath this one have told of a reporting period.
+func (h *officePages) compare(c *site.Request, a directory.Account) error {
+	q := c.R.URL.Query()
+	i := max(0, slices.IndexFunc(officeTerms, func(x officeTerm) bool { return x.name == q.Get("term") }))
+	at := func(term, by string) string {
+		return c.Base() + "/desk/figures/offices?" + url.Values{"term": {term}, "by": {by}}.Encode()
+	}
+	out, by := Offices{}, q.Get("by")
+	for j, x := range officeTerms {
+		out.Terms = append(out.Terms, ui.View{
+			Label: termName(c.Lang, report.TermOf(c.Date(), x.span, x.before)), URL: at(x.name, by), N: -1, Here: i == j,
+		})
+	}
+	lines, asOf, err := h.figures.Beneath(c.R.Context(), a,
+		report.TermOf(c.Date(), officeTerms[i].span, officeTerms[i].before))
+	if directory.CodeOf(err) == directory.Denied {
+		return err
+	}
+	if err != nil {
+		c.Log.Debug("figures of the offices beneath not read", "err", err)
+		out.Trouble = c.Lang.T("offices.unknown")
+		return c.Show(out)
+	}
+	out.Lead = c.Lang.T("offices.lead", c.Lang.Time(asOf))
+	out.Heads = officeHeads(c.Lang, by, func(by string) string { return at(officeTerms[i].name, by) })
+	out.Rows, out.Notes = officeRows(c, lines, by), h.silent(c, lines)
+	return c.Show(out)
+}
+
+func officeHeads(l text.Lang, by string, at func(by string) string) []SortHead {
+	out := []SortHead{{Label: l.T("offices.office"), URL: at("name")}}
+	for _, x := range officeColumns() {
+		h := SortHead{Label: l.T(x.label), URL: at(x.name)}
+		if x.name == by {
+			h.Order = "descending"
+		}
+		out = append(out, h)
+	}
+	if !slices.ContainsFunc(out, func(h SortHead) bool { return h.Order != "" }) {
+		out[0].Order = "ascending"
+	}
+	return out
+}
+
+// oldFigures is from when on the page says of when numbers are: an office tells them twice a day at least.
+const oldFigures = 24 * time.Hour
+
+func officeRows(c *site.Request, lines []figures.OfficeLine, by string) (out []OfficeRow) {
+	fold.Sort(lines, func(l figures.OfficeLine) string { return c.OfficeName(l.Ref) })
+	for _, x := range officeColumns() {
+		if x.name == by {
+			slices.SortStableFunc(lines, func(a, b figures.OfficeLine) int { return cmp.Compare(x.by(b.Count), x.by(a.Count)) })
+		}
+	}
+	var sum report.Count
+	for _, l := range lines {
+		r := OfficeRow{Name: c.OfficeName(l.Ref), Numbers: officeNumbers(c, l.Count)}
+		if c.Now().Sub(l.At) > oldFigures {
+			r.AsOf = c.Lang.T("offices.as_of", c.Lang.Time(l.At))
+		}
+		for i, n := range l.Count {
+			sum[i] += n
+		}
+		out = append(out, r)
+	}
+	if len(out) > 1 {
+		out = append(out, OfficeRow{Name: c.Lang.T("figures.sum"), Sum: true, Numbers: officeNumbers(c, sum)})
+	}
+	return out
+}
+
+func officeNumbers(c *site.Request, n report.Count) (out []string) {
+	for _, x := range officeColumns() {
+		out = append(out, x.show(c, n))
+	}
+	return out
+}
+
+// silent names the offices that could have told something and have not, and counts those without a node.
+func (h *officePages) silent(c *site.Request, lines []figures.OfficeLine) (out []string) {
+	var names []string
+	absent := 0
+	for _, o := range h.lookup.OfficesBeneath(c) {
+		_, there := h.offices.Node(o.Code)
+		switch {
+		case !there:
+			absent++
+		case !slices.ContainsFunc(lines, func(l figures.OfficeLine) bool { return l.Code == o.Code }):
+			names = append(names, c.In(o.NameOn(c.Date())))
+		}
+	}
+	if len(names) > 0 {
+		fold.Sort(names, func(s string) string { return s })
+		out = append(out, c.Lang.T("offices.silent", strings.Join(names, ", ")))
+	}
+	if absent > 0 {
+		out = append(out, c.Lang.N("offices.absent", absent))
+	}
+	return out
+}

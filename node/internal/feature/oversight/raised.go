@@ -1,0 +1,167 @@
+package oversight
+
+import (
+	"cmp"
+	"time"
+
+	"motcua/directory"
+	"motcua/node/complaint"
+	"motcua/node/dossier"
+	"motcua/node/internal/site"
+	"motcua/node/internal/ui"
+	"motcua/node/premises"
+	"motcua/node/sheet"
+	"motcua/node/stall"
+	"motcua/node/watch"
+)
+
+// EscalationPages say what stands still. Officer, head, the office above and the applicant read the same words.
+type EscalationPages struct {
+	here  *premises.Premises
+	made  *site.Downloads
+	watch *watch.Watch
+}
+
+func (h *EscalationPages) office(c *site.Request, code string) string {
+	return c.OfficeName(h.here.Ref(code, c.Date()))
+}
+
+func (h *EscalationPages) procedure(x stall.Case) directory.Procedure {
+	p, _ := h.here.Catalogue.Procedure(x.Procedure, x.Version)
+	return p
+}
+
+// what says what nobody has done.
+func (h *EscalationPages) what(c *site.Request, x stall.Case) string {
+	s := x.Stall
+	who, due := cmp.Or(s.Body, h.office(c, s.Office)), c.Lang.Time(time.UnixMilli(s.Due[stall.Officer]))
+	if s.Kind == stall.Unfinished {
+		return c.Lang.T("raised.unfinished", who, c.In(sheet.StepName(h.procedure(x), s.Step)), due)
+	}
+	if words, err := c.Lang.Message("raised."+string(s.Kind), who, due); err == nil {
+		return words
+	}
+	return c.Lang.T("raised.unanswered", who, due) // a kind of a later version
+}
+
+// whom says who has heard of it. An office cannot know that of another's staff.
+func (h *EscalationPages) whom(c *site.Request, x stall.Case) string {
+	level := x.Level()
+	at := c.Lang.Time(time.UnixMilli(x.Raised[max(level, stall.Officer)]))
+	switch {
+	case level == stall.Above:
+		return c.Lang.T("raised.above", h.office(c, x.Above), at)
+	case x.By != x.Stall.Office:
+		return c.Lang.T("raised.noticed", h.office(c, x.By), at)
+	case level == stall.Head:
+		return c.Lang.T("raised.head", at)
+	}
+	return c.Lang.T("raised.officer", at)
+}
+
+func (h *EscalationPages) words(c *site.Request, all []stall.Case) (out []string) {
+	for _, x := range all {
+		out = append(out, h.what(c, x)+" "+h.whom(c, x))
+	}
+	return out
+}
+
+// atDesk are the words on a dossier's page at the desk, which waits for no other office.
+func (h *EscalationPages) atDesk(c *site.Request, code string) []string {
+	return h.words(c, h.watch.Here(code))
+}
+
+// forApplicant are the words for somebody who has proved the right to follow a dossier.
+func (h *EscalationPages) forApplicant(
+	c *site.Request, code string, s dossier.Status, root, holder sheet.Ref,
+) []string {
+	if s.Ended() || s == dossier.StatusDone || s == dossier.StatusSupplement {
+		return nil
+	}
+	return h.words(c, h.watch.Of(c.R.Context(), code, root.Code, holder.Code))
+}
+
+// OfComplaint are the words for somebody who has the code of a complaint.
+func (h *EscalationPages) OfComplaint(c *site.Request, k complaint.Case) []string {
+	if !k.Overdue(c.Now()) {
+		return nil
+	}
+	return h.words(c, h.watch.Of(c.R.Context(), k.Reference(), directory.OfficeCode(k.Holder())))
+}
+
+// raisedName heads the line of a case. The reference of a complaint tells a reader nothing.
+func raisedName(c *site.Request, x stall.Case) string {
+	if x.Stall.Kind == stall.Unheeded {
+		return c.Lang.T("complaint.title")
+	}
+	return x.Code
+}
+
+func (h *EscalationPages) counts(c *site.Request, a directory.Account) ([]ui.Count, error) {
+	own, err := h.watch.To(a)
+	below, errBelow := h.watch.FromBelow(a)
+	return []ui.Count{
+		{Label: c.Lang.T("raised.title"), URL: c.Base() + "/desk/raised", N: len(own), Alarm: true},
+		{Label: c.Lang.T("raised.below"), URL: c.Base() + "/desk/raised#below", N: len(below), Alarm: true},
+	}, cmp.Or(err, errBelow)
+}
+
+func (h *EscalationPages) list(c *site.Request, a directory.Account) error {
+	own, err := h.watch.To(a)
+	if err != nil {
+		return err
+	}
+	below, err := h.watch.FromBelow(a)
+	if err = cmp.Or(err, site.FitsWorkbook(c, max(len(own), len(below)))); err != nil {
+		return err
+	}
+	own, pages := site.PagedOrWhole(c, "/desk/raised", "raised", own)
+	first := h.ownSection(c, own)
+	first.Pages, first.Text = &pages, c.Lang.T("raised.lead")
+	out := ui.Board{Heading: c.Lang.T("raised.title"), Back: c.Base() + "/desk", Sections: []ui.BoardSection{first}}
+	if len(below) > 0 {
+		out.Sections = append(out.Sections, h.belowSection(c, below))
+	}
+	return h.made.ShowOrExportBoard(c, out.Heading, out)
+}
+
+func (h *EscalationPages) ownSection(c *site.Request, all []watch.Raised) ui.BoardSection {
+	s := ui.BoardSection{
+		ID: "raised", Empty: c.Lang.T("raised.none"),
+		Heads: []string{c.Lang.T("col.code"), c.Lang.T("raised.what"), c.Lang.T("lead.officer")},
+	}
+	for _, x := range all {
+		at := "/desk/dossiers/" + x.Row.Chain.String()
+		switch x.Stall.Kind {
+		case stall.Unaccepted:
+			at = "/desk/submissions/" + x.Code
+		case stall.Unheeded:
+			at, x.Holder = "/desk/complaints", c.Lang.Role(directory.Signatory)
+		}
+		s.Lines = append(s.Lines, ui.BoardLine{Cells: []ui.BoardCell{
+			{Text: raisedName(c, x.Case), Code: true, URL: c.Base() + at, Small: x.Row.Applicant},
+			{Text: h.what(c, x.Case), Small: h.whom(c, x.Case)}, {Text: cmp.Or(x.Holder, c.Lang.T("lead.nobody"))},
+		}})
+	}
+	return s
+}
+
+func (h *EscalationPages) belowSection(c *site.Request, all []stall.Case) ui.BoardSection {
+	all, pages := site.PagedOrWhole(c, "/desk/raised", "below", all)
+	s := ui.BoardSection{
+		ID: "below", Title: c.Lang.T("raised.below"), Text: c.Lang.T("raised.below_lead"), Pages: &pages,
+		Heads: []string{c.Lang.T("col.code"), c.Lang.T("raised.what"), c.Lang.T("raised.phone")},
+	}
+	for _, x := range all {
+		whom := h.whom(c, x)
+		if x.By != x.Stall.Office {
+			whom += " " + c.Lang.T("raised.by_other", h.office(c, x.By))
+		}
+		o, _ := h.here.Directory.Office(directory.OfficeCode(x.Stall.Office))
+		s.Lines = append(s.Lines, ui.BoardLine{Cells: []ui.BoardCell{
+			{Text: raisedName(c, x), Code: true, Small: c.In(h.procedure(x).Name)},
+			{Text: h.what(c, x), Small: whom}, {Text: cmp.Or(o.Phone, "–")},
+		}})
+	}
+	return s
+}

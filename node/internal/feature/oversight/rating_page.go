@@ -1,0 +1,29 @@
+package oversight
+
+import (
+	"time"
+
+	"motcua/node/internal/ui"
+	"motcua/node/text"
+)
+
+// Opinions are what applicants have said in a period of how they were served.
+type Opinions struct {
+	ui.Form
+	Fields []ui.Field // of the period
+	Sums   []ui.Row
+	Lines  []Opinion
+
+	Pages ui.Pager
+}
+
+// Opinion is one of them.
+type Opinion struct {
+	At                                      time.Time
+	Grade, Why, Words, Code, URL, Procedure string
+	Bad                                     bool
+	Before                                  string // that it was worse before it was changed, "" where it was not
+}
+
+func (Opinions) PageFile() string             { return "opinions" }
+func (Opinions) PageTitle(l text.Lang) string { return l.T("opinions.title") }

@@ -1,0 +1,10 @@
+package oversight
+
+import "motcua/node/internal/ui/sampler"
+
+// Samples adds the feature's pages in each of their states.
+func Samples(s *sampler.Sampler) {
+	sampleOpinions(s)
+	sampleFigures(s)
+	sampleBoards(s)
+}

@@ -1,0 +1,154 @@
+package oversight
+
+import (
+	"cmp"
+	"time"
+
+	"motcua/crypto/digest"
+	"motcua/directory"
+	"motcua/node/act"
+	"motcua/node/figures"
+	"motcua/node/internal/feature/desk"
+	"motcua/node/internal/present"
+	"motcua/node/internal/site"
+	"motcua/node/internal/ui"
+	"motcua/node/ledger"
+	"motcua/node/report"
+	"motcua/node/sheet"
+	"motcua/node/view"
+)
+
+// whyPages say where the time of a dossier went.
+type whyPages struct {
+	dossiers *desk.DossierPages
+	raised   *EscalationPages
+	figures  *figures.Counter
+}
+
+func whyURL(c *site.Request, chain digest.Digest) string {
+	return c.Base() + "/desk/time/" + chain.String()
+}
+
+func (h *whyPages) keeper(c *site.Request, k report.Keeper) string {
+	switch k.Party {
+	case report.Another:
+		return h.raised.office(c, k.Name)
+	case report.Outside:
+		return k.Name
+	case report.System:
+		return c.Lang.T("why.system", k.Name)
+	}
+	return c.Lang.T("why." + string(k.Party))
+}
+
+// cause says in one sentence where most time was lost.
+func (h *whyPages) cause(c *site.Request, x figures.Course) string {
+	l, ok := report.Cause(x.Legs)
+	if !ok {
+		return c.Lang.T("why.no_time")
+	}
+	what := c.Lang.T("why.cause.kept", h.keeper(c, l.Keeper), c.Lang.Spent(l.Time))
+	switch {
+	case l.Party == report.Here && l.Step == "":
+		what = c.Lang.T("why.cause.between", c.Lang.Spent(l.Time))
+	case l.Party == report.Here:
+		what = c.Lang.T("why.cause.step", c.In(sheet.StepName(x.Procedure, l.Step)), c.Lang.Spent(l.Time))
+	}
+	if l.Allowed > 0 {
+		what += c.Lang.T("why.cause.allowed", c.Lang.Spent(l.Allowed))
+	}
+	return what + "."
+}
+
+func behind(c *site.Request, x figures.Course) string {
+	if x.Behind < time.Minute {
+		return c.Lang.T("figures.late")
+	}
+	return c.Lang.T("why.late", c.Lang.Spent(x.Behind))
+}
+
+func (h *whyPages) show(c *site.Request, a directory.Account) error {
+	v, err := h.dossiers.Load(c, a) // checks the right, and records the look
+	if err != nil {
+		return err
+	}
+	x, err := h.figures.CourseOf(v.Chain)
+	if err != nil {
+		return err
+	}
+	ever, err := h.raised.watch.Ever(v.Chain)
+	if err != nil {
+		return err
+	}
+	code, at := ledger.LineCode(x.Row), c.Base()+"/desk/dossiers/"+v.Chain.String()
+	out := ui.Board{
+		Over: c.In(x.Procedure.Name) + " – " + x.Row.Applicant, Heading: c.Lang.T("why.title", code), Back: at,
+		Sections: []ui.BoardSection{h.parts(c, x), h.legs(c, x), dueSection(c, v)},
+		Links:    []ui.Link{{URL: at, Label: c.Lang.T("why.open")}},
+	}
+	if x.Late {
+		out.Answer = behind(c, x) + ". " + h.cause(c, x)
+	}
+	for _, remedy := range []act.Kind{act.Lapsed, act.Extended} {
+		if form := desk.ActURL(c, v, remedy); form != "" {
+			out.Links = append(out.Links, ui.Link{URL: form, Label: c.Lang.T(act.Of(remedy).Words().Label)})
+		}
+	}
+	if len(ever) > 0 {
+		out.Sections = append(out.Sections, ui.BoardSection{Title: c.Lang.T("why.raised"), Notes: h.raised.words(c, ever)})
+	}
+	return c.Show(out)
+}
+
+func (h *whyPages) parts(c *site.Request, x figures.Course) ui.BoardSection {
+	s := ui.BoardSection{
+		Title: c.Lang.T("why.parts"), Heads: []string{c.Lang.T("why.who"), c.Lang.T("why.time")},
+		Notes: []string{c.Lang.T("why.how")}, Narrow: true,
+	}
+	holds, whole := report.Holds(x.Legs)
+	for _, part := range holds {
+		s.Lines = append(s.Lines, ui.BoardLine{Cells: []ui.BoardCell{
+			{Text: h.keeper(c, part.Keeper)},
+			{Text: c.Lang.Spent(part.Time), Part: int(part.Time.Minutes()), Whole: int(whole.Minutes())},
+		}})
+	}
+	sum := []ui.BoardCell{{Text: c.Lang.T("figures.sum")}, {Text: c.Lang.Spent(whole)}}
+	s.Lines = append(s.Lines, ui.BoardLine{Sum: true, Cells: sum})
+	return s
+}
+
+func (h *whyPages) legs(c *site.Request, x figures.Course) ui.BoardSection {
+	s := ui.BoardSection{
+		Title: c.Lang.T("why.legs"), Empty: c.Lang.T("why.no_time"),
+		Heads: []string{c.Lang.T("why.from"), c.Lang.T("why.who"), c.Lang.T("why.step"), c.Lang.T("why.time")},
+	}
+	for _, l := range x.Legs {
+		if l.Time < time.Minute/2 {
+			continue
+		}
+		took := ui.BoardCell{Text: c.Lang.Spent(l.Time), Late: l.Counts && l.Allowed > 0 && l.Time > l.Allowed}
+		if !l.Counts {
+			took.Small = c.Lang.T("why.uncounted")
+		} else if l.Allowed > 0 {
+			took.Small = c.Lang.T("why.allowed", c.Lang.Spent(l.Allowed))
+		}
+		step := c.In(sheet.StepName(x.Procedure, l.Step))
+		if l.Party == report.Here {
+			step = cmp.Or(step, c.Lang.T("why.between"))
+		} else if l.Party == report.Another {
+			step = cmp.Or(step, c.Lang.T("why.opinion"))
+		}
+		s.Lines = append(s.Lines, ui.BoardLine{Cells: []ui.BoardCell{
+			{Text: c.Lang.Time(time.UnixMilli(l.From))}, {Text: h.keeper(c, l.Keeper), Small: l.By}, {Text: step}, took,
+		}})
+	}
+	return s
+}
+
+func dueSection(c *site.Request, v view.Dossier) ui.BoardSection {
+	s := ui.BoardSection{Title: c.Lang.T("due.title"), Text: "–", Notes: present.DueMoves(c.Lang, v)}
+	if v.Due != 0 {
+		s.Text = c.Lang.Time(v.Due.Time())
+	}
+	return s
+}

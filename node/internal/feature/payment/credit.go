@@ -1,0 +1,193 @@
+package payment
+
+import (
+	"cmp"
+	"net/url"
+	"strings"
+
+	"motcua/directory"
+	"motcua/node/bridge"
+	"motcua/node/credit"
+	"motcua/node/internal/present"
+	"motcua/node/internal/site"
+	"motcua/node/internal/ui"
+	"motcua/node/premises"
+	"motcua/node/text"
+	"motcua/node/view"
+)
+
+// creditPages show the money that came by itself, and settle what has found no fee.
+type creditPages struct{ credits *credit.Credits }
+
+func (h *creditPages) waiting(c *site.Request, a directory.Account) ([]ui.Count, error) {
+	if !h.credits.MaySee(a) {
+		return nil, nil
+	}
+	open, err := h.credits.Unbooked(a)
+	return []ui.Count{{Label: c.Lang.T("credit.open"), URL: c.Base() + "/desk/credits", N: len(open)}}, err
+}
+
+func (h *creditPages) list(c *site.Request, a directory.Account) error {
+	out, day := dayPage(c, "credit.title", c.R.URL.Query())
+	open, err := h.credits.Unbooked(a)
+	if err != nil {
+		return err
+	}
+	if out.Problems != nil {
+		return c.Show(out)
+	}
+	all, err := h.credits.OfDay(a, day)
+	if err != nil {
+		return err
+	}
+	out.Text = h.credits.Contact().Words(c.Lang)
+	out.Lists = []ui.TillList{
+		creditList(c, "credit.open", open[:min(len(open), 200)]), creditList(c, "credit.of_day", all),
+	}
+	return c.Show(out)
+}
+
+func creditList(c *site.Request, title string, all []credit.Credit) ui.TillList {
+	l := c.Lang
+	out := ui.TillList{
+		Title: l.T(title), Empty: l.T("credit.none"),
+		Heads: []string{l.T("credit.transaction"), l.T("credit.text"), l.T("col.state"), l.T("takings.sum")},
+	}
+	for _, x := range all {
+		n := x.Notice
+		out.Rows = append(out.Rows, []ui.TillCell{
+			{Text: n.ID, URL: c.Base() + "/desk/credits/" + n.Name(), Small: present.MomentOrNone(l, n.At)},
+			{Text: n.Text, Small: creditSource(l, n)}, {Text: creditState(c, x)}, {Text: l.Number(int64(n.Amount))},
+		})
+	}
+	return out
+}
+
+func creditSource(l text.Lang, n credit.Notice) string {
+	if n.Source == credit.Platform {
+		return l.T("credit.platform")
+	}
+	return l.T("credit.account", n.Source)
+}
+
+func creditState(c *site.Request, x credit.Credit) string {
+	var out []string
+	for _, u := range x.Uses {
+		out = append(out, c.Lang.T("credit.booked", c.Lang.Money(u.Amount), u.Code, u.Receipt))
+	}
+	if x.Open() {
+		out = append(out, c.Lang.T("credit.rest", c.Lang.Money(x.Rest())), c.In(x.Why))
+	} else if x.SettledBy != "" {
+		out = append(out, c.Lang.T("credit.settled", x.SettledBy, c.Lang.Money(x.Rest()), x.Reason))
+	}
+	return strings.Join(out, " ")
+}
+
+func (h *creditPages) one(c *site.Request, a directory.Account) error {
+	return h.showOne(c, a, nil, nil)
+}
+
+func creditFields(l text.Lang, v url.Values) []ui.Field {
+	return []ui.Field{
+		{Name: "code", Label: l.T("credit.code"), Kind: ui.TextField, Value: v.Get("code"), Optional: true},
+		{
+			Name: "reason", Label: l.T("credit.reason"), Hint: l.T("credit.reason_hint"), Kind: ui.TextField,
+			Value: v.Get("reason"), Max: 300, Optional: true,
+		},
+	}
+}
+
+func (h *creditPages) showOne(c *site.Request, a directory.Account, v url.Values, faults []ui.Problem) error {
+	x, err := h.credits.Get(a, c.R.PathValue("name"))
+	if err != nil {
+		return err
+	}
+	l, n := c.Lang, x.Notice
+	out := ui.TillPage{
+		Heading: l.T("credit.transaction") + " " + n.ID, Back: c.Base() + "/desk/credits", Text: creditSource(l, n),
+		Rows: present.FilledRows(l, "credit.amount", l.Money(n.Amount), "national.since", present.MomentOrNone(l, n.At),
+			"credit.text", n.Text, "col.state", creditState(c, x)),
+	}
+	for _, u := range x.Uses {
+		out.Links = append(out.Links, ui.Link{URL: c.Base() + "/desk/dossiers/" + u.Chain.String(), Label: u.Code})
+	}
+	if x.Open() {
+		out.Ask = &ui.TillForm{Button: l.T("credit.save"), Fields: creditFields(l, v)}
+	}
+	return site.ShowTill(c, out, faults)
+}
+
+func (h *creditPages) settle(c *site.Request, a directory.Account) error {
+	v, err := c.Post()
+	if err != nil {
+		return err
+	}
+	name, code, reason := c.R.PathValue("name"), site.Typed(v, "code"), site.Typed(v, "reason")
+	faults := ui.Overlong(c.Lang, creditFields(c.Lang, v)...)
+	switch {
+	case faults != nil:
+	case code != "" && reason != "":
+		faults = []ui.Problem{{Field: "code", Text: c.Lang.T("credit.choose")}}
+	case code != "":
+		err = h.credits.Assign(c.R.Context(), a, name, code)
+	default:
+		err = h.credits.Settle(c.R.Context(), a, name, reason)
+	}
+	if faults = append(faults, site.RefusedAt(c, err, "code")...); faults != nil {
+		return h.showOne(c, a, v, faults)
+	}
+	if err != nil {
+		return err
+	}
+	return c.Redirect("/desk/credits/" + name)
+}
+
+// platformPages lead an applicant to the national payment platform.
+type platformPages struct {
+	branch *bridge.Branch
+	portal *view.Portal
+}
+
+// payPage shows what is owed, unless act makes something else of the page.
+func (h *platformPages) payPage(c *site.Request, who premises.Citizen, act func(view.Dossier, *ui.TillPage)) error {
+	v, err := h.portal.MyDossier(c.R.Context(), who, c.R.PathValue("code"))
+	if err != nil {
+		return err
+	}
+	back := "/dossiers/" + cmp.Or(v.Code, v.Alias)
+	if v.Bill == nil || v.Bill.Owed() == 0 {
+		return c.Redirect(back)
+	}
+	out := ui.TillPage{
+		Heading: c.Lang.T("credit.pay"), Back: c.Base() + back, Text: c.Lang.T("credit.pay_text"),
+		Rows: present.FilledRows(c.Lang, "col.code", v.Code, "national.office", c.OfficeName(v.Office),
+			"credit.amount", c.Lang.Money(v.Bill.Owed())),
+		Ask: &ui.TillForm{Button: c.Lang.T("credit.go")},
+	}
+	act(v, &out)
+	return site.ShowTill(c, out, nil)
+}
+
+func (h *platformPages) offer(c *site.Request, who premises.Citizen) error {
+	return h.payPage(c, who, func(view.Dossier, *ui.TillPage) {})
+}
+
+// begin answers with a page that goes on by itself: our policy lets no form end at another site.
+func (h *platformPages) begin(c *site.Request, who premises.Citizen) error {
+	if _, err := c.Post(); err != nil {
+		return err
+	}
+	return h.payPage(c, who, func(v view.Dossier, out *ui.TillPage) {
+		back := url.URL{Scheme: "http", Host: c.R.Host, Path: out.Back}
+		if c.R.TLS != nil {
+			back.Scheme = "https"
+		}
+		address, err := h.branch.Checkout(c.R.Context(), v.Code, string(v.Office.Code), *v.Bill, back.String())
+		if err != nil {
+			out.Warnings = []string{c.Lang.T("credit.platform_down")}
+			return
+		}
+		c.W.Header().Set("Refresh", "0; url="+address)
+		out.Ask, out.Buttons = nil, []ui.Link{{URL: address, Label: c.Lang.T("credit.go")}}
+	})
+}

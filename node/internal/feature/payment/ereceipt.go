@@ -1,0 +1,247 @@
+package payment
+
+import (
+	"fmt"
+	"net/url"
+	"slices"
+	"strings"
+	"time"
+
+	"motcua/directory"
+	"motcua/directory/input"
+	"motcua/node/act"
+	"motcua/node/dossier"
+	"motcua/node/ereceipt"
+	"motcua/node/internal/site"
+	"motcua/node/internal/ui"
+	"motcua/node/office"
+	"motcua/node/printout"
+	"motcua/node/text"
+	"motcua/node/till"
+)
+
+// receiptPages show one money receipt: at the desk, and to whoever has its lookup code.
+type receiptPages struct {
+	acts     *office.Acts
+	gate     *site.Auth
+	made     *site.Downloads
+	receipts *till.Receipts
+}
+
+func receiptPath(r ereceipt.Receipt) string { return "/desk/receipts/" + r.Payment.String() }
+
+func receiptPage(c *site.Request, r ereceipt.Receipt, at string) ui.TillPage {
+	l := c.Lang
+	out := ui.TillPage{
+		Heading: l.T("bl.one", r.Name()), Warnings: r.Remarks(l),
+		Buttons: append(paperButtons(l, at), ui.Link{URL: at + "/xml", Label: l.T("bl.xml")}),
+		Rows: []ui.Row{
+			{Label: l.T("bl.issuer"), Value: r.Issuer.Name}, {Label: l.T("bl.payer"), Value: r.Payer.Name},
+			{Label: l.T("bl.dossier"), Value: r.Code}, {Label: l.T("takings.at"), Value: l.Time(time.UnixMilli(r.At))},
+			{Label: l.T("bl.total"), Value: l.Money(r.Amount) + ", " + meansName(l, r.Means)},
+			{Label: l.T("bl.signature"), Value: r.Signature(l)},
+		},
+	}
+	if r.SignedAt == 0 {
+		out.Text = l.T("bl.not_signed_yet")
+	}
+	return out
+}
+
+// lookUp asks for a lookup code and shows its receipt.
+func (h *receiptPages) lookUp(c *site.Request) error {
+	h.gate.Greet(c)
+	f := ui.Field{
+		Name: "code", Label: c.Lang.T("bl.lookup_code"), Hint: c.Lang.T("bl.lookup_hint"), Kind: ui.TextField, Auto: "off",
+		Value: c.R.URL.Query().Get("code"),
+	}
+	out := ui.TillPage{Heading: c.Lang.T("bl.lookup")}
+	switch r, err := h.receipts.LookUp(f.Value); {
+	case err == nil:
+		return c.Show(receiptPage(c, r, c.Base()+"/receipts/"+r.Lookup))
+	case directory.CodeOf(err) != directory.NotFound:
+		return err
+	case c.R.URL.Query().Has("code"):
+		out.Problems = []ui.Problem{{Field: "code", Text: c.Lang.T("bl.lookup_none")}}
+	}
+	out.Query = ui.Beside([]ui.Field{f}, out.Problems)
+	return c.Show(out)
+}
+
+func (h *receiptPages) file(c *site.Request) error {
+	r, err := h.receipts.LookUp(c.R.PathValue("code"))
+	if err != nil {
+		return err
+	}
+	return h.send(c, r)
+}
+
+func (h *receiptPages) send(c *site.Request, r ereceipt.Receipt) error {
+	switch paper, ok := printout.ParsePaper(c.R.URL.Query().Get("paper")); {
+	case c.R.PathValue("format") == "xml":
+		b, err := h.receipts.XML(c.R.Context(), r)
+		if err != nil {
+			return err
+		}
+		return h.made.Send(c, r.FileName()+".xml", "application/xml", b)
+	case c.R.PathValue("format") == "pdf" && ok:
+		b, err := h.receipts.PDF(c.R.Context(), r, paper)
+		if err != nil {
+			return err
+		}
+		return site.SendPDF(c, r.FileName()+".pdf", b)
+	}
+	return site.ErrNotFound
+}
+
+// atDesk finds the receipt of the address for a handler.
+func (h *receiptPages) atDesk(
+	next func(*site.Request, ereceipt.Receipt) error,
+) func(*site.Request, directory.Account) error {
+	return func(c *site.Request, a directory.Account) error {
+		r, err := h.receipts.AtDesk(c.R.Context(), a, c.R.PathValue("payment"))
+		if directory.CodeOf(err) == directory.NotFound {
+			return h.seeConfirmation(c)
+		}
+		if err != nil {
+			return err
+		}
+		return next(c, r)
+	}
+}
+
+// seeConfirmation leads to the confirmation of a payment whose receipt was made elsewhere.
+func (h *receiptPages) seeConfirmation(c *site.Request) error {
+	q := c.R.URL.Query()
+	chain, n, err := h.receipts.PaymentOf(c.R.PathValue("payment"), q.Get("number"))
+	if err != nil {
+		return err
+	}
+	return c.Redirect(fmt.Sprintf("/desk/sheets/%s/paid?n=%d&paper=%s", chain, n, url.QueryEscape(q.Get("paper"))))
+}
+
+func showDeskReceipt(c *site.Request, r ereceipt.Receipt) error {
+	at := c.Base() + receiptPath(r)
+	out := receiptPage(c, r, at)
+	out.Back = c.Base() + "/desk/dossiers/" + r.Chain.String()
+	out.Rows = append(out.Rows, ui.Row{Label: c.Lang.T("bl.lookup_code"), Value: ereceipt.Grouped(r.Lookup)})
+	if r.CancelledAt == 0 {
+		out.Links = []ui.Link{
+			{URL: at + "/replace", Label: c.Lang.T("bl.replace")}, {URL: out.Back + "/refund", Label: c.Lang.T("bl.cancel")},
+		}
+	}
+	return c.Show(out)
+}
+
+// paymentLinks lead to the receipt of a payment.
+func paymentLinks(c *site.Request, code string, p dossier.Payment) []ui.Link {
+	pdf := ui.Link{URL: ReceiptURL(c, p), Label: c.Lang.T("bl.pdf")}
+	more := ui.Link{URL: strings.Replace(pdf.URL, "/pdf?", "?", 1), Label: c.Lang.T("bl.title")}
+	if c.Site != ui.Desk {
+		files := c.Base() + "/dossiers/" + code + "/files/"
+		pdf.URL = files + till.FileID(p.ID, "pdf").String()
+		more = ui.Link{URL: files + till.FileID(p.ID, "xml").String(), Label: c.Lang.T("bl.xml")}
+	}
+	if _, electronic := ereceipt.RefOf(p.Paid); electronic {
+		return []ui.Link{pdf, more}
+	}
+	return nil // the payer has the paper
+}
+
+// payerFields ask whom a receipt names.
+func payerFields(l text.Lang, in url.Values) (out []ui.Field) {
+	for _, f := range [][2]string{{"payer", "bl.payer"}, {"tax_code", "bl.tax_code"}, {"address", "bl.address"}} {
+		out = append(out, ui.Field{
+			Name: f[0], Label: l.T(f[1]), Kind: ui.TextField, Value: in.Get(f[0]), Optional: true, Auto: "off",
+			Max: ereceipt.MaxText,
+		})
+	}
+	out[0].Hint = l.T("bl.payer_hint")
+	return out
+}
+
+// typedTaxCode also reads 13 digits without their hyphen.
+func typedTaxCode(in url.Values) string {
+	code := strings.NewReplacer(" ", "", ".", "", "-", "").Replace(input.Plain(in.Get("tax_code")))
+	if len(code) == 13 {
+		return code[:10] + "-" + code[10:]
+	}
+	return code
+}
+
+// typedTender reads a payment and its payer.
+func typedTender(l text.Lang, in url.Values) (out till.Tender, faults []ui.Problem) {
+	need := func(ok bool, field, key string) {
+		if !ok {
+			faults = append(faults, ui.Problem{Field: field, Text: l.T(key)})
+		}
+	}
+	amount, ok := site.TypedMoney(in, "amount")
+	out.Paid = dossier.Paid{
+		Amount: amount, Means: map[string]dossier.Means{"1": dossier.Cash, "2": dossier.Transfer}[in.Get("means")],
+		Series: input.Plain(in.Get("series")), Number: site.TypedCode(in, "number"),
+	}
+	out.Payer = ereceipt.Party{
+		Name: site.Typed(in, "payer"), TaxCode: typedTaxCode(in), Address: site.Typed(in, "address"),
+	}
+	need(ok, "amount", "fault.money")
+	need(out.Means != 0, "means", "fault.means")
+	need(out.Payer.TaxCode == "" || ereceipt.IsTaxCode(out.Payer.TaxCode), "tax_code", "bl.bad_tax_code")
+	return out, faults
+}
+
+// electronicPayFields ask for a payment whose receipt the node makes, unless one from elsewhere is typed.
+func electronicPayFields(l text.Lang, owed uint64, in url.Values) []ui.Field {
+	out := PayFields(l, in.Get("amount"), in.Get("means"), in.Get("series"), in.Get("number"))
+	if len(in) == 0 {
+		out[0].Value, out[0].Focus = l.Number(int64(owed)), true
+	}
+	series, number := ui.Named(out, "series"), ui.Named(out, "number")
+	series.Optional, number.Optional, series.Hint = true, true, l.T("bl.outside_hint")
+	return slices.Insert(out, 2, payerFields(l, in)...)
+}
+
+func replaceForm(c *site.Request, r ereceipt.Receipt) error {
+	return askReplacement(c, r, url.Values{
+		"amount": {c.Lang.Number(int64(r.Amount))}, "means": {fmt.Sprint(r.Means)},
+		"payer": {r.Payer.Name}, "tax_code": {r.Payer.TaxCode}, "address": {r.Payer.Address},
+	}, nil)
+}
+
+func replaceFields(l text.Lang, in url.Values) []ui.Field {
+	return slices.Concat(PayFields(l, in.Get("amount"), in.Get("means"), "", "")[:2], payerFields(l, in),
+		[]ui.Field{{Name: "reason", Label: l.T("bl.why"), Kind: ui.TextField, Value: in.Get("reason"), Max: 255}})
+}
+
+func askReplacement(c *site.Request, r ereceipt.Receipt, in url.Values, faults []ui.Problem) error {
+	return c.AskForm(ui.Ask{
+		Heading: c.Lang.T("bl.replace"), Text: c.Lang.T("bl.replace_text", r.Name()), Button: c.Lang.T("bl.replace"),
+		Back: c.Base() + receiptPath(r), Fields: replaceFields(c.Lang, in),
+	}, faults)
+}
+
+func (h *receiptPages) replace(c *site.Request, a directory.Account) error {
+	in, err := c.Post()
+	if err != nil {
+		return err
+	}
+	r, err := h.receipts.AtDesk(c.R.Context(), a, c.R.PathValue("payment"))
+	if err != nil {
+		return err
+	}
+	tender, faults := typedTender(c.Lang, in)
+	if faults = append(faults, ui.Overlong(c.Lang, replaceFields(c.Lang, in)...)...); len(faults) == 0 {
+		wrong := dossier.Refunded{Payment: r.Payment, Reason: site.Typed(in, "reason")}
+		err = h.acts.ReplaceReceipt(c.R.Context(), a, r.Chain, wrong, tender, c.Token(a, in))
+		faults = ruleFaults(c, err, map[dossier.RuleCode]string{
+			dossier.RuleAmount: "amount", dossier.RuleReason: "reason",
+		})
+	}
+	if len(faults) > 0 {
+		return askReplacement(c, r, in, faults)
+	}
+	if err != nil {
+		return err
+	}
+	return c.RedirectDone("/desk/dossiers/"+r.Chain.String(), act.Of(act.Paid).Name)
+}

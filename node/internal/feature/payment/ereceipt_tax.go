@@ -1,0 +1,187 @@
+package payment
+
+import (
+	"cmp"
+	"strconv"
+	"strings"
+	"time"
+
+	"motcua/directory"
+	"motcua/directory/catalogue/sheet"
+	"motcua/node/ereceipt"
+	"motcua/node/internal/site"
+	"motcua/node/internal/ui"
+	"motcua/node/taxoffice"
+	"motcua/node/text"
+	"motcua/node/till"
+)
+
+// taxPages show the electronic receipts of a day, and their summaries for the tax office.
+type taxPages struct {
+	made     *site.Downloads
+	standing *till.Reporter
+	receipts *till.Receipts
+	reporter *till.Reporter
+}
+
+func (h *taxPages) day(c *site.Request, a directory.Account) error {
+	out, day := dayPage(c, "bl.title", c.R.URL.Query())
+	if out.Problems != nil {
+		return c.Show(out)
+	}
+	s, err := h.standing.Standing()
+	all, whole, errAll := h.receipts.OfDay(a, day)
+	reports, errReports := h.reporter.Reports(a, day)
+	if err = cmp.Or(err, errAll, errReports); err != nil {
+		return err
+	}
+	list := receiptList(c, all)
+	if !whole {
+		list.Notes = []string{c.Lang.T("takings.part")}
+	}
+	for _, g := range s.Gaps {
+		list.Notes = append(list.Notes, g.Words(c.Lang))
+	}
+	out.Warnings, out.Lists = s.Warnings(c.Lang), []ui.TillList{reportList(c, reports), list}
+	out.Links = []ui.Link{{URL: c.Base() + "/desk/receipts/setup", Label: c.Lang.T("bl.setup")}}
+	if s.SetUp {
+		out.Rows = []ui.Row{{Label: c.Lang.T("bl.next"), Value: s.Next}}
+		out.Ask = &ui.TillForm{Text: c.Lang.T("bl.report_text"), Button: c.Lang.T("bl.report")}
+	}
+	if s.SetUp && !s.Gateway {
+		out.Lists[0].Notes = []string{c.Lang.T("bl.by_hand")}
+	}
+	return site.ShowTill(c, out, nil)
+}
+
+func receiptList(c *site.Request, all []ereceipt.Receipt) ui.TillList {
+	l := c.Lang
+	out := ui.TillList{
+		Title: l.T("bl.of_day"), Empty: l.T("bl.none"),
+		Heads: []string{l.T("takings.receipt"), l.T("bl.payer"), l.T("col.state"), l.T("takings.sum")},
+	}
+	for _, r := range all {
+		state := ui.TillCell{Text: r.Signature(l), Small: strings.Join(r.Remarks(l), " · ")}
+		if r.CancelledAt > 0 {
+			state.Text = l.T("bl.void")
+		}
+		out.Rows = append(out.Rows, []ui.TillCell{
+			{Text: r.Name(), URL: c.Base() + receiptPath(r), Small: l.Time(time.UnixMilli(r.At))},
+			{Text: r.Payer.Name, Small: r.Code}, state, {Text: l.Number(int64(r.Amount)), Small: meansName(l, r.Means)},
+		})
+	}
+	return out
+}
+
+func reportList(c *site.Request, all []till.Report) ui.TillList {
+	out := ui.TillList{
+		Title: c.Lang.T("bl.summaries"), Empty: c.Lang.T("bl.no_summary"),
+		Heads: []string{c.Lang.T("bl.summary"), c.Lang.T("col.state"), c.Lang.T("bl.lines")},
+	}
+	for _, r := range all {
+		out.Rows = append(out.Rows, []ui.TillCell{
+			{Text: r.Name(), URL: c.Base() + "/desk/summaries/" + r.Name()}, {Text: reportState(c.Lang, r)},
+			{Text: strconv.Itoa(len(r.Summary.Lines))},
+		})
+	}
+	return out
+}
+
+func reportState(l text.Lang, r till.Report) string {
+	switch at := l.Time(time.UnixMilli(r.At)); {
+	case r.By != "":
+		return l.T("bl.delivered", r.By, at, r.Text)
+	case r.Status == taxoffice.Accepted:
+		return l.T("bl.accepted", at, r.Text)
+	case r.Status == taxoffice.Refused:
+		return l.T("bl.refused", r.Text)
+	case !r.Signed:
+		return l.T("bl.unsigned")
+	case r.At > 0:
+		return l.T("bl.retrying", at)
+	}
+	return l.T("bl.waiting")
+}
+
+func (h *taxPages) report(c *site.Request, a directory.Account) error {
+	if _, err := c.Post(); err != nil {
+		return err
+	}
+	if err := h.reporter.ReportNow(c.R.Context(), a); err != nil {
+		return err
+	}
+	return c.Redirect("/desk/receipts")
+}
+
+func (h *taxPages) summary(c *site.Request, a directory.Account) error {
+	return h.showSummary(c, a, "", nil)
+}
+
+func referenceField(l text.Lang, value string) ui.Field {
+	return ui.Field{
+		Name: "reference", Label: l.T("bl.reference"), Hint: l.T("bl.reference_hint"), Kind: ui.TextField,
+		Value: value, Max: 100, Optional: true,
+	}
+}
+
+func (h *taxPages) showSummary(c *site.Request, a directory.Account, reference string, faults []ui.Problem) error {
+	r, err := h.reporter.Report(a, c.R.PathValue("name"))
+	if err != nil {
+		return err
+	}
+	l, at := c.Lang, c.Base()+"/desk/summaries/"+r.Name()
+	out := ui.TillPage{
+		Heading: l.T("bl.summary") + " " + r.Name(), Back: c.Base() + "/desk/receipts",
+		Buttons: []ui.Link{{URL: at + "/xml", Label: l.T("bl.xml")},
+			{URL: at + "/xlsx", Label: l.T("takings.table")}},
+		Rows: []ui.Row{
+			{Label: l.T("bl.lines"), Value: strconv.Itoa(len(r.Summary.Lines))},
+			{Label: l.T("col.state"), Value: reportState(l, r)},
+		},
+	}
+	if r.Status == "" && r.Text != "" {
+		out.Rows = append(out.Rows, ui.Row{Label: l.T("bl.problem"), Value: r.Text})
+	}
+	if r.Status != taxoffice.Accepted {
+		out.Ask = &ui.TillForm{Button: l.T("bl.settle"), Fields: []ui.Field{referenceField(l, reference)}}
+	}
+	return site.ShowTill(c, out, faults)
+}
+
+func (h *taxPages) settle(c *site.Request, a directory.Account) error {
+	in, err := c.Post()
+	if err != nil {
+		return err
+	}
+	name, reference := c.R.PathValue("name"), site.Typed(in, "reference")
+	if faults := ui.Overlong(c.Lang, referenceField(c.Lang, reference)); faults != nil {
+		return h.showSummary(c, a, reference, faults)
+	}
+	if err := h.reporter.Settle(c.R.Context(), a, name, reference); err != nil {
+		return err
+	}
+	return c.Redirect("/desk/summaries/" + name)
+}
+
+func (h *taxPages) file(c *site.Request, a directory.Account) error {
+	r, err := h.reporter.Report(a, c.R.PathValue("name"))
+	if err != nil {
+		return err
+	}
+	var b []byte
+	format, mediaType := c.R.PathValue("format"), site.WorkbookType
+	switch format {
+	case "xml":
+		mediaType = "application/xml"
+		b, err = h.reporter.ReportXML(c.R.Context(), r)
+	case "xlsx":
+		heads, rows := r.Summary.Table()
+		b, err = sheet.Table("01-TH-BLĐT", heads, []float64{6, 12, 10, 12, 14, 36, 14, 8, 12, 14, 26, 30, 30}, rows)
+	default:
+		err = site.ErrNotFound
+	}
+	if err != nil {
+		return err
+	}
+	return h.made.Send(c, "01-TH-BLDT-"+r.Summary.Issuer.TaxCode+"-"+r.Name()+"."+format, mediaType, b)
+}

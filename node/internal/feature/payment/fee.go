@@ -1,0 +1,290 @@
+package payment
+
+import (
+	"errors"
+	"slices"
+	"strings"
+	"time"
+
+	"motcua/directory"
+	"motcua/directory/input"
+	"motcua/directory/tariff"
+	"motcua/node/act"
+	"motcua/node/dossier"
+	"motcua/node/internal/feature/desk"
+	"motcua/node/internal/site"
+	"motcua/node/internal/ui"
+	"motcua/node/people"
+	"motcua/node/text"
+	"motcua/node/till"
+	"motcua/node/vietqr"
+	"motcua/node/view"
+)
+
+// feePages let the office's admin name the bank account for fees.
+type feePages struct {
+	staff *people.Staff
+	till  *till.Till
+}
+
+// What a dossier costs: shown to its applicant and at the desk, set, taken and taken back there.
+
+// billOf shows the fee of a dossier; nil for one that costs nothing.
+func billOf(c *site.Request, v view.Dossier) *ui.Bill {
+	if v.Bill == nil || v.IsChild {
+		return nil
+	}
+	b := *v.Bill
+	out := &ui.Bill{State: BillTag(c.Lang, b), Relief: b.Reason, Giro: GiroOf(c.Lang, v.Giro)}
+	switch {
+	case b.Over && b.Left() > 0 && v.Status != dossier.StatusStopped:
+		out.Note = c.Lang.T("fee.closed", c.Lang.Money(b.Left()), c.OfficeName(v.FeeHelp))
+	case !b.Said && !b.Over:
+		out.Note = c.Lang.T("fee.unsaid_text")
+	}
+	for _, x := range b.Items {
+		out.Items = append(out.Items, ui.Row{Label: feeName(c, v.Procedure, x), Value: c.Lang.Money(x.Amount)})
+	}
+	if len(b.Items) > 1 {
+		out.Items = append(out.Items, ui.Row{Label: c.Lang.T("fee.due"), Value: c.Lang.Money(b.Total())})
+	}
+	for _, p := range b.Payments {
+		x := ui.Payment{
+			At: time.UnixMilli(p.At), Amount: p.Amount, Means: meansName(c.Lang, p.Means), Receipt: receipt(p.Paid),
+			Links: paymentLinks(c, v.Code, p),
+		}
+		if p.Back > 0 {
+			x.Back = c.Lang.T("fee.back", c.Lang.Time(time.UnixMilli(p.Back)), p.Reason)
+		}
+		out.Payments = append(out.Payments, x)
+	}
+	return out
+}
+
+// feeAdvice adds to what an applicant had best do that there is something to be paid, and stands in the place of
+// having to do nothing.
+func feeAdvice(l text.Lang, v view.Dossier, already string) string {
+	if v.Bill == nil || v.Bill.Owed() == 0 {
+		return already
+	}
+	key := "fee.do"
+	if v.Giro != nil {
+		key = "fee.do_transfer"
+	}
+	pay := l.T(key, l.Money(v.Bill.Owed()))
+	switch v.Status {
+	case dossier.StatusSupplement, dossier.StatusDone, dossier.StatusReturned:
+		return already + " " + pay
+	}
+	return pay
+}
+
+// BillTag says in short how a fee stands.
+func BillTag(l text.Lang, b dossier.Bill) ui.Tag {
+	switch {
+	case b.Over && !b.Settled():
+		return ui.Tag{Label: l.T("fee.over_now"), Tone: text.Quiet}
+	case !b.Said:
+		return ui.Tag{Label: l.T("fee.unsaid"), Tone: text.Quiet}
+	case b.Left() > 0:
+		return ui.Tag{Label: l.T("fee.owing", l.Money(b.Left())), Tone: text.Wait}
+	case b.Received() > b.Total():
+		return ui.Tag{Label: l.T("fee.over", l.Money(b.Received()-b.Total())), Tone: text.Wait}
+	case b.Total() == 0:
+		return ui.Tag{Label: l.T("fee.exempt"), Tone: text.Good}
+	}
+	return ui.Tag{Label: l.T("fee.settled"), Tone: text.Good}
+}
+
+// feeName is a fee of the catalogue in the reader's language, with its case where several have one name.
+func feeName(c *site.Request, p directory.Procedure, x dossier.Charge) string {
+	if int(x.Fee) >= len(p.Fees) {
+		return x.Name
+	}
+	f := p.Fees[x.Fee]
+	same := func(g directory.Fee) bool { return g.Name == f.Name && g.Note != f.Note }
+	if slices.ContainsFunc(p.Fees, same) && f.Note.VI != "" {
+		return c.In(f.Name) + " (" + c.In(f.Note) + ")"
+	}
+	return c.In(f.Name)
+}
+
+// receipt names the receipt of a payment on one line.
+func receipt(p dossier.Paid) string { return strings.ReplaceAll(p.Receipt(), " ", "\u00a0") }
+
+func meansName(l text.Lang, m dossier.Means) string {
+	if m == dossier.Transfer {
+		return l.T("method.transfer")
+	}
+	return l.T("method.cash")
+}
+
+// GiroOf draws the code of a transfer, with the same in words.
+func GiroOf(l text.Lang, g *till.Giro) *ui.Giro {
+	if g == nil {
+		return nil
+	}
+	qr, err := ui.NewQR(g.Code)
+	if err != nil {
+		return nil
+	}
+	return &ui.Giro{QR: qr, Rows: []ui.Row{
+		{Label: l.T("giro.bank"), Value: vietqr.BankName(g.Bank)}, {Label: l.T("giro.number"), Value: g.Number},
+		{Label: l.T("giro.holder"), Value: g.Holder},
+		{Label: l.T("giro.amount"), Value: l.Money(g.Amount)}, {Label: l.T("giro.purpose"), Value: g.Purpose},
+	}}
+}
+
+// deskBill is bill with what an officer may do about it.
+func deskBill(c *site.Request, v view.Dossier) *ui.Bill {
+	out := billOf(c, v)
+	if out == nil {
+		return nil
+	}
+	out.Note = recountNote(c.Lang, v.Bill.Recount(v.Fees))
+	due := !v.Bill.Over && !v.Bill.Settled()
+	for _, a := range v.Allowed {
+		if e := act.Of(a.Kind); e.Group == act.Fee && a.Why == nil {
+			out.Acts = append(out.Acts, ui.Act{
+				Label: c.Lang.T(e.Words().Label), URL: c.Base() + desk.ActPath(v, e.Kind), Main: len(out.Acts) == 0 && due,
+			})
+		}
+	}
+	if at := rateURL(c, v.Procedure, v.Fees); at != "" && len(out.Acts) > 0 {
+		out.Acts = append(out.Acts, ui.Act{Label: c.Lang.T("own_rate.enter"), URL: at})
+	}
+	return out
+}
+
+// recountNote tells an officer that the form gives other amounts than were set, "" if it does not.
+func recountNote(l text.Lang, quotes []tariff.Line) string {
+	if len(quotes) == 0 {
+		return ""
+	}
+	note := l.T("fee.recount")
+	for _, q := range quotes {
+		note += " " + quoteWords(l, q)
+	}
+	return note
+}
+
+// quoteWords says how a fee was counted.
+func quoteWords(l text.Lang, q tariff.Line) string {
+	count := l.N("fee.copies", int(q.Count))
+	if q.Pages > 0 {
+		count += " × " + l.N("fee.pages", int(q.Pages))
+	}
+	return l.T("fee.quote", count, l.Money(q.Amount))
+}
+
+// feeAccount asks the office's admin for the account to which fees are transferred.
+func (h *feePages) feeAccount(c *site.Request, a directory.Account) error {
+	if _, err := h.staff.Members(a); err != nil { // no admin
+		return err
+	}
+	var now vietqr.Account
+	all, _, err := h.till.FeeAccounts()
+	if err != nil {
+		return err
+	}
+	if len(all) > 0 {
+		now = all[0].Account
+	}
+	return h.askFeeAccount(c, now, nil)
+}
+
+func (h *feePages) askFeeAccount(c *site.Request, in vietqr.Account, faults []ui.Problem) error {
+	all, doubtful, err := h.till.FeeAccounts()
+	if err != nil {
+		return err
+	}
+	bank := ui.Field{Name: "bank", Label: c.Lang.T("giro.bank"), Kind: ui.SelectField}
+	for _, b := range vietqr.Banks() {
+		bank.Options = append(bank.Options, ui.Option{Value: b.BIN, Label: b.Name, Chosen: b.BIN == in.Bank})
+	}
+	out := ui.Ask{
+		Heading: c.Lang.T("giro.account"), Text: c.Lang.T("giro.lead"), Button: c.Lang.T("giro.save"), Back: c.Base() +
+			"/desk/staff",
+		Fields: []ui.Field{bank,
+			{Name: "number", Label: c.Lang.T("giro.number"), Kind: ui.TextField, Width: "m", Value: in.Number, Auto: "off"},
+			holderField(c.Lang, in.Holder)},
+	}
+	if len(all) > 0 {
+		out.Help = c.Lang.T("giro.set_by", all[0].By, c.Lang.Time(time.UnixMilli(all[0].At)))
+	}
+	if doubtful {
+		out.Warning = c.Lang.T("giro.doubtful")
+	}
+	return c.AskForm(out, faults)
+}
+
+func holderField(l text.Lang, holder string) ui.Field {
+	return ui.Field{Name: "holder", Label: l.T("giro.holder_as"), Kind: ui.TextField, Value: holder,
+		Max: 100, MaxBytes: vietqr.MaxHolder, Auto: "off"}
+}
+
+// accountLines are the lines of all changes of the account, for the whole desk.
+func accountLines(l text.Lang, all []till.AccountSet) (out []string) {
+	for _, x := range all {
+		what := l.T("giro.no_account")
+		if x.Account != (vietqr.Account{}) {
+			what = vietqr.BankName(x.Bank) + " " + x.Number + ", " + x.Holder
+		}
+		out = append(out, what+" – "+l.T("giro.set_by", x.By, l.Time(time.UnixMilli(x.At))))
+	}
+	return out
+}
+
+func (h *feePages) feeAccountDo(c *site.Request, a directory.Account) error {
+	v, err := c.Post()
+	if err != nil {
+		return err
+	}
+	in := vietqr.Account{
+		Bank: site.Typed(v, "bank"), Number: input.Plain(v.Get("number")), Holder: site.Typed(v, "holder"),
+	}
+	if faults := ui.Overlong(c.Lang, holderField(c.Lang, in.Holder)); faults != nil {
+		return h.askFeeAccount(c, in, faults)
+	}
+	err = h.till.SetFeeAccount(c.R.Context(), a, in)
+	for fault, key := range map[error]string{vietqr.ErrBank: "fault.bank", vietqr.ErrNumber: "fault.number",
+		vietqr.ErrHolder: "fault.holder"} {
+		if errors.Is(err, fault) {
+			return h.askFeeAccount(c, in, []ui.Problem{{Field: strings.TrimPrefix(key, "fault."), Text: c.Lang.T(key)}})
+		}
+	}
+	if err != nil {
+		return err
+	}
+	return c.RedirectDone("/desk/staff", "account")
+}
+
+// SlipFee is what the stub below the receipt slip says of the fee, in Vietnamese.
+func SlipFee(b dossier.Bill, g *till.Giro) string {
+	vi := text.VI
+	var words, receipts []string
+	for _, p := range b.Payments {
+		if p.Back == 0 {
+			receipts = append(receipts, vi.T("fee.receipt", receipt(p.Paid)))
+		}
+	}
+	if len(receipts) > 0 {
+		words = append(words, vi.T("fee.received", vi.Money(b.Received()), strings.Join(receipts, ", ")))
+	}
+	switch {
+	case b.Owed() > 0:
+		words = append(words, text.Lower(vi.T("fee.owing", vi.Money(b.Owed()))))
+	case !b.Said && !b.Over:
+		words = append(words, text.Lower(vi.T("fee.unsaid")))
+	case b.Total() == 0:
+		words = append(words, text.Lower(vi.T("fee.exempt")))
+	case b.Settled():
+		words = append(words, text.Lower(vi.T("fee.settled")))
+	default:
+		words = append(words, text.Lower(vi.T("fee.over_now")))
+	}
+	if g != nil {
+		words = append(words, vi.T("giro.line", vietqr.BankName(g.Bank), g.Number, g.Purpose))
+	}
+	return text.Upper(strings.Join(words, "; "))
+}

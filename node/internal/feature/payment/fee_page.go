@@ -1,0 +1,44 @@
+package payment
+
+import (
+	"motcua/node/internal/ui"
+	"motcua/node/text"
+)
+
+// Takings is what the desk has taken in a period, and the sums by which a cashier closes the day.
+type Takings struct {
+	ui.Form
+	Fields []ui.Field // of the period
+	Sums   []ui.Row
+	Lines  []Taking
+	Table  string // address of the same as a workbook
+	Part   string // said where this reader does not see all
+	// Heading names office and period on paper.
+	Heading string
+	// Accounts are all changes of the account for transfers, the last first; Doubt says why the last does not count,
+	// "" if it does.
+	Accounts []string
+	Doubt    string
+}
+
+// Taking is a payment, or one taken back.
+type Taking struct {
+	ui.Payment
+	Code, URL, Applicant, Sum string
+}
+
+func (Takings) PageFile() string             { return "takings" }
+func (Takings) PageTitle(l text.Lang) string { return l.T("takings.title") }
+
+// PayFields ask for a payment and its official receipt.
+func PayFields(l text.Lang, amount, means, series, number string) []ui.Field {
+	return []ui.Field{
+		{Name: "amount", Label: l.T("fee.amount"), Kind: ui.NumberField, Value: amount, Width: "m", Auto: "off"},
+		{Name: "means", Label: l.T("fee.means"), Kind: ui.RadioField, Options: []ui.Option{
+			{Value: "1", Label: l.T("fee.in_cash"), Chosen: means == "1"},
+			{Value: "2", Label: l.T("fee.transferred"), Chosen: means == "2"},
+		}},
+		{Name: "series", Label: l.T("fee.series"), Kind: ui.TextField, Value: series, Width: "m", Auto: "off"},
+		{Name: "number", Label: l.T("fee.number"), Kind: ui.NumberField, Value: number, Width: "m", Auto: "off"},
+	}
+}

@@ -1,0 +1,126 @@
+// Package payment is the pages of payments: fees and rates, the cash book, electronic receipts, and bank transfers.
+package payment
+
+import (
+	"motcua/node/act"
+	"motcua/node/internal/feature/desk"
+	"motcua/node/internal/feature/portal"
+	"motcua/node/internal/feature/search"
+	"motcua/node/internal/site"
+	"motcua/node/office"
+)
+
+// Feature is what later features use of payments.
+type Feature struct {
+	Acts *FeeActs
+}
+
+// Mount mounts fees, their payment, receipts and the cash book.
+func Mount(h *site.Host, inSearch *search.Feature, atPortal *portal.Feature, atDesk *desk.Feature) *Feature {
+	o := h.Office
+	acts := &FeeActs{acts: &o.Acts, desk: &o.Desk, till: &o.Till}
+	atDesk.Acts.Handle(act.Charged, desk.ActHandler{Do: acts.charge, Next: acts.afterCharge})
+	atDesk.Acts.Handle(act.Paid, desk.ActHandler{Do: acts.pay, Lead: acts.payLead})
+	atDesk.Acts.Handle(act.Refunded, desk.ActHandler{Do: acts.refund})
+	atDesk.Acts.Field(act.Charges, desk.ActField{Show: chargeFields, Read: readCharges})
+	atDesk.Acts.Field(act.Payment, desk.ActField{Show: acts.payFields, Read: readPaid})
+	atDesk.Acts.Field(act.PaymentMade, desk.ActField{Show: refundFields, Read: readPayment})
+	h.Job(o.Credits.Jobs()...)
+	h.Job(o.Reporter.Jobs()...)
+	fillPayment(o, inSearch, atPortal, atDesk)
+	mountFees(h)
+	mountCash(h)
+	mountReceipts(h)
+	mountCredits(h)
+	return &Feature{acts}
+}
+
+func fillPayment(o *office.Office, inSearch *search.Feature, atPortal *portal.Feature, atDesk *desk.Feature) {
+	inSearch.Slots.Procedure.Add(func(c *site.Request, s search.ProcedureSlot) error {
+		putTariffs(c, s.Page, s.Procedure, o.Routes.Tariffs(c.Date()))
+		return nil
+	})
+	atPortal.Slots.Dossier.Add(func(c *site.Request, s portal.DossierSlot) error {
+		v := s.Dossier
+		s.Page.Bill, s.Page.Standing.Do = billOf(c, v), feeAdvice(c.Lang, v, s.Page.Standing.Do)
+		if s.Page.Bill != nil && v.Bill.Owed() > 0 && o.Branch.Joined() {
+			s.Page.Bill.Online = c.Base() + "/dossiers/" + v.Code + "/pay"
+		}
+		return nil
+	})
+	atDesk.Slots.Dossier.Add(func(c *site.Request, s desk.DossierSlot[desk.DeskDossier]) error {
+		s.Page.Bill = deskBill(c, s.Dossier)
+		return nil
+	})
+	atDesk.Slots.Today.Add(func(c *site.Request, s desk.StaffSlot[desk.Today]) error {
+		receipts, err := o.Reporter.Standing()
+		if err != nil {
+			return err
+		}
+		s.Page.Receipts = receipts.Warnings(c.Lang)
+		return nil
+	})
+}
+
+// mountFees mounts the office's bank account and its own rates.
+func mountFees(h *site.Host) {
+	o := h.Office
+	account := &feePages{staff: &o.Staff, till: &o.Till}
+	h.Desk("GET /desk/fee-account", site.Reauthenticated(account.feeAccount))
+	h.Desk("POST /desk/fee-account", site.Reauthenticated(account.feeAccountDo))
+
+	rates := &ratePages{till: &o.Till, procedures: h.Procedures, inCharge: o.Drafts.InCharge}
+	h.Desk("GET "+RatesPath, rates.list)
+	h.Desk("POST "+RatesPath, rates.set)
+	h.Menu.Link(site.MenuMoney, 40, "own_rate.title", RatesPath, nil)
+}
+
+func mountCash(h *site.Host) {
+	takings := &takingsPages{lookup: h.Lookup, made: h.Downloads, till: &h.Office.Till}
+	h.Desk("GET /desk/takings", takings.takings)
+	h.Desk("GET /desk/takings/table", takings.takingsTable)
+	h.Menu.Link(site.MenuMoney, 10, "takings.title", "/desk/takings", nil)
+
+	cash := &cashPages{cash: &h.Office.Cash}
+	h.Desk("GET /desk/cash", cash.day)
+	h.Desk("POST /desk/cash", cash.close)
+	h.Desk("GET /desk/cash/{name}", cash.closing)
+	h.Desk("POST /desk/cash/{name}", cash.takeOver)
+	h.Desk("GET /desk/cash/{name}/pdf", cash.sheet)
+	h.Menu.Link(site.MenuMoney, 20, "cash.title", "/desk/cash", nil)
+}
+
+// mountReceipts mounts electronic receipts, and their reports to the tax office.
+func mountReceipts(h *site.Host) {
+	o := h.Office
+	receipts := &receiptPages{acts: &o.Acts, gate: h.Auth, made: h.Downloads, receipts: &o.Receipts}
+	tax := &taxPages{made: h.Downloads, receipts: &o.Receipts, reporter: &o.Reporter, standing: &o.Reporter}
+	issuer := &issuerPages{offices: o.Directory, rights: &o.Rights, standing: &o.Reporter, till: &o.Till}
+	h.Portal("GET /receipts", receipts.lookUp)
+	h.Portal("GET /receipts/{code}/{format}", receipts.file)
+	h.Desk("GET /desk/receipts", tax.day)
+	h.Desk("POST /desk/receipts", tax.report)
+	h.Desk("GET /desk/receipts/setup", site.Reauthenticated(issuer.setup))
+	h.Desk("POST /desk/receipts/setup", site.Reauthenticated(issuer.setupDo))
+	h.Desk("GET /desk/receipts/{payment}", receipts.atDesk(showDeskReceipt))
+	h.Desk("GET /desk/receipts/{payment}/{format}", receipts.atDesk(receipts.send))
+	h.Desk("GET /desk/receipts/{payment}/replace", receipts.atDesk(replaceForm))
+	h.Desk("POST /desk/receipts/{payment}/replace", receipts.replace)
+	h.Desk("GET /desk/summaries/{name}", tax.summary)
+	h.Desk("POST /desk/summaries/{name}", tax.settle)
+	h.Desk("GET /desk/summaries/{name}/{format}", tax.file)
+	h.Menu.Link(site.MenuMoney, 30, "bl.title", "/desk/receipts", nil)
+}
+
+// mountCredits mounts payment on the national platform, and the money that comes without a dossier.
+func mountCredits(h *site.Host) {
+	o := h.Office
+	platform, credits := &platformPages{branch: &o.Branch, portal: &o.Portal}, &creditPages{credits: &o.Credits}
+	h.Portal("GET /dossiers/{code}/pay", h.Auth.Applicant(platform.offer))
+	h.Portal("POST /dossiers/{code}/pay", h.Auth.Applicant(platform.begin))
+	h.Desk("GET /desk/credits", credits.list)
+	h.Desk("GET /desk/credits/{name}", credits.one)
+	h.Desk("POST /desk/credits/{name}", credits.settle)
+	h.Menu.Link(site.MenuMoney, 50, "credit.title", "/desk/credits", o.Credits.MaySee)
+	h.Menu.Attend(70, credits.waiting)
+}

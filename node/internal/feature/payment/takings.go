@@ -1,0 +1,157 @@
+package payment
+
+import (
+	"net/url"
+
+	"motcua/directory"
+	"motcua/directory/catalogue/sheet"
+	"motcua/directory/fold"
+	"motcua/node/dossier"
+	"motcua/node/internal/present"
+	"motcua/node/internal/site"
+	"motcua/node/internal/ui"
+	"motcua/node/text"
+	"motcua/node/till"
+)
+
+// takingsPages show the fees that were paid and refunded in a period.
+type takingsPages struct {
+	made   *site.Downloads
+	lookup *site.Lookup
+	till   *till.Till
+}
+
+// takings shows what the desk has taken, today unless another period is asked for.
+func (h *takingsPages) takings(c *site.Request, a directory.Account) error {
+	q := c.R.URL.Query()
+	from, to, faults := typedRange(c, q)
+	out := Takings{Form: ui.Form{Problems: faults}}
+	if len(faults) == 0 {
+		lines, whole, err := h.till.Takings(a, from, to)
+		if err != nil {
+			return err
+		}
+		all, doubtful, err := h.till.FeeAccounts()
+		if err != nil {
+			return err
+		}
+		if out.Accounts = accountLines(c.Lang, all); doubtful {
+			out.Doubt = c.Lang.T("giro.doubtful_desk")
+		}
+		if !whole {
+			out.Part = c.Lang.T("takings.part")
+		}
+		out.Heading = h.lookup.PeriodHeading(c, from, to)
+		out.Sums = sumRows(c.Lang, lines)
+		for _, t := range lines {
+			out.Lines = append(out.Lines, takingRow(c, t))
+		}
+		out.Table = c.Base() + "/desk/takings/table?" + url.Values{
+			"from": {c.Lang.Day(from)}, "to": {c.Lang.Day(to)},
+		}.Encode()
+	}
+	out.Fields = present.PeriodFields(c.Lang, q, from, to, faults)
+	return c.Show(out)
+}
+
+// typedRange reads the days from and to, today for each that is not said.
+func typedRange(c *site.Request, q url.Values) (from, to directory.Date, faults []ui.Problem) {
+	day := func(name string) directory.Date {
+		if site.Typed(q, name) == "" {
+			return c.Date()
+		}
+		d, bad := site.TypedDay(c.Lang, q, name)
+		faults = append(faults, bad...)
+		return d
+	}
+	from, to = day("from"), day("to")
+	if len(faults) == 0 && (to < from || to >= from.AddDays(till.MaxTakingDays)) {
+		faults = []ui.Problem{{Field: "to", Text: c.Lang.T("fault.period", till.MaxTakingDays)}}
+	}
+	return from, to, faults
+}
+
+func takingRow(c *site.Request, t till.Taking) Taking {
+	out := Taking{
+		Payment: ui.Payment{
+			At: t.At, Amount: t.Amount, Means: meansName(c.Lang, t.Means), Receipt: receipt(t.Paid), By: t.By,
+		},
+		Code: t.Code, URL: c.Base() + "/desk/dossiers/" + t.Chain.String(), Applicant: t.Applicant,
+		Sum: c.Lang.Number(t.Sum),
+	}
+	if t.Sum < 0 {
+		out.Back = c.Lang.T("takings.refunded", t.Reason)
+	}
+	return out
+}
+
+// sumRows are those by which cashiers close the day: of each means, of all, and the cash of each of them where there
+// are several, who may have one name.
+func sumRows(l text.Lang, lines []till.Taking) []ui.Row {
+	var all int64
+	by, cash := map[dossier.Means]int64{}, map[directory.AccountID]int64{}
+	var cashiers []till.Taking
+	for _, t := range lines {
+		by[t.Means] += t.Sum
+		all += t.Sum
+		if t.Means != dossier.Cash {
+			continue
+		}
+		if _, known := cash[t.Cashier]; !known {
+			cashiers = append(cashiers, t)
+		}
+		cash[t.Cashier] += t.Sum
+	}
+	out := []ui.Row{
+		{Label: l.T("fee.in_cash"), Value: dongWords(l, by[dossier.Cash])},
+		{Label: l.T("takings.transfers"), Value: dongWords(l, by[dossier.Transfer])},
+		{Label: l.T("takings.all"), Value: dongWords(l, all)},
+	}
+	if len(cashiers) > 1 {
+		fold.SortPeople(cashiers, func(t till.Taking) string { return t.By })
+		for _, t := range cashiers {
+			out = append(out, ui.Row{Label: l.T("takings.cash_of", t.By), Value: dongWords(l, cash[t.Cashier])})
+		}
+	}
+	return out
+}
+
+// dongWords is a sum that may be below 0.
+func dongWords(l text.Lang, n int64) string {
+	if n < 0 {
+		return "−" + l.Money(uint64(-n))
+	}
+	return l.Money(uint64(n))
+}
+
+// takingsTable sends the same as a workbook.
+func (h *takingsPages) takingsTable(c *site.Request, a directory.Account) error {
+	from, to, faults := typedRange(c, c.R.URL.Query())
+	if len(faults) > 0 {
+		return site.ErrNotFound
+	}
+	lines, whole, err := h.till.Takings(a, from, to)
+	if err != nil {
+		return err
+	}
+	var head []string
+	for _, key := range []string{"takings.at", "fee.series", "fee.number", "takings.sum", "fee.means", "col.code",
+		"col.applicant", "col.procedure", "takings.by", "takings.note"} {
+		head = append(head, c.Lang.T(key))
+	}
+	var rows [][]any
+	if !whole {
+		rows = append(rows, []any{"", "", "", "", "", "", "", c.Lang.T("takings.part")})
+	}
+	for _, t := range lines {
+		x := takingRow(c, t)
+		rows = append(rows, []any{
+			c.Lang.Time(t.At), t.Series, t.Number, t.Sum, x.Means, t.Code, t.Applicant, c.In(t.Procedure), t.By, x.Back,
+		})
+	}
+	b, err := sheet.Table(c.Lang.T("takings.sheet"), head, []float64{18, 14, 12, 16, 14, 26, 30, 50, 24, 40}, rows)
+	if err != nil {
+		return err
+	}
+	return h.made.Send(c, string(c.Here)+" "+string(from)+" "+string(to)+".xlsx", site.WorkbookType, b)
+}

@@ -1,0 +1,122 @@
+package portal
+
+import (
+	"time"
+
+	"motcua/node/internal/ui"
+	"motcua/node/text"
+)
+
+// Track asks for a code and the last four digits that prove the right to look.
+type Track struct {
+	ui.Form
+	Fields []ui.Field
+}
+
+func (Track) PageFile() string             { return "track" }
+func (Track) PageTitle(l text.Lang) string { return l.T("track.title") }
+
+// Tracked is what anyone with the code and the four digits may see. No name, no content.
+type Tracked struct {
+	Earlier  string   // the code of the system before, where it was asked for by that
+	Complain string   // the address
+	Raised   []string // what stands still
+
+	Code, Procedure, Root, Holder string
+	Standing                      text.StateWords
+	Due                           *ui.Due
+	AsOf                          time.Time
+	Fresh                         bool // from the holder itself, just now
+	Steps                         []ui.Step
+	Rate                          []ui.Row // name and value of what opens the form for an opinion; none before the end
+	Once                          string
+	Closed                        *ui.Closed // the office that answers for it, if that has closed
+
+	Contacts []ui.Office
+	Calendar []ui.Row // name and value of what fetches the date; none where there is none
+
+	Corrected time.Time // when the office last corrected its details; zero for never
+}
+
+func (Tracked) PageFile() string               { return "tracked" }
+func (p Tracked) PageTitle(l text.Lang) string { return l.T("label.dossier") + " " + p.Code }
+
+// Dossiers lists what one person has begun and filed.
+type Dossiers struct {
+	Advice ui.Link // what the account lacks; zero for nothing
+	AsOf   string  // said when the list may not be complete, "" when it is
+	Drafts []Begun
+	Rows   []Filed
+
+	Pages ui.Pager
+
+	Away []Away
+
+	Givers []ui.Link // to the dossiers of those for whom the citizen acts
+}
+
+// Begun is a draft that was not sent.
+type Begun struct {
+	ID, Procedure, Office string
+	At                    time.Time
+}
+
+// Filed is a dossier in the list of its applicant.
+type Filed struct {
+	Code, Procedure, Holder string
+	Tag                     ui.Tag
+	Due                     time.Time
+	DueLabel                string // what is due then, "" for the result
+}
+
+func (Dossiers) PageFile() string             { return "dossiers" }
+func (Dossiers) PageTitle(l text.Lang) string { return l.T("mine.title") }
+
+// Dossier is everything its applicant may see of a dossier.
+type Dossier struct {
+	Liaison ui.Liaison
+
+	Complain string   // the address
+	Raised   []string // what stands still
+
+	Unseen   string   // says that steps may have been done elsewhere; "" where all is known
+	News     []string // of a stop or a reopening
+	Delivery []ui.Group
+
+	Code, Alias, Procedure, Root, Holder string // Alias: submission code of an accepted dossier
+	Accepted                             bool
+	Submitted, AcceptedAt                time.Time
+	Standing                             text.StateWords
+	Reason                               string // of a refusal or rejection
+	Due                                  *ui.Due
+	AsOf                                 time.Time
+	Fresh                                bool
+	Steps                                []ui.Step
+	Groups                               []ui.Group
+	Papers, Results                      []ui.Download
+	Bill                                 *ui.Bill   // what it costs, nil for nothing
+	Looks                                []Look     // who has looked at it
+	Ask                                  *ui.Asked  // what the applicant is asked for, nil for nothing
+	Unheard                              string     // what he must know of his last reply, "" for nothing
+	Evidence                             string     // address of the file for outsiders, "" where there is none
+	Withdraw                             string     // address of the page to withdraw it, "" where that is not possible
+	Rate                                 bool       // it has ended: one may say how one was served
+	Closed                               *ui.Closed // the office that answers for it, if that has closed
+
+	Prints    []ui.Print
+	Filled    *ui.Print // its form
+	LookPages ui.Pager
+	Forgotten []string // what an old copy of the data has done to it
+
+	Contacts []ui.Office
+	Onward   Onward
+}
+
+// Look is one look at a dossier.
+type Look struct {
+	At             time.Time
+	Where, By, Why string // office, name and role, purpose
+}
+
+func (Dossier) PageFile() string               { return "dossier" }
+func (p Dossier) PageTitle(l text.Lang) string { return p.Procedure + " – " + p.Code }

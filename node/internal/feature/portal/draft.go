@@ -1,0 +1,313 @@
+package portal
+
+import (
+	"context"
+	"errors"
+	"net/http"
+	"net/url"
+	"slices"
+
+	"motcua/directory"
+	"motcua/node/filing"
+	"motcua/node/form"
+	"motcua/node/internal/formpage"
+	"motcua/node/internal/present"
+	"motcua/node/internal/site"
+	"motcua/node/internal/ui"
+	"motcua/node/office"
+	"motcua/node/premises"
+	"motcua/node/text"
+	"motcua/node/view"
+)
+
+// draftPages let a citizen fill in a draft, check it and submit it.
+type draftPages struct {
+	drafts  *office.Drafts
+	explain func(ctx context.Context, c premises.Citizen, id, why string) error
+	mover   *filing.Mover
+	gate    *site.Auth
+	lookup  *site.Lookup
+	slots   *Slots
+}
+
+// maxOffices bounds the radio buttons of one page.
+const maxOffices = 30
+
+// OrSubmitted is citizen for the pages of a draft. Of one that was handed in meanwhile, as after going back in a
+// browser, it leads to the confirmation.
+func (dp *draftPages) OrSubmitted(h func(*site.Request, premises.Citizen) error) site.Handler {
+	return dp.gate.Applicant(func(c *site.Request, who premises.Citizen) error {
+		err := h(c, who)
+		if directory.CodeOf(err) != directory.NotFound {
+			return err
+		}
+		code, reply, sent, e := dp.drafts.Submitted(who, c.R.PathValue("id"))
+		switch {
+		case !sent && dp.mover.Moved(who, c.R.PathValue("id")):
+			return c.RedirectDone("/dossiers", "draft_moved")
+		case e != nil || !sent:
+			return err
+		case reply:
+			return c.Redirect("/dossiers/" + code)
+		case c.R.Method == http.MethodGet:
+			return c.Redirect("/submissions/" + code)
+		}
+		return &site.Refusal{Code: http.StatusConflict, Page: Submitted(c.Lang, code)}
+	})
+}
+
+// open reads the draft of the address.
+func (dp *draftPages) OpenDraft(c *site.Request, who premises.Citizen) (view.Draft, ui.Draft, error) {
+	d, err := dp.drafts.View(c.R.Context(), who, c.R.PathValue("id"))
+	return d, ui.Draft{
+		ID: d.ID, Procedure: c.In(d.Procedure.Name), Office: c.OfficeName(d.Office), Reply: d.Code,
+		Code: d.Alias, Corrects: d.Corrects, FromCheck: fromCheck(c), For: present.SubjectOf(who, d),
+	}, err
+}
+
+func (dp *draftPages) draft(c *site.Request, who premises.Citizen) error {
+	d, head, err := dp.OpenDraft(c, who)
+	if err != nil {
+		return err
+	}
+	at := c.Base() + "/drafts/" + d.ID
+	out := Tasks{Form: ui.Form{Once: site.NewOnce()}, Draft: head, Tasks: draftTasks(c, d, at)}
+	if head.Asked() {
+		out.Tasks = replyTasks(c, d, at)
+	}
+	if err := dp.slots.Tasks.Fill(c, DraftSlot[Tasks]{who, d, &out}); err != nil {
+		return err
+	}
+	return c.Show(out)
+}
+
+// draftTasks are the steps of a draft at an address.
+func draftTasks(c *site.Request, d view.Draft, at string) []ui.Task {
+	tasks := []ui.Task{
+		{Name: c.Lang.T("tasks.form"), URL: at + "/form", Tag: ProgressTag(c.Lang, d.FormDone, len(d.Answers) > 0)},
+		{
+			Name: c.Lang.T("tasks.papers"), URL: at + "/papers",
+			Tag: ProgressTag(c.Lang, len(d.Missing) == 0, len(d.Papers) > 0),
+		},
+		{Name: c.Lang.T("tasks.check"), Tag: site.Tag(c.Lang, "tasks.later", text.Quiet)},
+	}
+	if d.FormDone {
+		tasks[2].URL, tasks[2].Tag = at+"/check", site.Tag(c.Lang, "tasks.todo", text.Info)
+	}
+	return tasks
+}
+
+func ProgressTag(l text.Lang, done, begun bool) ui.Tag {
+	switch {
+	case done:
+		return site.Tag(l, "tasks.done", text.Good)
+	case begun:
+		return site.Tag(l, "tasks.partly", text.Info)
+	}
+	return site.Tag(l, "tasks.todo", text.Info)
+}
+
+func (dp *draftPages) questions(c *site.Request, who premises.Citizen) error {
+	d, head, err := dp.OpenDraft(c, who)
+	if err != nil {
+		return err
+	}
+	f, err := site.CompileForm(c, d.Procedure)
+	if err != nil {
+		return err
+	}
+	out := BlankForm{Head: head, Widget: site.FormWidget(f, d.Answers, nil)}
+	if err := dp.slots.Form.Fill(c, DraftSlot[BlankForm]{who, d, &out}); err != nil {
+		return err
+	}
+	return showQuestions(c, out.Widget, d, out.Head, out.Filled, nil)
+}
+
+// saveLater is the button that saves a form unfinished.
+const saveLater = "_later"
+
+// showQuestions shows the form of a draft; of a reply, only what was asked for. Filled tells that it has answers which
+// the citizen has not typed.
+func showQuestions(
+	c *site.Request, w formpage.Widget, d view.Draft, head ui.Draft, filled bool, faults []ui.Problem,
+) error {
+	if head.Asked() {
+		w = present.OnlyWanted(c, w, d.Ask.Wants)
+	} else if head.Reply == "" {
+		w.Later = saveLater
+	}
+	field := site.FormField(c, w).With(faults)
+	if filled {
+		field.Hint = c.Lang.T("form.filled")
+	}
+	return c.Show(Questions{
+		Form: ui.Form{Once: site.NewOnce(), Problems: faults}, Draft: head, Seen: w.Form.Seen(d.Answers),
+		Fields: []ui.Field{field},
+	})
+}
+
+func (dp *draftPages) questionsDo(c *site.Request, who premises.Citizen) error {
+	v, err := c.Post()
+	if err != nil {
+		return err
+	}
+	problems, err := dp.drafts.SaveAnswers(c.R.Context(), who, c.R.PathValue("id"), v)
+	if err != nil {
+		return err
+	}
+	d, head, err := dp.OpenDraft(c, who)
+	if err != nil {
+		return err
+	}
+	f, err := site.CompileForm(c, d.Procedure)
+	if err != nil {
+		return err
+	}
+	if head.Asked() {
+		f = f.Amending(d.Answers, present.WantedIDs(d.Ask.Wants))
+	}
+	w, later, adds := site.FormWidget(f, nil, v), v.Has(saveLater) && head.Reply == "", formpage.AddsRow(v)
+	problems = slices.DeleteFunc(problems, func(p form.Problem) bool {
+		return p.Field != "" && !p.Clash && (adds || later && !mistyped(w, p))
+	})
+	if len(problems) == 0 && !adds {
+		return c.RedirectDone("/drafts/"+d.ID+afterForm(head, later), "saved")
+	}
+	return showQuestions(c, w, d, head, false, site.AnswerFaults(c, "", problems))
+}
+
+// mistyped tells a problem with what was typed from an answer that is still missing.
+func mistyped(w formpage.Widget, p form.Problem) bool {
+	q, _ := w.Form.Field(p.Field)
+	return w.Values[p.Field] != "" || q.RowsIn(w.Values) > q.MaxRows
+}
+
+// afterForm is the page of a draft that follows its form.
+func afterForm(head ui.Draft, later bool) string {
+	switch {
+	case later:
+		return "/carry"
+	case head.FromCheck:
+		return "/check"
+	case head.Asked():
+		return "" // there may be no papers to add
+	}
+	return "/papers"
+}
+
+func (dp *draftPages) check(c *site.Request, who premises.Citizen) error {
+	d, head, err := dp.OpenDraft(c, who)
+	if err != nil {
+		return err
+	}
+	if head.Asked() {
+		return dp.checkReply(c, who, d, head, nil)
+	}
+	out := Check{
+		Form: ui.Form{Once: site.NewOnce()}, Draft: head, Ready: d.FormDone && (d.Changed || !d.Corrects),
+		Seen:  d.Mark,
+		Slots: draftSlots(c, d),
+		Today: c.Due(d.IfToday, present.ExplainDue(c.Lang, d.IfToday, d.Explanation), false),
+	}
+	applicant := ui.Group{
+		Title: c.Lang.T("check.applicant"),
+		Rows:  present.ApplicantRows(c.Lang, who.Name, who.Identity, who.Phone, who.Email, who.Address),
+	}
+	if who.ID.IsGuest() && !d.Corrects {
+		applicant.Change = c.Base() + "/guest?next=" + url.QueryEscape(c.R.URL.Path)
+	}
+	out.Groups = append([]ui.Group{applicant},
+		present.AnswerGroups(c, d.Procedure, d.Answers, c.Base()+"/drafts/"+d.ID+"/form?back=check")...)
+	for _, m := range d.Missing {
+		out.Warnings = append(out.Warnings, c.Lang.T("check.missing", c.In(m.Name)))
+	}
+	return dp.showCheck(c, who, d, out)
+}
+
+func (dp *draftPages) showCheck(c *site.Request, who premises.Citizen, d view.Draft, out Check) error {
+	if err := dp.slots.Check.Fill(c, DraftSlot[Check]{who, d, &out}); err != nil {
+		return err
+	}
+	return c.Show(out)
+}
+
+// submit hands the draft in. The draft is the identity of the act: sent twice it is answered with the same code.
+func (dp *draftPages) submit(c *site.Request, who premises.Citizen) error {
+	v, err := c.Post()
+	if err != nil {
+		return err
+	}
+	if answered, err := dp.holdBack(c, who, v); answered || err != nil {
+		return err
+	}
+	if !hasDetails(who) {
+		return c.SendToSignIn("/sign-in")
+	}
+	code, err := dp.drafts.Submit(c.R.Context(), who, c.R.PathValue("id"), string(c.Lang))
+	if err != nil {
+		return dp.unsent(c, who, err)
+	}
+	if _, reply, _, err := dp.drafts.Submitted(who, c.R.PathValue("id")); err == nil && reply {
+		return c.RedirectDone("/dossiers/"+code, "supplemented")
+	}
+	if err := dp.gate.Guests.AddDossier(c.R.Context(), c.Visit, who, code); err != nil {
+		return err
+	}
+	return c.Redirect("/submissions/" + code)
+}
+
+// holdBack shows the check again where the draft is not the one that was checked. Else it keeps what was typed there.
+func (dp *draftPages) holdBack(c *site.Request, who premises.Citizen, v url.Values) (answered bool, _ error) {
+	d, head, err := dp.OpenDraft(c, who)
+	if err != nil {
+		return false, nil // it may be handed in already
+	}
+	if v.Has(form.SeenField) && v.Get(form.SeenField) != d.Mark {
+		return true, c.RedirectDone("/drafts/"+d.ID+"/check", "draft_changed")
+	}
+	if !head.Asked() {
+		return false, nil
+	}
+	d.Note = site.Multiline(v, "why")
+	faults := append(ui.Overlong(c.Lang, LackField(c.Lang, d.Note)),
+		site.FaultIf(d.Note == "" && !d.Changed && len(d.Papers) == 0, "why", c.Lang.T("reply.nothing"))...)
+	if len(faults) > 0 {
+		c.OwnPath = "/drafts/" + d.ID + "/check"
+		return true, dp.checkReply(c, who, d, head, faults)
+	}
+	return false, dp.explain(c.R.Context(), who, d.ID, d.Note)
+}
+
+// unsent words why a draft could not be handed in, where its office has no node.
+func (dp *draftPages) unsent(c *site.Request, who premises.Citizen, err error) error {
+	d, e := dp.drafts.View(c.R.Context(), who, c.R.PathValue("id"))
+	if e != nil {
+		return err
+	}
+	err = dp.lookup.Absent(c, d.Office, err)
+	if s, ok := errors.AsType[*site.Refusal](err); ok {
+		s.Page.Do = c.Lang.T("problem.absent.filing")
+	}
+	return err
+}
+
+func (dp *draftPages) askDrop(c *site.Request, who premises.Citizen) error {
+	d, head, err := dp.OpenDraft(c, who)
+	if err != nil {
+		return err
+	}
+	return c.AskForm(DropDraft(c.Lang, head, len(d.Papers)), nil)
+}
+
+func (dp *draftPages) drop(c *site.Request, who premises.Citizen) error {
+	if _, err := c.Post(); err != nil {
+		return err
+	}
+	id := c.R.PathValue("id")
+	err := dp.drafts.Delete(c.R.Context(), who, id)
+	if _, _, sent, _ := dp.drafts.Submitted(who, id); err != nil &&
+		(sent || directory.CodeOf(err) != directory.NotFound) {
+		return err
+	}
+	return c.RedirectDone("/dossiers", "drop")
+}

@@ -1,0 +1,123 @@
+package portal
+
+import (
+	"time"
+
+	"motcua/node/internal/ui"
+	"motcua/node/text"
+)
+
+// Start asks which office is in charge.
+type Start struct {
+	ui.Form
+	Procedure    ui.Service
+	Query, Place string
+	Places       []ui.Option // areas to narrow the list by
+	Offices      ui.Field    // one radio button an office
+	For          ui.Field
+	More         int // offices that match but are not shown
+}
+
+func (Start) PageFile() string             { return "start" }
+func (Start) PageTitle(l text.Lang) string { return l.T("start.title") }
+
+// Tasks lists what is left to do before sending.
+type Tasks struct {
+	ui.Form
+	Draft ui.Draft
+	Tasks []ui.Task
+}
+
+func (Tasks) PageFile() string { return "tasks" }
+func (p Tasks) PageTitle(l text.Lang) string {
+	if p.Draft.Reply != "" {
+		return l.T("reply.title")
+	}
+	return l.T("tasks.title")
+}
+
+// Questions is the form of the procedure.
+type Questions struct {
+	ui.Form
+	Draft   ui.Draft
+	Heading string
+	Fields  []ui.Field
+
+	Seen string // names the answers that are shown
+}
+
+func (Questions) PageFile() string { return "questions" }
+func (p Questions) PageTitle(l text.Lang) string {
+	if p.Heading != "" {
+		return p.Heading
+	}
+	return l.T("questions.title")
+}
+
+// Papers has one slot for each paper.
+type Papers struct {
+	ui.Form
+	Draft ui.Draft
+	Slots []ui.Slot
+	Max   int64 // bytes of one file
+}
+
+// Accept is what a control for a paper takes. Firefox on Android offers the camera for media types of pictures, and
+// not for endings of names.
+func (Papers) Accept() string {
+	return "image/*,image/jpeg,image/png,application/pdf,application/vnd.oasis.opendocument.text," +
+		"application/vnd.openxmlformats-officedocument.wordprocessingml.document,.pdf,.docx,.odt"
+}
+
+func (Papers) PageFile() string             { return "papers" }
+func (Papers) PageTitle(l text.Lang) string { return l.T("papers.title") }
+
+// Check shows all answers before they are sent.
+type Check struct {
+	ui.Form
+	Draft    ui.Draft
+	Groups   []ui.Group
+	Slots    []ui.Slot
+	Warnings []string // what is missing but may be sent all the same
+	Ready    bool
+	NotReady string // why, if not for the form
+	Today    *ui.Due
+
+	Seen string    // names what is shown
+	Why  *ui.Field // of a reply that lacks something
+
+	Print *ui.Print // the filled-in form
+}
+
+func (Check) PageFile() string { return "check" }
+func (p Check) PageTitle(l text.Lang) string {
+	if p.Draft.Corrects {
+		return l.T("correct.do")
+	}
+	return l.T("check.title")
+}
+
+// Confirmation says that it is sent, with the code.
+type Confirmation struct {
+	Code, Procedure, Office string
+	At                      time.Time
+	Local                   bool // the office in charge is this one
+	Fee                     bool // there is one to pay, or may be
+
+	Contacts []ui.Office
+	Complain string // address of the form
+}
+
+func (Confirmation) PageFile() string             { return "confirmation" }
+func (Confirmation) PageTitle(l text.Lang) string { return l.T("confirm.title") }
+
+// Receipt is the printable proof of a submission, in Vietnamese.
+type Receipt struct {
+	Code, Portal string
+	Rows         []ui.Row
+	Files        []string
+	QR           ui.QR
+}
+
+func (Receipt) PageFile() string               { return "receipt" }
+func (p Receipt) PageTitle(l text.Lang) string { return l.T("confirm.receipt") + " " + p.Code }

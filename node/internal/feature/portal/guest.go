@@ -1,0 +1,273 @@
+package portal
+
+import (
+	"cmp"
+	"context"
+	"errors"
+	"net/http"
+	"net/url"
+	"slices"
+	"strings"
+
+	"motcua/directory"
+	"motcua/node/dossier"
+	"motcua/node/filing"
+	"motcua/node/internal/feature/account"
+	"motcua/node/internal/site"
+	"motcua/node/internal/ui"
+	"motcua/node/people"
+	"motcua/node/premises"
+	"motcua/node/session"
+	"motcua/node/text"
+	"motcua/node/view"
+)
+
+// guestPages let people file without an account, and come back with code and phone.
+type guestPages struct {
+	gate    *site.Auth
+	guests  *filing.Guests
+	limiter *session.Limiter
+	mover   *filing.Mover
+
+	codes    *account.CodePages
+	openings *session.Shelf[opening]
+}
+
+// listOpened returns the dossiers and drafts that a guest has opened by their codes.
+func (h *myPages) listOpened(c *site.Request) (dossiers []view.Track, drafts []view.Draft, complete bool, _ error) {
+	complete = true
+	for _, owner := range c.Visit.Others() {
+		filed, whole, errFiled := h.portal.MyDossiers(c.R.Context(), owner)
+		begun, err := h.drafts.List(c.R.Context(), owner)
+		if err = cmp.Or(errFiled, err); err != nil {
+			return nil, nil, false, err
+		}
+		complete = complete && whole
+		dossiers = append(dossiers, slices.DeleteFunc(filed, func(t view.Track) bool {
+			return !c.Visit.HasDossier(owner.ID, cmp.Or(t.Alias, t.Code))
+		})...)
+		drafts = append(drafts, slices.DeleteFunc(begun, func(d view.Draft) bool {
+			return !c.Visit.HasDraft(owner.ID, d.ID, d.Alias)
+		})...)
+	}
+	return dossiers, drafts, complete, nil
+}
+
+func (h *guestPages) details(c *site.Request) error {
+	h.gate.Greet(c)
+	return askGuest(c, h.gate.GuestValues(c), c.Next(c.R.URL.Query().Get("next")), nil)
+}
+
+func askGuest(c *site.Request, values map[string]string, next string, faults []ui.Problem) error {
+	out := GuestDetails(c.Lang, values, next)
+	out.Form = ui.Form{Once: site.NewOnce(), Problems: faults}
+	out.Fields, c.OwnPath = ui.Beside(out.Fields, faults), "/guest?next="+url.QueryEscape(next)
+	return c.Show(out)
+}
+
+// detailsDo begins a visit. Other details are another guest, who gets the drafts and none of the dossiers: so a
+// helper's next person cannot open those of the one before.
+func (h *guestPages) detailsDo(c *site.Request) error {
+	h.gate.Greet(c)
+	v, err := c.Post()
+	if err != nil {
+		return err
+	}
+	next := c.Next(v.Get("next"))
+	person, faults := typedGuest(c.Lang, v)
+	before, visiting := h.gate.Guest(c)
+	if person.Account = before.ID; person != premises.Details(before.Account) {
+		person.Account = ""
+	}
+	if len(faults) == 0 && person.Account == "" && h.limiter.Join(c.Address()) > 0 {
+		faults = []ui.Problem{{Text: c.Lang.T("fault.too_many")}}
+	}
+	if len(faults) > 0 {
+		return askGuest(c, site.TypedAll(v), next, faults)
+	}
+	to := cmp.Or(strings.TrimPrefix(next, c.Base()), "/dossiers")
+	if person.Account != "" { // nothing has changed, and the visit goes on
+		return c.Redirect(to)
+	}
+	who, token, err := h.guests.Enter(c.R.Context(), person)
+	if err == nil {
+		err = h.replaceVisit(c, token)
+	}
+	mended := who.Identity == before.Identity || strings.HasPrefix(next, c.Base()+"/drafts/")
+	if err == nil && visiting && mended {
+		err = h.guests.PassVisit(c.R.Context(), before, who)
+	}
+	if err != nil {
+		return err
+	}
+	return c.Redirect(to)
+}
+
+func typedGuest(l text.Lang, v url.Values) (dossier.Applicant, []ui.Problem) {
+	identity, badIdentity := site.TypedIdentity(l, v)
+	contact, badContact := site.TypedContact(l, v, true)
+	who := dossier.Applicant{
+		Name: site.Typed(v, "name"), Identity: identity, Phone: contact.Phone, Email: contact.Email,
+		Address: contact.Address,
+	}
+	return who, slices.Concat(ui.Overlong(l, GuestDetails(l, site.TypedAll(v), "").Fields...),
+		site.FaultIf(who.Name == "", "name", l.T("fault.name")), badIdentity, badContact)
+}
+
+// replaceVisit gives the browser the token of another visit.
+func (h *guestPages) replaceVisit(c *site.Request, token string) error {
+	err := h.gate.EndVisit(c)
+	site.SetGuestCookie(c, token, filing.VisitLife)
+	return err
+}
+
+func (h *guestPages) open(c *site.Request) error {
+	h.gate.Greet(c)
+	return c.AskForm(OpenByCode(c.Lang, site.Typed(c.R.URL.Query(), "code"), ""), nil)
+}
+
+func (h *guestPages) openDo(c *site.Request) error {
+	h.gate.Greet(c)
+	v, err := c.Post()
+	if err != nil {
+		return err
+	}
+	proof, faults := TypedCodeAndPhone(c.Lang, v)
+	if len(faults) == 0 && h.limiter.Ask(c.Address()) > 0 {
+		faults = []ui.Problem{{Text: c.Lang.T("fault.too_many")}}
+	}
+	if len(faults) == 0 {
+		if faults, err = OpenFault(c.Lang, h.find(c, proof, v.Get("once"))); len(faults) == 0 {
+			return err
+		}
+	}
+	return c.AskForm(OpenByCode(c.Lang, site.Typed(v, "code"), site.Typed(v, "phone")), faults)
+}
+
+// opening is a proof that waits for its one-time code.
+type opening struct {
+	proof  filing.Proof
+	guest  directory.Account
+	ticket string
+}
+
+// opened is what a proof opens of a guest.
+func (h *guestPages) opened(c *site.Request, proof filing.Proof) (filing.Opened, error) {
+	found, err := h.guests.Open(c.R.Context(), proof, "")
+	if err == nil && !found.Who.Account.IsGuest() {
+		err = &site.Refusal{Code: http.StatusConflict, Page: InAnAccount(c.Lang)}
+	}
+	return found, err
+}
+
+// find judges a proof, and sends a one-time code unless the browser is known to be that person's.
+func (h *guestPages) find(c *site.Request, proof filing.Proof, once string) error {
+	found, err := h.opened(c, proof)
+	if err != nil {
+		return err
+	}
+	guest := h.guests.AsCitizen(found.Who).Account
+	visitor, _ := h.gate.Guest(c)
+	who, signedIn := h.gate.SignedIn(c)
+	known := visitor.Has(proof, found) || signedIn && who.Proved() && who.Identity == guest.Identity
+	if known || !h.guests.NeedsCode(c.R.Context(), found) {
+		return h.redirectToOpened(c, proof, found)
+	}
+	ticket, err := h.codes.Once(c, once+proof.Code, func(ctx context.Context) (string, error) {
+		return h.codes.Codes.AskToOpen(ctx, c.Lang, guest, proof.Code)
+	})
+	if err != nil {
+		return err
+	}
+	return c.Redirect("/open/code/" + h.openings.Put(opening{proof, guest, ticket}))
+}
+
+// confirm asks for the one-time code.
+func (h *guestPages) confirm(c *site.Request) error {
+	h.gate.Greet(c)
+	v, err := site.PostedForm(c)
+	if err != nil {
+		return err
+	}
+	o, ok := h.openings.Get(c.R.PathValue("ticket"))
+	if !ok {
+		return c.Redirect("/open")
+	}
+	var faults []ui.Problem
+	if v != nil {
+		if faults, err = OpenFault(c.Lang, h.takeCode(c, o, v)); len(faults) == 0 {
+			return err
+		}
+	}
+	return c.AskForm(OpenConfirm(c.Lang, o.proof.Code, site.TypedAll(v)), faults)
+}
+
+func (h *guestPages) takeCode(c *site.Request, o opening, v url.Values) error {
+	_, err := h.codes.Repeats.Once(c.R.Context(), "open/"+o.ticket+v.Get("once"), func() (string, error) {
+		return "", h.codes.Codes.Open(o.guest, o.ticket, v.Get("code"), site.Typed(v, "last"))
+	})
+	if err != nil {
+		return err
+	}
+	found, err := h.opened(c, o.proof) // it may have moved meanwhile
+	if err != nil {
+		return err
+	}
+	return h.redirectToOpened(c, o.proof, found)
+}
+
+// redirectToOpened leads to what a proof opens, and to nothing else of that guest. It goes into the account that is
+// signed in, if that is the same person's.
+func (h *guestPages) redirectToOpened(c *site.Request, proof filing.Proof, found filing.Opened) error {
+	ctx, at, guest := c.R.Context(), "/dossiers/"+proof.Code, h.guests.AsCitizen(found.Who)
+	if found.Draft != "" {
+		defer site.ChargeQuota(c, h.gate.Quota, guest.Account)()
+		id, err := h.mover.Bring(c.R.Context(), guest, found.Office, found.Draft)
+		if found.Draft, at = id, "/drafts/"+id; err != nil {
+			return err
+		}
+	}
+	if who, ok := h.gate.SignedIn(c); ok && who.Identity == guest.Identity {
+		if _, err := h.gate.ClaimVisit(c, who.Account); err != nil {
+			return err
+		}
+		return c.RedirectDone("/dossiers", site.ClaimNotice(h.guests.ClaimOpened(ctx, proof, found, who)))
+	}
+	visit, _ := h.gate.Guest(c)
+	token, err := h.guests.Admit(ctx, visit, proof, found)
+	if err == nil && token != "" {
+		err = h.replaceVisit(c, token)
+	}
+	if err != nil {
+		return err
+	}
+	return c.Redirect(at)
+}
+
+func TypedCodeAndPhone(l text.Lang, v url.Values) (filing.Proof, []ui.Problem) {
+	code, _ := dossier.NormalCode(site.TypedCode(v, "code"))
+	code, err := dossier.ParseSubmissionCode(code)
+	p := filing.Proof{Code: code, Phone: directory.NormalPhone(v.Get("phone"))}
+	return p, slices.Concat(site.FaultIf(err != nil, "code", l.T("open.bad_code")),
+		site.FaultIf(!directory.ValidPhone(p.Phone), "phone", l.T("fault.phone")))
+}
+
+// OpenFault words why a draft or dossier is not opened; the error is one that has no such words.
+func OpenFault(l text.Lang, err error) ([]ui.Problem, error) {
+	key := map[directory.Code]string{
+		directory.Denied: "open.no_fit", directory.NoLeader: "open.cut", directory.Exhausted: "open.too_many",
+		directory.Conflict: "open.sent",
+	}[directory.CodeOf(err)]
+	for cause, words := range map[error]string{
+		filing.ErrUnreadable: "open.unreadable", people.ErrNotSent: "open.not_sent", people.ErrManyCodes: "code.many",
+		people.ErrWrongCode: "open.wrong", people.ErrOldCode: "code.old",
+	} {
+		if errors.Is(err, cause) {
+			key = words
+		}
+	}
+	if key == "" {
+		return nil, err
+	}
+	return []ui.Problem{{Text: l.T(key)}}, nil
+}

@@ -1,0 +1,16 @@
+package portal
+
+import (
+	"motcua/node/internal/ui"
+	"motcua/node/text"
+)
+
+// LifeForm asks once what the forms of a life event need.
+type LifeForm struct {
+	ui.Form
+	Name, Back, Action string
+	Fields             []ui.Field
+}
+
+func (LifeForm) PageFile() string             { return "life-form" }
+func (LifeForm) PageTitle(l text.Lang) string { return l.T("guide.once") }

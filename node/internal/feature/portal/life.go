@@ -1,0 +1,178 @@
+package portal
+
+import (
+	"net/url"
+	"slices"
+	"strings"
+
+	"motcua/directory"
+	"motcua/node/form"
+	"motcua/node/guide"
+	"motcua/node/internal/feature/search"
+	"motcua/node/internal/formpage"
+	"motcua/node/internal/site"
+	"motcua/node/internal/ui"
+	"motcua/node/office"
+	"motcua/node/premises"
+)
+
+// lifePages let a citizen begin all applications of a life event with one form.
+type lifePages struct {
+	drafts      *office.Drafts
+	guidePages  *search.GuidePages
+	offices     site.OfficeTables
+	procedures  site.ProcedureTables
+	repeats     *site.Repeats
+	portalPages *search.ProcedurePages
+}
+
+// withForm gives a handler the joint form of the steps that can be filed from here.
+func (h *lifePages) withForm(
+	c *site.Request, who premises.Citizen, next func(search.LifeCase, []guide.Part) error,
+) error {
+	if !hasDetails(who) {
+		return c.SendToSignIn("/sign-in")
+	}
+	k, err := h.guidePages.LifeCase(c)
+	if err != nil {
+		return err
+	}
+	joint := k.JointForm()
+	joint.Lists = c.Lists()
+	for _, s := range k.StepsFor(k.Answers) {
+		if p, ok := h.procedures.Current(s.Procedure, c.Date()); ok && len(h.portalPages.InCharge(c, p)) > 0 {
+			if err := joint.Add(s, p, c.Date()); err != nil {
+				return err
+			}
+		}
+	}
+	if len(k.Faults) > 0 || len(joint.Parts) == 0 {
+		return c.Redirect(k.Path() + "/plan?" + k.Query.Encode())
+	}
+	return next(k, joint.Parts)
+}
+
+func (h *lifePages) start(c *site.Request, who premises.Citizen) error {
+	return h.withForm(c, who, func(k search.LifeCase, parts []guide.Part) error {
+		return h.showForm(c, who, k, parts, nil, nil)
+	})
+}
+
+// stepFields are the questions of one part, and apart from them its declarations. Before the first post, they hold
+// what the account knows.
+func stepFields(c *site.Request, who premises.Citizen, part guide.Part, posted url.Values) (ui.Field, []ui.Field) {
+	w := formpage.Widget{
+		Lang: c.Lang, Form: part.Form(), Prefix: part.Name(""), Values: part.Values(posted), Posted: posted,
+		Elsewhere: part.Shares,
+	}
+	me := formpage.Person{Applicant: premises.Details(who.Person())}
+	filled := posted == nil && formpage.Fill(w.Form, w.Values, nil, formpage.Known(w.Form, me, nil))
+	var declarations []ui.Field
+	asked := map[string]bool{}
+	for _, q := range part.Asks {
+		q.ID = strings.TrimPrefix(q.ID, w.Prefix)
+		if q.Kind == form.Boolean && q.Required && len(q.Shown) == 0 && q.Within.VI == "" {
+			declarations = append(declarations, w.Question(q))
+		} else {
+			asked[q.ID] = true
+		}
+	}
+	w.Asks = func(id string) bool { return asked[id] }
+	questions := site.FormField(c, w)
+	if filled {
+		questions.Hint = c.Lang.T("form.filled")
+	}
+	return questions, declarations
+}
+
+func (h *lifePages) showForm(
+	c *site.Request, who premises.Citizen, k search.LifeCase, parts []guide.Part, posted url.Values, faults []ui.Problem,
+) error {
+	var fields, declarations []ui.Field
+	for _, part := range parts {
+		questions, more := stepFields(c, who, part, posted)
+		fields, declarations = append(fields, h.officeField(c, part, posted), questions), append(declarations, more...)
+	}
+	if len(declarations) > 0 {
+		declarations[0].Section = c.Lang.T("guide.for_all")
+	}
+	return c.Show(LifeForm{
+		Form: ui.Form{Once: site.NewOnce(), Problems: faults}, Name: c.In(k.Name),
+		Back: k.Address(c, k.Path()+"/plan"), Action: k.Address(c, k.Path()+"/start"),
+		Fields: ui.Beside(append(fields, declarations...), faults),
+	})
+}
+
+// The field that chooses the office of a part, and its value for leaving the part out. No form has such an id.
+const (
+	partOffice = "to-office"
+	skipPart   = "-"
+)
+
+// officeField offers the offices in charge. This one, the one above it, or the only one is chosen at first.
+func (h *lifePages) officeField(c *site.Request, part guide.Part, posted url.Values) ui.Field {
+	f := ui.Field{
+		Name: part.Name(partOffice), Section: c.In(part.Procedure.Name), Label: c.Lang.T("guide.office"),
+		Kind: ui.SelectField,
+	}
+	all, chosen := h.portalPages.InCharge(c, part.Procedure), posted.Get(f.Name)
+	here, _ := h.offices.Office(c.Here)
+	for _, o := range all {
+		if chosen == "" && (len(all) == 1 || o.Code == c.Here || o.Code == here.ParentOn(c.Date())) {
+			chosen = string(o.Code)
+		}
+		f.Options = append(f.Options, ui.Option{
+			Value: string(o.Code), Label: c.In(o.NameOn(c.Date())), Chosen: chosen == string(o.Code),
+		})
+	}
+	f.Options = append(f.Options, ui.Option{Value: skipPart, Label: c.Lang.T("guide.skip"), Chosen: chosen == skipPart})
+	return f
+}
+
+func (h *lifePages) startDo(c *site.Request, who premises.Citizen) error {
+	posted, err := c.Post()
+	if err != nil {
+		return err
+	}
+	return h.withForm(c, who, func(k search.LifeCase, parts []guide.Part) error {
+		if formpage.AddsRow(posted) {
+			return h.showForm(c, who, k, parts, posted, nil)
+		}
+		drafts, faults := h.typedDrafts(c, parts, posted)
+		if len(faults) > 0 {
+			return h.showForm(c, who, k, parts, posted, faults)
+		}
+		key := "life/" + string(who.ID) + "/" + posted.Get("once")
+		plan, err := h.repeats.Once(c.R.Context(), key, func() (string, error) {
+			ids, err := h.drafts.StartAll(c.R.Context(), who, drafts)
+			for i, id := range ids {
+				k.Query.Set(search.DraftPrefix+drafts[i].Procedure, id)
+			}
+			return k.Path() + "/plan?" + k.Query.Encode(), err
+		})
+		if err != nil {
+			return err
+		}
+		return c.Redirect(plan)
+	})
+}
+
+func (h *lifePages) typedDrafts(
+	c *site.Request, parts []guide.Part, posted url.Values,
+) (drafts []office.NewDraft, faults []ui.Problem) {
+	for _, part := range parts {
+		to := directory.OfficeCode(posted.Get(part.Name(partOffice)))
+		answers, wrong := part.Answers(posted)
+		chosen := func(o directory.Office) bool { return o.Code == to }
+		if slices.ContainsFunc(h.portalPages.InCharge(c, part.Procedure), chosen) {
+			drafts = append(drafts, office.NewDraft{Procedure: part.Procedure.Code, Office: to, Answers: answers})
+		} else if to != skipPart {
+			faults = append(faults, ui.Problem{Field: part.Name(partOffice), Text: c.Lang.T("fault.office")})
+		}
+		faults = append(faults, site.AnswerFaults(c, "", wrong)...)
+	}
+	if len(drafts)+len(faults) == 0 {
+		faults = append(faults, ui.Problem{Field: parts[0].Name(partOffice), Text: c.Lang.T("fault.office")})
+	}
+	return drafts, faults
+}

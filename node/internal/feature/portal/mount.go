@@ -1,0 +1,116 @@
+// Package portal is the pages of filing online: a draft from its beginning to the submission, and an applicant's own
+// dossiers. Later features fill its [Slots].
+package portal
+
+import (
+	"time"
+
+	"motcua/node/internal/feature/account"
+	"motcua/node/internal/feature/search"
+	"motcua/node/internal/site"
+	"motcua/node/session"
+)
+
+// Feature is what later features use of the portal.
+type Feature struct {
+	Slots  *Slots
+	Drafts *draftPages
+	Carry  *carryPages
+}
+
+// Mount mounts drafts from their beginning to the submission, and an applicant's own dossiers.
+func Mount(h *site.Host, accounts *account.Feature, inSearch *search.Feature) *Feature {
+	o, slots := h.Office, new(Slots)
+	drafts := &draftPages{
+		drafts: &o.Drafts, explain: o.Drafts.Explain, gate: h.Auth, lookup: h.Lookup, mover: &o.Filing.Mover,
+		slots: slots,
+	}
+	f := &Feature{slots, drafts, &carryPages{
+		carrier: &o.Filing.Carrier, catalogue: o.Catalogue, draftPages: drafts, drafts: &o.Drafts, lookup: h.Lookup,
+		mover: &o.Filing.Mover,
+	}}
+	h.Job(o.Filing.Pointers.Jobs()...)
+	f.mountStart(h, inSearch)
+	f.mountDrafts(h)
+	f.mountDossiers(h)
+	mountGuests(h, accounts)
+	return f
+}
+
+func (f *Feature) mountStart(h *site.Host, inSearch *search.Feature) {
+	o, applicant := h.Office, h.Auth.Applicant
+	start := &StartPages{
+		drafts: &o.Drafts, lookup: h.Lookup, Offices: h.Offices, portalPages: inSearch.Pages, repeats: h.Repeats,
+		slots: f.Slots,
+	}
+	life := &lifePages{
+		drafts: &o.Drafts, guidePages: inSearch.Guides, offices: h.Offices, portalPages: inSearch.Pages,
+		procedures: h.Procedures, repeats: h.Repeats,
+	}
+	h.Portal("GET /procedures/{code}/start", applicant(start.start))
+	h.Portal("POST /procedures/{code}/start", applicant(start.startDo))
+	h.Portal("GET /life/{event}/start", applicant(life.start))
+	h.Portal("POST /life/{event}/start", applicant(life.startDo))
+}
+
+func (f *Feature) mountDrafts(h *site.Host) {
+	o, applicant, draft := h.Office, h.Auth.Applicant, f.Drafts.OrSubmitted
+	papers := &paperPages{
+		draftPages: f.Drafts, drafts: &o.Drafts, repeats: h.Repeats, slots: f.Slots, uploads: &o.Filing.Uploads,
+	}
+	h.Portal("GET /drafts/{id}", draft(f.Drafts.draft))
+	h.Portal("GET /drafts/{id}/form", draft(f.Drafts.questions))
+	h.Portal("POST /drafts/{id}/form", draft(f.Drafts.questionsDo))
+	h.Portal("GET /drafts/{id}/papers", draft(papers.papers))
+	h.Portal("POST /drafts/{id}/papers", draft(papers.attach))
+	h.Portal("POST /drafts/{id}/papers/remove", draft(papers.detach))
+	h.Portal("POST /drafts/{id}/papers/piece", applicant(papers.piece))
+	h.Portal("GET /drafts/{id}/files/{blob}", draft(f.Carry.Paper))
+	h.Portal("GET /drafts/{id}/check", draft(f.Drafts.check))
+	h.Portal("POST /drafts/{id}/submit", applicant(f.Drafts.submit))
+	h.Portal("GET /drafts/{id}/drop", draft(f.Drafts.askDrop))
+	h.Portal("POST /drafts/{id}/drop", draft(f.Drafts.drop))
+	h.Portal("GET /drafts/{id}/carry", draft(f.Carry.carry))
+	h.Portal("GET /drafts/{id}/file", draft(f.Carry.file))
+	h.Portal("GET /open/file", applicant(f.Carry.askFile))
+	h.Portal("POST /open/file", applicant(f.Carry.takeFile))
+}
+
+func (f *Feature) mountDossiers(h *site.Host) {
+	o, applicant := h.Office, h.Auth.Applicant
+	mine := &myPages{
+		drafts: &o.Drafts, elsewhere: f.Carry.elsewhere, lookup: h.Lookup, offices: h.Offices, portal: &o.Portal,
+		slots: f.Slots,
+	}
+	replies := &replyPages{drafts: &o.Drafts, portal: &o.Portal}
+	calendar := &calendarPages{lookup: h.Lookup, portal: &o.Portal}
+	tracking := &trackPages{gate: h.Auth, limiter: h.Limiter, lookup: h.Lookup, portal: &o.Portal, slots: f.Slots}
+	h.Portal("GET /submissions/{code}", applicant(mine.confirmation))
+	h.Portal("GET /submissions/{code}/receipt", applicant(mine.receipt))
+	h.Portal("GET /submissions/{code}/receipt.pdf", applicant(mine.receiptPDF))
+	h.Portal("GET /dossiers", applicant(mine.dossiers))
+	h.Portal("POST /dossiers/bring", applicant(f.Carry.bring))
+	h.Portal("GET /dossiers/{code}", applicant(mine.dossier))
+	h.Portal("GET /dossiers/{code}/files/{blob}", applicant(mine.file))
+	h.Portal("GET /dossiers/{code}/calendar.ics", applicant(calendar.mine))
+	h.Portal("POST /dossiers/{code}/correct", applicant(f.Carry.correct))
+	h.Portal("POST /dossiers/{code}/again", applicant(f.Carry.again))
+	h.Portal("POST /dossiers/{code}/reply", applicant(replies.reply))
+	h.Portal("GET /dossiers/{code}/withdraw", applicant(replies.withdraw))
+	h.Portal("POST /dossiers/{code}/withdraw", applicant(replies.withdrawDo))
+	h.Portal("GET /track", tracking.track)
+	h.Portal("POST /track", tracking.trackDo)
+}
+
+func mountGuests(h *site.Host, accounts *account.Feature) {
+	o := h.Office
+	p := &guestPages{
+		gate: h.Auth, guests: &o.Filing.Guests, limiter: h.Limiter, mover: &o.Filing.Mover, codes: accounts.Codes,
+		openings: session.NewShelf[opening](o.Now, time.Hour),
+	}
+	h.Portal("GET /guest", p.details)
+	h.Portal("POST /guest", p.detailsDo)
+	h.Portal("GET /open", p.open)
+	h.Portal("POST /open", p.openDo)
+	h.Portal("GET POST /open/code/{ticket}", p.confirm)
+}

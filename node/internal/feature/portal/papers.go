@@ -1,0 +1,142 @@
+package portal
+
+import (
+	"strings"
+
+	"motcua/crypto/digest"
+	"motcua/directory"
+	"motcua/node/filing"
+	"motcua/node/internal/site"
+	"motcua/node/internal/ui"
+	"motcua/node/office"
+	"motcua/node/premises"
+)
+
+// paperPages attach papers to a draft and remove them.
+type paperPages struct {
+	draftPages *draftPages
+	drafts     *office.Drafts
+	repeats    *site.Repeats
+	slots      *Slots
+	uploads    *filing.Uploads
+}
+
+// The page of a draft's papers is one form, so that every button on it saves every file that was chosen.
+
+func (h *paperPages) papers(c *site.Request, who premises.Citizen) error {
+	return h.showPapers(c, who, nil)
+}
+
+func (h *paperPages) showPapers(c *site.Request, who premises.Citizen, faults []ui.Problem) error {
+	d, head, err := h.draftPages.OpenDraft(c, who)
+	if err != nil {
+		return err
+	}
+	form := ui.Form{Once: site.NewOnce(), Problems: faults}
+	out := Papers{Form: form, Draft: head, Slots: draftSlots(c, d), Max: office.MaxPaper}
+	for i, s := range out.Slots {
+		out.Slots[i].Error = form.Fault(s.ID)
+		out.Slots[i].Closed = !d.AsksFor(s.ID)
+	}
+	if err := h.slots.Papers.Fill(c, DraftSlot[Papers]{who, d, &out}); err != nil {
+		return err
+	}
+	return c.Show(out)
+}
+
+// attach saves the files that were chosen, then does what the button says. A file that is refused costs no other.
+func (h *paperPages) attach(c *site.Request, who premises.Citizen) error {
+	v, f, err := c.FirstFile()
+	var faults []ui.Problem
+	for ; err == nil && f != nil; f, err = c.Parts.Next() {
+		fault, err := h.attachFile(c, who, v.Get("once"), f)
+		if err != nil {
+			c.Drain()
+			return err
+		}
+		if fault != "" {
+			faults = append(faults, ui.Problem{Field: f.Slot(), Text: strings.TrimPrefix(f.Name+": "+fault, ": ")})
+		}
+	}
+	if err == nil && v.Has("remove") {
+		err = h.removePaper(c, who, v.Get("remove"))
+	}
+	at, some := "/drafts/"+c.R.PathValue("id"), len(c.Parts.Files) > 0 || v.Has("uploaded")
+	here := at + "/papers"
+	if fromCheck(c) {
+		here += "?back=check"
+	}
+	switch {
+	case err != nil:
+		return err
+	case len(faults) > 0:
+		return h.showPapers(c, who, faults)
+	case v.Has("remove"):
+		return c.RedirectDone(here, "detached")
+	case v.Has("continue"):
+		return h.seeCheck(c, who, v.Has("join"), some)
+	case some:
+		return c.RedirectDone(here, "attached")
+	}
+	return h.showPapers(c, who, []ui.Problem{{Field: v.Get("requirement"), Text: c.Lang.T("fault.file")}})
+}
+
+// seeCheck leads on to the page that checks the draft, and says what has happened to its files.
+func (h *paperPages) seeCheck(c *site.Request, who premises.Citizen, join, attached bool) error {
+	check, notice := "/drafts/"+c.R.PathValue("id")+"/check", ""
+	if join {
+		notice = h.join(c, who)
+	}
+	switch {
+	case notice != "":
+		return c.RedirectDone(check, notice)
+	case attached:
+		return c.RedirectDone(check, "attached")
+	}
+	return c.Redirect(check)
+}
+
+// attachFile saves one file, or words why not. A repeat of the same form with the same file is answered like the
+// first.
+func (h *paperPages) attachFile(
+	c *site.Request, who premises.Citizen, once string, f *site.UploadReader,
+) (fault string, err error) {
+	ctx, id := c.R.Context(), c.R.PathValue("id")
+	key := strings.Join([]string{"attach", string(who.ID), id, once, f.Slot(), f.Name}, "/")
+	for _, x := range c.Parts.Files {
+		if x != f && x.Field == f.Field && x.Name == f.Name { // a phone calls every photo image.jpg
+			key = digest.Of([]byte(key + f.Kept.String())).String()
+		}
+	}
+	_, err = h.repeats.Once(ctx, key, func() (string, error) {
+		return "", h.drafts.Attach(ctx, who, id, f.Slot(), f.AsUpload())
+	})
+	return paperFault(c, err)
+}
+
+// paperFault words why a draft does not take a file; the error is one that is not the file's.
+func paperFault(c *site.Request, err error) (string, error) {
+	if directory.CodeOf(err) == directory.Exhausted {
+		return c.Lang.T("fault.files_many"), nil
+	}
+	return c.FileFault(err, office.MaxPaper)
+}
+
+func (h *paperPages) detach(c *site.Request, who premises.Citizen) error {
+	v, err := c.Post()
+	if err == nil {
+		err = h.removePaper(c, who, v.Get("file"))
+	}
+	if err != nil {
+		return err
+	}
+	return c.RedirectDone("/drafts/"+c.R.PathValue("id")+"/papers", "detached")
+}
+
+func (h *paperPages) removePaper(c *site.Request, who premises.Citizen, id string) error {
+	f, err := digest.Parse(id)
+	if err != nil {
+		return site.ErrMalformed
+	}
+	return h.drafts.Detach(c.R.Context(), who, c.R.PathValue("id"), f)
+}

@@ -1,0 +1,107 @@
+package portal
+
+import (
+	"cmp"
+	"strings"
+	"time"
+
+	ics "github.com/arran4/golang-ical"
+
+	"motcua/crypto/digest"
+	"motcua/node/blob"
+	"motcua/node/dossier"
+	"motcua/node/internal/site"
+	"motcua/node/premises"
+	"motcua/node/printout"
+	"motcua/node/sheet"
+	"motcua/node/text"
+	"motcua/node/view"
+)
+
+// calendarPages give the next date of a dossier to the applicant's calendar.
+type calendarPages struct {
+	lookup *site.Lookup
+	portal *view.Portal
+}
+
+func (h *calendarPages) mine(c *site.Request, who premises.Citizen) error {
+	v, err := h.portal.MyDossier(c.R.Context(), who, c.R.PathValue("code"))
+	if err != nil {
+		return err
+	}
+	t := nextDate(v)
+	if desk := v.Delivery.Wished(v.Applicant, v.Intake).Desk; desk != "" && v.Ask.ID.IsZero() {
+		t.Office = sheet.RefTo(desk)
+	}
+	return sendCalendar(c, t, h.lookup)
+}
+
+// nextDate is a dossier with the date that its applicant must mind.
+func nextDate(v view.Dossier) view.Track {
+	t := view.Track{Code: cmp.Or(v.Code, v.Alias), Status: v.Status, Office: v.Office, Due: v.Due.Time()}
+	if !v.Ask.ID.IsZero() {
+		t.Due = v.Ask.Until.Time()
+	}
+	return t
+}
+
+func hasDate(t view.Track) bool { return !t.Due.IsZero() && !t.Status.Ended() }
+
+// sendCalendar sends an appointment (RFC 5545). A later one of the same dossier replaces it. Calendars are shared and
+// kept elsewhere, so it names neither person nor procedure, nor the whole of a submission code.
+func sendCalendar(c *site.Request, t view.Track, offices *site.Lookup) error {
+	if !hasDate(t) {
+		return site.ErrNotFound
+	}
+	key, do, code := "ics.result", "ics.result.do", t.Code
+	if t.Status == dossier.StatusSupplement {
+		key, do = "ics.reply", "ics.reply.do"
+	}
+	if _, err := dossier.ParseCode(code); err != nil {
+		code, _, _ = strings.Cut(code, "-")
+	}
+	place, words := offices.OfficeName(c, t.Office.Code), c.Lang.T(do)
+	for _, o := range offices.Contacts(c, t.Office) {
+		if place = text.Address(o.Name, o.Address); o.Phone != "" {
+			words += "\n" + c.Lang.T("foot.phone") + ": " + o.Phone
+		}
+	}
+	cal := ics.NewCalendarFor("motcua")
+	e := cal.AddEvent(digest.Of([]byte(key + t.Code)).String()[:32] + "@motcua")
+	e.SetDtStampTime(c.Now())
+	e.SetSequence(int(c.Now().Unix() / 60))
+	e.SetStartAt(t.Due.Truncate(time.Minute))
+	e.SetSummary(c.Lang.T(key, code))
+	e.SetLocation(place)
+	e.SetDescription(words)
+	alarm := e.AddAlarm()
+	alarm.SetAction(ics.ActionDisplay)
+	alarm.SetTrigger("-P1D")
+	alarm.SetDescription(c.Lang.T(key, code))
+	return site.SendBytes(c, code+".ics", "text/calendar; charset=utf-8", []byte(cal.Serialize(ics.WithNewLineWindows)))
+}
+
+// receiptPDF is the receipt of a submission. That of the acceptance is a letter: see package press.
+func (h *myPages) receiptPDF(c *site.Request, who premises.Citizen) error {
+	r, err := h.receiptOf(c, who)
+	if err != nil {
+		return err
+	}
+	vi := text.VI
+	s := printout.Sheet{
+		Above: strings.ToUpper(r.Portal), Issuer: strings.ToUpper(vi.T("sheet.desk")), Nation: vi.T("sheet.nation"),
+		Motto: vi.T("sheet.motto"), Title: strings.ToUpper(vi.T("receipt.title")),
+		Subtitle: vi.T("receipt.code") + ": " + r.Code, QR: r.Code, Caption: r.Code,
+		Notes: []string{vi.T("receipt.note")},
+	}
+	for _, row := range r.Rows {
+		s.Blocks = append(s.Blocks, printout.Block{Label: row.Label, Text: row.Value})
+	}
+	files := cmp.Or(strings.Join(r.Files, "; "), vi.T("papers.none"))
+	s.Blocks = append(s.Blocks, printout.Block{Label: vi.T("papers.title"), Text: files})
+	b, err := printout.PDF(s, printout.A4)
+	if err != nil {
+		return err
+	}
+	return site.SendBytes(c, "bien-nhan-"+r.Code+".pdf", blob.PDF, b)
+}

@@ -1,0 +1,157 @@
+package portal
+
+import (
+	"errors"
+	"net/http"
+	"slices"
+
+	"motcua/crypto/digest"
+	"motcua/node/dossier"
+	"motcua/node/form"
+	"motcua/node/internal/present"
+	"motcua/node/internal/site"
+	"motcua/node/internal/ui"
+	"motcua/node/office"
+	"motcua/node/premises"
+	"motcua/node/sheet"
+	"motcua/node/view"
+)
+
+// replyPages let a citizen answer a request for a supplement, or withdraw.
+type replyPages struct {
+	drafts *office.Drafts
+	portal *view.Portal
+}
+
+// What an applicant says about a dossier: the reply to what he is asked for, which is a draft until it is sent, and
+// his wish to withdraw it.
+
+// reply begins the reply to what an applicant is asked for.
+func (h *replyPages) reply(c *site.Request, who premises.Citizen) error {
+	if _, err := c.Post(); err != nil {
+		return err
+	}
+	id, err := h.drafts.StartReply(c.R.Context(), who, c.R.PathValue("code"))
+	if err != nil {
+		return err
+	}
+	return c.Redirect("/drafts/" + id)
+}
+
+func (h *replyPages) withdraw(c *site.Request, who premises.Citizen) error {
+	return h.askWithdraw(c, who, "", nil)
+}
+
+func (h *replyPages) askWithdraw(c *site.Request, who premises.Citizen, reason string, faults []ui.Problem) error {
+	v, err := h.portal.MyDossier(c.R.Context(), who, c.R.PathValue("code"))
+	if err != nil {
+		return err
+	}
+	if !v.Withdrawable() {
+		return &site.Refusal{Code: http.StatusConflict, Page: ui.NewTrouble(c.Lang, http.StatusConflict)}
+	}
+	return c.AskForm(ui.Ask{
+		Heading: c.Lang.T("withdraw.title") + " " + c.R.PathValue("code"), Text: c.Lang.T("withdraw.text") +
+			present.StopsElsewhere(c, v),
+		Button: c.Lang.T("withdraw.do"), Danger: true,
+		Back: c.Base() + "/dossiers/" + c.R.PathValue("code"), Fields: []ui.Field{ui.WhyField(c.Lang, reason, true)},
+	}, faults)
+}
+
+func (h *replyPages) withdrawDo(c *site.Request, who premises.Citizen) error {
+	v, err := c.Post()
+	if err != nil {
+		return err
+	}
+	code, reason := c.R.PathValue("code"), site.Multiline(v, "reason")
+	if faults := ui.Overlong(c.Lang, ui.WhyField(c.Lang, reason, true)); faults != nil {
+		return h.askWithdraw(c, who, reason, faults)
+	}
+	err = h.drafts.Withdraw(c.R.Context(), who, code, reason, string(who.ID)+"/"+v.Get("once"))
+	if rule, ok := errors.AsType[*dossier.Rule](err); ok && rule.Code == dossier.RuleText {
+		return h.askWithdraw(c, who, reason, []ui.Problem{{Field: "reason", Text: c.In(rule.Message)}})
+	}
+	if err != nil {
+		return err
+	}
+	return c.RedirectDone("/dossiers/"+code, "withdrawn")
+}
+
+// draftSlots are the papers that a draft has places for.
+func draftSlots(c *site.Request, d view.Draft) (out []ui.Slot) {
+	link := func(blob digest.Digest) string {
+		if slices.ContainsFunc(d.Had, func(f sheet.File) bool { return f.Blob == blob }) {
+			return c.Base() + "/dossiers/" + d.Code + "/files/" + blob.String()
+		}
+		return c.Base() + "/drafts/" + d.ID + "/files/" + blob.String()
+	}
+	if d.Ask.ID.IsZero() {
+		out = present.PaperSlots(c, d.Procedure.Requirements, d.Papers, link)
+		for i, s := range out {
+			out[i].Typed = s.ID == present.FormPaper && d.FormDone
+		}
+		return out
+	}
+	for i, it := range present.WantedItems(c, d.Procedure, d.Ask.Wants) {
+		w := d.Ask.Wants[i]
+		if w.Field != "" {
+			continue
+		}
+		s := ui.Slot{ID: view.Slot(i, w), Name: it.Name, Count: c.Lang.T("reply.fix", it.Reason)}
+		for _, f := range d.Papers {
+			if f.Requirement == s.ID {
+				s.Files = append(s.Files, present.FileRow(c.Lang, f, link))
+			}
+		}
+		out = append(out, s)
+	}
+	return out
+}
+
+// replyTasks are the parts of a reply.
+func replyTasks(c *site.Request, d view.Draft, at string) (out []ui.Task) {
+	slots := draftSlots(c, d)
+	full := !slices.ContainsFunc(slots, func(s ui.Slot) bool { return len(s.Files) == 0 })
+	if len(slots) < len(d.Ask.Wants) {
+		out = append(out, ui.Task{
+			Name: c.Lang.T("tasks.form"), URL: at + "/form", Tag: ProgressTag(c.Lang, d.Changed, false),
+		})
+	}
+	if len(slots) > 0 {
+		out = append(out, ui.Task{
+			Name: c.Lang.T("tasks.papers"), URL: at + "/papers", Tag: ProgressTag(c.Lang, full, len(d.Papers) > 0),
+		})
+	}
+	return append(out, ui.Task{Name: c.Lang.T("reply.check"), URL: at + "/check", Tag: ProgressTag(c.Lang, false, false)})
+}
+
+// checkReply shows a reply before it is sent.
+func (dp *draftPages) checkReply(
+	c *site.Request, who premises.Citizen, d view.Draft, head ui.Draft, faults []ui.Problem,
+) error {
+	out := Check{
+		Form: ui.Form{Once: site.NewOnce(), Problems: faults}, Draft: head, Ready: true, Seen: d.Mark,
+		Slots: draftSlots(c, d),
+	}
+	f, err := form.Compile(d.Procedure.Form)
+	if err != nil {
+		return err
+	}
+	var rows []ui.Row
+	for _, r := range f.Show(d.Answers) {
+		q, _ := f.Field(r.ID)
+		wanted := func(id string) bool { return q.Under(id) || (form.Field{ID: id}).Under(q.ID) }
+		if slices.ContainsFunc(present.WantedIDs(d.Ask.Wants), wanted) {
+			rows = append(rows, ui.Row{Label: c.In(q.FullLabel()), Value: c.In(r.Value)})
+		}
+	}
+	if len(rows) > 0 {
+		change := c.Base() + "/drafts/" + d.ID + "/form?back=check"
+		out.Groups = []ui.Group{{Title: c.Lang.T("tasks.form"), Change: change, Rows: rows}}
+	}
+	for _, item := range present.WantedItems(c, d.Procedure, d.Left) {
+		out.Warnings = append(out.Warnings, c.Lang.T("reply.left", item.Name))
+		out.Why = new(LackField(c.Lang, d.Note).With(faults))
+	}
+	return dp.showCheck(c, who, d, out)
+}

@@ -1,0 +1,53 @@
+package portal
+
+import (
+	"motcua/node/internal/feature/search"
+	"motcua/node/internal/ui"
+	"motcua/node/internal/ui/sampler"
+)
+
+func sampleGuides(s *sampler.Sampler) {
+	l, all := s.Lang, sampler.SampleServices(s)
+	name := s.Say("Có người thân qua đời", "Somebody has died")
+	events := []search.LifeEvent{
+		{ID: "birth", Name: s.Say("Gia đình có em bé", "A child is born")}, {ID: "death", Name: name},
+	}
+	court := ui.Matter{
+		Name: s.Say("Ly hôn", "Divorce"), Whose: s.Say("Việc này do Tòa án giải quyết.", "This is a matter for the court."),
+	}
+	fields := []search.Subject{{ID: "ht", Name: s.Say("Hộ tịch", "Civil status"), Count: 12}}
+	s.Add("home-life", "", search.Home{Common: all, Events: events})
+	s.Add("search-life", "", search.Search{Query: "ba tôi mất", Hits: all, Total: len(all), Events: events[1:]})
+	s.Add("search-near", "", search.Search{Query: "xyz", Hits: all[:3], Near: true, Browse: fields})
+	s.Add("search-matter", "", search.Search{
+		Query: "ly hôn", Hits: all[:3], Near: true, Browse: fields, Matters: []ui.Matter{court},
+	})
+
+	ask := []ui.Field{{
+		Name: "a-estate", Label: s.Say("Người mất có để lại tài sản không?", "Did the person leave property?"),
+		Kind:    ui.RadioField,
+		Options: []ui.Option{{Value: "yes", Label: l.T("guide.yes")}, {Value: "no", Label: l.T("guide.no")}},
+	}}
+	faults := []ui.Problem{{Field: "a-estate", Text: l.T("guide.choose", ask[0].Label)}}
+	s.Add("life-questions", "", search.GuideQuestions{Name: name, Back: "/x", Action: "/x", Fields: ask, Possible: all})
+	s.Add("fit-wrong", "", search.GuideQuestions{
+		Form: ui.Form{Problems: faults}, Name: all[0].Name, Procedure: true, Back: "/x", Action: "/x",
+		Fields: ui.Beside(ask, faults),
+	})
+
+	said := search.Answered{Rows: []ui.Row{{Label: ask[0].Label, Value: l.T("guide.yes")}}, Change: "/x"}
+	papers := []search.Paper{{Name: s.Say("Giấy báo tử", "Notice of death"), Count: l.N("paper.originals", 1)}}
+	fees := []ui.Row{{Label: l.T("procedure.fee"), Value: l.Money(8000)}}
+	s.Add("fit", "", search.Fit{Procedure: all[0], Answered: said, Papers: papers, Fees: fees})
+	s.Add("fit-not", "", search.Fit{Procedure: all[0], Answered: said, Why: l.T("guide.not_met"), Instead: all[1:2]})
+
+	step := search.LifeStep{Procedure: all[0], Papers: papers, Fees: fees, Fit: "/x"}
+	steps := []search.LifeStep{step, {Procedure: all[1], Fees: fees, Fit: "/x", AtDesk: true}, {Matter: court}}
+	s.Add("life-plan", "", search.LifePlan{Name: name, Answered: said, Steps: steps, Start: "/x"})
+	step.Draft = "0123"
+	s.Add("life-begun", "", search.LifePlan{Name: name, Answered: said, Steps: []search.LifeStep{step}, Begun: true})
+	joint := LifeForm{Form: ui.Form{Once: "0123"}, Name: name, Back: "/x", Action: "/x", Fields: ask}
+	s.Add("life-form", "", joint)
+	joint.Problems, joint.Fields = faults, ui.Beside(ask, faults)
+	s.Add("life-form-wrong", "", joint)
+}

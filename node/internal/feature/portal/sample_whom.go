@@ -1,0 +1,47 @@
+package portal
+
+import (
+	"motcua/node/internal/ui"
+	"motcua/node/internal/ui/sampler"
+	"motcua/node/text"
+)
+
+// sampleWhom are the pages of filing for others, of mandates, and of what the offices already hold.
+func sampleWhom(s *sampler.Sampler) {
+	const user, firm, code = "Nguyễn Văn Hải", "Công ty TNHH Vận tải Hòn Khói", "UQ-7KQ2-MX4D-PA6T"
+	l, once := s.Lang, ui.Form{Once: "sample"}
+	office := s.Frame(ui.Portal, "").Office.Name
+	list := ui.Cards{
+		Heading: l.T("mandate.title"), Lead: l.T("mandate.lead"), Back: "/x",
+		Buttons:  []ui.Link{{URL: "/x", Label: l.T("mandate.give")}, {URL: "/x", Label: l.T("mandate.take")}},
+		Sections: []ui.CardSection{{Title: l.T("mandate.given"), Empty: l.T("mandate.none")}},
+	}
+	s.Add("whom-mandates-empty", user, list)
+	list.Warnings = []string{l.T("mandate.as_of", l.Time(s.Now))}
+	list.Sections = []ui.CardSection{{Title: l.T("mandate.people"), Cards: []ui.Card{{
+		Title: l.T("mandate.between", user, firm), Code: code, Tag: ui.Tag{
+			Label: l.T("mandate.in_force"), Tone: text.Good,
+		},
+		Lines: []string{l.T("mandate.all"), l.T("mandate.send")}, Advice: l.T("mandate.pass_code"),
+		Links: []ui.Link{{URL: "/x", Label: l.T("mandate.open")}, {URL: "/x", Label: l.T("mandate.end")}},
+	}}}}
+	s.Add("whom-mandates-offline", firm, list)
+	wrong := ui.Form{Once: "sample", Problems: []ui.Problem{{Field: "identity", Text: l.T("whom.own_number")}}}
+	s.Add("whom-person-wrong", user, ui.Ask{
+		Form: wrong, Heading: l.T("whom.title"), Text: l.T("whom.lead"), Button: l.T("save_continue"), Action: "/x",
+		Fields: ui.Beside(ui.PersonFields(l, nil, false), wrong.Problems),
+	})
+	head := ui.Draft{ID: "d1", Procedure: sampler.SampleServices(s)[0].Name, Office: office, For: firm, Offer: true}
+	s.Add("whom-tasks", user, Tasks{Draft: head, Tasks: []ui.Task{
+		{Name: l.T("whom.title"), URL: "/x", Tag: ui.Tag{Label: l.T("tasks.done"), Tone: text.Good}},
+	}})
+	s.Add("whom-check-colleague", user, Check{Draft: head, NotReady: l.T("whom.colleague")})
+	paper := s.Say("Trích lục khai tử", "Death record")
+	s.Add("whom-offer-partial", user, ui.Ask{
+		Form: once, Heading: l.T("reuse.title"), Text: l.T("reuse.lead", office), Warning: l.T("reuse.partial"),
+		Button: l.T("reuse.agree"), Help: l.T("reuse.help"), Action: "/x", Fields: []ui.Field{{
+			Name: "use", Kind: ui.CheckField, Section: paper, Label: paper + ", " + l.Date(s.Now), Value: "true",
+			Hint: " " + l.T("reuse.result_of", "H32.22327-261123-0004", office),
+		}},
+	})
+}

@@ -1,0 +1,91 @@
+package portal
+
+import (
+	"motcua/directory"
+	"motcua/node/internal/formpage"
+	"motcua/node/internal/site"
+	"motcua/node/internal/ui"
+	"motcua/node/premises"
+	"motcua/node/view"
+)
+
+// Slots are the places that later features fill.
+type Slots struct {
+	// The beginning of a draft: its page, and its form when that is sent.
+	Start site.Slot[StartSlot]
+	Begin site.Slot[*Beginning]
+
+	// The steps of a draft.
+	Tasks  site.Slot[DraftSlot[Tasks]]
+	Form   site.Slot[DraftSlot[BlankForm]]
+	Papers site.Slot[DraftSlot[Papers]]
+	Check  site.Slot[DraftSlot[Check]]
+
+	// What was filed.
+	Confirmation site.Slot[ConfirmationSlot]
+	Dossiers     site.Slot[DossiersSlot]
+	Dossier      site.Slot[DossierSlot]
+	OtherCode    site.Slot[*OtherCode]
+	Tracked      site.Slot[TrackedSlot]
+}
+
+// StartSlot is the page on which a citizen chooses the office.
+type StartSlot struct {
+	Who       premises.Citizen
+	Procedure directory.Procedure
+	Whom      string // the answer to "for whom?", where the form comes back
+	Page      *Start
+}
+
+// Beginning is a draft that is about to be begun.
+type Beginning struct {
+	Procedure directory.Procedure
+	Whom      string // the answer to "for whom?"
+
+	Owner     premises.Citizen         // who is signed in, unless a filler names another
+	Faults    []ui.Problem             // keep the draft from being begun
+	Then      func(draft string) error // runs once the draft is there; it may be nil
+	FirstStep string                   // the path below the draft's own that is shown next
+}
+
+// DraftSlot is a step of a draft.
+type DraftSlot[P any] struct {
+	Who   premises.Citizen
+	Draft view.Draft
+	Page  *P
+}
+
+// BlankForm is the form of a draft before the citizen types.
+type BlankForm struct {
+	Head   ui.Draft
+	Widget formpage.Widget
+	Filled bool // it has answers that the citizen has not typed
+}
+
+// ConfirmationSlot is the page that follows a submission.
+type ConfirmationSlot struct {
+	Receipt view.Receipt
+	Page    *Confirmation
+}
+
+// DossiersSlot is a citizen's list of dossiers. It is filled while the dossiers are fetched.
+type DossiersSlot struct {
+	Who  premises.Citizen
+	Page *Dossiers
+}
+
+// DossierSlot is a dossier as its applicant sees it.
+type DossierSlot struct {
+	Dossier view.Dossier
+	Page    *Dossier
+}
+
+// OtherCode is a code that was typed for tracking. A feature that knows it as one of its own sets the path to go to.
+type OtherCode struct{ Code, Path string }
+
+// TrackedSlot is a dossier as it is shown to whoever has its code.
+type TrackedSlot struct {
+	Code  string
+	Track view.Track
+	Page  *Tracked
+}

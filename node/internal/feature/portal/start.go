@@ -1,0 +1,158 @@
+package portal
+
+import (
+	"cmp"
+	"net/http"
+	"strings"
+
+	"motcua/directory"
+	"motcua/directory/fold"
+	"motcua/node/internal/feature/search"
+	"motcua/node/internal/site"
+	"motcua/node/internal/ui"
+	"motcua/node/office"
+	"motcua/node/premises"
+)
+
+// StartPages let a citizen choose an office and begin a draft.
+type StartPages struct {
+	drafts      *office.Drafts
+	lookup      *site.Lookup
+	Offices     site.OfficeTables
+	portalPages *search.ProcedurePages
+	repeats     *site.Repeats
+	slots       *Slots
+}
+
+// hasDetails tells whether this node has the account's details, which a submission must carry. A session of another
+// node alone does not: then the person signs in here once more.
+func hasDetails(who premises.Citizen) bool { return who.Identity != "" }
+
+func (h *StartPages) start(c *site.Request, who premises.Citizen) error {
+	if !hasDetails(who) {
+		return c.SendToSignIn("/sign-in")
+	}
+	return h.showStart(c, who, "", nil)
+}
+
+func (h *StartPages) showStart(c *site.Request, who premises.Citizen, whom string, faults []ui.Problem) error {
+	p, err := h.portalPages.Current(c)
+	if err != nil {
+		return err
+	}
+	q := c.R.URL.Query()
+	query, place := site.Typed(q, "q"), q.Get("place")
+	all := h.portalPages.InCharge(c, p)
+	out := Start{
+		Form: ui.Form{Once: site.NewOnce(), Problems: faults}, Procedure: h.portalPages.Service(c, p), Query: query,
+		Place: place,
+	}
+	if err := h.slots.Start.Fill(c, StartSlot{who, p, whom, &out}); err != nil {
+		return err
+	}
+	out.Places = h.places(c, all, place)
+	found := h.Narrow(c, all, query, place)
+	out.More = max(0, len(found)-maxOffices)
+	out.Offices = ui.Field{Name: "office", Label: c.Lang.T("start.choose"), Kind: ui.RadioField}
+	here := directory.Standing(c.Here, c.Date(), h.Offices.Office)
+	for _, o := range found[:min(len(found), maxOffices)] {
+		hint := ""
+		if up, ok := h.Offices.Office(o.ParentOn(c.Date())); ok && len(out.Places) > 1 {
+			hint = c.In(cmp.Or(up.PlaceOn(c.Date()), up.NameOn(c.Date())))
+		}
+		chosen := len(found) == 1 || len(here) == 1 && o.Code == here[0]
+		out.Offices.Options = append(out.Offices.Options, ui.Option{
+			Value: string(o.Code), Label: c.In(o.NameOn(c.Date())), Hint: hint, Chosen: chosen,
+		})
+	}
+	out.Offices = out.Offices.With(faults)
+	return c.Show(out)
+}
+
+// places are the areas above the offices, to narrow the list by; none where there is only one.
+func (h *StartPages) places(c *site.Request, all []directory.Office, chosen string) (out []ui.Option) {
+	seen := map[directory.OfficeCode]bool{}
+	for _, o := range all {
+		up, ok := h.Offices.Office(o.ParentOn(c.Date()))
+		if !ok || seen[up.Code] {
+			continue
+		}
+		seen[up.Code] = true
+		name := cmp.Or(up.PlaceOn(c.Date()), up.NameOn(c.Date()))
+		out = append(out, ui.Option{Value: string(up.Code), Label: c.In(name), Chosen: string(up.Code) == chosen})
+	}
+	if len(out) < 2 && chosen == "" {
+		return nil
+	}
+	fold.Sort(out, func(o ui.Option) string { return o.Label })
+	return out
+}
+
+// Narrow keeps the offices below a place whose name has the words.
+func (h *StartPages) Narrow(c *site.Request, all []directory.Office, query, place string) (out []directory.Office) {
+	want, typed := fold.Name(query), fold.Fold(query)
+	for _, o := range all {
+		if place != "" && string(o.ParentOn(c.Date())) != place {
+			continue
+		}
+		if want == "" || strings.Contains(h.names(o, fold.Name), want) ||
+			strings.Contains(h.names(o, fold.Fold), typed) {
+			out = append(out, o)
+		}
+	}
+	return out
+}
+
+// names are all that an office may be looked for by, folded: its names, old ones too, and those of the offices it has
+// taken over.
+func (h *StartPages) names(o directory.Office, folded func(string) string) string {
+	var names strings.Builder
+	for _, o := range append([]directory.Office{o}, h.Offices.Formerly(o.Code)...) {
+		names.WriteString(folded(o.Place.VI + " " + o.Place.EN))
+		for _, n := range o.Names {
+			names.WriteString(" " + folded(n.Text.VI+" "+n.Text.EN) + " " + folded(n.Place.VI+" "+n.Place.EN))
+		}
+		names.WriteString(" ")
+	}
+	return names.String()
+}
+
+func (h *StartPages) startDo(c *site.Request, who premises.Citizen) error {
+	v, err := c.Post()
+	if err != nil {
+		return err
+	}
+	if !hasDetails(who) {
+		return c.SendToSignIn("/sign-in")
+	}
+	code := directory.OfficeCode(v.Get("office"))
+	if code == "" || code.Validate() != nil {
+		return h.showStart(c, who, v.Get("for"), []ui.Problem{{Field: "office", Text: c.Lang.T("fault.office")}})
+	}
+	if o, ok := h.Offices.Office(code); ok && !h.lookup.Enrolled(c, code) {
+		return &site.Refusal{Code: http.StatusConflict, Page: ui.Absent(c.Lang, c.In(o.NameOn(c.Date())))}
+	}
+	p, err := h.portalPages.Current(c)
+	if err != nil {
+		return err
+	}
+	b := &Beginning{Owner: who, Procedure: p, Whom: v.Get("for")}
+	if err := h.slots.Begin.Fill(c, b); err != nil {
+		return err
+	}
+	if b.Faults != nil {
+		return h.showStart(c, who, b.Whom, b.Faults)
+	}
+	key := "start/" + string(who.ID) + "/" + v.Get("once") + "/" + b.Whom
+	id, err := h.repeats.Once(c.R.Context(), key, func() (string, error) {
+		id, err := h.drafts.Start(c.R.Context(), b.Owner, p.Code, code)
+		if err == nil && b.Then != nil {
+			err = b.Then(id)
+		}
+		return id, err
+	})
+	if err != nil {
+		return err
+	}
+	return c.Redirect("/drafts/" + id + b.FirstStep)
+}

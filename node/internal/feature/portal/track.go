@@ -1,0 +1,143 @@
+package portal
+
+import (
+	"errors"
+	"net/url"
+
+	"motcua/directory"
+	"motcua/directory/input"
+	"motcua/node/dossier"
+	"motcua/node/internal/present"
+	"motcua/node/internal/site"
+	"motcua/node/internal/ui"
+	"motcua/node/ledger"
+	"motcua/node/session"
+	"motcua/node/stamp"
+	"motcua/node/text"
+	"motcua/node/view"
+)
+
+// trackPages tell how far a dossier is to whoever has its code and a proof.
+type trackPages struct {
+	slots *Slots
+
+	gate    *site.Auth
+	limiter *session.Limiter
+	lookup  *site.Lookup
+	portal  *view.Portal
+}
+
+func (h *trackPages) track(c *site.Request) error {
+	h.gate.Greet(c)
+	code := site.Typed(c.R.URL.Query(), "code")
+	return c.Show(Track{Form: ui.Form{Once: site.NewOnce()}, Fields: ui.TrackFields(c.Lang, code, "")})
+}
+
+// trackDo shows where a dossier is. It changes nothing, so it answers by itself: the four digits belong in no address.
+func (h *trackPages) trackDo(c *site.Request) error {
+	h.gate.Greet(c)
+	v, err := c.Post()
+	if err != nil {
+		return err
+	}
+	other := &OtherCode{Code: stamp.CodeIn(site.Typed(v, "code"))}
+	if err := h.slots.OtherCode.Fill(c, other); err != nil {
+		return err
+	}
+	if other.Path != "" {
+		return c.Redirect(other.Path)
+	}
+	code, last, faults := TypedProof(c.Lang, v)
+	alias, mayBeEarlier := dossier.EarlierAlias(code)
+	var misshapen []ui.Problem // said only if the system before did not give this code either
+	if mayBeEarlier && len(faults) == 1 && faults[0].Field == "code" {
+		misshapen, faults = append(faults, ui.Problem{Field: "last", Text: c.Lang.T("earlier.check")}), nil
+	}
+	if len(faults) == 0 && h.limiter.Ask(c.Address()) > 0 {
+		faults = []ui.Problem{{Text: c.Lang.T("fault.too_many")}}
+	}
+	var t view.Track
+	if len(faults) == 0 {
+		t, err = h.portal.Track(c.R.Context(), code, last)
+		if misshapen != nil && directory.CodeOf(err) == directory.Denied {
+			faults = misshapen
+		} else if err != nil {
+			if faults, err = TrackFault(c.Lang, err); err != nil {
+				return err
+			}
+			faults = append(faults, misshapen...)
+		}
+	}
+	if len(faults) > 0 {
+		return c.Show(Track{
+			Form:   ui.Form{Once: site.NewOnce(), Problems: faults},
+			Fields: ui.Beside(ui.TrackFields(c.Lang, code, last), faults),
+		})
+	}
+	if v.Has("calendar") {
+		return sendCalendar(c, t, h.lookup)
+	}
+	out := h.tracked(c, t)
+	if t.Alias == alias && t.Code != input.Code(code) {
+		out.Earlier, code = input.Code(code), t.Code
+	}
+	if out.Contacts = h.lookup.Contacts(c, t.Office, t.Holder); hasDate(t) {
+		out.Calendar, out.Once = []ui.Row{{Label: "code", Value: code}, {Label: "last", Value: last}}, site.NewOnce()
+	}
+	if err := h.slots.Tracked.Fill(c, TrackedSlot{code, t, &out}); err != nil {
+		return err
+	}
+	if t.Status.Ended() {
+		out.Rate, out.Once = []ui.Row{{Label: "code", Value: code}, {Label: "last", Value: last}}, site.NewOnce()
+	}
+	return c.Show(out)
+}
+
+// TypedProof reads a code and the digits that go with it.
+func TypedProof(l text.Lang, v url.Values) (code, last string, faults []ui.Problem) {
+	code = stamp.CodeIn(site.Typed(v, "code"))
+	last, four := site.LastFour(site.Typed(v, "last"))
+	if _, ok := dossier.NormalCode(code); !ok {
+		faults = append(faults, ui.Problem{Field: "code", Text: l.T("fault.code")})
+	}
+	if !four {
+		faults = append(faults, ui.Problem{Field: "last", Text: l.T("fault.last")})
+	}
+	return code, last, faults
+}
+
+// TrackFault words an answer that is no dossier; the error is one that is no answer.
+func TrackFault(l text.Lang, err error) ([]ui.Problem, error) {
+	if _, lost := errors.AsType[*ledger.DossierLost](err); lost {
+		return nil, err
+	}
+	key := ""
+	switch directory.CodeOf(err) {
+	case directory.NotFound, directory.Denied:
+		key = "fault.track"
+	case directory.NoLeader:
+		key = "fault.track_cut"
+	case directory.Exhausted:
+		key = "fault.too_many"
+	default:
+		return nil, err
+	}
+	return []ui.Problem{{Text: l.T(key)}}, nil
+}
+
+func (h *trackPages) tracked(c *site.Request, t view.Track) Tracked {
+	holder := c.OfficeName(t.Holder)
+	if present.Gone(t.Status) {
+		holder = ""
+	}
+	due := present.DueIn(c, t.Status, t.Due)
+	if due == nil && t.Status == dossier.StatusWaiting {
+		due = &ui.Due{Promise: c.Lang.T("due.not_running", holder)}
+	}
+	return Tracked{
+		Code: t.Code, Procedure: c.In(t.Procedure), Root: c.OfficeName(t.Office), Holder: holder,
+		Standing: c.Lang.State(t.Status),
+		Due:      due, AsOf: t.AsOf, Fresh: t.Fresh, Corrected: t.Corrected,
+		Closed: h.lookup.ClosedElsewhere(c, t.Office.Code),
+	}
+}

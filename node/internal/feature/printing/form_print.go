@@ -1,0 +1,153 @@
+package printing
+
+import (
+	"cmp"
+	"net/http"
+	"strings"
+
+	"motcua/crypto/digest"
+	"motcua/directory"
+	"motcua/node/form"
+	"motcua/node/internal/formprint"
+	"motcua/node/internal/heavy"
+	"motcua/node/internal/site"
+	"motcua/node/internal/ui"
+	"motcua/node/office"
+	"motcua/node/premises"
+	"motcua/node/view"
+)
+
+// formPrints give out the form of a procedure as PDF. They read its answers as the pages do, so rights and the record
+// of looks are the same.
+type formPrints struct {
+	desk       *view.Desk
+	drafts     *office.Drafts
+	portal     *view.Portal
+	offices    site.OfficeTables
+	procedures site.ProcedureTables
+}
+
+func SendForm(c *site.Request, f formprint.Filing) error {
+	var file []byte
+	err := c.Pool.Do(c.R.Context(), func(*heavy.Turn) (err error) { file, err = f.PDF(); return err })
+	if err != nil {
+		return err
+	}
+	return site.SendPDF(c, f.Name(), file)
+}
+
+// blank is the form in force, for anybody.
+func (h *formPrints) blank(c *site.Request) error {
+	p, ok := h.procedures.Current(c.R.PathValue("code"), c.Date())
+	if !ok {
+		return site.ErrNotFound
+	}
+	return SendForm(c, formprint.Filing{Procedure: p})
+}
+
+func (h *formPrints) draft(c *site.Request, who premises.Citizen) error {
+	d, err := h.drafts.View(c.R.Context(), who, c.R.PathValue("id"))
+	if err != nil {
+		return err
+	}
+	f := formprint.Filing{Procedure: d.Procedure, Answers: d.Answers}
+	subject, filer := d.For.People(who)
+	if f.Applicant = subject; filer != nil {
+		f.Filer = filer.Person
+	}
+	return SendForm(c, f.Addressed(d.Office.Code, d.Office.Code, c.Now(), h.offices.Office))
+}
+
+func (h *formPrints) mine(c *site.Request, who premises.Citizen) error {
+	v, err := h.portal.MyDossier(c.R.Context(), who, c.R.PathValue("code"))
+	switch code := directory.CodeOf(err); {
+	case code == directory.Invalid:
+		return site.ErrNotFound
+	case code == directory.NoLeader, err == nil && len(v.Answers) == 0: // only where it stands is known here
+		return &site.Refusal{Code: http.StatusServiceUnavailable, Page: ui.Unreached(c.Lang)}
+	case err != nil:
+		return err
+	}
+	return h.dossier(c, v)
+}
+
+func (h *formPrints) atDesk(c *site.Request, a directory.Account) error {
+	chain, err := digest.Parse(c.R.PathValue("chain"))
+	if err != nil {
+		return site.ErrNotFound
+	}
+	v, err := h.desk.Dossier(c.R.Context(), a, chain)
+	if err != nil {
+		return err
+	}
+	return h.dossier(c, v)
+}
+
+func (h *formPrints) dossier(c *site.Request, v view.Dossier) error {
+	if _, err := form.Compile(v.Procedure.Form); err != nil {
+		return site.ErrNotFound
+	}
+	root := cmp.Or(v.Asker.Code, v.Office.Code)
+	return SendForm(c, formprint.OfDossier(v.Sheet, v.Procedure, root, c.Now(), h.offices.Office))
+}
+
+// OfferForm offers the print of a procedure's form, and says who signs it if several do. It is nil where this node
+// cannot read the form.
+func OfferForm(c *site.Request, label, address string, p directory.Procedure, answers []byte) *ui.Print {
+	f, err := form.Compile(p.Form)
+	if err != nil {
+		return nil
+	}
+	out := &ui.Print{Label: label, A4: c.Base() + address}
+	var who []string
+	if len(f.Values(answers)) == 0 {
+		for _, role := range f.Roles() {
+			who = append(who, c.In(role))
+		}
+		if len(who) > 1 {
+			out.Hint = c.Lang.T("formprint.may_sign", strings.Join(who, "; "))
+		}
+		if f.About().Source == "" {
+			out.Hint = strings.TrimSpace(out.Hint + " " + c.Lang.T("formprint.unofficial"))
+		}
+		return out
+	}
+	for _, s := range f.Signers(answers) {
+		if who = append(who, c.In(s.Label)); s.Name != "" {
+			who[len(who)-1] = s.Name + " (" + c.In(s.Label) + ")"
+		}
+	}
+	if len(who) > 1 {
+		out.Hint = c.Lang.T("formprint.must_sign", strings.Join(who, "; "))
+	}
+	return out
+}
+
+func offerDraftForm(c *site.Request, d view.Draft) *ui.Print {
+	return OfferForm(c, c.Lang.T("formprint.draft"), "/drafts/"+d.ID+"/print", d.Procedure, d.Answers)
+}
+
+func HasAnswers(v view.Dossier) bool {
+	f, err := form.Compile(v.Procedure.Form)
+	return err == nil && len(f.Values(v.Answers)) > 0
+}
+
+// offerMyForm offers an applicant the form of a dossier, if it was typed.
+func offerMyForm(c *site.Request, code string, v view.Dossier) *ui.Print {
+	if !HasAnswers(v) {
+		return nil
+	}
+	return OfferForm(c, c.Lang.T("formprint.draft"), "/dossiers/"+code+"/print", v.Procedure, v.Answers)
+}
+
+// OfferDeskForm offers the form of a dossier, also one that only its paper has filled in.
+func OfferDeskForm(c *site.Request, v view.Dossier) []ui.Print {
+	label := c.Lang.T("formprint.filled")
+	if !HasAnswers(v) {
+		label = c.Lang.T("formprint.blank_desk")
+	}
+	if p := OfferForm(c, label, "/desk/print/"+v.Chain.String(), v.Procedure, v.Answers); p != nil {
+		return []ui.Print{*p}
+	}
+	return nil
+}

@@ -1,0 +1,73 @@
+// Package printing is the pages of printing: letters and slips, filled forms, the follow-up book and hand-over sheets.
+package printing
+
+import (
+	"motcua/node/internal/feature/desk"
+	"motcua/node/internal/feature/portal"
+	"motcua/node/internal/feature/search"
+	"motcua/node/internal/site"
+)
+
+// Mount mounts letters and slips, printed forms, the follow-up book and hand-over sheets.
+func Mount(h *site.Host, inSearch *search.Feature, atPortal *portal.Feature, atDesk *desk.Feature) {
+	o, applicant := h.Office, h.Auth.Applicant
+	letters := &letterPages{desk: &o.Desk, press: &o.Press}
+	h.Portal("GET /dossiers/{code}/sheets/{letter}", applicant(letters.mine))
+	h.Desk("GET /desk/slips/{code}", letters.slip)
+	h.Desk("GET /desk/slips/{code}/pdf", letters.slipPDF)
+	h.Desk("GET /desk/letters/{chain}/{letter}", letters.letter)
+	h.Desk("GET /desk/sheets/{chain}/{letter}", letters.pdf)
+
+	forms := &formPrints{
+		desk: &o.Desk, drafts: &o.Drafts, portal: &o.Portal, offices: h.Offices, procedures: h.Procedures,
+	}
+	h.Portal("GET /procedures/{code}/print", forms.blank)
+	h.Portal("GET /drafts/{id}/print", atPortal.Drafts.OrSubmitted(forms.draft))
+	h.Portal("GET /dossiers/{code}/print", applicant(forms.mine))
+	h.Desk("GET /desk/print/{chain}", forms.atDesk)
+
+	mountRegisters(h)
+	offerPrints(inSearch, atPortal, atDesk)
+}
+
+func mountRegisters(h *site.Host) {
+	o := h.Office
+	p := &registerPages{
+		edition: h.Edition, phones: &o.Press, press: &o.Press, procedures: h.Procedures, rights: &o.Rights,
+	}
+	h.Desk("GET /desk/registers", p.list)
+	h.Desk("GET /desk/registers/{id}", p.pdf)
+	h.Desk("GET /desk/registers/phone", p.phone)
+	h.Desk("POST /desk/registers/phone", p.phoneDo)
+	h.Desk("GET /desk/registers/book", p.book)
+	h.Desk("POST /desk/registers/book", p.bookDo)
+	h.Desk("GET /desk/registers/hand-over", p.handOver)
+	h.Desk("POST /desk/registers/hand-over", p.handOverDo)
+	h.Menu.Link(site.MenuWork, 20, "registers.title", "/desk/registers", nil)
+}
+
+// offerPrints puts the links to what can be printed on the pages of procedures, drafts and dossiers.
+func offerPrints(inSearch *search.Feature, atPortal *portal.Feature, atDesk *desk.Feature) {
+	inSearch.Slots.Procedure.Add(func(c *site.Request, s search.ProcedureSlot) error {
+		if p := s.Procedure; !s.Page.Ended {
+			s.Page.Blank = OfferForm(c, c.Lang.T("formprint.blank"), "/procedures/"+p.Code+"/print", p, nil)
+		}
+		return nil
+	})
+	atPortal.Slots.Check.Add(func(c *site.Request, s portal.DraftSlot[portal.Check]) error {
+		s.Page.Print = offerDraftForm(c, s.Draft)
+		return nil
+	})
+	atPortal.Slots.Dossier.Add(func(c *site.Request, s portal.DossierSlot) error {
+		s.Page.Prints, s.Page.Filled = myLetterLinks(c, s.Page.Code, s.Dossier), offerMyForm(c, s.Page.Code, s.Dossier)
+		return nil
+	})
+	atDesk.Slots.Submission.Add(func(c *site.Request, s desk.DossierSlot[desk.Submission]) error {
+		s.Page.Prints = letterLinks(c, s.Dossier)
+		return nil
+	})
+	atDesk.Slots.Dossier.Add(func(c *site.Request, s desk.DossierSlot[desk.DeskDossier]) error {
+		s.Page.Prints = letterLinks(c, s.Dossier)
+		return nil
+	})
+}

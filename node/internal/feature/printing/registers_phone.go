@@ -1,0 +1,40 @@
+package printing
+
+import (
+	"regexp"
+
+	"motcua/directory"
+	"motcua/directory/input"
+	"motcua/node/internal/site"
+	"motcua/node/internal/ui"
+)
+
+// printedPhone is a number as an office writes it: also a short hotline, and with an extension behind it.
+var printedPhone = regexp.MustCompile(`^([+( .)-]*\d){4}.{0,50}$`)
+
+func (h *registerPages) phone(c *site.Request, a directory.Account) error {
+	if err := h.rights.RequireAdmin("phone", a); err != nil {
+		return err
+	}
+	phone, err := h.phones.Phone()
+	if err != nil {
+		return err
+	}
+	return c.AskForm(PhoneForm(c.Lang, phone, c.Base()+registersPath), nil)
+}
+
+func (h *registerPages) phoneDo(c *site.Request, a directory.Account) error {
+	v, err := c.Post()
+	if err != nil {
+		return err
+	}
+	phone := input.Plain(v.Get("phone"))
+	if phone != "" && (len(phone) > 100 || !printedPhone.MatchString(phone)) {
+		faults := []ui.Problem{{Field: "phone", Text: c.Lang.T("registers.bad_phone")}}
+		return c.AskForm(PhoneForm(c.Lang, phone, c.Base()+registersPath), faults)
+	}
+	if err := h.phones.SetPhone(c.R.Context(), a, phone); err != nil {
+		return err
+	}
+	return c.Redirect(registersPath)
+}

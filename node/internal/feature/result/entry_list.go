@@ -1,0 +1,90 @@
+package result
+
+import (
+	"cmp"
+	"slices"
+	"time"
+
+	"motcua/directory"
+	"motcua/node/act"
+	outagepages "motcua/node/internal/feature/outage"
+	"motcua/node/internal/present"
+	"motcua/node/internal/registry"
+	"motcua/node/internal/site"
+	"motcua/node/internal/ui"
+	"motcua/node/ledger"
+	"motcua/node/outage"
+)
+
+const EntriesPath = "/desk/entries"
+
+type latestOutages interface {
+	Latest() ([]outage.Outage, error)
+}
+
+// waiting lists what is not entered, and the outages during which any of it has waited.
+func (h *entryPages) waiting(a directory.Account) (lines []registry.Line, down []outage.Outage, err error) {
+	if lines, err = h.registry.Waiting(a); err != nil || len(lines) == 0 {
+		return nil, nil, err
+	}
+	down, err = h.outages.Latest()
+	return lines, slices.DeleteFunc(down, func(o outage.Outage) bool { return !waitedIn(lines[0], o) }), err
+}
+
+func waitedIn(l registry.Line, o outage.Outage) bool { return o.To == 0 || l.Row.Accepted < o.To }
+
+// counts is an alarm after an outage, and for what was approved without an entry.
+func (h *entryPages) counts(c *site.Request, a directory.Account) ([]ui.Count, error) {
+	lines, down, err := h.waiting(a)
+	alarm := len(down) > 0 || slices.ContainsFunc(lines, func(l registry.Line) bool { return l.Approved })
+	return []ui.Count{{Label: c.Lang.T("entry.list"), URL: c.Base() + EntriesPath, N: len(lines), Alarm: alarm}}, err
+}
+
+func (h *entryPages) list(c *site.Request, a directory.Account) error {
+	lines, down, err := h.waiting(a)
+	if err != nil {
+		return err
+	}
+	list := ui.TillList{Title: c.Lang.N("entry.count", len(lines)), Empty: c.Lang.T("entry.none"), Heads: []string{
+		c.Lang.T("col.code"), c.Lang.T("col.applicant"), c.Lang.T("col.procedure"), c.Lang.T("entry.accepted"),
+		c.Lang.T("col.due"),
+	}}
+	some, pages := site.Paged(c, EntriesPath, "page", lines)
+	for _, l := range some {
+		list.Rows = append(list.Rows, h.cells(c, a, l, down))
+	}
+	out := ui.TillPage{
+		Heading: c.Lang.T("entry.list"), Back: c.Base() + "/desk", Text: c.Lang.T("entry.list_text"),
+		Lists: []ui.TillList{list},
+	}
+	for _, o := range down[:min(len(down), 3)] {
+		out.Warnings = append(out.Warnings, c.Lang.T("entry.outage", o.System, outagepages.OutagePeriod(c, o)))
+	}
+	out.Links = slices.DeleteFunc([]ui.Link{
+		{URL: pages.Before, Label: c.Lang.T("entry.before")}, {URL: pages.After, Label: c.Lang.T("entry.after")},
+	}, func(l ui.Link) bool { return l.URL == "" })
+	return c.Show(out)
+}
+
+func (h *entryPages) cells(c *site.Request, a directory.Account, l registry.Line, down []outage.Outage) []ui.TillCell {
+	r, rg := l.Row, h.registry
+	p, _ := rg.Catalogue.Procedure(r.Procedure, r.ProcVersion)
+	accepted := time.UnixMilli(r.Accepted)
+	code := ui.TillCell{Text: ledger.LineCode(*r), URL: c.Base() + "/desk/dossiers/" + r.Chain.String()}
+	if h.drafts.MayDraft(a, p) {
+		code.URL += "/" + act.Of(act.Registered).Name
+	}
+	since, due := ui.TillCell{Text: c.Lang.Time(accepted)}, ui.TillCell{Text: c.Lang.T("entry.approved")}
+	if i := slices.IndexFunc(down, func(o outage.Outage) bool { return waitedIn(l, o) }); i >= 0 {
+		since.Small = c.Lang.T("entry.in_outage", down[i].System)
+	}
+	if at := time.Unix(r.Due, 0); !l.Approved && r.Due > 0 {
+		due = ui.TillCell{Text: c.Lang.Time(at), Small: c.Lang.Left(at, c.Now())}
+	} else if !l.Approved {
+		due.Text = present.OrDash("")
+	}
+	system := rg.Routes.ResultKinds(directory.DateOf(accepted)).Of(r.Procedure).System
+	return []ui.TillCell{
+		code, {Text: r.Applicant}, {Text: cmp.Or(c.In(p.Name), r.Procedure), Small: c.In(system.Name)}, since, due,
+	}
+}

@@ -1,0 +1,39 @@
+package result
+
+import (
+	"motcua/node/internal/feature/desk"
+	"motcua/node/internal/ui"
+	"motcua/node/text"
+)
+
+// CopyScript copies a value to the clipboard.
+func CopyScript() ui.Style { return ui.ScriptNamed("copy") }
+
+// Registering sets the answers out for a ministry's register, beside the form that records what comes back.
+type Registering struct {
+	desk.Do
+	System   string // the register's name
+	Order    string // where the order of Parts comes from
+	Warnings []string
+	Parts    []ui.Group // a row without a value was not answered
+	Recorded []ui.Row   // of the entry before
+	Links    []ui.Link
+}
+
+func (Registering) PageFile() string             { return "entry" }
+func (p Registering) PageTitle(text.Lang) string { return p.Heading }
+
+// CopyScript is the address of its script.
+func (Registering) CopyScript() string { return CopyScript().Path }
+
+// EntryFields ask for what a ministry's register has given.
+func EntryFields(l text.Lang, typed func(string) string) []ui.Field {
+	line := func(name, label string) ui.Field {
+		return ui.Field{Name: name, Label: l.T(label), Kind: ui.TextField, Value: typed(name), Max: 60, Auto: "off"}
+	}
+	volume := line("volume", "entry.volume")
+	volume.Optional = true
+	return []ui.Field{line("number", "entry.number"), volume, ui.DayField(l, "day", "entry.day", typed("day")), {
+		Name: "file", Label: l.T("entry.file"), Hint: l.T("entry.file_how"), Kind: ui.FileField,
+	}}
+}

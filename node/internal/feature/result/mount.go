@@ -1,0 +1,109 @@
+// Package result is the pages of results: draft, review, signature and outgoing number, or the entry in a ministry's
+// register.
+package result
+
+import (
+	"slices"
+
+	"motcua/directory"
+	"motcua/node/act"
+	"motcua/node/internal/feature/desk"
+	"motcua/node/internal/feature/search"
+	"motcua/node/internal/site"
+	"motcua/node/internal/ui"
+)
+
+// Mount mounts the way of a result: its draft, review, signature and number, or its entry in a register.
+func Mount(h *site.Host, inSearch *search.Feature, atDesk *desk.Feature) {
+	o, q := h.Office, &h.Office.Proposals
+	entries := &entryPages{registry: &o.Registry, drafts: q.Drafts, outages: &o.Outages}
+	proposals := &proposalPages{
+		drafts: q.Drafts, queue: q, made: h.Downloads, dossierPages: atDesk.Dossiers, trails: atDesk.Trails,
+	}
+	h.Job(o.Recalls.Jobs()...)
+	h.Desk("GET "+EntriesPath, entries.list)
+	h.Menu.Link(site.MenuWork, 90, "entry.list", EntriesPath, nil)
+	h.Menu.Attend(30, entries.counts)
+	mountResultActs(atDesk, &resultActs{results: &o.Results, queue: q, entries: entries})
+	proposals.mount(h)
+	mountSigning(h)
+
+	inSearch.Slots.Procedure.Add(func(c *site.Request, s search.ProcedureSlot) error {
+		s.Page.Origin = ResultKindWords(c, o.Routes.ResultKinds(c.Date()), s.Procedure)
+		return nil
+	})
+	atDesk.Slots.Dossier.Add(func(c *site.Request, s desk.DossierSlot[desk.DeskDossier]) error {
+		s.Page.Delivery = append(entryGroups(c, s.Dossier), s.Page.Delivery...)
+		s.Page.News = append(s.Page.News, entryWarnings(c.Lang, s.Dossier)...)
+		s.Page.Acts = proposals.withButton(c, s.Actor, s.Dossier, s.Page.Acts)
+		return nil
+	})
+}
+
+func mountResultActs(atDesk *desk.Feature, h *resultActs) {
+	atDesk.Acts.Handle(act.Decided, h.withResult(h.decideResult))
+	atDesk.Acts.Handle(act.Corrected, h.withResult(h.correctResult))
+	atDesk.Acts.Handle(act.Recalled, desk.ActHandler{Do: h.recallResult})
+	atDesk.Acts.Handle(act.Registered, desk.ActHandler{Do: h.entries.recordEntry, Show: h.entries.showEntry})
+	atDesk.Acts.Field(act.Result, desk.ActField{Show: h.resultFields, Read: readResult, Files: true})
+	atDesk.Acts.Field(act.ResultGiven, desk.ActField{Show: givenFields, Read: readGiven})
+	atDesk.Acts.Field(act.RegisterEntry, desk.ActField{Show: h.entries.entryFields, Read: readEntry, Files: true})
+	atDesk.Slots.Act.Add(func(_ *site.Request, s desk.ActSlot) error {
+		s.Page.Preview = slices.ContainsFunc(s.Page.Fields, func(f ui.Field) bool { return f.Name == site.PINControl })
+		return nil
+	})
+}
+
+func (p *proposalPages) mount(h *site.Host) {
+	const at = "/desk/dossiers/{chain}"
+	h.Desk("GET "+at+"/draft", p.about((*proposalRequest).draft))
+	h.Desk("POST "+at+"/draft", p.about((*proposalRequest).save))
+	h.Desk("GET "+at+"/draft/pdf", p.about((*proposalRequest).pdf))
+	h.Desk("GET "+at+"/draft/source", p.about((*proposalRequest).source))
+	h.Desk("GET "+at+"/draft/entry", p.about((*proposalRequest).entryFile))
+	h.Desk("GET "+at+"/review", p.about((*proposalRequest).review))
+	h.Desk("POST "+at+"/review/tick", p.about((*proposalRequest).tick))
+	h.Desk("POST "+at+"/review/back", p.about((*proposalRequest).sendBack))
+}
+
+// mountSigning mounts the signatory's queue and the office's templates.
+func mountSigning(h *site.Host) {
+	o, q := h.Office, &h.Office.Proposals
+	beyondDesk := func(a directory.Account) bool {
+		return slices.ContainsFunc(o.Roles(a), func(r directory.Role) bool { return r != directory.DeskOfficer })
+	}
+	signing := &signingPages{
+		queue: q, made: h.Downloads, team: &o.Team, batches: site.NewRepeats(),
+		book: &outgoingPages{register: q.Drafts.Outgoing, made: h.Downloads},
+	}
+	h.Desk("GET "+SigningPath, signing.list)
+	h.Desk("POST "+SigningPath, signing.sign)
+	h.Menu.Link(site.MenuWork, 60, "proposal.queue", SigningPath, beyondDesk)
+	h.Menu.Attend(10, signing.counts)
+	mountOutgoing(h, signing)
+
+	templates := &templatePages{templates: q.Drafts.Templates, made: h.Downloads, procedures: h.Procedures}
+	h.Desk("GET "+TemplatesPath, templates.list)
+	h.Desk("POST "+TemplatesPath, templates.put)
+	h.Desk("GET "+TemplatesPath+"/file", templates.file)
+	h.Menu.Link(site.MenuOffice, 50, "template.title", TemplatesPath, beyondDesk)
+}
+
+// mountOutgoing mounts the book of outgoing numbers, and the work of the records clerk.
+func mountOutgoing(h *site.Host, signing *signingPages) {
+	book, clerk := signing.book, clerkPages{signing}
+	h.Desk("GET "+OutgoingPath, book.list)
+	h.Desk("GET "+OutgoingPath+"/pdf", book.pdf)
+	h.Desk("GET "+OutgoingPath+"/last", book.last)
+	h.Desk("POST "+OutgoingPath+"/last", book.lastDo)
+	h.Desk("GET "+OutgoingPath+"/settings", book.settings)
+	h.Desk("POST "+OutgoingPath+"/settings", book.settingsDo)
+	h.Desk("GET "+IssuePath, clerk.list)
+	h.Desk("POST "+IssuePath, clerk.issue)
+	h.Desk("GET "+IssuePath+"/{chain}", clerk.one)
+	h.Desk("GET "+IssuePath+"/{chain}/pdf", clerk.pdf)
+	h.Desk("POST "+IssuePath+"/{chain}/back", clerk.sendBack)
+	h.Menu.Link(site.MenuWork, 70, "clerk.title", IssuePath, book.register.IsClerk)
+	h.Menu.Link(site.MenuWork, 80, "outgoing.title", OutgoingPath, nil)
+	h.Menu.Attend(20, clerk.counts)
+}

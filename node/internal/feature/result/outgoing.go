@@ -1,0 +1,312 @@
+package result
+
+import (
+	"cmp"
+	"errors"
+	"net/url"
+	"slices"
+	"strconv"
+	"strings"
+	"time"
+
+	"motcua/directory"
+	"motcua/node/dossier"
+	"motcua/node/internal/outgoing"
+	"motcua/node/internal/serial"
+	"motcua/node/internal/site"
+	"motcua/node/internal/ui"
+	"motcua/node/printout"
+	"motcua/node/text"
+)
+
+// outgoingPages show, print and set up the register of outgoing documents.
+type outgoingPages struct {
+	register *outgoing.Register
+	made     *site.Downloads
+}
+
+const OutgoingPath = "/desk/outgoing"
+
+// shownSeries is the part of the register that an address asks for.
+type shownSeries struct {
+	serial.Series
+	month int // 0 for all
+	all   []outgoing.Standing
+	own   outgoing.Standing
+	lines []outgoing.Line
+}
+
+func (h *outgoingPages) asked(c *site.Request, a directory.Account) (s shownSeries, err error) {
+	q := c.R.URL.Query()
+	s.Year, _ = strconv.Atoi(q.Get("year"))
+	s.month, _ = strconv.Atoi(q.Get("month"))
+	s.Year = cmp.Or(s.Year, c.Date().Time().Year())
+	if s.Year < 0 || s.Year > 9999 || s.month < 0 || s.month > 12 {
+		return s, site.ErrNotFound
+	}
+	if s.all, err = h.register.Standings(s.Year); err != nil {
+		return s, err
+	}
+	kind := q.Get("kind")
+	i := slices.IndexFunc(s.all, func(x outgoing.Standing) bool { return x.Sign == kind || kind == "" && x.Used })
+	if i < 0 && kind != "" {
+		s.all, i = append(s.all, outgoing.Standing{Kind: outgoing.Kind{Sign: kind}}), len(s.all)
+	}
+	s.own = s.all[max(i, 0)]
+	s.Kind = s.own.Sign
+	s.lines, err = h.register.Lines(a, s.Series)
+	s.lines = slices.DeleteFunc(s.lines, func(l outgoing.Line) bool {
+		return s.month != 0 && (l.At == 0 || int(time.UnixMilli(l.At).In(directory.Zone).Month()) != s.month)
+	})
+	return s, err
+}
+
+func kindName(k outgoing.Kind) string {
+	if k.Name == "" {
+		return k.Sign
+	}
+	return k.Name + " (" + k.Sign + ")"
+}
+
+func (s shownSeries) title(l text.Lang) string {
+	title := l.T("outgoing.series", kindName(s.own.Kind), s.Year)
+	if s.month != 0 {
+		return l.T("outgoing.of_month", title, s.month)
+	}
+	return title
+}
+
+func kindField(l text.Lang, all []outgoing.Standing, chosen string) ui.Field {
+	f := ui.Field{Name: "kind", Label: l.T("outgoing.kind"), Kind: ui.SelectField}
+	for _, s := range all {
+		f.Options = append(f.Options, ui.Option{Value: s.Sign, Label: kindName(s.Kind), Chosen: s.Sign == chosen})
+	}
+	return f
+}
+
+func (s shownSeries) query(l text.Lang) []ui.Field {
+	month := ui.Field{Name: "month", Label: l.T("outgoing.month"), Kind: ui.SelectField}
+	for m := range 13 {
+		month.Options = append(month.Options, ui.Option{
+			Value: strconv.Itoa(m), Label: strconv.Itoa(m), Chosen: m == s.month,
+		})
+	}
+	month.Options[0].Label = l.T("outgoing.all_year")
+	year := ui.Field{
+		Name: "year", Label: l.T("outgoing.year"), Value: strconv.Itoa(s.Year), Width: "s", Mode: "numeric",
+	}
+	return []ui.Field{kindField(l, s.all, s.Kind), year, month}
+}
+
+// links lead to the series that are in use.
+func (s shownSeries) links(c *site.Request) (out []ui.Link) {
+	for _, x := range s.all {
+		if x.Used || x.Sign == outgoing.Decision {
+			q := url.Values{"kind": {x.Sign}, "year": {strconv.Itoa(s.Year)}}
+			out = append(out, ui.Link{URL: c.Base() + OutgoingPath + "?" + q.Encode(), Label: kindName(x.Kind)})
+		}
+	}
+	return out
+}
+
+func (h *outgoingPages) list(c *site.Request, a directory.Account) error {
+	s, err := h.asked(c, a)
+	if err = cmp.Or(err, site.FitsWorkbook(c, len(s.lines))); err != nil {
+		return err
+	}
+	if site.WantsWorkbook(c) {
+		return h.export(c, s)
+	}
+	out := ui.Docket{
+		Heading: c.Lang.T("outgoing.title"), Text: c.Lang.T("outgoing.lead"), Query: s.query(c.Lang),
+		List: &ui.TillList{Title: s.title(c.Lang), Empty: c.Lang.T("outgoing.empty")},
+	}
+	if out.Rows, err = h.facts(c, s); err != nil {
+		return err
+	}
+	if s.own.Lost && s.Year == c.Date().Time().Year() {
+		out.Warnings = []string{c.Lang.T("outgoing.lost", s.own.Next)}
+	}
+	out.Buttons, out.Links = h.buttons(c, a, s), s.links(c)
+	heads := bookHeads(c.Lang)
+	out.List.Heads = append(heads[:5], heads[9])
+	slices.Reverse(s.lines)
+	s.lines, out.Pages = site.Paged(c, OutgoingPath, "page", s.lines)
+	for _, l := range s.lines {
+		out.List.Rows = append(out.List.Rows, bookCells(c, l))
+	}
+	return c.Show(out)
+}
+
+func (h *outgoingPages) facts(c *site.Request, s shownSeries) (out []ui.Row, err error) {
+	settings, errSettings := h.register.Settings()
+	staff, err := h.register.Staff()
+	var clerks []string
+	for _, a := range staff {
+		if slices.Contains(settings.Clerks, a.ID) {
+			clerks = append(clerks, a.Name)
+		}
+	}
+	by := c.Lang.T("outgoing.at_sign")
+	if len(settings.Clerks) > 0 {
+		by = c.Lang.T("outgoing.by_clerk", cmp.Or(strings.Join(clerks, ", "), "–"))
+	}
+	if s.Year == c.Date().Time().Year() && s.own.Next != "" {
+		out = append(out, ui.Row{Label: c.Lang.T("outgoing.next"), Value: s.own.Next})
+	}
+	return append(out, ui.Row{Label: c.Lang.T("outgoing.given_by"), Value: by}), errors.Join(errSettings, err)
+}
+
+func (h *outgoingPages) buttons(c *site.Request, a directory.Account, s shownSeries) (out []ui.Link) {
+	at := c.Base() + OutgoingPath
+	q := url.Values{"kind": {s.Kind}, "year": {strconv.Itoa(s.Year)}, "month": {strconv.Itoa(s.month)}}.Encode()
+	if h.register.IsClerk(a) {
+		out = append(out, ui.Link{URL: c.Base() + IssuePath, Label: c.Lang.T("clerk.title")})
+	}
+	if len(s.lines) > 0 {
+		out = append(out, ui.Link{URL: at + "/pdf?" + q, Label: c.Lang.T("outgoing.print")}, site.WorkbookLink(c, "all"))
+	}
+	if h.register.MaySetLast(a) {
+		out = append(out, ui.Link{URL: at + "/last?kind=" + url.QueryEscape(s.Kind), Label: c.Lang.T("outgoing.go_on")})
+	}
+	if h.register.Leads(a) {
+		out = append(out, ui.Link{URL: at + "/settings", Label: c.Lang.T("outgoing.settings")})
+	}
+	return out
+}
+
+// bookHeads are the ten columns of Decree 30/2020, annex IV.
+func bookHeads(l text.Lang) []string {
+	return []string{
+		l.T("outgoing.c_number"), l.T("outgoing.c_day"), l.T("outgoing.c_subject"), l.T("outgoing.c_signer"),
+		l.T("outgoing.c_to"), l.T("outgoing.c_keeper"), l.T("outgoing.c_copies"), l.T("outgoing.c_sent"),
+		l.T("outgoing.c_receipt"), l.T("outgoing.c_remark"),
+	}
+}
+
+// bookRow fills in the columns that the node knows. The others are for the hand.
+func bookRow(l text.Lang, x outgoing.Line) []string {
+	row := make([]string, len(bookHeads(l)))
+	if r := x.Run; r.Cause != "" {
+		if row[0], row[2] = outgoing.Digits(r.First), runWords(l, r); r.Last > r.First {
+			row[0] += " – " + outgoing.Digits(r.Last)
+		}
+		return row
+	}
+	d := x.Of
+	subject := d.Title + ": " + x.Subject.VI + "\n" + l.T("outgoing.dossier", d.Code)
+	copy(row, []string{d.Number, l.Date(time.UnixMilli(x.At)), subject, d.Signatory, d.Recipient})
+	row[9] = strings.Join(remarksOf(l, x), "\n")
+	return row
+}
+
+func runWords(l text.Lang, r serial.Run) string {
+	switch r.Cause {
+	case serial.Paper:
+		return l.T("outgoing.run_paper", r.By, l.Date(time.UnixMilli(r.At)))
+	case serial.Lost:
+		return l.T("outgoing.run_lost")
+	case serial.Open:
+		return l.T("outgoing.run_open")
+	}
+	return l.T("outgoing.run_elsewhere")
+}
+
+func remarksOf(l text.Lang, x outgoing.Line) (out []string) {
+	switch day := l.Date(time.UnixMilli(x.Amended.At)); {
+	case x.Amended.Corrected:
+		out = append(out, l.T("outgoing.replaced", day))
+	case !x.Amended.IsZero():
+		out = append(out, l.T("outgoing.recalled", day))
+	}
+	if x.Of.Corrects != "" {
+		out = append(out, l.T("outgoing.corrects"))
+	}
+	if x.Of.Clerk != "" {
+		out = append(out, l.T("outgoing.by_clerk", x.Of.Clerk))
+	}
+	if x.Of.Typed {
+		out = append(out, l.T("outgoing.typed"))
+	}
+	if !x.Of.Digital {
+		out = append(out, l.T("outgoing.unsigned"))
+	}
+	return out
+}
+
+func bookCells(c *site.Request, x outgoing.Line) (out []ui.TillCell) {
+	row := bookRow(c.Lang, x)
+	for _, cell := range append(row[:5], row[9]) {
+		first, rest, _ := strings.Cut(cell, "\n")
+		out = append(out, ui.TillCell{Text: first, Small: strings.ReplaceAll(rest, "\n", "; ")})
+	}
+	if !x.Of.Chain.IsZero() {
+		out[0].URL = c.Base() + "/desk/dossiers/" + x.Of.Chain.String()
+	}
+	return out
+}
+
+func (h *outgoingPages) export(c *site.Request, s shownSeries) error {
+	rows := make([][]any, len(s.lines))
+	for i, l := range s.lines {
+		for _, cell := range bookRow(c.Lang, l) {
+			rows[i] = append(rows[i], cell)
+		}
+	}
+	return h.made.SendTable(c, c.Lang.T("outgoing.title")+" "+s.title(c.Lang), bookHeads(c.Lang), rows)
+}
+
+// pdf prints a series in Vietnamese.
+func (h *outgoingPages) pdf(c *site.Request, a directory.Account) error {
+	s, err := h.asked(c, a)
+	if err != nil {
+		return err
+	}
+	vi, table := text.VI, &printout.Table{}
+	widths := []int{12, 9, 26, 11, 12, 8, 6, 7, 6, 12}
+	for i, head := range bookHeads(vi) {
+		table.Columns = append(table.Columns, printout.Column{Head: head, Width: widths[i]})
+	}
+	for _, l := range s.lines {
+		table.Rows = append(table.Rows, bookRow(vi, l))
+	}
+	sheet := printout.Sheet{
+		Issuer: h.register.Head().Name, Nation: vi.T("sheet.nation"), Motto: vi.T("sheet.motto"), Wide: true,
+		Title: vi.T("outgoing.book"), Subtitle: s.title(vi), Blocks: []printout.Block{{Table: table}}, At: c.Now().Unix(),
+	}
+	var file []byte
+	if err := site.InPool(c, func() (err error) {
+		file, err = printout.PDF(sheet, printout.A4)
+		return err
+	}); err != nil {
+		return err
+	}
+	return site.SendPDF(c, sheet.Title+" "+sheet.Subtitle+".pdf", file)
+}
+
+// warnings say before a signing that a series is about to begin, or to leave numbers out. Titles are those of the
+// documents that the register will number.
+func (h *outgoingPages) warnings(c *site.Request, titles []string) (out []string, err error) {
+	if len(titles) == 0 {
+		return nil, nil
+	}
+	all, err := h.register.Standings(c.Date().Time().Year())
+	for _, s := range all {
+		switch {
+		case !slices.ContainsFunc(titles, func(title string) bool { return outgoing.KindOf(title) == s.Sign }):
+		case s.Lost:
+			out = append(out, c.Lang.T("outgoing.lost", s.Next))
+		case !s.Used:
+			out = append(out, c.Lang.T("outgoing.first", s.Next))
+		}
+	}
+	return out, err
+}
+
+// ruleFault puts a rule beside a control; any other error stays one.
+func ruleFault(c *site.Request, control string, err error) ([]ui.Problem, error) {
+	if rule, ok := errors.AsType[*dossier.Rule](err); ok {
+		return []ui.Problem{{Field: control, Text: c.In(rule.Message)}}, nil
+	}
+	return nil, err
+}

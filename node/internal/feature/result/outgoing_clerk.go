@@ -1,0 +1,191 @@
+package result
+
+import (
+	"errors"
+	"net/http"
+	"slices"
+
+	"motcua/crypto/digest"
+	"motcua/directory"
+	"motcua/node/blob"
+	"motcua/node/internal/feature/scanning"
+	"motcua/node/internal/site"
+	"motcua/node/internal/ui"
+	"motcua/node/people"
+	"motcua/node/proposal"
+	"motcua/node/text"
+)
+
+// clerkPages list what is signed and waits for the records clerk, and issue it.
+type clerkPages struct{ *signingPages }
+
+const IssuePath = OutgoingPath + "/issue"
+
+func (h clerkPages) counts(c *site.Request, a directory.Account) ([]ui.Count, error) {
+	if !h.book.register.MayIssue(a) {
+		return nil, nil
+	}
+	_, n, err := h.queue.Signed(a)
+	return []ui.Count{{Label: c.Lang.T("clerk.count"), URL: c.Base() + IssuePath, N: n}}, err
+}
+
+func (h clerkPages) list(c *site.Request, a directory.Account) error {
+	q := c.R.URL.Query()
+	out, err := h.queueOf(c, a, func(string) bool { return q.Has("all") })
+	if err != nil {
+		return err
+	}
+	if q.Has("issued") {
+		h.tellIssued(c, a, &out, h.lastDone(a))
+	}
+	return c.Show(out)
+}
+
+func (h clerkPages) queueOf(c *site.Request, a directory.Account, ticked func(choice string) bool) (SignQueue, error) {
+	at := c.Base() + IssuePath
+	out := SignQueue{Issuing: true, All: at + "?all", None: at, Sign: ProposalForm{
+		Action: at, Text: c.Lang.T("clerk.how"), Buttons: []ProposalButton{{Label: c.Lang.T("clerk.issue")}},
+	}}
+	all, _, err := h.queue.Signed(a)
+	if err != nil {
+		return out, err
+	}
+	for _, k := range all {
+		line := signedLine(c, k)
+		line.Ticked = ticked(line.Choice)
+		out.Ready = append(out.Ready, line)
+	}
+	out.Once = site.NewOnce()
+	err = h.warn(c, &out, all)
+	return out, err
+}
+
+func signedLine(c *site.Request, k *proposal.Case) QueueLine {
+	line := queueLine(c, k, proposal.Signatory{})
+	by, digital := k.SignedBy()
+	line.URL, line.Choice = c.Base()+IssuePath+"/"+k.State.Chain.String(), k.ToIssue().String()
+	line.Draft, line.Note = ui.Link{URL: line.URL + "/pdf", Label: draftName(k)}, handWords(c.Lang, by)
+	if line.Tag = site.Tag(c.Lang, "clerk.by_hand", text.Quiet); digital {
+		line.Tag = site.Tag(c.Lang, "clerk.signed", text.Good)
+	}
+	return line
+}
+
+func (h clerkPages) tellIssued(c *site.Request, a directory.Account, out *SignQueue, done []proposal.Done) {
+	if len(done) > 0 {
+		out.Also = []DoneList{{Heading: c.Lang.N("clerk.issued", len(done)), Links: h.doneLinks(c, a, done)}}
+	}
+	byHand := slices.DeleteFunc(slices.Clone(done), func(d proposal.Done) bool { return d.How == proposal.Sealed })
+	if len(byHand) > 0 {
+		heading := c.Lang.N("proposal.by_hand", len(byHand))
+		out.Also = append(out.Also, DoneList{Heading: heading, Links: h.doneLinks(c, a, byHand)})
+	}
+}
+
+func (h clerkPages) issue(c *site.Request, a directory.Account) error {
+	if a.SecondFactor() { // it uses the office's seal
+		if sent, err := c.RequireRecent(a, people.SignFresh); sent {
+			return err
+		}
+	}
+	picked, choices, err := postedChoices(c)
+	if err != nil {
+		return err
+	}
+	done, stopped := h.queue.Issue(c.R.Context(), a, choices)
+	if stopped == nil && len(done.Left) == 0 {
+		h.keepDone(a, done.Done)
+		return c.Redirect(IssuePath + "?issued")
+	}
+	faults, err := proposalFault(c, stopped)
+	if err != nil {
+		return err
+	}
+	out, err := h.queueOf(c, a, func(choice string) bool { return slices.Contains(picked["pick"], choice) })
+	if err != nil {
+		return err
+	}
+	for _, f := range faults {
+		out.Problems = append(out.Problems, ui.Problem{Text: f.Text}) // this form has no PIN to stand beside
+	}
+	out.Problems = append(out.Problems, h.leftWords(c, a, "clerk.left", done.Left)...)
+	h.tellIssued(c, a, &out, done.Done)
+	return c.Show(out)
+}
+
+func (h clerkPages) load(c *site.Request, a directory.Account) (*proposal.Case, error) {
+	chain, err := digest.Parse(c.R.PathValue("chain"))
+	if err != nil {
+		return nil, site.ErrNotFound
+	}
+	k, err := h.queue.SignedCase(a, chain)
+	if errors.Is(err, proposal.ErrNotSigned) {
+		return nil, &site.Refusal{
+			Code: http.StatusConflict, Page: ui.BrokenRule(c.Lang, c.Lang.T(proposal.ErrNotSigned.Key)),
+		}
+	}
+	return k, err
+}
+
+func (h clerkPages) one(c *site.Request, a directory.Account) error { return h.showOne(c, a, "", nil) }
+
+func (h clerkPages) showOne(c *site.Request, a directory.Account, reason string, faults []ui.Problem) error {
+	k, err := h.load(c, a)
+	if err != nil {
+		return err
+	}
+	line := signedLine(c, k)
+	pick := []ui.Row{{Label: "pick", Value: line.Choice}}
+	c.Embeds = true
+	return c.Show(Proposal{
+		Form: ui.Form{Once: site.NewOnce(), Problems: faults}, Heading: c.Lang.T("clerk.title"), Back: c.Base() + IssuePath,
+		Bar: ui.Bar{
+			Procedure: line.Procedure, Code: line.Code, Applicant: line.Applicant, Left: line.Left, Late: line.Late,
+		},
+		Stage: line.Tag, PDF: line.Draft.URL, Rows: []ui.Row{
+			{Label: c.Lang.T("outgoing.kind"), Value: line.Draft.Label},
+			{Label: c.Lang.T("outgoing.c_signer"), Value: line.Note},
+		},
+		Forms: []ProposalForm{{
+			Action: c.Base() + IssuePath, Hidden: pick,
+			Buttons: []ProposalButton{{Label: c.Lang.T("clerk.one"), Main: true, Key: "S"}},
+		}, {
+			Title: c.Lang.T("proposal.back"), Action: line.URL + "/back", Hidden: pick,
+			Fields:  ui.Beside([]ui.Field{BackField(c.Lang, reason)}, faults),
+			Buttons: []ProposalButton{{Label: c.Lang.T("proposal.back")}},
+		}},
+	})
+}
+
+func (h clerkPages) pdf(c *site.Request, a directory.Account) error {
+	k, err := h.load(c, a)
+	if err != nil {
+		return err
+	}
+	b, err := h.queue.SignedPDF(c.R.Context(), a, k)
+	if err != nil {
+		return err
+	}
+	return scanning.ShowBytes(c, blob.PDF, b)
+}
+
+func (h clerkPages) sendBack(c *site.Request, a directory.Account) error {
+	v, choices, err := postedChoices(c)
+	if err != nil {
+		return err
+	}
+	if len(choices) != 1 || choices[0].Chain.String() != c.R.PathValue("chain") {
+		return site.ErrMalformed
+	}
+	faults := ui.Overlong(c.Lang, BackField(c.Lang, v.Get("reason")))
+	if len(faults) == 0 {
+		faults, err = proposalFault(c, h.queue.Return(c.R.Context(), a, choices[0], v.Get("reason"), c.Token(a, v)))
+	}
+	switch {
+	case err != nil:
+		return err
+	case len(faults) > 0:
+		return h.showOne(c, a, v.Get("reason"), faults)
+	}
+	return c.RedirectDone(IssuePath, "draft_back")
+}

@@ -1,0 +1,240 @@
+package result
+
+import (
+	"bytes"
+	"cmp"
+	"errors"
+	"net/http"
+	"slices"
+	"time"
+
+	"motcua/crypto/digest"
+	"motcua/directory"
+	"motcua/node/act"
+	"motcua/node/blob"
+	"motcua/node/dossier"
+	"motcua/node/internal/feature/consultation"
+	"motcua/node/internal/feature/correction"
+	"motcua/node/internal/feature/desk"
+	"motcua/node/internal/feature/scanning"
+	"motcua/node/internal/outgoing"
+	"motcua/node/internal/site"
+	"motcua/node/internal/ui"
+	"motcua/node/ledger"
+	"motcua/node/proposal"
+	"motcua/node/signer"
+	"motcua/node/text"
+	"motcua/node/view"
+)
+
+// proposalPages are those on which a result is drafted, proposed, and read by the signatory.
+type proposalPages struct {
+	drafts       *proposal.Drafts
+	queue        *proposal.Queue
+	made         *site.Downloads
+	trails       *desk.Trails
+	dossierPages *desk.DossierPages
+}
+
+const (
+	SigningPath   = "/desk/signing"
+	TemplatesPath = "/desk/templates"
+)
+
+// proposalRequest is a request about the proposal of one dossier.
+type proposalRequest struct {
+	*site.Request
+	*proposalPages
+	actor directory.Account
+	shown view.Dossier
+	item  proposal.Item
+}
+
+func (h *proposalPages) about(do func(*proposalRequest) error) func(*site.Request, directory.Account) error {
+	return func(c *site.Request, a directory.Account) (err error) {
+		x := &proposalRequest{Request: c, proposalPages: h, actor: a}
+		if x.shown, err = h.dossierPages.Load(c, a); err == nil {
+			x.item, err = h.queue.Item(a, x.shown.Chain)
+		}
+		if err != nil {
+			c.Drain()
+			return err
+		}
+		return do(x)
+	}
+}
+
+// withButton adds drafting or reading the proposal to the buttons of a dossier. It leads once there is a draft.
+func (h *proposalPages) withButton(c *site.Request, a directory.Account, v view.Dossier, acts []ui.Act) []ui.Act {
+	if v.Next == nil || v.Forward.Code != "" {
+		return acts
+	}
+	k, err := h.drafts.Case(a, v.Chain)
+	if err != nil || k.WhyNotDraft != nil {
+		return acts
+	}
+	if all, ok := withEntryFirst(c, k, v, acts); ok {
+		return all
+	}
+	stage := k.Proposal.Stage
+	button := ui.Act{Label: c.Lang.T("proposal.draft"), URL: c.Base() + proposalPath(k)}
+	if k.Origin.Entered() {
+		button.Label = c.Lang.T("origin.propose")
+	}
+	if k.Signable() {
+		button.Label = c.Lang.T("proposal.review")
+	}
+	if stage == proposal.Missing {
+		button.URL = c.Base() + desk.DossierPath(v) + "/draft"
+	} else {
+		button.Why = stageTag(c.Lang, stage).Label
+	}
+	mayDecide := stage == proposal.Missing && k.WhyNotDecide == nil
+	if len(acts) > 0 && (k.Checks > 1 || stepWaits(v) || mayDecide || k.State.Paused() || len(v.Wished) > 0) {
+		return slices.Insert(acts, 1, button)
+	}
+	for i := range acts {
+		acts[i].Main = false
+	}
+	button.Main = stage != proposal.Proposed && stage != proposal.Signed || k.Signable()
+	return slices.Insert(acts, 0, button)
+}
+
+// stepWaits tells that proposing cannot finish the step at hand: a posting lasts, or another body has to answer.
+func stepWaits(v view.Dossier) bool {
+	why, _ := desk.Allowed(v, act.StepDone)
+	waits := []dossier.RuleCode{dossier.RulePosted, dossier.RuleOutside, dossier.RuleWaiting}
+	return why != nil && slices.Contains(waits, why.Code)
+}
+
+// proposalPath is the page on which the actor of a case goes on with it.
+func proposalPath(k *proposal.Case) string {
+	s := k.Proposal.Stage
+	nothingToSign := s == proposal.Missing || s == proposal.Outdated || s == proposal.Signed
+	if k.Signable() || k.WhyNotDecide == nil && nothingToSign {
+		return reviewPath(k.State.Chain)
+	}
+	return "/desk/dossiers/" + k.State.Chain.String() + "/draft"
+}
+
+func reviewPath(chain digest.Digest) string { return "/desk/dossiers/" + chain.String() + "/review" }
+
+func stageTag(l text.Lang, s proposal.Stage) ui.Tag {
+	tone := text.Quiet
+	if s == proposal.SentBack || s == proposal.Outdated {
+		tone = text.Bad
+	}
+	return site.Tag(l, "proposal.stage."+string(s), tone)
+}
+
+func handWords(l text.Lang, h proposal.Hand) string {
+	return h.Name + ", " + l.Time(time.UnixMilli(h.At))
+}
+
+func proposalWarnings(l text.Lang, p proposal.Proposal) (out []string) {
+	if p.Stage == proposal.SentBack {
+		out = append(out, handWords(l, p.BackBy)+": "+p.BackFor)
+	}
+	for _, d := range p.Doubts {
+		out = append(out, l.T("proposal.doubt."+string(d)))
+	}
+	return out
+}
+
+// proposalFault words what a person can mend; any other error stays one.
+func proposalFault(c *site.Request, err error) ([]ui.Problem, error) {
+	if err == nil {
+		return nil, nil
+	}
+	if faults, _ := site.FieldFaults(c, err); faults != nil {
+		return faults, nil
+	}
+	if rule, ok := errors.AsType[*dossier.Rule](err); ok {
+		control := map[dossier.RuleCode]string{outgoing.RuleNumber: "number"}[rule.Code]
+		return []ui.Problem{{Field: control, Text: c.In(rule.Message)}}, nil
+	}
+	if why, ok := errors.AsType[signer.Refusal](err); ok {
+		return []ui.Problem{{Field: site.PINControl, Text: c.Lang.T("signer." + string(why))}}, nil
+	}
+	if _, lost := errors.AsType[*ledger.FileLost](err); lost {
+		return []ui.Problem{{Text: c.Lang.T("papers.lost")}}, nil
+	}
+	if directory.CodeOf(err) == directory.Conflict {
+		return proposalFault(c, proposal.ErrChanged)
+	}
+	fault, err := c.FileFault(err, proposal.MaxFile)
+	return []ui.Problem{{Field: "file", Text: fault}}, err
+}
+
+// maxDrawn bounds the pages of a draft that are part of the page. A longer one is left to the browser's PDF viewer.
+const maxDrawn = 6
+
+// showBeside shows a page between the draft and the papers. The draft is shown as by would sign it, and seen is
+// the address of that PDF; "" shows none.
+func (x *proposalRequest) showBeside(out Proposal, by proposal.Signatory, seen string, faults []ui.Problem) error {
+	p := x.item.Proposal
+	out.Form, out.Bar = ui.Form{Once: site.NewOnce(), Problems: faults}, desk.DossierBar(x.Request, x.shown)
+	out.Stage, out.Warnings, out.Groups = stageTag(x.Lang, p.Stage), proposalWarnings(x.Lang, p),
+		x.dossierPages.Groups(x.Request, x.shown)
+	out.Warnings = append(out.Warnings, correction.DraftCorrections(x.Request, x.item.Case)...)
+	switch {
+	case x.putOrigin(&out):
+	case !p.HasDocument() || seen == "":
+		out.NoDraft = x.Lang.T("proposal.no_draft")
+	default:
+		pages, err := x.drafts.Drawings(x.R.Context(), x.actor, x.item.Case, by)
+		if len(pages) <= maxDrawn {
+			out.Pages = pages
+		}
+		unprintable, err := proposalFault(x.Request, err)
+		if err != nil {
+			return err
+		}
+		if out.PDF, out.Source = seen, x.url("/draft/source"); unprintable != nil {
+			out.PDF, out.NoDraft = "", unprintable[0].Text
+		}
+	}
+	scanning.ViewPapers(x.Request, x.shown)
+	out.Liaison = consultation.LiaisonOf(x.Request, x.shown)
+	x.Embeds, x.InlinePictures = out.Pages == nil, out.Pages != nil
+	return x.Show(out)
+}
+
+func (x *proposalRequest) url(below string) string {
+	return x.Base() + desk.DossierPath(x.shown) + below
+}
+
+// seenURL is the address of a draft as a signatory would sign it. It never shows another version.
+func seenURL(c *site.Request, choice proposal.Choice) string {
+	return c.Base() + "/desk/dossiers/" + choice.Chain.String() + "/draft/pdf?seen=" + choice.Seen.String()
+}
+
+func (x *proposalRequest) pdf() error {
+	ctx, by := x.R.Context(), proposal.Signatory{Day: x.Date()}
+	if seen := x.R.URL.Query().Get("seen"); seen != "" {
+		if by = x.queue.Signatory(ctx, x.actor); x.item.Choice(by).Seen.String() != seen {
+			return x.refuse(proposal.ErrChanged)
+		}
+	}
+	b, err := x.drafts.PDF(ctx, x.actor, x.item.Case, by)
+	if err != nil {
+		return x.refuse(err)
+	}
+	return scanning.ShowBytes(x.Request, blob.PDF, b)
+}
+
+func (x *proposalRequest) source() error {
+	name, b, err := x.drafts.Source(x.R.Context(), x.actor, x.item.Case)
+	if err != nil {
+		return x.refuse(err)
+	}
+	if bytes.HasPrefix(b, []byte("PK")) {
+		return x.made.Send(x.Request, name, blob.DOCX, b)
+	}
+	return x.made.Send(x.Request, name, blob.PDF, b)
+}
+
+func (x *proposalRequest) refuse(err error) error {
+	faults, err := proposalFault(x.Request, err)
+	return cmp.Or(err, error(&site.Refusal{Code: http.StatusConflict, Page: ui.BrokenRule(x.Lang, faults[0].Text)}))
+}

@@ -1,0 +1,150 @@
+package result
+
+import (
+	"bytes"
+	"cmp"
+	"errors"
+	"fmt"
+	"net/url"
+
+	"motcua/node/blob"
+	"motcua/node/dossier"
+	"motcua/node/internal/feature/desk"
+	"motcua/node/internal/site"
+	"motcua/node/internal/ui"
+	"motcua/node/proposal"
+)
+
+func (x *proposalRequest) draft() error {
+	if offersNoDraft(x.item.Case) {
+		return x.showWithoutDraft(nil, nil)
+	}
+	p, outcome := x.item.Proposal, "approved"
+	if p.Outcome == dossier.Rejected {
+		outcome = "rejected"
+	}
+	return x.showDraft(url.Values{
+		"outcome": {outcome}, "reason": {p.Reason}, "note": {p.Note}, "title": {p.Title}, "number": {p.Number},
+		"source": {string(p.Source)}, "content": {p.Text},
+	}, nil, nil)
+}
+
+func (x *proposalRequest) draftFields(v url.Values) []ui.Field {
+	sources := []ui.Option{{Value: string(proposal.FromTemplate), Label: x.Lang.T("proposal.from_template")}}
+	if p := x.item.Proposal; p.Own {
+		sources = append(sources, ui.Option{Value: string(proposal.FromFile), Label: p.File.Name})
+	}
+	if !x.item.Final {
+		sources = append(sources, ui.Option{Value: string(proposal.NoDraft), Label: x.Lang.T("proposal.from_none")})
+	}
+	return ProposalFields(x.Lang, v, sources)
+}
+
+// showDraft shows the form as v has it. Unfilled is why it was not proposed, if that was for its fields.
+func (x *proposalRequest) showDraft(v url.Values, unfilled *proposal.Unfilled, faults []ui.Problem) error {
+	k := x.item.Case
+	free, err := x.drafts.Outgoing.Next(k.Proposal.DocumentTitle())
+	if err = cmp.Or(k.WhyNotDraft, err); err != nil {
+		return err
+	}
+	in := x.content(v)
+	entries, _ := x.drafts.Entries(x.R.Context(), k, in) // the preview says what is wrong with the template
+	if unfilled != nil {
+		entries = unfilled.Entries
+	}
+	faults = append(faults, draftFieldProblems(x.Lang, entries, unfilled != nil)...)
+	form := ProposalForm{
+		Action: x.url("/draft"), Fields: x.draftFields(v),
+		Hidden: []ui.Row{{Label: "version", Value: fmt.Sprintf("%d.%d", k.Proposal.Version, k.Checks)}},
+		Buttons: []ProposalButton{
+			{Label: x.Lang.T("proposal.save")},
+			{Label: x.Lang.T("proposal.propose"), Action: x.url("/draft?propose"), Main: true, Key: "S"},
+		},
+	}
+	x.addEntries(&form, in, entries)
+	form.Fields = ui.Beside(form.Fields, faults)
+	if x.Around.Next != "" {
+		next := ProposalButton{Label: x.Lang.T("work.propose_next"), Action: x.url("/draft?propose&onward"), Key: "X"}
+		form.Buttons = append(form.Buttons, next)
+	}
+	ui.Named(form.Fields, "number").Hint = x.Lang.T("outgoing.number_how", free)
+	switch {
+	case k.Proposal.Stage == proposal.Signed:
+		form = ProposalForm{Action: form.Action, Text: x.Lang.T("clerk.no_change")}
+	case k.Checks > 1:
+		form.Text, form.Buttons = x.Lang.T("proposal.checks_left"), form.Buttons[:1]
+	case k.Checks == 1 && x.shown.Posted.To >= x.Date():
+		form.Text, form.Buttons = x.Lang.T("proposal.posted", x.Lang.Day(x.shown.Posted.To)), form.Buttons[:1]
+	case k.Checks == 1 && x.shown.Next != nil:
+		form.Text = x.Lang.T("proposal.finishes", x.In(x.shown.Next.Step.Name))
+	case k.Proposal.Stage == proposal.Proposed:
+		form.Text = x.Lang.T("proposal.takes_back")
+	}
+	template := x.Base() + TemplatesPath + templateQuery(k.State.Procedure)
+	if k.Proposal.Outcome == dossier.Rejected && unfilled == nil {
+		entries = nil // they are those of an approval, and the notice is shown
+	}
+	return x.showBeside(Proposal{
+		Heading: x.Lang.T("proposal.draft"), Back: x.url(""), Forms: []ProposalForm{form},
+		Links: []ui.Link{{URL: template, Label: x.Lang.T("template.title")}}, Unfilled: openEntries(x.Lang, entries),
+	}, proposal.Signatory{Day: x.Date()}, x.url("/draft/pdf"), faults)
+}
+
+func (x *proposalRequest) content(v url.Values) proposal.Content {
+	return proposal.Content{
+		Outcome: desk.TypedOutcome(v), Reason: site.Multiline(v, "reason"), Note: site.Multiline(v, "note"),
+		Source: cmp.Or(proposal.Source(v.Get("source")), proposal.FromTemplate),
+		Title:  site.Typed(v, "title"), Number: site.Typed(v, "number"), Text: site.Multiline(v, "content"),
+		Typed: typedEntries(x.item.Proposal.Typed, v),
+	}
+}
+
+func (x *proposalRequest) save() error {
+	v, file, err := x.Upload()
+	if err != nil {
+		return err
+	}
+	e := proposal.Edit{File: file, Propose: x.R.URL.Query().Has("propose"), Token: x.Token(x.actor, v)}
+	e.Content = x.content(v)
+	if _, err := fmt.Sscanf(v.Get("version"), "%d.%d", &e.Version, &e.Checks); err != nil {
+		return site.ErrMalformed
+	}
+	faults := ui.Overlong(x.Lang, x.draftFields(v)...)
+	if len(faults) == 0 {
+		err = x.saveEdit(e)
+	}
+	if unfilled, ok := errors.AsType[*proposal.Unfilled](err); ok {
+		x.Unsent.EndUpload(x.Request, true)
+		return x.showDraft(v, unfilled, nil)
+	}
+	if err != nil {
+		faults, err = proposalFault(x.Request, err)
+	}
+	x.Unsent.EndUpload(x.Request, err == nil && len(faults) > 0 && faults[0].Field != "file")
+	switch {
+	case err != nil:
+		return err
+	case len(faults) > 0 && offersNoDraft(x.item.Case):
+		return x.showWithoutDraft(v, faults)
+	case len(faults) > 0:
+		return x.showDraft(v, nil, faults)
+	case !e.Propose:
+		return x.RedirectDone(desk.DossierPath(x.shown)+"/draft", "draft_saved")
+	}
+	if k, err := x.drafts.Case(x.actor, x.shown.Chain); err == nil && len(k.Proposal.Doubts) > 0 {
+		return x.RedirectDone(desk.DossierPath(x.shown)+"/draft", "proposed") // the specialist sees them first
+	}
+	return x.trails.SeeDone(x.Request, x.actor, x.shown, "proposed")
+}
+
+// saveEdit leaves the form's file unread, so that it stays chosen if something else is wrong.
+func (x *proposalRequest) saveEdit(e proposal.Edit) error {
+	if e.File != nil {
+		b, err := x.Parts.Files[0].Peek(proposal.MaxFile)
+		if err != nil {
+			return err
+		}
+		e.File = &blob.Upload{Name: e.File.Name, Body: bytes.NewReader(b)}
+	}
+	return x.drafts.Save(x.R.Context(), x.actor, x.shown.Chain, e)
+}

@@ -1,0 +1,91 @@
+package result
+
+import (
+	"net/url"
+	"slices"
+	"strings"
+
+	"motcua/node/internal/resultdoc"
+	"motcua/node/internal/site"
+	"motcua/node/internal/ui"
+	"motcua/node/proposal"
+	"motcua/node/text"
+)
+
+// takenPrefix begins the name of a hidden control that has what the dossier said of a field when the page was made.
+// A field that comes back so was not typed, and follows a correction of the dossier.
+const takenPrefix = "taken-"
+
+// typedEntries adds the fields of a post to those that were typed before.
+func typedEntries(before proposal.Typed, v url.Values) proposal.Typed {
+	all, posted := before.Values(), false
+	for name := range v {
+		id, ok := strings.CutPrefix(name, DraftFieldPrefix)
+		if !ok {
+			continue
+		}
+		all[id], posted = site.Multiline(v, name), true
+		if v.Has(takenPrefix+id) && site.Multiline(v, takenPrefix+id) == all[id] {
+			delete(all, id)
+		}
+	}
+	if !posted {
+		return before
+	}
+	return proposal.TypedOf(all)
+}
+
+// addEntries puts the fields of a draft before the specialist's text.
+func (x *proposalRequest) addEntries(form *ProposalForm, in proposal.Content, entries []proposal.Entry) {
+	var fields []ui.Field
+	hasDocument := false
+	for _, e := range entries {
+		if e.ID != proposal.TextEntry {
+			fields = append(fields, DraftField(x.Lang, e))
+			form.Hidden = append(form.Hidden, ui.Row{Label: takenPrefix + e.ID, Value: e.Taken})
+		}
+		hasDocument = hasDocument || x.item.InDocument(e)
+	}
+	switch content := ui.Named(form.Fields, "content"); {
+	case hasDocument:
+		content.Label, content.Hint, content.Optional = x.Lang.T("draft_field.content"), x.Lang.T("draft_field.content_how"),
+			true
+	case x.item.WholeText(in):
+		content.Hint = x.Lang.T("draft_field.whole_text")
+	}
+	if len(fields) > 0 {
+		fields[0].Section = x.Lang.T("draft_field.section")
+	}
+	at := slices.IndexFunc(form.Fields, func(f ui.Field) bool { return f.Name == "content" })
+	form.Fields = slices.Insert(form.Fields, at, fields...)
+}
+
+// draftFieldProblems names the fields that cannot be printed. Those that are only empty count if a draft is proposed.
+func draftFieldProblems(l text.Lang, entries []proposal.Entry, proposing bool) (out []ui.Problem) {
+	for _, e := range entries {
+		if e.Fault == "" || !proposing && (e.Fault == resultdoc.Empty || e.Value == e.Taken) {
+			continue
+		}
+		control := DraftFieldPrefix + e.ID
+		if e.ID == proposal.TextEntry {
+			control = "content"
+		}
+		why := l.T("draft_field.fault."+string(e.Fault), e.Label.In(string(l)))
+		out = append(out, ui.Problem{Field: control, Text: why})
+	}
+	return out
+}
+
+// openEntries tells which fields keep a draft from being proposed; "" for none.
+func openEntries(l text.Lang, entries []proposal.Entry) string {
+	var labels []string
+	for _, e := range entries {
+		if e.Fault != "" {
+			labels = append(labels, e.Label.In(string(l)))
+		}
+	}
+	if labels == nil {
+		return ""
+	}
+	return l.T("draft_field.open", strings.Join(labels, "; "))
+}

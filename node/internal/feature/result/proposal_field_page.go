@@ -1,0 +1,56 @@
+package result
+
+import (
+	"cmp"
+	"slices"
+	"strings"
+
+	"motcua/node/internal/resultdoc"
+	"motcua/node/internal/ui"
+	"motcua/node/text"
+)
+
+// DraftFieldPrefix begins the name of the control of a draft's field.
+const DraftFieldPrefix = "field-"
+
+// DraftField asks for a field of a draft, and says where its value is from.
+func DraftField(l text.Lang, e resultdoc.Entry) ui.Field {
+	f := ui.Field{Name: DraftFieldPrefix + e.ID, Label: e.Label.In(string(l)), Kind: ui.TextField, Value: e.Value}
+	hints := []string{e.Hint.In(string(l))}
+	switch e.Kind {
+	case resultdoc.Lines:
+		f.Kind = ui.AreaField
+	case resultdoc.Bases:
+		f.Kind, f.Hint = ui.AreaField, l.T("draft_field.how.bases")
+		return f
+	case resultdoc.Choice:
+		f.Kind = ui.SelectField
+		for _, o := range e.Options {
+			f.Options = append(f.Options, ui.Option{Value: o.ID, Label: o.Label.In(string(l)), Chosen: o.ID == e.Value})
+		}
+		if e.Fault != "" && slices.ContainsFunc(e.Options, resultdoc.Option.NamesFields) {
+			hints = append(hints, l.T("draft_field.more"))
+		}
+	case resultdoc.Date, resultdoc.Past, resultdoc.Month, resultdoc.Number, resultdoc.Money:
+		if f.Width = "m"; e.Fault != "" {
+			hints = append(hints, l.T("draft_field.how."+string(e.Kind)))
+		}
+	}
+	if e.Taken != "" && e.Value == e.Taken {
+		hints = []string{l.T("draft_field.taken")}
+	} else if e.Taken != "" {
+		hints = append(hints, l.T("draft_field.differs", draftFieldWords(l, e, e.Taken)))
+	}
+	f.Hint = strings.TrimSpace(strings.Join(hints, " "))
+	return f
+}
+
+// DepartureRow shows a field in which a draft says something else than the dossier.
+func DepartureRow(l text.Lang, e resultdoc.Entry) ui.Row {
+	typed, taken := draftFieldWords(l, e, e.Value), draftFieldWords(l, e, e.Taken)
+	return ui.Row{Label: e.Label.In(string(l)), Value: l.T("draft_field.departure", typed, taken)}
+}
+
+func draftFieldWords(l text.Lang, e resultdoc.Entry, value string) string {
+	return cmp.Or(e.Option(value).Label.In(string(l)), value)
+}

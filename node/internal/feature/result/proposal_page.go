@@ -1,0 +1,128 @@
+package result
+
+import (
+	"net/url"
+	"slices"
+
+	"motcua/node/internal/ui"
+	"motcua/node/printout"
+	"motcua/node/text"
+)
+
+// Proposal shows a proposal beside its draft: to the specialist who writes it, or to the signatory.
+type Proposal struct {
+	ui.Form
+	Bar           ui.Bar
+	Heading, Back string
+	Stage         ui.Tag
+	Warnings      []string
+	Rows          []ui.Row
+	Forms         []ProposalForm
+	Groups        []ui.Group         // what the applicant has said
+	PDF, Source   string             // addresses of the draft, "" for none
+	NoDraft       string             // why none is shown
+	Instead       ui.Link            // what to do where no draft is offered
+	Pages         []printout.Drawing // of the PDF; without them the browser shows it
+	Liaison       ui.Liaison         // what other offices have said
+	Links         []ui.Link
+	Unfilled      string // names the fields of the draft that are empty
+}
+
+// ProposalForm is one thing to do with a proposal. With a Title it is folded away until it has a fault.
+type ProposalForm struct {
+	Title, Action, Text string
+	Hidden              []ui.Row // name and value
+	Fields              []ui.Field
+	Buttons             []ProposalButton
+}
+
+// ProposalButton sends a form, to its own address if it has one.
+type ProposalButton struct {
+	Label, Action string
+	Main          bool
+	Key           string // its access key, "" for none
+}
+
+// Upload tells whether the form takes a file.
+func (f ProposalForm) Upload() bool { return ui.TakesFile(f.Fields) }
+
+// Open tells whether a folded form has something to show.
+func (f ProposalForm) Open() bool {
+	return slices.ContainsFunc(f.Fields, func(f ui.Field) bool { return f.Error != "" || f.Value != "" })
+}
+
+func (Proposal) PageFile() string             { return "proposal" }
+func (p Proposal) PageTitle(text.Lang) string { return p.Heading }
+
+// SignQueue lists what waits for a decision.
+type SignQueue struct {
+	ui.Form
+	Issuing       bool       // it is the records clerk's list
+	Decided       []ui.Link  // and signed, by the batch before
+	Also          []DoneList // what else that batch has done
+	Warnings      []string   // about the numbers that will be given
+	Register      string     // address of the register of outgoing documents
+	Ready, Others []QueueLine
+	Sign          ProposalForm
+	First         string // address of the first proposal that is not ticked
+	All, None     string // addresses that tick and untick
+	More          string
+}
+
+// DoneList says what has become of some dossiers.
+type DoneList struct {
+	Heading string
+	Links   []ui.Link
+}
+
+// QueueLine is one dossier of a [SignQueue].
+type QueueLine struct {
+	Choice, URL, Code, Applicant, Procedure string
+	Tag                                     ui.Tag
+	Draft                                   ui.Link
+	Note, Left                              string
+	Warnings                                []string
+	Ticked, Late                            bool
+}
+
+func (SignQueue) PageFile() string { return "sign_queue" }
+
+func (p SignQueue) PageTitle(l text.Lang) string {
+	if p.Issuing {
+		return l.T("clerk.title")
+	}
+	return l.T("proposal.queue")
+}
+
+// PINField asks for the PIN of a signing key.
+func PINField(l text.Lang) ui.Field { return *ui.Named(SignFields(l, nil), "pin") }
+
+// ProposalFields ask for a proposal. Sources are what its draft may be made of.
+func ProposalFields(l text.Lang, typed url.Values, sources []ui.Option) []ui.Field {
+	decision, sign := ui.DecideFields(l, typed.Get("outcome"), typed.Get("reason")), SignFields(l, typed)
+	outcome, reason := *ui.Named(decision, "outcome"), *ui.Named(decision, "reason")
+	title, content := *ui.Named(sign, "title"), *ui.Named(sign, "content")
+	outcome.Label, reason.Label = l.T("proposal.outcome"), l.T("proposal.reason")
+	reason.Hint, title.Section, content.Hint = l.T("refusal.reason_how"), "", l.T("proposal.content_how")
+	out := []ui.Field{outcome, reason, {
+		Name: "note", Label: l.T("proposal.note"), Hint: l.T("proposal.note_how"), Kind: ui.AreaField, Optional: true,
+		Value: typed.Get("note"), Max: 1900,
+	}, title, *ui.Named(sign, "number")}
+	if len(sources) > 1 {
+		for i, s := range sources {
+			sources[i].Chosen = s.Value == typed.Get("source")
+		}
+		out = append(out, ui.Field{Name: "source", Label: l.T("proposal.source"), Kind: ui.RadioField, Options: sources})
+	}
+	return append(out, content, ui.Field{
+		Name: "file", Label: l.T("proposal.file"), Hint: l.T("proposal.file_how"), Kind: ui.FileField, Optional: true,
+	})
+}
+
+// BackField asks why a proposal is sent back.
+func BackField(l text.Lang, reason string) ui.Field {
+	return ui.Field{
+		Name: "reason", Label: l.T("proposal.back_why"), Hint: l.T("proposal.note_how"), Kind: ui.AreaField,
+		Value: reason, Max: 1900,
+	}
+}

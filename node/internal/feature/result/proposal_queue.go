@@ -1,0 +1,303 @@
+package result
+
+import (
+	"cmp"
+	"net/url"
+	"slices"
+	"strconv"
+	"strings"
+	"time"
+
+	"motcua/crypto/digest"
+	"motcua/directory"
+	"motcua/node/dossier"
+	"motcua/node/internal/site"
+	"motcua/node/internal/ui"
+	"motcua/node/ledger"
+	"motcua/node/people"
+	"motcua/node/proposal"
+	"motcua/node/team"
+	"motcua/node/text"
+)
+
+// signingPages list what waits for a decision, and sign many proposals at once.
+type signingPages struct {
+	queue   *proposal.Queue
+	made    *site.Downloads
+	team    *team.Team
+	book    *outgoingPages
+	batches *site.Repeats // what each officer's last batch has done, for the page that follows
+}
+
+func (h *signingPages) counts(c *site.Request, a directory.Account) ([]ui.Count, error) {
+	sign := ui.Count{Label: c.Lang.T("proposal.to_sign"), URL: c.Base() + SigningPath}
+	back := ui.Count{Label: c.Lang.T("proposal.to_mend"), URL: sign.URL, Alarm: true}
+	all, err := h.queue.Waiting(a)
+	for _, w := range all {
+		if w.Row.SentBack() && cmp.Or(w.Row.Handling.Officer, a.ID) == a.ID {
+			back.N++
+		}
+	}
+	if err == nil {
+		sign.N, err = h.queue.ToSign(a, all)
+	}
+	return []ui.Count{sign, back}, err
+}
+
+// signForm asks for what a signatory signs with.
+func signForm(c *site.Request, by proposal.Signatory, button string) ProposalForm {
+	f := ProposalForm{
+		Action: c.Base() + SigningPath, Text: c.Lang.T("proposal.sign_how"), Fields: []ui.Field{PINField(c.Lang)},
+		Buttons: []ProposalButton{{Label: c.Lang.T(button)}},
+	}
+	if f.Fields[0].Hint = ""; by.Keyless() {
+		f.Text, f.Fields = c.Lang.T("proposal.keyless"), nil
+	} else if by.Refusal != "" {
+		f.Text = c.Lang.T("signer." + string(by.Refusal))
+	}
+	return f
+}
+
+func (h *signingPages) list(c *site.Request, a directory.Account) error {
+	if site.WantsWorkbook(c) {
+		return h.export(c, a)
+	}
+	q := c.R.URL.Query()
+	out, err := h.queueOf(c, a, func(it proposal.Item, _ string) bool {
+		return !q.Has("none") && (it.Ticked || q.Has("all") && len(it.Proposal.Doubts) == 0)
+	})
+	if err != nil {
+		return err
+	}
+	if len(out.Ready) > 0 && a.SecondFactor() { // before the PIN is typed, which no kept form holds
+		if sent, err := c.RequireRecent(a, people.SignFresh); sent {
+			return err
+		}
+	}
+	if q.Has("signed") {
+		h.tellSigned(c, a, &out, h.lastDone(a))
+	}
+	return c.Show(out)
+}
+
+func (h *signingPages) keepDone(a directory.Account, all []proposal.Done) {
+	var lines strings.Builder
+	for _, d := range all {
+		lines.WriteString(d.Chain.String() + " " + string(d.How) + " " + d.Number + "\n")
+	}
+	h.batches.Put(string(a.ID), lines.String())
+}
+
+func (h *signingPages) lastDone(a directory.Account) (out []proposal.Done) {
+	lines, _ := h.batches.Get(string(a.ID))
+	for line := range strings.Lines(lines) {
+		parts := strings.SplitN(strings.TrimSuffix(line, "\n"), " ", 3)
+		chain, _ := digest.Parse(parts[0])
+		out = append(out, proposal.Done{Chain: chain, How: proposal.How(parts[1]), Number: parts[2]})
+	}
+	return out
+}
+
+// tellSigned says what a batch has done. It calls signed only what bears digital signatures.
+func (h *signingPages) tellSigned(c *site.Request, a directory.Account, out *SignQueue, all []proposal.Done) {
+	var recorded, entered, byHand, passed []ui.Link
+	for i, link := range h.doneLinks(c, a, all) {
+		switch d := all[i]; {
+		case d.How == proposal.Sealed:
+			out.Decided = append(out.Decided, link)
+		case d.How == proposal.AtClerk:
+			passed = append(passed, link)
+		case d.How == proposal.Entered:
+			entered = append(entered, link)
+		case d.Number != "":
+			byHand = append(byHand, link)
+		default: // the office gives no document of its own
+			recorded = append(recorded, link)
+		}
+	}
+	for _, list := range []DoneList{
+		{Heading: c.Lang.N("proposal.recorded", len(recorded)), Links: recorded},
+		{Heading: c.Lang.N("entry.given", len(entered)), Links: entered},
+		{Heading: c.Lang.N("proposal.by_hand", len(byHand)), Links: byHand},
+		{Heading: c.Lang.N("clerk.passed", len(passed)), Links: passed},
+	} {
+		if len(list.Links) > 0 {
+			out.Also = append(out.Also, list)
+		}
+	}
+}
+
+func (h *signingPages) doneLinks(c *site.Request, a directory.Account, all []proposal.Done) (out []ui.Link) {
+	for _, d := range all {
+		link := h.link(c, a, d.Chain)
+		link.Label = text.Address(d.Number, link.Label)
+		out = append(out, link)
+	}
+	return out
+}
+
+// warn says what the register is about to do with the numbers of some cases.
+func (h *signingPages) warn(c *site.Request, out *SignQueue, all []*proposal.Case) (err error) {
+	var titles []string
+	for _, k := range all {
+		if k.Proposal.HasDocument() && k.Proposal.Number == "" && k.ByClerk() == out.Issuing {
+			titles = append(titles, k.Proposal.DocumentTitle())
+		}
+	}
+	out.Register = c.Base() + OutgoingPath
+	out.Warnings, err = h.book.warnings(c, titles)
+	return err
+}
+
+// export sends the whole queue as a workbook.
+func (h *signingPages) export(c *site.Request, a directory.Account) error {
+	all, err := h.queue.Waiting(a)
+	if err = cmp.Or(err, site.FitsWorkbook(c, len(all))); err != nil {
+		return err
+	}
+	var rows [][]any
+	for some := range slices.Chunk(all, proposal.MaxBatch) {
+		items, err := h.queue.Items(a, some)
+		if err != nil {
+			return err
+		}
+		for _, it := range items {
+			line := queueLine(c, it.Case, proposal.Signatory{})
+			what := append([]string{line.Draft.Label, line.Note}, line.Warnings...)
+			rows = append(rows, []any{
+				line.Code, line.Applicant, line.Procedure, c.Lang.Time(time.Unix(it.State.Due, 0)),
+				stageTag(c.Lang, it.Proposal.Stage).Label, strings.TrimSpace(strings.Join(what, "\n")),
+			})
+		}
+	}
+	return h.made.SendTable(c, c.Lang.T("proposal.queue"), []string{
+		c.Lang.T("col.code"), c.Lang.T("col.applicant"), c.Lang.T("col.procedure"), c.Lang.T("col.due"),
+		c.Lang.T("col.state"),
+		c.Lang.T("col.what"),
+	}, rows)
+}
+
+// link names the dossier of a chain, as far as the actor may see it.
+func (h *signingPages) link(c *site.Request, a directory.Account, chain digest.Digest) ui.Link {
+	link := ui.Link{URL: c.Base() + "/desk/dossiers/" + chain.String(), Label: chain.Short()}
+	if row, err := h.team.Row(a, chain); err == nil {
+		link.Label = ledger.LineCode(row) + ", " + row.Applicant
+	}
+	return link
+}
+
+func (h *signingPages) queueOf(
+	c *site.Request, a directory.Account, ticked func(it proposal.Item, choice string) bool,
+) (SignQueue, error) {
+	all, err := h.queue.Waiting(a)
+	if err != nil {
+		return SignQueue{}, err
+	}
+	from, _ := strconv.Atoi(c.R.URL.Query().Get("from"))
+	from = max(0, min(from, len(all)))
+	to, by := min(from+proposal.MaxBatch, len(all)), h.queue.Signatory(c.R.Context(), a)
+	at := func(from int) string { return c.Base() + SigningPath + "?from=" + strconv.Itoa(from) }
+	out := SignQueue{Sign: signForm(c, by, "proposal.sign"), All: at(from) + "&all", None: at(from) + "&none"}
+	if out.Once = site.NewOnce(); to < len(all) {
+		out.More = at(to)
+	}
+	if from > 0 {
+		out.Sign.Action = at(from)
+	}
+	items, err := h.queue.Items(a, all[from:to])
+	var ready []*proposal.Case
+	for _, it := range items {
+		line := queueLine(c, it.Case, by)
+		if !it.Signable() {
+			out.Others = append(out.Others, line)
+			continue
+		}
+		if line.Ticked = ticked(it, line.Choice); !it.Ticked {
+			out.First = cmp.Or(out.First, line.URL)
+		}
+		out.Ready, ready = append(out.Ready, line), append(ready, it.Case)
+	}
+	err = cmp.Or(err, h.warn(c, &out, ready))
+	return out, err
+}
+
+func queueLine(c *site.Request, k *proposal.Case, by proposal.Signatory) QueueLine {
+	p, due := k.Proposal, time.Unix(k.State.Due, 0)
+	line := QueueLine{
+		URL: c.Base() + proposalPath(k), Code: k.Root.Code, Applicant: k.Root.Submission.Applicant.Name,
+		Procedure: c.In(k.Plan.Procedure.Name), Tag: stageTag(c.Lang, p.Stage), Warnings: proposalWarnings(c.Lang, p),
+		Note: p.By.Name, Left: c.Lang.Left(due, c.Now()), Late: c.Now().After(due),
+	}
+	if !k.Signable() {
+		return line
+	}
+	choice := k.Choice(by)
+	line.Choice, line.Tag = choice.String(), ui.Tag{Label: text.Upper(c.Lang.Outcome(p.Outcome)), Tone: text.Good}
+	line.Note = strings.TrimSuffix(p.By.Name+": "+p.Note, ": ")
+	if p.Outcome == dossier.Rejected {
+		line.Tag.Tone, line.Note = text.Bad, c.Lang.T("label.reason")+": "+p.Reason+"\n"+line.Note
+	}
+	if p.HasDocument() {
+		line.Draft = ui.Link{URL: seenURL(c, choice), Label: draftName(k)}
+	}
+	return line
+}
+
+func (h *signingPages) sign(c *site.Request, a directory.Account) error {
+	if a.SecondFactor() {
+		if sent, err := c.RequireRecent(a, people.SignFresh); sent {
+			return err
+		}
+	}
+	v, choices, err := postedChoices(c)
+	if err != nil {
+		return err
+	}
+	done, stopped := h.queue.Sign(c.R.Context(), a, choices, strings.TrimSpace(v.Get(site.PINControl)))
+	if stopped == nil && len(done.Left) == 0 {
+		h.keepDone(a, done.Done)
+		return c.Redirect(SigningPath + "?signed")
+	}
+	faults, err := proposalFault(c, stopped)
+	if err != nil {
+		return err
+	}
+	out, err := h.queueOf(c, a, func(_ proposal.Item, choice string) bool { return slices.Contains(v["pick"], choice) })
+	if err != nil {
+		return err
+	}
+	out.Problems = append(faults, h.leftWords(c, a, "proposal.left", done.Left)...)
+	h.tellSigned(c, a, &out, done.Done)
+	out.Sign.Fields = ui.Beside(out.Sign.Fields, faults)
+	return c.Show(out)
+}
+
+// postedChoices reads a form with ticked proposals.
+func postedChoices(c *site.Request) (url.Values, []proposal.Choice, error) {
+	v, err := c.Post()
+	if err != nil {
+		return nil, nil, err
+	}
+	choices := make([]proposal.Choice, len(v["pick"]))
+	for i, s := range v["pick"] {
+		if choices[i], err = proposal.ParseChoice(s); err != nil {
+			return nil, nil, site.ErrMalformed
+		}
+	}
+	return v, choices, nil
+}
+
+// leftWords say of each dossier why it was left, in the words of a key.
+func (h *signingPages) leftWords(
+	c *site.Request, a directory.Account, key string, all []proposal.Left,
+) (out []ui.Problem) {
+	for _, left := range all {
+		why, err := proposalFault(c, left.Why)
+		if err != nil {
+			c.Log.Warn("a proposal was not signed", "chain", left.Chain.Short(), "err", err)
+			why[0].Text = ui.NewTrouble(c.Lang, site.StatusOf(err)).Heading
+		}
+		out = append(out, ui.Problem{Text: c.Lang.T(key, h.link(c, a, left.Chain).Label, why[0].Text)})
+	}
+	return out
+}

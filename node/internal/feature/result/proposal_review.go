@@ -1,0 +1,107 @@
+package result
+
+import (
+	"net/url"
+
+	"motcua/node/internal/site"
+	"motcua/node/internal/ui"
+	"motcua/node/proposal"
+	"motcua/node/text"
+)
+
+func (x *proposalRequest) review() error { return x.showReview("", nil) }
+
+func (x *proposalRequest) showReview(reason string, faults []ui.Problem) error {
+	k := x.item.Case
+	if k.WhyNotDecide != nil {
+		return k.WhyNotDecide
+	}
+	by := x.queue.Signatory(x.R.Context(), x.actor)
+	choice, seen := k.Choice(by), ""
+	out := Proposal{Heading: x.Lang.T("proposal.review"), Back: x.Base() + SigningPath, Links: []ui.Link{
+		{URL: x.url("/draft"), Label: x.Lang.T("proposal.edit")},
+		{URL: x.url("/decide"), Label: x.Lang.T("proposal.otherwise")},
+		{URL: x.url(""), Label: x.Lang.T("proposal.dossier")},
+	}}
+	if k.Signable() {
+		sign := signForm(x.Request, by, "proposal.sign_one")
+		seen, out.Rows, sign.Title = seenURL(x.Request, choice), proposalRows(x.Lang, k), sign.Buttons[0].Label
+		if k.ByClerk() {
+			sign.Text += " " + x.Lang.T("clerk.sign_how")
+		}
+		for _, e := range x.drafts.Departures(k) {
+			out.Rows = append(out.Rows, DepartureRow(x.Lang, e))
+		}
+		tick := ProposalButton{Label: x.Lang.T("proposal.tick"), Main: true, Key: "S"}
+		out.Forms = []ProposalForm{{Action: x.url("/review/tick"), Buttons: []ProposalButton{tick}}, sign}
+	}
+	out.Forms = append(out.Forms, ProposalForm{
+		Title: x.Lang.T("proposal.back"), Action: x.url("/review/back"),
+		Fields:  ui.Beside([]ui.Field{BackField(x.Lang, reason)}, faults),
+		Buttons: []ProposalButton{{Label: x.Lang.T("proposal.back")}},
+	})
+	for i := range out.Forms {
+		out.Forms[i].Hidden = []ui.Row{{Label: "pick", Value: choice.String()}}
+	}
+	x.OwnPath, x.Around.List, x.Around.Next = reviewPath(choice.Chain), ui.Link{}, "" // its list is the queue
+	return x.showBeside(out, by, seen, faults)
+}
+
+func proposalRows(l text.Lang, k *proposal.Case) (out []ui.Row) {
+	p := k.Proposal
+	for _, r := range [][2]string{
+		{"proposal.outcome", text.Upper(l.Outcome(p.Outcome))}, {"proposal.reason", p.Reason},
+		{"proposal.source", draftName(k)}, {"proposal.note", p.Note}, {"proposal.by", handWords(l, p.By)},
+		{"proposal.back_before", p.BackFor},
+	} {
+		if r[1] != "" {
+			out = append(out, ui.Row{Label: l.T(r[0]), Value: r[1]})
+		}
+	}
+	return out
+}
+
+func draftName(k *proposal.Case) string {
+	if !k.Proposal.HasDocument() {
+		return ""
+	}
+	return k.Proposal.DocumentTitle() + " " + k.NumberShown()
+}
+
+func (x *proposalRequest) tick() error {
+	return x.answer("", func(_ url.Values, choice proposal.Choice) error {
+		return x.queue.Tick(x.R.Context(), x.actor, choice)
+	})
+}
+
+func (x *proposalRequest) sendBack() error {
+	return x.answer("draft_back", func(v url.Values, choice proposal.Choice) error {
+		return x.queue.SendBack(x.R.Context(), x.actor, choice, v.Get("reason"), x.Token(x.actor, v))
+	})
+}
+
+// answer does what the signatory says of one proposal, and leads to the next one, or to the queue after the last.
+func (x *proposalRequest) answer(done string, do func(url.Values, proposal.Choice) error) error {
+	v, err := x.Post()
+	if err != nil {
+		return err
+	}
+	choice, err := proposal.ParseChoice(v.Get("pick"))
+	if err != nil || choice.Chain != x.shown.Chain {
+		return site.ErrMalformed
+	}
+	next, err := x.queue.Next(x.actor, choice.Chain)
+	faults := ui.Overlong(x.Lang, BackField(x.Lang, v.Get("reason")))
+	if err == nil && len(faults) == 0 {
+		faults, err = proposalFault(x.Request, do(v, choice))
+	}
+	switch {
+	case err != nil:
+		return err
+	case len(faults) > 0:
+		return x.showReview(v.Get("reason"), faults)
+	case next.IsZero():
+		return x.RedirectDone(SigningPath, done)
+	}
+	return x.RedirectDone(reviewPath(next), done)
+}

@@ -1,0 +1,196 @@
+package result
+
+import (
+	"cmp"
+	"context"
+	"errors"
+	"net/url"
+	"strings"
+
+	"motcua/crypto/digest"
+	"motcua/directory/input"
+	"motcua/node/act"
+	"motcua/node/dossier"
+	"motcua/node/internal/feature/desk"
+	"motcua/node/internal/present"
+	"motcua/node/internal/site"
+	"motcua/node/internal/ui"
+	"motcua/node/office"
+	"motcua/node/pades"
+	"motcua/node/premises"
+	"motcua/node/proposal"
+	"motcua/node/result"
+	"motcua/node/signer"
+)
+
+// resultActs are the acts that give, correct and recall a result.
+type resultActs struct {
+	results *office.Results
+	queue   *proposal.Queue
+	entries *entryPages
+}
+
+// resultInput is what their fields have read.
+type resultInput struct {
+	given  office.Given
+	result digest.Digest // its blob
+}
+
+// printedControl is the control of the number that an unsigned file bears.
+const printedControl = "printed"
+
+// wantsSignature tells whether the form asks for a signature. Without that, a file is attached as it is.
+func wantsSignature(x *desk.ActRequest) bool {
+	t := x.Typed
+	return wantsPreview(x) || strings.TrimSpace(t.Get("title")+t.Get("number")+t.Get("content")+
+		t.Get(site.PINControl)) != ""
+}
+
+func wantsPreview(x *desk.ActRequest) bool { return x.R.URL.Query().Has("preview") }
+
+func (h *resultActs) resultFields(x *desk.ActRequest) []ui.Field {
+	if wantsSignature(x) {
+		return signFields(x, x.Typed)
+	}
+	if fields := h.entries.entryResultFields(x); fields != nil {
+		return fields
+	}
+	role, err := h.results.Issuer.Role(x.R.Context(), x.Actor)
+	if err == nil {
+		return signFields(x, url.Values{"role": {strings.ReplaceAll(role, "\n", "; ")}})
+	}
+	file := ResultFileField(x.Lang)
+	if !errors.Is(err, signer.ErrNotSetUp) {
+		file.Hint += " " + x.Lang.T("signer."+string(signer.RefusalOf(err)))
+	}
+	printed := desk.LineField(x, printedControl, "outgoing.printed")
+	printed.Hint, printed.Width, printed.Max = x.Lang.T("outgoing.printed_how"), "m", 40
+	return []ui.Field{file, printed}
+}
+
+func signFields(x *desk.ActRequest, v url.Values) []ui.Field {
+	all := SignFields(x.Lang, v)
+	if x.Entry.Kind == act.Decided {
+		pin := ui.Named(all, site.PINControl)
+		pin.Hint += " " + x.Lang.T("refusal.pin_how")
+	}
+	return all
+}
+
+func readResult(x *desk.ActRequest) (faults []ui.Problem) {
+	desk.InputOf[resultInput](x).given = office.Given{File: x.Input.File, Number: site.Typed(x.Typed, printedControl)}
+	if !wantsSignature(x) || wantsNotice(x) {
+		return nil
+	}
+	need := func(control, value string) string {
+		if value == "" && (control != site.PINControl || !wantsPreview(x)) {
+			faults = append(faults, ui.Problem{Field: control, Text: x.Lang.T("result.needed", x.Lang.T("result."+control))})
+		}
+		return value
+	}
+	line := func(control string) string { return need(control, input.Line(x.Typed.Get(control))) }
+	d := &result.Draft{
+		Title: line("title"), Number: site.Typed(x.Typed, "number"), Role: strings.ReplaceAll(line("role"), ";", "\n"),
+		Text: strings.TrimSpace(premises.Visible(site.Multiline(x.Typed, "content"))),
+	}
+	desk.InputOf[resultInput](x).given = office.Given{
+		Draft: d, PIN: need(site.PINControl, strings.TrimSpace(x.Typed.Get(site.PINControl))),
+	}
+	return append(faults, x.FaultUnless((d.Text == "") != (x.Input.File == nil), "content", "result.either")...)
+}
+
+// withResult reads the draft's file, and then shows the preview or does the act.
+func (h *resultActs) withResult(do func(context.Context, *desk.ActRequest, string) error) desk.ActHandler {
+	return desk.ActHandler{Fault: resultFault, Do: func(ctx context.Context, x *desk.ActRequest,
+		token string) (err error) {
+		if wantsNotice(x) {
+			return h.rejectWithNotice(ctx, x, token)
+		}
+		d := desk.InputOf[resultInput](x).given.Draft
+		if d != nil && x.Input.File != nil {
+			if d.PDF, err = x.Parts.Files[0].Peek(office.MaxResult); err != nil {
+				return err
+			}
+		}
+		if !wantsPreview(x) {
+			return do(ctx, x, token)
+		}
+		if why, ok := desk.Allowed(x.Dossier, x.Entry.Kind); !ok || why != nil {
+			return site.ErrNotFound
+		}
+		c := result.Case{Code: x.Dossier.Code, Applicant: x.Dossier.Applicant.Name, Procedure: x.Dossier.Procedure.Name.VI}
+		var file []byte
+		d.Number = cmp.Or(d.Number, "…")
+		err = site.InPool(x.Request, func() (err error) { file, err = h.results.Issuer.Preview(x.Actor, c, *d); return err })
+		if err != nil {
+			return err
+		}
+		x.Drain()
+		return cmp.Or(site.SendPDF(x.Request, d.FileName(), file), desk.ErrAnswered)
+	}}
+}
+
+func (h *resultActs) decideResult(ctx context.Context, x *desk.ActRequest, token string) error {
+	if g := desk.InputOf[resultInput](x).given; x.Input.Outcome == dossier.Rejected && g.Draft == nil && g.File == nil {
+		x.Input.Done = "rejected_unsigned"
+	}
+	return h.results.Decide(ctx, x.Actor, x.Dossier.Chain, x.Input.Outcome, x.Input.Reason,
+		desk.InputOf[resultInput](x).given, token)
+}
+
+func (h *resultActs) correctResult(ctx context.Context, x *desk.ActRequest, token string) error {
+	return h.results.Correct(ctx, x.Actor, x.Dossier.Chain, desk.InputOf[resultInput](x).result, x.Input.Reason,
+		desk.InputOf[resultInput](x).given, token)
+}
+
+func (h *resultActs) recallResult(ctx context.Context, x *desk.ActRequest, token string) error {
+	return h.results.Recall(ctx, x.Actor, x.Dossier.Chain, desk.InputOf[resultInput](x).result, x.Input.Reason, token)
+}
+
+// signingFault says why nothing was signed, nil for any other error.
+func signingFault(x *desk.ActRequest, err error) []ui.Problem {
+	switch why, refused := errors.AsType[signer.Refusal](err); {
+	case desk.InputOf[resultInput](x).given.Draft == nil:
+	case refused:
+		x.Log.Info("a result was not signed", "err", err)
+		return x.FaultUnless(false, site.PINControl, "signer."+string(why))
+	case errors.Is(err, pades.ErrCertified):
+		return x.FaultUnless(false, "file", "result.certified")
+	case errors.Is(err, result.ErrSignedDraft):
+		return x.FaultUnless(false, "file", "result.signed_draft")
+	case result.IsUnreadable(err):
+		x.Parts.Files = nil // it does not stay chosen
+		return x.FaultUnless(false, "file", "result.bad_draft")
+	}
+	return nil
+}
+
+func givenFields(x *desk.ActRequest) []ui.Field {
+	f := ui.Field{Name: "result", Label: x.Lang.T("result.which"), Kind: ui.RadioField}
+	for _, r := range x.Dossier.Given {
+		if id := r.Blob.String(); r.Amended.Takes(x.Entry.Kind) {
+			f.Options = append(f.Options, ui.Option{
+				Value: id, Label: r.Name, Hint: present.AmendedWords(x.Lang, r), Chosen: x.Typed.Get("result") == id,
+			})
+		}
+	}
+	if len(f.Options) == 1 {
+		f.Options[0].Chosen = true
+	}
+	return []ui.Field{f}
+}
+
+func readGiven(x *desk.ActRequest) []ui.Problem {
+	id, err := digest.Parse(x.Typed.Get("result"))
+	desk.InputOf[resultInput](x).result = id
+	return x.FaultUnless(err == nil, "result", "result.choose")
+}
+
+// resultFault words why a result was not given. A fault of its number stands beside the number that was typed.
+func resultFault(x *desk.ActRequest, err error) []ui.Problem {
+	rule, ok := errors.AsType[*dossier.Rule](err)
+	if ok && desk.RuleControls[rule.Code] == "number" && desk.InputOf[resultInput](x).given.Number != "" {
+		return []ui.Problem{{Field: printedControl, Text: x.In(rule.Message)}}
+	}
+	return append(signingFault(x, err), noticeFault(x, err)...)
+}

@@ -1,0 +1,10 @@
+package result
+
+import "motcua/node/internal/ui/sampler"
+
+// Samples adds the feature's pages in each of their states.
+func Samples(s *sampler.Sampler) {
+	sampleDeskPages(s)
+	sampleProposals(s)
+	sampleEntries(s)
+}

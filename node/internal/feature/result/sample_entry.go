@@ -1,0 +1,29 @@
+package result
+
+import (
+	"net/url"
+
+	"motcua/node/dossier"
+	"motcua/node/internal/feature/desk"
+	"motcua/node/internal/ui"
+	"motcua/node/internal/ui/sampler"
+)
+
+func sampleEntries(s *sampler.Sampler) {
+	l, at := s.Lang, "/"+string(s.Lang)+"/desk/entries"
+	p := Registering{
+		Do: desk.Do{
+			Form: ui.Form{Once: "once"}, Bar: sampler.SampleBar(s, dossier.StatusProcessing, false), Back: at, Action: at,
+			Heading: l.T("act.register"), Text: l.T("act.register_text"), Button: l.T("act.register_do"),
+			Fields: EntryFields(l, url.Values{}.Get),
+		},
+		System: s.Say("Hệ thống đăng ký và quản lý hộ tịch điện tử", "The electronic register of civil status"),
+		Order:  l.T("entry.order_form"), Links: []ui.Link{{URL: at, Label: l.T("entry.list")}},
+		Parts: append(sampler.SampleGroups(s), ui.Group{Rows: []ui.Row{{Label: s.Say("Quê quán", "Home town")}}}),
+	}
+	s.AddDesk("entry", p)
+	p.Problems = []ui.Problem{{Field: "day", Text: l.T("fault.date")}}
+	p.Fields, p.Warnings = ui.Beside(p.Fields, p.Problems), []string{l.T("entry.changed")}
+	p.Recorded = []ui.Row{{Label: l.T("entry.number"), Value: "125/2026"}}
+	s.AddDesk("entry-errors", p)
+}

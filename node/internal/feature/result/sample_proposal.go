@@ -1,0 +1,102 @@
+package result
+
+import (
+	"net/url"
+
+	"motcua/directory"
+	"motcua/node/dossier"
+	"motcua/node/internal/feature/desk"
+	"motcua/node/internal/resultdoc"
+	"motcua/node/internal/ui"
+	"motcua/node/internal/ui/sampler"
+	"motcua/node/printout"
+	"motcua/node/text"
+)
+
+// withDraftFields gives a draft the fields of a decision on funeral money: some taken, one changed, the rest empty.
+func withDraftFields(l text.Lang, p Proposal) Proposal {
+	d, _ := resultdoc.On(noAnnexes{}, "").For("1.001731")
+	facts := resultdoc.Facts{
+		Answers: map[string]string{"deceased_name": "Nguyễn Văn Tám", "deceased_on": "02/11/2026"}, Today: "2026-11-25",
+	}
+	form := p.Forms[0]
+	form.Fields = nil
+	for _, e := range d.Entries(facts, map[string]string{"died": "03/11/2026"}) {
+		form.Fields = append(form.Fields, DraftField(l, e))
+	}
+	amount := ui.Named(form.Fields, DraftFieldPrefix+"amount")
+	amount.Error = l.T("draft_field.fault.empty", amount.Label)
+	p.Problems = []ui.Problem{{Field: amount.Name, Text: amount.Error}}
+	p.Forms, p.Unfilled = []ProposalForm{form}, l.T("draft_field.open", amount.Label)
+	return p
+}
+
+type noAnnexes struct{}
+
+func (noAnnexes) Annex(string, directory.Date) (directory.Annex, bool) {
+	return directory.Annex{}, false
+}
+
+func sampleProposals(s *sampler.Sampler) {
+	l, at := s.Lang, "/"+string(s.Lang)+"/desk/signing"
+	good, back := ui.Tag{Label: l.Outcome(dossier.Approved), Tone: text.Good}, ui.Tag{
+		Label: l.T("proposal.stage.back"), Tone: text.Bad,
+	}
+	sources := []ui.Option{{Value: "template", Label: l.T("proposal.from_template")}, {Value: "file", Label: "qd.docx"}}
+	typed := url.Values{"outcome": {"approved"}, "title": {"Quyết định"}, "source": {"template"}}
+	faults := []ui.Problem{{Field: "number", Text: l.T("proposal.need_number")}}
+	p := Proposal{
+		Form: ui.Form{Once: "once", Problems: faults}, Bar: sampler.SampleBar(s, dossier.StatusProcessing, false),
+		Heading: l.T("proposal.draft"),
+		Back:    at, Stage: back, Groups: sampler.SampleGroups(s), Warnings: []string{l.T("proposal.doubt.person")},
+		PDF: at + "/pdf", Source: at + "/source", Links: []ui.Link{{URL: at, Label: l.T("proposal.queue")}},
+		Forms: []ProposalForm{{
+			Action: at, Fields: ui.Beside(ProposalFields(l, typed, sources), faults),
+			Buttons: []ProposalButton{
+				{Label: l.T("proposal.save")}, {Label: l.T("proposal.propose"), Action: at, Main: true, Key: "S"},
+			},
+		}},
+	}
+	s.AddDesk("proposal-draft-errors", p)
+	p.Pages = []printout.Drawing{{Width: 595, Height: 842, Shapes: []printout.Shape{
+		{X: 250, Y: 140, W: 92, H: 14, Text: "QUYẾT ĐỊNH", Bold: true}, {X: 266, Y: 148, W: 60, H: 0.5},
+	}}}
+	s.AddDesk("proposal-drawn-errors", p)
+	s.AddDesk("proposal-fields-errors", withDraftFields(l, p))
+	p.Pages = nil
+
+	sign := ProposalForm{
+		Title: l.T("proposal.sign_one"), Action: at, Fields: []ui.Field{PINField(l)}, Text: l.T("proposal.sign_how"),
+		Buttons: []ProposalButton{{Label: l.T("proposal.sign")}},
+	}
+	p.Problems, p.Warnings, p.PDF, p.Source, p.NoDraft = nil, nil, "", "", l.T("proposal.no_draft")
+	p.Heading, p.Rows = l.T("proposal.review"), []ui.Row{
+		{Label: l.T("proposal.outcome"), Value: l.Outcome(dossier.Rejected)},
+	}
+	p.Forms = []ProposalForm{sign, {
+		Title: l.T("proposal.back"), Action: at, Fields: []ui.Field{BackField(l, "")},
+		Buttons: []ProposalButton{{Label: l.T("proposal.back")}},
+	}}
+	s.AddDesk("proposal-review", p)
+
+	s.AddDesk("proposal-queue-empty", SignQueue{})
+	q := SignQueue{Form: ui.Form{Once: "once"}, Sign: sign, First: at, All: at, None: at, More: at}
+	for i, c := range desk.SampleCases(s, dossier.StatusProcessing, 3) {
+		line := QueueLine{URL: c.URL, Code: c.Code, Applicant: c.Applicant, Procedure: c.Procedure, Tag: back}
+		q.Others, q.Decided = append(q.Others, line), append(q.Decided, ui.Link{URL: c.URL, Label: c.Code})
+		line.Choice, line.Ticked, line.Tag, line.Draft = c.Code, i > 0, good,
+			ui.Link{URL: at, Label: "Quyết định 125/QĐ-UBND"}
+		q.Ready = append(q.Ready, line)
+	}
+	q.Ready[0].Warnings = []string{l.T("proposal.doubt.changed")}
+	s.AddDesk("proposal-queue", q)
+
+	s.AddDesk("proposal-issue-empty", SignQueue{Issuing: true})
+	q.Issuing, q.Others, q.First, q.More, q.Register = true, nil, "", "", at
+	q.Also, q.Decided = []DoneList{{Heading: l.N("clerk.issued", len(q.Decided)), Links: q.Decided}}, nil
+	q.Warnings = []string{l.T("outgoing.lost", "415/QĐ-UBND")}
+	q.Sign = ProposalForm{
+		Action: at, Text: l.T("clerk.how"), Buttons: []ProposalButton{{Label: l.T("clerk.issue")}},
+	}
+	s.AddDesk("proposal-issue", q)
+}

@@ -1,0 +1,49 @@
+// Package scanning is the pages of digitising: scanning papers at the desk or by phone, and the viewer beside a
+// dossier.
+package scanning
+
+import (
+	"motcua/node/act"
+	"motcua/node/internal/feature/desk"
+	"motcua/node/internal/site"
+)
+
+// Mount mounts the digitising of papers, and the viewer beside the pages of a dossier.
+func Mount(h *site.Host, atDesk *desk.Feature) {
+	o := h.Office
+	scans := &scanPages{
+		acts: &o.Acts, dossierPages: atDesk.Dossiers, gate: h.Auth, holdings: &o.Holdings, repeats: h.Repeats,
+		trays: &o.Trays,
+	}
+	viewer := &viewerPages{desk: &o.Desk, dossierPages: atDesk.Dossiers, viewer: &o.Viewer}
+	h.Portal("GET /phone/{$}", phoneFinished)
+	h.Portal("GET /phone/{token}", scans.linked(phonePage))
+	h.Portal("POST /phone/{token}", scans.linked(phoneDo))
+	h.Desk("GET /desk/dossiers/{chain}/scan", scans.scan)
+	h.Desk("POST /desk/dossiers/{chain}/scan", scans.scanDo)
+	h.Desk("GET /desk/dossiers/{chain}/scan/{page}", scans.trayPicture)
+	h.Desk("GET /desk/dossiers/{chain}/strike/{scan}", scans.strike)
+	h.Desk("POST /desk/dossiers/{chain}/strike/{scan}", scans.strikeDo)
+	h.Desk("GET /desk/view/{chain}", viewer.show)
+	h.Desk("GET /desk/view/{chain}/{blob}", viewer.picture)
+	h.Desk("GET /desk/view/{chain}/{blob}/whole", viewer.whole)
+
+	atDesk.Slots.Submission.Add(func(c *site.Request, s desk.DossierSlot[desk.Submission]) error {
+		linkSlots(c, s.Dossier, s.Page.Slots)
+		ViewPapers(c, s.Dossier)
+		return nil
+	})
+	atDesk.Slots.Dossier.Add(func(c *site.Request, s desk.DossierSlot[desk.DeskDossier]) error {
+		s.Page.Scan = desk.ActURL(c, s.Dossier, act.Scanned)
+		linkSlots(c, s.Dossier, s.Page.Slots)
+		linkViewer(c, s.Dossier, s.Page.Results)
+		ViewPapers(c, s.Dossier)
+		return nil
+	})
+	atDesk.Slots.Act.Add(func(c *site.Request, s desk.ActSlot) error {
+		if s.Act.Entry.Group != act.Fee {
+			ViewPapers(c, s.Act.Dossier)
+		}
+		return nil
+	})
+}

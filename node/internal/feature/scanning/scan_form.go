@@ -1,0 +1,229 @@
+package scanning
+
+import (
+	"cmp"
+	"fmt"
+	"slices"
+	"strings"
+
+	"motcua/directory"
+	"motcua/directory/fold"
+	"motcua/directory/input"
+	"motcua/node/act"
+	"motcua/node/dossier"
+	"motcua/node/internal/feature/desk"
+	"motcua/node/internal/site"
+	"motcua/node/internal/ui"
+	"motcua/node/papers"
+	"motcua/node/scan"
+	"motcua/node/sheet"
+	"motcua/node/text"
+)
+
+func (x *scanRequest) action() string { return x.Base() + desk.ActPath(x.dossier, act.Scanned) }
+
+func (x *scanRequest) showTray() error {
+	in, err := x.tray.Show(x.R.Context())
+	if err != nil {
+		return err
+	}
+	if in.Typed == nil {
+		in.Typed = x.proposed()
+	}
+	fields, more := x.fields(in.Typed)
+	out := Scan{
+		Form: ui.Form{Once: site.NewOnce(), Problems: x.faults}, Bar: desk.DossierBar(x.Request, x.dossier),
+		Back: x.Base() + desk.DossierPath(x.dossier), Action: x.action(), Script: PapersScript().Path,
+		Folder: x.folder(), Phone: x.phoneCode(x.Request, in.Link),
+		Slots:  linkSlots(x.Request, x.dossier, desk.PapersOf(x.Request, x.dossier)),
+		Fields: ui.Beside(fields, x.faults), More: ui.Beside(more, x.faults), MoreOpen: len(x.faults) > 0,
+	}
+	hint := x.Lang.T("scan.file_hint", x.Lang.Size(papers.MaxFile))
+	out.File = ui.Field{Name: "file", Label: x.Lang.T("scan.file"), Hint: hint}.With(x.faults)
+	putScanPages(x.Lang, &out, in)
+	if !x.R.URL.Query().Has("watch") {
+		if out.Held, err = x.held(); err != nil {
+			return err
+		}
+	}
+	x.W.Header().Set("Content-Security-Policy", site.FetchPolicy)
+	return x.Show(out)
+}
+
+// flawWords are the name of each flaw, and the sentence that names its pages.
+var flawWords = map[scan.Flaw]struct{ name, finding string }{
+	scan.Blank:     {"scan.blank", "scan.blank_pages"},
+	scan.Blurred:   {"scan.blurred", "scan.blurred_pages"},
+	scan.Tiny:      {"scan.tiny", "scan.tiny_pages"},
+	scan.Coarse:    {"scan.coarse", "scan.coarse_pages"},
+	scan.Unchecked: {"scan.unchecked", "scan.unchecked_pages"},
+}
+
+func flawTag(l text.Lang, f scan.Flaw) *ui.Tag {
+	switch {
+	case f == "":
+		return nil
+	case f.Grave():
+		return new(site.Tag(l, flawWords[f].name, text.Bad))
+	}
+	return new(site.Tag(l, flawWords[f].name, text.Wait))
+}
+
+func putScanPages(l text.Lang, out *Scan, in papers.Contents) {
+	unticked, flawed := strings.Fields(in.Typed["unticked"]), map[scan.Flaw][]int{}
+	for i, p := range in.Pages {
+		out.Pages = append(out.Pages, ScanPage{
+			ID: p.ID, N: i + 1, URL: fmt.Sprintf("%s/%s?turn=%d", out.Action, p.ID, p.Turns),
+			Flaw: flawTag(l, p.Flaw), Chosen: !slices.Contains(unticked, p.ID),
+		})
+		if flawed[p.Flaw] = append(flawed[p.Flaw], i+1); p.Flaw.Grave() {
+			out.Keep = &ui.Field{Name: "keep", Label: l.T("scan.keep"), Kind: ui.CheckField}
+		}
+	}
+	for i, p := range in.Pages {
+		if pages := flawed[p.Flaw]; p.Flaw != "" && pages[0] == i+1 {
+			out.Findings = append(out.Findings, l.T(flawWords[p.Flaw].finding, pageNumbers(pages)))
+		}
+	}
+	out.Blanks = flawed[scan.Blank] != nil
+}
+
+// shownFound bounds the files of the scanner's folder on the page: the newest.
+const shownFound = 60
+
+func foundName(f papers.Found) string { return input.Line(strings.ToValidUTF8(f.Name, "?")) }
+
+func (x *scanRequest) folder() (out ScanFolder) {
+	files, err := x.tray.Waiting()
+	switch at := x.trays.Folder.Path; {
+	case at == "":
+		out.Note = x.Lang.T("scan.no_folder")
+	case err != nil:
+		out.Note = x.Lang.T("scan.folder_fault", at)
+	case len(files) == 0:
+		out.Note = x.Lang.T("scan.folder_empty", at)
+	case len(files) > shownFound:
+		out.Note, files = x.Lang.T("scan.folder_many", shownFound, len(files)), files[len(files)-shownFound:]
+	}
+	for _, f := range slices.Backward(files) {
+		v := FoundFile{ID: f.ID.String(), Name: foundName(f), At: f.At, Size: f.Size, Writing: f.Writing}
+		if !f.Writing {
+			v.Thumbnail = x.action() + "/" + v.ID
+		}
+		out.Files = append(out.Files, v)
+	}
+	return out
+}
+
+// shownHeld bounds the papers of other dossiers on the page.
+const shownHeld = 20
+
+func (x *scanRequest) held() (out []HeldPaper, err error) {
+	v := x.dossier
+	offer, err := x.holdings.Offer(x.R.Context(), x.actor, v.Applicant.Identity, v.Procedure)
+	for _, h := range offer {
+		has := slices.ContainsFunc(v.Papers, func(f sheet.File) bool { return f.Blob == h.File.Blob })
+		if has || h.Chain == v.Chain || len(out) == shownHeld {
+			continue
+		}
+		out = append(out, HeldPaper{
+			ID: h.ID, URL: viewerURL(x.Request, h.Chain, h.File.Blob), Title: h.Title,
+			Detail: text.Address(h.Number, h.Issuer, h.Owner, h.Code, x.Lang.Date(h.At)),
+			As:     x.requirementField("as-"+h.ID, cmp.Or(h.Fits, noRequirement)),
+		})
+	}
+	return out, err
+}
+
+// noRequirement stands in a form for a paper that the procedure does not list. No requirement has such an id.
+const noRequirement = "-"
+
+func requirementOf(chosen string) string { return strings.TrimPrefix(chosen, noRequirement) }
+
+func (x *scanRequest) requirementField(name, chosen string) ui.Field {
+	f := ui.Field{Name: name, Label: x.Lang.T("scan.requirement"), Kind: ui.SelectField}
+	for _, r := range x.dossier.Procedure.Requirements {
+		f.Options = append(f.Options, ui.Option{Value: r.ID, Label: x.In(r.Name), Chosen: r.ID == chosen})
+	}
+	other := ui.Option{Value: noRequirement, Label: x.Lang.T("papers.others"), Chosen: chosen == noRequirement}
+	f.Options = append(f.Options, other)
+	return f
+}
+
+// proposed fills in the person concerned, and the next paper that was handed in or is required and has no file.
+func (x *scanRequest) proposed() map[string]string {
+	v := x.dossier
+	out := map[string]string{"owner": v.Applicant.Name, "owner_id": v.Applicant.Identity}
+	wanted := slices.Clone(v.Details().Papers)
+	if v.Intake == nil || len(wanted) == 0 {
+		for _, r := range v.Procedure.Requirements {
+			wanted = append(wanted, dossier.Handed{Requirement: r.ID})
+		}
+	}
+	for _, p := range wanted {
+		done := slices.ContainsFunc(v.Papers, func(f sheet.File) bool {
+			return f.Requirement == p.Requirement && (p.Requirement != "" || f.Scan != nil && f.Scan.Title == p.Title)
+		})
+		if !done && !p.Shown && !p.Held { // what is only shown is not scanned
+			out["paper"], out["title"] = cmp.Or(p.Requirement, noRequirement), p.Title
+			break
+		}
+	}
+	return out
+}
+
+// fields ask for the particulars of a paper: those of every day, and the rare ones.
+func (x *scanRequest) fields(typed map[string]string) (usual, more []ui.Field) {
+	field := func(name, label string, kind ui.FieldKind) ui.Field {
+		return ui.Field{
+			Name: name, Label: x.Lang.T(label), Kind: kind, Value: typed[name], Max: 200, MaxBytes: dossier.MaxName,
+			Optional: name != "owner", Auto: "off", // nothing stays in the browser of a shared computer
+		}
+	}
+	usual = []ui.Field{
+		x.requirementField("paper", typed["paper"]), field("title", "scan.title", ui.TextField),
+		field("number", "scan.number", ui.TextField), field("date", "scan.date", ui.DateField),
+		field("issuer", "scan.issuer", ui.TextField), field("owner", "scan.owner", ui.TextField),
+	}
+	return usual, []ui.Field{
+		field("owner_id", "scan.owner_id", ui.TextField), field("until", "scan.until", ui.DateField),
+		field("kind_code", "scan.kind_code", ui.TextField),
+	}
+}
+
+// paper reads the particulars, and notes what is wrong with them.
+func (x *scanRequest) paper() papers.Paper {
+	v, who := x.typed, x.dossier.Applicant
+	r := papers.Requirement(x.dossier.Procedure, v.Get("paper"))
+	p := dossier.Particulars{
+		Title: cmp.Or(site.Typed(v, "title"), papers.Title(r.Name.VI)), KindCode: site.TypedCode(v, "kind_code"),
+		Number: site.Typed(v, "number"), Date: x.day("date"), Issuer: site.Typed(v, "issuer"), Until: x.day("until"),
+		Owner: site.Typed(v, "owner"), OwnerID: directory.NormalIdentity(site.Typed(v, "owner_id")),
+	}
+	chosen := r.ID != "" || v.Get("paper") == noRequirement
+	x.unless(chosen, "paper", "scan.fault_requirement")
+	x.unless(!chosen || p.Title != "", "title", "scan.fault_title")
+	x.unless(p.Date <= x.Date(), "date", "scan.fault_future")
+	x.unless(p.Owner != "", "owner", "scan.fault_owner")
+	x.unless(p.Until == "" || p.Until >= p.Date, "until", "scan.fault_until")
+	x.unless(p.OwnerID == "" || p.OwnerID == who.Identity || directory.ValidIdentity(p.OwnerID),
+		"owner_id", "scan.fault_id")
+	if p.OwnerID == who.Identity && fold.Name(p.Owner) != fold.Name(who.Name) {
+		p.OwnerID = "" // it was filled in for the person concerned, and the paper is another's
+	}
+	x.faults = append(x.faults, ui.Overlong(x.Lang, slices.Concat(x.fields(site.TypedAll(v)))...)...)
+	return papers.Paper{Particulars: p, Requirement: r.ID}
+}
+
+func (x *scanRequest) unless(holds bool, field, key string) {
+	if !holds {
+		x.faults = append(x.faults, ui.Problem{Field: field, Text: x.Lang.T(key)})
+	}
+}
+
+func (x *scanRequest) day(field string) directory.Date {
+	s := site.Typed(x.typed, field)
+	d, ok := input.Date(s)
+	x.unless(ok || s == "", field, "fault.date")
+	return directory.Date(d)
+}

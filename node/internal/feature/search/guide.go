@@ -1,0 +1,219 @@
+package search
+
+import (
+	"net/url"
+	"slices"
+	"strings"
+
+	"motcua/directory"
+	"motcua/directory/input"
+	"motcua/directory/tariff"
+	"motcua/node/guide"
+	"motcua/node/internal/present"
+	"motcua/node/internal/site"
+	"motcua/node/internal/ui"
+	"motcua/node/text"
+)
+
+// GuidePages tell anyone whether a procedure fits, and what a life event takes. The chosen options travel in the
+// address, and nothing is stored.
+type GuidePages struct {
+	catalogue   *Catalogue
+	gate        *site.Auth
+	portalPages *ProcedurePages
+	procedures  site.ProcedureTables
+	tariffs     func(directory.Date) tariff.Book
+}
+
+// answerPrefix keeps the editor's ids of questions apart from the other names in an address.
+const answerPrefix = "a-"
+
+// interview is the questions of a page, and what the address answers to them.
+type interview struct {
+	fields  []ui.Field
+	Answers guide.Answers
+	Query   url.Values // the valid answers
+	rows    []ui.Row
+	Faults  []ui.Problem
+}
+
+func newInterview(c *site.Request, questions []guide.Question, more ...ui.Field) interview {
+	v := interview{Answers: guide.Answers{}, Query: url.Values{}}
+	for _, q := range questions {
+		f := ui.Field{Name: answerPrefix + q.ID, Label: c.In(q.Text), Hint: c.In(q.Hint), Kind: ui.RadioField}
+		for _, o := range q.Choices() {
+			f.Options = append(f.Options, ui.Option{Value: o.ID, Label: c.In(o.Text)})
+		}
+		if v.ask(c, f) {
+			v.Answers[q.ID] = v.Query.Get(f.Name)
+		}
+	}
+	for _, f := range more {
+		if len(v.fields) < guide.MaxQuestions {
+			v.ask(c, f)
+		}
+	}
+	return v
+}
+
+// ask adds a choice or a count, and tells whether the address has a valid answer.
+func (v *interview) ask(c *site.Request, f ui.Field) bool {
+	f.Value = site.Typed(c.R.URL.Query(), f.Name)
+	answer, fault := "", c.Lang.T("guide.choose", f.Label)
+	for i, o := range f.Options {
+		if o.Value == f.Value {
+			f.Options[i].Chosen, answer = true, o.Label
+		}
+	}
+	if f.Kind == ui.NumberField {
+		fault = c.Lang.T("till.count")
+		if n, ok := input.Whole(f.Value); ok && n > 0 && n <= tariff.MaxCount {
+			answer = c.Lang.Number(n)
+		}
+	}
+	v.fields = append(v.fields, f)
+	if answer == "" {
+		v.Faults = append(v.Faults, ui.Problem{Field: f.Name, Text: fault})
+		return false
+	}
+	v.Query.Set(f.Name, f.Value)
+	v.rows = append(v.rows, ui.Row{Label: strings.TrimSpace(f.Label + " " + f.Hint), Value: answer})
+	return true
+}
+
+// Address is that of a page with the answers.
+func (v interview) Address(c *site.Request, path string) string {
+	return c.Base() + path + "?" + v.Query.Encode()
+}
+
+func (v interview) count(name string) uint64 {
+	n, _ := input.Whole(v.Query.Get(name))
+	return uint64(n)
+}
+
+func fitPath(p directory.Procedure) string { return "/procedures/" + p.Code + "/fit" }
+
+// fitInterview reads the procedure of the address and its questions.
+func (h *GuidePages) fitInterview(c *site.Request) (p directory.Procedure, check guide.Check, v interview, err error) {
+	h.gate.Greet(c)
+	if p, err = h.portalPages.Current(c); err != nil {
+		return p, check, v, err
+	}
+	fee := feeQuestions(c, h.tariffs(c.Date()), p)
+	check, questions := h.catalogue.At(c.Date()).Guides.CheckOf(p, guide.MaxQuestions-len(fee))
+	return p, check, newInterview(c, questions, fee...), nil
+}
+
+func (h *GuidePages) fitQuestions(c *site.Request) error {
+	p, _, v, err := h.fitInterview(c)
+	if err != nil {
+		return err
+	}
+	return askFit(c, p, v.fields, nil)
+}
+
+func askFit(c *site.Request, p directory.Procedure, fields []ui.Field, faults []ui.Problem) error {
+	return c.Show(GuideQuestions{
+		Form: ui.Form{Problems: faults}, Name: c.In(p.Name), Procedure: true, Fields: ui.Beside(fields, faults),
+		Back: c.Base() + "/procedures/" + p.Code, Action: c.Base() + fitPath(p) + "/result",
+	})
+}
+
+func (h *GuidePages) fit(c *site.Request) error {
+	p, check, v, err := h.fitInterview(c)
+	if err != nil {
+		return err
+	}
+	out := Fit{
+		Procedure: h.portalPages.Service(c, p), Conditions: c.In(p.Conditions),
+		Answered: Answered{Rows: v.rows, Change: v.Address(c, fitPath(p))},
+	}
+	if stop, ok := check.StopFor(v.Answers); ok { // the other answers do not matter then
+		out.Why = c.In(stop.Why)
+		if other, ok := h.procedures.Current(stop.Instead, c.Date()); ok {
+			out.Instead = []ui.Service{h.portalPages.Service(c, other)}
+		}
+		return c.Show(out)
+	}
+	if len(v.Faults) > 0 {
+		return askFit(c, p, v.fields, v.Faults)
+	}
+	out.Papers, out.Fees = paperList(c, check.PapersFor(p, v.Answers)), h.fees(c, p, v)
+	return c.Show(out)
+}
+
+// feeQuestions ask what the price of a procedure depends on.
+func feeQuestions(c *site.Request, book tariff.Book, p directory.Procedure) (out []ui.Field) {
+	per := map[tariff.Unit]bool{}
+	reliefs := []ui.Option{{Value: "-", Label: c.Lang.T("guide.no_relief")}}
+	for _, channel := range []tariff.Channel{tariff.Online, tariff.Direct} {
+		offer := book.Propose(p, tariff.Case{On: c.Date(), Channel: channel})
+		for _, l := range offer.Lines {
+			per[l.Rate.Per] = true
+		}
+		for _, r := range offer.Reliefs {
+			if o := (ui.Option{Value: r.ID, Label: text.Upper(c.In(r.Name))}); !slices.Contains(reliefs, o) {
+				reliefs = slices.Insert(reliefs, len(reliefs)-1, o)
+			}
+		}
+	}
+	if len(reliefs) > 1 {
+		out = append(out, ui.Field{
+			Name: "relief", Label: c.Lang.T("guide.relief"), Kind: ui.RadioField, Options: reliefs,
+		})
+	}
+	if per[tariff.PerCopy] || per[tariff.PerPage] {
+		out = append(out, ui.Field{Name: "copies", Label: c.Lang.T("guide.copies"), Kind: ui.NumberField, Width: "s"})
+	}
+	if per[tariff.PerPage] {
+		out = append(out, ui.Field{Name: "pages", Label: c.Lang.T("guide.pages"), Kind: ui.NumberField, Width: "s"})
+	}
+	return out
+}
+
+// fees says what the desk would propose for the answers, and by channel where that makes a difference.
+func (h *GuidePages) fees(c *site.Request, p directory.Procedure, v interview) (out []ui.Row) {
+	by := func(channel tariff.Channel) []ui.Row {
+		return proposedRows(c, h.tariffs(c.Date()).Propose(p, tariff.Case{
+			On: c.Date(), Channel: channel, Copies: v.count("copies"), Pages: v.count("pages"),
+			Relief: v.Query.Get("relief"),
+		}))
+	}
+	online, direct := by(tariff.Online), by(tariff.Direct)
+	if slices.Equal(online, direct) {
+		return online
+	}
+	for _, r := range online {
+		out = append(out, ui.Row{Label: c.Lang.T("guide.fee_online", r.Label), Value: r.Value})
+	}
+	for _, r := range direct {
+		out = append(out, ui.Row{Label: c.Lang.T("guide.fee_direct", r.Label), Value: r.Value})
+	}
+	return out
+}
+
+func proposedRows(c *site.Request, offer tariff.Proposal) (out []ui.Row) {
+	for _, l := range offer.Lines {
+		amount, note := c.Lang.Money(l.Amount), c.In(l.Fee.Note)
+		switch {
+		case l.Open && l.Rate.Amount > 0:
+			amount = c.Lang.Money(l.Rate.Amount)
+		case l.Open:
+			amount = c.Lang.T("fee.by_rule")
+		case l.Amount == 0 && !l.Own:
+			amount, note = c.Lang.T("fee.free"), ""
+		case l.Listed:
+			note = present.BasisWords(c, l)
+		case l.Count > 1 || l.Pages > 1: // the note tells the price of one
+			note = ""
+		}
+		out = append(out, ui.Row{Label: c.In(l.Fee.Name), Value: strings.TrimSpace(amount + "\n" + note)})
+	}
+	if len(out) == 0 {
+		return []ui.Row{{Label: c.Lang.T("procedure.fee"), Value: c.Lang.T("fee.free")}}
+	}
+	if offer.Relief.ID != "" {
+		out = append(out, ui.Row{Label: c.Lang.T("guide.relief_proof"), Value: text.Upper(c.In(offer.Relief.Name))})
+	}
+	return out
+}

@@ -1,0 +1,77 @@
+package search
+
+import (
+	"motcua/node/internal/ui"
+	"motcua/node/text"
+)
+
+// LifeEvent is a life event in a list.
+type LifeEvent struct{ ID, Name string }
+
+// GuideQuestions asks the few questions of a life event, or whether a procedure fits.
+type GuideQuestions struct {
+	ui.Form
+	Name      string
+	Procedure bool // Name is that of a procedure
+	Back      string
+	Action    string
+	Fields    []ui.Field
+	Possible  []ui.Service // all that the event may need
+}
+
+func (GuideQuestions) PageFile() string { return "guide-questions" }
+func (p GuideQuestions) PageTitle(l text.Lang) string {
+	if p.Procedure {
+		return l.T("guide.fit")
+	}
+	return p.Name
+}
+
+// Answered repeats the answers that a piece of advice rests on.
+type Answered struct {
+	Rows   []ui.Row
+	Change string // address of the questions
+}
+
+// Fit says whether a procedure fits, and what it takes.
+type Fit struct {
+	Procedure  ui.Service
+	Answered   Answered
+	Why        string // it does not fit; "" if it does
+	Conditions string
+	Instead    []ui.Service
+	Papers     []Paper
+	Fees       []ui.Row
+}
+
+func (Fit) PageFile() string { return "guide-fit" }
+func (p Fit) PageTitle(l text.Lang) string {
+	if p.Why != "" {
+		return l.T("guide.unfit")
+	}
+	return l.T("guide.fits")
+}
+
+// LifePlan lists what a life event takes, in order.
+type LifePlan struct {
+	Name     string
+	Answered Answered
+	Steps    []LifeStep
+	Start    string // address of the joint form; "" if nothing is left to begin
+	Begun    bool
+}
+
+// LifeStep is a procedure, or else a Matter.
+type LifeStep struct {
+	Procedure ui.Service
+	Matter    ui.Matter
+	Note      string
+	Papers    []Paper
+	Fees      []ui.Row
+	Fit       string // address of its own questions
+	Draft     string // id of the draft that was begun for it
+	AtDesk    bool   // no office in charge can be reached from here
+}
+
+func (LifePlan) PageFile() string             { return "life-plan" }
+func (LifePlan) PageTitle(l text.Lang) string { return l.T("guide.plan") }

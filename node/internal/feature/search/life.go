@@ -1,0 +1,103 @@
+package search
+
+import (
+	"regexp"
+	"slices"
+
+	"motcua/directory/search"
+	"motcua/node/guide"
+	"motcua/node/internal/site"
+	"motcua/node/internal/ui"
+)
+
+// LifeCase is a life event with somebody's answers.
+type LifeCase struct {
+	guide.Event
+	interview
+}
+
+func (k LifeCase) Path() string { return "/life/" + k.ID }
+
+// LifeCase reads the event and the answers of the address.
+func (h *GuidePages) LifeCase(c *site.Request) (LifeCase, error) {
+	book := h.catalogue.At(c.Date()).Guides
+	e, ok := book.Event(c.R.PathValue("event"))
+	if !ok {
+		return LifeCase{}, site.ErrNotFound
+	}
+	return LifeCase{e, newInterview(c, book.Ask(e.Questions))}, nil
+}
+
+func (h *GuidePages) lifeQuestions(c *site.Request) error {
+	h.gate.Greet(c)
+	k, err := h.LifeCase(c)
+	if err != nil {
+		return err
+	}
+	return h.askLife(c, k, nil)
+}
+
+func (h *GuidePages) askLife(c *site.Request, k LifeCase, faults []ui.Problem) error {
+	out := GuideQuestions{
+		Form: ui.Form{Problems: faults}, Name: c.In(k.Name), Fields: ui.Beside(k.fields, faults),
+		Back: c.Base() + "/", Action: c.Base() + k.Path() + "/plan",
+	}
+	for _, s := range k.StepsFor(nil) {
+		if p, ok := h.procedures.Current(s.Procedure, c.Date()); ok {
+			out.Possible = append(out.Possible, h.portalPages.Service(c, p))
+		}
+	}
+	return c.Show(out)
+}
+
+func (h *GuidePages) lifePlan(c *site.Request) error {
+	h.gate.Greet(c)
+	k, err := h.LifeCase(c)
+	if err != nil {
+		return err
+	}
+	if len(k.Faults) > 0 {
+		return h.askLife(c, k, k.Faults)
+	}
+	out := LifePlan{Name: c.In(k.Name), Answered: Answered{Rows: k.rows, Change: k.Address(c, k.Path())}}
+	online := false
+	for _, s := range k.StepsFor(k.Answers) {
+		step := h.lifeStep(c, k, s)
+		out.Steps = append(out.Steps, step)
+		out.Begun = out.Begun || step.Draft != ""
+		online = online || step.Procedure.Code != "" && !step.AtDesk
+	}
+	if online && !out.Begun {
+		out.Start = k.Address(c, k.Path()+"/start")
+	}
+	return c.Show(out)
+}
+
+// DraftPrefix and a code name the draft of a step in the address of a plan. Only its owner can open it.
+const DraftPrefix = "d-"
+
+var draftIDForm = regexp.MustCompile(`^[0-9a-f]{32}$`)
+
+// lifeStep words a step. One that the catalogue lacks is still named, so that no plan looks complete without it.
+func (h *GuidePages) lifeStep(c *site.Request, k LifeCase, s guide.Step) LifeStep {
+	ix, out := h.catalogue.At(c.Date()), LifeStep{Note: c.In(s.Note)}
+	if i := slices.IndexFunc(ix.Matters, func(m search.Matter) bool { return m.ID == s.Matter }); i >= 0 {
+		out.Matter = MatterList(c, ix.Matters[i:i+1])[0]
+		return out
+	}
+	p, ok := h.procedures.Current(s.Procedure, c.Date())
+	if !ok {
+		out.Matter.Name = c.Lang.T("guide.missing", s.Procedure+s.Matter)
+		out.Matter.Whose = c.Lang.T("guide.missing_text") + " " + c.Lang.T("search.tip_ask")
+		if last, _, ok := h.procedures.Last(s.Procedure, c.Date()); ok {
+			out.Matter.Name = c.In(last.Name)
+		}
+		return out
+	}
+	check, _ := ix.Guides.CheckOf(p, guide.MaxQuestions)
+	out.Procedure, out.Fit = h.portalPages.Service(c, p), k.Address(c, fitPath(p))
+	out.Papers, out.Fees = paperList(c, check.PapersFor(p, k.Answers)), h.fees(c, p, k.interview)
+	out.AtDesk = len(h.portalPages.InCharge(c, p)) == 0
+	out.Draft = draftIDForm.FindString(c.R.URL.Query().Get(DraftPrefix + p.Code))
+	return out
+}

@@ -1,0 +1,48 @@
+// Package search is the pages of the catalogue as the public reads it: the home page, the search, procedures, and life
+// events.
+package search
+
+import (
+	"motcua/directory"
+	"motcua/node/internal/site"
+)
+
+// Feature is what later features use of the catalogue's pages.
+type Feature struct {
+	Slots  *Slots
+	Pages  *ProcedurePages
+	Guides *GuidePages
+}
+
+// Slots are the places that later features fill.
+type Slots struct {
+	Procedure site.Slot[ProcedureSlot]
+}
+
+// ProcedureSlot is the page of a procedure. It is kept for all visitors, so it must not depend on who asks.
+type ProcedureSlot struct {
+	Procedure directory.Procedure
+	Page      *Procedure
+}
+
+// Mount mounts the home page, the search, and the pages of procedures and life events.
+func Mount(h *site.Host) *Feature {
+	o, slots := h.Office, new(Slots)
+	p := &ProcedurePages{
+		Catalogue: &Catalogue{finder: h.Finder, misses: &o.Misses, offices: h.Offices}, days: o.Days,
+		drafts: &o.Drafts, gate: h.Auth, heirs: o.Routes.Heirs, lookup: h.Lookup, offices: h.Offices,
+		procedures: h.Procedures, slots: slots,
+	}
+	guides := &GuidePages{
+		catalogue: p.Catalogue, gate: h.Auth, portalPages: p, procedures: h.Procedures, tariffs: o.Routes.Tariffs,
+	}
+	h.Job(o.Misses.Jobs()...)
+	h.Portal("GET /{$}", p.home)
+	h.Portal("GET /search", p.search)
+	h.Portal("GET /procedures/{code}", p.procedure)
+	h.Portal("GET /procedures/{code}/fit", guides.fitQuestions)
+	h.Portal("GET /procedures/{code}/fit/result", guides.fit)
+	h.Portal("GET /life/{event}", guides.lifeQuestions)
+	h.Portal("GET /life/{event}/plan", guides.lifePlan)
+	return &Feature{slots, p, guides}
+}

@@ -1,0 +1,196 @@
+package search
+
+import (
+	"cmp"
+	"net/url"
+	"slices"
+	"strconv"
+	"time"
+
+	"motcua/directory"
+	"motcua/directory/fold"
+	"motcua/directory/reform"
+	"motcua/node/calendar"
+	"motcua/node/internal/present"
+	"motcua/node/internal/site"
+	"motcua/node/internal/ui"
+	"motcua/node/office"
+	"motcua/node/text"
+)
+
+// ProcedurePages let anyone find a procedure and read about it.
+type ProcedurePages struct {
+	Catalogue  *Catalogue
+	offices    site.OfficeTables
+	drafts     *office.Drafts
+	days       func() (*calendar.Calendar, error)
+	finished   site.PageCache
+	gate       *site.Auth
+	lookup     *site.Lookup
+	procedures site.ProcedureTables
+	heirs      func() reform.Map
+
+	slots *Slots
+}
+
+// homeServices and searchPage bound the lists of procedures.
+const (
+	homeServices = 8
+	searchPage   = 20
+)
+
+func (h *ProcedurePages) home(c *site.Request) error {
+	h.gate.Greet(c)
+	ix := h.Catalogue.At(c.Date())
+	inCharge := func(p directory.Procedure) bool { return h.drafts.InCharge(p, c.Here) }
+	p := Home{Common: h.services(c, ix.some(inCharge, homeServices)), Fields: ix.subjects(c)}
+	for _, e := range ix.Guides.Events {
+		p.Events = append(p.Events, LifeEvent{ID: e.ID, Name: c.In(e.Name)})
+	}
+	c.Cache = &h.finished
+	return c.Show(p)
+}
+
+func (h *ProcedurePages) search(c *site.Request) error {
+	h.gate.Greet(c)
+	q := c.R.URL.Query()
+	query, field := site.Typed(q, "q"), q.Get("field")
+	from, _ := strconv.Atoi(q.Get("from"))
+	ix := h.Catalogue.At(c.Date())
+	if !slices.ContainsFunc(ix.Procedures, func(p directory.Procedure) bool { return p.Field == field }) {
+		field = ""
+	}
+	found := ix.Search(query, field)
+	hits := found.Procedures
+	if from < 0 || from >= len(hits) {
+		from = 0
+	}
+	to := min(from+searchPage, len(hits))
+	p := Search{Query: query, Hits: h.services(c, hits[from:to]), Total: len(hits)}
+	p.Problems = site.SearchFaults(c.Lang, query)
+	p.Near, p.Matters, p.Events = found.Near, MatterList(c, found.Matters), ix.events(c, found.Events)
+	p.Browse, p.Narrowed = ix.subjects(c), field != ""
+	for _, f := range p.Browse {
+		p.Fields = append(p.Fields, ui.Option{Value: f.ID, Label: f.Name, Chosen: f.ID == field})
+	}
+	if to < len(hits) {
+		p.More = c.Base() + "/search?" + url.Values{"q": {query}, "field": {field}, "from": {strconv.Itoa(to)}}.Encode()
+	}
+	return c.Show(p)
+}
+
+// Current is the procedure of the address, as it is in force today.
+func (h *ProcedurePages) Current(c *site.Request) (directory.Procedure, error) {
+	p, ok := h.procedures.Current(c.R.PathValue("code"), c.Date())
+	if !ok {
+		return p, site.ErrNotFound
+	}
+	return p, nil
+}
+
+func (h *ProcedurePages) procedure(c *site.Request) error {
+	h.gate.Greet(c)
+	p, err := h.Current(c)
+	w, ends := h.procedures.Withdrawal(p.Code)
+	if err != nil {
+		if p, w, ends = h.procedures.Last(c.R.PathValue("code"), c.Date()); !ends {
+			return err
+		}
+	}
+	out := Procedure{
+		Back: site.CameFrom(c, "/search", "/life/"),
+		Code: p.Code, Name: c.In(p.Name), Where: h.decides(c, p), Limit: p.Limit, Today: h.IfToday(c, p.Limit),
+		Who:        subjectWords(c.Lang, p.Subjects),
+		Conditions: c.In(p.Conditions), Result: c.In(p.Result), Legal: p.LegalBasis, Version: p.Version,
+		Decision: p.Decision, From: p.Valid.From,
+		Papers: paperList(c, p.Requirements),
+	}
+	if ends {
+		out.Ends, out.Ended, out.EndedBy, out.EndNote = w.From, w.Covers(p, c.Date()), w.Decision, c.In(w.Note)
+	}
+	if out.Ended {
+		out.Today = nil
+	}
+	for _, f := range h.Catalogue.At(c.Date()).Fields {
+		if f.ID == p.Field {
+			out.Field = c.In(f.Name)
+		}
+	}
+	byRule := false
+	for _, f := range p.Fees {
+		out.Fees = append(out.Fees, ui.Fee{Name: c.In(f.Name), Note: c.In(f.Note), Amount: f.Amount, ByRule: f.ByRule})
+		out.Total += f.Amount
+		out.Each = present.FeeUnit(c.Lang, f)
+		byRule = byRule || f.ByRule
+	}
+	if byRule || len(p.Fees) > 1 { // alternatives or a rule: no sum to promise
+		out.Total = 0
+	}
+	if err := h.slots.Procedure.Fill(c, ProcedureSlot{p, &out}); err != nil {
+		return err
+	}
+	for _, s := range p.Route {
+		out.Route = append(out.Route, RouteStep{Name: c.In(s.Name), Where: h.place(c, p, s), Budget: int(s.Budget)})
+	}
+	c.Cache = &h.finished
+	return c.Show(out)
+}
+
+// place says where a step is done, before it is known which office accepts the dossier.
+func (h *ProcedurePages) place(c *site.Request, p directory.Procedure, s directory.Step) string {
+	if s.Elsewhere() {
+		p.Level, p.Office = s.Level, s.Office
+		return h.decides(c, p)
+	}
+	return c.Lang.T("procedure.root")
+}
+
+func subjectWords(l text.Lang, ids []string) string {
+	var names []string
+	for _, id := range ids {
+		switch id {
+		case "citizen", "business", "organisation":
+			names = append(names, l.T("subject."+id))
+		}
+	}
+	return text.Address(names...)
+}
+
+func paperList(c *site.Request, rs []directory.Requirement) (out []Paper) {
+	for _, r := range rs {
+		out = append(out, Paper{
+			Name: c.In(r.Name), Count: present.CopiesWords(c.Lang, r), Note: c.In(r.Note), Optional: r.Optional,
+		})
+	}
+	return out
+}
+
+// IfToday is the due date of a dossier accepted now, nil where it cannot be told.
+func (h *ProcedurePages) IfToday(c *site.Request, m directory.Limit) *ui.Due {
+	k, err := h.days()
+	if err != nil {
+		return nil
+	}
+	due, x, err := k.Due(c.Now().Truncate(time.Minute), m)
+	if err != nil {
+		return nil
+	}
+	return c.Due(due, c.Lang.Explain(x), false)
+}
+
+// InCharge lists the offices that may be handed a procedure and have a node to send it to. This one comes first, or
+// its successors.
+func (h *ProcedurePages) InCharge(c *site.Request, p directory.Procedure) (out []directory.Office) {
+	for _, o := range h.offices.Offices(c.Date()) {
+		n, ok := h.offices.Node(o.Code)
+		if (ok && n.Revoked == 0 || o.Code == c.Here) && h.drafts.InCharge(p, o.Code) {
+			out = append(out, o)
+		}
+	}
+	fold.Sort(out, func(o directory.Office) string { return o.NameOn(c.Date()).VI })
+	here := directory.Standing(c.Here, c.Date(), h.offices.Office)
+	slices.SortStableFunc(out, func(a, b directory.Office) int {
+		return cmp.Compare(present.OneIf(!slices.Contains(here, a.Code)), present.OneIf(!slices.Contains(here, b.Code)))
+	})
+	return out
+}

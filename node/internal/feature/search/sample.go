@@ -1,0 +1,98 @@
+package search
+
+import (
+	"motcua/directory"
+	"motcua/node/internal/feature/account"
+	"motcua/node/internal/ui"
+	"motcua/node/internal/ui/sampler"
+)
+
+// Samples adds the feature's pages in each of their states.
+func Samples(s *sampler.Sampler) {
+	l := s.Lang
+	home := Home{
+		Common: sampler.SampleServices(s), Fields: []Subject{
+			{ID: "ht", Name: s.Say("Hộ tịch", "Civil status"), Count: 12},
+			{ID: "dd", Name: s.Say("Đất đai", "Land"), Count: 9},
+			{ID: "btxh", Name: s.Say("Bảo trợ xã hội", "Social protection"), Count: 7},
+			{ID: "kd", Name: s.Say("Kinh doanh", "Business"), Count: 6},
+			{ID: "xd", Name: s.Say("Xây dựng", "Construction"), Count: 1},
+		},
+	}
+	s.Add("home", "", home)
+	s.Add("home-empty", "", Home{})
+	s.Cut("home-cut", ui.Portal, home)
+	s.Revoked("home-revoked", home)
+	fields := []ui.Option{
+		{Value: "ht", Label: s.Say("Hộ tịch", "Civil status")}, {Value: "dd", Label: s.Say("Đất đai", "Land"), Chosen: true},
+	}
+	s.Add("search", "Nguyễn Văn Hải", Search{
+		Query: "so do", Fields: fields, Hits: sampler.SampleServices(s), Total: 45, More: "/" + string(l) +
+			"/search?q=so+do&from=20",
+	})
+	long := []ui.Problem{{Field: "", Text: l.N("fault.too_long", 12, l.T("search.words"))}}
+	s.Add("search-long", "", Search{Form: ui.Form{Problems: long}, Query: "so do", Fields: fields})
+	s.Add("search-none", "", Search{Query: "xyz <b>&", Fields: fields})
+	s.Add("procedure", "", sampleProcedure(s))
+	s.Add("procedure-short", "", Procedure{
+		Code: "1.004873", Name: s.Say("Xác nhận tình trạng hôn nhân", "Confirmation of marital status"),
+		Field: s.Say("Hộ tịch", "Civil status"), Where: s.Say("Cấp xã", "Commune"),
+		Limit: directory.Limit{Amount: 3, Unit: directory.WorkingDay}, Total: 15000,
+		Fees: []ui.Fee{{Name: s.Say("Lệ phí", "Fee"), Amount: 15000}}, Who: l.T("subject.citizen"), Version: 1,
+		Decision: "chưa có (danh mục dùng để trình diễn)", Result: s.Say("Giấy xác nhận", "Certificate"),
+		Legal: []string{"Luật Hộ tịch 60/2014/QH13"},
+	})
+	ends := sampleProcedure(s)
+	ends.Ends, ends.EndedBy, ends.EndNote = "2027-01-01", "Quyết định 1234/QĐ-UBND",
+		s.Say("Thay bằng thủ tục 1.010815.", "Procedure 1.010815 takes its place.")
+	s.Add("procedure-ends", "", ends)
+	ends.Ended, ends.Today = true, nil
+	s.Add("procedure-ended", "", ends)
+	next := "/" + string(l) + "/procedures/1.010803/start"
+	s.Add("register", "", account.Register{Form: ui.Form{Once: "r1"}, Next: next, Fields: ui.RegisterFields(l, nil)})
+	wrong := []ui.Problem{
+		{Field: "name", Text: l.T("fault.name")}, {Field: "identity", Text: l.T("fault.identity")},
+		{Field: "password", Text: l.T("fault.password")},
+	}
+	kept := map[string]string{"identity": "0561850", "phone": "0905123456", "login": "hai.nguyen"}
+	s.Add("register-wrong", "", account.Register{
+		Form: ui.Form{Once: "r1", Problems: wrong}, Fields: ui.Beside(ui.RegisterFields(l, kept), wrong),
+	})
+	s.Add("sign-in", "", account.SignIn{Form: ui.Form{Once: "s1"}, Next: next, Fields: ui.SignInFields(l, "")})
+	bad := []ui.Problem{{Field: "login", Text: l.T("fault.sign_in")}}
+	s.Add("sign-in-wrong", "", account.SignIn{
+		Form: ui.Form{Once: "s1", Problems: bad}, Fields: ui.Beside(ui.SignInFields(l, "hai.nguyen"), bad),
+	})
+	s.Put("desk-sign-in", s.Frame(ui.Desk, ""), account.SignIn{
+		Form: ui.Form{Once: "s1"}, Fields: ui.SignInFields(l, ""),
+	})
+}
+
+func sampleProcedure(s *sampler.Sampler) Procedure {
+	return Procedure{
+		Code: "1.010803", Name: s.Say("Trợ cấp thờ cúng liệt sĩ", "Worship allowance for martyrs"),
+		Field: s.Say("Người có công", "Merits"),
+		Where: s.Say("Cấp xã", "Commune"), Limit: directory.Limit{Amount: 15, Unit: directory.WorkingDay},
+		Today: sampler.SampleDue(s, false), Who: s.Lang.T("subject.citizen"),
+		Blank: sampler.SampleFormPrint(s, "formprint.blank"),
+		Conditions: s.Say("Người được ủy quyền thờ cúng liệt sĩ không còn thân nhân hưởng trợ cấp hằng tháng.",
+			"The person entrusted with the worship of a martyr who has no relative drawing a monthly allowance."),
+		Papers: []Paper{
+			{Name: s.Say("Đơn đề nghị (Mẫu số 18)", "Application (form 18)"), Count: s.Lang.N("paper.originals", 1)},
+			{Name: s.Say("Biên bản ủy quyền của những người thân", "Authorisation signed by the relatives"),
+				Count: s.Lang.N("paper.originals", 1), Note: s.Say("có xác nhận của UBND xã", "confirmed by the commune")},
+			{
+				Name: s.Say("Bằng “Tổ quốc ghi công”", "Certificate of merit"), Count: s.Lang.N("paper.copies", 2), Optional: true,
+			},
+		},
+		Route: []RouteStep{
+			{Name: s.Say("Kiểm tra, xác nhận hồ sơ", "Check and confirm"), Where: s.Lang.T("procedure.root"), Budget: 12},
+			{Name: s.Say("Thẩm định và quyết định", "Appraise and decide"), Where: s.Say("Cấp huyện", "District"), Budget: 40},
+			{Name: s.Say("Trả kết quả", "Return the result"), Where: s.Lang.T("procedure.root"), Budget: 2},
+		},
+		Result: s.Say("Quyết định trợ cấp thờ cúng liệt sĩ", "Decision on the allowance"), Legal: []string{
+			"Pháp lệnh 02/2020/UBTVQH14", "Nghị định 131/2021/NĐ-CP",
+		},
+		Version: 3, Decision: "QĐ 1131/QĐ-UBND", From: "2024-07-01",
+	}
+}

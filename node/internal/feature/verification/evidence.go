@@ -1,0 +1,210 @@
+package verification
+
+import (
+	"context"
+	"crypto/sha256"
+	"errors"
+	"io"
+	"mime/multipart"
+	"net/url"
+	"sync/atomic"
+	"time"
+
+	"motcua/crypto/digest"
+	"motcua/directory"
+	"motcua/directory/input"
+	"motcua/node/dossier"
+	"motcua/node/evidence"
+	"motcua/node/internal/heavy"
+	"motcua/node/internal/site"
+	"motcua/node/internal/ui"
+	"motcua/node/pades"
+	"motcua/node/premises"
+	"motcua/node/proof"
+	"motcua/node/result"
+	"motcua/node/session"
+)
+
+// evidencePages hand out the evidence of a dossier, and check evidence that anyone brings.
+type evidencePages struct {
+	checker *result.Checker
+	made    *site.Downloads
+	edition site.Edition
+	gate    *site.Auth
+	limiter *session.Limiter
+	prover  *proof.Prover
+	room    room
+}
+
+func (h *evidencePages) myEvidence(c *site.Request, who premises.Citizen) error {
+	if _, ok := dossier.NormalCode(c.R.PathValue("code")); !ok {
+		return site.ErrNotFound
+	}
+	info, body, err := h.prover.MyEvidence(c.R.Context(), who, c.R.PathValue("code"))
+	return h.made.SendEvidence(c, info, body, err)
+}
+
+func (h *evidencePages) evidence(c *site.Request, a directory.Account) error {
+	chain, err := digest.Parse(c.R.PathValue("chain"))
+	if err != nil {
+		return site.ErrNotFound
+	}
+	info, body, err := h.prover.Evidence(c.R.Context(), a, chain)
+	return h.made.SendEvidence(c, info, body, err)
+}
+
+func (h *evidencePages) verify(c *site.Request) error { return h.showVerify(c, nil, nil) }
+
+func (h *evidencePages) showVerify(c *site.Request, checked *Checked, faults []ui.Problem) error {
+	out := h.verifyPage(c, faults)
+	out.Checked = checked
+	return c.Show(out)
+}
+
+func (h *evidencePages) verifyPage(c *site.Request, faults []ui.Problem) Verify {
+	h.gate.Greet(c)
+	return Verify{
+		Form: ui.Form{Once: site.NewOnce(), Problems: faults}, Fields: ui.Beside(VerifyFields(c.Lang), faults),
+		Fingerprint: h.edition.Genesis().Charter().Fingerprint().String(),
+	}
+}
+
+// room is the memory that everybody's evidence takes together while it is sent and checked, in bytes. Anybody may send
+// some.
+type room struct{ taken atomic.Int64 }
+
+const allRoom = 2 * evidence.MaxSize
+
+var (
+	errNoRoom  = errors.New("too much evidence is sent at once")
+	errTooLong = errors.New("no evidence is so long")
+)
+
+// read reads at most evidence.MaxSize bytes. What it returns is to be given back; with errNoRoom and errTooLong that
+// is nothing.
+func (m *room) read(r io.Reader) (b []byte, err error) {
+	part := make([]byte, 32<<10)
+	for err == nil {
+		var n int
+		n, err = r.Read(part)
+		b = append(b, part[:n]...)
+		if taken := m.taken.Add(int64(n)); taken > allRoom || len(b) > evidence.MaxSize {
+			m.give(b)
+			if len(b) > evidence.MaxSize {
+				return nil, errTooLong
+			}
+			return nil, errNoRoom
+		}
+	}
+	if errors.Is(err, io.EOF) {
+		err = nil
+	}
+	return b, err
+}
+
+func (m *room) give(b []byte) { m.taken.Add(-int64(len(b))) }
+
+// checkTime bounds how long somebody waits for others who check.
+const checkTime = 20 * time.Second
+
+// verifyDo changes nothing and keeps nothing, so it answers by itself.
+func (h *evidencePages) verifyDo(c *site.Request) error {
+	fault := func(key string) error {
+		c.Drain()
+		return h.showVerify(c, nil, []ui.Problem{{Field: "evidence", Text: c.Lang.T(key)}})
+	}
+	if h.limiter.Ask(c.Address()) > 0 {
+		return fault("fault.too_many")
+	}
+	sent, err := h.readEvidence(c)
+	defer h.room.give(sent.evidence)
+	switch {
+	case errors.Is(err, errNoRoom):
+		return fault("evidence.busy")
+	case errors.Is(err, errTooLong):
+		return fault("evidence.too_big")
+	case err != nil:
+		return err
+	case len(sent.evidence) == 0:
+		return fault("fault.file")
+	}
+	ctx, cancel := context.WithTimeout(c.R.Context(), checkTime)
+	defer cancel()
+	ok := true
+	if isZIP(sent.evidence) {
+		err = site.InPool(c, func() error { sent, ok = sent.unpacked(); return nil })
+	}
+	if err != nil {
+		return fault("evidence.busy")
+	}
+	if !ok {
+		return fault("result.only_slim")
+	}
+	if sent.name == "" && pades.LooksSigned(sent.evidence) {
+		return h.verifySigned(c, sent.evidence)
+	}
+	r, err := h.prover.CheckEvidence(ctx, sent.evidence)
+	if errors.Is(err, context.DeadlineExceeded) || errors.Is(err, heavy.ErrBusy) {
+		return fault("evidence.busy")
+	}
+	if err != nil {
+		return h.showVerify(c, nil, []ui.Problem{{Field: "evidence", Text: evidence.Why(c.Lang, err)}})
+	}
+	out := &Checked{Told: r.Tell(c.Lang)}
+	if sent.name != "" {
+		out.File, out.FileGood = r.TellFile(c.Lang, sent.name, sent.sum)
+	}
+	return h.showVerify(c, out, nil)
+}
+
+// sentEvidence is what somebody wants to have checked.
+type sentEvidence struct {
+	evidence []byte
+	name     string // of the file that is held against it, "" for none
+	sum      digest.Digest
+
+	leftEmpty bool // the control for the evidence
+}
+
+// readEvidence reads the form. The file that is held against the evidence may be of any size and is not kept.
+func (h *evidencePages) readEvidence(c *site.Request) (s sentEvidence, err error) {
+	parts, err := c.R.MultipartReader()
+	if err != nil {
+		return s, site.ErrMalformed
+	}
+	v := url.Values{}
+	for range 5 { // the form has three fields
+		p, err := parts.NextPart()
+		if errors.Is(err, io.EOF) {
+			return s, c.CheckOnce(v)
+		}
+		if err != nil {
+			return s, site.ErrMalformed
+		}
+		if err := s.take(p, v, &h.room); errors.Is(err, errNoRoom) || errors.Is(err, errTooLong) {
+			return s, err
+		} else if err != nil {
+			return s, site.ErrMalformed
+		}
+	}
+	return s, site.ErrMalformed
+}
+
+func (s *sentEvidence) take(p *multipart.Part, v url.Values, m *room) (err error) {
+	switch {
+	case p.FormName() == "evidence" && s.evidence == nil:
+		s.evidence, err = m.read(p)
+		s.leftEmpty = len(s.evidence) == 0
+	case p.FormName() == "file" && s.leftEmpty && s.evidence == nil: // a signed result proves itself
+		s.evidence, err = m.read(p)
+	case p.FormName() == "file" && p.FileName() != "":
+		h := sha256.New()
+		_, err = io.Copy(h, io.LimitReader(p, dossier.MaxFile+1))
+		s.name, s.sum = input.Line(p.FileName()), digest.Digest(h.Sum(nil))
+	default:
+		var b []byte
+		b, err = io.ReadAll(io.LimitReader(p, site.MaxOnce+1))
+		v.Add(p.FormName(), string(b))
+	}
+	return err
+}

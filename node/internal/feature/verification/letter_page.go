@@ -1,0 +1,25 @@
+package verification
+
+import (
+	"motcua/node/internal/ui"
+	"motcua/node/stamp"
+	"motcua/node/text"
+)
+
+// SheetCheck checks a printed sheet by its QR code.
+type SheetCheck struct {
+	ui.Form
+	Fields []ui.Field
+	Told   *stamp.Told // nil before a check
+}
+
+func (SheetCheck) PageFile() string             { return "sheet_check" }
+func (SheetCheck) PageTitle(l text.Lang) string { return l.T("stamp.check") }
+
+// SheetCheckFields take a scanner's text, or a file. With focus, a scanner can type at once.
+func SheetCheckFields(l text.Lang, typed string, focus bool) []ui.Field {
+	return []ui.Field{
+		{Name: "text", Label: l.T("stamp.text"), Hint: l.T("stamp.text_hint"), Value: typed, Auto: "off", Focus: focus},
+		{Name: "file", Label: l.T("stamp.file"), Hint: l.T("stamp.file_hint"), Kind: ui.FileField},
+	}
+}

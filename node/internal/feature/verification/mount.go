@@ -1,0 +1,44 @@
+// Package verification is the pages of verification: the evidence of a dossier, and the checks of evidence, signatures
+// and printed sheets.
+package verification
+
+import (
+	"motcua/node/internal/feature/desk"
+	"motcua/node/internal/site"
+)
+
+// Mount mounts the evidence of dossiers, and the pages on which anybody checks evidence and sheets.
+func Mount(h *site.Host, atDesk *desk.Feature) {
+	o, applicant := h.Office, h.Auth.Applicant
+	proofs := &evidencePages{
+		checker: &o.Signatures, edition: h.Edition, gate: h.Auth, limiter: h.Limiter, made: h.Downloads, prover: &o.Prover,
+	}
+	whole := &wholePages{
+		desk: &o.Desk, dossierPages: atDesk.Dossiers, made: h.Downloads, portal: &o.Portal, prover: &o.Prover,
+	}
+	stamps := &stampPages{
+		checker: &o.Checker, gate: h.Auth, limiter: h.Limiter, made: h.Downloads, room: &proofs.room, signed: proofs,
+	}
+	h.Portal("GET /dossiers/{code}/evidence", applicant(proofs.myEvidence))
+	h.Portal("GET /dossiers/{code}/evidence/whole", applicant(whole.myWhole))
+	h.Portal("GET /dossiers/{code}/files/{blob}/proof", applicant(whole.myProof))
+	h.Portal("GET /verify", proofs.verify)
+	h.Portal("POST /verify", proofs.verifyDo)
+	h.Portal("GET /verify/sheet", stamps.check)
+	h.Portal("POST /verify/sheet", stamps.checkDo)
+	h.Portal("GET /verify/keys", stamps.keyFile)
+	h.Portal("GET /verify/pocket", stamps.pocket)
+	h.Portal("GET /verify/pocket.js", pocketWorker)
+	h.Desk("GET /desk/evidence/{chain}", proofs.evidence)
+	h.Desk("GET /desk/evidence/{chain}/whole", whole.deskWhole)
+	h.Desk("GET /desk/files/{chain}/{blob}/proof", whole.deskProof)
+
+	atDesk.Slots.Submission.Add(func(c *site.Request, s desk.DossierSlot[desk.Submission]) error {
+		tellSignatures(c, &o.Signatures, s.Dossier.Chain, s.Page.Slots, nil)
+		return nil
+	})
+	atDesk.Slots.Dossier.Add(func(c *site.Request, s desk.DossierSlot[desk.DeskDossier]) error {
+		tellSignatures(c, &o.Signatures, s.Dossier.Chain, s.Page.Slots, s.Page.Results)
+		return nil
+	})
+}

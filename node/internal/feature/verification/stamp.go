@@ -1,0 +1,158 @@
+package verification
+
+import (
+	"errors"
+	"io"
+	"net/url"
+	"strings"
+
+	"motcua/node/internal/heavy"
+	"motcua/node/internal/site"
+	"motcua/node/internal/ui"
+	"motcua/node/pades"
+	"motcua/node/pocket"
+	"motcua/node/press"
+	"motcua/node/session"
+	"motcua/node/stamp"
+)
+
+// stampPages check printed sheets for anyone, and hand out what checks them without a network.
+type stampPages struct {
+	gate    *site.Auth
+	limiter *session.Limiter
+	made    *site.Downloads
+	room    *room
+	signed  *evidencePages
+	checker *press.Checker
+}
+
+func (h *stampPages) check(c *site.Request) error { return h.show(c, nil, "", nil) }
+
+func (h *stampPages) show(c *site.Request, told *stamp.Told, typed string, faults []ui.Problem) error {
+	h.gate.Greet(c)
+	c.OwnPath = "/verify/sheet"
+	return c.Show(SheetCheck{
+		Form: ui.Form{Once: site.NewOnce(), Problems: faults}, Told: told,
+		Fields: ui.Beside(SheetCheckFields(c.Lang, typed, told == nil && faults == nil), faults),
+	})
+}
+
+// checkDo changes nothing and keeps nothing, so it answers by itself.
+func (h *stampPages) checkDo(c *site.Request) error {
+	typed, file, err := h.read(c)
+	defer h.room.give(file)
+	var r stamp.Report
+	field := "file"
+	switch {
+	case err != nil:
+	case pades.LooksSigned(file):
+		return h.signed.verifySigned(c, file)
+	case len(file) == 0:
+		field = "text"
+		r, err = h.checker.Check(c.R.Context(), []byte(strings.ToValidUTF8(typed, ""))) // so it is no picture
+	case h.limiter.Ask(c.Address()) > 0:
+		err = errNoRoom
+	default:
+		r, err = h.checker.Check(c.R.Context(), file)
+	}
+	if err != nil {
+		return h.refuse(c, field, typed, err)
+	}
+	return h.show(c, new(r.Tell(c.Lang)), "", nil)
+}
+
+// refuse says beside a field why nothing was checked.
+func (h *stampPages) refuse(c *site.Request, field, typed string, err error) error {
+	why := stamp.Why(c.Lang, err)
+	if errors.Is(err, errNoRoom) || errors.Is(err, heavy.ErrBusy) {
+		why = c.Lang.T("evidence.busy")
+	}
+	if why == "" {
+		return err
+	}
+	c.Drain()
+	return h.show(c, nil, strings.ToValidUTF8(typed, ""), []ui.Problem{{Field: field, Text: why}})
+}
+
+// read reads the form. The file is to be given back to the room.
+func (h *stampPages) read(c *site.Request) (typed string, file []byte, err error) {
+	parts, err := c.R.MultipartReader()
+	if err != nil {
+		v, err := c.Post()
+		return v.Get("text"), nil, err
+	}
+	v := url.Values{}
+	for range 5 { // the form has three fields
+		p, err := parts.NextPart()
+		switch {
+		case errors.Is(err, io.EOF):
+			return v.Get("text"), file, c.CheckOnce(v)
+		case err != nil:
+		case p.FormName() == "file" && file == nil:
+			file, err = h.room.read(io.LimitReader(p, stamp.MaxFile+1))
+		default:
+			var b []byte
+			b, err = io.ReadAll(io.LimitReader(p, stamp.MaxText+1))
+			v.Add(p.FormName(), string(b))
+		}
+		switch {
+		case errors.Is(err, errTooLong) || len(file) > stamp.MaxFile:
+			return "", file, stamp.ErrTooLarge
+		case errors.Is(err, errNoRoom):
+			return "", file, err
+		case err != nil:
+			return "", file, site.ErrMalformed
+		}
+	}
+	return "", file, site.ErrMalformed
+}
+
+func (h *stampPages) keyFile(c *site.Request) error {
+	if h.limiter.Ask(c.Address()) > 0 {
+		return h.refuse(c, "", "", errNoRoom)
+	}
+	var b []byte
+	err := site.InPool(c, func() error { // packing the keys takes tens of megabytes
+		f, err := h.checker.KeyFile()
+		if err == nil {
+			b, err = f.Encode()
+		}
+		return err
+	})
+	if err != nil {
+		return h.refuse(c, "", "", err)
+	}
+	return h.made.Send(c, "motcua.keys", "", b)
+}
+
+// pocket is the page that a phone keeps.
+func (h *stampPages) pocket(c *site.Request) error {
+	keys, err := h.checker.Keys()
+	if err != nil {
+		return err
+	}
+	b, err := pocket.Page(c.Lang, keys, c.Now())
+	if err != nil {
+		return err
+	}
+	head := c.W.Header()
+	head.Set("Content-Type", "text/html; charset=utf-8")
+	head.Set("Content-Security-Policy", pocket.Policy()+"; frame-ancestors 'none'")
+	head.Set("Permissions-Policy", "camera=(self), microphone=(), geolocation=()")
+	if c.R.URL.Query().Has("save") {
+		head.Set("Content-Disposition", site.Disposition(c.Lang.T("stamp.file_name")))
+	}
+	if head.Set("Vary", "Accept-Encoding"); site.Zips(c.R) {
+		b = site.Zipped(b)
+		head.Set("Content-Encoding", "gzip")
+	}
+	c.W.Write(b)
+	return nil
+}
+
+func pocketWorker(c *site.Request) error {
+	c.W.Header().Set("Content-Type", "text/javascript; charset=utf-8")
+	c.W.Header().Set("Content-Security-Policy", "default-src 'none'; connect-src 'self'")
+	io.WriteString(c.W, pocket.Worker)
+	return nil
+}

@@ -1,0 +1,81 @@
+package present
+
+import (
+	"time"
+
+	"motcua/node/calendar"
+	"motcua/node/dossier"
+	"motcua/node/internal/site"
+	"motcua/node/internal/ui"
+	"motcua/node/text"
+	"motcua/node/view"
+)
+
+// ExplainDue says how a due date came about; nothing where it came about otherwise: the calendar has changed since,
+// or it is that of a request and x the whole dossier's.
+func ExplainDue(l text.Lang, due time.Time, x calendar.Explanation) []string {
+	if x.Due.IsZero() || x.Due.Unix() != due.Unix() { // a due date is recorded in whole seconds
+		return nil
+	}
+	return l.Explain(x)
+}
+
+// DueIn is the date that counts in a state, without its explanation.
+func DueIn(c *site.Request, s dossier.Status, at time.Time) *ui.Due {
+	d := c.Due(at, nil, !Ended(s) && s != dossier.StatusSupplement)
+	if d != nil && s == dossier.StatusSupplement {
+		d.Label = c.Lang.T("ask.until")
+	}
+	return d
+}
+
+// Ended tells whether a due date no longer runs.
+func Ended(s dossier.Status) bool {
+	return s.Ended() || s == dossier.StatusDone
+}
+
+// Gone tells whether nobody works on a dossier any more.
+func Gone(s dossier.Status) bool { return s.Ended() }
+
+// DueMoves words what has put a due date off.
+func DueMoves(l text.Lang, v view.Dossier) (out []string) {
+	if v.Earlier != nil && !v.IsChild {
+		out = append(out, l.T("earlier.due"))
+	}
+	if v.Arrived != 0 {
+		out = append(out, l.T("due.arrived"))
+	}
+	for _, m := range v.Moves {
+		if m.Outage {
+			out = append(out, l.T("due.interrupted", l.Date(m.At), l.Time(m.Was), l.Time(m.Due), m.Reason))
+		} else if m.Reopened {
+			out = append(out, l.T("due.reopened", l.Date(m.At), l.Time(m.Was), l.Time(m.Due)))
+		} else if m.Duty {
+			out = append(out, l.T("due.duty", l.Time(m.Since), l.Time(m.Was), l.Time(m.Due)))
+		} else if m.Reason != "" {
+			out = append(out, l.T("due.extended", l.Date(m.At), l.Time(m.Was), l.Time(m.Due), m.Reason))
+		} else {
+			out = append(out, l.T("due.paused", l.Time(m.Since), l.Time(m.At), l.Time(m.Was), l.Time(m.Due)))
+		}
+	}
+	return out
+}
+
+// DueOf is the due date of a dossier with all that explains it; nil while the clock stands, or where there is none.
+func DueOf(c *site.Request, v view.Dossier) *ui.Due {
+	switch {
+	case !v.Ask.ID.IsZero():
+		return nil
+	case v.Duty.From != 0:
+		return &ui.Due{Promise: c.Lang.T("due.stands")}
+	case v.Status == dossier.StatusSupplement: // known from elsewhere, without what is asked for
+		return DueIn(c, v.Status, v.Due.Time())
+	case v.Due == 0 && v.Intake != nil && v.Status == dossier.StatusWaiting:
+		return &ui.Due{Promise: c.Lang.T("due.from_arrival", c.Lang.Limit(v.Procedure.Limit), c.OfficeName(v.Holder))}
+	}
+	first := v.Due.Time()
+	if len(v.Moves) > 0 {
+		first = v.Moves[0].Was
+	}
+	return c.Due(v.Due.Time(), append(ExplainDue(c.Lang, first, v.Explanation), DueMoves(c.Lang, v)...), !Ended(v.Status))
+}

@@ -1,0 +1,73 @@
+package present
+
+import (
+	"cmp"
+	"slices"
+	"strconv"
+
+	"motcua/directory"
+	"motcua/node/dossier"
+	"motcua/node/internal/site"
+	"motcua/node/internal/ui"
+	"motcua/node/papers"
+	"motcua/node/view"
+)
+
+// FiledGroups show what was filed: what a counter has recorded, and the answers. Of a form on paper, only those that
+// somebody has typed are shown.
+func FiledGroups(c *site.Request, v view.Dossier) []ui.Group {
+	in := v.Intake
+	if in == nil {
+		out := append(whomGroups(c, v), AnswerGroups(c, v.Procedure, v.Answers, "")...)
+		if handed := handedGroup(c, v); len(handed.Rows) > 0 {
+			out = append(out, handed)
+		}
+		return append(out, correctionGroups(c, v)...)
+	}
+	out := []ui.Group{{Title: c.Lang.T("counter.filer"), Rows: filerRows(c.Lang, in)}, intakeGroup(c, in)}
+	if v.Earlier != nil {
+		out = earlierGroups(c.Lang, v.Earlier)
+	}
+	out = slices.Concat(append(out, handedGroup(c, v)), typedAnswers(c, v), whomGroups(c, v), correctionGroups(c, v))
+	for i := range out {
+		out[i].Rows = slices.DeleteFunc(out[i].Rows, func(r ui.Row) bool { return r.Value == "" })
+	}
+	return slices.DeleteFunc(out, func(g ui.Group) bool { return len(g.Rows) == 0 })
+}
+
+func handedGroup(c *site.Request, v view.Dossier) ui.Group {
+	out := ui.Group{Title: c.Lang.T("counter.papers")}
+	for _, h := range v.Details().Papers {
+		name := cmp.Or(h.Title, c.In(papers.Requirement(v.Procedure, h.Requirement).Name), h.Requirement)
+		out.Rows = append(out.Rows, ui.Row{Label: name, Value: HandedWords(c.Lang, h)})
+	}
+	return out
+}
+
+func intakeGroup(c *site.Request, in *dossier.Intake) ui.Group {
+	l, officer, inCharge := c.Lang, in.Officer, ""
+	if in.CardSeen {
+		officer += "\n" + l.T("counter.card")
+	}
+	if in.InCharge != "" {
+		inCharge = c.Lookup.OfficeName(c, directory.OfficeCode(in.InCharge))
+	}
+	return ui.Group{Title: l.T("counter.title"), Rows: []ui.Row{
+		{Label: l.T("counter.channel"), Value: l.T("counter.channel." + NameIn(Channels, in.Channel))},
+		{Label: l.T("counter.item"), Value: in.PostItem},
+		{Label: l.T("counter.officer"), Value: officer},
+		{Label: l.T("counter.helper"), Value: in.Helper.Name},
+		{Label: l.T("label.office"), Value: inCharge},
+		{Label: l.T("counter.matter"), Value: in.Subject},
+		{Label: l.T("counter.sets"), Value: strconv.Itoa(max(int(in.Sets), 1))},
+	}}
+}
+
+var (
+	Channels = map[string]dossier.Channel{
+		"counter": dossier.InPerson, "post": dossier.Postal, "assisted": dossier.Assisted,
+	}
+	Grounds = map[string]dossier.AuthorityKind{
+		"authorised": dossier.Authorised, "related": dossier.Related, "representing": dossier.Representing,
+	}
+)

@@ -1,0 +1,109 @@
+package present
+
+import (
+	"cmp"
+	"slices"
+
+	"motcua/directory"
+	"motcua/node/dossier"
+	"motcua/node/internal/site"
+	"motcua/node/internal/ui"
+	"motcua/node/persons"
+	"motcua/node/premises"
+	"motcua/node/text"
+	"motcua/node/view"
+)
+
+// NameIn is the name that a table gives to a value.
+func NameIn[T comparable](table map[string]T, value T) string {
+	for name, v := range table {
+		if v == value {
+			return name
+		}
+	}
+	return ""
+}
+
+func filerRows(l text.Lang, in *dossier.Intake) []ui.Row {
+	who, right, date := in.Filer, in.Authority, ""
+	if who.Name == "" {
+		return nil
+	}
+	ground := l.T("counter.ground." + NameIn(Grounds, right.Kind))
+	if right.Mandate {
+		ground = l.T("mandate.ground")
+	}
+	if right.Date != "" {
+		date = l.Day(right.Date)
+	}
+	return append(ApplicantRows(l, who.Name, who.Identity, who.Phone, who.Email, who.Address), []ui.Row{
+		{Label: l.T("counter.ground"), Value: ground},
+		{Label: l.T("counter.ground_number"), Value: right.Number}, {Label: l.T("counter.ground_date"), Value: date},
+		{Label: l.T("counter.relation"), Value: right.Relation},
+	}...)
+}
+
+func OriginWords(c *site.Request, r dossier.Reused) string {
+	office := c.Lookup.OfficeName(c, directory.OfficeCode(r.Office))
+	if r.Result {
+		return c.Lang.T("reuse.result_of", r.Code, office)
+	}
+	return c.Lang.T("reuse.paper_of", r.Code, office)
+}
+
+// SubjectOf names for whom a draft is, "" for who writes it.
+func SubjectOf(who premises.Citizen, d view.Draft) string {
+	if subject, filer := d.For.People(who); filer != nil {
+		return subject.Name
+	}
+	return ""
+}
+
+// WithSubject adds to the name of a procedure for whom it was filed, if that is known and somebody else.
+func WithSubject(procedure, subject string, who premises.Citizen) string {
+	if subject == "" || persons.SameName(subject, who.Person().Name) {
+		return procedure
+	}
+	return procedure + " – " + subject
+}
+
+func SubjectGroup(c *site.Request, who dossier.Applicant) ui.Group {
+	return ui.Group{
+		Title: c.Lang.T("counter.subject"),
+		Rows:  ApplicantRows(c.Lang, who.Name, who.Identity, who.Phone, who.Email, who.Address),
+	}
+}
+
+// FilerGroup says who has filed online for another, and how much of that is proved.
+func FilerGroup(c *site.Request, f *dossier.Filer) ui.Group {
+	in := f.Or(nil)
+	in.Authority.Relation = cmp.Or(c.In(f.As), in.Authority.Relation)
+	rows := slices.DeleteFunc(filerRows(c.Lang, in), func(r ui.Row) bool { return r.Value == "" })
+	proof := map[bool]string{true: c.Lang.T("whom.proved"), false: c.Lang.T("whom.unproved")}
+	rows = append(rows, ui.Row{Label: c.Lang.T("whom.filer_proof"), Value: proof[f.Proved]})
+	if f.Authority.Mandate {
+		rows = append(rows, ui.Row{Label: c.Lang.T("whom.giver_proof"), Value: proof[f.GiverProved]})
+	}
+	return ui.Group{Title: c.Lang.T("counter.filer"), Rows: rows}
+}
+
+// whomGroups show who has filed a dossier online for whom, and which papers came from earlier dossiers. The desk
+// shows the person concerned by itself.
+func whomGroups(c *site.Request, v view.Dossier) (out []ui.Group) {
+	if v.Filer != nil && c.Site == ui.Portal {
+		out = append(out, SubjectGroup(c, v.Applicant))
+	}
+	if v.Filer != nil {
+		out = append(out, FilerGroup(c, v.Filer))
+	}
+	origins := ui.Group{Title: c.Lang.T("reuse.origins")}
+	for _, f := range v.Papers {
+		if i := slices.IndexFunc(v.Reused, func(r dossier.Reused) bool { return r.Blob == f.Blob }); i >= 0 {
+			origins.Rows = append(origins.Rows, ui.Row{Label: f.Name, Value: OriginWords(c, v.Reused[i])})
+		}
+	}
+	if len(origins.Rows) > 0 {
+		out = append(out, origins)
+	}
+	return out
+}

@@ -1,0 +1,110 @@
+package present
+
+import (
+	"cmp"
+	"slices"
+	"strings"
+	"time"
+
+	"motcua/directory"
+	"motcua/node/form"
+	"motcua/node/internal/site"
+	"motcua/node/internal/ui"
+	"motcua/node/text"
+	"motcua/node/view"
+)
+
+// typedAnswers shows the answers of a form on paper. Those that nobody has typed are empty.
+func typedAnswers(c *site.Request, v view.Dossier) []ui.Group {
+	f, err := form.Compile(v.Procedure.Form)
+	if err != nil {
+		return nil
+	}
+	rows := f.Show(v.Answers)
+	for i, r := range rows {
+		if form.At(v.Answers, r.ID) == "" {
+			rows[i].Value = directory.Text{}
+		}
+	}
+	return rowGroups(c, f, rows, c.Lang.T("counter.form"), "")
+}
+
+func OneIf(later bool) int {
+	if later {
+		return 1
+	}
+	return 0
+}
+
+// ApplicantRows lists the details of a person that are known.
+func ApplicantRows(l text.Lang, name, identity, phone, email, address string) (out []ui.Row) {
+	for _, r := range []ui.Row{
+		{Label: l.T("register.name"), Value: name}, {Label: l.T("register.identity"), Value: l.Identity(identity)},
+		{Label: l.T("register.phone"), Value: phone}, {Label: l.T("register.email"), Value: email},
+		{Label: l.T("register.address"), Value: address},
+	} {
+		if r.Value != "" {
+			out = append(out, r)
+		}
+	}
+	return out
+}
+
+// AnswerGroups shows a form as it was filled in, a group for each section. The first group links to where it can be
+// changed.
+func AnswerGroups(c *site.Request, p directory.Procedure, answers []byte, change string) (out []ui.Group) {
+	f, err := form.Compile(p.Form)
+	if err != nil || len(answers) == 0 {
+		return nil
+	}
+	return rowGroups(c, f, f.Show(answers), c.Lang.T("tasks.form"), change)
+}
+
+// rowGroups puts answers under their headings, and those before the first heading under a title. The link that
+// changes a group of the form leads to that group.
+func rowGroups(c *site.Request, f *form.Form, rows []form.Row, title, change string) (out []ui.Group) {
+	for _, r := range rows {
+		if r.Section.VI != "" || len(out) == 0 {
+			g := ui.Group{Title: cmp.Or(c.In(r.Section), title), Change: change}
+			if group, _, nested := strings.Cut(r.ID, "."); nested && change != "" {
+				g.Change += "#f-" + group
+			}
+			out = append(out, g)
+		}
+		g, value := &out[len(out)-1], c.In(r.Value)
+		if q, _ := f.Field(r.ID); len(q.Columns()) > 3 { // each row fills several lines
+			value = strings.ReplaceAll(value, "\n", "\n\n")
+		}
+		g.Rows = append(g.Rows, ui.Row{Label: c.In(r.Label), Value: value})
+	}
+	return out
+}
+
+// MomentOrNone writes Unix milliseconds, "" for 0.
+func MomentOrNone(l text.Lang, ms int64) string {
+	if ms == 0 {
+		return ""
+	}
+	return l.Time(time.UnixMilli(ms))
+}
+
+// FilledRows makes rows of keys and values in turn, and leaves out those without a value.
+func FilledRows(l text.Lang, pairs ...string) (rows []ui.Row) {
+	for p := range slices.Chunk(pairs, 2) {
+		if p[1] != "" {
+			rows = append(rows, ui.Row{Label: l.T(p[0]), Value: p[1]})
+		}
+	}
+	return rows
+}
+
+func OrDash(s string) string {
+	if s == "" {
+		return "–"
+	}
+	return s
+}
+
+func DayField(l text.Lang, name, label, value string) ui.Field {
+	return ui.Field{Name: name, Label: label, Hint: l.T("date.hint"), Kind: ui.DateField, Value: value, Width: "s"}
+}

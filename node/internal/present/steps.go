@@ -1,0 +1,188 @@
+package present
+
+import (
+	"cmp"
+	"slices"
+	"strconv"
+	"time"
+
+	"motcua/directory"
+	"motcua/node/act"
+	"motcua/node/dossier"
+	"motcua/node/internal/site"
+	"motcua/node/internal/ui"
+	"motcua/node/sheet"
+	"motcua/node/text"
+	"motcua/node/view"
+)
+
+// ActorName names who did something, and on whose behalf.
+func ActorName(l text.Lang, actor, behalf string) string {
+	if behalf == "" {
+		return actor
+	}
+	return l.T("case.behalf", actor, behalf)
+}
+
+func CauseWords(l text.Lang, c dossier.Cause) string { return l.T("act.cause_" + strconv.Itoa(int(c))) }
+
+// StopsElsewhere warns that a stop depends on another office; "" where it does not.
+func StopsElsewhere(c *site.Request, v view.Dossier) string {
+	if v.Holder.Code == v.Office.Code || v.Status.Ended() {
+		return ""
+	}
+	return " " + c.Lang.T("ending.elsewhere", c.OfficeName(v.Holder))
+}
+
+// EndReason is why a dossier has no result: the office's ground, if it stopped it, and the words that were given.
+func EndReason(l text.Lang, v view.Dossier) string {
+	if slices.Contains(dossier.Grounds(), v.Cause) {
+		return text.Upper(CauseWords(l, v.Cause)) + ". " + v.Reason
+	}
+	return v.Reason
+}
+
+// StepsOf is the way of a dossier: its acceptance, then the steps of its route.
+func StepsOf(c *site.Request, v view.Dossier) []ui.Step {
+	var out []ui.Step
+	for _, e := range v.History {
+		if e.Kind != act.Accepted && e.Kind != act.Refused || e.Child {
+			continue
+		}
+		s := ui.Step{
+			Title: EventTitle(c.Lang, v, e), Where: c.OfficeName(e.Office), State: ui.StepDone, At: e.At.Time(),
+			By: ActorName(c.Lang, e.Actor, e.For),
+		}
+		if e.Kind == act.Refused {
+			return []ui.Step{
+				{Title: s.Title, Where: s.Where, State: ui.StepBad, At: s.At, By: s.By,
+					Label: c.Lang.State(dossier.StatusRefused).Label},
+			}
+		}
+		out = append(out, s)
+	}
+	if len(out) == 0 {
+		out = admissionByState(c, v)
+	}
+	for _, s := range v.Steps {
+		if s.State == sheet.StepSkipped {
+			continue
+		}
+		out = append(out, stepOf(c, v, s))
+	}
+	out = withTakings(c, out, v)
+	if v.Code == "" && len(out) > 1 {
+		for i := range out[1:] {
+			out[i+1].State = ui.StepTodo
+		}
+	}
+	return out
+}
+
+// admissionByState is the first step where no event tells of it: the code and the state do.
+func admissionByState(c *site.Request, v view.Dossier) []ui.Step {
+	switch {
+	case v.Code != "":
+		return []ui.Step{{Title: c.Lang.Act(act.Accepted), State: ui.StepDone}}
+	case v.Status == dossier.StatusRefused:
+		return []ui.Step{{Title: c.Lang.Act(act.Refused), State: ui.StepBad, Label: c.Lang.State(v.Status).Label}}
+	case v.Status.Ended():
+		return nil
+	}
+	return []ui.Step{
+		{Title: c.Lang.Act(act.Accepted), Where: c.OfficeName(v.Office), State: ui.StepNow, Label: c.Lang.T("step.todo")},
+	}
+}
+
+// UnseenWords says that the steps may be further than the page knows, "" where they cannot.
+func UnseenWords(c *site.Request, v view.Dossier) string {
+	if !v.LastStateOnly {
+		return ""
+	}
+	return c.Lang.T("step.unseen", c.OfficeName(v.Office))
+}
+
+// withTakings adds the changes of the office in charge, each before what was done after it.
+func withTakings(c *site.Request, out []ui.Step, v view.Dossier) []ui.Step {
+	for _, e := range v.History {
+		if e.Kind != act.Taken || e.Child {
+			continue
+		}
+		i := slices.IndexFunc(out, func(s ui.Step) bool { return s.At.IsZero() || s.At.After(e.At.Time()) })
+		if i < 0 {
+			i = len(out)
+		}
+		out = slices.Insert(out, i, ui.Step{
+			Title: c.Lang.Act(e.Kind), Where: c.OfficeName(e.Office), State: ui.StepDone, At: e.At.Time(),
+		})
+	}
+	return out
+}
+
+func stepOf(c *site.Request, v view.Dossier, s sheet.Step) ui.Step {
+	out := ui.Step{
+		Title: c.In(s.Step.Name), Where: c.OfficeName(s.Office), At: s.At.Time(), By: ActorName(c.Lang, s.By, s.For),
+		Note: s.Note, State: ui.StepTodo,
+	}
+	if s.Unknown {
+		out.State = ui.StepUnknown
+		return out
+	}
+	switch s.State {
+	case sheet.StepDone:
+		out.State = ui.StepDone
+		if v.Earlier != nil && s.At.IsZero() && s.Step.Kind != directory.StepReturn {
+			out.Label = c.Lang.T("earlier.done")
+		} else if s.Step.Kind == directory.StepDecide {
+			out.Label = c.Lang.Outcome(outcomeOf(v, s))
+		}
+		if out.Label == c.Lang.Outcome(dossier.Rejected) {
+			out.State = ui.StepBad
+		}
+	case sheet.StepCurrent:
+		out.State = ui.StepNow
+	case sheet.StepSent:
+		out.State = ui.StepNow
+		out.Label, out.Due = askedWords(c.Lang, v, s)
+		if s.Body != "" {
+			out.Label, out.Due = c.Lang.T("liaison.waits"), s.Due.Time()
+		}
+	}
+	out.Where = cmp.Or(s.Body, out.Where)
+	return out
+}
+
+// outcomeOf is the decision of a step, from the history.
+func outcomeOf(v view.Dossier, s sheet.Step) dossier.Outcome {
+	for _, e := range slices.Backward(v.History) {
+		if e.Outcome != 0 && e.Step == s.Step.Name {
+			return e.Outcome
+		}
+	}
+	return 0
+}
+
+// askedWords says how far the office is that was asked for a step: the last request of the history, and whether it was
+// received.
+func askedWords(l text.Lang, v view.Dossier, s sheet.Step) (label string, due time.Time) {
+	label = l.T("step.todo") // of a nested step, until its office is asked
+	if slices.ContainsFunc(v.History, func(e sheet.Event) bool { return e.To.Code == s.Office.Code }) {
+		label = l.State(dossier.StatusRequested).Label
+	}
+	// The date in the first request to the office in charge is no promise: the clock starts on arrival.
+	onArrival := v.Intake != nil && v.Intake.InCharge != ""
+	var first directory.OfficeCode
+	for _, e := range v.History {
+		switch {
+		case e.Kind == act.Requested && onArrival:
+			onArrival, first = false, e.To.Code
+		case e.Kind == act.Arrived && first == s.Office.Code:
+			label = l.T("step.now")
+		case e.Kind == act.Requested && e.To.Code == s.Office.Code:
+			due = e.Due.Time()
+		case e.Kind == act.Received && e.Office.Code == s.Office.Code:
+			label = l.T("step.now")
+		}
+	}
+	return label, due
+}

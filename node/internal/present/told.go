@@ -1,0 +1,32 @@
+package present
+
+import (
+	"motcua/node/internal/ui"
+	"motcua/node/notice"
+	"motcua/node/notify"
+	"motcua/node/store"
+	"motcua/node/text"
+)
+
+// ToldOf says what the applicant was told, and what somebody has to tell him now because no message came through.
+func ToldOf(l text.Lang, all []notify.ToldView) (out ui.Told) {
+	for _, v := range all {
+		by, news := l.T("told.by_mail"), v.News.In(l)
+		if v.Channel == notice.SMS {
+			by = l.T("told.by_sms")
+		}
+		switch {
+		case v.State == store.NoticeWaits:
+			out.Lines = append(out.Lines, l.T("told.waits", by, news))
+		case v.State == store.NoticeSent:
+			out.Lines = append(out.Lines, l.T("told.sent", l.Time(v.At), by, news))
+		case v.Heard:
+			out.Lines = append(out.Lines, l.T("told.missed", by, v.To, news))
+		case v.State == store.NoticeRefused:
+			out.Failed = append(out.Failed, l.T("told.bad", by, v.To, news, v.Code))
+		default:
+			out.Failed = append(out.Failed, l.T("told.late", by, news))
+		}
+	}
+	return out
+}

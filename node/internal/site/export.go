@@ -1,0 +1,99 @@
+package site
+
+import (
+	"cmp"
+	"net/http"
+	"slices"
+	"strings"
+
+	"motcua/directory"
+	"motcua/directory/catalogue/sheet"
+	"motcua/node/dossier"
+	"motcua/node/internal/ui"
+	"motcua/node/text"
+	"motcua/node/view"
+)
+
+// A list that is not one of dossiers goes out as a workbook when its own address has "xlsx".
+
+func WantsWorkbook(c *Request) bool {
+	return c.Site != ui.Portal && c.R.Method == http.MethodGet && c.R.URL.Query().Has("xlsx")
+}
+
+// PagedOrWhole is [paged], but a workbook gets all.
+func PagedOrWhole[T any](c *Request, below, name string, all []T) ([]T, ui.Pager) {
+	if WantsWorkbook(c) {
+		return all, ui.Pager{}
+	}
+	return Paged(c, below, name, all)
+}
+
+// WorkbookLink leads to the workbook of the list at this address. Which names it where a page has several.
+func WorkbookLink(c *Request, which string) ui.Link {
+	q := c.R.URL.Query()
+	q.Set("xlsx", which)
+	return ui.Link{URL: c.R.URL.Path + "?" + q.Encode(), Label: c.Lang.T("work.export")}
+}
+
+// FitsWorkbook refuses to export a list of too many lines, before they are loaded.
+func FitsWorkbook(c *Request, lines int) error {
+	if !WantsWorkbook(c) || lines <= view.MaxWhole {
+		return nil
+	}
+	return &dossier.Rule{Code: dossier.RuleMany, Message: directory.Text{
+		VI: text.VI.N("work.export_long", view.MaxWhole), EN: text.EN.N("work.export_long", view.MaxWhole),
+	}}
+}
+
+// ShowOrExport shows a list with the link to its workbook, or sends that.
+func (m *Downloads) ShowOrExport(c *Request, out ui.Docket) error {
+	if !WantsWorkbook(c) {
+		if len(out.List.Rows) > 0 {
+			out.Links = append(out.Links, WorkbookLink(c, "all"))
+		}
+		return c.Show(out)
+	}
+	rows := make([][]any, len(out.List.Rows))
+	for i, cells := range out.List.Rows {
+		for _, cell := range cells {
+			rows[i] = append(rows[i], strings.TrimSpace(cell.Text+"\n"+cell.Small))
+		}
+	}
+	return m.SendTable(c, out.Heading, out.List.Heads, rows)
+}
+
+// ShowOrExportBoard is showOrExport for a board, each of whose sections has a workbook. "all" means the first.
+func (m *Downloads) ShowOrExportBoard(c *Request, name string, out ui.Board) error {
+	if !WantsWorkbook(c) {
+		for i, s := range out.Sections {
+			if len(s.Lines) > 0 {
+				out.Sections[i].More = WorkbookLink(c, s.ID)
+			}
+		}
+		return c.Show(out)
+	}
+	which := c.R.URL.Query().Get("xlsx")
+	at := slices.IndexFunc(out.Sections, func(s ui.BoardSection) bool { return which == "all" || which == s.ID })
+	if at < 0 {
+		return ErrNotFound
+	}
+	s := out.Sections[at]
+	rows := make([][]any, len(s.Lines))
+	for i, line := range s.Lines {
+		for _, cell := range line.Cells {
+			rows[i] = append(rows[i], strings.TrimSpace(cell.Text+"\n"+cell.Small))
+		}
+	}
+	return m.SendTable(c, cmp.Or(s.Title, name), s.Heads, rows)
+}
+
+func (m *Downloads) SendTable(c *Request, name string, heads []string, rows [][]any) error {
+	b, err := sheet.Table(string(c.Date()), heads, slices.Repeat([]float64{36}, len(heads)), rows)
+	if err != nil {
+		return err
+	}
+	return m.Send(c, string(c.Here)+" "+name+" "+string(c.Date())+".xlsx", WorkbookType, b)
+}
+
+// WorkbookType is the media type of a spreadsheet.
+const WorkbookType = "application/vnd.openxmlformats-officedocument.spreadsheetml.sheet"

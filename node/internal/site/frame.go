@@ -1,0 +1,77 @@
+package site
+
+import (
+	"motcua/node/front"
+	"motcua/node/internal/quota"
+	"motcua/node/internal/ui"
+	"motcua/node/store"
+	"motcua/node/text"
+	"motcua/node/upkeep"
+	"motcua/node/view"
+)
+
+// framer makes what surrounds every page: the office, the state of the line, and alarms.
+type framer struct {
+	edition  Edition
+	line     Line
+	lookup   *Lookup
+	slot     Slot[*ui.Frame]
+	sendings *view.Sendings
+	store    *store.Store
+	quota    *quota.Quota
+}
+
+// frame is what surrounds the page.
+func (fr *framer) frame(c *Request) ui.Frame {
+	f := ui.Frame{
+		Lang: c.Lang, Site: c.Site, Path: c.other(), Province: c.In(fr.edition.Genesis().Province), User: c.User,
+		Admin: c.Admin, Head: c.head, Now: c.Now(), CSS: ui.CSS(c.Site).Path,
+		Office: fr.lookup.ThisOffice(c), NoCounter: c.noCounter,
+	}
+	if done := c.Notice(); done != "" {
+		f.Notice = c.Lang.T("notice." + done)
+		c.SetNotice("", "")
+	}
+	up, _ := fr.line.Reach()
+	f.Fresh.Cut = !fr.line.Line() || up == 0
+	f.Fresh.Alone = !f.Fresh.Cut && !fr.line.DirectoryInReach()
+	f.Fresh.Revoked = fr.line.Revoked()
+	if strip, err := fr.sendings.Strip(); err == nil {
+		f.Fresh.Synced, f.Fresh.Waiting = strip.Contact, strip.Waiting
+	} else {
+		c.Log.Error("freshness unknown", "err", err)
+	}
+	return f
+}
+
+func Tag(l text.Lang, key string, tone text.Tone) ui.Tag {
+	return ui.Tag{Label: l.T(key), Tone: tone}
+}
+
+// alarms are what stands above a page of the desk. The page of stored data lists the damage itself.
+func (fr *framer) alarms(c *Request) (out []ui.Alarm) {
+	r, err := upkeep.ReportOf(fr.store, c.Now())
+	if err != nil {
+		c.Log.Error("damage not known", "err", err)
+	}
+	if !c.ListsDamage {
+		out = ui.DamageAlarms(c.Lang, r.Damage, c.Now())
+	}
+	switch r.Room {
+	case upkeep.Full:
+		out = append(out, ui.Alarm{Text: c.Lang.T("data.full")})
+	case upkeep.NoPapers:
+		out = append(out, ui.Alarm{Text: c.Lang.T("data.no_papers")})
+	default:
+		if fr.quota.Closed() {
+			out = append(out, ui.Alarm{Text: c.Lang.T("data.portal_full")})
+		}
+	}
+	return out
+}
+
+// provinceAddress is the one address of the province's portal, "" where it has none.
+func (fr *framer) provinceAddress(c *Request) string {
+	a, _ := fr.edition.Annex(front.Annex, c.Date())
+	return front.AddressIn(a)
+}

@@ -1,0 +1,36 @@
+package site
+
+import (
+	"context"
+	"net/netip"
+
+	"motcua/node/internal/heavy"
+	"motcua/node/internal/ui"
+)
+
+// senderOf tells the pool of heavy work whose request this is.
+func senderOf(c *Request) heavy.Sender {
+	if c.Site == ui.Desk && c.Session.Account != "" {
+		return heavy.Sender{}
+	}
+	address := AddressOf(c)
+	if address.Is6() { // one person has a whole /64
+		address = netip.PrefixFrom(address, 64).Masked().Addr()
+	}
+	return heavy.Sender{Visitor: true, Address: address.String(), Session: c.R.Header.Get("Cookie")}
+}
+
+// ForStaff is the context of a request that works for an officer, though nobody is signed in.
+func ForStaff(ctx context.Context) context.Context {
+	return heavy.WithSender(ctx, func() heavy.Sender { return heavy.Sender{} })
+}
+
+// InPool reads a file in the pool of heavy work, with a reader that cannot tell beforehand what it takes.
+func InPool(c *Request, read func() error) error {
+	return c.Pool.DoLarge(c.R.Context(), func(*heavy.Turn) error { return read() })
+}
+
+func AddressOf(c *Request) netip.Addr {
+	a, _ := netip.ParseAddr(c.Address())
+	return a.Unmap().WithZone("")
+}

@@ -1,0 +1,143 @@
+package site
+
+import (
+	"log/slog"
+	"net/http"
+	"slices"
+	"strings"
+
+	"motcua/crypto/job"
+	"motcua/directory"
+	"motcua/node/internal/ui"
+	"motcua/node/office"
+	"motcua/node/people"
+	"motcua/node/premises"
+	"motcua/node/session"
+	"motcua/node/text"
+	"motcua/node/visitor"
+)
+
+// Host is what features mount on. It has what they share, and takes their routes and menu entries. Mounting
+// is not safe for concurrent use, and ends before the first request.
+type Host struct {
+	Node
+	Office *office.Office
+
+	Auth      *Auth
+	Lookup    *Lookup
+	Limiter   *session.Limiter
+	Sessions  *people.Sessions
+	Repeats   *Repeats
+	Downloads *Downloads
+	Menu      *Menu
+
+	// FrameSlot adds to what surrounds every page.
+	FrameSlot *Slot[*ui.Frame]
+	// AgentSlot may replace a citizen by the person in whose name they open a draft or dossier.
+	AgentSlot *Slot[*premises.Citizen]
+
+	jobs     []job.Job
+	log      *slog.Logger
+	framer   *framer
+	kept     *unsentForms
+	failures *failPages
+	pages    *http.ServeMux
+	programs *http.ServeMux
+}
+
+// NewHost makes a host that has no feature yet. It serves styles and scripts, and "not found" in both languages.
+func NewHost(o *office.Office, n Node) (*Host, error) {
+	pages := http.NewServeMux()
+	kept, err := newKeeper(o, pages)
+	if err != nil {
+		return nil, err
+	}
+	names := &Lookup{Edition: n.Edition, Offices: n.Offices, Procedures: n.Procedures}
+	sessions := people.NewSessions(&o.Accounts)
+	g := &Auth{
+		Accounts: &o.Accounts, Guests: &o.Filing.Guests, Line: n.Line, rights: &o.Rights, roles: o.Roles,
+		sessions: sessions, signIns: &o.SignIns, Signer: n.Signer, Quota: o.Quota,
+	}
+	f := &framer{edition: n.Edition, line: n.Line, lookup: names, sendings: &o.Sendings, store: o.Store, quota: o.Quota}
+	h := &Host{
+		Node: n, Office: o, Auth: g, Lookup: names, Limiter: session.NewLimiter(o.Now), Sessions: sessions,
+		Repeats: NewRepeats(), Downloads: new(Downloads), Menu: new(Menu), FrameSlot: &f.slot, AgentSlot: &g.agents,
+		log: visitor.Hide(o.Log), framer: f, kept: kept, failures: &failPages{gate: g, lookup: names},
+		pages: pages, programs: http.NewServeMux(),
+	}
+	h.mountBasics()
+	return h, nil
+}
+
+func (h *Host) mountBasics() {
+	for _, l := range text.Langs() {
+		base := "/" + string(l)
+		h.pages.Handle(base+"/desk/", h.handle(l, ui.Desk, h.failures.notFound))
+		h.pages.Handle(base+"/", h.handle(l, ui.Portal, h.failures.notFound))
+	}
+	h.pages.Handle("/", h.handle(text.VI, ui.Portal, h.failures.notFound))
+	h.pages.Handle("GET /{$}", http.RedirectHandler("/vi/", http.StatusSeeOther))
+	h.pages.Handle("GET /vi", http.RedirectHandler("/vi/", http.StatusSeeOther))
+	h.pages.Handle("GET /en", http.RedirectHandler("/en/", http.StatusSeeOther))
+	h.pages.Handle("GET /desk", http.RedirectHandler("/vi/desk", http.StatusSeeOther))
+	for _, style := range []ui.Style{ui.CSS(ui.Portal), ui.CSS(ui.Desk)} {
+		h.pages.HandleFunc("GET "+style.Path, serveKept(style, "text/css; charset=utf-8"))
+	}
+	h.pages.HandleFunc("GET /favicon.svg", serveMark)
+	h.pages.HandleFunc("GET /favicon.ico", serveMark)
+	for _, script := range ui.Scripts() {
+		h.pages.HandleFunc("GET "+script.Path, serveKept(script, "text/javascript; charset=utf-8"))
+	}
+	h.Portal("GET /lists/{list}", suggest)
+}
+
+// Portal mounts a page of the portal in every language. A pattern is one or more methods and the path below the
+// language: "GET POST /complaints/{case}". Anybody may call the handler, unless the gate stands before it. A route
+// that is mounted twice panics.
+func (h *Host) Portal(pattern string, serve Handler) { h.route(ui.Portal, pattern, serve) }
+
+// Desk mounts a page for staff who are signed in and have a role in this office. The library that the handler asks
+// checks their further rights.
+func (h *Host) Desk(pattern string, serve func(*Request, directory.Account) error) {
+	h.route(ui.Desk, pattern, h.Auth.officer(serve))
+}
+
+// DeskEntrance mounts a page of the desk that is open before the sign-in is complete.
+func (h *Host) DeskEntrance(pattern string, serve Handler) { h.route(ui.Desk, pattern, serve) }
+
+func (h *Host) route(door ui.Site, pattern string, serve Handler) {
+	methods, path, _ := strings.Cut(pattern, " /")
+	for method := range strings.FieldsSeq(methods) {
+		for _, l := range text.Langs() {
+			h.pages.Handle(method+" /"+string(l)+"/"+path, h.handle(l, door, serve))
+		}
+	}
+}
+
+// Job mounts background work. The node runs it, and shows it in its status. A name that is mounted twice panics.
+func (h *Host) Job(jobs ...job.Job) {
+	for _, j := range jobs {
+		if slices.ContainsFunc(h.jobs, func(other job.Job) bool { return other.Name == j.Name }) {
+			panic("site: two features mount the job " + j.Name)
+		}
+		h.jobs = append(h.jobs, j)
+	}
+}
+
+// MountedJobs are the jobs of all features.
+func (h *Host) MountedJobs() []job.Job { return h.jobs }
+
+// ProgramRoutes takes routes that programs call. They have no language, and none of the headers of pages.
+func (h *Host) ProgramRoutes() *http.ServeMux { return h.programs }
+
+// Handler serves all that is mounted.
+func (h *Host) Handler() http.Handler {
+	pages := h.guard(h.pages)
+	return http.HandlerFunc(func(w http.ResponseWriter, r *http.Request) {
+		if _, pattern := h.programs.Handler(r); pattern != "" {
+			h.programs.ServeHTTP(w, r)
+		} else {
+			pages.ServeHTTP(w, r)
+		}
+	})
+}

@@ -1,0 +1,36 @@
+package site
+
+import (
+	"fmt"
+	"net/http"
+	"net/http/httptest"
+	"strings"
+	"testing"
+
+	"motcua/node/internal/heavy"
+	"motcua/node/internal/ui"
+	"motcua/node/session"
+	"motcua/node/text"
+)
+
+func TestOnlyWhoIsSignedInAtTheDeskGoesFirst(t *testing.T) {
+	r := httptest.NewRequest(http.MethodPost, "/", nil)
+	r.RemoteAddr = "[2001:db8::7]:1234"
+	signed := session.Session{Account: "a"}
+	for _, c := range []*Request{{R: r, Site: ui.Desk}, {R: r, Site: ui.Portal, Session: signed}} {
+		if got := senderOf(c); !got.Visitor || got.Address != "2001:db8::" {
+			t.Errorf("%+v", got)
+		}
+	}
+	if got := senderOf(&Request{R: r, Site: ui.Desk, Session: signed}); got.Visitor {
+		t.Errorf("an officer: %+v", got)
+	}
+}
+
+func TestAFileThatGotNoTurnIsToldSo(t *testing.T) {
+	c := &Request{Lang: text.EN}
+	fault, err := c.FileFault(fmt.Errorf("attachment: %w", heavy.ErrBusy), 0)
+	if !strings.Contains(fault, "busy") || err != nil || c.Status != http.StatusServiceUnavailable {
+		t.Errorf("%q, %v, status %d", fault, err, c.Status)
+	}
+}

@@ -1,0 +1,176 @@
+package site
+
+import (
+	"cmp"
+	"net/http"
+	"slices"
+	"strings"
+
+	"motcua/directory"
+	"motcua/directory/fold"
+	"motcua/node/internal/ui"
+	"motcua/node/sheet"
+	"motcua/node/text"
+)
+
+// Lookup says what the directory's tables know of offices, fields and steps, in the reader's language.
+type Lookup struct {
+	Edition    Edition
+	Offices    OfficeTables
+	Procedures ProcedureTables
+}
+
+// Grant says a role with its fields, steps and days.
+func (lk *Lookup) Grant(c *Request, g directory.Grant) string {
+	parts := []string{c.Lang.Role(g.Role)}
+	if len(g.Fields) > 0 {
+		var names []string
+		for _, f := range g.Fields {
+			names = append(names, lk.FieldName(c, f))
+		}
+		parts = append(parts, c.Lang.T("grant.field", strings.Join(names, ", ")))
+	} else if g.Role != directory.Admin {
+		parts = append(parts, c.Lang.T("grant.everything"))
+	}
+	if len(g.Steps) > 0 {
+		var names []string
+		for _, s := range g.Steps {
+			names = append(names, lk.stepName(c, s))
+		}
+		parts = append(parts, c.Lang.T("grant.step", strings.Join(names, ", ")))
+	}
+	if g.Valid.From != "" {
+		parts = append(parts, c.Lang.T("grant.from", c.Lang.Date(g.Valid.From.Time())))
+	}
+	if g.Valid.To != "" {
+		parts = append(parts, c.Lang.T("grant.to", c.Lang.Date(g.Valid.To.Time())))
+	}
+	return strings.Join(parts, "; ")
+}
+
+func (lk *Lookup) FieldName(c *Request, id string) string {
+	for _, f := range lk.Procedures.Fields(c.Date()) {
+		if f.ID == id {
+			return c.In(f.Name)
+		}
+	}
+	return id
+}
+
+func (lk *Lookup) stepName(c *Request, s string) string {
+	switch directory.StepKind(s) {
+	case directory.StepAccept, directory.StepCheck, directory.StepDecide, directory.StepReturn:
+		return c.Lang.T("grant." + s)
+	}
+	code, id, _ := strings.Cut(s, "/")
+	if p, ok := lk.Procedures.Current(code, c.Date()); ok {
+		for _, st := range p.Route {
+			if st.ID == id {
+				return c.In(st.Name)
+			}
+		}
+	}
+	return s
+}
+
+// Enrolled tells whether something can be sealed to an office.
+func (lk *Lookup) Enrolled(c *Request, o directory.OfficeCode) bool {
+	_, ok := lk.Offices.Node(o)
+	return ok || o == c.Here
+}
+
+// Absent turns the failure to send something to an office without a node into words that say so.
+func (lk *Lookup) Absent(c *Request, to sheet.Ref, err error) error {
+	if directory.CodeOf(err) != directory.NotFound || to.Code == "" || lk.Enrolled(c, to.Code) {
+		return err
+	}
+	return &Refusal{http.StatusConflict, ui.Absent(c.Lang, c.OfficeName(to))}
+}
+
+func (lk *Lookup) OfficeName(c *Request, code directory.OfficeCode) string {
+	if o, ok := lk.Offices.Office(code); ok {
+		return c.In(o.NameOn(c.Date()))
+	}
+	return string(code)
+}
+
+func (lk *Lookup) ThisOffice(c *Request) ui.Office {
+	out := ui.Office{Code: string(c.Here), Name: string(c.Here), Place: string(c.Here)}
+	if days, ok := lk.Edition.Calendar(); ok {
+		out.Hours = c.Lang.Hours(days.Sessions)
+	}
+	o, ok := lk.Offices.Office(c.Here)
+	if !ok {
+		return out
+	}
+	out.Name, out.Phone, out.Address = c.In(o.NameOn(c.Date())), o.Phone, c.In(o.Address)
+	out.Place = out.Name
+	if o.Place.VI != "" {
+		out.Place = c.In(o.PlaceOn(c.Date()))
+	}
+	if out.Closed = ClosedOffice(lk.Offices, c.Lang, o.Code, c.Date()); out.Closed != nil {
+		out.Phone, out.Address, out.Hours = "", "", ""
+	}
+	return out
+}
+
+func (lk *Lookup) Grants(c *Request, all []directory.Grant) string {
+	var out []string
+	for _, g := range all {
+		out = append(out, lk.Grant(c, g))
+	}
+	return strings.Join(out, " · ")
+}
+
+// PeriodHeading names the office and a period above a table. The office has the name of that period's end.
+func (lk *Lookup) PeriodHeading(c *Request, from, to directory.Date) string {
+	o, _ := lk.Offices.Office(c.Here)
+	return c.In(o.NameOn(min(to, c.Date()))) + ", " + c.Lang.T("takings.period", c.Lang.Day(from), c.Lang.Day(to))
+}
+
+// OfficesBeneath are the offices that this one sees the figures of, without itself.
+func (lk *Lookup) OfficesBeneath(c *Request) (out []directory.Office) {
+	for _, o := range lk.Offices.Offices(c.Date()) {
+		if o.Code != c.Here && directory.Beneath(o.Code, c.Here, c.Date(), lk.Offices.Office) {
+			out = append(out, o)
+		}
+	}
+	return out
+}
+
+// FieldOptions are the fields of work, all or those of some grants, where every grant is limited.
+func (lk *Lookup) FieldOptions(c *Request, of []directory.Grant, chosen string) (out []ui.Option) {
+	limited := len(of) > 0 && !slices.ContainsFunc(of, func(g directory.Grant) bool { return len(g.Fields) == 0 })
+	for _, f := range lk.Procedures.Fields(c.Date()) {
+		if !limited || slices.ContainsFunc(of, func(g directory.Grant) bool { return slices.Contains(g.Fields, f.ID) }) {
+			out = append(out, ui.Option{Value: f.ID, Label: c.In(f.Name), Chosen: f.ID == chosen})
+		}
+	}
+	return out
+}
+
+// DeskOptions are the open offices with a node, but one, by the name of their place.
+func DeskOptions(c *Request, but directory.OfficeCode, chosen string) (out []ui.Option) {
+	for _, o := range c.Lookup.Offices.Offices(c.Date()) {
+		if code := string(o.Code); o.Code != but && c.Lookup.Enrolled(c, o.Code) {
+			name := text.Upper(c.In(cmp.Or(o.PlaceOn(c.Date()), o.NameOn(c.Date()))))
+			out = append(out, ui.Option{Value: code, Label: name + " (" + code + ")", Chosen: code == chosen})
+		}
+	}
+	slices.SortFunc(out, func(a, b ui.Option) int { return cmp.Compare(fold.Plain(a.Label), fold.Plain(b.Label)) })
+	return out
+}
+
+// Contacts say how some offices are reached, each once. A closed one has none.
+func (lk *Lookup) Contacts(c *Request, offices ...sheet.Ref) (out []ui.Office) {
+	for _, ref := range offices {
+		o, _ := lk.Offices.Office(ref.Code)
+		named := slices.ContainsFunc(out, func(x ui.Office) bool { return x.Code == string(o.Code) })
+		if !named && o.Valid.Contains(c.Date()) && o.Phone+o.Address.VI != "" {
+			out = append(out, ui.Office{
+				Code: string(o.Code), Name: c.In(o.NameOn(c.Date())), Phone: o.Phone, Address: c.In(o.Address),
+			})
+		}
+	}
+	return out
+}

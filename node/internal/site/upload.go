@@ -1,0 +1,189 @@
+package site
+
+import (
+	"bytes"
+	"cmp"
+	"errors"
+	"io"
+	"mime/multipart"
+	"net/url"
+	"strings"
+
+	"golang.org/x/text/unicode/norm"
+
+	"motcua/crypto/digest"
+	"motcua/node/blob"
+)
+
+// The bounds of a form with files, beside maxForm for all its text. Whoever stores a file bounds it.
+const (
+	maxField = 64 << 10 // bytes of a field
+	maxParts = 4000     // tables of a form have many cells
+	maxName  = 2 << 10  // bytes of the names of a control and its file
+)
+
+// A control for a file is named "file", or "file-" and the paper that it is for. A tick named "kept-" and the name of
+// a control stands for a file that was chosen there before and is kept on this node.
+const (
+	FileControl = "file"
+	slotPrefix  = "file-"
+	keptPrefix  = "kept-"
+)
+
+// UploadReader reads an upload of a form. It can be read until the next one is asked for.
+type UploadReader struct {
+	blob.Upload
+	err   error // why a kept file cannot be read
+	begun bool  // some of it was read
+}
+
+func (f *UploadReader) Read(p []byte) (int, error) {
+	if f.begun = true; f.err != nil {
+		return 0, f.err
+	}
+	return f.Body.Read(p)
+}
+
+func (f *UploadReader) AsUpload() blob.Upload {
+	return blob.Upload{Name: f.Name, Body: f, Field: f.Slot()}
+}
+
+func (f *UploadReader) Slot() string { return strings.TrimPrefix(f.Field, slotPrefix) }
+
+// formParts reads a form with files as it comes, without holding a file in memory.
+type formParts struct {
+	reader   *multipart.Reader
+	openKept func(digest.Digest) (name string, body io.ReadCloser, err error)
+
+	Values      url.Values      // the fields so far
+	Files       []*UploadReader // the files so far
+	ticked      []*UploadReader // kept files, which come after all that the request brings
+	parts, text int             // read so far
+	opened      io.ReadCloser
+}
+
+// Next reads on to the next file that was chosen, nil at the end of the form.
+func (p *formParts) Next() (*UploadReader, error) {
+	p.close()
+	for p.reader != nil {
+		part, err := p.reader.NextPart()
+		if errors.Is(err, io.EOF) {
+			p.reader = nil
+			break
+		}
+		if p.parts++; err != nil || p.parts > maxParts || len(part.FormName())+len(part.FileName()) > maxName {
+			return nil, ErrMalformed
+		}
+		f, err := p.read(part)
+		if err != nil {
+			return nil, err
+		}
+		if f != nil {
+			p.Files = append(p.Files, f)
+			return f, nil
+		}
+	}
+	return p.nextKept(), nil
+}
+
+// read reads one part. It returns nil for a field, and for a control in which no file was chosen.
+func (p *formParts) read(part *multipart.Part) (*UploadReader, error) {
+	name := strings.Clone(part.FormName())
+	if paper := p.Values.Get("requirement"); name == FileControl && paper != "" {
+		name = slotPrefix + paper // a post of one file may name its paper in a field
+	}
+	if name == FileControl || strings.HasPrefix(name, slotPrefix) {
+		if part.FileName() == "" {
+			return nil, nil
+		}
+		given := strings.Clone(norm.NFC.String(part.FileName()))
+		return &UploadReader{Upload: blob.Upload{Field: name, Name: given, Body: part}}, nil
+	}
+	b, err := io.ReadAll(io.LimitReader(part, maxField+1))
+	if p.text += len(b); err != nil || len(b) > maxField || p.text > MaxForm {
+		return nil, ErrMalformed
+	}
+	if control, ok := strings.CutPrefix(name, keptPrefix); ok {
+		id, err := digest.Parse(string(b))
+		if err != nil {
+			return nil, ErrMalformed
+		}
+		p.ticked = append(p.ticked, &UploadReader{Upload: blob.Upload{Field: control, Kept: id}})
+		return nil, nil
+	}
+	p.Values.Add(name, norm.NFC.String(string(b)))
+	return nil, nil
+}
+
+func (p *formParts) nextKept() *UploadReader {
+	if len(p.ticked) == 0 {
+		return nil
+	}
+	f := p.ticked[0]
+	f.Name, p.opened, f.err = p.openKept(f.Kept)
+	f.Body = p.opened
+	p.ticked, p.Files = p.ticked[1:], append(p.Files, f)
+	return f
+}
+
+func (p *formParts) close() {
+	if p.opened != nil {
+		p.opened.Close()
+		p.opened = nil
+	}
+}
+
+// FirstFile reads a form with files up to the first one, nil if none was chosen. The rest comes from c.parts.
+func (c *Request) FirstFile() (url.Values, *UploadReader, error) {
+	reader, err := c.R.MultipartReader()
+	if err != nil {
+		return nil, nil, ErrMalformed
+	}
+	v := url.Values{}
+	c.Parts = formParts{reader: reader, Values: v, openKept: func(id digest.Digest) (string, io.ReadCloser, error) {
+		owner, _ := c.Unsent.Stamps.OwnerOf(v.Get("once"))
+		return c.Unsent.files.Open(c.R.Context(), owner, id, c.Now())
+	}}
+	f, err := c.Parts.Next()
+	if err == nil {
+		err = c.CheckOnce(v)
+	}
+	if err != nil {
+		c.Drain()
+	}
+	return v, f, err
+}
+
+// Upload reads a form with one file: fields first, the file last. The file is nil where none was chosen.
+func (c *Request) Upload() (url.Values, *blob.Upload, error) {
+	v, f, err := c.FirstFile()
+	if err != nil || f == nil {
+		return v, nil, err
+	}
+	return v, new(f.AsUpload()), nil
+}
+
+// Uploads reads a form with several files: fields first, then the files, one after the other as next is called.
+func (c *Request) Uploads() (v url.Values, next func() (*blob.Upload, error), err error) {
+	v, first, err := c.FirstFile()
+	return v, func() (_ *blob.Upload, err error) {
+		f := first
+		if first = nil; f == nil {
+			f, err = c.Parts.Next()
+		}
+		if f == nil {
+			return nil, err
+		}
+		return new(f.AsUpload()), nil
+	}, err
+}
+
+// Peek reads a file and leaves it unread, so that it stays chosen when its form is shown again.
+func (f *UploadReader) Peek(most int64) ([]byte, error) {
+	b, err := io.ReadAll(io.LimitReader(f, most+1))
+	if err != nil || int64(len(b)) > most {
+		return nil, cmp.Or(err, blob.ErrTooLarge)
+	}
+	f.Body, f.begun = bytes.NewReader(b), false
+	return b, nil
+}

@@ -1,0 +1,62 @@
+package ui
+
+import (
+	"slices"
+
+	"motcua/node/text"
+)
+
+// Board is a page for who leads: an answer first, then what it rests on, section by section.
+type Board struct {
+	Form
+	Heading, Over, Back string
+	Answer              string // what the reader came for
+	Terms               []View
+	Tiles               []Tile
+	Sections            []BoardSection
+	Links               []Link
+}
+
+// Tile is a figure that leads to its section.
+type Tile struct {
+	Figure, Label, URL string
+	Alarm              bool
+}
+
+// BoardSection has facts, a table or a form. Empty is said where a table has no lines.
+type BoardSection struct {
+	ID, Title, Text, Empty string
+	Rows                   []Row
+	Heads                  []string
+	Lines                  []BoardLine
+	Narrow                 bool   // the table fits a phone as it is
+	Folded                 string // if set, the table opens by a click on these words
+	Links                  []Link // what can be done here
+	Notes                  []string
+	More                   Link
+	Pages                  *Pager
+
+	Action, Button string
+	Fields         []Field
+}
+
+// Uploads tells whether its form has a file.
+func (s BoardSection) Uploads() bool {
+	return slices.ContainsFunc(s.Fields, func(f Field) bool { return f.Kind == FileField })
+}
+
+// BoardLine is a line of a table.
+type BoardLine struct {
+	Cells []BoardCell
+	Sum   bool
+}
+
+// BoardCell is a text, perhaps a link, with small print below. A bar beside it shows Part of Whole.
+type BoardCell struct {
+	Text, URL, Small string
+	Late, Code       bool
+	Part, Whole      int
+}
+
+func (Board) PageFile() string             { return "board" }
+func (p Board) PageTitle(text.Lang) string { return p.Heading }

@@ -1,0 +1,35 @@
+package ui
+
+import "slices"
+
+// Named finds a field by its name, so that it can be changed in place. The names of fields are written in the program,
+// so Named panics where there is none: never pass a name that a request has brought.
+func Named(fields []Field, name string) *Field {
+	i := slices.IndexFunc(fields, func(f Field) bool { return f.Name == name })
+	if i < 0 {
+		panic("page: the form has no field " + name)
+	}
+	return &fields[i]
+}
+
+// With returns the field with the first problem that names it. An error that it has already stays.
+func (f Field) With(problems []Problem) Field {
+	for _, p := range problems {
+		if p.Field == f.Name && f.Name != "" && f.Error == "" {
+			f.Error = p.Text
+		}
+	}
+	if f.Nest != nil && len(problems) > 0 {
+		nest := *f.Nest
+		nest.Parts, f.Nest = Beside(nest.Parts, problems), &nest
+	}
+	return f
+}
+
+// Beside returns the fields with the problems of a form put beside them.
+func Beside(fields []Field, problems []Problem) (out []Field) {
+	for _, f := range fields {
+		out = append(out, f.With(problems))
+	}
+	return out
+}

@@ -1,0 +1,76 @@
+package ui
+
+import "slices"
+
+// CounterScript sends the counter's forms without leaving their page.
+func CounterScript() Style { return ScriptNamed("counter") }
+
+// Asks tells whether a page's script asks this server.
+func Asks(p Page) bool {
+	_, ok := p.(interface{ Script() string })
+	return ok
+}
+
+// Growing is a form of the counter. It comes back with what the office has looked up, until it is complete.
+type Growing struct {
+	Form
+	Hidden []Row // what was looked up and shown, by name
+	Given  []Given
+	Sums   []Row // what sending it will come to
+	Button string
+	Next   string // what is still to be typed
+	Ready  bool   // the next Enter stores it
+	AtEnd  bool   // the button has the focus
+	Advice string // stands in the place of Ready while no paper is confirmed
+	Warns  bool   // Advice is a warning
+}
+
+// Script is the address of [CounterScript].
+func (Growing) Script() string { return CounterScript().Path }
+
+// Given is a dossier that was just received.
+type Given struct {
+	Heading, Code, URL string
+	Facts              []string
+	Sheets             []Print // Enter prints the first
+	Links              []Link
+}
+
+// Part is some fields that stand side by side.
+type Part struct {
+	Title  string
+	Fields []Field
+	Notes  []Tag
+	Offers []Field // ticks below the notes; each fills in a field
+	Papers []PaperRow
+	Folded bool   // behind its title
+	Key    string // the access key that unfolds it, "" for none
+	// Confirm names the ticks that one button sets, with blanks between them; "" for no such button.
+	Confirm string
+}
+
+// PaperRow is a paper with its numbers of originals, certified copies and plain copies.
+type PaperRow struct {
+	Paper  Field // a tick, or the title of a paper that the procedure does not list
+	Counts []Field
+	Held   string // address of what the office has already; then there are no Counts
+}
+
+// Controls are all fields of the part, to be changed in place.
+func (p Part) Controls() (out []*Field) {
+	for i := range p.Papers {
+		out = append(out, &p.Papers[i].Paper)
+		for j := range p.Papers[i].Counts {
+			out = append(out, &p.Papers[i].Counts[j])
+		}
+	}
+	for i := range p.Fields {
+		out = append(out, p.Fields[i].All()...)
+	}
+	return out
+}
+
+// Stop is the option at which the keyboard stops: the chosen one, or else the first.
+func (f Field) Stop() int {
+	return max(0, slices.IndexFunc(f.Options, func(o Option) bool { return o.Chosen }))
+}

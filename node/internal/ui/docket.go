@@ -1,0 +1,28 @@
+package ui
+
+import "motcua/node/text"
+
+// Docket is a page about something with a code that is no dossier of this office, or a list of such things: a
+// complaint, or a result that waits here. What is empty is left out.
+type Docket struct {
+	Form
+	Heading, Code, Over, Back, Text string
+	Tag                             Tag
+	Warnings                        []string
+	Due                             *Due
+	Quote                           Row // stands out: an answer, or a question
+	Rows                            []Row
+	Buttons                         []Link // the first is the main one
+	Groups                          []Group
+	FilesTitle                      string
+	Files                           []Download
+	Ask                             *TillForm
+	Links                           []Link
+	Query                           []Field // chooses what the list shows
+	List                            *TillList
+	Pages                           Pager
+	History                         []Step
+}
+
+func (Docket) PageFile() string             { return "docket" }
+func (p Docket) PageTitle(text.Lang) string { return p.Heading }

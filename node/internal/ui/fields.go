@@ -1,0 +1,75 @@
+package ui
+
+import (
+	"motcua/node/dossier"
+	"motcua/node/text"
+)
+
+// SignInFields ask for user name and password.
+func SignInFields(l text.Lang, login string) []Field {
+	return []Field{
+		{Name: "login", Label: l.T("sign_in.login"), Hint: l.T("sign_in.login_hint"), Kind: TextField,
+			Value: login, Max: 64, Auto: "username", Width: "m"},
+		{Name: "password", Label: l.T("sign_in.password"), Kind: PassField, Auto: "current-password", Width: "m"},
+	}
+}
+
+// CodeField asks for a code; label and hint are keys of package text, and the hint may be "".
+func CodeField(l text.Lang, label, hint string) Field {
+	f := Field{Name: "code", Label: l.T(label), Kind: TextField, Auto: "one-time-code", Width: "m"}
+	if hint != "" {
+		f.Hint = l.T(hint)
+	} else {
+		f.Mode = "numeric"
+	}
+	return f
+}
+
+// TrackFields ask for a code and the four digits.
+func TrackFields(l text.Lang, code, last string) []Field {
+	return []Field{
+		{Name: "code", Label: l.T("track.code"), Hint: l.T("track.code_hint"), Kind: TextField, Value: code, Auto: "off"},
+		{Name: "last", Label: l.T("track.last"), Kind: TextField, Mode: "numeric", Value: last, Auto: "off", Width: "s"},
+	}
+}
+
+// ReasonField asks why a submission is refused.
+func ReasonField(l text.Lang, value string) Field {
+	return Field{Name: "reason", Label: l.T("act.refuse_reason"), Hint: l.T("act.refuse_hint"), Kind: AreaField,
+		Value: value, Max: 4000,
+		MaxBytes: dossier.MaxNote}
+}
+
+// NoteField asks for an optional note.
+func NoteField(l text.Lang, value string) Field {
+	return Field{Name: "note", Label: l.T("act.note"), Hint: l.T("act.note_hint"), Kind: AreaField,
+		Value: value, Max: 4000,
+		MaxBytes: dossier.MaxNote, Optional: true}
+}
+
+// DecideFields ask for a decision with its reason.
+func DecideFields(l text.Lang, outcome, reason string) []Field {
+	return []Field{
+		{Name: "outcome", Label: l.T("act.outcome"), Kind: RadioField, Options: []Option{
+			{Value: "approved", Label: l.T("outcome.approved"), Chosen: outcome == "approved"},
+			{Value: "rejected", Label: l.T("outcome.rejected"), Chosen: outcome == "rejected"},
+		}},
+		{Name: "reason", Label: l.T("act.reason"), Hint: l.T("act.reason_hint"), Kind: AreaField, Value: reason, Max: 4000,
+			MaxBytes: dossier.MaxNote},
+	}
+}
+
+// MethodField asks how a result is handed over.
+func MethodField(l text.Lang, method string) Field {
+	f := Field{Name: "method", Label: l.T("act.method"), Kind: RadioField}
+	for _, m := range []string{"desk", "post", "electronic"} {
+		f.Options = append(f.Options, Option{Value: m, Label: l.T("method." + m), Chosen: m == method})
+	}
+	return f
+}
+
+// StateTag is the tag of a dossier's state.
+func StateTag(l text.Lang, s dossier.Status) Tag {
+	w := l.State(s)
+	return Tag{w.Label, w.Tone}
+}

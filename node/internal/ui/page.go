@@ -1,0 +1,84 @@
+package ui
+
+import (
+	_ "embed"
+	"time"
+
+	"motcua/node/text"
+)
+
+//go:embed mark.svg
+var mark []byte
+
+// Site says whose page it is: the header and its links differ.
+type Site uint8
+
+// The sites.
+const (
+	Portal Site = iota // citizens
+	Desk               // officers
+)
+
+// Frame is what surrounds every page.
+type Frame struct {
+	// Steward: who is signed in has a role of the province. StewardOnly: and none of the office.
+	Steward, StewardOnly bool
+
+	Lang text.Lang
+	Site Site
+	// Path is the address below the language with its query, "/track"; the other language is offered at the same path.
+	// Empty offers its home page: an answer to a POST has no address of its own.
+	Path     string
+	Province string // "tỉnh Khánh Hòa"
+	Office   Office
+	Fresh    Fresh
+	Alarms   []Alarm
+	Down     []DownLine
+	User     string // who is signed in, "" for nobody
+	Guest    bool   // User has no account
+	Admin    bool   // an admin of the office is signed in
+	Head     bool   // a signatory is
+	Now      time.Time
+	Notice   string // what the act before has done, said once
+	Unsent   Unsent
+
+	NoCounter bool // User may not receive dossiers
+
+	Around Around
+	Viewer string // address of the viewer of papers beside the page, "" for none
+	CSS    string // address of the style sheet, [Style.Path]
+
+	FormScript string // address of [FormScript] on a page that asks a procedure's form
+}
+
+// Office is the office whose node serves the page.
+type Office struct {
+	Code, Name, Place     string // Place is short: "xã Vĩnh Lương"
+	Phone, Address, Hours string
+	Closed                *Closed // nil while it is open; else it has no phone, address or hours
+}
+
+// Fresh is how far this node is with the rest of the province.
+type Fresh struct {
+	Synced  time.Time // last word from the directory; zero for never
+	Waiting int       // dossiers whose parcels are not acknowledged yet
+	Cut     bool      // no peer can be reached
+	Alone   bool      // peers can be reached, but no server of the directory
+	Since   time.Time // when the line was lost, if known
+	Revoked bool      // the province trusts this machine's key no longer, and takes nothing from it
+}
+
+// Page is the data of a page. One with a form embeds [Form].
+type Page interface {
+	PageFile() string // template, without .html
+	PageTitle(text.Lang) string
+}
+
+// Mark returns the sign of the service as an SVG image, also the favicon.
+func Mark() []byte { return mark }
+
+// Wrong tells whether something on the page's form is wrong.
+func Wrong(p Page) bool {
+	form, ok := p.(interface{ PageFaults() []Problem })
+	return ok && len(form.PageFaults()) > 0
+}

@@ -1,0 +1,148 @@
+package ui
+
+import (
+	"bytes"
+	"fmt"
+	"html/template"
+	"io"
+	"slices"
+	"strings"
+	"sync"
+	texttemplate "text/template"
+	tree "text/template/parse"
+
+	"motcua/node/text"
+)
+
+// slots are the templates that each page defines for itself. In a set they are named FILE/SLOT.
+var slots = []string{"layout", "script", "top", "main"}
+
+// Set is every template in every language. It is safe for concurrent use.
+//
+// All pages share one copy of layout and parts. A language is parsed when its first page is shown: html/template binds
+// functions to a set, and ours speak one language.
+type Set struct {
+	byLang map[text.Lang]func() (*template.Template, error)
+}
+
+// Templates returns the templates. All callers share them.
+func Templates() *Set { return sharedSet() }
+
+var sharedSet = sync.OnceValue(func() *Set { return newSet(constants.writeInto) })
+
+// preparation changes a template before it is first used.
+type preparation func(constants, *tree.ListNode)
+
+func newSet(prepare preparation) *Set {
+	s := &Set{map[text.Lang]func() (*template.Template, error){}}
+	for _, l := range text.Langs() {
+		s.byLang[l] = sync.OnceValues(func() (*template.Template, error) { return parse(l, prepare) })
+	}
+	return s
+}
+
+func (s *Set) in(l text.Lang) (*template.Template, error) {
+	if s.byLang[l] == nil {
+		return nil, fmt.Errorf("no language %q", l)
+	}
+	return s.byLang[l]()
+}
+
+func parse(l text.Lang, prepare preparation) (*template.Template, error) {
+	calls := funcs(l)
+	set := template.New("").Funcs(calls)
+	for _, f := range filesNamed("*.html") {
+		file, err := texttemplate.New(f.name).Funcs(calls).Parse(string(f.source))
+		if err != nil {
+			return nil, err
+		}
+		if err := addFile(set, file); err != nil {
+			return nil, err
+		}
+	}
+	for _, t := range set.Templates() {
+		if t.Tree != nil {
+			prepare(constants{l}, t.Tree.Root)
+		}
+	}
+	return set, nil
+}
+
+// addFile adds what a file defines to a set.
+func addFile(set *template.Template, file *texttemplate.Template) error {
+	for _, t := range file.Templates() {
+		name := t.Name()
+		if name == file.Name() {
+			continue // the space between the definitions
+		}
+		if slices.Contains(slots, name) {
+			name = strings.TrimSuffix(file.Name(), ".html") + "/" + name
+		}
+		if other := set.Lookup(name); other != nil {
+			return fmt.Errorf("%s and %s both define %q; rename one", other.Tree.ParseName, file.Name(), name)
+		}
+		if _, err := set.AddParseTree(name, t.Tree); err != nil {
+			return err
+		}
+	}
+	return nil
+}
+
+// view is what a template sees as its dot.
+type view struct {
+	Frame
+	P      Page
+	Title  string
+	Faults []Problem
+
+	set *template.Template
+	out *bytes.Buffer
+}
+
+// Slot writes what the page defines under a name, if anything. It writes to the output itself and returns no text, so
+// a layout may call it between elements only.
+func (v *view) Slot(name string) (string, error) {
+	if t := v.slot(name); t != nil {
+		return "", t.Execute(v.out, v)
+	}
+	return "", nil
+}
+
+func (v *view) slot(name string) *template.Template { return v.set.Lookup(v.P.PageFile() + "/" + name) }
+
+func (v *view) render() error {
+	if own := v.slot("layout"); own != nil {
+		return own.Execute(v.out, v)
+	}
+	if v.slot("main") == nil {
+		return fmt.Errorf(`%s.html defines no "main"`, v.P.PageFile())
+	}
+	return v.set.ExecuteTemplate(v.out, "_layout/layout", v)
+}
+
+var buffers = sync.Pool{New: func() any { return new(bytes.Buffer) }}
+
+// Render writes a page. Nothing is written when it fails.
+func (s *Set) Render(w io.Writer, f Frame, p Page) error {
+	set, err := s.in(f.Lang)
+	if err != nil {
+		return fmt.Errorf("render page %s: %w", p.PageFile(), err)
+	}
+	v := &view{Frame: f, P: p, Title: p.PageTitle(f.Lang), set: set, out: buffers.Get().(*bytes.Buffer)}
+	defer buffers.Put(v.out)
+	v.out.Reset()
+	if form, ok := p.(interface{ PageFaults() []Problem }); ok {
+		v.Faults = form.PageFaults()
+	}
+	if err := v.render(); err != nil {
+		return fmt.Errorf("render page %s: %w", p.PageFile(), err)
+	}
+	_, err = w.Write(v.out.Bytes())
+	return err
+}
+
+// TemplateOf names the file that shows a page.
+func TemplateOf(p Page) string { return p.PageFile() + ".html" }
+
+// PlainTemplates are the templates as they are written, without constants. A test compares the two.
+func PlainTemplates() *Set { return newSet(func(constants, *tree.ListNode) {}) }

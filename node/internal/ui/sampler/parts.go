@@ -1,0 +1,198 @@
+package sampler
+
+import (
+	"time"
+
+	"motcua/crypto/digest"
+	"motcua/directory"
+	"motcua/node/act"
+	"motcua/node/dossier"
+	"motcua/node/internal/ui"
+	"motcua/node/letter"
+	"motcua/node/sheet"
+	"motcua/node/text"
+)
+
+func SampleContacts(s *Sampler) []ui.Office { return []ui.Office{s.Frame(ui.Portal, "").Office} }
+
+const SampleCounterCode = "H32.22327-261123-0007"
+
+func SampleTypedLine(s *Sampler, name, label, value string) ui.Field {
+	return ui.Field{Name: name, Label: s.Lang.T(label), Kind: ui.TextField, Value: value}
+}
+
+func SampleCounts(s *Sampler, busy bool) []ui.Count {
+	out := []ui.Count{
+		{Label: s.Lang.T("today.new"), URL: "/x", N: 4, Alarm: false}, {Label: s.Lang.T("today.requests"), URL: "/x", N: 1,
+			Alarm: false}, {Label: s.Lang.T("today.work"), URL: "/x", N: 27, Alarm: false},
+		{Label: s.Lang.T("today.overdue"), URL: "/x", N: 2, Alarm: true},
+		{Label: s.Lang.T("today.waiting"), URL: "/x", N: 9, Alarm: false}, {Label: s.Lang.T("today.return"), URL: "/x", N: 3,
+			Alarm: false}, {Label: s.Lang.T("today.sync"), URL: "/x", N: 1, Alarm: true},
+	}
+	for i := range out {
+		if !busy {
+			out[i].N = 0
+		}
+	}
+	return out
+}
+
+func SampleBar(s *Sampler, status dossier.Status, late bool) ui.Bar {
+	due := SampleDue(s, late).At
+	return ui.Bar{
+		Heading: s.Lang.T("label.dossier"), Code: "H32.22327-261120-0007", Procedure: SampleDraft(s).Procedure,
+		Applicant: "Nguyễn Văn Hải",
+		Detail:    "0905 123 456", Tag: SampleTag(s, status), Due: due, Left: s.Lang.Left(due, s.Now), Late: late,
+	}
+}
+
+func SampleGiro(s *Sampler, l text.Lang) *ui.Giro {
+	qr, err := ui.NewQR(
+		"00020101021238540010A00000072701240006970436011001234567890208QRIBFTTA530370454061500005802VN62210817LP HS " +
+			"261123 0001630425AB")
+	if err != nil {
+		panic(err) // it fits
+	}
+	return &ui.Giro{QR: qr, Rows: []ui.Row{
+		{Label: l.T("giro.bank"), Value: "Vietcombank"}, {Label: l.T("giro.number"), Value: "0123456789"},
+		{Label: l.T("giro.holder"), Value: "UBND XA VINH LUONG"},
+		{Label: l.T("giro.amount"), Value: l.Money(16_000)}, {Label: l.T("giro.purpose"), Value: "HS223272611200007"},
+	}}
+}
+
+func SampleDraft(s *Sampler) ui.Draft {
+	return ui.Draft{
+		ID: "d5k2m9", Procedure: s.Say("Trợ cấp thờ cúng liệt sĩ", "Worship allowance for martyrs"),
+		Office: s.Say("UBND xã Vĩnh Lương", "Vĩnh Lương Commune"), Code: "N4K7-Q2MX-8RTD",
+	}
+}
+
+func SampleSlots(s *Sampler, full bool) []ui.Slot {
+	slots := []ui.Slot{
+		{ID: "application", Name: s.Say("Đơn đề nghị (Mẫu số 18)", "Application (form 18)"),
+			Count: s.Lang.N("paper.originals", 1), Files: []ui.Download{{
+				File: sheet.File{
+					Blob: digest.Digest{1}, Size: 482_113,
+					Name: "don-de-nghi-tro-cap-tho-cung-liet-si-nguyen-van-dat-ban-chup-ngay-20-11-2026.pdf",
+				},
+				Type: "PDF", URL: "/x/f1",
+			}}},
+		{ID: "mandate", Name: s.Say("Biên bản ủy quyền", "Authorisation"), Count: s.Lang.N("paper.originals", 1),
+			Note: s.Say("có xác nhận của UBND xã", "confirmed by the commune")},
+		{ID: "merit", Name: s.Say("Bằng “Tổ quốc ghi công”", "Certificate of merit"), Count: s.Lang.N("paper.copies", 2),
+			Optional: true},
+	}
+	if full {
+		slots[1].Files = []ui.Download{{
+			File: sheet.File{
+				Blob: digest.Digest{2}, Size: 2_400_000,
+				Name: "bien-ban.jpg",
+			},
+			Type: "JPEG", URL: "/x/f2",
+		}}
+	}
+	return slots
+}
+
+func SampleApplicant(s *Sampler, l text.Lang) []ui.Row {
+	return []ui.Row{
+		{Label: l.T("register.name"), Value: "Nguyễn Văn Hải"},
+		{Label: l.T("register.identity"), Value: "056185000123"}, {Label: l.T("register.phone"),
+			Value: "0905 123 456"}, {Label: l.T("register.address"), Value: "12 Trần Phú\nphường Lộc Thọ, Nha Trang"},
+	}
+}
+
+func SampleGroups(s *Sampler) []ui.Group {
+	return []ui.Group{
+		{Title: s.Lang.T("check.applicant"), Rows: SampleApplicant(s, s.Lang)},
+		{Title: s.Lang.T("tasks.form"), Change: "/x/form",
+			Rows: []ui.Row{
+				{Label: s.Say("Họ và tên liệt sĩ", "Name of the martyr"), Value: "Nguyễn Văn Đạt"},
+				{Label: s.Say("Quan hệ", "Relation"), Value: s.Say("Cháu", "Grandchild")},
+				{Label: s.Say("Thông tin thêm", "More"), Value: ""},
+			}},
+	}
+}
+
+func SampleSteps(s *Sampler) []ui.Step {
+	root, district := s.Say("UBND xã Vĩnh Lương", "Vĩnh Lương Commune"),
+		s.Say("UBND thành phố Nha Trang", "Nha Trang City")
+	return []ui.Step{
+		{Title: s.Lang.Act(act.Accepted), Where: root, State: ui.StepDone, At: s.Now.Add(-50 * time.Hour),
+			By: "Trần Thị Bích Ngọc"},
+		{Title: s.Say("Kiểm tra, xác nhận hồ sơ", "Check and confirm"), Where: root, State: ui.StepDone,
+			At: s.Now.Add(-26 * time.Hour), By: "Lê Quang Minh",
+			Note: s.Say("Đã đối chiếu bản chính.", "Compared with the originals.")},
+		{Title: s.Say("Thẩm định và quyết định", "Appraise and decide"), Where: district, State: ui.StepNow,
+			Due: s.Now.Add(240 * time.Hour), Label: s.Lang.State(dossier.StatusRequested).Label},
+		{Title: s.Say("Trả kết quả", "Return the result"), Where: root, State: ui.StepTodo},
+	}
+}
+
+// SampleFormPrint offers a form that two people sign.
+func SampleFormPrint(s *Sampler, label string) *ui.Print {
+	who := s.Say("Lê Thị Hoa (Bên nữ); Nguyễn Văn Hải (Bên nam)", "Lê Thị Hoa (The woman); Nguyễn Văn Hải (The man)")
+	return &ui.Print{Label: s.Lang.T(label), Hint: s.Lang.T("formprint.must_sign", who), A4: "/x"}
+}
+
+func SamplePrint(s *Sampler, k letter.Kind) ui.Print {
+	at := "/x/" + string(k)
+	return ui.Print{Label: s.Lang.T("letter." + string(k)), A4: at, Roll: at + "?paper=80", Page: at + "/page"}
+}
+
+// SampleLiaison has a clock that stands, results that come one by one, and questions in each state.
+func SampleLiaison(s *Sampler) ui.Liaison {
+	l := s.Lang
+	return ui.Liaison{
+		Notices: []ui.LiaisonNotice{{
+			Title: l.T("liaison.stands", l.Time(s.Now)),
+			Lines: []string{l.T("liaison.to_pay", "Cơ quan thuế"), l.T("liaison.sum", l.Money(5_000_000))},
+		}},
+		Parts: []ui.Step{
+			{Title: s.Say("Giấy khai sinh", "Birth certificate"), State: ui.StepDone, Label: l.T("liaison.part_ready")},
+			{Title: s.Say("Thẻ bảo hiểm y tế", "Health card"), State: ui.StepTodo, Label: l.T("liaison.part_open")},
+		},
+		Exchanges: []ui.Step{
+			{Title: "Sở Xây dựng", State: ui.StepDone, Label: l.T("liaison.consents"), At: s.Now},
+			{Title: "Sở Công Thương", State: ui.StepBad, Label: l.T("liaison.verdict_2"), Note: "Sát đường dây 110 kV"},
+			{Title: "Công an xã", State: ui.StepTodo, Label: l.T("liaison.waits"), Due: s.Now},
+		},
+	}
+}
+
+func SampleServices(s *Sampler) []ui.Service {
+	names := []directory.Text{
+		{VI: "Đăng ký khai sinh", EN: "Birth registration"},
+		{VI: "Trợ cấp thờ cúng liệt sĩ", EN: "Worship allowance for martyrs"},
+		{VI: "Đăng ký, cấp Giấy chứng nhận quyền sử dụng đất, quyền sở hữu tài sản gắn liền với đất lần đầu",
+			EN: "First registration and certificate of land-use rights and of assets attached to land"},
+		{VI: "Đăng ký thành lập hộ kinh doanh", EN: "Registration of a household business"},
+		{VI: "Xác nhận tình trạng hôn nhân", EN: "Confirmation of marital status"},
+	}
+	codes := []string{"1.001193", "1.010803", "1.013978", "1.001612", "1.004873"}
+	out := make([]ui.Service, len(names))
+	for i, n := range names {
+		out[i] = ui.Service{
+			Code: codes[i], Name: n.In(string(s.Lang)), Level: s.Say("Cấp xã", "Commune"),
+			Limit: s.Lang.Limit(directory.Limit{Amount: uint16(i * 5), Unit: directory.WorkingDay}), Free: i%2 == 0,
+			Interlinked: i == 1 || i == 2,
+		}
+	}
+	return out
+}
+
+func SampleDue(s *Sampler, late bool) *ui.Due {
+	at := time.Date(2026, 12, 9, 9, 12, 0, 0, directory.Zone)
+	if late {
+		at = s.Now.Add(-49 * time.Hour)
+	}
+	return &ui.Due{At: at, Late: late, Lines: []string{
+		s.Lang.T("due.from", s.Lang.Time(s.Now)),
+		s.Lang.T("due.limit", s.Lang.Limit(directory.Limit{Amount: 11, Unit: directory.WorkingDay})),
+		s.Lang.N("due.weekends", 4), s.Lang.T("due.holiday", "24/11/2026",
+			s.Say("Ngày Văn hóa Việt Nam", "Viet Nam Culture Day")),
+	}}
+}
+
+// SampleTag is the tag of a state.
+func SampleTag(s *Sampler, st dossier.Status) ui.Tag { return ui.StateTag(s.Lang, st) }

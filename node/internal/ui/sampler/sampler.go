@@ -1,0 +1,77 @@
+// Package sampler is the fixtures that the samples of several features share, and the list that they add to.
+package sampler
+
+import (
+	"strings"
+	"time"
+
+	"motcua/directory"
+	"motcua/node/internal/ui"
+	"motcua/node/text"
+)
+
+// Sample is one page in one state.
+type Sample struct {
+	Name  string // language and state: "vi-search-none"
+	Frame ui.Frame
+	Page  ui.Page
+}
+
+// Sampler makes the samples of one language.
+type Sampler struct {
+	Lang text.Lang
+	Now  time.Time
+	All  []Sample
+}
+
+func (s *Sampler) Frame(site ui.Site, user string) ui.Frame {
+	f := ui.Frame{
+		Lang: s.Lang, Site: site, Path: "/sample", Province: s.Say("tỉnh Khánh Hòa", "Khánh Hòa Province"),
+		User: user, Now: s.Now,
+		Office: ui.Office{
+			Code: "H32.22327", Name: s.Say("Ủy ban nhân dân xã Vĩnh Lương", "People’s Committee of Vĩnh Lương Commune"),
+			Place: s.Say("xã Vĩnh Lương", "Vĩnh Lương Commune"), Phone: "0258 372 7001",
+			Address: "Thôn Văn Đăng, xã Vĩnh Lương, Nha Trang", Hours: "07:00–11:30, 13:30–17:00",
+		},
+		Fresh: ui.Fresh{Synced: s.Now.Add(-3 * time.Minute), Waiting: 3},
+		CSS:   ui.CSS(site).Path,
+	}
+	return f
+}
+
+// Say picks the words of the sample's language.
+func (s *Sampler) Say(vi, en string) string { return directory.Text{VI: vi, EN: en}.In(string(s.Lang)) }
+
+// Add keeps a page of the portal; who is signed in may be empty.
+func (s *Sampler) Add(name, user string, p ui.Page) { s.Put(name, s.Frame(ui.Portal, user), p) }
+
+func (s *Sampler) AddDesk(name string, p ui.Page) {
+	s.Put(name, s.Frame(ui.Desk, "Trần Thị Bích Ngọc"), p)
+}
+
+// Cut keeps a page as it is while the line is down.
+func (s *Sampler) Cut(name string, site ui.Site, p ui.Page) {
+	f := s.Frame(site, "Nguyễn Văn Hải")
+	f.Fresh = ui.Fresh{Synced: s.Now.Add(-26 * time.Hour), Waiting: 12, Cut: true, Since: s.Now.Add(-25 * time.Hour)}
+	s.Put(name, f, p)
+}
+
+// Revoked keeps a page as it is on a machine that the province has shut out.
+func (s *Sampler) Revoked(name string, p ui.Page) {
+	f := s.Frame(ui.Portal, "Nguyễn Văn Hải")
+	f.Fresh = ui.Fresh{Synced: s.Now.Add(-26 * time.Hour), Waiting: 12, Cut: true, Revoked: true}
+	s.Put(name, f, p)
+}
+
+func (s *Sampler) Put(name string, f ui.Frame, p ui.Page) {
+	s.All = append(s.All, Sample{string(s.Lang) + "-" + name, f, p})
+}
+
+// Mute keeps a page of an office that has no telephone.
+func (s *Sampler) Mute(name string, p ui.Page) {
+	f := s.Frame(ui.Portal, "")
+	f.Office.Phone = ""
+	s.Put(name+"-mute", f, p)
+}
+
+func (s *Sampler) Long(words string) string { return strings.TrimSpace(strings.Repeat(words+" ", 12)) }

@@ -1,0 +1,38 @@
+package ui
+
+import (
+	"crypto/sha256"
+	"encoding/hex"
+	"maps"
+	"slices"
+	"strings"
+	"sync"
+)
+
+// Only a few pages have a script, and all of them can be used without it. The address of a script changes whenever its
+// bytes do.
+var scripts = sync.OnceValue(func() map[string]Style {
+	all := map[string]Style{}
+	for _, f := range filesNamed("*.js") {
+		name, sum := strings.TrimSuffix(f.name, ".js"), sha256.Sum256(f.source)
+		all[name] = Style{"/static/" + name + "-" + hex.EncodeToString(sum[:6]) + ".js", f.source}
+	}
+	return all
+})
+
+// ScriptNamed returns the script of the file NAME.js. Names are written in the program, so it panics for a wrong one.
+func ScriptNamed(name string) Style {
+	s, ok := scripts()[name]
+	if !ok {
+		panic("ui: no feature has the file " + name + ".js")
+	}
+	return s
+}
+
+// Scripts are the scripts of all pages.
+func Scripts() (all []Style) {
+	for _, name := range slices.Sorted(maps.Keys(scripts())) {
+		all = append(all, scripts()[name])
+	}
+	return all
+}

@@ -1,0 +1,49 @@
+package ui
+
+import (
+	"slices"
+
+	"motcua/node/text"
+)
+
+// TillPage is a page about receipts or cash: facts, files to get, lists, and at most one form.
+type TillPage struct {
+	Form
+	Heading, Back, Text string
+	Warnings            []string
+	Query               []Field // chooses what is shown
+	Rows                []Row
+	Buttons             []Link // the first is the main one
+	Ask                 *TillForm
+	Lists               []TillList
+	Links               []Link
+}
+
+// TillForm is the form of a TillPage. The fields of More are folded away until one has a value.
+type TillForm struct {
+	Title, Text, Action, Button, MoreTitle string
+	Hidden                                 []Row // name and value
+	Fields, More                           []Field
+}
+
+// Unfolded tells whether the fields of More are shown at once.
+func (f TillForm) Unfolded() bool {
+	return slices.ContainsFunc(f.More, func(f Field) bool { return f.Value != "" })
+}
+
+// TillList is a table whose last column holds numbers. Empty is said where it has no rows.
+type TillList struct {
+	Title, Empty string
+	Heads        []string
+	Rows         [][]TillCell
+	Notes        []string
+}
+
+// Last is the index of the last column.
+func (t TillList) Last() int { return len(t.Heads) - 1 }
+
+// TillCell is a text, perhaps a link, with small print below.
+type TillCell struct{ Text, URL, Small string }
+
+func (TillPage) PageFile() string             { return "till" }
+func (p TillPage) PageTitle(text.Lang) string { return p.Heading }

@@ -1,0 +1,31 @@
+package ui
+
+import (
+	"fmt"
+	"strings"
+
+	"motcua/node/text"
+)
+
+// Unsent tells of a form that was kept while its owner signed in again.
+type Unsent struct {
+	Waits bool     // it is filled in on this page, and has to be sent again
+	Texts []string // what was typed, where the page has that form no more
+}
+
+// KeptFile renders what stands behind the control in which a file was chosen. A page cannot choose a file, so a tick
+// stands for it. Its label is the name of the file; its value is "" where the file has to be chosen again.
+func (s *Set) KeptFile(l text.Lang, tick Field) (string, error) {
+	var b strings.Builder
+	t, err := s.in(l)
+	if err == nil {
+		err = t.ExecuteTemplate(&b, "kept-file", tick)
+	}
+	if err != nil {
+		return "", fmt.Errorf("render kept file: %w", err)
+	}
+	return b.String(), nil
+}
+
+// OthersForm is the page for a form that was opened by another account than the one that is signed in.
+func OthersForm(l text.Lang) Trouble { return Worded(l, "others_form") }

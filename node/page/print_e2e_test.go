@@ -1,0 +1,55 @@
+//go:build e2e
+
+package page_test
+
+import (
+	"strings"
+	"testing"
+
+	"github.com/chromedp/cdproto/emulation"
+	"github.com/chromedp/chromedp"
+)
+
+// onSheets lays a page out in columns as wide as the text of an A4 sheet: browsers break columns as they break pages.
+// It moves the end of the sheet through the text, and answers with the heights at which the signatures are alone.
+const onSheets = `(() => {
+	const main = document.querySelector("main"), sign = document.querySelector(".sheet-sign"), alone = [];
+	const sheet = e => Math.floor([...e.getClientRects()].pop().left / 700);
+	for (let height = 450; height < 1100; height += 10) {
+		main.style.cssText = "margin:0; width:660px; columns:660px; gap:40px; column-fill:auto";
+		main.style.height = height + "px";
+		if (sheet(sign.previousElementSibling) != sheet(sign)) alone.push(height);
+	}
+	return alone.join();
+})()`
+
+// TestSignaturesAreNeverAloneOnASheet, wherever the sheet ends; and an ordinary slip or letter takes one sheet.
+func TestSignaturesAreNeverAloneOnASheet(t *testing.T) {
+	const a4 = 1009 // pixels between the margins
+	chromium, _ := tools(t)
+	pages, signed := render(t), 0
+	base, ctx := serve(t, pages), browser(t, chromium)
+	for name, html := range pages {
+		if !strings.HasPrefix(name, "vi-") || !strings.Contains(html, "sheet-sign") {
+			continue
+		}
+		signed++
+		if err := chromedp.Do(ctx, chromedp.EmulateViewport(660, a4), chromedp.Navigate(base+"/"+name)); err != nil {
+			t.Fatal(err)
+		}
+		_, err := chromedp.Call(ctx, emulation.SetEmulatedMedia, emulation.SetEmulatedMediaParams{Media: "print"})
+		if err != nil {
+			t.Fatal(err)
+		}
+		high, err := chromedp.Run(ctx, chromedp.Evaluate[int](`document.querySelector("main").offsetHeight`))
+		if err != nil || high > a4 && strings.Contains(html, `class="sheet"`) {
+			t.Errorf("%s is %d pixels high, a sheet %d; error %v", name, high, a4, err)
+		}
+		if alone, err := chromedp.Run(ctx, chromedp.Evaluate[string](onSheets)); err != nil || alone != "" {
+			t.Errorf("%s: the signatures are alone on sheets of %s pixels; error %v", name, alone, err)
+		}
+	}
+	if signed < 7 {
+		t.Errorf("only %d samples are signed", signed)
+	}
+}

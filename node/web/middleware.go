@@ -1,0 +1,22 @@
+package web
+
+import (
+	"log/slog"
+	"net/http"
+
+	"motcua/node/internal/feature/scanning"
+	"motcua/node/internal/site"
+)
+
+// BehindProxy believes what a reverse proxy on this machine says of a request: the last address of X-Forwarded-For is
+// where it comes from, and with X-Forwarded-Proto "https" it came encrypted. What other machines say of themselves is
+// not believed. The log is told once when a request comes from this machine without such an address.
+func BehindProxy(next http.Handler, log *slog.Logger) http.Handler {
+	return site.BehindProxy(next, log)
+}
+
+// PhonesOnly serves the page that takes pictures and nothing else, so that it can be offered over plain HTTP where
+// desk and portal are not.
+func PhonesOnly(next http.Handler) http.Handler {
+	return scanning.PhonesOnly(next)
+}
