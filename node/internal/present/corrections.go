@@ -27,7 +27,8 @@ func correctionGroups(c *site.Request, v view.Dossier) (out []ui.Group) {
 	return out
 }
 
-// historyRows count the answers of a form that was entered later, if they are many: the page shows that form above.
+// historyRows is [ChangeRows], but only counts the answers of a form that was entered later if there are many. The
+// page shows that form above.
 func historyRows(c *site.Request, all []rectify.Change) []ui.Row {
 	const mostListed = 12
 	rest := slices.DeleteFunc(slices.Clone(all), func(ch rectify.Change) bool { return ch.OfAnswer() && ch.Was == "" })
@@ -38,6 +39,7 @@ func historyRows(c *site.Request, all []rectify.Change) []ui.Row {
 	return ChangeRows(c, all)
 }
 
+// ChangeRows makes a row of each change, with its values before and after.
 func ChangeRows(c *site.Request, all []rectify.Change) (out []ui.Row) {
 	for _, ch := range all {
 		out = append(out, ui.Row{Label: ch.Label, Value: ch.Words(c.Lang)})

@@ -11,8 +11,8 @@ import (
 	"motcua/node/view"
 )
 
-// ExplainDue says how a due date came about; nothing where it came about otherwise: the calendar has changed since,
-// or it is that of a request and x the whole dossier's.
+// ExplainDue says how a due date was calculated. It returns nil if x leads to another date: the calendar has changed
+// since, or the date is a request's and x is the whole dossier's.
 func ExplainDue(l text.Lang, due time.Time, x calendar.Explanation) []string {
 	if x.Due.IsZero() || x.Due.Unix() != due.Unix() { // a due date is recorded in whole seconds
 		return nil
@@ -20,7 +20,7 @@ func ExplainDue(l text.Lang, due time.Time, x calendar.Explanation) []string {
 	return l.Explain(x)
 }
 
-// DueIn is the date that counts in a state, without its explanation.
+// DueIn returns the due date as it is shown in a status, without its explanation.
 func DueIn(c *site.Request, s dossier.Status, at time.Time) *ui.Due {
 	d := c.Due(at, nil, !Ended(s) && s != dossier.StatusSupplement)
 	if d != nil && s == dossier.StatusSupplement {
@@ -29,15 +29,15 @@ func DueIn(c *site.Request, s dossier.Status, at time.Time) *ui.Due {
 	return d
 }
 
-// Ended tells whether a due date no longer runs.
+// Ended reports whether the due date has stopped running: the result is ready, or the dossier has ended.
 func Ended(s dossier.Status) bool {
 	return s.Ended() || s == dossier.StatusDone
 }
 
-// Gone tells whether nobody works on a dossier any more.
+// Gone reports whether the dossier has ended, so that nobody works on it.
 func Gone(s dossier.Status) bool { return s.Ended() }
 
-// DueMoves words what has put a due date off.
+// DueMoves explains each postponement of a due date.
 func DueMoves(l text.Lang, v view.Dossier) (out []string) {
 	if v.Earlier != nil && !v.IsChild {
 		out = append(out, l.T("earlier.due"))
@@ -61,7 +61,8 @@ func DueMoves(l text.Lang, v view.Dossier) (out []string) {
 	return out
 }
 
-// DueOf is the due date of a dossier with all that explains it; nil while the clock stands, or where there is none.
+// DueOf returns the due date of a dossier with its explanation. It returns nil while the applicant is asked for more,
+// or if there is no date.
 func DueOf(c *site.Request, v view.Dossier) *ui.Due {
 	switch {
 	case !v.Ask.ID.IsZero():

@@ -63,6 +63,8 @@ func intakeGroup(c *site.Request, in *dossier.Intake) ui.Group {
 	}}
 }
 
+// Channels and Grounds map the values of the counter's form to a dossier's channel and to the filer's authority. The
+// values also end the keys of their labels.
 var (
 	Channels = map[string]dossier.Channel{
 		"counter": dossier.InPerson, "post": dossier.Postal, "assisted": dossier.Assisted,

@@ -16,6 +16,7 @@ import (
 	"motcua/node/view"
 )
 
+// HandedWords describes a paper that was handed in, a line for each detail.
 func HandedWords(l text.Lang, h dossier.Handed) string {
 	return strings.Join(rectify.PaperWords(l, h), "\n")
 }
@@ -46,7 +47,7 @@ func ReceivedPaper(v view.Dossier, requirement string) (dossier.Handed, bool) {
 // FormPaper is the requirement that stands for the form itself. It is optional only because it can be typed.
 const FormPaper = "request"
 
-// CountNames end the names of a paper's three fields, and the keys of their words.
+// CountNames are the suffixes of a paper's three count fields, and of the keys of their labels.
 var CountNames = [3]string{"originals", "certified", "plain"}
 
 // PaperSlots puts files with the papers they answer, and those that answer none at the end. Where link is nil files
@@ -77,7 +78,7 @@ func PaperSlots(
 	return out
 }
 
-// FileRow is a file in a list.
+// FileRow makes the row of a file in a list. If link is nil, the row has no link.
 func FileRow(l text.Lang, f sheet.File, link func(digest.Digest) string) ui.Download {
 	out := ui.Download{File: f, Type: site.FileKinds[f.MediaType], Detail: scanLine(l, f.Scan)}
 	if link != nil {
@@ -86,6 +87,7 @@ func FileRow(l text.Lang, f sheet.File, link func(digest.Digest) string) ui.Down
 	return out
 }
 
+// FileRows is [FileRow] for several files.
 func FileRows(l text.Lang, fs []sheet.File, link func(digest.Digest) string) (out []ui.Download) {
 	for _, f := range fs {
 		out = append(out, FileRow(l, f, link))
@@ -108,6 +110,7 @@ func CopiesWords(l text.Lang, r directory.Requirement) string {
 	return text.Address(parts...)
 }
 
+// AmendedWords warns that a result was amended after it was issued. It returns "" if it was not.
 func AmendedWords(l text.Lang, f sheet.File) string {
 	if f.Amended.IsZero() {
 		return ""
@@ -140,11 +143,4 @@ func scanLine(l text.Lang, s *sheet.Scan) string {
 		pages = l.N("scan.page_count", s.Pages)
 	}
 	return text.Address(pages, s.Number, OptionalDay(l, s.Date), s.Issuer, s.Owner, l.T("scan.by")+": "+s.By)
-}
-
-func OptionalDay(l text.Lang, d directory.Date) string {
-	if d == "" {
-		return ""
-	}
-	return l.Day(d)
 }

@@ -14,16 +14,6 @@ import (
 	"motcua/node/view"
 )
 
-// NameIn is the name that a table gives to a value.
-func NameIn[T comparable](table map[string]T, value T) string {
-	for name, v := range table {
-		if v == value {
-			return name
-		}
-	}
-	return ""
-}
-
 func filerRows(l text.Lang, in *dossier.Intake) []ui.Row {
 	who, right, date := in.Filer, in.Authority, ""
 	if who.Name == "" {
@@ -43,6 +33,7 @@ func filerRows(l text.Lang, in *dossier.Intake) []ui.Row {
 	}...)
 }
 
+// OriginWords names the dossier and office from which a reused paper or result comes.
 func OriginWords(c *site.Request, r dossier.Reused) string {
 	office := c.Lookup.OfficeName(c, directory.OfficeCode(r.Office))
 	if r.Result {
@@ -51,7 +42,7 @@ func OriginWords(c *site.Request, r dossier.Reused) string {
 	return c.Lang.T("reuse.paper_of", r.Code, office)
 }
 
-// SubjectOf names for whom a draft is, "" for who writes it.
+// SubjectOf returns the name of the person for whom a draft is filed, or "" if that is its writer.
 func SubjectOf(who premises.Citizen, d view.Draft) string {
 	if subject, filer := d.For.People(who); filer != nil {
 		return subject.Name
@@ -67,6 +58,7 @@ func WithSubject(procedure, subject string, who premises.Citizen) string {
 	return procedure + " – " + subject
 }
 
+// SubjectGroup shows the details of the person for whom a dossier is filed.
 func SubjectGroup(c *site.Request, who dossier.Applicant) ui.Group {
 	return ui.Group{
 		Title: c.Lang.T("counter.subject"),

@@ -11,7 +11,8 @@ import (
 	"motcua/node/text"
 )
 
-// AskedFigures is what the address asks for: the present reporting quarter unless it names days.
+// AskedFigures reads the query for figures from an address. The period is the current reporting quarter, unless the
+// address names days.
 func AskedFigures(c *site.Request, q url.Values) (in figures.Query, faults []ui.Problem) {
 	now := report.TermOf(c.Date(), report.Quarter, 0)
 	in = figures.Query{
@@ -31,7 +32,7 @@ func AskedFigures(c *site.Request, q url.Values) (in figures.Query, faults []ui.
 	return in, faults
 }
 
-// PeriodFields ask for the days of a period.
+// PeriodFields returns the fields for the first and last day of a period.
 func PeriodFields(l text.Lang, q url.Values, from, to directory.Date, faults []ui.Problem) []ui.Field {
 	day := func(name, label string, d directory.Date) ui.Field {
 		f := ui.DayField(l, name, label, q.Get(name))
@@ -42,4 +43,9 @@ func PeriodFields(l text.Lang, q url.Values, from, to directory.Date, faults []u
 		return f
 	}
 	return ui.Beside([]ui.Field{day("from", "takings.from", from), day("to", "takings.to", to)}, faults)
+}
+
+// DayField returns a short field for a date.
+func DayField(l text.Lang, name, label, value string) ui.Field {
+	return ui.Field{Name: name, Label: label, Hint: l.T("date.hint"), Kind: ui.DateField, Value: value, Width: "s"}
 }

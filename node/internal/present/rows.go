@@ -4,7 +4,6 @@ import (
 	"cmp"
 	"slices"
 	"strings"
-	"time"
 
 	"motcua/directory"
 	"motcua/node/form"
@@ -27,13 +26,6 @@ func typedAnswers(c *site.Request, v view.Dossier) []ui.Group {
 		}
 	}
 	return rowGroups(c, f, rows, c.Lang.T("counter.form"), "")
-}
-
-func OneIf(later bool) int {
-	if later {
-		return 1
-	}
-	return 0
 }
 
 // ApplicantRows lists the details of a person that are known.
@@ -80,14 +72,6 @@ func rowGroups(c *site.Request, f *form.Form, rows []form.Row, title, change str
 	return out
 }
 
-// MomentOrNone writes Unix milliseconds, "" for 0.
-func MomentOrNone(l text.Lang, ms int64) string {
-	if ms == 0 {
-		return ""
-	}
-	return l.Time(time.UnixMilli(ms))
-}
-
 // FilledRows makes rows of keys and values in turn, and leaves out those without a value.
 func FilledRows(l text.Lang, pairs ...string) (rows []ui.Row) {
 	for p := range slices.Chunk(pairs, 2) {
@@ -96,15 +80,4 @@ func FilledRows(l text.Lang, pairs ...string) (rows []ui.Row) {
 		}
 	}
 	return rows
-}
-
-func OrDash(s string) string {
-	if s == "" {
-		return "–"
-	}
-	return s
-}
-
-func DayField(l text.Lang, name, label, value string) ui.Field {
-	return ui.Field{Name: name, Label: label, Hint: l.T("date.hint"), Kind: ui.DateField, Value: value, Width: "s"}
 }

@@ -24,6 +24,7 @@ func ActorName(l text.Lang, actor, behalf string) string {
 	return l.T("case.behalf", actor, behalf)
 }
 
+// CauseWords names the cause for which a dossier was stopped.
 func CauseWords(l text.Lang, c dossier.Cause) string { return l.T("act.cause_" + strconv.Itoa(int(c))) }
 
 // StopsElsewhere warns that a stop depends on another office; "" where it does not.
@@ -42,7 +43,7 @@ func EndReason(l text.Lang, v view.Dossier) string {
 	return v.Reason
 }
 
-// StepsOf is the way of a dossier: its acceptance, then the steps of its route.
+// StepsOf returns the progress of a dossier: its acceptance, then the steps of its route.
 func StepsOf(c *site.Request, v view.Dossier) []ui.Step {
 	var out []ui.Step
 	for _, e := range v.History {
@@ -70,7 +71,7 @@ func StepsOf(c *site.Request, v view.Dossier) []ui.Step {
 		}
 		out = append(out, stepOf(c, v, s))
 	}
-	out = withTakings(c, out, v)
+	out = withTakeovers(c, out, v)
 	if v.Code == "" && len(out) > 1 {
 		for i := range out[1:] {
 			out[i+1].State = ui.StepTodo
@@ -79,7 +80,7 @@ func StepsOf(c *site.Request, v view.Dossier) []ui.Step {
 	return out
 }
 
-// admissionByState is the first step where no event tells of it: the code and the state do.
+// admissionByState derives the first step from the code and the status, where the history lacks it.
 func admissionByState(c *site.Request, v view.Dossier) []ui.Step {
 	switch {
 	case v.Code != "":
@@ -94,7 +95,7 @@ func admissionByState(c *site.Request, v view.Dossier) []ui.Step {
 	}
 }
 
-// UnseenWords says that the steps may be further than the page knows, "" where they cannot.
+// UnseenWords warns that the dossier may be further than the page shows. It returns "" if all steps are known.
 func UnseenWords(c *site.Request, v view.Dossier) string {
 	if !v.LastStateOnly {
 		return ""
@@ -102,8 +103,8 @@ func UnseenWords(c *site.Request, v view.Dossier) string {
 	return c.Lang.T("step.unseen", c.OfficeName(v.Office))
 }
 
-// withTakings adds the changes of the office in charge, each before what was done after it.
-func withTakings(c *site.Request, out []ui.Step, v view.Dossier) []ui.Step {
+// withTakeovers adds the changes of the office in charge, each before what was done after it.
+func withTakeovers(c *site.Request, out []ui.Step, v view.Dossier) []ui.Step {
 	for _, e := range v.History {
 		if e.Kind != act.Taken || e.Child {
 			continue
@@ -185,4 +186,23 @@ func askedWords(l text.Lang, v view.Dossier, s sheet.Step) (label string, due ti
 		}
 	}
 	return label, due
+}
+
+// Forgotten warns of what a dossier has lost because the office's data was restored from an old copy.
+func Forgotten(l text.Lang, v view.Dossier) (out []string) {
+	if v.ActsLost {
+		out = append(out, l.T("forgotten.acts"))
+	}
+	if v.CodeDoubled {
+		out = append(out, l.T("forgotten.code", v.Alias))
+	}
+	return out
+}
+
+// EventTitle names an event. The acceptance of a dossier from the previous system is named as its import.
+func EventTitle(l text.Lang, v view.Dossier, e sheet.Event) string {
+	if e.Kind == act.Accepted && v.Earlier != nil {
+		return l.T("earlier.moved", v.Earlier.Code)
+	}
+	return l.Act(e.Kind)
 }

@@ -9,54 +9,54 @@ import (
 	"motcua/node/text"
 )
 
-// PageCache keeps pages rendered and compressed for visitors who are not signed in. A page is used again only if
-// all that it was made of is the same, so nothing has to tell it of an edition or a cut line. Pages show times to the
-// minute, and are kept for that minute.
+// PageCache holds rendered and compressed pages for visitors who are not signed in. A page is reused only if its
+// frame and data are the same, so the cache needs no invalidation. Pages show times to the minute, and are cached for
+// that minute.
 type PageCache struct {
 	mu     sync.Mutex
 	minute time.Time
-	all    map[pageAddress]*finishedPage
+	all    map[pageAddress]*cachedPage
 }
 
-// maxFinished bounds the pages of one minute. Each takes about 8 KB.
-const maxFinished = 1024
+// maxCachedPages bounds the pages of one minute. Each takes about 8 KB.
+const maxCachedPages = 1024
 
 type pageAddress struct {
 	lang text.Lang
 	path string
 }
 
-type finishedPage struct {
+type cachedPage struct {
 	frame ui.Frame
 	page  ui.Page
 	body  []byte
 }
 
-// Page returns the bytes of a page. It calls finish unless it has them. Do not change them.
-func (fp *PageCache) Page(f ui.Frame, p ui.Page, finish func() ([]byte, error)) ([]byte, error) {
+// Page returns the cached bytes of a page, or calls finish to make them. The caller must not change them.
+func (pc *PageCache) Page(f ui.Frame, p ui.Page, finish func() ([]byte, error)) ([]byte, error) {
 	f.Now, f.Fresh.Synced = f.Now.Truncate(time.Minute), f.Fresh.Synced.Truncate(time.Minute)
 	at := pageAddress{f.Lang, f.Path}
-	if old := fp.get(at); old != nil && reflect.DeepEqual(&old.frame, &f) && reflect.DeepEqual(old.page, p) {
+	if old := pc.get(at); old != nil && reflect.DeepEqual(&old.frame, &f) && reflect.DeepEqual(old.page, p) {
 		return old.body, nil
 	}
 	body, err := finish()
 	if err == nil {
-		fp.put(at, &finishedPage{f, p, body})
+		pc.put(at, &cachedPage{f, p, body})
 	}
 	return body, err
 }
 
-func (fp *PageCache) get(at pageAddress) *finishedPage {
-	fp.mu.Lock()
-	defer fp.mu.Unlock()
-	return fp.all[at]
+func (pc *PageCache) get(at pageAddress) *cachedPage {
+	pc.mu.Lock()
+	defer pc.mu.Unlock()
+	return pc.all[at]
 }
 
-func (fp *PageCache) put(at pageAddress, p *finishedPage) {
-	fp.mu.Lock()
-	defer fp.mu.Unlock()
-	if !fp.minute.Equal(p.frame.Now) || len(fp.all) >= maxFinished {
-		fp.minute, fp.all = p.frame.Now, map[pageAddress]*finishedPage{}
+func (pc *PageCache) put(at pageAddress, p *cachedPage) {
+	pc.mu.Lock()
+	defer pc.mu.Unlock()
+	if !pc.minute.Equal(p.frame.Now) || len(pc.all) >= maxCachedPages {
+		pc.minute, pc.all = p.frame.Now, map[pageAddress]*cachedPage{}
 	}
-	fp.all[at] = p
+	pc.all[at] = p
 }

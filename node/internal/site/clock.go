@@ -7,11 +7,11 @@ import (
 	"motcua/node/internal/ui"
 )
 
-// ClockPath is the page on which an officer tells the time.
+// ClockPath is the path of the page on which an officer enters the time.
 const ClockPath = "/desk/clock"
 
-// needsTime tells the requests of the desk that lead to clockPath first: every form that is sent, and the counter, so
-// that nobody types a whole visit in vain.
+// needsTime reports whether a request must go to [ClockPath] first. While the office has no time, that is every form
+// that is sent, and also the counter, so that nobody types a whole visit in vain.
 func needsTime(c *Request) bool {
 	return c.undated || PathOf(c) == "/desk/counter" && c.Clock.Ready() != nil
 }
@@ -35,7 +35,7 @@ func clockAlarm(c *Request) []ui.Alarm {
 	return nil
 }
 
-// noTime is the page for what cannot be dated.
+// noTime is the error page for an act that cannot be dated.
 func noTime(c *Request) ui.Trouble {
 	p := ui.NewTrouble(c.Lang, http.StatusServiceUnavailable)
 	p.Heading, p.What, p.Do = c.Lang.T("clock.stopped"), c.Lang.T("clock.stopped_what"), c.Lang.T("clock.stopped_portal")

@@ -2,7 +2,7 @@
 // It knows no feature.
 //
 //   - A [Request] reads the form, knows the language and who asks, and answers.
-//   - [Auth] finds out who asks. It stands before every handler that is not for anybody.
+//   - [Auth] finds out who asks. Its middleware wraps every handler that needs a sign-in.
 //   - The [Host] takes routes, menu entries and jobs. A [Slot] is a place on one feature's page that others fill.
 //
 // All pages lie below a language, "/vi" or "/en", and those of the staff below "/desk" there.

@@ -5,7 +5,6 @@ import (
 	"motcua/node/internal/quota"
 	"motcua/node/internal/ui"
 	"motcua/node/store"
-	"motcua/node/text"
 	"motcua/node/upkeep"
 	"motcua/node/view"
 )
@@ -21,10 +20,10 @@ type framer struct {
 	quota    *quota.Quota
 }
 
-// frame is what surrounds the page.
+// frame builds the frame of a request's page.
 func (fr *framer) frame(c *Request) ui.Frame {
 	f := ui.Frame{
-		Lang: c.Lang, Site: c.Site, Path: c.other(), Province: c.In(fr.edition.Genesis().Province), User: c.User,
+		Lang: c.Lang, Site: c.Site, Path: c.pagePath(), Province: c.In(fr.edition.Genesis().Province), User: c.User,
 		Admin: c.Admin, Head: c.head, Now: c.Now(), CSS: ui.CSS(c.Site).Path,
 		Office: fr.lookup.ThisOffice(c), NoCounter: c.noCounter,
 	}
@@ -44,11 +43,7 @@ func (fr *framer) frame(c *Request) ui.Frame {
 	return f
 }
 
-func Tag(l text.Lang, key string, tone text.Tone) ui.Tag {
-	return ui.Tag{Label: l.T(key), Tone: tone}
-}
-
-// alarms are what stands above a page of the desk. The page of stored data lists the damage itself.
+// alarms returns the warnings above a page of the desk. The page of stored data lists the damage itself.
 func (fr *framer) alarms(c *Request) (out []ui.Alarm) {
 	r, err := upkeep.ReportOf(fr.store, c.Now())
 	if err != nil {

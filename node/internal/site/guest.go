@@ -12,9 +12,10 @@ import (
 	"motcua/node/session"
 )
 
-// guestCookie names its office, as a desk's does: a visit holds at one node.
+// guestCookie is the name of a guest's cookie. It includes the office, because a visit is valid at one node only.
 func guestCookie(c *Request) string { return "motcua-guest-" + string(c.Here) }
 
+// SetGuestCookie gives the browser the token of a guest's visit. A negative life deletes the cookie.
 func SetGuestCookie(c *Request, token string, life time.Duration) {
 	http.SetCookie(c.W, &http.Cookie{
 		Name: guestCookie(c), Value: token, Path: "/", MaxAge: int(life / time.Second), HttpOnly: true,
@@ -22,64 +23,65 @@ func SetGuestCookie(c *Request, token string, life time.Duration) {
 	})
 }
 
-// Guest is who uses the portal without an account.
-func (gt *Auth) Guest(c *Request) (filing.Visit, bool) {
+// Guest returns the visit of a person who uses the portal without an account, if the browser has one.
+func (auth *Auth) Guest(c *Request) (filing.Visit, bool) {
 	if k, err := c.R.Cookie(guestCookie(c)); err == nil && c.Site == ui.Portal {
-		return gt.Guests.Visit(k.Value)
+		return auth.Guests.Visit(k.Value)
 	}
 	return filing.Visit{}, false
 }
 
-// Applicant is citizen for the pages of drafts and dossiers, which let guests in too.
-func (gt *Auth) Applicant(h func(*Request, premises.Citizen) error) Handler {
+// Applicant is like [Auth.Citizen], but also lets guests in. The pages of drafts and dossiers use it.
+func (auth *Auth) Applicant(h func(*Request, premises.Citizen) error) Handler {
 	return func(c *Request) error {
-		who, ok := gt.Guest(c)
+		who, ok := auth.Guest(c)
 		if !ok {
-			return gt.Citizen(h)(c)
+			return auth.Citizen(h)(c)
 		}
-		if owner, ok := gt.SignedIn(c); ok && owner.Identity == who.Identity { // has signed in at another portal
-			if _, err := gt.ClaimVisit(c, owner.Account); err != nil {
+		if owner, ok := auth.SignedIn(c); ok && owner.Identity == who.Identity { // has signed in at another portal
+			if _, err := auth.ClaimVisit(c, owner.Account); err != nil {
 				return err
 			}
-			return gt.Citizen(h)(c)
+			return auth.Citizen(h)(c)
 		}
 		c.admit(who.Account, session.Session{Account: who.ID})
 		c.guest, c.Visit = true, who
-		defer ChargeQuota(c, gt.Quota, who.Account)()
-		return h(c, gt.guestOwner(c))
+		defer ChargeQuota(c, auth.Quota, who.Account)()
+		return h(c, auth.guestOwner(c))
 	}
 }
 
-// guestOwner returns as whom a guest asks for the draft or dossier of an address.
-func (gt *Auth) guestOwner(c *Request) premises.Citizen {
+// guestOwner returns the owner in whose name a guest opens the draft or dossier in the path.
+func (auth *Auth) guestOwner(c *Request) premises.Citizen {
 	switch route := c.R.Pattern; {
 	case strings.Contains(route, "/drafts/{id}"):
-		return gt.Guests.OwnerOfDraft(c.R.Context(), c.Visit, c.R.PathValue("id"))
+		return auth.Guests.OwnerOfDraft(c.R.Context(), c.Visit, c.R.PathValue("id"))
 	case strings.Contains(route, "/dossiers/{code}"), strings.Contains(route, "/submissions/{code}"):
-		return gt.Guests.OwnerOfDossier(c.R.Context(), c.Visit, c.R.PathValue("code"))
+		return auth.Guests.OwnerOfDossier(c.R.Context(), c.Visit, c.R.PathValue("code"))
 	}
 	return c.Visit.Citizen
 }
 
 // EndVisit ends the visit of a guest, if the browser has one.
-func (gt *Auth) EndVisit(c *Request) error {
+func (auth *Auth) EndVisit(c *Request) error {
 	k, err := c.R.Cookie(guestCookie(c))
 	if err != nil || c.Site != ui.Portal {
 		return nil
 	}
 	SetGuestCookie(c, "", -time.Second)
-	return gt.Guests.Leave(c.R.Context(), k.Value)
+	return auth.Guests.Leave(c.R.Context(), k.Value)
 }
 
 // ClaimVisit puts what a guest has filed into the account that signs in, and returns the notice for that. On a shared
 // computer the guest may be somebody else: then the visit just ends.
-func (gt *Auth) ClaimVisit(c *Request, a directory.Account) (done string, _ error) {
-	if guest, ok := gt.Guest(c); ok {
-		done = ClaimNotice(gt.Guests.ClaimVisit(c.R.Context(), guest, premises.Citizen{Account: a}))
+func (auth *Auth) ClaimVisit(c *Request, a directory.Account) (done string, _ error) {
+	if guest, ok := auth.Guest(c); ok {
+		done = ClaimNotice(auth.Guests.ClaimVisit(c.R.Context(), guest, premises.Citizen{Account: a}))
 	}
-	return done, gt.EndVisit(c)
+	return done, auth.EndVisit(c)
 }
 
+// ClaimNotice returns the key of the notice that says how the move of a guest's dossiers into an account ended.
 func ClaimNotice(err error) string {
 	switch directory.CodeOf(err) {
 	case "":
@@ -91,8 +93,8 @@ func ClaimNotice(err error) string {
 }
 
 // GuestValues are the details of the guest, if there is one, as their fields show them.
-func (gt *Auth) GuestValues(c *Request) map[string]string {
-	who, _ := gt.Guest(c)
+func (auth *Auth) GuestValues(c *Request) map[string]string {
+	who, _ := auth.Guest(c)
 	v := map[string]string{
 		"name": who.Name, "identity": who.Identity, "phone": who.Phone, "email": who.Email, "address": who.Address,
 	}

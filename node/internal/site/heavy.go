@@ -20,17 +20,12 @@ func senderOf(c *Request) heavy.Sender {
 	return heavy.Sender{Visitor: true, Address: address.String(), Session: c.R.Header.Get("Cookie")}
 }
 
-// ForStaff is the context of a request that works for an officer, though nobody is signed in.
+// ForStaff marks a context so that the pool of heavy work treats it as an officer's, though nobody is signed in.
 func ForStaff(ctx context.Context) context.Context {
 	return heavy.WithSender(ctx, func() heavy.Sender { return heavy.Sender{} })
 }
 
-// InPool reads a file in the pool of heavy work, with a reader that cannot tell beforehand what it takes.
+// InPool runs read in the pool of heavy work. Use it where the memory that a file needs is not known beforehand.
 func InPool(c *Request, read func() error) error {
 	return c.Pool.DoLarge(c.R.Context(), func(*heavy.Turn) error { return read() })
-}
-
-func AddressOf(c *Request) netip.Addr {
-	a, _ := netip.ParseAddr(c.Address())
-	return a.Unmap().WithZone("")
 }

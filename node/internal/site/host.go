@@ -8,6 +8,7 @@ import (
 
 	"motcua/crypto/job"
 	"motcua/directory"
+	"motcua/node/internal/heavy"
 	"motcua/node/internal/ui"
 	"motcua/node/office"
 	"motcua/node/people"
@@ -40,7 +41,7 @@ type Host struct {
 	log      *slog.Logger
 	framer   *framer
 	kept     *unsentForms
-	failures *failPages
+	failures *errorPages
 	pages    *http.ServeMux
 	programs *http.ServeMux
 }
@@ -48,21 +49,24 @@ type Host struct {
 // NewHost makes a host that has no feature yet. It serves styles and scripts, and "not found" in both languages.
 func NewHost(o *office.Office, n Node) (*Host, error) {
 	pages := http.NewServeMux()
-	kept, err := newKeeper(o, pages)
+	kept, err := newUnsentForms(o, pages)
 	if err != nil {
 		return nil, err
 	}
-	names := &Lookup{Edition: n.Edition, Offices: n.Offices, Procedures: n.Procedures}
+	lookup := &Lookup{Edition: n.Edition, Offices: n.Offices, Procedures: n.Procedures}
 	sessions := people.NewSessions(&o.Accounts)
-	g := &Auth{
+	auth := &Auth{
 		Accounts: &o.Accounts, Guests: &o.Filing.Guests, Line: n.Line, rights: &o.Rights, roles: o.Roles,
 		sessions: sessions, signIns: &o.SignIns, Signer: n.Signer, Quota: o.Quota,
 	}
-	f := &framer{edition: n.Edition, line: n.Line, lookup: names, sendings: &o.Sendings, store: o.Store, quota: o.Quota}
+	frames := &framer{
+		edition: n.Edition, line: n.Line, lookup: lookup, sendings: &o.Sendings, store: o.Store, quota: o.Quota,
+	}
 	h := &Host{
-		Node: n, Office: o, Auth: g, Lookup: names, Limiter: session.NewLimiter(o.Now), Sessions: sessions,
-		Repeats: NewRepeats(), Downloads: new(Downloads), Menu: new(Menu), FrameSlot: &f.slot, AgentSlot: &g.agents,
-		log: visitor.Hide(o.Log), framer: f, kept: kept, failures: &failPages{gate: g, lookup: names},
+		Node: n, Office: o, Auth: auth, Lookup: lookup, Limiter: session.NewLimiter(o.Now), Sessions: sessions,
+		Repeats: NewRepeats(), Downloads: new(Downloads), Menu: new(Menu),
+		FrameSlot: &frames.slot, AgentSlot: &auth.agents,
+		log: visitor.Hide(o.Log), framer: frames, kept: kept, failures: &errorPages{auth: auth, lookup: lookup},
 		pages: pages, programs: http.NewServeMux(),
 	}
 	h.mountBasics()
@@ -81,19 +85,19 @@ func (h *Host) mountBasics() {
 	h.pages.Handle("GET /en", http.RedirectHandler("/en/", http.StatusSeeOther))
 	h.pages.Handle("GET /desk", http.RedirectHandler("/vi/desk", http.StatusSeeOther))
 	for _, style := range []ui.Style{ui.CSS(ui.Portal), ui.CSS(ui.Desk)} {
-		h.pages.HandleFunc("GET "+style.Path, serveKept(style, "text/css; charset=utf-8"))
+		h.pages.HandleFunc("GET "+style.Path, serveImmutable(style, "text/css; charset=utf-8"))
 	}
-	h.pages.HandleFunc("GET /favicon.svg", serveMark)
-	h.pages.HandleFunc("GET /favicon.ico", serveMark)
+	h.pages.HandleFunc("GET /favicon.svg", serveFavicon)
+	h.pages.HandleFunc("GET /favicon.ico", serveFavicon)
 	for _, script := range ui.Scripts() {
-		h.pages.HandleFunc("GET "+script.Path, serveKept(script, "text/javascript; charset=utf-8"))
+		h.pages.HandleFunc("GET "+script.Path, serveImmutable(script, "text/javascript; charset=utf-8"))
 	}
 	h.Portal("GET /lists/{list}", suggest)
 }
 
 // Portal mounts a page of the portal in every language. A pattern is one or more methods and the path below the
-// language: "GET POST /complaints/{case}". Anybody may call the handler, unless the gate stands before it. A route
-// that is mounted twice panics.
+// language: "GET POST /complaints/{case}". Anybody may call the handler, unless [Auth] wraps it. A route that is
+// mounted twice panics.
 func (h *Host) Portal(pattern string, serve Handler) { h.route(ui.Portal, pattern, serve) }
 
 // Desk mounts a page for staff who are signed in and have a role in this office. The library that the handler asks
@@ -105,11 +109,11 @@ func (h *Host) Desk(pattern string, serve func(*Request, directory.Account) erro
 // DeskEntrance mounts a page of the desk that is open before the sign-in is complete.
 func (h *Host) DeskEntrance(pattern string, serve Handler) { h.route(ui.Desk, pattern, serve) }
 
-func (h *Host) route(door ui.Site, pattern string, serve Handler) {
+func (h *Host) route(side ui.Site, pattern string, serve Handler) {
 	methods, path, _ := strings.Cut(pattern, " /")
 	for method := range strings.FieldsSeq(methods) {
 		for _, l := range text.Langs() {
-			h.pages.Handle(method+" /"+string(l)+"/"+path, h.handle(l, door, serve))
+			h.pages.Handle(method+" /"+string(l)+"/"+path, h.handle(l, side, serve))
 		}
 	}
 }
@@ -124,10 +128,11 @@ func (h *Host) Job(jobs ...job.Job) {
 	}
 }
 
-// MountedJobs are the jobs of all features.
+// MountedJobs returns the jobs of all features.
 func (h *Host) MountedJobs() []job.Job { return h.jobs }
 
-// ProgramRoutes takes routes that programs call. They have no language, and none of the headers of pages.
+// ProgramRoutes returns the mux for routes that programs call. They have no language, and none of the headers of
+// pages.
 func (h *Host) ProgramRoutes() *http.ServeMux { return h.programs }
 
 // Handler serves all that is mounted.
@@ -140,4 +145,35 @@ func (h *Host) Handler() http.Handler {
 			pages.ServeHTTP(w, r)
 		}
 	})
+}
+
+// handle adapts a [Handler] to net/http. It shows an error page if the handler fails.
+func (h *Host) handle(l text.Lang, side ui.Site, serve Handler) http.Handler {
+	return http.HandlerFunc(func(w http.ResponseWriter, r *http.Request) {
+		c := h.newRequest(w, r, l, side)
+		c.R = r.WithContext(heavy.WithSender(r.Context(), func() heavy.Sender { return senderOf(c) }))
+		defer c.Parts.close()
+		w.Header().Set("Cache-Control", "no-store")
+		if c.Clock = h.Office.Clock; r.Method == http.MethodPost {
+			c.undated = c.Clock.Ready() != nil // it may wait for the first comparison, so it comes before any reading
+		}
+		if err := serve(c); err != nil {
+			h.failures.fail(c, err)
+		}
+	})
+}
+
+func (h *Host) newRequest(w http.ResponseWriter, r *http.Request, l text.Lang, side ui.Site) *Request {
+	return &Request{
+		Here: h.Office.Code, Now: h.Office.Now, Log: h.log, framer: h.framer, Unsent: h.kept, Lookup: h.Lookup,
+		Pool: &h.Office.Blobs.Heavy, Lists: h.Office.Routes.SharedLists, W: w, R: r, Lang: l, Site: side,
+	}
+}
+
+func langOf(r *http.Request) text.Lang {
+	first, _, _ := strings.Cut(strings.TrimPrefix(r.URL.Path, "/"), "/")
+	if l, ok := text.ParseLang(first); ok {
+		return l
+	}
+	return text.VI
 }

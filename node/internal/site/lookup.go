@@ -13,14 +13,14 @@ import (
 	"motcua/node/text"
 )
 
-// Lookup says what the directory's tables know of offices, fields and steps, in the reader's language.
+// Lookup finds offices, fields and steps in the directory's tables, and names them in the reader's language.
 type Lookup struct {
 	Edition    Edition
 	Offices    OfficeTables
 	Procedures ProcedureTables
 }
 
-// Grant says a role with its fields, steps and days.
+// Grant describes a role with its fields, steps and days.
 func (lk *Lookup) Grant(c *Request, g directory.Grant) string {
 	parts := []string{c.Lang.Role(g.Role)}
 	if len(g.Fields) > 0 {
@@ -48,6 +48,7 @@ func (lk *Lookup) Grant(c *Request, g directory.Grant) string {
 	return strings.Join(parts, "; ")
 }
 
+// FieldName returns the name of a field of work, or its id if it is unknown.
 func (lk *Lookup) FieldName(c *Request, id string) string {
 	for _, f := range lk.Procedures.Fields(c.Date()) {
 		if f.ID == id {
@@ -73,13 +74,14 @@ func (lk *Lookup) stepName(c *Request, s string) string {
 	return s
 }
 
-// Enrolled tells whether something can be sealed to an office.
+// Enrolled reports whether an office has a node, so that parcels can be sealed to it.
 func (lk *Lookup) Enrolled(c *Request, o directory.OfficeCode) bool {
 	_, ok := lk.Offices.Node(o)
 	return ok || o == c.Here
 }
 
-// Absent turns the failure to send something to an office without a node into words that say so.
+// Absent turns the error of sending to an office without a node into a [Refusal]. It returns any other error
+// unchanged.
 func (lk *Lookup) Absent(c *Request, to sheet.Ref, err error) error {
 	if directory.CodeOf(err) != directory.NotFound || to.Code == "" || lk.Enrolled(c, to.Code) {
 		return err
@@ -87,6 +89,7 @@ func (lk *Lookup) Absent(c *Request, to sheet.Ref, err error) error {
 	return &Refusal{http.StatusConflict, ui.Absent(c.Lang, c.OfficeName(to))}
 }
 
+// OfficeName returns today's name of an office, or its code if it is unknown.
 func (lk *Lookup) OfficeName(c *Request, code directory.OfficeCode) string {
 	if o, ok := lk.Offices.Office(code); ok {
 		return c.In(o.NameOn(c.Date()))
@@ -94,6 +97,7 @@ func (lk *Lookup) OfficeName(c *Request, code directory.OfficeCode) string {
 	return string(code)
 }
 
+// ThisOffice returns the name, address, telephone and hours of this node's office.
 func (lk *Lookup) ThisOffice(c *Request) ui.Office {
 	out := ui.Office{Code: string(c.Here), Name: string(c.Here), Place: string(c.Here)}
 	if days, ok := lk.Edition.Calendar(); ok {
@@ -114,6 +118,7 @@ func (lk *Lookup) ThisOffice(c *Request) ui.Office {
 	return out
 }
 
+// Grants describes several grants in one line.
 func (lk *Lookup) Grants(c *Request, all []directory.Grant) string {
 	var out []string
 	for _, g := range all {
@@ -138,7 +143,7 @@ func (lk *Lookup) OfficesBeneath(c *Request) (out []directory.Office) {
 	return out
 }
 
-// FieldOptions are the fields of work, all or those of some grants, where every grant is limited.
+// FieldOptions lists the fields of work. If every grant is limited to some fields, it lists only those.
 func (lk *Lookup) FieldOptions(c *Request, of []directory.Grant, chosen string) (out []ui.Option) {
 	limited := len(of) > 0 && !slices.ContainsFunc(of, func(g directory.Grant) bool { return len(g.Fields) == 0 })
 	for _, f := range lk.Procedures.Fields(c.Date()) {
@@ -149,7 +154,7 @@ func (lk *Lookup) FieldOptions(c *Request, of []directory.Grant, chosen string) 
 	return out
 }
 
-// DeskOptions are the open offices with a node, but one, by the name of their place.
+// DeskOptions lists the open offices that have a node, except one, sorted by the name of their place.
 func DeskOptions(c *Request, but directory.OfficeCode, chosen string) (out []ui.Option) {
 	for _, o := range c.Lookup.Offices.Offices(c.Date()) {
 		if code := string(o.Code); o.Code != but && c.Lookup.Enrolled(c, o.Code) {
@@ -161,7 +166,7 @@ func DeskOptions(c *Request, but directory.OfficeCode, chosen string) (out []ui.
 	return out
 }
 
-// Contacts say how some offices are reached, each once. A closed one has none.
+// Contacts returns the telephone and address of each office once. It leaves out closed offices.
 func (lk *Lookup) Contacts(c *Request, offices ...sheet.Ref) (out []ui.Office) {
 	for _, ref := range offices {
 		o, _ := lk.Offices.Office(ref.Code)
@@ -173,4 +178,32 @@ func (lk *Lookup) Contacts(c *Request, offices ...sheet.Ref) (out []ui.Office) {
 		}
 	}
 	return out
+}
+
+// ClosedOffice names the offices that have taken over from a closed one. It returns nil while the office is open.
+func ClosedOffice(t OfficeTables, l text.Lang, code directory.OfficeCode, today directory.Date) *ui.Closed {
+	o, ok := t.Office(code)
+	if !ok || o.Valid.To == "" || today <= o.Valid.To {
+		return nil
+	}
+	lang := string(l)
+	out := &ui.Closed{Name: o.NameOn(o.Valid.To).In(lang), Since: o.Valid.To.AddDays(1)}
+	for _, code := range directory.Standing(code, today, t.Office) {
+		next, _ := t.Office(code)
+		s := ui.Successor{Name: next.NameOn(today).In(lang), Address: next.Address.In(lang), Phone: next.Phone}
+		if n, ok := t.Node(code); ok && n.Revoked == 0 && n.Portal != "" {
+			s.Portal = strings.TrimSuffix(n.Portal, "/") + "/" + lang + "/"
+		}
+		out.Successors = append(out.Successors, s)
+	}
+	return out
+}
+
+// ClosedElsewhere is [ClosedOffice] for the office of a dossier. It returns nil for this node's own office, because
+// every page shows that already.
+func (lk *Lookup) ClosedElsewhere(c *Request, code directory.OfficeCode) *ui.Closed {
+	if code == c.Here {
+		return nil
+	}
+	return ClosedOffice(lk.Offices, c.Lang, code, c.Date())
 }

@@ -7,7 +7,7 @@ import (
 	"motcua/node/internal/ui"
 )
 
-// Menu is where features make themselves known at the desk: in the menu, and at the top of the first page.
+// Menu collects what features show at the desk: links in the menu, and counts at the top of the first page.
 type Menu struct {
 	entries []menuEntry
 	sources []rankedAttention
@@ -21,6 +21,7 @@ type rankedAttention struct {
 // menuGroup is the key of a heading in the menu.
 type menuGroup string
 
+// The groups of the menu, in the order in which they are shown.
 const (
 	MenuWork   menuGroup = "menu.work"   // work on dossiers, and with the public
 	MenuMoney  menuGroup = "menu.money"  // fees and receipts
@@ -52,9 +53,10 @@ func (m *Menu) Attend(rank int, count attention) {
 	slices.SortStableFunc(m.sources, func(a, b rankedAttention) int { return a.rank - b.rank })
 }
 
+// Show shows an officer's menu as a page of its own.
 func (m *Menu) Show(c *Request, a directory.Account) error { return c.Show(m.Of(c, a)) }
 
-// Of is the menu of an officer.
+// Of returns the links that an officer may see, in their groups.
 func (m *Menu) Of(c *Request, a directory.Account) (out ui.Menu) {
 	for _, g := range []menuGroup{MenuWork, MenuMoney, MenuLead, MenuOffice} {
 		group := ui.MenuGroup{Title: c.Lang.T(string(g))}
@@ -70,7 +72,7 @@ func (m *Menu) Of(c *Request, a directory.Account) (out ui.Menu) {
 	return out
 }
 
-// Waiting are the lines of all sources, alarms first. A source that fails does not take the first page with it.
+// Waiting returns the counts of all features, alarms first. If one feature fails, the others are still shown.
 func (m *Menu) Waiting(c *Request, a directory.Account) []ui.Count {
 	var alarms, others []ui.Count
 	for _, source := range m.sources {

@@ -26,7 +26,7 @@ type Node struct {
 	Jobs JobRunner
 }
 
-// Edition is what the tables say of themselves and of the whole province.
+// Edition is the published edition of the directory's tables, with what holds for the whole province.
 type Edition interface {
 	Number() uint64
 	Genesis() directory.Genesis
@@ -66,7 +66,7 @@ type Signer interface {
 	Prove(session.Session) (string, error)
 }
 
-// Line tells whom the node can reach.
+// Line reports the state of the node's connection to the others.
 type Line interface {
 	// Line is false during a drill; Reach counts the peers that answer and those there are.
 	Line() bool

@@ -7,8 +7,8 @@ import (
 	"motcua/crypto/digest"
 )
 
-// What an act has done is said on the page that its redirect leads to, once: in a cookie that no link can set, bound
-// to the address of that page. An address alone makes no page say that something was done.
+// A notice says what an act has done. The page after the redirect shows it once. It travels in a cookie that is bound
+// to that page's address, so a link alone cannot make a page say that something was done.
 
 const (
 	noticeCookie = "motcua-done"
@@ -17,7 +17,7 @@ const (
 
 func noticeFor(uri, done string) string { return done + "." + digest.Of([]byte(uri)).Short() }
 
-// SetNotice has the next page at an address say what was done; nothing to say takes the notice back.
+// SetNotice makes the next page at uri show the notice "notice.DONE". An empty done removes the notice.
 func (c *Request) SetNotice(uri, done string) {
 	k := &http.Cookie{
 		Name: noticeCookie, Path: "/", MaxAge: -1, HttpOnly: true, SameSite: http.SameSiteLaxMode, Secure: c.R.TLS != nil,
@@ -28,7 +28,7 @@ func (c *Request) SetNotice(uri, done string) {
 	http.SetCookie(c.W, k)
 }
 
-// done is what the act before has done, "" where none led here.
+// Notice returns the key that [Request.SetNotice] has set for this page, or "" for none.
 func (c *Request) Notice() string {
 	k, err := c.R.Cookie(noticeCookie)
 	if err != nil {
@@ -42,8 +42,8 @@ func (c *Request) Notice() string {
 	return done
 }
 
-// RedirectDone is see for an act that is done. The path is below the language. The next page says the words
-// "notice.DONE".
+// RedirectDone is [Request.Redirect] after a completed act. The next page shows the notice "notice.DONE", unless done
+// is empty.
 func (c *Request) RedirectDone(path, done string) error {
 	if done != "" {
 		c.SetNotice(c.Base()+path, done)

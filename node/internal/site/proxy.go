@@ -10,9 +10,9 @@ import (
 	"sync"
 )
 
-// BehindProxy believes what a reverse proxy on this machine says of a request: the last address of X-Forwarded-For is
-// where it comes from, and with X-Forwarded-Proto "https" it came encrypted. What other machines say of themselves is
-// not believed. The log is told once when a request comes from this machine without such an address.
+// BehindProxy is middleware that trusts the headers of a reverse proxy on this machine. The last address of
+// X-Forwarded-For becomes the remote address, and X-Forwarded-Proto "https" marks the request as encrypted. It
+// ignores these headers from other machines. It logs one warning if a local request has no such address.
 func BehindProxy(next http.Handler, log *slog.Logger) http.Handler {
 	warn := sync.OnceFunc(func() {
 		log.Warn("a request has no address in X-Forwarded-For; if it came through the proxy, " +

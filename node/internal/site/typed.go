@@ -21,7 +21,7 @@ import (
 )
 
 // Every field is read by the rule of package input. Nothing is cut to fit: a value has a form that its reader checks,
-// or a bound that page.Overlong checks.
+// or a bound that [ui.Overlong] checks.
 
 // Typed returns what was typed in one line, cleaned and whole.
 func Typed(v url.Values, name string) string { return input.Line(v.Get(name)) }
@@ -56,7 +56,7 @@ func LastFour(s string) (last string, ok bool) {
 	return s, false
 }
 
-// SearchFaults says if the words of a search are too long.
+// SearchFaults returns a problem if the words of a search are too long.
 func SearchFaults(l text.Lang, words string) []ui.Problem {
 	return ui.Overlong(l, ui.Field{Label: l.T("search.words"), Value: words, MaxBytes: fold.MaxQuery})
 }
@@ -69,7 +69,8 @@ func ReasonFaults(l text.Lang, reason string) []ui.Problem {
 	return ui.Overlong(l, ui.DecisionField(l, "delegation.why", reason))
 }
 
-// TypedCard reads a field that takes a number or the scan of a card. Fault is a key of package text, "" for none.
+// TypedCard reads a field that takes an identity number or the scan of a card. The fault is a key of package text, or
+// "" for none.
 func TypedCard(raw string) (card idcard.Card, fault string) {
 	if !idcard.IsScan(raw) {
 		card.Identity = directory.NormalIdentity(raw)
@@ -96,14 +97,6 @@ func TypedMoney(in url.Values, name string) (uint64, bool) {
 	return n, ok && n <= dossier.MaxMoney
 }
 
-// RefusedAt puts any rule's refusal beside one field. It is nil for other errors.
-func RefusedAt(c *Request, err error, field string) []ui.Problem {
-	if r, ok := errors.AsType[*dossier.Rule](err); ok {
-		return []ui.Problem{{Field: field, Text: c.In(r.Message)}}
-	}
-	return nil
-}
-
 var clockTime = regexp.MustCompile(`(?i)(?:^|\s)([01]?\d|2[0-3]) ?(?::([0-5]\d)|(?:h|giờ ?|g)([0-5]\d)?)(?:[,\s]|$)`)
 
 // TypedMoment reads a date and a time of day, in either order, as Unix milliseconds. It is 0 where nothing was typed,
@@ -125,15 +118,8 @@ func TypedMoment(s string) int64 {
 	return directory.Date(day).Time().Add(time.Duration(hour*60+minute) * time.Minute).UnixMilli()
 }
 
-func FaultIf(wrong bool, field, words string) []ui.Problem {
-	if !wrong {
-		return nil
-	}
-	return []ui.Problem{{Field: field, Text: words}}
-}
-
-// TypedIdentity reads a personal number, a tax code, or a passport with its country. Who selects Việt Nam beside a
-// personal number or tax code still means that number.
+// TypedIdentity reads a personal number, a tax code, or a passport with its country. A personal number or tax code is
+// also accepted with Việt Nam as the country.
 func TypedIdentity(l text.Lang, v url.Values) (string, []ui.Problem) {
 	number, country := directory.NormalIdentity(v.Get("identity")), v.Get("country")
 	_, _, passport := directory.ParsePassport(number)
@@ -166,7 +152,7 @@ func TypedContact(l text.Lang, v url.Values, needsPhone bool) (people.Contact, [
 	)
 }
 
-// TypedDay reads a day.
+// TypedDay reads a date. It returns a problem for the field if that holds none.
 func TypedDay(l text.Lang, in url.Values, name string) (directory.Date, []ui.Problem) {
 	day, ok := input.Date(in.Get(name))
 	if !ok {

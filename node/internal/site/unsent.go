@@ -28,7 +28,7 @@ type unsentForms struct {
 	hasRoom func(bytes uint64) bool // on the disk
 }
 
-func newKeeper(o *office.Office, routes *http.ServeMux) (*unsentForms, error) {
+func newUnsentForms(o *office.Office, routes *http.ServeMux) (*unsentForms, error) {
 	secret, err := o.Ring.Now().Marshal()
 	if err != nil {
 		return nil, fmt.Errorf("make the secret of forms: %w", err)
@@ -39,9 +39,6 @@ func newKeeper(o *office.Office, routes *http.ServeMux) (*unsentForms, error) {
 		hasRoom: o.Store.HasRoom,
 	}, nil
 }
-
-// PathOf is the path of a request below its language.
-func PathOf(c *Request) string { return strings.TrimPrefix(c.R.URL.EscapedPath(), c.Base()) }
 
 // pageOf is the path of the page that shows the form of a POST: its own, or the nearest above it that has a page.
 func (k *unsentForms) pageOf(c *Request) string {
@@ -58,13 +55,13 @@ func (k *unsentForms) pageOf(c *Request) string {
 	return at
 }
 
-// holdsSecrets tells the forms of passwords and second factors, which are never kept.
+// holdsSecrets reports whether a form has a password or a second factor. Such forms are never kept.
 func holdsSecrets(action string) bool {
 	return slices.Contains([]string{"password", "confirm", "totp", "key"}, path.Base(action))
 }
 
-// keep keeps the form of a request that cannot be served before its sender has shown who they are. It returns the
-// notice for the next page, "" for none.
+// keep stores the form of a request whose sender must sign in first. It returns the notice for the next page, or ""
+// for none.
 func (k *unsentForms) keep(c *Request) (notice string) {
 	if c.R.Method != http.MethodPost || holdsSecrets(PathOf(c)) {
 		return ""
@@ -88,13 +85,13 @@ func (k *unsentForms) keep(c *Request) (notice string) {
 	return "kept"
 }
 
-// unsentRoom is the most that package unsent keeps on the disk, in bytes.
-const unsentRoom = 512 << 20
+// maxUnsentBytes is the most that package unsent keeps on the disk, in bytes.
+const maxUnsentBytes = 512 << 20
 
 // keepFiles reads a form to its end and keeps its files. One that cannot be kept is listed without an id.
 func (k *unsentForms) keepFiles(c *Request, owner unsent.Owner) (out []blob.Upload) {
 	ctx := blob.Metered(c.R.Context(), nil) // package unsent has bounds of its own
-	hasRoom := c.Site == ui.Desk || k.hasRoom(quota.Floor+unsentRoom)
+	hasRoom := c.Site == ui.Desk || k.hasRoom(quota.Floor+maxUnsentBytes)
 	for i := 0; i < len(c.Parts.Files); i++ {
 		f, last := c.Parts.Files[i], i == len(c.Parts.Files)-1
 		if last && hasRoom && !f.begun && f.Kept.IsZero() {
@@ -181,5 +178,5 @@ func typedTexts(v url.Values) (out []string) {
 	return out
 }
 
-// PINControl is the control of a signing PIN, which no kept form holds.
+// PINControl is the name of the field for a signing PIN. Its value is never kept.
 const PINControl = "pin"

@@ -15,7 +15,7 @@ import (
 	"motcua/node/blob"
 )
 
-// The bounds of a form with files, beside maxForm for all its text. Whoever stores a file bounds it.
+// The bounds of a form with files, beside [MaxForm] for all its text. Whoever stores a file bounds it.
 const (
 	maxField = 64 << 10 // bytes of a field
 	maxParts = 4000     // tables of a form have many cells
@@ -30,13 +30,14 @@ const (
 	keptPrefix  = "kept-"
 )
 
-// UploadReader reads an upload of a form. It can be read until the next one is asked for.
+// UploadReader reads one file of a form. It is valid until the next file is asked for.
 type UploadReader struct {
 	blob.Upload
 	err   error // why a kept file cannot be read
 	begun bool  // some of it was read
 }
 
+// Read implements [io.Reader].
 func (f *UploadReader) Read(p []byte) (int, error) {
 	if f.begun = true; f.err != nil {
 		return 0, f.err
@@ -44,10 +45,12 @@ func (f *UploadReader) Read(p []byte) (int, error) {
 	return f.Body.Read(p)
 }
 
+// AsUpload returns the file as the libraries take it, with [UploadReader.Slot] as its field.
 func (f *UploadReader) AsUpload() blob.Upload {
 	return blob.Upload{Name: f.Name, Body: f, Field: f.Slot()}
 }
 
+// Slot returns the name of the file's control without "file-": the id of the paper that the file is for.
 func (f *UploadReader) Slot() string { return strings.TrimPrefix(f.Field, slotPrefix) }
 
 // formParts reads a form with files as it comes, without holding a file in memory.
@@ -133,7 +136,8 @@ func (p *formParts) close() {
 	}
 }
 
-// FirstFile reads a form with files up to the first one, nil if none was chosen. The rest comes from c.parts.
+// FirstFile reads a form with files up to the first file, which is nil if none was chosen. Read the rest with
+// c.Parts.
 func (c *Request) FirstFile() (url.Values, *UploadReader, error) {
 	reader, err := c.R.MultipartReader()
 	if err != nil {

@@ -72,7 +72,7 @@ func (h *wholePages) whole(
 	a := archive{name: info.Name, open: open}
 	a.add(c.Lang.T("evidence.results_in"), v.Results)
 	a.add(c.Lang.T("evidence.papers_in"), v.Papers)
-	a.evidence = h.made.PIN(c, fmt.Sprint(a.entries), fresh)
+	a.evidence = h.made.Pin(c, fmt.Sprint(a.entries), fresh)
 	a.send(c, h.made)
 	return nil
 }

@@ -23,24 +23,20 @@ import (
 	"motcua/replication/spool"
 )
 
-// failPages say what went wrong with a request.
-type failPages struct {
-	gate   *Auth
-	lookup *Lookup
-}
-
+// Errors that any handler may return. They are shown as 404 and 400.
 var (
 	ErrNotFound  = directory.Errorf("open page", directory.NotFound, "no such page")
 	ErrMalformed = directory.Errorf("read form", directory.Invalid, "the form is incomplete or malformed")
 )
 
-// notFound answers for addresses that there are not. Who is signed in at the portal sees that he still is.
-func (h *failPages) notFound(c *Request) error {
-	if c.Site == ui.Portal {
-		h.gate.Greet(c)
-	}
-	return ErrNotFound
+// Refusal is an error that brings its own page and HTTP status.
+type Refusal struct {
+	Code int
+	Page ui.Trouble
 }
+
+// Error returns the heading of the page.
+func (s *Refusal) Error() string { return s.Page.Heading }
 
 // StatusOf is the HTTP status of an error.
 func StatusOf(err error) int {
@@ -76,17 +72,23 @@ func StatusOf(err error) int {
 	return http.StatusInternalServerError
 }
 
-// Refusal is an answer that has a page of its own: what stands in the way, and its status.
-type Refusal struct {
-	Code int
-	Page ui.Trouble
+// errorPages show what went wrong with a request.
+type errorPages struct {
+	auth   *Auth
+	lookup *Lookup
 }
 
-func (s *Refusal) Error() string { return s.Page.Heading }
+// notFound handles unknown addresses. At the portal the page still names who is signed in.
+func (h *errorPages) notFound(c *Request) error {
+	if c.Site == ui.Portal {
+		h.auth.Greet(c)
+	}
+	return ErrNotFound
+}
 
-// fail shows an error. A fault of ours is logged under a reference that the page names; the log holds the pattern of
-// the address, never the address.
-func (h *failPages) fail(c *Request, err error) {
+// fail shows the page for an error. An internal error is logged with a reference, which the page shows too. The log
+// has the route's pattern, never the address.
+func (h *errorPages) fail(c *Request, err error) {
 	if errors.Is(err, context.Canceled) {
 		return // nobody is there to see it
 	}
@@ -147,7 +149,7 @@ func showStatus(c *Request, code int, ref string) {
 func showTrouble(c *Request, code int, p ui.Trouble) {
 	if home := c.Base() + "/"; c.Site == ui.Desk && p.Link.URL == home {
 		p.Link.URL = c.Base() + "/desk"
-		if at := subjectName(c); at != "" && code == http.StatusConflict {
+		if at := subjectPath(c); at != "" && code == http.StatusConflict {
 			p.Link = ui.Link{URL: c.Base() + at, Label: c.Lang.T("problem.dossier")}
 		}
 	}
@@ -158,8 +160,8 @@ func showTrouble(c *Request, code int, p ui.Trouble) {
 	}
 }
 
-// subjectName is the address of the dossier or submission that a page of the desk is about, "" for none.
-func subjectName(c *Request) string {
+// subjectPath is the address of the dossier or submission that a page of the desk is about, "" for none.
+func subjectPath(c *Request) string {
 	if chain, err := digest.Parse(c.R.PathValue("chain")); err == nil {
 		return "/desk/dossiers/" + chain.String()
 	}

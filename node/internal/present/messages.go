@@ -8,7 +8,8 @@ import (
 	"motcua/node/text"
 )
 
-// ToldOf says what the applicant was told, and what somebody has to tell him now because no message came through.
+// ToldOf lists the messages to the applicant. Those that failed are listed apart, because an officer must pass them
+// on.
 func ToldOf(l text.Lang, all []notify.ToldView) (out ui.Told) {
 	for _, v := range all {
 		by, news := l.T("told.by_mail"), v.News.In(l)

@@ -9,7 +9,7 @@ import (
 	"github.com/klauspost/compress/gzip"
 )
 
-// Zips tells whether the browser takes gzip: over a slow line a page is then a third of its size.
+// Zips reports whether the browser accepts gzip, which cuts a page to a third of its size.
 func Zips(r *http.Request) bool {
 	for part := range strings.SplitSeq(r.Header.Get("Accept-Encoding"), ",") {
 		name, q, _ := strings.Cut(strings.TrimSpace(part), ";")
@@ -20,13 +20,14 @@ func Zips(r *http.Request) bool {
 	return false
 }
 
-// zippers are used again, for each takes most of a megabyte.
-var zippers = sync.Pool{New: func() any { return gzip.NewWriter(nil) }}
+// gzipWriters are reused, because each takes most of a megabyte.
+var gzipWriters = sync.Pool{New: func() any { return gzip.NewWriter(nil) }}
 
+// Zipped compresses b with gzip.
 func Zipped(b []byte) []byte {
 	out := bytes.NewBuffer(make([]byte, 0, len(b)/3))
-	w := zippers.Get().(*gzip.Writer)
-	defer zippers.Put(w)
+	w := gzipWriters.Get().(*gzip.Writer)
+	defer gzipWriters.Put(w)
 	w.Reset(out)
 	w.Write(b) // a buffer takes everything
 	w.Close()

@@ -5,15 +5,12 @@ import (
 	"time"
 
 	"motcua/directory"
-	"motcua/node/act"
 	"motcua/node/dossier"
 	"motcua/node/internal/ui"
-	"motcua/node/sheet"
 	"motcua/node/text"
-	"motcua/node/view"
 )
 
-// earlierGroups show what the system before had recorded of a dossier, apart from what is signed here.
+// earlierGroups show what the previous system recorded of a dossier, apart from what is signed here.
 func earlierGroups(l text.Lang, e *dossier.Earlier) []ui.Group {
 	history := ui.Group{Title: l.T("earlier.history")}
 	for _, a := range e.History {
@@ -33,12 +30,4 @@ func earlierTime(l text.Lang, millis int64) string {
 		return l.Date(t)
 	}
 	return l.Time(t)
-}
-
-// EventTitle names an event. The acceptance of a dossier that was moved in is that move.
-func EventTitle(l text.Lang, v view.Dossier, e sheet.Event) string {
-	if e.Kind == act.Accepted && v.Earlier != nil {
-		return l.T("earlier.moved", v.Earlier.Code)
-	}
-	return l.Act(e.Kind)
 }

@@ -1,0 +1,141 @@
+package site
+
+import (
+	"net/http"
+	"strconv"
+	"strings"
+
+	"motcua/node/internal/ui"
+	"motcua/node/text"
+)
+
+// Show renders a page with c.Status, as [Request.ShowAs] does.
+func (c *Request) Show(p ui.Page) error { return c.ShowAs(c.Status, p) }
+
+// ShowAs renders a page with an HTTP status. Status 0 means 200, or 422 if the page's form has a problem.
+func (c *Request) ShowAs(status int, p ui.Page) error {
+	f := c.framer.frame(c)
+	f.Viewer, f.Guest, f.Around = c.Viewer, c.guest, c.Around
+	f.Steward, f.StewardOnly = c.Steward, c.stewardOnly
+	if c.AtWork {
+		f.Alarms = c.framer.alarms(c)
+	}
+	if c.Site == ui.Desk && PathOf(c) != ClockPath {
+		f.Alarms = append(clockAlarm(c), f.Alarms...)
+	}
+	if c.AsksForm {
+		f.FormScript = ui.FormScript().Path
+	}
+	if err := c.framer.slot.Fill(c, &f); err != nil {
+		return err
+	}
+	body, err := bodyOf(c, f, p)
+	if err != nil {
+		return err
+	}
+	if status == 0 {
+		status = http.StatusOK
+		if ui.Wrong(p) {
+			status = http.StatusUnprocessableEntity
+		}
+	}
+	h := c.W.Header()
+	if ui.Scripted(p) {
+		h.Set("Content-Security-Policy", ScriptPolicy)
+	}
+	if ui.Asks(p) || c.AsksForm {
+		h.Set("Content-Security-Policy", FetchPolicy)
+	}
+	if ui.Renews(p) {
+		h.Set("Content-Security-Policy", FetchPolicy)
+		h.Del("Refresh") // the page itself comes again
+	}
+	if c.InlinePictures {
+		const own = "img-src 'self'"
+		h.Set("Content-Security-Policy", strings.Replace(h.Get("Content-Security-Policy"), own, own+" data:", 1))
+	}
+	if c.Embeds {
+		h.Set("Content-Security-Policy", h.Get("Content-Security-Policy")+"; object-src 'self'")
+	}
+	if c.Viewer != "" || c.Embeds {
+		h.Set("Content-Security-Policy", h.Get("Content-Security-Policy")+WithFrames)
+	}
+	// a form's redirect may pass by it
+	if province := c.framer.provinceAddress(c); province != "" && c.Site == ui.Portal {
+		const forms = "form-action 'self'"
+		h.Set("Content-Security-Policy", strings.Replace(h.Get("Content-Security-Policy"), forms, forms+" "+province, 1))
+	}
+	h.Set("Content-Type", "text/html; charset=utf-8")
+	h.Set("Content-Language", string(c.Lang))
+	h.Set("Vary", "Accept-Encoding")
+	if Zips(c.R) {
+		h.Set("Content-Encoding", "gzip")
+	}
+	h.Set("Content-Length", strconv.Itoa(len(body)))
+	c.W.WriteHeader(status)
+	c.W.Write(body)
+	return nil
+}
+
+// bodyOf is a page as it is sent, compressed if the browser takes that.
+func bodyOf(c *Request, f ui.Frame, p ui.Page) ([]byte, error) {
+	if !Zips(c.R) {
+		return c.Unsent.render(c, f, p)
+	}
+	finish := func() ([]byte, error) {
+		b, err := c.Unsent.render(c, f, p)
+		return Zipped(b), err
+	}
+	if c.Cache == nil || c.User != "" || c.Session.Account != "" || c.R.URL.RawQuery != "" {
+		return finish()
+	}
+	return c.Cache.Page(f, p, finish)
+}
+
+// pagePath returns the address of this page without the language prefix. The link to the other language uses it.
+func (c *Request) pagePath() string {
+	if c.OwnPath != "" {
+		return c.OwnPath
+	}
+	u := c.R.URL
+	path := strings.TrimPrefix(u.EscapedPath(), c.Base())
+	if !strings.HasPrefix(path, "/") {
+		return "/"
+	}
+	if u.RawQuery != "" && c.R.Method == http.MethodGet {
+		path += "?" + u.RawQuery
+	}
+	return path
+}
+
+// AskForm shows a small form, with each problem beside its field.
+func (c *Request) AskForm(p ui.Ask, faults []ui.Problem) error {
+	p.Form = ui.Form{Once: NewOnce(), Problems: faults}
+	p.Fields = ui.Beside(p.Fields, faults)
+	if p.Action == "" {
+		p.Action = c.R.URL.EscapedPath()
+	}
+	c.OwnPath = strings.TrimPrefix(p.Action, c.Base())
+	return c.Show(p)
+}
+
+// ShowTill shows a page with the faults of its form.
+func ShowTill(c *Request, p ui.TillPage, faults []ui.Problem) error {
+	if f := p.Ask; f != nil {
+		p.Form = ui.Form{Once: NewOnce(), Problems: faults}
+		f.Action = c.R.URL.EscapedPath()
+		f.Fields, f.More = ui.Beside(f.Fields, faults), ui.Beside(f.More, faults)
+	}
+	return c.Show(p)
+}
+
+// Redirect answers with 303 See Other. The path has no language prefix.
+func (c *Request) Redirect(path string) error {
+	http.Redirect(c.W, c.R, c.Base()+path, http.StatusSeeOther)
+	return nil
+}
+
+// Tag makes a label from the key of its words, in a tone.
+func Tag(l text.Lang, key string, tone text.Tone) ui.Tag {
+	return ui.Tag{Label: l.T(key), Tone: tone}
+}

@@ -1,0 +1,94 @@
+package site
+
+import (
+	"context"
+	"slices"
+	"sync"
+)
+
+// Repeats makes acts idempotent that have no stored identity of their own, such as beginning a draft or adding a
+// file. It remembers the latest answers in memory: a repeated request comes within minutes.
+type Repeats struct {
+	mu      sync.Mutex
+	answers map[string]string
+	order   []string
+	running map[string]chan struct{} // closed when the act has ended
+}
+
+const maxRepeats = 4096
+
+// NewRepeats returns an empty [Repeats].
+func NewRepeats() *Repeats {
+	return &Repeats{answers: map[string]string{}, running: map[string]chan struct{}{}}
+}
+
+// Once does an act and remembers its answer. A repeat that comes while it is being done waits, and one that comes
+// later is given the same answer; an act that failed is done again.
+func (r *Repeats) Once(ctx context.Context, key string, act func() (string, error)) (string, error) {
+	for {
+		r.mu.Lock()
+		a, known := r.answers[key]
+		ended, running := r.running[key]
+		if !known && !running {
+			ended = make(chan struct{})
+			r.running[key] = ended
+		}
+		r.mu.Unlock()
+		switch {
+		case known:
+			return a, nil
+		case !running:
+			return r.do(key, ended, act)
+		}
+		select {
+		case <-ended:
+		case <-ctx.Done():
+			return "", ctx.Err()
+		}
+	}
+}
+
+func (r *Repeats) do(key string, ended chan struct{}, act func() (string, error)) (a string, err error) {
+	defer func() {
+		r.mu.Lock()
+		delete(r.running, key)
+		r.mu.Unlock()
+		close(ended)
+	}()
+	if a, err = act(); err == nil {
+		r.Put(key, a)
+	}
+	return a, err
+}
+
+// Get returns the answer that was given, false if none was.
+func (r *Repeats) Get(key string) (string, bool) {
+	r.mu.Lock()
+	defer r.mu.Unlock()
+	a, ok := r.answers[key]
+	return a, ok
+}
+
+// Take is [Repeats.Get], and also forgets the answer.
+func (r *Repeats) Take(key string) (string, bool) {
+	r.mu.Lock()
+	defer r.mu.Unlock()
+	a, ok := r.answers[key]
+	delete(r.answers, key)
+	r.order = slices.DeleteFunc(r.order, func(k string) bool { return k == key })
+	return a, ok
+}
+
+// Put remembers an answer. It forgets the oldest one when there are too many.
+func (r *Repeats) Put(key, answer string) {
+	r.mu.Lock()
+	defer r.mu.Unlock()
+	if _, ok := r.answers[key]; !ok {
+		r.order = append(r.order, key)
+	}
+	r.answers[key] = answer
+	for len(r.order) > maxRepeats {
+		delete(r.answers, r.order[0])
+		r.order = r.order[1:]
+	}
+}

@@ -1,0 +1,123 @@
+package site
+
+import (
+	"context"
+	"errors"
+	"net/http"
+	"strings"
+	"time"
+
+	"motcua/directory"
+	"motcua/node/internal/ui"
+	"motcua/node/people"
+	"motcua/node/session"
+	"motcua/node/text"
+)
+
+// CitizenCookie is the name of a citizen's session cookie, which is valid at every node. A desk's cookie includes its
+// office, so that several desks on one host do not sign each other out.
+const CitizenCookie = "motcua-citizen"
+
+func (c *Request) cookieName() string {
+	if c.Site == ui.Desk {
+		return "motcua-desk-" + string(c.Here)
+	}
+	return CitizenCookie
+}
+
+// SetSession sets the session cookie, which lasts as long as a session that is used at this moment.
+func (c *Request) SetSession(token string, s session.Session) {
+	now := c.Now()
+	c.SetCookie(token, s.UsedAt(now).Sub(now))
+}
+
+// SetCookie sets the session cookie of the portal or the desk. A negative life deletes it.
+func (c *Request) SetCookie(token string, life time.Duration) {
+	http.SetCookie(c.W, &http.Cookie{
+		Name: c.cookieName(), Value: token, Path: "/", MaxAge: int(life / time.Second), HttpOnly: true,
+		SameSite: http.SameSiteLaxMode, Secure: c.R.TLS != nil,
+	})
+}
+
+// SignedOut deletes the session cookie and redirects: at the portal to path, at the desk to the sign-in.
+func (c *Request) SignedOut(path, done string) error {
+	c.SetCookie("", -time.Second)
+	if c.Site == ui.Desk {
+		path = "/desk/sign-in"
+	}
+	return c.RedirectDone(path, done)
+}
+
+// Session returns the session in the request's cookie, and false if there is none with a valid signature.
+// [Auth.Current] tells whether it has ended. Any office may sign a citizen's session. A desk accepts only its own, so
+// that no other office can act in the name of its officers.
+func (auth *Auth) Session(c *Request) (session.Session, bool) {
+	k, err := c.R.Cookie(c.cookieName())
+	if err != nil {
+		return session.Session{}, false
+	}
+	s, err := auth.Signer.Session(k.Value)
+	if errors.Is(err, session.ErrExpired) && s.Account != "" {
+		err = nil // use may have prolonged it
+	}
+	staff := c.Site == ui.Desk
+	if err != nil || (s.Kind == directory.Staff) != staff || staff && s.Office != c.Here {
+		return session.Session{}, false
+	}
+	return s, true
+}
+
+// Current returns the current account of a session, and whether the session is still valid.
+func (auth *Auth) Current(ctx context.Context, s session.Session) (directory.Account, bool) {
+	if auth.Line.Line() && auth.Line.DirectoryInReach() && !auth.signIns.Over(auth.sessions.Account(s), s) {
+		auth.sessions.Refresh(ctx, s.Account)
+	}
+	a := auth.sessions.Account(s)
+	return a, !auth.signIns.Over(a, s)
+}
+
+// Prolong is [Auth.Current] for a request from the session's own browser. It also extends the session.
+func (auth *Auth) Prolong(c *Request, s session.Session) (directory.Account, bool) {
+	a, ok := auth.Current(c.R.Context(), s)
+	if !ok {
+		return a, false
+	}
+	longer, err := auth.sessions.Prolong(c.R.Context(), s, c.Origin())
+	if err != nil {
+		c.Log.Warn("session not prolonged", "err", err)
+	}
+	if k, err := c.R.Cookie(c.cookieName()); longer && err == nil {
+		c.SetSession(k.Value, s)
+	}
+	return a, true
+}
+
+// Origin is where a session is used, for its owner's list.
+func (c *Request) Origin() people.Origin {
+	return people.Origin{Agent: BrowserName(c.R.UserAgent()), Place: c.Address()}
+}
+
+// browsers maps a word of the User-Agent header to a browser's name. The more specific words come first.
+var browsers = [][2]string{
+	{"Edg/", "Edge"}, {"OPR/", "Opera"}, {"coc_coc_browser", "Cốc Cốc"}, {"Firefox/", "Firefox"},
+	{"Chrome/", "Chrome"}, {"Safari/", "Safari"},
+}
+
+// systems maps a word of the User-Agent header to an operating system.
+var systems = [][2]string{
+	{"Android", "Android"}, {"iPhone", "iPhone"}, {"iPad", "iPad"}, {"Windows", "Windows"}, {"Mac OS X", "macOS"},
+	{"Linux", "Linux"},
+}
+
+// BrowserName names the browser and operating system of a User-Agent header.
+func BrowserName(userAgent string) string {
+	find := func(in [][2]string) string {
+		for _, x := range in {
+			if strings.Contains(userAgent, x[0]) {
+				return x[1]
+			}
+		}
+		return ""
+	}
+	return text.Address(find(browsers), find(systems))
+}
