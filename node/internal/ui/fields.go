@@ -1,6 +1,8 @@
 package ui
 
 import (
+	"slices"
+
 	"motcua/node/dossier"
 	"motcua/node/text"
 )
@@ -73,3 +75,11 @@ func StateTag(l text.Lang, s dossier.Status) Tag {
 	w := l.State(s)
 	return Tag{w.Label, w.Tone}
 }
+
+// TakesFile reports whether one of the fields is for a file.
+func TakesFile(all []Field) bool {
+	return slices.ContainsFunc(all, func(f Field) bool { return f.Kind == FileField })
+}
+
+// Upload tells whether the form takes a file.
+func (f TillForm) Upload() bool { return TakesFile(f.Fields) }

@@ -1,10 +1,61 @@
 package ui
 
 import (
+	"slices"
+
 	"motcua/directory"
+	"motcua/directory/fold"
+	"motcua/node/dossier"
 	"motcua/node/text"
 )
 
+// RegisterFields are the questions for a new account, with the values typed before. A password is never shown again.
+func RegisterFields(l text.Lang, v map[string]string) []Field {
+	who := []Field{
+		{Name: "name", Label: l.T("register.name"), Hint: l.T("register.name_hint"), Kind: TextField,
+			Value: v["name"], Max: 100, MaxBytes: directory.MaxAccountName, Auto: "name"},
+		{Name: "identity", Label: l.T("register.identity"), Hint: l.T("register.identity_hint"), Kind: TextField,
+			Value: v["identity"], Width: "m"},
+		countryField(l, v["country"]),
+	}
+	access := []Field{
+		LoginField(l, v["login"]),
+		{Name: "password", Label: l.T("register.password"), Hint: l.T("register.password_hint"), Kind: PassField,
+			Auto: "new-password", Width: "m"},
+	}
+	access[0].Optional, access[0].Hint = true, l.T("register.login_free")+" "+access[0].Hint
+	return slices.Concat(who, ContactFields(l, v["phone"], v["email"], v["address"]), access)
+}
+
+// countryField asks which country issued a passport. Browsers must not fill in the country of the address.
+func countryField(l text.Lang, chosen string) Field {
+	f := Field{Name: "country", Label: l.T("register.country"), Hint: l.T("register.country_hint"), Kind: SelectField,
+		Auto: "off", Optional: true}
+	for _, code := range text.Countries() {
+		f.Options = append(f.Options, Option{Value: code, Label: l.Country(code), Chosen: code == chosen})
+	}
+	fold.Sort(f.Options, func(o Option) string { return o.Label })
+	return f
+}
+
+// ContactFields ask how somebody is reached.
+func ContactFields(l text.Lang, phone, email, address string) []Field {
+	return []Field{
+		{Name: "phone", Label: l.T("register.phone"), Hint: l.T("register.phone_hint"), Kind: TelField,
+			Value: phone, Auto: "tel", Width: "m"},
+		{Name: "email", Label: l.T("register.email"), Kind: EmailField, Value: email, Auto: "email", Optional: true},
+		{Name: "address", Label: l.T("register.address"), Kind: TextField,
+			Value: address, Max: 200, MaxBytes: dossier.MaxName, Auto: "street-address", Optional: true},
+	}
+}
+
+// LoginField asks for a login.
+func LoginField(l text.Lang, login string) Field {
+	return Field{Name: "login", Label: l.T("register.login"), Hint: l.T("register.login_hint"), Kind: TextField,
+		Value: login, Max: 64, Auto: "username", Width: "m"}
+}
+
+// NewPassword asks for a new password twice.
 func NewPassword(l text.Lang) []Field {
 	return []Field{
 		{Name: "new", Label: l.T("password.new"), Hint: l.T("register.password_hint"), Kind: PassField,

@@ -82,3 +82,6 @@ func Wrong(p Page) bool {
 	form, ok := p.(interface{ PageFaults() []Problem })
 	return ok && len(form.PageFaults()) > 0
 }
+
+// DownLine says on every page that a system is down, and what to do meanwhile. URL leads staff to the outage.
+type DownLine struct{ What, Advice, URL string }

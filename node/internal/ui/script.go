@@ -9,8 +9,8 @@ import (
 	"sync"
 )
 
-// Only a few pages have a script, and all of them can be used without it. The address of a script changes whenever its
-// bytes do.
+// scripts holds the scripts by name. Only a few pages have one, and all of them can be used without it. The address of
+// a script changes whenever its bytes do.
 var scripts = sync.OnceValue(func() map[string]Style {
 	all := map[string]Style{}
 	for _, f := range filesNamed("*.js") {
@@ -35,4 +35,25 @@ func Scripts() (all []Style) {
 		all = append(all, scripts()[name])
 	}
 	return all
+}
+
+// Scripted reports whether a page uses a security key or copies values, and so needs a script.
+func Scripted(p Page) bool {
+	if _, copies := p.(interface{ CopyScript() string }); copies {
+		return true
+	}
+	s, ok := p.(interface{ PageKey() *KeyAsk })
+	return ok && s.PageKey() != nil
+}
+
+// Asks reports whether a page's script sends requests to this server.
+func Asks(p Page) bool {
+	_, ok := p.(interface{ Script() string })
+	return ok
+}
+
+// Renews reports whether a page reloads itself, and so needs a script.
+func Renews(p Page) bool {
+	r, ok := p.(interface{ PageRenews() bool })
+	return ok && r.PageRenews()
 }

@@ -20,6 +20,7 @@ type Factor struct {
 
 func (Factor) PageFile() string      { return "factor" }
 func (p Factor) PageKey() *ui.KeyAsk { return p.Key }
+
 func (p Factor) PageTitle(l text.Lang) string {
 	if p.Again {
 		return l.T("factor.again")
@@ -60,8 +61,9 @@ type AddKey struct {
 	Back string
 }
 
-func (AddKey) PageFile() string             { return "add_key" }
-func (p AddKey) PageKey() *ui.KeyAsk        { return p.Key }
+func (AddKey) PageFile() string      { return "add_key" }
+func (p AddKey) PageKey() *ui.KeyAsk { return p.Key }
+
 func (AddKey) PageTitle(l text.Lang) string { return l.T("add_key.title") }
 
 // Codes are shown once: recovery codes, or the code that lets somebody set a new password.
@@ -173,3 +175,15 @@ type GrantRow struct {
 
 func (Member) PageFile() string               { return "member" }
 func (p Member) PageTitle(l text.Lang) string { return p.Name }
+
+// Script is the script of pages that ask a security key.
+func Script() ui.Style { return ui.ScriptNamed("key") }
+
+// AccountPass is what the owner of an account shows at a desk to have it confirmed.
+type AccountPass struct {
+	Login, Code string
+	QR          ui.QR
+}
+
+func (AccountPass) PageFile() string             { return "account_pass" }
+func (AccountPass) PageTitle(l text.Lang) string { return l.T("link.pass") }

@@ -164,7 +164,7 @@ func (d *frontPages) back(c *site.Request) error {
 	var a directory.Account
 	s, ok := d.citizenSession(lent)
 	if ok {
-		_, _ = d.gate.Accounts.Account(c.R.Context(), s.Account) // as gate.who does
+		_, _ = d.gate.Accounts.Account(c.R.Context(), s.Account) // as Auth.SignedIn does
 		a, ok = d.gate.Prolong(c, s)
 	}
 	if !ok {

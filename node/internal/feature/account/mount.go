@@ -19,8 +19,8 @@ type Feature struct {
 
 // Slots let later features take part in signing in and out.
 type Slots struct {
-	Recovered site.Slot[Recovered]
-	SignOut   site.Slot[session.Session]
+	Recovered site.Slot[Recovered]       // runs when a citizen has regained the account
+	SignOut   site.Slot[session.Session] // runs before a session is ended
 }
 
 // Recovered is the sign-in of a citizen who has just regained the account.
@@ -29,7 +29,7 @@ type Recovered struct {
 	Next    *string // the address at which the citizen goes on
 }
 
-// Mount mounts the ways in, one's own account, and the admin's pages of staff.
+// Mount mounts the ways to sign in, a user's own account, and the admin's pages for staff.
 func Mount(h *site.Host) *Feature {
 	o, secrets := h.Office, site.NewRepeats() // shown once, by account and form
 	staff := &members{lookup: h.Lookup, repeats: h.Repeats, staff: &o.Staff}

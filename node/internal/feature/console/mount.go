@@ -7,7 +7,7 @@ import (
 	"motcua/node/internal/site"
 )
 
-// Mount mounts the pages of the province's own people.
+// Mount mounts the console, where the province's stewards edit the catalogue and watch the machines.
 func Mount(h *site.Host) {
 	p := &consolePages{centre: &h.Office.Centre, offices: h.Offices, made: h.Downloads}
 	route := func(methods, path string, serve func(*site.Request, directory.Account) error) {

@@ -10,7 +10,8 @@ import (
 	"motcua/node/internal/site"
 )
 
-// Mount mounts the acts of the work with others, and shows that work on the pages of a dossier.
+// Mount mounts the acts that involve other offices and outside bodies, and shows their state on the pages of a
+// dossier.
 func Mount(h *site.Host, atPortal *portal.Feature, atDesk *desk.Feature, payments *payment.Feature) {
 	h.Job(h.Office.Liaison.Jobs()...)
 	mountConsultationActs(atDesk.Acts, &liaisonActs{liaison: &h.Office.Liaison, fees: payments.Acts})

@@ -10,13 +10,13 @@ func Samples(s *sampler.Sampler) {
 	l := s.Lang
 	p := Rectify{
 		Form: ui.Form{Once: "sample"}, Lead: l.T("rectify.lead"), Back: "/x", Action: "/x",
-		Bar: ui.Bar{Code: sampler.SampleCounterCode, Applicant: "Nguyễn Văn Hãi", Procedure: s.Say("Khai sinh", "Birth")},
+		Bar: ui.Bar{Code: sampler.CounterCode, Applicant: "Nguyễn Văn Hãi", Procedure: s.Say("Khai sinh", "Birth")},
 		Parts: []ui.Part{
 			{Title: l.T("counter.subject"), Fields: []ui.Field{
-				sampler.SampleTypedLine(s, "name", "register.name", "Nguyễn Văn Hải"),
-				sampler.SampleTypedLine(s, "phone", "register.phone", ""),
+				sampler.TypedLine(s, "name", "register.name", "Nguyễn Văn Hải"),
+				sampler.TypedLine(s, "phone", "register.phone", ""),
 			}},
-			{Fields: []ui.Field{sampler.SampleTypedLine(s, "reason", "rectify.reason", "")}},
+			{Fields: []ui.Field{sampler.TypedLine(s, "reason", "rectify.reason", "")}},
 		},
 	}
 	s.AddDesk("rectify", p)

@@ -27,7 +27,7 @@ import (
 	"motcua/node/view"
 )
 
-// counterPages receive people who come with paper. counter_form.go says how their forms work.
+// counterPages receive people who come with paper. form.go says how their forms work.
 type counterPages struct {
 	brought   *broughtPages
 	catalogue *search.Catalogue

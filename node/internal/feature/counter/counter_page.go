@@ -33,3 +33,17 @@ type Copies struct {
 
 func (Copies) PageFile() string             { return "copies" }
 func (Copies) PageTitle(l text.Lang) string { return l.T("copies.title") }
+
+// OpenAtDesk asks for the QR code of a draft, its code and phone, or its file.
+func OpenAtDesk(l text.Lang, code, phone string) ui.Ask {
+	counter := "/" + string(l) + "/desk/counter"
+	return ui.Ask{
+		Heading: l.T("brought.title"), Text: l.T("brought.text"), Button: l.T("open.do"), Back: counter,
+		Action: counter + "/draft",
+		Fields: append([]ui.Field{
+			{Name: "code", Label: l.T("brought.code"), Kind: ui.TextField, Value: code, Auto: "off", Focus: true},
+			{Name: "phone", Label: l.T("register.phone"), Hint: l.T("brought.phone"), Kind: ui.TelField, Value: phone,
+				Width: "m", Auto: "off"},
+		}, ui.OpenFile(l).Fields...),
+	}
+}

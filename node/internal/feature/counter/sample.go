@@ -1,10 +1,132 @@
 package counter
 
-import "motcua/node/internal/ui/sampler"
+import (
+	"strconv"
+
+	"motcua/node/dossier"
+	"motcua/node/internal/feature/account"
+	"motcua/node/internal/feature/portal"
+	"motcua/node/internal/ui"
+	"motcua/node/internal/ui/sampler"
+	"motcua/node/text"
+)
 
 // Samples adds the feature's pages in each of their states.
 func Samples(s *sampler.Sampler) {
-	sampleForms(s)
-	sampleCarrying(s)
+	sampleNested(s)
+	sampleBrought(s)
 	sampleCounter(s)
+}
+
+func sampleCounterChoice(s *sampler.Sampler, name string, values ...string) ui.Field {
+	f := ui.Field{Name: name, Label: s.Lang.T("counter." + name), Kind: ui.RadioField}
+	for i, v := range values {
+		f.Options = append(f.Options, ui.Option{Value: v, Label: s.Lang.T("counter." + name + "." + v), Chosen: i == 0})
+	}
+	return f
+}
+
+func sampleCounterTop(s *sampler.Sampler, identity, name, words string, notes ...ui.Tag) []ui.Part {
+	return []ui.Part{
+		{Title: s.Lang.T("counter.subject"), Notes: notes, Fields: []ui.Field{
+			sampler.TypedLine(s, "identity", "counter.identity", identity),
+			sampler.TypedLine(s, "name", "counter.name", name),
+			sampler.TypedLine(s, "phone", "register.phone", ""),
+			sampler.TypedLine(s, "address", "register.address", ""),
+		}},
+		{Fields: []ui.Field{
+			sampleCounterChoice(s, "for", "self", "another", "organisation"),
+			sampleCounterChoice(s, "channel", "counter", "post", "assisted"),
+		}},
+		{Title: s.Lang.T("label.procedure"), Fields: []ui.Field{sampler.TypedLine(s, "q", "counter.search", words)}},
+	}
+}
+
+func sampleCounter(s *sampler.Sampler) {
+	form := ui.Growing{Form: ui.Form{Once: "sample"}, Button: s.Lang.T("counter.next")}
+	s.AddDesk("counter-empty", Counter{Growing: form, Parts: sampleCounterTop(s, "", "", "")})
+	s.AddDesk("counter-garbled", Counter{Growing: form, Known: true,
+		Parts: sampleCounterTop(s, "056090123456", "Nguyn Vn Hi", "",
+			ui.Tag{Label: s.Lang.T("counter.scan_garbled"), Tone: text.Wait})})
+	sampleCounterFilled(s, form)
+	form.Given = []ui.Given{{
+		Heading: s.Lang.T("counter.received"), Code: sampler.CounterCode, URL: "/x",
+		Facts: []string{"Nguyễn Văn Hải", s.Lang.T("counter.paid", s.Lang.Money(8000))},
+		Sheets: []ui.Print{
+			{Label: s.Lang.T("counter.print_receipt"), A4: "/x", Roll: "/x"}, *sampler.FormPrint(s, "formprint.to_sign"),
+		},
+	}}
+	s.AddDesk("counter-received", Counter{Growing: form, Parts: sampleCounterTop(s, "", "", "")})
+	copies := Copies{Growing: form}
+	for i := range 3 {
+		n := strconv.Itoa(i)
+		copies.Parts = append(copies.Parts, ui.Part{Title: s.Lang.T("copies.person", i+1), Fields: []ui.Field{
+			sampler.TypedLine(s, "identity"+n, "copies.identity", ""),
+			sampler.TypedLine(s, "name"+n, "register.name", ""),
+			{Name: "pages" + n, Label: s.Lang.T("copies.pages"), Kind: ui.NumberField},
+		}})
+	}
+	s.AddDesk("counter-copies", copies)
+	s.AddDesk("counter-copies-none", Copies{})
+	s.AddDesk("counter-account", ui.Ask{
+		Form: form.Form, Heading: s.Lang.T("link.title"), Done: s.Lang.T("link.done", "Nguyễn Văn Hải", 2), Action: "/x",
+		Button: s.Lang.T("link.title"), Fields: []ui.Field{sampler.TypedLine(s, "account", "link.account", "")},
+	})
+	const id = "tk:8f14e45fceea167a5a36dedd4bea2543"
+	qr, _ := ui.NewQR(id) // it is short enough
+	s.Add("account-pass", "Nguyễn Văn Hải", account.AccountPass{Login: "hai", Code: id, QR: qr})
+}
+
+func sampleCounterFilled(s *sampler.Sampler, form ui.Growing) {
+	l, title := s.Lang, s.Say("Giấy chứng sinh", "Birth notice")
+	paper := ui.PaperRow{Paper: ui.Field{Name: "has", Label: title, Kind: ui.CheckField, Value: "true"}}
+	for _, kind := range []string{"originals", "certified", "plain"} {
+		paper.Counts = append(paper.Counts, sampler.TypedLine(s, kind, "counter.count."+kind, "1"))
+	}
+	held := ui.PaperRow{
+		Paper: ui.Field{Name: "held", Label: l.T("counter.held", title), Kind: ui.CheckField}, Held: "/x",
+	}
+	form.Button, form.Ready = l.T("counter.outcome.accept"), true
+	form.Sums = []ui.Row{
+		{Label: l.T("due.title"), Value: l.Time(s.Now)}, {Label: l.T("counter.fee"), Value: l.T("fee.free")},
+	}
+	p := Counter{Growing: form, Known: true, Print: sampler.FormPrint(s, "formprint.to_sign"), Parts: append(
+		sampleCounterTop(s, "056090123456", "Nguyễn Văn Hải", "khai sinh", ui.Tag{
+			Label: l.T("counter.known"), Tone: text.Good,
+		}),
+		ui.Part{Title: l.T("counter.papers"), Papers: []ui.PaperRow{paper, held}, Confirm: "held"},
+		ui.Part{
+			Title: l.T("counter.more"), Folded: true, Fields: []ui.Field{
+				sampler.TypedLine(s, "helper", "counter.helper", ""),
+			},
+		},
+		ui.Part{Fields: []ui.Field{sampleCounterChoice(s, "outcome", "accept", "ask", "refuse")}},
+	)}
+	s.AddDesk("counter-ready", p)
+	p.Ready, p.Problems = false, []ui.Problem{{Field: "twice", Text: l.T("counter.duplicate", sampler.CounterCode)}}
+	twice := ui.Field{Name: "twice", Label: l.T("counter.twice"), Kind: ui.CheckField}
+	p.Parts = append(p.Parts, ui.Part{Fields: []ui.Field{twice.With(p.Problems)}})
+	p.Open = []OpenDossier{{
+		Link:      ui.Link{URL: "/x", Label: sampler.CounterCode},
+		Procedure: s.Say("Đăng ký khai sinh", "Registering a birth"),
+		Tag:       ui.StateTag(l, dossier.StatusAccepted), Same: true,
+	}}
+	s.AddDesk("counter-duplicate", p)
+}
+
+// sampleNested shows a form with groups and rows in columns.
+func sampleNested(s *sampler.Sampler) {
+	w, wrong := portal.SampleWrongAnswers(s)
+	w.Dense = true
+	s.AddDesk("counter-nested", Counter{
+		Growing: ui.Growing{Form: wrong, Button: s.Lang.T("counter.next")},
+		Parts:   []ui.Part{{Title: s.Lang.T("counter.form"), Fields: []ui.Field{w.Field().With(wrong.Problems)}}},
+	})
+}
+
+// sampleBrought shows the form that opens a draft which somebody has brought.
+func sampleBrought(s *sampler.Sampler) {
+	l := s.Lang
+	portal.SampleCarryForm(s, "desk", s.Frame(ui.Desk, "Trần Thị Hoa"), OpenAtDesk(l, "", ""),
+		ui.Problem{Field: "", Text: l.T("open.cut")})
 }

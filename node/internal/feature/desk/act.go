@@ -41,7 +41,7 @@ type ActRequest struct {
 	Dossier view.Dossier
 	Typed   url.Values // empty until the form is sent
 	Input   actInput
-	inputs  []any // of later features: see inputOf
+	inputs  []any // of later features: see InputOf
 }
 
 // begin finds the act of the address. Sent tells that the person was sent to prove the second factor first.

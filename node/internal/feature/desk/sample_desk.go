@@ -9,6 +9,30 @@ import (
 	"motcua/node/text"
 )
 
+func sampleDeskPages(s *sampler.Sampler) {
+	l := s.Lang
+	more := ui.Link{URL: "/x", Label: l.N("today.all", 9)}
+	today := Today{Counts: sampler.Counts(s, true), Lists: []Worklist{
+		{Title: l.T("work.news"), More: more, Table: SampleWorkTable(s, dossier.StatusProcessing, 2)},
+		{Title: l.T("today.waiting"), More: more, Table: SampleWorkTable(s, dossier.StatusWaiting, 4)},
+	}}
+	today.Attention = sampler.Counts(s, true)[3:5]
+	today.Menu = ui.Menu{
+		{Title: l.T("menu.money"),
+			Links: []ui.Link{{URL: "/x", Label: l.T("takings.title")}, {URL: "/x", Label: l.T("cash.title")}}},
+	}
+	s.AddDesk("menu", today.Menu)
+	s.AddDesk("today", today)
+	s.AddDesk("today-empty", Today{Counts: sampler.Counts(s, false)})
+	s.Cut("today-cut", ui.Desk, today)
+	SampleHandOver(s, today)
+	SampleLists(s)
+	SampleDeskSubmission(s)
+	sampleDossier(s)
+	sampleActs(s)
+	SampleOutbox(s)
+}
+
 func SampleCases(s *sampler.Sampler, status dossier.Status, n int) []Case {
 	var out []Case
 	names := []string{
@@ -19,7 +43,7 @@ func SampleCases(s *sampler.Sampler, status dossier.Status, n int) []Case {
 		due := s.Now.Add(time.Duration(i*30-40) * time.Hour)
 		c := Case{
 			Code: "H32.22327-26112" + string(rune('0'+i)) + "-0007", URL: "/x", Applicant: names[i%len(names)],
-			Procedure: sampler.SampleServices(s)[i%5].Name, Tag: sampler.SampleTag(s, status), Due: due,
+			Procedure: sampler.Services(s)[i%5].Name, Tag: sampler.Tag(s, status), Due: due,
 			Left: s.Lang.Left(due, s.Now),
 			Late: due.Before(s.Now),
 		}
@@ -56,13 +80,13 @@ func SampleHandOver(s *sampler.Sampler, today Today) {
 }
 
 func SampleDeskSubmission(s *sampler.Sampler) {
-	bar := sampler.SampleBar(s, dossier.StatusSubmitted, false)
+	bar := sampler.Bar(s, dossier.StatusSubmitted, false)
 	bar.Heading, bar.Code, bar.Due, bar.Detail = s.Lang.T("label.submission"), "N4K7-Q2MX-8RTD", time.Time{},
 		s.Lang.T("submission.from", s.Say("UBND phường Lộc Thọ", "Lộc Thọ Ward"), s.Lang.Time(s.Now))
 	p := Submission{
-		Form: ui.Form{Once: "a1"}, OnceRefuse: "a2", Bar: bar, Groups: sampler.SampleGroups(s),
-		Slots: sampler.SampleSlots(s, false),
-		Today: sampler.SampleDue(s, false), Reason: ui.ReasonField(s.Lang, ""), Warnings: []string{
+		Form: ui.Form{Once: "a1"}, OnceRefuse: "a2", Bar: bar, Groups: sampler.Groups(s),
+		Slots: sampler.Slots(s, false),
+		Today: sampler.Due(s, false), Reason: ui.ReasonField(s.Lang, ""), Warnings: []string{
 			s.Lang.T("submission.short", s.Say("Biên bản ủy quyền", "Authorisation")),
 		},
 	}

@@ -30,16 +30,16 @@ func sampleSupplements(s *sampler.Sampler) {
 	}
 	root := s.Say("UBND xã Vĩnh Lương", "Vĩnh Lương Commune")
 	d := portal.Dossier{
-		Code: "H32.22327-261120-0007", Procedure: sampler.SampleDraft(s).Procedure, Root: root, Holder: root, Accepted: true,
+		Code: "H32.22327-261120-0007", Procedure: sampler.Draft(s).Procedure, Root: root, Holder: root, Accepted: true,
 		Submitted: s.Now, AcceptedAt: s.Now,
-		Standing: l.State(dossier.StatusSupplement), AsOf: s.Now, Fresh: true, Steps: sampler.SampleSteps(s), Ask: asked,
+		Standing: l.State(dossier.StatusSupplement), AsOf: s.Now, Fresh: true, Steps: sampler.Steps(s), Ask: asked,
 		Withdraw: "/x",
 	}
 	s.Add("dossier-asked", name, d)
 	sent := *asked
 	sent.Sent, d.Ask, d.Unheard = l.T("ask.sent", root), &sent, l.T("reply.lost", l.Time(s.Now), root)
 	s.Add("dossier-replied", name, d)
-	draft := sampler.SampleDraft(s)
+	draft := sampler.Draft(s)
 	draft.Reply = d.Code
 	s.Add("reply", name, portal.Tasks{
 		Form: ui.Form{Once: "t1"}, Draft: draft, Tasks: []ui.Task{
@@ -48,24 +48,24 @@ func sampleSupplements(s *sampler.Sampler) {
 		},
 	})
 	s.Add("reply-check", name, portal.Check{
-		Form: ui.Form{Once: "c1"}, Draft: draft, Slots: sampler.SampleSlots(s, true)[:2], Ready: true,
+		Form: ui.Form{Once: "c1"}, Draft: draft, Slots: sampler.Slots(s, true)[:2], Ready: true,
 		Warnings: []string{l.T("reply.left", items[0].Name)},
 	})
 
-	bar := sampler.SampleBar(s, dossier.StatusSupplement, false)
+	bar := sampler.Bar(s, dossier.StatusSupplement, false)
 	bar.Due = time.Time{}
 	deskAsked := *asked
 	deskAsked.Begin = ""
 	s.AddDesk("case-asked", DeskDossier{
-		Bar: bar, Ask: &deskAsked, Wish: &Wish{From: root, Items: items[:1]}, Steps: sampler.SampleSteps(s),
-		Slots: sampler.SampleSlots(s, true), Chain: "9f31c0a2",
+		Bar: bar, Ask: &deskAsked, Wish: &Wish{From: root, Items: items[:1]}, Steps: sampler.Steps(s),
+		Slots: sampler.Slots(s, true), Chain: "9f31c0a2",
 		Acts: []ui.Act{
 			{Label: l.T("act.complete"), URL: "/x", Why: "", Main: true, Rare: false},
 			{Label: l.T("act.stop"), URL: "/x", Why: "", Main: false, Rare: true},
 		},
 		Prints: []ui.Print{
-			sampler.SamplePrint(s, letter.Receipt), sampler.SamplePrint(s, letter.Ask),
-			*sampler.SampleFormPrint(s, "formprint.filled"),
+			sampler.Print(s, letter.Receipt), sampler.Print(s, letter.Ask),
+			*sampler.FormPrint(s, "formprint.filled"),
 		},
 		Told: sampleTold(s),
 	})

@@ -37,7 +37,7 @@ func SampleLists(s *sampler.Sampler) {
 			{Name: "holder", Label: l.T("work.col_holder"), Kind: ui.SelectField},
 		},
 	}
-	for i, c := range sampler.SampleCounts(s, true) {
+	for i, c := range sampler.Counts(s, true) {
 		p.Views = append(p.Views, ui.View{Label: c.Label, URL: c.URL, N: c.N, Here: i == 2})
 		p.Table.Heads[i].URL = "/x"
 	}
@@ -80,7 +80,7 @@ func SampleTeamwork(s *sampler.Sampler, p DeskDossier) {
 		Viewers: []string{l.T("work.also_open", who, l.Clock(s.Now))},
 	}
 	s.Put("case-shared", f, p)
-	counts := sampler.SampleCounts(s, true)
+	counts := sampler.Counts(s, true)
 	s.AddDesk("team", Team{
 		Form: ui.Form{Once: "t2"}, Fields: []ui.Field{
 			{Name: "deputy", Label: l.T("work.deputy"), Kind: ui.SelectField},

@@ -6,7 +6,7 @@ import (
 	"motcua/node/view"
 )
 
-// Slots are the places that later features fill.
+// Slots are the places on the desk's pages that later features fill.
 type Slots struct {
 	Today      site.Slot[StaffSlot[Today]]
 	List       site.Slot[StaffSlot[List]]
@@ -15,20 +15,20 @@ type Slots struct {
 	Act        site.Slot[ActSlot]
 }
 
-// StaffSlot is a page of an officer's own work.
+// StaffSlot is what a filler gets of a page about an officer's own work.
 type StaffSlot[P any] struct {
 	Actor directory.Account
 	Page  *P
 }
 
-// DossierSlot is a page about one dossier.
+// DossierSlot is what a filler gets of a page about one dossier.
 type DossierSlot[P any] struct {
 	Actor   directory.Account
 	Dossier view.Dossier
 	Page    *P
 }
 
-// ActSlot is the form of any act.
+// ActSlot is what a filler gets of the form of any act.
 type ActSlot struct {
 	Act  *ActRequest
 	Page *Do

@@ -18,7 +18,7 @@ import (
 	"motcua/node/view"
 )
 
-// What an applicant is asked for by the desk; how he answers is in reply.go.
+// Here the desk asks an applicant for a supplement. Package portal takes the reply.
 
 // otherPapers is how many papers that the procedure does not know can be asked for at once.
 const otherPapers = 2

@@ -289,7 +289,7 @@ func (h *mandatePages) give(c *site.Request, who premises.Citizen) error {
 	return c.RedirectDone("/mandates", "mandate_given")
 }
 
-// The matters that are no field of work. No field has such an id.
+// EveryMatter and oneMatter are the matters that are no field of work. No field has such an id.
 const EveryMatter, oneMatter = "*", "#"
 
 // termsForm asks for agent, matter, power and time. V is nil at first.

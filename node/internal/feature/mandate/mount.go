@@ -9,7 +9,7 @@ import (
 	"motcua/node/premises"
 )
 
-// Feature is what later features use of mandates.
+// Feature gives later features the mandates that a person holds.
 type Feature struct {
 	Pages *mandatePages
 }

@@ -149,7 +149,7 @@ func FeeSum(l text.Lang, p tariff.Proposal) string {
 	return l.Money(p.Total())
 }
 
-// TypedFeeChoice reads the fields of counterFeeFields.
+// TypedFeeChoice reads the fields of [CounterFeeFields].
 func TypedFeeChoice(l text.Lang, p directory.Procedure, in url.Values, prefix string) (till.Choice, []ui.Problem) {
 	var faults []ui.Problem
 	count := func(name string) uint64 {
@@ -196,5 +196,5 @@ func ReceiptURL(c *site.Request, p dossier.Payment) string {
 	return c.Base() + "/desk/receipts/" + p.ID.String() + "/pdf?number=" + p.Number
 }
 
-// The prefixes of the fields of the fee and of the procedure's own form.
+// FeePrefix and FormPrefix begin the names of the fields of the fee and of the procedure's own form.
 const FeePrefix, FormPrefix = "pay-", "form-"

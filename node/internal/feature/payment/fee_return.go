@@ -17,7 +17,7 @@ import (
 	"motcua/node/till"
 )
 
-// The fee on the pages that hand a result out. The names of its fields begin with feePrefix, as at the counter.
+// The fee on the pages that hand a result out. The names of its fields begin with FeePrefix, as at the counter.
 
 const SettleAmount = FeePrefix + "amount"
 
@@ -96,7 +96,7 @@ func saysFee(ch till.Choice, b dossier.Bill) bool {
 	return ch.Means != 0 || !b.Said && (len(ch.Amounts) > 0 || ch.Relief != "")
 }
 
-// settlingFault puts a rule about the fee beside its control of settleFields.
+// settlingFault puts a rule about the fee beside its control of SettleFields.
 func settlingFault(x *desk.ActRequest, err error) []ui.Problem {
 	rule, ok := errors.AsType[*dossier.Rule](err)
 	if !ok {

@@ -10,7 +10,7 @@ import (
 	"motcua/node/office"
 )
 
-// Feature is what later features use of payments.
+// Feature gives later features the fee's fields in the forms of their acts.
 type Feature struct {
 	Acts *FeeActs
 }

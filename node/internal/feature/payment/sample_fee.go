@@ -26,14 +26,14 @@ func Samples(s *sampler.Sampler) {
 				Back: l.T("fee.back", l.Time(s.Now), s.Say("Ghi nhầm số biên lai", "Wrong number"))},
 			{At: s.Now, Amount: 16_000, Means: l.T("method.cash"), Receipt: "AA/26P\u00a00001234"},
 		},
-		Giro: sampler.SampleGiro(s, l),
+		Giro: sampler.Giro(s, l),
 	}
 	d := portal.Dossier{
-		Code: "H32.22327-261120-0007", Procedure: sampler.SampleServices(s)[0].Name, Root: root, Holder: root,
+		Code: "H32.22327-261120-0007", Procedure: sampler.Services(s)[0].Name, Root: root, Holder: root,
 		Accepted:  true,
 		Submitted: s.Now, AcceptedAt: s.Now,
-		Standing: l.State(dossier.StatusProcessing), AsOf: s.Now, Fresh: true, Steps: sampler.SampleSteps(s), Bill: &owed,
-		Due: sampler.SampleDue(s, false),
+		Standing: l.State(dossier.StatusProcessing), AsOf: s.Now, Fresh: true, Steps: sampler.Steps(s), Bill: &owed,
+		Due: sampler.Due(s, false),
 	}
 	s.Add("dossier-owed", "Nguyễn Văn Hải", d)
 	d.Bill = &ui.Bill{State: ui.Tag{Label: l.T("fee.unsaid"), Tone: text.Quiet}, Note: l.T("fee.unsaid_text")}
@@ -44,10 +44,10 @@ func Samples(s *sampler.Sampler) {
 		{Label: l.T("act.refund"), URL: "/x"},
 	}
 	shown := desk.DeskDossier{
-		Bar: sampler.SampleBar(s, dossier.StatusProcessing, false), Steps: sampler.SampleSteps(s),
-		Slots: sampler.SampleSlots(s, true), Chain: "9f31c0a2",
+		Bar: sampler.Bar(s, dossier.StatusProcessing, false), Steps: sampler.Steps(s),
+		Slots: sampler.Slots(s, true), Chain: "9f31c0a2",
 		Bill: &atDesk, Acts: []ui.Act{{Label: l.T("act.step"), URL: "/x", Why: "", Main: true, Rare: false}},
-		Due: sampler.SampleDue(s, false),
+		Due: sampler.Due(s, false),
 	}
 	s.AddDesk("case-owed", shown)
 	shown.Bill = &ui.Bill{
@@ -64,7 +64,7 @@ func Samples(s *sampler.Sampler) {
 func sampleMoneyForms(s *sampler.Sampler) {
 	l := s.Lang
 	do := desk.Do{
-		Form: ui.Form{Once: "x1"}, Bar: sampler.SampleBar(s, dossier.StatusProcessing, false), Back: "/x", Action: "/x",
+		Form: ui.Form{Once: "x1"}, Bar: sampler.Bar(s, dossier.StatusProcessing, false), Back: "/x", Action: "/x",
 	}
 	charge := do
 	charge.Heading, charge.Text, charge.Button = l.T("act.charge"), l.T("act.charge_text"), l.T("act.charge_do")

@@ -56,7 +56,7 @@ func (dp *draftPages) OrSubmitted(h func(*site.Request, premises.Citizen) error)
 	})
 }
 
-// open reads the draft of the address.
+// OpenDraft reads the draft of the address.
 func (dp *draftPages) OpenDraft(c *site.Request, who premises.Citizen) (view.Draft, ui.Draft, error) {
 	d, err := dp.drafts.View(c.R.Context(), who, c.R.PathValue("id"))
 	return d, ui.Draft{

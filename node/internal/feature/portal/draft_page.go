@@ -29,6 +29,7 @@ type Tasks struct {
 }
 
 func (Tasks) PageFile() string { return "tasks" }
+
 func (p Tasks) PageTitle(l text.Lang) string {
 	if p.Draft.Reply != "" {
 		return l.T("reply.title")
@@ -47,6 +48,7 @@ type Questions struct {
 }
 
 func (Questions) PageFile() string { return "questions" }
+
 func (p Questions) PageTitle(l text.Lang) string {
 	if p.Heading != "" {
 		return p.Heading
@@ -90,6 +92,7 @@ type Check struct {
 }
 
 func (Check) PageFile() string { return "check" }
+
 func (p Check) PageTitle(l text.Lang) string {
 	if p.Draft.Corrects {
 		return l.T("correct.do")
@@ -121,3 +124,23 @@ type Receipt struct {
 
 func (Receipt) PageFile() string               { return "receipt" }
 func (p Receipt) PageTitle(l text.Lang) string { return l.T("confirm.receipt") + " " + p.Code }
+
+// Submitted is the page for a draft that was sent already (status 409); it links to the confirmation.
+func Submitted(l text.Lang, code string) ui.Trouble {
+	t := ui.Worded(l, "submitted", code)
+	t.Link = ui.Link{URL: "/" + string(l) + "/submissions/" + code, Label: l.T("problem.submitted.link")}
+	return t
+}
+
+// DropDraft asks before a draft is deleted.
+func DropDraft(l text.Lang, d ui.Draft, files int) ui.Ask {
+	at := "/" + string(l) + "/drafts/" + d.ID
+	p := ui.Ask{
+		Heading: l.T("drop.title"), Text: d.Procedure, Warning: l.T("drop.text"), Button: l.T("tasks.drop"),
+		Danger: true, Back: at, Action: at + "/drop",
+	}
+	if files > 0 {
+		p.Warning = l.N("drop.files", files)
+	}
+	return p
+}

@@ -199,7 +199,6 @@ func (h *myPages) dossier(c *site.Request, who premises.Citizen) error {
 	return c.Show(out)
 }
 
-// purpose words why somebody looked.
 // whoLooked names staff with their role, applicants by their name alone.
 func whoLooked(c *site.Request, l view.Look) string {
 	if l.SignedInAt.Code != "" {

@@ -12,4 +12,6 @@ func Samples(s *sampler.Sampler) {
 	sampleWays(s)
 	sampleTrouble(s)
 	sampleMutes(s)
+	sampleForms(s)
+	sampleCarrying(s)
 }

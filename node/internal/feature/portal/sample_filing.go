@@ -31,17 +31,17 @@ func sampleFiling(s *sampler.Sampler) {
 	}
 	field := ui.Field{Name: "office", Label: l.T("start.choose"), Kind: ui.RadioField, Options: sampleOffices(s, 6)}
 	s.Add("start", name, Start{
-		Form: ui.Form{Once: "o1"}, Procedure: sampler.SampleServices(s)[1], Places: places, Query: "vinh", Offices: field,
+		Form: ui.Form{Once: "o1"}, Procedure: sampler.Services(s)[1], Places: places, Query: "vinh", Offices: field,
 		More: 21,
 	})
 	none := []ui.Problem{{Field: "office", Text: l.T("fault.office")}}
 	s.Add("start-wrong", name, Start{
-		Form: ui.Form{Once: "o1", Problems: none}, Procedure: sampler.SampleServices(s)[1], Places: places,
+		Form: ui.Form{Once: "o1", Problems: none}, Procedure: sampler.Services(s)[1], Places: places,
 		Offices: field.With(none),
 	})
-	s.Add("start-none", name, Start{Procedure: sampler.SampleServices(s)[1], Places: places, Query: "zzz"})
-	s.Add("start-absent", name, Start{Procedure: sampler.SampleServices(s)[1]})
-	s.Add("tasks", name, Tasks{Form: ui.Form{Once: "t1"}, Draft: sampler.SampleDraft(s), Tasks: []ui.Task{
+	s.Add("start-none", name, Start{Procedure: sampler.Services(s)[1], Places: places, Query: "zzz"})
+	s.Add("start-absent", name, Start{Procedure: sampler.Services(s)[1]})
+	s.Add("tasks", name, Tasks{Form: ui.Form{Once: "t1"}, Draft: sampler.Draft(s), Tasks: []ui.Task{
 		{Name: l.T("tasks.form"), URL: "/x", Tag: ui.Tag{Label: l.T("tasks.done"), Tone: text.Good}},
 		{Name: l.T("tasks.papers"), URL: "/x", Tag: ui.Tag{Label: l.T("tasks.partly"), Tone: text.Info}},
 		{Name: l.T("tasks.check"), URL: "", Tag: ui.Tag{Label: l.T("tasks.later"), Tone: text.Quiet}},
@@ -50,9 +50,9 @@ func sampleFiling(s *sampler.Sampler) {
 	samplePapers(s, name)
 	sampleChecks(s, name)
 	done := Confirmation{
-		Code: "N4K7-Q2MX-8RTD", Procedure: sampler.SampleDraft(s).Procedure, Office: sampler.SampleDraft(s).Office,
+		Code: "N4K7-Q2MX-8RTD", Procedure: sampler.Draft(s).Procedure, Office: sampler.Draft(s).Office,
 		At: s.Now, Local: false,
-		Fee: true, Contacts: sampler.SampleContacts(s), Complain: "/x",
+		Fee: true, Contacts: sampler.Contacts(s), Complain: "/x",
 	}
 	s.Add("confirmation", name, done)
 	s.Cut("confirmation-cut", ui.Portal, done)
@@ -63,7 +63,7 @@ func sampleFiling(s *sampler.Sampler) {
 		panic(err) // a short code always fits
 	}
 	s.Add("receipt", name, Receipt{
-		Code: "N4K7-Q2MX-8RTD", Portal: "Ủy ban nhân dân xã Vĩnh Lương", Rows: sampler.SampleApplicant(s, text.VI),
+		Code: "N4K7-Q2MX-8RTD", Portal: "Ủy ban nhân dân xã Vĩnh Lương", Rows: sampler.Applicant(s, text.VI),
 		Files: []string{"don-de-nghi.pdf", "bien-ban-uy-quyen.jpg"}, QR: qr,
 	})
 }
@@ -89,7 +89,7 @@ func sampleQuestions(s *sampler.Sampler, name string) {
 		{Name: "agree", Label: s.Say("Tôi đồng ý nhận thông báo qua điện thoại", "I agree to be told by telephone"),
 			Kind: ui.CheckField, Value: "true"},
 	}
-	s.Add("questions", name, Questions{Form: ui.Form{Once: "q1"}, Draft: sampler.SampleDraft(s), Fields: fields})
+	s.Add("questions", name, Questions{Form: ui.Form{Once: "q1"}, Draft: sampler.Draft(s), Fields: fields})
 	wrong := []ui.Problem{
 		{Field: "died", Text: s.Say("Nhập ngày dạng dd/mm/yyyy", "Enter a date as dd/mm/yyyy")},
 		{Field: "kin", Text: s.Say("Chọn quan hệ với liệt sĩ", "Choose the relation")},
@@ -97,35 +97,35 @@ func sampleQuestions(s *sampler.Sampler, name string) {
 			Text: s.Say("Đánh dấu ô này", "Tick this box")}, {Field: "more", Text: s.Say("Nội dung quá dài", "Too long")},
 	}
 	s.Add("questions-wrong", name, Questions{
-		Form: ui.Form{Once: "q1", Problems: wrong}, Draft: sampler.SampleDraft(s), Fields: ui.Beside(fields, wrong),
+		Form: ui.Form{Once: "q1", Problems: wrong}, Draft: sampler.Draft(s), Fields: ui.Beside(fields, wrong),
 	})
 }
 
 func samplePapers(s *sampler.Sampler, name string) {
 	s.Add("papers", name, Papers{
-		Form: ui.Form{Once: "p1"}, Draft: sampler.SampleDraft(s), Slots: sampler.SampleSlots(s, false), Max: 20_000_000,
+		Form: ui.Form{Once: "p1"}, Draft: sampler.Draft(s), Slots: sampler.Slots(s, false), Max: 20_000_000,
 	})
 	bad := []ui.Problem{{Field: "mandate", Text: s.Lang.T("fault.file_type")}}
-	slots := sampler.SampleSlots(s, false)
+	slots := sampler.Slots(s, false)
 	slots[1].Error = bad[0].Text
 	s.Add("papers-wrong", name, Papers{
-		Form: ui.Form{Once: "p1", Problems: bad}, Draft: sampler.SampleDraft(s), Slots: slots, Max: 20_000_000,
+		Form: ui.Form{Once: "p1", Problems: bad}, Draft: sampler.Draft(s), Slots: slots, Max: 20_000_000,
 	})
-	s.Add("papers-none", name, Papers{Draft: sampler.SampleDraft(s), Max: 20_000_000})
+	s.Add("papers-none", name, Papers{Draft: sampler.Draft(s), Max: 20_000_000})
 }
 
 func sampleChecks(s *sampler.Sampler, name string) {
 	s.Add("check", name, Check{
-		Form: ui.Form{Once: "c1"}, Draft: sampler.SampleDraft(s), Groups: sampler.SampleGroups(s),
-		Slots: sampler.SampleSlots(s, true), Ready: true,
-		Today: sampler.SampleDue(s, false), Print: sampler.SampleFormPrint(s, "formprint.draft"),
+		Form: ui.Form{Once: "c1"}, Draft: sampler.Draft(s), Groups: sampler.Groups(s),
+		Slots: sampler.Slots(s, true), Ready: true,
+		Today: sampler.Due(s, false), Print: sampler.FormPrint(s, "formprint.draft"),
 	})
 	s.Add("check-warn", name, Check{
-		Form: ui.Form{Once: "c1"}, Draft: sampler.SampleDraft(s), Groups: sampler.SampleGroups(s),
-		Slots: sampler.SampleSlots(s, false), Ready: true,
+		Form: ui.Form{Once: "c1"}, Draft: sampler.Draft(s), Groups: sampler.Groups(s),
+		Slots: sampler.Slots(s, false), Ready: true,
 		Warnings: []string{s.Lang.T("check.missing", s.Say("Biên bản ủy quyền", "Authorisation"))},
 	})
-	s.Add("check-early", name, Check{Draft: sampler.SampleDraft(s), Groups: sampler.SampleGroups(s)})
+	s.Add("check-early", name, Check{Draft: sampler.Draft(s), Groups: sampler.Groups(s)})
 }
 
 func sampleFollowing(s *sampler.Sampler) {
@@ -138,37 +138,37 @@ func sampleFollowing(s *sampler.Sampler) {
 	root, district := s.Say("UBND xã Vĩnh Lương", "Vĩnh Lương Commune"),
 		s.Say("UBND thành phố Nha Trang", "Nha Trang City")
 	tracked := Tracked{
-		Code: "H32.22327-261120-0007", Procedure: sampler.SampleDraft(s).Procedure, Root: root, Holder: district,
-		Standing: l.State(dossier.StatusWaiting), Due: sampler.SampleDue(s, false), AsOf: s.Now.Add(-time.Hour),
+		Code: "H32.22327-261120-0007", Procedure: sampler.Draft(s).Procedure, Root: root, Holder: district,
+		Standing: l.State(dossier.StatusWaiting), Due: sampler.Due(s, false), AsOf: s.Now.Add(-time.Hour),
 	}
 	s.Add("tracked", "", tracked)
 	moved := tracked
 	moved.Earlier = "000.12.31.H32-261116-0007"
 	s.Add("tracked-moved-in", "", moved)
-	tracked.Fresh, tracked.Steps, tracked.Due = true, sampler.SampleSteps(s), sampler.SampleDue(s, true)
+	tracked.Fresh, tracked.Steps, tracked.Due = true, sampler.Steps(s), sampler.Due(s, true)
 	s.Add("tracked-late", "", tracked)
 	tracked.Due, tracked.Standing, tracked.Rate, tracked.Once = nil, l.State(dossier.StatusReturned),
 		[]ui.Row{{Label: "code", Value: tracked.Code}, {Label: "last", Value: "1234"}}, "k2"
 	s.Add("tracked-ended", "", tracked)
-	s.Add("dossiers", name, Dossiers{Drafts: []Begun{{ID: "d5k2m9", Procedure: sampler.SampleDraft(s).Procedure,
+	s.Add("dossiers", name, Dossiers{Drafts: []Begun{{ID: "d5k2m9", Procedure: sampler.Draft(s).Procedure,
 		Office: root, At: s.Now}}, Rows: []Filed{
-		{Code: "H32.22327-261120-0007", Procedure: sampler.SampleDraft(s).Procedure, Holder: district,
-			Tag: sampler.SampleTag(s, dossier.StatusWaiting), Due: s.Now.Add(300 * time.Hour), DueLabel: ""},
-		{Code: "N4K7-Q2MX-8RTD", Procedure: sampler.SampleServices(s)[2].Name, Holder: root,
-			Tag: sampler.SampleTag(s, dossier.StatusSubmitted),
+		{Code: "H32.22327-261120-0007", Procedure: sampler.Draft(s).Procedure, Holder: district,
+			Tag: sampler.Tag(s, dossier.StatusWaiting), Due: s.Now.Add(300 * time.Hour), DueLabel: ""},
+		{Code: "N4K7-Q2MX-8RTD", Procedure: sampler.Services(s)[2].Name, Holder: root,
+			Tag: sampler.Tag(s, dossier.StatusSubmitted),
 			Due: time.Time{}, DueLabel: ""},
-		{Code: "H32.22327-261102-0003", Procedure: sampler.SampleServices(s)[4].Name, Holder: root,
-			Tag: sampler.SampleTag(s, dossier.StatusReturned), Due: s.Now.Add(-200 * time.Hour), DueLabel: ""},
+		{Code: "H32.22327-261102-0003", Procedure: sampler.Services(s)[4].Name, Holder: root,
+			Tag: sampler.Tag(s, dossier.StatusReturned), Due: s.Now.Add(-200 * time.Hour), DueLabel: ""},
 	}})
 	s.Add("dossiers-none", name, Dossiers{})
 	s.Cut("dossiers-cut", ui.Portal, Dossiers{AsOf: l.T("mine.asof")})
 	d := Dossier{
-		Code: "H32.22327-261120-0007", Alias: "N4K7-Q2MX-8RTD", Procedure: sampler.SampleDraft(s).Procedure, Root: root,
+		Code: "H32.22327-261120-0007", Alias: "N4K7-Q2MX-8RTD", Procedure: sampler.Draft(s).Procedure, Root: root,
 		Holder: district, Accepted: true, Submitted: s.Now.Add(-60 * time.Hour),
-		AcceptedAt: s.Now.Add(-50 * time.Hour), Standing: l.State(dossier.StatusWaiting), Due: sampler.SampleDue(s, false),
-		AsOf: s.Now, Fresh: true, Steps: sampler.SampleSteps(s),
-		Groups: []ui.Group{{Title: l.T("dossier.form"), Rows: sampler.SampleGroups(s)[1].Rows}},
-		Papers: sampler.SampleSlots(s, true)[0].Files,
+		AcceptedAt: s.Now.Add(-50 * time.Hour), Standing: l.State(dossier.StatusWaiting), Due: sampler.Due(s, false),
+		AsOf: s.Now, Fresh: true, Steps: sampler.Steps(s),
+		Groups: []ui.Group{{Title: l.T("dossier.form"), Rows: sampler.Groups(s)[1].Rows}},
+		Papers: sampler.Slots(s, true)[0].Files,
 		Looks: []Look{
 			{At: s.Now.Add(-26 * time.Hour), Where: root,
 				By: text.Address("Lê Quang Minh", l.Role(directory.Specialist)), Why: l.T("look.work")},
@@ -178,13 +178,13 @@ func sampleFollowing(s *sampler.Sampler) {
 	d.Evidence = "/vi/dossiers/H32.22327-261120-0007/evidence"
 	s.Add("dossier", name, d)
 	shared := d
-	shared.Liaison = sampler.SampleLiaison(s)
+	shared.Liaison = sampler.Liaison(s)
 	s.Add("dossier-liaison", name, shared)
 	d.Standing, d.Results = l.State(dossier.StatusDone), []ui.Download{{
 		File: sheet.File{Name: "quyet-dinh-1234.pdf", Size: 91_000},
 		URL:  "/x/r1", Type: "PDF", From: district,
 	}}
-	d.Steps = sampler.SampleSteps(s)
+	d.Steps = sampler.Steps(s)
 	d.Steps[2].State, d.Steps[2].Label, d.Steps[3].State = ui.StepDone, l.Outcome(dossier.Approved), ui.StepNow
 	s.Add("dossier-done", name, d)
 	s.Add("dossier-last-state", name, Dossier{

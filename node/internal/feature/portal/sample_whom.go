@@ -31,7 +31,7 @@ func sampleWhom(s *sampler.Sampler) {
 		Form: wrong, Heading: l.T("whom.title"), Text: l.T("whom.lead"), Button: l.T("save_continue"), Action: "/x",
 		Fields: ui.Beside(ui.PersonFields(l, nil, false), wrong.Problems),
 	})
-	head := ui.Draft{ID: "d1", Procedure: sampler.SampleServices(s)[0].Name, Office: office, For: firm, Offer: true}
+	head := ui.Draft{ID: "d1", Procedure: sampler.Services(s)[0].Name, Office: office, For: firm, Offer: true}
 	s.Add("whom-tasks", user, Tasks{Draft: head, Tasks: []ui.Task{
 		{Name: l.T("whom.title"), URL: "/x", Tag: ui.Tag{Label: l.T("tasks.done"), Tone: text.Good}},
 	}})

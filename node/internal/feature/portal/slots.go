@@ -9,7 +9,7 @@ import (
 	"motcua/node/view"
 )
 
-// Slots are the places that later features fill.
+// Slots are the places on the portal's pages that later features fill.
 type Slots struct {
 	// The beginning of a draft: its page, and its form when that is sent.
 	Start site.Slot[StartSlot]
@@ -37,7 +37,7 @@ type StartSlot struct {
 	Page      *Start
 }
 
-// Beginning is a draft that is about to be begun.
+// Beginning is a draft that is about to be created. Fillers may change or refuse it.
 type Beginning struct {
 	Procedure directory.Procedure
 	Whom      string // the answer to "for whom?"

@@ -36,14 +36,14 @@ func sampleLetter(s *sampler.Sampler, k letter.Kind) Letter {
 		panic(err) // it always fits
 	}
 	f.Caption = "K7QM-2XRT"
-	return Letter{Back: "/x", Sheet: f.Sheet, QR: qr, Print: sampler.SamplePrint(s, k)}
+	return Letter{Back: "/x", Sheet: f.Sheet, QR: qr, Print: sampler.Print(s, k)}
 }
 
 // Samples adds the feature's pages in each of their states.
 func Samples(s *sampler.Sampler) {
 	vi, slip := text.VI, sampleLetter(s, letter.Receipt)
 	s.AddDesk("slip", slip)
-	slip.Stub = &Stub{Code: sampleLetterCode, Owed: true, Pay: &sampler.SampleGiro(s, vi).QR,
+	slip.Stub = &Stub{Code: sampleLetterCode, Owed: true, Pay: &sampler.Giro(s, vi).QR,
 		Fee: vi.T("fee.owing", "16.000 ₫") + "; " + vi.T("giro.line", "Vietcombank", "0123456789", "HS223272611200007")}
 	s.AddDesk("slip-owed", slip)
 	for _, k := range []letter.Kind{letter.Ask, letter.Extend, letter.Reject} {

@@ -1,9 +1,68 @@
 package queue
 
-import "motcua/node/internal/ui/sampler"
+import (
+	"motcua/node/internal/feature/search"
+	"motcua/node/internal/ui"
+	"motcua/node/internal/ui/sampler"
+)
 
 // Samples adds the feature's pages in each of their states.
 func Samples(s *sampler.Sampler) {
 	sampleHall(s)
-	sampleClosed(s)
+	s.Put("closed-kiosk", search.SampleClosedFrame(s), Kiosk{})
+}
+
+// sampleHall are the pages of the waiting hall.
+func sampleHall(s *sampler.Sampler) {
+	l := s.Lang
+	bare := func(name string, p ui.Page) { s.Put(name, s.Frame(ui.Portal, ""), p) }
+	counter := func(n int) string { return l.T("hall.counter", n) }
+	bare("numbers", Numbers{
+		Called: []Called{{Name: "A018", Counter: counter(3), New: true},
+			{Name: "B007", Counter: counter(1), New: false}, {Name: "A017", Counter: counter(2), New: false},
+			{Name: "C002", Counter: counter(12), New: false}}, Waiting: 14,
+		Renew: Renew{After: 4, To: "/x", Script: HallScript().Path},
+	})
+	bare("numbers-none", Numbers{})
+	lines := []HallLine{
+		{Letter: "A", Name: "Hộ tịch, chứng thực", Value: "0", Waiting: 9, Chosen: true},
+		{Letter: "B", Name: "Đất đai, xây dựng và môi trường", Value: "1", Waiting: 1, Chosen: false},
+		{Letter: "C", Name: "Lao động, thương binh và xã hội", Value: "2", Waiting: 0, Chosen: true},
+	}
+	bare("kiosk", Kiosk{Form: ui.Form{Once: "h1"}, Lines: lines})
+	bare("kiosk-one", Kiosk{
+		Form: ui.Form{Once: "h1"}, Lines: []HallLine{
+			{Letter: "A", Name: l.T("hall.all"), Value: "0", Waiting: 1, Chosen: true},
+		},
+	})
+	bare("kiosk-full", Kiosk{
+		Form: ui.Form{Once: "h1", Problems: []ui.Problem{{Field: "", Text: l.T("fault.hall_full")}}}, Lines: lines,
+	})
+	qr, err := ui.NewQR("https://vinh-luong.khanhhoa.example.vn/vi/hall/numbers/A021")
+	if err != nil {
+		panic(err) // it fits
+	}
+	paper := Number{
+		Name: "A021", Line: lines[0].Name, Taken: s.Now, State: l.N("hall.ahead", 4), Wait: l.T("hall.wait", "25"),
+		QR: &qr, Print: true, Renew: Renew{After: 8, To: "/x", Script: HallScript().Path},
+	}
+	bare("number", paper)
+	bare("number-phone", Number{Name: "A021", Taken: s.Now, State: l.T("hall.come", counter(3))})
+	call := Caller{
+		Form: ui.Form{Once: "h2"}, Lines: lines, Waiting: 9, Now: "A018", Missed: []string{"A011", "C001"},
+		Settings: "?counter=3", Setup: "/x",
+		Counter: ui.Field{
+			Name: "counter", Label: l.T("hall.this_counter"), Kind: ui.NumberField, Value: "3", Width: "s",
+		},
+		Number: ui.Field{
+			Name: "call", Label: l.T("hall.which"), Hint: l.T("hall.which_hint"), Kind: ui.TextField, Width: "s",
+		},
+	}
+	s.AddDesk("caller", call)
+	call.Lines, call.Now, call.Missed, call.Setup, call.Waiting = lines[:1], "", nil, "", 0
+	call.Problems = []ui.Problem{{Field: "call", Text: l.T("fault.ticket")}}
+	call.Number = call.Number.With(call.Problems)
+	s.AddDesk("caller-wrong", call)
+	call.Form, call.Begin, call.Settings, call.Counter.Value = ui.Form{Once: "h3"}, l.T("hall.begin", 40), "", ""
+	s.AddDesk("caller-new", call)
 }

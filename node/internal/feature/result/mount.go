@@ -13,7 +13,7 @@ import (
 	"motcua/node/internal/ui"
 )
 
-// Mount mounts the way of a result: its draft, review, signature and number, or its entry in a register.
+// Mount mounts the making of a result: its draft, review, signature and number, or its entry in a register.
 func Mount(h *site.Host, inSearch *search.Feature, atDesk *desk.Feature) {
 	o, q := h.Office, &h.Office.Proposals
 	entries := &entryPages{registry: &o.Registry, drafts: q.Drafts, outages: &o.Outages}

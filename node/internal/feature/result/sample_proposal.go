@@ -46,9 +46,9 @@ func sampleProposals(s *sampler.Sampler) {
 	typed := url.Values{"outcome": {"approved"}, "title": {"Quyết định"}, "source": {"template"}}
 	faults := []ui.Problem{{Field: "number", Text: l.T("proposal.need_number")}}
 	p := Proposal{
-		Form: ui.Form{Once: "once", Problems: faults}, Bar: sampler.SampleBar(s, dossier.StatusProcessing, false),
+		Form: ui.Form{Once: "once", Problems: faults}, Bar: sampler.Bar(s, dossier.StatusProcessing, false),
 		Heading: l.T("proposal.draft"),
-		Back:    at, Stage: back, Groups: sampler.SampleGroups(s), Warnings: []string{l.T("proposal.doubt.person")},
+		Back:    at, Stage: back, Groups: sampler.Groups(s), Warnings: []string{l.T("proposal.doubt.person")},
 		PDF: at + "/pdf", Source: at + "/source", Links: []ui.Link{{URL: at, Label: l.T("proposal.queue")}},
 		Forms: []ProposalForm{{
 			Action: at, Fields: ui.Beside(ProposalFields(l, typed, sources), faults),

@@ -8,6 +8,21 @@ import (
 	"motcua/node/internal/ui/sampler"
 )
 
+func sampleDecision(s *sampler.Sampler) {
+	l, decide := s.Lang, desk.SampleAct(s)
+	decide.Heading, decide.Button, decide.Upload, decide.Fields = l.T("act.decide"), l.T("act.decide_do"), true,
+		ui.DecideFields(l, "", "")
+	decide.Fields = append(decide.Fields, ResultFileField(l))
+	s.AddDesk("act-decide", decide)
+	sampleSigning(s, decide)
+	decide.Problems = []ui.Problem{
+		{Field: "outcome", Text: l.T("fault.outcome")}, {Field: "reason", Text: l.T("fault.reason")},
+		{Field: "file", Text: l.T("fault.file_type")},
+	}
+	decide.Fields = ui.Beside(decide.Fields, decide.Problems)
+	s.AddDesk("act-decide-wrong", decide)
+}
+
 // sampleSigning is the page on which a result is signed.
 func sampleSigning(s *sampler.Sampler, decide desk.Do) {
 	decide.Fields = append(ui.DecideFields(s.Lang, "approved", ""),

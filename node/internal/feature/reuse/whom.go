@@ -38,7 +38,7 @@ type WhomPages struct {
 	Recent recentFinds
 }
 
-// The answers to "for whom?" beside mandates, relations and earlier dossiers.
+// ForMe and ForAnother answer "for whom?", beside mandates, relations and earlier dossiers.
 const ForMe, ForAnother = "me", "another"
 
 // question asks for whom a procedure is begun.

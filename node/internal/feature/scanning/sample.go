@@ -22,7 +22,7 @@ func Samples(s *sampler.Sampler) {
 		Name: "paper", Label: l.T("scan.requirement"), Kind: ui.SelectField, Options: []ui.Option{{Label: kind}},
 	}
 	p := Scan{
-		Form: form, Bar: sampler.SampleBar(s, dossier.StatusAccepted, false), Back: "/x", Action: "/x",
+		Form: form, Bar: sampler.Bar(s, dossier.StatusAccepted, false), Back: "/x", Action: "/x",
 		Folder: ScanFolder{Note: l.T("scan.no_folder")}, File: ui.Field{Name: "file", Label: l.T("scan.file")},
 		Fields: []ui.Field{paper, {Name: "number", Label: l.T("scan.number"), Optional: true}},
 		More:   []ui.Field{{Name: "until", Label: l.T("scan.until"), Kind: ui.DateField, Optional: true}},

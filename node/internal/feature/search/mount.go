@@ -14,12 +14,12 @@ type Feature struct {
 	Guides *GuidePages
 }
 
-// Slots are the places that later features fill.
+// Slots are the places on the catalogue's pages that later features fill.
 type Slots struct {
 	Procedure site.Slot[ProcedureSlot]
 }
 
-// ProcedureSlot is the page of a procedure. It is kept for all visitors, so it must not depend on who asks.
+// ProcedureSlot is the page of a procedure. It is cached for all visitors, so it must not depend on who asks.
 type ProcedureSlot struct {
 	Procedure directory.Procedure
 	Page      *Procedure

@@ -9,9 +9,10 @@ import (
 
 // Samples adds the feature's pages in each of their states.
 func Samples(s *sampler.Sampler) {
+	sampleClosed(s)
 	l := s.Lang
 	home := Home{
-		Common: sampler.SampleServices(s), Fields: []Subject{
+		Common: sampler.Services(s), Fields: []Subject{
 			{ID: "ht", Name: s.Say("Hộ tịch", "Civil status"), Count: 12},
 			{ID: "dd", Name: s.Say("Đất đai", "Land"), Count: 9},
 			{ID: "btxh", Name: s.Say("Bảo trợ xã hội", "Social protection"), Count: 7},
@@ -27,7 +28,7 @@ func Samples(s *sampler.Sampler) {
 		{Value: "ht", Label: s.Say("Hộ tịch", "Civil status")}, {Value: "dd", Label: s.Say("Đất đai", "Land"), Chosen: true},
 	}
 	s.Add("search", "Nguyễn Văn Hải", Search{
-		Query: "so do", Fields: fields, Hits: sampler.SampleServices(s), Total: 45, More: "/" + string(l) +
+		Query: "so do", Fields: fields, Hits: sampler.Services(s), Total: 45, More: "/" + string(l) +
 			"/search?q=so+do&from=20",
 	})
 	long := []ui.Problem{{Field: "", Text: l.N("fault.too_long", 12, l.T("search.words"))}}
@@ -73,8 +74,8 @@ func sampleProcedure(s *sampler.Sampler) Procedure {
 		Code: "1.010803", Name: s.Say("Trợ cấp thờ cúng liệt sĩ", "Worship allowance for martyrs"),
 		Field: s.Say("Người có công", "Merits"),
 		Where: s.Say("Cấp xã", "Commune"), Limit: directory.Limit{Amount: 15, Unit: directory.WorkingDay},
-		Today: sampler.SampleDue(s, false), Who: s.Lang.T("subject.citizen"),
-		Blank: sampler.SampleFormPrint(s, "formprint.blank"),
+		Today: sampler.Due(s, false), Who: s.Lang.T("subject.citizen"),
+		Blank: sampler.FormPrint(s, "formprint.blank"),
 		Conditions: s.Say("Người được ủy quyền thờ cúng liệt sĩ không còn thân nhân hưởng trợ cấp hằng tháng.",
 			"The person entrusted with the worship of a martyr who has no relative drawing a monthly allowance."),
 		Papers: []Paper{
@@ -95,4 +96,24 @@ func sampleProcedure(s *sampler.Sampler) Procedure {
 		},
 		Version: 3, Decision: "QĐ 1131/QĐ-UBND", From: "2024-07-01",
 	}
+}
+
+// SampleClosedFrame is the frame of an office that has closed and has a successor.
+func SampleClosedFrame(s *sampler.Sampler) ui.Frame {
+	f := s.Frame(ui.Portal, "")
+	next := ui.Successor{
+		Name:    s.Say("Ủy ban nhân dân phường Bắc Nha Trang", "People’s Committee of Bắc Nha Trang Ward"),
+		Address: "Đường 2 Tháng 4, Nha Trang", Phone: "0258 372 7002", Portal: "/x",
+	}
+	f.Office.Phone, f.Office.Address, f.Office.Hours = "", "", ""
+	f.Office.Closed = &ui.Closed{Name: f.Office.Name, Since: "2026-11-01", Successors: []ui.Successor{next}}
+	return f
+}
+
+// sampleClosed shows the home page of an office that has closed.
+func sampleClosed(s *sampler.Sampler) {
+	f := SampleClosedFrame(s)
+	s.Put("closed-home", f, Home{Common: sampler.Services(s)})
+	f.Office.Closed = &ui.Closed{Name: f.Office.Name, Since: "2026-11-01"}
+	s.Put("closed-for-good", f, Home{Common: sampler.Services(s)})
 }

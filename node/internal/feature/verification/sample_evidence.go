@@ -8,6 +8,7 @@ import (
 	"motcua/node/act"
 	"motcua/node/dossier"
 	"motcua/node/evidence"
+	"motcua/node/internal/feature/desk"
 	"motcua/node/internal/ui"
 	"motcua/node/internal/ui/sampler"
 )
@@ -16,6 +17,7 @@ const sampleFingerprint = "3f1e27b1-3ba30872-123e8881-87f4eed8-533091c6-ddb1ab10
 
 // Samples adds the feature's pages in each of their states.
 func Samples(s *sampler.Sampler) {
+	sampleSigned(s, desk.SampleLateDossier(s))
 	p := Verify{Form: ui.Form{Once: "k1"}, Fields: VerifyFields(s.Lang), Fingerprint: sampleFingerprint}
 	s.Add("verify", "", p)
 	wrong := p

@@ -13,15 +13,19 @@ import (
 	"motcua/node/text"
 )
 
-func SampleContacts(s *Sampler) []ui.Office { return []ui.Office{s.Frame(ui.Portal, "").Office} }
+// Contacts lists the sample office.
+func Contacts(s *Sampler) []ui.Office { return []ui.Office{s.Frame(ui.Portal, "").Office} }
 
-const SampleCounterCode = "H32.22327-261123-0007"
+// CounterCode is the code of a sample dossier.
+const CounterCode = "H32.22327-261123-0007"
 
-func SampleTypedLine(s *Sampler, name, label, value string) ui.Field {
+// TypedLine is a text field with a value.
+func TypedLine(s *Sampler, name, label, value string) ui.Field {
 	return ui.Field{Name: name, Label: s.Lang.T(label), Kind: ui.TextField, Value: value}
 }
 
-func SampleCounts(s *Sampler, busy bool) []ui.Count {
+// Counts are the numbers at the top of an officer's first page.
+func Counts(s *Sampler, busy bool) []ui.Count {
 	out := []ui.Count{
 		{Label: s.Lang.T("today.new"), URL: "/x", N: 4, Alarm: false}, {Label: s.Lang.T("today.requests"), URL: "/x", N: 1,
 			Alarm: false}, {Label: s.Lang.T("today.work"), URL: "/x", N: 27, Alarm: false},
@@ -37,16 +41,18 @@ func SampleCounts(s *Sampler, busy bool) []ui.Count {
 	return out
 }
 
-func SampleBar(s *Sampler, status dossier.Status, late bool) ui.Bar {
-	due := SampleDue(s, late).At
+// Bar heads the pages of a dossier in a status.
+func Bar(s *Sampler, status dossier.Status, late bool) ui.Bar {
+	due := Due(s, late).At
 	return ui.Bar{
-		Heading: s.Lang.T("label.dossier"), Code: "H32.22327-261120-0007", Procedure: SampleDraft(s).Procedure,
+		Heading: s.Lang.T("label.dossier"), Code: "H32.22327-261120-0007", Procedure: Draft(s).Procedure,
 		Applicant: "Nguyễn Văn Hải",
-		Detail:    "0905 123 456", Tag: SampleTag(s, status), Due: due, Left: s.Lang.Left(due, s.Now), Late: late,
+		Detail:    "0905 123 456", Tag: Tag(s, status), Due: due, Left: s.Lang.Left(due, s.Now), Late: late,
 	}
 }
 
-func SampleGiro(s *Sampler, l text.Lang) *ui.Giro {
+// Giro is the details of a bank transfer.
+func Giro(s *Sampler, l text.Lang) *ui.Giro {
 	qr, err := ui.NewQR(
 		"00020101021238540010A00000072701240006970436011001234567890208QRIBFTTA530370454061500005802VN62210817LP HS " +
 			"261123 0001630425AB")
@@ -60,14 +66,16 @@ func SampleGiro(s *Sampler, l text.Lang) *ui.Giro {
 	}}
 }
 
-func SampleDraft(s *Sampler) ui.Draft {
+// Draft heads the pages of a draft.
+func Draft(s *Sampler) ui.Draft {
 	return ui.Draft{
 		ID: "d5k2m9", Procedure: s.Say("Trợ cấp thờ cúng liệt sĩ", "Worship allowance for martyrs"),
 		Office: s.Say("UBND xã Vĩnh Lương", "Vĩnh Lương Commune"), Code: "N4K7-Q2MX-8RTD",
 	}
 }
 
-func SampleSlots(s *Sampler, full bool) []ui.Slot {
+// Slots are the papers of a procedure.
+func Slots(s *Sampler, full bool) []ui.Slot {
 	slots := []ui.Slot{
 		{ID: "application", Name: s.Say("Đơn đề nghị (Mẫu số 18)", "Application (form 18)"),
 			Count: s.Lang.N("paper.originals", 1), Files: []ui.Download{{
@@ -94,7 +102,8 @@ func SampleSlots(s *Sampler, full bool) []ui.Slot {
 	return slots
 }
 
-func SampleApplicant(s *Sampler, l text.Lang) []ui.Row {
+// Applicant is the details of a person.
+func Applicant(s *Sampler, l text.Lang) []ui.Row {
 	return []ui.Row{
 		{Label: l.T("register.name"), Value: "Nguyễn Văn Hải"},
 		{Label: l.T("register.identity"), Value: "056185000123"}, {Label: l.T("register.phone"),
@@ -102,9 +111,10 @@ func SampleApplicant(s *Sampler, l text.Lang) []ui.Row {
 	}
 }
 
-func SampleGroups(s *Sampler) []ui.Group {
+// Groups are the details and answers of a dossier.
+func Groups(s *Sampler) []ui.Group {
 	return []ui.Group{
-		{Title: s.Lang.T("check.applicant"), Rows: SampleApplicant(s, s.Lang)},
+		{Title: s.Lang.T("check.applicant"), Rows: Applicant(s, s.Lang)},
 		{Title: s.Lang.T("tasks.form"), Change: "/x/form",
 			Rows: []ui.Row{
 				{Label: s.Say("Họ và tên liệt sĩ", "Name of the martyr"), Value: "Nguyễn Văn Đạt"},
@@ -114,7 +124,8 @@ func SampleGroups(s *Sampler) []ui.Group {
 	}
 }
 
-func SampleSteps(s *Sampler) []ui.Step {
+// Steps are the progress of a dossier.
+func Steps(s *Sampler) []ui.Step {
 	root, district := s.Say("UBND xã Vĩnh Lương", "Vĩnh Lương Commune"),
 		s.Say("UBND thành phố Nha Trang", "Nha Trang City")
 	return []ui.Step{
@@ -129,19 +140,20 @@ func SampleSteps(s *Sampler) []ui.Step {
 	}
 }
 
-// SampleFormPrint offers a form that two people sign.
-func SampleFormPrint(s *Sampler, label string) *ui.Print {
+// FormPrint offers a form that two people sign.
+func FormPrint(s *Sampler, label string) *ui.Print {
 	who := s.Say("Lê Thị Hoa (Bên nữ); Nguyễn Văn Hải (Bên nam)", "Lê Thị Hoa (The woman); Nguyễn Văn Hải (The man)")
 	return &ui.Print{Label: s.Lang.T(label), Hint: s.Lang.T("formprint.must_sign", who), A4: "/x"}
 }
 
-func SamplePrint(s *Sampler, k letter.Kind) ui.Print {
+// Print offers a sheet of a kind.
+func Print(s *Sampler, k letter.Kind) ui.Print {
 	at := "/x/" + string(k)
 	return ui.Print{Label: s.Lang.T("letter." + string(k)), A4: at, Roll: at + "?paper=80", Page: at + "/page"}
 }
 
-// SampleLiaison has a clock that stands, results that come one by one, and questions in each state.
-func SampleLiaison(s *Sampler) ui.Liaison {
+// Liaison has a clock that stands, results that come one by one, and questions in each state.
+func Liaison(s *Sampler) ui.Liaison {
 	l := s.Lang
 	return ui.Liaison{
 		Notices: []ui.LiaisonNotice{{
@@ -160,7 +172,8 @@ func SampleLiaison(s *Sampler) ui.Liaison {
 	}
 }
 
-func SampleServices(s *Sampler) []ui.Service {
+// Services are procedures in a list.
+func Services(s *Sampler) []ui.Service {
 	names := []directory.Text{
 		{VI: "Đăng ký khai sinh", EN: "Birth registration"},
 		{VI: "Trợ cấp thờ cúng liệt sĩ", EN: "Worship allowance for martyrs"},
@@ -181,7 +194,8 @@ func SampleServices(s *Sampler) []ui.Service {
 	return out
 }
 
-func SampleDue(s *Sampler, late bool) *ui.Due {
+// Due is a due date with its explanation.
+func Due(s *Sampler, late bool) *ui.Due {
 	at := time.Date(2026, 12, 9, 9, 12, 0, 0, directory.Zone)
 	if late {
 		at = s.Now.Add(-49 * time.Hour)
@@ -194,5 +208,5 @@ func SampleDue(s *Sampler, late bool) *ui.Due {
 	}}
 }
 
-// SampleTag is the tag of a state.
-func SampleTag(s *Sampler, st dossier.Status) ui.Tag { return ui.StateTag(s.Lang, st) }
+// Tag is the tag of a state.
+func Tag(s *Sampler, st dossier.Status) ui.Tag { return ui.StateTag(s.Lang, st) }

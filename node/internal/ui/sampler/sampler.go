@@ -24,6 +24,7 @@ type Sampler struct {
 	All  []Sample
 }
 
+// Frame returns the frame of the sample office; user may be empty.
 func (s *Sampler) Frame(site ui.Site, user string) ui.Frame {
 	f := ui.Frame{
 		Lang: s.Lang, Site: site, Path: "/sample", Province: s.Say("tỉnh Khánh Hòa", "Khánh Hòa Province"),
@@ -45,6 +46,7 @@ func (s *Sampler) Say(vi, en string) string { return directory.Text{VI: vi, EN: 
 // Add keeps a page of the portal; who is signed in may be empty.
 func (s *Sampler) Add(name, user string, p ui.Page) { s.Put(name, s.Frame(ui.Portal, user), p) }
 
+// AddDesk keeps a page of the desk.
 func (s *Sampler) AddDesk(name string, p ui.Page) {
 	s.Put(name, s.Frame(ui.Desk, "Trần Thị Bích Ngọc"), p)
 }
@@ -63,6 +65,7 @@ func (s *Sampler) Revoked(name string, p ui.Page) {
 	s.Put(name, f, p)
 }
 
+// Put keeps a page with its own frame.
 func (s *Sampler) Put(name string, f ui.Frame, p ui.Page) {
 	s.All = append(s.All, Sample{string(s.Lang) + "-" + name, f, p})
 }
@@ -74,4 +77,5 @@ func (s *Sampler) Mute(name string, p ui.Page) {
 	s.Put(name+"-mute", f, p)
 }
 
+// Long repeats words, to show how a long text wraps.
 func (s *Sampler) Long(words string) string { return strings.TrimSpace(strings.Repeat(words+" ", 12)) }

@@ -1,6 +1,8 @@
 package account
 
 import (
+	"strings"
+
 	"motcua/node/internal/ui"
 	"motcua/node/text"
 )
@@ -27,3 +29,11 @@ type SignIn struct {
 
 func (SignIn) PageFile() string             { return "signin" }
 func (SignIn) PageTitle(l text.Lang) string { return l.T("sign_in.title") }
+
+// Files tells whether the sign-in leads on to a filing, for which nobody needs an account.
+func (p SignIn) Files() bool {
+	path, _, _ := strings.Cut(p.Next, "?")
+	return strings.HasSuffix(path, "/start") || strings.HasSuffix(path, "/open/file")
+}
+
+func (p SignIn) PageKey() *ui.KeyAsk { return p.Key }

@@ -21,7 +21,7 @@ import (
 type draftRequest struct {
 	stewardRequest
 	draft    *centre.Draft
-	at       string // its path below provincePath
+	at       string // its path below site.ProvincePath
 	returned directory.Proposal
 }
 
@@ -50,7 +50,7 @@ func withDraft(serve func(draftRequest) error) func(stewardRequest) error {
 type draftForm struct {
 	ui.Board
 	title, button, command string
-	names                  string // see stewardCall.fields
+	names                  string // see stewardRequest.fields
 	values                 url.Values
 	lists                  optionLists
 	// exact is set where the form means something else once another tab has changed the draft.

@@ -1,11 +1,10 @@
-package counter
+package portal
 
 import (
 	"net/url"
 
 	"motcua/directory"
 	"motcua/node/form"
-	"motcua/node/internal/feature/portal"
 	"motcua/node/internal/formpage"
 	"motcua/node/internal/ui"
 	"motcua/node/internal/ui/sampler"
@@ -22,34 +21,40 @@ const nestedForm = `{"type": "object", "additionalProperties": false, "required"
 	"items": {"oneOf": [{"const": "register", "title": "Đăng ký"}, {"const": "copy", "title": "Cấp bản sao"}]}},
 "payout": {"$ref": "#/$defs/payout", "x-order": 4}}}`
 
-// sampleForms shows a form with groups and rows: empty and wrong at the portal, and in columns at the counter.
-func sampleForms(s *sampler.Sampler) {
+func nestedWidget(s *sampler.Sampler) formpage.Widget {
 	schema, err := directory.WithBlocks([]byte(nestedForm))
 	f, errForm := form.Compile(schema)
 	if err != nil || errForm != nil {
 		panic("sample: the nested form does not compile")
 	}
-	const name = "Nguyễn Thị Hồng"
-	w := formpage.Widget{Lang: s.Lang, Form: f, Search: "/x/"}
-	s.Add("questions-nested", name, portal.Questions{
-		Form: ui.Form{Once: "q1"}, Draft: sampler.SampleDraft(s), Fields: []ui.Field{w.Field()},
-	})
+	return formpage.Widget{Lang: s.Lang, Form: f, Search: "/x/"}
+}
+
+// SampleWrongAnswers is a form with groups and rows that was filled in wrongly, and its problems.
+func SampleWrongAnswers(s *sampler.Sampler) (formpage.Widget, ui.Form) {
+	w := nestedWidget(s)
 	w.Posted = url.Values{
 		"seat.commune": {"vinh hai"}, "lines.1.name": {"Bán phở"}, "lines.2.name": {"Bán cà phê, nước"},
 		"asks": {"copy"}, "payout.way": {"account"},
 	}
-	w.Values = f.Posted(w.Posted)
+	w.Values = w.Form.Posted(w.Posted)
 	wrong := ui.Form{Once: "q1"}
-	_, problems := f.Decode(w.Posted)
+	_, problems := w.Form.Decode(w.Posted)
 	for _, p := range problems {
 		wrong.Problems = append(wrong.Problems, ui.Problem{Field: p.Field, Text: p.Message.In(string(s.Lang))})
 	}
-	s.Add("questions-nested-wrong", name, portal.Questions{
-		Form: wrong, Draft: sampler.SampleDraft(s), Fields: []ui.Field{w.Field().With(wrong.Problems)},
+	return w, wrong
+}
+
+// sampleForms shows a form with groups and rows, empty and wrong.
+func sampleForms(s *sampler.Sampler) {
+	const name = "Nguyễn Thị Hồng"
+	w := nestedWidget(s)
+	s.Add("questions-nested", name, Questions{
+		Form: ui.Form{Once: "q1"}, Draft: sampler.Draft(s), Fields: []ui.Field{w.Field()},
 	})
-	w.Dense = true
-	s.AddDesk("counter-nested", Counter{
-		Growing: ui.Growing{Form: wrong, Button: s.Lang.T("counter.next")},
-		Parts:   []ui.Part{{Title: s.Lang.T("counter.form"), Fields: []ui.Field{w.Field().With(wrong.Problems)}}},
+	w, wrong := SampleWrongAnswers(s)
+	s.Add("questions-nested-wrong", name, Questions{
+		Form: wrong, Draft: sampler.Draft(s), Fields: []ui.Field{w.Field().With(wrong.Problems)},
 	})
 }

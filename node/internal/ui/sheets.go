@@ -8,3 +8,9 @@ type FileStanding struct {
 	Warning string // why it is void, or was not checked
 	Proof   string // the address of a result's slim proof, "" for none
 }
+
+// Print offers a sheet by its addresses: as PDF for A4, and for a roll and as a page where it has those.
+type Print struct {
+	Label, Hint    string
+	A4, Roll, Page string
+}

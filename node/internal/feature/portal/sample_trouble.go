@@ -14,7 +14,7 @@ func sampleMutes(s *sampler.Sampler) {
 	s.Mute("search-none", search.Search{Query: "xyz"})
 	s.Mute("confirmation",
 		Confirmation{
-			Code: "N4K7-Q2MX-8RTD", Procedure: sampler.SampleDraft(s).Procedure, Office: sampler.SampleDraft(s).Office,
+			Code: "N4K7-Q2MX-8RTD", Procedure: sampler.Draft(s).Procedure, Office: sampler.Draft(s).Office,
 			At: s.Now, Local: true,
 			Fee: false, Contacts: nil, Complain: "",
 		})

@@ -7,7 +7,7 @@ import (
 )
 
 func sampleGuides(s *sampler.Sampler) {
-	l, all := s.Lang, sampler.SampleServices(s)
+	l, all := s.Lang, sampler.Services(s)
 	name := s.Say("Có người thân qua đời", "Somebody has died")
 	events := []search.LifeEvent{
 		{ID: "birth", Name: s.Say("Gia đình có em bé", "A child is born")}, {ID: "death", Name: name},

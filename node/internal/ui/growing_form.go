@@ -5,12 +5,6 @@ import "slices"
 // CounterScript sends the counter's forms without leaving their page.
 func CounterScript() Style { return ScriptNamed("counter") }
 
-// Asks tells whether a page's script asks this server.
-func Asks(p Page) bool {
-	_, ok := p.(interface{ Script() string })
-	return ok
-}
-
 // Growing is a form of the counter. It comes back with what the office has looked up, until it is complete.
 type Growing struct {
 	Form

@@ -13,3 +13,6 @@ type Fee struct {
 	Amount     uint64 // đồng
 	ByRule     bool
 }
+
+// Matter is something that another authority does.
+type Matter struct{ Name, Whose string }

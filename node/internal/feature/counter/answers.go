@@ -16,7 +16,8 @@ import (
 	"motcua/node/persons"
 )
 
-// Beside the answers, a counter's form holds what was filled in for the officer, and a tick that keeps it.
+// filledControl and KeepControl name two fields beside the answers: what was filled in for the officer, and the tick
+// that keeps it.
 const filledControl, KeepControl = payment.FormPrefix + "_filled", payment.FormPrefix + "_keep"
 
 // askAnswers offers the procedure's own form. Only an assisted filing needs it: others bring it on paper. What the

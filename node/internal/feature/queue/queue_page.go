@@ -82,3 +82,6 @@ type Caller struct {
 
 func (Caller) PageFile() string             { return "caller" }
 func (Caller) PageTitle(l text.Lang) string { return l.T("hall.title") }
+
+// HallScript is the script that renews the screens of the waiting hall.
+func HallScript() ui.Style { return ui.ScriptNamed("hall") }

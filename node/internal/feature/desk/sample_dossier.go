@@ -1,0 +1,80 @@
+package desk
+
+import (
+	"motcua/node/dossier"
+	"motcua/node/internal/ui"
+	"motcua/node/internal/ui/sampler"
+	"motcua/node/letter"
+	"motcua/node/sheet"
+)
+
+func waitingDossier(s *sampler.Sampler) DeskDossier {
+	l := s.Lang
+	return DeskDossier{
+		Bar: sampler.Bar(s, dossier.StatusWaiting, false), Steps: sampler.Steps(s),
+		Groups: sampler.Groups(s)[:1], Slots: sampler.Slots(s, true),
+		History: sampler.Steps(s)[:2], Evidence: "/vi/desk/evidence/4f1c22", Chain: "9f31c0a2",
+		Due: sampler.Due(s, false), Prints: []ui.Print{sampler.Print(s, letter.Receipt)}, Pending: []string{
+			l.T("case.pending_line", l.T("parcel.request"), l.Time(s.Now)),
+		},
+		Acts: []ui.Act{
+			{Label: l.T("act.step"),
+				Why: s.Say("Đang chờ cơ quan phối hợp báo kết quả.", "Waiting for the answer of the other office.")},
+			{Label: l.T("act.return"),
+				Why: s.Say("Phải hoàn thành các bước trước đã.", "The steps before this must be finished first.")},
+		},
+	}
+}
+
+// SampleLateDossier is the page of a dossier that is overdue.
+func SampleLateDossier(s *sampler.Sampler) DeskDossier {
+	l, p := s.Lang, waitingDossier(s)
+	p.Bar, p.Acts = sampler.Bar(s, dossier.StatusProcessing, true), []ui.Act{
+		{Label: l.T("act.forward"), URL: "/x/forward", Why: "", Main: true, Rare: false},
+		{Label: l.T("act.step"), URL: "", Why: s.Say("Bước này do cơ quan khác thực hiện. Hãy chuyển hồ sơ.",
+			"This step belongs to another office. Forward the dossier."), Main: false, Rare: false},
+	}
+	p.Due, p.Pending = sampler.Due(s, true), nil
+	return p
+}
+
+func sampleDossier(s *sampler.Sampler) {
+	l, p := s.Lang, waitingDossier(s)
+	s.AddDesk("case-waiting", p)
+	shared := p
+	shared.Liaison = sampler.Liaison(s)
+	s.AddDesk("case-liaison", shared)
+	p = SampleLateDossier(s)
+	f := s.Frame(ui.Desk, "Lê Quang Minh")
+	f.Notice = l.T("notice.step")
+	s.Put("case-late", f, p)
+	SampleTeamwork(s, p)
+	p.Forgotten = []string{l.T("forgotten.acts"), l.T("forgotten.code", "N4K7-Q2MX-8RTD")}
+	p.Forked, p.EndedAt = true, l.T("case.ended_at", s.Say("UBND phường Vĩnh Hòa", "Vĩnh Hòa Ward"))
+	p.Acts, p.Reason, p.Results = nil, s.Long(s.Say("Không đủ điều kiện.", "The conditions are not met.")),
+		[]ui.Download{{
+			File: sheet.File{Name: "thong-bao.pdf", Size: 10_000},
+			Type: "PDF", URL: "/x",
+		}}
+	p.Bar = sampler.Bar(s, dossier.StatusReturned, false)
+	s.AddDesk("case-ended", p)
+}
+
+// SampleAct is the form of an act before its own fields are added.
+func SampleAct(s *sampler.Sampler) Do {
+	return Do{
+		Form: ui.Form{Once: "x1"}, Bar: sampler.Bar(s, dossier.StatusProcessing, false), Back: "/x", Action: "/x",
+	}
+}
+
+func sampleActs(s *sampler.Sampler) {
+	l, do := s.Lang, SampleAct(s)
+	forward := do
+	forward.Heading, forward.Button, forward.Text, forward.Fields = l.T("act.forward"), l.T("act.forward_do"),
+		l.T("act.forward_text", s.Say("UBND thành phố Nha Trang", "Nha Trang City")), []ui.Field{ui.NoteField(l, "")}
+	s.AddDesk("act-forward", forward)
+	back := do
+	back.Heading, back.Button, back.Text, back.Fields = l.T("act.return"), l.T("act.return_do"),
+		l.T("act.return_text"), []ui.Field{ui.MethodField(l, "desk"), ui.NoteField(l, "")}
+	s.AddDesk("act-return", back)
+}

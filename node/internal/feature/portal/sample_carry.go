@@ -1,0 +1,60 @@
+package portal
+
+import (
+	"slices"
+	"strings"
+
+	"motcua/node/dossier"
+	"motcua/node/internal/feature/account"
+	"motcua/node/internal/ui"
+	"motcua/node/internal/ui/sampler"
+)
+
+func sampleCarrying(s *sampler.Sampler) {
+	l, d := s.Lang, sampler.Draft(s)
+	guest := s.Frame(ui.Portal, "Nguyễn Văn Hải")
+	guest.Guest = true
+	SampleCarryForm(s, "guest", s.Frame(ui.Portal, ""), GuestDetails(l, nil, "/x"),
+		ui.Problem{Field: "phone", Text: l.T("fault.phone")})
+	SampleCarryForm(s, "open", s.Frame(ui.Portal, ""), OpenByCode(l, "", ""),
+		ui.Problem{Field: "code", Text: l.T("open.bad_code")})
+	SampleCarryForm(s, "confirm", s.Frame(ui.Portal, ""), OpenConfirm(l, d.Code, nil),
+		ui.Problem{Field: "", Text: l.T("open.wrong")})
+	SampleCarryForm(s, "file", guest, ui.OpenFile(l), ui.Problem{Field: "file", Text: l.T("open.unreadable")})
+	s.Add("carry-sign-in", "", account.SignIn{
+		Form: ui.Form{Once: "g2"}, Next: "/x/start", Fields: ui.SignInFields(l, ""),
+	})
+	qr, err := ui.NewQR(strings.Repeat("0018079", 200)) // the longest
+	if err != nil {
+		panic(err)
+	}
+	s.Put("carry-code", guest, Carry{Draft: d, Code: d.Code, Phone: "0905123456", QR: qr})
+	s.Put("carry-list", guest, Dossiers{Away: []Away{
+		{Begun: Begun{ID: d.ID, Procedure: d.Procedure, Office: d.Office, At: s.Now}, Holder: "H32.568", Once: "g3"},
+		{Begun: Begun{Office: d.Office}},
+	}})
+	sent := Dossier{
+		Code: d.Code, Procedure: d.Procedure, Root: d.Office, Submitted: s.Now, AsOf: s.Now, Fresh: true,
+		Standing: l.State(dossier.StatusSubmitted), Contacts: sampler.Contacts(s),
+		Onward: Onward{Once: "g4", Correct: true},
+	}
+	s.Put("carry-correctable", guest, sent)
+	sent.Standing, sent.Onward = l.State(dossier.StatusRefused), Onward{Once: "g4", Again: true, Failed: true}
+	s.Put("carry-again", guest, sent)
+	d.Reply = d.Code
+	s.Put("carry-partly", guest, Check{
+		Form: ui.Form{Once: "g5"}, Draft: d, Ready: true, Why: new(LackField(l, "")),
+		Warnings: []string{l.T("reply.left", l.T("tasks.form"))},
+	})
+	d.Corrects = true
+	s.Put("carry-correction", guest, Check{Draft: d})
+}
+
+// SampleCarryForm adds a form that carries a draft elsewhere: once empty, once with a problem.
+func SampleCarryForm(s *sampler.Sampler, name string, f ui.Frame, p ui.Ask, fault ui.Problem) {
+	p.Once, p.Action = "g1", "/x"
+	s.Put("carry-"+name, f, p)
+	p.Problems = []ui.Problem{fault}
+	p.Fields = ui.Beside(slices.Clone(p.Fields), p.Problems)
+	s.Put("carry-"+name+"-wrong", f, p)
+}

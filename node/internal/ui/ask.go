@@ -1,0 +1,48 @@
+package ui
+
+import (
+	"slices"
+
+	"motcua/node/text"
+)
+
+// Ask is a form of a few fields with a heading: the accounts' small changes.
+type Ask struct {
+	Form
+	Heading, Text, Warning string
+	Button, Back, Action   string
+	Danger                 bool
+	Hidden                 []Row // name and value
+	Fields                 []Field
+	Help                   string
+	Done                   string // what the form before has done
+}
+
+func (Ask) PageFile() string               { return "ask" }
+func (p Ask) PageTitle(l text.Lang) string { return p.Heading }
+
+// KeyAsk is what a security key is asked: options as JSON for the browser, and the name of the ceremony.
+type KeyAsk struct {
+	Options, Ceremony string
+	Make              bool // a new key
+	Passkey           bool // a citizen's, in the place of the password
+	Src               string
+	Label             *Field // of a new key
+	Once              string
+	Action            string
+	Next              string
+	Button            string
+}
+
+// Uploads tells whether the form takes a file.
+func (p Ask) Uploads() bool {
+	return slices.ContainsFunc(p.Fields, func(f Field) bool { return f.Kind == FileField })
+}
+
+// OpenFile asks for the file of a draft.
+func OpenFile(l text.Lang) Ask {
+	return Ask{
+		Heading: l.T("open.file"), Button: l.T("open.do"), Back: "/" + string(l) + "/dossiers",
+		Fields: []Field{{Name: "file", Label: l.T("open.file_label"), Hint: l.T("open.file_hint"), Kind: FileField}},
+	}
+}
