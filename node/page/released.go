@@ -44,8 +44,8 @@ type (
 	Begun          = portal.Begun
 	Bill           = ui.Bill
 	Board          = ui.Board
-	BoardCell      = ui.BoardCell
-	BoardLine      = ui.BoardLine
+	BoardCell      = ui.Cell
+	BoardLine      = ui.TableRow
 	BoardSection   = ui.BoardSection
 	Called         = queue.Called
 	Caller         = queue.Caller
@@ -194,7 +194,7 @@ type (
 	Teamwork       = desk.Teamwork
 	Thumbnail      = scanning.Thumbnail
 	Tile           = ui.Tile
-	TillCell       = ui.TillCell
+	TillCell       = ui.Cell
 	TillForm       = ui.TillForm
 	TillList       = ui.TillList
 	TillPage       = ui.TillPage

@@ -20,7 +20,7 @@ func WantsWorkbook(c *Request) bool {
 	return c.Site != ui.Portal && c.R.Method == http.MethodGet && c.R.URL.Query().Has("xlsx")
 }
 
-// PagedOrWhole is [paged], but a workbook gets all.
+// PagedOrWhole is [Paged], but a workbook gets all.
 func PagedOrWhole[T any](c *Request, below, name string, all []T) ([]T, ui.Pager) {
 	if WantsWorkbook(c) {
 		return all, ui.Pager{}
@@ -53,16 +53,10 @@ func (m *Downloads) ShowOrExport(c *Request, out ui.Docket) error {
 		}
 		return c.Show(out)
 	}
-	rows := make([][]any, len(out.List.Rows))
-	for i, cells := range out.List.Rows {
-		for _, cell := range cells {
-			rows[i] = append(rows[i], strings.TrimSpace(cell.Text+"\n"+cell.Small))
-		}
-	}
-	return m.SendTable(c, out.Heading, out.List.Heads, rows)
+	return m.export(c, out.Heading, out.Table())
 }
 
-// ShowOrExportBoard is showOrExport for a board, each of whose sections has a workbook. "all" means the first.
+// ShowOrExportBoard is ShowOrExport for a board, each of whose sections has a workbook. "all" means the first.
 func (m *Downloads) ShowOrExportBoard(c *Request, name string, out ui.Board) error {
 	if !WantsWorkbook(c) {
 		for i, s := range out.Sections {
@@ -78,15 +72,21 @@ func (m *Downloads) ShowOrExportBoard(c *Request, name string, out ui.Board) err
 		return ErrNotFound
 	}
 	s := out.Sections[at]
-	rows := make([][]any, len(s.Lines))
-	for i, line := range s.Lines {
-		for _, cell := range line.Cells {
+	return m.export(c, cmp.Or(s.Title, name), s.Table())
+}
+
+// export sends a table as a workbook. The small print of a cell is its second line.
+func (m *Downloads) export(c *Request, name string, t ui.Table) error {
+	rows := make([][]any, len(t.Rows))
+	for i, row := range t.Rows {
+		for _, cell := range row.Cells {
 			rows[i] = append(rows[i], strings.TrimSpace(cell.Text+"\n"+cell.Small))
 		}
 	}
-	return m.SendTable(c, cmp.Or(s.Title, name), s.Heads, rows)
+	return m.SendTable(c, name, t.Heads, rows)
 }
 
+// SendTable sends rows of texts or numbers as a workbook.
 func (m *Downloads) SendTable(c *Request, name string, heads []string, rows [][]any) error {
 	b, err := sheet.Table(string(c.Date()), heads, slices.Repeat([]float64{36}, len(heads)), rows)
 	if err != nil {

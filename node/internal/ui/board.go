@@ -28,7 +28,7 @@ type BoardSection struct {
 	ID, Title, Text, Empty string
 	Rows                   []Row
 	Heads                  []string
-	Lines                  []BoardLine
+	Lines                  []TableRow
 	Narrow                 bool   // the table fits a phone as it is
 	Folded                 string // if set, the table opens by a click on these words
 	Links                  []Link // what can be done here
@@ -45,17 +45,9 @@ func (s BoardSection) Uploads() bool {
 	return slices.ContainsFunc(s.Fields, func(f Field) bool { return f.Kind == FileField })
 }
 
-// BoardLine is a line of a table.
-type BoardLine struct {
-	Cells []BoardCell
-	Sum   bool
-}
-
-// BoardCell is a text, perhaps a link, with small print below. A bar beside it shows Part of Whole.
-type BoardCell struct {
-	Text, URL, Small string
-	Late, Code       bool
-	Part, Whole      int
+// Table returns the table of the section.
+func (s BoardSection) Table() Table {
+	return Table{Heads: s.Heads, Rows: s.Lines, Narrow: s.Narrow, Wrap: "div"}
 }
 
 func (Board) PageFile() string             { return "board" }

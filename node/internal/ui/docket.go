@@ -24,5 +24,12 @@ type Docket struct {
 	History                         []Step
 }
 
+// Table returns the table of List, which must not be nil. No column of it holds amounts.
+func (p Docket) Table() Table {
+	t := p.List.Table()
+	t.Amounts, t.Wrap = false, "span"
+	return t
+}
+
 func (Docket) PageFile() string             { return "docket" }
 func (p Docket) PageTitle(text.Lang) string { return p.Heading }

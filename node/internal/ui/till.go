@@ -35,15 +35,27 @@ func (f TillForm) Unfolded() bool {
 type TillList struct {
 	Title, Empty string
 	Heads        []string
-	Rows         [][]TillCell
+	Rows         [][]Cell
 	Notes        []string
 }
 
-// Last is the index of the last column.
-func (t TillList) Last() int { return len(t.Heads) - 1 }
+// Table returns the table of the list. Its links are shown as codes.
+func (t TillList) Table() Table {
+	out := Table{Heads: t.Heads, Amounts: true}
+	for _, cells := range t.Rows {
+		cells = slices.Clone(cells)
+		for i, c := range cells {
+			cells[i].Code = c.Code || c.URL != ""
+		}
+		out.Rows = append(out.Rows, TableRow{Cells: cells})
+	}
+	return out
+}
 
-// TillCell is a text, perhaps a link, with small print below.
-type TillCell struct{ Text, URL, Small string }
+// Last is the index of the last column.
+//
+// Deprecated: No template needs it. It stays for the users of package page.
+func (t TillList) Last() int { return len(t.Heads) - 1 }
 
 func (TillPage) PageFile() string             { return "till" }
 func (p TillPage) PageTitle(text.Lang) string { return p.Heading }

@@ -196,16 +196,16 @@ func (h *colleaguePages) forget(c *site.Request, a directory.Account) error {
 }
 
 func (h *colleaguePages) outcome(c *site.Request, a directory.Account) error {
-	var rows [][]ui.TillCell
+	var rows [][]ui.Cell
 	var made, failed int
 	for _, e := range h.of(c, a) {
-		said := ui.TillCell{Text: c.Lang.T("colleague.known")}
+		said := ui.Cell{Text: c.Lang.T("colleague.known")}
 		if e.Err != nil {
-			said, failed = ui.TillCell{Text: c.Lang.T("colleague.unmade"), Small: unmadeWords(c, e.Err)}, failed+1
+			said, failed = ui.Cell{Text: c.Lang.T("colleague.unmade"), Small: unmadeWords(c, e.Err)}, failed+1
 		} else if !e.Known {
 			said.Text, made = c.Lang.T("colleague.made"), made+1
 		}
-		rows = append(rows, []ui.TillCell{
+		rows = append(rows, []ui.Cell{
 			{Text: e.Account.Name, Small: e.Account.Login}, {Text: h.lookup.Grants(c, grantsHere(c, e.Account))}, said,
 		})
 	}

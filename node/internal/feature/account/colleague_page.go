@@ -71,7 +71,7 @@ func AddColleagues(l text.Lang, roles []directory.Role, fields []ui.Option, room
 }
 
 // AddedColleagues says what became of each account, and offers the letters.
-func AddedColleagues(l text.Lang, rows [][]ui.TillCell, made, failed int) ui.TillPage {
+func AddedColleagues(l text.Lang, rows [][]ui.Cell, made, failed int) ui.TillPage {
 	p := staffPage(l, "colleague.done", l.T("colleague.done_text"))
 	p.Links = []ui.Link{{URL: colleaguesURL(l, ""), Label: l.T("colleague.title")}}
 	p.Lists = []ui.TillList{{

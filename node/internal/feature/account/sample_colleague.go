@@ -16,8 +16,8 @@ func sampleColleagues(s *sampler.Sampler) {
 	put("colleague", AddColleague(l, nil, roles, fields, 57))
 	put("colleague-workbook-errors", AddColleagues(l, roles, fields, 57),
 		ui.Problem{Text: l.T("colleague.row", "4", l.T("colleague.bad_role", "Chủ tịch"))})
-	row := []ui.TillCell{{Text: name, Small: "ngocttb.22693"}, {Text: l.Role("desk")}, {Text: l.T("colleague.made")}}
-	put("colleague-letters", AddedColleagues(l, [][]ui.TillCell{row}, 1, 1))
+	row := []ui.Cell{{Text: name, Small: "ngocttb.22693"}, {Text: l.Role("desk")}, {Text: l.T("colleague.made")}}
+	put("colleague-letters", AddedColleagues(l, [][]ui.Cell{row}, 1, 1))
 	put("colleague-roles", NarrowRoles(l, []ui.Field{
 		{Name: "of-1", Label: name, Kind: ui.CheckField, Value: "true"},
 	}))

@@ -68,7 +68,7 @@ func caseList(c *site.Request, title, below string, all []complaint.Case) (*ui.T
 	}}
 	all, pages := site.PagedOrWhole(c, below, "page", all)
 	for _, k := range all {
-		words, due := []rune(k.Entries[0].Text), ui.TillCell{Text: l.Date(k.Due())}
+		words, due := []rune(k.Entries[0].Text), ui.Cell{Text: l.Date(k.Due())}
 		if len(words) > shownOfCase {
 			words = append(words[:shownOfCase], '…')
 		}
@@ -77,7 +77,7 @@ func caseList(c *site.Request, title, below string, all []complaint.Case) (*ui.T
 		} else if k.WasLate() {
 			due.Small = l.T("complaint.late")
 		}
-		list.Rows = append(list.Rows, []ui.TillCell{
+		list.Rows = append(list.Rows, []ui.Cell{
 			{Text: k.Code, URL: c.Base() + below + "/" + k.Code, Small: caseKind(l, k.Kind)},
 			{Text: string(words), Small: k.Sender.Name}, {Text: l.Date(premises.Millis(k.Arrival().At))},
 			{Text: caseTag(c, k).Label}, due,

@@ -37,7 +37,7 @@ func Samples(s *sampler.Sampler) {
 		Heads: []string{l.T("complaint.code"), l.T("complaint.matter")},
 	}
 	some := none
-	some.Rows = [][]ui.TillCell{{{Text: code, URL: "/x", Small: one.Heading}, {Text: words}}}
+	some.Rows = [][]ui.Cell{{{Text: code, URL: "/x", Small: one.Heading}, {Text: words}}}
 	s.AddDesk("complaint-list-none", ui.Docket{Heading: l.T("complaint.title"), List: &none})
 	s.AddDesk("complaint-list", ui.Docket{
 		Heading: l.T("complaint.title"), List: &some, Query: []ui.Field{

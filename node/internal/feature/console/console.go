@@ -73,7 +73,7 @@ func (s stewardRequest) officeName(code directory.OfficeCode) string {
 	return s.In(o.NameOn(s.Date())) + " (" + string(code) + ")"
 }
 
-func lineOfCells(cells ...ui.BoardCell) ui.BoardLine { return ui.BoardLine{Cells: cells} }
+func lineOfCells(cells ...ui.Cell) ui.TableRow { return ui.TableRow{Cells: cells} }
 
 // board shows a page, and at its foot the command that does the same.
 func (s stewardRequest) board(b ui.Board, command string, faults []ui.Problem) error {
@@ -181,12 +181,12 @@ func draftTable(s stewardRequest, role directory.Role, drafts []centre.Head) ui.
 		Action: s.url("/begin/" + string(role)), Button: s.Lang.T("centre.begin", s.of(role)),
 	}
 	for _, d := range drafts {
-		title := ui.BoardCell{Text: cmp.Or(d.Title, s.Lang.T("centre.draft")), URL: s.url("/drafts/" + d.ID)}
+		title := ui.Cell{Text: cmp.Or(d.Title, s.Lang.T("centre.draft")), URL: s.url("/drafts/" + d.ID)}
 		if d.Proposal != "" {
 			title.Small = s.Lang.T("centre.state.returned")
 		}
 		if d.Role == role {
-			out.Lines = append(out.Lines, lineOfCells(title, ui.BoardCell{Text: s.moment(d.Saved)}))
+			out.Lines = append(out.Lines, lineOfCells(title, ui.Cell{Text: s.moment(d.Saved)}))
 		}
 	}
 	return out
@@ -210,11 +210,11 @@ func beginChange(s stewardRequest) error {
 	return s.Redirect(site.ProvincePath + "/drafts/" + id)
 }
 
-func signoffCell(s stewardRequest, by directory.Signoff) ui.BoardCell {
+func signoffCell(s stewardRequest, by directory.Signoff) ui.Cell {
 	if by.At == 0 {
-		return ui.BoardCell{}
+		return ui.Cell{}
 	}
-	return ui.BoardCell{
+	return ui.Cell{
 		Text: cmp.Or(by.Name, s.Lang.T("centre.keeper")), Small: strings.TrimSpace(s.moment(by.At) + " " + by.Machine),
 	}
 }
@@ -225,11 +225,11 @@ func proposalTable(s stewardRequest, title string, all []directory.Proposal) ui.
 		Heads: s.heads("centre.what", "centre.f.decision", "centre.author", "centre.second"),
 	}
 	for _, p := range all {
-		what := ui.BoardCell{
+		what := ui.Cell{
 			Text: s.of(p.Role) + ": " + p.Title, URL: s.url("/proposals/" + p.ID),
 			Small: s.Lang.T("centre.state." + string(p.State)),
 		}
-		decree := ui.BoardCell{Text: p.Terms.Decision, Small: s.from(p.Terms)}
+		decree := ui.Cell{Text: p.Terms.Decision, Small: s.from(p.Terms)}
 		out.Lines = append(out.Lines, lineOfCells(what, decree, signoffCell(s, p.Author), signoffCell(s, p.Second)))
 	}
 	return out
@@ -255,7 +255,7 @@ func provinceHistory(s stewardRequest) error {
 	}
 	for _, o := range h.Operations[min(skip, len(h.Operations)):min(end, len(h.Operations))] {
 		did, _ := s.Lang.Message("centre.did." + strconv.Itoa(int(o.Kind)))
-		what := ui.BoardCell{Text: cmp.Or(did, s.Lang.T("centre.did.account")), Small: o.About}
+		what := ui.Cell{Text: cmp.Or(did, s.Lang.T("centre.did.account")), Small: o.About}
 		journal.Lines = append(journal.Lines, lineOfCells(what, signoffCell(s, o.By)))
 	}
 	if end < max(len(h.Proposals), len(h.Operations)) {

@@ -164,8 +164,8 @@ func changeContents(d draftRequest) ui.BoardSection {
 		}
 	}
 	item := func(code, name, act, link string) {
-		remove := ui.BoardCell{Text: d.Lang.T("centre.remove"), URL: d.url(d.at + "/remove/" + url.PathEscape(code))}
-		what := ui.BoardCell{Text: name, URL: link, Small: d.Lang.T("centre.act." + act)}
+		remove := ui.Cell{Text: d.Lang.T("centre.remove"), URL: d.url(d.at + "/remove/" + url.PathEscape(code))}
+		what := ui.Cell{Text: name, URL: link, Small: d.Lang.T("centre.act." + act)}
 		out.Lines = append(out.Lines, lineOfCells(what, remove))
 	}
 	for _, e := range d.draft.Catalogue.Entries {

@@ -71,7 +71,7 @@ func healthTroubles(s stewardRequest, p health.Province) ui.BoardSection {
 			where = append(where[:3], fmt.Sprintf("… (%d)", n))
 		}
 		if where != nil {
-			out.Lines = append(out.Lines, ui.BoardLine{Cells: []ui.BoardCell{
+			out.Lines = append(out.Lines, ui.TableRow{Cells: []ui.Cell{
 				{Text: s.In(rule.Words), Late: rule.Grade == health.Wrong}, {Text: strings.Join(where, ", ")},
 				{Text: s.In(rule.Do)},
 			}})
@@ -80,8 +80,8 @@ func healthTroubles(s stewardRequest, p health.Province) ui.BoardSection {
 	return out
 }
 
-func healthLine(s stewardRequest, o health.Office) ui.BoardLine {
-	standing := ui.BoardCell{Text: s.Lang.T("centre.up"), Late: o.Grade == health.Wrong}
+func healthLine(s stewardRequest, o health.Office) ui.TableRow {
+	standing := ui.Cell{Text: s.Lang.T("centre.up"), Late: o.Grade == health.Wrong}
 	if !o.Up && o.Seen.IsZero() {
 		standing.Text = s.Lang.T("centre.never_seen")
 	} else if !o.Up {
@@ -91,8 +91,8 @@ func healthLine(s stewardRequest, o health.Office) ui.BoardLine {
 		standing.Small = strings.TrimPrefix(standing.Small+"; "+s.In(r.Words), "; ")
 	}
 	version, _, _ := strings.Cut(strings.TrimPrefix(o.Version, "motcua "), ",")
-	var unsent, backup, disk, overdue ui.BoardCell
-	keys := ui.BoardCell{Text: s.Lang.Date(o.KeySince)}
+	var unsent, backup, disk, overdue ui.Cell
+	keys := ui.Cell{Text: s.Lang.Date(o.KeySince)}
 	if x := o.Pulse; x != nil {
 		before := func(seconds int64) string {
 			return s.Lang.Moment(o.Told.Add(-time.Duration(seconds)*time.Second), s.Now())
@@ -112,8 +112,8 @@ func healthLine(s stewardRequest, o health.Office) ui.BoardLine {
 			keys.Small = s.Lang.Date(time.Unix(x.CertificateEnds, 0))
 		}
 	}
-	name := ui.BoardCell{Text: s.In(o.Name), Small: strings.TrimSuffix(string(o.Code)+" · "+o.Phone, " · ")}
-	runs := ui.BoardCell{Text: fmt.Sprintf("%.24s", cmp.Or(version, "–")), Small: fmt.Sprint(o.Edition)}
+	name := ui.Cell{Text: s.In(o.Name), Small: strings.TrimSuffix(string(o.Code)+" · "+o.Phone, " · ")}
+	runs := ui.Cell{Text: fmt.Sprintf("%.24s", cmp.Or(version, "–")), Small: fmt.Sprint(o.Edition)}
 	return lineOfCells(name, standing, runs, unsent, backup, disk, overdue, keys)
 }
 
@@ -135,14 +135,14 @@ func ownMachines(s stewardRequest) (err error) {
 		Empty: s.Lang.T("centre.none"), Heads: s.heads("centre.f.label", "centre.who", "centre.trusted", "centre.do"),
 	}
 	for _, m := range all.Machines {
-		until, do := s.Lang.T("centre.revoked"), ui.BoardCell{}
+		until, do := s.Lang.T("centre.revoked"), ui.Cell{}
 		if !m.Revoked {
 			until, do.Text, do.URL = s.Lang.Day(m.Until), s.Lang.T("centre.revoke"), s.url("/machines/"+m.Key.String())
 			list.Rows = []ui.Row{
 				{Label: s.Lang.T("centre.join"), Value: "motcua engineer join --data ~/.motcua " + all.Servers},
 			}
 		}
-		list.Lines = append(list.Lines, ui.BoardLine{Cells: []ui.BoardCell{
+		list.Lines = append(list.Lines, ui.TableRow{Cells: []ui.Cell{
 			{Text: m.Label, Small: m.Key.Short()}, {Text: m.Login}, {Text: until}, do,
 		}})
 	}

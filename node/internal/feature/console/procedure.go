@@ -87,8 +87,8 @@ func procedureSections(s stewardRequest, p directory.Procedure, t editing.Tables
 				}
 			}
 			if kind != editing.Procedures {
-				section.Lines = append(section.Lines, lineOfCells(ui.BoardCell{Text: cells["name"], URL: link(i)},
-					ui.BoardCell{Text: strings.Join(details, " · ")}))
+				section.Lines = append(section.Lines, lineOfCells(ui.Cell{Text: cells["name"], URL: link(i)},
+					ui.Cell{Text: strings.Join(details, " · ")}))
 			}
 		}
 		if section.More = (ui.Link{Label: s.Lang.T(name + "_do"), URL: link(len(section.Lines))}); section.Rows == nil {
@@ -134,8 +134,8 @@ func formSection(e entryCall) ui.BoardSection {
 		return out
 	}
 	for _, x := range f.Outline() {
-		out.Lines = append(out.Lines, lineOfCells(ui.BoardCell{Text: x.Label, URL: e.partURL(x.ID)},
-			ui.BoardCell{Text: strings.Join(x.Facts, " · ")}))
+		out.Lines = append(out.Lines, lineOfCells(ui.Cell{Text: x.Label, URL: e.partURL(x.ID)},
+			ui.Cell{Text: strings.Join(x.Facts, " · ")}))
 	}
 	for _, d := range f.Doubts() {
 		out.Notes = append(out.Notes, e.Lang.T("builder.doubts")+" – "+d.Label+": "+d.Note)

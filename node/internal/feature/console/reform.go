@@ -20,8 +20,8 @@ func chapterSection(s stewardRequest, c centre.Chapter) ui.BoardSection {
 		Title: c.Title, Text: c.Text, Heads: s.heads("centre.what", "centre.details"), Narrow: true,
 	}
 	for _, x := range c.Items {
-		out.Lines = append(out.Lines, lineOfCells(ui.BoardCell{Text: x.Subject, Late: x.Grave},
-			ui.BoardCell{Text: x.Lines[0], Small: strings.Join(x.Lines[1:], " · ")}))
+		out.Lines = append(out.Lines, lineOfCells(ui.Cell{Text: x.Subject, Late: x.Grave},
+			ui.Cell{Text: x.Lines[0], Small: strings.Join(x.Lines[1:], " · ")}))
 	}
 	return out
 }

@@ -20,10 +20,10 @@ type reviewWords struct {
 	doubts, changes, affected reviewTable
 }
 
-type reviewTable []ui.BoardLine
+type reviewTable []ui.TableRow
 
 func (t *reviewTable) add(subject, words string) {
-	*t = append(*t, lineOfCells(ui.BoardCell{Text: subject}, ui.BoardCell{Text: words}))
+	*t = append(*t, lineOfCells(ui.Cell{Text: subject}, ui.Cell{Text: words}))
 }
 
 func reviewSections(s stewardRequest, at string, o steward.Order, r centre.Review) (out []ui.BoardSection) {
@@ -91,17 +91,17 @@ func reviewProcedures(w *reviewWords, at string, r centre.Review) {
 			words = words[:len(words)-1]
 			w.affected.add(c.Code, c.Touches.Words(string(w.Lang)))
 		}
-		head := lineOfCells(ui.BoardCell{Text: words[0][2:]}, ui.BoardCell{})
+		head := lineOfCells(ui.Cell{Text: words[0][2:]}, ui.Cell{})
 		if head.Sum = true; c.Kind != editing.Ended {
-			head.Cells[1] = ui.BoardCell{Text: w.Lang.T("centre.try"), URL: w.url(at + "/try/" + c.Code)}
+			head.Cells[1] = ui.Cell{Text: w.Lang.T("centre.try"), URL: w.url(at + "/try/" + c.Code)}
 		}
 		w.changes = append(w.changes, head)
 		for _, line := range words[1:] {
 			w.changes.add("", strings.TrimSpace(line))
 		}
 		if c.Base > 0 { // only a draft knows it
-			merge := ui.BoardCell{Text: w.Lang.T("builder.merge"), URL: w.url(at + "/procedures/" + c.Code + "/merge")}
-			w.changes = append(w.changes, lineOfCells(ui.BoardCell{}, merge))
+			merge := ui.Cell{Text: w.Lang.T("builder.merge"), URL: w.url(at + "/procedures/" + c.Code + "/merge")}
+			w.changes = append(w.changes, lineOfCells(ui.Cell{}, merge))
 		}
 	}
 	for _, p := range r.Plan.Procedures() {

@@ -61,7 +61,7 @@ func (h *shelfPages) list(c *site.Request, a directory.Account, v url.Values, fa
 	}
 	all, out.Pages = site.PagedOrWhole(c, shelfPath, "page", all)
 	for _, i := range all {
-		out.List.Rows = append(out.List.Rows, []ui.TillCell{
+		out.List.Rows = append(out.List.Rows, []ui.Cell{
 			{Text: i.Offer.Code, URL: c.Base() + shelfPath + "/" + i.Chain.String()}, {Text: i.Offer.Applicant},
 			{Text: h.procedure(c, i.Offer), Small: h.lookup.OfficeName(c, directory.OfficeCode(i.Root))},
 			{Text: l.Time(premises.Millis(i.Arrived))},

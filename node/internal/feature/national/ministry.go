@@ -100,7 +100,7 @@ func showMirrors(c *site.Request, over, words string, all []bridge.Mirror) error
 	}
 	for _, m := range all {
 		late := m.Cells(report.Days(c.Date(), c.Date(), c.Now())).Has(report.Overdue)
-		list.Lines = append(list.Lines, ui.BoardLine{Cells: []ui.BoardCell{
+		list.Lines = append(list.Lines, ui.TableRow{Cells: []ui.Cell{
 			{Text: m.Code, URL: c.Base() + ministriesPath + "/" + m.Code, Code: true}, {Text: m.Applicant},
 			{Text: cmp.Or(m.Title, m.Procedure), Small: m.System}, {Text: m.Standing().Words(l)},
 			{Text: present.MomentOrNone(l, m.Due), Late: late},

@@ -155,11 +155,11 @@ func differenceList(l text.Lang, title string) ui.BoardSection {
 func (h *differencePages) dossierList(c *site.Request, title string, all []bridge.Waiting) ui.BoardSection {
 	out := differenceList(c.Lang, title)
 	for _, w := range all {
-		code := ui.BoardCell{Text: w.Code, Small: h.officeName(c, w.Office), Code: true}
+		code := ui.Cell{Text: w.Code, Small: h.officeName(c, w.Office), Code: true}
 		if row, err := h.branch.Ledger.RowByCode("list", w.Code, h.branch.Ledger.AnswersFor); err == nil {
 			code.URL = c.Base() + "/desk/dossiers/" + row.Chain.String()
 		}
-		out.Lines = append(out.Lines, ui.BoardLine{Cells: []ui.BoardCell{
+		out.Lines = append(out.Lines, ui.TableRow{Cells: []ui.Cell{
 			code, {Text: w.Words(c.Lang), Small: w.FaultWords(c.Lang)}, {Text: present.MomentOrNone(c.Lang, w.Since)},
 		}})
 	}
@@ -170,11 +170,11 @@ func (h *differencePages) strayList(c *site.Request, all []bridge.Stray, steers 
 	out := differenceList(c.Lang, "national.strays")
 	out.Text = c.Lang.T("national.strays_text")
 	for _, s := range all {
-		code := ui.BoardCell{Text: cmp.Or(s.Code, "?"), Small: h.officeName(c, s.Office), Code: true}
+		code := ui.Cell{Text: cmp.Or(s.Code, "?"), Small: h.officeName(c, s.Office), Code: true}
 		if steers {
 			code.URL = c.Base() + "/desk/national/strays/" + url.PathEscape(s.ID)
 		}
-		out.Lines = append(out.Lines, ui.BoardLine{Cells: []ui.BoardCell{
+		out.Lines = append(out.Lines, ui.TableRow{Cells: []ui.Cell{
 			code, {Text: s.Words(c.Lang), Small: s.KindWords(c.Lang)}, {Text: present.MomentOrNone(c.Lang, s.Since)},
 		}})
 	}
@@ -187,7 +187,7 @@ func (h *differencePages) unheardList(c *site.Request, all []bridge.Unheard) ui.
 		Heads: []string{c.Lang.T("national.office"), c.Lang.T("national.heard")},
 	}
 	for _, u := range all {
-		out.Lines = append(out.Lines, ui.BoardLine{Cells: []ui.BoardCell{
+		out.Lines = append(out.Lines, ui.TableRow{Cells: []ui.Cell{
 			{Text: h.officeName(c, u.Office)}, {Text: cmp.Or(present.MomentOrNone(c.Lang, u.Since), "–")},
 		}})
 	}
@@ -201,7 +201,7 @@ func mismatchList(l text.Lang, all []bridge.Mismatch) ui.BoardSection {
 	}
 	for _, m := range all {
 		none := l.T("national.lacking")
-		out.Lines = append(out.Lines, ui.BoardLine{Cells: []ui.BoardCell{
+		out.Lines = append(out.Lines, ui.TableRow{Cells: []ui.Cell{
 			{Text: m.Code}, {Text: cmp.Or(m.Ours, none), Late: m.Ours == ""},
 			{Text: cmp.Or(m.Theirs, none), Late: m.Theirs == ""},
 		}})

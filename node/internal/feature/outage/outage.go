@@ -55,7 +55,7 @@ func (h *outagePages) showList(c *site.Request, a directory.Account, v url.Value
 		Heads: []string{c.Lang.T("outage.system"), c.Lang.T("outage.when"), c.Lang.T("outage.clocks")},
 	}
 	for _, o := range all {
-		list.Lines = append(list.Lines, ui.BoardLine{Cells: []ui.BoardCell{
+		list.Lines = append(list.Lines, ui.TableRow{Cells: []ui.Cell{
 			{Text: o.System, URL: c.Base() + "/desk/outages/" + o.ID()},
 			{Text: OutagePeriod(c, o), Late: o.To == 0}, {Text: outageClocks(c, o)},
 		}})

@@ -79,6 +79,31 @@ type CountedCase struct {
 	Held                            string // who had it how long, of a late one
 }
 
+// Table returns Rows as a table.
+func (p Counted) Table(l text.Lang) ui.Table {
+	t := ui.Table{Heads: []string{
+		l.T("col.code"), l.T("col.applicant"), l.T("col.procedure"),
+		l.T("figures.begun"), l.T("col.due"), l.T("figures.done"),
+	}}
+	for _, x := range p.Rows {
+		due, done := ui.Cell{Text: l.T("figures.stands")}, ui.Cell{Text: l.T("figures.not_done")}
+		if !x.Due.IsZero() {
+			due.Text = l.Time(x.Due)
+		}
+		if !x.Done.IsZero() {
+			done.Text = l.Time(x.Done)
+		}
+		if x.Late {
+			done.Small, done.SmallLate = l.T("figures.late"), true
+		}
+		t.Rows = append(t.Rows, ui.TableRow{Cells: []ui.Cell{
+			{Text: x.Code, URL: x.URL, Code: true}, {Text: x.Applicant}, {Text: x.Procedure, Small: x.Held},
+			{Text: l.Date(x.Begun)}, due, done,
+		}})
+	}
+	return t
+}
+
 func (Counted) PageFile() string               { return "counted" }
 func (p Counted) PageTitle(l text.Lang) string { return p.Heading }
 

@@ -144,7 +144,7 @@ func (h *leadPages) lateSection(c *site.Request, chains []digest.Digest) ui.Boar
 		} else if x.Item.Settled != report.Never {
 			state = c.Lang.T("figures.done") + " " + c.Lang.Date(time.UnixMilli(x.Item.Settled))
 		}
-		s.Lines = append(s.Lines, ui.BoardLine{Cells: []ui.BoardCell{
+		s.Lines = append(s.Lines, ui.TableRow{Cells: []ui.Cell{
 			{Text: ledger.LineCode(x.Row), Code: true, URL: whyURL(c, chain), Small: x.Row.Applicant},
 			{Text: behind(c, x), Late: true, Small: state}, {Text: cause, Small: c.In(x.Procedure.Name)},
 		}})
@@ -170,7 +170,7 @@ func (h *leadPages) addLoads(c *site.Request, out *ui.Board) error {
 	}
 	for _, m := range append([]directory.Account{{Name: c.Lang.T("lead.nobody")}}, roster.Members...) {
 		l, at := loads[m.ID], c.Base()+"/desk/list?holder="+url.QueryEscape(cmp.Or(string(m.ID), "none"))
-		s.Lines = append(s.Lines, ui.BoardLine{Cells: []ui.BoardCell{
+		s.Lines = append(s.Lines, ui.TableRow{Cells: []ui.Cell{
 			{Text: m.Name, URL: at + "&view=open"}, {Text: c.Lang.Number(int64(l.Open)), Part: l.Open, Whole: most},
 			{Text: c.Lang.Number(int64(l.Late)), Late: l.Late > 0},
 		}})
@@ -211,12 +211,12 @@ func paceSection(c *site.Request, in figures.Query, q figures.Quality, goal int)
 	}
 	for _, p := range append([]figures.Pace{q.Pace}, paces...) {
 		mean := func(minutes float64) string { return c.Lang.Spent(time.Duration(minutes / float64(p.N) * 60e9)) }
-		shorter := ui.BoardCell{Text: c.Lang.T("lead.percent", p.Shorter())}
+		shorter := ui.Cell{Text: c.Lang.T("lead.percent", p.Shorter())}
 		if p.Shorter() < goal {
 			shorter.Late, shorter.Small = true, c.Lang.T("lead.missed")
 		}
 		in.Procedure = p.Procedure
-		s.Lines = append(s.Lines, ui.BoardLine{Sum: p.Procedure == "", Cells: []ui.BoardCell{{
+		s.Lines = append(s.Lines, ui.TableRow{Sum: p.Procedure == "", Cells: []ui.Cell{{
 			Text: cmp.Or(c.In(p.Name), c.Lang.T("figures.sum")), Small: c.Lang.N("figures.dossiers", p.N),
 			URL: figuresURL(c, "/list", in, "cell", report.Decided.String()),
 		}, {Text: mean(p.Legal)}, {Text: mean(p.Took)}, shorter}})
@@ -237,31 +237,31 @@ func indexSection(c *site.Request, in figures.Query, x report.Index, n report.Nu
 		Heads:  []string{c.Lang.T("lead.part"), c.Lang.T("lead.share"), c.Lang.T("lead.points"), c.Lang.T("lead.most")},
 		Narrow: true,
 	}
-	add := func(name string, share ui.BoardCell, score report.Score) {
-		s.Lines = append(s.Lines, ui.BoardLine{Sum: share.Text == "", Cells: []ui.BoardCell{
+	add := func(name string, share ui.Cell, score report.Score) {
+		s.Lines = append(s.Lines, ui.TableRow{Sum: share.Text == "", Cells: []ui.Cell{
 			{Text: name}, share, {Text: pointsOf(c, score)}, {Text: c.Lang.Hundredths(score.All)},
 		}})
 	}
 	for _, g := range x.Groups {
-		add(c.In(g.Name), ui.BoardCell{}, g.Score(n))
+		add(c.In(g.Name), ui.Cell{}, g.Score(n))
 		for _, p := range g.Parts {
 			add(c.In(p.Name), shareCell(c, in, p, n), p.Score(n))
 		}
 	}
-	add(c.Lang.T("figures.sum"), ui.BoardCell{}, x.Score(n))
+	add(c.Lang.T("figures.sum"), ui.Cell{}, x.Score(n))
 	return s
 }
 
-func shareCell(c *site.Request, in figures.Query, p report.Part, n report.Numbers) ui.BoardCell {
+func shareCell(c *site.Request, in figures.Query, p report.Part, n report.Numbers) ui.Cell {
 	switch _, counted := n[p.Of]; {
 	case p.Of == report.ToSync && !counted:
-		return ui.BoardCell{Text: c.Lang.T("lead.unasked")}
+		return ui.Cell{Text: c.Lang.T("lead.unasked")}
 	case p.Of == "":
-		return ui.BoardCell{Text: c.Lang.T("lead.unknown")}
+		return ui.Cell{Text: c.Lang.T("lead.unknown")}
 	case n[p.Of] == 0:
-		return ui.BoardCell{Text: c.Lang.T("lead.nothing")}
+		return ui.Cell{Text: c.Lang.T("lead.nothing")}
 	}
-	out := ui.BoardCell{
+	out := ui.Cell{
 		Text: c.Lang.Share(n[p.Count], n[p.Of]) + " = " + c.Lang.Number(int64(n[p.Count])) + " / " +
 			c.Lang.Number(int64(n[p.Of])),
 	}

@@ -138,7 +138,7 @@ func (h *EscalationPages) ownSection(c *site.Request, all []watch.Raised) ui.Boa
 		case stall.Unheeded:
 			at, x.Holder = "/desk/complaints", c.Lang.Role(directory.Signatory)
 		}
-		s.Lines = append(s.Lines, ui.BoardLine{Cells: []ui.BoardCell{
+		s.Lines = append(s.Lines, ui.TableRow{Cells: []ui.Cell{
 			{Text: raisedName(c, x.Case), Code: true, URL: c.Base() + at, Small: x.Row.Applicant},
 			{Text: h.what(c, x.Case), Small: h.whom(c, x.Case)}, {Text: cmp.Or(x.Holder, c.Lang.T("lead.nobody"))},
 		}})
@@ -158,7 +158,7 @@ func (h *EscalationPages) belowSection(c *site.Request, all []stall.Case) ui.Boa
 			whom += " " + c.Lang.T("raised.by_other", h.office(c, x.By))
 		}
 		o, _ := h.here.Directory.Office(directory.OfficeCode(x.Stall.Office))
-		s.Lines = append(s.Lines, ui.BoardLine{Cells: []ui.BoardCell{
+		s.Lines = append(s.Lines, ui.TableRow{Cells: []ui.Cell{
 			{Text: raisedName(c, x), Code: true, Small: c.In(h.procedure(x).Name)},
 			{Text: h.what(c, x), Small: whom}, {Text: cmp.Or(o.Phone, "–")},
 		}})

@@ -17,17 +17,17 @@ func sampleBoards(s *sampler.Sampler) {
 	}
 	s.AddDesk("raised-none", ui.Board{Heading: l.T("lead.title"), Back: "/x", Sections: []ui.BoardSection{raised}})
 	for _, c := range desk.SampleCases(s, "", 3) {
-		raised.Lines = append(raised.Lines, ui.BoardLine{Cells: []ui.BoardCell{
+		raised.Lines = append(raised.Lines, ui.TableRow{Cells: []ui.Cell{
 			{Text: c.Code, Code: true, URL: "/x", Small: c.Applicant},
 			{Text: l.T("raised.unreceived", office, at), Small: l.T("raised.head", at)}, {Text: l.T("lead.nobody")},
 		}})
 	}
 	parts := ui.BoardSection{Title: l.T("why.parts"), Heads: []string{l.T("why.who"), l.T("why.time")},
-		Lines: []ui.BoardLine{
-			{Cells: []ui.BoardCell{{Text: l.T("why.here")},
+		Lines: []ui.TableRow{
+			{Cells: []ui.Cell{{Text: l.T("why.here")},
 				{Text: l.Spent(43 * time.Hour), Part: 43, Whole: 50, Late: true}}},
-			{Cells: []ui.BoardCell{{Text: l.T("why.applicant")}, {Text: l.Spent(7 * time.Hour), Part: 7, Whole: 50}}},
-			{Sum: true, Cells: []ui.BoardCell{{Text: l.T("figures.sum")}, {Text: l.Spent(50 * time.Hour)}}},
+			{Cells: []ui.Cell{{Text: l.T("why.applicant")}, {Text: l.Spent(7 * time.Hour), Part: 7, Whole: 50}}},
+			{Sum: true, Cells: []ui.Cell{{Text: l.T("figures.sum")}, {Text: l.Spent(50 * time.Hour)}}},
 		}}
 	s.AddDesk("lead", ui.Board{
 		Heading: l.T("lead.title"), Back: "/x", Answer: l.T("why.cause.between", l.Spent(43*time.Hour)),

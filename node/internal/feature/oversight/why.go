@@ -107,13 +107,13 @@ func (h *whyPages) parts(c *site.Request, x figures.Course) ui.BoardSection {
 	}
 	holds, whole := report.Holds(x.Legs)
 	for _, part := range holds {
-		s.Lines = append(s.Lines, ui.BoardLine{Cells: []ui.BoardCell{
+		s.Lines = append(s.Lines, ui.TableRow{Cells: []ui.Cell{
 			{Text: h.keeper(c, part.Keeper)},
 			{Text: c.Lang.Spent(part.Time), Part: int(part.Time.Minutes()), Whole: int(whole.Minutes())},
 		}})
 	}
-	sum := []ui.BoardCell{{Text: c.Lang.T("figures.sum")}, {Text: c.Lang.Spent(whole)}}
-	s.Lines = append(s.Lines, ui.BoardLine{Sum: true, Cells: sum})
+	sum := []ui.Cell{{Text: c.Lang.T("figures.sum")}, {Text: c.Lang.Spent(whole)}}
+	s.Lines = append(s.Lines, ui.TableRow{Sum: true, Cells: sum})
 	return s
 }
 
@@ -126,7 +126,7 @@ func (h *whyPages) legs(c *site.Request, x figures.Course) ui.BoardSection {
 		if l.Time < time.Minute/2 {
 			continue
 		}
-		took := ui.BoardCell{Text: c.Lang.Spent(l.Time), Late: l.Counts && l.Allowed > 0 && l.Time > l.Allowed}
+		took := ui.Cell{Text: c.Lang.Spent(l.Time), Late: l.Counts && l.Allowed > 0 && l.Time > l.Allowed}
 		if !l.Counts {
 			took.Small = c.Lang.T("why.uncounted")
 		} else if l.Allowed > 0 {
@@ -138,7 +138,7 @@ func (h *whyPages) legs(c *site.Request, x figures.Course) ui.BoardSection {
 		} else if l.Party == report.Another {
 			step = cmp.Or(step, c.Lang.T("why.opinion"))
 		}
-		s.Lines = append(s.Lines, ui.BoardLine{Cells: []ui.BoardCell{
+		s.Lines = append(s.Lines, ui.TableRow{Cells: []ui.Cell{
 			{Text: c.Lang.Time(time.UnixMilli(l.From))}, {Text: h.keeper(c, l.Keeper), Small: l.By}, {Text: step}, took,
 		}})
 	}

@@ -98,9 +98,9 @@ func closingList(c *site.Request, all []till.Closing) ui.TillList {
 		Heads: []string{c.Lang.T("takings.by"), c.Lang.T("col.state"), c.Lang.T("cash.booked")},
 	}
 	for _, x := range all {
-		state := ui.TillCell{Text: c.Lang.T("cash.open")}
+		state := ui.Cell{Text: c.Lang.T("cash.open")}
 		if x.Number > 0 {
-			state = ui.TillCell{
+			state = ui.Cell{
 				Text: c.Lang.T("cash.one", x.Name()), URL: c.Base() + "/desk/cash/" + x.Name(),
 				Small: c.Lang.T("cash.waits", x.To),
 			}
@@ -108,7 +108,7 @@ func closingList(c *site.Request, all []till.Closing) ui.TillList {
 		if x.Taken.At > 0 {
 			state.Small = c.Lang.T("cash.taken") + ": " + x.Taken.By
 		}
-		out.Rows = append(out.Rows, []ui.TillCell{{Text: x.By}, state, {Text: dongWords(c.Lang, x.Sum(dossier.Cash))}})
+		out.Rows = append(out.Rows, []ui.Cell{{Text: x.By}, state, {Text: dongWords(c.Lang, x.Sum(dossier.Cash))}})
 	}
 	return out
 }

@@ -55,7 +55,7 @@ func creditList(c *site.Request, title string, all []credit.Credit) ui.TillList 
 	}
 	for _, x := range all {
 		n := x.Notice
-		out.Rows = append(out.Rows, []ui.TillCell{
+		out.Rows = append(out.Rows, []ui.Cell{
 			{Text: n.ID, URL: c.Base() + "/desk/credits/" + n.Name(), Small: present.MomentOrNone(l, n.At)},
 			{Text: n.Text, Small: creditSource(l, n)}, {Text: creditState(c, x)}, {Text: l.Number(int64(n.Amount))},
 		})

@@ -61,11 +61,11 @@ func receiptList(c *site.Request, all []ereceipt.Receipt) ui.TillList {
 		Heads: []string{l.T("takings.receipt"), l.T("bl.payer"), l.T("col.state"), l.T("takings.sum")},
 	}
 	for _, r := range all {
-		state := ui.TillCell{Text: r.Signature(l), Small: strings.Join(r.Remarks(l), " · ")}
+		state := ui.Cell{Text: r.Signature(l), Small: strings.Join(r.Remarks(l), " · ")}
 		if r.CancelledAt > 0 {
 			state.Text = l.T("bl.void")
 		}
-		out.Rows = append(out.Rows, []ui.TillCell{
+		out.Rows = append(out.Rows, []ui.Cell{
 			{Text: r.Name(), URL: c.Base() + receiptPath(r), Small: l.Time(time.UnixMilli(r.At))},
 			{Text: r.Payer.Name, Small: r.Code}, state, {Text: l.Number(int64(r.Amount)), Small: meansName(l, r.Means)},
 		})
@@ -79,7 +79,7 @@ func reportList(c *site.Request, all []till.Report) ui.TillList {
 		Heads: []string{c.Lang.T("bl.summary"), c.Lang.T("col.state"), c.Lang.T("bl.lines")},
 	}
 	for _, r := range all {
-		out.Rows = append(out.Rows, []ui.TillCell{
+		out.Rows = append(out.Rows, []ui.Cell{
 			{Text: r.Name(), URL: c.Base() + "/desk/summaries/" + r.Name()}, {Text: reportState(c.Lang, r)},
 			{Text: strconv.Itoa(len(r.Summary.Lines))},
 		})

@@ -127,7 +127,7 @@ func (h *ratePages) show(c *site.Request, a directory.Account, in url.Values, fa
 		} else if h.overridden(c, p, r) {
 			state = c.Lang.T("own_rate.overridden")
 		}
-		list.Rows = append(list.Rows, []ui.TillCell{
+		list.Rows = append(list.Rows, []ui.Cell{
 			{Text: r.Procedure + " – " + c.In(p.Name), Small: r.Fee},
 			{Text: c.Lang.Day(r.From), Small: rateChannelWords(c.Lang, r.Channel)}, {Text: r.Basis, Small: state},
 			{Text: r.By, Small: c.Lang.Time(time.UnixMilli(r.At))},

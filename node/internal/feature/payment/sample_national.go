@@ -22,7 +22,7 @@ func sampleNational(s *sampler.Sampler) {
 	board.Answer = l.T("national.down", at)
 	board.Sections = append(board.Sections, ui.BoardSection{
 		Title: l.T("national.dossiers"), Heads: []string{l.T("col.code"), l.T("national.difference")},
-		Lines: []ui.BoardLine{{Cells: []ui.BoardCell{
+		Lines: []ui.TableRow{{Cells: []ui.Cell{
 			{Text: "H32.22327-261120-0007", URL: "/x", Code: true},
 			{Text: l.T("national.missing"), Small: l.T("national.retrying")},
 		}}},

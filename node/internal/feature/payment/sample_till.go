@@ -17,7 +17,7 @@ func sampleTill(s *sampler.Sampler) {
 		Heading: l.T("bl.title"), Back: "/x", Warnings: []string{l.T("bl.warn_soon")}, Query: day,
 		Lists: []ui.TillList{list}, Links: []ui.Link{{URL: "/x", Label: l.T("bl.setup")}},
 	})
-	list.Rows = [][]ui.TillCell{
+	list.Rows = [][]ui.Cell{
 		{{Text: number, URL: "/x", Small: l.Time(s.Now)}, {Text: l.T("bl.unsigned")}, {Text: l.Number(24_000)}},
 	}
 	list.Notes = []string{l.T("bl.gap_lost", "27TAA 00000003", "00000011", l.Date(s.Now))}

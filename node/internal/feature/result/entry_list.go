@@ -66,25 +66,25 @@ func (h *entryPages) list(c *site.Request, a directory.Account) error {
 	return c.Show(out)
 }
 
-func (h *entryPages) cells(c *site.Request, a directory.Account, l registry.Line, down []outage.Outage) []ui.TillCell {
+func (h *entryPages) cells(c *site.Request, a directory.Account, l registry.Line, down []outage.Outage) []ui.Cell {
 	r, rg := l.Row, h.registry
 	p, _ := rg.Catalogue.Procedure(r.Procedure, r.ProcVersion)
 	accepted := time.UnixMilli(r.Accepted)
-	code := ui.TillCell{Text: ledger.LineCode(*r), URL: c.Base() + "/desk/dossiers/" + r.Chain.String()}
+	code := ui.Cell{Text: ledger.LineCode(*r), URL: c.Base() + "/desk/dossiers/" + r.Chain.String()}
 	if h.drafts.MayDraft(a, p) {
 		code.URL += "/" + act.Of(act.Registered).Name
 	}
-	since, due := ui.TillCell{Text: c.Lang.Time(accepted)}, ui.TillCell{Text: c.Lang.T("entry.approved")}
+	since, due := ui.Cell{Text: c.Lang.Time(accepted)}, ui.Cell{Text: c.Lang.T("entry.approved")}
 	if i := slices.IndexFunc(down, func(o outage.Outage) bool { return waitedIn(l, o) }); i >= 0 {
 		since.Small = c.Lang.T("entry.in_outage", down[i].System)
 	}
 	if at := time.Unix(r.Due, 0); !l.Approved && r.Due > 0 {
-		due = ui.TillCell{Text: c.Lang.Time(at), Small: c.Lang.Left(at, c.Now())}
+		due = ui.Cell{Text: c.Lang.Time(at), Small: c.Lang.Left(at, c.Now())}
 	} else if !l.Approved {
 		due.Text = present.OrDash("")
 	}
 	system := rg.Routes.ResultKinds(directory.DateOf(accepted)).Of(r.Procedure).System
-	return []ui.TillCell{
+	return []ui.Cell{
 		code, {Text: r.Applicant}, {Text: cmp.Or(c.In(p.Name), r.Procedure), Small: c.In(system.Name)}, since, due,
 	}
 }

@@ -234,11 +234,11 @@ func remarksOf(l text.Lang, x outgoing.Line) (out []string) {
 	return out
 }
 
-func bookCells(c *site.Request, x outgoing.Line) (out []ui.TillCell) {
+func bookCells(c *site.Request, x outgoing.Line) (out []ui.Cell) {
 	row := bookRow(c.Lang, x)
 	for _, cell := range append(row[:5], row[9]) {
 		first, rest, _ := strings.Cut(cell, "\n")
-		out = append(out, ui.TillCell{Text: first, Small: strings.ReplaceAll(rest, "\n", "; ")})
+		out = append(out, ui.Cell{Text: first, Small: strings.ReplaceAll(rest, "\n", "; ")})
 	}
 	if !x.Of.Chain.IsZero() {
 		out[0].URL = c.Base() + "/desk/dossiers/" + x.Of.Chain.String()

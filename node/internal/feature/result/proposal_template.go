@@ -80,11 +80,11 @@ func templateList(c *site.Request, all []proposal.Template, names map[string]str
 		Heads: []string{c.Lang.T("col.procedure"), c.Lang.T("template.file")},
 	}
 	for _, t := range all {
-		name := ui.TillCell{Text: cmp.Or(names[t.Procedure], t.Procedure)}
+		name := ui.Cell{Text: cmp.Or(names[t.Procedure], t.Procedure)}
 		if t.Fault != "" {
 			name.Small = c.Lang.T("docx." + string(t.Fault))
 		}
-		out.Rows = append(out.Rows, []ui.TillCell{name, {
+		out.Rows = append(out.Rows, []ui.Cell{name, {
 			Text: t.File.Name, URL: c.Base() + TemplatesPath + templateQuery(t.Procedure), Small: handWords(c.Lang, t.By),
 		}})
 	}
@@ -98,7 +98,7 @@ func (h *templatePages) fieldList(c *site.Request, p directory.Procedure) ui.Til
 	}
 	for _, f := range h.templates.Fields(p) {
 		label := cmp.Or(c.In(f.Label), c.Lang.T("template.field."+strings.ReplaceAll(docx.Key(f.Name), " ", "_")))
-		out.Rows = append(out.Rows, []ui.TillCell{{Text: label}, {Text: "{{" + f.Name + "}}"}})
+		out.Rows = append(out.Rows, []ui.Cell{{Text: label}, {Text: "{{" + f.Name + "}}"}})
 	}
 	return out
 }
