@@ -32,11 +32,11 @@ func newEntrance(h *site.Host, factors *factorPages, slots *Slots) *entrance {
 	tools := &sso.Tools{Premises: o.Premises, Rights: &o.Rights, Revocations: o.Revocations}
 	*e = entrance{
 		signIn: SignInPages{
-			Accounts: &o.Accounts, gate: h.Auth, Limiter: h.Limiter, sessions: h.Sessions, signIns: &o.SignIns,
+			Accounts: &o.Accounts, auth: h.Auth, Limiter: h.Limiter, sessions: h.Sessions, signIns: &o.SignIns,
 			signer: h.Signer, door: &e.door, national: &e.national, passkeys: &e.passkeys, slots: slots,
 		},
 		door: frontPages{
-			edition: h.Edition, gate: h.Auth, here: o.Code, offices: h.Offices, sessions: h.Sessions,
+			edition: h.Edition, auth: h.Auth, here: o.Code, offices: h.Offices, sessions: h.Sessions,
 			signIns: &o.SignIns, today: o.Today, office: front.NewOffice(&e.door, o.Now),
 		},
 		national: nationalIdentityPages{

@@ -41,7 +41,7 @@ func (h *CodePages) Once(
 }
 
 func (h *CodePages) forgot(c *site.Request) error {
-	h.signIn.gate.Greet(c)
+	h.signIn.auth.Greet(c)
 	e := h.national.entrance(c)
 	if c.R.Method != http.MethodPost {
 		return showWays(c, e.Forgot("", ""))

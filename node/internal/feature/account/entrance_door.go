@@ -20,7 +20,7 @@ const tripCookie = "motcua-trip"
 // frontPages share a citizen's session with the province's one address: see package front.
 type frontPages struct {
 	edition  site.Edition
-	gate     *site.Auth
+	auth     *site.Auth
 	here     directory.OfficeCode
 	office   *front.Office
 	offices  site.OfficeTables
@@ -55,7 +55,7 @@ func (d *frontPages) Portals() (out []front.Portal) {
 // Health implements front.Node.
 func (d *frontPages) Health() front.Health {
 	o, _ := d.offices.Office(d.here)
-	line := d.gate.Line
+	line := d.auth.Line
 	return front.Health{
 		Office: d.here, Open: o.Valid.Contains(d.today()) && !line.Revoked(),
 		Joined: line.Line() && line.DirectoryInReach(),
@@ -64,7 +64,7 @@ func (d *frontPages) Health() front.Health {
 
 // citizenSession verifies a token. One whose own time is over counts: use may have prolonged it.
 func (d *frontPages) citizenSession(token string) (session.Session, bool) {
-	s, _ := d.gate.Signer.Session(token)
+	s, _ := d.auth.Signer.Session(token)
 	return s, s.Account != "" && s.Kind != directory.Staff
 }
 
@@ -101,7 +101,7 @@ func (d *frontPages) shares(c *site.Request) bool {
 // visit sends the browser to the door, and tells whether it has. One that has not come back from its last trip cannot
 // reach the door, and stays.
 func (d *frontPages) visit(c *site.Request, t front.Trip) bool {
-	if !d.shares(c) || !d.gate.Line.Line() || remembered(c, tripCookie) != "" {
+	if !d.shares(c) || !d.auth.Line.Line() || remembered(c, tripCookie) != "" {
 		return false
 	}
 	name, to, ok := d.office.Begin(c.R.Context(), d.address(), t)
@@ -155,7 +155,7 @@ func (d *frontPages) back(c *site.Request) error {
 		return c.Redirect("/sign-in?asked=1")
 	}
 	remember(c, tripCookie, "", -time.Second)
-	if _, in := d.gate.SignedIn(c); in {
+	if _, in := d.auth.SignedIn(c); in {
 		if own := remembered(c, site.CitizenCookie); own != lent {
 			return goTo(c, d.office.Offer(d.address(), query, own, trip.In))
 		}
@@ -164,14 +164,14 @@ func (d *frontPages) back(c *site.Request) error {
 	var a directory.Account
 	s, ok := d.citizenSession(lent)
 	if ok {
-		_, _ = d.gate.Accounts.Account(c.R.Context(), s.Account) // as Auth.SignedIn does
-		a, ok = d.gate.Prolong(c, s)
+		_, _ = d.auth.Accounts.Account(c.R.Context(), s.Account) // as Auth.SignedIn does
+		a, ok = d.auth.Prolong(c, s)
 	}
 	if !ok {
 		return goTo(c, trip.Out)
 	}
 	c.SetSession(lent, s)
-	done, err := d.gate.ClaimVisit(c, a)
+	done, err := d.auth.ClaimVisit(c, a)
 	if err != nil {
 		return err
 	}

@@ -63,7 +63,7 @@ func (h *nationalIdentityPages) identity(c *site.Request, a directory.Account) e
 
 // refuse shows the sign-in page with a fault, so that the other ways are at hand.
 func (h *nationalIdentityPages) refuse(c *site.Request, next, fault string) error {
-	h.signIn.gate.Greet(c)
+	h.signIn.auth.Greet(c)
 	return h.signIn.show(c, "", next, ui.Problem{Text: c.Lang.T(fault)})
 }
 
@@ -92,7 +92,7 @@ func (h *nationalIdentityPages) begin(why string) site.Handler {
 		service, ok := h.settings.Service()
 		next, origin := site.EntranceOf(c).Next, h.factors.keySite(c).Origin
 		switch {
-		case !ok || !h.signIn.gate.Line.Line():
+		case !ok || !h.signIn.auth.Line.Line():
 			return h.refuse(c, next, "vneid.down")
 		case origin == "": // the service sends people back to the portal's address alone
 			return h.signIn.show(c, "", next, ui.Problem{Text: c.Lang.T("vneid.elsewhere", h.signIn.door.portal())})
@@ -156,7 +156,7 @@ func (h *nationalIdentityPages) officer(c *site.Request, s people.Shown, next st
 // citizen never opens an account that only claims the number: a stranger may have made it, and may know its password.
 func (h *nationalIdentityPages) citizen(c *site.Request, s people.Shown, why, next string) error {
 	holder, err := h.proofs.Holder(c.R.Context(), s.Identity)
-	who, in := h.signIn.gate.SignedIn(c)
+	who, in := h.signIn.auth.SignedIn(c)
 	proves, path := why == toProve && in && !(holder.Proved() && holder.ID == who.ID), "/sign-in/national/account"
 	switch {
 	case premises.OutOfReach(err):

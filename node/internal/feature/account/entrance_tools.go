@@ -24,7 +24,7 @@ const issuerPath = "/oidc"
 // toolPages open the office's other tools with an account, and let its admin say which there are.
 type toolPages struct {
 	door     *frontPages
-	gate     *site.Auth
+	auth     *site.Auth
 	made     *session.Shelf[[]ui.Row] // id and secret, until they are shown
 	provider *openid.Provider[session.Session]
 	repeats  *site.Repeats
@@ -33,7 +33,7 @@ type toolPages struct {
 
 func newToolPages(tools *sso.Tools, door *frontPages, r *site.Repeats) *toolPages {
 	h := &toolPages{
-		door: door, gate: door.gate, made: session.NewShelf[[]ui.Row](tools.Now, time.Hour), repeats: r, tools: tools,
+		door: door, auth: door.auth, made: session.NewShelf[[]ui.Row](tools.Now, time.Hour), repeats: r, tools: tools,
 	}
 	h.provider = &openid.Provider[session.Session]{
 		Now: tools.Now, Issuer: h.issuer, Key: tools.Key, Client: tools.Client, Scopes: sso.Scopes(), Ask: h.ask,
@@ -61,7 +61,7 @@ func (h *toolPages) ask(w http.ResponseWriter, r *http.Request, ticket string, q
 }
 
 func (h *toolPages) claims(q openid.Request, s session.Session) map[string]any {
-	a, ok := h.gate.Current(context.Background(), s)
+	a, ok := h.auth.Current(context.Background(), s)
 	claims := h.tools.Claims(q, a)
 	if claims == nil || !ok {
 		return nil
@@ -74,13 +74,13 @@ func (h *toolPages) claims(q openid.Request, s session.Session) map[string]any {
 
 // signedIn tells whether a request can be granted without a page.
 func (h *toolPages) signedIn(c *site.Request, q openid.Request) bool {
-	s, ok := h.gate.Session(c)
+	s, ok := h.auth.Session(c)
 	if !ok {
 		return false
 	}
 	c.Session = s
-	a, ok := h.gate.Prolong(c, s)
-	return ok && h.gate.Stage(c, a) == site.StageNone && s.Issued >= q.NotBefore.Unix() && h.claims(q, s) != nil
+	a, ok := h.auth.Prolong(c, s)
+	return ok && h.auth.Stage(c, a) == site.StageNone && s.Issued >= q.NotBefore.Unix() && h.claims(q, s) != nil
 }
 
 func (h *toolPages) open(c *site.Request) error {
@@ -96,9 +96,9 @@ func (h *toolPages) open(c *site.Request) error {
 	case q.Silent && t.Public:
 		return goTo(c, h.provider.Refuse(q, "consent_required"))
 	}
-	admit := h.gate.Staff
+	admit := h.auth.Staff
 	if t.Public {
-		admit = h.gate.Self
+		admit = h.auth.Self
 	}
 	return admit(site.StageNone, func(c *site.Request, a directory.Account) error {
 		switch {

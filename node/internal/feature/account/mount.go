@@ -81,7 +81,7 @@ func mountOwnAccount(
 }
 
 func mountReset(h *site.Host) {
-	p := &resetPages{accounts: &h.Office.Accounts, gate: h.Auth, limiter: h.Limiter}
+	p := &resetPages{accounts: &h.Office.Accounts, auth: h.Auth, limiter: h.Limiter}
 	h.Portal("GET /reset", p.reset)
 	h.Portal("POST /reset", p.resetDo)
 	h.DeskEntrance("GET /desk/reset", p.reset)

@@ -14,14 +14,14 @@ import (
 // resetPages let people choose a password with a code that an admin gave them.
 type resetPages struct {
 	accounts *people.Accounts
-	gate     *site.Auth
+	auth     *site.Auth
 	limiter  *session.Limiter
 }
 
 func (h *resetPages) reset(c *site.Request) error { return h.askReset(c, "", nil) }
 
 func (h *resetPages) askReset(c *site.Request, login string, faults []ui.Problem) error {
-	h.gate.Greet(c)
+	h.auth.Greet(c)
 	return c.AskForm(ui.Ask{
 		Heading: c.Lang.T("reset.title"), Text: c.Lang.T("reset.lead"), Button: c.Lang.T("reset.do"),
 		Back: site.EntranceOf(c).To(signInPath(c)), Action: site.EntranceOf(c).To(site.PathOf(c)),

@@ -18,7 +18,7 @@ import (
 // SignInPages let people register, sign in and sign out.
 type SignInPages struct {
 	Accounts *people.Accounts
-	gate     *site.Auth
+	auth     *site.Auth
 	Limiter  *session.Limiter
 	sessions *people.Sessions
 	signIns  *people.SignIns
@@ -32,7 +32,7 @@ type SignInPages struct {
 
 func (h *SignInPages) signIn(c *site.Request) error {
 	if c.Site == ui.Portal {
-		h.gate.Greet(c)
+		h.auth.Greet(c)
 	}
 	next := site.EntranceOf(c).Next
 	if h.door.ask(c, next) {
@@ -155,10 +155,10 @@ func (h *SignInPages) enter(c *site.Request, a directory.Account, next, done str
 		return err
 	}
 	c.SetSession(token, c.Session)
-	if s := h.gate.Stage(c, a); s == site.StageFactor {
+	if s := h.auth.Stage(c, a); s == site.StageFactor {
 		return c.Redirect("/desk/confirm?next=" + url.QueryEscape(next))
 	}
-	claimed, err := h.gate.ClaimVisit(c, a)
+	claimed, err := h.auth.ClaimVisit(c, a)
 	if err != nil {
 		return err
 	}
@@ -190,10 +190,10 @@ func device(c *site.Request, limiter *session.Limiter, login string) client.Devi
 // signOut ends the session.
 func (h *SignInPages) signOut(c *site.Request) error {
 	h.national.forget(c)
-	if err := h.gate.EndVisit(c); err != nil {
+	if err := h.auth.EndVisit(c); err != nil {
 		return err
 	}
-	if s, ok := h.gate.Session(c); ok {
+	if s, ok := h.auth.Session(c); ok {
 		if err := errors.Join(h.slots.SignOut.Fill(c, s), h.sessions.End(c.R.Context(), s)); err != nil {
 			return err
 		}
@@ -202,10 +202,10 @@ func (h *SignInPages) signOut(c *site.Request) error {
 }
 
 func (h *SignInPages) register(c *site.Request) error {
-	h.gate.Greet(c)
+	h.auth.Greet(c)
 	return c.Show(Register{
 		Form: ui.Form{Once: site.NewOnce()}, Next: c.Next(c.R.URL.Query().Get("next")),
-		Fields: ui.RegisterFields(c.Lang, h.gate.GuestValues(c)),
+		Fields: ui.RegisterFields(c.Lang, h.auth.GuestValues(c)),
 	})
 }
 

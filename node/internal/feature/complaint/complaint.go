@@ -25,7 +25,7 @@ import (
 type complaintPages struct {
 	quota    *quota.Quota
 	made     *site.Downloads
-	gate     *site.Auth
+	auth     *site.Auth
 	ledger   *ledger.Ledger
 	limiter  *session.Limiter
 	lookup   *site.Lookup
@@ -81,7 +81,7 @@ func (h *complaintPages) showHome(c *site.Request, code, fault string) error {
 		Title: l.T("complaint.look"), Action: at, Button: l.T("takings.show"),
 		Fields: ui.Beside([]ui.Field{field}, out.Problems),
 	}
-	if who, ok := h.gate.SignedIn(c); ok {
+	if who, ok := h.auth.SignedIn(c); ok {
 		mine, err := h.register.Mine(who.ID)
 		if err != nil {
 			return err
@@ -94,7 +94,7 @@ func (h *complaintPages) showHome(c *site.Request, code, fault string) error {
 // found finds the case of the address for whoever has its code.
 func (h *complaintPages) found(next func(c *site.Request, k complaint.Case, fresh bool) error) site.Handler {
 	return func(c *site.Request) error {
-		h.gate.Greet(c)
+		h.auth.Greet(c)
 		code := c.R.PathValue("case")
 		if h.limiter.Ask(c.Address()) > 0 {
 			return h.showHome(c, code, "fault.too_many")

@@ -19,7 +19,7 @@ import (
 )
 
 func (h *complaintPages) writeAtPortal(c *site.Request) error {
-	who, _ := h.gate.SignedIn(c)
+	who, _ := h.auth.SignedIn(c)
 	return h.write(c, who.Account, "")
 }
 

@@ -12,7 +12,7 @@ import (
 func Mount(h *site.Host, atPortal *portal.Feature, leaders *oversight.Feature) {
 	o := h.Office
 	p := &complaintPages{
-		quota: o.Quota, made: h.Downloads, gate: h.Auth, ledger: &o.Ledger, limiter: h.Limiter, lookup: h.Lookup,
+		quota: o.Quota, made: h.Downloads, auth: h.Auth, ledger: &o.Ledger, limiter: h.Limiter, lookup: h.Lookup,
 		register: &o.Complaints, raised: leaders.Raised,
 	}
 	h.Job(o.Complaints.Jobs()...)

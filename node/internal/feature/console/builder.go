@@ -96,7 +96,7 @@ func (b builderCall) problems(err error) (out []ui.Problem, _ error) {
 const trialPrefix = "try-"
 
 // page begins a page with the preview of a form, as it was filled in on trial.
-func (b builderCall) page(heading string, shown *formedit.Form, problems []ui.Problem) Builder {
+func (b builderCall) page(heading string, shown *formedit.Form, problems []ui.Problem) builderPage {
 	p, typed := b.entry.Procedure, url.Values{}
 	p.Form = shown.Schema()
 	f, _ := site.CompileForm(b.Request, p) // it was compiled before; this has the province's own lists
@@ -106,7 +106,7 @@ func (b builderCall) page(heading string, shown *formedit.Form, problems []ui.Pr
 		}
 	}
 	other := "/" + string(b.Lang.Other()) + strings.TrimPrefix(b.R.URL.RequestURI(), b.Base())
-	preview := Preview{
+	preview := formPreview{
 		Title: cmp.Or(b.In(f.About().Name), b.In(b.entry.Name)), Answer: b.Lang.T("centre.trial"),
 		Links: []ui.Link{{Label: b.Lang.T("builder.preview_other"), URL: other}},
 	}
@@ -118,7 +118,7 @@ func (b builderCall) page(heading string, shown *formedit.Form, problems []ui.Pr
 	}
 	widget := formpage.Widget{Form: f, Prefix: trialPrefix, Values: f.Posted(typed), Posted: b.v}
 	preview.Fields = ui.Beside([]ui.Field{site.FormField(b.Request, widget)}, problems)
-	return Builder{
+	return builderPage{
 		Form: ui.Form{Once: site.NewOnce(), Problems: problems}, Heading: heading, Preview: preview,
 		Over: b.heading("centre.form").Over, Back: b.here("/form"), Action: b.R.URL.RequestURI(),
 	}
@@ -174,17 +174,17 @@ func formFacts(b builderCall) []ui.Row {
 	}
 }
 
-func doubtsOf(e entryCall, f *formedit.Form) (out []Doubt) {
+func doubtsOf(e entryCall, f *formedit.Form) (out []builderDoubt) {
 	for _, d := range f.Doubts() {
-		out = append(out, Doubt{Link: ui.Link{Label: d.Label, URL: e.partURL(d.ID)}, Note: d.Note})
+		out = append(out, builderDoubt{Link: ui.Link{Label: d.Label, URL: e.partURL(d.ID)}, Note: d.Note})
 	}
 	return out
 }
 
 // outlineOf folds the shared blocks, unless the part that was changed last stands in them.
-func outlineOf(b builderCall, items []formedit.Item, at string) (out []OutlineItem) {
+func outlineOf(b builderCall, items []formedit.Item, at string) (out []outlineItem) {
 	for i, x := range items {
-		item := OutlineItem{
+		item := outlineItem{
 			ID: x.ID, Label: x.Label, URL: b.partURL(x.ID), Section: x.Section, Facts: strings.Join(x.Facts, " · "),
 			Unsure: x.Unsure != "", Add: b.partURL(newItem) + "?within=" + x.ID, Parts: outlineOf(b, x.Parts, at),
 			Open: !x.Shared || strings.HasPrefix(at+".", x.ID+"."),

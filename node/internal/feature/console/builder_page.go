@@ -5,8 +5,8 @@ import (
 	"motcua/node/text"
 )
 
-// Builder is where an editor builds a form: its outline or some settings, beside its preview.
-type Builder struct {
+// builderPage is where an editor builds a form: its outline or some settings, beside its preview.
+type builderPage struct {
 	ui.Form
 	Heading, Over, Back string
 	Action              string
@@ -15,46 +15,46 @@ type Builder struct {
 
 	// Either the outline of the form,
 	Facts   []ui.Row
-	Doubts  []Doubt
-	Outline []OutlineItem
+	Doubts  []builderDoubt
+	Outline []outlineItem
 	// or settings. Was is what they said when the page was made.
-	Topics []Topic
+	Topics []settingsTopic
 	Was    string
 
-	Preview Preview
+	Preview formPreview
 }
 
-// Doubt is a note for the editor, with the address where it is settled.
-type Doubt struct {
+// builderDoubt is a note for the editor, with the address where it is settled.
+type builderDoubt struct {
 	ui.Link
 	Note string
 }
 
-// OutlineItem is a question, a group or a table.
-type OutlineItem struct {
+// outlineItem is a question, a group or a table.
+type outlineItem struct {
 	ID, Label, URL string
 	Section, Facts string
 	Unsure         bool
 	Up, Down       string // values of the button "move"; "" where it is first or last
 	Add            string // address for a part inside it
 	Open           bool
-	Parts          []OutlineItem
+	Parts          []outlineItem
 }
 
-// Topic is some settings under a heading. The fields of a line stand side by side.
-type Topic struct {
+// settingsTopic is some settings under a heading. The fields of a line stand side by side.
+type settingsTopic struct {
 	Title, Note string
 	Open        bool
 	Lines       [][]ui.Field
 }
 
-// Preview is the form as the citizen gets it.
-type Preview struct {
+// formPreview is the form as the citizen gets it.
+type formPreview struct {
 	Title, Answer string
 	Links         []ui.Link
 	Fields        []ui.Field
 	Taken         []ui.Group // the answers of a trial without faults
 }
 
-func (Builder) PageFile() string             { return "builder" }
-func (p Builder) PageTitle(text.Lang) string { return p.Heading }
+func (builderPage) PageFile() string             { return "builder" }
+func (p builderPage) PageTitle(text.Lang) string { return p.Heading }

@@ -8,22 +8,22 @@ import (
 func sampleBuilder(s *sampler.Sampler) {
 	l := s.Lang
 	name, members := s.Say("Họ, chữ đệm, tên", "Full name"), s.Say("Thành viên hộ", "Members of the household")
-	b := Builder{
+	b := builderPage{
 		Form: ui.Form{Once: "0123456789abcdef"}, Heading: l.T("builder.title"), Over: "1.001193", Back: "/x",
 		Action: "/x", Links: []ui.Link{{Label: l.T("builder.add"), URL: "/x"}},
 		Facts: []ui.Row{{Label: l.T("builder.f.first_day"), Value: "01/07/2025"}},
-		Doubts: []Doubt{{
+		Doubts: []builderDoubt{{
 			Link: ui.Link{Label: members, URL: "/x"}, Note: "Mục này chỉ thấy trong một bản chép.",
 		}},
-		Outline: []OutlineItem{
+		Outline: []outlineItem{
 			{ID: "name", Label: name, URL: "/x", Facts: l.T("builder.kind.line"), Down: "name:2"},
 			{
 				ID: "members", Label: members, URL: "/x", Facts: l.T("builder.kind.table"), Up: "members:1", Add: "/x",
 				Unsure: true, Open: true,
-				Parts: []OutlineItem{{ID: "members.name", Label: name, URL: "/x", Facts: l.T("builder.kind.line")}},
+				Parts: []outlineItem{{ID: "members.name", Label: name, URL: "/x", Facts: l.T("builder.kind.line")}},
 			},
 		},
-		Preview: Preview{
+		Preview: formPreview{
 			Title: s.Say("Tờ khai", "Declaration"), Answer: l.T("centre.trial"),
 			Links:  []ui.Link{{Label: l.T("builder.preview_other"), URL: "/x"}},
 			Fields: []ui.Field{{Name: "try-name", Label: name, Kind: ui.TextField}},
@@ -33,7 +33,7 @@ func sampleBuilder(s *sampler.Sampler) {
 
 	fault := ui.Problem{Field: "question", Text: l.T("centre.missing", l.T("builder.f.question"))}
 	b.Problems, b.Outline, b.Was = []ui.Problem{fault}, nil, "question="
-	b.Topics = []Topic{
+	b.Topics = []settingsTopic{
 		{Lines: [][]ui.Field{{
 			{Name: "question", Label: l.T("builder.f.question"), Kind: ui.TextField, Error: fault.Text},
 			{Name: "question_en", Label: l.T("builder.f.question_en"), Kind: ui.TextField, Value: "Full name"},

@@ -113,10 +113,10 @@ func askSettings(b builderCall, p settingsPage) (err error) {
 }
 
 // topicsOf folds each topic that says nothing. The English of a text, and the settings of a row, share a line.
-func topicsOf(settings []formedit.Setting, problems []ui.Problem) (out []Topic) {
+func topicsOf(settings []formedit.Setting, problems []ui.Problem) (out []settingsTopic) {
 	for i, s := range settings {
 		if i == 0 || s.Topic != settings[i-1].Topic {
-			out = append(out, Topic{Title: s.Topic, Note: s.Note})
+			out = append(out, settingsTopic{Title: s.Topic, Note: s.Note})
 		}
 		t, f := &out[len(out)-1], settingField(s).With(problems)
 		t.Open = t.Open || f.Error != "" || s.Prominent

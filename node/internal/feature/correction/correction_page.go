@@ -5,8 +5,8 @@ import (
 	"motcua/node/text"
 )
 
-// Rectify corrects or completes the details of a dossier.
-type Rectify struct {
+// correctionPage corrects or completes the details of a dossier.
+type correctionPage struct {
 	ui.Form
 	Hidden             []ui.Row // what the page showed, by name
 	Parts              []ui.Part
@@ -15,5 +15,5 @@ type Rectify struct {
 	Warnings           []string
 }
 
-func (Rectify) PageFile() string             { return "rectify" }
-func (Rectify) PageTitle(l text.Lang) string { return l.T("act.rectify") }
+func (correctionPage) PageFile() string             { return "rectify" }
+func (correctionPage) PageTitle(l text.Lang) string { return l.T("act.rectify") }

@@ -8,7 +8,7 @@ import (
 // Samples adds the feature's pages in each of their states.
 func Samples(s *sampler.Sampler) {
 	l := s.Lang
-	p := Rectify{
+	p := correctionPage{
 		Form: ui.Form{Once: "sample"}, Lead: l.T("rectify.lead"), Back: "/x", Action: "/x",
 		Bar: ui.Bar{Code: sampler.CounterCode, Applicant: "Nguyễn Văn Hãi", Procedure: s.Say("Khai sinh", "Birth")},
 		Parts: []ui.Part{

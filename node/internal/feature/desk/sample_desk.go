@@ -13,8 +13,8 @@ func sampleDeskPages(s *sampler.Sampler) {
 	l := s.Lang
 	more := ui.Link{URL: "/x", Label: l.N("today.all", 9)}
 	today := Today{Counts: sampler.Counts(s, true), Lists: []Worklist{
-		{Title: l.T("work.news"), More: more, Table: SampleWorkTable(s, dossier.StatusProcessing, 2)},
-		{Title: l.T("today.waiting"), More: more, Table: SampleWorkTable(s, dossier.StatusWaiting, 4)},
+		{Title: l.T("work.news"), More: more, Table: sampleWorkTable(s, dossier.StatusProcessing, 2)},
+		{Title: l.T("today.waiting"), More: more, Table: sampleWorkTable(s, dossier.StatusWaiting, 4)},
 	}}
 	today.Attention = sampler.Counts(s, true)[3:5]
 	today.Menu = ui.Menu{
@@ -25,12 +25,12 @@ func sampleDeskPages(s *sampler.Sampler) {
 	s.AddDesk("today", today)
 	s.AddDesk("today-empty", Today{Counts: sampler.Counts(s, false)})
 	s.Cut("today-cut", ui.Desk, today)
-	SampleHandOver(s, today)
-	SampleLists(s)
-	SampleDeskSubmission(s)
+	sampleHandOver(s, today)
+	sampleLists(s)
+	sampleSubmission(s)
 	sampleDossier(s)
 	sampleActs(s)
-	SampleOutbox(s)
+	sampleOutbox(s)
 }
 
 func SampleCases(s *sampler.Sampler, status dossier.Status, n int) []Case {
@@ -61,7 +61,7 @@ func SampleCases(s *sampler.Sampler, status dossier.Status, n int) []Case {
 	return out
 }
 
-func SampleHandOver(s *sampler.Sampler, today Today) {
+func sampleHandOver(s *sampler.Sampler, today Today) {
 	l, day := s.Lang, s.Lang.Date(s.Now)
 	today.Closing, today.HandOver = l.T("handover.notice", day, "31"), "/x"
 	s.AddDesk("today-closing", today)
@@ -79,7 +79,7 @@ func SampleHandOver(s *sampler.Sampler, today Today) {
 	s.AddDesk("hand-over-hindered", p)
 }
 
-func SampleDeskSubmission(s *sampler.Sampler) {
+func sampleSubmission(s *sampler.Sampler) {
 	bar := sampler.Bar(s, dossier.StatusSubmitted, false)
 	bar.Heading, bar.Code, bar.Due, bar.Detail = s.Lang.T("label.submission"), "N4K7-Q2MX-8RTD", time.Time{},
 		s.Lang.T("submission.from", s.Say("UBND phường Lộc Thọ", "Lộc Thọ Ward"), s.Lang.Time(s.Now))
@@ -100,7 +100,7 @@ func SampleDeskSubmission(s *sampler.Sampler) {
 	s.AddDesk("submission-denied", p)
 }
 
-func SampleOutbox(s *sampler.Sampler) {
+func sampleOutbox(s *sampler.Sampler) {
 	l := s.Lang
 	s.AddDesk("outbox", Outbox{
 		Form: ui.Form{Once: "o1", Problems: []ui.Problem{{Field: "stick", Text: l.T("fault.stick_damaged")}}},

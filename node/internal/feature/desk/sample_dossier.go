@@ -48,7 +48,7 @@ func sampleDossier(s *sampler.Sampler) {
 	f := s.Frame(ui.Desk, "Lê Quang Minh")
 	f.Notice = l.T("notice.step")
 	s.Put("case-late", f, p)
-	SampleTeamwork(s, p)
+	sampleTeamwork(s, p)
 	p.Forgotten = []string{l.T("forgotten.acts"), l.T("forgotten.code", "N4K7-Q2MX-8RTD")}
 	p.Forked, p.EndedAt = true, l.T("case.ended_at", s.Say("UBND phường Vĩnh Hòa", "Vĩnh Hòa Ward"))
 	p.Acts, p.Reason, p.Results = nil, s.Long(s.Say("Không đủ điều kiện.", "The conditions are not met.")),

@@ -6,7 +6,7 @@ import (
 	"motcua/node/internal/ui/sampler"
 )
 
-func SampleWorkTable(s *sampler.Sampler, status dossier.Status, n int) WorkTable {
+func sampleWorkTable(s *sampler.Sampler, status dossier.Status, n int) WorkTable {
 	t := NewWorkTable(s.Lang, SampleCases(s, status, n))
 	for i := range t.Rows {
 		r := &t.Rows[i]
@@ -23,11 +23,11 @@ func SampleWorkTable(s *sampler.Sampler, status dossier.Status, n int) WorkTable
 	return t
 }
 
-func SampleLists(s *sampler.Sampler) {
+func sampleLists(s *sampler.Sampler) {
 	l := s.Lang
 	p := List{
 		Form: ui.Form{Once: "l1"}, Heading: l.T("today.work"), View: "work", Total: l.N("list.total", 3000), More: "/x",
-		Table: SampleWorkTable(s, dossier.StatusProcessing, 8), Screen: "/x", Clear: "/x",
+		Table: sampleWorkTable(s, dossier.StatusProcessing, 8), Screen: "/x", Clear: "/x",
 		Scopes: []ui.View{
 			{Label: l.T("list.scope_mine"), URL: "/x", N: 27, Here: true},
 			{Label: l.T("list.scope_all"), URL: "/x", N: 214, Here: false},
@@ -59,12 +59,12 @@ func SampleLists(s *sampler.Sampler) {
 		Fields: []ui.Field{ui.NoteField(l, "")}, Table: whole.Table, Button: l.N("work.many_do", 8),
 	}
 	s.AddDesk("many", many)
-	many.Table, many.Button, many.Text = SampleWorkTable(s, dossier.StatusWaiting, 2), "", l.T("work.many_outcome", 6, 8)
+	many.Table, many.Button, many.Text = sampleWorkTable(s, dossier.StatusWaiting, 2), "", l.T("work.many_outcome", 6, 8)
 	many.Table.Rows[0].Fault, many.Table.Rows[1].Fault = l.T("work.no_moved"), l.T("work.no_held")
 	s.AddDesk("many-refused", many)
 }
 
-func SampleTeamwork(s *sampler.Sampler, p DeskDossier) {
+func sampleTeamwork(s *sampler.Sampler, p DeskDossier) {
 	l, who := s.Lang, "Lê Quang Minh"
 	note := ui.Step{
 		At: s.Now, By: who, Note: s.Say("Đã gọi trưởng thôn để xác minh.", "Called the village head to check."),

@@ -59,7 +59,7 @@ func mountFigures(h *site.Host, why *whyPages, nation *national.Feature) {
 }
 
 func mountRatings(h *site.Host) {
-	p := &ratingPages{gate: h.Auth, limiter: h.Limiter, ratings: &h.Office.Ratings}
+	p := &ratingPages{auth: h.Auth, limiter: h.Limiter, ratings: &h.Office.Ratings}
 	h.Portal("GET /rate", p.rate)
 	h.Portal("POST /rate", p.rateDo)
 	h.Desk("GET /desk/opinions", p.opinions)

@@ -20,7 +20,7 @@ import (
 
 // ratingPages take the opinions of applicants and show them to staff.
 type ratingPages struct {
-	gate    *site.Auth
+	auth    *site.Auth
 	limiter *session.Limiter
 	ratings *office.Ratings
 }
@@ -39,7 +39,7 @@ var complaints = []struct {
 
 // rate asks an applicant for his opinion.
 func (h *ratingPages) rate(c *site.Request) error {
-	h.gate.Greet(c)
+	h.auth.Greet(c)
 	return askOpinion(c, url.Values{"code": {site.Typed(c.R.URL.Query(), "code")}}, nil)
 }
 
@@ -70,7 +70,7 @@ func opinionField(l text.Lang, v url.Values) ui.Field {
 }
 
 func (h *ratingPages) rateDo(c *site.Request) error {
-	h.gate.Greet(c)
+	h.auth.Greet(c)
 	v, err := c.Post()
 	if err != nil {
 		return err

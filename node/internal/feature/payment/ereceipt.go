@@ -23,7 +23,7 @@ import (
 // receiptPages show one money receipt: at the desk, and to whoever has its lookup code.
 type receiptPages struct {
 	acts     *office.Acts
-	gate     *site.Auth
+	auth     *site.Auth
 	made     *site.Downloads
 	receipts *till.Receipts
 }
@@ -50,7 +50,7 @@ func receiptPage(c *site.Request, r ereceipt.Receipt, at string) ui.TillPage {
 
 // lookUp asks for a lookup code and shows its receipt.
 func (h *receiptPages) lookUp(c *site.Request) error {
-	h.gate.Greet(c)
+	h.auth.Greet(c)
 	f := ui.Field{
 		Name: "code", Label: c.Lang.T("bl.lookup_code"), Hint: c.Lang.T("bl.lookup_hint"), Kind: ui.TextField, Auto: "off",
 		Value: c.R.URL.Query().Get("code"),

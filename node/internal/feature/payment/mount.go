@@ -93,7 +93,7 @@ func mountCash(h *site.Host) {
 // mountReceipts mounts electronic receipts, and their reports to the tax office.
 func mountReceipts(h *site.Host) {
 	o := h.Office
-	receipts := &receiptPages{acts: &o.Acts, gate: h.Auth, made: h.Downloads, receipts: &o.Receipts}
+	receipts := &receiptPages{acts: &o.Acts, auth: h.Auth, made: h.Downloads, receipts: &o.Receipts}
 	tax := &taxPages{made: h.Downloads, receipts: &o.Receipts, reporter: &o.Reporter, standing: &o.Reporter}
 	issuer := &issuerPages{offices: o.Directory, rights: &o.Rights, standing: &o.Reporter, till: &o.Till}
 	h.Portal("GET /receipts", receipts.lookUp)

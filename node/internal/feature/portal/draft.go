@@ -25,7 +25,7 @@ type draftPages struct {
 	drafts  *office.Drafts
 	explain func(ctx context.Context, c premises.Citizen, id, why string) error
 	mover   *filing.Mover
-	gate    *site.Auth
+	auth    *site.Auth
 	lookup  *site.Lookup
 	slots   *Slots
 }
@@ -36,7 +36,7 @@ const maxOffices = 30
 // OrSubmitted is citizen for the pages of a draft. Of one that was handed in meanwhile, as after going back in a
 // browser, it leads to the confirmation.
 func (dp *draftPages) OrSubmitted(h func(*site.Request, premises.Citizen) error) site.Handler {
-	return dp.gate.Applicant(func(c *site.Request, who premises.Citizen) error {
+	return dp.auth.Applicant(func(c *site.Request, who premises.Citizen) error {
 		err := h(c, who)
 		if directory.CodeOf(err) != directory.NotFound {
 			return err
@@ -250,7 +250,7 @@ func (dp *draftPages) submit(c *site.Request, who premises.Citizen) error {
 	if _, reply, _, err := dp.drafts.Submitted(who, c.R.PathValue("id")); err == nil && reply {
 		return c.RedirectDone("/dossiers/"+code, "supplemented")
 	}
-	if err := dp.gate.Guests.AddDossier(c.R.Context(), c.Visit, who, code); err != nil {
+	if err := dp.auth.Guests.AddDossier(c.R.Context(), c.Visit, who, code); err != nil {
 		return err
 	}
 	return c.Redirect("/submissions/" + code)

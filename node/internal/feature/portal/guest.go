@@ -24,7 +24,7 @@ import (
 
 // guestPages let people file without an account, and come back with code and phone.
 type guestPages struct {
-	gate    *site.Auth
+	auth    *site.Auth
 	guests  *filing.Guests
 	limiter *session.Limiter
 	mover   *filing.Mover
@@ -54,8 +54,8 @@ func (h *myPages) listOpened(c *site.Request) (dossiers []view.Track, drafts []v
 }
 
 func (h *guestPages) details(c *site.Request) error {
-	h.gate.Greet(c)
-	return askGuest(c, h.gate.GuestValues(c), c.Next(c.R.URL.Query().Get("next")), nil)
+	h.auth.Greet(c)
+	return askGuest(c, h.auth.GuestValues(c), c.Next(c.R.URL.Query().Get("next")), nil)
 }
 
 func askGuest(c *site.Request, values map[string]string, next string, faults []ui.Problem) error {
@@ -68,14 +68,14 @@ func askGuest(c *site.Request, values map[string]string, next string, faults []u
 // detailsDo begins a visit. Other details are another guest, who gets the drafts and none of the dossiers: so a
 // helper's next person cannot open those of the one before.
 func (h *guestPages) detailsDo(c *site.Request) error {
-	h.gate.Greet(c)
+	h.auth.Greet(c)
 	v, err := c.Post()
 	if err != nil {
 		return err
 	}
 	next := c.Next(v.Get("next"))
 	person, faults := typedGuest(c.Lang, v)
-	before, visiting := h.gate.Guest(c)
+	before, visiting := h.auth.Guest(c)
 	if person.Account = before.ID; person != premises.Details(before.Account) {
 		person.Account = ""
 	}
@@ -116,18 +116,18 @@ func typedGuest(l text.Lang, v url.Values) (dossier.Applicant, []ui.Problem) {
 
 // replaceVisit gives the browser the token of another visit.
 func (h *guestPages) replaceVisit(c *site.Request, token string) error {
-	err := h.gate.EndVisit(c)
+	err := h.auth.EndVisit(c)
 	site.SetGuestCookie(c, token, filing.VisitLife)
 	return err
 }
 
 func (h *guestPages) open(c *site.Request) error {
-	h.gate.Greet(c)
+	h.auth.Greet(c)
 	return c.AskForm(OpenByCode(c.Lang, site.Typed(c.R.URL.Query(), "code"), ""), nil)
 }
 
 func (h *guestPages) openDo(c *site.Request) error {
-	h.gate.Greet(c)
+	h.auth.Greet(c)
 	v, err := c.Post()
 	if err != nil {
 		return err
@@ -167,8 +167,8 @@ func (h *guestPages) find(c *site.Request, proof filing.Proof, once string) erro
 		return err
 	}
 	guest := h.guests.AsCitizen(found.Who).Account
-	visitor, _ := h.gate.Guest(c)
-	who, signedIn := h.gate.SignedIn(c)
+	visitor, _ := h.auth.Guest(c)
+	who, signedIn := h.auth.SignedIn(c)
 	known := visitor.Has(proof, found) || signedIn && who.Proved() && who.Identity == guest.Identity
 	if known || !h.guests.NeedsCode(c.R.Context(), found) {
 		return h.redirectToOpened(c, proof, found)
@@ -184,7 +184,7 @@ func (h *guestPages) find(c *site.Request, proof filing.Proof, once string) erro
 
 // confirm asks for the one-time code.
 func (h *guestPages) confirm(c *site.Request) error {
-	h.gate.Greet(c)
+	h.auth.Greet(c)
 	v, err := site.PostedForm(c)
 	if err != nil {
 		return err
@@ -221,19 +221,19 @@ func (h *guestPages) takeCode(c *site.Request, o opening, v url.Values) error {
 func (h *guestPages) redirectToOpened(c *site.Request, proof filing.Proof, found filing.Opened) error {
 	ctx, at, guest := c.R.Context(), "/dossiers/"+proof.Code, h.guests.AsCitizen(found.Who)
 	if found.Draft != "" {
-		defer site.ChargeQuota(c, h.gate.Quota, guest.Account)()
+		defer site.ChargeQuota(c, h.auth.Quota, guest.Account)()
 		id, err := h.mover.Bring(c.R.Context(), guest, found.Office, found.Draft)
 		if found.Draft, at = id, "/drafts/"+id; err != nil {
 			return err
 		}
 	}
-	if who, ok := h.gate.SignedIn(c); ok && who.Identity == guest.Identity {
-		if _, err := h.gate.ClaimVisit(c, who.Account); err != nil {
+	if who, ok := h.auth.SignedIn(c); ok && who.Identity == guest.Identity {
+		if _, err := h.auth.ClaimVisit(c, who.Account); err != nil {
 			return err
 		}
 		return c.RedirectDone("/dossiers", site.ClaimNotice(h.guests.ClaimOpened(ctx, proof, found, who)))
 	}
-	visit, _ := h.gate.Guest(c)
+	visit, _ := h.auth.Guest(c)
 	token, err := h.guests.Admit(ctx, visit, proof, found)
 	if err == nil && token != "" {
 		err = h.replaceVisit(c, token)

@@ -22,7 +22,7 @@ type Feature struct {
 func Mount(h *site.Host, accounts *account.Feature, inSearch *search.Feature) *Feature {
 	o, slots := h.Office, new(Slots)
 	drafts := &draftPages{
-		drafts: &o.Drafts, explain: o.Drafts.Explain, gate: h.Auth, lookup: h.Lookup, mover: &o.Filing.Mover,
+		drafts: &o.Drafts, explain: o.Drafts.Explain, auth: h.Auth, lookup: h.Lookup, mover: &o.Filing.Mover,
 		slots: slots,
 	}
 	f := &Feature{slots, drafts, &carryPages{
@@ -84,7 +84,7 @@ func (f *Feature) mountDossiers(h *site.Host) {
 	}
 	replies := &replyPages{drafts: &o.Drafts, portal: &o.Portal}
 	calendar := &calendarPages{lookup: h.Lookup, portal: &o.Portal}
-	tracking := &trackPages{gate: h.Auth, limiter: h.Limiter, lookup: h.Lookup, portal: &o.Portal, slots: f.Slots}
+	tracking := &trackPages{auth: h.Auth, limiter: h.Limiter, lookup: h.Lookup, portal: &o.Portal, slots: f.Slots}
 	h.Portal("GET /submissions/{code}", applicant(mine.confirmation))
 	h.Portal("GET /submissions/{code}/receipt", applicant(mine.receipt))
 	h.Portal("GET /submissions/{code}/receipt.pdf", applicant(mine.receiptPDF))
@@ -105,7 +105,7 @@ func (f *Feature) mountDossiers(h *site.Host) {
 func mountGuests(h *site.Host, accounts *account.Feature) {
 	o := h.Office
 	p := &guestPages{
-		gate: h.Auth, guests: &o.Filing.Guests, limiter: h.Limiter, mover: &o.Filing.Mover, codes: accounts.Codes,
+		auth: h.Auth, guests: &o.Filing.Guests, limiter: h.Limiter, mover: &o.Filing.Mover, codes: accounts.Codes,
 		openings: session.NewShelf[opening](o.Now, time.Hour),
 	}
 	h.Portal("GET /guest", p.details)

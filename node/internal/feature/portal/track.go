@@ -21,21 +21,21 @@ import (
 type trackPages struct {
 	slots *Slots
 
-	gate    *site.Auth
+	auth    *site.Auth
 	limiter *session.Limiter
 	lookup  *site.Lookup
 	portal  *view.Portal
 }
 
 func (h *trackPages) track(c *site.Request) error {
-	h.gate.Greet(c)
+	h.auth.Greet(c)
 	code := site.Typed(c.R.URL.Query(), "code")
 	return c.Show(Track{Form: ui.Form{Once: site.NewOnce()}, Fields: ui.TrackFields(c.Lang, code, "")})
 }
 
 // trackDo shows where a dossier is. It changes nothing, so it answers by itself: the four digits belong in no address.
 func (h *trackPages) trackDo(c *site.Request) error {
-	h.gate.Greet(c)
+	h.auth.Greet(c)
 	v, err := c.Post()
 	if err != nil {
 		return err

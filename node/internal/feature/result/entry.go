@@ -46,7 +46,7 @@ func (h *entryPages) entryFields(x *desk.ActRequest) []ui.Field {
 			return map[string]string{"number": before.Number, "volume": before.Volume, "day": x.Lang.Day(before.Day)}[name]
 		}
 	}
-	out := EntryFields(x.Lang, get)
+	out := entryPageFields(x.Lang, get)
 	if k, err := h.drafts.Case(x.Actor, x.Dossier.Chain); err != nil || k.Origin.Kind != resultkind.Register {
 		return slices.DeleteFunc(out, func(f ui.Field) bool { return f.Name == "file" }) // the result was given
 	}
@@ -89,7 +89,7 @@ func (h *entryPages) proposesEntry(x *desk.ActRequest) bool {
 func (h *entryPages) showEntry(x *desk.ActRequest, form desk.Do) error {
 	v, routes := x.Dossier, h.registry.Routes
 	result := routes.ResultKinds(directory.DateOf(v.Accepted.Time())).Of(v.Procedure.Code)
-	out := Registering{Do: form, System: x.In(result.System.Name), Order: x.Lang.T("entry.order_form")}
+	out := registeringPage{Do: form, System: x.In(result.System.Name), Order: x.Lang.T("entry.order_form")}
 	if result.Order != nil {
 		out.Order = x.Lang.T("entry.order_system")
 	}

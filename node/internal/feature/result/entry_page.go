@@ -9,8 +9,8 @@ import (
 // CopyScript copies a value to the clipboard.
 func CopyScript() ui.Style { return ui.ScriptNamed("copy") }
 
-// Registering sets the answers out for a ministry's register, beside the form that records what comes back.
-type Registering struct {
+// registeringPage sets the answers out for a ministry's register, beside the form that records what comes back.
+type registeringPage struct {
 	desk.Do
 	System   string // the register's name
 	Order    string // where the order of Parts comes from
@@ -20,14 +20,14 @@ type Registering struct {
 	Links    []ui.Link
 }
 
-func (Registering) PageFile() string             { return "entry" }
-func (p Registering) PageTitle(text.Lang) string { return p.Heading }
+func (registeringPage) PageFile() string             { return "entry" }
+func (p registeringPage) PageTitle(text.Lang) string { return p.Heading }
 
 // CopyScript is the address of its script.
-func (Registering) CopyScript() string { return CopyScript().Path }
+func (registeringPage) CopyScript() string { return CopyScript().Path }
 
-// EntryFields ask for what a ministry's register has given.
-func EntryFields(l text.Lang, typed func(string) string) []ui.Field {
+// entryPageFields ask for what a ministry's register has given.
+func entryPageFields(l text.Lang, typed func(string) string) []ui.Field {
 	line := func(name, label string) ui.Field {
 		return ui.Field{Name: name, Label: l.T(label), Kind: ui.TextField, Value: typed(name), Max: 60, Auto: "off"}
 	}

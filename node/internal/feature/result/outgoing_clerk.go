@@ -73,12 +73,12 @@ func signedLine(c *site.Request, k *proposal.Case) QueueLine {
 
 func (h clerkPages) tellIssued(c *site.Request, a directory.Account, out *SignQueue, done []proposal.Done) {
 	if len(done) > 0 {
-		out.Also = []DoneList{{Heading: c.Lang.N("clerk.issued", len(done)), Links: h.doneLinks(c, a, done)}}
+		out.Also = []doneList{{Heading: c.Lang.N("clerk.issued", len(done)), Links: h.doneLinks(c, a, done)}}
 	}
 	byHand := slices.DeleteFunc(slices.Clone(done), func(d proposal.Done) bool { return d.How == proposal.Sealed })
 	if len(byHand) > 0 {
 		heading := c.Lang.N("proposal.by_hand", len(byHand))
-		out.Also = append(out.Also, DoneList{Heading: heading, Links: h.doneLinks(c, a, byHand)})
+		out.Also = append(out.Also, doneList{Heading: heading, Links: h.doneLinks(c, a, byHand)})
 	}
 }
 

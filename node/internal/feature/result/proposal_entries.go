@@ -20,7 +20,7 @@ const takenPrefix = "taken-"
 func typedEntries(before proposal.Typed, v url.Values) proposal.Typed {
 	all, posted := before.Values(), false
 	for name := range v {
-		id, ok := strings.CutPrefix(name, DraftFieldPrefix)
+		id, ok := strings.CutPrefix(name, draftFieldPrefix)
 		if !ok {
 			continue
 		}
@@ -41,7 +41,7 @@ func (x *proposalRequest) addEntries(form *ProposalForm, in proposal.Content, en
 	hasDocument := false
 	for _, e := range entries {
 		if e.ID != proposal.TextEntry {
-			fields = append(fields, DraftField(x.Lang, e))
+			fields = append(fields, draftField(x.Lang, e))
 			form.Hidden = append(form.Hidden, ui.Row{Label: takenPrefix + e.ID, Value: e.Taken})
 		}
 		hasDocument = hasDocument || x.item.InDocument(e)
@@ -66,7 +66,7 @@ func draftFieldProblems(l text.Lang, entries []proposal.Entry, proposing bool) (
 		if e.Fault == "" || !proposing && (e.Fault == resultdoc.Empty || e.Value == e.Taken) {
 			continue
 		}
-		control := DraftFieldPrefix + e.ID
+		control := draftFieldPrefix + e.ID
 		if e.ID == proposal.TextEntry {
 			control = "content"
 		}

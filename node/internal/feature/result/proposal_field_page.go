@@ -10,12 +10,12 @@ import (
 	"motcua/node/text"
 )
 
-// DraftFieldPrefix begins the name of the control of a draft's field.
-const DraftFieldPrefix = "field-"
+// draftFieldPrefix begins the name of the control of a draft's field.
+const draftFieldPrefix = "field-"
 
-// DraftField asks for a field of a draft, and says where its value is from.
-func DraftField(l text.Lang, e resultdoc.Entry) ui.Field {
-	f := ui.Field{Name: DraftFieldPrefix + e.ID, Label: e.Label.In(string(l)), Kind: ui.TextField, Value: e.Value}
+// draftField asks for a field of a draft, and says where its value is from.
+func draftField(l text.Lang, e resultdoc.Entry) ui.Field {
+	f := ui.Field{Name: draftFieldPrefix + e.ID, Label: e.Label.In(string(l)), Kind: ui.TextField, Value: e.Value}
 	hints := []string{e.Hint.In(string(l))}
 	switch e.Kind {
 	case resultdoc.Lines:
@@ -45,8 +45,8 @@ func DraftField(l text.Lang, e resultdoc.Entry) ui.Field {
 	return f
 }
 
-// DepartureRow shows a field in which a draft says something else than the dossier.
-func DepartureRow(l text.Lang, e resultdoc.Entry) ui.Row {
+// departureRow shows a field in which a draft says something else than the dossier.
+func departureRow(l text.Lang, e resultdoc.Entry) ui.Row {
 	typed, taken := draftFieldWords(l, e, e.Value), draftFieldWords(l, e, e.Taken)
 	return ui.Row{Label: e.Label.In(string(l)), Value: l.T("draft_field.departure", typed, taken)}
 }

@@ -59,7 +59,7 @@ type SignQueue struct {
 	ui.Form
 	Issuing       bool       // it is the records clerk's list
 	Decided       []ui.Link  // and signed, by the batch before
-	Also          []DoneList // what else that batch has done
+	Also          []doneList // what else that batch has done
 	Warnings      []string   // about the numbers that will be given
 	Register      string     // address of the register of outgoing documents
 	Ready, Others []QueueLine
@@ -69,8 +69,8 @@ type SignQueue struct {
 	More          string
 }
 
-// DoneList says what has become of some dossiers.
-type DoneList struct {
+// doneList says what has become of some dossiers.
+type doneList struct {
 	Heading string
 	Links   []ui.Link
 }

@@ -115,7 +115,7 @@ func (h *signingPages) tellSigned(c *site.Request, a directory.Account, out *Sig
 			recorded = append(recorded, link)
 		}
 	}
-	for _, list := range []DoneList{
+	for _, list := range []doneList{
 		{Heading: c.Lang.N("proposal.recorded", len(recorded)), Links: recorded},
 		{Heading: c.Lang.N("entry.given", len(entered)), Links: entered},
 		{Heading: c.Lang.N("proposal.by_hand", len(byHand)), Links: byHand},

@@ -30,7 +30,7 @@ func (x *proposalRequest) showReview(reason string, faults []ui.Problem) error {
 			sign.Text += " " + x.Lang.T("clerk.sign_how")
 		}
 		for _, e := range x.drafts.Departures(k) {
-			out.Rows = append(out.Rows, DepartureRow(x.Lang, e))
+			out.Rows = append(out.Rows, departureRow(x.Lang, e))
 		}
 		tick := ProposalButton{Label: x.Lang.T("proposal.tick"), Main: true, Key: "S"}
 		out.Forms = []ProposalForm{{Action: x.url("/review/tick"), Buttons: []ProposalButton{tick}}, sign}

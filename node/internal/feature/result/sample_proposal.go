@@ -22,9 +22,9 @@ func withDraftFields(l text.Lang, p Proposal) Proposal {
 	form := p.Forms[0]
 	form.Fields = nil
 	for _, e := range d.Entries(facts, map[string]string{"died": "03/11/2026"}) {
-		form.Fields = append(form.Fields, DraftField(l, e))
+		form.Fields = append(form.Fields, draftField(l, e))
 	}
-	amount := ui.Named(form.Fields, DraftFieldPrefix+"amount")
+	amount := ui.Named(form.Fields, draftFieldPrefix+"amount")
 	amount.Error = l.T("draft_field.fault.empty", amount.Label)
 	p.Problems = []ui.Problem{{Field: amount.Name, Text: amount.Error}}
 	p.Forms, p.Unfilled = []ProposalForm{form}, l.T("draft_field.open", amount.Label)
@@ -93,7 +93,7 @@ func sampleProposals(s *sampler.Sampler) {
 
 	s.AddDesk("proposal-issue-empty", SignQueue{Issuing: true})
 	q.Issuing, q.Others, q.First, q.More, q.Register = true, nil, "", "", at
-	q.Also, q.Decided = []DoneList{{Heading: l.N("clerk.issued", len(q.Decided)), Links: q.Decided}}, nil
+	q.Also, q.Decided = []doneList{{Heading: l.N("clerk.issued", len(q.Decided)), Links: q.Decided}}, nil
 	q.Warnings = []string{l.T("outgoing.lost", "415/QĐ-UBND")}
 	q.Sign = ProposalForm{
 		Action: at, Text: l.T("clerk.how"), Buttons: []ProposalButton{{Label: l.T("clerk.issue")}},

@@ -12,7 +12,7 @@ import (
 func Mount(h *site.Host, atDesk *desk.Feature) {
 	o := h.Office
 	scans := &scanPages{
-		acts: &o.Acts, dossierPages: atDesk.Dossiers, gate: h.Auth, holdings: &o.Holdings, repeats: h.Repeats,
+		acts: &o.Acts, dossierPages: atDesk.Dossiers, auth: h.Auth, holdings: &o.Holdings, repeats: h.Repeats,
 		trays: &o.Trays,
 	}
 	viewer := &viewerPages{desk: &o.Desk, dossierPages: atDesk.Dossiers, viewer: &o.Viewer}

@@ -26,7 +26,7 @@ import (
 type scanPages struct {
 	acts         *office.Acts
 	dossierPages *desk.DossierPages
-	gate         *site.Auth
+	auth         *site.Auth
 	holdings     *papers.Holdings
 	repeats      *site.Repeats
 	trays        *papers.Trays
@@ -202,7 +202,7 @@ func (x *scanRequest) obey() (anchor string, err error) {
 		pick := papers.Pick{ID: id, Requirement: requirementOf(x.typed.Get("as-" + id))}
 		return "", x.tray.Reuse(x.R.Context(), x.actor, pick, x.Token(x.actor, x.typed))
 	case "phone":
-		x.tray.OpenLinkWhile(site.AddressOf(x.Request), mayStillScan(x.gate, x.trays, x.Session, x.dossier.Chain))
+		x.tray.OpenLinkWhile(site.AddressOf(x.Request), mayStillScan(x.auth, x.trays, x.Session, x.dossier.Chain))
 		return "#phone", nil
 	case "close":
 		x.tray.CloseLink()

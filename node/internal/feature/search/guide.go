@@ -19,7 +19,7 @@ import (
 // address, and nothing is stored.
 type GuidePages struct {
 	catalogue   *Catalogue
-	gate        *site.Auth
+	auth        *site.Auth
 	portalPages *ProcedurePages
 	procedures  site.ProcedureTables
 	tariffs     func(directory.Date) tariff.Book
@@ -95,7 +95,7 @@ func fitPath(p directory.Procedure) string { return "/procedures/" + p.Code + "/
 
 // fitInterview reads the procedure of the address and its questions.
 func (h *GuidePages) fitInterview(c *site.Request) (p directory.Procedure, check guide.Check, v interview, err error) {
-	h.gate.Greet(c)
+	h.auth.Greet(c)
 	if p, err = h.portalPages.Current(c); err != nil {
 		return p, check, v, err
 	}

@@ -29,7 +29,7 @@ func (h *GuidePages) LifeCase(c *site.Request) (LifeCase, error) {
 }
 
 func (h *GuidePages) lifeQuestions(c *site.Request) error {
-	h.gate.Greet(c)
+	h.auth.Greet(c)
 	k, err := h.LifeCase(c)
 	if err != nil {
 		return err
@@ -51,7 +51,7 @@ func (h *GuidePages) askLife(c *site.Request, k LifeCase, faults []ui.Problem) e
 }
 
 func (h *GuidePages) lifePlan(c *site.Request) error {
-	h.gate.Greet(c)
+	h.auth.Greet(c)
 	k, err := h.LifeCase(c)
 	if err != nil {
 		return err

@@ -30,11 +30,11 @@ func Mount(h *site.Host) *Feature {
 	o, slots := h.Office, new(Slots)
 	p := &ProcedurePages{
 		Catalogue: &Catalogue{finder: h.Finder, misses: &o.Misses, offices: h.Offices}, days: o.Days,
-		drafts: &o.Drafts, gate: h.Auth, heirs: o.Routes.Heirs, lookup: h.Lookup, offices: h.Offices,
+		drafts: &o.Drafts, auth: h.Auth, heirs: o.Routes.Heirs, lookup: h.Lookup, offices: h.Offices,
 		procedures: h.Procedures, slots: slots,
 	}
 	guides := &GuidePages{
-		catalogue: p.Catalogue, gate: h.Auth, portalPages: p, procedures: h.Procedures, tariffs: o.Routes.Tariffs,
+		catalogue: p.Catalogue, auth: h.Auth, portalPages: p, procedures: h.Procedures, tariffs: o.Routes.Tariffs,
 	}
 	h.Job(o.Misses.Jobs()...)
 	h.Portal("GET /{$}", p.home)

@@ -25,7 +25,7 @@ type ProcedurePages struct {
 	drafts     *office.Drafts
 	days       func() (*calendar.Calendar, error)
 	finished   site.PageCache
-	gate       *site.Auth
+	auth       *site.Auth
 	lookup     *site.Lookup
 	procedures site.ProcedureTables
 	heirs      func() reform.Map
@@ -40,7 +40,7 @@ const (
 )
 
 func (h *ProcedurePages) home(c *site.Request) error {
-	h.gate.Greet(c)
+	h.auth.Greet(c)
 	ix := h.Catalogue.At(c.Date())
 	inCharge := func(p directory.Procedure) bool { return h.drafts.InCharge(p, c.Here) }
 	p := Home{Common: h.services(c, ix.some(inCharge, homeServices)), Fields: ix.subjects(c)}
@@ -52,7 +52,7 @@ func (h *ProcedurePages) home(c *site.Request) error {
 }
 
 func (h *ProcedurePages) search(c *site.Request) error {
-	h.gate.Greet(c)
+	h.auth.Greet(c)
 	q := c.R.URL.Query()
 	query, field := site.Typed(q, "q"), q.Get("field")
 	from, _ := strconv.Atoi(q.Get("from"))
@@ -89,7 +89,7 @@ func (h *ProcedurePages) Current(c *site.Request) (directory.Procedure, error) {
 }
 
 func (h *ProcedurePages) procedure(c *site.Request) error {
-	h.gate.Greet(c)
+	h.auth.Greet(c)
 	p, err := h.Current(c)
 	w, ends := h.procedures.Withdrawal(p.Code)
 	if err != nil {

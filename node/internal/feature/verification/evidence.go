@@ -30,7 +30,7 @@ type evidencePages struct {
 	checker *result.Checker
 	made    *site.Downloads
 	edition site.Edition
-	gate    *site.Auth
+	auth    *site.Auth
 	limiter *session.Limiter
 	prover  *proof.Prover
 	room    room
@@ -62,7 +62,7 @@ func (h *evidencePages) showVerify(c *site.Request, checked *Checked, faults []u
 }
 
 func (h *evidencePages) verifyPage(c *site.Request, faults []ui.Problem) Verify {
-	h.gate.Greet(c)
+	h.auth.Greet(c)
 	return Verify{
 		Form: ui.Form{Once: site.NewOnce(), Problems: faults}, Fields: ui.Beside(VerifyFields(c.Lang), faults),
 		Fingerprint: h.edition.Genesis().Charter().Fingerprint().String(),

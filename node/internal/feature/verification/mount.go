@@ -11,13 +11,13 @@ import (
 func Mount(h *site.Host, atDesk *desk.Feature) {
 	o, applicant := h.Office, h.Auth.Applicant
 	proofs := &evidencePages{
-		checker: &o.Signatures, edition: h.Edition, gate: h.Auth, limiter: h.Limiter, made: h.Downloads, prover: &o.Prover,
+		checker: &o.Signatures, edition: h.Edition, auth: h.Auth, limiter: h.Limiter, made: h.Downloads, prover: &o.Prover,
 	}
 	whole := &wholePages{
 		desk: &o.Desk, dossierPages: atDesk.Dossiers, made: h.Downloads, portal: &o.Portal, prover: &o.Prover,
 	}
 	stamps := &stampPages{
-		checker: &o.Checker, gate: h.Auth, limiter: h.Limiter, made: h.Downloads, room: &proofs.room, signed: proofs,
+		checker: &o.Checker, auth: h.Auth, limiter: h.Limiter, made: h.Downloads, room: &proofs.room, signed: proofs,
 	}
 	h.Portal("GET /dossiers/{code}/evidence", applicant(proofs.myEvidence))
 	h.Portal("GET /dossiers/{code}/evidence/whole", applicant(whole.myWhole))

@@ -18,7 +18,7 @@ import (
 
 // stampPages check printed sheets for anyone, and hand out what checks them without a network.
 type stampPages struct {
-	gate    *site.Auth
+	auth    *site.Auth
 	limiter *session.Limiter
 	made    *site.Downloads
 	room    *room
@@ -29,7 +29,7 @@ type stampPages struct {
 func (h *stampPages) check(c *site.Request) error { return h.show(c, nil, "", nil) }
 
 func (h *stampPages) show(c *site.Request, told *stamp.Told, typed string, faults []ui.Problem) error {
-	h.gate.Greet(c)
+	h.auth.Greet(c)
 	c.OwnPath = "/verify/sheet"
 	return c.Show(SheetCheck{
 		Form: ui.Form{Once: site.NewOnce(), Problems: faults}, Told: told,
