@@ -26,6 +26,7 @@ func NewTrouble(l text.Lang, status int) Trouble {
 	return Worded(l, key)
 }
 
+// Worded makes an error page from the words under "problem.KEY". The arguments fill in what has happened.
 func Worded(l text.Lang, key string, what ...any) Trouble {
 	return Trouble{
 		Heading: l.T("problem." + key), What: l.T("problem."+key+".what", what...), Do: l.T("problem." + key + ".do"),

@@ -21,17 +21,17 @@ import (
 	"motcua/node/internal/ui"
 )
 
-// builderCall is a request about the form of a draft's procedure.
-type builderCall struct {
-	entryCall
+// builderRequest is a request about the form of a draft's procedure.
+type builderRequest struct {
+	entryRequest
 	form *formedit.Form
 	v    url.Values // what was posted, nil for nothing
 }
 
 // withForm opens the form of the address. It answers the repeat of a post that was saved.
-func withForm(serve func(builderCall) error) func(draftRequest) error {
-	return withEntry(func(e entryCall) (err error) {
-		b := builderCall{entryCall: e}
+func withForm(serve func(builderRequest) error) func(draftRequest) error {
+	return withEntry(func(e entryRequest) (err error) {
+		b := builderRequest{entryRequest: e}
 		if b.form, err = formedit.Open(e.entry.Form, e.Lang); err != nil {
 			return e.Redirect(site.ProvincePath + e.at + e.below + "/take")
 		}
@@ -48,10 +48,10 @@ func withForm(serve func(builderCall) error) func(draftRequest) error {
 }
 
 // here is the address of a page of the procedure.
-func (e entryCall) here(path string) string { return e.url(e.at + e.below + path) }
+func (e entryRequest) here(path string) string { return e.url(e.at + e.below + path) }
 
 // partURL is the address of a part's settings; for "" of the form's own.
-func (e entryCall) partURL(id string) string {
+func (e entryRequest) partURL(id string) string {
 	if id == "" {
 		return e.here("/about")
 	}
@@ -59,7 +59,7 @@ func (e entryCall) partURL(id string) string {
 }
 
 // toOutline leads to a part in the outline.
-func (e entryCall) toOutline(id string) error {
+func (e entryRequest) toOutline(id string) error {
 	path := site.ProvincePath + e.at + e.below + "/form"
 	if id != "" {
 		path += "?at=" + id + "#q-" + id
@@ -68,19 +68,19 @@ func (e entryCall) toOutline(id string) error {
 }
 
 // setForm changes the form of the procedure, and takes away the mark of a default form.
-func (e entryCall) setForm(schema []byte) {
+func (e entryRequest) setForm(schema []byte) {
 	e.entry.Form = schema
 	e.entry.Check = slices.DeleteFunc(e.entry.Check, func(m editing.Mark) bool { return m == editing.MarkForm })
 }
 
-func (b builderCall) save(schema []byte) error {
+func (b builderRequest) save(schema []byte) error {
 	b.setForm(schema)
 	b.draft.Once = b.v.Get("once")
 	return b.centre.Save(b.ctx, b.who, b.draft)
 }
 
 // problems words why a change was not saved. An error that the editor cannot mend is returned.
-func (b builderCall) problems(err error) (out []ui.Problem, _ error) {
+func (b builderRequest) problems(err error) (out []ui.Problem, _ error) {
 	switch out, err = site.FieldFaults(b.Request, err); {
 	case err == nil:
 		return out, nil
@@ -96,7 +96,7 @@ func (b builderCall) problems(err error) (out []ui.Problem, _ error) {
 const trialPrefix = "try-"
 
 // page begins a page with the preview of a form, as it was filled in on trial.
-func (b builderCall) page(heading string, shown *formedit.Form, problems []ui.Problem) builderPage {
+func (b builderRequest) page(heading string, shown *formedit.Form, problems []ui.Problem) builderPage {
 	p, typed := b.entry.Procedure, url.Values{}
 	p.Form = shown.Schema()
 	f, _ := site.CompileForm(b.Request, p) // it was compiled before; this has the province's own lists
@@ -125,7 +125,7 @@ func (b builderCall) page(heading string, shown *formedit.Form, problems []ui.Pr
 }
 
 // buildForm shows the outline, and moves a part up or down.
-func buildForm(b builderCall) (err error) {
+func buildForm(b builderRequest) (err error) {
 	at := b.R.URL.Query().Get("at")
 	if b.v.Has("move") {
 		if at, err = movePart(b); err == nil {
@@ -137,7 +137,7 @@ func buildForm(b builderCall) (err error) {
 		return err
 	}
 	p := b.page(b.Lang.T("builder.title"), b.form, problems)
-	p.Back, p.Outline, p.Doubts = b.here(""), outlineOf(b, b.form.Outline(), at), doubtsOf(b.entryCall, b.form)
+	p.Back, p.Outline, p.Doubts = b.here(""), outlineOf(b, b.form.Outline(), at), doubtsOf(b.entryRequest, b.form)
 	p.Facts = formFacts(b)
 	p.Links = []ui.Link{
 		{Label: b.Lang.T("builder.add"), URL: b.partURL(newItem)}, {Label: b.Lang.T("builder.about"), URL: b.partURL("")},
@@ -148,7 +148,7 @@ func buildForm(b builderCall) (err error) {
 	return b.Show(p)
 }
 
-func movePart(b builderCall) (id string, _ error) {
+func movePart(b builderRequest) (id string, _ error) {
 	id, place, _ := strings.Cut(b.v.Get("move"), ":")
 	if !b.form.Has(id) {
 		return "", form.Wrong("", "builder.gone")
@@ -161,7 +161,7 @@ func movePart(b builderCall) (id string, _ error) {
 	return id, b.save(schema)
 }
 
-func formFacts(b builderCall) []ui.Row {
+func formFacts(b builderRequest) []ui.Row {
 	f := b.form.Compiled()
 	about, day := f.About(), ""
 	if about.From != "" {
@@ -174,7 +174,7 @@ func formFacts(b builderCall) []ui.Row {
 	}
 }
 
-func doubtsOf(e entryCall, f *formedit.Form) (out []builderDoubt) {
+func doubtsOf(e entryRequest, f *formedit.Form) (out []builderDoubt) {
 	for _, d := range f.Doubts() {
 		out = append(out, builderDoubt{Link: ui.Link{Label: d.Label, URL: e.partURL(d.ID)}, Note: d.Note})
 	}
@@ -182,7 +182,7 @@ func doubtsOf(e entryCall, f *formedit.Form) (out []builderDoubt) {
 }
 
 // outlineOf folds the shared blocks, unless the part that was changed last stands in them.
-func outlineOf(b builderCall, items []formedit.Item, at string) (out []outlineItem) {
+func outlineOf(b builderRequest, items []formedit.Item, at string) (out []outlineItem) {
 	for i, x := range items {
 		item := outlineItem{
 			ID: x.ID, Label: x.Label, URL: b.partURL(x.ID), Section: x.Section, Facts: strings.Join(x.Facts, " · "),
@@ -200,12 +200,12 @@ func outlineOf(b builderCall, items []formedit.Item, at string) (out []outlineIt
 	return out
 }
 
-func printBlank(b builderCall) error {
+func printBlank(b builderRequest) error {
 	return printing.SendForm(b.Request, formprint.Filing{Procedure: b.entry.Procedure})
 }
 
 // takeForm puts the form of another procedure in the place of this one's.
-func takeForm(e entryCall) error {
+func takeForm(e entryRequest) error {
 	t, err := tablesInForce(e.stewardRequest)
 	if err != nil {
 		return err
@@ -234,7 +234,7 @@ func takeForm(e entryCall) error {
 }
 
 // mergeEntry takes in what somebody else has published of the procedure since it came into the draft.
-func mergeEntry(e entryCall) error {
+func mergeEntry(e entryRequest) error {
 	t, err := tablesInForce(e.stewardRequest)
 	if err != nil {
 		return err

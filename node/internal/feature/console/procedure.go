@@ -26,29 +26,29 @@ import (
 // newItem stands in an address for a procedure or question that is not there yet.
 const newItem = "-"
 
-// entryCall is a request about one procedure of a draft.
-type entryCall struct {
+// entryRequest is a request about one procedure of a draft.
+type entryRequest struct {
 	draftRequest
 	entry *editing.Entry
 	below string // its path below the draft
 }
 
-func withEntry(serve func(entryCall) error) func(draftRequest) error {
+func withEntry(serve func(entryRequest) error) func(draftRequest) error {
 	return func(d draftRequest) error {
 		code := d.R.PathValue("procedure")
 		if e := d.draft.Entry(code); e != nil {
-			return serve(entryCall{d, e, "/procedures/" + code})
+			return serve(entryRequest{d, e, "/procedures/" + code})
 		}
 		if code != newItem || d.R.PathValue("sheet") != string(editing.Procedures) {
 			return site.ErrNotFound
 		}
-		return serve(entryCall{draftRequest: d, entry: &editing.Entry{Procedure: directory.Procedure{
+		return serve(entryRequest{draftRequest: d, entry: &editing.Entry{Procedure: directory.Procedure{
 			Subjects: []string{"citizen"}, Version: 1,
 		}}})
 	}
 }
 
-func (e entryCall) heading(key string) ui.Board {
+func (e entryRequest) heading(key string) ui.Board {
 	over := strings.TrimSpace(e.entry.Code + " " + e.In(e.entry.Name))
 	return ui.Board{Over: over, Heading: e.Lang.T(key), Back: e.url(e.at + e.below)}
 }
@@ -100,7 +100,7 @@ func procedureSections(s stewardRequest, p directory.Procedure, t editing.Tables
 	return out
 }
 
-func entryParts(e entryCall) error {
+func entryParts(e entryRequest) error {
 	t, err := tablesInForce(e.stewardRequest)
 	if err != nil {
 		return err
@@ -120,7 +120,7 @@ func entryParts(e entryCall) error {
 }
 
 // formSection lists the outermost parts of the form, and leads to the builder.
-func formSection(e entryCall) ui.BoardSection {
+func formSection(e entryRequest) ui.BoardSection {
 	at := e.at + e.below
 	out := ui.BoardSection{
 		Title: e.Lang.T("centre.form"), Heads: e.heads("builder.f.question", "centre.details"),
@@ -144,7 +144,7 @@ func formSection(e entryCall) ui.BoardSection {
 }
 
 // editRow is the form of one row of the procedure's workbook. The row after the last is one to be added.
-func editRow(e entryCall) error {
+func editRow(e entryRequest) error {
 	t, err := tablesInForce(e.stewardRequest)
 	if err != nil {
 		return err
@@ -203,7 +203,7 @@ func rowValues(kind editing.SheetKind, cells centre.Cells, t editing.Tables) (ur
 }
 
 // place reads where among n others something is to stand, from 0.
-func (e entryCall) place(typed string, n int) (int, error) {
+func (e entryRequest) place(typed string, n int) (int, error) {
 	i, err := strconv.Atoi(typed)
 	if err != nil || i < 1 || i > n+1 {
 		return 0, e.fault("order", "centre.range", 1, n+1)
@@ -212,7 +212,7 @@ func (e entryCall) place(typed string, n int) (int, error) {
 }
 
 func putRow(
-	e entryCall, s centre.Sheets, kind editing.SheetKind, cells centre.Cells, t editing.Tables,
+	e entryRequest, s centre.Sheets, kind editing.SheetKind, cells centre.Cells, t editing.Tables,
 ) (string, error) {
 	place, err := e.place(cmp.Or(cells["order"], "1"), len(s[kind]))
 	if err != nil {
@@ -237,7 +237,7 @@ func putRow(
 	return "/procedures/" + next.Code, nil
 }
 
-func editSchema(e entryCall) error {
+func editSchema(e entryRequest) error {
 	var shown, sent bytes.Buffer
 	if err := json.Indent(&shown, e.entry.Form, "", " "); err != nil {
 		return err
@@ -254,7 +254,7 @@ func editSchema(e entryCall) error {
 	})
 }
 
-func tryEntry(e entryCall) error {
+func tryEntry(e entryRequest) error {
 	return tryForm(e.stewardRequest, e.entry.Procedure, e.at, e.draft.Catalogue.Fields)
 }
 

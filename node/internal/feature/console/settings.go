@@ -22,7 +22,7 @@ type settingsPage struct {
 	change func(formedit.Edit) (schema []byte, id string, _ error)
 }
 
-func editFormSettings(b builderCall) error {
+func editFormSettings(b builderRequest) error {
 	return askSettings(b, settingsPage{
 		heading: b.Lang.T("builder.about"), settings: b.form.FormSettings(),
 		change: func(e formedit.Edit) ([]byte, string, error) {
@@ -32,7 +32,7 @@ func editFormSettings(b builderCall) error {
 	})
 }
 
-func editQuestion(b builderCall) error {
+func editQuestion(b builderRequest) error {
 	id, parent := b.R.PathValue("question"), b.R.URL.Query().Get("within")
 	if b.form.Has(id) {
 		p := settingsPage{
@@ -77,7 +77,7 @@ func postedEdit(v url.Values) formedit.Edit {
 }
 
 // askSettings saves a post, or shows the page: for a trial or a preview with the change that is not saved.
-func askSettings(b builderCall, p settingsPage) (err error) {
+func askSettings(b builderRequest, p settingsPage) (err error) {
 	var e formedit.Edit
 	shown := b.form
 	if b.v != nil {

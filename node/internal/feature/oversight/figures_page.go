@@ -71,7 +71,7 @@ type Counted struct {
 	Rows          []CountedCase
 }
 
-// CountedCase is one of them.
+// CountedCase is one of the dossiers that a figure counts.
 type CountedCase struct {
 	Code, URL, Applicant, Procedure string
 	Begun, Due, Done                time.Time

@@ -18,14 +18,14 @@ import (
 	"motcua/node/text"
 )
 
+// What applicants think of how they were dealt with.
+
 // ratingPages take the opinions of applicants and show them to staff.
 type ratingPages struct {
 	auth    *site.Auth
 	limiter *session.Limiter
 	ratings *office.Ratings
 }
-
-// What applicants think of how they were dealt with.
 
 // complaints are those that somebody may choose, with their fields and words.
 var complaints = []struct {

@@ -17,7 +17,7 @@ type Opinions struct {
 	Pages ui.Pager
 }
 
-// Opinion is one of them.
+// Opinion is one applicant's rating.
 type Opinion struct {
 	At                                      time.Time
 	Grade, Why, Words, Code, URL, Procedure string

@@ -21,13 +21,13 @@ import (
 	"motcua/node/view"
 )
 
+// What a dossier costs: shown to its applicant and at the desk, set, taken and taken back there.
+
 // feePages let the office's admin name the bank account for fees.
 type feePages struct {
 	staff *people.Staff
 	till  *till.Till
 }
-
-// What a dossier costs: shown to its applicant and at the desk, set, taken and taken back there.
 
 // billOf shows the fee of a dossier; nil for one that costs nothing.
 func billOf(c *site.Request, v view.Dossier) *ui.Bill {

@@ -33,8 +33,8 @@ type draftPages struct {
 // maxOffices bounds the radio buttons of one page.
 const maxOffices = 30
 
-// OrSubmitted is citizen for the pages of a draft. Of one that was handed in meanwhile, as after going back in a
-// browser, it leads to the confirmation.
+// OrSubmitted is [site.Auth.Applicant] for the pages of a draft. If the draft was submitted meanwhile, as after going
+// back in a browser, it leads to the confirmation.
 func (dp *draftPages) OrSubmitted(h func(*site.Request, premises.Citizen) error) site.Handler {
 	return dp.auth.Applicant(func(c *site.Request, who premises.Citizen) error {
 		err := h(c, who)

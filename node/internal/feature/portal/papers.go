@@ -12,6 +12,8 @@ import (
 	"motcua/node/premises"
 )
 
+// The page of a draft's papers is one form, so that every button on it saves every file that was chosen.
+
 // paperPages attach papers to a draft and remove them.
 type paperPages struct {
 	draftPages *draftPages
@@ -20,8 +22,6 @@ type paperPages struct {
 	slots      *Slots
 	uploads    *filing.Uploads
 }
-
-// The page of a draft's papers is one form, so that every button on it saves every file that was chosen.
 
 func (h *paperPages) papers(c *site.Request, who premises.Citizen) error {
 	return h.showPapers(c, who, nil)

@@ -17,14 +17,14 @@ import (
 	"motcua/node/view"
 )
 
+// What an applicant says about a dossier: the reply to what he is asked for, which is a draft until it is sent, and
+// his wish to withdraw it.
+
 // replyPages let a citizen answer a request for a supplement, or withdraw.
 type replyPages struct {
 	drafts *office.Drafts
 	portal *view.Portal
 }
-
-// What an applicant says about a dossier: the reply to what he is asked for, which is a draft until it is sent, and
-// his wish to withdraw it.
 
 // reply begins the reply to what an applicant is asked for.
 func (h *replyPages) reply(c *site.Request, who premises.Citizen) error {

@@ -18,6 +18,9 @@ import (
 	"motcua/node/text"
 )
 
+// The waiting hall: a screen that shows which number goes where, devices that give numbers, and the counters that call
+// them.
+
 // queuePages serve the waiting hall: its screen, its kiosks and the counters that call numbers.
 type queuePages struct {
 	lobby   *lobby.Lobby
@@ -28,9 +31,6 @@ type queuePages struct {
 	signIns *people.SignIns
 	staff   *people.Staff
 }
-
-// The waiting hall: a screen that shows which number goes where, devices that give numbers, and the counters that call
-// them.
 
 // How often what nobody touches renews itself.
 const (
