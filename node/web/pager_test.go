@@ -3,7 +3,6 @@ package web
 import (
 	"fmt"
 	"html"
-	"math/rand/v2"
 	"regexp"
 	"slices"
 	"strings"
@@ -11,6 +10,7 @@ import (
 
 	"motcua/crypto/digest"
 	"motcua/crypto/record"
+	"motcua/crypto/testdata/testenv"
 	"motcua/directory"
 	"motcua/node/dossier"
 	"motcua/node/sheet"
@@ -27,7 +27,7 @@ func placeChain(i int) digest.Digest { return digest.Of([]byte(placeCode(i))) }
 
 // fillMany stores manyRows things in no order. Each is told the place that it should have in its list.
 func (n *node) fillMany(t *testing.T, put func(tx *store.Tx, place int) error) {
-	for part := range slices.Chunk(rand.Perm(manyRows), 200) {
+	for part := range slices.Chunk(testenv.Rand(1).Perm(manyRows), 200) {
 		must(t, n.Store.Update(t.Context(), func(tx *store.Tx) error {
 			for _, place := range part {
 				if err := put(tx, place); err != nil {

@@ -18,8 +18,6 @@ import (
 	"motcua/crypto/identity"
 	"motcua/directory"
 	"motcua/node/blob"
-	"motcua/node/finder"
-	"motcua/node/internal/site"
 	"motcua/node/office"
 	"motcua/node/office/officetest"
 	"motcua/node/peer"
@@ -215,9 +213,7 @@ func (p *province) loseDirectory() {
 }
 
 func (p *province) pagesOf(n *node) (http.Handler, error) {
-	return New(n.Office, site.Node{
-		Edition: p, Offices: p, Procedures: p, Finder: finder.New(p, n.Office.Log), Signer: n, Line: n, Sticks: n,
-	})
+	return New(n.Office, n.tables(nil))
 }
 
 // leave takes an office's node out of the tables.

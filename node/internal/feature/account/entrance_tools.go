@@ -32,12 +32,13 @@ type toolPages struct {
 }
 
 func newToolPages(tools *sso.Tools, door *frontPages, r *site.Repeats) *toolPages {
-	h := &toolPages{
+	h := new(toolPages) // the provider calls back
+	*h = toolPages{
 		door: door, auth: door.auth, made: session.NewShelf[[]ui.Row](tools.Now, time.Hour), repeats: r, tools: tools,
-	}
-	h.provider = &openid.Provider[session.Session]{
-		Now: tools.Now, Issuer: h.issuer, Key: tools.Key, Client: tools.Client, Scopes: sso.Scopes(), Ask: h.ask,
-		Claims: h.claims,
+		provider: &openid.Provider[session.Session]{
+			Now: tools.Now, Issuer: h.issuer, Key: tools.Key, Client: tools.Client, Scopes: sso.Scopes(), Ask: h.ask,
+			Claims: h.claims,
+		},
 	}
 	return h
 }
