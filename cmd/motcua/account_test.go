@@ -6,6 +6,8 @@ import (
 	"testing"
 	"time"
 
+	"motcua/cmd/internal/cli"
+	"motcua/cmd/internal/provincecmd"
 	"motcua/directory"
 	"motcua/directory/server"
 	"motcua/node/session"
@@ -107,8 +109,8 @@ func TestResetCodesAreListed(t *testing.T) {
 	var out, errs strings.Builder
 	all := make([]directory.DeskReset, directory.MaxHistory)
 	all[0] = directory.DeskReset{At: 1795500000000, Office: "H32.22693", Account: "a1", By: "b1"}
-	named := logins(func(id directory.AccountID) string { return "login of " + string(id) })
-	if err := printResets(stdio{out: &out, err: &errs}, all, named); err != nil {
+	named := provincecmd.Logins(func(id directory.AccountID) string { return "login of " + string(id) })
+	if err := provincecmd.PrintResets(cli.Stdio{Out: &out, Err: &errs}, all, named); err != nil {
 		t.Fatal(err)
 	}
 	if first, _, _ := strings.Cut(out.String(), "\n"); !strings.Contains(first, "H32.22693") ||

@@ -7,20 +7,21 @@ import (
 	"os"
 
 	"motcua/cmd/bench"
+	"motcua/cmd/internal/cli"
 )
 
-func benchProvinceCommand() *command {
-	c := newCommand("bench province", "", "run all offices of a province through a working day, and check the laws",
+func benchProvinceCommand() *cli.Command {
+	c := cli.New("bench province", "", "run all offices of a province through a working day, and check the laws",
 		"motcua bench province --short\nmotcua bench province --json > figures.jsonl")
-	asJSON := c.flags.Bool("json", false, "print one JSON object a line: name, unit, value, peer, ratio, goal, met")
+	asJSON := c.Flags.Bool("json", false, "print one JSON object a line: name, unit, value, peer, ratio, goal, met")
 	var p bench.ProvinceConfig
-	c.flags.BoolVar(&p.Short, "short", false, "a quick look: 5 offices, 24 dossiers, and no peer")
-	c.flags.StringVar(&p.Dir, "dir", "", "`folder` for the data, 10 GB (default: that of temporary files)")
-	c.flags.IntVar(&p.Offices, "offices", 0, "`number` of offices (default 172)")
-	c.flags.IntVar(&p.Dossiers, "dossiers", 0, "`number` of dossiers in the day (default 8000)")
-	c.flags.IntVar(&p.Port, "port", 18600, "first of the `ports` used on 127.0.0.1 (UDP and TCP)")
-	c.flags.BoolVar(&p.Keep, "keep", false, "leave the data folders and their logs in --dir")
-	c.run = func(ctx context.Context, std stdio, _ []string) (err error) {
+	c.Flags.BoolVar(&p.Short, "short", false, "a quick look: 5 offices, 24 dossiers, and no peer")
+	c.Flags.StringVar(&p.Dir, "dir", "", "`folder` for the data, 10 GB (default: that of temporary files)")
+	c.Flags.IntVar(&p.Offices, "offices", 0, "`number` of offices (default 172)")
+	c.Flags.IntVar(&p.Dossiers, "dossiers", 0, "`number` of dossiers in the day (default 8000)")
+	c.Flags.IntVar(&p.Port, "port", 18600, "first of the `ports` used on 127.0.0.1 (UDP and TCP)")
+	c.Flags.BoolVar(&p.Keep, "keep", false, "leave the data folders and their logs in --dir")
+	c.Run = func(ctx context.Context, std cli.Stdio, _ []string) (err error) {
 		offices, dossiers := 172, 8000
 		if p.Short {
 			offices, dossiers = bench.FewestOffices, 24
@@ -28,16 +29,16 @@ func benchProvinceCommand() *command {
 		p.Offices, p.Dossiers = cmp.Or(p.Offices, offices), cmp.Or(p.Dossiers, dossiers)
 		switch {
 		case p.Offices < bench.FewestOffices || p.Offices > 172:
-			return usagef("bench province: --offices %d: want %d to 172", p.Offices, bench.FewestOffices)
+			return cli.Usagef("bench province: --offices %d: want %d to 172", p.Offices, bench.FewestOffices)
 		case p.Dossiers < 1 || p.Dossiers > 100_000:
-			return usagef("bench province: --dossiers %d: want 1 to 100000", p.Dossiers)
+			return cli.Usagef("bench province: --dossiers %d: want 1 to 100000", p.Dossiers)
 		case p.Port < 1024 || p.Port > 65000:
-			return usagef("bench province: --port %d: want 1024 to 65000", p.Port)
+			return cli.Usagef("bench province: --port %d: want 1024 to 65000", p.Port)
 		}
 		if p.Exe, err = os.Executable(); err != nil {
 			return fmt.Errorf("bench province: %w", err)
 		}
-		p.Progress = bench.Progress(std.err)
+		p.Progress = bench.Progress(std.Err)
 		return measured(std, *asJSON, func(emit func(bench.Measure) error) error { return bench.Province(ctx, p, emit) })
 	}
 	return c

@@ -15,21 +15,25 @@ import (
 	"time"
 
 	"motcua/cmd/admin"
+	"motcua/cmd/internal/cli"
+	"motcua/cmd/internal/provincecmd"
 	"motcua/directory"
 	"motcua/node/server"
 	"motcua/replication"
 	"motcua/replication/bundle"
 )
 
-func bundleCommands() []*command { return []*command{bundleWriteCommand(), bundleReadCommand()} }
+func bundleCommands() []*cli.Command {
+	return []*cli.Command{bundleWriteCommand(), bundleReadCommand()}
+}
 
 // nodeFlags name a running node: by its folder, or, in a demo, by the office.
 type nodeFlags struct{ dir, office *string }
 
-func addNodeFlags(c *command) nodeFlags {
+func addNodeFlags(c *cli.Command) nodeFlags {
 	return nodeFlags{
-		c.flags.String("data", "", "`folder` of the running node"),
-		c.flags.String("office", "", "an `office` of the running demo, instead of --data"),
+		c.Flags.String("data", "", "`folder` of the running node"),
+		c.Flags.String("office", "", "an `office` of the running demo, instead of --data"),
 	}
 }
 
@@ -38,30 +42,30 @@ func (f nodeFlags) client(ctx context.Context, name string) (*admin.Client, erro
 	dir := *f.dir
 	switch {
 	case dir == "" && *f.office == "":
-		return nil, usagef("%s: name the node with --data, or an office of the demo with --office", name)
+		return nil, cli.Usagef("%s: name the node with --data, or an office of the demo with --office", name)
 	case dir == "":
 		return demoNode(ctx, *f.office)
 	}
 	return admin.NewClient(dir)
 }
 
-func bundleWriteCommand() *command {
-	c := newCommand("bundle write", "FOLDER",
+func bundleWriteCommand() *cli.Command {
+	c := cli.New("bundle write", "FOLDER",
 		"write what waits for other offices, and the receipts owed to them, onto a stick",
 		"motcua bundle write --data /var/lib/motcua/node /media/stick\n"+
 			"motcua bundle write --data /var/lib/motcua/node --size 7000 --part 2 /media/stick")
 	node := addNodeFlags(c)
-	to := c.flags.String("to", "", "only for these `offices`, codes separated by commas (default: all)")
-	size := c.flags.Int("size", 0, "divide it among several sticks that hold so many `MiB` each (default: one bundle)")
-	part := c.flags.Int("part", 1, "which `number` of them to write")
-	c.run = func(ctx context.Context, std stdio, args []string) error {
+	to := c.Flags.String("to", "", "only for these `offices`, codes separated by commas (default: all)")
+	size := c.Flags.Int("size", 0, "divide it among several sticks that hold so many `MiB` each (default: one bundle)")
+	part := c.Flags.Int("part", 1, "which `number` of them to write")
+	c.Run = func(ctx context.Context, std cli.Stdio, args []string) error {
 		if *size < 0 || *part < 1 || *part > 1 && *size == 0 {
-			return usagef("bundle write: --part counts from 1 and goes with --size, as in: %s", c.example)
+			return cli.Usagef("bundle write: --part counts from 1 and goes with --size, as in: %s", c.Example)
 		}
 		if len(args) != 1 {
-			return usagef("bundle write: name the folder of the stick, as in: %s", c.example)
+			return cli.Usagef("bundle write: name the folder of the stick, as in: %s", c.Example)
 		}
-		tool, err := node.client(ctx, c.name)
+		tool, err := node.client(ctx, c.Name)
 		if err != nil {
 			return err
 		}
@@ -72,9 +76,9 @@ func bundleWriteCommand() *command {
 		path, rep, err := writeBundle(ctx, std, tool,
 			url.Values{"to": offices, "size": {strconv.Itoa(*size)}, "part": {strconv.Itoa(*part)}}, args[0])
 		if err == nil {
-			fmt.Fprintf(std.out, "wrote %s: %d parcels and %d receipts for %s, edition %d\n"+
+			fmt.Fprintf(std.Out, "wrote %s: %d parcels and %d receipts for %s, edition %d\n"+
 				"At the other office: motcua bundle read --data FOLDER %s\n",
-				path, rep.Parcels, rep.Receipts, dash(joinNames(rep.Index.To)), rep.Index.Edition, args[0])
+				path, rep.Parcels, rep.Receipts, cli.Dash(joinNames(rep.Index.To)), rep.Index.Edition, args[0])
 		}
 		return err
 	}
@@ -103,7 +107,7 @@ func (f nodeFlags) offices(ctx context.Context, to string) ([]string, error) {
 
 // writeBundle asks the node for a bundle and keeps it, whole or not at all.
 func writeBundle(
-	ctx context.Context, std stdio, tool *admin.Client, what url.Values, dir string,
+	ctx context.Context, std cli.Stdio, tool *admin.Client, what url.Values, dir string,
 ) (path string, rep bundle.Report, err error) {
 	var s server.Status
 	if err := tool.Get(ctx, "/status", &s); err != nil {
@@ -114,21 +118,21 @@ func writeBundle(
 		return "", rep, err
 	}
 	defer body.Close()
-	b := newBar(std, "writing, KiB", int((max(size, 0)+1023)>>10))
-	defer b.end()
+	b := provincecmd.NewBar(std, "writing, KiB", int((max(size, 0)+1023)>>10))
+	defer b.End()
 	return bundle.Save(dir, replication.Name(s.Office), time.Now().In(directory.Zone), &barred{r: body, bar: b})
 }
 
-func bundleReadCommand() *command {
-	c := newCommand("bundle read", "FILE|FOLDER…", "take in what a stick brings for this office",
+func bundleReadCommand() *cli.Command {
+	c := cli.New("bundle read", "FILE|FOLDER…", "take in what a stick brings for this office",
 		"motcua bundle read --data /var/lib/motcua/node /media/stick")
 	node := addNodeFlags(c)
-	asJSON := c.flags.Bool("json", false, "print JSON, for programs")
-	c.run = func(ctx context.Context, std stdio, args []string) error {
+	asJSON := c.Flags.Bool("json", false, "print JSON, for programs")
+	c.Run = func(ctx context.Context, std cli.Stdio, args []string) error {
 		if len(args) == 0 {
-			return usagef("bundle read: name bundles or the folder of the stick, as in: %s", c.example)
+			return cli.Usagef("bundle read: name bundles or the folder of the stick, as in: %s", c.Example)
 		}
-		tool, err := node.client(ctx, c.name)
+		tool, err := node.client(ctx, c.Name)
 		if err != nil {
 			return err
 		}
@@ -171,7 +175,7 @@ func bundlesIn(args []string) ([]string, error) {
 
 // readBundles takes in the files one after the other; a bad one does not keep the next from being read. A stick that
 // goes to and fro has bundles for others beside ours, and our own: they are a fault only where there is nothing else.
-func readBundles(ctx context.Context, std stdio, tool *admin.Client, files []string, asJSON bool) error {
+func readBundles(ctx context.Context, std cli.Stdio, tool *admin.Client, files []string, asJSON bool) error {
 	var errs, foreign []error
 	for _, path := range files {
 		rep, err := readBundle(ctx, std, tool, path)
@@ -180,7 +184,7 @@ func readBundles(ctx context.Context, std stdio, tool *admin.Client, files []str
 			continue
 		}
 		if asJSON {
-			if err := printJSON(std.out, rep); err != nil {
+			if err := cli.PrintJSON(std.Out, rep); err != nil {
 				return err
 			}
 		}
@@ -189,7 +193,7 @@ func readBundles(ctx context.Context, std stdio, tool *admin.Client, files []str
 			continue
 		}
 		if !asJSON && rep.From != "" { // what is no bundle says so below, and no more
-			fmt.Fprintf(std.out, "%s from %s: %d parcels and %d receipts taken, %d passed over (taken before, "+
+			fmt.Fprintf(std.Out, "%s from %s: %d parcels and %d receipts taken, %d passed over (taken before, "+
 				"or for other offices)\n", path, rep.From, rep.Parcels, rep.Receipts, rep.Passed)
 		}
 		for _, f := range rep.Faults {
@@ -203,12 +207,14 @@ func readBundles(ctx context.Context, std stdio, tool *admin.Client, files []str
 		return errors.Join(foreign...)
 	}
 	for _, f := range foreign {
-		fmt.Fprintln(std.err, f)
+		fmt.Fprintln(std.Err, f)
 	}
 	return errors.Join(errs...)
 }
 
-func readBundle(ctx context.Context, std stdio, tool *admin.Client, path string) (rep server.BundleReport, err error) {
+func readBundle(
+	ctx context.Context, std cli.Stdio, tool *admin.Client, path string,
+) (rep server.BundleReport, err error) {
 	f, err := os.Open(path)
 	if err != nil {
 		return rep, err
@@ -218,21 +224,21 @@ func readBundle(ctx context.Context, std stdio, tool *admin.Client, path string)
 	if info, err := f.Stat(); err == nil {
 		total = int((info.Size() + 1023) >> 10)
 	}
-	b := newBar(std, "reading, KiB", total)
-	defer b.end()
+	b := provincecmd.NewBar(std, "reading, KiB", total)
+	defer b.End()
 	return rep, tool.Send(ctx, "/bundle", &barred{r: f, bar: b}, &rep)
 }
 
 // barred reads and moves a bar, in KiB.
 type barred struct {
 	r    io.Reader
-	bar  *bar
+	bar  *provincecmd.Bar
 	done int64
 }
 
 func (b *barred) Read(p []byte) (int, error) {
 	n, err := b.r.Read(p)
 	b.done += int64(n)
-	b.bar.at(int((b.done + 1023) >> 10))
+	b.bar.At(int((b.done + 1023) >> 10))
 	return n, err
 }

@@ -8,6 +8,7 @@ import (
 	"testing"
 	"time"
 
+	"motcua/cmd/internal/provincecmd"
 	"motcua/directory"
 	"motcua/directory/khanhhoa"
 	"motcua/directory/state"
@@ -94,13 +95,13 @@ func TestACalendarIsDraftedPreviewedAndPublished(t *testing.T) {
 // previewOn is what the preview of a draft says on a day. The command leaves out the days before the real date.
 func previewOn(t *testing.T, today directory.Date, dir, file string) string {
 	t.Helper()
-	draft, errDraft := readDraft("test", file)
-	force, errForce := readCalendar(t.Context(), "test", dir, 0)
+	draft, errDraft := provincecmd.ReadDraft("test", file)
+	force, errForce := provincecmd.ReadCalendar(t.Context(), "test", dir, 0)
 	p, err := centre.PreviewCalendar(force, draft, nil, today.Time())
 	noError(t, errDraft, errForce, err)
 	var out strings.Builder
-	warnOfMissingDays(&out, draft, p.From)
-	printCalendarPreview(&out, p)
+	provincecmd.WarnOfMissingDays(&out, draft, p.From)
+	provincecmd.PrintCalendarPreview(&out, p)
 	return out.String()
 }
 

@@ -7,29 +7,31 @@ import (
 	"path/filepath"
 	"strings"
 	"testing"
+
+	"motcua/cmd/internal/cli"
 )
 
 // typed runs one command line in process.
 func typed(t *testing.T, line ...string) (code int, out, errs string) {
 	t.Helper()
 	var o, e bytes.Buffer
-	code = run(context.Background(), stdio{strings.NewReader(""), &o, &e}, line)
+	code = run(context.Background(), cli.Stdio{In: strings.NewReader(""), Out: &o, Err: &e}, line)
 	return code, o.String(), e.String()
 }
 
 func TestEveryCommandExplainsItself(t *testing.T) {
 	for _, c := range commands() {
-		code, out, errs := typed(t, append(strings.Fields(c.name), "--help")...)
+		code, out, errs := typed(t, append(strings.Fields(c.Name), "--help")...)
 		if code != 0 || errs != "" {
-			t.Errorf("%s --help: exit %d, %s", c.name, code, errs)
+			t.Errorf("%s --help: exit %d, %s", c.Name, code, errs)
 		}
-		for _, want := range []string{c.short, "Usage:", "Example:", c.example[:len("motcua ")+len(c.name)]} {
+		for _, want := range []string{c.Short, "Usage:", "Example:", c.Example[:len("motcua ")+len(c.Name)]} {
 			if !strings.Contains(out, want) {
-				t.Errorf("%s --help does not say %q", c.name, want)
+				t.Errorf("%s --help does not say %q", c.Name, want)
 			}
 		}
-		if !strings.HasPrefix(c.example, "motcua "+c.name) {
-			t.Errorf("%s: its example is of another command: %s", c.name, c.example)
+		if !strings.HasPrefix(c.Example, "motcua "+c.Name) {
+			t.Errorf("%s: its example is of another command: %s", c.Name, c.Example)
 		}
 	}
 }
@@ -133,8 +135,8 @@ func checkCommandLine(t *testing.T, path, line string, words []string) {
 		return
 	}
 	for _, w := range rest {
-		if name, ok := strings.CutPrefix(w, "--"); ok && c.flags.Lookup(name) == nil {
-			t.Errorf("%s: %s has no flag --%s: %s", path, c.name, name, line)
+		if name, ok := strings.CutPrefix(w, "--"); ok && c.Flags.Lookup(name) == nil {
+			t.Errorf("%s: %s has no flag --%s: %s", path, c.Name, name, line)
 		}
 	}
 }

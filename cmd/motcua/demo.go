@@ -9,12 +9,14 @@ import (
 	"text/tabwriter"
 	"time"
 
+	"motcua/cmd/internal/cli"
+	"motcua/cmd/internal/provincecmd"
 	"motcua/cmd/province"
 	"motcua/node/signer/trial"
 )
 
-func demoCommands() []*command {
-	return []*command{
+func demoCommands() []*cli.Command {
+	return []*cli.Command{
 		demoCommand(), demoStatusCommand(),
 		demoOrderCommand("cut", "pull an office's line: it loses every peer, its own desks still reach it"),
 		demoOrderCommand("heal", "plug an office's line in again"),
@@ -23,27 +25,27 @@ func demoCommands() []*command {
 	}
 }
 
-func demoCommand() *command {
-	c := newCommand("demo", "", "run a small province on this machine, and stop it with Ctrl-C",
+func demoCommand() *cli.Command {
+	c := cli.New("demo", "", "run a small province on this machine, and stop it with Ctrl-C",
 		"motcua demo\nmotcua demo --data ~/motcua-demo     # keeps its data, and resumes from it")
-	dir := c.flags.String("data", "",
+	dir := c.Flags.String("data", "",
 		"keep the province's data in this `folder` and resume from it (default: a temporary one)")
-	port := c.flags.Int("port", province.DefaultPort, "first of the `ports` used on 127.0.0.1 (UDP and TCP)")
-	phones := c.flags.String("phones", "", "this machine's `IP` address on your network, for a phone to scan papers")
-	state := stateFlag(c)
-	c.run = func(ctx context.Context, std stdio, _ []string) error {
+	port := c.Flags.Int("port", province.DefaultPort, "first of the `ports` used on 127.0.0.1 (UDP and TCP)")
+	phones := c.Flags.String("phones", "", "this machine's `IP` address on your network, for a phone to scan papers")
+	state := provincecmd.StateFlag(c)
+	c.Run = func(ctx context.Context, std cli.Stdio, _ []string) error {
 		if *port < 1024 || *port > 65000 {
-			return usagef("demo: --port %d: want 1024 to 65000", *port)
+			return cli.Usagef("demo: --port %d: want 1024 to 65000", *port)
 		}
 		if *phones != "" && net.ParseIP(*phones) == nil {
-			return usagef("demo: --phones %q: want an address without a port, such as 192.168.1.10", *phones)
+			return cli.Usagef("demo: --phones %q: want an address without a port, such as 192.168.1.10", *phones)
 		}
 		return runDemo(ctx, std, province.Options{Dir: *dir, Port: *port, Phones: *phones, State: *state})
 	}
 	return c
 }
 
-func runDemo(ctx context.Context, std stdio, o province.Options) error {
+func runDemo(ctx context.Context, std cli.Stdio, o province.Options) error {
 	exe, err := os.Executable()
 	if err != nil {
 		return fmt.Errorf("demo: find this program: %w", err)
@@ -55,9 +57,9 @@ func runDemo(ctx context.Context, std stdio, o province.Options) error {
 		return err
 	}
 	defer d.Close()
-	printProvince(std.out, d, time.Since(begun))
+	printProvince(std.Out, d, time.Since(begun))
 	err = d.Serve(ctx)
-	fmt.Fprintln(std.out, "\nstopping …")
+	fmt.Fprintln(std.Out, "\nstopping …")
 	return err
 }
 
@@ -101,20 +103,20 @@ func printProvince(w io.Writer, d *province.Demo, took time.Duration) {
 		"Stop everything with Ctrl-C.\n", home, home)
 }
 
-func demoStatusCommand() *command {
-	c := newCommand("demo status", "", "show who is up, who is cut off, and what waits to be sent",
+func demoStatusCommand() *cli.Command {
+	c := cli.New("demo status", "", "show who is up, who is cut off, and what waits to be sent",
 		"motcua demo status --json")
-	dir := c.flags.String("data", "", "`folder` of the demo (default: the one started last)")
-	asJSON := c.flags.Bool("json", false, "print JSON, for programs")
-	c.run = func(ctx context.Context, std stdio, _ []string) error {
+	dir := c.Flags.String("data", "", "`folder` of the demo (default: the one started last)")
+	asJSON := c.Flags.Bool("json", false, "print JSON, for programs")
+	c.Run = func(ctx context.Context, std cli.Stdio, _ []string) error {
 		s, err := province.GetStatus(ctx, *dir)
 		if err != nil {
 			return err
 		}
 		if *asJSON {
-			return printJSON(std.out, s)
+			return cli.PrintJSON(std.Out, s)
 		}
-		printStatus(std.out, s)
+		printStatus(std.Out, s)
 		return nil
 	}
 	return c
@@ -124,7 +126,7 @@ func printStatus(w io.Writer, s province.Status) {
 	t := tabwriter.NewWriter(w, 0, 0, 2, ' ', 0)
 	fmt.Fprintln(t, "SERVER\tSTATE\tFOLLOWS\tEDITION")
 	for _, v := range s.Servers {
-		fmt.Fprintf(t, "%s\t%s\t%s\t%s\n", v.Name, upOrDown(v.Up, v.Line), dash(v.Leader), number(v.Up, v.Edition))
+		fmt.Fprintf(t, "%s\t%s\t%s\t%s\n", v.Name, upOrDown(v.Up, v.Line), cli.Dash(v.Leader), number(v.Up, v.Edition))
 	}
 	fmt.Fprintln(t, "\t\t\t\nOFFICE\tSTATE\tWAITING\tEDITION\tNAME FOR COMMANDS")
 	for _, v := range s.Offices {
@@ -144,13 +146,6 @@ func upOrDown(up, line bool) string {
 	return "up"
 }
 
-func dash(s string) string {
-	if s == "" {
-		return "-"
-	}
-	return s
-}
-
 func number(known bool, n uint64) string {
 	if !known {
 		return "-"
@@ -158,16 +153,16 @@ func number(known bool, n uint64) string {
 	return fmt.Sprint(n)
 }
 
-func demoOrderCommand(verb, short string) *command {
-	c := newCommand("demo "+verb, "OFFICE|SERVER", short, "motcua demo "+verb+" dien-an")
-	dir := c.flags.String("data", "", "`folder` of the demo (default: the one started last)")
-	c.run = func(ctx context.Context, std stdio, args []string) error {
+func demoOrderCommand(verb, short string) *cli.Command {
+	c := cli.New("demo "+verb, "OFFICE|SERVER", short, "motcua demo "+verb+" dien-an")
+	dir := c.Flags.String("data", "", "`folder` of the demo (default: the one started last)")
+	c.Run = func(ctx context.Context, std cli.Stdio, args []string) error {
 		if len(args) != 1 {
-			return usagef("demo %s: name one office or server, as in: motcua demo %s dien-an", verb, verb)
+			return cli.Usagef("demo %s: name one office or server, as in: motcua demo %s dien-an", verb, verb)
 		}
 		said, err := province.Order(ctx, *dir, verb, args[0])
 		if err == nil {
-			fmt.Fprintln(std.out, said)
+			fmt.Fprintln(std.Out, said)
 		}
 		return err
 	}

@@ -13,6 +13,8 @@ import (
 	"time"
 
 	"motcua/cmd/doctor"
+	"motcua/cmd/internal/cli"
+	"motcua/cmd/internal/provincecmd"
 	"motcua/cmd/rest"
 	"motcua/crypto/identity"
 	"motcua/crypto/job"
@@ -20,8 +22,8 @@ import (
 	"motcua/directory/server"
 )
 
-func directoryCommands() []*command {
-	return []*command{
+func directoryCommands() []*cli.Command {
+	return []*cli.Command{
 		directoryInitCommand(), directoryFoundCommand(), directoryServeCommand(), directoryJoinCommand(),
 		directoryLeaveCommand(),
 		directoryTransferCommand(), directoryRotateCommand(), directoryStatusCommand(), directoryDoctorCommand(),
@@ -30,22 +32,22 @@ func directoryCommands() []*command {
 	}
 }
 
-func directoryInitCommand() *command {
-	c := newCommand("directory init", "", "make the identity of a directory server, and its card",
+func directoryInitCommand() *cli.Command {
+	c := cli.New("directory init", "", "make the identity of a directory server, and its card",
 		"motcua directory init --data /var/lib/motcua/directory --name dir-1 --addr dir-1.example.vn:8600")
-	dir := c.flags.String("data", "", "`folder` for the server's data (made if missing)")
-	name := c.flags.String("name", "", "`name` of the server: a-z, 0-9, -, as in dir-1")
-	addr := c.flags.String("addr", "", "`host:port` (UDP) at which other machines reach it")
-	c.run = func(_ context.Context, std stdio, _ []string) error {
-		if err := requireData(c.name, *dir); err != nil {
+	dir := c.Flags.String("data", "", "`folder` for the server's data (made if missing)")
+	name := c.Flags.String("name", "", "`name` of the server: a-z, 0-9, -, as in dir-1")
+	addr := c.Flags.String("addr", "", "`host:port` (UDP) at which other machines reach it")
+	c.Run = func(_ context.Context, std cli.Stdio, _ []string) error {
+		if err := cli.RequireData(c.Name, *dir); err != nil {
 			return err
 		}
 		if *name == "" || *addr == "" {
-			return usagef("directory init: give --name and --addr")
+			return cli.Usagef("directory init: give --name and --addr")
 		}
 		path, err := initServer(*dir, *name, *addr)
 		if err == nil {
-			fmt.Fprintf(std.out, "wrote %s: bring it to where the province is founded (it holds only public keys)\n", path)
+			fmt.Fprintf(std.Out, "wrote %s: bring it to where the province is founded (it holds only public keys)\n", path)
 		}
 		return err
 	}
@@ -84,17 +86,17 @@ func readCard(path string) (m directory.Member, err error) {
 	return m, nil
 }
 
-func directoryFoundCommand() *command {
-	c := newCommand("directory found", "CARD…", "found a province from the cards of its directory servers",
+func directoryFoundCommand() *cli.Command {
+	c := cli.New("directory found", "CARD…", "found a province from the cards of its directory servers",
 		"motcua directory found --out genesis --province \"Khánh Hòa\" --prefix H32 dir-1.card dir-2.card dir-3.card")
-	out := c.flags.String("out", "genesis", "`file` to write; every server needs the same")
-	name := c.flags.String("province", "", "`name` of the province")
-	prefix := c.flags.String("prefix", "", "`code` of the province, with which its offices' codes begin")
-	key := c.flags.String("recovery-key", "",
+	out := c.Flags.String("out", "genesis", "`file` to write; every server needs the same")
+	name := c.Flags.String("province", "", "`name` of the province")
+	prefix := c.Flags.String("prefix", "", "`code` of the province, with which its offices' codes begin")
+	key := c.Flags.String("recovery-key", "",
 		"`file` to write the recovery key to, for a safe (default: the name of --out and .recovery)")
-	c.run = func(_ context.Context, std stdio, args []string) error {
+	c.Run = func(_ context.Context, std cli.Stdio, args []string) error {
 		if *name == "" || *prefix == "" || len(args) == 0 {
-			return usagef("directory found: give --province, --prefix and the cards")
+			return cli.Usagef("directory found: give --province, --prefix and the cards")
 		}
 		if *key == "" {
 			*key = *out + ".recovery"
@@ -103,7 +105,7 @@ func directoryFoundCommand() *command {
 		if err != nil {
 			return err
 		}
-		fmt.Fprintf(std.out, foundWords, *out, *key, fingerprint)
+		fmt.Fprintf(std.Out, foundWords, *out, *key, fingerprint)
 		return nil
 	}
 	return c
@@ -144,11 +146,11 @@ func found(
 	if err != nil {
 		return f, err
 	}
-	if err := writeNew(keyFile, secret); err != nil {
+	if err := cli.WriteNew(keyFile, secret); err != nil {
 		return f, fmt.Errorf(
 			"directory found: %w; a recovery key is made once, choose another --recovery-key if you mean it", err)
 	}
-	if err := writeNew(out, b); err != nil {
+	if err := cli.WriteNew(out, b); err != nil {
 		return f, errors.Join(
 			fmt.Errorf("directory found: %w; a genesis is made once, choose another --out if you mean it", err),
 			os.Remove(keyFile))
@@ -156,39 +158,29 @@ func found(
 	return g.Charter().Fingerprint(), nil
 }
 
-// writeNew writes a file that only its owner reads. It replaces nothing.
-func writeNew(path string, b []byte) error {
-	f, err := os.OpenFile(path, os.O_WRONLY|os.O_CREATE|os.O_EXCL, 0o600)
-	if err != nil {
-		return err
-	}
-	_, err = f.Write(b)
-	return errors.Join(err, f.Sync(), f.Close())
-}
-
-func directoryServeCommand() *command {
-	c := newCommand("directory serve", "", "run a directory server",
+func directoryServeCommand() *cli.Command {
+	c := cli.New("directory serve", "", "run a directory server",
 		"motcua directory serve --data /var/lib/motcua/directory --listen :8600 --genesis genesis")
-	dir := c.flags.String("data", "", "`folder` with the server's data")
-	listen := c.flags.String("listen", "127.0.0.1:8600",
+	dir := c.Flags.String("data", "", "`folder` with the server's data")
+	listen := c.Flags.String("listen", "127.0.0.1:8600",
 		"`host:port` for other machines: UDP, and TCP where that does not pass")
-	genesis := c.flags.String("genesis", "",
+	genesis := c.Flags.String("genesis", "",
 		"genesis `file`, or the welcome of a server that joins; needed the first time only")
-	addr := c.flags.String("addr", "", "`host:port` at which other machines reach it from now on, where that has changed")
-	rate := c.flags.Int("office-rate", 50, "how many requests a second an office may make of this server, a `number`")
-	key := c.flags.String("key-file", "", dataKeyHelp)
-	metricsAt := c.flags.String("metrics", "", "`host:port` at which Prometheus reads /metrics of all offices")
+	addr := c.Flags.String("addr", "", "`host:port` at which other machines reach it from now on, where that has changed")
+	rate := c.Flags.Int("office-rate", 50, "how many requests a second an office may make of this server, a `number`")
+	key := c.Flags.String("key-file", "", dataKeyHelp)
+	metricsAt := c.Flags.String("metrics", "", "`host:port` at which Prometheus reads /metrics of all offices")
 	backups := envFlag(c, "backups", "MOTCUA_BACKUPS", "`folder` for a backup each day, of which 14 are kept")
 	browsers := envFlag(c, "https", "MOTCUA_HTTPS", "TCP `host:port` at which browsers are passed on to offices")
-	syncFirst := c.flags.Bool("sync-first", false, "as leader, sync each change before it is sent to others: slower")
-	debug := c.flags.Bool("debug", false, "log more")
-	untilEOF := c.flags.Bool("until-eof", false, "stop when standard input closes, for a parent process")
-	c.run = func(ctx context.Context, std stdio, _ []string) error {
-		if err := requireData(c.name, *dir); err != nil {
+	syncFirst := c.Flags.Bool("sync-first", false, "as leader, sync each change before it is sent to others: slower")
+	debug := c.Flags.Bool("debug", false, "log more")
+	untilEOF := c.Flags.Bool("until-eof", false, "stop when standard input closes, for a parent process")
+	c.Run = func(ctx context.Context, std cli.Stdio, _ []string) error {
+		if err := cli.RequireData(c.Name, *dir); err != nil {
 			return err
 		}
 		if *rate < 1 || *rate > maxOfficeRate {
-			return usagef("directory serve: --office-rate is %d, want 1 to %d", *rate, maxOfficeRate)
+			return cli.Usagef("directory serve: --office-rate is %d, want 1 to %d", *rate, maxOfficeRate)
 		}
 		cfg := server.Config{Dir: *dir, Addr: *addr, OfficeRate: *rate, KeyFile: *key, SyncFirst: *syncFirst}
 		var metrics metricsServer
@@ -212,7 +204,7 @@ func directoryServeCommand() *command {
 			if err = serve(ctx, std, *dir, s, *untilEOF, *listen, rest.Run); !errors.Is(err, server.ErrRotated) {
 				return err
 			}
-			fmt.Fprintln(std.err, "this server's keys were replaced; it starts again with the new ones")
+			fmt.Fprintln(std.Err, "this server's keys were replaced; it starts again with the new ones")
 		}
 	}
 	return c
@@ -224,7 +216,7 @@ const dataKeyHelp = "`file` with the key of tables and log, kept off the data di
 const maxOfficeRate = 1_000_000
 
 // openDirectory opens a server with what the configuration says besides its folder's own.
-func openDirectory(std stdio, cfg server.Config, listen, genesis string, debug bool) (*server.Server, error) {
+func openDirectory(std cli.Stdio, cfg server.Config, listen, genesis string, debug bool) (*server.Server, error) {
 	dir := cfg.Dir
 	id, err := identity.Load(identityPath(dir))
 	if errors.Is(err, fs.ErrNotExist) {
@@ -256,7 +248,7 @@ func openDirectory(std stdio, cfg server.Config, listen, genesis string, debug b
 	return server.New(cfg)
 }
 
-func directoryStatusCommand() *command {
+func directoryStatusCommand() *cli.Command {
 	return showCommand("directory status", "/status", "ask a running directory server how it is",
 		"motcua directory status --data /var/lib/motcua/directory --json", printDirectoryStatus)
 }
@@ -267,7 +259,7 @@ func printDirectoryStatus(w io.Writer, s server.Status) {
 		"province\t%s (%s)\nfingerprint\t%s\nleader\t%s\nservers\t%s\nedition\t%s\nline\t%s\nrunning since\t%s\n",
 		s.Province, s.Prefix, s.Fingerprint, cmp.Or(s.Leader, "none just now"), warning(doctor.Servers(s)),
 		warning(doctor.Edition(s)), upOrDown(true, s.Line), s.Started.In(directory.Zone).Format("02/01/2006 15:04"))
-	fmt.Fprintf(t, "calendar\t%s\nupgrade level\t%d\n", reachWords(s.Calendar), s.Level)
+	fmt.Fprintf(t, "calendar\t%s\nupgrade level\t%d\n", provincecmd.ReachWords(s.Calendar), s.Level)
 	fmt.Fprintf(t, "jobs\t%s\n", jobsWords(s.Jobs))
 	t.Flush()
 	printServers(w, s)
@@ -316,7 +308,7 @@ func printServers(w io.Writer, s server.Status) {
 			role += ", DOWN"
 		}
 		fmt.Fprintf(t, "%s\t%s\t%s\t%s\t%d\t%s\t%s\t%d\n", m.Name, m.Addr, m.State, role, m.Lag, heard,
-			dash(m.Version), m.Level)
+			cli.Dash(m.Version), m.Level)
 	}
 	t.Flush()
 }

@@ -13,6 +13,8 @@ import (
 	"time"
 
 	"motcua/cmd/admin"
+	"motcua/cmd/internal/cli"
+	"motcua/cmd/internal/provincecmd"
 	"motcua/crypto/disk"
 	"motcua/crypto/identity"
 	"motcua/directory"
@@ -20,15 +22,15 @@ import (
 	"motcua/directory/server"
 )
 
-func directoryBackupCommand() *command {
-	c := newCommand("directory backup", "FILE", "write a backup of the directory, from a running server",
+func directoryBackupCommand() *cli.Command {
+	c := cli.New("directory backup", "FILE", "write a backup of the directory, from a running server",
 		"motcua directory backup --data /var/lib/motcua/directory /srv/backup/directory-2026-11-24.backup")
-	dir := c.flags.String("data", "", directoryFolder)
-	c.run = func(ctx context.Context, std stdio, args []string) error {
+	dir := c.Flags.String("data", "", provincecmd.DirectoryFolder)
+	c.Run = func(ctx context.Context, std cli.Stdio, args []string) error {
 		if len(args) != 1 {
-			return usagef("directory backup: name the file to write, as in: %s", c.example)
+			return cli.Usagef("directory backup: name the file to write, as in: %s", c.Example)
 		}
-		tool, err := directoryTool(c.name, *dir)
+		tool, err := provincecmd.DirectoryTool(c.Name, *dir)
 		if err != nil {
 			return err
 		}
@@ -36,12 +38,12 @@ func directoryBackupCommand() *command {
 		if err != nil {
 			return err
 		}
-		fmt.Fprintf(std.out, "wrote %s: %d bytes, %d rows, edition %d, read back and whole.\n",
+		fmt.Fprintf(std.Out, "wrote %s: %d bytes, %d rows, edition %d, read back and whole.\n",
 			args[0], size, b.Rows, b.Edition)
 		if b.Sealed {
-			fmt.Fprintln(std.out, "It is encrypted. Only the province's recovery key opens it: keep the two apart.")
+			fmt.Fprintln(std.Out, "It is encrypted. Only the province's recovery key opens it: keep the two apart.")
 		} else {
-			fmt.Fprintln(std.out, "It is NOT encrypted, and holds all accounts and the servers' secrets.\n"+
+			fmt.Fprintln(std.Out, "It is NOT encrypted, and holds all accounts and the servers' secrets.\n"+
 				"The server still runs an earlier version: restart it, and make another backup.")
 		}
 		return nil
@@ -50,7 +52,9 @@ func directoryBackupCommand() *command {
 }
 
 // backUp writes a backup, reads it back, and only then gives it its name.
-func backUp(ctx context.Context, std stdio, tool *admin.Client, path string) (*cluster.BackupSummary, int64, error) {
+func backUp(
+	ctx context.Context, std cli.Stdio, tool *admin.Client, path string,
+) (*cluster.BackupSummary, int64, error) {
 	if _, err := os.Stat(path); !errors.Is(err, fs.ErrNotExist) {
 		return nil, 0, fmt.Errorf("directory backup: %s is there already: name a new file", path)
 	}
@@ -64,7 +68,7 @@ func backUp(ctx context.Context, std stdio, tool *admin.Client, path string) (*c
 		return nil, 0, fmt.Errorf("directory backup: %w", err)
 	}
 	defer os.Remove(f.Name())
-	size, err := io.Copy(f, &counted{r: from, bar: newBar(std, "KiB written", 0)})
+	size, err := io.Copy(f, &counted{r: from, bar: provincecmd.NewBar(std, "KiB written", 0)})
 	if err := errors.Join(err, f.Sync(), f.Close()); err != nil {
 		return nil, 0, fmt.Errorf("directory backup: %w", disk.Full(err))
 	}
@@ -84,21 +88,21 @@ func backUp(ctx context.Context, std stdio, tool *admin.Client, path string) (*c
 type counted struct {
 	r   io.Reader
 	n   int64
-	bar *bar
+	bar *provincecmd.Bar
 }
 
 func (c *counted) Read(b []byte) (int, error) {
 	n, err := c.r.Read(b)
 	c.n += int64(n)
-	c.bar.at(int(c.n >> 10))
+	c.bar.At(int(c.n >> 10))
 	if err != nil {
-		c.bar.end()
+		c.bar.End()
 	}
 	return n, err
 }
 
 // readThrough has a function read a file, and shows how far it is.
-func readThrough(std stdio, path string, read func(io.Reader) error) error {
+func readThrough(std cli.Stdio, path string, read func(io.Reader) error) error {
 	f, err := os.Open(path)
 	if err != nil {
 		return err
@@ -108,22 +112,22 @@ func readThrough(std stdio, path string, read func(io.Reader) error) error {
 	if err != nil {
 		return err
 	}
-	return read(&counted{r: f, bar: newBar(std, "KiB read back", int(info.Size()>>10))})
+	return read(&counted{r: f, bar: provincecmd.NewBar(std, "KiB read back", int(info.Size()>>10))})
 }
 
 // recoveryFlags are what recover and restore have in common.
 type recoveryFlags struct{ dir, key, dataKey *string }
 
-func (c *command) recoveryFlags(dataKey string) recoveryFlags {
+func addRecoveryFlags(c *cli.Command, dataKey string) recoveryFlags {
 	return recoveryFlags{
-		c.flags.String("data", "", "`folder` of the server"),
-		c.flags.String("recovery-key", "", "`file` of the province's recovery key"),
-		c.flags.String("key-file", "", dataKey),
+		c.Flags.String("data", "", "`folder` of the server"),
+		c.Flags.String("recovery-key", "", "`file` of the province's recovery key"),
+		c.Flags.String("key-file", "", dataKey),
 	}
 }
 
 // read opens what a recovery needs.
-func (f recoveryFlags) read(std stdio) (q server.Recovery, err error) {
+func (f recoveryFlags) read(std cli.Stdio) (q server.Recovery, err error) {
 	q = server.Recovery{Dir: *f.dir, KeyFile: *f.dataKey, Now: time.Now(), Log: newLog(std, false)}
 	if q.Key, err = readRecoveryKey(*f.key); err == nil {
 		q.Identity, err = identity.Load(identityPath(*f.dir))
@@ -131,29 +135,29 @@ func (f recoveryFlags) read(std stdio) (q server.Recovery, err error) {
 	return q, err
 }
 
-func directoryRestoreCommand() *command {
-	c := newCommand("directory restore", "", "begin a directory anew on one server, from a backup",
+func directoryRestoreCommand() *cli.Command {
+	c := cli.New("directory restore", "", "begin a directory anew on one server, from a backup",
 		"motcua directory restore --data /var/lib/motcua/directory --from directory.backup --recovery-key "+
 			"genesis.recovery --name dir-7 --addr dir-7.example.vn:8600")
-	f := c.recoveryFlags(dataKeyHelp)
-	from := c.flags.String("from", "", "`file` that directory backup wrote")
-	name := c.flags.String("name", "", "`name` of the new server, one that no server of the province has had")
-	addr := c.flags.String("addr", "", "`host:port` (UDP) at which other machines reach it")
-	verify := c.flags.Bool("verify", false, "only open the backup with the key and read it through; nothing is made")
-	c.run = func(_ context.Context, std stdio, _ []string) error {
+	f := addRecoveryFlags(c, dataKeyHelp)
+	from := c.Flags.String("from", "", "`file` that directory backup wrote")
+	name := c.Flags.String("name", "", "`name` of the new server, one that no server of the province has had")
+	addr := c.Flags.String("addr", "", "`host:port` (UDP) at which other machines reach it")
+	verify := c.Flags.Bool("verify", false, "only open the backup with the key and read it through; nothing is made")
+	c.Run = func(_ context.Context, std cli.Stdio, _ []string) error {
 		if *verify {
 			return verifyServerBackup(std, *f.key, *from)
 		}
-		if err := requireData(c.name, *f.dir); err != nil {
+		if err := cli.RequireData(c.Name, *f.dir); err != nil {
 			return err
 		}
 		if *from == "" || *f.key == "" || *name == "" || *addr == "" {
-			return usagef("directory restore: give --from, --recovery-key, --name and --addr")
+			return cli.Usagef("directory restore: give --from, --recovery-key, --name and --addr")
 		}
 		if err := restoreServer(std, f, *from, *name, *addr); err != nil {
 			return err
 		}
-		fmt.Fprintf(std.out,
+		fmt.Fprintf(std.Out,
 			"restored. %s is now the only server of the directory, and none of the earlier ones may ever come back.\n"+
 				"Start it with motcua directory serve, then let others join. Nodes go on with what they have. "+
 				"They do not know its key yet: give one of them\n"+
@@ -164,19 +168,19 @@ func directoryRestoreCommand() *command {
 	return c
 }
 
-func verifyServerBackup(std stdio, keyFile, from string) error {
+func verifyServerBackup(std cli.Stdio, keyFile, from string) error {
 	if keyFile == "" || from == "" {
-		return usagef("directory restore --verify: give --from and --recovery-key")
+		return cli.Usagef("directory restore --verify: give --from and --recovery-key")
 	}
 	if err := mayRestore(std, keyFile, from); err != nil {
 		return fmt.Errorf("verify backup: %w", err)
 	}
-	fmt.Fprintln(std.out, "The backup is whole, and this key opens it.")
+	fmt.Fprintln(std.Out, "The backup is whole, and this key opens it.")
 	return nil
 }
 
 // restoreServer leaves the folder empty when it fails, as it has found it.
-func restoreServer(std stdio, f recoveryFlags, from, name, addr string) (err error) {
+func restoreServer(std cli.Stdio, f recoveryFlags, from, name, addr string) (err error) {
 	if left, err := os.ReadDir(*f.dir); err == nil && len(left) > 0 {
 		return fmt.Errorf("directory restore: %s is not empty: name an empty folder", *f.dir)
 	}
@@ -220,7 +224,7 @@ func empty(dir string) error {
 }
 
 // mayRestore reads the whole backup and holds the key against it, before anything is made.
-func mayRestore(std stdio, keyFile, from string) error {
+func mayRestore(std cli.Stdio, keyFile, from string) error {
 	key, err := readRecoveryKey(keyFile)
 	if err != nil {
 		return err
@@ -244,19 +248,19 @@ const recoverWarning = `directory recover: this makes the server of %s the only 
   - They can never come back: should they run somewhere, stop them first.
 `
 
-func directoryRecoverCommand() *command {
-	c := newCommand("directory recover", "", "go on with one stopped server, when a majority is lost for good",
+func directoryRecoverCommand() *cli.Command {
+	c := cli.New("directory recover", "", "go on with one stopped server, when a majority is lost for good",
 		"motcua directory recover --data /var/lib/motcua/directory --recovery-key genesis.recovery "+
 			"--yes-i-lost-the-majority")
-	f := c.recoveryFlags("`file` to write the server's data key to, if that is lost")
-	yes := c.flags.Bool("yes-i-lost-the-majority", false, "you have read what this does, and mean it")
-	c.run = func(_ context.Context, std stdio, _ []string) error {
-		if err := requireData(c.name, *f.dir); err != nil {
+	f := addRecoveryFlags(c, "`file` to write the server's data key to, if that is lost")
+	yes := c.Flags.Bool("yes-i-lost-the-majority", false, "you have read what this does, and mean it")
+	c.Run = func(_ context.Context, std cli.Stdio, _ []string) error {
+		if err := cli.RequireData(c.Name, *f.dir); err != nil {
 			return err
 		}
-		fmt.Fprintf(std.err, recoverWarning, *f.dir)
+		fmt.Fprintf(std.Err, recoverWarning, *f.dir)
 		if !*yes || *f.key == "" {
-			return usagef("directory recover: give --recovery-key and --yes-i-lost-the-majority if you mean it")
+			return cli.Usagef("directory recover: give --recovery-key and --yes-i-lost-the-majority if you mean it")
 		}
 		q, err := f.read(std)
 		if err != nil {
@@ -265,7 +269,7 @@ func directoryRecoverCommand() *command {
 		if err := server.Recover(q); err != nil {
 			return err
 		}
-		fmt.Fprintln(std.out, "recovered. Start this server with motcua directory serve, then let others join: "+
+		fmt.Fprintln(std.Out, "recovered. Start this server with motcua directory serve, then let others join: "+
 			"one server alone must not be left so.")
 		return nil
 	}

@@ -11,6 +11,7 @@ import (
 	"time"
 
 	"motcua/cmd/admin"
+	"motcua/cmd/internal/cli"
 	"motcua/crypto/job"
 	"motcua/directory"
 )
@@ -34,7 +35,7 @@ func backUpDay(ctx context.Context, data, folder string, on directory.Date) erro
 	if err != nil {
 		return err
 	}
-	if _, _, err := backUp(ctx, stdio{out: io.Discard, err: io.Discard}, tool, path); err != nil {
+	if _, _, err := backUp(ctx, cli.Stdio{Out: io.Discard, Err: io.Discard}, tool, path); err != nil {
 		return err
 	}
 	all, err := os.ReadDir(folder)

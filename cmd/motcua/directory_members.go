@@ -8,19 +8,21 @@ import (
 	"time"
 
 	"motcua/cmd/admin"
+	"motcua/cmd/internal/cli"
+	"motcua/cmd/internal/provincecmd"
 	"motcua/directory/server"
 )
 
-func directoryJoinCommand() *command {
-	c := newCommand("directory join", "CARD", "let a new server join the directory",
+func directoryJoinCommand() *cli.Command {
+	c := cli.New("directory join", "CARD", "let a new server join the directory",
 		"motcua directory join --data /var/lib/motcua/directory --out dir-4.welcome dir-4.card")
-	dir := c.flags.String("data", "", directoryFolder)
-	out := c.flags.String("out", "", "`file` to write the welcome to (default: the server's name and .welcome)")
-	c.run = func(ctx context.Context, std stdio, args []string) error {
+	dir := c.Flags.String("data", "", provincecmd.DirectoryFolder)
+	out := c.Flags.String("out", "", "`file` to write the welcome to (default: the server's name and .welcome)")
+	c.Run = func(ctx context.Context, std cli.Stdio, args []string) error {
 		if len(args) != 1 {
-			return usagef("directory join: name one card, as in: %s", c.example)
+			return cli.Usagef("directory join: name one card, as in: %s", c.Example)
 		}
-		tool, err := directoryTool(c.name, *dir)
+		tool, err := provincecmd.DirectoryTool(c.Name, *dir)
 		if err != nil {
 			return err
 		}
@@ -36,7 +38,7 @@ func directoryJoinCommand() *command {
 	return c
 }
 
-func letJoin(ctx context.Context, std stdio, tool *admin.Client, card, out, name string) error {
+func letJoin(ctx context.Context, std cli.Stdio, tool *admin.Client, card, out, name string) error {
 	text, err := os.ReadFile(card)
 	if err != nil {
 		return fmt.Errorf("directory join: %w", err)
@@ -45,11 +47,11 @@ func letJoin(ctx context.Context, std stdio, tool *admin.Client, card, out, name
 	if err := tool.Post(ctx, "/join", server.JoinRequest{Card: text}, &a); err != nil {
 		return err
 	}
-	if err := writeNew(out, a.Welcome); err != nil {
+	if err := cli.WriteNew(out, a.Welcome); err != nil {
 		return fmt.Errorf("directory join: %w; %s may join already: choose another --out and run this again for its "+
 			"welcome", err, name)
 	}
-	fmt.Fprintf(std.out, "wrote %s: bring it to %s; it holds a secret of the province. There start it with\n"+
+	fmt.Fprintf(std.Out, "wrote %s: bring it to %s; it holds a secret of the province. There start it with\n"+
 		"  motcua directory serve --data FOLDER --listen :PORT --genesis %s\n"+
 		"It is sent everything, and votes by itself once it has caught up: see motcua directory status.\n", out, name, out)
 	return nil
@@ -58,17 +60,17 @@ func letJoin(ctx context.Context, std stdio, tool *admin.Client, card, out, name
 // leavePatience is how long a server may take to leave before the tool says that it still goes on.
 const leavePatience = 2 * time.Minute
 
-func directoryLeaveCommand() *command {
-	c := newCommand("directory leave", "NAME",
+func directoryLeaveCommand() *cli.Command {
+	c := cli.New("directory leave", "NAME",
 		"have a server leave the directory: one that is broken, or no longer needed",
 		"motcua directory leave --data /var/lib/motcua/directory --reason \"máy hỏng\" dir-3")
-	dir := c.flags.String("data", "", directoryFolder+" that stays")
-	reason := c.flags.String("reason", "", "`why`; the server is told")
-	c.run = func(ctx context.Context, std stdio, args []string) error {
+	dir := c.Flags.String("data", "", provincecmd.DirectoryFolder+" that stays")
+	reason := c.Flags.String("reason", "", "`why`; the server is told")
+	c.Run = func(ctx context.Context, std cli.Stdio, args []string) error {
 		if len(args) != 1 {
-			return usagef("directory leave: name one server, as in: %s", c.example)
+			return cli.Usagef("directory leave: name one server, as in: %s", c.Example)
 		}
-		tool, err := directoryTool(c.name, *dir)
+		tool, err := provincecmd.DirectoryTool(c.Name, *dir)
 		if err != nil {
 			return err
 		}
@@ -78,7 +80,7 @@ func directoryLeaveCommand() *command {
 		if err := awaitGone(ctx, std, tool, args[0]); err != nil {
 			return err
 		}
-		fmt.Fprintf(std.out, "%s has left. Its machine can be switched off and its data folder removed; "+
+		fmt.Fprintf(std.Out, "%s has left. Its machine can be switched off and its data folder removed; "+
 			"to come back, it joins with a new identity.\n", args[0])
 		return nil
 	}
@@ -86,11 +88,11 @@ func directoryLeaveCommand() *command {
 }
 
 // awaitGone waits until a server is off the list.
-func awaitGone(ctx context.Context, std stdio, tool *admin.Client, name string) error {
+func awaitGone(ctx context.Context, std cli.Stdio, tool *admin.Client, name string) error {
 	ctx, cancel := context.WithTimeout(ctx, leavePatience)
 	defer cancel()
-	b := newBar(std, name+" leaves, seconds:", 0)
-	defer b.end()
+	b := provincecmd.NewBar(std, name+" leaves, seconds:", 0)
+	defer b.End()
 	start := time.Now()
 	for {
 		var s server.Status
@@ -100,7 +102,7 @@ func awaitGone(ctx context.Context, std stdio, tool *admin.Client, name string) 
 		if !slices.ContainsFunc(s.Servers, func(v server.ServerStatus) bool { return v.Name == name }) {
 			return nil
 		}
-		b.at(int(time.Since(start).Seconds()))
+		b.At(int(time.Since(start).Seconds()))
 		select {
 		case <-time.After(250 * time.Millisecond):
 		case <-ctx.Done():
@@ -111,15 +113,15 @@ func awaitGone(ctx context.Context, std stdio, tool *admin.Client, name string) 
 	}
 }
 
-func directoryTransferCommand() *command {
-	c := newCommand("directory transfer", "[NAME]", "have another server lead, before work on the one that does",
+func directoryTransferCommand() *cli.Command {
+	c := cli.New("directory transfer", "[NAME]", "have another server lead, before work on the one that does",
 		"motcua directory transfer --data /var/lib/motcua/directory dir-2")
-	dir := c.flags.String("data", "", directoryFolder)
-	c.run = func(ctx context.Context, std stdio, args []string) error {
+	dir := c.Flags.String("data", "", provincecmd.DirectoryFolder)
+	c.Run = func(ctx context.Context, std cli.Stdio, args []string) error {
 		if len(args) > 1 {
-			return usagef("directory transfer: name at most one server, as in: %s", c.example)
+			return cli.Usagef("directory transfer: name at most one server, as in: %s", c.Example)
 		}
-		tool, err := directoryTool(c.name, *dir)
+		tool, err := provincecmd.DirectoryTool(c.Name, *dir)
 		if err != nil {
 			return err
 		}
@@ -133,25 +135,25 @@ func directoryTransferCommand() *command {
 		if q.To == "" {
 			q.To = "another server"
 		}
-		fmt.Fprintf(std.out, "%s leads.\n", q.To)
+		fmt.Fprintf(std.Out, "%s leads.\n", q.To)
 		return nil
 	}
 	return c
 }
 
-func directoryRotateCommand() *command {
-	c := newCommand("directory rotate", "", "give a running directory server new keys under its own name",
+func directoryRotateCommand() *cli.Command {
+	c := cli.New("directory rotate", "", "give a running directory server new keys under its own name",
 		"motcua directory rotate --data /var/lib/motcua/directory")
-	dir := c.flags.String("data", "", directoryFolder)
-	c.run = func(ctx context.Context, std stdio, _ []string) error {
-		tool, err := directoryTool(c.name, *dir)
+	dir := c.Flags.String("data", "", provincecmd.DirectoryFolder)
+	c.Run = func(ctx context.Context, std cli.Stdio, _ []string) error {
+		tool, err := provincecmd.DirectoryTool(c.Name, *dir)
 		if err != nil {
 			return err
 		}
 		if err := tool.Post(ctx, "/rotate", struct{}{}, nil); err != nil {
 			return err
 		}
-		fmt.Fprintln(std.out, "New keys were made. The server takes them into use, and starts again with them, "+
+		fmt.Fprintln(std.Out, "New keys were made. The server takes them into use, and starts again with them, "+
 			"once a majority of the servers has signed; its old ones are destroyed.")
 		return nil
 	}

@@ -12,11 +12,12 @@ import (
 
 	"motcua/cmd/admin"
 	"motcua/cmd/doctor"
+	"motcua/cmd/internal/cli"
 	directory "motcua/directory/server"
 	node "motcua/node/server"
 )
 
-func nodeDoctorCommand() *command {
+func nodeDoctorCommand() *cli.Command {
 	return doctorCommand("node doctor", "find out what is wrong with this office's node, and what to do",
 		"motcua node doctor --data /var/lib/motcua/node",
 		func(s node.Status, now time.Time) ([]doctor.Finding, *time.Duration) {
@@ -24,7 +25,7 @@ func nodeDoctorCommand() *command {
 		})
 }
 
-func directoryDoctorCommand() *command {
+func directoryDoctorCommand() *cli.Command {
 	return doctorCommand("directory doctor", "find out what is wrong with the directory, and what to do",
 		"motcua directory doctor --data /var/lib/motcua/directory",
 		func(s directory.Status, now time.Time) ([]doctor.Finding, *time.Duration) {
@@ -36,17 +37,17 @@ func directoryDoctorCommand() *command {
 // returns how far the clock is ahead of the directory's, nil where that is not known.
 func doctorCommand[T any](
 	name, short, example string, judge func(T, time.Time) ([]doctor.Finding, *time.Duration),
-) *command {
-	c := newCommand(name, "", short, example)
-	dir := c.flags.String("data", "", "`folder` with the server's data")
-	asJSON := c.flags.Bool("json", false, "print JSON, for programs")
-	c.run = func(ctx context.Context, std stdio, _ []string) error {
-		if err := requireData(c.name, *dir); err != nil {
+) *cli.Command {
+	c := cli.New(name, "", short, example)
+	dir := c.Flags.String("data", "", "`folder` with the server's data")
+	asJSON := c.Flags.Bool("json", false, "print JSON, for programs")
+	c.Run = func(ctx context.Context, std cli.Stdio, _ []string) error {
+		if err := cli.RequireData(c.Name, *dir); err != nil {
 			return err
 		}
 		machine, err := doctor.Examine(*dir)
 		if err != nil {
-			return fmt.Errorf("%s: %w; name the folder that the server runs with", c.name, err)
+			return fmt.Errorf("%s: %w; name the folder that the server runs with", c.Name, err)
 		}
 		tool, err := admin.NewClient(*dir)
 		if err != nil {
@@ -66,9 +67,9 @@ func doctorCommand[T any](
 			found = append(found, slices.DeleteFunc(machine.Check(ahead), told)...)
 		}
 		if *asJSON {
-			err = printJSON(std.out, found)
+			err = cli.PrintJSON(std.Out, found)
 		} else {
-			printFindings(std.out, found)
+			printFindings(std.Out, found)
 		}
 		return errors.Join(err, verdict(found))
 	}

@@ -9,21 +9,23 @@ import (
 	"path/filepath"
 
 	"motcua/cmd/admin"
+	"motcua/cmd/internal/cli"
+	"motcua/cmd/internal/provincecmd"
 	"motcua/crypto/disk"
 	"motcua/directory/edition"
 	"motcua/node/server"
 )
 
-func directoryEditionCommand() *command {
-	c := newCommand("directory edition", "FILE",
+func directoryEditionCommand() *cli.Command {
+	c := cli.New("directory edition", "FILE",
 		"write the newest edition to a file, for offices that no line reaches",
 		"motcua directory edition --data /var/lib/motcua/directory /media/stick/edition")
-	dir := c.flags.String("data", "", directoryFolder)
-	c.run = func(ctx context.Context, std stdio, args []string) error {
+	dir := c.Flags.String("data", "", provincecmd.DirectoryFolder)
+	c.Run = func(ctx context.Context, std cli.Stdio, args []string) error {
 		if len(args) != 1 {
-			return usagef("directory edition: name the file, as in: %s", c.example)
+			return cli.Usagef("directory edition: name the file, as in: %s", c.Example)
 		}
-		tool, err := directoryTool(c.name, *dir)
+		tool, err := provincecmd.DirectoryTool(c.Name, *dir)
 		if err != nil {
 			return err
 		}
@@ -32,15 +34,15 @@ func directoryEditionCommand() *command {
 	return c
 }
 
-func nodeEditionCommand() *command {
-	c := newCommand("node edition", "FILE", "write the edition that a node has to a file, for another office",
+func nodeEditionCommand() *cli.Command {
+	c := cli.New("node edition", "FILE", "write the edition that a node has to a file, for another office",
 		"motcua node edition --data /var/lib/motcua/node /media/stick/edition")
 	node := addNodeFlags(c)
-	c.run = func(ctx context.Context, std stdio, args []string) error {
+	c.Run = func(ctx context.Context, std cli.Stdio, args []string) error {
 		if len(args) != 1 {
-			return usagef("node edition: name the file, as in: %s", c.example)
+			return cli.Usagef("node edition: name the file, as in: %s", c.Example)
 		}
-		tool, err := node.client(ctx, c.name)
+		tool, err := node.client(ctx, c.Name)
 		if err != nil {
 			return err
 		}
@@ -50,7 +52,7 @@ func nodeEditionCommand() *command {
 }
 
 // writeEdition keeps the edition that a server hands out, whole or not at all.
-func writeEdition(ctx context.Context, std stdio, tool *admin.Client, path string) error {
+func writeEdition(ctx context.Context, std cli.Stdio, tool *admin.Client, path string) error {
 	body, _, err := tool.Stream(ctx, http.MethodGet, "/edition", "", nil)
 	if err != nil {
 		return err
@@ -63,21 +65,21 @@ func writeEdition(ctx context.Context, std stdio, tool *admin.Client, path strin
 	if err := disk.WriteFile(filepath.Clean(path), b); err != nil {
 		return fmt.Errorf("write edition: %w", err)
 	}
-	fmt.Fprintf(std.out, "wrote %s, %d bytes\nAt the office: motcua node edition install --data FOLDER %s\n",
+	fmt.Fprintf(std.Out, "wrote %s, %d bytes\nAt the office: motcua node edition install --data FOLDER %s\n",
 		path, len(b), path)
 	return nil
 }
 
-func nodeEditionInstallCommand() *command {
-	c := newCommand("node edition install", "FILE",
+func nodeEditionInstallCommand() *cli.Command {
+	c := cli.New("node edition install", "FILE",
 		"have a running node verify an edition from a file and take it into use",
 		"motcua node edition install --data /var/lib/motcua/node /media/stick/edition")
 	node := addNodeFlags(c)
-	c.run = func(ctx context.Context, std stdio, args []string) error {
+	c.Run = func(ctx context.Context, std cli.Stdio, args []string) error {
 		if len(args) != 1 {
-			return usagef("node edition install: name the file, as in: %s", c.example)
+			return cli.Usagef("node edition install: name the file, as in: %s", c.Example)
 		}
-		tool, err := node.client(ctx, c.name)
+		tool, err := node.client(ctx, c.Name)
 		if err != nil {
 			return err
 		}
@@ -91,10 +93,10 @@ func nodeEditionInstallCommand() *command {
 			return err
 		}
 		if !out.Newer {
-			fmt.Fprintf(std.out, "The node has edition %d already: nothing to do.\n", out.Edition)
+			fmt.Fprintf(std.Out, "The node has edition %d already: nothing to do.\n", out.Edition)
 			return nil
 		}
-		fmt.Fprintf(std.out, "The node goes by edition %d now.\n", out.Edition)
+		fmt.Fprintf(std.Out, "The node goes by edition %d now.\n", out.Edition)
 		return nil
 	}
 	return c

@@ -8,14 +8,16 @@ import (
 
 	"motcua/cmd/admin"
 	"motcua/cmd/engineer"
+	"motcua/cmd/internal/cli"
+	"motcua/cmd/internal/provincecmd"
 	"motcua/crypto/digest"
 	"motcua/directory/input"
 	"motcua/directory/steward"
 )
 
 // engineerCommands give a person of the province an identity on their own machine.
-func engineerCommands() []*command {
-	return []*command{
+func engineerCommands() []*cli.Command {
+	return []*cli.Command{
 		engineerInitCommand(), engineerAdmitCommand(), engineerJoinCommand(), engineerListCommand(),
 		engineerRevokeCommand(),
 	}
@@ -23,19 +25,19 @@ func engineerCommands() []*command {
 
 const ownFolder = "`folder` on your own machine"
 
-func engineerInitCommand() *command {
-	c := newCommand("engineer init", "", "make a key on your own machine, to run the directory's commands from there",
+func engineerInitCommand() *cli.Command {
+	c := cli.New("engineer init", "", "make a key on your own machine, to run the directory's commands from there",
 		"motcua engineer init --data ~/.motcua")
-	dir := c.flags.String("data", "", ownFolder)
-	c.run = func(_ context.Context, std stdio, _ []string) error {
-		if err := requireData(c.name, *dir); err != nil {
+	dir := c.Flags.String("data", "", ownFolder)
+	c.Run = func(_ context.Context, std cli.Stdio, _ []string) error {
+		if err := cli.RequireData(c.Name, *dir); err != nil {
 			return err
 		}
 		key, err := engineer.Folder(*dir).Init()
 		if err != nil {
-			return fmt.Errorf("%s: %w", c.name, err)
+			return fmt.Errorf("%s: %w", c.Name, err)
 		}
-		fmt.Fprintf(std.out, "%s\nThis names the machine and is no secret. Enter it at the centre's node under "+
+		fmt.Fprintf(std.Out, "%s\nThis names the machine and is no secret. Enter it at the centre's node under "+
 			"Province, Own machines;\nor on a server: motcua engineer admit\n", key)
 		return nil
 	}
@@ -45,16 +47,16 @@ func engineerInitCommand() *command {
 func machineKeyOf(s string) (digest.Digest, error) {
 	key, err := digest.Parse(strings.ToLower(input.Code(s)))
 	if err != nil {
-		return key, usagef("%q is no key of a machine: want the 64 characters that motcua engineer init prints", s)
+		return key, cli.Usagef("%q is no key of a machine: want the 64 characters that motcua engineer init prints", s)
 	}
 	return key, nil
 }
 
-func engineerAdmitCommand() *command {
+func engineerAdmitCommand() *cli.Command {
 	var label *string
-	c := accountTool("engineer admit", "WHO KEY", "on a server: let a machine act for its owner, for a year",
+	c := provincecmd.AccountTool("engineer admit", "WHO KEY", "on a server: let a machine act for its owner, for a year",
 		"motcua engineer admit --data /var/lib/motcua/directory --label laptop vanhanh.tinh KEY", 2,
-		func(ctx context.Context, std stdio, tool *admin.Client, args []string) error {
+		func(ctx context.Context, std cli.Stdio, tool *admin.Client, args []string) error {
 			key, err := machineKeyOf(args[1])
 			if err != nil {
 				return err
@@ -64,23 +66,23 @@ func engineerAdmitCommand() *command {
 			if err := tool.Post(ctx, "/machines", q, &out); err != nil {
 				return err
 			}
-			fmt.Fprintf(std.out, "Admitted. On that machine:\nmotcua engineer join --data ~/.motcua %s\n", out.Servers)
+			fmt.Fprintf(std.Out, "Admitted. On that machine:\nmotcua engineer join --data ~/.motcua %s\n", out.Servers)
 			return nil
 		})
-	label = c.flags.String("label", "laptop", "`name` of the machine, for the history")
+	label = c.Flags.String("label", "laptop", "`name` of the machine, for the history")
 	return c
 }
 
-func engineerJoinCommand() *command {
-	c := newCommand("engineer join", "SERVERS", "tell your admitted machine where the directory is",
+func engineerJoinCommand() *cli.Command {
+	c := cli.New("engineer join", "SERVERS", "tell your admitted machine where the directory is",
 		"motcua engineer join --data ~/.motcua SERVERS")
-	dir := c.flags.String("data", "", ownFolder)
-	c.run = func(ctx context.Context, std stdio, args []string) error {
+	dir := c.Flags.String("data", "", ownFolder)
+	c.Run = func(ctx context.Context, std cli.Stdio, args []string) error {
 		servers, err := steward.ParseServers(strings.Join(args, ""))
 		if err != nil {
-			return usagef("%s: %v", c.name, err)
+			return cli.Usagef("%s: %v", c.Name, err)
 		}
-		tool, err := directoryTool(c.name, *dir)
+		tool, err := provincecmd.DirectoryTool(c.Name, *dir)
 		if err == nil {
 			err = engineer.Folder(*dir).Join(servers)
 		}
@@ -88,25 +90,25 @@ func engineerJoinCommand() *command {
 			err = tool.Get(ctx, "/machines", nil)
 		}
 		if err == nil {
-			fmt.Fprintf(std.out, "The directory knows this machine. Give its commands --data %s\n", *dir)
+			fmt.Fprintf(std.Out, "The directory knows this machine. Give its commands --data %s\n", *dir)
 		}
 		return err
 	}
 	return c
 }
 
-func engineerListCommand() *command {
+func engineerListCommand() *cli.Command {
 	var asJSON *bool
-	c := accountTool("engineer list", "", "list your machines; for an operator, everybody's",
+	c := provincecmd.AccountTool("engineer list", "", "list your machines; for an operator, everybody's",
 		"motcua engineer list --data ~/.motcua", 0,
-		func(ctx context.Context, std stdio, tool *admin.Client, _ []string) error {
+		func(ctx context.Context, std cli.Stdio, tool *admin.Client, _ []string) error {
 			var all steward.Machines
 			if err := tool.Get(ctx, "/machines", &all); err != nil || *asJSON {
-				return firstError(err, func() error { return printJSON(std.out, all) })
+				return provincecmd.FirstError(err, func() error { return cli.PrintJSON(std.Out, all) })
 			}
-			t := tabwriter.NewWriter(std.out, 0, 0, 2, ' ', 0)
+			t := tabwriter.NewWriter(std.Out, 0, 0, 2, ' ', 0)
 			for _, m := range all.Machines {
-				state := "until " + day(m.Until)
+				state := "until " + provincecmd.Day(m.Until)
 				if m.Revoked {
 					state = "revoked"
 				}
@@ -114,20 +116,20 @@ func engineerListCommand() *command {
 			}
 			return t.Flush()
 		})
-	asJSON = c.flags.Bool("json", false, "print JSON")
+	asJSON = c.Flags.Bool("json", false, "print JSON")
 	return c
 }
 
-func engineerRevokeCommand() *command {
-	return accountTool("engineer revoke", "KEY", "end the trust in a machine, at once and for good",
+func engineerRevokeCommand() *cli.Command {
+	return provincecmd.AccountTool("engineer revoke", "KEY", "end the trust in a machine, at once and for good",
 		"motcua engineer revoke --data ~/.motcua KEY", 1,
-		func(ctx context.Context, std stdio, tool *admin.Client, args []string) error {
+		func(ctx context.Context, std cli.Stdio, tool *admin.Client, args []string) error {
 			key, err := machineKeyOf(args[0])
 			if err == nil {
 				err = tool.Post(ctx, "/machines/revoke", steward.MachineRequest{Key: key}, nil)
 			}
 			if err == nil {
-				fmt.Fprintln(std.out, "Revoked. See what it has done: motcua province history")
+				fmt.Fprintln(std.Out, "Revoked. See what it has done: motcua province history")
 			}
 			return err
 		})

@@ -8,36 +8,37 @@ import (
 	"os"
 	"strings"
 
+	"motcua/cmd/internal/cli"
 	"motcua/cmd/receiver"
 	"motcua/directory"
 	"motcua/node/cloudevent"
 )
 
-func eventsReceiveCommand() *command {
-	c := newCommand("events receive", "", "take a node's events, check their proofs, and write each once to a file",
+func eventsReceiveCommand() *cli.Command {
+	c := cli.New("events receive", "", "take a node's events, check their proofs, and write each once to a file",
 		"motcua events receive --from http://127.0.0.1:8080 --office H32.22693 "+
 			"--province FINGERPRINT --out register")
-	from := c.flags.String("from", "", "`URL` of the node; the program's key is taken from $MOTCUA_KEY")
-	office := c.flags.String("office", "", "`code` of the node's office")
-	province := c.flags.String("province", "", "`fingerprint` of the province, as motcua node status shows it")
-	out := c.flags.String("out", "", "`folder` for "+receiver.FileName+" (made if missing)")
-	listen := c.flags.String("listen", "", "be the key's webhook at this `address:port` (default: follow the stream)")
-	c.run = func(ctx context.Context, std stdio, _ []string) (err error) {
+	from := c.Flags.String("from", "", "`URL` of the node; the program's key is taken from $MOTCUA_KEY")
+	office := c.Flags.String("office", "", "`code` of the node's office")
+	province := c.Flags.String("province", "", "`fingerprint` of the province, as motcua node status shows it")
+	out := c.Flags.String("out", "", "`folder` for "+receiver.FileName+" (made if missing)")
+	listen := c.Flags.String("listen", "", "be the key's webhook at this `address:port` (default: follow the stream)")
+	c.Run = func(ctx context.Context, std cli.Stdio, _ []string) (err error) {
 		r := receiver.Receiver{
 			Node:    strings.TrimSuffix(strings.TrimRight(*from, "/"), "/api/v1"),
 			Key:     strings.TrimSpace(os.Getenv("MOTCUA_KEY")),
 			Office:  directory.OfficeCode(strings.ToUpper(*office)),
-			Applied: func(e cloudevent.Event) { fmt.Fprintln(std.out, eventLine(e)) },
-			Failed:  func(err error) { fmt.Fprintf(std.err, "Trying again: %v\n", err) },
+			Applied: func(e cloudevent.Event) { fmt.Fprintln(std.Out, eventLine(e)) },
+			Failed:  func(err error) { fmt.Fprintf(std.Err, "Trying again: %v\n", err) },
 		}
 		if r.Key == "" || *out == "" || *province == "" || r.Office.Validate() != nil {
-			return usagef("events receive: set MOTCUA_KEY, and give --from, --province, --out and --office CODE")
+			return cli.Usagef("events receive: set MOTCUA_KEY, and give --from, --province, --out and --office CODE")
 		}
 		if u, err := url.Parse(r.Node); err != nil || u.Scheme != "http" && u.Scheme != "https" || u.Host == "" {
-			return usagef("events receive: --from: give an address that begins with http:// or https://")
+			return cli.Usagef("events receive: --from: give an address that begins with http:// or https://")
 		}
 		if r.Province, err = directory.ParseFingerprint(*province); err != nil {
-			return usagef("events receive: --province: %v", err)
+			return cli.Usagef("events receive: --province: %v", err)
 		}
 		if r.Register, err = receiver.OpenRegister(*out); err != nil {
 			return err

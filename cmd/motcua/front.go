@@ -5,28 +5,29 @@ import (
 	"fmt"
 	"time"
 
+	"motcua/cmd/internal/cli"
 	"motcua/node/front"
 )
 
-func frontCommand() *command {
-	c := newCommand("front", "PORTAL…",
+func frontCommand() *cli.Command {
+	c := cli.New("front", "PORTAL…",
 		"serve the province's one address: lead to an office that answers, and share sign-ins between offices",
 		"motcua front --http 127.0.0.1:8070 https://trung-tam.example.vn https://nha-trang.example.vn")
-	listen := c.flags.String("http", "127.0.0.1:8070", "TCP `host:port` for the reverse proxy")
-	c.run = func(ctx context.Context, std stdio, portals []string) error {
+	listen := c.Flags.String("http", "127.0.0.1:8070", "TCP `host:port` for the reverse proxy")
+	c.Run = func(ctx context.Context, std cli.Stdio, portals []string) error {
 		if len(portals) == 0 {
-			return usagef("front: name the portals of two or three offices; the others are learnt from them")
+			return cli.Usagef("front: name the portals of two or three offices; the others are learnt from them")
 		}
 		door, err := front.NewDoor(portals, time.Now, newLog(std, false))
 		if err != nil {
-			return usagef("front: %v", err)
+			return cli.Usagef("front: %v", err)
 		}
 		l, err := listenTCP(*listen)
 		if err != nil {
 			return err
 		}
 		defer context.AfterFunc(ctx, func() { l.Close() })()
-		fmt.Fprintf(std.out, "The province's address is served at http://%s\n", l.Addr())
+		fmt.Fprintf(std.Out, "The province's address is served at http://%s\n", l.Addr())
 		return door.Serve(l)
 	}
 	return c

@@ -8,25 +8,27 @@ import (
 	"text/tabwriter"
 	"time"
 
+	"motcua/cmd/internal/cli"
+	"motcua/cmd/internal/provincecmd"
 	"motcua/directory"
 	"motcua/directory/server"
 	node "motcua/node/server"
 )
 
 // keyCommands are the tools for the keys of machines.
-func keyCommands() []*command {
-	return []*command{keyListCommand(), keyRevokeCommand(), keyRotateCommand()}
+func keyCommands() []*cli.Command {
+	return []*cli.Command{keyListCommand(), keyRevokeCommand(), keyRotateCommand()}
 }
 
 func shortTime(t time.Time) string { return t.In(directory.Zone).Format("02/01/2006 15:04") }
 
-func keyListCommand() *command {
-	c := newCommand("key list", "[OFFICE…]", "list the keys of offices' nodes: in use, retired and revoked",
+func keyListCommand() *cli.Command {
+	c := cli.New("key list", "[OFFICE…]", "list the keys of offices' nodes: in use, retired and revoked",
 		"motcua key list --data /var/lib/motcua/directory H32.22693")
-	dir := c.flags.String("data", "", directoryFolder)
-	asJSON := c.flags.Bool("json", false, "print JSON, for programs")
-	c.run = func(ctx context.Context, std stdio, args []string) error {
-		tool, err := directoryTool(c.name, *dir)
+	dir := c.Flags.String("data", "", provincecmd.DirectoryFolder)
+	asJSON := c.Flags.Bool("json", false, "print JSON, for programs")
+	c.Run = func(ctx context.Context, std cli.Stdio, args []string) error {
+		tool, err := provincecmd.DirectoryTool(c.Name, *dir)
 		if err != nil {
 			return err
 		}
@@ -38,12 +40,12 @@ func keyListCommand() *command {
 			return len(args) > 0 && !slices.Contains(args, string(n.Office))
 		})
 		if *asJSON {
-			return printJSON(std.out, keys)
+			return cli.PrintJSON(std.Out, keys)
 		}
 		if len(keys) == 0 {
-			fmt.Fprintln(std.err, "no node is or was enrolled there")
+			fmt.Fprintln(std.Err, "no node is or was enrolled there")
 		}
-		printKeys(std.out, keys)
+		printKeys(std.Out, keys)
 		return nil
 	}
 	return c
@@ -71,18 +73,18 @@ func keyState(n server.NodeStatus) string {
 	return "in use"
 }
 
-func keyRevokeCommand() *command {
-	c := newCommand("key revoke", "OFFICE", "stop trusting the key of an office's node",
+func keyRevokeCommand() *cli.Command {
+	c := cli.New("key revoke", "OFFICE", "stop trusting the key of an office's node",
 		"motcua key revoke --data /var/lib/motcua/directory --reason \"máy bị mất\" H32.22693")
-	dir := c.flags.String("data", "", directoryFolder)
-	reason := c.flags.String("reason", "", "`why`; everyone can read it")
-	key := c.flags.String("key", "",
+	dir := c.Flags.String("data", "", provincecmd.DirectoryFolder)
+	reason := c.Flags.String("reason", "", "`why`; everyone can read it")
+	key := c.Flags.String("key", "",
 		"only this retired `key`, by its first digits as key list shows them (default: the one in use and all before it)")
-	c.run = func(ctx context.Context, std stdio, args []string) error {
+	c.Run = func(ctx context.Context, std cli.Stdio, args []string) error {
 		if len(args) != 1 || *reason == "" {
-			return usagef("key revoke: give --reason and the office's code, as in: %s", c.example)
+			return cli.Usagef("key revoke: give --reason and the office's code, as in: %s", c.Example)
 		}
-		tool, err := directoryTool(c.name, *dir)
+		tool, err := provincecmd.DirectoryTool(c.Name, *dir)
 		if err != nil {
 			return err
 		}
@@ -91,26 +93,26 @@ func keyRevokeCommand() *command {
 		if err := tool.Post(ctx, "/revoke", q, &n); err != nil {
 			return err
 		}
-		fmt.Fprintf(std.out, "The key %s of %s is trusted no longer: within seconds where the directory or another "+
+		fmt.Fprintf(std.Out, "The key %s of %s is trusted no longer: within seconds where the directory or another "+
 			"office is in reach, elsewhere with the next edition.\n", n.Key, args[0])
 		if n.Retired == nil {
-			fmt.Fprintln(std.out, "Enrol the office's new machine with motcua office token.")
+			fmt.Fprintln(std.Out, "Enrol the office's new machine with motcua office token.")
 		}
 		return nil
 	}
 	return c
 }
 
-func keyRotateCommand() *command {
-	c := newCommand("key rotate", "", "give this office's running node new keys, while it runs",
+func keyRotateCommand() *cli.Command {
+	c := cli.New("key rotate", "", "give this office's running node new keys, while it runs",
 		"motcua key rotate --data /var/lib/motcua/node")
 	flags := addNodeFlags(c)
-	asJSON := c.flags.Bool("json", false, "print JSON, for programs")
-	c.run = func(ctx context.Context, std stdio, args []string) error {
+	asJSON := c.Flags.Bool("json", false, "print JSON, for programs")
+	c.Run = func(ctx context.Context, std cli.Stdio, args []string) error {
 		if len(args) > 0 {
-			return usagef("key rotate takes no %q; see motcua key rotate --help", args[0])
+			return cli.Usagef("key rotate takes no %q; see motcua key rotate --help", args[0])
 		}
-		tool, err := flags.client(ctx, c.name)
+		tool, err := flags.client(ctx, c.Name)
 		if err != nil {
 			return err
 		}
@@ -120,12 +122,12 @@ func keyRotateCommand() *command {
 		}
 		switch {
 		case *asJSON:
-			return printJSON(std.out, s)
+			return cli.PrintJSON(std.Out, s)
 		case s.Next != "":
-			fmt.Fprintf(std.out, "The directory is out of reach. The node goes on under %s, "+
+			fmt.Fprintf(std.Out, "The directory is out of reach. The node goes on under %s, "+
 				"and takes %s by itself once the directory has agreed.\n", s.Key, s.Next)
 		default:
-			fmt.Fprintf(std.out, "The node acts under the key %s now. What it signed before stays valid.\n", s.Key)
+			fmt.Fprintf(std.Out, "The node acts under the key %s now. What it signed before stays valid.\n", s.Key)
 		}
 		return nil
 	}

@@ -10,9 +10,9 @@ import (
 	"context"
 	"errors"
 	"fmt"
-	"io"
 	"os"
 
+	"motcua/cmd/internal/cli"
 	"motcua/cmd/service"
 	"motcua/directory"
 )
@@ -22,7 +22,7 @@ func main() {
 		slacken()
 	}
 	os.Exit(service.Run(func(ctx context.Context) int {
-		return run(ctx, stdio{os.Stdin, os.Stdout, os.Stderr}, os.Args[1:])
+		return run(ctx, cli.Stdio{In: os.Stdin, Out: os.Stdout, Err: os.Stderr}, os.Args[1:])
 	}))
 }
 
@@ -31,38 +31,32 @@ func lasts(args []string) bool {
 	return len(args) > 0 && (args[0] == "demo" || args[0] == "bench") || len(args) > 1 && args[1] == "serve"
 }
 
-// stdio is where a command reads and writes, so that tests can run commands in process.
-type stdio struct {
-	in       io.Reader
-	out, err io.Writer
-}
-
 // run executes one command line and returns its exit code.
-func run(ctx context.Context, std stdio, args []string) int {
-	out := &output{w: std.out}
+func run(ctx context.Context, std cli.Stdio, args []string) int {
+	out := &output{w: std.Out}
 	if !lasts(args) { // a service may have no standard output at all
-		std.out = out
+		std.Out = out
 	}
 	err := dispatch(ctx, std, args)
 	if err == nil || errors.Is(err, errHelp) {
 		err = out.Err()
 	}
-	var usage *usageError
+	var usage *cli.UsageError
 	var doubt *doubtError
 	switch {
 	case err == nil:
 		return 0
 	case errors.As(err, &usage):
-		fmt.Fprintf(std.err, "motcua: %s\n", usage.message)
+		fmt.Fprintf(std.Err, "motcua: %s\n", usage.Message)
 		return 2
 	case errors.As(err, &doubt):
-		fmt.Fprintf(std.err, "motcua: %s\n", doubt.message)
+		fmt.Fprintf(std.Err, "motcua: %s\n", doubt.message)
 		return 3
 	case errors.Is(err, directory.ErrFinal):
-		fmt.Fprintf(std.err, "motcua: %v\n", err)
+		fmt.Fprintf(std.Err, "motcua: %v\n", err)
 		return service.ExitFinal
 	default:
-		fmt.Fprintf(std.err, "motcua: %v\n", err)
+		fmt.Fprintf(std.Err, "motcua: %v\n", err)
 		return 1
 	}
 }

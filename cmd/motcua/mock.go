@@ -5,24 +5,25 @@ import (
 	"fmt"
 	"os"
 
+	"motcua/cmd/internal/cli"
 	"motcua/cmd/province"
 	"motcua/node/national/nationmock"
 	"motcua/node/openid/mock"
 )
 
-func mockNationalCommand() *command {
-	c := newCommand("mock national", "",
+func mockNationalCommand() *cli.Command {
+	c := cli.New("mock national", "",
 		"stand in for the National Portal, its payment platform and a bank, on a bad day",
 		"motcua mock national\nmotcua mock national --faults bad-day,renamed --dark 24h")
-	port := c.flags.Int("port", 8700, "`port` on 127.0.0.1; 0 for any")
-	dir := c.flags.String("data", "", "keep the secret and the dossiers in this `folder` (default: a temporary one)")
-	names := c.flags.String("faults", "bad-day", fmt.Sprintf("`list` of bad-day, none or %v", nationmock.Faults()))
-	dark := c.flags.Duration("dark", 0, "answer nothing for this `time` from the start")
-	seed := c.flags.Uint64("seed", 1, "`number` from which the faults are drawn")
-	c.run = func(ctx context.Context, std stdio, _ []string) error {
+	port := c.Flags.Int("port", 8700, "`port` on 127.0.0.1; 0 for any")
+	dir := c.Flags.String("data", "", "keep the secret and the dossiers in this `folder` (default: a temporary one)")
+	names := c.Flags.String("faults", "bad-day", fmt.Sprintf("`list` of bad-day, none or %v", nationmock.Faults()))
+	dark := c.Flags.Duration("dark", 0, "answer nothing for this `time` from the start")
+	seed := c.Flags.Uint64("seed", 1, "`number` from which the faults are drawn")
+	c.Run = func(ctx context.Context, std cli.Stdio, _ []string) error {
 		faults, err := nationmock.ParseFaults(*names)
 		if err != nil {
-			return usagef("mock national: --faults: %v", err)
+			return cli.Usagef("mock national: --faults: %v", err)
 		}
 		if *dir == "" {
 			if *dir, err = os.MkdirTemp("", "motcua-nation-"); err != nil {
@@ -36,7 +37,7 @@ func mockNationalCommand() *command {
 		}
 		n.SetFaults(faults...)
 		n.Darken(*dark)
-		fmt.Fprintf(std.out, "The nation is at %[1]s. Its page there sets faults, files dossiers and pays.\n\n"+
+		fmt.Fprintf(std.Out, "The nation is at %[1]s. Its page there sets faults, files dossiers and pays.\n\n"+
 			"  motcua node bridge --data FOLDER --url %[1]s --secret %[2]s\n"+
 			"  motcua node identity --data FOLDER --issuer %[4]s --client %[5]s --levels %[6]s --secret %[2]s\n"+
 			"  motcua node bank --data FOLDER --url %[1]s%[3]s --secret %[2]s\n\nStop it with Ctrl-C.\n",

@@ -12,6 +12,8 @@ import (
 	"strings"
 	"time"
 
+	"motcua/cmd/internal/cli"
+	"motcua/cmd/internal/provincecmd"
 	"motcua/directory"
 	changes "motcua/directory/command"
 	"motcua/directory/input"
@@ -24,46 +26,46 @@ import (
 
 // planOffices makes one decision of the workbook, and has the directory judge it.
 func (m *move) planOffices(ctx context.Context) (publisher, error) {
-	t, err := m.tables(ctx)
+	t, err := m.Tables(ctx)
 	if err != nil {
 		return nil, err
 	}
 	q := changes.ChangeOffices{On: t.On, Decision: cmp.Or(m.decision, "-"), Offices: movein.Offices(&m.book, t)}
 	if len(q.Offices) > 0 && m.book.Errors() == 0 {
-		review, err := centre.Examine(ctx, m.tool, steward.Order{Offices: &q}, time.Now())
+		review, err := centre.Examine(ctx, m.Tool, steward.Order{Offices: &q}, time.Now())
 		if err != nil || review.Refusal != "" {
-			return nil, cmp.Or(err, fmt.Errorf("%s: %s", m.c.name, review.Refusal))
+			return nil, cmp.Or(err, fmt.Errorf("%s: %s", m.C.Name, review.Refusal))
 		}
 		p := review.Offices.Preview
 		p.Past = false // a move always holds from today
 		m.anyway = m.anyway || !p.Blocked()
 	}
-	f := changeFlags{dir: m.data, anyway: &m.anyway, dryRun: new(false), asJSON: new(false)}
-	return func(ctx context.Context, std stdio) error { return f.carryOut(ctx, std, m.c.name, q) }, nil
+	f := provincecmd.ChangeFlags{Dir: m.Data, Anyway: &m.anyway, DryRun: new(false), AsJSON: new(false)}
+	return func(ctx context.Context, std cli.Stdio) error { return f.CarryOut(ctx, std, m.C.Name, q) }, nil
 }
 
 func (m *move) planAccounts(ctx context.Context) (publisher, error) {
-	t, err := m.tables(ctx)
+	t, err := m.Tables(ctx)
 	if err != nil {
 		return nil, err
 	}
 	all, err := movein.Accounts(&m.book, t, movein.Registry{
 		Staff: func(office directory.OfficeCode) ([]directory.Account, error) {
 			var list server.AccountList
-			err := m.tool.Get(ctx, "/accounts?office="+url.QueryEscape(string(office)), &list)
+			err := m.Tool.Get(ctx, "/accounts?office="+url.QueryEscape(string(office)), &list)
 			return list.Accounts, err
 		},
 		// Where this question fails, the directory still refuses a login that is taken.
-		Taken: func(login string) bool { return m.tool.Get(ctx, "/account?who="+url.QueryEscape(login), nil) == nil },
+		Taken: func(login string) bool { return m.Tool.Get(ctx, "/account?who="+url.QueryEscape(login), nil) == nil },
 	})
-	return func(ctx context.Context, std stdio) error { return m.makeAccounts(ctx, std, all) }, err
+	return func(ctx context.Context, std cli.Stdio) error { return m.makeAccounts(ctx, std, all) }, err
 }
 
 // makeAccounts writes each password before it makes the account: a crash leaves no account without one.
-func (m *move) makeAccounts(ctx context.Context, std stdio, all []directory.Account) error {
+func (m *move) makeAccounts(ctx context.Context, std cli.Stdio, all []directory.Account) error {
 	f, err := os.OpenFile(m.passwords, os.O_WRONLY|os.O_CREATE|os.O_EXCL|os.O_SYNC, 0o600)
 	if err != nil {
-		return fmt.Errorf("%s: %w; name a new file with --passwords", m.c.name, err)
+		return fmt.Errorf("%s: %w; name a new file with --passwords", m.C.Name, err)
 	}
 	defer f.Close()
 	rows := [][]string{strings.Split("\uFEFF"+m.words("movein.tool.password_heads"), ",")}
@@ -74,17 +76,17 @@ func (m *move) makeAccounts(ctx context.Context, std stdio, all []directory.Acco
 	if err := csv.NewWriter(f).WriteAll(rows); err != nil {
 		return err
 	}
-	bar := newBar(std, m.words("movein.sheet.accounts"), len(all))
+	bar := provincecmd.NewBar(std, m.words("movein.sheet.accounts"), len(all))
 	for i, a := range all {
-		if err := makeStaffAccount(ctx, m.tool, a, rows[i+1][0]); err != nil {
-			bar.end()
+		if err := provincecmd.MakeStaffAccount(ctx, m.Tool, a, rows[i+1][0]); err != nil {
+			bar.End()
 			return fmt.Errorf("%s: %s: %w; the first %d of %s are made: keep that file, and repeat with another",
-				m.c.name, a.Login, err, i, m.passwords)
+				m.C.Name, a.Login, err, i, m.passwords)
 		}
-		bar.at(i + 1)
+		bar.At(i + 1)
 	}
-	bar.end()
-	fmt.Fprintln(std.out, m.words("movein.tool.passwords", m.passwords))
+	bar.End()
+	fmt.Fprintln(std.Out, m.words("movein.tool.passwords", m.passwords))
 	return nil
 }
 
@@ -100,26 +102,26 @@ func (m *move) order(some ...*movein.Dossier) movein.Order {
 // planDossiers checks the rows, and the scans of those that are to come. Lint also runs without a node.
 func (m *move) planDossiers(ctx context.Context) (_ publisher, err error) {
 	all := movein.Dossiers(&m.book, time.Now())
-	if m.verb != "lint" || *m.data+m.office != "" {
+	if m.verb != "lint" || *m.Data+m.office != "" {
 		if all, err = m.toCome(ctx, all); err != nil {
 			return nil, err
 		}
 	}
 	err = m.withScans(all, func(d *movein.Dossier, scans fs.FS) error { m.book.CheckScans(d, scans); return nil })
-	return func(ctx context.Context, std stdio) error {
+	return func(ctx context.Context, std cli.Stdio) error {
 		return m.withScans(all, func(d *movein.Dossier, scans fs.FS) error { return m.moveDossier(ctx, std, d, scans) })
 	}, err
 }
 
 // toCome has the node check dossiers, and returns those that it would move in.
 func (m *move) toCome(ctx context.Context, all []*movein.Dossier) (out []*movein.Dossier, err error) {
-	if m.tool, err = (nodeFlags{m.data, &m.office}).client(ctx, m.c.name); err != nil {
+	if m.Tool, err = (nodeFlags{m.Data, &m.office}).client(ctx, m.C.Name); err != nil {
 		return nil, err
 	}
 	for some := range slices.Chunk(all, checkedAtOnce) {
 		var r movein.Report
-		if err := m.tool.Post(ctx, "/move-in/check", m.order(some...), &r); err != nil {
-			return nil, fmt.Errorf("%s: ask the office's node: %w", m.c.name, err)
+		if err := m.Tool.Post(ctx, "/move-in/check", m.order(some...), &r); err != nil {
+			return nil, fmt.Errorf("%s: ask the office's node: %w", m.C.Name, err)
 		}
 		m.book.Add(r)
 		for _, d := range some {
@@ -135,26 +137,26 @@ func (m *move) toCome(ctx context.Context, all []*movein.Dossier) (out []*movein
 func (m *move) withScans(all []*movein.Dossier, visit func(*movein.Dossier, fs.FS) error) error {
 	root, err := os.OpenRoot(m.scans)
 	if err != nil {
-		return fmt.Errorf("%s: --scans: %w", m.c.name, err)
+		return fmt.Errorf("%s: --scans: %w", m.C.Name, err)
 	}
 	defer root.Close()
 	for _, d := range all {
 		if err := visit(d, root.FS()); err != nil {
 			return fmt.Errorf("%s: %s: %w; those before it are in: repeat the command for the rest",
-				m.c.name, d.Place, err)
+				m.C.Name, d.Place, err)
 		}
 	}
 	return nil
 }
 
-func (m *move) moveDossier(ctx context.Context, std stdio, d *movein.Dossier, scans fs.FS) error {
+func (m *move) moveDossier(ctx context.Context, std cli.Stdio, d *movein.Dossier, scans fs.FS) error {
 	for i, p := range d.Papers {
 		if p.File == "" {
 			continue
 		}
 		f, err := p.Open(scans)
 		if err == nil {
-			err = m.tool.Send(ctx, "/move-in/scan", f, &d.Papers[i].Sealed)
+			err = m.Tool.Send(ctx, "/move-in/scan", f, &d.Papers[i].Sealed)
 			f.Close()
 		}
 		if err != nil {
@@ -162,9 +164,9 @@ func (m *move) moveDossier(ctx context.Context, std stdio, d *movein.Dossier, sc
 		}
 	}
 	var codes map[string]string
-	err := m.tool.Post(ctx, "/move-in", m.order(d), &codes)
+	err := m.Tool.Post(ctx, "/move-in", m.order(d), &codes)
 	for earlier, code := range codes {
-		fmt.Fprintln(std.out, m.words("movein.tool.moved", earlier, code))
+		fmt.Fprintln(std.Out, m.words("movein.tool.moved", earlier, code))
 	}
 	return err
 }

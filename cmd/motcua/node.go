@@ -11,6 +11,8 @@ import (
 	"time"
 
 	"motcua/cmd/doctor"
+	"motcua/cmd/internal/cli"
+	"motcua/cmd/internal/provincecmd"
 	"motcua/cmd/rest"
 	"motcua/directory"
 	"motcua/node/api"
@@ -22,8 +24,8 @@ import (
 	"motcua/replication/link"
 )
 
-func nodeCommands() []*command {
-	return []*command{
+func nodeCommands() []*cli.Command {
+	return []*cli.Command{
 		nodeEnrolCommand(), nodeServeCommand(), nodeStatusCommand(), nodeDoctorCommand(), nodeRetryCommand(),
 		nodeLimitsCommand(), nodeNoticesCommand(), nodeNoticesTryCommand(), nodeEditionCommand(),
 		nodeEditionInstallCommand(), nodeRestoreCommand(), nodeHandOverCommand(),
@@ -36,9 +38,9 @@ func nodeCommands() []*command {
 // maxTokenText bounds a token read from standard input.
 const maxTokenText = 8 << 10
 
-func readToken(std stdio, text string) (directory.Token, error) {
+func readToken(std cli.Stdio, text string) (directory.Token, error) {
 	if text == "-" {
-		b, err := io.ReadAll(io.LimitReader(std.in, maxTokenText))
+		b, err := io.ReadAll(io.LimitReader(std.In, maxTokenText))
 		if err != nil {
 			return directory.Token{}, fmt.Errorf("read token: %w", err)
 		}
@@ -47,26 +49,26 @@ func readToken(std stdio, text string) (directory.Token, error) {
 	return directory.ParseToken(text)
 }
 
-func nodeServeCommand() *command {
-	c := newCommand("node serve", "", "run the node of this office",
+func nodeServeCommand() *cli.Command {
+	c := cli.New("node serve", "", "run the node of this office",
 		"motcua node serve --data /var/lib/motcua/node --listen :8600 --http 127.0.0.1:8080")
-	dir := c.flags.String("data", "", "`folder` with the node's data")
-	listen := c.flags.String("listen", "127.0.0.1:8600",
+	dir := c.Flags.String("data", "", "`folder` with the node's data")
+	listen := c.Flags.String("listen", "127.0.0.1:8600",
 		"`host:port` for other machines: UDP, and TCP where that does not pass")
-	pages := c.flags.String("http", "127.0.0.1:8080", "TCP `host:port` for people's browsers; it may be that of --listen")
-	addr := c.flags.String("addr", "",
+	pages := c.Flags.String("http", "127.0.0.1:8080", "TCP `host:port` for people's browsers; it may be that of --listen")
+	addr := c.Flags.String("addr", "",
 		"new `host:port` (UDP) at which other machines reach this node (default: as before)")
-	portal := c.flags.String("portal", "", "new `URL` that people type (default: as before)")
-	proxied := c.flags.Bool("behind-proxy", false,
+	portal := c.Flags.String("portal", "", "new `URL` that people type (default: as before)")
+	proxied := c.Flags.Bool("behind-proxy", false,
 		"a reverse proxy on this machine says where requests come from (X-Forwarded-For, -Proto)")
 	secure := addHTTPSFlags(c)
-	scans := c.flags.String("scans", "",
+	scans := c.Flags.String("scans", "",
 		"`folder` into which the scanner writes; scans that were saved are deleted from it")
-	phones := c.flags.String("phones", "",
+	phones := c.Flags.String("phones", "",
 		"TCP `host:port` on the office's network for phones that scan papers (plain HTTP)")
-	debug := c.flags.Bool("debug", false, "log more")
-	untilEOF := c.flags.Bool("until-eof", false, "stop when standard input closes, for a parent process")
-	serveAs := func(ctx context.Context, std stdio, program string) error {
+	debug := c.Flags.Bool("debug", false, "log more")
+	untilEOF := c.Flags.Bool("until-eof", false, "stop when standard input closes, for a parent process")
+	serveAs := func(ctx context.Context, std cli.Stdio, program string) error {
 		cfg := server.Config{Dir: *dir, Addr: *addr, Portal: *portal, Pages: pagesOf(*proxied)}
 		https, closePorts, err := secure.open(newLog(std, false))
 		if err != nil {
@@ -87,8 +89,8 @@ func nodeServeCommand() *command {
 		}
 		return serve(ctx, std, *dir, n, *untilEOF, "http://"+*pages, rest.Doze)
 	}
-	c.run = func(ctx context.Context, std stdio, _ []string) error {
-		if err := requireData(c.name, *dir); err != nil {
+	c.Run = func(ctx context.Context, std cli.Stdio, _ []string) error {
+		if err := cli.RequireData(c.Name, *dir); err != nil {
 			return err
 		}
 		return launch(ctx, std, c, *dir, func(program string) error { return serveAs(ctx, std, program) })
@@ -123,7 +125,7 @@ func searchOf(f *finder.Finder) api.Search {
 }
 
 // openNode opens the sockets and the node; cfg says the rest.
-func openNode(std stdio, cfg server.Config, listen, pages string, debug bool) (*server.Server, error) {
+func openNode(std cli.Stdio, cfg server.Config, listen, pages string, debug bool) (*server.Server, error) {
 	err := server.Enrolled(cfg.Dir) // before it takes a port
 	if err != nil {
 		return nil, err
@@ -147,7 +149,7 @@ func openNode(std stdio, cfg server.Config, listen, pages string, debug bool) (*
 	return n, nil
 }
 
-func nodeStatusCommand() *command {
+func nodeStatusCommand() *cli.Command {
 	return showCommand("node status", "/status", "ask the running node how it is",
 		"motcua node status --data /var/lib/motcua/node", printNodeStatus)
 }
@@ -158,7 +160,7 @@ func backupWords(b guardian.Status) string {
 	case b.Key == 0:
 		return "none: the province has no key for backups yet (motcua recovery init)"
 	case b.Until.IsZero():
-		return "not begun: " + dash(b.Problem)
+		return "not begun: " + cli.Dash(b.Problem)
 	}
 	until := b.Until
 	if b.Files.After(until) { // nothing was written in between
@@ -176,13 +178,13 @@ func printNodeStatus(w io.Writer, s server.Status) {
 	fmt.Fprintf(t, "office\t%s\nportal\t%s\nfingerprint\t%s\nline\t%s\nedition\t%d\nparcels waiting\t%d\n"+
 		"connected to\t%s\nrunning since\t%s\nprogram\t%s\n",
 		s.Office, s.Portal, s.Fingerprint, upOrDown(true, s.Line), s.Edition, s.Waiting,
-		dash(strings.Join(s.Connected, " ")),
+		cli.Dash(strings.Join(s.Connected, " ")),
 		time.Unix(s.Started, 0).In(directory.Zone).Format("02/01/2006 15:04"), s.Version)
 	if s.Keys.Revoked {
 		fmt.Fprintf(t, "key\t%s is REVOKED: nothing that this machine sends is accepted; "+
 			"ask the province, and enrol a machine for the office anew\n", s.Keys.Key)
 	}
-	fmt.Fprintf(t, "calendar\t%s\n", reachWords(s.Calendar))
+	fmt.Fprintf(t, "calendar\t%s\n", provincecmd.ReachWords(s.Calendar))
 	fmt.Fprintf(t, "backup\t%s\n", backupWords(s.Backup))
 	for _, f := range append(doctor.Upkeep(s, time.Now()), doctor.Data(s.Data, time.Now())...) {
 		fmt.Fprintf(t, "%s\t%s\n", f.Check, warning(f))

@@ -10,6 +10,8 @@ import (
 	"strings"
 
 	"motcua/cmd/admin"
+	"motcua/cmd/internal/cli"
+	"motcua/cmd/internal/provincecmd"
 	"motcua/node/bridge"
 	"motcua/node/credit"
 	"motcua/node/national"
@@ -19,18 +21,18 @@ import (
 
 const secretUsage = "`file` with the secret; a name without a folder is a credential of systemd"
 
-func nodeBridgeCommand() *command {
-	c := newCommand("node bridge", "",
+func nodeBridgeCommand() *cli.Command {
+	c := cli.New("node bridge", "",
 		"connect the province to the National Portal; without flags, list the differences",
 		"motcua node bridge --data /var/lib/motcua/node --url https://lgsp.example.vn/adapter --secret national\n"+
 			"motcua node bridge --data /var/lib/motcua/node --mend")
 	node, s := addNodeFlags(c), addBridgeFlags(c)
-	mend := c.flags.Bool("mend", false, "have every dossier compared and mended")
-	page := c.flags.Int("page", 1, "`number` of the page of differences")
-	catalogue := c.flags.String("catalogue", "",
+	mend := c.Flags.Bool("mend", false, "have every dossier compared and mended")
+	page := c.Flags.Int("page", 1, "`number` of the page of differences")
+	catalogue := c.Flags.String("catalogue", "",
 		"write the nation's procedures that differ to a `file`, for catalogue import")
-	asJSON := c.flags.Bool("json", false, "print JSON, for programs")
-	c.run = func(ctx context.Context, std stdio, _ []string) error {
+	asJSON := c.Flags.Bool("json", false, "print JSON, for programs")
+	c.Run = func(ctx context.Context, std cli.Stdio, _ []string) error {
 		in := server.BridgeOrder{Mend: *mend, Page: *page - 1}
 		switch {
 		case s.URL == "none":
@@ -38,9 +40,9 @@ func nodeBridgeCommand() *command {
 		case s.URL != "" && s.Secret != "":
 			in.Connect = s
 		case *s != server.BridgeSettings{}:
-			return usagef("node bridge: settings are given all at once, with --url and --secret")
+			return cli.Usagef("node bridge: settings are given all at once, with --url and --secret")
 		}
-		tool, err := node.client(ctx, c.name)
+		tool, err := node.client(ctx, c.Name)
 		if err != nil {
 			return err
 		}
@@ -51,19 +53,19 @@ func nodeBridgeCommand() *command {
 		case *catalogue != "":
 			return fetchCatalogue(ctx, std, c, tool, *catalogue)
 		case *asJSON:
-			return printJSON(std.out, d)
+			return cli.PrintJSON(std.Out, d)
 		case d.Connected && (in.Connect != nil || in.Mend):
-			fmt.Fprintln(std.out, "Every dossier is being compared. Run motcua node bridge again to see how it stands.")
+			fmt.Fprintln(std.Out, "Every dossier is being compared. Run motcua node bridge again to see how it stands.")
 		default:
-			printDifferences(std.out, d)
+			printDifferences(std.Out, d)
 		}
 		return nil
 	}
 	return c
 }
 
-func addBridgeFlags(c *command) *server.BridgeSettings {
-	s, f := new(server.BridgeSettings), c.flags
+func addBridgeFlags(c *cli.Command) *server.BridgeSettings {
+	s, f := new(server.BridgeSettings), c.Flags
 	f.StringVar(&s.URL, "url", "", "`address` of the adapter, or none")
 	f.StringVar(&s.Secret, "secret", "", secretUsage)
 	f.StringVar(&s.Unit, "unit", "", "`code` of the province at the nation, madonvi (default: as in the office's code)")
@@ -95,8 +97,8 @@ func printDifferences(w io.Writer, d bridge.Differences) {
 	}
 }
 
-func fetchCatalogue(ctx context.Context, std stdio, c *command, tool *admin.Client, path string) error {
-	if err := wantNew(c, path); err != nil {
+func fetchCatalogue(ctx context.Context, std cli.Stdio, c *cli.Command, tool *admin.Client, path string) error {
+	if err := provincecmd.WantNew(c, path); err != nil {
 		return err
 	}
 	var all []national.Procedure
@@ -104,7 +106,7 @@ func fetchCatalogue(ctx context.Context, std stdio, c *command, tool *admin.Clie
 		return err
 	}
 	if len(all) == 0 {
-		fmt.Fprintln(std.out, "The province has every procedure of the nation's list. Nothing was written.")
+		fmt.Fprintln(std.Out, "The province has every procedure of the nation's list. Nothing was written.")
 		return nil
 	}
 	var out bytes.Buffer
@@ -116,18 +118,18 @@ func fetchCatalogue(ctx context.Context, std stdio, c *command, tool *admin.Clie
 	if err := os.WriteFile(path, out.Bytes(), 0o644); err != nil {
 		return fmt.Errorf("write the nation's procedures: %w", err)
 	}
-	fmt.Fprintf(std.out, "Procedures written to %s: %d. Go on with motcua catalogue import.\n", path, len(all))
+	fmt.Fprintf(std.Out, "Procedures written to %s: %d. Go on with motcua catalogue import.\n", path, len(all))
 	return nil
 }
 
-func nodeBankCommand() *command {
-	c := newCommand("node bank", "", "have the bank's notices find their fees; without flags, show whether it answers",
+func nodeBankCommand() *cli.Command {
+	c := cli.New("node bank", "", "have the bank's notices find their fees; without flags, show whether it answers",
 		"motcua node bank --data /var/lib/motcua/node --url https://bank.example.vn/transactions --secret bank")
 	node := addNodeFlags(c)
-	address := c.flags.String("url", "", "`address` of the bank's gateway, or none")
-	secret := c.flags.String("secret", "", secretUsage)
-	asJSON := c.flags.Bool("json", false, "print JSON, for programs")
-	c.run = func(ctx context.Context, std stdio, _ []string) error {
+	address := c.Flags.String("url", "", "`address` of the bank's gateway, or none")
+	secret := c.Flags.String("secret", "", secretUsage)
+	asJSON := c.Flags.Bool("json", false, "print JSON, for programs")
+	c.Run = func(ctx context.Context, std cli.Stdio, _ []string) error {
 		var in *credit.Gateway
 		switch {
 		case *address == "none":
@@ -135,9 +137,9 @@ func nodeBankCommand() *command {
 		case *address != "" && *secret != "":
 			in = &credit.Gateway{URL: *address, Secret: *secret}
 		case *address != "" || *secret != "":
-			return usagef("node bank: give --url and --secret together")
+			return cli.Usagef("node bank: give --url and --secret together")
 		}
-		tool, err := node.client(ctx, c.name)
+		tool, err := node.client(ctx, c.Name)
 		if err != nil {
 			return err
 		}
@@ -146,9 +148,9 @@ func nodeBankCommand() *command {
 			return err
 		}
 		if *asJSON {
-			return printJSON(std.out, contact)
+			return cli.PrintJSON(std.Out, contact)
 		}
-		fmt.Fprintln(std.out, contact.Words(text.EN))
+		fmt.Fprintln(std.Out, contact.Words(text.EN))
 		return nil
 	}
 	return c

@@ -4,44 +4,45 @@ import (
 	"context"
 	"fmt"
 
+	"motcua/cmd/internal/cli"
 	"motcua/node/damage"
 	"motcua/node/upkeep"
 )
 
-func nodeCheckCommand() *command {
-	c := newCommand("node check", "", "read all stored data through at once, instead of once a week",
+func nodeCheckCommand() *cli.Command {
+	c := cli.New("node check", "", "read all stored data through at once, instead of once a week",
 		"motcua node check --data /var/lib/motcua/node")
 	node := addNodeFlags(c)
-	c.run = func(ctx context.Context, std stdio, _ []string) error {
-		tool, err := node.client(ctx, c.name)
+	c.Run = func(ctx context.Context, std cli.Stdio, _ []string) error {
+		tool, err := node.client(ctx, c.Name)
 		if err != nil {
 			return err
 		}
 		if err := tool.Post(ctx, "/check", struct{}{}, nil); err != nil {
 			return err
 		}
-		fmt.Fprintln(std.out, "The node is reading its data. See what it finds with: motcua node status")
+		fmt.Fprintln(std.Out, "The node is reading its data. See what it finds with: motcua node status")
 		return nil
 	}
 	return c
 }
 
-func nodeSettleCommand() *command {
-	c := newCommand("node settle", "", "end the alarm about damage that cannot be mended; it stays on record",
+func nodeSettleCommand() *cli.Command {
+	c := cli.New("node settle", "", "end the alarm about damage that cannot be mended; it stays on record",
 		`motcua node settle --data /var/lib/motcua/node --kind paper --reason "The applicant has brought it again."`)
 	node := addNodeFlags(c)
-	kind := c.flags.String("kind", "", fmt.Sprint("`kind` of the damage, one of ", damage.Kinds()))
-	code := c.flags.String("code", "", "only the damage of the dossier with this `code` (default: all of the kind)")
-	reason := c.flags.String("reason", "", "`text` that says what the office has done about it")
-	c.run = func(ctx context.Context, std stdio, _ []string) error {
+	kind := c.Flags.String("kind", "", fmt.Sprint("`kind` of the damage, one of ", damage.Kinds()))
+	code := c.Flags.String("code", "", "only the damage of the dossier with this `code` (default: all of the kind)")
+	reason := c.Flags.String("reason", "", "`text` that says what the office has done about it")
+	c.Run = func(ctx context.Context, std cli.Stdio, _ []string) error {
 		d := upkeep.Decision{Code: *code, Settlement: damage.Settlement{Reason: *reason}}
 		if *kind == "" || *reason == "" {
-			return usagef("node settle: give --kind and --reason; see motcua node settle --help")
+			return cli.Usagef("node settle: give --kind and --reason; see motcua node settle --help")
 		}
 		if err := d.Kind.UnmarshalText([]byte(*kind)); err != nil {
-			return usagef("node settle: --kind: %v", err)
+			return cli.Usagef("node settle: --kind: %v", err)
 		}
-		tool, err := node.client(ctx, c.name)
+		tool, err := node.client(ctx, c.Name)
 		if err != nil {
 			return err
 		}
@@ -49,7 +50,7 @@ func nodeSettleCommand() *command {
 		if err := tool.Post(ctx, "/settle", d, &out); err != nil {
 			return err
 		}
-		fmt.Fprintf(std.out, "Settled: %d. The desk and motcua node status keep the record.\n", out.Settled)
+		fmt.Fprintf(std.Out, "Settled: %d. The desk and motcua node status keep the record.\n", out.Settled)
 		return nil
 	}
 	return c

@@ -9,6 +9,7 @@ import (
 	"time"
 
 	"motcua/cmd/admin"
+	"motcua/cmd/internal/cli"
 	"motcua/directory"
 	"motcua/node/drill"
 	"motcua/node/server"
@@ -35,13 +36,13 @@ func parsePastTime(s string, now time.Time) (time.Time, error) {
 }
 
 // verifyRunning has a running node hold a drill.
-func verifyRunning(ctx context.Context, std stdio, dir string, o drill.Order, asJSON bool) error {
+func verifyRunning(ctx context.Context, std cli.Stdio, dir string, o drill.Order, asJSON bool) error {
 	tool, err := admin.NewClient(dir)
 	if err != nil {
 		return err
 	}
 	if !asJSON {
-		fmt.Fprintln(std.out, "Restoring the backup into a scratch folder. The office works on meanwhile.")
+		fmt.Fprintln(std.Out, "Restoring the backup into a scratch folder. The office works on meanwhile.")
 	}
 	var r drill.Report
 	if err := tool.Post(ctx, "/drill", o, &r); err != nil {
@@ -51,7 +52,7 @@ func verifyRunning(ctx context.Context, std stdio, dir string, o drill.Order, as
 }
 
 // verifyFetched examines what a new machine has fetched.
-func verifyFetched(ctx context.Context, std stdio, dir, answer string, asJSON bool) error {
+func verifyFetched(ctx context.Context, std cli.Stdio, dir, answer string, asJSON bool) error {
 	b, err := os.ReadFile(answer)
 	if err != nil {
 		return fmt.Errorf("restore: %w", err)
@@ -63,12 +64,12 @@ func verifyFetched(ctx context.Context, std stdio, dir, answer string, asJSON bo
 	return printDrill(std, r, asJSON)
 }
 
-func printDrill(std stdio, r drill.Report, asJSON bool) (err error) {
+func printDrill(std cli.Stdio, r drill.Report, asJSON bool) (err error) {
 	switch {
 	case asJSON:
-		err = printJSON(std.out, r)
+		err = cli.PrintJSON(std.Out, r)
 	case !r.Until.IsZero():
-		t := tabwriter.NewWriter(std.out, 0, 0, 2, ' ', 0)
+		t := tabwriter.NewWriter(std.Out, 0, 0, 2, ' ', 0)
 		fmt.Fprintf(t, "backup up to\t%s\nrows read\t%d\nsignatures verified\t%d\ndossiers replayed\t%d\n",
 			shortTime(r.Until), r.Rows, r.Signed, r.Dossiers)
 		fmt.Fprintf(t, "papers\t%d: %d read, %d missing, %d not streamed yet\ntook\t%s\n",

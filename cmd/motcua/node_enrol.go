@@ -11,36 +11,37 @@ import (
 
 	"motcua/cmd/admin"
 	"motcua/cmd/enrol"
+	"motcua/cmd/internal/cli"
 	"motcua/cmd/service"
 	"motcua/node/server"
 )
 
-func nodeEnrolCommand() *command {
-	c := newCommand("node enrol", "[TOKEN]", "make this machine the node of an office; it asks three questions",
+func nodeEnrolCommand() *cli.Command {
+	c := cli.New("node enrol", "[TOKEN]", "make this machine the node of an office; it asks three questions",
 		"motcua node enrol\nmotcua node enrol --data /var/lib/motcua/node --addr node.dien-an.example.vn:8600 "+
 			"--portal https://dien-an.example.vn TOKEN")
 	var a enrol.Answers
-	dir := c.flags.String("data", "", "`folder` for the node's data; the questions take that of the service")
-	c.flags.StringVar(&a.Addr, "addr", "", "`host:port` (UDP) at which other machines reach this node")
-	c.flags.StringVar(&a.Portal, "portal", "", "`URL` that people type")
-	listen := c.flags.String("listen", ":0", "UDP `host:port` used for the enrolment itself")
-	lang := c.flags.String("lang", "vi", "`language` of the questions: vi or en")
-	c.run = func(ctx context.Context, std stdio, args []string) (err error) {
+	dir := c.Flags.String("data", "", "`folder` for the node's data; the questions take that of the service")
+	c.Flags.StringVar(&a.Addr, "addr", "", "`host:port` (UDP) at which other machines reach this node")
+	c.Flags.StringVar(&a.Portal, "portal", "", "`URL` that people type")
+	listen := c.Flags.String("listen", ":0", "UDP `host:port` used for the enrolment itself")
+	lang := c.Flags.String("lang", "vi", "`language` of the questions: vi or en")
+	c.Run = func(ctx context.Context, std cli.Stdio, args []string) (err error) {
 		if *lang != "vi" && *lang != "en" {
-			return usagef("%s: unknown language %q; want vi or en", c.name, *lang)
+			return cli.Usagef("%s: unknown language %q; want vi or en", c.Name, *lang)
 		}
-		if len(args) == 0 && std.in != nil {
+		if len(args) == 0 && std.In != nil {
 			v := enrol.Interview{
-				In: bufio.NewScanner(std.in), Out: std.out, English: *lang == "en", Local: enrol.LocalAddress,
+				In: bufio.NewScanner(std.In), Out: std.Out, English: *lang == "en", Local: enrol.LocalAddress,
 			}
 			*dir = filepath.Clean(cmp.Or(*dir, service.NodeFolder()))
 			return enrolByQuestions(ctx, c, v, a, *dir, *listen)
 		}
-		if err := requireData(c.name, *dir); err != nil {
+		if err := cli.RequireData(c.Name, *dir); err != nil {
 			return err
 		}
 		if len(args) != 1 || a.Addr == "" {
-			return usagef("node enrol: " + enrolUsage)
+			return cli.Usagef("node enrol: " + enrolUsage)
 		}
 		if a.Token, err = readToken(std, args[0]); err != nil {
 			return err
@@ -48,7 +49,7 @@ func nodeEnrolCommand() *command {
 		if err := enrolNode(ctx, a, *dir, *listen); err != nil {
 			return err
 		}
-		fmt.Fprintf(std.out, "This machine is the node of %s now. Start it with: motcua node serve --data %s\n",
+		fmt.Fprintf(std.Out, "This machine is the node of %s now. Start it with: motcua node serve --data %s\n",
 			a.Token.Office, *dir)
 		return nil
 	}
@@ -67,21 +68,21 @@ func enrolNode(ctx context.Context, a enrol.Answers, dir, listen string) error {
 
 // enrolByQuestions also starts the service. Repeated after a failure, it does what is left.
 func enrolByQuestions(
-	ctx context.Context, c *command, v enrol.Interview, given enrol.Answers, dir, listen string,
+	ctx context.Context, c *cli.Command, v enrol.Interview, given enrol.Answers, dir, listen string,
 ) error {
 	if dir == service.NodeFolder() {
 		if err := service.Prepare(ctx); err != nil {
-			return usagef("node enrol: %v", err)
+			return cli.Usagef("node enrol: %v", err)
 		}
 	}
-	err := c.forOwner(func() error { // the service must own the folder before it starts
+	err := forOwner(c, func() error { // the service must own the folder before it starts
 		if server.Enrolled(dir) == nil {
 			v.Say("Máy này đã được đăng ký.\n", "This machine is enrolled already.\n")
 			return nil
 		}
 		a, err := askUntil(ctx, v, given)
 		if err != nil {
-			return usagef("node enrol: %v, and nothing has changed; in a script, name --data, %s", err, enrolUsage)
+			return cli.Usagef("node enrol: %v, and nothing has changed; in a script, name --data, %s", err, enrolUsage)
 		}
 		v.Say("Đang đăng ký với tỉnh…\n", "Enrolling with the province…\n")
 		if err = enrolNode(ctx, a, dir, listen); err != nil {

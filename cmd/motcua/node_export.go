@@ -8,70 +8,71 @@ import (
 
 	"motcua/cmd/admin"
 	"motcua/cmd/export"
+	"motcua/cmd/internal/cli"
 	"motcua/node/dataset"
 )
 
-func nodeExportCommand() *command {
-	c := newCommand("node export", "", "keep tables of the dossiers up to date in PostgreSQL, SQLite or Parquet",
+func nodeExportCommand() *cli.Command {
+	c := cli.New("node export", "", "keep tables of the dossiers up to date in PostgreSQL, SQLite or Parquet",
 		"motcua node export --data /var/lib/motcua/node --to postgres://motcua@db.example.vn/thong_ke\n"+
 			"motcua node export --office dien-an --to sqlite:thong-ke.db --once")
 	node, job := addNodeFlags(c), &export.Job{}
-	to := c.flags.String("to", "", "`target`: postgres://USER@HOST/DATABASE, sqlite:FILE or parquet:FOLDER")
-	c.flags.StringVar((*string)(&job.Terms.Purpose), "purpose", string(dataset.Statistics),
+	to := c.Flags.String("to", "", "`target`: postgres://USER@HOST/DATABASE, sqlite:FILE or parquet:FOLDER")
+	c.Flags.StringVar((*string)(&job.Terms.Purpose), "purpose", string(dataset.Statistics),
 		"`purpose`: statistics (nobody is named), register (persons, all answers) or survey (names, contacts)")
-	c.flags.StringVar(&job.Terms.Recipient, "recipient", "", "`name` of who gets the tables; applicants read it")
-	c.flags.StringVar(&job.Terms.Basis, "basis", "", "`law` or decision that allows it; applicants read it")
-	c.flags.Func("field", "only this `field`, by name or id; give it again for more (default: all)",
+	c.Flags.StringVar(&job.Terms.Recipient, "recipient", "", "`name` of who gets the tables; applicants read it")
+	c.Flags.StringVar(&job.Terms.Basis, "basis", "", "`law` or decision that allows it; applicants read it")
+	c.Flags.Func("field", "only this `field`, by name or id; give it again for more (default: all)",
 		func(s string) error { job.Terms.Fields = append(job.Terms.Fields, s); return nil })
-	c.flags.BoolVar(&job.Once, "once", false, "end when the tables are up to date")
-	c.flags.BoolVar(&job.Rebuild, "rebuild", false, "make all rows of this office again from the chains")
-	every := c.flags.Duration("every", 0, "least `time` between two updates (default 250ms; for Parquet 1m)")
-	asJSON := c.flags.Bool("json", false, "print a line of JSON for each update")
-	guard := c.flags.Bool("print-guard", false,
+	c.Flags.BoolVar(&job.Once, "once", false, "end when the tables are up to date")
+	c.Flags.BoolVar(&job.Rebuild, "rebuild", false, "make all rows of this office again from the chains")
+	every := c.Flags.Duration("every", 0, "least `time` between two updates (default 250ms; for Parquet 1m)")
+	asJSON := c.Flags.Bool("json", false, "print a line of JSON for each update")
+	guard := c.Flags.Bool("print-guard", false,
 		"print the SQL that keeps the offices of one PostgreSQL schema from changing each other's rows, and end")
-	c.run = func(ctx context.Context, std stdio, _ []string) (err error) {
+	c.Run = func(ctx context.Context, std cli.Stdio, _ []string) (err error) {
 		if *guard {
-			_, err := fmt.Fprint(std.out, export.Guard)
+			_, err := fmt.Fprint(std.Out, export.Guard)
 			return err
 		}
 		if job.Target, err = export.ParseTarget(*to); err != nil {
-			return usagef("node export: --to: %v", err)
+			return cli.Usagef("node export: --to: %v", err)
 		}
 		if err := job.Terms.Validate(); err != nil {
-			return usagef("node export: %v", err)
+			return cli.Usagef("node export: %v", err)
 		}
 		if *every < 0 {
-			return usagef("node export: --every: give a time above 0, such as 10m")
+			return cli.Usagef("node export: --every: give a time above 0, such as 10m")
 		}
-		tool, err := node.client(ctx, c.name)
+		tool, err := node.client(ctx, c.Name)
 		if err != nil {
 			return err
 		}
 		job.Node, job.Target.Every = exportingNode{tool}, cmp.Or(*every, job.Target.Every)
-		job.Failed = func(err error) { fmt.Fprintf(std.err, "Trying again: %v\n", err) }
+		job.Failed = func(err error) { fmt.Fprintf(std.Err, "Trying again: %v\n", err) }
 		if job.Done = exportPrinter(std, !job.Once); *asJSON {
-			job.Done = func(r export.Report) { json.NewEncoder(std.out).Encode(r) }
+			job.Done = func(r export.Report) { json.NewEncoder(std.Out).Encode(r) }
 		}
 		return job.Run(ctx)
 	}
 	return c
 }
 
-func exportPrinter(std stdio, follows bool) func(export.Report) {
+func exportPrinter(std cli.Stdio, follows bool) func(export.Report) {
 	warned := false
 	return func(r export.Report) {
 		if r.Unguarded && !warned {
-			fmt.Fprintln(std.err, "Other offices export to this schema, and this role can change their rows. "+
+			fmt.Fprintln(std.Err, "Other offices export to this schema, and this role can change their rows. "+
 				"The schema's owner prevents that with --print-guard; see manual/integration/databases.md.")
 			warned = true
 		}
-		fmt.Fprintf(std.out, "%s is up to date (%s, %s). Dossiers written: %d.\n",
+		fmt.Fprintf(std.Out, "%s is up to date (%s, %s). Dossiers written: %d.\n",
 			r.Target, r.Office, r.Purpose, r.Dossiers)
 		for _, w := range r.Waiting {
-			fmt.Fprintf(std.err, "Left out until it can be read: %s\n", w)
+			fmt.Fprintf(std.Err, "Left out until it can be read: %s\n", w)
 		}
 		if follows {
-			fmt.Fprintln(std.out, "The table tu_dien explains the rest. Following the node until Ctrl-C; see --once.")
+			fmt.Fprintln(std.Out, "The table tu_dien explains the rest. Following the node until Ctrl-C; see --once.")
 			follows = false
 		}
 	}

@@ -9,22 +9,24 @@ import (
 	"time"
 
 	"motcua/cmd/admin"
+	"motcua/cmd/internal/cli"
+	"motcua/cmd/internal/provincecmd"
 	"motcua/node/server"
 )
 
-func nodeHandOverCommand() *command {
-	c := newCommand("node hand-over", "[CODE...]",
+func nodeHandOverCommand() *cli.Command {
+	c := cli.New("node hand-over", "[CODE...]",
 		"hand over the dossiers of this office, once it has closed; without --to, show how that stands",
 		"motcua node hand-over --data /var/lib/motcua/node --to H32.22333\n"+
 			"motcua node hand-over --data /var/lib/motcua/node --to H32.22435 H32.22450-270520-0031 H32.22450-270611-0007")
 	node := addNodeFlags(c)
-	to := c.flags.String("to", "", "`office` that takes over by the directory's edition")
-	asJSON := c.flags.Bool("json", false, "print JSON, for programs")
-	c.run = func(ctx context.Context, std stdio, codes []string) error {
+	to := c.Flags.String("to", "", "`office` that takes over by the directory's edition")
+	asJSON := c.Flags.Bool("json", false, "print JSON, for programs")
+	c.Run = func(ctx context.Context, std cli.Stdio, codes []string) error {
 		if *to == "" && len(codes) > 0 {
-			return usagef("node hand-over: say with --to which office takes these dossiers over")
+			return cli.Usagef("node hand-over: say with --to which office takes these dossiers over")
 		}
-		tool, err := node.client(ctx, c.name)
+		tool, err := node.client(ctx, c.Name)
 		if err != nil {
 			return err
 		}
@@ -38,9 +40,9 @@ func nodeHandOverCommand() *command {
 		case err != nil:
 			return err
 		case *asJSON:
-			return printJSON(std.out, h)
+			return cli.PrintJSON(std.Out, h)
 		}
-		printHandOver(std.out, h)
+		printHandOver(std.Out, h)
 		return nil
 	}
 	return c
@@ -56,7 +58,7 @@ const (
 // handOver hands over the dossiers with these codes, or orders the hand-over of all and watches until all that is
 // unfinished is in the outbox. The node goes on by itself, also when nobody watches.
 func handOver(
-	ctx context.Context, std stdio, tool *admin.Client, to string, codes []string,
+	ctx context.Context, std cli.Stdio, tool *admin.Client, to string, codes []string,
 ) (h server.HandOver, err error) {
 	order := struct {
 		To    string
@@ -66,10 +68,10 @@ func handOver(
 		return h, err
 	}
 	total, moved := h.Left, time.Now()
-	b := newBar(std, "handed over", total)
-	defer b.end()
+	b := provincecmd.NewBar(std, "handed over", total)
+	defer b.End()
 	for left := h.Left; h.Left > 0 && time.Since(moved) < handOverStill; {
-		b.at(total - h.Left)
+		b.At(total - h.Left)
 		select {
 		case <-ctx.Done():
 			return h, ctx.Err()
@@ -82,7 +84,7 @@ func handOver(
 			left, moved = h.Left, time.Now()
 		}
 	}
-	b.at(total)
+	b.At(total)
 	return h, nil
 }
 
@@ -94,7 +96,7 @@ func printHandOver(w io.Writer, h server.HandOver) {
 	t := tabwriter.NewWriter(w, 0, 0, 2, ' ', 0)
 	fmt.Fprintf(t, "%s\t%s, by %s\ntaken over by\t%s\nordered to\t%s\nunfinished here\t%d\n  not accepted yet\t%d\n"+
 		"not acknowledged\t%d\ntaken over\t%d\nended, not taken over\t%d\nended, taken over\t%d\n",
-		when, h.Closed, h.Decision, dash(strings.Join(h.Successors, " ")), dash(h.To), h.Left, h.Submissions,
+		when, h.Closed, h.Decision, cli.Dash(strings.Join(h.Successors, " ")), cli.Dash(h.To), h.Left, h.Submissions,
 		h.UnderWay, h.Taken, h.Ended, h.EndedTaken)
 	t.Flush()
 	if h.Hindrance != "" {

@@ -5,6 +5,7 @@ import (
 	"net"
 	"os"
 
+	"motcua/cmd/internal/cli"
 	"motcua/directory/common"
 	"motcua/node/server"
 	"motcua/node/setup"
@@ -12,13 +13,13 @@ import (
 
 // envFlag is a flag whose default is a variable of the environment. A unit sets that: an earlier version, which it may
 // have to run again, would refuse the flag.
-func envFlag(c *command, name, variable, usage string) *string {
-	return c.flags.String(name, os.Getenv(variable), usage+"; or $"+variable)
+func envFlag(c *cli.Command, name, variable, usage string) *string {
+	return c.Flags.String(name, os.Getenv(variable), usage+"; or $"+variable)
 }
 
 type httpsFlags struct{ at, redirect, acme, certificate *string }
 
-func addHTTPSFlags(c *command) httpsFlags {
+func addHTTPSFlags(c *cli.Command) httpsFlags {
 	return httpsFlags{
 		envFlag(c, "https", "MOTCUA_HTTPS", "TCP `host:port` for HTTPS, with certificates that the node gets itself"),
 		envFlag(c, "redirect", "MOTCUA_REDIRECT", "with --https: `host:port` where plain HTTP leads to the portal"),
@@ -31,15 +32,15 @@ func addHTTPSFlags(c *command) httpsFlags {
 func (f httpsFlags) open(log *slog.Logger) (h *server.HTTPS, closeAll func(), err error) {
 	switch {
 	case *f.at == "" && *f.acme+*f.certificate != "":
-		return nil, nil, usagef("node serve: --acme and --certificate need --https")
+		return nil, nil, cli.Usagef("node serve: --acme and --certificate need --https")
 	case *f.at == "":
 		return nil, func() {}, nil
 	case *f.acme != "" && *f.acme != setup.None && common.Host(*f.acme) == "":
-		return nil, nil, usagef("node serve: --acme: want the https address of the authority's directory, or none")
+		return nil, nil, cli.Usagef("node serve: --acme: want the https address of the authority's directory, or none")
 	}
 	for _, addr := range []string{*f.at, *f.redirect} {
 		if _, _, err := net.SplitHostPort(addr); addr != "" && err != nil {
-			return nil, nil, usagef("node serve: %q: want HOST:PORT or :PORT, as in --https :443 --redirect :80", addr)
+			return nil, nil, cli.Usagef("node serve: %q: want HOST:PORT or :PORT, as in --https :443 --redirect :80", addr)
 		}
 	}
 	h = &server.HTTPS{ACME: *f.acme, Certificate: *f.certificate}

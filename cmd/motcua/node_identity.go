@@ -7,26 +7,27 @@ import (
 	"io"
 	"strings"
 
+	"motcua/cmd/internal/cli"
 	"motcua/node/openid"
 	"motcua/node/server"
 )
 
-func nodeIdentityCommand() *command {
-	c := newCommand("node identity", "",
+func nodeIdentityCommand() *cli.Command {
+	c := cli.New("node identity", "",
 		"let people sign in by the national identity (OpenID Connect); without flags, show and try the settings",
 		"motcua node identity --data /var/lib/motcua/node --issuer https://sso.example.vn "+
 			"--client motcua --secret vneid")
 	node := addNodeFlags(c)
 	var s openid.Service
-	c.flags.StringVar(&s.Issuer, "issuer", "", "`URL` of the service, or none")
-	c.flags.StringVar(&s.Client, "client", "", "`id` under which it knows this office")
-	c.flags.StringVar(&s.Secret, "secret", "",
+	c.Flags.StringVar(&s.Issuer, "issuer", "", "`URL` of the service, or none")
+	c.Flags.StringVar(&s.Client, "client", "", "`id` under which it knows this office")
+	c.Flags.StringVar(&s.Secret, "secret", "",
 		"`file` with the secret; a name without a folder is a credential of systemd")
-	c.flags.StringVar(&s.Claim, "claim", "", "`claim` with the identity number (default "+openid.NumberClaim+")")
-	levels := c.flags.String("levels", "", "`list` of the values of acr that prove an identity (default: any)")
-	scopes := c.flags.String("scopes", "", "`list` of scopes to ask for beside openid and profile")
-	asJSON := c.flags.Bool("json", false, "print JSON, for programs")
-	c.run = func(ctx context.Context, std stdio, _ []string) error {
+	c.Flags.StringVar(&s.Claim, "claim", "", "`claim` with the identity number (default "+openid.NumberClaim+")")
+	levels := c.Flags.String("levels", "", "`list` of the values of acr that prove an identity (default: any)")
+	scopes := c.Flags.String("scopes", "", "`list` of scopes to ask for beside openid and profile")
+	asJSON := c.Flags.Bool("json", false, "print JSON, for programs")
+	c.Run = func(ctx context.Context, std cli.Stdio, _ []string) error {
 		list := func(s string) []string { return strings.Fields(strings.ReplaceAll(s, ",", " ")) }
 		var in server.IdentityChange
 		switch s.Levels, s.Scopes = list(*levels), list(*scopes); {
@@ -35,9 +36,9 @@ func nodeIdentityCommand() *command {
 		case s.Issuer != "":
 			in.Service = &s
 		case s.Client+s.Secret+s.Claim+*levels+*scopes != "":
-			return usagef("node identity: give all settings at once, --issuer among them")
+			return cli.Usagef("node identity: give all settings at once, --issuer among them")
 		}
-		tool, err := node.client(ctx, c.name)
+		tool, err := node.client(ctx, c.Name)
 		if err != nil {
 			return err
 		}
@@ -46,9 +47,9 @@ func nodeIdentityCommand() *command {
 			return err
 		}
 		if *asJSON {
-			return printJSON(std.out, now)
+			return cli.PrintJSON(std.Out, now)
 		}
-		printIdentity(std.out, now)
+		printIdentity(std.Out, now)
 		return nil
 	}
 	return c

@@ -14,6 +14,7 @@ import (
 	"strings"
 	"time"
 
+	"motcua/cmd/internal/cli"
 	"motcua/cmd/owner"
 	"motcua/cmd/service"
 	"motcua/node/server"
@@ -28,7 +29,7 @@ const launchedBy = "MOTCUA_LAUNCHED_BY"
 const trialTime = 30 * time.Minute
 
 // launch has the right program serve a data folder. If that is this one, it calls serve with its path.
-func launch(ctx context.Context, std stdio, c *command, dir string, serve func(program string) error) error {
+func launch(ctx context.Context, std cli.Stdio, c *cli.Command, dir string, serve func(program string) error) error {
 	self, err := os.Executable()
 	if err != nil {
 		return err
@@ -36,7 +37,7 @@ func launch(ctx context.Context, std stdio, c *command, dir string, serve func(p
 	var installed []string
 	if json.Unmarshal([]byte(os.Getenv(launchedBy)), &installed) != nil || len(installed) == 0 {
 		installed = []string{self, "node", "serve"}
-		c.flags.Visit(func(f *flag.Flag) { installed = append(installed, "--"+f.Name+"="+f.Value.String()) })
+		c.Flags.Visit(func(f *flag.Flag) { installed = append(installed, "--"+f.Name+"="+f.Value.String()) })
 		chosen, err := chooseProgram(ctx, std, dir, self)
 		if err != nil {
 			return fmt.Errorf("open node: %w", err)
@@ -57,7 +58,7 @@ func launch(ctx context.Context, std stdio, c *command, dir string, serve func(p
 	return service.Restart(ctx, installed[0], installed[1:])
 }
 
-func chooseProgram(ctx context.Context, std stdio, dir, self string) (string, error) {
+func chooseProgram(ctx context.Context, std cli.Stdio, dir, self string) (string, error) {
 	folder := update.Folder(dir)
 	if s, err := folder.State(); err != nil || s.Running == nil {
 		return unlessReplacing(std, self), err
@@ -74,7 +75,7 @@ func chooseProgram(ctx context.Context, std stdio, dir, self string) (string, er
 
 // unlessReplacing returns the program before this one while its installation has not ended: until then the data have
 // no way back. deploy/debian/preinst makes that file, and postinst removes it.
-func unlessReplacing(std stdio, self string) string {
+func unlessReplacing(std cli.Stdio, self string) string {
 	replaced := self + ".replaced"
 	if _, err := os.Stat(replaced); err != nil {
 		return self
@@ -84,7 +85,7 @@ func unlessReplacing(std stdio, self string) string {
 }
 
 // knownFlags leaves out the flags that an earlier program lacks: the unit stays that of the later package.
-func knownFlags(ctx context.Context, std stdio, program string, args []string) []string {
+func knownFlags(ctx context.Context, std cli.Stdio, program string, args []string) []string {
 	help, err := exec.CommandContext(ctx, program, "node", "serve", "--help").Output()
 	return slices.DeleteFunc(slices.Clone(args), func(arg string) bool {
 		name, _, isFlag := strings.Cut(arg, "=")
@@ -113,19 +114,19 @@ func runTrial(ctx context.Context, program, dir string) (r update.Report, err er
 	return r, nil
 }
 
-func nodeUpdateTrialCommand() *command {
-	c := newCommand("node update trial", "", "try this program on a copy of a node's data, as an update does",
+func nodeUpdateTrialCommand() *cli.Command {
+	c := cli.New("node update trial", "", "try this program on a copy of a node's data, as an update does",
 		"motcua node update trial --data /var/lib/motcua/node/update/trial")
-	dir := c.flags.String("data", "", "the copy: a `folder` named trial; it is changed")
-	c.run = func(ctx context.Context, std stdio, _ []string) error {
+	dir := c.Flags.String("data", "", "the copy: a `folder` named trial; it is changed")
+	c.Run = func(ctx context.Context, std cli.Stdio, _ []string) error {
 		if filepath.Base(*dir) != "trial" {
-			return usagef("%s: a trial may migrate the data; give --data a copy, in a folder named trial", c.name)
+			return cli.Usagef("%s: a trial may migrate the data; give --data a copy, in a folder named trial", c.Name)
 		}
 		r, err := server.Trial(ctx, server.Config{Dir: *dir, Pages: pagesOf(false)})
 		if err != nil {
 			return err
 		}
-		return printJSON(std.out, r)
+		return cli.PrintJSON(std.Out, r)
 	}
 	return c
 }

@@ -6,6 +6,7 @@ import (
 	"io"
 	"strings"
 
+	"motcua/cmd/internal/cli"
 	"motcua/node/notice"
 	"motcua/node/server"
 	"motcua/node/setup"
@@ -14,8 +15,8 @@ import (
 // noticeFlags are the settings as they are typed: "" leaves one as it was, "none" takes it away.
 type noticeFlags struct{ mail, from, user, secret, roots, sms, smsSecret, smsNews string }
 
-func nodeNoticesCommand() *command {
-	c := newCommand("node notices", "",
+func nodeNoticesCommand() *cli.Command {
+	c := cli.New("node notices", "",
 		"say by which mail server and SMS gateway applicants are told what is new; without flags, show it",
 		"motcua node notices --data /var/lib/motcua/node --mail smtp://mail.example.vn:587 --from "+
 			"dien-an@example.vn --user dien-an --secret smtp\n"+
@@ -23,21 +24,21 @@ func nodeNoticesCommand() *command {
 			"--sms-news asked,ready\nmotcua node notices --data /var/lib/motcua/node --sms none")
 	node := addNodeFlags(c)
 	var in noticeFlags
-	c.flags.StringVar(&in.mail, "mail", "",
+	c.Flags.StringVar(&in.mail, "mail", "",
 		"mail server, smtps://`HOST:465` or smtp://HOST:587, province or none (default: as before, as with all these)")
-	c.flags.StringVar(&in.from, "from", "", "`address` that is written from; what cannot be delivered comes back to it")
-	c.flags.StringVar(&in.user, "user", "", "`name` to sign in with, or none")
-	c.flags.StringVar(&in.secret, "secret", "",
+	c.Flags.StringVar(&in.from, "from", "", "`address` that is written from; what cannot be delivered comes back to it")
+	c.Flags.StringVar(&in.user, "user", "", "`name` to sign in with, or none")
+	c.Flags.StringVar(&in.secret, "secret", "",
 		"`file` with the password; a name without a folder is a credential of systemd")
-	c.flags.StringVar(&in.roots, "roots", "",
+	c.Flags.StringVar(&in.roots, "roots", "",
 		"PEM `file` with the authorities that vouch for both servers, or none for those of this machine")
-	c.flags.StringVar(&in.sms, "sms", "", "`URL` of the SMS gateway, province or none")
-	c.flags.StringVar(&in.smsSecret, "sms-secret", "", "`file` with the gateway's token, or none")
-	c.flags.StringVar(&in.smsNews, "sms-news", "",
+	c.Flags.StringVar(&in.sms, "sms", "", "`URL` of the SMS gateway, province or none")
+	c.Flags.StringVar(&in.smsSecret, "sms-secret", "", "`file` with the gateway's token, or none")
+	c.Flags.StringVar(&in.smsNews, "sms-news", "",
 		"`news` worth an SMS, separated by commas: "+strings.Join(notice.Words(), " "))
-	asJSON := c.flags.Bool("json", false, "print JSON, for programs")
-	c.run = func(ctx context.Context, std stdio, _ []string) error {
-		tool, err := node.client(ctx, c.name)
+	asJSON := c.Flags.Bool("json", false, "print JSON, for programs")
+	c.Run = func(ctx context.Context, std cli.Stdio, _ []string) error {
+		tool, err := node.client(ctx, c.Name)
 		if err != nil {
 			return err
 		}
@@ -56,9 +57,9 @@ func nodeNoticesCommand() *command {
 			}
 		}
 		if *asJSON {
-			return printJSON(std.out, s)
+			return cli.PrintJSON(std.Out, s)
 		}
-		printNotices(std.out, s)
+		printNotices(std.Out, s)
 		return nil
 	}
 	return c
@@ -68,7 +69,7 @@ func nodeNoticesCommand() *command {
 func (f noticeFlags) change(s notice.Settings) (notice.Settings, error) {
 	if f.mail == setup.Province && f.from+f.user+f.secret != "" ||
 		f.sms == setup.Province && f.smsSecret+f.smsNews != "" {
-		return s, usagef("node notices: return to the province's server first, and change the rest after that")
+		return s, cli.Usagef("node notices: return to the province's server first, and change the rest after that")
 	}
 	var m notice.MailServer
 	var g notice.Gateway
@@ -91,12 +92,12 @@ func (f noticeFlags) change(s notice.Settings) (notice.Settings, error) {
 	if m.Server != "" {
 		s.Mail = &m
 	} else if f.from+f.user+f.secret != "" {
-		return s, usagef("node notices: name the mail server with --mail")
+		return s, cli.Usagef("node notices: name the mail server with --mail")
 	}
 	if g.URL != "" {
 		s.SMS = &g
 	} else if f.smsSecret+f.smsNews != "" {
-		return s, usagef("node notices: name the SMS gateway with --sms")
+		return s, cli.Usagef("node notices: name the SMS gateway with --sms")
 	}
 	return s, nil
 }
@@ -122,23 +123,23 @@ func printNotices(w io.Writer, s notice.Settings) {
 	fmt.Fprintln(w, "Try it with: motcua node notices try ADDRESS")
 }
 
-func nodeNoticesTryCommand() *command {
-	c := newCommand("node notices try", "ADDRESS|TELEPHONE",
+func nodeNoticesTryCommand() *cli.Command {
+	c := cli.New("node notices try", "ADDRESS|TELEPHONE",
 		"send a test by e-mail or SMS, and say what the server answers",
 		"motcua node notices try --data /var/lib/motcua/node an@example.vn")
 	node := addNodeFlags(c)
-	c.run = func(ctx context.Context, std stdio, args []string) error {
+	c.Run = func(ctx context.Context, std cli.Stdio, args []string) error {
 		if len(args) != 1 {
-			return usagef("node notices try: name one e-mail address or mobile telephone, as in: %s", c.example)
+			return cli.Usagef("node notices try: name one e-mail address or mobile telephone, as in: %s", c.Example)
 		}
-		tool, err := node.client(ctx, c.name)
+		tool, err := node.client(ctx, c.Name)
 		if err != nil {
 			return err
 		}
 		if err := tool.Post(ctx, "/notices/try", map[string]string{"To": args[0]}, nil); err != nil {
 			return err
 		}
-		fmt.Fprintln(std.out, "The server has taken it. See whether it arrives.")
+		fmt.Fprintln(std.Out, "The server has taken it. See whether it arrives.")
 		return nil
 	}
 	return c

@@ -6,30 +6,31 @@ import (
 	"strings"
 	"time"
 
+	"motcua/cmd/internal/cli"
 	"motcua/directory"
 	"motcua/node/apikey"
 	"motcua/node/server"
 )
 
-func nodeProgramKeyCommand() *command {
-	c := newCommand("node program-key", "", "make a key for a program and print it; the desk lists and revokes keys",
+func nodeProgramKeyCommand() *cli.Command {
+	c := cli.New("node program-key", "", "make a key for a program and print it; the desk lists and revokes keys",
 		`motcua node program-key --data /var/lib/motcua/node --name "Sổ hộ tịch" --purpose "ghi sổ hộ tịch" `+
 			`--fields civil_status --roles specialist --personal all`)
 	node := addNodeFlags(c)
-	name := c.flags.String("name", "", "`name` of the program, which histories show")
-	purpose := c.flags.String("purpose", "", "`text` that applicants read beside each look")
-	fields := c.flags.String("fields", "", "`ids` of fields of work, with commas, or all")
-	roles := c.flags.String("roles", "", "`roles` with commas: desk, specialist (default: it only reads)")
-	personal := c.flags.String("personal", "none", "personal `data` that it sees: none, name or all")
-	days := c.flags.Int("days", 365, fmt.Sprint("`number` of days after which it ends, at most ", apikey.MaxDays))
-	c.run = func(ctx context.Context, std stdio, _ []string) error {
+	name := c.Flags.String("name", "", "`name` of the program, which histories show")
+	purpose := c.Flags.String("purpose", "", "`text` that applicants read beside each look")
+	fields := c.Flags.String("fields", "", "`ids` of fields of work, with commas, or all")
+	roles := c.Flags.String("roles", "", "`roles` with commas: desk, specialist (default: it only reads)")
+	personal := c.Flags.String("personal", "none", "personal `data` that it sees: none, name or all")
+	days := c.Flags.Int("days", 365, fmt.Sprint("`number` of days after which it ends, at most ", apikey.MaxDays))
+	c.Run = func(ctx context.Context, std cli.Stdio, _ []string) error {
 		list := func(s string) []string { return strings.Fields(strings.ReplaceAll(s, ",", " ")) }
 		terms := apikey.Terms{
 			Name: *name, Purpose: *purpose, Fields: list(*fields), Personal: apikey.Personal(*personal),
 			Until: directory.DateOf(time.Now()).AddDays(*days),
 		}
 		if *name == "" || *purpose == "" || len(terms.Fields) == 0 {
-			return usagef("%s: give --name, --purpose and --fields; see motcua %[1]s --help", c.name)
+			return cli.Usagef("%s: give --name, --purpose and --fields; see motcua %[1]s --help", c.Name)
 		}
 		if *fields == "all" {
 			terms.Fields = nil
@@ -37,7 +38,7 @@ func nodeProgramKeyCommand() *command {
 		for _, r := range list(*roles) {
 			terms.Roles = append(terms.Roles, directory.Role(r))
 		}
-		tool, err := node.client(ctx, c.name)
+		tool, err := node.client(ctx, c.Name)
 		if err != nil {
 			return err
 		}
@@ -45,7 +46,7 @@ func nodeProgramKeyCommand() *command {
 		if err := tool.Post(ctx, "/program-key", terms, &made); err != nil {
 			return err
 		}
-		fmt.Fprintln(std.out, made.Secret)
+		fmt.Fprintln(std.Out, made.Secret)
 		return nil
 	}
 	return c

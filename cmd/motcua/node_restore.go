@@ -10,43 +10,45 @@ import (
 	"text/tabwriter"
 	"time"
 
+	"motcua/cmd/internal/cli"
+	"motcua/cmd/internal/provincecmd"
 	"motcua/directory"
 	"motcua/node/drill"
 	"motcua/node/server"
 	"motcua/node/store"
 )
 
-func nodeRestoreCommand() *command {
-	c := newCommand("node restore", "[TOKEN]",
+func nodeRestoreCommand() *cli.Command {
+	c := cli.New("node restore", "[TOKEN]",
 		"bring a lost office back on this new machine, from its guardian: "+
 			"fetch with a token, then open with the officials' answer",
 		"motcua node restore --data /var/lib/motcua/node --from-guardian --addr node.dien-an.example.vn:8600 "+
 			"--portal https://dien-an.example.vn TOKEN\n"+
 			"motcua node restore --data /var/lib/motcua/node --answer answer\n"+
 			"motcua node restore --data /var/lib/motcua/node --verify")
-	dir := c.flags.String("data", "", "`folder` for the node's data (made if missing)")
-	from := c.flags.Bool("from-guardian", false, "fetch the backup, still sealed; again after a failure: it goes on")
-	answer := c.flags.String("answer", "", "`file` of the officials' answer: open what was fetched")
-	addr := c.flags.String("addr", "", "`host:port` (UDP) at which other machines reach this node")
-	portal := c.flags.String("portal", "", "`URL` that people type")
-	listen := c.flags.String("listen", ":0", "UDP `host:port` used for the restoring itself")
-	verify := c.flags.Bool("verify", false,
+	dir := c.Flags.String("data", "", "`folder` for the node's data (made if missing)")
+	from := c.Flags.Bool("from-guardian", false, "fetch the backup, still sealed; again after a failure: it goes on")
+	answer := c.Flags.String("answer", "", "`file` of the officials' answer: open what was fetched")
+	addr := c.Flags.String("addr", "", "`host:port` (UDP) at which other machines reach this node")
+	portal := c.Flags.String("portal", "", "`URL` that people type")
+	listen := c.Flags.String("listen", ":0", "UDP `host:port` used for the restoring itself")
+	verify := c.Flags.Bool("verify", false,
 		"restore into a scratch folder, check all and report: on a running node, or with --answer")
-	allPapers := c.flags.Bool("all-papers", false, "with --verify: fetch every paper, not a sample")
-	when := c.flags.String("at", "", "restore to this `time`, as in \"24/11/2026 16:30\" (default: the newest)")
-	asJSON := c.flags.Bool("json", false, "print JSON, for programs")
-	c.run = func(ctx context.Context, std stdio, args []string) error {
-		if err := requireData(c.name, *dir); err != nil {
+	allPapers := c.Flags.Bool("all-papers", false, "with --verify: fetch every paper, not a sample")
+	when := c.Flags.String("at", "", "restore to this `time`, as in \"24/11/2026 16:30\" (default: the newest)")
+	asJSON := c.Flags.Bool("json", false, "print JSON, for programs")
+	c.Run = func(ctx context.Context, std cli.Stdio, args []string) error {
+		if err := cli.RequireData(c.Name, *dir); err != nil {
 			return err
 		}
 		at, err := parsePastTime(*when, time.Now())
 		switch {
 		case err != nil:
-			return usagef("node restore: --at: %v", err)
+			return cli.Usagef("node restore: --at: %v", err)
 		case *answer != "" && *when != "":
-			return usagef("node restore: give --at with --from-guardian; --answer opens what was fetched")
+			return cli.Usagef("node restore: give --at with --from-guardian; --answer opens what was fetched")
 		case *verify && (*from || len(args) > 0):
-			return usagef("node restore: fetch first, then give --verify with --answer")
+			return cli.Usagef("node restore: fetch first, then give --verify with --answer")
 		case *verify && *answer != "":
 			return verifyFetched(ctx, std, *dir, *answer, *asJSON)
 		case *verify:
@@ -57,53 +59,53 @@ func nodeRestoreCommand() *command {
 			r := server.Restoration{
 				Dir: *dir, Addr: *addr, Portal: *portal, At: at,
 				Listen: func() (net.PacketConn, error) { return listenUDP(*listen) },
-				Log:    func(err error) { fmt.Fprintf(std.err, "motcua: %v; trying again\n", err) },
+				Log:    func(err error) { fmt.Fprintf(std.Err, "motcua: %v; trying again\n", err) },
 			}
 			return fetchRestore(ctx, std, r, args, *asJSON)
 		}
-		return usagef("node restore: give --from-guardian with a token, --answer or --verify, as in: %s", c.example)
+		return cli.Usagef("node restore: give --from-guardian with a token, --answer or --verify, as in: %s", c.Example)
 	}
 	return c
 }
 
-func fetchRestore(ctx context.Context, std stdio, r server.Restoration, args []string, asJSON bool) (err error) {
+func fetchRestore(ctx context.Context, std cli.Stdio, r server.Restoration, args []string, asJSON bool) (err error) {
 	if len(args) == 1 {
 		if r.Token, err = readToken(std, args[0]); err != nil {
 			return err
 		}
 		if r.Addr == "" {
-			return usagef("node restore: give --addr, at which other machines reach this one")
+			return cli.Usagef("node restore: give --addr, at which other machines reach this one")
 		}
 	}
-	bar := newBar(std, "KiB", 0)
+	bar := provincecmd.NewBar(std, "KiB", 0)
 	r.Progress = func(done, total int64) {
-		bar.total = int(total >> 10)
-		bar.at(int(done >> 10))
+		bar.Total = int(total >> 10)
+		bar.At(int(done >> 10))
 	}
 	f, err := r.Fetch(ctx)
-	bar.end()
+	bar.End()
 	if err != nil {
 		return err
 	}
 	request := filepath.Join(r.Dir, "restore", "request")
 	if asJSON {
-		return printJSON(std.out, map[string]any{
+		return cli.PrintJSON(std.Out, map[string]any{
 			"guardian": f.Guardian, "until": f.Until, "segments": f.Segments, "files": f.Files, "request": request,
 			"silent": f.Silent,
 		})
 	}
 	for _, name := range f.Silent {
-		fmt.Fprintf(std.out, "%s could not be asked, and may have a newer backup. "+
+		fmt.Fprintf(std.Out, "%s could not be asked, and may have a newer backup. "+
 			"To ask again, repeat the command without the token.\n", name)
 	}
-	fmt.Fprintf(std.out, `Fetched from %s: %d segments up to %s, and %d attachments. All of it is sealed.
+	fmt.Fprintf(std.Out, `Fetched from %s: %d segments up to %s, and %d attachments. All of it is sealed.
 Bring the file %s to the officials (motcua recovery open), and their answer back:
   motcua node restore --data %s --answer FILE
 `, f.Guardian, f.Segments, shortTime(f.Until), f.Files, request, r.Dir)
 	return nil
 }
 
-func finishRestore(ctx context.Context, std stdio, dir, answer string, asJSON bool) error {
+func finishRestore(ctx context.Context, std cli.Stdio, dir, answer string, asJSON bool) error {
 	b, err := os.ReadFile(answer)
 	if err != nil {
 		return fmt.Errorf("restore: %w", err)
@@ -113,9 +115,9 @@ func finishRestore(ctx context.Context, std stdio, dir, answer string, asJSON bo
 		return err
 	}
 	if asJSON {
-		return printJSON(std.out, out)
+		return cli.PrintJSON(std.Out, out)
 	}
-	fmt.Fprintf(std.out, `%s is back as of %s. %d attachments had not been streamed whole and are missing.
+	fmt.Fprintf(std.Out, `%s is back as of %s. %d attachments had not been streamed whole and are missing.
 Start it with: motcua node serve --data %s
 What was done after %s is not there: go through that day's slips, and the dossiers that other offices sent back.
 `, out.Office, shortTime(out.Until), out.Missing, dir, shortTime(out.Until))
@@ -123,9 +125,9 @@ What was done after %s is not there: go through that day's slips, and the dossie
 }
 
 // guardianCommands are the tools of those who keep others' backups.
-func guardianCommands() []*command { return []*command{guardianListCommand()} }
+func guardianCommands() []*cli.Command { return []*cli.Command{guardianListCommand()} }
 
-func guardianListCommand() *command {
+func guardianListCommand() *cli.Command {
 	return showCommand("guardian list", "/guardian", "list the backups kept here, and up to when they go",
 		"motcua guardian list --data /var/lib/motcua/directory", printGuarding)
 }

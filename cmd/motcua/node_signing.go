@@ -10,20 +10,21 @@ import (
 	"time"
 
 	"motcua/cmd/doctor"
+	"motcua/cmd/internal/cli"
 	"motcua/directory"
 	"motcua/node/server"
 	"motcua/node/signing"
 )
 
-func nodeSigningCommand() *command {
-	c := newCommand("node signing", "", "say where the signing program and the trusted roots are; without flags, show it",
+func nodeSigningCommand() *cli.Command {
+	c := cli.New("node signing", "", "say where the signing program and the trusted roots are; without flags, show it",
 		"motcua node signing --data /var/lib/motcua/node --socket /run/motcua-signer/socket --roots /etc/motcua/roots")
 	node := addNodeFlags(c)
-	socket := c.flags.String("socket", "", "`path` at which motcua-signer answers, or none (default: as before)")
-	roots := c.flags.String("roots", "", "`folder` with the certificates and revocation lists of authorities, or none")
-	asJSON := c.flags.Bool("json", false, "print JSON, for programs")
-	c.run = func(ctx context.Context, std stdio, _ []string) error {
-		tool, err := node.client(ctx, c.name)
+	socket := c.Flags.String("socket", "", "`path` at which motcua-signer answers, or none (default: as before)")
+	roots := c.Flags.String("roots", "", "`folder` with the certificates and revocation lists of authorities, or none")
+	asJSON := c.Flags.Bool("json", false, "print JSON, for programs")
+	c.Run = func(ctx context.Context, std cli.Stdio, _ []string) error {
+		tool, err := node.client(ctx, c.Name)
 		if err != nil {
 			return err
 		}
@@ -39,9 +40,9 @@ func nodeSigningCommand() *command {
 			return err
 		}
 		if *asJSON {
-			return printJSON(std.out, s)
+			return cli.PrintJSON(std.Out, s)
 		}
-		printSigning(std.out, s)
+		printSigning(std.Out, s)
 		return nil
 	}
 	return c
@@ -66,19 +67,19 @@ func printSigning(w io.Writer, s server.Signing) {
 	}
 }
 
-func nodeSigningUsesCommand() *command {
-	c := newCommand("node signing uses", "", "list the recorded uses of the certified keys, newest first",
+func nodeSigningUsesCommand() *cli.Command {
+	c := cli.New("node signing uses", "", "list the recorded uses of the certified keys, newest first",
 		"motcua node signing uses --data /var/lib/motcua/node --last 200 --until 2026-12-31")
 	node := addNodeFlags(c)
-	last := c.flags.Int("last", 50, "`number` of uses")
-	until := c.flags.String("until", "", "last `day` to list, YYYY-MM-DD (default: today)")
-	asJSON := c.flags.Bool("json", false, "print JSON, for programs")
-	c.run = func(ctx context.Context, std stdio, _ []string) error {
+	last := c.Flags.Int("last", 50, "`number` of uses")
+	until := c.Flags.String("until", "", "last `day` to list, YYYY-MM-DD (default: today)")
+	asJSON := c.Flags.Bool("json", false, "print JSON, for programs")
+	c.Run = func(ctx context.Context, std cli.Stdio, _ []string) error {
 		day, err := time.ParseInLocation(time.DateOnly, cmp.Or(*until, "9999-01-01"), directory.Zone)
 		if err != nil || *last < 1 || *last > server.MaxKeyUses {
-			return usagef("node signing uses: --until is a day like 2026-12-31, --last from 1 to %d", server.MaxKeyUses)
+			return cli.Usagef("node signing uses: --until is a day like 2026-12-31, --last from 1 to %d", server.MaxKeyUses)
 		}
-		tool, err := node.client(ctx, c.name)
+		tool, err := node.client(ctx, c.Name)
 		if err != nil {
 			return err
 		}
@@ -88,9 +89,9 @@ func nodeSigningUsesCommand() *command {
 			return err
 		}
 		if *asJSON {
-			return printJSON(std.out, uses)
+			return cli.PrintJSON(std.Out, uses)
 		}
-		t := tabwriter.NewWriter(std.out, 0, 0, 2, ' ', 0)
+		t := tabwriter.NewWriter(std.Out, 0, 0, 2, ' ', 0)
 		fmt.Fprintln(t, "TIME\tKEY OF\tASKED BY\tFOR\tREFUSED")
 		for _, u := range uses {
 			fmt.Fprintf(t, "%s\t%s\t%s\t%s %s\t%s\n", time.UnixMilli(u.At).In(directory.Zone).Format(time.DateTime),

@@ -9,19 +9,20 @@ import (
 	"text/tabwriter"
 	"time"
 
+	"motcua/cmd/internal/cli"
 	"motcua/directory"
 	"motcua/node/server"
 	"motcua/replication"
 	"motcua/replication/courier"
 )
 
-func nodeRetryCommand() *command {
-	c := newCommand("node retry", "", "try now what waits for other offices, instead of at the planned time",
+func nodeRetryCommand() *cli.Command {
+	c := cli.New("node retry", "", "try now what waits for other offices, instead of at the planned time",
 		"motcua node retry --data /var/lib/motcua/node --to H32.22327")
 	node := addNodeFlags(c)
-	to := c.flags.String("to", "", "only what waits for this `office` (default: all)")
-	c.run = func(ctx context.Context, std stdio, _ []string) error {
-		tool, err := node.client(ctx, c.name)
+	to := c.Flags.String("to", "", "only what waits for this `office` (default: all)")
+	c.Run = func(ctx context.Context, std cli.Stdio, _ []string) error {
+		tool, err := node.client(ctx, c.Name)
 		if err != nil {
 			return err
 		}
@@ -37,25 +38,25 @@ func nodeRetryCommand() *command {
 				return err
 			}
 		}
-		fmt.Fprintln(std.out, "Being tried now. See how it goes with: motcua node status")
+		fmt.Fprintln(std.Out, "Being tried now. See how it goes with: motcua node status")
 		return nil
 	}
 	return c
 }
 
-func nodeLimitsCommand() *command {
-	c := newCommand("node limits", "",
+func nodeLimitsCommand() *cli.Command {
+	c := cli.New("node limits", "",
 		"say how much of the line parcels and backups may take, and at which hours large parcels go; without flags, show it",
 		"motcua node limits --data /var/lib/motcua/node --rate 2000 --to H32.22693=256 --hours 20:00-06:00\n"+
 			"motcua node limits --data /var/lib/motcua/node --rate 0 --hours any")
 	node := addNodeFlags(c)
-	rate := c.flags.Int64("rate", -1, "`kbit/s` to all offices together, 0 for no limit (default: as before)")
-	to := c.flags.String("to", "", "`OFFICE=kbit/s` for single offices, separated by commas; 0 takes a limit away")
-	hours := c.flags.String("hours", "", "`HH:MM-HH:MM` at which large parcels go, or any (default: as before)")
-	province := c.flags.Bool("province", false, "drop the office's own limits, and take those of the province")
-	asJSON := c.flags.Bool("json", false, "print JSON, for programs")
-	c.run = func(ctx context.Context, std stdio, _ []string) error {
-		tool, err := node.client(ctx, c.name)
+	rate := c.Flags.Int64("rate", -1, "`kbit/s` to all offices together, 0 for no limit (default: as before)")
+	to := c.Flags.String("to", "", "`OFFICE=kbit/s` for single offices, separated by commas; 0 takes a limit away")
+	hours := c.Flags.String("hours", "", "`HH:MM-HH:MM` at which large parcels go, or any (default: as before)")
+	province := c.Flags.Bool("province", false, "drop the office's own limits, and take those of the province")
+	asJSON := c.Flags.Bool("json", false, "print JSON, for programs")
+	c.Run = func(ctx context.Context, std cli.Stdio, _ []string) error {
+		tool, err := node.client(ctx, c.Name)
 		if err != nil {
 			return err
 		}
@@ -78,9 +79,9 @@ func nodeLimitsCommand() *command {
 			}
 		}
 		if *asJSON {
-			return printJSON(std.out, l)
+			return cli.PrintJSON(std.Out, l)
 		}
-		fmt.Fprintln(std.out, limitWords(l))
+		fmt.Fprintln(std.Out, limitWords(l))
 		return nil
 	}
 	return c
@@ -98,7 +99,7 @@ func newLimits(l courier.Limits, rate int64, to, hours string) (courier.Limits, 
 		office, text, _ := strings.Cut(word, "=")
 		n, err := strconv.ParseInt(text, 10, 32)
 		if err != nil || n < 0 {
-			return l, usagef("node limits: --to %s: want OFFICE=kbit/s, as in H32.22693=256", word)
+			return l, cli.Usagef("node limits: --to %s: want OFFICE=kbit/s, as in H32.22693=256", word)
 		}
 		if l.To == nil {
 			l.To = map[replication.Name]int64{}
@@ -114,12 +115,12 @@ func newLimits(l courier.Limits, rate int64, to, hours string) (courier.Limits, 
 		a, err1 := time.Parse("15:04", from)
 		b, err2 := time.Parse("15:04", until)
 		if !both || err1 != nil || err2 != nil {
-			return l, usagef("node limits: --hours %s: want HH:MM-HH:MM, as in 20:00-06:00, or any", hours)
+			return l, cli.Usagef("node limits: --hours %s: want HH:MM-HH:MM, as in 20:00-06:00, or any", hours)
 		}
 		l.From, l.Until = a.Hour()*60+a.Minute(), b.Hour()*60+b.Minute()
 	}
 	if err := l.Validate(); err != nil {
-		return l, usagef("node %v", err)
+		return l, cli.Usagef("node %v", err)
 	}
 	return l, nil
 }
@@ -153,7 +154,7 @@ func printUnsent(w io.Writer, s server.Status) {
 	for _, u := range s.Unsent[:min(len(s.Unsent), shownParcels)] {
 		fmt.Fprintf(t, "%s\t%s\t%s\t%s\t%d of %d KiB\t%d\t%s\t%s\t%s\t%s\n", u.Parcel, u.To, u.Kind, clock(u.Since),
 			u.Done>>10, (u.Bytes+1023)>>10, u.Attempts,
-			u.Carrier, dash(u.Reason), nextWords(u, len(s.Connected) > 0 && s.Line), mark(u))
+			u.Carrier, cli.Dash(u.Reason), nextWords(u, len(s.Connected) > 0 && s.Line), mark(u))
 	}
 	if len(s.Unsent) > shownParcels {
 		fmt.Fprintf(t, "These are the oldest %d of %d; --json lists all.\n", shownParcels, len(s.Unsent))

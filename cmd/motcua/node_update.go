@@ -12,13 +12,14 @@ import (
 
 	"motcua/cmd/admin"
 	"motcua/cmd/doctor"
+	"motcua/cmd/internal/cli"
 	"motcua/crypto/disk"
 	"motcua/node/server"
 	"motcua/node/update"
 )
 
-func nodeUpdateCommands() []*command {
-	return []*command{
+func nodeUpdateCommands() []*cli.Command {
+	return []*cli.Command{
 		showCommand("node update", "/update", "tell which version serves, and which one comes when",
 			"motcua node update --data /var/lib/motcua/node", printUpdate),
 		nodeUpdateNowCommand(), nodeUpdateBackCommand(), nodeUpdateFromCommand(), nodeUpdateTrialCommand(),
@@ -27,59 +28,59 @@ func nodeUpdateCommands() []*command {
 
 func printUpdate(w io.Writer, s update.Status) {
 	fmt.Fprintf(w, "serves    %s\nway back  %s\nupdates   %s\n",
-		s.Version, dash(s.Before), warning(doctor.Updates(s, time.Now())))
+		s.Version, cli.Dash(s.Before), warning(doctor.Updates(s, time.Now())))
 }
 
-func nodeUpdateNowCommand() *command {
-	c := newCommand("node update now", "", "take the offered version at once; the pages pause for it",
+func nodeUpdateNowCommand() *cli.Command {
+	c := cli.New("node update now", "", "take the offered version at once; the pages pause for it",
 		"motcua node update now --data /var/lib/motcua/node")
-	dir := c.flags.String("data", "", "`folder` of the running node")
-	c.run = func(ctx context.Context, std stdio, _ []string) error {
-		if err := requireData(c.name, *dir); err != nil {
+	dir := c.Flags.String("data", "", "`folder` of the running node")
+	c.Run = func(ctx context.Context, std cli.Stdio, _ []string) error {
+		if err := cli.RequireData(c.Name, *dir); err != nil {
 			return err
 		}
 		s, err := orderChange(ctx, *dir, "/update", nil)
 		if err != nil {
-			return fmt.Errorf("%s: %w", c.name, err)
+			return fmt.Errorf("%s: %w", c.Name, err)
 		}
 		if s.Failure != nil {
 			return fmt.Errorf("%w; %s serves as before", s.Failure, s.Running.Version)
 		}
-		fmt.Fprintf(std.out, "%s serves.\n", s.Running.Version)
+		fmt.Fprintf(std.Out, "%s serves.\n", s.Running.Version)
 		return nil
 	}
 	return c
 }
 
-func nodeUpdateBackCommand() *command {
-	c := newCommand("node update back", "", "go back to the version before, if that loses nothing",
+func nodeUpdateBackCommand() *cli.Command {
+	c := cli.New("node update back", "", "go back to the version before, if that loses nothing",
 		"motcua node update back --data /var/lib/motcua/node")
-	dir := c.flags.String("data", "", "`folder` with the node's data")
-	setAside := c.flags.Bool("set-aside", false, "if need be, return to the snapshot and set the later work aside")
-	c.run = func(ctx context.Context, std stdio, _ []string) error {
-		if err := requireData(c.name, *dir); err != nil {
+	dir := c.Flags.String("data", "", "`folder` with the node's data")
+	setAside := c.Flags.Bool("set-aside", false, "if need be, return to the snapshot and set the later work aside")
+	c.Run = func(ctx context.Context, std cli.Stdio, _ []string) error {
+		if err := cli.RequireData(c.Name, *dir); err != nil {
 			return err
 		}
 		folder, order := update.Folder(*dir), update.Back{Why: "a person has asked to go back", SetAside: *setAside}
 		if s, err := folder.State(); err != nil || s.Before == nil {
-			return fmt.Errorf("%s: %w", c.name, errors.Join(err, update.ErrNoWayBack))
+			return fmt.Errorf("%s: %w", c.Name, errors.Join(err, update.ErrNoWayBack))
 		}
 		switch err := folder.Edit(func(s *update.State) error { return s.OrderBack(order) }); {
 		case err == nil:
-			fmt.Fprintln(std.out, "The node is not running. It goes back at its next start.")
+			fmt.Fprintln(std.Out, "The node is not running. It goes back at its next start.")
 			return nil
 		case !errors.Is(err, disk.ErrInUse):
-			return fmt.Errorf("%s: %w", c.name, err)
+			return fmt.Errorf("%s: %w", c.Name, err)
 		}
 		s, err := orderChange(ctx, *dir, "/update/back", order)
 		if err != nil {
-			return fmt.Errorf("%s: %w", c.name, err)
+			return fmt.Errorf("%s: %w", c.Name, err)
 		}
 		if s.Failure != nil && s.Failure.Stays != "" {
 			return fmt.Errorf("%s stays: %s; ask the province for a mended version, or see --set-aside in the manual",
 				s.Running.Version, s.Failure.Stays)
 		}
-		fmt.Fprintf(std.out, "%s serves again.\n", s.Running.Version)
+		fmt.Fprintf(std.Out, "%s serves again.\n", s.Running.Version)
 		return nil
 	}
 	return c
@@ -119,13 +120,13 @@ func awaitNode(ctx context.Context, tool *admin.Client, limit time.Duration, hol
 	return nil
 }
 
-func nodeUpdateFromCommand() *command {
-	c := newCommand("node update from", "PROGRAM", "keep a replaced program as the way back, as the package does",
+func nodeUpdateFromCommand() *cli.Command {
+	c := cli.New("node update from", "PROGRAM", "keep a replaced program as the way back, as the package does",
 		"motcua node update from --data /var/lib/motcua/node /usr/bin/motcua.replaced")
-	dir := c.flags.String("data", "", "`folder` of the stopped node")
-	c.run = func(ctx context.Context, _ stdio, args []string) error {
+	dir := c.Flags.String("data", "", "`folder` of the stopped node")
+	c.Run = func(ctx context.Context, _ cli.Stdio, args []string) error {
 		if *dir == "" || len(args) != 1 {
-			return usagef("%s: give --data and the program that has served it so far", c.name)
+			return cli.Usagef("%s: give --data and the program that has served it so far", c.Name)
 		}
 		if err := server.Enrolled(*dir); err != nil {
 			return err
@@ -133,7 +134,7 @@ func nodeUpdateFromCommand() *command {
 		out, err := exec.CommandContext(ctx, args[0], "version").Output()
 		words := strings.Fields(strings.ReplaceAll(string(out), ",", " "))
 		if err != nil || len(words) < 2 || words[0] != "motcua" {
-			return errors.Join(fmt.Errorf("%s: %s does not answer as motcua", c.name, args[0]), err)
+			return errors.Join(fmt.Errorf("%s: %s does not answer as motcua", c.Name, args[0]), err)
 		}
 		return update.Folder(*dir).Replaced(args[0], words[1])
 	}

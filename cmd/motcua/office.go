@@ -1,6 +1,11 @@
 package main
 
+import (
+	"motcua/cmd/internal/cli"
+	"motcua/cmd/internal/provincecmd"
+)
+
 // officeCommands are the tools of province IT for offices.
-func officeCommands() []*command {
-	return append([]*command{officeTokenCommand()}, officeChangeCommands()...)
+func officeCommands() []*cli.Command {
+	return append([]*cli.Command{officeTokenCommand()}, provincecmd.OfficeChangeCommands()...)
 }

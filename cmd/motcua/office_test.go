@@ -15,6 +15,8 @@ import (
 
 	"motcua/cmd/admin"
 	"motcua/cmd/builtin"
+	"motcua/cmd/internal/cli"
+	"motcua/cmd/internal/provincecmd"
 	"motcua/cmd/rest"
 	"motcua/directory"
 	editions "motcua/directory/edition"
@@ -37,7 +39,9 @@ func startDirectory(t *testing.T) (dir string, g directory.Genesis) {
 	must("directory", "init", "--data", dir, "--name", "dir-1", "--addr", "127.0.0.1:9")
 	must("directory", "found", "--out", genesis, "--province", "Khánh Hòa", "--prefix", "H32",
 		filepath.Join(dir, "dir-1.card"))
-	s, err := openDirectory(stdio{strings.NewReader(""), io.Discard, io.Discard}, server.Config{Dir: dir},
+	s, err := openDirectory(cli.Stdio{
+		In: strings.NewReader(""), Out: io.Discard, Err: io.Discard,
+	}, server.Config{Dir: dir},
 		"127.0.0.1:0", genesis, false)
 	if err != nil {
 		t.Fatal(err)
@@ -45,7 +49,9 @@ func startDirectory(t *testing.T) (dir string, g directory.Genesis) {
 	ctx, stop := context.WithCancel(t.Context())
 	done := make(chan error, 1)
 	go func() {
-		done <- serve(ctx, stdio{strings.NewReader(""), io.Discard, io.Discard}, dir, s, false, "", rest.Run)
+		done <- serve(ctx, cli.Stdio{
+			In: strings.NewReader(""), Out: io.Discard, Err: io.Discard,
+		}, dir, s, false, "", rest.Run)
 	}()
 	t.Cleanup(func() {
 		stop()
@@ -120,7 +126,7 @@ func (r *reforming) change(words ...string) (string, error) {
 	line := append(strings.Fields(words[0]), "--data", r.dir, "--on", "01/07/2027", "--decision", "NQ 1667/NQ-UBTVQH15")
 	code, out, errs := typed(r.t, append(line, words[1:]...)...)
 	if code != 0 {
-		return out, &usageError{errs}
+		return out, &cli.UsageError{Message: errs}
 	}
 	return out, nil
 }
@@ -344,11 +350,11 @@ func checkReform(t *testing.T, plan twoTiers, g directory.Genesis, r *reforming,
 func TestALevelIsNamedAsPeopleSayIt(t *testing.T) {
 	all := khanhhoa.Levels()
 	for _, said := range []string{"commune", "Cấp xã", "xã", "XA"} {
-		if id, err := levelNamed(all, said); id != "commune" || err != nil {
+		if id, err := provincecmd.LevelNamed(all, said); id != "commune" || err != nil {
 			t.Errorf("%s is %q, %v", said, id, err)
 		}
 	}
-	if _, err := levelNamed(all, "thôn"); err == nil || !strings.Contains(err.Error(), "commune") {
+	if _, err := provincecmd.LevelNamed(all, "thôn"); err == nil || !strings.Contains(err.Error(), "commune") {
 		t.Errorf("got %v", err)
 	}
 }

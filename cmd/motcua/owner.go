@@ -7,6 +7,7 @@ import (
 	"os"
 	"slices"
 
+	"motcua/cmd/internal/cli"
 	"motcua/cmd/owner"
 )
 
@@ -18,11 +19,11 @@ var folderWriters = []string{
 
 // forOwner runs a command so that what it leaves in its data folder belongs to that folder's owner, also where it
 // fails halfway.
-func (c *command) forOwner(run func() error) error {
-	if !slices.Contains(folderWriters, c.name) {
+func forOwner(c *cli.Command, run func() error) error {
+	if !slices.Contains(folderWriters, c.Name) {
 		return run()
 	}
-	dir := c.flags.Lookup("data").Value.String()
+	dir := c.Flags.Lookup("data").Value.String()
 	claim, err := owner.Of(dir)
 	if dir == "" || err != nil {
 		return run() // it says what is wrong with the folder

@@ -14,23 +14,25 @@ import (
 	"time"
 
 	"motcua/cmd/doctor"
+	"motcua/cmd/internal/cli"
+	"motcua/cmd/internal/provincecmd"
 	"motcua/directory"
 	"motcua/directory/health"
 	"motcua/directory/server"
 	"motcua/node/dossier"
 )
 
-func monitoringCommands() []*command {
-	return []*command{provinceStatusCommand(), provinceTraceCommand(), provinceAlertsCommand()}
+func monitoringCommands() []*cli.Command {
+	return []*cli.Command{provinceStatusCommand(), provinceTraceCommand(), provinceAlertsCommand()}
 }
 
-func provinceStatusCommand() *command {
-	c := newCommand("province status", "", "show all offices, worst first",
+func provinceStatusCommand() *cli.Command {
+	c := cli.New("province status", "", "show all offices, worst first",
 		"motcua province status --data /var/lib/motcua/directory")
-	dir := c.flags.String("data", "", directoryFolder)
-	asJSON := c.flags.Bool("json", false, "print JSON, for programs")
-	c.run = func(ctx context.Context, std stdio, _ []string) error {
-		tool, err := directoryTool(c.name, *dir)
+	dir := c.Flags.String("data", "", provincecmd.DirectoryFolder)
+	asJSON := c.Flags.Bool("json", false, "print JSON, for programs")
+	c.Run = func(ctx context.Context, std cli.Stdio, _ []string) error {
+		tool, err := provincecmd.DirectoryTool(c.Name, *dir)
 		if err != nil {
 			return err
 		}
@@ -39,9 +41,9 @@ func provinceStatusCommand() *command {
 			return err
 		}
 		if *asJSON {
-			return printJSON(std.out, p)
+			return cli.PrintJSON(std.Out, p)
 		}
-		printHealth(std.out, p)
+		printHealth(std.Out, p)
 		return nil
 	}
 	return c
@@ -103,17 +105,17 @@ func briefAge(seconds int64) string {
 	return fmt.Sprintf("%dd", seconds/86400)
 }
 
-func provinceTraceCommand() *command {
-	c := newCommand("province trace", "CODE", "print the id under which all machines log a dossier",
+func provinceTraceCommand() *cli.Command {
+	c := cli.New("province trace", "CODE", "print the id under which all machines log a dossier",
 		"motcua province trace --data /var/lib/motcua/directory H32.22327-261125-0001")
-	dir := c.flags.String("data", "", directoryFolder+"; not needed for a submission code")
-	c.run = func(ctx context.Context, std stdio, args []string) error {
+	dir := c.Flags.String("data", "", provincecmd.DirectoryFolder+"; not needed for a submission code")
+	c.Run = func(ctx context.Context, std cli.Stdio, args []string) error {
 		code, ok := dossier.NormalCode(strings.Join(args, " "))
 		if !ok {
-			return usagef("province trace: give one dossier code or submission code")
+			return cli.Usagef("province trace: give one dossier code or submission code")
 		}
 		if _, err := dossier.ParseCode(code); err == nil {
-			tool, err := directoryTool(c.name, *dir)
+			tool, err := provincecmd.DirectoryTool(c.Name, *dir)
 			if err != nil {
 				return err
 			}
@@ -123,16 +125,16 @@ func provinceTraceCommand() *command {
 			}
 			code = t.Submission()
 		}
-		fmt.Fprintln(std.out, "trace="+directory.Trace(code))
+		fmt.Fprintln(std.Out, "trace="+directory.Trace(code))
 		return nil
 	}
 	return c
 }
 
-func provinceAlertsCommand() *command {
-	c := newCommand("province alerts", "", "print the alerts of this version, for Prometheus", "motcua province alerts")
-	c.run = func(_ context.Context, std stdio, _ []string) error {
-		_, err := std.out.Write(health.Alerts())
+func provinceAlertsCommand() *cli.Command {
+	c := cli.New("province alerts", "", "print the alerts of this version, for Prometheus", "motcua province alerts")
+	c.Run = func(_ context.Context, std cli.Stdio, _ []string) error {
+		_, err := std.Out.Write(health.Alerts())
 		return err
 	}
 	return c
@@ -145,7 +147,7 @@ type metricsServer struct {
 }
 
 // listen serves at an address until Close; at "" nowhere.
-func (m *metricsServer) listen(std stdio, addr string) error {
+func (m *metricsServer) listen(std cli.Stdio, addr string) error {
 	if addr == "" {
 		return nil
 	}
@@ -163,7 +165,7 @@ func (m *metricsServer) listen(std stdio, addr string) error {
 	})
 	go func() {
 		if err := m.Serve(l); !errors.Is(err, http.ErrServerClosed) {
-			fmt.Fprintln(std.err, "metrics are not served:", err)
+			fmt.Fprintln(std.Err, "metrics are not served:", err)
 		}
 	}()
 	return nil

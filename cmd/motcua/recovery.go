@@ -11,6 +11,7 @@ import (
 
 	"motcua/cmd/admin"
 	"motcua/cmd/ceremony"
+	"motcua/cmd/internal/cli"
 	"motcua/crypto/disk"
 	"motcua/crypto/record"
 	"motcua/crypto/recovery"
@@ -18,28 +19,29 @@ import (
 )
 
 // recoveryCommands are the ceremonies of the province's key for backups.
-func recoveryCommands() []*command {
-	return []*command{recoveryInitCommand(), recoveryPublishCommand(), recoveryCheckCommand(), recoveryOpenCommand()}
+func recoveryCommands() []*cli.Command {
+	return []*cli.Command{recoveryInitCommand(), recoveryPublishCommand(), recoveryCheckCommand(), recoveryOpenCommand()}
 }
 
-func recoveryInitCommand() *command {
-	c := newCommand("recovery init", "", "make the province's key for backups, and split it among officials",
+func recoveryInitCommand() *cli.Command {
+	c := cli.New("recovery init", "", "make the province's key for backups, and split it among officials",
 		`motcua recovery init --recovery-key genesis.recovery --shares 5 --threshold 3 --out ceremony --holders "Nguyễn Văn An, Sở Tư pháp; Trần Thị Bích, Sở Nội vụ; Lê Hòa, Sở Tài chính; Phạm Minh, Văn phòng; Võ Lan, Thanh tra"`)
-	signer := c.flags.String("recovery-key", "", "`file` of the directory's recovery key, which signs the new one")
-	n := c.flags.Int("shares", 5, "how many `shares`, one for each official")
-	k := c.flags.Int("threshold", 3, "how `many` of them open a backup together")
-	number := c.flags.Int("number", 1, "`number` of the key: one more than that of the key it replaces")
-	out := c.flags.String("out", "", "new `folder` for the shares and the public key")
-	holders := c.flags.String("holders", "",
+	signer := c.Flags.String("recovery-key", "", "`file` of the directory's recovery key, which signs the new one")
+	n := c.Flags.Int("shares", 5, "how many `shares`, one for each official")
+	k := c.Flags.Int("threshold", 3, "how `many` of them open a backup together")
+	number := c.Flags.Int("number", 1, "`number` of the key: one more than that of the key it replaces")
+	out := c.Flags.String("out", "", "new `folder` for the shares and the public key")
+	holders := c.Flags.String("holders", "",
 		"`names` of the officials, in the order of the shares, divided by semicolons (default: "+
 			"they write their names on the sheets)")
-	c.run = func(_ context.Context, std stdio, _ []string) error {
+	c.Run = func(_ context.Context, std cli.Stdio, _ []string) error {
 		if *signer == "" || *out == "" || *number < 1 || *number > 1<<30 {
-			return usagef("recovery init: give --recovery-key and --out, as in: %s", c.example)
+			return cli.Usagef("recovery init: give --recovery-key and --out, as in: %s", c.Example)
 		}
 		names := holderNames(*holders)
 		if len(names) > 0 && len(names) != *n {
-			return usagef("recovery init: --holders names %d officials, and there are %d shares: one for each", len(names), *n)
+			return cli.Usagef("recovery init: --holders names %d officials, and there are %d shares: one for each", len(names),
+				*n)
 		}
 		key, err := readRecoveryKey(*signer)
 		if err != nil {
@@ -52,7 +54,7 @@ func recoveryInitCommand() *command {
 		if err := ceremony.Write(*out, ceremony.Words{Holders: names}, r, shares); err != nil {
 			return err
 		}
-		fmt.Fprintf(std.out, `Wrote %d shares to %s, any %d of which open a backup, and %s, which is public.
+		fmt.Fprintf(std.Out, `Wrote %d shares to %s, any %d of which open a backup, and %s, which is public.
 Each is a sheet to print (share-1.html, in any browser) and the same as a file (share-1.txt). Give each official one share, on paper or on
 a stick of their own, and destroy these files then.
 Now check them (motcua recovery check), and publish the key: motcua recovery publish --data FOLDER %s
@@ -80,16 +82,16 @@ func readRecoveryKey(path string) (*record.Key, error) {
 	return server.ReadRecoveryKey(text)
 }
 
-func recoveryPublishCommand() *command {
-	c := newCommand("recovery publish", "FILE",
+func recoveryPublishCommand() *cli.Command {
+	c := cli.New("recovery publish", "FILE",
 		"give the public key for backups to a server of the directory, which hands it on to all nodes",
 		"motcua recovery publish --data /var/lib/motcua/directory ceremony/backup.key")
-	dir := c.flags.String("data", "", "`folder` of a running directory server, or of a node that reaches none")
-	c.run = func(ctx context.Context, std stdio, args []string) error {
+	dir := c.Flags.String("data", "", "`folder` of a running directory server, or of a node that reaches none")
+	c.Run = func(ctx context.Context, std cli.Stdio, args []string) error {
 		if len(args) != 1 {
-			return usagef("recovery publish: give the file of the key, as in: %s", c.example)
+			return cli.Usagef("recovery publish: give the file of the key, as in: %s", c.Example)
 		}
-		if err := requireData(c.name, *dir); err != nil {
+		if err := cli.RequireData(c.Name, *dir); err != nil {
 			return err
 		}
 		tool, err := admin.NewClient(*dir)
@@ -105,25 +107,25 @@ func recoveryPublishCommand() *command {
 			return err
 		}
 		if a.Newer {
-			fmt.Fprintln(std.out, "Published. Every node begins to stream its backup when it hears of the key: "+
+			fmt.Fprintln(std.Out, "Published. Every node begins to stream its backup when it hears of the key: "+
 				"within the hour where a line is up.")
 		} else {
-			fmt.Fprintln(std.out, "This key, or a newer one, is known already.")
+			fmt.Fprintln(std.Out, "This key, or a newer one, is known already.")
 		}
 		return nil
 	}
 	return c
 }
 
-func recoveryCheckCommand() *command {
-	c := newCommand("recovery check", "SHARE…",
+func recoveryCheckCommand() *cli.Command {
+	c := cli.New("recovery check", "SHARE…",
 		"tell whether shares are whole, and whether they open backups together; nothing is written",
 		"motcua recovery check ceremony/share-1.txt ceremony/share-4.txt ceremony/share-5.txt\n"+
 			"motcua recovery check - - -     # three shares, typed from their sheets")
-	asJSON := c.flags.Bool("json", false, "print JSON, for programs")
-	c.run = func(_ context.Context, std stdio, args []string) error {
+	asJSON := c.Flags.Bool("json", false, "print JSON, for programs")
+	c.Run = func(_ context.Context, std cli.Stdio, args []string) error {
 		if len(args) == 0 {
-			return usagef("recovery check: give files of shares, or - for each that is typed from paper")
+			return cli.Usagef("recovery check: give files of shares, or - for each that is typed from paper")
 		}
 		shares, err := readShares(std, args)
 		if err != nil {
@@ -151,13 +153,13 @@ func recoveryCheckCommand() *command {
 		few := errors.Is(err, recovery.ErrFew)
 		switch {
 		case *asJSON:
-			if shown := printJSON(std.out, v); shown != nil || few {
+			if shown := cli.PrintJSON(std.Out, v); shown != nil || few {
 				err = shown
 			}
 		case v.Opens:
-			fmt.Fprintf(std.out, "These shares open backups sealed to the key %s.\n", v.Key)
+			fmt.Fprintf(std.Out, "These shares open backups sealed to the key %s.\n", v.Key)
 		case few:
-			fmt.Fprintf(std.out, "Whole: share %s of %d of the key %s. It takes %d to open a backup.\n",
+			fmt.Fprintf(std.Out, "Whole: share %s of %d of the key %s. It takes %d to open a backup.\n",
 				strings.Join(numbers, ", "), v.Shares, v.Key, v.Threshold)
 			err = nil
 		}
@@ -166,20 +168,20 @@ func recoveryCheckCommand() *command {
 	return c
 }
 
-func recoveryOpenCommand() *command {
-	c := newCommand("recovery open", "SHARE…",
+func recoveryOpenCommand() *cli.Command {
+	c := cli.New("recovery open", "SHARE…",
 		"answer the request of a new machine, with enough officials' shares; best on a machine without a network",
 		"motcua recovery open --request request --machine 9f27bb6d8c76 --answer answer share-1.txt share-4.txt "+
 			"share-5.txt\n"+
 			"motcua recovery open --request request --machine 9f27bb6d8c76 --answer answer - - -     # typed from their sheets")
-	request := c.flags.String("request", "", "`file` that motcua node restore has written")
-	machine := c.flags.String("machine", "",
+	request := c.Flags.String("request", "", "`file` that motcua node restore has written")
+	machine := c.Flags.String("machine", "",
 		"the first `digits` of the new machine's key, as motcua key list shows it: "+
 			"read them from the directory, not from the request")
-	answer := c.flags.String("answer", "", "`file` to write, to be brought to the new machine")
-	c.run = func(_ context.Context, std stdio, args []string) error {
+	answer := c.Flags.String("answer", "", "`file` to write, to be brought to the new machine")
+	c.Run = func(_ context.Context, std cli.Stdio, args []string) error {
 		if *request == "" || *answer == "" || *machine == "" || len(args) == 0 {
-			return usagef("recovery open: give --request, --machine, --answer and the shares, as in: %s", c.example)
+			return cli.Usagef("recovery open: give --request, --machine, --answer and the shares, as in: %s", c.Example)
 		}
 		b, err := os.ReadFile(*request)
 		if err != nil {
@@ -208,7 +210,7 @@ func recoveryOpenCommand() *command {
 		if err := disk.WriteFile(*answer, out); err != nil {
 			return fmt.Errorf("open backup: %w", err)
 		}
-		fmt.Fprintf(std.out, "Wrote %s: it opens the backup of %s up to %s, for the machine %s alone.\n", *answer,
+		fmt.Fprintf(std.Out, "Wrote %s: it opens the backup of %s up to %s, for the machine %s alone.\n", *answer,
 			q.Office, shortTime(time.Unix(q.Until, 0)), q.Machine.ID().Short())
 		return nil
 	}

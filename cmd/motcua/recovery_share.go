@@ -8,13 +8,15 @@ import (
 	"os"
 	"strings"
 
+	"motcua/cmd/internal/cli"
+	"motcua/cmd/internal/provincecmd"
 	"motcua/crypto/recovery"
 )
 
 // readShares reads shares from files, and from standard input for each "-": on a terminal line by line, as people type
 // them from their sheets.
-func readShares(std stdio, args []string) (out []recovery.Share, err error) {
-	in := bufio.NewReader(io.LimitReader(std.in, maxTokenText*int64(len(args))))
+func readShares(std cli.Stdio, args []string) (out []recovery.Share, err error) {
+	in := bufio.NewReader(io.LimitReader(std.In, maxTokenText*int64(len(args))))
 	for _, a := range args {
 		s, err := readShare(std, in, a)
 		if err != nil {
@@ -25,9 +27,9 @@ func readShares(std stdio, args []string) (out []recovery.Share, err error) {
 	return out, nil
 }
 
-func readShare(std stdio, in *bufio.Reader, arg string) (s recovery.Share, err error) {
-	if arg == "-" && isTerminal(std.in) {
-		return typeShare(std.err, in)
+func readShare(std cli.Stdio, in *bufio.Reader, arg string) (s recovery.Share, err error) {
+	if arg == "-" && provincecmd.IsTerminal(std.In) {
+		return typeShare(std.Err, in)
 	}
 	var text []byte
 	if arg == "-" {

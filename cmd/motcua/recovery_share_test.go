@@ -9,6 +9,7 @@ import (
 	"strings"
 	"testing"
 
+	"motcua/cmd/internal/cli"
 	"motcua/crypto/recovery"
 	"motcua/directory/server"
 )
@@ -86,7 +87,7 @@ func TestHoldersAreAsManyAsShares(t *testing.T) {
 func TestTypeShare(t *testing.T) {
 	dir := newCeremony(t)
 	lines := sheetLines(t, dir, "share-2.html")
-	share, err := readShare(stdio{}, nil, filepath.Join(dir, "share-2.txt"))
+	share, err := readShare(cli.Stdio{}, nil, filepath.Join(dir, "share-2.txt"))
 	if err != nil {
 		t.Fatal(err)
 	}
@@ -123,7 +124,7 @@ func TestSharesOfTwoKeys(t *testing.T) {
 // forged is a share that has the number of another and is not the same.
 func forged(t *testing.T, dir string) string {
 	t.Helper()
-	s, err := readShare(stdio{}, nil, filepath.Join(dir, "share-1.txt"))
+	s, err := readShare(cli.Stdio{}, nil, filepath.Join(dir, "share-1.txt"))
 	if err != nil {
 		t.Fatal(err)
 	}

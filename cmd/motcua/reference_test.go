@@ -22,17 +22,17 @@ func TestTheReferenceIsTheHelp(t *testing.T) {
 	var groups []string
 	sections := map[string]string{}
 	for _, c := range commands() {
-		group, _, _ := strings.Cut(c.name, " ")
+		group, _, _ := strings.Cut(c.Name, " ")
 		if sections[group] == "" {
 			groups = append(groups, group)
 		}
-		c.flags.VisitAll(func(f *flag.Flag) {
+		c.Flags.VisitAll(func(f *flag.Flag) {
 			if strings.Contains(f.Usage, "; or $") {
 				f.DefValue = "" // it comes from the environment of this run
 			}
 		})
 		var help strings.Builder
-		c.printHelp(&help)
+		c.PrintHelp(&help)
 		sections[group] += fmt.Sprintf("\n```text\n%s```\n", strings.ReplaceAll(help.String(), " \n", "\n"))
 	}
 	page := bytes.NewBufferString(referenceIntro + "\n")

@@ -5,6 +5,8 @@ package main
 import (
 	"os"
 	"path/filepath"
+
+	"motcua/cmd/internal/provincecmd"
 )
 
 // reforms brings a faulty workbook and then that of 1 July 2025, has it published, and has it taken back.
@@ -38,9 +40,10 @@ func (j stewardJourney) reforms(b, second *browser) {
 // twoReform takes a plan through its life by commands: on a server, and as proposals.
 func twoReform(root, hoa, nam, bao terminal) {
 	dir, first := root.t.TempDir(), comingDay().AddDays(60)
-	file, on, later := filepath.Join(dir, "a.csv"), " --on "+day(first), day(first.AddDays(1))
+	file, on, later := filepath.Join(dir, "a.csv"), " --on "+provincecmd.Day(first), provincecmd.Day(first.AddDays(1))
 	write := func(row string) {
-		noError(root.t, os.WriteFile(file, []byte("day,decision,act,office,to\n"+day(first)+",NQ 5,"+row), 0o600))
+		noError(root.t, os.WriteFile(file, []byte("day,decision,act,office,to\n"+provincecmd.Day(first)+",NQ 5,"+row),
+			0o600))
 	}
 	write("merge,xã Không Có,H32.22333")
 	hoa.says(1, "There is no office", "reform check --lang en "+file)

@@ -8,29 +8,30 @@ import (
 	"text/tabwriter"
 
 	"motcua/cmd/admin"
+	"motcua/cmd/internal/cli"
 	"motcua/replication/relay"
 )
 
 // relayCommands are the tools for what a directory server, or the office above, keeps for offices that are away.
-func relayCommands() []*command { return []*command{relayListCommand(), relayDropCommand()} }
+func relayCommands() []*cli.Command { return []*cli.Command{relayListCommand(), relayDropCommand()} }
 
 const relayFolder = "`folder` of a running directory server, or of a node"
 
 func relayTool(name, dir string) (*admin.Client, error) {
-	if err := requireData(name, dir); err != nil {
+	if err := cli.RequireData(name, dir); err != nil {
 		return nil, err
 	}
 	return admin.NewClient(dir)
 }
 
-func relayListCommand() *command {
-	c := newCommand("relay list", "", "list the sealed parcels kept here for offices that are away",
+func relayListCommand() *cli.Command {
+	c := cli.New("relay list", "", "list the sealed parcels kept here for offices that are away",
 		"motcua relay list --data /var/lib/motcua/directory --overdue")
-	dir := c.flags.String("data", "", relayFolder)
-	overdue := c.flags.Bool("overdue", false, "only those that have waited too long: a person decides about them")
-	asJSON := c.flags.Bool("json", false, "print JSON, for programs")
-	c.run = func(ctx context.Context, std stdio, _ []string) error {
-		tool, err := relayTool(c.name, *dir)
+	dir := c.Flags.String("data", "", relayFolder)
+	overdue := c.Flags.Bool("overdue", false, "only those that have waited too long: a person decides about them")
+	asJSON := c.Flags.Bool("json", false, "print JSON, for programs")
+	c.Run = func(ctx context.Context, std cli.Stdio, _ []string) error {
+		tool, err := relayTool(c.Name, *dir)
 		if err != nil {
 			return err
 		}
@@ -48,9 +49,9 @@ func relayListCommand() *command {
 			}
 		}
 		if *asJSON {
-			return printJSON(std.out, l)
+			return cli.PrintJSON(std.Out, l)
 		}
-		printRelay(std.out, l)
+		printRelay(std.Out, l)
 		return nil
 	}
 	return c
@@ -79,18 +80,18 @@ func relayState(i relay.Item) string {
 	return fmt.Sprintf("tried %d times: %s", i.Attempts, cmp.Or(string(i.Why), "not tried yet"))
 }
 
-func relayDropCommand() *command {
-	c := newCommand("relay drop", "PARCEL",
+func relayDropCommand() *cli.Command {
+	c := cli.New("relay drop", "PARCEL",
 		"take a parcel off this relay; its sender still has it, and is told why it is not here",
 		"motcua relay drop --data /var/lib/motcua/directory --reason \"cơ quan nhận đã giải thể\" 9f27bb6d8c76")
-	dir := c.flags.String("data", "", relayFolder)
-	reason := c.flags.String("reason", "", "`why`")
-	asJSON := c.flags.Bool("json", false, "print JSON, for programs")
-	c.run = func(ctx context.Context, std stdio, args []string) error {
+	dir := c.Flags.String("data", "", relayFolder)
+	reason := c.Flags.String("reason", "", "`why`")
+	asJSON := c.Flags.Bool("json", false, "print JSON, for programs")
+	c.Run = func(ctx context.Context, std cli.Stdio, args []string) error {
 		if len(args) != 1 || *reason == "" {
-			return usagef("relay drop: give --reason and the first digits of the parcel, as in: %s", c.example)
+			return cli.Usagef("relay drop: give --reason and the first digits of the parcel, as in: %s", c.Example)
 		}
-		tool, err := relayTool(c.name, *dir)
+		tool, err := relayTool(c.Name, *dir)
 		if err != nil {
 			return err
 		}
@@ -103,9 +104,9 @@ func relayDropCommand() *command {
 			return err
 		}
 		if *asJSON {
-			return printJSON(std.out, i)
+			return cli.PrintJSON(std.Out, i)
 		}
-		fmt.Fprintf(std.out, "Parcel %.12s from %s to %s is not kept here any more. "+
+		fmt.Fprintf(std.Out, "Parcel %.12s from %s to %s is not kept here any more. "+
 			"%s still has it, and goes on trying.\n", i.Parcel, i.From, i.To, i.From)
 		return nil
 	}

@@ -14,6 +14,8 @@ import (
 	"strings"
 
 	"motcua/cmd/admin"
+	"motcua/cmd/internal/cli"
+	"motcua/cmd/internal/provincecmd"
 	"motcua/crypto/digest"
 	"motcua/crypto/disk"
 	"motcua/crypto/record"
@@ -32,25 +34,25 @@ const (
 	releaseSignatureFile = "SIGNATURE"
 )
 
-func releaseCommands() []*command {
-	return []*command{
+func releaseCommands() []*cli.Command {
+	return []*cli.Command{
 		releaseKeyCommand(), releaseSignCommand(), releaseOfferCommand(), releaseStatusCommand(),
 		releaseWithdrawCommand(),
 	}
 }
 
-func releaseKeyCommand() *command {
-	c := newCommand("release key", "", "make the key that signs new versions; keep it on no server",
+func releaseKeyCommand() *cli.Command {
+	c := cli.New("release key", "", "make the key that signs new versions; keep it on no server",
 		"motcua release key --recovery-key genesis.recovery --out release.key")
-	recovery := c.flags.String("recovery-key", "", "`file` with the province's recovery key")
-	number := c.flags.Uint64("number", 1, "`number` of the key: a higher one replaces the lower ones")
-	out := c.flags.String("out", "", "`file` to write")
-	c.run = func(_ context.Context, std stdio, _ []string) error {
+	recovery := c.Flags.String("recovery-key", "", "`file` with the province's recovery key")
+	number := c.Flags.Uint64("number", 1, "`number` of the key: a higher one replaces the lower ones")
+	out := c.Flags.String("out", "", "`file` to write")
+	c.Run = func(_ context.Context, std cli.Stdio, _ []string) error {
 		if *recovery == "" || *out == "" || *number == 0 || *number > math.MaxUint32 {
-			return usagef("%s: give --recovery-key and --out; numbers begin at 1", c.name)
+			return cli.Usagef("%s: give --recovery-key and --out; numbers begin at 1", c.Name)
 		}
 		if exists(*out) {
-			return fmt.Errorf("%s: %s is there already; name another file", c.name, *out)
+			return fmt.Errorf("%s: %s is there already; name another file", c.Name, *out)
 		}
 		root, err := readRecoveryKey(*recovery)
 		if err != nil {
@@ -63,38 +65,38 @@ func releaseKeyCommand() *command {
 			err = disk.WriteFile(*out, text)
 		}
 		if err != nil {
-			return fmt.Errorf("%s: %w", c.name, err)
+			return fmt.Errorf("%s: %w", c.Name, err)
 		}
-		fmt.Fprintf(std.out, "Key %d is in %s. Every office runs what it signs: keep it in a safe.\n", *number, *out)
+		fmt.Fprintf(std.Out, "Key %d is in %s. Every office runs what it signs: keep it in a safe.\n", *number, *out)
 		return nil
 	}
 	return c
 }
 
-func releaseSignCommand() *command {
-	c := newCommand("release sign", "FOLDER", "sign a version for the offices, on a machine without a network",
+func releaseSignCommand() *cli.Command {
+	c := cli.New("release sign", "FOLDER", "sign a version for the offices, on a machine without a network",
 		"motcua release sign --key release.key dist/release")
-	keyFile := c.flags.String("key", "", "`file` that motcua release key wrote")
-	c.run = func(_ context.Context, std stdio, args []string) error {
+	keyFile := c.Flags.String("key", "", "`file` that motcua release key wrote")
+	c.Run = func(_ context.Context, std cli.Stdio, args []string) error {
 		if *keyFile == "" || len(args) != 1 {
-			return usagef("%s: give --key and the folder release/ of the packages", c.name)
+			return cli.Usagef("%s: give --key and the folder release/ of the packages", c.Name)
 		}
 		r, err := readRelease(std, args[0])
 		if err == nil {
 			err = signRelease(r, *keyFile, args[0])
 		}
 		if err != nil {
-			return fmt.Errorf("%s: %w", c.name, err)
+			return fmt.Errorf("%s: %w", c.Name, err)
 		}
-		fmt.Fprintf(std.out, "%s is signed. Bring the folder to motcua release offer.\n", r.Version)
+		fmt.Fprintf(std.Out, "%s is signed. Bring the folder to motcua release offer.\n", r.Version)
 		return nil
 	}
 	return c
 }
 
 // readRelease prints the checksum of each program, for the person who signs.
-func readRelease(std stdio, dir string) (r release.Release, err error) {
-	version, err := fileStart(filepath.Join(dir, releaseVersionFile), 256)
+func readRelease(std cli.Stdio, dir string) (r release.Release, err error) {
+	version, err := provincecmd.FileStart(filepath.Join(dir, releaseVersionFile), 256)
 	if err != nil {
 		return r, fmt.Errorf("%w; name the folder release/ of the packages", err)
 	}
@@ -105,18 +107,18 @@ func readRelease(std stdio, dir string) (r release.Release, err error) {
 		if !ok {
 			continue
 		}
-		b, err := fileStart(filepath.Join(dir, e.Name()), release.MaxPacked+1)
+		b, err := provincecmd.FileStart(filepath.Join(dir, e.Name()), release.MaxPacked+1)
 		if err != nil {
 			return r, err
 		}
 		r.Files[platform] = release.File{Digest: digest.Of(b), Size: int64(len(b))}
-		fmt.Fprintf(std.out, "%s  %s\n", r.Files[platform].Digest, e.Name())
+		fmt.Fprintf(std.Out, "%s  %s\n", r.Files[platform].Digest, e.Name())
 	}
 	return r, err
 }
 
 func signRelease(r release.Release, keyFile, dir string) error {
-	text, err := fileStart(keyFile, release.MaxSigned)
+	text, err := provincecmd.FileStart(keyFile, release.MaxSigned)
 	if err != nil {
 		return err
 	}
@@ -133,25 +135,27 @@ func signRelease(r release.Release, keyFile, dir string) error {
 
 // offering is a command that publishes the offer.
 type offering struct {
-	*editor
-	publishing
+	*provincecmd.Editor
+	provincecmd.Publishing
 }
 
-func newOffering(c *command) offering { return offering{releaseEditor(c), newPublishing(c)} }
+func newOffering(c *cli.Command) offering {
+	return offering{releaseEditor(c), provincecmd.NewPublishing(c)}
+}
 
-func releaseEditor(c *command) *editor {
-	return &editor{
-		c: c, data: c.flags.String("data", "", directoryFolder), lang: new("en"),
-		json: c.flags.Bool("json", false, "print JSON, for programs"),
+func releaseEditor(c *cli.Command) *provincecmd.Editor {
+	return &provincecmd.Editor{
+		C: c, Data: c.Flags.String("data", "", provincecmd.DirectoryFolder), Lang: new("en"),
+		Json: c.Flags.Bool("json", false, "print JSON, for programs"),
 	}
 }
 
 // readOffer returns the offer that is published, and the tables with the open offices.
-func readOffer(ctx context.Context, e *editor) (o release.Offer, t catalogue.Tables, err error) {
-	if err := requireData(e.c.name, *e.data); err != nil {
+func readOffer(ctx context.Context, e *provincecmd.Editor) (o release.Offer, t catalogue.Tables, err error) {
+	if err := cli.RequireData(e.C.Name, *e.Data); err != nil {
 		return o, t, err
 	}
-	if t, err = e.tables(ctx); err != nil {
+	if t, err = e.Tables(ctx); err != nil {
 		return o, t, err
 	}
 	t.Offices = slices.DeleteFunc(t.Offices, func(o directory.Office) bool { return !o.Valid.Contains(t.On) })
@@ -161,24 +165,24 @@ func readOffer(ctx context.Context, e *editor) (o release.Offer, t catalogue.Tab
 	return o, t, err
 }
 
-func releaseOfferCommand() *command {
-	c := newCommand("release offer", "FOLDER", "have the offices take a signed version, one after the other at night",
+func releaseOfferCommand() *cli.Command {
+	c := cli.New("release offer", "FOLDER", "have the offices take a signed version, one after the other at night",
 		`motcua release offer --data ~/.motcua --first H32.01 --decision "Kế hoạch 12/KH" dist/release`)
 	f := newOffering(c)
-	first := c.flags.String("first", "", "`offices` that take it in the first night, by code, separated by commas")
-	hold := c.flags.String("hold", "", "`offices` that stay as they are")
-	nights := c.flags.Int("nights", 3, "`number` of nights over which the others follow")
-	c.run = func(ctx context.Context, std stdio, args []string) error {
+	first := c.Flags.String("first", "", "`offices` that take it in the first night, by code, separated by commas")
+	hold := c.Flags.String("hold", "", "`offices` that stay as they are")
+	nights := c.Flags.Int("nights", 3, "`number` of nights over which the others follow")
+	c.Run = func(ctx context.Context, std cli.Stdio, args []string) error {
 		if len(args) != 1 || *first == "" {
-			return usagef("%s: give --first and the folder that motcua release sign has signed", c.name)
+			return cli.Usagef("%s: give --first and the folder that motcua release sign has signed", c.Name)
 		}
-		terms, err := f.terms(c)
+		terms, err := f.Terms(c)
 		if err != nil {
 			return err
 		}
 		o := release.Offer{From: terms.From, First: officeList(*first), Hold: officeList(*hold), Nights: *nights}
 		if err := f.offer(ctx, std, terms, o, args[0]); err != nil {
-			return fmt.Errorf("%s: %w", c.name, err)
+			return fmt.Errorf("%s: %w", c.Name, err)
 		}
 		return nil
 	}
@@ -192,12 +196,12 @@ func officeList(text string) (codes []directory.OfficeCode) {
 	return codes
 }
 
-func (f offering) offer(ctx context.Context, std stdio, terms directory.Terms, o release.Offer, dir string) error {
-	_, t, err := readOffer(ctx, f.editor)
+func (f offering) offer(ctx context.Context, std cli.Stdio, terms directory.Terms, o release.Offer, dir string) error {
+	_, t, err := readOffer(ctx, f.Editor)
 	if err != nil {
 		return err
 	}
-	if o.Signed, err = fileStart(filepath.Join(dir, releaseSignatureFile), release.MaxSigned); err != nil {
+	if o.Signed, err = provincecmd.FileStart(filepath.Join(dir, releaseSignatureFile), release.MaxSigned); err != nil {
 		return fmt.Errorf("%w; sign the folder first: motcua release sign", err)
 	}
 	r, err := o.Signed.Unverified()
@@ -205,21 +209,21 @@ func (f offering) offer(ctx context.Context, std stdio, terms directory.Terms, o
 		err = o.Validate()
 	}
 	for _, code := range slices.Concat(o.First, o.Hold) {
-		if !slices.Contains(f.nodes, code) {
+		if !slices.Contains(f.Nodes, code) {
 			err = errors.Join(err, fmt.Errorf("no office %s has a node; motcua province status lists them", code))
 		}
 	}
 	if err != nil {
 		return err
 	}
-	if err := printRollout(std.err, f.rollout(o, t.Offices, nil)); err != nil || *f.dry {
+	if err := printRollout(std.Err, rolloutOf(f.Editor, o, t.Offices, nil)); err != nil || *f.Dry {
 		return err
 	}
-	if err := f.confirm(std, *f.yes, "The directory's servers must run it first. Offer it?"); err != nil {
+	if err := f.Confirm(std, *f.Yes, "The directory's servers must run it first. Offer it?"); err != nil {
 		return err
 	}
 	for platform := range r.Files {
-		if err := deliver(ctx, f.tool, o.Signed, filepath.Join(dir, filepath.Base(platform)+".gz")); err != nil {
+		if err := deliver(ctx, f.Tool, o.Signed, filepath.Join(dir, filepath.Base(platform)+".gz")); err != nil {
 			return err
 		}
 	}
@@ -228,7 +232,7 @@ func (f offering) offer(ctx context.Context, std stdio, terms directory.Terms, o
 }
 
 func deliver(ctx context.Context, tool *admin.Client, signed release.Signed, path string) error {
-	packed, err := fileStart(path, release.MaxPacked)
+	packed, err := provincecmd.FileStart(path, release.MaxPacked)
 	if err != nil {
 		return err
 	}
@@ -239,42 +243,42 @@ func deliver(ctx context.Context, tool *admin.Client, signed release.Signed, pat
 	return tool.Send(ctx, "/release", bytes.NewReader(b), nil)
 }
 
-func (f offering) publishOffer(ctx context.Context, std stdio, terms directory.Terms, o release.Offer) error {
+func (f offering) publishOffer(ctx context.Context, std cli.Stdio, terms directory.Terms, o release.Offer) error {
 	body, err := json.Marshal(o)
 	if err != nil {
 		return err
 	}
 	annexes := []directory.Annex{{Name: release.Annex, Body: body}}
-	if f.tool.Remote {
-		return propose(ctx, std, f.tool, steward.Order{Terms: terms, Annexes: annexes}, *f.json)
+	if f.Tool.Remote {
+		return provincecmd.Propose(ctx, std, f.Tool, steward.Order{Terms: terms, Annexes: annexes}, *f.Json)
 	}
 	var out server.Published
-	if err := f.tool.Post(ctx, "/publish", server.Publication{Terms: &terms, Annexes: annexes}, &out); err != nil {
+	if err := f.Tool.Post(ctx, "/publish", server.Publication{Terms: &terms, Annexes: annexes}, &out); err != nil {
 		return err
 	}
-	return f.printPublished(std, out)
+	return f.PrintPublished(std, out)
 }
 
-func releaseWithdrawCommand() *command {
-	c := newCommand("release withdraw", "", "end the offer, and have the offices that took it go back at once",
+func releaseWithdrawCommand() *cli.Command {
+	c := cli.New("release withdraw", "", "end the offer, and have the offices that took it go back at once",
 		`motcua release withdraw --data ~/.motcua --decision "Thông báo 31/TB"`)
 	f := newOffering(c)
-	c.run = func(ctx context.Context, std stdio, _ []string) error {
-		terms, err := f.terms(c)
+	c.Run = func(ctx context.Context, std cli.Stdio, _ []string) error {
+		terms, err := f.Terms(c)
 		if err != nil {
 			return err
 		}
-		o, t, err := readOffer(ctx, f.editor)
+		o, t, err := readOffer(ctx, f.Editor)
 		switch {
 		case err != nil:
 			return err
 		case terms.From != t.On:
-			return usagef("%s: it holds at once; leave --from out", c.name)
+			return cli.Usagef("%s: it holds at once; leave --from out", c.Name)
 		case o.Version == "" || o.Withdrawn:
-			return fmt.Errorf("%s: no version is on offer", c.name)
+			return fmt.Errorf("%s: no version is on offer", c.Name)
 		}
-		fmt.Fprintf(std.err, "Offices that run %s go back at once, where that loses nothing.\n", o.Version)
-		if err := f.confirm(std, *f.yes || *f.dry, "Withdraw it?"); err != nil || *f.dry {
+		fmt.Fprintf(std.Err, "Offices that run %s go back at once, where that loses nothing.\n", o.Version)
+		if err := f.Confirm(std, *f.Yes || *f.Dry, "Withdraw it?"); err != nil || *f.Dry {
 			return err
 		}
 		o.Withdrawn = true

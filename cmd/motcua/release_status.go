@@ -9,6 +9,8 @@ import (
 	"text/tabwriter"
 	"time"
 
+	"motcua/cmd/internal/cli"
+	"motcua/cmd/internal/provincecmd"
 	"motcua/directory"
 	"motcua/directory/health"
 	"motcua/directory/release"
@@ -29,34 +31,34 @@ type officeTurn struct {
 	State  string               `json:"state"` // held, failed, taken, away, by hand or not taken
 }
 
-func releaseStatusCommand() *command {
-	c := newCommand("release status", "", "tell which offices have taken the offered version",
+func releaseStatusCommand() *cli.Command {
+	c := cli.New("release status", "", "tell which offices have taken the offered version",
 		"motcua release status --data /var/lib/motcua/directory")
 	e := releaseEditor(c)
-	c.run = func(ctx context.Context, std stdio, _ []string) error {
+	c.Run = func(ctx context.Context, std cli.Stdio, _ []string) error {
 		o, t, err := readOffer(ctx, e)
 		if err != nil {
 			return err
 		}
 		var p health.Province
-		if err := e.tool.Get(ctx, "/health", &p); err != nil {
+		if err := e.Tool.Get(ctx, "/health", &p); err != nil {
 			return err
 		}
 		seen := map[directory.OfficeCode]health.Sighting{}
 		for _, office := range p.Offices {
 			seen[office.Code] = office.Sighting
 		}
-		if *e.json {
-			return printJSON(std.out, e.rollout(o, t.Offices, seen))
+		if *e.Json {
+			return cli.PrintJSON(std.Out, rolloutOf(e, o, t.Offices, seen))
 		}
-		return printRollout(std.out, e.rollout(o, t.Offices, seen))
+		return printRollout(std.Out, rolloutOf(e, o, t.Offices, seen))
 	}
 	return c
 }
 
-// rollout gives the timetable alone where seen is nil.
-func (e *editor) rollout(
-	o release.Offer, offices []directory.Office, seen map[directory.OfficeCode]health.Sighting,
+// rolloutOf gives the timetable alone where seen is nil.
+func rolloutOf(
+	e *provincecmd.Editor, o release.Offer, offices []directory.Office, seen map[directory.OfficeCode]health.Sighting,
 ) rollout {
 	r := rollout{Version: o.Version, Withdrawn: o.Withdrawn, Offices: []officeTurn{}}
 	if o.Version == "" {
@@ -69,7 +71,7 @@ func (e *editor) rollout(
 	for _, office := range offices {
 		row := officeTurn{office.Code, office.NameOn(o.From).VI, turns[office.Code], "not taken"}
 		switch s := seen[office.Code]; {
-		case !slices.Contains(e.nodes, office.Code):
+		case !slices.Contains(e.Nodes, office.Code):
 			continue
 		case row.Turn.IsZero():
 			row.State = "held"

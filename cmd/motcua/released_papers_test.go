@@ -38,13 +38,13 @@ func TestEveryReleasedCommandHasItsFlags(t *testing.T) {
 		for line := range strings.Lines(string(list)) {
 			name, flags, _ := strings.Cut(strings.TrimSpace(line), " --")
 			c, _ := find(all, strings.Fields(name))
-			if c == nil || c.name != name {
+			if c == nil || c.Name != name {
 				t.Errorf("%s has the command %q, which is gone", release, name)
 				continue
 			}
 			for _, word := range strings.Fields(flags) {
 				want, takesValue := strings.CutSuffix(strings.TrimPrefix(word, "--"), "=")
-				if f := c.flags.Lookup(want); f == nil || isSwitch(f) == takesValue {
+				if f := c.Flags.Lookup(want); f == nil || isSwitch(f) == takesValue {
 					t.Errorf("%s has %s --%s, which is gone or of another kind", release, name, want)
 				}
 			}

@@ -12,6 +12,7 @@ import (
 	"syscall"
 
 	"motcua/cmd/admin"
+	"motcua/cmd/internal/cli"
 )
 
 // identityFile is kept in every data folder.
@@ -30,13 +31,13 @@ type daemon interface {
 // serve runs a server with its admin socket until ctx ends or, when untilEOF, its standard input closes. It prints
 // one line on standard output when the server answers, and runs rest from then on.
 func serve(
-	ctx context.Context, std stdio, dir string, s daemon, untilEOF bool, address string, rest func(context.Context),
+	ctx context.Context, std cli.Stdio, dir string, s daemon, untilEOF bool, address string, rest func(context.Context),
 ) error {
 	ctx, stop := context.WithCancelCause(ctx)
 	defer stop(nil)
 	if untilEOF {
 		go func() {
-			io.Copy(io.Discard, std.in)
+			io.Copy(io.Discard, std.In)
 			stop(nil)
 		}()
 	}
@@ -50,7 +51,7 @@ func serve(
 	go func() {
 		select {
 		case <-s.Ready():
-			fmt.Fprintln(std.out, "ready "+address)
+			fmt.Fprintln(std.Out, "ready "+address)
 			rest(ctx)
 		case <-ctx.Done():
 		}
@@ -66,12 +67,12 @@ func serve(
 }
 
 // newLog logs to standard error, in text for people and journals alike.
-func newLog(std stdio, debug bool) *slog.Logger {
+func newLog(std cli.Stdio, debug bool) *slog.Logger {
 	level := slog.LevelInfo
 	if debug {
 		level = slog.LevelDebug
 	}
-	return slog.New(slog.NewTextHandler(std.err, &slog.HandlerOptions{Level: level}))
+	return slog.New(slog.NewTextHandler(std.Err, &slog.HandlerOptions{Level: level}))
 }
 
 // listenUDP opens the one socket for other machines.
@@ -113,24 +114,16 @@ func listenError(kind, addr string, err error) error {
 	return fmt.Errorf("listen on %s %s: %w", kind, addr, err)
 }
 
-// requireData is the check of the flag every server command has.
-func requireData(name, dir string) error {
-	if dir == "" {
-		return usagef("%s: name the data folder with --data; see motcua %s --help", name, name)
-	}
-	return nil
-}
-
 func identityPath(dir string) string { return filepath.Join(dir, identityFile) }
 
 // showCommand asks the running server of a data folder for what it has under a path, and prints it for people or as
 // JSON.
-func showCommand[T any](name, path, short, example string, show func(io.Writer, T)) *command {
-	c := newCommand(name, "", short, example)
-	dir := c.flags.String("data", "", "`folder` with the server's data")
-	asJSON := c.flags.Bool("json", false, "print JSON, for programs")
-	c.run = func(ctx context.Context, std stdio, _ []string) error {
-		if err := requireData(c.name, *dir); err != nil {
+func showCommand[T any](name, path, short, example string, show func(io.Writer, T)) *cli.Command {
+	c := cli.New(name, "", short, example)
+	dir := c.Flags.String("data", "", "`folder` with the server's data")
+	asJSON := c.Flags.Bool("json", false, "print JSON, for programs")
+	c.Run = func(ctx context.Context, std cli.Stdio, _ []string) error {
+		if err := cli.RequireData(c.Name, *dir); err != nil {
 			return err
 		}
 		tool, err := admin.NewClient(*dir)
@@ -142,9 +135,9 @@ func showCommand[T any](name, path, short, example string, show func(io.Writer, 
 			return err
 		}
 		if *asJSON {
-			return printJSON(std.out, s)
+			return cli.PrintJSON(std.Out, s)
 		}
-		show(std.out, s)
+		show(std.Out, s)
 		return nil
 	}
 	return c

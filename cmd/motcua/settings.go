@@ -14,6 +14,8 @@ import (
 	"time"
 
 	"motcua/cmd/admin"
+	"motcua/cmd/internal/cli"
+	"motcua/cmd/internal/provincecmd"
 	"motcua/crypto/authority"
 	"motcua/directory"
 	"motcua/directory/common"
@@ -25,10 +27,12 @@ import (
 	"motcua/node/setup"
 )
 
-func settingsCommands() []*command { return []*command{settingsShowCommand(), settingsSetCommand()} }
+func settingsCommands() []*cli.Command {
+	return []*cli.Command{settingsShowCommand(), settingsSetCommand()}
+}
 
 func publishedSettings(ctx context.Context, name, dir string) (*admin.Client, common.Settings, error) {
-	tool, err := directoryTool(name, dir)
+	tool, err := provincecmd.DirectoryTool(name, dir)
 	if err != nil {
 		return nil, common.Settings{}, err
 	}
@@ -37,25 +41,25 @@ func publishedSettings(ctx context.Context, name, dir string) (*admin.Client, co
 	return tool, common.In(directory.AnnexOn(t.Annexes, common.Annex, today)), err
 }
 
-func settingsShowCommand() *command {
-	c := newCommand("settings show", "", "show what the province has set for all offices",
+func settingsShowCommand() *cli.Command {
+	c := cli.New("settings show", "", "show what the province has set for all offices",
 		"motcua settings show --data /var/lib/motcua/directory")
-	dir := c.flags.String("data", "", directoryFolder)
-	root := c.flags.Bool("authority", false, "print the certificate of the province's authority, for PCs to trust")
-	asJSON := c.flags.Bool("json", false, "print JSON, for programs")
-	c.run = func(ctx context.Context, std stdio, _ []string) error {
-		_, s, err := publishedSettings(ctx, c.name, *dir)
+	dir := c.Flags.String("data", "", provincecmd.DirectoryFolder)
+	root := c.Flags.Bool("authority", false, "print the certificate of the province's authority, for PCs to trust")
+	asJSON := c.Flags.Bool("json", false, "print JSON, for programs")
+	c.Run = func(ctx context.Context, std cli.Stdio, _ []string) error {
+		_, s, err := publishedSettings(ctx, c.Name, *dir)
 		switch {
 		case err != nil:
 			return err
 		case *root:
-			fmt.Fprint(std.out, s.Authority)
+			fmt.Fprint(std.Out, s.Authority)
 			_, err = authority.ParseRoot(s.Authority)
 			return err
 		case *asJSON:
-			return printJSON(std.out, s)
+			return cli.PrintJSON(std.Out, s)
 		}
-		return printSettings(std.out, s)
+		return printSettings(std.Out, s)
 	}
 	return c
 }
@@ -63,12 +67,12 @@ func settingsShowCommand() *command {
 func printSettings(w io.Writer, s common.Settings) error {
 	t := tabwriter.NewWriter(w, 0, 0, 2, ' ', 0)
 	line := func(name string, words ...string) {
-		fmt.Fprintf(t, "%s\t%s\n", name, dash(strings.Join(strings.Fields(strings.Join(words, " ")), " ")))
+		fmt.Fprintf(t, "%s\t%s\n", name, cli.Dash(strings.Join(strings.Fields(strings.Join(words, " ")), " ")))
 	}
 	line("ACME", s.ACME.URL, s.ACME.Contact)
 	if root, err := authority.ParseRoot(s.Authority); err == nil {
 		fmt.Fprintf(t, "authority\tfor %s, until %s\n\tSHA-256 %x\n\tSHA-1 %x, as Windows shows it\n",
-			root.Domain(), day(directory.DateOf(root.NotAfter)), sha256.Sum256(root.Raw), sha1.Sum(root.Raw))
+			root.Domain(), provincecmd.Day(directory.DateOf(root.NotAfter)), sha256.Sum256(root.Raw), sha1.Sum(root.Raw))
 	} else {
 		line("authority")
 	}
@@ -85,8 +89,8 @@ type settingsFlags struct {
 	rate                                    int64
 }
 
-func addSettingsFlags(c *command) *settingsFlags {
-	f, text := &settingsFlags{}, c.flags.StringVar
+func addSettingsFlags(c *cli.Command) *settingsFlags {
+	f, text := &settingsFlags{}, c.Flags.StringVar
 	text(&f.acme, "acme", "", "`URL` of an ACME authority's directory, whose terms you accept; or none, as with all")
 	text(&f.contact, "acme-contact", "", "e-mail `address` that the authority may write to")
 	text(&f.acmeRoots, "acme-roots", "", "PEM `file` that vouches for a private ACME server")
@@ -100,39 +104,39 @@ func addSettingsFlags(c *command) *settingsFlags {
 	text(&f.smsSecret, "sms-secret", "", "`file` with the gateway's token")
 	text(&f.smsNews, "sms-news", "", "`news` worth an SMS, separated by commas: "+strings.Join(notice.Words(), " "))
 	text(&f.hours, "hours", "", "`HH:MM-HH:MM` at which large parcels go, or any")
-	c.flags.Int64Var(&f.rate, "rate", -1, "`kbit/s` that each office may send, 0 for no limit (default: as before)")
+	c.Flags.Int64Var(&f.rate, "rate", -1, "`kbit/s` that each office may send, 0 for no limit (default: as before)")
 	return f
 }
 
-func settingsSetCommand() *command {
-	c := newCommand("settings set", "", "set HTTPS, mail, SMS and limits once for all offices; an office's own win",
+func settingsSetCommand() *cli.Command {
+	c := cli.New("settings set", "", "set HTTPS, mail, SMS and limits once for all offices; an office's own win",
 		`motcua settings set --data /var/lib/motcua/directory --author NAME --decision "Kế hoạch 12/KH" `+
 			"--authority motcua.example.vn")
-	dir := c.flags.String("data", "", directoryFolder)
+	dir := c.Flags.String("data", "", provincecmd.DirectoryFolder)
 	f := addSettingsFlags(c)
-	p := publishing{
-		author:   c.flags.String("author", "", "your `name`, kept with the publication; on a server alone"),
-		decision: c.flags.String("decision", "", "`decision` that it rests on"),
-		note:     new(""), from: new(""), dry: new(false),
+	p := provincecmd.Publishing{
+		Author:   c.Flags.String("author", "", "your `name`, kept with the publication; on a server alone"),
+		Decision: c.Flags.String("decision", "", "`decision` that it rests on"),
+		Note:     new(""), From: new(""), Dry: new(false),
 	}
-	c.run = func(ctx context.Context, std stdio, _ []string) error {
-		terms, err := p.terms(c)
+	c.Run = func(ctx context.Context, std cli.Stdio, _ []string) error {
+		terms, err := p.Terms(c)
 		if err != nil {
 			return err
 		}
-		tool, before, err := publishedSettings(ctx, c.name, *dir)
+		tool, before, err := publishedSettings(ctx, c.Name, *dir)
 		if err != nil {
 			return err
 		}
 		s, err := f.apply(before)
 		if err != nil {
-			return usagef("settings set: %s", strings.TrimPrefix(err.Error(), "node "))
+			return cli.Usagef("settings set: %s", strings.TrimPrefix(err.Error(), "node "))
 		}
 		if err := f.deposit(ctx, tool, &s); err != nil {
 			return err
 		}
-		if err := printSettings(std.out, s); err != nil || reflect.DeepEqual(s, before) {
-			fmt.Fprintln(std.out, "Nothing has changed.")
+		if err := printSettings(std.Out, s); err != nil || reflect.DeepEqual(s, before) {
+			fmt.Fprintln(std.Out, "Nothing has changed.")
 			return err
 		}
 		return publishSettings(ctx, std, tool, terms, s)
@@ -178,7 +182,7 @@ func readRoots(roots *string, file string) error {
 	if retype(roots, file); file == "" || file == setup.None {
 		return nil
 	}
-	b, err := fileStart(file, directory.MaxAnnex)
+	b, err := provincecmd.FileStart(file, directory.MaxAnnex)
 	*roots = strings.TrimPrefix(string(b), "\ufeff")
 	return err
 }
@@ -230,7 +234,7 @@ func (f settingsFlags) deposit(ctx context.Context, tool *admin.Client, s *commo
 }
 
 func publishSettings(
-	ctx context.Context, std stdio, tool *admin.Client, terms directory.Terms, s common.Settings,
+	ctx context.Context, std cli.Stdio, tool *admin.Client, terms directory.Terms, s common.Settings,
 ) error {
 	body, err := json.Marshal(s)
 	if err != nil {
@@ -238,11 +242,11 @@ func publishSettings(
 	}
 	annexes := []directory.Annex{{Name: common.Annex, Body: body}}
 	if tool.Remote {
-		return propose(ctx, std, tool, steward.Order{Terms: terms, Annexes: annexes}, false)
+		return provincecmd.Propose(ctx, std, tool, steward.Order{Terms: terms, Annexes: annexes}, false)
 	}
 	if err := tool.Post(ctx, "/publish", server.Publication{Terms: &terms, Annexes: annexes}, nil); err != nil {
 		return err
 	}
-	fmt.Fprintln(std.out, "Published. Each office takes it with the next edition.")
+	fmt.Fprintln(std.Out, "Published. Each office takes it with the next edition.")
 	return nil
 }

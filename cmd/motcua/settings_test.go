@@ -17,6 +17,7 @@ import (
 	"time"
 
 	"motcua/cmd/admin"
+	"motcua/cmd/internal/cli"
 	"motcua/directory"
 	"motcua/node/https/acmetest"
 )
@@ -26,7 +27,7 @@ func awaitWords(t *testing.T, want string, line ...string) {
 	t.Helper()
 	for deadline := time.Now().Add(patience); ; <-time.After(200 * time.Millisecond) {
 		var out bytes.Buffer
-		if run(t.Context(), stdio{out: &out, err: &out}, line); strings.Contains(out.String(), want) {
+		if run(t.Context(), cli.Stdio{Out: &out, Err: &out}, line); strings.Contains(out.String(), want) {
 			return
 		}
 		if time.Now().After(deadline) {

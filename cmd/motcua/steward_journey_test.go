@@ -9,6 +9,8 @@ import (
 	"regexp"
 	"strings"
 	"testing"
+
+	"motcua/cmd/internal/provincecmd"
 )
 
 const centreSlug = "trung-tam"
@@ -159,7 +161,7 @@ func (j stewardJourney) closesAnOffice(b, second *browser) {
 	b.enters("Lưu vào bản nháp", "Cơ quan", "H32.22693", "Điện thoại", "0258 000 0001")
 	b.press("Giải thể")
 	b.enters("Lưu vào bản nháp", "Cơ quan", "H32.22672", "Cơ quan tiếp quản", "H32.22693")
-	b.fill("Áp dụng từ", day(comingDay()))
+	b.fill("Áp dụng từ", provincecmd.Day(comingDay()))
 	j.proposes(b, "Nghị quyết 23/NQ-HĐND")
 	j.shot(b, "193-offices")
 	j.approves(second, "Cơ quan:", "Tài khoản cần vai trò ở nơi khác: 3", "→ 0258 000 0001")
@@ -169,11 +171,12 @@ func (j stewardJourney) addsADayOff(b, second *browser) {
 	b.press("Soạn bản nháp")
 	b.sees("chưa khác gì")
 	b.press("Hoán đổi")
-	b.enters("Lưu vào bản nháp", "Ngày nghỉ", day(comingDay()), "Ngày làm bù", day(comingDay().AddDays(1)))
+	b.enters("Lưu vào bản nháp", "Ngày nghỉ", provincecmd.Day(comingDay()), "Ngày làm bù",
+		provincecmd.Day(comingDay().AddDays(1)))
 	b.sees("phải là thứ Bảy")
-	b.enters("Lưu vào bản nháp", "Ngày làm bù", day(comingDay().AddDays(3)))
+	b.enters("Lưu vào bản nháp", "Ngày làm bù", provincecmd.Day(comingDay().AddDays(3)))
 	j.proposes(b, "Thông báo 24/TB-UBND")
-	j.approves(second, "Lịch làm việc:", day(comingDay()), "Làm bù")
+	j.approves(second, "Lịch làm việc:", provincecmd.Day(comingDay()), "Làm bù")
 	if b.open(j.url(centreSlug, "/vi/desk/province/health")); strings.Contains(b.text(), "H32.22693") {
 		j.t.Error("the calendar keeper sees the operator's screen")
 	}

@@ -4,6 +4,7 @@ import (
 	"strings"
 	"testing"
 
+	"motcua/cmd/internal/provincecmd"
 	"motcua/directory"
 )
 
@@ -12,7 +13,7 @@ func TestAProposedCalendarShowsItsHours(t *testing.T) {
 		return directory.Calendar{Sessions: []directory.Session{{From: 7 * 60, To: hour * 60}}}
 	}
 	var b strings.Builder
-	printCalendarChanges(&b, until(17), until(15))
+	provincecmd.PrintCalendarChanges(&b, until(17), until(15))
 	if b.String() != "- worked 07:00 to 17:00\n+ worked 07:00 to 15:00\n" {
 		t.Error(b.String())
 	}

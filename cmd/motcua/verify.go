@@ -10,6 +10,7 @@ import (
 	"path/filepath"
 	"slices"
 
+	"motcua/cmd/internal/cli"
 	"motcua/crypto/digest"
 	"motcua/directory"
 	"motcua/directory/edition"
@@ -18,24 +19,24 @@ import (
 	"motcua/node/text"
 )
 
-func verifyCommand() *command {
-	c := newCommand("verify", "EVIDENCE [FILE…] | SHEET | SIGNED.pdf",
+func verifyCommand() *cli.Command {
+	c := cli.New("verify", "EVIDENCE [FILE…] | SHEET | SIGNED.pdf",
 		"check the evidence of a dossier or result, a signed PDF, or a printed sheet by its QR code; needs no network",
 		"motcua verify --province 3b1f0c22-… H32.22327-261125-0001.motcua\n"+
 			"motcua verify H32.22327-261125-0001.motcua \"quyết định.pdf\""+
 			"\nmotcua verify --edition motcua.keys receipt.pdf\nmotcua verify --roots /etc/motcua/roots result.pdf")
-	province := c.flags.String("province", "",
+	province := c.Flags.String("province", "",
 		"the province's `fingerprint`, from where the province publishes it (default: the file vouches for itself)")
-	newer := c.flags.String("edition", "",
+	newer := c.Flags.String("edition", "",
 		"`file` with a later edition of the directory (motcua node edition), to know of keys revoked since"+
 			"; or the key file of a portal (/vi/verify/keys), which also lists recalled results")
-	roots := c.flags.String("roots", "", "`folder` or file with the authorities and revocation lists for a signed PDF")
-	lang := c.flags.String("lang", "vi", "`language` of what is told: vi or en")
-	asJSON := c.flags.Bool("json", false, "print JSON, for programs")
-	c.run = func(_ context.Context, std stdio, args []string) error {
+	roots := c.Flags.String("roots", "", "`folder` or file with the authorities and revocation lists for a signed PDF")
+	lang := c.Flags.String("lang", "vi", "`language` of what is told: vi or en")
+	asJSON := c.Flags.Bool("json", false, "print JSON, for programs")
+	c.Run = func(_ context.Context, std cli.Stdio, args []string) error {
 		l, ok := text.ParseLang(*lang)
 		if len(args) == 0 || !ok {
-			return usagef("verify: name the file that was downloaded from the dossier's page, " +
+			return cli.Usagef("verify: name the file that was downloaded from the dossier's page, " +
 				"and vi or en for --lang; see motcua verify --help")
 		}
 		known, err := knownFrom(l, *province, *newer)
@@ -43,7 +44,7 @@ func verifyCommand() *command {
 			return err
 		}
 		if file := signedPDF(args[0]); file != nil {
-			return signedCheck{l, *roots, known, *asJSON}.run(std.out, args, file)
+			return signedCheck{l, *roots, known, *asJSON}.run(std.Out, args, file)
 		}
 		if isSheet(args[0]) {
 			return verifySheet(std, l, known, args, *asJSON)
@@ -56,11 +57,11 @@ func verifyCommand() *command {
 			return err
 		}
 		if *asJSON {
-			if err := printJSON(std.out, v); err != nil {
+			if err := cli.PrintJSON(std.Out, v); err != nil {
 				return err
 			}
 		} else {
-			v.print(std.out)
+			v.print(std.Out)
 		}
 		return v.verdict(args[0])
 	}
@@ -72,7 +73,7 @@ func knownFrom(l text.Lang, province, newer string) (k evidence.Known, err error
 	if province != "" {
 		f, err := directory.ParseFingerprint(province)
 		if err != nil {
-			return k, usagef("verify: %s", evidence.Why(l, err))
+			return k, cli.Usagef("verify: %s", evidence.Why(l, err))
 		}
 		k.Province = &f
 	}

@@ -9,6 +9,7 @@ import (
 	"os"
 	"slices"
 
+	"motcua/cmd/internal/cli"
 	"motcua/node/evidence"
 	"motcua/node/stamp"
 	"motcua/node/text"
@@ -33,10 +34,10 @@ func isStampText(s string) bool {
 	return !errors.Is(err, stamp.ErrNone)
 }
 
-func readSheet(std stdio, arg string) ([]byte, error) {
+func readSheet(std cli.Stdio, arg string) ([]byte, error) {
 	switch {
 	case arg == "-":
-		return io.ReadAll(io.LimitReader(std.in, stamp.MaxFile+1))
+		return io.ReadAll(io.LimitReader(std.In, stamp.MaxFile+1))
 	case isStampText(arg):
 		return []byte(arg), nil
 	}
@@ -46,7 +47,7 @@ func readSheet(std stdio, arg string) ([]byte, error) {
 // sheetKeys opens what --edition names: a portal's key file, an edition, or the evidence of any dossier.
 func sheetKeys(known evidence.Known) (k stamp.Keys, err error) {
 	if len(known.Edition) == 0 {
-		return k, usagef("verify: a sheet is checked by the offices' keys; name them with --edition. " +
+		return k, cli.Usagef("verify: a sheet is checked by the offices' keys; name them with --edition. " +
 			"Every portal gives them at /vi/verify/keys, and motcua node edition writes them")
 	}
 	if e, notEvidence := evidence.Read(known.Edition); notEvidence == nil {
@@ -59,7 +60,7 @@ func sheetKeys(known evidence.Known) (k stamp.Keys, err error) {
 		return k, fmt.Errorf("verify: --edition: %w; fetch the file again", err)
 	case known.Province == nil:
 	case k.Fingerprint == nil:
-		return k, usagef("verify: a bare edition cannot be held against --province; take the file at /vi/verify/keys")
+		return k, cli.Usagef("verify: a bare edition cannot be held against --province; take the file at /vi/verify/keys")
 	case *k.Fingerprint != *known.Province:
 		return k, fmt.Errorf("verify: the keys are of the province %s, not of the one that --province names",
 			k.Fingerprint)
@@ -67,9 +68,9 @@ func sheetKeys(known evidence.Known) (k stamp.Keys, err error) {
 	return k, nil
 }
 
-func verifySheet(std stdio, l text.Lang, known evidence.Known, args []string, asJSON bool) error {
+func verifySheet(std cli.Stdio, l text.Lang, known evidence.Known, args []string, asJSON bool) error {
 	if len(args) > 1 {
-		return usagef("verify: name one sheet, the text of a QR code in quotes; evidence comes before its files")
+		return cli.Usagef("verify: name one sheet, the text of a QR code in quotes; evidence comes before its files")
 	}
 	b, err := readSheet(std, args[0])
 	if err != nil {
@@ -84,7 +85,7 @@ func verifySheet(std stdio, l text.Lang, known evidence.Known, args []string, as
 		return noKeys
 	}
 	if asJSON {
-		return cmp.Or(printJSON(std.out, struct {
+		return cmp.Or(cli.PrintJSON(std.Out, struct {
 			Good bool `json:"good"`
 			stamp.Report
 		}{r.Verdict == stamp.Genuine, r}), sheetVerdict(r.Verdict))
@@ -93,7 +94,7 @@ func verifySheet(std stdio, l text.Lang, known evidence.Known, args []string, as
 	if known.Province == nil {
 		t.Notes = append(t.Notes, l.T("stamp.unpinned"))
 	}
-	printSheet(std.out, l, t)
+	printSheet(std.Out, l, t)
 	return sheetVerdict(r.Verdict)
 }
 

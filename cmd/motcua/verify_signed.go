@@ -7,6 +7,7 @@ import (
 	"strings"
 	"time"
 
+	"motcua/cmd/internal/cli"
 	"motcua/directory"
 	"motcua/node/dossier"
 	"motcua/node/evidence"
@@ -47,11 +48,11 @@ func (c signedCheck) run(w io.Writer, args []string, file []byte) error {
 	_, isKeyFile := stamp.ReadKeyFile(c.known.Edition)
 	switch {
 	case len(args) > 1:
-		return usagef("verify: a signed PDF is checked by itself; to compare it with evidence, name the evidence first")
+		return cli.Usagef("verify: a signed PDF is checked by itself; to compare it with evidence, name the evidence first")
 	case len(roots.Problems) > 0:
-		return usagef("verify: --roots: %s", strings.Join(roots.Problems, "; "))
+		return cli.Usagef("verify: --roots: %s", strings.Join(roots.Problems, "; "))
 	case len(c.known.Edition) > 0 && !isKeyFile:
-		return usagef("verify: for a signed PDF, --edition takes the whole file from a portal's /vi/verify/keys")
+		return cli.Usagef("verify: for a signed PDF, --edition takes the whole file from a portal's /vi/verify/keys")
 	case len(file) > maxSignedPDF:
 		return fmt.Errorf("verify %s: %s", name, pades.Why(c.l, pdf.ErrTooLarge))
 	}
@@ -86,7 +87,7 @@ func (c signedCheck) print(w io.Writer, s evidence.Signed) error {
 		if s.OnlySHA1() {
 			verdict = "sha1"
 		}
-		return printJSON(w, struct {
+		return cli.PrintJSON(w, struct {
 			Good    bool   `json:"good"`
 			Verdict string `json:"verdict"`
 			evidence.Signed

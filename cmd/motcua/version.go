@@ -4,12 +4,14 @@ import (
 	"context"
 	"fmt"
 	"runtime/debug"
+
+	"motcua/cmd/internal/cli"
 )
 
-func versionCommand() *command {
-	c := newCommand("version", "", "print what this program was built from", "motcua version")
-	c.run = func(_ context.Context, std stdio, _ []string) error {
-		fmt.Fprintln(std.out, version())
+func versionCommand() *cli.Command {
+	c := cli.New("version", "", "print what this program was built from", "motcua version")
+	c.Run = func(_ context.Context, std cli.Stdio, _ []string) error {
+		fmt.Fprintln(std.Out, version())
 		return nil
 	}
 	return c

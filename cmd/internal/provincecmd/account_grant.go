@@ -1,4 +1,4 @@
-package main
+package provincecmd
 
 import (
 	"context"
@@ -9,6 +9,7 @@ import (
 	"time"
 
 	"motcua/cmd/admin"
+	"motcua/cmd/internal/cli"
 	"motcua/directory"
 	"motcua/directory/server"
 )
@@ -26,7 +27,7 @@ func grantsOf(name string, w grantWords) (out []directory.Grant, err error) {
 			Valid: directory.Period{From: directory.Date(w.from), To: directory.Date(w.to)},
 		}
 		if err := g.Validate(); err != nil {
-			return nil, usagef("%s: %v; roles are %s", name, err, roleNames)
+			return nil, cli.Usagef("%s: %v; roles are %s", name, err, roleNames)
 		}
 		out = append(out, g)
 	}
@@ -43,23 +44,23 @@ func words(s string) (out []string) {
 	return out
 }
 
-func limitFlags(c *command) (fields, steps *string) {
-	return c.flags.String("fields", "", "`ids` of the fields of work it is limited to, separated by commas; none: all"),
-		c.flags.String("steps", "", "`steps` it is limited to: accept, check, decide, return, or PROCEDURE/STEP; none: all")
+func limitFlags(c *cli.Command) (fields, steps *string) {
+	return c.Flags.String("fields", "", "`ids` of the fields of work it is limited to, separated by commas; none: all"),
+		c.Flags.String("steps", "", "`steps` it is limited to: accept, check, decide, return, or PROCEDURE/STEP; none: all")
 }
 
 // grantFlags are the flags that name a grant.
-func grantFlags(c *command) func() grantWords {
-	office := c.flags.String("office", "", "`code` of the office")
-	role := c.flags.String("role", "", "`role`: "+roleNames)
+func grantFlags(c *cli.Command) func() grantWords {
+	office := c.Flags.String("office", "", "`code` of the office")
+	role := c.Flags.String("role", "", "`role`: "+roleNames)
 	fields, steps := limitFlags(c)
-	from, to := c.flags.String("from", "", "first `day`, yyyy-mm-dd"), c.flags.String("to", "", "last `day`, yyyy-mm-dd")
+	from, to := c.Flags.String("from", "", "first `day`, yyyy-mm-dd"), c.Flags.String("to", "", "last `day`, yyyy-mm-dd")
 	return func() grantWords { return grantWords{*office, *role, *fields, *steps, *from, *to} }
 }
 
-func givenFlags(c *command) map[string]bool {
+func givenFlags(c *cli.Command) map[string]bool {
 	given := map[string]bool{}
-	c.flags.Visit(func(f *flag.Flag) { given[f.Name] = true })
+	c.Flags.Visit(func(f *flag.Flag) { given[f.Name] = true })
 	return given
 }
 
@@ -86,16 +87,16 @@ func grantsText(all []directory.Grant) (out []string) {
 	return out
 }
 
-func accountGrantCommand() *command {
+func accountGrantCommand() *cli.Command {
 	var read func() grantWords
 	var reason *string
-	c := accountTool("account grant", "WHO", "give a role in an office, for all its work or for some fields and steps",
+	c := AccountTool("account grant", "WHO", "give a role in an office, for all its work or for some fields and steps",
 		"motcua account grant --data /var/lib/motcua/directory --office H32.22693 --role signatory --fields land "+
 			"--steps decide nam.dienan", 1,
-		func(ctx context.Context, std stdio, tool *admin.Client, args []string) error {
+		func(ctx context.Context, std cli.Stdio, tool *admin.Client, args []string) error {
 			grants, err := grantsOf("account grant", read())
 			if err != nil || len(grants) == 0 {
-				return firstError(err, func() error { return usagef("account grant: give --office and --role") })
+				return FirstError(err, func() error { return cli.Usagef("account grant: give --office and --role") })
 			}
 			a, err := getAccount(ctx, tool, args[0])
 			if err != nil {
@@ -106,7 +107,7 @@ func accountGrantCommand() *command {
 			}
 			return changeGrants(ctx, std, tool, server.GrantsRequest{Who: args[0], Add: grants, Reason: *reason})
 		})
-	read, reason = grantFlags(c), c.flags.String("reason", "", "`decision` or reason, for the history")
+	read, reason = grantFlags(c), c.Flags.String("reason", "", "`decision` or reason, for the history")
 	return c
 }
 
@@ -125,23 +126,23 @@ func limitsNothing(a directory.Account, grants []directory.Grant) error {
 	return nil
 }
 
-func changeGrants(ctx context.Context, std stdio, tool *admin.Client, q server.GrantsRequest) error {
+func changeGrants(ctx context.Context, std cli.Stdio, tool *admin.Client, q server.GrantsRequest) error {
 	var a directory.Account
 	if err := tool.Post(ctx, "/account/grants", q, &a); err != nil {
 		return err
 	}
-	return printAccounts(std.out, []directory.Account{a})
+	return printAccounts(std.Out, []directory.Account{a})
 }
 
-func accountUngrantCommand() *command {
+func accountUngrantCommand() *cli.Command {
 	var read func() grantWords
 	var reason *string
-	c := accountTool("account ungrant", "WHO", "take roles in an office away: all that the flags fit",
+	c := AccountTool("account ungrant", "WHO", "take roles in an office away: all that the flags fit",
 		"motcua account ungrant --data /var/lib/motcua/directory --office H32.22693 --role signatory nam.dienan", 1,
-		func(ctx context.Context, std stdio, tool *admin.Client, args []string) error {
+		func(ctx context.Context, std cli.Stdio, tool *admin.Client, args []string) error {
 			w := read()
 			if w.office == "" {
-				return usagef("account ungrant: give --office")
+				return cli.Usagef("account ungrant: give --office")
 			}
 			a, err := getAccount(ctx, tool, args[0])
 			if err != nil {
@@ -158,7 +159,7 @@ func accountUngrantCommand() *command {
 			}
 			return changeGrants(ctx, std, tool, q)
 		})
-	read, reason = grantFlags(c), c.flags.String("reason", "", "`decision` or reason, for the history")
+	read, reason = grantFlags(c), c.Flags.String("reason", "", "`decision` or reason, for the history")
 	return c
 }
 
@@ -171,18 +172,18 @@ func (w grantWords) fit(g directory.Grant) bool {
 		fits(w.to, string(g.Valid.To))
 }
 
-func accountDelegateCommand() *command {
+func accountDelegateCommand() *cli.Command {
 	var read func() grantWords
 	var decision *string
-	c := accountTool("account delegate", "FROM TO",
+	c := AccountTool("account delegate", "FROM TO",
 		"let somebody act for another of the same office, within a role of the other's own, for some days",
 		"motcua account delegate --data /var/lib/motcua/directory --office H32.22693 --role signatory --from "+
 			"2026-12-01 --to 2026-12-14 --decision \"QĐ 12/QĐ-UBND\" nam.dienan lan.dienan", 2,
-		func(ctx context.Context, std stdio, tool *admin.Client, args []string) error {
+		func(ctx context.Context, std cli.Stdio, tool *admin.Client, args []string) error {
 			grants, err := grantsOf("account delegate", read())
 			if err != nil || len(grants) != 1 || *decision == "" {
-				return firstError(err, func() error {
-					return usagef("account delegate: give --office, one --role, --from, --to and --decision")
+				return FirstError(err, func() error {
+					return cli.Usagef("account delegate: give --office, one --role, --from, --to and --decision")
 				})
 			}
 			var a directory.Account
@@ -190,28 +191,28 @@ func accountDelegateCommand() *command {
 			if err := tool.Post(ctx, "/account/delegate", q, &a); err != nil {
 				return err
 			}
-			return printAccount(std.out, a, loginsOf(ctx, tool))
+			return printAccount(std.Out, a, loginsOf(ctx, tool))
 		})
-	read, decision = grantFlags(c), c.flags.String("decision", "", "`number` of the decision, or the reason")
+	read, decision = grantFlags(c), c.Flags.String("decision", "", "`number` of the decision, or the reason")
 	return c
 }
 
-func accountUndelegateCommand() *command {
+func accountUndelegateCommand() *cli.Command {
 	var reason *string
-	c := accountTool("account undelegate", "FROM DELEGATION",
+	c := AccountTool("account undelegate", "FROM DELEGATION",
 		"end a delegation before its time; motcua account show has its id",
 		"motcua account undelegate --data /var/lib/motcua/directory --reason \"đã đi làm lại\" nam.dienan 6f1c0a", 2,
-		func(ctx context.Context, std stdio, tool *admin.Client, args []string) error {
+		func(ctx context.Context, std cli.Stdio, tool *admin.Client, args []string) error {
 			if *reason == "" {
-				return usagef("account undelegate: give --reason")
+				return cli.Usagef("account undelegate: give --reason")
 			}
 			var a directory.Account
 			if err := tool.Post(ctx, "/account/delegate",
 				server.DelegateRequest{From: args[0], ID: args[1], End: *reason}, &a); err != nil {
 				return err
 			}
-			return printAccount(std.out, a, loginsOf(ctx, tool))
+			return printAccount(std.Out, a, loginsOf(ctx, tool))
 		})
-	reason = c.flags.String("reason", "", "`why`")
+	reason = c.Flags.String("reason", "", "`why`")
 	return c
 }

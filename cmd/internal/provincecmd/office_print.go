@@ -1,4 +1,4 @@
-package main
+package provincecmd
 
 import (
 	"context"
@@ -10,6 +10,7 @@ import (
 	"text/tabwriter"
 	"time"
 
+	"motcua/cmd/internal/cli"
 	"motcua/directory"
 	"motcua/directory/fold"
 	"motcua/directory/server"
@@ -56,19 +57,19 @@ func officeWords(before, after directory.Office, on directory.Date) (out []strin
 	yesterday := on.AddDays(-1)
 	switch {
 	case before.Code == "" || before.Valid.Empty():
-		say("opens on %s as %q, level %s, under %s", day(on), name(after, on), after.Level, dash(string(after.Parent)))
+		say("opens on %s as %q, level %s, under %s", Day(on), name(after, on), after.Level, cli.Dash(string(after.Parent)))
 		return out
 	case !after.Valid.Contains(on) && after.Valid.To == yesterday:
-		say("%q closes with %s; taken over by %s", name(after, yesterday), day(yesterday), codes(after.Successors))
+		say("%q closes with %s; taken over by %s", name(after, yesterday), Day(yesterday), codes(after.Successors))
 		return out
 	case before.Valid.To != after.Valid.To:
-		say("%q goes on; it does not close with %s", name(after, yesterday), day(before.Valid.To))
+		say("%q goes on; it does not close with %s", name(after, yesterday), Day(before.Valid.To))
 	}
 	if was, is := name(before, on), name(after, on); was != is {
-		say("%q is named %q from %s on", was, is, day(on))
+		say("%q is named %q from %s on", was, is, Day(on))
 	}
 	if was, is := before.ParentOn(on), after.ParentOn(on); was != is {
-		say("is under %s instead of %s from %s on", dash(string(is)), dash(string(was)), day(on))
+		say("is under %s instead of %s from %s on", cli.Dash(string(is)), cli.Dash(string(was)), Day(on))
 	}
 	if n := len(after.Acts); n > 0 && after.Acts[n-1].Kind == directory.ActAbsorb {
 		say("takes over from %s", codes(after.Acts[n-1].Others))
@@ -76,7 +77,7 @@ func officeWords(before, after directory.Office, on directory.Date) (out []strin
 	return out
 }
 
-func day(d directory.Date) string {
+func Day(d directory.Date) string {
 	if d == "" {
 		return "-"
 	}
@@ -90,11 +91,11 @@ func period(p directory.Period) string {
 	case p.From == "" && p.To == "":
 		return "always"
 	case p.To == "":
-		return "from " + day(p.From)
+		return "from " + Day(p.From)
 	case p.From == "":
-		return "until " + day(p.To)
+		return "until " + Day(p.To)
 	}
-	return day(p.From) + " to " + day(p.To)
+	return Day(p.From) + " to " + Day(p.To)
 }
 
 func codes(list []directory.OfficeCode) string {
@@ -102,12 +103,12 @@ func codes(list []directory.OfficeCode) string {
 	for i, c := range list {
 		words[i] = string(c)
 	}
-	return dash(strings.Join(words, ", "))
+	return cli.Dash(strings.Join(words, ", "))
 }
 
 func printOfficeEffects(w io.Writer, p state.OfficePreview) {
 	if p.Past {
-		fmt.Fprintf(w, "! %s has come already: what was done since was done under the old order\n", day(p.On))
+		fmt.Fprintf(w, "! %s has come already: what was done since was done under the old order\n", Day(p.On))
 	}
 	for _, n := range p.Named {
 		what := "the office " + string(n.Office)
@@ -129,7 +130,7 @@ func printOfficeEffects(w io.Writer, p state.OfficePreview) {
 		}
 		if r.Moved > 0 {
 			fmt.Fprintf(w, "  %s: done elsewhere for %d offices; for %s, at %s instead of %s\n", where, r.Moved,
-				r.Example, dash(string(r.Will)), dash(string(r.Was)))
+				r.Example, cli.Dash(string(r.Will)), cli.Dash(string(r.Was)))
 		}
 	}
 	for _, o := range slices.Sorted(maps.Keys(p.Staff)) {
@@ -168,38 +169,38 @@ func printOfficeDossiers(w io.Writer, open []state.OpenTracks) {
 	}
 }
 
-func officeListCommand() *command {
-	c := newCommand("office list", "", "list the offices of a day",
+func officeListCommand() *cli.Command {
+	c := cli.New("office list", "", "list the offices of a day",
 		"motcua office list --data /var/lib/motcua/directory --on 01/07/2025 --level commune")
-	dir, on := c.flags.String("data", "", directoryFolder), c.flags.String("on", "", "`day`; today, unless given")
-	level, all := c.flags.String("level", "", "of this `level` alone, by its id or name"),
-		c.flags.Bool("all", false, "those too that are not there on the day")
-	asJSON := c.flags.Bool("json", false, "print JSON, for programs")
-	c.run = func(ctx context.Context, std stdio, _ []string) error {
-		on, err := onOrToday(c.name, *on)
+	dir, on := c.Flags.String("data", "", DirectoryFolder), c.Flags.String("on", "", "`day`; today, unless given")
+	level, all := c.Flags.String("level", "", "of this `level` alone, by its id or name"),
+		c.Flags.Bool("all", false, "those too that are not there on the day")
+	asJSON := c.Flags.Bool("json", false, "print JSON, for programs")
+	c.Run = func(ctx context.Context, std cli.Stdio, _ []string) error {
+		on, err := onOrToday(c.Name, *on)
 		if err != nil {
 			return err
 		}
-		chart, err := readChart(ctx, c.name, *dir)
+		chart, err := readChart(ctx, c.Name, *dir)
 		if err != nil {
 			return err
 		}
-		if *level, err = levelNamed(chart.Levels, *level); err != nil {
+		if *level, err = LevelNamed(chart.Levels, *level); err != nil {
 			return err
 		}
 		chart.Offices = slices.DeleteFunc(chart.Offices, func(o directory.Office) bool {
 			return !*all && !o.Valid.Contains(on) || *level != "" && string(o.Level) != *level
 		})
 		if *asJSON {
-			return printJSON(std.out, chart.Offices)
+			return cli.PrintJSON(std.Out, chart.Offices)
 		}
-		t := tabwriter.NewWriter(std.out, 0, 0, 2, ' ', 0)
+		t := tabwriter.NewWriter(std.Out, 0, 0, 2, ' ', 0)
 		for _, o := range chart.Offices {
 			node := ""
 			if slices.Contains(chart.Nodes, o.Code) {
 				node = "node"
 			}
-			fmt.Fprintf(t, "%s\t%s\t%s\t%s\t%s\t%s\n", o.Code, o.NameOn(on).VI, o.Level, dash(string(o.ParentOn(on))),
+			fmt.Fprintf(t, "%s\t%s\t%s\t%s\t%s\t%s\n", o.Code, o.NameOn(on).VI, o.Level, cli.Dash(string(o.ParentOn(on))),
 				period(o.Valid), node)
 		}
 		return t.Flush()
@@ -207,8 +208,8 @@ func officeListCommand() *command {
 	return c
 }
 
-// levelNamed finds the id of a level by what a person calls it: commune, "Cấp xã" or "xã".
-func levelNamed(all []directory.Level, said string) (id string, err error) {
+// LevelNamed finds the id of a level by what a person calls it: commune, "Cấp xã" or "xã".
+func LevelNamed(all []directory.Level, said string) (id string, err error) {
 	if said == "" {
 		return "", nil
 	}
@@ -228,29 +229,29 @@ func onOrToday(name, on string) (directory.Date, error) {
 	}
 	d, err := dateOf(on)
 	if err != nil {
-		return "", usagef("%s: --on: %v", name, err)
+		return "", cli.Usagef("%s: --on: %v", name, err)
 	}
 	return d, nil
 }
 
 func readChart(ctx context.Context, name, dir string) (c server.Chart, err error) {
-	tool, err := directoryTool(name, dir)
+	tool, err := DirectoryTool(name, dir)
 	if err == nil {
 		err = tool.Get(ctx, "/offices", &c)
 	}
 	return c, err
 }
 
-func officeShowCommand() *command {
-	c := newCommand("office show", "CODE",
+func officeShowCommand() *cli.Command {
+	c := cli.New("office show", "CODE",
 		"show an office with its history: names, offices above, decisions, successors",
 		"motcua office show --data /var/lib/motcua/directory H32.22333")
-	dir, asJSON := c.flags.String("data", "", directoryFolder), c.flags.Bool("json", false, "print JSON, for programs")
-	c.run = func(ctx context.Context, std stdio, args []string) error {
+	dir, asJSON := c.Flags.String("data", "", DirectoryFolder), c.Flags.Bool("json", false, "print JSON, for programs")
+	c.Run = func(ctx context.Context, std cli.Stdio, args []string) error {
 		if len(args) != 1 {
-			return usagef("office show: name one office by its code, as in: %s", c.example)
+			return cli.Usagef("office show: name one office by its code, as in: %s", c.Example)
 		}
-		chart, err := readChart(ctx, c.name, *dir)
+		chart, err := readChart(ctx, c.Name, *dir)
 		if err != nil {
 			return err
 		}
@@ -259,9 +260,9 @@ func officeShowCommand() *command {
 			return fmt.Errorf("office show: there is no office %s; motcua office list --all names them", args[0])
 		}
 		if *asJSON {
-			return printJSON(std.out, chart.Offices[i])
+			return cli.PrintJSON(std.Out, chart.Offices[i])
 		}
-		printOffice(std.out, chart, chart.Offices[i])
+		printOffice(std.Out, chart, chart.Offices[i])
 		return nil
 	}
 	return c
@@ -269,16 +270,16 @@ func officeShowCommand() *command {
 
 func printOffice(w io.Writer, chart server.Chart, o directory.Office) {
 	t := tabwriter.NewWriter(w, 0, 0, 2, ' ', 0)
-	fmt.Fprintf(t, "office\t%s\nlevel\t%s\nunit\t%s\nthere\t%s\n", o.Code, o.Level, dash(o.Unit), period(o.Valid))
-	fmt.Fprintf(t, "phone\t%s\naddress\t%s\n", dash(o.Phone), dash(o.Address.VI))
+	fmt.Fprintf(t, "office\t%s\nlevel\t%s\nunit\t%s\nthere\t%s\n", o.Code, o.Level, cli.Dash(o.Unit), period(o.Valid))
+	fmt.Fprintf(t, "phone\t%s\naddress\t%s\n", cli.Dash(o.Phone), cli.Dash(o.Address.VI))
 	for _, n := range o.Names {
 		fmt.Fprintf(t, "name\t%s\t%s\n", n.Text.VI, period(n.Valid))
 	}
 	if len(o.Parents) == 0 {
-		fmt.Fprintf(t, "under\t%s\n", dash(string(o.Parent)))
+		fmt.Fprintf(t, "under\t%s\n", cli.Dash(string(o.Parent)))
 	}
 	for _, u := range o.Parents {
-		fmt.Fprintf(t, "under\t%s\t%s\n", dash(string(u.Parent)), period(u.Valid))
+		fmt.Fprintf(t, "under\t%s\t%s\n", cli.Dash(string(u.Parent)), period(u.Valid))
 	}
 	if len(o.Successors) > 0 {
 		fmt.Fprintf(t, "taken over by\t%s\n", codes(o.Successors))
@@ -289,25 +290,25 @@ func printOffice(w io.Writer, chart server.Chart, o directory.Office) {
 		}
 	}
 	for _, a := range o.Acts {
-		fmt.Fprintf(t, "decision\t%s\t%s from %s %s\n", a.Decision, a.Kind, day(a.On),
+		fmt.Fprintf(t, "decision\t%s\t%s from %s %s\n", a.Decision, a.Kind, Day(a.On),
 			strings.TrimPrefix(codes(a.Others), "-"))
 	}
 	t.Flush()
 }
 
-func levelListCommand() *command {
-	c := newCommand("office level list", "", "list the levels of administration, nearest to the citizen first",
+func levelListCommand() *cli.Command {
+	c := cli.New("office level list", "", "list the levels of administration, nearest to the citizen first",
 		"motcua office level list --data /var/lib/motcua/directory")
-	dir, asJSON := c.flags.String("data", "", directoryFolder), c.flags.Bool("json", false, "print JSON, for programs")
-	c.run = func(ctx context.Context, std stdio, _ []string) error {
-		chart, err := readChart(ctx, c.name, *dir)
+	dir, asJSON := c.Flags.String("data", "", DirectoryFolder), c.Flags.Bool("json", false, "print JSON, for programs")
+	c.Run = func(ctx context.Context, std cli.Stdio, _ []string) error {
+		chart, err := readChart(ctx, c.Name, *dir)
 		if err != nil {
 			return err
 		}
 		if *asJSON {
-			return printJSON(std.out, chart.Levels)
+			return cli.PrintJSON(std.Out, chart.Levels)
 		}
-		t := tabwriter.NewWriter(std.out, 0, 0, 2, ' ', 0)
+		t := tabwriter.NewWriter(std.Out, 0, 0, 2, ' ', 0)
 		for _, l := range chart.Levels {
 			fmt.Fprintf(t, "%s\t%s\trank %d\t%s\n", l.ID, l.Name.VI, l.Rank, period(l.Valid))
 		}

@@ -1,8 +1,9 @@
-package main
+package provincecmd
 
 import (
 	"strings"
 
+	"motcua/cmd/internal/cli"
 	"motcua/directory"
 	changes "motcua/directory/command"
 )
@@ -10,8 +11,8 @@ import (
 // planner turns the codes of a command line into what a decision changes.
 type planner func(codes []directory.OfficeCode) (changes.ChangeOffices, error)
 
-func officeChangeCommands() []*command {
-	return append([]*command{
+func OfficeChangeCommands() []*cli.Command {
+	return append([]*cli.Command{
 		officeOpenCommand(), officeRenameCommand(), officeMoveCommand(), officeCloseCommand(), officeMergeCommand(),
 		officeSplitCommand(),
 		officeContactCommand(),
@@ -19,15 +20,15 @@ func officeChangeCommands() []*command {
 	}, reviseCommands()...)
 }
 
-func officeRenameCommand() *command {
+func officeRenameCommand() *cli.Command {
 	return changeCommand("office rename", "CODE", "give an office another name from a day on; the old one still finds it",
 		"motcua office rename --data /var/lib/motcua/directory --on 01/07/2025 --decision \"NQ 1667/NQ-UBTVQH15\" "+
 			"--name \"Ủy ban nhân dân phường Bắc Nha Trang\" --place \"phường Bắc Nha Trang\" H32.22333",
-		func(c *command) planner {
+		func(c *cli.Command) planner {
 			n := nameFlags(c)
 			return func(codes []directory.OfficeCode) (q changes.ChangeOffices, err error) {
 				if len(codes) != 1 || *n.name == "" {
-					return q, usagef("office rename: give --name and one code, as in: %s", c.example)
+					return q, cli.Usagef("office rename: give --name and one code, as in: %s", c.Example)
 				}
 				q.Offices = []changes.OfficeChange{n.rename(codes[0])}
 				return q, nil
@@ -39,15 +40,15 @@ func (n names) rename(code directory.OfficeCode) changes.OfficeChange {
 	return changes.OfficeChange{Kind: directory.ActRename, Office: code, Name: n.text(), Place: n.where()}
 }
 
-func officeMoveCommand() *command {
+func officeMoveCommand() *cli.Command {
 	return changeCommand("office move", "CODE…", "put offices under another from a day on",
 		"motcua office move --data /var/lib/motcua/directory --on 01/07/2025 --decision \"NQ 1667/NQ-UBTVQH15\" "+
 			"--parent H32 H32.22333",
-		func(c *command) planner {
-			parent := c.flags.String("parent", "", "`code` of the office above them")
+		func(c *cli.Command) planner {
+			parent := c.Flags.String("parent", "", "`code` of the office above them")
 			return func(codes []directory.OfficeCode) (q changes.ChangeOffices, err error) {
 				if *parent == "" {
-					return q, usagef("office move: give --parent, as in: %s", c.example)
+					return q, cli.Usagef("office move: give --parent, as in: %s", c.Example)
 				}
 				for _, code := range codes {
 					q.Offices = append(q.Offices, changes.OfficeChange{
@@ -71,12 +72,12 @@ func closes(code directory.OfficeCode, successors []directory.OfficeCode) change
 	return changes.OfficeChange{Kind: directory.ActClose, Office: code, Others: successors}
 }
 
-func officeCloseCommand() *command {
+func officeCloseCommand() *cli.Command {
 	return changeCommand("office close", "CODE…", "close offices from a day on, and say who takes them over",
 		"motcua office close --data /var/lib/motcua/directory --on 01/07/2025 --decision \"NQ 203/2025/QH15\" "+
 			"--successor H32 H32.568 H32.569",
-		func(c *command) planner {
-			successors := c.flags.String("successor", "", "`codes` of those who take over, separated by commas")
+		func(c *cli.Command) planner {
+			successors := c.Flags.String("successor", "", "`codes` of those who take over, separated by commas")
 			return func(codes []directory.OfficeCode) (q changes.ChangeOffices, err error) {
 				for _, code := range codes {
 					q.Offices = append(q.Offices, closes(code, listed(*successors)))
@@ -86,20 +87,20 @@ func officeCloseCommand() *command {
 		})
 }
 
-func officeMergeCommand() *command {
+func officeMergeCommand() *cli.Command {
 	return changeCommand("office merge", "CODE…",
 		"merge offices into one that is there, which may take another name and place",
 		"motcua office merge --data /var/lib/motcua/directory --on 01/07/2025 --decision \"NQ 1667/NQ-UBTVQH15\" "+
 			"--into H32.22333 --name \"Ủy ban nhân dân phường Bắc Nha Trang\" --place \"phường Bắc Nha Trang\" "+
 			"--parent H32 H32.22327 H32.22330",
-		func(c *command) planner {
+		func(c *cli.Command) planner {
 			n := nameFlags(c)
-			into, parent := c.flags.String("into", "", "`code` of the office that takes over"),
-				c.flags.String("parent", "", "`code` of the office above it, if that changes")
+			into, parent := c.Flags.String("into", "", "`code` of the office that takes over"),
+				c.Flags.String("parent", "", "`code` of the office above it, if that changes")
 			return func(codes []directory.OfficeCode) (q changes.ChangeOffices, err error) {
 				target := directory.OfficeCode(*into)
 				if target == "" {
-					return q, usagef("office merge: give --into, as in: %s", c.example)
+					return q, cli.Usagef("office merge: give --into, as in: %s", c.Example)
 				}
 				if *n.name != "" {
 					q.Offices = append(q.Offices, n.rename(target))
@@ -117,32 +118,32 @@ func officeMergeCommand() *command {
 		})
 }
 
-func officeSplitCommand() *command {
+func officeSplitCommand() *cli.Command {
 	return changeCommand("office split", "CODE", "divide an office between others that are there from the day on",
 		"motcua office split --data /var/lib/motcua/directory --on 01/07/2025 --decision \"NQ 1667/NQ-UBTVQH15\" "+
 			"--into H32.22432,H32.22453 H32.22435",
-		func(c *command) planner {
-			into := c.flags.String("into", "", "`codes` of the offices that take over, separated by commas")
+		func(c *cli.Command) planner {
+			into := c.Flags.String("into", "", "`codes` of the offices that take over, separated by commas")
 			return func(codes []directory.OfficeCode) (q changes.ChangeOffices, err error) {
 				if to := listed(*into); len(codes) == 1 && len(to) > 1 {
 					q.Offices = []changes.OfficeChange{closes(codes[0], to)}
 					return q, nil
 				}
-				return q, usagef("office split: give --into with two codes or more, and one code, as in: %s", c.example)
+				return q, cli.Usagef("office split: give --into with two codes or more, and one code, as in: %s", c.Example)
 			}
 		})
 }
 
-func levelAddCommand() *command {
+func levelAddCommand() *cli.Command {
 	return changeCommand("office level add", "ID", "add a level of administration from a day on",
 		"motcua office level add --data /var/lib/motcua/directory --on 01/07/2025 --decision \"Luật 72/2025/QH15\" "+
 			"--name \"Đặc khu\" --rank 1 special",
-		func(c *command) planner {
+		func(c *cli.Command) planner {
 			n := nameFlags(c)
-			rank := c.flags.Uint("rank", 0, "its `rank`: 1 is nearest to the citizen")
+			rank := c.Flags.Uint("rank", 0, "its `rank`: 1 is nearest to the citizen")
 			return func(ids []directory.OfficeCode) (q changes.ChangeOffices, err error) {
 				if len(ids) != 1 || *n.name == "" || *rank == 0 || *rank > 255 {
-					return q, usagef("office level add: give --name, --rank from 1 to 255 and one id, as in: %s", c.example)
+					return q, cli.Usagef("office level add: give --name, --rank from 1 to 255 and one id, as in: %s", c.Example)
 				}
 				l := directory.Level{ID: directory.LevelID(ids[0]), Name: n.text(), Rank: uint8(*rank)}
 				q.Levels = []changes.LevelChange{{Kind: directory.ActOpen, Level: l}}
@@ -151,11 +152,11 @@ func levelAddCommand() *command {
 		})
 }
 
-func levelCloseCommand() *command {
+func levelCloseCommand() *cli.Command {
 	return changeCommand("office level close", "ID", "close a level of administration that no office has any more",
 		"motcua office level close --data /var/lib/motcua/directory --on 01/07/2025 --decision \"NQ 203/2025/QH15\" "+
 			"district",
-		func(*command) planner {
+		func(*cli.Command) planner {
 			return func(ids []directory.OfficeCode) (q changes.ChangeOffices, err error) {
 				for _, id := range ids {
 					q.Levels = append(q.Levels, changes.LevelChange{

@@ -1,4 +1,4 @@
-package main
+package provincecmd
 
 import (
 	"cmp"
@@ -13,6 +13,7 @@ import (
 	"time"
 
 	"motcua/cmd/admin"
+	"motcua/cmd/internal/cli"
 	"motcua/directory"
 	changes "motcua/directory/command"
 	"motcua/directory/input"
@@ -22,9 +23,9 @@ import (
 	"motcua/node/text"
 )
 
-func reformCommands() []*command {
+func ReformCommands() []*cli.Command {
 	const decided = `--on 01/07/2027 --decision "CV 12/UBND"`
-	return []*command{
+	return []*cli.Command{
 		reformExportCommand(),
 		reformLookCommand("check", "find the faults of a workbook, and what nobody would inherit"),
 		reformLookCommand("preview", "show all that a workbook would do to offices, dossiers, staff and procedures"),
@@ -40,8 +41,8 @@ func reformCommands() []*command {
 
 // reformTool is a command about reforms while it runs.
 type reformTool struct {
-	editor
-	std                 stdio
+	Editor
+	std                 cli.Stdio
 	decision            string
 	dryRun, anyway, yes bool
 	brief               bool // the figures and the gaps alone
@@ -52,56 +53,56 @@ func newReformTool(
 ) *reformTool {
 	r := new(reformTool)
 	example = strings.TrimSpace("motcua reform " + name + " --data /var/lib/motcua/directory " + example)
-	r.c = accountTool("reform "+name, args, short, example, len(strings.Fields(args)),
-		func(ctx context.Context, std stdio, tool *admin.Client, args []string) error {
-			r.std, r.tool = std, tool
-			return firstError(r.check(), func() error { return run(ctx, r, args) })
+	r.C = AccountTool("reform "+name, args, short, example, len(strings.Fields(args)),
+		func(ctx context.Context, std cli.Stdio, tool *admin.Client, args []string) error {
+			r.std, r.Tool = std, tool
+			return FirstError(r.Check(), func() error { return run(ctx, r, args) })
 		})
-	r.lang = r.c.flags.String("lang", "vi", "`language` of what is told: vi or en")
-	r.json = r.c.flags.Bool("json", false, "print JSON, for programs")
+	r.Lang = r.C.Flags.String("lang", "vi", "`language` of what is told: vi or en")
+	r.Json = r.C.Flags.Bool("json", false, "print JSON, for programs")
 	return r
 }
 
-func (r *reformTool) words() text.Lang { return text.Lang(*r.lang) }
+func (r *reformTool) words() text.Lang { return text.Lang(*r.Lang) }
 
 // changing adds the flags of a command that changes something.
-func (r *reformTool) changing() *command {
+func (r *reformTool) changing() *cli.Command {
 	r.brief = true
-	r.c.flags.StringVar(&r.decision, "decision", "", "the `decision` that it follows")
-	r.c.flags.BoolVar(&r.dryRun, "dry-run", false, "say all that it would do, and do nothing")
-	r.c.flags.BoolVar(&r.anyway, "anyway", false, "do it although something is marked with !")
-	r.c.flags.BoolVar(&r.yes, "yes", false, "do not ask to confirm")
-	return r.c
+	r.C.Flags.StringVar(&r.decision, "decision", "", "the `decision` that it follows")
+	r.C.Flags.BoolVar(&r.dryRun, "dry-run", false, "say all that it would do, and do nothing")
+	r.C.Flags.BoolVar(&r.anyway, "anyway", false, "do it although something is marked with !")
+	r.C.Flags.BoolVar(&r.yes, "yes", false, "do not ask to confirm")
+	return r.C
 }
 
-func reformExportCommand() *command {
+func reformExportCommand() *cli.Command {
 	var on *string
 	var example *bool
 	r := newReformTool("export", "FILE", "write a workbook: to fill in, or with a plan", "sap-xep.xlsx",
 		func(ctx context.Context, r *reformTool, args []string) error {
 			day, err := dateOf(*on)
 			if err != nil && (*on != "" || *example) {
-				return usagef("reform export: --on: %v", err)
+				return cli.Usagef("reform export: --on: %v", err)
 			}
 			if !strings.EqualFold(filepath.Ext(args[0]), ".xlsx") {
-				return usagef("reform export: the name of the file must end in .xlsx")
+				return cli.Usagef("reform export: the name of the file must end in .xlsx")
 			}
-			b, err := centre.ReformWorkbook(ctx, r.tool, r.words(), directory.DateOf(time.Now()), day, *example)
+			b, err := centre.ReformWorkbook(ctx, r.Tool, r.words(), directory.DateOf(time.Now()), day, *example)
 			if err == nil {
-				err = writeNew(args[0], b)
+				err = cli.WriteNew(args[0], b)
 			}
-			if err != nil || *r.json {
-				return firstError(err, func() error { return printJSON(r.std.out, map[string]string{"file": args[0]}) })
+			if err != nil || *r.Json {
+				return FirstError(err, func() error { return cli.PrintJSON(r.std.Out, map[string]string{"file": args[0]}) })
 			}
-			fmt.Fprintf(r.std.out, "%s\n\n%s\n", args[0], strings.Join(centre.ReformGuide(r.words()), "\n"))
+			fmt.Fprintf(r.std.Out, "%s\n\n%s\n", args[0], strings.Join(centre.ReformGuide(r.words()), "\n"))
 			return nil
 		})
-	on = r.c.flags.String("on", "", "the `day` of the published plan, or of the example")
-	example = r.c.flags.Bool("example", false, "fill it with Khánh Hòa's reform of 1 July 2025")
-	return r.c
+	on = r.C.Flags.String("on", "", "the `day` of the published plan, or of the example")
+	example = r.C.Flags.Bool("example", false, "fill it with Khánh Hòa's reform of 1 July 2025")
+	return r.C
 }
 
-func reformLookCommand(name, short string) *command {
+func reformLookCommand(name, short string) *cli.Command {
 	return newReformTool(name, "FILE", short, "sap-xep.xlsx",
 		func(ctx context.Context, r *reformTool, a []string) error {
 			c, err := r.readPlans(ctx, a[0])
@@ -110,11 +111,11 @@ func reformLookCommand(name, short string) *command {
 			}
 			r.brief, c.Decision = name == "check", cmp.Or(c.Decision, "…")
 			review, err := r.preview(ctx, *c)
-			return firstError(err, func() error { return r.answer(review, false) })
-		}).c
+			return FirstError(err, func() error { return r.answer(review, false) })
+		}).C
 }
 
-func reformFileCommand(act reform.Act, short, flags string) *command {
+func reformFileCommand(act reform.Act, short, flags string) *cli.Command {
 	run := func(ctx context.Context, r *reformTool, args []string) error {
 		c, err := r.readPlans(ctx, args[0])
 		if err != nil {
@@ -132,7 +133,7 @@ func reformFileCommand(act reform.Act, short, flags string) *command {
 	return newReformTool(string(act), "FILE", short, flags+"sap-xep.xlsx", run).changing()
 }
 
-func reformDayCommand(act reform.Act, short, example string) *command {
+func reformDayCommand(act reform.Act, short, example string) *cli.Command {
 	var on, to *string
 	r := newReformTool(string(act), "", short, example,
 		func(ctx context.Context, r *reformTool, _ []string) (err error) {
@@ -141,31 +142,31 @@ func reformDayCommand(act reform.Act, short, example string) *command {
 				c.To, err = dateOf(*to)
 			}
 			if err != nil {
-				return usagef("%s: %v, as in: %s", r.c.name, err, r.c.example)
+				return cli.Usagef("%s: %v, as in: %s", r.C.Name, err, r.C.Example)
 			}
 			return r.carryOut(ctx, c)
 		})
-	if on = r.c.flags.String("on", "", "the `day` of the plan"); act == reform.Postpone {
-		to = r.c.flags.String("to", "", "the `day` on which it is to happen instead")
+	if on = r.C.Flags.String("on", "", "the `day` of the plan"); act == reform.Postpone {
+		to = r.C.Flags.String("to", "", "the `day` on which it is to happen instead")
 	}
 	return r.changing()
 }
 
-func reformStatusCommand() *command {
+func reformStatusCommand() *cli.Command {
 	return newReformTool("status", "", "show the plans, their decisions, and how far each office has come", "",
 		func(ctx context.Context, r *reformTool, _ []string) error {
 			var all []reform.Status
-			if err := r.tool.Get(ctx, "/reforms/status", &all); err != nil || *r.json {
-				return firstError(err, func() error { return printJSON(r.std.out, all) })
+			if err := r.Tool.Get(ctx, "/reforms/status", &all); err != nil || *r.Json {
+				return FirstError(err, func() error { return cli.PrintJSON(r.std.Out, all) })
 			}
 			for _, s := range slices.Backward(all) {
-				printChapter(r.std.out, centre.StatusChapter(r.words(), s))
+				printChapter(r.std.Out, centre.StatusChapter(r.words(), s))
 			}
 			if len(all) == 0 {
-				fmt.Fprintln(r.std.out, r.words().T("reform.none"))
+				fmt.Fprintln(r.std.Out, r.words().T("reform.none"))
 			}
 			return nil
-		}).c
+		}).C
 }
 
 // readPlans reads a workbook, and prints its faults.
@@ -179,41 +180,41 @@ func (r *reformTool) readPlans(ctx context.Context, path string) (*changes.Refor
 	if err != nil {
 		return nil, err
 	}
-	c, err := centre.ReadReform(ctx, r.tool, filepath.Base(path), b, directory.DateOf(time.Now()))
+	c, err := centre.ReadReform(ctx, r.Tool, filepath.Base(path), b, directory.DateOf(time.Now()))
 	faults, faulty := errors.AsType[workbook.Faults](err)
 	if !faulty {
 		return c, err
 	}
-	err = fmt.Errorf("%s: nothing was changed: correct what is listed above (%d)", r.c.name, len(faults))
-	if *r.json {
-		return nil, errors.Join(err, printJSON(r.std.out, map[string]any{"faults": faults}))
+	err = fmt.Errorf("%s: nothing was changed: correct what is listed above (%d)", r.C.Name, len(faults))
+	if *r.Json {
+		return nil, errors.Join(err, cli.PrintJSON(r.std.Out, map[string]any{"faults": faults}))
 	}
 	for _, fault := range faults {
-		fmt.Fprintln(r.std.out, centre.FaultWords(r.words(), fault))
+		fmt.Fprintln(r.std.Out, centre.FaultWords(r.words(), fault))
 	}
 	return nil, err
 }
 
 func (r *reformTool) preview(ctx context.Context, c changes.Reform) (centre.Review, error) {
 	order := centre.ReformOrder(c, directory.Terms{Decision: c.Decision})
-	review, err := centre.Examine(ctx, r.tool, order, time.Now())
+	review, err := centre.Examine(ctx, r.Tool, order, time.Now())
 	if err == nil && review.Refusal != "" {
-		err = fmt.Errorf("%s: %s", r.c.name, review.Refusal)
+		err = fmt.Errorf("%s: %s", r.C.Name, review.Refusal)
 	}
-	if err == nil && !*r.json {
-		printPreviews(r.std.out, r.words(), review.Reform, r.brief && !r.dryRun)
+	if err == nil && !*r.Json {
+		printPreviews(r.std.Out, r.words(), review.Reform, r.brief && !r.dryRun)
 	}
 	return review, err
 }
 
 func (r *reformTool) answer(review centre.Review, done bool) error {
-	if *r.json {
-		return printJSON(r.std.out, map[string]any{"plans": review.Reform, "doubtful": review.Doubtful(), "done": done})
+	if *r.Json {
+		return cli.PrintJSON(r.std.Out, map[string]any{"plans": review.Reform, "doubtful": review.Doubtful(), "done": done})
 	}
 	if l := r.words(); done {
-		fmt.Fprintln(r.std.out, l.T("reform.done"))
+		fmt.Fprintln(r.std.Out, l.T("reform.done"))
 	} else {
-		fmt.Fprintln(r.std.out, l.T("reform.looked"))
+		fmt.Fprintln(r.std.Out, l.T("reform.looked"))
 	}
 	return nil
 }
@@ -221,7 +222,7 @@ func (r *reformTool) answer(review centre.Review, done bool) error {
 // carryOut shows what a command does, and does it. On an engineer's machine it is proposed to a second person.
 func (r *reformTool) carryOut(ctx context.Context, c changes.Reform) error {
 	if c.Decision = cmp.Or(input.Line(r.decision), c.Decision); c.Decision == "" {
-		return usagef("%s: give --decision, as in: %s", r.c.name, r.c.example)
+		return cli.Usagef("%s: give --decision, as in: %s", r.C.Name, r.C.Example)
 	}
 	review, err := r.preview(ctx, c)
 	switch {
@@ -231,14 +232,14 @@ func (r *reformTool) carryOut(ctx context.Context, c changes.Reform) error {
 		return r.answer(review, false)
 	case review.Doubtful() && !r.anyway:
 		return errors.Join(r.answer(review, false),
-			fmt.Errorf("%s: put in order what is marked with !, or repeat it with --anyway", r.c.name))
-	case r.tool.Remote:
-		return propose(ctx, r.std, r.tool, centre.ReformOrder(c, directory.Terms{Decision: c.Decision}), *r.json)
+			fmt.Errorf("%s: put in order what is marked with !, or repeat it with --anyway", r.C.Name))
+	case r.Tool.Remote:
+		return Propose(ctx, r.std, r.Tool, centre.ReformOrder(c, directory.Terms{Decision: c.Decision}), *r.Json)
 	}
-	if err := r.confirm(r.std, r.yes, r.words().T("reform.act."+string(c.Act))+"?"); err != nil {
+	if err := r.Confirm(r.std, r.yes, r.words().T("reform.act."+string(c.Act))+"?"); err != nil {
 		return err
 	}
-	return firstError(r.tool.Post(ctx, "/reform", c, nil), func() error { return r.answer(review, true) })
+	return FirstError(r.Tool.Post(ctx, "/reform", c, nil), func() error { return r.answer(review, true) })
 }
 
 func printPreviews(w io.Writer, l text.Lang, all []reform.Preview, brief bool) {

@@ -1,4 +1,4 @@
-package main
+package provincecmd
 
 import (
 	"context"
@@ -7,24 +7,25 @@ import (
 	"slices"
 	"strings"
 
+	"motcua/cmd/internal/cli"
 	"motcua/directory"
 	"motcua/directory/catalogue"
 	"motcua/directory/search"
 	"motcua/node/centre"
 )
 
-func catalogueLintCommand() *command {
-	c := newCommand("catalogue lint", "FILE…", "name every fault in files of procedures or annexes, with its place",
+func catalogueLintCommand() *cli.Command {
+	c := cli.New("catalogue lint", "FILE…", "name every fault in files of procedures or annexes, with its place",
 		"motcua catalogue lint thu-tuc.xlsx\nmotcua catalogue lint --data /var/lib/motcua/directory --json procedures.jsonl")
 	e := newEditor(c)
-	c.run = func(ctx context.Context, std stdio, args []string) error {
-		if err := e.check(); err != nil || len(args) == 0 {
+	c.Run = func(ctx context.Context, std cli.Stdio, args []string) error {
+		if err := e.Check(); err != nil || len(args) == 0 {
 			return orUsage(err, c)
 		}
 		if slices.ContainsFunc(args, isAnnexFile) {
 			return e.lintAnnexes(ctx, std, args)
 		}
-		t, err := e.tables(ctx)
+		t, err := e.Tables(ctx)
 		if err != nil {
 			return err
 		}
@@ -32,28 +33,28 @@ func catalogueLintCommand() *command {
 		if err != nil {
 			return err
 		}
-		bar := newBar(std, e.say("kiểm tra", "checking"), len(cat.Entries))
-		found := catalogue.Lint(cat, t, checkForm, bar.at)
-		bar.end()
-		found = append(found, centre.FormFindings(ctx, e.tool, cat, t, e.nodes)...)
+		bar := NewBar(std, e.say("kiểm tra", "checking"), len(cat.Entries))
+		found := catalogue.Lint(cat, t, checkForm, bar.At)
+		bar.End()
+		found = append(found, centre.FormFindings(ctx, e.Tool, cat, t, e.Nodes)...)
 		return e.printLint(std, t, len(cat.Entries), append(found, search.LintSynonyms(cat, t)...))
 	}
 	return c
 }
 
-func orUsage(err error, c *command) error {
+func orUsage(err error, c *cli.Command) error {
 	if err != nil {
 		return err
 	}
-	return usagef("%s: name a file, as in: %s", c.name, strings.Split(c.example, "\n")[0])
+	return cli.Usagef("%s: name a file, as in: %s", c.Name, strings.Split(c.Example, "\n")[0])
 }
 
-func (e *editor) printLint(std stdio, t catalogue.Tables, records int, found []catalogue.Finding) error {
+func (e *Editor) printLint(std cli.Stdio, t catalogue.Tables, records int, found []catalogue.Finding) error {
 	lacking := directory.WithoutContact(t.On, t.Offices...)
 	errs, warnings, marks := catalogue.Count(found, catalogue.Error), catalogue.Count(found, catalogue.Warning),
 		catalogue.Count(found, catalogue.Check)
-	if *e.json {
-		err := printJSON(std.out, map[string]any{
+	if *e.Json {
+		err := cli.PrintJSON(std.Out, map[string]any{
 			"records": records, "errors": errs, "warnings": warnings, "to_check": marks,
 			"findings": e.jsonFindings(found), "summary": catalogue.TallyOf(found),
 			"offices_without_contact": append([]directory.OfficeCode{}, lacking...),
@@ -63,12 +64,12 @@ func (e *editor) printLint(std stdio, t catalogue.Tables, records int, found []c
 		}
 	} else {
 		for _, f := range found {
-			fmt.Fprintf(std.out, "%s: %s %s %s %s: %s\n", f.Place, e.severityWords(f.Code.Severity()), f.Code,
-				dash(f.Procedure), dash(f.Path), f.Words(*e.lang))
+			fmt.Fprintf(std.Out, "%s: %s %s %s %s: %s\n", f.Place, e.SeverityWords(f.Code.Severity()), f.Code,
+				cli.Dash(f.Procedure), cli.Dash(f.Path), f.Words(*e.Lang))
 		}
-		fmt.Fprintf(std.out, e.say("%d bản ghi: %d lỗi, %d cảnh báo, %d mục cần kiểm tra\n",
+		fmt.Fprintf(std.Out, e.say("%d bản ghi: %d lỗi, %d cảnh báo, %d mục cần kiểm tra\n",
 			"%d records: %d errors, %d warnings, %d marks to check\n"), records, errs, warnings, marks)
-		e.printTally(std.out, found)
+		e.printTally(std.Out, found)
 		e.printWithoutContact(std, lacking)
 	}
 	if errs > 0 {
@@ -77,17 +78,17 @@ func (e *editor) printLint(std stdio, t catalogue.Tables, records int, found []c
 	return nil
 }
 
-func catalogueImportCommand() *command {
-	c := newCommand("catalogue import", "FILE…",
+func catalogueImportCommand() *cli.Command {
+	c := cli.New("catalogue import", "FILE…",
 		"make draft procedures of what offices and portals keep; nothing is published",
 		"motcua catalogue import --out nhap.xlsx --report giu-lai.xlsx procedures.jsonl\n"+
 			"motcua catalogue import --map bang-tra.csv --out nhap.xlsx thu-tuc-so-tu-phap.xlsx")
 	e := newEditor(c)
-	out := c.flags.String("out", "", "`file` for the drafts: .xlsx or .json")
-	report := c.flags.String("report", "",
+	out := c.Flags.String("out", "", "`file` for the drafts: .xlsx or .json")
+	report := c.Flags.String("report", "",
 		"`file` for the records that are held back: .xlsx or .json (default: beside --out)")
-	c.run = func(ctx context.Context, std stdio, args []string) error {
-		if err := e.check(); err != nil || len(args) == 0 || *out == "" {
+	c.Run = func(ctx context.Context, std cli.Stdio, args []string) error {
+		if err := e.Check(); err != nil || len(args) == 0 || *out == "" {
 			return orUsage(err, c)
 		}
 		if *report == "" {
@@ -97,7 +98,7 @@ func catalogueImportCommand() *command {
 			if err := wantFormat(c, flag, path); err != nil {
 				return err
 			}
-			if err := wantNew(c, path); err != nil {
+			if err := WantNew(c, path); err != nil {
 				return err
 			}
 		}
@@ -106,8 +107,8 @@ func catalogueImportCommand() *command {
 	return c
 }
 
-func (e *editor) importFiles(ctx context.Context, std stdio, files []string, out, report string) error {
-	t, err := e.tables(ctx)
+func (e *Editor) importFiles(ctx context.Context, std cli.Stdio, files []string, out, report string) error {
+	t, err := e.Tables(ctx)
 	if err != nil {
 		return err
 	}
@@ -115,10 +116,10 @@ func (e *editor) importFiles(ctx context.Context, std stdio, files []string, out
 	if err != nil {
 		return err
 	}
-	e.printUnread(std.err, cat)
-	bar := newBar(std, e.say("kiểm tra", "checking"), len(cat.Entries))
-	j := catalogue.Judge(cat, t, checkForm, bar.at)
-	bar.end()
+	e.printUnread(std.Err, cat)
+	bar := NewBar(std, e.say("kiểm tra", "checking"), len(cat.Entries))
+	j := catalogue.Judge(cat, t, checkForm, bar.At)
+	bar.End()
 	if err := e.write(out, j.Drafts, t, e.draftIntro()); err != nil {
 		return err
 	}
@@ -131,7 +132,7 @@ func (e *editor) importFiles(ctx context.Context, std stdio, files []string, out
 	return e.printImport(std, cat, j, out, report)
 }
 
-func (e *editor) printImport(std stdio, cat catalogue.Catalogue, j catalogue.Judged, out, report string) error {
+func (e *Editor) printImport(std cli.Stdio, cat catalogue.Catalogue, j catalogue.Judged, out, report string) error {
 	n := map[catalogue.Outcome]int{}
 	for _, o := range j.Outcomes {
 		n[o]++
@@ -140,27 +141,27 @@ func (e *editor) printImport(std stdio, cat catalogue.Catalogue, j catalogue.Jud
 		return fmt.Errorf("import: %d records read, %d accounted for: this is a fault of the program, "+
 			"report it with the file", len(cat.Entries), sum)
 	}
-	if *e.json {
-		return printJSON(std.out, map[string]any{
+	if *e.Json {
+		return cli.PrintJSON(std.Out, map[string]any{
 			"records": len(cat.Entries), "imported": n[catalogue.Imported], "with_warnings": n[catalogue.WithWarnings],
 			"held_back": n[catalogue.HeldBack],
 			"out":       out, "report": report, "summary": catalogue.TallyOf(j.Findings), "not_taken_over": cat.Left,
 		})
 	}
-	fmt.Fprintf(std.out, e.say("%d bản ghi = %d nhập được + %d nhập được, cần xem lại + %d giữ lại\n",
+	fmt.Fprintf(std.Out, e.say("%d bản ghi = %d nhập được + %d nhập được, cần xem lại + %d giữ lại\n",
 		"%d records = %d imported + %d imported with warnings + %d held back\n"),
 		len(cat.Entries), n[catalogue.Imported], n[catalogue.WithWarnings], n[catalogue.HeldBack])
-	e.printTally(std.out, j.Findings)
-	e.printLeft(std.out, cat.Left)
-	fmt.Fprintf(std.out, e.say("Bản nháp: %s\n", "Drafts: %s\n"), out)
+	e.printTally(std.Out, j.Findings)
+	e.printLeft(std.Out, cat.Left)
+	fmt.Fprintf(std.Out, e.say("Bản nháp: %s\n", "Drafts: %s\n"), out)
 	if n[catalogue.HeldBack] > 0 {
-		fmt.Fprintf(std.out, e.say("Giữ lại: %s (sửa theo cột “Lỗi cần sửa” rồi nhập lại)\n",
+		fmt.Fprintf(std.Out, e.say("Giữ lại: %s (sửa theo cột “Lỗi cần sửa” rồi nhập lại)\n",
 			"Held back: %s (mend what the column “Lỗi cần sửa” says, and import it again)\n"), report)
 	}
 	return nil
 }
 
-func (e *editor) draftIntro() []string {
+func (e *Editor) draftIntro() []string {
 	return []string{
 		"Danh mục thủ tục hành chính – bản nháp",
 		"Cột “Cần kiểm tra” ghi những mục phần mềm tự điền hoặc đoán: xem từng mục, sửa nếu sai, rồi xóa ô đó.",
@@ -168,7 +169,7 @@ func (e *editor) draftIntro() []string {
 	}
 }
 
-func (e *editor) heldIntro() []string {
+func (e *Editor) heldIntro() []string {
 	return []string{
 		"Các bản ghi bị giữ lại, chưa nhập được",
 		"Cột “Lỗi cần sửa” ghi từng lỗi. Sửa ở chính tệp này, rồi chạy lại: motcua catalogue import với tệp này.",

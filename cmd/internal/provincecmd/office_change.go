@@ -1,4 +1,4 @@
-package main
+package provincecmd
 
 import (
 	"context"
@@ -7,48 +7,49 @@ import (
 	"strings"
 	"time"
 
+	"motcua/cmd/internal/cli"
 	"motcua/directory"
 	changes "motcua/directory/command"
 	"motcua/directory/server"
 	"motcua/node/centre"
 )
 
-// changeFlags are the flags of every command that carries out a decision on offices.
-type changeFlags struct {
-	dir, on, decision      *string
-	dryRun, anyway, asJSON *bool
+// ChangeFlags are the flags of every command that carries out a decision on offices.
+type ChangeFlags struct {
+	Dir, on, decision      *string
+	DryRun, Anyway, AsJSON *bool
 }
 
 // changeCommand makes a command that carries out a decision. Plan turns its arguments into changes; it is called once
 // the flags are read.
-func changeCommand(name, args, short, example string, setup func(c *command) planner) *command {
-	c := newCommand(name, args, short, example)
-	f := changeFlags{
-		dir:      c.flags.String("data", "", directoryFolder),
-		on:       c.flags.String("on", "", "first `day` on which it holds: 2025-07-01 or 01/07/2025"),
-		decision: c.flags.String("decision", "", "the `decision` that it follows"),
-		dryRun:   c.flags.Bool("dry-run", false, "say what it would do, and do nothing"),
-		anyway:   c.flags.Bool("anyway", false, "do it although procedures cannot be accepted then, or the day is past"),
-		asJSON:   c.flags.Bool("json", false, "print JSON, for programs"),
+func changeCommand(name, args, short, example string, setup func(c *cli.Command) planner) *cli.Command {
+	c := cli.New(name, args, short, example)
+	f := ChangeFlags{
+		Dir:      c.Flags.String("data", "", DirectoryFolder),
+		on:       c.Flags.String("on", "", "first `day` on which it holds: 2025-07-01 or 01/07/2025"),
+		decision: c.Flags.String("decision", "", "the `decision` that it follows"),
+		DryRun:   c.Flags.Bool("dry-run", false, "say what it would do, and do nothing"),
+		Anyway:   c.Flags.Bool("anyway", false, "do it although procedures cannot be accepted then, or the day is past"),
+		AsJSON:   c.Flags.Bool("json", false, "print JSON, for programs"),
 	}
 	plan := setup(c)
-	c.run = func(ctx context.Context, std stdio, words []string) error {
+	c.Run = func(ctx context.Context, std cli.Stdio, words []string) error {
 		codes := make([]directory.OfficeCode, len(words))
 		for i, w := range words {
 			codes[i] = directory.OfficeCode(w)
 		}
-		if len(codes) == 0 && c.flags.Lookup("all") == nil || *f.on == "" || *f.decision == "" {
-			return usagef("%s: give --on, --decision and %s, as in: %s", name, args, example)
+		if len(codes) == 0 && c.Flags.Lookup("all") == nil || *f.on == "" || *f.decision == "" {
+			return cli.Usagef("%s: give --on, --decision and %s, as in: %s", name, args, example)
 		}
 		q, err := plan(codes)
 		if err != nil {
 			return err
 		}
 		if q.On, err = dateOf(*f.on); err != nil {
-			return usagef("%s: --on: %v", name, err)
+			return cli.Usagef("%s: --on: %v", name, err)
 		}
 		q.Decision = *f.decision
-		return f.carryOut(ctx, std, name, q)
+		return f.CarryOut(ctx, std, name, q)
 	}
 	return c
 }
@@ -63,15 +64,15 @@ func dateOf(s string) (directory.Date, error) {
 	return "", fmt.Errorf("date %q: want 2025-07-01 or 01/07/2025", s)
 }
 
-func (f changeFlags) carryOut(ctx context.Context, std stdio, name string, change changes.ChangeOffices) error {
-	tool, err := directoryTool(name, *f.dir)
+func (f ChangeFlags) CarryOut(ctx context.Context, std cli.Stdio, name string, change changes.ChangeOffices) error {
+	tool, err := DirectoryTool(name, *f.Dir)
 	if err != nil {
 		return err
 	}
 	if tool.Remote {
 		return f.propose(ctx, std, tool, change)
 	}
-	q := server.OfficeRequest{ChangeOffices: change, DryRun: *f.dryRun, Anyway: *f.anyway}
+	q := server.OfficeRequest{ChangeOffices: change, DryRun: *f.DryRun, Anyway: *f.Anyway}
 	if q.DryRun {
 		q.Ended = centre.EndedStates()
 	}
@@ -79,10 +80,10 @@ func (f changeFlags) carryOut(ctx context.Context, std stdio, name string, chang
 	if err := tool.Post(ctx, "/offices", q, &a); err != nil {
 		return err
 	}
-	if *f.asJSON {
-		err = printJSON(std.out, a)
+	if *f.AsJSON {
+		err = cli.PrintJSON(std.Out, a)
 	} else {
-		printOfficeAnswer(std.out, a, q.DryRun)
+		printOfficeAnswer(std.Out, a, q.DryRun)
 	}
 	if a.Blocked {
 		err = errors.Join(err,
@@ -92,19 +93,19 @@ func (f changeFlags) carryOut(ctx context.Context, std stdio, name string, chang
 	return err
 }
 
-func officeOpenCommand() *command {
+func officeOpenCommand() *cli.Command {
 	return changeCommand("office open", "CODE", "open an office from a day on",
 		"motcua office open --data /var/lib/motcua/directory --on 01/07/2025 --decision \"NQ 1667/NQ-UBTVQH15\" "+
 			"--level commune --parent H32 --unit 22333 --name \"Ủy ban nhân dân phường Bắc Nha Trang\" H32.22333",
-		func(c *command) planner {
+		func(c *cli.Command) planner {
 			n := nameFlags(c)
-			level, parent := c.flags.String("level", "", "`id` of its level: see office level list"),
-				c.flags.String("parent", "", "`code` of the office above it; none for the province")
-			unit := c.flags.String("unit", "", "official `code` of its administrative unit, if it has one")
-			address, phone := c.flags.String("address", "", "`address`"), c.flags.String("phone", "", "telephone `number`")
+			level, parent := c.Flags.String("level", "", "`id` of its level: see office level list"),
+				c.Flags.String("parent", "", "`code` of the office above it; none for the province")
+			unit := c.Flags.String("unit", "", "official `code` of its administrative unit, if it has one")
+			address, phone := c.Flags.String("address", "", "`address`"), c.Flags.String("phone", "", "telephone `number`")
 			return func(codes []directory.OfficeCode) (q changes.ChangeOffices, err error) {
 				if len(codes) != 1 || *level == "" || *n.name == "" {
-					return q, usagef("office open: give --level, --name and one code, as in: %s", c.example)
+					return q, cli.Usagef("office open: give --level, --name and one code, as in: %s", c.Example)
 				}
 				o := &directory.Office{
 					Code: codes[0], Unit: *unit, Level: directory.LevelID(*level), Parent: directory.OfficeCode(*parent),
@@ -120,11 +121,11 @@ func officeOpenCommand() *command {
 // names are the flags of a name.
 type names struct{ name, nameEN, place, placeEN *string }
 
-func nameFlags(c *command) names {
+func nameFlags(c *cli.Command) names {
 	return names{
-		c.flags.String("name", "", "`name` in Vietnamese"), c.flags.String("name-en", "", "`name` in English"),
-		c.flags.String("place", "", "`name` of the administrative unit alone, as in \"phường Bắc Nha Trang\""),
-		c.flags.String("place-en", "", "the same in `English`"),
+		c.Flags.String("name", "", "`name` in Vietnamese"), c.Flags.String("name-en", "", "`name` in English"),
+		c.Flags.String("place", "", "`name` of the administrative unit alone, as in \"phường Bắc Nha Trang\""),
+		c.Flags.String("place-en", "", "the same in `English`"),
 	}
 }
 

@@ -1,4 +1,4 @@
-package main
+package provincecmd
 
 import (
 	"bufio"
@@ -12,6 +12,7 @@ import (
 
 	"motcua/cmd/builtin"
 	"motcua/cmd/engineer"
+	"motcua/cmd/internal/cli"
 	"motcua/crypto/wire"
 	"motcua/directory"
 	"motcua/directory/catalogue"
@@ -20,47 +21,47 @@ import (
 	"motcua/node/centre"
 )
 
-// publishing is what is said with a publication.
-type publishing struct {
-	author, decision, note, from *string
-	yes, dry                     *bool
+// Publishing is what is said with a publication.
+type Publishing struct {
+	Author, Decision, Note, From *string
+	Yes, Dry                     *bool
 }
 
-func newPublishing(c *command) publishing {
-	return publishing{
-		author: c.flags.String("author", "", "`name` of the editor, kept with the publication; on a server alone"),
-		decision: c.flags.String("decision", "",
+func NewPublishing(c *cli.Command) Publishing {
+	return Publishing{
+		Author: c.Flags.String("author", "", "`name` of the editor, kept with the publication; on a server alone"),
+		Decision: c.Flags.String("decision", "",
 			"`decision` that it rests on, as in \"Quyết định 1234/QĐ-UBND ngày 20/11/2026\""),
-		note: c.flags.String("note", "", "`note` kept with the publication"),
-		from: c.flags.String("from", "", "`date` from which it holds, dd/mm/yyyy or yyyy-mm-dd (default today)"),
-		yes:  c.flags.Bool("yes", false, "do not ask to confirm"),
-		dry:  c.flags.Bool("dry-run", false, "show what would happen, and do nothing"),
+		Note: c.Flags.String("note", "", "`note` kept with the publication"),
+		From: c.Flags.String("from", "", "`date` from which it holds, dd/mm/yyyy or yyyy-mm-dd (default today)"),
+		Yes:  c.Flags.Bool("yes", false, "do not ask to confirm"),
+		Dry:  c.Flags.Bool("dry-run", false, "show what would happen, and do nothing"),
 	}
 }
 
-func (p publishing) terms(c *command) (directory.Terms, error) {
+func (p Publishing) Terms(c *cli.Command) (directory.Terms, error) {
 	today := directory.DateOf(time.Now())
-	from, err := parseDate(*p.from, today)
+	from, err := parseDate(*p.From, today)
 	switch {
 	case err != nil:
-		return directory.Terms{}, usagef("%s: --from: %v", c.name, err)
+		return directory.Terms{}, cli.Usagef("%s: --from: %v", c.Name, err)
 	case from < today:
 		return directory.Terms{},
-			usagef("%s: --from: %s has passed, and nothing begins or ends before it is published; "+
-				"leave --from out for today", c.name, catalogue.DateWords(from))
+			cli.Usagef("%s: --from: %s has passed, and nothing begins or ends before it is published; "+
+				"leave --from out for today", c.Name, catalogue.DateWords(from))
 	}
-	t := directory.Terms{Author: *p.author, Decision: *p.decision, Note: *p.note, From: from}
-	if *p.dry {
+	t := directory.Terms{Author: *p.Author, Decision: *p.Decision, Note: *p.Note, From: from}
+	if *p.Dry {
 		return t, nil
 	}
-	if engineer.Folder(c.flags.Lookup("data").Value.String()).Exists() {
+	if engineer.Folder(c.Flags.Lookup("data").Value.String()).Exists() {
 		t.Author = "-" // the directory knows whose machine this is
 	}
 	if t.Author == "" || t.Decision == "" {
-		return t, usagef("%s: give --author and --decision: both are kept with the publication", c.name)
+		return t, cli.Usagef("%s: give --author and --decision: both are kept with the publication", c.Name)
 	}
 	if err := t.Validate(); err != nil {
-		return t, usagef("%s: %v", c.name, err)
+		return t, cli.Usagef("%s: %v", c.Name, err)
 	}
 	return t, nil
 }
@@ -78,32 +79,32 @@ func parseDate(s string, otherwise directory.Date) (directory.Date, error) {
 	return "", fmt.Errorf("date %q: want dd/mm/yyyy or yyyy-mm-dd", s)
 }
 
-func cataloguePublishCommand() *command {
-	c := newCommand("catalogue publish", "[FILE…]",
+func cataloguePublishCommand() *cli.Command {
+	c := cli.New("catalogue publish", "[FILE…]",
 		"put the procedures or annexes of files in force; without a file the embedded tables of Khánh Hòa",
 		"motcua catalogue publish --data /var/lib/motcua/directory --state 2025\n"+
 			"motcua catalogue publish --data /var/lib/motcua/directory --author \"Trần Thị Bình\" --decision "+
 			"\"Quyết định 1234/QĐ-UBND\" --from 01/01/2027 nhap.xlsx")
-	e, p := newEditor(c), newPublishing(c)
-	accept := c.flags.Bool("accept-marks", false, "publish drafts with marks that nobody has removed")
-	whole := c.flags.Bool("whole", false, "the files are the whole catalogue: withdraw what they do not name")
-	anyway := c.flags.Bool("anyway", false,
+	e, p := newEditor(c), NewPublishing(c)
+	accept := c.Flags.Bool("accept-marks", false, "publish drafts with marks that nobody has removed")
+	whole := c.Flags.Bool("whole", false, "the files are the whole catalogue: withdraw what they do not name")
+	anyway := c.Flags.Bool("anyway", false,
 		"with --yes: publish also what was edited from an older version than the one in force; without files: "+
 			"publish also forms that some node cannot read")
-	c.run = func(ctx context.Context, std stdio, args []string) error {
-		if err := e.check(); err != nil {
+	c.Run = func(ctx context.Context, std cli.Stdio, args []string) error {
+		if err := e.Check(); err != nil {
 			return err
 		}
-		if err := requireData(c.name, *e.data); err != nil {
+		if err := cli.RequireData(c.Name, *e.Data); err != nil {
 			return err
 		}
 		if len(args) == 0 {
 			return e.publishEmbedded(ctx, std, p, *anyway)
 		}
 		if *e.state != "" {
-			return usagef("%s: give either --state or files", c.name)
+			return cli.Usagef("%s: give either --state or files", c.Name)
 		}
-		terms, err := p.terms(c)
+		terms, err := p.Terms(c)
 		if err != nil {
 			return err
 		}
@@ -114,7 +115,7 @@ func cataloguePublishCommand() *command {
 		if err != nil {
 			return err
 		}
-		if n := plan.Undoing(); n > 0 && *p.yes && !*anyway && !*p.dry {
+		if n := plan.Undoing(); n > 0 && *p.Yes && !*anyway && !*p.Dry {
 			e.printPlan(std, plan)
 			return fmt.Errorf("publish: %d changes were edited from an older version than the one published since, "+
 				"and would undo it; look at those marked above, or give --anyway", n)
@@ -129,18 +130,18 @@ func cataloguePublishCommand() *command {
 }
 
 // publishEmbedded publishes the tables that the program carries.
-func (e *editor) publishEmbedded(ctx context.Context, std stdio, p publishing, anyway bool) error {
-	tool, err := directoryTool(e.c.name, *e.data)
+func (e *Editor) publishEmbedded(ctx context.Context, std cli.Stdio, p Publishing, anyway bool) error {
+	tool, err := DirectoryTool(e.C.Name, *e.Data)
 	if err != nil {
 		return err
 	}
-	published, err := e.tables(ctx)
+	published, err := e.Tables(ctx)
 	if err != nil {
 		return err
 	}
-	terms, recorded := directory.Terms{From: published.On}, *p.author != "" || *p.decision != ""
+	terms, recorded := directory.Terms{From: published.On}, *p.Author != "" || *p.Decision != ""
 	if recorded {
-		if terms, err = p.terms(e.c); err != nil {
+		if terms, err = p.Terms(e.C); err != nil {
 			return err
 		}
 	}
@@ -149,18 +150,18 @@ func (e *editor) publishEmbedded(ctx context.Context, std stdio, p publishing, a
 		return err
 	}
 	if own := builtin.OwnForms(*e.state, tables, published); len(own) > 0 {
-		fmt.Fprintf(std.err, "%s %s: %s\n", e.severityWords(catalogue.Warning), strings.Join(own, ", "),
+		fmt.Fprintf(std.Err, "%s %s: %s\n", e.SeverityWords(catalogue.Warning), strings.Join(own, ", "),
 			e.say("tỉnh đã sửa thủ tục, nên tờ khai hiện có được giữ, không thay bằng tờ khai theo mẫu",
 				"the province has changed the procedure, so it keeps its form and does not get the official one"))
 	}
 	if unread := e.warnOfForms(ctx, std, tables.Procedures, published); len(unread) > 0 && !anyway {
 		if n := builtin.HoldBack(&tables, published, unread); n > 0 {
-			fmt.Fprintf(std.err, "%d procedures keep their present forms. Publish again when those nodes are upgraded, "+
+			fmt.Fprintf(std.Err, "%d procedures keep their present forms. Publish again when those nodes are upgraded, "+
 				"or give --anyway.\n", n)
 		}
 	}
-	if *p.dry {
-		fmt.Fprintf(std.out, "would publish %d offices, %d fields, %d procedures\n", len(tables.Offices),
+	if *p.Dry {
+		fmt.Fprintf(std.Out, "would publish %d offices, %d fields, %d procedures\n", len(tables.Offices),
 			len(tables.Fields), len(tables.Procedures))
 		e.printState(std)
 		return nil
@@ -172,24 +173,24 @@ func (e *editor) publishEmbedded(ctx context.Context, std stdio, p publishing, a
 	if err := tool.Post(ctx, "/publish", tables, &out); err != nil {
 		return err
 	}
-	fmt.Fprintf(std.out, "published; rows new or changed: %d\n", out.Changed)
+	fmt.Fprintf(std.Out, "published; rows new or changed: %d\n", out.Changed)
 	e.printState(std)
 	return nil
 }
 
 // printState says which State was taken. It leaves the standard output to what scripts read.
-func (e *editor) printState(std stdio) {
-	fmt.Fprintf(std.err, "State: %s.\n", e.state.Title())
+func (e *Editor) printState(std cli.Stdio) {
+	fmt.Fprintf(std.Err, "State: %s.\n", e.state.Title())
 	if n := len(catalogue.Tables{Annexes: e.state.Annexes()}.OpenMarks().Marks); n > 0 {
-		fmt.Fprintf(std.err, "%d of its procedures have marks for the editor; motcua catalogue export shows them.\n", n)
+		fmt.Fprintf(std.Err, "%d of its procedures have marks for the editor; motcua catalogue export shows them.\n", n)
 	}
 }
 
 // plan lints files and compares them with what is published. Errors refuse it, and marks unless they are accepted.
-func (e *editor) plan(
-	ctx context.Context, std stdio, files []string, terms directory.Terms, accept bool,
+func (e *Editor) plan(
+	ctx context.Context, std cli.Stdio, files []string, terms directory.Terms, accept bool,
 ) (plan catalogue.Plan, err error) {
-	t, err := e.tables(ctx)
+	t, err := e.Tables(ctx)
 	if err != nil {
 		return plan, err
 	}
@@ -197,15 +198,15 @@ func (e *editor) plan(
 	if err != nil {
 		return plan, err
 	}
-	e.printUnread(std.err, cat)
-	bar := newBar(std, e.say("kiểm tra", "checking"), len(cat.Entries))
-	found := catalogue.Lint(cat, t, checkForm, bar.at)
-	bar.end()
+	e.printUnread(std.Err, cat)
+	bar := NewBar(std, e.say("kiểm tra", "checking"), len(cat.Entries))
+	found := catalogue.Lint(cat, t, checkForm, bar.At)
+	bar.End()
 	if n := catalogue.Count(found, catalogue.Error); n > 0 {
-		e.printTally(std.err, found)
+		e.printTally(std.Err, found)
 		return plan, fmt.Errorf("publish: %d errors; motcua catalogue lint names each with its place: mend them first", n)
 	}
-	plan = catalogue.PlanOf(cat, t, e.nodes, terms.From, terms.Decision)
+	plan = catalogue.PlanOf(cat, t, e.Nodes, terms.From, terms.Decision)
 	if n := plan.MarksAmong(found); n > 0 && !accept {
 		return plan, fmt.Errorf(
 			"publish: %d marks of what a person must check are left; "+
@@ -216,31 +217,31 @@ func (e *editor) plan(
 }
 
 // reviewForms words what a plan changes inside forms, and warns of what would go wrong with them.
-func (e *editor) reviewForms(ctx context.Context, std stdio, plan *catalogue.Plan, t catalogue.Tables) {
+func (e *Editor) reviewForms(ctx context.Context, std cli.Stdio, plan *catalogue.Plan, t catalogue.Tables) {
 	centre.WordForms(plan, t)
 	e.warnOfForms(ctx, std, plan.Procedures(), t)
 }
 
 // warnOfForms tells each warning once, with its procedures. It leaves the standard output to what scripts read, and
 // the marks of doubt to the lint. It returns the procedures whose forms some node may not be able to read.
-func (e *editor) warnOfForms(
-	ctx context.Context, std stdio, next []directory.Procedure, t catalogue.Tables,
+func (e *Editor) warnOfForms(
+	ctx context.Context, std cli.Stdio, next []directory.Procedure, t catalogue.Tables,
 ) (unread []string) {
 	var c catalogue.Catalogue
 	for _, p := range next {
 		c.Entries = append(c.Entries, catalogue.Entry{Procedure: p})
 	}
 	codes := map[string][]string{}
-	for _, f := range centre.FormFindings(ctx, e.tool, c, t, e.nodes) {
+	for _, f := range centre.FormFindings(ctx, e.Tool, c, t, e.Nodes) {
 		if f.Code == catalogue.FormUnread {
 			unread = append(unread, f.Procedure)
 		}
 		if f.Code != catalogue.FormUnsure {
-			codes[f.Words(*e.lang)] = append(codes[f.Words(*e.lang)], f.Procedure)
+			codes[f.Words(*e.Lang)] = append(codes[f.Words(*e.Lang)], f.Procedure)
 		}
 	}
 	for _, words := range slices.Sorted(maps.Keys(codes)) {
-		fmt.Fprintf(std.err, "%s %s: %s\n", e.severityWords(catalogue.Warning), strings.Join(codes[words], ", "), words)
+		fmt.Fprintf(std.Err, "%s %s: %s\n", e.SeverityWords(catalogue.Warning), strings.Join(codes[words], ", "), words)
 	}
 	return unread
 }
@@ -262,37 +263,37 @@ func fits(t catalogue.Tables, plan catalogue.Plan) error {
 	return nil
 }
 
-func (e *editor) publishPlan(
-	ctx context.Context, std stdio, p publishing, terms directory.Terms, plan catalogue.Plan,
+func (e *Editor) publishPlan(
+	ctx context.Context, std cli.Stdio, p Publishing, terms directory.Terms, plan catalogue.Plan,
 	ended []directory.Withdrawal,
 ) error {
-	if *e.json && *p.dry {
-		return printJSON(std.out, e.jsonPlan(plan))
+	if *e.Json && *p.Dry {
+		return cli.PrintJSON(std.Out, e.jsonPlan(plan))
 	}
-	if !*e.json {
+	if !*e.Json {
 		e.printPlan(std, plan)
 	}
-	if *p.dry || len(plan.Changes)+len(plan.Fields)+len(plan.Levels)+len(plan.Offices) == 0 {
+	if *p.Dry || len(plan.Changes)+len(plan.Fields)+len(plan.Levels)+len(plan.Offices) == 0 {
 		return nil
 	}
-	if err := e.confirm(std, *p.yes,
+	if err := e.Confirm(std, *p.Yes,
 		fmt.Sprintf(e.say("Công bố %d thay đổi, áp dụng từ %s theo “%s”?", "Publish %d changes, from %s, under “%s”?"),
 			len(plan.Changes), catalogue.DateWords(terms.From), terms.Decision)); err != nil {
 		return err
 	}
-	if e.tool.Remote {
+	if e.Tool.Remote {
 		order, err := centre.OrderOf(plan, ended, terms)
-		return firstError(err, func() error { return propose(ctx, std, e.tool, order, *e.json) })
+		return FirstError(err, func() error { return Propose(ctx, std, e.Tool, order, *e.Json) })
 	}
 	var out server.Published
 	if len(plan.Procedures())+len(plan.Fields)+len(plan.Levels)+len(plan.Offices) > 0 {
 		all := server.Publication{
 			Levels: plan.Levels, Offices: plan.Offices, Fields: plan.Fields, Procedures: plan.Procedures(), Terms: &terms,
 		}
-		if err := e.tool.Post(ctx, "/publish", all, &out); err != nil {
+		if err := e.Tool.Post(ctx, "/publish", all, &out); err != nil {
 			return err
 		}
-		if err := e.printPublished(std, out); err != nil {
+		if err := e.PrintPublished(std, out); err != nil {
 			return err
 		}
 	}
@@ -302,15 +303,17 @@ func (e *editor) publishPlan(
 // withdrawAtOnce is how many withdrawals go into one request.
 const withdrawAtOnce = 200
 
-func (e *editor) withdraw(ctx context.Context, std stdio, all []directory.Withdrawal, terms directory.Terms) error {
+func (e *Editor) withdraw(
+	ctx context.Context, std cli.Stdio, all []directory.Withdrawal, terms directory.Terms,
+) error {
 	for len(all) > 0 {
 		n := min(withdrawAtOnce, len(all))
 		var out server.Published
-		if err := e.tool.Post(ctx, "/withdraw", server.WithdrawRequest{Withdrawals: all[:n], Terms: terms},
+		if err := e.Tool.Post(ctx, "/withdraw", server.WithdrawRequest{Withdrawals: all[:n], Terms: terms},
 			&out); err != nil {
 			return err
 		}
-		if err := e.printPublished(std, out); err != nil {
+		if err := e.PrintPublished(std, out); err != nil {
 			return err
 		}
 		all = all[n:]
@@ -318,25 +321,25 @@ func (e *editor) withdraw(ctx context.Context, std stdio, all []directory.Withdr
 	return nil
 }
 
-func (e *editor) printPublished(std stdio, out server.Published) error {
-	if *e.json {
-		return printJSON(std.out, out)
+func (e *Editor) PrintPublished(std cli.Stdio, out server.Published) error {
+	if *e.Json {
+		return cli.PrintJSON(std.Out, out)
 	}
-	fmt.Fprintf(std.out, e.say("Đã công bố, lần thứ %d; %d dòng mới hoặc thay đổi.\n",
+	fmt.Fprintf(std.Out, e.say("Đã công bố, lần thứ %d; %d dòng mới hoặc thay đổi.\n",
 		"Published as number %d; rows new or changed: %d.\n"), out.Publication, out.Changed)
 	return nil
 }
 
-// confirm asks a person at a terminal; without one, --yes must have been given.
-func (e *editor) confirm(std stdio, yes bool, question string) error {
+// Confirm asks a person at a terminal; without one, --yes must have been given.
+func (e *Editor) Confirm(std cli.Stdio, yes bool, question string) error {
 	if yes {
 		return nil
 	}
-	if !isTerminal(std.in) {
-		return usagef("%s: nobody is at a terminal to confirm; give --yes, or --dry-run to only look", e.c.name)
+	if !IsTerminal(std.In) {
+		return cli.Usagef("%s: nobody is at a terminal to confirm; give --yes, or --dry-run to only look", e.C.Name)
 	}
-	fmt.Fprintf(std.err, "%s [c/K, y/N] ", question)
-	line, err := bufio.NewReader(std.in).ReadString('\n')
+	fmt.Fprintf(std.Err, "%s [c/K, y/N] ", question)
+	line, err := bufio.NewReader(std.In).ReadString('\n')
 	if err != nil {
 		return err
 	}
@@ -347,29 +350,29 @@ func (e *editor) confirm(std stdio, yes bool, question string) error {
 	return errors.New("publish: not confirmed; nothing has changed")
 }
 
-func (e *editor) printPlan(std stdio, plan catalogue.Plan) {
+func (e *Editor) printPlan(std cli.Stdio, plan catalogue.Plan) {
 	for _, f := range plan.Fields {
-		fmt.Fprintf(std.out, e.say("+ lĩnh vực mới: %s\n", "+ new field: %s\n"), f.Name.In(*e.lang))
+		fmt.Fprintf(std.Out, e.say("+ lĩnh vực mới: %s\n", "+ new field: %s\n"), f.Name.In(*e.Lang))
 	}
 	for _, l := range plan.Levels {
-		fmt.Fprintf(std.out, e.say("+ cấp: %s\n", "+ level: %s\n"), l.Name.In(*e.lang))
+		fmt.Fprintf(std.Out, e.say("+ cấp: %s\n", "+ level: %s\n"), l.Name.In(*e.Lang))
 	}
 	for _, o := range plan.Offices {
-		fmt.Fprintf(std.out, e.say("+ cơ quan: %s\n", "+ office: %s\n"),
+		fmt.Fprintf(std.Out, e.say("+ cơ quan: %s\n", "+ office: %s\n"),
 			catalogue.OfficeCell(o, directory.DateOf(time.Now())))
 	}
 	kinds := map[catalogue.ChangeKind]int{}
 	for _, c := range plan.Changes {
 		kinds[c.Kind]++
-		fmt.Fprintln(std.out, strings.Join(c.Words(*e.lang), "\n"))
+		fmt.Fprintln(std.Out, strings.Join(c.Words(*e.Lang), "\n"))
 	}
-	fmt.Fprintf(std.out,
+	fmt.Fprintf(std.Out,
 		e.say("%d thêm mới, %d thay đổi, %d khôi phục, %d bãi bỏ, %d không đổi, %d đang công bố không có trong tệp\n",
 			"%d new, %d changed, %d revived, %d withdrawn, %d unchanged, %d published and not in the file\n"),
 		kinds[catalogue.Added], kinds[catalogue.Changed], kinds[catalogue.Revived], kinds[catalogue.Ended],
 		plan.Unchanged, len(plan.Missing))
 	if plan.Older > 0 {
-		fmt.Fprintf(std.out, e.say("Trong số không đổi, %d dòng là phiên bản cũ không ai sửa; "+
+		fmt.Fprintf(std.Out, e.say("Trong số không đổi, %d dòng là phiên bản cũ không ai sửa; "+
 			"muốn áp dụng lại, ghi ngày vào cột “Có hiệu lực từ”.\n",
 			"Of the unchanged, %d are older versions that nobody has edited; "+
 				"to put one in force again, write a day into its column “Có hiệu lực từ”.\n"), plan.Older)
@@ -377,14 +380,14 @@ func (e *editor) printPlan(std stdio, plan catalogue.Plan) {
 }
 
 // jsonPlan is a plan as a program reads it.
-func (e *editor) jsonPlan(plan catalogue.Plan) any {
+func (e *Editor) jsonPlan(plan catalogue.Plan) any {
 	type change struct {
 		catalogue.Change
 		Words []string `json:"words"`
 	}
 	out := []change{}
 	for _, c := range plan.Changes {
-		out = append(out, change{c, c.Words(*e.lang)})
+		out = append(out, change{c, c.Words(*e.Lang)})
 	}
 	return map[string]any{
 		"changes": out, "unchanged": plan.Unchanged, "missing": plan.Missing, "fields": plan.Fields,

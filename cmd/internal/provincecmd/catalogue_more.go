@@ -1,4 +1,4 @@
-package main
+package provincecmd
 
 import (
 	"context"
@@ -7,6 +7,7 @@ import (
 	"strings"
 	"time"
 
+	"motcua/cmd/internal/cli"
 	"motcua/directory"
 	"motcua/directory/catalogue"
 	"motcua/directory/fold"
@@ -14,26 +15,26 @@ import (
 	"motcua/node/centre"
 )
 
-func catalogueDiffCommand() *command {
-	c := newCommand("catalogue diff", "FILE…",
+func catalogueDiffCommand() *cli.Command {
+	c := cli.New("catalogue diff", "FILE…",
 		"say in words what files change of what is published, and how many dossiers in progress that touches",
 		"motcua catalogue diff --data /var/lib/motcua/directory nhap.xlsx\n"+
 			"motcua catalogue diff --lang en --against published.json nhap.xlsx")
 	e := newEditor(c)
-	against := c.flags.String("against", "", "exported `file` to compare with, in place of what is published")
-	whole := c.flags.Bool("whole", false, "the files are the whole catalogue: what they do not name is withdrawn")
-	from := c.flags.String("from", "", "`date` from which the change is to hold (default today)")
-	c.run = func(ctx context.Context, std stdio, args []string) error {
-		if err := e.check(); err != nil || len(args) == 0 {
+	against := c.Flags.String("against", "", "exported `file` to compare with, in place of what is published")
+	whole := c.Flags.Bool("whole", false, "the files are the whole catalogue: what they do not name is withdrawn")
+	from := c.Flags.String("from", "", "`date` from which the change is to hold (default today)")
+	c.Run = func(ctx context.Context, std cli.Stdio, args []string) error {
+		if err := e.Check(); err != nil || len(args) == 0 {
 			return orUsage(err, c)
 		}
-		if (*e.data == "") == (*against == "") {
-			return usagef("catalogue diff: give --data for what is published, or --against FILE")
+		if (*e.Data == "") == (*against == "") {
+			return cli.Usagef("catalogue diff: give --data for what is published, or --against FILE")
 		}
 		if slices.ContainsFunc(args, isAnnexFile) {
 			return e.diffAnnexes(ctx, std, args, *against, *from)
 		}
-		t, err := e.tables(ctx)
+		t, err := e.Tables(ctx)
 		if err != nil {
 			return err
 		}
@@ -44,20 +45,20 @@ func catalogueDiffCommand() *command {
 		}
 		day, err := parseDate(*from, t.On)
 		if err != nil {
-			return usagef("catalogue diff: --from: %v", err)
+			return cli.Usagef("catalogue diff: --from: %v", err)
 		}
 		cat, err := e.read(std, t, args)
 		if err != nil {
 			return err
 		}
-		e.printUnread(std.err, cat)
-		plan := catalogue.PlanOf(cat, t, e.nodes, day, "")
+		e.printUnread(std.Err, cat)
+		plan := catalogue.PlanOf(cat, t, e.Nodes, day, "")
 		e.reviewForms(ctx, std, &plan, t)
 		if *whole {
 			plan.Whole(day, "")
 		}
-		if *e.json {
-			return printJSON(std.out, e.jsonPlan(plan))
+		if *e.Json {
+			return cli.PrintJSON(std.Out, e.jsonPlan(plan))
 		}
 		e.printPlan(std, plan)
 		return nil
@@ -66,7 +67,7 @@ func catalogueDiffCommand() *command {
 }
 
 // tablesOf takes a file for what is published.
-func (e *editor) tablesOf(std stdio, t catalogue.Tables, path string) (catalogue.Tables, error) {
+func (e *Editor) tablesOf(std cli.Stdio, t catalogue.Tables, path string) (catalogue.Tables, error) {
 	old, err := e.read(std, t, []string{path})
 	if err != nil {
 		return t, err
@@ -80,45 +81,45 @@ func (e *editor) tablesOf(std stdio, t catalogue.Tables, path string) (catalogue
 	return t, nil
 }
 
-func catalogueExportCommand() *command {
-	c := newCommand("catalogue export", "", "write what is published to a workbook or JSON, as it stands on a date",
+func catalogueExportCommand() *cli.Command {
+	c := cli.New("catalogue export", "", "write what is published to a workbook or JSON, as it stands on a date",
 		"motcua catalogue export --data /var/lib/motcua/directory --out danh-muc.xlsx\n"+
 			"motcua catalogue export --data /var/lib/motcua/directory --date 01/01/2027 --field \"Hộ tịch\" "+
 			"--office H32.22327 --out ho-tich.json")
 	e := newEditor(c)
-	out := c.flags.String("out", "", "`file` to write: .xlsx or .json")
-	date := c.flags.String("date", "", "`date` on which it stands so (default today)")
-	field := c.flags.String("field", "", "only procedures of a `field`, by its name or id")
-	office := c.flags.String("office", "", "only procedures that an office, by its `code`, is in charge of")
-	annex := c.flags.String("annex", "", "write the annex of this `name` in place of procedures: "+centre.AnnexNames())
-	xlsx := c.flags.Bool("xlsx", false, "write a workbook, whatever the name of the file")
-	c.run = func(ctx context.Context, std stdio, _ []string) error {
-		if err := e.check(); err != nil {
+	out := c.Flags.String("out", "", "`file` to write: .xlsx or .json")
+	date := c.Flags.String("date", "", "`date` on which it stands so (default today)")
+	field := c.Flags.String("field", "", "only procedures of a `field`, by its name or id")
+	office := c.Flags.String("office", "", "only procedures that an office, by its `code`, is in charge of")
+	annex := c.Flags.String("annex", "", "write the annex of this `name` in place of procedures: "+centre.AnnexNames())
+	xlsx := c.Flags.Bool("xlsx", false, "write a workbook, whatever the name of the file")
+	c.Run = func(ctx context.Context, std cli.Stdio, _ []string) error {
+		if err := e.Check(); err != nil {
 			return err
 		}
 		if *annex != "" {
 			return e.exportAnnex(ctx, std, *annex, *date, *out)
 		}
-		if err := requireData(c.name, *e.data); err != nil && *e.state == "" {
+		if err := cli.RequireData(c.Name, *e.Data); err != nil && *e.state == "" {
 			return err
 		}
 		if *out == "" {
-			return usagef("catalogue export: name the file with --out")
+			return cli.Usagef("catalogue export: name the file with --out")
 		}
 		if err := wantFormat(c, "out", *out); err != nil && !*xlsx {
 			return err
 		}
-		if err := wantNew(c, *out); err != nil {
+		if err := WantNew(c, *out); err != nil {
 			return err
 		}
-		t, err := e.tables(ctx)
+		t, err := e.Tables(ctx)
 		if err != nil {
 			return err
 		}
 		if t.On, err = parseDate(*date, t.On); err != nil {
-			return usagef("catalogue export: --date: %v", err)
+			return cli.Usagef("catalogue export: --date: %v", err)
 		}
-		if *e.data == "" {
+		if *e.Data == "" {
 			t.Procedures = e.state.Procedures()
 		}
 		cat, err := exported(t, *field, directory.OfficeCode(*office))
@@ -128,7 +129,7 @@ func catalogueExportCommand() *command {
 		if err := e.write(*out, cat, t, exportIntro(t.On)); err != nil {
 			return err
 		}
-		fmt.Fprintf(std.out, e.say("Đã ghi %d thủ tục vào %s\n", "%d procedures written to %s\n"), len(cat.Entries), *out)
+		fmt.Fprintf(std.Out, e.say("Đã ghi %d thủ tục vào %s\n", "%d procedures written to %s\n"), len(cat.Entries), *out)
 		return nil
 	}
 	return c
@@ -176,23 +177,23 @@ func exported(t catalogue.Tables, field string, office directory.OfficeCode) (ou
 	return out, nil
 }
 
-func catalogueWithdrawCommand() *command {
-	c := newCommand("catalogue withdraw", "CODE…", "end procedures from a date on; dossiers in progress finish",
+func catalogueWithdrawCommand() *cli.Command {
+	c := cli.New("catalogue withdraw", "CODE…", "end procedures from a date on; dossiers in progress finish",
 		"motcua catalogue withdraw --data /var/lib/motcua/directory --author \"Trần Thị Bình\" --decision \"Quyết "+
 			"định 1234/QĐ-UBND\" --from 01/01/2027 1.001193")
-	e, p := newEditor(c), newPublishing(c)
-	c.run = func(ctx context.Context, std stdio, args []string) error {
-		if err := e.check(); err != nil || len(args) == 0 {
+	e, p := newEditor(c), NewPublishing(c)
+	c.Run = func(ctx context.Context, std cli.Stdio, args []string) error {
+		if err := e.Check(); err != nil || len(args) == 0 {
 			return orUsage(err, c)
 		}
-		if err := requireData(c.name, *e.data); err != nil {
+		if err := cli.RequireData(c.Name, *e.Data); err != nil {
 			return err
 		}
-		terms, err := p.terms(c)
+		terms, err := p.Terms(c)
 		if err != nil {
 			return err
 		}
-		t, err := e.tables(ctx)
+		t, err := e.Tables(ctx)
 		if err != nil {
 			return err
 		}
@@ -204,7 +205,7 @@ func catalogueWithdrawCommand() *command {
 				return fmt.Errorf("withdraw: no procedure %s is published; motcua catalogue export lists them", code)
 			}
 			plan.Missing = append(plan.Missing, catalogue.Change{
-				Kind: catalogue.Missing, Code: code, Name: old.Name, Old: old.Version, Touches: t.Touches(code, e.nodes),
+				Kind: catalogue.Missing, Code: code, Name: old.Name, Old: old.Version, Touches: t.Touches(code, e.Nodes),
 			})
 		}
 		ended := plan.Whole(terms.From, terms.Decision)
@@ -216,15 +217,15 @@ func catalogueWithdrawCommand() *command {
 	return c
 }
 
-func catalogueHistoryCommand() *command {
-	c := newCommand("catalogue history", "", "list what was ever published: number, author, decision, date",
+func catalogueHistoryCommand() *cli.Command {
+	c := cli.New("catalogue history", "", "list what was ever published: number, author, decision, date",
 		"motcua catalogue history --data /var/lib/motcua/directory")
 	e := newEditor(c)
-	c.run = func(ctx context.Context, std stdio, _ []string) error {
-		if err := e.check(); err != nil {
+	c.Run = func(ctx context.Context, std cli.Stdio, _ []string) error {
+		if err := e.Check(); err != nil {
 			return err
 		}
-		tool, err := directoryTool(c.name, *e.data)
+		tool, err := DirectoryTool(c.Name, *e.Data)
 		if err != nil {
 			return err
 		}
@@ -232,11 +233,11 @@ func catalogueHistoryCommand() *command {
 		if err := tool.Get(ctx, "/publications", &all); err != nil {
 			return err
 		}
-		if *e.json {
-			return printJSON(std.out, all)
+		if *e.Json {
+			return cli.PrintJSON(std.Out, all)
 		}
 		if len(all) == 0 {
-			fmt.Fprint(std.out,
+			fmt.Fprint(std.Out,
 				e.say("Chưa có lần công bố nào được ghi nhận. Bảng dữ liệu có sẵn trong chương trình không tính.\n",
 					"No publication is recorded yet. The tables that the program brings do not count.\n"))
 		}
@@ -248,16 +249,16 @@ func catalogueHistoryCommand() *command {
 	return c
 }
 
-func (e *editor) printPublication(std stdio, p server.PublicationRows) {
-	fmt.Fprintf(std.out, e.say("%d. %s, %s: %s, áp dụng từ %s, %d dòng\n", "%d. %s, %s: %s, from %s, %d rows\n"),
+func (e *Editor) printPublication(std cli.Stdio, p server.PublicationRows) {
+	fmt.Fprintf(std.Out, e.say("%d. %s, %s: %s, áp dụng từ %s, %d dòng\n", "%d. %s, %s: %s, from %s, %d rows\n"),
 		p.Number,
 		time.UnixMilli(p.At).In(directory.Zone).Format("02/01/2006 15:04"), p.Terms.Author, p.Terms.Decision,
 		catalogue.DateWords(p.Terms.From), p.Changed)
 	if p.Terms.Note != "" {
-		fmt.Fprintf(std.out, "   %s\n", p.Terms.Note)
+		fmt.Fprintf(std.Out, "   %s\n", p.Terms.Note)
 	}
 	if p.Done < p.Parts {
-		fmt.Fprintf(std.out, e.say("   chưa xong: mới có %d trên %d phần; công bố lại tệp đó\n",
+		fmt.Fprintf(std.Out, e.say("   chưa xong: mới có %d trên %d phần; công bố lại tệp đó\n",
 			"   not finished: %d of %d parts came; publish that file again\n"), p.Done, p.Parts)
 	}
 	codes := []string{}
@@ -274,6 +275,6 @@ func (e *editor) printPublication(std stdio, p server.PublicationRows) {
 		if n > shown {
 			more = fmt.Sprintf(" … (%d)", n)
 		}
-		fmt.Fprintf(std.out, "   %s%s\n", strings.Join(codes[:min(n, shown)], ", "), more)
+		fmt.Fprintf(std.Out, "   %s%s\n", strings.Join(codes[:min(n, shown)], ", "), more)
 	}
 }

@@ -1,4 +1,4 @@
-package main
+package provincecmd
 
 import (
 	"fmt"
@@ -10,8 +10,8 @@ import (
 	"motcua/node/centre"
 )
 
-// warnOfMissingDays names the days off, from a day on, that the law gives and an announced year does not have.
-func warnOfMissingDays(w io.Writer, c directory.Calendar, from directory.Date) {
+// WarnOfMissingDays names the days off, from a day on, that the law gives and an announced year does not have.
+func WarnOfMissingDays(w io.Writer, c directory.Calendar, from directory.Date) {
 	for _, y := range c.Years {
 		missing := slices.DeleteFunc(holiday.Missing(y), func(d directory.DayOff) bool { return d.Date < from })
 		if len(missing) == 0 {
@@ -20,7 +20,7 @@ func warnOfMissingDays(w io.Writer, c directory.Calendar, from directory.Date) {
 		fmt.Fprintf(w, "WARNING: %d is marked as announced and lacks days off that the law gives. "+
 			"Compare it with the notice, and add them with motcua calendar holiday:\n", y.Year)
 		for _, d := range missing {
-			fmt.Fprintf(w, "  %s %s  %s\n", centre.Weekday(d.Date), day(d.Date), d.Name.VI)
+			fmt.Fprintf(w, "  %s %s  %s\n", centre.Weekday(d.Date), Day(d.Date), d.Name.VI)
 		}
 	}
 }

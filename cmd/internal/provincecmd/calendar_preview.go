@@ -1,4 +1,4 @@
-package main
+package provincecmd
 
 import (
 	"context"
@@ -7,28 +7,29 @@ import (
 	"text/tabwriter"
 	"time"
 
+	"motcua/cmd/internal/cli"
 	"motcua/directory"
 	"motcua/directory/state"
 	"motcua/directory/steward"
 	"motcua/node/centre"
 )
 
-func calendarPreviewCommand() *command {
-	c := newCommand("calendar preview", "", "show what a draft of the calendar moves, before it is published",
+func calendarPreviewCommand() *cli.Command {
+	c := cli.New("calendar preview", "", "show what a draft of the calendar moves, before it is published",
 		"motcua calendar preview --data /var/lib/motcua/directory --file calendar.json")
-	dir, file := c.flags.String("data", "", directoryFolder),
-		c.flags.String("file", "calendar.json", "`file` with the draft")
-	asJSON := c.flags.Bool("json", false, "print JSON, for programs")
-	c.run = func(ctx context.Context, std stdio, _ []string) error {
-		draft, err := readDraft(c.name, *file)
+	dir, file := c.Flags.String("data", "", DirectoryFolder),
+		c.Flags.String("file", "calendar.json", "`file` with the draft")
+	asJSON := c.Flags.Bool("json", false, "print JSON, for programs")
+	c.Run = func(ctx context.Context, std cli.Stdio, _ []string) error {
+		draft, err := ReadDraft(c.Name, *file)
 		if err != nil {
 			return err
 		}
-		force, err := readCalendar(ctx, c.name, *dir, 0)
+		force, err := ReadCalendar(ctx, c.Name, *dir, 0)
 		if err != nil {
 			return err
 		}
-		open, err := openDossiers(ctx, std, c.name, *dir)
+		open, err := openDossiers(ctx, std, c.Name, *dir)
 		if err != nil {
 			return err
 		}
@@ -36,51 +37,51 @@ func calendarPreviewCommand() *command {
 		if err != nil {
 			return fmt.Errorf("calendar preview: %w", err)
 		}
-		warnOfMissingDays(std.err, draft, p.From)
+		WarnOfMissingDays(std.Err, draft, p.From)
 		if *asJSON {
-			return printJSON(std.out, p)
+			return cli.PrintJSON(std.Out, p)
 		}
-		printCalendarPreview(std.out, p)
+		PrintCalendarPreview(std.Out, p)
 		return nil
 	}
 	return c
 }
 
 // openDossiers counts the dossiers that are not finished, office by office.
-func openDossiers(ctx context.Context, std stdio, name, dir string) (all []state.OpenTracks, err error) {
+func openDossiers(ctx context.Context, std cli.Stdio, name, dir string) (all []state.OpenTracks, err error) {
 	chart, err := readChart(ctx, name, dir)
 	if err != nil {
 		return nil, err
 	}
-	tool, err := directoryTool(name, dir)
+	tool, err := DirectoryTool(name, dir)
 	if err != nil {
 		return nil, err
 	}
 	if tool.Remote {
 		return centre.Running(ctx, tool, "")
 	}
-	b := newBar(std, "counting dossiers, office", len(chart.Offices))
-	defer b.end()
+	b := NewBar(std, "counting dossiers, office", len(chart.Offices))
+	defer b.End()
 	for i, o := range chart.Offices {
 		open, err := centre.Running(ctx, tool, o.Code)
 		if err != nil {
 			return nil, err
 		}
 		all = append(all, open...)
-		b.at(i + 1)
+		b.At(i + 1)
 	}
 	return all, nil
 }
 
-func printCalendarPreview(w io.Writer, p centre.CalendarPreview) {
+func PrintCalendarPreview(w io.Writer, p centre.CalendarPreview) {
 	t := tabwriter.NewWriter(w, 0, 0, 2, ' ', 0)
-	fmt.Fprintf(t, "version %d, compared with the one in force, from %s on\n", p.Version, day(p.From))
+	fmt.Fprintf(t, "version %d, compared with the one in force, from %s on\n", p.Version, Day(p.From))
 	for _, d := range p.Days {
 		word := "off"
 		if d.Worked {
 			word = "worked"
 		}
-		fmt.Fprintf(t, "becomes %s\t%s %s\t%s\n", word, centre.Weekday(d.Date), day(d.Date), d.Name.VI)
+		fmt.Fprintf(t, "becomes %s\t%s %s\t%s\n", word, centre.Weekday(d.Date), Day(d.Date), d.Name.VI)
 	}
 	if len(p.Days) == 0 {
 		fmt.Fprintln(t, "no day from today on changes")
@@ -95,7 +96,7 @@ func printCalendarPreview(w io.Writer, p centre.CalendarPreview) {
 	fmt.Fprintln(t, "\nDossiers that are not finished. What was promised stays; "+
 		"where a day is lost, an extension must be decided:")
 	for _, d := range p.Dates {
-		fmt.Fprintf(t, "%d dossiers\tdue %s\twould be %s\n", d.Count, day(d.Due), day(d.Will))
+		fmt.Fprintf(t, "%d dossiers\tdue %s\twould be %s\n", d.Count, Day(d.Due), Day(d.Will))
 	}
 	for _, o := range p.Offices {
 		fmt.Fprintf(t, "%s\t%d lose a day\t%d may be finished early\t%d due on a day that becomes off\n", o.Office,
@@ -109,37 +110,37 @@ func printCalendarPreview(w io.Writer, p centre.CalendarPreview) {
 
 func dayAndTime(at time.Time) string { return at.In(directory.Zone).Format("15:04 02/01/2006") }
 
-func calendarPublishCommand() *command {
-	c := newCommand("calendar publish", "",
+func calendarPublishCommand() *cli.Command {
+	c := cli.New("calendar publish", "",
 		"publish a draft as the next version of the calendar; due dates already given stay",
 		"motcua calendar publish --data /var/lib/motcua/directory --file calendar.json --decision \"Thông báo 9441/TB-BNV\"")
-	dir, file := c.flags.String("data", "", directoryFolder),
-		c.flags.String("file", "calendar.json", "`file` with the draft")
-	decision := c.flags.String("decision", "", "the `decision` that it follows")
-	c.run = func(ctx context.Context, std stdio, _ []string) error {
+	dir, file := c.Flags.String("data", "", DirectoryFolder),
+		c.Flags.String("file", "calendar.json", "`file` with the draft")
+	decision := c.Flags.String("decision", "", "the `decision` that it follows")
+	c.Run = func(ctx context.Context, std cli.Stdio, _ []string) error {
 		if *decision == "" {
-			return usagef("calendar publish: give --decision, as in: %s", c.example)
+			return cli.Usagef("calendar publish: give --decision, as in: %s", c.Example)
 		}
-		draft, err := readDraft(c.name, *file)
+		draft, err := ReadDraft(c.Name, *file)
 		if err != nil {
 			return err
 		}
 		draft.Decision = *decision
-		tool, err := directoryTool(c.name, *dir)
+		tool, err := DirectoryTool(c.Name, *dir)
 		if err != nil {
 			return err
 		}
 		if tool.Remote {
 			order := steward.Order{Terms: directory.Terms{Decision: *decision}, Calendar: &draft}
-			return propose(ctx, std, tool, order, false)
+			return Propose(ctx, std, tool, order, false)
 		}
 		var reach directory.CalendarReach
 		if err := tool.Post(ctx, "/calendar", draft, &reach); err != nil {
 			return err
 		}
-		fmt.Fprintf(std.out, "published version %d; it reaches to %s, announced to %s. No due date was moved.\n",
-			reach.Version, day(reach.Until), day(reach.Final))
-		warnOfMissingDays(std.err, draft, directory.DateOf(time.Now()))
+		fmt.Fprintf(std.Out, "published version %d; it reaches to %s, announced to %s. No due date was moved.\n",
+			reach.Version, Day(reach.Until), Day(reach.Final))
+		WarnOfMissingDays(std.Err, draft, directory.DateOf(time.Now()))
 		return nil
 	}
 	return c

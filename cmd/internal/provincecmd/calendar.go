@@ -1,4 +1,4 @@
-package main
+package provincecmd
 
 import (
 	"context"
@@ -13,6 +13,7 @@ import (
 	"text/tabwriter"
 	"time"
 
+	"motcua/cmd/internal/cli"
 	"motcua/crypto/disk"
 	"motcua/directory"
 	"motcua/directory/catalogue"
@@ -20,10 +21,10 @@ import (
 	"motcua/node/centre"
 )
 
-// calendarCommands are the tools of province IT for the calendar of working days. A change is drafted in a file,
+// CalendarCommands are the tools of province IT for the calendar of working days. A change is drafted in a file,
 // looked at, and published as the next version.
-func calendarCommands() []*command {
-	return []*command{
+func CalendarCommands() []*cli.Command {
+	return []*cli.Command{
 		calendarShowCommand(), calendarAddYearCommand(), calendarHolidayCommand(), calendarSwapCommand(),
 		calendarPreviewCommand(), calendarPublishCommand(),
 	}
@@ -31,14 +32,14 @@ func calendarCommands() []*command {
 
 const draftFile = "`file` with the draft; begun from the calendar in force if it is missing"
 
-func calendarShowCommand() *command {
-	c := newCommand("calendar show", "", "show the calendar of working days, or an old version of it",
+func calendarShowCommand() *cli.Command {
+	c := cli.New("calendar show", "", "show the calendar of working days, or an old version of it",
 		"motcua calendar show --data /var/lib/motcua/directory --year 2026")
-	dir := c.flags.String("data", "", directoryFolder)
-	version := c.flags.Uint("version", 0, "`version` to show as it was published; otherwise the days that offices count")
-	year, asJSON := c.flags.Int("year", 0, "one `year` alone"), c.flags.Bool("json", false, "print JSON, for programs")
-	c.run = func(ctx context.Context, std stdio, _ []string) error {
-		cal, err := readCalendar(ctx, c.name, *dir, *version)
+	dir := c.Flags.String("data", "", DirectoryFolder)
+	version := c.Flags.Uint("version", 0, "`version` to show as it was published; otherwise the days that offices count")
+	year, asJSON := c.Flags.Int("year", 0, "one `year` alone"), c.Flags.Bool("json", false, "print JSON, for programs")
+	c.Run = func(ctx context.Context, std cli.Stdio, _ []string) error {
+		cal, err := ReadCalendar(ctx, c.Name, *dir, *version)
 		if err != nil {
 			return err
 		}
@@ -47,16 +48,16 @@ func calendarShowCommand() *command {
 			cal = holiday.Complete(cal, now, now+1, *year)
 		}
 		if *asJSON {
-			return printJSON(std.out, cal)
+			return cli.PrintJSON(std.Out, cal)
 		}
-		printCalendar(std.out, cal, *year)
+		printCalendar(std.Out, cal, *year)
 		return nil
 	}
 	return c
 }
 
-func readCalendar(ctx context.Context, name, dir string, version uint) (c directory.Calendar, err error) {
-	tool, err := directoryTool(name, dir)
+func ReadCalendar(ctx context.Context, name, dir string, version uint) (c directory.Calendar, err error) {
+	tool, err := DirectoryTool(name, dir)
 	if err == nil {
 		err = tool.Get(ctx, fmt.Sprintf("/calendar?version=%d", version), &c)
 	}
@@ -79,22 +80,24 @@ func printCalendar(w io.Writer, c directory.Calendar, only int) {
 		}
 		fmt.Fprintf(t, "\n%d\t%s\t%s\n", y.Year, state, y.Decision)
 		for _, d := range y.Off {
-			fmt.Fprintf(t, "off\t%s %s\t%s\n", centre.Weekday(d.Date), day(d.Date), d.Name.VI)
+			fmt.Fprintf(t, "off\t%s %s\t%s\n", centre.Weekday(d.Date), Day(d.Date), d.Name.VI)
 		}
 		for _, d := range y.Worked {
-			fmt.Fprintf(t, "worked\t%s %s\n", centre.Weekday(d), day(d))
+			fmt.Fprintf(t, "worked\t%s %s\n", centre.Weekday(d), Day(d))
 		}
 	}
 	t.Flush()
 }
 
 // draftCommand makes a command that changes the draft of a calendar.
-func draftCommand(name, short, example string, setup func(c *command) func(*directory.Calendar) error) *command {
-	c := newCommand(name, "", short, example)
-	dir, file := c.flags.String("data", "", directoryFolder+"; to begin a draft"),
-		c.flags.String("file", "calendar.json", draftFile)
+func draftCommand(
+	name, short, example string, setup func(c *cli.Command) func(*directory.Calendar) error,
+) *cli.Command {
+	c := cli.New(name, "", short, example)
+	dir, file := c.Flags.String("data", "", DirectoryFolder+"; to begin a draft"),
+		c.Flags.String("file", "calendar.json", draftFile)
 	edit := setup(c)
-	c.run = func(ctx context.Context, std stdio, _ []string) error {
+	c.Run = func(ctx context.Context, std cli.Stdio, _ []string) error {
 		cal, err := openDraft(ctx, name, *dir, *file)
 		if err != nil {
 			return err
@@ -109,9 +112,9 @@ func draftCommand(name, short, example string, setup func(c *command) func(*dire
 		if err := writeDraft(*file, cal); err != nil {
 			return fmt.Errorf("%s: %w", name, err)
 		}
-		fmt.Fprintf(std.out, "wrote %s, the draft of version %d. See what it moves: motcua calendar preview\n",
+		fmt.Fprintf(std.Out, "wrote %s, the draft of version %d. See what it moves: motcua calendar preview\n",
 			*file, cal.Version)
-		warnOfMissingDays(std.err, cal, directory.DateOf(time.Now()))
+		WarnOfMissingDays(std.Err, cal, directory.DateOf(time.Now()))
 		return nil
 	}
 	return c
@@ -119,17 +122,17 @@ func draftCommand(name, short, example string, setup func(c *command) func(*dire
 
 // openDraft reads a draft; where there is none it is begun from the calendar in force.
 func openDraft(ctx context.Context, name, dir, file string) (c directory.Calendar, err error) {
-	c, err = readDraft(name, file)
+	c, err = ReadDraft(name, file)
 	if !errors.Is(err, fs.ErrNotExist) || dir == "" {
 		return c, err
 	}
-	c, err = readCalendar(ctx, name, dir, 0)
+	c, err = ReadCalendar(ctx, name, dir, 0)
 	c.Version++
 	c.Decision = ""
 	return holiday.Complete(c), err
 }
 
-func readDraft(name, file string) (c directory.Calendar, err error) {
+func ReadDraft(name, file string) (c directory.Calendar, err error) {
 	b, err := os.ReadFile(file)
 	if errors.Is(err, fs.ErrNotExist) {
 		return c, fmt.Errorf("%s: %w; begin a draft with motcua calendar holiday, swap or add-year and --data", name, err)
@@ -162,26 +165,26 @@ func (r *repeated) Set(s string) error {
 	return nil
 }
 
-func calendarAddYearCommand() *command {
+func calendarAddYearCommand() *cli.Command {
 	return draftCommand("calendar add-year", "add a year, or put another in its place, in a draft",
 		"motcua calendar add-year --data /var/lib/motcua/directory --year 2028 --decision \"Thông báo 123/TB-BNV\" "+
 			"--final --off \"2028-01-25=Tết Nguyên đán\" --off \"2028-01-26=Tết Nguyên đán\"",
-		func(c *command) func(*directory.Calendar) error {
-			year, decision := c.flags.Uint("year", 0, "the `year`"),
-				c.flags.String("decision", "", "the `notice` that it follows")
-			final := c.flags.Bool("final", false, "it is announced; otherwise due dates in it are marked provisional")
+		func(c *cli.Command) func(*directory.Calendar) error {
+			year, decision := c.Flags.Uint("year", 0, "the `year`"),
+				c.Flags.String("decision", "", "the `notice` that it follows")
+			final := c.Flags.Bool("final", false, "it is announced; otherwise due dates in it are marked provisional")
 			var off, worked repeated
-			c.flags.Var(&off, "off", "a weekday that is not worked, as `DAY=NAME`; may be repeated")
-			c.flags.Var(&worked, "worked", "a weekend `day` that is worked; may be repeated")
+			c.Flags.Var(&off, "off", "a weekday that is not worked, as `DAY=NAME`; may be repeated")
+			c.Flags.Var(&worked, "worked", "a weekend `day` that is worked; may be repeated")
 			return func(cal *directory.Calendar) error {
 				if *year < 2000 || *year > 9999 || *decision == "" {
-					return usagef("calendar add-year: give --year and --decision, as in: %s", c.example)
+					return cli.Usagef("calendar add-year: give --year and --decision, as in: %s", c.Example)
 				}
 				y := directory.CalendarYear{
 					Year: uint16(*year), Decision: *decision, Final: *final, Off: []directory.DayOff{}, Worked: []directory.Date{},
 				}
 				if err := fillYear(&y, off, worked); err != nil {
-					return usagef("calendar add-year: %v", err)
+					return cli.Usagef("calendar add-year: %v", err)
 				}
 				cal.Years = slices.DeleteFunc(cal.Years, func(o directory.CalendarYear) bool { return o.Year == y.Year })
 				cal.Years = append(cal.Years, y)
@@ -211,20 +214,20 @@ func fillYear(y *directory.CalendarYear, off, worked []string) error {
 	return nil
 }
 
-func calendarHolidayCommand() *command {
+func calendarHolidayCommand() *cli.Command {
 	return draftCommand("calendar holiday", "add a day that is not worked to a draft, or take one out",
 		"motcua calendar holiday --data /var/lib/motcua/directory --on 24/11/2027 --name \"Ngày Văn hóa Việt Nam\" "+
 			"--decision \"NQ 28/2026/QH16\"",
-		func(c *command) func(*directory.Calendar) error {
-			on, decision := c.flags.String("on", "", "the `day`"),
-				c.flags.String("decision", "", "the `notice` that it follows")
-			name, nameEN := c.flags.String("name", "", "`name` in Vietnamese"),
-				c.flags.String("name-en", "", "`name` in English")
-			remove := c.flags.Bool("remove", false, "take the day out")
+		func(c *cli.Command) func(*directory.Calendar) error {
+			on, decision := c.Flags.String("on", "", "the `day`"),
+				c.Flags.String("decision", "", "the `notice` that it follows")
+			name, nameEN := c.Flags.String("name", "", "`name` in Vietnamese"),
+				c.Flags.String("name-en", "", "`name` in English")
+			remove := c.Flags.Bool("remove", false, "take the day out")
 			return func(cal *directory.Calendar) error {
 				d, err := dateOf(*on)
 				if err != nil || *decision == "" || *name == "" && !*remove {
-					return usagef("calendar holiday: give --on, --name and --decision, as in: %s", c.example)
+					return cli.Usagef("calendar holiday: give --on, --name and --decision, as in: %s", c.Example)
 				}
 				off := directory.DayOff{Date: d, Name: directory.Text{VI: *name, EN: *nameEN}}
 				return centre.SetDayOff(cal, off, *remove, *decision)
@@ -232,20 +235,20 @@ func calendarHolidayCommand() *command {
 		})
 }
 
-func calendarSwapCommand() *command {
+func calendarSwapCommand() *cli.Command {
 	return draftCommand("calendar swap", "swap a working day for a Saturday or Sunday in a draft",
 		"motcua calendar swap --data /var/lib/motcua/directory --off 23/11/2026 --worked 28/11/2026 --decision \"CV "+
 			"3383/BNV-CVL\"",
-		func(c *command) func(*directory.Calendar) error {
-			off, worked := c.flags.String("off", "", "the `day` that is not worked"),
-				c.flags.String("worked", "", "the weekend `day` that is worked for it")
-			decision := c.flags.String("decision", "", "the `notice` that it follows")
-			remove := c.flags.Bool("remove", false, "take the swap back")
+		func(c *cli.Command) func(*directory.Calendar) error {
+			off, worked := c.Flags.String("off", "", "the `day` that is not worked"),
+				c.Flags.String("worked", "", "the weekend `day` that is worked for it")
+			decision := c.Flags.String("decision", "", "the `notice` that it follows")
+			remove := c.Flags.Bool("remove", false, "take the swap back")
 			return func(cal *directory.Calendar) error {
 				free, errOff := dateOf(*off)
 				work, errWorked := dateOf(*worked)
 				if errOff != nil || errWorked != nil || *decision == "" {
-					return usagef("calendar swap: give --off, --worked and --decision, as in: %s", c.example)
+					return cli.Usagef("calendar swap: give --off, --worked and --decision, as in: %s", c.Example)
 				}
 				if *remove {
 					return centre.RemoveSwap(cal, free, work, *decision)
@@ -255,12 +258,12 @@ func calendarSwapCommand() *command {
 		})
 }
 
-// reachWords says how far a calendar reaches, and what is to be done.
-func reachWords(r directory.CalendarReach) string {
+// ReachWords says how far a calendar reaches, and what is to be done.
+func ReachWords(r directory.CalendarReach) string {
 	if r.Version == 0 {
 		return r.Warning
 	}
-	s := fmt.Sprintf("version %d, to %s", r.Version, day(r.Until))
+	s := fmt.Sprintf("version %d, to %s", r.Version, Day(r.Until))
 	if r.Warning != "" {
 		s += "; WARNING: " + r.Warning
 	}

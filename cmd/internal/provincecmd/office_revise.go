@@ -1,4 +1,4 @@
-package main
+package provincecmd
 
 import (
 	"fmt"
@@ -6,13 +6,14 @@ import (
 	"slices"
 	"strings"
 
+	"motcua/cmd/internal/cli"
 	"motcua/directory"
 	changes "motcua/directory/command"
 	"motcua/directory/state"
 )
 
 // reviseCommands cancel, postpone and correct decisions: on offices, on levels, or all of a day.
-func reviseCommands() (out []*command) {
+func reviseCommands() (out []*cli.Command) {
 	for _, r := range []struct {
 		kind        directory.ActKind
 		short, days string
@@ -24,20 +25,20 @@ func reviseCommands() (out []*command) {
 		example := fmt.Sprintf(`%s --data /var/lib/motcua/directory %s --decision "CV 12/UBND"`, r.kind, r.days)
 		out = append(out,
 			changeCommand("office "+string(r.kind), "CODE…", fmt.Sprintf(r.short, "offices"),
-				"motcua office "+example+" H32.22333", func(c *command) planner { return reviseOffices(c, r.kind) }),
+				"motcua office "+example+" H32.22333", func(c *cli.Command) planner { return reviseOffices(c, r.kind) }),
 			changeCommand("office level "+string(r.kind), "ID…", fmt.Sprintf(r.short, "levels"),
-				"motcua office level "+example+" district", func(c *command) planner { return reviseLevels(c, r.kind) }),
+				"motcua office level "+example+" district", func(c *cli.Command) planner { return reviseLevels(c, r.kind) }),
 		)
 	}
 	return out
 }
 
-func reviseOffices(c *command, kind directory.ActKind) planner {
-	all := c.flags.Bool("all", false, "all offices and levels of that day, in place of codes")
+func reviseOffices(c *cli.Command, kind directory.ActKind) planner {
+	all := c.Flags.Bool("all", false, "all offices and levels of that day, in place of codes")
 	to := revisionFlags(c, kind)
 	return func(codes []directory.OfficeCode) (q changes.ChangeOffices, err error) {
 		if *all == (len(codes) > 0) {
-			return q, usagef("%s: give either codes or --all, as in: %s", c.name, c.example)
+			return q, cli.Usagef("%s: give either codes or --all, as in: %s", c.Name, c.Example)
 		}
 		if *all {
 			q.All = kind
@@ -50,7 +51,7 @@ func reviseOffices(c *command, kind directory.ActKind) planner {
 	}
 }
 
-func reviseLevels(c *command, kind directory.ActKind) planner {
+func reviseLevels(c *cli.Command, kind directory.ActKind) planner {
 	to := revisionFlags(c, kind)
 	return func(ids []directory.OfficeCode) (q changes.ChangeOffices, err error) {
 		for _, id := range ids {
@@ -62,16 +63,16 @@ func reviseLevels(c *command, kind directory.ActKind) planner {
 }
 
 // revisionFlags says what --on means to a revision, and adds --to to a postponement. It returns what reads --to.
-func revisionFlags(c *command, kind directory.ActKind) func() (directory.Date, error) {
-	c.flags.Lookup("on").Usage = "the `day` for which it was decided: 2027-07-01 or 01/07/2027"
+func revisionFlags(c *cli.Command, kind directory.ActKind) func() (directory.Date, error) {
+	c.Flags.Lookup("on").Usage = "the `day` for which it was decided: 2027-07-01 or 01/07/2027"
 	if kind != directory.ActPostpone {
 		return func() (directory.Date, error) { return "", nil }
 	}
-	to := c.flags.String("to", "", "the `day` on which it is to happen instead")
+	to := c.Flags.String("to", "", "the `day` on which it is to happen instead")
 	return func() (directory.Date, error) {
 		d, err := dateOf(*to)
 		if err != nil {
-			return "", usagef("%s: --to: %v", c.name, err)
+			return "", cli.Usagef("%s: --to: %v", c.Name, err)
 		}
 		return d, nil
 	}
@@ -84,7 +85,7 @@ func revisionWords(before, after directory.Office) (out []string) {
 	switch {
 	case before.Valid == after.Valid:
 	case after.Valid.To == "" && before.Valid.To != "":
-		say("%q goes on; it does not close with %s", name, day(before.Valid.To))
+		say("%q goes on; it does not close with %s", name, Day(before.Valid.To))
 	case len(after.Successors) > 0:
 		say("%q is there %s; then taken over by %s", name, period(after.Valid), codes(after.Successors))
 	default:
@@ -97,7 +98,7 @@ func revisionWords(before, after directory.Office) (out []string) {
 	}
 	for _, u := range after.Parents {
 		if !slices.Contains(before.Parents, u) {
-			say("is under %s %s", dash(string(u.Parent)), period(u.Valid))
+			say("is under %s %s", cli.Dash(string(u.Parent)), period(u.Valid))
 		}
 	}
 	return out

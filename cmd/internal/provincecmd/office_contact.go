@@ -1,4 +1,4 @@
-package main
+package provincecmd
 
 import (
 	"context"
@@ -8,37 +8,38 @@ import (
 	"strings"
 	"time"
 
+	"motcua/cmd/internal/cli"
 	"motcua/directory"
 	"motcua/directory/catalogue"
 	changes "motcua/directory/command"
 	"motcua/directory/input"
 )
 
-func officeContactCommand() *command {
+func officeContactCommand() *cli.Command {
 	const line = "motcua office contact --data /var/lib/motcua/directory "
-	c := newCommand("office contact", "[CODE]", "set the telephone number and address that applicants see",
+	c := cli.New("office contact", "[CODE]", "set the telephone number and address that applicants see",
 		line+`--phone "0258 372 7001" --address "Thôn Văn Đăng" H32.22327`+"\n"+line+"--file danh-ba.xlsx")
-	f := changeFlags{
-		dir: c.flags.String("data", "", directoryFolder), anyway: new(false),
-		dryRun: c.flags.Bool("dry-run", false, "check it, and change nothing"),
-		asJSON: c.flags.Bool("json", false, "print JSON, for programs"),
+	f := ChangeFlags{
+		Dir: c.Flags.String("data", "", DirectoryFolder), Anyway: new(false),
+		DryRun: c.Flags.Bool("dry-run", false, "check it, and change nothing"),
+		AsJSON: c.Flags.Bool("json", false, "print JSON, for programs"),
 	}
-	phone := c.flags.String("phone", "", "telephone `number`")
-	address, english := c.flags.String("address", "", "`address`"), c.flags.String("address-en", "", "it in `English`")
-	file := c.flags.String("file", "", "`table` of many offices, .xlsx or .csv: code, phone, address, English address")
-	c.run = func(ctx context.Context, std stdio, args []string) (err error) {
-		q := changes.ChangeOffices{On: directory.DateOf(time.Now()), Decision: c.name}
+	phone := c.Flags.String("phone", "", "telephone `number`")
+	address, english := c.Flags.String("address", "", "`address`"), c.Flags.String("address-en", "", "it in `English`")
+	file := c.Flags.String("file", "", "`table` of many offices, .xlsx or .csv: code, phone, address, English address")
+	c.Run = func(ctx context.Context, std cli.Stdio, args []string) (err error) {
+		q := changes.ChangeOffices{On: directory.DateOf(time.Now()), Decision: c.Name}
 		switch {
 		case *file == "" && len(args) == 1:
 			q.Offices = []changes.OfficeChange{contactOf([]string{args[0], *phone, *address, *english})}
 		case *file != "" && len(args) == 0 && *phone+*address+*english == "":
-			if q.Offices, err = readContacts(std.err, *file); err != nil {
-				return fmt.Errorf("%s: %w", c.name, err)
+			if q.Offices, err = readContacts(std.Err, *file); err != nil {
+				return fmt.Errorf("%s: %w", c.Name, err)
 			}
 		default:
-			return usagef("%s: give one code with --phone or --address, or else --file, as in: %s", c.name, c.example)
+			return cli.Usagef("%s: give one code with --phone or --address, or else --file, as in: %s", c.Name, c.Example)
 		}
-		return f.carryOut(ctx, std, c.name, q)
+		return f.CarryOut(ctx, std, c.Name, q)
 	}
 	return c
 }
@@ -104,9 +105,9 @@ func contactsOf(tell io.Writer, path string, s catalogue.Sheet) (out []changes.O
 }
 
 // printWithoutContact is part of the lint, and no fault of its files.
-func (e *editor) printWithoutContact(std stdio, lacking []directory.OfficeCode) {
+func (e *Editor) printWithoutContact(std cli.Stdio, lacking []directory.OfficeCode) {
 	if len(lacking) > 0 {
-		fmt.Fprintf(std.out, e.say("Cơ quan thiếu điện thoại hoặc địa chỉ (motcua office contact): %d (%s)\n",
+		fmt.Fprintf(std.Out, e.say("Cơ quan thiếu điện thoại hoặc địa chỉ (motcua office contact): %d (%s)\n",
 			"Offices without phone or address (motcua office contact): %d (%s)\n"), len(lacking), brief(codes(lacking)))
 	}
 }

@@ -1,4 +1,4 @@
-package main
+package provincecmd
 
 import (
 	"fmt"
@@ -8,13 +8,15 @@ import (
 	"time"
 
 	"golang.org/x/term"
+
+	"motcua/cmd/internal/cli"
 )
 
-// bar shows on a terminal how far something has come; elsewhere it shows nothing.
-type bar struct {
+// Bar shows on a terminal how far something has come; elsewhere it shows nothing.
+type Bar struct {
 	w     io.Writer // nil: nobody looks
 	what  string
-	total int // 0: not known
+	Total int // 0: not known
 	shown time.Time
 	wide  int
 }
@@ -22,38 +24,38 @@ type bar struct {
 // barEvery is how often the bar moves.
 const barEvery = 80 * time.Millisecond
 
-func newBar(std stdio, what string, total int) *bar {
-	b := &bar{what: what, total: total}
-	if isTerminal(std.err) {
-		b.w = std.err
+func NewBar(std cli.Stdio, what string, total int) *Bar {
+	b := &Bar{what: what, Total: total}
+	if IsTerminal(std.Err) {
+		b.w = std.Err
 	}
 	return b
 }
 
-func isTerminal(v any) bool {
+func IsTerminal(v any) bool {
 	f, ok := v.(*os.File)
 	return ok && term.IsTerminal(int(f.Fd()))
 }
 
-// at shows that so many are done.
-func (b *bar) at(done int) {
-	if b.w == nil || time.Since(b.shown) < barEvery && done != b.total {
+// At shows that so many are done.
+func (b *Bar) At(done int) {
+	if b.w == nil || time.Since(b.shown) < barEvery && done != b.Total {
 		return
 	}
 	b.shown = time.Now()
 	line := fmt.Sprintf("%s %d", b.what, done)
-	if b.total > 0 {
+	if b.Total > 0 {
 		const width = 30
-		full := min(width, width*done/b.total)
+		full := min(width, width*done/b.Total)
 		line = fmt.Sprintf("%s [%s%s] %d/%d", b.what, strings.Repeat("#", full), strings.Repeat(".", width-full),
-			done, b.total)
+			done, b.Total)
 	}
 	b.wide = max(b.wide, len(line))
 	fmt.Fprintf(b.w, "\r%-*s", b.wide, line)
 }
 
-// end clears the line.
-func (b *bar) end() {
+// End clears the line.
+func (b *Bar) End() {
 	if b.w != nil && b.wide > 0 {
 		fmt.Fprintf(b.w, "\r%s\r", strings.Repeat(" ", b.wide))
 	}

@@ -1,4 +1,4 @@
-package main
+package provincecmd
 
 import (
 	"context"
@@ -10,16 +10,17 @@ import (
 	"time"
 
 	"motcua/cmd/admin"
+	"motcua/cmd/internal/cli"
 	"motcua/directory"
 	dircommand "motcua/directory/command"
 	"motcua/directory/server"
 	"motcua/node/session"
 )
 
-// accountCommands are the tools of province IT for accounts. An account is named by its login, its id, or a citizen's
+// AccountCommands are the tools of province IT for accounts. An account is named by its login, its id, or a citizen's
 // identity number.
-func accountCommands() []*command {
-	return []*command{
+func AccountCommands() []*cli.Command {
+	return []*cli.Command{
 		accountAddCommand(), accountListCommand(), accountShowCommand(), accountEditCommand(), accountRenameCommand(),
 		accountHistoryCommand(),
 		accountGrantCommand(), accountUngrantCommand(), accountDelegateCommand(), accountUndelegateCommand(),
@@ -28,18 +29,18 @@ func accountCommands() []*command {
 	}
 }
 
-// accountTool is a command on accounts: want arguments, and a tool that asks the directory server.
-func accountTool(
+// AccountTool is a command on accounts: want arguments, and a tool that asks the directory server.
+func AccountTool(
 	name, args, short, example string, want int,
-	run func(ctx context.Context, std stdio, tool *admin.Client, args []string) error,
-) *command {
-	c := newCommand(name, args, short, example)
-	dir := c.flags.String("data", "", directoryFolder)
-	c.run = func(ctx context.Context, std stdio, args []string) error {
+	run func(ctx context.Context, std cli.Stdio, tool *admin.Client, args []string) error,
+) *cli.Command {
+	c := cli.New(name, args, short, example)
+	dir := c.Flags.String("data", "", DirectoryFolder)
+	c.Run = func(ctx context.Context, std cli.Stdio, args []string) error {
 		if len(args) != want {
-			return usagef("%s: want %s, as in: %s", c.name, c.args, c.example)
+			return cli.Usagef("%s: want %s, as in: %s", c.Name, c.Args, c.Example)
 		}
-		tool, err := directoryTool(c.name, *dir)
+		tool, err := DirectoryTool(c.Name, *dir)
 		if err != nil {
 			return err
 		}
@@ -48,14 +49,15 @@ func accountTool(
 	return c
 }
 
-func accountAddCommand() *command {
+func accountAddCommand() *cli.Command {
 	var office, roles, name, fields, steps *string
-	c := accountTool("account add", "LOGIN", "make an account for a member of staff; its first password is printed once",
+	c := AccountTool("account add", "LOGIN", "make an account for a member of staff; its first password is printed once",
 		"motcua account add --data /var/lib/motcua/directory --office H32.22693 --role desk --name \"Nguyễn Thị "+
 			"Hoa\" hoa.dienan", 1,
-		func(ctx context.Context, std stdio, tool *admin.Client, args []string) error {
+		func(ctx context.Context, std cli.Stdio, tool *admin.Client, args []string) error {
 			if *office == "" || *roles == "" || *name == "" {
-				return usagef("account add: give --office, --role, --name and the login; motcua account add --help has an example")
+				return cli.Usagef("account add: give --office, --role, --name and the login; " +
+					"motcua account add --help has an example")
 			}
 			grants, err := grantsOf("account add", grantWords{*office, *roles, *fields, *steps, "", ""})
 			if err != nil {
@@ -63,14 +65,14 @@ func accountAddCommand() *command {
 			}
 			return addAccount(ctx, std, tool, directory.Account{Login: args[0], Name: *name, Grants: grants})
 		})
-	office = c.flags.String("office", "", "`code` of the office")
-	roles = c.flags.String("role", "", "`roles`, separated by commas: "+roleNames)
-	name = c.flags.String("name", "", "`name` of the person")
+	office = c.Flags.String("office", "", "`code` of the office")
+	roles = c.Flags.String("role", "", "`roles`, separated by commas: "+roleNames)
+	name = c.Flags.String("name", "", "`name` of the person")
 	fields, steps = limitFlags(c)
 	return c
 }
 
-func makeStaffAccount(ctx context.Context, tool *admin.Client, a directory.Account, password string) error {
+func MakeStaffAccount(ctx context.Context, tool *admin.Client, a directory.Account, password string) error {
 	verifier, err := session.NewPasswords(1).Hash(ctx, password)
 	if err != nil {
 		return err
@@ -79,23 +81,23 @@ func makeStaffAccount(ctx context.Context, tool *admin.Client, a directory.Accou
 	return tool.Post(ctx, "/account", server.AccountRequest{Account: a, Verifier: verifier}, nil)
 }
 
-func addAccount(ctx context.Context, std stdio, tool *admin.Client, a directory.Account) error {
+func addAccount(ctx context.Context, std cli.Stdio, tool *admin.Client, a directory.Account) error {
 	password := session.FirstPassword()
-	if err := makeStaffAccount(ctx, tool, a, password); err != nil {
+	if err := MakeStaffAccount(ctx, tool, a, password); err != nil {
 		return err
 	}
-	fmt.Fprintf(std.out, "%s\nThis password is shown once; its owner chooses another at the first sign-in.\n", password)
+	fmt.Fprintf(std.Out, "%s\nThis password is shown once; its owner chooses another at the first sign-in.\n", password)
 	return nil
 }
 
-func accountListCommand() *command {
+func accountListCommand() *cli.Command {
 	var office, since *string
 	var twins, resets, asJSON *bool
-	c := accountTool("account list", "",
+	c := AccountTool("account list", "",
 		"list the staff of an office, accounts of one identity number that should be merged, "+
 			"or reset codes given to citizens",
 		"motcua account list --data /var/lib/motcua/directory --office H32.22693 --json", 0,
-		func(ctx context.Context, std stdio, tool *admin.Client, _ []string) error {
+		func(ctx context.Context, std cli.Stdio, tool *admin.Client, _ []string) error {
 			path, err := accountsPath(*office, *since, *twins, *resets)
 			if err != nil {
 				return err
@@ -105,22 +107,22 @@ func accountListCommand() *command {
 				return err
 			}
 			if *asJSON {
-				return printJSON(std.out, list)
+				return cli.PrintJSON(std.Out, list)
 			}
 			for _, t := range list.Twins {
-				fmt.Fprintf(std.out, "%s  has the identity number of  %s\n", t.ID, t.Other)
+				fmt.Fprintf(std.Out, "%s  has the identity number of  %s\n", t.ID, t.Other)
 			}
-			return firstError(printResets(std, list.Resets, loginsOf(ctx, tool)), func() error {
-				return printAccounts(std.out, list.Accounts)
+			return FirstError(PrintResets(std, list.Resets, loginsOf(ctx, tool)), func() error {
+				return printAccounts(std.Out, list.Accounts)
 			})
 		})
-	office = c.flags.String("office", "", "`code` of the office")
-	twins = c.flags.Bool("twins", false,
+	office = c.Flags.String("office", "", "`code` of the office")
+	twins = c.Flags.Bool("twins", false,
 		"accounts whose identity number another has, from before one number was one account")
-	resets = c.flags.Bool("resets", false,
+	resets = c.Flags.Bool("resets", false,
 		"reset codes that offices issued to citizens at their desks, newest first; with --office, those of one office")
-	since = c.flags.String("since", "", "with --resets, the first `day`, as in 2026-11-01; without, thirty days ago")
-	asJSON = c.flags.Bool("json", false, "print JSON")
+	since = c.Flags.String("since", "", "with --resets, the first `day`, as in 2026-11-01; without, thirty days ago")
+	asJSON = c.Flags.Bool("json", false, "print JSON")
 	return c
 }
 
@@ -128,7 +130,7 @@ func accountListCommand() *command {
 func accountsPath(office, since string, twins, resets bool) (string, error) {
 	switch {
 	case twins && resets || since != "" && !resets || !resets && (office == "") == !twins:
-		return "", usagef("account list: give --office, --twins, or --resets, which may have --office and --since")
+		return "", cli.Usagef("account list: give --office, --twins, or --resets, which may have --office and --since")
 	case twins:
 		return "/accounts?twins=1", nil
 	case !resets:
@@ -137,18 +139,18 @@ func accountsPath(office, since string, twins, resets bool) (string, error) {
 		since = string(directory.DateOf(time.Now().AddDate(0, 0, -30)))
 	}
 	if err := directory.Date(since).Validate(); err != nil {
-		return "", usagef("account list: --since: %v", err)
+		return "", cli.Usagef("account list: --since: %v", err)
 	}
 	return "/accounts?resets=1&office=" + url.QueryEscape(office) + "&since=" + since, nil
 }
 
-func printResets(std stdio, all []directory.DeskReset, login logins) error {
-	t := tabwriter.NewWriter(std.out, 0, 0, 2, ' ', 0)
+func PrintResets(std cli.Stdio, all []directory.DeskReset, login Logins) error {
+	t := tabwriter.NewWriter(std.Out, 0, 0, 2, ' ', 0)
 	for _, r := range all {
 		fmt.Fprintf(t, "%s\t%s\t%s\tby %s\n", when(r.At/1000), r.Office, login(r.Account), login(r.By))
 	}
 	if len(all) >= directory.MaxHistory {
-		fmt.Fprintf(std.err, "These are the newest %d: name an office, or a later day.\n", len(all))
+		fmt.Fprintf(std.Err, "These are the newest %d: name an office, or a later day.\n", len(all))
 	}
 	return t.Flush()
 }
@@ -178,22 +180,22 @@ func standing(a directory.Account) string {
 	return "active"
 }
 
-func accountShowCommand() *command {
+func accountShowCommand() *cli.Command {
 	var asJSON *bool
-	c := accountTool("account show", "WHO", "show an account, by login, id or identity number",
+	c := AccountTool("account show", "WHO", "show an account, by login, id or identity number",
 		"motcua account show --data /var/lib/motcua/directory --json hoa.dienan", 1,
-		func(ctx context.Context, std stdio, tool *admin.Client, args []string) error {
+		func(ctx context.Context, std cli.Stdio, tool *admin.Client, args []string) error {
 			a, err := getAccount(ctx, tool, args[0])
 			if err != nil || *asJSON {
-				return firstError(err, func() error { return printJSON(std.out, a) })
+				return FirstError(err, func() error { return cli.PrintJSON(std.Out, a) })
 			}
-			return printAccount(std.out, a, loginsOf(ctx, tool))
+			return printAccount(std.Out, a, loginsOf(ctx, tool))
 		})
-	asJSON = c.flags.Bool("json", false, "print JSON")
+	asJSON = c.Flags.Bool("json", false, "print JSON")
 	return c
 }
 
-func firstError(err error, then func() error) error {
+func FirstError(err error, then func() error) error {
 	if err != nil {
 		return err
 	}
@@ -205,11 +207,11 @@ func getAccount(ctx context.Context, tool *admin.Client, who string) (a director
 	return a, err
 }
 
-// logins says an account by its login.
-type logins func(directory.AccountID) string
+// Logins says an account by its login.
+type Logins func(directory.AccountID) string
 
 // loginsOf asks for each account once. One that cannot be had is said by its id.
-func loginsOf(ctx context.Context, tool *admin.Client) logins {
+func loginsOf(ctx context.Context, tool *admin.Client) Logins {
 	known := map[directory.AccountID]string{"": ""}
 	return func(id directory.AccountID) string {
 		if _, ok := known[id]; !ok {
@@ -222,7 +224,7 @@ func loginsOf(ctx context.Context, tool *admin.Client) logins {
 	}
 }
 
-func printAccount(w io.Writer, a directory.Account, login logins) error {
+func printAccount(w io.Writer, a directory.Account, login Logins) error {
 	t := tabwriter.NewWriter(w, 0, 0, 2, ' ', 0)
 	fmt.Fprintf(t, "id\t%s\nlogin\t%s\nname\t%s\nkind\t%s\nstanding\t%s\n", a.ID, a.Login, a.Name, a.Kind, standing(a))
 	for _, f := range [][2]string{{"identity", a.Identity}, {"phone", a.Phone}, {"email", a.Email},
@@ -249,16 +251,16 @@ func printAccount(w io.Writer, a directory.Account, login logins) error {
 	return t.Flush()
 }
 
-func accountEditCommand() *command {
+func accountEditCommand() *cli.Command {
 	var name, identity, phone, email, address *string
-	c := newCommand("account edit", "WHO", "change the particulars of an account; an empty value takes one away",
+	c := cli.New("account edit", "WHO", "change the particulars of an account; an empty value takes one away",
 		"motcua account edit --data /var/lib/motcua/directory --phone 0905123456 hoa.dienan")
-	dir := c.flags.String("data", "", directoryFolder)
-	name, identity = c.flags.String("name", "", "`name` of the person"),
-		c.flags.String("identity", "", "identity `number` or tax code")
-	phone, email = c.flags.String("phone", "", "telephone `number`"), c.flags.String("email", "", "e-mail `address`")
-	address = c.flags.String("address", "", "postal `address`")
-	c.run = func(ctx context.Context, std stdio, args []string) error {
+	dir := c.Flags.String("data", "", DirectoryFolder)
+	name, identity = c.Flags.String("name", "", "`name` of the person"),
+		c.Flags.String("identity", "", "identity `number` or tax code")
+	phone, email = c.Flags.String("phone", "", "telephone `number`"), c.Flags.String("email", "", "e-mail `address`")
+	address = c.Flags.String("address", "", "postal `address`")
+	c.Run = func(ctx context.Context, std cli.Stdio, args []string) error {
 		given := givenFlags(c)
 		part := func(flag string, v *string) *string {
 			if given[flag] {
@@ -271,15 +273,15 @@ func accountEditCommand() *command {
 			Email: part("email", email), Address: part("address", address),
 		}
 		if len(args) != 1 || p == (dircommand.Profile{}) {
-			return usagef("account edit: name the account and what to change, as in: %s", c.example)
+			return cli.Usagef("account edit: name the account and what to change, as in: %s", c.Example)
 		}
 		return editAccount(ctx, std, c, *dir, args[0], p)
 	}
 	return c
 }
 
-func editAccount(ctx context.Context, std stdio, c *command, dir, who string, p dircommand.Profile) error {
-	tool, err := directoryTool(c.name, dir)
+func editAccount(ctx context.Context, std cli.Stdio, c *cli.Command, dir, who string, p dircommand.Profile) error {
+	tool, err := DirectoryTool(c.Name, dir)
 	if err != nil {
 		return err
 	}
@@ -287,43 +289,43 @@ func editAccount(ctx context.Context, std stdio, c *command, dir, who string, p 
 	if err := tool.Post(ctx, "/account/edit", server.EditRequest{Who: who, Profile: p}, &a); err != nil {
 		return err
 	}
-	return printAccount(std.out, a, loginsOf(ctx, tool))
+	return printAccount(std.Out, a, loginsOf(ctx, tool))
 }
 
-func accountRenameCommand() *command {
-	return accountTool("account rename", "WHO LOGIN",
+func accountRenameCommand() *cli.Command {
+	return AccountTool("account rename", "WHO LOGIN",
 		"give an account another login; the old one is kept from others for a year",
 		"motcua account rename --data /var/lib/motcua/directory hoa.dienan hoa.nguyen", 2,
-		func(ctx context.Context, std stdio, tool *admin.Client, args []string) error {
+		func(ctx context.Context, std cli.Stdio, tool *admin.Client, args []string) error {
 			var a directory.Account
 			q := server.EditRequest{Who: args[0], Profile: dircommand.Profile{Login: &args[1]}}
 			if err := tool.Post(ctx, "/account/edit", q, &a); err != nil {
 				return err
 			}
-			fmt.Fprintf(std.out, "The account signs in as %s from now on.\n", a.Login)
+			fmt.Fprintf(std.Out, "The account signs in as %s from now on.\n", a.Login)
 			return nil
 		})
 }
 
-func accountHistoryCommand() *command {
+func accountHistoryCommand() *cli.Command {
 	var asJSON *bool
-	c := accountTool("account history", "WHO", "show who changed what of an account, and when, newest first",
+	c := AccountTool("account history", "WHO", "show who changed what of an account, and when, newest first",
 		"motcua account history --data /var/lib/motcua/directory hoa.dienan", 1,
-		func(ctx context.Context, std stdio, tool *admin.Client, args []string) error {
+		func(ctx context.Context, std cli.Stdio, tool *admin.Client, args []string) error {
 			var lines []directory.Change
 			if err := tool.Get(ctx, "/account/history?who="+url.QueryEscape(args[0]), &lines); err != nil {
 				return err
 			}
 			if *asJSON {
-				return printJSON(std.out, lines)
+				return cli.PrintJSON(std.Out, lines)
 			}
-			return printHistory(std.out, lines, loginsOf(ctx, tool))
+			return printHistory(std.Out, lines, loginsOf(ctx, tool))
 		})
-	asJSON = c.flags.Bool("json", false, "print JSON")
+	asJSON = c.Flags.Bool("json", false, "print JSON")
 	return c
 }
 
-func printHistory(w io.Writer, lines []directory.Change, login logins) error {
+func printHistory(w io.Writer, lines []directory.Change, login Logins) error {
 	t := tabwriter.NewWriter(w, 0, 0, 2, ' ', 0)
 	for _, l := range lines {
 		by := "province IT"

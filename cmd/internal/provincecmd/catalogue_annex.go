@@ -1,4 +1,4 @@
-package main
+package provincecmd
 
 import (
 	"bytes"
@@ -11,6 +11,7 @@ import (
 	"slices"
 	"strings"
 
+	"motcua/cmd/internal/cli"
 	"motcua/directory"
 	"motcua/directory/catalogue"
 	"motcua/directory/catalogue/sheet"
@@ -25,15 +26,15 @@ func isAnnexFile(path string) bool {
 	if info, err := os.Stat(path); err != nil || !info.Mode().IsRegular() { // a pipe can be read only once
 		return false
 	}
-	b, _ := fileStart(path, 256)
+	b, _ := FileStart(path, 256)
 	if catalogue.IsJSON(b) {
 		return catalogue.IsAnnex(b)
 	}
-	b, _ = fileStart(path, sheet.MaxPacked)
+	b, _ = FileStart(path, sheet.MaxPacked)
 	return sheet.HasTariffs(b)
 }
 
-func fileStart(path string, most int64) ([]byte, error) {
+func FileStart(path string, most int64) ([]byte, error) {
 	f, err := os.Open(path)
 	if err != nil {
 		return nil, err
@@ -43,7 +44,7 @@ func fileStart(path string, most int64) ([]byte, error) {
 }
 
 func readAnnexFile(path string) (f centre.AnnexFile, err error) {
-	b, err := fileStart(path, catalogue.MaxFile)
+	b, err := FileStart(path, catalogue.MaxFile)
 	if err != nil {
 		return f, fmt.Errorf("read annex: %w", err)
 	}
@@ -51,13 +52,13 @@ func readAnnexFile(path string) (f centre.AnnexFile, err error) {
 }
 
 // readAnnexes reads files of annexes and the tables that they refer to. A file without a day holds from the given one.
-func (e *editor) readAnnexes(
+func (e *Editor) readAnnexes(
 	ctx context.Context, paths []string, from directory.Date,
 ) (files []centre.AnnexFile, t catalogue.Tables, err error) {
-	if t, err = e.tables(ctx); err != nil {
+	if t, err = e.Tables(ctx); err != nil {
 		return nil, t, err
 	}
-	if *e.data == "" {
+	if *e.Data == "" {
 		t.Procedures = e.state.Procedures()
 	}
 	for _, path := range paths {
@@ -74,7 +75,7 @@ func (e *editor) readAnnexes(
 	return files, t, nil
 }
 
-func (e *editor) lintAnnexes(ctx context.Context, std stdio, paths []string) error {
+func (e *Editor) lintAnnexes(ctx context.Context, std cli.Stdio, paths []string) error {
 	files, t, err := e.readAnnexes(ctx, paths, "")
 	if err != nil {
 		return err
@@ -82,10 +83,10 @@ func (e *editor) lintAnnexes(ctx context.Context, std stdio, paths []string) err
 	return e.printLint(std, t, len(files), centre.AnnexFindings(files, t))
 }
 
-func (e *editor) diffAnnexes(ctx context.Context, std stdio, paths []string, against, from string) error {
+func (e *Editor) diffAnnexes(ctx context.Context, std cli.Stdio, paths []string, against, from string) error {
 	day, err := parseDate(from, "")
 	if err != nil {
-		return usagef("catalogue diff: --from: %v", err)
+		return cli.Usagef("catalogue diff: --from: %v", err)
 	}
 	files, t, err := e.readAnnexes(ctx, paths, day)
 	if err != nil {
@@ -97,17 +98,17 @@ func (e *editor) diffAnnexes(ctx context.Context, std stdio, paths []string, aga
 			return err
 		}
 		if len(files) > 1 || files[0].Name != old.Name {
-			return usagef("catalogue diff: %s is the annex %s; compare it with one file of that annex",
+			return cli.Usagef("catalogue diff: %s is the annex %s; compare it with one file of that annex",
 				against, old.Name)
 		}
 		t.Annexes = []directory.Annex{{Name: old.Name, Body: old.Body}}
 	}
-	_, err = e.printAnnexChanges(std.out, files, t)
+	_, err = e.printAnnexChanges(std.Out, files, t)
 	return err
 }
 
 // printAnnexChanges tells what files change, and returns those that change something.
-func (e *editor) printAnnexChanges(
+func (e *Editor) printAnnexChanges(
 	w io.Writer, files []centre.AnnexFile, t catalogue.Tables,
 ) (changed []centre.AnnexFile, _ error) {
 	all := []catalogue.AnnexChange{}
@@ -120,8 +121,8 @@ func (e *editor) printAnnexChanges(
 			all, changed = append(all, changes...), append(changed, f)
 		}
 	}
-	if *e.json {
-		return changed, printJSON(w, map[string]any{"changes": all})
+	if *e.Json {
+		return changed, cli.PrintJSON(w, map[string]any{"changes": all})
 	}
 	for _, c := range all {
 		fmt.Fprintln(w, c)
@@ -131,7 +132,7 @@ func (e *editor) printAnnexChanges(
 }
 
 // publishable refuses files with errors, or with a day from which they cannot hold.
-func (e *editor) publishable(std stdio, files []centre.AnnexFile, t catalogue.Tables) error {
+func (e *Editor) publishable(std cli.Stdio, files []centre.AnnexFile, t catalogue.Tables) error {
 	for _, f := range files {
 		switch {
 		case f.From < t.On:
@@ -141,15 +142,15 @@ func (e *editor) publishable(std stdio, files []centre.AnnexFile, t catalogue.Ta
 		}
 	}
 	found := centre.AnnexFindings(files, t)
-	e.printTally(std.err, found)
+	e.printTally(std.Err, found)
 	if n := catalogue.Count(found, catalogue.Error); n > 0 {
 		return fmt.Errorf("publish: %d errors; motcua catalogue lint names each with its place: mend them first", n)
 	}
 	return nil
 }
 
-func (e *editor) publishAnnexes(
-	ctx context.Context, std stdio, p publishing, terms directory.Terms, paths []string,
+func (e *Editor) publishAnnexes(
+	ctx context.Context, std cli.Stdio, p Publishing, terms directory.Terms, paths []string,
 ) error {
 	files, t, err := e.readAnnexes(ctx, paths, terms.From)
 	if err != nil {
@@ -158,15 +159,15 @@ func (e *editor) publishAnnexes(
 	if err := e.publishable(std, files, t); err != nil {
 		return err
 	}
-	w := std.out
-	if *e.json && !*p.dry {
+	w := std.Out
+	if *e.Json && !*p.Dry {
 		w = io.Discard
 	}
-	if files, err = e.printAnnexChanges(w, files, t); err != nil || *p.dry || len(files) == 0 {
+	if files, err = e.printAnnexChanges(w, files, t); err != nil || *p.Dry || len(files) == 0 {
 		return err
 	}
 	question := fmt.Sprintf(e.say("Công bố theo “%s”?", "Publish under “%s”?"), terms.Decision)
-	if err := e.confirm(std, *p.yes, question); err != nil {
+	if err := e.Confirm(std, *p.Yes, question); err != nil {
 		return err
 	}
 	all := server.Publication{Terms: &terms}
@@ -176,39 +177,39 @@ func (e *editor) publishAnnexes(
 		}
 		all.Annexes = append(all.Annexes, f.Annex)
 	}
-	if e.tool.Remote {
-		return propose(ctx, std, e.tool, steward.Order{Terms: terms, Annexes: all.Annexes}, *e.json)
+	if e.Tool.Remote {
+		return Propose(ctx, std, e.Tool, steward.Order{Terms: terms, Annexes: all.Annexes}, *e.Json)
 	}
 	var out server.Published
-	if err := e.tool.Post(ctx, "/publish", all, &out); err != nil {
+	if err := e.Tool.Post(ctx, "/publish", all, &out); err != nil {
 		return err
 	}
-	return e.printPublished(std, out)
+	return e.PrintPublished(std, out)
 }
 
 // exportAnnex writes the annex that holds on a date: the published one, or else the built-in one.
-func (e *editor) exportAnnex(ctx context.Context, std stdio, name, date, path string) error {
+func (e *Editor) exportAnnex(ctx context.Context, std cli.Stdio, name, date, path string) error {
 	kind, err := centre.AnnexKindOf(name)
 	if err != nil {
-		return usagef("catalogue export: --annex: %v", err)
+		return cli.Usagef("catalogue export: --annex: %v", err)
 	}
 	asWorkbook := name == tariff.Annex && strings.EqualFold(filepath.Ext(path), ".xlsx")
 	if !asWorkbook && !strings.EqualFold(filepath.Ext(path), ".json") {
-		return usagef("catalogue export: an annex is JSON; name a file that ends in .json with --out")
+		return cli.Usagef("catalogue export: an annex is JSON; name a file that ends in .json with --out")
 	}
-	if err := wantNew(e.c, path); err != nil {
+	if err := WantNew(e.C, path); err != nil {
 		return err
 	}
-	t, err := e.tables(ctx)
+	t, err := e.Tables(ctx)
 	if err != nil {
 		return err
 	}
 	on, err := parseDate(date, t.On)
 	if err != nil {
-		return usagef("catalogue export: --date: %v", err)
+		return cli.Usagef("catalogue export: --date: %v", err)
 	}
 	var out bytes.Buffer
-	if err := printJSON(&out, directory.Annex{Name: name, Body: kind.BodyOn(t, on)}); err != nil {
+	if err := cli.PrintJSON(&out, directory.Annex{Name: name, Body: kind.BodyOn(t, on)}); err != nil {
 		return err
 	}
 	b := out.Bytes()
@@ -220,6 +221,6 @@ func (e *editor) exportAnnex(ctx context.Context, std stdio, name, date, path st
 	if err := os.WriteFile(path, b, 0o644); err != nil {
 		return fmt.Errorf("write annex: %w", err)
 	}
-	fmt.Fprintf(std.out, e.say("Đã ghi phụ lục %s vào %s\n", "Annex %s written to %s\n"), name, path)
+	fmt.Fprintf(std.Out, e.say("Đã ghi phụ lục %s vào %s\n", "Annex %s written to %s\n"), name, path)
 	return nil
 }

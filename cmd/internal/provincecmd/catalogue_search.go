@@ -1,24 +1,25 @@
-package main
+package provincecmd
 
 import (
 	"context"
 	"fmt"
 	"strings"
 
+	"motcua/cmd/internal/cli"
 	"motcua/directory"
 	"motcua/directory/search"
 )
 
-func catalogueMissedCommand() *command {
-	c := newCommand("catalogue missed", "", "list the words sought in vain at all offices, this month and the last",
+func catalogueMissedCommand() *cli.Command {
+	c := cli.New("catalogue missed", "", "list the words sought in vain at all offices, this month and the last",
 		"motcua catalogue missed --data /var/lib/motcua/directory")
 	e := newEditor(c)
-	top := c.flags.Uint("top", 100, "list at most this `number` of phrases")
-	c.run = func(ctx context.Context, std stdio, _ []string) error {
-		if err := e.check(); err != nil {
+	top := c.Flags.Uint("top", 100, "list at most this `number` of phrases")
+	c.Run = func(ctx context.Context, std cli.Stdio, _ []string) error {
+		if err := e.Check(); err != nil {
 			return err
 		}
-		tool, err := directoryTool(c.name, *e.data)
+		tool, err := DirectoryTool(c.Name, *e.Data)
 		if err != nil {
 			return err
 		}
@@ -27,13 +28,13 @@ func catalogueMissedCommand() *command {
 			return err
 		}
 		shown := all[:min(uint(len(all)), *top)]
-		if *e.json {
-			return printJSON(std.out, shown)
+		if *e.Json {
+			return cli.PrintJSON(std.Out, shown)
 		}
 		for _, s := range shown {
-			fmt.Fprintf(std.out, "%7d  %s\n", s.Times, s.Words)
+			fmt.Fprintf(std.Out, "%7d  %s\n", s.Times, s.Words)
 		}
-		fmt.Fprintf(std.out, e.say(
+		fmt.Fprintf(std.Out, e.say(
 			"Cụm từ tìm không thấy, tháng này và tháng trước: %d. Các nút báo 10 phút một lần.\n",
 			"Phrases sought in vain, this month and the last: %d. Nodes report every 10 minutes.\n"), len(all))
 		return nil
@@ -41,18 +42,18 @@ func catalogueMissedCommand() *command {
 	return c
 }
 
-func catalogueSearchCommand() *command {
-	c := newCommand("catalogue search", "QUESTION…", "show what a question finds, also with words not yet published",
+func catalogueSearchCommand() *cli.Command {
+	c := cli.New("catalogue search", "QUESTION…", "show what a question finds, also with words not yet published",
 		"motcua catalogue search mở quán phở\n"+
 			"motcua catalogue search --data /var/lib/motcua/directory --words tu-ngu.json ba tôi mất")
 	e := newEditor(c)
-	words := c.flags.String("words", "", "`file` of the annex words to try in place of the published one")
-	c.run = func(ctx context.Context, std stdio, args []string) error {
-		if err := e.check(); err != nil {
+	words := c.Flags.String("words", "", "`file` of the annex words to try in place of the published one")
+	c.Run = func(ctx context.Context, std cli.Stdio, args []string) error {
+		if err := e.Check(); err != nil {
 			return err
 		}
 		if len(args) == 0 {
-			return usagef("catalogue search: give a question, as in: motcua catalogue search mở quán phở")
+			return cli.Usagef("catalogue search: give a question, as in: motcua catalogue search mở quán phở")
 		}
 		source, err := e.searchSource(ctx, *words)
 		if err != nil {
@@ -64,7 +65,7 @@ func catalogueSearchCommand() *command {
 }
 
 // searchSource is the catalogue in force, with the words of a file if one is named.
-func (e *editor) searchSource(ctx context.Context, path string) (search.Source, error) {
+func (e *Editor) searchSource(ctx context.Context, path string) (search.Source, error) {
 	_, t, err := e.readAnnexes(ctx, nil, "")
 	s := search.Source{Procedures: t.Current(t.On), Fields: t.Fields, Words: search.WordsOf(t)}
 	if err != nil || path == "" {
@@ -75,29 +76,29 @@ func (e *editor) searchSource(ctx context.Context, path string) (search.Source, 
 		return s, err
 	}
 	if f.Name != search.Annex {
-		return s, usagef("catalogue search: --words: %s is the annex %s, want %s", path, f.Name, search.Annex)
+		return s, cli.Usagef("catalogue search: --words: %s is the annex %s, want %s", path, f.Name, search.Annex)
 	}
 	s.Words, err = search.Read(f.Body)
 	return s, err
 }
 
-func (e *editor) printFound(std stdio, r search.Result) error {
+func (e *Editor) printFound(std cli.Stdio, r search.Result) error {
 	var lines strings.Builder
 	codes, matters := []string{}, []string{}
 	for _, m := range r.Matters {
 		matters = append(matters, m.ID)
-		fmt.Fprintf(&lines, "%s: %s\n", m.Name.In(*e.lang), m.Whose.In(*e.lang))
+		fmt.Fprintf(&lines, "%s: %s\n", m.Name.In(*e.Lang), m.Whose.In(*e.Lang))
 	}
 	if r.Near {
 		lines.WriteString(e.say("Không có thủ tục phù hợp. Gần nhất:\n", "No procedure fits. The nearest:\n"))
 	}
 	for _, p := range r.Procedures[:min(len(r.Procedures), 10)] {
 		codes = append(codes, p.Code)
-		fmt.Fprintf(&lines, "%s  %s\n", p.Code, p.Name.In(*e.lang))
+		fmt.Fprintf(&lines, "%s  %s\n", p.Code, p.Name.In(*e.Lang))
 	}
-	if *e.json {
-		return printJSON(std.out, map[string]any{"procedures": codes, "near": r.Near, "matters": matters})
+	if *e.Json {
+		return cli.PrintJSON(std.Out, map[string]any{"procedures": codes, "near": r.Near, "matters": matters})
 	}
-	_, err := fmt.Fprint(std.out, lines.String())
+	_, err := fmt.Fprint(std.Out, lines.String())
 	return err
 }

@@ -1,4 +1,4 @@
-package main
+package provincecmd
 
 import (
 	"bytes"
@@ -16,6 +16,7 @@ import (
 	"time"
 
 	"motcua/cmd/admin"
+	"motcua/cmd/internal/cli"
 	"motcua/directory"
 	"motcua/directory/catalogue"
 	"motcua/directory/catalogue/sheet"
@@ -23,9 +24,9 @@ import (
 	"motcua/node/centre"
 )
 
-// catalogueCommands are the tools of the catalogue editor. Those that only read files need no server.
-func catalogueCommands() []*command {
-	return []*command{
+// CatalogueCommands are the tools of the catalogue editor. Those that only read files need no server.
+func CatalogueCommands() []*cli.Command {
+	return []*cli.Command{
 		catalogueLintCommand(), catalogueImportCommand(), catalogueDiffCommand(), cataloguePublishCommand(),
 		catalogueWithdrawCommand(),
 		catalogueCancelCommand(), cataloguePostponeCommand(),
@@ -33,69 +34,69 @@ func catalogueCommands() []*command {
 	}
 }
 
-// editor is what the commands of the catalogue have in common.
-type editor struct {
-	c       *command
-	data    *string
+// Editor is what the commands of the catalogue have in common.
+type Editor struct {
+	C       *cli.Command
+	Data    *string
 	mapping *string
-	lang    *string
-	json    *bool
+	Lang    *string
+	Json    *bool
 	state   *khanhhoa.State
 
-	tool  *admin.Client
-	nodes []directory.OfficeCode
+	Tool  *admin.Client
+	Nodes []directory.OfficeCode
 }
 
-func newEditor(c *command) *editor {
-	return &editor{
-		c:    c,
-		data: c.flags.String("data", "", "`folder` of a running directory server, for what is published"),
-		mapping: c.flags.String("map", "",
+func newEditor(c *cli.Command) *Editor {
+	return &Editor{
+		C:    c,
+		Data: c.Flags.String("data", "", "`folder` of a running directory server, for what is published"),
+		mapping: c.Flags.String("map", "",
 			"CSV `file` that says what a source's words for levels, fields, agencies and units mean"),
-		lang:  c.flags.String("lang", "vi", "`language` of what is told: vi or en"),
-		json:  c.flags.Bool("json", false, "print JSON"),
-		state: stateFlag(c),
+		Lang:  c.Flags.String("lang", "vi", "`language` of what is told: vi or en"),
+		Json:  c.Flags.Bool("json", false, "print JSON"),
+		state: StateFlag(c),
 	}
 }
 
-func stateFlag(c *command) *khanhhoa.State {
+func StateFlag(c *cli.Command) *khanhhoa.State {
 	s := new(khanhhoa.State)
-	c.flags.Var(s, "state", "`year` of the embedded State: 2025 (two tiers) or 2019 (three tiers, the default)")
+	c.Flags.Var(s, "state", "`year` of the embedded State: 2025 (two tiers) or 2019 (three tiers, the default)")
 	return s
 }
 
 // say returns the phrase of the chosen language.
-func (e *editor) say(vi, en string) string {
-	if *e.lang == "en" {
+func (e *Editor) say(vi, en string) string {
+	if *e.Lang == "en" {
 		return en
 	}
 	return vi
 }
 
-func (e *editor) check() error {
-	if *e.lang != "vi" && *e.lang != "en" {
-		return usagef("%s: unknown language %q; want vi or en", e.c.name, *e.lang)
+func (e *Editor) Check() error {
+	if *e.Lang != "vi" && *e.Lang != "en" {
+		return cli.Usagef("%s: unknown language %q; want vi or en", e.C.Name, *e.Lang)
 	}
 	return nil
 }
 
-// tables are those of the running server, or the ones that this program carries.
-func (e *editor) tables(ctx context.Context) (t catalogue.Tables, err error) {
+// Tables are those of the running server, or the ones that this program carries.
+func (e *Editor) Tables(ctx context.Context) (t catalogue.Tables, err error) {
 	t.On = directory.DateOf(time.Now())
-	if *e.data == "" {
+	if *e.Data == "" {
 		t.Levels, t.Offices, t.Fields = e.state.Levels(), e.state.Offices(), e.state.Fields()
 		t.Annexes = e.state.Annexes()
 		return t, nil
 	}
-	if e.tool, err = directoryTool(e.c.name, *e.data); err != nil {
+	if e.Tool, err = DirectoryTool(e.C.Name, *e.Data); err != nil {
 		return t, err
 	}
-	t, e.nodes, err = centre.Tables(ctx, e.tool, t.On)
+	t, e.Nodes, err = centre.Tables(ctx, e.Tool, t.On)
 	return t, err
 }
 
 // read reads files as one catalogue, with the fields that they bring.
-func (e *editor) read(std stdio, t catalogue.Tables, files []string) (out catalogue.Catalogue, err error) {
+func (e *Editor) read(std cli.Stdio, t catalogue.Tables, files []string) (out catalogue.Catalogue, err error) {
 	m := catalogue.NewMap(t)
 	if *e.mapping != "" {
 		if err := extendMap(m, *e.mapping); err != nil {
@@ -137,14 +138,14 @@ func extendMap(m *catalogue.Map, path string) error {
 // readTables reads a small file of tables.
 func readTables(path string) (catalogue.Book, error) {
 	budget := sheet.Upload()
-	b, err := fileStart(path, int64(budget.File)+1)
+	b, err := FileStart(path, int64(budget.File)+1)
 	if err != nil {
 		return catalogue.Book{}, err
 	}
 	return sheet.Read(path, b, budget)
 }
 
-func (e *editor) readFile(std stdio, path string, m *catalogue.Map) (catalogue.Catalogue, error) {
+func (e *Editor) readFile(std cli.Stdio, path string, m *catalogue.Map) (catalogue.Catalogue, error) {
 	f, err := os.Open(path)
 	if err != nil {
 		return catalogue.Catalogue{}, fmt.Errorf("read catalogue: %w", err)
@@ -155,21 +156,21 @@ func (e *editor) readFile(std stdio, path string, m *catalogue.Map) (catalogue.C
 		return catalogue.Catalogue{}, fmt.Errorf("read catalogue: %w", err)
 	}
 	name := filepath.Base(path)
-	bar := newBar(std, e.say("đọc ", "reading ")+name, 0)
-	defer bar.end()
-	return centre.ReadCatalogue(name, b, m, bar.at)
+	bar := NewBar(std, e.say("đọc ", "reading ")+name, 0)
+	defer bar.End()
+	return centre.ReadCatalogue(name, b, m, bar.At)
 }
 
 // checkForm is the rule of forms, which the nodes have.
 func checkForm(b []byte) error { return centre.CheckForm(b) }
 
 // write writes a catalogue as a workbook or JSON, by the name of the file.
-func (e *editor) write(path string, c catalogue.Catalogue, t catalogue.Tables, intro []string) error {
+func (e *Editor) write(path string, c catalogue.Catalogue, t catalogue.Tables, intro []string) error {
 	var b []byte
 	var err error
 	if strings.EqualFold(filepath.Ext(path), ".json") {
 		var out bytes.Buffer
-		err = printJSON(&out, c)
+		err = cli.PrintJSON(&out, c)
 		b = out.Bytes()
 	} else {
 		b, err = sheet.WriteXLSX(catalogue.WriteBook(c, t), t.With(c), intro)
@@ -184,25 +185,25 @@ func (e *editor) write(path string, c catalogue.Catalogue, t catalogue.Tables, i
 }
 
 // wantFormat refuses a name whose form would be a guess.
-func wantFormat(c *command, flag, path string) error {
+func wantFormat(c *cli.Command, flag, path string) error {
 	switch ext := strings.ToLower(filepath.Ext(path)); ext {
 	case ".json", ".xlsx":
 		return nil
 	}
-	return usagef("%s: --%s %q: name a file that ends in .xlsx or .json", c.name, flag, path)
+	return cli.Usagef("%s: --%s %q: name a file that ends in .xlsx or .json", c.Name, flag, path)
 }
 
-// wantNew refuses to write over a file: an editor may have worked on it for days.
-func wantNew(c *command, path string) error {
+// WantNew refuses to write over a file: an editor may have worked on it for days.
+func WantNew(c *cli.Command, path string) error {
 	if _, err := os.Lstat(path); !errors.Is(err, fs.ErrNotExist) {
-		return fmt.Errorf("%s: %s is there already, and what was edited in it would be lost: name a new file", c.name, path)
+		return fmt.Errorf("%s: %s is there already, and what was edited in it would be lost: name a new file", c.Name, path)
 	}
 	return nil
 }
 
-// severityWords name severities for people.
-func (e *editor) severityWords(s catalogue.Severity) string {
-	if *e.lang == "en" {
+// SeverityWords name severities for people.
+func (e *Editor) SeverityWords(s catalogue.Severity) string {
+	if *e.Lang == "en" {
 		return string(s)
 	}
 	return map[catalogue.Severity]string{catalogue.Error: "lỗi", catalogue.Warning: "cảnh báo",
@@ -210,7 +211,7 @@ func (e *editor) severityWords(s catalogue.Severity) string {
 }
 
 // printTally prints the summary by fault.
-func (e *editor) printTally(w io.Writer, all []catalogue.Finding) {
+func (e *Editor) printTally(w io.Writer, all []catalogue.Finding) {
 	example := map[catalogue.Fault]catalogue.Finding{}
 	for _, f := range all {
 		if _, ok := example[f.Code]; !ok {
@@ -218,14 +219,14 @@ func (e *editor) printTally(w io.Writer, all []catalogue.Finding) {
 		}
 	}
 	for _, t := range catalogue.TallyOf(all) {
-		fmt.Fprintf(w, "  %-9s %-22s %6d %s\n", e.severityWords(t.Severity), t.Code, t.Records,
-			fmt.Sprintf(e.say("bản ghi, ví dụ %s: %s", "records, as %s: %s"), dash(example[t.Code].Procedure),
-				example[t.Code].Words(*e.lang)))
+		fmt.Fprintf(w, "  %-9s %-22s %6d %s\n", e.SeverityWords(t.Severity), t.Code, t.Records,
+			fmt.Sprintf(e.say("bản ghi, ví dụ %s: %s", "records, as %s: %s"), cli.Dash(example[t.Code].Procedure),
+				example[t.Code].Words(*e.Lang)))
 	}
 }
 
 // printUnread names each row that is not taken as the file has it, for commands that list no other finding.
-func (e *editor) printUnread(w io.Writer, c catalogue.Catalogue) {
+func (e *Editor) printUnread(w io.Writer, c catalogue.Catalogue) {
 	all := slices.Clone(c.Found)
 	for _, x := range c.Entries {
 		for _, f := range x.Found {
@@ -239,13 +240,13 @@ func (e *editor) printUnread(w io.Writer, c catalogue.Catalogue) {
 	}
 	for _, f := range all {
 		if slices.Contains(unread, f.Code) {
-			fmt.Fprintf(w, "%s: %s: %s\n", f.Place, e.severityWords(f.Code.Severity()), f.Words(*e.lang))
+			fmt.Fprintf(w, "%s: %s: %s\n", f.Place, e.SeverityWords(f.Code.Severity()), f.Words(*e.Lang))
 		}
 	}
 }
 
 // printLeft tells what of the source has no place in a procedure.
-func (e *editor) printLeft(w io.Writer, left map[string]int) {
+func (e *Editor) printLeft(w io.Writer, left map[string]int) {
 	if len(left) == 0 {
 		return
 	}
@@ -267,10 +268,10 @@ type jsonFinding struct {
 	Message string `json:"message"`
 }
 
-func (e *editor) jsonFindings(all []catalogue.Finding) []jsonFinding {
+func (e *Editor) jsonFindings(all []catalogue.Finding) []jsonFinding {
 	out := []jsonFinding{}
 	for _, f := range all {
-		out = append(out, jsonFinding{f.Code.Severity(), f.Code, f.Procedure, f.Place, f.Path, f.Words(*e.lang)})
+		out = append(out, jsonFinding{f.Code.Severity(), f.Code, f.Procedure, f.Place, f.Path, f.Words(*e.Lang)})
 	}
 	return out
 }

@@ -1,0 +1,111 @@
+// Package cli is the command line: a command with its flags and help, and what all commands print alike.
+package cli
+
+import (
+	"context"
+	"encoding/json"
+	"errors"
+	"flag"
+	"fmt"
+	"io"
+	"os"
+	"slices"
+	"strings"
+	"unicode/utf8"
+)
+
+// Command is one entry of the command line.
+type Command struct {
+	Name    string // words after "motcua", e.g. "node serve"
+	Args    string // what follows the flags, for the usage line
+	Short   string
+	Example string
+	Flags   *flag.FlagSet
+	Run     func(ctx context.Context, std Stdio, args []string) error
+}
+
+// UsageError is a wrong command line.
+type UsageError struct{ Message string }
+
+func (e *UsageError) Error() string { return e.Message }
+
+// Usagef returns a [UsageError].
+func Usagef(format string, a ...any) error { return &UsageError{fmt.Sprintf(format, a...)} }
+
+// New makes a command. Its maker adds the flags, and Run, which reads them.
+func New(name, args, short, example string) *Command {
+	c := &Command{
+		Name: name, Args: args, Short: short, Example: example, Flags: flag.NewFlagSet(name, flag.ContinueOnError),
+	}
+	c.Flags.SetOutput(io.Discard)
+	return c
+}
+
+// GarbledFlag names a flag whose text would be stored with U+FFFD in place of a letter. A path may have any bytes.
+func (c *Command) GarbledFlag() (name string) {
+	c.Flags.Visit(func(f *flag.Flag) {
+		kind, _ := flag.UnquoteUsage(f)
+		if !utf8.ValidString(f.Value.String()) && !slices.Contains([]string{"file", "folder", "path", "table"}, kind) {
+			name = f.Name
+		}
+	})
+	return name
+}
+
+// PrintHelp prints usage, flags and example.
+func (c *Command) PrintHelp(w io.Writer) {
+	fmt.Fprintf(w, "motcua %s: %s\n\nUsage:\n  motcua %s [flags] %s\n", c.Name, c.Short, c.Name, c.Args)
+	first := true
+	c.Flags.VisitAll(func(f *flag.Flag) {
+		if first {
+			fmt.Fprintln(w, "\nFlags:")
+			first = false
+		}
+		kind, text := flag.UnquoteUsage(f)
+		fmt.Fprintf(w, "  --%-18s %s", strings.TrimSpace(f.Name+" "+kind), text)
+		if f.DefValue != "" && f.DefValue != "false" && f.DefValue != "0s" {
+			fmt.Fprintf(w, " (default %s)", f.DefValue)
+		}
+		fmt.Fprintln(w)
+	})
+	fmt.Fprintf(w, "\nExample:\n  %s\n", strings.ReplaceAll(c.Example, "\n", "\n  "))
+}
+
+// PrintJSON writes v as one indented JSON value.
+func PrintJSON(w io.Writer, v any) error {
+	e := json.NewEncoder(w)
+	e.SetIndent("", "  ")
+	return e.Encode(v)
+}
+
+// Stdio is where a command reads and writes, so that tests can run commands in process.
+type Stdio struct {
+	In       io.Reader
+	Out, Err io.Writer
+}
+
+// WriteNew writes a file that only its owner reads. It replaces nothing.
+func WriteNew(path string, b []byte) error {
+	f, err := os.OpenFile(path, os.O_WRONLY|os.O_CREATE|os.O_EXCL, 0o600)
+	if err != nil {
+		return err
+	}
+	_, err = f.Write(b)
+	return errors.Join(err, f.Sync(), f.Close())
+}
+
+// RequireData is the check of the flag every server command has.
+func RequireData(name, dir string) error {
+	if dir == "" {
+		return Usagef("%s: name the data folder with --data; see motcua %s --help", name, name)
+	}
+	return nil
+}
+
+// Dash stands for an empty cell of a table.
+func Dash(s string) string {
+	if s == "" {
+		return "-"
+	}
+	return s
+}
