@@ -195,6 +195,17 @@ func TestAPanicStopsNoJobAndShowsNoData(t *testing.T) {
 	})
 }
 
+func TestAStrictRunnerLetsAPanicThrough(t *testing.T) {
+	r := NewStrictRunner(nil, func() bool { return true })
+	l := &loop{record: r.add(Job{}), fatal: r.fatal}
+	defer func() {
+		if recover() != "a fault of the release" {
+			t.Error("the panic became an error")
+		}
+	}()
+	l.call(t.Context(), func(context.Context) error { panic("a fault of the release") })
+}
+
 func TestANameIsUsedOnce(t *testing.T) {
 	r, once := NewRunner(nil), Every("once", s, func(context.Context) error { return ErrDone })
 	r.Run(t.Context(), once)

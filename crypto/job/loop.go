@@ -15,6 +15,7 @@ const afterPanic = time.Minute
 type loop struct {
 	Job
 	record *record
+	fatal  func() bool
 
 	retried  time.Duration // the last wait after a failure that ran out; zero after a success
 	idled    time.Duration // the last wait that ran out; zero after a wake-up
@@ -69,11 +70,14 @@ func (l *loop) pass(ctx context.Context) (next time.Duration, err error) {
 	return next, err
 }
 
-// call calls a function of the job and records how it went. A panic becomes an error.
+// call calls a function of the job and records how it went. A panic becomes an error, unless it is fatal.
 func (l *loop) call(ctx context.Context, do func(context.Context) error) (err error) {
 	l.record.begin()
 	defer func() {
 		if value := recover(); value != nil {
+			if l.fatal() {
+				panic(value)
+			}
 			err = &panicError{value, debug.Stack()}
 		}
 		l.record.end(ctx, err)

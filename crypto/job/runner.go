@@ -10,18 +10,22 @@ import (
 
 // Runner runs jobs and tells how they are. It is safe for concurrent use.
 type Runner struct {
-	log *slog.Logger
+	log   *slog.Logger
+	fatal func() bool
 
 	mu      sync.Mutex
 	records map[string]*record // by name
 }
 
 // NewRunner returns a runner without jobs. A nil log discards.
-func NewRunner(log *slog.Logger) *Runner {
+func NewRunner(log *slog.Logger) *Runner { return NewStrictRunner(log, func() bool { return false }) }
+
+// NewStrictRunner returns a runner that lets the panic of a job end the process while fatal is true.
+func NewStrictRunner(log *slog.Logger, fatal func() bool) *Runner {
 	if log == nil {
 		log = slog.New(slog.DiscardHandler)
 	}
-	return &Runner{log: log, records: map[string]*record{}}
+	return &Runner{log: log, fatal: fatal, records: map[string]*record{}}
 }
 
 // Run runs jobs on a runner of their own, whose status nobody asks for.
@@ -32,7 +36,7 @@ func Run(ctx context.Context, log *slog.Logger, jobs ...Job) { NewRunner(log).Ru
 func (r *Runner) Run(ctx context.Context, jobs ...Job) {
 	var loops []*loop
 	for _, j := range jobs {
-		loops = append(loops, &loop{Job: j, record: r.add(j)})
+		loops = append(loops, &loop{Job: j, record: r.add(j), fatal: r.fatal})
 	}
 	var running sync.WaitGroup
 	for _, l := range loops {

@@ -23,6 +23,10 @@ func (s *Streamer) offerKey(changed *job.Signal) job.Job {
 		if slices.Equal(names, known) {
 			return nil
 		}
+		if err := s.visit(ctx); err != nil { // a guardian ends the visit of a round when a second one comes
+			return err
+		}
+		defer s.leave()
 		for _, name := range names {
 			s.exchangeKey(ctx, name)
 		}

@@ -121,15 +121,22 @@ func (m *Mender) mendAsked(ctx context.Context) (failed error) {
 		if !ok {
 			break
 		}
-		if err := m.Mend(ctx, name); err != nil && failed == nil {
+		if err := m.mendAndTell(ctx, name, done); err != nil && failed == nil {
 			failed = fmt.Errorf("paper %s is damaged or missing, and not back yet: %w", name.Short(), err)
 		}
+	}
+	return failed
+}
+
+// mendAndTell looks for a file. Then it takes it off the list and tells those who wait, also after a panic.
+func (m *Mender) mendAndTell(ctx context.Context, name digest.Digest, done chan struct{}) error {
+	defer func() {
 		m.mu.Lock()
 		delete(m.asked, name)
 		m.mu.Unlock()
 		close(done)
-	}
-	return failed
+	}()
+	return m.Mend(ctx, name)
 }
 
 func (m *Mender) next() (name digest.Digest, done chan struct{}, ok bool) {

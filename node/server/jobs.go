@@ -43,6 +43,10 @@ func (n *Server) runFeatureJobs(ctx context.Context) {
 	select {
 	case <-n.ready:
 	case <-ctx.Done():
+	}
+	select {
+	case <-n.ready: // also on the way out: a job's Stop ends the streams that the pages have opened
+	default:
 		return
 	}
 	jobs := n.mounted

@@ -102,7 +102,7 @@ type parts struct {
 func newServer(p *parts, g *gossip.Gossip, keys *rotation, opened closers) *Server {
 	return &Server{
 		parts: p, gossip: g, rotation: keys, settings: settings{p}, tools: tools{p},
-		jobs: job.NewRunner(p.log), ready: make(chan struct{}), opened: opened,
+		jobs: job.NewStrictRunner(p.log, p.updates.OnProbation), ready: make(chan struct{}), opened: opened,
 	}
 }
 

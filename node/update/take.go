@@ -228,6 +228,13 @@ func (t *Taker) look(ctx context.Context, w *watch) (wait time.Duration, err err
 	return wait, err
 }
 
+// OnProbation tells whether the running release has still to prove itself. While it has, the panic of a job must end
+// the process, so that the launcher counts it.
+func (t *Taker) OnProbation() bool {
+	s, err := t.cfg.Folder.State()
+	return err == nil && s.Probation
+}
+
 // prove ends the probation. The directory answered just before a release was taken, so silence counts against that.
 func (t *Taker) prove(s State, w *watch) error {
 	w.reached = w.reached || s.Running.Offer == "" || t.cfg.InReach()
