@@ -110,9 +110,9 @@ func TestOneFileOfSettings(t *testing.T) {
 	holdOneWay(t, otherJSONFiles, "load and save it with folder.JSONFile",
 		[]string{
 			"directory/folder",
-			"crypto/dbfiles",           // it stands to the left of directory/folder
-			"node/national/nationmock", // the mock's whole database, which has no bound
-			"cmd/motcua/calendar.go",   // an editor's draft, which the catalogue's reader checks
+			"crypto/dbfiles",                       // it stands to the left of directory/folder
+			"node/national/nationmock",             // the mock's whole database, which has no bound
+			"cmd/internal/provincecmd/calendar.go", // an editor's draft, which the catalogue's reader checks
 		},
 		`func f() { b, _ := os.ReadFile(p); json.Unmarshal(b, v) }`,
 		`func f() { b, _ := json.Marshal(v); disk.WriteFile(p, b) }`)
