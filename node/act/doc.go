@@ -17,11 +17,11 @@
 //  1. The entry: in table.go, give the event an unused [Kind] and add the [Entry].
 //  2. The rule: in package dossier, write the body with Validate, facts and its fold, and add it to bodies.
 //     If the form asks for one text and no more, give the body a fromText method.
-//  3. The words: in package text, add those that [Entry.Words] lists.
+//  3. The words: in words.txt of its feature, add those that [Entry.Words] lists.
 //
 // Such an act works from its page and shows in history and evidence. An act that asks for more also needs a method of
-// office.Acts, and a line in actHandlers of package web that calls it. A further [Need] gets its check in package
-// dossier, a further [Field] its controls in package web. This names what is missing:
+// office.Acts, and a handler that calls it: its feature gives that to the desk's Acts.Handle. A further [Need] gets
+// its check in package dossier, a further [Field] its controls through Acts.Field. This names what is missing:
 //
 //	go test ./node/act ./node/dossier ./node/web -run EveryAct
 //

@@ -14,8 +14,7 @@ import (
 	"motcua/node/view"
 )
 
-// A list that is not one of dossiers goes out as a workbook when its own address has "xlsx".
-
+// WantsWorkbook tells whether a list is asked for as a workbook: its address has "xlsx".
 func WantsWorkbook(c *Request) bool {
 	return c.Site != ui.Portal && c.R.Method == http.MethodGet && c.R.URL.Query().Has("xlsx")
 }
@@ -46,18 +45,18 @@ func FitsWorkbook(c *Request, lines int) error {
 }
 
 // ShowOrExport shows a list with the link to its workbook, or sends that.
-func (m *Downloads) ShowOrExport(c *Request, out ui.Docket) error {
+func (d *Downloads) ShowOrExport(c *Request, out ui.Docket) error {
 	if !WantsWorkbook(c) {
 		if len(out.List.Rows) > 0 {
 			out.Links = append(out.Links, WorkbookLink(c, "all"))
 		}
 		return c.Show(out)
 	}
-	return m.export(c, out.Heading, out.Table())
+	return d.export(c, out.Heading, out.Table())
 }
 
 // ShowOrExportBoard is ShowOrExport for a board, each of whose sections has a workbook. "all" means the first.
-func (m *Downloads) ShowOrExportBoard(c *Request, name string, out ui.Board) error {
+func (d *Downloads) ShowOrExportBoard(c *Request, name string, out ui.Board) error {
 	if !WantsWorkbook(c) {
 		for i, s := range out.Sections {
 			if len(s.Lines) > 0 {
@@ -72,27 +71,27 @@ func (m *Downloads) ShowOrExportBoard(c *Request, name string, out ui.Board) err
 		return ErrNotFound
 	}
 	s := out.Sections[at]
-	return m.export(c, cmp.Or(s.Title, name), s.Table())
+	return d.export(c, cmp.Or(s.Title, name), s.Table())
 }
 
 // export sends a table as a workbook. The small print of a cell is its second line.
-func (m *Downloads) export(c *Request, name string, t ui.Table) error {
+func (d *Downloads) export(c *Request, name string, t ui.Table) error {
 	rows := make([][]any, len(t.Rows))
 	for i, row := range t.Rows {
 		for _, cell := range row.Cells {
 			rows[i] = append(rows[i], strings.TrimSpace(cell.Text+"\n"+cell.Small))
 		}
 	}
-	return m.SendTable(c, name, t.Heads, rows)
+	return d.SendTable(c, name, t.Heads, rows)
 }
 
 // SendTable sends rows of texts or numbers as a workbook.
-func (m *Downloads) SendTable(c *Request, name string, heads []string, rows [][]any) error {
+func (d *Downloads) SendTable(c *Request, name string, heads []string, rows [][]any) error {
 	b, err := sheet.Table(string(c.Date()), heads, slices.Repeat([]float64{36}, len(heads)), rows)
 	if err != nil {
 		return err
 	}
-	return m.Send(c, string(c.Here)+" "+name+" "+string(c.Date())+".xlsx", WorkbookType, b)
+	return d.Send(c, string(c.Here)+" "+name+" "+string(c.Date())+".xlsx", WorkbookType, b)
 }
 
 // WorkbookType is the media type of a spreadsheet.

@@ -39,6 +39,8 @@ type liaisonInput struct {
 	settlement dossier.Settlement
 }
 
+func entered(x *desk.ActRequest) *liaisonInput { return desk.InputOf[liaisonInput](x) }
+
 func actOn(x *desk.ActRequest, token string) liaison.On {
 	return liaison.On{Actor: x.Actor, Chain: x.Dossier.Chain, Token: token}
 }
@@ -134,13 +136,13 @@ func (h *liaisonActs) readConsultees(x *desk.ActRequest) (faults []ui.Problem) {
 			faults = slices.Concat(faults, x.FaultUnless(enrolled, name, "liaison.choose"), h.addAddressee(x, code, day))
 		}
 	}
-	return h.checkLate(x, append(faults, x.FaultUnless(len(desk.InputOf[liaisonInput](x).addressees) > 0, "office-1",
+	return h.checkLate(x, append(faults, x.FaultUnless(len(entered(x).addressees) > 0, "office-1",
 		"liaison.choose")...))
 }
 
 func (h *liaisonActs) addAddressee(x *desk.ActRequest, name, control string) []ui.Problem {
 	day, faults := site.TypedDay(x.Lang, x.Typed, control)
-	desk.InputOf[liaisonInput](x).addressees = append(desk.InputOf[liaisonInput](x).addressees,
+	entered(x).addressees = append(entered(x).addressees,
 		liaison.Addressee{Name: name, Day: day})
 	if why := h.liaison.RefusesDay(day); why != nil && faults == nil {
 		return []ui.Problem{{Field: control, Text: x.In(why.Message)}}
@@ -179,7 +181,7 @@ func awaitedFields(x *desk.ActRequest) []ui.Field {
 
 func readAwaited(x *desk.ActRequest) []ui.Problem {
 	id, err := digest.Parse(x.Typed.Get("of"))
-	desk.InputOf[liaisonInput](x).awaited = id
+	entered(x).awaited = id
 	return x.FaultUnless(err == nil, "of", "liaison.choose")
 }
 
@@ -200,10 +202,10 @@ func opinionFields(x *desk.ActRequest) []ui.Field {
 }
 
 func readOpinion(x *desk.ActRequest) []ui.Problem {
-	desk.InputOf[liaisonInput](x).opinion = dossier.Opinion{Text: x.Input.Reason, Number: site.Typed(x.Typed, "number")}
+	entered(x).opinion = dossier.Opinion{Text: x.Input.Reason, Number: site.Typed(x.Typed, "number")}
 	amount, ok := site.TypedMoney(x.Typed, "amount")
-	desk.InputOf[liaisonInput](x).amount = amount
-	return append(readNumbered(x, "verdict", dossier.Lacks, &desk.InputOf[liaisonInput](x).opinion.Verdict),
+	entered(x).amount = amount
+	return append(readNumbered(x, "verdict", dossier.Lacks, &entered(x).opinion.Verdict),
 		x.FaultUnless(ok || site.Typed(x.Typed, "amount") == "", "amount", "fault.money")...)
 }
 
@@ -212,7 +214,7 @@ func settlementFields(x *desk.ActRequest) []ui.Field {
 }
 
 func readSettlement(x *desk.ActRequest) []ui.Problem {
-	return readNumbered(x, "how", dossier.DutyDropped, &desk.InputOf[liaisonInput](x).settlement)
+	return readNumbered(x, "how", dossier.DutyDropped, &entered(x).settlement)
 }
 
 func enclosureFields(x *desk.ActRequest) []ui.Field {
@@ -252,31 +254,31 @@ func leadWithQuestion(x *desk.ActRequest, key string) string {
 }
 
 func (h *liaisonActs) consultOffices(ctx context.Context, x *desk.ActRequest, token string) error {
-	return h.liaison.Consult(ctx, actOn(x, token), x.Input.Note, desk.InputOf[liaisonInput](x).addressees...)
+	return h.liaison.Consult(ctx, actOn(x, token), x.Input.Note, entered(x).addressees...)
 }
 
 func (h *liaisonActs) giveOpinion(ctx context.Context, x *desk.ActRequest, token string) error {
-	return h.liaison.Opine(ctx, actOn(x, token), desk.InputOf[liaisonInput](x).opinion, x.Input.File)
+	return h.liaison.Opine(ctx, actOn(x, token), entered(x).opinion, x.Input.File)
 }
 
 func (h *liaisonActs) writeOutside(ctx context.Context, x *desk.ActRequest, token string) error {
-	return h.liaison.Refer(ctx, actOn(x, token), x.Entry.Kind, desk.InputOf[liaisonInput](x).addressees[0], x.Input.Note)
+	return h.liaison.Refer(ctx, actOn(x, token), x.Entry.Kind, entered(x).addressees[0], x.Input.Note)
 }
 
 func (h *liaisonActs) recordAnswer(ctx context.Context, x *desk.ActRequest, token string) error {
 	in := dossier.Answered{
-		Referral: desk.InputOf[liaisonInput](x).awaited, Opinion: desk.InputOf[liaisonInput](x).opinion,
-		Amount: desk.InputOf[liaisonInput](x).amount,
+		Referral: entered(x).awaited, Opinion: entered(x).opinion,
+		Amount: entered(x).amount,
 	}
 	return h.liaison.Answer(ctx, actOn(x, token), in, x.Input.File)
 }
 
 func (h *liaisonActs) stopWaiting(ctx context.Context, x *desk.ActRequest, token string) error {
-	return h.liaison.Lapse(ctx, actOn(x, token), desk.InputOf[liaisonInput](x).awaited, x.Input.Reason)
+	return h.liaison.Lapse(ctx, actOn(x, token), entered(x).awaited, x.Input.Reason)
 }
 
 func (h *liaisonActs) settleDuty(ctx context.Context, x *desk.ActRequest, token string) error {
-	return h.liaison.Settle(ctx, actOn(x, token), desk.InputOf[liaisonInput](x).settlement, x.Input.Reason, x.Input.File)
+	return h.liaison.Settle(ctx, actOn(x, token), entered(x).settlement, x.Input.Reason, x.Input.File)
 }
 
 func (h *liaisonActs) returnPart(ctx context.Context, x *desk.ActRequest, token string) error {

@@ -17,8 +17,8 @@ func (h *liaisonActs) checkLate(x *desk.ActRequest, faults []ui.Problem) []ui.Pr
 		return faults
 	}
 	// the act meets the error too
-	late, is, _ := h.liaison.Late(x.Entry.Kind, x.Dossier.Chain, desk.InputOf[liaisonInput](x).addressees...)
-	if desk.InputOf[liaisonInput](x).late = is; !is || x.Typed.Get(LateControl) != "" {
+	late, is, _ := h.liaison.Late(x.Entry.Kind, x.Dossier.Chain, entered(x).addressees...)
+	if entered(x).late = is; !is || x.Typed.Get(LateControl) != "" {
 		return nil
 	}
 	words := late.Words(x.Lang) + " " + x.Lang.T("liaison.late_choose")
@@ -30,7 +30,7 @@ func (h *liaisonActs) checkLate(x *desk.ActRequest, faults []ui.Problem) []ui.Pr
 
 // lateFields ask for the confirmation, once the form has needed it.
 func lateFields(x *desk.ActRequest) []ui.Field {
-	if !desk.InputOf[liaisonInput](x).late {
+	if !entered(x).late {
 		return nil
 	}
 	return []ui.Field{{
@@ -40,7 +40,7 @@ func lateFields(x *desk.ActRequest) []ui.Field {
 
 // lateLinks offer the extension to who may grant it.
 func lateLinks(x *desk.ActRequest) []ui.Link {
-	if why, offered := desk.Allowed(x.Dossier, act.Extended); !desk.InputOf[liaisonInput](x).late || !offered ||
+	if why, offered := desk.Allowed(x.Dossier, act.Extended); !entered(x).late || !offered ||
 		why != nil {
 		return nil
 	}

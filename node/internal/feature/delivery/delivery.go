@@ -38,6 +38,8 @@ type deliveryInput struct {
 	collector dossier.Collector
 }
 
+func entered(x *desk.ActRequest) *deliveryInput { return desk.InputOf[deliveryInput](x) }
+
 // anotherDesk is the method of a form that stands for collecting at another office than the root.
 const anotherDesk = "elsewhere"
 
@@ -209,10 +211,10 @@ func choiceFields(x *desk.ActRequest) []ui.Field {
 }
 
 func readChoice(x *desk.ActRequest) (faults []ui.Problem) {
-	desk.InputOf[deliveryInput](x).delivery, faults = deliveryFormOf(x.Dossier).read(x.Lang, x.Typed)
+	entered(x).delivery, faults = deliveryFormOf(x.Dossier).read(x.Lang, x.Typed)
 	return faults
 }
 
 func (h *deliveryPages) chooseDelivery(ctx context.Context, x *desk.ActRequest, token string) error {
-	return h.returns.Choose(ctx, x.Actor, x.Dossier.Chain, desk.InputOf[deliveryInput](x).delivery, token)
+	return h.returns.Choose(ctx, x.Actor, x.Dossier.Chain, entered(x).delivery, token)
 }

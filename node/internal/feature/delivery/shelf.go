@@ -266,7 +266,7 @@ func collectorFields(x *desk.ActRequest) []ui.Field {
 }
 
 func readCollector(x *desk.ActRequest) (faults []ui.Problem) {
-	in := desk.InputOf[deliveryInput](x)
+	in := entered(x)
 	in.collector, faults = typedCollector(x.Lang, x.Typed)
 	if in.collector == (dossier.Collector{}) {
 		return nil
@@ -276,7 +276,7 @@ func readCollector(x *desk.ActRequest) (faults []ui.Problem) {
 
 func (h *deliveryPages) returnResult(ctx context.Context, x *desk.ActRequest, token string) error {
 	return h.returns.Return(ctx, x.Actor, x.Dossier.Chain, delivery.Handing{
-		Method: x.Input.Method, Collector: desk.InputOf[deliveryInput](x).collector,
+		Method: x.Input.Method, Collector: entered(x).collector,
 		PostItem: site.TypedCode(x.Typed, "item"), Unpaid: x.Input.Reason,
 	}, token)
 }

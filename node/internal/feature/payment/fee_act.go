@@ -34,12 +34,14 @@ type feeInput struct {
 	payment  digest.Digest
 }
 
+func entered(x *desk.ActRequest) *feeInput { return desk.InputOf[feeInput](x) }
+
 func (h *FeeActs) pay(ctx context.Context, x *desk.ActRequest, token string) error {
-	return h.acts.PayAs(ctx, x.Actor, x.Dossier.Chain, desk.InputOf[feeInput](x).paid, token)
+	return h.acts.PayAs(ctx, x.Actor, x.Dossier.Chain, entered(x).paid, token)
 }
 
 func (h *FeeActs) refund(ctx context.Context, x *desk.ActRequest, token string) error {
-	return h.acts.Refund(ctx, x.Actor, x.Dossier.Chain, desk.InputOf[feeInput](x).payment, x.Input.Reason, token)
+	return h.acts.Refund(ctx, x.Actor, x.Dossier.Chain, entered(x).payment, x.Input.Reason, token)
 }
 
 // chargeFields ask what is to be paid of each fee that the catalogue has.
@@ -85,7 +87,7 @@ func chargeFields(x *desk.ActRequest) (out []ui.Field) {
 }
 
 func readCharges(x *desk.ActRequest) (faults []ui.Problem) {
-	desk.InputOf[feeInput](x).charges, faults = typedCharges(x.Lang, x.Dossier, x.Typed)
+	entered(x).charges, faults = typedCharges(x.Lang, x.Dossier, x.Typed)
 	return faults
 }
 
@@ -138,7 +140,7 @@ func typedCharges(l text.Lang, v view.Dossier, in url.Values) (out []dossier.Cha
 
 // charge says what is owed, less the relief that was chosen.
 func (h *FeeActs) charge(ctx context.Context, x *desk.ActRequest, token string) error {
-	owed := dossier.Charged{Items: desk.InputOf[feeInput](x).charges, Reason: x.Input.Reason}
+	owed := dossier.Charged{Items: entered(x).charges, Reason: x.Input.Reason}
 	if ch, _ := TypedFeeChoice(x.Lang, x.Dossier.Procedure, x.Typed, ""); ch.Relief != "" {
 		var err error
 		ch.Reason = x.Input.Reason
@@ -178,7 +180,7 @@ func (h *FeeActs) payFields(x *desk.ActRequest) []ui.Field {
 }
 
 func readPaid(x *desk.ActRequest) (faults []ui.Problem) {
-	desk.InputOf[feeInput](x).paid, faults = typedTender(x.Lang, x.Typed)
+	entered(x).paid, faults = typedTender(x.Lang, x.Typed)
 	return faults
 }
 
@@ -216,6 +218,6 @@ func refundFields(x *desk.ActRequest) []ui.Field {
 
 func readPayment(x *desk.ActRequest) []ui.Problem {
 	id, err := digest.Parse(x.Typed.Get("payment"))
-	desk.InputOf[feeInput](x).payment = id
+	entered(x).payment = id
 	return x.FaultUnless(err == nil, "payment", "fault.payment")
 }

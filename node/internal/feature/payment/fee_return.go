@@ -53,7 +53,7 @@ func (h *FeeActs) SettleFields(x *desk.ActRequest) []ui.Field {
 }
 
 func readSettling(x *desk.ActRequest) (faults []ui.Problem) {
-	in := desk.InputOf[feeInput](x)
+	in := entered(x)
 	in.settling, faults = TypedFeeChoice(x.Lang, x.Dossier.Procedure, x.Typed, FeePrefix)
 	if in.settling.Means == 0 || !x.Typed.Has(SettleAmount) {
 		return faults
@@ -69,7 +69,7 @@ func (h *FeeActs) Settled(handler desk.ActHandler) desk.ActHandler {
 	do := handler.Do
 	handler.Fault = settlingFault
 	handler.Do = func(ctx context.Context, x *desk.ActRequest, token string) error {
-		in, b := desk.InputOf[feeInput](x), x.Dossier.Bill
+		in, b := entered(x), x.Dossier.Bill
 		if b == nil || b.Settled() || !saysFee(in.settling, *b) {
 			return do(ctx, x, token)
 		}

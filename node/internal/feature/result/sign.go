@@ -36,6 +36,8 @@ type resultInput struct {
 	result digest.Digest // its blob
 }
 
+func entered(x *desk.ActRequest) *resultInput { return desk.InputOf[resultInput](x) }
+
 // printedControl is the control of the number that an unsigned file bears.
 const printedControl = "printed"
 
@@ -78,7 +80,7 @@ func signFields(x *desk.ActRequest, v url.Values) []ui.Field {
 }
 
 func readResult(x *desk.ActRequest) (faults []ui.Problem) {
-	desk.InputOf[resultInput](x).given = office.Given{File: x.Input.File, Number: site.Typed(x.Typed, printedControl)}
+	entered(x).given = office.Given{File: x.Input.File, Number: site.Typed(x.Typed, printedControl)}
 	if !wantsSignature(x) || wantsNotice(x) {
 		return nil
 	}
@@ -93,7 +95,7 @@ func readResult(x *desk.ActRequest) (faults []ui.Problem) {
 		Title: line("title"), Number: site.Typed(x.Typed, "number"), Role: strings.ReplaceAll(line("role"), ";", "\n"),
 		Text: strings.TrimSpace(premises.Visible(site.Multiline(x.Typed, "content"))),
 	}
-	desk.InputOf[resultInput](x).given = office.Given{
+	entered(x).given = office.Given{
 		Draft: d, PIN: need(site.PINControl, strings.TrimSpace(x.Typed.Get(site.PINControl))),
 	}
 	return append(faults, x.FaultUnless((d.Text == "") != (x.Input.File == nil), "content", "result.either")...)
@@ -106,7 +108,7 @@ func (h *resultActs) withResult(do func(context.Context, *desk.ActRequest, strin
 		if wantsNotice(x) {
 			return h.rejectWithNotice(ctx, x, token)
 		}
-		d := desk.InputOf[resultInput](x).given.Draft
+		d := entered(x).given.Draft
 		if d != nil && x.Input.File != nil {
 			if d.PDF, err = x.Parts.Files[0].Peek(office.MaxResult); err != nil {
 				return err
@@ -131,26 +133,26 @@ func (h *resultActs) withResult(do func(context.Context, *desk.ActRequest, strin
 }
 
 func (h *resultActs) decideResult(ctx context.Context, x *desk.ActRequest, token string) error {
-	if g := desk.InputOf[resultInput](x).given; x.Input.Outcome == dossier.Rejected && g.Draft == nil && g.File == nil {
+	if g := entered(x).given; x.Input.Outcome == dossier.Rejected && g.Draft == nil && g.File == nil {
 		x.Input.Done = "rejected_unsigned"
 	}
 	return h.results.Decide(ctx, x.Actor, x.Dossier.Chain, x.Input.Outcome, x.Input.Reason,
-		desk.InputOf[resultInput](x).given, token)
+		entered(x).given, token)
 }
 
 func (h *resultActs) correctResult(ctx context.Context, x *desk.ActRequest, token string) error {
-	return h.results.Correct(ctx, x.Actor, x.Dossier.Chain, desk.InputOf[resultInput](x).result, x.Input.Reason,
-		desk.InputOf[resultInput](x).given, token)
+	return h.results.Correct(ctx, x.Actor, x.Dossier.Chain, entered(x).result, x.Input.Reason,
+		entered(x).given, token)
 }
 
 func (h *resultActs) recallResult(ctx context.Context, x *desk.ActRequest, token string) error {
-	return h.results.Recall(ctx, x.Actor, x.Dossier.Chain, desk.InputOf[resultInput](x).result, x.Input.Reason, token)
+	return h.results.Recall(ctx, x.Actor, x.Dossier.Chain, entered(x).result, x.Input.Reason, token)
 }
 
 // signingFault says why nothing was signed, nil for any other error.
 func signingFault(x *desk.ActRequest, err error) []ui.Problem {
 	switch why, refused := errors.AsType[signer.Refusal](err); {
-	case desk.InputOf[resultInput](x).given.Draft == nil:
+	case entered(x).given.Draft == nil:
 	case refused:
 		x.Log.Info("a result was not signed", "err", err)
 		return x.FaultUnless(false, site.PINControl, "signer."+string(why))
@@ -182,14 +184,14 @@ func givenFields(x *desk.ActRequest) []ui.Field {
 
 func readGiven(x *desk.ActRequest) []ui.Problem {
 	id, err := digest.Parse(x.Typed.Get("result"))
-	desk.InputOf[resultInput](x).result = id
+	entered(x).result = id
 	return x.FaultUnless(err == nil, "result", "result.choose")
 }
 
 // resultFault words why a result was not given. A fault of its number stands beside the number that was typed.
 func resultFault(x *desk.ActRequest, err error) []ui.Problem {
 	rule, ok := errors.AsType[*dossier.Rule](err)
-	if ok && desk.RuleControls[rule.Code] == "number" && desk.InputOf[resultInput](x).given.Number != "" {
+	if ok && desk.RuleControls[rule.Code] == "number" && entered(x).given.Number != "" {
 		return []ui.Problem{{Field: printedControl, Text: x.In(rule.Message)}}
 	}
 	return append(signingFault(x, err), noticeFault(x, err)...)
