@@ -27,8 +27,8 @@ func (k *Catalogue) At(on directory.Date) *index { return &index{k.finder.At(on)
 
 // Search answers what a person has typed, and counts it if it finds nothing in any field.
 func (ix *index) Search(query, field string) search.Result {
-	r := ix.Search(query, field)
-	if r.InVain() && (field == "" || ix.Search(query, "").InVain()) {
+	r := ix.Catalogue.Search(query, field)
+	if r.InVain() && (field == "" || ix.Catalogue.Search(query, "").InVain()) {
 		ix.misses.Note(ix.Catalogue, query)
 	}
 	return r
