@@ -6,8 +6,8 @@
 //	dossier  judges Roles, Place and Needs, and lists the acts by On
 //	people   names who has the Roles, and finds the work by Group
 //	office   does the act once under its Name
-//	web      makes address, button, form and the line of the history
-//	text     has the words, under the keys that the entry gives
+//	desk     makes address, button, form and the line of the history
+//	text     finds the words, under the keys that the entry gives
 //	letter, notify, content  tell the applicant: Letter, Notice, Portal
 //
 // The table holds no code. What an event says and does to a state is in package dossier, with the event's body.
@@ -23,7 +23,7 @@
 // office.Acts, and a handler that calls it: its feature gives that to the desk's Acts.Handle. A further [Need] gets
 // its check in package dossier, a further [Field] its controls through Acts.Field. This names what is missing:
 //
-//	go test ./node/act ./node/dossier ./node/web -run EveryAct
+//	go test ./node/act ./node/dossier ./node/api ./node/liaison ./node/web -run EveryAct
 //
 // Every kind also needs a sample in sampleBodies of package dossier, for its golden bytes. An act with a name needs an
 // operation in package api. .github/CONTRIBUTING.md has the whole checklist. A node that does not know a kind waits
