@@ -55,7 +55,7 @@ func newEntrance(h *site.Host, factors *factorPages, slots *Slots) *entrance {
 			codes: session.NewShelf[people.ResetCode](o.Now, people.AccountFresh), door: &e.door, links: &o.Links,
 			proofs: &o.Proofs, repeats: h.Repeats, roles: o.Roles,
 		},
-		tools: newToolPages(tools, &e.door, h.Repeats),
+		tools: newToolPages(tools, &e.door, h.Auth, h.Repeats),
 	}
 	return e
 }

@@ -31,10 +31,10 @@ type toolPages struct {
 	tools    *sso.Tools
 }
 
-func newToolPages(tools *sso.Tools, door *frontPages, r *site.Repeats) *toolPages {
+func newToolPages(tools *sso.Tools, door *frontPages, auth *site.Auth, r *site.Repeats) *toolPages {
 	h := new(toolPages) // the provider calls back
 	*h = toolPages{
-		door: door, auth: door.auth, made: session.NewShelf[[]ui.Row](tools.Now, time.Hour), repeats: r, tools: tools,
+		door: door, auth: auth, made: session.NewShelf[[]ui.Row](tools.Now, time.Hour), repeats: r, tools: tools,
 		provider: &openid.Provider[session.Session]{
 			Now: tools.Now, Issuer: h.issuer, Key: tools.Key, Client: tools.Client, Scopes: sso.Scopes(), Ask: h.ask,
 			Claims: h.claims,
