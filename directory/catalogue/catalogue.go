@@ -30,6 +30,8 @@ type Entry struct {
 	directory.Procedure
 	// Check are the marks of what a person must still look at. Append only: see the Mark constants.
 	Check []Mark `json:"check,omitempty"`
+	// Retention is the id of the procedure's class in the annex "retention". An export shows it; no file changes it.
+	Retention string `json:"retention,omitempty"`
 	// Raw are the texts that could not be read, by the path of their field.
 	Raw map[string]string `json:"raw,omitempty"`
 	// Found are the faults of reading. They are told again by Lint.

@@ -99,6 +99,9 @@ const (
 	AnnexID          Fault = "annex-id"
 	AnnexText        Fault = "annex-text"
 	AnnexCount       Fault = "annex-count"
+	NoRetention      Fault = "no-retention"
+	BookKept         Fault = "book-kept"
+	RetentionEdited  Fault = "retention-edited"
 	NotAsked         Fault = "not-asked"
 	NotInCatalogue   Fault = "not-in-catalogue"
 	TooManyPhrases   Fault = "too-many-phrases"
@@ -303,6 +306,12 @@ var faults = map[Fault]faultWords{
 	NotAsked:   {Error, "ở đây không có câu hỏi hoặc câu trả lời %q", "no question or option %q is asked here"},
 	NotInCatalogue: {Warning, "danh mục không có %q; mục này không có tác dụng",
 		"the catalogue has no %q, so this has no effect"},
+	NoRetention: {Warning, "lĩnh vực %q có %s thủ tục chưa có thời hạn lưu trữ; hồ sơ được giữ, không hủy",
+		"in the field %q, %s procedures have no class of retention; their dossiers are kept"},
+	BookKept: {Warning, "sổ %q chưa có thời hạn lưu trữ; sổ được giữ, không hủy",
+		"the book %q has no class of retention, and is kept"},
+	RetentionEdited: {Warning, "tệp ghi nhóm lưu trữ %q, nhưng nhóm có hiệu lực là %q; chỉ đổi được ở phụ lục retention",
+		"the file names the class %q, but %q holds; only the annex retention changes it"},
 	TooManyPhrases: {Error, "%q tạo ra hơn %s cụm từ; bớt các lựa chọn",
 		"%q makes more than %s phrases; give fewer alternatives"},
 	EmptyWord: {Warning, "%q quá chung, không nói lên việc gì; thêm từ cụ thể",

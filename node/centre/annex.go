@@ -28,6 +28,7 @@ import (
 	"motcua/node/internal/formula"
 	"motcua/node/internal/resultdoc"
 	"motcua/node/internal/resultkind"
+	"motcua/node/internal/retention"
 	"motcua/node/internal/topic"
 	"motcua/node/liaison"
 	"motcua/node/paperkind"
@@ -64,6 +65,7 @@ func AnnexKinds() []AnnexKind {
 		{Name: stall.Annex, Dated: true, builtin: stall.Builtin, lint: stall.Lint},
 		{Name: directory.StaffingAnnex, Dated: true, builtin: directory.BuiltinStaffing, lint: colleague.Lint},
 		{Name: bridge.Annex, Dated: true, builtin: bridge.Builtin, lint: bridge.Lint},
+		{Name: retention.Annex, Dated: true, builtin: retention.Builtin, lint: retention.Lint},
 		{Name: common.Annex, builtin: common.Builtin, lint: setup.Lint},
 		{Name: catalogue.MarksAnnex, builtin: catalogue.BuiltinMarks, lint: catalogue.LintMarks},
 		{Name: law.Annex, builtin: law.Builtin, lint: law.Lint},
@@ -151,3 +153,9 @@ func ReadAnnex(path string, b []byte) (f AnnexFile, err error) {
 	}
 	return f, nil
 }
+
+// LabelRetention writes into each entry of an export the id of its class of retention.
+func LabelRetention(c catalogue.Catalogue, t catalogue.Tables) { retention.Label(c.Entries, t) }
+
+// CheckRetention adds a finding to each entry of a file that names another class than it has.
+func CheckRetention(c catalogue.Catalogue, t catalogue.Tables) { retention.CheckLabels(c.Entries, t) }

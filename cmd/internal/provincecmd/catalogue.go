@@ -120,6 +120,7 @@ func (e *Editor) read(std cli.Stdio, t catalogue.Tables, files []string) (out ca
 		}
 	}
 	out.Fields = append(out.Fields, m.Fresh()...)
+	centre.CheckRetention(out, t)
 	return out, nil
 }
 

@@ -180,6 +180,7 @@ func exported(t catalogue.Tables, field string, office directory.OfficeCode) (ou
 			out.Fields = append(out.Fields, f)
 		}
 	}
+	centre.LabelRetention(out, t)
 	return out, nil
 }
 
