@@ -89,6 +89,9 @@ func demoTells(t *testing.T, d *province.Demo) {
 		!strings.Contains(out, "By SMS: asked, ready") {
 		t.Error(out)
 	}
+	if _, out := ran(t, "node", "connections", "--data", data); !strings.Contains(out, "e-mail\n  untried  sending") {
+		t.Error(out)
+	}
 	for _, to := range []string{"bich.ngoc@demo.invalid", "0905 000 123"} {
 		fine(t, "node", "notices", "try", "--data", data, to)
 	}

@@ -28,7 +28,7 @@ func nodeCommands() []*cli.Command {
 		nodeEditionInstallCommand(), nodeRestoreCommand(), nodeHandOverCommand(),
 		nodeProgramKeyCommand(), nodeBridgeCommand(), nodeBankCommand(),
 		nodeReceiptsCommand(), nodeSigningCommand(), nodeSigningUsesCommand(),
-		nodeCheckCommand(), nodeSettleCommand(), nodeExportCommand(), nodeIdentityCommand(),
+		nodeCheckCommand(), nodeSettleCommand(), nodeExportCommand(), nodeIdentityCommand(), nodeConnectionsCommand(),
 	}
 }
 

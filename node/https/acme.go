@@ -8,6 +8,7 @@ import (
 	"errors"
 	"fmt"
 	"net"
+	"net/http"
 	"os"
 	"path/filepath"
 	"slices"
@@ -18,6 +19,7 @@ import (
 	"motcua/crypto/authority"
 	"motcua/directory/common"
 	"motcua/node/internal/httpclient"
+	"motcua/node/internal/probe"
 )
 
 const orderTime = 3 * time.Minute
@@ -57,13 +59,7 @@ func (k *Keeper) register(ctx context.Context, a common.ACME) (*acme.Client, err
 	if err != nil {
 		return nil, err
 	}
-	conns := httpclient.Connections{SingleUse: true}
-	if a.Roots != "" {
-		conns.TLS = &tls.Config{RootCAs: x509.NewCertPool()}
-		conns.TLS.RootCAs.AppendCertsFromPEM([]byte(a.Roots))
-	}
-	client := httpclient.Options{Redirects: true, Connections: conns}.Client()
-	c := &acme.Client{Key: key, DirectoryURL: a.URL, HTTPClient: client}
+	c := &acme.Client{Key: key, DirectoryURL: a.URL, HTTPClient: clientOf(a)}
 	var account acme.Account
 	if a.Contact != "" {
 		account.Contact = []string{"mailto:" + a.Contact}
@@ -72,6 +68,32 @@ func (k *Keeper) register(ctx context.Context, a common.ACME) (*acme.Client, err
 		err = nil
 	}
 	return c, err
+}
+
+func clientOf(a common.ACME) *http.Client {
+	conns := httpclient.Connections{SingleUse: true}
+	if a.Roots != "" {
+		conns.TLS = &tls.Config{RootCAs: x509.NewCertPool()}
+		conns.TLS.RootCAs.AppendCertsFromPEM([]byte(a.Roots))
+	}
+	return httpclient.Options{Redirects: true, MaxAnswer: 1 << 20, Connections: conns}.Client()
+}
+
+// ProbeACME reads the directory of an authority. It opens no account and orders nothing.
+func ProbeACME(ctx context.Context, a common.ACME) []probe.Finding {
+	const check = "reading its directory"
+	once := func(int, *http.Request, *http.Response) time.Duration { return 0 }
+	dir, err := (&acme.Client{DirectoryURL: a.URL, HTTPClient: clientOf(a), RetryBackoff: once}).Discover(ctx)
+	switch {
+	case probe.IsSilence(err):
+		return []probe.Finding{probe.Unreachable(check, err)}
+	case err != nil || dir.OrderURL == "":
+		return []probe.Finding{{
+			Check: check, Verdict: probe.Differs, Says: "the answer is no directory of ACME (RFC 8555)",
+			Remedy: "Give --acme the address of the authority's directory, which often ends in /directory.",
+		}}
+	}
+	return []probe.Finding{{Check: check, Verdict: probe.Agrees}}
 }
 
 // accountKey reads the key of the account. In place of a missing or damaged one it makes another.

@@ -141,6 +141,7 @@ func (n *Server) Admin() http.Handler {
 	mux.HandleFunc("POST /limits", n.settings.adminLimits)
 	mux.HandleFunc("POST /limits/province", n.settings.adminProvinceLimits)
 	mux.HandleFunc("POST /identity", n.settings.adminIdentity)
+	mux.HandleFunc("POST /connections", n.adminConnections)
 	outside{n.parts}.routes(mux)
 	moveInRoutes(mux, &n.office.Mover)
 	mux.HandleFunc("POST /receipts", n.settings.adminReceipts)

@@ -1,4 +1,4 @@
-// Package probe has the results of connectivity checks: what an adapter finds when it tries its outside system.
+// Package probe runs connectivity checks: it has each adapter try its outside system, and reports what they find.
 //
 // A probe makes only harmless calls. It issues, signs, pays and sends nothing. What it says holds no secret and no
 // personal data, for the report is meant to be sent to others. So it quotes codes and the names of fields of an
@@ -25,8 +25,11 @@ type Finding struct {
 	Remedy  string  `json:"remedy,omitempty"` // what to do, where it does not agree
 }
 
-// System is an outside system that an office has configured.
+// System is an outside system that an office can configure.
 type System struct {
 	Name string // what it is for, and whose it is: "receipts (VNPT)"
-	Try  func(context.Context) []Finding
+	// Try is nil where the system is not configured. It has [Patience] for all its calls.
+	Try     func(context.Context) []Finding
+	Command string   // that configures it: "motcua node receipts"
+	Secrets []string // the passwords and tokens themselves; the report strikes them out, should Try quote one
 }

@@ -1,0 +1,70 @@
+package server
+
+import (
+	"context"
+	"net/http"
+	"slices"
+
+	"motcua/directory"
+	"motcua/node/https"
+	"motcua/node/internal/probe"
+	"motcua/node/signer"
+	"motcua/node/signing"
+)
+
+// Connections is the report on a node's outside systems. It holds no secret and no personal data.
+type Connections = probe.Report
+
+// systems lists every outside system that a node can use, in the order of a dossier's life. One that is not
+// configured is listed without Try.
+func (n *parts) systems() []probe.System {
+	return slices.Concat(
+		// Signing in.
+
+		// Payment and banks.
+
+		// Receipts.
+
+		// Signing.
+
+		// Time stamps.
+		n.stampSystems(),
+		// The National Portal.
+
+		// Messages and events.
+		n.post.Systems(),
+		n.office.Webhooks.Systems(),
+		// The node's own certificate.
+		n.acmeSystems(),
+	)
+}
+
+// Connections tries every configured outside system with harmless calls.
+func (n *Server) Connections(ctx context.Context) Connections {
+	return Connections{
+		Version: n.cfg.Version, Office: string(n.enrolment.Office), At: n.cfg.Now().In(directory.Zone),
+		Systems: probe.Run(ctx, n.systems()),
+	}
+}
+
+func (n *Server) adminConnections(w http.ResponseWriter, r *http.Request) {
+	answer(w, n.Connections(r.Context()), nil)
+}
+
+func (n *parts) stampSystems() []probe.System {
+	system := probe.System{Name: "time stamps", Command: "motcua node signing"}
+	var s SigningSettings
+	if signingFile.in(n.cfg.Dir).Load(&s) == nil && s.Socket != "" {
+		stamp := signer.NewClient(s.Socket).Stamp
+		system.Try = func(ctx context.Context) []probe.Finding { return signing.ProbeStamps(ctx, stamp, n.cfg.Now) }
+	}
+	return []probe.System{system}
+}
+
+func (n *parts) acmeSystems() []probe.System {
+	system := probe.System{Name: "certificates for HTTPS (ACME)", Command: "motcua settings set --acme"}
+	if s, _ := n.common(); s.ACME.URL != "" && n.https != nil {
+		system.Try = func(ctx context.Context) []probe.Finding { return https.ProbeACME(ctx, s.ACME) }
+	}
+	return []probe.System{system}
+}
