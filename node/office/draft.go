@@ -16,6 +16,7 @@ import (
 	"motcua/node/dossier"
 	"motcua/node/form"
 	"motcua/node/internal/quota"
+	"motcua/node/internal/techid"
 	"motcua/node/ledger"
 	"motcua/node/peer"
 	"motcua/node/premises"
@@ -54,7 +55,8 @@ type Drafts struct {
 		MyDossier(ctx context.Context, c premises.Citizen, code string) (view.Dossier, error)
 	}
 
-	whom *Whom
+	whom    *Whom
+	techIDs *techid.Register
 }
 
 // The bounds of a draft.

@@ -32,6 +32,7 @@ import (
 	"motcua/node/internal/rectify"
 	"motcua/node/internal/registry"
 	"motcua/node/internal/revocation"
+	"motcua/node/internal/techid"
 	"motcua/node/ledger"
 	"motcua/node/liaison"
 	"motcua/node/lobby"
@@ -69,6 +70,7 @@ type Office struct {
 	Accounts people.Accounts
 	Staff    people.Staff
 	Proofs   people.Proofs
+	TechIDs  techid.Register
 	Team     team.Team
 	Signing  signing.Keys
 	Asker    peer.Asker

@@ -81,6 +81,9 @@ func (dr *Drafts) submit(ctx context.Context, c premises.Citizen, id, lang, toke
 		}
 		ch.Sends = []ledger.Outgoing{out}
 	}
+	if err := dr.techIDs.Attach(ctx, &ch, c, r.ID(), s); err != nil {
+		return "", err
+	}
 	quota.Record(ctx, r.ID(), r.ID())
 	arrived := ch.Extra
 	ch.Extra = func(t *store.Tx) error {

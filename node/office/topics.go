@@ -13,6 +13,7 @@ import (
 	"motcua/node/internal/messaging"
 	"motcua/node/internal/plots"
 	"motcua/node/internal/rectify"
+	"motcua/node/internal/techid"
 	"motcua/node/ledger"
 	"motcua/node/liaison"
 	"motcua/node/outage"
@@ -39,6 +40,7 @@ func (o *Office) questions(here *premises.Premises) peer.Topics {
 		reuse.AnswersTopic:     peer.Serving(o.Whom.Holder.Answers),
 		reuse.ListTopic:        peer.Serving(o.Whom.Holder.List),
 		reuse.SecretTopic:      peer.Serving(o.Whom.Pointers.ServeSecret),
+		techid.AskTopic:        peer.Serving(o.TechIDs.Serve),
 		watch.Topic:            peer.Serving(o.Watch.Serve),
 	}
 	maps.Copy(all, filing.Topics(here, &o.Filing.Pointers, &o.Filing.Mover, &o.Filing.Guests))
@@ -64,6 +66,7 @@ func (o *Office) messages() map[string]ledger.Reader {
 		outage.Topic:             ledger.Reading(o.Clocks.Take),
 		rectify.DeclinedTopic:    ledger.Reading(o.Corrections.TakeDeclined),
 		rectify.RequestTopic:     ledger.Reading(o.Corrections.Take),
+		techid.DossierTopic:      ledger.Reading(techid.Take),
 		watch.Topic:              ledger.Reading(o.Watch.Take),
 	}
 	maps.Copy(all, bridge.Readers(&o.Bridge, &o.Branch, &o.Mirrors))
@@ -78,5 +81,6 @@ func (o *Office) belongings() map[string]handover.Belonging {
 		"templates": handover.Keeping(proposal.PackTemplates, proposal.TakeTemplate),
 		"outages":   handover.Keeping(o.Clocks.PackOrders, outage.TakeOrder),
 		"stops":     handover.Keeping(plots.PackStops, plots.TakeStop),
+		"techid":    handover.Keeping(techid.Pack, techid.Inherit),
 	}
 }

@@ -27,6 +27,7 @@ import (
 	"motcua/node/internal/rectify"
 	"motcua/node/internal/registry"
 	"motcua/node/internal/revocation"
+	"motcua/node/internal/techid"
 	"motcua/node/ledger"
 	"motcua/node/liaison"
 	"motcua/node/lobby"
@@ -154,11 +155,12 @@ func assemble(c Config) *Office {
 		Drafts: Drafts{
 			Premises: here, Acts: &o.Acts, Arrivals: &o.Arrivals, Ledger: &o.Ledger, Post: &o.Post,
 			Accounts: &o.Accounts, Asker: &o.Asker, Desk: &o.Desk, Mender: &o.Mender, Portal: &o.Portal,
-			Pointers: &o.Filing.Pointers, Notifier: &o.Notifier, whom: &o.Whom,
+			Pointers: &o.Filing.Pointers, Notifier: &o.Notifier, whom: &o.Whom, techIDs: &o.TechIDs,
 		},
-		Filing: o.filing(here, revocations, c),
-		Whom:   o.whom(here, books, c),
-		Misses: finder.Misses{Premises: here, Editor: c.Numbers},
+		TechIDs: techid.Register{Premises: here, Asker: &o.Asker, Post: &o.Post},
+		Filing:  o.filing(here, revocations, c),
+		Whom:    o.whom(here, books, c),
+		Misses:  finder.Misses{Premises: here, Editor: c.Numbers},
 		Notifier: notify.Notifier{
 			Premises: here, Ledger: &o.Ledger, Carrier: c.Carrier, Portal: c.Portal, Complaints: &o.Complaints,
 		},
