@@ -45,7 +45,7 @@ var pure = []string{
 	"node/calendar", "node/damage", "node/dossier", "node/evidence", "node/form", "node/hall", "node/letter",
 	"node/report", "node/audit", "directory/fold", "node/text", "node/vietqr",
 	"node/sheet", "node/internal/formpage", "directory/law",
-	"node/internal/branding", "node/internal/topic", "node/internal/retention",
+	"node/internal/branding", "node/internal/mention", "node/internal/topic", "node/internal/retention",
 }
 
 // impure are imports that bring a clock, a disk, a network, a process or randomness.

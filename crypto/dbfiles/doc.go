@@ -4,6 +4,7 @@
 // Each function takes a folder; the database is in its subfolder db. [Mend] runs before the database opens. A
 // [Checker] runs from time to time while it is open. A [Failure] stops the database at the first failed write. A
 // [Mark] detects that the last commits are lost. [Findings] lists the damage that any of them has found.
+// [Replace] puts another database in its place.
 //
 // The package does not know what rows mean, and does not bring back lost ones.
 package dbfiles

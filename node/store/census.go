@@ -17,13 +17,13 @@ var (
 	housekeepingTables = []table{
 		tRow, tRowBucket, tRowAccount, tRowNewest, tRowTerm, tRowFigure, tStanding, tAgain, tDerived,
 		tParcel, tOutgoing, tWaiting, tSettlement, tTrack, tTrackWaits, tNotice, tNoticeList,
-		tAccount, tLogin, tSeen, tDamage, tFiller, tFeed, tFeedState, tFeedRun,
+		tAccount, tLogin, tSeen, tDamage, tFiller, tFeed, tFeedState, tFeedRun, tErasures,
 	}
 	housekeepingNames = []string{ // of books and settings, with all that lies below them
 		"messages", "sent", "retold", "watch/cases", "watch/told", "watch/heard", "reuse/told", "reuse/secrets",
 		"mandate/copies", "recalls", "calendar", "staff", "factor-policy", "sought-in-vain",
 		"upkeep", "drills", "bookmark", "regain", "place", "copied", "numbers", "outgoing/losses", "plot-index",
-		"published",
+		"published", "erasure/heard", "erasure/rewritten",
 	}
 )
 

@@ -21,10 +21,19 @@ func (t *Tx) Head(chain digest.Digest) (Head, error) {
 	return h, err
 }
 
+// headToGrow is Head for a writer. A buried chain has none, and must not begin again.
+func (t *Tx) headToGrow(chain digest.Digest) (Head, error) {
+	h, err := t.Head(chain)
+	if err == nil && h.Length == 0 {
+		err = t.unburied(chain)
+	}
+	return h, err
+}
+
 // Append adds events to a chain whose head is still expected, zero for a chain that begins. It fails with ErrHeadMoved
 // when the chain has grown since the act was decided: decide again on what is there now.
 func (t *Tx) Append(chain, expected digest.Digest, events []dossier.Signed) error {
-	h, err := t.Head(chain)
+	h, err := t.headToGrow(chain)
 	if err != nil {
 		return t.fail(err)
 	}
@@ -82,7 +91,7 @@ type Copied struct {
 // from the one at its place makes a fork: it is stored as evidence, and no error, so that the evidence is committed.
 // ErrGap means that events are missing before the first.
 func (t *Tx) PutCopy(chain digest.Digest, events []dossier.Signed) (Copied, error) {
-	h, err := t.Head(chain)
+	h, err := t.headToGrow(chain)
 	if err != nil {
 		return Copied{}, t.fail(err)
 	}

@@ -28,6 +28,7 @@ const (
 // job is one call of Update on its way through the committer.
 type job struct {
 	fn         func(*Tx) error
+	alone      func() error // in the place of fn: it runs while nothing else is run or written
 	state      atomic.Int32
 	done       chan answer
 	evenIfFull bool
@@ -136,6 +137,16 @@ func (s *Store) commit() {
 // run runs one update over all before it, and joins it to the open batch.
 func (c *committer) run(j *job) {
 	if !j.state.CompareAndSwap(waiting, running) {
+		return
+	}
+	if j.alone != nil {
+		c.flush()
+		c.awaitWrite()
+		j.done <- answer{err: j.alone()}
+		return
+	}
+	if c.s.db.IsClosed() { // a rewrite has failed half-way
+		j.done <- answer{err: fmt.Errorf("store: %w", c.s.Err())}
 		return
 	}
 	if c.open == nil {

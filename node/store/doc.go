@@ -9,6 +9,8 @@
 //     answered after it, and fail with it. A reader waits for neither.
 //   - A chain only grows: [Tx.Append] expects the head the act was decided on, [Tx.PutCopy] never shortens or
 //     replaces, and a second event at one place is kept beside the first as evidence.
+//   - A chain that was buried is never stored again. [Store.Erase] deletes its rows, and after [Store.Rewrite] no file
+//     has their bytes.
 //   - Each submission and event has a number in the [Feed], by which programs follow the store.
 //   - A folder in use, of a newer version or without its key is refused with an error that says what to do.
 //   - On a full disk the store opens and is read. Updates fail with [ErrFull], but see [Store.UpdateEvenIfFull].
@@ -24,9 +26,9 @@
 //
 // # Order on disk
 //
-// Records (events, parcels, receipts, submissions) are written once and never deleted. Indexes point at them: the
-// lists by state and by account, and the waiting parcels. Stale index entries are deleted. Every read checks an entry
-// against its row, so a deleted key that comes back changes nothing.
+// Records (events, parcels, receipts, submissions) are written once, and deleted only with their dossier. Indexes
+// point at them: the lists by state and by account, and the waiting parcels. Stale index entries are deleted. Every
+// read checks an entry against its row, so a deleted key that comes back changes nothing.
 //
 // # Formats
 //
@@ -40,6 +42,7 @@
 //	VERSION       "motcua store 2"; a folder of format 1 is opened as it is and gets this number
 //	store.key     the key of the database
 //	db/           Badger's files
+//	next.tmp/, next/, replaced/  during a rewrite: the second database, unfinished or whole, and the first
 //	KEYREGISTRY   a spare of db/KEYREGISTRY
 //	heads         spares of the logs' heads and of the manifest, JSON
 //	acknowledged  the version of the last commit, 8 bytes, and their CRC-32

@@ -43,6 +43,24 @@ func (s *Store) Dump(ctx context.Context, w io.Writer, since uint64) (until uint
 	}
 	out := bufio.NewWriter(w)
 	out.WriteString(dumpHead)
+	until, err = s.eachSince(since, func(item *badger.Item) error {
+		rows++
+		return errors.Join(ctx.Err(), dumpRow(out, item))
+	})
+	if err == nil {
+		out.Write(binary.AppendUvarint(nil, 0))
+		out.WriteByte(dumpEnd)
+		err = out.Flush()
+	}
+	if err != nil {
+		return 0, 0, fmt.Errorf("dump store: %w", err)
+	}
+	return until, rows, nil
+}
+
+// eachSince calls fn with every row that was written or deleted after a version, as of one snapshot, and returns the
+// snapshot's version.
+func (s *Store) eachSince(since uint64, fn func(*badger.Item) error) (until uint64, err error) {
 	err = s.db.View(func(txn *badger.Txn) error {
 		until = txn.ReadTs()
 		it := txn.NewIterator(badger.IteratorOptions{AllVersions: true, SinceTs: since})
@@ -54,22 +72,13 @@ func (s *Store) Dump(ctx context.Context, w io.Writer, since uint64) (until uint
 				continue // an older version of the row, or no row at all
 			}
 			last = item.KeyCopy(last)
-			if err := errors.Join(ctx.Err(), dumpRow(out, item)); err != nil {
+			if err := fn(item); err != nil {
 				return err
 			}
-			rows++
 		}
 		return nil
 	})
-	if err == nil {
-		out.Write(binary.AppendUvarint(nil, 0))
-		out.WriteByte(dumpEnd)
-		err = out.Flush()
-	}
-	if err != nil {
-		return 0, 0, fmt.Errorf("dump store: %w", err)
-	}
-	return until, rows, nil
+	return until, err
 }
 
 // Unchanged tells that no update has returned since the [Store.Dump] that gave a version.

@@ -64,7 +64,25 @@ func mendFiles(dir string, secret []byte, log *slog.Logger, butTables bool) erro
 
 // Patrol makes the store fail soon after it has read from a damaged table. It returns then, or when ctx ends.
 func (c Care) Patrol(ctx context.Context) {
-	if err := c.s.files.Patrol(ctx.Done(), c.s.db); err != nil {
-		c.s.failure.Set(err)
+	for {
+		if err := c.patrol(ctx); err != nil {
+			c.s.failure.Set(err)
+			return
+		}
+		select {
+		case <-ctx.Done():
+			return
+		case <-time.After(dbfiles.PatrolEvery):
+		}
 	}
+}
+
+// patrol also ends when the database is to be replaced.
+func (c Care) patrol(ctx context.Context) error {
+	ctx, stop := context.WithCancel(ctx)
+	defer stop()
+	c.s.inPlace.RLock()
+	defer c.s.inPlace.RUnlock()
+	c.s.stopPatrol.Store(&stop)
+	return c.s.files.Patrol(ctx.Done(), c.s.db)
 }

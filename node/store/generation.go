@@ -140,6 +140,9 @@ func (l listed) entries() map[string]bool {
 
 // firstEntries are those of release 0.1, but for figures.
 func firstEntries(r Row, out map[string]bool) {
+	if r.Grave != nil {
+		return
+	}
 	out[string(tRowNewest.key().late(r.Updated).id(r.Chain))] = true
 	if r.Bucket != "" {
 		out[string(tRowBucket.named(r.Bucket).time(r.Due).id(r.Chain))] = true

@@ -72,6 +72,8 @@ const (
 	tRowPlace table = 0x43 // list ‖ kind of work ‖ order ‖ chain: index
 	tRowCount table = 0x44 // list ‖ kind of work → how many; "~word" ‖ word → in how many names
 
+	tErasures table = 0x45 // → erasures
+
 	tBook table = 0x50 // book ‖ name → a value: see Book
 )
 

@@ -72,6 +72,9 @@ func (p place) key(g generation) key {
 
 // places are those of a row.
 func places(r Row) []place {
+	if r.Grave != nil {
+		return nil
+	}
 	late := math.MaxUint64 - (uint64(r.Updated) ^ 1<<63)
 	seen := workOf(r)
 	out := []place{{ListAll, "", late, r.Chain}}

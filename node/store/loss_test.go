@@ -23,7 +23,7 @@ func dumpOf(t *testing.T, s *Store) (dump []byte, until uint64, rows map[string]
 	until, _, err := s.Dump(t.Context(), &b, 0)
 	dump, rows = slices.Clone(b.Bytes()), map[string]string{}
 	err = errors.Join(err, ReadDump(&b, func(e Entry) error {
-		if e.Value != nil {
+		if e.Value != nil && table(e.Key[0]) != tErasures { // that one counts the refills
 			rows[e.Key] = string(e.Value)
 		}
 		return nil

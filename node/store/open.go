@@ -80,7 +80,11 @@ type Store struct {
 	closing chan struct{}
 	stopped chan struct{} // closed when the committer has ended
 	once    sync.Once
-	open    sync.RWMutex // held for reading during a View, for writing by Close
+	open    sync.RWMutex // held for reading during a View, for writing by Close and while db is replaced
+
+	rewriting  sync.Mutex
+	inPlace    sync.RWMutex // held for reading by whoever reads the files past Badger
+	stopPatrol atomic.Pointer[context.CancelFunc]
 
 	snapshots snapshots
 	queue     queue
@@ -160,35 +164,21 @@ func openLocked(dir string, o Options) (*Store, error) {
 			return nil, fmt.Errorf("open store: %w", err)
 		}
 	}
-	quick := takeSound(dir)
-	if err := mendFiles(dir, secret, o.Log, quick); err != nil {
-		return nil, fmt.Errorf("open store: %w: if store.key is another folder's, put the right one back; "+
-			"else restore from the guardian"+
-			" (motcua node restore)", err)
-	}
-	failed, tables := dbfiles.NewFailure(dir), dbfiles.Tables{Dir: dir, Secret: secret, Log: o.Log}
-	merges := dbfiles.NewMerges(tables.GuardMerges(failed))
-	b := settings(dir, secret, o).WithLogger(merges)
-	db, last, err := dbfiles.OpenMarked(dir, b, badger.NewEntry(tFiller.key(), mark))
-	if err != nil {
-		return nil, fmt.Errorf(
-			"open store: %s: %w: if store.key is another folder's, put the right one back; "+
-				"else restore from the backup", dir, err)
-	}
-	m, err := newMapped(filepath.Join(dir, "db"))
-	if err != nil {
-		return nil, errors.Join(fmt.Errorf("open store: %w", err), db.Close(), last.Close())
+	if err := errors.Join(dbfiles.FinishReplacement(dir), dbfiles.DropLeftovers(dir)); err != nil {
+		return nil, fmt.Errorf("open store: %w", err)
 	}
 	s := &Store{
-		dir: dir, db: db, options: o, mapped: m, last: last, failure: failed, files: tables,
+		dir: dir, options: o, failure: dbfiles.NewFailure(dir), files: dbfiles.Tables{Dir: dir, Secret: secret, Log: o.Log},
 		suspects: &suspects{all: map[Subject]bool{}, wake: make(chan struct{}, 1)},
 		jobs:     make(chan *job), closing: make(chan struct{}), stopped: make(chan struct{}),
 		attempts: make(map[digest.Digest]Attempt), feed: newFeedRun(),
 	}
-	s.merges = merges
-	s.snapshots.renew(db, nil)
-	if !o.NoMerging {
-		merges.Start(db)
+	quick := takeSound(dir)
+	if err := s.openDatabase(quick); err != nil {
+		return nil, fmt.Errorf("open store: %w", err)
+	}
+	if s.mapped, err = newMapped(filepath.Join(dir, "db")); err != nil {
+		return nil, errors.Join(fmt.Errorf("open store: %w", err), s.closeDatabase(), s.last.Close())
 	}
 	if quick {
 		s.checking.Go(s.checkTables)
@@ -196,12 +186,36 @@ func openLocked(dir string, o Options) (*Store, error) {
 	return s, nil
 }
 
+// openDatabase mends the files, but for the tables if it is to be quick, and opens Badger.
+func (s *Store) openDatabase(quick bool) error {
+	dir, secret, o := s.dir, s.files.Secret, s.options
+	if err := mendFiles(dir, secret, o.Log, quick); err != nil {
+		return fmt.Errorf("%w: if store.key is another folder's, put the right one back; "+
+			"else restore from the guardian (motcua node restore)", err)
+	}
+	merges := dbfiles.NewMerges(s.files.GuardMerges(s.failure))
+	b := settings(dir, secret, o).WithLogger(merges)
+	db, last, err := dbfiles.OpenMarked(dir, b, badger.NewEntry(tFiller.key(), mark))
+	if err != nil {
+		return fmt.Errorf("%s: %w: if store.key is another folder's, put the right one back; "+
+			"else restore from the backup", dir, err)
+	}
+	s.db, s.last, s.merges = db, last, merges
+	s.snapshots.renew(db, nil)
+	if !o.NoMerging {
+		merges.Start(db)
+	}
+	return nil
+}
+
+const valueLogSize = 64 << 20
+
 // settings keep memory small: measured at 80–190 MB with these, 669 MB and more with Badger's own.
 func settings(dir string, secret []byte, o Options) badger.Options {
 	b := badger.DefaultOptions(filepath.Join(dir, "db"))
 	b = b.WithSyncWrites(true).WithDetectConflicts(false).WithMetricsEnabled(false)
 	b = b.WithMemTableSize(o.memtable).WithNumMemtables(2).WithNumCompactors(2)
-	b = b.WithValueThreshold(o.threshold).WithValueLogFileSize(64 << 20)
+	b = b.WithValueThreshold(o.threshold).WithValueLogFileSize(valueLogSize)
 	b = b.WithVerifyValueChecksum(true).WithChecksumVerificationMode(options.OnBlockRead)
 	b = b.WithBlockCacheSize(8 << 20).WithIndexCacheSize(16 << 20).WithCompression(options.None)
 	if o.NoMerging {
@@ -217,6 +231,8 @@ func (s *Store) Close() error {
 		close(s.closing)
 		<-s.stopped
 		s.checking.Wait()
+		s.rewriting.Lock()
+		defer s.rewriting.Unlock()
 		if err := s.writeHeld(); err != nil {
 			s.options.Log.Error("what was held in memory on the full disk is not stored", "err", err)
 		}

@@ -30,6 +30,26 @@ func (ps Prints) Keep(name string, b []byte) ([]byte, error) {
 	return b, ps.tx.put(tPrint.named(name), b)
 }
 
+// Replace stores other bytes under a name.
+func (ps Prints) Replace(name string, b []byte) error { return ps.tx.put(tPrint.named(name), b) }
+
+// Drop deletes what is kept under the names that begin with a prefix.
+func (ps Prints) Drop(prefix string) error {
+	return ps.tx.scan(append(tPrint.key(), clean(prefix)...), nil, func(k key) (bool, error) {
+		return true, ps.tx.set(k, nil)
+	})
+}
+
+// Each calls fn with what is kept under the names that begin with a prefix. It leaves out what is damaged.
+func (ps Prints) Each(prefix string, fn func([]byte) error) error {
+	return ps.tx.scan(append(tPrint.key(), clean(prefix)...), nil, func(k key) (bool, error) {
+		if b, whole, _ := load[[]byte](ps.tx, k); whole {
+			return true, fn(b)
+		}
+		return true, nil
+	})
+}
+
 // Under returns what is kept under the first n names that begin with a prefix.
 func (ps Prints) Under(prefix string, n int) ([][]byte, error) {
 	return collect[[]byte](ps.tx, append(tPrint.key(), clean(prefix)...), n)

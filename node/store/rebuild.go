@@ -84,7 +84,7 @@ func (rs Rows) remake(now standing, renew Renew) (out []remade, err error) {
 		if err = errors.Join(err, errGet); err != nil || !ok {
 			return out, err
 		}
-		if r, err = decode[Row](b); err == nil {
+		if r, err = decode[Row](b); err == nil && r.Grave == nil {
 			r, err = renew(rs.tx, r)
 		}
 		if err != nil {

@@ -28,6 +28,9 @@ func (c Care) Replace(ctx context.Context, damaged, whole Entry) (done bool, err
 		if deleted := err == nil && !stored && table(k[0]) != tEvent; deleted || !bytes.Equal(v, damaged.Value) {
 			return nil
 		}
+		if _, buried, _ := t.Grave(t.Feed().RootOf(idOf(k))); buried && table(k[0]) == tEvent {
+			return nil
+		}
 		if r, err := whole.Record(); whole.Label() != "" && (err != nil || !belongs(t, k, r)) {
 			return nil
 		}
@@ -68,7 +71,7 @@ func (c Care) NoteFindings(ctx context.Context, now time.Time, rowsLost func(*Tx
 				err = errors.Join(err, t.NoteDamage(d), t.MendDamage(d.Kind, d.Key, now))
 			case f.Rows:
 				d.Key = fmt.Sprint(f.File, " ", now.UnixMilli()) // names of logs come again
-				err = errors.Join(err, t.NoteDamage(d), regrowLog(t), t.Feed().startOver(), rowsLost(t))
+				err = errors.Join(err, t.NoteDamage(d), regrowLog(t), t.Feed().startOver(), t.noteRepair(), rowsLost(t))
 			}
 		}
 		return err
@@ -120,6 +123,9 @@ func (c Care) Relink(ctx context.Context, relist func(*Tx, digest.Digest) error)
 		}
 		chain := idOf(next[0])
 		err = c.s.Update(ctx, func(t *Tx) error {
+			if _, buried, err := t.Grave(t.Feed().RootOf(chain)); buried || err != nil {
+				return err
+			}
 			return errors.Join(regrowHead(t, chain), relist(t, chain), reenter(t, chain))
 		})
 		if err != nil {
@@ -199,13 +205,32 @@ func (f *Refill) lacks(t *Tx, e Entry) bool {
 	if v, _, err := t.get(k); err == nil && bytes.Equal(v, e.Value) {
 		return false
 	}
-	if _, written := t.unstored(k); written {
+	if _, written := t.unstored(k); written || table(k[0]) == tErasures {
 		return false
+	}
+	if chain, ofChain := e.Subject().Chain(); ofChain {
+		if _, buried, _ := t.Grave(chain); buried {
+			return false
+		}
 	}
 	it := t.txn.NewKeyIterator(k, badger.IteratorOptions{}) // unlike Get, it shows a deletion
 	defer it.Close()
 	it.Rewind()
-	return !it.Valid() || it.Item().Version() <= f.until
+	if it.Valid() {
+		return it.Item().Version() <= f.until
+	}
+	// A rewrite forgets deletions. Words of destroyed dossiers must not come back, and Relink writes those that are lost.
+	rewritten, _ := t.erasures()
+	return f.until >= rewritten.Version || !findsRow(k)
+}
+
+// findsRow tells whether a key is of a list, a word or their counts.
+func findsRow(k key) bool {
+	of := table(k[0])
+	if of == tDerived && len(k) > 2 {
+		of = table(k[2])
+	}
+	return slices.Contains([]table{tRowBucket, tRowAccount, tRowNewest, tRowTerm, tRowPlace, tRowCount}, of)
 }
 
 // Commit writes the lost rows, after the last dump. More tells that another comparison will find further ones.
@@ -223,7 +248,7 @@ func (f *Refill) Commit(ctx context.Context) (rows int, more bool, err error) {
 				}
 				delete(f.differ.writes, k)
 			}
-			return err
+			return errors.Join(err, t.noteRepair())
 		})
 	}
 	return rows, f.more && rows > 0, err

@@ -58,6 +58,8 @@ type Row struct {
 	Elsewhere bool `cbor:"94,keyasint,omitempty"`
 	// Entered tells that the chain has an entry in a ministry's register.
 	Entered bool `cbor:"190,keyasint,omitempty"`
+	// Grave is set once the chain is destroyed.
+	Grave *Grave `cbor:"410,keyasint,omitempty"`
 }
 
 // RowKind tells what a chain is to this node. Append only.
@@ -89,6 +91,9 @@ func (rs Rows) Put(r Row) error {
 		return rs.tx.fail(err)
 	}
 	old, err := rs.Get(r.Chain)
+	if old.Grave != nil {
+		return rs.tx.unburied(r.Chain)
+	}
 	if err != nil && !errors.Is(err, ErrNotFound) {
 		return rs.tx.fail(err)
 	}
@@ -139,7 +144,8 @@ func (rs Rows) claim(r Row) error {
 	return nil
 }
 
-// Get returns the row of a chain, ErrNotFound if there is none.
+// Get returns the row of a chain, ErrNotFound if there is none. For a destroyed chain that error is also ErrDestroyed,
+// and the row is what stays of it.
 func (rs Rows) Get(chain digest.Digest) (Row, error) {
 	now, err := rs.standing()
 	if err != nil {
@@ -148,6 +154,9 @@ func (rs Rows) Get(chain digest.Digest) (Row, error) {
 	r, ok, err := load[Row](rs.tx, now.Number.row(chain))
 	if err == nil && !ok {
 		err = fmt.Errorf("row of chain %s: %w", chain.Short(), ErrNotFound)
+	}
+	if r.Grave != nil {
+		err = fmt.Errorf("row of chain %s: %w: %w", chain.Short(), ErrNotFound, ErrDestroyed)
 	}
 	return r, err
 }
@@ -159,13 +168,17 @@ func (rs Rows) AllByCode(code string, n int) ([]Row, error) {
 	if err != nil {
 		return nil, err
 	}
-	out := []Row{first}
-	err = rs.tx.scan(tRowAlias.named(code), nil, func(k key) (bool, error) {
+	return rs.sharing(code, []Row{first}, n)
+}
+
+// sharing adds the further rows of a code, until there are n.
+func (rs Rows) sharing(code string, out []Row, n int) ([]Row, error) {
+	err := rs.tx.scan(tRowAlias.named(code), nil, func(k key) (bool, error) {
 		if len(out) >= n {
 			return false, nil
 		}
 		r, err := rs.Get(tail(k))
-		if errors.Is(err, ErrNotFound) {
+		if errors.Is(err, ErrNotFound) || len(out) > 0 && r.Chain == out[0].Chain {
 			return true, nil
 		}
 		if r.Alias == code || r.Code == code {
@@ -186,7 +199,13 @@ func (rs Rows) ByCode(code string) (Row, error) {
 	if !ok {
 		return Row{}, fmt.Errorf("code: %w", ErrNotFound)
 	}
-	return rs.Get(chain)
+	r, err := rs.Get(chain)
+	if r.Grave != nil {
+		if others, err := rs.sharing(code, nil, 1); err != nil || len(others) > 0 {
+			return append(others, Row{})[0], err
+		}
+	}
+	return r, err
 }
 
 func (rs Rows) lookup(k key) (digest.Digest, bool, error) {

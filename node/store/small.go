@@ -24,6 +24,9 @@ func (t *Tx) PutSubmission(r record.Record) error {
 	if _, ok, err := t.get(tSubmission.of(r.ID())); err != nil || ok {
 		return err
 	}
+	if err := t.unburied(r.ID()); err != nil {
+		return err
+	}
 	t.unnumbered.submissions = append(t.unnumbered.submissions, r.ID())
 	return t.put(tSubmission.of(r.ID()), r)
 }

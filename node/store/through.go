@@ -162,7 +162,9 @@ func (c Care) Page(from string) (p Page, err error) {
 		})
 	})
 	if l.bytes >= pageBytes {
+		c.s.open.RLock()               // no log may be closed meanwhile
 		_, _ = giveBack(c.s.mapped.db) // memory is all that is at stake
+		c.s.open.RUnlock()
 	}
 	p.Entries, p.Bytes = l.all, l.bytes
 	return p, err
@@ -214,6 +216,8 @@ func codeOf(t *Tx, id digest.Digest) string {
 // CheckFiles reads the files of the database through. It sets right single changed bytes of value logs, and overwrites
 // the deleted drafts that release 0.1 left there. A damaged table makes the store fail: the next start mends it.
 func (c Care) CheckFiles(ctx context.Context, pause func(bytes int)) error {
+	c.s.inPlace.RLock()
+	defer c.s.inPlace.RUnlock()
 	secret, err := loadKey(c.s.dir, false)
 	if err != nil {
 		return err
@@ -229,7 +233,10 @@ func (c Care) Tend(ctx context.Context) error {
 		return nil
 	}
 	keepBallast(c.s.dir, c.s.options)
-	return errors.Join(c.s.Update(ctx, func(*Tx) error { return nil }), dbfiles.KeepHeads(c.s.dir, true))
+	err := c.s.Update(ctx, func(*Tx) error { return nil })
+	c.s.inPlace.RLock()
+	defer c.s.inPlace.RUnlock()
+	return errors.Join(err, dbfiles.KeepHeads(c.s.dir, true))
 }
 
 // suspects are the subjects that readers have found damaged.

@@ -1,2 +1,3 @@
-// Package dbfilestest injects disk faults under a database that a test has open. It works on Linux only.
+// Package dbfilestest injects disk faults under a database that a test has open, on Linux only. It also reads what is
+// left in the files of a closed one.
 package dbfilestest

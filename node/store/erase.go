@@ -1,0 +1,207 @@
+package store
+
+import (
+	"bytes"
+	"context"
+	"errors"
+	"slices"
+	"strings"
+
+	"motcua/crypto/digest"
+	"motcua/crypto/record"
+	"motcua/node/internal/mention"
+)
+
+// Erasure says what [Store.Erase] deletes.
+type Erasure struct {
+	// Chains are buried. All that the store's own tables have of them goes, but for a rating's grade.
+	Chains []digest.Digest
+	// Names are their ids and codes, and the ids of their events.
+	Names *mention.Set
+	// Goes decides of every row of a book, setting or printed sheet. The place of a book's row is the book's name, a
+	// zero byte and the row's name. Value reads the row; it gives nil for a damaged one.
+	Goes func(place string, value func() []byte) bool
+}
+
+// Erased is what [Store.Erase] has done.
+type Erased struct {
+	Rows    int
+	Parcels []digest.Digest // that still waited: drop them from the spool
+}
+
+// eraser gathers the keys that go, and deletes them in small updates.
+type eraser struct {
+	Erasure
+	Erased
+	s *Store
+}
+
+// erasedAtOnce bounds the rows of one update, for acts wait behind it.
+const erasedAtOnce = 200
+
+// Erase deletes what is left of buried chains. It reads the small tables through, so give it many chains at once.
+// After a crash, call it again: the events, from which Names are made, go last.
+func (s *Store) Erase(ctx context.Context, e Erasure) (Erased, error) {
+	x := &eraser{Erasure: e, s: s}
+	for _, step := range []struct {
+		tables []table
+		goes   func(*Tx, key) bool
+		erase  func(*Tx, key) error
+	}{
+		{[]table{tBook, tSetting, tPrint}, x.placeGoes, eraseWithFiles},
+		{[]table{tOutgoing}, x.valueNames, x.eraseParcel},
+		{[]table{tFeed, tOnce}, x.valueNames, eraseRow},
+		{[]table{tDamage}, x.valueNames, eraseDamage},
+		{[]table{tMoney, tMoneyReceipt, tTrack, tTrackWaits, tNoticeList, tPrintNumber, tBlob}, x.keyNames, eraseRow},
+	} {
+		for _, tb := range step.tables {
+			if len(e.Chains) == 0 && tb != tBook && tb != tSetting && tb != tPrint {
+				continue
+			}
+			if err := x.sweep(ctx, []key{tb.key()}, step.goes, step.erase); err != nil {
+				return x.Erased, err
+			}
+		}
+	}
+	all := func(*Tx, key) bool { return true }
+	err := x.sweep(ctx, x.prefixes(tRating), hasWords, eraseWords)
+	if err == nil {
+		err = x.sweep(ctx, x.prefixes(tLook, tNotice, tRequest, tFork, tSubmission, tHead, tEvent), all, eraseRow)
+	}
+	return x.Erased, err
+}
+
+func (x *eraser) prefixes(tables ...table) (out []key) {
+	for _, tb := range tables {
+		for _, chain := range x.Chains {
+			out = append(out, tb.of(chain))
+		}
+	}
+	return out
+}
+
+// sweep erases the rows under some prefixes that go.
+func (x *eraser) sweep(
+	ctx context.Context, prefixes []key, goes func(*Tx, key) bool, erase func(*Tx, key) error,
+) error {
+	for from := key(nil); len(prefixes) > 0; {
+		var doomed []key
+		err := x.s.Care().view(func(t *Tx) error {
+			for ; len(prefixes) > 0; prefixes, from = prefixes[1:], nil {
+				err := t.scan(prefixes[0], from, func(k key) (bool, error) {
+					if from = append(slices.Clip(k), 0); goes(t, k) {
+						doomed = append(doomed, k)
+					}
+					return len(doomed) < erasedAtOnce, ctx.Err()
+				})
+				if err != nil || len(doomed) == erasedAtOnce {
+					return err
+				}
+			}
+			return nil
+		})
+		if err == nil && len(doomed) > 0 {
+			err = x.s.Update(ctx, func(t *Tx) (err error) {
+				t.suspects = nil
+				for _, k := range doomed {
+					err = errors.Join(err, erase(t, k))
+				}
+				return errors.Join(err, t.WantRewrite())
+			})
+			x.Rows += len(doomed)
+		}
+		if err != nil {
+			return err
+		}
+	}
+	return nil
+}
+
+// valueOf is nil for a damaged row.
+func valueOf(t *Tx, k key) []byte {
+	v, _, _ := t.get(k)
+	return v
+}
+
+func (x *eraser) keyNames(_ *Tx, k key) bool { return x.Names.In(k) }
+
+func (x *eraser) valueNames(t *Tx, k key) bool { return x.Names.In(k) || x.Names.In(valueOf(t, k)) }
+
+func (x *eraser) placeGoes(t *Tx, k key) bool {
+	return x.Goes(string(k[1:]), func() []byte { return valueOf(t, k) })
+}
+
+func eraseRow(t *Tx, k key) error { return t.set(k, nil) }
+
+func eraseDamage(t *Tx, k key) error {
+	t.then(func(s *Store) { s.noted.forget() })
+	return t.set(k, nil)
+}
+
+func hasWords(t *Tx, k key) bool {
+	r, whole, _ := load[Rating](t, k)
+	return !whole || r.Words != ""
+}
+
+func eraseWords(t *Tx, k key) error {
+	r, whole, _ := load[Rating](t, k)
+	if r.Words = ""; !whole {
+		return t.set(k, nil)
+	}
+	return t.put(k, r)
+}
+
+// digestHead stands before a digest in an encoded value.
+var digestHead = []byte{0x58, digest.Size}
+
+// roomOwner begins the owners of sealed files that a row of a book holds.
+const roomOwner = "room/"
+
+// eraseWithFiles deletes a row, and lets go of the sealed files that it names and that a room holds.
+func eraseWithFiles(t *Tx, k key) error {
+	for rest, found := valueOf(t, k), true; found; {
+		if _, rest, found = bytes.Cut(rest, digestHead); len(rest) < digest.Size {
+			break
+		}
+		blob := digest.Digest(rest)
+		owners, err := t.BlobOwners(blob)
+		for _, owner := range owners {
+			if strings.HasPrefix(owner, roomOwner) {
+				err = errors.Join(err, t.ReleaseBlob(blob, owner))
+			}
+		}
+		if err != nil {
+			return err
+		}
+	}
+	return t.set(k, nil)
+}
+
+func (x *eraser) eraseParcel(t *Tx, k key) error {
+	id := idOf(k)
+	if o, err := t.Parcels().Outgoing(id); err == nil && o.Waits() {
+		t.then(func(*Store) { x.Parcels = append(x.Parcels, id) })
+		if err := t.Parcels().Supersede(id, id); err != nil {
+			return err
+		}
+	}
+	return errors.Join(t.set(k, nil), t.set(tParcel.of(id), nil), t.set(tSettlement.of(id), nil))
+}
+
+// EventIDs returns the ids of the stored events of a chain, also of one that is buried. Damaged ones are left out.
+func (t *Tx) EventIDs(chain digest.Digest) (out []digest.Digest, err error) {
+	quiet := *t
+	quiet.suspects = nil
+	err = t.scan(tEvent.of(chain), nil, func(k key) (bool, error) {
+		if r, whole, _ := load[record.Record](&quiet, k); whole {
+			out = append(out, r.ID())
+		}
+		return true, nil
+	})
+	return out, err
+}
+
+// FilesHeld calls fn with each sealed file and who needs it.
+func (t *Tx) FilesHeld(fn func(blob digest.Digest, owner []byte)) error {
+	return t.scan(tBlob.key(), nil, func(k key) (bool, error) { fn(idOf(k), k[1+digest.Size:]); return true, nil })
+}

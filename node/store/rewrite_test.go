@@ -1,0 +1,179 @@
+package store
+
+import (
+	"bytes"
+	"context"
+	"errors"
+	"fmt"
+	"maps"
+	"os"
+	"path/filepath"
+	"strings"
+	"sync"
+	"sync/atomic"
+	"testing"
+	"testing/synctest"
+
+	"motcua/crypto/dbfiles"
+	"motcua/crypto/dbfiles/dbfilestest"
+)
+
+const rewritten Book[string] = "test/rewritten"
+
+func remains(t *testing.T, dir string) []byte {
+	t.Helper()
+	secret, err := loadKey(dir, false)
+	if err != nil {
+		t.Fatal(err)
+	}
+	return dbfilestest.Remains(t, dir, secret)
+}
+
+func sure(t *testing.T, errs ...error) {
+	t.Helper()
+	if err := errors.Join(errs...); err != nil {
+		t.Fatal(err)
+	}
+}
+
+// withDeleted is a store in which a short and a long value were deleted, and one of each is left.
+func withDeleted(t *testing.T, dir string) *Store {
+	s, long := open(t, dir), strings.Repeat(".", 2*threshold)
+	update(t, s, func(tx *Tx) error {
+		return errors.Join(rewritten.Put(tx, "a", "SHORT-GONE"), rewritten.Put(tx, "b", "LONG-GONE"+long),
+			rewritten.Put(tx, "c", "SHORT-KEPT"), rewritten.Put(tx, "d", "LONG-KEPT"+long))
+	})
+	update(t, s, func(tx *Tx) error {
+		return errors.Join(rewritten.Delete(tx, "a"), rewritten.Delete(tx, "b"), tx.WantRewrite())
+	})
+	return s
+}
+
+func hasKept(t *testing.T, s *Store, rewrites uint64) {
+	t.Helper()
+	view(t, s, func(tx *Tx) error {
+		all, err := rewritten.List(tx, "", 9)
+		wanted, done, errDone := tx.Rewrites()
+		if len(all) != 2 || done != rewrites || wanted != (rewrites == 0) {
+			t.Errorf("%d rows, %d rewrites, wanted %v", len(all), done, wanted)
+		}
+		return errors.Join(err, errDone)
+	})
+	if found := dbfiles.Findings(s.dir); len(found) > 0 {
+		t.Errorf("taken for damage: %+v", found)
+	}
+}
+
+func TestARewriteLeavesNoDeletedBytes(t *testing.T) {
+	dir := t.TempDir()
+	sure(t, withDeleted(t, dir).Close())
+	if b := remains(t, dir); !bytes.Contains(b, []byte("SHORT-GONE")) || !bytes.Contains(b, []byte("LONG-GONE")) {
+		t.Fatal("a deletion alone has removed the bytes, or the test cannot see them")
+	}
+	s := open(t, dir)
+	keys, err := os.ReadFile(filepath.Join(dir, "KEYREGISTRY"))
+	before, errBefore := s.Census()
+	sure(t, err, errBefore, s.Rewrite(t.Context()))
+	hasKept(t, s, 1)
+	if after, err := s.Census(); err != nil || !maps.Equal(before, after) {
+		t.Errorf("the rows have other versions: %v", err)
+	}
+	update(t, s, func(tx *Tx) error { return tx.Set("after", []byte("x")) })
+	sure(t, s.Close())
+	b := remains(t, dir)
+	if bytes.Contains(b, []byte("GONE")) || bytes.Count(b, []byte("KEPT")) < 2 {
+		t.Error("deleted bytes are left, or others are lost")
+	}
+	if now, _ := os.ReadFile(filepath.Join(dir, "KEYREGISTRY")); bytes.Equal(keys, now) {
+		t.Error("the data keys of the old files are still here")
+	}
+	hasKept(t, open(t, dir), 1)
+}
+
+func TestUpdatesAndViewsGoOnDuringRewrites(t *testing.T) {
+	s := open(t, t.TempDir())
+	var work sync.WaitGroup
+	var over atomic.Bool
+	last := make([]int, 3)
+	for w := range last {
+		work.Go(func() {
+			for n := 1; !over.Load() && !t.Failed(); n++ {
+				name := func(n int) string { return fmt.Sprint(w, "/", n) }
+				err := s.Update(t.Context(), func(tx *Tx) error {
+					return errors.Join(rewritten.Put(tx, name(n), name(n)), rewritten.Delete(tx, name(n-1)))
+				})
+				err = errors.Join(err, s.View(func(tx *Tx) error {
+					if all, err := rewritten.List(tx, fmt.Sprint(w, "/"), 9); err != nil || len(all) != 1 || all[0] != name(n) {
+						return fmt.Errorf("after %s: %v: %w", name(n), all, err)
+					}
+					return nil
+				}))
+				if last[w] = n; err != nil {
+					t.Error(err)
+				}
+			}
+		})
+	}
+	ctx, stop := context.WithCancel(t.Context())
+	work.Go(func() { s.Care().Patrol(ctx) })
+	err := errors.Join(s.Rewrite(ctx), s.Rewrite(ctx))
+	over.Store(true)
+	stop()
+	work.Wait()
+	sure(t, err, s.Close())
+	view(t, open(t, s.dir), func(tx *Tx) error {
+		all, err := rewritten.List(tx, "", 9)
+		if want := fmt.Sprintf("[0/%d 1/%d 2/%d]", last[0], last[1], last[2]); fmt.Sprint(all) != want {
+			t.Errorf("%v, want %s", all, want)
+		}
+		return err
+	})
+}
+
+// TestACrashInARewriteLeavesOneWholeDatabase lays out the folder as it is after each rename.
+func TestACrashInARewriteLeavesOneWholeDatabase(t *testing.T) {
+	old, next := t.TempDir(), t.TempDir()
+	sure(t, withDeleted(t, old).Close(), os.CopyFS(next, os.DirFS(old)), os.Chmod(filepath.Join(next, secretFile), 0o600))
+	s := open(t, next)
+	sure(t, s.Rewrite(t.Context()), s.Close())
+	renames := [][2]string{
+		{"next.tmp", "next"}, {"heads", "replaced/heads"}, {"db", "replaced/db"}, {"next/db", "db"},
+	}
+	for done := range len(renames) + 1 {
+		dir := t.TempDir()
+		in := func(name string) string { return filepath.Join(dir, name) }
+		sure(t, os.CopyFS(dir, os.DirFS(old)), os.Chmod(in(secretFile), 0o600), os.Mkdir(in("replaced"), 0o700),
+			os.CopyFS(in("next.tmp/db"), os.DirFS(filepath.Join(next, "db"))))
+		for _, r := range renames[:done] {
+			sure(t, os.Rename(in(r[0]), in(r[1])))
+		}
+		s := open(t, dir)
+		hasKept(t, s, min(uint64(done), 1))
+		for _, name := range []string{"next.tmp", "next", "replaced"} {
+			if _, err := os.Stat(in(name)); err == nil {
+				t.Errorf("after %d renames, %s is left", done, name)
+			}
+		}
+		sure(t, s.Close())
+	}
+}
+
+func TestARewriteWaitsForRoomAndMakesNoReaderWait(t *testing.T) {
+	synctest.Test(t, func(t *testing.T) {
+		s := withDeleted(t, t.TempDir())
+		s.options.Free = func(string) (uint64, error) { return Reserve + 1, nil }
+		if err := s.Rewrite(t.Context()); !errors.Is(err, ErrFull) {
+			t.Errorf("without room: %v", err)
+		}
+		s.options.Free = nil
+		view(t, s, func(*Tx) error {
+			if err := s.Rewrite(t.Context()); !errors.Is(err, errReaders) {
+				t.Errorf("under a reader that does not end: %v", err)
+			}
+			return nil
+		})
+		hasKept(t, s, 0)
+		sure(t, s.Rewrite(t.Context()))
+		hasKept(t, s, 1)
+	})
+}
