@@ -185,6 +185,10 @@ var kinds = map[Kind]struct {
 	KindMergeAccounts: {"merge accounts", func() Command { return new(MergeAccounts) }},
 	KindAccountRules:  {"account rules", func() Command { return new(AccountRules) }},
 
+	// What is destroyed.
+	KindFileDestruction: {"file destruction", func() Command { return new(FileDestruction) }},
+	KindUnpoint:         {"unpoint", func() Command { return new(Unpoint) }},
+
 	KindDeposit: {"deposit", func() Command { return new(Deposit) }},
 
 	// Stewards.

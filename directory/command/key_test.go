@@ -7,6 +7,7 @@ import (
 	"motcua/crypto/digest"
 	"motcua/crypto/golden"
 	"motcua/crypto/record"
+	"motcua/crypto/wire"
 	"motcua/directory"
 	"motcua/directory/command"
 	"motcua/directory/directorytest"
@@ -22,6 +23,10 @@ func TestKeyCommandsKeepTheirForm(t *testing.T) {
 	}
 	r.Old.Signature, r.New.Signature, r.TLS = make([]byte, record.SignatureSize), make([]byte, record.SignatureSize),
 		make([]byte, 70)
+	destruction, _ := wire.Marshal(directory.Destruction{
+		Office: "H32.22327", At: 2, Items: []directory.Destroyed{{Chain: digest.Of(nil), Code: "C", Alias: "A"}},
+		Number: "1", Basis: "B", Proposer: "P", Approvers: []string{"X", "Y"}, Decided: 1,
+	})
 	for name, c := range map[string]command.Command{
 		"kind-40": &command.TakeKeys{Office: "H32.22327", Rotation: r},
 		"kind-100": &command.AddColleague{By: by(), Account: directory.Account{
@@ -40,6 +45,9 @@ func TestKeyCommandsKeepTheirForm(t *testing.T) {
 			ID: "a1", Office: "H32.22327", Way: directory.ByPhone, Shown: "0905000123", Verifier: "$argon2id$v$m$s$x",
 		},
 		"kind-163": &command.IndexContacts{},
+
+		"kind-240": &command.FileDestruction{From: "H32.22327", Certificate: record.Record{Body: destruction}},
+		"kind-241": &command.Unpoint{Office: "H32.22327", Tags: []directory.Tag{{1}}},
 
 		"kind-5-replace": &command.IssueToken{
 			Hash: digest.Of([]byte("token")), Office: "H32.22327", Expires: 1_800_000_000, Replace: true,

@@ -102,7 +102,7 @@ func (s *nodeService) respond(ctx context.Context, c caller) (client.Response, e
 	case client.OpRegister, client.OpJoin, client.OpChangeAccount, client.OpReset, client.OpRecover:
 		return s.accounts.answerAccount(ctx, c)
 	case client.OpReport, client.OpAnnounce, client.OpReportOpen, client.OpReportFigures, client.OpRotate,
-		client.OpChangeMandate, client.OpPoint, client.OpReportSought:
+		client.OpChangeMandate, client.OpPoint, client.OpReportSought, client.OpFileDestruction, client.OpUnpoint:
 		return s.answerChange(ctx, c)
 	}
 	return s.answerRead(ctx, c)
@@ -141,6 +141,12 @@ func (c caller) change() (command.Command, error) {
 		return cmd, wire.Unmarshal(c.q.Body, &cmd.Tracks)
 	case client.OpGiveMandate, client.OpChangeMandate, client.OpPoint:
 		return c.personsChange()
+	case client.OpFileDestruction:
+		cmd := &command.FileDestruction{From: c.office}
+		return cmd, wire.Unmarshal(c.q.Body, &cmd.Certificate)
+	case client.OpUnpoint:
+		cmd := &command.Unpoint{Office: c.office}
+		return cmd, wire.Unmarshal(c.q.Body, &cmd.Tags)
 	case client.OpReportOpen:
 		cmd := &command.ReportOpen{Office: c.office}
 		return cmd, wire.Unmarshal(c.q.Body, &cmd.Counts)
@@ -205,6 +211,11 @@ func (s *nodeService) read(t state.Reader, c caller) (any, error) {
 		})
 	case client.OpMandates, client.OpFollow:
 		return readPersons(t, c)
+	case client.OpDestructions:
+		return find(c, "destructions", "", func(skip uint64) (directory.DestructionPage, bool, error) {
+			page, err := state.Destructions(t, skip)
+			return page, true, err
+		})
 	case client.OpLookup:
 		return find(c, "lookup", "no dossier has this code, or it was not reported yet",
 			func(code string) (directory.Track, bool, error) {

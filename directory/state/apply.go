@@ -72,6 +72,8 @@ func (t *transition) change(c command.Command) (any, error) {
 		return t.changeFirst(c)
 	case command.KindGiveMandate / 10:
 		return nil, t.mandates().changeMandates(c)
+	case command.KindFileDestruction / 10:
+		return nil, t.reports().forget(c)
 	case command.KindPropose / 10:
 		return t.stewards().changeAsSteward(c)
 	case command.KindDeposit / 10:

@@ -48,6 +48,8 @@
 //	meta/factors  meta/identities  who must have a second factor; how far accounts of before are entered by number
 //	track/CODE  alias/CODE  mine/ACCOUNT/CODE
 //	places/ACCOUNT/OFFICE[/PLACE]  what an office has put on an applicant's list
+//	destroyed/CODE                 codes that get no track again
+//	destruction/NUMBER  destruction-of/ID  meta/destructions  certificates of destruction, their numbers, how many
 //	edition/SLOT/head  edition/SLOT/sign/MEMBER
 //	bulk/edition/SLOT/PIECE        bodies, in a ring of slots; means nothing without its head
 //	delta/SLOT                     what an edition has changed, in a ring; its bytes are at bulk/delta/SLOT/PIECE

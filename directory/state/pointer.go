@@ -39,6 +39,22 @@ func Point(s Store, office directory.OfficeCode, p directory.Pointers) error {
 	return errors.Join(err, put(s, "pointing/"+string(office), pointing{office, p.Secret, row.Count}))
 }
 
+// Unpoint removes pointers of an office.
+func Unpoint(s Store, office directory.OfficeCode, tags []directory.Tag) error {
+	row, points, err := get[pointing](s, "pointing/"+string(office))
+	if err != nil || !points {
+		return err
+	}
+	for _, tag := range tags {
+		known, errRead := has(s, pointerKey(office, tag))
+		if err = errors.Join(err, errRead); known {
+			row.Count--
+			s.Delete(pointerKey(office, tag))
+		}
+	}
+	return errors.Join(err, put(s, "pointing/"+string(office), row))
+}
+
 // Follow answers probes. It takes one for each office.
 func Follow(r Reader, probes []directory.Probe) (out directory.Pointed, _ error) {
 	offices, err := list[pointing](r, "pointing/")

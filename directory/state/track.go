@@ -139,6 +139,11 @@ func (t reportTable) keep(from directory.OfficeCode, n directory.Track, old *dir
 	if old != nil && (progress(n) < progress(*old) || progress(n) == progress(*old) && n.AsOf < old.AsOf) {
 		return nil
 	}
+	if old == nil {
+		if destroyed, err := has(t, "destroyed/"+n.Code); destroyed || err != nil {
+			return err
+		}
+	}
 	if old != nil && n.Applicant == "" {
 		n.Applicant = old.Applicant
 	}
