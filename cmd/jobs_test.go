@@ -18,9 +18,10 @@ var ownLoops = map[string]string{
 	"directory/gateway/pass.go":        "it accepts connections",
 	"directory/server/servesession.go": "it serves one stream",
 
-	"crypto/dbfiles":   "it is the storage engine: a fault or panic there must stop the process, not be retried",
-	"directory/tables": "it is the storage engine: a fault or panic there must stop the server, not be retried",
-	"cmd/rest":         "it follows the garbage collector, and must let an idle process sleep",
+	"crypto/dbfiles":      "it is the storage engine: a fault or panic there must stop the process, not be retried",
+	"directory/tables":    "it is the storage engine: a fault or panic there must stop the server, not be retried",
+	"node/store/files.go": "it is the storage engine's patrol, which goes on after a rewrite",
+	"cmd/rest":            "it follows the garbage collector, and must let an idle process sleep",
 
 	"directory/client/edition.go":      "it answers one long poll",
 	"directory/server/member_admin.go": "one request waits for a change of the servers",
@@ -28,10 +29,12 @@ var ownLoops = map[string]string{
 	"node/regain/behind.go":            "one act waits for a chain",
 	"node/upkeep/keeper.go":            "the start waits for lost rows",
 
-	"directory/follow/peers.go": "one pass of a job asks peers in turn",
-	"node/regain/regain.go":     "a job starts it for one office, and it ends when that office has answered",
-	"node/regain/stock.go":      "it paces one pass of a job",
-	"node/reuse/pointer.go":     "it paces one pass of a job",
+	"directory/follow/peers.go":         "one pass of a job asks peers in turn",
+	"node/regain/regain.go":             "a job starts it for one office, and it ends when that office has answered",
+	"node/regain/stock.go":              "it paces one pass of a job",
+	"node/internal/erasure/exchange.go": "it paces one pass of a job",
+	"node/store/rewrite.go":             "one pass of a job waits for a moment without readers",
+	"node/reuse/pointer.go":             "it paces one pass of a job",
 
 	"cmd/export":                      "a command works in the foreground, and prints how it goes",
 	"cmd/receiver":                    "it is an example for other programs",

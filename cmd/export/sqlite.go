@@ -61,9 +61,10 @@ func sqliteLiteral(t dataset.Type, s string) string {
 // sqlite is the absolute path of a database.
 type sqlite string
 
-// run leaves nothing behind where sqlite3 fails or its input breaks off: the commit comes last.
+// run leaves nothing behind where sqlite3 fails or its input breaks off: the commit comes last. Deleted rows are
+// overwritten.
 func (path sqlite) run(ctx context.Context, statements string) error {
-	_, err := path.query(ctx, "BEGIN IMMEDIATE;\n"+statements+"COMMIT")
+	_, err := path.query(ctx, "PRAGMA secure_delete = ON;\nBEGIN IMMEDIATE;\n"+statements+"COMMIT")
 	return err
 }
 

@@ -150,15 +150,19 @@ func (b *builder) fill(t *store.Tx, from string) error {
 	return err
 }
 
-// resume reads a cursor. It begins a sweep where the rows would come out otherwise today, or the node has lost events
-// that the database has.
+// resume reads a cursor. It begins a sweep where the rows would come out otherwise today, or the node has destroyed
+// or lost what the database has.
 func (b *builder) resume(t *store.Tx, from string) (c cursor, err error) {
 	days, _ := b.Catalogue.Calendar()
 	office, _ := b.Directory.Office(b.Code)
 	lists, _ := b.Catalogue.Annex(codelist.Annex, b.Today())
+	deletions, err := t.Deletions()
+	if err != nil {
+		return c, err
+	}
 	text, err := json.Marshal([]any{
 		b.Version, b.terms.look(), b.terms.Fields, b.Tables, b.fields, days.Version, office,
-		b.Routes.Tariffs(b.Today()), lists.Body,
+		b.Routes.Tariffs(b.Today()), lists.Body, deletions,
 	})
 	if err != nil {
 		return c, err

@@ -41,6 +41,11 @@ func (p *page) event(t *store.Tx, entry store.FeedEntry) (e cloudevent.Event, vi
 		Sequence: cloudevent.Sequence(entry.Position.Number), Cursor: Cursor(entry.Position), Audience: p.key.ID,
 	}
 	h, err := p.history(t, entry.Chain)
+	if err != nil {
+		if _, destroyed, _ := t.Grave(t.Feed().RootOf(entry.Chain)); destroyed {
+			return e, false, nil
+		}
+	}
 	switch {
 	case err != nil:
 	case h == nil, entry.Chain == h.Root.Chain && int(entry.Seq) < h.Since:

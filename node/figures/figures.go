@@ -133,6 +133,9 @@ func (ct *Counter) Counted(
 			return nil
 		}
 		row, err := r.tx.Rows().Get(chain)
+		if row.Grave != nil {
+			err = nil
+		}
 		l := CountedLine{Line: ct.Lists.Line(row), Item: i, Late: s.Has(report.LateHere) || s.Has(report.LateElsewhere)}
 		if err == nil && l.Late {
 			var x Course

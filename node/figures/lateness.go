@@ -36,7 +36,7 @@ func (ct *Counter) course(t *store.Tx, id digest.Digest) (out Course, err error)
 	if err != nil {
 		return out, err
 	}
-	if out.Row, err = t.Rows().Get(id); err != nil {
+	if out.Row, err = t.Rows().Get(id); err != nil && out.Row.Grave == nil {
 		return out, err
 	}
 	chain, pl, err := ct.chainOf(t, out.Row)
@@ -52,13 +52,19 @@ func (ct *Counter) course(t *store.Tx, id digest.Digest) (out Course, err error)
 			asked = i.Begun
 		}
 	}
-	out.Procedure = pl.Procedure
+	if out.Procedure = pl.Procedure; out.Row.Grave != nil {
+		return out, nil
+	}
 	out.Legs, err = report.Legs(chain, pl, days, asked, now+1) // the last leg is that of this very moment
 	return out, err
 }
 
-// chainOf reads the chain of a row. A request that nobody has taken in hand has none.
+// chainOf reads the chain of a row. A request that nobody has taken in hand has none, nor has a destroyed dossier.
 func (ct *Counter) chainOf(t *store.Tx, r store.Row) ([]dossier.Signed, dossier.Plan, error) {
+	if r.Grave != nil {
+		p, _ := ct.Catalogue.Procedure(r.Procedure, r.ProcVersion)
+		return nil, dossier.Plan{Procedure: p}, nil
+	}
 	chain, root, err := ledger.ReadChain(t, cmp.Or(r.Parent, r.Chain))
 	if err != nil {
 		return nil, dossier.Plan{}, err

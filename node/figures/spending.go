@@ -75,6 +75,9 @@ func (ct *Counter) spentBy(x counted) spent {
 		ct.Log.Error("the time of a dossier is not known", "chain", x.chain.Short(), "err", err)
 		return spent{}
 	}
+	if course.Row.Grave != nil {
+		return spent{}
+	}
 	s := spent{Spending: report.Spend(course.Legs, course.Procedure), item: x.item, at: now}
 	s.Late, s.Behind = course.Late, course.Behind
 	s.cause, _ = report.Cause(course.Legs)

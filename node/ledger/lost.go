@@ -80,11 +80,11 @@ func (e *FileLost) Unwrap() error {
 		"the file is damaged or missing at the office that keeps it, which is looking for a whole copy")
 }
 
-// HoldsAll tells whether this node has a dossier as far as a track describes it.
+// HoldsAll tells whether this node has a dossier as far as a track describes it, or has destroyed it.
 func HoldsAll(t *store.Tx, tr directory.Track) (bool, error) {
 	rows, err := t.Rows().AllByCode(tr.Submission(), MaxShared)
 	if errors.Is(err, store.ErrNotFound) {
-		return false, nil
+		return errors.Is(err, store.ErrDestroyed), nil
 	}
 	return slices.ContainsFunc(rows, func(r store.Row) bool {
 		switch {

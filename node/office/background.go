@@ -40,7 +40,7 @@ func (o *Office) Jobs() []job.Job {
 	}
 	return slices.Concat(own,
 		o.Accounts.Jobs(), o.Proofs.Jobs(), o.Links.Jobs(), o.Ledger.Jobs(), o.Post.Watches.Jobs(), o.Notifier.Jobs(),
-		o.Regainer.Jobs(), o.Mender.Jobs(), o.Giver.Jobs())
+		o.Regainer.Jobs(), o.Mender.Jobs(), o.Giver.Jobs(), o.Eraser.Jobs())
 }
 
 // FeatureJobs are for an office that runs without its pages. With pages, the features mount these jobs themselves.

@@ -47,6 +47,9 @@ func (in Inbox) Take(ctx context.Context, p replication.Parcel, c replication.Co
 	in.arrivals.Regainer.AwaitOffice(ctx, p.Manifest.From)
 	for range attempts {
 		r, err := in.take(ctx, p, c)
+		if errors.Is(err, store.ErrDestroyed) { // its sender has not read the certificate yet
+			return in.settle(ctx, p, "", "", ledger.Change{})
+		}
 		if !errors.Is(err, store.ErrHeadMoved) {
 			return r, err
 		}

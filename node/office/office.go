@@ -25,6 +25,7 @@ import (
 	"motcua/node/finder"
 	"motcua/node/handover"
 	"motcua/node/internal/clock"
+	"motcua/node/internal/erasure"
 	"motcua/node/internal/messaging"
 	"motcua/node/internal/plots"
 	"motcua/node/internal/publish"
@@ -129,6 +130,7 @@ type Office struct {
 
 	Complaints complaint.Register
 	Endings    ending.Endings
+	Eraser     erasure.Eraser
 
 	Corrections rectify.Corrections
 	Messages    messaging.Service
@@ -242,6 +244,11 @@ type Calls struct {
 	// Mandates and Pointers may be nil in a simulation.
 	Mandates mandate.Servers
 	Pointers reuse.Servers
+	// Destructions may be nil in a simulation.
+	Destructions interface {
+		erasure.Servers
+		Unpoint(context.Context, []directory.Tag) error
+	}
 	// Steward asks for the people of the province; nil in a simulation that has none.
 	Steward func(directory.Account) steward.Tool
 }
@@ -252,6 +259,7 @@ func CallsOf(c *client.Client) Calls {
 		People: people.Servers{Logins: c, Doors: c, Own: c, Factors: c, Grants: c, Access: c, Proofs: c},
 		Tracks: c, Reports: c, Numbers: c, Steward: c.AsSteward,
 		Mandates: client.Persons{Client: c}, Pointers: client.Persons{Client: c},
+		Destructions: client.Destructions{Client: c},
 	}
 }
 

@@ -118,7 +118,7 @@ func (rt *Ratings) Opinions(actor directory.Account, from, to directory.Date) (o
 		all, err := t.Ratings(from.Time().UnixMilli(), to.AddDays(1).Time().UnixMilli(), math.MaxInt)
 		for _, r := range all {
 			row, err := t.Rows().Get(r.Chain)
-			if err != nil {
+			if err != nil && row.Grave == nil {
 				return err
 			}
 			if rt.Rights.Unlimited(actor) || rt.Rights.SeesRow(actor, row) {

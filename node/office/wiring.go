@@ -19,6 +19,7 @@ import (
 	"motcua/node/finder"
 	"motcua/node/handover"
 	"motcua/node/internal/certify"
+	"motcua/node/internal/erasure"
 	"motcua/node/internal/messaging"
 	"motcua/node/internal/outgoing"
 	"motcua/node/internal/plots"
@@ -269,6 +270,11 @@ func assemble(c Config) *Office {
 			CodeFor: o.Auditor.CodeFor, Add: o.Acts.Add, Commit: o.Post.Commit, Expect: o.Links.Expect,
 		},
 
+		Eraser: erasure.Eraser{
+			Premises: here, Ledger: &o.Ledger, Servers: c.Destructions, Spool: c.Spool, Pointers: &o.Whom.Pointers,
+			Registers: &o.Press,
+		},
+
 		// Recovery of lost data, and the hand-over to a successor.
 		Regainer: regain.NewRegainer(here, &o.Auditor, &o.Ledger, watches, c.Peers, c.Offices, &o.Arrivals, &o.Post),
 		Mender:   regain.Mender{Premises: here, Ledger: &o.Ledger, Regainer: &o.Regainer, Backup: c.Backup},
@@ -308,6 +314,10 @@ func (o *Office) filing(here *premises.Premises, revocations *revocation.Registe
 // whom is assemble's value for [Office.Whom].
 func (o *Office) whom(here *premises.Premises, copies reuse.Copies, c Config) Whom {
 	w := &o.Whom
+	var unpoint func(context.Context, []directory.Tag) error
+	if c.Destructions != nil {
+		unpoint = c.Destructions.Unpoint
+	}
 	return Whom{
 		Kinds: papers.Kinds{Premises: here},
 		Mandates: mandate.Register{
@@ -317,7 +327,7 @@ func (o *Office) whom(here *premises.Premises, copies reuse.Copies, c Config) Wh
 		Access: mandate.Access{
 			Register: &w.Mandates, Kinds: &w.Kinds, Drafts: &o.Drafts, Mover: &o.Filing.Mover, Portal: &o.Portal,
 		},
-		Pointers: reuse.Pointers{Premises: here, Ledger: &o.Ledger, Asker: &o.Asker, Servers: c.Pointers},
+		Pointers: reuse.Pointers{Premises: here, Ledger: &o.Ledger, Asker: &o.Asker, Servers: c.Pointers, Unpoint: unpoint},
 		Holder: reuse.Holder{
 			Premises: here, Ledger: &o.Ledger, Looks: &o.Looks, Asker: &o.Asker, Kinds: &w.Kinds, Mender: &o.Mender,
 			Copies: copies,

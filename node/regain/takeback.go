@@ -114,8 +114,11 @@ func (rg *Regainer) wroteAfter(rs []record.Record, place uint64) bool {
 	return err == nil && ledger.Wrote(chain, string(rg.Code))
 }
 
-// knownHere tells whether all that another office keeps of a chain is here too.
+// knownHere tells whether all that another office keeps of a chain is here too, or was destroyed.
 func knownHere(t *store.Tx, k peer.Kept) (bool, error) {
+	if _, destroyed, _ := t.Grave(k.Chain); destroyed {
+		return true, nil
+	}
 	if k.Length == 0 {
 		_, err := t.Rows().Get(k.Chain)
 		if errors.Is(err, store.ErrNotFound) {

@@ -34,6 +34,8 @@ type Pointers struct {
 	Ledger  *ledger.Ledger
 	Asker   *peer.Asker
 	Servers Servers // nil in a simulation without pointers
+	// Unpoint removes pointers from the directory. It may be nil where Servers is.
+	Unpoint func(context.Context, []directory.Tag) error
 }
 
 // Secret keys the tags of one office.
@@ -126,12 +128,19 @@ func (p *Pointers) Jobs() []job.Job {
 }
 
 // Tell brings the directory the tags of the dossiers that have changed since it was last told, and those of a
-// further part of all.
+// further part of all. It takes back those of persons whose last dossier was destroyed.
 func (p *Pointers) Tell(ctx context.Context) error {
 	secret, err := p.own(ctx)
+	if err != nil {
+		return err
+	}
+	return errors.Join(p.unpoint(ctx, secret), p.point(ctx, secret))
+}
+
+func (p *Pointers) point(ctx context.Context, secret Secret) error {
 	var was progress
-	errRead := p.Store.View(func(t *store.Tx) (err error) { was, _, err = told.Get(t, ""); return err })
-	if err = errors.Join(err, ledger.UnlessDamaged(errRead)); err != nil {
+	err := p.Store.View(func(t *store.Tx) (err error) { was, _, err = told.Get(t, ""); return err })
+	if ledger.UnlessDamaged(err) != nil {
 		return err
 	}
 	now := progress{secret.name(), p.Reach.Recovery(), p.Now().Add(-overlap).UnixMilli(), was.Whole, was.Rest}

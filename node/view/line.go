@@ -52,6 +52,9 @@ func (ls *Lists) Line(r store.Row) Line {
 		Status: dossier.Status(r.Status), Root: ls.Ref(r.Root, on), Holder: ls.Ref(r.Holder, on),
 		Updated: updated, Procedure: directory.Text{VI: r.Procedure},
 	}
+	if r.Grave != nil { // figures still count it
+		l.Applicant = "—"
+	}
 	if p, ok := ls.Catalogue.Procedure(r.Procedure, r.ProcVersion); ok {
 		l.Procedure, l.Step = ls.Routes.Cards().Name(p), sheet.StepName(p, r.Step)
 		if i := slices.IndexFunc(p.Route, func(s directory.Step) bool { return s.ID == r.Step }); i >= 0 {

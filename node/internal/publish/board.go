@@ -130,6 +130,9 @@ func (s *Service) apologies() (out []Apology, err error) {
 	err = s.Store.View(func(t *store.Tx) error {
 		for chain, done := range settled {
 			r, err := t.Rows().Get(chain)
+			if r.Grave != nil {
+				continue
+			}
 			if err != nil {
 				return err
 			}

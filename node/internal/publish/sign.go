@@ -136,6 +136,9 @@ func (s *Service) signIfChanged(ctx context.Context, t tally) error {
 		}
 	}
 	d, err := s.draft(t)
+	if errors.Is(err, store.ErrDestroyed) {
+		return nil // the month stays as it was last signed
+	}
 	if err != nil {
 		return err
 	}

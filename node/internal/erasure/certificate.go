@@ -1,0 +1,77 @@
+package erasure
+
+import (
+	"fmt"
+
+	"motcua/crypto/record"
+	"motcua/crypto/wire"
+	"motcua/directory"
+	"motcua/node/store"
+)
+
+// Decision is the recorded decision that a certificate carries out. People are named as they are printed.
+type Decision struct {
+	Number, Basis string
+	Proposer      string
+	Approvers     []string
+	Decided       int64 // Unix milliseconds
+}
+
+// Item is a dossier in a certificate.
+type Item = directory.Destroyed
+
+// Certificate says that an office has destroyed some dossiers. A decision has one for each commit that it took.
+type Certificate struct {
+	Office string
+	At     int64 // Unix milliseconds
+	Decision
+	Items  []Item
+	Record record.Record // signed as directory.DestructionLabel
+}
+
+// ReadCertificate reads a certificate. It does not verify the signature.
+func ReadCertificate(r record.Record) (Certificate, error) {
+	d, err := directory.ReadDestruction(r)
+	return Certificate{
+		Office: string(d.Office), At: d.At, Items: d.Items, Record: r,
+		Decision: Decision{d.Number, d.Basis, d.Proposer, d.Approvers, d.Decided},
+	}, err
+}
+
+func (c *Certificate) sign(key *record.Key) error {
+	body, err := wire.Marshal(directory.Destruction{
+		Office: directory.OfficeCode(c.Office), At: c.At, Items: c.Items,
+		Number: c.Number, Basis: c.Basis, Proposer: c.Proposer, Approvers: c.Approvers, Decided: c.Decided,
+	})
+	if err != nil {
+		return err
+	}
+	if c.Record, err = record.SignOne(key, directory.DestructionLabel, body); err == nil {
+		_, err = directory.ReadDestruction(c.Record) // what nobody would take destroys nothing here either
+	}
+	return err
+}
+
+func (c Certificate) name() string { return fmt.Sprintf("%s\n%015d%s", c.Number, c.At, c.Record.ID()) }
+
+func (c Certificate) grave(item Item) store.Grave {
+	return store.Grave{Code: item.Code, At: c.At, Number: c.Number, Office: c.Office}
+}
+
+const (
+	own     store.Book[record.Record] = "erasure/certificates" // of this office, by name
+	unfiled store.Book[string]        = "erasure/unfiled"      // their names, until the directory has them
+	waiting store.Book[record.Record] = "erasure/waiting"      // of any office, by ID, until nothing of it is left here
+)
+
+// Certificates returns those of a decision of this office, the oldest first.
+func (e *Eraser) Certificates(number string) (out []Certificate, err error) {
+	err = e.Store.View(func(t *store.Tx) error {
+		return own.Each(t, number+"\n", "", func(_ string, r record.Record) (bool, error) {
+			c, err := ReadCertificate(r)
+			out = append(out, c)
+			return true, err
+		})
+	})
+	return out, err
+}

@@ -1,0 +1,18 @@
+// Package erasure destroys dossiers: at the office that has decided it, and at every other that holds a copy.
+//
+// The office signs a certificate in the commit that makes its dossiers unreadable, and files it with the directory.
+// Every node reads all certificates in order, and keeps its place in its own store. So an office that was cut off, an
+// old disk and a restored backup all come to the same certificates by the same way.
+//
+// # What it promises
+//
+//   - A node obeys a certificate only for dossiers that the signer answers for, or has taken over.
+//   - A destroyed chain is never stored again, whichever parcel, peer or backup brings it.
+//   - Each step can be repeated. After a crash the work goes on from the certificates that wait.
+//   - The files of the database are written anew within [RewriteEvery] of a deletion.
+//
+// # Limits
+//
+// It decides nothing: package retention and its pages do. Books that have a retention of their own keep their entries:
+// see policy.go. A node that never reaches the directory learns of no certificate but its own.
+package erasure

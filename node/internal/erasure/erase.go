@@ -1,0 +1,195 @@
+package erasure
+
+import (
+	"cmp"
+	"context"
+	"errors"
+	"strings"
+
+	"motcua/crypto/digest"
+	"motcua/crypto/record"
+	"motcua/crypto/wire"
+	"motcua/directory"
+	"motcua/node/ledger"
+	"motcua/node/store"
+	"motcua/replication"
+)
+
+// itemsAtOnce is after how many dossiers a batch ends. Each batch reads the store's small tables once, and has the ids
+// of its dossiers' events in memory.
+const itemsAtOnce = 5000
+
+// Erase carries out the certificates that wait.
+func (e *Eraser) Erase(ctx context.Context) error {
+	for after := ""; ; {
+		b := &batch{Eraser: e, codes: map[digest.Digest]string{}}
+		err := b.gather(&after)
+		if err != nil || len(b.done) == 0 {
+			return err
+		}
+		if err := b.erase(ctx); err != nil {
+			return err
+		}
+	}
+}
+
+// batch is certificates that are carried out together.
+type batch struct {
+	*Eraser
+	names
+	orders   []order
+	done     []string                 // the names under which they wait
+	mine     []Certificate            // this office's: an old disk may lack them
+	chains   []digest.Digest          // that are buried here, children too
+	codes    map[digest.Digest]string // of their dossiers
+	messages []ledger.SentMessage
+}
+
+// order is one dossier of a certificate.
+type order struct {
+	Item
+	by *Certificate
+}
+
+// gather takes the next certificates whose signatures verify. One that a later edition or version may vouch for waits.
+func (b *batch) gather(after *string) error {
+	return b.Store.View(func(t *store.Tx) error {
+		return waiting.Each(t, "", *after, func(name string, r record.Record) (bool, error) {
+			*after = name + "\x00"
+			c, err := b.verify(r)
+			if errors.Is(err, replication.ErrUnknown) || errors.Is(err, wire.ErrNewer) {
+				return true, nil
+			}
+			if b.done = append(b.done, name); err != nil {
+				b.Log.Error("a certificate of destruction does not verify, and is not obeyed", "office", c.Office,
+					"err", err)
+				return true, nil
+			}
+			for _, item := range c.Items {
+				b.orders = append(b.orders, order{item, &c})
+			}
+			if c.Office == string(b.Code) {
+				b.mine = append(b.mine, c)
+			}
+			return len(b.orders) < itemsAtOnce, nil
+		})
+	})
+}
+
+func (e *Eraser) verify(r record.Record) (Certificate, error) {
+	c, err := ReadCertificate(r)
+	if err != nil {
+		return c, err
+	}
+	key, err := e.KeyOf(c.Office, c.At, r.Signer)
+	if err != nil {
+		return c, err
+	}
+	return c, r.Verify(key, directory.DestructionLabel)
+}
+
+func (b *batch) erase(ctx context.Context) error {
+	if err := inUpdates(ctx, b.Store, b.orders, b.bury); err != nil {
+		return err
+	}
+	if err := b.Store.View(b.collect); err != nil {
+		return err
+	}
+	forget := func(t *store.Tx, m ledger.SentMessage) error { return errors.Join(m.Forget(t), t.WantRewrite()) }
+	if err := cmp.Or(inUpdates(ctx, b.Store, b.messages, forget), b.Registers.StrikeOut(ctx, b.codes)); err != nil {
+		return err
+	}
+	erased, err := b.Store.Erase(ctx, store.Erasure{Chains: b.chains, Names: &b.held, Goes: b.goes})
+	for _, id := range erased.Parcels {
+		err = errors.Join(err, b.Spool.Drop(id)) // after a crash here, the next start sweeps the spool
+	}
+	if erased.Rows > 0 {
+		b.Log.Info("destroyed dossiers erased", "chains", len(b.chains), "rows", erased.Rows)
+		b.toRewrite.Send()
+	}
+	if err == nil {
+		err = inUpdates(ctx, b.Store, b.mine, keepOwn)
+	}
+	if err != nil {
+		return err
+	}
+	return inUpdates(ctx, b.Store, b.done, waiting.Delete)
+}
+
+func keepOwn(t *store.Tx, c Certificate) error {
+	if _, kept, _ := own.Get(t, c.name()); kept {
+		return nil
+	}
+	return own.Put(t, c.name(), c.Record)
+}
+
+// bury makes a dossier unreadable, if this office holds it and the certificate's office answers for it. Its own get a
+// grave even where they are missing, for another office may still bring them back.
+func (b *batch) bury(t *store.Tx, o order) error {
+	row, err := t.Rows().Get(o.Chain)
+	switch {
+	case ledger.UnlessGone(err) != nil:
+		return err
+	case row.Chain.IsZero() && b.Routes.SpeaksFor(string(b.Code), o.by.Office):
+		row = store.Row{Chain: o.Chain, Kind: store.RowRoot, Code: o.Code, Alias: o.Alias, Root: o.by.Office}
+	case row.Chain.IsZero():
+		return nil
+	case row.Kind == store.RowChild || !b.Routes.SpeaksFor(o.by.Office, row.Root):
+		b.Log.Error("a certificate of destruction names a dossier of another office, which is kept",
+			"office", o.by.Office, "chain", o.Chain.Short())
+		return nil
+	}
+	return errors.Join(b.Pointers.Leave(t, row), t.Bury(row, o.by.grave(o.Item)))
+}
+
+// collect finds all that names the dossiers.
+func (b *batch) collect(t *store.Tx) error {
+	for _, o := range b.orders {
+		if err := b.collectOne(t, o); err != nil {
+			return err
+		}
+	}
+	if len(b.chains) == 0 {
+		return nil
+	}
+	err := t.FilesHeld(func(blob digest.Digest, owner []byte) {
+		if b.held.In(owner) {
+			b.files.AddID(blob)
+		}
+	})
+	return errors.Join(err, ledger.EachMessage(t, "", "", func(_ string, id digest.Digest) (bool, error) {
+		m, err := ledger.MessageOf(t, id)
+		if err == nil && b.held.In(m.Message.Body) {
+			b.messages = append(b.messages, m)
+			b.held.AddID(id)
+		}
+		return true, ledger.UnlessGone(err)
+	}))
+}
+
+func (b *batch) collectOne(t *store.Tx, o order) error {
+	row, err := t.Rows().Get(o.Chain)
+	switch {
+	case row.Grave != nil:
+	case !errors.Is(err, store.ErrNotFound):
+		return ledger.UnlessDamaged(err)
+	default:
+		b.passing.AddID(o.Chain)
+		if office, _, _ := strings.Cut(o.Code, "-"); b.Routes.SpeaksFor(o.by.Office, office) || o.Alias == "" {
+			addFree(t, &b.passing, o.Code, o.Alias)
+		}
+		return nil
+	}
+	addFree(t, &b.held, row.Code, row.Alias)
+	for _, chain := range append(row.Grave.Below, o.Chain) {
+		events, err := t.EventIDs(chain)
+		if err != nil {
+			return err
+		}
+		for _, id := range append(events, chain) {
+			b.held.AddID(id)
+		}
+		b.chains, b.codes[chain] = append(b.chains, chain), row.Grave.Code
+	}
+	return nil
+}

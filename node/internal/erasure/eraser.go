@@ -1,0 +1,177 @@
+package erasure
+
+import (
+	"context"
+	"errors"
+	"fmt"
+	"time"
+
+	"motcua/crypto/digest"
+	"motcua/crypto/job"
+	"motcua/crypto/record"
+	"motcua/directory"
+	"motcua/node/dossier"
+	"motcua/node/ledger"
+	"motcua/node/premises"
+	"motcua/node/store"
+)
+
+// Eraser destroys the dossiers of one office, and its copies of those that others have destroyed.
+type Eraser struct {
+	*premises.Premises
+	Ledger  *ledger.Ledger
+	Servers Servers // nil in a simulation without a directory
+	Spool   interface{ Drop(digest.Digest) error }
+	// Pointers remove the directory's pointers to persons of whom the office holds nothing any more.
+	Pointers interface {
+		Leave(*store.Tx, store.Row) error
+	}
+	// Registers strike dossiers from the sheets that list many.
+	Registers interface {
+		StrikeOut(context.Context, map[digest.Digest]string) error
+	}
+	// BackedUp tells whether the guardian keeps nothing from before the last rewrite; nil: there is no guardian.
+	BackedUp func() bool
+
+	toErase, toFile, toRewrite job.Signal
+}
+
+// MaxItems is the most dossiers of one certificate.
+const MaxItems = directory.MaxDestroyed
+
+// Destroy destroys closed dossiers that this office answers for, by their root chains. It passes over any other, and
+// those that spare names. That is asked in the commit, and may be nil. The dossiers are unreadable when Destroy
+// returns; [Eraser.Jobs] do the rest, here and everywhere. It returns the certificates that it has signed, also beside
+// an error. A repeat changes nothing.
+func (e *Eraser) Destroy(
+	ctx context.Context, d Decision, chains []digest.Digest, spare func(*store.Tx, digest.Digest) (bool, error),
+) (out []Certificate, err error) {
+	defer e.toErase.Send()
+	defer e.toFile.Send()
+	for len(chains) > 0 {
+		now := e.Now()
+		if err := e.Clock.Vouch(now); err != nil {
+			return out, err
+		}
+		c := Certificate{Office: string(e.Code), At: now.UnixMilli(), Decision: d}
+		err := e.Store.Update(ctx, func(t *store.Tx) error {
+			for ; len(chains) > 0 && len(c.Items) < MaxItems && !t.HalfFull(); chains = chains[1:] {
+				if err := e.destroyOne(t, &c, chains[0], spare); err != nil {
+					return fmt.Errorf("chain %s: %w", chains[0].Short(), err)
+				}
+			}
+			return e.certify(t, &c)
+		})
+		if err != nil {
+			return out, fmt.Errorf("destroy: %w", err)
+		}
+		if len(c.Items) > 0 {
+			out = append(out, c)
+		}
+	}
+	return out, nil
+}
+
+func (e *Eraser) destroyOne(
+	t *store.Tx, c *Certificate, chain digest.Digest, spare func(*store.Tx, digest.Digest) (bool, error),
+) error {
+	row, err := t.Rows().Get(chain)
+	if err != nil || !e.Ledger.AnswersFor(row) || !dossier.Status(row.Status).Ended() {
+		return ledger.UnlessNotFound(err)
+	}
+	if spare != nil {
+		if spared, err := spare(t, chain); spared || err != nil {
+			return err
+		}
+	}
+	item := Item{Chain: chain, Code: row.Code, Alias: row.Alias}
+	if row.Code == "" {
+		item = Item{Chain: chain, Code: row.Alias}
+	}
+	c.Items = append(c.Items, item)
+	return errors.Join(e.Pointers.Leave(t, row), t.Bury(row, c.grave(item)))
+}
+
+// certify signs a certificate that has dossiers, and keeps it.
+func (e *Eraser) certify(t *store.Tx, c *Certificate) error {
+	if len(c.Items) == 0 {
+		return nil
+	}
+	if err := c.sign(e.Key()); err != nil {
+		return err
+	}
+	return errors.Join(store.PutSigned(t, own, c.name(), c.Record), unfiled.Put(t, c.name(), c.name()),
+		waiting.Put(t, c.Record.ID().String(), c.Record))
+}
+
+// The pace of the jobs.
+const (
+	// RewriteEvery is the least time between two rewrites of the database. Each is followed by a whole backup of it.
+	RewriteEvery = 20 * time.Hour
+	listenEvery  = 10 * time.Minute
+	gatherTime   = 5 * time.Second // certificates that come within it share one reading of the store
+)
+
+// Jobs file this office's certificates, read those of others, erase what they name, and rewrite the database.
+func (e *Eraser) Jobs() []job.Job {
+	retry := job.Backoff{First: time.Minute, Max: time.Hour}
+	all := []job.Job{
+		{Name: "records/erase", Do: e.Erase, Every: time.Hour, Wake: e.toErase.Sent, Gather: gatherTime, Retry: retry},
+		{
+			Name: "records/rewrite", Do: e.Rewrite, Delay: time.Hour, Every: time.Hour, Wake: e.toRewrite.Sent,
+			Gather: time.Minute, Retry: job.Backoff{First: time.Hour, Max: RewriteEvery}, Patient: true,
+		},
+	}
+	if e.Servers == nil {
+		return all
+	}
+	return append(all, job.Job{
+		Name: "records/certificates", Do: e.Exchange, Every: listenEvery, Jitter: 0.2, Wake: e.toFile.Sent,
+		Retry: job.Backoff{First: time.Minute, Max: listenEvery}, Quiet: true,
+	})
+}
+
+// rewritten has when the database was last rewritten, in Unix milliseconds.
+const rewritten store.Book[int64] = "erasure/rewritten"
+
+// Rewrite writes the database anew, if personal data were deleted and the last time is [RewriteEvery] ago.
+func (e *Eraser) Rewrite(ctx context.Context) error {
+	var wanted bool
+	var last int64
+	err := e.Store.View(func(t *store.Tx) (err error) {
+		if wanted, _, err = t.Rewrites(); err == nil {
+			last, _, err = rewritten.Get(t, "")
+		}
+		return err
+	})
+	if err != nil || !wanted || e.Now().Sub(time.UnixMilli(last)).Abs() < RewriteEvery {
+		return err
+	}
+	if err := e.Store.Rewrite(ctx); err != nil {
+		return err
+	}
+	e.Log.Info("database written anew, without what was deleted")
+	return e.Store.Update(ctx, func(t *store.Tx) error { return rewritten.Put(t, "", e.Now().UnixMilli()) })
+}
+
+// Standing is how far all destructions have come on this node.
+type Standing struct {
+	Erasing     int  // certificates of whose dossiers rows may be left
+	Unpublished int  // certificates of this office that the directory does not have yet
+	Rewritten   bool // no file of the database has deleted rows
+	BackedUp    bool // nor has the guardian
+}
+
+// Standing tells how far all destructions have come on this node.
+func (e *Eraser) Standing() (s Standing, err error) {
+	err = e.Store.View(func(t *store.Tx) error {
+		wanted, _, err := t.Rewrites()
+		err = errors.Join(err,
+			waiting.Each(t, "", "", func(string, record.Record) (bool, error) { s.Erasing++; return true, nil }),
+			unfiled.Each(t, "", "", func(string, string) (bool, error) { s.Unpublished++; return true, nil }))
+		s.Rewritten = !wanted && s.Erasing == 0
+		return err
+	})
+	s.BackedUp = s.Rewritten && (e.BackedUp == nil || e.BackedUp())
+	return s, err
+}
