@@ -3,6 +3,7 @@ package directory
 import (
 	"fmt"
 	"regexp"
+	"slices"
 )
 
 // OfficeCode is the identifier of an office under Decision 20/2020/QĐ-TTg, read left to right: "H32" is the
@@ -177,6 +178,11 @@ func Standing(code OfficeCode, on Date, find func(OfficeCode) (Office, bool)) (o
 		}
 	}
 	return out
+}
+
+// Succeeds tells whether an office stands, on a date, for another that has closed.
+func Succeeds(heir, closed OfficeCode, on Date, find func(OfficeCode) (Office, bool)) bool {
+	return heir != closed && slices.Contains(Standing(closed, on, find), heir)
 }
 
 // FormerSuccessors returns who took over from the office in closings that were corrected on a day or later. The

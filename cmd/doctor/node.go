@@ -26,7 +26,7 @@ func Node(s server.Status, now time.Time) []Finding {
 // Upkeep judges what a node keeps up by itself.
 func Upkeep(s server.Status, now time.Time) []Finding {
 	return slices.Concat(Drills(s.Drills, now), HTTPS(s.HTTPS, now), Settings(s.Settings),
-		[]Finding{Updates(s.Update, now)})
+		staleBackup(s.Backup), []Finding{Updates(s.Update, now)})
 }
 
 func clockDoubt(d *server.ClockDoubt) []Finding {
@@ -177,6 +177,17 @@ func backup(b guardian.Status, now time.Time) Finding {
 	}
 	f.Do = backupCommand + b.Problem
 	return f
+}
+
+// staleBackup tells of backups that may still hold destroyed records.
+func staleBackup(b guardian.Status) []Finding {
+	if b.Stale == "" {
+		return nil
+	}
+	return []Finding{{
+		"old backups", Doubt, "they may still hold destroyed records: " + b.Stale,
+		"see \"Backups forget what was destroyed\" in manual/province/backup-and-recovery.md",
+	}}
 }
 
 func latest(a, b time.Time) time.Time {

@@ -37,6 +37,11 @@ func addNodeFlags(c *cli.Command) nodeFlags {
 	}
 }
 
+// nodeClient adds the flags that name a node, for the commands of other packages.
+func nodeClient(c *cli.Command) func(context.Context, string) (*admin.Client, error) {
+	return addNodeFlags(c).client
+}
+
 // client reaches the node that the flags name.
 func (f nodeFlags) client(ctx context.Context, name string) (*admin.Client, error) {
 	dir := *f.dir

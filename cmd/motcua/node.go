@@ -13,6 +13,7 @@ import (
 	"motcua/cmd/internal/cli"
 	"motcua/cmd/internal/nodepages"
 	"motcua/cmd/internal/provincecmd"
+	"motcua/cmd/internal/recordscmd"
 	"motcua/cmd/rest"
 	"motcua/directory"
 	"motcua/node/guardian"
@@ -29,6 +30,7 @@ func nodeCommands() []*cli.Command {
 		nodeProgramKeyCommand(), nodeBridgeCommand(), nodeBankCommand(),
 		nodeReceiptsCommand(), nodeSigningCommand(), nodeSigningUsesCommand(),
 		nodeCheckCommand(), nodeSettleCommand(), nodeExportCommand(), nodeIdentityCommand(), nodeConnectionsCommand(),
+		recordscmd.ForgetBackup(nodeClient),
 	}
 }
 

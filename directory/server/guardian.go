@@ -47,8 +47,20 @@ func (s *Server) openCustody() (err error) {
 		Dir: filepath.Join(s.cfg.Dir, guardianFolder), Link: s.link, Resolver: s.roster, Key: c.backupKey,
 		Free: s.cfg.Free, Log: s.log,
 		Serves: func(name replication.Name) bool { return directory.OfficeCode(name).Validate() == nil },
+		Succeeds: func(heir, closed replication.Name) bool {
+			return c.succeeds(directory.OfficeCode(heir), directory.OfficeCode(closed), directory.DateOf(s.cfg.Now()))
+		},
 	})
 	return err
+}
+
+func (s *custody) succeeds(heir, closed directory.OfficeCode, on directory.Date) (ok bool) {
+	s.store.lookOrLog("successors", func(r state.Reader) error {
+		chart, err := state.ChartOf(r)
+		ok = err == nil && directory.Succeeds(heir, closed, on, chart.Find)
+		return err
+	})
+	return ok
 }
 
 // restoreBackupKey gives a restored folder the key for backups that its backup holds, if any. Nodes bring a newer one.

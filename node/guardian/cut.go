@@ -9,6 +9,7 @@ import (
 	"errors"
 	"fmt"
 	"io"
+	"io/fs"
 	"os"
 	"path/filepath"
 
@@ -43,7 +44,10 @@ func (s *Streamer) begin(st *state) error {
 	v := guardian.Start{Version: 1, Office: s.cfg.Self, Made: s.cfg.Now().Unix(), Recovery: sealing.ID()}
 	rand.Read(v.Stream[:])
 	data := seal.NewKey()
-	var err error
+	done, err := s.rewrites()
+	if err != nil {
+		return err
+	}
 	if v.Province, err = seal.SealKey(sealing, guardian.Purpose, data); err != nil {
 		return err
 	}
@@ -57,7 +61,7 @@ func (s *Streamer) begin(st *state) error {
 	*st = state{
 		Version: 1, Guardian: st.Guardian, Start: &r, Key: data, Recovery: sealing.ID(), Signer: id.Sign.Public().ID(),
 		Head:   v.Head(r.ID()),
-		Newest: max(st.newest(), v.Made),
+		Newest: max(st.newest(), v.Made), Rewrites: done, Lineage: st.leaving(),
 	}
 	s.log.Info("backup begins", "guardian", st.Guardian, "key", key.Number)
 	return st.save(s.cfg.Dir)
@@ -71,10 +75,29 @@ func sign(k *record.Key, label string, v any) (record.Record, error) {
 	return record.SignOne(k, label, b)
 }
 
+// outdated returns errNewer if the store was rewritten since the stream began. The stream cannot go on then, and the
+// segment that waits on this disk is deleted: it may hold what was destroyed.
+func (s *Streamer) outdated(st *state) error {
+	done, err := s.rewrites()
+	if err != nil || done == st.Rewrites {
+		return err
+	}
+	switch err := os.Remove(filepath.Join(s.cfg.Dir, segmentFile)); {
+	case errors.Is(err, fs.ErrNotExist):
+	case err != nil:
+		return err
+	default:
+		if err := disk.SyncDir(s.cfg.Dir); err != nil {
+			return err
+		}
+	}
+	return errNewer
+}
+
 // cut makes the next segment of what was written since the last, false if there is nothing.
 func (s *Streamer) cut(ctx context.Context, st *state) (bool, error) {
-	if s.cfg.Store.Unchanged(st.Until) {
-		return false, nil
+	if err := s.outdated(st); err != nil || s.cfg.Store.Unchanged(st.Until) {
+		return false, err
 	}
 	seg := guardian.Segment{
 		Version: 1, Office: s.cfg.Self, Stream: st.Head.Stream, Number: st.Head.Number + 1, Prev: st.Head.ID,
@@ -86,6 +109,9 @@ func (s *Streamer) cut(ctx context.Context, st *state) (bool, error) {
 		return false, err
 	}
 	until, rows, err := s.write(ctx, key, &seg, st.Until)
+	if err == nil {
+		err = s.outdated(st)
+	}
 	if err != nil || rows == 0 {
 		return false, err
 	}

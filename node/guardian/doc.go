@@ -25,6 +25,13 @@
 // A running node reads its own backup to repair what its disk has damaged: see [Streamer.Search] and
 // [Streamer.Replay]. It also restores all of it as a drill: see [Streamer.Rehearse].
 //
+// # Destruction
+//
+// A stream keeps every row that was ever in the store. So when the store was rewritten to be rid of destroyed records,
+// another stream begins. Once the guardian has all of it, with all files, and it reads back whole, all guardians delete
+// the older streams and the files that only those need: see [Streamer.Forget]. A stream that may hold work which this
+// folder lacks is left to a person, and so is the backup of a closed office: see [Streamer.GiveUp].
+//
 // # Limits
 //
 // Acts of the last minutes before a machine is lost may not have been streamed yet, even if they were acknowledged.

@@ -67,6 +67,8 @@ type machine struct {
 	dir  string
 	link *link.Link
 	off  func()
+	// former tells that it has stopped serving as a guardian.
+	former bool
 }
 
 func (w *world) machine(name replication.Name) *machine {
@@ -107,9 +109,10 @@ func (w *world) keeper(name replication.Name, quota int64) *machine {
 func (m *machine) keep(quota int64) *keeping.Guardian {
 	g, err := keeping.Open(keeping.Config{
 		Dir: filepath.Join(m.dir, "kept"), Link: m.link, Resolver: m.w.book, Serves: func(n replication.Name) bool {
-			return n != "stranger"
+			return n != "stranger" && !m.former
 		},
-		Key: m.keyFile(), Quota: quota, Reserve: 1,
+		Succeeds: func(heir, _ replication.Name) bool { return heir == "heir" },
+		Key:      m.keyFile(), Quota: quota, Reserve: 1,
 	})
 	m.w.fatal(err)
 	return g
@@ -123,7 +126,8 @@ type office struct {
 	stream *guardian.Streamer
 	copies []time.Time // up to when the folder was said to go, when it was found to be an old copy
 	// ahead is how far the office's time is ahead of the machine's clock.
-	ahead time.Duration
+	ahead  time.Duration
+	closed []guardian.Closed
 }
 
 func (o *office) now() time.Time { return time.Now().Add(o.ahead) }
@@ -147,6 +151,7 @@ func (o *office) open() {
 		Key: o.keyFile(), Store: o.store, Blobs: o.blobs, Now: o.now,
 		Guardians: func() []replication.Name { return append([]replication.Name(nil), o.w.keepers...) },
 		PutBack:   func(_ context.Context, until time.Time) error { o.copies = append(o.copies, until); return nil },
+		Rewrites:  o.rewrites, Closed: func() ([]guardian.Closed, error) { return o.closed, nil },
 	})
 	o.w.fatal(err)
 }
@@ -239,7 +244,7 @@ func (m *machine) opening() guardian.Opening {
 	return guardian.Opening{
 		Dir: filepath.Join(m.dir, "restore"), Store: filepath.Join(m.dir, "store"), Self: m.name, Identity: m.id,
 		Resolver: m.w.book,
-		Options:  store.Options{NoMerging: true},
+		Options:  store.Options{NoMerging: true}, State: filepath.Join(m.dir, "backup"),
 	}
 }
 

@@ -25,6 +25,9 @@ func (s *Streamer) Replay(ctx context.Context, each func(dump io.Reader, until u
 	if err := r.begin(ctx); err != nil {
 		return err
 	}
+	if done, err := s.rewrites(); err != nil || done != r.st.Rewrites {
+		return errors.Join(err, errSending) // the stream has rows that were destroyed since
+	}
 	segments, err := r.segments(ctx, r.st.Head)
 	for i := 0; i < len(segments) && err == nil; i++ {
 		err = r.read(ctx, r.st.Key, segments[i], func(dump io.Reader) error { return each(dump, r.st.Until) })

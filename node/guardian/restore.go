@@ -292,6 +292,8 @@ type Opening struct {
 	Identity *identity.Private
 	Resolver replication.Resolver
 	Options  store.Options
+	// State is the [Config.Dir] of the streamer to be, which is told what the store was made from. It may be empty.
+	State string
 }
 
 // Open makes the store of a backup that was fetched, with the officials' answer. Until it returns nil there is no
@@ -342,11 +344,26 @@ func (o Opening) open(ctx context.Context, key seal.Key) (until time.Time, err e
 	if err != nil {
 		return until, err
 	}
+	if err := o.noteLineage(&b); err != nil {
+		return until, err
+	}
 	// A crash before this leaves a folder that the next Open begins anew.
 	if err := os.Rename(fresh, o.Store); err != nil {
 		return until, err
 	}
 	return time.Unix(b.segments[len(b.segments)-1].Made, 0), disk.SyncDir(filepath.Dir(o.Store))
+}
+
+// noteLineage tells the streamer to be which streams the store descends from.
+func (o Opening) noteLineage(b *backup) error {
+	if o.State == "" {
+		return nil
+	}
+	if err := os.MkdirAll(o.State, 0o700); err != nil {
+		return err
+	}
+	head := b.segments[len(b.segments)-1].After(b.Records[len(b.Records)-1].ID())
+	return state{Version: 1, Lineage: &lineage{Base: head.Made, Left: []ownStream{{Head: head}}}}.save(o.State)
 }
 
 // segment opens the rows of a segment. Close the file.

@@ -37,6 +37,9 @@ type state struct {
 	// Sum is the digest of the rest, zero in a file of release 0.1. With a changed Key, all later segments would
 	// be sealed for nobody.
 	Sum digest.Digest `cbor:"14,keyasint,omitzero"`
+	// Rewrites is how often the store had been rewritten when the stream got its first segment.
+	Rewrites uint64   `cbor:"15,keyasint,omitempty"`
+	Lineage  *lineage `cbor:"16,keyasint,omitempty"` // nil only in the file of a release
 }
 
 // forgot tells whether a stream of this office has gone on, or begun, without this folder's remembering it.
@@ -59,14 +62,18 @@ const (
 func (s *Streamer) loadState() (st state, err error) {
 	b, err := os.ReadFile(filepath.Join(s.cfg.Dir, stateFile))
 	if errors.Is(err, fs.ErrNotExist) {
-		return state{Version: 1}, nil
+		return state{Version: 1, Lineage: &lineage{}}, nil
 	}
 	if err != nil && !errors.Is(err, syscall.EIO) {
 		return st, fmt.Errorf("read state of the backup: %w", err)
 	}
 	if wire.UnmarshalVersioned(b, &st, 1) != nil || st.Sum != (digest.Digest{}) && st.Sum != st.sum() {
 		s.log.Warn("the state of the backup is damaged: another stream begins", "path", s.cfg.Dir)
-		return state{Version: 1, Newest: s.cfg.Now().Unix()}, nil // the folder is no old copy for that
+		// The folder is no old copy for that, but it cannot tell which streams are its own.
+		return state{Version: 1, Newest: s.cfg.Now().Unix(), Lineage: &lineage{}}, nil
+	}
+	if st.Lineage == nil {
+		st.Lineage = &lineage{Base: st.newest()}
 	}
 	return st, nil
 }

@@ -48,7 +48,7 @@ var errNewer = errors.New("something newer goes first")
 // ErrNoKey is returned while the province has no key for backups: nobody could open them.
 var ErrNoKey = errors.New("the province has no key for backups yet: see motcua recovery init")
 
-// Config is what a streamer works with. All fields but Log and PutBack are required.
+// Config is what a streamer works with. The fields before Log are required.
 type Config struct {
 	Dir  string // of its state
 	Self replication.Name
@@ -64,6 +64,15 @@ type Config struct {
 	// PutBack is told when the guardian has newer records than this folder remembers: it is an old copy, which has
 	// everything up to a time, zero where it remembers no backup. It may be nil; while it fails, nothing is streamed.
 	PutBack func(ctx context.Context, until time.Time) error
+	// Rewrites counts how often the store was rewritten to be rid of deleted rows. Each time another stream begins, and
+	// the guardians delete the older ones. Nil for never.
+	Rewrites func() (uint64, error)
+	// Former returns who may have been this node's guardian in the past. It may be nil.
+	Former func() []replication.Name
+	// Closed returns the closed offices that this one has taken over from. It may be nil.
+	Closed func() ([]Closed, error)
+	// Local is this node's own guardian, which may have the backup of a closed office. It may be nil.
+	Local *guardian.Guardian
 }
 
 // Streamer streams this node's backup. It is safe for concurrent use.
@@ -74,9 +83,16 @@ type Streamer struct {
 	visiting chan struct{} // full during a conversation with the guardian
 	urgent   atomic.Int32  // files that somebody waits for
 	anew     atomic.Bool   // another stream is to begin
+	offerAll atomic.Bool   // all files are to be offered again
+	streamed job.Signal    // a round has ended well
+
+	forgetting sync.Mutex  // held during a purge; it guards the next two
+	cleared    []clearedAt // since this process began
+	begunAgain uint64      // the rewrite whose stream was begun again because it did not read back
 
 	mu     sync.Mutex
 	status Status
+	stale  string    // what the last purge has left
 	well   time.Time // when the guardian last took something or had everything, or when we began; monotonic
 }
 
@@ -88,6 +104,8 @@ type Status struct {
 	Files    time.Time        `json:"files,omitzero"`    // and every attachment up to then
 	Key      uint32           `json:"key"`               // number of the province's key for backups; 0: it has none
 	Problem  string           `json:"problem,omitempty"` // of the last attempt
+	// Stale says why backups may still hold what was destroyed; it is empty when none does.
+	Stale string `json:"stale,omitempty"`
 }
 
 // New makes a streamer. Nothing is streamed before its jobs run.
@@ -113,11 +131,16 @@ func New(cfg Config) (*Streamer, error) {
 
 // Status tells how the backup stands.
 func (s *Streamer) Status() Status {
+	clean, _ := s.Clean()
 	s.mu.Lock()
 	defer s.mu.Unlock()
 	key, _, _ := s.cfg.Key.Now()
 	s.status.Key = key.Number
-	return s.status
+	out := s.status
+	if !clean {
+		out.Stale = cmp.Or(s.stale, errNotYet.Error())
+	}
+	return out
 }
 
 func (s *Streamer) note(st state, err error) {
@@ -135,7 +158,8 @@ func (s *Streamer) note(st state, err error) {
 	}
 }
 
-// Jobs stream the backup, and offer the province's key to possible guardians when these change.
+// Jobs stream the backup, have guardians delete what was destroyed, and offer the province's key to possible guardians
+// when these change.
 func (s *Streamer) Jobs() []job.Job {
 	changed, wait := new(job.Signal), firstWait+rand.N(firstWait)
 	var asked time.Time
@@ -154,7 +178,7 @@ func (s *Streamer) Jobs() []job.Job {
 	}
 	return []job.Job{
 		{Name: "backup/stream", Start: s.compare, Delay: wait, Step: stream, Wake: changed.Sent, Quiet: true},
-		s.offerKey(changed),
+		s.forgetJob(), s.offerKey(changed),
 	}
 }
 
@@ -216,6 +240,10 @@ func (s *Streamer) recognise(ctx context.Context, st *state, heads []guardian.He
 
 // askAround exchanges the province's key with somebody by chance, so that it spreads.
 func (s *Streamer) askAround(ctx context.Context) {
+	if s.visit(ctx) != nil { // a guardian ends a long reading of the backup when a second visit comes
+		return
+	}
+	defer s.leave()
 	names := s.cfg.Guardians()
 	for _, i := range rand.Perm(len(names)) {
 		if s.exchangeKey(ctx, names[i]) {
@@ -237,6 +265,7 @@ func (s *Streamer) Round(ctx context.Context) error {
 	s.note(st, err)
 	if err == nil {
 		s.well = time.Now()
+		s.streamed.Send()
 	}
 	return err
 }
@@ -246,6 +275,9 @@ func (s *Streamer) round(ctx context.Context, st *state) error {
 		return err
 	}
 	defer s.leave()
+	if err := s.outdated(st); err != nil && !errors.Is(err, errNewer) { // also while the guardian is out of reach
+		return err
+	}
 	c, heads, err := s.meet(ctx, st)
 	if err != nil {
 		return err
@@ -254,6 +286,7 @@ func (s *Streamer) round(ctx context.Context, st *state) error {
 	if err := s.agree(c, st, heads); err != nil {
 		return err
 	}
+	s.spare(ctx, st, heads)
 	if err := s.push(c, st); err != nil {
 		return err
 	}
@@ -288,7 +321,7 @@ func (s *Streamer) dial(ctx context.Context, st *state) (*guardian.Session, erro
 			continue
 		}
 		if n != st.Guardian && st.Start != nil {
-			*st = state{Version: 1, Newest: st.newest()}
+			*st = state{Version: 1, Newest: st.newest(), Lineage: st.leaving()}
 		}
 		st.Guardian = n
 		return c, nil
@@ -302,9 +335,17 @@ func (s *Streamer) agree(c *guardian.Session, st *state, heads []guardian.Head) 
 	if !ok {
 		return ErrNoKey
 	}
-	if !s.anew.Swap(false) && st.Start != nil && st.Head.Number < compactAt &&
+	done, err := s.rewrites()
+	if err != nil {
+		return err
+	}
+	i := slices.IndexFunc(heads, func(h guardian.Head) bool { return h.Stream == st.Head.Stream })
+	if st.Rewrites != done && st.Head.Number == 0 && (i < 0 || heads[i].Number == 0) {
+		// A stream without a segment serves again: each further one pushes an older one out, which may be whole.
+		st.Rewrites, st.Next = done, nil
+	}
+	if !s.anew.Swap(false) && st.Start != nil && st.Head.Number < compactAt && st.Rewrites == done &&
 		st.Recovery == sealing.ID() && st.Signer == s.cfg.Ring.Now().Sign.Public().ID() {
-		i := slices.IndexFunc(heads, func(h guardian.Head) bool { return h.Stream == st.Head.Stream })
 		switch {
 		case i >= 0 && heads[i].ID == st.Head.ID:
 			return nil
@@ -355,7 +396,7 @@ func (s *Streamer) advance(st *state) error {
 		return err
 	}
 	s.note(*st, nil) // the files that follow may take long
-	return os.Truncate(filepath.Join(s.cfg.Dir, segmentFile), 0)
+	return os.WriteFile(filepath.Join(s.cfg.Dir, segmentFile), nil, 0o600)
 }
 
 // files hands over the sealed files that were written since they were last, the small ones first. Once a week it
@@ -363,7 +404,7 @@ func (s *Streamer) advance(st *state) error {
 func (s *Streamer) files(ctx context.Context, c *guardian.Session, st *state) error {
 	begun := s.cfg.Now()
 	since, week := st.Files-int64(slack/time.Second), int64(guardian.CheckEvery/time.Second)
-	if st.Files/week != begun.Unix()/week || since > begun.Unix() {
+	if s.offerAll.Swap(false) || st.Files/week != begun.Unix()/week || since > begun.Unix() {
 		since = 0
 	}
 	var fresh []guardian.File

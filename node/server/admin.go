@@ -161,6 +161,7 @@ func (n *Server) Admin() http.Handler {
 	mux.HandleFunc("POST /bundle", n.adminReadBundle)
 	mux.HandleFunc("GET /relay", n.tools.adminRelay)
 	mux.HandleFunc("GET /guardian", n.tools.adminGuardian)
+	mux.HandleFunc("POST /forget-backup", n.tools.adminForgetBackup)
 	mux.HandleFunc("POST /backup-key", n.tools.adminBackupKey)
 	mux.HandleFunc("POST /relay/drop", n.tools.adminRelayDrop)
 	updateRoutes(mux, n.updates)

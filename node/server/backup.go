@@ -1,6 +1,7 @@
 package server
 
 import (
+	"cmp"
 	"context"
 	"encoding/json"
 	"errors"
@@ -9,6 +10,7 @@ import (
 	"net/http"
 	"os"
 	"path/filepath"
+	"slices"
 	"time"
 
 	"motcua/crypto/digest"
@@ -47,6 +49,10 @@ type backups struct {
 }
 
 func (n *folder) openBackups(l *link.Link, o *office.Office) (backups, error) {
+	// A crash at the end of a restore leaves the segments that were fetched. They must not outlive a destruction.
+	if err := os.RemoveAll(n.path(restoreFolder)); err != nil {
+		return backups{}, err
+	}
 	key, err := keeping.OpenKeyFile(n.path(backupKeyFile), n.genesis.Recovery)
 	if err != nil {
 		return backups{}, err
@@ -54,6 +60,10 @@ func (n *folder) openBackups(l *link.Link, o *office.Office) (backups, error) {
 	others, err := keeping.Open(keeping.Config{
 		Dir: n.path(keepFolder), Link: l, Resolver: n.replica, Key: key, Quota: keptForOffice, Log: n.log,
 		Serves: func(name replication.Name) bool { return n.above(directory.OfficeCode(name)) == n.enrolment.Office },
+		Succeeds: func(heir, closed replication.Name) bool {
+			return directory.Succeeds(directory.OfficeCode(heir), directory.OfficeCode(closed),
+				directory.DateOf(n.cfg.Now()), n.replica.Office)
+		},
 	})
 	if err != nil {
 		return backups{}, err
@@ -61,7 +71,10 @@ func (n *folder) openBackups(l *link.Link, o *office.Office) (backups, error) {
 	own, err := guardian.New(guardian.Config{
 		Dir: n.path(backupFolder), Self: n.self(), Ring: n.ring, Link: l, Guardians: n.guardians, Key: key,
 		Store: n.store, Blobs: n.blobs, Now: n.cfg.Now, Log: n.log, PutBack: o.Regainer.PutBack,
+		Former: func() []replication.Name { return n.everAbove(n.enrolment.Office) }, Local: others,
+		Closed: func() ([]guardian.Closed, error) { return n.closedBefore(o) }, Rewrites: n.rewrites,
 	})
+	o.Eraser.BackedUp = func() bool { clean, _ := own.Clean(); return clean }
 	return backups{key, own, others}, err
 }
 
@@ -73,6 +86,53 @@ func (n *folder) guardians() []replication.Name {
 		all = append([]replication.Name{above}, all[:last]...)
 	}
 	return all
+}
+
+func (n *folder) rewrites() (done uint64, err error) {
+	err = n.store.View(func(t *store.Tx) (err error) { _, done, err = t.Rewrites(); return err })
+	return done, err
+}
+
+// everAbove lists the offices that have been above one.
+func (n *folder) everAbove(code directory.OfficeCode) (out []replication.Name) {
+	o, _ := n.replica.Office(code)
+	for _, u := range append([]directory.Under{{Parent: o.Parent}}, o.Parents...) {
+		if name := replication.Name(u.Parent); name != "" && !slices.Contains(out, name) {
+			out = append(out, name)
+		}
+	}
+	return out
+}
+
+// closedBefore lists the closed offices that this one has taken over from, with who may have their backups.
+func (n *folder) closedBefore(own *office.Office) (out []guardian.Closed, err error) {
+	today := directory.DateOf(n.cfg.Now())
+	var destroyed map[directory.OfficeCode]time.Time
+	for todo := n.replica.Formerly(n.enrolment.Office); len(todo) > 0; todo = todo[1:] {
+		o := todo[0]
+		listed := func(c guardian.Closed) bool { return c.Office == replication.Name(o.Code) }
+		if slices.ContainsFunc(out, listed) || !directory.Succeeds(n.enrolment.Office, o.Code, today, n.replica.Office) {
+			continue
+		}
+		if destroyed == nil {
+			if destroyed, err = own.Eraser.LastDestroyed(); err != nil {
+				return nil, err
+			}
+		}
+		earlier := n.replica.Formerly(o.Code) // it has had their dossiers too
+		todo = append(todo, earlier...)
+		c := guardian.Closed{Office: replication.Name(o.Code), Guardians: n.everAbove(o.Code)}
+		for _, gave := range append(earlier, o) {
+			if destroyed[gave.Code].After(c.Destroyed) {
+				c.Destroyed = destroyed[gave.Code]
+			}
+		}
+		for _, m := range n.replica.Members() {
+			c.Guardians = append(c.Guardians, replication.Name(m.Name))
+		}
+		out = append(out, c)
+	}
+	return out, nil
 }
 
 // below are the offices whose backups this node may keep.
@@ -95,6 +155,22 @@ func (tl *tools) adminGuardian(w http.ResponseWriter, _ *http.Request) {
 	kept, err := tl.guardian.Kept(tl.below())
 	key, _, _ := tl.backupKey.Now()
 	answer(w, Guarding{key.Number, append([]keeping.Kept{}, kept...)}, err)
+}
+
+// adminForgetBackup takes {"office": "a closed office, or empty for this one", "reason": "why"}.
+func (tl *tools) adminForgetBackup(w http.ResponseWriter, r *http.Request) {
+	var q struct{ Office, Reason string }
+	if err := json.NewDecoder(http.MaxBytesReader(w, r.Body, 4096)).Decode(&q); err != nil || q.Reason == "" {
+		http.Error(w, "give up backup: malformed request", http.StatusBadRequest)
+		return
+	}
+	office := cmp.Or(replication.Name(q.Office), tl.self())
+	tl.log.Warn("older backups are given up by command", "office", office, "reason", q.Reason)
+	err := tl.backup.GiveUp(r.Context(), office)
+	if err != nil {
+		err = fmt.Errorf("give up backup: %w", err)
+	}
+	answer(w, struct{}{}, err)
 }
 
 // adminBackupKey takes {"record": …}, the record of a recovery.Key: {"newer": true} where it was.
@@ -264,6 +340,7 @@ func withOpening(dir string, o store.Options, f func(guardian.Opening, *replica.
 	return f(guardian.Opening{
 		Dir: filepath.Join(dir, restoreFolder), Store: filepath.Join(dir, storeFolder),
 		Self: replication.Name(e.Office), Identity: id, Resolver: known, Options: o,
+		State: filepath.Join(dir, backupFolder),
 	}, known)
 }
 

@@ -107,7 +107,9 @@ func (c checker) attachments(ctx context.Context) error {
 			return err
 		}
 		for _, v := range files {
-			if err = c.file(ctx, v.Name, false); isDamage(err) {
+			if err = c.file(ctx, v.Name, false); err != nil && c.f.isGone(v.Name) {
+				err = nil // deleted by order since it was listed
+			} else if isDamage(err) {
 				path := c.f.filePath(v.Name, false)
 				c.log.Error("an attachment of a backup is damaged and is set aside", "path", path, "err", err)
 				err = c.f.setAside(path, v.Name.String())

@@ -28,6 +28,7 @@ import (
 //	parts/NAME          one that is coming in
 //	streams/STREAM/N    record N of a stream: 0 is its start
 //	damaged/            what was found damaged, and what followed it in its stream
+//	dropped/STREAM      a stream that is being deleted
 //	checked             when all of it was last read through
 const (
 	filesFolder   = "files"
@@ -35,6 +36,7 @@ const (
 	partsFolder   = "parts"
 	streamsFolder = "streams"
 	damagedFolder = "damaged"
+	droppedFolder = "dropped"
 	checkedFile   = "checked"
 	maxStreams    = 4 // of one office: older ones go
 	maxParts      = 8 // files of one office that have broken off
@@ -210,29 +212,6 @@ func (f *folder) put(p Place, r record.Record, next Head) error {
 	defer f.mu.Unlock()
 	f.heads[p.Stream] = next
 	f.used += int64(len(b))
-	return nil
-}
-
-// trim removes the oldest streams beyond those that are kept, with the files that only they name.
-func (f *folder) trim() error {
-	heads := f.list()
-	for _, h := range heads[min(len(heads), maxStreams):] {
-		for n := uint64(1); n <= h.Number; n++ {
-			r, err := f.read(Place{h.Stream, n})
-			if err != nil && !isDamage(err) {
-				return err
-			}
-			if s, err := ReadSegment(r); err == nil {
-				f.removed(f.filePath(s.File, true))
-			}
-		}
-		if err := os.RemoveAll(f.streamDir(h.Stream)); err != nil {
-			return err
-		}
-		f.mu.Lock()
-		delete(f.heads, h.Stream)
-		f.mu.Unlock()
-	}
 	return nil
 }
 

@@ -32,7 +32,9 @@ type Config struct {
 	Resolver replication.Resolver
 	// Serves tells whether this is the guardian of an office.
 	Serves func(replication.Name) bool
-	Key    *KeyFile // nil: it hands no key on
+	// Succeeds tells whether an office has taken over from one that has closed; nil: none has.
+	Succeeds func(heir, closed replication.Name) bool
+	Key      *KeyFile // nil: it hands no key on
 	// Quota is how many bytes an office may have kept; 0 for 64 GiB.
 	Quota int64
 	// Reserve is how many bytes of the disk are left to the machine's own work; 0 for 4 GiB.
@@ -71,7 +73,13 @@ func Open(cfg Config) (*Guardian, error) {
 		return nil, fmt.Errorf("open guardian: %w", err)
 	}
 	cfg.Link.Handle(Protocol, link.Known, g.serve)
+	cfg.Link.Handle(ForgetProtocol, link.Known, g.serveOrder)
 	return g, nil
+}
+
+func (g *Guardian) hasFolder(office replication.Name) bool {
+	_, err := os.Stat(filepath.Join(g.cfg.Dir, folderName(office)))
+	return !errors.Is(err, fs.ErrNotExist)
 }
 
 // folder opens the folder of an office by its folderName, once.
@@ -100,7 +108,9 @@ func (g *Guardian) enter(ctx context.Context, v *visit) bool {
 			return true
 		}
 		g.mu.Unlock()
-		old.s.Cancel()
+		if old.s != nil { // an order is carried out to its end
+			old.s.Cancel()
+		}
 		select {
 		case <-old.ended:
 		case <-ctx.Done():
@@ -328,7 +338,7 @@ type Kept struct {
 // Kept tells what is kept of some offices; of those with nothing it says nothing.
 func (g *Guardian) Kept(offices []replication.Name) (out []Kept, err error) {
 	for _, o := range offices {
-		if _, err := os.Stat(filepath.Join(g.cfg.Dir, folderName(o))); err != nil {
+		if !g.hasFolder(o) {
 			continue
 		}
 		f, err := g.folder(folderName(o))

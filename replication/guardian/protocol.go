@@ -132,6 +132,7 @@ const (
 	NotHere    Denial = "not_here"    // no such stream, record or file
 	Failed     Denial = "failed"      // its own log says why
 	TooNew     Denial = "too_new"
+	InService  Denial = "in_service" // the closed office's machine still has a key in force
 )
 
 // Denied is the error for a denial.

@@ -34,7 +34,12 @@ func TestGolden(t *testing.T) {
 		"request-read":   Request{Read: &Place{Stream: stream, Number: 3}},
 		"request-files":  Request{Files: &name},
 		"request-get":    Request{Get: &Range{Name: name, From: 3, Segment: true}},
-		"reply-no":       Reply{No: Full},
+		"order": Order{
+			Office: "H32.1", Keep: &Head{Stream: stream, Number: 1, ID: name}, Streams: []Head{{Number: 7, ID: name}},
+			Files: []digest.Digest{name}, Tidy: true,
+		},
+		"holding":  Holding{No: InService, Heads: []Head{{Stream: stream, ID: name}}, Oldest: 1700000000, Bytes: 5},
+		"reply-no": Reply{No: Full},
 		"reply-heads": Reply{
 			Heads: []Head{{Stream: stream, Number: 7, ID: name, Made: 1700000000}}, Key: sampleRecord("key"),
 		},
@@ -68,6 +73,8 @@ func FuzzMessages(f *testing.F) {
 	f.Fuzz(func(t *testing.T, b []byte) {
 		again[Request](t, b)
 		again[Reply](t, b)
+		again[Order](t, b)
+		again[Holding](t, b)
 		if s, err := ReadStart(record.Record{Body: b}); err == nil {
 			same(t, s, b)
 		}

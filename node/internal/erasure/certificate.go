@@ -2,6 +2,8 @@ package erasure
 
 import (
 	"fmt"
+	"strings"
+	"time"
 
 	"motcua/crypto/record"
 	"motcua/crypto/wire"
@@ -74,4 +76,21 @@ func (e *Eraser) Certificates(number string) (out []Certificate, err error) {
 		})
 	})
 	return out, err
+}
+
+// LastDestroyed tells when this office last destroyed a dossier, by the office that gave its code.
+func (e *Eraser) LastDestroyed() (map[directory.OfficeCode]time.Time, error) {
+	last := map[directory.OfficeCode]time.Time{}
+	return last, e.Store.View(func(t *store.Tx) error {
+		return own.Each(t, "", "", func(_ string, r record.Record) (bool, error) {
+			c, err := ReadCertificate(r)
+			for _, item := range c.Items {
+				office, _, _ := strings.Cut(item.Code, "-")
+				if at := time.UnixMilli(c.At); at.After(last[directory.OfficeCode(office)]) {
+					last[directory.OfficeCode(office)] = at
+				}
+			}
+			return true, err
+		})
+	})
 }

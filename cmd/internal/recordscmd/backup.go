@@ -1,0 +1,38 @@
+package recordscmd
+
+import (
+	"context"
+	"fmt"
+	"strings"
+
+	"motcua/cmd/internal/cli"
+)
+
+// ForgetBackup is the command that gives up the backups which a node does not delete by itself.
+func ForgetBackup(node NodeFlags) *cli.Command {
+	c := cli.New("node forget-backup", "", "have the guardians delete backups with work that this node may lack",
+		`motcua node forget-backup --data /var/lib/motcua/node --reason "Compared with the slips." --yes-for-good`)
+	reach := node(c)
+	of := c.Flags.String("of", "",
+		"`code` of a closed office that this one has taken over from: its whole backup goes "+
+			"(default: this office's older backups)")
+	reason := c.Flags.String("reason", "", "`text` for the node's log: who has decided it, and why")
+	sure := c.Flags.Bool("yes-for-good", false, "confirm that what only those backups hold is lost for good")
+	c.Run = func(ctx context.Context, std cli.Stdio, _ []string) error {
+		if strings.TrimSpace(*reason) == "" || !*sure {
+			return cli.Usagef("node forget-backup: what only those backups hold is lost for good: " +
+				"give --reason and --yes-for-good; motcua node status names them")
+		}
+		tool, err := reach(ctx, c.Name)
+		if err != nil {
+			return err
+		}
+		order := map[string]string{"office": strings.ToUpper(strings.TrimSpace(*of)), "reason": *reason}
+		if err := tool.Post(ctx, "/forget-backup", order, nil); err != nil {
+			return err
+		}
+		fmt.Fprintln(std.Out, "No guardian in service has those backups.")
+		return nil
+	}
+	return c
+}

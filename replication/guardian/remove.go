@@ -1,0 +1,192 @@
+package guardian
+
+import (
+	"errors"
+	"io/fs"
+	"os"
+	"path/filepath"
+	"slices"
+
+	"motcua/crypto/digest"
+	"motcua/crypto/disk"
+)
+
+// forget checks an order against the folder, and deletes what it names.
+func (f *folder) forget(o Order) error {
+	f.writing.Lock()
+	defer f.writing.Unlock()
+	if err := f.admits(o); err != nil {
+		return err
+	}
+	for _, h := range o.Streams {
+		if err := f.dropStream(h.Stream); err != nil {
+			return err
+		}
+	}
+	// A crash here leaves files that no stream needs. The machine has no answer, and repeats its order.
+	other := func(h Head) bool { return o.Keep == nil || h.Stream != o.Keep.Stream }
+	alone := !slices.ContainsFunc(f.list(), other)
+	if !alone && len(o.Files) > 0 {
+		return deny(OutOfTurn, nil)
+	}
+	var paths []string
+	for _, name := range o.Files {
+		paths = append(paths, f.filePath(name, false))
+	}
+	if err := f.remove(paths); err != nil || !o.Tidy {
+		return err
+	}
+	return f.tidy(alone, o.Keep == nil)
+}
+
+// admits checks that the backup to keep is here, and that the caller knows all of the streams that are to go.
+func (f *folder) admits(o Order) error {
+	if k := o.Keep; k != nil {
+		if h, ok := f.head(k.Stream); !ok || k.Number == 0 || h.Number < k.Number {
+			return deny(NotHere, nil)
+		}
+		if h, err := f.headAt(k.Stream, k.Number); err != nil || h.ID != k.ID {
+			return deny(NotHere, err)
+		}
+	}
+	for _, named := range o.Streams {
+		h, ok := f.head(named.Stream)
+		if ok && h.ID != named.ID || o.Keep != nil && named.Stream == o.Keep.Stream {
+			return deny(OutOfTurn, nil)
+		}
+	}
+	return nil
+}
+
+// dropStream takes a stream out of the backup in one step. Its bytes stay until the folder is swept.
+func (f *folder) dropStream(id StreamID) error {
+	if _, ok := f.head(id); !ok {
+		return nil
+	}
+	to := filepath.Join(f.dir, droppedFolder, filepath.Base(f.streamDir(id)))
+	if err := errors.Join(f.removeIn(to, nil), os.RemoveAll(to), os.MkdirAll(filepath.Dir(to), 0o700)); err != nil {
+		return err
+	}
+	if err := os.Rename(f.streamDir(id), to); err != nil {
+		return err
+	}
+	f.mu.Lock()
+	delete(f.heads, id)
+	f.mu.Unlock()
+	return disk.SyncDir(filepath.Join(f.dir, streamsFolder))
+}
+
+// tidy deletes what belongs to no stream. Alone tells that there is no stream but the one to keep, if any.
+func (f *folder) tidy(alone, keepsNothing bool) error {
+	err := f.sweep()
+	if alone {
+		err = errors.Join(err, f.removeIn(filepath.Join(f.dir, partsFolder), nil),
+			f.removeIn(filepath.Join(f.dir, damagedFolder), nil))
+	}
+	if alone && keepsNothing {
+		err = errors.Join(err, f.removeIn(filepath.Join(f.dir, filesFolder), nil))
+	}
+	return err
+}
+
+// sweep deletes the records of dropped streams, and the segments that no stream names.
+func (f *folder) sweep() error {
+	named := map[string]bool{}
+	for _, h := range f.list() {
+		for n := uint64(1); n <= h.Number; n++ {
+			r, err := f.read(Place{h.Stream, n})
+			if err != nil && !isDamage(err) {
+				return err
+			}
+			if s, err := ReadSegment(r); err == nil { // nobody can restore the segment of a damaged record
+				named[s.File.String()] = true
+			}
+		}
+	}
+	dropped := filepath.Join(f.dir, droppedFolder)
+	return errors.Join(
+		f.removeIn(dropped, nil), os.RemoveAll(dropped), f.removeIn(filepath.Join(f.dir, segmentFolder), named))
+}
+
+// removeIn deletes the files below a folder, except those with some names.
+func (f *folder) removeIn(dir string, except map[string]bool) error {
+	entries, err := os.ReadDir(dir)
+	if errors.Is(err, fs.ErrNotExist) {
+		return nil
+	}
+	var paths []string
+	for _, e := range entries {
+		path := filepath.Join(dir, e.Name())
+		if e.IsDir() {
+			err = errors.Join(err, f.removeIn(path, except))
+		} else if !except[e.Name()] {
+			paths = append(paths, path)
+		}
+	}
+	return errors.Join(err, f.remove(paths))
+}
+
+// remove deletes files for good: none comes back after a power cut.
+func (f *folder) remove(paths []string) error {
+	dirs := map[string]bool{}
+	for _, path := range paths {
+		info, err := os.Stat(path)
+		if errors.Is(err, fs.ErrNotExist) {
+			continue
+		}
+		if err == nil {
+			err = os.Remove(path)
+		}
+		if err != nil {
+			return err
+		}
+		dirs[filepath.Dir(path)] = true
+		f.mu.Lock()
+		f.used -= info.Size()
+		f.mu.Unlock()
+	}
+	for dir := range dirs {
+		if err := disk.SyncDir(dir); err != nil {
+			return err
+		}
+	}
+	return nil
+}
+
+// trim deletes the oldest streams beyond those that are kept. The newest with a segment always stays: streams that
+// were begun and have nothing yet are no backup.
+func (f *folder) trim() error {
+	heads := f.list()
+	if len(heads) <= maxStreams {
+		return nil
+	}
+	newest := slices.IndexFunc(heads, func(h Head) bool { return h.Number > 0 })
+	for i, h := range heads {
+		if i >= maxStreams && i != newest || i == maxStreams-1 && newest >= maxStreams {
+			if err := f.dropStream(h.Stream); err != nil {
+				return err
+			}
+		}
+	}
+	return f.sweep()
+}
+
+func (f *folder) holding() Holding {
+	out := Holding{Heads: f.list()}
+	for i, h := range out.Heads {
+		start, _ := f.headAt(h.Stream, 0) // a start that cannot be read counts as the oldest
+		if i == 0 || start.Made < out.Oldest {
+			out.Oldest = start.Made
+		}
+	}
+	f.mu.Lock()
+	defer f.mu.Unlock()
+	out.Bytes = f.used
+	return out
+}
+
+// isGone tells whether an attachment was deleted.
+func (f *folder) isGone(name digest.Digest) bool {
+	_, err := os.Lstat(f.filePath(name, false))
+	return errors.Is(err, fs.ErrNotExist)
+}
