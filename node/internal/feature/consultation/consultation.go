@@ -8,7 +8,6 @@ import (
 	"motcua/node/act"
 	"motcua/node/content"
 	"motcua/node/dossier"
-	"motcua/node/internal/feature/desk"
 	"motcua/node/internal/feature/printing"
 	"motcua/node/internal/present"
 	"motcua/node/internal/site"
@@ -126,9 +125,9 @@ func exchangeLabel(c *site.Request, v view.Dossier, x sheet.Exchange) string {
 	case x.Duty && verdict == dossier.Agrees:
 		return c.Lang.T("liaison.noticed")
 	case verdict != 0 && x.Lapsed:
-		return c.Lang.T("liaison.late", desk.VerdictWords(c.Lang, verdict))
+		return c.Lang.T("liaison.late", present.VerdictWords(c.Lang, verdict))
 	case verdict != 0:
-		return desk.VerdictWords(c.Lang, verdict)
+		return present.VerdictWords(c.Lang, verdict)
 	case x.Consents:
 		return c.Lang.T("liaison.consents")
 	case x.Closed != 0:

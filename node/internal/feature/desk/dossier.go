@@ -189,7 +189,8 @@ func (h *DossierPages) ownParts(c *site.Request, a directory.Account, v view.Dos
 	out := DeskDossier{
 		Bar: DossierBar(c, v), Acts: h.acts(c, v), Steps: deskSteps(c, v), Groups: h.groups(c, v),
 		Slots:   PapersOf(c, v),
-		Results: present.ResultRows(c.Lang, v, FileURL(c, v.Chain)), History: deskHistory(c, v), Due: present.DueOf(c, v),
+		Results: present.ResultRows(c.Lang, v, FileURL(c, v.Chain)), History: present.History(c, v),
+		Due:       present.DueOf(c, v),
 		Forgotten: present.Forgotten(c.Lang, v),
 		Evidence:  c.Base() + "/desk/evidence/" + v.Chain.String(), Forked: v.Forks > 0,
 		Ask: present.WantedOf(c, v), Unseen: present.UnseenWords(c, v), Told: present.ToldOf(c.Lang, v.Told),

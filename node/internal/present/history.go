@@ -1,4 +1,4 @@
-package desk
+package present
 
 import (
 	"cmp"
@@ -7,7 +7,6 @@ import (
 
 	"motcua/node/act"
 	"motcua/node/dossier"
-	"motcua/node/internal/present"
 	"motcua/node/internal/site"
 	"motcua/node/internal/ui"
 	"motcua/node/sheet"
@@ -15,11 +14,12 @@ import (
 	"motcua/node/view"
 )
 
-func deskHistory(c *site.Request, v view.Dossier) (out []ui.Step) {
+// History words every event of a dossier, as the desk shows them.
+func History(c *site.Request, v view.Dossier) (out []ui.Step) {
 	for _, e := range v.History {
 		s := ui.Step{
-			Title: present.EventTitle(c.Lang, v, e), Where: c.OfficeName(e.Office), At: e.At.Time(),
-			By: present.ActorName(c.Lang, e.Actor, e.For), Note: e.Note,
+			Title: EventTitle(c.Lang, v, e), Where: c.OfficeName(e.Office), At: e.At.Time(),
+			By: ActorName(c.Lang, e.Actor, e.For), Note: e.Note,
 		}
 		switch detail := act.Of(e.Kind).Detail; {
 		case e.Kind == act.Noted && e.Cause != 0:
@@ -37,14 +37,14 @@ func deskHistory(c *site.Request, v view.Dossier) (out []ui.Step) {
 		case detail == act.StepName:
 			s.Title += ": " + c.In(e.Step)
 		case e.Cause != 0:
-			s.Title += ": " + present.CauseWords(c.Lang, e.Cause)
+			s.Title += ": " + CauseWords(c.Lang, e.Cause)
 		case detail == act.DueDate:
 			s.Title += ": " + c.Lang.Time(e.Due.Time())
 		}
 		if e.Kind == act.Noted && len(e.Wants) > 0 {
 			s.Title, e.Wants = c.Lang.T("act.noted_back"), nil // they stand with the event of the other office
 		}
-		for _, it := range present.WantedItems(c, v.Procedure, e.Wants) {
+		for _, it := range WantedItems(c, v.Procedure, e.Wants) {
 			s.Note = strings.TrimSpace(s.Note + "\n" + it.Name + ": " + it.Reason)
 		}
 		if e.Actor == "" {
@@ -66,6 +66,7 @@ func moneyWords(l text.Lang, e sheet.Event) string {
 	return l.Money(e.Amount) + ", " + l.T("method."+e.Method) + ", " + l.T("fee.receipt", e.Receipt)
 }
 
+// VerdictWords names the opinion of a consulted office.
 func VerdictWords(l text.Lang, v dossier.Verdict) string {
 	if v < dossier.Agrees || v > dossier.Lacks { // of a later version's sheet
 		return ""
