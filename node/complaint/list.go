@@ -102,6 +102,8 @@ type Count struct {
 // Count counts the cases that came from one day to another and that this office holds, as they stand now.
 func (r *Register) Count(from, to directory.Date) (n Count, err error) {
 	all, err := r.received(from, to)
+	gone, errGone := r.destroyed(from, to)
+	all, err = append(all, gone...), cmp.Or(err, errGone)
 	count := func(to *int, is bool) {
 		if is {
 			*to++

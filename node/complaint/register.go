@@ -55,8 +55,8 @@ func (r *Register) holds(c Case) bool { return c.Holder() == string(r.Code) }
 func (r *Register) put(t *store.Tx, c Case) error {
 	id := idOf(c.Code).String()
 	errs := []error{cases.Put(t, id, c), byArrival.Put(t, string(dayOf(c.Arrival()))+id, c.Code)}
-	if a := c.Sender.Account; a != "" {
-		errs = append(errs, byAccount.Put(t, fmt.Sprintf("%s/%015d%s", a, c.Entries[0].At, id), c.Code))
+	if c.Sender.Account != "" {
+		errs = append(errs, byAccount.Put(t, accountKey(c, id), c.Code))
 	}
 	if r.holds(c) && c.Open() {
 		return errors.Join(append(errs, open.Put(t, id, c.Code))...)

@@ -73,9 +73,12 @@ const (
 	covered store.Book[string] = "credit/payments" // names, by the ID of a payment that they made or explain
 )
 
+func (c Credit) place() string {
+	return fmt.Sprint(directory.DateOf(time.UnixMilli(c.Notice.At)), "/", c.Notice.At, c.Notice.Name())
+}
+
 func (c Credit) put(t *store.Tx) error {
-	name := c.Notice.Name()
-	place := fmt.Sprint(directory.DateOf(time.UnixMilli(c.Notice.At)), "/", c.Notice.At, name)
+	name, place := c.Notice.Name(), c.place()
 	err := errors.Join(credits.Put(t, name, c), byDay.Put(t, place, name))
 	if c.Open() {
 		return errors.Join(err, open.Put(t, place, name))

@@ -179,6 +179,6 @@ func (b *Books) PassedOver(s certbook.Series) (out []serial.Run, err error) {
 func passedOver(t *store.Tx, s certbook.Series) ([]serial.Run, error) {
 	_, safe, errLast := numbers.Last(t, seriesOf(s))
 	runs, err := numbers.Runs(t, seriesOf(s), 1, safe) // those between two with a cause have entries
-	return slices.DeleteFunc(runs, func(r serial.Run) bool { return r.Cause == serial.Elsewhere }),
-		errors.Join(errLast, err)
+	counted := func(r serial.Run) bool { return r.Cause == serial.Elsewhere || r.Cause == serial.Destroyed }
+	return slices.DeleteFunc(runs, counted), errors.Join(errLast, err)
 }

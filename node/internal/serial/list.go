@@ -20,6 +20,7 @@ const (
 	Unknown   Cause = "unknown"   // after a loss, somebody has said that the last number is not known
 	Elsewhere Cause = "elsewhere" // a higher number was typed
 	Open      Cause = "open"      // they were held, and are still to be given
+	Destroyed Cause = "destroyed" // their entries have reached the end of their retention
 )
 
 // Run is a run of numbers without entries. Keys are append only.

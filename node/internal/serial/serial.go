@@ -4,7 +4,7 @@
 //
 //   - A number is written in the caller's transaction, with the act that it numbers. A crash leaves neither a gap nor
 //     a duplicate.
-//   - No number is entered twice in a series, and no entry is removed.
+//   - No number is entered twice in a series. An entry is removed only at the end of its retention: see [Book.Walk].
 //   - A series goes on from the last number of a paper book.
 //   - After data were lost, a series skips more numbers than it can have issued since. Somebody who knows the last
 //     number can set it instead.
@@ -141,6 +141,9 @@ func (b Book[T]) Take(t *store.Tx, s Series, e Entry[T]) error {
 // It fails with [ErrTaken].
 func (b Book[T]) Enter(t *store.Tx, s Series, e Entry[T]) error {
 	c, l, err := b.standing(t, s)
+	if err == nil && c.runAt(e.Number).Cause == Destroyed {
+		err = ErrTaken
+	}
 	if err == nil {
 		err = b.add(t, s, e)
 	}

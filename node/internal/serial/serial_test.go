@@ -122,3 +122,29 @@ func TestAMachineInThePlaceOfALostOneAllowsForTheWholeYear(t *testing.T) {
 		}
 	})
 }
+
+func TestDestroyedNumbersAreAccountedForAndNeverGivenAgain(t *testing.T) {
+	atDesk(t, false, func(d desk) {
+		d.gets(nil, book.GoOnFrom(d.tx, series, 5, serial.Paper, "An", noon))
+		for _, n := range []uint32{3, 6, 7, 8, 9} {
+			d.gets(nil, book.Enter(d.tx, series, serial.Entry[string]{Number: n, At: 1, Of: fmt.Sprint(n)}))
+		}
+		var all []store.Aged
+		walk := book.Walk(func(_ *store.Tx, of string) (store.Aged, error) { return store.Aged{Unsettled: of == "9"}, nil })
+		d.gets(nil, walk(d.tx, "", func(_ string, a store.Aged) bool { all = append(all, a); return true }))
+		for _, i := range []int{3, 0, 1, 2} {
+			d.gets(nil, all[i].Delete())
+		}
+		lines, err := book.Lines(d.tx, series)
+		var got []string
+		for _, l := range lines {
+			got = append(got, fmt.Sprint(l.Number, l.Run.First, l.Run.Last, l.Run.Cause))
+		}
+		const want = "0 1 2paper,0 3 3destroyed,0 4 5paper,0 6 8destroyed,9 0 0"
+		if err != nil || strings.Join(got, ",") != want {
+			t.Errorf("%q, %v; want %s", got, err, want)
+		}
+		d.gets(serial.ErrTaken, book.Enter(d.tx, series, serial.Entry[string]{Number: 7}))
+		d.gets(serial.ErrBehind, book.GoOnFrom(d.tx, series, 5, serial.Paper, "An", noon))
+	})
+}

@@ -211,6 +211,8 @@ func runWords(l text.Lang, r serial.Run) string {
 		return l.T("outgoing.run_lost")
 	case serial.Open:
 		return l.T("outgoing.run_open")
+	case serial.Destroyed:
+		return l.T("outgoing.run_destroyed")
 	}
 	return l.T("outgoing.run_elsewhere")
 }
