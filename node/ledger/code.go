@@ -1,6 +1,7 @@
 package ledger
 
 import (
+	"errors"
 	"fmt"
 	"slices"
 	"strings"
@@ -26,7 +27,12 @@ func (l *Ledger) RowByCode(op, code string, fits func(store.Row) bool) (store.Ro
 		return store.Row{}, directory.Errorf(op, directory.Invalid, "this is no dossier code or submission code")
 	}
 	var rows []store.Row
-	err := l.Store.View(func(t *store.Tx) (err error) { rows, err = t.Rows().AllByCode(normal, MaxShared); return err })
+	err := l.Store.View(func(t *store.Tx) (err error) {
+		if rows, err = t.Rows().AllByCode(normal, MaxShared); errors.Is(err, store.ErrDestroyed) {
+			return destroyedHere(t, normal)
+		}
+		return err
+	})
 	if err != nil {
 		return store.Row{}, premises.AsNotFound(op, err)
 	}

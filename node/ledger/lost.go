@@ -48,9 +48,12 @@ func LostTrack(t *store.Tx, code string) (tr directory.Track, ok bool, err error
 }
 
 // LostHere is for a code under which nothing was found. It returns a DossierLost if the code is noted as lost and
-// whoever asks may know that, else nil.
+// whoever asks may know that, a [DossierDestroyed] if it has a grave, else nil.
 func (l *Ledger) LostHere(code string, mayKnow func(directory.Track) bool) error {
 	return l.Store.View(func(t *store.Tx) error {
+		if err := destroyedHere(t, code); err != nil {
+			return err
+		}
 		tr, noted, err := LostTrack(t, code)
 		if err != nil || !noted || !mayKnow(tr) {
 			return err

@@ -69,6 +69,8 @@ func (an *Answers) Serve(ctx context.Context, from replication.Name, q peer.Ques
 			a.Error.Op = ledger.LostFileOp
 		} else if ledger.SaysLost(err) {
 			a.Error.Op = ledger.LostDossierOp
+		} else if _, destroyed := ledger.AsDestroyed(err); destroyed {
+			a.Error.Op = ledger.DestroyedDossierOp
 		}
 	}
 	return a, r

@@ -62,7 +62,7 @@ func (pt *Portal) MyDossier(ctx context.Context, c premises.Citizen, code string
 	if rowErr == nil && row.Root == string(pt.Code) {
 		return pt.ownDossier(context.WithoutCancel(ctx), c, row)
 	}
-	if ledger.SaysLost(rowErr) {
+	if _, destroyed := ledger.AsDestroyed(rowErr); destroyed || ledger.SaysLost(rowErr) {
 		return Dossier{}, rowErr
 	}
 	asked, cancel := context.WithTimeout(ctx, premises.AskTime)
@@ -85,6 +85,9 @@ func (pt *Portal) MyDossier(ctx context.Context, c premises.Citizen, code string
 	defer time.AfterFunc(premises.HurriedTime, func() { lastTrack() }).Stop()
 	q := peer.Question{Kind: peer.AskSheet, Code: normal, After: peer.WithCorrections}
 	a, err := pt.Asker.AskFor(asked, c, root, q)
+	if destroyed, ok := ledger.AsDestroyed(err); ok {
+		return Dossier{}, &ledger.DossierDestroyed{Code: normal, On: destroyed.On}
+	}
 	if ledger.SaysLost(err) {
 		return Dossier{}, &ledger.DossierLost{Code: normal, Office: pt.Ref(root, pt.Today())}
 	}

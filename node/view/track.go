@@ -75,6 +75,9 @@ func (pt *Portal) trackElsewhere(ctx context.Context, row store.Row, held bool, 
 	if err == nil {
 		return v, nil
 	}
+	if destroyed, ok := ledger.AsDestroyed(err); ok {
+		return Track{}, &ledger.DossierDestroyed{Code: code, On: destroyed.On}
+	}
 	asking.Wait()
 	switch {
 	case unknown == nil && (ledger.SaysLost(err) || !held && tr.Root == pt.Code):

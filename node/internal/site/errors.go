@@ -117,6 +117,10 @@ func (h *errorPages) fail(c *Request, err error) {
 		showTrouble(c, http.StatusServiceUnavailable, ui.DamagedRecords(c.Lang, c.Site))
 		return
 	}
+	if gone, ok := errors.AsType[*ledger.DossierDestroyed](err); ok {
+		showTrouble(c, http.StatusGone, ui.Worded(c.Lang, "destroyed", gone.Code, c.Lang.Day(gone.On)))
+		return
+	}
 	if lost, ok := errors.AsType[*ledger.DossierLost](err); ok {
 		p := ui.LostDossier(c.Lang, c.Site == ui.Desk, lost.Code, c.OfficeName(lost.Office))
 		showTrouble(c, http.StatusServiceUnavailable, p)

@@ -108,7 +108,7 @@ func TypedProof(l text.Lang, v url.Values) (code, last string, faults []ui.Probl
 
 // TrackFault words an answer that is no dossier; the error is one that is no answer.
 func TrackFault(l text.Lang, err error) ([]ui.Problem, error) {
-	if _, lost := errors.AsType[*ledger.DossierLost](err); lost {
+	if errors.As(err, new(*ledger.DossierLost)) || errors.As(err, new(*ledger.DossierDestroyed)) {
 		return nil, err
 	}
 	key := ""
