@@ -46,6 +46,7 @@ var pure = []string{
 	"node/report", "node/audit", "directory/fold", "node/text", "node/vietqr",
 	"node/sheet", "node/internal/formpage", "directory/law",
 	"node/internal/branding", "node/internal/mention", "node/internal/topic", "node/internal/retention",
+	"node/destruction",
 }
 
 // impure are imports that bring a clock, a disk, a network, a process or randomness.

@@ -11,6 +11,7 @@ import (
 
 	"motcua/cmd/internal/cli"
 	"motcua/cmd/internal/provincecmd"
+	"motcua/cmd/internal/recordscmd"
 )
 
 // errHelp ends a command after it printed help somebody asked for.
@@ -43,6 +44,7 @@ func commands() []*cli.Command {
 		relayCommands(),
 		releaseCommands(),
 		[]*cli.Command{frontCommand()},
+		recordscmd.Commands(),
 		guardianCommands(),
 		recoveryCommands(),
 		benchCommands(),

@@ -11,17 +11,20 @@ import (
 	"slices"
 
 	"motcua/cmd/internal/cli"
+	"motcua/cmd/internal/recordscmd"
 	"motcua/crypto/digest"
 	"motcua/directory"
 	"motcua/directory/edition"
+	"motcua/node/destruction"
 	"motcua/node/evidence"
 	"motcua/node/stamp"
 	"motcua/node/text"
 )
 
 func verifyCommand() *cli.Command {
-	c := cli.New("verify", "EVIDENCE [FILE…] | SHEET | SIGNED.pdf | MONTH… [RECEIPT | EVIDENCE]",
-		"check evidence, a signed PDF, a printed sheet by its QR code, or published figures; needs no network",
+	c := cli.New("verify", "EVIDENCE [FILE…] | SHEET | SIGNED.pdf | MONTH… [RECEIPT | EVIDENCE] | CERTIFICATE",
+		"check evidence, a signed PDF, a printed sheet by its QR code, published figures, or a certificate of "+
+			"destruction; needs no network",
 		"motcua verify --province 3b1f0c22-… H32.22327-261125-0001.motcua\n"+
 			"motcua verify H32.22327-261125-0001.motcua \"quyết định.pdf\""+
 			"\nmotcua verify --edition motcua.keys receipt.pdf\nmotcua verify --roots /etc/motcua/roots result.pdf"+
@@ -47,6 +50,9 @@ func verifyCommand() *cli.Command {
 		if slices.ContainsFunc(args, isMonth) {
 			return verifyMonths(std, l, known, args, *asJSON)
 		}
+		if begins(args[0], destruction.Is) {
+			return verifyDestruction(std, l, known, args, *asJSON)
+		}
 		if file := signedPDF(args[0]); file != nil {
 			return signedCheck{l, *roots, known, *asJSON}.run(std.Out, args, file)
 		}
@@ -70,6 +76,21 @@ func verifyCommand() *cli.Command {
 		return v.verdict(args[0])
 	}
 	return c
+}
+
+func verifyDestruction(std cli.Stdio, l text.Lang, known evidence.Known, args []string, asJSON bool) error {
+	if len(args) > 1 {
+		return cli.Usagef("verify: name one certificate of destruction, and no other file")
+	}
+	b, err := readBounded(args[0], destruction.MaxSize)
+	if err != nil {
+		return err
+	}
+	revoked, err := recordscmd.Verify(std.Out, l, known, b, asJSON)
+	if err == nil && revoked {
+		return &doubtError{"verify: the signature holds, but its key was revoked"}
+	}
+	return err
 }
 
 // knownFrom reads what the reader has from elsewhere.

@@ -19,12 +19,15 @@ import (
 )
 
 // isMonth tells whether an argument of verify is the file of an office's month.
-func isMonth(arg string) bool {
+func isMonth(arg string) bool { return begins(arg, audit.Is) }
+
+// begins tells whether an argument of verify is a file whose first bytes are of some kind.
+func begins(arg string, is func([]byte) bool) bool {
 	if info, err := os.Stat(arg); err != nil || !info.Mode().IsRegular() { // a pipe can be read only once
 		return false
 	}
 	b, _ := readBounded(arg, 64)
-	return audit.Is(b)
+	return is(b)
 }
 
 // monthCheck checks published months, and how they count one dossier.

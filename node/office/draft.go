@@ -8,7 +8,6 @@ import (
 	"errors"
 	"io"
 	"slices"
-	"time"
 
 	"motcua/crypto/digest"
 	"motcua/directory"
@@ -16,6 +15,7 @@ import (
 	"motcua/node/dossier"
 	"motcua/node/form"
 	"motcua/node/internal/quota"
+	"motcua/node/internal/retention"
 	"motcua/node/internal/techid"
 	"motcua/node/ledger"
 	"motcua/node/peer"
@@ -62,8 +62,6 @@ type Drafts struct {
 // The bounds of a draft.
 const (
 	MaxPaper = ledger.MaxPaper
-	// draftLife is after how long a draft that nobody touches is thrown away.
-	draftLife = 60 * 24 * time.Hour
 )
 
 // InCharge tells whether an office may be handed a procedure: the one it names, or who has taken that over, or any of
@@ -353,9 +351,9 @@ func (dr *Drafts) File(
 	return dr.Desk.Open(ctx, d.Papers, blob)
 }
 
-// sweepDrafts throws away drafts that nobody has touched for draftLife, with their papers.
+// sweepDrafts throws away drafts that nobody has touched for the days of their class, with their papers.
 func (dr *Drafts) sweepDrafts(ctx context.Context) error {
-	before := dr.Now().Add(-draftLife).UnixMilli()
+	before := dr.Now().AddDate(0, 0, -retention.On(dr.Catalogue, dr.Today()).DraftDays()).UnixMilli()
 	var old []store.Draft
 	err := dr.Store.View(func(t *store.Tx) (err error) { old, err = t.Drafts().Old(before, sweptDrafts); return err })
 	for _, k := range old { // one by one: a long draft has a hundred parts

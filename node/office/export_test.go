@@ -15,7 +15,7 @@ import (
 // The tests stand outside the package, because officetest imports it. This is what they need from inside.
 
 const (
-	DraftLife   = draftLife
+	DraftLife   = 60 * 24 * time.Hour
 	MaxHeld     = ledger.MaxHeld
 	ReportEvery = reportEvery
 	RetellPage  = retellPage

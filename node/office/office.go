@@ -25,6 +25,7 @@ import (
 	"motcua/node/finder"
 	"motcua/node/handover"
 	"motcua/node/internal/clock"
+	"motcua/node/internal/disposal"
 	"motcua/node/internal/erasure"
 	"motcua/node/internal/messaging"
 	"motcua/node/internal/plots"
@@ -131,6 +132,7 @@ type Office struct {
 	Complaints complaint.Register
 	Endings    ending.Endings
 	Eraser     erasure.Eraser
+	Disposal   *disposal.Service
 
 	Corrections rectify.Corrections
 	Messages    messaging.Service

@@ -10,6 +10,7 @@ import (
 	"motcua/node/ending"
 	"motcua/node/filing"
 	"motcua/node/handover"
+	"motcua/node/internal/disposal"
 	"motcua/node/internal/messaging"
 	"motcua/node/internal/plots"
 	"motcua/node/internal/rectify"
@@ -30,18 +31,19 @@ import (
 // questions says who answers the questions of other offices, by topic.
 func (o *Office) questions(here *premises.Premises) peer.Topics {
 	all := peer.Topics{
-		complaint.MineTopic:    peer.Serving(o.Complaints.ServeMine),
-		complaint.ShowTopic:    peer.Serving(o.Complaints.Show),
-		delivery.ReturnedTopic: peer.Serving(o.Returns.Hear),
-		delivery.WishTopic:     peer.Serving(o.Returns.Grant),
-		handover.ReadyTopic:    peer.Serving(o.Taker.Ready),
-		liaison.SilentTopic:    peer.Serving(o.Liaison.Silent),
-		messaging.ReadyTopic:   peer.Serving(o.Messages.Ready),
-		reuse.AnswersTopic:     peer.Serving(o.Whom.Holder.Answers),
-		reuse.ListTopic:        peer.Serving(o.Whom.Holder.List),
-		reuse.SecretTopic:      peer.Serving(o.Whom.Pointers.ServeSecret),
-		techid.AskTopic:        peer.Serving(o.TechIDs.Serve),
-		watch.Topic:            peer.Serving(o.Watch.Serve),
+		complaint.DisputedTopic: peer.Serving(o.Complaints.ServeDisputed),
+		complaint.MineTopic:     peer.Serving(o.Complaints.ServeMine),
+		complaint.ShowTopic:     peer.Serving(o.Complaints.Show),
+		delivery.ReturnedTopic:  peer.Serving(o.Returns.Hear),
+		delivery.WishTopic:      peer.Serving(o.Returns.Grant),
+		handover.ReadyTopic:     peer.Serving(o.Taker.Ready),
+		liaison.SilentTopic:     peer.Serving(o.Liaison.Silent),
+		messaging.ReadyTopic:    peer.Serving(o.Messages.Ready),
+		reuse.AnswersTopic:      peer.Serving(o.Whom.Holder.Answers),
+		reuse.ListTopic:         peer.Serving(o.Whom.Holder.List),
+		reuse.SecretTopic:       peer.Serving(o.Whom.Pointers.ServeSecret),
+		techid.AskTopic:         peer.Serving(o.TechIDs.Serve),
+		watch.Topic:             peer.Serving(o.Watch.Serve),
 	}
 	maps.Copy(all, filing.Topics(here, &o.Filing.Pointers, &o.Filing.Mover, &o.Filing.Guests))
 	maps.Copy(all, bridge.Topics(&o.Bridge, &o.Branch))
@@ -82,5 +84,6 @@ func (o *Office) belongings() map[string]handover.Belonging {
 		"outages":   handover.Keeping(o.Clocks.PackOrders, outage.TakeOrder),
 		"stops":     handover.Keeping(plots.PackStops, plots.TakeStop),
 		"techid":    handover.Keeping(techid.Pack, techid.Inherit),
+		"holds":     handover.Keeping(disposal.PackOrders, disposal.TakeOrder),
 	}
 }

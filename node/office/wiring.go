@@ -3,6 +3,7 @@ package office
 import (
 	"context"
 
+	"motcua/crypto/digest"
 	"motcua/directory"
 	"motcua/directory/khanhhoa"
 	"motcua/node/apikey"
@@ -19,6 +20,7 @@ import (
 	"motcua/node/finder"
 	"motcua/node/handover"
 	"motcua/node/internal/certify"
+	"motcua/node/internal/disposal"
 	"motcua/node/internal/erasure"
 	"motcua/node/internal/messaging"
 	"motcua/node/internal/outgoing"
@@ -27,6 +29,7 @@ import (
 	"motcua/node/internal/quota"
 	"motcua/node/internal/rectify"
 	"motcua/node/internal/registry"
+	"motcua/node/internal/retention"
 	"motcua/node/internal/revocation"
 	"motcua/node/internal/techid"
 	"motcua/node/ledger"
@@ -49,6 +52,7 @@ import (
 	"motcua/node/reuse"
 	"motcua/node/session"
 	"motcua/node/signing"
+	"motcua/node/store"
 	"motcua/node/team"
 	"motcua/node/till"
 	"motcua/node/view"
@@ -270,6 +274,7 @@ func assemble(c Config) *Office {
 			CodeFor: o.Auditor.CodeFor, Add: o.Acts.Add, Commit: o.Post.Commit, Expect: o.Links.Expect,
 		},
 
+		Disposal: o.disposal(here, books, register, c),
 		Eraser: erasure.Eraser{
 			Premises: here, Ledger: &o.Ledger, Servers: c.Destructions, Spool: c.Spool, Pointers: &o.Whom.Pointers,
 			Registers: &o.Press,
@@ -334,6 +339,27 @@ func (o *Office) whom(here *premises.Premises, copies reuse.Copies, c Config) Wh
 		},
 		Finder: reuse.Finder{Premises: here, Asker: &o.Asker, Holder: &w.Holder, Pointers: &w.Pointers, Tracks: c.Tracks},
 		drafts: &o.Drafts,
+	}
+}
+
+// disposal is assemble's value for [Office.Disposal].
+func (o *Office) disposal(
+	here *premises.Premises, books *certify.Books, register *outgoing.Register, c Config,
+) *disposal.Service {
+	return &disposal.Service{
+		Premises: here, Ledger: &o.Ledger, Rights: &o.Rights, Eraser: &o.Eraser, Asker: &o.Asker,
+		Offices: withNode(here, c.Offices), IsClerk: register.IsClerk, Compare: o.Auditor.Compare,
+		KeyFile: o.Checker.KeyFile, Archived: func(*store.Tx, digest.Digest) (bool, error) { return false, nil },
+		Books: map[retention.Book][]store.Walk{
+			retention.Notices:       {store.WalkNotices},
+			retention.Looks:         {store.WalkLooks, plots.AgedLooks()},
+			retention.Journals:      {team.Aged()},
+			retention.Complaints:    {o.Complaints.Aged()},
+			retention.Certification: {books.Aged()},
+			retention.Receipts:      till.Aged(),
+			retention.Credits:       {credit.Aged()},
+			retention.Outgoing:      {outgoing.Aged()},
+		},
 	}
 }
 

@@ -159,6 +159,7 @@ func (n *Server) Admin() http.Handler {
 	mux.HandleFunc("POST /edition", n.tools.adminInstallEdition)
 	mux.HandleFunc("GET /bundle", n.adminWriteBundle)
 	mux.HandleFunc("POST /bundle", n.adminReadBundle)
+	mux.HandleFunc("GET /records", n.tools.adminRecords)
 	mux.HandleFunc("GET /relay", n.tools.adminRelay)
 	mux.HandleFunc("GET /guardian", n.tools.adminGuardian)
 	mux.HandleFunc("POST /forget-backup", n.tools.adminForgetBackup)

@@ -23,7 +23,7 @@ var (
 		"messages", "sent", "retold", "watch/cases", "watch/told", "watch/heard", "reuse/told", "reuse/secrets",
 		"mandate/copies", "recalls", "calendar", "staff", "factor-policy", "sought-in-vain",
 		"upkeep", "drills", "bookmark", "regain", "place", "copied", "numbers", "outgoing/losses", "plot-index",
-		"published", "backup", "erasure/heard", "erasure/rewritten",
+		"published", "records/heard", "backup", "erasure/heard", "erasure/rewritten",
 	}
 )
 

@@ -113,6 +113,7 @@ func TestKeys(t *testing.T) {
 		"certify.persons.", "certify.run.", "certify.layout.", "certify.formulas.", "certify.choice.")
 	made = append(made, "audit.by.", "audit.is.", "audit.means.", "audit.state.", "audit.flaw.", "audit.figure.",
 		"audit.command.")
+	made = append(made, "records.book.", "records.reason.", "records.state.")
 	used := map[string]bool{}
 	err := filepath.WalkDir("..", func(path string, d fs.DirEntry, err error) error {
 		if err != nil || d.IsDir() {

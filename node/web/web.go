@@ -25,6 +25,7 @@ import (
 	"motcua/node/internal/feature/printing"
 	"motcua/node/internal/feature/public"
 	"motcua/node/internal/feature/queue"
+	"motcua/node/internal/feature/records"
 	"motcua/node/internal/feature/result"
 	"motcua/node/internal/feature/reuse"
 	"motcua/node/internal/feature/scanning"
@@ -75,6 +76,7 @@ func mountFeatures(h *site.Host) error {
 	result.Mount(h, catalogue, staff)
 	onLand := plots.Mount(h)
 	certification.Mount(h, staff, walkIn, onLand, leaders, scans)
+	records.Mount(h, staff)
 	queue.Mount(h)
 	integration.Mount(h)
 	console.Mount(h)

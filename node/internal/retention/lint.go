@@ -16,7 +16,7 @@ import (
 const (
 	minYears, maxYears         = 2, 70 // of dossiers and books: Law 33/2024, art. 15
 	minLogDays                 = 366
-	minDraftDays, maxDraftDays = 7, 366
+	minDraftDays, maxDraftDays = 60, 366 // the portal promises the first
 )
 
 var classID = regexp.MustCompile(`^[a-z0-9_]{1,40}$`)

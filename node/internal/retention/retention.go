@@ -39,7 +39,6 @@ const (
 	Drafts        Book = "drafts"
 	Notices       Book = "notices"
 	Looks         Book = "looks"    // who looked at a dossier or a plot
-	SignIns       Book = "sign_ins" // who signed in at the office
 	Journals      Book = "journals" // notes and assignments of closed dossiers
 	Complaints    Book = "complaints"
 	Certification Book = "certification"
@@ -51,12 +50,12 @@ const (
 // Books are all there are.
 func Books() []Book {
 	return []Book{
-		Refused, Stopped, Drafts, Notices, Looks, SignIns, Journals, Complaints, Certification, Receipts, Credits, Outgoing,
+		Refused, Stopped, Drafts, Notices, Looks, Journals, Complaints, Certification, Receipts, Credits, Outgoing,
 	}
 }
 
 // IsLog tells whether a book must be kept for twelve months or more (Decree 333/2026).
-func (b Book) IsLog() bool { return b == Looks || b == SignIns || b == Journals }
+func (b Book) IsLog() bool { return b == Looks || b == Journals }
 
 // Class is one period of retention, and what it applies to. The zero Class is none: its records are kept.
 type Class struct {

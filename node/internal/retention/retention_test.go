@@ -87,10 +87,10 @@ func TestLintRefusesPeriodsThatTheLawDoesNotAllow(t *testing.T) {
 		`"years":71`:                           "at most 70",
 		`"days":-1`:                            "above zero",
 		`"years":5,"permanent":true`:           "one of years",
-		`"days":365,"books":["sign_ins"]`:      "12 months",
+		`"days":365,"books":["journals"]`:      "12 months",
 		`"years":5,"procedures":["2.000884"]`:  "has a class already",
 		`"years":5,"books":["letters"]`:        "no book is named",
-		`"permanent":true,"books":["drafts"]`:  "7 to 366 days",
+		`"permanent":true,"books":["drafts"]`:  "60 to 366 days",
 		`"years":5,"books":["outgoing"],"x":1`: "unknown field",
 		`"years":5,"books":["outgoing"]`:       "",
 	} {

@@ -27,6 +27,7 @@ import (
 	"motcua/node/internal/feature/printing"
 	"motcua/node/internal/feature/public"
 	"motcua/node/internal/feature/queue"
+	"motcua/node/internal/feature/records"
 	"motcua/node/internal/feature/result"
 	"motcua/node/internal/feature/scanning"
 	"motcua/node/internal/feature/search"
@@ -62,6 +63,7 @@ func All() []Sample {
 		result.Samples(s)
 		plots.Samples(s)
 		certification.Samples(s)
+		records.Samples(s)
 		queue.Samples(s)
 		integration.Samples(s)
 		console.Samples(s)

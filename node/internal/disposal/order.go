@@ -1,0 +1,190 @@
+package disposal
+
+import (
+	"cmp"
+	"context"
+	"errors"
+	"math"
+	"slices"
+	"strings"
+	"unicode"
+	"unicode/utf8"
+
+	"motcua/crypto/digest"
+	"motcua/directory"
+	"motcua/directory/input"
+	"motcua/node/dossier"
+	"motcua/node/form"
+	"motcua/node/store"
+)
+
+// Order is a legal hold: a court, an inspection or the head has ordered that some records be kept. Keys are append
+// only.
+type Order struct {
+	ID        string `cbor:"1,keyasint"`
+	Reference string `cbor:"2,keyasint"` // number, day and issuer
+	// It holds the dossiers with these Codes, and all records that ended in Year.
+	Codes   []string `cbor:"3,keyasint,omitempty"`
+	Year    int      `cbor:"4,keyasint,omitempty"`
+	Entered Stamp    `cbor:"5,keyasint"`
+	Lifted  Stamp    `cbor:"6,keyasint,omitzero"`
+	Ground  string   `cbor:"7,keyasint,omitempty"` // for lifting it
+}
+
+// Holds tells whether the order is in force.
+func (o Order) Holds() bool { return o.Lifted.At == 0 }
+
+const orders store.Book[Order] = "records/orders" // by ID
+
+// The bounds of what people type.
+const (
+	MaxText   = 200 // characters of a reference or a reason
+	MaxCodes  = 200 // of one order
+	firstYear = 1945
+)
+
+// checkText cleans a reference or reason, which must not be empty.
+func checkText(field string, typed *string) form.Problems {
+	switch *typed = input.Line(*typed); {
+	case *typed == "":
+		return form.Wrong(field, "records.fault.empty")
+	case utf8.RuneCountInString(*typed) > MaxText:
+		return form.Wrong(field, "records.fault.long", MaxText)
+	}
+	return nil
+}
+
+// SplitCodes divides pasted codes at commas, semicolons and white space.
+func SplitCodes(typed string) []string {
+	return strings.FieldsFunc(input.Text(typed), func(r rune) bool { return r == ',' || r == ';' || unicode.IsSpace(r) })
+}
+
+// Hold enters an order. Of the order it reads Reference, Codes and Year. A repeat with the same token changes nothing.
+func (s *Service) Hold(ctx context.Context, a directory.Account, in Order, token string) error {
+	if err := require(s.MayKeep(a)); err != nil {
+		return err
+	}
+	o := Order{ID: digest.Of([]byte(token)).String()[:24], Reference: in.Reference, Year: in.Year, Entered: s.stamp(a)}
+	faults := checkText("reference", &o.Reference)
+	switch {
+	case o.Year != 0 && (o.Year < firstYear || o.Year > yearOf(o.Entered.At)):
+		faults = append(faults, form.Wrong("year", "records.fault.year")...)
+	case o.Year == 0 && len(in.Codes) == 0:
+		faults = append(faults, form.Wrong("codes", "records.fault.nothing")...)
+	case len(in.Codes) > MaxCodes:
+		faults = append(faults, form.Wrong("codes", "records.fault.many", MaxCodes)...)
+	}
+	if faults != nil {
+		return faults
+	}
+	return s.change(ctx, func(t *store.Tx) error {
+		if _, known, err := orders.Get(t, o.ID); known || err != nil {
+			return err
+		}
+		for _, typed := range in.Codes {
+			code, err := s.ownCode(t, typed)
+			if err != nil {
+				return err
+			}
+			o.Codes = append(o.Codes, code)
+		}
+		o.Codes = slices.Compact(slices.Sorted(slices.Values(o.Codes)))
+		return orders.Put(t, o.ID, o)
+	})
+}
+
+// cleanCode is a typed code as rows have it. One of a system before this one has no form that is known here.
+func cleanCode(typed string) string {
+	if code, ok := dossier.NormalCode(typed); ok {
+		return code
+	}
+	return input.Code(typed)
+}
+
+// ownCode cleans the code of a dossier that this office answers for.
+func (s *Service) ownCode(t *store.Tx, typed string) (string, error) {
+	code := cleanCode(typed)
+	rows, err := t.Rows().AllByCode(code, math.MaxInt)
+	switch {
+	case errors.Is(err, store.ErrDestroyed):
+		return "", form.Wrong("codes", "records.fault.destroyed", code)
+	case err != nil && !errors.Is(err, store.ErrNotFound):
+		return "", err
+	case !slices.ContainsFunc(rows, s.Ledger.AnswersFor):
+		return "", form.Wrong("codes", "records.fault.code", string([]rune(typed)[:min(utf8.RuneCountInString(typed), 40)]))
+	}
+	return code, nil
+}
+
+// Lift ends an order. A second time it changes nothing.
+func (s *Service) Lift(ctx context.Context, a directory.Account, id, ground string) error {
+	if err := cmp.Or(require(s.Leads(a)), s.Clock.Ready()); err != nil {
+		return err
+	}
+	if faults := checkText("ground", &ground); faults != nil {
+		return faults
+	}
+	return s.change(ctx, func(t *store.Tx) error {
+		o, known, err := orders.Get(t, id)
+		if err == nil && !known {
+			err = directory.Errorf(op, directory.NotFound, "there is no such order")
+		}
+		if err != nil || !o.Holds() {
+			return err
+		}
+		o.Lifted, o.Ground = s.stamp(a), ground
+		return orders.Put(t, id, o)
+	})
+}
+
+// Orders returns all orders: those in force first, and then the latest.
+func (s *Service) Orders(a directory.Account) (all []Order, err error) {
+	if err := require(s.MayKeep(a)); err != nil {
+		return nil, err
+	}
+	err = s.Store.View(func(t *store.Tx) error { all, err = orders.List(t, "", math.MaxInt); return err })
+	slices.SortFunc(all, func(a, b Order) int {
+		return cmp.Or(cmp.Compare(min(a.Lifted.At, 1), min(b.Lifted.At, 1)), cmp.Compare(b.Entered.At, a.Entered.At))
+	})
+	return all, err
+}
+
+func inForce(t *store.Tx) ([]Order, error) {
+	all, err := orders.List(t, "", math.MaxInt)
+	return slices.DeleteFunc(all, func(o Order) bool { return !o.Holds() }), err
+}
+
+// PackOrders reads the orders that go to a successor with a dossier. Each becomes an order for that dossier alone,
+// because the hand-over changes the year of its last act.
+func PackOrders(t *store.Tx, row store.Row) (out []Order, _ []dossier.Attachment, err error) {
+	if row.Chain.IsZero() || row.Kind == store.RowChild {
+		return nil, nil, nil
+	}
+	all, err := inForce(t)
+	for _, o := range all {
+		if o.names(row) || o.Year == yearOf(cmp.Or(row.Returned, row.Updated)) {
+			o.Codes, o.Year = []string{cmp.Or(row.Code, row.Alias)}, 0
+			out = append(out, o)
+		}
+	}
+	return out, nil, err
+}
+
+func (o Order) names(r store.Row) bool {
+	return slices.Contains(o.Codes, r.Code) || slices.Contains(o.Codes, r.Alias)
+}
+
+// TakeOrder stores an order that has come with a dossier. It joins those that came of the same order, until one of
+// them is full or lifted.
+func TakeOrder(t *store.Tx, chain digest.Digest, o Order) error {
+	all, err := orders.List(t, o.ID, math.MaxInt)
+	if err != nil {
+		return err
+	}
+	if i := slices.IndexFunc(all, func(o Order) bool { return o.Holds() && len(o.Codes) < MaxCodes }); i >= 0 {
+		all[i].Codes = append(all[i].Codes, o.Codes...)
+		return orders.Put(t, all[i].ID, all[i])
+	}
+	o.ID += "-" + chain.Short()
+	return orders.Put(t, o.ID, o)
+}

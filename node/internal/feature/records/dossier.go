@@ -1,0 +1,62 @@
+package records
+
+import (
+	"cmp"
+	"net/url"
+
+	"motcua/node/internal/disposal"
+	"motcua/node/internal/feature/desk"
+	"motcua/node/internal/site"
+	"motcua/node/internal/ui"
+	"motcua/node/text"
+)
+
+// Term is the tab of a closed dossier that says until when it is kept.
+type Term struct {
+	Warning string
+	Rows    []ui.Row
+	Links   []ui.Link
+}
+
+// reader is what somebody at the desk may know and do.
+type reader struct{ keeps, leads bool }
+
+func (p *pages) onDossier(c *site.Request, s desk.DossierSlot[desk.DeskDossier]) error {
+	fate, own, err := p.FateOf(s.Dossier.Chain)
+	if own && fate.Ended != "" {
+		who := reader{p.MayKeep(s.Actor), p.Leads(s.Actor)}
+		s.Page.Tabs = append(s.Page.Tabs, termTab(c.Lang, fate, cmp.Or(s.Dossier.Code, s.Dossier.Alias), who))
+	}
+	return err
+}
+
+func termTab(l text.Lang, f disposal.Fate, code string, who reader) desk.Tab {
+	kept := period(l, f.Class)
+	until := kept.Text
+	if f.Until != "" {
+		until = l.Day(f.Until) + " (" + kept.Text + ")"
+	}
+	t := Term{Rows: []ui.Row{{Label: l.T("records.until"), Value: until}}}
+	if f.Class.ID != "" {
+		t.Rows = append(t.Rows, ui.Row{Label: l.T("records.col.group"), Value: f.Class.Name.In(string(l))},
+			ui.Row{Label: l.T("records.col.basis"), Value: text.Address(f.Class.Basis, text.Lower(kept.Small))})
+	}
+	switch {
+	case f.Hold == disposal.Ordered:
+		t.Rows = append(t.Rows, ui.Row{Label: l.T("records.col.held"), Value: f.Order.Reference})
+	case f.Hold == disposal.Disputed && !who.leads: // a complaint may be about the reader
+	case f.Hold != "":
+		t.Rows = append(t.Rows, ui.Row{Label: l.T("records.col.held"), Value: reason(l, f.Hold)})
+	}
+	if f.List.Open() {
+		t.Warning = l.T("records.listed", f.List.Number)
+	}
+	if who.keeps && f.List.Open() {
+		t.Links = []ui.Link{{URL: address(l, listPath(f.List.Number)), Label: l.T("records.list_numbered", f.List.Number)}}
+	}
+	if who.keeps {
+		query := url.Values{"code": {code}}.Encode()
+		t.Links = append(t.Links, ui.Link{URL: address(l, ordersPath+"/new?"+query), Label: l.T("records.hold")})
+	}
+	return desk.Tab{ID: "retention", Label: l.T("records.tab"), Alarm: f.List.Open(), Template: "records-tab", Data: t}
+}

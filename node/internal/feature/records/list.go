@@ -1,0 +1,279 @@
+package records
+
+import (
+	"slices"
+	"strconv"
+
+	"motcua/directory"
+	"motcua/node/destruction"
+	"motcua/node/internal/disposal"
+	"motcua/node/internal/erasure"
+	"motcua/node/internal/site"
+	"motcua/node/internal/ui"
+	"motcua/node/premises"
+	"motcua/node/text"
+)
+
+func (p *pages) lists(c *site.Request, a directory.Account) error {
+	all, err := p.Lists(a)
+	if err != nil {
+		return err
+	}
+	shown, pager := site.Paged(c, listsPath, "lists", all)
+	return c.Show(listsPage(c.Lang, shown, pager))
+}
+
+func stateTag(l text.Lang, list disposal.List) ui.Tag {
+	tones := map[disposal.State]text.Tone{
+		disposal.Proposed: text.Wait, disposal.Approved: text.Info, disposal.Destroying: text.Info,
+		disposal.Destroyed: text.Good, disposal.CalledOff: text.Quiet,
+	}
+	return site.Tag(l, "records.state."+string(list.State()), tones[list.State()])
+}
+
+func listsPage(l text.Lang, all []disposal.List, pager ui.Pager) ui.Board {
+	s := ui.BoardSection{
+		ID: "lists", Empty: l.T("records.no_lists"), Pages: &pager,
+		Links: []ui.Link{{URL: address(l, duePath), Label: l.T("records.make_list")}},
+		Heads: []string{
+			l.T("records.col.list"), l.T("records.col.state"), l.T("records.dossiers"), l.T("records.col.entries"),
+			l.T("records.proposer"),
+		},
+	}
+	for _, list := range all {
+		status := list.Status()
+		state := ui.Cell{Text: stateTag(l, list).Label}
+		switch status.State {
+		case disposal.Proposed:
+			state.Small = l.T("records.approvals", len(list.Approvals))
+		case disposal.Approved:
+			state.Small = l.T("records.from", l.Date(status.From))
+		case disposal.Destroyed:
+			state.Small = l.Date(status.Ended)
+		}
+		s.Lines = append(s.Lines, ui.TableRow{Cells: []ui.Cell{
+			{Text: list.Number, URL: address(l, listPath(list.Number)), Code: true, Small: list.Decision}, state,
+			{Text: count(l, status.Dossiers)}, {Text: count(l, status.Entries)},
+			{Text: list.Proposer.Name, Small: l.Date(list.Proposer.Time())},
+		}})
+	}
+	return ui.Board{Heading: l.T("records.lists"), Terms: views(l, listsPath), Sections: []ui.BoardSection{s}}
+}
+
+// onList is middleware that reads the list which the address names.
+func (p *pages) onList(
+	serve func(*site.Request, directory.Account, disposal.List) error,
+) func(*site.Request, directory.Account) error {
+	return func(c *site.Request, a directory.Account) error {
+		list, err := p.List(a, c.R.PathValue("number"))
+		if err != nil {
+			return err
+		}
+		return serve(c, a, list)
+	}
+}
+
+// ListPage is one list: what is on it, and how far it has come.
+type ListPage struct {
+	Number, Back, Answer string
+	Tag                  ui.Tag
+	Main                 ui.Link
+	Links                []ui.Link
+	Warnings             []string
+	Parts                ui.Table
+	Steps                []ui.Step
+	PartsNote, StepsNote string
+}
+
+func (ListPage) PageFile() string               { return "records_list" }
+func (p ListPage) PageTitle(l text.Lang) string { return l.T("records.list_numbered", p.Number) }
+
+// review is a list with how it stands today.
+type review struct {
+	disposal.List
+	held       map[disposal.Reason]int
+	unarchived int
+	bar        string // why the reader cannot approve it
+	clockOff   bool
+	erasure    erasure.Standing
+}
+
+func (p *pages) review(a directory.Account, list disposal.List) (r review, err error) {
+	r = review{List: list, held: map[disposal.Reason]int{}, bar: p.Bar(a, list), clockOff: !p.Clock.MaySweep()}
+	for i := 0; list.Open() && i < len(list.Parts); i++ {
+		lines, err := p.Lines(a, list, i)
+		if err != nil {
+			return r, err
+		}
+		for _, line := range lines {
+			if r.held[line.Hold]++; line.Unarchived && line.Hold == "" {
+				r.unarchived++
+			}
+		}
+	}
+	r.erasure, err = p.Eraser.Standing()
+	return r, err
+}
+
+func (p *pages) list(c *site.Request, a directory.Account, list disposal.List) error {
+	r, err := p.review(a, list)
+	if err != nil {
+		return err
+	}
+	return c.Show(r.page(c.Lang))
+}
+
+func (r review) page(l text.Lang) ListPage {
+	at := address(l, listPath(r.Number))
+	link := func(path, key string) ui.Link { return ui.Link{URL: at + path, Label: l.T(key)} }
+	page := ListPage{
+		Number: r.Number, Back: address(l, listsPath), Tag: stateTag(l, r.List), Answer: r.answer(l),
+		Warnings: r.warnings(l), Parts: r.parts(l), Steps: r.steps(l),
+	}
+	switch {
+	case r.Ended != 0:
+		page.Main = link("/sheet", "records.print_certificate")
+		page.Links = []ui.Link{link("/certificate", "records.get_certificate")}
+		page.PartsNote, page.StepsNote = l.T("records.difference"), l.T("records.progress_note")
+	case r.Open():
+		page.Links = []ui.Link{link("/sheet", "records.print_list"), link("/call-off", "records.call_off")}
+		if dossiers, _ := r.Count(true); dossiers > 0 {
+			page.Links = slices.Insert(page.Links, 1, link("/take-out", "records.take_out"))
+		}
+	}
+	if r.bar == "" {
+		page.Main = link("/approve", "records.approve")
+	} else if r.State() == disposal.Proposed {
+		page.Answer += " " + l.T(r.bar)
+	}
+	return page
+}
+
+// amount words how many dossiers and entries there are.
+func amount(l text.Lang, s disposal.ListStatus) string {
+	dossiers, entries := l.N("records.n_dossiers", s.Dossiers), l.N("records.n_entries", s.Entries)
+	switch {
+	case s.Entries == 0:
+		return dossiers
+	case s.Dossiers == 0:
+		return entries
+	}
+	return l.T("records.both", dossiers, entries)
+}
+
+func (r review) answer(l text.Lang) string {
+	s := r.Status()
+	switch s.State {
+	case disposal.Proposed:
+		return l.T("records.answer.proposed", amount(l, s), len(r.Approvals))
+	case disposal.Approved:
+		return l.T("records.answer.approved", amount(l, s), l.Time(s.From))
+	case disposal.Destroying:
+		return l.T("records.answer.destroying")
+	case disposal.Destroyed:
+		return l.T("records.answer.destroyed", amount(l, s), l.Date(s.Ended))
+	}
+	return l.T("records.answer.called_off")
+}
+
+func (r review) warnings(l text.Lang) (out []string) {
+	if r.Ended != 0 && r.Silent > 0 {
+		out = append(out, l.N("records.warn.silent", r.Silent))
+	}
+	if !r.Open() {
+		return out
+	}
+	if len(r.Voided) > 0 && r.State() == disposal.Proposed {
+		out = append(out, l.T("records.warn.restored"))
+	}
+	if r.clockOff {
+		out = append(out, l.T("records.warn.clock"))
+	}
+	if r.unarchived > 0 {
+		out = append(out, l.N("records.warn.unarchived", r.unarchived))
+	}
+	if held := heldWords(l, r.held); held != "" {
+		out = append(out, l.T("records.warn.held", held))
+	}
+	if slices.ContainsFunc(r.Parts, func(p disposal.Part) bool { return p.Unconfirmed }) {
+		out = append(out, l.T("records.warn.unconfirmed"))
+	}
+	return out
+}
+
+func partWords(p disposal.Part) destruction.Part {
+	return destruction.Part{Title: p.Title, Book: string(p.Book), Years: p.Years, Days: p.Days}
+}
+
+func (r review) parts(l text.Lang) ui.Table {
+	t := ui.Table{Wrap: "div", Amounts: true, Heads: []string{
+		l.T("records.col.group"), l.T("records.col.year"), l.T("records.col.period"), l.T("records.col.listed"),
+	}}
+	if r.Begun != 0 {
+		t.Heads = append(t.Heads, l.T("records.state.destroyed"))
+	}
+	for i, p := range r.Parts {
+		words := partWords(p)
+		name, kept := ui.Cell{Text: words.Name(l), Small: p.Basis}, ui.Cell{Text: words.Period(l)}
+		listed := ui.Cell{Text: count(l, p.Listed-p.Out)}
+		if p.Book == "" {
+			name.URL = address(l, partPath(r.Number, i))
+		}
+		if p.Unconfirmed {
+			kept.Small = l.T("records.unconfirmed")
+		}
+		if p.Out > 0 {
+			listed.Small = l.T("records.n_out", count(l, p.Out))
+		}
+		cells := []ui.Cell{name, {Text: year(p.Year)}, kept, listed, {Text: count(l, p.Destroyed)}}
+		t.Rows = append(t.Rows, ui.TableRow{Cells: cells[:len(t.Heads)]})
+	}
+	return t
+}
+
+func partPath(number string, part int) string {
+	return listPath(number) + "/parts/" + strconv.Itoa(part+1)
+}
+
+// steps are the way of a list. The first that is not done is the one at hand.
+func (r review) steps(l text.Lang) (out []ui.Step) {
+	add := func(key string, done bool, s ui.Step) {
+		switch s.Title, s.State = l.T(key), ui.StepTodo; {
+		case done:
+			s.State = ui.StepDone
+		case !slices.ContainsFunc(out, func(s ui.Step) bool { return s.State == ui.StepNow }):
+			s.State = ui.StepNow
+		}
+		out = append(out, s)
+	}
+	add("records.step.proposed", true, ui.Step{By: r.Proposer.Name, At: r.Proposer.Time()})
+	for i, key := range []string{"records.step.first", "records.step.second"} {
+		if i < len(r.Approvals) {
+			add(key, true, ui.Step{By: r.Approvals[i].By.Name, At: r.Approvals[i].By.Time()})
+		} else if r.Open() {
+			add(key, false, ui.Step{})
+		}
+	}
+	if len(r.Approvals) > 0 {
+		out[len(r.Approvals)].Note = r.Decision
+	}
+	if r.CalledOff.At != 0 {
+		add("records.step.called_off", true, ui.Step{By: r.CalledOff.Name, At: r.CalledOff.Time(), Note: r.Why})
+	} else {
+		add("records.step.wait", r.Begun != 0, ui.Step{Due: r.From()})
+	}
+	if r.State() == disposal.CalledOff {
+		return out
+	}
+	ended := r.Ended != 0
+	if add("records.step.destroy", ended, ui.Step{At: premises.Millis(r.Ended)}); !ended {
+		return out
+	}
+	add("records.step.erased", r.erasure.Erasing == 0, ui.Step{})
+	if _, dossiers := r.Count(true); dossiers > 0 {
+		add("records.step.published", r.erasure.Unpublished == 0, ui.Step{})
+	}
+	add("records.step.rewritten", r.erasure.Rewritten, ui.Step{})
+	add("records.step.backed_up", r.erasure.BackedUp, ui.Step{})
+	return out
+}

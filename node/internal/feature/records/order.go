@@ -1,0 +1,114 @@
+package records
+
+import (
+	"slices"
+	"strconv"
+	"strings"
+
+	"motcua/directory"
+	"motcua/directory/input"
+	"motcua/node/internal/disposal"
+	"motcua/node/internal/site"
+	"motcua/node/internal/ui"
+	"motcua/node/text"
+)
+
+func (p *pages) orders(c *site.Request, a directory.Account) error {
+	all, err := p.Orders(a)
+	if err != nil {
+		return err
+	}
+	shown, pager := site.Paged(c, ordersPath, "orders", all)
+	return c.Show(ordersPage(c.Lang, shown, pager, p.Leads(a)))
+}
+
+// covers says what an order holds.
+func covers(l text.Lang, o disposal.Order) string {
+	all := slices.Clone(o.Codes)
+	if o.Year != 0 {
+		all = slices.Insert(all, 0, l.T("records.whole_year", o.Year))
+	}
+	return strings.Join(all, ", ")
+}
+
+func ordersPage(l text.Lang, all []disposal.Order, pager ui.Pager, mayLift bool) ui.Board {
+	s := ui.BoardSection{
+		ID: "orders", Empty: l.T("records.no_orders"), Pages: &pager, Notes: []string{l.T("records.orders_note")},
+		Links: []ui.Link{{URL: address(l, ordersPath+"/new"), Label: l.T("records.hold")}},
+		Heads: []string{l.T("records.reference"), l.T("records.col.covers"), l.T("records.col.state")},
+	}
+	for _, o := range all {
+		state := ui.Cell{Text: l.T("records.in_force")}
+		switch {
+		case !o.Holds():
+			state = ui.Cell{Text: l.T("records.lifted", l.Date(o.Lifted.Time())), Small: o.Lifted.Name + ": " + o.Ground}
+		case mayLift:
+			state = ui.Cell{Text: l.T("records.lift"), URL: address(l, ordersPath+"/"+o.ID+"/lift"), Small: state.Text}
+		}
+		s.Lines = append(s.Lines, ui.TableRow{Cells: []ui.Cell{
+			{Text: o.Reference, Small: o.Entered.Name + ", " + l.Date(o.Entered.Time())}, {Text: covers(l, o)}, state,
+		}})
+	}
+	return ui.Board{Heading: l.T("records.orders"), Terms: views(l, ordersPath), Sections: []ui.BoardSection{s}}
+}
+
+func holdForm(l text.Lang, code string) ui.Ask {
+	reference := line(l, "reference", "records.reference")
+	reference.Hint = l.T("records.reference_hint")
+	return ui.Ask{
+		Heading: l.T("records.hold"), Text: l.T("records.hold_text"), Button: l.T("records.hold"),
+		Back: address(l, ordersPath), Action: address(l, ordersPath+"/new"),
+		Fields: []ui.Field{
+			reference,
+			{Name: "codes", Label: l.T("records.codes"), Hint: l.T("records.codes_hint"), Kind: ui.AreaField, Value: code},
+			{
+				Name: "year", Label: l.T("records.year"), Hint: l.T("records.year_hint"), Kind: ui.NumberField, Width: "s",
+				Optional: true,
+			},
+		},
+	}
+}
+
+// typedYear is 0 for nothing, and negative for what is no number.
+func typedYear(s string) int {
+	n, err := strconv.Atoi(input.Code(s))
+	if input.Code(s) != "" && (err != nil || n == 0) {
+		return -1
+	}
+	return n
+}
+
+func (p *pages) hold(c *site.Request, a directory.Account) error {
+	if _, err := p.Orders(a); err != nil { // it checks the rights
+		return err
+	}
+	ask := holdForm(c.Lang, site.TypedCode(c.R.URL.Query(), "code"))
+	return submit(c, ask, func(typed func(string) string) error {
+		o := disposal.Order{
+			Reference: typed("reference"), Codes: disposal.SplitCodes(typed("codes")), Year: typedYear(typed("year")),
+		}
+		return p.Hold(c.R.Context(), a, o, string(a.ID)+"/"+typed("once"))
+	}, ordersPath, "records_held")
+}
+
+func liftForm(l text.Lang, o disposal.Order) ui.Ask {
+	return ui.Ask{
+		Heading: l.T("records.lift"), Text: l.T("records.lift_text", o.Reference, covers(l, o)), Button: l.T("records.lift"),
+		Back: address(l, ordersPath), Action: address(l, ordersPath+"/"+o.ID+"/lift"),
+		Fields: []ui.Field{line(l, "ground", "records.ground")},
+	}
+}
+
+func (p *pages) lift(c *site.Request, a directory.Account) error {
+	all, err := p.Orders(a)
+	if err != nil {
+		return err
+	}
+	i := slices.IndexFunc(all, func(o disposal.Order) bool { return o.ID == c.R.PathValue("id") })
+	if i < 0 {
+		return site.ErrNotFound
+	}
+	return submit(c, liftForm(c.Lang, all[i]), func(typed func(string) string) error {
+		return p.Lift(c.R.Context(), a, all[i].ID, typed("ground"))
+	}, ordersPath, "records_lifted")
+}

@@ -1,0 +1,121 @@
+package records
+
+import (
+	"cmp"
+	"slices"
+	"strconv"
+	"strings"
+	"time"
+
+	"motcua/directory"
+	"motcua/node/destruction"
+	"motcua/node/internal/disposal"
+	"motcua/node/internal/site"
+	"motcua/node/letter"
+	"motcua/node/printout"
+	"motcua/node/text"
+)
+
+// certificate sends the signed file of a list that was carried out.
+func (p *pages) certificate(c *site.Request, a directory.Account, list disposal.List) error {
+	b, err := p.Certificate(a, list)
+	if err != nil {
+		return err
+	}
+	return p.downloads.Send(c, string(p.Code)+"-"+list.Number+destruction.Extension, "application/octet-stream", b)
+}
+
+// sheet prints a list or, once that is carried out, its certificate.
+func (p *pages) sheet(c *site.Request, a directory.Account, list disposal.List) error {
+	if list.Ended == 0 && !list.Open() {
+		return site.ErrNotFound
+	}
+	st, codes, err := p.Statement(a, list)
+	if err != nil {
+		return err
+	}
+	at := time.UnixMilli(cmp.Or(st.At, st.Proposer.At))
+	var b []byte
+	err = site.InPool(c, func() (err error) {
+		b, err = printout.PDF(sheetOf(letter.HeadAt(p.Code, at, p.Directory.Office), st, codes), printout.A4)
+		return err
+	})
+	if err != nil {
+		return err
+	}
+	return site.SendPDF(c, list.Number+".pdf", b)
+}
+
+// maxPrinted bounds the codes on a sheet: some 40 pages. More are in the workbooks and in the signed file.
+const maxPrinted = 5000
+
+// sheetOf lays a statement out, in Vietnamese. One that is not signed yet is a list for destruction.
+func sheetOf(h letter.Head, st destruction.Statement, codes [][]string) printout.Sheet {
+	const l = text.VI
+	done, at := st.At != 0, time.UnixMilli(cmp.Or(st.At, st.Proposer.At)).In(directory.Zone)
+	s := printout.Sheet{
+		Above: h.Above, Issuer: h.Name, Nation: l.T("sheet.nation"), Motto: l.T("sheet.motto"), At: at.Unix(),
+		Place: l.T("sheet.place", text.Upper(h.Place), at.Day(), int(at.Month()), at.Year()),
+		Title: l.T("records.sheet.list"), Subtitle: l.T("records.list_numbered", st.Number),
+		Notes: []string{l.T("records.sheet.list_note")},
+	}
+	field := func(key, value string) { s.Blocks = append(s.Blocks, printout.Block{Label: l.T(key), Text: value}) }
+	if st.Decision != "" {
+		field("records.decision", st.Decision)
+	}
+	field("records.proposer", st.Proposer.Tell(l))
+	for _, a := range st.Approvers {
+		field("records.approver", a.Tell(l))
+	}
+	if done {
+		s.Title, s.Notes = l.T("records.sheet.certificate"), []string{l.T("records.sheet.certificate_note")}
+		field("records.ended_at", l.Time(at))
+		field("records.sheet.how", l.T("records.sheet.how_text"))
+	}
+	s.Blocks = append(s.Blocks, printout.Block{Table: partsTable(st)})
+	s.Blocks = append(s.Blocks, codeBlocks(st, codes)...)
+	sign := func(role string, who destruction.Person) printout.Sign {
+		return printout.Sign{Role: strings.ToUpper(role), Hint: l.T("records.sheet.sign"), Name: who.Name}
+	}
+	var approvers [2]destruction.Person
+	copy(approvers[:], st.Approvers)
+	s.Signs = []printout.Sign{
+		sign(l.T("records.proposer"), st.Proposer), sign(l.T("records.approver"), approvers[0]),
+		sign(l.T("records.approver"), approvers[1]),
+	}
+	return s
+}
+
+func partsTable(st destruction.Statement) *printout.Table {
+	const l = text.VI
+	t := &printout.Table{Columns: []printout.Column{
+		{Head: l.T("records.sheet.row"), Width: 2, Align: printout.Centre}, {Head: l.T("records.col.group"), Width: 9},
+		{Head: l.T("records.col.year"), Width: 3, Align: printout.Centre}, {Head: l.T("records.sheet.period"), Width: 10},
+		{Head: l.T("records.col.listed"), Width: 4, Align: printout.Right},
+	}}
+	if st.At != 0 {
+		t.Columns = append(t.Columns, printout.Column{Head: l.T("records.state.destroyed"), Width: 4, Align: printout.Right})
+	}
+	for i, p := range st.Parts {
+		row := []string{
+			strconv.Itoa(i + 1), p.Name(l), year(p.Year), p.Period(l) + "; " + p.Basis,
+			count(l, p.Listed), count(l, p.Destroyed),
+		}
+		t.Rows = append(t.Rows, row[:len(t.Columns)])
+	}
+	return t
+}
+
+func codeBlocks(st destruction.Statement, codes [][]string) (out []printout.Block) {
+	const l = text.VI
+	if n := len(slices.Concat(codes...)); n > maxPrinted {
+		return []printout.Block{{Text: l.N("records.sheet.too_many", n)}}
+	}
+	for i, some := range codes {
+		if len(some) > 0 {
+			head := l.T("records.sheet.codes", i+1, st.Parts[i].Name(l), st.Parts[i].Year)
+			out = append(out, printout.Block{Text: head, Bold: true}, printout.Block{Text: strings.Join(some, "; ")})
+		}
+	}
+	return out
+}
