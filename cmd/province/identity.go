@@ -39,9 +39,9 @@ func demoPeople() []mock.Person {
 
 // Identity is how a node signs people in by this mock.
 func (n *Nation) Identity() openid.Service {
-	return openid.Service{
-		Issuer: n.URL + "/identity", Client: mock.Client, Secret: n.SecretFile, Levels: []string{mock.Level},
-	}
+	s := openid.National(n.URL + "/identity")
+	s.Client, s.Secret, s.Levels = mock.Client, n.SecretFile, []string{mock.Level}
+	return s
 }
 
 func (n *Nation) mountIdentity(secret string, now func() time.Time) error {

@@ -58,6 +58,8 @@ type Provider[S any] struct {
 	Ask func(w http.ResponseWriter, r *http.Request, ticket string, q Request)
 	// Claims is what a program learns, "sub" among it. It is asked at each use, and is nil once the sign-in is over.
 	Claims func(Request, S) map[string]any
+	// Details are further claims that only the user info has. It alone may be nil.
+	Details func(S) map[string]any
 
 	once sync.Once
 	made shelves[S]

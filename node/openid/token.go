@@ -3,6 +3,7 @@ package openid
 import (
 	"context"
 	"encoding/json"
+	"maps"
 	"net/http"
 	"net/url"
 	"strings"
@@ -102,6 +103,9 @@ func (p *Provider[S]) userInfo(w http.ResponseWriter, r *http.Request) {
 	}
 	if g, ok := p.shelves().tokens.Get(token); ok && g.uses.Load() == 1 {
 		if claims := p.Claims(g.Request, g.signIn); claims != nil {
+			if p.Details != nil {
+				maps.Copy(claims, p.Details(g.signIn))
+			}
 			answer(w, http.StatusOK, claims)
 			return
 		}

@@ -10,6 +10,7 @@ import (
 	"motcua/node/internal/probe"
 	"motcua/node/signer"
 	"motcua/node/signing"
+	"motcua/node/sso"
 )
 
 // Connections is the report on a node's outside systems. It holds no secret and no personal data.
@@ -20,7 +21,7 @@ type Connections = probe.Report
 func (n *parts) systems() []probe.System {
 	return slices.Concat(
 		// Signing in.
-
+		[]probe.System{sso.National{Premises: n.office.Premises}.System(n.enrolment.Portal)},
 		// Payment and banks.
 
 		// Receipts.

@@ -21,7 +21,7 @@ var (
 	}
 	housekeepingNames = []string{ // of books and settings, with all that lies below them
 		"messages", "sent", "retold", "watch/cases", "watch/told", "watch/heard", "reuse/told", "reuse/secrets",
-		"mandate/copies", "recalls", "calendar", "staff", "factor-policy", "sought-in-vain",
+		"mandate/copies", "recalls", "calendar", "staff", "factor-policy", "sought-in-vain", "sso/outcomes",
 		"upkeep", "drills", "bookmark", "regain", "place", "copied", "numbers", "outgoing/losses", "plot-index",
 		"published", "records/heard", "backup", "erasure/heard", "erasure/rewritten",
 	}

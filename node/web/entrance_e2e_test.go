@@ -13,6 +13,10 @@ import (
 
 	"github.com/coreos/go-oidc/v3/oidc"
 	"golang.org/x/oauth2"
+
+	"motcua/directory"
+	"motcua/node/internal/techid"
+	"motcua/node/openid/mock"
 )
 
 // The stories share one province, for founding it takes longer than they do. The last two take it apart.
@@ -26,6 +30,7 @@ func TestTheWaysIn(t *testing.T) {
 	t.Run("mandates are told and reviewed", w.mandatesAfterRecovery)
 	t.Run("national identity", w.nationalIdentity)
 	t.Run("national identity takes the number from a claimer", w.nationAgainstClaimer)
+	t.Run("national identity for enterprises, and the accounts' ids", w.nationForEnterprises)
 	t.Run("national identity for officers and on a bad day", w.nationForOfficers)
 	t.Run("a namesake at a desk", w.namesakeAtADesk)
 	t.Run("a session that was left open proves nothing", w.leftOpen)
@@ -148,6 +153,27 @@ func (w *entranceWorld) nationAgainstClaimer(t *testing.T) {
 	claimer.get("/en/account").sees("another account proved")
 	w.b.signIn(t, "056190000051", password).says("is not right")
 	b.get("/en/sign-in/national/password").says("Begin again")
+}
+
+func (w *entranceWorld) nationForEnterprises(t *testing.T) {
+	const taxCode, company = "0100109106", "Công ty TNHH Thử Nghiệm"
+	begin := func() *browser { return w.a.browser(t).get("/en/account").link("/national") }
+	begin().submit("identity", taxCode, "name", company, "how", "organisation").says("an enterprise with a tax code")
+	begin().submit("identity", "225123456", "name", ownerName).says("only an old card’s number")
+	b := begin().submit("identity", taxCode, "name", company)
+	b.submit("phone", "0905000061", "new", nextPassword, "again", nextPassword).
+		submit("code", w.code(t, "84905000061")).sees("Proved by VNeID", company, taxCode)
+
+	o := w.a.Office()
+	a, err := o.Proofs.Holder(t.Context(), taxCode)
+	id, errID := o.TechIDs.Serve(t.Context(), "", techid.Account{ID: a.ID, Identity: taxCode})
+	if must(t, err, errID); a.Kind != directory.Business || id != mock.TechID(taxCode) {
+		t.Errorf("an account of the kind %v with the id %q", a.Kind, id)
+	}
+	report := w.a.Connections(t.Context()).String()
+	if !strings.Contains(report, "agrees   the claims") || !strings.Contains(report, "agrees   client id and secret") {
+		t.Error(report)
+	}
 }
 
 func (w *entranceWorld) nationForOfficers(t *testing.T) {

@@ -194,10 +194,10 @@ func (w *entranceWorld) openNation() {
 	secret := filepath.Join(w.t.TempDir(), "secret")
 	must(w.t, err, os.WriteFile(secret, []byte("secret\n"), 0o600))
 	serveUnless(&w.dark, l, h)
-	for _, n := range []*realNode{w.a, w.b} {
-		w.order(n.Admin(), "/identity", nodeserver.IdentityChange{Service: &openid.Service{
-			Issuer: w.nation, Client: mock.Client, Secret: secret, Levels: []string{mock.Level},
-		}})
+	// One office has the national preset, and the other finds a standard service by discovery.
+	for n, s := range map[*realNode]openid.Service{w.a: openid.National(w.nation), w.b: {Issuer: w.nation}} {
+		s.Client, s.Secret, s.Levels = mock.Client, secret, []string{mock.Level}
+		w.order(n.Admin(), "/identity", nodeserver.IdentityChange{Service: &s})
 	}
 }
 

@@ -42,7 +42,7 @@ func newEntrance(h *site.Host, factors *factorPages, slots *Slots) *entrance {
 		},
 		national: nationalIdentityPages{
 			factors: factors, links: &o.Links, proofs: &o.Proofs, settings: sso.National{Premises: o.Premises},
-			shown: session.NewShelf[people.Shown](o.Now, nationalLife), signIn: &e.signIn,
+			shown: session.NewShelf[visitor](o.Now, nationalLife), signIn: &e.signIn, techIDs: &o.TechIDs,
 		},
 		passkeys: passkeyPages{
 			ceremonies: session.NewCeremonies(o.Now), door: &e.door, factors: factors, proofs: &o.Proofs,

@@ -12,6 +12,7 @@ import (
 
 	"motcua/directory"
 	"motcua/node/internal/site"
+	"motcua/node/internal/techid"
 	"motcua/node/internal/ui"
 	"motcua/node/openid"
 	"motcua/node/people"
@@ -47,8 +48,23 @@ type nationalIdentityPages struct {
 	links    adopter
 	proofs   *people.Proofs
 	settings sso.National
-	shown    *session.Shelf[people.Shown]
+	shown    *session.Shelf[visitor]
+	techIDs  *techid.Register
 	signIn   *SignInPages
+}
+
+// visitor is somebody whom the national identity has signed in.
+type visitor struct {
+	people.Shown
+	techID string
+}
+
+// enter signs a visitor in to a proved account. A TechID that cannot be stored keeps nobody out.
+func (h *nationalIdentityPages) enter(c *site.Request, a directory.Account, v visitor, next, notice string) error {
+	if err := h.techIDs.Keep(c.R.Context(), a, v.techID); err != nil {
+		c.Log.Warn("the id of a national account was not kept", "account", a, "err", err)
+	}
+	return h.signIn.enter(c, a, next, notice)
 }
 
 func (h *nationalIdentityPages) entrance(c *site.Request) ui.Entrance {
@@ -73,6 +89,10 @@ func (h *nationalIdentityPages) failed(c *site.Request, next string, err error) 
 		return h.refuse(c, next, "vneid.declined")
 	case errors.Is(err, openid.ErrLevel):
 		return h.refuse(c, next, "vneid.level")
+	case errors.Is(err, openid.ErrKind):
+		return h.refuse(c, next, "vneid.kind")
+	case errors.Is(err, openid.ErrOldCard):
+		return h.refuse(c, next, "vneid.old_card")
 	}
 	c.Log.Warn("the national identity has signed nobody in", "err", err)
 	return h.refuse(c, next, "vneid.down")
@@ -128,6 +148,7 @@ func (h *nationalIdentityPages) back(c *site.Request) error {
 	}
 	remember(c, attemptCookie, "", -time.Second)
 	p, err := service.End(c.R.Context(), attempt, c.R.URL.Query(), c.Now)
+	h.settings.Note(c.R.Context(), err)
 	if err != nil {
 		return h.failed(c, next, err)
 	}
@@ -138,7 +159,7 @@ func (h *nationalIdentityPages) back(c *site.Request) error {
 	if c.Site == ui.Desk {
 		return h.officer(c, shown, next)
 	}
-	return h.citizen(c, shown, kept.Get("why"), next)
+	return h.citizen(c, visitor{shown, p.TechID}, kept.Get("why"), next)
 }
 
 // officer stands in for the password alone: a second factor is asked as after it.
@@ -154,7 +175,7 @@ func (h *nationalIdentityPages) officer(c *site.Request, s people.Shown, next st
 }
 
 // citizen never opens an account that only claims the number: a stranger may have made it, and may know its password.
-func (h *nationalIdentityPages) citizen(c *site.Request, s people.Shown, why, next string) error {
+func (h *nationalIdentityPages) citizen(c *site.Request, s visitor, why, next string) error {
 	holder, err := h.proofs.Holder(c.R.Context(), s.Identity)
 	who, in := h.signIn.auth.SignedIn(c)
 	proves, path := why == toProve && in && !(holder.Proved() && holder.ID == who.ID), "/sign-in/national/account"
@@ -171,7 +192,7 @@ func (h *nationalIdentityPages) citizen(c *site.Request, s people.Shown, why, ne
 	case holder.Proved() && holder.Disabled:
 		return h.refuse(c, next, "fault.closed")
 	case holder.Proved() && why != toRecover:
-		return h.signIn.enter(c, holder, next, "")
+		return h.enter(c, holder, s, next, "")
 	case holder.Proved():
 		path = "/sign-in/national/password"
 	}
@@ -180,8 +201,8 @@ func (h *nationalIdentityPages) citizen(c *site.Request, s people.Shown, why, ne
 }
 
 // prove gives the number to an account whose password was shown, and goes in.
-func (h *nationalIdentityPages) prove(c *site.Request, a directory.Account, s people.Shown, next string) error {
-	a, err := h.proofs.Prove(c.R.Context(), a, a, s)
+func (h *nationalIdentityPages) prove(c *site.Request, a directory.Account, s visitor, next string) error {
+	a, err := h.proofs.Prove(c.R.Context(), a, a, s.Shown)
 	switch {
 	case errors.Is(err, people.ErrOtherPerson):
 		return h.refuse(c, next, "vneid.other_person")
@@ -195,7 +216,7 @@ func (h *nationalIdentityPages) prove(c *site.Request, a directory.Account, s pe
 	if _, err := h.links.Adopt(c.R.Context(), a, a); err != nil {
 		c.Log.Error("dossiers of counters not put into a proved account", "account", a, "err", err)
 	}
-	return h.signIn.enter(c, a, next, "proved")
+	return h.enter(c, a, s, next, "proved")
 }
 
 // forget drops whom the national identity has shown in this browser: the next person at it could set their password.
@@ -203,7 +224,7 @@ func (h *nationalIdentityPages) forget(c *site.Request) { h.shown.Take(remembere
 
 // newcomer is somebody whom the national identity has signed in a moment ago.
 type newcomer struct {
-	people.Shown
+	visitor
 	holder directory.Account // of the number; zero for none
 	form   url.Values        // nil unless one was sent
 }
@@ -215,7 +236,7 @@ func (h *nationalIdentityPages) known(do func(*site.Request, ui.Entrance, newcom
 		if !ok {
 			return h.refuse(c, site.EntranceOf(c).Next, "vneid.old")
 		}
-		n := newcomer{Shown: s}
+		n := newcomer{visitor: s}
 		if n.holder, err = h.proofs.Holder(c.R.Context(), s.Identity); err == nil && c.R.Method == http.MethodPost {
 			n.form, err = c.Post()
 		}
@@ -248,7 +269,7 @@ func (h *nationalIdentityPages) firstVisit(c *site.Request, e ui.Entrance, n new
 		return refusedWays(c, n.page(e), "", err)
 	}
 	next, _ := h.signIn.codes.welcome(c, a, n.form.Get("once"), e.Next)
-	return h.prove(c, a, n.Shown, next)
+	return h.prove(c, a, n.visitor, next)
 }
 
 func (h *nationalIdentityPages) claimed(c *site.Request, e ui.Entrance, n newcomer) error {
@@ -262,7 +283,7 @@ func (h *nationalIdentityPages) claimed(c *site.Request, e ui.Entrance, n newcom
 	if fault != "" {
 		return showWays(c, n.page(e), ui.Problem{Field: "password", Text: c.Lang.T(fault)})
 	}
-	return h.prove(c, a, n.Shown, e.Next)
+	return h.prove(c, a, n.visitor, e.Next)
 }
 
 func (h *nationalIdentityPages) password(c *site.Request, e ui.Entrance, n newcomer) error {
@@ -277,5 +298,5 @@ func (h *nationalIdentityPages) password(c *site.Request, e ui.Entrance, n newco
 	if err != nil {
 		return refusedWays(c, p, "", err)
 	}
-	return h.signIn.enter(c, a, e.Next, "recovered")
+	return h.enter(c, a, n.visitor, e.Next, "recovered")
 }

@@ -1,0 +1,125 @@
+package openid_test
+
+import (
+	"fmt"
+	"net/http"
+	"net/http/httptest"
+	"net/url"
+	"os"
+	"path/filepath"
+	"regexp"
+	"strings"
+	"testing"
+	"time"
+
+	"motcua/node/internal/probe"
+	"motcua/node/openid"
+	"motcua/node/openid/mock"
+)
+
+func (r *rig) national(secret string) openid.Service {
+	s := openid.National(r.issuer)
+	s.Client, s.Secret, s.Levels = mock.Client, filepath.Join(r.t.TempDir(), "secret"), []string{mock.Level}
+	if err := os.WriteFile(s.Secret, []byte(secret), 0o600); err != nil {
+		r.t.Fatal(err)
+	}
+	return s
+}
+
+func TestSigningInWithoutDiscovery(t *testing.T) {
+	r := newRig(t)
+	an := fmt.Sprint(openid.Person{Identity: "056190000123", Name: "An", TechID: mock.TechID("056190000123")})
+	withKeys := func(s *openid.Service) { s.Endpoints.Keys = r.issuer + "/oauth2/keys"; s.Issuer += "/oauth2" }
+	otherKeys := func(s *openid.Service) { withKeys(s); s.Endpoints.Keys = newRig(t).issuer + "/keys" }
+	same := func(*openid.Service) {}
+	for name, c := range map[string]struct {
+		change      func(*openid.Service)
+		nonce, want string
+		later       time.Duration
+	}{
+		"the preset":       {change: same, want: an},
+		"without PKCE":     {change: func(s *openid.Service) { s.NoPKCE = true }, want: an},
+		"with keys":        {change: withKeys, want: an},
+		"another's keys":   {change: otherKeys, want: "signature"},
+		"an injected code": {change: same, nonce: "x", want: "nonce differs"},
+		"an old token":     {change: same, later: time.Hour, want: "expired"},
+		"a standard claim": {change: func(s *openid.Service) { s.Claims.Name = "" }, want: "the service gave HoVaTen"},
+		"a wrong address":  {change: func(s *openid.Service) { s.Endpoints.UserInfo += "x" }, want: "status 404"},
+	} {
+		s, a := r.national("s+cret"), openid.Attempt{Secret: "random", Callback: r.RedirectURL}
+		c.change(&s)
+		to, err := s.Begin(t.Context(), a, "vi")
+		if err != nil || s.Validate() != nil || !strings.Contains(to, "acr_values=LoA1") ||
+			strings.Contains(to, "code_challenge") == s.NoPKCE {
+			t.Fatal(name, to, err)
+		}
+		_, page := r.post(strings.Replace(to, "nonce=", "nonce="+c.nonce, 1), nil)
+		ticket := regexp.MustCompile(`name="ticket" value="(\w+)"`).FindStringSubmatch(page)[1]
+		back, _ := r.post(r.issuer+"/oauth2/sign-in",
+			url.Values{"ticket": {ticket}, "identity": {"056190000123"}, "name": {"An"}})
+		got := fmt.Sprint(s.End(t.Context(), a, back, func() time.Time { return time.Now().Add(c.later) }))
+		if !strings.Contains(got, c.want) {
+			t.Errorf("%s: got %s, want %s", name, got, c.want)
+		}
+	}
+}
+
+func TestTheServiceIsProbed(t *testing.T) {
+	r := newRig(t)
+	odd := httptest.NewServer(http.HandlerFunc(func(w http.ResponseWriter, r *http.Request) {
+		if strings.HasPrefix(r.URL.Path, "/mute") {
+			panic(http.ErrAbortHandler)
+		}
+		fmt.Fprint(w, "<html>")
+	}))
+	defer odd.Close()
+	at := func(address string) func(*openid.Service) {
+		return func(s *openid.Service) { s.Endpoints = openid.National(address).Endpoints }
+	}
+	discovery := func(s *openid.Service) { s.Endpoints = openid.Endpoints{} }
+	const agrees, differs, silent = probe.Agrees, probe.Differs, probe.Silent
+	for name, c := range map[string]struct {
+		secret string
+		change func(*openid.Service)
+		want   []probe.Verdict
+	}{
+		"the preset":     {"s+cret", at(r.issuer), []probe.Verdict{agrees, agrees}},
+		"discovery":      {"s+cret", discovery, []probe.Verdict{agrees, agrees}},
+		"a wrong secret": {"s+crat", at(r.issuer), []probe.Verdict{agrees, differs}},
+		"a wrong client": {"s+cret", func(s *openid.Service) { s.Client = "x" }, []probe.Verdict{differs, differs}},
+		"a wrong scope":  {"s+cret", func(s *openid.Service) { s.NoProfile = false }, []probe.Verdict{differs, agrees}},
+		"no discovery": {
+			"s+cret", func(s *openid.Service) { discovery(s); s.Issuer += "/oauth2" }, []probe.Verdict{differs},
+		},
+		"another format": {"s+cret", at(odd.URL), []probe.Verdict{agrees, differs}},
+		"silence":        {"s+cret", at(odd.URL + "/mute"), []probe.Verdict{silent, silent}},
+		"no answer to discovery": {
+			"s+cret", func(s *openid.Service) { discovery(s); s.Issuer = odd.URL + "/mute" }, []probe.Verdict{silent},
+		},
+	} {
+		s := r.national(c.secret)
+		c.change(&s)
+		found := s.Probe(t.Context(), r.RedirectURL)
+		var got []probe.Verdict
+		for _, f := range found {
+			got = append(got, f.Verdict)
+		}
+		if fmt.Sprint(got) != fmt.Sprint(c.want) || strings.Contains(fmt.Sprint(found), c.secret) {
+			t.Errorf("%s: %v, want %v", name, found, c.want)
+		}
+	}
+}
+
+func TestEndpointsMustBeWholeAndProtected(t *testing.T) {
+	r := newRig(t)
+	for want, change := range map[string]func(*openid.Service){
+		"all of --authorize": func(s *openid.Service) { s.Endpoints.UserInfo = "" },
+		"want https://":      func(s *openid.Service) { s.Endpoints.Token = "http://sso.example.vn/token" },
+		`the claim "kind"`:   func(s *openid.Service) { s.Claims.Kind = "" },
+	} {
+		s := r.national("s+cret")
+		if change(&s); !strings.Contains(fmt.Sprint(s.Validate()), want) {
+			t.Errorf("%v, want %s", s.Validate(), want)
+		}
+	}
+}
