@@ -39,7 +39,8 @@ func mockNationalCommand() *cli.Command {
 		n.Darken(*dark)
 		fmt.Fprintf(std.Out, "The nation is at %[1]s. Its page there sets faults, files dossiers and pays.\n\n"+
 			"  motcua node bridge --data FOLDER --url %[1]s --secret %[2]s\n"+
-			"  motcua node identity --data FOLDER --issuer %[4]s --client %[5]s --levels %[6]s --secret %[2]s\n"+
+			"  motcua node identity --data FOLDER --preset national --issuer %[4]s --client %[5]s "+
+			"--levels %[6]s --secret %[2]s\n"+
 			"  motcua node bank --data FOLDER --url %[1]s%[3]s --secret %[2]s\n\nStop it with Ctrl-C.\n",
 			n.URL, n.SecretFile, nationmock.BankPath, n.Identity().Issuer, mock.Client, mock.Level)
 		<-ctx.Done()

@@ -25,8 +25,8 @@ import (
 func nodeCommands() []*cli.Command {
 	return []*cli.Command{
 		nodeEnrolCommand(), nodeServeCommand(), nodeStatusCommand(), nodeDoctorCommand(), nodeRetryCommand(),
-		nodeLimitsCommand(), nodeNoticesCommand(), nodeNoticesTryCommand(), nodeEditionCommand(),
-		nodeEditionInstallCommand(), nodeRestoreCommand(), nodeHandOverCommand(),
+		nodeLimitsCommand(), nodeNoticesCommand(), nodeNoticesTryCommand(), nodeNoticesTemplatesCommand(),
+		nodeEditionCommand(), nodeEditionInstallCommand(), nodeRestoreCommand(), nodeHandOverCommand(),
 		nodeProgramKeyCommand(), nodeBridgeCommand(), nodeBankCommand(),
 		nodeReceiptsCommand(), nodeSigningCommand(), nodeSigningUsesCommand(),
 		nodeCheckCommand(), nodeSettleCommand(), nodeExportCommand(), nodeIdentityCommand(), nodeConnectionsCommand(),

@@ -1,19 +1,24 @@
 package main
 
 import (
+	"cmp"
 	"context"
 	"fmt"
 	"io"
 	"strings"
 
 	"motcua/cmd/internal/cli"
+	"motcua/cmd/internal/connectcmd"
 	"motcua/node/notice"
 	"motcua/node/server"
 	"motcua/node/setup"
 )
 
 // noticeFlags are the settings as they are typed: "" leaves one as it was, "none" takes it away.
-type noticeFlags struct{ mail, from, user, secret, roots, sms, smsSecret, smsNews string }
+type noticeFlags struct {
+	mail, from, user, secret, roots, sms, smsSecret, smsNews string
+	provider                                                 connectcmd.ProviderFlags
+}
 
 func nodeNoticesCommand() *cli.Command {
 	c := cli.New("node notices", "",
@@ -21,7 +26,8 @@ func nodeNoticesCommand() *cli.Command {
 		"motcua node notices --data /var/lib/motcua/node --mail smtp://mail.example.vn:587 --from "+
 			"dien-an@example.vn --user dien-an --secret smtp\n"+
 			"motcua node notices --data /var/lib/motcua/node --sms https://lgsp.example.vn/sms --sms-secret sms "+
-			"--sms-news asked,ready\nmotcua node notices --data /var/lib/motcua/node --sms none")
+			"--sms-news asked,ready\nmotcua node notices --data /var/lib/motcua/node --sms-provider esms "+
+			"--sms-account brandname=NAME --sms-secret sms\nmotcua node notices --data /var/lib/motcua/node --sms none")
 	node := addNodeFlags(c)
 	var in noticeFlags
 	c.Flags.StringVar(&in.mail, "mail", "",
@@ -33,6 +39,7 @@ func nodeNoticesCommand() *cli.Command {
 	c.Flags.StringVar(&in.roots, "roots", "",
 		"PEM `file` with the authorities that vouch for both servers, or none for those of this machine")
 	c.Flags.StringVar(&in.sms, "sms", "", "`URL` of the SMS gateway, province or none")
+	in.provider.Add(c)
 	c.Flags.StringVar(&in.smsSecret, "sms-secret", "", "`file` with the gateway's token, or none")
 	c.Flags.StringVar(&in.smsNews, "sms-news", "",
 		"`news` worth an SMS, separated by commas: "+strings.Join(notice.Words(), " "))
@@ -47,6 +54,9 @@ func nodeNoticesCommand() *cli.Command {
 			return err
 		}
 		if in != (noticeFlags{}) {
+			if err := in.provider.Resolve(&in.sms, cmp.Or(s.SMS, new(notice.Gateway)).URL); err != nil {
+				return cli.Usagef("node notices: %v", err)
+			}
 			if s, err = in.change(s); err != nil {
 				return err
 			}
@@ -118,9 +128,17 @@ func printNotices(w io.Writer, s notice.Settings) {
 				news = append(news, n.String())
 			}
 		}
-		fmt.Fprintf(w, "By SMS: %s, through %s.\n", strings.Join(news, ", "), g.URL)
+		fmt.Fprintf(w, "By SMS: %s, through %s.\n", strings.Join(news, ", "), g)
+		if kinds := g.Unregistered(); len(kinds) > 0 {
+			fmt.Fprintf(w, "WARNING: these have no template, and are not sent: %s. See motcua node notices templates\n",
+				strings.Join(kinds, ", "))
+		}
 	}
 	fmt.Fprintln(w, "Try it with: motcua node notices try ADDRESS")
+}
+
+func nodeNoticesTemplatesCommand() *cli.Command {
+	return connectcmd.TemplatesCommand(func(c *cli.Command) connectcmd.Node { return addNodeFlags(c).client })
 }
 
 func nodeNoticesTryCommand() *cli.Command {

@@ -101,6 +101,7 @@ func addSettingsFlags(c *cli.Command) *settingsFlags {
 	text(&f.secret, "secret", "", "`file` with the password; it is deposited with the directory, not published")
 	text(&f.roots, "roots", "", "PEM `file` with the authorities that vouch for mail server and SMS gateway")
 	text(&f.sms, "sms", "", "`URL` of the SMS gateway")
+	f.provider.Add(c)
 	text(&f.smsSecret, "sms-secret", "", "`file` with the gateway's token")
 	text(&f.smsNews, "sms-news", "", "`news` worth an SMS, separated by commas: "+strings.Join(notice.Words(), " "))
 	text(&f.hours, "hours", "", "`HH:MM-HH:MM` at which large parcels go, or any")
@@ -146,6 +147,9 @@ func settingsSetCommand() *cli.Command {
 
 // apply changes settings as the flags say, and checks them. A secret that is given has an empty reference so far.
 func (f settingsFlags) apply(s common.Settings) (common.Settings, error) {
+	if err := f.provider.Resolve(&f.sms, s.SMS.Server); err != nil {
+		return s, err
+	}
 	retype(&s.ACME.URL, f.acme)
 	retype(&s.ACME.Contact, f.contact)
 	retype(&s.Mail.From, f.from)
@@ -188,14 +192,14 @@ func readRoots(roots *string, file string) error {
 }
 
 func changeService(s *common.Service, server, secret, roots string) error {
-	before := s.Server
+	before := s.Address()
 	retype(&s.Server, server)
 	switch {
 	case secret == setup.None:
 		s.Secret = ""
 	case secret != "":
 		s.Secret = common.ReferencePrefix
-	case s.Secret != "" && s.Server != "" && s.Server != before:
+	case s.Secret != "" && s.Server != "" && s.Address() != before:
 		return fmt.Errorf("the secret was deposited for %s; give it again for another server", before)
 	}
 	if s.Server == "" {
@@ -211,7 +215,7 @@ func (f settingsFlags) deposit(ctx context.Context, tool *admin.Client, s *commo
 			continue
 		}
 		value, err := notice.ReadSecret(file)
-		if err != nil {
+		if err = cmp.Or(err, notice.Gateway{URL: service.Server}.CheckSecret(value)); err != nil {
 			return err
 		}
 		q := gateway.Secret{Server: service.Server, Value: []byte(strings.TrimPrefix(value, "\ufeff"))}

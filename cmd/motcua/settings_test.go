@@ -175,6 +175,31 @@ func (p keptProvince) notices(t *testing.T) {
 	fine(t, p.onNode("node", "notices", "--sms", "province", "--mail", "none")...)
 	awaitWords(t, "the province's: sms, limits; the office's own: mail", p.onNode("node", "doctor")...)
 	fine(t, try...)
+	p.provider(t, try)
+}
+
+// provider has the province choose VNPT for all offices.
+func (p keptProvince) provider(t *testing.T, try []string) {
+	vnpt := httptest.NewServer(http.HandlerFunc(func(w http.ResponseWriter, r *http.Request) {
+		b, _ := io.ReadAll(r.Body)
+		code := map[bool]string{true: "0", false: "1"}[strings.Contains(string(b), `"APIPASS":"mat-khau"`)]
+		io.WriteString(w, `{"RPLY": {"ERROR": "`+code+`", "TEMPLATEDETAIL": {"TEMPLATEID": 5, "TOTALPARAM": 2}}}`)
+	}))
+	defer vnpt.Close()
+	account := []string{
+		"--sms-provider", "vnpt", "--sms", vnpt.URL, "--sms-account", "agent=1,contract=2,label=3,api_user=a,user=b",
+	}
+	awaitWords(t, "give it again", p.set(account...)...)
+	awaitWords(t, "one node alone", p.set("--sms-provider", "zalo", "--sms", vnpt.URL, "--sms-account", "app_id=1",
+		"--sms-secret", p.file(t, "a:b"))...)
+	fine(t, p.set(append(account, "--sms-secret", p.file(t, "mat-khau"))...)...)
+	awaitWords(t, "no template trial", try...)
+	fine(t, p.set("--sms-templates", "trial=5")...) // the secret need not be given again
+	awaitWords(t, "has taken it", try...)
+	awaitWords(t, "trial (office, code), registered as 5", p.onNode("node", "notices", "templates")...)
+	awaitWords(t, "are not sent: accepted", p.onNode("node", "notices")...)
+	awaitWords(t, "differs  templates: no id is named for accepted", p.onNode("node", "connections")...)
+	awaitWords(t, "no secret for VNPT", p.onNode("node", "notices", "--sms-account", "label=4")...)
 }
 
 func (p keptProvince) editors(t *testing.T) {

@@ -42,7 +42,13 @@ const ReferencePrefix = "deposit:"
 
 // Deposit names the secret in the directory. The server is part of the name, so that a changed annex cannot send the
 // secret to another server.
-func (s Service) Deposit() string { return "secret/" + s.Secret + " " + s.Server }
+func (s Service) Deposit() string { return "secret/" + s.Secret + " " + s.Address() }
+
+// Address is Server without the settings that a provider of SMS has after "#".
+func (s Service) Address() string {
+	address, _, _ := strings.Cut(s.Server, "#")
+	return address
+}
 
 // Mail is the mail server. In From, {office} stands for the code of the office.
 type Mail struct {

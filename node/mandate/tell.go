@@ -25,7 +25,7 @@ func (r *Register) tell(ctx context.Context, m directory.Mandate, key string) {
 	end := func(p directory.Party) string { return p.Identity[len(p.Identity)-3:] }
 	n := notice.Notice{
 		Event: digest.Of([]byte(key + m.Code)), At: r.Now(), Lang: l, Office: r.Ref(string(r.Code), r.Today()).Name.VI,
-		Words: notice.Wording{Subject: l.T("mandate.title"), Text: l.T(key, end(m.Giver), end(m.Agent))},
+		Words: notice.Worded(l, "mandate.title", key, end(m.Giver), end(m.Agent)),
 	}
 	for c, to := range map[notice.Channel]string{notice.SMS: a.Phone, notice.Email: a.Email} {
 		if !c.Reachable(to) || r.Limiter.Write(key+c.String()+string(a.ID)) > 0 || r.Limiter.Write(key+to) > 0 {

@@ -9,6 +9,7 @@
 //   - An error says either that this one notice was refused ([Refusal]), or that the connection cannot be used any
 //     more. The notice may have caused that too. No error quotes what the other side said of an address, because such
 //     a reply often repeats the address.
+//   - A gateway's answer is read: an error under status 200 is an error.
 //
 // # Limits
 //
@@ -116,8 +117,14 @@ type Notice struct {
 	Phone     string // of the office, "" if that is not known
 }
 
-// Wording is a message that its sender has worded. The text should fit one SMS.
-type Wording struct{ Subject, Text string }
+// Wording is a message that its sender has worded. The text should fit one SMS. A provider that works by templates
+// sends only what [Worded] has made.
+type Wording struct {
+	Subject, Text string
+
+	key    string
+	values [2]string
+}
 
 // ID is the same for each repeat of a notice, and tells nothing.
 func (n Notice) ID() string {

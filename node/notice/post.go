@@ -2,12 +2,15 @@ package notice
 
 import (
 	"context"
+	"net/http"
+	"path/filepath"
 	"sync"
 	"time"
 
 	"golang.org/x/time/rate"
 
 	"motcua/directory"
+	"motcua/node/internal/sms"
 )
 
 // pace is the least time between two notices over one line: what comes in a burst is easily taken for spam.
@@ -19,9 +22,23 @@ type Post struct {
 	Up func() bool
 	// Hasty leaves out the pause between two notices, for tests.
 	Hasty bool
+	// Dir is the folder in which Zalo's tokens are kept.
+	Dir string
+	// Transport stands in for the network to the gateway in tests; nil is right.
+	Transport http.RoundTripper
 
 	mu       sync.Mutex
 	settings Settings
+	tokens   *sms.Tokens
+}
+
+func (p *Post) zaloTokens() *sms.Tokens {
+	p.mu.Lock()
+	defer p.mu.Unlock()
+	if p.tokens == nil {
+		p.tokens = &sms.Tokens{Path: filepath.Join(p.Dir, "zalo.json")}
+	}
+	return p.tokens
 }
 
 // Set puts settings in force that are valid.
@@ -70,7 +87,7 @@ func (p *Post) Open(ctx context.Context, c Channel) (Line, error) {
 	case c == Email && s.Mail != nil:
 		open = s.Mail.open
 	case c == SMS && s.SMS != nil:
-		open = s.SMS.open
+		open = func(context.Context) (Line, error) { return p.openGateway(*s.SMS) }
 	default:
 		return nil, ErrOff
 	}

@@ -5,10 +5,12 @@ import (
 	"errors"
 	"fmt"
 	"io"
+	"net/http"
 	"net/textproto"
 	"strings"
 
 	"motcua/node/internal/probe"
+	"motcua/node/internal/sms"
 )
 
 // SecretsIn reads files of secrets as [ReadSecret] does, so that a report can strike them out. It skips those that
@@ -29,7 +31,55 @@ func (p *Post) Systems() []probe.System {
 	if s.Mail != nil {
 		mail.Try, mail.Secrets = p.unlessCut(s.Mail.Probe), SecretsIn(s.Mail.Secret)
 	}
-	return []probe.System{mail}
+	gateway := probe.System{Name: "SMS", Command: "motcua node notices --sms"}
+	if g := s.SMS; g != nil {
+		if name := sms.Parse(g.URL).Name(); name != "" {
+			gateway.Name = "messages (" + name + ")"
+		}
+		gateway.Try = p.unlessCut(func(ctx context.Context) []probe.Finding { return p.probeGateway(ctx, *g) })
+		gateway.Secrets = append(SecretsIn(g.Secret), p.zaloTokens().Secrets()...)
+	}
+	return []probe.System{mail, gateway}
+}
+
+func (p *Post) probeGateway(ctx context.Context, g Gateway) []probe.Finding {
+	if strings.HasPrefix(g.URL, InFolder) {
+		return inFolder()
+	}
+	c, err := p.clientOf(g)
+	defer c.HTTP.CloseIdleConnections()
+	switch {
+	case err != nil:
+		return []probe.Finding{{
+			Check: "reading the settings", Verdict: probe.Differs, Says: err.Error(),
+			Remedy: "Correct it with motcua node notices.",
+		}}
+	case c.Provider != "":
+		return c.Probe(ctx, g.needed())
+	}
+	return []probe.Finding{reachGateway(ctx, c), {
+		Check: "the token, and delivering", Verdict: probe.Untried,
+		Remedy: "Send one with motcua node notices try TELEPHONE.",
+	}}
+}
+
+// reachGateway asks with OPTIONS, which carries no message. A gateway need not know that method.
+func reachGateway(ctx context.Context, c sms.Client) probe.Finding {
+	const check = "reaching the gateway"
+	req, err := http.NewRequestWithContext(ctx, http.MethodOptions, c.URL, nil)
+	if err != nil {
+		return probe.Unreachable(check, err)
+	}
+	resp, err := c.HTTP.Do(req)
+	if err != nil {
+		return probe.Unreachable(check, err)
+	}
+	resp.Body.Close()
+	f := probe.Finding{Check: check, Verdict: probe.Agrees, Says: fmt.Sprintf("OPTIONS got status %d", resp.StatusCode)}
+	if resp.StatusCode >= http.StatusBadGateway {
+		f.Verdict, f.Remedy = probe.Silent, "Try again later."
+	}
+	return f
 }
 
 func (p *Post) unlessCut(try func(context.Context) []probe.Finding) func(context.Context) []probe.Finding {

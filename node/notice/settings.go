@@ -1,6 +1,7 @@
 package notice
 
 import (
+	"cmp"
 	"crypto/tls"
 	"crypto/x509"
 	"errors"
@@ -13,6 +14,8 @@ import (
 	"path/filepath"
 	"slices"
 	"strings"
+
+	"motcua/node/internal/sms"
 )
 
 // Settings are the ways that an office has. A nil one is not set up. They hold no secrets, but the names of files that
@@ -34,9 +37,12 @@ type MailServer struct {
 }
 
 // Gateway takes SMS: it is sent {"id": …, "to": "84901234567", "text": …} by POST, with the secret as a bearer token.
-// Any answer 2xx means that it has the message; the same id again means the same message.
+// An answer 2xx means that it has the message, unless its body says otherwise. A repeat has the same id.
+//
+// Or it is one of the [Providers], and is spoken to in that provider's format.
 type Gateway struct {
-	URL    string `json:"url"` // https, or http on this machine
+	// URL is https, or http on this machine. That of a provider also holds the account: see [GatewayChange].
+	URL    string `json:"url"`
 	Secret string `json:"secret,omitempty"`
 	Roots  string `json:"roots,omitempty"`
 	// News are those worth an SMS; empty: those that DefaultSMS has.
@@ -106,6 +112,9 @@ func (g Gateway) validate() error {
 	}
 	if dir, ok := strings.CutPrefix(g.URL, InFolder); ok {
 		return checkFolder(dir)
+	}
+	if provider := sms.Parse(g.URL); provider.Provider != "" {
+		return cmp.Or(provider.Validate(allKinds()), readable(g.Secret, g.Roots))
 	}
 	u, err := url.Parse(g.URL)
 	if err != nil || u.Hostname() == "" || u.User != nil ||

@@ -2,6 +2,7 @@ package notice
 
 import (
 	"bytes"
+	"cmp"
 	"context"
 	"encoding/json"
 	"fmt"
@@ -12,6 +13,7 @@ import (
 
 	"motcua/directory"
 	"motcua/node/internal/httpclient"
+	"motcua/node/internal/sms"
 )
 
 // smsTime bounds one request to the gateway.
@@ -23,20 +25,34 @@ type smsLine struct {
 	client     *http.Client
 }
 
-func (g Gateway) open(context.Context) (Line, error) {
+// maxAnswer bounds a gateway's answer, in bytes. A list of templates is the longest.
+const maxAnswer = 1 << 20
+
+func (p *Post) openGateway(g Gateway) (Line, error) {
 	if dir, ok := strings.CutPrefix(g.URL, InFolder); ok {
 		return folderLine{dir, SMS}, nil
 	}
-	token, err := ReadSecret(g.Secret)
-	if err != nil {
+	c, err := p.clientOf(g)
+	switch {
+	case err != nil:
 		return nil, fmt.Errorf("SMS gateway: %w", err)
+	case c.Provider != "":
+		return providerLine{c}, nil
 	}
-	c, err := trust("", g.Roots)
-	if err != nil {
-		return nil, fmt.Errorf("SMS gateway: %w", err)
+	return &smsLine{g.URL, c.Secret, c.HTTP}, nil
+}
+
+func (p *Post) clientOf(g Gateway) (sms.Client, error) {
+	c := sms.Client{Settings: sms.Parse(g.URL), Tokens: p.zaloTokens()}
+	secret, errSecret := ReadSecret(g.Secret)
+	roots, err := trust("", g.Roots)
+	c.Secret, c.HTTP = secret, httpclient.Options{
+		Timeout: smsTime, MaxAnswer: maxAnswer, Transport: p.Transport, Connections: httpclient.Connections{TLS: roots},
+	}.Client()
+	if c.Provider != "" && c.Name() == "" { // the province's settings may come from a later version
+		return c, fmt.Errorf("this version does not know the provider %q; upgrade it", c.Provider)
 	}
-	options := httpclient.Options{Timeout: smsTime, MaxAnswer: maxWords, Connections: httpclient.Connections{TLS: c}}
-	return &smsLine{g.URL, token, options.Client()}, nil
+	return c, cmp.Or(errSecret, err)
 }
 
 // Text is what a gateway is sent.
@@ -48,7 +64,7 @@ type Text struct {
 
 func international(phone string) string { return "84" + strings.TrimPrefix(phone, "0") }
 
-// maxWords bounds what is read of a gateway's answer, in bytes.
+// maxWords bounds what is quoted of a gateway's answer, in bytes.
 const maxWords = 1 << 10
 
 // Send implements Line.
@@ -70,18 +86,22 @@ func (l *smsLine) Send(ctx context.Context, to string, n Notice) error {
 		return fmt.Errorf("SMS gateway: %w", err)
 	}
 	defer resp.Body.Close()
-	words, _ := io.ReadAll(resp.Body) // the status decides, and the words only explain it
-	return judge(resp.StatusCode, string(words))
+	answer, _ := io.ReadAll(resp.Body) // one that breaks off leaves the status to decide
+	return judge(resp.StatusCode, answer)
 }
 
 // judge tells what an answer says of the one message from what it says of all.
-func judge(status int, words string) error {
+func judge(status int, body []byte) error {
+	words := string(body[:min(len(body), maxWords)])
 	switch status {
 	case http.StatusBadRequest, http.StatusUnprocessableEntity:
 		return &Refusal{Code: fmt.Sprint(status), Final: true, words: words}
 	}
 	if status < 200 || status > 299 {
 		return fmt.Errorf("SMS gateway: answer %d %s", status, http.StatusText(status))
+	}
+	if member := failureIn(body); member != "" { // its codes are not known, so the fault may pass
+		return &Refusal{Code: fmt.Sprintf("%d (%s)", status, member), words: words}
 	}
 	return nil
 }

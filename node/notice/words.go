@@ -85,8 +85,8 @@ func (n Notice) Short() string {
 	if s := gsm(n.Words.Text); s != "" {
 		return s[:min(len(s), maxShort)]
 	}
-	what := strings.TrimSpace(n.Subject() + ". " + strings.Replace(n.Pickup, "Ủy ban nhân dân", "UBND", 1))
-	who, where := strings.Replace(n.Office, "Ủy ban nhân dân", "UBND", 1)+": ", ""
+	what := strings.TrimSpace(n.Subject() + ". " + abbreviated(n.Pickup))
+	who, where := abbreviated(n.Office)+": ", ""
 	if n.Portal != "" {
 		where = " " + n.Lang.T("told.sms_at") + " " + n.page("track")
 	}

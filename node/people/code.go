@@ -13,6 +13,7 @@ import (
 	"time"
 
 	"motcua/crypto/digest"
+	"motcua/crypto/limit"
 	"motcua/directory"
 	"motcua/directory/command"
 	"motcua/node/notice"
@@ -26,6 +27,13 @@ const (
 	codeLife  = 15 * time.Minute
 	codeTries = 5
 	sendTime  = 20 * time.Second
+)
+
+// How many codes go out by SMS in a day, whatever they are for. Anybody can ask for one, and each is paid for. A
+// family's telephone gets up to five for one request.
+var (
+	smsToOne = &limit.Quota{Most: 15, Per: 24 * time.Hour}
+	smsToAll = &limit.Quota{Most: 1000, Per: 24 * time.Hour}
 )
 
 // Why a code was not sent or not taken.
@@ -48,6 +56,7 @@ type Codes struct {
 	carrier Carrier
 	limiter *session.Limiter
 	sent    *session.Shelf[*sending]
+	daily   limit.Limiter
 }
 
 // sending is the codes of one request. A family's telephone gets one for each account.
@@ -65,7 +74,7 @@ const (
 
 // NewCodes makes the codes of an office. Without a carrier none is sent.
 func NewCodes(pf *Proofs, c Carrier, l *session.Limiter) *Codes {
-	return &Codes{pf, c, l, session.NewShelf[*sending](pf.Accounts.Now, codeLife)}
+	return &Codes{proofs: pf, carrier: c, limiter: l, sent: session.NewShelf[*sending](pf.Accounts.Now, codeLife)}
 }
 
 func channelOf(w directory.Way) notice.Channel {
@@ -119,7 +128,7 @@ func (cd *Codes) send(ctx context.Context, l text.Lang, s *sending, all ...direc
 	if cd.carrier == nil {
 		return "", ErrNotSent
 	}
-	if cd.limiter.Spend(s.purpose+string(s.way)) > 0 {
+	if cd.limiter.Spend(s.purpose+string(s.way)) > 0 || s.way == directory.ByPhone && cd.officeIsAtCap() {
 		return "", ErrManyCodes
 	}
 	ctx, cancel := context.WithTimeout(ctx, sendTime)
@@ -132,6 +141,12 @@ func (cd *Codes) send(ctx context.Context, l text.Lang, s *sending, all ...direc
 	s.codes = map[string]directory.Account{}
 	for _, a := range all {
 		to, _ := a.Contact(s.way)
+		if s.way == directory.ByPhone && !cd.countSMS(to) {
+			if s.purpose == toRecover { // the answer must not tell that there is an account
+				continue
+			}
+			return "", ErrManyCodes
+		}
 		code := newCode()
 		if err := line.Send(ctx, to, cd.message(l, s.purpose, code, a)); err != nil {
 			return "", cd.notSent(err)
@@ -139,6 +154,22 @@ func (cd *Codes) send(ctx context.Context, l text.Lang, s *sending, all ...direc
 		s.codes[code] = a
 	}
 	return cd.sent.Put(s), nil
+}
+
+func (cd *Codes) officeIsAtCap() bool {
+	ac := cd.proofs.Accounts
+	return cd.daily.Used(ac.Now(), smsToAll.Of(string(ac.Today()))) >= smsToAll.Most
+}
+
+// countSMS counts a code to a telephone, if one more may go today.
+func (cd *Codes) countSMS(to string) bool {
+	ac := cd.proofs.Accounts
+	day := string(ac.Today())
+	allowed := cd.daily.Allow(ac.Now(), smsToOne.Of(day+to), smsToAll.Of(day))
+	if allowed && cd.officeIsAtCap() {
+		ac.Log.Warn("the office sends no more codes by SMS today", "sent", smsToAll.Most)
+	}
+	return allowed
 }
 
 func (cd *Codes) notSent(err error) error {
@@ -158,7 +189,7 @@ func (cd *Codes) message(l text.Lang, purpose, code string, a directory.Account)
 	return notice.Notice{
 		Event: digest.Of([]byte(rand.Text())), At: ac.Now(), Lang: l,
 		Office: ac.Ref(string(ac.Code), ac.Today()).Name.In(string(l)),
-		Words:  notice.Wording{Subject: l.T("code.subject"), Text: l.T(purpose, code, whose[len(whose)-3:])},
+		Words:  notice.Worded(l, "code.subject", purpose, code, whose[len(whose)-3:]),
 	}
 }
 

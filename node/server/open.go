@@ -81,7 +81,7 @@ func connect(f *folder, keys *rotation, opened *closers) (*Server, error) {
 	}
 	opened.add(l.Close)
 	calls := client.New(l, f.replica)
-	post := &notice.Post{Up: l.Line}
+	post := &notice.Post{Up: l.Line, Dir: f.cfg.Dir}
 	o := office.New(office.Config{
 		Code: f.enrolment.Office, Identity: f.ring.Now(), Ring: f.ring, Store: f.store, Blobs: f.blobs, Spool: f.spool,
 		Directory: f.replica, Catalogue: f.replica, Province: f.replica, Nodes: f.replica,

@@ -14,6 +14,7 @@ import (
 	"motcua/crypto/authority"
 	"motcua/directory/catalogue"
 	"motcua/directory/common"
+	"motcua/node/notice"
 )
 
 // Lint checks the annex before it is published.
@@ -44,6 +45,12 @@ func Validate(s common.Settings) error {
 	case (s.Mail.User == "") != (s.Mail.Secret == ""):
 		return errors.New("mail server: give --user and --secret together")
 	}
+	switch g := (notice.Gateway{URL: s.SMS.Server}); {
+	case !g.Shareable():
+		return errors.New("a token of Zalo serves one node alone: set it at each office with motcua node notices")
+	case s.SMS.Secret == "" && g.CheckSecret("") != nil:
+		return g.CheckSecret("")
+	}
 	s.Mail.User = ""
 	return cmp.Or(validACME(s.ACME), validService(s.Mail.Service), validService(s.SMS.Service),
 		noticesOf(s, "H1", func(string) string { return "" }).Validate(), LimitsOf(s).Validate())
@@ -68,6 +75,9 @@ func validService(s common.Service) error {
 	}
 	if strings.HasPrefix(strings.ToLower(s.Server), "file:") {
 		return errors.New("a folder cannot be set for all offices: name a server")
+	}
+	if !strings.HasPrefix(s.Server, "http") && strings.Contains(s.Address(), "+http") {
+		s.Server = s.Address() // a provider's settings are checked by their names, and none of them is a secret
 	}
 	if strings.ContainsAny(s.Server, "@?#") {
 		return errors.New("anybody can read the address of a server: leave out user, password and query")

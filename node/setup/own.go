@@ -32,6 +32,15 @@ func (o Own) over(province notice.Settings) notice.Settings {
 	return s
 }
 
+// checkSecret tells whether a provider of the office's own has a secret of its form.
+func (o Own) checkSecret() error {
+	if o.SMS == nil {
+		return nil
+	}
+	secret, err := notice.ReadSecret(o.SMS.Secret)
+	return cmp.Or(err, o.SMS.CheckSecret(secret))
+}
+
 // Change is the settings in force as an admin has changed them.
 type Change struct {
 	notice.Settings

@@ -106,6 +106,9 @@ func (s *Setup) ChangeNotices(c Change) error {
 	if err := own.over(noticesOf(bare, s.Office, func(string) string { return "" })).Validate(); err != nil {
 		return err
 	}
+	if err := own.checkSecret(); err != nil {
+		return err
+	}
 	if err := KeepNotices(s.Dir, own); err != nil {
 		return err
 	}

@@ -171,7 +171,7 @@ func (w *entranceWorld) nationForEnterprises(t *testing.T) {
 		t.Errorf("an account of the kind %v with the id %q", a.Kind, id)
 	}
 	report := w.a.Connections(t.Context()).String()
-	if !strings.Contains(report, "agrees   the claims") || !strings.Contains(report, "agrees   client id and secret") {
+	if !strings.Contains(report, "agrees   the claims") || !strings.Contains(report, "agrees   client id") {
 		t.Error(report)
 	}
 }

@@ -30,7 +30,7 @@ const (
 
 const (
 	accounts store.Book[Account] = "techid/accounts" // by account
-	dossiers store.Book[Filed]   = "techid/dossiers" // by root chain
+	dossiers store.Book[Filed]   = "techid/dossiers" // by root chain, so each is destroyed with its dossier
 )
 
 // Account is an account with the number under which it has signed in. A question has no TechID.
@@ -57,9 +57,6 @@ func Of(t *store.Tx, root dossier.State) (string, error) {
 	}
 	return f.TechID, err
 }
-
-// Forget removes the id of a dossier that is destroyed.
-func Forget(t *store.Tx, chain digest.Digest) error { return dossiers.Delete(t, chain.String()) }
 
 // Register keeps the ids of an office.
 type Register struct {

@@ -3,7 +3,9 @@ package techid_test
 import (
 	"testing"
 
+	"motcua/crypto/digest"
 	"motcua/directory"
+	"motcua/node/internal/erasure"
 	"motcua/node/internal/techid"
 	"motcua/node/office/officetest"
 	"motcua/node/premises"
@@ -70,7 +72,7 @@ func TestAnAccountThatHasLostItsProofOrNumberReportsNoID(t *testing.T) {
 	}
 }
 
-func TestTheIDGoesToASuccessorAndIsForgotten(t *testing.T) {
+func TestTheIDGoesToASuccessor(t *testing.T) {
 	p := officetest.NewProvince(t)
 	who := proved(p, directory.ByNational, commune, commune)
 	officetest.Must(t, p.Offices[commune].TechIDs.Keep(t.Context(), who.Account, id))
@@ -81,10 +83,23 @@ func TestTheIDGoesToASuccessorAndIsForgotten(t *testing.T) {
 	if got := reported(t, p, officetest.Successor, code); got != id {
 		t.Errorf("the successor has %q", got)
 	}
-	heir := p.Offices[officetest.Successor]
-	chain := heir.ChainOf(code)
-	officetest.Must(t, heir.Store.Update(t.Context(), func(tx *store.Tx) error { return techid.Forget(tx, chain) }))
-	if got := reported(t, p, officetest.Successor, code); got != "" {
-		t.Errorf("after destruction: %q", got)
+}
+
+func TestTheIDIsDestroyedWithItsDossier(t *testing.T) {
+	p := officetest.NewProvince(t)
+	n, closed := p.Offices[commune], p.MarkedDossier("Closedone", "056199000001")
+	_, root, err := n.Ledger.ChainHere(closed.Chain)
+	filed := techid.Filed{Chain: closed.Chain, Portal: root.Submission.Portal, TechID: id}
+	officetest.Must(t, err, n.Store.Update(t.Context(), func(tx *store.Tx) error {
+		return techid.Inherit(tx, closed.Chain, filed)
+	}))
+	before := reported(t, p, commune, closed.Code)
+	decision := erasure.Decision{Number: "1/QĐ-TH", Proposer: "Văn thư", Approvers: []string{"Chủ tịch", "Phó chủ tịch"}}
+	_, err = n.Eraser.Destroy(t.Context(), decision, []digest.Digest{closed.Chain}, nil)
+	var after string
+	officetest.Must(t, err, n.Eraser.Erase(t.Context()),
+		n.Store.View(func(tx *store.Tx) (err error) { after, err = techid.Of(tx, root); return err }))
+	if before != id || after != "" {
+		t.Errorf("before: %q; after: %q", before, after)
 	}
 }

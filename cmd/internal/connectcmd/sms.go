@@ -1,0 +1,105 @@
+package connectcmd
+
+import (
+	"cmp"
+	"context"
+	"errors"
+	"fmt"
+	"io"
+	"strings"
+
+	"motcua/cmd/admin"
+	"motcua/cmd/internal/cli"
+	"motcua/node/notice"
+	"motcua/node/setup"
+)
+
+// ProviderFlags choose a provider of SMS and its account, for an office or for the province.
+type ProviderFlags struct{ change notice.GatewayChange }
+
+// Add adds the flags to a command that has --sms.
+func (f *ProviderFlags) Add(c *cli.Command) {
+	c.Flags.StringVar(&f.change.Provider, "sms-provider", "",
+		"`name` of the provider whose format the gateway has: "+strings.Join(notice.Providers(), ", ")+" or none")
+	c.Flags.StringVar(&f.change.Account, "sms-account", "", "the account there, a `list` of NAME=VALUE")
+	c.Flags.StringVar(&f.change.Templates, "sms-templates", "", "the ids of its templates, a `list` of KIND=ID")
+}
+
+// Resolve replaces what was typed for --sms with the gateway's whole address, where that changes.
+func (f ProviderFlags) Resolve(typed *string, before string) (err error) {
+	switch word := strings.TrimSpace(*typed); {
+	case f == ProviderFlags{} && !strings.HasPrefix(word, "http"):
+		return nil
+	case word == setup.None || word == setup.Province:
+		return errors.New("--sms " + word + " takes no provider, account or templates")
+	}
+	f.change.URL = *typed
+	*typed, err = f.change.Apply(before)
+	return err
+}
+
+// Node reaches the node that a command's flags name. It takes the command's name, for its errors.
+type Node func(context.Context, string) (*admin.Client, error)
+
+// TemplatesCommand makes motcua node notices templates.
+func TemplatesCommand(addNodeFlags func(*cli.Command) Node) *cli.Command {
+	c := cli.New("node notices templates", "", "list the templates of messages that a provider must have registered",
+		"motcua node notices templates --data /var/lib/motcua/node\n"+
+			"motcua node notices templates --sms-provider vnpt --sms-news asked,ready")
+	node := addNodeFlags(c)
+	provider := c.Flags.String("sms-provider", "", "`name` of a provider, instead of a node's settings")
+	news := c.Flags.String("sms-news", "", "with that: the `news` worth an SMS (default: all)")
+	asJSON := c.Flags.Bool("json", false, "print JSON, for programs")
+	c.Run = func(ctx context.Context, std cli.Stdio, _ []string) error {
+		g, err := plannedGateway(*provider, list(*news))
+		if *provider+*news == "" {
+			g, err = gatewayOf(ctx, node, c.Name)
+		}
+		if err != nil {
+			return err
+		}
+		if *asJSON {
+			return cli.PrintJSON(std.Out, g.Registrations())
+		}
+		printTemplates(std.Out, g.Registrations())
+		return nil
+	}
+	return c
+}
+
+// plannedGateway is one that has no contract yet, and so no address.
+func plannedGateway(provider string, news []string) (g notice.Gateway, err error) {
+	g.News = news
+	g.URL, err = notice.GatewayChange{URL: "https://", Provider: cmp.Or(provider, "?")}.Apply("")
+	for _, word := range news {
+		if notice.ParseNews(word) == notice.None {
+			err = fmt.Errorf("news %q: want some of %s", word, strings.Join(notice.Words(), ", "))
+		}
+	}
+	if err != nil {
+		return g, cli.Usagef("node notices templates: %v", err)
+	}
+	return g, nil
+}
+
+func gatewayOf(ctx context.Context, node Node, command string) (notice.Gateway, error) {
+	var s notice.Settings
+	tool, err := node(ctx, command)
+	if err == nil {
+		err = tool.Get(ctx, "/notices", &s)
+	}
+	if err == nil && s.SMS == nil {
+		err = errors.New("the node has no SMS gateway; name a provider with --sms-provider instead")
+	}
+	return *cmp.Or(s.SMS, new(notice.Gateway)), err
+}
+
+func printTemplates(w io.Writer, all []notice.Registration) {
+	for _, r := range all {
+		fmt.Fprintf(w, "%s (%s)", r.Kind, strings.Join(r.Params, ", "))
+		if r.ID != "" {
+			fmt.Fprintf(w, ", registered as %s", r.ID)
+		}
+		fmt.Fprintf(w, "\n  %s\n", r.Text)
+	}
+}

@@ -1,0 +1,147 @@
+package notice
+
+import (
+	"cmp"
+	"maps"
+	"slices"
+	"strings"
+
+	"motcua/directory/fold"
+	"motcua/node/internal/sms"
+	"motcua/node/text"
+)
+
+// Template is the wording of one kind of message, which an office registers with its provider. All are in Vietnamese.
+type Template = sms.Template
+
+// wordings are the templates of messages about no dossier, by the keys of their words.
+func wordings() map[string]Template {
+	code, mandate := []string{"otp", "ending"}, []string{"giver", "agent"}
+	return map[string]Template{
+		"code.to_confirm":    {Kind: "code_confirm", Params: code},
+		"code.to_open":       {Kind: "code_open", Params: code},
+		"code.to_phone":      {Kind: "code_phone", Params: code},
+		"code.to_recover":    {Kind: "code_recover", Params: code},
+		"mandate.told_ended": {Kind: "mandate_ended", Params: mandate},
+		"mandate.told_given": {Kind: "mandate_given", Params: mandate},
+	}
+}
+
+// Worded is the wording of a key of package text, which has two places for values.
+func Worded(l text.Lang, subject, key, first, second string) Wording {
+	return Wording{Subject: l.T(subject), Text: l.T(key, first, second), key: key, values: [2]string{first, second}}
+}
+
+func wordingTemplate(key string) Template {
+	t, known := wordings()[key]
+	if known {
+		t.Text = text.VI.T(key, "{"+t.Params[0]+"}", "{"+t.Params[1]+"}")
+	}
+	return t
+}
+
+// newsTemplate says what [Notice.Short] says, without the address and the telephone: a provider wants these fixed.
+func newsTemplate(n News) Template {
+	l, key := text.VI, "told."+n.String()
+	t := Template{Kind: n.String(), Params: []string{"office", "code"}}
+	t.Text = "{office}: " + l.T("told.about", "{code}", n.In(l))
+	if by, err := l.Message(key+".by", "{date}"); err == nil {
+		t.Text, t.Params = t.Text+", "+by, append(t.Params, "date")
+	}
+	t.Text += "."
+	if advice, err := l.Message(key + ".sms"); n == Ready {
+		t.Text, t.Params = t.Text+" {pickup}", append(t.Params, "pickup")
+	} else if err == nil {
+		t.Text += " " + advice
+	}
+	return t
+}
+
+// templates lists those of some news, and of all messages about no dossier.
+func templates(takes func(News) bool) (all []Template) {
+	for _, n := range slices.Sorted(maps.Keys(names)) {
+		if n == trial || takes(n) {
+			all = append(all, newsTemplate(n))
+		}
+	}
+	for _, key := range slices.Sorted(maps.Keys(wordings())) {
+		all = append(all, wordingTemplate(key))
+	}
+	return all
+}
+
+func allKinds() (kinds []string) {
+	for _, t := range templates(func(News) bool { return true }) {
+		kinds = append(kinds, t.Kind)
+	}
+	return kinds
+}
+
+// needed are the templates of all that the gateway may be given.
+func (g Gateway) needed() []Template {
+	s := Settings{SMS: &g}
+	return templates(func(n News) bool { return s.TakesAll() || s.Takes(SMS, n) })
+}
+
+// Registration is a template as an office registers it.
+type Registration struct {
+	Template
+	ID string `json:"id,omitempty"` // under which the provider has it
+}
+
+// Registrations lists what must be registered for a gateway, in its provider's notation.
+func (g Gateway) Registrations() (all []Registration) {
+	provider := sms.Parse(g.URL)
+	for _, t := range g.needed() {
+		t = forProvider(t, provider)
+		t.Text = provider.Notation(t)
+		all = append(all, Registration{t, provider.Templates[t.Kind]})
+	}
+	return all
+}
+
+func forProvider(t Template, s sms.Settings) Template {
+	if !s.TakesAccents() {
+		t.Text = fold.Plain(t.Text)
+	}
+	return t
+}
+
+// maxValue bounds a parameter, in characters.
+const maxValue = 100
+
+// message takes a notice apart. No value is empty, for providers refuse that.
+func (n Notice) message(to string, s sms.Settings) sms.Message {
+	m := sms.Message{ID: n.ID(), To: to, Template: wordingTemplate(n.Words.key), Values: n.Words.values[:]}
+	if n.Words.Text == "" {
+		m.Template, m.Values = newsTemplate(n.News), nil
+		for _, name := range m.Params {
+			m.Values = append(m.Values, n.value(name))
+		}
+	}
+	m.Template = forProvider(m.Template, s)
+	for i, v := range m.Values {
+		if !s.TakesAccents() {
+			v = gsm(v)
+		}
+		letters := []rune(cmp.Or(strings.TrimSpace(v), "-"))
+		m.Values[i] = string(letters[:min(len(letters), maxValue)])
+	}
+	return m
+}
+
+func (n Notice) value(name string) string {
+	switch {
+	case name == "office":
+		return abbreviated(n.Office)
+	case name == "code":
+		return n.Code
+	case name == "pickup":
+		return cmp.Or(abbreviated(n.Pickup), text.VI.T("told.ready.sms"))
+	case n.Until.IsZero():
+		return text.VI.T("told.no_date")
+	}
+	return text.VI.Date(n.Until)
+}
+
+func abbreviated(s string) string { return strings.Replace(s, "Ủy ban nhân dân", "UBND", 1) }
