@@ -31,7 +31,8 @@ type Bank interface {
 type Contact struct {
 	Connected bool      `json:"connected"`
 	Answered  time.Time `json:"answered,omitzero"`
-	Fault     string    `json:"fault,omitempty"` // of the last call
+	Fault     string    `json:"fault,omitempty"`    // of the last call
+	Provider  string    `json:"provider,omitempty"` // the name of a [Feed]
 }
 
 // Words says how it stands.
@@ -41,6 +42,8 @@ func (c Contact) Words(l text.Lang) string {
 		return l.T("credit.no_bank")
 	case c.Fault != "":
 		return l.T("credit.bank_fails", c.Fault)
+	case c.Answered.IsZero() && c.Provider != "":
+		return l.T("credit.feed_waits", c.Provider)
 	case c.Answered.IsZero():
 		return l.T("credit.bank_waits")
 	}
@@ -52,6 +55,7 @@ const cursors store.Book[string] = "credit/cursors" // by bank and account
 // Connect has a bank asked from now on, none for nil.
 func (cs *Credits) Connect(b Bank) {
 	cs.bank.Store(&b)
+	cs.feed.Store(nil)
 	cs.contact.Store(&Contact{Connected: b != nil})
 	cs.wake.Send()
 }
@@ -79,17 +83,14 @@ func (cs *Credits) askBank(ctx context.Context) {
 	cs.contact.CompareAndSwap(before, &c)
 }
 
-// fetch asks about the office's account, and about those of the last month: slips with their numbers are still about.
+// fetch asks about the office's account, and about those of the last month.
 func (cs *Credits) fetch(ctx context.Context, b Bank) error {
-	accounts, _, err := cs.Till.FeeAccounts()
+	accounts, err := cs.recentAccounts()
 	for i, a := range accounts {
 		if a.Number != "" {
 			if failed := cs.fetchAccount(ctx, b, a); i == 0 { // a former account may be closed
 				err = failed
 			}
-		}
-		if cs.Now().Sub(time.UnixMilli(a.At)) > 31*24*time.Hour {
-			break
 		}
 	}
 	return err
@@ -108,14 +109,15 @@ func (cs *Credits) fetchAccount(ctx context.Context, b Bank, a till.AccountSet) 
 	if next != after && len(notices) > 0 {
 		defer cs.wake.Send()
 	}
-	return cs.Store.Update(ctx, func(t *store.Tx) error {
-		for _, n := range notices {
-			if err := keep(t, n); err != nil {
-				return err
-			}
-		}
-		return cursors.Put(t, a.Bank+a.Number, next)
-	})
+	var all []Transfer
+	for _, n := range notices {
+		all = append(all, Transfer{n, n.ID})
+	}
+	if _, err := cs.receive(ctx, viaGateway, "", all); err != nil {
+		return err
+	}
+	// After a crash here the notices come again.
+	return cs.Store.Update(ctx, func(t *store.Tx) error { return cursors.Put(t, a.Bank+a.Number, next) })
 }
 
 // Gateway is a [Bank] behind an address. deploy/manual/office/payments.md describes the exchange.

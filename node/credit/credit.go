@@ -44,6 +44,11 @@ type Credit struct {
 	Why       directory.Text `cbor:"3,keyasint,omitzero"` // the rest is not booked
 	SettledBy string         `cbor:"4,keyasint,omitzero"` // who took the rest off the list
 	Reason    string         `cbor:"5,keyasint,omitzero"` // and why
+	// Via is what has reported a transfer first: the name of a [Feed], "gateway" or "" for a [Bank], or [ViaStatement].
+	Via       string   `cbor:"6,keyasint,omitzero"`
+	Reference string   `cbor:"7,keyasint,omitzero"` // the bank's own number, where Notice.ID is another
+	By        string   `cbor:"8,keyasint,omitzero"` // who uploaded the statement
+	Also      []string `cbor:"9,keyasint,omitzero"` // the feeds that have reported it since
 }
 
 // Use is a part of a credit that has paid a fee.
@@ -105,6 +110,9 @@ type Credits struct {
 	wake    job.Signal
 	bank    atomic.Pointer[Bank]
 	contact atomic.Pointer[Contact]
+
+	feed     atomic.Pointer[Feed]
+	followed job.Signal
 }
 
 // Arrive is what a notice changes: nothing, if it has come before.
@@ -122,20 +130,30 @@ func keep(t *store.Tx, n Notice) error {
 // Jobs ask the bank and book what is open.
 func (cs *Credits) Jobs() []job.Job {
 	const commitTime = 200 * time.Millisecond // the wake-up comes from within a commit
-	return []job.Job{{Name: "payment/transfers", Step: cs.step, Wake: cs.wake.Sent, Gather: commitTime}}
+	return []job.Job{
+		{Name: "payment/transfers", Step: cs.step, Wake: cs.wake.Sent, Gather: commitTime},
+		{Name: "payment/feed", Step: cs.followFeed, Wake: cs.followed.Sent},
+	}
 }
 
 func (cs *Credits) step(ctx context.Context) (time.Duration, error) {
-	err := cs.Turn(ctx)
+	cs.askBank(ctx)
+	err := cs.bookOpen(ctx)
 	if cs.Contact().Connected {
 		return 10 * time.Second, err
 	}
 	return time.Minute, err
 }
 
-// Turn asks the bank and books what is open. A credit is tried for a month: its fee may be charged after it came.
+// Turn does once what the jobs do again and again. It does not wait for a feed's turn.
 func (cs *Credits) Turn(ctx context.Context) error {
 	cs.askBank(ctx)
+	cs.readFeed(ctx)
+	return cs.bookOpen(ctx)
+}
+
+// bookOpen tries a credit for a month: its fee may be charged after it came.
+func (cs *Credits) bookOpen(ctx context.Context) error {
 	all, err := cs.list(open, "")
 	for _, c := range all {
 		if c.Why.VI == "" || len(c.Uses) == 0 && cs.Now().Sub(time.UnixMilli(c.Notice.At)) < 31*24*time.Hour {
@@ -198,14 +216,20 @@ func (cs *Credits) match(ctx context.Context, c Credit) error {
 }
 
 // named lists the codes in a notice: of this office, and of those whose dossiers it has taken over.
-func (cs *Credits) named(n Notice) (codes []string) {
+func (cs *Credits) named(n Notice) []string {
 	if n.Source == Platform {
 		if _, err := cs.Ledger.RowByCode("pay", n.Submission, cs.Ledger.AnswersFor); err == nil {
 			return []string{n.Submission}
 		}
 		return []string{n.Text}
 	}
+	return cs.codeFinder()(n.Text)
+}
+
+// codeFinder returns what [Credits.named] does for the text of a transfer.
+func (cs *Credits) codeFinder() func(text string) []string {
 	offices := []directory.OfficeCode{cs.Code}
+	var finders []func(string) []string
 	for i := 0; i < len(offices); i++ {
 		o, _ := cs.Directory.Office(offices[i])
 		for _, a := range o.Acts {
@@ -215,9 +239,14 @@ func (cs *Credits) named(n Notice) (codes []string) {
 				}
 			}
 		}
-		codes = append(codes, codesIn(n.Text, offices[i])...)
+		finders = append(finders, finderOf(offices[i]))
 	}
-	return codes
+	return func(text string) (codes []string) {
+		for _, find := range finders {
+			codes = append(codes, find(text)...)
+		}
+		return codes
+	}
 }
 
 // book pays what a dossier owes, as far as the credit goes.

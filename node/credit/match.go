@@ -16,19 +16,23 @@ func loosely(s string) string {
 	return strings.Join(strings.Split(strings.ReplaceAll(s, ".", ""), ""), gap)
 }
 
-// codesIn lists the dossier codes of an office that a text may name, as a reference or as the code itself.
-func codesIn(text string, office directory.OfficeCode) (codes []string) {
+// finderOf returns a function that lists the dossier codes of an office that a text may name, as a reference or as
+// the code itself.
+func finderOf(office directory.OfficeCode) func(text string) []string {
 	name := string(office)
 	prefix := loosely("HS"+name[strings.LastIndex(name, ".")+1:]) + "|" + loosely(name)
 	form, err := regexp.Compile(`(?:` + prefix + `)((?:` + gap + `\d){10}\d*)`)
-	if err != nil {
-		return nil // no office's code
-	}
-	for _, m := range form.FindAllStringSubmatch(strings.ToUpper(input.Plain(text)), -1) {
-		digits := strings.NewReplacer(" ", "", ".", "", "_", "", "-", "").Replace(m[1])
-		if code := name + "-" + digits[:6] + "-" + digits[6:]; !slices.Contains(codes, code) {
-			codes = append(codes, code)
+	gaps := strings.NewReplacer(" ", "", ".", "", "_", "", "-", "")
+	return func(text string) (codes []string) {
+		if err != nil {
+			return nil // no office's code
 		}
+		for _, m := range form.FindAllStringSubmatch(strings.ToUpper(input.Plain(text)), -1) {
+			digits := gaps.Replace(m[1])
+			if code := name + "-" + digits[:6] + "-" + digits[6:]; !slices.Contains(codes, code) {
+				codes = append(codes, code)
+			}
+		}
+		return codes
 	}
-	return codes
 }

@@ -24,12 +24,12 @@ func FuzzAReferenceIsFoundInWhatBanksWrite(f *testing.F) {
 		"HS22327261125000":                                 "",
 		"HS223332611250001":                                "",
 	} {
-		if f.Add(text); strings.Join(codesIn(text, "H32.22327"), " ") != want {
-			f.Errorf("%q names %q, want %q", text, codesIn(text, "H32.22327"), want)
+		if f.Add(text); strings.Join(finderOf("H32.22327")(text), " ") != want {
+			f.Errorf("%q names %q, want %q", text, finderOf("H32.22327")(text), want)
 		}
 	}
 	f.Fuzz(func(t *testing.T, text string) {
-		if !slices.Contains(codesIn(text+" HS223272611250001,"+text, "H32.22327"), one) {
+		if !slices.Contains(finderOf("H32.22327")(text+" HS223272611250001,"+text), one) {
 			t.Error("the text hides the reference")
 		}
 	})

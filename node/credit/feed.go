@@ -1,0 +1,97 @@
+package credit
+
+import (
+	"context"
+	"errors"
+	"slices"
+	"time"
+
+	"motcua/node/national"
+	"motcua/node/store"
+	"motcua/node/till"
+)
+
+// Feed is a service that reports the transfers to all accounts of a customer, and limits how often it is asked.
+type Feed interface {
+	// Name is the service's. It is stored with the cursor and with each credit.
+	Name() string
+	// Wait is the time until the next Read is allowed.
+	Wait() time.Duration
+	// Read returns transfers to the accounts, and the next cursor. The first cursor is "". A transfer may come more
+	// than once. Transfers and cursor are valid even with an error.
+	Read(ctx context.Context, accounts []string, after string) (_ []Transfer, next string, _ error)
+}
+
+// Follow has a feed read in the place of any bank or feed before.
+func (cs *Credits) Follow(f Feed) {
+	cs.bank.Store(nil)
+	cs.feed.Store(&f)
+	cs.contact.Store(&Contact{Connected: true, Provider: f.Name()})
+	cs.followed.Send()
+}
+
+// followFeed is a job of its own, for booking must not make the feed miss its turn.
+func (cs *Credits) followFeed(ctx context.Context) (time.Duration, error) {
+	f := cs.feed.Load()
+	if f == nil {
+		return time.Hour, nil
+	}
+	if wait := (*f).Wait(); wait > 0 {
+		return wait, nil
+	}
+	cs.readFeed(ctx)
+	return max((*f).Wait(), time.Second), nil
+}
+
+func (cs *Credits) readFeed(ctx context.Context) {
+	f, before := cs.feed.Load(), cs.contact.Load()
+	accounts, err := cs.Accounts()
+	if f == nil || err == nil && len(accounts) == 0 {
+		return
+	}
+	if err == nil {
+		err = cs.fetchFeed(ctx, *f, accounts)
+	}
+	c := Contact{Connected: true, Provider: (*f).Name(), Answered: cs.Now()}
+	if err != nil {
+		c.Answered, c.Fault = cs.Contact().Answered, national.Short(err.Error())
+	}
+	cs.contact.CompareAndSwap(before, &c)
+}
+
+func (cs *Credits) fetchFeed(ctx context.Context, f Feed, accounts []string) error {
+	var after string
+	err := cs.Store.View(func(t *store.Tx) (err error) { after, _, err = cursors.Get(t, f.Name()); return err })
+	if err != nil {
+		return err
+	}
+	all, next, errRead := f.Read(ctx, accounts, after)
+	if _, err := cs.receive(ctx, f.Name(), "", all); err != nil || next == after {
+		return errors.Join(errRead, err)
+	}
+	// After a crash here the page is read again.
+	return errors.Join(errRead, cs.Store.Update(ctx, func(t *store.Tx) error { return cursors.Put(t, f.Name(), next) }))
+}
+
+// Accounts returns the numbers of the office's account and of those that were replaced within the last month.
+func (cs *Credits) Accounts() (numbers []string, _ error) {
+	all, err := cs.recentAccounts()
+	for _, a := range all {
+		if a.Number != "" && !slices.Contains(numbers, a.Number) {
+			numbers = append(numbers, a.Number)
+		}
+	}
+	return numbers, err
+}
+
+// recentAccounts has the last one first. Slips with the numbers of the others are still about.
+func (cs *Credits) recentAccounts() ([]till.AccountSet, error) {
+	all, _, err := cs.Till.FeeAccounts()
+	old := slices.IndexFunc(all, func(a till.AccountSet) bool {
+		return cs.Now().Sub(time.UnixMilli(a.At)) > 31*24*time.Hour
+	})
+	if old >= 0 {
+		all = all[:old+1]
+	}
+	return all, err
+}
