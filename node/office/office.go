@@ -24,6 +24,7 @@ import (
 	"motcua/node/figures"
 	"motcua/node/finder"
 	"motcua/node/handover"
+	"motcua/node/internal/checkout"
 	"motcua/node/internal/clock"
 	"motcua/node/internal/disposal"
 	"motcua/node/internal/erasure"
@@ -151,6 +152,8 @@ type Office struct {
 	Mirrors bridge.Mirrors
 	Branch  bridge.Branch
 	Bridge  bridge.Bridge
+
+	Checkout checkout.Service
 
 	Reports Reports
 }

@@ -47,6 +47,7 @@ func (o *Office) questions(here *premises.Premises) peer.Topics {
 	}
 	maps.Copy(all, filing.Topics(here, &o.Filing.Pointers, &o.Filing.Mover, &o.Filing.Guests))
 	maps.Copy(all, bridge.Topics(&o.Bridge, &o.Branch))
+	maps.Copy(all, o.Checkout.Topics())
 	maps.Copy(all, plots.Topics(here))
 	maps.Copy(all, o.Public.Topics())
 	return all
@@ -72,6 +73,7 @@ func (o *Office) messages() map[string]ledger.Reader {
 		watch.Topic:              ledger.Reading(o.Watch.Take),
 	}
 	maps.Copy(all, bridge.Readers(&o.Bridge, &o.Branch, &o.Mirrors))
+	maps.Copy(all, o.Checkout.Readers())
 	return all
 }
 

@@ -20,6 +20,7 @@ import (
 	"motcua/node/finder"
 	"motcua/node/handover"
 	"motcua/node/internal/certify"
+	"motcua/node/internal/checkout"
 	"motcua/node/internal/disposal"
 	"motcua/node/internal/erasure"
 	"motcua/node/internal/messaging"
@@ -264,6 +265,10 @@ func assemble(c Config) *Office {
 		Branch: bridge.Branch{
 			Line: line, Ledger: &o.Ledger, Looks: &o.Looks, Credits: &o.Credits, Outages: &o.Outages,
 			Arrivals: &o.Arrivals, Replies: outsideActs{&o.Acts}, Files: &o.Mender,
+		},
+		Checkout: checkout.Service{
+			Line: line, Ledger: &o.Ledger, Till: &o.Till, Credits: &o.Credits, Offices: withNode(here, c.Offices),
+			Locate: o.Bridge.Locate, Disclose: o.Branch.Disclose,
 		},
 		Bridge: bridge.Bridge{
 			Line: line, Outages: &o.Outages, Portal: c.Portal, Offices: c.Offices, Procedures: c.Procedures,

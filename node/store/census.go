@@ -20,6 +20,7 @@ var (
 		tAccount, tLogin, tSeen, tDamage, tFiller, tFeed, tFeedState, tFeedRun, tErasures,
 	}
 	housekeepingNames = []string{ // of books and settings, with all that lies below them
+		"payment-offers",
 		"messages", "sent", "retold", "watch/cases", "watch/told", "watch/heard", "reuse/told", "reuse/secrets",
 		"mandate/copies", "recalls", "calendar", "staff", "factor-policy", "sought-in-vain", "sso/outcomes",
 		"upkeep", "drills", "bookmark", "regain", "place", "copied", "numbers", "outgoing/losses", "plot-index",
