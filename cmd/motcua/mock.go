@@ -4,9 +4,11 @@ import (
 	"context"
 	"fmt"
 	"os"
+	"strings"
 
 	"motcua/cmd/internal/cli"
 	"motcua/cmd/province"
+	"motcua/node/credit/paymock"
 	"motcua/node/national/nationmock"
 	"motcua/node/openid/mock"
 )
@@ -37,12 +39,21 @@ func mockNationalCommand() *cli.Command {
 		}
 		n.SetFaults(faults...)
 		n.Darken(*dark)
+		if strings.Contains(*names, "bad-day") {
+			n.Platform.SetFaults(paymock.BadDay())
+			n.Banks.SetFaults(paymock.BadDay())
+		}
 		fmt.Fprintf(std.Out, "The nation is at %[1]s. Its page there sets faults, files dossiers and pays.\n\n"+
 			"  motcua node bridge --data FOLDER --url %[1]s --secret %[2]s\n"+
 			"  motcua node identity --data FOLDER --preset national --issuer %[4]s --client %[5]s "+
 			"--levels %[6]s --secret %[2]s\n"+
-			"  motcua node bank --data FOLDER --url %[1]s%[3]s --secret %[2]s\n\nStop it with Ctrl-C.\n",
+			"  motcua node bank --data FOLDER --url %[1]s%[3]s --secret %[2]s\n",
 			n.URL, n.SecretFile, nationmock.BankPath, n.Identity().Issuer, mock.Client, mock.Level)
+		fmt.Fprintf(std.Out, "  motcua node bank --data FOLDER --provider sepay --url %[1]s%[3]s --secret %[2]s\n"+
+			"  motcua node bank --data FOLDER --provider casso --url %[1]s%[4]s --secret %[2]s\n"+
+			"  motcua node payment --data FOLDER --init-url %[1]s%[5]s --query-url %[1]s%[6]s --partner %[7]s "+
+			"--secret %[2]s\n\nStop it with Ctrl-C.\n",
+			n.URL, n.SecretFile, paymock.SePayPath, paymock.CassoPath, paymock.InitPath, paymock.QueryPath, paymock.Partner)
 		<-ctx.Done()
 		return n.Close()
 	}

@@ -12,6 +12,7 @@ import (
 	"motcua/cmd/doctor"
 	"motcua/cmd/internal/cli"
 	"motcua/cmd/internal/nodepages"
+	"motcua/cmd/internal/paymentcmd"
 	"motcua/cmd/internal/provincecmd"
 	"motcua/cmd/internal/recordscmd"
 	"motcua/cmd/rest"
@@ -27,7 +28,7 @@ func nodeCommands() []*cli.Command {
 		nodeEnrolCommand(), nodeServeCommand(), nodeStatusCommand(), nodeDoctorCommand(), nodeRetryCommand(),
 		nodeLimitsCommand(), nodeNoticesCommand(), nodeNoticesTryCommand(), nodeNoticesTemplatesCommand(),
 		nodeEditionCommand(), nodeEditionInstallCommand(), nodeRestoreCommand(), nodeHandOverCommand(),
-		nodeProgramKeyCommand(), nodeBridgeCommand(), nodeBankCommand(),
+		nodeProgramKeyCommand(), nodeBridgeCommand(), paymentcmd.Payment(reachNode), paymentcmd.Bank(reachNode),
 		nodeReceiptsCommand(), nodeSigningCommand(), nodeSigningUsesCommand(),
 		nodeCheckCommand(), nodeSettleCommand(), nodeExportCommand(), nodeIdentityCommand(), nodeConnectionsCommand(),
 		recordscmd.ForgetBackup(nodeClient),

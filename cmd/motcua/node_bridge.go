@@ -13,7 +13,6 @@ import (
 	"motcua/cmd/internal/cli"
 	"motcua/cmd/internal/provincecmd"
 	"motcua/node/bridge"
-	"motcua/node/credit"
 	"motcua/node/national"
 	"motcua/node/server"
 	"motcua/node/text"
@@ -122,36 +121,8 @@ func fetchCatalogue(ctx context.Context, std cli.Stdio, c *cli.Command, tool *ad
 	return nil
 }
 
-func nodeBankCommand() *cli.Command {
-	c := cli.New("node bank", "", "have the bank's notices find their fees; without flags, show whether it answers",
-		"motcua node bank --data /var/lib/motcua/node --url https://bank.example.vn/transactions --secret bank")
+// reachNode adds the flags that name a node, for the commands of other packages.
+func reachNode(c *cli.Command) func(context.Context) (*admin.Client, error) {
 	node := addNodeFlags(c)
-	address := c.Flags.String("url", "", "`address` of the bank's gateway, or none")
-	secret := c.Flags.String("secret", "", secretUsage)
-	asJSON := c.Flags.Bool("json", false, "print JSON, for programs")
-	c.Run = func(ctx context.Context, std cli.Stdio, _ []string) error {
-		var in *credit.Gateway
-		switch {
-		case *address == "none":
-			in = &credit.Gateway{}
-		case *address != "" && *secret != "":
-			in = &credit.Gateway{URL: *address, Secret: *secret}
-		case *address != "" || *secret != "":
-			return cli.Usagef("node bank: give --url and --secret together")
-		}
-		tool, err := node.client(ctx, c.Name)
-		if err != nil {
-			return err
-		}
-		var contact credit.Contact
-		if err := tool.Post(ctx, "/bank", in, &contact); err != nil {
-			return err
-		}
-		if *asJSON {
-			return cli.PrintJSON(std.Out, contact)
-		}
-		fmt.Fprintln(std.Out, contact.Words(text.EN))
-		return nil
-	}
-	return c
+	return func(ctx context.Context) (*admin.Client, error) { return node.client(ctx, c.Name) }
 }

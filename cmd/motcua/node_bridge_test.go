@@ -8,11 +8,14 @@ import (
 	"testing"
 
 	"motcua/crypto/testdata/testenv"
+	"motcua/node/credit/paymock"
 )
 
 // bridgeCommands has province IT look at the bridge of a demo that agrees with its nation, and make mistakes.
 func (j *journey) bridgeCommands() {
 	n, dir := j.demo.Nation, filepath.Dir(j.demo.TaxFolder())
+	platform := "payment --init-url " + n.URL + paymock.InitPath + " --query-url " + n.URL + paymock.QueryPath +
+		" --partner " + paymock.Partner + " --secret " + n.SecretFile
 	for _, c := range []struct {
 		office, line, says string
 		exit               int
@@ -24,6 +27,13 @@ func (j *journey) bridgeCommands() {
 		{"H32.02", "bridge --url " + n.URL + " --secret " + n.SecretFile, "H32.01 only", 1},
 		{"H32.01", "bridge --url none", "no connection", 0},
 		{"H32.02", "bank", "account for fees", 0},
+		{"H32.02", "bank --provider sepay", "--provider and --secret", 2},
+		{"H32.02", "bank --provider payos --secret " + n.SecretFile, "sepay or casso", 1},
+		{"H32.02", "bank --provider SePay --secret " + n.SecretFile + " --url " + n.URL + paymock.SePayPath, "SePay", 0},
+		{"H32.01", "payment --partner P", "all at once", 2},
+		{"H32.02", platform, "the bridge, H32.01", 1},
+		{"H32.01", platform, "is connected to the payment platform", 0},
+		{"H32.01", "payment --init-url none", "No payment platform", 0},
 		{"H32.02", "bank --url none", "No bank", 0},
 	} {
 		exit, said := ran(j.t, append(strings.Fields("node "+c.line), "--data", filepath.Join(dir, c.office))...)

@@ -19,6 +19,7 @@ import (
 	"motcua/directory/khanhhoa"
 	"motcua/node/bridge"
 	"motcua/node/credit"
+	"motcua/node/credit/paymock"
 	"motcua/node/national"
 	"motcua/node/national/nationmock"
 	"motcua/node/notice"
@@ -29,6 +30,8 @@ import (
 type Nation struct {
 	*nationmock.Nation
 	URL, SecretFile string
+	Platform        *paymock.Platform
+	Banks           *paymock.Banks
 
 	server *http.Server
 	kept   string
@@ -59,8 +62,17 @@ func OpenNation(dir string, port int, c nationmock.Config) (_ *Nation, err error
 	if err := n.mountIdentity(c.Secret, c.Now); err != nil {
 		return nil, errors.Join(err, l.Close())
 	}
+	n.mountMoney(c.Secret, c.Now)
 	go n.server.Serve(l) // until Close
 	return n, nil
+}
+
+// mountMoney adds the payment platform, SePay and Casso. They keep nothing after Close.
+func (n *Nation) mountMoney(secret string, now func() time.Time) {
+	n.Platform, n.Banks = &paymock.Platform{Secret: secret, Now: now}, &paymock.Banks{Secret: secret, Now: now}
+	n.Mount("/platform/", n.Platform)
+	n.Mount("/sepay/", n.Banks)
+	n.Mount("/casso/", n.Banks)
 }
 
 // Close stops the mock and keeps what it holds.

@@ -23,6 +23,7 @@ func (n *parts) systems() []probe.System {
 		// Signing in.
 		[]probe.System{sso.National{Premises: n.office.Premises}.System(n.enrolment.Portal)},
 		// Payment and banks.
+		outside{n}.paymentSystems(),
 
 		// Receipts.
 

@@ -11,6 +11,7 @@
 //	blobs/         attachments, sealed (package blob)
 //	spool/         chunks of parcels on their way (package spool)
 //	tax.json       where the summaries of receipts are sent, absent where people deliver them
+//	payment.json, bank.json  the payment platform and the bank; they name the files with the secrets
 //	signing.json   where the signing program and the trusted roots are, absent where there are none
 //	notices.json   the office's own ways to applicants; it names the files with the secrets
 //	common/        the secrets of the province's ways (package setup)

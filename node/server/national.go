@@ -10,7 +10,6 @@ import (
 	"time"
 
 	"motcua/node/bridge"
-	"motcua/node/credit"
 	"motcua/node/national"
 )
 
@@ -32,7 +31,7 @@ type outside struct{ *parts }
 
 func (o outside) routes(mux *http.ServeMux) {
 	mux.HandleFunc("POST /bridge", o.adminBridge)
-	mux.HandleFunc("POST /bank", o.adminBank)
+	o.paymentRoutes(mux)
 	mux.HandleFunc("GET /bridge/catalogue", func(w http.ResponseWriter, r *http.Request) {
 		all, err := o.office.Bridge.Lacking(r.Context())
 		answer(w, all, err)
@@ -61,12 +60,6 @@ func (o outside) connect() {
 		client.Up = o.link.Line
 	}
 	o.office.Bridge.Connect(client, cmp.Or(s.Patience, 2*time.Minute))
-	var bank credit.Bank
-	g := credit.Gateway{Up: o.link.Line}
-	if o.read(bankFile, &g); g.URL != "" {
-		bank = g
-	}
-	o.office.Credits.Connect(bank)
 }
 
 func (o outside) adminBridge(w http.ResponseWriter, r *http.Request) {
@@ -100,17 +93,4 @@ func (o outside) changeBridge(ctx context.Context, s BridgeSettings) error {
 		return err
 	}
 	return o.office.Bridge.BeginAnew(ctx)
-}
-
-// adminBank sets the gateway, unless the request is null.
-func (o outside) adminBank(w http.ResponseWriter, r *http.Request) {
-	var g *credit.Gateway
-	err := json.NewDecoder(http.MaxBytesReader(w, r.Body, 16<<10)).Decode(&g)
-	if err == nil && g != nil && g.URL != "" {
-		err = g.Validate()
-	}
-	if err == nil && g != nil {
-		err = o.keep(bankFile, g)
-	}
-	answer(w, o.office.Credits.Contact(), err)
 }

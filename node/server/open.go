@@ -151,6 +151,8 @@ func (n *parts) loadSettings() {
 	s := settings{n}
 	s.loadTaxGateway()
 	outside{n}.connect()
+	outside{n}.connectPlatform()
+	outside{n}.connectBank()
 	s.loadSigning()
 }
 

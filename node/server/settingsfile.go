@@ -11,7 +11,8 @@ type settingsFile struct{ name, command string }
 
 var (
 	bridgeFile  = settingsFile{"national.json", "bridge"} // BridgeSettings
-	bankFile    = settingsFile{"bank.json", "bank"}       // credit.Gateway
+	bankFile    = settingsFile{"bank.json", "bank"}       // BankSettings
+	paymentFile = settingsFile{"payment.json", "payment"} // PaymentSettings
 	taxFile     = settingsFile{"tax.json", "receipts"}    // taxoffice.Gateway
 	signingFile = settingsFile{"signing.json", "signing"} // SigningSettings
 )

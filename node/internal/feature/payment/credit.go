@@ -8,6 +8,7 @@ import (
 	"motcua/directory"
 	"motcua/node/bridge"
 	"motcua/node/credit"
+	"motcua/node/internal/checkout"
 	"motcua/node/internal/present"
 	"motcua/node/internal/site"
 	"motcua/node/internal/ui"
@@ -41,6 +42,7 @@ func (h *creditPages) list(c *site.Request, a directory.Account) error {
 		return err
 	}
 	out.Text = h.credits.Contact().Words(c.Lang)
+	out.Buttons = []ui.Link{{URL: c.Base() + statementPath, Label: c.Lang.T("statement.title")}}
 	out.Lists = []ui.TillList{
 		creditList(c, "credit.open", open[:min(len(open), 200)]), creditList(c, "credit.of_day", all),
 	}
@@ -56,18 +58,30 @@ func creditList(c *site.Request, title string, all []credit.Credit) ui.TillList 
 	for _, x := range all {
 		n := x.Notice
 		out.Rows = append(out.Rows, []ui.Cell{
-			{Text: n.ID, URL: c.Base() + "/desk/credits/" + n.Name(), Small: present.MomentOrNone(l, n.At)},
-			{Text: n.Text, Small: creditSource(l, n)}, {Text: creditState(c, x)}, {Text: l.Number(int64(n.Amount))},
+			{Text: creditNumber(l, x), URL: c.Base() + "/desk/credits/" + n.Name(), Small: creditTime(l, n)},
+			{Text: n.Text, Small: creditSource(l, x)}, {Text: creditState(c, x)}, {Text: l.Number(int64(n.Amount))},
 		})
 	}
 	return out
 }
 
-func creditSource(l text.Lang, n credit.Notice) string {
-	if n.Source == credit.Platform {
-		return l.T("credit.platform")
+func creditNumber(l text.Lang, x credit.Credit) string {
+	return cmp.Or(x.Number(), l.T("credit.no_number"))
+}
+
+func creditSource(l text.Lang, x credit.Credit) string {
+	var out []string
+	switch source := x.Notice.Source; source {
+	case "":
+	case credit.Platform:
+		out = append(out, l.T("credit.platform"))
+	default:
+		out = append(out, l.T("credit.account", source))
 	}
-	return l.T("credit.account", n.Source)
+	if x.Via == credit.ViaStatement {
+		out = append(out, l.T("credit.uploaded", x.By))
+	}
+	return strings.Join(out, " · ")
 }
 
 func creditState(c *site.Request, x credit.Credit) string {
@@ -104,8 +118,9 @@ func (h *creditPages) showOne(c *site.Request, a directory.Account, v url.Values
 	}
 	l, n := c.Lang, x.Notice
 	out := ui.TillPage{
-		Heading: l.T("credit.transaction") + " " + n.ID, Back: c.Base() + "/desk/credits", Text: creditSource(l, n),
-		Rows: present.FilledRows(l, "credit.amount", l.Money(n.Amount), "national.since", present.MomentOrNone(l, n.At),
+		Heading: l.T("credit.transaction") + " " + creditNumber(l, x), Back: c.Base() + "/desk/credits",
+		Text: creditSource(l, x),
+		Rows: present.FilledRows(l, "credit.amount", l.Money(n.Amount), "national.since", creditTime(l, n),
 			"credit.text", n.Text, "col.state", creditState(c, x)),
 	}
 	for _, u := range x.Uses {
@@ -144,8 +159,9 @@ func (h *creditPages) settle(c *site.Request, a directory.Account) error {
 
 // platformPages lead an applicant to the national payment platform.
 type platformPages struct {
-	branch *bridge.Branch
-	portal *view.Portal
+	checkout *checkout.Service
+	branch   *bridge.Branch // for a province that pays through the bridge's adapter
+	portal   *view.Portal
 }
 
 // payPage shows what is owed, unless act makes something else of the page.
@@ -178,16 +194,46 @@ func (h *platformPages) begin(c *site.Request, who premises.Citizen) error {
 		return err
 	}
 	return h.payPage(c, who, func(v view.Dossier, out *ui.TillPage) {
-		back := url.URL{Scheme: "http", Host: c.R.Host, Path: out.Back}
-		if c.R.TLS != nil {
-			back.Scheme = "https"
-		}
-		address, err := h.branch.Checkout(c.R.Context(), v.Code, string(v.Office.Code), *v.Bill, back.String())
-		if err != nil {
-			out.Warnings = []string{c.Lang.T("credit.platform_down")}
+		start := h.start(c, v, out.Back)
+		if start.Obstacle != checkout.None {
+			out.Warnings = []string{c.Lang.T(obstacleWords(start.Obstacle))}
+			if start.Obstacle != checkout.PlatformDown && start.Obstacle != checkout.OfficeDown {
+				out.Text, out.Ask, out.Buttons = "", nil, []ui.Link{{URL: out.Back, Label: c.Lang.T("credit.to_dossier")}}
+			}
 			return
 		}
-		c.W.Header().Set("Refresh", "0; url="+address)
-		out.Ask, out.Buttons = nil, []ui.Link{{URL: address, Label: c.Lang.T("credit.go")}}
+		c.W.Header().Set("Refresh", "0; url="+start.URL)
+		out.Ask, out.Buttons = nil, []ui.Link{{URL: start.URL, Label: c.Lang.T("credit.go")}}
 	})
+}
+
+func (h *platformPages) start(c *site.Request, v view.Dossier, backPath string) checkout.Start {
+	if h.checkout.Offered() {
+		return h.checkout.Begin(c.R.Context(), v.Office.Code, v.Code, v.Chain)
+	}
+	back := url.URL{Scheme: "http", Host: c.R.Host, Path: backPath}
+	if c.R.TLS != nil {
+		back.Scheme = "https"
+	}
+	address, err := h.branch.Checkout(c.R.Context(), v.Code, string(v.Office.Code), *v.Bill, back.String())
+	if err != nil {
+		return checkout.Start{Obstacle: checkout.PlatformDown}
+	}
+	return checkout.Start{URL: address}
+}
+
+func obstacleWords(o checkout.Obstacle) string {
+	switch o {
+	case checkout.OfficeDown:
+		return "credit.office_down"
+	case checkout.NothingOwed:
+		return "credit.none_owed"
+	case checkout.NoAccount:
+		return "credit.no_account"
+	case checkout.AlreadyPaid:
+		return "credit.already_paid"
+	case checkout.TooMany:
+		return "credit.too_many"
+	}
+	return "credit.platform_down"
 }

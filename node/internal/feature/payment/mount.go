@@ -27,6 +27,7 @@ func Mount(h *site.Host, inSearch *search.Feature, atPortal *portal.Feature, atD
 	atDesk.Acts.Field(act.Payment, desk.ActField{Show: acts.payFields, Read: readPaid})
 	atDesk.Acts.Field(act.PaymentMade, desk.ActField{Show: refundFields, Read: readPayment})
 	h.Job(o.Credits.Jobs()...)
+	h.Job(o.Checkout.Jobs()...)
 	h.Job(o.Reporter.Jobs()...)
 	fillPayment(o, inSearch, atPortal, atDesk)
 	mountFees(h)
@@ -41,7 +42,7 @@ func fillPayment(o *office.Office, inSearch *search.Feature, atPortal *portal.Fe
 		putTariffs(c, s.Page, s.Procedure, o.Routes.Tariffs(c.Date()))
 		return nil
 	})
-	fillPortal(atPortal.Slots, o.Branch.Joined)
+	fillPortal(atPortal.Slots, func() bool { return o.Checkout.Offered() || o.Branch.Joined() })
 	atDesk.Slots.Dossier.Add(func(c *site.Request, s desk.DossierSlot[desk.DeskDossier]) error {
 		s.Page.Bill = deskBill(c, s.Dossier)
 		return nil
@@ -129,10 +130,16 @@ func mountReceipts(h *site.Host) {
 // mountCredits mounts payment on the national platform, and the money that comes without a dossier.
 func mountCredits(h *site.Host) {
 	o := h.Office
-	platform, credits := &platformPages{branch: &o.Branch, portal: &o.Portal}, &creditPages{credits: &o.Credits}
+	platform := &platformPages{checkout: &o.Checkout, branch: &o.Branch, portal: &o.Portal}
+	credits := &creditPages{credits: &o.Credits}
+	statements := &statementPages{credits: &o.Credits, uploads: map[directory.AccountID]upload{}}
+	o.Checkout.Mount(h.ProgramRoutes())
 	h.Portal("GET /dossiers/{code}/pay", h.Auth.Applicant(platform.offer))
 	h.Portal("POST /dossiers/{code}/pay", h.Auth.Applicant(platform.begin))
 	h.Desk("GET /desk/credits", credits.list)
+	h.Desk("GET "+statementPath, statements.form)
+	h.Desk("POST "+statementPath, statements.read)
+	h.Desk("GET POST "+statementPath+"/{id}", statements.preview)
 	h.Desk("GET /desk/credits/{name}", credits.one)
 	h.Desk("POST /desk/credits/{name}", credits.settle)
 	h.Menu.Add(site.Entry{

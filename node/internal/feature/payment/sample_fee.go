@@ -59,6 +59,7 @@ func Samples(s *sampler.Sampler) {
 	sampleMoneyForms(s)
 	sampleTakings(s)
 	sampleTill(s)
+	sampleStatement(s)
 	sampleNational(s)
 }
 

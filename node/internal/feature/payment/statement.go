@@ -1,0 +1,164 @@
+package payment
+
+import (
+	"cmp"
+	"errors"
+	"io"
+	"maps"
+	"net/http"
+	"net/url"
+	"slices"
+	"sync"
+	"time"
+
+	"motcua/crypto/digest"
+	"motcua/directory"
+	"motcua/directory/catalogue/sheet"
+	"motcua/node/credit"
+	"motcua/node/internal/site"
+	"motcua/node/internal/statement"
+	"motcua/node/internal/ui"
+)
+
+const (
+	statementPath = "/desk/statement"
+	uploadLasts   = time.Hour
+)
+
+// statementPages take a bank's statement: an officer uploads it, looks at what was read, and confirms.
+type statementPages struct {
+	credits *credit.Credits
+
+	mu      sync.Mutex
+	uploads map[directory.AccountID]upload // each officer's last, in memory alone
+}
+
+// upload is a statement that waits for its confirmation.
+type upload struct {
+	statement.Statement
+	id, name string
+	at       time.Time
+}
+
+func (h *statementPages) require(a directory.Account) error {
+	if !h.credits.MaySee(a) {
+		return directory.Errorf("statement", directory.Denied, "statements are for the desk and the signatories")
+	}
+	return nil
+}
+
+func (h *statementPages) form(c *site.Request, a directory.Account) error {
+	if err := h.require(a); err != nil {
+		return err
+	}
+	return showUpload(c, "")
+}
+
+func showUpload(c *site.Request, problem string) error {
+	out := uploadPage(c.Lang, c.Base())
+	var faults []ui.Problem
+	if problem != "" {
+		faults = []ui.Problem{{Field: "file", Text: problem}}
+	}
+	return site.ShowTill(c, out, faults)
+}
+
+func (h *statementPages) read(c *site.Request, a directory.Account) error {
+	err := h.require(a)
+	var b []byte
+	u := upload{at: c.Now()}
+	if err == nil {
+		u.name, b, err = uploadedFile(c)
+	}
+	if c.Drain(); err != nil {
+		return err
+	}
+	if len(b) == 0 {
+		return showUpload(c, c.Lang.T("statement.choose"))
+	}
+	err = site.InPool(c, func() (err error) { u.Statement, err = statement.Read(b, u.at); return err })
+	if refusal, ok := errors.AsType[*sheet.Refusal](err); ok {
+		return showUpload(c, c.Lang.T("statement.unreadable", refusal.Why.In(string(c.Lang))))
+	}
+	if note, ok := errors.AsType[*statement.Note](err); ok {
+		return showUpload(c, note.Words(c.Lang))
+	}
+	if err != nil {
+		return err
+	}
+	u.id = digest.Of(b).String()[:16]
+	h.keep(a.ID, u)
+	return c.Redirect(statementPath + "/" + u.id)
+}
+
+func uploadedFile(c *site.Request) (name string, b []byte, _ error) {
+	_, file, err := c.Upload()
+	if err != nil || file == nil {
+		return "", nil, err
+	}
+	b, err = io.ReadAll(io.LimitReader(file.Body, int64(sheet.Upload().File)+1))
+	return file.Name, b, err
+}
+
+func (h *statementPages) keep(by directory.AccountID, u upload) {
+	h.mu.Lock()
+	defer h.mu.Unlock()
+	maps.DeleteFunc(h.uploads, func(_ directory.AccountID, old upload) bool { return u.at.Sub(old.at) > uploadLasts })
+	h.uploads[by] = u
+}
+
+// kept returns the upload that the address names, with its lines as transfers to its account.
+func (h *statementPages) kept(c *site.Request, a directory.Account) (u upload, lines []credit.Transfer, ok bool) {
+	h.mu.Lock()
+	u = h.uploads[a.ID]
+	h.mu.Unlock()
+	if u.id != c.R.PathValue("id") || c.Now().Sub(u.at) > uploadLasts {
+		return u, nil, false
+	}
+	ours, _ := h.credits.Accounts() // without them the account is in doubt
+	if i := slices.IndexFunc(ours, func(s string) bool { return statement.SameAccount(s, u.Account) }); i >= 0 {
+		u.Account = ours[i]
+	} else if u.Account != "" {
+		u.Doubts = append(slices.Clone(u.Doubts), statement.Note{Key: "statement.other_account", Args: []any{u.Account}})
+	}
+	for _, l := range u.Lines {
+		lines = append(lines, credit.Transfer{
+			Notice:    credit.Notice{Source: u.Account, Amount: l.Amount, At: l.At.UnixMilli(), Text: l.Text},
+			Reference: l.Reference,
+		})
+	}
+	return u, lines, true
+}
+
+// preview shows what was read. A post takes it, once the doubts are confirmed.
+func (h *statementPages) preview(c *site.Request, a directory.Account) error {
+	u, lines, ok := h.kept(c, a)
+	if !ok {
+		return c.RedirectDone(statementPath, "statement_gone")
+	}
+	var faults []ui.Problem
+	if c.R.Method == http.MethodPost {
+		v, err := c.Post()
+		if err != nil {
+			return err
+		}
+		if len(u.Doubts) == 0 || v.Get("checked") != "" {
+			return h.take(c, a, lines)
+		}
+		faults = []ui.Problem{{Field: "checked", Text: c.Lang.T("statement.check_first")}}
+	}
+	forecasts, err := h.credits.Preview(a, lines)
+	if err != nil {
+		return err
+	}
+	return site.ShowTill(c, previewPage(c.Lang, c.Base(), u, forecasts), faults)
+}
+
+func (h *statementPages) take(c *site.Request, a directory.Account, lines []credit.Transfer) error {
+	if _, err := h.credits.Import(c.R.Context(), a, lines); err != nil {
+		return err
+	}
+	last := slices.MaxFunc(lines, func(a, b credit.Transfer) int { return cmp.Compare(a.At, b.At) })
+	day := c.Lang.Date(time.UnixMilli(last.At))
+	return c.RedirectDone("/desk/credits?day="+url.QueryEscape(day), "statement_taken")
+}

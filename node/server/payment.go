@@ -1,0 +1,147 @@
+package server
+
+import (
+	"cmp"
+	"context"
+	"encoding/json"
+	"fmt"
+	"net/http"
+	"slices"
+
+	"motcua/node/credit"
+	"motcua/node/internal/bankfeed"
+	"motcua/node/internal/checkout"
+	"motcua/node/internal/paygate"
+	"motcua/node/internal/probe"
+	"motcua/node/notice"
+)
+
+// PaymentSettings connect the bridge's node to the national payment platform. Without InitURL it is not connected.
+type PaymentSettings = paygate.Settings
+
+// PaymentStatus is how online payment stands.
+type PaymentStatus = checkout.Status
+
+// BankSettings connect a node to SePay or Casso. Without a provider they are those of a [credit.Gateway].
+type BankSettings = bankfeed.Settings
+
+func (o outside) paymentRoutes(mux *http.ServeMux) {
+	mux.HandleFunc("POST /bank", o.adminBank)
+	mux.HandleFunc("POST /payment", o.adminPayment)
+	mux.HandleFunc("GET /payment/receipt", func(w http.ResponseWriter, r *http.Request) {
+		pdf, err := o.office.Checkout.Receipt(r.Context(), r.FormValue("code"))
+		answer(w, pdf, err)
+	})
+}
+
+func (o outside) connectPlatform() {
+	c := &paygate.Client{Up: o.link.Line}
+	if o.read(paymentFile, &c.Settings); c.InitURL == "" {
+		c = nil
+	}
+	o.office.Checkout.Connect(c)
+}
+
+// adminPayment sets the platform, unless the request is null.
+func (o outside) adminPayment(w http.ResponseWriter, r *http.Request) {
+	var s *PaymentSettings
+	err := json.NewDecoder(http.MaxBytesReader(w, r.Body, 64<<10)).Decode(&s)
+	status, errStatus := o.office.Checkout.Status()
+	if err = cmp.Or(err, errStatus); err == nil && s != nil {
+		if err = o.changePlatform(*s, status.Bridge); err == nil {
+			status, err = o.office.Checkout.Status()
+		}
+	}
+	answer(w, status, err)
+}
+
+func (o outside) changePlatform(s PaymentSettings, bridge string) error {
+	if s.InitURL != "" {
+		if err := s.Validate(); err != nil {
+			return fmt.Errorf("payment: %w", err)
+		}
+		if bridge != string(o.office.Code) {
+			return fmt.Errorf("payment: the province's connection belongs on the node of the bridge, %s", bridge)
+		}
+	}
+	defer o.connectPlatform()
+	return paymentFile.in(o.cfg.Dir).Save(s)
+}
+
+// bank returns the office's feed or gateway, or neither.
+func (o outside) bank() (BankSettings, *bankfeed.Feed, credit.Bank) {
+	var s BankSettings
+	switch o.read(bankFile, &s); {
+	case s.Provider != "":
+		feed, err := bankfeed.New(bankfeed.Config{Settings: s, Now: o.office.Now, Place: o.place, Up: o.link.Line})
+		if err != nil {
+			o.log.Error("the bank is not connected; set it up anew with motcua node bank", "err", err)
+		}
+		return s, feed, nil
+	case s.URL != "":
+		return s, nil, credit.Gateway{URL: s.URL, Secret: s.Secret, Up: o.link.Line}
+	}
+	return s, nil, nil
+}
+
+// place is this office's among all that have a node. Nodes with the same edition agree on it.
+func (o outside) place() (place, of int) {
+	all := append(o.office.Checkout.Offices(), o.office.Code)
+	slices.Sort(all)
+	all = slices.Compact(all)
+	return slices.Index(all, o.office.Code), len(all)
+}
+
+func (o outside) connectBank() {
+	if _, feed, gateway := o.bank(); feed != nil {
+		o.office.Credits.Follow(feed)
+	} else {
+		o.office.Credits.Connect(gateway)
+	}
+}
+
+// adminBank sets the bank, unless the request is null.
+func (o outside) adminBank(w http.ResponseWriter, r *http.Request) {
+	var s *BankSettings
+	err := json.NewDecoder(http.MaxBytesReader(w, r.Body, 16<<10)).Decode(&s)
+	switch {
+	case err != nil || s == nil:
+	case s.Provider != "":
+		err = s.Validate()
+	case s.URL != "":
+		err = credit.Gateway{URL: s.URL, Secret: s.Secret}.Validate()
+	}
+	if err == nil && s != nil {
+		err = bankFile.in(o.cfg.Dir).Save(s)
+		o.connectBank()
+	}
+	answer(w, o.office.Credits.Contact(), err)
+}
+
+func (o outside) paymentSystems() []probe.System {
+	platform := probe.System{Name: "payment platform", Command: "motcua node payment"}
+	if c := o.office.Checkout.Client(); c != nil {
+		platform.Try, platform.Secrets = c.Probe, paymentSecrets(c.Secret, c.Token, c.LookupSecret)
+	}
+	s, feed, gateway := o.bank()
+	bank := probe.System{Name: "bank", Command: "motcua node bank", Secrets: paymentSecrets(s.Secret)}
+	accounts, _ := o.office.Credits.Accounts() // without them the probe says that there is none
+	switch {
+	case feed != nil:
+		bank.Name = "bank (" + feed.Name() + ")"
+		bank.Try = func(ctx context.Context) []probe.Finding { return feed.Probe(ctx, accounts) }
+	case gateway != nil:
+		bank.Try = func(ctx context.Context) []probe.Finding { return bankfeed.ProbeGateway(ctx, gateway, accounts) }
+	}
+	return []probe.System{platform, bank}
+}
+
+// paymentSecrets reads the files that can be read.
+func paymentSecrets(files ...string) (secrets []string) {
+	for _, file := range files {
+		if secret, _ := notice.ReadSecret(file); secret != "" {
+			secrets = append(secrets, secret)
+		}
+	}
+	return secrets
+}
