@@ -68,7 +68,8 @@ func twoRows(upper, lower []string) layout {
 	return out
 }
 
-// settled finds the text, and tells "Nợ" from the "No." of a row's number: money that left stands beside money that came.
+// settled finds the text, and tells "Nợ" from the "No." of a row's number: money that left
+// stands beside money that came.
 func (l layout) settled() layout {
 	if j := l.column(narrative, remark); j >= 0 {
 		l.roles[j] = narrative

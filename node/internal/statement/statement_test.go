@@ -47,7 +47,8 @@ Ngày giao dịch;Số tham chiếu;Số tiền ghi nợ;Số tiền ghi có;Mô
 24/11/2026;5243 - 2;1,100;;PHI SMS
 25/11/2026;5243 - 3;;1,250,000.00;TONG CONG TY HS2
 ;Tổng số;1,100;1,258,000;
-;;;Ngày 25 tháng 11 năm 2026`, "0123456789", "24/11 8000 HS1 5243 - 1; 25/11 1250000 TONG CONG TY HS2 5243 - 3", true, false},
+;;;Ngày 25 tháng 11 năm 2026`, "0123456789",
+		"24/11 8000 HS1 5243 - 1; 25/11 1250000 TONG CONG TY HS2 5243 - 3", true, false},
 	{"Vietcombank, two languages", `Số tài khoản/ Account number :,,0123456789
 Số dư đầu kỳ/ Opening balance :,,,"100,000"
 "STT
@@ -57,12 +58,14 @@ No.","Ngày1/ TNX Date/ Số CT/ Doc No",Số tiền ghi nợ/ Debit,Số tiền
 1"
 2,"25/11/2026
 5243.2",0,"2,000","110,000",HS2
-Số dư cuối kỳ/ Closing balance :,,,"110,000"`, "0123456789", "24/11 8000 MBVCB.1.HS 1 5243.1; 25/11 2000 HS2 5243.2", false, true},
+Số dư cuối kỳ/ Closing balance :,,,"110,000"`, "0123456789",
+		"24/11 8000 MBVCB.1.HS 1 5243.1; 25/11 2000 HS2 5243.2", false, true},
 	{"VietinBank, newest first", `Số tài khoản / Account No: 0123 456 789
 STT/No;Ngày hạch toán/Accounting date;Mô tả giao dịch/ Transaction description;Nợ/ Debit;Có / Credit;Số dư TK/ Account Balance;Số giao dịch/ Transaction number
 1;25-11-2026 14:30:05;HS2;0;2.000;110.000;B2
 2;;HS3;0;3.000,00;108.000;B3
-3;24-11-2026 09:00:00;HS1;0;5.000;105.000;B1`, "0123456789", "25/11 14:30 2000 HS2 B2; 25/11 3000 HS3 B3; 24/11 09:00 5000 HS1 B1", false, true},
+3;24-11-2026 09:00:00;HS1;0;5.000;105.000;B1`, "0123456789",
+		"25/11 14:30 2000 HS2 B2; 25/11 3000 HS3 B3; 24/11 09:00 5000 HS1 B1", false, true},
 	{"a State form with two rows of headings", `KHO BẠC NHÀ NƯỚC
 Tài khoản: 3714.0.1012345
 Đơn vị tính: đồng
