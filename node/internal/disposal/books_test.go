@@ -138,9 +138,11 @@ func TestBooksEndAndTheirNumbersStay(t *testing.T) {
 	if _, err := s.n.Receipts.LookUp(receipts[0].Lookup); directory.CodeOf(err) != directory.NotFound {
 		t.Errorf("the receipt: %v", err)
 	}
-	if !reflect.DeepEqual(months, MustOf(books.Months(entry.Ref.Series))) ||
-		len(MustOf(s.n.Credits.Unbooked(s.head))) != 1 {
-		t.Error("the months' tallies have changed, or the open credit is gone")
+	if !reflect.DeepEqual(months, MustOf(books.Months(entry.Ref.Series))) {
+		t.Error("the months' tallies have changed")
+	}
+	if open := MustOf(s.n.Credits.Unbooked(s.head)); len(open) != 1 || !open[0].Open() {
+		t.Errorf("the open credit is gone: %+v", open)
 	}
 	lines := MustOf(register.Lines(s.head, serial.SeriesOn(day, number.Kind)))
 	if len(lines) != 1 || lines[0].Run != (serial.Run{First: 1, Last: 1, Cause: serial.Destroyed}) {
