@@ -3,11 +3,13 @@ package server
 import (
 	"context"
 	"net/http"
+	"os"
 	"slices"
 
 	"motcua/directory"
 	"motcua/node/https"
 	"motcua/node/internal/probe"
+	"motcua/node/notice"
 	"motcua/node/signer"
 	"motcua/node/signing"
 	"motcua/node/sso"
@@ -45,7 +47,7 @@ func (n *parts) systems() []probe.System {
 func (n *Server) Connections(ctx context.Context) Connections {
 	return Connections{
 		Version: n.cfg.Version, Office: string(n.enrolment.Office), At: n.cfg.Now().In(directory.Zone),
-		Systems: probe.Run(ctx, n.systems()),
+		Systems: probe.Run(ctx, n.systems(), notice.SecretsIn(probe.SecretFiles(os.DirFS(n.cfg.Dir))...)...),
 	}
 }
 

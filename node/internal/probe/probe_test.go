@@ -12,6 +12,7 @@ import (
 	"strings"
 	"syscall"
 	"testing"
+	"testing/fstest"
 	"testing/synctest"
 	"time"
 	"unicode/utf8"
@@ -98,6 +99,21 @@ func TestSecretsAndPersonalNumbersAreStruckOut(t *testing.T) {
 		if got := redact(text); got != text {
 			t.Errorf("%q became %q", text, got)
 		}
+	}
+}
+
+func TestASecretThatOnlyTheSettingsNameIsStruckOut(t *testing.T) {
+	files := SecretFiles(fstest.MapFS{
+		"receipts.json": {Data: []byte(`{"url": "u", "secret": "file-one", "admin_secret": "file-two"}`)},
+		"signing.json":  {Data: []byte(`{"services": [{"secret_file": "file-three"}]}`)},
+		"spoilt.json":   {Data: []byte(`{`)},
+	})
+	if slices.Sort(files); !slices.Equal(files, []string{"file-one", "file-three", "file-two"}) {
+		t.Errorf("%q", files)
+	}
+	got := Run(t.Context(), []System{{Try: finds(Finding{Says: "wrong: mat-khau"})}}, "mat-khau")
+	if says := got[0].Findings[0].Says; says != "wrong: [secret]" {
+		t.Error(says)
 	}
 }
 

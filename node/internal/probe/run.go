@@ -3,6 +3,7 @@ package probe
 import (
 	"context"
 	"fmt"
+	"slices"
 	"sync"
 	"time"
 )
@@ -14,9 +15,9 @@ const Patience = 40 * time.Second
 const grace = 2 * time.Second
 
 // Run tries all configured systems side by side. The results are in the order of the systems, and hold no secret of
-// any of them.
-func Run(ctx context.Context, systems []System) []Result {
-	var secrets []string
+// any of them, nor one of the further secrets.
+func Run(ctx context.Context, systems []System, further ...string) []Result {
+	secrets := slices.Clone(further)
 	for _, s := range systems {
 		secrets = append(secrets, s.Secrets...)
 	}
