@@ -5,6 +5,7 @@ import (
 	"fmt"
 	"io"
 	"strconv"
+	"strings"
 
 	"motcua/cmd/internal/cli"
 	"motcua/node/server"
@@ -23,15 +24,16 @@ func nodeReceiptsCommand() *cli.Command {
 	addIssuerFlags(c, &in.Issuer)
 	gateway := c.Flags.String("gateway", "", "`URL` to which the day's summaries are sent, or none")
 	secret := c.Flags.String("secret", "", "`file` with its token; a name without a folder is a credential of systemd")
+	sender := c.Flags.String("sender", "", "`code` of the sender in the tax office's envelope: V or K, and a tax code")
 	asJSON := c.Flags.Bool("json", false, "print JSON, for programs")
 	c.Run = func(ctx context.Context, std cli.Stdio, _ []string) error {
 		switch {
 		case *gateway == "none":
 			in.Gateway = &taxoffice.Gateway{}
 		case *gateway != "":
-			in.Gateway = &taxoffice.Gateway{URL: *gateway, Secret: *secret}
-		case *secret != "":
-			return cli.Usagef("node receipts: name the gateway of the secret with --gateway")
+			in.Gateway = &taxoffice.Gateway{URL: *gateway, Secret: *secret, Sender: strings.ToUpper(*sender)}
+		case *secret != "" || *sender != "":
+			return cli.Usagef("node receipts: name the gateway of the secret or sender with --gateway")
 		}
 		tool, err := node.client(ctx, c.Name)
 		if err != nil {

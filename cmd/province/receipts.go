@@ -54,10 +54,12 @@ func (d *Demo) setUpReceipts(ctx context.Context, o OfficePlan, n int, gateway s
 		return err
 	}
 	var s till.Standing
-	err = tool.Post(ctx, "/receipts", server.ReceiptChange{Gateway: &taxoffice.Gateway{URL: gateway}}, &s)
+	taxCode := fmt.Sprintf("%010d", n)
+	g := &taxoffice.Gateway{URL: gateway, Sender: "K" + taxCode}
+	err = tool.Post(ctx, "/receipts", server.ReceiptChange{Gateway: g}, &s)
 	if err != nil || s.SetUp {
 		return err
 	}
-	issuer := server.IssuerChange{TaxCode: fmt.Sprintf("%010d", n), Address: "Tỉnh Khánh Hòa", Used: new(uint32)}
+	issuer := server.IssuerChange{TaxCode: taxCode, Address: "Tỉnh Khánh Hòa", Used: new(uint32)}
 	return tool.Post(ctx, "/receipts", server.ReceiptChange{Issuer: issuer}, &s)
 }

@@ -12,6 +12,7 @@ import (
 	"crypto/rsa"
 	"crypto/sha256"
 	"crypto/x509"
+	"crypto/x509/pkix"
 	"encoding/asn1"
 	"encoding/base64"
 	"errors"
@@ -60,7 +61,7 @@ func Document(root Element) []byte {
 type Signer struct {
 	Key   crypto.Signer // RSA or ECDSA
 	Chain []*x509.Certificate
-	At    time.Time
+	At    time.Time // written as the local time of its zone, without an offset
 }
 
 // DataID is the attribute that the signed element must have.
@@ -101,10 +102,21 @@ func (s Signer) Sign(data Element) (Element, error) {
 
 func (s Signer) properties() Element {
 	return Tag("SignedProperties"+etsi+` Id="properties"`,
-		Tag("SignedSignatureProperties", Text("SigningTime", s.At.Format(time.RFC3339)),
-			Tag("SigningCertificateV2", Tag("Cert", Tag("CertDigest", digestOf(dsig, s.Chain[0].Raw))))),
+		Tag("SignedSignatureProperties", Text("SigningTime", s.At.Format("2006-01-02T15:04:05")),
+			Tag("SigningCertificate", certificateRef(s.Chain[0]))),
 		Tag("SignedDataObjectProperties",
 			Tag(`DataObjectFormat ObjectReference="#reference"`, Text("MimeType", "text/xml"))))
+}
+
+// certificateRef names a certificate by its digest, its issuer and its serial number.
+func certificateRef(c *x509.Certificate) Element {
+	issuer := c.Issuer.String()
+	var names pkix.RDNSequence // in the certificate's own order, which c.Issuer has lost
+	if _, err := asn1.Unmarshal(c.RawIssuer, &names); err == nil {
+		issuer = names.String()
+	}
+	return Tag("Cert", Tag("CertDigest", digestOf(dsig, c.Raw)),
+		Tag("IssuerSerial", Text("X509IssuerName"+dsig, issuer), Text("X509SerialNumber"+dsig, c.SerialNumber)))
 }
 
 // value signs, and checks the signature against the certificate. XML has an ECDSA signature as r and s, side by side.

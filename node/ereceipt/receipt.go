@@ -33,6 +33,9 @@ type Party struct {
 	Account string `cbor:"5,keyasint,omitempty"` // at a bank
 }
 
+// IsPerson tells whether the tax code is a personal identity number.
+func (p Party) IsPerson() bool { return len(p.TaxCode) == 12 }
+
 // Issuer is the collecting body, with the series and the numbers that one node may use in each year.
 type Issuer struct {
 	Party   Party  `cbor:"1,keyasint"`

@@ -2,8 +2,10 @@ package ereceipt
 
 import (
 	"slices"
+	"strings"
 	"testing"
 
+	"motcua/crypto/xades"
 	"motcua/node/dossier"
 )
 
@@ -24,5 +26,22 @@ func TestAPartPaymentIsSplitOverTheFees(t *testing.T) {
 	got := ItemsOf([]dossier.Charge{{Name: "a", Amount: 5}, {Name: "b", Amount: 10}, {Name: "c", Amount: 9}}, 7, 10)
 	if !slices.Equal(got, []dossier.Charge{{Name: "b", Amount: 8}, {Name: "c", Amount: 2}}) {
 		t.Error(got)
+	}
+}
+
+func TestTheXMLKeepsTheLengthsAndNamesOfInvoices(t *testing.T) {
+	long := strings.Repeat("ữ", 600)
+	r := Receipt{
+		Payer: Party{Name: long, TaxCode: "056090000001", Address: long}, Cashier: strings.Repeat("&", 100),
+		Items: []dossier.Charge{{Name: long}}, Code: "H32.1-270104-0001", Lookup: "AAAABBBBCCCCDDDD",
+	}
+	file, _ := r.XML(func(xades.Element) (xades.Element, error) { return "", nil })
+	for _, want := range []string{
+		"<Ten>" + long[:399*3] + "…</Ten><CCCDan>056090000001</CCCDan><DChi>" + long[:399*3] + "…<",
+		"<TLPhi>" + long[:499*3] + "…<", "<KDLieu>String</KDLieu><DLieu>AAAABBBBCCCCDDDD</DLieu></TTin></TTKhac>",
+	} {
+		if !strings.Contains(string(file), want) {
+			t.Errorf("no %.40s… in %s", want, file)
+		}
 	}
 }

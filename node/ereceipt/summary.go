@@ -7,7 +7,7 @@ import (
 	"motcua/node/text"
 )
 
-// Summary is form 01/TH-BLĐT: the receipts that were made or cancelled on a day. What comes after a day's first
+// Summary is form 01/TH-BLĐT: the receipts that were made or refunded on a day. What comes after a day's first
 // summary goes into a further one.
 type Summary struct {
 	Day    directory.Date `cbor:"1,keyasint"`
@@ -23,13 +23,16 @@ type Status uint8
 // The statuses, numbered as in the summary of invoices.
 const (
 	Made      Status = 0
-	Cancelled Status = 1
+	Cancelled Status = 1 // only in stored summaries: circular 91/2026, article 20, provides for no cancelling
 	Replacing Status = 3
+	Explained Status = 4
 )
 
 // Words name a status.
 func (s Status) Words(l text.Lang) string {
-	return l.T(map[Status]string{Made: "bl.made", Cancelled: "bl.cancelled", Replacing: "bl.replacing"}[s])
+	return l.T(map[Status]string{
+		Made: "bl.made", Cancelled: "bl.cancelled", Replacing: "bl.replacing", Explained: "bl.explained",
+	}[s])
 }
 
 // Line is a row of a summary. It names no person.
@@ -61,10 +64,10 @@ func (r Receipt) Line(old Receipt) Line {
 	return l
 }
 
-// CancelLine tells that the receipt was cancelled.
+// CancelLine explains that the payment of the receipt was taken back.
 func (r Receipt) CancelLine() Line {
 	l := r.Line(Receipt{})
-	l.Status, l.Period, l.Related, l.Reason = Cancelled, r.Day(), r.ReplacedBy, r.Reason
+	l.Status, l.Period, l.Related, l.Reason = Explained, r.Day(), r.ReplacedBy, r.Reason
 	return l
 }
 

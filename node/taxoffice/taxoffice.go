@@ -2,6 +2,9 @@
 // province or of a service provider. Package till has the outbox; deploy/manual/office/fee-receipts.md describes the
 // exchange.
 //
+// With a sender's code, the summary goes in the tax office's envelope, and the answers are the tax office's own: see
+// envelope.go. Without one it goes bare, and the gateway answers in JSON.
+//
 // A summary counts as delivered only when an answer says so and names it. Whatever else comes is an error, and the
 // same bytes are sent again under the same key.
 package taxoffice
@@ -18,13 +21,14 @@ import (
 
 	"motcua/crypto/digest"
 	"motcua/node/internal/httpclient"
+	"motcua/node/internal/probe"
 	"motcua/node/notice"
 )
 
 // Answer is what the gateway says of a summary.
 type Answer struct {
 	Key    string `json:"key"`    // SHA-256 of the summary, hexadecimal
-	Status string `json:"status"` // Accepted, Refused or Pending
+	Status string `json:"status"` // one of the statuses
 	Text   string `json:"text"`   // the tax office's reference, or why it refuses
 }
 
@@ -33,15 +37,17 @@ const (
 	Accepted = "accepted"
 	Refused  = "refused"
 	Pending  = "pending"
+	Received = "received" // the tax office has the message, and has yet to check its data
 )
 
-// maxAnswer bounds an answer, in bytes.
-const maxAnswer = 4 << 10
+// Bounds of an answer, in bytes. The tax office's has a reason for each wrong line, and certificates.
+const maxAnswer, maxMessage = 4 << 10, 1 << 20
 
 // Gateway is where summaries go.
 type Gateway struct {
 	URL    string      `json:"url"`
 	Secret string      `json:"secret,omitempty"` // the file with the bearer token
+	Sender string      `json:"sender,omitempty"` // MNGui: V or K, and a tax code of 10 or 13 digits
 	Up     func() bool `json:"-"`                // false during a drill with the line cut; it may be nil
 }
 
@@ -55,6 +61,9 @@ func (g Gateway) Validate() error {
 	if u.Scheme != "https" && (u.Scheme != "http" || !host.IsLoopback()) {
 		return errors.New("tax gateway: want https; plain http is for 127.0.0.1 only")
 	}
+	if g.Sender != "" && !senderCode.MatchString(g.Sender) {
+		return errors.New("tax gateway: a sender's code is V or K and a tax code of 10 or 13 digits, without a hyphen")
+	}
 	_, err = g.token()
 	return err
 }
@@ -66,10 +75,13 @@ func (g Gateway) token() (string, error) {
 	return notice.ReadSecret(g.Secret)
 }
 
-// Send returns a final answer, Accepted or Refused. After an error the summary may have arrived or not.
+// Send returns Accepted or Refused, or with a Sender also Received. After an error the summary may have arrived or not.
 func (g Gateway) Send(ctx context.Context, summary []byte) (Answer, error) {
 	key := digest.Of(summary).String()
-	res, err := g.post(ctx, key, summary)
+	if g.Sender != "" {
+		return g.sendEnvelope(ctx, key, summary)
+	}
+	res, err := g.request(ctx, http.MethodPost, key, summary)
 	if err != nil {
 		return Answer{}, err
 	}
@@ -86,7 +98,7 @@ func (g Gateway) Send(ctx context.Context, summary []byte) (Answer, error) {
 	return a, nil
 }
 
-func (g Gateway) post(ctx context.Context, key string, summary []byte) (*http.Response, error) {
+func (g Gateway) request(ctx context.Context, method, key string, body []byte) (*http.Response, error) {
 	if g.Up != nil && !g.Up() {
 		return nil, errors.New("the line is cut")
 	}
@@ -94,7 +106,7 @@ func (g Gateway) post(ctx context.Context, key string, summary []byte) (*http.Re
 	if err != nil {
 		return nil, err
 	}
-	req, err := http.NewRequestWithContext(ctx, http.MethodPost, g.URL, bytes.NewReader(summary))
+	req, err := http.NewRequestWithContext(ctx, method, g.URL, bytes.NewReader(body))
 	if err != nil {
 		return nil, err
 	}
@@ -104,5 +116,35 @@ func (g Gateway) post(ctx context.Context, key string, summary []byte) (*http.Re
 	if token != "" {
 		req.Header.Set("Authorization", "Bearer "+token)
 	}
-	return httpclient.Options{MaxAnswer: maxAnswer}.Client().Do(req)
+	options := httpclient.Options{MaxAnswer: maxAnswer}
+	if g.Sender != "" {
+		options.MaxAnswer = maxMessage
+	}
+	return options.Client().Do(req)
+}
+
+// Probe checks what can be checked without a message, for every message is a report to the tax office.
+func (g Gateway) Probe(ctx context.Context) []probe.Finding {
+	reach := probe.Finding{Check: "reaching the gateway", Verdict: probe.Agrees}
+	res, err := g.request(ctx, http.MethodHead, "", nil)
+	if err == nil {
+		res.Body.Close()
+		reach.Says = fmt.Sprintf("HTTP status %d", res.StatusCode)
+	}
+	switch _, errToken := g.token(); {
+	case errToken != nil:
+		reach.Verdict, reach.Says, reach.Remedy = probe.Differs, "the token cannot be read", "check the file of --secret"
+	case err != nil:
+		reach.Verdict, reach.Remedy = probe.Silent, "check the line and the address of --gateway"
+	case res.StatusCode == http.StatusUnauthorized || res.StatusCode == http.StatusForbidden:
+		reach.Verdict, reach.Remedy = probe.Differs, "check the token of --secret"
+	case res.StatusCode == http.StatusNotFound || res.StatusCode/100 == 3:
+		reach.Verdict, reach.Remedy = probe.Differs, "check the address of --gateway"
+	case res.StatusCode > http.StatusNotImplemented:
+		reach.Verdict, reach.Remedy = probe.Silent, "ask who runs the gateway"
+	}
+	return []probe.Finding{reach, {
+		Check: "the XML of a summary", Verdict: probe.Untried, Says: "its names are not confirmed",
+		Remedy: "have the tax office or its service provider test a file",
+	}}
 }

@@ -239,7 +239,9 @@ func issue(t *store.Tx, r ereceipt.Receipt, s dossier.State) error {
 	}
 	if old.CancelledAt > 0 {
 		r.Replaces, old.ReplacedBy = old.Ref, r.Ref
-		err = receipts.Put(t, old.Ref.String(), old)
+		// The replacement's line in the summary says all about the old receipt.
+		refund := news{directory.DateOf(premises.Millis(old.CancelledAt)), old.Ref, true}
+		err = errors.Join(receipts.Put(t, old.Ref.String(), old), unreported.Delete(t, refund.name()))
 	}
 	return errors.Join(err, receipts.Put(t, r.Ref.String(), r), unsigned.Put(t, r.Ref.String(), r.Ref),
 		byLookup.Put(t, r.Lookup, r.Ref), byPayment.Put(t, r.Payment.String(), r.Ref),

@@ -3,10 +3,12 @@ package till
 import (
 	"cmp"
 	"context"
+	"crypto/rsa"
 	"errors"
 	"fmt"
 	"slices"
 	"strings"
+	"sync/atomic"
 	"time"
 
 	"motcua/crypto/digest"
@@ -32,6 +34,8 @@ type Receipts struct {
 		SetUp() bool
 	}
 	Portal string // the address that payers open
+
+	wrongKey atomic.Bool // the office's key was not RSA when it was last asked for
 }
 
 const (
@@ -52,6 +56,10 @@ func (rs *Receipts) withKey(ctx context.Context, subject string, use func(xades.
 	key, err := rs.Keys.OfficeKey(ctx, signing.Purpose{What: "receipt", Subject: subject})
 	if err != nil {
 		return err
+	}
+	_, isRSA := key.Public().(*rsa.PublicKey)
+	if rs.wrongKey.Store(!isRSA); !isRSA {
+		return refusal(dossier.RuleReceipt, "bl.warn_key")
 	}
 	return use(xades.Signer{Key: key, Chain: key.Chain, At: rs.Now().In(directory.Zone)})
 }

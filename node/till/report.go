@@ -34,7 +34,7 @@ type Reporter struct {
 type Report struct {
 	Summary ereceipt.Summary `cbor:"1,keyasint"`
 	Signed  bool             `cbor:"2,keyasint,omitempty"`
-	Status  string           `cbor:"3,keyasint,omitempty"` // taxoffice.Accepted or Refused; "" while it waits
+	Status  string           `cbor:"3,keyasint,omitempty"` // a status of package taxoffice; "" until one is answered
 	Text    string           `cbor:"4,keyasint,omitempty"` // of the answer, or why the last attempt failed
 	At      int64            `cbor:"5,keyasint,omitempty"` // of the answer, Unix milliseconds
 	By      string           `cbor:"6,keyasint,omitempty"` // who has delivered it by hand
@@ -194,11 +194,16 @@ func (rp *Reporter) open() (out []Report, lost int, _ error) {
 	return out, lost, err
 }
 
+// isDue tells whether a report is to be sent. One that was received is sent again to ask for the result of its check.
+func (r Report) isDue(now time.Time) bool {
+	return r.Status == "" || r.Status == taxoffice.Received && now.Sub(time.UnixMilli(r.At)) >= lookEvery
+}
+
 func (rp *Reporter) deliver(ctx context.Context) error {
 	all, _, err := rp.open()
 	g := rp.gateway.Load()
 	for _, r := range all {
-		if r.Status != "" || r.Signed && g == nil {
+		if !r.isDue(rp.Now()) || r.Signed && g == nil {
 			continue
 		}
 		file, err := rp.signedFile(ctx, r)

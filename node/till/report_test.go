@@ -12,6 +12,8 @@ import (
 	"motcua/node/ereceipt"
 	"motcua/node/office/officetest"
 	"motcua/node/printout"
+	"motcua/node/signer"
+	"motcua/node/signer/trial"
 	"motcua/node/taxoffice"
 	"motcua/node/taxoffice/taxmock"
 	"motcua/node/till"
@@ -26,7 +28,7 @@ func (d *desk) taxOffice(faults ...taxmock.Fault) (*taxoffice.Gateway, chan []by
 	taken := make(chan []byte, 10)
 	s := httptest.NewServer(&taxmock.Office{Faults: faults, Take: func(_ string, b []byte) { taken <- b }})
 	d.t.Cleanup(s.Close)
-	g := &taxoffice.Gateway{URL: s.URL}
+	g := &taxoffice.Gateway{URL: s.URL, Sender: "K0000000000"}
 	d.Reporter.Connect(g)
 	return g, taken
 }
@@ -47,7 +49,7 @@ func TestTheCounterGoesOnWithTheTokenAway(t *testing.T) {
 	must(t, d.Reporter.Work(ctx))
 	d.warns("")
 	file := officetest.MustOf(d.Receipts.XML(ctx, r))
-	if !bytes.Contains(file, []byte("T10:00:00+07:00</SigningTime>")) || !bytes.Contains(file, []byte("Tám nghìn")) {
+	if !bytes.Contains(file, []byte("T10:00:00</SigningTime>")) || !bytes.Contains(file, []byte("Tám nghìn")) {
 		t.Errorf("%s", file)
 	}
 	if bytes.Equal(before, officetest.MustOf(d.Receipts.PDF(ctx, r, printout.Roll))) {
@@ -69,7 +71,7 @@ func TestSummariesArriveOnceAndInOrderThroughABadGateway(t *testing.T) {
 	d.wait(8 * time.Hour)
 	d.ConnectSigner()
 	g, taken := d.taxOffice(
-		taxmock.Down, taxmock.Maintenance, taxmock.WrongAnswer, taxmock.Pending, taxmock.LostAnswer, taxmock.None)
+		taxmock.Down, taxmock.Maintenance, taxmock.WrongAnswer, taxmock.Down, taxmock.LostAnswer, taxmock.None)
 	for failures := 0; d.Reporter.Work(ctx) != nil; failures++ {
 		if failures == 4 {
 			d.warns("tax office lacks: 1")
@@ -83,14 +85,42 @@ func TestSummariesArriveOnceAndInOrderThroughABadGateway(t *testing.T) {
 		}
 	}
 	d.warns("")
-	if len(taken) != 2 || !bytes.Contains(<-taken, []byte("<KDLieu>2026-11-25<")) {
+	if len(taken) != 2 || !bytes.Contains(<-taken, []byte("<KDLieu>25/11/2026<")) {
 		t.Errorf("not two summaries in their order: %d", len(taken))
 	}
 	l := d.reports()[0].Summary.Lines
-	if len(l) != 2 || l[0].Status != ereceipt.Cancelled || l[0].Related != l[1].Ref ||
-		l[1].Status != ereceipt.Replacing || l[1].Related != wrong.Ref || l[1].Period != "2026-11-25" {
+	if len(l) != 1 || l[0].Status != ereceipt.Replacing || l[0].Related != wrong.Ref || l[0].Period != "2026-11-25" {
 		t.Errorf("%+v", l)
 	}
+}
+
+func TestASummaryThatWasOnlyReceivedIsAskedForAgain(t *testing.T) {
+	d, ctx := newDesk(t), t.Context()
+	d.ConnectSigner()
+	d.taxOffice(taxmock.Pending, taxmock.None)
+	r := d.pay("26TAA 00000001")
+	must(t, d.Acts.Refund(ctx, d.officer, d.chain, r.Payment, "Rút hồ sơ", "refund"))
+	must(t, d.Reporter.ReportNow(ctx, d.officer), d.Reporter.Work(ctx), d.Reporter.Work(ctx))
+	if got := d.reports()[0]; got.Status != taxoffice.Received || got.Summary.Lines[1].Status != ereceipt.Explained {
+		t.Fatalf("%+v", got)
+	}
+	d.wait(5 * time.Minute)
+	if must(t, d.Reporter.Work(ctx)); d.reports()[0].Status != taxoffice.Accepted {
+		t.Errorf("%+v", d.reports())
+	}
+}
+
+func TestAKeyThatTheTaxOfficeDoesNotTakeSignsNoReceipt(t *testing.T) {
+	d := newDesk(t)
+	ca := trial.NewAuthority(trial.ECDSA(), d.Now)
+	d.Signing.Connect(ca.Program(ca.Issue("UBND", trial.ECDSA()).Slot(signer.Office)))
+	if d.pay("26TAA 00000001"); d.Reporter.Work(t.Context()) == nil || d.today()[0].SignedAt > 0 {
+		t.Error("signed with ECDSA")
+	}
+	d.warns("only RSA")
+	d.ConnectSigner()
+	must(t, d.Reporter.Work(t.Context()))
+	d.warns("")
 }
 
 func TestARefusedSummaryWaitsForAPerson(t *testing.T) {

@@ -29,6 +29,7 @@ type Standing struct {
 	Unsigned  int    `json:"unsigned"`           // receipts that wait, if the oldest has for more than a minute
 	Late      int    `json:"late"`               // summaries of earlier days that are not answered
 	Refused   int    `json:"refused"`
+	WrongKey  bool   `json:"wrong_key,omitempty"` // the tax office takes only RSA
 }
 
 // fewNumbers last an office some days.
@@ -38,7 +39,7 @@ const fewNumbers = 500
 func (rp *Reporter) Standing() (Standing, error) {
 	today := rp.Today()
 	s := Standing{Mandatory: today >= ereceipt.Mandatory, Signer: rp.Receipts.Keys.SetUp()}
-	s.Gateway = rp.gateway.Load() != nil
+	s.Gateway, s.WrongKey = rp.gateway.Load() != nil, rp.Receipts.wrongKey.Load()
 	open, lost, err := rp.open()
 	s.Late = lost
 	for _, r := range open {
@@ -99,6 +100,7 @@ func (s Standing) Warnings(l text.Lang) (out []string) {
 	warn(!s.SetUp && !s.Mandatory, "bl.warn_soon")
 	warn(!s.SetUp && s.Mandatory, "bl.warn_now")
 	warn(s.SetUp && !s.Signer, "bl.warn_signer")
+	warn(s.WrongKey, "bl.warn_key")
 	warn(s.Doubled > 0, "bl.warn_doubled", s.Doubled)
 	warn(s.Skipping > 0, "bl.warn_skipping", s.Next)
 	warn(s.SetUp && s.Left < fewNumbers, "bl.warn_left", s.Left)

@@ -96,6 +96,8 @@ func reportState(l text.Lang, r till.Report) string {
 		return l.T("bl.accepted", at, r.Text)
 	case r.Status == taxoffice.Refused:
 		return l.T("bl.refused", r.Text)
+	case r.Status == taxoffice.Received:
+		return l.T("bl.received", at)
 	case !r.Signed:
 		return l.T("bl.unsigned")
 	case r.At > 0:
