@@ -3,6 +3,7 @@ package doctor
 import (
 	"strings"
 
+	"motcua/node/ereceipt"
 	"motcua/node/text"
 	"motcua/node/till"
 )
@@ -18,11 +19,19 @@ func receipts(s *till.Standing) []Finding {
 		return []Finding{{Check: "receipts", Grade: Fine, Words: words}}
 	}
 	f := Finding{Check: "receipts", Grade: Fine, Words: "electronic; the next is " + s.Next}
+	if p := s.Provider.Name; p.IsOnline() {
+		f.Words = "electronic; " + p.Words(text.EN) + " gives the numbers"
+	} else if !s.NumbersItself() {
+		f.Words = "electronic; clerks type the provider's numbers"
+	}
 	if warnings := s.Warnings(text.EN); len(warnings) > 0 {
 		f.Grade, f.Words = Doubt, strings.Join(warnings, " ")
 		f.Do = "motcua node receipts --help, or the page Biên lai điện tử at the desk"
 	}
-	if s.SetUp && (!s.Signer && s.Unsigned > 0 || s.Left == 0) || s.Refused > 0 {
+	p := s.Provider
+	stuck := p.Name.IsOnline() && !p.Connected || p.Trouble == ereceipt.BadAccount || p.Trouble == ereceipt.BadSeries
+	unsigned := !s.Signer && s.Unsigned > 0 || s.WrongKey
+	if unsigned || stuck || s.NumbersItself() && s.Left == 0 || s.Refused > 0 {
 		f.Grade = Wrong
 	}
 	return []Finding{f}

@@ -8,6 +8,7 @@ import (
 	"strings"
 
 	"motcua/cmd/internal/cli"
+	"motcua/node/ereceipt"
 	"motcua/node/server"
 	"motcua/node/taxoffice"
 	"motcua/node/text"
@@ -16,12 +17,15 @@ import (
 
 func nodeReceiptsCommand() *cli.Command {
 	c := cli.New("node receipts", "",
-		"set up electronic fee receipts and the gateway to the tax office; without flags, show how they stand",
-		"motcua node receipts --data /var/lib/motcua/node --tax-code 0000000000 --letters AA --used 0\n"+
+		"set up electronic fee receipts, their provider or the tax office's gateway; without flags, show how they stand",
+		"motcua node receipts --data /var/lib/motcua/node --tax-code 0000000000 --provider typed\n"+
+			"motcua node receipts --data /var/lib/motcua/node --tax-code 0000000000 --letters AA --used 0\n"+
 			"motcua node receipts --data /var/lib/motcua/node --gateway https://lgsp.example.vn/receipts --secret tax")
 	node := addNodeFlags(c)
 	var in server.ReceiptChange
 	addIssuerFlags(c, &in.Issuer)
+	var account server.ProviderChange
+	provider := addProviderFlags(c, &account)
 	gateway := c.Flags.String("gateway", "", "`URL` to which the day's summaries are sent, or none")
 	secret := c.Flags.String("secret", "", "`file` with its token; a name without a folder is a credential of systemd")
 	sender := c.Flags.String("sender", "", "`code` of the sender in the tax office's envelope: V or K, and a tax code")
@@ -34,6 +38,14 @@ func nodeReceiptsCommand() *cli.Command {
 			in.Gateway = &taxoffice.Gateway{URL: *gateway, Secret: *secret, Sender: strings.ToUpper(*sender)}
 		case *secret != "" || *sender != "":
 			return cli.Usagef("node receipts: name the gateway of the secret or sender with --gateway")
+		}
+		if name := strings.ToLower(*provider); name == "own" {
+			in.Provider = &server.ProviderChange{}
+		} else if name != "" {
+			account.Provider, in.Provider = ereceipt.Provider(name), &account
+		}
+		if !account.Provider.IsOnline() && account != (server.ProviderChange{Provider: account.Provider}) {
+			return cli.Usagef("node receipts: the flags of an account need --provider vnpt or --provider viettel")
 		}
 		tool, err := node.client(ctx, c.Name)
 		if err != nil {
@@ -50,6 +62,19 @@ func nodeReceiptsCommand() *cli.Command {
 		return nil
 	}
 	return c
+}
+
+func addProviderFlags(c *cli.Command, p *server.ProviderChange) *string {
+	c.Flags.StringVar(&p.URL, "url", "", "the provider's `URL`, without the path of a service")
+	c.Flags.StringVar(&p.User, "user", "", "the `account` there; at VNPT the service account")
+	c.Flags.StringVar(&p.Secret, "user-secret", "", "`file` with its password, named as for --secret")
+	c.Flags.StringVar(&p.Admin, "admin", "", "VNPT's `account` that may publish")
+	c.Flags.StringVar(&p.AdminSecret, "admin-secret", "", "`file` with its password")
+	c.Flags.StringVar(&p.Form, "form", "", "the `form` (mẫu số) as it is registered at the provider")
+	c.Flags.StringVar(&p.Series, "series", "", "the `series` there; one such as 27TAA moves on with the year")
+	c.Flags.StringVar(&p.Portal, "lookup-url", "", "`URL` at which payers look up the provider's receipts")
+	return c.Flags.String("provider", "",
+		"`who` numbers the receipts: vnpt, viettel, typed (clerks type any provider's), or own (unconfirmed XML)")
 }
 
 func addIssuerFlags(c *cli.Command, is *server.IssuerChange) {
@@ -74,12 +99,18 @@ func addIssuerFlags(c *cli.Command, is *server.IssuerChange) {
 }
 
 func printReceipts(w io.Writer, s till.Standing) {
-	if s.SetUp {
+	if s.NumbersItself() {
 		fmt.Fprintf(w, "The next receipt is %s. Numbers left this year: %d.\n", s.Next, s.Left)
+		fmt.Fprintln(w, text.EN.T("bl.unconfirmed"))
 	}
-	if s.Gateway {
+	switch p := s.Provider; {
+	case p.Name.IsOnline():
+		fmt.Fprintf(w, "%s gives the numbers. Receipts that wait for theirs: %d.\n", p.Name.Words(text.EN), p.Waiting)
+	case p.Name == ereceipt.Typed:
+		fmt.Fprintln(w, "Clerks make the receipts at the provider, and type their series and numbers.")
+	case s.Gateway:
 		fmt.Fprintln(w, "The day's summary goes to the gateway of the tax office.")
-	} else {
+	default:
 		fmt.Fprintln(w, "There is no gateway: the desk downloads the day's summary and delivers it.")
 	}
 	for _, warning := range s.Warnings(text.EN) {

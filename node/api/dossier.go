@@ -201,6 +201,9 @@ func (s *service) getDossier(c *call, in dossierPath) (dossierDetail, error) {
 		return dossierDetail{}, err
 	}
 	out := c.detailOf(v)
+	for i := 0; v.Bill != nil && i < len(v.Bill.Payments); i++ { // a provider's numbers come after the event
+		out.Bill.Payments[i].Receipt = s.office.Till.Numbered(v.Bill.Payments[i]).Receipt()
+	}
 	out.state = s.stateOf(row)
 	out.Received, out.Corrections = each(v.Details().Papers, c.receivedOf), c.correctionsOf(v)
 	if out.Sent, err = s.sentCorrection(c, v); err != nil {

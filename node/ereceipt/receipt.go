@@ -142,6 +142,8 @@ type Receipt struct {
 	Reason      string `cbor:"16,keyasint,omitempty"` // for cancelling
 	ReplacedBy  Ref    `cbor:"17,keyasint,omitzero"`
 	Recovered   bool   `cbor:"18,keyasint,omitempty"` // made again from the dossier after a loss of data
+
+	Parts []Part `cbor:"20,keyasint,omitempty"` // the receipts of a provider: see [Receipt.AtProvider]
 }
 
 // Name is series and number.
@@ -149,6 +151,9 @@ func (r Receipt) Name() string { return r.Ref.String() }
 
 // FileName is the name of the receipt's files, without the extension.
 func (r Receipt) FileName() string {
+	if r.AtProvider() {
+		return "phieu-bao-" + r.Ref.Digits()
+	}
 	return "bien-lai-" + r.Ref.Series + "-" + r.Ref.Digits()
 }
 

@@ -15,11 +15,44 @@ import (
 
 // Sheet shows the receipt with the fields of form 01/PLPĐT. Portal is the office's address, "" if it has none.
 func (r Receipt) Sheet(portal string) printout.Sheet {
+	if r.AtProvider() {
+		return r.advice(portal)
+	}
 	vi, s := text.VI, r.body()
 	s.Form, s.Number = vi.T("bl.form", Form), vi.T("bl.numbered", r.Ref.Series, r.Ref.Digits())
 	s.Subtitle = vi.T("bl.shown")
 	s.Signs = []printout.Sign{{Role: strings.ToUpper(vi.T("bl.issuer")), Hint: r.Signature(vi), Name: r.Signer}}
 	s.Notes = []string{vi.T("bl.lookup_note", LookupAt(portal), Grouped(r.Lookup))}
+	return s
+}
+
+// advice is what a payer gets where a provider issues the receipts. It says how each of them stands, and that it is
+// none itself.
+func (r Receipt) advice(portal string) printout.Sheet {
+	vi := text.VI
+	s := Letterhead(r.Issuer.Name, vi.T("bl.advice"), r.At)
+	s.Number, s.Subtitle = text.Upper(NameWords(vi, r.Name())), vi.T("bl.advice_is")
+	for _, remark := range r.Remarks(vi) {
+		s.Blocks = append(s.Blocks, printout.Block{Text: remark, Bold: true, Centre: true})
+	}
+	s.Blocks = slices.Concat(s.Blocks, r.Payer.blocks("bl.payer"), []printout.Block{
+		{Label: vi.T("bl.dossier"), Text: r.Code},
+		{Label: vi.T("bl.total"), Text: vi.T("bl.dong", vi.Number(int64(r.Amount))), Bold: true},
+		{Label: vi.T("bl.means"), Text: r.meansWords(), Beside: true},
+		{Label: vi.T("bl.in_words"), Text: InWords(r.Amount)},
+	})
+	for _, p := range r.Parts {
+		s.Blocks = append(s.Blocks, printout.Block{Label: p.Fees(), Text: vi.T("bl.dong", vi.Number(int64(p.Amount())))},
+			printout.Block{Text: p.State(vi), Bold: true})
+		if lookup := p.Lookup(vi); lookup != "" {
+			s.Blocks = append(s.Blocks, printout.Block{Text: lookup})
+		}
+	}
+	if r.IsAwaited() && r.CancelledAt == 0 {
+		s.Blocks = append(s.Blocks, printout.Block{Text: vi.T("bl.advice_awaited")})
+	}
+	s.Signs = []printout.Sign{{Role: strings.ToUpper(vi.T("takings.by")), Name: r.Cashier}}
+	s.Notes = []string{vi.T("bl.advice_lookup", LookupAt(portal), Grouped(r.Lookup))}
 	return s
 }
 

@@ -11,6 +11,7 @@ import (
 	"motcua/directory"
 	"motcua/node/audit"
 	"motcua/node/dossier"
+	"motcua/node/ereceipt"
 	"motcua/node/formset"
 	"motcua/node/ledger"
 	"motcua/node/letter"
@@ -117,7 +118,8 @@ func letterAsOf(p *Press, t ledger.Tree, l letter.Letter, then dossier.State) (d
 		err = addStop(v, t.Chain[l.Length-1].Event)
 	case letter.Paid, letter.Refunded:
 		d.amount = l.Payment.Amount
-		v["amount"], v["receipt"] = text.VI.Money(d.amount), l.Payment.Receipt()
+		v["amount"], v["receipt"] = text.VI.Money(d.amount), strings.Replace(l.Payment.Receipt(),
+			ereceipt.CollectionSeries+" ", text.VI.T("bl.by_collection")+" ", 1)
 		v["means"] = text.Upper(text.VI.T("method." + l.Payment.Means.Name()))
 	}
 	return d, err

@@ -28,6 +28,7 @@ func (n *parts) systems() []probe.System {
 		outside{n}.paymentSystems(),
 
 		// Receipts.
+		n.office.Reporter.Systems(),
 
 		// Signing.
 

@@ -10,6 +10,7 @@
 //	store/         dossiers, outbox, inbox (package store)
 //	blobs/         attachments, sealed (package blob)
 //	spool/         chunks of parcels on their way (package spool)
+//	receipts.json  the account at the provider of receipts, absent where none is asked
 //	tax.json       where the summaries of receipts are sent, absent where people deliver them
 //	payment.json, bank.json  the payment platform and the bank; they name the files with the secrets
 //	signing.json   where the signing program and the trusted roots are, absent where there are none

@@ -150,6 +150,7 @@ func connect(f *folder, keys *rotation, opened *closers) (*Server, error) {
 func (n *parts) loadSettings() {
 	s := settings{n}
 	s.loadTaxGateway()
+	s.loadReceiptProvider()
 	outside{n}.connect()
 	outside{n}.connectPlatform()
 	outside{n}.connectBank()

@@ -12,14 +12,21 @@ import (
 	"motcua/directory/input"
 	"motcua/node/ereceipt"
 	"motcua/node/form"
+	"motcua/node/internal/einvoice"
 	"motcua/node/taxoffice"
+	"motcua/node/till"
 )
 
 // ReceiptChange changes how a node gives electronic receipts. What is zero stays as it is.
 type ReceiptChange struct {
 	Gateway *taxoffice.Gateway `json:"gateway,omitempty"` // one without a URL stands for none
 	Issuer  IssuerChange       `json:"issuer,omitzero"`
+	// Provider chooses who numbers the receipts. Of the same provider, what is empty stays as it is.
+	Provider *ProviderChange `json:"provider,omitempty"`
 }
+
+// ProviderChange is an account at a provider of receipts. Its secrets are the names of files.
+type ProviderChange = einvoice.Settings
 
 // IssuerChange has the fields of an [motcua/node/ereceipt.Issuer]. At first, name and address are those of the office.
 type IssuerChange struct {
@@ -46,6 +53,50 @@ func (st *settings) loadTaxGateway() {
 	st.office.Reporter.Connect(&g)
 }
 
+// loadReceiptProvider connects the provider that was kept. Without one its receipts wait, and the desk is told.
+func (st *settings) loadReceiptProvider() {
+	c := &einvoice.Client{Up: st.link.Line}
+	err := providerFile.in(st.cfg.Dir).Load(&c.Settings)
+	if err != nil {
+		st.log.Error("the provider of receipts is sent nothing", "err", err)
+	}
+	if err != nil || !c.Provider.IsOnline() {
+		c = nil
+	}
+	st.office.Receipts.ConnectProvider(c)
+}
+
+// withKeptAccount fills in what a change leaves empty, and checks the result.
+func (st *settings) withKeptAccount(in ProviderChange) (ProviderChange, error) {
+	var old ProviderChange
+	if providerFile.in(st.cfg.Dir).Load(&old) == nil && old.Provider == in.Provider {
+		in.URL, in.Portal = cmp.Or(in.URL, old.URL), cmp.Or(in.Portal, old.Portal)
+		in.User, in.Secret = cmp.Or(in.User, old.User), cmp.Or(in.Secret, old.Secret)
+		in.Admin, in.AdminSecret = cmp.Or(in.Admin, old.Admin), cmp.Or(in.AdminSecret, old.AdminSecret)
+		in.Form, in.Series = cmp.Or(in.Form, old.Form), cmp.Or(in.Series, old.Series)
+	}
+	in.Form, in.Series = input.Plain(in.Form), strings.ToUpper(input.Plain(in.Series))
+	if err := in.Validate(); err != nil {
+		return in, fmt.Errorf("receipts: %w; motcua node receipts --help names the flags", err)
+	}
+	return in, nil
+}
+
+// changeProvider keeps the account of a provider that is left, for it may have to be asked about its last orders.
+func (st *settings) changeProvider(ctx context.Context, issuer IssuerChange, in ProviderChange) (err error) {
+	if !in.Provider.IsOnline() {
+		return st.changeIssuer(ctx, issuer, &in.Provider)
+	}
+	if in, err = st.withKeptAccount(in); err != nil {
+		return err
+	}
+	if err := st.changeIssuer(ctx, issuer, &in.Provider); err != nil {
+		return err
+	}
+	defer st.loadReceiptProvider()
+	return providerFile.in(st.cfg.Dir).Save(in)
+}
+
 func (st *settings) adminReceipts(w http.ResponseWriter, r *http.Request) {
 	var in ReceiptChange
 	if err := json.NewDecoder(http.MaxBytesReader(w, r.Body, 16<<10)).Decode(&in); err != nil {
@@ -53,8 +104,10 @@ func (st *settings) adminReceipts(w http.ResponseWriter, r *http.Request) {
 		return
 	}
 	err := st.changeTaxGateway(in.Gateway)
-	if err == nil && in.Issuer != (IssuerChange{}) {
-		err = st.changeIssuer(r.Context(), in.Issuer)
+	if err == nil && in.Provider != nil {
+		err = st.changeProvider(r.Context(), in.Issuer, *in.Provider)
+	} else if err == nil && in.Issuer != (IssuerChange{}) {
+		err = st.changeIssuer(r.Context(), in.Issuer, nil)
 	}
 	s, errStanding := st.office.Reporter.Standing()
 	answer(w, s, cmp.Or(err, errStanding))
@@ -73,7 +126,7 @@ func (st *settings) changeTaxGateway(g *taxoffice.Gateway) error {
 	return taxFile.in(st.cfg.Dir).Save(g)
 }
 
-func (st *settings) changeIssuer(ctx context.Context, in IssuerChange) error {
+func (st *settings) changeIssuer(ctx context.Context, in IssuerChange, provider *ereceipt.Provider) error {
 	s, err := st.office.Reporter.Standing()
 	if err != nil {
 		return err
@@ -87,7 +140,7 @@ func (st *settings) changeIssuer(ctx context.Context, in IssuerChange) error {
 	p.Name, p.Address = cmp.Or(input.Line(in.Name), p.Name), cmp.Or(input.Line(in.Address), p.Address)
 	p.TaxCode, is.Letters = cmp.Or(in.TaxCode, p.TaxCode), cmp.Or(strings.ToUpper(in.Letters), is.Letters)
 	is.First, is.Last = cmp.Or(in.First, is.First), cmp.Or(in.Last, is.Last)
-	err = st.office.Till.SetIssuerAs(ctx, "motcua node receipts", is, in.Used)
+	err = st.office.Till.SetUpAs(ctx, "motcua node receipts", till.Change{Issuer: is, Used: in.Used, Provider: provider})
 	if wrong, ok := errors.AsType[form.Problems](err); ok {
 		return fmt.Errorf("receipts: --%s is missing or wrong; motcua node receipts --help says what it takes",
 			strings.ReplaceAll(wrong[0].Field, "_", "-"))

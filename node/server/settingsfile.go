@@ -10,11 +10,12 @@ import (
 type settingsFile struct{ name, command string }
 
 var (
-	bridgeFile  = settingsFile{"national.json", "bridge"} // BridgeSettings
-	bankFile    = settingsFile{"bank.json", "bank"}       // BankSettings
-	paymentFile = settingsFile{"payment.json", "payment"} // PaymentSettings
-	taxFile     = settingsFile{"tax.json", "receipts"}    // taxoffice.Gateway
-	signingFile = settingsFile{"signing.json", "signing"} // SigningSettings
+	bridgeFile   = settingsFile{"national.json", "bridge"}   // BridgeSettings
+	bankFile     = settingsFile{"bank.json", "bank"}         // BankSettings
+	paymentFile  = settingsFile{"payment.json", "payment"}   // PaymentSettings
+	taxFile      = settingsFile{"tax.json", "receipts"}      // taxoffice.Gateway
+	signingFile  = settingsFile{"signing.json", "signing"}   // SigningSettings
+	providerFile = settingsFile{"receipts.json", "receipts"} // ProviderChange
 )
 
 func (f settingsFile) in(dir string) datafolder.JSONFile {

@@ -75,7 +75,8 @@ func (g Gateway) token() (string, error) {
 	return notice.ReadSecret(g.Secret)
 }
 
-// Send returns Accepted or Refused, or with a Sender also Received. After an error the summary may have arrived or not.
+// Send returns Accepted or Refused, or with a Sender also Received. After an error the summary may have arrived
+// or not.
 func (g Gateway) Send(ctx context.Context, summary []byte) (Answer, error) {
 	key := digest.Of(summary).String()
 	if g.Sender != "" {
@@ -133,18 +134,18 @@ func (g Gateway) Probe(ctx context.Context) []probe.Finding {
 	}
 	switch _, errToken := g.token(); {
 	case errToken != nil:
-		reach.Verdict, reach.Says, reach.Remedy = probe.Differs, "the token cannot be read", "check the file of --secret"
+		reach.Verdict, reach.Says, reach.Remedy = probe.Differs, "the token cannot be read", "Check the file of --secret."
 	case err != nil:
-		reach.Verdict, reach.Remedy = probe.Silent, "check the line and the address of --gateway"
+		reach = probe.Unreachable(reach.Check, err)
 	case res.StatusCode == http.StatusUnauthorized || res.StatusCode == http.StatusForbidden:
-		reach.Verdict, reach.Remedy = probe.Differs, "check the token of --secret"
+		reach.Verdict, reach.Remedy = probe.Differs, "Check the token of --secret."
 	case res.StatusCode == http.StatusNotFound || res.StatusCode/100 == 3:
-		reach.Verdict, reach.Remedy = probe.Differs, "check the address of --gateway"
+		reach.Verdict, reach.Remedy = probe.Differs, "Check the address of --gateway."
 	case res.StatusCode > http.StatusNotImplemented:
-		reach.Verdict, reach.Remedy = probe.Silent, "ask who runs the gateway"
+		reach.Verdict, reach.Remedy = probe.Silent, "Ask who runs the gateway."
 	}
 	return []probe.Finding{reach, {
 		Check: "the XML of a summary", Verdict: probe.Untried, Says: "its names are not confirmed",
-		Remedy: "have the tax office or its service provider test a file",
+		Remedy: "Have the tax office or its service provider test a file.",
 	}}
 }

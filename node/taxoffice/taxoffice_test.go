@@ -2,7 +2,6 @@ package taxoffice
 
 import (
 	"bytes"
-	"crypto/x509"
 	"fmt"
 	"net/http"
 	"net/http/httptest"
@@ -22,7 +21,7 @@ import (
 func signedSummary(t *testing.T) []byte {
 	now := time.Date(2027, 1, 4, 17, 0, 0, 0, time.UTC)
 	key := trial.RSA()
-	chain := []*x509.Certificate{trial.NewAuthority(trial.ECDSA(), func() time.Time { return now }).Issue("", key).Chain[0]}
+	chain := trial.NewAuthority(trial.ECDSA(), func() time.Time { return now }).Issue("", key).Chain
 	file, err := ereceipt.Summary{
 		Day: "2027-01-04", Number: 2, Issuer: ereceipt.Party{TaxCode: "0000000000"},
 		Lines: []ereceipt.Line{{Ref: ereceipt.Ref{Series: "27TAA", Number: 1}, Amount: 8000}},

@@ -12,20 +12,22 @@ import (
 
 // The books, with the names of their values. Append only.
 const (
-	setups     store.Book[Setup]            = "setup"    // "": the one in force; else when it was made
-	counts     store.Book[count]            = "count"    // series
-	gaps       store.Book[Gap]              = "gap"      // its first receipt
-	receipts   store.Book[ereceipt.Receipt] = "receipt"  // series and number
-	byLookup   store.Book[ereceipt.Ref]     = "lookup"   // lookup code
-	byPayment  store.Book[ereceipt.Ref]     = "payment"  // ID of the event
-	byDay      store.Book[ereceipt.Ref]     = "day"      // day of making or cancelling, receipt
-	unsigned   store.Book[ereceipt.Ref]     = "unsigned" // receipt
-	unreported store.Book[news]             = "news"     // see news.name
-	reports    store.Book[Report]           = "report"   // its name
-	unsent     store.Book[string]           = "unsent"   // name of a report
-	files      store.Book[[]byte]           = "xml"      // receipt, or name of a report
-	closings   store.Book[record.Record]    = "closing"  // its name
-	takeOvers  store.Book[record.Record]    = "taken"    // name of the closing
+	setups     store.Book[Setup]            = "setup"          // "": the one in force; else when it was made
+	counts     store.Book[count]            = "count"          // series
+	gaps       store.Book[Gap]              = "gap"            // its first receipt
+	receipts   store.Book[ereceipt.Receipt] = "receipt"        // series and number
+	byLookup   store.Book[ereceipt.Ref]     = "lookup"         // lookup code
+	byPayment  store.Book[ereceipt.Ref]     = "payment"        // ID of the event
+	byDay      store.Book[ereceipt.Ref]     = "day"            // day of making or cancelling, receipt
+	unsigned   store.Book[ereceipt.Ref]     = "unsigned"       // receipt
+	unreported store.Book[news]             = "news"           // see news.name
+	reports    store.Book[Report]           = "report"         // its name
+	unsent     store.Book[string]           = "unsent"         // name of a report
+	files      store.Book[[]byte]           = "xml"            // receipt, or name of a report
+	queue      store.Book[queued]           = "receipt/queue"  // time of the payment, its collection code
+	byNumber   store.Book[ereceipt.Ref]     = "receipt/number" // a provider's number and series
+	closings   store.Book[record.Record]    = "closing"        // its name
+	takeOvers  store.Book[record.Record]    = "taken"          // name of the closing
 )
 
 // maxListed bounds what is read of a book at once.

@@ -151,7 +151,8 @@ func refusal(code dossier.RuleCode, key string, args ...any) *dossier.Rule {
 type Offer struct {
 	tariff.Proposal
 	Procedure  directory.Procedure
-	Electronic bool // the node makes the receipt
+	Electronic bool // the node makes the receipt, or has a provider make it
+	Provider   ereceipt.Provider
 	// Series and Number follow the last receipt that the officer has recorded by hand.
 	Series, Number string
 }
@@ -165,7 +166,8 @@ func (tl *Till) Offer(actor directory.Account, p directory.Procedure, c tariff.C
 		n, ok, _ := numberingOn(t, tl.Today())
 		series, _, _ := t.Get(seriesName(actor.ID))
 		number, _, _ := t.Get(numberName(actor.ID))
-		out.Electronic, out.Series = ok && n.left() > 0, string(series)
+		out.Provider, out.Series = n.setup.Provider, string(series)
+		out.Electronic = ok && (out.Provider != ereceipt.Own || n.left() > 0)
 		if last, err := strconv.ParseUint(string(number), 10, 64); err == nil {
 			out.Number = fmt.Sprintf("%0*d", len(number), last+1)
 		}

@@ -32,6 +32,7 @@ type payment struct {
 	payer     ereceipt.Party
 	ref       ereceipt.Ref // zero for a receipt that was made elsewhere
 	numbering numbering    // as it was before ref
+	typed     ereceipt.Ref // the provider's receipt, where ref is a collection code and that is known at once
 }
 
 // AddEvent signs an event, keeps it for the commit, and returns the state after it.
@@ -59,6 +60,7 @@ func (d *Drawer) Close() {
 		d.locked = false
 		<-d.till.turn
 		d.till.work.Send()
+		d.till.orders.Send()
 	}
 }
 
@@ -107,13 +109,11 @@ func (d *Drawer) Pay(
 	}
 	p := payment{plan: pl, payer: in.Payer}
 	day := directory.DateOf(premises.Millis(a.After(s))) // that of the event
-	if in.Number != "" {
-		err = d.till.admitOutside(in.Paid, day)
-	} else if p.numbering, p.ref, err = d.number(ctx, day); p.ref.Number > 0 {
-		in.Series, in.Number = p.ref.Series, p.ref.Digits()
-	}
-	if err != nil {
+	if err := d.name(ctx, &p, in.Paid, day); err != nil {
 		return s, err
+	}
+	if p.ref.Number > 0 {
+		in.Series, in.Number = p.ref.Series, p.ref.Digits()
 	}
 	e, err := dossier.Pay(s, pl, a, in.Paid)
 	if err != nil {
@@ -127,13 +127,28 @@ func (d *Drawer) Pay(
 	return p.after, nil
 }
 
+// name finds what the event of a payment names, unless that is the typed receipt: a number or a collection code.
+func (d *Drawer) name(ctx context.Context, p *payment, in dossier.Paid, day directory.Date) (err error) {
+	if in.Number != "" {
+		setup, _ := read(d.till.Store, setups, "") // admitOutside reports its error
+		if setup.Provider == ereceipt.Own {
+			return d.till.admitOutside(in, day)
+		}
+		if p.typed, err = typedRef(in.Series, in.Number, day, day); err != nil {
+			return err
+		}
+	}
+	p.numbering, p.ref, err = d.number(ctx, day)
+	return err
+}
+
 // admitOutside refuses a typed number that is for this node to give, and paper once the law has ended it.
 // An office that is not set up is only warned: it has no other receipt to give.
 func (tl *Till) admitOutside(in dossier.Paid, day directory.Date) error {
 	return tl.Store.View(func(t *store.Tx) error {
 		s, setUp, err := setups.Get(t, "")
 		switch ref, electronic := ereceipt.RefOf(in); {
-		case electronic && s.owns(ref, day):
+		case electronic && s.owns(ref, day) || in.Series == ereceipt.CollectionSeries:
 			return refusal(dossier.RuleReceipt, "till.own_series", in.Series)
 		case !electronic && setUp && day >= ereceipt.Mandatory:
 			return refusal(dossier.RuleReceipt, "till.no_paper")
@@ -142,7 +157,7 @@ func (tl *Till) admitOutside(in dossier.Paid, day directory.Date) error {
 	})
 }
 
-// number finds the next free number, zero where receipts are not set up.
+// number finds the next free number or a collection code, zero where receipts are not set up.
 func (d *Drawer) number(ctx context.Context, day directory.Date) (n numbering, ref ereceipt.Ref, err error) {
 	if err := d.lock(ctx); err != nil {
 		return n, ref, err
@@ -150,6 +165,10 @@ func (d *Drawer) number(ctx context.Context, day directory.Date) (n numbering, r
 	err = d.till.Store.View(func(t *store.Tx) (err error) {
 		var ok bool
 		if n, ok, err = numberingOn(t, day); !ok {
+			return err
+		}
+		if n.setup.Provider != ereceipt.Own {
+			ref, err = freeCollectionCode(t, d.taken)
 			return err
 		}
 		for _, p := range d.taken {
@@ -203,6 +222,9 @@ func (d *Drawer) write(t *store.Tx, p payment) error {
 	}
 	n := p.numbering
 	r := p.receipt(n.setup.Issuer.Party)
+	if r.AtProvider() {
+		return d.till.collect(t, r, n.setup.Provider, p.typed)
+	}
 	return errors.Join(n.skipTo(t, r.Ref.Number-1, r.At, ""),
 		counts.Put(t, n.series, count{r.Ref.Number, r.At, n.Loss}), issue(t, r, p.after))
 }
@@ -233,6 +255,9 @@ func issue(t *store.Tx, r ereceipt.Receipt, s dossier.State) error {
 		if err != nil {
 			return err
 		}
+		if other.AtProvider() {
+			continue
+		}
 		if other.CancelledAt > old.CancelledAt && other.CancelledAt <= r.At && other.ReplacedBy.Number == 0 {
 			old = other
 		}
@@ -256,6 +281,14 @@ func receiptFor(t *store.Tx, payment digest.Digest) (ereceipt.Receipt, bool, err
 	return receipts.Get(t, ref.String())
 }
 
+func putRefunded(t *store.Tx, r ereceipt.Receipt) error {
+	if r.AtProvider() {
+		return withdraw(t, r)
+	}
+	day := directory.DateOf(premises.Millis(r.CancelledAt))
+	return errors.Join(receipts.Put(t, r.Ref.String(), r), news{day, r.Ref, true}.put(t))
+}
+
 // CancelRefunded cancels the receipts of the payments of a dossier that were taken back. Call it in the transaction
 // that stores the refund.
 func CancelRefunded(t *store.Tx, s dossier.State) error {
@@ -263,8 +296,7 @@ func CancelRefunded(t *store.Tx, s dossier.State) error {
 		r, ok, err := receiptFor(t, p.ID)
 		if ok && p.Back > 0 && r.CancelledAt == 0 {
 			r.CancelledAt, r.Reason = p.Back, p.Reason
-			day := directory.DateOf(premises.Millis(p.Back))
-			err = errors.Join(receipts.Put(t, r.Ref.String(), r), news{day, r.Ref, true}.put(t),
+			err = errors.Join(putRefunded(t, r),
 				store.RecallsOf(t).Put(store.Recall{Ref: stampRef(r), Office: p.Office, At: p.Back}))
 		}
 		if err != nil {

@@ -9,6 +9,7 @@ import (
 
 	"motcua/directory"
 	"motcua/node/ereceipt"
+	"motcua/node/form"
 	"motcua/node/ledger"
 	"motcua/node/store"
 )
@@ -31,6 +32,8 @@ type Setup struct {
 	At     int64           `cbor:"3,keyasint"` // Unix milliseconds
 	Loss   int64           `cbor:"4,keyasint"` // ledger.LastLoss at that time
 	Since  int64           `cbor:"5,keyasint"` // At of the first Setup
+	// Provider numbers the receipts. Then only the Party of the Issuer counts.
+	Provider ereceipt.Provider `cbor:"6,keyasint,omitempty"`
 }
 
 // count is how far a series has come.
@@ -108,15 +111,35 @@ func (n numbering) skipTo(t *store.Tx, last uint32, at int64, by string) error {
 // SetIssuer sets up electronic receipts, as an admin. Used is the last number that was given in this year's series,
 // by whatever machine; nil leaves the count as it is. A fault of the input is [motcua/node/form.Problems].
 func (tl *Till) SetIssuer(ctx context.Context, actor directory.Account, is ereceipt.Issuer, used *uint32) error {
+	return tl.SetUp(ctx, actor, Change{Issuer: is, Used: used})
+}
+
+// Change is a setup of receipts. Used is as in [Till.SetIssuer]. A nil Provider stays as it is.
+type Change struct {
+	Issuer   ereceipt.Issuer
+	Used     *uint32
+	Provider *ereceipt.Provider
+}
+
+// SetUp is SetIssuer with the choice of who numbers the receipts.
+func (tl *Till) SetUp(ctx context.Context, actor directory.Account, ch Change) error {
 	if err := tl.Rights.RequireAdmin("set up receipts", actor); err != nil {
 		return err
 	}
-	return tl.SetIssuerAs(ctx, actor.Name, is, used)
+	return tl.SetUpAs(ctx, actor.Name, ch)
 }
 
 // SetIssuerAs is SetIssuer for whoever runs the node.
 func (tl *Till) SetIssuerAs(ctx context.Context, by string, is ereceipt.Issuer, used *uint32) error {
-	if err := is.Validate(); err != nil {
+	return tl.SetUpAs(ctx, by, Change{Issuer: is, Used: used})
+}
+
+// SetUpAs is SetUp for whoever runs the node.
+func (tl *Till) SetUpAs(ctx context.Context, by string, ch Change) error {
+	if p := ch.Provider; p != nil && *p != ereceipt.Own && *p != ereceipt.Typed && !p.IsOnline() {
+		return form.Wrong("provider", "bl.bad_provider")
+	}
+	if err := ch.Issuer.Validate(); err != nil {
 		return err
 	}
 	d := tl.Drawer()
@@ -131,8 +154,11 @@ func (tl *Till) SetIssuerAs(ctx context.Context, by string, is ereceipt.Issuer, 
 			return err
 		}
 		now := tl.Now().UnixMilli()
-		s := Setup{Issuer: is, By: by, At: now, Loss: loss, Since: cmp.Or(old.Since, now)}
-		return errors.Join(s.recount(t, tl.Today(), used), setups.Put(t, "", s), setups.Put(t, fmt.Sprint(s.At), s))
+		s := Setup{Issuer: ch.Issuer, By: by, At: now, Loss: loss, Since: cmp.Or(old.Since, now)}
+		if s.Provider = *cmp.Or(ch.Provider, &old.Provider); s.Provider == ereceipt.Own {
+			err = s.recount(t, tl.Today(), ch.Used)
+		}
+		return errors.Join(err, setups.Put(t, "", s), setups.Put(t, fmt.Sprint(s.At), s))
 	})
 }
 

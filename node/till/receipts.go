@@ -8,6 +8,7 @@ import (
 	"fmt"
 	"slices"
 	"strings"
+	"sync"
 	"sync/atomic"
 	"time"
 
@@ -16,6 +17,7 @@ import (
 	"motcua/directory"
 	"motcua/node/dossier"
 	"motcua/node/ereceipt"
+	"motcua/node/internal/einvoice"
 	"motcua/node/ledger"
 	"motcua/node/premises"
 	"motcua/node/printout"
@@ -36,6 +38,9 @@ type Receipts struct {
 	Portal string // the address that payers open
 
 	wrongKey atomic.Bool // the office's key was not RSA when it was last asked for
+	provider atomic.Pointer[einvoice.Client]
+	trouble  atomic.Pointer[einvoice.Refusal] // what has kept all orders waiting at the last attempt
+	ordering sync.Mutex                       // held by Order
 }
 
 const (
@@ -175,24 +180,36 @@ func (rs *Receipts) OfDay(actor directory.Account, day directory.Date) (out []er
 	}
 	err := rs.Store.View(func(t *store.Tx) error {
 		refs, err := byDay.List(t, string(day)+"/", maxListed)
-		for _, ref := range refs {
-			r, _, errReceipt := receipts.Get(t, ref.String())
-			row, errRow := t.Rows().Get(r.Chain)
-			if err := cmp.Or(errReceipt, errRow); err == nil && rs.Rights.SeesRow(actor, row) {
-				out = append(out, r)
-			} else if err != nil && !isLost(err) {
-				return err
-			}
+		if err == nil {
+			out, err = rs.visible(t, actor, refs)
 		}
 		whole = len(out) == len(refs)
 		return err
 	})
+	if slices.ContainsFunc(out, ereceipt.Receipt.AtProvider) { // collection codes have no order
+		slices.SortStableFunc(out, func(a, b ereceipt.Receipt) int { return cmp.Compare(a.At, b.At) })
+	}
 	return out, whole, err
+}
+
+// visible reads the receipts whose dossiers an officer may see.
+func (rs *Receipts) visible(t *store.Tx, actor directory.Account, refs []ereceipt.Ref) ([]ereceipt.Receipt, error) {
+	var out []ereceipt.Receipt
+	for _, ref := range refs {
+		r, _, errReceipt := receipts.Get(t, ref.String())
+		row, errRow := t.Rows().Get(r.Chain)
+		if err := cmp.Or(errReceipt, errRow); err == nil && rs.Rights.SeesRow(actor, row) {
+			out = append(out, r)
+		} else if err != nil && !isLost(err) {
+			return nil, err
+		}
+	}
+	return out, nil
 }
 
 // signedNow gives the token a moment to sign a receipt that somebody asks for.
 func (rs *Receipts) signedNow(ctx context.Context, r ereceipt.Receipt) (ereceipt.Receipt, error) {
-	if r.SignedAt > 0 {
+	if r.SignedAt > 0 || r.AtProvider() {
 		return r, nil
 	}
 	ctx, cancel := context.WithTimeout(ctx, printWait)
@@ -224,6 +241,9 @@ func (rs *Receipts) PDF(ctx context.Context, r ereceipt.Receipt, paper printout.
 		return nil, err
 	}
 	name := fmt.Sprintf("money/%s/%d/%d/%d", r.Payment, r.SignedAt, r.CancelledAt, r.ReplacedBy.Number)
+	if r.AtProvider() {
+		name += "/" + digest.Of(fmt.Append(nil, r.Sheet("").Blocks)).String()
+	}
 	return rs.Press.Keep(ctx, name, paper, func() (printout.Sheet, error) {
 		sheet := r.Sheet(rs.Portal)
 		if r.CancelledAt > 0 {

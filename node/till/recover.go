@@ -40,6 +40,10 @@ func (rs *Receipts) recoverChain(t *store.Tx, id digest.Digest) error {
 	chain, s, err := ledger.ReadChain(t, id)
 	err = errors.Join(errSetup, err, CancelRefunded(t, s))
 	for _, p := range s.Bill.Payments {
+		if ref, ok := ereceipt.CollectionOf(p.Paid); ok && p.Office == string(rs.Code) {
+			err = errors.Join(err, rs.recoverCollection(t, chain, p.ID, ref, setup), CancelRefunded(t, s))
+			continue
+		}
 		ref, ok := ereceipt.RefOf(p.Paid)
 		if !ok || p.Office != string(rs.Code) || !setup.owns(ref, directory.DateOf(time.UnixMilli(p.At))) {
 			continue
@@ -57,6 +61,26 @@ func (rs *Receipts) recoverChain(t *store.Tx, id digest.Digest) error {
 		}
 	}
 	return err
+}
+
+// recoverCollection queues a lost payment again. Its keys are the same, so the provider is asked what it has issued.
+func (rs *Receipts) recoverCollection(
+	t *store.Tx, chain []dossier.Signed, id digest.Digest, ref ereceipt.Ref, setup Setup,
+) error {
+	if _, kept, err := receiptFor(t, id); kept || err != nil || setup.At == 0 {
+		return err
+	}
+	_, used, err := receipts.Get(t, ref.String())
+	if used {
+		ref, err = freeCollectionCode(t, nil)
+	}
+	r, errMake := rs.fromChain(chain, id, setup.Issuer.Party)
+	if err = errors.Join(err, errMake); err != nil {
+		return err
+	}
+	defer rs.orders.Send()
+	r.Ref, r.Recovered = ref, true
+	return rs.collect(t, r, cmp.Or(setup.Provider, ereceipt.Typed), ereceipt.Ref{})
 }
 
 // fromChain makes a receipt without a number from what a chain says of one of its payments.

@@ -57,7 +57,7 @@ func (rp *Reporter) Connect(g *taxoffice.Gateway) {
 	rp.work.Send()
 }
 
-// Jobs sign receipts and report them.
+// Jobs sign receipts and report them, or order them from a provider.
 func (rp *Reporter) Jobs() []job.Job {
 	var recovered time.Time
 	step := func(ctx context.Context) (time.Duration, error) {
@@ -71,7 +71,7 @@ func (rp *Reporter) Jobs() []job.Job {
 		return lookEvery, errors.Join(err, rp.Work(ctx))
 	}
 	retry := job.Backoff{First: firstRetry, Max: lookEvery}
-	return []job.Job{{Name: "payment/receipts", Step: step, Wake: rp.work.Sent, Retry: retry}}
+	return []job.Job{{Name: "payment/receipts", Step: step, Wake: rp.work.Sent, Retry: retry}, rp.Receipts.orderJob()}
 }
 
 // Work does once all that is due. Whatever fails stays for the next time.

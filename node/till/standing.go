@@ -30,7 +30,56 @@ type Standing struct {
 	Late      int    `json:"late"`               // summaries of earlier days that are not answered
 	Refused   int    `json:"refused"`
 	WrongKey  bool   `json:"wrong_key,omitempty"` // the tax office takes only RSA
+
+	Provider ProviderStanding `json:"provider,omitzero"`
 }
+
+// ProviderStanding tells how the receipts stand that a provider numbers. The counts are of receipts.
+type ProviderStanding struct {
+	Name      ereceipt.Provider `json:"name,omitempty"`
+	Connected bool              `json:"connected,omitempty"` // the node has the account for it
+	Waiting   int               `json:"waiting,omitempty"`   // for the provider's answer
+	Late      int               `json:"late,omitempty"`      // of those, from earlier days
+	ToType    int               `json:"to_type,omitempty"`   // wait for a clerk to type their numbers
+	Held      int               `json:"held,omitempty"`      // wait for a person, with a trouble of their own
+	Left      int               `json:"left,omitempty"`      // stand although their payments were taken back
+	Trouble   ereceipt.Trouble  `json:"trouble,omitempty"`   // why those that wait are not issued
+	Code      string            `json:"code,omitempty"`      // the provider's, for that
+}
+
+func (s *ProviderStanding) count(all []queued, today directory.Date) {
+	for _, q := range all {
+		s.Held, s.Left = s.Held+q.Held, s.Left+q.Left
+		for _, p := range q.Waiting {
+			if p != s.Name || !p.IsOnline() {
+				s.ToType++
+			} else if s.Waiting++; directory.DateOf(time.UnixMilli(q.At)) < today {
+				s.Late++
+			}
+		}
+	}
+}
+
+// Warnings say what is wrong with the provider's receipts and what to do, the gravest first.
+func (s ProviderStanding) Warnings(l text.Lang) (out []string) {
+	warn := func(when bool, key string, args ...any) {
+		if when {
+			out = append(out, l.T(key, args...))
+		}
+	}
+	warn(s.Name.IsOnline() && !s.Connected, "bl.warn_unconnected", s.Name.Words(l))
+	warn(s.Held > 0, "bl.warn_held", s.Held)
+	if s.Trouble != "" {
+		out = append(out, l.T("bl.warn_waiting", s.Waiting)+" "+s.Trouble.Words(l, s.Name))
+	}
+	warn(s.Late > 0, "bl.warn_overdue", s.Late)
+	warn(s.ToType > 0, "bl.warn_to_type", s.ToType)
+	warn(s.Left > 0, "bl.warn_standing", s.Left)
+	return out
+}
+
+// NumbersItself tells whether the node numbers, signs and reports the receipts.
+func (s Standing) NumbersItself() bool { return s.SetUp && s.Provider.Name == ereceipt.Own }
 
 // fewNumbers last an office some days.
 const fewNumbers = 500
@@ -50,6 +99,12 @@ func (rp *Reporter) Standing() (Standing, error) {
 		}
 	}
 	err = errors.Join(err, rp.Store.View(func(t *store.Tx) error { return s.read(t, rp.Now()) }))
+	if c := rp.Receipts.provider.Load(); c != nil {
+		s.Provider.Connected = c.Provider == s.Provider.Name
+	}
+	if trouble := rp.Receipts.trouble.Load(); trouble != nil && s.Provider.Waiting > 0 {
+		s.Provider.Trouble, s.Provider.Code = trouble.Trouble, trouble.Code
+	}
 	if s.TakesFees = s.SetUp; !s.SetUp && err == nil {
 		s.TakesFees, err = rp.paidLately()
 	}
@@ -70,7 +125,15 @@ func (s *Standing) read(t *store.Tx, now time.Time) error {
 	if !ok {
 		return err
 	}
-	s.SetUp, s.Setup, s.Next, s.Left, s.Skipping = true, n.setup, n.next().String(), n.left(), n.lost
+	s.SetUp, s.Setup, s.Provider.Name = true, n.setup, n.setup.Provider
+	if s.NumbersItself() {
+		s.Next, s.Left, s.Skipping = n.next().String(), n.left(), n.lost
+	}
+	all, err := queue.List(t, "", maxListed)
+	if err != nil {
+		return err
+	}
+	s.Provider.count(all, directory.DateOf(now))
 	if s.Gaps, err = gaps.List(t, "", maxListed); err != nil {
 		return err
 	}
@@ -99,15 +162,15 @@ func (s Standing) Warnings(l text.Lang) (out []string) {
 	}
 	warn(!s.SetUp && !s.Mandatory, "bl.warn_soon")
 	warn(!s.SetUp && s.Mandatory, "bl.warn_now")
-	warn(s.SetUp && !s.Signer, "bl.warn_signer")
+	warn((s.NumbersItself() || s.Unsigned > 0) && !s.Signer, "bl.warn_signer")
 	warn(s.WrongKey, "bl.warn_key")
 	warn(s.Doubled > 0, "bl.warn_doubled", s.Doubled)
 	warn(s.Skipping > 0, "bl.warn_skipping", s.Next)
-	warn(s.SetUp && s.Left < fewNumbers, "bl.warn_left", s.Left)
+	warn(s.NumbersItself() && s.Left < fewNumbers, "bl.warn_left", s.Left)
 	warn(s.Signer && s.Unsigned > 0, "bl.warn_unsigned", s.Unsigned)
 	warn(s.Refused > 0, "bl.warn_refused", s.Refused)
 	warn(s.Late > 0, "bl.warn_late", s.Late)
-	return out
+	return append(out, s.Provider.Warnings(l)...)
 }
 
 // Words explain a gap.

@@ -9,6 +9,7 @@ import (
 	"motcua/directory"
 	"motcua/node/act"
 	"motcua/node/dossier"
+	"motcua/node/ereceipt"
 	"motcua/node/ledger"
 	"motcua/node/premises"
 	"motcua/node/store"
@@ -102,6 +103,10 @@ func (tl *Till) takingsOf(t *store.Tx, r store.Row, first, last int64) (out []Ta
 		}
 		i := slices.IndexFunc(s.Bill.Payments, func(p dossier.Payment) bool { return p.ID == id })
 		line.Paid = s.Bill.Payments[i].Paid // of a chain that was folded
+		if _, ok := ereceipt.CollectionOf(line.Paid); ok {
+			r, _, _ := receiptFor(t, id) // one that is lost keeps its collection code
+			line.Paid = numbered(line.Paid, r)
+		}
 		line.Sum = sign * int64(line.Amount)
 		out = append(out, line)
 	}

@@ -10,6 +10,7 @@ import (
 	"motcua/crypto/job"
 	"motcua/directory"
 	"motcua/node/dossier"
+	"motcua/node/ereceipt"
 	"motcua/node/ledger"
 	"motcua/node/premises"
 	"motcua/node/printout"
@@ -25,6 +26,7 @@ type Till struct {
 	turn    chan struct{} // full while a Drawer holds numbers
 	signing chan struct{} // full while the office's key is in use
 	work    job.Signal    // there may be receipts to sign or to report
+	orders  job.Signal    // there may be receipts to order from the provider
 	rating  sync.Mutex    // held while a rate is entered
 }
 
@@ -53,6 +55,10 @@ func (tl *Till) recordOutside(t *store.Tx, s dossier.State, by dossier.Actor) er
 	last := s.Bill.Payments[len(s.Bill.Payments)-1].Paid
 	if err := tl.receiptUsed(t, s, last); err != nil {
 		return err
+	}
+	ref, _ := ereceipt.RefOf(last)
+	if holder, i, _ := holderOf(t, ref); i >= 0 {
+		return refusal(dossier.RuleReceipt, "bl.number_used", ref.String(), holder.Code)
 	}
 	return errors.Join(t.Set(seriesName(by.Account), []byte(last.Series)),
 		t.Set(numberName(by.Account), []byte(last.Number)))

@@ -139,8 +139,13 @@ func (ls *Lists) searchMoney(t *store.Tx, q string) (out []store.Row, err error)
 	if q = strings.TrimSpace(q); !till.ReceiptNumber.MatchString(q) {
 		return nil, nil
 	}
-	chains, err := t.Rows().ByReceipt(q, "")
-	for _, chain := range chains {
+	chains, errOwn := t.Rows().ByReceipt(q, "")
+	more, err := till.ByProviderNumber(t, q)
+	err, chains = errors.Join(errOwn, err), append(chains, more...)
+	for i, chain := range chains {
+		if slices.Contains(chains[:i], chain) {
+			continue
+		}
 		r, err := t.Rows().Get(chain)
 		if err != nil {
 			return nil, err

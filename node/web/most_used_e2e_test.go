@@ -89,7 +89,7 @@ func newCutOff(t *testing.T) *cutOff {
 		own := ca.Issue("Trần Quốc Bảo", trial.ECDSA()).Slot("id-" + loginAt(c))
 		own.Title = "CHỦ TỊCH"
 		n.Signing.TrustIn(roots)
-		n.Signing.Connect(ca.Program(own, ca.Issue("Cơ quan", trial.ECDSA()).Slot(signer.Office)))
+		n.Signing.Connect(ca.Program(own, ca.Issue("Cơ quan", trial.RSA()).Slot(signer.Office)))
 		n.makeReceipts()
 		n.officer(t, loginAt(c)) // so the office knows them
 		n.browser(t).get("/vi/sign-in").signInAs("hong")

@@ -52,7 +52,7 @@ func newWeekPeople(t *testing.T) *weekPeople {
 	ca, n := p.signing(t), p.nodes[commune]
 	own := ca.Issue("Chủ tịch phường", trial.ECDSA()).Slot("id-" + weekChairman)
 	own.Title = "TM. ỦY BAN NHÂN DÂN\nCHỦ TỊCH"
-	n.Signing.Connect(ca.Program(own, ca.Issue("UBND phường", trial.ECDSA()).Slot(signer.Office)))
+	n.Signing.Connect(ca.Program(own, ca.Issue("UBND phường", trial.RSA()).Slot(signer.Office)))
 	n.makeReceipts()
 	return &weekPeople{province: p, chromium: n.inChromium(t), midnight: n.Today().Time()}
 }

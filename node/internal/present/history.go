@@ -7,6 +7,7 @@ import (
 
 	"motcua/node/act"
 	"motcua/node/dossier"
+	"motcua/node/ereceipt"
 	"motcua/node/internal/site"
 	"motcua/node/internal/ui"
 	"motcua/node/sheet"
@@ -63,7 +64,7 @@ func moneyWords(l text.Lang, e sheet.Event) string {
 	if e.Receipt == "" {
 		return l.Money(e.Amount)
 	}
-	return l.Money(e.Amount) + ", " + l.T("method."+e.Method) + ", " + l.T("fee.receipt", e.Receipt)
+	return l.Money(e.Amount) + ", " + l.T("method."+e.Method) + ", " + ereceipt.NameWords(l, e.Receipt)
 }
 
 // VerdictWords names the opinion of a consulted office.

@@ -25,6 +25,9 @@ type Payment struct {
 	Amount                   uint64 // đồng
 	Means, Receipt, By, Back string
 	Links                    []Link // to the files of the receipt
+	// Collection is shown in the place of Receipt where a provider numbers the receipts. States say how those stand.
+	Collection string
+	States     []string
 }
 
 // Giro is how to pay by transfer: the code for the app of a bank, and the same for typing.

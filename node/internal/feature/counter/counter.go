@@ -214,7 +214,7 @@ func GivenOf(c *site.Request, v view.Dossier) ui.Given {
 		out.Facts = append(out.Facts, c.Lang.T("counter.paid", c.Lang.Money(p.Amount)))
 		at := payment.ReceiptURL(c, p)
 		out.Sheets = append(out.Sheets,
-			ui.Print{Label: c.Lang.T("counter.print_money"), A4: at, Roll: at + "&paper=80"})
+			ui.Print{Label: payment.PrintLabel(c.Lang, p), A4: at, Roll: at + "&paper=80"})
 	}
 	if owed := v.Bill.Owed(); owed > 0 {
 		out.Facts = append(out.Facts, c.Lang.T("counter.owed", c.Lang.Money(owed)))

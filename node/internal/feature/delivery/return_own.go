@@ -177,7 +177,8 @@ func givenOf(c *site.Request, v view.Dossier) ui.Given {
 		p := v.Bill.Payments[i]
 		at := payment.ReceiptURL(c, p)
 		out.Facts, bound = append(out.Facts, c.Lang.T("counter.paid", c.Lang.Money(p.Amount))), true
-		out.Sheets = append(out.Sheets, ui.Print{Label: c.Lang.T("counter.print_money"), A4: at, Roll: at + "&paper=80"})
+		out.Sheets = append(out.Sheets,
+			ui.Print{Label: payment.PrintLabel(c.Lang, p), A4: at, Roll: at + "&paper=80"})
 	}
 	if bound {
 		all := printing.Bundle(c, c.Lang.T("counter.print_all"), printing.OnReturn, v.Chain)

@@ -26,26 +26,33 @@ type receiptPages struct {
 	auth     *site.Auth
 	made     *site.Downloads
 	receipts *till.Receipts
+	standing *till.Reporter
 }
 
 func receiptPath(r ereceipt.Receipt) string { return "/desk/receipts/" + r.Payment.String() }
 
 func receiptPage(c *site.Request, r ereceipt.Receipt, at string) ui.TillPage {
 	l := c.Lang
+	if r.AtProvider() {
+		return collectionPage(l, r, at)
+	}
 	out := ui.TillPage{
 		Heading: l.T("bl.one", r.Name()), Warnings: r.Remarks(l),
 		Buttons: append(paperButtons(l, at), ui.Link{URL: at + "/xml", Label: l.T("bl.xml")}),
-		Rows: []ui.Row{
-			{Label: l.T("bl.issuer"), Value: r.Issuer.Name}, {Label: l.T("bl.payer"), Value: r.Payer.Name},
-			{Label: l.T("bl.dossier"), Value: r.Code}, {Label: l.T("takings.at"), Value: l.Time(time.UnixMilli(r.At))},
-			{Label: l.T("bl.total"), Value: l.Money(r.Amount) + ", " + meansName(l, r.Means)},
-			{Label: l.T("bl.signature"), Value: r.Signature(l)},
-		},
+		Rows:    append(paymentRows(l, r), ui.Row{Label: l.T("bl.signature"), Value: r.Signature(l)}),
 	}
 	if r.SignedAt == 0 {
 		out.Text = l.T("bl.not_signed_yet")
 	}
 	return out
+}
+
+func paymentRows(l text.Lang, r ereceipt.Receipt) []ui.Row {
+	return []ui.Row{
+		{Label: l.T("bl.issuer"), Value: r.Issuer.Name}, {Label: l.T("bl.payer"), Value: r.Payer.Name},
+		{Label: l.T("bl.dossier"), Value: r.Code}, {Label: l.T("takings.at"), Value: l.Time(time.UnixMilli(r.At))},
+		{Label: l.T("bl.total"), Value: l.Money(r.Amount) + ", " + meansName(l, r.Means)},
+	}
 }
 
 // lookUp asks for a lookup code and shows its receipt.
@@ -120,17 +127,29 @@ func (h *receiptPages) seeConfirmation(c *site.Request) error {
 	return c.Redirect(fmt.Sprintf("/desk/sheets/%s/paid?n=%d&paper=%s", chain, n, url.QueryEscape(q.Get("paper"))))
 }
 
-func showDeskReceipt(c *site.Request, r ereceipt.Receipt) error {
+func (h *receiptPages) show(c *site.Request, r ereceipt.Receipt) error {
+	if r.AtProvider() {
+		s, err := h.standing.Standing()
+		if err != nil {
+			return err
+		}
+		return c.Show(deskCollectionPage(c.Lang, c.Base(), r, s.Provider))
+	}
 	at := c.Base() + receiptPath(r)
 	out := receiptPage(c, r, at)
 	out.Back = c.Base() + "/desk/dossiers/" + r.Chain.String()
 	out.Rows = append(out.Rows, ui.Row{Label: c.Lang.T("bl.lookup_code"), Value: ereceipt.Grouped(r.Lookup)})
 	if r.CancelledAt == 0 {
-		out.Links = []ui.Link{
-			{URL: at + "/replace", Label: c.Lang.T("bl.replace")}, {URL: out.Back + "/refund", Label: c.Lang.T("bl.cancel")},
-		}
+		out.Links = correctionLinks(c.Lang, at, out.Back)
 	}
 	return c.Show(out)
+}
+
+// correctionLinks lead from the address of a receipt and that of its dossier to a replacement and to a refund.
+func correctionLinks(l text.Lang, at, dossier string) []ui.Link {
+	return []ui.Link{
+		{URL: at + "/replace", Label: l.T("bl.replace")}, {URL: dossier + "/refund", Label: l.T("bl.cancel")},
+	}
 }
 
 // paymentLinks lead to the receipt of a payment.
@@ -141,6 +160,12 @@ func paymentLinks(c *site.Request, code string, p dossier.Payment) []ui.Link {
 		files := c.Base() + "/dossiers/" + code + "/files/"
 		pdf.URL = files + till.FileID(p.ID, "pdf").String()
 		more = ui.Link{URL: files + till.FileID(p.ID, "xml").String(), Label: c.Lang.T("bl.xml")}
+	}
+	if _, ok := ereceipt.CollectionOf(p.Paid); ok {
+		if pdf.Label = c.Lang.T("bl.advice_pdf"); c.Site != ui.Desk {
+			return []ui.Link{pdf} // the signed file is the provider's
+		}
+		return []ui.Link{pdf, more}
 	}
 	if _, electronic := ereceipt.RefOf(p.Paid); electronic {
 		return []ui.Link{pdf, more}
@@ -214,8 +239,12 @@ func replaceFields(l text.Lang, in url.Values) []ui.Field {
 }
 
 func askReplacement(c *site.Request, r ereceipt.Receipt, in url.Values, faults []ui.Problem) error {
+	lead := c.Lang.T("bl.replace_text", r.Name())
+	if r.AtProvider() {
+		lead = c.Lang.T("bl.replace_provider")
+	}
 	return c.AskForm(ui.Ask{
-		Heading: c.Lang.T("bl.replace"), Text: c.Lang.T("bl.replace_text", r.Name()), Button: c.Lang.T("bl.replace"),
+		Heading: c.Lang.T("bl.replace"), Text: lead, Help: c.Lang.T("bl.replace_minor"), Button: c.Lang.T("bl.replace"),
 		Back: c.Base() + receiptPath(r), Fields: replaceFields(c.Lang, in),
 	}, faults)
 }

@@ -13,6 +13,7 @@ import (
 	"motcua/node/internal/site"
 	"motcua/node/internal/ui"
 	"motcua/node/people"
+	"motcua/node/text"
 	"motcua/node/till"
 )
 
@@ -44,21 +45,50 @@ func (h *issuerPages) setup(c *site.Request, a directory.Account) error {
 		return err
 	}
 	is, help := s.Setup.Issuer, c.Lang.T("giro.set_by", s.Setup.By, c.Lang.Time(time.UnixMilli(s.Setup.At)))
+	chosen := cmp.Or(string(s.Provider.Name), ownChoice)
 	if !s.SetUp {
 		o, _ := h.offices.Office(c.Here)
-		is, help = ereceipt.IssuerOf(o, c.Date()), ""
+		is, help, chosen = ereceipt.IssuerOf(o, c.Date()), "", ""
 	}
 	return askIssuer(c, url.Values{
 		"name": {is.Party.Name}, "tax_code": {is.Party.TaxCode}, "address": {is.Party.Address},
-		"phone": {is.Party.Phone}, "letters": {is.Letters},
+		"phone": {is.Party.Phone}, "letters": {is.Letters}, "provider": {chosen},
 		"first": {fmt.Sprint(is.First)}, "last": {fmt.Sprint(is.Last)},
 	}, help, nil)
+}
+
+// ownChoice is the value of the option that stands for [ereceipt.Own].
+const ownChoice = "own"
+
+func providerField(l text.Lang, chosen string) ui.Field {
+	f := ui.Field{Name: "provider", Label: l.T("bl.provider"), Kind: ui.RadioField, Options: []ui.Option{
+		{Value: string(ereceipt.VNPT), Label: ereceipt.VNPT.Words(l), Hint: l.T("bl.online_hint")},
+		{Value: string(ereceipt.Viettel), Label: ereceipt.Viettel.Words(l), Hint: l.T("bl.online_hint")},
+		{Value: string(ereceipt.Typed), Label: l.T("bl.choose_typed"), Hint: l.T("bl.typed_hint")},
+		{Value: ownChoice, Label: l.T("bl.choose_own"), Hint: l.T("bl.unconfirmed")},
+	}}
+	for i, o := range f.Options {
+		f.Options[i].Chosen = o.Value == chosen
+	}
+	return f
+}
+
+// chosenProvider is nil if none is chosen: then it stays as it is.
+func chosenProvider(in url.Values) *ereceipt.Provider {
+	switch chosen := in.Get("provider"); chosen {
+	case "":
+		return nil
+	case ownChoice:
+		return new(ereceipt.Own)
+	default:
+		return new(ereceipt.Provider(chosen))
+	}
 }
 
 func askIssuer(c *site.Request, in url.Values, help string, faults []ui.Problem) error {
 	out := ui.Ask{
 		Heading: c.Lang.T("bl.setup"), Text: c.Lang.T("bl.setup_text"), Button: c.Lang.T("bl.save"), Help: help,
-		Back: c.Base() + "/desk/receipts",
+		Back: c.Base() + "/desk/receipts", Fields: []ui.Field{providerField(c.Lang, in.Get("provider"))},
 	}
 	for _, x := range issuerFields {
 		f := ui.Field{
@@ -95,7 +125,7 @@ func (h *issuerPages) setupDo(c *site.Request, a directory.Account) error {
 	if site.Typed(in, "used") != "" {
 		used = new(number("used"))
 	}
-	err = h.till.SetIssuer(c.R.Context(), a, is, used)
+	err = h.till.SetUp(c.R.Context(), a, till.Change{Issuer: is, Used: used, Provider: chosenProvider(in)})
 	if faults, _ := site.FieldFaults(c, err); faults != nil {
 		return askIssuer(c, in, "", faults)
 	}

@@ -2,6 +2,7 @@ package payment
 
 import (
 	"cmp"
+	"slices"
 	"strconv"
 	"strings"
 	"time"
@@ -32,35 +33,68 @@ func (h *taxPages) day(c *site.Request, a directory.Account) error {
 	s, err := h.standing.Standing()
 	all, whole, errAll := h.receipts.OfDay(a, day)
 	reports, errReports := h.reporter.Reports(a, day)
-	if err = cmp.Or(err, errAll, errReports); err != nil {
+	pending, errPending := h.receipts.Pending(a, mostPending)
+	if err = cmp.Or(err, errAll, errReports, errPending); err != nil {
 		return err
 	}
-	list := receiptList(c, all)
+	list := receiptList(c, all, s.Provider.Name)
 	if !whole {
 		list.Notes = []string{c.Lang.T("takings.part")}
 	}
 	for _, g := range s.Gaps {
 		list.Notes = append(list.Notes, g.Words(c.Lang))
 	}
-	out.Warnings, out.Lists = s.Warnings(c.Lang), []ui.TillList{list, reportList(c, reports)}
+	out.Warnings, out.Lists = s.Warnings(c.Lang), []ui.TillList{list}
 	out.Links = []ui.Link{{URL: c.Base() + "/desk/receipts/setup", Label: c.Lang.T("bl.setup")}}
-	if s.SetUp {
+	if s.Provider.Name == ereceipt.Own || len(reports) > 0 {
+		out.Lists = append(out.Lists, reportList(c, reports))
+	}
+	if s.Provider.Name != ereceipt.Own {
+		out.Rows = providerRows(c.Lang, s.Provider)
+	}
+	if s.NumbersItself() {
 		out.Rows = []ui.Row{{Label: c.Lang.T("bl.next"), Value: s.Next}}
 		out.Ask = &ui.TillForm{Text: c.Lang.T("bl.report_text"), Button: c.Lang.T("bl.report")}
 	}
-	if s.SetUp && !s.Gateway {
+	if s.NumbersItself() && !s.Gateway {
 		out.Lists[1].Notes = []string{c.Lang.T("bl.by_hand")}
+	}
+	if len(pending) > 0 {
+		out.Lists = slices.Insert(out.Lists, 0, pendingList(c, pending, s.Provider.Name))
 	}
 	return site.ShowTill(c, out, nil)
 }
 
-func receiptList(c *site.Request, all []ereceipt.Receipt) ui.TillList {
+// mostPending bounds the list of payments whose receipts need something.
+const mostPending = 100
+
+func pendingList(c *site.Request, all []ereceipt.Receipt, now ereceipt.Provider) ui.TillList {
+	out := receiptList(c, all, now)
+	if out.Title = c.Lang.T("bl.pending"); len(all) == mostPending {
+		out.Notes = []string{c.Lang.T("bl.pending_more", mostPending)}
+	}
+	return out
+}
+
+func providerRows(l text.Lang, s till.ProviderStanding) []ui.Row {
+	out := []ui.Row{{Label: l.T("bl.provider"), Value: text.Upper(s.Name.Words(l))}}
+	if s.Code != "" {
+		out = append(out, ui.Row{Label: l.T("bl.problem"), Value: s.Code})
+	}
+	return out
+}
+
+func receiptList(c *site.Request, all []ereceipt.Receipt, now ereceipt.Provider) ui.TillList {
 	l := c.Lang
 	out := ui.TillList{
 		Title: l.T("bl.of_day"), Empty: l.T("bl.none"),
 		Heads: []string{l.T("bl.payer"), l.T("takings.receipt"), l.T("col.state"), l.T("takings.sum")},
 	}
 	for _, r := range all {
+		if r.AtProvider() {
+			out.Rows = append(out.Rows, collectionRow(l, c.Base(), r, now))
+			continue
+		}
 		state := ui.Cell{Text: r.Signature(l), Small: strings.Join(r.Remarks(l), " · ")}
 		if r.CancelledAt > 0 {
 			state.Text = l.T("bl.void")

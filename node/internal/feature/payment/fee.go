@@ -11,6 +11,7 @@ import (
 	"motcua/directory/tariff"
 	"motcua/node/act"
 	"motcua/node/dossier"
+	"motcua/node/ereceipt"
 	"motcua/node/internal/feature/desk"
 	"motcua/node/internal/site"
 	"motcua/node/internal/ui"
@@ -30,7 +31,7 @@ type feePages struct {
 }
 
 // billOf shows the fee of a dossier; nil for one that costs nothing.
-func billOf(c *site.Request, v view.Dossier) *ui.Bill {
+func billOf(c *site.Request, tl *till.Till, v view.Dossier) *ui.Bill {
 	if v.Bill == nil || v.IsChild {
 		return nil
 	}
@@ -52,6 +53,12 @@ func billOf(c *site.Request, v view.Dossier) *ui.Bill {
 		x := ui.Payment{
 			At: time.UnixMilli(p.At), Amount: p.Amount, Means: meansName(c.Lang, p.Means), Receipt: receipt(p.Paid),
 			Links: paymentLinks(c, v.Code, p),
+		}
+		if _, ok := ereceipt.CollectionOf(p.Paid); ok {
+			x.Collection, x.States = receiptWords(c.Lang, p.Paid), []string{c.Lang.T("bl.see_advice")}
+			if r, here := tl.Collected(p.ID); here {
+				x.States = collectionLines(c.Lang, r)
+			}
 		}
 		if p.Back > 0 {
 			x.Back = c.Lang.T("fee.back", c.Lang.Time(time.UnixMilli(p.Back)), p.Reason)
@@ -103,6 +110,14 @@ func feeName(c *site.Request, p directory.Procedure, x dossier.Charge) string {
 // receipt names the receipt of a payment on one line.
 func receipt(p dossier.Paid) string { return strings.ReplaceAll(p.Receipt(), " ", "\u00a0") }
 
+// receiptWords names the receipt of a payment, or its collection code, within a sentence.
+func receiptWords(l text.Lang, p dossier.Paid) string {
+	if _, ok := ereceipt.CollectionOf(p); ok {
+		return ereceipt.NameWords(l, p.Receipt())
+	}
+	return l.T("fee.receipt", receipt(p))
+}
+
 func meansName(l text.Lang, m dossier.Means) string {
 	if m == dossier.Transfer {
 		return l.T("method.transfer")
@@ -127,8 +142,8 @@ func GiroOf(l text.Lang, g *till.Giro) *ui.Giro {
 }
 
 // deskBill is bill with what an officer may do about it.
-func deskBill(c *site.Request, v view.Dossier) *ui.Bill {
-	out := billOf(c, v)
+func deskBill(c *site.Request, tl *till.Till, v view.Dossier) *ui.Bill {
+	out := billOf(c, tl, v)
 	if out == nil {
 		return nil
 	}
@@ -256,7 +271,7 @@ func SlipFee(b dossier.Bill, g *till.Giro) string {
 	var words, receipts []string
 	for _, p := range b.Payments {
 		if p.Back == 0 {
-			receipts = append(receipts, vi.T("fee.receipt", receipt(p.Paid)))
+			receipts = append(receipts, receiptWords(vi, p.Paid))
 		}
 	}
 	if len(receipts) > 0 {

@@ -10,6 +10,7 @@ import (
 	"motcua/directory/tariff"
 	"motcua/node/act"
 	"motcua/node/dossier"
+	"motcua/node/ereceipt"
 	"motcua/node/internal/feature/desk"
 	"motcua/node/internal/site"
 	"motcua/node/internal/ui"
@@ -185,7 +186,12 @@ func readPaid(x *desk.ActRequest) (faults []ui.Problem) {
 }
 
 func (h *FeeActs) payLead(x *desk.ActRequest, key string) string {
-	if h.till.Offer(x.Actor, x.Dossier.Procedure, tariff.Case{}).Electronic {
+	switch offer := h.till.Offer(x.Actor, x.Dossier.Procedure, tariff.Case{}); {
+	case offer.Provider == ereceipt.Typed:
+		key = "bl.pay_typed"
+	case offer.Provider.IsOnline():
+		key = "bl.pay_provider"
+	case offer.Electronic:
 		key = "bl.pay_text"
 	}
 	return x.Lang.T(key, x.Lang.Money(left(x.Dossier)))
@@ -209,7 +215,7 @@ func refundFields(x *desk.ActRequest) []ui.Field {
 	for _, p := range bill.Payments {
 		if p.Back == 0 {
 			id := p.ID.String()
-			label := l.Money(p.Amount) + ", " + meansName(l, p.Means) + ", " + l.T("fee.receipt", receipt(p.Paid))
+			label := l.Money(p.Amount) + ", " + meansName(l, p.Means) + ", " + receiptWords(l, p.Paid)
 			f.Options = append(f.Options, ui.Option{Value: id, Label: label, Chosen: in.Get("payment") == id})
 		}
 	}

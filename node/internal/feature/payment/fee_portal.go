@@ -12,6 +12,7 @@ import (
 	"motcua/node/internal/present"
 	"motcua/node/internal/site"
 	"motcua/node/internal/ui"
+	"motcua/node/till"
 	"motcua/node/view"
 )
 
@@ -68,7 +69,7 @@ func feeOfLine(c *site.Request, l tariff.Line) ui.Fee {
 
 // fillPortal shows applicants what they owe, with the way to pay beside it. Online tells whether the national
 // platform takes payments.
-func fillPortal(slots *portal.Slots, online func() bool) {
+func fillPortal(slots *portal.Slots, tl *till.Till, online func() bool) {
 	payURL := func(c *site.Request, v view.Dossier) string {
 		if online() {
 			return portal.DossierURL(c, v) + "/pay"
@@ -76,7 +77,7 @@ func fillPortal(slots *portal.Slots, online func() bool) {
 		return ""
 	}
 	slots.Dossier.Add(func(c *site.Request, s portal.DossierSlot) error {
-		v, bill := s.Dossier, billOf(c, s.Dossier)
+		v, bill := s.Dossier, billOf(c, tl, s.Dossier)
 		if s.Page.Bill = bill; bill == nil || v.Bill.Owed() == 0 {
 			return nil
 		}

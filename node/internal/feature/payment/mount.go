@@ -42,9 +42,9 @@ func fillPayment(o *office.Office, inSearch *search.Feature, atPortal *portal.Fe
 		putTariffs(c, s.Page, s.Procedure, o.Routes.Tariffs(c.Date()))
 		return nil
 	})
-	fillPortal(atPortal.Slots, func() bool { return o.Checkout.Offered() || o.Branch.Joined() })
+	fillPortal(atPortal.Slots, &o.Till, func() bool { return o.Checkout.Offered() || o.Branch.Joined() })
 	atDesk.Slots.Dossier.Add(func(c *site.Request, s desk.DossierSlot[desk.DeskDossier]) error {
-		s.Page.Bill = deskBill(c, s.Dossier)
+		s.Page.Bill = deskBill(c, &o.Till, s.Dossier)
 		return nil
 	})
 	atDesk.Slots.Today.Add(func(c *site.Request, s desk.StaffSlot[desk.Today]) error {
@@ -101,7 +101,9 @@ func mountCash(h *site.Host) {
 // mountReceipts mounts electronic receipts, and their reports to the tax office.
 func mountReceipts(h *site.Host) {
 	o := h.Office
-	receipts := &receiptPages{acts: &o.Acts, auth: h.Auth, made: h.Downloads, receipts: &o.Receipts}
+	receipts := &receiptPages{
+		acts: &o.Acts, auth: h.Auth, made: h.Downloads, receipts: &o.Receipts, standing: &o.Reporter,
+	}
 	tax := &taxPages{made: h.Downloads, receipts: &o.Receipts, reporter: &o.Reporter, standing: &o.Reporter}
 	issuer := &issuerPages{offices: o.Directory, rights: &o.Rights, standing: &o.Reporter, till: &o.Till}
 	h.Portal("GET /receipts", receipts.lookUp)
@@ -114,10 +116,17 @@ func mountReceipts(h *site.Host) {
 		Group: site.MenuOffice, Rank: 42, Label: "bl.setup", Path: "/desk/receipts/setup", Icon: "file",
 		About: "about.receipts_setup", For: h.Office.Rights.IsAdmin,
 	})
-	h.Desk("GET /desk/receipts/{payment}", receipts.atDesk(showDeskReceipt))
+	h.Desk("GET /desk/receipts/{payment}", receipts.atDesk(receipts.show))
 	h.Desk("GET /desk/receipts/{payment}/{format}", receipts.atDesk(receipts.send))
 	h.Desk("GET /desk/receipts/{payment}/replace", receipts.atDesk(replaceForm))
 	h.Desk("POST /desk/receipts/{payment}/replace", receipts.replace)
+	for path, form := range map[string]providerForm{
+		"number/{key}": {numberPage, receipts.typeNumber}, "explain/{key}": {explainPage, receipts.explain},
+		"retry": {retryPage, receipts.retry},
+	} {
+		h.Desk("GET /desk/receipts/{payment}/"+path, receipts.serve(form))
+		h.Desk("POST /desk/receipts/{payment}/"+path, receipts.serve(form))
+	}
 	h.Desk("GET /desk/summaries/{name}", tax.summary)
 	h.Desk("POST /desk/summaries/{name}", tax.settle)
 	h.Desk("GET /desk/summaries/{name}/{format}", tax.file)

@@ -7,6 +7,7 @@ import (
 
 func sampleTill(s *sampler.Sampler) {
 	l := s.Lang
+	sampleProvider(s)
 	const number = "27TAA 00000012"
 	day := []ui.Field{ui.DayField(l, "day", "bl.day", "04/01/2027")}
 	list := ui.TillList{

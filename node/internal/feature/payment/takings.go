@@ -7,6 +7,7 @@ import (
 	"motcua/directory/catalogue/sheet"
 	"motcua/directory/fold"
 	"motcua/node/dossier"
+	"motcua/node/ereceipt"
 	"motcua/node/internal/present"
 	"motcua/node/internal/site"
 	"motcua/node/internal/ui"
@@ -78,6 +79,9 @@ func takingRow(c *site.Request, t till.Taking) Taking {
 		},
 		Code: t.Code, URL: c.Base() + "/desk/dossiers/" + t.Chain.String(), Applicant: t.Applicant,
 		Sum: c.Lang.Number(t.Sum),
+	}
+	if _, ok := ereceipt.CollectionOf(t.Paid); ok {
+		out.Receipt = c.Lang.T("bl.no_number_yet", t.Number)
 	}
 	if t.Sum < 0 {
 		out.Back = c.Lang.T("takings.refunded", t.Reason)

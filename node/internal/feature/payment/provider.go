@@ -1,0 +1,277 @@
+package payment
+
+import (
+	"errors"
+	"net/http"
+	"net/url"
+	"slices"
+	"strings"
+	"time"
+
+	"motcua/directory"
+	"motcua/node/dossier"
+	"motcua/node/ereceipt"
+	"motcua/node/internal/site"
+	"motcua/node/internal/ui"
+	"motcua/node/text"
+	"motcua/node/till"
+)
+
+// The pages of a payment whose receipts a provider numbers: how they stand, and what a clerk does about them.
+
+// collectionPage shows a payer or a clerk how each receipt stands. At is the address of its files.
+func collectionPage(l text.Lang, r ereceipt.Receipt, at string) ui.TillPage {
+	out := ui.TillPage{
+		Heading: l.T("bl.of_collection", r.Ref.Digits()), Warnings: r.Remarks(l), Rows: paymentRows(l, r),
+		Buttons: []ui.Link{
+			{URL: at + "/pdf", Label: l.T("bl.advice_a4")}, {URL: at + "/pdf?paper=80", Label: l.T("bl.advice_roll")},
+		},
+	}
+	if r.IsAwaited() && r.CancelledAt == 0 {
+		out.Text = l.T("bl.awaited_text")
+	}
+	for _, p := range r.Parts {
+		value := strings.TrimSuffix(p.State(l)+". "+p.Lookup(l), ". ")
+		out.Rows = append(out.Rows, ui.Row{Label: p.Fees() + ", " + l.Money(p.Amount()), Value: value})
+	}
+	return out
+}
+
+// deskCollectionPage adds why a receipt waits, and what a clerk can do. Base begins all addresses.
+func deskCollectionPage(l text.Lang, base string, r ereceipt.Receipt, s till.ProviderStanding) ui.TillPage {
+	at := base + receiptPath(r)
+	out := collectionPage(l, r, at)
+	out.Back, out.Text, out.Rows = base+"/desk/dossiers/"+r.Chain.String(), "", paymentRows(l, r)
+	out.Rows = append(out.Rows, ui.Row{Label: l.T("bl.own_code"), Value: ereceipt.Grouped(r.Lookup)})
+	list := ui.TillList{
+		Title: l.T("takings.receipt"), Heads: []string{l.T("bl.fee"), l.T("col.state"), l.T("bl.to_do"), l.T("takings.sum")},
+	}
+	for _, p := range r.Parts {
+		if why := partWarning(l, r, p, s); why != "" && !slices.Contains(out.Warnings, why) {
+			out.Warnings = append(out.Warnings, why)
+		}
+		list.Rows = append(list.Rows, []ui.Cell{
+			{Text: p.Fees()}, {Text: p.State(l), Small: p.Lookup(l)}, partAction(l, at, r, p, s.Name),
+			{Text: l.Number(int64(p.Amount()))},
+		})
+		list.Notes = append(list.Notes, partHistory(l, p)...)
+	}
+	out.Lists = []ui.TillList{list}
+	if r.CancelledAt > 0 {
+		return out
+	}
+	out.Links = correctionLinks(l, at, out.Back)
+	if slices.ContainsFunc(r.Parts, func(p ereceipt.Part) bool { return till.MayRetry(p, s.Name) }) {
+		out.Buttons = slices.Insert(out.Buttons, 0, ui.Link{URL: at + "/retry", Label: l.T("bl.retry", s.Name.Words(l))})
+	}
+	return out
+}
+
+// partWarning says why a receipt needs a person or has to wait, "" if it does not.
+func partWarning(l text.Lang, r ereceipt.Receipt, p ereceipt.Part, s till.ProviderStanding) string {
+	switch {
+	case r.CancelledAt > 0 && p.Stands():
+		return l.T("bl.still_stands", p.Issued.Ref.String())
+	case p.Trouble != "" && p.Detail != "":
+		return p.Trouble.Words(l, p.Provider) + " (" + p.Detail + ")"
+	case p.Trouble != "":
+		return p.Trouble.Words(l, p.Provider)
+	case !p.IsAwaited():
+		return ""
+	case p.SentAt > 0 && p.Provider != s.Name:
+		return l.T("bl.may_exist", p.Provider.Words(l), p.Key)
+	case p.IsByHand(s.Name):
+		return ""
+	case !s.Connected:
+		return l.T("bl.warn_unconnected", s.Name.Words(l))
+	case s.Trouble != "":
+		return s.Trouble.Words(l, s.Name)
+	}
+	return ""
+}
+
+func partAction(l text.Lang, at string, r ereceipt.Receipt, p ereceipt.Part, now ereceipt.Provider) ui.Cell {
+	switch {
+	case r.CancelledAt > 0 && p.Stands():
+		return ui.Cell{Text: l.T("bl.explain"), URL: at + "/explain/" + p.Key}
+	case !till.MayType(p, now):
+		return ui.Cell{}
+	case p.IsIssued():
+		return ui.Cell{Text: l.T("bl.correct"), URL: at + "/number/" + p.Key}
+	}
+	return ui.Cell{Text: l.T("bl.type"), URL: at + "/number/" + p.Key}
+}
+
+// partHistory says who has typed what.
+func partHistory(l text.Lang, p ereceipt.Part) (out []string) {
+	for _, is := range append(slices.Clone(p.Mistyped), p.Issued) {
+		if is.By != "" {
+			out = append(out, l.T("bl.typed_by", is.Ref.String(), is.By, l.Time(time.UnixMilli(is.At))))
+		}
+	}
+	if p.Note != "" {
+		out = append(out, l.T("bl.explained_by", p.Issued.Ref.String(), p.NoteBy, p.Note))
+	}
+	return out
+}
+
+// collectionRow is a payment in the list of a day.
+func collectionRow(l text.Lang, base string, r ereceipt.Receipt, now ereceipt.Provider) []ui.Cell {
+	var states []string
+	state := ui.Cell{}
+	for _, p := range r.Parts {
+		if !slices.Contains(states, p.State(l)) {
+			states = append(states, p.State(l))
+		}
+		if r.CancelledAt > 0 && p.Stands() {
+			state.Small = l.T("bl.explain")
+		} else if p.Trouble != "" {
+			state.Small = l.T("bl.see_why")
+		} else if p.IsByHand(now) {
+			state.Small = l.T("bl.type")
+		}
+	}
+	if state.Text = strings.Join(states, "; "); state.Small == "" && r.CancelledAt > 0 {
+		state.Small = l.T("takings.refunded", r.Reason)
+	}
+	return []ui.Cell{
+		{Text: r.Payer.Name, Small: r.Code},
+		{Text: text.Upper(ereceipt.NameWords(l, r.Name())), URL: base + receiptPath(r), Small: l.Time(time.UnixMilli(r.At))},
+		state, {Text: l.Number(int64(r.Amount)), Small: meansName(l, r.Means)},
+	}
+}
+
+// collectionLines say on a dossier's page how the receipts of a payment stand.
+func collectionLines(l text.Lang, r ereceipt.Receipt) (out []string) {
+	for _, p := range r.Parts {
+		out = append(out, strings.TrimSuffix(p.Fees()+": "+text.Lower(p.State(l))+". "+p.Lookup(l), " "))
+	}
+	return out
+}
+
+// providerForm is a form about the receipts of one payment.
+type providerForm struct {
+	page func(text.Lang, ereceipt.Receipt, ereceipt.Part, url.Values) ui.TillPage
+	save func(*site.Request, directory.Account, url.Values) error
+}
+
+// serve shows a form, and stores what is posted. The part is the one that the address names, if it names any.
+func (h *receiptPages) serve(f providerForm) func(*site.Request, directory.Account) error {
+	return func(c *site.Request, a directory.Account) error {
+		r, err := h.receipts.AtDesk(c.R.Context(), a, c.R.PathValue("payment"))
+		if err != nil {
+			return err
+		}
+		key := c.R.PathValue("key")
+		i := slices.IndexFunc(r.Parts, func(p ereceipt.Part) bool { return key == "" || p.Key == key })
+		if i < 0 {
+			return site.ErrNotFound
+		}
+		var in url.Values
+		var faults []ui.Problem
+		if c.R.Method == http.MethodPost {
+			if in, err = c.Post(); err != nil {
+				return err
+			}
+			if err = f.save(c, a, in); err == nil {
+				return c.Redirect(receiptPath(r))
+			}
+			if faults = typedFaults(c, err); faults == nil {
+				return err
+			}
+		}
+		out := f.page(c.Lang, r, r.Parts[i], in)
+		out.Back = c.Base() + receiptPath(r)
+		return site.ShowTill(c, out, faults)
+	}
+}
+
+// typedFaults puts a refusal beside its field, nil for any other error.
+func typedFaults(c *site.Request, err error) []ui.Problem {
+	fault, ok := errors.AsType[*till.FieldRule](err)
+	if !ok {
+		return nil
+	}
+	return []ui.Problem{{Field: fault.Field, Text: c.In(fault.Message)}}
+}
+
+func (h *receiptPages) typeNumber(c *site.Request, a directory.Account, in url.Values) error {
+	typed := till.TypedNumber{Series: in.Get("series"), Number: in.Get("number"), Code: in.Get("code")}
+	return h.receipts.TypeNumber(c.R.Context(), a, c.R.PathValue("payment"), c.R.PathValue("key"), typed)
+}
+
+// numberPage has all that a clerk enters at the provider, and asks for what the provider gives.
+func numberPage(l text.Lang, r ereceipt.Receipt, p ereceipt.Part, in url.Values) ui.TillPage {
+	out := ui.TillPage{
+		Heading: l.T("bl.type"), Ask: &ui.TillForm{Text: l.T("bl.type_text"), Button: l.T("bl.save_number")},
+	}
+	if p.IsIssued() {
+		out.Heading, out.Ask.Text = l.T("bl.correct"), l.T("bl.correct_text")
+	}
+	if in == nil && p.IsIssued() {
+		in = url.Values{"series": {p.Issued.Ref.Series}, "number": {p.Issued.Ref.Digits()}, "code": {p.Issued.Code}}
+	}
+	if p.SentAt > 0 {
+		out.Warnings = []string{l.T("bl.may_exist", p.Provider.Words(l), p.Key)}
+	}
+	out.Rows = slices.DeleteFunc([]ui.Row{
+		{Label: l.T("bl.payer"), Value: r.Payer.Name}, {Label: l.T("bl.tax_code"), Value: r.Payer.TaxCode},
+		{Label: l.T("bl.address"), Value: r.Payer.Address}, {Label: l.T("bl.dossier"), Value: r.Code},
+		{Label: l.T("bl.fee"), Value: p.Fees()},
+		{Label: l.T("bl.total"), Value: l.Money(p.Amount()) + ", " + meansName(l, r.Means)},
+	}, func(row ui.Row) bool { return row.Value == "" })
+	field := func(name, label string, kind ui.FieldKind) ui.Field {
+		return ui.Field{Name: name, Label: l.T(label), Kind: kind, Value: in.Get(name), Width: "m", Auto: "off"}
+	}
+	code := field("code", "bl.provider_code", ui.TextField)
+	code.Optional = true
+	out.Ask.Fields = []ui.Field{
+		field("series", "fee.series", ui.TextField), field("number", "fee.number", ui.NumberField), code,
+	}
+	return out
+}
+
+func (h *receiptPages) retry(c *site.Request, a directory.Account, in url.Values) error {
+	payer := ereceipt.Party{Name: site.Typed(in, "payer"), TaxCode: typedTaxCode(in), Address: site.Typed(in, "address")}
+	return h.receipts.Retry(c.R.Context(), a, c.R.PathValue("payment"), payer)
+}
+
+func retryPage(l text.Lang, r ereceipt.Receipt, _ ereceipt.Part, in url.Values) ui.TillPage {
+	if in == nil {
+		in = url.Values{"payer": {r.Payer.Name}, "tax_code": {r.Payer.TaxCode}, "address": {r.Payer.Address}}
+	}
+	out := ui.TillPage{
+		Heading: l.T("bl.retry_title"),
+		Ask:     &ui.TillForm{Text: l.T("bl.retry_text"), Button: l.T("bl.retry_do"), Fields: payerFields(l, in)},
+	}
+	out.Ask.Fields[0].Hint, out.Ask.Fields[0].Optional = "", false
+	for _, p := range r.Parts {
+		if why := partWarning(l, r, p, till.ProviderStanding{}); why != "" && !slices.Contains(out.Warnings, why) {
+			out.Warnings = append(out.Warnings, why)
+		}
+	}
+	return out
+}
+
+func (h *receiptPages) explain(c *site.Request, a directory.Account, in url.Values) error {
+	return h.receipts.Explain(c.R.Context(), a, c.R.PathValue("payment"), c.R.PathValue("key"), in.Get("note"))
+}
+
+func explainPage(l text.Lang, r ereceipt.Receipt, p ereceipt.Part, in url.Values) ui.TillPage {
+	note := ui.Field{
+		Name: "note", Label: l.T("bl.note"), Hint: l.T("bl.note_hint"), Kind: ui.TextField, Value: in.Get("note"),
+		Max: ereceipt.MaxText,
+	}
+	return ui.TillPage{
+		Heading: l.T("bl.one", p.Issued.Ref.String()), Text: l.T("bl.explain_text"), Rows: paymentRows(l, r),
+		Ask: &ui.TillForm{Button: l.T("bl.explain"), Fields: []ui.Field{note}},
+	}
+}
+
+// PrintLabel names the sheet of a payment that the desk prints.
+func PrintLabel(l text.Lang, p dossier.Payment) string {
+	if _, ok := ereceipt.CollectionOf(p.Paid); ok {
+		return l.T("bl.print_advice")
+	}
+	return l.T("counter.print_money")
+}

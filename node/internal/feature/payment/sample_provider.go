@@ -1,0 +1,49 @@
+package payment
+
+import (
+	"motcua/crypto/digest"
+	"motcua/node/dossier"
+	"motcua/node/ereceipt"
+	"motcua/node/internal/ui"
+	"motcua/node/internal/ui/sampler"
+	"motcua/node/till"
+)
+
+// sampleCollection is a payment of phí and lệ phí. The first has its receipt, and the second has a trouble or waits.
+func sampleCollection(s *sampler.Sampler, trouble ereceipt.Trouble) ereceipt.Receipt {
+	r := ereceipt.Receipt{
+		Ref: ereceipt.Ref{Series: ereceipt.CollectionSeries, Number: 48213377}, At: s.Now.UnixMilli(), Amount: 124_000,
+		Issuer: ereceipt.Party{Name: "Ủy ban nhân dân xã Vĩnh Lương"}, Means: dossier.Cash, Lookup: "ABCDEFGH2345JKLM",
+		Payer: ereceipt.Party{Name: "Nguyễn Văn Hải", Address: "Thôn Cát Lợi"}, Code: "H32.17-270104-0012",
+	}
+	r.Parts = ereceipt.PartsOf(digest.Digest{}, []dossier.Charge{
+		{Name: "Phí thẩm định hồ sơ", Amount: 100_000}, {Name: "Lệ phí cấp giấy phép", Amount: 24_000},
+	}, ereceipt.VNPT)
+	r.Parts[0].Issued = ereceipt.Issued{
+		Ref: ereceipt.Ref{Series: "27TAA", Number: 12}, Code: r.Parts[0].Key, Portal: "https://bienlai.example.vn",
+	}
+	r.Parts[1].Trouble = trouble
+	return r
+}
+
+func sampleProvider(s *sampler.Sampler) {
+	l := s.Lang
+	standing := till.ProviderStanding{Name: ereceipt.VNPT, Connected: true, Waiting: 1, Trouble: ereceipt.NoLine}
+	awaited, refused, refunded := sampleCollection(s, ""), sampleCollection(s, ereceipt.BadData), sampleCollection(s, "")
+	refused.Parts[1].Detail = "ERR:3"
+	refunded.CancelledAt, refunded.Reason, refunded.Parts[1].Withdrawn = refunded.At, "Rút hồ sơ", true
+	s.Add("provider-receipt", "", collectionPage(l, awaited, "/x"))
+	s.AddDesk("provider-awaited", deskCollectionPage(l, "/x", awaited, standing))
+	s.AddDesk("provider-refused", deskCollectionPage(l, "/x", refused, standing))
+	s.AddDesk("provider-refunded", deskCollectionPage(l, "/x", refunded, standing))
+	addForm := func(name string, p ui.TillPage, problems ...ui.Problem) {
+		p.Form, p.Back = ui.Form{Once: "x2", Problems: problems}, "/x"
+		p.Ask.Action, p.Ask.Fields = "/x", ui.Beside(p.Ask.Fields, problems)
+		s.AddDesk(name, p)
+	}
+	addForm("provider-number", numberPage(l, refused, refused.Parts[1], nil))
+	addForm("provider-number-wrong", numberPage(l, refused, refused.Parts[0], nil),
+		ui.Problem{Field: "number", Text: l.T("bl.number_used", "27TAA 00000012", "H32.17-270104-0009")})
+	addForm("provider-retry", retryPage(l, refused, refused.Parts[1], nil))
+	addForm("provider-explain", explainPage(l, refunded, refunded.Parts[0], nil))
+}

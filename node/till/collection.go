@@ -1,0 +1,383 @@
+package till
+
+import (
+	"cmp"
+	"context"
+	"crypto/rand"
+	"encoding/binary"
+	"errors"
+	"fmt"
+	"regexp"
+	"slices"
+	"strconv"
+	"strings"
+
+	"motcua/crypto/digest"
+	"motcua/directory"
+	"motcua/directory/input"
+	"motcua/node/dossier"
+	"motcua/node/ereceipt"
+	"motcua/node/ledger"
+	"motcua/node/premises"
+	"motcua/node/store"
+)
+
+// Where a provider numbers the receipts, a payment is stored under a collection code: see [ereceipt.Part]. This file
+// stores such payments and has what people do about them. order.go asks the provider.
+
+// FieldRule is a refusal with the name of the field that it is about. It wraps the rule.
+type FieldRule struct {
+	*dossier.Rule
+	Field string
+}
+
+func (f *FieldRule) Unwrap() error { return f.Rule }
+
+func wrong(field, key string, args ...any) error {
+	return &FieldRule{refusal(dossier.RuleReceipt, key, args...), field}
+}
+
+// queued is a payment whose receipts need something. It holds no personal data.
+type queued struct {
+	Ref     ereceipt.Ref        `cbor:"1,keyasint"`
+	At      int64               `cbor:"2,keyasint"`           // of the payment, Unix milliseconds
+	Waiting []ereceipt.Provider `cbor:"3,keyasint,omitempty"` // of each receipt that waits for its number
+	Held    int                 `cbor:"4,keyasint,omitempty"` // receipts with a trouble
+	Left    int                 `cbor:"5,keyasint,omitempty"` // receipts that stand, of a payment that was taken back
+}
+
+// putCollection stores a payment's receipts, and keeps it in the queue for as long as they need something.
+func putCollection(t *store.Tx, r ereceipt.Receipt) error {
+	q := queued{Ref: r.Ref, At: r.At}
+	for _, p := range r.Parts {
+		switch {
+		case r.CancelledAt > 0 && p.Stands():
+			q.Left++
+		case p.Trouble != "":
+			q.Held++
+		case p.IsAwaited():
+			q.Waiting = append(q.Waiting, p.Provider)
+		}
+	}
+	name, err := fmt.Sprintf("%015d/%s", r.At, r.Ref), receipts.Put(t, r.Ref.String(), r)
+	if len(q.Waiting)+q.Held+q.Left == 0 {
+		return errors.Join(err, queue.Delete(t, name))
+	}
+	return errors.Join(err, queue.Put(t, name, q))
+}
+
+// freeCollectionCode draws a code of eight digits. It is not counted, so a restored node need not skip any.
+func freeCollectionCode(t *store.Tx, taken []payment) (ereceipt.Ref, error) {
+	const least = 10_000_000
+	for {
+		var b [4]byte
+		rand.Read(b[:])
+		ref := ereceipt.Ref{Series: ereceipt.CollectionSeries}
+		ref.Number = least + binary.BigEndian.Uint32(b[:])%(ereceipt.MaxNumber-least)
+		_, used, err := receipts.Get(t, ref.String())
+		if err != nil || !used && !slices.ContainsFunc(taken, func(p payment) bool { return p.ref == ref }) {
+			return ref, err
+		}
+	}
+}
+
+// collect stores a payment for a provider. Typed is a receipt that was made for all of it, zero for none.
+func (tl *Till) collect(t *store.Tx, r ereceipt.Receipt, provider ereceipt.Provider, typed ereceipt.Ref) error {
+	r.Parts = ereceipt.PartsOf(r.Payment, r.Items, provider)
+	if typed.Number > 0 {
+		r.Parts = r.Parts[:1]
+		r.Parts[0].Items = r.Items
+		if err := tl.setNumber(t, r, &r.Parts[0], ereceipt.Issued{Ref: typed, At: r.At, By: r.Cashier}); err != nil {
+			return err
+		}
+	}
+	return errors.Join(putCollection(t, r), byLookup.Put(t, r.Lookup, r.Ref), byPayment.Put(t, r.Payment.String(), r.Ref),
+		byDay.Put(t, string(r.Day())+"/"+r.Ref.String(), r.Ref))
+}
+
+// withdraw ends the wait for the receipts of a payment that was taken back. Where a provider may have issued one,
+// it is asked first.
+func withdraw(t *store.Tx, r ereceipt.Receipt) error {
+	loss, err := ledger.LastLoss(t)
+	for i, p := range r.Parts {
+		if !p.IsAwaited() {
+			continue
+		}
+		mayExist := p.SentAt > 0 || loss > r.At && p.Provider.IsOnline()
+		r.Parts[i].Withdrawn, r.Parts[i].Trouble, r.Parts[i].Detail = !mayExist, "", ""
+	}
+	day := directory.DateOf(premises.Millis(r.CancelledAt))
+	return errors.Join(err, putCollection(t, r), byDay.Put(t, string(day)+"/"+r.Ref.String(), r.Ref))
+}
+
+// providerNumberName begins with the number, by which people search.
+func providerNumberName(ref ereceipt.Ref) string { return ref.Digits() + " " + ref.Series }
+
+// holderOf finds the payment and the part that have a provider's number. The index is -1 for none.
+func holderOf(t *store.Tx, number ereceipt.Ref) (ereceipt.Receipt, int, error) {
+	ref, ok, err := byNumber.Get(t, providerNumberName(number))
+	if !ok {
+		return ereceipt.Receipt{}, -1, err
+	}
+	r, _, err := receipts.Get(t, ref.String())
+	return r, slices.IndexFunc(r.Parts, func(p ereceipt.Part) bool { return p.Issued.Ref == number }), err
+}
+
+// setNumber gives a part of r a typed number, unless another receipt has it. The caller stores r.
+func (tl *Till) setNumber(t *store.Tx, r ereceipt.Receipt, p *ereceipt.Part, is ereceipt.Issued) error {
+	holder, i, err := holderOf(t, is.Ref)
+	if err != nil {
+		return err
+	}
+	if i >= 0 && holder.Parts[i].Key != p.Key {
+		if err := releaseNumber(t, holder, i, r); err != nil {
+			return err
+		}
+	}
+	if code, err := dossierWithNumber(t, is.Ref, string(tl.Code)); code != "" || err != nil {
+		return cmp.Or(err, wrong("number", "bl.number_used", is.Ref.String(), code))
+	}
+	if p.IsIssued() {
+		p.Mistyped = append(p.Mistyped, p.Issued)
+		if p.Trouble != ereceipt.Doubled { // then the number is another payment's
+			err = byNumber.Delete(t, providerNumberName(p.Issued.Ref))
+		}
+	}
+	p.Issued, p.SentAt, p.Trouble, p.Detail, p.Replaces = is, 0, "", "", ereceipt.Ref{}
+	return errors.Join(err, byNumber.Put(t, providerNumberName(is.Ref), r.Ref))
+}
+
+// releaseNumber takes a number from its holder for the payment r, or refuses. Only a typed number of another payment
+// that was taken back is free: that payment was recorded wrongly, and its receipt may be right.
+func releaseNumber(t *store.Tx, holder ereceipt.Receipt, i int, r ereceipt.Receipt) error {
+	p := &holder.Parts[i]
+	if holder.CancelledAt == 0 || holder.Ref == r.Ref || p.Issued.By == "" || !p.Stands() {
+		return wrong("number", "bl.number_used", p.Issued.Ref.String(), holder.Code)
+	}
+	p.Mistyped, p.Issued, p.Withdrawn = append(p.Mistyped, p.Issued), ereceipt.Issued{}, true
+	return putCollection(t, holder)
+}
+
+// dossierWithNumber returns the code of a dossier whose standing payment names a receipt in its event, "" for none.
+func dossierWithNumber(t *store.Tx, ref ereceipt.Ref, office string) (string, error) {
+	chains, err := t.Rows().ByReceipt(ref.Digits(), office)
+	named := dossier.Paid{Series: ref.Series, Number: ref.Digits()}
+	for _, chain := range chains {
+		_, s, err := ledger.ReadChain(t, chain)
+		has := slices.ContainsFunc(s.Bill.Payments, func(p dossier.Payment) bool {
+			return p.Back == 0 && p.Office == office && p.SameReceipt(named)
+		})
+		if has {
+			return s.Code, nil
+		}
+		if err = ledger.UnlessDamaged(err); err != nil {
+			return "", err
+		}
+	}
+	return "", err
+}
+
+var (
+	anySeries    = regexp.MustCompile(`^[0-9A-Z][0-9A-Z/.-]{1,24}$`)
+	providerCode = regexp.MustCompile(`^[0-9A-Za-z._-]{0,100}$`)
+)
+
+// typedRef checks the series and number of a provider's receipt for a payment of a day.
+func typedRef(series, number string, paid, today directory.Date) (ereceipt.Ref, error) {
+	series, number = strings.ToUpper(input.Plain(series)), input.Plain(number)
+	n, err := strconv.ParseUint(number, 10, 32)
+	_, legal := ereceipt.RefOf(dossier.Paid{Series: series, Number: "1"})
+	switch {
+	case !anySeries.MatchString(series) || series == ereceipt.CollectionSeries || !legal && paid >= ereceipt.Mandatory:
+		return ereceipt.Ref{}, wrong("series", "bl.bad_series", ereceipt.SeriesOn("27TAA", today))
+	case series != ereceipt.SeriesOn(series, paid) && series != ereceipt.SeriesOn(series, today):
+		return ereceipt.Ref{}, wrong("series", "bl.bad_year", ereceipt.SeriesOn(series, today))
+	case err != nil || n == 0 || n > ereceipt.MaxNumber:
+		return ereceipt.Ref{}, wrong("number", "bl.bad_number")
+	}
+	return ereceipt.Ref{Series: series, Number: uint32(n)}, nil
+}
+
+// editCollection changes the receipts of a payment, as a cashier who may see its dossier.
+func (rs *Receipts) editCollection(ctx context.Context, actor directory.Account, payment string,
+	edit func(t *store.Tx, r *ereceipt.Receipt, now ereceipt.Provider) error) error {
+	if err := rs.requireCashier("change receipt", actor); err != nil {
+		return err
+	}
+	found, err := rs.AtDesk(ctx, actor, payment)
+	if err != nil {
+		return err
+	}
+	defer rs.orders.Send()
+	return rs.Store.Update(ctx, func(t *store.Tx) error {
+		r, _, errReceipt := receipts.Get(t, found.Ref.String())
+		setup, _, err := setups.Get(t, "")
+		if err = cmp.Or(errReceipt, err); err != nil || !r.AtProvider() {
+			return cmp.Or(err, errNotKept())
+		}
+		if err := edit(t, &r, setup.Provider); err != nil {
+			return err
+		}
+		return putCollection(t, r)
+	})
+}
+
+// editPart is editCollection for the receipt with a key.
+func (rs *Receipts) editPart(ctx context.Context, actor directory.Account, payment, key string,
+	edit func(t *store.Tx, r ereceipt.Receipt, p *ereceipt.Part, now ereceipt.Provider) error) error {
+	return rs.editCollection(ctx, actor, payment, func(t *store.Tx, r *ereceipt.Receipt, now ereceipt.Provider) error {
+		i := slices.IndexFunc(r.Parts, func(p ereceipt.Part) bool { return p.Key == key })
+		if i < 0 {
+			return errNotKept()
+		}
+		return edit(t, *r, &r.Parts[i], now)
+	})
+}
+
+// TypedNumber is a provider's receipt as a clerk has typed it. Code is its lookup code, and may be empty.
+type TypedNumber struct{ Series, Number, Code string }
+
+// maxCorrections bounds how often the number of one receipt is typed anew.
+const maxCorrections = 20
+
+// MayType tells whether a clerk may give or correct the number of a receipt, where the office's provider is now.
+func MayType(p ereceipt.Part, now ereceipt.Provider) bool {
+	underWay := p.SentAt > 0 && p.Provider == now
+	return p.IsByHand(now) && !underWay || p.IsIssued() && p.Issued.By != ""
+}
+
+// TypeNumber records the receipt that a clerk has made at the provider, or corrects what was typed. The key names one
+// of the payment's receipts. A refusal is a [*FieldRule].
+func (rs *Receipts) TypeNumber(
+	ctx context.Context, actor directory.Account, payment, key string, in TypedNumber,
+) error {
+	edit := func(t *store.Tx, r ereceipt.Receipt, p *ereceipt.Part, now ereceipt.Provider) error {
+		ref, err := typedRef(in.Series, in.Number, r.Day(), rs.Today())
+		is := ereceipt.Issued{Ref: ref, Code: input.Plain(in.Code), At: rs.Now().UnixMilli(), By: actor.Name}
+		switch {
+		case !MayType(*p, now):
+			return wrong("number", "bl.not_by_hand")
+		case err != nil:
+			return err
+		case !providerCode.MatchString(is.Code):
+			return wrong("code", "bl.bad_code")
+		case p.Issued.Ref == ref && p.Issued.Code == is.Code && p.Trouble == "":
+			return nil // the form was sent twice
+		case len(p.Mistyped) >= maxCorrections:
+			return wrong("number", "bl.corrected_often", maxCorrections)
+		}
+		return rs.setNumber(t, r, p, is)
+	}
+	return rs.editPart(ctx, actor, payment, key, edit)
+}
+
+// MayRetry tells whether a person may hand a receipt to the office's provider.
+func MayRetry(p ereceipt.Part, now ereceipt.Provider) bool { return now.IsOnline() && p.IsByHand(now) }
+
+// Retry has the receipts of a payment ordered that wait for a person. Payer takes the place of the one that they
+// name, unless it has no name. A refusal is a [*FieldRule].
+func (rs *Receipts) Retry(ctx context.Context, actor directory.Account, payment string, payer ereceipt.Party) error {
+	return rs.editCollection(ctx, actor, payment, func(_ *store.Tx, r *ereceipt.Receipt, now ereceipt.Provider) error {
+		if payer.Name != "" && payer != r.Payer {
+			fixed := func(p ereceipt.Part) bool { return p.IsIssued() || p.SentAt > 0 }
+			if slices.ContainsFunc(r.Parts, fixed) {
+				return wrong("payer", "bl.payer_fixed")
+			}
+			if r.Payer = payer; payer.Validate() != nil {
+				return wrong("tax_code", "till.bad_payer")
+			}
+		}
+		for i, p := range r.Parts {
+			if MayRetry(p, now) {
+				p.Provider, p.Trouble, p.Detail, p.Tries, p.RetriedAt = now, "", "", 0, rs.Now().UnixMilli()
+				r.Parts[i] = p
+			}
+		}
+		return nil
+	})
+}
+
+// Explain records what was done about a receipt that stands although its payment was taken back. The law provides
+// for no cancelling, so the node asks the provider for none.
+func (rs *Receipts) Explain(ctx context.Context, actor directory.Account, payment, key, note string) error {
+	note = input.Line(note)
+	edit := func(_ *store.Tx, r ereceipt.Receipt, p *ereceipt.Part, _ ereceipt.Provider) error {
+		switch {
+		case note == "" || note != ereceipt.Clip(note, ereceipt.MaxText):
+			return wrong("note", "bl.bad_text")
+		case note == p.Note: // the form was sent twice
+		case r.CancelledAt == 0 || !p.Stands():
+			return wrong("note", "bl.nothing_to_explain")
+		default:
+			p.Note, p.NoteBy, p.Trouble = note, actor.Name, ""
+		}
+		return nil
+	}
+	return rs.editPart(ctx, actor, payment, key, edit)
+}
+
+// Pending lists the payments whose receipts need something, oldest first, as far as an officer may see their dossiers.
+// Those that need a person come first.
+func (rs *Receipts) Pending(actor directory.Account, most int) (out []ereceipt.Receipt, err error) {
+	if err := rs.RequireStaff("receipts", actor); err != nil {
+		return nil, err
+	}
+	err = rs.Store.View(func(t *store.Tx) error {
+		all, err := queue.List(t, "", maxListed)
+		slices.SortStableFunc(all, func(a, b queued) int { return min(b.Held+b.Left, 1) - min(a.Held+a.Left, 1) })
+		var refs []ereceipt.Ref
+		for _, q := range all[:min(len(all), most)] {
+			refs = append(refs, q.Ref)
+		}
+		if err == nil {
+			out, err = rs.visible(t, actor, refs)
+		}
+		return err
+	})
+	return out, err
+}
+
+// Collected returns the provider's receipts of a payment, false if it has no collection code or another office took
+// it. The caller checks who may see the dossier.
+func (tl *Till) Collected(payment digest.Digest) (r ereceipt.Receipt, ok bool) {
+	// What cannot be read is shown by its collection code. Package upkeep reports damage.
+	_ = tl.Store.View(func(t *store.Tx) (err error) { r, ok, err = receiptFor(t, payment); return err })
+	return r, ok && r.AtProvider()
+}
+
+// Numbered returns a payment with the series and numbers that a provider has given it, once it has given all. The
+// result is for reading: its Number may list two.
+func (tl *Till) Numbered(p dossier.Payment) dossier.Paid {
+	if _, ok := ereceipt.CollectionOf(p.Paid); !ok {
+		return p.Paid
+	}
+	r, _ := tl.Collected(p.ID)
+	return numbered(p.Paid, r)
+}
+
+func numbered(p dossier.Paid, r ereceipt.Receipt) dossier.Paid {
+	all := r.Numbers()
+	if len(all) == 0 || r.IsAwaited() {
+		return p
+	}
+	p.Series, p.Number = all[0].Series, all[0].Digits()
+	for _, ref := range all[1:] {
+		p.Number += ", " + strings.TrimPrefix(ref.String(), p.Series+" ")
+	}
+	return p
+}
+
+// ByProviderNumber returns the chains with a receipt to which a provider has given a number, in any series.
+func ByProviderNumber(t *store.Tx, number string) (chains []digest.Digest, _ error) {
+	n, err := strconv.ParseUint(number, 10, 32)
+	if err != nil {
+		return nil, nil
+	}
+	refs, err := byNumber.List(t, providerNumberName(ereceipt.Ref{Number: uint32(n)}), maxListed)
+	for _, ref := range refs {
+		if r, ok, _ := receipts.Get(t, ref.String()); ok {
+			chains = append(chains, r.Chain)
+		}
+	}
+	return chains, err
+}
