@@ -28,7 +28,7 @@ func nodeCommands() []*cli.Command {
 		nodeEnrolCommand(), nodeServeCommand(), nodeStatusCommand(), nodeDoctorCommand(), nodeRetryCommand(),
 		nodeLimitsCommand(), nodeNoticesCommand(), nodeNoticesTryCommand(), nodeNoticesTemplatesCommand(),
 		nodeEditionCommand(), nodeEditionInstallCommand(), nodeRestoreCommand(), nodeHandOverCommand(),
-		nodeProgramKeyCommand(), nodeBridgeCommand(), paymentcmd.Payment(reachNode), paymentcmd.Bank(reachNode),
+		nodeProgramKeyCommand(), nodeBridgeCommand(), paymentcmd.Payment(nodeClient), paymentcmd.Bank(nodeClient),
 		nodeReceiptsCommand(), nodeSigningCommand(), nodeSigningUsesCommand(),
 		nodeCheckCommand(), nodeSettleCommand(), nodeExportCommand(), nodeIdentityCommand(), nodeConnectionsCommand(),
 		recordscmd.ForgetBackup(nodeClient),

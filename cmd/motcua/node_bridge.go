@@ -120,9 +120,3 @@ func fetchCatalogue(ctx context.Context, std cli.Stdio, c *cli.Command, tool *ad
 	fmt.Fprintf(std.Out, "Procedures written to %s: %d. Go on with motcua catalogue import.\n", path, len(all))
 	return nil
 }
-
-// reachNode adds the flags that name a node, for the commands of other packages.
-func reachNode(c *cli.Command) func(context.Context) (*admin.Client, error) {
-	node := addNodeFlags(c)
-	return func(ctx context.Context) (*admin.Client, error) { return node.client(ctx, c.Name) }
-}

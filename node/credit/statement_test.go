@@ -1,6 +1,7 @@
 package credit_test
 
 import (
+	"context"
 	"net/http"
 	"testing"
 	"time"
@@ -10,6 +11,8 @@ import (
 	"motcua/node/credit/paymock"
 	"motcua/node/dossier"
 	"motcua/node/internal/bankfeed"
+	"motcua/node/internal/probe"
+	"motcua/node/national/nationmock"
 	ot "motcua/node/office/officetest"
 )
 
@@ -67,27 +70,28 @@ func TestOverlappingStatementsDoubleNothing(t *testing.T) {
 	}
 }
 
+func (d desk) follow(banks *paymock.Banks, provider, path string) {
+	secret := gateway(d.t, http.NotFoundHandler()).Secret
+	f, err := bankfeed.New(bankfeed.Config{
+		Settings: bankfeed.Settings{Provider: provider, URL: "http://127.0.0.1" + path, Secret: secret},
+		Now:      d.Now, Transport: paymock.Direct{Handler: banks},
+	})
+	ot.Must(d.t, err)
+	d.Credits.Follow(f)
+}
+
 func TestFeedsAndStatementsReportOneTransferOnce(t *testing.T) {
 	d := newDesk(t)
 	d.SetUpReceipts()
 	s, banks := d.receive(), &paymock.Banks{Secret: "s3cret", Now: d.Now}
 	banks.SetFaults(paymock.Faults{Double: true})
-	follow := func(provider, path string) {
-		secret := gateway(t, http.NotFoundHandler()).Secret
-		f, err := bankfeed.New(bankfeed.Config{
-			Settings: bankfeed.Settings{Provider: provider, URL: "http://127.0.0.1" + path, Secret: secret},
-			Now:      d.Now, Transport: paymock.Direct{Handler: banks},
-		})
-		ot.Must(t, err)
-		d.Credits.Follow(f)
-	}
 	d.imports(1, d.line(1000, "MBVCB.1."+s.Code+".CT tu 1", "5243.1"))
 	banks.Transfer(account, 1000, s.Code, d.Now())
-	follow("sepay", paymock.SePayPath)
+	d.follow(banks, "sepay", paymock.SePayPath)
 	d.stands(s, 1000, "")
 	banks.Transfer(account, 1000, s.Code, d.Now()) // the statement's line stands for one of them only
 	d.stands(s, 2000, "")
-	follow("casso", paymock.CassoPath)
+	d.follow(banks, "casso", paymock.CassoPath)
 	d.stands(s, 2000, "")
 	monday := d.line(3000, "le phi", banks.Transfer(account, 3000, s.Code, d.Now()))
 	d.stands(s, 5000, "")
@@ -107,4 +111,36 @@ func TestALongStatementIsStoredWhole(t *testing.T) {
 	d.imports(125, lines[:125]...)
 	d.imports(125, lines...)
 	d.imports(0, lines...)
+}
+
+func TestTheJobReadsAFeedOnlyInItsTurn(t *testing.T) {
+	d := newDesk(t)
+	banks := &paymock.Banks{Secret: "s3cret", Now: d.Now}
+	d.follow(banks, "sepay", paymock.SePayPath)
+	jobs := d.Credits.Jobs()
+	for range 60 { // both jobs are woken every second
+		for _, j := range jobs {
+			_, err := j.Step(t.Context())
+			ot.Must(t, err)
+		}
+		d.Province.Now = d.Province.Now.Add(time.Second)
+	}
+	if all, _ := banks.Requests(); all != 4 {
+		t.Errorf("%d requests in a minute", all)
+	}
+}
+
+func TestTheProbeOfAGateway(t *testing.T) {
+	ended, cancel := context.WithDeadline(t.Context(), time.Unix(1, 0))
+	defer cancel()
+	for _, c := range []struct {
+		ctx    context.Context
+		secret string
+		want   probe.Verdict
+	}{{t.Context(), "s3cret", probe.Agrees}, {t.Context(), "another", probe.Differs}, {ended, "s3cret", probe.Silent}} {
+		g := gateway(t, nationmock.New(nationmock.Config{Secret: c.secret}))
+		if got := bankfeed.ProbeGateway(c.ctx, g, []string{account}); got[0].Verdict != c.want {
+			t.Errorf("%+v, want %s", got, c.want)
+		}
+	}
 }

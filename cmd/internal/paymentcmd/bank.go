@@ -27,7 +27,7 @@ func Bank(addNode NodeFlags) *cli.Command {
 		if err != nil {
 			return err
 		}
-		tool, err := reach(ctx)
+		tool, err := reach(ctx, c.Name)
 		if err != nil {
 			return err
 		}
