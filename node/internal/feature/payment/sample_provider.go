@@ -36,6 +36,22 @@ func sampleProvider(s *sampler.Sampler) {
 	s.AddDesk("provider-awaited", deskCollectionPage(l, "/x", awaited, standing))
 	s.AddDesk("provider-refused", deskCollectionPage(l, "/x", refused, standing))
 	s.AddDesk("provider-refunded", deskCollectionPage(l, "/x", refunded, standing))
+	list := ui.TillList{
+		Title: l.T("bl.pending"),
+		Heads: []string{l.T("bl.payer"), l.T("takings.receipt"), l.T("col.state"), l.T("takings.sum")},
+	}
+	for _, r := range []ereceipt.Receipt{refused, refunded, awaited} {
+		list.Rows = append(list.Rows, collectionRow(l, "/x", r, standing.Name))
+	}
+	standing.Held, standing.Left = 1, 1
+	s.AddDesk("provider-day", ui.TillPage{
+		Heading: l.T("bl.title"), Warnings: standing.Warnings(l), Rows: providerRows(l, standing),
+		Query: []ui.Field{ui.DayField(l, "day", "bl.day", "04/01/2027")}, Lists: []ui.TillList{list},
+	})
+	s.AddDesk("provider-choice", ui.Ask{
+		Form: ui.Form{Once: "x2"}, Heading: l.T("bl.setup"), Text: l.T("bl.setup_text"), Button: l.T("bl.save"),
+		Action: "/x", Back: "/x", Fields: []ui.Field{providerField(l, "")},
+	})
 	addForm := func(name string, p ui.TillPage, problems ...ui.Problem) {
 		p.Form, p.Back = ui.Form{Once: "x2", Problems: problems}, "/x"
 		p.Ask.Action, p.Ask.Fields = "/x", ui.Beside(p.Ask.Fields, problems)
