@@ -28,9 +28,9 @@
 // # Destruction
 //
 // A stream keeps every row that was ever in the store. So when the store was rewritten to be rid of destroyed records,
-// another stream begins. Once the guardian has all of it, with all files, and it reads back whole, all guardians delete
-// the older streams and the files that only those need: see [Streamer.Forget]. A stream that may hold work which this
-// folder lacks is left to a person, and so is the backup of a closed office: see [Streamer.GiveUp].
+// another stream begins. Once the guardian has all of it, with all files, and it reads back whole, all guardians
+// delete the older streams and the files that only those need: see [Streamer.Forget]. A stream that may hold work
+// which this folder lacks is left to a person, and so is the backup of a closed office: see [Streamer.GiveUp].
 //
 // # Limits
 //

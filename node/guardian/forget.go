@@ -71,8 +71,8 @@ func (s *Streamer) Forget(ctx context.Context) error {
 	return s.forget(ctx, "")
 }
 
-// GiveUp deletes backups that [Streamer.Forget] leaves to a person, because they may hold work that this machine lacks.
-// For this office these are all streams but the present one. For a closed office it is the whole backup.
+// GiveUp deletes backups that [Streamer.Forget] leaves to a person, because they may hold work that this machine
+// lacks. For this office these are all streams but the present one. For a closed office it is the whole backup.
 func (s *Streamer) GiveUp(ctx context.Context, office replication.Name) error {
 	return s.forget(ctx, office)
 }

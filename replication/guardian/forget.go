@@ -83,8 +83,8 @@ func (g *Guardian) serveOrder(ctx context.Context, from link.Caller, s *link.Str
 }
 
 // Obey carries out an order. An office gives orders about its own backup, also to a guardian that has stopped serving
-// it. A successor may ask about the backup of a closed office. It may have that deleted once the closed office's key is
-// revoked.
+// it. A successor may ask about the backup of a closed office. It may have that deleted once the closed office's key
+// is revoked.
 func (g *Guardian) Obey(ctx context.Context, from replication.Name, o Order) (Holding, error) {
 	if err := g.mayOrder(from, o); err != nil {
 		return Holding{}, err
