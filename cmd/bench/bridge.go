@@ -275,6 +275,7 @@ func (r *bridgeRun) catchUp(ctx context.Context, emit func(Measure) error) error
 	took, faults := time.Since(back), 0
 	for _, f := range []nationmock.Fault{
 		nationmock.Lost, nationmock.Doubled, nationmock.Disorder, nationmock.Exists, nationmock.Sessions,
+		nationmock.Zero, nationmock.Busy,
 	} {
 		faults += r.nation.Met(f)
 	}

@@ -22,6 +22,7 @@ func mockNationalCommand() *cli.Command {
 	names := c.Flags.String("faults", "bad-day", fmt.Sprintf("`list` of bad-day, none or %v", nationmock.Faults()))
 	dark := c.Flags.Duration("dark", 0, "answer nothing for this `time` from the start")
 	seed := c.Flags.Uint64("seed", 1, "`number` from which the faults are drawn")
+	portal := c.Flags.String("push-to", "", "`address` of the bridge's portal on this machine, for pushes")
 	c.Run = func(ctx context.Context, std cli.Stdio, _ []string) error {
 		faults, err := nationmock.ParseFaults(*names)
 		if err != nil {
@@ -39,12 +40,15 @@ func mockNationalCommand() *cli.Command {
 		}
 		n.SetFaults(faults...)
 		n.Darken(*dark)
+		n.PushTo(strings.TrimRight(*portal, "/"), nil)
 		if strings.Contains(*names, "bad-day") {
 			n.Platform.SetFaults(paymock.BadDay())
 			n.Banks.SetFaults(paymock.BadDay())
 		}
 		fmt.Fprintf(std.Out, "The nation is at %[1]s. Its page there sets faults, files dossiers and pays.\n\n"+
 			"  motcua node bridge --data FOLDER --url %[1]s --secret %[2]s\n"+
+			"    or, as a real adapter: --url %[1]s"+nationmock.AdapterPath+" --secret %[2]s --push-secret %[2]s\n"+
+			"    or, as a front: --url %[1]s"+nationmock.FrontPath+" --front steps="+nationmock.FrontSteps+"\n"+
 			"  motcua node identity --data FOLDER --preset national --issuer %[4]s --client %[5]s "+
 			"--levels %[6]s --secret %[2]s\n"+
 			"  motcua node bank --data FOLDER --url %[1]s%[3]s --secret %[2]s\n",

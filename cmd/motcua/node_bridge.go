@@ -23,7 +23,8 @@ const secretUsage = "`file` with the secret; a name without a folder is a creden
 func nodeBridgeCommand() *cli.Command {
 	c := cli.New("node bridge", "",
 		"connect the province to the National Portal; without flags, list the differences",
-		"motcua node bridge --data /var/lib/motcua/node --url https://lgsp.example.vn/adapter --secret national\n"+
+		"motcua node bridge --data /var/lib/motcua/node --url https://lgsp.example.vn/adapter --secret national "+
+			"--push-from 10.0.0.5\n"+
 			"motcua node bridge --data /var/lib/motcua/node --mend")
 	node, s := addNodeFlags(c), addBridgeFlags(c)
 	mend := c.Flags.Bool("mend", false, "have every dossier compared and mended")
@@ -36,10 +37,10 @@ func nodeBridgeCommand() *cli.Command {
 		switch {
 		case s.URL == "none":
 			in.Connect = &server.BridgeSettings{}
-		case s.URL != "" && s.Secret != "":
+		case s.URL != "" && (s.Secret != "" || s.ByFront()):
 			in.Connect = s
 		case *s != server.BridgeSettings{}:
-			return cli.Usagef("node bridge: settings are given all at once, with --url and --secret")
+			return cli.Usagef("node bridge: settings are given all at once, with --url and --secret, or --url and --front")
 		}
 		tool, err := node.client(ctx, c.Name)
 		if err != nil {
@@ -65,14 +66,23 @@ func nodeBridgeCommand() *cli.Command {
 
 func addBridgeFlags(c *cli.Command) *server.BridgeSettings {
 	s, f := new(server.BridgeSettings), c.Flags
-	f.StringVar(&s.URL, "url", "", "`address` of the adapter, or none")
+	f.StringVar(&s.URL, "url", "", "`address` of the adapter or its front, or none")
 	f.StringVar(&s.Secret, "secret", "", secretUsage)
 	f.StringVar(&s.Unit, "unit", "", "`code` of the province at the nation, madonvi (default: as in the office's code)")
 	f.StringVar(&s.User, "user", "", "`name` that goes with the secret (default: the unit)")
-	f.StringVar(&s.Destination, "dstcode", "", "`value` of the header dstcode")
+	f.StringVar(&s.Destination, "dstcode", "", "`value` of dstcode, the destination in the exchange network")
 	f.StringVar(&s.Auth, "auth-path", "", "`path` of the sign-in (default "+national.AuthPath+")")
 	f.StringVar(&s.Integration, "integration-path", "", "`path` for dossiers (default "+national.IntegrationPath+")")
 	f.StringVar(&s.Share, "share-path", "", "`path` for the catalogue (default "+national.SharePath+")")
+	f.StringVar(&s.Provider, "providerurl", "", "`address` of the service behind the adapter, where that asks for it")
+	f.Func("front", "`name=path` of an operation at a local front; steps is required. Repeat it", s.Front.Set)
+	f.BoolVar(&s.PlainHTTP, "plain-http", false, "admit an http address in a private network")
+	f.StringVar(&s.Suffix, "procedure-suffix", "", "`ending` of procedures' codes at the Portal, such as .000.00.00.H32")
+	f.IntVar(&s.AddressDays, "address-days", 0, "`days` for which the Portal can fetch a file; 0 means 30")
+	f.StringVar(&s.PushSecret, "push-secret", "", "`file` with the key that the Portal's pushes must carry")
+	f.StringVar(&s.PushFrom, "push-from", "", "`list` of the addresses or networks that pushes must come from")
+	f.StringVar(&s.FileHosts, "file-hosts", "", "`list` of further hosts from which a push's file is fetched")
+	f.StringVar(&s.Mailbox, "mailbox", "", "`mode`, on or off: ask for letters, which only the mock has")
 	f.DurationVar(&s.Patience, "patience", 0, "`time` of silence after which the nation counts as down (default 2m)")
 	return s
 }

@@ -106,7 +106,9 @@ func (d *Demo) openNation() (err error) {
 // joinNation connects every office to the bank, and the one that has the role to the nation.
 func (d *Demo) joinNation(ctx context.Context) error {
 	n := d.Nation
-	s := server.BridgeSettings{Settings: national.Settings{URL: n.URL, Secret: n.SecretFile}, Patience: 5 * time.Second}
+	s := server.BridgeSettings{Patience: 5 * time.Second, Settings: national.Settings{
+		URL: n.URL + nationmock.AdapterPath, Secret: n.SecretFile, PushSecret: n.SecretFile, Mailbox: "on",
+	}}
 	return each(d.officeNames(), func(office string) error {
 		tool, err := admin.NewClient(d.folder(office))
 		if err != nil {
@@ -118,6 +120,8 @@ func (d *Demo) joinNation(ctx context.Context) error {
 		if err != nil || now.Bridge != office {
 			return err
 		}
+		i := slices.IndexFunc(d.Plan.Offices, func(o OfficePlan) bool { return string(o.Code) == office })
+		n.PushTo(d.Plan.Offices[i].Portal(), nil)
 		return tool.Post(ctx, "/bridge", server.BridgeOrder{Connect: &s}, nil)
 	})
 }

@@ -12,6 +12,7 @@ import (
 	signed "motcua/crypto/record"
 	"motcua/node/credit"
 	"motcua/node/dossier"
+	"motcua/node/internal/techid"
 	"motcua/node/ledger"
 	"motcua/node/national"
 	"motcua/node/outage"
@@ -56,6 +57,7 @@ func (br *Branch) Jobs() []job.Job {
 			Retry: job.Backoff{First: premises.Silence}, Patient: true, Quiet: true,
 		},
 		{Name: "national/handover", Do: br.handOver, Delay: premises.RefreshEvery, Every: premises.RefreshEvery},
+		{Name: "national/taxes", Do: br.tidyTaxes, Delay: premises.RefreshEvery, Every: premises.RefreshEvery},
 	}
 }
 
@@ -102,6 +104,18 @@ func (br *Branch) serveVisit(ctx context.Context, from string, v visit) (n news,
 		changed[r.Chain] = r.Changed
 	}
 	return n, br.Looks.RecordCopies(ctx, br.nationsLook("national"), changed)
+}
+
+// serveReleasedVisit answers a bridge of release 0.2, which refuses the keys that records have gained since.
+func (br *Branch) serveReleasedVisit(ctx context.Context, from string, v visit) (news, error) {
+	n, err := br.serveVisit(ctx, from, v)
+	for i, r := range n.Records {
+		n.Records[i].TechID = ""
+		for j := range r.Dossier.Papers {
+			r.Dossier.Papers[j].URL = ""
+		}
+	}
+	return n, err
 }
 
 // nationsLook also names the bridge's office, which can read all that passes it.
@@ -168,11 +182,13 @@ func (br *Branch) read(t *store.Tx, chain digest.Digest) (r record, ours bool, e
 		}
 	}
 	r.Dossier.Code = cmp.Or(origin, r.Dossier.Code)
+	var errID error
+	r.TechID, errID = techid.Of(t, d.Root)
 	online, errCredit := credit.PaidOnPlatform(t, d.Root.Bill)
 	if online {
 		r.Dossier.PaidOnline = "1"
 	}
-	return r, true, cmp.Or(err, errCredit)
+	return r, true, cmp.Or(err, errID, errCredit)
 }
 
 // Checkout returns the page of the payment platform on which a bill is paid. The payer comes back to an address.

@@ -8,7 +8,9 @@ import (
 
 	"motcua/crypto/job"
 	"motcua/directory"
+	"motcua/node/internal/probe"
 	"motcua/node/national"
+	"motcua/node/notice"
 	"motcua/node/premises"
 	"motcua/node/store"
 	"motcua/replication"
@@ -34,7 +36,13 @@ type Nation struct {
 	}
 	// Patience is how long the nation may be silent before that is an outage.
 	Patience time.Duration
+
+	client *national.Client
 }
+
+func (n *Nation) byFront() bool { return n.client.Settings().ByFront() }
+
+func (n *Nation) hasMailbox() bool { return n.client.Settings().HasMailbox() }
 
 // Bridge speaks with the nation for all offices. It rests unless it is connected and the annex names its office.
 type Bridge struct {
@@ -68,7 +76,7 @@ func (b *Bridge) Connect(c *national.Client, patience time.Duration) {
 		names, _ := get(b.Line, renamed, "") // without them the nation refuses, and that is shown
 		return names
 	}
-	b.nation.Store(&Nation{c, c, c, c, patience})
+	b.nation.Store(&Nation{c, c, c, c, patience, c})
 	visitsOf(b).ringAll()
 	mailOf(b).hurry()
 	queueOf(b).wake.Send()
@@ -81,6 +89,20 @@ func (b *Bridge) connected() (*Nation, error) {
 	}
 	return nil, directory.Errorf("bridge", directory.NotFound,
 		"office %s is not connected to the nation; see motcua node bridge --help", b.Code)
+}
+
+// Systems lists the national portal for motcua node connections.
+func (b *Bridge) Systems() []probe.System {
+	system := probe.System{Name: "the National Portal", Command: "motcua node bridge"}
+	if n, err := b.connected(); err == nil {
+		system.Try = n.client.Probe
+		for _, file := range []string{n.client.Settings().Secret, n.client.Settings().PushSecret} {
+			if secret, _ := notice.ReadSecret(file); secret != "" { // the probe names one that cannot be read
+				system.Secrets = append(system.Secrets, secret)
+			}
+		}
+	}
+	return []probe.System{system}
 }
 
 // Jobs visit the offices, send what they have to the nation, and fetch what the nation has.

@@ -24,10 +24,10 @@ func shelfOf(b *Bridge) *shelf { return &shelf{b, &b.shelf} }
 type shelfState struct {
 	refusal atomic.Pointer[string] // why the nation does not give it
 
-	mu     sync.Mutex
-	next   time.Time
-	list   []national.Procedure
-	fields map[string]national.Field // by procedure
+	mu      sync.Mutex
+	next    time.Time
+	list    []national.Procedure
+	entries map[string]national.Procedure // by code
 }
 
 // Mismatch is a procedure that one side lacks or names otherwise.
@@ -54,7 +54,7 @@ func (s *shelf) refresh(ctx context.Context, n *Nation) {
 	if national.IsRefusal(err) {
 		s.refusal.Store(new(national.Short(err.Error())))
 	}
-	if healthOf(s.Bridge).note(err) != nil {
+	if !errors.Is(err, national.ErrNoCatalogue) && healthOf(s.Bridge).note(err) != nil {
 		s.refreshAt(s.Now().Add(time.Minute))
 		return
 	}
@@ -62,31 +62,28 @@ func (s *shelf) refresh(ctx context.Context, n *Nation) {
 	defer s.mu.Unlock()
 	s.list, s.next = list, s.Now().Add(day)
 	s.refusal.Store(nil)
-	clear(s.fields)
+	clear(s.entries)
 }
 
-// fieldOf is the nation's field of work for a procedure, zero if it names none.
-func (s *shelf) fieldOf(ctx context.Context, n *Nation, code string) (national.Field, error) {
+// entryOf is the nation's entry of a procedure, zero if it gives none.
+func (s *shelf) entryOf(ctx context.Context, n *Nation, code string) (national.Procedure, error) {
 	s.mu.Lock()
-	f, known := s.fields[code]
+	p, known := s.entries[code]
 	s.mu.Unlock()
 	if known {
-		return f, nil
+		return p, nil
 	}
 	p, err := n.Catalogue.Procedure(ctx, code)
-	if healthOf(s.Bridge).note(err) != nil && !national.IsRefusal(err) {
-		return f, err
-	}
-	if len(p.Fields) > 0 {
-		f = p.Fields[0]
+	if !errors.Is(err, national.ErrNoCatalogue) && healthOf(s.Bridge).note(err) != nil && !national.IsRefusal(err) {
+		return p, err
 	}
 	s.mu.Lock()
 	defer s.mu.Unlock()
-	if s.fields == nil {
-		s.fields = map[string]national.Field{}
+	if s.entries == nil {
+		s.entries = map[string]national.Procedure{}
 	}
-	s.fields[code] = f
-	return f, nil
+	s.entries[code] = p
+	return p, nil
 }
 
 // mismatches compares the two catalogues. It is false while the nation's has not come.

@@ -29,7 +29,7 @@ type Differences struct {
 	More              bool           `cbor:"10,keyasint,omitzero" json:"more"` // there is a further page
 	CatalogueCompared bool           `cbor:"11,keyasint,omitzero" json:"catalogue_compared"`
 	Comparing         bool           `cbor:"12,keyasint,omitzero" json:"comparing"`        // a comparison is under way
-	Compared          int64          `cbor:"13,keyasint,omitzero" json:"compared"`         // all, last begun
+	Compared          int64          `cbor:"13,keyasint,omitzero" json:"compared"`         // all, last begun; a front: 0
 	Mended            []Waiting      `cbor:"14,keyasint,omitzero" json:"mended,omitempty"` // the latest
 	Names             national.Names `cbor:"15,keyasint,omitzero" json:"renamed,omitempty"`
 	Bridge            string         `cbor:"16,keyasint,omitzero" json:"bridge"` // the office with the role
@@ -47,7 +47,8 @@ const PageSize = 50
 
 // Differences returns a page, from 0 on, of the differences of an office; of all for "".
 func (b *Bridge) Differences(office string, page int) (d Differences, err error) {
-	if _, err := b.connected(); err != nil {
+	n, err := b.connected()
+	if err != nil {
 		return Differences{Bridge: b.bridge()}, nil
 	}
 	d = healthOf(b).standing()
@@ -62,6 +63,9 @@ func (b *Bridge) Differences(office string, page int) (d Differences, err error)
 	}
 	d.Strays, err = b.strays(office)
 	err = cmp.Or(err, b.Store.View(func(t *store.Tx) error { return d.read(t, office, b.Now()) }))
+	if d.Comparing = d.Comparing || d.Compared == 0 && !n.byFront(); n.byFront() {
+		d.Compared = 0
+	}
 	d.Dossiers, d.Strays = paged(&d, d.Dossiers, page), paged(&d, d.Strays, page)
 	d.Unheard, d.Catalogue = paged(&d, visitsOf(b).unheard(office), page), paged(&d, d.Catalogue, page)
 	return d, err

@@ -15,12 +15,16 @@
 // holds up no other. A call that got no answer may take effect late, so its dossier is compared again afterwards. All
 // are compared once a day and after each outage.
 //
+// A local front of the adapter cannot look a dossier up. There a dossier leaves the queue when all its calls are
+// acknowledged, and is sent again where it would have been compared, but not daily. A filing that the national portal
+// has pushed gets only its status. Papers and results go as addresses, each for one file and for a time.
+//
 // # In
 //
-// The national portal's messages are read from a cursor too, and passed on to their offices: filings, supplements and
-// withdrawals, payments, and the dossiers of ministries' systems ([Mirrors]). A repeat has no second effect. A message
-// whose dossier or office is not found is a [Stray]. It is listed among the differences until that is found or
-// somebody settles it.
+// The national portal pushes filings and land tax ([Bridge.ServePush]). Where an adapter has a mailbox, its letters
+// are read from a cursor: filings, supplements and withdrawals, payments, and the dossiers of ministries' systems
+// ([Mirrors]). Both are passed on to their offices in one way, and a repeat has no second effect. One whose dossier or
+// office is not found is a [Stray]. It is listed among the differences until that is found or somebody settles it.
 //
 // # Limits
 //

@@ -10,12 +10,14 @@ import (
 	"motcua/crypto/digest"
 	"motcua/directory"
 	"motcua/node/dossier"
-	"motcua/node/national"
+	"motcua/node/ledger"
 	"motcua/node/peer"
+	"motcua/node/premises"
+	"motcua/node/store"
 )
 
-// ResultPath is where the nation fetches a result from the bridge: the dossier's code and a token follow. The bridge
-// keeps no file. It asks the office, which records the look and gives no result that was recalled.
+// ResultPath is where the nation fetches a paper or result from the bridge: the dossier's code and a ticket follow.
+// The bridge keeps no file. It asks the office, which records the look, and gives nothing that was recalled or struck.
 const ResultPath = "/vi/national/results/"
 
 const pieceSize = 256 << 10
@@ -31,7 +33,9 @@ type piece struct {
 	Bytes []byte    `cbor:"2,keyasint,omitzero"`
 }
 
-func noResult() error { return directory.Errorf("result", directory.NotFound, "no such result holds") }
+func noResult() error {
+	return directory.Errorf("result", directory.NotFound, "no such file holds, or its address has ended")
+}
 
 func sameToken(a, b string) bool { return subtle.ConstantTimeCompare([]byte(a), []byte(b)) == 1 }
 
@@ -39,11 +43,10 @@ func (br *Branch) serveFile(ctx context.Context, from string, q pieceWanted) (p 
 	if err := br.requireBridge(from); err != nil {
 		return p, err
 	}
-	d, err := br.Ledger.ReadTree("result", q.Chain)
+	files, err := br.filesOf(q.Chain)
 	if err != nil {
 		return p, err
 	}
-	files := standingResults(d)
 	i := slices.IndexFunc(files, func(f dossier.Attachment) bool { return sameToken(tokenOf(f), q.Token) })
 	if i < 0 {
 		return p, noResult()
@@ -64,14 +67,30 @@ func (br *Branch) serveFile(ctx context.Context, from string, q pieceWanted) (p 
 	return p, err
 }
 
-// Result opens a result whose address the nation was given.
-func (b *Bridge) Result(ctx context.Context, code, token string) (peer.File, io.Reader, error) {
-	r, err := get(b.Line, records, code)
-	if err != nil {
-		return peer.File{}, nil, err
+// filesOf returns the papers and results of a dossier, or the papers of a submission that has no chain yet.
+func (br *Branch) filesOf(chain digest.Digest) (files []dossier.Attachment, _ error) {
+	d, err := br.Ledger.ReadTree("result", chain)
+	if directory.CodeOf(err) != directory.NotFound {
+		return append(standingResults(d), d.Root.Papers()...), err
 	}
-	if !slices.ContainsFunc(r.Dossier.Results, func(x national.Result) bool { return sameToken(x.URL, token) }) {
-		return peer.File{}, nil, noResult()
+	err = br.Store.View(func(t *store.Tx) error {
+		s, err := ledger.BeforeChain(t, chain)
+		files = s.Papers()
+		return err
+	})
+	return files, premises.AsNotFound("result", err)
+}
+
+// Result opens a paper or result whose address the nation was given, until that address ends.
+func (b *Bridge) Result(ctx context.Context, code, ticket string) (peer.File, io.Reader, error) {
+	r, err := get(b.Line, records, code)
+	if err != nil || r.Chain.IsZero() {
+		return peer.File{}, nil, cmp.Or(err, noResult())
+	}
+	key, err := b.ticketKey(ctx)
+	token := key.opens(r, ticket, b.Now())
+	if err != nil || token == "" {
+		return peer.File{}, nil, cmp.Or(err, noResult())
 	}
 	in := &pieces{fetch: func(from int64) (piece, error) {
 		return ask[piece](ctx, b.Line, b.Routes.Addressee(r.Office), topicFile, pieceWanted{r.Chain, token, from})

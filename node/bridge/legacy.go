@@ -40,6 +40,9 @@ func (br *Branch) handOver(ctx context.Context) (failed error) {
 			more, failed = n == maxLegacy && err == nil, errors.Join(failed, err)
 		}
 	}
+	if br.HasClosed() {
+		failed = errors.Join(failed, br.handOverTaxes(ctx))
+	}
 	return failed
 }
 

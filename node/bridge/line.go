@@ -17,6 +17,8 @@ import (
 // The topics of questions.
 const (
 	topicVisit       = "national/visit"
+	topicFullVisit   = "national/visit2"
+	topicTaxesOf     = "national/taxes-of"
 	topicFile        = "national/file"
 	topicRing        = "national/ring"
 	topicCheckout    = "national/checkout"
@@ -33,6 +35,7 @@ const (
 	topicMirror  = "national/mirror"
 	topicHanded  = "national/handed"
 	topicStray   = "national/stray"
+	topicTaxes   = "national/taxes"
 	topicLegacy  = "national/legacy"
 )
 

@@ -32,11 +32,15 @@ type mailState struct {
 	misses    int // calls for letters in a row that have failed
 
 	placing sync.Mutex // a letter is placed by one at a time
+	pushing sync.Mutex // and a push is taken by one at a time, so that its repeat is known
 }
 
 const lastLetter store.Book[int64] = "bridge/letter"
 
-const lettersAtOnce = 50
+const (
+	lettersAtOnce = 50
+	pingEvery     = 30 * time.Second
+)
 
 func (m *mail) hurry() {
 	m.notBefore.Store(0)
@@ -56,6 +60,10 @@ func (m *mail) fetch(ctx context.Context, n *Nation) error {
 	last, err := get(m.Line, lastLetter, "")
 	if err != nil || m.Now().UnixMilli() < m.notBefore.Load() {
 		return err
+	}
+	if !n.hasMailbox() {
+		m.ping(ctx, n)
+		return m.retryStrays(ctx, n)
 	}
 	letters, err := n.Mail.Letters(ctx, last, lettersAtOnce)
 	if healthOf(m.Bridge).note(err) != nil {
@@ -78,6 +86,16 @@ func (m *mail) fetch(ctx context.Context, n *Nation) error {
 	return m.retryStrays(ctx, n)
 }
 
+// ping finds out whether the nation answers, unless another call has just shown it.
+func (m *mail) ping(ctx context.Context, n *Nation) {
+	if m.refusal.Store(nil); healthOf(m.Bridge).answeredWithin(pingEvery) {
+		return
+	}
+	if err := healthOf(m.Bridge).note(n.client.Ping(ctx)); errors.Is(err, national.ErrSignIn) {
+		m.notBefore.Store(m.Now().Add(time.Minute).UnixMilli())
+	}
+}
+
 // missed takes note of a call for letters that has failed.
 func (m *mail) missed(ctx context.Context, n *Nation, err error) {
 	if m.misses++; national.IsRefusal(err) || m.misses >= minFailures {
@@ -85,8 +103,7 @@ func (m *mail) missed(ctx context.Context, n *Nation, err error) {
 	}
 	switch {
 	case errors.Is(err, national.ErrSilent): // one silent service is no outage
-		_, _, err = n.Dossiers.Find(ctx, string(m.Code)+"-000000-0000")
-		healthOf(m.Bridge).note(err)
+		healthOf(m.Bridge).note(n.client.Ping(ctx))
 	case national.IsRefusal(err) || errors.Is(err, national.ErrSignIn): // asking again soon may lock the account
 		m.notBefore.Store(m.Now().Add(time.Minute).UnixMilli())
 	}
@@ -114,15 +131,24 @@ func (m *mail) place(ctx context.Context, p *placing) (*Stray, error) {
 			p.change.Also(effect)
 		}
 	}
-	if p.fresh {
+	if p.push != nil {
+		p.change.Also(func(t *store.Tx) error { return p.push.note(t, p.id, stray != nil) })
+	} else if p.fresh {
 		p.change.Also(func(t *store.Tx) error { return lastLetter.Put(t, "", p.Number) })
 	}
 	_, err = m.Post.Commit(ctx, p.change)
 	return stray, err
 }
 
-// again fetches the letter of a stray, which is not kept here.
+// again returns the letter of a stray. One of the mailbox is not kept here, and is fetched again.
 func (m *mail) again(ctx context.Context, n *Nation, s Stray) (*placing, error) {
+	if s.Letter == PushedLetter {
+		p, err := get(m.Line, keptPushes, s.ID)
+		if err != nil || p.Kind == "" {
+			return nil, cmp.Or(err, refusal("national.no_letter"))
+		}
+		return p.placing(n, s.ID), nil
+	}
 	letters, err := n.Mail.Letters(ctx, s.Letter-1, 1)
 	i := slices.IndexFunc(letters, func(l national.Letter) bool { return l.Number == s.Letter })
 	if healthOf(m.Bridge).note(err) != nil || i < 0 {
@@ -152,6 +178,10 @@ func (m *mail) retryStrays(ctx context.Context, n *Nation) error {
 
 // mayPass tells whether time may have mended a stray, or an office has reported that it has the filing.
 func (m *mail) mayPass(s Stray) bool {
+	if s.Cause == NoDossier && s.Letter == PushedLetter {
+		r, _ := get(m.Line, records, s.Code) // it is read again at the next turn
+		return !r.Chain.IsZero()
+	}
 	if s.Cause == NoDossier || s.Cause == NotPassed {
 		return m.Now().Sub(time.UnixMilli(s.Since)) < day
 	}

@@ -62,7 +62,12 @@ func TestStatesAndResultsReachTheNation(t *testing.T) {
 }
 
 func TestADarkDayWithEveryFaultAndARestart(t *testing.T) {
-	w, faults := newWorld(t), nationmock.BadDay()[1:] // but for the one that takes real time
+	t.Run("with a mailbox", func(t *testing.T) { darkDay(t, newWorld(t)) })
+	onBothRoads(t, darkDay)
+}
+
+func darkDay(t *testing.T, w *world) {
+	faults := nationmock.BadDay()[1:] // but for the one that takes real time
 	before := w.receive(ot.Commune)
 	w.agree()
 	w.nation.SetFaults(faults...)
@@ -180,7 +185,7 @@ func TestAWrongSecretIsNoOutageAndADeclaredOneReachesAll(t *testing.T) {
 			&blob.Upload{Name: "tb.pdf", Body: bytes.NewReader(ot.PDF)})
 		ot.Must(t, err)
 	}
-	ot.Must(t, os.WriteFile(w.secret, []byte("s3cret"), 0o600))
+	ot.Must(t, os.WriteFile(w.secret, []byte(secret), 0o600))
 	w.agree()
 	all := w.outages(ot.Island)
 	equal(t, "outages, end, head", fmt.Sprint(len(all), all[0].To, all[0].By), "1 0"+w.leader.Name)
@@ -188,7 +193,7 @@ func TestAWrongSecretIsNoOutageAndADeclaredOneReachesAll(t *testing.T) {
 
 func TestOnlyTheBridgeIsAnswered(t *testing.T) {
 	w := newWorld(t)
-	for _, topic := range []string{"national/visit", "national/file"} {
+	for _, topic := range []string{"national/visit", "national/visit2", "national/file"} {
 		_, err := peer.Call[struct{}](t.Context(), &w.Offices[ot.Island].Asker, string(ot.Commune), topic, struct{}{})
 		equal(t, topic, directory.CodeOf(err), directory.Denied)
 	}

@@ -55,11 +55,18 @@ func (h *health) note(err error) error {
 	return err
 }
 
-// failing tells the queue to rest. Only the call for letters goes on, and finds when the nation is back.
+// failing tells the queue to rest. Only the ping or the call for letters goes on, and finds when the nation is back.
 func (h *health) failing() bool {
 	h.mu.Lock()
 	defer h.mu.Unlock()
 	return h.failures >= national.AtOnce
+}
+
+// answeredWithin tells whether the last call was answered, and so lately.
+func (h *health) answeredWithin(d time.Duration) bool {
+	h.mu.Lock()
+	defer h.mu.Unlock()
+	return h.failures == 0 && h.Now().Sub(time.UnixMilli(h.answered)).Abs() < d
 }
 
 func (h *health) standing() Differences {

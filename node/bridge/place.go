@@ -36,6 +36,7 @@ type placing struct {
 	// forced is the office that somebody has chosen. A filing then goes without the parts that cannot be taken.
 	forced string
 	change ledger.Change
+	push   *keptPush // nil for a letter of the mailbox
 }
 
 // passed has the nation's code of each filing that was passed on or refused, by its submission code.
@@ -72,6 +73,8 @@ func (p *placing) read(ctx context.Context) error {
 		return readAs(ctx, p, p.foreign)
 	case national.KindPayment:
 		return readAs(ctx, p, p.payment)
+	case kindTax:
+		return readAs(ctx, p, p.tax)
 	}
 	return p.stray(BadField, "LoaiBanTin")
 }
@@ -107,6 +110,9 @@ func (p *placing) filing(ctx context.Context, f national.Filing) error {
 	if code, err := get(p.Line, passed, alias); err != nil || code != "" {
 		return err
 	}
+	if err := p.findOffice(f); err != nil {
+		return err
+	}
 	s, err := p.submission(ctx, f)
 	if err != nil {
 		return err
@@ -125,6 +131,25 @@ func (p *placing) filing(ctx context.Context, f national.Filing) error {
 		return cmp.Or(err, passed.Put(t, alias, w.Code))
 	})
 	return p.Post.Send(ctx, &p.change, to, topicFiling, filing{w.Code, s}, s.Attachments...)
+}
+
+// findOffice gives a pushed filing, which names none, the one office that is in charge of its procedure.
+func (p *placing) findOffice(f national.Filing) error {
+	if p.push == nil || p.forced != "" {
+		return nil
+	}
+	proc, inForce := p.Catalogue.Current(f.Procedure, p.Today())
+	if !inForce {
+		return p.stray(NoProcedure, f.Procedure)
+	}
+	offices := slices.DeleteFunc(slices.Clone(p.Offices()), func(o replication.Name) bool {
+		return p.IsClosed(directory.OfficeCode(o)) || !p.InCharge(proc, directory.OfficeCode(o))
+	})
+	if len(offices) != 1 {
+		return p.stray(Undecided, proc.Code)
+	}
+	p.Office = string(offices[0])
+	return nil
 }
 
 // firstTaker is the office that the letter names, if that has closed only since the filing. It may have the filing
@@ -165,7 +190,8 @@ func (p *placing) submission(ctx context.Context, f national.Filing) (s dossier.
 		return s, p.stray(NoProcedure, proc.Code)
 	}
 	var bad []form.Problem // what is missing, the desk asks for
-	if s.Answers, bad = questions.Take(f.Answers, false); len(bad) > 0 && p.forced == "" {
+	s.Answers, bad = questions.Take(f.Answers, false)
+	if len(bad) > 0 && p.forced == "" && p.push == nil { // a push has its answers in the signed notice too
 		return s, p.stray(BadField, "ToKhai: "+faultyIDs(bad))
 	}
 	s.Attachments, err = p.papers(ctx, f.Papers, proc)
@@ -179,12 +205,8 @@ func (p *placing) papers(
 		return nil, p.stray(BadField, "TaiLieuNop")
 	}
 	for _, paper := range named {
-		var f dossier.Attachment
-		b, err := p.nation.Mail.File(ctx, paper.ID)
-		if healthOf(p.Bridge).note(err) == nil {
-			f, err = p.Blobs.PutPaper(ctx, bytes.NewReader(b), maxPaper)
-		}
-		switch bad := national.IsRefusal(err) || errors.Is(err, blob.ErrKind) || errors.Is(err, blob.ErrTooLarge); {
+		f, err := p.paper(ctx, paper)
+		switch bad := national.IsRefusal(err) || isBadPaper(err); {
 		case bad && p.forced != "":
 			continue
 		case bad:
@@ -196,10 +218,50 @@ func (p *placing) papers(
 		if slices.ContainsFunc(proc.Requirements, meant) {
 			f.Requirement = paper.Requirement
 		}
+		if p.push != nil && paper.ID == national.MainPaper && len(proc.Requirements) > 0 {
+			f.Requirement = proc.Requirements[0].ID
+		}
 		f.Name = premises.FileName(paper.Name, f.MediaType)
 		out = append(out, f)
 	}
 	return out, nil
+}
+
+func isBadPaper(err error) bool {
+	return errors.Is(err, blob.ErrKind) || errors.Is(err, blob.ErrTooLarge)
+}
+
+// paper stores a paper that a letter names.
+func (p *placing) paper(ctx context.Context, paper national.Paper) (f dossier.Attachment, err error) {
+	var b []byte
+	switch {
+	case p.push == nil:
+		b, err = p.nation.Mail.File(ctx, paper.ID)
+		healthOf(p.Bridge).note(err)
+	case paper.URL == "":
+		return p.push.Files[paper.ID], nil
+	case p.fresh: // the nation waits for its answer
+		err = errors.New("not asked for yet")
+	default:
+		b, err = p.nation.client.Fetch(ctx, paper.URL)
+	}
+	if err != nil {
+		return f, err
+	}
+	return p.Blobs.PutPaper(ctx, bytes.NewReader(b), maxPaper)
+}
+
+// tax passes news of land tax to the office of its dossier.
+func (p *placing) tax(ctx context.Context, lines []national.LandTax) error {
+	r, err := get(p.Line, records, p.Letter.Code)
+	if err != nil {
+		return err
+	}
+	if r.Chain.IsZero() || p.push == nil {
+		return p.stray(NoDossier, "")
+	}
+	news := TaxNews{ID: p.id, Received: p.push.Received, Lines: lines}
+	return p.Post.Send(ctx, &p.change, r.Office, topicTaxes, taxMessage{r.Chain, []TaxNews{news}})
 }
 
 func (p *placing) wish(ctx context.Context, w national.Wish) error {

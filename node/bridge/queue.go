@@ -74,7 +74,7 @@ func (q *queue) work(ctx context.Context, n *Nation) error {
 	if healthOf(q.Bridge).failing() {
 		return nil
 	}
-	err, c := q.advanceRounds(ctx), newCrew(national.AtOnce)
+	err, c := q.advanceRounds(ctx, n), newCrew(national.AtOnce)
 	for from := ""; err == nil && ctx.Err() == nil && !healthOf(q.Bridge).failing(); {
 		var due []string
 		if due, err = q.due(from); len(due) == 0 {
@@ -108,7 +108,7 @@ func (q *queue) attempt(ctx context.Context, n *Nation, code string) error {
 		return err
 	}
 	s := sending{Bridge: q.Bridge, nation: n, record: r, found: w.Found}
-	s.err = s.run(ctx, w.Unsent)
+	s.err = s.run(ctx, w)
 	// A crash here leaves the dossier in the queue. The next attempt finds what has arrived.
 	return q.Store.Update(ctx, func(t *store.Tx) error { return q.settle(t, w, &s) })
 }
@@ -169,9 +169,9 @@ func (q *queue) beginRound(ctx context.Context, office string, whole bool) error
 	})
 }
 
-func (q *queue) advanceRounds(ctx context.Context) error {
+func (q *queue) advanceRounds(ctx context.Context, n *Nation) error {
 	last, err := get(q.Line, rounds, "")
-	if err == nil && (last.Over || last.Begun == 0) && q.Now().Sub(time.UnixMilli(last.Begun)) > day {
+	if err == nil && !n.byFront() && (last.Over || last.Begun == 0) && q.Now().Sub(time.UnixMilli(last.Begun)) > day {
 		err = q.beginRound(ctx, "", false)
 	}
 	var all []round

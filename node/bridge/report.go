@@ -3,6 +3,7 @@ package bridge
 import (
 	"cmp"
 	"maps"
+	"regexp"
 	"slices"
 	"strconv"
 	"strings"
@@ -17,18 +18,23 @@ import (
 	"motcua/node/text"
 )
 
-// record is all that the nation is told of a dossier. It has no answer of a form, no paper and no officer's note.
+// record is all that the nation is told of a dossier. It has no answer of a form, no file and no officer's note.
 type record struct {
 	Chain   digest.Digest `cbor:"1,keyasint,omitzero"` // zero for what has no chain in the province
 	Office  string        `cbor:"2,keyasint,omitzero"`
 	Alias   string        `cbor:"3,keyasint,omitzero"` // the submission code
 	Changed int64         `cbor:"4,keyasint,omitzero"` // Unix milliseconds
-	// Dossier has no Code while the nation cannot know it. The URL of a result is only its token.
+	// Dossier has no Code while the nation cannot know it. The URL of a paper or result is only its token, and
+	// Identity is the applicant's number. [sending.complete] replaces both.
 	Dossier    national.Dossier `cbor:"5,keyasint,omitzero"`
 	Steps      []national.Step  `cbor:"6,keyasint,omitzero"`
 	StepsOnly  bool             `cbor:"7,keyasint,omitzero"` // the dossier is a ministry's
 	Unreadable bool             `cbor:"8,keyasint,omitzero"` // the office cannot read its chain
+	TechID     string           `cbor:"9,keyasint,omitzero"` // of the applicant's account at the Portal
 }
+
+// fromPortal tells whether the dossier was filed at the Portal.
+func (r record) fromPortal() bool { return r.Alias == aliasOf(r.Dossier.Code) }
 
 // stateOf maps a chain to the Portal's states. A rejection is "stopped": the last two states promise a result.
 func stateOf(s dossier.State, pl dossier.Plan) national.State {
@@ -79,6 +85,8 @@ func (br *Branch) recordOf(d ledger.Tree) (record, error) {
 	return r, err
 }
 
+var taxCode = regexp.MustCompile(`^\d{10}(-\d{3})?$`)
+
 func (br *Branch) describe(s dossier.State, p directory.Procedure) national.Dossier {
 	sub, on := s.Submission, directory.DateOf(premises.Millis(s.Dated()))
 	who, contact := sub.Applicant, dossier.Contact(sub.Applicant, sub.Handing())
@@ -99,6 +107,9 @@ func (br *Branch) describe(s dossier.State, p directory.Procedure) national.Doss
 		if in.Organisation || in.Authority.Kind == dossier.Representing {
 			d.Subject = "2"
 		}
+	}
+	if taxCode.MatchString(who.Identity) {
+		d.Subject = "2"
 	}
 	if kind := map[int]string{12: "1", 9: "2"}[len(who.Identity)]; kind != "" && d.Subject == "1" {
 		d.Numbers = []national.Number{{Kind: kind, Value: who.Identity}}
@@ -127,7 +138,9 @@ func addOutcome(out *national.Dossier, d ledger.Tree) {
 		out.Results = append(out.Results, national.Result{ID: f.Blob.String()[:32], Name: f.Name, URL: tokenOf(f)})
 	}
 	for _, f := range s.Papers() {
-		paper := national.Paper{ID: f.Blob.String()[:32], Name: f.Name, Requirement: f.Requirement, Scanned: "1"}
+		paper := national.Paper{
+			ID: f.Blob.String()[:32], Name: f.Name, Requirement: f.Requirement, Scanned: "1", URL: tokenOf(f),
+		}
 		if slices.ContainsFunc(s.Submission.Reused, func(r dossier.Reused) bool { return r.Blob == f.Blob }) {
 			paper.Reused = "1"
 		}
@@ -163,7 +176,7 @@ func standingResults(d ledger.Tree) (files []dossier.Attachment) {
 	return files
 }
 
-// tokenOf opens one result. Nobody can make it who lacks the file's key.
+// tokenOf opens one file at its office. Nobody can make it who lacks the file's key.
 func tokenOf(f dossier.Attachment) string {
 	return digest.Of(slices.Concat([]byte("motcua national result v1\n"), f.Key, f.Blob[:])).String()
 }

@@ -3,11 +3,11 @@ package bridge
 import (
 	"cmp"
 	"context"
-	"net/url"
 	"slices"
 
 	"motcua/node/national"
 	"motcua/node/store"
+	"motcua/node/text"
 )
 
 // Found is how the nation's dossier differs from the office's.
@@ -37,10 +37,32 @@ type sending struct {
 	err          error
 }
 
-func (s *sending) run(ctx context.Context, changed bool) error {
+func (s *sending) run(ctx context.Context, w Waiting) error {
+	pushed, err := s.wasPushed()
+	switch {
+	case err != nil:
+		return err
+	case pushed && !w.Unsent && w.Next == 0: // a round has queued it, and there is nothing to compare
+		return nil
+	case pushed:
+		return s.unverified(s.sendStatus(ctx))
+	}
 	if err := s.complete(ctx); err != nil {
 		return err
 	}
+	if s.nation.byFront() {
+		return s.unverified(s.sendToFront(ctx))
+	}
+	return s.reconcile(ctx, w.Unsent)
+}
+
+// unverified takes the outcome of calls that no comparison follows.
+func (s *sending) unverified(err error) error {
+	s.found, s.unanswered = Found{}, err != nil && !national.IsRefusal(err)
+	return err
+}
+
+func (s *sending) reconcile(ctx context.Context, changed bool) error {
 	if err := s.compare(ctx); err != nil {
 		return err
 	}
@@ -55,23 +77,6 @@ func (s *sending) run(ctx context.Context, changed bool) error {
 		return err
 	}
 	return &national.Refusal{Service: "TraCuuHoSo", Message: "the nation took the dossier, but shows it otherwise"}
-}
-
-// complete adds what only the bridge knows: the nation's field of work, and the addresses of results.
-func (s *sending) complete(ctx context.Context) error {
-	d := &s.Dossier
-	for i := range s.Steps {
-		s.Steps[i].Code = d.Code
-	}
-	for i, r := range d.Results {
-		d.Results[i].URL = s.Portal + ResultPath + url.PathEscape(d.Code) + "/" + r.URL
-	}
-	if s.StepsOnly {
-		return nil
-	}
-	f, err := shelfOf(s.Bridge).fieldOf(ctx, s.nation, d.Procedure)
-	d.Field, d.FieldName = cmp.Or(f.Code, d.Field), cmp.Or(f.Name, d.FieldName)
-	return err
 }
 
 func (s *sending) compare(ctx context.Context) error {
@@ -99,19 +104,77 @@ func (s *sending) compare(ctx context.Context) error {
 }
 
 // send sends the dossier and then its steps. Nothing is sent before the nation has taken what comes before it.
-func (s *sending) send(ctx context.Context) (err error) {
+func (s *sending) send(ctx context.Context) error {
 	if !s.StepsOnly {
-		err = healthOf(s.Bridge).note(s.nation.Dossiers.Put(ctx, s.Dossier, !s.found.Missing))
+		if err := s.nation.Dossiers.Put(ctx, s.Dossier, !s.found.Missing); healthOf(s.Bridge).note(err) != nil {
+			return err
+		}
 	}
+	return s.sendSteps(ctx)
+}
+
+// sendToFront is send without a comparison. A dossier that the front takes as unknown needs all its steps.
+func (s *sending) sendToFront(ctx context.Context) error {
+	sent, err := get(s.Line, sentSteps, s.Dossier.Code)
+	inserted := false
+	if err == nil && !s.StepsOnly {
+		inserted, err = s.nation.client.Upsert(ctx, s.Dossier)
+		healthOf(s.Bridge).note(err)
+	}
+	if inserted && sent > 0 {
+		sent, err = 0, put(ctx, s.Line, sentSteps, s.Dossier.Code, 0)
+	}
+	if err != nil {
+		return err
+	}
+	s.lacking = s.Steps[min(sent, len(s.Steps)):]
+	return s.sendSteps(ctx)
+}
+
+func (s *sending) sendSteps(ctx context.Context) error {
 	sent := len(s.Steps) - len(s.lacking)
 	for steps := range slices.Chunk(s.lacking, national.MaxSteps) {
-		if err != nil {
-			break
-		}
-		err = healthOf(s.Bridge).note(s.nation.Dossiers.AddSteps(ctx, steps))
+		err := healthOf(s.Bridge).note(s.nation.Dossiers.AddSteps(ctx, steps))
 		if sent += len(steps); err == nil && !s.listed {
 			err = put(ctx, s.Line, sentSteps, s.Dossier.Code, sent)
 		}
+		if err != nil {
+			return err
+		}
 	}
-	return err
+	return nil
+}
+
+// wasPushed tells whether the nation has pushed the dossier. Without a mailbox every filing from the Portal was
+// pushed, so a bridge that has taken the role from another knows it too.
+func (s *sending) wasPushed() (bool, error) {
+	if !s.fromPortal() || !s.nation.hasMailbox() {
+		return s.fromPortal(), nil
+	}
+	return s.hasPushed(s.Dossier.Code)
+}
+
+// sendStatus answers a pushed filing. It is silent while the office has done nothing.
+func (s *sending) sendStatus(ctx context.Context) (err error) {
+	d := &s.Dossier
+	if d.State == national.Filed && len(s.Steps) == 0 {
+		return nil
+	}
+	if err := s.addAddresses(ctx); err != nil {
+		return err
+	}
+	status := national.Status{
+		Code: d.Code, OwnCode: cmp.Or(d.Slip, s.Alias), State: d.State, At: national.TimeOf(s.Changed),
+		Words: []string{d.State.Words(text.VI), d.Note}, Results: d.Results,
+	}
+	if d.State == national.Supplement && len(d.Asks) > 0 {
+		status.Words = append(status.Words, d.Asks[len(d.Asks)-1].What)
+	}
+	if !s.nation.byFront() { // the Portal itself has named the tax code, so its account is the filer's
+		status.TechID, err = s.nation.client.TechID(ctx, d.Identity)
+		if healthOf(s.Bridge).note(err) != nil && !national.IsRefusal(err) {
+			return err
+		}
+	}
+	return healthOf(s.Bridge).note(s.nation.client.PutStatus(ctx, status))
 }

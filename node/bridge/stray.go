@@ -28,6 +28,14 @@ type Stray struct {
 	Detail string `cbor:"8,keyasint,omitzero" json:"detail,omitempty"`
 }
 
+// PushedLetter is the number of every letter that the nation has pushed.
+const PushedLetter = -1
+
+// Assignable tells whether somebody can give a stray to an office. Other letters go where their dossier is.
+func (s Stray) Assignable() bool {
+	return s.Letter != 0 && s.Kind != national.KindWish && s.Kind != kindTax
+}
+
 // Cause is why something is a stray. It is stored.
 type Cause string
 
@@ -45,6 +53,7 @@ const (
 	Doubled     Cause = "doubled"     // two dossiers have the code
 	Behind      Cause = "behind"      // its office has lost what it had reported
 	NotPassed   Cause = "not_passed"  // the message to its office could not be made
+	Undecided   Cause = "undecided"   // a push names no office, and not exactly one is in charge
 )
 
 // settledStray says who has settled a stray by hand, and how.
@@ -85,7 +94,7 @@ func dropStray(t *store.Tx, id string) error {
 	if _, open, err := openStrays.Get(t, id); !open {
 		return err
 	}
-	return openStrays.Delete(t, id)
+	return errors.Join(forgetPush(t, id), openStrays.Delete(t, id))
 }
 
 // strays lists those of an office, all for "", the oldest first.

@@ -33,7 +33,9 @@ func addBridgeTopics(topics peer.Topics, b *Bridge) {
 }
 
 func addBranchTopics(topics peer.Topics, br *Branch) {
-	topics[topicVisit] = peer.Serving(br.serveVisit)
+	topics[topicVisit] = peer.Serving(br.serveReleasedVisit)
+	topics[topicFullVisit] = peer.Serving(br.serveVisit)
+	topics[topicTaxesOf] = peer.Serving(br.serveTaxes)
 	topics[topicFile] = peer.Serving(br.serveFile)
 }
 
@@ -45,6 +47,7 @@ func addBridgeReaders(readers map[string]ledger.Reader, b *Bridge) {
 func addBranchReaders(readers map[string]ledger.Reader, br *Branch) {
 	readers[topicFiling] = fromBridge(br, br.takeFiling)
 	readers[topicWish] = fromBridge(br, br.takeWish)
+	readers[topicTaxes] = ledger.Reading(br.takeTaxes)
 	readers[topicLegacy] = ledger.Reading(br.takeLegacy)
 	readers[topicPayment] = fromBridge(br, func(ctx context.Context, n credit.Notice) (ledger.Change, error) {
 		return br.Credits.Arrive(ctx, n)

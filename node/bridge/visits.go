@@ -121,15 +121,28 @@ func (v *visits) claimDue() map[string]bool {
 
 // visit reads an office's feed to its end. It begins with small pages, which also pass a slow line in time.
 // An office that has lost entries is read again from the beginning, to find what it lacks.
-func (v *visits) visit(ctx context.Context, office string, again bool, outages []outage.Outage) (err error) {
+//
+// An office of release 0.2 gives its records without papers' tokens and TechID. It has a cursor of its own, so all its
+// dossiers are read again after its upgrade.
+func (v *visits) visit(ctx context.Context, office string, again bool, outages []outage.Outage) error {
+	err := v.read(ctx, topicFullVisit, office, office+"/2", again, outages)
+	if directory.CodeOf(err) == directory.Newer {
+		return v.read(ctx, topicVisit, office, office, again, outages)
+	}
+	return err
+}
+
+func (v *visits) read(
+	ctx context.Context, topic, office, cursor string, again bool, outages []outage.Outage,
+) (err error) {
 	q, reported := visit{Most: 8, First: true, Outages: outages}, map[digest.Digest]bool{}
 	if again {
-		err = put(ctx, v.Line, cursors, office, store.Position{})
+		err = put(ctx, v.Line, cursors, cursor, store.Position{})
 	} else {
-		q.After, err = get(v.Line, cursors, office)
+		q.After, err = get(v.Line, cursors, cursor)
 	}
 	for n := (news{More: true}); err == nil && n.More; q = (visit{After: n.Last, Most: min(2*q.Most, maxVisit)}) {
-		if n, err = ask[news](ctx, v.Line, office, topicVisit, q); n.Lost {
+		if n, err = ask[news](ctx, v.Line, office, topic, q); n.Lost {
 			v.change(office, func(o *visited) { o.again = true })
 			return errors.New("the office was restored; all its dossiers are read again")
 		}
@@ -143,7 +156,7 @@ func (v *visits) visit(ctx context.Context, office string, again bool, outages [
 					return err
 				}
 			}
-			return cursors.Put(t, office, n.Last)
+			return cursors.Put(t, cursor, n.Last)
 		})
 		queueOf(v.Bridge).wake.Send()
 	}
@@ -180,7 +193,7 @@ func (r record) stray(now time.Time) Stray {
 
 // noteFiling notes that an office has a filing from the Portal. A former bridge may have passed it on.
 func noteFiling(t *store.Tx, r record) error {
-	if r.Alias != aliasOf(r.Dossier.Code) {
+	if !r.fromPortal() {
 		return nil
 	}
 	return errors.Join(passed.Put(t, r.Alias, r.Dossier.Code), inbound.Delete(t, r.Dossier.Code))

@@ -21,6 +21,8 @@ func (d Differences) Words(l text.Lang) string {
 		out = append(out, l.T("national.failing"))
 	case d.Comparing || d.Answered == 0:
 		out = append(out, l.T("national.comparing"))
+	case d.Count == 0 && d.Compared == 0:
+		return l.T("national.acknowledged")
 	case d.Count == 0:
 		return l.T("national.agree")
 	}

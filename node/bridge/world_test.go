@@ -29,19 +29,28 @@ type world struct {
 	*ot.Province
 	nation          *nationmock.Nation
 	secret          string // its file
+	settings        national.Settings
 	bridge          *bridge.Bridge
 	commune         *ot.Node
 	officer, leader directory.Account // of the commune, of the district
 }
 
-func newWorld(t *testing.T) *world {
+// newWorld has the settings of release 0.2, and so a mailbox.
+func newWorld(t *testing.T) *world { return worldWith(t, func(*national.Settings) {}) }
+
+const secret = "s3cret-of-the-mock"
+
+func worldWith(t *testing.T, change func(*national.Settings)) *world {
 	w := &world{Province: ot.NewProvince(t), secret: filepath.Join(t.TempDir(), "secret")}
+	w.settings = national.Settings{URL: "http://127.0.0.1", Secret: w.secret, Unit: "H32"}
+	change(&w.settings)
 	w.commune, w.officer, w.leader = w.Offices[ot.Commune], w.Officer(ot.Commune), w.Officer(ot.District)
 	w.nation = nationmock.New(nationmock.Config{
-		Secret: "s3cret", Procedures: w.procedures(""), Now: func() time.Time { return w.Now },
+		Secret: secret, Procedures: w.procedures(""), Now: func() time.Time { return w.Now },
 		Fields: []directory.Field{{ID: "social", Name: directory.Text{VI: "Bảo trợ"}}},
 	})
-	ot.Must(t, os.WriteFile(w.secret, []byte("s3cret\n"), 0o600))
+	ot.Must(t, os.WriteFile(w.secret, []byte(secret+"\n"), 0o600), w.settings.Validate())
+	w.nation.PushTo("http://127.0.0.1", w)
 	w.giveRole(ot.District)
 	w.agree()
 	return w
@@ -54,7 +63,11 @@ func (w *world) procedures(on directory.Date) []directory.Procedure {
 
 func (w *world) RoundTrip(r *http.Request) (*http.Response, error) {
 	answer := httptest.NewRecorder()
-	w.nation.ServeHTTP(answer, r)
+	if strings.HasPrefix(r.URL.Path, "/national/") {
+		w.bridge.ServePush(answer, r)
+	} else {
+		w.nation.ServeHTTP(answer, r)
+	}
 	return answer.Result(), nil
 }
 
@@ -68,7 +81,7 @@ func (w *world) giveRole(to directory.OfficeCode) {
 		}
 		return all
 	}
-	c := national.NewClient(national.Settings{URL: "http://127.0.0.1", Secret: w.secret, Unit: "H32"})
+	c := national.NewClient(w.settings)
 	c.HTTP.Transport = w
 	w.bridge.Connect(c, 2*time.Minute)
 }
@@ -89,8 +102,11 @@ func (w *world) pass(minutes int) bridge.Differences {
 // agree fails unless no difference is left within ten minutes.
 func (w *world) agree() bridge.Differences {
 	w.T.Helper()
-	d := w.pass(3)
-	for left := 7; d.Words(text.EN) != text.EN.T("national.agree"); left-- {
+	d, want := w.pass(3), text.EN.T("national.agree")
+	if w.settings.ByFront() {
+		want = text.EN.T("national.acknowledged")
+	}
+	for left := 7; d.Words(text.EN) != want; left-- {
 		if d = w.pass(1); left == 0 {
 			w.T.Fatalf("after ten minutes: %+v", d)
 		}

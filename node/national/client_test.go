@@ -23,7 +23,7 @@ func TestTheClientSpeaksAsTheAdapterIsDescribed(t *testing.T) {
 		{`"isUpdating":"False","madonvi":"H32","service":"DongBoHoSoMC","session":"a"}`,
 			`{"error_code":-2,"message":"Session hết hạn"}`},
 		{`/mapi/login`, "\ufeff" + `{"session":"b","error_code":"0"}`},
-		{`/mapi/g{"data":[{"MaHoSo":"X-1"`, `{"error_code":"-1","message":"Mã hồ sơ ĐÃ TỒN TẠI"}`},
+		{`/mapi/g{"data":[{`, `{"error_code":"-1","message":"Mã hồ sơ ĐÃ TỒN TẠI"}`},
 		{`"isUpdating":"True"`, `{"error_code":"00"}`},
 		{`"mahoso":"X-1","service":"TraCuuHoSo"`, `{"error_code":0,"result":[{"MAHOSO":"X-1 ","TrangThaiHoSo":4}]}`},
 		{`"mahoso":"X-2"`, `{"error_code":-1,"message":"Không tìm thấy hồ sơ"}`},
@@ -56,7 +56,7 @@ func TestTheClientSpeaksAsTheAdapterIsDescribed(t *testing.T) {
 
 func TestTheImportReadsANationalEntry(t *testing.T) {
 	b, _ := json.Marshal(Procedure{Code: "1.000001", Name: "Cấp giấy", Ways: []Way{
-		{"1", []Term{{"3", "Ngày làm việc", []Rate{{"8000", "Lệ phí"}}}}},
+		{"1", []Term{{"3", "Ngày làm việc", []Rate{{Amount: "8000", Note: "Lệ phí"}}}}},
 	}}.Record())
 	c, err := catalogue.Read("nation.jsonl", b, catalogue.NewMap(catalogue.Tables{}), nil)
 	for _, want := range []string{"1.000001", "Amount:3 Unit:working_day", "Amount:8000"} {

@@ -27,7 +27,7 @@ func (d Dossier) fields() []field {
 		{"MaLinhVuc", d.Field}, {"TenLinhVuc", d.FieldName}, {"ChuHoSo", d.Applicant}, {"LoaiDoiTuong", d.Subject},
 		{"MaDoiTuong", d.Identity}, {"Email", d.Email}, {"SoDienThoai", d.Phone}, {"TrichYeuHoSo", d.Summary},
 		{"KenhThucHien", d.Channel}, {"HinhThuc", d.Delivery}, {"DonViXuLy", d.Office}, {"GhiChu", d.Note},
-		{"HoSoCoThanhPhanSoHoa", d.Scanned},
+		{"HoSoCoThanhPhanSoHoa", strings.TrimPrefix(d.Scanned, "0")},
 		{"TaiLieuNop", listed(d.Papers, func(p Paper) string { return p.ID })},
 		{"DanhSachLePhi", listed(d.Fees, func(f Fee) string { return f.Name + " " + f.Amount })},
 		{"DanhSachHoSoBoSung", listed(d.Asks, func(a Ask) string { return string(a.At + "–" + a.Answered) })},
@@ -68,15 +68,29 @@ func Compare(ours Dossier, theirs Held) (out []Difference) {
 	if slices.ContainsFunc(ours.Results, theirs.hasOldAddress) {
 		out = append(out, Difference{Field: "DuongDanTepTinKetQua"})
 	}
+	if slices.ContainsFunc(ours.Papers, theirs.hasOldPaper) {
+		out = append(out, Difference{Field: "DuongDanTaiTepTin"})
+	}
 	return out
 }
 
-// hasOldAddress tells whether the nation would fetch a result from a former bridge. An address that the nation has
-// replaced by one of its own is no difference.
 func (h Held) hasOldAddress(r Result) bool {
-	return slices.ContainsFunc(h.Results, func(x Result) bool {
-		return x.ID == r.ID && x.URL != r.URL && path.Base(x.URL) == path.Base(r.URL)
+	return slices.ContainsFunc(h.Results, func(x Result) bool { return x.ID == r.ID && outdated(x.URL, r.URL) })
+}
+
+func (h Held) hasOldPaper(p Paper) bool {
+	return slices.ContainsFunc(h.Papers, func(x Paper) bool {
+		return x.ID == p.ID && (outdated(x.URL, p.URL) || x.URL == "" && p.URL != "" && h.Steps != nil)
 	})
+}
+
+// outdated tells whether the nation would fetch a file from a former bridge, or with a token of a former form. Both
+// addresses end in the dossier's code and a token, which differs with each sending. An address that the nation has
+// replaced by one of its own is no difference.
+func outdated(theirs, ours string) bool {
+	theirFolder, theirToken := path.Split(theirs)
+	folder, token := path.Split(ours)
+	return path.Base(theirFolder) == path.Base(folder) && (theirFolder != folder || len(theirToken) != len(token))
 }
 
 // IsAnother tells whether the nation has somebody else's dossier under the code of d. Ministries' systems and the

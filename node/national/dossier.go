@@ -73,8 +73,8 @@ type Dossier struct {
 	Field     string   `cbor:"5,keyasint,omitzero" json:"MaLinhVuc"`
 	FieldName string   `cbor:"6,keyasint,omitzero" json:"TenLinhVuc"`
 	Applicant string   `cbor:"7,keyasint,omitzero" json:"ChuHoSo"`
-	Subject   string   `cbor:"8,keyasint,omitzero" json:"LoaiDoiTuong"` // 1 citizen, 2 enterprise
-	Identity  string   `cbor:"9,keyasint,omitzero" json:"MaDoiTuong,omitempty"`
+	Subject   string   `cbor:"8,keyasint,omitzero" json:"LoaiDoiTuong"`         // 1 citizen, 2 enterprise
+	Identity  string   `cbor:"9,keyasint,omitzero" json:"MaDoiTuong,omitempty"` // sent: the account's TechID
 	Email     string   `cbor:"10,keyasint,omitzero" json:"Email"`
 	Phone     string   `cbor:"11,keyasint,omitzero" json:"SoDienThoai"`
 	Summary   string   `cbor:"12,keyasint,omitzero" json:"TrichYeuHoSo"`
@@ -97,6 +97,10 @@ type Dossier struct {
 
 	PaidOnline string   `cbor:"29,keyasint,omitzero" json:"DuocThanhToanTrucTuyen,omitempty"` // 1 on the platform
 	Numbers    []Number `cbor:"30,keyasint,omitzero" json:"DinhDanhCHS,omitempty"`
+
+	// The bridge adds these when it sends. Offices of a release would refuse further CBOR keys.
+	Place    string `cbor:"-" json:"NoiNopHoSo,omitempty"`                  // 2 for the province's own system
+	Verified string `cbor:"-" json:"TaiKhoanDuocXacThucVoiVNeID,omitempty"` // 1 if the account is
 }
 
 // Number identifies the applicant.
@@ -112,12 +116,15 @@ type Paper struct {
 	Requirement string `cbor:"3,keyasint,omitzero" json:"MaThanhPhanHoSo"`
 	Scanned     string `cbor:"4,keyasint,omitzero" json:"DuocSoHoa,omitempty"`
 	Reused      string `cbor:"5,keyasint,omitzero" json:"DuocTaiSuDung,omitempty"`
+	URL         string `cbor:"6,keyasint,omitzero" json:"DuongDanTaiTepTin,omitempty"` // where it is fetched
 }
 
 // Fee is a charge, in đồng.
 type Fee struct {
 	Name   string `cbor:"1,keyasint,omitzero" json:"TenPhiLePhi"`
 	Amount string `cbor:"2,keyasint,omitzero" json:"Gia"`
+	Code   string `cbor:"-" json:"MaPhiLePhi"`
+	Kind   string `cbor:"-" json:"LoaiPhiLePhi"` // 1 phí, 2 lệ phí
 }
 
 // Ask is a request for a supplement, with the due dates before and after it.
@@ -136,6 +143,7 @@ type Result struct {
 	ID   string `cbor:"1,keyasint,omitzero" json:"GiayToId"`
 	Name string `cbor:"2,keyasint,omitzero" json:"TenGiayTo"`
 	URL  string `cbor:"3,keyasint,omitzero" json:"DuongDanTepTinKetQua"`
+	Code string `cbor:"-" json:"MaGiayToKetQua"` // in the national list; "" where it is not known
 }
 
 // Step is a line of a dossier's progress. It also sets the dossier's state.

@@ -71,6 +71,18 @@ type Procedure struct {
 	Ways       []Way     `json:"CACHTHUCTHUCHIEN,omitempty"`
 	Results    []Outcome `json:"KETQUATHUCHIEN,omitempty"`
 	Conditions string    `json:"YEUCAU,omitempty"`
+	Cases      []Case    `json:"THANHPHANHOSO,omitempty"`
+}
+
+// Case lists the papers that a procedure requires in one case.
+type Case struct {
+	Papers []Required `json:"GIAYTO"`
+}
+
+// Required is a paper of the catalogue.
+type Required struct {
+	Code string `json:"MAGIAYTO"`
+	Name string `json:"TENGIAYTO"`
 }
 
 // Field is a field of work.
@@ -96,9 +108,11 @@ type Term struct {
 type Rate struct {
 	Amount string `json:"SOTIEN"`
 	Note   string `json:"MOTA"`
+	Code   string `json:"MAPHILEPHI,omitempty"`
 }
 
 // Outcome is a kind of result.
 type Outcome struct {
 	Name string `json:"TENKETQUA"`
+	Code string `json:"MAKETQUA,omitempty"`
 }

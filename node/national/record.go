@@ -21,7 +21,7 @@ func (p Procedure) Record() map[string]any {
 		}
 	}
 	for _, o := range p.Results {
-		results = append(results, object{"name": o.Name})
+		results = append(results, object{"name": o.Name, "code": o.Code})
 	}
 	r["methods"], r["results"] = methods, results
 	return r

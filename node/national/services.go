@@ -3,21 +3,23 @@ package national
 import (
 	"context"
 	"errors"
+	"net/url"
 	"slices"
-	"strconv"
+	"strings"
 )
 
-// Find returns what the nation has under a code, false for nothing.
+// Find returns what the nation has under a code, false for nothing. A front refuses it.
 func (c *Client) Find(ctx context.Context, code string) (Held, bool, error) {
 	var all []Held
-	err := c.call(ctx, c.settings.Integration, "TraCuuHoSo", object{"mahoso": code}, &all)
-	if no, ok := errors.AsType[*Refusal](err); ok && (no.says("khong ton tai") || no.says("khong tim thay")) {
-		return Held{}, false, nil
+	a, err := c.call(ctx, c.settings.Integration, "TraCuuHoSo", object{"mahoso": code})
+	if err != nil || a.missing() {
+		return Held{}, false, err
 	}
-	if err != nil {
+	if err := a.read("TraCuuHoSo", &all); err != nil {
 		return Held{}, false, err
 	}
 	if i := slices.IndexFunc(all, func(h Held) bool { return h.Code == code || h.Code == "" }); i >= 0 {
+		all[i].Procedure = c.settings.ownCode(all[i].Procedure)
 		return all[i], true, nil
 	}
 	return Held{}, false, nil
@@ -25,32 +27,121 @@ func (c *Client) Find(ctx context.Context, code string) (Held, bool, error) {
 
 // Put sends a dossier. One that exists after all ("đã tồn tại") is sent again as an update.
 func (c *Client) Put(ctx context.Context, d Dossier, exists bool) error {
-	in := object{"isUpdating": "False", "data": []Dossier{d}}
-	if exists {
-		in["isUpdating"] = "True"
+	if !exists {
+		_, err := c.Upsert(ctx, d)
+		return err
 	}
-	err := c.call(ctx, c.settings.Integration, "DongBoHoSoMC", in, nil)
-	if no, ok := errors.AsType[*Refusal](err); ok && !exists && no.says("da ton tai") {
-		return c.Put(ctx, d, true)
+	a, err := c.sendDossier(ctx, d, "True", c.settings.Front.Update)
+	if err != nil {
+		return err
 	}
-	return err
+	return a.changed("DongBoHoSoMC")
+}
+
+// Upsert inserts a dossier, or updates it if the nation says that it exists, under whatever code.
+func (c *Client) Upsert(ctx context.Context, d Dossier) (inserted bool, _ error) {
+	switch a, err := c.sendDossier(ctx, d, "False", c.settings.Front.Insert); {
+	case err != nil:
+		return false, err
+	case a.exists():
+		return false, c.Put(ctx, d, true)
+	default:
+		return a.done(), a.changed("DongBoHoSoMC")
+	}
+}
+
+func (c *Client) sendDossier(ctx context.Context, d Dossier, updating, frontPath string) (answer, error) {
+	d.Procedure = c.settings.nationalCode(d.Procedure)
+	return c.change(ctx, frontPath, "DongBoHoSoMC", object{"isUpdating": updating, "data": []sentDossier{sent(d)}})
+}
+
+// change makes a call that changes something. A front gets only its data.
+func (c *Client) change(ctx context.Context, frontPath, service string, in object) (answer, error) {
+	if !c.settings.ByFront() {
+		return c.call(ctx, c.settings.Integration, service, in)
+	}
+	a, err := c.send(ctx, frontPath, in["data"])
+	if err == nil && a.zero() && a.Message == "" {
+		return a, &Refusal{service, "the answer does not say that it has succeeded"}
+	}
+	return a, err
 }
 
 // AddSteps sends at most [MaxSteps] steps of a dossier that the nation has.
 func (c *Client) AddSteps(ctx context.Context, steps []Step) error {
-	return c.call(ctx, c.settings.Integration, "CapNhatTienDoHoSoMC", object{"data": steps}, nil)
+	a, err := c.change(ctx, c.settings.Front.Steps, "CapNhatTienDoHoSoMC", object{"data": sentSteps(steps)})
+	if err != nil {
+		return err
+	}
+	return a.changed("CapNhatTienDoHoSoMC")
+}
+
+// PutStatus tells what has become of a filing that the nation has pushed.
+func (c *Client) PutStatus(ctx context.Context, s Status) error {
+	in := object{"type": "2", "data": s.sent(c.settings.ByFront())}
+	a, err := c.change(ctx, c.settings.Front.Status, "DongBoTrangThaiHoSo", in)
+	if err != nil {
+		return err
+	}
+	return a.changed("DongBoTrangThaiHoSo")
+}
+
+// Ping makes a harmless call. Its error tells whether the nation answers.
+func (c *Client) Ping(ctx context.Context) error {
+	if !c.settings.ByFront() {
+		_, _, err := c.Find(ctx, c.unusedCode())
+		return err
+	}
+	if c.settings.Front.Procedure == None {
+		_, _, err := c.exchange(ctx, c.address("/"), nil)
+		return err
+	}
+	_, err := c.Procedure(ctx, birthRegistration)
+	return err
+}
+
+// birthRegistration is a procedure that every province has.
+const birthRegistration = "1.001193"
+
+func (c *Client) unusedCode() string { return c.settings.Unit + "-000000-0000" }
+
+// ErrNoCatalogue is the error of asking a front for a catalogue that it lacks.
+var ErrNoCatalogue = errors.New("the front has no catalogue")
+
+// askCatalogue asks either road for a part of the catalogue.
+func (c *Client) askCatalogue(ctx context.Context, frontPath, path, service string, in object) ([]Procedure, error) {
+	var a answer
+	var err error
+	switch {
+	case frontPath == None:
+		err = ErrNoCatalogue
+	case c.settings.ByFront():
+		a, err = c.send(ctx, frontPath, nil)
+	default:
+		a, err = c.call(ctx, path, service, in)
+	}
+	if err != nil {
+		return nil, err
+	}
+	var all []Procedure
+	err = a.read(service, &all)
+	for i := range all {
+		all[i].Code = c.settings.ownCode(all[i].Code)
+	}
+	return all, err
 }
 
 // Procedures lists the procedures of the province.
 func (c *Client) Procedures(ctx context.Context) (all []Procedure, err error) {
-	err = c.call(ctx, c.settings.Share, "LayDanhSachTTHC", object{}, &all)
-	return all, err
+	return c.askCatalogue(ctx, c.settings.Front.Catalogue, c.settings.Share, "LayDanhSachTTHC", object{})
 }
 
 // Procedure returns the whole entry of a procedure.
 func (c *Client) Procedure(ctx context.Context, code string) (Procedure, error) {
-	var all []Procedure
-	if err := c.call(ctx, c.settings.Share, "LayThuTuc", object{"maTTHC": code}, &all); err != nil {
+	theirs := c.settings.nationalCode(code)
+	frontPath := strings.ReplaceAll(c.settings.Front.Procedure, "{code}", url.QueryEscape(theirs))
+	all, err := c.askCatalogue(ctx, frontPath, c.settings.Integration, "LayThuTuc", object{"maTTHC": theirs})
+	if err != nil {
 		return Procedure{}, err
 	}
 	if len(all) == 0 {
@@ -59,29 +150,23 @@ func (c *Client) Procedure(ctx context.Context, code string) (Procedure, error) 
 	return all[0], nil
 }
 
-// No public source describes the services below. Their names and forms are assumed.
+func (s Settings) ownCode(procedure string) string { return strings.TrimSuffix(procedure, s.Suffix) }
 
-// Letters returns the next n letters after a number, in any order.
-func (c *Client) Letters(ctx context.Context, after int64, n int) (all []Letter, err error) {
-	in := object{"sau": strconv.FormatInt(after, 10), "soluong": strconv.Itoa(n)}
-	err = c.call(ctx, c.settings.Integration, "LayBanTin", in, &all)
-	if err == nil && slices.ContainsFunc(all, func(l Letter) bool { return l.Number <= 0 }) {
-		err = &Refusal{"LayBanTin", "a letter has no SoThuTu"}
+func (s Settings) nationalCode(procedure string) string {
+	if procedure == "" {
+		return ""
 	}
-	return all, err
+	return s.ownCode(procedure) + s.Suffix
 }
 
-// File returns a paper that a letter names.
-func (c *Client) File(ctx context.Context, id string) (b []byte, err error) {
-	err = c.call(ctx, c.settings.Integration, "LayTepTin", object{"TepDinhKemId": id}, &b)
-	return b, err
-}
-
-// Checkout returns the address of the page on which an order is paid. The payment comes as a letter.
-func (c *Client) Checkout(ctx context.Context, o Order) (address string, err error) {
-	err = c.call(ctx, c.settings.Integration, "KhoiTaoThanhToan", object{"data": o}, &address)
-	if err == nil && CheckURL(address) != nil {
-		return "", &Refusal{"KhoiTaoThanhToan", "the answer is no https address"}
+// TechID returns the id of the Portal's account that has a tax code or a personal number, "" if none has.
+func (c *Client) TechID(ctx context.Context, number string) (string, error) {
+	var all []struct {
+		ID string `json:"TECHNICALID"`
 	}
-	return address, err
+	err := c.ask(ctx, c.settings.Share, "TraCuuTechID", object{"provider": "wso2is", "mstorcmnd": number}, &all)
+	if err != nil || len(all) == 0 {
+		return "", err
+	}
+	return Short(all[0].ID), nil
 }

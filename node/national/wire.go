@@ -47,7 +47,8 @@ func rewrite(b []byte, names Names) ([]byte, error) {
 func (n Names) asText(v any) any {
 	switch v := v.(type) {
 	case json.Number:
-		if whole, decimals, _ := strings.Cut(v.String(), "."); len(decimals) == 3 {
+		whole, decimals, _ := strings.Cut(v.String(), ".")
+		if len(decimals) == 3 && !strings.ContainsAny(decimals, "eE") {
 			return whole + "," + decimals // a form would read the text 1.250 as 1250
 		}
 		return v.String()

@@ -35,7 +35,7 @@ func (n *parts) systems() []probe.System {
 		// Time stamps.
 		n.stampSystems(),
 		// The National Portal.
-
+		n.office.Bridge.Systems(),
 		// Messages and events.
 		n.post.Systems(),
 		n.office.Webhooks.Systems(),

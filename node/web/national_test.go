@@ -22,8 +22,9 @@ import (
 // joined is the province with the district as its bridge, and an officer signed in at the commune.
 type joined struct {
 	*province
-	nation *nationmock.Nation
-	desk   *browser
+	nation  *nationmock.Nation
+	desk    *browser
+	address string // of the mock
 }
 
 func joinNation(t *testing.T) joined {
@@ -36,7 +37,7 @@ func joinNation(t *testing.T) joined {
 	server, secret := httptest.NewServer(nation), filepath.Join(t.TempDir(), "secret")
 	t.Cleanup(server.Close)
 	must(t, os.WriteFile(secret, []byte("s3cret"), 0o600))
-	j, b := joined{p, nation, p.nodes[commune].officer(t, "xa")}, &p.nodes[district].Bridge
+	j, b := joined{p, nation, p.nodes[commune].officer(t, "xa"), server.URL}, &p.nodes[district].Bridge
 	j.desk.get("/en/desk/national").sees("has no connection")
 	b.Offices = func() []replication.Name { return []replication.Name{"H32.22327", "H32.568", "H32.22736"} }
 	b.Connect(national.NewClient(national.Settings{URL: server.URL, Secret: secret, Unit: "H32"}), time.Second)

@@ -66,7 +66,7 @@ func mountFeatures(h *site.Host) error {
 	delivery.Mount(h, applicants, staff, fees)
 	mandates := mandate.Mount(h, accounts, applicants)
 	held := reuse.Mount(h, applicants)
-	nation := national.Mount(h, catalogue, staff)
+	nation := national.Mount(h, catalogue, applicants, staff)
 	leaders := oversight.Mount(h, applicants, staff, nation)
 	public.Mount(h, catalogue, applicants, checks)
 	complaint.Mount(h, accounts, applicants, leaders)

@@ -22,7 +22,7 @@ var (
 	// byValue are about one dossier each, which only their values name.
 	byValue = []string{
 		"bridge/records", "bridge/queue", "bridge/inbound", "bridge/mended", "bridge/strays", "bridge/settled",
-		"bridge/passed", "ledger/draft-codes", "filing/visits", "lost/", "checkout/",
+		"bridge/passed", "bridge/pushes", "ledger/draft-codes", "filing/visits", "lost/", "checkout/",
 	}
 	// byFile have the key of one sealed file each.
 	byFile = []string{"program-file/"}

@@ -11,6 +11,9 @@ import (
 	"motcua/node/national"
 )
 
+// The letters of this file are those of the mailbox. It was seen in no real adapter, and is kept for the settings of
+// release 0.2.
+
 // number is greater than all before, also than those of an earlier run.
 func (n *Nation) number() int64 {
 	n.data.Last = max(n.data.Last+1, n.config.Now().UnixMilli())

@@ -1,4 +1,5 @@
-// Package nationmock mocks the national adapter, the payment platform and a bank, with or without faults.
+// Package nationmock mocks the national adapter, a local front of it, what the Portal pushes, the payment platform
+// and a bank, with or without faults.
 //
 // Its page at / sets the faults, and acts as citizen, ministry and payer. That page asks for no password, so the mock
 // is for made-up data on one machine.
@@ -38,10 +39,14 @@ const (
 	Changed  Fault = "changed"  // numbers come as text and texts as numbers, a name in capitals, an unknown field
 	Renamed  Fault = "renamed"  // NgayHenTra is NgayHenTraKetQua, and dossiers without that are refused
 	Brief    Fault = "brief"    // a search shows only code and state
+	Zero     Fault = "zero"     // a write is refused under error_code 0, and only the message says so
+	Busy     Fault = "busy"     // a call is turned away with status 429
 )
 
 // BadDay are the faults that a bridge gets over by itself.
-func BadDay() []Fault { return []Fault{Slow, Lost, Doubled, Disorder, Exists, Sessions, Changed} }
+func BadDay() []Fault {
+	return []Fault{Slow, Lost, Doubled, Disorder, Exists, Sessions, Changed, Zero, Busy}
+}
 
 // Faults are all of them.
 func Faults() []Fault { return append(BadDay(), Renamed, Brief) }
@@ -78,7 +83,8 @@ type data struct {
 	Files    map[string][]byte
 	Orders   map[string]*order
 	Accounts map[string][]credit.Line
-	Last     int64 // the last number of a letter or transaction
+	Statuses map[string][]Status // of pushed filings, by code
+	Last     int64               // the last number of a letter or transaction
 }
 
 // Nation is the mock. It is safe for concurrent use.
@@ -94,6 +100,7 @@ type Nation struct {
 	dark     time.Time            // until when
 	sessions map[string]time.Time // until when
 	late     []lateCall
+	province pushTarget
 }
 
 // New makes a nation that has no fault.
@@ -105,12 +112,11 @@ func New(c Config) *Nation {
 		config: c, mux: http.NewServeMux(), dice: rand.New(rand.NewPCG(c.Seed, 0)), met: map[Fault]int{},
 		sessions: map[string]time.Time{}, data: data{
 			Dossiers: map[string]*national.Held{}, Files: map[string][]byte{}, Orders: map[string]*order{},
-			Accounts: map[string][]credit.Line{},
+			Accounts: map[string][]credit.Line{}, Statuses: map[string][]Status{},
 		},
 	}
-	for _, path := range []string{national.AuthPath, national.IntegrationPath, national.SharePath} {
-		n.Mount("POST "+path, http.HandlerFunc(n.serveAdapter))
-	}
+	n.mountAdapter()
+	n.mountFront()
 	n.Mount("/pay/{order}", http.HandlerFunc(n.servePayer))
 	n.mux.HandleFunc("GET "+BankPath, n.serveBank)
 	n.mux.HandleFunc("GET /{$}", n.showPage)

@@ -5,6 +5,7 @@ import (
 	"crypto/rand"
 	_ "embed"
 	"errors"
+	"fmt"
 	"html/template"
 	"io"
 	"maps"
@@ -40,6 +41,7 @@ func (n *Nation) showPage(w http.ResponseWriter, r *http.Request) {
 		"Today": directory.DateOf(n.config.Now()),
 	}
 	n.mu.Lock()
+	v["Pushes"], v["Statuses"] = n.province.address != "", maps.Clone(n.data.Statuses)
 	v["On"], v["Until"] = n.faults, text.VI.Time(n.dark)
 	n.mu.Unlock()
 	pages.ExecuteTemplate(w, "page", v)
@@ -82,6 +84,8 @@ func (n *Nation) act(r *http.Request) (string, error) {
 		wish.Papers = n.uploaded(r, n.Dossiers()[d.Code].Procedure)
 		n.Post(national.KindWish, "", d.Code, wish)
 		return d.Code, nil
+	case "promotion", "tax-notice", "tax-payment":
+		return n.pushTyped(r, typed)
 	case "ministry":
 		return n.Ministry(typed("office"), d), nil
 	case "spoil":
@@ -112,4 +116,27 @@ func (n *Nation) uploaded(r *http.Request, procedure string) []national.Paper {
 		}
 	}
 	return []national.Paper{n.Paper(head.Filename, requirement, b)}
+}
+
+// pushTyped pushes what a form of the page has, and returns the province's answer.
+func (n *Nation) pushTyped(r *http.Request, typed func(string) string) (_ string, err error) {
+	var reply Reply
+	amount, ok := input.Money(typed("amount"))
+	tax := Tax{Dossier: typed("code"), Number: typed("number"), TaxCode: typed("identity"), Amount: amount}
+	switch act := r.PathValue("act"); {
+	case act == "promotion":
+		p := Promotion{Trader: typed("name"), TaxCode: typed("identity"), Programme: typed("programme")}
+		if f, _, err := r.FormFile("paper"); err == nil {
+			defer f.Close()
+			p.Notice, _ = io.ReadAll(f) // it is in memory
+		}
+		_, reply, err = n.PushPromotion(r.Context(), p)
+	case !ok:
+		err = errors.New("amount: want a number of đồng")
+	case act == "tax-notice":
+		reply, err = n.PushTaxNotices(r.Context(), tax)
+	default:
+		reply, err = n.PushTaxPayment(r.Context(), tax)
+	}
+	return fmt.Sprintf("error_code %d, %s", reply.Code, reply.Message), err
 }

@@ -2,7 +2,9 @@
 package national
 
 import (
+	"motcua/node/bridge"
 	"motcua/node/internal/feature/desk"
+	"motcua/node/internal/feature/portal"
 	"motcua/node/internal/feature/search"
 	"motcua/node/internal/site"
 	"motcua/node/internal/ui"
@@ -14,7 +16,7 @@ type Feature struct {
 }
 
 // Mount mounts the work with the national portal and with the systems of ministries.
-func Mount(h *site.Host, inSearch *search.Feature, atDesk *desk.Feature) *Feature {
+func Mount(h *site.Host, inSearch *search.Feature, atPortal *portal.Feature, atDesk *desk.Feature) *Feature {
 	o := h.Office
 	f, facts := &Feature{&MinistryPages{mirrors: &o.Mirrors}}, &nationFacts{&o.Branch}
 	differences, strays := &differencePages{branch: &o.Branch, bridge: &o.Bridge}, &strayPages{bridge: &o.Bridge}
@@ -43,6 +45,8 @@ func Mount(h *site.Host, inSearch *search.Feature, atDesk *desk.Feature) *Featur
 	h.Menu.Attend(60, f.Ministries.waiting)
 	h.Menu.Attend(80, strays.waiting)
 
+	mountPushes(h, atPortal, atDesk)
+
 	h.FrameSlot.Add(func(c *site.Request, frame *ui.Frame) error {
 		frame.Down = facts.lines(c)
 		return nil
@@ -53,4 +57,16 @@ func Mount(h *site.Host, inSearch *search.Feature, atDesk *desk.Feature) *Featur
 		return nil
 	})
 	return f
+}
+
+// mountPushes mounts the routes to which the nation posts, and shows the land tax that comes by them.
+func mountPushes(h *site.Host, atPortal *portal.Feature, atDesk *desk.Feature) {
+	for _, pattern := range bridge.PushPatterns() {
+		h.ProgramRoutes().HandleFunc(pattern, h.Office.Bridge.ServePush)
+	}
+	taxes := &taxPages{branch: &h.Office.Branch, sees: h.Office.Rights.Sees}
+	h.Desk("GET "+taxesPath, taxes.list)
+	h.Menu.Attend(65, taxes.waiting)
+	atDesk.Slots.Dossier.Add(taxes.onDesk)
+	atPortal.Slots.Dossier.Add(taxes.onPortal)
 }

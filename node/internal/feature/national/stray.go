@@ -45,7 +45,7 @@ func (h *strayPages) showWith(c *site.Request, a directory.Account, v url.Values
 		Form: ui.Form{Once: site.NewOnce(), Problems: faults}, Over: s.KindWords(l), Answer: s.Words(l),
 		Heading: cmp.Or(s.Code, l.T("national.difference")), Back: c.Base() + "/desk/national",
 	}
-	if s.Letter > 0 && s.Kind != national.KindWish {
+	if s.Assignable() {
 		out.Sections = append(out.Sections, ui.BoardSection{
 			Title: l.T("national.assign"), Text: l.T("national.assign_text"), Action: at + "/assign",
 			Button: l.T("national.assign"),
