@@ -243,3 +243,9 @@ func FuzzSignedData(f *testing.F) {
 		}
 	})
 }
+
+// signDigest makes the detached signature of a SHA-256 digest.
+func signDigest(digest []byte, o Options) ([]byte, error) {
+	signed := signedAttributes(digest, o.Chain[0])
+	return detached(signed, must(o.Key.Sign(nil, sum(crypto.SHA256, der(tagSet, signed)), crypto.SHA256)), o)
+}

@@ -173,18 +173,18 @@ func sorted(members ...[]byte) []byte {
 	return slices.Concat(members...)
 }
 
-// signDigest makes the detached signature of a SHA-256 digest. PAdES has the time in the PDF and forbids it here.
-func signDigest(digest []byte, o Options) ([]byte, error) {
-	own, one, sha256 := o.Chain[0], der(tagInteger, []byte{1}), sequence(oid(idSHA256))
-	signed := sorted(
+// signedAttributes are what is signed for a SHA-256 digest. PAdES has the time in the PDF and forbids it here.
+func signedAttributes(digest []byte, own *x509.Certificate) []byte {
+	return sorted(
 		attribute(idContentType, oid(idData)),
 		attribute(idMessageDigest, der(tagOctets, digest)),
 		attribute(idCertificateV2, sequence(sequence(sequence(der(tagOctets, sum(crypto.SHA256, own.Raw)))))),
 	)
-	signature, err := o.Key.Sign(nil, sum(crypto.SHA256, der(tagSet, signed)), crypto.SHA256)
-	if err != nil {
-		return nil, err
-	}
+}
+
+// detached puts attributes, their signature, the certificates and a time stamp together.
+func detached(signed, signature []byte, o Options) ([]byte, error) {
+	own, one, sha256 := o.Chain[0], der(tagInteger, []byte{1}), sequence(oid(idSHA256))
 	serial, err := asn1.Marshal(own.SerialNumber)
 	if err != nil {
 		return nil, err

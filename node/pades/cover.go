@@ -23,7 +23,7 @@ const (
 type picture struct {
 	page pdf.Ref // in the document as it was signed
 	pdf.Rect
-	prepared  bool // its field was there, and page is not known
+	prepared  bool // its field was there, or the document has named its signer; page may be unknown
 	colleague bool
 }
 

@@ -8,9 +8,11 @@
 //     Everything else does, a filled field and a comment too. For the picture of a further signature, see [Cover].
 //   - Was the certificate issued under a root that the reader trusts, and was it valid then?
 //
+// [CheckAdded] judges a file that another program was given to sign.
+//
 // It reads ETSI.CAdES.detached, adbe.pkcs7.detached, adbe.pkcs7.sha1 and document time stamps, with RSA (PKCS #1 v1.5
-// and PSS) and ECDSA. It never fetches what a file or certificate points to: revocation is known from the lists in
-// [Trust] alone.
+// and PSS) and ECDSA. It never fetches what a file or certificate points to: revocation is known from [Trust]
+// alone.
 //
 // SHA-1 is verified and named. A signature that rests on it is never Valid: see [Signature.OnlySHA1].
 package pades

@@ -25,8 +25,26 @@ func TextEntry(x, y, size, most float64, text string) Entry {
 	return Entry{Text: text, Rect: pdf.Rect{X: x, Y: y - descent*size, W: width, H: (1 + descent) * size}}
 }
 
-// appearance adds what viewers draw for the signature.
-func appearance(u *pdf.Update, o Options) pdf.Ref {
+// appearance adds what viewers draw for the signature, on a page that is turned by some degrees.
+func appearance(u *pdf.Update, o Options, degrees int) (pdf.Ref, error) {
+	if o.Drawing == nil {
+		return entriesForm(u, o), nil
+	}
+	from, err := pdf.Open(o.Drawing)
+	if err != nil {
+		return pdf.Ref{}, err
+	}
+	form, err := u.FormOf(from)
+	if err != nil {
+		return pdf.Ref{}, err
+	}
+	quarter := (degrees/90%4 + 4) % 4
+	cos, sin := [4]int{1, 0, -1, 0}[quarter], [4]int{0, 1, 0, -1}[quarter]
+	form.Dict["Matrix"] = pdf.Array{cos, sin, -sin, cos, 0, 0}
+	return u.Add(form), nil
+}
+
+func entriesForm(u *pdf.Update, o Options) pdf.Ref {
 	form := pdf.Stream{Dict: pdf.Dict{
 		"Type": pdf.Name("XObject"), "Subtype": pdf.Name("Form"), "BBox": pdf.Rect{W: o.Rect.W, H: o.Rect.H},
 	}}

@@ -36,6 +36,9 @@ type Options struct {
 	Rect    pdf.Rect
 	Picture image.Image // fills Rect; nil: the signature is not shown, unless it has Entries
 	Entries []Entry     // lie within Rect
+	// Drawing is a PDF of the caller's own making. Its first page fills Rect, in the place of Picture and Entries, and
+	// stands upright on a page that is turned.
+	Drawing []byte
 }
 
 // ErrCertified refuses a file whose author's signature forbids every change.
@@ -49,6 +52,25 @@ const (
 
 // Sign appends a signature to a PDF. Earlier signatures stay valid.
 func Sign(file []byte, o Options) ([]byte, error) {
+	u, err := Prepare(file, o)
+	if err != nil {
+		return nil, err
+	}
+	signature, err := o.Key.Sign(nil, u.Digest(o.Chain[0]), crypto.SHA256)
+	if err != nil {
+		return nil, err
+	}
+	return u.Complete(signature, o)
+}
+
+// Unsigned is a PDF with a gap for a signature. It lets a key sign later, or many files at once.
+type Unsigned struct {
+	File     []byte
+	From, To int // the gap
+}
+
+// Prepare is the first half of [Sign]. It does not use the key.
+func Prepare(file []byte, o Options) (Unsigned, error) {
 	room := 3 << 10
 	for _, c := range o.Chain {
 		room += len(c.Raw)
@@ -58,21 +80,53 @@ func Sign(file []byte, o Options) ([]byte, error) {
 	}
 	out, err := prepare(file, o, pdf.Keyword("<"+strings.Repeat("00", room)+">"))
 	if err != nil {
-		return nil, err
+		return Unsigned{}, err
 	}
 	at := bytes.LastIndex(out, []byte(emptyRange+"/Contents <"))
 	from := at + len(emptyRange+"/Contents ")
 	to := from + 2*room + 2
 	copy(out[at:], fmt.Sprintf("%-*s", len(emptyRange), fmt.Sprint([]int{0, from, to, len(out) - to})))
-	signature, err := signDigest(sum(crypto.SHA256, out[:from], out[to:]), o)
+	return Unsigned{out, from, to}, nil
+}
+
+func (u Unsigned) attributes(own *x509.Certificate) []byte {
+	return signedAttributes(sum(crypto.SHA256, u.File[:u.From], u.File[u.To:]), own)
+}
+
+// Digest is the SHA-256 digest that the key of a certificate must sign.
+func (u Unsigned) Digest(own *x509.Certificate) []byte {
+	return sum(crypto.SHA256, der(tagSet, u.attributes(own)))
+}
+
+// Complete writes the signature of the digest into the gap, and returns File. Of the options it reads Chain and Stamp.
+func (u Unsigned) Complete(signature []byte, o Options) ([]byte, error) {
+	data, err := detached(u.attributes(o.Chain[0]), signature, o)
 	if err != nil {
 		return nil, err
 	}
-	if len(signature) > room {
-		return nil, fmt.Errorf("sign PDF: the signature has %d bytes, there is room for %d", len(signature), room)
+	if room := (u.To - u.From - 2) / 2; len(data) > room {
+		return nil, fmt.Errorf("sign PDF: the signature has %d bytes, there is room for %d", len(data), room)
 	}
-	hex.Encode(out[from+1:], signature)
-	return out, nil
+	hex.Encode(u.File[u.From+1:], data)
+	return u.File, nil
+}
+
+// Announce does what [Options.Next] does, for a file that another program will sign: it names the next signer in the
+// document itself. A file that is signed already stays as it is, for the name would count as a change.
+func Announce(file []byte, next *x509.Certificate) ([]byte, error) {
+	if next == nil || LooksSigned(file) {
+		return file, nil
+	}
+	f, err := pdf.Open(file)
+	if err != nil {
+		return nil, err
+	}
+	u, err := f.Update()
+	if err != nil {
+		return nil, err
+	}
+	u.Edit(f.Trailer["Root"].(pdf.Ref))[nextKey] = nameOf(next)
+	return u.Bytes(), f.Err()
 }
 
 // prepare appends the revision with a gap for the signature.
@@ -93,7 +147,10 @@ func prepare(file []byte, o Options, gap pdf.Keyword) ([]byte, error) {
 		return nil, err
 	}
 	const printed, locked, signedAndAppendOnly = 4, 128, 3
-	look := appearance(u, o)
+	look, err := appearance(u, o, f.Int(pages[o.Page].Dict["Rotate"]))
+	if err != nil {
+		return nil, err
+	}
 	signature := u.Add(pdf.Dict{
 		"Type": pdf.Name("Sig"), "Filter": pdf.Name("Adobe.PPKLite"), "SubFilter": pdf.Name("ETSI.CAdES.detached"),
 		"ByteRange": pdf.Keyword(emptyRange), "Contents": gap, "M": pdf.String(dateOf(o.At)),

@@ -24,25 +24,33 @@ const (
 // It compares the two documents object by object from their catalogs, so it does not matter how an update is written.
 // Every appended version of an object is compared, listed or not: a viewer that repairs the file might show it.
 func (s Signature) since(f *pdf.File, file []byte, later []Signature) (Integrity, Cover) {
-	tail := bytes.TrimRight(file[s.Length:], white)
-	if len(file)-s.Length-len(tail) > maxPadding {
+	c, same := s.compare(f, file, later)
+	if !same {
 		return Amended, Uncovered
 	}
+	return Intact, s.coverOf(c.old, c.pictures)
+}
+
+// compare does the work of since. Free are further entries of the catalog that may change.
+func (s Signature) compare(f *pdf.File, file []byte, later []Signature, free ...pdf.Name) (c comparison, same bool) {
+	tail := bytes.TrimRight(file[s.Length:], white)
+	if len(file)-s.Length-len(tail) > maxPadding {
+		return c, false
+	}
 	if len(tail) == 0 {
-		return Intact, Uncovered
+		return c, true
 	}
 	old, err := f.Revision(s.Length)
 	if err != nil || f.Start < s.Length || !endsProperly(tail) {
-		return Amended, Uncovered
+		return c, false
 	}
-	c := comparison{
-		old: old, now: f, signer: s, later: later,
+	c = comparison{
+		old: old, now: f, signer: s, later: later, free: free,
 		seen: map[visit]bool{}, pages: map[pdf.Ref]pdf.Rect{}, pictures: map[picture]bool{},
 	}
-	if c.appended, err = f.AppendedFrom(s.Length); err != nil || !c.unchanged() {
-		return Amended, Uncovered
-	}
-	return Intact, s.coverOf(old, c.pictures)
+	c.appended, err = f.AppendedFrom(s.Length)
+	same = err == nil && c.unchanged()
+	return c, same
 }
 
 func (c *comparison) unchanged() bool {
@@ -90,6 +98,7 @@ type comparison struct {
 	appended pdf.Appended
 	signer   Signature // of old
 	later    []Signature
+	free     []pdf.Name
 	pictures map[picture]bool     // of those later signers whom the signer has not announced
 	root     pdf.Ref              // in old
 	pages    map[pdf.Ref]pdf.Rect // in now
@@ -198,7 +207,8 @@ func (c *comparison) sameCatalog(a, b pdf.Dict) bool {
 			return ok
 		})
 	}
-	return c.every(b["AcroForm"], sameForm) && c.entries(a, b, "AcroForm", "DSS", "Extensions", "Version", "Metadata")
+	except := append([]pdf.Name{"AcroForm", "DSS", "Extensions", "Version", "Metadata"}, c.free...)
+	return c.every(b["AcroForm"], sameForm) && c.entries(a, b, except...)
 }
 
 // sameLook compares what viewers draw the fields of a form with. Fonts may be added.
@@ -220,6 +230,9 @@ func (c *comparison) sameLook(was, is pdf.Dict) bool {
 
 // note keeps the picture of a later signature, if it shows anything.
 func (c *comparison) note(by Signature, p picture) {
+	if next := c.old.Str(c.old.Catalog()[nextKey]); next != "" && next == by.certificate {
+		p.prepared = true // see Announce
+	}
 	if p.colleague = c.signer.worksWith(by); p.W*p.H > 0 && !c.signer.Announces(by) {
 		c.pictures[p] = true
 	}

@@ -13,6 +13,15 @@ import (
 type Trust struct {
 	Roots []*x509.Certificate // of authorities; each is trusted by itself
 	Lists []*x509.RevocationList
+	// Online returns what an issuer has last answered about a certificate, and must not wait. It is asked only about
+	// certificates on a path to a root. It may be nil.
+	Online func(c, issuer *x509.Certificate) Answer
+}
+
+// Answer is an issuer's word on one certificate (OCSP, RFC 6960). It is zero where there is none.
+type Answer struct {
+	At      time.Time // when it was known to be right
+	Revoked time.Time // zero for a good certificate
 }
 
 // Add adds the authorities' certificates and the revocation lists in a file, which is PEM or DER. It may be a bundle
@@ -79,7 +88,7 @@ const (
 type Judgement struct {
 	Standing Standing  `json:"certificate,omitempty"`
 	Revoked  time.Time `json:"revoked_at,omitzero"` // it or one of its issuers, perhaps later
-	// ListedAt is the date of the issuer's newest revocation list, and List that list; zero where there is none.
+	// ListedAt is the date of the issuer's newest revocation list or [Answer], and List that list; zero for none.
 	ListedAt time.Time `json:"revocations_as_of,omitzero"`
 	List     []byte    `json:"-"`
 	// SHA1Certificate: it is signed with SHA-1, or an authority on its path is. SHA1List: that list is.
@@ -135,6 +144,19 @@ func (t Trust) revocations(chain []*x509.Certificate) (j Judgement) {
 				}
 			}
 		}
+		if t.Online != nil {
+			j.add(t.Online(chain[i], issuer), i == 0)
+		}
 	}
 	return j
+}
+
+// add counts an answer about the signer's own certificate, or about an issuer's. No answer lifts what a list says.
+func (j *Judgement) add(a Answer, own bool) {
+	if own && a.At.After(j.ListedAt) {
+		j.ListedAt, j.SHA1List = a.At, false
+	}
+	if !a.Revoked.IsZero() && (j.Revoked.IsZero() || a.Revoked.Before(j.Revoked)) {
+		j.Revoked = a.Revoked
+	}
 }

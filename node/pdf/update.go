@@ -78,6 +78,27 @@ func (u *Update) AppendPages(from *File) error {
 	return from.Err()
 }
 
+// FormOf makes a form XObject of the first page of another file, which the caller trusts, and copies its resources.
+func (u *Update) FormOf(from *File) (Stream, error) {
+	pages, err := from.Pages()
+	if err != nil {
+		return Stream{}, err
+	}
+	var content []byte
+	for _, part := range from.List(pages[0].Dict["Contents"]) {
+		stream, _ := from.Resolve(part).(Stream)
+		b, err := from.Decode(stream)
+		if err != nil {
+			return Stream{}, err
+		}
+		content = append(append(content, b...), '\n')
+	}
+	return Deflate(Dict{
+		"Type": Name("XObject"), "Subtype": Name("Form"), "BBox": from.Rect(pages[0].Dict["MediaBox"]),
+		"Resources": u.copy(from, pages[0].Dict["Resources"], map[Ref]Ref{}),
+	}, content), from.Err()
+}
+
 func (u *Update) copy(from *File, o Object, copied map[Ref]Ref) Object {
 	switch o := o.(type) {
 	case Ref:
