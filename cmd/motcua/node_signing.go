@@ -17,11 +17,14 @@ import (
 )
 
 func nodeSigningCommand() *cli.Command {
-	c := cli.New("node signing", "", "say where the signing program and the trusted roots are; without flags, show it",
-		"motcua node signing --data /var/lib/motcua/node --socket /run/motcua-signer/socket --roots /etc/motcua/roots")
+	c := cli.New("node signing", "", "set up the signing program, trusted roots and phones; without flags, show them",
+		"motcua node signing --data /var/lib/motcua/node --socket /run/motcua-signer/socket --roots /etc/motcua/roots\n"+
+			"motcua node signing --data /var/lib/motcua/node --phone smartca --url https://ca.example.vn/sca/sp769 "+
+			"--client dien-an --secret smartca")
 	node := addNodeFlags(c)
 	socket := c.Flags.String("socket", "", "`path` at which motcua-signer answers, or none (default: as before)")
 	roots := c.Flags.String("roots", "", "`folder` with the certificates and revocation lists of authorities, or none")
+	outside := addSigningFlags(c)
 	asJSON := c.Flags.Bool("json", false, "print JSON, for programs")
 	c.Run = func(ctx context.Context, std cli.Stdio, _ []string) error {
 		tool, err := node.client(ctx, c.Name)
@@ -32,9 +35,10 @@ func nodeSigningCommand() *cli.Command {
 		if err := tool.Get(ctx, "/signing", &was); err != nil {
 			return err
 		}
-		if *socket+*roots == "" {
+		if *socket+*roots == "" && *outside == (signingFlags{}) {
 			s = was
-		} else if err := cmp.Or(changePath(&was.Socket, *socket), changePath(&was.Folder, *roots)); err != nil {
+		} else if err := cmp.Or(changePath(&was.Socket, *socket), changePath(&was.Folder, *roots),
+			outside.change(&was.SigningSettings)); err != nil {
 			return err
 		} else if err := tool.Post(ctx, "/signing", was.SigningSettings, &s); err != nil {
 			return err
@@ -46,6 +50,41 @@ func nodeSigningCommand() *cli.Command {
 		return nil
 	}
 	return c
+}
+
+// signingFlags name the systems beyond the node.
+type signingFlags struct {
+	phone, ocsp string
+	service     signing.Service
+}
+
+func addSigningFlags(c *cli.Command) *signingFlags {
+	f := new(signingFlags)
+	c.Flags.StringVar(&f.phone, "phone", "", "`service` at which officials confirm on the phone: smartca or mysign")
+	c.Flags.StringVar(&f.service.URL, "url", "", "`address` of that service, or none")
+	c.Flags.StringVar(&f.service.Client, "client", "", "the office's `id` there: sp_id, or client_id")
+	c.Flags.StringVar(&f.service.Secret, "secret", "", secretUsage)
+	c.Flags.StringVar(&f.service.Profile, "profile", "", "the office's `id` of a profile at MySign")
+	c.Flags.StringVar(&f.ocsp, "ocsp", "",
+		"`on` or off: ask authorities about revocations (default: as before; at first on)")
+	return f
+}
+
+func (f signingFlags) change(s *server.SigningSettings) error {
+	service := map[string]*signing.Service{"smartca": &s.SmartCA, "mysign": &s.MySign}[f.phone]
+	switch {
+	case f.ocsp != "" && f.ocsp != "on" && f.ocsp != "off":
+		return cli.Usagef("node signing: --ocsp is on or off")
+	case f.phone == "" && f.service == signing.Service{}:
+	case service == nil || f.service.URL == "":
+		return cli.Usagef("node signing: give --phone smartca or mysign, with --url, --client and --secret")
+	case f.service.URL == "none":
+		*service = signing.Service{}
+	default:
+		*service = f.service
+	}
+	s.NoOCSP = f.ocsp == "off" || f.ocsp == "" && s.NoOCSP
+	return nil
 }
 
 func changePath(path *string, typed string) (err error) {
@@ -60,6 +99,8 @@ func changePath(path *string, typed string) (err error) {
 func printSigning(w io.Writer, s server.Signing) {
 	fmt.Fprintf(w, "Signing program: %s\nRoots: %s (authorities: %d, revocation lists: %d)\n",
 		cmp.Or(s.Socket, "none"), cmp.Or(s.Folder, "none"), s.Roots, s.Lists)
+	fmt.Fprintf(w, "SmartCA: %s\nMySign: %s\nOCSP: %s\n", cmp.Or(s.SmartCA.URL, "none"), cmp.Or(s.MySign.URL, "none"),
+		map[bool]string{false: "on", true: "off"}[s.NoOCSP])
 	for _, f := range doctor.Signing(s.Status, time.Now()) {
 		if fmt.Fprintf(w, "%-5s  %s\n", f.Grade, f.Words); f.Do != "" {
 			fmt.Fprintf(w, "       %s\n", f.Do)

@@ -110,7 +110,7 @@ func assemble(c Config) *Office {
 		Staff:   people.Staff{Premises: here, Accounts: &o.Accounts, Rights: &o.Rights},
 		Team:    team.Team{Premises: here, Ledger: &o.Ledger, Rights: &o.Rights, Staff: &o.Staff},
 		Keys:    apikey.Keys{Premises: here, Rights: &o.Rights, Revocations: revocations},
-		Signing: signing.Keys{Premises: here},
+		Signing: signing.Keys{Premises: here, Rights: &o.Rights},
 
 		// Acts, and the parcels and questions between offices.
 		Acts: Acts{

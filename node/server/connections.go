@@ -31,7 +31,7 @@ func (n *parts) systems() []probe.System {
 		n.office.Reporter.Systems(),
 
 		// Signing.
-
+		n.office.Signing.Systems(context.Background()),
 		// Time stamps.
 		n.stampSystems(),
 		// The National Portal.

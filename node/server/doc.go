@@ -13,7 +13,7 @@
 //	receipts.json  the account at the provider of receipts, absent where none is asked
 //	tax.json       where the summaries of receipts are sent, absent where people deliver them
 //	payment.json, bank.json  the payment platform and the bank; they name the files with the secrets
-//	signing.json   where the signing program and the trusted roots are, absent where there are none
+//	signing.json   the signing program, the trusted roots and the phones' services, absent where there are none
 //	notices.json   the office's own ways to applicants; it names the files with the secrets
 //	common/        the secrets of the province's ways (package setup)
 //	https/         keys and certificates of the pages (package https)

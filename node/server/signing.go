@@ -8,6 +8,7 @@ import (
 	"os"
 	"strconv"
 
+	"motcua/node/notice"
 	"motcua/node/signer"
 	"motcua/node/signing"
 )
@@ -16,6 +17,28 @@ import (
 type SigningSettings struct {
 	Socket string `json:"socket"`
 	Folder string `json:"roots_folder"`
+	// SmartCA and MySign are the services at which officials confirm on their phones.
+	SmartCA signing.Service `json:"smartca,omitzero"`
+	MySign  signing.Service `json:"mysign,omitzero"`
+	NoOCSP  bool            `json:"no_ocsp,omitempty"` // no authority is asked about revocations
+}
+
+func (s SigningSettings) services() map[signing.Place]signing.Service {
+	return map[signing.Place]signing.Service{signing.SmartCA: s.SmartCA, signing.MySign: s.MySign}
+}
+
+// checkServices refuses a service that cannot work. It reads a secret only where the service has changed.
+func (s SigningSettings) checkServices(was SigningSettings) error {
+	for place, service := range s.services() {
+		err := service.Validate(place)
+		if err == nil && service.URL != "" && service != was.services()[place] {
+			_, err = notice.ReadSecret(service.Secret)
+		}
+		if err != nil {
+			return fmt.Errorf("%s: %w", place, err)
+		}
+	}
+	return nil
 }
 
 // Signing is the settings with what comes of them.
@@ -38,6 +61,7 @@ func (st *settings) loadSigning() (s SigningSettings) {
 	}
 	st.office.Signing.Connect(program)
 	st.office.Signing.TrustIn(s.Folder)
+	st.office.Signing.Reach(signing.Outside{Services: s.services(), ReadSecret: notice.ReadSecret, NoOCSP: s.NoOCSP})
 	return s
 }
 
@@ -51,6 +75,9 @@ func (st *settings) adminSigning(w http.ResponseWriter, r *http.Request) {
 	err := json.NewDecoder(http.MaxBytesReader(w, r.Body, 16<<10)).Decode(&s)
 	if err == nil && s.Folder != "" {
 		_, err = os.ReadDir(s.Folder)
+	}
+	if err == nil {
+		err = s.checkServices(st.loadSigning())
 	}
 	if err == nil {
 		err = KeepSigning(st.cfg.Dir, s)

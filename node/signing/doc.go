@@ -3,4 +3,21 @@
 //
 // Each use is recorded before the key is asked: a [Use], signed by the node and entered in its witnessed log. So no
 // signature that a node has asked for lacks its record. A use that fails gets a second record that says why.
+//
+// # Keys that are elsewhere
+//
+// An official's key may be on a token in his or her own PC, or at a service that asks for a confirmation on the phone.
+// The admin binds its certificate to the account: see [Holder]. An act with such a key is done twice:
+//
+//  1. It prepares its papers, decides nothing, and fails with an [Awaited].
+//  2. A round offers the papers to the PC or the phone. No lock and no number is held meanwhile.
+//  3. The act is repeated with the round's ID in the place of a PIN. It checks all its rules again, and gets a signed
+//     file only for a paper that still says the same.
+//
+// A signed file is the offered one with one more signature and no other change. The signature is by the bound
+// certificate, which a trusted authority has issued and, as far as the office knows, has not revoked.
+//
+// # Revocations
+//
+// Besides the lists in the folder of roots, a job asks authorities by OCSP. Nothing waits for it.
 package signing

@@ -13,6 +13,7 @@ import (
 
 	"motcua/directory"
 	"motcua/node/pades"
+	"motcua/node/people"
 	"motcua/node/premises"
 	"motcua/node/signer"
 )
@@ -28,11 +29,16 @@ type Program interface {
 // Keys gives access to the office's keys. It is safe for concurrent use.
 type Keys struct {
 	*premises.Premises
+	Rights *people.Rights
 
 	mu      sync.Mutex
 	program Program
 	folder  string
 	roots   Roots
+	outside Outside
+	rounds  map[directory.AccountID]*round
+
+	revocations revocations
 }
 
 // Connect names the signing program, nil for none.
@@ -65,8 +71,10 @@ type Key struct {
 	Title   string              // see [signer.Key]
 	Picture []byte
 	List    []byte // the revocation list by which the certificate was checked, nil for none
+	Place   Place  // anywhere but AtNode, the key signs by [Key.SignPaper] alone
 
-	sign func(digest []byte) ([]byte, error)
+	sign      func(digest []byte) ([]byte, error)
+	signPaper func(Paper) ([]byte, error)
 }
 
 // Public is an *rsa.PublicKey or an *ecdsa.PublicKey.
@@ -85,8 +93,16 @@ func (ks *Keys) OfficeKey(ctx context.Context, p Purpose) (Key, error) {
 	return ks.key(ctx, signer.Office, "", p)
 }
 
-// OwnKey returns the key of the purpose's actor. The PIN is checked when the key signs.
+// OwnKey returns the key of the purpose's actor. The PIN is checked when the key signs. A certificate that is
+// bound to the account comes before a key of the signing program; for its PIN, see [Awaited].
 func (ks *Keys) OwnKey(ctx context.Context, p Purpose, pin string) (Key, error) {
+	h, err := ks.HolderOf(p.Actor.ID)
+	if err != nil {
+		return Key{}, err
+	}
+	if h.Place != AtNode {
+		return ks.heldKey(ctx, h, p, pin)
+	}
 	return ks.key(ctx, string(p.Actor.ID), pin, p)
 }
 
@@ -108,12 +124,11 @@ func (ks *Keys) key(ctx context.Context, holder, pin string, p Purpose) (Key, er
 		return Key{}, err
 	}
 	sign := func(digest []byte) ([]byte, error) {
-		return ks.sign(ctx, program, pin, Use{
-			Holder: holder, Certificate: chain[0].Subject.CommonName, Serial: chain[0].SerialNumber.Text(16),
-			Actor: string(p.Actor.ID), Name: p.Actor.Name, What: p.What, Subject: p.Subject, Digest: digest,
-		})
+		u := useOf(holder, chain[0], p)
+		u.Digest = digest
+		return ks.sign(ctx, program, pin, u)
 	}
-	return Key{chain, all[i].Title, all[i].Picture, judged.List, sign}, nil
+	return Key{Chain: chain, Title: all[i].Title, Picture: all[i].Picture, List: judged.List, sign: sign}, nil
 }
 
 // judge checks a certificate before it signs.
@@ -141,8 +156,7 @@ func (ks *Keys) sign(ctx context.Context, program Program, pin string, u Use) ([
 	}
 	signature, err := program.Sign(ctx, request)
 	if err != nil {
-		u.Refusal = signer.RefusalOf(err)
-		return nil, errors.Join(err, ks.record(context.WithoutCancel(ctx), u))
+		return nil, errors.Join(err, ks.recordRefusal(ctx, u, err))
 	}
 	return signature, nil
 }

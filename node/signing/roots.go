@@ -73,8 +73,18 @@ func (ks *Keys) TrustIn(folder string) {
 	ks.folder = folder
 }
 
-// Roots are those that the office trusts. A file that is put into the folder counts at once.
+// Roots are those that the office trusts. A file that is put into the folder counts at once. They come with
+// what authorities have answered about revocations, and their Version changes with those answers too.
 func (ks *Keys) Roots() Roots {
+	r, rs := ks.rootFiles(), ks.lockRevocations()
+	defer rs.mu.Unlock()
+	if r.Online = ks.lastAnswer; rs.changes > 0 {
+		r.Version = digest.Of(fmt.Append(r.Version[:], rs.changes))
+	}
+	return r
+}
+
+func (ks *Keys) rootFiles() Roots {
 	ks.mu.Lock()
 	defer ks.mu.Unlock()
 	ks.roots = ks.roots.reread(ks.folder)

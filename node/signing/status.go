@@ -32,7 +32,8 @@ type KeyStatus struct {
 	Missing pades.Issuer `json:"missing_issuer,omitzero"`
 }
 
-// Status asks the signing program. It uses no key. Officials carry their tokens, so only the office's is looked for.
+// Status lists the keys of the signing program, and those that are bound to accounts. It uses no key.
+// Officials carry their tokens, so only the office's is looked for.
 func (ks *Keys) Status(ctx context.Context) Status {
 	roots, program := ks.Roots(), ks.connected()
 	s := Status{SetUp: program != nil, Keys: []KeyStatus{}, Roots: len(roots.Roots), Lists: len(roots.Lists)}
@@ -46,7 +47,7 @@ func (ks *Keys) Status(ctx context.Context) Status {
 	if program == nil {
 		return s
 	}
-	all, err := program.Keys(ctx)
+	all, err := ks.ownKeys(ctx)
 	if err != nil {
 		s.Problem = err.Error()
 	}

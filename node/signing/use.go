@@ -2,6 +2,8 @@ package signing
 
 import (
 	"context"
+	"crypto/x509"
+	"errors"
 
 	"motcua/crypto/record"
 	"motcua/crypto/wire"
@@ -12,7 +14,8 @@ import (
 // UseLabel is the label under which a node signs a [Use].
 const UseLabel = "motcua key use v1"
 
-// Use is the record that a key was asked for a signature or, with a Refusal, that it gave none.
+// Use is the record that a key was asked for a signature or, with a Refusal, that it gave none. It also
+// records that a certificate was bound to an account, or taken from it.
 type Use struct {
 	At          int64          `cbor:"1,keyasint" json:"at"` // Unix milliseconds
 	Holder      string         `cbor:"2,keyasint" json:"holder"`
@@ -26,7 +29,25 @@ type Use struct {
 	Refusal     signer.Refusal `cbor:"10,keyasint,omitempty" json:"refusal,omitempty"`
 }
 
+func useOf(holder string, c *x509.Certificate, p Purpose) Use {
+	return Use{
+		Holder: holder, Certificate: c.Subject.CommonName, Serial: c.SerialNumber.Text(16),
+		Actor: string(p.Actor.ID), Name: p.Actor.Name, What: p.What, Subject: p.Subject,
+	}
+}
+
 func (ks *Keys) record(ctx context.Context, u Use) error {
+	return ks.recordWith(ctx, u, func(*store.Tx) error { return nil })
+}
+
+// recordRefusal also records for a request that its sender has given up.
+func (ks *Keys) recordRefusal(ctx context.Context, u Use, why error) error {
+	u.Refusal = signer.RefusalOf(why)
+	return ks.record(context.WithoutCancel(ctx), u)
+}
+
+// recordWith records a use in one commit with a change.
+func (ks *Keys) recordWith(ctx context.Context, u Use, change func(*store.Tx) error) error {
 	if err := ks.Clock.Ready(); err != nil {
 		return err
 	}
@@ -36,7 +57,9 @@ func (ks *Keys) record(ctx context.Context, u Use) error {
 		return err
 	}
 	return ks.Store.UpdateSigned(ctx, store.Statement{Key: ks.Key(), Label: UseLabel, Body: body},
-		func(t *store.Tx, r record.Record) error { return store.KeyUsesOf(t).Add(u.At, r) })
+		func(t *store.Tx, r record.Record) error {
+			return errors.Join(change(t), store.KeyUsesOf(t).Add(u.At, r))
+		})
 }
 
 // Uses returns at most n records up to a time in Unix milliseconds, the newest first.

@@ -24,7 +24,7 @@ var (
 		"messages", "sent", "retold", "watch/cases", "watch/told", "watch/heard", "reuse/told", "reuse/secrets",
 		"mandate/copies", "recalls", "calendar", "staff", "factor-policy", "sought-in-vain", "sso/outcomes",
 		"upkeep", "drills", "bookmark", "regain", "place", "copied", "numbers", "outgoing/losses", "plot-index",
-		"published", "records/heard", "backup", "erasure/heard", "erasure/rewritten",
+		"published", "records/heard", "backup", "erasure/heard", "erasure/rewritten", "signing/revoked",
 	}
 )
 
