@@ -24,6 +24,8 @@ type Paper struct {
 	Requirement string
 	Pages       []string // their IDs
 	KeepFlawed  bool     // the officer has looked at the pages that were named
+	// Sign signs the PDF before [Tray.Save] stores it. It is nil for a paper that is saved unsigned.
+	Sign func(ctx context.Context, file []byte) ([]byte, error)
 }
 
 // Saved tells whether a form has had its effect.
@@ -76,14 +78,28 @@ func (t *Tray) scanned(ctx context.Context, pages []Page, p Paper) (in dossier.S
 	if in.Flawed, err = t.judge(pages, p.KeepFlawed); err != nil {
 		return in, err
 	}
-	if !whole {
-		var b []byte
-		if b, err = t.room.bind(ctx, pages); err == nil {
-			in.File, err = t.room.Blobs.Put(ctx, bytes.NewReader(b), MaxFile)
-		}
+	if !whole || p.Sign != nil {
+		in.File, err = t.room.store(ctx, pages, p)
 	}
 	in.File.Name, in.File.Requirement = fileName(p.Particulars), p.Requirement
 	return in, err
+}
+
+// store makes the file of a paper, and signs it if that is asked.
+func (ts *Trays) store(ctx context.Context, pages []Page, p Paper) (_ dossier.Attachment, err error) {
+	var file []byte
+	if isWholePDF(pages) {
+		err = ts.decoder().with(ctx, pages[0].from.sealed, func(_ *heavy.Turn, b []byte) error { file = b; return nil })
+	} else {
+		file, err = ts.bind(ctx, pages)
+	}
+	if err == nil && p.Sign != nil {
+		file, err = p.Sign(ctx, file)
+	}
+	if err != nil {
+		return dossier.Attachment{}, err
+	}
+	return ts.Blobs.Put(ctx, bytes.NewReader(file), MaxFile)
 }
 
 // judge refuses pages whose file the scanner has changed since, and flawed ones unless they are to be kept. It returns

@@ -67,11 +67,7 @@ func (b *batch) passToClerk(ctx context.Context, c *Case, token string) (string,
 	ds, chain := b.Drafts, c.State.Chain
 	s := signature{Chain: chain, By: ds.Templates.hand(b.actor), Title: b.by.Title, Office: c.office}
 	if !b.by.Keyless() {
-		file, err := ds.PDF(ctx, b.actor, c, b.by)
-		var u result.Unsealed
-		if err == nil {
-			u, err = b.Issuer.SignAlone(ctx, b.actor, result.CaseOf(c.Held), b.draft(c, c.Proposal.Number, file), b.pin)
-		}
+		u, err := b.signAlone(ctx, c)
 		if err == nil {
 			s.File, err = ds.Templates.seal(ctx, c.Proposal.DocumentTitle()+".pdf", u.PDF)
 		}

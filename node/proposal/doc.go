@@ -9,8 +9,9 @@
 //
 //   - What is signed is what was shown. Each proposal is signed under a [Choice], whose digest covers draft, proposal,
 //     dossier, signatory and day. If any of them has changed, that proposal is left unsigned and the others go on.
-//   - The signed file begins with the very bytes of the PDF that was shown, if its number was typed or a records clerk
-//     gives it. Otherwise it begins with the same draft, printed again with the number in its blank.
+//   - The signed file begins with the very bytes of the PDF that was shown, if its number was typed, a records clerk
+//     gives it, or the key is not at the node. Otherwise it begins with the same draft, printed again with the number
+//     in its blank.
 //   - A number is taken in the commit of its decision: see [motcua/node/internal/outgoing].
 //   - No template gives a paper that only a ministry's register issues, and none is offered for a result that the
 //     catalogue does not know: see [Origin].

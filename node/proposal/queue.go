@@ -17,6 +17,7 @@ import (
 	"motcua/node/ledger"
 	"motcua/node/result"
 	"motcua/node/signer"
+	"motcua/node/signing"
 	"motcua/node/store"
 	"motcua/node/team"
 	"motcua/node/text"
@@ -33,6 +34,7 @@ type Signatory struct {
 	Name, Title string
 	Day         directory.Date
 	Refusal     signer.Refusal // why no certified key signs; "" if one does
+	Place       signing.Place  // of the key
 }
 
 // Keyless tells that the signatory has no certified key here. Results are then given as they are, to be signed by
@@ -44,7 +46,7 @@ func (s Signatory) Keyless() bool {
 // Signatory asks the signing program about somebody.
 func (q *Queue) Signatory(ctx context.Context, actor directory.Account) Signatory {
 	title, err := q.Issuer.Role(ctx, actor)
-	s := Signatory{Name: actor.Name, Title: title, Day: q.Drafts.Today()}
+	s := Signatory{Name: actor.Name, Title: title, Day: q.Drafts.Today(), Place: q.Issuer.Keys.PlaceOf(actor.ID)}
 	if err != nil {
 		s.Refusal = signer.RefusalOf(err)
 	}

@@ -13,7 +13,7 @@ import (
 	"motcua/node/internal/outgoing"
 	"motcua/node/ledger"
 	"motcua/node/result"
-	"motcua/node/signer"
+	"motcua/node/signing"
 	"motcua/node/store"
 	"motcua/node/text"
 )
@@ -64,7 +64,8 @@ type batch struct {
 }
 
 // Sign decides as proposed, in the order of the choices. The caller has asked for the actor's second factor. It ends
-// early, with an error that wraps a [signer.Refusal], when a key refuses; the outcome has what was done until then.
+// early, with an error that wraps a signer.Refusal, when a key refuses; the outcome has what was done until then.
+// For a key that is not at the node, one [signing.Awaited] has the documents of all choices.
 // Where the office has a records clerk, a decision with a document waits for [Queue.Issue].
 func (q *Queue) Sign(ctx context.Context, actor directory.Account, all []Choice, pin string) (out Outcome, err error) {
 	if err := checkBatch(all); err != nil {
@@ -102,22 +103,24 @@ func (q *Queue) newBatch(ctx context.Context, actor directory.Account, pin strin
 func (q *Queue) each(
 	ctx context.Context, op string, actor directory.Account, all []Choice, do func(Choice, string) (string, error),
 ) (out Outcome, _ error) {
+	var awaited signing.Awaited
 	for _, choice := range all {
 		token := ledger.ActToken(op, digest.Of([]byte(choice.String()+string(actor.ID))).String())
 		answer, err := q.inTurn(ctx, token, func() (string, error) { return do(choice, token) })
-		switch _, refused := errors.AsType[signer.Refusal](err); {
+		switch {
 		case err == nil:
 			done := doneOf(choice.Chain, answer)
 			if out.Done = append(out.Done, done); done.How != AtClerk {
 				out.Decided = append(out.Decided, choice)
 			}
-		case refused || errors.Is(err, errNoPIN) || ctx.Err() != nil:
+		case awaited.Gather(err):
+		case signing.Stops(err) || errors.Is(err, errNoPIN) || ctx.Err() != nil:
 			return out, err
 		default:
 			out.Left = append(out.Left, Left{choice.Chain, err})
 		}
 	}
-	return out, nil
+	return out, awaited.Err()
 }
 
 // inTurn does an act once for its token, while nobody else issues a document.
@@ -148,7 +151,7 @@ func (b *batch) sign(ctx context.Context, c *Case, token string) (answer string,
 	if !c.Proposal.HasDocument() {
 		return b.decide(ctx, d)
 	}
-	if d.digital = !b.by.Keyless(); d.digital && b.pin == "" {
+	if d.digital = !b.by.Keyless(); d.digital && b.pin == "" && b.by.Place == signing.AtNode {
 		return "", errNoPIN
 	}
 	if c.ByClerk() {
@@ -160,14 +163,43 @@ func (b *batch) sign(ctx context.Context, c *Case, token string) (answer string,
 	if b.by.Day != b.Drafts.Today() || !d.number.At.IsZero() && d.number.Day() != b.by.Day {
 		return "", ErrChanged // midnight has passed, and perhaps the year
 	}
-	d.file, err = b.Drafts.PDF(ctx, b.actor, c.numbered(d.numberText()), b.by)
-	if err == nil && d.digital {
-		d.file, err = b.Issuer.Sign(ctx, b.actor, result.CaseOf(c.Held), b.draft(c, d.numberText(), d.file), b.pin)
-	}
-	if err != nil {
+	if d.file, err = b.document(ctx, d); err != nil {
 		return "", refusalOf(err)
 	}
 	return b.decide(ctx, d)
+}
+
+// document is the file of a decision that its signatory issues.
+func (b *batch) document(ctx context.Context, d decision) ([]byte, error) {
+	if d.digital && b.by.Place != signing.AtNode {
+		return b.signThenNumber(ctx, d)
+	}
+	file, err := b.Drafts.PDF(ctx, b.actor, d.numbered(d.numberText()), b.by)
+	if err != nil || !d.digital {
+		return file, err
+	}
+	return b.Issuer.Sign(ctx, b.actor, result.CaseOf(d.Held), b.draft(d.Case, d.numberText(), file), b.pin)
+}
+
+// signThenNumber is for a key that signs while others take numbers. It signs the PDF as it was shown, with its blank,
+// and the office's key fills the number in. So a paper that never comes back leaves no gap in the register.
+func (b *batch) signThenNumber(ctx context.Context, d decision) ([]byte, error) {
+	u, err := b.signAlone(ctx, d.Case)
+	if err != nil {
+		return nil, err
+	}
+	u.Dated = true
+	at := cmp.Or(d.number.At, b.Drafts.Now())
+	return b.Issuer.Seal(ctx, b.actor, result.CaseOf(d.Held), b.draft(d.Case, d.numberText(), nil), u, at)
+}
+
+// signAlone signs the PDF that the signatory was shown.
+func (b *batch) signAlone(ctx context.Context, c *Case) (result.Unsealed, error) {
+	file, err := b.Drafts.PDF(ctx, b.actor, c, b.by)
+	if err != nil {
+		return result.Unsealed{}, err
+	}
+	return b.Issuer.SignAlone(ctx, b.actor, result.CaseOf(c.Held), b.draft(c, c.Proposal.Number, file), b.pin)
 }
 
 func (b *batch) draft(c *Case, number string, file []byte) result.Draft {

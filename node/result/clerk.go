@@ -29,6 +29,7 @@ type Unsealed struct {
 	PDF       []byte
 	Signatory string
 	Hand      image.Point // the size of the picture of the hand signature, zero for none
+	Dated     bool        // the draft has its day printed, so a blank date in it is somebody else's
 }
 
 // SignAlone signs a draft that is a PDF as its signatory, and leaves number, day and seal to [Issuer.Seal]. It fails
@@ -61,7 +62,7 @@ func (is *Issuer) SignAlone(
 	}
 	o := is.options(ctx, c, d, is.Now().In(directory.Zone))
 	o.Page, o.Next = at.page, keys[1].Chain[0]
-	out.PDF, err = signWith(file, o, keys[0], hand, at.hand(hand))
+	out.PDF, err = signOwn(is.paper(actor, c, d, file, o), keys[0], hand, at.hand(hand))
 	return out, err
 }
 
@@ -70,7 +71,7 @@ func (is *Issuer) blankSheet(actor directory.Account, c Case, d Draft) printout.
 	l, s := text.VI, is.sheet(actor, c, d)
 	s.Blocks = append(s.Blocks[:2], printout.Block{Text: l.T("outgoing.sheet_belongs", d.Title)})
 	s.Notes = []string{
-		l.T("outgoing.sheet_note", actor.Name, l.Time(is.Now())),
+		l.T("outgoing.sheet_note", actor.Name, is.signedAt(actor)),
 		l.T("result.sheet_digest", fmt.Sprintf("%x", sha256.Sum256(d.PDF))), l.T("outgoing.sheet_day"),
 	}
 	if s.Place = ""; d.Number == "" {
@@ -97,7 +98,7 @@ func (is *Issuer) Seal(
 	var fills []fill
 	err = is.reading(ctx, Draft{PDF: u.PDF}, func() (err error) {
 		if above, err = findPlace(u.PDF, u.Signatory); err == nil {
-			fills, err = is.fills(u.PDF, claim)
+			fills, err = is.fills(u, claim)
 		}
 		return err
 	})
@@ -158,8 +159,8 @@ func around(a, b pdf.Rect) pdf.Rect {
 }
 
 // fills finds the blanks of a file. There is at least one fill, for the checker expects a signature before the seal.
-func (is *Issuer) fills(file []byte, c stamp.Claim) (out []fill, err error) {
-	f, err := pdf.Open(file)
+func (is *Issuer) fills(u Unsealed, c stamp.Claim) (out []fill, err error) {
+	f, err := pdf.Open(u.PDF)
 	if err != nil {
 		return nil, err
 	}
@@ -170,7 +171,9 @@ func (is *Issuer) fills(file []byte, c stamp.Claim) (out []fill, err error) {
 	for i, page := range pages {
 		letters, _ := f.Letters(page) // a page whose text cannot be read has no blank of ours
 		p := pageOf(i, letters)
-		out = withEntries(out, i, append(p.numbers(c.Number), p.days(c.At)...)...)
+		if out = withEntries(out, i, p.numbers(c.Number)...); !u.Dated {
+			out = withEntries(out, i, p.days(c.At)...)
+		}
 		if lines := p.onSheet(c.Number, c.At); i == len(pages)-1 && len(lines) > 0 {
 			code, err := is.code(c, lines[len(lines)-1].Rect.Y)
 			return withEntries(out, i, append(lines, code...)...), err

@@ -10,6 +10,7 @@ import (
 	"motcua/node/printout"
 	"motcua/node/signing"
 	"motcua/node/stamp"
+	"motcua/node/text"
 )
 
 // Copy is a certified electronic copy that is to be signed.
@@ -42,7 +43,10 @@ func (is *Issuer) SignCopy(ctx context.Context, actor directory.Account, c Copy,
 	if err != nil {
 		return nil, err
 	}
-	return is.signBoth(file, at, c.Case, keys, is.options(ctx, c.Case, Draft{Stamping: c.Stamping}, now))
+	d := Draft{
+		Title: text.VI.T("ecopy.file"), Number: c.Number, Text: c.Formula.Text(), PDF: c.Scan, Stamping: c.Stamping,
+	}
+	return is.signBoth(is.paper(actor, c.Case, d, file, is.options(ctx, c.Case, d, now)), at, c.Case, keys)
 }
 
 // Preview is the copy without its code and its signatures.

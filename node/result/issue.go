@@ -10,6 +10,7 @@ import (
 	"strings"
 	"time"
 
+	"motcua/crypto/digest"
 	"motcua/directory"
 	"motcua/directory/fold"
 	"motcua/node/dossier"
@@ -117,7 +118,8 @@ func (is *Issuer) Preview(actor directory.Account, c Case, d Draft) ([]byte, err
 }
 
 // Sign returns the result with both signatures. Its error wraps a [signer.Refusal], pades.ErrCertified,
-// [ErrSignedDraft], or an error of package pdf about the draft.
+// [ErrSignedDraft], or an error of package pdf about the draft. For a key that is not at the node, see
+// [signing.Awaited].
 func (is *Issuer) Sign(ctx context.Context, actor directory.Account, c Case, d Draft, pin string) ([]byte, error) {
 	if err := is.refuseImitation(d); err != nil {
 		return nil, err
@@ -142,12 +144,25 @@ func (is *Issuer) Sign(ctx context.Context, actor directory.Account, c Case, d D
 	if err != nil {
 		return nil, err
 	}
-	return is.signBoth(file, at, c, keys, is.options(ctx, c, d, now))
+	return is.signBoth(is.paper(actor, c, d, file, is.options(ctx, c, d, now)), at, c, keys)
 }
 
-// signBoth signs a file as the official, and then as the office.
-func (is *Issuer) signBoth(file []byte, at place, c Case, keys [2]signing.Key, o pades.Options) ([]byte, error) {
-	word, err := stamp.Vouch(is.Key(), c.Ref, pades.SignersOf(keys[0].Chain[0], keys[1].Chain[0]))
+// paper is a file that was laid out from a draft. Its facts leave out the time of day, and nothing else.
+func (is *Issuer) paper(actor directory.Account, c Case, d Draft, file []byte, o pades.Options) signing.Paper {
+	facts := fmt.Appendf(nil, "%q %q %s %s", []string{actor.Name, d.Number, d.Title, d.Role, d.Text}, c,
+		digest.Of(d.PDF), is.Today())
+	label := text.Address(strings.TrimSpace(d.Title+" "+d.Number), c.Code, c.Applicant)
+	return signing.Paper{PDF: file, Options: o, Facts: digest.Of(facts), Label: label}
+}
+
+// signBoth signs a paper as the official, and then as the office. The first signature bears the mark. The program of
+// a PC cannot write one, so there the office signs twice, as it does for a records clerk.
+func (is *Issuer) signBoth(p signing.Paper, at place, c Case, keys [2]signing.Key) ([]byte, error) {
+	marker, o := keys[0], p.Options
+	if marker.Place == signing.OnPC {
+		marker = keys[1]
+	}
+	word, err := stamp.Vouch(is.Key(), c.Ref, pades.SignersOf(marker.Chain[0], keys[1].Chain[0]))
 	if err != nil {
 		return nil, err
 	}
@@ -160,7 +175,12 @@ func (is *Issuer) signBoth(file []byte, at place, c Case, keys [2]signing.Key, o
 	if err != nil {
 		return nil, err
 	}
-	if file, err = signWith(file, o, keys[0], hand, at.hand(hand)); err != nil {
+	p.Options = o
+	file, err := signOwn(p, keys[0], hand, at.hand(hand))
+	if err == nil && keys[0].Place == signing.OnPC {
+		file, err = signWith(file, o, keys[1], nil, pdf.Rect{})
+	}
+	if err != nil {
 		return nil, err
 	}
 	o.Next = nil
@@ -189,6 +209,18 @@ func (is *Issuer) reading(ctx context.Context, d Draft, work func() error) error
 const maxList = 256 << 10
 
 func signWith(file []byte, o pades.Options, k signing.Key, picture image.Image, r pdf.Rect) ([]byte, error) {
+	return pades.Sign(file, withKey(o, k, picture, r))
+}
+
+// signOwn signs with an official's key, wherever that is.
+func signOwn(p signing.Paper, k signing.Key, picture image.Image, r pdf.Rect) ([]byte, error) {
+	if p.Options = withKey(p.Options, k, picture, r); k.Place != signing.AtNode {
+		return k.SignPaper(p)
+	}
+	return pades.Sign(p.PDF, p.Options)
+}
+
+func withKey(o pades.Options, k signing.Key, picture image.Image, r pdf.Rect) pades.Options {
 	o.Key, o.Chain = k, k.Chain
 	if picture != nil && r.H > 0 {
 		o.Picture, o.Rect = picture, r
@@ -196,7 +228,7 @@ func signWith(file []byte, o pades.Options, k signing.Key, picture image.Image, 
 	if len(k.List) > 0 && len(k.List) <= maxList {
 		o.Lists = [][]byte{k.List}
 	}
-	return pades.Sign(file, o)
+	return o
 }
 
 // Stamping remembers that the time-stamping service has failed.
@@ -230,7 +262,7 @@ func (is *Issuer) sheet(actor directory.Account, c Case, d Draft) printout.Sheet
 			{Label: l.T("result.sheet_code"), Text: c.Code},
 		},
 		Signs: []printout.Sign{{Role: strings.ToUpper(d.Role), Name: actor.Name}},
-		Notes: []string{l.T("result.sheet_note", actor.Name, head.Name, l.Time(now))},
+		Notes: []string{l.T("result.sheet_note", actor.Name, head.Name, is.signedAt(actor))},
 	}
 	s.Above = strings.ToUpper(Above(head))
 	if d.PDF != nil {
@@ -246,6 +278,15 @@ func (is *Issuer) sheet(actor directory.Account, c Case, d Draft) printout.Sheet
 		}
 	}
 	return s
+}
+
+// signedAt is the time that a sheet gives for its signature. A key that is elsewhere signs some minutes after the
+// sheet is made, so only the day is known.
+func (is *Issuer) signedAt(actor directory.Account) string {
+	if is.Keys.PlaceOf(actor.ID) != signing.AtNode {
+		return text.VI.T("result.sheet_day", text.VI.Date(is.Now()))
+	}
+	return text.VI.Time(is.Now())
 }
 
 // Above is the body that stands above the issuer of a result. A People's Committee names none.

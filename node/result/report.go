@@ -38,7 +38,9 @@ func (is *Issuer) SignReport(ctx context.Context, actor directory.Account, p Rep
 	o := pades.Options{
 		At: is.Now().In(directory.Zone), Reason: p.Subject, Stamp: is.stamper(ctx, new(Stamping)), Page: at.page,
 	}
-	file, err := signWith(p.PDF, o, keys[0], hand, at.hand(hand))
+	own := is.paper(actor, Case{}, Draft{Title: p.Subject, PDF: p.PDF}, p.PDF, o)
+	own.Options.Next = keys[1].Chain[0]
+	file, err := signOwn(own, keys[0], hand, at.hand(hand))
 	if err != nil || p.Unsealed {
 		return file, err
 	}

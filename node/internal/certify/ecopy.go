@@ -94,7 +94,7 @@ func (b *Books) CheckKeys(ctx context.Context, who directory.AccountID) error {
 		return refusal(RuleSigner, "ecopy.not_set_up")
 	case errors.Is(err, signer.ErrNoKey):
 		return refusal(RuleSigner, missing)
-	case errors.Is(err, signer.ErrCertificate):
+	case errors.Is(err, signer.ErrCertificate), errors.Is(err, signing.ErrUntrusted):
 		return refusal(RuleSigner, unusable)
 	}
 	return refusal(RuleSigner, "ecopy.no_answer")

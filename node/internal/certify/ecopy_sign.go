@@ -19,7 +19,7 @@ import (
 	"motcua/node/premises"
 	"motcua/node/printout"
 	"motcua/node/result"
-	"motcua/node/signer"
+	"motcua/node/signing"
 	"motcua/node/store"
 	"motcua/node/text"
 )
@@ -37,8 +37,8 @@ type Left struct {
 }
 
 // SignECopies signs copies with the signer's key and the office's, each in a commit of its own. It passes over those
-// that do not wait for that signer, so a repeat has no effect. It stops at a [signer.Refusal]: a wrong PIN is tried
-// once.
+// that do not wait for that signer, so a repeat has no effect. It stops at a key's refusal: a wrong PIN is tried
+// once. For a key that is not at the node, one [signing.Awaited] has all copies.
 func (b *Books) SignECopies(
 	ctx context.Context, actor directory.Account, all []Choice, pin string,
 ) (signed int, left []Left, _ error) {
@@ -49,6 +49,7 @@ func (b *Books) SignECopies(
 		return 0, nil, refusal(RuleEntry, "certify.too_many", MaxListed)
 	}
 	stamping := new(result.Stamping)
+	var awaited signing.Awaited
 	for _, choice := range all {
 		e, err := b.Entry(ctx, actor, choice.Ref)
 		if err != nil {
@@ -58,16 +59,17 @@ func (b *Books) SignECopies(
 			continue
 		}
 		err = b.signECopy(ctx, actor, e, choice.Scan, pin, stamping)
-		switch _, refused := errors.AsType[signer.Refusal](err); {
+		switch {
 		case err == nil:
 			signed++
-		case refused || ctx.Err() != nil:
+		case awaited.Gather(err):
+		case signing.Stops(err) || ctx.Err() != nil:
 			return signed, left, err
 		default:
 			left = append(left, Left{e.Ref, err})
 		}
 	}
-	return signed, left, nil
+	return signed, left, awaited.Err()
 }
 
 func (b *Books) signECopy(
