@@ -8,6 +8,7 @@ import (
 	"net/url"
 	"os"
 	"path/filepath"
+	"slices"
 	"strings"
 	"testing"
 	"time"
@@ -25,11 +26,11 @@ type scriptedTab struct {
 	ctx context.Context
 }
 
-func newScriptedTab(t *testing.T) scriptedTab {
+func newScriptedTab(t *testing.T, more ...chromedp.ExecAllocatorOption) scriptedTab {
 	exe := testenv.Program(t, "chromium")
 	ctx, cancel := context.WithTimeout(t.Context(), 4*time.Minute)
 	t.Cleanup(cancel)
-	ctx, cancel = chromedp.NewExecAllocator(ctx, append(chromedp.DefaultExecAllocatorOptions[:],
+	ctx, cancel = chromedp.NewExecAllocator(ctx, append(slices.Concat(chromedp.DefaultExecAllocatorOptions[:], more),
 		chromedp.ExecPath(exe), chromedp.Flag("no-sandbox", os.Geteuid() == 0), chromedp.DisableGPU,
 		chromedp.Flag("host-resolver-rules", "MAP office.test 127.0.0.1"), chromedp.Flag("no-proxy-server", true))...)
 	t.Cleanup(cancel)

@@ -30,6 +30,7 @@ import (
 	"motcua/node/internal/feature/reuse"
 	"motcua/node/internal/feature/scanning"
 	"motcua/node/internal/feature/search"
+	"motcua/node/internal/feature/signature"
 	"motcua/node/internal/feature/verification"
 	"motcua/node/internal/site"
 	"motcua/node/office"
@@ -57,6 +58,7 @@ func mountFeatures(h *site.Host) error {
 	about.Mount(h, catalogue)
 	applicants := portal.Mount(h, accounts, catalogue)
 	staff := desk.Mount(h, accounts)
+	signature.Mount(h)
 	fees := payment.Mount(h, catalogue, applicants, staff)
 	scans := scanning.Mount(h, staff)
 	checks := verification.Mount(h, staff)

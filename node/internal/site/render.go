@@ -50,6 +50,9 @@ func (c *Request) ShowAs(status int, p ui.Page) error {
 		h.Set("Content-Security-Policy", FetchPolicy)
 		h.Del("Refresh") // the page itself comes again
 	}
+	if s, ok := p.(interface{ PageSocket() string }); ok && s.PageSocket() != "" {
+		h.Set("Content-Security-Policy", FetchPolicy+" "+s.PageSocket()) // it ends with connect-src
+	}
 	if c.InlinePictures {
 		const own = "img-src 'self'"
 		h.Set("Content-Security-Policy", strings.Replace(h.Get("Content-Security-Policy"), own, own+" data:", 1))

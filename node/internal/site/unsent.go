@@ -123,6 +123,17 @@ func (k *unsentForms) EndUpload(c *Request, again bool) {
 	c.Drain()
 }
 
+// WithKeptFiles keeps the files of a form that will be sent again. It returns the form's values, with those that stand
+// for the files.
+func (c *Request) WithKeptFiles() url.Values {
+	values := url.Values{}
+	for _, f := range c.Unsent.keepFiles(c, c.Unsent.Stamps.Owner(c.Session.Account)) {
+		values.Set(keptPrefix+f.Field, f.Kept.String())
+	}
+	maps.Copy(values, c.Parts.Values)
+	return values
+}
+
 // render renders a page. For somebody who is signed in, it fills in what was kept, and binds the forms to the account.
 func (k *unsentForms) render(c *Request, frame ui.Frame, p ui.Page) ([]byte, error) {
 	render := func() ([]byte, error) {

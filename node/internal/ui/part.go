@@ -46,6 +46,7 @@ const (
 	EmailField  FieldKind = "email"
 	FileField   FieldKind = "file"
 	WantField   FieldKind = "want" // a box to tick, with the reason as its value
+	InfoField   FieldKind = "info" // asks nothing: its label says why
 )
 
 // Field is one question of a form. Name is the name of its value; its id in the page is "f-" and the name.

@@ -31,6 +31,7 @@ import (
 	"motcua/node/internal/feature/result"
 	"motcua/node/internal/feature/scanning"
 	"motcua/node/internal/feature/search"
+	"motcua/node/internal/feature/signature"
 	"motcua/node/internal/feature/verification"
 	"motcua/node/internal/ui/sampler"
 	"motcua/node/text"
@@ -49,6 +50,7 @@ func All() []Sample {
 		about.Samples(s)
 		portal.Samples(s)
 		desk.Samples(s)
+		signature.Samples(s)
 		payment.Samples(s)
 		scanning.Samples(s)
 		verification.Samples(s)

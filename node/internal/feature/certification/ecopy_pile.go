@@ -13,10 +13,12 @@ import (
 	"motcua/node/internal/certbook"
 	"motcua/node/internal/certify"
 	"motcua/node/internal/feature/scanning"
+	"motcua/node/internal/feature/signature"
 	"motcua/node/internal/site"
 	"motcua/node/internal/ui"
 	"motcua/node/people"
 	"motcua/node/signer"
+	"motcua/node/signing"
 	"motcua/node/text"
 )
 
@@ -66,10 +68,10 @@ func (p Pile) Signable() (n int) {
 func (p Pile) PIN(l text.Lang) *ui.Field {
 	for _, line := range p.Papers {
 		if line.Scan != nil && line.Signable() {
-			return &ui.Field{
+			return new(signature.KeyField(l, p.Place, ui.Field{
 				Name: site.PINControl, Label: l.T("result.pin"), Kind: ui.PassField, Max: 64, Width: "m",
 				Auto: "one-time-code", Error: p.Fault(site.PINControl), // no browser may try the password on the token
-			}
+			}))
 		}
 	}
 	return nil
@@ -93,19 +95,28 @@ func provesAgain(c *site.Request, a directory.Account, scans []certify.Choice) (
 	return c.RequireRecent(a, people.SignFresh)
 }
 
-// signScans signs with one PIN, and words why some were not signed.
+// errAwaited tells that the signer was sent to the page that waits for a key that is elsewhere.
+var errAwaited = errors.New("the copies wait for a key")
+
+// signScans signs with one PIN or confirmation, and words why some were not signed.
 func (p *pages) signScans(
 	c *site.Request, a directory.Account, scans []certify.Choice, in url.Values,
 ) (signed int, faults []ui.Problem, _ error) {
 	pin := strings.TrimSpace(in.Get(site.PINControl))
-	if len(scans) == 0 || pin == "" {
+	if len(scans) == 0 || pin == "" && p.books.Issuer.Keys.PlaceOf(a.ID) == signing.AtNode {
 		return 0, site.FaultIf(len(scans) > 0, site.PINControl, c.Lang.T("ecopy.need_pin")), nil
 	}
 	signed, left, err := p.books.SignECopies(c.R.Context(), a, scans, pin)
+	answered, err := signature.Await(c, err, c.Base()+pilePath, in)
+	if answered {
+		return signed, nil, errAwaited
+	}
 	for _, one := range left {
 		why := ui.NewTrouble(c.Lang, site.StatusOf(one.Why)).Heading
 		if rule, ok := errors.AsType[*dossier.Rule](one.Why); ok {
 			why = c.In(rule.Message)
+		} else if refusal, ok := errors.AsType[signer.Refusal](one.Why); ok {
+			why = c.Lang.T("signer." + string(refusal))
 		} else {
 			c.Log.Warn("a certified copy was not signed", "entry", one.Ref.String(), "err", one.Why)
 		}

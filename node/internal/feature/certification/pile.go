@@ -13,6 +13,7 @@ import (
 	"motcua/node/internal/certify"
 	"motcua/node/internal/site"
 	"motcua/node/internal/ui"
+	"motcua/node/signing"
 	"motcua/node/text"
 )
 
@@ -21,6 +22,7 @@ type Pile struct {
 	ui.Form
 	Done   string // what the post before has done
 	Papers []Piled
+	Place  signing.Place // of the signer's key
 }
 
 // Piled is a paper of a [Pile].
@@ -56,7 +58,7 @@ func (p *pages) showPile(
 	if len(entries) == 0 && !p.books.MaySign(a) {
 		return certify.ErrDenied
 	}
-	out := Pile{Form: ui.Form{Once: site.NewOnce(), Problems: faults}}
+	out := Pile{Form: ui.Form{Once: site.NewOnce(), Problems: faults}, Place: p.books.Issuer.Keys.PlaceOf(a.ID)}
 	if signed > 0 || c.R.URL.Query().Has("signed") {
 		out.Done = c.Lang.T("certify.confirmed", signed)
 	}
@@ -111,6 +113,9 @@ func (p *pages) confirm(c *site.Request, a directory.Account) error {
 		return err
 	}
 	signed, faults, err := p.signScans(c, a, scans, in)
+	if errors.Is(err, errAwaited) {
+		return nil
+	}
 	if err != nil {
 		return err
 	}

@@ -12,6 +12,7 @@ import (
 	"motcua/node/complaint"
 	"motcua/node/dossier"
 	"motcua/node/figures"
+	"motcua/node/internal/feature/signature"
 	"motcua/node/internal/outgoing"
 	"motcua/node/internal/periodic"
 	"motcua/node/internal/present"
@@ -23,6 +24,7 @@ import (
 	"motcua/node/printout"
 	"motcua/node/report"
 	"motcua/node/signer"
+	"motcua/node/signing"
 	"motcua/node/text"
 )
 
@@ -89,6 +91,8 @@ func (h *reportPages) write(c *site.Request, a directory.Account) error {
 
 func (x reportForm) signs() bool { return x.typed.Get("do") == "sign" }
 
+func (x reportForm) place() signing.Place { return x.reports.Issuer.Keys.PlaceOf(x.actor.ID) }
+
 func (x reportForm) check() (out []ui.Problem) {
 	for _, f := range reportFields(x.Lang, x.typed, true) {
 		if len([]rune(f.Value)) > f.Max {
@@ -96,7 +100,8 @@ func (x reportForm) check() (out []ui.Problem) {
 		}
 	}
 	for _, need := range [][2]string{{"role", "periodic.need_role"}, {site.PINControl, "periodic.need_pin"}} {
-		if x.signs() && site.Typed(x.typed, need[0]) == "" {
+		asked := need[0] != site.PINControl || x.place() == signing.AtNode
+		if asked && x.signs() && site.Typed(x.typed, need[0]) == "" {
 			out = append(out, ui.Problem{Field: need[0], Text: x.Lang.T(need[1])})
 		}
 	}
@@ -141,7 +146,8 @@ func (x reportForm) sign(made composed) error {
 		return errFiguresMoved
 	}
 	pin := strings.TrimSpace(x.typed.Get(site.PINControl))
-	if _, err := x.reports.Sign(x.R.Context(), x.actor, made.Report, pin, x.Token(x.actor, x.typed)); err != nil {
+	_, err := x.reports.Sign(x.R.Context(), x.actor, made.Report, pin, x.Token(x.actor, x.typed))
+	if answered, err := signature.Await(x.Request, err, reportURL(x.Request, x.in), x.typed); answered || err != nil {
 		return err
 	}
 	return x.RedirectDone(strings.TrimPrefix(reportURL(x.Request, x.in), x.Base()), "report_signed")
@@ -195,6 +201,10 @@ func (x reportForm) show(faults []ui.Problem) error {
 		Terms:   termsOf(c, x.in, func(in figures.Query) string { return reportURL(c, in) }),
 		Subject: r.Subject, Notes: r.notes, Seen: r.seen,
 		Fields: ui.Beside(reportFields(c.Lang, x.typed, x.unable == nil), faults),
+	}
+	if out.Signs {
+		pin := ui.Named(out.Fields, site.PINControl)
+		*pin = signature.KeyField(c.Lang, x.place(), *pin)
 	}
 	for _, l := range r.Lines {
 		out.Text = append(out.Text, ReportLine{l.Label, l.Text, l.Style == resultdoc.Heading})

@@ -48,7 +48,7 @@ func mountResultActs(atDesk *desk.Feature, h *resultActs) {
 	atDesk.Acts.Handle(act.Corrected, h.withResult(h.correctResult))
 	atDesk.Acts.Handle(act.Recalled, desk.ActHandler{Do: h.recallResult})
 	atDesk.Acts.Handle(act.Registered, desk.ActHandler{Do: h.entries.recordEntry, Show: h.entries.showEntry})
-	atDesk.Acts.Field(act.Result, desk.ActField{Show: h.resultFields, Read: readResult, Files: true})
+	atDesk.Acts.Field(act.Result, desk.ActField{Show: h.resultFields, Read: h.readResult, Files: true})
 	atDesk.Acts.Field(act.ResultGiven, desk.ActField{Show: givenFields, Read: readGiven})
 	atDesk.Acts.Field(act.RegisterEntry, desk.ActField{Show: h.entries.entryFields, Read: readEntry, Files: true})
 	atDesk.Slots.Act.Add(func(_ *site.Request, s desk.ActSlot) error {

@@ -11,6 +11,7 @@ import (
 	"motcua/crypto/digest"
 	"motcua/directory"
 	"motcua/node/dossier"
+	"motcua/node/internal/feature/signature"
 	"motcua/node/internal/present"
 	"motcua/node/internal/site"
 	"motcua/node/internal/ui"
@@ -51,8 +52,9 @@ func sentBackTo(a directory.Account, all []proposal.Waiting) []proposal.Waiting 
 
 // signForm asks for what a signatory signs with.
 func signForm(c *site.Request, by proposal.Signatory, button string) ProposalForm {
+	key := signature.KeyField(c.Lang, by.Place, PINField(c.Lang))
 	f := ProposalForm{
-		Action: c.Base() + SigningPath, Text: c.Lang.T("proposal.sign_how"), Fields: []ui.Field{PINField(c.Lang)},
+		Action: c.Base() + SigningPath, Text: c.Lang.T("proposal.sign_how"), Fields: []ui.Field{key},
 		Buttons: []ProposalButton{{Label: c.Lang.T(button)}},
 	}
 	if f.Fields[0].Hint = ""; by.Keyless() {
@@ -270,6 +272,10 @@ func (h *signingPages) sign(c *site.Request, a directory.Account) error {
 		return err
 	}
 	done, stopped := h.queue.Sign(c.R.Context(), a, choices, strings.TrimSpace(v.Get(site.PINControl)))
+	answered, stopped := signature.Await(c, stopped, c.Base()+SigningPath, v)
+	if answered {
+		return stopped
+	}
 	if stopped == nil && len(done.Left) == 0 {
 		h.keepDone(a, done.Done)
 		return c.Redirect(SigningPath + "?signed")

@@ -12,6 +12,7 @@ import (
 	"motcua/node/act"
 	"motcua/node/dossier"
 	"motcua/node/internal/feature/desk"
+	"motcua/node/internal/feature/signature"
 	"motcua/node/internal/present"
 	"motcua/node/internal/site"
 	"motcua/node/internal/ui"
@@ -21,6 +22,7 @@ import (
 	"motcua/node/proposal"
 	"motcua/node/result"
 	"motcua/node/signer"
+	"motcua/node/signing"
 )
 
 // resultActs are the acts that give, correct and recall a result.
@@ -34,6 +36,7 @@ type resultActs struct {
 type resultInput struct {
 	given  office.Given
 	result digest.Digest // its blob
+	place  signing.Place // of the actor's key, if it can sign
 }
 
 func entered(x *desk.ActRequest) *resultInput { return desk.InputOf[resultInput](x) }
@@ -41,16 +44,30 @@ func entered(x *desk.ActRequest) *resultInput { return desk.InputOf[resultInput]
 // printedControl is the control of the number that an unsigned file bears.
 const printedControl = "printed"
 
-// wantsSignature tells whether the form asks for a signature. Without that, a file is attached as it is.
+// wantsSignature tells whether the form asks for a signature. Without that, a file is attached as it is. A key
+// that is elsewhere has no PIN to say so, and signs every rejection that comes without a file.
 func wantsSignature(x *desk.ActRequest) bool {
 	t := x.Typed
-	return wantsPreview(x) || strings.TrimSpace(t.Get("title")+t.Get("number")+t.Get("content")+
+	notice := entered(x).place != signing.AtNode && x.Input.File == nil && desk.TypedOutcome(t) == dossier.Rejected
+	return notice || wantsPreview(x) || strings.TrimSpace(t.Get("title")+t.Get("number")+t.Get("content")+
 		t.Get(site.PINControl)) != ""
 }
 
 func wantsPreview(x *desk.ActRequest) bool { return x.R.URL.Query().Has("preview") }
 
+// notePlace looks where the actor's key is.
+func (h *resultActs) notePlace(x *desk.ActRequest) {
+	place := h.results.Issuer.Keys.PlaceOf(x.Actor.ID)
+	if place == entered(x).place {
+		return
+	}
+	if _, err := h.results.Issuer.Role(x.R.Context(), x.Actor); err == nil {
+		entered(x).place = place
+	}
+}
+
 func (h *resultActs) resultFields(x *desk.ActRequest) []ui.Field {
+	h.notePlace(x)
 	if wantsSignature(x) {
 		return signFields(x, x.Typed)
 	}
@@ -72,20 +89,23 @@ func (h *resultActs) resultFields(x *desk.ActRequest) []ui.Field {
 
 func signFields(x *desk.ActRequest, v url.Values) []ui.Field {
 	all := SignFields(x.Lang, v)
+	pin := ui.Named(all, site.PINControl)
 	if x.Entry.Kind == act.Decided {
-		pin := ui.Named(all, site.PINControl)
 		pin.Hint += " " + x.Lang.T("refusal.pin_how")
 	}
+	*pin = signature.KeyField(x.Lang, entered(x).place, *pin)
 	return all
 }
 
-func readResult(x *desk.ActRequest) (faults []ui.Problem) {
+func (h *resultActs) readResult(x *desk.ActRequest) (faults []ui.Problem) {
+	h.notePlace(x)
+	needsPIN := !wantsPreview(x) && h.results.Issuer.Keys.PlaceOf(x.Actor.ID) == signing.AtNode
 	entered(x).given = office.Given{File: x.Input.File, Number: site.Typed(x.Typed, printedControl)}
 	if !wantsSignature(x) || wantsNotice(x) {
 		return nil
 	}
 	need := func(control, value string) string {
-		if value == "" && (control != site.PINControl || !wantsPreview(x)) {
+		if value == "" && (control != site.PINControl || needsPIN) {
 			faults = append(faults, ui.Problem{Field: control, Text: x.Lang.T("result.needed", x.Lang.T("result."+control))})
 		}
 		return value
@@ -106,7 +126,7 @@ func (h *resultActs) withResult(do func(context.Context, *desk.ActRequest, strin
 	return desk.ActHandler{Fault: resultFault, Do: func(ctx context.Context, x *desk.ActRequest,
 		token string) (err error) {
 		if wantsNotice(x) {
-			return h.rejectWithNotice(ctx, x, token)
+			return awaitKey(x, h.rejectWithNotice(ctx, x, token))
 		}
 		d := entered(x).given.Draft
 		if d != nil && x.Input.File != nil {
@@ -115,7 +135,7 @@ func (h *resultActs) withResult(do func(context.Context, *desk.ActRequest, strin
 			}
 		}
 		if !wantsPreview(x) {
-			return do(ctx, x, token)
+			return awaitKey(x, do(ctx, x, token))
 		}
 		if why, ok := desk.Allowed(x.Dossier, x.Entry.Kind); !ok || why != nil {
 			return site.ErrNotFound
@@ -130,6 +150,17 @@ func (h *resultActs) withResult(do func(context.Context, *desk.ActRequest, strin
 		x.Drain()
 		return cmp.Or(site.SendPDF(x.Request, d.FileName(), file), desk.ErrAnswered)
 	}}
+}
+
+// awaitKey leads to the page that waits for a key that is elsewhere. Any other error stays as it is.
+func awaitKey(x *desk.ActRequest, err error) error {
+	if _, awaited := errors.AsType[*signing.Awaited](err); !awaited {
+		return err
+	}
+	if answered, err := signature.Await(x.Request, err, x.R.URL.RequestURI(), x.WithKeptFiles()); !answered {
+		return err
+	}
+	return desk.ErrAnswered
 }
 
 func (h *resultActs) decideResult(ctx context.Context, x *desk.ActRequest, token string) error {

@@ -13,7 +13,7 @@ func Mount(h *site.Host, atDesk *desk.Feature) *Feature {
 	o := h.Office
 	scans := &scanPages{
 		acts: &o.Acts, dossierPages: atDesk.Dossiers, auth: h.Auth, holdings: &o.Holdings, repeats: h.Repeats,
-		trays: &o.Trays,
+		trays: &o.Trays, issuer: &o.Issuer,
 	}
 	viewer := &viewerPages{desk: &o.Desk, dossierPages: atDesk.Dossiers, viewer: &o.Viewer}
 	h.Portal("GET /phone/{$}", phoneFinished)

@@ -8,6 +8,7 @@ import (
 	"motcua/node/internal/feature/desk"
 	"motcua/node/internal/ui"
 	"motcua/node/internal/ui/sampler"
+	"motcua/node/result"
 	"motcua/node/text"
 )
 
@@ -42,6 +43,7 @@ func Samples(s *sampler.Sampler) {
 	}}
 	p.Pages, p.Blanks, p.Findings = pages, true, []string{l.T("scan.blank_pages", "2")}
 	p.Keep = &ui.Field{Name: "keep", Label: l.T("scan.keep"), Kind: ui.CheckField}
+	p.Sign = signOffer(l, result.ScanSigners{Own: true, Office: true}, nil)
 	s.AddDesk("scan-pages", p)
 	p.Problems, p.Phone, p.MoreOpen = []ui.Problem{{Field: "pages", Text: l.T("scan.fault_flawed")}},
 		&PhoneCode{URL: link}, true

@@ -17,6 +17,7 @@ import (
 	"motcua/node/internal/ui"
 	"motcua/node/office"
 	"motcua/node/papers"
+	"motcua/node/result"
 	"motcua/node/scan"
 	"motcua/node/sheet"
 	"motcua/node/view"
@@ -30,6 +31,7 @@ type scanPages struct {
 	holdings     *papers.Holdings
 	repeats      *site.Repeats
 	trays        *papers.Trays
+	issuer       *result.Issuer
 }
 
 // scanRequest is a request for the page of a tray.
@@ -86,6 +88,8 @@ func (x *scanRequest) post() (err error) {
 	anchor, err := x.repeats.Once(c.R.Context(), key, func() (string, error) { return x.do(next) })
 	c.Drain()
 	switch {
+	case errors.Is(err, errAwaited):
+		return nil
 	case errors.Is(err, errShownAgain):
 		return x.showTray()
 	case err != nil:
@@ -210,8 +214,8 @@ func (x *scanRequest) note() {
 func (x *scanRequest) obey() (anchor string, err error) {
 	verb, id, _ := strings.Cut(x.typed.Get("do"), ":")
 	switch anchor = "#p-" + url.PathEscape(id); verb {
-	case "save":
-		return "", x.save()
+	case "save", "sign": // the Enter key after a PIN says "save", and what is saved cannot be signed later
+		return "", x.save(verb == "sign" || x.typed.Get(site.PINControl) != "")
 	case "reuse":
 		if x.loose != nil {
 			return "", site.ErrMalformed
@@ -242,7 +246,7 @@ func (x *scanRequest) obey() (anchor string, err error) {
 	return anchor, nil
 }
 
-func (x *scanRequest) save() (err error) {
+func (x *scanRequest) save(signed bool) (err error) {
 	var p papers.Paper
 	if x.loose == nil {
 		p = x.paper()
@@ -258,6 +262,9 @@ func (x *scanRequest) save() (err error) {
 	if x.loose != nil {
 		x.faults, err = x.loose.Save(x.typed, p)
 		return err
+	}
+	if signed {
+		return x.signAndSave(p)
 	}
 	return x.tray.Save(x.R.Context(), x.actor, p, x.Token(x.actor, x.typed))
 }
@@ -282,6 +289,8 @@ var scanFaults = []struct {
 	{papers.ErrGone, "scan.fault_gone"},
 	{papers.ErrFlawed, "scan.fault_flawed"},
 	{papers.ErrSigned, "scan.fault_signed"},
+	{result.ErrSignedScan, "scan.fault_signed_scan"},
+	{errUnsignable, "scan.fault_unsignable"},
 	{papers.ErrNotPaper, "scan.fault_not_paper"},
 }
 

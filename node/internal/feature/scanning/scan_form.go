@@ -62,6 +62,7 @@ func (x *scanRequest) describeDossier(out *Scan, typed map[string]string) (err e
 	out.Slots = linkSlots(x.Request, x.dossier, desk.PapersOf(x.Request, x.dossier))
 	out.Fields, out.More, out.MoreOpen = ui.Beside(fields, x.faults), ui.Beside(more, x.faults), len(x.faults) > 0
 	if !x.R.URL.Query().Has("watch") {
+		out.Sign = signOffer(x.Lang, x.issuer.ScanSigners(x.R.Context(), x.actor), x.faults)
 		out.Held, err = x.held()
 	}
 	return err

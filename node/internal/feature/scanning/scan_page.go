@@ -24,6 +24,7 @@ type Scan struct {
 	Keep                 *ui.Field // the tick that keeps flawed pages, nil where there are none
 	Fields, More         []ui.Field
 	MoreOpen             bool
+	Sign                 *SignOffer // nil where nobody has a key
 	Slots                []ui.Slot
 	Held                 []HeldPaper
 	Query                string      // follows Action in the form's address
