@@ -93,6 +93,20 @@ func (x reportForm) signs() bool { return x.typed.Get("do") == "sign" }
 
 func (x reportForm) place() signing.Place { return x.reports.Issuer.Keys.PlaceOf(x.actor.ID) }
 
+// readAt is the time that a report gives for its figures. A key that is elsewhere signs minutes after they were read,
+// so the form carries that time through the round. With any other time, the round has no signed file to give.
+func (x reportForm) readAt(now time.Time) time.Time {
+	if !x.signs() || x.place() == signing.AtNode {
+		return now
+	}
+	at, err := time.Parse(time.RFC3339, x.typed.Get("read"))
+	if err == nil && site.Typed(x.typed, site.PINControl) != "" {
+		return at
+	}
+	x.typed.Set("read", now.Format(time.RFC3339))
+	return now
+}
+
 func (x reportForm) check() (out []ui.Problem) {
 	for _, f := range reportFields(x.Lang, x.typed, true) {
 		if len([]rune(f.Value)) > f.Max {

@@ -59,6 +59,7 @@ func (x reportForm) compose(whole bool) (r composed, err error) {
 	if err != nil {
 		return r, err
 	}
+	facts.table.AsOf = x.readAt(facts.table.AsOf)
 	days := l.T("takings.period", l.Day(x.in.From), l.Day(x.in.To))
 	said := facts.lines(l)
 	r.seen = digest.Of(fmt.Append(nil, facts.table.Whole, facts.table.Ready, said)).String()
