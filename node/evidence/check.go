@@ -37,7 +37,7 @@ type Known struct {
 }
 
 // Check checks everything in the file. The error wraps wire.ErrNewer, where this program is too old to judge,
-// ErrDamaged or ErrEdition; everything else is in the report.
+// ErrDamaged, ErrEdition or ErrNoEdition; everything else is in the report.
 func (e *Evidence) Check(known Known) (Report, error) {
 	o, err := e.Open(known)
 	return o.Report, err
@@ -57,6 +57,11 @@ func (c *checker) check(known Known) error {
 	if err := c.directory(known.Edition); err != nil {
 		return err
 	}
+	return c.rest()
+}
+
+// rest checks all but the province and its edition.
+func (c *checker) rest() error {
 	if err := c.statement(); err != nil {
 		return err
 	}
@@ -111,7 +116,16 @@ func (c *checker) province(known *directory.Fingerprint) error {
 
 // directory opens the edition, which the keys of the offices are taken from, and the reader's own if that is later.
 func (c *checker) directory(own []byte) error {
+	if len(c.e.Edition) == 0 && len(own) == 0 {
+		return ErrNoEdition
+	}
 	k, err := openKeys(c.e.Charter, c.e.Edition)
+	if len(c.e.Edition) == 0 {
+		if k, err = openKeys(c.e.Charter, own); err != nil {
+			return fmt.Errorf("%w: %w", ErrEdition, err)
+		}
+		own = nil
+	}
 	if err == nil && len(own) > 0 {
 		later, err := openKeys(c.e.Charter, own)
 		if err != nil {
@@ -127,9 +141,13 @@ func (c *checker) directory(own []byte) error {
 	case err != nil:
 		c.fault(BadEdition, -1, err)
 	default:
-		c.keys, c.r.Edition, c.r.EditionAt = k, k.edition.Number, moment(k.edition.Cut)
+		c.use(k)
 	}
 	return nil
+}
+
+func (c *checker) use(k keys) {
+	c.keys, c.r.Edition, c.r.EditionAt = k, k.edition.Number, moment(k.edition.Cut)
 }
 
 // statement reads what the office that made the file says of it.

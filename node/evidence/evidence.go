@@ -6,6 +6,7 @@
 //   - The signed events of the dossier's chains, as far as the office that made the file holds them. They contain the
 //     submission, and name every paper and result by its digest. The papers themselves are files of their own.
 //   - The directory's edition, signed by a majority of its servers. It says whose keys are whose, and since when.
+//     The files in a package for the archive leave it out: they share one beside them.
 //   - The successions that lead from the province's charter to those servers.
 //   - The office's statement of where each chain ended when the file was made. So nobody can cut events off at the
 //     end.
@@ -131,6 +132,9 @@ var (
 	ErrDamaged = errors.New("the file is damaged")
 	ErrEdition = errors.New("the edition that the reader has is not of this province, or forged")
 )
+
+// ErrNoEdition is returned for evidence without an edition, where the reader has none either.
+var ErrNoEdition = errors.New("the evidence is from a package, whose file of keys is needed")
 
 // Encode returns the bytes of the file. It fails where Read would.
 func (e *Evidence) Encode() ([]byte, error) {

@@ -11,14 +11,27 @@ import (
 
 // Tables are a verified edition, for who checks further records of the province by it.
 type Tables struct {
-	Edition *edition.Edition
-	keys    keys
+	Edition  *edition.Edition
+	keys     keys
+	province directory.Fingerprint
 }
 
 // OpenTables verifies an edition, from the province's charter on. The bytes are as edition.Receive reads them.
 func OpenTables(c directory.Charter, b []byte) (Tables, error) {
 	k, err := openKeys(c, b)
-	return Tables{k.edition, k}, err
+	return Tables{k.edition, k, c.Fingerprint()}, err
+}
+
+// Check is [Evidence.Check] by these tables, whatever edition the evidence has. Many files then share the work of
+// verifying one edition. The report takes the tables' province for the one that the reader means.
+func (t Tables) Check(e *Evidence) (Report, error) {
+	c := newChecker(e)
+	if err := c.province(&t.province); err != nil || len(c.r.Faults) > 0 {
+		return c.r, err
+	}
+	c.use(t.keys)
+	err := c.rest()
+	return c.r, err
 }
 
 // KeyOf returns the keys that the offices had.
@@ -45,5 +58,5 @@ func (e *Evidence) Open(known Known) (Opened, error) {
 	if err := c.check(known); err != nil || !c.r.Good {
 		return Opened{Report: c.r}, err
 	}
-	return Opened{c.r, Tables{c.keys.edition, c.keys}, c.root}, nil
+	return Opened{c.r, Tables{c.keys.edition, c.keys, c.r.Fingerprint}, c.root}, nil
 }

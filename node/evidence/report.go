@@ -83,6 +83,11 @@ type File struct {
 	Standing
 }
 
+// FromAsked tells whether a file came with an event of an office that was asked.
+func (r Report) FromAsked(f File) bool {
+	return f.Event >= 0 && f.Event < len(r.Events) && r.Events[f.Event].Chain > 0
+}
+
 // What a Finding can be about beside an event.
 const (
 	whole      = -1 // the dossier

@@ -149,23 +149,16 @@ func (pv *Prover) EvidenceOf(ctx context.Context, root digest.Digest) (peer.File
 
 // ProofOf makes the slim proof of the result that has a blob, and is EvidenceOf for the zero blob.
 func (pv *Prover) ProofOf(ctx context.Context, root, result digest.Digest) (peer.File, io.ReadCloser, error) {
-	if pv.Province == nil {
-		return peer.File{}, nil, directory.Errorf("evidence", directory.NotFound, "this node gives none")
-	}
-	if _, ok := pv.Directory.Signer(pv.Key().Public().ID()); !ok {
-		return peer.File{}, nil, directory.Errorf("evidence", directory.NoLeader,
-			"edition %d does not have this office's key yet; try again in a few minutes", pv.Directory.Number())
-	}
-	if err := pv.Clock.Ready(); err != nil {
+	if err := pv.prepare(ctx); err != nil {
 		return peer.File{}, nil, err
-	}
-	if err := pv.ShowLog(ctx, 0); err != nil {
-		pv.Log.Debug("evidence goes without a newer witness", "err", err)
 	}
 	pv.proving.Lock() // one at a time: each packs the edition of the province
 	defer pv.proving.Unlock()
-	p := proof{Evidence: evidence.Evidence{Version: 1, Charter: pv.Province.Genesis().Charter()}}
-	if err := pv.prove(&p, root, result); err != nil {
+	p, err := pv.prove(root, result)
+	if err == nil {
+		p.Edition, err = pv.Province.Update(edition.Held{})
+	}
+	if err != nil {
 		return peer.File{}, nil, premises.AsNotFound("evidence", err)
 	}
 	b, err := p.Encode()
@@ -176,6 +169,33 @@ func (pv *Prover) ProofOf(ctx context.Context, root, result digest.Digest) (peer
 	return info, io.NopCloser(bytes.NewReader(b)), nil
 }
 
+// WithoutEdition makes the evidence of a dossier for a package, whose files share one edition.
+func (pv *Prover) WithoutEdition(ctx context.Context, root digest.Digest) (*evidence.Evidence, error) {
+	if err := pv.prepare(ctx); err != nil {
+		return nil, err
+	}
+	p, err := pv.prove(root, digest.Digest{})
+	return &p.Evidence, err
+}
+
+// prepare checks that evidence can be signed, and has the log witnessed if it can.
+func (pv *Prover) prepare(ctx context.Context) error {
+	if pv.Province == nil {
+		return directory.Errorf("evidence", directory.NotFound, "this node gives none")
+	}
+	if _, ok := pv.Directory.Signer(pv.Key().Public().ID()); !ok {
+		return directory.Errorf("evidence", directory.NoLeader,
+			"edition %d does not have this office's key yet; try again in a few minutes", pv.Directory.Number())
+	}
+	if err := pv.Clock.Ready(); err != nil {
+		return err
+	}
+	if err := pv.ShowLog(ctx, 0); err != nil {
+		pv.Log.Debug("evidence goes without a newer witness", "err", err)
+	}
+	return nil
+}
+
 // proof is evidence in the making.
 type proof struct {
 	evidence.Evidence
@@ -184,11 +204,9 @@ type proof struct {
 	own  []dossier.Signed // events that this office has written
 }
 
-// prove collects what goes into the file, and signs it.
-func (pv *Prover) prove(p *proof, root, result digest.Digest) (err error) {
-	if p.Edition, err = pv.Province.Update(edition.Held{}); err != nil {
-		return err
-	}
+// prove collects what goes into the file but for the edition, and signs it.
+func (pv *Prover) prove(root, result digest.Digest) (p *proof, err error) {
+	p = &proof{Evidence: evidence.Evidence{Version: 1, Charter: pv.Province.Genesis().Charter()}}
 	p.said = evidence.Statement{Office: pv.Code, At: pv.Now().UnixMilli()}
 	err = pv.Store.View(func(t *store.Tx) error {
 		if !result.IsZero() {
@@ -215,10 +233,10 @@ func (pv *Prover) prove(p *proof, root, result digest.Digest) (err error) {
 		err = pv.proveLogged(p)
 	}
 	if err != nil {
-		return err
+		return p, err
 	}
 	p.said.Borrowed = pv.borrowed(p.own)
-	return p.Sign(pv.Key(), p.said)
+	return p, p.Sign(pv.Key(), p.said)
 }
 
 // borrowed are those of this office's events that its own clock did not date.
