@@ -31,7 +31,7 @@ func nodeCommands() []*cli.Command {
 		nodeProgramKeyCommand(), nodeBridgeCommand(), paymentcmd.Payment(nodeClient), paymentcmd.Bank(nodeClient),
 		nodeReceiptsCommand(), nodeSigningCommand(), nodeSigningUsesCommand(),
 		nodeCheckCommand(), nodeSettleCommand(), nodeExportCommand(), nodeIdentityCommand(), nodeConnectionsCommand(),
-		recordscmd.ForgetBackup(nodeClient),
+		recordscmd.Archive(nodeClient), recordscmd.ForgetBackup(nodeClient),
 	}
 }
 

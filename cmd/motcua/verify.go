@@ -22,9 +22,9 @@ import (
 )
 
 func verifyCommand() *cli.Command {
-	c := cli.New("verify", "EVIDENCE [FILE…] | SHEET | SIGNED.pdf | MONTH… [RECEIPT | EVIDENCE] | CERTIFICATE",
-		"check evidence, a signed PDF, a printed sheet by its QR code, published figures, or a certificate of "+
-			"destruction; needs no network",
+	c := cli.New("verify", "EVIDENCE [FILE…] | SHEET | SIGNED.pdf | MONTH… [RECEIPT | EVIDENCE] | CERTIFICATE | ARCHIVE",
+		"check evidence, a signed PDF, a printed sheet by its QR code, published figures, a certificate of "+
+			"destruction, or packages for the archive; needs no network",
 		"motcua verify --province 3b1f0c22-… H32.22327-261125-0001.motcua\n"+
 			"motcua verify H32.22327-261125-0001.motcua \"quyết định.pdf\""+
 			"\nmotcua verify --edition motcua.keys receipt.pdf\nmotcua verify --roots /etc/motcua/roots result.pdf"+
@@ -46,6 +46,9 @@ func verifyCommand() *cli.Command {
 		known, err := knownFrom(l, *province, *newer)
 		if err != nil {
 			return err
+		}
+		if len(args) == 1 && recordscmd.IsArchive(args[0]) {
+			return tellArchive(std, recordscmd.VerifyArchive(l, known, args[0]), *asJSON)
 		}
 		if slices.ContainsFunc(args, isMonth) {
 			return verifyMonths(std, l, known, args, *asJSON)
@@ -153,11 +156,14 @@ func (v *verification) check(path string, known evidence.Known) error {
 			return fmt.Errorf("verify: %w", err)
 		}
 	}
+	e, err := evidence.Read(b)
+	if err == nil && len(e.Edition)+len(known.Edition) == 0 {
+		known.Edition = recordscmd.KeysBeside(path)
+	}
 	recalls := recallsIn(known)
 	if f, ok := stamp.ReadKeyFile(known.Edition); ok {
 		known.Edition = f.Edition
 	}
-	e, err := evidence.Read(b)
 	if err == nil {
 		v.Report, err = e.Check(known)
 	}

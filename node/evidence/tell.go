@@ -260,6 +260,8 @@ func Why(l text.Lang, err error) string {
 		return l.T("evidence.newer")
 	case errors.Is(err, ErrEdition):
 		return l.T("evidence.other")
+	case errors.Is(err, ErrNoEdition):
+		return l.T("evidence.no_keys")
 	case errors.Is(err, ErrForeign):
 		return l.T("evidence.none")
 	case errors.Is(err, ErrShort):

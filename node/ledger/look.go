@@ -30,6 +30,7 @@ const (
 	LookCounter   = "counter"   // its person was looked up at the counter
 	LookOffer     = "offer"     // its papers were listed for another filing
 	LookReuse     = "reuse"     // papers or answers were taken into another filing, with consent
+	LookArchive   = "archive"   // all of it went into a package for the archive
 )
 
 // LookOrigin says through which office's node a look is made, and why. Where an applicant looks, SignedIn is the

@@ -3,7 +3,6 @@ package office
 import (
 	"context"
 
-	"motcua/crypto/digest"
 	"motcua/directory"
 	"motcua/directory/khanhhoa"
 	"motcua/node/apikey"
@@ -19,6 +18,7 @@ import (
 	"motcua/node/filing"
 	"motcua/node/finder"
 	"motcua/node/handover"
+	"motcua/node/internal/archive"
 	"motcua/node/internal/certify"
 	"motcua/node/internal/checkout"
 	"motcua/node/internal/disposal"
@@ -354,7 +354,7 @@ func (o *Office) disposal(
 	return &disposal.Service{
 		Premises: here, Ledger: &o.Ledger, Rights: &o.Rights, Eraser: &o.Eraser, Asker: &o.Asker,
 		Offices: withNode(here, c.Offices), IsClerk: register.IsClerk, Compare: o.Auditor.Compare,
-		KeyFile: o.Checker.KeyFile, Archived: func(*store.Tx, digest.Digest) (bool, error) { return false, nil },
+		KeyFile: o.Checker.KeyFile, Archived: archive.HandedOver,
 		Books: map[retention.Book][]store.Walk{
 			retention.Notices:       {store.WalkNotices},
 			retention.Looks:         {store.WalkLooks, plots.AgedLooks()},

@@ -16,6 +16,7 @@ import (
 	"motcua/node/drill"
 	"motcua/node/guardian"
 	"motcua/node/https"
+	"motcua/node/internal/archive/pack"
 	"motcua/node/setup"
 	"motcua/node/signing"
 	"motcua/node/store"
@@ -143,6 +144,7 @@ func (n *Server) Admin() http.Handler {
 	mux.HandleFunc("POST /identity", n.settings.adminIdentity)
 	mux.HandleFunc("POST /connections", n.adminConnections)
 	outside{n.parts}.routes(mux)
+	archiveRoutes(mux, pack.Packer{Office: n.office, Offices: n.replica, Version: n.cfg.Version})
 	moveInRoutes(mux, &n.office.Mover)
 	mux.HandleFunc("POST /receipts", n.settings.adminReceipts)
 	mux.HandleFunc("GET /signing", n.settings.adminShowSigning)

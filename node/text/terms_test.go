@@ -38,7 +38,10 @@ var rules = []rule{
 	{
 		avoid: `motcua [a-z]| --[a-z]|\{\{|ấn bản|thư mục`, write: "what to do, or whom to ask",
 		// These are for the province's stewards, the admin, and those who check evidence with the command.
-		but: []string{"centre.", "reform.", "movein.", "tools.", "evidence.", "stamp.", "audit.", "public."},
+		but: []string{
+			"centre.", "reform.", "movein.", "tools.", "evidence.", "stamp.", "audit.", "public.",
+			"archive.readme", "archive.verify.",
+		},
 	},
 }
 

@@ -115,6 +115,7 @@ func TestKeys(t *testing.T) {
 	made = append(made, "audit.by.", "audit.is.", "audit.means.", "audit.state.", "audit.flaw.", "audit.figure.",
 		"audit.command.")
 	made = append(made, "records.book.", "records.reason.", "records.state.")
+	made = append(made, "archive.verify.") // of commands alone
 	used := map[string]bool{}
 	err := filepath.WalkDir("..", func(path string, d fs.DirEntry, err error) error {
 		if err != nil || d.IsDir() {

@@ -5,6 +5,7 @@ import (
 
 	"motcua/node/internal/feature/about"
 	"motcua/node/internal/feature/account"
+	"motcua/node/internal/feature/archive"
 	"motcua/node/internal/feature/certification"
 	"motcua/node/internal/feature/complaint"
 	"motcua/node/internal/feature/console"
@@ -80,6 +81,7 @@ func mountFeatures(h *site.Host) error {
 	certification.Mount(h, staff, walkIn, onLand, leaders, scans)
 	records.Mount(h, staff)
 	queue.Mount(h)
+	archive.Mount(h)
 	integration.Mount(h)
 	console.Mount(h)
 	return staff.Acts.Check()

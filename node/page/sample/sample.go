@@ -11,6 +11,7 @@ import (
 	"motcua/directory"
 	"motcua/node/internal/feature/about"
 	"motcua/node/internal/feature/account"
+	"motcua/node/internal/feature/archive"
 	"motcua/node/internal/feature/certification"
 	"motcua/node/internal/feature/complaint"
 	"motcua/node/internal/feature/console"
@@ -67,6 +68,7 @@ func All() []Sample {
 		certification.Samples(s)
 		records.Samples(s)
 		queue.Samples(s)
+		archive.Samples(s)
 		integration.Samples(s)
 		console.Samples(s)
 		all = append(all, s.All...)

@@ -266,7 +266,7 @@ func purposeWords(l text.Lang, p string) string {
 	switch p {
 	case "intake", "work", "file", "evidence", "applicant", "counter", "offer", "reuse":
 		return l.T("look." + p)
-	case "national", "events", "export_statistics", "export_register", "export_survey":
+	case "national", "events", "export_statistics", "export_register", "export_survey", "archive":
 		return l.T("look." + p)
 	}
 	return l.T("look.other")

@@ -1,0 +1,3 @@
+package pack
+
+func IndexOfApplicant(name string) []byte { return indexCSV([]entry{{applicant: name}}) }
