@@ -179,7 +179,7 @@ func (s Schedule) Dossier(r store.Row) Term {
 	switch status := dossier.Status(r.Status); {
 	case !status.Ended():
 		return t
-	case status == dossier.StatusReturned || r.Decided != 0:
+	case status == dossier.StatusReturned || r.Decided != 0 || r.Entered:
 	case r.Code == "":
 		t.Class = s.OfBook(Refused)
 	default:

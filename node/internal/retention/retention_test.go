@@ -42,6 +42,10 @@ func TestADossierHasTheTermOfItsProcedureOrOfHowItEnded(t *testing.T) {
 		"refused":   {store.Row{Procedure: "2.001035", Status: "refused"}, "not_accepted", "2028-12-31"},
 		"withdrawn": {store.Row{Procedure: "2.001035", Status: "stopped"}, "not_accepted", "2028-12-31"},
 		"stopped":   {store.Row{Procedure: "2.001035", Code: "c", Status: "stopped"}, "stopped", "2028-12-31"},
+		"stopped after an entry in a register": {
+			store.Row{Procedure: "2.001035", Code: "c", Status: "stopped", Entered: true},
+			"certified_transactions", "2046-12-31",
+		},
 		"stopped after a decision": {
 			store.Row{Procedure: "2.001035", Code: "c", Status: "stopped", Decided: 1}, "certified_transactions", "2046-12-31",
 		},
