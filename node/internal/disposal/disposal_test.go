@@ -188,6 +188,51 @@ func TestNothingEndsWithoutTwoPeopleAndThirtyDays(t *testing.T) {
 	}
 }
 
+func TestTwoAccountsOfOneNameAreOnePersonUnlessTheirNumbersDiffer(t *testing.T) {
+	s := newStory(t)
+	ctx, d := t.Context(), s.n.Disposal
+	s.closed(1)
+	s.on("2029-01-02")
+	number := s.propose(dossiers)
+	s.admin.Name, s.admin.Identity, s.head.Name = "Lê Văn Hùng", "056180000001", "LÊ VĂN  HÙNG"
+	s.must(d.Approve(ctx, s.admin, number, ""))
+	s.refused(d.Approve(ctx, s.head, number, "5/QĐ"), "records.bar.name")
+	s.head.Identity = "056180000002"
+	s.must(d.Approve(ctx, s.head, number, "5/QĐ"))
+}
+
+func TestAnOrderForAYearHoldsAllThatWasInHandInIt(t *testing.T) {
+	s := newStory(t)
+	all := s.closed(4)
+	for i, years := range [][3]int{{2026, 2026, 2027}, {2026, 2027, 2027}, {2025, 2025, 2025}, {2027, 2027, 2027}} {
+		in := func(n int) int64 { return retention.LastDay(years[n]).Time().UnixMilli() }
+		s.must(s.n.Store.Update(t.Context(), func(t *store.Tx) error {
+			row := MustOf(t.Rows().Get(all[i].Chain))
+			row.Accepted, row.Returned, row.Updated = in(0), in(1), in(2)
+			return t.Rows().Put(row)
+		}))
+	}
+	s.on("2030-01-02")
+	number := s.approve(s.propose("class-all-2025", "class-all-2027"))
+	s.must(s.n.Disposal.Hold(t.Context(), s.head, disposal.Order{Reference: "58/TTr", Year: 2026}, "a"))
+	s.after(disposal.Wait, number)
+	for i, m := range all {
+		if s.buried(m) != (i > 1) {
+			t.Errorf("dossier %d: destroyed %t", i, s.buried(m))
+		}
+	}
+}
+
+func TestASecondOrderFromTheSameFormIsNotLost(t *testing.T) {
+	s := newStory(t)
+	for _, year := range []int{2025, 2025, 2026} {
+		s.must(s.n.Disposal.Hold(t.Context(), s.head, disposal.Order{Reference: "58/TTr", Year: year}, "once"))
+	}
+	if all := MustOf(s.n.Disposal.Orders(s.head)); len(all) != 2 {
+		t.Errorf("%+v", all)
+	}
+}
+
 func TestAListThatIsCalledOffDestroysNothing(t *testing.T) {
 	s := newStory(t)
 	m := s.closed(1)[0]

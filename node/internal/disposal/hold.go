@@ -76,9 +76,11 @@ func plain(s string) string {
 	return strings.NewReplacer("-", "", ".", "", " ", "").Replace(input.Code(s))
 }
 
-// order is the first order that holds a dossier, or else a year.
-func (j *judge) order(r store.Row, year int) (Order, bool) {
-	i := slices.IndexFunc(j.orders, func(o Order) bool { return o.Year == year || o.names(r) })
+// order is the first order that holds a dossier.
+func (j *judge) order(r store.Row) (Order, bool) {
+	i := slices.IndexFunc(j.orders, func(o Order) bool {
+		return o.names(r) || o.spans(r) || o.Year == yearOf(r.Updated)
+	})
 	if i < 0 {
 		return Order{}, false
 	}
@@ -87,7 +89,7 @@ func (j *judge) order(r store.Row, year int) (Order, bool) {
 
 // hold is the hold on a dossier, "" for none.
 func (j *judge) hold(r store.Row) Reason {
-	_, ordered := j.order(r, yearOf(r.Updated))
+	_, ordered := j.order(r)
 	switch {
 	case ordered:
 		return Ordered
@@ -132,7 +134,7 @@ func (j *judge) dossier(t *store.Tx, item Item) (Reason, error) {
 
 // keeps tells whether a record of a book or log must stay. It does while a dossier that it belongs to is held.
 func (j *judge) keeps(t *store.Tx, a store.Aged, held map[digest.Digest]bool) (bool, error) {
-	if _, ordered := j.order(store.Row{}, yearOf(a.At)); ordered || a.Unsettled {
+	if a.Unsettled || slices.ContainsFunc(j.orders, func(o Order) bool { return o.Year == yearOf(a.At) }) {
 		return true, nil
 	}
 	for _, chain := range a.About {

@@ -12,6 +12,7 @@ import (
 
 	"motcua/crypto/digest"
 	"motcua/directory"
+	"motcua/directory/input"
 	"motcua/node/form"
 	"motcua/node/internal/retention"
 	"motcua/node/ledger"
@@ -291,11 +292,15 @@ func (s *Service) Bar(a directory.Account, l List) string {
 	switch first := l.Approvals[0]; {
 	case first.By.Account == a.ID || !next.Person.IsZero() && first.Person == next.Person:
 		return "records.bar.same"
+	case (first.Person.IsZero() || next.Person.IsZero()) && sameName(first.By.Name, a.Name):
+		return "records.bar.name"
 	case !first.Signs && !next.Signs:
 		return "records.bar.signatory"
 	}
 	return ""
 }
+
+func sameName(a, b string) bool { return strings.EqualFold(input.Plain(a), input.Plain(b)) }
 
 // Approve adds an approval. The second begins the wait, and needs the reference of the decision if the first has given
 // none. A repeat changes nothing.

@@ -4,6 +4,7 @@ import (
 	"cmp"
 	"context"
 	"errors"
+	"fmt"
 	"math"
 	"slices"
 	"strings"
@@ -23,7 +24,7 @@ import (
 type Order struct {
 	ID        string `cbor:"1,keyasint"`
 	Reference string `cbor:"2,keyasint"` // number, day and issuer
-	// It holds the dossiers with these Codes, and all records that ended in Year.
+	// It holds the dossiers with these Codes, and all records of Year: see [Order.spans].
 	Codes   []string `cbor:"3,keyasint,omitempty"`
 	Year    int      `cbor:"4,keyasint,omitempty"`
 	Entered Stamp    `cbor:"5,keyasint"`
@@ -60,11 +61,13 @@ func SplitCodes(typed string) []string {
 }
 
 // Hold enters an order. Of the order it reads Reference, Codes and Year. A repeat with the same token changes nothing.
+// Another order with that token is entered: somebody has gone back to the form, and filled it in again.
 func (s *Service) Hold(ctx context.Context, a directory.Account, in Order, token string) error {
 	if err := require(s.MayKeep(a)); err != nil {
 		return err
 	}
-	o := Order{ID: digest.Of([]byte(token)).String()[:24], Reference: in.Reference, Year: in.Year, Entered: s.stamp(a)}
+	id := digest.Of(fmt.Appendf(nil, "%q %q %q %d", token, in.Reference, in.Codes, in.Year)).String()[:24]
+	o := Order{ID: id, Reference: in.Reference, Year: in.Year, Entered: s.stamp(a)}
 	faults := checkText("reference", &o.Reference)
 	switch {
 	case o.Year != 0 && (o.Year < firstYear || o.Year > yearOf(o.Entered.At)):
@@ -162,7 +165,7 @@ func PackOrders(t *store.Tx, row store.Row) (out []Order, _ []dossier.Attachment
 	}
 	all, err := inForce(t)
 	for _, o := range all {
-		if o.names(row) || o.Year == yearOf(cmp.Or(row.Returned, row.Updated)) {
+		if o.names(row) || o.spans(row) {
 			o.Codes, o.Year = []string{cmp.Or(row.Code, row.Alias)}, 0
 			out = append(out, o)
 		}
@@ -172,6 +175,13 @@ func PackOrders(t *store.Tx, row store.Row) (out []Order, _ []dossier.Attachment
 
 func (o Order) names(r store.Row) bool {
 	return slices.Contains(o.Codes, r.Code) || slices.Contains(o.Codes, r.Alias)
+}
+
+// spans tells whether a dossier was in hand at some time of the order's year. An act after its return, such as a
+// correction, does not take it out of that year.
+func (o Order) spans(r store.Row) bool {
+	last := cmp.Or(r.Returned, r.Updated)
+	return yearOf(cmp.Or(r.Accepted, last)) <= o.Year && o.Year <= yearOf(last)
 }
 
 // TakeOrder stores an order that has come with a dossier. It joins those that came of the same order, until one of

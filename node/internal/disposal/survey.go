@@ -270,7 +270,7 @@ func (s *Service) FateOf(chain digest.Digest) (f Fate, ok bool, err error) {
 			return err
 		}
 		f.Hold = j.hold(r)
-		if f.Order, _ = j.order(r, yearOf(r.Updated)); f.Over(j.today) {
+		if f.Order, _ = j.order(r); f.Over(j.today) {
 			f.List, err = listWith(t, r)
 		}
 		return err

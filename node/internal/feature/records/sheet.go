@@ -34,10 +34,14 @@ func (p *pages) sheet(c *site.Request, a directory.Account, list disposal.List) 
 	if err != nil {
 		return err
 	}
-	at := time.UnixMilli(cmp.Or(st.At, st.Proposer.At))
+	r, err := p.review(a, list)
+	if err != nil {
+		return err
+	}
+	head := letter.HeadAt(p.Code, time.UnixMilli(cmp.Or(st.At, st.Proposer.At)), p.Directory.Office)
 	var b []byte
 	err = site.InPool(c, func() (err error) {
-		b, err = printout.PDF(sheetOf(letter.HeadAt(p.Code, at, p.Directory.Office), st, codes), printout.A4)
+		b, err = printout.PDF(sheetOf(head, st, codes, r.warnings(text.VI)), printout.A4)
 		return err
 	})
 	if err != nil {
@@ -49,8 +53,9 @@ func (p *pages) sheet(c *site.Request, a directory.Account, list disposal.List) 
 // maxPrinted bounds the codes on a sheet: some 40 pages. More are in the workbooks and in the signed file.
 const maxPrinted = 5000
 
-// sheetOf lays a statement out, in Vietnamese. One that is not signed yet is a list for destruction.
-func sheetOf(h letter.Head, st destruction.Statement, codes [][]string) printout.Sheet {
+// sheetOf lays a statement out, in Vietnamese. One that is not signed yet is a list for destruction. It has the
+// warnings of the list's page, because the council and the head decide on paper.
+func sheetOf(h letter.Head, st destruction.Statement, codes [][]string, warnings []string) printout.Sheet {
 	const l = text.VI
 	done, at := st.At != 0, time.UnixMilli(cmp.Or(st.At, st.Proposer.At)).In(directory.Zone)
 	s := printout.Sheet{
@@ -73,6 +78,9 @@ func sheetOf(h letter.Head, st destruction.Statement, codes [][]string) printout
 		field("records.sheet.how", l.T("records.sheet.how_text"))
 	}
 	s.Blocks = append(s.Blocks, printout.Block{Table: partsTable(st)})
+	for _, w := range warnings {
+		s.Blocks = append(s.Blocks, printout.Block{Text: w, Bold: true})
+	}
 	s.Blocks = append(s.Blocks, codeBlocks(st, codes)...)
 	sign := func(role string, who destruction.Person) printout.Sign {
 		return printout.Sign{Role: strings.ToUpper(role), Hint: l.T("records.sheet.sign"), Name: who.Name}

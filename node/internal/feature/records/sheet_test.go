@@ -8,9 +8,11 @@ import (
 
 	"motcua/directory"
 	"motcua/node/destruction"
+	"motcua/node/internal/disposal"
 	"motcua/node/letter"
 	"motcua/node/printout"
 	"motcua/node/printout/printtest"
+	"motcua/node/text"
 )
 
 func TestASheetSaysWhetherItsRecordsAreDestroyed(t *testing.T) {
@@ -23,12 +25,13 @@ func TestASheetSaysWhetherItsRecordsAreDestroyed(t *testing.T) {
 		{Title: directory.Text{VI: "Chứng thực bản sao"}, Year: 2028, Years: 2, Basis: "12/QĐ-UBND", Listed: 61},
 		{Book: "looks", Year: 2029, Years: 1, Basis: "Nghị định 333/2026/NĐ-CP", Listed: 231_904},
 	}}
+	r := review{List: disposal.List{Number: st.Number, Parts: []disposal.Part{{Unconfirmed: true}}}, unarchived: 37}
 	check := func(name string, codes int, has, lacks []string) {
 		var all []string
 		for i := range codes {
 			all = append(all, fmt.Sprintf("H32.22327-280104-%04d", i+1))
 		}
-		sheet := sheetOf(head, st, [][]string{all, nil})
+		sheet := sheetOf(head, st, [][]string{all, nil}, r.warnings(text.VI))
 		pdf, err := printout.PDF(sheet, printout.A4)
 		if err != nil {
 			t.Fatal(err)
@@ -45,8 +48,10 @@ func TestASheetSaysWhetherItsRecordsAreDestroyed(t *testing.T) {
 			}
 		}
 	}
-	check("records-list", 61, []string{"DANH MỤC", "280104-0061", "231.904"}, []string{"Đã tiêu hủy", "Quyết định"})
+	check("records-list", 61, []string{"DANH MỤC", "280104-0061", "231.904", "37 hồ sơ thuộc diện", "chưa đối chiếu"},
+		[]string{"Đã tiêu hủy", "Quyết định"})
 
+	r.Ended = 1
 	st.Decision, st.At = "214/QĐ-UBND ngày 08/01/2031", at.AddDate(0, 0, 33).UnixMilli()
 	st.Approvers = []destruction.Person{by("Lê Văn Hùng", 2), by("Nguyễn Thị Thu Hà", 3)}
 	st.Parts[0].Destroyed, st.Parts[1].Destroyed = 60, 231_850
