@@ -20,6 +20,7 @@ const (
 	OpPerson        Op = 25 // directory.AccountID → directory.Account without its verifier
 	OpJoin          Op = 26 // directory.Account → the same as it now stands
 	OpVersion       Op = 27 // directory.AccountID → its version
+	OpErased        Op = 28 // ErasedAfter → []directory.Account, all tombstones
 )
 
 // Device is where somebody signs in, as an office tells devices apart. Tries are counted by it, so that strangers who

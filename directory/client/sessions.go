@@ -29,3 +29,15 @@ func (c *Client) AccountVersion(ctx context.Context, id directory.AccountID) (ve
 func (c *Client) EndSessions(ctx context.Context, by By) ([]directory.Account, error) {
 	return c.changeAccount(ctx, &command.EndSessions{ID: by.Account, By: by.asks()})
 }
+
+// ErasedAfter names the last erased account that a node has heard of. An empty ID stands before all of its second.
+type ErasedAfter struct {
+	At int64               `cbor:"1,keyasint"` // Unix seconds
+	ID directory.AccountID `cbor:"2,keyasint,omitempty"`
+}
+
+// Erased returns the tombstones of erased accounts, the oldest first, at most directory.MaxErased.
+func (c *Client) Erased(ctx context.Context, after ErasedAfter) (out []directory.Account, err error) {
+	err = c.ask(ctx, "erased accounts", OpErased, after, &out)
+	return out, err
+}

@@ -179,6 +179,7 @@ var kinds = map[Kind]struct {
 	KindChangeGrants:  {"change grants", func() Command { return new(ChangeGrants) }},
 	KindDelegate:      {"delegate", func() Command { return new(Delegate) }},
 	KindAddColleague:  {"add colleague", func() Command { return new(AddColleague) }},
+	KindEraseAccount:  {"erase account", func() Command { return new(EraseAccount) }},
 	KindEndSessions:   {"end sessions", func() Command { return new(EndSessions) }},
 	KindCloseAccount:  {"close account", func() Command { return new(CloseAccount) }},
 	KindIssueReset:    {"issue reset", func() Command { return new(IssueReset) }},

@@ -33,6 +33,7 @@ func TestKeyCommandsKeepTheirForm(t *testing.T) {
 			ID: "a2", Login: "hoa", Kind: directory.Staff, Name: "Hoa", Verifier: "verifier",
 			Grants: []directory.Grant{{Office: "H32.22693", Role: directory.DeskOfficer}},
 		}},
+		"kind-51": &command.EraseAccount{ID: "a1", By: by()},
 		"kind-50": &command.EndSessions{ID: "a1", By: by()},
 		"kind-41": &command.VoidToken{Hash: digest.Of([]byte("token"))},
 

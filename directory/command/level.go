@@ -19,7 +19,7 @@ package command
 //	   the catalogue has annexes: see LevelAnnex; offices tell what was sought in vain: see ReportSought
 //	   people of the province have roles, and propose to each other: see LevelStewards
 //	   secrets and names of portals are kept beside the annexes: see Deposit
-//	7  dossiers are destroyed: see LevelDestruction
+//	7  dossiers are destroyed: see LevelDestruction; people have their accounts erased: see EraseAccount
 const Level = 7
 
 // LevelAnnex is from which level on annexes are published.

@@ -209,6 +209,11 @@ func (s *nodeService) read(t state.Reader, c caller) (any, error) {
 			a, ok, err := state.AccountByID(t, id)
 			return a.Version, ok, err
 		})
+	case client.OpErased:
+		return find(c, "erased accounts", "", func(q client.ErasedAfter) ([]directory.Account, bool, error) {
+			all, err := state.ErasedAfter(t, q.At, q.ID)
+			return all, true, err
+		})
 	case client.OpMandates, client.OpFollow:
 		return readPersons(t, c)
 	case client.OpDestructions:

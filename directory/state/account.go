@@ -142,6 +142,8 @@ func (t accountTable) changeAccounts(c command.Command) (any, error) {
 		return t.addColleague(c)
 	case *command.EndSessions:
 		return t.access().endSessions(c)
+	case *command.EraseAccount:
+		return t.eraseAccount(c)
 	case *command.CloseAccount:
 		return t.closeAccount(c)
 	case *command.IssueReset:

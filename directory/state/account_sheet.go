@@ -50,7 +50,7 @@ func (s *sheet) account(id directory.AccountID) (*draft, error) {
 	switch {
 	case err != nil:
 		return nil, err
-	case !ok:
+	case !ok || a.Erased():
 		return nil, verdict.NoAccount.Refuse()
 	case a.Merged != "":
 		return nil, verdict.AccountMerged.Refuse()

@@ -44,6 +44,7 @@
 //	contact/VALUE  meta/contacts   who has a telephone number or e-mail address; how far accounts of before are entered
 //	recoveries/OFFICE              how many lost passwords it has set on one day
 //	history/ID/VERSION             what was changed
+//	erased/TIME/ID  erasures/OFFICE  accounts of which only a tombstone stays; how many it has erased on one day
 //	meta/accounts  thread/ID/VERSION  below all versions since a recovery; the version before the first of them
 //	meta/factors  meta/identities  who must have a second factor; how far accounts of before are entered by number
 //	track/CODE  alias/CODE  mine/ACCOUNT/CODE

@@ -27,6 +27,8 @@ const (
 	DisableDenied             Rule = "disable_denied"
 	EditDenied                Rule = "edit_denied"
 	EnableDenied              Rule = "enable_denied"
+	EraseDenied               Rule = "erase_denied"
+	TooManyErasures           Rule = "too_many_erasures"
 	EndDelegationDenied       Rule = "end_delegation_denied"
 	FactorDenied              Rule = "factor_denied"
 	FactorExists              Rule = "factor_exists"
@@ -115,6 +117,10 @@ var accountRules = map[Rule]wording{
 		"a delegation is made at its office: by the delegator, or by the office's admin for others"},
 	DisableDenied: {directory.Denied,
 		"an account is disabled by province IT or by the admin of the only office where it serves"},
+	EraseDenied: {directory.Denied,
+		"the account of a citizen or business is erased by its owner, or by a desk officer"},
+	TooManyErasures: {directory.Exhausted,
+		"office %s has erased %s accounts today; try again tomorrow, or at another office"},
 	EndDelegationDenied: {directory.Denied,
 		"a delegation is ended by the delegator, by the office's admin, or by province IT"},
 	FactorDenied: {directory.Denied,

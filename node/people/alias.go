@@ -20,6 +20,9 @@ var ErrSeveral = directory.Errorf("sign in", directory.Conflict, "several accoun
 
 // keep stores the copy of an account and lists it under its aliases.
 func keep(t *store.Tx, a directory.Account) error {
+	if a.Erased() {
+		return errors.Join(dropCopy(t, a.ID), t.Accounts().Put(a))
+	}
 	return errors.Join(t.Accounts().Put(a), listAliases(t, a))
 }
 

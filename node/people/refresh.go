@@ -86,7 +86,7 @@ func (ac *Accounts) roster(ctx context.Context) (r client.Roster, err error) {
 // Jobs refresh the accounts of the staff, and those of citizens who are signed in here.
 func (ac *Accounts) Jobs() []job.Job {
 	staff := job.Job{Name: "accounts/staff", Do: ac.refreshStaff, Every: premises.RefreshEvery, Quiet: true}
-	return []job.Job{staff, ac.citizensJob()}
+	return []job.Job{staff, ac.citizensJob(), ac.erasedJob()}
 }
 
 func (ac *Accounts) citizensJob() job.Job {

@@ -19,6 +19,8 @@ type Servers struct {
 	Grants  Grants
 	Access  Access
 	Proofs  ProofKeeper
+
+	Erasures Erasures
 }
 
 // ProofKeeper finds people by their numbers, and notes what they have proved.

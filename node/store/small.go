@@ -277,3 +277,6 @@ func (t *Tx) Set(name string, value []byte) error {
 
 // Get returns the value of a name, false if it was never set.
 func (t *Tx) Get(name string) ([]byte, bool, error) { return load[[]byte](t, tSetting.named(name)) }
+
+// Unset deletes a setting with its name.
+func (t *Tx) Unset(name string) error { return t.set(tSetting.named(name), nil) }
