@@ -258,8 +258,10 @@ func (s *service) listBook(c *call, q bookQuery) (certificationPage, error) {
 		return true, nil
 	})
 	out.Items = s.certificationLines(c, entries)
-	return out, err
+	return out, cmp.Or(err, s.recordList(c, each(entries, entryChain)))
 }
+
+func entryChain(e certbook.Entry) digest.Digest { return e.Chain }
 
 type certificationQuery struct {
 	Search string `query:"q" max:"200" doc:"Required: a number, a personal number, or words of names and title."`
@@ -308,12 +310,15 @@ func (s *service) searchCertifications(c *call, q certificationQuery) (certifica
 	if to < len(found) {
 		out.Next = found[to-1].Ref.String()
 	}
+	var listed []digest.Digest
 	for _, e := range found[from:to] {
 		if slices.ContainsFunc(e.Everybody(), func(p certbook.Person) bool { return p.Identity == query.Words }) {
 			err = cmp.Or(err, o.Looks.Record(c.ctx, e.Chain, reader, o.Looks.AtDesk(ledger.LookWork)))
+		} else {
+			listed = append(listed, e.Chain)
 		}
 	}
-	return out, err
+	return out, cmp.Or(err, s.recordList(c, listed))
 }
 
 func (s *service) certificationLines(c *call, entries []certbook.Entry) []certificationLine {

@@ -122,7 +122,8 @@ func (s *service) listDossiers(c *call, q dossierQuery) (dossierPage, error) {
 		return dossierPage{}, err
 	}
 	found, err := s.ofPerson(c, q)
-	if err == nil && found.Total == 0 {
+	recorded := found.Total > 0
+	if err == nil && !recorded {
 		found, err = s.office.Lists.List(c.ctx, s.office.Keys.Actor(c.key), view.Filter{
 			Bucket: ledger.Bucket(q.List), Search: q.Search, Procedure: q.Procedure, Overdue: q.Overdue,
 			All: !q.Actionable, From: store.Cursor(q.Cursor), N: q.Limit,
@@ -135,14 +136,27 @@ func (s *service) listDossiers(c *call, q dossierQuery) (dossierPage, error) {
 		return dossierPage{}, err
 	}
 	out := dossierPage{Items: []dossierLine{}, Next: string(found.Next), Total: found.Total, More: found.Over}
+	var named []digest.Digest
 	for _, l := range found.Lines {
 		if s.requirePart(l.Row) != nil {
 			out.Total--
 			continue
 		}
 		out.Items = append(out.Items, dossierLine{s.stateOf(l.Row), c.name(l.Applicant), l.Overdue})
+		if !recorded {
+			named = append(named, l.Chain)
+		}
 	}
-	return out, nil
+	return out, s.recordList(c, named)
+}
+
+// recordList enters a key that sees names in "who looked" of the dossiers of a list.
+func (s *service) recordList(c *call, chains []digest.Digest) error {
+	if !c.key.Sees(apikey.PersonalName) {
+		return nil
+	}
+	o := s.office
+	return o.Looks.RecordList(c.ctx, o.Keys.Reader(c.key), o.Looks.AtDesk(ledger.LookList), chains)
 }
 
 // dossierPath is the part of an input that names a dossier.

@@ -66,5 +66,7 @@ func (s *service) listOutgoing(c *call, q outgoingQuery) (outgoingSeries, error)
 			Recipient: d.Recipient, Dossier: d.Chain, Typed: d.Typed, Signed: d.Digital, Amended: amendmentOf(l.Amended),
 		})
 	}
-	return out, err
+	return out, cmp.Or(err, s.recordList(c, each(out.Documents, func(d outgoingDocument) digest.Digest {
+		return d.Dossier
+	})))
 }

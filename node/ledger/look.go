@@ -51,22 +51,15 @@ const lookAgain = 10 * time.Minute
 // Record records a look at a dossier before it is shown. A look through another office, or with a session signed
 // elsewhere, is another look, however soon it follows.
 func (ls *Looks) Record(ctx context.Context, chain digest.Digest, a directory.Account, from LookOrigin) error {
-	now := ls.Now().UnixMilli()
-	role := cmp.Or(from.Role, string(a.Kind))
-	if rs := ls.Roles(a); len(rs) > 0 && from.Office == string(ls.Code) && a.Kind == directory.Staff {
-		role = string(rs[0])
-	}
-	l := sheet.Look{
-		Chain: chain, At: now, Account: string(a.ID), Name: a.Name, Role: role, Office: from.Office,
-		Purpose: from.Purpose, SignedIn: from.SignedIn,
-	}
+	l := ls.newLook(a, from)
+	l.Chain = chain
 	fresh := true
 	err := ls.Store.View(func(t *store.Tx) error {
 		recent, err := t.Looks(chain, MaxLooks)
 		fresh = !slices.ContainsFunc(recent, func(r sheet.Look) bool {
 			return r.Account == l.Account && r.Purpose == l.Purpose && r.Office == l.Office &&
 				r.SignedIn == l.SignedIn &&
-				now-r.At < lookAgain.Milliseconds()
+				l.At-r.At < lookAgain.Milliseconds()
 		})
 		return err
 	})
@@ -74,6 +67,18 @@ func (ls *Looks) Record(ctx context.Context, chain digest.Digest, a directory.Ac
 		return err
 	}
 	return ls.Store.UpdateEvenIfFull(ctx, func(t *store.Tx) error { return t.PutLook(l) })
+}
+
+// newLook is a look of now, without its chain.
+func (ls *Looks) newLook(a directory.Account, from LookOrigin) sheet.Look {
+	role := cmp.Or(from.Role, string(a.Kind))
+	if rs := ls.Roles(a); len(rs) > 0 && from.Office == string(ls.Code) && a.Kind == directory.Staff {
+		role = string(rs[0])
+	}
+	return sheet.Look{
+		At: ls.Now().UnixMilli(), Account: string(a.ID), Name: a.Name, Role: role, Office: from.Office,
+		Purpose: from.Purpose, SignedIn: from.SignedIn,
+	}
 }
 
 // RecordApplicant records the look of an applicant at this office's own pages.

@@ -12,12 +12,15 @@ import (
 	"motcua/directory"
 	"motcua/node/evidence"
 	"motcua/node/internal/ui"
+	"motcua/node/ledger"
 	"motcua/node/peer"
 )
 
 // Downloads remembers recently made files, so that their downloads can resume. Making a file again would not do:
 // evidence differs each time that it is signed.
 type Downloads struct {
+	looks *ledger.Looks
+
 	mu    sync.Mutex
 	files []Download // oldest first
 }

@@ -6,10 +6,12 @@ import (
 	"slices"
 	"strings"
 
+	"motcua/crypto/digest"
 	"motcua/directory"
 	"motcua/directory/catalogue/sheet"
 	"motcua/node/dossier"
 	"motcua/node/internal/ui"
+	"motcua/node/ledger"
 	"motcua/node/text"
 	"motcua/node/view"
 )
@@ -42,6 +44,24 @@ func FitsWorkbook(c *Request, lines int) error {
 	return &dossier.Rule{Code: dossier.RuleMany, Message: directory.Text{
 		VI: text.VI.N("work.export_long", view.MaxWhole), EN: text.EN.N("work.export_long", view.MaxWhole),
 	}}
+}
+
+// RecordList enters the officer in "who looked" of the dossiers of some rows. Call it before a list that names persons
+// is exported or printed.
+func RecordList[T any](c *Request, d *Downloads, rows []T, chain func(T) digest.Digest) error {
+	chains := make([]digest.Digest, len(rows))
+	for i, r := range rows {
+		chains[i] = chain(r)
+	}
+	return d.looks.RecordList(c.R.Context(), *c.staff, d.looks.AtDesk(ledger.LookList), chains)
+}
+
+// RecordWorkbook is [RecordList] for a page that is exported only if its address asks for a workbook.
+func RecordWorkbook[T any](c *Request, d *Downloads, rows []T, chain func(T) digest.Digest) error {
+	if !WantsWorkbook(c) {
+		return nil
+	}
+	return RecordList(c, d, rows, chain)
 }
 
 // ShowOrExport shows a list with the link to its workbook, or sends that.

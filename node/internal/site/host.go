@@ -69,7 +69,7 @@ func NewHost(o *office.Office, n Node) (*Host, error) {
 	}
 	h := &Host{
 		Node: n, Office: o, Auth: auth, Lookup: lookup, Limiter: session.NewLimiter(o.Now), Sessions: sessions,
-		Repeats: NewRepeats(), Downloads: new(Downloads), Menu: frames.menu,
+		Repeats: NewRepeats(), Downloads: &Downloads{looks: &o.Looks}, Menu: frames.menu,
 		FrameSlot: &frames.slot, AgentSlot: &auth.agents,
 		log: visitor.Hide(o.Log), framer: frames, kept: kept, failures: &errorPages{auth: auth, lookup: lookup},
 		pages: pages, programs: http.NewServeMux(),

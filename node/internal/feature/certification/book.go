@@ -11,6 +11,7 @@ import (
 	"strings"
 	"time"
 
+	"motcua/crypto/digest"
 	"motcua/directory"
 	"motcua/directory/fold"
 	"motcua/node/internal/certbook"
@@ -311,5 +312,10 @@ func (p *pages) export(c *site.Request, title string, lines []certify.Line) erro
 			int(certbook.TallyOf(x.Entry).Fees), x.Receipt, x.Code, strings.Join(remarks(l, x.Entry), "; "),
 		})
 	}
+	if err := site.RecordList(c, p.downloads, lines, chainOf); err != nil {
+		return err
+	}
 	return p.downloads.SendTable(c, title, heads, rows)
 }
+
+func chainOf(x certify.Line) digest.Digest { return x.Chain }

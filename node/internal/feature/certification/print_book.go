@@ -87,6 +87,9 @@ func (p *pages) printMonth(c *site.Request, a directory.Account) error {
 	}
 	return sendFromPool(c, fmt.Sprintf("%s-%02d-%d", b.Series, month, part), func() ([]byte, error) {
 		lines, err := p.books.Month(a, b.Series, month)
+		if err == nil {
+			err = site.RecordList(c, p.downloads, partOf(lines, part, parts), chainOf)
+		}
 		if err != nil {
 			return nil, err
 		}
@@ -120,7 +123,7 @@ func (b binder) month(lines []certify.Line, month, part, parts int) certprint.Mo
 	if part == parts {
 		out.End = b.wording.Month(b.Year, month, b.head.Name)
 	}
-	for _, x := range lines[len(lines)*(part-1)/parts : len(lines)*part/parts] {
+	for _, x := range partOf(lines, part, parts) {
 		line := certprint.Line{Struck: x.Struck != nil}
 		if x.Run.Cause != "" {
 			line.Cells = []string{runNumbers(x.Run), runWords(vi, x.Run)}
@@ -130,6 +133,10 @@ func (b binder) month(lines []certify.Line, month, part, parts int) certprint.Mo
 		out.Lines = append(out.Lines, line)
 	}
 	return out
+}
+
+func partOf(lines []certify.Line, part, parts int) []certify.Line {
+	return lines[len(lines)*(part-1)/parts : len(lines)*part/parts]
 }
 
 // readYear goes through a year, a month at a time. It returns the numbers that have no entry, a run a line.

@@ -48,8 +48,7 @@ func (h *complaintPages) list(c *site.Request, a directory.Account) error {
 		return err
 	}
 	if !q.Has("from") {
-		out.List, out.Pages = caseList(c, "complaint.waiting", deskComplaintsPath, all)
-		return h.made.ShowOrExport(c, out)
+		return h.showCases(c, out, "complaint.waiting", all)
 	}
 	in, faults := present.AskedFigures(c, q)
 	if out.Problems, out.Query = faults, present.PeriodFields(c.Lang, q, in.From, in.To, faults); faults != nil {
@@ -63,7 +62,15 @@ func (h *complaintPages) list(c *site.Request, a directory.Account) error {
 		return err
 	}
 	out.Text = c.Lang.T("complaint.sums", n.Received, n.Settled, n.InTime, n.Overdue)
-	out.List, out.Pages = caseList(c, "complaint.all", deskComplaintsPath, all)
+	return h.showCases(c, out, "complaint.all", all)
+}
+
+// showCases shows a list of the desk, or exports it.
+func (h *complaintPages) showCases(c *site.Request, out ui.Docket, title string, all []complaint.Case) error {
+	if err := site.RecordWorkbook(c, h.made, all, complaint.Case.ID); err != nil {
+		return err
+	}
+	out.List, out.Pages = caseList(c, title, deskComplaintsPath, all)
 	return h.made.ShowOrExport(c, out)
 }
 

@@ -262,6 +262,9 @@ func (r *returning) export(all []entry, more bool) error {
 	for _, e := range all {
 		rows = append(rows, []any{e.Name, e.Apart, e.Procedure, e.Code, e.Since, e.Owed})
 	}
+	if err := site.RecordList(r.Request, r.made, all, func(e entry) digest.Digest { return e.chain }); err != nil {
+		return err
+	}
 	return r.made.SendTable(r.Request, r.Lang.T("delivery.waiting"), heads, rows)
 }
 

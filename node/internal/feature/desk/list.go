@@ -7,6 +7,7 @@ import (
 	"slices"
 	"strconv"
 
+	"motcua/crypto/digest"
 	"motcua/directory"
 	"motcua/node/bridge"
 	"motcua/node/handover"
@@ -116,6 +117,9 @@ func (h *listPages) read(c *site.Request, a directory.Account, whole bool) (l li
 	}
 	if l.warning != "" || l.faults != nil {
 		l.Page = view.Page{Choices: l.Choices}
+	}
+	if err == nil && whole { // it is printed or exported
+		err = site.RecordList(c, h.made, l.Lines, func(x view.Line) digest.Digest { return x.Chain })
 	}
 	return l, err
 }

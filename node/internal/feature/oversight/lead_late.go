@@ -143,6 +143,9 @@ func (h *leadPages) late(c *site.Request, a directory.Account, in figures.Query)
 			{Text: x.behind, Late: true, Small: x.state}, {Text: x.cause}, {Text: x.code, Code: true},
 		}})
 	}
+	if err := site.RecordWorkbook(c, h.raised.made, all, func(d delay) digest.Digest { return d.chain }); err != nil {
+		return err
+	}
 	return h.showList(c, title, in, s)
 }
 

@@ -6,6 +6,7 @@ import (
 	"strings"
 	"time"
 
+	"motcua/crypto/digest"
 	"motcua/directory"
 	"motcua/node/figures"
 	"motcua/node/internal/site"
@@ -147,6 +148,10 @@ func (h *leadPages) stage(c *site.Request, a directory.Account, in figures.Query
 			{Text: c.Lang.Spent(took), Part: int(took.Minutes()), Whole: int(most.Minutes())},
 			{Text: ledger.LineCode(x.Row), Code: true},
 		}})
+	}
+	chainAt := func(i int) digest.Digest { return all.Chains[i] }
+	if err := site.RecordWorkbook(c, h.raised.made, shown, chainAt); err != nil {
+		return err
 	}
 	return h.showList(c, stageName(c.Lang, stage), in, s)
 }

@@ -4,6 +4,7 @@ import (
 	"cmp"
 	"time"
 
+	"motcua/crypto/digest"
 	"motcua/directory"
 	"motcua/node/complaint"
 	"motcua/node/dossier"
@@ -132,6 +133,12 @@ func (h *EscalationPages) list(c *site.Request, a directory.Account) error {
 	}
 	if len(below) > 0 {
 		out.Sections = append(out.Sections, h.belowSection(c, below))
+	}
+	if c.R.URL.Query().Get("xlsx") != "below" { // that list has codes alone
+		err = site.RecordWorkbook(c, h.made, own, func(x watch.Raised) digest.Digest { return x.Row.Chain })
+	}
+	if err != nil {
+		return err
 	}
 	return h.made.ShowOrExportBoard(c, out.Heading, out)
 }

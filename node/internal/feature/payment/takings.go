@@ -3,6 +3,7 @@ package payment
 import (
 	"net/url"
 
+	"motcua/crypto/digest"
 	"motcua/directory"
 	"motcua/directory/catalogue/sheet"
 	"motcua/directory/fold"
@@ -155,6 +156,9 @@ func (h *takingsPages) takingsTable(c *site.Request, a directory.Account) error 
 	}
 	b, err := sheet.Table(c.Lang.T("takings.sheet"), head, []float64{18, 14, 12, 16, 14, 26, 30, 50, 24, 40}, rows)
 	if err != nil {
+		return err
+	}
+	if err := site.RecordList(c, h.made, lines, func(t till.Taking) digest.Digest { return t.Chain }); err != nil {
 		return err
 	}
 	return h.made.Send(c, string(c.Here)+" "+string(from)+" "+string(to)+".xlsx", site.WorkbookType, b)

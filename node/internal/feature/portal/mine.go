@@ -169,7 +169,8 @@ func (h *myPages) dossier(c *site.Request, who premises.Citizen) error {
 	v.Looks, out.LookPages = site.Paged(c, "/dossiers/"+code, "looks", v.Looks)
 	for _, l := range v.Looks {
 		out.Looks = append(out.Looks, Look{
-			At: premises.Millis(l.At), Where: c.OfficeName(l.ShownBy), By: whoLooked(c, l), Why: whyLooked(c, l),
+			At: premises.Millis(l.At), Where: c.OfficeName(l.ShownBy),
+			By: present.WhoLooked(c, l), Why: present.WhyLooked(c, l),
 		})
 	}
 	out.Closed = h.lookup.ClosedElsewhere(c, v.Office.Code)
@@ -243,33 +244,6 @@ func faulted(files []ui.Download, wants []dossier.Want) (out []ui.Download) {
 		out = append(out, f)
 	}
 	return out
-}
-
-// whoLooked names staff with their role, applicants by their name alone.
-func whoLooked(c *site.Request, l view.Look) string {
-	if l.SignedInAt.Code != "" {
-		return l.Name
-	}
-	return text.Address(l.Name, c.Lang.Role(directory.Role(l.Role)))
-}
-
-// whyLooked is the purpose of a look, and where its session was signed if not at the office that showed it: a session
-// made up by another office's node betrays itself here.
-func whyLooked(c *site.Request, l view.Look) string {
-	if l.SignedInAt.Code == "" || l.SignedInAt.Code == l.ShownBy.Code {
-		return purposeWords(c.Lang, l.Purpose)
-	}
-	return purposeWords(c.Lang, l.Purpose) + " · " + c.Lang.T("look.signed_in", c.OfficeName(l.SignedInAt))
-}
-
-func purposeWords(l text.Lang, p string) string {
-	switch p {
-	case "intake", "work", "file", "evidence", "applicant", "counter", "offer", "reuse":
-		return l.T("look." + p)
-	case "national", "events", "export_statistics", "export_register", "export_survey", "archive":
-		return l.T("look." + p)
-	}
-	return l.T("look.other")
 }
 
 func (h *myPages) file(c *site.Request, who premises.Citizen) error {

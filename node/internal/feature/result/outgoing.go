@@ -9,6 +9,7 @@ import (
 	"strings"
 	"time"
 
+	"motcua/crypto/digest"
 	"motcua/directory"
 	"motcua/node/dossier"
 	"motcua/node/internal/outgoing"
@@ -258,8 +259,13 @@ func (h *outgoingPages) export(c *site.Request, s shownSeries) error {
 			rows[i] = append(rows[i], cell)
 		}
 	}
+	if err := site.RecordList(c, h.made, s.lines, documentChain); err != nil {
+		return err
+	}
 	return h.made.SendTable(c, c.Lang.T("outgoing.title")+" "+s.title(c.Lang), bookHeads(c.Lang), rows)
 }
+
+func documentChain(l outgoing.Line) digest.Digest { return l.Of.Chain }
 
 // pdf prints a series in Vietnamese.
 func (h *outgoingPages) pdf(c *site.Request, a directory.Account) error {
@@ -284,6 +290,9 @@ func (h *outgoingPages) pdf(c *site.Request, a directory.Account) error {
 		file, err = printout.PDF(sheet, printout.A4)
 		return err
 	}); err != nil {
+		return err
+	}
+	if err := site.RecordList(c, h.made, s.lines, documentChain); err != nil {
 		return err
 	}
 	return site.SendPDF(c, sheet.Title+" "+sheet.Subtitle+".pdf", file)

@@ -180,6 +180,9 @@ func (h *signingPages) export(c *site.Request, a directory.Account) error {
 			})
 		}
 	}
+	if err := site.RecordList(c, h.made, all, func(w proposal.Waiting) digest.Digest { return w.Row.Chain }); err != nil {
+		return err
+	}
 	return h.made.SendTable(c, c.Lang.T("proposal.queue"), []string{
 		c.Lang.T("col.code"), c.Lang.T("col.applicant"), c.Lang.T("col.procedure"), c.Lang.T("col.due"),
 		c.Lang.T("col.state"),
