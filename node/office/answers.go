@@ -10,6 +10,7 @@ import (
 	"motcua/directory"
 	"motcua/node/dossier"
 	"motcua/node/filing"
+	"motcua/node/internal/personal"
 	"motcua/node/ledger"
 	"motcua/node/peer"
 	"motcua/node/premises"
@@ -29,6 +30,7 @@ type Answers struct {
 	Ratings  *Ratings
 	Topics   peer.Topics
 	Recalls  *result.Recalls
+	Personal *personal.Service
 	Accounts interface {
 		Account(context.Context, directory.AccountID) (directory.Account, error)
 	}
@@ -102,6 +104,8 @@ func (an *Answers) serve(
 		return an.Keeper.ServeHeld(ctx, from, q)
 	case peer.AskDraftFile:
 		return an.Mover.ServeFile(ctx, from, q)
+	case peer.AskOwnFile:
+		return an.Personal.ServeFile(ctx, string(from), q)
 	case peer.AskReused:
 		return an.Holder.ServeFile(ctx, string(from), q)
 	case peer.AskLink, peer.AskConfirmed:

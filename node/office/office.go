@@ -29,6 +29,7 @@ import (
 	"motcua/node/internal/disposal"
 	"motcua/node/internal/erasure"
 	"motcua/node/internal/messaging"
+	"motcua/node/internal/personal"
 	"motcua/node/internal/plots"
 	"motcua/node/internal/publish"
 	"motcua/node/internal/quota"
@@ -130,6 +131,7 @@ type Office struct {
 	Plots     *plots.Register
 	Mover     movein.Mover
 
+	Personal   personal.Service
 	Complaints complaint.Register
 	Endings    ending.Endings
 	Eraser     erasure.Eraser
@@ -261,7 +263,7 @@ type Calls struct {
 // CallsOf has a client of the directory answer all calls.
 func CallsOf(c *client.Client) Calls {
 	return Calls{
-		People: people.Servers{Logins: c, Doors: c, Own: c, Factors: c, Grants: c, Access: c, Proofs: c},
+		People: people.Servers{Logins: c, Doors: c, Own: c, Factors: c, Grants: c, Access: c, Proofs: c, Erasures: c},
 		Tracks: c, Reports: c, Numbers: c, Steward: c.AsSteward,
 		Mandates: client.Persons{Client: c}, Pointers: client.Persons{Client: c},
 		Destructions: client.Destructions{Client: c},

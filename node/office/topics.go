@@ -50,6 +50,7 @@ func (o *Office) questions(here *premises.Premises) peer.Topics {
 	maps.Copy(all, o.Checkout.Topics())
 	maps.Copy(all, plots.Topics(here))
 	maps.Copy(all, o.Public.Topics())
+	maps.Copy(all, o.Personal.Topics())
 	return all
 }
 

@@ -25,6 +25,7 @@ import (
 	"motcua/node/internal/erasure"
 	"motcua/node/internal/messaging"
 	"motcua/node/internal/outgoing"
+	"motcua/node/internal/personal"
 	"motcua/node/internal/plots"
 	"motcua/node/internal/publish"
 	"motcua/node/internal/quota"
@@ -130,6 +131,7 @@ func assemble(c Config) *Office {
 			Premises: here, Topics: questions, Ledger: &o.Ledger, Looks: &o.Looks, Ratings: &o.Ratings,
 			Accounts: &o.Accounts, Asker: &o.Asker, Keeper: &o.Keeper, Portal: &o.Portal, Prover: &o.Prover,
 			Press: &o.Press, Links: &o.Links, Recalls: &o.Recalls, Mover: &o.Filing.Mover, Holder: &o.Whom.Holder,
+			Personal: &o.Personal,
 		},
 		Liaison: liaison.Liaison{Premises: here, Ledger: &o.Ledger, Asker: &o.Asker, Acts: batches, Post: &o.Post},
 		Endings: ending.Endings{Premises: here, Ledger: &o.Ledger, Perform: perform, Acts: &o.Acts, Post: &o.Post},
@@ -172,6 +174,10 @@ func assemble(c Config) *Office {
 		},
 		Ratings: Ratings{
 			Premises: here, Ledger: &o.Ledger, Asker: &o.Asker, Lists: &o.Lists, Portal: &o.Portal, Rights: &o.Rights,
+		},
+		Personal: personal.Service{
+			Premises: here, Asker: &o.Asker, Ledger: &o.Ledger, Looks: &o.Looks, Portal: &o.Portal, Proofs: &o.Proofs,
+			Mandates: &o.Whom.Mandates, Complaints: &o.Complaints, Offices: c.Offices,
 		},
 		Complaints: complaint.Register{
 			Premises: here, Asker: &o.Asker, Press: &o.Press, Post: &o.Post, Ledger: &o.Ledger, Notifier: &o.Notifier,
@@ -357,7 +363,7 @@ func (o *Office) disposal(
 		KeyFile: o.Checker.KeyFile, Archived: archive.HandedOver,
 		Books: map[retention.Book][]store.Walk{
 			retention.Notices:       {store.WalkNotices},
-			retention.Looks:         {store.WalkLooks, plots.AgedLooks()},
+			retention.Looks:         {store.WalkLooks, plots.AgedLooks(), personal.AgedVisits()},
 			retention.Journals:      {team.Aged()},
 			retention.Complaints:    {o.Complaints.Aged()},
 			retention.Certification: {books.Aged()},

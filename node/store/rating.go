@@ -50,3 +50,8 @@ func (t *Tx) Ratings(from, to int64, n int) (out []Rating, err error) {
 	})
 	return out, err
 }
+
+// RatingOf returns the rating of a dossier, false if it has none.
+func (t *Tx) RatingOf(chain digest.Digest) (Rating, bool, error) {
+	return load[Rating](t, tRating.of(chain))
+}

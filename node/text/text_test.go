@@ -116,6 +116,7 @@ func TestKeys(t *testing.T) {
 		"audit.command.")
 	made = append(made, "records.book.", "records.reason.", "records.state.")
 	made = append(made, "archive.verify.") // of commands alone
+	made = append(made, "rights.kind.", "rights.for.", "rights.errand.", "rights.gap.", "rights.tie.")
 	used := map[string]bool{}
 	err := filepath.WalkDir("..", func(path string, d fs.DirEntry, err error) error {
 		if err != nil || d.IsDir() {

@@ -24,6 +24,7 @@ import (
 	"motcua/node/internal/feature/plots"
 	"motcua/node/internal/feature/portal"
 	"motcua/node/internal/feature/printing"
+	"motcua/node/internal/feature/privacy"
 	"motcua/node/internal/feature/public"
 	"motcua/node/internal/feature/queue"
 	"motcua/node/internal/feature/records"
@@ -80,6 +81,7 @@ func mountFeatures(h *site.Host) error {
 	onLand := plots.Mount(h)
 	certification.Mount(h, staff, walkIn, onLand, leaders, scans)
 	records.Mount(h, staff)
+	privacy.Mount(h, accounts)
 	queue.Mount(h)
 	archive.Mount(h)
 	integration.Mount(h)

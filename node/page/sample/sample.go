@@ -26,6 +26,7 @@ import (
 	"motcua/node/internal/feature/plots"
 	"motcua/node/internal/feature/portal"
 	"motcua/node/internal/feature/printing"
+	"motcua/node/internal/feature/privacy"
 	"motcua/node/internal/feature/public"
 	"motcua/node/internal/feature/queue"
 	"motcua/node/internal/feature/records"
@@ -61,6 +62,7 @@ func All() []Sample {
 		public.Samples(s)
 		complaint.Samples(s)
 		counter.Samples(s)
+		privacy.Samples(s)
 		correction.Samples(s)
 		messages.Samples(s)
 		result.Samples(s)

@@ -112,9 +112,9 @@ func (e *entrance) mountDesk(h *site.Host) {
 	})
 }
 
-// withPassword is for changes of a citizen's account. The directory makes them only for an office that was shown the
+// WithPassword is for changes of a citizen's account. The directory makes them only for an office that was shown the
 // password, so whoever came in by another way is asked for it first.
-func withPassword(h func(*site.Request, directory.Account) error) func(*site.Request, directory.Account) error {
+func WithPassword(h func(*site.Request, directory.Account) error) func(*site.Request, directory.Account) error {
 	return func(c *site.Request, a directory.Account) error {
 		if c.Site == ui.Portal && a.Verifier == "" {
 			return askForPassword(c, c.R.URL.RequestURI())
@@ -123,9 +123,9 @@ func withPassword(h func(*site.Request, directory.Account) error) func(*site.Req
 	}
 }
 
-// lately is withPassword for what adds a way into the account: a session that was left open is not enough.
+// lately is WithPassword for what adds a way into the account: a session that was left open is not enough.
 func lately(h func(*site.Request, directory.Account) error) func(*site.Request, directory.Account) error {
-	return withPassword(func(c *site.Request, a directory.Account) error {
+	return WithPassword(func(c *site.Request, a directory.Account) error {
 		within := people.AccountFresh
 		if c.R.Method == http.MethodPost {
 			within += people.FormGrace

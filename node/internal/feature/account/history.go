@@ -30,12 +30,20 @@ func (h *historyPages) changes(c *site.Request, a directory.Account) error {
 	out := History{Back: c.Base() + c.AccountPath()}
 	out.Cut = len(list) >= directory.MaxHistory
 	list, out.Pages = site.Paged(c, c.AccountPath()+"/history", "page", list)
-	for _, x := range list {
-		out.Lines = append(out.Lines, HistoryLine{
-			At: time.UnixMilli(x.At), What: h.changed(c, x), By: h.by(c, a, x), Why: x.Reason,
-		})
-	}
+	out.Lines = h.lines(c, a, list)
 	return c.Show(out)
+}
+
+func (h *historyPages) lines(c *site.Request, a directory.Account, list []directory.Change) (out []HistoryLine) {
+	for _, x := range list {
+		out = append(out, HistoryLine{At: time.UnixMilli(x.At), What: h.changed(c, x), By: h.by(c, a, x), Why: x.Reason})
+	}
+	return out
+}
+
+func (h *historyPages) all(c *site.Request, a directory.Account) ([]HistoryLine, error) {
+	list, err := h.accounts.History(c.R.Context(), a)
+	return h.lines(c, a, list), err
 }
 
 // by says who made a change. One that rests on an office's word names that office.

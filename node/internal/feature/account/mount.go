@@ -15,6 +15,8 @@ type Feature struct {
 	Codes *CodePages
 	// AtCounter tells whether somebody may look up a person by their card.
 	AtCounter func(directory.Account) bool
+	// History is that of somebody's own account, in words.
+	History func(*site.Request, directory.Account) ([]HistoryLine, error)
 }
 
 // Slots let later features take part in signing in and out.
@@ -37,21 +39,21 @@ func Mount(h *site.Host) *Feature {
 		accounts: &o.Accounts, ceremonies: session.NewCeremonies(o.Now), limiter: h.Limiter, lookup: h.Lookup,
 		offices: h.Offices, repeats: h.Repeats, secrets: secrets, signIns: &o.SignIns, signer: h.Signer,
 	}
+	history := &historyPages{accounts: &o.Accounts, lookup: h.Lookup, members: staff, staff: &o.Staff}
 	f := new(Feature)
 	e := newEntrance(h, factors, &f.Slots)
-	*f = Feature{Codes: &e.codes, AtCounter: e.cards.atDesk}
+	*f = Feature{Codes: &e.codes, AtCounter: e.cards.atDesk, History: history.all}
 	own := &accountPages{
 		accounts: &o.Accounts, codes: &e.codes, door: &e.door, limiter: h.Limiter, lookup: h.Lookup, members: staff,
 		sessions: h.Sessions, signIns: &o.SignIns, signer: h.Signer, staff: &o.Staff,
 	}
-	history := &historyPages{accounts: &o.Accounts, lookup: h.Lookup, members: staff, staff: &o.Staff}
 	delegation := &delegatePages{lookup: h.Lookup, members: staff, staff: &o.Staff}
 
 	e.mountPortal(h)
 	e.mountDesk(h)
 	mountOwnAccount(h.Portal, "/account", h.Auth.Self, own, history)
 	mountOwnAccount(h.DeskEntrance, "/desk/account", h.Auth.Staff, own, history)
-	h.Portal("GET /account/login", h.Auth.Self(site.StageNone, withPassword(own.login)))
+	h.Portal("GET /account/login", h.Auth.Self(site.StageNone, WithPassword(own.login)))
 	h.Portal("POST /account/login", h.Auth.Self(site.StageNone, own.loginDo))
 	h.Portal("GET /account/pass", h.Auth.Citizen(accountPass))
 	mountReset(h)
@@ -72,12 +74,12 @@ func mountOwnAccount(
 	own *accountPages, history *historyPages,
 ) {
 	add("GET "+at, self(site.StageNone, own.overview))
-	add("GET "+at+"/profile", self(site.StageNone, withPassword(own.profile)))
+	add("GET "+at+"/profile", self(site.StageNone, WithPassword(own.profile)))
 	add("POST "+at+"/profile", self(site.StageNone, own.profileDo))
-	add("GET "+at+"/password", self(site.StagePassword, withPassword(own.password)))
+	add("GET "+at+"/password", self(site.StagePassword, WithPassword(own.password)))
 	add("POST "+at+"/password", self(site.StagePassword, own.passwordDo))
 	add("POST "+at+"/sign-ins", self(site.StageNone, own.endSignIns))
-	add("GET "+at+"/history", self(site.StageNone, withPassword(history.changes)))
+	add("GET "+at+"/history", self(site.StageNone, WithPassword(history.changes)))
 }
 
 func mountReset(h *site.Host) {

@@ -95,6 +95,7 @@ func (h *complaintPages) proposed(c *site.Request, who directory.Account) url.Va
 		"code": {site.Typed(q, "code")}, "office": {cmp.Or(q.Get("office"), string(c.Here))},
 		"name": {who.Name}, "phone": {who.Phone}, "email": {who.Email}, "address": {who.Address},
 	}
+	v.Set("about", q.Get("about"))
 	if code, err := dossier.ParseCode(v.Get("code")); err == nil && !q.Has("office") {
 		v.Set("office", string(h.register.Routes.StandsFor(code.Office)))
 	}
@@ -143,12 +144,15 @@ func (h *complaintPages) form(c *site.Request, v url.Values) ui.Ask {
 	email := line("email", "register.email", "email", ui.EmailField)
 	address := line("address", "register.address", "street-address", ui.TextField)
 	words.Hint, address.Hint = l.T("complaint.words_hint"), l.T("complaint.address_hint")
+	if aboutData(v) {
+		words.Hint, words.MaxBytes = "", words.MaxBytes-len(dataHeading())
+	}
 	name.Section, code.Optional, email.Optional = l.T("complaint.sender"), true, true
 	heading, lead := "complaint.write", "complaint.lead"
 	if c.Site == ui.Desk {
 		heading, lead = "complaint.enter", "complaint.enter_lead"
 	}
-	return ui.Ask{
+	out := ui.Ask{
 		Heading: l.T(heading), Text: l.T(lead), Button: l.T("complaint.send"),
 		Help: l.T("complaint.who_reads"), Hidden: []ui.Row{{Label: "after", Value: v.Get("after")}, account.ConfirmsPhone()},
 		Fields: []ui.Field{
@@ -156,7 +160,19 @@ func (h *complaintPages) form(c *site.Request, v url.Values) ui.Ask {
 			name, line("phone", "register.phone", "tel", ui.TelField), email, address,
 		},
 	}
+	if aboutData(v) {
+		out.Heading, out.Text, out.Fields = l.T("rights.request_title"), l.T("rights.request_lead"), out.Fields[1:]
+		out.Hidden = append(out.Hidden,
+			ui.Row{Label: "about", Value: "data"}, ui.Row{Label: "kind", Value: string(complaint.Feedback)})
+	}
+	return out
 }
+
+// aboutData tells whether a form is a request about personal data. It is filed as feedback, under its own heading.
+func aboutData(v url.Values) bool { return v.Get("about") == "data" }
+
+// dataHeading begins the text of such a request. The office reads it, so it is in Vietnamese.
+func dataHeading() string { return text.VI.T("rights.request_title") + ": " }
 
 func typedFiling(l text.Lang, v url.Values) (in complaint.Filing, faults []ui.Problem) {
 	unless := func(good bool, field, key string) {
@@ -181,6 +197,9 @@ func typedFiling(l text.Lang, v url.Values) (in complaint.Filing, faults []ui.Pr
 	unless(who.Phone == "" || directory.ValidPhone(who.Phone), "phone", "fault.phone")
 	unless(who.Email == "" || directory.ValidEmail(who.Email), "email", "fault.email")
 	unless(who.Address != "" || in.Kind == complaint.Feedback || in.Kind == "", "address", "complaint.no_address")
+	if aboutData(v) {
+		in.Text = dataHeading() + in.Text
+	}
 	return in, faults
 }
 

@@ -1,0 +1,49 @@
+// Package privacy is the pages of a person's rights over their data, at the portal and at the desk: what is held and
+// why, the download of all of it, its correction, and the closing of the account.
+package privacy
+
+import (
+	"motcua/directory"
+	"motcua/node/internal/feature/account"
+	"motcua/node/internal/personal"
+	"motcua/node/internal/site"
+	"motcua/node/people"
+	"motcua/node/session"
+	"motcua/node/view"
+)
+
+const (
+	ownPath   = "/account/data"
+	closePath = "/account/close"
+	deskPath  = "/desk/personal"
+)
+
+type pages struct {
+	accounts *people.Accounts
+	cards    *site.Repeats // those that clerks have seen, by clerk and visit
+	history  func(*site.Request, directory.Account) ([]account.HistoryLine, error)
+	limiter  *session.Limiter
+	service  *personal.Service
+	sheets   *view.Sheets
+}
+
+// Mount mounts the rights of who is signed in, and of who shows a card at the desk.
+func Mount(h *site.Host, accounts *account.Feature) {
+	o := h.Office
+	p := &pages{
+		accounts: &o.Accounts, cards: site.NewRepeats(), history: accounts.History, limiter: h.Limiter,
+		service: &o.Personal, sheets: &o.Sheets,
+	}
+	h.Portal("GET "+ownPath, h.Auth.Self(site.StageNone, own(p.show)))
+	h.Portal("POST "+ownPath, h.Auth.Self(site.StageNone, own(p.download)))
+	h.Portal("GET POST "+closePath, h.Auth.Self(site.StageNone, account.WithPassword(own(p.closeOwn))))
+	h.Desk("GET POST "+deskPath, p.askCard)
+	h.Desk("GET "+deskPath+"/{visit}", p.visiting(personal.View, p.show))
+	h.Desk("POST "+deskPath+"/{visit}", p.visiting(personal.Download, p.download))
+	h.Desk("GET "+deskPath+"/{visit}/close", p.visiting(personal.View, p.askCloseAtDesk))
+	h.Desk("POST "+deskPath+"/{visit}/close", p.closeAtDesk)
+	h.Menu.Add(site.Entry{
+		Group: site.MenuCounter, Rank: 85, Label: "privacy.title", Path: deskPath, Icon: "person",
+		About: "about.rights", For: o.Personal.Serves,
+	})
+}
