@@ -44,7 +44,7 @@ var pure = []string{
 	"node/internal/spell", "node/internal/certbook", "node/internal/formula", "node/internal/land",
 	"node/calendar", "node/damage", "node/dossier", "node/evidence", "node/form", "node/hall", "node/letter",
 	"node/report", "node/audit", "directory/fold", "node/text", "node/vietqr",
-	"node/sheet", "node/internal/formpage", "directory/law",
+	"node/sheet", "node/internal/formpage", "directory/law", "directory/breach",
 	"node/internal/branding", "node/internal/mention", "node/internal/topic", "node/internal/retention",
 	"node/destruction",
 }

@@ -112,6 +112,8 @@ func TestOneFileOfSettings(t *testing.T) {
 			"directory/folder",
 			"crypto/dbfiles",                       // it stands to the left of directory/folder
 			"node/national/nationmock",             // the mock's whole database, which has no bound
+			"cmd/internal/breachcmd/breach.go",     // another machine's report, which has no bound
+			"directory/server/breach.go",           // a log with one line for each inquiry
 			"cmd/internal/provincecmd/calendar.go", // an editor's draft, which the catalogue's reader checks
 		},
 		`func f() { b, _ := os.ReadFile(p); json.Unmarshal(b, v) }`,

@@ -9,6 +9,7 @@ import (
 	"slices"
 	"strings"
 
+	"motcua/cmd/internal/breachcmd"
 	"motcua/cmd/internal/cli"
 	"motcua/cmd/internal/provincecmd"
 	"motcua/cmd/internal/recordscmd"
@@ -47,6 +48,7 @@ func commands() []*cli.Command {
 		recordscmd.Commands(),
 		guardianCommands(),
 		recoveryCommands(),
+		[]*cli.Command{breachcmd.Command()},
 		benchCommands(),
 		[]*cli.Command{mockNationalCommand(), eventsReceiveCommand(), verifyCommand(), versionCommand()},
 	)

@@ -122,6 +122,8 @@ func (s *Server) Admin() http.Handler {
 	depotRoutes(mux, s.depot)
 	s.custody.adminRelay(mux)
 	s.custody.adminGuardian(mux)
+	mux.HandleFunc("POST /breach", answer(s.inquire))
+	mux.HandleFunc("GET /breach/runs", answer(s.inquiries))
 	mux.HandleFunc("POST /secret", answer(s.gateway.Deposit))
 	mux.HandleFunc("POST /authority", answer(s.gateway.NewAuthority))
 	s.reformAdmin().routes(mux)

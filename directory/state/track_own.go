@@ -96,3 +96,14 @@ func (s *ownSearch) row(key string, b []byte) error {
 	}
 	return nil
 }
+
+// EachTrack calls f with every track, until it fails. A submission that has become a dossier appears as the dossier.
+func EachTrack(r Reader, f func(directory.Track) error) error {
+	return r.Scan("track/", func(key string, b []byte) error {
+		n, err := decodeRow[directory.Track](key, b)
+		if accepted, errAlias := has(r, "alias/"+n.Code); err != nil || errAlias != nil || accepted {
+			return errors.Join(err, errAlias)
+		}
+		return f(n)
+	})
+}

@@ -207,6 +207,11 @@ func (ks *Keys) inForce(ctx context.Context, k Key) (Key, error) {
 	}
 }
 
+// Find returns a key by its id or its [Key.Prefix], in force or not. It is for whoever keeps the machine.
+func (ks *Keys) Find(name string) (Key, error) {
+	return ks.byID(strings.TrimPrefix(name, secretPrefix))
+}
+
 func (ks *Keys) byID(id string) (k Key, err error) {
 	err = ks.Store.View(func(t *store.Tx) error { k, err = read(t, id); return err })
 	return k, err

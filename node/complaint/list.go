@@ -2,6 +2,7 @@ package complaint
 
 import (
 	"cmp"
+	"math"
 	"slices"
 	"strings"
 
@@ -86,6 +87,12 @@ func (r *Register) received(from, to directory.Date) ([]Case, error) {
 func (r *Register) Mine(id directory.AccountID) ([]Case, error) {
 	all, err := r.listed(byAccount, string(id)+"/", string(id)+"/", func(string, Case) bool { return true })
 	slices.Reverse(all)
+	return all, err
+}
+
+// All returns every case that this node has. The caller shows their contents to nobody.
+func (r *Register) All() (all []Case, err error) {
+	err = r.Store.View(func(t *store.Tx) (err error) { all, err = cases.List(t, "", math.MaxInt); return err })
 	return all, err
 }
 

@@ -139,6 +139,8 @@ func (n *Server) Admin() http.Handler {
 	mux.HandleFunc("POST /settle", n.tools.adminSettle)
 	mux.HandleFunc("POST /export", n.tools.adminExport)
 	mux.HandleFunc("POST /export/terms", n.tools.adminExportTerms)
+	mux.HandleFunc("POST /breach", n.tools.adminBreach)
+	mux.HandleFunc("GET /breach/runs", n.tools.adminBreachRuns)
 	mux.HandleFunc("POST /limits", n.settings.adminLimits)
 	mux.HandleFunc("POST /limits/province", n.settings.adminProvinceLimits)
 	mux.HandleFunc("POST /identity", n.settings.adminIdentity)
