@@ -59,7 +59,11 @@ func (o *Office) sweep(ctx context.Context) error {
 	}
 	err := errors.Join(o.Drafts.sweepDrafts(ctx), o.Post.sweepMessages(ctx))
 	o.Quota.Recount(ctx)
-	return errors.Join(err, o.sweepBlobs(ctx, time.Now().Add(-orphanAge)))
+	return errors.Join(err, o.sweepOrphans(ctx))
+}
+
+func (o *Office) sweepOrphans(ctx context.Context) error {
+	return o.sweepBlobs(ctx, time.Now().Add(-orphanAge))
 }
 
 // sweepBlobs removes the sealed files that nothing names and that were last used before a time.

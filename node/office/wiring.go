@@ -288,7 +288,7 @@ func assemble(c Config) *Office {
 		Disposal: o.disposal(here, books, register, c),
 		Eraser: erasure.Eraser{
 			Premises: here, Ledger: &o.Ledger, Servers: c.Destructions, Spool: c.Spool, Pointers: &o.Whom.Pointers,
-			Registers: &o.Press,
+			Registers: &o.Press, SweepFiles: o.sweepOrphans,
 		},
 
 		// Recovery of lost data, and the hand-over to a successor.

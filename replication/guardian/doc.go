@@ -15,12 +15,9 @@
 //   - It replaces nothing. It refuses a record that does not follow the last, and the machine then starts another
 //     stream. It keeps the newest few streams of each office.
 //   - It deletes streams and attachments on an [Order], which names each stream by its head, and the backup that
-//
-// stays.
-//
-//	  So a machine deletes nothing that it has not seen, and nothing unless that backup is here.
-//	- It reads what it keeps through, to find damage: see [Guardian.Run].
-//	- An office uses at most [Config.Quota]. All offices together leave Reserve bytes of the disk free.
+//     stays. So a machine deletes nothing that it has not seen, and nothing unless that backup is here.
+//   - It reads what it keeps through, to find damage: see [Guardian.Run].
+//   - An office uses at most [Config.Quota]. All offices together leave Reserve bytes of the disk free.
 //
 // # The province's key for backups
 //

@@ -30,6 +30,8 @@ type Eraser struct {
 	Registers interface {
 		StrikeOut(context.Context, map[digest.Digest]string) error
 	}
+	// SweepFiles deletes the sealed files that nothing names.
+	SweepFiles func(context.Context) error
 	// BackedUp tells whether the guardian keeps nothing from before the last rewrite; nil: there is no guardian.
 	BackedUp func() bool
 
@@ -146,6 +148,12 @@ func (e *Eraser) Rewrite(ctx context.Context) error {
 	})
 	if err != nil || !wanted || e.Now().Sub(time.UnixMilli(last)).Abs() < RewriteEvery {
 		return err
+	}
+	// The files go first: a rewrite is when the guardian forgets, and it keeps each file that is still here.
+	if e.Clock.MaySweep() {
+		if err := e.SweepFiles(ctx); err != nil {
+			return err
+		}
 	}
 	if err := e.Store.Rewrite(ctx); err != nil {
 		return err
