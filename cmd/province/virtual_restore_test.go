@@ -72,6 +72,14 @@ func (w *world) restore(code directory.OfficeCode, shares []recovery.Share) node
 
 func (w *world) restoreTo(at time.Time, code directory.OfficeCode, shares []recovery.Share) node.Restored {
 	w.t.Helper()
+	out := w.openBackup(at, code, shares)
+	w.start(w.machines[string(code)])
+	return out
+}
+
+// openBackup fills the folder of an office's new machine from its guardian, and leaves the machine off.
+func (w *world) openBackup(at time.Time, code directory.OfficeCode, shares []recovery.Share) node.Restored {
+	w.t.Helper()
 	m := w.machines[string(code)]
 	admin[server.NodeStatus](w, "dir-1", "/revoke", server.RevokeRequest{Office: code, Reason: "burnt down"})
 	answer := admin[server.TokenAnswer](w, "dir-1", "/token", server.TokenRequest{Office: code, Hours: 1})
@@ -94,7 +102,6 @@ func (w *world) restoreTo(at time.Time, code directory.OfficeCode, shares []reco
 	w.fatal(err)
 	out, err := node.FinishRestore(w.t.Context(), m.dir, a, store.Options{NoMerging: true})
 	w.fatal(err)
-	w.start(m)
 	return out
 }
 
