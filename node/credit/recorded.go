@@ -18,11 +18,13 @@ const clocksDiffer = 2 * 60 * 1000
 func (cs *Credits) recorded(h ledger.Held, b dossier.Bill, c Credit, checked bool) (*dossier.Payment, error) {
 	var all []dossier.Payment
 	var loss int64
+	var twin *dossier.Payment
 	err := cs.Store.View(func(t *store.Tx) (err error) {
-		if all, err = unexplained(t, b, c.Notice.At-clocksDiffer); err == nil {
-			loss, err = ledger.LastLoss(t)
-		}
-		return err
+		var errTwin, errLoss error
+		all, err = unexplained(t, b, c.Notice.At-clocksDiffer)
+		twin, errTwin = otherWay(t, b, c.Notice)
+		loss, errLoss = ledger.LastLoss(t)
+		return cmp.Or(err, errTwin, errLoss)
 	})
 	if err != nil {
 		return nil, err
@@ -40,10 +42,26 @@ func (cs *Credits) recorded(h ledger.Held, b dossier.Bill, c Credit, checked boo
 	case checked:
 	case len(all) > 0:
 		return nil, refusal("credit.perhaps_recorded", h.State.Code, all[0].Receipt())
+	case twin != nil:
+		return nil, refusal("credit.perhaps_recorded", h.State.Code, twin.Receipt())
 	case c.Notice.At < loss && b.Owed() > 0:
 		return nil, refusal("credit.restored", h.State.Code)
 	}
 	return nil, nil
+}
+
+// otherWay finds a payment that the platform has reported with the amount of a bank's notice, or the other way round.
+// The platform pays into the office's account, so the two may be one.
+func otherWay(t *store.Tx, b dossier.Bill, n Notice) (found *dossier.Payment, _ error) {
+	names, err := creditsOf(t, b)
+	for i, name := range names {
+		c, _, errCredit := credits.Get(t, name)
+		if c.Notice.Amount == n.Amount && (c.Notice.Source == Platform) != (n.Source == Platform) {
+			found = &b.Payments[i]
+		}
+		err = cmp.Or(err, errCredit)
+	}
+	return found, err
 }
 
 func byNode(h ledger.Held, p dossier.Payment) bool {

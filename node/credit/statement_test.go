@@ -70,6 +70,28 @@ func TestOverlappingStatementsDoubleNothing(t *testing.T) {
 	}
 }
 
+func TestThePlatformsMoneyIsNotBookedAgainWhenTheBankShowsIt(t *testing.T) {
+	for _, platformFirst := range []bool{true, false} {
+		d := newDesk(t)
+		d.SetUpReceipts()
+		s := d.receive()
+		first, second := func() { d.imports(1, d.line(3000, "THANH TOAN HO SO "+s.Code, "1")) }, func() {
+			n := credit.Notice{Source: credit.Platform, ID: "1", Amount: 3000, At: d.Now().UnixMilli(), Text: s.Code}
+			change, err := d.Credits.Arrive(t.Context(), n)
+			ot.Must(t, err, d.Store.Update(t.Context(), change.Extra))
+		}
+		if platformFirst {
+			first, second = second, first
+		}
+		first()
+		d.stands(s, 3000, "")
+		second()
+		name := d.stands(s, 3000, "Check whether that is this money")
+		ot.Must(t, d.Credits.Assign(t.Context(), d.officer, name, s.Code)) // it was another payment
+		d.stands(s, 6000, "")
+	}
+}
+
 func (d desk) follow(banks *paymock.Banks, provider, path string) {
 	secret := gateway(d.t, http.NotFoundHandler()).Secret
 	f, err := bankfeed.New(bankfeed.Config{
