@@ -118,6 +118,9 @@ func wholeRole(heading string) (first role) {
 	return first
 }
 
+// otherUnit matches a folded heading whose amounts are not in đồng.
+var otherUnit = regexp.MustCompile(`\b(usd|eur|jpy|cny|gbp|ngoai te|nghin|ngan dong|trieu|thousands?|millions?|1 ?000)\b`)
+
 var partMarks = regexp.MustCompile(`[/\n(]`)
 
 // roleOf also takes a heading of which only the first language is known.
@@ -154,7 +157,9 @@ func labelled(s string, r role) bool {
 	if len(s) > maxHeading {
 		return false
 	}
-	s = fold.Fold(s) + " "
+	if s = fold.Fold(s) + " "; strings.HasPrefix(strings.TrimPrefix(s, "tong "), "cong ty ") {
+		return false // a company, and no total
+	}
 	for phrase := range strings.SplitSeq(phrases[r], ",") {
 		if strings.HasPrefix(s, strings.TrimSpace(phrase)+" ") {
 			return true

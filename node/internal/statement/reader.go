@@ -103,6 +103,9 @@ func (r *reader) beginTable(l layout, row int) *Note {
 	for _, j := range []int{l.date(), l.money(), l.column(narrative)} {
 		r.out.Headings = append(r.out.Headings, national.Cut(l.headings[j], 60))
 	}
+	if heading := l.headings[l.money()]; otherUnit.MatchString(fold.Fold(heading)) {
+		return note("statement.currency", r.at(row, l.money()), national.Cut(heading, 60))
+	}
 	return l.ambiguous(row)
 }
 
