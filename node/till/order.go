@@ -124,6 +124,9 @@ func (o ordering) run(ctx context.Context, r ereceipt.Receipt) (goOn bool, _ err
 	call, cancel := context.WithTimeout(ctx, orderTime)
 	defer cancel()
 	found, err := o.client.Find(call, r.Issuer.TaxCode, p.Key)
+	if errors.Is(err, einvoice.ErrNoNumber) {
+		return true, o.awaitNumber(ctx, r, err)
+	}
 	if err != nil {
 		return false, err
 	}
@@ -140,6 +143,21 @@ func (o ordering) run(ctx context.Context, r ereceipt.Receipt) (goOn bool, _ err
 	}
 	// A crash from here on leaves the order noted. The next attempt asks for its key.
 	return o.send(ctx, order)
+}
+
+// awaitNumber is for a receipt that the provider has without a number. It returns the fault until it is time to hand
+// the receipt to a person. That of a payment which was taken back stays listed until it has a number.
+func (o ordering) awaitNumber(ctx context.Context, r ereceipt.Receipt, fault error) error {
+	p := r.Parts[o.part]
+	if r.CancelledAt > 0 || o.Now().UnixMilli()-max(r.At, p.SentAt, p.RetriedAt) < patience.Milliseconds() {
+		return fault
+	}
+	return o.change(ctx, func(_ *store.Tx, r ereceipt.Receipt, p *ereceipt.Part) error {
+		if p.IsAwaited() && r.CancelledAt == 0 {
+			p.SentAt, p.Trouble = 0, ereceipt.Failing
+		}
+		return nil
+	})
 }
 
 func (o ordering) send(ctx context.Context, order einvoice.Order) (goOn bool, _ error) {

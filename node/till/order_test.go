@@ -4,6 +4,7 @@ import (
 	"context"
 	"crypto/rand"
 	"errors"
+	"io"
 	"net/http"
 	"slices"
 	"strings"
@@ -280,6 +281,39 @@ func TestAReceiptThatKeepsFailingIsHandedToAPerson(t *testing.T) {
 	d.refused(d.typeNumber(payment, 0, "26TBB", "1"), "Make no further receipt") // the last order may still arrive
 	d.wait(5 * time.Minute)
 	must(t, d.order(), d.typeNumber(payment, 0, "26TBB", "1"))
+}
+
+// unnumbered takes the number of the first receipt out of every answer.
+type unnumbered struct{ *mock.Provider }
+
+func (u unnumbered) RoundTrip(r *http.Request) (*http.Response, error) {
+	res, err := u.Provider.RoundTrip(r)
+	if err != nil {
+		return nil, err
+	}
+	body, err := io.ReadAll(res.Body)
+	without := strings.NewReplacer("0000001&lt;", "0&lt;", `"26TBB1"`, "null").Replace(string(body))
+	res.Body = io.NopCloser(strings.NewReader(without))
+	return res, err
+}
+
+func TestAReceiptWithoutANumberHoldsUpNoOther(t *testing.T) {
+	withEachProvider(t, func(t *testing.T, d *providerDesk) {
+		d.client.Transport = unnumbered{d.mock}
+		first := d.take(1000)
+		d.mock.Fail(mock.NoNumber)
+		d.order()
+		second := d.take(2000)
+		if d.order(); !d.receipt(first).IsAwaited() || d.receipt(second).IsAwaited() {
+			t.Fatalf("%+v", d.today())
+		}
+		d.refused(d.typeNumber(first, 0, "26TBB", "1"), "Make no further receipt")
+		d.wait(time.Hour)
+		must(t, d.order())
+		d.warns("need a look: 1")
+		must(t, d.typeNumber(first, 0, "26TBB", "1"), d.order())
+		d.issued(1000, 2000)
+	})
 }
 
 func TestAWrongReceiptIsReplacedAtTheProvider(t *testing.T) {

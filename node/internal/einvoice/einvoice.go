@@ -98,6 +98,8 @@ var (
 	// ErrNoLine is wrapped by the error of a call that got no answer.
 	ErrNoLine = errors.New("the provider of receipts does not answer")
 	errFormat = errors.New("the provider of receipts answers in an unknown form")
+	// ErrNoNumber says that the provider has the receipt, but names no number that can be read.
+	ErrNoNumber = fmt.Errorf("%w: a receipt has no number", errFormat)
 )
 
 // Client calls one provider. It is safe for concurrent use.
@@ -135,7 +137,7 @@ func (c *Client) issued(series, number, code string) (ereceipt.Issued, error) {
 	series = strings.ToUpper(strings.TrimSpace(series))
 	n, err := strconv.ParseUint(strings.TrimSpace(number), 10, 32)
 	if err != nil || n == 0 || n > ereceipt.MaxNumber || !seriesPattern.MatchString(series) {
-		return ereceipt.Issued{}, errFormat
+		return ereceipt.Issued{}, ErrNoNumber
 	}
 	if code = strings.TrimSpace(code); !codePattern.MatchString(code) {
 		code = ""

@@ -105,6 +105,23 @@ func TestViettelsAnswersToASearch(t *testing.T) {
 	}
 }
 
+func TestVNPTsAnswersToASearch(t *testing.T) {
+	const item = "<Data><Item><serial>27TBB</serial><invNum>%d</invNum></Item></Data>"
+	for result, want := range map[string]string{
+		fmt.Sprintf(item, 7): "27TBB 00000007", "OK:" + fmt.Sprintf(item, 7): "27TBB 00000007",
+		"<Data/>": " 00000000", "": " 00000000", "ERR:6": " 00000000",
+		fmt.Sprintf(item, 0): "", "ERR:1": "", "ERR:5": "", "ERR:": "", "<html/>": "",
+	} {
+		c := new(mock.Provider).Client(t, ereceipt.VNPT)
+		c.Transport = answering{http.StatusOK, "<Envelope><Body><R><listInvByCusFkeyResult><![CDATA[" + result +
+			"]]></listInvByCusFkeyResult></R></Body></Envelope>"}
+		got, err := c.Find(t.Context(), mock.TaxCode, "KEY")
+		if (err != nil) != (want == "") || err == nil && got.Ref.String() != want {
+			t.Errorf("%q: %+v, %v", result, got, err)
+		}
+	}
+}
+
 func FuzzAnIssuedReceiptHasANumber(f *testing.F) {
 	f.Add(`{"errorCode": null, "result": {"invoiceNo": "27TBB1"}}`)
 	f.Add(`<Envelope><Body><R><ImportAndPublishInvResult>OK:;-_1</ImportAndPublishInvResult></R></Body></Envelope>`)

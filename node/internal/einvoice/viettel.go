@@ -34,7 +34,7 @@ var viettelName = regexp.MustCompile(`^(.*\D)(\d+)$`)
 func (c *Client) issuedAtViettel(r viettelReceipt) (ereceipt.Issued, error) {
 	m := viettelName.FindStringSubmatch(r.Name)
 	if m == nil {
-		return ereceipt.Issued{}, errFormat
+		return ereceipt.Issued{}, ErrNoNumber
 	}
 	return c.issued(m[1], m[2], r.Code)
 }

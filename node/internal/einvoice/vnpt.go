@@ -63,7 +63,12 @@ func (c *Client) findAtVNPT(ctx context.Context, key string) (ereceipt.Issued, e
 	if err != nil {
 		return ereceipt.Issued{}, err
 	}
-	if m := vnptError.FindStringSubmatch(result); m != nil {
+	// An unknown key may also be answered with nothing, or with 6, which in this service is "not found". Should that
+	// be wrong, the order is refused with 13.
+	switch m := vnptError.FindStringSubmatch(result); {
+	case result == "" || m != nil && m[1] == "6":
+		return ereceipt.Issued{}, nil
+	case m != nil:
 		return ereceipt.Issued{}, vnptRefusal(m[1], ereceipt.Busy)
 	}
 	var list struct {
@@ -85,7 +90,7 @@ func (c *Client) findAtVNPT(ctx context.Context, key string) (ereceipt.Issued, e
 	return ereceipt.Issued{}, nil
 }
 
-// vnptRefusal reads a code that means the same in all operations. Any other code is the given trouble.
+// vnptRefusal reads a code that is about the account or the provider. Any other code is the given trouble.
 func vnptRefusal(code string, otherwise ereceipt.Trouble) *Refusal {
 	r := &Refusal{Trouble: otherwise, Code: "ERR:" + code}
 	switch code {
