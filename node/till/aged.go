@@ -12,7 +12,8 @@ import (
 )
 
 // Aged walks the receipts and their summaries, for the end of their retention. What the tax office has not accepted
-// stays. So do the last numbers of the series, and the closings of the cash, which name no payer.
+// stays, as does a provider's receipt that needs something. So do the last numbers of the series, and the closings of
+// the cash, which name no payer.
 func Aged() []store.Walk { return []store.Walk{receipts.Walk(agedReceipt), reports.Walk(agedReport)} }
 
 func agedReceipt(t *store.Tx, name string, r ereceipt.Receipt) (store.Aged, error) {
@@ -21,6 +22,8 @@ func agedReceipt(t *store.Tx, name string, r ereceipt.Receipt) (store.Aged, erro
 		all = append(all, news{directory.DateOf(time.UnixMilli(r.CancelledAt)), r.Ref, true})
 	}
 	_, waits, err := unsigned.Get(t, name)
+	_, inQueue, errQueue := queue.Get(t, queueName(r))
+	waits, err = waits || inQueue, errors.Join(err, errQueue)
 	for _, n := range all {
 		_, untold, errNews := unreported.Get(t, n.name())
 		waits, err = waits || untold, errors.Join(err, errNews)

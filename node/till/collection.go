@@ -46,6 +46,8 @@ type queued struct {
 	Left    int                 `cbor:"5,keyasint,omitempty"` // receipts that stand, of a payment that was taken back
 }
 
+func queueName(r ereceipt.Receipt) string { return fmt.Sprintf("%015d/%s", r.At, r.Ref) }
+
 // putCollection stores a payment's receipts, and keeps it in the queue for as long as they need something.
 func putCollection(t *store.Tx, r ereceipt.Receipt) error {
 	q := queued{Ref: r.Ref, At: r.At}
@@ -59,7 +61,7 @@ func putCollection(t *store.Tx, r ereceipt.Receipt) error {
 			q.Waiting = append(q.Waiting, p.Provider)
 		}
 	}
-	name, err := fmt.Sprintf("%015d/%s", r.At, r.Ref), receipts.Put(t, r.Ref.String(), r)
+	name, err := queueName(r), receipts.Put(t, r.Ref.String(), r)
 	if len(q.Waiting)+q.Held+q.Left == 0 {
 		return errors.Join(err, queue.Delete(t, name))
 	}

@@ -392,6 +392,21 @@ func TestTypedNumbersAreCheckedAndNeverGivenTwice(t *testing.T) {
 	d.refused(d.typeNumber(d.take(1000), 0, "AA/26P", "1"), "such as 27TAA")
 }
 
+func TestAReceiptThatLacksItsNumberOutlastsItsRetention(t *testing.T) {
+	d := newProviderDesk(t, ereceipt.Typed)
+	payment := d.take(1000)
+	for _, awaited := range []bool{true, false} {
+		must(t, d.Store.View(func(tx *store.Tx) error {
+			var a store.Aged
+			err := till.Aged()[0](tx, "", func(_ string, met store.Aged) bool { a = met; return true })
+			if a.Unsettled != awaited {
+				t.Errorf("awaited %v: %+v", awaited, a)
+			}
+			return err
+		}), d.typeNumber(payment, 0, "26TBB", "1"))
+	}
+}
+
 func TestWhatWasToBeTypedIsNotOrderedUnasked(t *testing.T) {
 	d := newProviderDesk(t, ereceipt.Typed)
 	payment := d.take(1000)
