@@ -35,8 +35,12 @@ func TestAProgramReadsTheBooks(t *testing.T) {
 	all.get("/certifications?q="+url.QueryEscape("hộ chiếu")).is(200, "items.0.paper", "Hộ chiếu", "items.1", "")
 	all.get("/certifications?q=056+150+000+123&year=2025").is(200, "items.2.number", "1")
 	ot.Must(t, n.Store.View(func(tx *store.Tx) error {
-		if looks := ot.MustOf(ledger.LooksAt(tx, first.Chain)); len(looks) != 1 || looks[0].Name != "Sổ trợ cấp – ghi sổ" {
-			t.Errorf("a search by personal number is a look: %+v", looks)
+		looks := map[string]int{}
+		for _, l := range ot.MustOf(ledger.LooksAt(tx, first.Chain)) {
+			looks[fmt.Sprint(l.Name, ": ", l.Purpose)]++
+		}
+		if fmt.Sprint(looks) != "map[Sổ trợ cấp – ghi sổ: list:1 Sổ trợ cấp – ghi sổ: work:1]" {
+			t.Errorf("a search by personal number is a look, and so is a list with names: %v", looks)
 		}
 		return nil
 	}))
