@@ -330,10 +330,6 @@ func (o *Office) filing(here *premises.Premises, revocations *revocation.Registe
 // whom is assemble's value for [Office.Whom].
 func (o *Office) whom(here *premises.Premises, copies reuse.Copies, c Config) Whom {
 	w := &o.Whom
-	var unpoint func(context.Context, []directory.Tag) error
-	if c.Destructions != nil {
-		unpoint = c.Destructions.Unpoint
-	}
 	return Whom{
 		Kinds: papers.Kinds{Premises: here},
 		Mandates: mandate.Register{
@@ -343,7 +339,9 @@ func (o *Office) whom(here *premises.Premises, copies reuse.Copies, c Config) Wh
 		Access: mandate.Access{
 			Register: &w.Mandates, Kinds: &w.Kinds, Drafts: &o.Drafts, Mover: &o.Filing.Mover, Portal: &o.Portal,
 		},
-		Pointers: reuse.Pointers{Premises: here, Ledger: &o.Ledger, Asker: &o.Asker, Servers: c.Pointers, Unpoint: unpoint},
+		Pointers: reuse.Pointers{
+			Premises: here, Ledger: &o.Ledger, Asker: &o.Asker, Servers: c.Pointers, Removals: c.Destructions,
+		},
 		Holder: reuse.Holder{
 			Premises: here, Ledger: &o.Ledger, Looks: &o.Looks, Asker: &o.Asker, Kinds: &w.Kinds, Mender: &o.Mender,
 			Copies: copies,

@@ -56,7 +56,7 @@ type Codes struct {
 	carrier Carrier
 	limiter *session.Limiter
 	sent    *session.Shelf[*sending]
-	daily   limit.Limiter
+	daily   *limit.Limiter
 }
 
 // sending is the codes of one request. A family's telephone gets one for each account.
@@ -74,7 +74,10 @@ const (
 
 // NewCodes makes the codes of an office. Without a carrier none is sent.
 func NewCodes(pf *Proofs, c Carrier, l *session.Limiter) *Codes {
-	return &Codes{proofs: pf, carrier: c, limiter: l, sent: session.NewShelf[*sending](pf.Accounts.Now, codeLife)}
+	return &Codes{
+		proofs: pf, carrier: c, limiter: l, sent: session.NewShelf[*sending](pf.Accounts.Now, codeLife),
+		daily: &limit.Limiter{},
+	}
 }
 
 func channelOf(w directory.Way) notice.Channel {

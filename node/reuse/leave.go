@@ -19,7 +19,7 @@ const maxOfPerson = 2000
 
 // Leave notes that the dossier of a row is destroyed. If it was its person's last here, their pointer goes too.
 func (p *Pointers) Leave(t *store.Tx, r store.Row) error {
-	if term := ledger.SubjectOf(r); term != "" && r.Code != "" && p.Unpoint != nil && !r.Copy {
+	if term := ledger.SubjectOf(r); term != "" && r.Code != "" && p.Removals != nil && !r.Copy {
 		return leaving.Put(t, term, term)
 	}
 	return nil
@@ -45,7 +45,7 @@ func (p *Pointers) unpoint(ctx context.Context, secret Secret) error {
 	}
 	call, cancel := context.WithTimeout(ctx, premises.CallTime)
 	defer cancel()
-	if err := p.Unpoint(call, tags); err != nil {
+	if err := p.Removals.Unpoint(call, tags); err != nil {
 		return err
 	}
 	return p.Store.Update(ctx, func(t *store.Tx) (err error) {

@@ -34,8 +34,10 @@ type Pointers struct {
 	Ledger  *ledger.Ledger
 	Asker   *peer.Asker
 	Servers Servers // nil in a simulation without pointers
-	// Unpoint removes pointers from the directory. It may be nil where Servers is.
-	Unpoint func(context.Context, []directory.Tag) error
+	// Removals remove pointers from the directory. They may be nil where Servers is.
+	Removals interface {
+		Unpoint(context.Context, []directory.Tag) error
+	}
 }
 
 // Secret keys the tags of one office.

@@ -23,7 +23,7 @@ type Connections = probe.Report
 func (n *parts) systems() []probe.System {
 	return slices.Concat(
 		// Signing in.
-		[]probe.System{sso.National{Premises: n.office.Premises}.System(n.enrolment.Portal)},
+		[]probe.System{sso.National{Premises: n.office.Premises}.Connection(n.enrolment.Portal)},
 		// Payment and banks.
 		outside{n}.paymentSystems(),
 

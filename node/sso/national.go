@@ -75,8 +75,8 @@ func (n National) Note(ctx context.Context, result error) {
 	}
 }
 
-// System is the national identity for a connectivity check. Portal is the address that people type.
-func (n National) System(portal string) probe.System {
+// Connection is the national identity for a connectivity check. Portal is the address that people type.
+func (n National) Connection(portal string) probe.System {
 	system := probe.System{Name: "national identity", Command: "motcua node identity"}
 	s, ok := n.Service()
 	if !ok {

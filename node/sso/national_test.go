@@ -19,7 +19,7 @@ func TestTheCheckSaysHowTheLastSignInWent(t *testing.T) {
 	site := httptest.NewServer(http.NotFoundHandler())
 	defer site.Close()
 	national := sso.National{Premises: officetest.NewProvince(t).Offices[officetest.Commune].Premises}
-	if national.System("https://xa.example.vn").Try != nil {
+	if national.Connection("https://xa.example.vn").Try != nil {
 		t.Error("a service that is not set up is tried")
 	}
 	s := openid.National(site.URL)
@@ -27,7 +27,7 @@ func TestTheCheckSaysHowTheLastSignInWent(t *testing.T) {
 	officetest.Must(t, os.WriteFile(s.Secret, []byte("bi-mat"), 0o600), national.Set(t.Context(), s))
 	expect := func(want string) {
 		t.Helper()
-		system := national.System("https://xa.example.vn")
+		system := national.Connection("https://xa.example.vn")
 		if got := fmt.Sprint(system.Try(t.Context())); !strings.Contains(got, want) || system.Secrets[0] != "bi-mat" {
 			t.Errorf("%s, want %s", got, want)
 		}
