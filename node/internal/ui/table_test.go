@@ -19,6 +19,7 @@ var ownTables = map[string][]string{
 	"offices.html":      {"heads sort the list, and each row has a head"},
 	"opinions.html":     {"a cell has the lines that a citizen typed"},
 	"outbox.html":       {"parcels have tags and several notes in a cell", "so have dossiers"},
+	"records_due.html":  {"rows have check boxes and tags"},
 	"return.html":       {"each row has a button"},
 	"team.html":         {"each row has a head"},
 	"_public.html":      {"the ranking keeps its columns on a phone"},
