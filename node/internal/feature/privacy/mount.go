@@ -43,7 +43,7 @@ func Mount(h *site.Host, accounts *account.Feature) {
 	h.Desk("GET "+deskPath+"/{visit}/close", p.visiting(personal.View, p.askCloseAtDesk))
 	h.Desk("POST "+deskPath+"/{visit}/close", p.closeAtDesk)
 	h.Menu.Add(site.Entry{
-		Group: site.MenuCounter, Rank: 85, Label: "privacy.title", Path: deskPath, Icon: "person",
+		Group: site.MenuCounter, Rank: 85, Label: "rights.desk", Path: deskPath, Icon: "person",
 		About: "about.rights", For: o.Personal.Serves,
 	})
 }

@@ -57,7 +57,7 @@ func listsPage(l text.Lang, all []disposal.List, pager ui.Pager) ui.Board {
 			{Text: list.Proposer.Name, Small: l.Date(list.Proposer.Time())},
 		}})
 	}
-	return ui.Board{Heading: l.T("records.lists"), Terms: views(l, listsPath), Sections: []ui.BoardSection{s}}
+	return ui.Board{Heading: l.T("records.title"), Terms: views(l, listsPath), Sections: []ui.BoardSection{s}}
 }
 
 // onList is middleware that reads the list which the address names.
