@@ -25,6 +25,7 @@ import (
 	"motcua/node/guide"
 	"motcua/node/internal/branding"
 	"motcua/node/internal/codelist"
+	"motcua/node/internal/eligibility"
 	"motcua/node/internal/formula"
 	"motcua/node/internal/resultdoc"
 	"motcua/node/internal/resultkind"
@@ -66,6 +67,7 @@ func AnnexKinds() []AnnexKind {
 		{Name: directory.StaffingAnnex, Dated: true, builtin: directory.BuiltinStaffing, lint: colleague.Lint},
 		{Name: bridge.Annex, Dated: true, builtin: bridge.Builtin, lint: bridge.Lint},
 		{Name: retention.Annex, Dated: true, builtin: retention.Builtin, lint: retention.Lint},
+		{Name: eligibility.Annex, Dated: true, builtin: eligibility.Builtin, lint: eligibility.Lint},
 		{Name: common.Annex, builtin: common.Builtin, lint: setup.Lint},
 		{Name: catalogue.MarksAnnex, builtin: catalogue.BuiltinMarks, lint: catalogue.LintMarks},
 		{Name: law.Annex, builtin: law.Builtin, lint: law.Lint},

@@ -1,0 +1,75 @@
+package eligibility
+
+import (
+	"cmp"
+	"slices"
+	"strings"
+
+	"motcua/directory/fold"
+)
+
+// index finds the facts about a person.
+type index struct {
+	byKind   map[string][]*Fact
+	byNumber map[string][]*Fact
+	// These two are by folded name.
+	byName, numberless map[string][]*Fact
+}
+
+func newIndex(facts []Fact) index {
+	x := index{map[string][]*Fact{}, map[string][]*Fact{}, map[string][]*Fact{}, map[string][]*Fact{}}
+	for i := range facts {
+		f := &facts[i]
+		name := fold.Name(f.Person.Name)
+		if name == "" {
+			continue
+		}
+		x.byKind[f.Kind], x.byName[name] = append(x.byKind[f.Kind], f), append(x.byName[name], f)
+		if n := f.Person.Identity; n == "" {
+			x.numberless[name] = append(x.numberless[name], f)
+		} else {
+			x.byNumber[n] = append(x.byNumber[n], f)
+		}
+	}
+	return x
+}
+
+// about returns the facts that may be about somebody, the most trusted first.
+func (x index) about(p Person) []*Fact {
+	name := fold.Name(p.Name)
+	named := x.numberless[name]
+	if p.Identity == "" {
+		named = x.byName[name]
+	}
+	out := slices.Clone(x.byNumber[p.Identity])
+	for _, f := range named {
+		if p.mayBe(f.Person) {
+			out = append(out, f)
+		}
+	}
+	slices.SortFunc(out, byTrust)
+	return out
+}
+
+// byTrust puts the list first for who resides, and dossiers first for all else. Later dossiers come before earlier
+// ones.
+func byTrust(a, b *Fact) int {
+	rank := func(f *Fact) int {
+		if f.Listed() == (f.Kind == Resides) {
+			return 0
+		}
+		return 1
+	}
+	return cmp.Or(rank(a)-rank(b), cmp.Compare(b.decided, a.decided), strings.Compare(b.Code, a.Code),
+		strings.Compare(a.Person.Identity, b.Person.Identity), cmp.Compare(a.Day, b.Day))
+}
+
+// deathOf tells whether somebody is dead, and whether anything says that he or she may be.
+func deathOf(p Person, about []*Fact) (sure, perhaps bool) {
+	for _, f := range about {
+		if f.Kind == Death {
+			sure, perhaps = sure || f.Standing == Granted && p.is(f.Person), true
+		}
+	}
+	return sure, perhaps
+}
