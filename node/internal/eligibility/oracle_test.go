@@ -67,10 +67,10 @@ func (p *life) surelyDead() bool {
 	return p.listedDeath || p.death.approved() && (!p.deathLacksNumber || !p.yearAlone)
 }
 
-// town is people, with the names and years of birth of those whose death is recorded without a number.
+// town is people, with the names and years of birth of the deaths on record: all, and those without a number.
 type town struct {
-	people     []*life
-	numberless map[string]bool
+	people             []*life
+	deaths, numberless map[string]bool
 }
 
 func (t town) mayBeDead(p *life) bool {
@@ -95,7 +95,8 @@ func (t town) due(today time.Time) (out []string) {
 		}
 		t.afterDeath(p, today, add)
 		if p.birth.approved() && daysFrom(p.born, today) <= 120 && !p.surelyDead() {
-			add("after_birth", p.relative, t.mayBeDead(p) || t.mayBeDead(p.relative))
+			// The form of a birth has no number, so any namesake of that year may be the child.
+			add("after_birth", p.relative, t.deaths[fmt.Sprint(p.name, p.born.Year())] || t.mayBeDead(p.relative))
 		}
 		if p.permitRunsOut(today) && !p.surelyDead() {
 			add("permit_extension", p, t.mayBeDead(p))
@@ -165,7 +166,7 @@ func (p *life) permitRunsOut(today time.Time) bool {
 // makeTown makes up n people. Many are at the edges of the rules, and many share a name.
 func makeTown(seed uint64, n int, today time.Time) town {
 	r := dice{rand.New(rand.NewPCG(seed, 45)), today}
-	t, seen := town{numberless: map[string]bool{}}, map[string]bool{}
+	t, seen := town{deaths: map[string]bool{}, numberless: map[string]bool{}}, map[string]bool{}
 	for len(t.people) < n {
 		p := r.person(len(t.people))
 		if key := fmt.Sprint(p.name, p.born); !seen[key] { // nothing could tell two such apart
@@ -179,6 +180,9 @@ func makeTown(seed uint64, n int, today time.Time) town {
 		}
 		if r.live(p); p.deathLacksNumber {
 			t.numberless[fmt.Sprint(p.name, p.born.Year())] = true
+		}
+		if p.listedDeath || p.death.state != "" {
+			t.deaths[fmt.Sprint(p.name, p.born.Year())] = true
 		}
 	}
 	return t
