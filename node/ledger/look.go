@@ -31,6 +31,7 @@ const (
 	LookOffer     = "offer"     // its papers were listed for another filing
 	LookReuse     = "reuse"     // papers or answers were taken into another filing, with consent
 	LookArchive   = "archive"   // all of it went into a package for the archive
+	LookOutreach  = "outreach"  // it was the reason to offer a service
 )
 
 // LookOrigin says through which office's node a look is made, and why. Where an applicant looks, SignedIn is the

@@ -384,7 +384,7 @@ func TestAProvidersSettingsAreChangedAndChecked(t *testing.T) {
 func TestOnlyTheTemplatesOfTheChosenNewsAreNeeded(t *testing.T) {
 	g := notice.Gateway{URL: "vnpt+https://a.vn#template.asked=5", News: []string{"asked", "ready"}}
 	want := "ready arrived complaint complained filed trial code_confirm code_open code_phone code_recover " +
-		"mandate_ended mandate_given"
+		"mandate_ended mandate_given offer"
 	if got := strings.Join(g.Unregistered(), " "); got != want {
 		t.Errorf("got %s", got)
 	}

@@ -49,7 +49,7 @@ func (o *Office) FeatureJobs() []job.Job {
 		o.Misses.Jobs(), o.Filing.Pointers.Jobs(), o.Credits.Jobs(), o.Reporter.Jobs(), o.Recalls.Jobs(),
 		o.Clocks.Jobs(), o.Liaison.Jobs(), o.Whom.Pointers.Jobs(), o.Bridge.Jobs(), o.Branch.Jobs(),
 		o.Figures.Jobs(), o.Watch.Jobs(), o.Complaints.Jobs(), o.Feed.Jobs(), o.Webhooks.Jobs(), o.Messages.Jobs(),
-		o.Public.Jobs(), o.Disposal.Jobs(), o.Signing.Jobs())
+		o.Public.Jobs(), o.Disposal.Jobs(), o.Signing.Jobs(), o.Outreach.Jobs())
 }
 
 // sweep deletes what is too old, if the time is sure.

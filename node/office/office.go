@@ -29,6 +29,7 @@ import (
 	"motcua/node/internal/disposal"
 	"motcua/node/internal/erasure"
 	"motcua/node/internal/messaging"
+	"motcua/node/internal/outreach"
 	"motcua/node/internal/personal"
 	"motcua/node/internal/plots"
 	"motcua/node/internal/publish"
@@ -129,6 +130,7 @@ type Office struct {
 	Whom      Whom
 	Reception counter.Reception
 	Plots     *plots.Register
+	Outreach  outreach.Service
 	Mover     movein.Mover
 
 	Personal   personal.Service

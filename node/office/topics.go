@@ -12,6 +12,7 @@ import (
 	"motcua/node/handover"
 	"motcua/node/internal/disposal"
 	"motcua/node/internal/messaging"
+	"motcua/node/internal/outreach"
 	"motcua/node/internal/plots"
 	"motcua/node/internal/rectify"
 	"motcua/node/internal/techid"
@@ -39,6 +40,7 @@ func (o *Office) questions(here *premises.Premises) peer.Topics {
 		handover.ReadyTopic:     peer.Serving(o.Taker.Ready),
 		liaison.SilentTopic:     peer.Serving(o.Liaison.Silent),
 		messaging.ReadyTopic:    peer.Serving(o.Messages.Ready),
+		outreach.TrialTopic:     o.Outreach.ServeTrial(),
 		reuse.AnswersTopic:      peer.Serving(o.Whom.Holder.Answers),
 		reuse.ListTopic:         peer.Serving(o.Whom.Holder.List),
 		reuse.SecretTopic:       peer.Serving(o.Whom.Pointers.ServeSecret),

@@ -25,6 +25,7 @@ import (
 	"motcua/node/internal/erasure"
 	"motcua/node/internal/messaging"
 	"motcua/node/internal/outgoing"
+	"motcua/node/internal/outreach"
 	"motcua/node/internal/personal"
 	"motcua/node/internal/plots"
 	"motcua/node/internal/publish"
@@ -283,6 +284,12 @@ func assemble(c Config) *Office {
 		Mover: movein.Mover{
 			Premises: here, Ledger: &o.Ledger, Offices: c.OpenOffices, InCharge: o.Drafts.InCharge, Tracks: c.Tracks,
 			CodeFor: o.Auditor.CodeFor, Add: o.Acts.Add, Commit: o.Post.Commit, Expect: o.Links.Expect,
+		},
+
+		Outreach: outreach.Service{
+			Premises: here, Rights: &o.Rights, Looks: &o.Looks, Asker: &o.Asker, Guests: &o.Filing.Guests,
+			Reception: &o.Reception, Drafts: &o.Drafts, Carrier: c.Carrier, Portal: c.Portal,
+			Offices: withNode(here, c.Offices),
 		},
 
 		Disposal: o.disposal(here, books, register, c),
