@@ -38,7 +38,7 @@ var pure = []string{
 	"directory/release", "directory/search", "directory/card", "node/guide",
 	"directory/reform", "directory/reform/workbook", "directory/course", "directory/tariff", "node/ereceipt",
 	"node/act", "node/docx", "node/pades", "node/pdf",
-	"node/internal/resultdoc",
+	"node/internal/resultdoc", "node/internal/eligibility", "node/internal/residents", "node/internal/mailmerge",
 	"node/formset", "node/internal/formprint", "node/pocket", "node/printout", "node/scan", "node/stamp",
 	"node/paperkind", "node/internal/codelist", "node/internal/zipfile", "node/internal/resultkind",
 	"node/internal/spell", "node/internal/certbook", "node/internal/formula", "node/internal/land",

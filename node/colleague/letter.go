@@ -1,44 +1,24 @@
 package colleague
 
 import (
-	"errors"
 	"strings"
 
 	"motcua/directory"
+	"motcua/node/internal/mailmerge"
 	"motcua/node/letter"
-	"motcua/node/pdf"
 	"motcua/node/printout"
 	"motcua/node/text"
 )
 
 // Letters prints one page for each account that was made. Desk is the address at which staff sign in.
 func (m Maker) Letters(admin directory.Account, all []Entry, desk string) ([]byte, error) {
-	binder := pdf.NewBinder()
+	var sheets []printout.Sheet
 	for _, e := range all {
-		if e.Password == "" {
-			continue
-		}
-		if err := bind(binder, m.letter(admin, e, desk)); err != nil {
-			return nil, err
+		if e.Password != "" {
+			sheets = append(sheets, m.letter(admin, e, desk))
 		}
 	}
-	return binder.Bytes(), nil
-}
-
-func bind(binder *pdf.Binder, s printout.Sheet) error {
-	b, err := printout.PDF(s, printout.A4)
-	if err != nil {
-		return err
-	}
-	f, err := pdf.Open(b)
-	if err != nil {
-		return err
-	}
-	pages, err := f.Pages()
-	for _, page := range pages {
-		err = errors.Join(err, binder.CopyPage(f, page, 0))
-	}
-	return err
+	return mailmerge.PDF(sheets)
 }
 
 func (m Maker) letter(admin directory.Account, e Entry, desk string) printout.Sheet {

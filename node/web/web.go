@@ -18,6 +18,7 @@ import (
 	"motcua/node/internal/feature/mandate"
 	"motcua/node/internal/feature/messages"
 	"motcua/node/internal/feature/national"
+	"motcua/node/internal/feature/offers"
 	"motcua/node/internal/feature/outage"
 	"motcua/node/internal/feature/oversight"
 	"motcua/node/internal/feature/payment"
@@ -82,6 +83,7 @@ func mountFeatures(h *site.Host) error {
 	certification.Mount(h, staff, walkIn, onLand, leaders, scans)
 	records.Mount(h, staff)
 	privacy.Mount(h, accounts)
+	offers.Mount(h, applicants)
 	queue.Mount(h)
 	archive.Mount(h)
 	integration.Mount(h)

@@ -21,6 +21,7 @@ import (
 	"motcua/node/internal/feature/desk"
 	"motcua/node/internal/feature/integration"
 	"motcua/node/internal/feature/messages"
+	"motcua/node/internal/feature/offers"
 	"motcua/node/internal/feature/oversight"
 	"motcua/node/internal/feature/payment"
 	"motcua/node/internal/feature/plots"
@@ -69,6 +70,7 @@ func All() []Sample {
 		plots.Samples(s)
 		certification.Samples(s)
 		records.Samples(s)
+		offers.Samples(s)
 		queue.Samples(s)
 		archive.Samples(s)
 		integration.Samples(s)

@@ -18,15 +18,17 @@ import (
 	"motcua/node/centre"
 	"motcua/node/form"
 	"motcua/node/internal/heavy"
+	"motcua/node/internal/outreach"
 	"motcua/node/internal/site"
 	"motcua/node/internal/ui"
 )
 
 // consolePages are those of the province's own people. They offer what a role may do; the directory judges it.
 type consolePages struct {
-	centre  *centre.Centre
-	offices site.OfficeTables
-	made    *site.Downloads
+	centre   *centre.Centre
+	offices  site.OfficeTables
+	made     *site.Downloads
+	outreach *outreach.Service
 }
 
 // stewardRequest is a request of somebody with a role of the province.

@@ -14,6 +14,7 @@ import (
 	xlsx "motcua/directory/catalogue/sheet"
 	"motcua/directory/tariff"
 	"motcua/node/centre"
+	"motcua/node/internal/eligibility"
 	"motcua/node/internal/site"
 	"motcua/node/internal/ui"
 )
@@ -177,6 +178,9 @@ func changeContents(d draftRequest) ui.BoardSection {
 	}
 	for _, a := range d.draft.Annexes {
 		item(a.Name, annexName(d.stewardRequest, a.Name), "annex", "")
+		if a.Name == eligibility.Annex {
+			out.Links = append(out.Links, d.link("trial.title", d.at+trialPath))
+		}
 	}
 	for _, e := range d.draft.Edits.Cards {
 		act := map[bool]string{false: "card", true: "confirm"}[e.Confirmed]

@@ -11,7 +11,7 @@ import (
 
 // Mount mounts the console, where the province's stewards edit the catalogue and watch the machines.
 func Mount(h *site.Host) {
-	p := &consolePages{centre: &h.Office.Centre, offices: h.Offices, made: h.Downloads}
+	p := &consolePages{centre: &h.Office.Centre, offices: h.Offices, made: h.Downloads, outreach: &h.Office.Outreach}
 	route := func(methods, path string, serve func(*site.Request, directory.Account) error) {
 		h.Desk(methods+" "+site.ProvincePath+path, serve)
 	}
@@ -39,6 +39,7 @@ func Mount(h *site.Host) {
 	route("GET POST", "/proposals/{id}/try/{procedure}", p.admit(tryProposed))
 	draft("GET POST", "", showChange)
 	draft("GET POST", "/check", checkChange)
+	draft("GET POST", trialPath, tryRules)
 	draft("GET POST", "/drop", dropChange)
 	draft("GET POST", "/add/{act}", addToChange)
 	draft("GET POST", "/file", fileForChange)

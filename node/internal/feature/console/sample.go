@@ -4,6 +4,7 @@ import "motcua/node/internal/ui/sampler"
 
 // Samples adds the feature's pages in each of their states.
 func Samples(s *sampler.Sampler) {
+	sampleTrial(s)
 	sampleLaw(s)
 	sampleReform(s)
 	sampleBuilder(s)

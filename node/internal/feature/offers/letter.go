@@ -1,0 +1,94 @@
+package offers
+
+import (
+	"cmp"
+	"slices"
+	"strings"
+
+	"motcua/directory"
+	"motcua/node/internal/eligibility"
+	"motcua/node/internal/mailmerge"
+	"motcua/node/internal/outreach"
+	"motcua/node/internal/site"
+	"motcua/node/letter"
+	"motcua/node/printout"
+	"motcua/node/text"
+)
+
+// letters prints those of a batch, or of one case, that still await an answer. They come in the order of addresses.
+func (p deskPages) letters(c *site.Request, a directory.Account) error {
+	_, all, err := p.Items(c.R.Context(), a)
+	if err != nil {
+		return err
+	}
+	batch := c.R.PathValue("batch")
+	all = slices.DeleteFunc(all, func(it outreach.Item) bool {
+		return it.State != outreach.Asked || it.Offer.Way != outreach.ByLetter || it.Offer.Batch != batch && it.ID != batch
+	})
+	if len(all) == 0 {
+		return site.ErrNotFound
+	}
+	slices.SortStableFunc(all, func(a, b outreach.Item) int { return strings.Compare(a.To.Address, b.To.Address) })
+	head := letter.HeadAt(p.Code, p.Now(), p.Directory.Office)
+	var sheets []printout.Sheet
+	for _, it := range all {
+		sheets = append(sheets, letterOf(head, it, p.Link(it)))
+	}
+	var file []byte
+	if err := site.InPool(c, func() (err error) { file, err = mailmerge.PDF(sheets); return err }); err != nil {
+		return err
+	}
+	return site.SendPDF(c, "thu-moi.pdf", file)
+}
+
+// letterOf writes to the addressee of a case, in Vietnamese. It has no identity number: its digits open the offer.
+func letterOf(h letter.Head, it outreach.Item, link string) printout.Sheet {
+	const l = text.VI
+	r, day := it.Rule, it.Offer.Day.Time()
+	s := printout.Sheet{
+		Issuer: strings.ToUpper(h.Name), Nation: strings.ToUpper(l.T("sheet.nation")), Motto: l.T("sheet.motto"),
+		Place: text.Upper(l.T("sheet.place", h.Place, day.Day(), int(day.Month()), day.Year())), At: day.Unix(),
+		Title: l.T("offers.letter"), Subtitle: r.Name.VI,
+		Signs: []printout.Sign{{Role: l.T("offers.letter_by"), Name: it.Offer.By}},
+		Notes: []string{l.T("offers.basis") + ": " + r.Basis + ".", sources(l, it.Case) + ". " + l.T("offers.letter_note")},
+	}
+	add := func(label, value string, bold bool) {
+		if value != "" {
+			s.Blocks = append(s.Blocks, printout.Block{Label: label, Text: value, Bold: bold})
+		}
+	}
+	add(l.T("offers.dear"), addressee(l, it.Case), true)
+	add(l.T("offers.column.address"), it.To.Address, false)
+	add("", r.Text.VI, false)
+	add(l.T("offers.why_written"), reason(l, it.Case), false)
+	add(checkLabel(l, r), r.Check.VI, false)
+	online, closing := "offers.letter_more", "offers.letter_never"
+	if r.Action == eligibility.Prepare {
+		online, closing = "offers.letter_online", "offers.letter_no"
+		add("", l.T("offers.letter_ready"), true)
+		add("", l.T("offers.letter_counter", cmp.Or(h.Address, h.Name)), false)
+	}
+	if link != "" {
+		s.QR, s.Caption = link, l.T("offers.letter_scan")
+		add("", l.T(online, strings.TrimSuffix(link, "/"+it.Offer.Code), digitsOf(l, it)), false)
+	}
+	add(l.T("offers.code"), it.Offer.Code, true)
+	add("", l.T(closing), false)
+	add(l.T("offers.letter_phone"), h.Phone, false)
+	return s
+}
+
+func checkLabel(l text.Lang, r *eligibility.Rule) string {
+	if r.Action == eligibility.Prepare {
+		return l.T("offers.condition")
+	}
+	return ""
+}
+
+// digitsOf says whose number opens an offer.
+func digitsOf(l text.Lang, it outreach.Item) string {
+	if it.To.Identity == "" {
+		return it.Cause.Person.Name
+	}
+	return l.T("offers.you")
+}

@@ -1,0 +1,62 @@
+// Package offers is the pages of proactive services: who is due, the offer and its answer, the list of residents, and
+// the head's figures. Package outreach does the work, and checks the rights.
+package offers
+
+import (
+	"motcua/directory"
+	"motcua/node/internal/feature/portal"
+	"motcua/node/internal/outreach"
+	"motcua/node/internal/site"
+	"motcua/node/internal/ui"
+	"motcua/node/text"
+)
+
+// The paths of the pages.
+const (
+	listPath      = "/desk/offers"
+	lettersPath   = listPath + "/letters/"
+	residentsPath = listPath + "/residents"
+	figuresPath   = listPath + "/figures"
+	silencePath   = listPath + "/silence"
+	offerPath     = "/offer"
+)
+
+func address(l text.Lang, path string) string { return "/" + string(l) + path }
+
+// Mount mounts the desk's pages and the person's, and the jobs that send and follow offers.
+func Mount(h *site.Host, atPortal *portal.Feature) {
+	service := &h.Office.Outreach
+	h.Job(service.Jobs()...)
+	mountDesk(h, service)
+
+	p := &portalPages{service, h.Auth}
+	h.Portal("GET POST "+offerPath, p.offer)
+	h.Portal("GET POST "+offerPath+"/{code}", p.offer)
+	atPortal.Slots.OtherCode.Add(p.tracked)
+	atPortal.Slots.Needs.Add(p.needs)
+}
+
+type deskPages struct{ *outreach.Service }
+
+func mountDesk(h *site.Host, service *outreach.Service) {
+	p := deskPages{service}
+	h.Desk("GET POST "+listPath, p.list)
+	h.Desk("GET POST "+listPath+"/{id}", p.oneCase)
+	h.Desk("GET "+lettersPath+"{batch}", p.letters)
+	h.Desk("GET POST "+residentsPath, p.residents)
+	h.Desk("GET "+residentsPath+"/blank", p.blank)
+	h.Desk("GET POST "+residentsPath+"/remove", p.remove)
+	h.Desk("GET POST "+silencePath, p.silence)
+	h.Desk("GET "+figuresPath, p.figures)
+	h.Menu.Add(site.Entry{
+		Group: site.MenuWork, Rank: 80, Label: "offers.title", About: "offers.about", Path: listPath, Icon: "send",
+		For: service.MayWork,
+		Count: func(_ *site.Request, a directory.Account) (ui.Count, error) {
+			return ui.Count{N: service.DueCount(a)}, nil
+		},
+	})
+	h.Menu.Add(site.Entry{
+		Group: site.MenuLead, Rank: 57, Label: "offers.figures", About: "offers.figures_about", Path: figuresPath,
+		Icon: "chart", For: service.Rights.Leads,
+	})
+}

@@ -1,0 +1,218 @@
+package offers
+
+import (
+	"cmp"
+	"errors"
+	"net/url"
+	"slices"
+
+	"motcua/node/dossier"
+	"motcua/node/filing"
+	"motcua/node/internal/eligibility"
+	"motcua/node/internal/feature/portal"
+	"motcua/node/internal/outreach"
+	"motcua/node/internal/site"
+	"motcua/node/internal/ui"
+	"motcua/node/text"
+)
+
+// portalPages let whoever has an offer read and answer it, with or without an account.
+type portalPages struct {
+	*outreach.Service
+	auth *site.Auth
+}
+
+// offerPage shows an offer to its addressee.
+type offerPage struct {
+	ui.Form
+	Service, To, Text, Reason, Source string
+	CheckLabel, Check, Basis          string
+	Action, Last                      string
+	Standing                          string // what was answered
+	Link                              ui.Link
+	Draft                             *filled
+	Words                             []ui.Option
+}
+
+func (offerPage) PageFile() string             { return "offer" }
+func (p offerPage) PageTitle(text.Lang) string { return p.Service }
+
+// offer asks for code and digits, shows what they open, and takes the answer. The digits travel with each post, so
+// nothing stays in a shared browser.
+func (p *portalPages) offer(c *site.Request) error {
+	p.auth.Greet(c)
+	v, err := site.PostedForm(c)
+	if err != nil {
+		return err
+	}
+	typedCode := cmp.Or(site.Typed(v, "code"), c.R.PathValue("code"))
+	code, misshapen := dossier.ParseSubmissionCode(typedCode)
+	last, four := site.LastFour(cmp.Or(site.Typed(v, lastControl), p.ownNumber(c, code)))
+	ask := func(faults []ui.Problem) error {
+		return c.AskForm(openPage(c.Lang, cmp.Or(code, typedCode), site.Typed(v, lastControl)), faults)
+	}
+	if v == nil && !four {
+		return ask(nil)
+	}
+	faults := slices.Concat(site.FaultIf(misshapen != nil, "code", c.Lang.T("offers.bad_code")),
+		site.FaultIf(!four, lastControl, c.Lang.T("offers.bad_digits")))
+	if len(faults) > 0 {
+		return ask(faults)
+	}
+	err = p.answer(c, code, last, v)
+	for refusal, key := range map[error]string{
+		outreach.ErrNoFit: "offers.no_fit", outreach.ErrGuessed: "offers.guessed", outreach.ErrEnded: "offers.ended",
+	} {
+		if errors.Is(err, refusal) {
+			return ask([]ui.Problem{{Text: c.Lang.T(key)}})
+		}
+	}
+	return err
+}
+
+// ownNumber is that of who is signed in, if the offer waits for that person.
+func (p *portalPages) ownNumber(c *site.Request, code string) string {
+	who, ok := p.auth.SignedIn(c)
+	if ok && p.auth.Stage(c, who.Account) == site.StageNone &&
+		slices.ContainsFunc(p.Waiting(who.Account), func(it outreach.Item) bool { return it.Offer.Code == code }) {
+		return who.Identity
+	}
+	return ""
+}
+
+func (p *portalPages) answer(c *site.Request, code, last string, v url.Values) error {
+	ctx := c.R.Context()
+	it, err := p.Open(ctx, code, last)
+	if err != nil {
+		return err
+	}
+	c.OwnPath = offerPath + "/" + code
+	var d typedDraft
+	if it.Answerable() && it.Rule.Action == eligibility.Prepare {
+		if d.Draft, err = p.Draft(it); err != nil {
+			return err
+		}
+		d = typed(d.Draft, v)
+	}
+	switch word := outreach.Word(v.Get(doControl)); {
+	case d.agrees():
+		if err = p.file(c, code, last, d); err == nil {
+			return nil
+		}
+	case word == outreach.Reopen && it.State == outreach.Closed:
+		if err = p.Reply(ctx, code, last, word); err == nil {
+			return p.answer(c, code, last, nil)
+		}
+	case (word == outreach.Decline || word == outreach.DeclineAll) && it.Answerable():
+		if err = p.Reply(ctx, code, last, word); err == nil {
+			return c.RedirectDone(c.OwnPath, "offer_"+string(word))
+		}
+	}
+	if errors.Is(err, outreach.ErrOutdated) { // another post came first
+		return p.answer(c, code, last, nil)
+	}
+	faults, err := faultsOf(c, err)
+	if err != nil {
+		return err
+	}
+	page := pageOfOffer(c.Lang, it, last)
+	if page.Form = (ui.Form{Once: site.NewOnce(), Problems: faults}); d.Form != nil {
+		questions := site.FormField(c, d.widget(faults))
+		page.Draft = d.page(c.Lang, []ui.Field{phoneField(c.Lang, d.phone(it)), questions}, faults)
+	}
+	return c.Show(page)
+}
+
+// file hands the draft in, and leads to the confirmation that every guest gets.
+func (p *portalPages) file(c *site.Request, code, last string, d typedDraft) error {
+	filed, visit, err := p.FileOnline(c.R.Context(), code, last, d.consent(c.Lang))
+	if filed == "" {
+		return err
+	}
+	if err = errors.Join(err, p.auth.EndVisit(c)); err != nil { // the dossier is filed all the same
+		c.Log.Error("a yes to an offer was not noted in full", "err", err)
+	}
+	site.SetGuestCookie(c, visit, filing.VisitLife)
+	return c.Redirect("/submissions/" + filed)
+}
+
+func phoneField(l text.Lang, value string) ui.Field {
+	return ui.Field{
+		Name: outreach.PhoneField, Label: l.T("offers.phone"), Hint: l.T("offers.phone_hint"), Kind: ui.TelField,
+		Value: value, Width: "m", Auto: "tel",
+	}
+}
+
+func openPage(l text.Lang, code, last string) ui.Ask {
+	return ui.Ask{
+		Heading: l.T("offers.open"), Text: l.T("offers.open_text"), Button: l.T("offers.open_do"),
+		Help: l.T("offers.open_help"),
+		Fields: []ui.Field{
+			{Name: "code", Label: l.T("offers.code"), Kind: ui.TextField, Value: code, Width: "m", Auto: "off"},
+			{
+				Name: lastControl, Label: l.T("offers.digits"), Hint: l.T("offers.digits_hint"), Kind: ui.NumberField,
+				Value: last, Width: "s", Auto: "off",
+			},
+		},
+	}
+}
+
+func pageOfOffer(l text.Lang, it outreach.Item, last string) offerPage {
+	r, in := it.Rule, string(l)
+	page := offerPage{
+		Service: r.Name.In(in), To: addressee(l, it.Case), Text: r.Text.In(in), Reason: reason(l, it.Case),
+		Source: sources(l, it.Case), CheckLabel: checkLabel(l, r), Check: r.Check.In(in), Basis: r.Basis,
+		Action: address(l, offerPath+"/"+it.Offer.Code), Last: last,
+	}
+	word := func(w outreach.Word, key string) {
+		if slices.Contains(it.Words(), w) {
+			page.Words = append(page.Words, ui.Option{Value: string(w), Label: l.T(key)})
+		}
+	}
+	word(outreach.DeclineAll, "offers.say_never")
+	switch {
+	case it.State == outreach.Filed && it.Filed != nil:
+		page.Standing = l.T("offers.was_filed_as", it.Filed.Code)
+		page.Link = ui.Link{Label: l.T("offers.track"), URL: address(l, "/track?code="+url.QueryEscape(it.Filed.Code))}
+	case it.State == outreach.Filed:
+		page.Standing = l.T("offers.was_filed")
+	case it.Silenced:
+		page.Standing = l.T("offers.was_silenced")
+		word(outreach.Reopen, "offers.say_reopen")
+	case it.State == outreach.Closed:
+		page.Standing = l.T("offers.was_declined")
+		word(outreach.Reopen, "offers.say_reopen")
+	case r.Action == eligibility.Remind:
+		page.Link = ui.Link{Label: l.T("offers.how"), URL: address(l, "/procedures/"+r.Procedure)}
+	default:
+		word(outreach.Decline, "offers.say_no")
+		slices.Reverse(page.Words)
+	}
+	return page
+}
+
+// tracked leads the code of an offer from the page that tracks dossiers.
+func (p *portalPages) tracked(_ *site.Request, other *portal.OtherCode) error {
+	code, err := dossier.ParseSubmissionCode(other.Code)
+	if err != nil {
+		return nil
+	}
+	known, err := p.Knows(code)
+	if known {
+		other.Path = offerPath + "/" + code
+	}
+	return err
+}
+
+// needs lists the offers that wait for somebody whose identity is proved.
+func (p *portalPages) needs(c *site.Request, s portal.NeedsSlot) error {
+	for _, it := range p.Waiting(s.Who.Account) {
+		if it.Rule.Action == eligibility.Prepare {
+			*s.Needs = append(*s.Needs, portal.Need{
+				Text: c.Lang.T("offers.need"), About: c.In(it.Rule.Name), Button: c.Lang.T("offers.open_do"),
+				Page: c.Base() + offerPath + "/" + it.Offer.Code,
+			})
+		}
+	}
+	return nil
+}
