@@ -86,6 +86,7 @@ func checkTour(t *testing.T, o Options) {
 	s.checkEvidence(t)
 	s.checkResults(t)
 	s.checkFigures(t)
+	s.checkOffers(t)
 
 	tour.Close()
 	progress.Reset()
@@ -354,6 +355,27 @@ func (s *stock) checkFigures(t *testing.T) {
 	if len(table.Lines) < 6 || slices.Max(table.Total[:]) < 400 || zeros > len(report.Count{})/3 {
 		t.Errorf("figures of %d fields: %v", len(table.Lines), table.Total)
 	}
+}
+
+// checkOffers wants the grandmother's pension granted and handed over, after a letter and a yes online.
+func (s *stock) checkOffers(t *testing.T) {
+	_, all, err := s.home.Outreach.Items(t.Context(), s.head)
+	must(t, err)
+	n := tally{}
+	for _, it := range all {
+		n[it.Rule.Matter+" "+string(it.State)]++
+		if it.To.Name != history.GrandmotherName || it.Filed == nil {
+			continue
+		}
+		h, err := s.home.Ledger.Load("test", it.Filed.Chain)
+		must(t, err)
+		n.add("grandmothers served", it.Offer.Way == "letter" && it.Offer.Answer == "yes" && it.Progress.Served &&
+			h.State.Submission.Intake == nil && h.State.Status == dossier.StatusReturned && len(h.State.Results) > 0)
+	}
+	n.within(t, map[string][2]int{
+		"grandmothers served": {1, 1}, "pension due": {10, 90}, "pension asked": {10, 15}, "funeral due": {1, 15},
+		"pension_end due": {1, 15}, "after_birth due": {10, 30},
+	})
 }
 
 // checkResults wants two good signatures and an outgoing number on each result that an office has made itself.

@@ -45,6 +45,8 @@ var visits = map[string]visit{
 	"certify":  {tour.Clerk, tour.Home, "/desk/certify"},
 	"reforms":  {tour.IT, tour.Centre, "/desk/province/reforms"},
 	"approve":  {tour.Second, tour.Centre, "/desk/province"},
+	"offers":   {tour.Clerk, tour.Home, "/desk/offers"},
+	"served":   {tour.Head, tour.Home, "/desk/offers?view=filed"},
 	"taken":    {tour.Head, tour.Home, "/desk/list?view=taken&scope=all"},
 }
 

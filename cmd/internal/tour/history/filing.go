@@ -24,6 +24,9 @@ const inCash = dossier.Cash
 
 // file makes up the matter, and brings it to its acceptance.
 func (s *story) file() error {
+	if s.offered {
+		return s.fileOffered()
+	}
 	var who *person
 	if s.citizen {
 		who = &person{

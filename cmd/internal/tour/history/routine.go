@@ -127,6 +127,7 @@ func (d *director) closeCash(o *Office, c till.Closing, taken bool) error {
 func (d *director) finish() error {
 	err := inParallel(d.offices(), func(o *Office) error {
 		errs := []error{o.ReportTracks(d.ctx), o.Watch.Sweep(d.ctx), o.Prover.ShowLog(d.ctx, time.Nanosecond)}
+		errs = append(errs, o.Outreach.Follow(d.ctx))
 		for _, j := range o.Figures.Jobs() {
 			errs = append(errs, j.Do(d.ctx))
 		}

@@ -4,6 +4,7 @@ import (
 	"cmp"
 	"fmt"
 	"math/rand/v2"
+	"slices"
 	"time"
 
 	"motcua/directory"
@@ -18,6 +19,7 @@ type scene struct {
 	arrives   slot
 	online    bool
 	citizen   bool // it is of [Province.Citizen]
+	offered   bool // the office comes to the person
 	twist     twist
 	// It waits at slow until it is late, and at rests until the present.
 	slow, rests stage
@@ -69,7 +71,7 @@ func (d *director) script() ([]scene, error) {
 	r := &dice{Rand: rand.New(rand.NewPCG(d.seed, 0))}
 	all := append(d.visits(r), d.filings(r)...)
 	staged, err := d.staged()
-	return append(all, staged...), err
+	return slices.Concat(all, staged, d.offerScenes()), err
 }
 
 // anyTime is a slot of the history, or of the rest of today. Mornings are busier, and so are the last days.
