@@ -213,6 +213,24 @@ func TestACaseKeepsAKeyWhenItsNumberIsLearnt(t *testing.T) {
 	}
 }
 
+func TestANamesakesDossierCostsNobodyAService(t *testing.T) {
+	const on = "2026-12-01"
+	b, dead := builtin(t), Person{Name: "Hồ Xuân Dũng", Identity: "056047000001", Born: "1947-05-06"}
+	facts := b.Listed([]Resident{{Person: dead, Facts: []string{Pension}}}, on)
+	for i, d := range []Dossier{
+		{Procedure: "1.000656", Answers: Answers{"deceased.name": dead.Name, "deceased.born": dead.Born, "death.day": on}},
+		{Procedure: "1.014027", Answers: Answers{
+			"request_kind": "end", "person.name": dead.Name, "person.born": "1947", "person.identity": "056047000002",
+		}},
+	} {
+		d.Chain, d.Standing, d.Day = digest.Of([]byte{byte(i)}), Granted, "2026-01-05"
+		facts = append(facts, b.Facts(d, "")...)
+	}
+	if got := strings.Join(rulesOf(b.Cases(facts, on), on), " "); got != "funeral_pension pension_end" {
+		t.Errorf("the cases are %q", got)
+	}
+}
+
 func TestEachPlotHasItsOwnPermit(t *testing.T) {
 	const on = "2027-08-01"
 	b, owner := builtin(t), Person{Name: "Võ Văn Phú", Identity: "056080000001"}

@@ -39,7 +39,7 @@ func (x index) about(p Person) []*Fact {
 	name := fold.Name(p.Name)
 	named := x.numberless[name]
 	if p.Identity == "" {
-		named = x.byName[name]
+		named = withoutNamesakes(p, x.byName[name])
 	}
 	out := slices.Clone(x.byNumber[p.Identity])
 	for _, f := range named {
@@ -49,6 +49,20 @@ func (x index) about(p Person) []*Fact {
 	}
 	slices.SortFunc(out, byTrust)
 	return out
+}
+
+// withoutNamesakes learns the number of somebody from the facts that are surely his or hers, and drops those of other
+// numbers: a namesake's dossier must cost nobody a service. Deaths stay, for a date of birth may be mistyped.
+func withoutNamesakes(p Person, named []*Fact) []*Fact {
+	own := map[string]bool{}
+	for _, f := range named {
+		if f.Person.Identity != "" && p.is(f.Person) {
+			own[f.Person.Identity] = true
+		}
+	}
+	return slices.DeleteFunc(slices.Clone(named), func(f *Fact) bool {
+		return len(own) > 0 && f.Kind != Death && f.Person.Identity != "" && !own[f.Person.Identity]
+	})
 }
 
 // byTrust puts the list first for who resides, and dossiers first for all else. Later dossiers come before earlier
