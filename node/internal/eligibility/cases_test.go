@@ -246,3 +246,15 @@ func TestEachPlotHasItsOwnPermit(t *testing.T) {
 		t.Errorf("%+v", open)
 	}
 }
+
+func TestParentsAreNotRemindedOfAChildWhoMayHaveDied(t *testing.T) {
+	const on = "2026-12-01"
+	b, mother := builtin(t), Person{Name: "Võ Thị Mai", Identity: "056195000001"}
+	answers := Answers{"child.name": "Võ An", "child.born": on, "deceased.name": "Võ An", "deceased.born": on}
+	d := Dossier{Chain: digest.Of(nil), Procedure: "1.001193", Standing: Granted, Applicant: mother, Answers: answers}
+	facts := b.Facts(d, "")
+	d.Procedure, d.Standing = "1.000656", Pending
+	if got := b.Cases(append(facts, b.Facts(d, "")...), on); len(got) != 1 || !got[0].Doubt {
+		t.Errorf("%+v", got)
+	}
+}
