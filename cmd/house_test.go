@@ -46,7 +46,7 @@ var pure = []string{
 	"node/report", "node/audit", "directory/fold", "node/text", "node/vietqr",
 	"node/sheet", "node/internal/formpage", "directory/law", "directory/breach",
 	"node/internal/branding", "node/internal/mention", "node/internal/topic", "node/internal/retention",
-	"node/destruction",
+	"node/destruction", "node/internal/extract",
 }
 
 // impure are imports that bring a clock, a disk, a network, a process or randomness.

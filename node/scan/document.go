@@ -39,6 +39,8 @@ type Document struct {
 	pdf      *pdf.File
 	pdfPages []pdf.Page
 	unread   int // pages of a PDF that only a viewer can read
+
+	withoutNotes bool // see Beneath
 }
 
 // picture is a page that is not decoded yet.
@@ -164,6 +166,18 @@ func (d *Document) Draw(page, turns, side int) ([]byte, error) {
 		return nil, err
 	}
 	return encode(p.pose.turned(turns).apply(reduce(m, side)), screenQuality), nil
+}
+
+// Beneath returns the pixels that [Document.Draw] would pack. It also takes a PDF page that has a signature's mark or
+// a note above its picture, and leaves those out. So its result is for reading, and must not be shown as the page.
+func (d *Document) Beneath(page, turns, side int) (*image.RGBA, error) {
+	bare := *d
+	bare.withoutNotes = true
+	p, m, err := bare.decode(page)
+	if err != nil {
+		return nil, err
+	}
+	return p.pose.turned(turns).apply(reduce(m, side)), nil
 }
 
 func (d *Document) decode(page int) (p picture, m image.Image, err error) {

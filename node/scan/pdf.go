@@ -110,7 +110,7 @@ func (d *Document) pdfPicture(page int) (picture, error) {
 	w.walk(dict["Contents"], dict["Resources"], 0)
 	for _, a := range f.Array(dict["Annots"]) {
 		r := f.Rect(f.Dict(a)["Rect"])
-		w.other = w.other || r.W*r.H > 0 && f.Name(f.Dict(a)["Subtype"]) != "Link"
+		w.other = w.other || !d.withoutNotes && r.W*r.H > 0 && f.Name(f.Dict(a)["Subtype"]) != "Link"
 	}
 	switch {
 	case w.other:
