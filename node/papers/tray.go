@@ -3,6 +3,7 @@ package papers
 import (
 	"context"
 	"errors"
+	"image"
 	"maps"
 	"slices"
 	"sync"
@@ -10,6 +11,7 @@ import (
 
 	"motcua/crypto/digest"
 	"motcua/node/dossier"
+	"motcua/node/internal/heavy"
 	"motcua/node/scan"
 )
 
@@ -187,6 +189,23 @@ func (t *Tray) Draw(ctx context.Context, id string, side int) ([]byte, error) {
 	p := pages[0]
 	d, err := t.room.decoder().drawSealed(ctx, p.from.sealed, Drawing{p.index, p.Turns, side})
 	return d.jpeg, err
+}
+
+// Beneath returns the pixels of a page for reading, nil for one that is no picture: see [scan.Document.Beneath].
+func (t *Tray) Beneath(ctx context.Context, id string, turns, side int) (m *image.RGBA, err error) {
+	t.mu.Lock()
+	pages, err := t.chosen([]string{id})
+	t.mu.Unlock()
+	if err != nil {
+		return nil, err
+	}
+	err = t.room.decoder().with(ctx, pages[0].from.sealed, func(turn *heavy.Turn, b []byte) error {
+		if doc, err := budgetOf(turn).Open(b); err == nil && turn.Large() == nil {
+			m, _ = doc.Beneath(pages[0].index, turns, side)
+		}
+		return nil
+	})
+	return m, err
 }
 
 // chosen are pages in the order of the tray.

@@ -78,6 +78,8 @@ type Status struct {
 	Receipts *till.Standing `json:"receipts,omitempty"`
 	// Signing is about the certified keys and the trusted roots.
 	Signing signing.Status `json:"signing"`
+	// Reading is nil on a node without pages.
+	Reading *ReadingStatus `json:"reading,omitempty"`
 	// Notices are the channels to applicants.
 	Notices []NoticeStatus `json:"notices"`
 	// Update tells how the node stands to the release that the directory offers.
@@ -100,6 +102,7 @@ func (n *Server) Status() (Status, error) {
 	s.Ahead, s.Clock = clockStatus(n)
 	s.HTTPS, s.Settings = httpsStatus(n.parts), n.setup.Status()
 	s.Signing = n.office.Signing.Status(context.Background())
+	s.Reading = n.reading.Load()
 	s.Keys.Revoked, s.Sent = n.Revoked(), n.link.Sent()
 	s.Update, s.Jobs = n.updates.Status(), n.jobs.Status()
 	here, _ := n.replica.Office(n.office.Code)

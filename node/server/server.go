@@ -8,6 +8,7 @@ import (
 	"net"
 	"net/http"
 	"sync"
+	"sync/atomic"
 	"time"
 
 	"motcua/crypto/identity"
@@ -75,6 +76,7 @@ type Server struct {
 	sessions session.Verified
 	jobs     *job.Runner
 	mounted  []job.Job // by the features
+	reading  atomic.Pointer[ReadingStatus]
 
 	ready  chan struct{}
 	opened closers

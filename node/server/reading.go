@@ -1,0 +1,26 @@
+package server
+
+import (
+	"context"
+	"errors"
+
+	"motcua/node/internal/ocr"
+	"motcua/node/internal/textlayer"
+)
+
+// ReadingStatus tells whether the words of scans are read.
+type ReadingStatus struct {
+	Installed bool   `json:"installed"`         // Tesseract is
+	Problem   string `json:"problem,omitempty"` // why nothing is read
+}
+
+// Recogniser looks for Tesseract, for the pages. The node's status tells what it found last.
+func (n *Server) Recogniser(ctx context.Context) (textlayer.Recogniser, error) {
+	found, err := ocr.Find(ctx)
+	s := &ReadingStatus{Installed: !errors.Is(err, ocr.ErrNoProgram)}
+	if err != nil {
+		s.Problem = err.Error()
+	}
+	n.reading.Store(s)
+	return found, err
+}
