@@ -28,6 +28,7 @@ import (
 	"motcua/node/internal/feature/privacy"
 	"motcua/node/internal/feature/public"
 	"motcua/node/internal/feature/queue"
+	"motcua/node/internal/feature/reading"
 	"motcua/node/internal/feature/records"
 	"motcua/node/internal/feature/result"
 	"motcua/node/internal/feature/reuse"
@@ -76,7 +77,8 @@ func mountFeatures(h *site.Host) error {
 	public.Mount(h, catalogue, applicants, checks)
 	complaint.Mount(h, accounts, applicants, leaders)
 	walkIn := counter.Mount(h, catalogue, applicants, mandates, held)
-	correction.Mount(h, applicants, staff)
+	corrections := correction.Mount(h, applicants, staff)
+	reading.Mount(h, staff, scans, corrections)
 	messages.Mount(h, applicants, staff)
 	result.Mount(h, catalogue, staff)
 	onLand := plots.Mount(h)

@@ -14,12 +14,23 @@ import (
 
 // Of makes the pages of a node, reached through a reverse proxy or by browsers themselves.
 func Of(proxied bool) func(*office.Office, *server.Server) (http.Handler, error) {
+	return pages(proxied, true)
+}
+
+// WithoutReading is [Of] for a node that reads no scans, because it shares its machine with many others.
+func WithoutReading() func(*office.Office, *server.Server) (http.Handler, error) {
+	return pages(false, false)
+}
+
+func pages(proxied, reads bool) func(*office.Office, *server.Server) (http.Handler, error) {
 	return func(o *office.Office, n *server.Server) (http.Handler, error) {
 		t := n.Replica()
 		found := finder.New(t, o.Log)
-		h, err := web.New(o, web.Node{
-			Edition: t, Offices: t, Procedures: t, Finder: found, Signer: n, Line: n, Sticks: n, Jobs: n,
-		})
+		node := web.Node{Edition: t, Offices: t, Procedures: t, Finder: found, Signer: n, Line: n, Sticks: n, Jobs: n}
+		if reads {
+			node.OCR = n
+		}
+		h, err := web.New(o, node)
 		h = api.New(o, searchOf(found), h)
 		if err == nil && proxied {
 			h = web.BehindProxy(h, o.Log)

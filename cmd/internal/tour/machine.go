@@ -195,9 +195,13 @@ func (t *Tour) serverMachine(s province.ServerPlan, dir, genesisFile string) pro
 
 // officeMachine makes the machine of a node.
 func (t *Tour) officeMachine(o province.OfficePlan, dir, scanFolder string) province.Machine {
+	pages := nodepages.WithoutReading()
+	if o.Slug == Home {
+		pages = nodepages.Of(false)
+	}
 	m := &machine{name: o.Slug, dir: dir, open: func(log *slog.Logger) (daemon, error) {
 		return t.openNode(o, server.Config{
-			Dir: dir, Scans: scanFolder, Pages: nodepages.Of(false), PhonePages: web.PhonesOnly,
+			Dir: dir, Scans: scanFolder, Pages: pages, PhonePages: web.PhonesOnly,
 			Version: t.options.Version, Log: log, Now: t.Clock.Now,
 		})
 	}}

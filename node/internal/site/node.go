@@ -7,10 +7,11 @@ import (
 	"motcua/crypto/job"
 	"motcua/directory"
 	"motcua/node/finder"
+	"motcua/node/internal/textlayer"
 	"motcua/node/session"
 )
 
-// Node is what the pages need of the node beside its office. Every field but Jobs must be set.
+// Node is what the pages need of the node beside its office. Every field but Jobs and OCR must be set.
 type Node struct {
 	// The public tables of the directory, answered from memory.
 	Edition    Edition
@@ -24,6 +25,8 @@ type Node struct {
 
 	// Jobs runs the features' background work. Where it is nil, the caller runs that of the office's libraries.
 	Jobs JobRunner
+	// OCR finds what reads the words of scans. Where it is nil, no paper is read.
+	OCR textlayer.Finder
 }
 
 // Edition is the published edition of the directory's tables, with what holds for the whole province.

@@ -65,6 +65,8 @@ type Field struct {
 	// Unchosen words the empty entry of a list, where it means something.
 	Unchosen string
 
+	Proposals *Proposals // nil where no paper is read for it
+
 	// Of a procedure's form.
 	Nest           *Nest  // nil for a single question
 	Meets          string // of a box: see [Meets]

@@ -30,6 +30,7 @@ import (
 	"motcua/node/internal/feature/privacy"
 	"motcua/node/internal/feature/public"
 	"motcua/node/internal/feature/queue"
+	"motcua/node/internal/feature/reading"
 	"motcua/node/internal/feature/records"
 	"motcua/node/internal/feature/result"
 	"motcua/node/internal/feature/scanning"
@@ -65,6 +66,7 @@ func All() []Sample {
 		counter.Samples(s)
 		privacy.Samples(s)
 		correction.Samples(s)
+		reading.Samples(s)
 		messages.Samples(s)
 		result.Samples(s)
 		plots.Samples(s)

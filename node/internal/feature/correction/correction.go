@@ -24,6 +24,7 @@ import (
 type correctionPages struct {
 	corrections *rectify.Corrections
 	dossiers    *desk.DossierPages
+	slot        *site.Slot[FormSlot]
 }
 
 // rectify shows the details of a dossier as a form, and corrects what was changed in it.
@@ -45,7 +46,12 @@ func (h *correctionPages) rectify(c *site.Request, a directory.Account) (err err
 	case why != nil:
 		return why
 	}
+	taken := ui.Take(typed)
 	f := newDetailsForm(c, v, typed)
+	if taken != "" {
+		f.Grew = true
+		f.GoTo(taken)
+	}
 	if f.ask(); f.Stores() {
 		e := rectify.Edit{Was: v.Details(), Now: f.now, Reason: site.Multiline(typed, "reason")}
 		if err = h.corrections.Correct(c.R.Context(), a, v.Chain, e, c.Token(a, typed)); err == nil {
@@ -72,6 +78,13 @@ func (h *correctionPages) rectify(c *site.Request, a directory.Account) (err err
 		return err
 	}
 	out.Warnings = append(out.Warnings, sent...)
+	slot := FormSlot{Dossier: v, Typed: typed, Filling: &out.Filling}
+	for _, part := range out.Parts {
+		slot.Fields = append(slot.Fields, part.Controls()...)
+	}
+	if err := h.slot.Fill(c, slot); err != nil {
+		c.Log.Error("a correction is asked for without proposals", "err", err)
+	}
 	return h.dossiers.ShowBeside(c, a, v, desk.PapersTab, out)
 }
 

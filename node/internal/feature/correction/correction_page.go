@@ -13,6 +13,7 @@ type correctionPage struct {
 	Bar                ui.Bar
 	Lead, Back, Action string
 	Warnings           []string
+	Filling            ui.Filling
 }
 
 func (correctionPage) PageFile() string             { return "rectify" }

@@ -2,15 +2,31 @@
 package correction
 
 import (
+	"net/url"
+
 	"motcua/node/act"
 	"motcua/node/internal/feature/desk"
 	"motcua/node/internal/feature/portal"
 	"motcua/node/internal/site"
+	"motcua/node/internal/ui"
+	"motcua/node/view"
 )
 
+// Feature is what later features use of corrections.
+type Feature struct{ Form site.Slot[FormSlot] }
+
+// FormSlot is what a filler gets of the form of a correction.
+type FormSlot struct {
+	Dossier view.Dossier
+	Typed   url.Values
+	Fields  []*ui.Field
+	Filling *ui.Filling // stands above the fields, if the filler gives it a note
+}
+
 // Mount mounts the correction of a dossier's details, and says on its pages what was corrected.
-func Mount(h *site.Host, atPortal *portal.Feature, atDesk *desk.Feature) {
-	p := &correctionPages{corrections: &h.Office.Corrections, dossiers: atDesk.Dossiers}
+func Mount(h *site.Host, atPortal *portal.Feature, atDesk *desk.Feature) *Feature {
+	f := new(Feature)
+	p := &correctionPages{corrections: &h.Office.Corrections, dossiers: atDesk.Dossiers, slot: &f.Form}
 	h.Desk("GET POST /desk/dossiers/{chain}/rectify", p.rectify)
 
 	atPortal.Slots.Dossier.Add(func(c *site.Request, s portal.DossierSlot) error {
@@ -22,4 +38,5 @@ func Mount(h *site.Host, atPortal *portal.Feature, atDesk *desk.Feature) {
 		s.Page.News, s.Page.Rectify = append(s.Page.News, warnings...), desk.ActURL(c, s.Dossier, act.Rectified)
 		return err
 	})
+	return f
 }

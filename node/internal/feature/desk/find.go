@@ -129,6 +129,15 @@ func (f finder) suggest(c *site.Request, a directory.Account) error {
 				State: stateOf(c.Lang, l).Label, URL: c.Base() + rowPath(l.Row),
 			})
 		}
+		if len(found) == 0 {
+			inPapers, err := f.inPapers(c, SearchSlot{Actor: a, Words: words, Most: suggestedDossiers, Quick: true})
+			if err != nil {
+				return err
+			}
+			for _, p := range inPapers {
+				hits = append(hits, hit{Name: p.Name, About: text.Address(p.Page.Label, p.About), URL: p.URL})
+			}
+		}
 		hits = append(hits, f.pagesNamed(c, a, words)...)
 	}
 	c.W.Header().Set("Content-Type", "application/json")

@@ -153,6 +153,9 @@ func (h *listPages) show(c *site.Request, a directory.Account, l listing) error 
 		if err := h.slots.List.Fill(c, StaffSlot[List]{a, &out}); err != nil {
 			return err
 		}
+		if err := h.addInPapers(c, a, l, &out); err != nil {
+			return err
+		}
 		l.addLinks(c, &out)
 		l.addTools(c, &out)
 		h.trails.remember(a, l)

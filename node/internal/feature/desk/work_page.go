@@ -11,7 +11,8 @@ import (
 // List is one queue, or what a search has found. The words looked for stay out of the address.
 type List struct {
 	ui.Form
-	Ministries []ui.Link // dossiers of their systems that the search finds
+	Ministries []ui.Link  // dossiers of their systems that the search finds
+	InPapers   *PaperHits // nil where no paper has the words
 
 	Heading, View, Query string
 	Views                []ui.View

@@ -12,7 +12,10 @@ import (
 )
 
 // Feature is what later features use of scanning.
-type Feature struct{ pages *scanPages }
+type Feature struct {
+	Slots *Slots
+	pages *scanPages
+}
 
 // Loose is a paper that a later feature has scanned, and that no dossier gets.
 type Loose struct {

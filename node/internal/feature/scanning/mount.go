@@ -15,7 +15,7 @@ func Mount(h *site.Host, atDesk *desk.Feature) *Feature {
 		acts: &o.Acts, dossierPages: atDesk.Dossiers, auth: h.Auth, holdings: &o.Holdings, repeats: h.Repeats,
 		trays: &o.Trays, issuer: &o.Issuer,
 	}
-	viewer := &viewerPages{desk: &o.Desk, dossierPages: atDesk.Dossiers, viewer: &o.Viewer}
+	viewer := &viewerPages{desk: &o.Desk, dossierPages: atDesk.Dossiers, viewer: &o.Viewer, slots: &scans.slots}
 	h.Portal("GET /phone/{$}", phoneFinished)
 	h.Portal("GET /phone/{token}", scans.linked(phonePage))
 	h.Portal("POST /phone/{token}", scans.linked(phoneDo))
@@ -35,5 +35,5 @@ func Mount(h *site.Host, atDesk *desk.Feature) *Feature {
 		viewPapers(c, s.Dossier)
 		return nil
 	})
-	return &Feature{scans}
+	return &Feature{&scans.slots, scans}
 }

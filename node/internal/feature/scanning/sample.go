@@ -67,7 +67,9 @@ func sampleViewer(s *sampler.Sampler, name string) {
 			{URL: "/x", Picture: "/favicon.svg", Label: "2.1", Name: name, Here: false},
 		},
 	}
+	v.Text = []string{"GIẤY CHỨNG SINH", "Số: 12/2026"}
 	s.AddDesk("scan-viewer", v)
+	v.Text = nil
 	v.Picture, v.Paragraphs, v.Note, v.Download = "", []string{name}, l.T("viewer.text_only"), "/x"
 	s.AddDesk("scan-viewer-text", v)
 	f := s.Frame(ui.Desk, "")

@@ -32,6 +32,7 @@ type scanPages struct {
 	repeats      *site.Repeats
 	trays        *papers.Trays
 	issuer       *result.Issuer
+	slots        Slots
 }
 
 // scanRequest is a request for the page of a tray.
@@ -115,7 +116,11 @@ func (x *scanRequest) do(next func() (*blob.Upload, error)) (anchor string, err 
 	if err == nil {
 		err = x.addFound()
 	}
+	taken := ui.Take(x.typed)
 	x.note()
+	if err == nil && len(x.faults) == 0 && taken != "" {
+		return "#filling", nil
+	}
 	if err == nil && len(x.faults) == 0 {
 		if anchor, err = x.obey(); err != nil {
 			err = x.fault("", err)

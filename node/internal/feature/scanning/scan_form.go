@@ -45,7 +45,7 @@ func (x *scanRequest) showTray() error {
 	putScanPages(x.Lang, &out, in)
 	if x.loose != nil {
 		x.describeLoose(&out, in)
-	} else if err := x.describeDossier(&out, in.Typed); err != nil {
+	} else if err := x.describeDossier(&out, in); err != nil {
 		return err
 	}
 	x.W.Header().Set("Content-Security-Policy", site.FetchPolicy)
@@ -53,7 +53,8 @@ func (x *scanRequest) showTray() error {
 }
 
 // describeDossier adds the dossier, its papers, and the questions for one more.
-func (x *scanRequest) describeDossier(out *Scan, typed map[string]string) (err error) {
+func (x *scanRequest) describeDossier(out *Scan, in papers.Contents) (err error) {
+	typed := in.Typed
 	if typed == nil {
 		typed = x.proposed()
 	}
@@ -65,7 +66,7 @@ func (x *scanRequest) describeDossier(out *Scan, typed map[string]string) (err e
 		out.Sign = signOffer(x.Lang, x.issuer.ScanSigners(x.R.Context(), x.actor), x.faults)
 		out.Held, err = x.held()
 	}
-	return err
+	return cmp.Or(err, x.slots.Tray.Fill(x.Request, TraySlot{x.dossier, x.tray, in.Pages, out}))
 }
 
 // flawWords are the name of each flaw, and the sentence that names its pages.

@@ -21,7 +21,8 @@ type Scan struct {
 	Pages                []ScanPage
 	Findings             []string // what is wrong with which page
 	Blanks               bool
-	Keep                 *ui.Field // the tick that keeps flawed pages, nil where there are none
+	Keep                 *ui.Field   // the tick that keeps flawed pages, nil where there are none
+	Filling              *ui.Filling // nil where papers are not read
 	Fields, More         []ui.Field
 	MoreOpen             bool
 	Sign                 *SignOffer // nil where nobody has a key
@@ -103,6 +104,7 @@ type Viewer struct {
 	Picture, PDF string
 	Paragraphs   []string
 	Note         string
+	Text         []string // the lines that were read on the picture
 	Rows         []ui.Row
 	Thumbnails   []Thumbnail
 }

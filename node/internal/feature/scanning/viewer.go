@@ -30,6 +30,7 @@ type viewerPages struct {
 	desk         *view.Desk
 	dossierPages *desk.DossierPages
 	viewer       *papers.Viewer
+	slots        *Slots
 }
 
 // viewPapers gives the dossier's page its viewer, if there is anything to look at and no file is chosen yet.
@@ -130,8 +131,12 @@ func (h *viewerPages) show(c *site.Request, a directory.Account) error {
 	if err != nil && !lost {
 		return err
 	}
+	out := x.page(lost)
+	if err := h.slots.Viewer.Fill(c, ViewerSlot{v, x.files[x.at].Blob, x.how.Page, &out}); err != nil {
+		c.Log.Error("a page is shown without its text", "err", err)
+	}
 	framedHere(c.W.Header(), site.FetchPolicy+site.WithFrames+"; object-src 'self'")
-	return c.Show(x.page(lost))
+	return c.Show(out)
 }
 
 func (x viewing) url(file, page, turns int, zoomed bool) string {

@@ -1,0 +1,28 @@
+package reading
+
+import (
+	"motcua/node/internal/feature/desk"
+	"motcua/node/internal/site"
+	"motcua/node/internal/textlayer"
+)
+
+// quickSearch is how many of the newest dossiers are looked through while somebody types.
+const quickSearch = 2000
+
+// search adds the dossiers whose papers have the words.
+func (p *pages) search(c *site.Request, s desk.SearchSlot) error {
+	q := textlayer.Query{Words: s.Words, Most: s.Most}
+	if s.Quick {
+		q.Newest = quickSearch
+	}
+	hits, err := p.texts.Search(c.R.Context(), s.Actor, q)
+	if err != nil && c.R.Context().Err() == nil { // names and codes are found all the same
+		c.Log.Error("papers are not searched", "err", err)
+	}
+	for _, h := range hits {
+		*s.Found = append(*s.Found, desk.InPaper{
+			Row: h.Row, Where: c.Lang.T("read.source", h.Name, h.Page+1), URL: pageURL(c, h.Row.Chain, h.File, h.Page),
+		})
+	}
+	return nil
+}
