@@ -11,6 +11,7 @@ import (
 	"context"
 	"image"
 	"image/jpeg"
+	"slices"
 
 	"motcua/node/internal/extract"
 )
@@ -45,6 +46,12 @@ func Read(ctx context.Context, e Engine, picture *image.Gray) (Result, error) {
 // fewWords are as many legible words as handwriting, or print that lies on its side, gives by chance.
 const fewWords = 4
 
+// upright counts the legible words that are wider than high. Tesseract also reads lines that run down a page.
+func upright(words []extract.Word) int {
+	stands := func(w extract.Word) bool { return w.Box.Width() <= w.Box.Height() }
+	return extract.Legible(slices.DeleteFunc(slices.Clone(words), stands))
+}
+
 // readUpright reads a page as it lies. If little of that is legible, it tries a part of the page turned in each way.
 func readUpright(ctx context.Context, e Engine, even *image.Gray) (*image.Gray, []extract.Word, error) {
 	m := straighten(even)
@@ -52,7 +59,7 @@ func readUpright(ctx context.Context, e Engine, even *image.Gray) (*image.Gray, 
 		return m, nil, nil
 	}
 	words, err := e.Recognise(ctx, m, wholePage)
-	if n := extract.Legible(words); err != nil || n >= fewWords && 5*n >= len(words) {
+	if n := upright(words); err != nil || n >= fewWords && 5*n >= len(words) {
 		return m, words, err
 	}
 	for _, turns := range []int{1, 3, 2} {

@@ -35,7 +35,7 @@ func TestTesseractReadsAPhotoAndAPageOnItsSide(t *testing.T) {
 		}
 		for i, c := range columns() {
 			if got := r.Summary.Value(c.field); got != paper.labels[i] {
-				t.Errorf("%s: %s is %q, want %q", name, c.name, got, paper.labels[i])
+				t.Fatalf("%s: %s is %q, want %q", name, c.name, got, paper.labels[i])
 			}
 		}
 		number := r.Summary.Find(extract.Number)
