@@ -6,6 +6,7 @@ import (
 	"motcua/node/internal/ui"
 	"motcua/node/store"
 	"motcua/node/text"
+	"motcua/node/view"
 )
 
 // SearchSlot is what a filler gets of a search. It adds only dossiers that the actor may see.
@@ -61,6 +62,9 @@ func (h *listPages) addInPapers(c *site.Request, a directory.Account, l listing,
 		out.InPapers = &PaperHits{hits[:shownInPapers], c.Lang.T("read.found_newest", shownInPapers)}
 	} else if len(hits) > 0 {
 		out.InPapers = &PaperHits{Hits: hits}
+	}
+	if len(hits) > 0 && l.Total == 0 {
+		out.Total = totalWords(c.Lang, view.Page{Total: len(out.InPapers.Hits), Over: len(hits) > shownInPapers})
 	}
 	return err
 }

@@ -35,7 +35,7 @@ func Samples(s *sampler.Sampler) {
 	})}
 	s.AddDesk("case-differences", p)
 	s.AddDesk("list-in-papers", desk.List{
-		Heading: l.T("work.found"), Query: "123/QĐ-UBND", Total: l.N("list.total", 0),
+		Heading: l.T("work.found"), Query: "123/QĐ-UBND", Total: l.N("list.total", 1),
 		InPapers: &desk.PaperHits{Hits: []desk.PaperHit{{
 			Name: "Nguyễn Văn Hải", About: sampler.CounterCode, URL: "/x", Page: ui.Link{URL: "/x", Label: source},
 		}}},
