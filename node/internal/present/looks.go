@@ -26,9 +26,9 @@ func WhyLooked(c *site.Request, l view.Look) string {
 
 func purposeWords(l text.Lang, p string) string {
 	switch p {
-	case "intake", "work", "file", "evidence", "applicant", "counter", "offer", "reuse", "outreach", "list", "rights", "breach":
+	case "intake", "work", "file", "evidence", "applicant", "counter", "offer", "reuse", "list", "rights", "breach":
 		return l.T("look." + p)
-	case "national", "events", "export_statistics", "export_register", "export_survey", "archive":
+	case "national", "events", "export_statistics", "export_register", "export_survey", "archive", "outreach":
 		return l.T("look." + p)
 	}
 	return l.T("look.other")
